@@ -43,7 +43,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- The acceptance tests use PollBench and the cheats, also when this module's own tests are skipped. -->
+        <!-- The acceptance tests use PollFixture and the cheats, also when this module's own tests are skipped. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>

@@ -76,7 +76,7 @@
             <configuration>
               <parameter>
                 <includes>
-                  <include>org.tallystick.testkit.ContractBench</include>
+                  <include>org.tallystick.testkit.ContractTestHarness</include>
                   <include>org.tallystick.testkit.ReleasedSchemas</include>
                 </includes>
               </parameter>

@@ -40,7 +40,7 @@ module org.tallystick.core {
     exports org.tallystick.spi.storage;
     exports org.tallystick.spi.transport;
 
-    // For the other modules of Tallystick only. Nothing in these packages is promised to stay.
+    // Internal to Tallystick's modules. These packages have no compatibility guarantee.
     exports org.tallystick.internal.attachment to
             org.tallystick.testkit;
     exports org.tallystick.internal.brake to // and, at run time, to each loaded contract

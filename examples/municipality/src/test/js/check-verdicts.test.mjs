@@ -22,7 +22,7 @@ const FORMS = ['PAPER', 'WALLET'];
 const NAMES = KNOWLEDGE.kinds[0].fields.map(({ name }) => name);
 const CHALLENGE = { audience: 'landlord', nonce: 'first' };
 
-/** Where the holder's point stands in the paper form. */
+/** The offset of the certificate holder's public key in the paper format. */
 const HOLDER_OFFSET = 19;
 
 test('every case that the Java library has recorded gets the same verdict', async () => {

@@ -1,8 +1,8 @@
-/** Proof of existence: a notary, and checkpoints that witnesses outside the ledger have fixed in time. */
+/** Proof of existence: a notary, and checkpoints time-stamped by external witnesses. */
 module org.tallystick.anchor {
     requires transitive org.tallystick.contracts;
     requires transitive org.tallystick.core;
-    requires static jdk.httpserver; // only for the made-up authority
+    requires static jdk.httpserver; // only for the fake time-stamp authority
     requires org.bouncycastle.pkix;
     requires org.bouncycastle.provider;
     requires org.bouncycastle.util;

@@ -9,7 +9,7 @@ import { CODE, UUID, electionBytes, question } from './made-up-election.mjs';
 /** @import { TestContext } from 'node:test' */
 
 /**
- * @typedef {object} MadeUpRelay
+ * @typedef {object} FakeRelay
  * @property {number} [height]
  * @property {string[]} [recoveries] over which its proofs lead
  * @property {(table: string, key: any) => unknown} [row]
@@ -26,7 +26,7 @@ const refusing = (/** @type {string} */ reason) => ({ row: () => ({}), answer: (
 
 /**
  * @param {TestContext} t
- * @param {MadeUpRelay[]} madeUp each has its place as its URL
+ * @param {FakeRelay[]} madeUp each has its place as its URL
  */
 function relaysOf(t, ...madeUp) {
   /** @type {string[]} */
@@ -87,7 +87,7 @@ test('an old proof hides neither an election nor a vote', async (t) => {
 test('a typed code finds its poll, although one relay hides it and lists nonsense', async (t) => {
   const { credential } = await deriveCredential(UUID, CODE);
   const hiding = { height: 4, answer: () => ({ polls: ['../x', 7, `${UUID}2`] }) };
-  /** @type {MadeUpRelay} */
+  /** @type {FakeRelay} */
   const honest = {
     answer: () => ({ polls: [UUID] }),
     row: (table, key) => (table === 'heads' || key.credential === credential ? {} : null),
@@ -146,7 +146,7 @@ test('a ballot goes on, in the same bytes, past a silent relay, one that drops i
 });
 
 test('a refusal is passed on only if all relays that answer agree; no word is taken for success', async (t) => {
-  const cast = (/** @type {MadeUpRelay[]} */ ...madeUp) => relaysOf(t, ...madeUp).relays.cast(UUID, BALLOT);
+  const cast = (/** @type {FakeRelay[]} */ ...madeUp) => relaysOf(t, ...madeUp).relays.cast(UUID, BALLOT);
   await assert.rejects(cast(refusing('CLOSED'), { answer: never }, refusing('CLOSED')), { reason: 'CLOSED' });
   await assert.rejects(cast(refusing('CLOSED'), refusing('BUSY')), { reason: 'UNCONFIRMED' });
   await assert.rejects(cast(refusing('ALREADY_USED')), { reason: 'UNCONFIRMED' });

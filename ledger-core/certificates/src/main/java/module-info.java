@@ -1,4 +1,4 @@
-/** Issues, presents and checks certificates, as a printed code and as SD-JWT VC. */
+/** Issues, presents and verifies certificates (verifiable credentials), as printed QR codes and as SD-JWT VC. */
 module org.tallystick.certificates {
     requires transitive org.tallystick.contracts;
     requires transitive org.tallystick.core;

@@ -1,4 +1,4 @@
-/** Contracts for reuse that are not built into every ledger. */
+/** Reusable smart contracts that are not built into every ledger. */
 @SuppressWarnings("module") // only tests bring the test kit
 module org.tallystick.contracts {
     requires transitive org.tallystick.core;

@@ -1,4 +1,4 @@
-/** A node from one list of settings, a cluster of them for tests, and the program {@code tallystick}. */
+/** Settings-based node configuration, a local test cluster, and the {@code tallystick} CLI. */
 @SuppressWarnings("requires-automatic") // PostgreSQL's driver has no descriptor
 module org.tallystick.node {
     requires transitive org.tallystick.core;
@@ -13,7 +13,7 @@ module org.tallystick.node {
     requires java.logging;
     requires org.slf4j;
 
-    // Only the program needs these.
+    // Required only by the CLI.
     requires static info.picocli;
     requires static java.naming;
     requires static org.postgresql.jdbc;

@@ -1,4 +1,4 @@
-/** Signers whose keys stay in a PKCS #11 device or in Vault's transit engine. */
+/** Signers backed by a PKCS #11 hardware security module (HSM) or Vault's transit engine. */
 @SuppressWarnings("requires-automatic") // JNA has no descriptor
 module org.tallystick.signers {
     requires transitive org.tallystick.core;

@@ -1,4 +1,4 @@
-/** A node as a bean of Spring Boot. */
+/** Spring Boot starter for an embedded blockchain node. */
 @SuppressWarnings("requires-automatic") // Spring has no descriptors
 module org.tallystick.spring {
     requires transitive org.tallystick.node;
@@ -10,7 +10,7 @@ module org.tallystick.spring {
     requires spring.context;
     requires spring.core;
 
-    // Each of these is used only if the application brings it.
+    // Optional: each is used only if the application provides it.
     requires static flyway.core;
     requires static micrometer.core;
     requires static org.postgresql.jdbc;

@@ -1,5 +1,5 @@
 /**
- * What every application with pages needs: operations, dossiers, orders, the journal, sign-in, bank files and lists.
+ * The application kit: operations, dossiers, orders, the journal, sign-in, bank files and spreadsheet import.
  *
  * <p>An application's module must open the packages with its operations and dossiers to this one.
  */

@@ -13,7 +13,7 @@ Object.assign(navigator, {
 });
 
 /**
- * Stands in for a browser's database, which drops some keys without a word.
+ * A fake browser database that silently drops some keys.
  * @param {TestContext} context
  * @param {(key: Key) => boolean} keeps
  */

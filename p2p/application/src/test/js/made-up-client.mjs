@@ -1,4 +1,4 @@
-// A client with a real key, whose operations a test answers.
+// A fake client with a real key and stubbed operations.
 import { Key, LedgerError, hashOfSteps } from '#gateway/tallystick.js';
 
 /** @import { Client, Step } from '#gateway/tallystick.js' */

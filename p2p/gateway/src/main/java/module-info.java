@@ -1,4 +1,4 @@
-/** The HTTP gateway of a node, with its page, its metrics and the JavaScript client. */
+/** A node's HTTP gateway, with the block explorer, metrics and the JavaScript client. */
 module org.tallystick.gateway {
     requires transitive org.tallystick.core;
     requires io.netty.buffer;

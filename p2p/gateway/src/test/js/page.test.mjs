@@ -63,7 +63,7 @@ test('index.html names each module, so that the browser asks for all at once', (
 test('the gateway serves each module', () => {
   const java = new URL('../../main/java/', import.meta.url);
   const files = readdirSync(java, { recursive: true, encoding: 'utf8' });
-  const list = files.find((file) => file.endsWith('/PageFiles.java'));
+  const list = files.find((file) => file.endsWith('/StaticFiles.java'));
   assert.ok(list);
   const source = readFileSync(new URL(list, java), 'utf8');
   const unlisted = MODULES.filter((file) => !source.includes(`"/${file}"`));

@@ -1,4 +1,4 @@
-// The words, units, names and figures of the page, in Dutch.
+// Tests the block explorer's Dutch labels, units, names and numbers.
 import assert from 'node:assert/strict';
 import test from 'node:test';
 

@@ -1,4 +1,4 @@
-/** Writes the tables and events of a ledger into PostgreSQL or H2. */
+/** SQL projection: a read model of a ledger's contract tables and events in PostgreSQL or H2. */
 @SuppressWarnings("requires-automatic") // H2 has no descriptor
 module org.tallystick.projection {
     requires transitive org.tallystick.core;

@@ -28,15 +28,15 @@ import picocli.CommandLine.TypeConversionException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /**
- * The program behind {@code benchmarks/bench.sh}: the root of the tree of all measurements.
+ * The root command of the benchmark CLI, {@code benchmarks/bench.sh}.
  *
- * <p>A new measurement is a picocli command that returns an {@link ExitStatus}. It is listed here or in one of the groups,
- * and {@code bench.sh} gives it the flags of its JVM.
+ * <p>To add a benchmark, write a picocli command that returns an {@link ExitStatus} and register it here or in a command group.
+ * {@code bench.sh} sets its JVM flags.
  */
 @Command(
         name = "bench.sh",
         synopsisSubcommandLabel = "COMMAND",
-        description = "Measures Tallystick, and checks that it holds under load, faults and attacks.",
+        description = "Benchmarks Tallystick, and tests it under load, faults and attacks.",
         subcommands = {
             ClusterCommand.class,
             ColdCommand.class,
@@ -57,7 +57,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
         exitCodeList = {
             "0:all checks passed",
             "1:a check failed",
-            "2:the command line is wrong",
+            "2:invalid arguments",
             "3:the measurement could not be run"
         },
         footerHeading = "%nExamples:%n",
@@ -68,8 +68,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
             "  sh benchmarks/bench.sh soak hostile --help",
             "",
             "The variable BENCH_JVM replaces the flags with which the script starts Java.",
-            "The nodes of a cluster then get no compiler settings.",
-            "Measured figures are in ledger-core/docs/reference/performance.md."
+            "Cluster nodes then run without JIT tuning.",
+            "Results are in ledger-core/docs/reference/performance.md."
         })
 public final class Bench {
     @Option(
@@ -101,31 +101,32 @@ public final class Bench {
         CommandLine tree = new CommandLine(new Bench())
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .registerConverter(Duration.class, Bench::duration)
-                .setParameterExceptionHandler((mistake, arguments) -> reportMistake(mistake))
+                .setParameterExceptionHandler((usageError, arguments) -> reportUsageError(usageError))
                 .setExecutionExceptionHandler(Bench::reportFailure);
-        // These two hand the options that they do not know to JMH.
+        // These two commands pass unknown options to JMH.
         tree.getSubcommands().get("jmh").setUnmatchedOptionsArePositionalParams(true);
         tree.getSubcommands().get("compare").setUnmatchedOptionsArePositionalParams(true);
         return tree;
     }
 
     private static PrintWriter writer(PrintStream stream) {
-        return new PrintWriter(stream, true, StandardCharsets.UTF_8); // in this form it learns of the stream's errors
+        // this constructor propagates the stream's error state
+        return new PrintWriter(stream, true, StandardCharsets.UTF_8);
     }
 
     private static Duration duration(String text) {
         try {
-            return Duration.ofNanos(Spans.parse(text));
+            return Duration.ofNanos(DurationParser.parse(text));
         } catch (IllegalArgumentException e) {
             throw new TypeConversionException(e.getMessage());
         }
     }
 
-    private static int reportMistake(ParameterException mistake) {
-        CommandLine command = mistake.getCommandLine();
+    private static int reportUsageError(ParameterException usageError) {
+        CommandLine command = usageError.getCommandLine();
         PrintWriter err = command.getErr();
-        err.println(mistake.getMessage());
-        UnmatchedArgumentException.printSuggestions(mistake, err);
+        err.println(usageError.getMessage());
+        UnmatchedArgumentException.printSuggestions(usageError, err);
         if (command.getSubcommands().isEmpty()) {
             err.println("For all options: " + command.getCommandSpec().qualifiedName() + " --help");
         } else {
@@ -138,7 +139,7 @@ public final class Bench {
         // The lab reads faults, networks and scenarios with the simulator's parsers, which reject with this exception.
         boolean inLab = command.getParent().getCommand() instanceof Lab;
         if (inLab && failure instanceof IllegalArgumentException) {
-            return reportMistake(new ParameterException(command, failure.getMessage(), failure));
+            return reportUsageError(new ParameterException(command, failure.getMessage(), failure));
         }
         failure.printStackTrace(command.getErr());
         command.getErr().flush();

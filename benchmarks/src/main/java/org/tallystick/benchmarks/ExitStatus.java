@@ -8,7 +8,7 @@ public final class ExitStatus {
     /** The measurement ran, and a check failed. */
     public static final int FAILED = 1;
 
-    /** The command line is wrong. */
+    /** The arguments are invalid. */
     public static final int USAGE = 2;
 
     /** The measurement could not be started or finished. */

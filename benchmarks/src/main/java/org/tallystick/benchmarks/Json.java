@@ -20,7 +20,7 @@ public final class Json {
         return MAPPER.writeValueAsString(value) + "\n";
     }
 
-    /** Replaces a file in one step, so that no reader finds half of it. */
+    /** Replaces a file atomically. */
     public static void write(Path file, Map<String, ?> content) throws IOException {
         Path parent = file.toAbsolutePath().getParent();
         Files.createDirectories(parent);

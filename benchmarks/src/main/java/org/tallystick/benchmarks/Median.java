@@ -2,11 +2,11 @@ package org.tallystick.benchmarks;
 
 import java.util.Arrays;
 
-/** The figure that stands for several runs. */
+/** Computes the median of several runs. */
 public final class Median {
     private Median() {}
 
-    /** The middle one of at least one value, or the mean of the two in the middle. */
+    /** Returns the median of one or more values. */
     public static double of(double... values) {
         double[] sorted = values.clone();
         Arrays.sort(sorted);

@@ -6,8 +6,8 @@ import java.util.Locale;
 public final class Output {
     private Output() {}
 
-    /** Prints one line. Numbers have the same form in every locale. */
-    public static void say(String format, Object... values) {
+    /** Prints one line, with locale-independent number formatting. */
+    public static void printLine(String format, Object... values) {
         System.out.printf(Locale.ROOT, format + "%n", values);
     }
 }

@@ -2,28 +2,28 @@ package org.tallystick.benchmarks;
 
 import java.math.BigDecimal;
 
-/** Lengths of time as people write them. */
-public final class Spans {
-    private Spans() {}
+/** Parses human-readable durations. */
+public final class DurationParser {
+    private DurationParser() {}
 
     /**
-     * Reads a whole number.
+     * Parses an integer.
      *
-     * @param what it is part of, for the complaint
-     * @throws IllegalArgumentException if it is none
+     * @param what the enclosing argument, for the error message
+     * @throws IllegalArgumentException if the text is not an integer
      */
-    public static int wholeNumber(String what, String text) {
+    public static int parseInteger(String what, String text) {
         try {
             return Integer.parseInt(text);
         } catch (NumberFormatException e) {
-            throw new IllegalArgumentException("\"" + what + "\": " + text + " is no whole number", e);
+            throw new IllegalArgumentException("\"" + what + "\": " + text + " is not an integer", e);
         }
     }
 
     /**
-     * Reads {@code 250ms}, {@code 60s}, {@code 2m} or {@code 1.5h} as nanoseconds.
+     * Parses {@code 250ms}, {@code 60s}, {@code 2m} or {@code 1.5h} into nanoseconds.
      *
-     * @throws IllegalArgumentException if it is none
+     * @throws IllegalArgumentException if the text is not a duration
      */
     public static long parse(String text) {
         int digits = 0;
@@ -39,14 +39,14 @@ public final class Spans {
             default -> 0;
         };
         if (digits == 0 || unit == 0) {
-            throw new IllegalArgumentException("\"" + text + "\" is no length of time; write 250ms, 60s, 2m or 1.5h");
+            throw new IllegalArgumentException("\"" + text + "\" is not a duration; write 250ms, 60s, 2m or 1.5h");
         }
         try {
             return new BigDecimal(text.substring(0, digits))
                     .multiply(BigDecimal.valueOf(unit))
                     .longValueExact();
         } catch (ArithmeticException | NumberFormatException e) {
-            throw new IllegalArgumentException("\"" + text + "\" is no length of time", e);
+            throw new IllegalArgumentException("\"" + text + "\" is not a duration", e);
         }
     }
 }

@@ -24,8 +24,8 @@ import org.tallystick.p2p.wire.Wire;
 import org.tallystick.spi.transport.Topic;
 
 /**
- * What it costs to see that an item is there already, when the cache is full: announcements of 1,024 ids at once, ids a
- * second on one thread. The limit is looking them up in a set.
+ * Measures gossip deduplication with a full cache, in ids per second on one thread, for announcements of 1,024 ids. The
+ * baseline is a set lookup.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.Throughput)
@@ -43,7 +43,7 @@ public class GossipBenchmark {
     private final List<ByteBuf> announcements = new ArrayList<>();
     private int next;
 
-    /** Fills the cache and makes announcements of what is in it. */
+    /** Fills the cache and builds announcements of its ids. */
     @Setup
     public void prepare() {
         Random random = new Random(2);
@@ -51,7 +51,7 @@ public class GossipBenchmark {
             byte[] id = new byte[Hash.SIZE];
             random.nextBytes(id);
             ids.add(Hash.of(id));
-            cache.note(ids.get(i));
+            cache.findOrAdd(ids.get(i));
             set.add(ids.get(i));
         }
         for (int from = 0; from < ITEMS; from += Frames.MAX_IDS) {
@@ -76,7 +76,7 @@ public class GossipBenchmark {
         return next;
     }
 
-    /** Looks up ids that are at hand. */
+    /** Baseline: looks up already decoded ids. */
     @Benchmark
     @OperationsPerInvocation(1024)
     public int rawSet() {
@@ -88,7 +88,7 @@ public class GossipBenchmark {
         return known;
     }
 
-    /** Reads an announcement and notes who has what. */
+    /** Decodes an announcement and records the peer's inventory. */
     @Benchmark
     @OperationsPerInvocation(1024)
     public int knownAnnouncement() throws ProtocolViolation {
@@ -105,7 +105,7 @@ public class GossipBenchmark {
         return known;
     }
 
-    /** Notes an id that is new, so that the oldest makes way. */
+    /** Inserts a new id, evicting the oldest. */
     @Benchmark
     public long newItem() {
         next++;
@@ -113,6 +113,6 @@ public class GossipBenchmark {
         for (int i = 0; i < 4; i++) {
             id[i] = (byte) (next >>> (8 * i));
         }
-        return cache.note(Hash.of(id));
+        return cache.findOrAdd(Hash.of(id));
     }
 }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs {@code .mvn/launch.sh} in a made-up checkout, with a script in the place of Maven. */
+/** Runs {@code .mvn/launch.sh} in a fake checkout, with a script in the place of Maven. */
 @Timeout(120)
 class LauncherIT {
     private static final String WORKING_MAVEN = """
@@ -92,7 +92,7 @@ class LauncherIT {
         assertThat(builds()).hasSize(2);
     }
 
-    /** The made-up town has no classes, so a Java that has started says that it finds none. */
+    /** The fake town has no classes, so a Java that has started says that it finds none. */
     @ParameterizedTest
     @ValueSource(strings = {"", "-XX:+UseG1GC", "-Xlog:gc"})
     void theTownStartsWithTheOptionsOfItsEnvironmentAndKeepsStandardOutputClean(String options) throws Exception {
@@ -108,7 +108,7 @@ class LauncherIT {
         assertThat(launch.err()).contains("heap size");
     }
 
-    /** The made-up Maven names a collector, as the real one does in {@code .mvn/jvm.config}. */
+    /** The fake Maven names a collector, as the real one does in {@code .mvn/jvm.config}. */
     @ParameterizedTest
     @ValueSource(strings = {"JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"})
     void aCollectorInTheEnvironmentStopsNeitherMavenNorAMeasurement(String variable) throws Exception {
@@ -136,7 +136,7 @@ class LauncherIT {
         assertThat(launch.err()).contains("Using Parallel");
     }
 
-    /** Copies a script, a file that it needs and the launcher into the made-up checkout. */
+    /** Copies a script, a file that it needs and the launcher into the fake checkout. */
     private ProcessBuilder script(String name, String needed) throws IOException {
         for (String file : List.of(".mvn/launch.sh", name, needed)) {
             Files.createDirectories(root.resolve(file).getParent());

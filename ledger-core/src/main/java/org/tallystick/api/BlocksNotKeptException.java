@@ -2,20 +2,20 @@ package org.tallystick.api;
 
 import org.tallystick.model.LedgerException;
 
-/** Thrown when a subscription begins with a block that this node has pruned, or skipped with a snapshot. */
-public final class BlocksNotKeptException extends LedgerException {
+/** Thrown when a subscription starts at a block that this node has pruned, or skipped during snapshot sync. */
+public final class BlocksPrunedException extends LedgerException {
     private static final long serialVersionUID = 1L;
 
-    private final long firstKept;
+    private final long firstRetained;
 
-    /** For a block below the first that is kept. */
-    public BlocksNotKeptException(long height, long firstKept) {
-        super("block " + height + " is not kept here; subscribe from " + firstKept + " on, or ask a node that has it");
-        this.firstKept = firstKept;
+    /** Creates the exception for a block below the first retained block. */
+    public BlocksPrunedException(long height, long firstRetained) {
+        super("block " + height + " is not retained on this node; subscribe from " + firstRetained + " on, or use a node that has it");
+        this.firstRetained = firstRetained;
     }
 
-    /** The lowest height from which a subscription can begin now; perhaps that of the next block. */
-    public long firstKept() {
-        return firstKept;
+    /** Returns the lowest height at which a subscription can currently start, which may be that of the next block. */
+    public long firstRetained() {
+        return firstRetained;
     }
 }

@@ -17,18 +17,18 @@ import org.tallystick.model.Outcome;
 import org.tallystick.model.Receipt;
 
 /**
- * What became of a call that was made with a record: its answer, its events and its receipt. Immutable.
+ * The outcome of a typed call: its return value, events and receipt. Immutable.
  *
- * @param <R> the type of the contract's answer
+ * @param <R> the call's return type
  */
 public final class CallResult<R> {
     private final SubmitResult submitted;
     private final Call<?> call;
     private final ContractCodec codec;
-    private final AnswerReader<R> answerReader;
+    private final ResultDecoder<R> resultDecoder;
     private final LedgerState state;
 
-    private interface AnswerReader<R> {
+    private interface ResultDecoder<R> {
         R read(ContractCodec codec, Bytes result) throws MalformedException;
     }
 
@@ -40,11 +40,11 @@ public final class CallResult<R> {
      * @throws IllegalArgumentException when the ledger lists no contract with the call
      */
     public CallResult(SubmitResult submitted, Call<R> call, LedgerState state) {
-        this(submitted, call, state, (codec, result) -> codec.answer(call, result));
+        this(submitted, call, state, (codec, result) -> codec.decodeResult(call, result));
     }
 
-    private CallResult(SubmitResult submitted, Call<?> call, LedgerState state, AnswerReader<R> answerReader) {
-        this.answerReader = answerReader;
+    private CallResult(SubmitResult submitted, Call<?> call, LedgerState state, ResultDecoder<R> resultDecoder) {
+        this.resultDecoder = resultDecoder;
         this.submitted = Objects.requireNonNull(submitted, "submitted");
         this.call = call;
         this.codec = state.codec(call.getClass());
@@ -57,28 +57,28 @@ public final class CallResult<R> {
      * @param calls what its batch carried, in order
      * @param state of the ledger to which it was submitted
      */
-    public static CallResult<BatchContract.Answers> ofAll(
+    public static CallResult<BatchContract.Results> ofAll(
             SubmitResult submitted, List<? extends Call<?>> calls, LedgerState state) {
         List<Call<?>> all = List.copyOf(calls);
         return new CallResult<>(
                 submitted,
                 BatchContract.Batch.of(all, state::codec),
                 state,
-                (codec, result) -> new BatchContract.Answers(all, state::codec, result));
+                (codec, result) -> new BatchContract.Results(all, state::codec, result));
     }
 
-    /** Whether the call is final, and with which receipt. */
+    /** Returns the submission result, with the receipt if the call is final. */
     public SubmitResult submitted() {
         return submitted;
     }
 
-    /** The call; for several calls their {@link BatchContract.Batch}. */
+    /** Returns the call, or the {@link BatchContract.Batch} for several calls. */
     public Call<?> call() {
         return call;
     }
 
     /**
-     * The contract's answer.
+     * Returns the contract's return value.
      *
      * @throws RevertedException when the transaction is final, but the contract reverted or failed
      * @throws SubmitException when it is not known to be final; {@link SubmitException#result()} says what is known
@@ -89,31 +89,34 @@ public final class CallResult<R> {
                     && ended.receipt().outcome() instanceof Outcome.Reverted reverted) {
                 throw RevertedException.of(reverted, codec, state);
             }
-            return answerReader.read(codec, submitted.resultOrThrow());
+            return resultDecoder.read(codec, submitted.resultOrThrow());
         } catch (MalformedException e) {
-            throw new LedgerException("the answer to " + call + " cannot be read: " + e.getMessage(), e);
+            throw new LedgerException("the result of " + call + " cannot be read: " + e.getMessage(), e);
         }
     }
 
-    /** The receipt, also when the contract reverted; throws as {@link SubmitResult#receiptOrThrow}. */
+    /** Returns the receipt, even if the contract reverted; throws as {@link SubmitResult#receiptOrThrow} does. */
     public Receipt receiptOrThrow() {
         return submitted.receiptOrThrow();
     }
 
-    /** The events of the call whose records this application has, in order; throws as {@link SubmitResult#receiptOrThrow}. */
+    /**
+     * Returns, in order, the emitted events for which this application has record classes; throws as
+     * {@link SubmitResult#receiptOrThrow} does.
+     */
     public List<Event> events() {
         List<Event> events = new ArrayList<>();
         for (ContractEvent event : receiptOrThrow().events()) {
-            knowing(event.contract(), event.name(), codec, state).ifPresent(known -> events.add(read(known, event)));
+            findCodec(event.contract(), event.name(), codec, state).ifPresent(known -> events.add(read(known, event)));
         }
         return events;
     }
 
-    /** The codec that knows an event or a reason; the caller's own is preferred. */
-    static Optional<ContractCodec> knowing(ContractId contract, String name, ContractCodec own, LedgerState state) {
-        return own.id().equals(contract) && own.knows(name)
+    /** Finds the codec that defines an event or reason, preferring the caller's codec. */
+    static Optional<ContractCodec> findCodec(ContractId contract, String name, ContractCodec own, LedgerState state) {
+        return own.id().equals(contract) && own.defines(name)
                 ? Optional.of(own)
-                : state.codec(contract).filter(other -> other.knows(name));
+                : state.codec(contract).filter(other -> other.defines(name));
     }
 
     static Event read(ContractCodec codec, ContractEvent event) {

@@ -9,7 +9,7 @@ import org.tallystick.model.ContractEvent;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Receipt;
 
-/** Takes the events of one type out of blocks. */
+/** Block listener that extracts the events of one type. */
 record EventFilter<E extends Event>(
         LedgerState state, ContractId contract, Class<E> type, Position from, Consumer<FinalEvent<E>> listener)
         implements BlockListener {
@@ -23,7 +23,7 @@ record EventFilter<E extends Event>(
                         && event.name().equals(type.getSimpleName())
                         && !at.isBefore(from)) {
                     ContractCodec codec =
-                            state.codec(type); // asked each time, as a release may have defined the name since
+                            state.codec(type); // looked up each time, as a release may have added the name
                     listener.accept(new FinalEvent<>(type.cast(CallResult.read(codec, event)), at, receipt));
                 }
             }

@@ -13,7 +13,7 @@ import org.tallystick.model.Receipt;
  * @param block header and transactions
  * @param hash the block's hash
  * @param receipts one for each transaction, in order
- * @param certificate what the engine holds as proof of finality; empty for the genesis block, and for a block whose
+ * @param certificate the engine's proof of finality; empty for the genesis block, and for a block whose
  *     finality is proven by a descendant's
  */
 public record FinalBlock(Block block, Hash hash, List<Receipt> receipts, Bytes certificate) {

@@ -9,14 +9,14 @@ import org.tallystick.model.Receipt;
 /**
  * An event in a final block.
  *
- * @param event what the contract announced
- * @param at where it stands
- * @param receipt of the transaction that caused it
+ * @param event the emitted event
+ * @param at its position in the chain
+ * @param receipt the receipt of the emitting transaction
  */
 public record FinalEvent<E extends Event>(E event, Position at, Receipt receipt) {
     /**
-     * A place between events, from which a subscription goes on. Store all three parts: after a restore or a recovery the
-     * ledger can have another block at the same height, and only the hash shows that.
+     * A cursor from which a subscription resumes. Persist all three components: after a restore or a recovery, the ledger can
+     * have a different block at the same height, which only the hash reveals.
      *
      * @param height of the block, from 0
      * @param index of the event among all of the block, from 0; {@link #END_OF_BLOCK} after the last one
@@ -29,7 +29,7 @@ public record FinalEvent<E extends Event>(E event, Position at, Receipt receipt)
         /** The index after all events of a block. */
         public static final int END_OF_BLOCK = Integer.MAX_VALUE;
 
-        /** Rejects negative numbers, and a place inside or after a block without its hash. */
+        /** Rejects negative numbers, and a position inside or after a block without its hash. */
         public Position {
             Objects.requireNonNull(block, "block");
             if (height < 0 || index < 0) {
@@ -42,27 +42,27 @@ public record FinalEvent<E extends Event>(E event, Position at, Receipt receipt)
             }
         }
 
-        /** Before the block at a height, whichever that is: for a first subscription, not for one that resumes. */
+        /** Returns the position before any block at this height. Use it for a new subscription, not to resume one. */
         public static Position startOf(long height) {
             return new Position(height, 0, Optional.empty());
         }
 
-        /** After a whole block. */
+        /** Returns the position after all events of a block. */
         public static Position after(long height, Hash block) {
             return new Position(height, END_OF_BLOCK, Optional.of(block));
         }
 
-        /** After the event that stands here. */
+        /** Returns the position after this event. */
         public Position next() {
             return index == END_OF_BLOCK ? this : new Position(height, index + 1, block);
         }
 
-        /** The height of the first block that can have events from here on. */
+        /** Returns the height of the first block that can contain events at or after this position. */
         public long nextHeight() {
             return index == END_OF_BLOCK ? height + 1 : height;
         }
 
-        /** Whether this place comes before another one of the same chain. */
+        /** Returns whether this position precedes another on the same chain. */
         public boolean isBefore(Position other) {
             return height < other.height || (height == other.height && index < other.index);
         }

@@ -19,17 +19,17 @@ public final class GenesisFile {
     private GenesisFile() {}
 
     /**
-     * Reads a genesis file. Blocks on the disk.
+     * Reads a genesis file. Blocks on disk I/O.
      *
-     * @throws LedgerException when there is no such file, it cannot be read, or it is no genesis; the message names the
-     *     file, and for a mistake in it line, column, what was found and what would be right
+     * @throws LedgerException if the file is missing, unreadable or invalid; the message names the file and, for invalid
+     *     content, the line, column, and actual and expected values
      */
     public static Genesis load(Path file) {
         try (InputStream in = DurableFile.openFileOrPipe(file)) {
             return GenesisJson.parse(in.readNBytes(GenesisJson.MAX_BYTES + 1));
         } catch (NoSuchFileException e) {
             throw new LedgerException(
-                    "there is no genesis file " + file + "; get it from the founders of the ledger", e);
+                    "there is no genesis file " + file + "; get it from the ledger's founding members", e);
         } catch (IOException e) {
             throw new LedgerException("the genesis file " + file + " cannot be read: " + e, e);
         } catch (MalformedException e) {
@@ -38,8 +38,7 @@ public final class GenesisFile {
     }
 
     /**
-     * Writes a genesis file; never overwrites another one. Either the whole file is there afterwards and on the disk, or none.
-     * Blocks on the disk.
+     * Writes a genesis file atomically and durably. Never overwrites a different genesis. Blocks on disk I/O.
      *
      * @throws LedgerException when the file has another genesis, or cannot be written
      */

@@ -10,12 +10,12 @@ import org.tallystick.model.PublicKey;
 import org.tallystick.model.SafeText;
 import org.tallystick.proof.RecoveryNotice;
 
-/** The state of a node. */
+/** The health status of a node. */
 public sealed interface Health {
     /** The node is being opened. */
     record Starting() implements Health {}
 
-    /** The node downloads blocks that its peers have already. */
+    /** The node is syncing blocks from its peers. */
     record CatchingUp(long height, long target) implements Health {}
 
     /**
@@ -28,10 +28,10 @@ public sealed interface Health {
     record SnapshotSync(long height, int percent, long bytes) implements Health {}
 
     /**
-     * The node is synchronized, and enough validators take part to make a call final.
+     * The node is synchronized, and a quorum of validators is participating.
      *
-     * @param role of the node in consensus
-     * @param warnings what needs an operator's attention although the ledger works
+     * @param role the node's consensus role
+     * @param warnings non-fatal problems that need an operator's attention
      */
     record Running(Role role, List<Warning> warnings) implements Health {
         /** Copies the list. */
@@ -69,26 +69,27 @@ public sealed interface Health {
         @Override
         public String suggestion() {
             return "Validators are offline: " + String.join(", ", names)
-                    + ". Start or reconnect them; the health of one that runs says what it needs.";
+                    + ". Start or reconnect them; if one is running, check its health status.";
         }
     }
 
     /**
-     * A warning that has only a text: about a recovery that the node does not follow, calls that it has recently rejected for
-     * lack of room, its validator's suspension or conviction, a subscription, or {@linkplain LedgerService#warnings() a service} such as the gateway.
+     * A text-only warning. It concerns a recovery that the node does not follow, calls recently rejected for lack of capacity,
+     * its validator's suspension or conviction, a subscription, or {@linkplain LedgerService#warnings() a service} such as the
+     * gateway.
      */
     record Notice(String suggestion) implements Warning {}
 
     /**
-     * A version of a contract or of the protocol that the governors have released and this node will not run. The node stops
-     * executing blocks when the version comes into force, and goes on answering reads.
+     * A released contract or protocol version that this node will not run. When the version takes effect, the node stops
+     * executing blocks but continues to serve reads.
      *
-     * @param name the contract's id, or {@link Release#PROTOCOL}
-     * @param version its number
-     * @param height of the first block that needs it, at the earliest
-     * @param timeLeft until then, roughly, at the recent pace of blocks; empty while none come
-     * @param code the hash of its code; empty for the protocol and a built-in contract
-     * @param problem why the code cannot be loaded here; empty if it was not tried
+     * @param name the contract id, or {@link Release#PROTOCOL}
+     * @param version the version number
+     * @param height the earliest block that needs it
+     * @param timeLeft the estimated time until then, at the recent block rate; empty while no blocks are produced
+     * @param code the code hash; empty for the protocol and built-in contracts
+     * @param problem why the code cannot be loaded on this node; empty if loading was not attempted
      */
     record MissingVersion(
             String name,
@@ -110,7 +111,7 @@ public sealed interface Health {
                     .orElse("");
             return "Version " + version + " of " + name + " is needed "
                     + (height == 0 ? "as soon as a quorum has announced it" : "from block " + height + left)
-                    + ". Without it this node executes no further block, and only answers reads. " + remedy();
+                    + ". Without it this node stops executing blocks, and only serves reads. " + remedy();
         }
 
         private String remedy() {
@@ -119,13 +120,13 @@ public sealed interface Health {
                         + ". Review it, then accept that hash (LedgerGovernance.acceptCode); no restart is needed.";
             }
             return problem.map(why -> "Its code " + code.orElseThrow() + " cannot be loaded here: " + why
-                            + ". Tell the governors; if other nodes run it, restart this one with their Tallystick.")
-                    .orElse("Restart this node with a later Tallystick.");
+                            + ". Notify the governors; if other nodes run it, restart this node with their Tallystick version.")
+                    .orElse("Restart this node with a newer Tallystick version.");
         }
     }
 
     /**
-     * A difference of more than 5 s between the host's clock and the ledger's time.
+     * Clock skew of more than 5 s between the host's clock and ledger time.
      *
      * @param ahead how far the host's clock is ahead, to the nearest 10 s; negative when it is behind
      */
@@ -146,7 +147,7 @@ public sealed interface Health {
     enum Role {
         /** Votes on blocks. */
         VALIDATOR,
-        /** Follows the chain, answers queries, and forwards calls to the validators. */
+        /** Follows the chain, serves queries, and forwards calls to the validators. */
         OBSERVER
     }
 
@@ -154,8 +155,8 @@ public sealed interface Health {
     record Stalled(StallReport report) implements Health {}
 
     /**
-     * The node has stopped for good and disconnected; the application decides what to do. Nothing acknowledged is lost. A
-     * failing disk is no such failure: see {@link StallReport.StorageUnavailable}.
+     * The node has stopped permanently and disconnected; the application decides how to react. No acknowledged data is lost. A
+     * failing disk is reported as {@link StallReport.StorageUnavailable} instead.
      */
     record Failed(Failure failure) implements Health {}
 
@@ -186,7 +187,7 @@ public sealed interface Health {
                                 || failed.failure() instanceof Failure.StorageFailed));
     }
 
-    /** Whether the node runs or can resume by itself. */
+    /** Returns whether the node is running or can resume automatically. */
     default boolean isLive() {
         return !(this instanceof Failed || this instanceof Closed);
     }
@@ -199,12 +200,12 @@ public sealed interface Health {
         return cause.getClass().getSimpleName();
     }
 
-    /** This state in English sentences, with what to do. */
+    /** Returns an English description of this state, with the remedy. */
     default String describe() {
-        return SafeText.line(sentences());
+        return SafeText.line(buildDescription());
     }
 
-    private String sentences() {
+    private String buildDescription() {
         if (this instanceof Running running) {
             return ("Calls become final. " + String.join(" ", running.suggestions())).strip();
         } else if (this instanceof Stalled stalled) {
@@ -212,11 +213,11 @@ public sealed interface Health {
         } else if (this instanceof Failed failed) {
             return failed.failure().suggestion();
         } else if (this instanceof CatchingUp behind) {
-            return "The node catches up: it has block " + behind.height() + " of " + behind.target() + ".";
+            return "The node is catching up: block " + behind.height() + " of " + behind.target() + ".";
         } else if (this instanceof SnapshotSync sync) {
-            return "The node downloads the state: " + sync.percent() + " % so far.";
+            return "The node is downloading a snapshot: " + sync.percent() + " % so far.";
         }
-        return this instanceof Closed ? "The node is closed." : "The node starts.";
+        return this instanceof Closed ? "The node is closed." : "The node is starting.";
     }
 
     /** Why a node makes no progress. */
@@ -225,12 +226,12 @@ public sealed interface Health {
         String suggestion();
 
         /**
-         * Too few validators take part to make a block final.
+         * Too few validators are participating to finalise a block.
          *
-         * @param present how many take part
-         * @param needed how many must
-         * @param missing names of those that cannot be reached, are frozen or have failed; when there are none, of those
-         *     whose voting is suspended
+         * @param present the number participating
+         * @param needed the number required
+         * @param missing names of unreachable, frozen or failed validators; if there are none, of validators whose voting is
+         *     suspended
          */
         record NoQuorum(int present, int needed, List<String> missing) implements StallReport {
             @Override
@@ -261,8 +262,8 @@ public sealed interface Health {
         }
 
         /**
-         * The next block needs a version that this node does not run. The node answers reads. If the version only
-         * {@linkplain MissingVersion#awaitsConsent awaits consent}, the node catches up by itself once that is given.
+         * The next block needs a version that this node does not run. The node still serves reads. If the version only
+         * {@linkplain MissingVersion#awaitsConsent awaits consent}, the node catches up automatically once consent is given.
          */
         record VersionNeeded(MissingVersion missing) implements StallReport {
             @Override
@@ -275,8 +276,8 @@ public sealed interface Health {
         record RecoveryPending(RecoveryNotice recovery) implements StallReport {
             @Override
             public String suggestion() {
-                return "A peer offers the " + recovery.describe() + ". Ask the present governors for its id, since"
-                        + " former ones can sign a recovery too. If they confirm it, accept it at this node.";
+                return "A peer offers the " + recovery.describe() + ". Ask the current governors for its id, since former governors can also sign a recovery."
+ + " If they confirm it, accept it on this node.";
             }
         }
 
@@ -304,7 +305,8 @@ public sealed interface Health {
         }
 
         /**
-         * The voting key cannot sign, as when its device is away. The node answers reads, and neither votes nor follows blocks.
+         * The voting key cannot sign, for example because its HSM is unreachable. The node serves reads, but neither votes nor
+         * follows blocks.
          *
          * @param reason the last error of the key
          */
@@ -317,15 +319,15 @@ public sealed interface Health {
         }
 
         /**
-         * The heap was full. The node is reopened from its disk, after pauses of up to 10 s.
+         * The heap was exhausted. The node is reopened from disk, with a backoff of up to 10 s.
          *
          * @param reason the error, and the contract if it occurred in one
          */
         record OutOfMemory(String reason) implements StallReport {
             @Override
             public String suggestion() {
-                return "The node ran out of memory, and is being reopened: " + reason + ". If this recurs, give it a"
-                        + " larger heap, and look for a contract that allocates as much as its caller asks for.";
+                return "The node ran out of memory, and is being reopened: " + reason + ". If this recurs, give it a larger heap, and look for a contract with unbounded,"
+ + " caller-controlled allocation.";
             }
         }
 
@@ -361,16 +363,16 @@ public sealed interface Health {
         }
 
         /**
-         * Calls wait and enough validators take part, but no new block becomes final.
+         * Calls are pending and a quorum is participating, but no new block becomes final.
          *
-         * @param silent names of validators that have not voted on what is waiting, where the engine knows them
-         * @param detail state of the engine
+         * @param silent names of validators that have not voted on the pending block, if the engine knows them
+         * @param detail the engine's state
          */
         record ConsensusDelayed(List<String> silent, String detail) implements StallReport {
             @Override
             public String suggestion() {
                 return "Calls are pending, but no new block is final (" + detail + "). Check the clocks and load of the"
-                        + " validators" + (silent.isEmpty() ? "." : ", first of: " + String.join(", ", silent) + ".");
+                        + " validators" + (silent.isEmpty() ? "." : ", starting with: " + String.join(", ", silent) + ".");
             }
         }
     }
@@ -380,7 +382,7 @@ public sealed interface Health {
         /** The reason and the remedy, for operators. */
         String suggestion();
 
-        /** Executing a certified block gave another result than the one that the ledger agreed on. */
+        /** Executing a certified block produced a different result from the one that the validators agreed on. */
         record Diverged(long height, String what, Hash certified, Hash computed) implements Failure {
             @Override
             public String suggestion() {
@@ -402,7 +404,7 @@ public sealed interface Health {
         record KeyFailed(PublicKey key, String message) implements Failure {
             @Override
             public String suggestion() {
-                return "The voting key failed: " + message + ". The node goes on when the key signs again.";
+                return "The voting key failed: " + message + ". The node resumes when the key can sign again.";
             }
         }
 
@@ -410,13 +412,13 @@ public sealed interface Health {
         record StoreDamaged(String message) implements Failure {
             @Override
             public String suggestion() {
-                return "The store is damaged: " + message
+                return "The store is corrupt: " + message
                         + ". Check the disk, then restore a backup or start with an empty" + " store.";
             }
         }
 
         /**
-         * A contract ended with an Error on a transaction that the ledger has accepted, so other nodes can execute it.
+         * A contract threw an Error on a transaction that the ledger has accepted, and that other nodes can therefore execute.
          *
          * @param message names the transaction, the contract and the Error
          */
@@ -429,7 +431,10 @@ public sealed interface Health {
             }
         }
 
-        /** A version is in force that this Tallystick cannot run. The node answers reads, and needs a restart with another. */
+        /**
+         * This Tallystick version cannot run an active version. The node serves reads, and must be restarted with a library
+         * version that can.
+         */
         record VersionMissing(MissingVersion missing) implements Failure {
             @Override
             public String suggestion() {
@@ -437,11 +442,11 @@ public sealed interface Health {
             }
         }
 
-        /** A fault in the node itself. */
+        /** An internal error in the node. */
         record Internal(String message) implements Failure {
             @Override
             public String suggestion() {
-                return "The node met an internal error: " + message
+                return "The node encountered an internal error: " + message
                         + ". Restart it, and report the error with the log.";
             }
         }

@@ -6,23 +6,25 @@ import org.tallystick.contract.Call;
 import org.tallystick.contract.Query;
 
 /**
- * Makes the calls that have become due, such as at the end of a term: nothing happens on a ledger by itself.
+ * Background task that submits scheduled calls when they are due, for example at a deadline.
  *
- * <p>The contract says what is due, with a query that answers with calls, and reverts a call that is no longer due. So each takes
- * effect once, however many nodes run a keeper. A call that stays due is made again after pauses that double, up to an hour.
+ * <p>The contract provides a query that returns the due calls, and reverts a call that is no longer due. Each call therefore
+ * takes effect once, however many nodes run a keeper. A call that stays due is retried with exponential backoff of up to one
+ * hour.
  *
- * <p>{@link LedgerBuilder#keeper} serves every contract whose query is {@code Due(Instant now)}, and lends them no authority.
- * {@link Ledger#keeper} serves one query of any shape, and its account is the sender of whatever that query lists.
+ * <p>{@link LedgerBuilder#keeper} serves every contract with a {@code Due(Instant now)} query, without exposing its account's
+ * permissions. {@link Ledger#keeper} serves one query of any signature, and its account is the sender of every call that the
+ * query returns.
  */
 public interface Keeper extends AutoCloseable {
-    /** Names the query for what is due; usually its constructor, as in {@code Due::new}. */
+    /** Factory for the query that returns due calls; usually a constructor reference, such as {@code Due::new}. */
     @FunctionalInterface
-    interface Agenda {
-        /** The query for the calls that are due at a time of the ledger. */
+    interface DueQueryFactory {
+        /** Returns the query for the calls that are due at the given ledger time. */
         Query<? extends List<? extends Call<?>>> dueAt(Instant now);
     }
 
-    /** Makes no further calls; those under way are still reported. Idempotent. Closing the ledger does the same. */
+    /** Stops submitting calls; calls in flight are still reported. Idempotent. Closing the ledger also closes the keeper. */
     @Override
     void close();
 }

@@ -20,14 +20,14 @@ import org.tallystick.model.NodeId;
 import org.tallystick.model.SignedTransaction;
 
 /**
- * A node of a ledger, inside this application. All methods may be called from any thread; none blocks, except
- * {@link #close()}, after which futures fail with {@link LedgerClosedException}.
+ * A blockchain node embedded in this application. Thread-safe. Methods do not block unless documented otherwise;
+ * {@link #close()} does, and futures then fail with {@link LedgerClosedException}.
  *
- * <p>Callbacks on futures and listeners may block without delaying others, up to 1,000 at the same time; one that has not
- * returned for five seconds is named in a warning. Wait for other answers in them with a time limit, or compose futures.
+ * <p>Up to 1,000 callbacks and listeners may block concurrently without delaying others. A warning identifies any that has not
+ * returned after five seconds. Inside a callback, compose futures or wait with a timeout.
  */
 public interface Ledger extends AutoCloseable {
-    /** Starts the configuration of a node. */
+    /** Returns a builder for a node. */
     static LedgerBuilder builder() {
         return new LedgerBuilder();
     }
@@ -42,51 +42,52 @@ public interface Ledger extends AutoCloseable {
     NodeId nodeId();
 
     /**
-     * Submits a transaction. The future completes when it is in a final block on this node's disk, when it is rejected, or
-     * when this node cannot tell (see {@link SubmitResult.Indeterminate}). Submitting it again is harmless and gives the
-     * same outcome. Use {@link #relay} for a transaction that another party has delivered.
+     * Submits a transaction. The future completes when the transaction is in a final block on this node's disk, is rejected, or
+     * has an unknown outcome (see {@link SubmitResult.Indeterminate}). Idempotent: resubmitting gives the same outcome. Use
+     * {@link #relay} for transactions received from third parties.
      */
     CompletableFuture<SubmitResult> submit(SignedTransaction transaction);
 
     /**
-     * Submits a transaction that a client has delivered, and that may be forged or replayed; otherwise as {@link #submit}.
-     * Until its signatures are checked it waits in the client's queue, and takes no room of the sender that it names. A
-     * rejection puts a warning into health only if the payer is this node's organisation.
+     * Like {@link #submit}, for an untrusted transaction that may be forged or replayed. Until its signatures are verified, it
+     * waits in the client's queue and uses none of the claimed sender's capacity. A rejection raises a health warning only if
+     * the payer is this node's organisation.
      *
-     * @param client any name for the party that delivered it, such as its address. Each name gets its own turn, so a party
-     *     must not be able to choose its name; the caller limits how fast all clients together send
+     * @param client identifies the delivering party, for example by address. Clients are served round-robin, so a party must
+     *     not be able to choose its identifier. The caller must enforce the overall rate limit
      */
     CompletableFuture<SubmitResult> relay(SignedTransaction transaction, String client);
 
     /**
-     * Why this node would reject a transaction now; empty if it would take it, or has it pending. Submits nothing, but counts and
-     * warns of a lasting rejection as {@link #relay} does. Verifies the signatures and reads the store on the calling thread.
+     * Returns why this node would currently reject a transaction; empty if it is acceptable or already pending. Does not submit
+     * it, but counts and warns of a persistent rejection as {@link #relay} does. Verifies signatures and reads the store on the
+     * calling thread.
      */
     Optional<Rejection> check(SignedTransaction transaction);
 
-    /** The last final block of this node. */
+    /** Returns this node's latest final block. */
     BlockRef head();
 
-    /** The time by which this node judges what is still valid: the host's, unless that is far from the validators'. */
+    /** Returns the time used for expiry checks: the host's time, unless it is far from the validators' time. */
     Instant now();
 
-    /** The validators and parameters in force for the block after this node's head. */
+    /** Returns the validators and parameters in effect for the block after this node's head. */
     LedgerConfig config();
 
-    /** Queries a contract's state after the last final block. Fails with {@link RevertedException} when it cannot answer. */
+    /** Queries a contract's state as of the latest final block. Fails with {@link RevertedException} if the query reverts. */
     default <R> CompletableFuture<R> query(Query<R> query) {
         TypedQuery<R> typed = new TypedQuery<>(state(), query);
-        return state().query(typed.contract(), typed.request()).thenApply(typed::answer);
+        return state().query(typed.contract(), typed.request()).thenApply(typed::decodeResult);
     }
 
-    /** The final blocks and their transactions, to read or to follow. */
+    /** Returns the API for reading and subscribing to final blocks and transactions. */
     LedgerChain chain();
 
-    /** Earlier state, encoded queries, schemas, all entries, and the changes of each block. */
+    /** Returns the API for historical state, encoded queries, schemas, state scans and per-block changes. */
     LedgerState state();
 
     /**
-     * The personal data beside the ledger.
+     * Returns the API for off-chain personal data.
      *
      * @throws LedgerException when the node was opened without {@link LedgerBuilder#attachments}, or is closed
      */
@@ -94,17 +95,18 @@ public interface Ledger extends AutoCloseable {
         return service(LedgerAttachments.class)
                 .orElseThrow(
                         () -> new LedgerException(
-                                "this node is closed, or has no store for attachments; see LedgerBuilder.attachments."
-                                        + " To deposit, it must also be a holder; else send the call through a holder's node or its HTTP gateway"));
+                                "this node is closed, or has no store for attachments; see LedgerBuilder.attachments. To"
+ + " deposit, it must also be a custodian; otherwise send the call through a custodian's node"
+ + " or its HTTP gateway"));
     }
 
-    /** The first of this node's services that has a type. */
+    /** Returns this node's first service of the given type. */
     <S extends LedgerService> Optional<S> service(Class<S> type);
 
     /** Creates a proof that anyone can verify offline with a {@link org.tallystick.proof.LightClient}. */
     CompletableFuture<ProofResult> prove(ProofRequest request);
 
-    /** Creates a proof of the answer to a query; see {@link org.tallystick.proof.VerificationResult.Verified#answer}. */
+    /** Creates a proof of a query result; see {@link org.tallystick.proof.VerificationResult.Verified#answer}. */
     default CompletableFuture<ProofResult> prove(Query<?> query) {
         ContractCodec codec = state().codec(query.getClass());
         return prove(ProofRequest.answer(codec.id(), codec.encode(query)));
@@ -123,32 +125,32 @@ public interface Ledger extends AutoCloseable {
     }
 
     /**
-     * Starts making the calls that a contract names as due, while this node is in step.
+     * Starts a keeper that submits a contract's due calls while this node is in sync.
      *
-     * @param account sends them, at most 256 at once
-     * @param every the mean pause between two questions to the contract; at least 10 ms
-     * @param report receives what became of each call, one after another; may block
-     * @throws IllegalArgumentException when this node has no contract with the query
+     * @param account the sender; at most 256 calls are in flight
+     * @param every the mean polling interval; at least 10 ms
+     * @param report receives each call's result, sequentially; may block
+     * @throws IllegalArgumentException if this node has no contract with the query
      */
-    Keeper keeper(AccountClient account, Duration every, Keeper.Agenda agenda, Consumer<CallResult<?>> report);
+    Keeper keeper(AccountClient account, Duration every, Keeper.DueQueryFactory dueQuery, Consumer<CallResult<?>> report);
 
-    /** Proposals, their previews, and recovery, for governors. */
+    /** Returns the governance API: proposals, previews and recovery. */
     LedgerGovernance governance();
 
-    /** Metrics, peers, backup and repair, for operators. */
+    /** Returns the operator API: metrics, peers, backup and repair. */
     LedgerOperations operations();
 
     /** The health of this node, with the reason for any problem. */
     Health health();
 
     /**
-     * Completes as soon as {@link #health()} is {@link Health.Running}, so that a call can become final. Fails with
+     * Completes as soon as {@link #health()} is {@link Health.CommandTarget}, so that a call can become final. Fails with
      * {@link LedgerException} when the node fails. Has no time limit.
      */
     CompletableFuture<Void> ready();
 
     /**
-     * A client that signs for the account of one key. Cheap: may be asked for in each request.
+     * Returns a client for a single-key account. Cheap enough to call per request.
      *
      * @param signer the account's only key
      */
@@ -157,9 +159,9 @@ public interface Ledger extends AutoCloseable {
     }
 
     /**
-     * A client that signs for an account with several keys.
+     * Returns a client for a multi-signature account.
      *
-     * @param signers as many of the account's keys as its threshold asks for, at least one
+     * @param signers enough of the account's keys to meet its threshold; at least one
      */
     AccountClient account(AccountId account, List<Signer> signers);
 

@@ -23,12 +23,12 @@ import org.tallystick.model.LedgerException;
 import org.tallystick.proof.Disclosure;
 
 /**
- * The personal data beside the ledger. Classes, readers, holds and erasure are calls of {@link AttachmentsContract}. Safe for use by
- * several threads. Methods without a future block on the disk and on other nodes; they throw {@link RevertedException} with the
- * register's reason, and {@link LedgerBusyException} while no holder that is in step can answer.
+ * API for off-chain personal data. Retention classes, readers, legal holds and erasure are managed with calls to
+ * {@link AttachmentsContract}. Thread-safe. Methods that return no future block on disk and network I/O. They throw
+ * {@link RevertedException} with the register's reason, or {@link LedgerBusyException} while no in-sync custodian is available.
  */
 public interface LedgerAttachments extends LedgerService {
-    /** The most bytes of an attachment's fields together. */
+    /** Maximum total size of an attachment's fields, in bytes. */
     int MAX_BYTES = 32 << 20;
 
     /** An attachment that is being read. */
@@ -44,16 +44,16 @@ public interface LedgerAttachments extends LedgerService {
             return type.cast(PersonalCodec.of(type).value(parts()));
         }
 
-        /** One field that is no blob, to show alone. */
+        /** Returns a selective disclosure of one non-blob field. */
         Disclosure disclose(String field);
     }
 
-    /** A line of a holder's log. Readings by one account for one purpose within a minute are one. */
+    /** An entry in a custodian's access log. Reads by one account for one purpose within a minute are merged. */
     record Reading(Hash commitment, AccountId reader, Instant at, Hash salt, String purpose) {
         /** The size of {@link #line()}. */
         public static final int SIZE = 140;
 
-        /** The bytes that are a leaf of the day's root. */
+        /** Returns the encoded entry, a leaf of the day's Merkle tree. */
         public Bytes line() {
             return Bytes.wrap(Arrays.copyOf(
                     new CanonicalWriter(SIZE)
@@ -67,21 +67,24 @@ public interface LedgerAttachments extends LedgerService {
         }
     }
 
-    /** An attachment about a person, with its holders, its readings, and the holders whose log could not be asked, or only in part. */
+    /**
+     * An attachment about a person, with its custodians, its access log, and the custodians whose log was fully or partly
+     * unavailable.
+     */
     record Holding(Registration entry, List<Custodian> holders, List<Reading> readings, List<Custodian> unanswered) {}
 
     /**
-     * What this node holds.
+     * Attachment storage metrics of this node.
      *
-     * @param count of attachments
-     * @param bytes of their files
-     * @param unnamed those that no final call has named yet
-     * @param oldestUnnamed the age of the oldest of these
-     * @param missing those that it should hold and has not fetched yet
-     * @param missingElsewhere copies that other holders did not show in the scheduled audit, asked twice; and
-     *     attachments of which this node is the only holder left
-     * @param openOrders erasure orders that it has not carried out yet
-     * @param problem why it cannot fetch, erase or confirm, if so
+     * @param count the number of attachments
+     * @param bytes the total size of their files
+     * @param unnamed the number not yet referenced by a final call
+     * @param oldestUnnamed the age of the oldest unreferenced attachment
+     * @param missing the number that this node should store but has not fetched yet
+     * @param missingElsewhere copies that other custodians failed to provide in two attempts of the scheduled audit, plus
+     *     attachments for which this node is the last custodian
+     * @param openOrders erasure orders that this node has not executed yet
+     * @param problem the error that prevents fetching, erasing or confirming, if any
      */
     record AttachmentUsage(
             long count,
@@ -94,7 +97,7 @@ public interface LedgerAttachments extends LedgerService {
             Optional<String> problem) {}
 
     /**
-     * A personal record to deposit, for a program that has its schema and not its class.
+     * A personal record to deposit, for callers that have its schema but not its class.
      *
      * @param kind the name of the record
      * @param className that of its retention class
@@ -117,7 +120,7 @@ public interface LedgerAttachments extends LedgerService {
             fields = List.copyOf(fields);
         }
 
-        /** Without what must not reach a log. */
+        /** Omits data that must not be logged. */
         @Override
         public String toString() {
             return kind;
@@ -125,65 +128,73 @@ public interface LedgerAttachments extends LedgerService {
     }
 
     /**
-     * An attachment that is in custody.
+     * An attachment that custodians have stored.
      *
      * @param deposit for the call that names it
      * @param random this node's contribution to the salts. With it the depositor can compute the commitment; it is as secret as
      *     the data, and no erasure reaches it
      */
     record Deposited(Deposit deposit, Hash random) {
-        /** Without the secret. */
+        /** Omits the secret. */
         @Override
         public String toString() {
             return deposit.toString();
         }
     }
 
-    /** A deposit was made at a node that does not hold its class. Nothing is stored; a holder's node can take it. */
-    final class NotAHolderException extends LedgerException {
+    /** Thrown when this node is not a custodian of a deposit's retention class. Nothing is stored; use a custodian's node. */
+    final class NotACustodianException extends LedgerException {
         private static final long serialVersionUID = 1L;
 
-        /** With the class and what to do. */
-        public NotAHolderException(String message) {
+        /** Creates the exception with a message that names the class and the remedy. */
+        public NotACustodianException(String message) {
             super(message);
         }
     }
 
     /**
-     * Stores an attachment here and collects custody; {@link AccountClient#call(org.tallystick.contract.Call)} does this by itself.
-     * This node must be a holder of its class. What no final call names is removed after an hour.
+     * Stores an attachment locally and collects the custodians' signatures;
+     * {@link AccountClient#call(org.tallystick.contract.Call)} does this automatically. This node must be a custodian of its
+     * class. An attachment that no final call references is removed after an hour.
      */
     CompletableFuture<Void> deposit(AccountId sender, Attachment<?> attachment);
 
     /**
-     * The same without the record's class. Fails with {@link NotAHolderException}; with {@link RevertedException} if the
-     * organisation has no such class; and with {@link LedgerBusyException} if a quota is used up or too few holders answer.
+     * Deposits an attachment without its record class. Fails with {@link NotACustodianException}; with
+     * {@link RevertedException} if the organisation has no such retention class; or with {@link LedgerBusyException} if a quota
+     * is exhausted or too few custodians respond.
      *
-     * @param sender an account that the application has authenticated; only it can name the attachment in a call
+     * @param sender an account that the application has authenticated; only it can reference the attachment in a call
      */
     CompletableFuture<Deposited> deposit(AccountId sender, DepositDraft draft);
 
-    /** Whether this node has an attachment that no final call has named yet; never blocks. */
-    boolean isUnnamed(Hash commitment);
+    /** Returns whether this node stores the attachment and no final call references it yet. Never blocks. */
+    boolean isUnreferenced(Hash commitment);
 
     /**
-     * Opens an attachment, and logs that.
+     * Opens an attachment, and records the read in the access log.
      *
      * @param reader an account that the application has authenticated
-     * @param purpose that of a grant; the subject needs none
-     * @param keys of the reader; needed only when this node is no holder
+     * @param purpose the purpose of a grant; the data subject needs none
+     * @param keys the reader's keys; needed only if this node is not a custodian
      */
     OpenAttachment read(Hash commitment, AccountId reader, String purpose, Signer... keys);
 
-    /** What is or was held about a person: up to 100 attachments after a commitment. Holders tell their readings only to holders. */
+    /**
+     * Returns up to 100 current or former attachments about a person, starting after a commitment. Custodians disclose their
+     * access logs only to other custodians.
+     */
     List<Holding> about(AccountId subject, Optional<Hash> after);
 
-    /** This node's log of a day, to compare with the root on the ledger. Logs are kept for two years. */
+    /** Returns this node's access log for a day, for comparison with the on-chain root. Logs are retained for two years. */
     List<Reading> readings(LocalDate day);
 
-    /** Reads an attachment from each present holder, of which this node must be one; gives those that did not deliver it. The node also {@linkplain LedgerBuilder#auditEvery audits on a schedule}. */
+    /**
+     * Reads an attachment from each current custodian, and returns those that failed to deliver it. This node must be a
+     * custodian. The node also {@linkplain LedgerBuilder#auditEvery audits on a schedule}.
+     */
     List<Custodian> audit(Hash commitment);
 
-    /** The figures; never blocks. */
+    /** Returns storage metrics. Never blocks. */
     AttachmentUsage usage();
 }

@@ -17,8 +17,8 @@ import org.tallystick.contract.attachments.AttachmentRecords;
 import org.tallystick.crypto.Identity;
 import org.tallystick.crypto.SignatureProvider;
 import org.tallystick.crypto.Signer;
-import org.tallystick.internal.attachment.HolderOptions;
-import org.tallystick.internal.attachment.HolderSetup;
+import org.tallystick.internal.attachment.CustodianOptions;
+import org.tallystick.internal.attachment.CustodianSetup;
 import org.tallystick.internal.attachment.SaltSource;
 import org.tallystick.internal.lifecycle.HostEnvironment;
 import org.tallystick.internal.node.CodePolicy;
@@ -26,7 +26,7 @@ import org.tallystick.internal.node.DueCallKeeper;
 import org.tallystick.internal.node.HostResources;
 import org.tallystick.internal.node.NodeConfig;
 import org.tallystick.internal.node.NodeSupervisor;
-import org.tallystick.internal.runtime.OwnThread;
+import org.tallystick.internal.runtime.DedicatedThread;
 import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.internal.sync.SyncLimits;
 import org.tallystick.internal.text.Names;
@@ -42,18 +42,18 @@ import org.tallystick.spi.storage.Storage;
 import org.tallystick.spi.transport.Transport;
 
 /**
- * Configures a node and starts it with {@link #open()}. All parts but contracts must be given; nothing is read from files
- * or the class path by itself. Not safe for use by several threads.
+ * Configures a node and starts it with {@link #open()}. All components except contracts must be set explicitly; nothing is
+ * discovered from files or the class path. Not thread-safe.
  */
 public final class LedgerBuilder {
-    private static final Duration KEEPER_PAUSE = Duration.ofSeconds(2);
+    private static final Duration KEEPER_POLL_INTERVAL = Duration.ofSeconds(2);
 
     private final List<Contract<?>> contracts = new ArrayList<>();
-    private final List<Signer> furtherKeys = new ArrayList<>();
+    private final List<Signer> additionalKeys = new ArrayList<>();
     private final List<LedgerService> services = new ArrayList<>();
-    private Optional<Supplier<HolderSetup>> attachments = Optional.empty();
+    private Optional<Supplier<CustodianSetup>> attachments = Optional.empty();
     private final List<Consumer<AttachmentRecords.ErasureOrder>> onErased = new ArrayList<>();
-    private final Set<String> holdsFor = new HashSet<>();
+    private final Set<String> custodianFor = new HashSet<>();
     private final Set<String> declaredLosses = new HashSet<>();
     private Duration auditInterval = Duration.ofDays(1);
     private Optional<Function<Ledger, AccountClient>> keeperAccount = Optional.empty();
@@ -78,59 +78,59 @@ public final class LedgerBuilder {
 
     LedgerBuilder() {}
 
-    /** The genesis; must be identical on all nodes. */
+    /** Sets the genesis, which must be identical on all nodes. */
     public LedgerBuilder genesis(Genesis value) {
         genesis = Objects.requireNonNull(value, "genesis");
         return this;
     }
 
-    /** The keys of this node. It votes when the ledger lists its validator key, and otherwise observes. */
+    /** Sets this node's keys. The node votes if the ledger lists its validator key, and is an observer otherwise. */
     public LedgerBuilder identity(Identity value) {
         identity = Objects.requireNonNull(value, "identity");
         return this;
     }
 
     /**
-     * Adds a voting key, used as soon as the ledger lists it for this node: keys are replaced without a pause. It must
-     * answer or throw within seconds, as consensus waits for it. If it throws three times in a row, as one in a device that is
-     * away, the node is {@linkplain Health.StallReport.KeyUnavailable stalled} until it signs again.
+     * Adds a voting key for rotation without downtime; it is used as soon as the ledger lists it for this node. The signer must
+     * return or throw within seconds, since consensus waits for it. After three consecutive failures, for example of an
+     * unreachable HSM, the node is {@linkplain Health.StallReport.KeyUnavailable stalled} until the key signs again.
      */
     public LedgerBuilder additionalValidatorKey(Signer value) {
-        furtherKeys.add(Objects.requireNonNull(value, "key"));
+        additionalKeys.add(Objects.requireNonNull(value, "key"));
         return this;
     }
 
     /**
      * Makes the ledger a tenant of a host, whose threads and memory it shares with other ledgers. Closing the ledger leaves the
-     * host open. Without this call the ledger has a host of its own.
+     * host open. By default, the ledger has a dedicated host.
      */
     public LedgerBuilder host(LedgerHost value) {
         host = Optional.of(value);
         return this;
     }
 
-    /** The storage for blocks, state and votes. */
+    /** Sets the storage for blocks, state and votes. */
     public LedgerBuilder storage(Storage value) {
         storage = Objects.requireNonNull(value, "storage");
         return this;
     }
 
-    /** The network transport to other nodes. */
+    /** Sets the peer-to-peer transport. */
     public LedgerBuilder transport(Transport value) {
         transport = Objects.requireNonNull(value, "transport");
         return this;
     }
 
-    /** The consensus engine; must be the one that the genesis names. */
+    /** Sets the consensus engine, which must match the genesis. */
     public LedgerBuilder engine(ConsensusEngine value) {
         engine = Objects.requireNonNull(value, "engine");
         return this;
     }
 
     /**
-     * Adds the application's copy of a contract, for typed calls, queries and events. The node never runs it: it runs the code on
-     * the ledger. The copy is also the operator's consent to exactly the same code. It may be older or newer than the version in
-     * force; a record that it would misread is refused when it is used. The built-in contracts need no call.
+     * Adds the application's copy of a smart contract, for typed calls, queries and events. The node executes the on-chain
+     * code, never this copy. Adding it also gives the operator's consent to identical code. The copy may be older or newer than
+     * the active version; an incompatible record is rejected when it is used. Built-in contracts need not be added.
      */
     public LedgerBuilder contract(Contract<?> value) {
         contracts.add(Objects.requireNonNull(value, "contract"));
@@ -138,23 +138,23 @@ public final class LedgerBuilder {
     }
 
     /**
-     * The operator's own governor: this node runs the code that this account proposed or approved. Without this call: the governor
-     * that has the name of this node's validator in the genesis, if there is one.
+     * Sets the operator's governor: this node runs code that this account proposed or approved. Defaults to the governor with
+     * the name of this node's validator in the genesis, if any.
      */
     public LedgerBuilder governor(AccountId account) {
         governor = Optional.of(account);
         return this;
     }
 
-    /** Adds code that this node may run once it is released, as {@link LedgerGovernance#acceptCode} does for an open one. */
+    /** Consents to run this code once it is released, as {@link LedgerGovernance#acceptCode} does on a running node. */
     public LedgerBuilder acceptCode(Hash hash) {
         acceptedCode.add(Objects.requireNonNull(hash, "hash"));
         return this;
     }
 
     /**
-     * Consents to all code that the governors release. They can then run code in this process that its operator has not seen;
-     * the check of that code guards against mistakes, and is no sandbox.
+     * Consents to all code that the governors release. They can then run code in this process that the operator has not
+     * reviewed. The code check guards against mistakes, and is not a sandbox.
      */
     public LedgerBuilder acceptDecidedCode() {
         acceptsDecidedCode = true;
@@ -162,60 +162,61 @@ public final class LedgerBuilder {
     }
 
     /**
-     * Where this node keeps attachments and their root key. Without this call it can neither hold nor read any. Once it has been a
-     * holder, it opens only with the store and the vault that it last used, or after {@link #declareLoss}.
+     * Sets the attachment store and the vault for its root key. Without them the node can neither store nor read attachments. A
+     * node that has been a custodian opens only with the store and vault that it last used, or after {@link #declareLoss}.
      */
     public LedgerBuilder attachments(AttachmentStore store, KeyVault vault) {
         Objects.requireNonNull(store, "store");
         Objects.requireNonNull(vault, "vault");
-        attachments = Optional.of(() -> new HolderSetup(
+        attachments = Optional.of(() -> new CustodianSetup(
                 store,
                 vault,
                 identity.nodeKey(),
                 SaltSource.SECURE,
-                new HolderOptions(holdsFor, auditInterval, declaredLosses, onErased)));
+                new CustodianOptions(custodianFor, auditInterval, declaredLosses, onErased)));
         return this;
     }
 
     /**
-     * Consents to hold the attachments of other organisations whose classes name this node; it always holds those of its own. The
-     * node signs this on the ledger. Leaving an organisation out at a later start withdraws the consent: the node takes nothing new,
-     * and keeps what it has until that is erased.
+     * Consents to act as custodian for other organisations whose retention classes name this node; it always does so for its
+     * own. The node records this consent on-chain. Omitting an organisation at a later start withdraws it: the node accepts no
+     * new attachments, and retains existing ones until they are erased.
      *
      * @param organisations names as in {@code DataClass}, or {@code "*"} for all; added to those of earlier calls
-     * @throws IllegalArgumentException for a text that {@linkplain org.tallystick.model.Validator is no name}, or more than 63 in all
+     * @throws IllegalArgumentException for an {@linkplain org.tallystick.model.Validator invalid name}, or more than 63 in
+     *     total
      */
     public LedgerBuilder holdFor(String... organisations) {
         for (String name : organisations) {
             if (!name.equals(AttachmentRecords.EVERY_ORGANISATION)) {
                 Names.require(name, "an organisation's name");
             }
-            if (!holdsFor.contains(name) && holdsFor.size() == AttachmentRecords.MAX_CONSENTS - 1) {
-                throw new IllegalArgumentException("a node holds for at most " + holdsFor.size() + " others, or for *");
+            if (!custodianFor.contains(name) && custodianFor.size() == AttachmentRecords.MAX_CONSENTS - 1) {
+                throw new IllegalArgumentException("a node can be custodian for at most " + custodianFor.size() + " others, or for *");
             }
-            holdsFor.add(name);
+            custodianFor.add(name);
         }
         return this;
     }
 
     /**
-     * How often a holder reads all its attachments, and asks the other holders for a random part of each. The first audit begins
-     * within ten minutes of the start. Health and metrics show what is missing. Without this call: daily.
+     * Sets how often a custodian reads all its attachments, and requests a random part of each from the other custodians. The
+     * first audit starts within ten minutes of startup. Health and metrics report missing copies. Defaults to one day.
      *
      * @throws IllegalArgumentException unless it is from one second to 366 days
      */
     public LedgerBuilder auditEvery(Duration interval) {
         if (interval.compareTo(Duration.ofSeconds(1)) < 0 || interval.compareTo(Duration.ofDays(366)) > 0) {
-            throw new IllegalArgumentException("audits are 1 second to 366 days apart, not " + interval);
+            throw new IllegalArgumentException("the audit interval must be 1 second to 366 days, not " + interval);
         }
         auditInterval = interval;
         return this;
     }
 
     /**
-     * Declares that attachments, their vault or their log of readings are gone for good, so that the node opens without them. It
-     * destroys what is left of keys that do not fit, and fetches the attachments from other holders. Unless only the log was lost,
-     * the ledger records the loss, and receipts for attachments from before it are never complete.
+     * Declares that attachments, their vault or their access log are permanently lost, so that the node opens without them. The
+     * node destroys any remaining mismatched keys, and fetches the attachments from other custodians. Unless only the log was
+     * lost, the ledger records the loss, and erasure receipts for earlier attachments are never complete.
      *
      * <p>A code that health gives for derived data declares that this data is deleted. The node then only stops waiting for it.
      *
@@ -228,10 +229,11 @@ public final class LedgerBuilder {
     }
 
     /**
-     * Adds a listener that deletes what the application has derived from erased attachments. It gets each order in force, again after each
-     * start, in order, on a thread of its own. While it throws it is called again each second, and the node withholds its word.
-     * It must also keep the application from storing more of these attachments afterwards. The node remembers how many listeners it
-     * has had, and confirms no erasure with fewer until {@link #declareLoss}.
+     * Adds a listener that deletes data that the application has derived from erased attachments. It receives each active
+     * erasure order in sequence on a dedicated thread, and again after each restart. If it throws, it is retried every second,
+     * and the node withholds its erasure confirmation. The listener must also prevent the application from storing further data
+     * from these attachments. The node persists the number of listeners, and confirms no erasure with fewer until
+     * {@link #declareLoss}.
      */
     public LedgerBuilder onErased(Consumer<AttachmentRecords.ErasureOrder> listener) {
         onErased.add(Objects.requireNonNull(listener, "listener"));
@@ -252,42 +254,42 @@ public final class LedgerBuilder {
     }
 
     /**
-     * Lets the node make the due calls of all contracts in force, and carry out delayed proposals; see {@link Keeper}. It
-     * needs no contract's classes. The account pays for the calls, but is not their sender.
+     * Enables the {@link Keeper}, which submits the due calls of all active contracts and executes timelocked proposals. It
+     * needs no contract classes. The account pays for the calls, but is not their sender.
      *
-     * @param account gives the account that signs, as in {@code ledger -> ledger.account(key)}; asked when the first call is
-     *     due, and may block. What it throws becomes a warning in the node's health.
+     * @param account supplies the signing account, as in {@code ledger -> ledger.account(key)}; invoked when the first call is
+     *     due, and may block. An exception becomes a health warning.
      */
     public LedgerBuilder keeper(Function<Ledger, AccountClient> account) {
         keeperAccount = Optional.of(account);
         return this;
     }
 
-    /** The implementation that verifies signatures and signs votes. Without this call: {@link SignatureProvider#AUTO}. */
+    /** Sets the implementation that verifies signatures and signs votes. Defaults to {@link SignatureProvider#AUTO}. */
     public LedgerBuilder signatures(SignatureProvider value) {
         signatures = Objects.requireNonNull(value, "signatures");
         return this;
     }
 
     /**
-     * The node's wall clock, such as one for tests. Without this call: the system's. Threads and timeouts do not use it. When it
-     * moves ahead of the system's clock the node follows at once, so move it for all nodes together.
+     * Sets the node's wall clock, for example in tests. Defaults to the system clock. Threads and timeouts do not use it. If it
+     * moves ahead of the system clock, the node follows immediately, so advance it on all nodes together.
      */
     public LedgerBuilder clock(Clock value) {
         clock = Objects.requireNonNull(value, "clock");
         return this;
     }
 
-    /** How long blocks and historical state are kept. Without this call: {@link Retention#ALL_BLOCKS}. */
+    /** Sets how long blocks and historical state are retained. Defaults to {@link Retention#ALL_BLOCKS}. */
     public LedgerBuilder retention(Retention value) {
         retention = Objects.requireNonNull(value, "retention");
         return this;
     }
 
     /**
-     * Adds a listener for damage in the store that cannot be repaired. It is called on each change, and with
-     * {@link StoreDamage#NONE} when the damage is gone. Calls come one after another on a thread of the node. The damage is also
-     * a warning of {@link Health.Running}.
+     * Adds a listener for store corruption that cannot be repaired. It is called on each change, and with
+     * {@link StoreDamage#NONE} once the corruption is gone. Calls are sequential, on a node thread. Corruption is also reported
+     * as a warning of {@link Health.CommandTarget}.
      */
     public LedgerBuilder onStoreDamage(Consumer<StoreDamage> listener) {
         onStoreDamage.add(Objects.requireNonNull(listener, "listener"));
@@ -305,8 +307,8 @@ public final class LedgerBuilder {
     }
 
     /**
-     * The chain height above which an empty node starts from a recent snapshot instead of executing all blocks. It then has
-     * no blocks below the snapshot. Without this call: 1,000.
+     * Sets the chain height above which an empty node uses snapshot sync instead of executing all blocks. The node then has no
+     * blocks below the snapshot. Defaults to 1,000.
      *
      * @param height at least 1; {@link Long#MAX_VALUE} to download every block
      */
@@ -316,10 +318,10 @@ public final class LedgerBuilder {
     }
 
     /**
-     * A block that this node trusts, from {@link LedgerGovernance#checkpoint} of a node that you trust. A node below it
-     * begins with a snapshot that the checkpoint proves, whatever {@link #snapshotSyncAbove} says, so validators and
-     * governors of earlier epochs cannot lead it onto a branch. Until then it takes no part in consensus. A store that
-     * contradicts the checkpoint does not open. Without this call a new node trusts the genesis.
+     * Sets a trusted checkpoint, from {@link LedgerGovernance#checkpoint} of a node that you trust. A node behind it syncs from
+     * a snapshot verified against the checkpoint, regardless of {@link #snapshotSyncAbove}, so former validators and governors
+     * cannot lead it onto a fork. Until then it does not participate in consensus. A store that conflicts with the checkpoint
+     * fails to open. By default, a new node trusts the genesis.
      */
     public LedgerBuilder checkpoint(Checkpoint value) {
         checkpoint = Optional.of(value);
@@ -327,9 +329,9 @@ public final class LedgerBuilder {
     }
 
     /**
-     * For how long this node relies on the validators of a block. It does not open when its last block and its
-     * {@link #checkpoint} are both older, since those validators may have unbonded. Without this call:
-     * {@link Genesis#trustingPeriod()}. Give a longer one only to restart a ledger that has stood still as a whole.
+     * Sets how long this node trusts a block's validators. It refuses to open if its latest block and its {@link #checkpoint}
+     * are both older, since those validators may have unbonded. Defaults to {@link Genesis#trustingPeriod()}. Use a longer
+     * period only to restart a network that has halted entirely.
      *
      * @throws IllegalArgumentException unless it is from 1 ms to {@link Checkpoint.Trust#MAX_PERIOD}
      */
@@ -338,7 +340,7 @@ public final class LedgerBuilder {
         return this;
     }
 
-    /** Adds a recovery that this node may follow, as {@link LedgerGovernance#acceptRecovery} does for an open one. */
+    /** Allows this node to follow a recovery, as {@link LedgerGovernance#acceptRecovery} does on a running node. */
     public LedgerBuilder acceptRecovery(Hash id) {
         recoveries.add(Objects.requireNonNull(id, "id"));
         return this;
@@ -360,13 +362,13 @@ public final class LedgerBuilder {
         require(engine, "engine");
 
         List<LedgerService> allServices = new ArrayList<>(services);
-        keeperAccount.ifPresent(account -> allServices.add(new DueCallKeeper(account, KEEPER_PAUSE)));
+        keeperAccount.ifPresent(account -> allServices.add(new DueCallKeeper(account, KEEPER_POLL_INTERVAL)));
         HostResources shared = host.map(LedgerHost::resources).orElseGet(HostResources::unshared);
         Function<NodeConfig.RuntimeFactory, Ledger> opener = runtimes -> NodeSupervisor.open(
                 NodeConfig.production(
                         genesis,
                         identity,
-                        furtherKeys,
+                        additionalKeys,
                         storage,
                         transport,
                         engine,
@@ -381,7 +383,7 @@ public final class LedgerBuilder {
                 allServices,
                 attachments.map(Supplier::get),
                 true);
-        Ledger ledger = HostEnvironment.open(() -> OwnThread.call("open", () -> shared.open(clock, opener)));
+        Ledger ledger = HostEnvironment.open(() -> DedicatedThread.call("open", () -> shared.open(clock, opener)));
         recoveries.forEach(ledger.governance()::acceptRecovery);
         return ledger;
     }

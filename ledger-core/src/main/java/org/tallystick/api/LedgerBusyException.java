@@ -2,11 +2,11 @@ package org.tallystick.api;
 
 import org.tallystick.model.LedgerException;
 
-/** The queue of the node is full, so it did not execute the request. Retry later. */
+/** Backpressure signal: a queue of the node is full, so the request was not executed. Retry later. */
 public final class LedgerBusyException extends LedgerException {
     private static final long serialVersionUID = 1L;
 
-    /** With the queue that is full. */
+    /** Creates the exception with a description of the full queue. */
     public LedgerBusyException(String reason) {
         super("the node is busy: " + reason + "; retry later");
     }

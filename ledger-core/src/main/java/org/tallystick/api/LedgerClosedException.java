@@ -2,11 +2,11 @@ package org.tallystick.api;
 
 import org.tallystick.model.LedgerException;
 
-/** The node has been closed, so it cannot answer. */
+/** Thrown when a request is made to a closed node. */
 public final class LedgerClosedException extends LedgerException {
     private static final long serialVersionUID = 1L;
 
-    /** With a fixed message. */
+    /** Creates the exception with a fixed message. */
     public LedgerClosedException() {
         super("this ledger node has been closed");
     }

@@ -28,22 +28,23 @@ import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.LedgerException;
 import org.tallystick.proof.Checkpoint;
 
-/** How governors make calls together, and so change validators, parameters, roles, members and contracts. */
+/** On-chain governance API: proposals that change validators, parameters, roles, members and contracts. */
 public interface LedgerGovernance {
     /** The open proposals and scheduled changes, as of the last final block; empty when the ledger has no governors. */
     CompletableFuture<Optional<GovernanceStatus>> status();
 
     /**
-     * A proposal of calls for the present epoch, valid for 30 days. A governor sends it with {@code GovernanceContract.Propose}.
+     * Builds a proposal for the current epoch, valid for 30 days. A governor submits it with
+     * {@code GovernanceContract.Propose}.
      *
      * @throws IllegalArgumentException when this node has no contract with one of the calls, or a call does not fit
      */
     Proposal proposal(Call<?>... calls);
 
     /**
-     * A proposal that releases code, as its governor has sent it.
+     * A submitted release proposal.
      *
-     * @param id by which other governors approve it; if one approval is enough, it has run already
+     * @param id the id with which other governors approve it; if one approval suffices, it has already executed
      * @param releases name, version and hash of each contract
      */
     record OpenedRelease(Hash id, Proposal proposal, List<Release> releases) {
@@ -54,9 +55,10 @@ public interface LedgerGovernance {
     }
 
     /**
-     * The code of a contract, from the class files that it was loaded from. Needs no node; blocks while it reads and checks them.
+     * Packages a contract's code from the class files that it was loaded from. Needs no node; blocks while it reads and checks
+     * them.
      *
-     * @throws IllegalArgumentException when it is built in, or no node would run it, with each problem and its line
+     * @throws IllegalArgumentException if the contract is built in or fails the code check; lists each problem with its line
      */
     static ContractCode codeOf(Contract<?> contract) {
         return contract.ref()
@@ -66,10 +68,11 @@ public interface LedgerGovernance {
     }
 
     /**
-     * The code of all contracts in a jar, as their constructors without parameters make them. Runs those, so give it only your own build. Needs no
-     * node; blocks.
+     * Packages all contracts in a jar. Executes their no-argument constructors, so only pass your own build. Needs no node;
+     * blocks.
      *
-     * @throws IllegalArgumentException when the file cannot be read, has no contract, or has one that no node would run
+     * @throws IllegalArgumentException if the file is unreadable, contains no contract, or contains one that fails the code
+     *     check
      */
     static List<ContractCode> codeIn(Path jar) {
         try (InputStream in = Files.newInputStream(jar)) {
@@ -80,48 +83,49 @@ public interface LedgerGovernance {
     }
 
     /**
-     * Checks code, uploads it, and proposes its release, which replaces the governor's open proposal. After a failure, call it
-     * again: an upload goes on where it ended. Otherwise as {@link #upload}.
+     * Checks code, uploads it, and proposes its release, replacing the governor's open proposal. Safe to retry: an interrupted
+     * upload resumes. Otherwise like {@link #upload}.
      *
      * @param code one version each of one or more contracts; nothing is uploaded unless all pass the check
-     * @param further calls that stand first in the same proposal; they run before the new versions are in force
+     * @param additionalCalls calls placed first in the same proposal; they execute before the new versions take effect
      */
-    CompletableFuture<OpenedRelease> release(AccountClient governor, List<ContractCode> code, Call<?>... further);
+    CompletableFuture<OpenedRelease> release(AccountClient governor, List<ContractCode> code, Call<?>... additionalCalls);
 
     /** {@link #release(AccountClient, List, Call...)} of {@linkplain #codeOf one contract's code}. */
-    default CompletableFuture<OpenedRelease> release(AccountClient governor, Contract<?> contract, Call<?>... further) {
-        return release(governor, List.of(codeOf(contract)), further);
+    default CompletableFuture<OpenedRelease> release(AccountClient governor, Contract<?> contract, Call<?>... additionalCalls) {
+        return release(governor, List.of(codeOf(contract)), additionalCalls);
     }
 
     /** {@link #release(AccountClient, List, Call...)} of {@linkplain #codeIn all contracts in a jar}. */
-    default CompletableFuture<OpenedRelease> release(AccountClient governor, Path jar, Call<?>... further) {
-        return release(governor, codeIn(jar), further);
+    default CompletableFuture<OpenedRelease> release(AccountClient governor, Path jar, Call<?>... additionalCalls) {
+        return release(governor, codeIn(jar), additionalCalls);
     }
 
     /**
-     * Checks code and uploads what the ledger lacks of it, for a proposal that you make yourself. No node runs any of it before
-     * the governors decide.
+     * Checks code and uploads the missing parts, for a proposal that you build yourself. No node runs the code before the
+     * proposal is approved.
      *
-     * @return the call that releases it. Fails with {@link IllegalArgumentException} and all problems if the number is not above
-     *     the one in force, the schema does not fit earlier ones, or the classes fail the check; else as {@link
-     *     CallResult#resultOrThrow}.
-     * @throws IllegalStateException when the ledger has no governors
+     * @return the call that releases it. Fails with an {@link IllegalArgumentException} that lists all problems if the version
+     *     is not higher than the active one, the schema is incompatible with earlier ones, or the classes fail the check;
+     *     otherwise fails like {@link CallResult#resultOrThrow}.
+     * @throws IllegalStateException if the ledger has no governors
      */
     CompletableFuture<Release> upload(AccountClient governor, ContractCode code);
 
     /**
-     * What voters would be shown of some code, and all that {@link #upload} would refuse it for. Uploads and runs nothing.
+     * Returns the review that voters would see, including every reason for which {@link #upload} would reject the code. Neither
+     * uploads nor runs it.
      *
      * @throws IllegalStateException when the ledger has no governors
      */
-    default CompletableFuture<Preview.CodeReview> review(ContractCode code, Locale reader) {
-        return review(List.of(code), reader).thenApply(reviews -> reviews.get(0));
+    default CompletableFuture<Preview.CodeReview> review(ContractCode code, Locale locale) {
+        return review(List.of(code), locale).thenApply(reviews -> reviews.get(0));
     }
 
-    /** The same for contracts that are released together, in their order. It also finds queries whose class names clash among them. */
-    CompletableFuture<List<Preview.CodeReview>> review(List<ContractCode> code, Locale reader);
+    /** Reviews contracts that are released together, in order. Also detects collisions between their query class names. */
+    CompletableFuture<List<Preview.CodeReview>> review(List<ContractCode> code, Locale locale);
 
-    /** The code with a hash, if it is in the genesis, completely uploaded, coming or in force. Runs none of it. */
+    /** Returns the code with a hash, if it is in the genesis, fully uploaded, pending or active. Does not run it. */
     CompletableFuture<Optional<ContractCode>> code(Hash hash);
 
     /**
@@ -136,24 +140,24 @@ public interface LedgerGovernance {
     }
 
     /**
-     * Consents, as this node's operator, to running the code with a hash once the governors have released it. The consent is kept
-     * in the node's store, and cannot be taken back. A node that has stopped for lack of it catches up by itself.
+     * Gives the operator's consent to run the code with this hash once the governors have released it. Consent is persisted in
+     * the node's store, and cannot be revoked. A node that stalled for lack of consent catches up automatically.
      *
      * @return completes when the consent is on the disk
      */
     CompletableFuture<Void> acceptCode(Hash hash);
 
     /**
-     * The governor whose approval of a release this node takes as its operator's consent; see {@link LedgerBuilder#governor}.
-     * Empty if there is none. It may have left the governors since.
+     * Returns the governor whose approval of a release counts as this operator's consent, if any; see
+     * {@link LedgerBuilder#governor}. The account may no longer be a governor.
      */
     Optional<AccountId> ownGovernor();
 
-    /** Runs the calls of a proposal on the state after the last final block, without any effect on the ledger. */
-    CompletableFuture<Preview> preview(Proposal proposal, Locale reader);
+    /** Dry-runs a proposal against the state of the latest final block. */
+    CompletableFuture<Preview> preview(Proposal proposal, Locale locale);
 
     /**
-     * Approves a proposal, provided that it would still do what the governor has seen. Fails as {@link CallResult#resultOrThrow}.
+     * Approves a proposal if its effects still match the preview. Fails like {@link CallResult#resultOrThrow}.
      *
      * @return empty when the approval is final; else nothing was sent, and this is the {@link Preview#since difference}
      * @throws IllegalArgumentException when the preview is of another proposal
@@ -161,27 +165,27 @@ public interface LedgerGovernance {
     CompletableFuture<List<String>> approve(AccountClient governor, OpenProposal proposal, Preview seen);
 
     /**
-     * This node's signed statement that it has caught up. The governance contract requires it before a new voting key takes
-     * effect. Send it as a call once {@link Ledger#health()} says that the node is in step.
+     * Returns this node's signed statement that it has caught up. The governance contract requires it before a new voting key
+     * takes effect. Submit it as a call once {@link Ledger#health()} reports that the node is in sync.
      *
      * @param validFor at most an hour
      * @return empty when the node holds no key that awaits its epoch, or enough validators have not yet confirmed the epoch
      */
     Optional<Readiness> readiness(Duration validFor);
 
-    /** The configuration of an epoch, or empty when it has not begun here. */
+    /** Returns an epoch's configuration, or empty if this node has not reached that epoch. */
     CompletableFuture<Optional<LedgerConfig>> config(long epoch);
 
     /**
-     * The verified proofs of equivocation that this node holds, a few of each validator and epoch. {@code EvidenceCodec}
-     * gives their exported form, and the ids by which a proposal cites them.
+     * Returns this node's verified equivocation evidence, a few items per validator and epoch. {@code EvidenceCodec} provides
+     * the export format, and the ids by which a proposal cites them.
      */
     List<Evidence> evidence();
 
     /**
-     * Recovers a ledger without quorum, by a certificate for new validators that enough governors of this epoch have
-     * signed. Call it on a node whose last final block is the one that the certificate names. The call is this operator's
-     * consent, also while a quorum works; every other node needs its own, by this call or {@link #acceptRecovery}.
+     * Recovers a ledger that has lost its quorum, using a certificate for new validators signed by enough governors of this
+     * epoch. Call it on a node whose head is the block in the certificate. The call counts as this operator's consent, even if
+     * a quorum is still working. Every other node needs its own consent, through this method or {@link #acceptRecovery}.
      */
     CompletableFuture<RecoveryResult> recover(RecoveryCertificate certificate);
 
@@ -194,8 +198,8 @@ public interface LedgerGovernance {
     void acceptRecovery(Hash id);
 
     /**
-     * The last final block and the configuration after it, for verifiers and new nodes. With it they trust no key of an
-     * earlier epoch. Does not block.
+     * Returns a checkpoint for verifiers and new nodes: the latest final block and the configuration after it. It excludes all
+     * keys of earlier epochs from trust. Does not block.
      */
     Checkpoint checkpoint();
 }

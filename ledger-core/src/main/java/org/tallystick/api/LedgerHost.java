@@ -7,17 +7,18 @@ import org.tallystick.internal.runtime.HostBudget;
 import org.tallystick.spi.runtime.NodeRuntime;
 
 /**
- * One budget of threads and memory for the ledgers of a process, its <i>tenants</i>. Give it to each with
- * {@link LedgerBuilder#host}. A ledger that is given none has a host of its own. Safe for use by several threads.
+ * Shared thread pool and memory budget for the ledgers of a process, its <i>tenants</i>. Pass it to each ledger with
+ * {@link LedgerBuilder#host}; by default, a ledger has a dedicated host. Thread-safe.
  *
  * <ul>
- *   <li>A tenant borrows threads while it has work. One whose disk hangs or whose callbacks block gets a bounded part of them.
- *   <li>While tenants compete for processors, each gets an equal share of their time. What the others leave, one may use.
- *   <li>The memory is divided equally among the tenants that are not idle. A tenant is idle after two seconds without a
- *       transaction, a block or news from a peer. It then empties its caches, and does periodic work only every 10 to 20 seconds.
+ * <li>A tenant borrows threads while it has work. A bulkhead bounds the threads of a tenant whose disk hangs or whose callbacks
+ *     block.
+ * <li>Under contention, each tenant gets an equal share of CPU time. A tenant may use capacity that the others leave unused.
+ * <li>Memory is divided equally among active tenants. A tenant is idle after two seconds without a transaction, a block or an
+ *     update from a peer. It then clears its caches, and runs periodic tasks only every 10 to 20 seconds.
  * </ul>
  *
- * <p>A thread serves one tenant after another. So callbacks must remove the thread-local values that they set, as in any pool.
+ * <p>Threads are reused across tenants, so callbacks must remove any thread-local values that they set.
  */
 public final class LedgerHost implements AutoCloseable {
     private final Limits limits;
@@ -30,11 +31,12 @@ public final class LedgerHost implements AutoCloseable {
     }
 
     /**
-     * What the tenants of a host may use together.
+     * Resource limits shared by all tenants of a host.
      *
-     * @param processors how many the tenants divide, and how many signature checks one runs at a time; 1 to 1,024
-     * @param threads the most threads, with those that wait for a disk or for the application, and beside one timer; 64 to 32,768
-     * @param memoryBytes the heap for pending transactions and caches; at least 16 MiB
+     * @param processors the number of CPUs to share, and the signature verification parallelism per tenant; 1 to 1,024
+     * @param threads the maximum number of threads, including those blocked on a disk or the application, and excluding one
+     *     timer thread; 64 to 32,768
+     * @param memoryBytes the heap for mempools and caches; at least 16 MiB
      */
     public record Limits(int processors, int threads, long memoryBytes) {
         private static final int MAX_PROCESSORS = 1_024;
@@ -56,7 +58,7 @@ public final class LedgerHost implements AutoCloseable {
             }
         }
 
-        /** All processors of the machine, 2,048 threads, and a quarter of the largest heap. */
+        /** Returns the defaults: all processors, 2,048 threads, and a quarter of the maximum heap. */
         public static Limits defaults() {
             Runtime machine = Runtime.getRuntime();
             return new Limits(
@@ -65,47 +67,47 @@ public final class LedgerHost implements AutoCloseable {
                     Math.max(MIN_MEMORY, machine.maxMemory() / 4));
         }
 
-        /** The same with another number of processors. */
+        /** Returns a copy with the given number of processors. */
         public Limits withProcessors(int value) {
             return new Limits(value, threads, memoryBytes);
         }
 
-        /** The same with another number of threads. */
+        /** Returns a copy with the given maximum number of threads. */
         public Limits withThreads(int value) {
             return new Limits(processors, value, memoryBytes);
         }
 
-        /** The same with another amount of memory, in bytes. */
+        /** Returns a copy with the given memory budget, in bytes. */
         public Limits withMemory(long bytes) {
             return new Limits(processors, threads, bytes);
         }
     }
 
-    /** A host with the {@linkplain Limits#defaults() default limits}. No thread starts yet. */
+    /** Creates a host with the {@linkplain Limits#defaults() default limits}. Threads start lazily. */
     public static LedgerHost create() {
         return of(Limits.defaults());
     }
 
     /**
-     * A host with these limits. No thread starts yet.
+     * Creates a host with the given limits. Threads start lazily.
      *
-     * @throws org.tallystick.model.LedgerException when the Java runtime cannot measure the processor time of a thread
+     * @throws org.tallystick.model.LedgerException if the Java runtime cannot measure per-thread CPU time
      */
     public static LedgerHost of(Limits limits) {
         return new LedgerHost(Objects.requireNonNull(limits, "limits"));
     }
 
-    /** The limits that this host was made with. */
+    /** Returns this host's limits. */
     public Limits limits() {
         return limits;
     }
 
     /**
-     * Threads and timers for a part that serves all tenants, such as a shared port. It has a share of its own, as large as a
-     * tenant's. The caller closes it. What a task throws is logged.
+     * Creates a runtime for a component that serves all tenants, such as a shared port. It gets the same fair share as a
+     * tenant. The caller must close it. Exceptions from tasks are logged.
      *
-     * @param name the first part of its threads' names
-     * @throws org.tallystick.model.LedgerException when the host is closed
+     * @param name the thread name prefix
+     * @throws org.tallystick.model.LedgerException if the host is closed
      */
     public NodeRuntime newRuntime(String name) {
         return resources.newRuntime(Objects.requireNonNull(name, "name"));
@@ -115,7 +117,7 @@ public final class LedgerHost implements AutoCloseable {
         return resources;
     }
 
-    /** Closes the ledgers and runtimes that are still open, and returns when all threads are gone but those that block. Idempotent. */
+    /** Closes all open ledgers and runtimes, and waits for all threads to exit, except those that are blocked. Idempotent. */
     @Override
     public void close() {
         resources.close();

@@ -10,38 +10,40 @@ import org.tallystick.spi.transport.PeerInfo;
 /** Metrics, peers, backup and repair of a running node. For a store that no node has open see {@link LedgerStores}. */
 public interface LedgerOperations {
     /**
-     * Writes a backup as of the last final block into a new file. Completes with that block when the file is on disk; one
-     * at a time. Votes are not included: see {@link LedgerStores#restore}. Fails when the file exists or cannot be written,
-     * or when it would contain damage, which begins a {@link #repair}.
+     * Writes a backup as of the latest final block to a new file, and completes with that block once the file is on disk. One
+     * backup runs at a time. Votes are not included: see {@link LedgerStores#restore}. Fails if the file exists or cannot be
+     * written, or if corrupt data is found, which starts a {@link #repair}.
      */
     CompletableFuture<BlockRef> backup(Path file);
 
     /**
-     * Reads the whole store and repairs it: blocks and receipts come from peers and are checked against the chain's hashes,
-     * indexes are rebuilt. A node repairs damage that it encounters by itself. Calls meanwhile get the same answer. When
-     * the state is damaged, the store is quarantined and replaced from peers, except a lone validator's.
+     * Scans and repairs the entire store. Blocks and receipts are fetched from peers and verified against the chain's hashes,
+     * and indexes are rebuilt. Concurrent calls share one result. If the state is corrupt, the store is quarantined and
+     * replaced from peers, unless this node is the only validator. A node also repairs automatically any corruption that it
+     * encounters.
      */
     CompletableFuture<RepairReport> repair();
 
-    /** The figures of this node now. May block while the store is asked for its size. */
+    /** Returns this node's current metrics. May block while reading the store's size. */
     Metrics metrics();
 
-    /** The peers connected now. */
+    /** Returns the currently connected peers. */
     Collection<PeerInfo> peers();
 
     /** The address on which this node accepts peers, such as {@code 127.0.0.1:30303}. */
     String listenAddress();
 
     /**
-     * Threads and timers for a {@link LedgerService}, on this ledger's share of its {@link LedgerHost}. An executor without tasks
-     * has no thread. The clock is the system's, and what a task throws is logged. The service closes the runtime.
+     * Creates a runtime with threads and timers for a {@link LedgerService}, within this ledger's share of its
+     * {@link LedgerHost}. Idle executors use no threads. The runtime uses the system clock, and logs exceptions from tasks. The
+     * service must close it.
      *
-     * @param name the first part of its threads' names
-     * @param drain how long closing the runtime lets accepted tasks run before it interrupts them
+     * @param name the thread name prefix
+     * @param drain how long closing waits for accepted tasks before interrupting them
      */
     NodeRuntime newRuntime(String name, Duration drain);
 
-    /** The same with ten seconds to drain. */
+    /** Creates a runtime with a drain timeout of ten seconds. */
     default NodeRuntime newRuntime(String name) {
         return newRuntime(name, Duration.ofSeconds(10));
     }

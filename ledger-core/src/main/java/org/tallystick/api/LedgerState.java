@@ -21,8 +21,8 @@ import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.SchemaDecoder;
 
 /**
- * The state of all contracts: after earlier blocks, and in encoded form for programs that know no contract's classes. See
- * {@link Ledger#state()}. Safe for use by several threads.
+ * Low-level access to contract state: historical queries, and encoded access for callers without the contracts' classes. See
+ * {@link Ledger#state()}. Thread-safe.
  */
 public interface LedgerState {
     /** A key of a contract's state with its value, which is empty when a block has removed it. */
@@ -31,12 +31,12 @@ public interface LedgerState {
     /** The entries that a block wrote, each key once, in no particular order. */
     record BlockChanges(BlockRef block, Hash parent, List<StateEntry> entries) {}
 
-    /** The state after one final block. Keeps the disk space of what is overwritten meanwhile, until it is closed. */
+    /** A consistent snapshot of the state after one final block. Pins the disk space of overwritten data until it is closed. */
     interface StateScan extends AutoCloseable {
         /** The block. */
         BlockRef at();
 
-        /** Reads all entries on the calling thread, in no particular order. What the visitor throws ends the scan. */
+        /** Visits all entries on the calling thread, in no particular order. An exception from the visitor aborts the scan. */
         void forEach(Consumer<StateEntry> visitor);
 
         @Override
@@ -44,38 +44,39 @@ public interface LedgerState {
     }
 
     /**
-     * The schemas in force with their labels, by the contract's name, each {@linkplain ContractSchema#withHistory with all
-     * that its earlier versions had}. They come from the ledger's state, so on every node they read all calls, events,
-     * reasons and attachments that were ever written. The first call after a release reads the store.
+     * Returns the active schemas and labels by contract name, each
+     * {@linkplain ContractSchema#withHistory merged with its earlier versions}. They come from the ledger's state, so every
+     * node can decode all calls, events, reasons and attachments ever written. The first call after a release reads the store.
      */
     SortedMap<String, SchemaDecoder> schemas();
 
-    /** Every version of a contract that is or was in force, the oldest first; none if the ledger has no such contract. */
+    /** Returns all current and former versions of a contract, oldest first; empty if the ledger has no such contract. */
     CompletableFuture<List<Versions.InForce>> versions(ContractId contract);
 
-    /** The schema of one of the {@link #versions}, as it was released; empty for any other, or without records. */
+    /** Returns the released schema of one of the {@link #versions}; empty for an unknown version or a contract without records. */
     CompletableFuture<Optional<ContractSchema>> schema(ContractId contract, int version);
 
-    /** Opens the state after the last final block. Waits for a commit that is under way. */
+    /** Opens a snapshot of the state after the latest final block. Waits for any commit in progress. */
     StateScan scan();
 
     /**
-     * What final blocks changed from a height on, in order. A node with a {@link LedgerService} keeps the last 32 MiB of changes
-     * in memory, of which 8 MiB outlast a restart; others keep none.
+     * Returns the state changes of final blocks from a height onwards, in order. A node with a {@link LedgerService} buffers
+     * the last 32 MiB of changes in memory, of which 8 MiB survive a restart; other nodes buffer none.
      *
-     * @param max the most blocks to return
-     * @return no blocks when there are none yet; empty when the first is not kept, so that the caller has to {@link #scan()}
+     * @param max the maximum number of blocks to return
+     * @return an empty list if there are no such blocks yet; an empty optional if the first is not buffered, in which case the
+     *     caller must {@link #scan()}
      */
     Optional<List<BlockChanges>> changes(long from, int max);
 
-    /** As {@link #query(ContractId, Bytes)}, and tells the contract {@linkplain StateReader#reader() who asks}. */
+    /** Like {@link #query(ContractId, Bytes)}, and passes the {@linkplain StateReader#reader() reader's identity} to the contract. */
     CompletableFuture<QueryResult> queryAs(AccountId reader, ContractId contract, Bytes request);
 
     /** The keys of an account; empty when it has only its first one. */
     CompletableFuture<Optional<AccountRecord>> keys(AccountId account);
 
-    /** As {@link #keys}, but {@linkplain #queryHere(ContractId, Bytes) on the calling thread}. */
-    Optional<AccountRecord> keysHere(AccountId account);
+    /** As {@link #keys}, but {@linkplain #queryBlocking(ContractId, Bytes) on the calling thread}. */
+    Optional<AccountRecord> keysBlocking(AccountId account);
 
     /**
      * The codec of the contract that a call, query or event belongs to.
@@ -86,38 +87,38 @@ public interface LedgerState {
      */
     ContractCodec codec(Class<?> type);
 
-    /** The codec of the newest version of a contract that this node has; empty when it has none with records that agree with the ledger's. */
+    /** Returns the codec of this node's newest version of a contract; empty if it has no version whose records match the ledger's. */
     Optional<ContractCodec> codec(ContractId contract);
 
     /**
-     * Queries a contract's state after the last final block, which the answer names.
+     * Queries a contract's state as of the latest final block, which the result identifies.
      *
      * @param request in the contract's own encoding
      */
     CompletableFuture<QueryResult> query(ContractId contract, Bytes request);
 
     /**
-     * As {@link #query(ContractId, Bytes)}, but on the calling thread, which waits for the disk and for a commit that is under way.
-     * For a worker that would wait for the answer anyway: it saves three changes of thread, and several workers read at once.
+     * Like {@link #query(ContractId, Bytes)}, but synchronous: blocks the calling thread on disk I/O and on any commit in
+     * progress. It saves three thread hand-offs for callers that would wait anyway, and several threads can read concurrently.
      *
      * @throws org.tallystick.model.LedgerException when the node is closed or has failed
      * @throws org.tallystick.spi.storage.StorageException when the store cannot be read
      */
-    QueryResult queryHere(ContractId contract, Bytes request);
+    QueryResult queryBlocking(ContractId contract, Bytes request);
 
     /**
-     * As {@link Ledger#query}, but {@linkplain #queryHere(ContractId, Bytes) on the calling thread}.
+     * As {@link Ledger#query}, but {@linkplain #queryBlocking(ContractId, Bytes) on the calling thread}.
      *
-     * @throws RevertedException when the contract cannot answer
+     * @throws RevertedException if the query reverts
      */
-    default <R> R queryHere(Query<R> query) {
+    default <R> R queryBlocking(Query<R> query) {
         TypedQuery<R> typed = new TypedQuery<>(this, query);
-        return typed.answer(queryHere(typed.contract(), typed.request()));
+        return typed.decodeResult(queryBlocking(typed.contract(), typed.request()));
     }
 
     /**
-     * Queries a contract's state after an earlier block, if this node's {@link Retention} keeps it. Such an answer cannot
-     * be proven: proofs cover the current state only.
+     * Queries a contract's state as of an earlier block, if this node's {@link Retention} covers it. The result cannot be
+     * proven: proofs cover only the current state.
      *
      * @param request in the contract's own encoding
      * @param height from 0
@@ -126,11 +127,11 @@ public interface LedgerState {
 
     /**
      * Queries a contract's state after an earlier block, as {@link #query(ContractId, Bytes, long)}. Fails with
-     * {@link RevertedException} when the contract cannot answer.
+     * {@link RevertedException} if the query reverts.
      */
     default <R> CompletableFuture<R> query(Query<R> query, long height) {
         TypedQuery<R> typed = new TypedQuery<>(this, query);
-        return query(typed.contract(), typed.request(), height).thenApply(typed::answer);
+        return query(typed.contract(), typed.request(), height).thenApply(typed::decodeResult);
     }
 
     /**
@@ -149,17 +150,17 @@ public interface LedgerState {
     CompletableFuture<Long> nextSequence(AccountId account, int lane);
 
     /**
-     * What a call should offer as its fee, found by a trial on the last final state. An {@link AccountClient} asks by itself.
+     * Estimates a call's fee with a dry run against the latest final state. {@link AccountClient} does this automatically.
      *
-     * @return empty when it needs no fee: on a ledger without an economy, and for the free calls of governors, validators
-     *     and the stop button
+     * @return empty if no fee is needed: on a ledger without an economy, and for the free calls of governors, validators and
+     *     the emergency stop
      */
     CompletableFuture<Optional<Fee.Quote>> quote(AccountId sender, ContractId contract, Bytes call);
 
     /**
-     * The payer that would be charged for a transaction now. For services that share their own capacity by payer.
-     * Only the signatures show that a transaction is its sender's, and this does not check them. Reads a few state entries
-     * on the caller's thread, as {@link Ledger#submit} does.
+     * Returns the payer that would currently be charged for a transaction, for services that allocate capacity per payer. Does
+     * not verify signatures, so the sender is unauthenticated. Reads a few state entries on the calling thread, as
+     * {@link Ledger#submit} does.
      *
      * @throws org.tallystick.spi.storage.StorageException when the store cannot be read
      */

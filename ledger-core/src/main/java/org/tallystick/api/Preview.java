@@ -12,16 +12,17 @@ import org.tallystick.contract.registry.Release;
 import org.tallystick.model.SafeText;
 
 /**
- * What the calls of a proposal would do, found by running them on a state that is then thrown away.
+ * The result of a dry run of a proposal.
  *
- * @param proposal what was run
- * @param time the block's time that the calls saw
- * @param language of the texts
- * @param sentences each call in words, from the label of its record; with an obstacle, followed by all its values
- * @param obstacle why the calls would have no effect; empty when all succeed
- * @param changes the values that would change, in the order of their paths
+ * @param proposal the proposal
+ * @param time the block timestamp used
+ * @param language the language of the texts
+ * @param sentences a description of each call, from its record's label; followed by all its arguments if the proposal would
+ *     revert
+ * @param obstacle why the calls would revert; empty if all succeed
+ * @param changes the values that would change, ordered by path
  * @param validators quorum and fault tolerance before and after, if validators or parameters would change
- * @param releases what is known of each code that the calls release; there even with an obstacle
+ * @param releases a review of each released contract, present even if the proposal would revert
  */
 public record Preview(
         Proposal proposal,
@@ -40,11 +41,11 @@ public record Preview(
     }
 
     /**
-     * What the bytes of some code tell, without running it. It says nothing of what the rules do: read their source, and
+     * The result of a static review of contract code. It does not cover the contract's logic: read the source, and
      * {@linkplain LedgerGovernance#compare compare} the code with your own build.
      *
-     * @param release with the hash of the code
-     * @param difference of its schema from the one in force, in words; then its settings, if it has any
+     * @param release the release, with the code hash
+     * @param difference a readable diff against the active schema, followed by any settings
      * @param problems why the release would revert, or this node would not load the code
      */
     public record CodeReview(Release release, List<String> difference, List<String> problems) {
@@ -98,13 +99,13 @@ public record Preview(
         return effects;
     }
 
-    /** The sentences, the obstacle or the changes, and the warnings, each on a line. */
+    /** Returns the call descriptions, the revert reason or changes, and the warnings, one per line. */
     @Override
     public String toString() {
         List<String> lines = new ArrayList<>(sentences);
         effects().forEach(effect -> lines.add("  " + effect));
         validators.ifPresent(preview -> preview.warnings().forEach(warning -> lines.add("! " + warning.message())));
-        lines.replaceAll(SafeText::line); // a proposer's text must not pass for lines of the preview
+        lines.replaceAll(SafeText::line); // prevents a proposer from injecting lines into the preview
         return String.join("\n", lines);
     }
 }

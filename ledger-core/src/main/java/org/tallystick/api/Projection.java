@@ -10,36 +10,37 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
 
-/** A copy of the contracts' tables and events in a database, which follows the node. Safe for use by several threads. */
+/** A read model: an asynchronously updated database copy of the contracts' tables and events. Thread-safe. */
 public interface Projection extends LedgerService {
-    /** The most rows of a page. */
+    /** Maximum number of rows per page. */
     int MAX_ROWS = 1_000;
 
     /**
-     * How far the copy is behind the node.
+     * The projection's lag behind the node.
      *
-     * @param blocks final blocks whose rows or events it lacks, or whose erased attachments still have derived rows; a block
-     *     of the copy counts only if the node has one with the same hash
-     * @param time for how long it has lacked the first of them, or has failed
+     * @param blocks final blocks whose rows or events are missing, or whose erased attachments still have derived rows; a
+     *     projected block counts only if the node has a block with the same hash
+     * @param time how long the first of these blocks has been missing, or the projection has been failing
      * @param problem the last error, if the last attempt failed
-     * @param skippedBlocks blocks whose events it lacks, as the node does not keep them
+     * @param skippedBlocks blocks whose events are missing because the node does not retain them
      */
     record Lag(long blocks, Duration time, Optional<String> problem, long skippedBlocks) implements Health.Warning {
         @Override
         public String suggestion() {
             return "The database is " + blocks + " blocks and " + time.toSeconds() + " s behind. "
                     + problem.map(text -> "Last error: " + text + ". ").orElse("")
-                    + "The ledger goes on, and the lists catch up once the database keeps up.";
+                    + "The ledger is unaffected, and the projection catches up once the database keeps up.";
         }
     }
 
     /**
-     * How far the copy has carried out erasures.
+     * The projection's erasure progress.
      *
-     * @param height up to which it has this node's blocks, and no row derived from attachments that they erase is left or can
-     *     still be committed; -1 if it has no block of the node's present history. The node confirms no later erasure.
-     * @param places where it deletes such rows, in words for operators; another database must give other words. The node
-     *     remembers them, and confirms no erasure while an earlier one is missing.
+     * @param height the height up to which this node's blocks are projected, and no row derived from erased attachments remains
+     *     or can still be committed; -1 if no block of the node's current history is projected. The node confirms no later
+     *     erasure.
+     * @param places descriptions, for operators, of the locations where derived rows are deleted; they must be unique per
+     *     database. The node persists them, and confirms no erasure while an earlier location is missing.
      */
     record Erased(long height, Set<String> places) {
         /** Copies the set. */
@@ -69,7 +70,7 @@ public interface Projection extends LedgerService {
     record Filter(String field, Comparison comparison, String value) {}
 
     /**
-     * The rows that a reader wants.
+     * A paginated row query.
      *
      * @param contract has the table or event
      * @param name of a table or of an event
@@ -115,7 +116,7 @@ public interface Projection extends LedgerService {
             Optional<AccountId> sender) {}
 
     /**
-     * Some rows.
+     * A page of rows.
      *
      * @param rows fewer than the limit, or none, when the rows examined have more than 1 MiB together, or when a filter needs
      *     more than {@link #MAX_ROWS} of them examined
@@ -125,17 +126,18 @@ public interface Projection extends LedgerService {
      */
     record RowPage(List<Row> rows, long height, Hash block, Optional<String> next) {}
 
-    /** How far the copy is behind. Never blocks. */
+    /** Returns the current lag. Never blocks. */
     Lag lag();
 
-    /** How far erasures have been carried out. May block to read the node's store. */
+    /** Returns the erasure progress. May block to read the node's store. */
     Erased erased();
 
     /**
-     * Reads rows. Blocks while the database works.
+     * Reads a page of rows. Blocks on the database.
      *
-     * @throws IllegalArgumentException when a name, field or value does not fit
-     * @throws LedgerBusyException when the database does not answer, has not been filled yet, or has blocks that the node lacks
+     * @throws IllegalArgumentException if a name, field or value is invalid
+     * @throws LedgerBusyException if the database is unresponsive, has not been populated yet, or has blocks that the node
+     *     lacks
      */
     RowPage list(Selection selection);
 }

@@ -9,29 +9,29 @@ import org.tallystick.model.Hash;
 /**
  * A request for {@link Ledger#prove}.
  *
- * @param what the statement to prove
- * @param sinceEpoch the epoch that the reader trusts already, from 0: the proof leads from there to the block, so that a
- *     reader with a checkpoint of a later epoch gets a shorter one, and an older block is attested by the validators of that epoch
+ * @param subject the claim to prove
+ * @param sinceEpoch the epoch that the verifier already trusts, from 0. The proof starts there, so a later checkpoint gives a
+ *     shorter proof, and an older block is attested by that epoch's validators
  */
-public record ProofRequest(What what, long sinceEpoch) {
+public record ProofRequest(Subject subject, long sinceEpoch) {
     /** Rejects null and a negative epoch. */
     public ProofRequest {
-        Objects.requireNonNull(what, "what");
+        Objects.requireNonNull(subject, "what");
         if (sinceEpoch < 0) {
             throw new IllegalArgumentException("epochs begin at 0: " + sinceEpoch);
         }
     }
 
-    /** A statement that can be proven. */
-    public sealed interface What {
-        /** That the block at a height, from 0, is final. */
-        record BlockAt(long height) implements What {}
+    /** A claim that can be proven. */
+    public sealed interface Subject {
+        /** Finality of the block at a height, from 0. */
+        record BlockAt(long height) implements Subject {}
 
-        /** That a transaction is in a final block, and how it ended. */
-        record TransactionWith(Hash id) implements What {}
+        /** Inclusion of a transaction in a final block, and its outcome. */
+        record TransactionWith(Hash id) implements Subject {}
 
-        /** How a transaction ended, without the transaction. */
-        record ReceiptOf(Hash id) implements What {}
+        /** A transaction's outcome, without the transaction. */
+        record ReceiptOf(Hash id) implements Subject {}
 
         /**
          * The value of a state key after the last final block, or its absence.
@@ -39,25 +39,24 @@ public record ProofRequest(What what, long sinceEpoch) {
          * @param space a contract's name, or empty for the ledger's own keys
          * @param key the key in that name space
          */
-        record ValueOf(String space, Bytes key) implements What {}
+        record ValueOf(String space, Bytes key) implements Subject {}
 
         /**
-         * Every value that a contract reads for a query, so that the reader can work out the answer after the last final
-         * block.
+         * The read set of a query, from which the verifier can recompute its result as of the latest final block.
          *
          * @param contract the contract
          * @param query in the contract's own encoding
          */
-        record AnswerTo(ContractId contract, Bytes query) implements What {}
+        record AnswerTo(ContractId contract, Bytes query) implements Subject {}
 
         /**
-         * The schemas with which some contracts executed a block. A contract without one then is left out.
+         * The schemas with which contracts executed a block. Contracts that had no schema are omitted.
          *
          * @param height of the block
          * @param contracts at most {@link #MAX_CONTRACTS}
          */
-        record SchemasAt(long height, List<ContractId> contracts) implements What {
-            /** The most contracts in one request. */
+        record SchemasAt(long height, List<ContractId> contracts) implements Subject {
+            /** Maximum number of contracts per request. */
             public static final int MAX_CONTRACTS = 64;
 
             /** Copies the list, and checks its size. */
@@ -70,38 +69,38 @@ public record ProofRequest(What what, long sinceEpoch) {
             }
         }
 
-        /** That the history up to the block below a height is the beginning of the present one. */
-        record HistoryOf(long height) implements What {}
+        /** Consistency: the blocks below a height are a prefix of the current chain. */
+        record HistoryOf(long height) implements Subject {}
     }
 
-    /** That the block at a height is final. */
+    /** Requests proof that the block at a height is final. */
     public static ProofRequest block(long height) {
-        return new ProofRequest(new What.BlockAt(height), 0);
+        return new ProofRequest(new Subject.BlockAt(height), 0);
     }
 
-    /** That a transaction is in a final block, and how it ended. */
+    /** Requests proof of a transaction's inclusion in a final block, and of its outcome. */
     public static ProofRequest transaction(Hash id) {
-        return new ProofRequest(new What.TransactionWith(id), 0);
+        return new ProofRequest(new Subject.TransactionWith(id), 0);
     }
 
-    /** How a transaction ended, with its events. Shows neither its sender nor its call. */
+    /** Requests proof of a transaction's outcome and events. Discloses neither its sender nor its call. */
     public static ProofRequest receipt(Hash transactionId) {
-        return new ProofRequest(new What.ReceiptOf(transactionId), 0);
+        return new ProofRequest(new Subject.ReceiptOf(transactionId), 0);
     }
 
-    /** The value of a contract's key after the last final block, or its absence. */
+    /** Requests proof of a contract key's value or absence, as of the latest final block. */
     public static ProofRequest value(ContractId contract, Bytes key) {
-        return new ProofRequest(new What.ValueOf(contract.name(), key), 0);
+        return new ProofRequest(new Subject.ValueOf(contract.name(), key), 0);
     }
 
-    /** What the answer to a query follows from; {@code StateReader} of the verified proof gives it to the contract. */
+    /** Requests proof of a query's read set, which the verified proof's {@code StateReader} supplies to the contract. */
     public static ProofRequest answer(ContractId contract, Bytes query) {
-        return new ProofRequest(new What.AnswerTo(contract, query), 0);
+        return new ProofRequest(new Subject.AnswerTo(contract, query), 0);
     }
 
-    /** The value of one of the ledger's own keys after the last final block; {@code StateKeys} names them. */
+    /** Requests proof of a ledger-level key's value as of the latest final block; see {@code StateKeys}. */
     public static ProofRequest ledgerValue(Bytes key) {
-        return new ProofRequest(new What.ValueOf("", key), 0);
+        return new ProofRequest(new Subject.ValueOf("", key), 0);
     }
 
     /**
@@ -109,20 +108,20 @@ public record ProofRequest(What what, long sinceEpoch) {
      * another proof. Each is the value of {@link org.tallystick.codec.StateKeys#schema(ContractId, int)}.
      */
     public static ProofRequest schemas(long height, List<ContractId> contracts) {
-        return new ProofRequest(new What.SchemasAt(height, contracts), 0);
+        return new ProofRequest(new Subject.SchemasAt(height, contracts), 0);
     }
 
     /**
-     * That the first blocks are still the beginning of the ledger.
+     * Requests a consistency proof that the first blocks are still a prefix of the chain.
      *
-     * @param height their number, at least 1; the history root that the block of this height states is compared with
+     * @param height the number of blocks, at least 1; the proof refers to the history root in the block at this height
      */
     public static ProofRequest history(long height) {
-        return new ProofRequest(new What.HistoryOf(height), 0);
+        return new ProofRequest(new Subject.HistoryOf(height), 0);
     }
 
-    /** The same for a reader that trusts a later epoch. */
+    /** Returns a copy for a verifier that already trusts the given epoch. */
     public ProofRequest since(long epoch) {
-        return new ProofRequest(what, epoch);
+        return new ProofRequest(subject, epoch);
     }
 }

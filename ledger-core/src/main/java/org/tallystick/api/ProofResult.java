@@ -5,8 +5,8 @@ import org.tallystick.proof.Proof;
 
 /** The result of {@link Ledger#prove}. */
 public sealed interface ProofResult {
-    /** The proof; {@link Proof#toBytes()} makes a file of it. */
-    record Made(Proof proof) implements ProofResult {}
+    /** The proof was created; serialise it with {@link Proof#toBytes()}. */
+    record Created(Proof proof) implements ProofResult {}
 
     /** The subject of the proof is not final yet; retry later. */
     record NotFinalYet(String message) implements ProofResult {}
@@ -23,7 +23,7 @@ public sealed interface ProofResult {
      * @throws LedgerException when there is none, with the reason
      */
     default Proof resultOrThrow() {
-        if (this instanceof Made made) {
+        if (this instanceof Created made) {
             return made.proof();
         }
         throw new LedgerException("no proof: " + this);

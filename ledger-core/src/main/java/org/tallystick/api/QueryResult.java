@@ -9,22 +9,22 @@ import org.tallystick.model.Outcome;
 /** The result of a query to a contract. */
 public sealed interface QueryResult {
     /**
-     * The answer.
+     * The query succeeded.
      *
-     * @param value in the contract's own encoding
-     * @param at the block after which it holds
+     * @param value the result, in the contract's encoding
+     * @param at the block whose state was queried
      */
     record Answer(Bytes value, BlockRef at) implements QueryResult {}
 
     /**
      * The contract rejected the query, or does not exist.
      *
-     * @param code for programs
-     * @param message for people
-     * @param reason of a contract with records, as receipts have it
+     * @param code a machine-readable code
+     * @param message a human-readable message
+     * @param reason the typed reason of a record contract, encoded as in receipts
      */
     record Reverted(String code, String message, Optional<Outcome.Reverted> reason) implements QueryResult {
-        /** Without a record. */
+        /** Creates a result without a typed reason. */
         public Reverted(String code, String message) {
             this(code, message, Optional.empty());
         }
@@ -34,14 +34,14 @@ public sealed interface QueryResult {
     record NotFinalYet(String message) implements QueryResult {}
 
     /**
-     * This node does not keep the state after that block; one with a longer {@link Retention} may have it.
+     * This node does not retain the state of that block; a node with a longer {@link Retention} may.
      *
-     * @param from the lowest height that this node can answer
+     * @param from the lowest height that this node can query
      */
     record Pruned(long from, String message) implements QueryResult {}
 
     /**
-     * The contract's answer.
+     * Returns the encoded result.
      *
      * @throws RevertedException when the contract rejected the query
      * @throws LedgerException when the state asked about is not here, with the reason
@@ -52,17 +52,17 @@ public sealed interface QueryResult {
         }
         throw this instanceof Reverted reverted
                 ? new RevertedException(reverted.code(), reverted.message())
-                : new LedgerException("no answer: " + this);
+                : new LedgerException("no result: " + this);
     }
 
     /**
-     * The answer as a value, for a result that was asked for with the encoding of a query.
+     * Decodes the result of the given query.
      *
-     * @param state has the contracts' codecs
-     * @throws RevertedException when the contract rejected the query, with its typed reason
-     * @throws LedgerException when the state asked about is not here, or the answer does not fit the query
+     * @param state provides the contracts' codecs
+     * @throws RevertedException if the contract rejected the query, with its typed reason
+     * @throws LedgerException if the requested state is unavailable, or the result does not match the query
      */
     default <R> R answerTo(Query<R> query, LedgerState state) {
-        return new TypedQuery<>(state, query).answer(this);
+        return new TypedQuery<>(state, query).decodeResult(this);
     }
 }

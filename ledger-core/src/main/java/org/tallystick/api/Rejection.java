@@ -3,13 +3,13 @@ package org.tallystick.api;
 import org.tallystick.model.SafeText;
 
 /**
- * Why a node does not accept a transaction.
+ * The reason why a node rejects a transaction.
  *
- * @param reason for programs
- * @param message what was wrong and what would be right, for people
+ * @param reason a machine-readable code
+ * @param message a human-readable description of the problem and the remedy
  */
 public record Rejection(Reason reason, String message) {
-    /** Makes the message one line that is safe to print, as it may repeat parts of the transaction. */
+    /** Sanitises the message to one printable line, since it may echo parts of the transaction. */
     public Rejection {
         message = SafeText.line(message);
     }
@@ -20,7 +20,7 @@ public record Rejection(Reason reason, String message) {
         MALFORMED,
         /** It is larger than the ledger's parameters allow. */
         TOO_LARGE,
-        /** It names another chain. */
+        /** Its chain id is that of another ledger. */
         WRONG_CHAIN,
         /** A signature does not verify. */
         BAD_SIGNATURE,
@@ -40,21 +40,21 @@ public record Rejection(Reason reason, String message) {
         SEQUENCE_TAKEN,
         /** Its lane number is beyond what the ledger's parameters allow. */
         LANE_TOO_HIGH,
-        /** It asks for more resources than the ledger's parameters allow. */
+        /** It requests more resource units than the ledger's parameters allow. */
         RESOURCE_LIMIT,
         /** The ledger lists no such contract. */
         UNKNOWN_CONTRACT,
         /** The contract cannot decode the call. */
         BAD_CALL,
-        /** The pool of pending transactions is full; retry later. */
+        /** The mempool is full; retry later. */
         POOL_FULL,
         /** Too many transactions of this sender are pending; retry later. */
         SENDER_LIMIT,
-        /** The node is overloaded, or the sender has reached a quota's limit of a minute; retry later. */
+        /** The node is overloaded, or the sender has exceeded a per-minute rate limit; retry later. */
         BUSY,
         /** The node accepts no transactions in its current state; see {@link Ledger#health()}. */
         NOT_RUNNING,
-        /** The sender's organisation, or the sender itself, has used up its quota; that refills in the course of a day. */
+        /** The sender or its organisation has exhausted its quota, which refills over a day. */
         QUOTA_EXCEEDED,
         /** It offers no fee, or too little for the present price; or that price is above the client's own limit. */
         FEE_TOO_LOW,

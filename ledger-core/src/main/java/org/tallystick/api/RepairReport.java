@@ -5,10 +5,10 @@ import java.util.List;
 /**
  * The result of {@link LedgerOperations#repair}.
  *
- * @param found what was read, and what was wrong with it
- * @param left what is wrong still, at most {@link StoreReport#MAX_FINDINGS}: a block that no connected peer keeps, or a
- *     part of the state, for which the store is replaced where peers have what is needed
- * @param more how much more is wrong still that is not listed
+ * @param found the result of the scan before the repair
+ * @param left unrepaired findings, at most {@link StoreReport#MAX_FINDINGS}: blocks that no connected peer retains, or corrupt
+ *     state, for which the store is replaced if peers have the data
+ * @param more the number of further unrepaired findings that are not listed
  */
 public record RepairReport(StoreReport found, List<StoreReport.Finding> left, long more) {
     /** Copies the list. */
@@ -16,8 +16,8 @@ public record RepairReport(StoreReport found, List<StoreReport.Finding> left, lo
         left = List.copyOf(left);
     }
 
-    /** Whether nothing is wrong now. */
-    public boolean sound() {
+    /** Returns whether no corruption remains. */
+    public boolean isClean() {
         return left.isEmpty() && more == 0;
     }
 

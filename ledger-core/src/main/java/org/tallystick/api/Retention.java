@@ -8,15 +8,16 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 
 /**
- * How long a node keeps transactions, receipts and historical state. Blocks are removed once they are older than both bounds
- * that are given, by the time of blocks. Headers, certificates, what proofs need of old blocks, and the present state are
- * always kept. Historical state can be asked for ({@link LedgerState#query(ContractId, Bytes, long)}) as long as its blocks.
+ * Pruning policy for transactions, receipts and historical state. A block is pruned once it exceeds all configured bounds,
+ * measured in block time. Headers, certificates, the data that proofs need from old blocks, and the current state are always
+ * retained. Historical state can be queried ({@link LedgerState#query(ContractId, Bytes, long)}) for as long as its blocks are
+ * retained.
  *
- * <p>A node cannot give removed blocks to others: one node must keep all, or new nodes begin with a snapshot.
+ * <p>A node cannot serve pruned blocks to peers: unless one node retains all blocks, new nodes must use snapshot sync.
  *
- * @param blocks how many of the last blocks to keep, at least {@link #MIN_BLOCKS}
- * @param age how long to keep blocks, more than zero
- * @param oldState whether to keep what keys of the state had before blocks changed them
+ * @param blocks the number of recent blocks to retain, at least {@link #MIN_BLOCKS}
+ * @param age how long to retain blocks; must be positive
+ * @param oldState whether to retain historical state
  */
 public record Retention(OptionalLong blocks, Optional<Duration> age, boolean oldState) {
     /** The minimum number of recent blocks that a node keeps, for peers that catch up. */
@@ -36,7 +37,7 @@ public record Retention(OptionalLong blocks, Optional<Duration> age, boolean old
                     "at least " + MIN_BLOCKS + " blocks are kept, not " + blocks.getAsLong());
         }
         if (age.isPresent() && (age.get().isNegative() || age.get().isZero())) {
-            throw new IllegalArgumentException("blocks are kept for more than no time, not " + age.get());
+            throw new IllegalArgumentException("the retention age must be positive, not " + age.get());
         }
     }
 
@@ -50,12 +51,12 @@ public record Retention(OptionalLong blocks, Optional<Duration> age, boolean old
         return new Retention(OptionalLong.of(MIN_BLOCKS), Optional.of(age), true);
     }
 
-    /** The same blocks, but only the state after the last one. */
+    /** Returns a copy that retains the same blocks, but only the latest state. */
     public Retention withoutHistoricalState() {
         return new Retention(blocks, age, false);
     }
 
-    /** Whether no block is ever removed. */
+    /** Returns whether pruning of blocks is disabled. */
     public boolean keepsAllBlocks() {
         return blocks.isEmpty() && age.isEmpty();
     }

@@ -23,7 +23,7 @@ public final class RevertedException extends LedgerException {
     private final transient UnaryOperator<String> text; // by language
     private final transient OptionalInt call;
 
-    /** With the contract's code and a message. */
+    /** Creates the exception with the contract's revert code and a message. */
     public RevertedException(String code, String message) {
         this(code, null, language -> "the contract reverted with " + code + ": " + message, OptionalInt.empty());
     }
@@ -36,9 +36,12 @@ public final class RevertedException extends LedgerException {
         this.text = text;
     }
 
-    /** Of a contract with records. Its words come from the ledger's schema, so the application need not have the record. */
+    /**
+     * Creates the exception for a record contract. The text comes from the on-chain schema, so the application does not need
+     * the record class.
+     */
     static RevertedException of(Outcome.Reverted reverted, ContractCodec own, LedgerState state) {
-        Reason reason = CallResult.knowing(reverted.contract(), reverted.code(), own, state)
+        Reason reason = CallResult.findCodec(reverted.contract(), reverted.code(), own, state)
                 .flatMap(codec -> read(codec, reverted))
                 .orElse(null);
         SchemaDecoder decoder = state.schemas().get(reverted.contract().name());
@@ -46,8 +49,8 @@ public final class RevertedException extends LedgerException {
                 reverted.code(), reason, language -> describe(reverted, decoder, language), reverted.call());
     }
 
-    RevertedException inCall(OptionalInt place) {
-        return new RevertedException(code, reason, text, place);
+    RevertedException inCall(OptionalInt index) {
+        return new RevertedException(code, reason, text, index);
     }
 
     private static Optional<Reason> read(ContractCodec codec, Outcome.Reverted reverted) {
@@ -62,7 +65,7 @@ public final class RevertedException extends LedgerException {
     private static String describe(Outcome.Reverted reverted, SchemaDecoder decoder, String language) {
         String plain = "the contract reverted with " + reverted.code() + ": ";
         if (decoder == null) {
-            return plain + "contract " + reverted.contract() + ", which was asked";
+            return plain + "contract " + reverted.contract() + ", which was queried";
         }
         try {
             return decoder.schema().describe(decoder.reason(reverted), language) + remedy(reverted, language);
@@ -71,7 +74,7 @@ public final class RevertedException extends LedgerException {
         }
     }
 
-    /** What the label cannot say: that stands on the ledger, and people at a page read it too. */
+    /** Returns a hint that does not belong in the label, which is stored on-chain and also shown to end users. */
     private static String remedy(Outcome.Reverted reverted, String language) {
         if (!reverted.contract().equals(AttachmentsContract.ID)
                 || !reverted.code().equals(UnknownClass.class.getSimpleName())) {
@@ -79,7 +82,7 @@ public final class RevertedException extends LedgerException {
         }
         return language.equals("nl")
                 ? " Een account met de rol controller van die organisatie maakt de klasse met de aanroep attachments SetClass."
-                : " An account with that organisation's role controller makes the class with the call attachments SetClass.";
+                : " An account with that organisation's role controller can create the class with the call attachments SetClass.";
     }
 
     /** The contract's own code, or the name of an {@link org.tallystick.model.Outcome.Cause}. */
@@ -87,7 +90,7 @@ public final class RevertedException extends LedgerException {
         return code;
     }
 
-    /** For several calls in one transaction, the place of the one that reverted, from 0. The message counts from 1. */
+    /** Returns the zero-based index of the reverted call in a batch. The message counts from 1. */
     public OptionalInt call() {
         return call == null ? OptionalInt.empty() : call;
     }
@@ -97,7 +100,7 @@ public final class RevertedException extends LedgerException {
         return Optional.ofNullable(reason);
     }
 
-    /** What people read in their language, or in English where the contract has no label in it. */
+    /** Returns the localised message, falling back to English if the contract has no label in that language. */
     public String text(Locale reader) {
         return text == null ? getMessage() : SafeText.line(text.apply(reader.getLanguage()));
     }

@@ -7,7 +7,7 @@ import org.tallystick.model.LedgerException;
 /** The result of reading a state key. */
 public sealed interface StateResult {
     /**
-     * The answer.
+     * The key was read.
      *
      * @param value empty when the key had no value
      * @param at the block
@@ -20,14 +20,14 @@ public sealed interface StateResult {
     /**
      * As {@link QueryResult.Pruned}.
      *
-     * @param from the lowest height that this node can answer
+     * @param from the lowest height that this node can query
      */
     record Pruned(long from, String message) implements StateResult {}
 
     /**
      * The value, or empty when the key had none.
      *
-     * @throws LedgerException when the state asked about is not here, with the reason
+     * @throws LedgerException when the requested state is unavailable, with the reason
      */
     default Optional<Bytes> resultOrThrow() {
         if (this instanceof Found found) {

@@ -3,14 +3,14 @@ package org.tallystick.api;
 import java.util.List;
 
 /**
- * Known damage in the store of a running node that is not repaired yet, as when no connected peer keeps a block. What was
- * not read since the node was opened is not known; {@link LedgerOperations#repair} reads everything.
+ * Known, unrepaired corruption in a running node's store, such as a block that no connected peer retains. Covers only data read
+ * since the node was opened; {@link LedgerOperations#repair} scans everything.
  *
- * @param left what is damaged, at most {@link StoreReport#MAX_FINDINGS}
- * @param more how much more is damaged at least that is not listed
+ * @param left the corrupt items, at most {@link StoreReport#MAX_FINDINGS}
+ * @param more a lower bound on the number of further corrupt items
  */
 public record StoreDamage(List<StoreReport.Finding> left, long more) implements Health.Warning {
-    /** No known damage. */
+    /** No known corruption. */
     public static final StoreDamage NONE = new StoreDamage(List.of(), 0);
 
     /** Copies the list. */
@@ -18,18 +18,18 @@ public record StoreDamage(List<StoreReport.Finding> left, long more) implements 
         left = List.copyOf(left);
     }
 
-    /** Whether none is known. */
+    /** Returns whether no corruption is known. */
     public boolean isNone() {
         return left.isEmpty() && more == 0;
     }
 
-    /** The number of known damages. */
+    /** Returns the number of known corrupt items. */
     public long count() {
         return left.size() + more;
     }
 
     @Override
     public String suggestion() {
-        return "The store has " + count() + " damaged records. Check the disk, and repair the store.";
+        return "The store has " + count() + " corrupt records. Check the disk, and repair the store.";
     }
 }

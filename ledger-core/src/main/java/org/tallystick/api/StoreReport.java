@@ -10,10 +10,10 @@ import org.tallystick.model.Hash;
  * @param blocks how many blocks were read and checked
  * @param keys how many state keys were read and checked
  * @param findings what is wrong, at most {@link #MAX_FINDINGS}
- * @param more how much more is wrong that is not listed
+ * @param more the number of further findings that are not listed
  */
 public record StoreReport(long height, long blocks, long keys, List<Finding> findings, long more) {
-    /** The most findings that are listed. */
+    /** Maximum number of listed findings. */
     public static final int MAX_FINDINGS = 1_000;
 
     /** Copies the list. */
@@ -21,14 +21,14 @@ public record StoreReport(long height, long blocks, long keys, List<Finding> fin
         findings = List.copyOf(findings);
     }
 
-    /** Whether nothing is wrong. */
+    /** Returns whether there are no findings. */
     public boolean clean() {
         return findings.isEmpty() && more == 0;
     }
 
-    /** One thing that is wrong. */
+    /** An integrity violation. */
     public sealed interface Finding {
-        /** What was found, and what should be there. */
+        /** Describes the actual and the expected data. */
         String what();
     }
 

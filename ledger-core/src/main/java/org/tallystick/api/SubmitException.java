@@ -8,7 +8,7 @@ public final class SubmitException extends LedgerException {
 
     private final transient SubmitResult result;
 
-    /** With the result of the submission. */
+    /** Creates the exception from a submission result. */
     public SubmitException(SubmitResult result) {
         super(describe(result));
         this.result = result;

@@ -29,7 +29,7 @@ public sealed interface SubmitResult {
     record Indeterminate(Hash transactionId, String reason) implements SubmitResult {}
 
     /**
-     * The contract's answer.
+     * Returns the contract's encoded return value.
      *
      * @throws RevertedException when the transaction is final, but the contract reverted or failed
      * @throws SubmitException when it is not known to be final, with this result
@@ -47,7 +47,7 @@ public sealed interface SubmitResult {
     }
 
     /**
-     * The receipt, also when the contract reverted: {@link #resultOrThrow()} throws then.
+     * Returns the receipt, even if the contract reverted, in which case {@link #resultOrThrow()} would throw.
      *
      * @throws SubmitException when there is none, with this result
      */

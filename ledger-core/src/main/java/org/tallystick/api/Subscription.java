@@ -5,13 +5,13 @@ import java.util.concurrent.CompletableFuture;
 /** A running subscription. */
 public interface Subscription extends AutoCloseable {
     /**
-     * Completes when the subscription has ended. That is normally after {@link #close()}, else exceptionally with what the
-     * listener threw, {@link BlocksNotKeptException}, {@link HistoryMismatchException},
-     * {@link LedgerClosedException}, or the fault of the store.
+     * Returns a future that completes when the subscription terminates: normally after {@link #close()}, otherwise
+     * exceptionally with the listener's exception, {@link BlocksPrunedException}, {@link HistoryMismatchException},
+     * {@link LedgerClosedException}, or a storage error.
      */
     CompletableFuture<Void> ended();
 
-    /** Ends it; a call that is under way is not interrupted. Idempotent. */
+    /** Cancels the subscription without interrupting a listener call in progress. Idempotent. */
     @Override
     void close();
 }

@@ -10,7 +10,10 @@ public sealed interface TransactionStatus {
     /** It is pending and may become final. */
     record Pending() implements TransactionStatus {}
 
-    /** It never becomes final: its time has passed, or its sequence number is taken. Told while the node remembers it. */
+    /**
+     * It can never become final: it has expired, or its sequence number is taken. Reported only while the node caches that
+     * status.
+     */
     record Dropped(String reason) implements TransactionStatus {}
 
     /**

@@ -7,7 +7,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.LedgerException;
 
-/** Translates a query record into an encoded request, and the encoded result back into the query's answer. */
+/** Encodes a query record as a request, and decodes its result. */
 final class TypedQuery<R> {
     private final LedgerState state;
     private final Query<R> query;
@@ -27,15 +27,15 @@ final class TypedQuery<R> {
         return codec.encode(query);
     }
 
-    /** Decodes the answer; throws {@link RevertedException} with the decoded reason when the contract gave none. */
-    R answer(QueryResult result) {
+    /** Decodes the result; throws {@link RevertedException} with the decoded reason if the query reverted. */
+    R decodeResult(QueryResult result) {
         if (result instanceof QueryResult.Reverted reverted && reverted.reason().isPresent()) {
             throw RevertedException.of(reverted.reason().get(), codec, state);
         }
         try {
-            return codec.answer(query, result.resultOrThrow());
+            return codec.decodeResult(query, result.resultOrThrow());
         } catch (MalformedException e) {
-            throw new LedgerException("the answer to " + query + " cannot be read: " + e.getMessage(), e);
+            throw new LedgerException("the result of " + query + " cannot be read: " + e.getMessage(), e);
         }
     }
 }

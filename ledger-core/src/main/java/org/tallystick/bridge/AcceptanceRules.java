@@ -35,7 +35,7 @@ import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.RecordType;
 
 /**
- * When an event of another ledger counts. The costly signatures are checked last.
+ * Rules for accepting an event from another ledger. The expensive signature checks come last.
  *
  * @param schemas the height at which each was proven here
  * @param forms the name of the event that has each
@@ -47,8 +47,8 @@ record AcceptanceRules(
         StateMap<SchemaKey, Long> schemas,
         StateMap<FormKey, String> forms,
         StateMap<Acceptance, Long> acceptances) {
-    private static final int SCHEMA_BYTES_A_UNIT = 2;
-    private static final long UNITS_A_PART = 20;
+    private static final int SCHEMA_BYTES_PER_UNIT = 2;
+    private static final long UNITS_PER_PART = 20;
 
     void accept(Accept call, CallContext context) throws ContractRevert {
         Client client = tables.active(context, call.ledger());
@@ -100,11 +100,14 @@ record AcceptanceRules(
         }
     }
 
-    /** The source's validators choose the text, so the call pays for all that it stands for. That covers the forms too. */
+    /**
+     * The source's validators control the schema text, so the call is charged for its full expansion, including the event
+     * formats.
+     */
     private static List<RecordType> eventsOf(Bytes schema, SystemContext context) throws ContractRevert {
-        context.charge(schema.size() / SCHEMA_BYTES_A_UNIT);
+        context.charge(schema.size() / SCHEMA_BYTES_PER_UNIT);
         try {
-            return ContractSchema.parse(schema.toUtf8(), parts -> context.charge(UNITS_A_PART * parts))
+            return ContractSchema.parse(schema.toUtf8(), parts -> context.charge(UNITS_PER_PART * parts))
                     .events();
         } catch (MalformedException e) {
             throw new ContractRevert(new ProofRejected(Fault.UNREADABLE));

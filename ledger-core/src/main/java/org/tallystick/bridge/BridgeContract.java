@@ -15,7 +15,7 @@ import org.tallystick.contract.Reason;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.StateMap;
 import org.tallystick.crypto.Sha256;
-import org.tallystick.internal.schema.EventForm;
+import org.tallystick.internal.schema.EventFormat;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
@@ -29,12 +29,12 @@ import org.tallystick.schema.RecordType;
 import org.tallystick.spi.consensus.FinalityVerifier;
 
 /**
- * The built-in contract {@code bridge}: a light client for each other ledger that the governors register. Other contracts
- * use it through {@link org.tallystick.contract.CallContext#accept(Proven, String, String)}.
+ * The built-in contract {@code bridge}: an on-chain light client for each other ledger that the governors register. Other
+ * contracts use it through {@link org.tallystick.contract.CallContext#accept(Proven, String, String)}.
  *
  * <p>A client trusts the validators of one epoch, for a trusting period after the last block that it has seen. Every valid
- * proof moves it on, so no account needs a right to relay. A fork freezes it. Only the governors can start a client, thaw
- * it, or lead it over a recovery. The other ledger must have the consensus engine of this one.
+ * proof advances it, so relaying is permissionless. A fork freezes it. Only the governors can create a client, unfreeze it, or
+ * move it past a recovery. Both ledgers must use the same consensus engine.
  */
 public final class BridgeContract extends RecordContract {
     /** The name under which a genesis lists it. */
@@ -43,15 +43,15 @@ public final class BridgeContract extends RecordContract {
     /** The version of this behaviour. */
     public static final int VERSION = 1;
 
-    /** The longest trusting period. */
+    /** The maximum trusting period. */
     public static final Duration MAX_TRUSTING_PERIOD = Duration.ofDays(366);
 
-    /** The most events that a bookmark lists for another attempt. */
+    /** The maximum number of events that a bookmark lists for retry. */
     public static final int MAX_PARKED = 256;
 
     // Calls
 
-    /** Stores the file of a checkpoint, which may be too large for a proposal, and answers with its id. Grants no trust. */
+    /** Stores a checkpoint file, which may be too large for a proposal, and returns its id. Grants no trust. */
     @AlwaysPossible
     public record OfferCheckpoint(
             @MaxBytes(Proven.MAX_PROOF) Bytes file) implements Call<Hash> {}
@@ -62,7 +62,7 @@ public final class BridgeContract extends RecordContract {
      *
      * @param ledger the name by which contracts know it, with the form of a contract's id
      * @param checkpoint the id of one that was offered
-     * @param asOf a time at which the checkpoint's validators were in office
+     * @param asOf a time at which the checkpoint's validators were active
      * @param trustingPeriod at most {@link #MAX_TRUSTING_PERIOD}. It cannot extend one that the checkpoint has
      */
     @AlwaysPossible
@@ -74,11 +74,11 @@ public final class BridgeContract extends RecordContract {
         }
     }
 
-    /** For the governors: ends the trust in a ledger, until they register it again. */
+    /** Governors only: freezes a ledger's client until they register it again. */
     @AlwaysPossible
     public record Freeze(@MaxBytes(64) String ledger) implements Call<Void> {}
 
-    /** Moves a client on by a proof file that begins in its epoch. Many epochs take several calls. */
+    /** Advances a client with a proof file that starts in its epoch. Crossing many epochs takes several calls. */
     public record Update(
             @MaxBytes(64) String ledger,
             @MaxBytes(Proven.MAX_PROOF) Bytes proof) implements Call<Void> {}
@@ -96,7 +96,7 @@ public final class BridgeContract extends RecordContract {
             @MaxItems(2) List<@MaxBytes(Proven.MAX_PROOF) Bytes> proofs) implements Call<Void> {}
 
     /**
-     * Learns the forms of the events of one version of the other ledger's contract. Does nothing the second time.
+     * Records the event formats of one version of the other ledger's contract. Idempotent.
      *
      * @param parts together a proof file whose only claim is that schema, as {@code ProofRequest.schemas} gives
      */
@@ -115,7 +115,7 @@ public final class BridgeContract extends RecordContract {
     }
 
     /**
-     * Verifies an event, and uses it up for the sender. The ledger makes this call for a contract that accepts a
+     * Verifies an event, and marks it as consumed by the sender. The ledger makes this call for a contract that accepts a
      * {@link Proven}, with that contract's account as the sender.
      *
      * @param contract the one that must have emitted it
@@ -131,7 +131,7 @@ public final class BridgeContract extends RecordContract {
             @MaxBytes(Proven.MAX_PROOF) Bytes proof)
             implements Call<Void> {}
 
-    /** Notes how far the sender has relayed some routes. Only the sender's own relay reads it. */
+    /** Stores the sender's relay position for a set of routes. Only the sender's own relay reads it. */
     public record SetBookmark(Hash routes, Bookmark bookmark) implements Call<Void> {}
 
     // Queries
@@ -142,14 +142,14 @@ public final class BridgeContract extends RecordContract {
     /** An epoch of a ledger, from its client's first to its present one. */
     public record EpochOf(@MaxBytes(64) String ledger, long epoch) implements Query<Optional<Epoch>> {}
 
-    /** Whether a contract of a ledger is proven to have an event of a form. */
+    /** Returns whether a ledger's contract is proven to have an event with this format. */
     public record HasForm(
             @MaxBytes(64) String ledger, @MaxBytes(64) String contract, Hash form) implements Query<Boolean> {}
 
-    /** Whether an event is used up. */
+    /** Returns whether an event has been consumed. */
     public record IsAccepted(Acceptance acceptance) implements Query<Boolean> {}
 
-    /** How far an account has relayed some routes. */
+    /** Returns an account's relay position for a set of routes. */
     public record BookmarkOf(AccountId relay, Hash routes) implements Query<Optional<Bookmark>> {}
 
     // Events
@@ -157,7 +157,7 @@ public final class BridgeContract extends RecordContract {
     /** The governors trust a checkpoint. */
     public record Registered(@MaxBytes(64) String ledger, Hash chainId, long epoch) implements Event {}
 
-    /** An {@link Update} has succeeded. Other proofs move a client on without this event. */
+    /** An {@link Update} has succeeded. Other proofs advance a client without this event. */
     public record Updated(@MaxBytes(64) String ledger, long epoch) implements Event {}
 
     /** A client is frozen, for a fork or by the governors. */
@@ -186,17 +186,17 @@ public final class BridgeContract extends RecordContract {
     /** The client has seen no block for a trusting period. */
     public record ClientExpired(@MaxBytes(64) String ledger, Instant trustedUntil) implements Reason {}
 
-    /** A proof does not count. */
+    /** A proof was rejected. */
     public record ProofRejected(Fault fault) implements Reason {}
 
     /** The proofs are valid, and show no conflict. */
     public record NoFork() implements Reason {}
 
-    /** No proven schema of the contract has an event of this name and form. */
+    /** No proven schema of the contract has an event with this name and format. */
     public record UnknownForm(
             @MaxBytes(64) String ledger, @MaxBytes(64) String contract) implements Reason {}
 
-    /** The event is used up. */
+    /** The event has already been consumed. */
     public record AlreadyAccepted() implements Reason {}
 
     /** The contract expects the event from another ledger. */
@@ -207,15 +207,15 @@ public final class BridgeContract extends RecordContract {
 
     /** What is wrong with a proof. */
     public enum Fault {
-        /** It is no proof file. */
+        /** It is not a proof file. */
         UNREADABLE,
         /** It is about another ledger than the one that is named. */
         OTHER_LEDGER,
-        /** It does not begin with the validators that the client trusts; make it again since the client's epoch. */
+        /** It does not start with the validators that the client trusts; regenerate it from the client's epoch. */
         OTHER_EPOCH,
         /** A certificate, a change of validators or a path of hashes does not verify. */
         INVALID,
-        /** It leads over a recovery. The governors must register a checkpoint from after it. */
+        /** It crosses a recovery. The governors must register a later checkpoint. */
         RECOVERY,
         /** It conflicts with a block that the client trusts; see {@link ReportFork}. */
         CONFLICT,
@@ -258,7 +258,7 @@ public final class BridgeContract extends RecordContract {
     public record EpochEnd(BlockMark last, Instant leftAt) {}
 
     /**
-     * What a client remembers of a final block.
+     * The summary of a final block that a client stores.
      *
      * @param config the hash of its epoch's configuration
      */
@@ -285,14 +285,14 @@ public final class BridgeContract extends RecordContract {
     }
 
     /**
-     * An event that a contract has used up. It is known by its place, never by its proof, of which there are many.
+     * An event that a contract has consumed. It is identified by its position, never by its proof, which is not unique.
      *
      * @param acceptor the account of the contract; see {@link org.tallystick.codec.AccountCodec#idOf(ContractId)}
      * @param index of the event in the transaction's receipt
      */
     public record Acceptance(AccountId acceptor, Hash chainId, Hash transaction, int index) {}
 
-    /** A relay has handled all events up to this block of the other ledger, but for the parked ones. */
+    /** A relay's cursor: it has handled all events up to this block of the other ledger, except the parked ones. */
     public record Bookmark(
             long height, Hash block, @MaxItems(MAX_PARKED) List<Delivery> parked) {}
 
@@ -303,7 +303,7 @@ public final class BridgeContract extends RecordContract {
 
     record EpochKey(@MaxBytes(64) String ledger, long epoch) {}
 
-    /** With the registration, so that what a fork has taught the client ends with that fork. */
+    /** Includes the registration, so that schemas proven on a fork are discarded with that fork. */
     record ForeignContract(
             @MaxBytes(64) String ledger,
             int registration,
@@ -321,7 +321,7 @@ public final class BridgeContract extends RecordContract {
     }
 
     /**
-     * As a node runs it.
+     * Creates the contract for execution on a node.
      *
      * @param finality reads the certificates of this ledger's engine, under the other ledger's parameters
      */
@@ -363,8 +363,8 @@ public final class BridgeContract extends RecordContract {
         query(BookmarkOf.class, (query, state) -> bookmarks.get(state, new BookmarkKey(query.relay(), query.routes())));
     }
 
-    /** The hash of an event's form: its name, and the names, types, limits and units of its fields. */
+    /** Returns the hash of an event's format: its name, and the names, types, limits and units of its fields. */
     public static Hash formOf(RecordType event) {
-        return Sha256.hash(EventForm.encode(event));
+        return Sha256.hash(EventFormat.encode(event));
     }
 }

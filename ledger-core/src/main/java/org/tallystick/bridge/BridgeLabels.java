@@ -1,6 +1,6 @@
 package org.tallystick.bridge;
 
-/** What people read of the contract {@code bridge}. */
+/** The localised labels of the contract {@code bridge}. */
 final class BridgeLabels {
     static final String ENGLISH = """
             Accept = Accept an event of {contract} on the ledger {ledger}.

@@ -27,7 +27,7 @@ import org.tallystick.proof.EpochTransition;
 import org.tallystick.proof.Proof;
 import org.tallystick.proof.VerificationResult.Verified;
 
-/** How a client follows the validators of its ledger, and how evidence of a fork freezes it. */
+/** Rules for light client updates, and for freezing a client on evidence of a fork. */
 record ClientRules(ClientTables tables, ProofChecks checks) {
     void update(Update call, CallContext context) throws ContractRevert {
         Client client = tables.active(context, call.ledger());
@@ -59,7 +59,7 @@ record ClientRules(ClientTables tables, ProofChecks checks) {
                 client.chainId(),
                 client.registration(),
                 period,
-                forgetOldEpochs(context, ledger, client, 2 * proof.steps().size()),
+                pruneOldEpochs(context, ledger, client, 2 * proof.steps().size()),
                 client.epoch() + proof.steps().size(),
                 Optional.of(attested),
                 renewed.isAfter(client.trustedUntil()) ? renewed : client.trustedUntil(),
@@ -94,8 +94,8 @@ record ClientRules(ClientTables tables, ProofChecks checks) {
         }
     }
 
-    /** Removes up to {@code max} epochs whose evidence counts no more, and returns the first that stays. */
-    private long forgetOldEpochs(CallContext context, String ledger, Client client, int max) {
+    /** Removes up to {@code max} epochs whose evidence has expired, and returns the first retained epoch. */
+    private long pruneOldEpochs(CallContext context, String ledger, Client client, int max) {
         long first = client.firstEpoch();
         while (first - client.firstEpoch() < max && !isAccountable(context, client, stored(context, ledger, first))) {
             tables.epochs().remove(context, new EpochKey(ledger, first++));
@@ -103,20 +103,20 @@ record ClientRules(ClientTables tables, ProofChecks checks) {
         return first;
     }
 
-    /** Evidence counts for a trusting period after an epoch. Later, stolen keys of long ago could freeze a client at will. */
+    /** Evidence is valid for one trusting period after an epoch. Otherwise old stolen keys could freeze a client at will. */
     private static boolean isAccountable(CallContext context, Client client, Epoch epoch) {
         return epoch.end()
                 .map(end -> context.timestamp().isBefore(end.leftAt().plus(client.trustingPeriod())))
                 .orElse(true);
     }
 
-    /** Evidence may begin in an earlier epoch, since a fork can lead the client on to validators of its own making. */
+    /** Evidence may start in an earlier epoch, since a fork can advance the client to the attacker's validators. */
     void reportFork(ReportFork call, CallContext context) throws ContractRevert {
         Client client = tables.active(context, call.ledger());
         Epoch epoch = tables.findEpoch(context, call.ledger(), call.epoch())
                 .filter(found -> isAccountable(context, client, found))
                 .orElseThrow(() -> new ContractRevert(new ProofRejected(Fault.OTHER_EPOCH)));
-        // Without a trusted block, as a proof that contradicts one is what is asked for.
+        // No trusted block is set, because the proof is expected to contradict it.
         Checkpoint validators = new Checkpoint(
                 client.chainId(),
                 0,

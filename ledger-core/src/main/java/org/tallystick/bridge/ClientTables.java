@@ -74,8 +74,8 @@ record ClientTables(
         context.emit(new Frozen(ledger, forked));
     }
 
-    /** Those who approved a registration before a freeze, or before another registration, did not know its cause. */
-    void noteRegistration(CallContext context, String ledger) throws ContractRevert {
+    /** Governors who approved a registration before a freeze or another registration did not know its cause. */
+    void recordRegistration(CallContext context, String ledger) throws ContractRevert {
         context.requireNotOvertaken(TRUST_CHANGE, Bytes.utf8(ledger));
         context.noteAct(TRUST_CHANGE, Bytes.utf8(ledger));
     }

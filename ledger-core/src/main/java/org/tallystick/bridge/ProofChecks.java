@@ -23,7 +23,7 @@ import org.tallystick.proof.Proof;
 import org.tallystick.proof.VerificationResult;
 import org.tallystick.spi.consensus.FinalityVerifier;
 
-/** Runs the {@link LightClient} inside a call: with the call's metered signature checks, and with reverts for verdicts. */
+/** Runs the {@link LightClient} inside a call, with metered signature checks, and maps rejections to reverts. */
 record ProofChecks(Function<Parameters, FinalityVerifier> finality) {
     static final FinalityVerifier NO_ENGINE = new FinalityVerifier() {
         @Override
@@ -105,13 +105,13 @@ record ProofChecks(Function<Parameters, FinalityVerifier> finality) {
         return blocks.stream().anyMatch(block -> blocks.stream().anyMatch(block::conflictsWith));
     }
 
-    static void require(boolean holds, Reason otherwise) throws ContractRevert {
-        if (!holds) {
+    static void require(boolean condition, Reason otherwise) throws ContractRevert {
+        if (!condition) {
             throw new ContractRevert(otherwise);
         }
     }
 
-    static void require(boolean holds, Fault otherwise) throws ContractRevert {
-        require(holds, new ProofRejected(otherwise));
+    static void require(boolean condition, Fault otherwise) throws ContractRevert {
+        require(condition, new ProofRejected(otherwise));
     }
 }

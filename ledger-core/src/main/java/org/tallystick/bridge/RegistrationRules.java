@@ -24,9 +24,12 @@ import org.tallystick.model.Hash;
 import org.tallystick.proof.Checkpoint;
 import org.tallystick.proof.LightClient;
 
-/** How the governors begin and end the trust in another ledger. */
+/** Rules by which the governors register and freeze another ledger's client. */
 record RegistrationRules(ClientTables tables, ProofChecks checks) {
-    /** A registration removes this many epochs of the one before, so that its cost has a bound. Others stay unread. */
+    /**
+     * The maximum number of the previous registration's epochs that a new one removes, to bound its cost. The rest are never
+     * read.
+     */
     private static final int MAX_REMOVED_EPOCHS = 256;
 
     Hash offer(OfferCheckpoint call, CallContext context) throws ContractRevert {
@@ -38,17 +41,17 @@ record RegistrationRules(ClientTables tables, ProofChecks checks) {
 
     void register(Register call, CallContext context) throws ContractRevert {
         requireGovernors(context);
-        tables.noteRegistration(context, call.ledger());
+        tables.recordRegistration(context, call.ledger());
         Bytes file = tables.offers()
                 .get(context, call.checkpoint())
                 .orElseThrow(() -> new ContractRevert(new BadCheckpoint()));
         Checkpoint checkpoint = ProofChecks.checkpoint(file);
-        Instant trustedUntil = endOfTrust(call, checkpoint, context.timestamp());
+        Instant trustedUntil = trustExpiry(call, checkpoint, context.timestamp());
         String name = tables.names().get(context, checkpoint.chainId()).orElse(call.ledger());
         require(name.equals(call.ledger()), new RegisteredAs(name));
 
         Optional<Client> before = tables.find(context, name);
-        before.ifPresent(client -> forget(context, name, client));
+        before.ifPresent(client -> removeRegistration(context, name, client));
         long epoch = checkpoint.config().epoch();
         tables.offers().remove(context, call.checkpoint());
         tables.names().put(context, checkpoint.chainId(), name);
@@ -69,7 +72,7 @@ record RegistrationRules(ClientTables tables, ProofChecks checks) {
     }
 
     /** A ledger with stake puts a trusting period into its checkpoints, which the governors may shorten only. */
-    private static Instant endOfTrust(Register call, Checkpoint checkpoint, Instant now) throws ContractRevert {
+    private static Instant trustExpiry(Register call, Checkpoint checkpoint, Instant now) throws ContractRevert {
         Duration period = call.trustingPeriod();
         Duration own = checkpoint.trust().map(Checkpoint.Trust::period).orElse(period);
         require(
@@ -85,7 +88,7 @@ record RegistrationRules(ClientTables tables, ProofChecks checks) {
         return earliest;
     }
 
-    private void forget(CallContext context, String ledger, Client client) {
+    private void removeRegistration(CallContext context, String ledger, Client client) {
         tables.names().remove(context, client.chainId());
         long count = Math.min(MAX_REMOVED_EPOCHS, client.epoch() - client.firstEpoch() + 1);
         for (long i = 0; i < count; i++) {

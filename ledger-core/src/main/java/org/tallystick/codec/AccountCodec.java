@@ -10,7 +10,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.PublicKey;
 
-/** The canonical encoding of an account's keys and delegates, and the id that a first key gives. */
+/** Canonical encoding of an account's keys and delegates, and derivation of account ids. */
 public final class AccountCodec {
     private static final int VERSION = 1;
     private static final Bytes ID_TAG = Bytes.utf8("tallystick/acct ");
@@ -62,7 +62,7 @@ public final class AccountCodec {
         return in.part("account", reader -> new AccountRecord(keys, threshold, delegates));
     }
 
-    /** Whether some keys suffice to sign for an account, which has a record or else only its first key. */
+    /** Returns whether the keys can sign for an account. An account without a record has only its first key. */
     public static boolean areKeysOf(AccountId account, Optional<AccountRecord> record, Set<PublicKey> keys) {
         return record.map(has -> has.keys().containsAll(keys) && keys.size() >= has.threshold())
                 .orElseGet(

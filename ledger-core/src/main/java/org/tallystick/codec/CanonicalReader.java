@@ -11,42 +11,42 @@ import org.tallystick.model.PublicKey;
 import org.tallystick.model.SignatureScheme;
 
 /**
- * Reads the canonical encoding strictly. It rejects a length beyond the input, a value out of range, malformed UTF-8 and
- * remaining bytes. Never allocates more than the input could hold.
+ * Strict decoder for the canonical encoding. Rejects lengths beyond the input, out-of-range values, malformed UTF-8 and
+ * trailing bytes. Allocation is bounded by the input size.
  */
 public final class CanonicalReader {
-    private final boolean sharing;
+    private final boolean zeroCopy;
     private Bytes source;
     private int position;
 
-    /** Reads a whole array, which must not be written to any more: what is read may share it. */
+    /** Creates a reader over an array. The array must not be modified afterwards, since decoded values may share it. */
     public CanonicalReader(byte[] source) {
         this(Bytes.wrap(source), false);
     }
 
-    private CanonicalReader(Bytes source, boolean sharing) {
+    private CanonicalReader(Bytes source, boolean zeroCopy) {
         this.source = source;
-        this.sharing = sharing;
+        this.zeroCopy = zeroCopy;
     }
 
-    /** Reads a string of bytes. */
+    /** Creates a reader over the bytes. */
     public static CanonicalReader of(Bytes bytes) {
         return new CanonicalReader(bytes, false);
     }
 
-    /** Reads a string of bytes, whose parts will be views of it: for what lives no longer than the whole. */
+    /** Creates a zero-copy reader that returns views of the input. Use it for values that do not outlive the input. */
     public static CanonicalReader sharing(Bytes bytes) {
         return new CanonicalReader(bytes, true);
     }
 
-    /** Reads one thing. */
+    /** Decoder for one value. */
     @FunctionalInterface
     public interface Part<T> {
-        /** Reads it from where the reader stands. */
+        /** Reads the value at the reader's current position. */
         T read(CanonicalReader in) throws MalformedException;
     }
 
-    /** Reads the one thing that fills some bytes exactly. */
+    /** Decodes one value that must consume the entire input. */
     public static <T> T whole(Bytes encoded, String what, Part<T> part) throws MalformedException {
         CanonicalReader in = of(encoded);
         T value = in.part(what, part);
@@ -63,7 +63,7 @@ public final class CanonicalReader {
         }
     }
 
-    /** A number of values of one kind, one after another. */
+    /** Reads {@code count} consecutive values. */
     public <T> List<T> list(int count, Part<T> part) throws MalformedException {
         List<T> items = new ArrayList<>();
         for (int i = 0; i < count; i++) {
@@ -72,35 +72,35 @@ public final class CanonicalReader {
         return items;
     }
 
-    /** One byte, which says in which version something is encoded, and must be the one that is known. */
+    /** Reads a one-byte format version, which must equal {@code known}. */
     public void version(String what, int known) throws MalformedException {
-        int version = u8(remaining() == 0 ? what + " version" : what); // a text is made for an error alone
+        int version = u8(remaining() == 0 ? what + " version" : what); // build the message only on error
         if (version != known) {
             throw new MalformedException(what + " version " + version + " is not known; this is version " + known);
         }
     }
 
-    /** Continues with another string of bytes, from its beginning. */
+    /** Resets the reader to the start of new input. */
     public void restart(Bytes bytes) {
         source = bytes;
         position = 0;
     }
 
-    /** One byte. */
+    /** Reads an unsigned byte. */
     public int u8(String what) throws MalformedException {
-        need(1, what);
+        requireRemaining(1, what);
         return source.get(position++) & 0xFF;
     }
 
-    /** Two bytes. */
+    /** Reads an unsigned 16-bit integer. */
     public int u16(String what) throws MalformedException {
-        need(2, what);
+        requireRemaining(2, what);
         int value = peekU16();
         position += 2;
         return value;
     }
 
-    /** Four bytes that make a number from 0 to {@code max}. */
+    /** Reads a 32-bit integer from 0 to {@code max}. */
     public int u32(String what, int max) throws MalformedException {
         int value = (int) number(what, Integer.BYTES);
         if (value < 0 || value > max) {
@@ -109,7 +109,7 @@ public final class CanonicalReader {
         return value;
     }
 
-    /** Eight bytes that make a number from 0 to 2⁶³ − 1. */
+    /** Reads a 64-bit integer from 0 to 2⁶³ − 1. */
     public long u64(String what) throws MalformedException {
         long value = number(what, Long.BYTES);
         if (value < 0) {
@@ -118,18 +118,18 @@ public final class CanonicalReader {
         return value;
     }
 
-    /** Eight bytes that make a signed number, its sign bit inverted. */
+    /** Reads a signed 64-bit integer, stored with its sign bit inverted. */
     public long i64(String what) throws MalformedException {
         return number(what, Long.BYTES) ^ Long.MIN_VALUE;
     }
 
-    /** Four bytes that make a signed number, its sign bit inverted. */
+    /** Reads a signed 32-bit integer, stored with its sign bit inverted. */
     public int i32(String what) throws MalformedException {
         return (int) number(what, Integer.BYTES) ^ Integer.MIN_VALUE;
     }
 
     private long number(String what, int bytes) throws MalformedException {
-        need(bytes, what);
+        requireRemaining(bytes, what);
         long value = 0;
         for (int i = 0; i < bytes; i++) {
             value = value << 8 | (source.get(position++) & 0xFF);
@@ -137,7 +137,7 @@ public final class CanonicalReader {
         return value;
     }
 
-    /** At most {@code max} bytes of well-formed UTF-8, and a zero byte. */
+    /** Reads a zero-terminated string of at most {@code max} bytes of well-formed UTF-8. */
     public String string(String what, int max) throws MalformedException {
         int length = 0;
         while (length <= max && length < remaining() && source.get(position + length) != 0) {
@@ -152,40 +152,40 @@ public final class CanonicalReader {
         return text;
     }
 
-    /** Steps over bytes if they come next. */
+    /** Consumes the expected bytes if they come next. */
     public boolean take(Bytes expected) {
         boolean next = remaining() >= expected.size() && source.hasAt(position, expected);
         position += next ? expected.size() : 0;
         return next;
     }
 
-    /** Thirty-two bytes. */
+    /** Reads a 32-byte hash. */
     public Hash hash(String what) throws MalformedException {
-        need(Hash.SIZE, what);
+        requireRemaining(Hash.SIZE, what);
         Hash hash = Hash.of(source, position);
         position += Hash.SIZE;
         return hash;
     }
 
-    /** Thirty-two bytes, which are likely to be a known hash. */
+    /** Reads a 32-byte hash, reusing {@code likely} if it matches. */
     public Hash hash(String what, Hash likely) throws MalformedException {
-        need(Hash.SIZE, what);
+        requireRemaining(Hash.SIZE, what);
         Hash hash = source.hasAt(position, likely) ? likely : Hash.of(source, position);
         position += Hash.SIZE;
         return hash;
     }
 
-    /** A known number of bytes. */
+    /** Reads a fixed number of bytes. */
     public Bytes raw(String what, int length) throws MalformedException {
-        need(length, what);
-        Bytes bytes = sharing ? source.view(position, length) : source.slice(position, length);
+        requireRemaining(length, what);
+        Bytes bytes = zeroCopy ? source.view(position, length) : source.slice(position, length);
         position += length;
         return bytes;
     }
 
     /** A four-byte length, at most {@code max}, and that many bytes. */
     public Bytes bytes32(String what, int max) throws MalformedException {
-        int length = u32(what, Integer.MAX_VALUE); // no text is put together unless there is something to complain of
+        int length = u32(what, Integer.MAX_VALUE); // build the message only on error
         if (length > max) {
             throw new MalformedException("length of " + what + " is " + length + ", at most " + max);
         }
@@ -201,17 +201,17 @@ public final class CanonicalReader {
         return raw(what, length);
     }
 
-    /** Passes over what {@link #bytes16} would read. */
+    /** Skips a value in the format of {@link #bytes16}. */
     public void skip16(String what, int max) throws MalformedException {
         int length = u16(what);
         if (length > max) {
             throw new MalformedException(what + " has " + length + " bytes, at most " + max);
         }
-        need(length, what);
+        requireRemaining(length, what);
         position += length;
     }
 
-    /** The same, when it is likely to equal known bytes. */
+    /** Reads bytes with a two-byte length prefix, reusing {@code likely} if it matches. */
     public Bytes bytes16(String what, int max, Bytes likely) throws MalformedException {
         int size = likely.size();
         if (size <= max && remaining() >= 2 + size && peekU16() == size && source.hasAt(position + 2, likely)) {
@@ -226,7 +226,7 @@ public final class CanonicalReader {
         return text(what, bytes16(what, maxBytes));
     }
 
-    /** The text that bytes are in well-formed UTF-8. */
+    /** Decodes well-formed UTF-8. */
     public static String text(String what, Bytes utf8) throws MalformedException {
         if (isAscii(utf8)) {
             return utf8.toUtf8();
@@ -273,9 +273,9 @@ public final class CanonicalReader {
         return position;
     }
 
-    /** Steps over bytes that are read in another way, and returns where they begin. */
+    /** Skips bytes, and returns their start offset. */
     public int skip(String what, int length) throws MalformedException {
-        need(length, what);
+        requireRemaining(length, what);
         int from = position;
         position += length;
         return from;
@@ -286,7 +286,7 @@ public final class CanonicalReader {
         return source.size() - position;
     }
 
-    /** Rejects bytes that are left over. */
+    /** Rejects trailing bytes. */
     public void end(String what) throws MalformedException {
         if (position != source.size()) {
             throw new MalformedException(
@@ -298,7 +298,7 @@ public final class CanonicalReader {
         return (source.get(position) & 0xFF) << 8 | (source.get(position + 1) & 0xFF);
     }
 
-    private void need(int count, String what) throws MalformedException {
+    private void requireRemaining(int count, String what) throws MalformedException {
         if (count > source.size() - position) {
             throw new MalformedException(
                     what + " needs " + count + " bytes, but only " + (source.size() - position) + " are left");

@@ -6,28 +6,28 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.function.Consumer;
-import org.tallystick.internal.brake.Brake;
+import org.tallystick.internal.brake.ExecutionLimiter;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.PublicKey;
 
 /**
- * Writes the ledger's canonical encoding: big-endian integers and lengths of fixed width. There is one way to write each
- * value. Grows as needed; not safe for use by several threads.
+ * Encoder for the canonical encoding: big-endian integers and fixed-width lengths, with exactly one encoding per value. The
+ * buffer grows as needed. Not thread-safe.
  */
 public final class CanonicalWriter {
-    /** From this size on a buffer counts against the limits of a contract that has it written. */
-    private static final int MIN_BRAKED_BYTES = 2 << 10;
+    /** Minimum buffer size that is charged to the calling contract's execution limits. */
+    private static final int MIN_METERED_BYTES = 2 << 10;
 
     private byte[] buffer;
     private int size;
 
-    /** With room for {@code expected} bytes before it has to grow. */
+    /** Creates a writer with an initial capacity of {@code expected} bytes. */
     public CanonicalWriter(int expected) {
         buffer = new byte[Math.max(16, expected)];
     }
 
-    /** Whatever a codec writes. */
+    /** Lets a codec write to this writer. */
     public CanonicalWriter part(Consumer<CanonicalWriter> codec) {
         codec.accept(this);
         return this;
@@ -62,12 +62,12 @@ public final class CanonicalWriter {
         return number(value, Long.BYTES);
     }
 
-    /** Eight bytes that sort as the numbers do: the sign bit is inverted. */
+    /** Writes a signed 64-bit integer, inverting the sign bit to preserve sort order. */
     public CanonicalWriter i64(long value) {
         return number(value ^ Long.MIN_VALUE, Long.BYTES);
     }
 
-    /** Four bytes that sort as the numbers do: the sign bit is inverted. */
+    /** Writes a signed 32-bit integer, inverting the sign bit to preserve sort order. */
     public CanonicalWriter i32(int value) {
         return number(value ^ Integer.MIN_VALUE, Integer.BYTES);
     }
@@ -80,7 +80,7 @@ public final class CanonicalWriter {
         return this;
     }
 
-    /** Thirty-two bytes. */
+    /** Writes a 32-byte hash. */
     public CanonicalWriter hash(Hash value) {
         reserve(Hash.SIZE);
         value.copyTo(buffer, size);
@@ -88,7 +88,7 @@ public final class CanonicalWriter {
         return this;
     }
 
-    /** Bytes whose number the reader knows. */
+    /** Writes bytes without a length prefix. */
     public CanonicalWriter raw(Bytes value) {
         reserve(value.size());
         value.copyTo(buffer, size);
@@ -101,7 +101,7 @@ public final class CanonicalWriter {
         return u32(value.size()).raw(value);
     }
 
-    /** Leaves room for a four-byte length of what is written next; returns where, for {@link #end32}. */
+    /** Reserves space for a four-byte length prefix, and returns its position for {@link #end32}. */
     public int begin32() {
         u32(0);
         return size;
@@ -120,7 +120,7 @@ public final class CanonicalWriter {
         return u16(value.size()).raw(value);
     }
 
-    /** The same, of at most {@code max}; {@code what} names them in the error. */
+    /** Writes at most {@code max} bytes with a two-byte length prefix; {@code what} names them in the error message. */
     public CanonicalWriter bytes16(Bytes value, String what, int max) {
         if (value.size() > max) {
             throw new IllegalArgumentException(what + " has " + value.size() + " bytes, at most " + max);
@@ -129,9 +129,9 @@ public final class CanonicalWriter {
     }
 
     /**
-     * A two-byte length and the UTF-8 bytes of a text.
+     * Writes a UTF-8 string with a two-byte length prefix.
      *
-     * @throws IllegalArgumentException when half of a surrogate pair stands alone in it, as no bytes can mean that
+     * @throws IllegalArgumentException if it contains an unpaired surrogate
      */
     public CanonicalWriter text(String value) {
         chargeCopy(value.length()); // also for a text that turns out to be too long
@@ -152,7 +152,7 @@ public final class CanonicalWriter {
     }
 
     /**
-     * The UTF-8 bytes of a text and a zero byte, which sort as the texts do by code point.
+     * Writes a zero-terminated UTF-8 string, which preserves code point order.
      *
      * @throws IllegalArgumentException when it has more than {@code max} bytes, the character U+0000, or an unpaired surrogate
      */
@@ -210,13 +210,13 @@ public final class CanonicalWriter {
     /** The bytes written. */
     public Bytes toBytes() {
         chargeCopy(size);
-        // a full buffer is handed over, as whatever is written next makes a larger one
+        // a full buffer needs no copy, as the next write allocates a new one
         return size == buffer.length ? Bytes.wrap(buffer) : Bytes.copyOf(buffer, 0, size);
     }
 
     private static void chargeCopy(int bytes) {
-        if (bytes >= MIN_BRAKED_BYTES) {
-            Brake.allocateIfEngaged(bytes);
+        if (bytes >= MIN_METERED_BYTES) {
+            ExecutionLimiter.allocateIfActive(bytes);
         }
     }
 
@@ -230,8 +230,8 @@ public final class CanonicalWriter {
         int needed = Math.addExact(size, more);
         if (needed > buffer.length) {
             int capacity = (int) Math.min(Integer.MAX_VALUE - 8L, Math.max(needed, buffer.length * 2L));
-            if (capacity >= MIN_BRAKED_BYTES) {
-                Brake.allocateIfEngaged(capacity);
+            if (capacity >= MIN_METERED_BYTES) {
+                ExecutionLimiter.allocateIfActive(capacity);
             }
             buffer = Arrays.copyOf(buffer, capacity);
         }

@@ -22,9 +22,9 @@ import org.tallystick.model.ValidatorSet;
 /** The canonical binary encoding of a genesis; its hash is the chain id. */
 public final class GenesisCodec {
     private static final int VERSION = 1;
-    /** With governors at the end. */
+    /** Format version that appends the governors. */
     private static final int GOVERNED = 2;
-    /** With a flag for governors, and an economy at the end. */
+    /** Format version with a flag for governors, which appends the economy. */
     private static final int WITH_ECONOMY = 3;
 
     private static final int MAX_TEXT = 64;
@@ -39,7 +39,7 @@ public final class GenesisCodec {
         return Sha256.hash(out.toArray());
     }
 
-    /** Of the contracts' code the encoding has only the hashes. */
+    /** Encodes a genesis. Contract code is represented only by its hash. */
     public static Bytes encode(Genesis genesis) {
         return new CanonicalWriter(2048).part(out -> write(genesis, out)).toBytes();
     }

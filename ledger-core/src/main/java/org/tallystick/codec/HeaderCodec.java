@@ -6,7 +6,7 @@ import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
-/** The canonical encoding of a block header, and the hash that names the block. */
+/** Canonical encoding of a block header, and the block hash. */
 public final class HeaderCodec {
     private static final int VERSION = 1;
     private static final byte[] TAG = Bytes.utf8("tallystick/block").toArray();
@@ -37,7 +37,7 @@ public final class HeaderCodec {
         return CanonicalReader.whole(encoded, "block header", HeaderCodec::read);
     }
 
-    /** Reads a header from where the reader stands. */
+    /** Reads a header at the reader's current position. */
     public static BlockHeader read(CanonicalReader in) throws MalformedException {
         int version = in.u16("header version");
         if (version != VERSION) {
@@ -64,7 +64,7 @@ public final class HeaderCodec {
         return hash(encode(header));
     }
 
-    /** The same, of a header already encoded. */
+    /** Returns the block hash of an encoded header. */
     public static Hash hash(Bytes encodedHeader) {
         MessageDigest digest = Sha256.digest();
         digest.update(TAG);

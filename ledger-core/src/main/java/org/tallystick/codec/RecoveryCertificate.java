@@ -13,11 +13,10 @@ import org.tallystick.model.PublicKey;
 import org.tallystick.model.TransactionSignature;
 
 /**
- * A governance recovery, signed by governors. It is stored beside the recovery block, in place of the validators'
- * certificate.
+ * A governance recovery, signed by governors. It is stored with the recovery block, in place of the validators' certificate.
  *
- * @param statement what they say
- * @param signatures theirs, strictly ascending by key, 1 to {@link Governance#MAX_GOVERNORS}
+ * @param statement the signed recovery statement
+ * @param signatures the governors' signatures, strictly ascending by key; 1 to {@link Governance#MAX_GOVERNORS}
  */
 public record RecoveryCertificate(RecoveryStatement statement, List<TransactionSignature> signatures) {
     private static final Bytes MARK = Bytes.utf8("recovery");
@@ -36,7 +35,7 @@ public record RecoveryCertificate(RecoveryStatement statement, List<TransactionS
         }
     }
 
-    /** One governor's signature; made where its recovery key is kept. */
+    /** Creates one governor's signature with its recovery key. */
     public static TransactionSignature sign(RecoveryStatement statement, Hash chainId, Signer recoveryKey) {
         return new TransactionSignature(
                 recoveryKey.publicKey(),
@@ -44,11 +43,11 @@ public record RecoveryCertificate(RecoveryStatement statement, List<TransactionS
     }
 
     /** Whether a block is a recovery block, certified by governors instead of validators. */
-    public static boolean standsBeside(BlockHeader header) {
+    public static boolean isRecoveryBlock(BlockHeader header) {
         return header.engineFields().equals(MARK);
     }
 
-    /** The mark of a recovery block in its engine fields. */
+    /** Returns the marker in a recovery block's engine fields. */
     public static Bytes mark() {
         return MARK;
     }
@@ -62,8 +61,8 @@ public record RecoveryCertificate(RecoveryStatement statement, List<TransactionS
                         .toList());
     }
 
-    /** Whether enough governors have signed, and no other key. Give those of the epoch that the recovery ends. */
-    public boolean isGood(Hash chainId, Governance governance, SignatureVerifier verifier) {
+    /** Returns whether enough governors, and no other keys, have signed. Pass the governance of the epoch that the recovery ends. */
+    public boolean isValid(Hash chainId, Governance governance, SignatureVerifier verifier) {
         byte[] message = statement.message(chainId).toArray();
         List<PublicKey> keys =
                 governance.governors().stream().map(Governor::recoveryKey).toList();
@@ -81,7 +80,7 @@ public record RecoveryCertificate(RecoveryStatement statement, List<TransactionS
         return out.toBytes();
     }
 
-    /** Reads a certificate that fills the input exactly; whether it is good is another question. */
+    /** Decodes a certificate that consumes the entire input. Does not verify it. */
     public static RecoveryCertificate decode(Bytes encoded) throws MalformedException {
         CanonicalReader in = CanonicalReader.of(encoded);
         in.version("recovery", VERSION);

@@ -14,10 +14,10 @@ import org.tallystick.model.LedgerConfig;
  * configuration. They sign it offline, each on a separate machine. Every node derives the same empty block from it, which
  * ends the epoch.
  *
- * @param height of the last final block that anybody has
+ * @param height of the latest final block on any node
  * @param block its hash
  * @param timestamp of the block that follows it, in milliseconds since 1970-01-01T00:00Z; above that of the block named
- * @param config what is in force after that; {@link LedgerConfig#next} makes it of the present one
+ * @param config the new configuration; derive it from the current one with {@link LedgerConfig#next}
  */
 public record RecoveryStatement(long height, Hash block, long timestamp, LedgerConfig config) {
     public RecoveryStatement {
@@ -31,7 +31,7 @@ public record RecoveryStatement(long height, Hash block, long timestamp, LedgerC
         }
     }
 
-    /** The whole message that is signed: purpose, chain id, version, height, block, timestamp, configuration. */
+    /** Returns the signed message: purpose, chain id, version, height, block, timestamp and configuration. */
     public Bytes message(Hash chainId) {
         CanonicalWriter content = new CanonicalWriter(1024).u8(1);
         write(content);

@@ -10,17 +10,17 @@ import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
 
 /**
- * The ledger's own state keys, and the hash of a key in the state trie. A key belongs to a namespace: a contract's name, or
- * the empty one of the ledger itself.
+ * Builds ledger-level state keys, and hashes keys for the state trie. Each key belongs to a namespace: a contract's name, or
+ * the empty namespace of the ledger itself.
  *
- * <p>The keys of a contract begin with the same bits in the trie, and so form a subtree of their own. A proof shows hashes of
- * the rows around its key; in this way those are never rows of another contract.
+ * <p>A contract's hashed keys share a prefix, and so form a separate subtree. A proof discloses the hashes of neighbouring
+ * rows, which are therefore never another contract's.
  */
 public final class StateKeys {
     /** The ledger's own name space, which no contract can have. */
     public static final String LEDGER = "";
 
-    /** How many bits at the start of a hashed key are the number of its subtree. */
+    /** Number of leading bits of a hashed key that identify its subtree. */
     public static final int SUBTREE_BITS = Integer.SIZE;
 
     private static final int SALT = 'b';
@@ -39,7 +39,7 @@ public final class StateKeys {
         return new Hasher().hash(space, key);
     }
 
-    /** Hashes keys one after another with one digest. For one thread. */
+    /** Hashes keys with a reused digest. Not thread-safe. */
     public static final class Hasher {
         private final MessageDigest digest = Sha256.digest();
         private final byte[] output = new byte[Hash.SIZE];
@@ -63,7 +63,7 @@ public final class StateKeys {
         }
     }
 
-    /** Each kind of the ledger's own keys has a subtree; a salt stands in the one that it names. */
+    /** Each kind of ledger-level key has a subtree; a salt is stored in the subtree that it salts. */
     private static int subtreeOfLedgerKey(Bytes key) {
         if (key.size() == SALT_KEY_SIZE && key.get(0) == SALT) {
             return ByteBuffer.wrap(key.toArray()).getInt(1);
@@ -71,7 +71,7 @@ public final class StateKeys {
         return key.size() == 0 ? 0 : key.get(0) & 0xFF;
     }
 
-    /** FNV-1a of 32 bits. It need only keep apart the few names that the governors have approved. */
+    /** 32-bit FNV-1a. It only has to distinguish the few names that the governors have approved. */
     private static int fnv1a(Bytes name) {
         int hash = FNV_OFFSET_BASIS;
         for (int i = 0; i < name.size(); i++) {
@@ -80,12 +80,12 @@ public final class StateKeys {
         return hash;
     }
 
-    /** The number of the subtree in which a hashed key stands. */
+    /** Returns the subtree number of a hashed key. */
     public static int subtreeOf(Hash hashedKey) {
         return (int) (hashedKey.word(0) >>> (Long.SIZE - SUBTREE_BITS));
     }
 
-    /** The ledger's own key of the salt of a subtree: bytes that only those who read the blocks can know. */
+    /** Returns the key of a subtree's salt, which is known only to parties that can read the blocks. */
     public static Bytes salt(int subtree) {
         return Bytes.wrap(ByteBuffer.allocate(SALT_KEY_SIZE)
                 .put((byte) SALT)
@@ -93,12 +93,12 @@ public final class StateKeys {
                 .array());
     }
 
-    /** The ledger's own key of a contract's schema in force, which is JSON. */
+    /** Returns the key of a contract's active schema, which is JSON. */
     public static Bytes schema(ContractId contract) {
         return Bytes.utf8("s" + contract.name());
     }
 
-    /** The ledger's own key of the schema of a version that is or was in force. */
+    /** Returns the key of the schema of a current or former version. */
     public static Bytes schema(ContractId contract, int version) {
         return new CanonicalWriter(72)
                 .u8('v')
@@ -108,8 +108,8 @@ public final class StateKeys {
     }
 
     /**
-     * The ledger's own key of all versions of a contract that are or were in force, the oldest first. Each has four bytes of
-     * version, eight of the height of its first block, and the hash of its code, or zeros for a built-in contract.
+     * Returns the key of a contract's version history, oldest first. Each entry has a four-byte version, an eight-byte
+     * activation height, and the code hash, or zeros for a built-in contract.
      */
     public static Bytes schemaHistory(ContractId contract) {
         return Bytes.utf8("h" + contract.name());
@@ -120,7 +120,7 @@ public final class StateKeys {
         return new CanonicalWriter(33).u8('a').hash(account.hash()).toBytes();
     }
 
-    /** The account whose record stands under a key. */
+    /** Returns the account whose record is stored under a key. */
     public static Optional<AccountId> accountOf(String space, Bytes key) {
         return space.equals(LEDGER) && key.size() == 1 + Hash.SIZE && key.get(0) == 'a'
                 ? Optional.of(new AccountId(Hash.of(key, 1)))

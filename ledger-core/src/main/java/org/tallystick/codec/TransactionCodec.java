@@ -14,11 +14,11 @@ import org.tallystick.model.Transaction;
 import org.tallystick.model.TransactionSignature;
 
 /**
- * The canonical encoding of a transaction: the body, then the signatures. The id is taken over the body alone, the leaf
- * over everything. Stateless; any thread may call it.
+ * Canonical encoding of a transaction: the body, then the signatures. The id covers only the body; the Merkle leaf covers both.
+ * Stateless and thread-safe.
  */
 public final class TransactionCodec {
-    /** The most bytes that any ledger can allow a signed transaction; a ledger's parameters set a lower bound. */
+    /** Maximum size of a signed transaction on any ledger, in bytes; a ledger's parameters set a smaller limit. */
     public static final int MAX_BYTES = 32 << 20;
 
     private TransactionCodec() {}
@@ -58,7 +58,7 @@ public final class TransactionCodec {
      * @throws IllegalArgumentException when there are none, too many, or two of the same key
      */
     public static SignedTransaction sign(Transaction body, List<? extends Signer> signers) {
-        return new SignedTransaction(body, witnesses(signingMessage(body.chainId(), id(body)), signers));
+        return new SignedTransaction(body, signAll(signingMessage(body.chainId(), id(body)), signers));
     }
 
     /** The message that each key of a sponsor signs. It differs from the sender's, so it authorizes no call. */
@@ -74,10 +74,10 @@ public final class TransactionCodec {
     public static SignedTransaction sponsor(SignedTransaction transaction, List<? extends Signer> signers) {
         Transaction body = transaction.body();
         return new SignedTransaction(
-                body, transaction.witnesses(), witnesses(sponsorMessage(body.chainId(), id(body)), signers));
+                body, transaction.signatures(), signAll(sponsorMessage(body.chainId(), id(body)), signers));
     }
 
-    private static List<TransactionSignature> witnesses(byte[] message, List<? extends Signer> signers) {
+    private static List<TransactionSignature> signAll(byte[] message, List<? extends Signer> signers) {
         List<TransactionSignature> witnesses = new ArrayList<>();
         for (Signer signer : signers) {
             witnesses.add(new TransactionSignature(signer.publicKey(), signer.sign(message.clone())));

@@ -1,4 +1,2 @@
-/**
- * The one byte form of everything that is hashed or signed. A decoder accepts only bytes that encode back to themselves.
- */
+/** Canonical encodings of everything that is hashed or signed. Decoders accept only input that round-trips exactly. */
 package org.tallystick.codec;

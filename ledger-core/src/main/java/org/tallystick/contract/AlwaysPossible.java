@@ -5,7 +5,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** Marks a call that goes on while its contract is stopped, such as a refund. */
+/** Marks a call that remains available while its contract is paused, such as a refund. */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 public @interface AlwaysPossible {}

@@ -2,7 +2,7 @@ package org.tallystick.contract;
 
 import org.tallystick.model.Amount;
 
-/** Why a call reverts in which an amount would go above 2⁶³ − 1. */
+/** Revert reason: an amount would exceed 2⁶³ − 1. */
 @Label(in = "en", value = "{first} and {second} make more than can be counted.")
 @Label(in = "nl", value = "{first} en {second} samen zijn meer dan geteld kan worden.")
 public record AmountTooLarge(Amount first, Amount second) implements Reason {}

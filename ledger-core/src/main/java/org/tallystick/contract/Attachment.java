@@ -12,17 +12,17 @@ import org.tallystick.schema.FieldType;
 import org.tallystick.schema.RecordType;
 
 /**
- * A {@link Personal} record as a field of a call. The caller makes it with {@link #of}; sending the call deposits it, after which
- * it has only its {@link #commitment()}. That is also all that the contract sees. Safe for use by several threads.
+ * A call field that carries a {@link Personal} record off-chain. The caller creates it with {@link #of}. Sending the call
+ * deposits the record, after which only its {@link #commitment()} remains; the contract sees nothing else. Thread-safe.
  */
 public final class Attachment<T extends Record> {
     private volatile Optional<Undeposited> draft;
     private volatile Deposit deposit;
 
-    /** What the caller has given; by default the subject is the sender, and the organisation that of its node. */
+    /** The caller's input. The subject defaults to the sender, and the organisation to that of the sender's node. */
     public record Undeposited(
             Record value, Optional<AccountId> subject, Optional<String> organisation, Optional<Hash> replaces) {
-        /** Without the value, which must not reach a log. */
+        /** Omits the value, which must not be logged. */
         @Override
         public String toString() {
             return value.getClass().getSimpleName();
@@ -38,27 +38,27 @@ public final class Attachment<T extends Record> {
     }
 
     /**
-     * Makes an attachment that is not yet deposited.
+     * Creates an attachment that is not yet deposited.
      *
-     * @throws IllegalArgumentException unless the record is marked {@link Personal} and all its fields have possible
+     * @throws IllegalArgumentException unless the record is annotated with {@link Personal} and all its fields have supported
      *     types
      */
     public static <T extends Record> Attachment<T> of(T value) {
-        PersonalCodec.of(value.getClass()); // rejects an impossible record now, not when the call is sent
+        PersonalCodec.of(value.getClass()); // fail fast on an invalid record, before the call is sent
         return new Attachment<>(new Undeposited(value, Optional.empty(), Optional.empty(), Optional.empty()));
     }
 
-    /** The same about another person than the sender. Use an account made for this purpose: its id stays on the ledger. */
+    /** Returns a copy whose data subject is not the sender. Use a dedicated account, since its id stays on-chain. */
     public Attachment<T> about(AccountId subject) {
         return with(old -> new Undeposited(old.value(), Optional.of(subject), old.organisation(), old.replaces()));
     }
 
-    /** The same with another responsible organisation than that of the sender's node. */
+    /** Returns a copy whose responsible organisation differs from that of the sender's node. */
     public Attachment<T> keptFor(String organisation) {
         return with(old -> new Undeposited(old.value(), old.subject(), Optional.of(organisation), old.replaces()));
     }
 
-    /** The same as the newer version of an attachment of this kind, class and person. */
+    /** Returns a copy that supersedes an older attachment of the same kind, class and subject. */
     public Attachment<T> replacing(Hash older) {
         return with(old -> new Undeposited(old.value(), old.subject(), old.organisation(), Optional.of(older)));
     }
@@ -68,12 +68,12 @@ public final class Attachment<T extends Record> {
                 draft.map(change).orElseThrow(() -> new IllegalStateException("it has been deposited")));
     }
 
-    /** What the caller has given; empty once the attachment has been deposited. */
+    /** Returns the caller's input; empty once the attachment has been deposited. */
     public Optional<Undeposited> draft() {
         return draft;
     }
 
-    /** For the node, when it has collected custody; forgets the value. */
+    /** Called by the node once it has collected the custodians' signatures; discards the value. */
     public synchronized void deposited(Deposit made) {
         if (deposit == null) { // the first deposit stays, as a call may have been sent with it
             deposit = made;
@@ -81,7 +81,7 @@ public final class Attachment<T extends Record> {
         draft = Optional.empty();
     }
 
-    /** What the ledger has of it; throws {@link IllegalStateException} until the call has been sent. */
+    /** Returns the on-chain part; throws {@link IllegalStateException} until the call has been sent. */
     public Deposit deposit() {
         if (deposit == null) {
             throw new IllegalStateException(
@@ -90,7 +90,7 @@ public final class Attachment<T extends Record> {
         return deposit;
     }
 
-    /** Its id, for a contract to keep and a reader to ask for. */
+    /** Returns the commitment, the id that contracts store and readers request. */
     public Hash commitment() {
         return deposit().commitment();
     }

@@ -9,12 +9,13 @@ import org.tallystick.model.Bytes;
 @FunctionalInterface
 public interface Blob {
     /**
-     * The bytes from their beginning; the caller closes the stream. One that comes from an attachment fails when the reader's right
-     * ends, and before its last bytes if they do not match the commitment: use nothing of it until then.
+     * Opens a new stream, which the caller must close. An attachment's stream fails when the reader's access ends, and before
+     * its last bytes if the content does not match the commitment. Do not use the data until the stream has been read
+     * completely.
      */
     InputStream open() throws IOException;
 
-    /** Of bytes in memory. */
+    /** Creates an in-memory blob. */
     static Blob of(Bytes bytes) {
         return () -> new ByteArrayInputStream(bytes.toArray());
     }

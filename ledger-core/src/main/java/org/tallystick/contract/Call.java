@@ -1,8 +1,8 @@
 package org.tallystick.contract;
 
 /**
- * A record that calls a contract, nested in the contract's class or registered with it.
+ * A state-changing call to a smart contract: a record nested in the contract's class or registered with it.
  *
- * @param <R> the type of the answer; {@link Void} for none
+ * @param <R> the return type; {@link Void} for none
  */
 public interface Call<R> {}

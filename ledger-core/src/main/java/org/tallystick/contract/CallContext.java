@@ -16,25 +16,25 @@ import org.tallystick.model.PublicKey;
  * only when the call returns normally.
  */
 public interface CallContext extends StateReader {
-    /** The most bytes in a state key. */
+    /** Maximum size of a state key, in bytes. */
     int MAX_KEY = 256;
 
-    /** The most bytes in a state value. */
+    /** Maximum size of a state value, in bytes. */
     int MAX_VALUE = 64 << 10;
 
-    /** How many blocks back {@link #blockHash} reaches. */
+    /** Number of recent blocks available to {@link #blockHash}. */
     int MAX_LOOK_BACK = 256;
 
     /**
-     * The order for which an office makes a call.
+     * The order on whose behalf an office sends a call.
      *
-     * @param id of the order in the contract {@code approvals}
-     * @param preparer the pseudonym of the person who has prepared it
-     * @param approver that of the other person, who has approved it
+     * @param id the order's id in the {@code approvals} contract
+     * @param preparer the pseudonym of the person who prepared it
+     * @param approver the pseudonym of the person who approved it
      */
     record ApprovedOrder(Hash id, Hash preparer, Hash approver) {}
 
-    /** The account that sent the call; its signatures have been verified, or those of the order that it carries out. */
+    /** Returns the sender, authenticated by its signatures or by those of the order being executed. */
     AccountId sender();
 
     /**
@@ -47,13 +47,13 @@ public interface CallContext extends StateReader {
         return membership(sender()).organisation();
     }
 
-    /** The transaction that is executed. All calls of a batch or of a proposal share it, so it is no id for one call. */
+    /** Returns the current transaction's id. All calls of a batch or proposal share it, so it does not identify a single call. */
     Hash transactionId();
 
     /** The height of the block. */
     long height();
 
-    /** The block's time, in whole milliseconds: the only time a contract may use. */
+    /** Returns the block timestamp, with millisecond precision. This is the only clock that a contract may use. */
     Instant timestamp();
 
     /** The date of the block's time in the ledger's time zone. Costs one read. */
@@ -62,10 +62,10 @@ public interface CallContext extends StateReader {
     }
 
     /**
-     * The hash of an earlier block, so that a call can show that its maker knows the chain.
+     * Returns the hash of a recent block, with which a caller can prove that it knows the chain.
      *
-     * @param height from {@link #height()} − {@link #MAX_LOOK_BACK} to {@link #height()} − 1; for any other the answer is
-     *     empty, as it is below 0
+     * @param height from {@link #height()} − {@link #MAX_LOOK_BACK} to {@link #height()} − 1; the result is empty for any other
+     *     or negative height
      */
     Optional<Hash> blockHash(long height);
 
@@ -78,7 +78,7 @@ public interface CallContext extends StateReader {
     /** Arithmetic on the curve edwards25519, to verify proofs or add up ciphertexts. Each operation costs resource units. */
     Group group();
 
-    /** The id of the ledger: the hash that tells it from all others. */
+    /** Returns the chain id, which uniquely identifies the ledger. */
     Hash chainId();
 
     /** The attachment commitments of the transaction. */
@@ -87,37 +87,37 @@ public interface CallContext extends StateReader {
     /** Sets a key of the contract's own state; {@link #MAX_KEY} and {@link #MAX_VALUE} bound them. */
     void put(Bytes key, Bytes value);
 
-    /** Removes a key of the contract's own state, whether or not it is there. */
+    /** Removes a key from the contract's state, if present. */
     void delete(Bytes key);
 
     /**
-     * Reverts the call unless its sender has a role of the contract {@code access} now.
+     * Reverts the call unless the sender currently has a role in the {@code access} contract.
      *
-     * @param scope where it is needed: names with '/' between them, such as {@code delft/sport}; empty for everywhere
-     * @param amount for which it is needed, or zero
+     * @param scope the required scope, a '/'-separated path such as {@code delft/sport}; empty for global scope
+     * @param amount the required amount limit, or zero
      */
     void requireRole(String role, String scope, Amount amount) throws ContractRevert;
 
     /**
-     * Reverts the call unless two persons have approved it as an order of an office, or the governors have decided on it.
-     * This does not say which office it is, so use {@link #requireRole} as well.
+     * Reverts the call unless it is part of an office's order with four-eyes approval, or of an approved governance proposal.
+     * Does not check which office sent it, so also use {@link #requireRole}.
      */
     void requireApproval() throws ContractRevert;
 
-    /** The order of which this call is a part; empty unless the sender is an office, so also for the governors. */
+    /** Returns the order that contains this call; empty unless the sender is an office, and thus empty for governance proposals. */
     Optional<ApprovedOrder> order();
 
     /**
-     * Notes that this call does something that no older order or proposal may undo. Keeps one row for each kind and subject.
+     * Records an action that no older order or proposal may undo. Stores one row per kind and subject.
      *
-     * @param kind such as {@code "block"}
-     * @param subject what it is done to, such as the {@link StateMap#stateKey} of a row
+     * @param kind the type of action, such as {@code "block"}
+     * @param subject its target, such as the {@link StateMap#stateKey} of a row
      */
     void noteAct(String kind, Bytes subject);
 
     /**
-     * Reverts with the code {@code overtaken} if this call is part of an order or proposal, and such an act was {@linkplain #noteAct
-     * noted} in or after the block in which that was prepared. Its own acts do not count.
+     * Reverts with the code {@code overtaken} if this call is part of an order or proposal, and a matching action was
+     * {@linkplain #noteAct recorded} in or after the block in which that was prepared. Its own actions are ignored.
      */
     void requireNotOvertaken(String kind, Bytes subject) throws ContractRevert;
 
@@ -125,20 +125,20 @@ public interface CallContext extends StateReader {
     void emit(Event event);
 
     /**
-     * Checks a signed statement, and uses up its number.
+     * Verifies a signed statement, and consumes its number to prevent replay.
      *
-     * @throws ContractRevert with {@link StatementRejected} when it does not count
+     * @throws ContractRevert with {@link StatementRejected} if it is invalid
      */
     <T extends Statement> T accept(Signed<T> signed) throws ContractRevert;
 
     /**
-     * Checks that an event is final on another ledger, and uses it up for this contract. Costs about 500 resource units for each
-     * signature in the proof.
+     * Verifies that an event is final on another ledger, and marks it as consumed by this contract. Costs about 500 resource
+     * units per signature in the proof.
      *
-     * @param ledger the name of the ledger that must have it. With {@code proven.ledger()} every registered ledger is trusted.
-     * @param contract the id of the contract there that must have emitted it
-     * @throws ContractRevert with a reason of the contract {@code bridge} when it does not count, or of {@code access} while
-     *     that is stopped
+     * @param ledger the name of the required source ledger. Passing {@code proven.ledger()} trusts every registered ledger.
+     * @param contract the id of the source contract that must have emitted it
+     * @throws ContractRevert with a reason of {@code bridge} if the event is not accepted, or of {@code access} while the
+     *     bridge is paused
      */
     <T extends Event> T accept(Proven<T> proven, String ledger, String contract) throws ContractRevert;
 

@@ -7,16 +7,16 @@ import org.tallystick.model.ContractId;
 import org.tallystick.model.ContractRef;
 
 /**
- * A contract: deterministic Java code that every node executes for the same calls in the same order. It may use only its
- * call and its {@link CallContext}: no clock, randomness, files, network, mutable fields, iteration over hash maps, or
- * floating point.
+ * A smart contract: deterministic Java code that every node executes for the same calls in the same order. It may use only its
+ * call and its {@link CallContext}: no clock, randomness, files, network, mutable fields, hash map iteration, or floating
+ * point.
  *
- * <p>A {@link ContractRevert} declines the call and any other exception fails it; both are outcomes, and the ledger goes
- * on. After an Error there is no outcome, since another node may not have met it: the transaction is left out of blocks. Only
- * a node that meets one in a block that a quorum has accepted is FAILED.
+ * <p>A {@link ContractRevert} reverts the call, and any other exception fails it; both are regular outcomes. An Error produces
+ * no outcome, since it may not occur on other nodes: the transaction is excluded from blocks. A node fails only if it
+ * encounters an Error in a block that a quorum has accepted.
  *
- * <p>Nodes run the classes that stand on the ledger, in its genesis or by a release; never the host's own. One thread executes blocks, but queries and checks of new
- * transactions come from others, so implementations are stateless.
+ * <p>Nodes run the on-chain classes from the genesis or a release, never the host's copy. One thread executes blocks while
+ * others run queries and admission checks, so implementations must be stateless.
  *
  * @param <C> the type of a decoded call
  */
@@ -28,24 +28,25 @@ public interface Contract<C> {
     int version();
 
     /**
-     * The record that its constructor was given; empty if that takes nothing. The settings are part of a version, and every
-     * node constructs the contract with them. So a contract has no other constructors than these two.
+     * Returns the record passed to the constructor; empty if it takes no argument. Settings are part of a version, and every
+     * node constructs the contract with them, so no other constructors are supported.
      */
     default Optional<Record> settings() {
         return Optional.empty();
     }
 
     /**
-     * The contract as a genesis lists it, with its code unless it is built in. Blocks while it reads and checks the class files.
-     * Another compiler, or an edit that moves a line, gives other code and so another chain id: keep a genesis in a file.
+     * Returns the contract's genesis entry, with its code unless it is built in. Blocks while it reads and checks the class
+     * files. A different compiler, or an edit that moves a line, changes the code and thus the chain id, so save the genesis to
+     * a file.
      *
-     * @throws IllegalArgumentException when no node would run the classes, with each problem and its line
+     * @throws IllegalArgumentException if the classes fail the code check; lists each problem with its line
      */
     default ContractRef ref() {
         return ContractRef.of(CodePackager.of(this));
     }
 
-    /** This contract, or the one that it wraps, if it is made of records. */
+    /** Returns this contract, or the one that it wraps, if it is a record contract. */
     default Optional<RecordContract> asRecords() {
         return Optional.empty();
     }
@@ -59,14 +60,14 @@ public interface Contract<C> {
     /**
      * Executes a call.
      *
-     * @return an answer for the receipt, at most {@link org.tallystick.model.Outcome#MAX_RESULT} bytes; may be empty
+     * @return the result for the receipt, at most {@link org.tallystick.model.Outcome#MAX_RESULT} bytes; may be empty
      */
     Bytes execute(C call, CallContext context) throws ContractRevert;
 
     /**
-     * Answers a read-only query, in an encoding of its own. May block: other reads and queries continue meanwhile.
+     * Executes a read-only query in the contract's encoding. May block without delaying other reads and queries.
      *
-     * @throws ContractRevert when the query cannot be answered
+     * @throws ContractRevert if the contract rejects the query
      */
     default Bytes query(Bytes request, StateReader state) throws ContractRevert {
         throw new ContractRevert("no-queries", "contract " + id() + " answers no queries");

@@ -36,7 +36,7 @@ import org.tallystick.schema.FieldType;
 import org.tallystick.schema.RecordType;
 import org.tallystick.schema.RecordValue;
 
-/** Schema and encodings of a contract's records. Needs no node. Immutable, safe for use by several threads. */
+/** Schema and encodings of a contract's records. Needs no node. Immutable and thread-safe. */
 public final class ContractCodec {
     private static final int MAX_REQUEST_BYTES = 120 << 10; // of a call or a query
 
@@ -47,7 +47,7 @@ public final class ContractCodec {
     private final ValueCodec<Object> calls;
     private final ValueCodec<Object> queries;
     private final Set<Class<?>> types = new HashSet<>();
-    private final Map<Class<?>, ValueCodec<Object>> answers = new HashMap<>();
+    private final Map<Class<?>, ValueCodec<Object>> resultCodecs = new HashMap<>();
     private final Map<String, ValueCodec<Object>> events = new HashMap<>();
     private final Map<String, ValueCodec<Object>> reasons = new HashMap<>();
     private final Map<Class<?>, ValueCodec<Object>> statements = new HashMap<>();
@@ -66,8 +66,8 @@ public final class ContractCodec {
         List<Operation> queryOperations = registerOperations(queryTypes, Query.class, MAX_REQUEST_BYTES);
         List<RecordType> eventTypes = registerNested(contract, Event.class, ContractEvent.MAX_DATA, events);
         List<RecordType> reasonTypes = registerNested(contract, Reason.class, Outcome.MAX_VALUES, reasons);
-        requireRules(contract, Call.class);
-        requireRules(contract, Query.class);
+        requireHandlers(contract, Call.class);
+        requireHandlers(contract, Query.class);
         this.calls = codec(
                 new FieldType.Variant(
                         callOperations.stream().map(Operation::type).toList()),
@@ -93,10 +93,7 @@ public final class ContractCodec {
         this.ref = new ContractRef(id, contract.version(), Bytes.utf8(schema.toJson()));
     }
 
-    /**
-     * Registers the calls or the queries with the codecs of their answers, and returns them in the order of their
-     * names.
-     */
+    /** Registers calls or queries with their result codecs, and returns them sorted by name. */
     private List<Operation> registerOperations(Collection<Class<?>> requests, Class<?> kind, int maxBytes) {
         List<Operation> operations = new ArrayList<>();
         for (Class<?> type : sorted(requests.stream())) {
@@ -105,7 +102,7 @@ public final class ContractCodec {
             boolean holdsCalls = id.equals(Genesis.BATCH_CONTRACT) || id.equals(Genesis.APPROVALS_CONTRACT);
             RecordType record = holdsCalls ? classes.record(type, true) : recordOfAtMost(type, maxBytes);
             FieldType answer = classes.argument(type, kind);
-            answers.put(type, codec(answer, type.getSimpleName() + "'s answer"));
+            resultCodecs.put(type, codec(answer, type.getSimpleName() + "'s answer"));
             operations.add(new Operation(record, answer));
             if (kind == Call.class && canHoldAttachment(record)) {
                 callsWithAttachments.put(type, record);
@@ -150,11 +147,11 @@ public final class ContractCodec {
         return records;
     }
 
-    /** Finds a call or query that the author has declared and forgotten to register. */
-    private void requireRules(RecordContract contract, Class<?> kind) {
+    /** Detects a call or query that is declared but has no registered handler. */
+    private void requireHandlers(RecordContract contract, Class<?> kind) {
         for (Class<?> type : declared(contract.getClass()).toList()) {
-            if (kind.isAssignableFrom(type) && type.isRecord() && !answers.containsKey(type)) {
-                throw new IllegalArgumentException(type.getSimpleName() + " has no rule in the contract's constructor");
+            if (kind.isAssignableFrom(type) && type.isRecord() && !resultCodecs.containsKey(type)) {
+                throw new IllegalArgumentException(type.getSimpleName() + " has no handler in the contract's constructor");
             }
         }
     }
@@ -185,7 +182,7 @@ public final class ContractCodec {
 
     /** Encodes the settings of a contract, which a node reads before it has the contract. Immutable. */
     public static final class SettingsCodec {
-        /** Voters' nodes read the settings of code that nobody has decided on. */
+        /** Bounded because voters' nodes decode the settings of unapproved code. */
         private static final int MAX_PARTS = 1_000;
 
         private final RecordType type;
@@ -214,12 +211,12 @@ public final class ContractCodec {
             return codec.encode(settings);
         }
 
-        /** Reads {@link #encode}. */
+        /** Decodes the output of {@link #encode}. */
         public Record decode(Bytes encoded) throws MalformedException {
             return (Record) codec.decode(encoded);
         }
 
-        /** Reads {@link #encode}, and makes no instance of the record. */
+        /** Decodes the output of {@link #encode} without instantiating the record. */
         public RecordValue read(Bytes encoded) throws MalformedException {
             return read(type, encoded);
         }
@@ -264,7 +261,7 @@ public final class ContractCodec {
         return Collections.unmodifiableSet(types);
     }
 
-    /** What can be called, asked and announced. */
+    /** Returns the schema of the contract's calls, queries and events. */
     public ContractSchema schema() {
         return schema;
     }
@@ -295,23 +292,23 @@ public final class ContractCodec {
         return (Query<?>) queries.decode(encoded);
     }
 
-    Bytes encodeAnswer(Object request, Object answer) {
-        return answers.get(request.getClass()).encode(answer);
+    Bytes encodeResult(Object request, Object answer) {
+        return resultCodecs.get(request.getClass()).encode(answer);
     }
 
-    /** Reads what a call answered. */
+    /** Decodes a call's result. */
     @SuppressWarnings("unchecked")
-    public <R> R answer(Call<R> call, Bytes encoded) throws MalformedException {
-        return (R) answers.get(call.getClass()).decode(encoded);
+    public <R> R decodeResult(Call<R> call, Bytes encoded) throws MalformedException {
+        return (R) resultCodecs.get(call.getClass()).decode(encoded);
     }
 
-    /** Reads the answer to a query. */
+    /** Decodes a query's result. */
     @SuppressWarnings("unchecked")
-    public <R> R answer(Query<R> query, Bytes encoded) throws MalformedException {
-        return (R) answers.get(query.getClass()).decode(encoded);
+    public <R> R decodeResult(Query<R> query, Bytes encoded) throws MalformedException {
+        return (R) resultCodecs.get(query.getClass()).decode(encoded);
     }
 
-    /** An event as receipts have it. */
+    /** Encodes an event for a receipt. */
     public ContractEvent encode(Event event) {
         String name = classes.nameOf(event);
         return new ContractEvent(id, name, codecToWrite(events, name).encode(event));
@@ -322,12 +319,12 @@ public final class ContractCodec {
         return (Event) codecToRead(events, event.name()).decode(event.data());
     }
 
-    /** Whether this version has an event or a reason of a name. */
-    public boolean knows(String name) {
+    /** Returns whether this version defines an event or reason with this name. */
+    public boolean defines(String name) {
         return events.containsKey(name) || reasons.containsKey(name);
     }
 
-    /** Reads why this contract reverted. */
+    /** Decodes a revert reason of this contract. */
     public Reason reason(Outcome.Reverted reverted) throws MalformedException {
         return (Reason) codecToRead(reasons, reverted.code()).decode(reverted.values());
     }
@@ -370,8 +367,8 @@ public final class ContractCodec {
     /**
      * Signs a statement for this contract, without a node; see {@link Signed}.
      *
-     * @param ledger the chain id of the only ledger on which it counts
-     * @param account whose statement it is
+     * @param ledger the chain id of the only ledger on which it is valid
+     * @param account the signing account
      * @param signers as many of the account's keys as its threshold requires
      * @throws IllegalArgumentException when no call of the contract takes such a statement, or a value does not fit
      */
@@ -384,7 +381,7 @@ public final class ContractCodec {
     }
 
     /**
-     * Checks a statement, and uses up its number; see {@link CallContext#accept}.
+     * Verifies a signed statement, and consumes its number; see {@link CallContext#accept}.
      *
      * @param context of the call that submits it
      */
@@ -393,7 +390,7 @@ public final class ContractCodec {
         return signed.statement();
     }
 
-    /** What is signed: purpose, chain id, contract, name and fields of the statement, account. */
+    /** Returns the signed message: purpose, chain id, contract, the statement's name and fields, and the account. */
     public Bytes message(Hash ledger, Statement statement, AccountId account) {
         CanonicalWriter out = new CanonicalWriter(256).text(id.name());
         ValueCodec<Object> codec = statements.get(statement.getClass());

@@ -7,8 +7,8 @@ import org.tallystick.model.ContractId;
 import org.tallystick.model.SafeText;
 
 /**
- * Thrown by a contract to revert a call; an outcome, not an error. The receipt has contract, code and values. The message is
- * for people and stays on the node where it was made.
+ * Thrown by a contract to revert a call; a regular outcome, not an error. The receipt records the contract, code and values.
+ * The human-readable message is local to the node.
  */
 public final class ContractRevert extends Exception {
     private static final long serialVersionUID = 1L;
@@ -41,8 +41,8 @@ public final class ContractRevert extends Exception {
     /**
      * Reverts the call.
      *
-     * @param code stable and for programs, 1 to 64 printable characters of ASCII
-     * @param message for people, on this node only
+     * @param code a stable, machine-readable code of 1 to 64 printable ASCII characters
+     * @param message a human-readable message, local to this node
      */
     public ContractRevert(String code, String message) {
         this(code, message, null, Bytes.EMPTY, null, OptionalInt.empty());
@@ -55,14 +55,14 @@ public final class ContractRevert extends Exception {
         return reason.getClass().getSimpleName();
     }
 
-    /** The code for programs: the name of the reason's record. */
+    /** Returns the machine-readable code: the name of the reason's record. */
     public String code() {
         return code;
     }
 
     /**
-     * The record that says why, if it was thrown here. That of another contract is there if the contract that asked names its
-     * class, in the same form.
+     * Returns the typed reason, if available. Another contract's reason is available if the querying contract references a
+     * compatible copy of its class.
      */
     public Optional<Reason> reason() {
         return Optional.ofNullable(reason);
@@ -73,32 +73,32 @@ public final class ContractRevert extends Exception {
         return values;
     }
 
-    /** The contract that reverted, when it is another than the one that was called. */
+    /** Returns the contract that reverted, if it differs from the called contract. */
     public Optional<ContractId> contract() {
         return Optional.ofNullable(contract);
     }
 
-    /** The same, naming the contract that reverted unless it names one already. */
+    /** Returns this revert attributed to a contract, unless it is already attributed. */
     public ContractRevert from(ContractId other) {
         return contract == null ? encoded(other, values) : this;
     }
 
-    /** In a batch, the place of the call that reverted, from 0. */
+    /** Returns the zero-based index of the reverted call in a batch. */
     public OptionalInt call() {
         return call;
     }
 
-    /** The same for the call at a place in a batch. Has no effect on a receipt when another contract throws it. */
-    public ContractRevert inCall(int place) {
-        return new ContractRevert(code, getMessage(), reason, values, contract, OptionalInt.of(place));
+    /** Returns a copy with the index of the call in a batch. The index has no effect on the receipt if any other contract sets it. */
+    public ContractRevert inCall(int index) {
+        return new ContractRevert(code, getMessage(), reason, values, contract, OptionalInt.of(index));
     }
 
-    /** The same for a contract that has other classes than the one that reverted. */
+    /** Returns a copy with the reason converted to the calling contract's classes. */
     ContractRevert withReason(Optional<Reason> copy) {
         return new ContractRevert(code, getMessage(), copy.orElse(null), values, contract, call);
     }
 
-    /** The same, as it leaves a contract. */
+    /** Returns a copy with the reason encoded, as it propagates out of a contract. */
     ContractRevert encoded(ContractId from, Bytes encodedValues) {
         return new ContractRevert(code, getMessage(), reason, encodedValues, from, call);
     }

@@ -10,13 +10,13 @@ import org.tallystick.schema.FieldType;
 import org.tallystick.schema.RecordType;
 
 /**
- * A contract's own copy of a query, event or reason of another contract. Each has its classes in a loader of its own, so values
- * cross as bytes. The copy may be older or newer than the original; it is used only if both give all bytes the same meaning.
- * Safe for use by several threads.
+ * Adapter for a contract's copy of another contract's query, event or reason class. Each contract has its own class loader, so
+ * values are exchanged as bytes. The copy may be older or newer than the original, and is used only if their encodings are
+ * compatible. Thread-safe.
  */
 final class CopiedRecord {
-    /** An entry refers to no classes but those of the copy's loader, and ends with that. */
-    private static final ClassValue<CopiedRecord> ALL = new ClassValue<>() {
+    /** Entries reference only classes of the copy's loader, and are collected with it. */
+    private static final ClassValue<CopiedRecord> CACHE = new ClassValue<>() {
         @Override
         protected CopiedRecord computeValue(Class<?> type) {
             return new CopiedRecord(type);
@@ -24,54 +24,54 @@ final class CopiedRecord {
     };
 
     private final RecordType type;
-    private final FieldType answerType;
+    private final FieldType resultType;
     private final ValueCodec<Object> fields;
     private final ValueCodec<Object> withName;
-    private final ValueCodec<Object> answers;
-    private volatile Operation lastAgreed; // saves comparing at every query
+    private final ValueCodec<Object> resultCodec;
+    private volatile Operation lastCompatible; // caches the compatibility check
 
     @SuppressWarnings("unchecked")
     private CopiedRecord(Class<?> copy) {
         RecordClasses classes = new RecordClasses();
         this.type = classes.record(copy, true);
-        this.answerType =
+        this.resultType =
                 Query.class.isAssignableFrom(copy) ? classes.argument(copy, Query.class) : FieldType.Basic.NOTHING;
         this.fields = (ValueCodec<Object>) ValueCodec.of(type, classes, type.name());
         this.withName = (ValueCodec<Object>) ValueCodec.of(new FieldType.Variant(List.of(type)), classes, type.name());
-        this.answers = (ValueCodec<Object>) ValueCodec.of(answerType, classes, type.name() + "'s answer");
+        this.resultCodec = (ValueCodec<Object>) ValueCodec.of(resultType, classes, type.name() + "'s answer");
     }
 
     /** The type of a record of any contract, also of one on another ledger. */
     static RecordType typeOf(Class<?> copy) {
-        return ALL.get(copy).type;
+        return CACHE.get(copy).type;
     }
 
     /** The fields of such a record. */
     static Bytes encode(Object copy) {
-        return ALL.get(copy.getClass()).fields.encode(copy);
+        return CACHE.get(copy.getClass()).fields.encode(copy);
     }
 
     /**
-     * Asks a contract with a copy of one of its queries.
+     * Queries a contract with a copy of one of its query classes.
      *
-     * @throws IllegalArgumentException when the copy has another form, or one side does not know a value of the other
+     * @throws IllegalArgumentException if the copy is incompatible, or a value is unknown to one side
      */
     @SuppressWarnings({"unchecked", "ReferenceEquality"})
-    static <R> R ask(RecordContract callee, Query<R> query, StateReader state) throws ContractRevert {
-        CopiedRecord copy = ALL.get(query.getClass());
+    static <R> R runQuery(RecordContract callee, Query<R> query, StateReader state) throws ContractRevert {
+        CopiedRecord copy = CACHE.get(query.getClass());
         Operation original = original(callee, copy.type.name());
-        if (original != copy.lastAgreed) {
-            if (!agree(copy.type, original.type()) || !agree(copy.answerType, original.answer())) {
+        if (original != copy.lastCompatible) {
+            if (!areCompatible(copy.type, original.type()) || !areCompatible(copy.resultType, original.answer())) {
                 throw new IllegalArgumentException(
                         "the query " + copy.type.name() + " or its answer has another form in" + " version "
                                 + callee.version() + " of " + callee.id() + "; compile against that version");
             }
-            copy.lastAgreed = original;
+            copy.lastCompatible = original;
         }
         try {
             Query<?> own = callee.codec().query(copy.withName.encode(query));
-            Bytes answer = callee.codec().encodeAnswer(own, callee.answer(own, state));
-            return (R) copy.answers.decode(answer);
+            Bytes answer = callee.codec().encodeResult(own, callee.answer(own, state));
+            return (R) copy.resultCodec.decode(answer);
         } catch (MalformedException e) {
             throw new IllegalArgumentException(
                     "version " + callee.version() + " of " + callee.id()
@@ -91,7 +91,7 @@ final class CopiedRecord {
         throw new IllegalArgumentException("contract " + callee.id() + " has no query " + name);
     }
 
-    /** The reason in the classes of the contract that asked; empty if that has no fitting copy, and so cannot look for it. */
+    /** Converts a reason to the querying contract's classes; empty if that contract has no compatible copy. */
     private static Optional<Reason> copyOf(Reason reason, Bytes values, Query<?> asked) {
         try {
             Class<?> copy = Class.forName(
@@ -101,21 +101,21 @@ final class CopiedRecord {
             }
             boolean fits = copy.isRecord()
                     && Reason.class.isAssignableFrom(copy)
-                    && agree(ALL.get(copy).type, ALL.get(reason.getClass()).type);
-            return fits ? Optional.of((Reason) ALL.get(copy).fields.decode(values)) : Optional.empty();
+                    && areCompatible(CACHE.get(copy).type, CACHE.get(reason.getClass()).type);
+            return fits ? Optional.of((Reason) CACHE.get(copy).fields.decode(values)) : Optional.empty();
         } catch (ClassNotFoundException | MalformedException e) {
             return Optional.empty();
         }
     }
 
-    /** Whether what one type writes is read by the other with the same meaning, or refused. */
-    private static boolean agree(FieldType first, FieldType second) {
+    /** Returns whether each type either decodes the other's output with the same meaning, or rejects it. */
+    private static boolean areCompatible(FieldType first, FieldType second) {
         if (first instanceof RecordType record && second instanceof RecordType other) {
-            return record.name().equals(other.name()) && fieldsAgree(record.fields(), other.fields());
+            return record.name().equals(other.name()) && areFieldsCompatible(record.fields(), other.fields());
         } else if (first instanceof FieldType.Maybe maybe && second instanceof FieldType.Maybe other) {
-            return agree(maybe.of(), other.of());
+            return areCompatible(maybe.of(), other.of());
         } else if (first instanceof FieldType.Sequence list && second instanceof FieldType.Sequence other) {
-            return list.maxItems() == other.maxItems() && agree(list.of(), other.of());
+            return list.maxItems() == other.maxItems() && areCompatible(list.of(), other.of());
         } else if (first instanceof FieldType.Choice choice && second instanceof FieldType.Choice other) {
             int common = Math.min(choice.values().size(), other.values().size());
             return choice.name().equals(other.name())
@@ -124,12 +124,12 @@ final class CopiedRecord {
             return variant.options().stream()
                     .allMatch(option -> other.options().stream()
                             .filter(namesake -> namesake.name().equals(option.name()))
-                            .allMatch(namesake -> agree(option, namesake)));
+                            .allMatch(namesake -> areCompatible(option, namesake)));
         }
         return first.equals(second);
     }
 
-    private static boolean fieldsAgree(List<RecordType.Field> first, List<RecordType.Field> second) {
+    private static boolean areFieldsCompatible(List<RecordType.Field> first, List<RecordType.Field> second) {
         if (first.size() != second.size()) {
             return false;
         }
@@ -138,7 +138,7 @@ final class CopiedRecord {
             RecordType.Field other = second.get(i);
             if (!field.name().equals(other.name())
                     || !field.unit().equals(other.unit())
-                    || !agree(field.type(), other.type())) {
+                    || !areCompatible(field.type(), other.type())) {
                 return false;
             }
         }

@@ -14,11 +14,11 @@ import org.tallystick.model.MaxItems;
 import org.tallystick.model.TransactionSignature;
 
 /**
- * All that the ledger gets of an attachment.
+ * The on-chain part of an attachment.
  *
- * @param terms whose it is
- * @param root over its salted fields
- * @param custody the signatures of nodes that hold it, over {@link #message}
+ * @param terms its subject, depositor and retention class
+ * @param root the Merkle root of its salted fields
+ * @param custody the custodians' signatures over {@link #message}
  */
 public record Deposit(
         DepositTerms terms, Hash root, @MaxItems(8) List<TransactionSignature> custody) {
@@ -85,7 +85,7 @@ public record Deposit(
                 .toArray());
     }
 
-    /** What a node signs to say that it holds the attachment. */
+    /** Returns the message that a custodian signs to confirm that it stores the attachment. */
     public Bytes message(Hash chainId) {
         return Bytes.wrap(SigningDomain.CUSTODY.message(chainId, commitment()));
     }

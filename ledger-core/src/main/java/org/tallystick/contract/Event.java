@@ -1,4 +1,4 @@
 package org.tallystick.contract;
 
-/** A record that a contract announces with {@link CallContext#emit(Event)}; part of the receipt. */
+/** A smart contract event: a record emitted with {@link CallContext#emit(Event)} and included in the receipt. */
 public interface Event {}

@@ -2,7 +2,7 @@ package org.tallystick.contract;
 
 import java.lang.reflect.Type;
 
-/** Tells an author what to write in place of a type that no field can have. */
+/** Suggests replacements for unsupported field types. */
 final class FieldAdvice {
     private static final String POSSIBLE = "possible are long, int, boolean, String, Bytes, Amount, Decimal, Instant,"
             + " LocalDate, YearMonth, Duration, Hash, AccountId, PublicKey, TransactionSignature, enums, records,"

@@ -13,24 +13,24 @@ import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.FieldType;
 
 /**
- * The entries of a table in the order of some of their fields. A {@link KeyIndex} holds a <em>position</em> for each: the
- * encoded fields, the entry's state key, and a byte with that key's length less one.
+ * Secondary index over selected fields of a table. A {@link KeyIndex} stores a <em>position</em> for each entry: the encoded
+ * fields, the entry's state key, and one byte with that key's length minus one.
  *
- * <p>Positions follow from the schema and the stored bytes alone, never from a contract's code. So a later version cannot
- * compute others for the same entries.
+ * <p>Positions are derived only from the schema and the stored bytes, never from contract code, so they are stable across
+ * versions.
  *
- * <p>A later version may add an index to a table that has entries. So the tree covers the entries up to some key, and the
- * state says which. Each write to the table moves that key on, and lists read the entries beyond it from the table. A list
- * is therefore always right, and only costs more until the tree is complete. Immutable.
+ * <p>An index added to a non-empty table is backfilled incrementally. The tree covers the entries up to a cursor stored in the
+ * state. Each table write advances the cursor, and scans read the entries beyond it from the table. Scans are therefore always
+ * correct, but cost more until the backfill completes. Immutable.
  */
 final class FieldIndex {
-    /** How many entries each write to the table adds to a tree that is not complete. */
+    /** Number of entries backfilled per table write. */
     private static final int FILL_PER_WRITE = 4;
 
     /** Covers no state key: each begins with the number of its table, which is at least 1. */
     private static final Bytes NONE_COVERED = Bytes.fromHex("00");
 
-    /** Stands in the state in place of the last covered key. */
+    /** Sentinel stored in place of the cursor once the backfill is complete. */
     private static final Bytes ALL_COVERED = Bytes.fromHex("0000");
 
     private final Bytes tablePrefix;
@@ -70,7 +70,7 @@ final class FieldIndex {
         return (ValueCodec<Object>) ValueCodec.of(type, Binding.GENERIC, what);
     }
 
-    /** Follows a change that the table and its keys already have. */
+    /** Applies a change that has already been written to the table and its key index. */
     void update(CallContext context, Bytes key, Optional<Bytes> before, Optional<Bytes> after) {
         Bytes covered = covered(context);
         if (covered.equals(ALL_COVERED) || key.compareTo(covered) <= 0) {
@@ -84,7 +84,7 @@ final class FieldIndex {
         fill(context, covered, FILL_PER_WRITE);
     }
 
-    /** Covers up to {@code max} further entries, at least 1; returns whether the tree is complete. */
+    /** Backfills up to {@code max} entries, at least 1; returns whether the tree is complete. */
     boolean fill(CallContext context, int max) {
         return fill(context, covered(context), max);
     }
@@ -116,7 +116,7 @@ final class FieldIndex {
         return Optional.ofNullable(found.pollLast()).map(FieldIndex::keyIn);
     }
 
-    /** The wanted positions that the tree does not have yet. */
+    /** Returns the matching positions that are not backfilled yet. */
     private NavigableSet<Bytes> uncovered(StateReader state, Bytes prefix, Optional<Bytes> after) {
         NavigableSet<Bytes> found = new TreeSet<>();
         Bytes covered = covered(state);

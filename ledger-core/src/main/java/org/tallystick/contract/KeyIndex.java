@@ -52,7 +52,7 @@ final class KeyIndex {
             return children.isEmpty();
         }
 
-        /** Where a key is, or the last before it; −1 when there is none. */
+        /** Returns the index of a key or of its predecessor; −1 if there is neither. */
         int find(Bytes key) {
             int at = keys.size() - 1;
             while (at >= 0 && keys.get(at).compareTo(key) > 0) {
@@ -78,10 +78,10 @@ final class KeyIndex {
         }
     }
 
-    /** Adds a key that is not there. */
+    /** Inserts a key that is absent. */
     void add(CallContext state, Bytes key) {
         Node right = add(state, ROOT, key);
-        if (right != null) { // the root keeps its place, so its content moves
+        if (right != null) { // the root's id is fixed, so its content moves
             Node root = Node.empty();
             for (Node half : List.of(read(state, ROOT), right)) {
                 root.keys().add(half.keys().get(0));
@@ -114,12 +114,12 @@ final class KeyIndex {
         return node.part(size / 2, size);
     }
 
-    /** Removes a key that is there. */
+    /** Removes a key that is present. */
     void remove(CallContext state, Bytes key) {
         remove(state, ROOT, key);
     }
 
-    /** Returns whether nothing is left of the node. */
+    /** Returns whether the node is now empty. */
     private boolean remove(CallContext state, int id, Bytes key) {
         Node node = read(state, id);
         int at = node.slotOf(key);
@@ -146,10 +146,7 @@ final class KeyIndex {
         return found;
     }
 
-    /**
-     * Adds the wanted keys below a node to {@code found}. Returns whether the search must go on to the right of the
-     * node.
-     */
+    /** Adds the matching keys below a node to {@code found}. Returns whether the scan must continue to the node's right. */
     private boolean collect(
             StateReader state, int id, Bytes from, Optional<Bytes> after, Bytes prefix, int max, List<Bytes> found) {
         Node node = read(state, id);

@@ -7,8 +7,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * What people read for a record, a field or a value of an enum, in one language. Never part of what is executed. A
- * contract can also list its labels with {@link RecordContract#labels}, each under its path:
+ * Localised display text for a record, field or enum constant. Labels never affect execution. A contract can also define labels
+ * by path with {@link RecordContract#labels}:
  *
  * <ul>
  *   <li>{@code Pay}: the sentence of a record. In it {@code {terms.until}} stands for a value, and {@code {sender}} for
@@ -28,11 +28,11 @@ public @interface Label {
     /** The text, at most 500 characters. */
     String value();
 
-    /** Several languages. */
+    /** Container for repeated labels. */
     @Target({ElementType.TYPE, ElementType.RECORD_COMPONENT, ElementType.FIELD})
     @Retention(RetentionPolicy.RUNTIME)
     @interface List {
-        /** One for each. */
+        /** The labels, one per language. */
         Label[] value();
     }
 }

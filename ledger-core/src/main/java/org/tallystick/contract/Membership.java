@@ -5,7 +5,7 @@ import java.util.Optional;
 /**
  * Whether an account is admitted to a closed or hybrid network, and how often it has been removed from it.
  *
- * <p>To make a right end with its holder's membership, store {@code removals} with the right, and honour the right only
+ * <p>To make a right expire with the grantee's membership, store {@code removals} with the right, and honour the right only
  * while the number is the same. The right then does not come back when the account is admitted again. Roles work this way.
  * Do this only for an account that is admitted: a gatekeeper can admit and remove any other without its consent.
  *

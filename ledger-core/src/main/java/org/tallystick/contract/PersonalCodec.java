@@ -20,14 +20,14 @@ import org.tallystick.schema.FieldType;
 import org.tallystick.schema.ValueJson;
 
 /**
- * Turns a {@link Personal} record into its fields and back. Every field but a {@link Blob} is JSON, so a reader can
- * show it without the record's class. Immutable, safe for use by several threads.
+ * Converts between a {@link Personal} record and its fields. Every field except a {@link Blob} is JSON, so a reader can display
+ * it without the record's class. Immutable and thread-safe.
  */
 public final class PersonalCodec {
-    /** The most bytes of a field that is no blob. */
+    /** Maximum size of a non-blob field, in bytes. */
     public static final int MAX_JSON = 64 << 10;
 
-    private static final ClassValue<PersonalCodec> ALL = new ClassValue<>() {
+    private static final ClassValue<PersonalCodec> CACHE = new ClassValue<>() {
         @Override
         protected PersonalCodec computeValue(Class<?> type) {
             return new PersonalCodec(type);
@@ -50,7 +50,7 @@ public final class PersonalCodec {
         }
     }
 
-    /** A field that is no blob. JSON is made from generic values; the binary encoding converts to and from the host's classes. */
+    /** A non-blob field. JSON is generated from generic values; the binary encoding converts to and from the host's classes. */
     private record JsonField(FieldType type, ValueCodec<Object> typed, ValueCodec<Object> generic) {
         Bytes toJson(Object typedValue) throws MalformedException {
             Object genericValue = generic.decode(typed.encode(typedValue));
@@ -86,7 +86,7 @@ public final class PersonalCodec {
 
     /** The codec of a record; throws {@link IllegalArgumentException} when it cannot be an attachment. */
     public static PersonalCodec of(Class<?> type) {
-        return ALL.get(type);
+        return CACHE.get(type);
     }
 
     /** The fields of a value, in order. */
@@ -103,7 +103,7 @@ public final class PersonalCodec {
     }
 
     /**
-     * Makes the record from its fields. Its blobs are not read yet.
+     * Constructs the record from its fields. Blobs are read lazily.
      *
      * @throws LedgerException when a field is missing, cannot be read, or does not fit the record
      */

@@ -6,16 +6,16 @@ import org.tallystick.model.MaxBytes;
 import org.tallystick.schema.RecordType;
 
 /**
- * An event of another ledger with its proof, as a field of a call. Any sender can write any values here: they count only
- * after {@link CallContext#accept(Proven, String, String)}.
+ * A call field with a cross-chain event and its proof. The values are untrusted until verified with
+ * {@link CallContext#accept(Proven, String, String)}.
  *
- * <p>An event with a field {@code Hash destination} counts only on the ledger with that chain id. Any other event can be
- * accepted on every ledger that follows its own.
+ * <p>An event with a field {@code Hash destination} is valid only on the ledger with that chain id. Any other event can be
+ * accepted on every ledger that tracks the source.
  *
- * @param ledger the name under which the governors have registered the other ledger in the contract {@code bridge}
- * @param event a record with the name and the form of the one that the other ledger's contract emits
- * @param index the event's place in its receipt, from 0
- * @param proof a proof file whose only claim is that receipt, as {@code ProofRequest.receipt} gives
+ * @param ledger the name under which the source ledger is registered in the {@code bridge} contract
+ * @param event a record with the same name and fields as the one that the source contract emits
+ * @param index the event's zero-based index in its receipt
+ * @param proof a proof file whose only claim is that receipt, as requested with {@code ProofRequest.receipt}
  */
 public record Proven<T extends Event>(
         @Label(in = "nl", value = "grootboek") @MaxBytes(64) String ledger,
@@ -24,7 +24,7 @@ public record Proven<T extends Event>(
 
         @Label(in = "nl", value = "bewijs") @MaxBytes(MAX_PROOF)
         Bytes proof) {
-    /** The most bytes in a proof. */
+    /** Maximum proof size, in bytes. */
     public static final int MAX_PROOF = 60_000;
 
     /** Rejects null. */

@@ -5,7 +5,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** Free text that everyone on the ledger can read for good. Forms say so beside the field. */
+/** Marks free text as permanently visible to everyone on the ledger. Forms show a notice next to the field. */
 @Target(ElementType.RECORD_COMPONENT)
 @Retention(RetentionPolicy.RUNTIME)
 public @interface Published {}

@@ -1,8 +1,8 @@
 package org.tallystick.contract;
 
 /**
- * A record that asks a contract about its state.
+ * A read-only query of a smart contract's state.
  *
- * @param <R> the type of the answer
+ * @param <R> the result type
  */
 public interface Query<R> {}

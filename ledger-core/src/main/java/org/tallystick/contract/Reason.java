@@ -1,8 +1,8 @@
 package org.tallystick.contract;
 
 /**
- * A record that says why a contract reverts: {@code throw new ContractRevert(new Closed(until))}. The receipt has its name
- * and values; people read the text of its {@link Label}, in which {@code {until}} stands for a value,
- * and {@code {terms.until}} for one in a nested record.
+ * A typed revert reason: {@code throw new ContractRevert(new Closed(until))}. The receipt records its name and values. Users
+ * see the text of its {@link Label}, in which {@code {until}} is a placeholder for a value, and {@code {terms.until}} for a
+ * value in a nested record.
  */
 public interface Reason {}

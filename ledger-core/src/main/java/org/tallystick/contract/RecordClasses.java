@@ -48,9 +48,9 @@ import org.tallystick.schema.FieldType.Basic;
 import org.tallystick.schema.RecordType;
 
 /**
- * Derives the {@link FieldType}s of a contract from its Java records by reflection, and remembers the class behind each
- * type. As a {@link Binding} it then lets codecs make and take apart those records. For one thread until the contract
- * is constructed; read-only afterwards.
+ * Derives a contract's {@link FieldType}s from its Java records by reflection, and maps each type to its class. As a
+ * {@link Binding}, it lets codecs construct and deconstruct those records. Not thread-safe while the contract is being
+ * constructed; read-only afterwards.
  */
 final class RecordClasses implements Binding {
     private static final int MAX_DEPTH = 8;
@@ -88,7 +88,7 @@ final class RecordClasses implements Binding {
     private final Map<Class<?>, String> names = new HashMap<>();
     private final Map<String, Class<?>> attached = new HashMap<>(); // by the name of Attachment<…>
     private final SortedMap<String, PersonalRecord> personalRecords = new TreeMap<>();
-    private boolean allowsPersonal; // the records are part of an attachment, and never stand on the ledger
+    private boolean allowsPersonal; // the records are part of an attachment, and are never on-chain
     private final SortedMap<String, SortedMap<String, String>> labels = new TreeMap<>();
 
     private final int maxParts;
@@ -99,7 +99,7 @@ final class RecordClasses implements Binding {
         this(SchemaUnion.MAX_PARTS);
     }
 
-    /** A few records that use one another expand exponentially, and no brake counts this work; so it has a bound. */
+    /** Bounds the expansion: nested records can grow exponentially, and the execution limiter does not meter this work. */
     RecordClasses(int maxParts) {
         this(
                 maxParts,
@@ -108,7 +108,7 @@ final class RecordClasses implements Binding {
                         .toList());
     }
 
-    /** With another source of the names of an enum's constants than the enum itself, whose initialiser would run. */
+    /** Takes enum constant names from a function, to avoid running the enum's initialiser. */
     RecordClasses(int maxParts, Function<Class<?>, List<String>> constantNames) {
         this.maxParts = maxParts;
         this.constantNames = constantNames;
@@ -244,7 +244,7 @@ final class RecordClasses implements Binding {
             throw unknown(type, use);
         } else if (type.isAnnotationPresent(Personal.class) && !allowsPersonal) {
             throw new IllegalArgumentException(
-                    use.path() + " is @Personal and must not stand on the ledger; write Attachment<"
+                    use.path() + " is @Personal and must not be stored on-chain; write Attachment<"
                             + type.getSimpleName() + "> in the call, and keep its commitment");
         }
         List<RecordType.Field> fields = new ArrayList<>();
@@ -267,7 +267,7 @@ final class RecordClasses implements Binding {
 
     private RecordType.Field field(RecordComponent component, FieldType type) {
         if (type instanceof RecordType record
-                && record.maxSize() == 0) { // no release takes it, and no field can be dropped
+                && record.maxSize() == 0) { // a release would reject it, and fields cannot be dropped later
             throw new IllegalArgumentException(
                     component.getDeclaringRecord().getSimpleName() + "." + component.getName() + " holds nothing, as "
                             + record.name() + " takes no bytes; remove the field");
@@ -300,7 +300,7 @@ final class RecordClasses implements Binding {
         Class<?> other = classes.putIfAbsent(name, type);
         if (other != null && other != type) {
             throw new IllegalArgumentException(
-                    other.getName() + " and " + type.getName() + " have the same name; a contract needs two");
+                    other.getName() + " and " + type.getName() + " have the same name; rename one of them");
         }
         names.put(type, name);
     }
@@ -351,7 +351,7 @@ final class RecordClasses implements Binding {
                 use.path() + " has the type " + type.getTypeName() + "; " + FieldAdvice.insteadOf(type));
     }
 
-    /** The texts of all {@link Label}s that were met, by language and path. */
+    /** Returns the texts of all collected {@link Label}s, by language and path. */
     SortedMap<String, SortedMap<String, String>> labels() {
         return labels;
     }

@@ -19,9 +19,9 @@ import org.tallystick.schema.FieldType;
 import org.tallystick.schema.RecordType;
 
 /**
- * A contract that is written with records: those that can be called, asked and announced are nested in its class, and its
- * constructor names the rule for each. Encoding, schema and typed clients follow from them. See {@link Contract} for what
- * rules may do.
+ * Base class for smart contracts defined with records. Calls, queries and events are nested records, and the constructor
+ * registers a handler for each call and query. The encoding, schema and typed clients are derived from them. See
+ * {@link Contract} for the restrictions on handlers.
  */
 public abstract class RecordContract implements Contract<Call<?>> {
     private static final int MAX_TABLES = 255; // their numbers fit one byte, and begin with 1
@@ -30,35 +30,35 @@ public abstract class RecordContract implements Contract<Call<?>> {
     private final int version;
     private final Optional<Record> settings;
     private final RecordClasses classes = new RecordClasses();
-    private final Map<Class<?>, Rule<Object, Object>> rules = new HashMap<>();
-    private final Map<Class<?>, Answer<Object, Object>> answers = new HashMap<>();
+    private final Map<Class<?>, Rule<Object, Object>> callHandlers = new HashMap<>();
+    private final Map<Class<?>, Answer<Object, Object>> queryHandlers = new HashMap<>();
     private final List<ContractSchema.Table> tables = new ArrayList<>();
     private final List<StateMap<?, ?>> ownTables = new ArrayList<>();
     private volatile ContractCodec codec;
 
-    /** Executes a call. */
+    /** Handler for a call. */
     @FunctionalInterface
     public interface Rule<C, R> {
-        /** Executes it and returns the answer; see {@link Contract#execute}. */
+        /** Executes the call and returns its result; see {@link Contract#execute}. */
         R apply(C call, CallContext context) throws ContractRevert;
     }
 
-    /** Executes a call that answers nothing. */
+    /** Handler for a call without a result. */
     @FunctionalInterface
     public interface Action<C> {
         /** Executes it; see {@link Contract#execute}. */
         void apply(C call, CallContext context) throws ContractRevert;
     }
 
-    /** Answers a query. */
+    /** Handler for a query. */
     @FunctionalInterface
     public interface Answer<Q, R> {
-        /** Answers it; see {@link Contract#query}. */
+        /** Executes the query; see {@link Contract#query}. */
         R apply(Q query, StateReader state) throws ContractRevert;
     }
 
     /**
-     * Names the contract.
+     * Creates a contract without settings.
      *
      * @param id see {@link ContractId}
      * @param version from 1; see {@link Contract#version}
@@ -68,7 +68,7 @@ public abstract class RecordContract implements Contract<Call<?>> {
     }
 
     /**
-     * Names a contract that is configured.
+     * Creates a contract with settings.
      *
      * @param settings the one parameter of the contract's constructor, unchanged; see {@link Contract#settings}. Its fields
      *     are those that a call can have, at most {@link org.tallystick.model.ContractCode#MAX_SETTINGS} bytes in all.
@@ -83,29 +83,28 @@ public abstract class RecordContract implements Contract<Call<?>> {
         this.version = version;
         ContractCodec.declared(getClass())
                 .filter(type -> Event.class.isAssignableFrom(type) || Reason.class.isAssignableFrom(type))
-                .forEach(type -> classes.record(type, true)); // so that an impossible one is refused here
+                .forEach(type -> classes.record(type, true)); // fail fast on an invalid record
     }
 
     /**
-     * Adds what people read in one language, as {@link Label}s do one by one. Where a path has both, the annotation
-     * counts.
+     * Adds the labels of one language in bulk. A {@link Label} annotation for the same path takes precedence.
      *
-     * @param language two letters of ISO 639-1
-     * @param lines each {@code path = text}, such as {@code amount = bedrag}; {@link Label} lists the kinds of path
-     * @throws IllegalArgumentException for a line of another form, or a path that stands twice
+     * @param language a two-letter ISO 639-1 code
+     * @param lines one {@code path = text} per line, such as {@code amount = bedrag}; {@link Label} lists the kinds of path
+     * @throws IllegalArgumentException for a malformed line or a duplicate path
      */
     protected final void labels(String language, String lines) {
         requireUnderConstruction();
         LabelLines.parse(lines).forEach((path, text) -> classes.addLabel(language, path, text));
     }
 
-    /** Registers the rule of a call. */
+    /** Registers a call handler. */
     @SuppressWarnings("unchecked")
-    protected final <R, C extends Call<R>> void call(Class<C> type, Rule<C, R> rule) {
-        register(rules, type, Call.class, (Rule<Object, Object>) (Rule<?, ?>) rule);
+    protected final <R, C extends Call<R>> void call(Class<C> type, Rule<C, R> handler) {
+        register(callHandlers, type, Call.class, (Rule<Object, Object>) (Rule<?, ?>) handler);
     }
 
-    /** Registers the rule of a call that answers nothing. */
+    /** Registers the handler of a call without a result. */
     protected final <C extends Call<Void>> void act(Class<C> type, Action<C> action) {
         call(type, (call, context) -> {
             action.apply(call, context);
@@ -113,24 +112,24 @@ public abstract class RecordContract implements Contract<Call<?>> {
         });
     }
 
-    /** Registers the answer to a query. */
+    /** Registers a query handler. */
     @SuppressWarnings("unchecked")
     protected final <R, Q extends Query<R>> void query(Class<Q> type, Answer<Q, R> answer) {
-        register(answers, type, Query.class, (Answer<Object, Object>) (Answer<?, ?>) answer);
+        register(queryHandlers, type, Query.class, (Answer<Object, Object>) (Answer<?, ?>) answer);
     }
 
-    private <T> void register(Map<Class<?>, T> known, Class<?> type, Class<?> kind, T rule) {
+    private <T> void register(Map<Class<?>, T> known, Class<?> type, Class<?> kind, T handler) {
         requireUnderConstruction();
         classes.record(type, true);
         classes.argument(type, kind);
-        if (known.put(type, rule) != null) {
-            throw new IllegalArgumentException(type.getSimpleName() + " has two rules");
+        if (known.put(type, handler) != null) {
+            throw new IllegalArgumentException(type.getSimpleName() + " has two handlers");
         }
     }
 
     /**
-     * Makes a table of the contract's state that can list its entries. The order in which a contract makes its tables is part
-     * of its encoding: later versions add tables at the end.
+     * Declares an ordered, iterable table in the contract's state. Declaration order is part of the encoding, so later versions
+     * must add tables at the end.
      *
      * @param name unique in the contract
      * @param key of at most 255 bytes; entries are in the order of its fields
@@ -140,12 +139,12 @@ public abstract class RecordContract implements Contract<Call<?>> {
         return table(name, key, value, true);
     }
 
-    /** Makes a table that finds values by key, but cannot list them; cheaper when keys come and go. */
+    /** Declares a table that supports lookup by key but no iteration; cheaper when keys are often added and removed. */
     protected final <K, V> StateMap<K, V> lookup(String name, Class<K> key, Class<V> value) {
         return table(name, key, value, false);
     }
 
-    /** Makes a single value of the contract's state. */
+    /** Declares a single value in the contract's state. */
     protected final <V> StateValue<V> value(String name, Class<V> value) {
         return new StateValue<>(table(name, Void.class, value, false));
     }
@@ -184,9 +183,9 @@ public abstract class RecordContract implements Contract<Call<?>> {
     }
 
     /**
-     * Makes an index that lists the entries of a table in the order of some of their fields, and keeps itself. An entry that
-     * lacks one of them is left out: the field is an absent {@code Optional}, or the entry is another record of a sealed
-     * interface. A later version keeps the indexes of a table in their order, and may add others after them.
+     * Declares an automatically maintained secondary index over fields of a table. An entry is omitted if an indexed field is
+     * an empty {@code Optional}, or the entry is a variant of a sealed interface without that field. Later versions must
+     * declare a table's existing indexes in the same order, and may append others.
      *
      * @param table made by {@link #table}; it has at most 8 indexes
      * @param fields 1 to 8 paths such as {@code value.author} or {@code key.day}, of at most 255 bytes together. To order by
@@ -213,8 +212,8 @@ public abstract class RecordContract implements Contract<Call<?>> {
     }
 
     /** Reverts the call or query with a reason, unless a condition holds. */
-    protected static void require(boolean holds, Reason otherwise) throws ContractRevert {
-        if (!holds) {
+    protected static void require(boolean condition, Reason otherwise) throws ContractRevert {
+        if (!condition) {
             throw new ContractRevert(otherwise);
         }
     }
@@ -227,15 +226,15 @@ public abstract class RecordContract implements Contract<Call<?>> {
     }
 
     /**
-     * The schema and encodings.
+     * Returns the schema and encodings.
      *
-     * @throws IllegalArgumentException when the contract is impossible, with the field and the limit
+     * @throws IllegalArgumentException if the contract is invalid; names the field and the limit
      */
     public final ContractCodec codec() {
-        if (codec == null) { // made at first use, as the constructor of the subclass must have finished
+        if (codec == null) { // created lazily, as the subclass constructor must have finished
             synchronized (this) {
                 if (codec == null) {
-                    codec = new ContractCodec(this, classes, rules.keySet(), answers.keySet(), tables);
+                    codec = new ContractCodec(this, classes, callHandlers.keySet(), queryHandlers.keySet(), tables);
                 }
             }
         }
@@ -281,8 +280,8 @@ public abstract class RecordContract implements Contract<Call<?>> {
 
     @Override
     public final Bytes execute(Call<?> call, CallContext context) throws ContractRevert {
-        Rule<Object, Object> rule = rules.get(call.getClass());
-        return codec().encodeAnswer(call, encodingReverts(() -> rule.apply(call, context)));
+        Rule<Object, Object> handler = callHandlers.get(call.getClass());
+        return codec().encodeResult(call, encodingReverts(() -> handler.apply(call, context)));
     }
 
     @Override
@@ -293,19 +292,19 @@ public abstract class RecordContract implements Contract<Call<?>> {
         } catch (MalformedException e) {
             throw new ContractRevert("malformed-query", e.getMessage());
         }
-        return codec().encodeAnswer(query, answer(query, state));
+        return codec().encodeResult(query, answer(query, state));
     }
 
     /**
-     * Answers a query. Only a copy of the query's class from another class loader is encoded on the way.
+     * Executes a query. It is encoded only if its class is a copy from another class loader.
      *
-     * @throws IllegalArgumentException when the contract has no such query, or the copy has another form
+     * @throws IllegalArgumentException if the contract has no such query, or the copy is incompatible
      */
     @SuppressWarnings("unchecked")
     public final <R> R answer(Query<R> query, StateReader state) throws ContractRevert {
-        Answer<Object, Object> answer = answers.get(query.getClass());
+        Answer<Object, Object> answer = queryHandlers.get(query.getClass());
         return answer == null
-                ? CopiedRecord.ask(this, query, state)
+                ? CopiedRecord.runQuery(this, query, state)
                 : (R) encodingReverts(() -> answer.apply(query, state));
     }
 
@@ -313,10 +312,7 @@ public abstract class RecordContract implements Contract<Call<?>> {
         Object run() throws ContractRevert;
     }
 
-    /**
-     * Runs a rule, and encodes the reason of a revert for the receipt. An amount that is out of range becomes a revert
-     * too.
-     */
+    /** Runs a handler, and encodes any revert reason for the receipt. An out-of-range amount also becomes a revert. */
     private Object encodingReverts(Step step) throws ContractRevert {
         try {
             return step.run();

@@ -9,8 +9,8 @@ import org.tallystick.model.MaxItems;
 import org.tallystick.model.TransactionSignature;
 
 /**
- * A statement with its signatures, as a field of a call. {@link ContractCodec#sign} makes one, without a node, and
- * {@link CallContext#accept} checks it.
+ * A call field with a signed statement. {@link ContractCodec#sign} creates one offline, and {@link CallContext#accept} verifies
+ * it.
  *
  * @param ledger the chain id of the ledger that it is for
  * @param contract the id of the contract that it is for

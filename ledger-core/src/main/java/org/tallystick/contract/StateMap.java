@@ -11,14 +11,14 @@ import org.tallystick.internal.schema.ValueCodec;
 import org.tallystick.model.Bytes;
 
 /**
- * A table of a contract: values by key, in the ledger's state. Made by {@link RecordContract#table}. Immutable; the entries
- * are in the state that is passed to each method.
+ * A typed key-value table in a contract's state, declared with {@link RecordContract#table}. The handle is immutable; the
+ * entries are in the state passed to each method.
  *
  * @param <K> the keys: a record when they have several parts
  * @param <V> the values
  */
 public final class StateMap<K, V> {
-    /** The most entries that one list can have. */
+    /** Maximum number of entries per scan. */
     public static final int MAX_LIST = 1_000;
 
     private final int number;
@@ -62,7 +62,7 @@ public final class StateMap<K, V> {
         }
     }
 
-    /** Removes a key, whether or not it is there. */
+    /** Removes a key, if present. */
     public void remove(CallContext context, K key) {
         Bytes at = stateKey(key);
         Optional<Bytes> before = index.isPresent() ? context.get(at) : Optional.empty();
@@ -96,7 +96,7 @@ public final class StateMap<K, V> {
         return out.toBytes();
     }
 
-    /** A value as the state has it. */
+    /** Encodes a value as it is stored in the state. */
     public Bytes encode(V value) {
         return values.encode(value);
     }
@@ -106,7 +106,7 @@ public final class StateMap<K, V> {
         return values.decode(encoded);
     }
 
-    /** The table's place among those of its contract, from 1. */
+    /** Returns the table's one-based number within its contract. */
     int number() {
         return number;
     }
@@ -141,7 +141,7 @@ public final class StateMap<K, V> {
         }
     }
 
-    /** Some of the entries, read when {@link #first} or {@link #last} is called: each costs a read, and part of the index. */
+    /** A lazy range of entries, read by {@link #first} or {@link #last}. Each entry costs one read, plus part of the index. */
     public final class Slice {
         private final StateReader state;
         private final Bytes prefix;
@@ -153,7 +153,7 @@ public final class StateMap<K, V> {
             this.after = after;
         }
 
-        /** Those whose key, a record, begins with these fields. */
+        /** Restricts the range to composite keys that start with these fields. */
         public Slice under(Object... fields) {
             CanonicalWriter out = new CanonicalWriter(80).u8(number);
             for (int i = 0; i < fields.length; i++) {
@@ -166,7 +166,7 @@ public final class StateMap<K, V> {
             return new Slice(state, out.toBytes(), after);
         }
 
-        /** Those after a key, which itself need not be there: to continue a list. */
+        /** Restricts the range to keys after the given key, which need not exist. Use it for pagination. */
         public Slice after(K key) {
             return new Slice(state, prefix, Optional.of(stateKey(key)));
         }
@@ -198,8 +198,8 @@ public final class StateMap<K, V> {
     }
 
     /**
-     * The entries of a table in the order of some of their fields, and then of their keys. Made by
-     * {@link RecordContract#index}; every change of the table updates it. Immutable.
+     * A secondary index that orders a table's entries by selected fields, then by key. Declared with
+     * {@link RecordContract#index}, and updated on every table write. Immutable.
      *
      * @param <K> the keys of the table
      * @param <V> its values
@@ -221,8 +221,8 @@ public final class StateMap<K, V> {
         }
 
         /**
-         * Speeds up an index that a later version has added to a table with entries. Its lists are right from the start,
-         * but read every entry that it does not cover yet. Each change of the table covers four more, and this method more.
+         * Backfills an index that a later version added to a non-empty table. Scans are always correct, but read every entry
+         * that is not indexed yet. Each table write also backfills four entries.
          *
          * @param max how many entries, from 1 to {@link #MAX_LIST}; each costs about as much as a {@link StateMap#put}
          * @return whether all entries are covered
@@ -247,8 +247,8 @@ public final class StateMap<K, V> {
         }
 
         /**
-         * Some of the entries, read when {@link #first} or {@link #last} is called. Fields are given in the order of the
-         * index, with their declared types; that of an {@code Optional} is given as its content.
+         * A lazy range of entries, read by {@link #first} or {@link #last}. Pass fields in index order, with their declared
+         * types; for an {@code Optional}, pass its content.
          */
         public final class Range {
             private final StateReader state;
@@ -261,18 +261,18 @@ public final class StateMap<K, V> {
                 this.after = after;
             }
 
-            /** Those whose first fields have these values. */
+            /** Restricts the range to entries whose leading fields have these values. */
             public Range under(Object... fields) {
                 return new Range(state, encode(fields, 0).toBytes(), after);
             }
 
-            /** Those whose first fields have these values or later ones. Replaces an earlier {@link #after}. */
+            /** Starts the range at these values of the leading fields, inclusive. Replaces an earlier {@link #after}. */
             public Range from(Object... fields) {
                 return new Range(state, prefix, Optional.of(encode(fields, 0).toBytes()));
             }
 
             /**
-             * Those after an entry, which itself need not be there any more: to continue a list. Replaces an earlier
+             * Starts the range after an entry, which need not exist any more. Use it for pagination. Replaces an earlier
              * {@link #from}.
              *
              * @param fields all fields of the index, as the entry had them

@@ -8,7 +8,7 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.AccountRecord;
 import org.tallystick.model.Bytes;
 
-/** Reads a contract's own state, consistent as of one moment. */
+/** A consistent, read-only view of a contract's state. */
 public interface StateReader {
     /** The value of a key, or empty when it has none. */
     Optional<Bytes> get(Bytes key);
@@ -19,20 +19,20 @@ public interface StateReader {
     }
 
     /**
-     * Asks any contract of the ledger, as of the same moment: the one in force that has a query with this class's full name.
-     * The call fails if there is none or more than one, or if that query has another form than the one compiled against.
+     * Queries another contract against the same state. The target is the active contract that has a query with this fully
+     * qualified class name. The call fails if there is not exactly one, or if its query is incompatible with the caller's copy.
      *
-     * @throws ContractRevert when it cannot answer; the receipt names the contract that reverted
+     * @throws ContractRevert if the query reverts; the receipt names the contract that reverted
      */
     default <R> R query(Query<R> query) throws ContractRevert {
         throw new IllegalStateException("no other contract can be asked here");
     }
 
     /**
-     * For how long in all this contract, or a call of it, has been stopped. Terms do not run meanwhile: keep this value when a
-     * term begins, and move its end by what has been added since.
+     * Returns the total time for which this contract, or one of its calls, has been paused. To suspend a deadline during
+     * pauses, store this value when the period starts, and extend the deadline by its increase.
      *
-     * @param now the block's time; in a query a time from the last block's on
+     * @param now the block timestamp; in a query, a time no earlier than the latest block's
      */
     default Duration stoppedFor(Instant now) {
         throw new IllegalStateException("stops cannot be read here");
@@ -60,8 +60,9 @@ public interface StateReader {
     }
 
     /**
-     * The account that asks this query over a gateway; its id is all zeros when it has not signed in. Empty in a call, and when the
-     * node's own application or another contract asks. Limits only what a gateway shows: every member can read all state.
+     * Returns the account that sent this query through a gateway; the id is all zeros for an unauthenticated client. Empty in a
+     * call, and for queries from the node's own application or another contract. It restricts only what a gateway shows: every
+     * member can read all state.
      */
     default Optional<AccountId> reader() {
         return Optional.empty();

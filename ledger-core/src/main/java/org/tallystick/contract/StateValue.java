@@ -25,7 +25,7 @@ public final class StateValue<V> {
         return table.stateKey(null);
     }
 
-    /** A value as the state has it. */
+    /** Encodes a value as it is stored in the state. */
     public Bytes encode(V value) {
         return table.encode(value);
     }

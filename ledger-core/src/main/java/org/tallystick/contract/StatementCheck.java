@@ -12,12 +12,15 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.TransactionSignature;
 
-/** Decides whether a signed statement counts for a call. */
+/** Validates a signed statement for a call. */
 record StatementCheck(Signed<?> signed, ContractCodec codec, CallContext context) {
     /** The second byte of the keys of used numbers. An index has its table's number there, which is never 0. */
     private static final int USED_NUMBERS = 0;
 
-    /** Uses up the statement's number, or reverts with {@link StatementRejected}. The costly signatures are checked last. */
+    /**
+     * Consumes the statement's number, or reverts with {@link StatementRejected}. Signatures are verified last, as they are
+     * expensive.
+     */
     void accept() throws ContractRevert {
         Statement statement = signed.statement();
         require(signed.ledger().equals(context.chainId()), Cause.OTHER_LEDGER);
@@ -59,8 +62,8 @@ record StatementCheck(Signed<?> signed, ContractCodec codec, CallContext context
         }
     }
 
-    private static void require(boolean holds, Cause otherwise) throws ContractRevert {
-        if (!holds) {
+    private static void require(boolean condition, Cause otherwise) throws ContractRevert {
+        if (!condition) {
             throw new ContractRevert(new StatementRejected(otherwise));
         }
     }

@@ -1,10 +1,10 @@
 package org.tallystick.contract;
 
-/** Why {@link CallContext#accept} reverts a call. */
+/** Revert reason of {@link CallContext#accept}. */
 @Label(in = "en", value = "The signed statement does not count: {cause}.")
 @Label(in = "nl", value = "De ondertekende verklaring telt niet: {cause}.")
 public record StatementRejected(Cause cause) implements Reason {
-    /** What is wrong with a statement. */
+    /** The check that a signed statement failed. */
     public enum Cause {
         /** Its chain id is that of another ledger. */
         @Label(in = "en", value = "it was signed for another ledger")

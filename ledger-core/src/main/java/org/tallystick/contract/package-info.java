@@ -1,2 +1,2 @@
-/** The interfaces of contracts, the application code that runs on the ledger. */
+/** The smart contract API: interfaces for application code that runs on the ledger. */
 package org.tallystick.contract;

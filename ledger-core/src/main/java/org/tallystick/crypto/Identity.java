@@ -9,8 +9,8 @@ import org.tallystick.model.NodeId;
 import org.tallystick.model.Validator;
 
 /**
- * The keys of a node. The node key authenticates it to peers; with the validator key it votes, if the ledger lists it. They
- * are distinct, so that each can be replaced without the other. Immutable, for any thread; never prints a secret.
+ * A node's keys. The node key authenticates it to peers; the validator key signs votes, if the ledger lists it. They are
+ * distinct, so that each can be rotated independently. Immutable and thread-safe; never prints a secret.
  */
 public final class Identity {
     private static final String NODE = "node";
@@ -38,9 +38,9 @@ public final class Identity {
     }
 
     /**
-     * Opens the identity in a {@link KeyFile}; if there is no file, makes new keys and a file with them. A new identity
-     * has a validator key, which means nothing until the ledger lists its public half: a node that is not listed
-     * observes. A file without one makes an observer too.
+     * Opens the identity in a {@link KeyFile}, or generates keys and creates the file if it does not exist. A new identity
+     * includes a validator key, which is unused until the ledger lists its public key. A node whose validator key is unlisted
+     * or absent is an observer.
      *
      * @param passphrase not empty; neither kept nor changed, so the caller should overwrite it
      * @throws KeyFileException when that cannot be done, with the reason
@@ -86,7 +86,7 @@ public final class Identity {
     /**
      * The entry of a genesis, or of a governor's proposal, that makes this node a validator. Holds public keys only.
      *
-     * @param name for people, 1 to 64 bytes of UTF-8
+     * @param name the display name, 1 to 64 bytes of UTF-8
      * @throws IllegalStateException when the identity has no validator key
      */
     public Validator validator(String name) {
@@ -95,7 +95,7 @@ public final class Identity {
         return new Validator(name, key.publicKey(), nodeId());
     }
 
-    /** Names the public keys only. */
+    /** Includes only the public keys. */
     @Override
     public String toString() {
         return "node " + nodeKey.publicKey()

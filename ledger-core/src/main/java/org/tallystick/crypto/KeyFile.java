@@ -21,22 +21,23 @@ import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.internal.crypto.OwnerOnlyFile;
 
 /**
- * Stores named private keys in a PKCS #12 file, encrypted with a passphrase, that only its owner may read or write. A file
- * is written once, whole or not at all, and never overwritten; when a method returns, what it wrote has reached the disk.
+ * Stores named private keys in a passphrase-encrypted PKCS #12 file with owner-only permissions. A file is written once,
+ * atomically and durably, and never overwritten.
  *
- * <p>Names have 1 to 64 lower-case letters, digits, dots, dashes or underscores and begin with a letter or a digit. The
- * methods block for a moment (deriving keys from a passphrase is slow on purpose), may be called from any thread, and
- * neither keep nor change the passphrase: the caller should overwrite it. A file that every user may read or write is
- * rejected; one that its group may read or write, as Kubernetes makes it for {@code fsGroup}, is read with a warning in the
- * log. On a file system without POSIX permissions the protection of the directory has to do.
+ * <p>Names have 1 to 64 lower-case letters, digits, dots, dashes or underscores, and start with a letter or digit. The methods
+ * are thread-safe, and block briefly because key derivation is deliberately slow. They neither retain nor modify the
+ * passphrase, which the caller should overwrite.
+ *
+ * <p>A world-readable or world-writable file is rejected. A group-accessible file, as Kubernetes creates for {@code fsGroup},
+ * is read with a logged warning. Without POSIX permissions, protection depends on the directory.
  */
 public final class KeyFile {
-    /** The most keys in one file. */
+    /** Maximum number of keys per file. */
     public static final int MAX_KEYS = 10_000;
 
     private static final int MAX_BYTES = 16 << 20;
 
-    // Lower case only, because other programs that read PKCS #12 do not tell case apart.
+    // Lower case only, because other PKCS #12 readers are case-insensitive.
     private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9._-]{0,63}");
 
     private static final Logger LOG = LoggerFactory.getLogger(KeyFile.class);
@@ -116,8 +117,8 @@ public final class KeyFile {
     }
 
     /**
-     * Opens one key; if there is no file, makes a new key and a file with it. Callers at the same time, in whatever
-     * process, get the same key.
+     * Opens one key, or generates it and creates the file if that does not exist. Concurrent callers get the same key, even
+     * across processes.
      *
      * @throws KeyFileException when neither can be done
      */

@@ -2,11 +2,11 @@ package org.tallystick.crypto;
 
 import org.tallystick.model.LedgerException;
 
-/** A key file cannot be made or opened. The message names the file and says what would be right. */
+/** Thrown when a key file cannot be created or opened. The message names the file and the remedy. */
 public final class KeyFileException extends LedgerException {
     private static final long serialVersionUID = 1L;
 
-    /** The kind of failure, for programs. */
+    /** The machine-readable kind of failure. */
     public enum Kind {
         /** There is no such file, or no such key in it. */
         NOT_FOUND,
@@ -14,7 +14,7 @@ public final class KeyFileException extends LedgerException {
         EXISTS,
         /** The passphrase is wrong, or the file was modified. */
         WRONG_PASSPHRASE,
-        /** The file is not a key file, or is damaged, or is protected in a way that is not supported. */
+        /** The file is not a key file, is corrupt, or uses unsupported protection. */
         CORRUPT,
         /** Others than the owner may read or change the file. */
         PERMISSIONS,

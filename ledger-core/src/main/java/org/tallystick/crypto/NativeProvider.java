@@ -11,7 +11,7 @@ final class NativeProvider {
     private NativeProvider() {}
 
     /** Whether it is on the class path; does not load it. */
-    static boolean isThere() {
+    static boolean isAvailable() {
         try {
             Class.forName(CLASS, false, NativeProvider.class.getClassLoader());
             return true;
@@ -20,7 +20,7 @@ final class NativeProvider {
         }
     }
 
-    /** Loads it, which takes some tenths of a second the first time; throws when that cannot be. */
+    /** Loads the provider, or throws. The first call takes a few hundred milliseconds. */
     static Provider load() {
         try {
             Class<?> type = Class.forName(CLASS, true, NativeProvider.class.getClassLoader());

@@ -13,21 +13,20 @@ import org.tallystick.model.LedgerException;
 import org.tallystick.model.PublicKey;
 
 /**
- * Signs with a native provider, byte for byte what the key itself would sign, as Ed25519 leaves no choice (RFC 8032,
- * section 5.1.6). Of the provider's arithmetic only the time is trusted to be independent of the secret, as it is of
- * BouncyCastle's; the public key that goes into a signature is one that the provider derives from the seed by itself, so no
- * caller can pass another. Each key is tested for this before use. Whatever the provider cannot do, the key does. For any
- * thread.
+ * Signer backed by a native provider. Its signatures are identical to the key's own, since Ed25519 is deterministic (RFC 8032,
+ * section 5.1.6). Like BouncyCastle, the provider is trusted to run in constant time. It derives the public key from the seed
+ * itself, so no caller can substitute another. Each key is self-tested before use. If the provider fails, signing falls back to
+ * the key. Thread-safe.
  *
- * <p>The JDK's form of the key and the provider's hold the seed as well, for as long as this object lives, and neither
- * lets it be overwritten: like that of {@link PrivateKey} itself, it is memory of the process.
+ * <p>The JDK's and the provider's key objects also contain the seed for this object's lifetime, and cannot be wiped. As with
+ * {@link PrivateKey}, the seed stays in process memory.
  */
 final class NativeSigner implements Signer {
     private static final Logger LOG = LoggerFactory.getLogger(NativeSigner.class);
-    private static final int IDLE = 2;
+    private static final int MAX_IDLE_ENGINES = 2;
 
-    /** Too short for any {@link SigningDomain}, so that its signature is good for nothing else. */
-    private static final byte[] TRIAL = {1, 2, 3};
+    /** Too short for any {@link SigningDomain}, so that its signature cannot be reused. */
+    private static final byte[] SELF_TEST_MESSAGE = {1, 2, 3};
 
     private final PrivateKey key;
     private final Pool<Signature> idle;
@@ -35,25 +34,25 @@ final class NativeSigner implements Signer {
     private NativeSigner(PrivateKey key, Provider provider) {
         this.key = key;
         java.security.PrivateKey secret = SelfSignedCertificate.toJca(key);
-        this.idle = new Pool<>(IDLE, () -> initialized(provider, secret));
+        this.idle = new Pool<>(MAX_IDLE_ENGINES, () -> initialized(provider, secret));
     }
 
-    /** Signs for a key with a provider, once that has signed as the key does; throws when it does not. */
+    /** Creates a native signer; throws if the self-test fails. */
     static NativeSigner of(PrivateKey key, Provider provider) {
         NativeSigner signer = new NativeSigner(key, provider);
         byte[] tried;
         try {
-            tried = signer.signNatively(TRIAL);
+            tried = signer.signNatively(SELF_TEST_MESSAGE);
         } catch (GeneralSecurityException | RuntimeException | LinkageError e) {
             throw new LedgerException(provider + " cannot sign: " + e, e);
         }
-        if (!key.sign(TRIAL).equals(Bytes.wrap(tried))) {
-            throw new LedgerException(provider + " makes wrong signatures");
+        if (!key.sign(SELF_TEST_MESSAGE).equals(Bytes.wrap(tried))) {
+            throw new LedgerException(provider + " produces incorrect signatures");
         }
         return signer;
     }
 
-    /** The same, or the key itself when the provider cannot be loaded, or does not sign as the key does. */
+    /** Returns a native signer, or the key itself if the provider cannot be loaded or fails the self-test. */
     static Signer orKey(PrivateKey key) {
         try {
             return of(key, NativeProvider.load());
@@ -78,13 +77,13 @@ final class NativeSigner implements Signer {
     }
 
     private byte[] signNatively(byte[] message) throws GeneralSecurityException {
-        Signature own = idle.take();
+        Signature own = idle.acquire();
         own.update(message);
         byte[] signature = own.sign(); // and is ready for the next message
         if (signature.length != Ed25519Rules.SIGNATURE_SIZE) {
             throw new GeneralSecurityException("a signature of " + signature.length + " bytes");
         }
-        idle.give(own); // not given back after an error, when its state is unknown
+        idle.release(own); // not returned to the pool after an error, as its state is then unknown
         return signature;
     }
 
@@ -98,7 +97,7 @@ final class NativeSigner implements Signer {
         }
     }
 
-    /** Names the public key only. */
+    /** Includes only the public key. */
     @Override
     public String toString() {
         return "native signer of " + publicKey();

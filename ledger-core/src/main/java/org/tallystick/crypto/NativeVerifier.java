@@ -17,32 +17,32 @@ import org.tallystick.model.PublicKey;
 import org.tallystick.model.SignatureScheme;
 
 /**
- * Gives a few signatures to a native provider, which is fast from the first call, and batches to the reference. The
- * provider checks the equation without the cofactor, which implies the one with it: what it accepts is good. What it
- * rejects is put to the reference.
+ * Verifies small numbers of signatures with a native provider, which needs no warm-up, and batches with the reference
+ * implementation. The provider checks the cofactorless equation, which implies the cofactored one, so every signature that it
+ * accepts is valid. Rejected signatures are rechecked with the reference.
  */
 final class NativeVerifier implements SignatureVerifier {
     private static final Logger LOG = LoggerFactory.getLogger(NativeVerifier.class);
     /** Smaller batches save little over the provider in a warm JVM, and lose in a cold one. */
     private static final int MIN_BATCH = 16;
 
-    private static final int KEPT_KEYS = 1_024;
+    private static final int CACHE_SIZE = 1_024;
 
-    /** An engine keeps a buffer as large as its longest message, so one that has seen a longer one is not kept. */
-    private static final int MAX_KEPT_MESSAGE = 512;
+    /** An engine retains a buffer as large as its longest message, so it is not cached after a longer one. */
+    private static final int MAX_CACHED_MESSAGE_BYTES = 512;
 
     private final Ed25519Verifier reference = new Ed25519Verifier();
     private final Provider provider;
 
-    /** In a cold JVM, reading a key costs nearly as much as verifying. A key has one place, which the last one used holds. */
-    private final AtomicReferenceArray<KeyedEngine> kept = new AtomicReferenceArray<>(KEPT_KEYS);
+    /** Direct-mapped cache of engines by key. In a cold JVM, parsing a key costs nearly as much as verifying. */
+    private final AtomicReferenceArray<KeyedEngine> engineCache = new AtomicReferenceArray<>(CACHE_SIZE);
 
-    /** With a given provider, which is not tested. */
+    /** Uses the given provider without a self-test. */
     NativeVerifier(Provider provider) {
         this.provider = provider;
     }
 
-    /** Verifies with a provider, once that has told a good signature from a bad one; throws when it does not. */
+    /** Creates a native verifier; throws if the provider fails the self-test. */
     static NativeVerifier of(Provider provider) {
         NativeVerifier verifier = new NativeVerifier(provider);
         PrivateKey signer = PrivateKey.fromSeed(new byte[Ed25519Rules.KEY_SIZE]);
@@ -57,7 +57,7 @@ final class NativeVerifier implements SignatureVerifier {
         return verifier;
     }
 
-    /** The same, or the reference alone when the provider cannot be loaded, or does not work. */
+    /** Returns a native verifier, or the reference implementation if the provider cannot be loaded or does not work. */
     static SignatureVerifier orReference(Supplier<Provider> provider) {
         try {
             return of(provider.get());
@@ -79,15 +79,15 @@ final class NativeVerifier implements SignatureVerifier {
         return checks.size() >= MIN_BATCH ? reference.verifyAll(checks) : SignatureVerifier.super.verifyAll(checks);
     }
 
-    /** Whether the provider accepts; any trouble that it has counts as a no. */
+    /** Returns whether the provider accepts the signature; any error counts as a rejection. */
     private boolean accepts(PublicKey key, byte[] message, Bytes signature) {
         try {
-            int place = placeOf(key);
-            KeyedEngine own = engineFor(key, kept.getAndSet(place, null));
+            int place = slotOf(key);
+            KeyedEngine own = engineFor(key, engineCache.getAndSet(place, null));
             own.engine().update(message);
             boolean accepted = own.engine().verify(signature.toArray());
-            if (accepted && message.length <= MAX_KEPT_MESSAGE) {
-                kept.set(place, own);
+            if (accepted && message.length <= MAX_CACHED_MESSAGE_BYTES) {
+                engineCache.set(place, own);
             }
             return accepted;
         } catch (GeneralSecurityException | RuntimeException | LinkageError e) {
@@ -95,11 +95,11 @@ final class NativeVerifier implements SignatureVerifier {
         }
     }
 
-    static int placeOf(PublicKey key) {
-        return Math.floorMod(key.hashCode(), KEPT_KEYS);
+    static int slotOf(PublicKey key) {
+        return Math.floorMod(key.hashCode(), CACHE_SIZE);
     }
 
-    /** @param last what the key's place held; null if nothing */
+    /** @param last the previous entry of the key's cache slot, or null */
     private KeyedEngine engineFor(PublicKey key, KeyedEngine last) throws GeneralSecurityException {
         if (last != null && last.key().equals(key.encoded())) {
             return last;
@@ -110,7 +110,7 @@ final class NativeVerifier implements SignatureVerifier {
         return new KeyedEngine(encoded, engine);
     }
 
-    /** An engine that is ready to verify under a key. It belongs to the thread that has taken it from its place. */
+    /** An engine initialised for a key. It is owned by the thread that removed it from the cache. */
     private record KeyedEngine(Bytes key, Signature engine) {}
 
     /** The provider reads only the encoding of a key, so the JDK need not parse that first. */

@@ -22,8 +22,8 @@ import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.internal.crypto.Pbkdf2;
 
 /**
- * Encrypts with a passphrase as PKCS #5 says (RFC 8018, PBES2): PBKDF2 with HMAC-SHA-256 over the passphrase in UTF-8,
- * then AES-256 in CBC mode. For one thread; keeps the last key it derived, since the keys of one file share a salt.
+ * Passphrase-based encryption per PKCS #5 (RFC 8018, PBES2): PBKDF2 with HMAC-SHA-256 over the UTF-8 passphrase, then AES-256
+ * in CBC mode. Caches the last derived key, since the keys of one file share a salt. Not thread-safe.
  */
 final class PassphraseCipher {
     private static final AlgorithmIdentifier HMAC_SHA256 =

@@ -44,13 +44,13 @@ import org.tallystick.internal.crypto.SelfSignedCertificate;
  * which takes only ASCII passphrases.
  */
 final class Pkcs12 {
-    /** Of the derivation of the HMAC key: the number of hashes for each guess of a passphrase. */
+    /** Iterations of the HMAC key derivation: the number of hashes per passphrase guess. */
     static final int MAC_ITERATIONS = 100_000;
 
     /** Of PBKDF2, where one iteration takes two hashes; with more, trying the HMAC instead would be cheaper. */
     static final int KEY_ITERATIONS = 50_000;
 
-    /** The most that is accepted when reading, so that a crafted file cannot keep a processor busy for long. */
+    /** Maximum iteration count accepted when reading, which bounds the CPU time for a crafted file. */
     static final int MAX_ITERATIONS = 5_000_000;
 
     private static final int SALT_BYTES = 16;
@@ -83,7 +83,7 @@ final class Pkcs12 {
             return builder.build(mac.setIterationCount(MAC_ITERATIONS), passphrase)
                     .getEncoded();
         } catch (IOException | PKCSException | GeneralSecurityException e) {
-            throw new IllegalStateException("keys of our own cannot be encoded", e);
+            throw new IllegalStateException("cannot encode the keys", e);
         }
     }
 
@@ -110,7 +110,7 @@ final class Pkcs12 {
         } catch (IOException | PKCSException | IllegalArgumentException | IllegalStateException e) {
             throw new GeneralSecurityException("it is not well-formed PKCS #12", e);
         } catch (ClassCastException | IndexOutOfBoundsException | NullPointerException | ArithmeticException e) {
-            // The ASN.1 parser answers some malformed structures in these ways.
+            // The ASN.1 parser throws these for some malformed structures.
             throw new GeneralSecurityException("it is not well-formed PKCS #12", e);
         }
     }
@@ -188,7 +188,7 @@ final class Pkcs12 {
         throw new GeneralSecurityException("it has a key without a name");
     }
 
-    /** The passphrase does not fit, or the file was altered. */
+    /** The passphrase is wrong, or the file was modified. */
     static final class WrongPassphraseException extends GeneralSecurityException {
         private static final long serialVersionUID = 1L;
     }

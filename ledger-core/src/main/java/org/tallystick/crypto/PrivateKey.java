@@ -13,9 +13,9 @@ import org.tallystick.model.PublicKey;
 import org.tallystick.model.SignatureScheme;
 
 /**
- * An Ed25519 private key (RFC 8032): a seed of 32 bytes and the public key that follows from it. Immutable, for any
- * thread. It shows its seed only to a holder of {@link SecretAccess}, never in {@link #toString()}, and two of them are
- * equal only when they are the same object, so that no comparison can leak a secret through its duration.
+ * An Ed25519 private key (RFC 8032): a 32-byte seed and the derived public key. Immutable and thread-safe. The seed is exposed
+ * only through {@link SecretAccess}, never by {@link #toString()}. Equality is by identity, so comparisons cannot leak the
+ * secret through timing.
  */
 public final class PrivateKey implements Signer {
     /** The number of bytes in a seed. */
@@ -23,9 +23,8 @@ public final class PrivateKey implements Signer {
 
     static {
         JdkProvider.requireLogging(); // a host makes or reads its keys before it opens a node
-        // BouncyCastle leaves defaults to the thread that uses it first. One of a server's threads would keep them, and
-        // with
-        // them the classes of an application that was replaced.
+        // BouncyCastle stores defaults in a thread-local of the first thread that uses it. On a server thread, that
+        // would leak the class loader of a redeployed application.
         CryptoServicesRegistrar.clearThreadProperty(CryptoServicesRegistrar.Property.DSA_DEFAULT_PARAMS);
         CryptoServicesRegistrar.clearThreadProperty(CryptoServicesRegistrar.Property.DH_DEFAULT_PARAMS);
     }
@@ -81,7 +80,7 @@ public final class PrivateKey implements Signer {
         return seed.clone();
     }
 
-    /** The key unprotected, in PEM (RFC 8410), as OpenSSL and the gateway's page read it. */
+    /** Exports the unencrypted key as PEM (RFC 8410), for OpenSSL and the block explorer. */
     public String toPem(SecretAccess.Token token) {
         byte[] der = Bytes.fromHex("302e020100300506032b657004220420"
                         + Bytes.wrap(seed(token)).toHex())
@@ -91,7 +90,7 @@ public final class PrivateKey implements Signer {
                 .collect(Collectors.joining(Base64.getEncoder().encodeToString(der) + "\n"));
     }
 
-    /** Names the public key only. */
+    /** Includes only the public key. */
     @Override
     public String toString() {
         return "private key of " + publicKey;

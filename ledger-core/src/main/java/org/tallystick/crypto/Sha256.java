@@ -9,26 +9,26 @@ import org.tallystick.model.Hash;
 
 /** SHA-256 (FIPS 180-4) from the JDK's provider, which uses the processor's own instructions. */
 public final class Sha256 {
-    /** Never fed, only copied, which costs a fraction of looking the algorithm up among the providers. */
-    private static final MessageDigest BLANK = lookUp();
+    /** Prototype that is only cloned, which is much cheaper than a provider lookup. */
+    private static final MessageDigest PROTOTYPE = lookUp();
 
     private Sha256() {}
 
-    /** A fresh digest; cheap, for use by one thread. */
+    /** Returns a new digest. Cheap to create; not thread-safe. */
     public static MessageDigest digest() {
         try {
-            return (MessageDigest) BLANK.clone();
+            return (MessageDigest) PROTOTYPE.clone();
         } catch (CloneNotSupportedException e) {
-            throw new IllegalStateException("the JDK's SHA-256 can be copied", e);
+            throw new IllegalStateException("the JDK's SHA-256 digest is not cloneable", e);
         }
     }
 
-    /** Ends a digest and writes its 32 bytes into an array. */
+    /** Finishes a digest and writes its 32 bytes into an array. */
     public static void finish(MessageDigest digest, byte[] target, int offset) {
         try {
             digest.digest(target, offset, Hash.SIZE);
         } catch (DigestException e) {
-            throw new IllegalStateException("no room for 32 bytes", e);
+            throw new IllegalStateException("the target has no space for 32 bytes", e);
         }
     }
 
@@ -36,7 +36,7 @@ public final class Sha256 {
         try {
             return MessageDigest.getInstance("SHA-256", JdkProvider.SUN.get());
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
+            throw new IllegalStateException("SHA-256 is not available", e);
         }
     }
 

@@ -3,7 +3,7 @@ package org.tallystick.crypto;
 import org.tallystick.internal.crypto.Ed25519Verifier;
 import org.tallystick.model.LedgerException;
 
-/** The implementation that verifies and makes signatures. Results are identical; only the speed differs. */
+/** Selects the implementation for signing and verification. Results are identical; only the speed differs. */
 public enum SignatureProvider {
     /** The library's own, on every platform; BouncyCastle's for signing. */
     PORTABLE,
@@ -17,31 +17,30 @@ public enum SignatureProvider {
     AUTO;
 
     /**
-     * Makes a verifier.
+     * Creates a verifier.
      *
-     * @throws LedgerException when it is {@link #NATIVE} and that is not there or does not work
+     * @throws LedgerException when it is {@link #NATIVE} and that is unavailable or does not work
      */
     public SignatureVerifier verifier() {
         return switch (this) {
             case PORTABLE -> new Ed25519Verifier();
             case NATIVE -> NativeVerifier.of(NativeProvider.load());
             case AUTO ->
-                NativeProvider.isThere() ? NativeVerifier.orReference(NativeProvider::load) : new Ed25519Verifier();
+                NativeProvider.isAvailable() ? NativeVerifier.orReference(NativeProvider::load) : new Ed25519Verifier();
         };
     }
 
     /**
-     * Makes a signer for one key, which signs as the key itself does: byte for byte, and from any thread. Unless it is
-     * {@link #PORTABLE} the native provider is loaded at once, and keeps the secret in its own memory as long as the
-     * signer is there.
+     * Creates a thread-safe signer whose signatures are identical to the key's own. Except for {@link #PORTABLE}, the native
+     * provider is loaded eagerly, and holds the secret in its own memory for the signer's lifetime.
      *
-     * @throws LedgerException when it is {@link #NATIVE} and that is not there or does not work
+     * @throws LedgerException when it is {@link #NATIVE} and that is unavailable or does not work
      */
     public Signer signer(PrivateKey key) {
         return switch (this) {
             case PORTABLE -> key;
             case NATIVE -> NativeSigner.of(key, NativeProvider.load());
-            case AUTO -> NativeProvider.isThere() ? NativeSigner.orKey(key) : key;
+            case AUTO -> NativeProvider.isAvailable() ? NativeSigner.orKey(key) : key;
         };
     }
 }

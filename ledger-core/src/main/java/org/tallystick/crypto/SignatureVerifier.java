@@ -5,9 +5,8 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.PublicKey;
 
 /**
- * Verifies signatures. The result for an input is the same on every node, with every provider, alone or in a batch: the
- * rule stands in {@code ledger-core/docs}. Implementations may be called from any thread and remember nothing that has a
- * bearing on a verdict.
+ * Verifies signatures. The result for an input is the same on every node and with every provider, individually or in a batch;
+ * {@code ledger-core/docs} specifies the rule. Implementations are thread-safe, and have no state that affects a result.
  */
 public interface SignatureVerifier {
     /**
@@ -16,10 +15,7 @@ public interface SignatureVerifier {
      */
     boolean verify(PublicKey key, byte[] message, Bytes signature);
 
-    /**
-     * The verdicts on several signatures, in their order; each is the one that {@link #verify} gives. Costs less than to
-     * verify them one by one where the implementation knows a way.
-     */
+    /** Verifies a batch, and returns the same results as {@link #verify}, in order. May be faster than verifying individually. */
     default boolean[] verifyAll(List<SignatureCheck> checks) {
         boolean[] verdicts = new boolean[checks.size()];
         for (int i = 0; i < verdicts.length; i++) {
@@ -29,8 +25,8 @@ public interface SignatureVerifier {
         return verdicts;
     }
 
-    /** Whether all of several signatures are good; so are none. */
-    default boolean allGood(List<SignatureCheck> checks) {
+    /** Returns whether all signatures are valid; true for an empty list. */
+    default boolean allValid(List<SignatureCheck> checks) {
         for (boolean good : verifyAll(checks)) {
             if (!good) {
                 return false;

@@ -5,27 +5,27 @@ import java.util.Arrays;
 import org.tallystick.model.Hash;
 
 /**
- * Separates signatures by purpose, so that one made for a purpose never verifies for another. A message starts with sixteen
- * ASCII bytes that name the purpose, and the chain id.
+ * Domain separation for signatures, so that a signature for one purpose never verifies for another. Each message starts with a
+ * 16-byte ASCII tag and the chain id.
  */
 public enum SigningDomain {
     /** A transaction: followed by its id. */
     TRANSACTION("tallystick/tx/1 "),
     /** A consensus message: followed by kind, epoch, view, height and block, as the engine specifies. */
     CONSENSUS("tallystick/cons1"),
-    /** A statement between nodes about their own standing. */
+    /** A node's signed status message to its peers. */
     NODE("tallystick/node1"),
     /** A new validator's statement that it has caught up. */
     READINESS("tallystick/ready"),
     /** The governors' statement that recovers a ledger without a quorum. */
     RECOVERY("tallystick/recov"),
-    /** A statement for a contract: followed by contract, record and account. */
+    /** A signed statement for a contract: followed by contract, record and account. */
     STATEMENT("tallystick/state"),
-    /** A reader that signs in at a gateway. */
+    /** A reader's access token for a gateway. */
     READER("tallystick/read1"),
-    /** A node that holds an attachment. */
+    /** A custodian's confirmation that it stores an attachment. */
     CUSTODY("tallystick/holds"),
-    /** An account that reads an attachment through a node that does not hold it. */
+    /** An account's request to read an attachment through a node that is not its custodian. */
     READING("tallystick/fetch"),
     /** The root of a key's derived secrets. Nothing follows, and the signature is never shown. */
     SECRETS("tallystick/secrt"),
@@ -33,7 +33,7 @@ public enum SigningDomain {
     CANDIDACY("tallystick/stake"),
     /** A sponsor's consent to pay for a transaction: followed by its id. */
     SPONSOR("tallystick/spons"),
-    /** A node on a link between two ports. The link's binding stands in place of a chain id, and nothing follows. */
+    /** Node authentication on a link between two ports. The link's channel binding replaces the chain id, and nothing follows. */
     LINK("tallystick/link1");
 
     @SuppressWarnings("ImmutableEnumChecker") // never leaves this class

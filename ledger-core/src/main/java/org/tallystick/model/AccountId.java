@@ -27,7 +27,7 @@ public record AccountId(Hash hash) implements Comparable<AccountId> {
         return hash.toHex();
     }
 
-    // Written out: the compiler's version runs through method handles, which are slow until the JVM is warm.
+    // Hand-written: the generated version uses method handles, which are slow until the JVM is warm.
     @Override
     public boolean equals(Object other) {
         return other instanceof AccountId that && hash.equals(that.hash);

@@ -11,10 +11,10 @@ import java.util.List;
  *     {@link #MAX_DELEGATES}
  */
 public record AccountRecord(List<PublicKey> keys, int threshold, List<AccountId> delegates) {
-    /** The most keys of an account. */
+    /** Maximum number of keys per account. */
     public static final int MAX_KEYS = 16;
 
-    /** The most recovery delegates of an account. */
+    /** Maximum number of recovery delegates per account. */
     public static final int MAX_DELEGATES = 16;
 
     /** Checks order and bounds, and copies the lists. */

@@ -9,10 +9,10 @@ import java.math.RoundingMode;
  * @param units at least 0
  */
 public record Amount(long units) implements Comparable<Amount> {
-    /** Nothing. */
+    /** The zero amount. */
     public static final Amount ZERO = new Amount(0);
 
-    /** The greatest amount. As a limit, such as that of a role, it means that there is none; people read "no limit". */
+    /** The maximum amount. As a limit, such as a role's, it means unlimited, and is displayed as "no limit". */
     public static final Amount UNLIMITED = new Amount(Long.MAX_VALUE);
 
     private static final BigDecimal MAX_UNITS = BigDecimal.valueOf(Long.MAX_VALUE);
@@ -55,7 +55,7 @@ public record Amount(long units) implements Comparable<Amount> {
         }
     }
 
-    /** An amount. */
+    /** Returns an amount of the given units. */
     public static Amount of(long units) {
         return units == 0 ? ZERO : new Amount(units);
     }
@@ -127,19 +127,19 @@ public record Amount(long units) implements Comparable<Amount> {
     private Amount scaled(BigDecimal numerator, BigDecimal denominator, RoundingMode rounding) {
         BigDecimal result = BigDecimal.valueOf(units).multiply(numerator).divide(denominator, 0, rounding);
         if (result.signum() < 0) {
-            throw new OutOfRangeException(0, " - ", atMostMax(result.negate()), true);
+            throw new OutOfRangeException(0, " - ", clampToMax(result.negate()), true);
         } else if (result.compareTo(MAX_UNITS) > 0) {
-            long factor = atMostMax(numerator.divide(denominator, 0, RoundingMode.CEILING));
+            long factor = clampToMax(numerator.divide(denominator, 0, RoundingMode.CEILING));
             throw new OutOfRangeException(units, " × ", factor, false);
         }
         return of(result.longValueExact());
     }
 
-    private static long atMostMax(BigDecimal whole) {
+    private static long clampToMax(BigDecimal whole) {
         return whole.min(MAX_UNITS).longValueExact();
     }
 
-    /** Whether this is nothing. */
+    /** Returns whether this amount is zero. */
     public boolean isZero() {
         return units == 0;
     }

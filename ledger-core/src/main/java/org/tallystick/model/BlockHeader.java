@@ -10,14 +10,14 @@ import java.util.Objects;
  * @param height distance from the genesis block, which has height 0
  * @param parent hash of the block before; zero for genesis
  * @param timestamp milliseconds since 1970-01-01T00:00Z, strictly above the parent's
- * @param proposer the key of the validator that made the block; all zero for genesis
+ * @param proposer the key of the validator that proposed the block; all zero for genesis
  * @param transactionCount number of transactions, never negative
  * @param transactionRoot RFC 6962 root over the signed transactions
  * @param receiptRoot RFC 6962 root over the receipts
  * @param stateRoot root of the state after this block
  * @param historyRoot RFC 6962 root over the hashes of all earlier blocks, genesis first
- * @param configHash hash of the validator set and parameters in force at this block
- * @param nextConfigHash hash of those in force for the next block
+ * @param configHash hash of the validator set and parameters in effect at this block
+ * @param nextConfigHash hash of those in effect for the next block
  * @param engineFields what the consensus engine adds, at most {@link #MAX_ENGINE_FIELDS} bytes
  */
 public record BlockHeader(
@@ -34,7 +34,7 @@ public record BlockHeader(
         Hash configHash,
         Hash nextConfigHash,
         Bytes engineFields) {
-    /** The most bytes an engine may add to a header. */
+    /** Maximum size of the engine fields, in bytes. */
     public static final int MAX_ENGINE_FIELDS = 1024;
 
     public BlockHeader {

@@ -17,7 +17,7 @@ import java.util.Objects;
  * can be a component of a record without opening it to later changes.
  */
 public final class Bytes implements Comparable<Bytes> {
-    /** The string of no bytes. */
+    /** The empty byte string. */
     public static final Bytes EMPTY = new Bytes(new byte[0]);
 
     private static final VarHandle LITTLE_ENDIAN =
@@ -50,8 +50,8 @@ public final class Bytes implements Comparable<Bytes> {
     }
 
     /**
-     * Takes the array over without a copy. The caller hands it over for good and must never write to it again; meant
-     * for decoders and stores on the hot path, which have just made the array themselves.
+     * Wraps the array without copying. The caller transfers ownership and must never modify it again. Intended for decoders and
+     * stores on the hot path.
      */
     public static Bytes wrap(byte[] owned) {
         return owned.length == 0 ? EMPTY : new Bytes(owned);
@@ -86,8 +86,8 @@ public final class Bytes implements Comparable<Bytes> {
     }
 
     /**
-     * A part of these bytes. Shares their array when it is at least half of that, so that a small part of something
-     * large never keeps the whole in memory; otherwise it is a copy.
+     * Returns a slice. It shares the backing array if it covers at least half of it, and is a copy otherwise, so that a small
+     * slice never retains a large array.
      *
      * @throws IndexOutOfBoundsException when the part is not within these bytes
      */
@@ -102,8 +102,7 @@ public final class Bytes implements Comparable<Bytes> {
     }
 
     /**
-     * A part of these bytes that always shares their array, and so keeps all of it in memory. For short-lived use. To hold
-     * it for longer take a {@link #compact()} one.
+     * Returns a zero-copy view, which retains the entire backing array. For long-lived use, call {@link #compact()}.
      *
      * @throws IndexOutOfBoundsException when the part is not within these bytes
      */
@@ -112,7 +111,7 @@ public final class Bytes implements Comparable<Bytes> {
         return count == 0 ? EMPTY : new Bytes(value, offset + from, count);
     }
 
-    /** The same bytes, beside which nothing else is kept in memory. */
+    /** Returns equal bytes whose backing array contains nothing else. */
     public Bytes compact() {
         return size == value.length ? this : copyOf(value, offset, size);
     }
@@ -148,7 +147,7 @@ public final class Bytes implements Comparable<Bytes> {
     }
 
     /**
-     * The eight bytes from an index on as a number, the first of them the lowest.
+     * Reads a little-endian 64-bit integer at an index.
      *
      * @throws IndexOutOfBoundsException when there are fewer
      */
@@ -168,7 +167,7 @@ public final class Bytes implements Comparable<Bytes> {
     }
 
     /**
-     * Whether other bytes stand from an index on.
+     * Returns whether the given bytes occur at an index.
      *
      * @throws IndexOutOfBoundsException when there are fewer
      */
@@ -184,7 +183,7 @@ public final class Bytes implements Comparable<Bytes> {
         return Hash.of(value, offset + index);
     }
 
-    /** The text that these bytes are in UTF-8. */
+    /** Decodes these bytes as UTF-8. */
     public String toUtf8() {
         return new String(value, offset, size, StandardCharsets.UTF_8);
     }
@@ -213,12 +212,12 @@ public final class Bytes implements Comparable<Bytes> {
             for (int i = offset; i < offset + size; i++) {
                 all = 31 * all + value[i];
             }
-            hash = all; // keys are looked up for every message; threads that race find the same
+            hash = all; // cached, as keys are looked up for every message; the race is benign
         }
         return hash;
     }
 
-    /** Hexadecimal, shortened when long; for people, not for parsing. */
+    /** Returns hexadecimal, truncated if long; for display, not for parsing. */
     @Override
     public String toString() {
         return size <= 40 ? toHex() : HexFormat.of().formatHex(value, offset, offset + 32) + "… (" + size + " bytes)";

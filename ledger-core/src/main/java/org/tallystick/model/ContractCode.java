@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
 import org.tallystick.internal.text.TextBounds;
 
 /**
- * One version of a contract as it stands on the ledger: all that a node needs to run it. Immutable. Making one runs and
- * checks none of the classes.
+ * The on-chain code of one contract version: everything that a node needs to run it. Immutable. Construction neither runs nor
+ * checks the classes.
  *
  * @param id the contract
  * @param version from 1
@@ -28,16 +28,16 @@ import org.tallystick.internal.text.TextBounds;
  */
 public record ContractCode(
         ContractId id, int version, Bytes schema, String mainClass, Bytes settings, SortedMap<String, Bytes> classes) {
-    /** The most bytes in the encoding of one version. */
+    /** Maximum encoded size of one version, in bytes. */
     public static final int MAX_BYTES = 1 << 20;
 
-    /** The most classes of one version. */
+    /** Maximum number of classes per version. */
     public static final int MAX_CLASSES = 1_000;
 
-    /** The most bytes in the encoded settings. */
+    /** Maximum size of the encoded settings, in bytes. */
     public static final int MAX_SETTINGS = 4 << 10;
 
-    /** The most characters in the name of a class. */
+    /** Maximum length of a class name. */
     public static final int MAX_CLASS_NAME = 255;
 
     /** The ASCII text with which the encoding begins. */
@@ -95,7 +95,7 @@ public record ContractCode(
         }
     }
 
-    /** The one encoding, which is uploaded and hashed. It is not compressed, and has at most {@link #MAX_BYTES}. */
+    /** Returns the canonical encoding, which is uploaded and hashed. It is uncompressed, and at most {@link #MAX_BYTES} long. */
     public Bytes encode() {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (DataOutputStream out = new DataOutputStream(bytes)) {
@@ -129,7 +129,7 @@ public record ContractCode(
             encode().updateDigest(digest);
             return Hash.of(digest.digest());
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("the JDK's own provider has SHA-256", e);
+            throw new IllegalStateException("SHA-256 is not available", e);
         }
     }
 

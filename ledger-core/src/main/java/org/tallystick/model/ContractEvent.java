@@ -11,10 +11,10 @@ import org.tallystick.internal.text.TextBounds;
  * @param data in the contract's own encoding, at most {@link #MAX_DATA} bytes
  */
 public record ContractEvent(ContractId contract, String name, Bytes data) {
-    /** The most characters in an event's name. */
+    /** Maximum length of an event name. */
     public static final int MAX_NAME = 64;
 
-    /** The most bytes of data in an event. */
+    /** Maximum size of an event's data, in bytes. */
     public static final int MAX_DATA = 4096;
 
     public ContractEvent {

@@ -10,7 +10,7 @@ import org.tallystick.internal.text.TextBounds;
 public record ContractId(String name) implements Comparable<ContractId> {
     private static final int MAX = 64;
 
-    /** Checks the form. */
+    /** Validates the name. */
     public ContractId {
         if (!isWellFormed(name)) {
             throw new IllegalArgumentException(
@@ -42,7 +42,7 @@ public record ContractId(String name) implements Comparable<ContractId> {
         return name;
     }
 
-    // Written out: the compiler's version runs through method handles, which are slow until the JVM is warm.
+    // Hand-written: the generated version uses method handles, which are slow until the JVM is warm.
     @Override
     public boolean equals(Object other) {
         return other instanceof ContractId that && name.equals(that.name);

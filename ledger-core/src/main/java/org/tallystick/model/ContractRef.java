@@ -4,19 +4,19 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * A contract that a genesis lists. The chain id commits to everything but {@code code}, which the hash stands for: a verifier
- * needs no classes, and a node does. Immutable.
+ * A contract entry in a genesis. The chain id commits to the code only through its hash, so nodes need the classes but
+ * verifiers do not. Immutable.
  *
  * @param id the contract
  * @param version from 1
- * @param schema what can be called, asked and announced in it, as JSON; empty for a contract without records, and may be for
+ * @param schema its calls, queries and events, as JSON; empty for a contract without records, and may be for
  *     a built-in one
  * @param codeHash the {@linkplain ContractCode#hash hash} of its code; empty for a built-in contract
  * @param code its classes; empty also in a genesis that was read {@linkplain Genesis#withoutClasses without them}
  */
 public record ContractRef(
         ContractId id, int version, Bytes schema, Optional<Hash> codeHash, Optional<ContractCode> code) {
-    /** The most bytes in a schema, which is one value of the state. */
+    /** Maximum schema size in bytes; a schema is stored as one state value. */
     public static final int MAX_SCHEMA = 64 << 10;
 
     /** A built-in contract. */

@@ -12,10 +12,10 @@ import java.util.regex.Pattern;
  * throws {@link ArithmeticException}, which makes a contract's call fail. Immutable.
  */
 public final class Decimal implements Comparable<Decimal> {
-    /** The most digits after the point. */
+    /** The maximum number of digits after the decimal point. */
     public static final int MAX_PLACES = 18;
 
-    /** The most digits before the point; every {@code long} fits. */
+    /** The maximum number of digits before the decimal point; every {@code long} fits. */
     public static final int MAX_WHOLE_DIGITS = 20;
 
     /** The number 0. */
@@ -41,7 +41,7 @@ public final class Decimal implements Comparable<Decimal> {
     /**
      * A number from its digits: {@code of(21, 2)} is 0.21.
      *
-     * @param places how many of the digits stand after the point, from 0 to 18
+     * @param places the number of decimal places, from 0 to 18
      */
     public static Decimal of(long digits, int places) {
         return new Decimal(BigDecimal.valueOf(digits, requirePlaces(places)));
@@ -125,7 +125,7 @@ public final class Decimal implements Comparable<Decimal> {
         return of(value.setScale(requirePlaces(places), rounding));
     }
 
-    /** The number with the other sign. */
+    /** Returns the negated number. */
     public Decimal negated() {
         return new Decimal(value.negate());
     }
@@ -172,7 +172,7 @@ public final class Decimal implements Comparable<Decimal> {
         return other instanceof Decimal decimal && compareTo(decimal) == 0;
     }
 
-    /** That of the text, so it is the same on every JDK. */
+    /** Returns the hash code of the text, which is the same on every JDK. */
     @Override
     public int hashCode() {
         return toString().hashCode();

@@ -9,22 +9,22 @@ import java.util.Optional;
 import org.tallystick.internal.text.TextBounds;
 
 /**
- * The token of a ledger on which transactions pay fees, and the first terms of those fees. The token is an asset of the
- * contract {@code token} whose issuer has no keys, so its supply is what the genesis says, less what staking burns.
+ * The fee token of a ledger, and its initial fee terms. The token is an asset of the contract {@code token} whose issuer has no
+ * keys, so its supply is fixed by the genesis, minus what slashing burns.
  *
  * @param symbol an upper-case letter followed by at most 31 of A-Z, 0-9, '.', '-'
- * @param balances 1 to {@link #MAX_BALANCES} first balances, at most 2⁶³ − 1 together; kept in ascending order of account
- * @param fees the first terms; governors can change them
- * @param staking present if stake elects the validators, and the fees reward them
+ * @param balances 1 to {@link #MAX_BALANCES} initial balances, at most 2⁶³ − 1 in total; sorted by account
+ * @param fees the initial terms; governors can change them
+ * @param staking present under proof of stake, where fees reward the validators
  */
 public record Economy(String symbol, List<FirstBalance> balances, FeeTerms fees, Optional<Staking> staking) {
-    /** The most first balances. */
+    /** The maximum number of initial balances. */
     public static final int MAX_BALANCES = 10_000;
 
-    /** Enough for the largest call under the default parameters, at five times the least price. */
-    private static final long UNITS_OF_DEFAULT_LIMIT = 10_000_000;
+    /** Enough for the largest call under the default parameters, at five times the minimum price. */
+    private static final long DEFAULT_LIMIT_UNITS = 10_000_000;
 
-    /** What an account holds at the start: more than zero. */
+    /** An account's genesis allocation; must be positive. */
     public record FirstBalance(AccountId account, Amount amount) {
         public FirstBalance {
             Objects.requireNonNull(account, "account");
@@ -35,8 +35,8 @@ public record Economy(String symbol, List<FirstBalance> balances, FeeTerms fees,
     }
 
     /**
-     * How the base price follows the load. All that blocks use adds to a backlog, which block time works off at the target
-     * rate. The price is {@code minPrice} without a backlog, and doubles with each {@code doublingMs} of it.
+     * The parameters of the dynamic base price. Block usage adds to a backlog, which drains at the target rate in block time.
+     * The price is {@code minPrice} without a backlog, and doubles with each {@code doublingMs} of backlog.
      *
      * @param minPrice of one unit, in the token's smallest units; at least 1
      * @param maxPrice the base price never exceeds it; from {@code minPrice} to {@link #MAX_PRICE}
@@ -45,10 +45,10 @@ public record Economy(String symbol, List<FirstBalance> balances, FeeTerms fees,
      * @param doublingMs the time in which the price doubles under twice the target, and halves without load; 1 ms to a day
      */
     public record FeeTerms(long minPrice, long maxPrice, int unitsPerByte, long targetUnitsPerSecond, long doublingMs) {
-        /** The highest price or tip for one unit. */
+        /** The maximum price or tip per unit. */
         public static final long MAX_PRICE = 1_000_000_000_000L;
 
-        /** A transfer costs about 1,500 at the least price, which holds up to about 1,300 transfers a second. */
+        /** A transfer costs about 1,500 at the minimum price, which applies up to about 1,300 transfers per second. */
         public static final FeeTerms DEFAULT = new FeeTerms(1, 1_000_000, 4, 2_000_000, 10_000);
 
         public FeeTerms {
@@ -80,7 +80,7 @@ public record Economy(String symbol, List<FirstBalance> balances, FeeTerms fees,
     }
 
     /**
-     * The terms of staking, and the first stakes.
+     * The staking terms and the initial stakes.
      *
      * @param founders one for each validator of the genesis, in their order; each with another operator, and with the
      *     minimum stake
@@ -101,7 +101,7 @@ public record Economy(String symbol, List<FirstBalance> balances, FeeTerms fees,
             }
         }
 
-        /** The voting powers that follow from the first stakes. */
+        /** Returns the voting powers derived from the initial stakes. */
         public List<Long> powers() {
             return ValidatorSet.powersFor(
                     founders.stream().map(founder -> founder.stake().units()).toList());
@@ -134,20 +134,20 @@ public record Economy(String symbol, List<FirstBalance> balances, FeeTerms fees,
         balances = balances.stream()
                 .sorted(Comparator.comparing(FirstBalance::account))
                 .toList();
-        long room = Long.MAX_VALUE;
+        long remaining = Long.MAX_VALUE;
         for (int i = 0; i < balances.size(); i++) {
             FirstBalance balance = balances.get(i);
             if (i > 0 && balances.get(i - 1).account().equals(balance.account())) {
                 throw new IllegalArgumentException("account " + balance.account() + " has two first balances");
             }
-            room -= balance.amount().units();
-            if (room < 0) {
+            remaining -= balance.amount().units();
+            if (remaining < 0) {
                 throw new IllegalArgumentException("the first balances add up to more than " + Long.MAX_VALUE);
             }
         }
         for (Founder founder : staking.map(Staking::founders).orElse(List.of())) {
-            room -= founder.stake().units();
-            if (room < 0) {
+            remaining -= founder.stake().units();
+            if (remaining < 0) {
                 throw new IllegalArgumentException("balances and stakes add up to more than " + Long.MAX_VALUE);
             }
         }
@@ -165,21 +165,21 @@ public record Economy(String symbol, List<FirstBalance> balances, FeeTerms fees,
         return new Economy(symbol, all, FeeTerms.DEFAULT);
     }
 
-    /** The same with other terms. */
+    /** Returns a copy with other fee terms. */
     public Economy withFees(FeeTerms terms) {
         return new Economy(symbol, balances, terms, staking);
     }
 
-    /** The same with validators that stake elects; see {@link Staking}. */
+    /** Returns a copy with proof of stake; see {@link Staking}. */
     public Economy withStaking(StakingTerms terms, List<Founder> founders) {
         return new Economy(symbol, balances, fees, Optional.of(new Staking(terms, founders)));
     }
 
     /**
-     * The most that a client offers for one transaction unless its user sets a limit: ten million units at the first least
-     * price. It follows from the genesis alone, so no node can raise it.
+     * Returns a client's default maximum fee per transaction: ten million units at the initial minimum price. It depends only
+     * on the genesis, so no node can raise it.
      */
     public Amount defaultFeeLimit() {
-        return Amount.of(Math.min(fees.minPrice(), Long.MAX_VALUE / UNITS_OF_DEFAULT_LIMIT) * UNITS_OF_DEFAULT_LIMIT);
+        return Amount.of(Math.min(fees.minPrice(), Long.MAX_VALUE / DEFAULT_LIMIT_UNITS) * DEFAULT_LIMIT_UNITS);
     }
 }

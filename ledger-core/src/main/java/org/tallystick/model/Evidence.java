@@ -11,13 +11,13 @@ import org.tallystick.internal.text.TextBounds;
  * @param engine the name of the engine whose messages they are
  * @param epoch the epoch
  * @param validator the voting key that signed both
- * @param kind what it did, stable and for programs; 1 to 64 bytes
+ * @param kind a stable, machine-readable code for the offence; 1 to 64 bytes
  * @param first a signed message, in the engine's encoding
  * @param second another; as bytes it is above the first, so that two finders of one pair name it alike
  */
 public record Evidence(
         Hash chainId, String engine, long epoch, PublicKey validator, String kind, Bytes first, Bytes second) {
-    /** The most bytes in one of the messages. */
+    /** The maximum size of each message, in bytes. */
     public static final int MAX_MESSAGE = 16 << 10;
 
     public Evidence {

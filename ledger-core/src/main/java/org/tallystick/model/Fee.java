@@ -5,16 +5,15 @@ import java.util.Optional;
 import org.tallystick.model.Economy.FeeTerms;
 
 /**
- * What a transaction offers on a ledger with an {@link Economy}. It pays the base price of its block plus the tip for each
- * unit: those that its call uses, and those that its bytes count as. It is valid only if {@code max} and its payer's balance
- * would cover that at its resource limit.
+ * A transaction's fee offer on a ledger with an {@link Economy}. It pays its block's base price plus the tip for each unit of
+ * execution and of size. It is valid only if {@code max} and the payer's balance cover that cost at its resource limit.
  *
- * @param max the most that it pays, in the token's smallest units
- * @param tip paid for each unit beyond the base price; higher tips go first. From 0 to {@link FeeTerms#MAX_PRICE}
- * @param sponsor the account that pays and signs too; empty when the sender pays
+ * @param max the maximum fee, in the token's smallest units
+ * @param tip the priority fee per unit; higher tips go first. From 0 to {@link FeeTerms#MAX_PRICE}
+ * @param sponsor the account that pays and co-signs; empty if the sender pays
  */
 public record Fee(Amount max, long tip, Optional<AccountId> sponsor) {
-    /** What a final transaction has paid. */
+    /** The fee that a final transaction paid. */
     public record Paid(AccountId payer, Amount amount) {
         public Paid {
             Objects.requireNonNull(payer, "payer");
@@ -23,15 +22,15 @@ public record Fee(Amount max, long tip, Optional<AccountId> sponsor) {
     }
 
     /**
-     * What a node expects a call to need. A wrong quote can make a call fail, but not change the price that it pays.
+     * A node's fee estimate for a call. A wrong quote can make the call fail, but cannot change the price that it pays.
      *
-     * @param basePrice of one unit now
-     * @param resourceLimit twice what the call used in a trial on the last final state, and a margin
-     * @param sizeUnits what the bytes of the transaction count as, with one signature
-     * @param signatureUnits what each further signature adds at most
+     * @param basePrice the current price per unit
+     * @param resourceLimit twice the usage in a dry run on the latest final state, plus a margin
+     * @param sizeUnits the units charged for the transaction's size, with one signature
+     * @param signatureUnits the maximum units per additional signature
      */
     public record Quote(long basePrice, long resourceLimit, long sizeUnits, long signatureUnits) {
-        /** The same for another resource limit. */
+        /** Returns a copy with another resource limit. */
         public Quote withResourceLimit(long limit) {
             return new Quote(basePrice, limit, sizeUnits, signatureUnits);
         }
@@ -46,21 +45,21 @@ public record Fee(Amount max, long tip, Optional<AccountId> sponsor) {
                     signatureUnits);
         }
 
-        /** The least {@link Fee#max} with which a transaction is valid now. */
-        public Amount least(long tip) {
+        /** Returns the minimum {@link Fee#max} with which a transaction is currently valid. */
+        public Amount minFee(long tip) {
             return cost(basePrice + tip, units(resourceLimit, sizeUnits));
         }
 
         /**
-         * A fee that lasts while the base price doubles, as far as a bound allows.
+         * Returns a fee that stays valid if the base price doubles, as far as a bound allows.
          *
-         * @param bound has the tip, the sponsor, and the most that may be offered
-         * @return empty when the bound is below the {@link #least}
+         * @param bound the tip, the sponsor, and the maximum fee
+         * @return empty if the bound is below {@link #minFee}
          */
         public Optional<Fee> offer(Fee bound) {
             Amount ample = cost(2 * basePrice + bound.tip(), units(resourceLimit, sizeUnits));
             Fee fee = ample.compareTo(bound.max()) < 0 ? new Fee(ample, bound.tip(), bound.sponsor()) : bound;
-            return least(bound.tip()).compareTo(bound.max()) > 0 ? Optional.empty() : Optional.of(fee);
+            return minFee(bound.tip()).compareTo(bound.max()) > 0 ? Optional.empty() : Optional.of(fee);
         }
     }
 
@@ -72,12 +71,12 @@ public record Fee(Amount max, long tip, Optional<AccountId> sponsor) {
         }
     }
 
-    /** Without a tip or a sponsor. */
+    /** Creates a fee without a tip or a sponsor. */
     public static Fee upTo(Amount max) {
         return new Fee(max, 0, Optional.empty());
     }
 
-    /** What some units cost at a price, neither negative; {@link Amount#UNLIMITED} where that would overflow. */
+    /** Returns the cost of units at a price, both non-negative; {@link Amount#UNLIMITED} on overflow. */
     public static Amount cost(long price, long units) {
         return units > 0 && price > Long.MAX_VALUE / units ? Amount.UNLIMITED : Amount.of(price * units);
     }

@@ -14,14 +14,14 @@ import java.util.Set;
 import org.tallystick.internal.text.TextBounds;
 
 /**
- * The genesis of a ledger. The hash of its canonical binary form is the chain id.
+ * The genesis of a ledger. The hash of its canonical binary encoding is the chain id.
  *
- * @param network a name for people, 1 to 64 bytes of UTF-8
+ * @param network a display name, 1 to 64 bytes of UTF-8
  * @param timestamp the genesis block's, in milliseconds since 1970-01-01T00:00Z
  * @param engine the consensus engine's name
  * @param validators the first epoch's validators
  * @param openNetwork whether any node may connect; otherwise only the validators' nodes and {@code nodes}
- * @param nodes nodes admitted beside the validators' own
+ * @param nodes the admitted non-validator nodes
  * @param parameters the first settings
  * @param contracts the first contracts, with the code of those that are not built in; in ascending order, none twice
  * @param accounts accounts that exist from the start with keys of their own, in ascending order of their id
@@ -52,7 +52,7 @@ public record Genesis(
     /** The contract for several calls in one transaction. Every ledger has it, so no genesis lists it. */
     public static final ContractId BATCH_CONTRACT = new ContractId("batch");
 
-    /** The contract for approval by two. */
+    /** The contract for four-eyes approval. */
     public static final ContractId APPROVALS_CONTRACT = new ContractId("approvals");
 
     /** The contract that a ledger with an economy lists, and no other does. */
@@ -63,19 +63,19 @@ public record Genesis(
 
     private static final ContractId TOKEN_CONTRACT = new ContractId("token");
 
-    /** The most nodes of a ledger with the contract {@code members}, the validators' included. */
+    /** The maximum number of nodes, including validators, on a ledger with the contract {@code members}. */
     public static final int MAX_MEMBER_NODES = 1_000;
 
-    /** The most nodes admitted beside the validators' own. */
+    /** The maximum number of admitted non-validator nodes. */
     public static final int MAX_NODES = 10_000;
 
-    /** The most contracts. */
+    /** The maximum number of contracts. */
     public static final int MAX_CONTRACTS = 256;
 
-    /** The most accounts with keys of their own from the start. */
+    /** The maximum number of genesis accounts with explicit keys. */
     public static final int MAX_ACCOUNTS = 10_000;
 
-    /** An account of the first state. */
+    /** An account in the initial state. */
     public record GenesisAccount(AccountId id, AccountRecord record) {
         public GenesisAccount {
             Objects.requireNonNull(id, "id");
@@ -86,7 +86,7 @@ public record Genesis(
     /**
      * Starts a genesis with the default settings and nothing else. The lists may be given in any order.
      *
-     * @param network a name for people, 1 to 64 bytes of UTF-8
+     * @param network a display name, 1 to 64 bytes of UTF-8
      * @param engine the consensus engine's name
      * @param timestamp the time of the genesis block, in whole milliseconds; usually now
      */
@@ -143,7 +143,7 @@ public record Genesis(
             economy.get().staking().get().requireFits(new LedgerConfig(validators, parameters, governance));
         }
         if (governance.isPresent()) {
-            Governance.requireRoom(parameters);
+            Governance.requireProposalCapacity(parameters);
             if (validators.size() > Governance.MAX_VALIDATORS) {
                 throw new IllegalArgumentException("a ledger with governors has at most " + Governance.MAX_VALIDATORS
                         + " validators, not " + validators.size());
@@ -233,14 +233,14 @@ public record Genesis(
                 economy);
     }
 
-    /** The terms and founders of a ledger whose validators are elected by stake. */
+    /** Returns the staking terms and initial stakes of a proof-of-stake ledger. */
     public Optional<Economy.Staking> staking() {
         return economy.flatMap(Economy::staking);
     }
 
     /**
-     * For how long a light client relies on the validators of a block: two thirds of the unbonding delay, which leaves
-     * time to report them. Empty without staking, where that has no end.
+     * Returns how long a light client trusts a block's validators: two thirds of the unbonding delay, which leaves time to
+     * report misbehaviour. Empty without staking, where trust does not expire.
      */
     public Optional<Duration> trustingPeriod() {
         return staking()
@@ -257,7 +257,7 @@ public record Genesis(
         return openNetwork || nodes.contains(node) || validators.indexOf(node).isPresent();
     }
 
-    /** Collects the parts of a genesis. Not safe for use by several threads. */
+    /** Builds a genesis. Not thread-safe. */
     public static final class Builder {
         private final String network;
         private final String engine;
@@ -279,7 +279,7 @@ public record Genesis(
             this.timestamp = timestamp;
         }
 
-        /** Replaces the time at which the ledger begins. */
+        /** Sets the genesis time. */
         public Builder timestamp(Instant value) {
             timestamp = Objects.requireNonNull(value);
             return this;
@@ -320,14 +320,14 @@ public record Genesis(
             return this;
         }
 
-        /** The first settings. Without this call: {@link Parameters#DEFAULT}. */
+        /** Sets the initial parameters; the default is {@link Parameters#DEFAULT}. */
         public Builder parameters(Parameters value) {
             parameters = value;
             return this;
         }
 
         /**
-         * The zone by which contracts tell dates, in place of that of the {@link #parameters}, which is UTC by default. See
+         * Sets the time zone in which contracts compute dates, overriding that of the {@link #parameters} (UTC by default). See
          * {@link Parameters.Builder#timeZone(ZoneId)}.
          */
         public Builder timeZone(ZoneId value) {
@@ -346,22 +346,22 @@ public record Genesis(
             return this;
         }
 
-        /** Adds an account with keys of its own; its id must follow from one of them. An account of one key needs none of this. */
+        /** Adds an account with explicit keys; its id must be derived from one of them. Not needed for single-key accounts. */
         public Builder account(AccountId id, AccountRecord keys) {
             accounts.add(new GenesisAccount(id, keys));
             return this;
         }
 
-        /** The governors; lists the contracts {@code governance} and {@code registry} too. Without this call: none. */
+        /** Sets the governors (none by default), and lists the contracts {@code governance} and {@code registry}. */
         public Builder governance(Governance value) {
             governance = value;
             return contract(GOVERNANCE_CONTRACT, 1).contract(REGISTRY_CONTRACT, 1);
         }
 
         /**
-         * Makes an open network with fees; lists {@code fees} and {@code token} too. Not with members. With staking
-         * it lists {@code staking}, gives the validators the powers of their stakes, and sets a heartbeat
-         * of at most an hour if the parameters have none.
+         * Configures an open network with fees, and lists {@code fees} and {@code token}. Incompatible with members. With
+         * staking it also lists {@code staking}, derives voting powers from the stakes, and sets a heartbeat of at most an hour
+         * if the parameters have none.
          */
         public Builder economy(Economy value) {
             economy = Objects.requireNonNull(value, "value");
@@ -375,7 +375,7 @@ public record Genesis(
             return Optional.ofNullable(economy).flatMap(Economy::staking);
         }
 
-        private Parameters firstParameters() {
+        private Parameters initialParameters() {
             Parameters.Builder first = parameters.toBuilder();
             if (timeZone != null) {
                 first.timeZone(timeZone);
@@ -389,9 +389,9 @@ public record Genesis(
         }
 
         /**
-         * Makes the genesis.
+         * Builds the genesis.
          *
-         * @throws IllegalArgumentException when a part is missing, doubled or out of bounds
+         * @throws IllegalArgumentException if a part is missing, duplicated or out of bounds
          */
         public Genesis build() {
             return new Genesis(
@@ -407,7 +407,7 @@ public record Genesis(
                                     .orElse(powers)),
                     openNetwork,
                     nodes.stream().sorted().toList(),
-                    firstParameters(),
+                    initialParameters(),
                     contracts.stream()
                             .distinct()
                             .sorted(Comparator.comparing(ContractRef::id))

@@ -7,27 +7,28 @@ import java.util.Set;
 import org.tallystick.internal.text.Names;
 
 /**
- * The governors of an epoch, who change validators, parameters and governors. Any {@code threshold} of them decide together. If
- * more validators are lost for good than the ledger tolerates, any {@code recoveryThreshold} of their recovery keys do.
+ * The governors of an epoch, who change validators, parameters and governors. Any {@code threshold} of them can approve a
+ * proposal. If more validators are permanently lost than the ledger tolerates, any {@code recoveryThreshold} of their recovery
+ * keys can sign a recovery.
  *
  * @param governors 1 to {@link #MAX_GOVERNORS}, ascending by account, no name, account or key twice
  * @param threshold how many of them must approve a change
  * @param recoveryThreshold how many of them must sign a recovery; more than half, so that no two can differ unless one of
  *     them signs both
  * @param delayMs for how many milliseconds a proposal must stay approved before it runs, 0 to {@link #MAX_DELAY_MS}; until
- *     then governors can call it off
+ *     then governors can cancel it
  */
 public record Governance(List<Governor> governors, int threshold, int recoveryThreshold, long delayMs) {
-    /** The most validators of a ledger with governors, so that a configuration fits a value of the state. */
+    /** The maximum number of validators on a ledger with governors, so that a configuration fits in one state value. */
     public static final int MAX_VALIDATORS = 400;
 
-    private static final int ROOM_FOR_A_PROPOSAL = 4_096;
-    private static final long RESOURCES_OF_A_PROPOSAL = 100_000;
+    private static final int MIN_PROPOSAL_BYTES = 4_096;
+    private static final long MIN_PROPOSAL_RESOURCES = 100_000;
 
-    /** The most governors. */
+    /** The maximum number of governors. */
     public static final int MAX_GOVERNORS = 64;
 
-    /** The longest delay of a decision: 14 days, which leaves time to approve a proposal that is open for 30. */
+    /** The maximum execution delay (timelock): 14 days, which leaves time to approve a proposal that is open for 30. */
     public static final long MAX_DELAY_MS = 14 * 86_400_000L;
 
     public Governance {
@@ -70,12 +71,12 @@ public record Governance(List<Governor> governors, int threshold, int recoveryTh
      *
      * @throws IllegalArgumentException with what must be allowed
      */
-    public static void requireRoom(Parameters parameters) {
-        if (parameters.maxTransactionBytes() < ROOM_FOR_A_PROPOSAL
-                || parameters.maxResourceLimit() < RESOURCES_OF_A_PROPOSAL) {
+    public static void requireProposalCapacity(Parameters parameters) {
+        if (parameters.maxTransactionBytes() < MIN_PROPOSAL_BYTES
+                || parameters.maxResourceLimit() < MIN_PROPOSAL_RESOURCES) {
             throw new IllegalArgumentException(
-                    "transactions would be too small for governors to propose a change; " + ROOM_FOR_A_PROPOSAL
-                            + " bytes and " + RESOURCES_OF_A_PROPOSAL + " resource units must be allowed");
+                    "transactions would be too small for governors to propose a change; " + MIN_PROPOSAL_BYTES
+                            + " bytes and " + MIN_PROPOSAL_RESOURCES + " resource units must be allowed");
         }
     }
 

@@ -4,9 +4,9 @@ import java.util.Objects;
 import org.tallystick.internal.text.Names;
 
 /**
- * An organisation that decides on changes of validators and parameters, together with others.
+ * An organisation that votes on governance proposals, such as changes of validators and parameters.
  *
- * @param name for people, by the same rule as a {@link Validator}'s
+ * @param name a display name, by the same rule as a {@link Validator}'s
  * @param account proposes and approves changes in its name
  * @param recoveryKey signs recoveries in its name, of the epochs in which it governs; kept offline, and used for nothing else
  */

@@ -109,7 +109,7 @@ public final class Hash implements Comparable<Hash> {
         return (int) (word(index >>> 6) >>> (63 - (index & 63))) & 1;
     }
 
-    /** Puts together what {@link #word} gives. */
+    /** Creates a hash from four {@link #word} values. */
     public static Hash ofWords(long first, long second, long third, long fourth) {
         return new Hash(first, second, third, fourth);
     }

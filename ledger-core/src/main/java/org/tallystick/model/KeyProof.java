@@ -11,7 +11,7 @@ import java.util.Objects;
  * @param siblings the hashes of the subtrees beside the path, lowest first; {@link Hash#ZERO} for one without keys
  */
 public record KeyProof(End end, List<Hash> siblings) {
-    /** The most siblings: as many as a hashed key has bits. */
+    /** The maximum number of siblings: one per bit of a hashed key. */
     public static final int MAX_SIBLINGS = 8 * Hash.SIZE;
 
     /** Checks the number of siblings. */
@@ -36,7 +36,7 @@ public record KeyProof(End end, List<Hash> siblings) {
     /**
      * At the only key of its subtree, which is another: the key has no value.
      *
-     * @param key the hashed key that stands there
+     * @param key the hashed key of that leaf
      * @param valueHash SHA-256 of its value
      */
     public record Other(Hash key, Hash valueHash) implements End {

@@ -37,7 +37,7 @@ public record LedgerConfig(ValidatorSet validators, Parameters parameters, Optio
      */
     public LedgerConfig next(List<Validator> nextValidators) {
         return next(
-                nextValidators, nextValidators.stream().map(this::presentPower).toList());
+                nextValidators, nextValidators.stream().map(this::currentPower).toList());
     }
 
     /**
@@ -49,22 +49,22 @@ public record LedgerConfig(ValidatorSet validators, Parameters parameters, Optio
         return with(new ValidatorSet(epoch() + 1, nextValidators, powers));
     }
 
-    private long presentPower(Validator validator) {
+    private long currentPower(Validator validator) {
         int index = validators.indexOf(validator.key()).orElse(-1);
         return index < 0 ? 1 : validators.power(index);
     }
 
-    /** The same with other validators. */
+    /** Returns a copy with other validators. */
     public LedgerConfig with(ValidatorSet other) {
         return new LedgerConfig(other, parameters, governance);
     }
 
-    /** The same with other parameters. */
+    /** Returns a copy with other parameters. */
     public LedgerConfig with(Parameters other) {
         return new LedgerConfig(validators, other, governance);
     }
 
-    /** The same with other governors. */
+    /** Returns a copy with other governors. */
     public LedgerConfig with(Governance other) {
         return new LedgerConfig(validators, parameters, Optional.of(other));
     }

@@ -7,12 +7,12 @@ package org.tallystick.model;
 public class LedgerException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /** With the reason. */
+    /** Creates an exception with a message. */
     public LedgerException(String message) {
         super(SafeText.line(message));
     }
 
-    /** With the reason and its cause. */
+    /** Creates an exception with a message and a cause. */
     public LedgerException(String message, Throwable cause) {
         super(SafeText.line(message), cause);
     }

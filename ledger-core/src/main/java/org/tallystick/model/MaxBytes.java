@@ -5,7 +5,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** The most bytes of a {@code String}, in UTF-8, or of {@code Bytes}. Needed in calls, queries, events and keys. */
+/** The maximum size in bytes of a {@code String} (in UTF-8) or of {@code Bytes}. Required in calls, queries, events and keys. */
 @Target(ElementType.TYPE_USE)
 @Retention(RetentionPolicy.RUNTIME)
 public @interface MaxBytes {

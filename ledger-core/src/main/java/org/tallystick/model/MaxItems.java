@@ -5,7 +5,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** The most items of a {@code List}. Needed in calls, queries, events and keys. */
+/** The maximum number of items in a {@code List}. Required in calls, queries, events and keys. */
 @Target(ElementType.TYPE_USE)
 @Retention(RetentionPolicy.RUNTIME)
 public @interface MaxItems {

@@ -9,7 +9,7 @@ public sealed interface Outcome {
     /**
      * The call succeeded; its changes are in the state.
      *
-     * @param result what the contract answered, at most {@link #MAX_RESULT} bytes
+     * @param result the contract's return value, at most {@link #MAX_RESULT} bytes
      */
     record Succeeded(Bytes result) implements Outcome {
         public Succeeded {
@@ -23,12 +23,12 @@ public sealed interface Outcome {
      * A contract reverted the call with a reason; the state is unchanged.
      *
      * @param contract the one that reverted: the one that was called, or one that it queried
-     * @param code stable and for programs, 1 to {@link #MAX_CODE} printable characters of ASCII
+     * @param code stable and machine-readable, 1 to {@link #MAX_CODE} printable characters of ASCII
      * @param values encoded as the contract's schema says for the reason with this code, at most {@link #MAX_VALUES} bytes
-     * @param call in a batch, the place of the call that reverted, from 0 to 255; else empty
+     * @param call in a batch, the index of the call that reverted, from 0 to 255; else empty
      */
     record Reverted(ContractId contract, String code, Bytes values, OptionalInt call) implements Outcome {
-        /** Of a transaction that is no batch. */
+        /** Creates a revert for a transaction that is not a batch. */
         public Reverted(ContractId contract, String code, Bytes values) {
             this(contract, code, values, OptionalInt.empty());
         }
@@ -67,12 +67,12 @@ public sealed interface Outcome {
         UNKNOWN_CONTRACT
     }
 
-    /** The most bytes in a result. */
+    /** The maximum size of a result, in bytes. */
     int MAX_RESULT = 4096;
 
-    /** The most characters in a revert's code. */
+    /** The maximum length of a revert code, in characters. */
     int MAX_CODE = 64;
 
-    /** The most bytes in a revert's values. */
+    /** The maximum size of a revert's values, in bytes. */
     int MAX_VALUES = 512;
 }

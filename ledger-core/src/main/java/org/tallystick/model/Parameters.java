@@ -11,17 +11,17 @@ import org.tallystick.internal.text.PosixTimeZonePrinter;
  *
  * @param protocol the version of the ledger's own rules: prices, limits, receipts; from 1. A node that does not know it does
  *     not open
- * @param maxBlockBytes most encoded bytes of transactions in a block, from 1 KiB to 32 MiB
- * @param maxBlockTransactions most transactions in a block, from 1 to 100,000
- * @param maxTransactionBytes most encoded bytes of a transaction, from 256 to {@code maxBlockBytes}
+ * @param maxBlockBytes maximum encoded size of transactions in a block, from 1 KiB to 32 MiB
+ * @param maxBlockTransactions maximum number of transactions in a block, from 1 to 100,000
+ * @param maxTransactionBytes maximum encoded size of a transaction, from 256 to {@code maxBlockBytes}
  * @param maxTransactionLifetimeMs how far valid-until may lie ahead of the block, in ms; bounds what a node remembers
- * @param maxResourceLimit most resource units a transaction may ask for
+ * @param maxResourceLimit maximum resource units that a transaction may request
  * @param maxLanes lanes of an account, from 1 to 65,536
  * @param viewTimeoutMs how long the first view of an idle chain waits for its leader, in ms, from 10 to 10,000
  * @param maxViewTimeoutMs cap on that wait when it grows, in ms, from {@code viewTimeoutMs} to 60,000
  * @param heartbeatMs an empty block is due after this many ms without one; 0 means never
  * @param engineSettings settings of the consensus engine, in its own encoding; empty for its defaults
- * @param timeZone by which contracts tell dates: a POSIX TZ rule such as {@code CET-1CEST,M3.5.0,M10.5.0/3}, so that no
+ * @param timeZone in which contracts compute dates: a POSIX TZ rule such as {@code CET-1CEST,M3.5.0,M10.5.0/3}, so that no
  *     node needs its host's tables. {@link Builder#timeZone(ZoneId)} derives one
  */
 public record Parameters(
@@ -43,10 +43,10 @@ public record Parameters(
      */
     public static final int MAX_PROTOCOL = 2;
 
-    /** The most transactions in a block, whatever the settings. */
+    /** The hard limit on transactions per block. */
     public static final int MAX_BLOCK_TRANSACTIONS = 100_000;
 
-    /** The most bytes of engine settings. */
+    /** The maximum size of the engine settings, in bytes. */
     public static final int MAX_ENGINE_SETTINGS = 1024;
 
     /** Settings that suit a cluster of a few organisations. */
@@ -90,7 +90,7 @@ public record Parameters(
         }
     }
 
-    /** Changes single settings. {@link #build()} checks the bounds. Not safe for use by several threads. */
+    /** Builds parameters; {@link #build()} checks the bounds. Not thread-safe. */
     public static final class Builder {
         private int protocol;
         private int maxBlockBytes;
@@ -198,7 +198,7 @@ public record Parameters(
         }
 
         /**
-         * Makes the settings.
+         * Builds the parameters.
          *
          * @throws IllegalArgumentException when one is out of bounds, with its name and the bounds
          */

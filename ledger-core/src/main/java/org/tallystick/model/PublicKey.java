@@ -20,9 +20,9 @@ public record PublicKey(SignatureScheme scheme, Bytes encoded) implements Compar
     }
 
     /**
-     * Reads the form of {@link #toString()}, for example {@code ed25519:3b6a…}.
+     * Parses the format of {@link #toString()}, for example {@code ed25519:3b6a…}.
      *
-     * @throws IllegalArgumentException when it has another form
+     * @throws IllegalArgumentException if the text has another format
      */
     public static PublicKey parse(String text) {
         if (!text.startsWith("ed25519:")) {

@@ -9,12 +9,12 @@ import java.util.Optional;
  *
  * @param transactionId the transaction
  * @param height the block it is in
- * @param index its place in that block, from 0
+ * @param index its position in that block, from 0
  * @param outcome how it ended
  * @param resourcesUsed resource units used, never negative
- * @param events what the contract announced, in order, at most {@link #MAX_EVENTS}; empty unless it succeeded
+ * @param events the emitted events, in order, at most {@link #MAX_EVENTS}; empty unless it succeeded
  * @param salt {@link #SALT_SIZE} bytes derived from the signed transaction. With them no hash in a header or a proof lets a
- *     stranger test a guess of what the transaction was
+ *     third party test a guess of what the transaction was
  * @param fee what it has paid, whatever its outcome; empty when it offered no fee
  */
 public record Receipt(
@@ -26,10 +26,10 @@ public record Receipt(
         List<ContractEvent> events,
         Bytes salt,
         Optional<Fee.Paid> fee) {
-    /** The most events of one transaction. */
+    /** The maximum number of events per transaction. */
     public static final int MAX_EVENTS = 64;
 
-    /** The bytes of a salt. */
+    /** The size of a salt, in bytes. */
     public static final int SALT_SIZE = 16;
 
     public Receipt {

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * are control characters (line breaks and C1 included), format characters (such as bidirectional overrides), unusual
  * spaces, blank letters, and code points for private use. Other text stays as it is, in every script.
  *
- * <p>The result does not depend on the JDK's version of Unicode. Safe for use by several threads.
+ * <p>The result does not depend on the JDK's version of Unicode. Thread-safe.
  */
 public final class SafeText {
     private static final HexFormat HEX = HexFormat.of();
@@ -54,7 +54,7 @@ public final class SafeText {
         {0xe0000, 0x10ffff} // tags, private use
     };
 
-    /** The most causes and suppressed exceptions of one exception that are looked at. */
+    /** The maximum number of causes and suppressed exceptions inspected per exception. */
     private static final int MAX_RELATED = 64;
 
     /** The space, and the two no-break spaces that formatted amounts and times have. */
@@ -63,7 +63,7 @@ public final class SafeText {
     private SafeText() {}
 
     /**
-     * Returns a text as one line. Escaping twice changes nothing more, so every layer may do it.
+     * Returns a text as one line. Idempotent, so every layer may apply it.
      *
      * @param text null gives {@code "null"}, as the message of an exception may be null
      */

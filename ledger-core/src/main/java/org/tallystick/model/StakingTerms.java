@@ -4,14 +4,14 @@ import java.time.Duration;
 import java.util.Objects;
 
 /**
- * The rules by which stake elects the validators of an open network. They stand in the genesis and never change, since
- * delegators and light clients rely on them. Times are those of blocks, in whole milliseconds.
+ * The proof-of-stake rules of an open network. They are defined in the genesis and never change, since delegators and light
+ * clients rely on them. Durations are in block time, in whole milliseconds.
  *
  * @param maxValidators how many candidates are elected at most, 1 to {@link #MAX_VALIDATORS}
  * @param minStake what an operator must have bonded itself for its validator to be elected; at least {@link #MIN_STAKE}
  * @param unbonding for how long stake can still be burned after it last carried power; at most a year, and 1 to
  *     {@link #MAX_ERAS} times {@code electionInterval}
- * @param electionInterval the least time between two epochs that an election begins; at least {@code round}
+ * @param electionInterval the minimum time between epochs started by elections; at least {@code round}
  * @param round for how long a round stays open after a quorum has signed it; at least a second
  * @param maxMissedRounds after how many missed rounds in a row a validator is suspended; at least 2
  * @param slashPercent the part of its stake that a validator loses, once, for any number of offences; 1 to 100
@@ -24,13 +24,13 @@ public record StakingTerms(
         Duration round,
         int maxMissedRounds,
         int slashPercent) {
-    /** The most validators that stake can elect. */
+    /** The maximum number of elected validators. */
     public static final int MAX_VALIDATORS = 100;
 
     /** The lowest {@code minStake}, so that a quarter of a stake can be told from a third. */
     public static final long MIN_STAKE = 1_000;
 
-    /** The most elections in one unbonding delay. It bounds the work of burning stake. */
+    /** The maximum number of elections per unbonding delay, which bounds the cost of slashing. */
     public static final int MAX_ERAS = 500;
 
     private static final Duration MAX_UNBONDING = Duration.ofDays(365);
@@ -63,18 +63,18 @@ public record StakingTerms(
         return time.equals(Duration.ofMillis(time.toMillis()));
     }
 
-    private static void require(boolean holds, String rule) {
-        if (!holds) {
+    private static void require(boolean condition, String rule) {
+        if (!condition) {
             throw new IllegalArgumentException("in the staking terms " + rule);
         }
     }
 
-    /** The same with another number of validators and minimum stake. */
+    /** Returns a copy with another number of validators and minimum stake. */
     public StakingTerms withSeats(int validators, Amount stake) {
         return new StakingTerms(validators, stake, unbonding, electionInterval, round, maxMissedRounds, slashPercent);
     }
 
-    /** The longest heartbeat with which an idle ledger renews the checkpoints of light clients in time. */
+    /** Returns the maximum heartbeat interval at which an idle ledger renews light clients' checkpoints in time. */
     public Duration maxHeartbeat() {
         return Duration.ofMillis(unbonding.toMillis() / MIN_HEARTBEATS);
     }

@@ -10,15 +10,15 @@ import java.util.Optional;
  * cannot change the id.
  *
  * @param chainId the chain it is meant for; no other accepts it
- * @param sender the account that asks
- * @param lane which of the sender's parallel queues it stands in, from 0 to 65,535
- * @param sequence its place in that queue, counted from 0 without gaps; never negative
+ * @param sender the sending account
+ * @param lane which of the sender's parallel queues it is in, from 0 to 65,535
+ * @param sequence its sequence number (nonce) in that queue, counted from 0 without gaps; never negative
  * @param validUntil the last block timestamp, in milliseconds since 1970-01-01T00:00Z, at which it may be included
  * @param contract the contract called
  * @param call the call in the contract's own encoding
- * @param resourceLimit the most resource units the execution may use; positive
- * @param attachments salted commitments to data that is kept beside the chain, at most {@link #MAX_ATTACHMENTS}
- * @param fee what it offers; empty on a ledger without an {@link Economy}, and for the calls that are free on one with it
+ * @param resourceLimit the maximum resource units that the execution may use; positive
+ * @param attachments salted commitments to off-chain data, at most {@link #MAX_ATTACHMENTS}
+ * @param fee the fee offer; empty on a ledger without an {@link Economy}, and for the calls that are free on one with it
  */
 public record Transaction(
         Hash chainId,
@@ -31,7 +31,7 @@ public record Transaction(
         long resourceLimit,
         List<Hash> attachments,
         Optional<Fee> fee) {
-    /** The most attachment commitments that one transaction carries. */
+    /** The maximum number of attachment commitments per transaction. */
     public static final int MAX_ATTACHMENTS = 64;
 
     /** The highest lane number. */
@@ -91,7 +91,7 @@ public record Transaction(
         return new Builder(chainId, sender);
     }
 
-    /** Collects the parts of a transaction. Not safe for use by several threads. */
+    /** Builds a transaction. Not thread-safe. */
     public static final class Builder {
         private final Hash chainId;
         private final AccountId sender;
@@ -109,8 +109,8 @@ public record Transaction(
             this.sender = sender;
         }
 
-        /** The place: a lane, and the sequence number that the ledger expects next there. */
-        public Builder place(int inLane, long withSequence) {
+        /** Sets the lane, and the sequence number (nonce) that the ledger expects next in it. */
+        public Builder laneAndSequence(int inLane, long withSequence) {
             lane = inLane;
             sequence = withSequence;
             return this;
@@ -135,20 +135,20 @@ public record Transaction(
             return this;
         }
 
-        /** Salted commitments to data that is kept beside the chain. */
+        /** Sets the salted commitments to off-chain data. */
         public Builder attachments(List<Hash> value) {
             attachments = value;
             return this;
         }
 
-        /** What it offers, on a ledger with an {@link Economy}. */
+        /** Sets the fee offer, on a ledger with an {@link Economy}. */
         public Builder fee(Fee value) {
             fee = Optional.of(value);
             return this;
         }
 
         /**
-         * Makes the transaction, which has still to be signed.
+         * Builds the unsigned transaction.
          *
          * @throws IllegalArgumentException when a part is out of bounds, or the sequence or the end of validity is missing
          * @throws NullPointerException when the call is missing

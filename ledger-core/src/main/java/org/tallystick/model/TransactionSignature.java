@@ -3,7 +3,7 @@ package org.tallystick.model;
 import java.util.Objects;
 
 /**
- * One signature beside a transaction.
+ * One signature of a transaction.
  *
  * @param key the key that signed
  * @param signature the signature, of the length that the key's scheme prescribes

@@ -22,10 +22,10 @@ import org.tallystick.internal.text.Names;
  * @param powers the voting power of each validator, in the same order; from 1 to {@link #MAX_POWER}
  */
 public record ValidatorSet(long epoch, List<Validator> validators, List<Long> powers) {
-    /** The most validators a set may have. */
+    /** The maximum number of validators in a set. */
     public static final int MAX_SIZE = 1024;
 
-    /** The most power of one validator, 2⁴⁰. Three times any total is below 2⁵³, so it is exact in JavaScript too. */
+    /** The maximum voting power of one validator, 2⁴⁰. Three times any total is below 2⁵³, so it is exact in JavaScript too. */
     public static final long MAX_POWER = 1L << 40;
 
     public ValidatorSet {
@@ -110,12 +110,12 @@ public record ValidatorSet(long epoch, List<Validator> validators, List<Long> po
         return (totalPower() - 1) / 3;
     }
 
-    /** The power that must agree: P − f, the least that is more than two thirds. */
+    /** Returns the quorum power: P − f, the smallest power above two thirds. */
     public long quorum() {
         return totalPower() - maxFaulty();
     }
 
-    /** The number of validators that may be faulty, even if they are the most powerful. For reports to people. */
+    /** Returns the number of validators that may be faulty, even if they are the most powerful. For display. */
     public int toleratedCount() {
         List<Long> descending =
                 powers.stream().sorted(Comparator.reverseOrder()).toList();
@@ -127,7 +127,7 @@ public record ValidatorSet(long epoch, List<Validator> validators, List<Long> po
         return count;
     }
 
-    /** The number of validators that make a quorum, even if they are the least powerful. For reports to people. */
+    /** Returns the number of validators that form a quorum, even if they are the least powerful. For display. */
     public int sufficientCount() {
         return size() - toleratedCount();
     }
@@ -152,7 +152,7 @@ public record ValidatorSet(long epoch, List<Validator> validators, List<Long> po
         return OptionalInt.empty();
     }
 
-    /** The index of the validator for which a node speaks. */
+    /** Returns the index of the validator that a node represents. */
     public OptionalInt indexOf(NodeId node) {
         for (int i = 0; i < validators.size(); i++) {
             if (validators.get(i).node().equals(node)) {

@@ -23,7 +23,7 @@ import org.tallystick.model.LedgerConfig;
  * @param chainId the ledger
  * @param height the block's height; 0 for a genesis
  * @param block the block's hash; {@link Hash#ZERO} when only the genesis is known
- * @param config the configuration in force at the block. For the last block of an epoch a node gives the next one; a light
+ * @param config the configuration active at the block. For the last block of an epoch a node gives the next one; a light
  *     client knows only the one that ends
  * @param trust for how long the validators of the configuration are relied on; empty for no end
  */
@@ -42,7 +42,7 @@ public record Checkpoint(Hash chainId, long height, Hash block, LedgerConfig con
      * @param period from 1 ms to {@link #MAX_PERIOD}; cut to whole milliseconds
      */
     public record Trust(Instant since, Duration period) {
-        /** The longest trusting period, a hundred years. */
+        /** The maximum trusting period, a hundred years. */
         public static final Duration MAX_PERIOD = Duration.ofDays(36_500);
 
         private static final Instant LATEST = Instant.parse("9999-12-31T00:00:00Z");
@@ -84,7 +84,7 @@ public record Checkpoint(Hash chainId, long height, Hash block, LedgerConfig con
     }
 
     /**
-     * The same with another trusting period. A light client hands the period on to the checkpoints that it reaches.
+     * Returns a copy with another trusting period, which a light client propagates to the checkpoints that it reaches.
      *
      * @param since the time of the block
      * @throws IllegalArgumentException when the two are no {@link Trust}

@@ -10,15 +10,15 @@ import org.tallystick.model.Receipt;
 import org.tallystick.model.SafeText;
 import org.tallystick.model.SignedTransaction;
 
-/** A statement about the {@link Proof#subject() block} of a proof, with its Merkle path. */
+/** An assertion about the {@link Proof#subject() block} of a proof, with its Merkle path. */
 public sealed interface Claim {
-    /** The most hashes in a path through an RFC 6962 tree. */
+    /** The maximum number of hashes in an RFC 6962 Merkle path. */
     int MAX_PATH = 64;
 
     /**
      * The block contains a transaction.
      *
-     * @param index its place, from 0
+     * @param index its position, from 0
      * @param transaction with its signatures
      * @param path RFC 6962 inclusion in the transaction root
      */
@@ -35,7 +35,7 @@ public sealed interface Claim {
     /**
      * A transaction of the block has this receipt.
      *
-     * @param receipt names the transaction, its place and its outcome
+     * @param receipt names the transaction, its position and its outcome
      * @param path RFC 6962 inclusion in the receipt root
      */
     record Ended(Receipt receipt, List<Hash> path) implements Claim {
@@ -54,10 +54,10 @@ public sealed interface Claim {
      * @param proof the path to the state root
      */
     record Held(String space, Bytes key, Optional<Bytes> value, KeyProof proof) implements Claim {
-        /** The most bytes in a state key. */
+        /** The maximum size of a state key, in bytes. */
         public static final int MAX_KEY = 256;
 
-        /** The most bytes in a value. */
+        /** The maximum size of a value, in bytes. */
         public static final int MAX_VALUE = 1 << 20;
 
         public Held {

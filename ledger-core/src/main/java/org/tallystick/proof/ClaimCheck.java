@@ -11,11 +11,11 @@ import org.tallystick.internal.crypto.MerkleTree;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Receipt;
-import org.tallystick.proof.LightClient.Unconvincing;
+import org.tallystick.proof.LightClient.InvalidProofException;
 import org.tallystick.proof.Proof.Ancestor;
 import org.tallystick.proof.VerificationResult.Reason;
 
-/** Holds claims against the roots of a header that is known to be a final block's. */
+/** Verifies claims against the Merkle roots of a header that is known to be final. */
 final class ClaimCheck {
     private final BlockHeader header;
 
@@ -33,7 +33,7 @@ final class ClaimCheck {
                 attested.historyRoot());
     }
 
-    void check(Claim claim) throws Unconvincing {
+    void check(Claim claim) throws InvalidProofException {
         if (claim instanceof Claim.Included included) {
             require(
                     MerkleProofs.verifyInclusion(
@@ -82,7 +82,7 @@ final class ClaimCheck {
                         header.receiptRoot());
     }
 
-    private void require(boolean holds, String otherwise) throws Unconvincing {
+    private void require(boolean holds, String otherwise) throws InvalidProofException {
         LightClient.require(holds, Reason.BAD_CLAIM, "of block " + header.height() + ": " + otherwise);
     }
 }

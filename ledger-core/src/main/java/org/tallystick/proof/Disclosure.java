@@ -10,8 +10,8 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /**
- * One field of an attachment, with the proof that it belongs to a commitment. It says nothing about the other fields but their
- * number. It is personal data itself, and no erasure reaches it.
+ * A selective disclosure: one field of an attachment, with the proof that it belongs to a commitment. It reveals only the
+ * number of the other fields. It is personal data itself, and erasure does not reach it.
  *
  * @param name of the field
  * @param json its value

@@ -17,8 +17,8 @@ public final class ErasureReceipts {
     private ErasureReceipts() {}
 
     /**
-     * The order and the holders' words, if a verified proof is the whole receipt of one order. A proof that also shows a
-     * call or another order is no receipt: a complete one could pass for theirs.
+     * Returns the order and the custodians' confirmations, if a verified proof is the complete receipt of one order. A proof
+     * that also shows a call or another order is rejected, since a complete receipt could be mistaken for theirs.
      */
     public static Optional<ErasureReceipt> in(VerificationResult.Verified verified) {
         List<Long> orders = ordersIn(verified);

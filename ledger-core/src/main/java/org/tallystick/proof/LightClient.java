@@ -35,19 +35,21 @@ import org.tallystick.proof.VerificationResult.Verified;
 import org.tallystick.spi.consensus.FinalityVerifier;
 
 /**
- * Verifies proofs offline, from a trusted genesis or checkpoint. It follows changes of the validators by headers and
- * certificates alone: the certified last header of an epoch has the hash of the next configuration. It follows a
- * recovery only if it is {@linkplain #acceptingRecoveries told to}, and then names it in the result.
+ * A light client that verifies proofs offline, starting from a trusted genesis or checkpoint.
  *
- * <p>Immutable; any thread may call it. To move on, call {@link #movedTo} with the {@link Verified#checkpoint() checkpoint} of a
- * result. That is as reliable as what the client trusts: an attacker who once held a quorum of an old epoch's keys could
- * make up another continuation of it, so a client that is seldom used should begin from a checkpoint that is recent.
+ * <p>It follows validator set changes from headers and certificates alone: each epoch's last header commits to the next
+ * configuration. It follows only {@linkplain #acceptingRecoveries explicitly accepted} recoveries, and lists them in the
+ * result.
  *
- * <p>A checkpoint with a {@linkplain Checkpoint#trust() trusting period} enforces that: once it has expired, the client rejects
- * every proof. A genesis with staking has such a period, and so have the checkpoints of its ledger.
+ * <p>Immutable and thread-safe. To advance, call {@link #movedTo} with a result's {@link Verified#checkpoint() checkpoint}. An
+ * attacker with a quorum of an old epoch's keys can forge a branch (a long-range attack), so a rarely used client should start
+ * from a recent checkpoint.
+ *
+ * <p>A {@linkplain Checkpoint#trust() trusting period} enforces this: once it expires, the client rejects every proof. The
+ * genesis and checkpoints of a ledger with staking have one.
  */
 public final class LightClient {
-    /** How far an attested block may be dated ahead of the clock of a client with a trusting period. */
+    /** The maximum time by which an attested block may be ahead of the clock, for a client with a trusting period. */
     public static final Duration MAX_CLOCK_DRIFT = Duration.ofMinutes(10);
 
     private final Checkpoint trusted;
@@ -70,23 +72,23 @@ public final class LightClient {
     }
 
     /**
-     * A client that trusts a genesis.
+     * Creates a client that trusts a genesis.
      *
-     * @param finality how the certificates of the genesis' engine are read under the parameters of an epoch, such as
+     * @param finality supplies the engine's certificate verifier for an epoch's parameters, such as
      *     {@code engine::finalityVerifier}
      */
     public static LightClient of(Genesis genesis, Function<Parameters, FinalityVerifier> finality) {
         return at(Checkpoint.of(genesis), finality);
     }
 
-    /** A client that trusts a checkpoint; otherwise as {@link #of}. */
+    /** Creates a client that trusts a checkpoint; otherwise like {@link #of}. */
     public static LightClient at(Checkpoint checkpoint, Function<Parameters, FinalityVerifier> finality) {
         return new LightClient(checkpoint, finality, new Ed25519Verifier(), Set.of(), SystemRuntime.CLOCK);
     }
 
     /**
-     * The same, following the recoveries with these ids too. Take an id from the present governors, never from the proof or
-     * its sender: recovery keys that were replaced long ago can still sign a branch of their own epoch.
+     * Returns a copy that also accepts the recoveries with these ids. Obtain ids from the current governors, never from the
+     * proof or its sender: replaced recovery keys can still sign a branch of their own epoch.
      */
     public LightClient acceptingRecoveries(Collection<Hash> ids) {
         Set<Hash> all = new HashSet<>(accepted);
@@ -94,22 +96,22 @@ public final class LightClient {
         return new LightClient(trusted, finality, signatures, all, clock);
     }
 
-    /** The same, trusting this checkpoint instead. */
+    /** Returns a copy that trusts the given checkpoint instead. */
     public LightClient movedTo(Checkpoint checkpoint) {
         return new LightClient(checkpoint, finality, signatures, accepted, clock);
     }
 
-    /** The same with another provider of the signature rule. */
+    /** Returns a copy that uses the given signature verifier. */
     public LightClient with(SignatureVerifier verifier) {
         return new LightClient(trusted, finality, verifier, accepted, clock);
     }
 
-    /** The same with another clock than the system's. Only a checkpoint with a trusting period makes the client read it. */
+    /** Returns a copy that uses the given clock. The clock is read only if the checkpoint has a trusting period. */
     public LightClient with(InstantSource time) {
         return new LightClient(trusted, finality, signatures, accepted, time);
     }
 
-    /** The same with a clock that stands at a time, such as that of the block in which a contract verifies a proof. */
+    /** Returns a copy with a fixed clock, such as the time of the block in which a contract verifies a proof. */
     public LightClient at(Instant now) {
         return with(InstantSource.fixed(now));
     }
@@ -131,13 +133,13 @@ public final class LightClient {
     /** Verifies a proof. Never throws on bad input. */
     public VerificationResult verify(Proof proof) {
         try {
-            return judge(fromTrustedEpoch(proof));
-        } catch (Unconvincing e) {
+            return verifyOrThrow(fromTrustedEpoch(proof));
+        } catch (InvalidProofException e) {
             return new Rejected(e.reason, e.getMessage());
         }
     }
 
-    /** A proof for readers of the genesis serves a later checkpoint too; its earlier steps count for nothing. */
+    /** Drops the steps before the trusted epoch, so that a proof from genesis also verifies from a later checkpoint. */
     private Proof fromTrustedEpoch(Proof proof) {
         long epoch = trusted.config().epoch();
         List<EpochTransition> steps = proof.steps().stream()
@@ -146,7 +148,7 @@ public final class LightClient {
         return new Proof(steps, proof.attested(), proof.certificate(), proof.ancestor(), proof.claims());
     }
 
-    private Verified judge(Proof proof) throws Unconvincing {
+    private Verified verifyOrThrow(Proof proof) throws InvalidProofException {
         Optional<Instant> now = trusted.trust().map(trust -> clock.instant());
         if (now.isPresent()) {
             checkTime(proof.attested(), now.get());
@@ -155,7 +157,7 @@ public final class LightClient {
         long height = config.epoch() == 0 ? 0 : -1;
         List<RecoveryNotice> recoveries = new ArrayList<>();
         for (EpochTransition step : proof.steps()) {
-            if (RecoveryCertificate.standsBeside(step.last())) {
+            if (RecoveryCertificate.isRecoveryBlock(step.last())) {
                 recoveries.add(checkRecovery(step, config));
             } else {
                 checkAttested(step.last(), step.certificate(), config);
@@ -194,8 +196,8 @@ public final class LightClient {
                 recoveries);
     }
 
-    /** The trusted checkpoint and the clock decide on expiry. No time in the proof does, as its signers choose those. */
-    private void checkTime(BlockHeader attested, Instant now) throws Unconvincing {
+    /** Expiry depends only on the trusted checkpoint and the clock, because the signers control a proof's timestamps. */
+    private void checkTime(BlockHeader attested, Instant now) throws InvalidProofException {
         require(
                 !trusted.isExpiredAt(now),
                 Reason.EXPIRED,
@@ -221,12 +223,12 @@ public final class LightClient {
         return new Checkpoint(trusted.chainId(), attested.height(), hash, config, renewed);
     }
 
-    /** The block is this ledger's, of the epoch of this configuration, and final; returns its hash. */
-    private Hash checkAttested(BlockHeader header, Bytes certificate, LedgerConfig config) throws Unconvincing {
+    /** Checks that the block is final and belongs to this ledger and epoch; returns its hash. */
+    private Hash checkAttested(BlockHeader header, Bytes certificate, LedgerConfig config) throws InvalidProofException {
         Hash hash = HeaderCodec.hash(header);
         checkBelongs(header, config);
         require(
-                !RecoveryCertificate.standsBeside(header),
+                !RecoveryCertificate.isRecoveryBlock(header),
                 Reason.BAD_CERTIFICATE,
                 "block " + header.height() + " is a recovery block, which validators do not certify; use a later one");
         ValidatorSet validators = config.validators();
@@ -247,7 +249,7 @@ public final class LightClient {
         return hash;
     }
 
-    private void checkBelongs(BlockHeader header, LedgerConfig config) throws Unconvincing {
+    private void checkBelongs(BlockHeader header, LedgerConfig config) throws InvalidProofException {
         require(
                 header.chainId().equals(trusted.chainId()),
                 Reason.OTHER_LEDGER,
@@ -261,10 +263,10 @@ public final class LightClient {
     }
 
     /**
-     * The epoch's governors recover the ledger from a block, with other validators. They sign that block, and what follows it; the
-     * rest of the header is attested by those who build on it.
+     * Verifies a recovery. The epoch's governors sign the base block and what follows it; the rest of the header is attested by
+     * the validators that build on it.
      */
-    private RecoveryNotice checkRecovery(EpochTransition step, LedgerConfig config) throws Unconvincing {
+    private RecoveryNotice checkRecovery(EpochTransition step, LedgerConfig config) throws InvalidProofException {
         BlockHeader header = step.last();
         checkBelongs(header, config);
         require(
@@ -279,7 +281,7 @@ public final class LightClient {
                 && statement.timestamp() == header.timestamp()
                 && statement.config().equals(step.next());
         require(
-                same && certificate.isGood(trusted.chainId(), governance, signatures),
+                same && certificate.isValid(trusted.chainId(), governance, signatures),
                 Reason.BAD_CERTIFICATE,
                 "the certificate does not prove a governance recovery with block " + header.height());
         boolean above = config.epoch() != trusted.config().epoch()
@@ -294,18 +296,18 @@ public final class LightClient {
         return RecoveryNotice.of(trusted.chainId(), certificate, governance);
     }
 
-    private static RecoveryCertificate read(EpochTransition step) throws Unconvincing {
+    private static RecoveryCertificate read(EpochTransition step) throws InvalidProofException {
         try {
             return RecoveryCertificate.decode(step.certificate());
         } catch (MalformedException e) {
-            throw new Unconvincing(
+            throw new InvalidProofException(
                     Reason.BAD_CERTIFICATE,
                     "there is no valid recovery certificate for block "
                             + step.last().height());
         }
     }
 
-    private void checkAgainstTrusted(BlockHeader header, Hash hash) throws Unconvincing {
+    private void checkAgainstTrusted(BlockHeader header, Hash hash) throws InvalidProofException {
         boolean same = trusted.block().equals(Hash.ZERO) || trusted.block().equals(hash);
         require(
                 same || header.height() != trusted.height(),
@@ -315,7 +317,7 @@ public final class LightClient {
     }
 
     /** The configuration that follows an attested last block of an epoch. */
-    private LedgerConfig follow(EpochTransition step, LedgerConfig before, long above) throws Unconvincing {
+    private LedgerConfig follow(EpochTransition step, LedgerConfig before, long above) throws InvalidProofException {
         BlockHeader last = step.last();
         LedgerConfig next = step.next();
         require(
@@ -339,7 +341,7 @@ public final class LightClient {
         return next;
     }
 
-    private static Hash checkAncestor(Ancestor ancestor, BlockHeader attested) throws Unconvincing {
+    private static Hash checkAncestor(Ancestor ancestor, BlockHeader attested) throws InvalidProofException {
         Hash hash = HeaderCodec.hash(ancestor.header());
         require(
                 ClaimCheck.isAncestor(hash, ancestor, attested),
@@ -355,19 +357,19 @@ public final class LightClient {
                 .toList();
     }
 
-    static void require(boolean holds, Reason reason, String otherwise) throws Unconvincing {
-        if (!holds) {
-            throw new Unconvincing(reason, otherwise);
+    static void require(boolean condition, Reason reason, String otherwise) throws InvalidProofException {
+        if (!condition) {
+            throw new InvalidProofException(reason, otherwise);
         }
     }
 
-    /** Ends the judging; never leaves this package. */
-    static final class Unconvincing extends Exception {
+    /** Aborts verification; never escapes this package. */
+    static final class InvalidProofException extends Exception {
         private static final long serialVersionUID = 1L;
 
         private final Reason reason;
 
-        Unconvincing(Reason reason, String message) {
+        InvalidProofException(Reason reason, String message) {
             super(message, null, false, false);
             this.reason = reason;
         }

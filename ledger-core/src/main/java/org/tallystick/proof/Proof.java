@@ -10,11 +10,11 @@ import org.tallystick.model.Hash;
 /**
  * A self-contained proof of facts about a ledger. A {@link LightClient} verifies it from a genesis or checkpoint.
  *
- * @param steps from the epoch that is trusted to that of the attested block, at most {@link #MAX_STEPS}
- * @param attested the header that a certificate speaks of
- * @param certificate proof that this very block is final
- * @param ancestor when the claims are about an older block: that block
- * @param claims what is said of the block, at most {@link #MAX_CLAIMS}; none says only that it is final
+ * @param steps the epoch transitions from the trusted epoch to the attested block, at most {@link #MAX_STEPS}
+ * @param attested the certified header
+ * @param certificate the finality certificate of exactly that block
+ * @param ancestor the older block that the claims refer to, if any
+ * @param claims the claims about the block, at most {@link #MAX_CLAIMS}; if empty, only finality is proven
  */
 public record Proof(
         List<EpochTransition> steps,
@@ -22,10 +22,10 @@ public record Proof(
         Bytes certificate,
         Optional<Ancestor> ancestor,
         List<Claim> claims) {
-    /** The most epochs between what is trusted and what is proven. */
+    /** The maximum number of epoch transitions. */
     public static final int MAX_STEPS = 4_096;
 
-    /** The most claims. */
+    /** The maximum number of claims. */
     public static final int MAX_CLAIMS = 1_000;
 
     public Proof {
@@ -60,7 +60,7 @@ public record Proof(
     }
 
     /**
-     * An older block, shown to lie below an attested one.
+     * An ancestor of the attested block, with its Merkle inclusion proof.
      *
      * @param header the older block's
      * @param path RFC 6962 inclusion of its hash in the history root of the attested block, at most

@@ -19,10 +19,10 @@ import org.tallystick.proof.Proof.Ancestor;
 
 /** The canonical encoding of a proof file. */
 final class ProofCodec {
-    /** The most bytes of a file. */
+    /** The maximum file size in bytes. */
     static final int MAX_BYTES = 64 << 20;
 
-    /** The most bytes of a certificate, whatever the engine. */
+    /** The maximum certificate size in bytes, for any engine. */
     static final int MAX_CERTIFICATE = 16 << 20;
 
     private static final Bytes MAGIC = Bytes.utf8("tallystick/proof");
@@ -66,7 +66,7 @@ final class ProofCodec {
         in.version("proof", VERSION);
         return in.part("proof", unused -> {
             Proof proof = read(in);
-            Hash computed = seal(file, in.position());
+            Hash computed = checksum(file, in.position());
             if (!in.hash("checksum").equals(computed)) {
                 throw new MalformedException("its checksum is wrong: the file is damaged or was modified");
             }
@@ -76,10 +76,10 @@ final class ProofCodec {
     }
 
     /**
-     * What a proof says is bound by its hashes and signatures. The checksum does not protect against forgery; it keeps
-     * damage from turning a proof into one of something else that happens to be true, such as the absence of another key.
+     * Computes the checksum. Hashes and signatures protect against forgery; the checksum only keeps corruption from producing a
+     * valid proof of something else, such as the absence of another key.
      */
-    private static Hash seal(Bytes file, int end) {
+    private static Hash checksum(Bytes file, int end) {
         return Sha256.hash(Bytes.copyOf(file.toArray(), 0, end));
     }
 

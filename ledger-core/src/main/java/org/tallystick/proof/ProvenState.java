@@ -25,16 +25,16 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.LedgerException;
 
-/** What a verified proof has of a contract's state. */
+/** A contract state reader backed by the values in a verified proof. */
 record ProvenState(Proof proof, ContractId contract, List<RecordContract> others) implements StateReader {
     @Override
     public Optional<Bytes> get(Bytes key) {
-        return held(contract.name(), key);
+        return provenValue(contract.name(), key);
     }
 
     @Override
     public Optional<AccountRecord> account(AccountId account) {
-        Optional<Bytes> value = held(StateKeys.LEDGER, StateKeys.account(account));
+        Optional<Bytes> value = provenValue(StateKeys.LEDGER, StateKeys.account(account));
         try {
             return value.isEmpty() ? Optional.empty() : Optional.of(AccountCodec.decode(value.get()));
         } catch (MalformedException e) {
@@ -42,7 +42,7 @@ record ProvenState(Proof proof, ContractId contract, List<RecordContract> others
         }
     }
 
-    private Optional<Bytes> held(String space, Bytes key) {
+    private Optional<Bytes> provenValue(String space, Bytes key) {
         for (Claim claim : proof.claims()) {
             if (claim instanceof Claim.Held held
                     && held.space().equals(space)

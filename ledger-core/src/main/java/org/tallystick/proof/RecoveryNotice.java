@@ -12,9 +12,9 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.Validator;
 
 /**
- * A recovery that enough governors of the epoch it ends have signed. That does not show that the ledger went this way: their
- * keys can sign for any block of that epoch, also years after it ended. So nodes and verifiers follow a recovery only when
- * they are given its id.
+ * A recovery signed by a threshold of the governors of the epoch that it ends. This does not prove that it is on the canonical
+ * chain: their keys can sign for any block of that epoch, even years later. Nodes and verifiers therefore follow a recovery
+ * only if given its id.
  *
  * @param id {@link RecoveryStatement#id}
  * @param statement what the governors signed
@@ -28,7 +28,10 @@ public record RecoveryNotice(Hash id, RecoveryStatement statement, List<Governor
         signers = List.copyOf(signers);
     }
 
-    /** The notice of a certificate that was {@linkplain RecoveryCertificate#isGood found good} for these governors. */
+    /**
+     * Creates the notice for a certificate that has been {@linkplain RecoveryCertificate#isValid verified} against these
+     * governors.
+     */
     public static RecoveryNotice of(Hash chainId, RecoveryCertificate certificate, Governance governance) {
         List<Governor> signers = governance.governors().stream()
                 .filter(governor -> certificate.signatures().stream()

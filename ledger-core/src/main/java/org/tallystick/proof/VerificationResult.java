@@ -77,7 +77,7 @@ public sealed interface VerificationResult {
                 calls.add(contract.codec().call(body.call()));
             }
             boolean isStepWithEffect =
-                    !ApprovalsContract.answersOf(body, success).isEmpty();
+                    !ApprovalsContract.resultsOf(body, success).isEmpty();
             for (BatchContract.Part part :
                     isStepWithEffect ? ApprovalsContract.partsOf(body) : BatchContract.partsOf(body)) {
                 if (part.contract().equals(contract.id().name())) {
@@ -99,12 +99,12 @@ public sealed interface VerificationResult {
         }
 
         /**
-         * The answer to a query, worked out from the proven values.
+         * Evaluates a query against the proven state.
          *
-         * @param contract as the ledger has it
-         * @param others the contracts that it asks
-         * @throws ContractRevert when the contract cannot answer it
-         * @throws LedgerException when the proof was made for another query
+         * @param contract the contract, as deployed on the ledger
+         * @param others the other contracts that it queries
+         * @throws ContractRevert if the query reverts
+         * @throws LedgerException if the proof was generated for another query
          */
         public <R> R answer(RecordContract contract, Query<R> query, RecordContract... others) throws ContractRevert {
             return contract.answer(query, new ProvenState(proof, contract.id(), List.of(others)));
@@ -112,10 +112,10 @@ public sealed interface VerificationResult {
     }
 
     /**
-     * The proof is not valid.
+     * The proof is invalid.
      *
-     * @param reason for programs
-     * @param message for people: what is wrong, and where it can be said, what would be right
+     * @param reason the machine-readable reason
+     * @param message a description of the problem, with the remedy if there is one
      */
     record Rejected(Reason reason, String message) implements VerificationResult {
         /** Makes the message one line that is safe to print, as it may repeat parts of the file. */
@@ -126,25 +126,25 @@ public sealed interface VerificationResult {
 
     /** Why a proof is not valid. */
     enum Reason {
-        /** It is not a proof file, or damaged so that it cannot be read. */
+        /** The file is not a proof, or is corrupt. */
         UNREADABLE,
-        /** It is about another ledger. */
+        /** The proof is for another ledger. */
         OTHER_LEDGER,
-        /** It begins at an epoch, or a configuration, other than the one that is trusted. */
+        /** The proof does not start at the trusted epoch or configuration. */
         NOT_FROM_HERE,
         /** An epoch does not follow from the one before. */
         BAD_STEP,
         /** The certificate does not show that the block is final. */
         BAD_CERTIFICATE,
-        /** It leads over a recovery that the client was not told to accept; the message names it, with its id. */
+        /** The proof depends on a recovery that the client has not accepted; the message gives its id. */
         RECOVERY_NOT_ACCEPTED,
-        /** The older block does not lie below the attested one. */
+        /** The older block is not an ancestor of the attested block. */
         BAD_ANCESTOR,
         /** A claim does not hold for the block. */
         BAD_CLAIM,
-        /** It is attested, and contradicts what is trusted: the ledger has forked, or the trusted block is not its own. */
+        /** The attested block conflicts with the trusted one: the chain has forked, or the trusted block is not on it. */
         CONTRADICTION,
-        /** The trusting period of the checkpoint is over, so nothing is proven from it; a recent one is needed. */
+        /** The checkpoint's trusting period has expired; a recent checkpoint is required. */
         EXPIRED,
         /** The attested block is dated too far ahead of the client's clock. Only with a trusting period. */
         FROM_THE_FUTURE

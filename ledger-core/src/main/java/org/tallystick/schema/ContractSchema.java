@@ -11,23 +11,23 @@ import java.util.stream.Stream;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.schema.IndexedField;
 import org.tallystick.internal.schema.SchemaUnion;
-import org.tallystick.internal.schema.Sentences;
+import org.tallystick.internal.schema.LabelRenderer;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Outcome;
 
 /**
- * What can be called, asked and announced in a contract, and what its state holds. It is a value in the ledger's state, so a
- * client can encode calls and read answers without the contract's classes.
+ * A smart contract's interface (ABI) and state layout. It is stored on-chain, so clients can encode calls and decode results
+ * without the contract's classes.
  *
- * @param contract the contract
- * @param version from 1
- * @param calls in the order of their names, as queries, events and reasons are
- * @param queries questions about the state
- * @param events what receipts can have
- * @param reasons why calls and queries revert
- * @param tables in the order of their numbers, from 1
- * @param personal the records that attachments hold, in the order of their names
- * @param labels what people read, by language and path: see {@link org.tallystick.contract.Label}
+ * @param contract the contract id
+ * @param version the version, from 1
+ * @param calls the calls, sorted by name, as are queries, events and reasons
+ * @param queries the read-only queries
+ * @param events the events that receipts can contain
+ * @param reasons the revert reasons
+ * @param tables the state tables, in order of their numbers, from 1
+ * @param personal the records stored in attachments, sorted by name
+ * @param labels display texts by language and path; see {@link org.tallystick.contract.Label}
  */
 public record ContractSchema(
         ContractId contract,
@@ -39,7 +39,7 @@ public record ContractSchema(
         List<Table> tables,
         List<PersonalRecord> personal,
         SortedMap<String, SortedMap<String, String>> labels) {
-    /** A call or query, and the type of its answer. */
+    /** A call or query and its result type. */
     public record Operation(RecordType type, FieldType answer) {}
 
     /**
@@ -49,7 +49,7 @@ public record ContractSchema(
      * @param key the type of the keys
      * @param value the type of the values
      * @param listed whether the state has an index of the keys
-     * @param indexes further orders of a listed table, at most 8: each has the paths of its fields, such as
+     * @param indexes secondary indexes of a listed table, at most 8: each has the paths of its fields, such as
      *     {@code value.author}
      */
     public record Table(String name, FieldType key, FieldType value, boolean listed, List<List<String>> indexes) {
@@ -99,7 +99,7 @@ public record ContractSchema(
             }
         }
 
-        /** The same table with one more index. */
+        /** Returns a copy with an additional index. */
         public Table withIndex(List<String> fields) {
             return new Table(
                     name,
@@ -150,18 +150,18 @@ public record ContractSchema(
         labels = new TreeMap<>(labels);
     }
 
-    /** The same without labels: what the encoding of calls, state and events follows from. */
+    /** Returns a copy without labels, which is all that determines the encoding of calls, state and events. */
     public ContractSchema withoutLabels() {
         return new ContractSchema(
                 contract, version, calls, queries, events, reasons, tables, personal, new TreeMap<>());
     }
 
     /**
-     * The same with all that earlier versions had and this one has dropped. As a name never changes its meaning, the
-     * result reads everything that any of them wrote. Where they differ, it has the labels of the latest.
+     * Returns a copy that includes the definitions dropped since earlier versions. Names never change meaning, so the result
+     * decodes data written by any of them. The latest labels take precedence.
      *
-     * @param earlier schemas of the same contract that were in force before this one, oldest first
-     * @throws IllegalArgumentException when the result would be too large; never for the versions of a ledger
+     * @param earlier the contract's previously active schemas, oldest first
+     * @throws IllegalArgumentException if the result is too large, which cannot happen for versions from a ledger
      */
     public ContractSchema withHistory(List<ContractSchema> earlier) {
         return earlier.isEmpty() ? this : SchemaUnion.of(earlier, this);
@@ -175,7 +175,7 @@ public record ContractSchema(
                 .findFirst();
     }
 
-    /** The schema as JSON, always in the same way; {@code ledger-core/docs/reference/formats.md} has the layout. */
+    /** Returns the canonical JSON, as specified in {@code ledger-core/docs/reference/formats.md}. */
     public String toJson() {
         return SchemaJson.print(this);
     }
@@ -186,10 +186,10 @@ public record ContractSchema(
     }
 
     /**
-     * The same for a text from a stranger. Types use one another, so a short text can stand for a large schema.
+     * Parses untrusted JSON with metering. Types reference each other, so a short text can expand to a large schema.
      *
-     * @param work is told of further parts before they are made, and may throw to end the reading. A part is a record, a type, a
-     *     value of an enum or 64 characters of a unit, each time that it is used
+     * @param work receives the number of parts about to be created, and may throw to abort. A part is each use of a record, a
+     *     type, an enum value, or 64 characters of a unit
      */
     public static ContractSchema parse(String json, IntConsumer work) throws MalformedException {
         return SchemaJson.parse(json, work);
@@ -204,16 +204,16 @@ public record ContractSchema(
         return Optional.ofNullable(labels.get(language)).map(texts -> texts.get(path));
     }
 
-    /** What people read for the reason with which this contract reverted a call. */
+    /** Returns the display text of this contract's revert reason. */
     public String describe(Outcome.Reverted reverted, String language) throws MalformedException {
         return describe(new SchemaDecoder(this).reason(reverted), language);
     }
 
     /**
-     * The label of a record with its values in place of their names in braces; without a label its name and values. The
-     * result is one line that is safe to print, with texts as {@link RecordValue#show} gives them, and numbers in their units.
+     * Formats a record by filling in its label's placeholders, or as its name and values if it has no label. The result is a
+     * single line that is safe to print, with texts as in {@link RecordValue#show} and numbers in their units.
      */
     public String describe(RecordValue value, String language) {
-        return new Sentences(this, language).of(value);
+        return new LabelRenderer(this, language).of(value);
     }
 }

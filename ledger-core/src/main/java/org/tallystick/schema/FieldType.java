@@ -15,19 +15,19 @@ public sealed interface FieldType
                 FieldType.Choice,
                 FieldType.Variant,
                 RecordType {
-    /** The most bytes in a text or data, and the most items in a list, where no less is stated. */
+    /** The upper limit on the bytes in a text or data value, and on the items in a list. */
     int MAX_LENGTH = 65_535;
 
-    /** The most bytes that an encoded value takes; 2⁴⁰ for more than that. */
+    /** Returns the maximum encoded size in bytes, capped at 2⁴⁰. */
     long maxSize();
 
     /** Types that need no further settings. */
     enum Basic implements FieldType {
-        /** No value: the result of a call that answers nothing. */
+        /** No value: the result type of a void call. */
         NOTHING(0),
-        /** A whole number of 64 bits. */
+        /** A 64-bit integer. */
         LONG(8),
-        /** A whole number of 32 bits. */
+        /** A 32-bit integer. */
         INT(4),
         /** True or false. */
         BOOLEAN(1),
@@ -79,7 +79,7 @@ public sealed interface FieldType
 
         @Override
         public long maxSize() {
-            return maxBytes + 1L; // a zero byte ends it
+            return maxBytes + 1L; // zero terminator
         }
     }
 
@@ -92,7 +92,7 @@ public sealed interface FieldType
 
         @Override
         public long maxSize() {
-            return maxBytes + 2L; // the length comes first
+            return maxBytes + 2L; // length prefix
         }
     }
 
@@ -105,7 +105,7 @@ public sealed interface FieldType
 
         @Override
         public long maxSize() {
-            return of.maxSize() + 1; // a flag comes first
+            return of.maxSize() + 1; // presence flag
         }
     }
 
@@ -114,14 +114,14 @@ public sealed interface FieldType
         /** Checks the bounds. */
         public Sequence {
             requireLength(maxItems);
-            if (of.maxSize() == 0) { // a few bytes would make any number of them
+            if (of.maxSize() == 0) { // a few bytes could otherwise decode to any number of items
                 throw new IllegalArgumentException("the items of a list have at least one field");
             }
         }
 
         @Override
         public long maxSize() {
-            return Math.min(RecordType.SIZE_CEILING, 2 + maxItems * of.maxSize()); // the length comes first
+            return Math.min(RecordType.SIZE_CEILING, 2 + maxItems * of.maxSize()); // length prefix
         }
     }
 

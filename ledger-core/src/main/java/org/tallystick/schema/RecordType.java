@@ -14,13 +14,13 @@ import java.util.regex.Pattern;
  * @param fields at most {@link #MAX_FIELDS}
  */
 public record RecordType(String name, List<Field> fields) implements FieldType {
-    /** Where {@link #maxSize()} stops counting, so that nested lists cannot overflow it. */
+    /** The cap on {@link #maxSize()}, which prevents overflow with nested lists. */
     static final long SIZE_CEILING = 1L << 40;
 
-    /** The most fields of a record. */
+    /** The maximum number of fields in a record. */
     public static final int MAX_FIELDS = 64;
 
-    /** The most characters in a name. */
+    /** The maximum name length in characters. */
     public static final int MAX_NAME = 64;
 
     private static final Pattern FIELD_NAME = Pattern.compile("[a-z][A-Za-z0-9]{0,63}");
@@ -31,7 +31,7 @@ public record RecordType(String name, List<Field> fields) implements FieldType {
      *
      * @param name of ASCII letters and digits, a lower-case letter first
      * @param type the type
-     * @param published whether people are told that what they write here is public for good
+     * @param published whether users are warned that their input is permanently public
      * @param unit of a number, such as {@code km}, or empty
      */
     public record Field(String name, FieldType type, boolean published, Optional<String> unit) {

@@ -33,9 +33,9 @@ public record RecordValue(RecordType type, List<Object> values) {
     }
 
     /**
-     * Any value of a record as one line for people. A text of more than a plain word is {@linkplain SafeText#quote quoted},
-     * so that it can pass neither for further fields nor for the sentence around it. An {@code Optional} shows as its
-     * value, or as {@code (none)}. The greatest {@code long} or {@code Amount} shows as {@code no limit}.
+     * Formats a field value as one human-readable line. Text other than a plain word is {@linkplain SafeText#quote quoted}, so
+     * that it cannot imitate other fields or the surrounding sentence. An {@code Optional} appears as its value or
+     * {@code (none)}, and the maximum {@code long} or {@code Amount} as {@code no limit}.
      */
     public static String show(Object value) {
         return show(value, "en");

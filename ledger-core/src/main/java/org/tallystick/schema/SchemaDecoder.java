@@ -15,12 +15,12 @@ import org.tallystick.model.Outcome;
 import org.tallystick.schema.ContractSchema.Operation;
 import org.tallystick.schema.ContractSchema.Table;
 
-/** Reads what a contract was sent and has written, with nothing but its schema. Safe for use by several threads. */
+/** Decodes a contract's calls, results, events and state using only its schema. Thread-safe. */
 public final class SchemaDecoder {
     private final ContractSchema schema;
     private final Map<String, ValueCodec<?>> codecs = new ConcurrentHashMap<>();
 
-    /** Keep the decoder: it makes each codec once, when it is first needed. */
+    /** Creates a decoder. Reuse it, because it builds and caches codecs lazily. */
     public SchemaDecoder(ContractSchema schema) {
         this.schema = schema;
     }
@@ -31,7 +31,7 @@ public final class SchemaDecoder {
     }
 
     /**
-     * The bytes of a call or query of this schema.
+     * Encodes a call or query of this schema.
      *
      * @throws IllegalArgumentException when a value does not fit its field
      */
@@ -49,14 +49,14 @@ public final class SchemaDecoder {
      */
     public record Entry(Table table, Object key, Optional<Object> value) {}
 
-    /** The call of a transaction. */
+    /** Decodes a transaction's call. */
     public RecordValue call(Bytes call) throws MalformedException {
         FieldType calls = new FieldType.Variant(
                 schema.calls().stream().map(Operation::type).toList());
         return (RecordValue) decode(calls, "call", call);
     }
 
-    /** What a call or query answered. */
+    /** Decodes the result of a call or query. */
     public Object answer(RecordValue call, Bytes answer) throws MalformedException {
         for (Operation operation : Stream.concat(schema.calls().stream(), schema.queries().stream())
                 .toList()) {
@@ -68,17 +68,17 @@ public final class SchemaDecoder {
                 "contract " + schema.contract() + " has no call " + call.type().name());
     }
 
-    /** An event of the contract. */
+    /** Decodes an event of the contract. */
     public RecordValue event(ContractEvent event) throws MalformedException {
         return (RecordValue) decode(find(schema.events(), event.name()), event.name(), event.data());
     }
 
-    /** The reason with which the contract reverted. */
+    /** Decodes a revert reason. */
     public RecordValue reason(Outcome.Reverted reverted) throws MalformedException {
         return (RecordValue) decode(find(schema.reasons(), reverted.code()), reverted.code(), reverted.values());
     }
 
-    /** A key of the contract's state with its value; empty for the library's own, such as an index. */
+    /** Decodes a state entry. Returns empty for internal keys, such as index entries. */
     public Optional<Entry> entry(Bytes key, Optional<Bytes> value) throws MalformedException {
         int number = key.size() == 0 ? 0 : key.get(0) & 0xFF;
         if (number == 0 || number > schema.tables().size()) {

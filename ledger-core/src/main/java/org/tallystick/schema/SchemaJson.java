@@ -20,13 +20,13 @@ import org.tallystick.schema.ContractSchema.Operation;
 import org.tallystick.schema.ContractSchema.PersonalRecord;
 import org.tallystick.schema.ContractSchema.Table;
 
-/** The JSON form of a schema. Records and enums stand once, by name, under {@code types}. */
+/** The JSON format of a schema. Records and enums are defined once, by name, under {@code types}. */
 final class SchemaJson {
     private static final int MAX_ITEMS = 10_000;
     private static final int MAX_DEPTH = 16;
 
     /** A unit has no bound of its own, so this many of its characters are reported as one part. */
-    private static final int UNIT_CHARACTERS_A_PART = 64;
+    private static final int UNIT_CHARACTERS_PER_PART = 64;
 
     private final SortedMap<String, Object> types = new TreeMap<>();
 
@@ -122,7 +122,7 @@ final class SchemaJson {
             labels.put(language.getKey(), texts);
         }
         ContractSchema schema = member(all, "contract")
-                .make(() -> new ContractSchema(
+                .create(() -> new ContractSchema(
                         new ContractId(member(all, "contract").text()),
                         member(all, "version").natural(),
                         reader.operations(member(all, "calls")),
@@ -174,7 +174,7 @@ final class SchemaJson {
                         member(members, "name").text(),
                         type(member(members, "key"), 0),
                         type(member(members, "value"), 0),
-                        member(members, "listed").truth(),
+                        member(members, "listed").booleanValue(),
                         members.containsKey("indexes") ? indexes(members.get("indexes")) : List.of()));
             }
             return tables;
@@ -227,7 +227,7 @@ final class SchemaJson {
                 Optional<String> unit = members.containsKey("unit")
                         ? Optional.of(members.get("unit").text())
                         : Optional.empty();
-                unit.ifPresent(text -> work.accept(text.length() / UNIT_CHARACTERS_A_PART));
+                unit.ifPresent(text -> work.accept(text.length() / UNIT_CHARACTERS_PER_PART));
                 fields.add(new RecordType.Field(
                         member(members, "name").text(), type(item, depth + 1), members.containsKey("published"), unit));
             }
@@ -254,7 +254,7 @@ final class SchemaJson {
         /** A basic type, or a record or enum of the schema. An enum is a list of texts, a record one of objects. */
         private FieldType named(JsonNode name, int depth) throws MalformedException {
             if (!types.containsKey(name.text())) {
-                return name.make(() -> FieldType.Basic.valueOf(name.text().toUpperCase(Locale.ROOT)));
+                return name.create(() -> FieldType.Basic.valueOf(name.text().toUpperCase(Locale.ROOT)));
             }
             List<JsonNode> items = types.get(name.text()).list(MAX_ITEMS);
             if (items.isEmpty() || items.get(0).value() instanceof Map) {

@@ -21,10 +21,10 @@ import org.tallystick.model.TransactionSignature;
 
 /** The JSON form of values as a {@link RecordValue} holds them; {@code ledger-core/docs/start/http.md} specifies it. */
 public final class ValueJson {
-    /** The member that names the record where several are possible. */
+    /** The type discriminator of a variant. */
     public static final String TYPE = "_type";
 
-    /** May be given for the greatest {@code long} or {@code Amount}, which stands for no limit. Never written. */
+    /** An input alias for the maximum {@code long} or {@code Amount}, which means no limit. Never written. */
     public static final String UNLIMITED = "unlimited";
 
     /** The first time that is written as a date; earlier ones are written as milliseconds. */
@@ -64,7 +64,7 @@ public final class ValueJson {
         return scalar(value);
     }
 
-    /** The same for a value without parts. */
+    /** Converts a scalar to its JSON representation. */
     public static Object scalar(Object value) {
         if (value instanceof Instant time) {
             return time.isBefore(MIN_DATE) || time.isAfter(MAX_DATE)
@@ -81,9 +81,9 @@ public final class ValueJson {
     }
 
     /**
-     * Reads a value without parts from its text.
+     * Parses a scalar.
      *
-     * @throws IllegalArgumentException when it is none of this type
+     * @throws IllegalArgumentException if the text is not a value of this type
      */
     public static Object parse(FieldType type, String text) {
         if (!(type instanceof FieldType.Basic basic)) {
@@ -106,11 +106,11 @@ public final class ValueJson {
                 case BOOLEAN, NOTHING -> parseBoolean(text);
             };
         } catch (NumberFormatException | DateTimeException e) {
-            throw new IllegalArgumentException("expected " + wanted(basic), e);
+            throw new IllegalArgumentException("expected " + expectedFormat(basic), e);
         }
     }
 
-    private static String wanted(FieldType.Basic type) {
+    private static String expectedFormat(FieldType.Basic type) {
         return switch (type) {
             case INSTANT -> "a time such as 2026-01-31T09:00:00Z";
             case DATE -> "a date such as 2026-01-31";

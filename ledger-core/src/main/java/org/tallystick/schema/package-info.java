@@ -1,2 +1,2 @@
-/** What a contract's records look like, and their canonical encoding; independent of the Java classes that declare them. */
+/** Contract schemas and the canonical encoding of their records, independent of the declaring Java classes. */
 package org.tallystick.schema;

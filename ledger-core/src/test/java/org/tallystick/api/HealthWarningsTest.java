@@ -26,9 +26,9 @@ class HealthWarningsTest {
     void theDescriptionHasEachWarningWithItsRemedy() {
         assertThat(running().describe()).isEqualTo("Calls become final.");
         assertThat(running(OFFLINE, DAMAGE).describe())
-                .isEqualTo("Calls become final. Validators are offline: delft, gouda."
-                        + " Start or reconnect them; the health of one that runs says what it needs."
-                        + " The store has 3 damaged records. Check the disk, and repair the store.");
+                .isEqualTo("Calls become final. Validators are offline: delft, gouda. Start or reconnect them; if one"
+ + " is running, check its health status. The store has 3 corrupt records. Check the disk, and"
+ + " repair the store.");
     }
 
     @Test

@@ -100,7 +100,7 @@ class ContractCodecTest {
                 .withMessage("String needs a limit: make it a record with a field that has @MaxBytes(…)");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new Forgotten().codec())
-                .withMessage("Forget has no rule in the contract's constructor");
+                .withMessage("Forget has no handler in the contract's constructor");
     }
 
     enum Size {

@@ -51,7 +51,7 @@ class NativeSignerTest {
     }
 
     @Test
-    void signsForSeveralThreadsAtOnce() {
+    void isThreadSafe() {
         assumeTrue(NATIVE_IS_BUILT);
         Signer signer = SignatureProvider.AUTO.signer(key);
         List<byte[]> messages = IntStream.range(0, 500).mapToObj(i -> bytes(80)).toList();
@@ -84,7 +84,7 @@ class NativeSignerTest {
     void aProviderThatSignsForAnotherKeyIsNotUsed() {
         assertThatThrownBy(() -> NativeSigner.of(key, provider(OfAnotherKey.class)))
                 .isInstanceOf(LedgerException.class)
-                .hasMessageContaining("makes wrong signatures");
+                .hasMessageContaining("produces incorrect signatures");
     }
 
     @Test

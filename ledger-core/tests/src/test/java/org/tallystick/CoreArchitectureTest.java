@@ -119,7 +119,7 @@ class CoreArchitectureTest extends ArchitectureContract {
                         + " package"));
     }
 
-    /** The check of contract code does not see these, since they are not on the ledger. Clocks and chance are banned anyway. */
+    /** The check of contract code does not see these, since they are not on the ledger. Clocks and randomness are banned anyway. */
     @Test
     void builtInContractsUseNothingThatDiffersBetweenNodes() {
         String unordered = "java\\.util\\.((Identity|Weak)?Hash(Map|Set)\\.<init>|(Set|Map)\\.(of|copyOf)"

@@ -23,34 +23,34 @@ import java.util.stream.Stream;
 import org.tallystick.model.NodeId;
 
 /**
- * The addresses at which a ledger looks for peers: those given, all that a given name has, and a bounded number learned from peers. I/O
- * thread only, except for {@link #attempts}.
+ * A ledger's peer addresses: configured ones, those that configured names resolve to, and a bounded number discovered from
+ * peers. I/O thread only, except for {@link #attempts}.
  *
- * <p>Nodes share the room for learned addresses, since one node can answer at any number of them.
+ * <p>The capacity for discovered addresses is shared fairly among nodes, since one node can listen on any number of them.
  */
 final class AddressBook {
     private static final int MAX_ATTEMPTS = 32;
 
-    /** A validator with no more addresses than this keeps them all, also while they fail. */
-    private static final int MAX_KEPT_OF_A_VALIDATOR = 4;
+    /** A validator with at most this many addresses retains them all, even while they fail. */
+    private static final int MAX_RETAINED_PER_VALIDATOR = 4;
 
     private final int maxLearned;
     private final Predicate<NodeId> essential;
-    private final Consumer<Entry> onForgotten;
+    private final Consumer<Entry> onRemoved;
     private final Map<InetSocketAddress, Entry> entries = new ConcurrentHashMap<>();
 
-    AddressBook(int maxLearned, Predicate<NodeId> essential, Consumer<Entry> onForgotten) {
+    AddressBook(int maxLearned, Predicate<NodeId> essential, Consumer<Entry> onRemoved) {
         this.essential = essential;
-        this.onForgotten = onForgotten;
+        this.onRemoved = onRemoved;
         this.maxLearned = maxLearned;
     }
 
-    void addGiven(String host, int port) {
+    void addConfigured(String host, int port) {
         Entry entry = entries.computeIfAbsent(address(host, port), Entry::new);
         entry.source = entry;
     }
 
-    /** A name has these addresses now, which count as given. Those that it had before count as learned. */
+    /** Records a name's current addresses as configured. Its previous addresses count as discovered. */
     List<Entry> addResolved(Entry name, List<InetAddress> addresses) {
         all().stream().filter(entry -> entry.source == name && entry != name).forEach(entry -> entry.source = null);
         List<Entry> found = new ArrayList<>();
@@ -60,24 +60,24 @@ final class AddressBook {
             entry.source = entry.source == null ? name : entry.source;
             found.add(entry);
         }
-        makeRoomFor(0, Optional.empty());
+        evictFor(0, Optional.empty());
         return found;
     }
 
-    /** The result of the last attempt at each given address. For any thread. */
+    /** The result of the last attempt at each configured address. Thread-safe. */
     List<String> attempts() {
         return all().stream()
-                .filter(entry -> entry.isGiven() && !entry.outcome.isEmpty())
+                .filter(entry -> entry.isConfigured() && !entry.outcome.isEmpty())
                 .map(entry -> entry + ": " + entry.outcome)
                 .sorted()
                 .limit(MAX_ATTEMPTS)
                 .toList();
     }
 
-    /** The hosts at which this node was told to look. */
-    Stream<InetAddress> givenHosts() {
+    /** The configured hosts. */
+    Stream<InetAddress> configuredHosts() {
         return all().stream()
-                .filter(entry -> entry.isGiven() && !entry.address.isUnresolved())
+                .filter(entry -> entry.isConfigured() && !entry.address.isUnresolved())
                 .map(entry -> entry.address.getAddress());
     }
 
@@ -86,47 +86,47 @@ final class AddressBook {
         return entries.get(address);
     }
 
-    /** The entry of an address that a peer has named, new or old; null when there is no room for another of that peer. */
-    Entry learn(String host, int port, NodeId namedBy) {
+    /** Returns or creates the entry for an address that a peer advertised; null if that peer's share is full. */
+    Entry learn(String host, int port, NodeId advertisedBy) {
         InetSocketAddress address = address(host, port);
-        if (!entries.containsKey(address) && makeRoomFor(1, Optional.of(namedBy))) {
-            entries.computeIfAbsent(address, Entry::new).namedBy = namedBy;
+        if (!entries.containsKey(address) && evictFor(1, Optional.of(advertisedBy))) {
+            entries.computeIfAbsent(address, Entry::new).advertisedBy = advertisedBy;
         }
         return entries.get(address);
     }
 
-    void forget(Entry entry) {
+    void remove(Entry entry) {
         entries.remove(entry.address);
-        onForgotten.accept(entry);
+        onRemoved.accept(entry);
     }
 
-    /** All of them, as they come and go. */
+    /** A live view of all entries. */
     Collection<Entry> all() {
         return entries.values();
     }
 
     /**
-     * Whether a number of addresses can be added. Failing ones make way, and those of nodes that have more than the payer. The node with
-     * the most loses first, and first what was never reached.
+     * Tries to free capacity for more addresses by evicting failing ones, and those of nodes that have more than the owner. The
+     * largest owner loses first, starting with addresses that were never reached.
      */
-    private boolean makeRoomFor(int more, Optional<NodeId> payer) {
-        List<Entry> learned = all().stream().filter(entry -> !entry.isGiven()).toList();
+    private boolean evictFor(int more, Optional<NodeId> owner) {
+        List<Entry> learned = all().stream().filter(entry -> !entry.isConfigured()).toList();
         int excess = learned.size() + more - maxLearned;
         if (excess <= 0) {
             return true;
         }
-        Map<Optional<NodeId>, Long> held = learned.stream().collect(groupingBy(Entry::payer, counting()));
-        long heldByPayer = payer.isPresent() ? held.getOrDefault(payer, 0L) : Long.MAX_VALUE;
+        Map<Optional<NodeId>, Long> held = learned.stream().collect(groupingBy(Entry::owner, counting()));
+        long heldByPayer = owner.isPresent() ? held.getOrDefault(owner, 0L) : Long.MAX_VALUE;
         Set<NodeId> kept = validatorsWithFewOf(learned);
         List<Entry> yielding = learned.stream()
                 .filter(entry -> !kept.contains(entry.node))
-                .filter(entry -> entry.failures > 0 || held.get(entry.payer()) > heldByPayer)
-                .sorted(Comparator.comparing((Entry entry) -> -held.get(entry.payer()))
+                .filter(entry -> entry.failures > 0 || held.get(entry.owner()) > heldByPayer)
+                .sorted(Comparator.comparing((Entry entry) -> -held.get(entry.owner()))
                         .thenComparing(entry -> entry.reached)
                         .thenComparing(entry -> -entry.failures))
                 .limit(excess)
                 .toList();
-        yielding.forEach(this::forget);
+        yielding.forEach(this::remove);
         return yielding.size() == excess;
     }
 
@@ -135,14 +135,13 @@ final class AddressBook {
                 .filter(entry -> entry.node != null)
                 .collect(groupingBy(entry -> entry.node, counting()));
         Set<NodeId> nodes = new HashSet<>(counts.keySet());
-        nodes.removeIf(node -> counts.get(node) > MAX_KEPT_OF_A_VALIDATOR || !essential.test(node));
+        nodes.removeIf(node -> counts.get(node) > MAX_RETAINED_PER_VALIDATOR || !essential.test(node));
         return nodes;
     }
 
     /**
-     * Whether an address that a peer names may be dialled: an IP address in text, so that no peer makes this node look
-     * up names, which is no multicast or wildcard address, and a loopback or link-local one only from a peer that is
-     * itself there.
+     * Whether an advertised address may be dialled. It must be an IP literal, so that peers cannot trigger DNS lookups, and
+     * neither multicast nor wildcard. Loopback and link-local addresses are accepted only from a peer in that scope.
      */
     static boolean acceptable(String host, int port, InetAddress from) {
         InetAddress address = dialable(host, port) ? literal(host) : null;
@@ -151,7 +150,7 @@ final class AddressBook {
                 && (!address.isLinkLocalAddress() || from.isLinkLocalAddress());
     }
 
-    /** Whether it is an IP address in text, and one at which a single machine can be. */
+    /** Whether it is a unicast IP literal. */
     static boolean dialable(String host, int port) {
         InetAddress address = literal(host);
         return port >= 1
@@ -166,42 +165,42 @@ final class AddressBook {
             return null;
         }
         try {
-            return InetAddress.getByName(host); // nothing is looked up
+            return InetAddress.getByName(host); // no DNS lookup
         } catch (UnknownHostException e) {
             return null;
         }
     }
 
-    /** Unresolved unless the host is an IP address in text. */
+    /** Unresolved unless the host is an IP literal. */
     static InetSocketAddress address(String host, int port) {
         InetAddress literal = literal(host);
         return literal == null ? InetSocketAddress.createUnresolved(host, port) : new InetSocketAddress(literal, port);
     }
 
-    /** One address, or a name with a port, and what is known of it for now: each conclusion is tried again. */
+    /** An address, or a name with a port, and its dialling state. All of that state is eventually re-checked. */
     static final class Entry {
         /** Unresolved if it is a name, which only leads to other entries. */
         final InetSocketAddress address;
-        /** The given entry through which it is here, which may be itself; null for a learned one. */
+        /** The configured entry from which it derives, possibly itself; null for a discovered one. */
         volatile Entry source;
-        /** The result of the last attempt, for people; empty for a name that has addresses. */
+        /** The human-readable result of the last attempt; empty for a name that has addresses. */
         volatile String outcome = "no answer yet";
         /** The peer from which it was learned, or null. */
-        NodeId namedBy;
-        /** The node that answered there last, or null. */
+        NodeId advertisedBy;
+        /** The node that last responded there, or null. */
         NodeId node;
-        /** Until when that is believed although the node is connected in another way. */
-        long believedUntil;
-        /** Some node has answered there once. */
+        /** Until when that mapping is trusted, although the node is connected by another route. */
+        long trustedUntil;
+        /** Whether any node has ever responded there. */
         boolean reached;
         /** The node that last claimed to listen there, or null. */
         NodeId claimant;
-        /** A node that the ledger cannot do without was there, or said so. */
+        /** Whether an essential node was reached there, or claimed the address. */
         boolean needed;
         /** Failures in a row. */
         int failures;
-        /** Channels that have ended soon, in a row on one link. */
-        int refusals;
+        /** Consecutive short-lived channels on one link. */
+        int rejections;
         /** The addresses that a name had last. */
         List<InetAddress> resolved = List.of();
         /** The next offer of a channel, or null. */
@@ -211,13 +210,13 @@ final class AddressBook {
             this.address = address;
         }
 
-        boolean isGiven() {
+        boolean isConfigured() {
             return source != null;
         }
 
-        /** The node in whose share it counts: the one that is there, or else the one that named it. */
-        Optional<NodeId> payer() {
-            return Optional.ofNullable(node != null ? node : namedBy);
+        /** The node whose quota it counts against: the one that listens there, or else the one that advertised it. */
+        Optional<NodeId> owner() {
+            return Optional.ofNullable(node != null ? node : advertisedBy);
         }
 
         void cancelRetry() {

@@ -4,12 +4,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * A sum of bytes that the ledgers of a port share. A single share may hold all of it. Among several, none holds more than is
- * still free, so that shares which take all they can leave as much as each of them has. For any thread; threads
- * that take at the same moment may together exceed the allowance by what they take.
+ * A memory budget shared fairly by the ledgers of a port. A single share may use all of it. With several, none may hold more
+ * than remains free, so greedy shares leave as much as each of them has. Thread-safe; concurrent acquisitions may together
+ * exceed the allowance by their own size.
  */
 final class ByteBudget {
-    /** What a closed share holds: so far below zero that no late call brings it near. */
+    /** Marks a closed share: so far below zero that late calls cannot bring it near. */
     private static final long CLOSED = Long.MIN_VALUE / 2;
 
     private final long limit;
@@ -20,7 +20,7 @@ final class ByteBudget {
         this.limit = limit;
     }
 
-    /** A new share, which its holder closes. */
+    /** Creates a share, which its owner must close. */
     Share share() {
         shares.incrementAndGet();
         return new Share();
@@ -30,53 +30,53 @@ final class ByteBudget {
         return held > CLOSED / 2;
     }
 
-    /** The bytes of one holder. */
+    /** One owner's part of the budget. */
     final class Share {
         private final AtomicLong held = new AtomicLong();
 
         private Share() {}
 
-        /** The most bytes that it may hold now. */
+        /** The maximum number of bytes that it may hold now. */
         long allowance() {
             return shares.get() > 1 ? limit - used.get() : limit;
         }
 
-        /** Takes a number of bytes if the allowance has room; returns whether it did. */
-        boolean tryTake(long bytes) {
-            return hasRoom(bytes) && add(bytes);
+        /** Acquires bytes if they fit the allowance; returns whether it did. */
+        boolean tryAcquire(long bytes) {
+            return hasCapacity(bytes) && add(bytes);
         }
 
-        /** The same for what matters less. */
-        boolean tryTakeLeavingReserve(long bytes) {
-            return hasRoomLeavingReserve(bytes) && add(bytes);
+        /** Acquires bytes for low-priority data, leaving the reserve. */
+        boolean tryAcquireLeavingReserve(long bytes) {
+            return hasCapacityLeavingReserve(bytes) && add(bytes);
         }
 
-        /** The same, leaving only half of the reserve. */
-        boolean tryTakeLeavingHalfReserve(long bytes) {
-            return hasRoomLeaving(8, bytes) && add(bytes);
+        /** Acquires bytes, leaving half of the reserve. */
+        boolean tryAcquireLeavingHalfReserve(long bytes) {
+            return hasCapacityLeaving(8, bytes) && add(bytes);
         }
 
-        /** Whether a number of bytes could be taken now. */
-        boolean hasRoom(long bytes) {
+        /** Whether a number of bytes could be acquired now. */
+        boolean hasCapacity(long bytes) {
             return held.get() + bytes <= allowance();
         }
 
-        /** The same without the last quarter of the allowance, and of the whole budget. */
-        boolean hasRoomLeavingReserve(long bytes) {
-            return hasRoomLeaving(4, bytes);
+        /** Whether the bytes fit without the last quarter of the allowance, and of the entire budget. */
+        boolean hasCapacityLeavingReserve(long bytes) {
+            return hasCapacityLeaving(4, bytes);
         }
 
-        private boolean hasRoomLeaving(int parts, long bytes) {
+        private boolean hasCapacityLeaving(int parts, long bytes) {
             long allowance = allowance();
             return held.get() + bytes <= allowance - allowance / parts && used.get() + bytes <= limit - limit / parts;
         }
 
-        /** Takes a number of bytes regardless of the allowance, for data that has arrived. */
-        void force(long bytes) {
+        /** Acquires bytes regardless of the allowance, for data that has already arrived. */
+        void forceAcquire(long bytes) {
             add(bytes);
         }
 
-        void giveBack(long bytes) {
+        void release(long bytes) {
             add(-bytes);
         }
 
@@ -88,7 +88,7 @@ final class ByteBudget {
             return open;
         }
 
-        /** Gives everything back and takes nothing more. Idempotent. */
+        /** Releases all bytes and rejects further acquisitions. Idempotent. */
         void close() {
             long last = held.getAndSet(CLOSED);
             if (isOpen(last)) {

@@ -14,18 +14,18 @@ import org.tallystick.model.PublicKey;
 import org.tallystick.p2p.wire.Wire;
 
 /**
- * Opens channels: one side offers, the other accepts, the first confirms.
+ * The three-way channel handshake: offer, accept, confirm.
  *
- * <p>An offer gets no answer until its sender has proven a key that the ledger admits. So a stranger sees the same whether
- * the ledger is here or not. The offer stands meanwhile, and is looked at again when its ledger comes or in the next round of
- * the link, so that a ledger is found without being asked for again and again.
+ * <p>An offer gets no response until its sender has proven a key that the ledger admits, so an unknown peer cannot tell whether
+ * the ledger is hosted here. The offer stays pending, and is re-evaluated when its ledger opens or in the link's next round,
+ * which avoids polling.
  *
- * <p>An offer shows its ledger to a receiver that knows the chain id. So a closed ledger offers only on a link whose other side has
- * proven a key that it admits. Until then it introduces its node key, which names no ledger; the ledgers on the other side that admit
- * this key make the offers. I/O thread only.
+ * <p>An offer reveals its ledger to a receiver that knows the chain id. A closed ledger therefore sends offers only to a peer
+ * that has proven an admitted key. Until then it introduces its node key, which identifies no ledger, and the peer's ledgers
+ * that admit this key send the offers. I/O thread only.
  */
 final class ChannelHandshake {
-    private static final String FALSE_PROOF = "a false proof of a node key";
+    private static final String INVALID_PROOF = "invalid node key proof";
 
     private final IoThread io;
     private final PublicKey self;
@@ -34,7 +34,7 @@ final class ChannelHandshake {
     private final SignatureVerifier verifier = new Ed25519Verifier();
     private Wire.Address listenAddress = Wire.Address.getDefaultInstance();
 
-    /** {@code ledgers} has those of the port, by their tags. */
+    /** {@code ledgers} maps tags to the port's ledgers. */
     ChannelHandshake(IoThread io, PublicKey self, Map<Hash, LedgerPeers> ledgers, RecentRejections rejections) {
         this.io = io;
         this.self = self;
@@ -43,7 +43,7 @@ final class ChannelHandshake {
     }
 
     /** Sets the address at which peers dial this port; without a host, the one that they see. */
-    void canBeDialledAt(String host, int port) {
+    void setAdvertisedAddress(String host, int port) {
         listenAddress = Wire.Address.newBuilder().setHost(host).setPort(port).build();
     }
 
@@ -51,8 +51,8 @@ final class ChannelHandshake {
         return listenAddress;
     }
 
-    /** Asks for a channel for a ledger that has none on the link. */
-    void approach(PeerLink link, LedgerPeers ledger) {
+    /** Requests a channel for a ledger that has none on the link. */
+    void requestChannel(PeerLink link, LedgerPeers ledger) {
         if (ledger.isOpenTo(link)) {
             offer(link, ledger);
             return;
@@ -61,8 +61,8 @@ final class ChannelHandshake {
         NodeId ownNode = ledger.context().self();
         if (member.isPresent()) {
             offer(link, ledger).offeredTo(member.get());
-        } else if (!link.introductions().hasRoomFor(ownNode)) {
-            offer(link, ledger); // where each ledger has a key of its own, an introduction would tell as much
+        } else if (!link.introductions().canIntroduce(ownNode)) {
+            offer(link, ledger); // with one key per ledger, an introduction would reveal as much
         } else if (link.introductions().addOwn(ownNode)) {
             Bytes proof = link.proofs().prove(ledger.context().nodeKey());
             link.send(Frames.control(
@@ -73,7 +73,7 @@ final class ChannelHandshake {
         }
     }
 
-    /** Every introduction is checked, so neither the work nor the end of a false one depends on the ledgers that are here. */
+    /** Every introduction is verified, so neither its cost nor the handling of an invalid one depends on the hosted ledgers. */
     void onIntroduce(PeerLink link, Wire.Introduce message) throws ProtocolViolation {
         Bytes proof = Frames.readFixed(message.getProof(), LinkProofs.SIZE, "proof");
         link.introductions().onReceived();
@@ -87,7 +87,7 @@ final class ChannelHandshake {
                     examineAll(link);
                     inviteAll(link);
                 } else {
-                    link.onViolation(FALSE_PROOF);
+                    link.onViolation(INVALID_PROOF);
                 }
             });
         });
@@ -106,8 +106,8 @@ final class ChannelHandshake {
     }
 
     /**
-     * Lets a ledger answer the peer's introductions, once; returns whether it admits one of them. An open ledger does not, as its
-     * nodes offer by themselves, and every stranger would get its offer.
+     * Lets a ledger respond once to the peer's introductions; returns whether it admits one of them. An open ledger does not
+     * respond: its nodes send their own offers, and every unknown peer would receive one.
      */
     private boolean invite(PeerLink link, LedgerPeers ledger) {
         Optional<NodeId> member =
@@ -136,25 +136,25 @@ final class ChannelHandshake {
     }
 
     void onOffer(PeerLink link, Wire.Offer message) throws ProtocolViolation {
-        StandingOffer offer = new StandingOffer(
+        PendingOffer offer = new PendingOffer(
                 message.getChannel(),
                 Hash.of(Frames.readFixed(message.getTag(), Hash.SIZE, "tag").toArray()),
                 Frames.readFixed(message.getProof(), LinkProofs.SIZE, "proof"),
                 message.getProtocolVersion());
-        link.channels().keep(offer);
+        link.channels().addOffer(offer);
         examine(link, offer);
     }
 
-    /** A ledger has come to the port. */
+    /** A ledger was added to the port. */
     void onLedgerAdded(PeerLink link, Hash tag, LedgerPeers ledger) {
-        StandingOffer offer = link.channels().offer(tag);
+        PendingOffer offer = link.channels().offer(tag);
         if (offer != null) {
             examine(link, offer);
         }
         invite(link, ledger);
     }
 
-    /** Looks at the offers and introductions of a link again, since a ledger may admit other nodes by now. */
+    /** Re-evaluates a link's pending offers and introductions, since a ledger's admission may have changed. */
     void review(PeerLink link) {
         link.channels().endPostponements();
         link.channels().all().stream()
@@ -162,32 +162,32 @@ final class ChannelHandshake {
                 .forEach(channel -> channel.end(DisconnectReason.NOT_ADMITTED, "the ledger no longer admits it"));
         examineAll(link);
         inviteAll(link);
-        reportRefusals(link);
+        logRejections(link);
     }
 
     private void examineAll(PeerLink link) {
-        for (StandingOffer offer : link.channels().offers()) {
+        for (PendingOffer offer : link.channels().offers()) {
             if (link.isUp() && ledgers.containsKey(offer.tag())) {
                 examine(link, offer);
             }
         }
     }
 
-    private void examine(PeerLink link, StandingOffer offer) {
+    private void examine(PeerLink link, PendingOffer offer) {
         LedgerPeers ledger = ledgers.get(offer.tag());
-        Bytes proof = proofIn(link, offer, ledger); // also without a ledger, to take the same time
+        Bytes proof = proofIn(link, offer, ledger); // even without a ledger, to keep timing uniform
         NodeId node = LinkProofs.nodeOf(proof);
         if (ledger == null || !ledger.admits(node)) {
             return;
         }
         if (link.proofs().isProven(node)) {
-            answer(link, offer, ledger, node);
+            respond(link, offer, ledger, node);
         } else if (link.proofs().beginCheck(offer.tag(), proof)) {
             check(link, proof);
         }
     }
 
-    private static Bytes proofIn(PeerLink link, StandingOffer offer, LedgerPeers ledger) {
+    private static Bytes proofIn(PeerLink link, PendingOffer offer, LedgerPeers ledger) {
         Hash chainId = ledger == null ? Hash.ZERO : ledger.context().chainId();
         return link.proofs().unmask(offer.maskedProof(), chainId, offer.number());
     }
@@ -206,14 +206,14 @@ final class ChannelHandshake {
         });
     }
 
-    /** When both sides offer at once, the offer of the smaller port key counts. */
-    private void answer(PeerLink link, StandingOffer offer, LedgerPeers ledger, NodeId node) {
+    /** When both sides offer simultaneously, the offer from the smaller port key wins. */
+    private void respond(PeerLink link, PendingOffer offer, LedgerPeers ledger, NodeId node) {
         PeerChannel own = link.channels().of(ledger);
         boolean yields = own == null || (own.stage() == PeerChannel.Stage.OFFERED && self.compareTo(link.port()) > 0);
         if (!yields || link.channels().isPostponed(offer)) {
             return;
         }
-        link.channels().answer(offer);
+        link.channels().takeOffer(offer);
         if (own != null) {
             own.end(DisconnectReason.DUPLICATE, "offered by both sides");
         }
@@ -222,9 +222,9 @@ final class ChannelHandshake {
         if (offer.protocolVersion() != version) {
             channel.end(
                     DisconnectReason.WRONG_VERSION,
-                    "here messages have version " + version + ", there "
+                    "protocol mismatch: local version " + version + ", remote version "
                             + Integer.toUnsignedString(offer.protocolVersion()));
-        } else if (!refuses(channel)) {
+        } else if (!closeIfRejected(channel)) {
             link.send(Frames.control(
                     FrameType.ACCEPT,
                     Wire.Accept.newBuilder()
@@ -235,7 +235,7 @@ final class ChannelHandshake {
         }
     }
 
-    /** The signature is checked here: once for each admitted key, and a false one ends the link. */
+    /** Verifies the signature inline, once per admitted key. An invalid one closes the link. */
     void onAccept(PeerLink link, Wire.Accept message) throws ProtocolViolation {
         PeerChannel channel = awaiting(link, message.getChannel(), PeerChannel.Stage.OFFERED);
         Bytes masked = Frames.readFixed(message.getProof(), LinkProofs.SIZE, "proof");
@@ -245,15 +245,15 @@ final class ChannelHandshake {
         Bytes proof = link.proofs().unmask(masked, channel.ledger().context().chainId(), channel.number());
         NodeId node = LinkProofs.nodeOf(proof);
         if (!channel.ledger().admits(node)) {
-            Ending refusal = LedgerPeers.notAdmitted(node);
+            DisconnectCause refusal = LedgerPeers.notAdmitted(node);
             channel.end(refusal.code(), refusal.text());
             return;
         } else if (!link.proofs().isProven(node) && !link.proofs().verifies(proof, verifier)) {
-            throw new ProtocolViolation(FALSE_PROOF);
+            throw new ProtocolViolation(INVALID_PROOF);
         }
         link.proofs().noteProven(node);
         channel.acceptedBy(node);
-        if (!refuses(channel)) {
+        if (!closeIfRejected(channel)) {
             link.send(Frames.control(
                     FrameType.CONFIRM,
                     Wire.Confirm.newBuilder()
@@ -266,7 +266,7 @@ final class ChannelHandshake {
 
     void onConfirm(PeerLink link, Wire.Confirm message) throws ProtocolViolation {
         PeerChannel channel = awaiting(link, message.getChannel(), PeerChannel.Stage.ACCEPTED);
-        if (channel != null && !refuses(channel)) {
+        if (channel != null && !closeIfRejected(channel)) {
             channel.ledger().establish(channel, message.getListen());
         }
     }
@@ -276,31 +276,31 @@ final class ChannelHandshake {
         if (channel == null) {
             link.channels().withdraw(message.getChannel());
         } else {
-            channel.finish(Ending.byPeer(message.getCode(), message.getText()));
+            channel.finish(DisconnectCause.byPeer(message.getCode(), message.getText()));
         }
     }
 
-    /** Tells the operator of this side why new offers and introductions have no answer. Not when they come, as logging takes time. */
-    void reportRefusals(PeerLink link) {
+    /** Logs why new offers and introductions got no response. Deferred, because logging on arrival would leak timing. */
+    void logRejections(PeerLink link) {
         for (NodeId node : link.introductions().unreported()) {
             if (ledgers.values().stream().noneMatch(ledger -> ledger.admits(node))) {
                 String text = "no ledger here admits node " + node;
-                rejections.note(link, node, new Ending(true, DisconnectReason.NOT_ADMITTED, text));
+                rejections.record(link, node, new DisconnectCause(true, DisconnectReason.NOT_ADMITTED, text));
             }
         }
         boolean anyUnknown = false;
-        for (StandingOffer offer : link.channels().newOffers()) {
+        for (PendingOffer offer : link.channels().newOffers()) {
             LedgerPeers ledger = ledgers.get(offer.tag());
             anyUnknown |= ledger == null;
             if (ledger != null) {
                 ledger.onUnanswered(link, LinkProofs.nodeOf(proofIn(link, offer, ledger)));
             }
         }
-        if (anyUnknown && !link.wasUsed()) { // else it is usual: the ledger is in another process of this organisation
-            rejections.note(
+        if (anyUnknown && !link.wasUsed()) { // otherwise normal: the ledger is in another process of this organisation
+            rejections.record(
                     link,
                     null,
-                    new Ending(true, DisconnectReason.WRONG_CHAIN, "it asks for a ledger that is not here"));
+                    new DisconnectCause(true, DisconnectReason.WRONG_CHAIN, "it asks for a ledger that is not here"));
         }
     }
 
@@ -313,10 +313,10 @@ final class ChannelHandshake {
         return channel;
     }
 
-    /** Ends a channel with the reason if the ledger does not take its peer now. */
-    private static boolean refuses(PeerChannel channel) {
-        Optional<Ending> refusal = channel.ledger().refusalOf(channel.peer());
-        refusal.ifPresent(ending -> channel.end(ending.code(), ending.text()));
+    /** Closes a channel, with the reason, if the ledger does not currently accept its peer. */
+    private static boolean closeIfRejected(PeerChannel channel) {
+        Optional<DisconnectCause> refusal = channel.ledger().rejectionOf(channel.peer());
+        refusal.ifPresent(disconnectCause -> channel.end(disconnectCause.code(), disconnectCause.text()));
         return refusal.isPresent();
     }
 

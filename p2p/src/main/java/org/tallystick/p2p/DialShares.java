@@ -5,32 +5,32 @@ import java.util.Map;
 import org.tallystick.model.NodeId;
 
 /**
- * Bounds the sockets that a port has open to learned addresses, until they carry a channel. Each counts for the node that is at the
- * address, or has named it. A node gets no more than are still free, but always one. I/O thread only.
+ * Limits a port's sockets to discovered addresses that carry no channel yet. Each is charged to the node that is at the address
+ * or advertised it. A node gets no more slots than remain free, but always at least one. I/O thread only.
  */
-final class DialShares {
-    private static final int PLACES = 512;
+final class DialLimiter {
+    private static final int MAX_SLOTS = 512;
 
-    private final Map<DialTarget, NodeId> payers = new HashMap<>();
+    private final Map<DialTarget, NodeId> owners = new HashMap<>();
     private final Map<NodeId, Integer> held = new HashMap<>();
 
-    /** Takes a place for an attempt, unless the node has its share. */
-    boolean tryTake(DialTarget target, NodeId payer) {
-        free(target);
-        int own = held.getOrDefault(payer, 0);
-        if (own > 0 && own >= PLACES - payers.size()) {
+    /** Acquires a slot for an attempt, unless the node has reached its fair share. */
+    boolean tryAcquire(DialTarget target, NodeId owner) {
+        release(target);
+        int own = held.getOrDefault(owner, 0);
+        if (own > 0 && own >= MAX_SLOTS - owners.size()) {
             return false;
         }
-        payers.put(target, payer);
-        held.put(payer, own + 1);
+        owners.put(target, owner);
+        held.put(owner, own + 1);
         return true;
     }
 
-    /** The link of an attempt has a channel, or has ended. Does nothing if it had no place, or for null. */
-    void free(DialTarget target) {
-        NodeId payer = payers.remove(target);
-        if (payer != null) {
-            held.compute(payer, (unused, count) -> count == 1 ? null : count - 1);
+    /** Releases an attempt's slot once its link has a channel or is closed. Does nothing if it had no slot, or for null. */
+    void release(DialTarget target) {
+        NodeId owner = owners.remove(target);
+        if (owner != null) {
+            held.compute(owner, (unused, count) -> count == 1 ? null : count - 1);
         }
     }
 }

@@ -6,23 +6,23 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 import org.tallystick.model.PublicKey;
 
-/** An address or a name that ledgers of a port want to reach, and what the {@link Dialer} knows of it. I/O thread only. */
+/** An address or DNS name that a port's ledgers want to reach, with its {@link Dialer} state. I/O thread only. */
 final class DialTarget {
     /** Unresolved if it is a name. */
     final InetSocketAddress address;
-    /** The ledgers that have it in their books. */
+    /** The ledgers that have it in their address books. */
     final Set<PeerSearch> searches = new LinkedHashSet<>();
-    /** The port that answered there last, or null. No peer's word sets it, or one ledger could mislead another. */
+    /** The port that last responded there, or null. Never set from a peer's claim, or one ledger could mislead another. */
     PublicKey port;
-    /** Until when that is believed while the link to the port was made in another way. */
-    long believedUntil;
+    /** Until when that mapping is trusted while the port is linked by another route. */
+    long trustedUntil;
     /** Failures in a row. */
     int failures;
-    /** An attempt is under way. */
+    /** An attempt is in progress. */
     boolean dialling;
     /** The next attempt, or null. */
     Future<?> retry;
-    /** The next attempt is late only because no ledger was in a hurry. */
+    /** The next attempt is delayed only because no ledger needed it urgently. */
     boolean relaxed;
 
     DialTarget(InetSocketAddress address) {

@@ -16,9 +16,8 @@ import org.tallystick.model.PublicKey;
 import org.tallystick.spi.runtime.NodeRuntime;
 
 /**
- * Dials addresses and looks up names, once for all ledgers of a port. An address is dialled while a ledger wants it and no link
- * to the port behind it is up, after waits that double up to a cap. No conclusion about an address is kept for ever. I/O thread
- * only.
+ * Dials addresses and resolves names, once for all ledgers of a port. An address is dialled with capped exponential backoff
+ * while a ledger wants it and its port has no link. All cached knowledge about an address expires. I/O thread only.
  */
 final class Dialer {
     /** Looks up names; may block. */
@@ -29,16 +28,16 @@ final class Dialer {
     private static final Logger LOG = LoggerFactory.getLogger(Dialer.class);
 
     private final IoThread io;
-    private final RetryWaits waits;
+    private final DialBackoff backoff;
     private final Resolver resolver;
     private final Executor lookUps;
     private final Map<PublicKey, PeerLink> links;
     private final Consumer<DialTarget> connector; // the end is reported to onEnded
     private final Map<InetSocketAddress, DialTarget> targets = new HashMap<>();
-    private final DialShares shares = new DialShares();
+    private final DialLimiter limiter = new DialLimiter();
     private boolean stopped;
 
-    /** {@code links} has those that are up, by the key of the peer's port. */
+    /** {@code links} maps peer port keys to established links. */
     Dialer(
             IoThread io,
             NodeRuntime runtime,
@@ -47,15 +46,15 @@ final class Dialer {
             Map<PublicKey, PeerLink> links,
             Consumer<DialTarget> connector) {
         this.io = io;
-        this.waits = new RetryWaits(timings, runtime.random());
+        this.backoff = new DialBackoff(timings, runtime.random());
         this.resolver = resolver;
         this.lookUps = runtime.callbacks("p2p-resolver"); // which may block, and must not hold up closing
         this.links = links;
         this.connector = connector;
     }
 
-    RetryWaits waits() {
-        return waits;
+    DialBackoff backoff() {
+        return backoff;
     }
 
     /** The link that is up to the port at an address, or null. */
@@ -68,8 +67,8 @@ final class Dialer {
         return links.get(target.port);
     }
 
-    /** From now on a ledger hears what happens at an address, which is dialled if the ledger wants that. */
-    void reach(InetSocketAddress address, PeerSearch search) {
+    /** Subscribes a ledger to an address, which is dialled if the ledger wants that. */
+    void subscribe(InetSocketAddress address, PeerSearch search) {
         DialTarget target = targets.computeIfAbsent(address, DialTarget::new);
         target.searches.add(search);
         if (target.dialling || linkTo(target) != null || !search.wants(address)) {
@@ -78,12 +77,12 @@ final class Dialer {
         if (target.retry == null) {
             dial(target);
         } else if (target.relaxed && search.isUrgent(address)) {
-            plan(target, false);
+            scheduleRetry(target, false);
         }
     }
 
-    /** A ledger no longer has an address. */
-    void leave(InetSocketAddress address, PeerSearch search) {
+    /** Unsubscribes a ledger from an address. */
+    void unsubscribe(InetSocketAddress address, PeerSearch search) {
         DialTarget target = targets.get(address);
         if (target != null && target.searches.remove(search) && target.searches.isEmpty()) {
             target.cancelRetry();
@@ -91,11 +90,11 @@ final class Dialer {
         }
     }
 
-    /** Dials addresses whose port is linked in another way, when it is no longer believed that it is still there. */
-    void tend() {
+    /** Redials addresses whose port is linked by another route, once the address mapping has expired. */
+    void maintain() {
         for (DialTarget target : List.copyOf(targets.values())) {
             PeerLink link = linkTo(target);
-            if (link != null && link.dialled() != target && !target.dialling && io.now() - target.believedUntil > 0) {
+            if (link != null && link.dialled() != target && !target.dialling && io.now() - target.trustedUntil > 0) {
                 dial(target);
             }
         }
@@ -110,8 +109,8 @@ final class Dialer {
         if (stopped) {
             return;
         }
-        if (!takePlace(target)) {
-            plan(target, true);
+        if (!acquireSlot(target)) {
+            scheduleRetry(target, true);
             return;
         }
         target.dialling = true;
@@ -122,13 +121,13 @@ final class Dialer {
         }
     }
 
-    /** An address that a ledger was given needs no place. */
-    private boolean takePlace(DialTarget target) {
+    /** A configured address needs no slot. */
+    private boolean acquireSlot(DialTarget target) {
         List<Optional<NodeId>> payers = target.searches.stream()
-                .map(search -> search.payerOf(target.address))
+                .map(search -> search.ownerOf(target.address))
                 .toList();
         return payers.contains(Optional.<NodeId>empty())
-                || payers.stream().flatMap(Optional::stream).anyMatch(payer -> shares.tryTake(target, payer));
+                || payers.stream().flatMap(Optional::stream).anyMatch(payer -> limiter.tryAcquire(target, payer));
     }
 
     private void lookUp(DialTarget name) {
@@ -145,22 +144,22 @@ final class Dialer {
     private void onLookedUp(DialTarget name, List<InetAddress> addresses) {
         name.dialling = false;
         if (addresses.isEmpty()) {
-            onFailed(name, new Ending(false, null, "unknown host"));
+            onFailed(name, new DisconnectCause(false, null, "unknown host"));
         } else {
             name.failures = 0;
             List.copyOf(name.searches).forEach(search -> search.onResolved(name.address, addresses));
         }
     }
 
-    /** TLS has proven the port of a link, dialled or not. */
+    /** TLS has authenticated the remote port of an inbound or outbound link. */
     void onSecured(PeerLink link) {
         if (link.dialled() != null) {
             link.dialled().port = link.port();
-            link.dialled().believedUntil = io.now() + waits.beliefNanos();
+            link.dialled().trustedUntil = io.now() + backoff.mappingTtlNanos();
         }
     }
 
-    /** A link that is not direct may lead through a third party, so the other addresses of its port are tried at once. */
+    /** An indirect link may pass through a third party, so the port's other addresses are tried immediately. */
     void onUp(PeerLink link) {
         if (link.dialled() != null) {
             link.dialled().dialling = false;
@@ -175,17 +174,17 @@ final class Dialer {
 
     /** A link has got a channel. */
     void onUsed(PeerLink link) {
-        shares.free(link.dialled());
+        limiter.release(link.dialled());
     }
 
     /** A link has ended that may have been dialled, and may have been up. */
-    void onEnded(PeerLink link, boolean wasUp, Ending ending) {
+    void onEnded(PeerLink link, boolean wasUp, DisconnectCause disconnectCause) {
         DialTarget dialled = link.dialled();
-        shares.free(dialled);
+        limiter.release(dialled);
         if (wasUp) {
             for (DialTarget target : targetsOf(link)) {
                 target.failures = link.wasUsed() ? 0 : target.failures;
-                onFailed(target, ending);
+                onFailed(target, disconnectCause);
             }
         } else if (dialled != null) {
             dialled.dialling = false;
@@ -193,7 +192,7 @@ final class Dialer {
             if (linkTo(dialled) != null) {
                 onLinked(dialled);
             } else {
-                onFailed(dialled, ending);
+                onFailed(dialled, disconnectCause);
             }
         }
     }
@@ -209,18 +208,18 @@ final class Dialer {
         List.copyOf(target.searches).forEach(search -> search.onLinked(target.address));
     }
 
-    private void onFailed(DialTarget target, Ending ending) {
+    private void onFailed(DialTarget target, DisconnectCause disconnectCause) {
         target.failures++;
-        List.copyOf(target.searches).forEach(search -> search.onFailed(target.address, ending));
+        List.copyOf(target.searches).forEach(search -> search.onFailed(target.address, disconnectCause));
         if (!stopped && !target.dialling && !target.searches.isEmpty()) {
-            plan(target, ending.isLasting());
+            scheduleRetry(target, disconnectCause.isPersistent());
         }
     }
 
-    private void plan(DialTarget target, boolean lasting) {
+    private void scheduleRetry(DialTarget target, boolean persistent) {
         target.cancelRetry();
-        target.relaxed = !lasting && target.searches.stream().noneMatch(search -> search.isUrgent(target.address));
-        target.retry = io.schedule(lasting || target.relaxed ? waits.slow() : waits.backoff(target.failures), () -> {
+        target.relaxed = !persistent && target.searches.stream().noneMatch(search -> search.isUrgent(target.address));
+        target.retry = io.schedule(persistent || target.relaxed ? backoff.slow() : backoff.backoff(target.failures), () -> {
             target.retry = null;
             if (target.searches.stream().anyMatch(search -> search.wants(target.address))) {
                 dial(target);

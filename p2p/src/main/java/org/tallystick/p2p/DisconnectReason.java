@@ -6,29 +6,29 @@ enum DisconnectReason {
     OTHER(0, false),
     /** The node is closing. */
     SHUTTING_DOWN(1, false),
-    /** Another version of the frames or of the messages. */
+    /** The wire or protocol version differs. */
     WRONG_VERSION(2, true),
     /** The ledger is not here. Never sent. */
     WRONG_CHAIN(3, true),
     /** The ledger does not let this node connect. */
     NOT_ADMITTED(4, true),
-    /** It broke the rules and has to stay away for a time. */
+    /** The peer is temporarily banned for misbehaviour. */
     BANNED(5, true),
-    /** There are as many connections as are allowed. */
+    /** The connection limit is reached. */
     FULL(6, true),
     /** There is a connection between the two already. */
     DUPLICATE(7, false),
-    /** A newer connection between the two takes the place of this one. */
+    /** A newer connection between the two replaces this one. */
     REPLACED(8, false),
     /** The node has reached itself. */
     SELF(9, true),
     /** A frame that no correct node sends. */
     VIOLATION(10, true),
-    /** It does not read what it is sent. */
+    /** The peer does not read fast enough. */
     TOO_SLOW(11, false),
     /** It was silent for too long. */
     SILENT(12, false),
-    /** It makes this node hold more unfinished messages than it can. */
+    /** The peer's incomplete messages exceed this node's memory limit. */
     OVERLOAD(13, false),
     /** TLS or the first frames failed, or took too long. */
     HANDSHAKE_FAILED(14, false),
@@ -36,20 +36,20 @@ enum DisconnectReason {
     UNUSED(15, false);
 
     private final int code;
-    private final boolean lasting;
+    private final boolean persistent;
 
-    DisconnectReason(int code, boolean lasting) {
+    DisconnectReason(int code, boolean persistent) {
         this.code = code;
-        this.lasting = lasting;
+        this.persistent = persistent;
     }
 
     int code() {
         return code;
     }
 
-    /** Whether the reason is unlikely to be gone in a moment, so that trying again at once is pointless. */
-    boolean lasting() {
-        return lasting;
+    /** Whether the cause is likely to persist, so that an immediate retry is pointless. */
+    boolean isPersistent() {
+        return persistent;
     }
 
     static DisconnectReason ofCode(int code) {

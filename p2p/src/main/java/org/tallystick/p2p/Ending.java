@@ -1,24 +1,24 @@
 package org.tallystick.p2p;
 
 /**
- * How a link or a channel ended.
+ * Why a link or a channel was closed.
  *
- * @param byUs whether this node ended it; otherwise the peer or the network did
- * @param code the reason, or null when the connection just broke
- * @param text the reason in words
+ * @param byUs whether this node closed it; otherwise the peer or the network did
+ * @param code the reason, or null if the connection broke
+ * @param text the reason as text
  */
-record Ending(boolean byUs, DisconnectReason code, String text) {
-    /** As the peer has said it. */
-    static Ending byPeer(int code, String text) {
-        return new Ending(false, DisconnectReason.ofCode(code), PeerText.printable(text));
+record DisconnectCause(boolean byUs, DisconnectReason code, String text) {
+    /** The cause as reported by the peer. */
+    static DisconnectCause byPeer(int code, String text) {
+        return new DisconnectCause(false, DisconnectReason.ofCode(code), PeerText.printable(text));
     }
 
-    /** Whether trying again at once is pointless. */
-    boolean isLasting() {
-        return code != null && code.lasting();
+    /** Whether an immediate retry is pointless. */
+    boolean isPersistent() {
+        return code != null && code.isPersistent();
     }
 
-    /** Whether an operator should hear of it. */
+    /** Whether it should be reported to the operator. */
     boolean isRejection() {
         if (code == null) {
             return false;
@@ -31,7 +31,7 @@ record Ending(boolean byUs, DisconnectReason code, String text) {
 
     /** The reason as the result of an attempt at an address. */
     String asOutcome() {
-        return (byUs || code == null ? "" : "it says: ") + text;
+        return (byUs || code == null ? "" : "peer reports: ") + text;
     }
 
     /** The reason for the listener. */
@@ -39,6 +39,6 @@ record Ending(boolean byUs, DisconnectReason code, String text) {
         if (code == null) {
             return text;
         }
-        return (byUs ? "ended here: " : "ended by the peer: ") + code + ", " + text;
+        return (byUs ? "closed locally: " : "closed by the peer: ") + code + ", " + text;
     }
 }

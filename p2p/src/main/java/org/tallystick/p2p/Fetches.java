@@ -9,38 +9,38 @@ import java.util.function.Consumer;
 import org.tallystick.model.Hash;
 
 /**
- * The items of one topic that were announced and are on their way: each is asked of one peer at a time, and of the next
- * that announced it when that one fails. An item that has come stays here for a moment, so that it is not fetched again
- * while the listener makes up its mind; if it does not publish it by then, for instance because the content was not what
- * the id promised, another peer may be asked. Bounded in number. I/O thread only.
+ * Tracks in-flight requests for the announced items of one topic. Each item is requested from one peer at a time, falling back
+ * to the next announcer. A received item stays here briefly so that it is not fetched again while the listener validates it. If
+ * the listener does not publish it in time, for example because the content does not match the id, it may be requested from
+ * another peer. Bounded in number. I/O thread only.
  */
-final class Fetches {
-    /** While the table is full, each peer may still be asked for this part of its limit. */
+final class FetchTracker {
+    /** While the table is full, each peer is still guaranteed its limit divided by this. */
     private static final int GUARANTEED_PART = 16;
 
-    private static final Duration DECISION = Duration.ofSeconds(2);
+    private static final Duration VALIDATION_TIMEOUT = Duration.ofSeconds(2);
 
     private final IoThread io;
-    private final Duration patience;
+    private final Duration requestTimeout;
     private final int max;
     private final int maxPerPeer;
-    private final Consumer<Hash> askNext;
+    private final Consumer<Hash> onRetry;
     private final Map<Hash, Fetch> byId = new HashMap<>();
-    private final Map<PeerChannel, Integer> asked = new HashMap<>();
+    private final Map<PeerChannel, Integer> inFlightByPeer = new HashMap<>();
     private final Timers requests = new Timers();
-    private final Timers decisions = new Timers();
+    private final Timers validations = new Timers();
 
-    /** {@code askNext} receives items that the peer did not deliver in time, or that were not usable. */
-    Fetches(IoThread io, Duration patience, int max, int maxPerPeer, Consumer<Hash> askNext) {
+    /** {@code onRetry} receives items that the peer did not deliver in time, or that were not usable. */
+    FetchTracker(IoThread io, Duration requestTimeout, int max, int maxPerPeer, Consumer<Hash> onRetry) {
         this.io = io;
-        this.patience = patience;
+        this.requestTimeout = requestTimeout;
         this.max = max;
         this.maxPerPeer = maxPerPeer;
-        this.askNext = askNext;
+        this.onRetry = onRetry;
     }
 
-    /** Notes that a peer has an item which is on its way already; false when it is not. */
-    boolean noteOther(Hash id, PeerChannel peer) {
+    /** Records another announcer of an in-flight item; false if the item is not in flight. */
+    boolean addAnnouncer(Hash id, PeerChannel peer) {
         Fetch fetch = byId.get(id);
         if (fetch == null) {
             return false;
@@ -52,11 +52,11 @@ final class Fetches {
         return true;
     }
 
-    /** Notes that a peer is asked for an item; false when too much is on its way, so that it must not be asked. */
-    boolean begin(Hash id, PeerChannel peer) {
+    /** Records a request to a peer. Returns false if too many are in flight, in which case it must not be sent. */
+    boolean tryStart(Hash id, PeerChannel peer) {
         Fetch fetch = byId.get(id);
-        boolean hasRoom = fetch == null ? makeRoom() : byId.size() <= max;
-        if (asked.getOrDefault(peer, 0) >= (hasRoom ? maxPerPeer : Math.max(1, maxPerPeer / GUARANTEED_PART))) {
+        boolean hasCapacity = fetch == null ? tryEvict() : byId.size() <= max;
+        if (inFlightByPeer.getOrDefault(peer, 0) >= (hasCapacity ? maxPerPeer : Math.max(1, maxPerPeer / GUARANTEED_PART))) {
             return false;
         }
         if (fetch == null) {
@@ -66,25 +66,25 @@ final class Fetches {
         release(fetch);
         fetch.from = peer;
         fetch.arrived = false;
-        asked.merge(peer, 1, Integer::sum);
-        requests.add(id, fetch, patience);
+        inFlightByPeer.merge(peer, 1, Integer::sum);
+        requests.add(id, fetch, requestTimeout);
         return true;
     }
 
     /**
-     * Notes that an item came from a peer; false when it has just come from the same peer. Another peer's copy is delivered too,
-     * or a liar that always comes first would hide the true item.
+     * Records an item's arrival; false for a duplicate from the same peer. Another peer's copy is delivered too, or an attacker
+     * that is always first could suppress the genuine item.
      */
     boolean arrived(Hash id, PeerChannel peer) {
         Fetch fetch = byId.get(id);
         if (fetch == null) {
-            if (!makeRoom()) {
+            if (!tryEvict()) {
                 return true; // not remembered, at worst it is fetched once more
             }
             fetch = new Fetch();
             byId.put(id, fetch);
         } else if (fetch.arrived) {
-            noteOther(id, peer);
+            addAnnouncer(id, peer);
             return fetch.from != peer;
         } else if (fetch.from != peer) {
             fetch.others.remove(peer);
@@ -93,7 +93,7 @@ final class Fetches {
         release(fetch);
         fetch.from = peer;
         fetch.arrived = true;
-        decisions.add(id, fetch, DECISION);
+        validations.add(id, fetch, VALIDATION_TIMEOUT);
         return true;
     }
 
@@ -101,12 +101,12 @@ final class Fetches {
         return byId.isEmpty();
     }
 
-    /** The timers that take memory, also those that mean nothing any more. */
+    /** The number of queued timers, including stale ones. */
     int timerCount() {
-        return requests.queue.size() + decisions.queue.size();
+        return requests.queue.size() + validations.queue.size();
     }
 
-    /** Whether the item was asked of this peer and has not come. */
+    /** Whether the item was requested from this peer and has not arrived. */
     boolean awaits(Hash id, PeerChannel peer) {
         Fetch fetch = byId.get(id);
         return fetch != null && !fetch.arrived && fetch.from == peer;
@@ -128,36 +128,36 @@ final class Fetches {
         return other;
     }
 
-    /** Forgets an item, since this node has it now or does not want it; calls {@code holder} with those that have it. */
-    void end(Hash id, Consumer<PeerChannel> holder) {
+    /** Stops tracking an item that this node now has or does not want, and passes each peer that has it to the callback. */
+    void end(Hash id, Consumer<PeerChannel> onSource) {
         Fetch fetch = byId.get(id);
         if (fetch != null) {
             if (fetch.arrived) {
-                holder.accept(fetch.from);
+                onSource.accept(fetch.from);
             }
-            fetch.others.forEach(holder);
+            fetch.others.forEach(onSource);
             end(id);
         }
     }
 
-    /** Turns to others for what was asked of a peer that is gone. */
-    void peerGone(PeerChannel peer) {
+    /** Reassigns the requests of a disconnected peer. */
+    void onDisconnected(PeerChannel peer) {
         byId.entrySet().stream()
                 .filter(entry -> entry.getValue().from == peer && !entry.getValue().arrived)
                 .map(Map.Entry::getKey)
                 .toList()
-                .forEach(askNext);
-        asked.remove(peer);
+                .forEach(onRetry);
+        inFlightByPeer.remove(peer);
     }
 
-    /** Whether there is room for another. What has come and was not published makes way, unless another peer has it too. */
-    private boolean makeRoom() {
+    /** Tries to free an entry by evicting a received but unpublished item, unless another peer has it too. */
+    private boolean tryEvict() {
         while (byId.size() >= max) {
-            Hash oldest = decisions.pollOldest();
+            Hash oldest = validations.pollOldest();
             if (oldest == null) {
                 return false;
             }
-            askNext.accept(oldest);
+            onRetry.accept(oldest);
         }
         return true;
     }
@@ -170,9 +170,9 @@ final class Fetches {
     }
 
     private void release(Fetch fetch) {
-        fetch.round++; // the timer of this round means nothing any more
+        fetch.round++; // invalidates this round's timer
         if (fetch.from != null && !fetch.arrived) {
-            asked.computeIfPresent(fetch.from, (peer, count) -> count > 1 ? count - 1 : null);
+            inFlightByPeer.computeIfPresent(fetch.from, (peer, count) -> count > 1 ? count - 1 : null);
         }
         fetch.from = null;
     }
@@ -185,12 +185,12 @@ final class Fetches {
     }
 
     private record Timer(Hash id, Fetch fetch, int round, long deadline) {
-        boolean isOvertaken() {
+        boolean isStale() {
             return fetch.round != round;
         }
     }
 
-    /** Timers of one length, so that the first to start is the first to run out; one task in the loop serves all. */
+    /** A FIFO queue of timers with equal duration, served by one scheduled task. */
     private final class Timers {
         private final Deque<Timer> queue = new ArrayDeque<>();
         private boolean scheduled;
@@ -198,26 +198,26 @@ final class Fetches {
         void add(Hash id, Fetch fetch, Duration length) {
             // A peer can end any number of fetches behind one that it leaves open.
             if (queue.size() > 2 * Math.max(max, byId.size())) {
-                queue.removeIf(Timer::isOvertaken);
+                queue.removeIf(Timer::isStale);
             }
             queue.add(new Timer(id, fetch, fetch.round, io.now() + length.toNanos()));
             schedule();
         }
 
-        /** Takes out the first that still means something; null when there is none. */
+        /** Removes the oldest live timer; null if there is none. */
         Hash pollOldest() {
-            skipOvertaken();
+            skipStale();
             return queue.isEmpty() ? null : queue.poll().id;
         }
 
-        private void skipOvertaken() {
-            while (!queue.isEmpty() && queue.peek().isOvertaken()) {
+        private void skipStale() {
+            while (!queue.isEmpty() && queue.peek().isStale()) {
                 queue.poll();
             }
         }
 
         private void schedule() {
-            skipOvertaken();
+            skipStale();
             if (!queue.isEmpty() && !scheduled) {
                 scheduled = true;
                 io.schedule(Duration.ofNanos(Math.max(1_000_000, queue.peek().deadline - io.now())), this::expire);
@@ -229,8 +229,8 @@ final class Fetches {
             long now = io.now();
             while (!queue.isEmpty() && queue.peek().deadline - now <= 0) {
                 Timer timer = queue.poll();
-                if (!timer.isOvertaken()) {
-                    askNext.accept(timer.id);
+                if (!timer.isStale()) {
+                    onRetry.accept(timer.id);
                 }
             }
             schedule();

@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Puts the segments of one channel together. It never reserves room for bytes that have not come: what a peer can make this
- * node hold is what it has sent. Each lane may have one unfinished frame. I/O thread only.
+ * Reassembles the segments of one channel into frames. It allocates only for bytes received, so a peer cannot make this node
+ * hold more than it has sent. Each priority may have one incomplete frame. I/O thread only.
  */
 final class FrameAssembler {
     /** The receiver of frames. */
     interface Sink {
-        /** A whole frame; the body is valid during the call only. */
+        /** A complete frame; the body is valid only during the call. */
         void onFrame(FrameType type, ByteBuf body) throws ProtocolViolation;
 
         /** The size of the unfinished frames has changed; may end the channel. */
@@ -55,7 +55,7 @@ final class FrameAssembler {
     }
 
     private FrameType check(int length, int code, boolean more) throws ProtocolViolation {
-        FrameType type = code < FrameType.FIRST_OF_CHANNELS ? null : FrameType.ofCode(code);
+        FrameType type = code < FrameType.FIRST_CHANNEL_CODE ? null : FrameType.ofCode(code);
         if (type == null) {
             throw new ProtocolViolation("a frame of unknown type " + code);
         }

@@ -24,7 +24,7 @@ final class FrameDecoder extends ByteToMessageDecoder {
         /** A segment of a channel, with its byte of type; the body is valid during the call only. */
         void onSegment(int channel, int typeByte, ByteBuf body) throws ProtocolViolation;
 
-        /** The peer broke the rules of the link, which has to end. */
+        /** The peer violated the link protocol, so the link must be closed. */
         void onViolation(String text);
 
         /** Whether the link has ended, so that what still comes is dropped. */
@@ -51,7 +51,7 @@ final class FrameDecoder extends ByteToMessageDecoder {
         }
     }
 
-    /** Not as the superclass does it, which would read on although the link pauses, as nothing was handed on. */
+    /** Overridden because the superclass would keep reading from a paused link when no message was passed on. */
     @Override
     public void channelReadComplete(ChannelHandlerContext ctx) {
         discardSomeReadBytes();
@@ -67,7 +67,7 @@ final class FrameDecoder extends ByteToMessageDecoder {
         if (length < 0 || length > Segments.MAX_BODY) {
             throw new ProtocolViolation("a segment of " + length + " bytes");
         }
-        if (typeByte < FrameType.FIRST_OF_CHANNELS) {
+        if (typeByte < FrameType.FIRST_CHANNEL_CODE) {
             return decodeLinkFrame(in, length, typeByte);
         }
         if (!sink.isUp()) {

@@ -33,7 +33,7 @@ enum FrameType {
     EVIDENCE(37, Frames.withPayload(Topic.EVIDENCE.maxBytes()), SendPriority.BULK);
 
     /** Frames with a smaller code belong to the link, and the others to a channel. */
-    static final int FIRST_OF_CHANNELS = 16;
+    static final int FIRST_CHANNEL_CODE = 16;
 
     private static final FrameType[] BY_CODE = new FrameType[128];
 

@@ -18,11 +18,11 @@ import org.tallystick.spi.transport.MessageKind;
 import org.tallystick.spi.transport.Topic;
 
 /**
- * Makes and reads the bodies of frames. Those with a payload are laid out by hand, as protobuf would, so that a payload
- * of megabytes is neither copied to be sent nor copied twice to be read.
+ * Encodes and decodes frame bodies. Frames with a payload use hand-written protobuf encoding, so that a large payload is not
+ * copied on send and is copied only once on receive.
  */
 final class Frames {
-    /** The most ids in one announcement, request or answer. */
+    /** The maximum number of ids in an announcement, request or response. */
     static final int MAX_IDS = 1024;
 
     private static final int PAYLOAD_OVERHEAD = 64;
@@ -34,7 +34,7 @@ final class Frames {
 
     private Frames() {}
 
-    /** The most bytes in a frame with a payload of this size. */
+    /** The maximum size of a frame with a payload of this size. */
     static int withPayload(int payloadBytes) {
         return payloadBytes + PAYLOAD_OVERHEAD;
     }

@@ -10,25 +10,25 @@ import org.tallystick.p2p.wire.Wire;
 import org.tallystick.spi.transport.Topic;
 
 /**
- * Gossip of all topics of a ledger, and the moment at which announcements go out. A topic takes memory from its first item on,
- * until the ledger has been idle for a while. I/O thread only.
+ * Gossip for all topics of a ledger, with batched announcements. A topic uses memory from its first item until the ledger has
+ * been idle for a while. I/O thread only.
  */
 final class Gossip {
-    /** The time without any gossip after which all is forgotten. */
-    private static final Duration IDLE = Duration.ofMinutes(1);
+    /** The idle time after which all gossip state is discarded. */
+    private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(1);
 
     private final IoThread io;
-    private final PortParts port;
+    private final PortContext port;
     private final PeerTable peers;
     private final SafeListener listener;
     private final Duration delay;
     private final Map<Topic, GossipTopic> topics = new EnumMap<>(Topic.class);
-    private boolean flushPlanned;
+    private boolean flushScheduled;
     private long lastFlush;
-    private boolean usedLately;
+    private boolean recentlyUsed;
     private long idleSince;
 
-    Gossip(IoThread io, PortParts port, PeerTable peers, SafeListener listener) {
+    Gossip(IoThread io, PortContext port, PeerTable peers, SafeListener listener) {
         this.io = io;
         this.port = port;
         this.peers = peers;
@@ -38,7 +38,7 @@ final class Gossip {
     }
 
     private GossipTopic use(Topic topic) {
-        usedLately = true;
+        recentlyUsed = true;
         GossipTopic used = topics.get(topic);
         if (used == null) {
             used = new GossipTopic(topic, boundsOf(topic), io, port, peers, listener);
@@ -57,23 +57,23 @@ final class Gossip {
         };
     }
 
-    /** For the slow rounds of the port, which spare each item a look at the clock. */
+    /** Called from the port's periodic maintenance, which avoids reading the clock per item. */
     void dropIfIdle() {
-        if (usedLately) {
-            usedLately = false;
+        if (recentlyUsed) {
+            recentlyUsed = false;
             idleSince = io.now();
-        } else if (io.now() - idleSince > IDLE.toNanos()
+        } else if (io.now() - idleSince > IDLE_TIMEOUT.toNanos()
                 && topics.values().stream().allMatch(GossipTopic::isSettled)) {
             drop();
         }
     }
 
-    /** Gives back what other ledgers are short of. */
+    /** Releases memory that other ledgers need. */
     void trim() {
         topics.values().forEach(GossipTopic::trim);
     }
 
-    /** Forgets all items. */
+    /** Discards all items. */
     void drop() {
         topics.values().forEach(GossipTopic::close);
         topics.clear();
@@ -81,7 +81,7 @@ final class Gossip {
 
     void publish(Topic topic, Hash id, byte[] payload) {
         if (use(topic).publish(id, payload)) {
-            planFlush();
+            scheduleFlush();
         }
     }
 
@@ -110,12 +110,12 @@ final class Gossip {
         use(topic).onItem(peer, id, Frames.readSecond(body, topic.maxBytes()));
     }
 
-    /** The first announcement after a pause goes out at once, those that follow it wait for each other. */
-    private void planFlush() {
-        if (flushPlanned) {
+    /** The first announcement after an idle period is sent immediately; later ones are batched. */
+    private void scheduleFlush() {
+        if (flushScheduled) {
             return;
         }
-        flushPlanned = true;
+        flushScheduled = true;
         long wait = lastFlush + delay.toNanos() - io.now();
         if (wait <= 0) {
             io.execute(this::flush);
@@ -125,7 +125,7 @@ final class Gossip {
     }
 
     private void flush() {
-        flushPlanned = false;
+        flushScheduled = false;
         lastFlush = io.now();
         topics.values().forEach(GossipTopic::flush);
     }

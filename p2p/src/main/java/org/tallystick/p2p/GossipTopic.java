@@ -8,18 +8,18 @@ import org.tallystick.model.Hash;
 import org.tallystick.spi.transport.Topic;
 
 /**
- * Gossip of one topic: announce to those that are not known to have it, ask for what the listener wants, serve those that
- * ask. I/O thread only.
+ * Gossip for one topic: announces items to peers not known to have them, requests the items that the listener wants, and serves
+ * requests. I/O thread only.
  */
 final class GossipTopic {
     private final Topic topic;
     private final PeerTable peers;
     private final SafeListener listener;
     private final ItemCache cache;
-    private final Fetches fetches;
+    private final FetchTracker fetches;
     private final Map<PeerChannel, List<Hash>> announcements = new LinkedHashMap<>();
 
-    GossipTopic(Topic topic, Bounds bounds, IoThread io, PortParts port, PeerTable peers, SafeListener listener) {
+    GossipTopic(Topic topic, Bounds bounds, IoThread io, PortContext port, PeerTable peers, SafeListener listener) {
         this.topic = topic;
         this.peers = peers;
         this.listener = listener;
@@ -27,14 +27,14 @@ final class GossipTopic {
                 bounds.items,
                 bounds.bytes,
                 bounds.peers,
-                io.chance(),
+                io.nextRandom(),
                 port.budgets().caches().share());
-        this.fetches = new Fetches(io, port.timings().request(), bounds.fetches, bounds.fetchesPerPeer, this::askNext);
+        this.fetches = new FetchTracker(io, port.timings().request(), bounds.fetches, bounds.fetchesPerPeer, this::requestFromNext);
     }
 
     /** Offers an item; true when there are announcements to be sent for it. */
     boolean publish(Hash id, byte[] payload) {
-        long item = cache.note(id);
+        long item = cache.findOrAdd(id);
         if (!cache.publish(item)) {
             return false;
         }
@@ -51,7 +51,7 @@ final class GossipTopic {
     }
 
     void push(PeerChannel peer, Hash id, byte[] payload) {
-        long item = cache.note(id);
+        long item = cache.findOrAdd(id);
         endFetch(id, item);
         OutFrame kept = cache.frame(id);
         deliver(peer, item, kept != null ? kept : Frames.item(topic, id, payload));
@@ -69,22 +69,22 @@ final class GossipTopic {
             long item = cache.find(id);
             if (item != ItemCache.ABSENT) {
                 cache.setKnown(item, peer.slot());
-            } else if (!fetches.noteOther(id, peer) && listener.wants(topic, id) && fetches.begin(id, peer)) {
+            } else if (!fetches.addAnnouncer(id, peer) && listener.wants(topic, id) && fetches.tryStart(id, peer)) {
                 wanted.add(id);
             }
         }
         send(peer, FrameType.REQUEST, wanted);
     }
 
-    /** A peer gets an item once, or 32 bytes would buy it a whole block again and again. */
+    /** Serves each item to a peer only once, to prevent amplification: a 32-byte id buys an entire block. */
     void onRequest(PeerChannel peer, List<Hash> ids) {
         List<Hash> missing = new ArrayList<>();
         for (Hash id : ids) {
             OutFrame frame = cache.frame(id);
-            if (frame == null || cache.isKnown(cache.note(id), peer.slot())) {
+            if (frame == null || cache.isKnown(cache.findOrAdd(id), peer.slot())) {
                 missing.add(id);
             } else {
-                deliver(peer, cache.note(id), frame);
+                deliver(peer, cache.findOrAdd(id), frame);
             }
         }
         send(peer, FrameType.MISSING, missing);
@@ -93,7 +93,7 @@ final class GossipTopic {
     void onMissing(PeerChannel peer, List<Hash> ids) {
         for (Hash id : ids) {
             if (fetches.awaits(id, peer)) {
-                askNext(id);
+                requestFromNext(id);
             }
         }
     }
@@ -111,12 +111,12 @@ final class GossipTopic {
     }
 
     void onDown(PeerChannel peer) {
-        cache.forgetPeer(peer.slot());
+        cache.clearPeer(peer.slot());
         announcements.remove(peer);
-        fetches.peerGone(peer);
+        fetches.onDisconnected(peer);
     }
 
-    /** Whether no item is on its way. */
+    /** Whether no item is in flight. */
     boolean isSettled() {
         return fetches.isEmpty();
     }
@@ -125,7 +125,7 @@ final class GossipTopic {
         cache.trim();
     }
 
-    /** Gives its memory back to the port. */
+    /** Releases its memory to the port. */
     void close() {
         cache.close();
     }
@@ -162,21 +162,21 @@ final class GossipTopic {
     }
 
     private void endFetch(Hash id, long item) {
-        fetches.end(id, holder -> {
-            if (holder.isUp()) {
-                cache.setKnown(item, holder.slot());
+        fetches.end(id, source -> {
+            if (source.isUp()) {
+                cache.setKnown(item, source.slot());
             }
         });
     }
 
-    private void askNext(Hash id) {
+    private void requestFromNext(Hash id) {
         PeerChannel other = fetches.next(id);
         while (other != null) {
             if (!listener.wants(topic, id)) {
-                fetches.end(id, holder -> {});
+                fetches.end(id, source -> {});
                 return;
             }
-            if (fetches.begin(id, other)) {
+            if (fetches.tryStart(id, other)) {
                 send(other, FrameType.REQUEST, List.of(id));
                 return;
             }
@@ -185,13 +185,13 @@ final class GossipTopic {
     }
 
     /**
-     * The bounds of a topic.
+     * The limits of a topic.
      *
-     * @param items remembered as sent or offered
-     * @param bytes kept to be served
-     * @param peers that are told apart
-     * @param fetches on their way at once
-     * @param fetchesPerPeer the same, from one peer
+     * @param items the number of sent or announced ids to cache
+     * @param bytes the size of the cache of items to serve
+     * @param peers the number of peers tracked
+     * @param fetches the maximum requests in flight
+     * @param fetchesPerPeer the maximum requests in flight per peer
      */
     record Bounds(int items, long bytes, int peers, int fetches, int fetchesPerPeer) {}
 }

@@ -5,10 +5,10 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Hands work from any thread to the I/O thread, in order and within bounds. */
+/** A bounded FIFO queue of tasks from any thread to the I/O thread. */
 final class Inbox {
     private static final int MAX_TASKS = 16_384;
-    private static final int AT_ONCE = 256;
+    private static final int DRAIN_BATCH_SIZE = 256;
 
     private final IoThread io;
     private final ByteBudget.Share bytes;
@@ -23,7 +23,7 @@ final class Inbox {
 
     /** Queues a task with the bytes that it holds; false when there are too many, or the transport has closed. */
     boolean offer(long size, Runnable action) {
-        if (count.incrementAndGet() > MAX_TASKS || !bytes.tryTake(size)) {
+        if (count.incrementAndGet() > MAX_TASKS || !bytes.tryAcquire(size)) {
             count.decrementAndGet();
             return false;
         }
@@ -31,20 +31,20 @@ final class Inbox {
         return !scheduled.compareAndSet(false, true) || io.execute(this::drain);
     }
 
-    /** Drops what waits, and takes nothing more. */
+    /** Drops queued tasks and rejects new ones. */
     void close() {
         bytes.close();
         tasks.clear();
     }
 
     private void drain() {
-        for (int i = 0; i < AT_ONCE; i++) {
+        for (int i = 0; i < DRAIN_BATCH_SIZE; i++) {
             Task task = tasks.poll();
             if (task == null) {
                 break;
             }
             count.decrementAndGet();
-            bytes.giveBack(task.size);
+            bytes.release(task.size);
             io.run(task.action); // whatever it throws, the queue continues
         }
         scheduled.set(false);

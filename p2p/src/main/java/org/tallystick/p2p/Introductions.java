@@ -7,11 +7,14 @@ import java.util.Set;
 import org.tallystick.model.NodeId;
 
 /**
- * The node keys that the two sides of one link have shown without naming a ledger, and the ledgers that have answered those of the
- * peer with an offer. I/O thread only.
+ * The node keys that the two sides of a link have introduced without identifying a ledger, and the ledgers that have responded
+ * with an offer. I/O thread only.
  */
 final class Introductions {
-    /** For each side. A host has one key; each of the peer's costs a signature check, and in every round a question to each ledger. */
+    /**
+     * Per side. A host has one key. Each peer key costs a signature verification, and an admission check per ledger in every
+     * round.
+     */
     static final int MAX_KEYS = 8;
 
     private final Set<NodeId> own = new HashSet<>();
@@ -21,7 +24,7 @@ final class Introductions {
     private int reported;
 
     /** Whether a key of this side has been shown, or still can be. */
-    boolean hasRoomFor(NodeId self) {
+    boolean canIntroduce(NodeId self) {
         return own.size() < MAX_KEYS || own.contains(self);
     }
 
@@ -53,12 +56,12 @@ final class Introductions {
         return fresh;
     }
 
-    /** Whether it is a ledger's turn to make its one offer. After that the peer knows its key, and can ask by itself. */
+    /** Whether a ledger may send its single offer now. Afterwards the peer knows its key, and can send its own offer. */
     boolean beginInviting(LedgerPeers ledger) {
         return inviting.add(ledger);
     }
 
-    /** Forgets the ledgers that have closed or no longer admit the peer, so that they may invite again. */
+    /** Removes ledgers that have closed or no longer admit the peer, so that they may invite again. */
     void retainInviting(Set<LedgerPeers> willing) {
         inviting.retainAll(willing);
     }

@@ -27,9 +27,9 @@ import org.slf4j.LoggerFactory;
 import org.tallystick.spi.runtime.NodeRuntime;
 
 /**
- * The one thread that owns all of a port's state and sockets. One is enough for what two processors can verify, and
- * it spares every lock. It is made without an event loop group on purpose: a group leaves Netty's global executor thread
- * running for a second after it has ended.
+ * The single event loop thread that owns all of a port's state and sockets. One thread keeps up with what two cores can verify,
+ * and needs no locks. It deliberately has no event loop group, which would leave Netty's global executor thread running for a
+ * second after shutdown.
  */
 final class IoThread {
     private static final Logger LOG = LoggerFactory.getLogger(IoThread.class);
@@ -39,7 +39,7 @@ final class IoThread {
     private final boolean epoll;
     private final AtomicReference<Thread> thread;
     private final EventLoop loop;
-    private final NodeRuntime owner; // hears of errors
+    private final NodeRuntime owner; // receives fatal errors
     private boolean muted;
 
     IoThread(String name, NodeRuntime runtime, boolean nativeAllowed) {
@@ -115,11 +115,11 @@ final class IoThread {
     }
 
     /** A random number. */
-    long chance() {
+    long nextRandom() {
         return runtime.random().nextLong();
     }
 
-    /** For those that are about to wait for this thread. */
+    /** Throws if called on this thread, where waiting for it would deadlock. */
     void requireOtherThread() {
         if (loop.inEventLoop()) {
             throw new IllegalStateException("close() was called by the listener on the transport's own thread");
@@ -132,7 +132,7 @@ final class IoThread {
         try {
             if (!loop.submit(() -> run(task)).awaitUninterruptibly(REQUEST_TIMEOUT.toMillis())) {
                 LOG.error(
-                        "thread {} does not answer; does a listener block?",
+                        "thread {} is not responding; is a listener blocking?",
                         thread.get().getName());
             }
         } catch (RejectedExecutionException e) {
@@ -173,12 +173,12 @@ final class IoThread {
         });
     }
 
-    /** Runs a task on the port's executor for processor-bound work. */
+    /** Runs a task on the port's executor for CPU-bound work. */
     void inParallel(Runnable task) {
         runtime.parallel().execute(task);
     }
 
-    /** Runs a task here when the parallel executor has come to the end of what it was given until now. */
+    /** Runs a task on this thread once the parallel executor has worked through its current queue. */
     void afterParallel(Runnable task) {
         inParallel(() -> execute(task));
     }
@@ -212,7 +212,7 @@ final class IoThread {
         if (running.isAlive()) {
             Exception where = new Exception("stuck here");
             where.setStackTrace(running.getStackTrace());
-            LOG.error("thread {} does not end; does a listener block?", running.getName(), where);
+            LOG.error("thread {} does not terminate; is a listener blocking?", running.getName(), where);
         }
         if (interrupted) {
             Thread.currentThread().interrupt();

@@ -7,20 +7,18 @@ import java.util.Map;
 import org.tallystick.model.Hash;
 
 /**
- * The items of one topic that this node has sent or offered lately: which peers are known to have them, and, while there
- * is room, the items themselves, to serve those that ask. Bounded in number and in bytes; the oldest make way. I/O thread
- * only.
+ * A FIFO cache of one topic's recently sent or announced items. It tracks which peers have each item and, capacity permitting,
+ * retains the item to serve requests. Bounded in count and bytes. I/O thread only.
  *
- * <p>Each item noted has a number, which holds until the next is noted, and a place in flat arrays, which the garbage collector neither copies nor
- * looks through. Items whose ids fall into one bucket are chained from the newest to the oldest, so that a chain simply
- * ends at the first that has been overwritten, and nothing is ever taken out of one. Buckets depend on a number that only
- * this node knows and on 64 bits of an id, or a peer could make ids that all fall into one.
+ * <p>Each item has a number, valid until the next insertion, and an index in flat arrays that the garbage collector neither
+ * copies nor scans. Bucket chains run from newest to oldest and end at the first overwritten entry, so nothing is ever
+ * unlinked. Buckets are derived from a secret salt and 64 bits of the id, to prevent hash flooding.
  */
 final class ItemCache {
     /** The number of an item that this node has not sent or offered lately. */
     static final long ABSENT = -1;
 
-    /** The initial number of places, which is enough for a quiet ledger. */
+    /** The initial capacity, which is enough for a quiet ledger. */
     private static final int MIN_SIZE = 16;
 
     private final int maxItems;
@@ -28,23 +26,23 @@ final class ItemCache {
     private final ByteBudget.Share share;
     private final long multiplier;
     private final int wordsOfPeers;
-    private byte[] ids; // by place, as the next three
+    private byte[] ids; // by index, like the next three
     private long[] known; // the slots of the peers that have it, a bit for each
     private boolean[] published;
-    private long[] before; // the one noted before it in its bucket
+    private long[] before; // the previous item in its bucket
     private long[] newest; // by bucket
-    private int room;
+    private int capacity;
     private final Map<Hash, OutFrame> frames = new LinkedHashMap<>();
     private long count;
     private long storedBytes;
-    private boolean storedLately;
+    private boolean recentlyStored;
 
     /**
-     * An empty cache.
+     * Creates an empty cache.
      *
-     * @param maxPeers the most peers that are tracked
-     * @param salt a random number, which others must not know
-     * @param share pays for the items and for places beyond the first; when it is short, fewer are kept
+     * @param maxPeers the maximum number of peers tracked
+     * @param salt a secret random number
+     * @param share is charged for items and for growth beyond the initial capacity; when it runs short, fewer are cached
      */
     ItemCache(int maxItems, long maxBytes, int maxPeers, long salt, ByteBudget.Share share) {
         this.share = share;
@@ -52,34 +50,34 @@ final class ItemCache {
         this.maxBytes = maxBytes;
         this.multiplier = salt | 1;
         this.wordsOfPeers = (maxPeers + Long.SIZE - 1) / Long.SIZE;
-        this.room = Math.min(maxItems, MIN_SIZE);
-        this.ids = new byte[room * Hash.SIZE];
-        this.known = new long[room * wordsOfPeers];
-        this.published = new boolean[room];
-        this.before = new long[room];
+        this.capacity = Math.min(maxItems, MIN_SIZE);
+        this.ids = new byte[capacity * Hash.SIZE];
+        this.known = new long[capacity * wordsOfPeers];
+        this.published = new boolean[capacity];
+        this.before = new long[capacity];
         this.newest = buckets();
     }
 
     private long[] buckets() {
-        long[] empty = new long[2 * Integer.highestOneBit(room)];
+        long[] empty = new long[2 * Integer.highestOneBit(capacity)];
         Arrays.fill(empty, ABSENT);
         return empty;
     }
 
-    /** Makes more room when the oldest item is at the first place, so that each can take its place as its number. */
+    /** Grows the arrays when the oldest item is at index 0, so that each item can use its index as its number. */
     private void grow() {
-        int wanted = (int) Math.min(maxItems, 2L * room);
+        int wanted = (int) Math.min(maxItems, 2L * capacity);
         long placeBytes = Hash.SIZE + 1 + (wordsOfPeers + 3L) * Long.BYTES;
         if (wanted * placeBytes > share.allowance() / 2) {
             return;
         }
-        share.force((wanted - room) * placeBytes);
-        count = room;
-        room = wanted;
-        ids = Arrays.copyOf(ids, room * Hash.SIZE);
-        known = Arrays.copyOf(known, room * wordsOfPeers);
-        published = Arrays.copyOf(published, room);
-        before = Arrays.copyOf(before, room);
+        share.forceAcquire((wanted - capacity) * placeBytes);
+        count = capacity;
+        capacity = wanted;
+        ids = Arrays.copyOf(ids, capacity * Hash.SIZE);
+        known = Arrays.copyOf(known, capacity * wordsOfPeers);
+        published = Arrays.copyOf(published, capacity);
+        before = Arrays.copyOf(before, capacity);
         newest = buckets();
         for (int item = 0; item < count; item++) {
             chain(item, Hash.of(ids, item * Hash.SIZE));
@@ -89,27 +87,27 @@ final class ItemCache {
     /** The number of an item, or {@link #ABSENT}. */
     long find(Hash id) {
         long item = newest[bucketOf(id)];
-        while (item >= Math.max(0, count - room)) {
-            if (Hash.of(ids, place(item) * Hash.SIZE).equals(id)) {
+        while (item >= Math.max(0, count - capacity)) {
+            if (Hash.of(ids, indexOf(item) * Hash.SIZE).equals(id)) {
                 return item;
             }
-            item = before[place(item)];
+            item = before[indexOf(item)];
         }
         return ABSENT;
     }
 
-    /** The number of an item, which is noted now if it was not. */
-    long note(Hash id) {
+    /** Returns an item's number, inserting it if absent. */
+    long findOrAdd(Hash id) {
         long item = find(id);
         return item != ABSENT ? item : add(id);
     }
 
     private long add(Hash id) {
-        if (room < maxItems && count > 0 && place(count) == 0) {
+        if (capacity < maxItems && count > 0 && indexOf(count) == 0) {
             grow();
         }
         long item = count++;
-        int place = place(item);
+        int place = indexOf(item);
         id.copyTo(ids, place * Hash.SIZE);
         Arrays.fill(known, place * wordsOfPeers, (place + 1) * wordsOfPeers, 0);
         published[place] = false;
@@ -119,14 +117,14 @@ final class ItemCache {
 
     private void chain(long item, Hash id) {
         int bucket = bucketOf(id);
-        before[place(item)] = newest[bucket];
+        before[indexOf(item)] = newest[bucket];
         newest[bucket] = item;
     }
 
     /** Notes that an item is offered to all; false when it was before. */
     boolean publish(long item) {
-        boolean first = !published[place(item)];
-        published[place(item)] = true;
+        boolean first = !published[indexOf(item)];
+        published[indexOf(item)] = true;
         return first;
     }
 
@@ -142,9 +140,9 @@ final class ItemCache {
         }
     }
 
-    /** Forgets what the peer in a slot has, since the slot gets another peer. */
-    void forgetPeer(int slot) {
-        for (int place = 0; place < Math.min(count, room); place++) {
+    /** Clears a peer slot's bits before the slot is reused. */
+    void clearPeer(int slot) {
+        for (int place = 0; place < Math.min(count, capacity); place++) {
             if (isKnown(place, slot)) {
                 known[wordOf(place, slot)] &= ~(1L << slot);
             }
@@ -156,50 +154,50 @@ final class ItemCache {
         return frames.get(id);
     }
 
-    /** Keeps an item's frame to serve it. One that is larger than the whole room is kept alone. */
+    /** Caches an item's frame to serve it. A frame larger than the entire cache is retained alone. */
     void store(Hash id, OutFrame frame) {
         if (frames.putIfAbsent(id, frame) == null) {
             storedBytes += frame.cost();
-            share.force(frame.cost());
-            storedLately = true;
-            shrinkToRoom();
+            share.forceAcquire(frame.cost());
+            recentlyStored = true;
+            shrinkToFit();
         }
     }
 
-    /** For the slow rounds of the port: a cache that stores nothing would keep what it took while there was room. */
+    /** Called from periodic maintenance; otherwise an inactive cache would retain memory that is now scarce. */
     void trim() {
-        shrinkToRoom();
-        storedLately = false;
+        shrinkToFit();
+        recentlyStored = false;
     }
 
-    private void shrinkToRoom() {
+    private void shrinkToFit() {
         Iterator<OutFrame> oldest = frames.values().iterator();
         while (mustShrink()) {
             int cost = oldest.next().cost();
             storedBytes -= cost;
-            share.giveBack(cost);
+            share.release(cost);
             oldest.remove();
         }
     }
 
     private boolean mustShrink() {
         if (frames.size() > 1) {
-            return storedBytes > maxBytes || !share.hasRoom(0);
+            return storedBytes > maxBytes || !share.hasCapacity(0);
         }
-        return frames.size() == 1 && !storedLately && !share.hasRoom(0);
+        return frames.size() == 1 && !recentlyStored && !share.hasCapacity(0);
     }
 
-    /** Gives its memory back to the port. */
+    /** Releases its memory to the port. */
     void close() {
         share.close();
     }
 
-    private int place(long item) {
-        return (int) (item % room);
+    private int indexOf(long item) {
+        return (int) (item % capacity);
     }
 
     private int wordOf(long item, int slot) {
-        return place(item) * wordsOfPeers + slot / Long.SIZE;
+        return indexOf(item) * wordsOfPeers + slot / Long.SIZE;
     }
 
     private int bucketOf(Hash id) {

@@ -11,15 +11,15 @@ import org.tallystick.p2p.wire.Wire;
  * I/O thread only.
  */
 final class KeepAliveMonitor {
-    private static final int ROUNDS_AN_INTERVAL = 4;
+    private static final int CHECKS_PER_INTERVAL = 4;
 
     private final IoThread io;
     private final TransportTimings timings;
     private final Collection<PeerLink> links;
     private final ChannelHandshake handshake;
     private final Duration round;
-    private boolean planned;
-    private long plannedFor;
+    private boolean scheduled;
+    private long scheduledFor;
 
     KeepAliveMonitor(IoThread io, TransportTimings timings, Collection<PeerLink> links, ChannelHandshake handshake) {
         this.io = io;
@@ -28,50 +28,50 @@ final class KeepAliveMonitor {
         this.handshake = handshake;
         Duration shortest =
                 timings.keepAlive().compareTo(timings.writeStall()) < 0 ? timings.keepAlive() : timings.writeStall();
-        this.round = shortest.dividedBy(ROUNDS_AN_INTERVAL);
+        this.round = shortest.dividedBy(CHECKS_PER_INTERVAL);
     }
 
-    /** There is a link to look after. */
-    void begin() {
-        if (!planned) {
-            planned = true;
-            plannedFor = io.now() + round.toNanos();
-            io.schedule(round, this::look);
+    /** Starts monitoring, now that there is a link. */
+    void start() {
+        if (!scheduled) {
+            scheduled = true;
+            scheduledFor = io.now() + round.toNanos();
+            io.schedule(round, this::check);
         }
     }
 
-    private void look() {
-        planned = false;
+    private void check() {
+        scheduled = false;
         long now = io.now();
-        boolean wasHalted = now - plannedFor >= round.toNanos();
+        boolean wasHalted = now - scheduledFor >= round.toNanos();
         if (!links.isEmpty()) {
-            begin();
+            start();
         }
         for (PeerLink link : List.copyOf(links)) {
             if (wasHalted) { // this process knows nothing of what its peers did in the meantime
-                link.startClocks(now);
+                link.resetTimers(now);
             }
-            look(link, now);
-            link.channels().all().stream().filter(PeerChannel::isUp).forEach(channel -> look(channel, now));
+            check(link, now);
+            link.channels().all().stream().filter(PeerChannel::isUp).forEach(channel -> check(channel, now));
             handshake.review(link);
         }
     }
 
-    private void look(PeerLink link, long now) {
-        long silent = now - link.lastHeard();
+    private void check(PeerLink link, long now) {
+        long silent = now - link.lastReceived();
         if (silent > timings.silence().toNanos()) {
             link.end(
                     DisconnectReason.SILENT,
-                    "nothing heard for " + timings.silence().toMillis() + " ms");
+                    "nothing received for " + timings.silence().toMillis() + " ms");
         } else if (link.writer().stalledFor(now) > timings.writeStall().toNanos()) {
-            link.cut(DisconnectReason.TOO_SLOW, stallText());
-        } else if (silent > timings.keepAlive().toNanos() && link.askForLife(now, timings.keepAlive())) {
+            link.abort(DisconnectReason.TOO_SLOW, stallText());
+        } else if (silent > timings.keepAlive().toNanos() && link.shouldPing(now, timings.keepAlive())) {
             link.send(Frames.control(
                     FrameType.PING, Wire.Ping.newBuilder().setNonce(now).build()));
         }
     }
 
-    private void look(PeerChannel channel, long now) {
+    private void check(PeerChannel channel, long now) {
         if (channel.starvedFor(now) > timings.writeStall().toNanos()) {
             channel.end(DisconnectReason.TOO_SLOW, stallText());
         } else if (!channel.ledger().admits(channel.peer())) {

@@ -7,8 +7,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The addresses that the ledgers of a port know as those of members. They are collected only after a change, since each
- * connection of a flood asks. I/O thread only.
+ * A cache of the member addresses known to a port's ledgers. It is rebuilt only after a change, since every connection in a
+ * flood queries it. I/O thread only.
  */
 final class KnownHosts {
     private final Supplier<Stream<InetAddress>> source;
@@ -25,7 +25,7 @@ final class KnownHosts {
         return hosts.contains(host);
     }
 
-    /** The source has other addresses now. */
+    /** Invalidates the cache. */
     void changed() {
         hosts = null;
     }

@@ -11,11 +11,11 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
 /**
- * A ledger's shares of the port's memory for frames, and the choice of the channel that ends when they have no room.
+ * A ledger's shares of the port's frame memory, and the load shedding policy when they are exhausted.
  *
- * <p>A share bounds what one ledger takes, but a node that is a member of many can fill all their shares and leave nothing. So the
- * node that holds most on the whole port gives way first, if it holds more than the ledger that is short. I/O thread only, except
- * for {@link #onNoRoomFor}.
+ * <p>A share limits one ledger, but a member of many ledgers could fill all their shares. The node that uses the most across
+ * the port is therefore shed first, if it uses more than the ledger that is short. I/O thread only, except for
+ * {@link #onOverflow}.
  */
 final class LedgerMemory {
     /** Frames may be dropped in great numbers, and each search looks at all channels of the port. */
@@ -26,10 +26,10 @@ final class LedgerMemory {
     private final Collection<PeerChannel> channels;
     private final ByteBudget.Share queues;
     private final ByteBudget.Share unfinished;
-    private final AtomicBoolean searchedLately = new AtomicBoolean();
+    private final AtomicBoolean recentlySearched = new AtomicBoolean();
 
-    /** {@code channels} has those of the ledger, as they come and go. */
-    LedgerMemory(PortParts port, IoThread io, Collection<PeerChannel> channels) {
+    /** {@code channels} is a live view of the ledger's channels. */
+    LedgerMemory(PortContext port, IoThread io, Collection<PeerChannel> channels) {
         this.io = io;
         this.links = port.links();
         this.channels = channels;
@@ -41,49 +41,52 @@ final class LedgerMemory {
         return queues;
     }
 
-    /** A frame for a channel was dropped, as the share had no room. Makes room for the next. For any thread. */
-    void onNoRoomFor(OutFrame frame, PeerChannel to) {
+    /** A frame was dropped because the share was full; frees memory for the next one. Thread-safe. */
+    void onOverflow(OutFrame frame, PeerChannel to) {
         int bytes = frame.cost();
         if (frame.type().lane() == SendPriority.URGENT) {
-            io.execute(() -> makeRoomForUrgent(bytes));
-        } else if (searchedLately.compareAndSet(false, true)) {
+            io.execute(() -> shedForUrgent(bytes));
+        } else if (recentlySearched.compareAndSet(false, true)) {
             io.execute(() -> {
-                io.schedule(SEARCH_INTERVAL, () -> searchedLately.set(false));
-                makeRoomForOther(bytes, to);
+                io.schedule(SEARCH_INTERVAL, () -> recentlySearched.set(false));
+                shedForOther(bytes, to);
             });
         }
     }
 
-    private void makeRoomForUrgent(int bytes) {
-        if (!queues.hasRoom(bytes)) { // else a peer has been shed for it already
+    private void shedForUrgent(int bytes) {
+        if (!queues.hasCapacity(bytes)) { // else a peer has been shed for it already
             ofLargerNode(PeerChannel::queuedBytes, bytes)
                     .or(() -> largest(channels, PeerChannel::queuedBytes))
                     .ifPresent(LedgerMemory::shedSlow);
         }
     }
 
-    private void makeRoomForOther(int bytes, PeerChannel to) {
+    private void shedForOther(int bytes, PeerChannel to) {
         boolean canShed = true;
-        while (canShed && !queues.hasRoomLeavingReserve(bytes)) {
+        while (canShed && !queues.hasCapacityLeavingReserve(bytes)) {
             canShed = shedOneFor(bytes, to);
         }
     }
 
-    /** Makes room for the frame that awaits it, or drops it. Room for a later frame would be taken again by those that gave way. */
+    /**
+     * Frees memory for the waiting frame, or drops it. Memory freed for a later frame would be taken again by the peers that
+     * were shed.
+     */
     void admit(OutFrame frame, PeerChannel to) {
         while (!to.outbox().tryToAdmit()) {
             if (!shedOneFor(frame.cost(), to)) {
-                to.outbox().dropApplicant();
-                io.schedule(SEARCH_INTERVAL, to.outbox()::allowApplicant);
+                to.outbox().dropDeferred();
+                io.schedule(SEARCH_INTERVAL, to.outbox()::allowDeferral);
                 return;
             }
         }
     }
 
     /**
-     * Returns whether a channel has given way to a frame that is not urgent. Such a frame is not worth a channel of its own receiver,
-     * which may only be catching up in many ledgers. Within the ledger, urgent frames count last: a validator for which a large
-     * proposal waits must not go before the slow readers of blocks.
+     * Tries to shed a channel for a non-urgent frame. Never sheds a channel of the frame's own receiver, which may only be
+     * catching up in many ledgers. Within the ledger, urgent frames count last: a validator with a large queued proposal must
+     * not be shed before slow block readers.
      */
     private boolean shedOneFor(int bytes, PeerChannel to) {
         Optional<PeerChannel> yielding = ofLargerNode(PeerChannel::queuedBytes, bytes)
@@ -96,7 +99,7 @@ final class LedgerMemory {
         return yielding.isPresent();
     }
 
-    /** Age counts too, or many peers that each hold a little less would displace one that has just begun to read an answer. */
+    /** Age counts too, or many peers that each hold a little less would displace one that has just started reading a response. */
     private Optional<PeerChannel> slowest() {
         long now = io.now();
         return largest(channels, channel -> channel.outbox().backlogWeight(now));
@@ -113,12 +116,12 @@ final class LedgerMemory {
 
     /** The unfinished frames of a channel have grown or shrunk. Above the ledger's share, ends a channel. */
     void onUnfinished(int change) {
-        boolean fits = change < 0 || unfinished.hasRoom(change);
-        unfinished.force(change);
+        boolean fits = change < 0 || unfinished.hasCapacity(change);
+        unfinished.forceAcquire(change);
         if (!fits) {
             ofLargerNode(PeerChannel::unfinishedBytes, 0)
                     .or(() -> largest(channels, PeerChannel::unfinishedBytes))
-                    .ifPresent(most -> most.end(
+                    .ifPresent(victim -> victim.end(
                             DisconnectReason.OVERLOAD, "too many bytes of unfinished messages from all peers"));
         }
     }
@@ -149,7 +152,7 @@ final class LedgerMemory {
         return byRank.get(validatorsHoldMore).stream().max(Comparator.comparingLong(held));
     }
 
-    /** Gives the shares back. Idempotent. */
+    /** Releases the shares. Idempotent. */
     void close() {
         queues.close();
         unfinished.close();

@@ -22,20 +22,20 @@ import org.tallystick.spi.transport.NetworkListener;
 import org.tallystick.spi.transport.Topic;
 
 /**
- * All that a port holds for one ledger: its channels, addresses, penalties and gossip. It decides which nodes may have a
- * channel, and dispatches their frames. I/O thread only, except for the parts that say otherwise.
+ * A port's state for one ledger: channels, addresses, penalties and gossip. It decides which nodes may have a channel, and
+ * dispatches their frames. I/O thread only, unless stated otherwise.
  */
 final class LedgerPeers {
     private static final Logger LOG = LoggerFactory.getLogger(LedgerPeers.class);
 
-    private final PortParts port;
+    private final PortContext port;
     private final NetworkContext context;
     private final String name;
     private final IoThread io;
     private final SafeListener listener;
     private final Predicate<NodeId> admission;
     private final LedgerMemory memory;
-    private final LedgerPace pace;
+    private final LedgerThrottle throttle;
     private final Inbox inbox;
     private final PeerTable peers;
     private final AddressBook book;
@@ -50,8 +50,8 @@ final class LedgerPeers {
     private final Map<NodeId, InetAddress> essentialHosts = new HashMap<>();
     private final Map<NodeId, InetAddress> memberHosts = new HashMap<>();
 
-    /** For any thread. */
-    LedgerPeers(PortParts port, List<InetSocketAddress> bootstrap, NetworkContext context, NetworkListener listener) {
+    /** May be called from any thread. */
+    LedgerPeers(PortContext port, List<InetSocketAddress> bootstrap, NetworkContext context, NetworkListener listener) {
         this.port = port;
         this.context = context;
         this.name = "ledger " + context.chainId().shortHex();
@@ -59,10 +59,10 @@ final class LedgerPeers {
         this.listener = new SafeListener(listener, io);
         this.admission = guarded(context.admission());
         this.memory = new LedgerMemory(port, io, channels);
-        this.pace = new LedgerPace(io, context.runtime());
+        this.throttle = new LedgerThrottle(io, context.runtime());
         this.inbox = new Inbox(io, port.budgets().calls().share());
         this.peers = new PeerTable(port.limits().maxPeers(), guarded(context.essential()), guarded(context.member()));
-        this.book = new AddressBook(port.limits().maxAddresses(), peers::isEssential, this::onForgotten);
+        this.book = new AddressBook(port.limits().maxAddresses(), peers::isEssential, this::onAddressRemoved);
         this.search = new PeerSearch(port, this, book);
         this.rejections = new RecentRejections(name, port.knownHosts(), context.runtime()::wallClockMillis, io::now);
         this.log = new PeerLog(LOG, io::now);
@@ -70,7 +70,7 @@ final class LedgerPeers {
         this.gossip = new Gossip(io, port, peers, this.listener);
         this.relays = new Relays(io, context.runtime(), peers, this.listener);
         this.exchange = new PeerExchange(io, peers, book, search);
-        bootstrap.forEach(address -> book.addGiven(address.getHostString(), address.getPort()));
+        bootstrap.forEach(address -> book.addConfigured(address.getHostString(), address.getPort()));
     }
 
     NetworkContext context() {
@@ -89,8 +89,8 @@ final class LedgerPeers {
         return memory;
     }
 
-    LedgerPace pace() {
-        return pace;
+    LedgerThrottle throttle() {
+        return throttle;
     }
 
     Inbox inbox() {
@@ -117,71 +117,71 @@ final class LedgerPeers {
         return relays;
     }
 
-    /** The addresses given to this ledger, and those from which a node came that it needs. */
+    /** The configured addresses, and those from which essential nodes connected. */
     Stream<InetAddress> knownHosts() {
-        return Stream.concat(essentialHosts.values().stream(), book.givenHosts());
+        return Stream.concat(essentialHosts.values().stream(), book.configuredHosts());
     }
 
-    /** The addresses from which the other nodes came that this ledger lists. */
+    /** The addresses from which the ledger's other listed nodes connected. */
     Stream<InetAddress> memberHosts() {
         return memberHosts.values().stream();
     }
 
-    /** Looks for missing peers, and frees what is no longer used. The port calls it at the start, and at a slow pace. */
-    void tend() {
-        search.pursueAll();
+    /** Dials missing peers and frees unused state. The port calls it at startup and periodically. */
+    void maintain() {
+        search.connectAll();
         gossip.dropIfIdle();
         gossip.trim();
     }
 
-    private void onForgotten(AddressBook.Entry entry) {
-        search.onForgotten(entry);
+    private void onAddressRemoved(AddressBook.Entry entry) {
+        search.onAddressRemoved(entry);
     }
 
     // --- admission ---
 
-    /** A rule of the ledger that says no if it throws, so that the link and its other ledgers go on. */
+    /** Wraps a ledger's rule to return false if it throws, so that the link and its other ledgers are unaffected. */
     private Predicate<NodeId> guarded(Predicate<NodeId> rule) {
-        return node -> listener.ask(() -> rule.test(node));
+        return node -> listener.test(() -> rule.test(node));
     }
 
     boolean admits(NodeId node) {
         return admission.test(node);
     }
 
-    /** Whether it admits even the port key of a link, which no ledger lists. Then there is no stranger to hide from. */
+    /** Whether it admits even a link's port key, which no ledger lists. Such a ledger is open and need not hide. */
     boolean isOpenTo(PeerLink link) {
         return admits(new NodeId(link.port()));
     }
 
     /** Why a node that has proven its key cannot have a channel now. */
-    Optional<Ending> refusalOf(NodeId node) {
+    Optional<DisconnectCause> rejectionOf(NodeId node) {
         long bannedMillis = penalties.bannedFor(node, io.now()).toMillis();
         if (node.equals(context.self())) {
-            return refusal(DisconnectReason.SELF, "a node does not connect with itself");
+            return rejection(DisconnectReason.SELF, "a node does not connect with itself");
         } else if (!admits(node)) {
             return Optional.of(notAdmitted(node));
         } else if (bannedMillis > 0) {
-            return refusal(DisconnectReason.BANNED, "banned for another " + (bannedMillis / 1000 + 1) + " s");
-        } else if (peers.get(node) == null && !peers.hasPlaceFor(node)) {
-            return refusal(DisconnectReason.FULL, "there are " + limits().maxPeers() + " connections already");
+            return rejection(DisconnectReason.BANNED, "banned for another " + (bannedMillis / 1000 + 1) + " s");
+        } else if (peers.get(node) == null && !peers.hasSlotFor(node)) {
+            return rejection(DisconnectReason.FULL, "there are " + limits().maxPeers() + " connections already");
         }
         return Optional.empty();
     }
 
-    private static Optional<Ending> refusal(DisconnectReason code, String text) {
-        return Optional.of(new Ending(true, code, text));
+    private static Optional<DisconnectCause> rejection(DisconnectReason code, String text) {
+        return Optional.of(new DisconnectCause(true, code, text));
     }
 
-    static Ending notAdmitted(NodeId node) {
-        return new Ending(true, DisconnectReason.NOT_ADMITTED, "the ledger does not admit node " + node);
+    static DisconnectCause notAdmitted(NodeId node) {
+        return new DisconnectCause(true, DisconnectReason.NOT_ADMITTED, "the ledger does not admit node " + node);
     }
 
-    /** An offer that claims to be of a node has no answer. */
+    /** An offer that claims to be from a node got no response. */
     void onUnanswered(PeerLink link, NodeId claimed) {
         if (!admits(claimed)) {
-            Ending refusal = notAdmitted(claimed);
-            rejections.note(link, null, refusal);
+            DisconnectCause refusal = notAdmitted(claimed);
+            rejections.record(link, null, refusal);
             search.onUnanswered(link, refusal);
         }
     }
@@ -199,13 +199,13 @@ final class LedgerPeers {
         }
     }
 
-    // --- the life of a channel ---
+    // --- channel lifecycle ---
 
     void onOpened(PeerChannel channel) {
         channels.add(channel);
     }
 
-    /** The two sides agree on a channel. It takes the place of one to the same node in another process. */
+    /** Establishes an agreed channel, replacing any channel to the same node in another process. */
     void establish(PeerChannel channel, Wire.Address listenAddress) {
         NodeId peer = channel.peer();
         PeerChannel old = peers.get(peer);
@@ -213,10 +213,10 @@ final class LedgerPeers {
             old.end(DisconnectReason.REPLACED, "replaced by a newer connection");
         }
         channel.up(listenAddress);
-        Optional<PeerChannel> gone = peers.makePlaceFor(peer);
+        Optional<PeerChannel> gone = peers.evictFor(peer);
         peers.add(channel);
         gone.ifPresent(other -> other.end(DisconnectReason.FULL, "replaced by a node that the ledger requires"));
-        noteHostOf(channel);
+        recordHostOf(channel);
         search.onUp(channel);
         rejections.onConnected(channel.link(), peer);
         log.info(
@@ -232,7 +232,7 @@ final class LedgerPeers {
         }
     }
 
-    private void noteHostOf(PeerChannel channel) {
+    private void recordHostOf(PeerChannel channel) {
         InetAddress host = channel.link().remote().getAddress();
         if (peers.isEssential(channel.peer())) {
             essentialHosts.keySet().removeIf(node -> !peers.isEssential(node));
@@ -267,7 +267,7 @@ final class LedgerPeers {
         listener.onMessage(from.peer(), kind, Frames.readPayload(body, kind.maxBytes()));
     }
 
-    void onEnded(PeerChannel channel, boolean wasUp, Ending ending) {
+    void onEnded(PeerChannel channel, boolean wasUp, DisconnectCause disconnectCause) {
         channels.remove(channel);
         if (wasUp) {
             peers.remove(channel);
@@ -279,28 +279,28 @@ final class LedgerPeers {
                     "{}: no longer connected with {}: {}",
                     name,
                     channel.peer().shortHex(),
-                    ending.describe());
+                    disconnectCause.describe());
         }
-        if (ending.isRejection() && channel.link().isUp()) { // the port notes the end of a link
-            rejections.note(channel.link(), channel.peer(), ending);
+        if (disconnectCause.isRejection() && channel.link().isUp()) { // the port notes the end of a link
+            rejections.record(channel.link(), channel.peer(), disconnectCause);
         }
         if (wasUp) {
-            penalizeEvasion(channel, ending);
-            listener.onDisconnected(channel.peer(), ending.describe());
+            penalizeEvasion(channel, disconnectCause);
+            listener.onDisconnected(channel.peer(), disconnectCause.describe());
         }
-        search.onEnded(channel, wasUp, ending);
+        search.onEnded(channel, wasUp, disconnectCause);
     }
 
-    /** A new channel has full credit, so a peer that is held back could close one after another. */
-    private void penalizeEvasion(PeerChannel channel, Ending ending) {
+    /** A new channel has full credit, so a throttled peer could evade backpressure by reconnecting. */
+    private void penalizeEvasion(PeerChannel channel, DisconnectCause disconnectCause) {
         boolean isShortLived =
                 io.now() - channel.upSince() < port.timings().refusedRetry().toNanos();
-        if (isShortLived && channel.isHeldBack() && (!ending.byUs() || ending.code() == DisconnectReason.REPLACED)) {
+        if (isShortLived && channel.isThrottled() && (!disconnectCause.byUs() || disconnectCause.code() == DisconnectReason.REPLACED)) {
             penalize(channel.peer(), PeerReputation.COMPLAINT, "it connects again instead of waiting for credit");
         }
     }
 
-    /** Ends all channels, and gives back all that it has of the port. Idempotent. */
+    /** Closes all channels and releases its port resources. Idempotent. */
     void close() {
         search.stop();
         List.copyOf(channels).forEach(channel -> channel.end(DisconnectReason.SHUTTING_DOWN, "the node is closing"));

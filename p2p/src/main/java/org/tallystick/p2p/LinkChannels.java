@@ -11,13 +11,13 @@ import java.util.Set;
 import org.tallystick.model.Hash;
 
 /**
- * The channels of one link, at most one for a ledger, and the peer's offers that have no answer. The side that dialled gives
- * its offers odd numbers, the other side even ones, and no number is used twice. I/O thread only.
+ * The channels of one link, at most one per ledger, and the peer's pending offers. The dialer uses odd channel numbers, the
+ * listener even ones, and no number is reused. I/O thread only.
  */
 final class LinkChannels {
     private final IntObjectMap<PeerChannel> byNumber = new IntObjectHashMap<>();
     private final Map<LedgerPeers, PeerChannel> byLedger = new HashMap<>();
-    private final Map<Hash, StandingOffer> offers = new LinkedHashMap<>();
+    private final Map<Hash, PendingOffer> offers = new LinkedHashMap<>();
     private final Set<Hash> postponed = new HashSet<>();
     private int lastOwn;
     private int lastTheirs;
@@ -55,14 +55,14 @@ final class LinkChannels {
         byLedger.put(channel.ledger(), channel);
     }
 
-    /** Takes out a channel for which a number of units may still be on their way. */
-    void remove(PeerChannel channel, int unitsOnTheirWay) {
+    /** Removes a channel that may still have a number of units in flight. */
+    void remove(PeerChannel channel, int unitsInFlight) {
         byNumber.remove(channel.number());
         byLedger.remove(channel.ledger());
-        strayAllowance += unitsOnTheirWay;
+        strayAllowance += unitsInFlight;
     }
 
-    /** Accounts for a segment without a channel, which a peer may have sent before it heard of the channel's end. */
+    /** Accounts for a segment of a closed channel, which the peer may have sent before it learned of the close. */
     void dropStray(int number, int bodyBytes) throws ProtocolViolation {
         strayAllowance -= ReceiveWindow.cost(bodyBytes);
         if (strayAllowance < 0) {
@@ -70,13 +70,13 @@ final class LinkChannels {
         }
     }
 
-    /** Keeps an offer. What it checks does not depend on the ledgers that are here. */
-    void keep(StandingOffer offer) throws ProtocolViolation {
+    /** Stores a pending offer. Its checks do not depend on the hosted ledgers. */
+    void addOffer(PendingOffer offer) throws ProtocolViolation {
         if (offer.number() <= lastTheirs || (offer.number() - lastTheirs) % 2 != 0) {
-            throw new ProtocolViolation("an offer of channel " + offer.number() + " out of turn");
+            throw new ProtocolViolation("an offer of channel " + offer.number() + " out of sequence");
         }
         if (offers.size() >= PeerPort.MAX_LEDGERS) {
-            throw new ProtocolViolation("more than " + PeerPort.MAX_LEDGERS + " offers without an answer");
+            throw new ProtocolViolation("more than " + PeerPort.MAX_LEDGERS + " pending offers");
         }
         if (offers.putIfAbsent(offer.tag(), offer) != null) {
             throw new ProtocolViolation("a second offer with the same tag");
@@ -85,17 +85,17 @@ final class LinkChannels {
     }
 
     /** The offer with a tag, or null. */
-    StandingOffer offer(Hash tag) {
+    PendingOffer offer(Hash tag) {
         return offers.get(tag);
     }
 
     /** A copy of the offers. */
-    List<StandingOffer> offers() {
+    List<PendingOffer> offers() {
         return List.copyOf(offers.values());
     }
 
-    /** The offers that have come since the last call, and still stand. */
-    List<StandingOffer> newOffers() {
+    /** The offers received since the last call that are still pending. */
+    List<PendingOffer> newOffers() {
         int after = lastReported;
         lastReported = lastTheirs;
         return offers.values().stream().filter(offer -> offer.number() > after).toList();
@@ -105,13 +105,13 @@ final class LinkChannels {
         offers.values().removeIf(offer -> offer.number() == number);
     }
 
-    /** Takes out an offer to answer it. Another with its tag is postponed, so that a peer cannot have answers without end. */
-    void answer(StandingOffer offer) {
+    /** Removes an offer in order to respond. Another with the same tag is postponed, which rate-limits responses. */
+    void takeOffer(PendingOffer offer) {
         offers.remove(offer.tag());
         postponed.add(offer.tag());
     }
 
-    boolean isPostponed(StandingOffer offer) {
+    boolean isPostponed(PendingOffer offer) {
         return postponed.contains(offer.tag());
     }
 

@@ -16,8 +16,8 @@ interface LinkEvents {
     /** The last channel of a link that is still up has ended. */
     void onUnused(PeerLink link);
 
-    /** The link counts no longer; nothing more comes from it, and its channels are about to end. Called once. */
-    void onEnded(PeerLink link, PeerLink.Stage reached, Ending ending);
+    /** The link is closed and delivers nothing more; its channels are about to close. Called once. */
+    void onEnded(PeerLink link, PeerLink.Stage reached, DisconnectCause disconnectCause);
 
     /** A class of this node could not be used, which is no fault of the peer. */
     void onLinkageError(LinkageError error);

@@ -14,19 +14,19 @@ import org.tallystick.model.PublicKey;
 import org.tallystick.p2p.wire.Wire;
 
 /**
- * Decides which links may come up and stay: one for each pair of ports, and only for a short time without a channel. After TLS
- * both sides greet; then the side with the smaller port key has the say on whether this link counts, so that two that were
- * dialled at once from both ends never cancel each other. I/O thread only.
+ * Manages link establishment: one link per pair of ports, and only briefly without a channel. After TLS both sides exchange
+ * HELLO. The side with the smaller port key then chooses the link, so that simultaneous dials never cancel each other. I/O
+ * thread only.
  *
- * <p>Any ledger can lead a port to an address that passes TCP on to an honest port. The owner of that address cannot read the link,
- * but could hold up all ledgers on it. So a link gives way to a <i>direct</i> one: one whose dialled address the dialled port
- * calls its own.
+ * <p>Any ledger can direct a port to an address that proxies TCP to an honest port. The proxy cannot read the link, but could
+ * stall all its ledgers. A <i>direct</i> link, whose dialled address the listener confirms as its own, therefore takes
+ * precedence.
  */
 final class LinkManager implements LinkEvents {
     /** The version of the frames. */
     static final int WIRE_VERSION = 2;
 
-    private final PortParts parts;
+    private final PortContext parts;
     private final IoThread io;
     private final TransportTimings timings;
     private final PublicKey self;
@@ -37,10 +37,10 @@ final class LinkManager implements LinkEvents {
     private final Map<PeerLink, Future<?>> deadlines = new HashMap<>();
     private final PendingConnections fromKnownHosts;
     private final PendingConnections fromMembers;
-    private final PendingConnections fromStrangers;
+    private final PendingConnections fromUnknownHosts;
 
-    /** {@code links} is for those that are up, by the key of the peer's port. */
-    LinkManager(PortParts parts, PublicKey self, Map<PublicKey, PeerLink> links, RecentRejections rejections) {
+    /** {@code links} maps peer port keys to established links. */
+    LinkManager(PortContext parts, PublicKey self, Map<PublicKey, PeerLink> links, RecentRejections rejections) {
         this.parts = parts;
         this.io = parts.io();
         this.timings = parts.timings();
@@ -50,10 +50,10 @@ final class LinkManager implements LinkEvents {
         this.monitor = new KeepAliveMonitor(io, timings, links.values(), parts.handshake());
         this.fromKnownHosts = new PendingConnections(io, parts.limits().maxHandshakes(), timings.handshake());
         this.fromMembers = new PendingConnections(io, parts.limits().maxHandshakes(), timings.handshake());
-        this.fromStrangers = new PendingConnections(io, parts.limits().maxHandshakes(), timings.handshake());
+        this.fromUnknownHosts = new PendingConnections(io, parts.limits().maxHandshakes(), timings.handshake());
     }
 
-    /** The clock starts: a channel has to be up on the link in time. */
+    /** Starts the deadline for establishing a channel on the link. */
     @Override
     public void onUnused(PeerLink link) {
         deadlines.put(link, io.schedule(timings.handshake(), () -> {
@@ -65,30 +65,30 @@ final class LinkManager implements LinkEvents {
             }
         }));
         if (link.isInbound()) {
-            placesFor(link.remote().getAddress()).add(link);
+            slotsFor(link.remote().getAddress()).add(link);
         }
     }
 
-    private PendingConnections placesFor(InetAddress host) {
+    private PendingConnections slotsFor(InetAddress host) {
         if (parts.knownHosts().contains(host)) {
             return fromKnownHosts;
         }
-        return parts.memberHosts().contains(host) ? fromMembers : fromStrangers;
+        return parts.memberHosts().contains(host) ? fromMembers : fromUnknownHosts;
     }
 
     @Override
     public void onUsed(PeerLink link) {
-        stopClock(link);
+        cancelDeadline(link);
         parts.dialer().onUsed(link);
     }
 
-    private void stopClock(PeerLink link) {
+    private void cancelDeadline(PeerLink link) {
         Future<?> deadline = deadlines.remove(link);
         if (deadline != null) {
             deadline.cancel(false);
             fromKnownHosts.remove(link);
             fromMembers.remove(link);
-            fromStrangers.remove(link);
+            fromUnknownHosts.remove(link);
         }
     }
 
@@ -98,24 +98,24 @@ final class LinkManager implements LinkEvents {
         if (link.port().equals(self)) {
             link.end(DisconnectReason.SELF, "a node does not connect with itself");
         } else if (link.isInbound()) {
-            nonces.put(link, newNonce()); // it greets when it has heard which address was dialled
-        } else if (hasDirectRival(link)) {
+            nonces.put(link, newNonce()); // sends HELLO once it knows which address was dialled
+        } else if (hasOtherDirectLink(link)) {
             link.end(DisconnectReason.DUPLICATE, "connected already");
         } else {
             nonces.put(link, newNonce());
             Wire.Address.Builder dialled = Wire.Address.newBuilder()
                     .setHost(NetUtil.toAddressString(link.remote().getAddress()))
                     .setPort(link.remote().getPort());
-            greet(link, Wire.Hello.newBuilder().setDialled(dialled));
+            sendHello(link, Wire.Hello.newBuilder().setDialled(dialled));
         }
     }
 
     /** Unique, not secret. */
     private Hash newNonce() {
-        return Hash.ofWords(io.chance(), io.chance(), io.chance(), io.chance());
+        return Hash.ofWords(io.nextRandom(), io.nextRandom(), io.nextRandom(), io.nextRandom());
     }
 
-    private void greet(PeerLink link, Wire.Hello.Builder hello) {
+    private void sendHello(PeerLink link, Wire.Hello.Builder hello) {
         hello.setWireVersion(WIRE_VERSION)
                 .setNonce(ByteString.copyFrom(nonces.get(link).toArray()));
         link.send(Frames.control(FrameType.HELLO, hello.build()));
@@ -142,7 +142,7 @@ final class LinkManager implements LinkEvents {
         if (theirs.getWireVersion() != WIRE_VERSION) {
             link.end(
                     DisconnectReason.WRONG_VERSION,
-                    "here frames have version " + WIRE_VERSION + ", there "
+                    "wire format mismatch: local version " + WIRE_VERSION + ", remote version "
                             + Integer.toUnsignedString(theirs.getWireVersion()));
             return;
         }
@@ -150,9 +150,9 @@ final class LinkManager implements LinkEvents {
                 Hash.of(Frames.readFixed(theirs.getNonce(), Hash.SIZE, "nonce").toArray());
         boolean isDirect = link.isInbound() ? isOwn(theirs.getDialled(), link) : theirs.getDirect();
         if (link.isInbound()) {
-            greet(link, Wire.Hello.newBuilder().setDirect(isDirect));
+            sendHello(link, Wire.Hello.newBuilder().setDirect(isDirect));
         }
-        link.greeted(new LinkProofs(self, nonces.remove(link), link.port(), nonce), isDirect);
+        link.onHello(new LinkProofs(self, nonces.remove(link), link.port(), nonce), isDirect);
         if (self.compareTo(link.port()) > 0) {
             return;
         }
@@ -175,9 +175,9 @@ final class LinkManager implements LinkEvents {
                 || address.equals(AddressBook.address(announced.getHost(), announced.getPort()));
     }
 
-    /** The peer's choice counts, but not a late one that a man in the middle has kept back until a direct link was up. */
+    /** Accepts the peer's choice, unless a man in the middle delayed it until a direct link was up. */
     private void onReady(PeerLink link) {
-        if (!link.isDirect() && hasDirectRival(link)) {
+        if (!link.isDirect() && hasOtherDirectLink(link)) {
             link.end(DisconnectReason.DUPLICATE, "connected already");
         } else {
             establish(link);
@@ -185,21 +185,21 @@ final class LinkManager implements LinkEvents {
     }
 
     private boolean isDuplicate(PeerLink link) {
-        return link.isDirect() ? hasDirectRival(link) : rivalOf(link).isPresent();
+        return link.isDirect() ? hasOtherDirectLink(link) : otherLiveLink(link).isPresent();
     }
 
-    private boolean hasDirectRival(PeerLink link) {
-        return rivalOf(link).filter(PeerLink::isDirect).isPresent();
+    private boolean hasOtherDirectLink(PeerLink link) {
+        return otherLiveLink(link).filter(PeerLink::isDirect).isPresent();
     }
 
     /** Another link to the same port, if it has received data as recently as a live one must have. */
-    private Optional<PeerLink> rivalOf(PeerLink link) {
+    private Optional<PeerLink> otherLiveLink(PeerLink link) {
         return Optional.ofNullable(links.get(link.port()))
                 .filter(other ->
-                        io.now() - other.lastHeard() < timings.keepAlive().toNanos() * 2);
+                        io.now() - other.lastReceived() < timings.keepAlive().toNanos() * 2);
     }
 
-    /** The two sides agree that this link counts; it takes the place of another between them. */
+    /** Establishes the agreed link, replacing any other between the two ports. */
     private void establish(PeerLink link) {
         PeerLink old = links.get(link.port());
         if (old != null) {
@@ -207,23 +207,23 @@ final class LinkManager implements LinkEvents {
         }
         link.up();
         links.put(link.port(), link);
-        monitor.begin();
+        monitor.start();
         parts.dialer().onUp(link);
     }
 
     @Override
-    public void onEnded(PeerLink link, PeerLink.Stage reached, Ending ending) {
+    public void onEnded(PeerLink link, PeerLink.Stage reached, DisconnectCause disconnectCause) {
         boolean wasUp = reached == PeerLink.Stage.UP;
         if (wasUp) {
             links.remove(link.port());
-            parts.handshake().reportRefusals(link);
+            parts.handshake().logRejections(link);
         }
         nonces.remove(link);
-        stopClock(link);
-        if (ending.isRejection()) {
-            rejections.note(link, null, ending);
+        cancelDeadline(link);
+        if (disconnectCause.isRejection()) {
+            rejections.record(link, null, disconnectCause);
         }
-        parts.dialer().onEnded(link, wasUp, ending);
+        parts.dialer().onEnded(link, wasUp, disconnectCause);
     }
 
     @Override

@@ -20,10 +20,10 @@ import org.tallystick.model.PublicKey;
 import org.tallystick.model.SignatureScheme;
 
 /**
- * The proofs of node keys on one link. A proof is a node's key and its signature over the link's binding: the port keys that
- * TLS has proven, and a nonce of each side, the signer's first. So it is worthless on another link and in the other direction.
- * It names no ledger, so one signature serves all ledgers with that key. For a channel it travels under a mask that follows from
- * the chain id, which both hides it and shows that the sender knows the chain id.
+ * The proofs of possession of node keys on one link. A proof is a node's key and its signature over the link's binding: the
+ * TLS-authenticated port keys and a nonce from each side, the signer's first. It cannot be replayed on another link or in the
+ * other direction. It is independent of the ledger, so one signature serves all ledgers with that key. For a channel it is
+ * masked with a value derived from the chain id, which hides it and shows that the sender knows the chain id.
  *
  * <p>I/O thread only, except for {@link #verifies}.
  */
@@ -47,7 +47,7 @@ final class LinkProofs {
                 "tallystick/binds", otherPort.encoded(), otherNonce.toBytes(), ownPort.encoded(), ownNonce.toBytes());
     }
 
-    /** The name of a ledger in offers to a port. It tells nothing without the chain id. */
+    /** A ledger's identifier in offers to a port. It reveals nothing without the chain id. */
     static Hash tag(Hash chainId, PublicKey receivingPort) {
         return hash("tallystick/offer", chainId.toBytes(), receivingPort.encoded());
     }
@@ -71,7 +71,7 @@ final class LinkProofs {
                 nodeKey.publicKey(),
                 key -> Bytes.wrap(ByteBuffer.allocate(SIZE)
                         .put(key.encoded().toBuffer())
-                        .put(nodeKey.sign(statement(outgoing)).toBuffer())
+                        .put(nodeKey.sign(signedMessage(outgoing)).toBuffer())
                         .array()));
     }
 
@@ -80,9 +80,9 @@ final class LinkProofs {
         return mask(masked, incoming, chainId, channel);
     }
 
-    /** Whether a proof of the peer is true. For any thread. */
+    /** Whether a proof from the peer is valid. Thread-safe. */
     boolean verifies(Bytes proof, SignatureVerifier verifier) {
-        return verifier.verify(nodeOf(proof).key(), statement(incoming), proof.slice(KEY_SIZE, SIZE - KEY_SIZE));
+        return verifier.verify(nodeOf(proof).key(), signedMessage(incoming), proof.slice(KEY_SIZE, SIZE - KEY_SIZE));
     }
 
     boolean isProven(NodeId node) {
@@ -102,11 +102,11 @@ final class LinkProofs {
     }
 
     /**
-     * Whether the proof in an offer is to be checked now. A ledger has one check at a time on a link, and none after a false
-     * proof: a stranger could otherwise add up the time of many checks, and learn from it that the ledger is here.
+     * Whether to verify an offer's proof now. A ledger runs one verification at a time per link, and none after an invalid
+     * proof. Otherwise an unknown peer could accumulate timing differences and detect the ledger.
      *
-     * <p>A ledger that finds the proof under check for another takes that result as its own. If it were spared a false one, its
-     * next answer would tell whether the other ledger is here.
+     * <p>A ledger whose proof is already being verified for another ledger adopts that result. If it were exempt from a
+     * failure, its next response would reveal whether the other ledger is hosted here.
      */
     boolean beginCheck(Hash tag, Bytes proof) {
         if (!barredTags.add(tag)) {
@@ -117,15 +117,15 @@ final class LinkProofs {
         return waiting.size() == 1;
     }
 
-    void endCheck(Bytes proof, boolean isTrue) {
+    void endCheck(Bytes proof, boolean valid) {
         Set<Hash> waiting = beingChecked.remove(proof);
-        if (isTrue) {
+        if (valid) {
             barredTags.removeAll(waiting);
             noteProven(nodeOf(proof));
         }
     }
 
-    private static byte[] statement(Hash binding) {
+    private static byte[] signedMessage(Hash binding) {
         return SigningDomain.LINK.message(binding, new byte[0]);
     }
 

@@ -11,18 +11,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes to the socket of a link: the link's own frames at once, and the queues of its channels in turns, while the socket
- * takes them. I/O thread only, except for {@link #wake}.
+ * Writes to a link's socket while it is writable: link-level frames immediately, and the channel queues round-robin. I/O thread
+ * only, except for {@link #wake}.
  */
 final class LinkWriter {
     private static final Logger LOG = LoggerFactory.getLogger(LinkWriter.class);
-    private static final int DRAIN_AT_ONCE = 1 << 20;
+    private static final int MAX_DRAIN_BYTES = 1 << 20;
     private static final int MAX_UNREAD = 1 << 20;
 
     private final Channel socket;
     private final LongSupplier clock;
-    private final Queue<SendQueue> turns = new ConcurrentLinkedQueue<>();
-    private final AtomicBoolean planned = new AtomicBoolean();
+    private final Queue<SendQueue> readyQueues = new ConcurrentLinkedQueue<>();
+    private final AtomicBoolean scheduled = new AtomicBoolean();
     private boolean unflushed;
     private boolean stalled;
     private long stalledSince;
@@ -39,21 +39,21 @@ final class LinkWriter {
         }
         socket.write(Segments.ofLink(socket.alloc(), frame));
         unflushed = true;
-        plan();
+        scheduleDrain();
         return true;
     }
 
-    /** Gives a queue turns until it has nothing that it may send, unless it has them. For any thread. */
+    /** Schedules a queue, unless it already is, until it has nothing that it may send. Thread-safe. */
     void wake(SendQueue queue) {
         if (queue.beginDrain()) {
-            turns.add(queue);
-            plan();
+            readyQueues.add(queue);
+            scheduleDrain();
         }
     }
 
     void onWritabilityChanged() {
-        noteStall();
-        planRest();
+        updateStall();
+        scheduleRemaining();
     }
 
     /** How long the peer has not read although its socket is full, in nanoseconds. */
@@ -61,13 +61,13 @@ final class LinkWriter {
         return stalled ? now - stalledSince : 0;
     }
 
-    /** Counts a standstill from now on. */
-    void startClock(long now) {
+    /** Restarts the stall timer. */
+    void resetStallTimer(long now) {
         stalledSince = now;
     }
 
-    private void plan() {
-        if (planned.compareAndSet(false, true)) {
+    private void scheduleDrain() {
+        if (scheduled.compareAndSet(false, true)) {
             try {
                 socket.eventLoop().execute(this::drain);
             } catch (RejectedExecutionException e) {
@@ -78,10 +78,10 @@ final class LinkWriter {
 
     /** Writes while the socket takes it, then flushes once. */
     private void drain() {
-        planned.set(false);
+        scheduled.set(false);
         int written = 0;
-        while (socket.isWritable() && written < DRAIN_AT_ONCE) {
-            SendQueue queue = turns.poll();
+        while (socket.isWritable() && written < MAX_DRAIN_BYTES) {
+            SendQueue queue = readyQueues.poll();
             if (queue == null) {
                 break;
             }
@@ -89,24 +89,24 @@ final class LinkWriter {
             if (segments != null) {
                 written += segments.readableBytes();
                 socket.write(segments);
-                turns.add(queue);
+                readyQueues.add(queue);
             }
         }
         if (written > 0 || unflushed) {
             unflushed = false;
             socket.flush();
         }
-        noteStall();
-        planRest(); // after other links have had their turn
+        updateStall();
+        scheduleRemaining(); // yield to other links
     }
 
-    private void planRest() {
-        if (socket.isWritable() && !turns.isEmpty()) {
-            plan();
+    private void scheduleRemaining() {
+        if (socket.isWritable() && !readyQueues.isEmpty()) {
+            scheduleDrain();
         }
     }
 
-    private void noteStall() {
+    private void updateStall() {
         boolean full = !socket.isWritable();
         if (full && !stalled) {
             stalledSince = clock.getAsLong();

@@ -16,7 +16,7 @@ import org.tallystick.spi.transport.NetworkListener;
 import org.tallystick.spi.transport.PeerInfo;
 import org.tallystick.spi.transport.Topic;
 
-/** One ledger on a {@link PeerPort}, for any thread. Its listener is called on the port's I/O thread. */
+/** One ledger's network on a {@link PeerPort}. Thread-safe. Its listener is called on the port's I/O thread. */
 final class NettyNetwork implements Network {
     private static final Logger LOG = LoggerFactory.getLogger(NettyNetwork.class);
 
@@ -61,7 +61,7 @@ final class NettyNetwork implements Network {
     public void publish(Topic topic, Hash id, byte[] payload) {
         requireFits(payload, topic.maxBytes(), topic);
         if (!inbox.offer(payload.length, () -> ledger.gossip().publish(topic, id, payload))) {
-            LOG.debug("an item of {} was not published: too many calls at once, or closed", topic);
+            LOG.debug("an item of {} was not published: queue full or closed", topic);
         }
     }
 
@@ -78,14 +78,14 @@ final class NettyNetwork implements Network {
             }
         });
         if (!queued) {
-            LOG.debug("an item of {} was not pushed: too many calls at once, or closed", topic);
+            LOG.debug("an item of {} was not pushed: queue full or closed", topic);
         }
     }
 
     @Override
     public void penalize(NodeId peer, String reason) {
         if (!inbox.offer(0, () -> ledger.penalize(peer, PeerReputation.COMPLAINT, reason))) {
-            LOG.debug("a penalty for {} was dropped: too many calls at once, or closed", peer);
+            LOG.debug("a penalty for {} was dropped: queue full or closed", peer);
         }
     }
 

@@ -14,12 +14,12 @@ import org.tallystick.spi.transport.Transport;
 import org.tallystick.spi.transport.TransportException;
 
 /**
- * A transport over TCP with TLS 1.3, on Netty. Immutable: each method that changes something gives a new one; nothing
- * happens until {@link #open}. One may be opened many times. A ledger has a port of its own with {@link #listen}, or shares a
- * {@link PeerPort} with {@link #on}.
+ * A peer-to-peer transport over TCP with TLS 1.3, built on Netty. Immutable: configuration methods return a new instance, and
+ * nothing happens until {@link #open}. An instance may be opened many times. A ledger gets its own port with {@link #listen},
+ * or shares a {@link PeerPort} with {@link #on}.
  *
- * <p>Nodes prove their ids with their node keys; an address says only where to look. Everything that waits, and
- * everything that a peer can make this node hold, is bounded by {@link TransportLimits}.
+ * <p>Nodes authenticate with their node keys; an address is only a hint. {@link TransportLimits} bounds all queues and all
+ * memory that a peer can make this node use.
  */
 public final class NettyTransport implements Transport {
     final Settings settings;
@@ -52,8 +52,8 @@ public final class NettyTransport implements Transport {
     }
 
     /**
-     * Puts a ledger on a port that it shares with others. Only {@link #bootstrap} can be set on the result; all else is the
-     * port's. Use one node key for all ledgers: a process at one of the addresses learns the key, also if it is no member.
+     * Runs a ledger on a shared port. Only {@link #bootstrap} can be set on the result; all other settings belong to the port.
+     * Use one node key for all ledgers: any process at a dialled address learns the key, even a non-member.
      */
     public static NettyTransport on(PeerPort port) {
         Settings its = port.settings();
@@ -78,7 +78,8 @@ public final class NettyTransport implements Transport {
     }
 
     /**
-     * The same with handshakes and look-ups of names on a given runtime, such as one of {@code LedgerHost.newRuntime}.
+     * Opens a shared port that runs handshakes and DNS lookups on a given runtime, such as one from
+     * {@code LedgerHost.newRuntime}.
      *
      * @param runtime is closed with the port, and when the port cannot be opened
      */
@@ -102,7 +103,7 @@ public final class NettyTransport implements Transport {
         }
     }
 
-    /** The same with the addresses to connect to, which may include this node's own; they replace those given before. */
+    /** Returns a copy with these bootstrap addresses, replacing any earlier ones. They may include this node's own. */
     public NettyTransport bootstrap(List<InetSocketAddress> addresses) {
         return new NettyTransport(new Settings(
                 settings.listen(),
@@ -115,13 +116,12 @@ public final class NettyTransport implements Transport {
     }
 
     /**
-     * The same with another address for peers to dial than the one that it listens on. For nodes behind a router that
-     * forwards a port, or in a container. Without it peers are told the address they see, or the one given to
-     * {@link #listen}, with the port at which the node listens.
+     * Returns a copy that advertises a different address from the listen address, for nodes behind NAT or in a container. By
+     * default a node advertises the address that peers see, or the one given to {@link #listen}, with its listen port.
      *
-     * @param ip an IPv4 or IPv6 address in text. Not a name: no peer would look it up
+     * @param ip an IPv4 or IPv6 literal; peers do not resolve names
      * @param port from 1 to 65,535
-     * @throws IllegalArgumentException when it is something else, or an address that cannot be dialled
+     * @throws IllegalArgumentException if it is not a literal, or cannot be dialled
      */
     public NettyTransport announce(String ip, int port) {
         requireOwnPort("announce");
@@ -139,7 +139,7 @@ public final class NettyTransport implements Transport {
                 settings.shared()));
     }
 
-    /** The same with other limits. */
+    /** Returns a copy with other limits. */
     public NettyTransport limits(TransportLimits limits) {
         requireOwnPort("limits");
         return new NettyTransport(new Settings(
@@ -152,7 +152,7 @@ public final class NettyTransport implements Transport {
                 settings.shared()));
     }
 
-    /** The same with other timings. */
+    /** Returns a copy with other timings. */
     public NettyTransport timings(TransportTimings timings) {
         requireOwnPort("timings");
         return new NettyTransport(new Settings(
@@ -165,7 +165,7 @@ public final class NettyTransport implements Transport {
                 settings.shared()));
     }
 
-    /** The same without native epoll, which is used by default where it is there. */
+    /** Returns a copy without native epoll, which is used by default where available. */
     public NettyTransport withoutNative() {
         requireOwnPort("withoutNative");
         return new NettyTransport(new Settings(

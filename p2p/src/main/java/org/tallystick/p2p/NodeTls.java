@@ -25,12 +25,12 @@ import org.tallystick.model.PublicKey;
 import org.tallystick.spi.transport.TransportException;
 
 /**
- * TLS 1.3 between ports, on the JDK's own provider. Both sides show a certificate that carries their port key, and TLS
- * proves that they hold its private half; nothing else in a certificate is looked at, least of all its dates. A port makes
- * its key when it opens, so the key tells nothing. Nodes prove their own keys afterwards, with {@link LinkProofs}.
+ * Mutual TLS 1.3 between ports, on the JDK's provider. Each side presents a certificate with its port key, and TLS proves
+ * possession of the private key. All other certificate fields, including validity dates, are ignored. The port key is generated
+ * when the port opens, so it reveals nothing. Nodes prove their own keys afterwards, with {@link LinkProofs}.
  *
- * <p>Each connection has a context of its own. So there is never a session to resume, whatever a provider does with tickets
- * and caches, and a peer's key is the one whose certificate was checked in the handshake of this very connection.
+ * <p>Each connection has its own context. Sessions are therefore never resumed, regardless of a provider's tickets and caches,
+ * and a peer's key always comes from this connection's handshake.
  */
 final class NodeTls {
     private static final Logger LOG = LoggerFactory.getLogger(NodeTls.class);
@@ -45,10 +45,10 @@ final class NodeTls {
     /** Identifies this port by its key; the expensive parts of handshakes run on the executor. */
     NodeTls(PrivateKey portKey, Executor executor) {
         this.executor = task -> executor.execute(() -> runUnlessClosed(task));
-        this.key = new KeyManager[] {new OneKey(portKey)};
+        this.key = new KeyManager[] {new SingleKeyManager(portKey)};
         try {
-            newContext(new AnyNode())
-                    .createSSLEngine(); // so that what is wrong comes up now, and not with the first peer
+            newContext(new PortKeyTrustManager())
+                    .createSSLEngine(); // fail fast, rather than at the first peer
         } catch (LinkageError e) { // the JDK looks for elliptic curves at the first provider that claims to have them
             throw new TransportException(
                     "the JDK's TLS cannot start with the security provider "
@@ -59,7 +59,7 @@ final class NodeTls {
     }
 
     Handler newHandler(boolean client) {
-        AnyNode check = new AnyNode();
+        PortKeyTrustManager check = new PortKeyTrustManager();
         SSLEngine engine = newContext(check).createSSLEngine();
         engine.setUseClientMode(client);
         engine.setEnabledProtocols(PROTOCOLS);
@@ -93,30 +93,30 @@ final class NodeTls {
 
     /** The TLS of one connection. */
     static final class Handler extends SslHandler {
-        private final AnyNode check;
+        private final PortKeyTrustManager check;
 
-        private Handler(SSLEngine engine, Executor executor, AnyNode check) {
+        private Handler(SSLEngine engine, Executor executor, PortKeyTrustManager check) {
             super(engine, false, executor);
             this.check = check;
         }
 
         /** The key of the port at the other end, once the handshake is done. */
         PublicKey peer() throws SSLPeerUnverifiedException {
-            if (check.shown == null) {
+            if (check.presented == null) {
                 throw new SSLPeerUnverifiedException("no certificate was checked in this handshake");
             }
-            return check.shown;
+            return check.presented;
         }
     }
 
-    /** Always shows the one certificate. */
-    private static final class OneKey extends X509ExtendedKeyManager {
+    /** Always presents the port's certificate. */
+    private static final class SingleKeyManager extends X509ExtendedKeyManager {
         private static final String ALIAS = "node";
 
         private final java.security.PrivateKey key;
         private final X509Certificate certificate;
 
-        OneKey(PrivateKey portKey) {
+        SingleKeyManager(PrivateKey portKey) {
             this.key = SelfSignedCertificate.toJca(portKey);
             this.certificate = SelfSignedCertificate.of(portKey);
         }
@@ -163,17 +163,17 @@ final class NodeTls {
     }
 
     /**
-     * Accepts any single certificate with a usable Ed25519 key, and remembers the key. Being of the extended kind, it is
-     * asked about nothing else.
+     * Accepts any single certificate with a usable Ed25519 key, and records the key. As an extended trust manager, it gets no
+     * additional JDK checks.
      */
-    private static final class AnyNode extends X509ExtendedTrustManager {
-        private volatile PublicKey shown;
+    private static final class PortKeyTrustManager extends X509ExtendedTrustManager {
+        private volatile PublicKey presented;
 
         private void check(X509Certificate[] chain) throws CertificateException {
             if (chain.length != 1) {
                 throw new CertificateException("a node shows exactly one certificate, not " + chain.length);
             }
-            shown = SelfSignedCertificate.publicKeyOf(chain[0]);
+            presented = SelfSignedCertificate.publicKeyOf(chain[0]);
         }
 
         @Override

@@ -5,7 +5,7 @@ package org.tallystick.p2p;
  * made, so one frame can wait in the queues of many channels without a copy.
  */
 final class OutFrame {
-    /** What a waiting frame costs besides its bytes, roughly: references and its place in a queue. */
+    /** The approximate overhead of a queued frame: references and its queue entry. */
     private static final int OVERHEAD = 64;
 
     private final FrameType type;
@@ -35,7 +35,7 @@ final class OutFrame {
         return head.length + payload.length;
     }
 
-    /** What the frame counts for in a queue. */
+    /** The bytes charged for the frame in a queue. */
     int cost() {
         return size() + OVERHEAD;
     }

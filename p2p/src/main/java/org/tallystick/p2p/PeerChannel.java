@@ -7,19 +7,19 @@ import org.tallystick.p2p.wire.Wire;
 import org.tallystick.spi.transport.PeerInfo;
 
 /**
- * The connection of one ledger with one peer, inside a {@link PeerLink}. It has its own queues and its own credit, and what
- * goes wrong in it ends only this channel. I/O thread only, except for {@link #offer} and {@link #info}.
+ * One ledger's connection to one peer, multiplexed on a {@link PeerLink}. It has its own queues and credit, and an error closes
+ * only this channel. I/O thread only, except for {@link #offer} and {@link #info}.
  */
 final class PeerChannel implements FrameAssembler.Sink {
     /** The phase of the channel. */
     enum Stage {
-        /** This side has offered it, and has no answer. */
+        /** This side has offered it and awaits a response. */
         OFFERED,
         /** This side has accepted it, and awaits the confirmation. */
         ACCEPTED,
         /** It carries messages. */
         UP,
-        /** It is over. */
+        /** It is closed. */
         ENDED
     }
 
@@ -33,7 +33,7 @@ final class PeerChannel implements FrameAssembler.Sink {
 
     private Stage stage;
     private NodeId peer;
-    private NodeId addressee; // whose answer is awaited; null if the offer is for any node
+    private NodeId addressee; // the expected responder; null if the offer is for any node
     private Wire.Address listenAddress;
     private long upSince;
     private int creditHeldBack;
@@ -61,7 +61,7 @@ final class PeerChannel implements FrameAssembler.Sink {
         this.window = new ReceiveWindow(ledger.limits(), ledger.io().now());
     }
 
-    // --- what others ask ---
+    // --- accessors ---
 
     PeerLink link() {
         return link;
@@ -83,12 +83,12 @@ final class PeerChannel implements FrameAssembler.Sink {
         return stage == Stage.UP;
     }
 
-    /** The node that has proven its key; null while this side's offer has no answer. */
+    /** The authenticated node; null while this side's offer is pending. */
     NodeId peer() {
         return peer;
     }
 
-    /** Where the peer says that it can be dialled; without a host, at the address of its link. */
+    /** The peer's advertised address; without a host, its link's address applies. */
     Wire.Address listenAddress() {
         return listenAddress;
     }
@@ -119,7 +119,7 @@ final class PeerChannel implements FrameAssembler.Sink {
         return outbox.foreignBytes();
     }
 
-    /** Whether the ledger cannot do without the peer, which must be known. */
+    /** Whether the peer, which must be known, is essential to the ledger. */
     boolean isEssential() {
         return ledger.peers().isEssential(peer);
     }
@@ -145,7 +145,7 @@ final class PeerChannel implements FrameAssembler.Sink {
         addressee = node;
     }
 
-    /** Whether it waits for the answer of a node that the ledger no longer admits. */
+    /** Whether it awaits a response from a node that the ledger no longer admits. */
     boolean awaitsFormerMember() {
         return !isUp() && addressee != null && !ledger.admits(addressee);
     }
@@ -172,8 +172,8 @@ final class PeerChannel implements FrameAssembler.Sink {
             onViolation(e.getMessage());
         }
         if (isUp() && window.ungranted() >= ReceiveWindow.MIN_GRANT) {
-            ReceiveWindow.Grant grant = window.grant(link.lastHeard());
-            ledger.pace().after(grant.units(), grant.waitNanos(), () -> giveCredit(grant.units()));
+            ReceiveWindow.Grant grant = window.grant(link.lastReceived());
+            ledger.throttle().after(grant.units(), grant.waitNanos(), () -> giveCredit(grant.units()));
         }
     }
 
@@ -210,8 +210,8 @@ final class PeerChannel implements FrameAssembler.Sink {
                     .execute(() ->
                             end(DisconnectReason.TOO_SLOW, "it does not read its consensus messages fast enough"));
         } else if (offer == SendQueue.Offer.SHARED_OVERFLOW) {
-            ledger.memory().onNoRoomFor(frame, this);
-        } else if (offer == SendQueue.Offer.AWAITS_ROOM) {
+            ledger.memory().onOverflow(frame, this);
+        } else if (offer == SendQueue.Offer.DEFERRED) {
             ledger.io().execute(() -> {
                 ledger.memory().admit(frame, this);
                 link.writer().wake(outbox);
@@ -219,18 +219,18 @@ final class PeerChannel implements FrameAssembler.Sink {
         } else if (offer == SendQueue.Offer.QUEUED) {
             link.writer().wake(outbox);
         }
-        return offer == SendQueue.Offer.QUEUED || offer == SendQueue.Offer.AWAITS_ROOM;
+        return offer == SendQueue.Offer.QUEUED || offer == SendQueue.Offer.DEFERRED;
     }
 
-    /** Writing takes the I/O thread's time as well, so credit is used only when the ledger's pace allows it. */
+    /** Writing also costs I/O thread time, so credit is applied only when the ledger's throttle allows. */
     void onCredit(int units) {
         if (units < ReceiveWindow.MIN_GRANT || units > ReceiveWindow.SIZE - outbox.credit() - creditHeldBack) {
             onViolation("credit of " + Integer.toUnsignedString(units) + " units, which were not sent or are too few");
             return;
         }
-        startClock();
+        resetStarvationTimer();
         creditHeldBack += units;
-        ledger.pace().after(units, 0, () -> {
+        ledger.throttle().after(units, 0, () -> {
             creditHeldBack -= units;
             outbox.addCredit(units);
             link.writer().wake(outbox);
@@ -247,23 +247,23 @@ final class PeerChannel implements FrameAssembler.Sink {
         return starved ? now - starvedSince : 0;
     }
 
-    /** Counts a lack of credit from now on. */
-    void startClock() {
+    /** Restarts the credit starvation timer. */
+    void resetStarvationTimer() {
         starved = false;
     }
 
-    // --- ending ---
+    // --- closing ---
 
-    /** Ends the channel after telling the peer why. Idempotent. */
+    /** Closes the channel, sending the reason to the peer. Idempotent. */
     void end(DisconnectReason code, String text) {
         if (stage != Stage.ENDED) {
             link.send(Frames.close(number, code, text));
-            finish(new Ending(true, code, text));
+            finish(new DisconnectCause(true, code, text));
         }
     }
 
-    /** Ends the channel without a word, as the peer knows. Idempotent. */
-    void finish(Ending ending) {
+    /** Closes the channel without notifying the peer, which already knows. Idempotent. */
+    void finish(DisconnectCause disconnectCause) {
         if (stage == Stage.ENDED) {
             return;
         }
@@ -272,15 +272,15 @@ final class PeerChannel implements FrameAssembler.Sink {
         stage = Stage.ENDED;
         assembler.drop();
         outbox.close();
-        ledger.pace().charge(window.ungranted());
-        ledger.onEnded(this, wasUp, ending);
+        ledger.throttle().charge(window.ungranted());
+        ledger.onEnded(this, wasUp, disconnectCause);
         if (wasUp) {
             link.onChannelDown();
         }
     }
 
     /** Whether the peer has used half of its credit or more, and is waiting to get it back. */
-    boolean isHeldBack() {
+    boolean isThrottled() {
         return window.left() <= ReceiveWindow.SIZE / 2;
     }
 }

@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 import org.tallystick.p2p.wire.Wire;
 
 /**
- * Exchanges the addresses of one ledger's nodes: a new peer gets those of the connected ones, and those get its address. What peers say
- * goes into the address book, if it is acceptable, at a limited rate. I/O thread only.
+ * Peer discovery for one ledger: a new peer receives the addresses of connected peers, and they receive its address. Acceptable
+ * addresses are added to the address book, subject to a rate limit. I/O thread only.
  */
 final class PeerExchange {
     private static final int MAX_ADDRESSES = 32;
@@ -81,11 +81,11 @@ final class PeerExchange {
         if (address != null) {
             AddressBook.Entry entry = book.learn(address.getHost(), address.getPort(), newcomer.peer());
             if (entry != null) {
-                // Only a dialled node proves that an address is its own, and a given one is not to be left undialled
-                // because another node claims to be there.
+                // Only dialling proves that an address belongs to a node, and another node's claim must not stop a
+                // configured address from being dialled.
                 entry.claimant = newcomer.peer();
-                if (!entry.isGiven() && entry.node == null) {
-                    search.believe(entry, newcomer.peer());
+                if (!entry.isConfigured() && entry.node == null) {
+                    search.associate(entry, newcomer.peer());
                 }
                 entry.needed |= peers.isEssential(newcomer.peer());
             }
@@ -96,7 +96,7 @@ final class PeerExchange {
         if (AddressBook.acceptable(host, port, from.link().remote().getAddress())) {
             AddressBook.Entry entry = book.learn(host, port, from.peer());
             if (entry != null) {
-                search.pursue(entry);
+                search.connect(entry);
             }
         }
     }
@@ -109,7 +109,7 @@ final class PeerExchange {
         }
     }
 
-    /** The address at which a peer can be dialled, as it says, or null. */
+    /** A peer's advertised address, or null. */
     private static Wire.Address addressOf(PeerChannel peer) {
         Wire.Address said = peer.listenAddress();
         InetAddress from = peer.link().remote().getAddress();

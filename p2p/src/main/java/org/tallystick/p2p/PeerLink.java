@@ -20,21 +20,21 @@ import org.tallystick.model.SafeText;
 import org.tallystick.p2p.wire.Wire;
 
 /**
- * One TCP connection with TLS on it between two ports, from the socket to its end. It carries a {@link PeerChannel} for each
- * ledger that both hold. {@link LinkManager} decides which links may stay. I/O thread only.
+ * One TLS connection between two ports. It multiplexes a {@link PeerChannel} for each ledger that both host.
+ * {@link LinkManager} decides which links stay open. I/O thread only.
  */
 final class PeerLink extends ChannelInboundHandlerAdapter implements FrameDecoder.Sink {
     /** The phase of the link. */
     enum Stage {
-        /** TCP is there, TLS is not. */
+        /** TCP is connected; TLS is not established yet. */
         SECURING,
-        /** The peer's hello is awaited. */
+        /** Waiting for the peer's HELLO. */
         GREETING,
-        /** The peer's hello is fine; it decides, and its ready is awaited. */
+        /** The peer's HELLO is valid; waiting for its READY. */
         WAITING,
         /** It may carry channels. */
         UP,
-        /** It is over; what still comes is dropped. */
+        /** Closed; further input is dropped. */
         ENDED
     }
 
@@ -48,7 +48,7 @@ final class PeerLink extends ChannelInboundHandlerAdapter implements FrameDecode
     private static final int FRAMES_PER_SECOND = 1_000;
 
     /** While no channel is up, a frame counts this many times. */
-    private static final int STRANGERS_WEIGHT = 3;
+    private static final int UNAUTHENTICATED_FRAME_WEIGHT = 3;
 
     private final LinkEvents events;
     private final LongSupplier clock;
@@ -61,15 +61,15 @@ final class PeerLink extends ChannelInboundHandlerAdapter implements FrameDecode
     private Channel socket;
     private LinkWriter writer;
     private Supplier<ChannelHandler> tls;
-    private Consumer<PeerLink> turns = PeerLink::secure;
+    private Consumer<PeerLink> tlsScheduler = PeerLink::secure;
     private String address = "";
     private InetSocketAddress remote;
     private Stage stage = Stage.SECURING;
     private PublicKey port;
     private LinkProofs proofs;
     private long bytesReceived;
-    private long lastHeard;
-    private long lastAsked;
+    private long lastReceived;
+    private long lastPing;
     private long unusedSince;
     private int channelsUp;
     private boolean direct;
@@ -83,12 +83,12 @@ final class PeerLink extends ChannelInboundHandlerAdapter implements FrameDecode
         this.dialled = dialled;
         this.channels = new LinkChannels(dialled == null);
         long now = clock.getAsLong();
-        this.lastHeard = now;
-        this.lastAsked = now;
+        this.lastReceived = now;
+        this.lastPing = now;
         this.frameRate = new TokenBucket(FRAMES_PER_SECOND, FRAME_BURST, now);
     }
 
-    /** Puts itself on a new socket. An inbound link begins with TLS when the peer does, or after its turn. */
+    /** Installs this handler on a new socket. An inbound link starts TLS when the peer does, or when it is scheduled. */
     void install(Channel newSocket, InetSocketAddress newRemote, Supplier<ChannelHandler> newTls) {
         socket = newSocket;
         writer = new LinkWriter(newSocket, clock);
@@ -101,21 +101,21 @@ final class PeerLink extends ChannelInboundHandlerAdapter implements FrameDecode
         }
     }
 
-    /** Begins with TLS. */
+    /** Starts the TLS handshake. */
     void secure() {
         meter.secure(tls.get());
     }
 
     /** Sets the receiver of the peer's first bytes, which calls {@link #secure} when TLS may begin. */
-    void awaitTurn(Consumer<PeerLink> newTurns) {
-        turns = newTurns;
+    void deferTls(Consumer<PeerLink> scheduler) {
+        tlsScheduler = scheduler;
     }
 
     void onFirstBytes() {
-        turns.accept(this);
+        tlsScheduler.accept(this);
     }
 
-    // --- what others ask ---
+    // --- accessors ---
 
     /** The key of the peer's port; null before TLS is done. */
     PublicKey port() {
@@ -158,7 +158,7 @@ final class PeerLink extends ChannelInboundHandlerAdapter implements FrameDecode
         return (InetSocketAddress) socket.localAddress();
     }
 
-    /** Whether the dialled port has called the dialled address its own. False before the peer's hello. */
+    /** Whether the listener confirmed the dialled address as its own. False before the peer's HELLO. */
     boolean isDirect() {
         return direct;
     }
@@ -180,8 +180,8 @@ final class PeerLink extends ChannelInboundHandlerAdapter implements FrameDecode
         return writer;
     }
 
-    long lastHeard() {
-        return lastHeard;
+    long lastReceived() {
+        return lastReceived;
     }
 
     long bytesReceived() {
@@ -198,19 +198,19 @@ final class PeerLink extends ChannelInboundHandlerAdapter implements FrameDecode
         return isUp() && channelsUp == 0 ? now - unusedSince : 0;
     }
 
-    /** Counts silence and standstill from now on. */
-    void startClocks(long now) {
-        lastHeard = now;
-        writer.startClock(now);
-        channels.all().forEach(PeerChannel::startClock);
+    /** Restarts the idle and stall timers. */
+    void resetTimers(long now) {
+        lastReceived = now;
+        writer.resetStallTimer(now);
+        channels.all().forEach(PeerChannel::resetStarvationTimer);
     }
 
-    /** Whether it is time to ask the peer for a sign of life: not more than once in an interval. */
-    boolean askForLife(long now, Duration interval) {
-        if (now - lastAsked < interval.toNanos()) {
+    /** Whether a keep-alive ping is due; true at most once per interval. */
+    boolean shouldPing(long now, Duration interval) {
+        if (now - lastPing < interval.toNanos()) {
             return false;
         }
-        lastAsked = now;
+        lastPing = now;
         return true;
     }
 
@@ -222,12 +222,12 @@ final class PeerLink extends ChannelInboundHandlerAdapter implements FrameDecode
             if (done.isSuccess()) {
                 secured(ctx.pipeline().get(NodeTls.Handler.class).peer());
             } else if (done.cause() instanceof ClosedChannelException) {
-                finish(new Ending(false, null, "the connection broke during the TLS handshake"));
+                finish(new DisconnectCause(false, null, "the connection broke during the TLS handshake"));
             } else if (reportsLinkageError(done.cause())) {
-                finish(new Ending(false, null, "this node cannot do TLS: " + done.cause()));
+                finish(new DisconnectCause(false, null, "this node cannot do TLS: " + done.cause()));
                 meter.closeAbruptly();
             } else {
-                cut(
+                abort(
                         DisconnectReason.HANDSHAKE_FAILED,
                         "TLS failed: " + done.cause().getMessage());
             }
@@ -242,7 +242,7 @@ final class PeerLink extends ChannelInboundHandlerAdapter implements FrameDecode
         events.onSecured(this);
     }
 
-    void greeted(LinkProofs newProofs, boolean isDirect) {
+    void onHello(LinkProofs newProofs, boolean isDirect) {
         direct = isDirect;
         proofs = newProofs;
         stage = Stage.WAITING;
@@ -272,7 +272,7 @@ final class PeerLink extends ChannelInboundHandlerAdapter implements FrameDecode
 
     /** Counts bytes from the socket; returns the sum. */
     long received(int bytes) {
-        lastHeard = clock.getAsLong();
+        lastReceived = clock.getAsLong();
         bytesReceived += bytes;
         return bytesReceived;
     }
@@ -292,11 +292,11 @@ final class PeerLink extends ChannelInboundHandlerAdapter implements FrameDecode
         if (type == FrameType.CREDIT && takeCredit(Frames.read(Wire.Credit.parser(), body))) {
             return; // what this side has sent bounds their number
         }
-        pauseFor(frameRate.take(channelsUp > 0 ? 1 : STRANGERS_WEIGHT, lastHeard));
+        pauseFor(frameRate.take(channelsUp > 0 ? 1 : UNAUTHENTICATED_FRAME_WEIGHT, lastReceived));
         switch (type) {
             case GOODBYE -> {
                 Wire.Goodbye goodbye = Frames.read(Wire.Goodbye.parser(), body);
-                finish(Ending.byPeer(goodbye.getCode(), goodbye.getText()));
+                finish(DisconnectCause.byPeer(goodbye.getCode(), goodbye.getText()));
                 socket.close();
             }
             case PING -> {
@@ -304,7 +304,7 @@ final class PeerLink extends ChannelInboundHandlerAdapter implements FrameDecode
                 send(Frames.control(
                         FrameType.PONG, Wire.Pong.newBuilder().setNonce(nonce).build()));
             }
-            case PONG -> Frames.read(Wire.Pong.parser(), body); // having been heard is all that counts
+            case PONG -> Frames.read(Wire.Pong.parser(), body); // only its arrival matters
             case CREDIT -> LOG.trace("credit for a channel that has ended");
             default -> events.onFrame(this, type, body);
         }
@@ -338,7 +338,7 @@ final class PeerLink extends ChannelInboundHandlerAdapter implements FrameDecode
         end(DisconnectReason.VIOLATION, text);
     }
 
-    /** Stops reading until a debt of the rate limit is paid; then TCP holds the peer back. */
+    /** Pauses reading until the rate limit allows it again; TCP applies backpressure meanwhile. */
     private void pauseFor(long nanos) {
         if (nanos <= 0 || paused) {
             return;
@@ -363,7 +363,7 @@ final class PeerLink extends ChannelInboundHandlerAdapter implements FrameDecode
     /** Sends a frame of the link itself, ahead of what waits in its channels. Never ends the link during the call. */
     void send(OutFrame frame) {
         if (!ended() && !writer.write(frame)) {
-            socket.eventLoop().execute(() -> cut(DisconnectReason.TOO_SLOW, "it does not read what it is sent"));
+            socket.eventLoop().execute(() -> abort(DisconnectReason.TOO_SLOW, "it does not read what it is sent"));
         }
     }
 
@@ -373,32 +373,32 @@ final class PeerLink extends ChannelInboundHandlerAdapter implements FrameDecode
         super.channelWritabilityChanged(ctx);
     }
 
-    // --- ending ---
+    // --- closing ---
 
-    /** Ends the link after telling the peer why. Idempotent. */
+    /** Closes the link, sending the reason to the peer. Idempotent. */
     void end(DisconnectReason code, String text) {
         if (ended()) {
             return;
         }
         if (stage == Stage.SECURING || !socket.isWritable()) {
-            cut(code, text);
+            abort(code, text);
             return;
         }
-        finish(new Ending(true, code, text));
+        finish(new DisconnectCause(true, code, text));
         // The peer closes when it has read this. Closing first could make its TCP drop the goodbye.
         socket.writeAndFlush(Segments.ofLink(socket.alloc(), Frames.goodbye(code, text)));
         socket.eventLoop().schedule(meter::closeAbruptly, GOODBYE_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    /** Ends the link at once, without a word to a peer that would not hear it. Idempotent. */
-    void cut(DisconnectReason code, String text) {
-        finish(new Ending(true, code, text));
+    /** Closes the link immediately, without notifying the peer. Idempotent. */
+    void abort(DisconnectReason code, String text) {
+        finish(new DisconnectCause(true, code, text));
         meter.closeAbruptly();
     }
 
     @Override
     public void channelInactive(ChannelHandlerContext ctx) throws Exception {
-        finish(new Ending(false, null, "the connection broke"));
+        finish(new DisconnectCause(false, null, "the connection broke"));
         super.channelInactive(ctx);
     }
 
@@ -406,7 +406,7 @@ final class PeerLink extends ChannelInboundHandlerAdapter implements FrameDecode
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
         LOG.debug("connection with {} failed", address, SafeText.thrown(cause));
         reportsLinkageError(cause);
-        finish(new Ending(false, null, "the connection broke: " + cause.getMessage()));
+        finish(new DisconnectCause(false, null, "the connection broke: " + cause.getMessage()));
         meter.closeAbruptly();
     }
 
@@ -416,7 +416,7 @@ final class PeerLink extends ChannelInboundHandlerAdapter implements FrameDecode
         reportsLinkageError(cause);
         String reason =
                 String.valueOf(cause.getMessage()).replaceAll("^.* failed[^:]*: |: \\S*/\\S*$", ""); // less the address
-        finish(new Ending(false, null, PeerText.printable(reason)));
+        finish(new DisconnectCause(false, null, PeerText.printable(reason)));
     }
 
     /** Whether a class of this node could not be used; then the node is notified, as that is no fault of the peer. */
@@ -437,13 +437,13 @@ final class PeerLink extends ChannelInboundHandlerAdapter implements FrameDecode
         socket.closeFuture().addListener(closed -> task.run());
     }
 
-    private void finish(Ending ending) {
+    private void finish(DisconnectCause disconnectCause) {
         if (ended()) {
             return;
         }
         Stage reached = stage;
         stage = Stage.ENDED;
-        events.onEnded(this, reached, ending);
-        channels.all().forEach(channel -> channel.finish(ending));
+        events.onEnded(this, reached, disconnectCause);
+        channels.all().forEach(channel -> channel.finish(disconnectCause));
     }
 }

@@ -4,26 +4,26 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 
 /**
- * Limits the lines that peers cause in the log, since any peer can connect a hundred times a second. Lines beyond the limit have
- * the level DEBUG. Peers that the ledger knows have a limit of their own, so that strangers cannot hide them. I/O thread only.
+ * Rate-limits log messages caused by peers, since any peer can connect a hundred times per second. Messages over the limit are
+ * logged at DEBUG. Known peers have a separate limit, so that unknown peers cannot suppress their messages. I/O thread only.
  */
 final class PeerLog {
     /** Enough for all peers to come and go. */
     static final int BURST = 256;
 
-    static final int SECONDS_A_LINE = 10;
+    static final int SECONDS_PER_MESSAGE = 10;
 
     private final Logger log;
     private final LongSupplier nanoTime;
-    private final TokenBucket ofKnown;
-    private final TokenBucket ofOthers;
-    private long leftOut;
+    private final TokenBucket knownPeerLimit;
+    private final TokenBucket unknownPeerLimit;
+    private long suppressed;
 
     PeerLog(Logger log, LongSupplier nanoTime) {
         this.log = log;
         this.nanoTime = nanoTime;
-        this.ofKnown = new TokenBucket(1, (long) BURST * SECONDS_A_LINE, nanoTime.getAsLong());
-        this.ofOthers = new TokenBucket(1, (long) BURST * SECONDS_A_LINE, nanoTime.getAsLong());
+        this.knownPeerLimit = new TokenBucket(1, (long) BURST * SECONDS_PER_MESSAGE, nanoTime.getAsLong());
+        this.unknownPeerLimit = new TokenBucket(1, (long) BURST * SECONDS_PER_MESSAGE, nanoTime.getAsLong());
     }
 
     void info(boolean isKnown, String format, Object... arguments) {
@@ -39,18 +39,18 @@ final class PeerLog {
     }
 
     private boolean isWithinLimit(boolean isKnown, String format, Object... arguments) {
-        if ((isKnown ? ofKnown : ofOthers).tryTake(SECONDS_A_LINE, nanoTime.getAsLong())) {
+        if ((isKnown ? knownPeerLimit : unknownPeerLimit).tryTake(SECONDS_PER_MESSAGE, nanoTime.getAsLong())) {
             return true;
         }
-        leftOut++;
+        suppressed++;
         log.debug(format, arguments);
         return false;
     }
 
     private String withCount(String format) {
         String line =
-                leftOut == 0 ? format : format + " (" + leftOut + " earlier lines about peers have the level DEBUG)";
-        leftOut = 0;
+                suppressed == 0 ? format : format + " (" + suppressed + " earlier lines about peers have the level DEBUG)";
+        suppressed = 0;
         return line;
     }
 }

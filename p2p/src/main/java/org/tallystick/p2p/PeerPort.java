@@ -18,7 +18,7 @@ import org.tallystick.spi.transport.NetworkListener;
 import org.tallystick.spi.transport.TransportException;
 
 /**
- * One port for the peers of many ledgers, with one I/O thread and one budget of memory. For any thread.
+ * One port for the peers of many ledgers, with one I/O thread and one memory budget. Thread-safe.
  *
  * <pre>{@code
  * try (PeerPort port = NettyTransport.listen("0.0.0.0", 30303).openPort()) {
@@ -27,12 +27,12 @@ import org.tallystick.spi.transport.TransportException;
  * }
  * }</pre>
  *
- * <p>Two ports keep one TLS connection, with a channel in it for each ledger that both hold. Ledgers may come and go while it
- * stands. A peer that a ledger does not admit gets no sign that the ledger is here; where the ledger dials such a peer,
- * that learns only its node key. A violation, a ban or a full queue ends a channel of one ledger only.
+ * <p>Two ports share one TLS connection, with a channel for each ledger that both host. Ledgers may open and close while it
+ * is up. A peer cannot detect a ledger that does not admit it; if the ledger dials such a peer,
+ * the peer learns only its node key. A violation, a ban or a full queue closes a channel of one ledger only.
  */
 public final class PeerPort implements AutoCloseable {
-    /** The most ledgers on one port. */
+    /** The maximum number of ledgers on one port. */
     public static final int MAX_LEDGERS = 1_024;
 
     private static final Logger LOG = LoggerFactory.getLogger(PeerPort.class);
@@ -44,8 +44,8 @@ public final class PeerPort implements AutoCloseable {
     private final Map<Hash, LedgerPeers> ledgers = new ConcurrentHashMap<>(); // by tag; added to under its own lock
     private final Map<PublicKey, PeerLink> links = new HashMap<>(); // those that are up; I/O thread only
     private final RecentRejections rejections;
-    private final PortParts parts;
-    private final Ports sockets;
+    private final PortContext parts;
+    private final PortSockets sockets;
     private boolean closed; // guarded by the lock of ledgers
 
     /** Listens. {@code afterClose} runs when the port has closed. */
@@ -63,8 +63,8 @@ public final class PeerPort implements AutoCloseable {
         io = new IoThread("tallystick-p2p-" + name, runtime, settings.nativeAllowed());
         KnownHosts knownHosts = new KnownHosts(() -> ledgers.values().stream().flatMap(LedgerPeers::knownHosts));
         rejections = new RecentRejections("peer port", knownHosts, runtime::wallClockMillis, runtime::nanoTime);
-        sockets = new Ports(io, settings, tls);
-        parts = new PortParts(
+        sockets = new PortSockets(io, settings, tls);
+        parts = new PortContext(
                 io,
                 settings.limits(),
                 settings.timings(),
@@ -75,7 +75,7 @@ public final class PeerPort implements AutoCloseable {
                 new Dialer(io, runtime, settings.timings(), resolver, links, sockets::connect),
                 new ChannelHandshake(io, key, ledgers, rejections));
         sockets.open(new LinkManager(parts, key, links, rejections), parts.handshake());
-        io.execute(this::tend);
+        io.execute(this::maintain);
         LOG.info("listening for peers on {} ({})", listenAddress(), io.isEpoll() ? "epoll" : "nio");
     }
 
@@ -99,30 +99,30 @@ public final class PeerPort implements AutoCloseable {
         Hash tag = LinkProofs.tag(context.chainId(), key);
         synchronized (ledgers) {
             if (closed) {
-                throw refusal(context, "it is closed");
+                throw attachFailure(context, "it is closed");
             } else if (ledgers.containsKey(tag)) {
-                throw refusal(context, "a node of this ledger is on it already");
+                throw attachFailure(context, "a node of this ledger is on it already");
             } else if (ledgers.size() >= MAX_LEDGERS) {
-                throw refusal(context, "it has " + MAX_LEDGERS + " ledgers already");
+                throw attachFailure(context, "it has " + MAX_LEDGERS + " ledgers already");
             }
             LedgerPeers ledger = new LedgerPeers(parts, bootstrap, context, listener);
             ledgers.put(tag, ledger);
             ledger.io().execute(() -> {
                 parts.knownHosts().changed();
                 List.copyOf(links.values()).forEach(link -> parts.handshake().onLedgerAdded(link, tag, ledger));
-                ledger.tend();
+                ledger.maintain();
             });
             return ledger;
         }
     }
 
-    private TransportException refusal(NetworkContext context, String reason) {
+    private TransportException attachFailure(NetworkContext context, String reason) {
         return new TransportException(
                 "cannot put ledger " + context.chainId().shortHex() + " on the port " + listenAddress() + ": " + reason,
                 null);
     }
 
-    /** Takes a ledger off, and returns when its listener has heard the last. Idempotent. */
+    /** Removes a ledger, and returns after its listener's last callback. Idempotent. */
     void detach(LedgerPeers ledger) {
         io.await(() -> {
             if (ledgers.remove(LinkProofs.tag(ledger.context().chainId(), key), ledger)) {
@@ -131,11 +131,11 @@ public final class PeerPort implements AutoCloseable {
         });
     }
 
-    /** The slow round, which is all that idle ledgers cost. */
-    private void tend() {
-        io.schedule(settings.timings().refusedRetry(), this::tend);
-        parts.dialer().tend();
-        ledgers.values().forEach(ledger -> ledger.io().run(ledger::tend));
+    /** Periodic maintenance, which is the only cost of idle ledgers. */
+    private void maintain() {
+        io.schedule(settings.timings().refusedRetry(), this::maintain);
+        parts.dialer().maintain();
+        ledgers.values().forEach(ledger -> ledger.io().run(ledger::maintain));
     }
 
     /**

@@ -6,16 +6,16 @@ import java.util.Map;
 import org.tallystick.model.NodeId;
 
 /**
- * Tracks protocol violations of peers. Points add up and halve every minute; at about a hundred the node is banned for a
- * time. Remembers a bounded number of nodes, those of late. I/O thread only.
+ * Peer scoring. Penalty points accumulate and halve every minute; at about a hundred the node is temporarily banned. Scores are
+ * held in a bounded LRU cache. I/O thread only.
  */
 final class PeerReputation {
-    /** For what the node behind the listener complains of. */
+    /** The penalty for misbehaviour reported by the node. */
     static final int COMPLAINT = 10;
     /** For breaking the rules of framing, which no correct node does. */
     static final int VIOLATION = 40;
 
-    private static final int LIMIT = 95; // a hundred, less what halving takes from ten complaints within seconds
+    private static final int BAN_THRESHOLD = 95; // a hundred, less what halving takes from ten complaints within seconds
     private static final int MAX_NODES = 1024;
     private static final double HALF_LIFE_NANOS = 60e9;
 
@@ -41,7 +41,7 @@ final class PeerReputation {
         Score score = scores.computeIfAbsent(node, id -> new Score(now));
         score.points = score.points * Math.pow(0.5, (now - score.since) / HALF_LIFE_NANOS) + points;
         score.since = now;
-        if (score.points < LIMIT) {
+        if (score.points < BAN_THRESHOLD) {
             return false;
         }
         score.points = 0;

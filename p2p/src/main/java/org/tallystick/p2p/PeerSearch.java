@@ -7,14 +7,15 @@ import java.util.Optional;
 import org.tallystick.model.NodeId;
 
 /**
- * Looks for the peers of one ledger at the addresses in its book, and nowhere else. It asks the {@link Dialer} for a link to
- * each, and for a channel there. Given addresses, and those at which a member was, are never given up. I/O thread only.
+ * Connects one ledger to the peers in its address book, and no others. It requests a link to each address from the
+ * {@link Dialer}, then a channel on it. Configured addresses, and those where a member was reached, are retried indefinitely.
+ * I/O thread only.
  */
 final class PeerSearch {
     private static final String UNANSWERED = "no answer: it does not hold this ledger, or does not admit this node";
     private static final int MAX_FAILURES = 20;
 
-    private final PortParts port;
+    private final PortContext port;
     private final Dialer dialer;
     private final LedgerPeers ledger;
     private final IoThread io;
@@ -22,7 +23,7 @@ final class PeerSearch {
     private final AddressBook book;
     private boolean stopped;
 
-    PeerSearch(PortParts port, LedgerPeers ledger, AddressBook book) {
+    PeerSearch(PortContext port, LedgerPeers ledger, AddressBook book) {
         this.port = port;
         this.dialer = port.dialer();
         this.ledger = ledger;
@@ -31,155 +32,155 @@ final class PeerSearch {
         this.book = book;
     }
 
-    void pursueAll() {
-        forgetFormerMembers();
-        book.all().forEach(this::pursue);
+    void connectAll() {
+        removeFormerMembers();
+        book.all().forEach(this::connect);
     }
 
-    /** Takes the next step towards a channel at an address, unless there is no room or a later one is planned. */
-    void pursue(AddressBook.Entry entry) {
+    /** Takes the next step towards a channel at an address, unless no slot is free or a retry is scheduled. */
+    void connect(AddressBook.Entry entry) {
         if (stopped) {
             return;
         }
-        dialer.reach(entry.address, this);
+        dialer.subscribe(entry.address, this);
         PeerLink link = dialer.linkTo(entry.address);
         if (link == null) {
             return;
         }
         PeerChannel channel = link.channels().of(ledger);
-        if (channel == null && entry.retry == null && hasRoomFor(entry)) {
-            entry.outcome = entry.refusals == 0 ? UNANSWERED : entry.outcome;
-            entry.failures = Math.max(1, entry.failures); // until there is an answer
-            port.handshake().approach(link, ledger);
+        if (channel == null && entry.retry == null && hasSlotFor(entry)) {
+            entry.outcome = entry.rejections == 0 ? UNANSWERED : entry.outcome;
+            entry.failures = Math.max(1, entry.failures); // until there is a response
+            port.handshake().requestChannel(link, ledger);
         } else if (channel != null && channel.isUp()) {
             entry.outcome = "connected";
             entry.failures = 0;
             entry.reached = true;
             entry.needed = peers.isEssential(channel.peer());
-            believe(entry, channel.peer());
+            associate(entry, channel.peer());
         }
     }
 
-    /** A node is at an address, or says so. Looked at again later, as another may be there by then. */
-    void believe(AddressBook.Entry entry, NodeId node) {
+    /** Records that a node is, or claims to be, at an address. The mapping expires, as the address may be reassigned. */
+    void associate(AddressBook.Entry entry, NodeId node) {
         entry.node = node;
-        entry.believedUntil = io.now() + dialer.waits().beliefNanos();
+        entry.trustedUntil = io.now() + dialer.backoff().mappingTtlNanos();
     }
 
     void stop() {
         stopped = true;
-        book.all().forEach(this::onForgotten);
+        book.all().forEach(this::onAddressRemoved);
     }
 
-    void onForgotten(AddressBook.Entry entry) {
+    void onAddressRemoved(AddressBook.Entry entry) {
         entry.cancelRetry();
-        dialer.leave(entry.address, this);
+        dialer.unsubscribe(entry.address, this);
     }
 
-    // --- what the dialer asks and tells ---
+    // --- dialer callbacks ---
 
     /** Whether an address without a link is to be dialled. It may be the direct way to a node that is connected through a third party. */
     boolean wants(InetSocketAddress address) {
         AddressBook.Entry entry = book.get(address);
         boolean isServed = isConnected(entry.node)
                 && peers.get(entry.node).link().isDirect()
-                && io.now() - entry.believedUntil < 0;
-        return !isServed && hasRoomFor(entry);
+                && io.now() - entry.trustedUntil < 0;
+        return !isServed && hasSlotFor(entry);
     }
 
-    /** The node in whose share an attempt at an address counts; none for a given address. */
-    Optional<NodeId> payerOf(InetSocketAddress address) {
+    /** The node that is charged for an attempt at an address; none for a configured address. */
+    Optional<NodeId> ownerOf(InetSocketAddress address) {
         AddressBook.Entry entry = book.get(address);
-        return entry.isGiven() ? Optional.empty() : entry.payer();
+        return entry.isConfigured() ? Optional.empty() : entry.owner();
     }
 
     /** Whether it is worth trying again within moments. A node that claims the address may not be reachable there. */
     boolean isUrgent(InetSocketAddress address) {
         AddressBook.Entry entry = book.get(address);
-        return !isHopeless(entry) && !isConnected(entry.claimant) && !isNameServed(entry);
+        return !shouldGiveUp(entry) && !isConnected(entry.claimant) && !isNameServed(entry);
     }
 
-    /** Each address of a name is pursued for itself; while a name has none, those of before are kept. */
+    /** Each address of a name is dialled separately. While a name does not resolve, its previous addresses are retained. */
     void onResolved(InetSocketAddress address, List<InetAddress> addresses) {
         AddressBook.Entry name = book.get(address);
         name.outcome = "";
         if (!addresses.equals(name.resolved)) {
             name.resolved = addresses;
-            book.addResolved(name, addresses).forEach(this::pursue);
+            book.addResolved(name, addresses).forEach(this::connect);
             port.knownHosts().changed();
         }
     }
 
     void onLinked(InetSocketAddress address) {
-        pursue(book.get(address));
+        connect(book.get(address));
     }
 
-    void onFailed(InetSocketAddress address, Ending ending) {
+    void onFailed(InetSocketAddress address, DisconnectCause disconnectCause) {
         AddressBook.Entry entry = book.get(address);
         entry.cancelRetry();
-        entry.refusals = 0;
+        entry.rejections = 0;
         entry.failures++;
-        if (ending.code() != DisconnectReason.UNUSED) { // which says less than the offer's result
-            entry.outcome = ending.asOutcome();
+        if (disconnectCause.code() != DisconnectReason.UNUSED) { // which says less than the offer's result
+            entry.outcome = disconnectCause.asOutcome();
         }
-        if (isHopeless(entry) && !entry.reached && peers.size() > 0) {
-            book.forget(entry);
+        if (shouldGiveUp(entry) && !entry.reached && peers.size() > 0) {
+            book.remove(entry);
         }
     }
 
     // --- channels ---
 
     void onUp(PeerChannel channel) {
-        entriesOf(channel.link()).forEach(this::pursue);
+        entriesOf(channel.link()).forEach(this::connect);
     }
 
-    /** This side does not answer an offer. The operator of a node that is behind finds the reason at the address. */
-    void onUnanswered(PeerLink link, Ending refusal) {
+    /** This side ignores an offer. Records the reason with the address, for the operator of a lagging node. */
+    void onUnanswered(PeerLink link, DisconnectCause rejection) {
         for (AddressBook.Entry entry : entriesOf(link)) {
             if (link.channels().of(ledger) == null) {
-                entry.outcome = refusal.asOutcome();
-                entry.refusals = Math.max(1, entry.refusals);
+                entry.outcome = rejection.asOutcome();
+                entry.rejections = Math.max(1, entry.rejections);
             }
         }
     }
 
-    /** A channel has ended that may have been up. While its link stands, another is offered after a wait. */
-    void onEnded(PeerChannel channel, boolean wasUp, Ending ending) {
+    /** A channel was closed, possibly after being up. While its link is up, another is offered after a backoff. */
+    void onEnded(PeerChannel channel, boolean wasUp, DisconnectCause disconnectCause) {
         if (stopped) {
             return;
         }
-        if (ending.byUs() && ending.code() == DisconnectReason.NOT_ADMITTED) {
-            forgetFormerMembers();
+        if (disconnectCause.byUs() && disconnectCause.code() == DisconnectReason.NOT_ADMITTED) {
+            removeFormerMembers();
         }
         boolean hasLasted =
-                wasUp && io.now() - channel.upSince() > dialer.waits().slow().toNanos();
+                wasUp && io.now() - channel.upSince() > dialer.backoff().slow().toNanos();
         for (AddressBook.Entry entry : entriesOf(channel.link())) {
-            entry.outcome = ending.asOutcome();
-            entry.refusals = hasLasted ? 1 : entry.refusals + 1;
+            entry.outcome = disconnectCause.asOutcome();
+            entry.rejections = hasLasted ? 1 : entry.rejections + 1;
             entry.cancelRetry();
-            boolean isSlow = isPointlessNow(ending);
+            boolean isSlow = needsLongBackoff(disconnectCause);
             entry.retry =
-                    io.schedule(isSlow ? dialer.waits().slow() : dialer.waits().backoff(entry.refusals), () -> {
+                    io.schedule(isSlow ? dialer.backoff().slow() : dialer.backoff().backoff(entry.rejections), () -> {
                         entry.retry = null;
-                        pursue(entry);
+                        connect(entry);
                     });
         }
         if (wasUp) {
-            io.execute(this::pursueAll); // there is room for one more, unless another takes its place now
+            io.execute(this::connectAll); // a slot is free, unless a replacement takes it now
         }
     }
 
     /** Being dialled could tell a former member that the ledger is still here. */
-    private void forgetFormerMembers() {
+    private void removeFormerMembers() {
         book.all().stream()
-                .filter(entry -> !entry.isGiven() && entry.node != null && !ledger.admits(entry.node))
+                .filter(entry -> !entry.isConfigured() && entry.node != null && !ledger.admits(entry.node))
                 .toList()
-                .forEach(book::forget);
+                .forEach(book::remove);
     }
 
     /** Two processes with one key would replace each other without pause. */
-    private static boolean isPointlessNow(Ending ending) {
-        return ending.isLasting() || ending.code() == DisconnectReason.REPLACED;
+    private static boolean needsLongBackoff(DisconnectCause disconnectCause) {
+        return disconnectCause.isPersistent() || disconnectCause.code() == DisconnectReason.REPLACED;
     }
 
     private List<AddressBook.Entry> entriesOf(PeerLink link) {
@@ -188,24 +189,24 @@ final class PeerSearch {
                 .toList();
     }
 
-    /** A given address, or that of a node which the ledger needs, may lead to one that gets the place of another. */
-    private boolean hasRoomFor(AddressBook.Entry entry) {
-        boolean matters = entry.isGiven() || entry.needed;
+    /** A configured address, or an essential node's, may lead to a node that can evict another peer. */
+    private boolean hasSlotFor(AddressBook.Entry entry) {
+        boolean matters = entry.isConfigured() || entry.needed;
         return peers.size() < port.limits().maxPeers()
-                || (matters && (entry.node == null ? peers.hasDispensable() : peers.hasPlaceFor(entry.node)));
+                || (matters && (entry.node == null ? peers.hasEvictable() : peers.hasSlotFor(entry.node)));
     }
 
     private boolean isConnected(NodeId node) {
         return node != null && peers.get(node) != null;
     }
 
-    private static boolean isHopeless(AddressBook.Entry entry) {
-        return !entry.isGiven() && entry.failures > MAX_FAILURES;
+    private static boolean shouldGiveUp(AddressBook.Entry entry) {
+        return !entry.isConfigured() && entry.failures > MAX_FAILURES;
     }
 
     /** Whether an address of the same name leads to a node that is connected. */
     private boolean isNameServed(AddressBook.Entry entry) {
-        return entry.isGiven()
+        return entry.isConfigured()
                 && book.all().stream().anyMatch(other -> other.source == entry.source && isConnected(other.node));
     }
 }

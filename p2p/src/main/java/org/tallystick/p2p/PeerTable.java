@@ -11,54 +11,54 @@ import java.util.function.Predicate;
 import org.tallystick.model.NodeId;
 
 /**
- * The channels of a ledger that are up, at most one to a node. Each has a small number, its slot, by which others note in a bit
- * set what they know of it. Changed on the I/O thread, read by any.
+ * A ledger's established channels, at most one per node. Each has a slot number, which indexes per-peer bit sets elsewhere.
+ * Modified on the I/O thread, readable from any thread.
  */
 final class PeerTable {
-    /** When all places are in use, a node takes that of a peer with a lower rank. */
+    /** When all slots are in use, a node evicts a peer of lower rank. */
     private enum Rank {
-        STRANGER,
+        UNKNOWN,
         MEMBER,
         ESSENTIAL
     }
 
-    private final int places;
+    private final int capacity;
     private final Predicate<NodeId> essential;
     private final Predicate<NodeId> member;
     private final Map<NodeId, PeerChannel> byId = new ConcurrentHashMap<>();
     private final BitSet slots = new BitSet();
 
     /**
-     * An empty table.
+     * Creates an empty table.
      *
-     * @param places how many connections there may be
-     * @param essential whose node takes another's place if there is none
-     * @param member whose node takes a stranger's place if there is none
+     * @param capacity the maximum number of connections
+     * @param essential the nodes that may evict another peer when the table is full
+     * @param member the nodes that may evict an unknown peer when the table is full
      */
-    PeerTable(int places, Predicate<NodeId> essential, Predicate<NodeId> member) {
-        this.places = places;
+    PeerTable(int capacity, Predicate<NodeId> essential, Predicate<NodeId> member) {
+        this.capacity = capacity;
         this.member = member;
         this.essential = essential;
     }
 
-    /** Whether a node that is not connected can be. */
-    boolean hasPlaceFor(NodeId id) {
-        return size() < places || yieldingTo(rankOf(id)).isPresent();
+    /** Whether a new node can get a slot. */
+    boolean hasSlotFor(NodeId id) {
+        return size() < capacity || evictionCandidate(rankOf(id)).isPresent();
     }
 
-    /** Whether a peer is connected that would have to make room for an essential node. */
-    boolean hasDispensable() {
-        return yieldingTo(Rank.ESSENTIAL).isPresent();
+    /** Whether an essential node could evict a connected peer. */
+    boolean hasEvictable() {
+        return evictionCandidate(Rank.ESSENTIAL).isPresent();
     }
 
-    /** Takes a channel out for a node that is to be added, if that outranks it and there is no other place. */
-    Optional<PeerChannel> makePlaceFor(NodeId newcomer) {
-        Optional<PeerChannel> gone = size() >= places ? yieldingTo(rankOf(newcomer)) : Optional.empty();
+    /** If the table is full, evicts a peer that the new node outranks. */
+    Optional<PeerChannel> evictFor(NodeId newcomer) {
+        Optional<PeerChannel> gone = size() >= capacity ? evictionCandidate(rankOf(newcomer)) : Optional.empty();
         gone.ifPresent(this::remove);
         return gone;
     }
 
-    /** Whether the ledger cannot do without a node. */
+    /** Whether a node is essential to the ledger. */
     boolean isEssential(NodeId id) {
         return essential.test(id);
     }
@@ -72,11 +72,11 @@ final class PeerTable {
         if (essential.test(id)) {
             return Rank.ESSENTIAL;
         }
-        return member.test(id) ? Rank.MEMBER : Rank.STRANGER;
+        return member.test(id) ? Rank.MEMBER : Rank.UNKNOWN;
     }
 
     /** A peer of the lowest rank, if that is below a given one. */
-    private Optional<PeerChannel> yieldingTo(Rank rank) {
+    private Optional<PeerChannel> evictionCandidate(Rank rank) {
         return byId.values().stream()
                 .min(Comparator.comparing(channel -> rankOf(channel.peer())))
                 .filter(lowest -> rankOf(lowest.peer()).compareTo(rank) < 0);
@@ -87,7 +87,7 @@ final class PeerTable {
         return byId.get(id);
     }
 
-    /** All of them, as they come and go. */
+    /** A live view of all channels. */
     Collection<PeerChannel> all() {
         return Collections.unmodifiableCollection(byId.values());
     }

@@ -3,13 +3,13 @@ package org.tallystick.p2p;
 import java.util.Collection;
 
 /**
- * What all ledgers of a port use.
+ * The components shared by all ledgers of a port.
  *
- * @param knownHosts the addresses that were given, and those of validators
+ * @param knownHosts the configured addresses, and those of validators
  * @param memberHosts the addresses of other nodes that a ledger lists
- * @param links those that are up, as they come and go
+ * @param links a live view of the established links
  */
-record PortParts(
+record PortContext(
         IoThread io,
         TransportLimits limits,
         TransportTimings timings,

@@ -25,13 +25,13 @@ import org.slf4j.LoggerFactory;
 import org.tallystick.spi.transport.TransportException;
 
 /** The sockets: listens, accepts, dials, and closes all of them. I/O thread only, except for open and close. */
-final class Ports {
-    private static final Logger LOG = LoggerFactory.getLogger(Ports.class);
-    // What may be between the outbox and the wire: an urgent frame waits for no more than this.
+final class PortSockets {
+    private static final Logger LOG = LoggerFactory.getLogger(PortSockets.class);
+    // Limits the bytes between the send queues and the wire, and so the delay of an urgent frame.
     private static final WriteBufferWaterMark WATER_MARK = new WriteBufferWaterMark(64 << 10, 128 << 10);
     private static final int UNSENT = 128 << 10;
     private static final int BACKLOG = 4_096; // a full one costs an honest peer a second; the system may allow less
-    private static final Duration FAREWELL = Duration.ofMillis(300);
+    private static final Duration GOODBYE_TIMEOUT = Duration.ofMillis(300);
 
     private final IoThread io;
     private final NettyTransport.Settings settings;
@@ -42,7 +42,7 @@ final class Ports {
     private Channel server;
     private volatile String listenAddress = "";
 
-    Ports(IoThread io, NettyTransport.Settings settings, NodeTls tls) {
+    PortSockets(IoThread io, NettyTransport.Settings settings, NodeTls tls) {
         this.io = io;
         this.settings = settings;
         this.tls = tls;
@@ -71,10 +71,10 @@ final class Ports {
                 .channel(io.serverType())
                 .option(ChannelOption.SO_BACKLOG, BACKLOG)
                 .option(ChannelOption.AUTO_READ, false)
-                .childHandler(new Beginning(this::accept));
+                .childHandler(new SocketInitializer(this::accept));
         // Netty keeps values for each thread that uses it. On the host's threads they would outlive a redeployment.
-        Future<ChannelFuture> begun = io.loop().submit(() -> bootstrap.bind(address));
-        ChannelFuture bound = begun.syncUninterruptibly().getNow().awaitUninterruptibly();
+        Future<ChannelFuture> binding = io.loop().submit(() -> bootstrap.bind(address));
+        ChannelFuture bound = binding.syncUninterruptibly().getNow().awaitUninterruptibly();
         if (!bound.isSuccess()) {
             throw failed(wanted, bound.cause().getMessage(), bound.cause());
         }
@@ -85,7 +85,7 @@ final class Ports {
         String seen = local.getAddress().isAnyLocalAddress() ? "" : host;
         InetSocketAddress told = settings.announced().orElse(InetSocketAddress.createUnresolved(seen, local.getPort()));
         io.execute(() -> {
-            handshake.canBeDialledAt(told.getHostString(), told.getPort());
+            handshake.setAdvertisedAddress(told.getHostString(), told.getPort());
             server.config().setAutoRead(true); // only now, so that no peer is greeted without the address
         });
     }
@@ -101,7 +101,7 @@ final class Ports {
             channel.close();
             return;
         }
-        begin(channel, remote, new PeerLink(events, io::now, null));
+        initialize(channel, remote, new PeerLink(events, io::now, null));
     }
 
     void connect(DialTarget target) {
@@ -112,7 +112,7 @@ final class Ports {
                 .disableResolver() // addresses come resolved
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int)
                         settings.timings().connect().toMillis())
-                .handler(new Beginning(channel -> begin(channel, target.address, connection)));
+                .handler(new SocketInitializer(channel -> initialize(channel, target.address, connection)));
         bootstrap.connect(target.address).addListener((ChannelFuture done) -> {
             if (!done.isSuccess()) {
                 io.execute(() -> connection.unreachable(done.cause())); // without a socket this is another thread
@@ -120,7 +120,7 @@ final class Ports {
         });
     }
 
-    private void begin(Channel channel, InetSocketAddress remote, PeerLink connection) {
+    private void initialize(Channel channel, InetSocketAddress remote, PeerLink connection) {
         channel.config().setOption(ChannelOption.TCP_NODELAY, true);
         channel.config().setOption(ChannelOption.WRITE_BUFFER_WATER_MARK, WATER_MARK);
         channel.config().setRecvByteBufAllocator(new AdaptiveRecvByteBufAllocator(1 << 10, 4 << 10, 64 << 10));
@@ -156,19 +156,19 @@ final class Ports {
         // Peers close when they have read the goodbye; those that do not are not waited for.
         Countdown countdown = new Countdown(sockets.size(), io::stop);
         List.copyOf(sockets).forEach(connection -> connection.whenClosed(countdown::countDown));
-        io.schedule(FAREWELL, () -> {
-            // Before the thread ends, as it alone gives back what still waits to be written.
+        io.schedule(GOODBYE_TIMEOUT, () -> {
+            // Before the thread stops, as only it can release the unwritten buffers.
             List.copyOf(sockets)
-                    .forEach(connection -> connection.cut(DisconnectReason.SHUTTING_DOWN, "the node is closing"));
+                    .forEach(connection -> connection.abort(DisconnectReason.SHUTTING_DOWN, "the node is closing"));
             io.stop();
         });
     }
 
     /** Prepares new channels; a class that is missing here is not left to Netty, which would only warn. */
-    private final class Beginning extends ChannelInitializer<Channel> {
+    private final class SocketInitializer extends ChannelInitializer<Channel> {
         private final Consumer<Channel> action;
 
-        Beginning(Consumer<Channel> action) {
+        SocketInitializer(Consumer<Channel> action) {
             this.action = action;
         }
 

@@ -1,6 +1,6 @@
 package org.tallystick.p2p;
 
-/** A peer sent what no correct node sends; the message says what. The connection does not survive it. */
+/** Thrown when a peer violates the wire protocol. The connection is closed. */
 final class ProtocolViolation extends Exception {
     private static final long serialVersionUID = 1L;
 

@@ -8,14 +8,15 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.util.ReferenceCountUtil;
 
 /**
- * Stands between the socket and TLS: keeps the first bytes of an inbound connection until TLS may begin, counts the bytes
- * that come, and bounds what a peer may send before its connection is up. During the TLS handshake more than
- * that is an attack, as an honest peer then waits for an answer; the connection ends. After it the peer may have let us
- * in already and send at full speed, while its own ready still waits for a thread of this node's; so then nothing more
- * is read until the connection is up, or its deadline ends it.
+ * A handler between the socket and TLS. It buffers an inbound connection's first bytes until TLS may start, counts received
+ * bytes, and limits what a peer may send before the link is up.
+ *
+ * <p>Exceeding the limit during the TLS handshake is an attack, since an honest peer waits for a response, and closes the
+ * connection. After the handshake the peer may already send at full speed while its READY is still queued here, so reading
+ * pauses until the link is up or times out.
  */
 final class RawMeter extends ChannelDuplexHandler {
-    /** The most bytes that a peer may send before its link is up. */
+    /** The maximum number of bytes that a peer may send before its link is up. */
     static final int MAX_UNADMITTED = 64 << 10;
 
     private final PeerLink connection;
@@ -39,7 +40,7 @@ final class RawMeter extends ChannelDuplexHandler {
         if (total > MAX_UNADMITTED && !connection.isUp()) {
             if (connection.stage() == PeerLink.Stage.SECURING) {
                 ((ByteBuf) message).release();
-                connection.cut(
+                connection.abort(
                         DisconnectReason.HANDSHAKE_FAILED, "more than " + MAX_UNADMITTED + " bytes of handshake");
                 return;
             }
@@ -57,7 +58,7 @@ final class RawMeter extends ChannelDuplexHandler {
         }
     }
 
-    /** Puts TLS behind itself and gives it what has come. */
+    /** Adds TLS to the pipeline and passes it the buffered bytes. */
     void secure(ChannelHandler tls) {
         ByteBuf begun = first;
         first = null;
@@ -71,10 +72,10 @@ final class RawMeter extends ChannelDuplexHandler {
 
     @Override
     public void handlerRemoved(ChannelHandlerContext ctx) {
-        ReferenceCountUtil.release(first); // of a connection that ended before its turn
+        ReferenceCountUtil.release(first); // the connection closed before TLS was scheduled
     }
 
-    /** TLS asks for more by itself when what it has is not enough. */
+    /** TLS requests more input automatically when it needs it. */
     @Override
     public void read(ChannelHandlerContext ctx) throws Exception {
         if (!held) {
@@ -90,7 +91,7 @@ final class RawMeter extends ChannelDuplexHandler {
         }
     }
 
-    /** Closes the socket without a word to TLS, which would wait for room to write. */
+    /** Closes the socket bypassing TLS, which would wait until it can write. */
     void closeAbruptly() {
         context.close();
     }

@@ -1,14 +1,14 @@
 package org.tallystick.p2p;
 
 /**
- * The receiving side of a channel's flow control. A peer may send {@link #SIZE} units ahead, and gets them back as credit. A
- * channel is slowed down by giving credit late, so the link is read on for the other channels. I/O thread only.
+ * The receiving side of a channel's credit-based flow control. A peer may have {@link #SIZE} units outstanding. Backpressure
+ * delays a channel's credit, so the link can still be read for other channels. I/O thread only.
  */
 final class ReceiveWindow {
     /** The credit with which each side begins. */
     static final int SIZE = 2 << 20;
 
-    /** The least credit that is given at once. */
+    /** The minimum credit per grant. */
     static final int MIN_GRANT = SIZE / 4;
 
     /** What a segment costs besides its body: handling one takes about as long as reading this many bytes. */

@@ -14,12 +14,12 @@ import org.slf4j.LoggerFactory;
 import org.tallystick.model.NodeId;
 
 /**
- * The last rejections of a ledger or of a port, for people; half of the places are for addresses of members. Logs a rejection once, and again when its
- * reason has changed or the node was connected in between. For any thread.
+ * The recent rejections of a ledger or port, for diagnostics. Half of the entries are reserved for member addresses. A
+ * rejection is logged once, and again if its reason changes or the node connected in between. Thread-safe.
  */
 final class RecentRejections {
     private static final Logger LOG = LoggerFactory.getLogger(RecentRejections.class);
-    private static final int KEPT = 32;
+    private static final int MAX_RETAINED = 32;
     private static final int MAX_LOGGED = 256;
 
     private final PeerLog log;
@@ -27,8 +27,8 @@ final class RecentRejections {
     private final KnownHosts members;
     private final LongSupplier wallClock;
     private final Object lock = new Object();
-    private final Deque<ConnectionRejection> ofMembers = new ArrayDeque<>(); // guarded by lock
-    private final Deque<ConnectionRejection> ofStrangers = new ArrayDeque<>(); // guarded by lock
+    private final Deque<ConnectionRejection> fromMembers = new ArrayDeque<>(); // guarded by lock
+    private final Deque<ConnectionRejection> fromUnknownHosts = new ArrayDeque<>(); // guarded by lock
     private final Map<String, DisconnectReason> logged = new LinkedHashMap<>() { // guarded by lock
                 private static final long serialVersionUID = 1L;
 
@@ -47,19 +47,19 @@ final class RecentRejections {
     }
 
     /** {@code node} is null if none has proven its key. I/O thread only. */
-    void note(PeerLink link, NodeId node, Ending ending) {
+    void record(PeerLink link, NodeId node, DisconnectCause disconnectCause) {
         ConnectionRejection rejection = new ConnectionRejection(
                 wallClock.getAsLong(),
                 link.address(),
                 Optional.ofNullable(node),
-                ending.byUs(),
-                ending.code(),
-                ending.text());
+                disconnectCause.byUs(),
+                disconnectCause.code(),
+                disconnectCause.text());
         boolean first;
         boolean isOfMember = members.contains(link.remote().getAddress());
-        Deque<ConnectionRejection> last = isOfMember ? ofMembers : ofStrangers;
+        Deque<ConnectionRejection> last = isOfMember ? fromMembers : fromUnknownHosts;
         synchronized (lock) {
-            if (last.size() == KEPT) {
+            if (last.size() == MAX_RETAINED) {
                 last.removeFirst();
             }
             last.addLast(rejection);
@@ -88,7 +88,7 @@ final class RecentRejections {
 
     List<ConnectionRejection> list() {
         synchronized (lock) {
-            return Stream.concat(ofMembers.stream(), ofStrangers.stream())
+            return Stream.concat(fromMembers.stream(), fromUnknownHosts.stream())
                     .sorted(Comparator.comparingLong(ConnectionRejection::atMillis))
                     .toList();
         }

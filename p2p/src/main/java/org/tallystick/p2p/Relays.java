@@ -12,12 +12,12 @@ import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.spi.transport.MessageKind;
 
 /**
- * Sends consensus messages to nodes that are not connected through one that may be, and does the same for others: one
- * hop, at a limited rate for each peer, above which messages are dropped. Only validators reach validators. I/O thread only.
+ * Relays consensus messages to unconnected nodes through one intermediate peer, and acts as a relay for others. Messages above
+ * a per-peer rate limit are dropped. Only validators can reach validators. I/O thread only.
  */
 final class Relays {
-    private static final int MAX_DEAD_ENDS_OF_A_PEER = 128;
-    private static final long DEAD_END_NANOS = 2_000_000_000L;
+    private static final int MAX_UNREACHABLE_PER_PEER = 128;
+    private static final long UNREACHABLE_TTL_NANOS = 2_000_000_000L;
     private static final int MAX_BYTES = MessageKind.CONSENSUS.maxBytes();
     private static final int MESSAGES_PER_SECOND = 200;
     private static final int BYTES_PER_SECOND = 8 << 20;
@@ -26,7 +26,7 @@ final class Relays {
     private final NodeRuntime runtime;
     private final PeerTable peers;
     private final SafeListener listener;
-    private final Map<PeerChannel, Rate> asked = new HashMap<>();
+    private final Map<PeerChannel, Rate> requested = new HashMap<>();
     private final Map<PeerChannel, Rate> received = new HashMap<>();
 
     /** The nodes that each peer has called unreachable, and when; the oldest first. */
@@ -39,7 +39,7 @@ final class Relays {
         this.listener = listener;
     }
 
-    /** Sends to a node through any peer that has not said lately that it has no connection to it. */
+    /** Sends to a node through any peer that has not recently reported it unreachable. */
     void send(NodeId target, byte[] payload) {
         PeerChannel direct = peers.get(target);
         if (direct != null) {
@@ -50,30 +50,30 @@ final class Relays {
         List<PeerChannel> candidates = new ArrayList<>(peers.all());
         candidates.removeIf(peer -> {
             Long since = deadEnds.getOrDefault(peer, Map.of()).get(target);
-            return since != null && now - since < DEAD_END_NANOS;
+            return since != null && now - since < UNREACHABLE_TTL_NANOS;
         });
         if (!candidates.isEmpty()) {
             candidates.get(runtime.random().nextInt(candidates.size())).offer(Frames.relay(target, payload));
         }
     }
 
-    /** A peer asks to hand a message on. */
+    /** Handles a peer's request to relay a message. */
     void onRelay(PeerChannel from, ByteBuf body) throws ProtocolViolation {
         NodeId target = Frames.readTarget(body);
         byte[] payload = Frames.readSecond(body, MAX_BYTES);
-        if (!rateOf(asked, from).allows(payload.length, io.now())) {
+        if (!rateOf(requested, from).allows(payload.length, io.now())) {
             return;
         }
         PeerChannel to = peers.get(target);
         if (to == null || to == from || (to.isEssential() && !from.isEssential())) {
             from.offer(Frames.unreachable(target));
-        } else if (!to.isEssential() || hasRoomForValidators(to, payload.length)) {
+        } else if (!to.isEssential() || hasCapacityForValidators(to, payload.length)) {
             to.offer(Frames.relayed(payload));
         }
     }
 
     /** Waiting frames count against their receiver when memory is short, so those for validators must stay few. */
-    private boolean hasRoomForValidators(PeerChannel to, int size) {
+    private boolean hasCapacityForValidators(PeerChannel to, int size) {
         long waiting = peers.all().stream()
                 .filter(peer -> peer.queuedForeignBytes() > 0 && peer.isEssential())
                 .mapToLong(PeerChannel::queuedForeignBytes)
@@ -81,7 +81,7 @@ final class Relays {
         return waiting + size <= to.ledger().limits().totalQueueBytes() / 8;
     }
 
-    /** A peer hands a message on to this node. */
+    /** Handles a message that a peer relayed to this node. */
     void onRelayed(PeerChannel from, ByteBuf body) throws ProtocolViolation {
         byte[] payload = Frames.readPayload(body, MAX_BYTES);
         if (rateOf(received, from).allows(payload.length, io.now())) {
@@ -96,13 +96,13 @@ final class Relays {
         Map<NodeId, Long> ofPeer = deadEnds.computeIfAbsent(from, peer -> new LinkedHashMap<>());
         ofPeer.remove(target); // so that it becomes the youngest
         ofPeer.put(target, io.now());
-        if (ofPeer.size() > MAX_DEAD_ENDS_OF_A_PEER) {
+        if (ofPeer.size() > MAX_UNREACHABLE_PER_PEER) {
             ofPeer.remove(ofPeer.keySet().iterator().next());
         }
     }
 
     void onDown(PeerChannel peer) {
-        asked.remove(peer);
+        requested.remove(peer);
         received.remove(peer);
         deadEnds.remove(peer);
     }
@@ -111,7 +111,7 @@ final class Relays {
         return rates.computeIfAbsent(peer, p -> new Rate(io.now()));
     }
 
-    /** The rates of one peer; the reserves take two messages of the largest size. */
+    /** One peer's rate limits; the burst allows two maximum-size messages. */
     private static final class Rate {
         private final TokenBucket messages;
         private final TokenBucket bytes;

@@ -3,19 +3,19 @@ package org.tallystick.p2p;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
 
-/** The waits between attempts to connect. Up to half of each is random, so that nodes do not try in step. */
-final class RetryWaits {
-    private static final int BELIEVED_ROUNDS = 6;
+/** Exponential backoff between connection attempts, with up to 50% jitter so that nodes do not retry in lockstep. */
+final class DialBackoff {
+    private static final int MAPPING_TTL_ROUNDS = 6;
 
     private final TransportTimings timings;
     private final RandomGenerator random;
 
-    RetryWaits(TransportTimings timings, RandomGenerator random) {
+    DialBackoff(TransportTimings timings, RandomGenerator random) {
         this.timings = timings;
         this.random = random;
     }
 
-    /** The wait after a number of failures in a row, which doubles up to a cap. */
+    /** The delay after a number of consecutive failures; it doubles up to a cap. */
     Duration backoff(int failures) {
         long first = timings.firstRetry().toNanos();
         long last = timings.lastRetry().toNanos();
@@ -23,14 +23,14 @@ final class RetryWaits {
         return Duration.ofNanos(jitter(first > last >> doublings ? last : first << doublings));
     }
 
-    /** The wait when trying again soon is pointless. */
+    /** The delay after a persistent failure. */
     Duration slow() {
         return timings.refusedRetry();
     }
 
-    /** For how many nanoseconds it is believed who is at an address; another may be there by then. */
-    long beliefNanos() {
-        return jitter(timings.refusedRetry().multipliedBy(BELIEVED_ROUNDS).toNanos());
+    /** The lifetime of an address-to-node mapping, in nanoseconds. */
+    long mappingTtlNanos() {
+        return jitter(timings.refusedRetry().multipliedBy(MAPPING_TTL_ROUNDS).toNanos());
     }
 
     private long jitter(long nanos) {

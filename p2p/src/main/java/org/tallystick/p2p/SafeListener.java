@@ -11,8 +11,8 @@ import org.tallystick.spi.transport.NetworkListener;
 import org.tallystick.spi.transport.Topic;
 
 /**
- * Keeps the transport going when the listener throws, which it promised not to; the log names the fault. An error, such as
- * of memory that is used up, stops the node, which is notified.
+ * Isolates the transport from listener exceptions, which it logs. An {@code Error}, such as running out of memory, is reported
+ * to the node and stops it.
  */
 final class SafeListener implements NetworkListener {
     private static final Logger LOG = LoggerFactory.getLogger(SafeListener.class);
@@ -47,13 +47,13 @@ final class SafeListener implements NetworkListener {
 
     @Override
     public boolean wants(Topic topic, Hash id) {
-        return ask(() -> delegate.wants(topic, id));
+        return test(() -> delegate.wants(topic, id));
     }
 
-    /** The ledger's answer to a question; false if it throws. */
-    boolean ask(BooleanSupplier question) {
+    /** Evaluates a predicate of the ledger; false if it throws. */
+    boolean test(BooleanSupplier predicate) {
         try {
-            return question.getAsBoolean();
+            return predicate.getAsBoolean();
         } catch (RuntimeException e) {
             LOG.error("the network listener failed", SafeText.thrown(e));
             return false;

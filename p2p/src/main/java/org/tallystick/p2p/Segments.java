@@ -9,7 +9,7 @@ import io.netty.buffer.ByteBufAllocator;
  * is exactly {@link #MAX_BODY} long.
  */
 final class Segments {
-    /** The most bytes of body in one segment. An urgent frame waits at most for one segment of another. */
+    /** The maximum body size of a segment. An urgent frame waits for at most one segment of another frame. */
     static final int MAX_BODY = 64 << 10;
 
     static final int LINK_HEADER = 5;

@@ -11,6 +11,6 @@ enum SendPriority {
     PROMPT,
     /** Large ones: blocks, and items of gossip. */
     BULK,
-    /** Messages that this node relays for others. It cannot judge them, so they delay none of its own. */
+    /** Messages relayed for other nodes. This node cannot validate them, so they never delay its own. */
     FOREIGN
 }

@@ -10,28 +10,31 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * The send queues of a channel: one for each priority, each bounded in bytes, all bounded together with those of the ledger's
- * other peers. Any thread adds; the I/O thread takes out segment by segment, the most urgent first, while the peer's credit lasts.
+ * A channel's priority send queues. Each is bounded in bytes, and all share a budget with the ledger's other peers. Any thread
+ * may add frames; the I/O thread drains segments in priority order while credit lasts.
  */
 final class SendQueue {
     /** The result of offering a frame. */
     enum Offer {
-        /** It waits. */
+        /** The frame is queued. */
         QUEUED,
-        /** It found no room, but its peer holds little. It is kept until {@link #tryToAdmit} succeeds, or {@link #dropApplicant}. */
-        AWAITS_ROOM,
-        /** Its lane is full, or the channel has ended; it is gone. */
+        /**
+         * The budget is full, but this peer uses little of it. The frame is deferred until {@link #tryToAdmit} succeeds, or
+         * {@link #dropDeferred}.
+         */
+        DEFERRED,
+        /** Dropped: its lane is full, or the channel is closed. */
         DROPPED,
         /** It is one that a peer must not miss, and its lane is full: the peer has to be shed. */
         OVERFLOW,
-        /** What waits for all peers together leaves no room; it is gone. */
+        /** Dropped: the budget shared by all peers is full. */
         SHARED_OVERFLOW
     }
 
     /** Segments are written together up to about this many bytes: a TLS record holds 16 KiB. */
-    private static final int TOGETHER = 8 << 10;
+    private static final int BATCH_BYTES = 8 << 10;
 
-    private static final int FIRST_ROOM = 1 << 10;
+    private static final int INITIAL_BUFFER_BYTES = 1 << 10;
 
     /** The last credit is for urgent frames only. */
     private static final int URGENT_CREDIT = ReceiveWindow.SIZE / 8;
@@ -42,12 +45,12 @@ final class SendQueue {
     private final LongSupplier clock;
     private final long guaranteedBytes;
     private final Map<SendPriority, Queue> queues = new EnumMap<>(SendPriority.class); // contents guarded by lock
-    private boolean draining; // guarded by lock: it has a turn at the socket, or will get one
+    private boolean draining; // guarded by lock: whether it is scheduled for writing
     private int credit = ReceiveWindow.SIZE; // guarded by lock
     private long bytesSent; // guarded by lock
     private boolean closed; // guarded by lock
-    private OutFrame applicant; // guarded by lock: the frame that awaits room, or null
-    private boolean mayApply = true; // guarded by lock
+    private OutFrame deferred; // guarded by lock: the deferred frame, or null
+    private boolean mayDefer = true; // guarded by lock
     private long backlogSince; // guarded by lock: when the other lanes last outgrew the guaranteed bytes
 
     SendQueue(int channel, TransportLimits limits, ByteBudget.Share shared, LongSupplier clock) {
@@ -66,8 +69,8 @@ final class SendQueue {
         synchronized (lock) {
             Queue queue = queues.get(frame.type().lane());
             if (closed
-                    || (applicant != null
-                            && applicant.type().lane() == frame.type().lane())) { // none overtakes it
+                    || (deferred != null
+                            && deferred.type().lane() == frame.type().lane())) { // none overtakes it
                 return Offer.DROPPED;
             }
             if (queue.bytes + frame.cost() > queue.limit) {
@@ -75,18 +78,18 @@ final class SendQueue {
             }
             if (tryToAdd(frame)) {
                 return Offer.QUEUED;
-            } else if (urgent || !mayApply || hasBacklog()) {
+            } else if (urgent || !mayDefer || hasBacklog()) {
                 return Offer.SHARED_OVERFLOW;
             }
-            applicant = frame;
-            mayApply = false;
-            return Offer.AWAITS_ROOM;
+            deferred = frame;
+            mayDefer = false;
+            return Offer.DEFERRED;
         }
     }
 
     private boolean tryToAdd(OutFrame frame) {
         boolean urgent = frame.type().lane() == SendPriority.URGENT;
-        if (!(urgent ? shared.tryTake(frame.cost()) : tryTakeForOther(frame.cost()))) {
+        if (!(urgent ? shared.tryAcquire(frame.cost()) : tryAcquireNonUrgent(frame.cost()))) {
             return false;
         }
         long before = otherBytes();
@@ -99,27 +102,27 @@ final class SendQueue {
         return true;
     }
 
-    /** Queues the frame that awaits room, if there is room now. Returns false if it still waits. */
+    /** Queues the deferred frame if it fits now. Returns false if it is still deferred. */
     boolean tryToAdmit() {
         synchronized (lock) {
-            if (applicant != null && tryToAdd(applicant)) {
-                applicant = null;
-                mayApply = true;
+            if (deferred != null && tryToAdd(deferred)) {
+                deferred = null;
+                mayDefer = true;
             }
-            return applicant == null;
+            return deferred == null;
         }
     }
 
-    /** Gives that frame up. No other awaits room until {@link #allowApplicant}. */
-    void dropApplicant() {
+    /** Drops the deferred frame. No other is deferred until {@link #allowDeferral}. */
+    void dropDeferred() {
         synchronized (lock) {
-            applicant = null;
+            deferred = null;
         }
     }
 
-    void allowApplicant() {
+    void allowDeferral() {
         synchronized (lock) {
-            mayApply = true;
+            mayDefer = true;
         }
     }
 
@@ -136,9 +139,9 @@ final class SendQueue {
     }
 
     /** A few peers that read slowly can fill all but the reserve. Half of that is therefore divided among the peers. */
-    private boolean tryTakeForOther(int cost) {
-        return shared.tryTakeLeavingReserve(cost)
-                || (bytes() + cost <= guaranteedBytes && shared.tryTakeLeavingHalfReserve(cost));
+    private boolean tryAcquireNonUrgent(int cost) {
+        return shared.tryAcquireLeavingReserve(cost)
+                || (bytes() + cost <= guaranteedBytes && shared.tryAcquireLeavingHalfReserve(cost));
     }
 
     /** The bytes that wait outside the urgent lane. */
@@ -155,7 +158,7 @@ final class SendQueue {
         }
     }
 
-    /** Whether the caller has to give it turns at the socket, since it has none. */
+    /** Whether the caller must schedule this queue for writing, because it is not scheduled yet. */
     boolean beginDrain() {
         synchronized (lock) {
             if (draining || closed) {
@@ -167,12 +170,12 @@ final class SendQueue {
     }
 
     /**
-     * The segments of its next turn; null, which ends its turns, when nothing waits or there is no credit. Small ones go
-     * together, so that a burst of votes or transactions costs one TLS record and not one each. I/O thread only.
+     * Returns the next batch of segments, or null, which deschedules the queue, if it is empty or out of credit. Small segments
+     * are coalesced, so that a burst of votes or transactions costs one TLS record. I/O thread only.
      */
     ByteBuf next(ByteBufAllocator allocator) {
         ByteBuf out = null;
-        while (out == null || out.readableBytes() < TOGETHER) {
+        while (out == null || out.readableBytes() < BATCH_BYTES) {
             OutFrame frame;
             int from;
             int size;
@@ -185,13 +188,13 @@ final class SendQueue {
                 frame = queue.frames.peek();
                 from = queue.written;
                 size = Segments.CHANNEL_HEADER + Segments.length(frame, from);
-                if (out != null && size > TOGETHER) {
+                if (out != null && size > BATCH_BYTES) {
                     return out;
                 }
                 advance(queue, frame);
             }
             if (out == null) {
-                out = allocator.buffer(Math.max(FIRST_ROOM, size));
+                out = allocator.buffer(Math.max(INITIAL_BUFFER_BYTES, size));
             }
             Segments.write(out, channel, frame, from);
         }
@@ -213,7 +216,7 @@ final class SendQueue {
             queue.frames.remove();
             queue.written = 0;
             queue.bytes -= frame.cost();
-            shared.giveBack(frame.cost());
+            shared.release(frame.cost());
         }
     }
 
@@ -243,7 +246,7 @@ final class SendQueue {
         }
     }
 
-    /** The bytes that wait. */
+    /** The queued bytes. */
     long bytes() {
         synchronized (lock) {
             long sum = 0;
@@ -254,13 +257,13 @@ final class SendQueue {
         }
     }
 
-    /** Drops everything and takes nothing more. Idempotent. */
+    /** Drops all frames and rejects new ones. Idempotent. */
     void close() {
         synchronized (lock) {
             closed = true;
-            applicant = null;
+            deferred = null;
             for (Queue queue : queues.values()) {
-                shared.giveBack(queue.bytes);
+                shared.release(queue.bytes);
                 queue.frames.clear();
                 queue.bytes = 0;
                 queue.written = 0;

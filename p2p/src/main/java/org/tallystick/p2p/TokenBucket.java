@@ -1,6 +1,6 @@
 package org.tallystick.p2p;
 
-/** Limits a rate per second, with a reserve for bursts. For one thread. */
+/** A token bucket rate limiter. Not thread-safe. */
 final class TokenBucket {
     private final double perNano;
     private final double burst;
@@ -14,7 +14,7 @@ final class TokenBucket {
         this.last = nowNanos;
     }
 
-    /** Takes if there is enough, and says whether there was. */
+    /** Takes tokens if enough are available; returns whether it did. */
     boolean tryTake(long amount, long nowNanos) {
         refill(nowNanos);
         if (tokens < amount) {
@@ -24,7 +24,7 @@ final class TokenBucket {
         return true;
     }
 
-    /** Takes in any case, and says how many nanoseconds to wait until the debt is paid; 0 without a debt. */
+    /** Takes tokens unconditionally; returns the nanoseconds until any deficit is refilled, or 0. */
     long take(long amount, long nowNanos) {
         refill(nowNanos);
         tokens -= amount;

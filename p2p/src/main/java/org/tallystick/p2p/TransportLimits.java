@@ -1,28 +1,27 @@
 package org.tallystick.p2p;
 
 /**
- * The resource limits of a transport. Each limit says what happens at it; none may be zero or negative. On a
- * {@link PeerPort} the handshakes and the two totals are those of all ledgers, and a ledger holds no more of a total than is still
- * free; the other limits hold for each ledger.
+ * The resource limits of a transport. All must be positive. On a {@link PeerPort}, the handshake limit and the two totals are
+ * shared by all ledgers, and a ledger may use no more of a total than remains free. The other limits apply per ledger.
  *
- * @param maxPeers connections that are up; further ones are rejected with the reason {@code FULL}
- * @param maxHandshakes inbound connections that carry no ledger, and TLS handshakes begun in a second; as many again are
- *     kept for addresses of validators and those given to this node, and again for addresses of other members. A further
- *     connection takes the place of one from the network that uses the most
- * @param maxAddresses addresses learned from peers; a further one replaces a failing one or one of a node that has more, or is ignored
- * @param urgentQueueBytes consensus messages waiting for one peer; at the limit the peer is shed
- * @param promptQueueBytes status, requests and announcements waiting for one peer; at the limit new ones are dropped
- * @param bulkQueueBytes sync responses and gossip waiting for one peer; at the limit new ones are dropped
- * @param totalQueueBytes what waits for all peers together; an eighth is for consensus messages only, and an eighth is divided
- *     among the peers. At the limit a slow peer is shed if the frame is a consensus message or its receiver holds less. The frame
- *     is dropped, unless it is no consensus message and its receiver is within its part
- * @param totalUnfinishedBytes what all peers together have sent of large messages that are not complete; at the limit the
- *     peer that holds the most of it is cut off
- * @param inboundBytesPerSecond what is read from one peer, with a reserve of one second; above it the peer waits for credit
- * @param inboundFramesPerSecond the same, counted in segments of frames
- * @param transactionStoreBytes published transactions kept to be served, which peers ask for at once or not at all; the
- *     oldest make way
- * @param blockStoreBytes published blocks kept to be served; the oldest make way, but the newest is kept whatever its size
+ * @param maxPeers established connections; further ones are rejected with the reason {@code FULL}
+ * @param maxHandshakes inbound connections that carry no ledger, and TLS handshakes started per second. The same capacity is
+ *     reserved for validator and configured addresses, and again for other members. A further connection evicts one from the
+ *     subnet with the highest usage
+ * @param maxAddresses addresses discovered from peers; a further one replaces a failing one or one of a node that has more, or
+ *     is ignored
+ * @param urgentQueueBytes consensus messages queued per peer; at the limit the peer is disconnected
+ * @param promptQueueBytes status, requests and announcements queued per peer; at the limit new ones are dropped
+ * @param bulkQueueBytes sync responses and gossip queued per peer; at the limit new ones are dropped
+ * @param totalQueueBytes bytes queued for all peers; an eighth is reserved for consensus messages, and an eighth is divided
+ *     among the peers. At the limit a slow peer is disconnected if the frame is a consensus message or its receiver has less
+ *     queued. The frame is dropped, unless it is a non-consensus message whose receiver is within its guaranteed part
+ * @param totalUnfinishedBytes bytes of incomplete messages from all peers; at the limit the largest consumer is disconnected
+ * @param inboundBytesPerSecond the read rate limit per peer, with a one-second burst; above it, credit is delayed
+ * @param inboundFramesPerSecond the same limit in frame segments
+ * @param transactionStoreBytes the cache of published transactions, which peers request promptly or not at all; the oldest are
+ *     evicted
+ * @param blockStoreBytes the cache of published blocks; the oldest are evicted, but the newest is retained whatever its size
  */
 public record TransportLimits(
         int maxPeers,
@@ -38,7 +37,7 @@ public record TransportLimits(
         long transactionStoreBytes,
         long blockStoreBytes) {
 
-    /** Room for 64 peers and full blocks, in a heap of 1 GiB. */
+    /** Sized for 64 peers and full blocks in a 1 GiB heap. */
     public static final TransportLimits DEFAULT = new TransportLimits(
             64, 128, 256, 72 << 20, 2 << 20, 72 << 20, 288 << 20, 288 << 20, 256 << 20, 200_000, 4 << 20, 8 << 20);
 
@@ -58,7 +57,7 @@ public record TransportLimits(
         atLeast("blockStoreBytes", blockStoreBytes, 1);
     }
 
-    /** These limits with another number of peers. */
+    /** Returns a copy with another peer limit. */
     public TransportLimits withMaxPeers(int count) {
         return new TransportLimits(
                 count,
@@ -75,7 +74,7 @@ public record TransportLimits(
                 blockStoreBytes);
     }
 
-    /** These limits with another number of inbound connections that are not up yet. */
+    /** Returns a copy with another limit on pending inbound connections. */
     public TransportLimits withMaxHandshakes(int total) {
         return new TransportLimits(
                 maxPeers,
@@ -92,7 +91,7 @@ public record TransportLimits(
                 blockStoreBytes);
     }
 
-    /** These limits with other queues for each peer; all peers together may use four times as much. */
+    /** Returns a copy with other per-peer queue sizes; the total for all peers is four times as much. */
     public TransportLimits withQueues(long urgent, long prompt, long bulk) {
         return new TransportLimits(
                 maxPeers,
@@ -109,7 +108,7 @@ public record TransportLimits(
                 blockStoreBytes);
     }
 
-    /** These limits with another bound on the messages that are not complete. */
+    /** Returns a copy with another limit on incomplete messages. */
     public TransportLimits withTotalUnfinishedBytes(long bytes) {
         return new TransportLimits(
                 maxPeers,
@@ -126,7 +125,7 @@ public record TransportLimits(
                 blockStoreBytes);
     }
 
-    /** These limits with other rates for each peer. */
+    /** Returns a copy with other per-peer rate limits. */
     public TransportLimits withInboundRates(long bytesPerSecond, long framesPerSecond) {
         return new TransportLimits(
                 maxPeers,
@@ -143,7 +142,7 @@ public record TransportLimits(
                 blockStoreBytes);
     }
 
-    /** These limits with other stores of published items. */
+    /** Returns a copy with other cache sizes for published items. */
     public TransportLimits withStores(long transactionBytes, long blockBytes) {
         return new TransportLimits(
                 maxPeers,
@@ -160,9 +159,9 @@ public record TransportLimits(
                 blockBytes);
     }
 
-    private static void atLeast(String name, long value, long least) {
-        if (value < least) {
-            throw new IllegalArgumentException(name + " is " + value + ", must be at least " + least);
+    private static void atLeast(String name, long value, long min) {
+        if (value < min) {
+            throw new IllegalArgumentException(name + " is " + value + ", must be at least " + min);
         }
     }
 }

@@ -3,19 +3,19 @@ package org.tallystick.p2p;
 import java.time.Duration;
 
 /**
- * The timeouts of a transport. None may be zero or negative.
+ * The timeouts of a transport. All must be positive.
  *
- * @param connect for a TCP connection that it dials
- * @param handshake from there, or from the end of its last channel, until a ledger has a channel on the connection
- * @param keepAlive without a byte from a peer, until it is asked for a sign of life
- * @param silence without a byte from a peer, until it is disconnected
- * @param writeStall for a peer to read on when its socket is full, or to give credit that a channel waits for; then it is shed
- * @param firstRetry before a failed address is dialled again; doubles with each failure, less up to half at random
- * @param lastRetry the longest of these waits
- * @param refusedRetry the wait after a rejection that will not pass in a moment, such as a ban
- * @param request for an announced item that was asked for; then the next peer that announced it is asked
- * @param announce the longest that an announcement waits for others to go with it
- * @param ban how long a peer that broke the rules has to stay away
+ * @param connect the TCP connect timeout
+ * @param handshake the time allowed for opening a channel, after connecting or after the last channel closed
+ * @param keepAlive the idle time before a peer is pinged
+ * @param silence the idle time before a peer is disconnected
+ * @param writeStall how long a peer may leave its socket full, or withhold needed credit, before it is disconnected
+ * @param firstRetry the initial dialling backoff; doubles with each failure, less up to 50% jitter
+ * @param lastRetry the maximum dialling backoff
+ * @param refusedRetry the delay after a persistent rejection, such as a ban
+ * @param request the timeout for a requested gossip item, after which the next announcer is tried
+ * @param announce the maximum batching delay for announcements
+ * @param ban the duration of a ban
  */
 public record TransportTimings(
         Duration connect,
@@ -30,7 +30,7 @@ public record TransportTimings(
         Duration announce,
         Duration ban) {
 
-    /** For nodes that should find each other again within seconds. */
+    /** Defaults with which nodes reconnect within seconds. */
     public static final TransportTimings DEFAULT = new TransportTimings(
             Duration.ofSeconds(3),
             Duration.ofSeconds(10),
@@ -44,7 +44,7 @@ public record TransportTimings(
             Duration.ofMillis(2),
             Duration.ofSeconds(60));
 
-    /** Checks each wait. */
+    /** Validates each duration. */
     public TransportTimings {
         positive("connect", connect);
         positive("handshake", handshake);
@@ -63,7 +63,7 @@ public record TransportTimings(
         }
     }
 
-    /** These timings with other waits before a connection is up. */
+    /** Returns a copy with other connect and handshake timeouts. */
     public TransportTimings withHandshake(Duration connectTimeout, Duration handshakeTimeout) {
         return new TransportTimings(
                 connectTimeout,
@@ -79,13 +79,13 @@ public record TransportTimings(
                 ban);
     }
 
-    /** These timings with other waits for a sign of life. */
-    public TransportTimings withKeepAlive(Duration askAfter, Duration giveUpAfter) {
+    /** Returns a copy with other keep-alive times. */
+    public TransportTimings withKeepAlive(Duration pingAfter, Duration disconnectAfter) {
         return new TransportTimings(
                 connect,
                 handshake,
-                askAfter,
-                giveUpAfter,
+                pingAfter,
+                disconnectAfter,
                 writeStall,
                 firstRetry,
                 lastRetry,
@@ -95,14 +95,14 @@ public record TransportTimings(
                 ban);
     }
 
-    /** These timings with another wait for a peer that does not read. */
-    public TransportTimings withWriteStall(Duration patience) {
+    /** Returns a copy with another write stall timeout. */
+    public TransportTimings withWriteStall(Duration timeout) {
         return new TransportTimings(
                 connect,
                 handshake,
                 keepAlive,
                 silence,
-                patience,
+                timeout,
                 firstRetry,
                 lastRetry,
                 refusedRetry,
@@ -111,13 +111,13 @@ public record TransportTimings(
                 ban);
     }
 
-    /** These timings with other waits between attempts to connect. */
-    public TransportTimings withRetry(Duration first, Duration last, Duration afterRefusal) {
+    /** Returns a copy with another dialling backoff. */
+    public TransportTimings withRetry(Duration first, Duration last, Duration afterRejection) {
         return new TransportTimings(
-                connect, handshake, keepAlive, silence, writeStall, first, last, afterRefusal, request, announce, ban);
+                connect, handshake, keepAlive, silence, writeStall, first, last, afterRejection, request, announce, ban);
     }
 
-    /** These timings with other waits for gossip. */
+    /** Returns a copy with other gossip timings. */
     public TransportTimings withGossip(Duration requestTimeout, Duration announceDelay) {
         return new TransportTimings(
                 connect,
@@ -133,7 +133,7 @@ public record TransportTimings(
                 ban);
     }
 
-    /** These timings with another length of a ban. */
+    /** Returns a copy with another ban duration. */
     public TransportTimings withBan(Duration length) {
         return new TransportTimings(
                 connect,
@@ -151,7 +151,7 @@ public record TransportTimings(
 
     private static void positive(String name, Duration value) {
         if (value.isNegative() || value.isZero()) {
-            throw new IllegalArgumentException(name + " is " + value + ", must be longer than nothing");
+            throw new IllegalArgumentException(name + " is " + value + ", must be positive");
         }
     }
 }

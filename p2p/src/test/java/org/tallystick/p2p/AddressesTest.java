@@ -27,7 +27,7 @@ import org.tallystick.p2p.wire.Wire;
 import org.tallystick.spi.transport.Transport;
 import org.tallystick.testkit.net.TestNode;
 
-/** Nothing that a node has found out about an address keeps it from trying again, and it says what it has found. */
+/** A node retries an address after any failure, and reports the failure. */
 @Timeout(60)
 class AddressesTest extends TransportTestBase {
     private static final String NAME = "validators.example";
@@ -110,7 +110,7 @@ class AddressesTest extends TransportTestBase {
         await("the look-up", begun::get);
         long start = System.nanoTime();
         node.close();
-        assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(SystemRuntime.DRAIN.dividedBy(2));
+        assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(SystemRuntime.DRAIN_TIMEOUT.dividedBy(2));
         late.complete(new InetAddress[0]);
     }
 
@@ -153,7 +153,7 @@ class AddressesTest extends TransportTestBase {
     }
 
     @Test
-    void strangersDoNotPushOutTheRefusalsOfKnownAddresses() throws Exception {
+    void unknownPeersDoNotEvictTheRejectionsOfKnownAddresses() throws Exception {
         TestNode otherVersion = start(2, CHAIN, 7, id -> true, transport());
         TestNode node = start(
                 1,
@@ -165,11 +165,11 @@ class AddressesTest extends TransportTestBase {
                 () -> rejected(node, true, DisconnectReason.WRONG_VERSION)
                         || rejected(node, false, DisconnectReason.WRONG_VERSION));
         for (int i = 0; i < 70; i++) {
-            try (Socket stranger = new Socket()) {
-                stranger.bind(new InetSocketAddress(host(20), 0));
-                stranger.connect(addressOf(node));
-                stranger.getOutputStream().write("GET / HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
-                assertThat(stranger.getInputStream().readAllBytes()).hasSizeLessThan(100);
+            try (Socket unknownPeer = new Socket()) {
+                unknownPeer.bind(new InetSocketAddress(host(20), 0));
+                unknownPeer.connect(addressOf(node));
+                unknownPeer.getOutputStream().write("GET / HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+                assertThat(unknownPeer.getInputStream().readAllBytes()).hasSizeLessThan(100);
             }
         }
         await("the strangers", () -> rejected(node, true, DisconnectReason.HANDSHAKE_FAILED));

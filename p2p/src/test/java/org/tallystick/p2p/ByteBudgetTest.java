@@ -18,24 +18,24 @@ class ByteBudgetTest {
         ByteBudget.Share second = budget.share();
         assertThat(fill(first)).isEqualTo(600);
         assertThat(fill(second)).isEqualTo(300);
-        assertThat(budget.share().hasRoom(300)).isTrue();
+        assertThat(budget.share().hasCapacity(300)).isTrue();
     }
 
     @Test
     void aClosedShareHasGivenEverythingBackOnce() {
         ByteBudget.Share second = budget.share();
         budget.share();
-        second.force(500);
+        second.forceAcquire(500);
         second.close();
-        second.giveBack(500);
+        second.release(500);
         second.close();
-        assertThat(second.tryTake(1)).isFalse();
+        assertThat(second.tryAcquire(1)).isFalse();
         assertThat(fill(first)).isEqualTo(600);
     }
 
     private static int fill(ByteBudget.Share share) {
         int taken = 0;
-        while (share.tryTake(1)) {
+        while (share.tryAcquire(1)) {
             taken++;
         }
         return taken;

@@ -1,9 +1,9 @@
 package org.tallystick.p2p;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.tallystick.p2p.PlayedPort.ROUND;
-import static org.tallystick.p2p.PlayedPort.address;
-import static org.tallystick.p2p.PlayedPort.only;
+import static org.tallystick.p2p.FakePort.ROUND;
+import static org.tallystick.p2p.FakePort.address;
+import static org.tallystick.p2p.FakePort.only;
 import static org.tallystick.p2p.TransportTestBase.idOf;
 
 import java.io.IOException;
@@ -24,17 +24,17 @@ class ChannelHandshakeTest {
     private static final int PARTNER = 6;
     private static final InetSocketAddress THERE = address(4_711);
 
-    private final PlayedPort port = new PlayedPort();
+    private final FakePort port = new FakePort();
     private final Set<NodeId> members = new HashSet<>(Set.of(idOf(PARTNER)));
 
     @Test
     void aSpyAtADialledAddressGetsOneIntroductionWhateverLedgersDialIt() {
         port.open(SECRET, only(PARTNER), THERE);
         port.open(4, only(PARTNER), THERE);
-        PlayedLink spy = port.answer(THERE).introduce(SPY);
+        FakeLink spy = port.answer(THERE).introduce(SPY);
         spy.offer(SECRET, SPY);
         spy.offer(4, spy.forgery(PARTNER, SPY));
-        port.open(7, only(PARTNER), THERE).tend();
+        port.open(7, only(PARTNER), THERE).maintain();
         port.advance(ROUND);
 
         assertThat(spy.received()).containsExactly("INTRODUCE");
@@ -44,9 +44,9 @@ class ChannelHandshakeTest {
     void aMemberOfOneLedgerGetsNoOfferOfAnotherThatDialsIt() {
         LedgerPeers common = port.open(COMMON, only(SPY), THERE);
         LedgerPeers secret = port.open(SECRET, only(PARTNER), THERE);
-        PlayedLink spy = port.answer(THERE);
+        FakeLink spy = port.answer(THERE);
         spy.join(COMMON, SPY, 0);
-        secret.tend();
+        secret.maintain();
         port.advance(ROUND);
         port.close(secret);
 
@@ -57,7 +57,7 @@ class ChannelHandshakeTest {
     @Test
     void aLedgerOffersAtOnceWhereAMemberHasProvenItsKey() {
         port.open(COMMON, only(PARTNER), THERE);
-        PlayedLink partner = port.answer(THERE);
+        FakeLink partner = port.answer(THERE);
         partner.join(COMMON, PARTNER, 0);
         port.open(SECRET, only(PARTNER), THERE);
 
@@ -68,7 +68,7 @@ class ChannelHandshakeTest {
     void anIntroducedMemberGetsOneOfferOfEachLedgerAlsoOfLaterOnes() throws IOException {
         port.open(SECRET, only(PARTNER));
         port.open(COMMON, only(SPY));
-        PlayedLink partner = port.accept().introduce(PARTNER);
+        FakeLink partner = port.accept().introduce(PARTNER);
         partner.accept(partner.nextOffer(), SECRET, partner.proofOf(PARTNER));
         assertThat(partner.received()).containsExactly("CONFIRM");
         assertThat(port.listener.up()).containsExactly(idOf(PARTNER));
@@ -83,7 +83,7 @@ class ChannelHandshakeTest {
     void anOfferFollowsTheAdmissionOfTheIntroducedNode() {
         members.clear();
         port.open(SECRET, members::contains);
-        PlayedLink partner = port.accept().introduce(PARTNER);
+        FakeLink partner = port.accept().introduce(PARTNER);
         port.advance(ROUND);
         assertThat(partner.received()).isEmpty();
         assertThat(port.rejections())
@@ -112,7 +112,7 @@ class ChannelHandshakeTest {
     void aFalseIntroductionEndsTheSameWayWhetherItsKeyIsAdmittedOrNot() {
         port.open(SECRET, only(PARTNER));
         for (int claimed : List.of(PARTNER, 7)) {
-            PlayedLink spy = port.accept();
+            FakeLink spy = port.accept();
             assertThat(spy.introduce(spy.forgery(claimed, SPY)).received()).containsExactly("GOODBYE VIOLATION");
         }
         assertThat(port.checks()).isEqualTo(2);
@@ -121,14 +121,14 @@ class ChannelHandshakeTest {
     @Test
     void anIntroductionOfAnotherLinkGetsNoOffer() {
         port.open(SECRET, only(PARTNER));
-        PlayedLink partner = port.accept();
+        FakeLink partner = port.accept();
 
         assertThat(port.accept().introduce(partner.proofOf(PARTNER)).received()).containsExactly("GOODBYE VIOLATION");
     }
 
     @Test
     void introductionsAreBounded() {
-        PlayedLink spy = port.accept();
+        FakeLink spy = port.accept();
         for (int i = 0; i <= Introductions.MAX_KEYS; i++) {
             spy.introduce(SPY);
         }
@@ -137,7 +137,7 @@ class ChannelHandshakeTest {
     }
 
     @Test
-    void aLedgerWhoseKeyFindsNoRoomAmongTheIntroductionsOffers() {
+    void aLedgerWhoseKeyDoesNotFitInTheIntroductionsOffers() {
         for (int ledger = 0; ledger <= Introductions.MAX_KEYS; ledger++) {
             port.open(ledger, 20 + ledger, only(PARTNER), THERE);
         }
@@ -149,7 +149,7 @@ class ChannelHandshakeTest {
     @Test
     void aFalseAcceptanceEndsTheLinkSoThatItCostsOneCheck() throws IOException {
         port.open(SECRET, only(PARTNER, SPY));
-        PlayedLink insider = port.accept().introduce(SPY);
+        FakeLink insider = port.accept().introduce(SPY);
         insider.accept(insider.nextOffer(), SECRET, insider.forgery(PARTNER, SPY));
 
         assertThat(insider.received()).containsExactly("GOODBYE VIOLATION");
@@ -157,9 +157,9 @@ class ChannelHandshakeTest {
     }
 
     @Test
-    void aMemberCannotHandItsOfferToAStranger() throws IOException {
+    void aMemberCannotTransferItsOfferToANonMember() throws IOException {
         port.open(SECRET, only(PARTNER));
-        PlayedLink partner = port.accept().introduce(PARTNER);
+        FakeLink partner = port.accept().introduce(PARTNER);
         partner.accept(partner.nextOffer(), SECRET, partner.proofOf(SPY));
 
         assertThat(partner.received()).containsExactly("CLOSE NOT_ADMITTED");
@@ -169,7 +169,7 @@ class ChannelHandshakeTest {
     @Test
     void anOfferOfThisSideCannotBeConfirmedWithoutAProof() throws IOException {
         port.open(COMMON, node -> true, THERE);
-        PlayedLink spy = port.answer(THERE);
+        FakeLink spy = port.answer(THERE);
         spy.confirm(spy.nextOffer(), 0);
 
         assertThat(spy.received()).containsExactly("GOODBYE VIOLATION");
@@ -177,9 +177,9 @@ class ChannelHandshakeTest {
     }
 
     @Test
-    void aPeerThatOffersAgainAndAgainGetsOneAnswerInARound() {
+    void repeatedOffersGetOneResponsePerRound() {
         port.open(SECRET, only(PARTNER));
-        PlayedLink partner = port.accept();
+        FakeLink partner = port.accept();
         for (int i = 0; i < 5; i++) {
             partner.close(partner.offer(SECRET, PARTNER), DisconnectReason.OTHER);
         }
@@ -194,12 +194,12 @@ class ChannelHandshakeTest {
     void ofTwoOffersAtOnceThatOfTheSmallerPortKeyCounts() {
         port.open(SECRET, only(PARTNER));
 
-        assertThat(answersToCrossingOffer(portKey(/* isSmaller= */ true))).containsExactly("CLOSE DUPLICATE", "ACCEPT");
-        assertThat(answersToCrossingOffer(portKey(/* isSmaller= */ false))).isEmpty();
+        assertThat(responsesToCrossingOffer(portKey(/* isSmaller= */ true))).containsExactly("CLOSE DUPLICATE", "ACCEPT");
+        assertThat(responsesToCrossingOffer(portKey(/* isSmaller= */ false))).isEmpty();
     }
 
-    private List<String> answersToCrossingOffer(PublicKey portKey) {
-        PlayedLink partner = port.accept(portKey, /* isDirect= */ true).introduce(PARTNER);
+    private List<String> responsesToCrossingOffer(PublicKey portKey) {
+        FakeLink partner = port.accept(portKey, /* isDirect= */ true).introduce(PARTNER);
         assertThat(partner.received()).containsExactly("OFFER");
         partner.offer(SECRET, PARTNER);
         return partner.received();
@@ -207,7 +207,7 @@ class ChannelHandshakeTest {
 
     private PublicKey portKey(boolean isSmaller) {
         return Stream.generate(port::newPortKey)
-                .filter(key -> (key.compareTo(PlayedPort.KEY) < 0) == isSmaller)
+                .filter(key -> (key.compareTo(FakePort.KEY) < 0) == isSmaller)
                 .findFirst()
                 .orElseThrow();
     }

@@ -9,10 +9,10 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.model.NodeId;
 import org.tallystick.testkit.MockSigner;
 
-class DialSharesTest {
+class DialLimiterTest {
     private static final int MAX_ATTEMPTS = 1_000;
 
-    private final DialShares shares = new DialShares();
+    private final DialLimiter shares = new DialLimiter();
 
     private static NodeId node(int number) {
         return new NodeId(MockSigner.numbered(number).publicKey());
@@ -25,7 +25,7 @@ class DialSharesTest {
     private List<DialTarget> takeAll(NodeId payer) {
         List<DialTarget> taken = new ArrayList<>();
         DialTarget next = newTarget();
-        while (taken.size() < MAX_ATTEMPTS && shares.tryTake(next, payer)) {
+        while (taken.size() < MAX_ATTEMPTS && shares.tryAcquire(next, payer)) {
             taken.add(next);
             next = newTarget();
         }
@@ -34,20 +34,20 @@ class DialSharesTest {
 
     @Test
     void eachNodeGetsHalfOfWhatIsFreeAndAlwaysOne() {
-        List<Integer> places = new ArrayList<>();
+        List<Integer> slots = new ArrayList<>();
         for (int number = 1; number <= 12; number++) {
-            places.add(takeAll(node(number)).size());
+            slots.add(takeAll(node(number)).size());
         }
 
-        assertThat(places).containsExactly(256, 128, 64, 32, 16, 8, 4, 2, 1, 1, 1, 1);
+        assertThat(slots).containsExactly(256, 128, 64, 32, 16, 8, 4, 2, 1, 1, 1, 1);
     }
 
     @Test
-    void freedPlacesCanBeTakenAgainButNotTwice() {
+    void releasedSlotsCanBeReacquiredOnlyOnce() {
         List<DialTarget> taken = takeAll(node(1));
 
-        taken.forEach(shares::free);
-        taken.forEach(shares::free);
+        taken.forEach(shares::release);
+        taken.forEach(shares::release);
 
         assertThat(takeAll(node(1))).hasSameSizeAs(taken);
     }
@@ -56,7 +56,7 @@ class DialSharesTest {
     void aRepeatedAttemptKeepsOnePlace() {
         DialTarget repeated = newTarget();
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
-            assertThat(shares.tryTake(repeated, node(1))).isTrue();
+            assertThat(shares.tryAcquire(repeated, node(1))).isTrue();
         }
 
         assertThat(takeAll(node(1))).hasSize(255);

@@ -13,14 +13,14 @@ import org.tallystick.testkit.net.TestNode;
 @Timeout(60)
 class DirectLinkTest extends SharedPortTestBase {
     /** A man in the middle keeps a link alive with a byte now and then. Here silence just does not count. */
-    private static NettyTransport patient() {
+    private static NettyTransport withLongTimeouts() {
         return timed(t -> t.withKeepAlive(Duration.ofHours(1), Duration.ofHours(2)));
     }
 
     @Test
     void aLinkThroughAThirdPartyGivesWayToADirectOne() throws Exception {
-        PeerPort listening = closing(patient().openPort());
-        PeerPort dialling = closing(patient().openPort());
+        PeerPort listening = closing(withLongTimeouts().openPort());
+        PeerPort dialling = closing(withLongTimeouts().openPort());
         TcpRelay attacker = closing(new TcpRelay()).to(addressOf(listening));
         awaitConnected(joinThrough(attacker, dialling, 1), join(listening, 1, 2));
         attacker.swallow();
@@ -32,9 +32,9 @@ class DirectLinkTest extends SharedPortTestBase {
     void theAnnouncedAddressOfARouterCountsAsDirect() throws Exception {
         TcpRelay router = closing(new TcpRelay());
         PeerPort listening = closing(
-                patient().announce("127.0.0.1", router.address().getPort()).openPort());
+                withLongTimeouts().announce("127.0.0.1", router.address().getPort()).openPort());
         router.to(addressOf(listening));
-        PeerPort dialling = closing(patient().openPort());
+        PeerPort dialling = closing(withLongTimeouts().openPort());
         TcpRelay attacker = closing(new TcpRelay()).to(addressOf(listening));
         awaitConnected(joinThrough(attacker, dialling, 1), join(listening, 1, 2));
         attacker.swallow();
@@ -44,8 +44,8 @@ class DirectLinkTest extends SharedPortTestBase {
 
     @Test
     void aDirectLinkStays() throws Exception {
-        PeerPort listening = closing(patient().openPort());
-        PeerPort dialling = closing(patient().openPort());
+        PeerPort listening = closing(withLongTimeouts().openPort());
+        PeerPort dialling = closing(withLongTimeouts().openPort());
         TestNode calm = join(dialling, 1, 1, listening);
         TestNode calmPeer = join(listening, 1, 2);
         awaitConnected(calm, calmPeer);

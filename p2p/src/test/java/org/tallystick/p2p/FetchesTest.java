@@ -11,20 +11,20 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.tallystick.model.Hash;
 
-class FetchesTest {
+class FetchTrackerTest {
     private static final int LEDGER = 2;
-    private static final Duration PATIENCE = Duration.ofSeconds(1);
+    private static final Duration FETCH_TIMEOUT = Duration.ofSeconds(1);
     private static final int MAX = 4;
     private static final int MAX_PER_PEER = 3;
     private static final Hash ITEM = item(1);
 
-    private final PlayedPort port = new PlayedPort();
-    private final LedgerPeers ledger = port.open(LEDGER, PlayedPort.only(5, 6, 7));
+    private final FakePort port = new FakePort();
+    private final LedgerPeers ledger = port.open(LEDGER, FakePort.only(5, 6, 7));
     private final PeerChannel first = join(5);
     private final PeerChannel second = join(6);
     private final PeerChannel third = join(7);
     private final List<Hash> askedAgain = new ArrayList<>();
-    private final Fetches fetches = new Fetches(ledger.io(), PATIENCE, MAX, MAX_PER_PEER, askedAgain::add);
+    private final FetchTracker fetches = new FetchTracker(ledger.io(), FETCH_TIMEOUT, MAX, MAX_PER_PEER, askedAgain::add);
 
     private PeerChannel join(int node) {
         port.accept().join(LEDGER, node, 0);
@@ -33,14 +33,14 @@ class FetchesTest {
 
     @Test
     void anItemThatIsLateIsAskedOfTheNextPeerThatIsStillThere() {
-        fetches.begin(ITEM, first);
-        fetches.noteOther(ITEM, second);
-        fetches.noteOther(ITEM, third);
+        fetches.tryStart(ITEM, first);
+        fetches.addAnnouncer(ITEM, second);
+        fetches.addAnnouncer(ITEM, third);
         second.end(DisconnectReason.OTHER, "gone");
-        port.advance(PATIENCE.dividedBy(2));
+        port.advance(FETCH_TIMEOUT.dividedBy(2));
         assertThat(askedAgain).isEmpty();
 
-        port.advance(PATIENCE);
+        port.advance(FETCH_TIMEOUT);
         assertThat(askedAgain).containsExactly(ITEM);
         assertThat(fetches.next(ITEM)).isSameAs(third);
         assertThat(fetches.next(ITEM)).isNull();
@@ -48,21 +48,21 @@ class FetchesTest {
     }
 
     @Test
-    void aLiarThatComesFirstHidesNoOtherCopy() {
-        fetches.begin(ITEM, second);
+    void anAttackerThatComesFirstHidesNoOtherCopy() {
+        fetches.tryStart(ITEM, second);
         assertThat(fetches.arrived(ITEM, first)).isTrue();
         assertThat(fetches.arrived(ITEM, first)).isFalse();
         assertThat(fetches.arrived(ITEM, second)).isTrue();
     }
 
     @Test
-    void anItemThatHasEndedNamesItsHoldersAndIsNotAskedForAgain() {
-        fetches.begin(ITEM, first);
-        fetches.noteOther(ITEM, second);
+    void aFinishedItemReportsItsSourcesAndIsNotRequestedAgain() {
+        fetches.tryStart(ITEM, first);
+        fetches.addAnnouncer(ITEM, second);
         fetches.arrived(ITEM, first);
         List<PeerChannel> holders = new ArrayList<>();
         fetches.end(ITEM, holders::add);
-        port.advance(PATIENCE.multipliedBy(3));
+        port.advance(FETCH_TIMEOUT.multipliedBy(3));
 
         assertThat(holders).containsExactly(first, second);
         assertThat(askedAgain).isEmpty();
@@ -70,7 +70,7 @@ class FetchesTest {
 
     private long beginMany(int from, PeerChannel peer) {
         return IntStream.range(from, from + 10)
-                .filter(number -> fetches.begin(item(number), peer))
+                .filter(number -> fetches.tryStart(item(number), peer))
                 .count();
     }
 
@@ -83,25 +83,25 @@ class FetchesTest {
 
     @Test
     void fetchesThatEndBehindAnOpenOneLeaveFewTimers() {
-        fetches.begin(ITEM, first);
+        fetches.tryStart(ITEM, first);
         for (int number = 10; number < 1_000; number++) {
-            assertThat(fetches.begin(item(number), first)).isTrue();
+            assertThat(fetches.tryStart(item(number), first)).isTrue();
             assertThat(fetches.next(item(number))).isNull(); // the peer says that it lacks the item
         }
-        fetches.begin(item(2), second);
+        fetches.tryStart(item(2), second);
 
         assertThat(fetches.timerCount()).isLessThanOrEqualTo(2 * MAX + 1);
-        port.advance(PATIENCE.multipliedBy(2));
+        port.advance(FETCH_TIMEOUT.multipliedBy(2));
         assertThat(askedAgain).containsExactly(ITEM, item(2));
     }
 
     @Test
     void whatAPeerOwesIsAskedOfOthersWhenItIsGone() {
-        fetches.begin(ITEM, first);
-        fetches.begin(item(2), first);
-        fetches.begin(item(3), second);
+        fetches.tryStart(ITEM, first);
+        fetches.tryStart(item(2), first);
+        fetches.tryStart(item(3), second);
         fetches.arrived(item(2), first);
-        fetches.peerGone(first);
+        fetches.onDisconnected(first);
         assertThat(askedAgain).containsExactly(ITEM);
     }
 }

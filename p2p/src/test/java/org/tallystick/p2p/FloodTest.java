@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.internal.crypto.SelfSignedCertificate;
 import org.tallystick.testkit.net.TestNode;
 
-/** Strangers open connections without end; a validator that restarts is back at once all the same. */
+/** A restarted validator reconnects immediately despite a connection flood from unknown peers. */
 @Timeout(60)
 class FloodTest extends TransportTestBase {
     /**

@@ -44,7 +44,7 @@ class FlowControlTest {
         try (SystemRuntime runtime = new SystemRuntime("pace", (thread, e) -> {})) {
             IoThread io = new IoThread("pace-io", runtime, true);
             io.execute(
-                    () -> new LedgerPace(io, overdrawn).after(1_000, 0, () -> askedBeforeCredit.complete(asked.get())));
+                    () -> new LedgerThrottle(io, overdrawn).after(1_000, 0, () -> askedBeforeCredit.complete(asked.get())));
             int times = askedBeforeCredit.get();
             io.stop();
             io.join();

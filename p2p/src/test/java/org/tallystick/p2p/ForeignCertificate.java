@@ -24,7 +24,7 @@ final class ForeignCertificate {
         return issue(SubjectPublicKeyInfo.getInstance(pair.getPublic().getEncoded()), pair);
     }
 
-    /** Of a node key, but signed by somebody else. */
+    /** Creates a certificate for a node key, signed by a different key. */
     static X509Certificate ofNodeKey(PrivateKey key, KeyPair issuer) throws Exception {
         byte[] encoded = key.publicKey().encoded().toArray();
         return issue(

@@ -144,7 +144,7 @@ class FramesTest {
     }
 
     @Test
-    void everyTypeHasItsOwnCodeAndRoomForTheLargestPayload() {
+    void everyTypeHasAUniqueCodeAndFitsTheLargestPayload() {
         assertThat(Arrays.stream(FrameType.values()).map(FrameType::code)).doesNotHaveDuplicates();
         for (FrameType type : FrameType.values()) {
             assertThat(FrameType.ofCode(type.code())).isEqualTo(type);

@@ -81,7 +81,7 @@ class GossipTest extends TransportTestBase {
         announce(first, item(1));
         asked(first);
         announce(second, item(1));
-        deliver(first, item(1), new byte[] {66}); // not what the id stands for; the listener does not publish it
+        deliver(first, item(1), new byte[] {66}); // does not match the id; the listener does not publish it
         await("the false item", () -> node.listener().gossip().size() == 1);
         assertThat(asked(second)).containsExactly(item(1));
         deliver(second, item(1), CONTENT);
@@ -105,19 +105,19 @@ class GossipTest extends TransportTestBase {
 
     @Test
     void manyPeersThatAnnounceFirstDoNotMakeAnotherForgotten() throws Exception {
-        TestNode patient = startPatientNode();
+        TestNode longTimeoutNode = startNodeWithLongTimeouts();
         List<RawPeer> liars = new ArrayList<>();
         for (int i = 0; i < 10; i++) {
-            liars.add(peerOf(patient, 10 + i));
+            liars.add(peerOf(longTimeoutNode, 10 + i));
             announce(liars.get(i), item(1));
             liars.get(i).roundTrip();
         }
-        RawPeer honest = peerOf(patient, 6);
+        RawPeer honest = peerOf(longTimeoutNode, 6);
         announce(honest, item(1));
         honest.roundTrip();
 
-        for (RawPeer liar : liars) {
-            liar.close();
+        for (RawPeer attacker : liars) {
+            attacker.close();
         }
 
         assertThat(asked(honest)).containsExactly(item(1));
@@ -125,16 +125,16 @@ class GossipTest extends TransportTestBase {
 
     @Test
     void peersThatAnnounceAndNeverDeliverLeaveAnotherAPlace() throws Exception {
-        TestNode patient = startPatientNode();
-        for (int liar = 0; liar < 8; liar++) {
-            RawPeer peer = peerOf(patient, 10 + liar);
-            List<Hash> ids = IntStream.range(8 * liar, 8 * liar + 8)
+        TestNode longTimeoutNode = startNodeWithLongTimeouts();
+        for (int attacker = 0; attacker < 8; attacker++) {
+            RawPeer peer = peerOf(longTimeoutNode, 10 + attacker);
+            List<Hash> ids = IntStream.range(8 * attacker, 8 * attacker + 8)
                     .mapToObj(number -> item(100 + number))
                     .toList();
             peer.send(Frames.ids(FrameType.ANNOUNCE, Topic.EVIDENCE, ids));
             assertThat(asked(peer)).isEqualTo(ids);
         }
-        RawPeer honest = peerOf(patient, 6);
+        RawPeer honest = peerOf(longTimeoutNode, 6);
 
         honest.send(Frames.ids(FrameType.ANNOUNCE, Topic.EVIDENCE, List.of(item(1), item(2))));
 
@@ -216,8 +216,8 @@ class GossipTest extends TransportTestBase {
 
     @Test
     void aFloodOfAnnouncementsIsAskedForWithinBounds() throws Exception {
-        TestNode patient = start(5, timed(t -> t.withGossip(Duration.ofSeconds(30), Duration.ofMillis(2))));
-        RawPeer peer = peerOf(patient, 6);
+        TestNode longTimeoutNode = start(5, timed(t -> t.withGossip(Duration.ofSeconds(30), Duration.ofMillis(2))));
+        RawPeer peer = peerOf(longTimeoutNode, 6);
         int asked = 0;
         for (int i = 0; i < 20; i++) {
             Hash[] ids = new Hash[1000];
@@ -226,8 +226,8 @@ class GossipTest extends TransportTestBase {
             }
             announce(peer, ids);
         }
-        await("all looked at", () -> patient.listener().asked().size() >= 20_000);
-        request(peer, item(99_999)); // its answer comes after all that was asked for
+        await("all looked at", () -> longTimeoutNode.listener().queried().size() >= 20_000);
+        request(peer, item(99_999)); // its response follows all earlier responses
         RawPeer.Frame frame = peer.read();
         while (frame.type() != FrameType.MISSING) {
             asked += frame.type() == FrameType.REQUEST ? ids(frame).size() : 0;
@@ -257,7 +257,7 @@ class GossipTest extends TransportTestBase {
     }
 
     /** A node that gives up no request and no silent peer during a test. */
-    private TestNode startPatientNode() {
+    private TestNode startNodeWithLongTimeouts() {
         Duration hour = Duration.ofHours(1);
         return start(5, timed(t -> t.withGossip(hour, Duration.ofMillis(2)).withKeepAlive(hour, hour.plus(hour))));
     }

@@ -119,7 +119,7 @@ class HandshakeTest extends TransportTestBase {
     }
 
     @Test
-    void strangersDoNotKeepAnEssentialNodeOut() {
+    void unknownPeersDoNotCrowdOutAnEssentialNode() {
         NettyTransport small = transport().limits(TransportLimits.DEFAULT.withMaxPeers(1));
         TestNode node1 = start(1, small, idOf(3)::equals);
         TestNode node2 = start(2, transport(node1));
@@ -159,7 +159,7 @@ class HandshakeTest extends TransportTestBase {
     }
 
     @Test
-    void aLinkWhoseLastChannelHasEndedCountsAsAStrangersAgain() throws Exception {
+    void aLinkWhoseLastChannelHasClosedCountsAsUnknownAgain() throws Exception {
         Duration minute = Duration.ofMinutes(1);
         TestNode node = start(
                 1, timed(t -> t.withHandshake(minute, minute)).limits(TransportLimits.DEFAULT.withMaxHandshakes(1)));

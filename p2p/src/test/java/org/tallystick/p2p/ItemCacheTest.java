@@ -21,7 +21,7 @@ class ItemCacheTest {
         Map<Hash, Long> latest = new LinkedHashMap<>();
         for (int i = 0; i < 5_000; i++) {
             Hash id = TransportTestBase.item(random.nextInt(300));
-            latest.putIfAbsent(id, cache.note(id));
+            latest.putIfAbsent(id, cache.findOrAdd(id));
             if (latest.size() > 100) {
                 latest.remove(latest.keySet().iterator().next());
             }
@@ -33,10 +33,10 @@ class ItemCacheTest {
     }
 
     @Test
-    void whatIsRememberedStaysSoWhileRoomIsMadeForMore() {
+    void entriesSurviveWhileCapacityIsAdded() {
         ItemCache large = new ItemCache(5_000, 1_000, 70, SALT, new ByteBudget(1 << 20).share());
         for (int i = 0; i < 12_000; i++) {
-            large.setKnown(large.note(TransportTestBase.item(i)), i % 70);
+            large.setKnown(large.findOrAdd(TransportTestBase.item(i)), i % 70);
             if (i % 997 == 0 || i == 11_999) {
                 for (int number = 0; number <= i; number++) {
                     long item = large.find(TransportTestBase.item(number));
@@ -53,7 +53,7 @@ class ItemCacheTest {
         Hash[] ids =
                 IntStream.range(0, 250).mapToObj(i -> Hash.ofWords(5, i, 0, 0)).toArray(Hash[]::new);
         for (Hash id : ids) {
-            cache.note(id);
+            cache.findOrAdd(id);
         }
         for (int i = 0; i < ids.length; i++) {
             assertThat(cache.find(ids[i])).isEqualTo(i < 150 ? ItemCache.ABSENT : i);
@@ -62,34 +62,34 @@ class ItemCacheTest {
 
     @Test
     void whoHasAnItemIsForgottenWithThePeerAndWithTheItem() {
-        long item = cache.note(TransportTestBase.item(1));
+        long item = cache.findOrAdd(TransportTestBase.item(1));
         cache.setKnown(item, 3);
         cache.setKnown(item, 67);
         assertThat(cache.isKnown(item, 3)).isTrue();
         assertThat(cache.isKnown(item, 67)).isTrue();
         assertThat(cache.isKnown(item, 4)).isFalse();
-        cache.forgetPeer(3);
+        cache.clearPeer(3);
         assertThat(cache.isKnown(item, 3)).isFalse();
         assertThat(cache.isKnown(item, 67)).isTrue();
 
-        IntStream.range(2, 102).forEach(i -> cache.note(TransportTestBase.item(i)));
+        IntStream.range(2, 102).forEach(i -> cache.findOrAdd(TransportTestBase.item(i)));
         assertThat(cache.find(TransportTestBase.item(1))).isEqualTo(ItemCache.ABSENT);
         assertThat(cache.isKnown(cache.find(TransportTestBase.item(101)), 67)).isFalse();
     }
 
     @Test
     void ofPeersAboveTheirNumberNothingIsKnown() {
-        long item = cache.note(TransportTestBase.item(1));
+        long item = cache.findOrAdd(TransportTestBase.item(1));
         cache.setKnown(item, 128);
         assertThat(cache.isKnown(item, 128)).isFalse();
     }
 
     @Test
     void anItemIsPublishedOnceWhileItIsRemembered() {
-        assertThat(cache.publish(cache.note(TransportTestBase.item(1)))).isTrue();
-        assertThat(cache.publish(cache.note(TransportTestBase.item(1)))).isFalse();
-        IntStream.range(2, 102).forEach(i -> cache.note(TransportTestBase.item(i)));
-        assertThat(cache.publish(cache.note(TransportTestBase.item(1)))).isTrue();
+        assertThat(cache.publish(cache.findOrAdd(TransportTestBase.item(1)))).isTrue();
+        assertThat(cache.publish(cache.findOrAdd(TransportTestBase.item(1)))).isFalse();
+        IntStream.range(2, 102).forEach(i -> cache.findOrAdd(TransportTestBase.item(i)));
+        assertThat(cache.publish(cache.findOrAdd(TransportTestBase.item(1)))).isTrue();
     }
 
     @Test
@@ -111,7 +111,7 @@ class ItemCacheTest {
         ItemCache modest = new ItemCache(65_536, 1 << 20, 64, SALT, budget.share());
         for (int i = 0; i < 1_000; i++) {
             Hash id = TransportTestBase.item(i);
-            modest.note(id);
+            modest.findOrAdd(id);
             modest.store(id, Frames.item(Topic.TRANSACTIONS, id, new byte[100]));
         }
         assertThat(modest.find(TransportTestBase.item(0))).isEqualTo(ItemCache.ABSENT);
@@ -125,13 +125,13 @@ class ItemCacheTest {
     void aCacheThatBeganWhileMemoryWasShortGrowsLater() {
         ByteBudget budget = new ByteBudget(1 << 20);
         ByteBudget.Share neighbour = budget.share();
-        neighbour.force(1 << 20);
+        neighbour.forceAcquire(1 << 20);
         ItemCache late = new ItemCache(65_536, 1 << 20, 64, SALT, budget.share());
-        IntStream.range(0, 100).forEach(i -> late.note(TransportTestBase.item(i)));
+        IntStream.range(0, 100).forEach(i -> late.findOrAdd(TransportTestBase.item(i)));
         late.setKnown(late.find(TransportTestBase.item(99)), 3);
 
         neighbour.close();
-        IntStream.range(100, 1_000).forEach(i -> late.note(TransportTestBase.item(i)));
+        IntStream.range(100, 1_000).forEach(i -> late.findOrAdd(TransportTestBase.item(i)));
 
         assertThat(IntStream.range(96, 1_000)).allMatch(i -> late.find(TransportTestBase.item(i)) != ItemCache.ABSENT);
         assertThat(late.isKnown(late.find(TransportTestBase.item(99)), 3)).isTrue();

@@ -85,7 +85,7 @@ class LedgerIsolationTest extends SharedPortTestBase {
     }
 
     @Test
-    void aLedgerThatFillsItsQueuesLeavesRoomForTheOthers() throws Exception {
+    void aLedgerThatFillsItsQueuesLeavesCapacityForTheOthers() throws Exception {
         PeerPort port = closing(transport()
                 .limits(TransportLimits.DEFAULT.withQueues(1 << 20, 1 << 20, 1 << 20))
                 .openPort());

@@ -1,10 +1,10 @@
 package org.tallystick.p2p;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.tallystick.p2p.PlayedPort.OWN;
-import static org.tallystick.p2p.PlayedPort.ROUND;
-import static org.tallystick.p2p.PlayedPort.TIMINGS;
-import static org.tallystick.p2p.PlayedPort.only;
+import static org.tallystick.p2p.FakePort.OWN;
+import static org.tallystick.p2p.FakePort.ROUND;
+import static org.tallystick.p2p.FakePort.TIMINGS;
+import static org.tallystick.p2p.FakePort.only;
 import static org.tallystick.p2p.TransportTestBase.idOf;
 
 import java.util.HashSet;
@@ -18,12 +18,12 @@ class LedgerPeersTest {
     private static final int PEER = 5;
     private static final int OTHER_PEER = 6;
 
-    private final PlayedPort port = new PlayedPort(TransportLimits.DEFAULT.withMaxPeers(1));
+    private final FakePort port = new FakePort(TransportLimits.DEFAULT.withMaxPeers(1));
     private final Set<NodeId> members = new HashSet<>(Set.of(idOf(OWN), idOf(PEER), idOf(OTHER_PEER)));
     private final LedgerPeers ledger = port.open(LEDGER, members::contains);
 
     private DisconnectReason refusalOf(int node) {
-        return ledger.refusalOf(idOf(node)).map(Ending::code).orElse(null);
+        return ledger.rejectionOf(idOf(node)).map(DisconnectCause::code).orElse(null);
     }
 
     @Test
@@ -41,7 +41,7 @@ class LedgerPeersTest {
         port.open(OTHER_LEDGER, node -> {
             throw new IllegalStateException("the ledger has failed");
         });
-        PlayedLink peer = port.accept().introduce(PEER);
+        FakeLink peer = port.accept().introduce(PEER);
         peer.offer(OTHER_LEDGER, PEER);
 
         assertThat(peer.received()).as("of the sound ledger").containsExactly("OFFER");
@@ -50,12 +50,12 @@ class LedgerPeersTest {
     @Test
     void aBanHoldsInOneLedgerOnEveryLinkUntilItEnds() {
         LedgerPeers other = port.open(OTHER_LEDGER, only(PEER));
-        PlayedLink peer = port.accept();
+        FakeLink peer = port.accept();
         peer.join(LEDGER, PEER, 0);
         peer.join(OTHER_LEDGER, PEER, 0);
 
         ledger.penalize(idOf(PEER), 100, "nonsense");
-        PlayedLink again = port.accept();
+        FakeLink again = port.accept();
         again.offer(LEDGER, PEER);
 
         assertThat(peer.received()).containsExactly("CLOSE BANNED");
@@ -67,7 +67,7 @@ class LedgerPeersTest {
 
     @Test
     void aPlaceIsNotKeptForAChannelThatIsConfirmedLate() {
-        PlayedLink late = port.accept();
+        FakeLink late = port.accept();
         int channel = late.offer(LEDGER, PEER);
         port.accept().join(LEDGER, OTHER_PEER, 0);
         late.confirm(channel, 0);
@@ -78,7 +78,7 @@ class LedgerPeersTest {
 
     @Test
     void aNodeThatIsRemovedBeforeItConfirmsStaysOut() {
-        PlayedLink removed = port.accept();
+        FakeLink removed = port.accept();
         int channel = removed.offer(LEDGER, PEER);
         members.remove(idOf(PEER));
         removed.confirm(channel, 0);
@@ -89,7 +89,7 @@ class LedgerPeersTest {
 
     @Test
     void aRemovedNodeThatNeverConfirmsDoesNotSeeTheLedgerClose() {
-        PlayedLink removed = port.accept();
+        FakeLink removed = port.accept();
         removed.offer(LEDGER, PEER);
         members.remove(idOf(PEER));
         port.advance(ROUND);
@@ -101,21 +101,21 @@ class LedgerPeersTest {
 
     @Test
     void aChannelFromAnotherPortReplacesTheOldOne() {
-        PlayedLink old = port.accept();
+        FakeLink old = port.accept();
         old.join(LEDGER, PEER, 0);
-        PlayedLink fresh = port.accept();
+        FakeLink fresh = port.accept();
         fresh.join(LEDGER, PEER, 0);
         assertThat(old.received()).containsExactly("CLOSE REPLACED");
         old.hangUp();
 
         assertThat(ledger.peers().get(idOf(PEER)).link()).isSameAs(fresh.link);
         assertThat(port.listener.disconnected()).hasSize(1);
-        assertThat(port.listener.faults()).isEmpty();
+        assertThat(port.listener.violations()).isEmpty();
     }
 
     @Test
-    void aClosedLedgerTellsItsPeersAndAnswersNoMore() {
-        PlayedLink peer = port.accept();
+    void aClosedLedgerNotifiesItsPeersAndStopsResponding() {
+        FakeLink peer = port.accept();
         peer.join(LEDGER, PEER, 4_711);
         port.close(ledger);
         peer.offer(LEDGER, PEER);

@@ -89,9 +89,9 @@ class LedgerPrivacyTest extends SharedPortTestBase {
                 spy.offerOf(item(SECRET), key(SPY))
                         .setProof(spy.masked(stolen, item(SECRET)))
                         .build());
-        TestNode witness = join(port, 4, 1, id -> false);
+        TestNode probedLedger = join(port, 4, 1, id -> false);
         spy.offer(item(4), key(SPY));
-        await("a round of the link", () -> rejected(witness, true, DisconnectReason.NOT_ADMITTED));
+        await("a round of the link", () -> rejected(probedLedger, true, DisconnectReason.NOT_ADMITTED));
 
         peerOf(secret, PARTNER);
         assertThat(spy.roundTrip()).isSubsetOf(FrameType.PING);
@@ -100,13 +100,13 @@ class LedgerPrivacyTest extends SharedPortTestBase {
 
     /** One forged proof is offered to two ledgers. The second must not behave differently for the first being here. */
     @Test
-    void aCheckInOneLedgerChangesNoAnswerOfAnother() throws Exception {
+    void aCheckInOneLedgerChangesNoResponseOfAnother() throws Exception {
         assertThat(isAnsweredAfterForgeryFor(SECRET, 11)).isEqualTo(isAnsweredAfterForgeryFor(ABSENT, 12));
     }
 
-    private boolean isAnsweredAfterForgeryFor(int ledger, int witness) throws Exception {
+    private boolean isAnsweredAfterForgeryFor(int ledger, int probedLedger) throws Exception {
         Bytes forged = Bytes.wrap(Arrays.copyOf(idOf(PARTNER).key().encoded().toArray(), LinkProofs.SIZE));
-        join(port, witness, 1);
+        join(port, probedLedger, 1);
         RawPeer spy = connect(common).link();
         ByteBuf atOnce = Unpooled.buffer();
         for (Hash chain : List.of(item(ledger), item(COMMON))) {
@@ -127,7 +127,7 @@ class LedgerPrivacyTest extends SharedPortTestBase {
                 atOnce,
                 Frames.control(
                         FrameType.OFFER,
-                        spy.offerOf(item(witness), key(witness)).build()));
+                        spy.offerOf(item(probedLedger), key(probedLedger)).build()));
         spy.sendBytes(ByteBufUtil.getBytes(atOnce));
         return Wire.Accept.parseFrom(spy.expect(FrameType.ACCEPT).body()).getChannel() == asked;
     }
@@ -148,10 +148,10 @@ class LedgerPrivacyTest extends SharedPortTestBase {
     @Test
     void aFormerMemberIsNotLookedForAtTheAddressThatItGave() throws Exception {
         AtomicBoolean admitted = new AtomicBoolean(true);
-        PeerPort patient =
+        PeerPort longTimeoutPort =
                 closing(timed(t -> t.withRetry(Duration.ofMillis(10), Duration.ofMillis(10), Duration.ofHours(1)))
                         .openPort());
-        TestNode node = join(patient, SECRET, 1, id -> admitted.get() || !id.equals(idOf(SPY)));
+        TestNode node = join(longTimeoutPort, SECRET, 1, id -> admitted.get() || !id.equals(idOf(SPY)));
         ServerSocket formerMember = closing(new ServerSocket(0, 8, InetAddress.getLoopbackAddress()));
         ServerSocket member = closing(new ServerSocket(0, 8, InetAddress.getLoopbackAddress()));
         RawPeer spy = peerOf(node, SPY, formerMember.getLocalPort());
@@ -166,7 +166,7 @@ class LedgerPrivacyTest extends SharedPortTestBase {
     }
 
     @Test
-    void aClosedLedgerThatDialsFindsItsMemberAndShowsAStrangerOnlyItsKey() throws Exception {
+    void aClosedLedgerThatDialsFindsItsMemberAndShowsANonMemberOnlyItsKey() throws Exception {
         SSLServerSocket server = spysServer();
         List<InetSocketAddress> addresses = List.of(addressOf(server), addressOf(port));
         TestNode partner = start(

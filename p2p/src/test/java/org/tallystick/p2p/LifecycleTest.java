@@ -165,7 +165,7 @@ class LifecycleTest extends TransportTestBase {
             long directBefore = directMemory();
             cycle(40);
             assertThat(directMemory()).isLessThanOrEqualTo(directBefore + (8 << 20));
-            System.gc(); // so that what was forgotten is found
+            System.gc(); // triggers leak detection
             cycle(1);
             assertThat(leaks).isEmpty();
             assertThat(threads()).isEmpty();

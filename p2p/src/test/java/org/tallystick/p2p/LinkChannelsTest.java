@@ -9,37 +9,37 @@ import org.tallystick.model.Bytes;
 class LinkChannelsTest {
     private final LinkChannels listening = new LinkChannels(true);
 
-    private static StandingOffer offer(int number, int ledger) {
-        return new StandingOffer(number, TransportTestBase.item(ledger), Bytes.EMPTY, 1);
+    private static PendingOffer offer(int number, int ledger) {
+        return new PendingOffer(number, TransportTestBase.item(ledger), Bytes.EMPTY, 1);
     }
 
     @Test
     void numbersAreNeverThoseOfTheOtherSideAndNeverUsedTwice() throws Exception {
         assertThat(new LinkChannels(false).nextNumber()).isEqualTo(1);
         assertThat(listening.nextNumber()).isEqualTo(2);
-        listening.keep(offer(5, 1));
+        listening.addOffer(offer(5, 1));
         listening.withdraw(5);
         for (int wrong : new int[] {5, 3, 6, -1}) {
-            assertThatThrownBy(() -> listening.keep(offer(wrong, 1))).hasMessageContaining("out of turn");
+            assertThatThrownBy(() -> listening.addOffer(offer(wrong, 1))).hasMessageContaining("out of sequence");
         }
-        listening.keep(offer(7, 1));
+        listening.addOffer(offer(7, 1));
     }
 
     @Test
     void offersAreBoundedAndOneForALedger() throws Exception {
-        listening.keep(offer(1, 0));
-        assertThatThrownBy(() -> listening.keep(offer(3, 0))).hasMessageContaining("same tag");
+        listening.addOffer(offer(1, 0));
+        assertThatThrownBy(() -> listening.addOffer(offer(3, 0))).hasMessageContaining("same tag");
         for (int i = 1; i < PeerPort.MAX_LEDGERS; i++) {
-            listening.keep(offer(2 * i + 1, i));
+            listening.addOffer(offer(2 * i + 1, i));
         }
-        assertThatThrownBy(() -> listening.keep(offer(9_999, -1))).hasMessageContaining("more than 1024");
+        assertThatThrownBy(() -> listening.addOffer(offer(9_999, -1))).hasMessageContaining("more than 1024");
     }
 
     @Test
-    void aLedgerHasOneAnswerARound() throws Exception {
-        listening.keep(offer(1, 1));
-        listening.answer(offer(1, 1));
-        listening.keep(offer(3, 1));
+    void aLedgerHasOneResponsePerRound() throws Exception {
+        listening.addOffer(offer(1, 1));
+        listening.takeOffer(offer(1, 1));
+        listening.addOffer(offer(3, 1));
         assertThat(listening.isPostponed(offer(3, 1))).isTrue();
         assertThat(listening.isPostponed(offer(5, 2))).isFalse();
         listening.endPostponements();

@@ -16,7 +16,7 @@ class LinkWriterTest {
     private final ByteBudget budget = new ByteBudget(1 << 30);
 
     @Test
-    void channelsTakeTurnsWhateverTheirPriorities() {
+    void channelsAreServedRoundRobinRegardlessOfPriority() {
         socket.config().setWriteBufferWaterMark(new WriteBufferWaterMark(1 << 20, 1 << 20));
         socket.unsafe().outboundBuffer().setUserDefinedWritability(1, false);
         enqueue(1, MessageKind.CONSENSUS, 250_000);

@@ -1,9 +1,9 @@
 package org.tallystick.p2p;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.tallystick.p2p.PlayedPort.ROUND;
-import static org.tallystick.p2p.PlayedPort.TIMINGS;
-import static org.tallystick.p2p.PlayedPort.only;
+import static org.tallystick.p2p.FakePort.ROUND;
+import static org.tallystick.p2p.FakePort.TIMINGS;
+import static org.tallystick.p2p.FakePort.only;
 import static org.tallystick.p2p.TransportTestBase.idOf;
 
 import com.google.protobuf.ByteString;
@@ -21,9 +21,9 @@ class PeerChannelTest {
             .build()
             .toByteArray();
 
-    private final PlayedPort port = new PlayedPort();
+    private final FakePort port = new FakePort();
     private final LedgerPeers ledger = port.open(LEDGER, only(PEER));
-    private final PlayedLink peer = port.accept();
+    private final FakeLink peer = port.accept();
 
     private PeerChannel join() {
         peer.join(LEDGER, PEER, 0);

@@ -19,7 +19,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.PublicKey;
 import org.tallystick.p2p.wire.Wire;
 
-/** A connection by itself, with a stand-in for TLS that can be as slow as real TLS on a busy machine. */
+/** Tests one connection in isolation, with a fake TLS layer that can be as slow as real TLS on a busy machine. */
 class PeerLinkTest {
     private final Events events = new Events();
     private final SlowTls tls = new SlowTls();
@@ -33,7 +33,7 @@ class PeerLinkTest {
     @Test
     void whatAPeerSendsWhileItsReadyWaitsForTlsIsNeitherReadWithoutBoundNorHeldAgainstIt() {
         PublicKey port = TransportTestBase.key(1).publicKey();
-        connection.greeted(new LinkProofs(port, Hash.ZERO, port, Hash.ZERO), false);
+        connection.onHello(new LinkProofs(port, Hash.ZERO, port, Hash.ZERO), false);
         channel.writeInbound(bytesOf(Frames.control(FrameType.READY, Wire.Ready.getDefaultInstance())));
         int sent = 0;
         while (channel.config().isAutoRead()) {
@@ -116,7 +116,7 @@ class PeerLinkTest {
 
     private static final class Events implements LinkEvents {
         final List<FrameType> frames = new ArrayList<>();
-        Ending ending;
+        DisconnectCause ending;
         LinkageError linkageError;
 
         @Override
@@ -138,7 +138,7 @@ class PeerLinkTest {
         }
 
         @Override
-        public void onEnded(PeerLink connection, PeerLink.Stage reached, Ending how) {
+        public void onEnded(PeerLink connection, PeerLink.Stage reached, DisconnectCause how) {
             ending = how;
         }
 

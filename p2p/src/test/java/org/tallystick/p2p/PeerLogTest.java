@@ -37,14 +37,14 @@ class PeerLogTest {
         assertThat(lines).hasSize(PeerLog.BURST).containsOnly("warn rejected {}");
         lines.clear();
 
-        now += Duration.ofSeconds(PeerLog.SECONDS_A_LINE + 1).toNanos();
+        now += Duration.ofSeconds(PeerLog.SECONDS_PER_MESSAGE + 1).toNanos();
         flood();
 
         assertThat(lines).containsExactly("warn rejected {} (1000 earlier lines about peers have the level DEBUG)");
     }
 
     @Test
-    void strangersHideNoKnownPeer() {
+    void unknownPeersHideNoKnownPeer() {
         flood();
 
         log.info(/* isKnown= */ true, "connected with {}", "a validator");

@@ -18,11 +18,11 @@ import org.tallystick.spi.transport.PeerInfo;
 import org.tallystick.spi.transport.TransportException;
 import org.tallystick.testkit.net.TestNode;
 
-/** Many ledgers share a port and its links, and come and go while these stand. */
+/** Many ledgers share a port and its links, and join and leave while the links stay open. */
 @Timeout(120)
 class PeerPortTest extends SharedPortTestBase {
     /** With these, what needs another attempt after a rejection or a slow round does not happen within a test. */
-    private static final TransportTimings NO_SECOND_CHANCE = NettyTransportTest.FAST
+    private static final TransportTimings NO_RETRY = NettyTransportTest.FAST
             .withRetry(Duration.ofMillis(10), Duration.ofMillis(100), Duration.ofHours(1))
             .withHandshake(Duration.ofHours(1), Duration.ofHours(1));
 
@@ -52,8 +52,8 @@ class PeerPortTest extends SharedPortTestBase {
 
     @Test
     void aLedgerThatComesLaterOrComesBackIsFoundThoughItDoesNotDial() {
-        PeerPort dialling = closing(transport().timings(NO_SECOND_CHANCE).openPort());
-        PeerPort listening = closing(transport().timings(NO_SECOND_CHANCE).openPort());
+        PeerPort dialling = closing(transport().timings(NO_RETRY).openPort());
+        PeerPort listening = closing(transport().timings(NO_RETRY).openPort());
         TestNode waiting = join(dialling, 1, 1, listening);
         TestNode neighbour = join(dialling, 2, 1, listening);
         awaitConnected(neighbour, join(listening, 2, 2));
@@ -70,17 +70,17 @@ class PeerPortTest extends SharedPortTestBase {
     @Test
     void aLedgerIsFollowedToAnotherProcessBehindTheSameName() throws Exception {
         PeerPort firstPod = closing(
-                NettyTransport.listen("127.0.0.31", 0).timings(NO_SECOND_CHANCE).openPort());
+                NettyTransport.listen("127.0.0.31", 0).timings(NO_RETRY).openPort());
         int number = addressOf(firstPod).getPort();
         PeerPort secondPod = closing(NettyTransport.listen("127.0.0.32", number)
-                .timings(NO_SECOND_CHANCE)
+                .timings(NO_RETRY)
                 .openPort());
         InetAddress[] pods = {
             addressOf(firstPod).getAddress(), addressOf(secondPod).getAddress()
         };
         SystemRuntime runtime = new SystemRuntime("peer", (thread, e) -> {});
         PeerPort peer = closing(new PeerPort(
-                transport().timings(NO_SECOND_CHANCE).settings, host -> pods, "peer", runtime, runtime::close));
+                transport().timings(NO_RETRY).settings, host -> pods, "peer", runtime, runtime::close));
         NettyTransport byName =
                 NettyTransport.on(peer).bootstrap(List.of(InetSocketAddress.createUnresolved("pods.example", number)));
         TestNode follower = start(1, item(1), 1, id -> true, byName);

@@ -87,7 +87,7 @@ class PeerReputationTest {
     @Test
     void theBookLearnsABoundedNumberOfAddressesAndForgetsThoseThatFailFirst() {
         AddressBook book = new AddressBook(2, node -> false, entry -> {});
-        book.addGiven("192.0.2.1", 1);
+        book.addConfigured("192.0.2.1", 1);
         AddressBook.Entry first = book.learn("192.0.2.2", 1, NODE);
         assertThat(book.learn("192.0.2.3", 1, NODE)).isNotNull();
         assertThat(book.learn("192.0.2.2", 1, NODE)).isSameAs(first);

@@ -1,9 +1,9 @@
 package org.tallystick.p2p;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.tallystick.p2p.PlayedPort.ROUND;
-import static org.tallystick.p2p.PlayedPort.TIMINGS;
-import static org.tallystick.p2p.PlayedPort.address;
+import static org.tallystick.p2p.FakePort.ROUND;
+import static org.tallystick.p2p.FakePort.TIMINGS;
+import static org.tallystick.p2p.FakePort.address;
 import static org.tallystick.p2p.TransportTestBase.idOf;
 
 import java.io.IOException;
@@ -25,7 +25,7 @@ class PeerSearchTest {
     private static final InetSocketAddress GIVEN = address(4_711);
     private static final InetSocketAddress CLAIMED = address(4_712);
 
-    private final PlayedPort port = new PlayedPort();
+    private final FakePort port = new FakePort();
     private final Set<NodeId> members = new HashSet<>(Set.of(idOf(PEER), idOf(OTHER_PEER)));
 
     private LedgerPeers open(InetSocketAddress... bootstrap) {
@@ -33,13 +33,13 @@ class PeerSearchTest {
     }
 
     @Test
-    void aGivenAddressIsNeverGivenUpButOneThatAPeerMadeUpIs() {
+    void aConfiguredAddressIsNeverDroppedButAForgedOneIs() {
         LedgerPeers ledger = open(GIVEN);
-        PlayedLink liar = port.accept();
-        Wire.Address.Builder madeUp =
+        FakeLink attacker = port.accept();
+        Wire.Address.Builder forged =
                 Wire.Address.newBuilder().setHost("127.0.0.1").setPort(CLAIMED.getPort());
-        byte[] addresses = Wire.Peers.newBuilder().addAddresses(madeUp).build().toByteArray();
-        liar.sendSegment(liar.join(LEDGER, PEER, 0), FrameType.PEERS.code(), addresses);
+        byte[] addresses = Wire.Peers.newBuilder().addAddresses(forged).build().toByteArray();
+        attacker.sendSegment(attacker.join(LEDGER, PEER, 0), FrameType.PEERS.code(), addresses);
         assertThat(port.dialling()).containsExactlyInAnyOrder(GIVEN, CLAIMED);
 
         for (int i = 0; i < 30; i++) {
@@ -51,12 +51,12 @@ class PeerSearchTest {
     }
 
     @Test
-    void aPeerWithManyAddressesLeavesRoomForThoseThatOthersName() {
+    void aPeerWithManyAddressesDoesNotCrowdOutOthers() {
         LedgerPeers ledger = open();
-        new Hoarder().nameAddresses(MAX_ADDRESSES);
+        new MultiAddressPeer().nameAddresses(MAX_ADDRESSES);
         assertThat(ledger.book().all()).hasSize(MAX_ADDRESSES);
 
-        PlayedLink honest = port.accept();
+        FakeLink honest = port.accept();
         name(honest, honest.join(LEDGER, OTHER_PEER, 0), CLAIMED);
 
         assertThat(port.dialling()).containsExactly(CLAIMED);
@@ -65,10 +65,10 @@ class PeerSearchTest {
 
     @Test
     void aPeerWithManyAddressesDoesNotDisplaceThatOfAValidatorThatIsAway() {
-        port.openWithValidators(LEDGER, PlayedPort.only(PEER, OTHER_PEER));
-        PlayedLink validator = port.accept();
+        port.openWithValidators(LEDGER, FakePort.only(PEER, OTHER_PEER));
+        FakeLink validator = port.accept();
         validator.join(LEDGER, OTHER_PEER, CLAIMED.getPort());
-        Hoarder hoarder = new Hoarder();
+        MultiAddressPeer hoarder = new MultiAddressPeer();
         hoarder.nameAddresses(MAX_ADDRESSES);
         validator.hangUp();
         port.refuse(CLAIMED);
@@ -82,7 +82,7 @@ class PeerSearchTest {
     @Test
     void aMemberOfManyLedgersCannotHaveAPortDialWithoutBound() {
         open();
-        PlayedLink hostile = port.accept();
+        FakeLink hostile = port.accept();
         for (int ledger = 10; ledger < 16; ledger++) {
             port.open(ledger, members::contains);
             int channel = hostile.join(ledger, PEER, 0);
@@ -93,7 +93,7 @@ class PeerSearchTest {
         List<InetSocketAddress> first = port.dialling();
         assertThat(first.size()).isEqualTo(256);
 
-        PlayedLink honest = port.accept();
+        FakeLink honest = port.accept();
         name(honest, honest.join(LEDGER, OTHER_PEER, 0), CLAIMED);
         assertThat(port.dialling()).contains(CLAIMED);
 
@@ -107,7 +107,7 @@ class PeerSearchTest {
         assertThat(port.dialling().size()).isEqualTo(256);
     }
 
-    private static void name(PlayedLink peer, int channel, InetSocketAddress address) {
+    private static void name(FakeLink peer, int channel, InetSocketAddress address) {
         Wire.Address.Builder named =
                 Wire.Address.newBuilder().setHost("127.0.0.1").setPort(address.getPort());
         byte[] addresses = Wire.Peers.newBuilder().addAddresses(named).build().toByteArray();
@@ -115,9 +115,9 @@ class PeerSearchTest {
     }
 
     /** A peer that answers at any number of addresses, so that none of them ever fails. */
-    private final class Hoarder {
+    private final class MultiAddressPeer {
         private final PublicKey key = port.newPortKey();
-        private final PlayedLink link = port.accept(key, /* isDirect= */ true);
+        private final FakeLink link = port.accept(key, /* isDirect= */ true);
         private final int channel = link.join(LEDGER, PEER, 0);
         private int lastPort = 10_000;
 
@@ -146,13 +146,13 @@ class PeerSearchTest {
     @Test
     void aMemberThatIsRemovedWhileItIsAwayIsNoLongerDialled() {
         LedgerPeers ledger = open();
-        PlayedLink leaver = port.accept();
+        FakeLink leaver = port.accept();
         leaver.join(LEDGER, PEER, CLAIMED.getPort());
         leaver.hangUp();
         port.refuse(CLAIMED);
 
         members.remove(idOf(PEER));
-        ledger.tend();
+        ledger.maintain();
         port.advance(TIMINGS.refusedRetry());
 
         assertThat(port.dialling()).isEmpty();
@@ -161,12 +161,12 @@ class PeerSearchTest {
     @Test
     void aFormerMemberAtAGivenAddressGetsNoFurtherOffer() {
         LedgerPeers ledger = open(GIVEN);
-        PlayedLink leaver = port.answer(GIVEN);
+        FakeLink leaver = port.answer(GIVEN);
         leaver.join(LEDGER, PEER, 0);
 
         members.remove(idOf(PEER));
         port.advance(TIMINGS.refusedRetry().multipliedBy(2));
-        ledger.tend();
+        ledger.maintain();
 
         assertThat(leaver.received()).containsExactly("CLOSE NOT_ADMITTED");
     }
@@ -175,10 +175,10 @@ class PeerSearchTest {
     void aNodeThatIsBehindNamesThePeerAndTakesItsOfferWhenItHasCaughtUp() {
         members.clear();
         LedgerPeers ledger = open(GIVEN);
-        PlayedLink admittedLater = port.answer(GIVEN);
+        FakeLink admittedLater = port.answer(GIVEN);
         admittedLater.offer(LEDGER, PEER);
         port.advance(ROUND);
-        ledger.tend();
+        ledger.maintain();
         assertThat(ledger.book().attempts()).singleElement().asString().endsWith("does not admit node " + idOf(PEER));
 
         members.add(idOf(PEER));
@@ -189,10 +189,10 @@ class PeerSearchTest {
     @Test
     void afterARefusalTheNextOfferWaits() {
         LedgerPeers ledger = open(GIVEN);
-        PlayedLink peer = port.answer(GIVEN);
+        FakeLink peer = port.answer(GIVEN);
         peer.close(peer.join(LEDGER, PEER, 0), DisconnectReason.FULL);
         port.advance(TIMINGS.refusedRetry().minusSeconds(1));
-        ledger.tend();
+        ledger.maintain();
         assertThat(peer.received()).isEmpty();
 
         port.advance(Duration.ofSeconds(1));
@@ -202,7 +202,7 @@ class PeerSearchTest {
     @Test
     void aPeerThatClosesEachOfferGetsThemEverMoreSeldom() throws IOException {
         open(GIVEN);
-        PlayedLink peer = port.answer(GIVEN);
+        FakeLink peer = port.answer(GIVEN);
         peer.close(peer.join(LEDGER, PEER, 0), DisconnectReason.OTHER);
         for (int i = 0; i < 8; i++) {
             port.advance(TIMINGS.lastRetry());
@@ -218,7 +218,7 @@ class PeerSearchTest {
         open(GIVEN);
         PublicKey honest = port.newPortKey();
         port.answer(GIVEN, honest, /* isDirect= */ true).hangUp();
-        PlayedLink relayed = port.accept(honest, /* isDirect= */ false);
+        FakeLink relayed = port.accept(honest, /* isDirect= */ false);
         relayed.join(LEDGER, PEER, 0);
 
         assertThat(port.answer(GIVEN, honest, /* isDirect= */ true).link.isUp()).isTrue();
@@ -230,7 +230,7 @@ class PeerSearchTest {
         LedgerPeers ledger = open();
         port.accept().join(LEDGER, PEER, GIVEN.getPort());
         port.accept(port.newPortKey(), /* isDirect= */ false).join(LEDGER, OTHER_PEER, CLAIMED.getPort());
-        ledger.tend();
+        ledger.maintain();
 
         assertThat(port.dialling()).containsExactly(CLAIMED);
     }
@@ -241,7 +241,7 @@ class PeerSearchTest {
         PublicKey honest = port.newPortKey();
         port.answer(GIVEN, honest, /* isDirect= */ false).join(LEDGER, PEER, 0);
         port.advance(TIMINGS.refusedRetry());
-        ledger.tend();
+        ledger.maintain();
 
         assertThat(port.dialling()).isEmpty();
     }

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Strangers open many connections, each from another address, during the handshake of an honest node. */
+/** Unknown peers open many connections, each from a different address, during an honest node's handshake. */
 class PendingConnectionsTest {
     private static final String HONEST = "127.1.1.1";
     private static final String NEIGHBOUR = "127.1.2.1";
@@ -18,7 +18,7 @@ class PendingConnectionsTest {
     /** Time enough for one more handshake to begin. */
     private static final Duration TURN = Duration.ofMillis(200);
 
-    private final PlayedPort port = new PlayedPort(TransportLimits.DEFAULT.withMaxHandshakes(8));
+    private final FakePort port = new FakePort(TransportLimits.DEFAULT.withMaxHandshakes(8));
 
     private void flood(String pattern, int bytes) {
         for (int i = 2; i < 100; i++) {
@@ -46,7 +46,7 @@ class PendingConnectionsTest {
         for (int i = 0; i < 20; i++) {
             PeerLink earlier = port.connectFrom(NEIGHBOUR, HELLO_BYTES);
             port.advance(TURN);
-            earlier.cut(null, "hung up");
+            earlier.abort(null, "hung up");
         }
         PeerLink link = port.connectFrom(HONEST, HELLO_BYTES);
 
@@ -81,8 +81,8 @@ class PendingConnectionsTest {
     @ParameterizedTest
     @CsvSource({"2, false", "3, true"})
     void onlyAMemberKeepsAPlaceAtTheAddressThatItHadBefore(int node, boolean isDisplaced) {
-        port.openHybrid(1, PlayedPort.only(2));
-        PlayedLink before = port.acceptFrom(HONEST);
+        port.openHybrid(1, FakePort.only(2));
+        FakeLink before = port.acceptFrom(HONEST);
         before.join(1, node, 0);
         before.hangUp();
         PeerLink link = port.connectFrom(HONEST, HELLO_BYTES);

@@ -23,13 +23,13 @@ import org.tallystick.model.PublicKey;
 import org.tallystick.p2p.RawPeer.Frame;
 import org.tallystick.p2p.wire.Wire;
 
-/** The other side of a link of a {@link PlayedPort}. It is up when it has been made. */
-final class PlayedLink {
+/** The other side of a link of a {@link FakePort}. It is up when it has been made. */
+final class FakeLink {
     private static final InetSocketAddress LOCAL = new InetSocketAddress(InetAddress.getLoopbackAddress(), 30_303);
 
     final PeerLink link;
 
-    private final PlayedPort port;
+    private final FakePort port;
     private final EmbeddedChannel socket = new EmbeddedChannel() {
         @Override
         protected SocketAddress localAddress0() {
@@ -40,7 +40,7 @@ final class PlayedLink {
     private final LinkProofs proofs;
     private final LinkProofs portsProofs;
 
-    PlayedLink(PlayedPort port, PeerLink link, InetSocketAddress remote, PublicKey ownKey, boolean isDirect) {
+    FakeLink(FakePort port, PeerLink link, InetSocketAddress remote, PublicKey ownKey, boolean isDirect) {
         this.port = port;
         this.link = link;
         this.numbers = new LinkChannels(!link.isInbound());
@@ -53,9 +53,9 @@ final class PlayedLink {
         }
         send(FrameType.HELLO, hello.build());
         Hash nonce = nonceIn(next());
-        proofs = new LinkProofs(ownKey, Hash.ZERO, PlayedPort.KEY, nonce);
-        portsProofs = new LinkProofs(PlayedPort.KEY, nonce, ownKey, Hash.ZERO);
-        if (ownKey.compareTo(PlayedPort.KEY) < 0) {
+        proofs = new LinkProofs(ownKey, Hash.ZERO, FakePort.KEY, nonce);
+        portsProofs = new LinkProofs(FakePort.KEY, nonce, ownKey, Hash.ZERO);
+        if (ownKey.compareTo(FakePort.KEY) < 0) {
             send(FrameType.READY, Wire.Ready.getDefaultInstance());
         } else {
             next();
@@ -82,11 +82,11 @@ final class PlayedLink {
         return proofs.prove(key(node));
     }
 
-    PlayedLink introduce(int node) {
+    FakeLink introduce(int node) {
         return introduce(proofOf(node));
     }
 
-    PlayedLink introduce(Bytes proof) {
+    FakeLink introduce(Bytes proof) {
         ByteString bytes = ByteString.copyFrom(proof.toArray());
         send(FrameType.INTRODUCE, Wire.Introduce.newBuilder().setProof(bytes).build());
         return this;
@@ -99,7 +99,7 @@ final class PlayedLink {
 
     int offer(int ledger, Bytes proof) {
         int channel = numbers.nextNumber();
-        Hash tag = LinkProofs.tag(item(ledger), PlayedPort.KEY);
+        Hash tag = LinkProofs.tag(item(ledger), FakePort.KEY);
         send(
                 FrameType.OFFER,
                 Wire.Offer.newBuilder()
@@ -179,7 +179,7 @@ final class PlayedLink {
         }
         byte[] body = new byte[segment.readInt()];
         FrameType type = FrameType.ofCode(segment.readUnsignedByte() & ~Segments.MORE);
-        int channel = type.code() >= FrameType.FIRST_OF_CHANNELS ? segment.readInt() : 0;
+        int channel = type.code() >= FrameType.FIRST_CHANNEL_CODE ? segment.readInt() : 0;
         segment.readBytes(body).release();
         return new Frame(type, channel, body);
     }

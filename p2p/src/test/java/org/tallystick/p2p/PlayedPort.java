@@ -31,10 +31,10 @@ import org.tallystick.spi.transport.NetworkContext;
 import org.tallystick.testkit.net.RecordingListener;
 
 /**
- * The parts of a port without sockets, TLS and threads. The test plays the other side of each {@link PlayedLink}, and time passes only
+ * The parts of a port without sockets, TLS and threads. The test plays the other side of each {@link FakeLink}, and time passes only
  * when it says so. Ledgers and keys are named by numbers.
  */
-final class PlayedPort {
+final class FakePort {
     /** The node key of ledgers for which no other is given. */
     static final int OWN = 1;
 
@@ -62,15 +62,15 @@ final class PlayedPort {
     private final Map<Hash, LedgerPeers> ledgers = new LinkedHashMap<>();
     private final Map<InetSocketAddress, DialTarget> dialled = new HashMap<>();
     private final RecentRejections rejections;
-    private final PortParts parts;
+    private final PortContext parts;
     private final LinkManager manager;
     private int lastPortKey = 100;
 
-    PlayedPort() {
+    FakePort() {
         this(TransportLimits.DEFAULT);
     }
 
-    PlayedPort(TransportLimits limits) {
+    FakePort(TransportLimits limits) {
         thread.freezeTime();
         IoThread io = new IoThread(thread.eventLoop(), runtime);
         Map<PublicKey, PeerLink> links = new HashMap<>();
@@ -80,7 +80,7 @@ final class PlayedPort {
         rejections = new RecentRejections("played port", hosts, runtime::wallClockMillis, runtime::nanoTime);
         ChannelHandshake handshake = new ChannelHandshake(io, KEY, ledgers, rejections);
         KnownHosts members = new KnownHosts(() -> ledgers.values().stream().flatMap(LedgerPeers::memberHosts));
-        parts = new PortParts(
+        parts = new PortContext(
                 io, limits, TIMINGS, PortBudgets.of(limits), hosts, members, links.values(), dialer, handshake);
         manager = new LinkManager(parts, KEY, links, rejections);
     }
@@ -119,7 +119,7 @@ final class PlayedPort {
         Hash tag = LinkProofs.tag(context.chainId(), KEY);
         ledgers.put(tag, peers);
         List.copyOf(parts.links()).forEach(link -> parts.handshake().onLedgerAdded(link, tag, peers));
-        peers.tend();
+        peers.maintain();
         return peers;
     }
 
@@ -129,18 +129,18 @@ final class PlayedPort {
     }
 
     /** A direct link that a new port has dialled. */
-    PlayedLink accept() {
+    FakeLink accept() {
         return accept(newPortKey(), /* isDirect= */ true);
     }
 
-    PlayedLink accept(PublicKey from, boolean isDirect) {
-        return new PlayedLink(this, new PeerLink(manager, runtime::nanoTime, null), address(9), from, isDirect);
+    FakeLink accept(PublicKey from, boolean isDirect) {
+        return new FakeLink(this, new PeerLink(manager, runtime::nanoTime, null), address(9), from, isDirect);
     }
 
     /** A direct link that a new port has dialled from a host. */
-    PlayedLink acceptFrom(String host) {
+    FakeLink acceptFrom(String host) {
         PeerLink link = new PeerLink(manager, runtime::nanoTime, null);
-        return new PlayedLink(this, link, AddressBook.address(host, 9), newPortKey(), /* isDirect= */ true);
+        return new FakeLink(this, link, AddressBook.address(host, 9), newPortKey(), /* isDirect= */ true);
     }
 
     /** A TCP connection from a host, which has sent some bytes and whose TLS never ends. */
@@ -158,12 +158,12 @@ final class PlayedPort {
     }
 
     /** Lets a new port answer at an address that is being dialled. */
-    PlayedLink answer(InetSocketAddress address) {
+    FakeLink answer(InetSocketAddress address) {
         return answer(address, newPortKey(), /* isDirect= */ true);
     }
 
-    PlayedLink answer(InetSocketAddress address, PublicKey there, boolean isDirect) {
-        return new PlayedLink(this, linkTo(address), address, there, isDirect);
+    FakeLink answer(InetSocketAddress address, PublicKey there, boolean isDirect) {
+        return new FakeLink(this, linkTo(address), address, there, isDirect);
     }
 
     /** Lets a port that has a direct link already answer at a further address that is being dialled. */

@@ -103,7 +103,7 @@ final class RawPeer implements AutoCloseable {
         return context;
     }
 
-    /** Believes every certificate. */
+    /** Trusts every certificate. */
     static TrustManager[] trustAll() {
         return new TrustManager[] {new TrustAll()};
     }
@@ -201,7 +201,7 @@ final class RawPeer implements AutoCloseable {
         DataOutputStream data = new DataOutputStream(segment);
         data.writeInt(body.length);
         data.writeByte(typeByte);
-        if (typeByte >= FrameType.FIRST_OF_CHANNELS) {
+        if (typeByte >= FrameType.FIRST_CHANNEL_CODE) {
             data.writeInt(channel);
         }
         data.write(body);
@@ -226,7 +226,7 @@ final class RawPeer implements AutoCloseable {
         try {
             int length = in.readInt();
             FrameType type = FrameType.ofCode(in.readUnsignedByte() & ~Segments.MORE);
-            int number = type.code() >= FrameType.FIRST_OF_CHANNELS ? in.readInt() : 0;
+            int number = type.code() >= FrameType.FIRST_CHANNEL_CODE ? in.readInt() : 0;
             byte[] body = new byte[length];
             in.readFully(body);
             return new Frame(type, number, body);

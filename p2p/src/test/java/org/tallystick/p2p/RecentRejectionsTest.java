@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class RecentRejectionsTest {
     private static final InetSocketAddress MEMBER = AddressBook.address("127.0.0.2", 1);
-    private static final InetSocketAddress STRANGER = AddressBook.address("127.0.0.3", 1);
+    private static final InetSocketAddress UNKNOWN_PEER = AddressBook.address("127.0.0.3", 1);
 
     private long millis;
     private final RecentRejections rejections =
@@ -20,13 +20,13 @@ class RecentRejectionsTest {
     private void reject(InetSocketAddress remote, String text) {
         PeerLink link = new PeerLink(null, () -> 0, null);
         link.install(new EmbeddedChannel(), remote, ChannelInboundHandlerAdapter::new);
-        rejections.note(link, null, new Ending(true, DisconnectReason.NOT_ADMITTED, text));
+        rejections.record(link, null, new DisconnectCause(true, DisconnectReason.NOT_ADMITTED, text));
     }
 
     @Test
-    void aFloodOfStrangersDisplacesOnlyItsOwnOldest() {
+    void aFloodOfUnknownPeersEvictsOnlyItsOwnOldest() {
         reject(MEMBER, "member");
-        IntStream.range(0, 40).forEach(number -> reject(STRANGER, "stranger " + number));
+        IntStream.range(0, 40).forEach(number -> reject(UNKNOWN_PEER, "stranger " + number));
 
         assertThat(rejections.list())
                 .extracting(ConnectionRejection::text)
@@ -36,8 +36,8 @@ class RecentRejectionsTest {
     }
 
     @Test
-    void membersAndStrangersAreListedByTime() {
-        reject(STRANGER, "first");
+    void membersAndUnknownPeersAreListedByTime() {
+        reject(UNKNOWN_PEER, "first");
         reject(MEMBER, "second");
 
         assertThat(rejections.list())

@@ -14,18 +14,18 @@ import org.tallystick.spi.transport.MessageKind;
 import org.tallystick.spi.transport.PeerInfo;
 import org.tallystick.testkit.net.TestNode;
 
-/** What a node relays for others takes nothing from its own connections. A target that does not read stands for a slow line. */
+/** Relayed traffic takes no capacity from a node's own connections. A target that does not read simulates a slow link. */
 @Timeout(60)
 class RelaysTest extends TransportTestBase {
     private static final TransportLimits SMALL = TransportLimits.DEFAULT.withQueues(2 << 20, 64 << 10, 2 << 20);
     private static final Duration HOUR = Duration.ofHours(1);
     private static final int TARGET = 2;
-    private static final int STRANGER = 9;
+    private static final int UNKNOWN_PEER = 9;
     private static final Set<NodeId> VALIDATORS = Set.of(idOf(TARGET), idOf(3), idOf(4), idOf(5));
 
     private TestNode startRelay(TransportLimits limits) {
-        NettyTransport patient = timed(t -> t.withWriteStall(HOUR).withKeepAlive(HOUR, HOUR.plus(HOUR)));
-        return start(1, patient.limits(limits), VALIDATORS::contains);
+        NettyTransport longTimeoutTransport = timed(t -> t.withWriteStall(HOUR).withKeepAlive(HOUR, HOUR.plus(HOUR)));
+        return start(1, longTimeoutTransport.limits(limits), VALIDATORS::contains);
     }
 
     /** Asks for nearly as many bytes to be relayed as the sender has credit for. */
@@ -66,18 +66,18 @@ class RelaysTest extends TransportTestBase {
 
     @Test
     void aPeerThatNamesManyUnreachableNodesDisplacesOnlyItsOwn() {
-        PlayedPort port = new PlayedPort();
+        FakePort port = new FakePort();
         LedgerPeers ledger = port.open(1, node -> true);
-        PlayedLink honest = port.accept();
-        PlayedLink hostile = port.accept();
+        FakeLink honest = port.accept();
+        FakeLink hostile = port.accept();
         int ofHonest = honest.join(1, 3, 0);
-        int ofHostile = hostile.join(1, STRANGER, 0);
+        int ofHostile = hostile.join(1, UNKNOWN_PEER, 0);
         sayUnreachable(honest, ofHonest, idOf(TARGET));
         sayUnreachable(hostile, ofHostile, idOf(TARGET));
         for (int number = 0; number < 1_100; number++) {
-            PublicKey madeUp =
+            PublicKey forgedKey =
                     new PublicKey(SignatureScheme.ED25519, item(number).toBytes());
-            sayUnreachable(hostile, ofHostile, new NodeId(madeUp));
+            sayUnreachable(hostile, ofHostile, new NodeId(forgedKey));
         }
 
         for (int i = 0; i < 40; i++) {
@@ -88,7 +88,7 @@ class RelaysTest extends TransportTestBase {
         assertThat(hostile.received()).contains("RELAY");
     }
 
-    private static void sayUnreachable(PlayedLink peer, int channel, NodeId target) {
+    private static void sayUnreachable(FakeLink peer, int channel, NodeId target) {
         peer.sendSegment(
                 channel,
                 FrameType.UNREACHABLE.code(),
@@ -99,10 +99,10 @@ class RelaysTest extends TransportTestBase {
     void onlyAValidatorReachesAValidator() throws Exception {
         TestNode relay = startRelay(SMALL);
         RawPeer target = peerOf(relay, TARGET);
-        RawPeer stranger = peerOf(relay, STRANGER);
+        RawPeer unknownPeer = peerOf(relay, UNKNOWN_PEER);
 
-        stranger.send(Frames.relay(idOf(TARGET), new byte[] {66}));
-        stranger.roundTrip();
+        unknownPeer.send(Frames.relay(idOf(TARGET), new byte[] {66}));
+        unknownPeer.roundTrip();
         peerOf(relay, 3).send(Frames.relay(idOf(TARGET), new byte[] {1}));
 
         assertThat(target.expect(FrameType.RELAYED).body()).endsWith(1);

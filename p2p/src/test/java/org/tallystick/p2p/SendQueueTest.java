@@ -38,13 +38,13 @@ class SendQueueTest {
     void aPeerThatHoldsLittleHasItsPartOfHalfTheReserve() {
         ByteBudget.Share memory = new ByteBudget(TransportLimits.DEFAULT.totalQueueBytes()).share();
         SendQueue modest = new SendQueue(1, TransportLimits.DEFAULT, memory, () -> 0);
-        memory.force(216L << 20);
+        memory.forceAcquire(216L << 20);
 
         assertThat(modest.offer(frame(MessageKind.SYNC_RESPONSE, 500_000))).isEqualTo(SendQueue.Offer.QUEUED);
-        assertThat(modest.offer(frame(MessageKind.SYNC_RESPONSE, 100_000))).isEqualTo(SendQueue.Offer.AWAITS_ROOM);
+        assertThat(modest.offer(frame(MessageKind.SYNC_RESPONSE, 100_000))).isEqualTo(SendQueue.Offer.DEFERRED);
         assertThat(modest.tryToAdmit()).isFalse();
 
-        memory.force(36L << 20);
+        memory.forceAcquire(36L << 20);
         assertThat(modest.offer(frame(MessageKind.STATUS, 1))).isEqualTo(SendQueue.Offer.SHARED_OVERFLOW);
         assertThat(modest.offer(frame(MessageKind.CONSENSUS, 1))).isEqualTo(SendQueue.Offer.QUEUED);
     }
@@ -107,23 +107,23 @@ class SendQueueTest {
     }
 
     @Test
-    void theSharedRoomKeepsAQuarterForUrgentFrames() {
-        shared.force(700_000);
-        assertThat(outbox.offer(frame(MessageKind.SYNC_RESPONSE, 100_000))).isEqualTo(SendQueue.Offer.AWAITS_ROOM);
+    void aQuarterOfSharedCapacityIsReservedForUrgentFrames() {
+        shared.forceAcquire(700_000);
+        assertThat(outbox.offer(frame(MessageKind.SYNC_RESPONSE, 100_000))).isEqualTo(SendQueue.Offer.DEFERRED);
         assertThat(outbox.tryToAdmit()).isFalse();
         assertThat(outbox.offer(frame(MessageKind.CONSENSUS, 200_000))).isEqualTo(SendQueue.Offer.QUEUED);
-        shared.force(100_000);
+        shared.forceAcquire(100_000);
         assertThat(outbox.offer(frame(MessageKind.CONSENSUS, 90_000))).isEqualTo(SendQueue.Offer.SHARED_OVERFLOW);
     }
 
     @Test
-    void oneFrameAwaitsRoomAndNoneOfItsLaneOvertakesIt() {
-        shared.force(700_000);
-        assertThat(outbox.offer(frame(MessageKind.SYNC_RESPONSE, 100_000))).isEqualTo(SendQueue.Offer.AWAITS_ROOM);
+    void oneFrameAwaitsCapacityAndNoneOfItsLaneOvertakesIt() {
+        shared.forceAcquire(700_000);
+        assertThat(outbox.offer(frame(MessageKind.SYNC_RESPONSE, 100_000))).isEqualTo(SendQueue.Offer.DEFERRED);
         assertThat(outbox.offer(frame(MessageKind.SYNC_RESPONSE, 1))).isEqualTo(SendQueue.Offer.DROPPED);
         assertThat(outbox.bytes()).isZero();
 
-        shared.giveBack(100_000);
+        shared.release(100_000);
 
         assertThat(outbox.tryToAdmit()).isTrue();
         assertThat(outbox.bytes()).isGreaterThan(100_000);
@@ -144,7 +144,7 @@ class SendQueueTest {
     }
 
     @Test
-    void whatIsWrittenOrDroppedLeavesTheSharedRoom() {
+    void writtenOrDroppedFramesReleaseSharedCapacity() {
         outbox.offer(frame(MessageKind.SYNC_RESPONSE, 100_000));
         outbox.offer(frame(MessageKind.CONSENSUS, 100_000));
         drain();
@@ -152,7 +152,7 @@ class SendQueueTest {
         outbox.offer(frame(MessageKind.CONSENSUS, 100_000));
         outbox.close();
         outbox.close();
-        assertThat(shared.tryTake(1 << 20)).isTrue();
+        assertThat(shared.tryAcquire(1 << 20)).isTrue();
         assertThat(outbox.offer(frame(MessageKind.CONSENSUS, 1))).isEqualTo(SendQueue.Offer.DROPPED);
         assertThat(outbox.next(UnpooledByteBufAllocator.DEFAULT)).isNull();
     }

@@ -49,7 +49,7 @@ class SlowPeerTest extends TransportTestBase {
             while (node.network().send(idOf(2 + sent % slow), MessageKind.CONSENSUS, payload)) {
                 sent++;
             }
-            for (int i = 0; i < slow; i++) { // less than shedding one makes room for
+            for (int i = 0; i < slow; i++) { // less than shedding one peer frees
                 node.network().send(idOf(2 + i), MessageKind.CONSENSUS, payload);
             }
             peerOf(node, 1 + slow + round); // by now all that was to be done on the I/O thread has been
@@ -76,8 +76,8 @@ class SlowPeerTest extends TransportTestBase {
     }
 
     @Test
-    void peersThatTakeAllMemoryLeaveRoomForSmallFramesAndGiveWayToLargeOnes() throws Exception {
-        Duration hour = Duration.ofHours(1); // stands for peers that read just enough
+    void peersThatTakeAllMemoryLeaveSpaceForSmallFramesAndYieldToLargeOnes() throws Exception {
+        Duration hour = Duration.ofHours(1); // simulates peers that read just enough
         TestNode node = start(
                 1,
                 timed(t -> t.withWriteStall(hour).withKeepAlive(hour, hour.plus(hour)))
@@ -112,9 +112,9 @@ class SlowPeerTest extends TransportTestBase {
         assertThat(node.network().peers()).extracting(PeerInfo::id).contains(idOf(2));
     }
 
-    /** They could take the room again before a second attempt, so the first must succeed. */
+    /** They could use up the capacity again before a second attempt, so the first must succeed. */
     @Test
-    void peersThatEachHoldLessThanAnAnswerGiveWayToItAtOnce() throws Exception {
+    void peersThatEachHoldLessThanAResponseYieldToItImmediately() throws Exception {
         Duration hour = Duration.ofHours(1);
         TestNode node = start(
                 1,
@@ -189,12 +189,12 @@ class SlowPeerTest extends TransportTestBase {
     }
 
     @Test
-    void strangersThatEachHoldLittleGiveWayToTheLargeMessageOfAValidator() throws Exception {
+    void unknownPeersThatEachHoldLittleYieldToAValidatorsLargeMessage() throws Exception {
         TransportLimits limits = TransportLimits.DEFAULT.withTotalUnfinishedBytes(16L * Segments.MAX_BODY);
         TestNode node = start(1, transport().limits(limits), idOf(2)::equals);
         RawPeer validator = peerOf(node, 2);
-        for (int stranger = 10; stranger < 15; stranger++) {
-            beginFrame(peerOf(node, stranger), 2);
+        for (int unknownPeer = 10; unknownPeer < 15; unknownPeer++) {
+            beginFrame(peerOf(node, unknownPeer), 2);
         }
 
         beginFrame(validator, 7);

@@ -25,7 +25,7 @@ import org.tallystick.testkit.net.TestNode;
 
 /** What does not speak the protocol is cut off, costs little, and disturbs nobody. */
 @Timeout(60)
-class StrangersTest extends TransportTestBase {
+class UnknownPeersTest extends TransportTestBase {
     private TestNode node;
 
     @BeforeEach
@@ -122,7 +122,7 @@ class StrangersTest extends TransportTestBase {
     }
 
     @Test
-    void theOldestOfTheConnectionsThatDoNothingMakesRoomForANewOne() throws Exception {
+    void theOldestIdleConnectionIsEvictedForANewOne() throws Exception {
         List<Socket> idle = new ArrayList<>();
         try {
             for (int i = 0; i < 9; i++) {
@@ -140,7 +140,7 @@ class StrangersTest extends TransportTestBase {
     }
 
     private void assertRefused(SSLContext context) throws Exception {
-        // In TLS 1.3 a client may believe that all is well until it reads.
+        // In TLS 1.3, a client may not notice the rejection until it reads.
         assertThatThrownBy(() -> {
                     try (RawPeer peer = RawPeer.connect(addressOf(node), context, socket -> {})) {
                         peer.send(FrameType.HELLO, RawPeer.hello().build());

@@ -238,7 +238,7 @@ class TopologyTest extends TransportTestBase {
     }
 
     /** One that gives up no peer while a test runs. */
-    private static NettyTransport patient() {
+    private static NettyTransport withLongTimeouts() {
         Duration minute = Duration.ofMinutes(1);
         return timed(t -> t.withHandshake(minute, minute).withKeepAlive(minute, minute.multipliedBy(2)));
     }
@@ -254,20 +254,20 @@ class TopologyTest extends TransportTestBase {
     @Test
     void aGivenAddressIsDialledEvenIfAnotherNodeClaimsToBeThere() throws Exception {
         InetSocketAddress given = freeAddress();
-        TestNode node = start(1, patient().bootstrap(List.of(given)));
+        TestNode node = start(1, withLongTimeouts().bootstrap(List.of(given)));
         peerOf(node, 2, given.getPort());
         TestNode honest = start(3, NettyTransport.listen(given).timings(NettyTransportTest.FAST));
         awaitConnected(node, honest);
     }
 
     @Test
-    void addressesOfNobodyTakeNoRoomFromGivenOnes() throws Exception {
+    void forgedAddressesDoNotCrowdOutConfiguredOnes() throws Exception {
         InetSocketAddress given = freeAddress();
         TestNode node = start(
-                1, patient().limits(TransportLimits.DEFAULT.withMaxPeers(2)).bootstrap(List.of(given)));
-        RawPeer liar = peerOf(node, 2);
+                1, withLongTimeouts().limits(TransportLimits.DEFAULT.withMaxPeers(2)).bootstrap(List.of(given)));
+        RawPeer attacker = peerOf(node, 2);
         ServerSocket silent = closing(new ServerSocket(0, 10, InetAddress.getLoopbackAddress()));
-        liar.send(
+        attacker.send(
                 FrameType.PEERS,
                 Wire.Peers.newBuilder()
                         .addAddresses(address("127.0.0.1", silent.getLocalPort()))
@@ -281,7 +281,7 @@ class TopologyTest extends TransportTestBase {
     private TestNode[] line() {
         Predicate<NodeId> middle = id -> id.equals(idOf(2));
         TestNode node1 = start(1, CHAIN, 1, middle, transport());
-        TestNode node2 = start(2, CHAIN, 1, PlayedPort.only(1, 3), transport(node1));
+        TestNode node2 = start(2, CHAIN, 1, FakePort.only(1, 3), transport(node1));
         TestNode node3 = start(3, CHAIN, 1, middle, transport(node2));
         awaitConnected(node1, node2);
         awaitConnected(node2, node3);

@@ -153,7 +153,7 @@ abstract class TransportTestBase {
         }
         for (AutoCloseable resource : toClose) {
             if (resource instanceof TestNode node) {
-                assertThat(node.listener().faults()).isEmpty();
+                assertThat(node.listener().violations()).isEmpty();
             }
         }
     }

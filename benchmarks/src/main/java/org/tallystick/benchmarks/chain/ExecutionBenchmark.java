@@ -32,9 +32,8 @@ import org.tallystick.model.Bytes;
 import org.tallystick.testkit.store.InMemoryStorage;
 
 /**
- * Executing a block of 1,000 transfers between random ones of 100,000 accounts, the state in memory; transfers a second
- * on one thread. The limit is what no execution can do without: hashing each changed key, its value, and the node of the
- * tree above it.
+ * Measures single-threaded block execution in transfers per second: 1,000 random transfers among 100,000 accounts, with
+ * in-memory state. The baseline hashes each changed key, its value and its parent node.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.Throughput)
@@ -52,7 +51,7 @@ public class ExecutionBenchmark {
     private List<EncodedTransaction> block = List.of();
     private Map<HashedKey, Optional<Bytes>> changes = Map.of();
 
-    /** Makes a ledger and the block. */
+    /** Creates the ledger and the block. */
     @Setup
     public void prepare() {
         ledger = new BenchLedger(new InMemoryStorage(), SignatureProvider.PORTABLE.verifier());
@@ -77,21 +76,21 @@ public class ExecutionBenchmark {
         return last;
     }
 
-    /** Runs the contract and makes the tree after it, with its root. */
+    /** Executes the block and computes the new state tree and root. */
     @Benchmark
     @OperationsPerInvocation(BLOCK)
     public BlockState.Executed execute() {
         return ledger.execute(block);
     }
 
-    /** Makes the tree alone. */
+    /** Computes only the state tree. */
     @Benchmark
     @OperationsPerInvocation(BLOCK)
     public StateTree stateRoot() {
         return ledger.head().tree().with(Execution.treeChanges(changes));
     }
 
-    /** Executes, and makes the block with its roots. */
+    /** Executes the transactions and builds the block with its roots. */
     @Benchmark
     @OperationsPerInvocation(BLOCK)
     public BlockState build() {

@@ -46,10 +46,10 @@ import org.tallystick.storage.rocksdb.RocksDbStorage;
 import org.tallystick.testkit.store.InMemoryStorage;
 
 /**
- * Full validation and import of blocks of 1,000 transfers between random ones of 100,000 accounts: as on a node, the
- * transactions come ahead of their block and are decoded and verified on both cores, while the blocks before are checked
- * in full, executed, and written to RocksDB, synced. Time a transfer; the limits are bare verifications of the same
- * signatures on both cores.
+ * Measures block validation and import time per transfer, for blocks of 1,000 random transfers among 100,000 accounts.
+ *
+ * <p>As on a node, transactions arrive before their block and are decoded and verified on both cores, while earlier blocks are
+ * validated, executed and synced to RocksDB. The baselines only verify the same signatures on both cores.
  */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.SingleShotTime)
@@ -66,7 +66,7 @@ public class ImportBenchmark {
     private static final int CORES = 2;
     private static final ThreadLocal<Corretto> CORRETTO = ThreadLocal.withInitial(ImportBenchmark::corretto);
 
-    /** Who verifies. */
+    /** The signature provider under test. */
     @Param({"PORTABLE", "NATIVE"})
     public SignatureProvider provider;
 
@@ -79,7 +79,7 @@ public class ImportBenchmark {
     private ExecutorService workers;
     private TemporaryDirectory directory;
     private Transfers transfers;
-    private BenchLedger maker;
+    private BenchLedger producer;
     private BenchLedger importer;
 
     private static Corretto corretto() {
@@ -90,22 +90,22 @@ public class ImportBenchmark {
         }
     }
 
-    /** Makes two ledgers with the same accounts. */
+    /** Creates two ledgers with the same accounts. */
     @Setup
     public void open() throws IOException {
         verifier = provider.verifier();
         workers = Executors.newFixedThreadPool(CORES);
         directory = new TemporaryDirectory();
-        maker = new BenchLedger(new InMemoryStorage(), verifier);
+        producer = new BenchLedger(new InMemoryStorage(), verifier);
         importer = new BenchLedger(RocksDbStorage.at(directory.path()), verifier);
-        maker.fund(new Transfers(BenchLedger.chainId(), ACCOUNTS));
+        producer.fund(new Transfers(BenchLedger.chainId(), ACCOUNTS));
         transfers = new Transfers(BenchLedger.chainId(), ACCOUNTS);
         importer.fund(transfers);
     }
 
-    /** Makes the next blocks. */
+    /** Builds the next blocks. */
     @Setup(Level.Iteration)
-    public void makeBlocks() throws GeneralSecurityException {
+    public void buildBlocks() throws GeneralSecurityException {
         received.clear();
         blocks.clear();
         signatures.clear();
@@ -115,9 +115,9 @@ public class ImportBenchmark {
             for (int j = 0; j < BLOCK; j++) {
                 block.add(transfers.next(random.nextInt(ACCOUNTS), random.nextInt(ACCOUNTS)));
             }
-            BlockState state = maker.build(block);
-            maker.makeFinal(state);
-            blocks.add(BenchLedger.sent(state));
+            BlockState state = producer.build(block);
+            producer.makeFinal(state);
+            blocks.add(BenchLedger.toProposal(state));
             received.add(block.stream().map(each -> each.bytes().toArray()).toList());
             signatures.addAll(Transfers.signatures(BenchLedger.chainId(), block));
         }
@@ -148,7 +148,7 @@ public class ImportBenchmark {
     @Benchmark
     @OperationsPerInvocation(SIZE)
     public void rawBatch() throws ExecutionException, InterruptedException {
-        await(onWorkers(SIZE, (from, to) -> verifier.allGood(signatures.subList(from, to))));
+        await(onWorkers(SIZE, (from, to) -> verifier.allValid(signatures.subList(from, to))));
         skipBlocks();
     }
 
@@ -201,20 +201,20 @@ public class ImportBenchmark {
         List<EncodedTransaction> transactions = new ArrayList<>(part.size());
         for (byte[] bytes : part) {
             EncodedTransaction transaction = decoder.decode(Bytes.wrap(bytes));
-            if (importer.checks().checkForm(transaction).isEmpty()) {
+            if (importer.checks().checkStructure(transaction).isEmpty()) {
                 transactions.add(transaction);
             }
         }
         transactions.forEach(each -> held.put(each.leaf(), each));
-        return importer.checks().allSignaturesGood(transactions);
+        return importer.checks().allSignaturesValid(transactions);
     }
 
-    /** Something to be done for a range. */
-    private interface Work {
+    /** A task over an index range. */
+    private interface RangeTask {
         boolean on(int from, int to) throws GeneralSecurityException, MalformedException;
     }
 
-    private List<Future<Boolean>> onWorkers(int size, Work work) {
+    private List<Future<Boolean>> onWorkers(int size, RangeTask work) {
         List<Future<Boolean>> parts = new ArrayList<>();
         for (int at = 0; at < size; at += PART) {
             int from = at;
@@ -232,11 +232,11 @@ public class ImportBenchmark {
         }
     }
 
-    /** Closes all. */
+    /** Releases all resources. */
     @TearDown
     public void close() throws IOException {
         workers.shutdownNow();
-        maker.close();
+        producer.close();
         importer.close();
         directory.close();
     }

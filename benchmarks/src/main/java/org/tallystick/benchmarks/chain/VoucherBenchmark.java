@@ -40,9 +40,9 @@ import org.tallystick.model.Receipt;
 import org.tallystick.testkit.store.InMemoryStorage;
 
 /**
- * Executing a block of 1,000 payments of the example contract {@code Voucher}, loaded and under the brake as on a node;
- * payments a second on one thread. The limit is the same contract as the compiler wrote it. The state root is left to
- * {@link ExecutionBenchmark}, as it would hide the difference.
+ * Measures single-threaded payments per second for a block of 1,000 calls to the example contract {@code Voucher}, instrumented
+ * and under the execution limiter as on a node. The baseline is the uninstrumented contract. The state root would mask the
+ * difference, so it is left to {@link ExecutionBenchmark}.
  *
  * <p>The example is compiled from its source, so that this module does not wait for the examples in the build.
  */
@@ -56,20 +56,20 @@ public class VoucherBenchmark {
     private static final String CLASS = "org.tallystick.examples.voucher.Voucher";
     private static final String SOURCE = "examples/src/main/java/" + CLASS.replace('.', '/') + ".java";
     private static final ContractId VOUCHER = new ContractId("voucher");
-    private static final int HOLDERS = 2_000;
+    private static final int BENEFICIARIES = 2_000;
     private static final int SHOPS = 100;
     private static final int BLOCK = 1_000;
     private static final int ISSUER = 0;
 
     private final List<EncodedTransaction> block = new ArrayList<>();
-    private final Transfers accounts = new Transfers(BenchLedger.chainId(), HOLDERS);
+    private final Transfers accounts = new Transfers(BenchLedger.chainId(), BENEFICIARIES);
     private TemporaryDirectory classes;
     private URLClassLoader host;
     private BenchLedger ledger;
     private ContractSet loaded;
     private ContractSet plain;
 
-    /** Compiles and loads the contract, gives each holder a budget, and makes the block. */
+    /** Compiles and loads the contract, funds each beneficiary, and builds the block. */
     @Setup
     public void prepare() throws IOException, ReflectiveOperationException {
         SignatureVerifier verifier = SignatureProvider.PORTABLE.verifier();
@@ -82,7 +82,7 @@ public class VoucherBenchmark {
         for (int i = 0; i < BLOCK; i++) {
             CanonicalWriter pay = encoded("Pay").hash(account(ISSUER)).hash(account(random.nextInt(SHOPS)));
             block.add(accounts.unsigned(
-                    random.nextInt(HOLDERS), VOUCHER, pay.u64(1).toBytes()));
+                    random.nextInt(BENEFICIARIES), VOUCHER, pay.u64(1).toBytes()));
         }
         if (!ledger.execute(loaded, block).receipts().receipts().stream().allMatch(Receipt::succeeded)) {
             throw new IllegalStateException("the payments do not succeed; has " + SOURCE + " changed?");
@@ -113,8 +113,8 @@ public class VoucherBenchmark {
         for (int shop = 0; shop < SHOPS; shop++) {
             calls.add(encoded("Admit").hash(account(shop)));
         }
-        for (int holder = 0; holder < HOLDERS; holder++) {
-            calls.add(encoded("Issue").hash(account(holder)).u64(1_000_000));
+        for (int beneficiary = 0; beneficiary < BENEFICIARIES; beneficiary++) {
+            calls.add(encoded("Issue").hash(account(beneficiary)).u64(1_000_000));
         }
         return calls.stream()
                 .map(call -> accounts.unsigned(ISSUER, VOUCHER, call.toBytes()))

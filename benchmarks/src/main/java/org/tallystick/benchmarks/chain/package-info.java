@@ -1,2 +1,2 @@
-/** Blocks: executed, and checked and imported in full. */
+/** Benchmarks of block execution, validation and import. */
 package org.tallystick.benchmarks.chain;

@@ -33,22 +33,22 @@ import picocli.CommandLine.Spec;
         sortOptions = false,
         description = {
             "Runs a cluster of real nodes under load, and checks the result.",
-            "Starts each node in a process of its own, sends signed token transfers"
-                    + " or another workload, and checks at the end that every node holds the same, that every"
-                    + " acknowledged write is there exactly once, and that state and reads are those that follow from the writes.",
+            "Starts one process per node and sends signed token transfers or another workload. Then"
+ + " verifies that all nodes agree, that every acknowledged write was committed exactly once,"
+ + " and that state and reads are consistent with the writes.",
             ""
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0:the check found nothing wrong",
-            "1:the check found something wrong",
-            "2:the command line is wrong",
+            "0:the consistency check passed",
+            "1:the consistency check failed",
+            "2:invalid arguments",
             "3:the cluster could not be started or run",
             "130:stopped with Ctrl-C"
         },
         footer = {
             "",
-            "The nodes get the compiler settings of the program, unless BENCH_JVM is set.",
+            "Nodes use the JIT settings of the standalone node, unless BENCH_JVM is set.",
             "See workloads.md and real-networks.md in ledger-core/docs/extend."
         })
 public final class ClusterCommand implements Callable<Integer> {
@@ -73,23 +73,23 @@ public final class ClusterCommand implements Callable<Integer> {
             names = "--network",
             paramLabel = "KIND",
             description =
-                    "Either closed or open. On an open one transfers pay fees, stake elects the validators, and the last node joins"
-                            + " as a newcomer. Default: ${DEFAULT-VALUE}.")
+                    "Either closed or open. An open network has fees and stake-elected validators, and its last"
+ + " node joins after genesis. Default: ${DEFAULT-VALUE}.")
     private String network = "closed";
 
     @Option(
             names = "--clients",
             paramLabel = "C",
-            description = "Closed loop: each of C clients waits until its request has ended before it makes the next."
-                    + " Default: 50, unless --rate is given.")
+            description = "Closed loop: each of C clients waits for a response before sending its next request."
+ + " Default: 50, unless --rate is given.")
     private int clients;
 
     @Option(
             names = "--rate",
             paramLabel = "R",
             description =
-                    "Open loop: R requests a second, whatever becomes of them, each timed from the moment at which it was"
-                            + " due. One that a node refuses because it is busy is counted as refused, and not sent again.")
+                    "Open loop: R requests per second, each timed from its scheduled start. Requests that a"
+ + " busy node rejects are counted as refused and not retried.")
     private double rate;
 
     @Option(
@@ -97,8 +97,8 @@ public final class ClusterCommand implements Callable<Integer> {
             paramLabel = "PART",
             split = ",",
             description =
-                    "After the closed loop, open loops at these parts of its throughput, such as 0.5,1,2: each counted for"
-                            + " --duration, once the one before has ended.")
+                    "After the closed loop, run open loops at these fractions of its throughput, such as"
+ + " 0.5,1,2, sequentially and each for --duration.")
     private List<Double> loads = List.of();
 
     @Mixin
@@ -113,35 +113,35 @@ public final class ClusterCommand implements Callable<Integer> {
     @Option(
             names = "--warmup",
             paramLabel = "TIME",
-            description = "Load that is not counted, while the JVMs compile what is hot. Default: 20s.")
+            description = "JIT warm-up period, which is not measured. Default: 20s.")
     private Duration warmup = Duration.ofSeconds(20);
 
-    @Option(names = "--duration", paramLabel = "TIME", description = "Load that is counted. Default: 30s.")
+    @Option(names = "--duration", paramLabel = "TIME", description = "Measurement period. Default: 30s.")
     private Duration duration = Duration.ofSeconds(30);
 
     @Option(
             names = "--idle",
             paramLabel = "TIME",
             description =
-                    "At the end leave the nodes alone for twice this time, and count their processor time in the second half.")
+                    "Finally, leave the nodes idle for twice this time and measure their CPU time in the second half.")
     private Duration idle = Duration.ZERO;
 
     @Option(
             names = "--crypto",
             paramLabel = "WHO",
             description =
-                    "Who signs and checks signatures: portable, native (must be there), or auto (native where it is there"
-                            + " and pays). The signatures and verdicts are the same. Default: auto.")
+                    "Signature provider: portable, native (must be available), or auto (native where available"
+ + " and faster). All give identical results. Default: auto.")
     private SignatureProvider crypto = SignatureProvider.AUTO;
 
     @Option(
             names = "--chaos",
             description =
-                    "While counting, kill a random node with SIGKILL every few seconds and start it again; now and"
-                            + " then so many at once that no quorum is left.")
+                    "During the measurement, kill a random node with SIGKILL every few seconds and restart it;"
+ + " occasionally kill enough nodes to lose quorum.")
     private boolean chaos;
 
-    @Option(names = "--seed", paramLabel = "S", description = "Makes the choices of the load and the chaos repeatable.")
+    @Option(names = "--seed", paramLabel = "S", description = "Random seed for the load and for --chaos.")
     private Long seed;
 
     @Option(names = "--json", paramLabel = "FILE", description = "Write the result to FILE as one JSON object.")
@@ -150,15 +150,16 @@ public final class ClusterCommand implements Callable<Integer> {
     @Option(
             names = "--keep",
             description =
-                    "Serve a web page and HTTP on node1, for all users of this machine, and leave the cluster running until Ctrl-C.")
+                    "Serve the block explorer and HTTP API on node1, for all users of this machine, and leave"
+ + " the cluster running until Ctrl-C.")
     private boolean keep;
 
     @Option(
             names = "--data",
             paramLabel = "DIR",
             description =
-                    "Where the cluster lives; one that is there already is resumed. Default: a temporary directory,"
-                            + " removed at the end unless --keep is given.")
+                    "Data directory; an existing cluster is resumed. Default: a temporary directory, removed at"
+ + " the end unless --keep is given.")
     private Path data;
 
     @Option(
@@ -186,7 +187,7 @@ public final class ClusterCommand implements Callable<Integer> {
         PrintWriter out = spec.commandLine().getOut();
         PrintWriter err = spec.commandLine().getErr();
         if (hosts.loadOn().isPresent()) {
-            return runElsewhere(hosts.loadOn().get(), options, out, err);
+            return runRemotely(hosts.loadOn().get(), options, out, err);
         }
         Path directory =
                 options.data().isPresent() ? options.data().get() : Files.createTempDirectory("tallystick-cluster-");
@@ -210,12 +211,12 @@ public final class ClusterCommand implements Callable<Integer> {
         return code;
     }
 
-    private int runElsewhere(String command, ClusterOptions options, PrintWriter out, PrintWriter err) {
+    private int runRemotely(String command, ClusterOptions options, PrintWriter out, PrintWriter err) {
         if (options.data().isPresent() || options.keep()) {
-            throw new CommandLine.ParameterException(spec.commandLine(), "--load-on goes without --data and --keep");
+            throw new CommandLine.ParameterException(spec.commandLine(), "--load-on cannot be combined with --data or --keep");
         }
         try {
-            return HostedLoad.run(command, spec.commandLine().getParseResult(), options, out);
+            return RemoteLoadRunner.run(command, spec.commandLine().getParseResult(), options, out);
         } catch (IOException e) {
             err.println(e.getMessage());
         } catch (InterruptedException e) {
@@ -284,9 +285,9 @@ public final class ClusterCommand implements Callable<Integer> {
             }
             report.lines().forEach(out::println);
             if (options.keep()) {
-                keep(setup, directory, out);
+                keepRunning(setup, directory, out);
             }
-            return ExitStatus.of(report.verdict().good());
+            return ExitStatus.of(report.verdict().passed());
         } finally {
             removeHook(hook);
         }
@@ -296,12 +297,12 @@ public final class ClusterCommand implements Callable<Integer> {
         try {
             Runtime.getRuntime().removeShutdownHook(hook);
         } catch (IllegalStateException e) {
-            // The JVM is going down already, and the hook with it.
+            // The JVM is already shutting down.
             return;
         }
     }
 
-    private static void keep(ClusterSetup setup, Path directory, PrintWriter out) throws InterruptedException {
+    private static void keepRunning(ClusterSetup setup, Path directory, PrintWriter out) throws InterruptedException {
         out.println();
         out.println("The cluster runs until you press Ctrl-C. To resume it: --data " + directory);
         if (Files.exists(setup.governorKey(0))) {
@@ -310,7 +311,7 @@ public final class ClusterCommand implements Callable<Integer> {
         if (setup.openNetwork().isPresent()) {
             out.println("To delegate under \"Stake\", load " + setup.delegatorKey() + " instead.");
         }
-        out.println("Look at it: " + setup.page());
+        out.println("Look at it: " + setup.explorerUrl());
         new CountDownLatch(1).await();
     }
 }

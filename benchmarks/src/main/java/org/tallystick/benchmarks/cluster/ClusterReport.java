@@ -16,21 +16,21 @@ import org.tallystick.contract.staking.StakingRecords.Profile;
 import org.tallystick.contract.staking.StakingRecords.Summary;
 
 /**
- * The result of a run.
+ * The result of a cluster benchmark.
  *
- * @param options what was asked for
- * @param limits what the machine can do at best
- * @param measured what came of the load, and then of each of {@link ClusterOptions#loads}
- * @param completedBySecond requests completed 0, 1, 2 and more seconds after the first load began
- * @param idlePercent of one core, for the node that used most of it while nothing happened
- * @param firstFinalMillis from the start of the first node's process to the first final write
- * @param restarts processes started beyond the first of each node
- * @param verdict what the check found
- * @param diskBytesPerTransaction growth of a node's directory for each final transaction of this run, the mean of the nodes
- * @param chaos what was done to the nodes, if anything
- * @param staking validators, stake and rewards at the end, of an open network
- * @param placement where the nodes were, as named fields; empty on loopback
- * @param notes what was out of the ordinary, with how often
+ * @param options the options of the run
+ * @param limits the machine's baseline performance
+ * @param measured the results of the main load, then of each of {@link ClusterOptions#loads}
+ * @param completedBySecond cumulative completed requests at each second since the first load started
+ * @param idlePercent the highest idle CPU use of any node, as a percentage of one core
+ * @param firstFinalMillis the time from starting the first node to the first final write
+ * @param restarts the number of node restarts
+ * @param verdict the result of the consistency check
+ * @param diskBytesPerTransaction the mean growth of a node's directory per final transaction
+ * @param chaos the fault injection results, if enabled
+ * @param staking the final validators, stake and rewards of an open network
+ * @param placement report fields that describe where the nodes ran; empty on loopback
+ * @param notes anomalies and their counts
  */
 record ClusterReport(
         ClusterOptions options,
@@ -58,7 +58,7 @@ record ClusterReport(
         fields.put("warmup_s", Measurement.round(options.warmup().toMillis() / 1000.0, 3));
         fields.putAll(measured.get(0).fields(limits, options.nodes()));
         if (options.clients() == 1 && options.engine() == ClusterEngine.BFT) {
-            fields.put("path_bound_ms", limits.lonePath(options.nodes() - (options.nodes() - 1) / 3));
+            fields.put("path_bound_ms", limits.criticalPath(options.nodes() - (options.nodes() - 1) / 3));
         }
         if (!options.loads().isEmpty()) {
             fields.put("steps", steps());
@@ -74,7 +74,7 @@ record ClusterReport(
         fields.put("balance_conserved", verdict.stateAsModelled());
         fields.put("reads_checked", verdict.readsChecked());
         fields.put("bytes_on_disk_per_tx", Measurement.round(diskBytesPerTransaction, 1));
-        fields.put("good", verdict.good());
+        fields.put("good", verdict.passed());
         fields.put("rejected_but_final", verdict.rejectedButFinal());
         fields.put("transactions", verdict.transactions());
         chaos.ifPresent(result -> {
@@ -124,7 +124,7 @@ record ClusterReport(
         return steps;
     }
 
-    /** The result for people: at most 20 lines of at most 80 columns, the last of which is the verdict. */
+    /** Returns a summary of at most 20 lines of 80 columns, ending with the verdict. */
     List<String> lines() {
         Measurement first = measured.get(0);
         String noun = options.workload().noun();
@@ -145,10 +145,10 @@ record ClusterReport(
         row(
                 lines,
                 "per " + noun,
-                "%.2f ms of processor time, %.0f bytes on each disk%s",
+                "%.2f ms of CPU time, %.0f bytes on each disk%s",
                 first.coreMillis(),
                 diskBytesPerTransaction,
-                options.workload().isPlain() ? "" : " a write");
+                options.workload().isPlain() ? "" : " per write");
         row(lines, "memory", "at most %,d MB per node", first.residentMax());
         row(
                 lines,
@@ -173,7 +173,7 @@ record ClusterReport(
                 result.rejoinMax() / 1000.0));
         verdict.problems().stream().limit(MAX_PROBLEMS).forEach(problem -> lines.add("  PROBLEM: " + problem));
         lines.add(
-                verdict.good()
+                verdict.passed()
                         ? format(
                                 "PASSED: %,d blocks alike on all nodes, no %s lost or doubled", verdict.height(), write)
                         : format(
@@ -183,7 +183,7 @@ record ClusterReport(
     }
 
     private List<String> transferLines(Measurement first) {
-        Meter.Counts seen = first.seen();
+        Meter.Counts seen = first.writes();
         List<String> lines = new ArrayList<>();
         lines.add(heading(first, options.workload().size() + " bytes of call data, "));
         row(lines, "throughput", "%,.0f transfers/s", first.throughput());
@@ -200,7 +200,7 @@ record ClusterReport(
     }
 
     private List<String> workloadLines(Measurement first) {
-        Meter.Counts writes = first.seen();
+        Meter.Counts writes = first.writes();
         Meter.Counts reads = first.reads();
         List<String> lines = new ArrayList<>();
         lines.add(heading(first, ""));

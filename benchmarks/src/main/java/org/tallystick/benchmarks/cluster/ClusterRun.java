@@ -23,16 +23,16 @@ import org.tallystick.benchmarks.cluster.load.Load;
 import org.tallystick.benchmarks.cluster.load.LoadAccount;
 import org.tallystick.benchmarks.cluster.load.Meter;
 import org.tallystick.benchmarks.cluster.load.OpenLoop;
-import org.tallystick.benchmarks.cluster.load.Preparation;
-import org.tallystick.benchmarks.cluster.load.RequestBook;
-import org.tallystick.benchmarks.cluster.load.RequestDesk;
+import org.tallystick.benchmarks.cluster.load.WorkloadInitializer;
+import org.tallystick.benchmarks.cluster.load.RequestHistory;
+import org.tallystick.benchmarks.cluster.load.RequestDispatcher;
 import org.tallystick.benchmarks.cluster.load.RequestFactory;
 import org.tallystick.benchmarks.cluster.load.Slot;
 import org.tallystick.benchmarks.cluster.node.Cluster;
 import org.tallystick.benchmarks.cluster.node.ClusterException;
 import org.tallystick.benchmarks.cluster.node.ClusterSetup;
 import org.tallystick.benchmarks.cluster.node.NodeHandle;
-import org.tallystick.benchmarks.cluster.node.NodeQuestions;
+import org.tallystick.benchmarks.cluster.node.ControlRequests;
 import org.tallystick.benchmarks.cluster.node.NodeView;
 import org.tallystick.benchmarks.cluster.node.OpenNetwork;
 import org.tallystick.benchmarks.cluster.workload.Workload;
@@ -43,23 +43,23 @@ import org.tallystick.contract.staking.StakingRecords.Summary;
 import org.tallystick.model.Fee;
 import org.tallystick.model.Hash;
 
-/** One run of a cluster, from keys to verdict. */
+/** Runs one cluster benchmark, from key generation to the consistency check. */
 final class ClusterRun implements AutoCloseable {
-    private static final Duration START_LIMIT = Duration.ofMinutes(3);
-    private static final Duration DRAIN_LIMIT = Duration.ofSeconds(30);
-    private static final Duration CATCH_UP_LIMIT = Duration.ofSeconds(60);
-    private static final Duration SAMPLING = Duration.ofSeconds(1);
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(3);
+    private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration SAMPLE_INTERVAL = Duration.ofSeconds(1);
     private static final int MAX_OPEN_LOOP_IN_FLIGHT = 16_000;
 
     private final ClusterOptions options;
     private final ClusterSetup setup;
     private final Meter meter = new Meter();
-    private final RequestBook book = new RequestBook();
-    private final RequestDesk desk = new RequestDesk(meter, book);
+    private final RequestHistory history = new RequestHistory();
+    private final RequestDispatcher dispatcher = new RequestDispatcher(meter, history);
     private final Cluster cluster;
     private final Progress progress;
     private final Random random;
-    private final Optional<StakeStory> stake;
+    private final Optional<StakingScenario> stake;
 
     private List<LoadAccount> accounts = List.of();
     private LoadAccount treasury;
@@ -76,33 +76,33 @@ final class ClusterRun implements AutoCloseable {
         this.options = options;
         this.setup = setup;
         this.random = new Random(options.seed());
-        cluster = new Cluster(setup, options.crypto(), options.placement(), desk);
+        cluster = new Cluster(setup, options.crypto(), options.placement(), dispatcher);
         progress = new Progress(cluster, meter, options.workload().noun(), err, options.terminal());
-        stake = setup.openNetwork().map(network -> new StakeStory(network, setup.cluster(), cluster));
+        stake = setup.openNetwork().map(network -> new StakingScenario(network, setup.cluster(), cluster));
     }
 
-    /** Starts the nodes and puts the load on them; returns what came of it. */
+    /** Starts the nodes, applies the load and returns the report. */
     ClusterReport run() throws IOException, InterruptedException, ClusterException {
         progress.start();
         progress.phase("starting " + options.nodes() + " nodes", 0);
         long began = System.nanoTime();
         cluster.start();
-        makeAccounts();
-        cluster.awaitRunning(START_LIMIT);
+        createAccounts();
+        cluster.awaitRunning(START_TIMEOUT);
         if (options.keep()) {
-            progress.say("Look at your ledger: " + setup.page());
+            progress.printLine("Look at your ledger: " + setup.explorerUrl());
         }
         if (stake.isPresent()) {
             progress.phase("electing the validators", 0);
             stake.get().elect();
         }
-        cluster.awaitSameHead(START_LIMIT);
-        openBook();
+        cluster.awaitSameHead(START_TIMEOUT);
+        recordInitialState();
         prepare(began);
         return measure();
     }
 
-    private void makeAccounts() {
+    private void createAccounts() {
         byte[] secret = setup.accountSecret();
         treasury = LoadAccount.derive(secret, LoadAccount.TREASURY, options.crypto());
         accounts = LoadAccount.derive(secret, 0, setup.accounts(), options.crypto());
@@ -114,30 +114,30 @@ final class ClusterRun implements AutoCloseable {
         factory = new RequestFactory(chainId, fee, workload, spec.reads(), random);
     }
 
-    /** Notes what the ledger holds before this run. */
-    private void openBook() throws ClusterException, InterruptedException, IOException {
+    /** Records the ledger's initial state. */
+    private void recordInitialState() throws ClusterException, InterruptedException, IOException {
         NodeHandle node = cluster.nodes().get(0);
         startHeight = node.report().height();
         diskAtStart = diskBytes();
-        replay = Replay.startingFrom(NodeQuestions.viewOf(node), workload);
-        desk.open(cluster);
+        replay = Replay.startingFrom(ControlRequests.viewOf(node), workload);
+        dispatcher.open(cluster);
     }
 
-    /** Creates the state that the workload needs; first just enough for one write, whose end is the end of the start. */
+    /** Creates the workload's state, starting with just enough for one write, whose finality marks the end of startup. */
     private void prepare(long began) throws ClusterException, InterruptedException {
         progress.phase("preparing the state", 0);
-        List<Slot> lanes = slots(List.of(treasury), Preparation.LANES);
+        List<Slot> lanes = slots(List.of(treasury), WorkloadInitializer.LANES);
         Iterator<Call<?>> missing = replay.missing();
         if (missing.hasNext()) {
             callOnce(lanes.get(0), missing.next());
         }
         callOnce(slots(accounts.subList(0, 1), 1).get(0), workload.firstWrite());
         firstFinalMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began);
-        Preparation.run(desk, factory, lanes, missing, START_LIMIT);
+        WorkloadInitializer.run(dispatcher, factory, lanes, missing, START_TIMEOUT);
     }
 
     private void callOnce(Slot slot, Call<?> call) throws ClusterException, InterruptedException {
-        Preparation.run(desk, factory, List.of(slot), List.<Call<?>>of(call).iterator(), START_LIMIT);
+        WorkloadInitializer.run(dispatcher, factory, List.of(slot), List.<Call<?>>of(call).iterator(), START_TIMEOUT);
     }
 
     /** Slots with the sequence numbers that the ledger expects: lane 0 of every account, then lane 1, and so on. */
@@ -147,7 +147,7 @@ final class ClusterRun implements AutoCloseable {
             for (int from = 0; from < of.size(); from += ControlCodec.MAX_LIST) {
                 List<LoadAccount> part = of.subList(from, Math.min(of.size(), from + ControlCodec.MAX_LIST));
                 int current = lane;
-                List<Long> next = NodeQuestions.sequences(
+                List<Long> next = ControlRequests.sequences(
                         cluster.nodes().get(0),
                         part.stream()
                                 .map(account -> new ControlCodec.Lane(account.id(), current))
@@ -161,12 +161,12 @@ final class ClusterRun implements AutoCloseable {
     }
 
     private Load closedLoop() throws ClusterException, InterruptedException {
-        return new ClosedLoop(options.clients(), options.nodes(), slots(accounts, 1), desk, factory);
+        return new ClosedLoop(options.clients(), options.nodes(), slots(accounts, 1), dispatcher, factory);
     }
 
     private Load openLoop(double rate) throws ClusterException, InterruptedException {
         int lanes = Math.max(1, Math.min(64, MAX_OPEN_LOOP_IN_FLIGHT / accounts.size()));
-        return new OpenLoop(rate, options.nodes(), slots(accounts, lanes), desk, factory);
+        return new OpenLoop(rate, options.nodes(), slots(accounts, lanes), dispatcher, factory);
     }
 
     private ClusterReport measure() throws ClusterException, InterruptedException, IOException {
@@ -177,9 +177,9 @@ final class ClusterRun implements AutoCloseable {
         Timeline timeline = new Timeline(meter::allCompleted);
         first.start();
         TimeUnit.NANOSECONDS.sleep(options.warmup().toNanos());
-        cluster.observePlacement(); // what came before does not count
+        cluster.observePlacement(); // resets the statistics
         measured.add(measure(first, options.rate(), problems));
-        List<Long> completed = timeline.end();
+        List<Long> completed = timeline.stop();
         Map<String, Object> placement = cluster.observePlacement();
         for (double part : options.loads()) {
             double rate = Math.max(1, Math.rint(part * measured.get(0).requestsPerSecond()));
@@ -197,11 +197,11 @@ final class ClusterRun implements AutoCloseable {
         Optional<Summary> staking = settleStake(problems);
         progress.phase("checking every node", 0);
         List<NodeView> nodes =
-                cluster.nodes().stream().map(NodeQuestions::viewOf).toList();
-        Verdict verdict = new ClusterCheck(nodes, book, replay, startHeight).run(cluster.height(), problems);
+                cluster.nodes().stream().map(ControlRequests::viewOf).toList();
+        Verdict verdict = new ClusterCheck(nodes, history, replay, startHeight).run(cluster.height(), problems);
         progress.phase("measuring the limits of this machine", 0);
         MachineLimits limits = MachineLimits.measure(options, cluster);
-        progress.close(); // it asks the nodes four times a second, so they are not idle before
+        progress.close(); // its polling would keep the nodes from being idle
         return new ClusterReport(
                 options,
                 limits,
@@ -215,7 +215,7 @@ final class ClusterRun implements AutoCloseable {
                 chaos,
                 staking,
                 placement,
-                book.notes());
+                history.notes());
     }
 
     private OptionalDouble idlePercent() throws InterruptedException {
@@ -223,7 +223,7 @@ final class ClusterRun implements AutoCloseable {
         if (nanos == 0) {
             return OptionalDouble.empty();
         }
-        TimeUnit.NANOSECONDS.sleep(nanos); // the compilers work off what the load has left them
+        TimeUnit.NANOSECONDS.sleep(nanos); // let the JIT compile queues drain
         List<NodeHandle> nodes = cluster.nodes();
         List<Duration> before = nodes.stream().map(NodeHandle::cpu).toList();
         TimeUnit.NANOSECONDS.sleep(nanos);
@@ -233,7 +233,7 @@ final class ClusterRun implements AutoCloseable {
                 .max();
     }
 
-    /** Waits for the last round, since the check needs a ledger that stands still. */
+    /** Waits for the last staking round, because the check needs a quiescent ledger. */
     private Optional<Summary> settleStake(List<String> problems) throws ClusterException, InterruptedException {
         if (stake.isEmpty()) {
             return Optional.empty();
@@ -241,14 +241,14 @@ final class ClusterRun implements AutoCloseable {
         progress.phase("sharing the fees", 0);
         Summary summary = stake.get().awaitSettled();
         problems.addAll(stake.get().problems(summary));
-        cluster.awaitSameHead(CATCH_UP_LIMIT);
+        cluster.awaitSameHead(CATCH_UP_TIMEOUT);
         return Optional.of(summary);
     }
 
-    /** Begins a load on warm nodes with nothing to do; returns after a second, but not before something of it has ended. */
+    /** Starts a load on warm, idle nodes, and waits at least a second and until a request has completed. */
     private void startAndSettle(Load load) throws InterruptedException {
         long before = meter.allCompleted();
-        long end = System.nanoTime() + DRAIN_LIMIT.toNanos();
+        long end = System.nanoTime() + DRAIN_TIMEOUT.toNanos();
         load.start();
         TimeUnit.SECONDS.sleep(1);
         while (meter.allCompleted() == before && System.nanoTime() < end) {
@@ -256,7 +256,7 @@ final class ClusterRun implements AutoCloseable {
         }
     }
 
-    /** Counts what comes of a load that is on, and ends it; returns when nothing of it is on its way any more. */
+    /** Measures a running load, stops it, and waits for in-flight requests to drain. */
     private Measurement measure(Load load, double rate, List<String> problems)
             throws ClusterException, InterruptedException, IOException {
         progress.phase(
@@ -266,7 +266,7 @@ final class ClusterRun implements AutoCloseable {
         Duration cpuBefore = cluster.cpu();
         long windowStart = System.nanoTime();
         meter.openWindow();
-        disturb();
+        injectFaults();
         long overdue = load.overdue();
         meter.closeWindow();
         double seconds = (System.nanoTime() - windowStart) / 1e9;
@@ -278,7 +278,7 @@ final class ClusterRun implements AutoCloseable {
         load.stop();
         drain();
         try {
-            cluster.awaitSameHead(CATCH_UP_LIMIT);
+            cluster.awaitSameHead(CATCH_UP_TIMEOUT);
         } catch (ClusterException e) {
             problems.add(e.getMessage());
         }
@@ -287,24 +287,24 @@ final class ClusterRun implements AutoCloseable {
                 clients, rate, seconds, meter.writes(), meter.reads(), overdue, cpu, resident, residentMax);
     }
 
-    private void disturb() throws InterruptedException, IOException, ClusterException {
+    private void injectFaults() throws InterruptedException, IOException, ClusterException {
         if (options.chaos()) {
-            chaos = Optional.of(new Chaos(cluster, meter, random, progress::say).run(options.duration()));
+            chaos = Optional.of(new Chaos(cluster, meter, random, progress::printLine).run(options.duration()));
             return;
         }
         long end = System.nanoTime() + options.duration().toNanos();
         for (long left = options.duration().toNanos(); left > 0; left = end - System.nanoTime()) {
-            TimeUnit.NANOSECONDS.sleep(Math.min(left, SAMPLING.toNanos()));
+            TimeUnit.NANOSECONDS.sleep(Math.min(left, SAMPLE_INTERVAL.toNanos()));
             cluster.nodes().forEach(node -> residentMax = Math.max(residentMax, node.residentMegabytes()));
         }
     }
 
     private void drain() throws InterruptedException {
-        long end = System.nanoTime() + DRAIN_LIMIT.toNanos();
-        while (desk.openCount() > 0 && System.nanoTime() < end) {
+        long end = System.nanoTime() + DRAIN_TIMEOUT.toNanos();
+        while (dispatcher.inFlightCount() > 0 && System.nanoTime() < end) {
             TimeUnit.MILLISECONDS.sleep(10);
         }
-        desk.abandon();
+        dispatcher.abandon();
     }
 
     private long diskBytes() throws IOException {
@@ -315,11 +315,11 @@ final class ClusterRun implements AutoCloseable {
         return sum;
     }
 
-    /** Stops the nodes and returns when they are gone. */
+    /** Stops the nodes and waits for them to exit. */
     @Override
     public void close() {
         progress.close();
-        desk.close();
+        dispatcher.close();
         cluster.close();
     }
 }

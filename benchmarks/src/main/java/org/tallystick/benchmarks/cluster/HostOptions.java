@@ -26,8 +26,8 @@ public final class HostOptions {
                     "Run the load on the machine that COMMAND reaches. The commands of --hosts are run from there.")
     private String loadOn;
 
-    /** The options as they were given, for another command. */
-    public List<String> words() {
+    /** Returns the original arguments, for forwarding to another command. */
+    public List<String> arguments() {
         List<String> words = new ArrayList<>();
         if (hosts != null) {
             words.add("--hosts=" + hosts.toAbsolutePath());
@@ -41,10 +41,10 @@ public final class HostOptions {
     }
 
     /**
-     * Where some nodes run.
+     * Returns the node placement.
      *
      * @param delay the value of {@code --delay}
-     * @throws IllegalArgumentException with a message for the person at the command line
+     * @throws IllegalArgumentException with a user-facing message
      */
     Placement placement(int nodes, Optional<String> delay) {
         if (hosts == null) {

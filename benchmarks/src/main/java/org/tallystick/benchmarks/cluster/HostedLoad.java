@@ -25,50 +25,50 @@ import picocli.CommandLine.ParseResult;
  * Runs the whole cluster command on another machine, for {@code --load-on}. Its progress comes back on standard error. Standard
  * output has the summary, a line {@value #RESULT_FOLLOWS}, and the JSON.
  */
-final class HostedLoad {
+final class RemoteLoadRunner {
     private static final String RESULT_FOLLOWS = "-- result --";
     private static final String HOSTS_FILE = "hosts";
     private static final String RESULT_FILE = "result.json";
-    private static final Set<String> NOT_HANDED_ON = Set.of("--load-on", "--hosts", "--json");
+    private static final Set<String> LOCAL_OPTIONS = Set.of("--load-on", "--hosts", "--json");
 
-    private HostedLoad() {}
+    private RemoteLoadRunner() {}
 
     /** Runs the command as it was parsed here, and returns its exit status. */
     static int run(String command, ParseResult parsed, ClusterOptions options, PrintWriter out)
             throws IOException, InterruptedException {
         try (HostSession session = HostSession.open(command, ProgramJars.ofThisJvm(), Redirect.INHERIT)) {
-            List<String> words = new ArrayList<>(List.of("-Xmx512m", "-XX:+UseSerialGC"));
-            words.add("--enable-native-access=ALL-UNNAMED");
-            words.add("-Dtallystick.node.flags=" + System.getProperty("tallystick.node.flags", ""));
-            words.addAll(List.of("-cp", session.classPath(), HostedLoad.class.getName()));
-            words.addAll(List.of("cluster", "--json=" + RESULT_FILE));
-            words.addAll(handedOn(parsed));
+            List<String> args = new ArrayList<>(List.of("-Xmx512m", "-XX:+UseSerialGC"));
+            args.add("--enable-native-access=ALL-UNNAMED");
+            args.add("-Dtallystick.node.flags=" + System.getProperty("tallystick.node.flags", ""));
+            args.addAll(List.of("-cp", session.classPath(), RemoteLoadRunner.class.getName()));
+            args.addAll(List.of("cluster", "--json=" + RESULT_FILE));
+            args.addAll(forwardedArguments(parsed));
             if (options.placement() instanceof Placement.OnHosts placement) {
                 String lines = placement.hosts().stream().map(Host::line).collect(Collectors.joining("\n"));
                 session.upload(HOSTS_FILE, lines.getBytes(StandardCharsets.UTF_8));
-                words.add("--hosts=" + HOSTS_FILE);
+                args.add("--hosts=" + HOSTS_FILE);
             }
-            try (HostSession.Program load = session.startJava(words)) {
+            try (HostSession.Program load = session.startJava(args)) {
                 return collect(load.process(), options.json(), out);
             }
         }
     }
 
-    /** The options that were given, but for those that name something of this machine. */
-    static List<String> handedOn(ParseResult parsed) {
-        List<String> words = new ArrayList<>();
+    /** Returns the given options, except those that refer to the local machine. */
+    static List<String> forwardedArguments(ParseResult parsed) {
+        List<String> args = new ArrayList<>();
         for (OptionSpec option : parsed.matchedOptionsSet()) {
             String name = option.longestName();
-            if (NOT_HANDED_ON.contains(name)) {
+            if (LOCAL_OPTIONS.contains(name)) {
                 continue;
             }
             if (option.arity().max() == 0) {
-                words.add(name);
+                args.add(name);
             } else {
-                option.originalStringValues().forEach(value -> words.add(name + "=" + value));
+                option.originalStringValues().forEach(value -> args.add(name + "=" + value));
             }
         }
-        return words;
+        return args;
     }
 
     private static int collect(Process load, Optional<Path> json, PrintWriter out)
@@ -86,13 +86,13 @@ final class HostedLoad {
         return status;
     }
 
-    /** The program on the other machine. It stops the cluster when its input ends. */
-    public static void main(String[] words) throws IOException {
-        Thread watcher = new Thread(HostedLoad::exitWithInput, "watch-input");
+    /** The remote entry point. Stops the cluster when standard input closes. */
+    public static void main(String[] args) throws IOException {
+        Thread watcher = new Thread(RemoteLoadRunner::exitOnEndOfInput, "watch-input");
         watcher.setDaemon(true);
         watcher.start();
         PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
-        int status = Bench.execute(out, new PrintWriter(System.err, true, StandardCharsets.UTF_8), words);
+        int status = Bench.execute(out, new PrintWriter(System.err, true, StandardCharsets.UTF_8), args);
         if (Files.exists(Path.of(RESULT_FILE))) {
             out.print(RESULT_FOLLOWS + "\n" + Files.readString(Path.of(RESULT_FILE)));
         }
@@ -100,7 +100,7 @@ final class HostedLoad {
         System.exit(status);
     }
 
-    private static void exitWithInput() {
+    private static void exitOnEndOfInput() {
         try {
             System.in.transferTo(OutputStream.nullOutputStream());
         } catch (IOException e) {

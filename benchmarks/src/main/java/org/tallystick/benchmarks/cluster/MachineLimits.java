@@ -12,22 +12,22 @@ import org.HdrHistogram.Histogram;
 import org.tallystick.benchmarks.cluster.node.Cluster;
 import org.tallystick.benchmarks.cluster.node.ClusterException;
 import org.tallystick.benchmarks.cluster.node.NodeHandle;
-import org.tallystick.benchmarks.cluster.node.NodeQuestions;
+import org.tallystick.benchmarks.cluster.node.ControlRequests;
 import org.tallystick.benchmarks.fixture.LoopbackEcho;
 import org.tallystick.benchmarks.fixture.VerifyProbe;
 import org.tallystick.crypto.SignatureProvider;
 
 /**
- * What this machine does at best of what a transfer cannot do without, measured right after the load, while the nodes have
- * nothing to do.
+ * The machine's baseline performance for the operations that every transfer needs, measured after the load while the nodes are
+ * idle.
  *
- * @param processors how many it has
- * @param provider who checks signatures when all is loaded
- * @param checks signatures checked a second on all processors
- * @param signNanos to sign once
- * @param loopback round trips, ns
- * @param syncAlone writes with an fdatasync while one process does it, ns
- * @param syncTogether the same while the processes of all nodes do it, ns
+ * @param processors the CPU count
+ * @param provider the signature provider in use once fully loaded
+ * @param checks signature verifications per second on all CPUs
+ * @param signNanos the time to sign once
+ * @param loopback round-trip times in ns
+ * @param syncAlone write and fdatasync latency of a single process, in ns
+ * @param syncTogether the same with all nodes writing concurrently, in ns
  */
 record MachineLimits(
         int processors,
@@ -37,7 +37,7 @@ record MachineLimits(
         Histogram loopback,
         Histogram syncAlone,
         Histogram syncTogether) {
-    private static final long LONGEST = Duration.ofSeconds(1).toNanos();
+    private static final long MAX_PROBE_NANOS = Duration.ofSeconds(1).toNanos();
     private static final long CHECKS_WINDOW = Duration.ofMillis(200).toNanos();
 
     /** To the client's node and back, proposal, notarize, finalize. */
@@ -49,14 +49,17 @@ record MachineLimits(
     /** Proposal, notarize, finalize and block. */
     private static final int SYNCS = 4;
 
-    /** Measures each for a tenth of the measured window, at most a second; checks until they are no longer getting faster. */
+    /**
+     * Runs each probe for a tenth of the measurement window, at most a second. Signature verification runs until its rate stops
+     * rising.
+     */
     static MachineLimits measure(ClusterOptions options, Cluster cluster)
             throws IOException, InterruptedException, ClusterException {
-        long nanos = Math.min(LONGEST, options.duration().toNanos() / 10);
+        long nanos = Math.min(MAX_PROBE_NANOS, options.duration().toNanos() / 10);
         VerifyProbe probe = new VerifyProbe(options.crypto(), Math.min(CHECKS_WINDOW, nanos / 4));
         VerifyProbe.Rates checks = probe.measure();
-        // The check has told which are not there.
-        List<NodeHandle> there =
+        // The consistency check has already reported nodes that are down.
+        List<NodeHandle> liveNodes =
                 cluster.nodes().stream().filter(node -> node.link() != null).toList();
         return new MachineLimits(
                 Runtime.getRuntime().availableProcessors(),
@@ -64,8 +67,8 @@ record MachineLimits(
                 checks,
                 probe.signNanos(),
                 roundTrips(nanos),
-                syncs(there.subList(0, Math.min(1, there.size())), nanos),
-                syncs(there, nanos));
+                syncs(liveNodes.subList(0, Math.min(1, liveNodes.size())), nanos),
+                syncs(liveNodes, nanos));
     }
 
     private static Histogram roundTrips(long nanos) throws IOException {
@@ -83,13 +86,13 @@ record MachineLimits(
     }
 
     private static Histogram syncs(List<NodeHandle> nodes, long nanos) throws InterruptedException, ClusterException {
-        List<CompletableFuture<byte[]>> answers = new ArrayList<>();
+        List<CompletableFuture<byte[]>> responses = new ArrayList<>();
         for (NodeHandle node : nodes) {
-            answers.add(NodeQuestions.syncs(node, nanos));
+            responses.add(ControlRequests.syncs(node, nanos));
         }
         Histogram all = new Histogram(10_000_000_000L, 3);
         for (int i = 0; i < nodes.size(); i++) {
-            for (long each : NodeQuestions.numbers(nodes.get(i), answers.get(i))) {
+            for (long each : ControlRequests.numbers(nodes.get(i), responses.get(i))) {
                 all.recordValue(Math.min(each, all.getHighestTrackableValue()));
             }
         }
@@ -114,7 +117,7 @@ record MachineLimits(
         return fields;
     }
 
-    /** Transfers a second if every node only checked each signature once, and what was reached as a part of that. */
+    /** Returns the throughput ceiling if each node only verified each signature once, and the fraction achieved. */
     Map<String, Object> bound(int nodes, double reached) {
         Map<String, Object> fields = new LinkedHashMap<>();
         put(fields, "bare_provider", checks.bare() / nodes, reached);
@@ -130,13 +133,12 @@ record MachineLimits(
     }
 
     /**
-     * What a lone transfer through {@code bft} cannot do without, in ms: {@value #HOPS} hops, the signatures of the leader
-     * and two votes, those that its node must check (the transfer's, the proposal's, and those of other voters that make
-     * both quorums), and {@value #SYNCS} syncs, one after another. Nothing in it overlaps.
+     * Returns the critical-path latency of a single {@code bft} transfer in ms, assuming no overlap: {@value #HOPS} hops,
+     * signing the proposal and two votes, verifying the transfer, the proposal and both quorums, and {@value #SYNCS} fsyncs.
      *
      * @param quorum how many votes make a certificate
      */
-    Map<String, Object> lonePath(int quorum) {
+    Map<String, Object> criticalPath(int quorum) {
         int checked = 2 + Math.max(0, quorum - 2) + (quorum - 1);
         double checkNanos = processors * 1e9 / checks.known();
         double hops = HOPS * loopback.getValueAtPercentile(50) / 2.0;

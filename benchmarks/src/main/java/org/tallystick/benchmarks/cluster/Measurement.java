@@ -8,54 +8,54 @@ import java.util.Map;
 import org.tallystick.benchmarks.cluster.load.Meter;
 
 /**
- * What came of a load in its measured window.
+ * The results of one measurement window.
  *
- * @param clients of a closed loop; 0 for an open one
- * @param rate requests a second of an open loop; 0 for a closed one
- * @param seconds length of the window
- * @param seen what clients saw of their writes
- * @param reads and of their reads
- * @param overdue requests of an open loop that were wanted in the window and not even submitted
- * @param cpu processor time of all processes in the window
- * @param residentMegabytes memory of each node at the end of the window
- * @param residentMax the most memory that any node had when looked at, every second of the window
+ * @param clients closed-loop clients; 0 for an open loop
+ * @param rate open-loop requests per second; 0 for a closed loop
+ * @param seconds the window length
+ * @param writes client-side write statistics
+ * @param reads client-side read statistics
+ * @param overdue open-loop requests that were scheduled in the window but never sent
+ * @param cpu the CPU time of all processes in the window
+ * @param residentMegabytes each node's resident memory at the end of the window
+ * @param residentMax the peak resident memory of any node, sampled every second
  */
 record Measurement(
         int clients,
         double rate,
         double seconds,
-        Meter.Counts seen,
+        Meter.Counts writes,
         Meter.Counts reads,
         long overdue,
         Duration cpu,
         List<Long> residentMegabytes,
         long residentMax) {
 
-    /** Writes that succeeded, a second. */
+    /** Successful writes per second. */
     double throughput() {
-        return seen.acknowledgedInWindow() / seconds;
+        return writes.acknowledgedInWindow() / seconds;
     }
 
-    /** Reads that were answered, a second. */
+    /** Completed reads per second. */
     double readsPerSecond() {
         return reads.acknowledgedInWindow() / seconds;
     }
 
-    /** Requests that were completed, a second: reads, and final writes whether they succeeded or reverted. */
+    /** Completed requests per second: reads, and final writes including reverted ones. */
     double requestsPerSecond() {
         return completed() / seconds;
     }
 
     private long completed() {
-        return seen.acknowledgedInWindow() + seen.revertedInWindow() + reads.acknowledgedInWindow();
+        return writes.acknowledgedInWindow() + writes.revertedInWindow() + reads.acknowledgedInWindow();
     }
 
     /** A percentile of the time to finality, in ms. */
     double finalityMillis(double percentile) {
-        return millis(seen, percentile);
+        return millis(writes, percentile);
     }
 
-    /** A percentile of the time to a read's answer, in ms. */
+    /** A read latency percentile, in ms. */
     double readMillis(double percentile) {
         return millis(reads, percentile);
     }
@@ -70,17 +70,17 @@ record Measurement(
         fields.put("clients", clients);
         fields.put("rate", rate);
         fields.put("duration_s", round(seconds, 3));
-        fields.put("submitted", seen.submitted());
-        fields.put("acknowledged", seen.acknowledged());
-        fields.put("refused", seen.refused());
-        fields.put("rejected", seen.rejected() + seen.reverted());
-        fields.put("reverted", seen.reverted());
-        fields.put("indeterminate", seen.indeterminate());
+        fields.put("submitted", writes.submitted());
+        fields.put("acknowledged", writes.acknowledged());
+        fields.put("refused", writes.refused());
+        fields.put("rejected", writes.rejected() + writes.reverted());
+        fields.put("reverted", writes.reverted());
+        fields.put("indeterminate", writes.indeterminate());
         fields.put("overdue", overdue);
         fields.put("throughput_tps", round(throughput(), 1));
         fields.put("requests_per_s", round(requestsPerSecond(), 1));
-        fields.put("bound", limits.bound(nodes, throughput() + seen.revertedInWindow() / seconds));
-        fields.put("finality_ms", percentiles(seen));
+        fields.put("bound", limits.bound(nodes, throughput() + writes.revertedInWindow() / seconds));
+        fields.put("finality_ms", percentiles(writes));
         fields.put("reads", readFields());
         fields.put("core_ms_per_tx", coreMillis());
         fields.put("rss_mb_per_node", residentMegabytes);
@@ -113,12 +113,12 @@ record Measurement(
         return fields;
     }
 
-    /** Processor time of all processes for each completed request, in ms. */
+    /** CPU time of all processes per completed request, in ms. */
     double coreMillis() {
         return round(cpu.toNanos() / 1e6 / Math.max(1, completed()), 3);
     }
 
-    /** What was put on the cluster, for people. */
+    /** A human-readable description of the load. */
     String load() {
         return rate == 0 ? clients + " clients" : String.format(Locale.ROOT, "%,.0f/s offered", rate);
     }

@@ -12,17 +12,16 @@ import java.util.jar.Manifest;
 import java.util.stream.Stream;
 
 /**
- * Prepares a program for a quick start: copies its jars without their signatures. Checking these takes every process half a
- * second of processor time and keeps the classes out of a class data archive; the build that fetched the jars has checked
- * them.
+ * Copies jars without their signatures, for faster startup. Signature verification costs each process half a second of CPU time
+ * and excludes the classes from a CDS archive. The build has already verified the jars.
  */
 final class PlainJars {
     private PlainJars() {}
 
-    /** Copies jars, all words but the first, into a directory, the first. */
-    public static void main(String[] words) throws IOException {
-        Path to = Files.createDirectories(Path.of(words[0]));
-        for (String word : List.of(words).subList(1, words.length)) {
+    /** Takes the target directory, followed by the jars to copy. */
+    public static void main(String[] args) throws IOException {
+        Path to = Files.createDirectories(Path.of(args[0]));
+        for (String word : List.of(args).subList(1, args.length)) {
             Path from = Path.of(word);
             removeSignatures(Files.copy(from, to.resolve(from.getFileName())));
         }

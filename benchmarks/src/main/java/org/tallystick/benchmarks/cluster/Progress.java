@@ -8,10 +8,7 @@ import org.tallystick.benchmarks.cluster.load.Meter;
 import org.tallystick.benchmarks.cluster.node.Cluster;
 import org.tallystick.benchmarks.cluster.node.NodeHandle;
 
-/**
- * Says what is being done: on a terminal in one line that is redrawn every second, elsewhere in a line for each phase. It
- * also keeps the nodes' reports fresh.
- */
+/** Displays progress: one line redrawn every second on a terminal, otherwise one line per phase. Also polls the nodes' status. */
 final class Progress implements AutoCloseable {
     private static final long REFRESH_MILLIS = 250;
 
@@ -45,7 +42,7 @@ final class Progress implements AutoCloseable {
         thread.start();
     }
 
-    /** Something else is being done from now on; {@code seconds} is how long it takes, 0 when that is not known. */
+    /** Starts a phase that lasts {@code seconds}, or 0 if unknown. */
     synchronized void phase(String name, long seconds) {
         phase = name;
         phaseSeconds = seconds;
@@ -60,8 +57,8 @@ final class Progress implements AutoCloseable {
         }
     }
 
-    /** On a terminal, a line that stays; elsewhere nothing, so that the result is not far below the command. */
-    synchronized void say(String line) {
+    /** Prints a permanent line on a terminal. Prints nothing otherwise, to keep logs short. */
+    synchronized void printLine(String line) {
         if (terminal) {
             erase();
             err.println(line);
@@ -118,7 +115,7 @@ final class Progress implements AutoCloseable {
         }
     }
 
-    /** Shows nothing more, and leaves the line empty. */
+    /** Stops the display and clears the line. */
     @Override
     public synchronized void close() {
         if (running) {

@@ -6,12 +6,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.tallystick.benchmarks.cluster.control.Answer;
+import org.tallystick.benchmarks.cluster.control.ControlResponse;
 import org.tallystick.benchmarks.cluster.control.ControlCodec;
 import org.tallystick.benchmarks.cluster.node.Cluster;
 import org.tallystick.benchmarks.cluster.node.ClusterException;
 import org.tallystick.benchmarks.cluster.node.NodeHandle;
-import org.tallystick.benchmarks.cluster.node.NodeQuestions;
+import org.tallystick.benchmarks.cluster.node.ControlRequests;
 import org.tallystick.benchmarks.cluster.node.OpenNetwork;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.codec.TransactionCodec;
@@ -28,9 +28,9 @@ import org.tallystick.model.Economy;
 import org.tallystick.model.Transaction;
 import org.tallystick.node.cluster.LocalCluster;
 
-/** What happens with stake around the load of an open network: a newcomer is elected before it, and the books are checked after. */
-record StakeStory(OpenNetwork network, LocalCluster local, Cluster cluster) {
-    private static final Duration LIMIT = Duration.ofMinutes(3);
+/** The staking scenario of an open network: elects a new validator before the load, and checks the accounting afterwards. */
+record StakingScenario(OpenNetwork network, LocalCluster local, Cluster cluster) {
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final long POLL_MS = 250;
 
     /** Registers the last node and delegates to the first, unless an earlier run has; returns when no round is due. */
@@ -48,28 +48,28 @@ record StakeStory(OpenNetwork network, LocalCluster local, Cluster cluster) {
 
     private void call(Signer key, Call<?> call) throws ClusterException, InterruptedException {
         AccountId sender = OpenNetwork.idOf(key);
-        long sequence = NodeQuestions.sequences(first(), List.of(new ControlCodec.Lane(sender, 0)))
+        long sequence = ControlRequests.sequences(first(), List.of(new ControlCodec.Lane(sender, 0)))
                 .get(0);
         Transaction body = Transaction.builder(GenesisCodec.chainId(local.genesis()), sender)
-                .place(0, sequence)
-                .validUntil(Instant.now().plus(LIMIT))
+                .laneAndSequence(0, sequence)
+                .validUntil(Instant.now().plus(TIMEOUT))
                 .call(StakingContract.ID, BuiltInContracts.staking().codec().encode(call))
                 .fee(OpenNetwork.FEE)
                 .build();
-        Answer answer = NodeQuestions.submit(first(), TransactionCodec.sign(body, List.of(key)));
-        if (!(answer instanceof Answer.Final done && done.succeeded())) {
-            throw new ClusterException(call.getClass().getSimpleName() + " did not succeed: " + answer);
+        ControlResponse response = ControlRequests.submit(first(), TransactionCodec.sign(body, List.of(key)));
+        if (!(response instanceof ControlResponse.Final done && done.succeeded())) {
+            throw new ClusterException(call.getClass().getSimpleName() + " did not succeed: " + response);
         }
     }
 
-    /** Waits until all fees are shared and the elections are over; from then on no block is made. */
+    /** Waits until all fees are distributed and the elections are over, after which no more blocks are produced. */
     Summary awaitSettled() throws ClusterException, InterruptedException {
-        long end = System.nanoTime() + LIMIT.toNanos();
+        long end = System.nanoTime() + TIMEOUT.toNanos();
         Summary summary = summary();
         while (!summary.settled()) {
             if (System.nanoTime() > end) {
                 throw new ClusterException(
-                        "the rounds of staking did not end within " + LIMIT.toSeconds() + " s; " + cluster.describe());
+                        "the rounds of staking did not end within " + TIMEOUT.toSeconds() + " s; " + cluster.describe());
             }
             TimeUnit.MILLISECONDS.sleep(POLL_MS);
             summary = summary();
@@ -77,7 +77,7 @@ record StakeStory(OpenNetwork network, LocalCluster local, Cluster cluster) {
         return summary;
     }
 
-    /** What is wrong with the books after a run. */
+    /** Returns the accounting violations after a run. */
     List<String> problems(Summary summary) {
         Economy economy = local.genesis().economy().orElseThrow();
         Amount first = Stream.concat(
@@ -96,7 +96,7 @@ record StakeStory(OpenNetwork network, LocalCluster local, Cluster cluster) {
     }
 
     private Summary summary() throws ClusterException, InterruptedException {
-        return NodeQuestions.staking(first());
+        return ControlRequests.staking(first());
     }
 
     private NodeHandle first() {

@@ -7,7 +7,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
-/** Notes once a second how far a counter has risen, from its construction on and for at most two hours. */
+/** Samples a counter once per second, from construction for at most two hours. */
 final class Timeline {
     private static final int MAX_SECONDS = 7_200;
 
@@ -23,19 +23,19 @@ final class Timeline {
     Timeline(LongSupplier counter) {
         this.counter = counter;
         atStart = counter.getAsLong();
-        var unused = timer.scheduleAtFixedRate(this::note, 1, 1, TimeUnit.SECONDS);
+        var unused = timer.scheduleAtFixedRate(this::sample, 1, 1, TimeUnit.SECONDS);
     }
 
-    private void note() {
+    private void sample() {
         if (bySecond.size() <= MAX_SECONDS) {
             bySecond.add(counter.getAsLong() - atStart);
         }
     }
 
-    /** Stops, and returns the rise after 0, 1, 2 and more seconds. The last value is that of this moment. */
-    List<Long> end() {
+    /** Stops sampling and returns the cumulative increase at each second, ending with the current value. */
+    List<Long> stop() {
         timer.shutdownNow();
-        note();
+        sample();
         return List.copyOf(bySecond);
     }
 }

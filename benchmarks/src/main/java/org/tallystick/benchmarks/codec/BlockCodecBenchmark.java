@@ -20,7 +20,7 @@ import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
-/** Decoding bodies of blocks of 1,000 transfers; the figures are transfers a second, on one thread. */
+/** Measures single-threaded decoding of blocks of 1,000 transfers, in transfers per second. */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.Throughput)
 @OutputTimeUnit(TimeUnit.SECONDS)
@@ -33,7 +33,7 @@ public class BlockCodecBenchmark {
     private Bytes body = Bytes.EMPTY;
     private TransactionHashes hashes;
 
-    /** Makes the block. */
+    /** Builds the block. */
     @Setup
     public void prepare() {
         List<EncodedTransaction> transactions = new Transfers(Hash.ZERO, SIZE).next(SIZE);

@@ -21,7 +21,7 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 
-/** The codec that follows from a contract's records, beside one that is written by hand, which is its limit. */
+/** Compares the codec derived from a contract's records with a handwritten baseline. */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)

@@ -18,7 +18,7 @@ import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
-/** One transfer's bytes, a second, on one thread; the limit is the two hashes that each encoding and decoding makes. */
+/** Measures single-threaded encoding and decoding of a transfer. The baseline is the two hashes that each operation computes. */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.Throughput)
 @OutputTimeUnit(TimeUnit.SECONDS)
@@ -32,13 +32,13 @@ public class TransactionCodecBenchmark {
     private Bytes longer = Bytes.EMPTY;
     private Bytes badLength = Bytes.EMPTY;
 
-    /** Spoils some. */
+    /** Prepares malformed inputs. */
     @Setup
     public void prepare() {
         longer = Bytes.wrap(Arrays.copyOf(bytes, bytes.length + 1));
-        byte[] spoilt = bytes.clone();
-        Arrays.fill(spoilt, 92, 96, (byte) 0x7f); // the length of the call
-        badLength = Bytes.wrap(spoilt);
+        byte[] malformed = bytes.clone();
+        Arrays.fill(malformed, 92, 96, (byte) 0x7f); // the length of the call
+        badLength = Bytes.wrap(malformed);
     }
 
     /** The digests of its id and its leaf. */
@@ -59,19 +59,19 @@ public class TransactionCodecBenchmark {
         return EncodedTransaction.decode(transaction.bytes());
     }
 
-    /** Rejects one that is followed by a byte too many, which is found last. */
+    /** Rejects a trailing byte, which is detected last. */
     @Benchmark
     public boolean rejectLate() {
-        return isRefused(longer);
+        return isRejected(longer);
     }
 
-    /** Rejects one with a length that it does not have. */
+    /** Rejects an incorrect length. */
     @Benchmark
     public boolean rejectLength() {
-        return isRefused(badLength);
+        return isRejected(badLength);
     }
 
-    private static boolean isRefused(Bytes encoded) {
+    private static boolean isRejected(Bytes encoded) {
         try {
             EncodedTransaction.decode(encoded);
             throw new IllegalStateException("it was not rejected");

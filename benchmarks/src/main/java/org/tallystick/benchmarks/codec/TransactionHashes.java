@@ -7,7 +7,7 @@ import org.tallystick.crypto.Sha256;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.model.Hash;
 
-/** The limit of decoding a transaction: digests as long as those of its id and its leaf, and nothing else. */
+/** The baseline for transaction decoding: only the digests for the id and the Merkle leaf. */
 final class TransactionHashes {
     private static final int ID_TAG_BYTES = 16;
     private static final int LEAF_TAG_BYTES = 1;

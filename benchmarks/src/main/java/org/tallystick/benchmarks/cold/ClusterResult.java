@@ -3,7 +3,7 @@ package org.tallystick.benchmarks.cold;
 import java.util.List;
 import java.util.Map;
 
-/** What the command {@code cluster} wrote as JSON. */
+/** The JSON result of the {@code cluster} command. */
 record ClusterResult(Map<String, Object> fields) {
     /** The number at a path such as {@code finality_ms.p50}. */
     double number(String path) {
@@ -13,7 +13,7 @@ record ClusterResult(Map<String, Object> fields) {
         throw new IllegalStateException("the cluster's result has no number " + path);
     }
 
-    /** Requests a second between two whole seconds after the load began. */
+    /** Requests per second between two offsets from the start of the load. */
     double rate(int fromSecond, int toSecond) {
         List<?> completed = (List<?>) at("completed_by_second");
         double difference =

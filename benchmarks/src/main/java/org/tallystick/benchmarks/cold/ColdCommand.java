@@ -16,19 +16,19 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Sets the first minute of this checkout beside that of another commit. */
+/** Compares the cold-start performance of this checkout with another commit. */
 @Command(
         name = "cold",
         sortOptions = false,
         description = {
             "Compares the first minute of a cluster with that of another commit.",
-            "Builds the commit, and runs new clusters of it and of this checkout in turns, with the same flags for Java and"
-                    + " no compiler settings: 50 clients, one client, 800 clients, five calls a second, and none. A turn takes"
-                    + " nine minutes. Each side starts from its own class archive, and with the native provider. The exit status"
-                    + " is 1 if a goal is missed."
+            "Builds the commit, then alternates between new clusters of it and of this checkout, with"
+ + " identical JVM flags and no JIT tuning: 50 clients, one client, 800 clients, five calls"
+ + " per second, and idle. Each round takes nine minutes. Each side uses its own CDS archive"
+ + " and the native provider. The exit code is 1 if a target is missed."
         })
 public final class ColdCommand implements Callable<Integer> {
-    private static final int MAX_TURNS = 25;
+    private static final int MAX_ROUNDS = 25;
 
     @Spec
     private CommandSpec spec;
@@ -37,12 +37,12 @@ public final class ColdCommand implements Callable<Integer> {
     private String against;
 
     @Option(names = "--turns", paramLabel = "N", description = "Runs of each kind. Default: ${DEFAULT-VALUE}.")
-    private int turns = 3;
+    private int rounds = 3;
 
     @Option(
             names = "--tuned",
             description =
-                    "Give this checkout, and only it, the compiler settings of the program. The flags then differ.")
+                    "Apply the standalone node's JIT settings to this checkout only. The flags then differ.")
     private boolean tuned;
 
     @Option(names = "--json", paramLabel = "FILE", description = "Write the result to FILE as one JSON object.")
@@ -52,16 +52,16 @@ public final class ColdCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        if (turns < 1 || turns > MAX_TURNS) {
-            throw new ParameterException(spec.commandLine(), "--turns must be from 1 to " + MAX_TURNS + ".");
+        if (rounds < 1 || rounds > MAX_ROUNDS) {
+            throw new ParameterException(spec.commandLine(), "--turns must be from 1 to " + MAX_ROUNDS + ".");
         }
         String commit = Commits.resolve(against)
                 .orElseThrow(() -> new ParameterException(spec.commandLine(), "There is no commit " + against + "."));
         ColdComparison comparison;
         try (TemporaryDirectory clones = new TemporaryDirectory()) {
             Path tree = Commits.checkOut(commit, clones.path().resolve("before"));
-            Contender later = tuned ? Contender.tuned(Checkout.root()) : Contender.plain(Checkout.root());
-            comparison = ColdComparison.measure(Contender.plain(tree), later, turns);
+            BenchmarkVariant later = tuned ? BenchmarkVariant.tuned(Checkout.root()) : BenchmarkVariant.plain(Checkout.root());
+            comparison = ColdComparison.measure(BenchmarkVariant.plain(tree), later, rounds);
         }
         comparison.lines().forEach(spec.commandLine().getOut()::println);
         if (json != null) {

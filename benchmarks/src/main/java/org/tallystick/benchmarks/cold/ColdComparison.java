@@ -10,7 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.tallystick.benchmarks.Median;
 
-/** The runs of two contenders, and what their medians say of each {@link Goal}. */
+/** Runs two variants and evaluates each {@link Goal} on their medians. */
 final class ColdComparison {
     private static final String ROW = "%-27s %9s %9s %6s  %-7s  %s";
 
@@ -20,13 +20,13 @@ final class ColdComparison {
     private ColdComparison() {}
 
     /**
-     * Runs each scenario for both, one right after the other, so that a change of the machine's speed affects both. Which
-     * goes first alternates. The earlier one runs only what is compared.
+     * Runs each scenario on both variants back to back, in alternating order, so that changes in machine speed affect both. The
+     * baseline runs only the scenarios that are compared.
      */
-    static ColdComparison measure(Contender earlier, Contender later, int turns)
+    static ColdComparison measure(BenchmarkVariant earlier, BenchmarkVariant later, int rounds)
             throws IOException, InterruptedException {
         ColdComparison comparison = new ColdComparison();
-        for (int turn = 0; turn < turns; turn++) {
+        for (int turn = 0; turn < rounds; turn++) {
             boolean earlierFirst = turn % 2 == 0;
             for (Scenario scenario : Scenario.values()) {
                 if (isCompared(scenario) && earlierFirst) {
@@ -45,19 +45,19 @@ final class ColdComparison {
         return Arrays.stream(Goal.values()).anyMatch(goal -> goal.scenario() == scenario && goal.isRelative());
     }
 
-    private static void run(Contender contender, Scenario scenario, Map<Scenario, List<ClusterResult>> results)
+    private static void run(BenchmarkVariant variant, Scenario scenario, Map<Scenario, List<ClusterResult>> results)
             throws IOException, InterruptedException {
-        results.computeIfAbsent(scenario, unused -> new ArrayList<>()).add(contender.run(scenario.options()));
+        results.computeIfAbsent(scenario, unused -> new ArrayList<>()).add(variant.run(scenario.options()));
     }
 
-    private static double[] figures(Goal goal, Map<Scenario, List<ClusterResult>> results) {
-        return results.get(goal.scenario()).stream().mapToDouble(goal::figureOf).toArray();
+    private static double[] samples(Goal goal, Map<Scenario, List<ClusterResult>> results) {
+        return results.get(goal.scenario()).stream().mapToDouble(goal::metricOf).toArray();
     }
 
-    /** What the goal's bar applies to. */
+    /** Returns the value to compare with the target. */
     private double value(Goal goal) {
-        double median = Median.of(figures(goal, after));
-        return goal.isRelative() ? median / Median.of(figures(goal, before)) : median;
+        double median = Median.of(samples(goal, after));
+        return goal.isRelative() ? median / Median.of(samples(goal, before)) : median;
     }
 
     /** The goals that were not reached. */
@@ -67,28 +67,28 @@ final class ColdComparison {
                 .toList();
     }
 
-    /** The result as named fields, in order; with the figure of every turn. */
+    /** Returns the ordered report fields, including each round's result. */
     Map<String, Object> fields() {
         Map<String, Object> fields = new LinkedHashMap<>();
-        Map<String, Object> turns = new LinkedHashMap<>();
+        Map<String, Object> rounds = new LinkedHashMap<>();
         for (Goal goal : Goal.values()) {
             fields.put(goal.field(), Math.round(value(goal) * 1000) / 1000.0);
             Map<String, Object> runs = new LinkedHashMap<>();
             runs.put("figure", goal.label());
             runs.put("options", goal.scenario().options());
             if (goal.isRelative()) {
-                runs.put("before", figures(goal, before));
+                runs.put("before", samples(goal, before));
             }
-            runs.put("after", figures(goal, after));
-            turns.put(goal.field(), runs);
+            runs.put("after", samples(goal, after));
+            rounds.put(goal.field(), runs);
         }
         fields.put("missed", missed().stream().map(Goal::field).toList());
-        fields.put("turns", turns);
+        fields.put("turns", rounds);
         fields.put("limits", after.get(Scenario.CROWD).get(0).fields().get("limits"));
         return fields;
     }
 
-    /** The result for people, in at most 80 columns. */
+    /** Returns a summary of at most 80 columns. */
     List<String> lines() {
         List<String> lines = new ArrayList<>();
         lines.add(String.format(Locale.ROOT, ROW, "medians", "before", "after", "ratio", "goal", "")
@@ -98,10 +98,10 @@ final class ColdComparison {
                     Locale.ROOT,
                     ROW,
                     goal.label(),
-                    goal.isRelative() ? number(Median.of(figures(goal, before))) : "",
-                    number(Median.of(figures(goal, after))),
+                    goal.isRelative() ? number(Median.of(samples(goal, before))) : "",
+                    number(Median.of(samples(goal, after))),
                     goal.isRelative() ? number(value(goal)) : "",
-                    goal.bar(),
+                    goal.target(),
                     goal.isMetBy(value(goal)) ? "met" : "MISSED"));
         }
         return lines;

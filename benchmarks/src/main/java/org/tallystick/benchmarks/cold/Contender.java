@@ -8,10 +8,10 @@ import org.tallystick.benchmarks.Json;
 import org.tallystick.benchmarks.fixture.Commits;
 import org.tallystick.benchmarks.fixture.TemporaryDirectory;
 
-/** A version of Tallystick in a JVM with certain flags, whose cluster can be measured. */
+/** A Tallystick version and its JVM flags, to be benchmarked. */
 @FunctionalInterface
-interface Contender {
-    /** Takes the place of all that {@code bench.sh} of any commit would choose, so that no JVM gets compiler settings. */
+interface BenchmarkVariant {
+    /** Overrides the flags of any commit's {@code bench.sh}, which disables JIT tuning. */
     String PLAIN_FLAGS = "-Xmx512m -XX:+UseSerialGC -Xshare:auto -Xlog:disable -Xlog:all=error:stderr";
 
     /**
@@ -23,15 +23,15 @@ interface Contender {
     ClusterResult run(String options) throws IOException, InterruptedException;
 
     /**
-     * A checkout, with the JVM's compilers as they come. Its nodes still have what {@code cluster} gives them and a host does not
-     * get by itself: the native provider, the checkout's own class archive, and a chosen collector and heap.
+     * A checkout with default JIT settings. Unlike an untuned host application, its nodes still use the native provider, a CDS
+     * archive, and an explicit collector and heap size.
      */
-    static Contender plain(Path tree) {
+    static BenchmarkVariant plain(Path tree) {
         return options -> run(tree, PLAIN_FLAGS, options);
     }
 
-    /** A checkout, with the compiler settings of the program. */
-    static Contender tuned(Path tree) {
+    /** A checkout with the standalone node's JIT settings. */
+    static BenchmarkVariant tuned(Path tree) {
         return options -> run(tree, "", options);
     }
 

@@ -2,16 +2,16 @@ package org.tallystick.benchmarks.cold;
 
 import java.util.Locale;
 
-/** A figure of a {@link Scenario}, and what it should be. The name in lower case is its field in the JSON. */
+/** A metric of a {@link Scenario} and its target. The lower-case name is its JSON field. */
 enum Goal {
-    THROUGHPUT_RATIO(Scenario.DEFAULT, "throughput_tps", "50 clients, transfers/s", Sense.AT_LEAST, 2.5),
-    FIRST_FINAL_RATIO(Scenario.DEFAULT, "first_final_ms", "first final transfer, ms", Sense.AT_MOST, 0.5),
-    LONE_P50_RATIO(Scenario.LONE, "finality_ms.p50", "one client, p50 in ms", Sense.AT_MOST, 0.5),
-    BOUND_RATIO_60S(Scenario.CROWD, "bound.bare_provider_ratio", "800 clients, part of bound", Sense.AT_LEAST, 0.45),
-    TRICKLE_CPU_RATIO(Scenario.TRICKLE, "core_ms_per_tx", "5 calls/s, CPU ms a call", Sense.AT_MOST, 0.5),
-    IDLE_CORE_PERCENT(Scenario.IDLE, "idle_core_percent", "idle node, % of a core", Sense.AT_MOST, 0.5);
+    THROUGHPUT_RATIO(Scenario.DEFAULT, "throughput_tps", "50 clients, transfers/s", Direction.AT_LEAST, 2.5),
+    FIRST_FINAL_RATIO(Scenario.DEFAULT, "first_final_ms", "first final transfer, ms", Direction.AT_MOST, 0.5),
+    LONE_P50_RATIO(Scenario.LONE, "finality_ms.p50", "one client, p50 in ms", Direction.AT_MOST, 0.5),
+    BOUND_RATIO_60S(Scenario.CROWD, "bound.bare_provider_ratio", "800 clients, part of bound", Direction.AT_LEAST, 0.45),
+    TRICKLE_CPU_RATIO(Scenario.TRICKLE, "core_ms_per_tx", "5 calls/s, CPU ms a call", Direction.AT_MOST, 0.5),
+    IDLE_CORE_PERCENT(Scenario.IDLE, "idle_core_percent", "idle node, % of a core", Direction.AT_MOST, 0.5);
 
-    private enum Sense {
+    private enum Direction {
         AT_LEAST,
         AT_MOST
     }
@@ -19,15 +19,15 @@ enum Goal {
     private final Scenario scenario;
     private final String path;
     private final String label;
-    private final Sense sense;
-    private final double bar;
+    private final Direction direction;
+    private final double target;
 
-    Goal(Scenario scenario, String path, String label, Sense sense, double bar) {
+    Goal(Scenario scenario, String path, String label, Direction direction, double target) {
         this.scenario = scenario;
         this.path = path;
         this.label = label;
-        this.sense = sense;
-        this.bar = bar;
+        this.direction = direction;
+        this.target = target;
     }
 
     Scenario scenario() {
@@ -42,21 +42,21 @@ enum Goal {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** Whether the bar is for the figure divided by that of an earlier commit, instead of for the figure itself. */
+    /** Whether the target is a ratio to the baseline commit, rather than an absolute value. */
     boolean isRelative() {
         return this != BOUND_RATIO_60S && this != IDLE_CORE_PERCENT;
     }
 
-    double figureOf(ClusterResult result) {
+    double metricOf(ClusterResult result) {
         return result.number(path);
     }
 
     boolean isMetBy(double value) {
-        return sense == Sense.AT_LEAST ? value >= bar : value <= bar;
+        return direction == Direction.AT_LEAST ? value >= target : value <= target;
     }
 
-    /** The bar for people, such as {@code >= 2.5}. */
-    String bar() {
-        return (sense == Sense.AT_LEAST ? ">= " : "<= ") + bar;
+    /** The target as text, such as {@code >= 2.5}. */
+    String target() {
+        return (direction == Direction.AT_LEAST ? ">= " : "<= ") + target;
     }
 }

@@ -16,14 +16,14 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Follows a cluster from its first second until it is warm, with and without compiler settings. */
+/** Measures a cluster's JVM warm-up, with and without JIT tuning. */
 @Command(
         name = "warm",
         sortOptions = false,
         description = {
-            "Draws how the throughput of a new cluster rises as its JVMs get warm.",
-            "Runs 800 clients twice: with the JVM's compilers as they come, and with the compiler settings of the program."
-                    + " Writes warm.svg and warm.json."
+            "Plots the throughput of a new cluster during JVM warm-up.",
+            "Runs 800 clients twice: with JVM defaults, and with the standalone node's JIT settings."
+ + " Writes warm.svg and warm.json."
         })
 public final class WarmCommand implements Callable<Integer> {
     @Spec
@@ -43,10 +43,10 @@ public final class WarmCommand implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(), "--for must be from 2m to 1h.");
         }
         Path directory = Files.createDirectories(out == null ? Checkout.target("warm") : out);
-        Map<String, Contender> contenders = new LinkedHashMap<>();
-        contenders.put("JVM defaults", Contender.plain(Checkout.root()));
-        contenders.put("compiler settings", Contender.tuned(Checkout.root()));
-        WarmingCurves curves = WarmingCurves.measure(contenders, (int) length.toSeconds());
+        Map<String, BenchmarkVariant> variants = new LinkedHashMap<>();
+        variants.put("JVM defaults", BenchmarkVariant.plain(Checkout.root()));
+        variants.put("compiler settings", BenchmarkVariant.tuned(Checkout.root()));
+        WarmingCurves curves = WarmingCurves.measure(variants, (int) length.toSeconds());
         Files.writeString(directory.resolve("warm.svg"), curves.svg());
         Json.write(directory.resolve("warm.json"), curves.fields());
         curves.lines().forEach(spec.commandLine().getOut()::println);

@@ -9,9 +9,9 @@ import java.util.Map;
 import org.tallystick.benchmarks.lab.Chart;
 
 /**
- * Throughput over time of some contenders under 800 clients.
+ * Throughput over time of each variant, with 800 clients.
  *
- * @param runs by the contender's name
+ * @param runs the results by variant name
  * @param seconds the length of each run
  */
 record WarmingCurves(Map<String, ClusterResult> runs, int seconds) {
@@ -25,19 +25,19 @@ record WarmingCurves(Map<String, ClusterResult> runs, int seconds) {
 
     private static final String BOUND = "bound.bare_provider_tps";
 
-    static WarmingCurves measure(Map<String, Contender> contenders, int seconds)
+    static WarmingCurves measure(Map<String, BenchmarkVariant> variants, int seconds)
             throws IOException, InterruptedException {
         String options = "--clients 800 --warmup " + (seconds - WARM) + "s --duration " + WARM + "s";
         Map<String, ClusterResult> runs = new LinkedHashMap<>();
-        for (Map.Entry<String, Contender> contender : contenders.entrySet()) {
+        for (Map.Entry<String, BenchmarkVariant> contender : variants.entrySet()) {
             runs.put(contender.getKey(), contender.getValue().run(options));
         }
         return new WarmingCurves(runs, seconds);
     }
 
     /**
-     * The rate of the bare provider, which checks one by one; the nodes' batches can be faster. It is the best that any run
-     * measured, since a slow moment of the machine would flatter the nodes.
+     * The ceiling for unbatched verification with the provider; batch verification can be faster. Uses the best of all runs,
+     * because a slow sample would inflate the nodes' ratio.
      */
     private double bound() {
         return runs.values().stream()
@@ -47,7 +47,7 @@ record WarmingCurves(Map<String, ClusterResult> runs, int seconds) {
     }
 
     String svg() {
-        Chart chart = new Chart("Four new nodes under 800 clients", "seconds of load", "final transfers a second");
+        Chart chart = new Chart("Four new nodes under 800 clients", "seconds of load", "final transfers per second");
         runs.forEach((name, run) -> {
             for (int end = STEP; end <= seconds; end += STEP) {
                 chart.add(name, end, run.rate(end - STEP, end));
@@ -64,7 +64,7 @@ record WarmingCurves(Map<String, ClusterResult> runs, int seconds) {
         return fields;
     }
 
-    /** The result for people, in at most 80 columns. */
+    /** Returns a summary of at most 80 columns. */
     List<String> lines() {
         List<String> lines = new ArrayList<>();
         lines.add(String.format(Locale.ROOT, "transfers/s, and their part of the bare provider's %,.0f/s", bound()));

@@ -1,2 +1,2 @@
-/** How fast nodes are while their JVM is still compiling, and how that changes as it gets warm. */
+/** Cold-start and JIT warm-up benchmarks. */
 package org.tallystick.benchmarks.cold;

@@ -22,7 +22,7 @@ import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.internal.crypto.Ed25519Verifier;
 import org.tallystick.model.Bytes;
 
-/** Signatures in batches of a size; the figures are signatures a second on one thread. */
+/** Measures single-threaded batch verification, in signatures per second. */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.Throughput)
 @OutputTimeUnit(TimeUnit.SECONDS)
@@ -32,14 +32,14 @@ import org.tallystick.model.Bytes;
 public class BatchVerifyBenchmark {
     private static final int ROUND = 64;
     private static final int KEYS = 3 * Ed25519Verifier.CACHED_KEYS / ROUND * ROUND;
-    private static final int KNOWN = Ed25519Verifier.CACHED_KEYS / ROUND * ROUND - ROUND; // nearly all that can be
+    private static final int KNOWN = Ed25519Verifier.CACHED_KEYS / ROUND * ROUND - ROUND; // nearly the cache capacity
 
     /** Signatures in a batch. */
     @Param({"4", "8", "16", "32", "64"})
     public int size;
 
     private final SignatureVerifier verifier = SignatureProvider.PORTABLE.verifier();
-    private final SignatureVerifier verifierThatKnows = SignatureProvider.PORTABLE.verifier();
+    private final SignatureVerifier warmVerifier = SignatureProvider.PORTABLE.verifier();
     private List<SignatureCheck> checks = List.of();
     private List<SignatureCheck> oneBad = List.of();
     private byte[][] keys = {};
@@ -47,7 +47,7 @@ public class BatchVerifyBenchmark {
     private byte[][] signatures = {};
     private int next;
 
-    /** Makes the signatures. */
+    /** Generates the signatures. */
     @Setup
     public void prepare() {
         checks = SignatureChecks.of(KEYS);
@@ -60,7 +60,7 @@ public class BatchVerifyBenchmark {
         messages = checks.stream().map(check -> check.message().toArray()).toArray(byte[][]::new);
         signatures = checks.stream().map(check -> check.signature().toArray()).toArray(byte[][]::new);
         for (int round = 0; round < 3; round++) {
-            verifierThatKnows.verifyAll(checks.subList(0, KNOWN));
+            warmVerifier.verifyAll(checks.subList(0, KNOWN));
         }
     }
 
@@ -81,7 +81,7 @@ public class BatchVerifyBenchmark {
         return good;
     }
 
-    /** Keys that are not known. */
+    /** Verifies with uncached keys. */
     @Benchmark
     @OperationsPerInvocation(ROUND)
     public boolean batch() {
@@ -89,25 +89,25 @@ public class BatchVerifyBenchmark {
         return verify(verifier, checks.subList(from, from + ROUND));
     }
 
-    /** Keys that came before. */
+    /** Verifies with cached keys. */
     @Benchmark
     @OperationsPerInvocation(ROUND)
     public boolean batchOfKnownKeys() {
         int from = next(KNOWN);
-        return verify(verifierThatKnows, checks.subList(from, from + ROUND));
+        return verify(warmVerifier, checks.subList(from, from + ROUND));
     }
 
     /** One signature of each batch is bad. */
     @Benchmark
     @OperationsPerInvocation(ROUND)
     public boolean batchWithOneBad() {
-        return verify(verifierThatKnows, oneBad);
+        return verify(warmVerifier, oneBad);
     }
 
     private boolean verify(SignatureVerifier by, List<SignatureCheck> round) {
         boolean good = true;
         for (int from = 0; from < ROUND; from += size) {
-            good &= by.allGood(round.subList(from, from + size));
+            good &= by.allValid(round.subList(from, from + size));
         }
         return good;
     }

@@ -20,7 +20,7 @@ import org.tallystick.crypto.SignatureProvider;
 import org.tallystick.crypto.Signer;
 import org.tallystick.model.Bytes;
 
-/** Signatures made a second, on one thread. */
+/** Measures single-threaded signing throughput. */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.Throughput)
 @OutputTimeUnit(TimeUnit.SECONDS)
@@ -50,7 +50,7 @@ public class SignBenchmark {
         return messages.get(next);
     }
 
-    /** BouncyCastle's bare signing, the public key at hand. */
+    /** Baseline: BouncyCastle with a precomputed public key. */
     @Benchmark
     public byte[] rawBouncyCastle() {
         byte[] message = next();
@@ -59,7 +59,7 @@ public class SignBenchmark {
         return signature;
     }
 
-    /** The native provider's bare signing, the key object at hand. */
+    /** Baseline: the native provider with a prepared key object. */
     @Benchmark
     public byte[] rawCorretto() throws GeneralSecurityException {
         return corretto.sign(next());

@@ -7,13 +7,13 @@ import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.SignatureCheck;
 import org.tallystick.model.Bytes;
 
-/** Good signatures over messages of 80 bytes, which is what a transaction's signature is over. */
+/** Generates valid signatures over 80-byte messages, the size of a transaction's signing input. */
 final class SignatureChecks {
     static final int MESSAGE_BYTES = 80;
 
     private SignatureChecks() {}
 
-    /** So many, each of a key of its own. */
+    /** Returns {@code size} signatures, each with a distinct key. */
     static List<SignatureCheck> of(int size) {
         Random random = new Random(5);
         List<SignatureCheck> checks = new ArrayList<>(size);

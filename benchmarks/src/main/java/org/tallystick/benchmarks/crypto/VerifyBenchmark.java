@@ -21,7 +21,7 @@ import org.tallystick.crypto.SignatureProvider;
 import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.internal.crypto.Ed25519Verifier;
 
-/** One signature at a time, a second, on one thread. */
+/** Measures single-threaded, unbatched signature verification throughput. */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.Throughput)
 @OutputTimeUnit(TimeUnit.SECONDS)
@@ -29,23 +29,23 @@ import org.tallystick.internal.crypto.Ed25519Verifier;
 @Measurement(iterations = 5, time = 2)
 @Fork(2)
 public class VerifyBenchmark {
-    /** More than a verifier remembers, so that a key that comes round again has been forgotten. */
+    /** Exceeds the key cache, so that each key is evicted before it recurs. */
     private static final int KEYS = 3 * Ed25519Verifier.CACHED_KEYS;
 
     private static final int KNOWN = 512;
 
     private final SignatureVerifier portable = SignatureProvider.PORTABLE.verifier();
-    private final SignatureVerifier portableThatKnows = SignatureProvider.PORTABLE.verifier();
+    private final SignatureVerifier warmPortable = SignatureProvider.PORTABLE.verifier();
     private List<SignatureCheck> checks = List.of();
     private byte[][] keys = {};
     private byte[][] messages = {};
     private byte[][] signatures = {};
-    private PublicKey[] keysOfTheJdk = {};
+    private PublicKey[] jdkKeys = {};
     private SignatureVerifier withNative = portable;
     private Corretto corretto;
     private int next;
 
-    /** Makes the signatures. */
+    /** Generates the signatures. */
     @Setup
     public void prepare() throws ReflectiveOperationException, GeneralSecurityException {
         checks = SignatureChecks.of(KEYS);
@@ -53,13 +53,13 @@ public class VerifyBenchmark {
         messages = checks.stream().map(check -> check.message().toArray()).toArray(byte[][]::new);
         signatures = checks.stream().map(check -> check.signature().toArray()).toArray(byte[][]::new);
         withNative = SignatureProvider.NATIVE.verifier();
-        keysOfTheJdk = new PublicKey[KEYS];
+        jdkKeys = new PublicKey[KEYS];
         for (int i = 0; i < KEYS; i++) {
-            keysOfTheJdk[i] = Corretto.key(keys[i]);
+            jdkKeys[i] = Corretto.key(keys[i]);
         }
         corretto = new Corretto();
         for (int round = 0; round < 3; round++) {
-            portableThatKnows.verifyAll(checks.subList(0, KNOWN));
+            warmPortable.verifyAll(checks.subList(0, KNOWN));
         }
     }
 
@@ -75,26 +75,26 @@ public class VerifyBenchmark {
         return Ed25519.verify(signatures[i], 0, keys[i], 0, messages[i], 0, messages[i].length);
     }
 
-    /** The native provider's bare verification, its key objects at hand. */
+    /** Baseline: the native provider with prepared key objects. */
     @Benchmark
     public boolean rawCorretto() throws GeneralSecurityException {
         int i = next(KEYS);
-        return corretto.verify(keysOfTheJdk[i], messages[i], signatures[i]);
+        return corretto.verify(jdkKeys[i], messages[i], signatures[i]);
     }
 
-    /** The library's own, a key that it does not know. */
+    /** The portable verifier with an uncached key. */
     @Benchmark
     public boolean portable() {
         return verify(portable, next(KEYS));
     }
 
-    /** The library's own, a key that came before. */
+    /** The portable verifier with a cached key. */
     @Benchmark
     public boolean portableKnownKey() {
-        return verify(portableThatKnows, next(KNOWN));
+        return verify(warmPortable, next(KNOWN));
     }
 
-    /** With the native provider, a key that is not known. */
+    /** The native provider with an uncached key. */
     @Benchmark
     public boolean nativeProvider() {
         return verify(withNative, next(KEYS));

@@ -1,2 +1,2 @@
-/** Signatures: each provider bare, and the verifier alone and in batches. */
+/** Signature benchmarks: provider baselines, and single and batch verification. */
 package org.tallystick.benchmarks.crypto;

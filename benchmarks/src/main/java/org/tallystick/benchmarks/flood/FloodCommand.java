@@ -33,11 +33,11 @@ import org.tallystick.node.cluster.LocalCluster;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Compares the rate of paying clients with and without a flood by accounts without funds, in turns. */
+/** Compares the throughput of paying clients in alternating windows with and without spam from unfunded accounts. */
 @Command(
         name = "flood",
         description = {
-            "Measures what a flood by accounts without funds costs paying ones.",
+            "Measures the effect of spam from unfunded accounts on paying ones.",
             "Four validators and 200 paying clients run in one process. From another, peers and HTTP clients flood the"
                     + " node that the clients use. One of each forges the calls of a funded account, and a banned peer"
                     + " returns under a new key. Passes if the clients keep 90 %% of their rate."
@@ -53,19 +53,19 @@ public final class FloodCommand implements Callable<Integer> {
     @Option(
             names = "--peer-rate",
             paramLabel = "N",
-            description = "Unfunded transactions a second from peers; a tenth more are forged. Default: 5000.")
+            description = "Unfunded transactions per second from peers, plus a tenth as many forged ones. Default: 5000.")
     private int peerRate = 5_000;
 
-    @Option(names = "--http-rate", paramLabel = "N", description = "Transactions a second over HTTP. Default: 400.")
+    @Option(names = "--http-rate", paramLabel = "N", description = "Transactions per second over HTTP. Default: 400.")
     private int httpRate = 400;
 
     @Option(names = "--turns", paramLabel = "N", description = "Windows with a flood. Default: 10.")
-    private int turns = 10;
+    private int rounds = 10;
 
     @Option(names = "--window", paramLabel = "SECONDS", description = "The length of each window. Default: 3.")
     private int windowSeconds = 3;
 
-    @Option(names = "--warmup", paramLabel = "SECONDS", description = "Under a flood. Default: 35.")
+    @Option(names = "--warmup", paramLabel = "SECONDS", description = "Warm-up time, with the flood on. Default: 35.")
     private int warmUpSeconds = 35;
 
     @Option(names = "--json", paramLabel = "FILE", description = "Write the result to this file too.")
@@ -80,7 +80,7 @@ public final class FloodCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        if (turns < 1 || windowSeconds < 1 || warmUpSeconds < 0 || peerRate < 0 || httpRate < 0) {
+        if (rounds < 1 || windowSeconds < 1 || warmUpSeconds < 0 || peerRate < 0 || httpRate < 0) {
             throw new IllegalArgumentException("--turns and --window are at least 1, and no number is negative");
         }
         List<Signer> keys = IntStream.range(0, CLIENTS)
@@ -122,22 +122,22 @@ public final class FloodCommand implements Callable<Integer> {
 
     private int measure(PayingLoad load, FloodProcess flood) throws IOException, InterruptedException {
         Duration window = Duration.ofSeconds(windowSeconds);
-        double[] calm = new double[turns + 1];
-        double[] flooded = new double[turns];
-        double[] ratios = new double[turns];
+        double[] calm = new double[rounds + 1];
+        double[] flooded = new double[rounds];
+        double[] ratios = new double[rounds];
         Totals attack = Totals.NONE;
         calm[0] = load.rateDuring(window);
-        for (int turn = 0; turn < turns; turn++) {
+        for (int turn = 0; turn < rounds; turn++) {
             Totals before = flood.set(true);
             flooded[turn] = load.rateDuring(window);
             attack = attack.plus(before, flood.set(false));
             calm[turn + 1] = load.rateDuring(window);
             ratios[turn] = 2 * flooded[turn] / Math.max(1, calm[turn] + calm[turn + 1]);
-            Output.say(
+            Output.printLine(
                     "turn %d: %.0f/s under the flood, between %.0f/s and %.0f/s: %.2f",
                     turn + 1, flooded[turn], calm[turn], calm[turn + 1], ratios[turn]);
         }
-        double seconds = (double) turns * windowSeconds;
+        double seconds = (double) rounds * windowSeconds;
         Map<String, Object> result = new LinkedHashMap<>();
         result.put("paying_ratio", Median.of(ratios));
         result.put("ratios", ratios);
@@ -151,13 +151,13 @@ public final class FloodCommand implements Callable<Integer> {
         load.close();
         result.put("flood_alone", floodAlone(flood, window));
         result.put("processors", Runtime.getRuntime().availableProcessors());
-        Output.say("%s", Json.text(result).strip());
+        Output.printLine("%s", Json.text(result).strip());
         if (json != null) {
             Json.write(json, result);
         }
         boolean wasFlooded = attack.isFloodOf(peerRate * seconds, httpRate * seconds);
         if (!wasFlooded) {
-            Output.say("FAILED: the attackers have sent too little, so the ratio proves nothing");
+            Output.printLine("FAILED: the attackers have sent too little, so the ratio proves nothing");
         }
         return ExitStatus.of(wasFlooded && Median.of(ratios) >= MIN_RATIO && load.failures() == 0);
     }

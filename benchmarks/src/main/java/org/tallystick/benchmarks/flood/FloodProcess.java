@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.tallystick.benchmarks.fixture.ProcessUsage;
 
-/** A running {@link FloodProgram}. For one thread. */
+/** A handle to a running {@link FloodProgram}. Not thread-safe. */
 final class FloodProcess implements AutoCloseable {
-    /** What the attackers have sent and used since they began. */
+    /** The attackers' cumulative traffic and CPU time. */
     record Totals(long ofPeers, long ofClients, long bannedKeys, Duration cpu) {
         static final Totals NONE = new Totals(0, 0, 0, Duration.ZERO);
 
@@ -27,17 +27,17 @@ final class FloodProcess implements AutoCloseable {
         }
 
         /**
-         * Whether there was a flood, given how many transactions were asked for. Peers must have sent half of theirs. An HTTP client
-         * waits for each answer, so the gateway sets its pace.
+         * Whether the flood was strong enough for the requested counts. Peers must have sent half of theirs. HTTP clients wait
+         * for each response, so the gateway throttles them.
          */
-        boolean isFloodOf(double askedOfPeers, double askedOfClients) {
-            return ofPeers >= askedOfPeers / 2 && (ofClients > 0 || askedOfClients == 0);
+        boolean isFloodOf(double peerTarget, double clientTarget) {
+            return ofPeers >= peerTarget / 2 && (ofClients > 0 || clientTarget == 0);
         }
     }
 
     private final Process process;
-    private final Writer orders;
-    private final BufferedReader answers;
+    private final Writer commands;
+    private final BufferedReader responses;
 
     FloodProcess(Object... arguments) throws IOException {
         List<String> command = new ArrayList<>(List.of(
@@ -53,20 +53,20 @@ final class FloodProcess implements AutoCloseable {
         process = new ProcessBuilder(command)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
-        orders = process.outputWriter(StandardCharsets.UTF_8);
-        answers = process.inputReader(StandardCharsets.UTF_8);
+        commands = process.outputWriter(StandardCharsets.UTF_8);
+        responses = process.inputReader(StandardCharsets.UTF_8);
     }
 
     /** Switches the flood on or off. */
     Totals set(boolean isOn) throws IOException {
-        orders.write(isOn ? "on\n" : "off\n");
-        orders.flush();
-        String answer = answers.readLine();
-        if (answer == null) {
+        commands.write(isOn ? "on\n" : "off\n");
+        commands.flush();
+        String response = responses.readLine();
+        if (response == null) {
             throw new IOException("the attackers' process has ended");
         }
         long[] counts =
-                Stream.of(answer.split(" ", -1)).mapToLong(Long::parseLong).toArray();
+                Stream.of(response.split(" ", -1)).mapToLong(Long::parseLong).toArray();
         return new Totals(counts[0], counts[1], counts[2], ProcessUsage.cpu(process.toHandle()));
     }
 

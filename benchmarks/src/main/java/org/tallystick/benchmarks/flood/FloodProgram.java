@@ -39,8 +39,8 @@ import org.tallystick.schema.ValueJson;
 import org.tallystick.testkit.TokenCalls;
 
 /**
- * The attackers, in a process of their own so that their processor time can be told apart. Each line of input switches the
- * flood on or off, and is answered with three totals: sent by peers, sent over HTTP, and keys that were banned.
+ * Runs the attackers in a separate process, to measure their CPU time separately. Each input line switches the flood on or off;
+ * the response has three totals: sent by peers, sent over HTTP, and banned keys.
  */
 public final class FloodProgram {
     private static final int PEERS = 4;
@@ -50,12 +50,12 @@ public final class FloodProgram {
     private static final long TICK_NANOS = 20_000_000;
     private static final long SECOND_NANOS = 1_000_000_000;
 
-    /** A transaction as peers and as HTTP clients send it. It is made beforehand, so sending costs little. */
-    private record Shot(Hash id, Bytes encoded, String json) {}
+    /** A transaction pre-encoded for both gossip and HTTP, so that sending is cheap. */
+    private record SpamTransaction(Hash id, Bytes encoded, String json) {}
 
     private final Hash chainId;
-    private final AtomicLong ofPeers = new AtomicLong();
-    private final AtomicLong ofClients = new AtomicLong();
+    private final AtomicLong sentByPeers = new AtomicLong();
+    private final AtomicLong sentByClients = new AtomicLong();
     private final AtomicLong banned = new AtomicLong();
     private final AtomicInteger next = new AtomicInteger();
     private volatile boolean isOn;
@@ -70,8 +70,8 @@ public final class FloodProgram {
         NodeId victim = new NodeId(PublicKey.parse(arguments[1]));
         InetSocketAddress address =
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), Integer.parseInt(arguments[2]));
-        List<Shot> unfunded = flood.shots(TRANSACTIONS, Optional.empty());
-        List<Shot> forged = flood.shots(TRANSACTIONS / 10, Optional.of(PublicKey.parse(arguments[4])));
+        List<SpamTransaction> unfunded = flood.createSpam(TRANSACTIONS, Optional.empty());
+        List<SpamTransaction> forged = flood.createSpam(TRANSACTIONS / 10, Optional.of(PublicKey.parse(arguments[4])));
         for (int i = 0; i < PEERS; i++) {
             flood.startPeer(
                     new HostilePeer(flood.chainId, address, victim), unfunded, Integer.parseInt(arguments[5]) / PEERS);
@@ -87,22 +87,22 @@ public final class FloodProgram {
         BufferedReader orders = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (String order = orders.readLine(); order != null; order = orders.readLine()) {
             flood.isOn = order.equals("on");
-            Output.say("%d %d %d", flood.ofPeers.get(), flood.ofClients.get(), flood.banned.get());
+            Output.printLine("%d %d %d", flood.sentByPeers.get(), flood.sentByClients.get(), flood.banned.get());
         }
         System.exit(0);
     }
 
-    /** Well signed by accounts without funds; or in the name of a funded key, with another key's signature. */
-    private List<Shot> shots(int count, Optional<PublicKey> impersonated) {
+    /** Creates validly signed transactions from unfunded accounts, or forgeries that impersonate a funded key. */
+    private List<SpamTransaction> createSpam(int count, Optional<PublicKey> impersonated) {
         List<Signer> keys = IntStream.range(0, ACCOUNTS)
                 .mapToObj(number -> FloodCommand.key("unfunded " + number))
                 .toList();
-        List<Shot> shots = new ArrayList<>();
+        List<SpamTransaction> spam = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             Signer key = keys.get(i % ACCOUNTS);
             PublicKey named = impersonated.orElse(key.publicKey());
             Transaction body = Transaction.builder(chainId, AccountCodec.idOf(named))
-                    .place(100, 0)
+                    .laneAndSequence(100, 0)
                     .validUntil(Instant.now().plus(Duration.ofMinutes(8)))
                     .call(TokenContract.ID, TokenCalls.issue("FLOOD", AccountCodec.idOf(named), 1 + i))
                     .resourceLimit(2_000)
@@ -110,49 +110,49 @@ public final class FloodProgram {
                     .build();
             TransactionSignature signature = new TransactionSignature(
                     named,
-                    TransactionCodec.sign(body, List.of(key)).witnesses().get(0).signature());
+                    TransactionCodec.sign(body, List.of(key)).signatures().get(0).signature());
             String json = JsonText.compact(Map.of(
                     "body",
                     TransactionCodec.encodeBody(body).toHex(),
                     "signatures",
                     List.of(ValueJson.scalar(signature))));
-            shots.add(new Shot(
+            spam.add(new SpamTransaction(
                     TransactionCodec.id(body),
                     TransactionCodec.encode(new SignedTransaction(body, List.of(signature))),
                     json));
         }
-        return shots;
+        return spam;
     }
 
-    private Shot nextOf(List<Shot> shots) {
-        return shots.get(Math.floorMod(next.getAndIncrement(), shots.size()));
+    private SpamTransaction nextOf(List<SpamTransaction> spam) {
+        return spam.get(Math.floorMod(next.getAndIncrement(), spam.size()));
     }
 
     /** A peer comes back at most once a second, since new keys would otherwise cost the attackers more than the node. */
-    private void startPeer(HostilePeer peer, List<Shot> shots, int perSecond) {
+    private void startPeer(HostilePeer peer, List<SpamTransaction> spam, int perSecond) {
         AtomicLong renewed = new AtomicLong(System.nanoTime());
-        start(perSecond, ofPeers, () -> {
+        start(perSecond, sentByPeers, () -> {
             if (System.nanoTime() - renewed.get() > SECOND_NANOS && peer.renew()) {
                 renewed.set(System.nanoTime());
                 banned.incrementAndGet();
             }
-            Shot shot = nextOf(shots);
+            SpamTransaction shot = nextOf(spam);
             return peer.push(shot.id(), shot.encoded().toArray());
         });
     }
 
-    private void startClient(URI gateway, int address, List<Shot> shots, int perSecond) {
-        start(perSecond, ofClients, new BooleanSupplier() {
+    private void startClient(URI gateway, int address, List<SpamTransaction> spam, int perSecond) {
+        start(perSecond, sentByClients, new BooleanSupplier() {
             private RawHttp http; // null after the gateway has closed the connection
 
             @Override
             public boolean getAsBoolean() {
                 try {
                     http = http == null ? new RawHttp(gateway, address) : http;
-                    http.ask(
+                    http.exchange(
                             "POST /v1/transactions",
                             "Accept: */*",
-                            nextOf(shots).json());
+                            nextOf(spam).json());
                     return true;
                 } catch (IOException closed) {
                     discard(http);
@@ -165,13 +165,13 @@ public final class FloodProgram {
 
     private static void discard(RawHttp http) {
         try (http) {
-            // Closing is all.
+            // Ignored: the connection is being discarded.
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    /** Sends at a rate while the flood is on. What could not be sent is made up for, up to a fifth of a second. */
+    /** Sends at a fixed rate while the flood is on, catching up on at most 200 ms of backlog. */
     private void start(int perSecond, AtomicLong sent, BooleanSupplier send) {
         Thread thread = new Thread(() -> {
             long gap = SECOND_NANOS / Math.max(1, perSecond);

@@ -17,7 +17,7 @@ import org.tallystick.spi.transport.NetworkContext;
 import org.tallystick.spi.transport.NetworkListener;
 import org.tallystick.spi.transport.Topic;
 
-/** A peer that pushes transactions to one node. When it is banned it comes back under a new key. For one thread. */
+/** A peer that pushes transactions to one node, and reconnects with a new key when banned. Not thread-safe. */
 final class HostilePeer implements NetworkListener, AutoCloseable {
     private final Hash chainId;
     private final InetSocketAddress address;
@@ -35,7 +35,7 @@ final class HostilePeer implements NetworkListener, AutoCloseable {
         this.network = connect();
     }
 
-    /** It admits all nodes, as those of an open ledger must. With its one place it connects to no other than the victim. */
+    /** Admits all nodes, as an open ledger requires, but has a single peer slot, so it connects only to the victim. */
     private Network connect() {
         byte[] seed = new byte[PrivateKey.SEED_SIZE];
         random.nextBytes(seed);
@@ -47,7 +47,7 @@ final class HostilePeer implements NetworkListener, AutoCloseable {
                 .open(context, this);
     }
 
-    /** Takes a new key if the node has cut this peer off; answers whether it has. */
+    /** Switches to a new key if the node has disconnected this peer, and returns whether it did. */
     boolean renew() {
         if (!isCutOff) {
             return false;

@@ -38,7 +38,7 @@ final class PayingLoad implements AutoCloseable {
         });
     }
 
-    /** The transfers a second that become final from now on, for some time. */
+    /** Measures final transfers per second over the next window. */
     double rateDuring(Duration window) throws InterruptedException {
         long before = finals.get();
         long began = System.nanoTime();

@@ -8,23 +8,23 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.tallystick.api.Ledger;
-import org.tallystick.gateway.ReaderStatement;
+import org.tallystick.gateway.AccessToken;
 import org.tallystick.projection.Town;
 
-/** Misuses a gateway from one loopback address, without any valid credential. */
+/** Attacks a gateway from one loopback address, without valid credentials. */
 final class GatewayAttacks {
     private static final int FLOODING_CLIENTS = 24;
     private static final int JSON_DEPTH = 100_000;
     private static final int UNREAD_STREAMS = 100;
     private static final int IDLE_CONNECTIONS = 5_000;
     private static final Duration PAUSE_BETWEEN_BYTES = Duration.ofMillis(20);
-    private static final Duration PAUSE_BEFORE_RECONNECTING = Duration.ofMillis(1);
-    private static final Duration STATEMENT_VALIDITY = Duration.ofSeconds(500);
+    private static final Duration RECONNECT_DELAY = Duration.ofMillis(1);
+    private static final Duration TOKEN_VALIDITY = Duration.ofSeconds(500);
     private static final String HARMLESS_HEADER = "X: x";
 
     /** The attacks, in the order in which they are measured. */
     enum Kind {
-        FOREIGN_HEADERS("foreign origin, host, statement"),
+        FOREIGN_HEADERS("foreign origin, host, token"),
         NESTED_JSON("nested JSON"),
         ENDLESS_QUERIES("endless queries"),
         SLOW_REQUESTS("requests byte by byte"),
@@ -43,7 +43,7 @@ final class GatewayAttacks {
     }
 
     /** One step of an attack on an open connection. */
-    private interface Misuse {
+    private interface AttackStep {
         void apply(RawHttp connection, int client) throws IOException, InterruptedException;
     }
 
@@ -58,7 +58,7 @@ final class GatewayAttacks {
         this.address = address;
     }
 
-    /** Starts an attack, which goes on until the result is closed. */
+    /** Starts an attack that runs until the returned handle is closed. */
     AutoCloseable start(Kind kind) throws IOException, InterruptedException {
         return switch (kind) {
             case FOREIGN_HEADERS -> flood(foreignHeaders());
@@ -70,22 +70,22 @@ final class GatewayAttacks {
         };
     }
 
-    private Misuse foreignHeaders() {
-        ReaderStatement forAnotherGateway = ReaderStatement.sign(
+    private AttackStep foreignHeaders() {
+        AccessToken forAnotherGateway = AccessToken.sign(
                 ledger.chainId(),
                 URI.create("https://other.example"),
                 Town.id(Town.FAMILY),
-                ledger.now().plus(STATEMENT_VALIDITY),
+                ledger.now().plus(TOKEN_VALIDITY),
                 Town.FAMILY);
         List<String> headers = List.of(
                 "Origin: https://evil.example",
                 "Host: evil.example",
                 "Authorization: Bearer " + forAnotherGateway.token());
-        return (connection, client) -> connection.ask("GET /v1/status", headers.get(client % headers.size()), "");
+        return (connection, client) -> connection.exchange("GET /v1/status", headers.get(client % headers.size()), "");
     }
 
-    private static Misuse post(String path, String json) {
-        return (connection, client) -> connection.ask("POST " + path, HARMLESS_HEADER, json);
+    private static AttackStep post(String path, String json) {
+        return (connection, client) -> connection.exchange("POST " + path, HARMLESS_HEADER, json);
     }
 
     private static void sendOneByte(RawHttp connection) throws IOException, InterruptedException {
@@ -97,32 +97,32 @@ final class GatewayAttacks {
         connection.send("GET /v1/streams/events?from=1", HARMLESS_HEADER, "");
     }
 
-    /** Many clients repeat a misuse, and reconnect whenever the gateway hangs up. */
-    private AutoCloseable flood(Misuse misuse) {
+    /** Repeats an attack step from many clients, which reconnect when the gateway disconnects them. */
+    private AutoCloseable flood(AttackStep step) {
         return RawHttp.clients(FLOODING_CLIENTS, (client, running) -> {
             while (running.getAsBoolean()) {
-                repeatOnOneConnection(misuse, client, running);
+                repeatOnOneConnection(step, client, running);
             }
         });
     }
 
-    private void repeatOnOneConnection(Misuse misuse, int client, BooleanSupplier running) throws InterruptedException {
+    private void repeatOnOneConnection(AttackStep step, int client, BooleanSupplier running) throws InterruptedException {
         try (RawHttp connection = new RawHttp(gateway, address)) {
             while (running.getAsBoolean()) {
-                misuse.apply(connection, client);
+                step.apply(connection, client);
             }
         } catch (IOException closedByGateway) {
-            TimeUnit.MILLISECONDS.sleep(PAUSE_BEFORE_RECONNECTING.toMillis());
+            TimeUnit.MILLISECONDS.sleep(RECONNECT_DELAY.toMillis());
         }
     }
 
-    /** Opens connections, misuses each once, and keeps them open. */
-    private AutoCloseable hold(int count, Misuse misuse) throws IOException, InterruptedException {
+    /** Opens connections, applies the step once to each, and keeps them open. */
+    private AutoCloseable hold(int count, AttackStep step) throws IOException, InterruptedException {
         List<RawHttp> connections = new ArrayList<>();
         for (int client = 0; client < count; client++) {
             RawHttp connection = new RawHttp(gateway, address);
             connections.add(connection);
-            misuse.apply(connection, client);
+            step.apply(connection, client);
         }
         return () -> {
             for (RawHttp connection : connections) {

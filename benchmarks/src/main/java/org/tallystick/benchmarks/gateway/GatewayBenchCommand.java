@@ -1,6 +1,6 @@
 package org.tallystick.benchmarks.gateway;
 
-import static org.tallystick.benchmarks.Output.say;
+import static org.tallystick.benchmarks.Output.printLine;
 
 import java.net.URI;
 import java.time.Duration;
@@ -28,14 +28,14 @@ import picocli.CommandLine.Parameters;
         subcommands = ProjectionKills.class)
 public final class GatewayBenchCommand implements Callable<Integer> {
     private static final int VALIDATORS = 4;
-    private static final int TURNS = 3;
+    private static final int ROUNDS = 3;
 
     private static final Duration WARM_UP_PER_ATTACK = Duration.ofSeconds(3);
     private static final Duration WARM_UP_PER_CLIENT_KIND = Duration.ofSeconds(130);
     private static final int WARM_UP_ATTACHMENT_BYTES = 200_000;
     private static final List<Integer> ATTACHMENT_BYTES = List.of(1_000, 1_000_000, 1_000, 1_000_000);
 
-    /** A client of the gateway can save up five seconds of work. A flood is measured after it has spent them. */
+    /** The rate limiter allows a burst of five seconds of work. A flood is measured after it has used that burst. */
     private static final Duration FLOOD_SETTLING = Duration.ofSeconds(7);
 
     /** The attacks of the warm-up come from other addresses, so that the measured ones begin with full budgets. */
@@ -91,9 +91,9 @@ public final class GatewayBenchCommand implements Callable<Integer> {
         return ExitStatus.PASSED;
     }
 
-    /** Takes every path that is measured later: a path that is new to the JIT makes it compile the sockets' code again. */
+    /** Exercises every measured code path first, because a new path makes the JIT recompile the socket code. */
     private void warmUp() throws Exception {
-        say("Four validators and 200 clients in one process; warming up for five minutes.");
+        printLine("Four validators and 200 clients in one process; warming up for five minutes.");
         for (GatewayAttacks.Kind attack : GatewayAttacks.Kind.values()) {
             try (AutoCloseable running = start(attack, FIRST_WARM_UP_ADDRESS)) {
                 TimeUnit.MILLISECONDS.sleep(WARM_UP_PER_ATTACK.toMillis());
@@ -106,14 +106,14 @@ public final class GatewayBenchCommand implements Callable<Integer> {
     }
 
     private void measureHttp() throws Exception {
-        for (int turn = 0; turn < TURNS; turn++) {
+        for (int turn = 0; turn < ROUNDS; turn++) {
             comparison.withOtherClients("over HTTP", nodes.overHttp(gateway));
         }
     }
 
     private void measureAttacks() throws Exception {
         for (GatewayAttacks.Kind attack : GatewayAttacks.Kind.values()) {
-            comparison.beside(attack.label(), start(attack, FIRST_MEASURED_ADDRESS), FLOOD_SETTLING);
+            comparison.withDisturbance(attack.label(), start(attack, FIRST_MEASURED_ADDRESS), FLOOD_SETTLING);
         }
     }
 
@@ -124,7 +124,7 @@ public final class GatewayBenchCommand implements Callable<Integer> {
 
     private void measureAttachments() throws Exception {
         for (int bytes : ATTACHMENT_BYTES) {
-            comparison.beside("attachments of " + bytes + " bytes", nodes.attachments(bytes), FLOOD_SETTLING);
+            comparison.withDisturbance("attachments of " + bytes + " bytes", nodes.attachments(bytes), FLOOD_SETTLING);
         }
     }
 
@@ -133,12 +133,12 @@ public final class GatewayBenchCommand implements Callable<Integer> {
         try (Postgres postgres = new Postgres()) {
             measureLag(postgres);
             comparison.measureBaseline(settling);
-            for (int turn = 0; turn < TURNS; turn++) {
-                comparison.beside("with a projection into PostgreSQL", synchronizedProjection(postgres), settling);
+            for (int turn = 0; turn < ROUNDS; turn++) {
+                comparison.withDisturbance("with a projection into PostgreSQL", synchronizedProjection(postgres), settling);
             }
             Projection projection = synchronizedProjection(postgres);
             postgres.kill();
-            comparison.beside("with a dead database", projection, settling);
+            comparison.withDisturbance("with a dead database", projection, settling);
         }
     }
 
@@ -154,7 +154,7 @@ public final class GatewayBenchCommand implements Callable<Integer> {
             }
             double seconds = (System.nanoTime() - began) / 1e9;
             double rate = (nodes.finals.get() - finalsBefore) / seconds;
-            say("PostgreSQL at %.0f/s: at most %d ms behind", rate, maxLagMillis);
+            printLine("PostgreSQL at %.0f/s: at most %d ms behind", rate, maxLagMillis);
         }
     }
 

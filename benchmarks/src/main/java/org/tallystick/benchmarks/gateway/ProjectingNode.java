@@ -20,7 +20,7 @@ final class ProjectingNode {
 
     private ProjectingNode() {}
 
-    /** Takes the node's directory. Answers each empty line of its input once the database has taken a further block. */
+    /** Takes the node's directory. Responds to each empty input line once another block has been projected. */
     public static void main(String[] arguments) throws IOException, InterruptedException {
         PGSimpleDataSource source = new PGSimpleDataSource();
         source.setURL(System.getenv(DATABASE));

@@ -1,6 +1,6 @@
 package org.tallystick.benchmarks.gateway;
 
-import static org.tallystick.benchmarks.Output.say;
+import static org.tallystick.benchmarks.Output.printLine;
 
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -32,7 +32,7 @@ import picocli.CommandLine.Option;
             "Needs PostgreSQL's programs."
         })
 final class ProjectionKills implements Callable<Integer> {
-    private static final Duration MAX_DELAY_OF_KILL = Duration.ofMillis(600);
+    private static final Duration MAX_KILL_DELAY = Duration.ofMillis(600);
     private static final Duration MAX_CATCH_UP = Duration.ofMinutes(5);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
@@ -44,7 +44,7 @@ final class ProjectionKills implements Callable<Integer> {
     private static final String TRANSFERS_QUERY =
             "select transaction_id from ledger_token_transferred_events order by row_key";
 
-    /** What is killed. The kills take these in turn. */
+    /** The kill targets, which are used round-robin. */
     private enum Victim {
         DATABASE,
         NODE,
@@ -60,7 +60,7 @@ final class ProjectionKills implements Callable<Integer> {
     public Integer call() throws Exception {
         try (TemporaryDirectory directory = new TemporaryDirectory();
                 Postgres postgres = new Postgres()) {
-            killInTurns(nodeCommand(directory.path(), postgres), postgres);
+            killRoundRobin(nodeCommand(directory.path(), postgres), postgres);
             Projection projection = SqlProjection.into(postgres.source());
             try (TransferNodes restarted = new TransferNodes(directory.path(), 1, projection)) {
                 awaitSynchronized(projection);
@@ -79,14 +79,14 @@ final class ProjectionKills implements Callable<Integer> {
                 .errorsTo(directory.resolve("log"));
     }
 
-    private void killInTurns(ChildJvm.Command command, Postgres postgres) throws Exception {
+    private void killRoundRobin(ChildJvm.Command command, Postgres postgres) throws Exception {
         ChildJvm node = command.start();
         for (int kill = 0; kill < kills; kill++) {
             if (!node.isAlive()) {
                 node = command.start();
             }
             node.ask(""); // returns when the projection is writing again
-            TimeUnit.MILLISECONDS.sleep(ThreadLocalRandom.current().nextLong(MAX_DELAY_OF_KILL.toMillis()));
+            TimeUnit.MILLISECONDS.sleep(ThreadLocalRandom.current().nextLong(MAX_KILL_DELAY.toMillis()));
             Victim victim = Victim.values()[kill % Victim.values().length];
             if (victim != Victim.DATABASE) {
                 node.kill();
@@ -115,7 +115,7 @@ final class ProjectionKills implements Callable<Integer> {
         List<String> transfers = transfersInBlocks(ledger);
         boolean equal = Town.sql(database, BALANCES_QUERY).equals(balances)
                 && Town.sql(database, TRANSFERS_QUERY).equals(transfers);
-        say(
+        printLine(
                 "%s: %d kills, %d balances and %d events compared",
                 equal ? "PASSED" : "FAILED", kills, balances.size(), transfers.size());
         return equal;

@@ -16,13 +16,13 @@ import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
-/** An HTTP client that costs little beside the node, and can misbehave. */
+/** A minimal, low-overhead HTTP client that can violate the protocol. */
 public final class RawHttp implements AutoCloseable {
     private static final String CONTENT_LENGTH = "content-length: ";
 
     private final Socket socket;
     private final String host;
-    private BufferedReader in; // made on demand, because thousands of connections never read
+    private BufferedReader in; // created lazily, because thousands of connections never read
 
     /** The work of one client, which goes on while {@code running} is true. */
     interface Client {
@@ -68,7 +68,7 @@ public final class RawHttp implements AutoCloseable {
     }
 
     /** Sends a request, and returns the body of the response. */
-    public String ask(String request, String header, String json) throws IOException {
+    public String exchange(String request, String header, String json) throws IOException {
         send(request, header, json);
         if (in == null) {
             in = new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.ISO_8859_1));

@@ -1,6 +1,6 @@
 package org.tallystick.benchmarks.gateway;
 
-import static org.tallystick.benchmarks.Output.say;
+import static org.tallystick.benchmarks.Output.printLine;
 
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 /**
- * Compares throughputs on a machine whose speed drifts. Disturbed and undisturbed windows take turns, and each disturbed
+ * Compares throughputs on a machine whose speed drifts. Disturbed and undisturbed windows alternate, and each disturbed
  * window is divided by the mean of its two neighbours. The undisturbed baseline has embedded clients at full speed.
  *
  * <p>Loads and disturbances are handed over running, and are closed at the end of their window. Not thread-safe.
@@ -18,14 +18,14 @@ final class ThroughputComparison {
     static final Duration SHORT_SETTLING = Duration.ofSeconds(1);
 
     private static final Duration WINDOW = Duration.ofSeconds(8);
-    private static final int UNPACED = 1_000_000;
+    private static final int UNTHROTTLED = 1_000_000;
     private static final Pattern SERVICE_THREADS = Pattern.compile("gateway|projection|attachments|contract-queries");
 
     /**
      * What one window showed.
      *
-     * @param rate final transfers a second
-     * @param servicesPercent processor time of the node's services, in percent of one core
+     * @param rate final transfers per second
+     * @param servicesPercent CPU time of the node's services, in percent of one core
      * @param compilerPercent time for which the JIT was busy, in percent; a high value makes the window doubtful
      */
     private record Sample(double rate, double servicesPercent, double compilerPercent) {}
@@ -44,7 +44,7 @@ final class ThroughputComparison {
 
     /** Measures the undisturbed window that precedes the next comparison. */
     void measureBaseline(Duration settling) throws Exception {
-        baselineRate = measure(nodes.embedded(UNPACED), settling).rate();
+        baselineRate = measure(nodes.embedded(UNTHROTTLED), settling).rate();
     }
 
     /** Prints the throughput of other clients, which run instead of the embedded ones. */
@@ -52,11 +52,11 @@ final class ThroughputComparison {
         compare(label, measure(clients, SHORT_SETTLING));
     }
 
-    /** Prints the throughput of the embedded clients beside a disturbance. */
-    void beside(String label, AutoCloseable disturbance, Duration settling) throws Exception {
+    /** Prints the throughput of the embedded clients during a disturbance. */
+    void withDisturbance(String label, AutoCloseable disturbance, Duration settling) throws Exception {
         Sample disturbed;
         try (disturbance) {
-            disturbed = measure(nodes.embedded(UNPACED), settling);
+            disturbed = measure(nodes.embedded(UNTHROTTLED), settling);
         }
         compare(label, disturbed);
     }
@@ -66,7 +66,7 @@ final class ThroughputComparison {
         measureBaseline(SHORT_SETTLING);
         double after = baselineRate;
         double ratio = disturbed.rate() / ((before + after) / 2);
-        say(
+        printLine(
                 "%-34s %6.0f/s between %6.0f and %6.0f: %.2f (of a core: services %.0f %%, JIT busy %.0f %%)",
                 label,
                 disturbed.rate(),

@@ -36,7 +36,7 @@ import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.crypto.SignatureProvider;
 import org.tallystick.crypto.Signer;
-import org.tallystick.gateway.ReaderStatement;
+import org.tallystick.gateway.AccessToken;
 import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
@@ -58,7 +58,7 @@ final class TransferNodes implements AutoCloseable {
     private static final Amount FUNDS_PER_CLIENT = Amount.of(1_000_000);
     private static final int ATTACHMENT_CLIENTS = 8;
     private static final int RETENTION_DAYS = 1;
-    private static final Duration STATEMENT_VALIDITY = Duration.ofSeconds(500);
+    private static final Duration TOKEN_VALIDITY = Duration.ofSeconds(500);
     private static final Duration TRANSACTION_VALIDITY = Duration.ofMinutes(1);
 
     /** A lane that the embedded clients of the same accounts do not use. */
@@ -79,7 +79,7 @@ final class TransferNodes implements AutoCloseable {
     private final Hash asset = TokenContract.assetId(payees.get(0), "LOAD");
 
     TransferNodes(Path directory, int count, LedgerService... services) {
-        // The first client governs, so that the gateway gives it a governor's room.
+        // The first client is a governor, so that it gets the gateway's reserved capacity.
         Governance governance = new Governance(List.of(new Governor("first", payees.get(0), key(0).publicKey())), 1, 1);
         cluster = LocalCluster.in(directory)
                 .network("gateway")
@@ -117,12 +117,12 @@ final class TransferNodes implements AutoCloseable {
                 asset, payees.get(ThreadLocalRandom.current().nextInt(payees.size())), Amount.of(1));
     }
 
-    /** Starts clients in this process. Together they send at most {@code rate} transfers a second, until the result is closed. */
+    /** Starts embedded clients that together send at most {@code rate} transfers per second, until the returned handle is closed. */
     AutoCloseable embedded(int rate) {
         AtomicBoolean running = new AtomicBoolean(true);
         AtomicLong due = new AtomicLong(System.nanoTime());
         ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
-        Executor paced = task -> {
+        Executor throttled = task -> {
             long early = due.addAndGet(TimeUnit.SECONDS.toNanos(1) / rate) - System.nanoTime();
             if (early > 0) {
                 timer.schedule(task, early, TimeUnit.NANOSECONDS);
@@ -131,7 +131,7 @@ final class TransferNodes implements AutoCloseable {
             }
         };
         List<CompletableFuture<Void>> loops = keys.stream()
-                .map(key -> loop(first.account(key), running, paced))
+                .map(key -> loop(first.account(key), running, throttled))
                 .toList();
         return () -> {
             running.set(false);
@@ -140,28 +140,28 @@ final class TransferNodes implements AutoCloseable {
         };
     }
 
-    private CompletableFuture<Void> loop(AccountClient client, AtomicBoolean running, Executor paced) {
+    private CompletableFuture<Void> loop(AccountClient client, AtomicBoolean running, Executor throttled) {
         return client.call(transfer())
                 .thenComposeAsync(
                         result -> {
                             result.resultOrThrow();
                             finals.incrementAndGet();
                             return running.get()
-                                    ? loop(client, running, paced)
+                                    ? loop(client, running, throttled)
                                     : CompletableFuture.completedFuture(null);
                         },
-                        paced);
+                        throttled);
     }
 
-    /** Eight clients that make calls with attachments as fast as these are taken; all nodes hold them. */
+    /** Starts eight unthrottled clients that send calls with attachments. All nodes are custodians. */
     AutoCloseable attachments(int bytes) {
-        Call<?> holders = new SetClass(
+        Call<?> setCustodians = new SetClass(
                 new DataClass(cluster.name(0), "benefits"),
                 RETENTION_DAYS,
                 0,
                 cluster.nodes().stream().map(node -> node.nodeId().key()).toList());
         first.account(keys.get(0))
-                .call(new GovernanceContract.Propose(first.governance().proposal(holders)))
+                .call(new GovernanceContract.Propose(first.governance().proposal(setCustodians)))
                 .join()
                 .resultOrThrow();
         Grants.Bill bill = new Grants.Bill("name", Blob.of(Bytes.wrap(new byte[bytes])));
@@ -177,8 +177,8 @@ final class TransferNodes implements AutoCloseable {
 
     /** The same clients, each with a connection to the gateway. */
     AutoCloseable overHttp(URI gateway) {
-        String token = ReaderStatement.sign(
-                        first.chainId(), gateway, payees.get(0), first.now().plus(STATEMENT_VALIDITY), keys.get(0))
+        String token = AccessToken.sign(
+                        first.chainId(), gateway, payees.get(0), first.now().plus(TOKEN_VALIDITY), keys.get(0))
                 .token();
         ContractCodec codec = first.state().codec(TokenContract.ID).orElseThrow();
         return RawHttp.clients(CLIENTS, (index, running) -> {
@@ -196,24 +196,24 @@ final class TransferNodes implements AutoCloseable {
     /** A transfer of a client, as the JSON that the gateway takes. */
     private String signedTransfer(ContractCodec codec, int client, long sequence) {
         Transaction body = Transaction.builder(first.chainId(), payees.get(client))
-                .place(HTTP_LANE, sequence)
+                .laneAndSequence(HTTP_LANE, sequence)
                 .validUntil(first.now().plus(TRANSACTION_VALIDITY))
                 .call(TokenContract.ID, codec.encode(transfer()))
                 .build();
         SignedTransaction signed = TransactionCodec.sign(body, List.of(keys.get(client)));
-        Object signature = ValueJson.scalar(signed.witnesses().get(0));
+        Object signature = ValueJson.scalar(signed.signatures().get(0));
         return JsonText.compact(
                 Map.of("body", TransactionCodec.encodeBody(body).toHex(), "signatures", List.of(signature)));
     }
 
-    /** Sends a transaction again for as long as the node is busy, and throws unless it then succeeds. */
+    /** Submits a transaction, retrying while the node is busy. Throws if it does not succeed. */
     private static void submit(RawHttp http, String token, String json) throws IOException {
-        String answer;
+        String response;
         do {
-            answer = http.ask("POST /v1/transactions", "Authorization: Bearer " + token, json);
-        } while (answer.contains("\"BUSY\""));
-        if (!answer.contains("SUCCEEDED")) {
-            throw new IllegalStateException(answer);
+            response = http.exchange("POST /v1/transactions", "Authorization: Bearer " + token, json);
+        } while (response.contains("\"BUSY\""));
+        if (!response.contains("SUCCEEDED")) {
+            throw new IllegalStateException(response);
         }
     }
 

@@ -1,2 +1,2 @@
-/** What the gateway and the projection cost, also under attack, and whether rows survive kills. */
+/** Overhead benchmarks of the gateway and the SQL projection, including attacks and crash recovery. */
 package org.tallystick.benchmarks.gateway;

@@ -7,7 +7,7 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.tallystick.benchmarks.fixture.Corretto;
 
-/** The limits of hashing: SHA-256 straight from its providers, whichever of them the ledger has chosen. */
+/** Hashing baselines: SHA-256 directly from each provider, regardless of which one the ledger uses. */
 public final class BareDigests {
     private static final String ALGORITHM = "SHA-256";
 

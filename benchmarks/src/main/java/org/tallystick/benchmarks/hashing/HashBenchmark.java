@@ -17,7 +17,7 @@ import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
-/** Hashes a second, on one thread. */
+/** Measures single-threaded hashing throughput. */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.Throughput)
 @OutputTimeUnit(TimeUnit.SECONDS)
@@ -32,7 +32,7 @@ public class HashBenchmark {
     private byte[] array = {};
     private Bytes bytes = Bytes.EMPTY;
 
-    /** Makes what is hashed. */
+    /** Generates the input. */
     @Setup
     public void prepare() {
         array = new byte[size];
@@ -40,13 +40,13 @@ public class HashBenchmark {
         bytes = Bytes.copyOf(array);
     }
 
-    /** The JDK's, one digest used again and again. */
+    /** Baseline: a reused JDK digest. */
     @Benchmark
     public byte[] rawJdk(BareDigests.OfJdk bare) {
         return bare.digest.digest(array);
     }
 
-    /** The native provider's, in the same way. */
+    /** Baseline: a reused native digest. */
     @Benchmark
     public byte[] rawCorretto(BareDigests.OfCorretto bare) {
         return bare.digest.digest(array);

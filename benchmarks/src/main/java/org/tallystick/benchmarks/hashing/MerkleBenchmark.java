@@ -22,8 +22,8 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /**
- * Merkle roots a second over leaves of 256 bytes, on one thread; the limit is the same digests without a tree: of 257
- * bytes as often as there are leaves, and of 65 bytes as often as there are nodes.
+ * Measures single-threaded Merkle root computation over 256-byte leaves. The baseline is the same digests without a tree: 257
+ * bytes per leaf and 65 bytes per inner node.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.Throughput)
@@ -44,7 +44,7 @@ public class MerkleBenchmark {
     private Bytes bytes = Bytes.EMPTY;
     private List<MerkleTree.Range> ranges = List.of();
 
-    /** Makes the leaves. */
+    /** Generates the leaves. */
     @Setup
     public void prepare() {
         array = new byte[1 + leaves * LEAF_BYTES];
@@ -79,7 +79,7 @@ public class MerkleBenchmark {
         return out;
     }
 
-    /** As a node hashes the transactions or the receipts of a block, which stand in one string of bytes. */
+    /** Hashes ranges of one buffer, as a node does for a block's transactions or receipts. */
     @Benchmark
     public Hash root() {
         return MerkleTree.root(MerkleTree.leafHashes(bytes, ranges));

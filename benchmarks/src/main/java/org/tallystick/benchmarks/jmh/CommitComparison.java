@@ -5,20 +5,20 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Sets the figures of two commits beside each other. A benchmark with a limit is judged by its ratio to the limit of the same
- * run, because the speed of the machine varies between runs.
+ * Compares the benchmark scores of two commits. Machine speed varies between runs, so scores are normalised to the same run's
+ * baseline where there is one.
  */
 final class CommitComparison {
     private CommitComparison() {}
 
-    /** Prints a line for each benchmark that both have; each commit has a list of figures for each run. */
-    static void report(List<List<Figure>> before, List<List<Figure>> after, PrintStream out) {
+    /** Prints one line per common benchmark. Each commit has one list of scores per run. */
+    static void report(List<List<JmhScore>> before, List<List<JmhScore>> after, PrintStream out) {
         out.printf(Locale.ROOT, "%-64s %14s %14s %7s  %s%n", "", "before", "after", "after/", "bytes an operation");
         out.printf(Locale.ROOT, "%-64s %14s %14s %7s%n", "", "", "", "before");
         List<String> titles = before.stream()
                 .flatMap(List::stream)
-                .filter(figure -> !figure.isLimit())
-                .map(Figure::title)
+                .filter(result -> !result.isBaseline())
+                .map(JmhScore::title)
                 .distinct()
                 .sorted()
                 .toList();
@@ -29,9 +29,9 @@ final class CommitComparison {
         }
     }
 
-    private static String line(String title, List<List<Figure>> before, List<List<Figure>> after) {
-        Figure sample = titled(before, title).get(0);
-        boolean hasLimit = before.stream().flatMap(List::stream).anyMatch(sample::hasLimit);
+    private static String line(String title, List<List<JmhScore>> before, List<List<JmhScore>> after) {
+        JmhScore sample = titled(before, title).get(0);
+        boolean hasLimit = before.stream().flatMap(List::stream).anyMatch(sample::hasBaseline);
         boolean moreIsBetter = hasLimit || sample.isRate();
         double meanBefore = mean(before, title);
         double meanAfter = mean(after, title);
@@ -47,34 +47,34 @@ final class CommitComparison {
                 hasLimit ? "x limit" : sample.unit());
     }
 
-    private static List<Figure> titled(List<List<Figure>> runs, String title) {
+    private static List<JmhScore> titled(List<List<JmhScore>> runs, String title) {
         return runs.stream()
                 .flatMap(List::stream)
-                .filter(figure -> figure.title().equals(title))
+                .filter(result -> result.title().equals(title))
                 .toList();
     }
 
-    /** The mean over the runs of the ratio to the limits of the same run, or of the score where there are none. */
-    private static double mean(List<List<Figure>> runs, String title) {
+    /** Returns the mean ratio to the baselines over all runs, or the mean score if there is no baseline. */
+    private static double mean(List<List<JmhScore>> runs, String title) {
         return runs.stream()
                 .flatMapToDouble(run -> run.stream()
-                        .filter(figure -> figure.title().equals(title))
-                        .mapToDouble(figure -> relativeScore(figure, run)))
+                        .filter(result -> result.title().equals(title))
+                        .mapToDouble(result -> relativeScore(result, run)))
                 .average()
                 .orElse(Double.NaN);
     }
 
-    private static double relativeScore(Figure figure, List<Figure> run) {
+    private static double relativeScore(JmhScore result, List<JmhScore> run) {
         return run.stream()
-                .filter(figure::hasLimit)
-                .mapToDouble(figure::ratioTo)
+                .filter(result::hasBaseline)
+                .mapToDouble(result::ratioTo)
                 .average()
-                .orElse(figure.score());
+                .orElse(result.score());
     }
 
-    private static double allocation(List<Figure> runs) {
+    private static double allocation(List<JmhScore> runs) {
         return runs.stream()
-                .flatMapToDouble(figure -> figure.allocation().stream())
+                .flatMapToDouble(result -> result.allocation().stream())
                 .average()
                 .orElse(Double.NaN);
     }

@@ -16,18 +16,19 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Clones two commits, and runs the microbenchmarks of each in turns, so that a change of the machine affects both. */
+/** Clones two commits and runs their microbenchmarks alternately, so that changes in machine speed affect both. */
 @Command(
         name = "compare",
         description = {
             "Compares the microbenchmarks of two commits.",
-            "Builds both and measures them in turns, three times each with one fork. Prints how the ratios to the limits"
-                    + " and the allocated bytes have changed. JMH's files stay in benchmarks/target/compare."
+            "Builds both and runs them alternately, three times each with one fork. Prints the change"
+ + " in baseline ratios and allocated bytes. JMH's files are kept in"
+ + " benchmarks/target/compare."
         },
         footerHeading = "%nExample:%n",
         footer = "  bench.sh compare HEAD~1 HEAD hashing")
 public final class CompareCommitsCommand implements Callable<Integer> {
-    private static final int TURNS = 3;
+    private static final int ROUNDS = 3;
 
     @Spec
     private CommandSpec spec;
@@ -35,7 +36,7 @@ public final class CompareCommitsCommand implements Callable<Integer> {
     @Parameters(index = "0", paramLabel = "BEFORE", description = "The commit to compare with.")
     private String before;
 
-    @Parameters(index = "1", paramLabel = "AFTER", description = "The commit to judge.")
+    @Parameters(index = "1", paramLabel = "AFTER", description = "The commit to evaluate.")
     private String after;
 
     @Parameters(index = "2..*", paramLabel = "ARGUMENT", description = "The arguments of the command jmh.")
@@ -51,9 +52,9 @@ public final class CompareCommitsCommand implements Callable<Integer> {
         try (TemporaryDirectory clones = new TemporaryDirectory()) {
             Path beforeTree = Commits.checkOut(beforeCommit, clones.path().resolve("before"));
             Path afterTree = Commits.checkOut(afterCommit, clones.path().resolve("after"));
-            List<List<Figure>> beforeRuns = new ArrayList<>();
-            List<List<Figure>> afterRuns = new ArrayList<>();
-            for (int turn = 1; turn <= TURNS; turn++) {
+            List<List<JmhScore>> beforeRuns = new ArrayList<>();
+            List<List<JmhScore>> afterRuns = new ArrayList<>();
+            for (int turn = 1; turn <= ROUNDS; turn++) {
                 beforeRuns.add(measure(beforeTree, results.resolve("before-" + turn + ".json")));
                 afterRuns.add(measure(afterTree, results.resolve("after-" + turn + ".json")));
             }
@@ -67,12 +68,12 @@ public final class CompareCommitsCommand implements Callable<Integer> {
                 .orElseThrow(() -> new ParameterException(spec.commandLine(), "There is no commit " + name + "."));
     }
 
-    private List<Figure> measure(Path tree, Path result) throws IOException, InterruptedException {
+    private List<JmhScore> measure(Path tree, Path result) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(jmhCommandOf(tree));
         command.addAll(jmhArguments);
         command.addAll(List.of("-f", "1", "-rf", "json", "-rff", result.toString()));
         Commits.run(tree, command);
-        return Figure.read(result);
+        return JmhScore.read(result);
     }
 
     /** Commits that are older than {@code bench.sh} have a script of their own for JMH. */

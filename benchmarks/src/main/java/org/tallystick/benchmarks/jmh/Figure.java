@@ -10,18 +10,18 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * What one benchmark gave with some parameters, as JMH wrote it.
+ * The JMH result of one benchmark and parameter set.
  *
- * @param suite the class, without packages that all share
+ * @param suite the class, without the common package prefix
  * @param name the method
- * @param parameters as text; empty when there are none
+ * @param parameters the parameters as text; empty if there are none
  * @param score the mean
- * @param error half of its interval of confidence; not a number when there was too little to tell
- * @param unit of both
- * @param isRate whether more is better
- * @param allocation bytes allocated an operation
+ * @param error half the confidence interval; NaN if there were too few samples
+ * @param unit the unit of score and error
+ * @param isRate whether higher is better
+ * @param allocation bytes allocated per operation
  */
-record Figure(
+record JmhScore(
         String suite,
         String name,
         String parameters,
@@ -33,16 +33,16 @@ record Figure(
     private static final String COMMON = "org.tallystick.";
     private static final String ALLOCATION = "gc.alloc.rate.norm";
 
-    /** Reads a file of JMH's in JSON. */
-    static List<Figure> read(Path file) throws IOException {
-        List<Figure> figures = new ArrayList<>();
+    /** Reads a JMH JSON result file. */
+    static List<JmhScore> read(Path file) throws IOException {
+        List<JmhScore> scores = new ArrayList<>();
         for (JsonNode result : JsonMapper.builder().build().readTree(Files.readString(file))) {
-            figures.add(of(result));
+            scores.add(of(result));
         }
-        return figures;
+        return scores;
     }
 
-    private static Figure of(JsonNode result) {
+    private static JmhScore of(JsonNode result) {
         String full = result.get("benchmark").asString();
         int dot = full.lastIndexOf('.');
         StringBuilder parameters = new StringBuilder();
@@ -52,7 +52,7 @@ record Figure(
         }
         JsonNode primary = result.get("primaryMetric");
         JsonNode allocated = result.path("secondaryMetrics").path(ALLOCATION).path("score");
-        return new Figure(
+        return new JmhScore(
                 full.substring(0, dot).replace(COMMON, "").replace("benchmarks.", ""),
                 full.substring(dot + 1),
                 parameters.toString().trim(),
@@ -63,18 +63,18 @@ record Figure(
                 allocated.isNumber() ? OptionalDouble.of(allocated.asDouble()) : OptionalDouble.empty());
     }
 
-    /** Whether it is a limit: what the machine, or a bare library, does at best. */
-    boolean isLimit() {
+    /** Whether this is a baseline for the hardware or an underlying library. */
+    boolean isBaseline() {
         return name.startsWith("raw");
     }
 
-    /** Whether a limit was measured beside this, for the same. */
-    boolean hasLimit(Figure limit) {
-        return limit.isLimit() && limit.suite.equals(suite) && limit.parameters.equals(parameters);
+    /** Whether the given result is a baseline for this one. */
+    boolean hasBaseline(JmhScore baseline) {
+        return baseline.isBaseline() && baseline.suite.equals(suite) && baseline.parameters.equals(parameters);
     }
 
     /** This speed in multiples of another. */
-    double ratioTo(Figure other) {
+    double ratioTo(JmhScore other) {
         return isRate ? score / other.score : other.score / score;
     }
 

@@ -18,7 +18,7 @@ import org.tallystick.benchmarks.validation.AdmissionBenchmark;
  * A step that every node takes for each transaction, and the benchmark that stands for it in {@code jmh hot-path}.
  *
  * @param title what one operation is
- * @param suite the class of the benchmark; its {@code raw} methods are the limits
+ * @param suite the class of the benchmark; its {@code raw} methods are the baselines
  * @param method the benchmark
  * @param parameters one value for each parameter of the class
  * @param warmUps the iterations that its code needs to be compiled
@@ -37,7 +37,7 @@ record HotPathStep(String title, Class<?> suite, String method, Map<String, Stri
     private static final int ITERATIONS = 6;
     private static final TimeValue ITERATION_TIME = TimeValue.milliseconds(500);
 
-    /** Selects the benchmark and its limits, with short runs where the user's options say nothing else. */
+    /** Selects the benchmark and its baselines, with short runs unless the user's options override them. */
     ChainedOptionsBuilder select(ChainedOptionsBuilder options, Options given) {
         parameters.forEach(options::param);
         return options.include("^" + Pattern.quote(suite.getName()) + "\\.(" + method + "|raw\\w+)$")
@@ -49,30 +49,30 @@ record HotPathStep(String title, Class<?> suite, String method, Map<String, Stri
     }
 
     /**
-     * The line under {@link #HEADING}: the step beside the fastest of its limits.
+     * Returns a row for {@link #HEADING} that compares the step with its fastest baseline.
      *
-     * @throws IllegalStateException if the run lacks the benchmark or all of its limits
+     * @throws IllegalStateException if the run lacks the benchmark or all of its baselines
      */
-    String line(List<Figure> run) {
-        Figure figure = required(run.stream().filter(this::isMeasuredBy).findFirst());
-        Figure limit = required(run.stream().filter(figure::hasLimit).min(Comparator.comparing(Figure::micros)));
+    String line(List<JmhScore> run) {
+        JmhScore result = required(run.stream().filter(this::isMeasuredBy).findFirst());
+        JmhScore limit = required(run.stream().filter(result::hasBaseline).min(Comparator.comparing(JmhScore::micros)));
         return String.format(
                 Locale.ROOT,
                 "%-32s %10.2f %6.0f %% %10.2f  %-12s %.2f",
                 title,
-                figure.micros(),
-                100 * figure.error() / figure.score(),
+                result.micros(),
+                100 * result.error() / result.score(),
                 limit.micros(),
                 limit.name(),
-                figure.ratioTo(limit));
+                result.ratioTo(limit));
     }
 
-    private boolean isMeasuredBy(Figure figure) {
-        return suite.getName().endsWith("." + figure.suite()) && figure.name().equals(method);
+    private boolean isMeasuredBy(JmhScore result) {
+        return suite.getName().endsWith("." + result.suite()) && result.name().equals(method);
     }
 
-    private Figure required(Optional<Figure> figure) {
-        return figure.orElseThrow(() -> new IllegalStateException(
+    private JmhScore required(Optional<JmhScore> result) {
+        return result.orElseThrow(() -> new IllegalStateException(
                 "a benchmark has failed; \"bench.sh jmh " + suite.getSimpleName() + "\" shows why"));
     }
 }

@@ -1,6 +1,6 @@
 package org.tallystick.benchmarks.jmh;
 
-import static org.tallystick.benchmarks.Output.say;
+import static org.tallystick.benchmarks.Output.printLine;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,13 +30,14 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Runs microbenchmarks, and prints each figure beside the limits that were measured in the same run. */
+/** Runs microbenchmarks and compares each score with the baselines of the same run. */
 @Command(
         name = "jmh",
         description = {
             "Runs microbenchmarks with JMH.",
-            "A benchmark whose name starts with \"raw\" measures a limit: the machine or a bare library. The report gives"
-                    + " the ratio of each figure to its limits. All figures also go to benchmarks/target/jmh.json."
+            "A benchmark whose name starts with \"raw\" measures a baseline: the hardware or an"
+ + " underlying library. The report gives each score's ratio to its baselines. All results are"
+ + " also written to benchmarks/target/jmh.json."
         },
         footerHeading = "%nExamples:%n",
         footer = {
@@ -73,7 +74,7 @@ public final class JmhCommand implements Callable<Integer> {
             runHotPath(given, result);
         } else {
             new Runner(options(given, result).build()).run();
-            report(Figure.read(result));
+            report(JmhScore.read(result));
         }
         return ExitStatus.PASSED;
     }
@@ -92,7 +93,7 @@ public final class JmhCommand implements Callable<Integer> {
         if (given.getIncludes().size() > 1) {
             throw new ParameterException(spec.commandLine(), HOT_PATH + " cannot be combined with other names.");
         }
-        say("%s", HotPathStep.HEADING);
+        printLine("%s", HotPathStep.HEADING);
         List<RunResult> results = new ArrayList<>();
         for (HotPathStep step : HotPathStep.ALL) {
             Options options = step.select(options(given, result), given)
@@ -101,7 +102,7 @@ public final class JmhCommand implements Callable<Integer> {
             results.addAll(new Runner(options).run());
             ResultFormatFactory.getInstance(ResultFormatType.JSON, result.toString())
                     .writeOut(results);
-            say("%s", step.line(Figure.read(result)));
+            printLine("%s", step.line(JmhScore.read(result)));
         }
     }
 
@@ -113,35 +114,35 @@ public final class JmhCommand implements Callable<Integer> {
         }
     }
 
-    private static void report(List<Figure> figures) {
-        List<Figure> sorted = figures.stream()
-                .sorted(Comparator.comparing(Figure::suite)
-                        .thenComparing(Figure::parameters)
-                        .thenComparing(figure -> !figure.isLimit())
-                        .thenComparing(Figure::name))
+    private static void report(List<JmhScore> scores) {
+        List<JmhScore> sorted = scores.stream()
+                .sorted(Comparator.comparing(JmhScore::suite)
+                        .thenComparing(JmhScore::parameters)
+                        .thenComparing(score -> !score.isBaseline())
+                        .thenComparing(JmhScore::name))
                 .toList();
-        say("");
-        for (Figure figure : sorted) {
-            say("%s%s", describe(figure), figure.isLimit() ? "" : ratiosToLimits(figure, sorted));
+        printLine("");
+        for (JmhScore score : sorted) {
+            printLine("%s%s", describe(score), score.isBaseline() ? "" : ratiosToBaselines(score, sorted));
         }
     }
 
-    private static String describe(Figure figure) {
-        double errorPercent = 100 * figure.error() / figure.score();
+    private static String describe(JmhScore score) {
+        double errorPercent = 100 * score.error() / score.score();
         String text = String.format(
-                Locale.ROOT, "%-64s %14.2f ± %5.1f %% %s", figure.title(), figure.score(), errorPercent, figure.unit());
-        if (figure.allocation().isEmpty()) {
+                Locale.ROOT, "%-64s %14.2f ± %5.1f %% %s", score.title(), score.score(), errorPercent, score.unit());
+        if (score.allocation().isEmpty()) {
             return text;
         }
         return text
-                + String.format(Locale.ROOT, " %8.0f B/op", figure.allocation().getAsDouble());
+                + String.format(Locale.ROOT, " %8.0f B/op", score.allocation().getAsDouble());
     }
 
-    private static String ratiosToLimits(Figure figure, List<Figure> run) {
+    private static String ratiosToBaselines(JmhScore score, List<JmhScore> run) {
         StringBuilder ratios = new StringBuilder();
-        for (Figure limit : run) {
-            if (figure.hasLimit(limit)) {
-                ratios.append(String.format(Locale.ROOT, "  %.2f x %s", figure.ratioTo(limit), limit.name()));
+        for (JmhScore limit : run) {
+            if (score.hasBaseline(limit)) {
+                ratios.append(String.format(Locale.ROOT, "  %.2f x %s", score.ratioTo(limit), limit.name()));
             }
         }
         return ratios.toString();

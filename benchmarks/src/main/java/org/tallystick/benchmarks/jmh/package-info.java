@@ -1,2 +1,2 @@
-/** Runs the microbenchmarks and sets their figures beside the raw limits of the same run. */
+/** Runs JMH microbenchmarks and compares their scores with baselines from the same run. */
 package org.tallystick.benchmarks.jmh;

@@ -1,6 +1,6 @@
 package org.tallystick.benchmarks.lab;
 
-import static org.tallystick.benchmarks.Output.say;
+import static org.tallystick.benchmarks.Output.printLine;
 
 import java.util.concurrent.Callable;
 import java.util.stream.LongStream;
@@ -10,7 +10,7 @@ import org.tallystick.testkit.sim.SimEngine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Plays random scenarios on nodes that keep attachments, and reports the seeds that failed. */
+/** Simulates random scenarios on nodes that store attachments, and reports failing seeds. */
 @Command(
         name = "attachments",
         sortOptions = false,
@@ -26,7 +26,7 @@ final class AttachmentsCommand implements Callable<Integer> {
             names = "--runs",
             paramLabel = "N",
             defaultValue = "5000",
-            description = "Runs to play. Default: ${DEFAULT-VALUE}.")
+            description = "Number of runs. Default: ${DEFAULT-VALUE}.")
     private long runs;
 
     @Option(
@@ -36,7 +36,7 @@ final class AttachmentsCommand implements Callable<Integer> {
             description = "Seed of the first run. Default: ${DEFAULT-VALUE}.")
     private long firstSeed;
 
-    private long played; // guarded by this, as what follows
+    private long completed; // guarded by this, as are the fields below
     private long failed;
     private long registered;
     private long erased;
@@ -45,31 +45,31 @@ final class AttachmentsCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         SimEngine engine = Engines.named("bft");
-        LongStream.range(firstSeed, firstSeed + runs).parallel().forEach(seed -> note(seed, play(seed, engine)));
+        LongStream.range(firstSeed, firstSeed + runs).parallel().forEach(seed -> recordResult(seed, simulate(seed, engine)));
         return ExitStatus.of(failed == 0);
     }
 
-    private static AttachmentRun.Result play(long seed, SimEngine engine) {
+    private static AttachmentRun.Result simulate(long seed, SimEngine engine) {
         try {
-            return AttachmentRun.play(seed, engine);
+            return AttachmentRun.run(seed, engine);
         } catch (RuntimeException e) {
             throw new IllegalStateException("seed " + seed + " broke the simulator", e);
         }
     }
 
-    private synchronized void note(long seed, AttachmentRun.Result result) {
-        played++;
+    private synchronized void recordResult(long seed, AttachmentRun.Result result) {
+        completed++;
         registered += result.registered();
         erased += result.erased();
         delivered += result.delivered();
         if (!result.violations().isEmpty()) {
             failed++;
-            say("failed: --seed %d --runs 1: %s", seed, result.violations().get(0));
+            printLine("failed: --seed %d --runs 1: %s", seed, result.violations().get(0));
         }
-        if (played % RUNS_BETWEEN_REPORTS == 0 || played == runs) {
-            say(
+        if (completed % RUNS_BETWEEN_REPORTS == 0 || completed == runs) {
+            printLine(
                     "%d of %d runs: %d attachments, %d orders, %d readings, %d failed",
-                    played, runs, registered, erased, delivered, failed);
+                    completed, runs, registered, erased, delivered, failed);
         }
     }
 }

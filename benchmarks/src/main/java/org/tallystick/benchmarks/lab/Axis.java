@@ -5,37 +5,37 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * One axis of a chart: from 0, or from a power of ten to another when it is logarithmic.
+ * A chart axis. A linear axis starts at 0; a logarithmic one spans powers of ten.
  *
- * @param least the value at its beginning
- * @param most the value at its end
- * @param logarithmic whether each power of ten takes the same room
+ * @param min the start value
+ * @param max the end value
+ * @param logarithmic whether the scale is logarithmic
  */
-record Axis(double least, double most, boolean logarithmic) {
+record Axis(double min, double max, boolean logarithmic) {
     private static final int TICKS = 5;
 
     /** A little more than five powers of ten. */
     private static final double FINE_UP_TO = 2e5;
 
-    /** An axis for values from the least that is above 0 to the most. */
-    static Axis of(double least, double most, boolean logarithmic) {
-        if (!logarithmic || most <= 0) {
-            return new Axis(0, Math.max(most, 1e-9), false);
+    /** Creates an axis from the smallest positive value and the largest value. */
+    static Axis of(double min, double max, boolean logarithmic) {
+        if (!logarithmic || max <= 0) {
+            return new Axis(0, Math.max(max, 1e-9), false);
         }
-        double low = Math.pow(10, Math.floor(Math.log10(least)));
-        double high = Math.pow(10, Math.ceil(Math.log10(most)));
+        double low = Math.pow(10, Math.floor(Math.log10(min)));
+        double high = Math.pow(10, Math.ceil(Math.log10(max)));
         return new Axis(low, high > low ? high : 10 * low, true);
     }
 
     /** The same, ending at a round number. */
     Axis rounded() {
-        return logarithmic ? this : new Axis(least, nice(most), false);
+        return logarithmic ? this : new Axis(min, nice(max), false);
     }
 
-    /** Where a value lies, from 0 at the beginning to 1 at the end; what is beyond lies there. */
-    double place(double value) {
+    /** Returns a value's relative position, clamped to the range 0 to 1. */
+    double position(double value) {
         double part =
-                logarithmic ? Math.log10(Math.max(value, least) / least) / Math.log10(most / least) : value / most;
+                logarithmic ? Math.log10(Math.max(value, min) / min) / Math.log10(max / min) : value / max;
         return Math.min(1, Math.max(0, part));
     }
 
@@ -43,12 +43,12 @@ record Axis(double least, double most, boolean logarithmic) {
     List<Double> ticks() {
         List<Double> ticks = new ArrayList<>();
         if (logarithmic) {
-            for (double value = least; value <= most * 1.001; value *= 10) {
+            for (double value = min; value <= max * 1.001; value *= 10) {
                 ticks.add(value);
             }
         } else {
             for (int i = 0; i <= TICKS; i++) {
-                ticks.add(most * i / TICKS);
+                ticks.add(max * i / TICKS);
             }
         }
         return ticks;
@@ -56,12 +56,12 @@ record Axis(double least, double most, boolean logarithmic) {
 
     /** The same, with twice and five times each power of ten if the axis is logarithmic and has room for them. */
     List<Double> fineTicks() {
-        if (!logarithmic || most > least * FINE_UP_TO) {
+        if (!logarithmic || max > min * FINE_UP_TO) {
             return ticks();
         }
         return ticks().stream()
                 .flatMap(power -> Stream.of(power, 2 * power, 5 * power))
-                .filter(value -> value <= most * 1.001)
+                .filter(value -> value <= max * 1.001)
                 .toList();
     }
 

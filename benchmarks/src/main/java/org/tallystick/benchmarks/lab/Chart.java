@@ -37,8 +37,8 @@ public final class Chart {
     private final Map<String, List<Point>> lines = new TreeMap<>();
 
     private final Map<String, Double> limits = new LinkedHashMap<>();
-    private boolean logarithmicAcross;
-    private boolean logarithmicUp;
+    private boolean logarithmicX;
+    private boolean logarithmicY;
     private boolean inOrder;
     private Axis x = Axis.of(1, 1, false);
     private Axis y = Axis.of(1, 1, false);
@@ -62,10 +62,10 @@ public final class Chart {
         }
     }
 
-    /** With powers of ten, instead of from 0. */
+    /** Selects logarithmic axes. */
     Chart logarithmic(boolean newAcross, boolean newUp) {
-        logarithmicAcross = newAcross;
-        logarithmicUp = newUp;
+        logarithmicX = newAcross;
+        logarithmicY = newUp;
         return this;
     }
 
@@ -87,8 +87,8 @@ public final class Chart {
             line.forEach(point -> allX.add(point.across()));
             line.forEach(point -> allY.add(point.up()));
         }
-        x = inOrder ? axis(allX, logarithmicAcross).rounded() : axis(allX, logarithmicAcross);
-        y = axis(allY, logarithmicUp).rounded();
+        x = inOrder ? axis(allX, logarithmicX).rounded() : axis(allX, logarithmicX);
+        y = axis(allY, logarithmicY).rounded();
         StringBuilder svg = new StringBuilder();
         svg.append(String.format(
                 Locale.ROOT,
@@ -102,17 +102,17 @@ public final class Chart {
         text(svg, (LEFT + WIDTH - RIGHT) / 2.0, HEIGHT - 12, "middle", 12, across);
         text(svg, LEFT, TOP - 6, "start", 11, up);
         for (double value : inOrder ? y.fineTicks() : y.ticks()) {
-            across(svg, value, "#ddd", "");
-            text(svg, LEFT - 8, up(value) + 4, "end", 11, number(value));
+            horizontalLine(svg, value, "#ddd", "");
+            text(svg, LEFT - 8, toPixelY(value) + 4, "end", 11, number(value));
         }
-        for (double value : allX.size() <= 8 && !logarithmicAcross && !inOrder ? new ArrayList<>(allX) : x.ticks()) {
-            text(svg, right(value), HEIGHT - BOTTOM + 18, "middle", 11, number(value));
+        for (double value : allX.size() <= 8 && !logarithmicX && !inOrder ? new ArrayList<>(allX) : x.ticks()) {
+            text(svg, toPixelX(value), HEIGHT - BOTTOM + 18, "middle", 11, number(value));
         }
         int index = 0;
         for (Map.Entry<String, Double> limit : limits.entrySet()) {
             String dashes = " stroke-dasharray=\"" + (2 + 4 * index) + " 3\"";
             String colour = index == 0 ? "#222" : "#999";
-            across(svg, limit.getValue(), colour, dashes);
+            horizontalLine(svg, limit.getValue(), colour, dashes);
             legend(svg, index++, colour, dashes, limit.getKey() + ", " + number(limit.getValue()));
         }
         for (Map.Entry<String, List<Point>> line : lines.entrySet()) {
@@ -124,7 +124,7 @@ public final class Chart {
         return svg.append("</svg>\n").toString();
     }
 
-    /** Of several points at one place across, the last counts. */
+    /** If several points have the same x value, the last one is used. */
     private static List<Point> leftToRight(List<Point> points) {
         Map<Double, Point> byPlace = new TreeMap<>();
         points.forEach(point -> byPlace.put(point.across(), point));
@@ -137,14 +137,14 @@ public final class Chart {
         return Axis.of(least, positive.isEmpty() ? 1e-9 : positive.last(), logarithmic);
     }
 
-    private void across(StringBuilder svg, double height, String colour, String dashes) {
+    private void horizontalLine(StringBuilder svg, double height, String colour, String dashes) {
         svg.append(String.format(
                 Locale.ROOT,
                 "<line x1=\"%d\" y1=\"%.1f\" x2=\"%d\" y2=\"%.1f\" stroke=\"%s\"%s/>%n",
                 LEFT,
-                up(height),
+                toPixelY(height),
                 WIDTH - RIGHT,
-                up(height),
+                toPixelY(height),
                 colour,
                 dashes));
     }
@@ -160,7 +160,7 @@ public final class Chart {
     private void draw(StringBuilder svg, String name, List<Point> points, int index) {
         StringBuilder path = new StringBuilder();
         points.forEach(
-                point -> path.append(String.format(Locale.ROOT, "%.1f,%.1f ", right(point.across()), up(point.up()))));
+                point -> path.append(String.format(Locale.ROOT, "%.1f,%.1f ", toPixelX(point.across()), toPixelY(point.up()))));
         svg.append(String.format(
                 Locale.ROOT,
                 "<polyline fill=\"none\" stroke=\"%s\" stroke-width=\"2\"%s points=\"%s\"/>%n",
@@ -171,8 +171,8 @@ public final class Chart {
             points.forEach(point -> svg.append(String.format(
                     Locale.ROOT,
                     "<circle cx=\"%.1f\" cy=\"%.1f\" r=\"3.5\" fill=\"%s\"><title>%s: %s at %s</title></circle>%n",
-                    right(point.across()),
-                    up(point.up()),
+                    toPixelX(point.across()),
+                    toPixelY(point.up()),
                     colour(index),
                     escape(name),
                     number(point.up()),
@@ -194,12 +194,12 @@ public final class Chart {
         text(svg, WIDTH - RIGHT + 46, at + 4, "start", 11, name);
     }
 
-    private double right(double value) {
-        return LEFT + x.place(value) * (WIDTH - LEFT - RIGHT);
+    private double toPixelX(double value) {
+        return LEFT + x.position(value) * (WIDTH - LEFT - RIGHT);
     }
 
-    private double up(double value) {
-        return HEIGHT - BOTTOM - y.place(value) * (HEIGHT - TOP - BOTTOM);
+    private double toPixelY(double value) {
+        return HEIGHT - BOTTOM - y.position(value) * (HEIGHT - TOP - BOTTOM);
     }
 
     private static String number(double value) {

@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.tallystick.benchmarks.ExitStatus;
-import org.tallystick.benchmarks.Spans;
+import org.tallystick.benchmarks.DurationParser;
 import org.tallystick.benchmarks.cluster.workload.WorkloadKind;
 import org.tallystick.benchmarks.cluster.workload.WorkloadSpec;
 import picocli.CommandLine.Option;
 
-/** The options that say what a report on clusters of processes covers, and how it is made. */
+/** The options of {@code lab cluster --report}. */
 final class ClusterReportOptions {
     @Option(
             names = "--report",
@@ -31,7 +31,7 @@ final class ClusterReportOptions {
     @Option(
             names = "--out",
             paramLabel = "DIR",
-            description = "Directory of the report. Clusters that it has already are not run again.")
+            description = "Report directory. Clusters with existing results are skipped.")
     private Path out;
 
     @Option(
@@ -77,13 +77,13 @@ final class ClusterReportOptions {
             names = "--records",
             paramLabel = "N",
             description = "Customers of smallbank, or records of kv. Default: ${DEFAULT-VALUE}.")
-    private int records = WorkloadSpec.USUAL_RECORDS;
+    private int records = WorkloadSpec.DEFAULT_RECORDS;
 
     @Option(
             names = "--loads",
             paramLabel = "PART",
             split = ",",
-            description = "Loads, as parts of the peak. Default: 0.25,0.5,0.75,0.9,1,1.25,1.5,2.")
+            description = "Loads, as fractions of the peak. Default: 0.25,0.5,0.75,0.9,1,1.25,1.5,2.")
     private List<Double> loads;
 
     @Option(
@@ -109,12 +109,12 @@ final class ClusterReportOptions {
     @Option(names = "--duration", paramLabel = "TIME", description = "Time that is measured at each load. Default: 4s.")
     private String duration;
 
-    boolean wanted() {
+    boolean isRequested() {
         return report;
     }
 
-    /** Makes the report; 0 when all is in it, 1 when a check found something wrong, 3 when something could not be run. */
-    int make(ClusterSweep.Runner runner, PrintStream progress) throws IOException, InterruptedException {
+    /** Generates the report. Returns 0 if it is complete, 1 if a check failed, and 3 if a cluster could not run. */
+    int generate(ClusterSweep.Runner runner, PrintStream progress) throws IOException, InterruptedException {
         if (out == null) {
             throw new IllegalArgumentException("a report needs --out, the directory that it goes to");
         }
@@ -142,12 +142,12 @@ final class ClusterReportOptions {
     /** Every workload with every size, skew and share of reads. */
     private List<WorkloadSpec> workloadSpecs() {
         List<Integer> transferSizes =
-                or(payloads, quick ? List.of(WorkloadSpec.USUAL_PAYLOAD) : List.of(0, 256, 1_024));
+                or(payloads, quick ? List.of(WorkloadSpec.DEFAULT_PAYLOAD) : List.of(0, 256, 1_024));
         List<WorkloadSpec> specs = new ArrayList<>();
         for (WorkloadKind kind : workloads) {
             for (int size : kind == WorkloadKind.TRANSFER ? transferSizes : List.of(records)) {
-                for (double skew : or(skews, List.of(kind.usualSkew()))) {
-                    or(reads, List.of(kind.usualReads()))
+                for (double skew : or(skews, List.of(kind.defaultSkew()))) {
+                    or(reads, List.of(kind.defaultReads()))
                             .forEach(share -> specs.add(new WorkloadSpec(kind, size, skew, share)));
                 }
             }
@@ -156,11 +156,11 @@ final class ClusterReportOptions {
     }
 
     private static long millis(String span) {
-        return Spans.parse(span) / 1_000_000;
+        return DurationParser.parse(span) / 1_000_000;
     }
 
-    private static <T> T or(T given, T usual) {
-        return given == null ? usual : given;
+    private static <T> T or(T given, T fallback) {
+        return given == null ? fallback : given;
     }
 
     private static String about(ClusterSeries.Settings settings, long measured, int all) {

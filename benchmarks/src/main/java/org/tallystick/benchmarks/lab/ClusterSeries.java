@@ -7,11 +7,11 @@ import java.util.stream.Collectors;
 import org.tallystick.benchmarks.cluster.workload.WorkloadSpec;
 
 /**
- * The loads that are put on one cluster of processes, one after another.
+ * A sequence of loads on one cluster of node processes.
  *
- * @param engine name
- * @param nodes how many
- * @param workload what the clients call and ask
+ * @param engine the engine name
+ * @param nodes the node count
+ * @param workload the mix of calls and queries
  */
 record ClusterSeries(String engine, int nodes, WorkloadSpec workload) {
     /** Runs a cluster, from the root of the checkout. */
@@ -24,7 +24,7 @@ record ClusterSeries(String engine, int nodes, WorkloadSpec workload) {
      * @param loads that follow it, as parts of the peak
      * @param warmupMillis once, before the peak
      * @param durationMillis of the peak and of each load
-     * @param crypto who checks signatures
+     * @param crypto the signature provider
      */
     record Settings(int clients, List<Double> loads, long warmupMillis, long durationMillis, String crypto) {
         private String loads(String between) {
@@ -37,17 +37,17 @@ record ClusterSeries(String engine, int nodes, WorkloadSpec workload) {
         }
     }
 
-    /** For files. */
+    /** A name for use in file names. */
     String name(Settings settings) {
         return String.format(Locale.ROOT, "%s-n%d-%s-%s", engine, nodes, workload.name(), settings.text());
     }
 
-    /** For people. */
+    /** A human-readable description. */
     String text() {
         return String.format(Locale.ROOT, "%s, %d nodes, %s", engine, nodes, workload.text());
     }
 
-    /** The command that does it, without where its result goes. */
+    /** The command that runs the series, without the output option. */
     List<String> command(Settings settings) {
         List<String> command = new ArrayList<>(COMMAND);
         command.addAll(List.of("--engine", engine, "--nodes", "" + nodes));

@@ -14,15 +14,15 @@ import org.tallystick.benchmarks.Json;
 import org.tallystick.benchmarks.cluster.workload.WorkloadSpec;
 
 /**
- * Runs a cluster of processes for each engine, number of nodes and workload: once warm, as many clients as settings say in a
- * closed loop, whose throughput is the peak, then open loops at parts of it. What is there already is not run again.
+ * A parameter sweep over engines, node counts and workloads. Each cluster warms up, finds its peak throughput in a closed loop,
+ * then runs open loops at fractions of it. Clusters with existing results are skipped.
  */
 final class ClusterSweep {
     /** Starting, funding, checking, and measuring the machine, in milliseconds. */
-    private static final long AROUND = 20_000;
+    private static final long CLUSTER_OVERHEAD_MILLIS = 20_000;
 
     /** Before and after the measured window of a load, in milliseconds. */
-    private static final long BETWEEN = 3_500;
+    private static final long LOAD_OVERHEAD_MILLIS = 3_500;
 
     /** Starts a command and waits for its end, adding what it prints to a file. */
     interface Runner {
@@ -59,8 +59,8 @@ final class ClusterSweep {
     int run() throws IOException, InterruptedException {
         Files.createDirectories(out.resolve("runs"));
         long each = settings.warmupMillis()
-                + (1 + settings.loads().size()) * (settings.durationMillis() + BETWEEN)
-                + AROUND;
+                + (1 + settings.loads().size()) * (settings.durationMillis() + LOAD_OVERHEAD_MILLIS)
+                + CLUSTER_OVERHEAD_MILLIS;
         long missing =
                 all.stream().filter(series -> !Files.exists(file(series))).count();
         progress.printf(
@@ -82,7 +82,7 @@ final class ClusterSweep {
             boolean done = measure(series);
             missing--;
             failed += done ? 0 : 1;
-            progress.println(where + (done ? words(Json.read(file(series))) : "COULD NOT BE RUN") + "; about "
+            progress.println(where + (done ? summarise(Json.read(file(series))) : "COULD NOT BE RUN") + "; about "
                     + minutes(missing * each) + " left");
         }
         return failed;
@@ -99,8 +99,8 @@ final class ClusterSweep {
         return results;
     }
 
-    private static List<Map<String, Object>> rows(Map<String, Object> figures) {
-        Map<String, Object> peak = new LinkedHashMap<>(figures);
+    private static List<Map<String, Object>> rows(Map<String, Object> metrics) {
+        Map<String, Object> peak = new LinkedHashMap<>(metrics);
         Object steps = peak.remove("steps");
         peak.put("load", 0);
         List<Map<String, Object>> rows = new ArrayList<>(List.of(peak));
@@ -126,24 +126,24 @@ final class ClusterSweep {
             if (status > ExitStatus.FAILED || Files.size(json) == 0) {
                 return false;
             }
-            Map<String, Object> figures = new LinkedHashMap<>();
-            figures.put("command", String.join(" ", command));
-            figures.putAll(Json.read(json));
-            Json.write(file(series), figures);
+            Map<String, Object> metrics = new LinkedHashMap<>();
+            metrics.put("command", String.join(" ", command));
+            metrics.putAll(Json.read(json));
+            Json.write(file(series), metrics);
             return true;
         } finally {
             Files.deleteIfExists(json);
         }
     }
 
-    private static String words(Map<String, Object> figures) {
+    private static String summarise(Map<String, Object> metrics) {
         return String.format(
                 Locale.ROOT,
-                "peak %.0f requests a second, finality p50 %.1f ms, p99 %.1f ms%s",
-                Figures.number(figures, "requests_per_s"),
-                Figures.number(figures, "finality_ms", "p50"),
-                Figures.number(figures, "finality_ms", "p99"),
-                Boolean.TRUE.equals(figures.get("good")) ? "" : ", THE CHECK FAILED");
+                "peak %.0f requests per second, finality p50 %.1f ms, p99 %.1f ms%s",
+                ResultValues.number(metrics, "requests_per_s"),
+                ResultValues.number(metrics, "finality_ms", "p50"),
+                ResultValues.number(metrics, "finality_ms", "p99"),
+                Boolean.TRUE.equals(metrics.get("good")) ? "" : ", THE CHECK FAILED");
     }
 
     private static String minutes(long millis) {

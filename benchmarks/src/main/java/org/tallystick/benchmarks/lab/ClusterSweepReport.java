@@ -14,10 +14,10 @@ final class ClusterSweepReport {
     private static final double MICROS_PER_MILLI = 1_000;
 
     private static final String LOADS_EXPLAINED =
-            "The peak is the throughput of a closed loop. Each offered load is an open loop:"
-                    + " requests are due at fixed moments, whatever becomes of earlier ones. Each is timed from the moment at which"
-                    + " it was due, so a cluster that falls behind cannot hide it. A request that a busy node rejects counts as"
-                    + " refused, and is not sent again. One cluster takes all loads of a line, one after another.";
+            "The peak is the throughput of a closed loop. Each offered load is an open loop: requests"
+ + " follow a fixed schedule and are timed from their scheduled start, which avoids"
+ + " coordinated omission. A request that a busy node rejects counts as refused, and is not"
+ + " retried. All loads of a line run sequentially on one cluster.";
 
     private static final String CURVES_EXPLAINED =
             "A curve of latency against throughput joins the open loops in the order of their loads; the single dots are the"
@@ -100,17 +100,17 @@ final class ClusterSweepReport {
 
     /** Latency against the throughput that was reached. In overload the curve may turn back, so it follows the load. */
     private static Chart curve(ClusterSeries series, List<Map<String, Object>> results) {
-        Chart chart = new Chart(series.text(), "requests completed a second", "latency, ms")
+        Chart chart = new Chart(series.text(), "requests completed per second", "latency, ms")
                 .logarithmic(false, true)
                 .inOrder();
         List<Map<String, Object>> byLoad = new ArrayList<>(results);
-        byLoad.sort(Comparator.comparingDouble(result -> Figures.number(result, "load")));
+        byLoad.sort(Comparator.comparingDouble(result -> ResultValues.number(result, "load")));
         for (Map<String, Object> result : byLoad) {
-            boolean closed = Figures.number(result, "load") == 0;
+            boolean closed = ResultValues.number(result, "load") == 0;
             for (String percentile : closed ? List.of("p50") : List.of("p50", "p99")) {
                 String suffix = closed ? " p50, closed loop" : " " + percentile;
-                addPoint(chart, "writes" + suffix, result, Figures.number(result, "finality_ms", percentile));
-                addPoint(chart, "reads" + suffix, result, Figures.number(result, "reads", "latency_ms", percentile));
+                addPoint(chart, "writes" + suffix, result, ResultValues.number(result, "finality_ms", percentile));
+                addPoint(chart, "reads" + suffix, result, ResultValues.number(result, "reads", "latency_ms", percentile));
             }
         }
         return chart;
@@ -119,7 +119,7 @@ final class ClusterSweepReport {
     /** A latency of 0 means that there was no such request. */
     private static void addPoint(Chart chart, String line, Map<String, Object> result, double millis) {
         if (millis > 0) {
-            chart.add(line, Figures.number(result, "requests_per_s"), millis);
+            chart.add(line, ResultValues.number(result, "requests_per_s"), millis);
         }
     }
 
@@ -141,21 +141,21 @@ final class ClusterSweepReport {
 
     private static Chart peaks(double nodes, List<Map<String, Object>> group) {
         String title = String.format(Locale.ROOT, "Peak, %.0f nodes", nodes);
-        Chart chart = new Chart(title, "bytes of call data", "transfers a second");
+        Chart chart = new Chart(title, "bytes of call data", "transfers per second");
         for (Map<String, Object> result : having("load", 0, group)) {
-            chart.add(engine(result), Figures.number(result, "payload"), Figures.number(result, "throughput_tps"));
+            chart.add(engine(result), ResultValues.number(result, "payload"), ResultValues.number(result, "throughput_tps"));
         }
         addSignatureLimits(chart, group);
         return chart;
     }
 
     private static Chart throughput(String titleSuffix, List<Map<String, Object>> group) {
-        Chart chart = new Chart("Throughput" + titleSuffix, "transfers a second offered", "transfers a second final")
+        Chart chart = new Chart("Throughput" + titleSuffix, "offered transfers per second", "final transfers per second")
                 .logarithmic(hasSeveralEngines(group), false);
         for (Map<String, Object> result : group) {
-            double offered = Figures.number(result, "rate");
+            double offered = ResultValues.number(result, "rate");
             if (offered > 0) {
-                chart.add(engine(result), offered, Figures.number(result, "throughput_tps"));
+                chart.add(engine(result), offered, ResultValues.number(result, "throughput_tps"));
             }
         }
         addSignatureLimits(chart, group);
@@ -163,27 +163,27 @@ final class ClusterSweepReport {
     }
 
     private static void addSignatureLimits(Chart chart, List<Map<String, Object>> group) {
-        chart.limit("checks, bare", Figures.median(group, "bound", "bare_provider_tps"));
-        chart.limit("unknown keys", Figures.median(group, "bound", "unknown_key_tps"));
-        chart.limit("known keys", Figures.median(group, "bound", "known_key_tps"));
-        chart.limit("in batches", Figures.median(group, "bound", "batched_tps"));
+        chart.limit("checks, bare", ResultValues.median(group, "bound", "bare_provider_tps"));
+        chart.limit("unknown keys", ResultValues.median(group, "bound", "unknown_key_tps"));
+        chart.limit("known keys", ResultValues.median(group, "bound", "known_key_tps"));
+        chart.limit("in batches", ResultValues.median(group, "bound", "batched_tps"));
     }
 
     private static Chart latency(String titleSuffix, List<Map<String, Object>> group) {
-        Chart chart = new Chart("Time to finality" + titleSuffix, "transfers a second offered", "ms")
+        Chart chart = new Chart("Time to finality" + titleSuffix, "offered transfers per second", "ms")
                 .logarithmic(hasSeveralEngines(group), true);
         for (Map<String, Object> result : group) {
-            double offered = Figures.number(result, "rate");
+            double offered = ResultValues.number(result, "rate");
             for (String percentile : List.of("p50", "p99", "p999")) {
-                double ms = Figures.number(result, "finality_ms", percentile);
+                double ms = ResultValues.number(result, "finality_ms", percentile);
                 if (offered > 0 && ms > 0) {
                     chart.add(engine(result) + " " + percentile, offered, ms);
                 }
             }
         }
-        chart.limit("sync, all nodes", Figures.median(group, "limits", "sync_together_us_p50") / MICROS_PER_MILLI);
-        chart.limit("sync, one", Figures.median(group, "limits", "sync_alone_us_p50") / MICROS_PER_MILLI);
-        chart.limit("round trip", Figures.median(group, "limits", "loopback_round_trip_us") / MICROS_PER_MILLI);
+        chart.limit("sync, all nodes", ResultValues.median(group, "limits", "sync_together_us_p50") / MICROS_PER_MILLI);
+        chart.limit("sync, one", ResultValues.median(group, "limits", "sync_alone_us_p50") / MICROS_PER_MILLI);
+        chart.limit("round trip", ResultValues.median(group, "limits", "loopback_round_trip_us") / MICROS_PER_MILLI);
         return chart;
     }
 
@@ -196,15 +196,15 @@ final class ClusterSweepReport {
         return String.valueOf(result.get("engine"));
     }
 
-    private static NavigableSet<Double> valuesOf(String figure, List<Map<String, Object>> results) {
+    private static NavigableSet<Double> valuesOf(String metric, List<Map<String, Object>> results) {
         TreeSet<Double> values = new TreeSet<>();
-        results.forEach(result -> values.add(Figures.number(result, figure)));
+        results.forEach(result -> values.add(ResultValues.number(result, metric)));
         return values;
     }
 
-    private static List<Map<String, Object>> having(String figure, double value, List<Map<String, Object>> results) {
+    private static List<Map<String, Object>> having(String metric, double value, List<Map<String, Object>> results) {
         return results.stream()
-                .filter(result -> Figures.number(result, figure) == value)
+                .filter(result -> ResultValues.number(result, metric) == value)
                 .toList();
     }
 }

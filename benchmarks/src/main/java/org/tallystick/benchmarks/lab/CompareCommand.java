@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.tallystick.benchmarks.ExitStatus;
 import org.tallystick.benchmarks.Json;
-import org.tallystick.benchmarks.Spans;
+import org.tallystick.benchmarks.DurationParser;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -26,8 +26,8 @@ import picocli.CommandLine.Option;
         sortOptions = false,
         description = {
             "Compares engines over many simulated runs, and draws charts.",
-            "A run whose result is in --out already is not played again. Shards can run on other"
-                    + " machines, and --merge collects them."
+            "Runs with existing results in --out are skipped. Shards can run on other machines, and"
+ + " --merge collects them."
         })
 final class CompareCommand implements Callable<Integer> {
     @Option(
@@ -87,7 +87,7 @@ final class CompareCommand implements Callable<Integer> {
             paramLabel = "TIME",
             defaultValue = "20s",
             description = "Time for which the clients send. Default: ${DEFAULT-VALUE}.")
-    private String lasting;
+    private String duration;
 
     @Option(names = "--out", paramLabel = "DIR", required = true, description = "Directory of the results.")
     private Path out;
@@ -96,7 +96,7 @@ final class CompareCommand implements Callable<Integer> {
             names = "--shard",
             paramLabel = "I/N",
             defaultValue = "1/1",
-            description = "Play only this part of the runs, such as 2/5.")
+            description = "Run only this shard, such as 2/5.")
     private String shard;
 
     @Option(
@@ -127,14 +127,14 @@ final class CompareCommand implements Callable<Integer> {
                 seed,
                 network,
                 LoadSpec.parse(load),
-                Spans.parse(lasting));
-        require(sweep);
+                DurationParser.parse(duration));
+        validate(sweep);
         List<Manifest> mine = sweep.shard(shard);
         Files.createDirectories(out.resolve("runs"));
         for (Path other : merge) {
-            take(other);
+            mergeFrom(other);
         }
-        play(mine);
+        simulate(mine);
         List<Map<String, Object>> results = new ArrayList<>();
         for (Manifest manifest : sweep.runs()) {
             if (Files.exists(file(manifest))) {
@@ -149,8 +149,8 @@ final class CompareCommand implements Callable<Integer> {
         return ExitStatus.of(good);
     }
 
-    /** Looks at everything that could make no sense before the first run, which may be hours from the last. */
-    private void require(Sweep sweep) {
+    /** Validates all runs up front, because the sweep may take hours. */
+    private void validate(Sweep sweep) {
         if (sweep.runs().isEmpty() || threads < 0) {
             throw new IllegalArgumentException("no runs: --seeds is at least 1, and --threads not below 0");
         }
@@ -166,7 +166,7 @@ final class CompareCommand implements Callable<Integer> {
         return out.resolve("runs").resolve(manifest.hash() + ".json");
     }
 
-    private void take(Path other) throws IOException {
+    private void mergeFrom(Path other) throws IOException {
         try (Stream<Path> files = Files.list(other.resolve("runs"))) {
             for (Path each :
                     files.filter(file -> file.toString().endsWith(".json")).toList()) {
@@ -175,14 +175,14 @@ final class CompareCommand implements Callable<Integer> {
         }
     }
 
-    private void play(List<Manifest> runs) throws Exception {
+    private void simulate(List<Manifest> runs) throws Exception {
         int atOnce = threads > 0 ? threads : Runtime.getRuntime().availableProcessors();
         ExecutorService workers = Executors.newFixedThreadPool(atOnce);
         try {
             List<Future<?>> all = new ArrayList<>();
             for (Manifest manifest : runs) {
                 all.add(workers.submit(() -> {
-                    play(manifest, runs.size());
+                    simulate(manifest, runs.size());
                     return null;
                 }));
             }
@@ -194,10 +194,10 @@ final class CompareCommand implements Callable<Integer> {
         }
     }
 
-    private void play(Manifest manifest, int of) throws IOException {
+    private void simulate(Manifest manifest, int of) throws IOException {
         boolean there = Files.exists(file(manifest));
         if (!there) {
-            Json.write(file(manifest), LabMeasurement.of(manifest).figures());
+            Json.write(file(manifest), LabMeasurement.of(manifest).metrics());
         }
         System.out.println(done.incrementAndGet() + " of " + of + (there ? " (was there): " : ": ") + manifest.text());
     }

@@ -52,7 +52,7 @@ final class CompareReport {
                         + " Each run is repeated exactly by its settings and seed.",
                 sweep.network(),
                 sweep.load(),
-                Duration.ofNanos(sweep.lasting()).toSeconds(),
+                Duration.ofNanos(sweep.durationNanos()).toSeconds(),
                 sweep.seeds(),
                 sweep.firstSeed(),
                 results.size(),
@@ -65,7 +65,7 @@ final class CompareReport {
         charts.add(overValidators("Finality from proposal, median", "ms", "finality_p50_ms"));
         charts.add(overValidators("Finality from proposal, 99th percentile", "ms", "finality_p99_ms"));
         charts.add(overValidators("Finality in units of the bound of three delays", "times", "finality_p50_to_bound"));
-        charts.add(overValidators("Throughput", "transactions a second", "throughput_per_s"));
+        charts.add(overValidators("Throughput", "transactions per second", "throughput_per_s"));
         charts.add(overValidators("Messages for each block", "messages", "messages_per_commit"));
         charts.add(overValidators("Bytes for each block", "bytes", "bytes_per_commit"));
         charts.add(overValidators("Blocks made that did not become final", "part", "abandoned_blocks"));
@@ -75,11 +75,11 @@ final class CompareReport {
     }
 
     /** One line for each engine and list of faults; the mean over seeds. */
-    private Chart overValidators(String title, String unit, String figure) {
+    private Chart overValidators(String title, String unit, String metric) {
         Chart chart = new Chart(title, "validators", unit);
         Map<Point, Double> means = results.stream()
                 .collect(Collectors.groupingBy(
-                        Point::of, Collectors.averagingDouble(result -> Figures.number(result, figure))));
+                        Point::of, Collectors.averagingDouble(result -> ResultValues.number(result, metric))));
         means.forEach((point, mean) -> chart.add(point.line(), point.validators(), mean));
         return chart;
     }
@@ -89,7 +89,7 @@ final class CompareReport {
         Chart chart = new Chart(
                 "Distribution of finality, without faults", "ms from proposal", "percent of blocks and nodes");
         for (Map<String, Object> result : results) {
-            if (result.get("faults").equals("") && Figures.number(result, "seed") == sweep.firstSeed()) {
+            if (result.get("faults").equals("") && ResultValues.number(result, "seed") == sweep.firstSeed()) {
                 List<Number> quantiles = (List<Number>) result.get("finality_percentiles_ms");
                 for (int i = 0; i < quantiles.size(); i++) {
                     chart.add(
@@ -107,7 +107,7 @@ final class CompareReport {
         static Point of(Map<String, Object> result) {
             String faults = String.valueOf(result.get("faults"));
             String line = result.get("engine") + (faults.isEmpty() ? "" : ", " + faults);
-            return new Point(line, Figures.number(result, "validators"));
+            return new Point(line, ResultValues.number(result, "validators"));
         }
     }
 }

@@ -4,9 +4,8 @@ import java.util.Arrays;
 import org.tallystick.testkit.sim.SimProfile;
 
 /**
- * The best that any protocol with a proposal and two rounds of votes among n − f validators can do on a network: the
- * proposal reaches everybody, each hears the first n − f of the first votes, and then the first n − f of the second.
- * Nothing is forwarded, and nothing takes time but the network.
+ * The latency lower bound for any protocol with a proposal and two voting rounds. The proposal reaches all validators, and each
+ * round ends when a validator has received n − f votes. Assumes no forwarding and no processing time.
  */
 final class DelayBound {
     private final SimProfile profile;
@@ -36,16 +35,16 @@ final class DelayBound {
         for (int node = 0; node < validators; node++) {
             voted[node] = profile.oneWay(leader, node);
         }
-        return heard(heard(voted));
+        return quorumTimes(quorumTimes(voted));
     }
 
-    /** When each node has heard of n − f that spoke at given times. */
-    private long[] heard(long[] spoken) {
+    /** Returns when each node has received n − f messages, given their send times. */
+    private long[] quorumTimes(long[] sendTimes) {
         long[] heard = new long[validators];
         long[] arrivals = new long[validators];
         for (int node = 0; node < validators; node++) {
             for (int other = 0; other < validators; other++) {
-                arrivals[other] = spoken[other] + profile.oneWay(other, node);
+                arrivals[other] = sendTimes[other] + profile.oneWay(other, node);
             }
             Arrays.sort(arrivals);
             heard[node] = arrivals[quorum - 1];

@@ -6,7 +6,7 @@ import org.tallystick.consensus.poa.PoaSimEngine;
 import org.tallystick.consensus.pow.PowSimEngine;
 import org.tallystick.testkit.sim.SimEngine;
 
-/** The engines that the lab knows; a new one is a line here. */
+/** The registry of engines available to the lab. */
 final class Engines {
     private static final List<SimEngine> ALL = List.of(new BftSimEngine(), new PoaSimEngine(), new PowSimEngine());
 

@@ -1,6 +1,6 @@
 package org.tallystick.benchmarks.lab;
 
-import static org.tallystick.benchmarks.Output.say;
+import static org.tallystick.benchmarks.Output.printLine;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -20,16 +20,16 @@ import org.tallystick.testkit.sim.explore.Finding;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Plays random scenarios of each engine, and reports what they covered and which of them failed. */
+/** Simulates random scenarios for each engine, and reports coverage and failures. */
 @Command(
         name = "explore",
         sortOptions = false,
         description = {
-            "Plays random scenarios under faults, on every processor.",
+            "Simulates random fault scenarios on all CPUs.",
             "A scenario that fails is shrunk, and printed as a command that replays it. The exit status is then 1."
         })
 final class ExploreCommand implements Callable<Integer> {
-    @Option(names = "--engine", paramLabel = "ENGINE", description = "One of bft, poa and pow. Default: all, in turn.")
+    @Option(names = "--engine", paramLabel = "ENGINE", description = "One of bft, poa and pow. Default: all, sequentially.")
     private String engine;
 
     @Option(
@@ -57,7 +57,7 @@ final class ExploreCommand implements Callable<Integer> {
             names = "--core-minutes",
             paramLabel = "M",
             defaultValue = "1000000",
-            description = "Stop an engine after M minutes of processor time.")
+            description = "Stop an engine after M minutes of CPU time.")
     private double coreMinutes;
 
     @Option(
@@ -95,15 +95,15 @@ final class ExploreCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         requireValidOptions();
-        Map<String, Object> figuresByEngine = new LinkedHashMap<>();
+        Map<String, Object> metricsByEngine = new LinkedHashMap<>();
         boolean passed = true;
         for (SimEngine chosen : chosenEngines()) {
-            Explorer.Report report = Explorer.explore(plan(chosen), soFar -> say("%s: %s", chosen.name(), line(soFar)));
+            Explorer.Report report = Explorer.explore(plan(chosen), soFar -> printLine("%s: %s", chosen.name(), line(soFar)));
             print(chosen, report);
             passed &= report.findings().isEmpty();
-            figuresByEngine.put(chosen.name(), figures(report));
+            metricsByEngine.put(chosen.name(), metrics(report));
             if (json != null) {
-                Json.write(json, figuresByEngine); // after each engine, as the next one may take hours
+                Json.write(json, metricsByEngine); // after each engine, as the next one may take hours
             }
         }
         return ExitStatus.of(passed);
@@ -132,7 +132,7 @@ final class ExploreCommand implements Callable<Integer> {
             return named;
         }
         List<SimEngine> accountable =
-                named.stream().filter(SimEngine::namesCulprits).toList();
+                named.stream().filter(SimEngine::isAccountable).toList();
         if (accountable.isEmpty()) {
             throw new IllegalArgumentException(
                     (stake ? "--stake" : "--byzantine f+1") + " is for an engine that names culprits, not " + engine);
@@ -148,17 +148,17 @@ final class ExploreCommand implements Callable<Integer> {
     }
 
     private void print(SimEngine chosen, Explorer.Report report) {
-        say("%s: all done: %s", chosen.name(), line(report));
+        printLine("%s: all done: %s", chosen.name(), line(report));
         Coverage coverage = report.coverage();
         coverage.runs()
-                .forEach((part, count) -> say(
+                .forEach((part, count) -> printLine(
                         "  %-28s in %7d runs%s",
-                        part, count, strikes(coverage.strikes().get(part))));
+                        part, count, formatInjections(coverage.injections().get(part))));
         report.findings().forEach(this::printFinding);
     }
 
-    private static String strikes(Long strikes) {
-        return strikes == null ? "" : ", " + strikes + " times";
+    private static String formatInjections(Long injections) {
+        return injections == null ? "" : ", " + injections + " times";
     }
 
     private void printFinding(Finding finding) {
@@ -185,7 +185,7 @@ final class ExploreCommand implements Callable<Integer> {
     private static String line(Explorer.Report report) {
         return String.format(
                 Locale.ROOT,
-                "%d runs in %.0f s (%.0f ms of processor time each), %d heights, %d events (%.0f per core-second),"
+                "%d runs in %.0f s (%.0f ms of CPU time each), %d heights, %d events (%.0f per core-second),"
                         + " longest recovery %.1f s, %d forks%s, %d went wrong",
                 report.runs(),
                 report.wallNanos() / 1e9,
@@ -199,7 +199,7 @@ final class ExploreCommand implements Callable<Integer> {
                 report.findings().size());
     }
 
-    private Map<String, Object> figures(Explorer.Report report) {
+    private Map<String, Object> metrics(Explorer.Report report) {
         Map<String, Object> figures = new LinkedHashMap<>();
         figures.put("runs", report.runs());
         figures.put("heights", report.heights());
@@ -213,7 +213,7 @@ final class ExploreCommand implements Callable<Integer> {
         }
         figures.put("longest_recovery_s", report.longestRecovery() / 1e9);
         figures.put("coverage_runs", report.coverage().runs());
-        figures.put("coverage_strikes", report.coverage().strikes());
+        figures.put("coverage_strikes", report.coverage().injections());
         figures.put("findings", report.findings().stream().map(this::describe).toList());
         return figures;
     }

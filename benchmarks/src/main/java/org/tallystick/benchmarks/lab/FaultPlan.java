@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
-import org.tallystick.benchmarks.Spans;
+import org.tallystick.benchmarks.DurationParser;
 import org.tallystick.testkit.sim.SimEngine;
 import org.tallystick.testkit.sim.SimFault;
 import org.tallystick.testkit.sim.fault.Fault;
@@ -34,11 +34,11 @@ record FaultPlan(int twins, List<String> byzantine, List<SimFault> faults) {
      *   <li>Faults strike the machines from the last to the first, and each machine once.
      * </ul>
      *
-     * @param lasting the length of the run, in nanoseconds
+     * @param durationNanos the length of the run, in nanoseconds
      * @throws IllegalArgumentException if the list has another form, or strikes more machines than there are
      */
-    static FaultPlan parse(String text, SimEngine engine, int validators, long lasting, long seed) {
-        Parser parser = new Parser(engine, validators, lasting, seed);
+    static FaultPlan parse(String text, SimEngine engine, int validators, long durationNanos, long seed) {
+        Parser parser = new Parser(engine, validators, durationNanos, seed);
         if (!text.isEmpty()) {
             for (String entry : text.split(",")) {
                 parser.add(entry);
@@ -51,17 +51,17 @@ record FaultPlan(int twins, List<String> byzantine, List<SimFault> faults) {
     private static final class Parser {
         private final SimEngine engine;
         private final int validators;
-        private final long lasting;
+        private final long durationNanos;
         private final SplittableRandom random;
         private final List<String> byzantine = new ArrayList<>();
         private final List<SimFault> faults = new ArrayList<>();
         private int twins;
         private int nextVictim;
 
-        Parser(SimEngine engine, int validators, long lasting, long seed) {
+        Parser(SimEngine engine, int validators, long durationNanos, long seed) {
             this.engine = engine;
             this.validators = validators;
-            this.lasting = lasting;
+            this.durationNanos = durationNanos;
             this.random = new SplittableRandom(seed);
             this.nextVictim = validators - 1;
         }
@@ -76,8 +76,8 @@ record FaultPlan(int twins, List<String> byzantine, List<SimFault> faults) {
                 byzantine.addAll(Collections.nCopies(count(fault), name));
             } else {
                 String[] times = faultAndTimes.length > 1 ? faultAndTimes[1].split("-", 2) : new String[0];
-                long begin = times.length > 0 ? Spans.parse(times[0]) : DEFAULT_BEGIN_NANOS;
-                long end = times.length > 1 ? Spans.parse(times[1]) : lasting;
+                long begin = times.length > 0 ? DurationParser.parse(times[0]) : DEFAULT_BEGIN_NANOS;
+                long end = times.length > 1 ? DurationParser.parse(times[1]) : durationNanos;
                 if (end <= begin) {
                     throw new IllegalArgumentException(entry + " ends before it begins");
                 }
@@ -91,9 +91,9 @@ record FaultPlan(int twins, List<String> byzantine, List<SimFault> faults) {
         }
 
         private void addFaults(FaultType type, String text, long begin, long end) {
-            boolean strikesMachine = type.reach() != FaultType.Reach.CLUSTER;
+            boolean strikesMachine = type.scope() != FaultType.Scope.CLUSTER;
             boolean numberIsCount = strikesMachine && !type.hasValue();
-            Fault fault = numberIsCount ? type.usualOne() : FaultCatalogue.parse(text);
+            Fault fault = numberIsCount ? type.createDefault() : FaultCatalogue.parse(text);
             int copies = numberIsCount ? count(text) : 1;
             for (int copy = 0; copy < copies; copy++) {
                 int machine = strikesMachine ? takeVictim(text) : Math.max(0, nextVictim);
@@ -112,7 +112,7 @@ record FaultPlan(int twins, List<String> byzantine, List<SimFault> faults) {
         /** The number after the equals sign; 1 without one. */
         private static int count(String text) {
             int equals = text.indexOf('=');
-            int count = equals < 0 ? 1 : Spans.wholeNumber(text, text.substring(equals + 1));
+            int count = equals < 0 ? 1 : DurationParser.parseInteger(text, text.substring(equals + 1));
             if (count < 1) {
                 throw new IllegalArgumentException(text + " must be at least 1");
             }

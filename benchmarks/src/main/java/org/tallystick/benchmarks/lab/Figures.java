@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reads figures from results, which are the nested maps of a JSON file. A path names one key for each level. */
-final class Figures {
-    private Figures() {}
+/** Reads values from JSON results, represented as nested maps. A path has one key per level. */
+final class ResultValues {
+    private ResultValues() {}
 
     /** The value at a path; empty if there is none. */
     static Optional<Object> find(Map<String, Object> result, List<String> path) {
@@ -22,7 +22,7 @@ final class Figures {
         return find(result, List.of(path)).orElse(null) instanceof Number number ? number.doubleValue() : 0;
     }
 
-    /** A figure as results hold it: with three decimals. */
+    /** Rounds to three decimals. */
     static double round(double value) {
         return Math.round(value * 1000) / 1000.0;
     }

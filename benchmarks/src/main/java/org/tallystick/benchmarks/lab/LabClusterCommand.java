@@ -22,7 +22,7 @@ import picocli.CommandLine.Spec;
         name = "cluster",
         sortOptions = false,
         description = {
-            "Repeats a simulated run on real nodes, or draws latency by load.",
+            "Repeats a simulated run on real nodes, or plots latency by load.",
             "Both results carry the hash of the settings. Without --hosts, a network other than loopback is made of"
                     + " namespaces with delays. The only possible fault is crash. The load needs pause=0ms,node=own,"
                     + " and there is no --view-timeout.",
@@ -47,12 +47,12 @@ final class LabClusterCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        if (report.wanted()) {
-            if (!hosts.words().isEmpty()) {
+        if (report.isRequested()) {
+            if (!hosts.arguments().isEmpty()) {
                 throw new IllegalArgumentException("--hosts and --load-on go with one run, not with --report");
             }
             rejectOptionsOf("options", "", " goes with one run, not with --report");
-            return report.make(LabClusterCommand::run, System.out);
+            return report.generate(LabClusterCommand::run, System.out);
         }
         if (json == null) {
             throw new IllegalArgumentException("give --json FILE for one run, or --report --out DIR for a sweep");
@@ -69,15 +69,15 @@ final class LabClusterCommand implements Callable<Integer> {
         PrintWriter out = spec.commandLine().getOut();
         Optional<String> warmup =
                 Optional.ofNullable(spec.commandLine().getParseResult().matchedOptionValue("--warmup", null));
-        RealRun run = new RealRun(manifest, hosts.words(), warmup);
+        RealRun run = new RealRun(manifest, hosts.arguments(), warmup);
         Files.createDirectories(json.toAbsolutePath().getParent());
         RealRun.Result result = run.run(out, spec.commandLine().getErr());
-        Json.write(json, result.figures());
+        Json.write(json, result.metrics());
         out.println("manifest_hash " + manifest.hash());
         return result.status();
     }
 
-    /** Rejects the options of the mixin in a field, but for one, since they would have no effect. */
+    /** Rejects all but one of a mixin's options, because they would have no effect. */
     private void rejectOptionsOf(String mixin, String except, String why) {
         for (OptionSpec option : spec.mixins().get(mixin).options()) {
             String name = option.longestName();

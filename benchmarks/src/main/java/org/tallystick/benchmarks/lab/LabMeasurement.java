@@ -1,6 +1,6 @@
 package org.tallystick.benchmarks.lab;
 
-import static org.tallystick.benchmarks.lab.Figures.round;
+import static org.tallystick.benchmarks.lab.ResultValues.round;
 
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
@@ -25,13 +25,13 @@ final class LabMeasurement {
     private static final String LIVENESS = "LIVENESS";
 
     private static final double NANOS_PER_MILLI = 1e6;
-    private static final ThreadMXBean PROCESSOR = ManagementFactory.getThreadMXBean();
+    private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
     private final Manifest manifest;
     private final LabMeter meter;
     private final SimRun.Result result;
     private final long realNanos;
-    private final long processorNanos;
+    private final long cpuNanos;
     private final Scenario scenario;
 
     private LabMeasurement(Manifest manifest) {
@@ -40,27 +40,27 @@ final class LabMeasurement {
         SimEngine engine = Engines.named(manifest.engine());
         scenario = manifest.scenario();
         long before = System.nanoTime();
-        long processorBefore = PROCESSOR.getCurrentThreadCpuTime();
-        result = SimRun.play(scenario, SimCrypto.MOCK, new LedgerNodes(engine), null, meter);
+        long processorBefore = THREADS.getCurrentThreadCpuTime();
+        result = SimRun.run(scenario, SimCrypto.MOCK, new LedgerNodes(engine), null, meter);
         realNanos = Math.max(1, System.nanoTime() - before);
-        processorNanos = Math.max(1, PROCESSOR.getCurrentThreadCpuTime() - processorBefore);
+        cpuNanos = Math.max(1, THREADS.getCurrentThreadCpuTime() - processorBefore);
     }
 
-    /** Plays a run. */
+    /** Runs the simulation. */
     static LabMeasurement of(Manifest manifest) {
         return new LabMeasurement(manifest);
     }
 
-    boolean isGood() {
-        return result.isGood();
+    boolean passed() {
+        return result.passed();
     }
 
     List<String> violations() {
         return result.violations();
     }
 
-    /** All figures by their names, in the order in which they are shown. Times are simulated unless they are real. */
-    Map<String, Object> figures() {
+    /** Returns all metrics by name, in display order. Times are simulated unless named as real. */
+    Map<String, Object> metrics() {
         int validators = manifest.validators();
         double delay = DelayBound.meanDelay(scenario.network(), validators) / NANOS_PER_MILLI;
         double p50 = meter.finality().quantile(0.5) / NANOS_PER_MILLI;
@@ -108,7 +108,7 @@ final class LabMeasurement {
         all.put("real_s", round(realNanos / 1e9));
         all.put("simulated_per_real_s", round((double) result.simulatedNanos() / realNanos));
         all.put("events", result.events());
-        all.put("events_per_core_s", round(result.events() * 1e9 / processorNanos));
+        all.put("events_per_core_s", round(result.events() * 1e9 / cpuNanos));
         all.put("scenario", ScenarioText.of(scenario));
         return all;
     }

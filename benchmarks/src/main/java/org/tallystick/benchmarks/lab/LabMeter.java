@@ -8,9 +8,7 @@ import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.testkit.sim.SimCluster;
 import org.tallystick.testkit.sim.SimProbe;
 
-/**
- * Measures one run while clients are busy: when blocks were proposed, and when each honest node had them final on disk.
- */
+/** Records, during the load phase, when blocks were proposed and when each honest node persisted them as final. */
 final class LabMeter implements SimProbe {
     private final Map<Hash, Long> proposed = new HashMap<>();
     private final Samples finality = new Samples();
@@ -62,7 +60,7 @@ final class LabMeter implements SimProbe {
     }
 
     @Override
-    public void grown(SimCluster cluster) {
+    public void workloadFinished(SimCluster cluster) {
         over = true;
         messages = cluster.network().messages();
         bytes = cluster.network().bytes();
@@ -95,12 +93,12 @@ final class LabMeter implements SimProbe {
         return bytes;
     }
 
-    /** For how long clients were busy. */
+    /** The duration of the load phase. */
     long busyNanos() {
         return busyNanos;
     }
 
-    /** Blocks that were made, and those of them that never became final, as a part. */
+    /** The fraction of built blocks that never became final. */
     double abandoned() {
         return proposed.isEmpty() ? 0 : Math.max(0, 1 - (double) highest / proposed.size());
     }

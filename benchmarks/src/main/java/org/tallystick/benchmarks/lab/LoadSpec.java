@@ -1,9 +1,9 @@
 package org.tallystick.benchmarks.lab;
 
-import org.tallystick.benchmarks.Spans;
+import org.tallystick.benchmarks.DurationParser;
 
 /**
- * What clients do: each has one transaction under way, and pauses between its outcome and the next.
+ * The client load: each client has one transaction in flight, and pauses before the next.
  *
  * @param clients how many there are
  * @param pause the longest pause, in nanoseconds
@@ -23,9 +23,9 @@ record LoadSpec(int clients, long pause, boolean ownNode) {
     }
 
     /**
-     * Reads {@code clients=32,pause=10ms,node=any}; what is left out is as here.
+     * Parses {@code clients=32,pause=10ms,node=any}; these values are the defaults.
      *
-     * @throws IllegalArgumentException if it is anything else
+     * @throws IllegalArgumentException if the text is malformed
      */
     static LoadSpec parse(String text) {
         int clients = 32;
@@ -35,8 +35,8 @@ record LoadSpec(int clients, long pause, boolean ownNode) {
             int equals = each.indexOf('=');
             String value = each.substring(equals + 1);
             switch (equals < 0 ? each : each.substring(0, equals)) {
-                case "clients" -> clients = Spans.wholeNumber(each, value);
-                case "pause" -> pause = Spans.parse(value);
+                case "clients" -> clients = DurationParser.parseInteger(each, value);
+                case "pause" -> pause = DurationParser.parse(value);
                 case "node" -> ownNode = isOwn(value);
                 default ->
                     throw new IllegalArgumentException("a load has no \"" + each + "\"; write clients=32,pause=10ms");

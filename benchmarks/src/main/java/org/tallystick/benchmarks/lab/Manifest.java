@@ -12,17 +12,17 @@ import org.tallystick.testkit.sim.SimEngine;
 import org.tallystick.testkit.sim.SimProfile;
 
 /**
- * Everything that decides a measured run, in simulation or with real processes. Its text is the same for the same
- * settings, and its hash names the run; faults stand in it as they were written.
+ * The complete settings of a simulated or real run. Equal settings give the same text, whose hash identifies the run; faults
+ * appear in it verbatim.
  *
- * @param engine the engine's name
- * @param validators how many
- * @param network name of the network
+ * @param engine the engine name
+ * @param validators the validator count
+ * @param network the network profile
  * @param faults see {@link FaultPlan}
  * @param load see {@link LoadSpec}
- * @param seed of all chance
- * @param lasting for how long the clients are busy, in nanoseconds
- * @param viewTimeoutMs the ledger's parameter; 0 for one that suits the network
+ * @param seed the random seed
+ * @param durationNanos the duration of the load, in nanoseconds
+ * @param viewTimeoutMs the view timeout; 0 to derive it from the network
  */
 record Manifest(
         String engine,
@@ -31,7 +31,7 @@ record Manifest(
         String faults,
         LoadSpec load,
         long seed,
-        long lasting,
+        long durationNanos,
         int viewTimeoutMs) {
     private static final int MIN_VIEW_TIMEOUT_MS = 1_000;
     private static final int MAX_BACK_OFF_MS = 10_000;
@@ -39,7 +39,7 @@ record Manifest(
     /** A view takes three message delays, and its timeout allows twice that. */
     private static final int DELAYS_PER_TIMEOUT = 6;
 
-    /** The first validators already stand in every region of a network. */
+    /** This many validators cover every region of a network profile. */
     private static final int SAMPLED_VALIDATORS = 16;
 
     Manifest {
@@ -48,10 +48,10 @@ record Manifest(
         }
     }
 
-    /** One line that says everything. */
+    /** Returns all settings on one line. */
     String text() {
         return "engine=" + engine + " validators=" + validators + " network=" + network + " faults=" + faults + " load="
-                + load + " seed=" + seed + " lasting=" + TimeUnit.NANOSECONDS.toMillis(lasting) + "ms view-timeout="
+                + load + " seed=" + seed + " lasting=" + TimeUnit.NANOSECONDS.toMillis(durationNanos) + "ms view-timeout="
                 + timeout() + "ms";
     }
 
@@ -69,11 +69,11 @@ record Manifest(
         if (viewTimeoutMs > 0) {
             return viewTimeoutMs;
         }
-        long suitable = TimeUnit.NANOSECONDS.toMillis(DELAYS_PER_TIMEOUT * longestDelayNanos());
+        long suitable = TimeUnit.NANOSECONDS.toMillis(DELAYS_PER_TIMEOUT * maxDelayNanos());
         return (int) Math.max(MIN_VIEW_TIMEOUT_MS, suitable);
     }
 
-    private long longestDelayNanos() {
+    private long maxDelayNanos() {
         SimProfile profile = profile();
         int sampled = Math.min(validators, SAMPLED_VALIDATORS);
         long longest = 0;
@@ -90,7 +90,7 @@ record Manifest(
     /** The run in the simulator. */
     Scenario scenario() {
         SimEngine sim = Engines.named(engine);
-        FaultPlan plan = FaultPlan.parse(faults, sim, validators, lasting, seed);
+        FaultPlan plan = FaultPlan.parse(faults, sim, validators, durationNanos, seed);
         Parameters parameters = Scenario.parameters(
                         timeout(), Math.max(timeout(), MAX_BACK_OFF_MS), Parameters.DEFAULT.maxBlockTransactions())
                 .toBuilder()
@@ -107,7 +107,7 @@ record Manifest(
                 Math.max(1, load.pause()),
                 false,
                 0,
-                lasting,
+                durationNanos,
                 plan.faults());
     }
 }

@@ -1,9 +1,9 @@
 package org.tallystick.benchmarks.lab;
 
-import org.tallystick.benchmarks.Spans;
+import org.tallystick.benchmarks.DurationParser;
 import picocli.CommandLine.Option;
 
-/** The options that say what a measured run is. */
+/** The command-line options for a {@link Manifest}. */
 final class ManifestOptions {
     @Option(
             names = "--engine",
@@ -53,7 +53,7 @@ final class ManifestOptions {
             paramLabel = "TIME",
             defaultValue = "60s",
             description = "Time for which the clients send. Default: ${DEFAULT-VALUE}.")
-    private String lasting;
+    private String duration;
 
     @Option(
             names = "--view-timeout",
@@ -64,6 +64,6 @@ final class ManifestOptions {
 
     Manifest manifest() {
         return new Manifest(
-                engine, validators, network, faults, LoadSpec.parse(load), seed, Spans.parse(lasting), viewTimeout);
+                engine, validators, network, faults, LoadSpec.parse(load), seed, DurationParser.parse(duration), viewTimeout);
     }
 }

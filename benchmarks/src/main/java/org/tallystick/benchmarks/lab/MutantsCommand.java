@@ -1,6 +1,6 @@
 package org.tallystick.benchmarks.lab;
 
-import static org.tallystick.benchmarks.Output.say;
+import static org.tallystick.benchmarks.Output.printLine;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -15,14 +15,14 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Lets the simulator search for each seeded bug, and prints a Markdown table of how fast it found them. */
+/** Mutation testing: searches for each injected bug in the simulator, and prints the detection times as a Markdown table. */
 @Command(
         name = "mutants",
         sortOptions = false,
         description = {
             "Checks that the simulator finds known bugs.",
-            "Compiles each bug into a copy of the sources, and plays random scenarios until one fails. Exits with 1 if a"
-                    + " bug was not found."
+            "Compiles each bug into a copy of the sources, and simulates random scenarios until one"
+ + " fails. Exits with 1 if a bug was not found."
         })
 public final class MutantsCommand implements Callable<Integer> {
     private static final int MAX_VIOLATION_CHARS = 100;
@@ -41,7 +41,7 @@ public final class MutantsCommand implements Callable<Integer> {
     @Option(
             names = "--core-minutes",
             paramLabel = "M",
-            description = "Processor time after which a bug counts as missed. Default: ${DEFAULT-VALUE}.")
+            description = "CPU time after which a bug counts as missed. Default: ${DEFAULT-VALUE}.")
     private double coreMinutes = 10;
 
     @Option(names = "--seed", paramLabel = "S", description = "Seed of the first scenario. Default: ${DEFAULT-VALUE}.")
@@ -63,8 +63,8 @@ public final class MutantsCommand implements Callable<Integer> {
         }
         Duration processorTime = Duration.ofNanos((long) (coreMinutes * NANOS_PER_MINUTE));
         MutantHunt hunt = new MutantHunt(Checkout.root(), seed, UNLIMITED_RUNS, processorTime, threads);
-        say("| bug | runs | core-seconds | found as |");
-        say("|---|---|---|---|");
+        printLine("| bug | runs | core-seconds | found as |");
+        printLine("|---|---|---|---|");
         boolean allFound = true;
         for (String bug : bugs) {
             allFound &= search(hunt, bug);
@@ -78,10 +78,10 @@ public final class MutantsCommand implements Callable<Integer> {
             MutantHunt.Result result = hunt.search(bug);
             String foundAs = result.violation().map(MutantsCommand::asCell).orElse("**not found**");
             double seconds = result.processorTime().toMillis() / 1e3;
-            say("| %s | %d | %.1f | %s |", bug, result.runs(), seconds, foundAs);
+            printLine("| %s | %d | %.1f | %s |", bug, result.runs(), seconds, foundAs);
             return result.violation().isPresent();
         } catch (IllegalStateException noLongerFitsTheCode) {
-            say("| %s | | | %s |", bug, noLongerFitsTheCode.getMessage());
+            printLine("| %s | | | %s |", bug, noLongerFitsTheCode.getMessage());
             return false;
         }
     }

@@ -20,8 +20,8 @@ import org.tallystick.benchmarks.Json;
  * @param warmup empty for the default of the cluster command
  */
 record RealRun(Manifest manifest, List<String> hostOptions, Optional<String> warmup) {
-    /** The exit status of the cluster command, and the figures after the manifest; only the manifest if it could not run. */
-    record Result(int status, Map<String, Object> figures) {}
+    /** The cluster command's exit code, and the manifest followed by the metrics, if it ran. */
+    record Result(int status, Map<String, Object> metrics) {}
 
     RealRun {
         hostOptions = List.copyOf(hostOptions);
@@ -42,7 +42,7 @@ record RealRun(Manifest manifest, List<String> hostOptions, Optional<String> war
         options.addAll(List.of("--clients", Integer.toString(clients)));
         options.addAll(List.of("--accounts", Integer.toString(Math.max(2, clients))));
         warmup.ifPresent(time -> options.addAll(List.of("--warmup", time)));
-        options.addAll(List.of("--duration", Math.max(1, manifest.lasting() / 1_000_000_000) + "s"));
+        options.addAll(List.of("--duration", Math.max(1, manifest.durationNanos() / 1_000_000_000) + "s"));
         options.addAll(List.of("--seed", Long.toString(manifest.seed())));
         if (!manifest.faults().isEmpty()) {
             options.add("--chaos");
@@ -61,23 +61,23 @@ record RealRun(Manifest manifest, List<String> hostOptions, Optional<String> war
     Result run(PrintWriter out, PrintWriter err) throws IOException, InterruptedException {
         String command = String.join(" ", ClusterSeries.COMMAND) + " " + String.join(" ", options());
         out.println(command);
-        Map<String, Object> figures = new LinkedHashMap<>();
-        figures.put("manifest", manifest.text());
-        figures.put("manifest_hash", manifest.hash());
-        figures.put("command", command);
+        Map<String, Object> metrics = new LinkedHashMap<>();
+        metrics.put("manifest", manifest.text());
+        metrics.put("manifest_hash", manifest.hash());
+        metrics.put("command", command);
         Path report = Files.createTempFile("cluster", ".json");
         try {
             int status = execute(report, out, err);
             if (Files.size(report) > 0) {
-                figures.putAll(Json.read(report));
+                metrics.putAll(Json.read(report));
             }
-            return new Result(status, figures);
+            return new Result(status, metrics);
         } finally {
             Files.delete(report);
         }
     }
 
-    /** The script prepares a quick start for nodes beside it. Nodes on hosts cannot use that, and a pod has no script. */
+    /** The script speeds up the startup of local nodes. Remote nodes cannot benefit, and pods do not have the script. */
     private int execute(Path report, PrintWriter out, PrintWriter err) throws IOException, InterruptedException {
         boolean withScript = isLoopback() && hostOptions.isEmpty();
         List<String> words = new ArrayList<>(withScript ? ClusterSeries.COMMAND : List.of("cluster"));

@@ -17,10 +17,10 @@ import org.tallystick.benchmarks.Json;
  * that needs no other file.
  *
  * @param title the heading of the page
- * @param paragraphs plain text that stands above the charts
+ * @param paragraphs plain text shown above the charts
  * @param charts the charts, in their order on the page
- * @param columns the figures that go into the CSV file and the table of the page
- * @param results the figures of each run, by name
+ * @param columns the metrics that go into the CSV file and the table of the page
+ * @param results the metrics of each run, by name
  */
 record ResultPage(
         String title,
@@ -44,10 +44,10 @@ record ResultPage(
      * A column of the table.
      *
      * @param name its heading in the CSV file
-     * @param path the names that lead to its figure in the nested maps of a result
+     * @param path the names that lead to its value in the nested maps of a result
      */
     record Column(String name, List<String> path) {
-        /** The column of a figure that stands at the top level of a result, under the same name. */
+        /** A column for the top-level field of the same name. */
         static Column of(String name) {
             return new Column(name, List.of(name));
         }
@@ -56,9 +56,9 @@ record ResultPage(
             return new Column(name, List.of(path));
         }
 
-        /** The figure as text; empty if the result lacks it. */
+        /** The value as text; empty if the result lacks it. */
         String cell(Map<String, Object> result) {
-            return Figures.find(result, path).map(String::valueOf).orElse("");
+            return ResultValues.find(result, path).map(String::valueOf).orElse("");
         }
     }
 

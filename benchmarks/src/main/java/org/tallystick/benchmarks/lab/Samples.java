@@ -2,7 +2,7 @@ package org.tallystick.benchmarks.lab;
 
 import java.util.Arrays;
 
-/** Many numbers, of which quantiles are asked. */
+/** Collects samples and computes quantiles. */
 final class Samples {
     private long[] values = new long[1024];
     private int size;
@@ -18,12 +18,12 @@ final class Samples {
         return size;
     }
 
-    /** The smallest sample that is not below this part of them; 0 when there are none. */
-    long quantile(double part) {
+    /** Returns the nearest-rank quantile, or 0 without samples. */
+    long quantile(double fraction) {
         if (size == 0) {
             return 0;
         }
         Arrays.sort(values, 0, size);
-        return values[Math.min(size - 1, (int) Math.max(0, Math.ceil(part * size) - 1))];
+        return values[Math.min(size - 1, (int) Math.max(0, Math.ceil(fraction * size) - 1))];
     }
 }

@@ -6,24 +6,24 @@ import org.tallystick.model.Parameters;
 /**
  * One row of the table of Simplex (Chan and Pass, TCC 2023): a cluster, its crashed validators, and the views that are measured.
  *
- * <p>From the first measured view on, two crashed leaders and four live ones take turns until f have crashed. A view then
+ * <p>From the first measured view on, two crashed leaders and four live ones alternate until f have crashed. A view then
  * has on average half a crashed leader before the next live one. That is the expectation of the paper's Theorem 3.4, which
  * random leaders would reach only over hundreds of views.
  *
  * @param validators n, at least 4
- * @param leaders what is wrong with the leaders, and how the timer answers it
+ * @param leaders the leader faults and timeout policy
  * @param delay δ: the time that every message takes
  * @param bound Δ: the bound on the delay that the protocol knows; the view timeout is 3Δ
  */
 record SimplexCase(int validators, Leaders leaders, Duration delay, Duration bound) {
-    /** With {@link Leaders#SILENT}, the view in which validators crash. All have been heard to vote by then. */
+    /** With {@link Leaders#SILENT}, the view in which validators crash. Votes from all have been received by then. */
     static final int LATE_CRASH_VIEW = 8;
 
     private static final int CRASHED_IN_A_ROW = 2;
     private static final int PATTERN_VIEWS = 3 * CRASHED_IN_A_ROW;
     private static final int BOUNDS_PER_TIMEOUT = 3;
     private static final long WARM_UP_VIEWS = 3;
-    private static final Duration LONGEST_TIMEOUT = Duration.ofMillis(Parameters.DEFAULT.maxViewTimeoutMs());
+    private static final Duration MAX_TIMEOUT = Duration.ofMillis(Parameters.DEFAULT.maxViewTimeoutMs());
 
     /** Up to this size three rounds of the leaders are measured. Above it one pattern is, as it only repeats. */
     private static final int MAX_FOR_WHOLE_ROUNDS = 16;
@@ -66,16 +66,16 @@ record SimplexCase(int validators, Leaders leaders, Duration delay, Duration bou
             throw new IllegalArgumentException(
                     "the bound must be above the delay, and at most " + MAX_DELAYS_PER_BOUND + " times the delay");
         }
-        if (bound.multipliedBy(BOUNDS_PER_TIMEOUT).compareTo(LONGEST_TIMEOUT) > 0) {
+        if (bound.multipliedBy(BOUNDS_PER_TIMEOUT).compareTo(MAX_TIMEOUT) > 0) {
             throw new IllegalArgumentException(
-                    "the view timeout is three times the bound, and at most " + LONGEST_TIMEOUT.toSeconds() + " s");
+                    "the view timeout is three times the bound, and at most " + MAX_TIMEOUT.toSeconds() + " s");
         }
     }
 
     /** The ledger's defaults, but for the view timeout. */
     Parameters parameters() {
         Duration timeout = bound.multipliedBy(BOUNDS_PER_TIMEOUT);
-        Duration longest = leaders == Leaders.FIXED ? timeout : LONGEST_TIMEOUT;
+        Duration longest = leaders == Leaders.FIXED ? timeout : MAX_TIMEOUT;
         return Parameters.DEFAULT.toBuilder().viewTimeout(timeout, longest).build();
     }
 

@@ -27,17 +27,17 @@ import picocli.CommandLine.Spec;
         name = "simplex",
         sortOptions = false,
         description = {
-            "Sets the engine bft beside the figures of the Simplex paper.",
+            "Compares the engine bft with the bounds of the Simplex paper.",
             "Measures block time and confirmation time in message delays, with honest and with crashed leaders."
                     + " Prints a table, and writes CSV and charts. Most of the time goes to 300 validators."
         },
-        footer = "%nledger-core/docs/extend/simplex.md defines the figures.")
+        footer = "%nledger-core/docs/extend/simplex.md defines the metrics.")
 final class SimplexCommand implements Callable<Integer> {
     /** Larger clusters take minutes a run, and so run only the paper's own cases. */
     private static final int MAX_FOR_ALL_CASES = 100;
 
     /** A run of 300 validators holds about a gigabyte. */
-    private static final int RUNS_AT_A_TIME = 2;
+    private static final int MAX_CONCURRENT_RUNS = 2;
 
     @Spec
     private CommandSpec spec;
@@ -81,14 +81,14 @@ final class SimplexCommand implements Callable<Integer> {
         SimplexReport report = new SimplexReport(measure(cases));
         report.page().writeTo(out);
         PrintWriter results = spec.commandLine().getOut();
-        results.println("Times are in message delays. The paper's upper bounds stand in brackets.\n");
+        results.println("Times are in message delays. The paper's upper bounds are in brackets.\n");
         results.println(report.table());
-        results.println("Charts and all figures are in " + out.resolve("index.html"));
+        results.println("Charts and all results are in " + out.resolve("index.html"));
         return ExitStatus.PASSED;
     }
 
     private List<SimplexRow> measure(List<SimplexCase> cases) throws InterruptedException, ExecutionException {
-        ExecutorService workers = Executors.newFixedThreadPool(RUNS_AT_A_TIME);
+        ExecutorService workers = Executors.newFixedThreadPool(MAX_CONCURRENT_RUNS);
         try {
             Map<SimplexCase, Future<SimplexRow>> runs = new HashMap<>();
             cases.stream()
@@ -104,7 +104,7 @@ final class SimplexCommand implements Callable<Integer> {
         }
     }
 
-    /** The longest runs begin first, so that the short ones fill the time beside them. */
+    /** Starts the longest runs first, so that short ones run in parallel with them. */
     private static int startOrder(SimplexCase setting) {
         return -setting.validators();
     }

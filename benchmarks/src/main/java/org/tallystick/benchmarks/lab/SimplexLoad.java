@@ -55,13 +55,13 @@ final class SimplexLoad {
         this.chainId = GenesisCodec.chainId(cluster.genesis());
     }
 
-    /** Submits a transaction now, and goes on for as long as the cluster runs. */
+    /** Submits a transaction now, and then periodically while the cluster runs. */
     void submit() {
         Arrival arrival = new Arrival(cluster.scheduler().now(), receivers.size());
         SignedTransaction transaction = transaction(arrivals.size());
         arrivals.add(arrival);
         for (SimMachine machine : receivers) {
-            machine.asApplication(ledger -> ledger.submit(transaction).thenAccept(result -> answered(arrival, result)));
+            machine.asApplication(ledger -> ledger.submit(transaction).thenAccept(result -> onResult(arrival, result)));
         }
         cluster.scheduler().after(interval, this::submit);
     }
@@ -71,14 +71,14 @@ final class SimplexLoad {
         Instant now = Instant.ofEpochMilli(SimClock.EPOCH_MS)
                 .plusNanos(cluster.scheduler().now());
         Transaction body = Transaction.builder(chainId, account)
-                .place(0, sequence)
+                .laneAndSequence(0, sequence)
                 .validUntil(Instant.ofEpochSecond(now.getEpochSecond() + LIFETIME_SECONDS))
                 .call(TokenContract.ID, TokenCalls.issue("SIM", account, 1))
                 .build();
         return TransactionCodec.sign(body, List.of(signer));
     }
 
-    private void answered(Arrival arrival, SubmitResult result) {
+    private void onResult(Arrival arrival, SubmitResult result) {
         if (result instanceof SubmitResult.Final) {
             arrival.missingReceipts--;
             arrival.lastReceipt = cluster.scheduler().now();

@@ -1,6 +1,6 @@
 package org.tallystick.benchmarks.lab;
 
-import static org.tallystick.benchmarks.lab.Figures.round;
+import static org.tallystick.benchmarks.lab.ResultValues.round;
 
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,7 +11,7 @@ import org.tallystick.benchmarks.lab.ResultPage.Column;
 import org.tallystick.benchmarks.lab.SimplexCase.Leaders;
 
 /**
- * Sets measured rows beside the values of the Simplex paper, as a table in Markdown and as a page with charts.
+ * Compares measured rows with the Simplex paper's bounds, as a Markdown table and an HTML report.
  *
  * @param rows at least one; all have the same delay and bound
  */
@@ -21,14 +21,14 @@ record SimplexReport(List<SimplexRow> rows) {
 
     private static final int PAPER_PROPOSAL_CONFIRMATION = 3;
 
-    /** Lemma 3.7: the most multicasts of a validator in a view. */
+    /** Lemma 3.7: the maximum multicasts per validator and view. */
     private static final int PAPER_MULTICASTS = 4;
 
     private static final String VALIDATORS = "validators";
     private static final String DELAYS = "message delays";
     private static final String HEAD = """
             | leaders | validators | block time (2) | proposal final (3) | slowest transaction | crashed view | \
-            view-based liveness | multicasts (4) | messages a block | kB a block |
+            view-based liveness | multicasts (4) | messages per block | kB per block |
             |---|--:|--:|--:|--:|--:|--:|--:|--:|--:|
             """;
 
@@ -44,11 +44,11 @@ record SimplexReport(List<SimplexRow> rows) {
                     setting.validators(),
                     row.blockTime(),
                     row.proposalConfirmation(),
-                    beside(row.longestConfirmation(), setting.paperConfirmation()),
+                    withBound(row.longestConfirmation(), setting.paperConfirmation()),
                     row.crashedView().isPresent()
-                            ? beside(row.crashedView().getAsDouble(), setting.paperCrashedView())
+                            ? withBound(row.crashedView().getAsDouble(), setting.paperCrashedView())
                             : "",
-                    beside(row.viewLiveness(), setting.paperViewLiveness()),
+                    withBound(row.viewLiveness(), setting.paperViewLiveness()),
                     row.multicasts(),
                     row.messagesPerBlock(),
                     Math.round(row.bytesPerBlock() / 1000.0)));
@@ -56,17 +56,17 @@ record SimplexReport(List<SimplexRow> rows) {
         return table.toString();
     }
 
-    private static String beside(double measured, double paper) {
+    private static String withBound(double measured, double paper) {
         return String.format(Locale.ROOT, paper == Math.rint(paper) ? "%.2f (%.0f)" : "%.2f (%.2f)", measured, paper);
     }
 
-    /** The charts, and all figures for CSV and JSON. */
+    /** The charts, and all metrics for CSV and JSON. */
     ResultPage page() {
         SimplexCase any = rows.get(0).setting();
         List<Map<String, Object>> results =
-                rows.stream().map(SimplexReport::figures).toList();
+                rows.stream().map(SimplexReport::metrics).toList();
         return new ResultPage(
-                "The engine bft beside the Simplex paper",
+                "The engine bft compared with the Simplex paper",
                 List.of(
                         "Every message takes δ = " + any.delay().toMillis() + " ms. The view timeout is 3Δ, with Δ = "
                                 + any.bound().toMillis() + " ms. Times are in multiples of δ.",
@@ -75,8 +75,8 @@ record SimplexReport(List<SimplexRow> rows) {
                 List.of(
                         honestChart(),
                         crashedChart(),
-                        trafficChart("Consensus messages a block", "messages", SimplexRow::messagesPerBlock),
-                        trafficChart("Consensus traffic a block", "kB", row -> row.bytesPerBlock() / 1000.0)),
+                        trafficChart("Consensus messages per block", "messages", SimplexRow::messagesPerBlock),
+                        trafficChart("Consensus traffic per block", "kB", row -> row.bytesPerBlock() / 1000.0)),
                 results.get(0).keySet().stream().map(Column::of).toList(),
                 results);
     }
@@ -107,18 +107,18 @@ record SimplexReport(List<SimplexRow> rows) {
         return chart;
     }
 
-    private Chart trafficChart(String title, String unit, ToDoubleFunction<SimplexRow> figure) {
+    private Chart trafficChart(String title, String unit, ToDoubleFunction<SimplexRow> metric) {
         Chart chart = new Chart(title, VALIDATORS, unit).logarithmic(true, true);
         for (SimplexRow row : rows) {
             SimplexCase setting = row.setting();
             if (setting.leaders().isAsInPaper()) { // the other two lines would lie on these
-                chart.add(setting.leaders().label(), setting.validators(), figure.applyAsDouble(row));
+                chart.add(setting.leaders().label(), setting.validators(), metric.applyAsDouble(row));
             }
         }
         return chart;
     }
 
-    private static Map<String, Object> figures(SimplexRow row) {
+    private static Map<String, Object> metrics(SimplexRow row) {
         SimplexCase setting = row.setting();
         boolean hasCrashes = row.crashedView().isPresent();
         Map<String, Object> figures = new LinkedHashMap<>();

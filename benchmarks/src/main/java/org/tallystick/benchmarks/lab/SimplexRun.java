@@ -15,7 +15,7 @@ import org.tallystick.testkit.sim.LedgerNodes;
 import org.tallystick.testkit.sim.SimCluster;
 import org.tallystick.testkit.sim.SimCrypto;
 
-/** Measures one {@link SimplexCase} on production nodes in the simulator. For one thread. */
+/** Measures one {@link SimplexCase} on production nodes in the simulator. Not thread-safe. */
 final class SimplexRun {
     private static final String ENGINE = "bft";
 
@@ -24,8 +24,8 @@ final class SimplexRun {
 
     private static final int START_DELAYS = 3;
 
-    /** Longer than a round of the most leaders that a ledger can have, with all its timeouts. */
-    private static final int PATIENCE_DELAYS = 50_000;
+    /** Exceeds a full rotation of the maximum number of validators, including all timeouts. */
+    private static final int TIMEOUT_DELAYS = 50_000;
 
     /** The consensus messages that have been sent, and their bytes. */
     private record Traffic(long messages, long bytes) {}
@@ -51,15 +51,15 @@ final class SimplexRun {
     }
 
     /**
-     * Plays a run; the same seed gives the same row.
+     * Runs the simulation; the result is deterministic for a seed.
      *
      * @throws IllegalStateException if a check of the simulator fails, or the chain stalls
      */
     static SimplexRow measure(SimplexCase setting, long seed) {
-        return new SimplexRun(setting, seed).play();
+        return new SimplexRun(setting, seed).simulate();
     }
 
-    private SimplexRow play() {
+    private SimplexRow simulate() {
         start();
         load.submit();
         if (setting.leaders() == Leaders.SILENT) {
@@ -94,9 +94,9 @@ final class SimplexRun {
     }
 
     private void await(BooleanSupplier condition) {
-        if (!cluster.runUntil(condition, PATIENCE_DELAYS * delay)) {
+        if (!cluster.runUntil(condition, TIMEOUT_DELAYS * delay)) {
             throw new IllegalStateException(
-                    setting + " does not come to its end: " + cluster.checks().violations());
+                    setting + " did not finish: " + cluster.checks().violations());
         }
     }
 

@@ -14,10 +14,10 @@ import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.testkit.sim.SimProbe;
 
 /**
- * When views began and blocks became final, in simulated nanoseconds. As in the paper, a thing has happened when it has
- * happened on every validator that does not crash.
+ * Records when views started and blocks became final, in simulated nanoseconds. As in the paper, an event counts once it has
+ * occurred on every live validator.
  *
- * <p>The engine names the leader whenever it enters a view, and leaders take turns. So the view follows from the leader.
+ * <p>The engine reports the leader on entering a view. Leaders rotate round-robin, so the view is inferred from the leader.
  */
 final class SimplexTimeline implements SimProbe {
     /**
@@ -37,10 +37,10 @@ final class SimplexTimeline implements SimProbe {
     private final Map<Long, Integer> entrants = new HashMap<>();
     private final NavigableMap<Long, Long> entered = new TreeMap<>();
     private final Map<Hash, Proposed> proposed = new HashMap<>();
-    private final Map<Hash, Integer> holders = new HashMap<>();
+    private final Map<Hash, Integer> finalizedCounts = new HashMap<>();
     private final NavigableMap<Long, FinalBlock> finalByView = new TreeMap<>();
 
-    /** @param validators their nodes, in the order of the machines and of their turns */
+    /** @param validators the node ids, in machine and leader order */
     SimplexTimeline(SimplexCase setting, List<NodeId> validators) {
         this.setting = setting;
         this.validators = List.copyOf(validators);
@@ -55,7 +55,7 @@ final class SimplexTimeline implements SimProbe {
             int leader = validators.indexOf(next.leaders().get(0));
             while (views[machine] % validators.size() != leader) {
                 long view = ++views[machine];
-                if (isLastOfTheLive(machine, entrants, view)) {
+                if (isLastLiveValidator(machine, entrants, view)) {
                     entered.put(view, now);
                 }
             }
@@ -72,13 +72,13 @@ final class SimplexTimeline implements SimProbe {
     @Override
     public void committed(int machine, long now, BlockHeader header, Hash hash) {
         Proposed proposal = proposed.get(hash);
-        if (proposal != null && isLastOfTheLive(machine, holders, hash)) {
+        if (proposal != null && isLastLiveValidator(machine, finalizedCounts, hash)) {
             finalByView.put(proposal.view(), new FinalBlock(proposal.time(), now));
         }
     }
 
     /** Counts a machine under a key unless it crashes, and tells whether that completes the count. */
-    private <K> boolean isLastOfTheLive(int machine, Map<K, Integer> counts, K key) {
+    private <K> boolean isLastLiveValidator(int machine, Map<K, Integer> counts, K key) {
         return !setting.crashes(machine) && counts.merge(key, 1, Integer::sum) == live;
     }
 

@@ -1,6 +1,6 @@
 package org.tallystick.benchmarks.lab;
 
-import static org.tallystick.benchmarks.Output.say;
+import static org.tallystick.benchmarks.Output.printLine;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -18,19 +18,19 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Plays one run: a measured one that the options describe, or an earlier one again. */
+/** Runs one simulation: a measurement described by the options, or a replay. */
 @Command(
         name = "simulate",
         sortOptions = false,
         description = {
-            "Plays one run in the simulator and measures it.",
+            "Runs one simulation and measures it.",
             "Exits with 1 if safety or liveness is violated."
         })
 final class SimulateCommand implements Callable<Integer> {
     @Mixin
     private ManifestOptions options;
 
-    @Option(names = "--json", paramLabel = "FILE", description = "Also write all figures to FILE.")
+    @Option(names = "--json", paramLabel = "FILE", description = "Also write all metrics to FILE.")
     private Path json;
 
     @Option(
@@ -44,7 +44,7 @@ final class SimulateCommand implements Callable<Integer> {
             description = "Instead, replay the scenario that explore derives from --engine and --seed.")
     private boolean random;
 
-    @Option(names = "--trace", description = "Print every event. Goes with --scenario or --random.")
+    @Option(names = "--trace", description = "Print every event. Requires --scenario or --random.")
     private boolean trace;
 
     @Override
@@ -61,26 +61,26 @@ final class SimulateCommand implements Callable<Integer> {
                     "--trace goes with --scenario or --random; every run prints its scenario");
         }
         LabMeasurement measurement = LabMeasurement.of(manifest);
-        report(measurement.figures());
-        return ExitStatus.of(measurement.isGood());
+        report(measurement.metrics());
+        return ExitStatus.of(measurement.passed());
     }
 
     private int replay(Scenario wanted) throws IOException {
         LedgerNodes nodes = new LedgerNodes(Engines.named(wanted.shape().engine()));
-        SimRun.Result result = SimRun.play(wanted, SimCrypto.MOCK, nodes, trace ? System.out::println : null);
-        Map<String, Object> figures = new LinkedHashMap<>();
-        figures.put("scenario", ScenarioText.of(wanted));
-        figures.put("violations", result.violations());
-        figures.put("height", result.height());
-        figures.put("trace_hash", result.trace().toHex());
-        report(figures);
-        return ExitStatus.of(result.isGood());
+        SimRun.Result result = SimRun.run(wanted, SimCrypto.MOCK, nodes, trace ? System.out::println : null);
+        Map<String, Object> metrics = new LinkedHashMap<>();
+        metrics.put("scenario", ScenarioText.of(wanted));
+        metrics.put("violations", result.violations());
+        metrics.put("height", result.height());
+        metrics.put("trace_hash", result.trace().toHex());
+        report(metrics);
+        return ExitStatus.of(result.passed());
     }
 
-    private void report(Map<String, Object> figures) throws IOException {
-        figures.forEach((name, value) -> say("%-26s %s", name, value));
+    private void report(Map<String, Object> metrics) throws IOException {
+        metrics.forEach((name, value) -> printLine("%-26s %s", name, value));
         if (json != null) {
-            Json.write(json, figures);
+            Json.write(json, metrics);
         }
     }
 }

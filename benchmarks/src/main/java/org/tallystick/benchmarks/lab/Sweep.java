@@ -2,19 +2,19 @@ package org.tallystick.benchmarks.lab;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.tallystick.benchmarks.Spans;
+import org.tallystick.benchmarks.DurationParser;
 
 /**
- * The runs of a comparison: every engine with every number of validators, every list of faults and every seed.
+ * A parameter sweep: the cross product of engines, validator counts, fault lists and seeds.
  *
- * @param engines names
- * @param validators numbers
- * @param faults lists, as {@link FaultPlan} reads them; an empty one for a run without
- * @param seeds how many, from the first
- * @param firstSeed the first
- * @param network of all
- * @param load of all
- * @param lasting of all, in nanoseconds
+ * @param engines the engine names
+ * @param validators the validator counts
+ * @param faults fault lists in {@link FaultPlan} syntax; an empty one means no faults
+ * @param seeds the number of consecutive seeds
+ * @param firstSeed the first seed
+ * @param network the network profile of all runs
+ * @param load the load of all runs
+ * @param durationNanos the duration of each run, in nanoseconds
  */
 record Sweep(
         List<String> engines,
@@ -24,7 +24,7 @@ record Sweep(
         long firstSeed,
         String network,
         LoadSpec load,
-        long lasting) {
+        long durationNanos) {
     /** All runs, always in the same order. */
     List<Manifest> runs() {
         List<Manifest> runs = new ArrayList<>();
@@ -32,7 +32,7 @@ record Sweep(
             for (String fault : faults) {
                 for (String engine : engines) {
                     for (int i = 0; i < seeds; i++) {
-                        runs.add(new Manifest(engine, n, network, fault, load, firstSeed + i, lasting, 0));
+                        runs.add(new Manifest(engine, n, network, fault, load, firstSeed + i, durationNanos, 0));
                     }
                 }
             }
@@ -47,8 +47,8 @@ record Sweep(
      */
     List<Manifest> shard(String part) {
         String[] numbers = part.split("/");
-        int which = Spans.wholeNumber("--shard " + part, numbers[0]);
-        int of = numbers.length == 2 ? Spans.wholeNumber("--shard " + part, numbers[1]) : 0;
+        int which = DurationParser.parseInteger("--shard " + part, numbers[0]);
+        int of = numbers.length == 2 ? DurationParser.parseInteger("--shard " + part, numbers[1]) : 0;
         if (which < 1 || which > of) {
             throw new IllegalArgumentException("a shard is from 1/n to n/n, not " + part);
         }

@@ -15,12 +15,12 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Tests the simulator against reality: each manifest runs in both, and {@link WanComparison} judges. */
+/** Validates the simulator: runs each manifest both simulated and on real nodes, and compares them with {@link WanComparison}. */
 @Command(
         name = "wan",
         sortOptions = false,
         description = {
-            "Sets real nodes behind delays beside the simulator's prediction.",
+            "Compares real nodes under emulated latency with the simulator.",
             "The nodes run in network namespaces of Linux. Exits with 1 if the median time to a receipt or the throughput"
                     + " is more than 15 %% from the prediction."
         })
@@ -55,15 +55,15 @@ final class WanCommand implements Callable<Integer> {
             names = "--warmup",
             paramLabel = "TIME",
             defaultValue = "30s",
-            description = "Load on the real nodes that is not counted. Default: 30s.")
+            description = "Warm-up period of the real nodes. Default: 30s.")
     private Duration warmup;
 
     @Option(
             names = "--for",
             paramLabel = "TIME",
             defaultValue = "40s",
-            description = "Load that is counted, in each run. Default: 40s.")
-    private Duration lasting;
+            description = "Measurement period of each run. Default: 40s.")
+    private Duration duration;
 
     @Option(
             names = "--seed",
@@ -91,11 +91,11 @@ final class WanCommand implements Callable<Integer> {
                 return real.status();
             }
             LabMeasurement simulated = LabMeasurement.of(run.manifest());
-            if (!simulated.isGood()) {
+            if (!simulated.passed()) {
                 simulated.violations().forEach(out::println);
                 return ExitStatus.FAILED;
             }
-            comparison.add(simulated.figures(), real.figures());
+            comparison.add(simulated.metrics(), real.metrics());
         }
         Json.write(directory.resolve("wan.json"), comparison.fields());
         Files.writeString(
@@ -113,7 +113,7 @@ final class WanCommand implements Callable<Integer> {
         }
         RealRun.Result result = run.run(out, spec.commandLine().getErr());
         if (result.status() == ExitStatus.PASSED) {
-            Json.write(file, result.figures());
+            Json.write(file, result.metrics());
         }
         out.println();
         return result;
@@ -121,7 +121,7 @@ final class WanCommand implements Callable<Integer> {
 
     private RealRun plan(int count) {
         Manifest manifest =
-                new Manifest("bft", count, network, "", new LoadSpec(clients, 0, true), seed, lasting.toNanos(), 0);
+                new Manifest("bft", count, network, "", new LoadSpec(clients, 0, true), seed, duration.toNanos(), 0);
         return new RealRun(manifest, List.of(), Optional.of(warmup.toMillis() + "ms"));
     }
 }

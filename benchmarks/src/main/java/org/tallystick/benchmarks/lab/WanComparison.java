@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** Sets what clients saw of real nodes beside what they saw in the simulator, for one manifest after another. */
+/** Compares client-side results from real nodes with simulated results, per manifest. */
 final class WanComparison {
-    /** By this part of the prediction the median and the throughput may differ from it. */
+    /** The allowed relative deviation of median latency and throughput from the prediction. */
     static final double TOLERANCE = 0.15;
 
     /** The percentiles of the time to a receipt that both kinds of run report. */
@@ -16,34 +16,34 @@ final class WanComparison {
 
     private record Pair(Map<String, Object> simulated, Map<String, Object> real) {
         int validators() {
-            return (int) Figures.number(simulated, "validators");
+            return (int) ResultValues.number(simulated, "validators");
         }
 
         Difference latency(int percentile) {
             return new Difference(
-                    Figures.number(simulated, "receipt_ms", "p" + percentile),
-                    Figures.number(real, "finality_ms", "p" + percentile));
+                    ResultValues.number(simulated, "receipt_ms", "p" + percentile),
+                    ResultValues.number(real, "finality_ms", "p" + percentile));
         }
 
         Difference throughput() {
             return new Difference(
-                    Figures.number(simulated, "throughput_per_s"), Figures.number(real, "throughput_tps"));
+                    ResultValues.number(simulated, "throughput_per_s"), ResultValues.number(real, "throughput_tps"));
         }
     }
 
     private record Difference(double simulated, double real) {
-        double part() {
+        double relative() {
             return real / simulated - 1;
         }
 
         boolean isTolerated() {
-            return Math.abs(part()) <= TOLERANCE;
+            return Math.abs(relative()) <= TOLERANCE;
         }
     }
 
     private final List<Pair> pairs = new ArrayList<>();
 
-    /** Takes the figures of {@link LabMeasurement} and those of {@link RealRun}. */
+    /** Adds the metrics of a {@link LabMeasurement} and a {@link RealRun}. */
     void add(Map<String, Object> simulated, Map<String, Object> real) {
         pairs.add(new Pair(simulated, real));
     }
@@ -55,7 +55,7 @@ final class WanComparison {
                         pair.latency(50).isTolerated() && pair.throughput().isTolerated());
     }
 
-    /** A table for people, whose last line is the verdict. */
+    /** Returns a text table that ends with the verdict. */
     List<String> lines() {
         List<String> lines = new ArrayList<>(List.of("validators  figure        simulated      real  difference"));
         for (Pair pair : pairs) {
@@ -73,25 +73,25 @@ final class WanComparison {
         return lines;
     }
 
-    private static String row(Pair pair, String figure, Difference values) {
+    private static String row(Pair pair, String metric, Difference values) {
         return String.format(
                 Locale.ROOT,
                 "%10d  %-12s %10.1f %9.1f %+9.1f %%",
                 pair.validators(),
-                figure,
+                metric,
                 values.simulated(),
                 values.real(),
-                100 * values.part());
+                100 * values.relative());
     }
 
-    /** As named fields, with all figures of each run. */
+    /** Returns the report fields, with all metrics of each run. */
     Map<String, Object> fields() {
         List<Map<String, Object>> runs = new ArrayList<>();
         for (Pair pair : pairs) {
             Map<String, Object> run = new LinkedHashMap<>();
             run.put("validators", pair.validators());
-            run.put("p50_ratio", Figures.round(1 + pair.latency(50).part()));
-            run.put("throughput_ratio", Figures.round(1 + pair.throughput().part()));
+            run.put("p50_ratio", ResultValues.round(1 + pair.latency(50).relative()));
+            run.put("throughput_ratio", ResultValues.round(1 + pair.throughput().relative()));
             run.put("simulated", pair.simulated());
             run.put("real", pair.real());
             runs.add(run);

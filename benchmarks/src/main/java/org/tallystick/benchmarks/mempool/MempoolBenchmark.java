@@ -26,8 +26,8 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.Parameters;
 
 /**
- * Transfers that come into the mempool, are looked up there, and leave it as final in blocks of 1,000, against an empty
- * state; 10,000 of them, one thread. The limit is a map's {@code put}, {@code get} and {@code remove} for each.
+ * Measures mempool insertion, lookup and removal (in blocks of 1,000) for 10,000 transfers, on one thread against an empty
+ * state. The baseline is a map's {@code put}, {@code get} and {@code remove}.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.SingleShotTime)
@@ -47,13 +47,13 @@ public class MempoolBenchmark {
     private Mempool full;
     private Mempool empty;
 
-    /** Makes the transfers. */
+    /** Generates the transfers. */
     @Setup
     public void prepare() {
         transfers = new Transfers(Hash.ZERO, senders).next(SIZE);
     }
 
-    /** Makes the pools. */
+    /** Creates the mempools. */
     @Setup(Level.Iteration)
     public void pools() {
         empty = pool();
@@ -93,7 +93,7 @@ public class MempoolBenchmark {
         return empty.ready();
     }
 
-    /** Whether it is there: what an announcement asks. */
+    /** Lookup, as for a gossip announcement. */
     @Benchmark
     @OperationsPerInvocation(SIZE)
     public int find() {
@@ -104,13 +104,13 @@ public class MempoolBenchmark {
         return found;
     }
 
-    /** Leaving in blocks. */
+    /** Removal on finality. */
     @Benchmark
     @OperationsPerInvocation(SIZE)
     public int becameFinal() {
         for (int from = 0; from < SIZE; from += BLOCK) {
             full.candidates(BLOCK);
-            full.becameFinal(transfers.subList(from, from + BLOCK), Transfers.BEGIN);
+            full.onFinalized(transfers.subList(from, from + BLOCK), Transfers.BEGIN);
         }
         return full.size();
     }

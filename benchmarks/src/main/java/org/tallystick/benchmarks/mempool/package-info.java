@@ -1,2 +1,2 @@
-/** The pool of what is not final. */
+/** Mempool benchmarks. */
 package org.tallystick.benchmarks.mempool;

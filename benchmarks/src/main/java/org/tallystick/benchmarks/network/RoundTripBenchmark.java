@@ -32,8 +32,8 @@ import org.tallystick.spi.transport.NetworkListener;
 import org.tallystick.spi.transport.Topic;
 
 /**
- * Consensus messages of 256 bytes that come back, one after another, a second: two transports in this process, over
- * loopback, with TLS. The limit is a bare socket whose other end is read by a thread that waits for it.
+ * Measures sequential round trips of 256-byte consensus messages between two in-process transports, over loopback with TLS. The
+ * baseline is a plain socket with a blocking echo thread.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.Throughput)
@@ -45,20 +45,20 @@ public class RoundTripBenchmark {
     private static final int SIZE = 256;
 
     private final byte[] message = new byte[SIZE];
-    private final SynchronousQueue<byte[]> answers = new SynchronousQueue<>();
-    private End sender;
-    private End echo;
+    private final SynchronousQueue<byte[]> responses = new SynchronousQueue<>();
+    private Endpoint sender;
+    private Endpoint echo;
     private LoopbackEcho bare;
 
-    /** One end: a transport and what it runs on. */
-    private static final class End implements NetworkListener, AutoCloseable {
+    /** A transport and its runtime. */
+    private static final class Endpoint implements NetworkListener, AutoCloseable {
         private final CountDownLatch connected = new CountDownLatch(1);
-        private final BiConsumer<NodeId, byte[]> heard;
+        private final BiConsumer<NodeId, byte[]> messageHandler;
         private final SystemRuntime runtime;
         private final Network network;
 
-        End(int number, List<InetSocketAddress> others, BiConsumer<NodeId, byte[]> heard) {
-            this.heard = heard;
+        Endpoint(int number, List<InetSocketAddress> others, BiConsumer<NodeId, byte[]> messageHandler) {
+            this.messageHandler = messageHandler;
             runtime = new SystemRuntime("end-" + number, (thread, thrown) -> thrown.printStackTrace(System.err));
             network = NettyTransport.listen("127.0.0.1", 0)
                     .bootstrap(others)
@@ -98,7 +98,7 @@ public class RoundTripBenchmark {
 
         @Override
         public void onMessage(NodeId from, MessageKind kind, byte[] payload) {
-            heard.accept(from, payload);
+            messageHandler.accept(from, payload);
         }
 
         @Override
@@ -121,16 +121,16 @@ public class RoundTripBenchmark {
     /** Connects. */
     @Setup
     public void connect() throws IOException, InterruptedException {
-        echo = new End(2, List.of(), (from, payload) -> echo.send(from, payload));
-        sender = new End(1, List.of(echo.address()), (from, payload) -> hand(payload));
+        echo = new Endpoint(2, List.of(), (from, payload) -> echo.send(from, payload));
+        sender = new Endpoint(1, List.of(echo.address()), (from, payload) -> deliver(payload));
         sender.connected.await();
         echo.connected.await();
         bare = new LoopbackEcho(SIZE);
     }
 
-    private void hand(byte[] payload) {
+    private void deliver(byte[] payload) {
         try {
-            answers.put(payload);
+            responses.put(payload);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -145,8 +145,8 @@ public class RoundTripBenchmark {
     /** Over the transport. */
     @Benchmark
     public byte[] message() throws InterruptedException {
-        sender.send(End.id(2), message);
-        return answers.take();
+        sender.send(Endpoint.id(2), message);
+        return responses.take();
     }
 
     /** Closes all. */

@@ -1,6 +1,6 @@
 package org.tallystick.benchmarks.poll;
 
-import static org.tallystick.benchmarks.Output.say;
+import static org.tallystick.benchmarks.Output.printLine;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -25,14 +25,15 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Verifies one record with {@code tallystick verify-poll} and with {@code belenios-tool}, in turns, as a user would start them. */
+/** Verifies a poll record alternately with {@code tallystick verify-poll} and {@code belenios-tool}, as separate processes. */
 @Command(
         name = "poll",
         sortOptions = false,
         description = {
             "Compares the verifier of polls with belenios-tool.",
-            "Both verify one record, in turns. Each is timed as a whole process, so ours pays for the start of Java and"
-                    + " for its compilers. Passes if both accept the record, and ours takes at most half the processor time."
+            "Both verify one record, alternately. Each is timed as a whole process, including JVM"
+ + " startup and JIT compilation. Passes if both accept the record and verify-poll uses at"
+ + " most half the CPU time."
         })
 public final class PollBenchCommand implements Callable<Integer> {
     private static final double MAX_RATIO = 0.5;
@@ -55,10 +56,10 @@ public final class PollBenchCommand implements Callable<Integer> {
             names = "--runs",
             paramLabel = "N",
             defaultValue = "3",
-            description = "Turns of each program; the medians count. Default: ${DEFAULT-VALUE}.")
+            description = "Runs of each verifier; the medians are compared. Default: ${DEFAULT-VALUE}.")
     private int runs;
 
-    @Option(names = "--json", paramLabel = "FILE", description = "Also write the figures to FILE.")
+    @Option(names = "--json", paramLabel = "FILE", description = "Also write the results to FILE.")
     private Path json;
 
     private final Launcher launcher;
@@ -81,7 +82,7 @@ public final class PollBenchCommand implements Callable<Integer> {
         if (runs < 1) {
             throw new ParameterException(spec.commandLine(), "--runs must be at least 1, not " + runs);
         }
-        String name = uuid() + ".bel"; // the reference program takes no other
+        String name = uuid() + ".bel"; // belenios-tool requires this name
         Path directory = Files.createTempDirectory("tallystick-poll-");
         try {
             return compare(Files.copy(record, directory.resolve(name)));
@@ -111,19 +112,19 @@ public final class PollBenchCommand implements Callable<Integer> {
                     "belenios-tool must be on the PATH: " + version.output().strip());
         }
         String program = Checkout.root().resolve("ledger-core/node/tallystick").toString();
-        launcher.run(directory, List.of(program, "--help")); // builds the program, if it has changed
+        launcher.run(directory, List.of(program, "--help")); // rebuilds the CLI if necessary
         double[] ours = new double[runs];
         double[] theirs = new double[runs];
         for (int turn = 0; turn < runs; turn++) {
             TimedRun our = launcher.run(directory, List.of(program, "verify-poll", copy.toString()));
             TimedRun their = launcher.run(directory, REFERENCE);
             if (our.status() != 0 || their.status() != 0) {
-                say("Not both accept the record.%nverify-poll:%n%s%nbelenios-tool:%n%s", our.output(), their.output());
+                printLine("Not both accept the record.%nverify-poll:%n%s%nbelenios-tool:%n%s", our.output(), their.output());
                 return ExitStatus.FAILED;
             }
-            ours[turn] = our.processorSeconds();
-            theirs[turn] = their.processorSeconds();
-            say("turn %d: ours %.2f s, belenios-tool %.2f s", turn + 1, ours[turn], theirs[turn]);
+            ours[turn] = our.cpuSeconds();
+            theirs[turn] = their.cpuSeconds();
+            printLine("turn %d: ours %.2f s, belenios-tool %.2f s", turn + 1, ours[turn], theirs[turn]);
         }
         return report(version.output().strip(), Median.of(ours), Median.of(theirs));
     }
@@ -131,16 +132,16 @@ public final class PollBenchCommand implements Callable<Integer> {
     private int report(String version, double ours, double theirs) throws IOException {
         double ratio = ours / theirs;
         if (json != null) {
-            Map<String, Object> figures = new LinkedHashMap<>();
-            figures.put("record_bytes", Files.size(record));
-            figures.put("runs", runs);
-            figures.put("reference_version", version);
-            figures.put("ours_cpu_s", ours);
-            figures.put("reference_cpu_s", theirs);
-            figures.put("cpu_ratio", ratio);
-            Json.write(json, figures);
+            Map<String, Object> results = new LinkedHashMap<>();
+            results.put("record_bytes", Files.size(record));
+            results.put("runs", runs);
+            results.put("reference_version", version);
+            results.put("ours_cpu_s", ours);
+            results.put("reference_cpu_s", theirs);
+            results.put("cpu_ratio", ratio);
+            Json.write(json, results);
         }
-        say("Ours takes %.2f of the processor time of belenios-tool %s; the limit is %.2f.", ratio, version, MAX_RATIO);
+        printLine("verify-poll uses %.2f of the CPU time of belenios-tool %s; the limit is %.2f.", ratio, version, MAX_RATIO);
         return ExitStatus.of(ratio <= MAX_RATIO);
     }
 }

@@ -12,10 +12,10 @@ import java.util.regex.Pattern;
  * A program that has run to its end.
  *
  * @param output what it wrote to standard output and standard error
- * @param processorSeconds user and system time of all its threads and child processes, from its start
+ * @param cpuSeconds user and system time of all its threads and child processes, from its start
  */
-record TimedRun(int status, String output, double processorSeconds) {
-    /** Java forgets the processor time of a process when it ends. The shell does not: it is the last line of {@code times}. */
+record TimedRun(int status, String output, double cpuSeconds) {
+    /** Java cannot read the CPU time of a process that has exited, but the shell prints it as the last line of {@code times}. */
     private static final String SCRIPT = "\"$@\"; status=$?; LC_ALL=C; times; exit $status";
 
     private static final String TIME = "(\\d+)m([\\d.]+)s";
@@ -40,7 +40,7 @@ record TimedRun(int status, String output, double processorSeconds) {
     static TimedRun read(int status, String printed) throws IOException {
         Matcher times = TIMES.matcher(printed);
         if (!times.find()) {
-            throw new IOException("the shell did not tell the processor time: " + printed);
+            throw new IOException("the shell did not report the CPU time: " + printed);
         }
         return new TimedRun(
                 status,

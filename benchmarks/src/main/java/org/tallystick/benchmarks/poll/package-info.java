@@ -1,2 +1,2 @@
-/** The verifier of polls beside the reference program of Belenios. */
+/** Compares the poll verifier with the Belenios reference implementation. */
 package org.tallystick.benchmarks.poll;

@@ -31,8 +31,8 @@ import org.tallystick.model.KeyProof;
 import org.tallystick.testkit.store.InMemoryStorage;
 
 /**
- * Proofs a second on one thread: that a leaf is among 10,000, and what the state holds for a key among more than
- * 100,000. The limit is hashing 17 nodes, as many as such proofs have siblings.
+ * Measures single-threaded Merkle inclusion proofs (10,000 leaves) and state proofs (over 100,000 keys). The baseline hashes 17
+ * nodes, the number of siblings in such a proof.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.Throughput)
@@ -56,7 +56,7 @@ public class ProofBenchmark {
     private Hash stateRoot = Hash.ZERO;
     private int next;
 
-    /** Makes a tree, a ledger, and proofs to be checked. */
+    /** Creates a tree, a ledger and the proofs to verify. */
     @Setup
     public void prepare() {
         for (int i = 0; i < LEAVES; i++) {
@@ -89,13 +89,13 @@ public class ProofBenchmark {
         return last;
     }
 
-    /** Makes a proof of inclusion, which takes all the hashes of the tree. */
+    /** Generates an inclusion proof, which hashes the entire tree. */
     @Benchmark
     public List<Hash> makeInclusion() {
         return MerkleProofs.inclusion(leaves, next());
     }
 
-    /** Checks one. */
+    /** Verifies an inclusion proof. */
     @Benchmark
     public boolean checkInclusion() {
         int i = next();
@@ -108,7 +108,7 @@ public class ProofBenchmark {
         return ledger.head().tree().prove(keys.get(next()).hash(), ledger.store());
     }
 
-    /** Checks that. */
+    /** Verifies a state proof. */
     @Benchmark
     public boolean checkKeyProof() {
         int i = next();

@@ -1,2 +1,2 @@
-/** Proofs, made and checked. */
+/** Benchmarks of proof generation and verification. */
 package org.tallystick.benchmarks.proof;

@@ -1,6 +1,6 @@
 package org.tallystick.benchmarks.soak;
 
-import static org.tallystick.benchmarks.Output.say;
+import static org.tallystick.benchmarks.Output.printLine;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -30,7 +30,7 @@ import picocli.CommandLine;
         sortOptions = false,
         description = {
             "Measures how fast one thread stores and reads attachments.",
-            "They are hashed, encrypted and synced, without network or reading log."
+            "They are hashed, encrypted and synced, without network or access log."
         })
 final class AttachmentSpeed implements Callable<Integer> {
     private static final int ROUNDS = 4;
@@ -71,8 +71,8 @@ final class AttachmentSpeed implements Callable<Integer> {
         }
         double writesPerSecond = count * 1e9 / (stored - began);
         double readsPerSecond = count * 1e9 / (System.nanoTime() - stored);
-        say(
-                "%,10d bytes: %,.0f stored a second (%.0f MB/s, %.0f %% of a core), %,.0f read (%.0f MB/s)",
+        printLine(
+                "%,10d bytes: %,.0f stored per second (%.0f MB/s, %.0f %% of a core), %,.0f read (%.0f MB/s)",
                 size,
                 writesPerSecond,
                 writesPerSecond * size / MB,

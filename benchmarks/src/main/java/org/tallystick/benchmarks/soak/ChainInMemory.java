@@ -35,19 +35,18 @@ import org.tallystick.spi.transport.Transport;
 import org.tallystick.testkit.node.SilentNetwork;
 
 /**
- * A chain as its blocks and certificates are stored, in memory, and a peer that has it: each node that is opened on this
- * transport sees that one peer and can fetch the chain from it, at the price of copying bytes. So what a node that imports
- * takes is measured without another's reading, encoding and encryption.
+ * A fake transport with one peer that serves a pre-encoded chain from memory. It lets block import be measured without the
+ * peer's disk reads, encoding and encryption.
  */
-final class ChainInMemory implements Transport {
-    private static final long BYTES_AN_ANSWER = 4L << 20; // as a node answers
+final class InMemoryChainTransport implements Transport {
+    private static final long MAX_RESPONSE_BYTES = 4L << 20; // the same as a real node
 
     private final NodeId peer;
     private final List<StoredBlock> blocks = new ArrayList<>(); // by height; none at 0
     private final List<FinalBlockData> encoded = new ArrayList<>();
 
-    /** Reads the chain, with what is signed in it, from where no node is open. */
-    ChainInMemory(Storage storage, Genesis genesis, NodeId peer) {
+    /** Loads blocks and certificates from a storage that no node has open. */
+    InMemoryChainTransport(Storage storage, Genesis genesis, NodeId peer) {
         this.peer = peer;
         try (LedgerStore store = storage.open(GenesisCodec.chainId(genesis), FinalChain.SCHEMA_VERSION)) {
             ChainReader reader = new ChainReader(store);
@@ -75,7 +74,7 @@ final class ChainInMemory implements Transport {
         return blocks.size() - 1L;
     }
 
-    /** The transactions of some blocks, the first included and the last, too. */
+    /** Returns the transactions of an inclusive block range. */
     List<EncodedTransaction> transactions(long from, long to) {
         List<EncodedTransaction> all = new ArrayList<>();
         for (long height = from; height <= to; height++) {
@@ -114,12 +113,12 @@ final class ChainInMemory implements Transport {
         @Override
         public boolean send(NodeId to, MessageKind kind, byte[] payload) {
             if (kind == MessageKind.SYNC_REQUEST) {
-                thread.execute(() -> listener.onMessage(peer, MessageKind.SYNC_RESPONSE, answer(payload)));
+                thread.execute(() -> listener.onMessage(peer, MessageKind.SYNC_RESPONSE, respond(payload)));
             }
             return true;
         }
 
-        private byte[] answer(byte[] payload) {
+        private byte[] respond(byte[] payload) {
             BlocksRequest request;
             try {
                 request = SyncRequest.parseFrom(payload).getBlocks();
@@ -132,7 +131,7 @@ final class ChainInMemory implements Transport {
                 StoredBlock block = blocks.get((int) height);
                 answer.addBlocks(encoded.get((int) height));
                 bytes += block.size();
-                boolean enough = bytes >= BYTES_AN_ANSWER || answer.getBlocksCount() >= request.getMaxBlocks();
+                boolean enough = bytes >= MAX_RESPONSE_BYTES || answer.getBlocksCount() >= request.getMaxBlocks();
                 if (enough && block.certificate().size() > 0) {
                     break;
                 }
@@ -142,7 +141,7 @@ final class ChainInMemory implements Transport {
 
         @Override
         public void penalize(NodeId culprit, String reason) {
-            throw new IllegalStateException("the chain is refused: " + reason);
+            throw new IllegalStateException("the chain was rejected: " + reason);
         }
 
         @Override

@@ -28,13 +28,13 @@ final class CountingStorage implements Storage {
         }
     }
 
-    /** Counts from now on. */
+    /** Resets the counters. */
     void reset() {
         puts.values().forEach(count -> count.set(0));
         List.of(nanos, commits, reads, readNanos).forEach(count -> count.set(0));
     }
 
-    /** What was done for each of so many. */
+    /** Formats the counters as averages per item. */
     String perItem(long items) {
         double each = Math.max(1, items);
         return String.format(

@@ -1,6 +1,6 @@
 package org.tallystick.benchmarks.soak;
 
-import static org.tallystick.benchmarks.Output.say;
+import static org.tallystick.benchmarks.Output.printLine;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -85,7 +85,7 @@ final class DiskUse implements Callable<Integer> {
             paramLabel = "N",
             defaultValue = "250",
             description = "Calls in flight; fewer make smaller blocks. Default: ${DEFAULT-VALUE}.")
-    private int underWay;
+    private int inFlight;
 
     @CommandLine.Option(
             names = "--keep-blocks",
@@ -97,7 +97,7 @@ final class DiskUse implements Callable<Integer> {
     private final AccountId id = AccountCodec.idOf(signer.publicKey());
     private final Hash asset = TokenContract.assetId(id, "EUR");
     private final SplittableRandom random = new SplittableRandom(1);
-    private final Signer unpredictable = new Signer() { // as true signatures are, which do not compress
+    private final Signer unpredictable = new Signer() { // incompressible, like real signatures
                 @Override
                 public PublicKey publicKey() {
                     return signer.publicKey();
@@ -118,14 +118,14 @@ final class DiskUse implements Callable<Integer> {
         long height;
         long failed;
         try (Ledger ledger = SoloLedger.open(configWithoutSignatureChecks(), retention);
-                PacedSender sender = new PacedSender(ledger, underWay)) {
+                ThrottledSender sender = new ThrottledSender(ledger, inFlight)) {
             sender.send(signed(ledger, TokenCalls.issue("EUR", id, Long.MAX_VALUE / 2), 0, 0));
             sender.await();
             for (int i = 0; i < transfers; i++) {
                 int lane = 1 + i % LANES;
                 sender.send(signed(ledger, randomTransfer(), lane, i / LANES));
                 if ((i + 1) % TRANSFERS_PER_PROGRESS_LINE == 0) {
-                    say("%d sent, block %d, %d MiB", i + 1, ledger.head().height(), sizeOf(directory) / MIB);
+                    printLine("%d sent, block %d, %d MiB", i + 1, ledger.head().height(), sizeOf(directory) / MIB);
                 }
             }
             sender.await();
@@ -133,7 +133,7 @@ final class DiskUse implements Callable<Integer> {
             height = ledger.head().height();
         }
         long disk = sizeOf(directory);
-        say(
+        printLine(
                 "%d transfers (%d failed) in %d blocks: %d MiB of transactions; %d MiB on disk after close, %.3f times;"
                         + " db %d MiB, of which %d MiB are sorted files and %d MiB logs; votes %d MiB",
                 transfers,
@@ -177,7 +177,7 @@ final class DiskUse implements Callable<Integer> {
 
     private SignedTransaction signed(Ledger ledger, Bytes call, int lane, long sequence) {
         Transaction body = Transaction.builder(ledger.chainId(), id)
-                .place(lane, sequence)
+                .laneAndSequence(lane, sequence)
                 .validUntil(Instant.now().plus(VALIDITY))
                 .call(TokenContract.ID, call)
                 .build();

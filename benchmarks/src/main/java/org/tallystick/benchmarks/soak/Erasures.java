@@ -31,28 +31,28 @@ import org.tallystick.proof.VerificationResult;
 import picocli.CommandLine;
 
 /**
- * Checks that erasure leaves nothing behind, and takes nothing else with it.
+ * Soak test that erasure removes all targeted data and nothing else.
  *
  * <ol>
- *   <li>Four holders take attachments while some of them are killed. A backup and a copy of one node's files are made.
- *   <li>{@link SecretSearch} notes the keys and salts of the half that will be erased.
- *   <li>The orders are given. Meanwhile holders are killed, two are restored, and one is destroyed and replaced.
- *   <li>An outsider checks every receipt, and all files are searched for the secrets.
+ * <li>Four custodians store attachments while some are killed. A backup and a copy of one node's files are taken.
+ * <li>{@link SecretSearch} records the keys and salts of the half that will be erased.
+ * <li>Erasure is ordered. Meanwhile custodians are killed, two are restored, and one is destroyed and replaced.
+ * <li>A third party verifies every receipt, and all files are searched for the secrets.
  * </ol>
  */
 @CommandLine.Command(
         name = "erasure",
         sortOptions = false,
         description = {
-            "Erases attachments while holders fail, then searches for remnants.",
-            "Holders are killed, restored from backups and replaced. Half of the attachments must stay readable."
+            "Erases attachments while custodians fail, then searches for remnants.",
+            "Custodians are killed, restored from backups and replaced. Half of the attachments must stay readable."
         })
-final class Erasures implements Callable<Integer> {
+final class ErasureSoak implements Callable<Integer> {
     private static final int MIN_ORDERS = 10;
     private static final int ORDERS_PER_KILL = 10;
-    private static final Duration MAX_DELAY_OF_KILL = Duration.ofMillis(800);
+    private static final Duration MAX_KILL_DELAY = Duration.ofMillis(800);
 
-    // The parts that the five nodes play.
+    // The roles of the five nodes.
     private static final int CONTROLLER = 0;
     private static final int RESTORED_WITHOUT_FILES = 1;
     private static final int RESTORED_WITH_OLD_FILES = 2;
@@ -69,11 +69,11 @@ final class Erasures implements Callable<Integer> {
             description = "Erasure orders of 100 attachments each; at least 10. Default: ${DEFAULT-VALUE}.")
     private int orders = 100;
 
-    private final long began = System.nanoTime();
+    private final long startNanos = System.nanoTime();
     private final List<Hash> erased = new ArrayList<>();
     private final List<Hash> kept = new ArrayList<>();
     private LocalCluster cluster;
-    private List<HolderProcess> nodes;
+    private List<CustodianProcess> nodes;
     private Path backup;
     private Path oldFiles;
     private int kills;
@@ -86,11 +86,11 @@ final class Erasures implements Callable<Integer> {
         Path directory = Files.createTempDirectory("tallystick-erasure");
         backup = directory.resolve("before");
         oldFiles = directory.resolve("copy");
-        cluster = HolderProcess.found(directory);
+        cluster = CustodianProcess.createCluster(directory);
         nodes = IntStream.range(0, cluster.size())
-                .mapToObj(index -> new HolderProcess(cluster, index))
+                .mapToObj(index -> new CustodianProcess(cluster, index))
                 .toList();
-        say("The nodes are in " + directory + ", which stays if this fails");
+        printProgress("The nodes are in " + directory + ", which stays if this fails");
         boolean passed;
         try {
             passed = run(directory);
@@ -107,24 +107,24 @@ final class Erasures implements Callable<Integer> {
     private boolean run(Path directory) throws Exception {
         deposit();
         SecretSearch search = new SecretSearch(erased);
-        for (HolderProcess node : founders()) {
+        for (CustodianProcess node : initialNodes()) {
             search.noteSecrets(node);
         }
         copy(nodes.get(RESTORED_WITH_OLD_FILES).home, oldFiles);
         erase();
-        for (HolderProcess node : survivors()) {
-            node.ask("settled " + orders);
-            node.ask("backup " + node.home.resolve("after")); // later backups are searched too
+        for (CustodianProcess node : survivors()) {
+            node.request("settled " + orders);
+            node.request("backup " + node.home.resolve("after")); // later backups are searched too
         }
         int validReceipts = countValidReceipts();
         killAll();
         search.searchFiles(directory);
-        for (HolderProcess node : survivors()) {
+        for (CustodianProcess node : survivors()) {
             search.tryRemainingKeys(node);
             search.readKept(node, kept);
         }
         boolean passed = search.isClean() && validReceipts == orders;
-        say(String.format(
+        printProgress(String.format(
                 Locale.ROOT,
                 "%s: %d erased and %d kept through %d kills, %d restores and 1 replacement; %s; %d of %d receipts check",
                 passed ? "PASSED" : "FAILED",
@@ -138,58 +138,58 @@ final class Erasures implements Callable<Integer> {
         return passed;
     }
 
-    private HolderProcess controller() {
+    private CustodianProcess controller() {
         return nodes.get(CONTROLLER);
     }
 
-    private List<HolderProcess> founders() {
+    private List<CustodianProcess> initialNodes() {
         return nodes.subList(0, NEWCOMER);
     }
 
-    private List<HolderProcess> survivors() {
+    private List<CustodianProcess> survivors() {
         return nodes.stream().filter(node -> node.number != DESTROYED).toList();
     }
 
-    private void say(String text) {
-        Output.say("%s (%d s)", text, TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - began));
+    private void printProgress(String text) {
+        Output.printLine("%s (%d s)", text, TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos));
     }
 
     private void killAll() {
-        nodes.forEach(HolderProcess::kill);
+        nodes.forEach(CustodianProcess::kill);
     }
 
-    /** Asks the controller. Meanwhile the next of the candidates is killed at a random moment, and started again. */
-    private String askAndKill(String command, List<HolderProcess> candidates) throws Exception {
-        HolderProcess victim = candidates.get(kills % candidates.size());
-        FutureTask<String> answer = new FutureTask<>(() -> controller().ask(command));
-        new Thread(answer).start();
-        TimeUnit.MILLISECONDS.sleep(ThreadLocalRandom.current().nextLong(MAX_DELAY_OF_KILL.toMillis()));
+    /** Sends a command to the controller while the next candidate is killed at a random moment and restarted. */
+    private String requestAndKill(String command, List<CustodianProcess> candidates) throws Exception {
+        CustodianProcess victim = candidates.get(kills % candidates.size());
+        FutureTask<String> response = new FutureTask<>(() -> controller().request(command));
+        new Thread(response).start();
+        TimeUnit.MILLISECONDS.sleep(ThreadLocalRandom.current().nextLong(MAX_KILL_DELAY.toMillis()));
         victim.kill();
         victim.start();
         kills++;
-        return answer.get();
+        return response.get();
     }
 
     /** Deposits two batches for each order, with a kill in each quarter. Ends with a backup, and with all nodes stopped. */
     private void deposit() throws Exception {
-        founders().forEach(HolderProcess::start);
-        controller().ask("controller");
-        controller().ask("holders 0 1 2 3");
+        initialNodes().forEach(CustodianProcess::start);
+        controller().request("controller");
+        controller().request("holders 0 1 2 3");
         int batches = 2 * orders;
-        int batchesPerKill = batches / founders().size();
+        int batchesPerKill = batches / initialNodes().size();
         for (int batch = 1; batch <= batches; batch++) {
             boolean withKill = batch % batchesPerKill == 2;
-            String answer =
-                    withKill ? askAndKill("deposit", founders()) : controller().ask("deposit");
-            divide(answer.split(" "), batch);
+            String response =
+                    withKill ? requestAndKill("deposit", initialNodes()) : controller().request("deposit");
+            divide(response.split(" "), batch);
         }
-        say("Deposited");
-        for (HolderProcess node : founders()) {
-            node.ask("settled 0");
+        printProgress("Deposited");
+        for (CustodianProcess node : initialNodes()) {
+            node.request("settled 0");
         }
-        nodes.get(RESTORED_WITHOUT_FILES).ask("backup " + backup);
+        nodes.get(RESTORED_WITHOUT_FILES).request("backup " + backup);
         killAll();
-        say("All four hold all");
+        printProgress("All four custodians store all attachments");
     }
 
     /** Every second attachment will be erased. The pattern shifts with each batch, so half of the large ones are erased too. */
@@ -201,14 +201,14 @@ final class Erasures implements Callable<Integer> {
     }
 
     private void erase() throws Exception {
-        founders().forEach(HolderProcess::start);
+        initialNodes().forEach(CustodianProcess::start);
         for (int order = 0; order < orders; order++) {
             String command =
                     commitmentsOf(order).stream().map(Hash::toHex).collect(Collectors.joining(" ", "erase ", ""));
             if (order % ORDERS_PER_KILL == 1) {
-                askAndKill(command, nodes.subList(0, DESTROYED));
+                requestAndKill(command, nodes.subList(0, DESTROYED));
             } else {
-                controller().ask(command);
+                controller().request(command);
             }
             if (order == orderAtPercent(50)) {
                 restore(nodes.get(RESTORED_WITH_OLD_FILES), Optional.of(oldFiles));
@@ -218,11 +218,11 @@ final class Erasures implements Callable<Integer> {
                 replaceDestroyedNode();
             }
         }
-        say("All orders given");
+        printProgress("All orders given");
     }
 
     private List<Hash> commitmentsOf(int order) {
-        return erased.subList(order * HolderProgram.BATCH, (order + 1) * HolderProgram.BATCH);
+        return erased.subList(order * CustodianProgram.BATCH, (order + 1) * CustodianProgram.BATCH);
     }
 
     private int orderAtPercent(int percent) {
@@ -237,13 +237,13 @@ final class Erasures implements Callable<Integer> {
         nodes.get(DESTROYED).kill();
         TemporaryDirectory.delete(nodes.get(DESTROYED).home);
         nodes.get(NEWCOMER).start();
-        controller().ask("holders 0 1 2 4");
-        controller().ask("replace");
-        nodes.get(NEWCOMER).ask("ready");
+        controller().request("holders 0 1 2 4");
+        controller().request("replace");
+        nodes.get(NEWCOMER).request("ready");
     }
 
     /** Restores the store from the backup. With a copy, the node also gets back its attachments and its vault of that time. */
-    private void restore(HolderProcess node, Optional<Path> copy) throws IOException, InterruptedException {
+    private void restore(CustodianProcess node, Optional<Path> copy) throws IOException, InterruptedException {
         node.kill();
         TemporaryDirectory.delete(node.home);
         if (copy.isPresent()) {
@@ -251,9 +251,9 @@ final class Erasures implements Callable<Integer> {
             TemporaryDirectory.delete(node.home.resolve("store"));
         }
         LedgerStores.restore(backup, cluster.storage(node.number), cluster.genesis());
-        node.declareLoss(controller().ask("loss " + node.number));
+        node.declareLoss(controller().request("loss " + node.number));
         node.start();
-        controller().ask("epoch");
+        controller().request("epoch");
     }
 
     private static void copy(Path from, Path to) throws IOException {
@@ -270,9 +270,9 @@ final class Erasures implements Callable<Integer> {
         LightClient outsider = LightClient.of(cluster.genesis(), new BftEngine()::finalityVerifier);
         int valid = 0;
         for (int order = 0; order < orders; order++) {
-            Bytes proof = Bytes.fromHex(nodes.get(NEWCOMER).ask("receipt " + (order + 1)));
+            Bytes proof = Bytes.fromHex(nodes.get(NEWCOMER).request("receipt " + (order + 1)));
             if (outsider.verify(proof) instanceof VerificationResult.Verified verified
-                    && tellsWhatHappened(ErasureReceipts.in(verified).orElseThrow(), order)) {
+                    && isAccurate(ErasureReceipts.in(verified).orElseThrow(), order)) {
                 valid++;
             }
         }
@@ -283,7 +283,7 @@ final class Erasures implements Callable<Integer> {
      * A receipt lists the attachments of its order. After the replacement it names the destroyed node as missing, and it never
      * names another. The last receipt also shows both restores.
      */
-    private boolean tellsWhatHappened(ErasureReceipt receipt, int order) {
+    private boolean isAccurate(ErasureReceipt receipt, int order) {
         List<String> missing =
                 receipt.missing().stream().map(Custodian::organisation).toList();
         boolean mayBeComplete = order <= orderOfReplacement();

@@ -11,18 +11,18 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
 
-/** Makes many accounts at once: keys of 32 bytes with values of 40. A call is the first number and how many follow. */
+/** Bulk-creates accounts with 32-byte keys and 40-byte values. A call contains the first number and the count. */
 final class FillContract implements Contract<FillContract.Numbers> {
     static final ContractId ID = new ContractId("fill");
     private static final int VERSION = 1;
 
-    /** The most accounts of a call, by the resource limit. */
+    /** The maximum accounts per call, given the resource limit. */
     static final int MAX_SIZE = 30_000;
 
     /** The numbers of the accounts of one call. */
     record Numbers(int from, int count) {}
 
-    /** The call that makes accounts. */
+    /** Encodes a call that creates accounts. */
     static Bytes accounts(int from, int count) {
         return new CanonicalWriter(8).i32(from).i32(count).toBytes();
     }

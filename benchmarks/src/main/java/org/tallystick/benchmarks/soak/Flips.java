@@ -1,6 +1,6 @@
 package org.tallystick.benchmarks.soak;
 
-import static org.tallystick.benchmarks.Output.say;
+import static org.tallystick.benchmarks.Output.printLine;
 
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
@@ -33,38 +33,38 @@ import org.tallystick.testkit.TokenCalls;
 import picocli.CommandLine;
 
 /**
- * Flips a bit at random places of a stopped validator's files, each time of a sound copy, and starts it among its peers.
- * In the end it must be in step with a store that verifies in full, or have said what is wrong.
+ * Corruption soak test. Each round flips one random bit in a clean copy of a stopped validator's files and starts it. The node
+ * must then either be in sync with a fully verified store, or report the problem.
  */
 @CommandLine.Command(
         name = "flips",
         sortOptions = false,
         description = "Flips single bits in a stopped node's files, and starts it again.")
-final class Flips implements Callable<Integer> {
+final class BitFlipSoak implements Callable<Integer> {
     private static final int NODES = 4;
-    private static final int DAMAGED = 3;
+    private static final int CORRUPTED_NODE = 3;
 
-    /** What became of a flip. */
-    private enum End {
-        /** Verification found nothing, and the node had nothing to make good. */
+    /** The outcome of a bit flip. */
+    private enum FlipOutcome {
+        /** Verification found nothing, and no repair was needed. */
         HARMLESS,
-        /** The log was read up to the damage: blocks were missing at its end and came from peers. */
+        /** The log was truncated at the corruption, and the missing blocks were fetched from peers. */
         TAIL_REFETCHED,
         /** The node quarantined its store and downloaded a new one. */
         REPLACED,
-        /** Opening was refused, with the reason. */
+        /** The node refused to start, and gave the reason. */
         REFUSED,
-        /** The node follows and withholds its votes, and says so. */
+        /** The node follows the chain without voting, and reports this. */
         VOTES_WITHHELD,
-        /** Damaged blocks came from peers, one by one, while the node ran. */
+        /** Corrupt blocks were fetched from peers while the node ran. */
         REPAIRED,
-        /** Verification, and a repair, named what could not be put right. */
+        /** Verification and repair reported unrecoverable records. */
         NAMED,
         /** The node failed, and said why. */
         FAILED,
-        /** What must not be: damage that verification did not find at first, and that is there in the end. */
+        /** Test failure: verification initially missed corruption that is still present. */
         MISSED,
-        /** What must not be: the node is neither well nor says why. */
+        /** Test failure: the node is unhealthy without reporting why. */
         STUCK
     }
 
@@ -96,14 +96,14 @@ final class Flips implements Callable<Integer> {
             description = "Seed that chooses the bits. Default: ${DEFAULT-VALUE}.")
     private long seed;
 
-    private final Map<End, Integer> ends = new TreeMap<>();
+    private final Map<FlipOutcome, Integer> outcomes = new TreeMap<>();
     private LocalCluster cluster;
     private Ledger first;
 
     @Override
     public Integer call() throws Exception {
-        try (LocalCluster founded = SoakLedger.found(directory, NODES, 0)) {
-            cluster = founded;
+        try (LocalCluster created = SoakLedger.openOrCreate(directory, NODES, 0)) {
+            cluster = created;
             for (int i = 0; i < NODES; i++) {
                 Path store = cluster.storage(i).directory();
                 cluster.start(i, node -> SoakLedger.configure(node, store).snapshotSyncAbove(Long.MAX_VALUE));
@@ -111,17 +111,17 @@ final class Flips implements Callable<Integer> {
             first = cluster.node(0);
             cluster.awaitRunning();
             load();
-            cluster.awaitHeight(first.head().height(), DAMAGED);
+            cluster.awaitHeight(first.head().height(), CORRUPTED_NODE);
             TimeUnit.SECONDS.sleep(2);
-            cluster.stop(DAMAGED);
-            say("%d transfers in %d blocks", transfers, first.head().height());
+            cluster.stop(CORRUPTED_NODE);
+            printLine("%d transfers in %d blocks", transfers, first.head().height());
             SplittableRandom random = new SplittableRandom(seed);
             for (int i = 0; i < flips; i++) {
                 flip(i, random);
             }
         }
-        say("%d flips: %s", flips, ends);
-        return ends.containsKey(End.MISSED) || ends.containsKey(End.STUCK) ? 1 : 0;
+        printLine("%d flips: %s", flips, outcomes);
+        return outcomes.containsKey(FlipOutcome.MISSED) || outcomes.containsKey(FlipOutcome.STUCK) ? 1 : 0;
     }
 
     private void load() {
@@ -138,24 +138,24 @@ final class Flips implements Callable<Integer> {
     }
 
     private void flip(int number, SplittableRandom random) throws Exception {
-        Path sound = cluster.storage(DAMAGED).directory();
-        List<Path> files = files(sound);
-        long place = random.nextLong(files.stream().mapToLong(Flips::size).sum());
+        Path original = cluster.storage(CORRUPTED_NODE).directory();
+        List<Path> files = files(original);
+        long offset = random.nextLong(files.stream().mapToLong(BitFlipSoak::size).sum());
         int index = 0;
-        while (place >= size(files.get(index))) {
-            place -= size(files.get(index++));
+        while (offset >= size(files.get(index))) {
+            offset -= size(files.get(index++));
         }
-        Path file = sound.relativize(files.get(index));
+        Path file = original.relativize(files.get(index));
         int bit = random.nextInt(8);
-        String found = verify(copy(sound, file, place, bit));
-        End end = start(copy(sound, file, place, bit), found);
-        ends.merge(end, 1, Integer::sum);
-        if (end != End.HARMLESS || number % 50 == 0) {
-            say("flip %d: bit %d of byte %d of %s: %s; verify: %s", number, bit, place, file, end, found);
+        String found = verify(copy(original, file, offset, bit));
+        FlipOutcome end = start(copy(original, file, offset, bit), found);
+        outcomes.merge(end, 1, Integer::sum);
+        if (end != FlipOutcome.HARMLESS || number % 50 == 0) {
+            printLine("flip %d: bit %d of byte %d of %s: %s; verify: %s", number, bit, offset, file, end, found);
         }
     }
 
-    /** What verification says of a copy; empty when it is clean. */
+    /** Returns the verification findings for a copy; empty if it is clean. */
     private String verify(Path copy) {
         try {
             StoreReport report = LedgerStores.verify(RocksDbStorage.at(copy), cluster.genesis(), true);
@@ -165,11 +165,11 @@ final class Flips implements Callable<Integer> {
         }
     }
 
-    private End start(Path copy, String found) throws Exception {
+    private FlipOutcome start(Path copy, String found) throws Exception {
         Health health;
         BlockRef head;
         boolean repaired;
-        try (Ledger node = SoakLedger.configure(cluster.builder(DAMAGED), copy)
+        try (Ledger node = SoakLedger.configure(cluster.builder(CORRUPTED_NODE), copy)
                 .snapshotSyncAbove(Long.MAX_VALUE)
                 .open()) {
             settle(node);
@@ -178,43 +178,43 @@ final class Flips implements Callable<Integer> {
             health = node.health();
             head = node.head();
         } catch (StorageException e) {
-            return End.REFUSED;
+            return FlipOutcome.REFUSED;
         }
         if (health instanceof Health.Failed) {
-            return End.FAILED;
+            return FlipOutcome.FAILED;
         }
         if (!head.equals(first.head())) {
-            return End.STUCK;
+            return FlipOutcome.STUCK;
         }
         boolean withheld = health instanceof Health.Stalled stalled
                 && stalled.report() instanceof Health.StallReport.VotingSuspended;
         if (!withheld && !health.isRunning()) {
-            return End.STUCK;
+            return FlipOutcome.STUCK;
         }
         repaired &= !Files.exists(copy.resolve("db.damaged"));
         boolean replaced = Files.exists(copy.resolve("db.damaged"));
         StoreReport after = LedgerStores.verify(RocksDbStorage.at(copy), cluster.genesis(), true);
         if (!after.clean()) {
-            return found.isEmpty() ? End.MISSED : End.NAMED;
+            return found.isEmpty() ? FlipOutcome.MISSED : FlipOutcome.NAMED;
         }
         if (withheld) {
-            return End.VOTES_WITHHELD;
+            return FlipOutcome.VOTES_WITHHELD;
         }
         if (replaced) {
-            return End.REPLACED;
+            return FlipOutcome.REPLACED;
         }
         if (repaired) {
-            return End.REPAIRED;
+            return FlipOutcome.REPAIRED;
         }
-        return found.isEmpty() ? End.HARMLESS : End.TAIL_REFETCHED;
+        return found.isEmpty() ? FlipOutcome.HARMLESS : FlipOutcome.TAIL_REFETCHED;
     }
 
-    /** Looks through all that it keeps; whether something was put right. */
+    /** Scans the entire store; returns whether anything was repaired. */
     private static boolean repair(Ledger node) throws Exception {
         try {
             return node.operations().repair().get(60, TimeUnit.SECONDS).repaired() > 0;
         } catch (ExecutionException e) {
-            return false; // it has found damage, and replaces its store
+            return false; // the node found corruption and is replacing its store
         }
     }
 
@@ -241,20 +241,20 @@ final class Flips implements Callable<Integer> {
                         && (withheld || health.isRunning()));
     }
 
-    private Path copy(Path sound, Path damaged, long place, int bit) throws IOException {
+    private Path copy(Path original, Path target, long offset, int bit) throws IOException {
         Path copy = directory.resolve("copy");
         remove(copy);
-        for (Path file : files(sound)) {
-            Path to = copy.resolve(sound.relativize(file).toString());
+        for (Path file : files(original)) {
+            Path to = copy.resolve(original.relativize(file).toString());
             Files.createDirectories(to.getParent());
             Files.copy(file, to);
         }
         try (var channel = java.nio.channels.FileChannel.open(
-                copy.resolve(damaged.toString()), StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+                copy.resolve(target.toString()), StandardOpenOption.READ, StandardOpenOption.WRITE)) {
             var singleByte = java.nio.ByteBuffer.allocate(1);
-            channel.read(singleByte, place);
+            channel.read(singleByte, offset);
             singleByte.put(0, (byte) (singleByte.get(0) ^ (1 << bit)));
-            channel.write(singleByte.rewind(), place);
+            channel.write(singleByte.rewind(), offset);
         }
         return copy;
     }

@@ -14,11 +14,11 @@ import org.tallystick.spi.storage.AttachmentStore;
 import org.tallystick.spi.storage.KeyVault;
 import org.tallystick.storage.attachments.FileAttachmentStore;
 
-/** A holder of attachments as the soak sees it: a {@link HolderProgram} that can be asked, killed and started again. */
-final class HolderProcess {
+/** A handle to a {@link CustodianProgram} process that can receive commands, be killed and be restarted. */
+final class CustodianProcess {
     static final String MARK = "MARKED-PLAIN-TEXT";
 
-    private static final Duration ANSWER_LIMIT = Duration.ofMinutes(5);
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofMinutes(5);
     private static final Duration RETRY_INTERVAL = Duration.ofMillis(300);
 
     final int number;
@@ -27,14 +27,14 @@ final class HolderProcess {
     private volatile ChildJvm child;
     private volatile Optional<String> declaredLoss = Optional.empty();
 
-    HolderProcess(LocalCluster cluster, int number) {
+    CustodianProcess(LocalCluster cluster, int number) {
         this.cluster = cluster;
         this.number = number;
         this.home = cluster.directory(number);
     }
 
-    /** Founds the ledger of the holders. Nodes 0 to 3 validate; node 4 is admitted to replace node 3. */
-    static LocalCluster found(Path directory) {
+    /** Creates the custodians' network. Nodes 0 to 3 validate; node 4 is admitted to replace node 3. */
+    static LocalCluster createCluster(Path directory) {
         return LocalCluster.in(directory)
                 .network("erasure")
                 .observers(1)
@@ -55,7 +55,7 @@ final class HolderProcess {
     }
 
     void start() {
-        ChildJvm.Command command = ChildJvm.command(HolderProgram.class)
+        ChildJvm.Command command = ChildJvm.command(CustodianProgram.class)
                 .jvmOptions("-Xmx384m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1")
                 .jvmOptions("-Dorg.slf4j.simpleLogger.defaultLogLevel=info")
                 .errorsTo(home.resolve("log"));
@@ -63,7 +63,7 @@ final class HolderProcess {
         child = cluster.spawn(number, command);
     }
 
-    /** For all later starts, as a setting that stays in a file. */
+    /** Declares a loss for all later starts, like a persistent setting. */
     void declareLoss(String code) {
         declaredLoss = Optional.of(code);
     }
@@ -73,20 +73,20 @@ final class HolderProcess {
     }
 
     /** Repeats a command until it succeeds, also while the process is killed and started again. Returns its result. */
-    String ask(String command) throws InterruptedException {
+    String request(String command) throws InterruptedException {
         long begin = System.nanoTime();
-        String answer = askOnce(command);
-        while (!answer.startsWith(HolderProgram.SUCCESS)) {
-            if (System.nanoTime() - begin > ANSWER_LIMIT.toNanos()) {
-                throw new IllegalStateException("node " + number + " cannot " + command.split(" ")[0] + ": " + answer);
+        String response = requestOnce(command);
+        while (!response.startsWith(CustodianProgram.SUCCESS)) {
+            if (System.nanoTime() - begin > RESPONSE_TIMEOUT.toNanos()) {
+                throw new IllegalStateException("node " + number + " cannot " + command.split(" ")[0] + ": " + response);
             }
             TimeUnit.NANOSECONDS.sleep(RETRY_INTERVAL.toNanos());
-            answer = askOnce(command);
+            response = requestOnce(command);
         }
-        return answer.substring(HolderProgram.SUCCESS.length());
+        return response.substring(CustodianProgram.SUCCESS.length());
     }
 
-    private String askOnce(String command) {
+    private String requestOnce(String command) {
         try {
             return child.ask(command);
         } catch (IOException e) {

@@ -37,9 +37,9 @@ import org.tallystick.node.cluster.LocalCluster;
 import org.tallystick.projection.Grants;
 import org.tallystick.projection.SqlProjection;
 
-/** The process of a holder. It answers each command on its standard input with one line: a result, or an exception. */
-final class HolderProgram {
-    /** Stands before a result. */
+/** The entry point of a custodian process. Responds to each command on standard input with one line: a result or an exception. */
+final class CustodianProgram {
+    /** The prefix of a successful response. */
     static final String SUCCESS = "ok ";
 
     /** The attachments of one deposit, and of one order. */
@@ -56,34 +56,34 @@ final class HolderProgram {
     private final Ledger ledger;
     private final AccountClient council;
 
-    private HolderProgram(LocalCluster cluster, Ledger ledger) {
+    private CustodianProgram(LocalCluster cluster, Ledger ledger) {
         this.cluster = cluster;
         this.ledger = ledger;
         this.council = ledger.account(cluster.governorKey(0));
     }
 
     /** Takes the cluster's directory, the node's index, and the code of a declared loss if there is one. */
-    public static void main(String[] words) {
-        int index = Integer.parseInt(words[1]);
-        try (LocalCluster cluster = LocalCluster.attach(Path.of(words[0]))) {
+    public static void main(String[] args) {
+        int index = Integer.parseInt(args[1]);
+        try (LocalCluster cluster = LocalCluster.attach(Path.of(args[0]))) {
             Ledger ledger = cluster.start(index, node -> {
-                Stream.of(words).skip(2).forEach(node::declareLoss);
+                Stream.of(args).skip(2).forEach(node::declareLoss);
                 if (index == NEWCOMER) {
                     node.service(SqlProjection.embedded(cluster.directory(index)));
                 }
                 return node.contract(new Grants()).holdFor(cluster.name(0));
             });
-            HolderProgram program = new HolderProgram(cluster, ledger);
+            CustodianProgram program = new CustodianProgram(cluster, ledger);
             BufferedReader commands = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-            commands.lines().map(program::answer).forEach(System.out::println);
+            commands.lines().map(program::respond).forEach(System.out::println);
         }
     }
 
-    private String answer(String line) {
-        List<String> words = List.of(line.split(" "));
+    private String respond(String line) {
+        List<String> args = List.of(line.split(" "));
         try {
             require(ledger.health().isRunning(), ledger.health().describe());
-            return SUCCESS + run(words.get(0), words.subList(1, words.size()));
+            return SUCCESS + run(args.get(0), args.subList(1, args.size()));
         } catch (RuntimeException e) {
             return e.toString().replace('\n', ' ');
         }
@@ -92,7 +92,7 @@ final class HolderProgram {
     private Object run(String command, List<String> arguments) {
         return switch (command) {
             case "controller" -> decide(makeTheCouncilController());
-            case "holders" -> decide(setHolders(arguments));
+            case "holders" -> decide(setCustodians(arguments));
             case "epoch" -> decide(new Change.SetParameters(ledger.config().parameters()));
             case "replace" ->
                 decide(new Change.ReplaceValidator(cluster.validator(LEAVER).key(), cluster.validator(NEWCOMER)));
@@ -118,9 +118,9 @@ final class HolderProgram {
                 AccessContract.Terms.UNLIMITED);
     }
 
-    private Call<?> setHolders(List<String> indexes) {
-        List<PublicKey> holders = indexes.stream().map(this::nodeKey).toList();
-        return new SetClass(new DataClass(cluster.name(0), "benefits"), RETENTION_DAYS, 0, holders);
+    private Call<?> setCustodians(List<String> indexes) {
+        List<PublicKey> custodians = indexes.stream().map(this::nodeKey).toList();
+        return new SetClass(new DataClass(cluster.name(0), "benefits"), RETENTION_DAYS, 0, custodians);
     }
 
     private PublicKey nodeKey(String index) {
@@ -143,7 +143,7 @@ final class HolderProgram {
     }
 
     private static Grants.Bill bill(int marks) {
-        return new Grants.Bill(HolderProcess.MARK, Blob.of(Bytes.utf8(HolderProcess.MARK.repeat(marks))));
+        return new Grants.Bill(CustodianProcess.MARK, Blob.of(Bytes.utf8(CustodianProcess.MARK.repeat(marks))));
     }
 
     /** Returns the number of the order, which an attempt before a kill may have given already. */
@@ -175,7 +175,7 @@ final class HolderProgram {
                 .toHex();
     }
 
-    /** Fails until this node holds all but those of a number of orders, and has signed for these. */
+    /** Fails until this node has confirmed the given number of erasure orders and stores all other attachments. */
     private Object settled(long orders) {
         Duties duties = ledger.query(
                         new DutiesOf(AccountCodec.idOf(ledger.nodeId().key())))

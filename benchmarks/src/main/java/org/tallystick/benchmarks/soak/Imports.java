@@ -1,6 +1,6 @@
 package org.tallystick.benchmarks.soak;
 
-import static org.tallystick.benchmarks.Output.say;
+import static org.tallystick.benchmarks.Output.printLine;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,9 +32,8 @@ import org.tallystick.testkit.TokenCalls;
 import picocli.CommandLine;
 
 /**
- * A node fetches and executes a chain of transfers among many accounts, each signed by its own account, several times over;
- * the first rounds are for the compiler of the virtual machine. Then signatures are checked alone, on all
- * processors. The chain comes out of memory, so that what is measured is the node that imports.
+ * Measures block import. A node repeatedly syncs a chain of transfers among many accounts; early rounds warm up the JIT. The
+ * baseline is signature verification on all CPUs. The chain is served from memory, so that only the importing node is measured.
  */
 @CommandLine.Command(
         name = "import",
@@ -43,16 +42,16 @@ import picocli.CommandLine;
             "Measures how fast a new node imports blocks.",
             "Compares that with the rate at which the signatures alone can be verified."
         })
-final class Imports implements Callable<Integer> {
-    private static final int UNDER_WAY = 250;
-    private static final double MIN_SHARE = 0.5;
+final class ImportSoak implements Callable<Integer> {
+    private static final int MAX_IN_FLIGHT = 250;
+    private static final double MIN_RATIO = 0.5;
     private static final long WINDOW_NANOS = 200_000_000;
 
     @CommandLine.Option(
             names = "--dir",
             paramLabel = "DIR",
             required = true,
-            description = "Holds the chain, which is made the first time.")
+            description = "Directory of the chain, which is generated on first use.")
     private Path directory;
 
     @CommandLine.Option(
@@ -101,22 +100,22 @@ final class Imports implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        try (LocalCluster founded = SoakLedger.found(directory, 1, 1)) {
-            cluster = founded;
+        try (LocalCluster created = SoakLedger.openOrCreate(directory, 1, 1)) {
+            cluster = created;
             return measure();
         }
     }
 
     private int measure() throws Exception {
-        long funded = grown();
-        ChainInMemory chain = new ChainInMemory(
+        long funded = ensureChain();
+        InMemoryChainTransport chain = new InMemoryChainTransport(
                 cluster.storage(0), cluster.genesis(), cluster.identity(0).nodeId());
         List<EncodedTransaction> imported = chain.transactions(funded + 2, chain.last());
-        say("%d transfers in blocks %d to %d", imported.size(), funded + 2, chain.last());
+        printLine("%d transfers in blocks %d to %d", imported.size(), funded + 2, chain.last());
         double rate = 0;
         for (int round = 0; round < rounds; round++) {
             rate = follow(chain, funded + 1, imported.size());
-            say("import %d: %,.0f transfers/s", round + 1, rate);
+            printLine("import %d: %,.0f transfers/s", round + 1, rate);
         }
         if (noLimits) {
             return 0;
@@ -125,24 +124,24 @@ final class Imports implements Callable<Integer> {
                 .measure()
                 .bare();
         VerifyProbe.Rates portable = new VerifyProbe(SignatureProvider.PORTABLE, WINDOW_NANOS).measure();
-        share(rate, "the native provider, bare", natively);
-        share(rate, "BouncyCastle, bare", portable.bare());
-        share(rate, "our own, one by one", portable.unknown());
-        share(rate, "our own, in batches", portable.batched());
-        return rate / natively >= MIN_SHARE ? 0 : 1;
+        printRatio(rate, "the native provider, bare", natively);
+        printRatio(rate, "BouncyCastle, bare", portable.bare());
+        printRatio(rate, "our own, one by one", portable.unknown());
+        printRatio(rate, "our own, in batches", portable.batched());
+        return rate / natively >= MIN_RATIO ? 0 : 1;
     }
 
-    private static void share(double imported, String whose, double rate) {
-        say("%s: %,.0f signatures/s; import is %.3f of that", whose, rate, imported / rate);
+    private static void printRatio(double imported, String label, double rate) {
+        printLine("%s: %,.0f signatures/s; import is %.3f of that", label, rate, imported / rate);
     }
 
-    /** Makes the chain, unless it is there from before; returns the height before the payments. */
-    private long grown() throws InterruptedException, IOException {
+    /** Generates the chain if it does not exist; returns the height before the payments. */
+    private long ensureChain() throws InterruptedException, IOException {
         Path note = directory.resolve("funded");
         if (!Files.exists(note)) {
             try (Ledger source = SoakLedger.node(cluster, 0).open();
-                    PacedSender sender = new PacedSender(source, UNDER_WAY)) {
-                long funded = grow(source, sender);
+                    ThrottledSender sender = new ThrottledSender(source, MAX_IN_FLIGHT)) {
+                long funded = generateChain(source, sender);
                 if (sender.failed() > 0) {
                     throw new IllegalStateException(sender.failed() + " transactions failed");
                 }
@@ -153,7 +152,7 @@ final class Imports implements Callable<Integer> {
     }
 
     /** Every account issues its own asset, and then pays others with it; returns the height before the payments. */
-    private long grow(Ledger ledger, PacedSender sender) throws InterruptedException {
+    private long generateChain(Ledger ledger, ThrottledSender sender) throws InterruptedException {
         List<PrivateKey> keys = new ArrayList<>(accounts);
         List<AccountId> ids = new ArrayList<>(accounts);
         for (int i = 0; i < accounts; i++) {
@@ -163,7 +162,7 @@ final class Imports implements Callable<Integer> {
         }
         sender.await();
         long funded = ledger.head().height();
-        say("%d accounts in %d blocks", accounts, funded);
+        printLine("%d accounts in %d blocks", accounts, funded);
         int[] sequence = new int[accounts];
         SplittableRandom random = new SplittableRandom(1);
         for (int i = 0; i < transfers; i++) {
@@ -179,7 +178,7 @@ final class Imports implements Callable<Integer> {
 
     private static SignedTransaction signed(Ledger ledger, PrivateKey key, AccountId id, long sequence, Bytes call) {
         Transaction body = Transaction.builder(ledger.chainId(), id)
-                .place(0, sequence)
+                .laneAndSequence(0, sequence)
                 .validUntil(Instant.now().plusMillis(3_000_000))
                 .call(TokenContract.ID, call)
                 .build();
@@ -187,11 +186,11 @@ final class Imports implements Callable<Integer> {
     }
 
     /**
-     * Lets a fresh node follow, and returns how many transfers a second it imported after the first block of them.
+     * Syncs a new node and returns its import rate in transfers per second, after the first block of transfers.
      *
-     * @param transfers that come after it
+     * @param transfers the number of transfers after that block
      */
-    private double follow(ChainInMemory chain, long first, int transfers) throws InterruptedException, IOException {
+    private double follow(InMemoryChainTransport chain, long first, int transfers) throws InterruptedException, IOException {
         Path own = Files.createTempDirectory(directory, "follower");
         RocksDbOptions options = RocksDbOptions.defaults().withWriteBufferBytes((long) writeBufferMib << 20);
         CountingStorage storage = new CountingStorage(RocksDbStorage.at(own, options));
@@ -216,10 +215,10 @@ final class Imports implements Callable<Integer> {
             ThreadTimes after = ThreadTimes.now();
             int passed = from == first ? 0 : chain.transactions(first + 1, from).size();
             double imported = transfers - passed;
-            say(
+            printLine(
                     "%.0f transfers in %d blocks in %.2f s; %s",
                     imported, chain.last() - from, seconds, storage.perItem((long) imported));
-            say("processor time a transfer: %s", after.since(before, imported));
+            printLine("CPU time per transfer: %s", after.since(before, imported));
             return imported / seconds;
         }
     }

@@ -6,7 +6,7 @@ import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
 import org.tallystick.node.cluster.LocalCluster;
 
-/** A node that begins with nothing, and says how far it has come. */
+/** A node process that syncs from scratch and prints its progress. */
 final class JoiningNode {
     private static final long SNAPSHOT_ABOVE = 1_000;
 

@@ -1,6 +1,6 @@
 package org.tallystick.benchmarks.soak;
 
-import static org.tallystick.benchmarks.Output.say;
+import static org.tallystick.benchmarks.Output.printLine;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,8 +22,8 @@ import org.tallystick.testkit.TokenCalls;
 import picocli.CommandLine;
 
 /**
- * A fresh node joins a ledger of many accounts by snapshot, in a process of its own, while four validators, together in
- * this one, go on under an open loop of half of what they can do. Or it fetches all blocks of a ledger that rests.
+ * Measures initial sync. A new node process syncs a large state from a snapshot while four in-process validators run at half
+ * their capacity. Alternatively, it downloads all blocks of an idle ledger.
  */
 @CommandLine.Command(
         name = "join",
@@ -32,10 +32,10 @@ import picocli.CommandLine;
             "Measures how a new node joins a running ledger.",
             "The node fetches a snapshot while its peers are under load, or it fetches all blocks."
         })
-final class Joins implements Callable<Integer> {
+final class JoinSoak implements Callable<Integer> {
     private static final int VALIDATORS = 4;
     private static final int ACCOUNTS_OF_LOAD = 32; // so that no account runs out of lanes
-    private static final double MIN_SHARE = 0.9;
+    private static final double MIN_RATIO = 0.9;
     private static final int MAX_SECONDS = 60;
     private static final long MAX_MEBIBYTES = 400;
 
@@ -69,12 +69,12 @@ final class Joins implements Callable<Integer> {
     private final AtomicLong done = new AtomicLong();
     private final AtomicLong refused = new AtomicLong();
     private final List<AccountClient> clients = new ArrayList<>();
-    private volatile boolean enough;
+    private volatile boolean shouldStop;
     private int issued;
 
     @Override
     public Integer call() throws Exception {
-        try (LocalCluster cluster = SoakLedger.found(directory, VALIDATORS, 1)) {
+        try (LocalCluster cluster = SoakLedger.openOrCreate(directory, VALIDATORS, 1)) {
             for (int i = 0; i < VALIDATORS; i++) {
                 Path store = cluster.storage(i).directory();
                 cluster.start(i, node -> SoakLedger.configure(node, store));
@@ -92,24 +92,24 @@ final class Joins implements Callable<Integer> {
             double capacity = capacity();
             double rate = capacity / 2;
             double before = openLoop(rate, 15, () -> false);
-            say("capacity %.0f/s; open loop of %.0f/s alone: %.0f/s final", capacity, rate, before);
+            printLine("capacity %.0f/s; open loop of %.0f/s alone: %.0f/s final", capacity, rate, before);
             return join(cluster, rate);
         }
     }
 
-    /** Makes a long chain, and has it fetched from its first block on. */
+    /** Builds a long chain and syncs it from genesis. */
     private int fetchAll(LocalCluster cluster) throws Exception {
         long until = Long.MAX_VALUE;
         for (int i = 0; i < 400; i++) {
-            again(clients.get(i % clients.size()), until);
+            callUntil(clients.get(i % clients.size()), until);
         }
         while (done.get() < calls) {
             TimeUnit.MILLISECONDS.sleep(20);
         }
-        enough = true;
+        shouldStop = true;
         TimeUnit.SECONDS.sleep(5);
         long height = cluster.node(0).head().height();
-        say("%d calls in %d blocks", done.get(), height);
+        printLine("%d calls in %d blocks", done.get(), height);
         AtomicLong joined = new AtomicLong();
         long begin = System.nanoTime();
         try (ChildJvm child = joining(cluster, true, line -> {
@@ -122,7 +122,7 @@ final class Joins implements Callable<Integer> {
             }
             double seconds = (joined.get() - begin) / 1e9;
             long most = peakResidentMebibytes(child);
-            say(
+            printLine(
                     "fetched %d blocks with %d calls in %.1f s, %.0f calls/s; resident at most %d MiB",
                     height, done.get(), seconds, done.get() / seconds, most);
             return joined.get() != 0 && most < MAX_MEBIBYTES ? 0 : 1;
@@ -151,18 +151,18 @@ final class Joins implements Callable<Integer> {
                     && joined.compareAndSet(0, System.nanoTime())) {
                 state.set(line);
             } else if (!line.startsWith("HEIGHT ")) {
-                say("%.1f s: %s", (System.nanoTime() - begin) / 1e9, line);
+                printLine("%.1f s: %s", (System.nanoTime() - begin) / 1e9, line);
             }
         })) {
             double during = openLoop(rate, 4 * MAX_SECONDS, () -> joined.get() != 0);
             double seconds = (joined.get() - begin) / 1e9;
             long most = peakResidentMebibytes(child);
-            say(
+            printLine(
                     "joined a state of %d accounts in %.1f s at %s; load %.0f/s of %.0f/s, %.2f; %d refused; resident at"
                             + " most %d MiB",
                     accounts, seconds, state.get(), during, rate, during / rate, refused.get(), most);
             boolean good =
-                    joined.get() != 0 && seconds < MAX_SECONDS && during >= MIN_SHARE * rate && most < MAX_MEBIBYTES;
+                    joined.get() != 0 && seconds < MAX_SECONDS && during >= MIN_RATIO * rate && most < MAX_MEBIBYTES;
             return good ? 0 : 1;
         }
     }
@@ -180,7 +180,7 @@ final class Joins implements Callable<Integer> {
         for (int i = 0; i < 1_100; i++) {
             call(filler).join();
         }
-        say(
+        printLine(
                 "%d accounts made in %.1f s, block %d",
                 accounts, (System.nanoTime() - begin) / 1e9, node.head().height());
     }
@@ -189,11 +189,11 @@ final class Joins implements Callable<Integer> {
         return client.call(TokenContract.ID, TokenCalls.issue("T" + issued++, client.id(), 1));
     }
 
-    /** The rate of a closed loop of many. */
+    /** Measures peak throughput with a closed loop. */
     private double capacity() throws InterruptedException {
         long until = System.nanoTime() + 20_000_000_000L;
         for (int i = 0; i < 400; i++) {
-            again(clients.get(i % clients.size()), until);
+            callUntil(clients.get(i % clients.size()), until);
         }
         TimeUnit.SECONDS.sleep(8);
         long from = done.get();
@@ -203,16 +203,16 @@ final class Joins implements Callable<Integer> {
         return rate;
     }
 
-    private synchronized void again(AccountClient client, long until) {
-        if (!enough && System.nanoTime() < until) {
+    private synchronized void callUntil(AccountClient client, long until) {
+        if (!shouldStop && System.nanoTime() < until) {
             call(client).whenComplete((result, fault) -> {
-                note(result);
-                again(client, until);
+                recordResult(result);
+                callUntil(client, until);
             });
         }
     }
 
-    private void note(SubmitResult result) {
+    private void recordResult(SubmitResult result) {
         if (result instanceof SubmitResult.Final) {
             done.incrementAndGet();
         } else {
@@ -220,17 +220,17 @@ final class Joins implements Callable<Integer> {
         }
     }
 
-    /** Calls at a rate, whatever comes back; returns how many a second became final. */
-    private double openLoop(double rate, int mostSeconds, java.util.function.BooleanSupplier enough)
+    /** Sends calls at a fixed rate; returns final calls per second. */
+    private double openLoop(double rate, int maxSeconds, java.util.function.BooleanSupplier shouldStop)
             throws InterruptedException {
         long begin = System.nanoTime();
         long from = done.get();
         long sent = 0;
         double seconds = 0;
-        while (seconds < mostSeconds && !enough.getAsBoolean()) {
+        while (seconds < maxSeconds && !shouldStop.getAsBoolean()) {
             for (; sent < rate * seconds; sent++) {
                 synchronized (this) {
-                    call(clients.get((int) (sent % clients.size()))).whenComplete((result, fault) -> note(result));
+                    call(clients.get((int) (sent % clients.size()))).whenComplete((result, fault) -> recordResult(result));
                 }
             }
             TimeUnit.MILLISECONDS.sleep(2);

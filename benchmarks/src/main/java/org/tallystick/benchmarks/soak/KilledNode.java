@@ -9,7 +9,7 @@ import org.tallystick.contract.token.TokenContract;
 import org.tallystick.node.cluster.LocalCluster;
 import org.tallystick.testkit.TokenCalls;
 
-/** A validator of its own ledger under load, which says what was acknowledged and waits to be killed. */
+/** A single validator under load that prints acknowledged transactions until it is killed. */
 final class KilledNode {
     private static final int CALLS = 64;
 
@@ -20,7 +20,7 @@ final class KilledNode {
         this.account = account;
     }
 
-    /** Takes the cluster's directory, the node's index, and a number that no life before has had. */
+    /** Takes the cluster's directory, the node's index, and a unique run number. */
     public static void main(String[] args) throws InterruptedException {
         LocalCluster cluster = LocalCluster.attach(Path.of(args[0]));
         Ledger ledger = SoakLedger.node(cluster, Integer.parseInt(args[1])).open();

@@ -1,6 +1,6 @@
 package org.tallystick.benchmarks.soak;
 
-import static org.tallystick.benchmarks.Output.say;
+import static org.tallystick.benchmarks.Output.printLine;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,27 +25,27 @@ import org.tallystick.node.cluster.LocalCluster;
 import org.tallystick.spi.storage.LedgerStore;
 import picocli.CommandLine;
 
-/** Kills a node under load again and again, and checks after each time what it had acknowledged and all that it keeps. */
+/** Crash-recovery soak test: repeatedly kills a node under load, and then verifies its store and acknowledged transactions. */
 @CommandLine.Command(
         name = "kills",
         sortOptions = false,
         description = {
-            "Kills a node under load with SIGKILL, again and again.",
+            "Repeatedly kills a node under load with SIGKILL.",
             "Checks that no acknowledged call is lost, and times each restart."
         })
-final class Kills implements Callable<Integer> {
+final class KillSoak implements Callable<Integer> {
     private static final Duration MAX_START = Duration.ofSeconds(5);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
-    private static final int MIN_LIFE_MILLIS = 50;
-    private static final int LIFE_SPREAD_MILLIS = 1_500;
+    private static final int MIN_UPTIME_MILLIS = 50;
+    private static final int UPTIME_JITTER_MILLIS = 1_500;
 
     /**
-     * One life of the node.
+     * One run of the node process.
      *
      * @param startNanos from the start of its process until it was up; {@code Long.MAX_VALUE} if it never was
      * @param acknowledged the transactions for which it gave a receipt
      */
-    private record Life(long startNanos, Set<Hash> acknowledged) {}
+    private record ProcessRun(long startNanos, Set<Hash> acknowledged) {}
 
     @CommandLine.Option(
             names = "--dir",
@@ -75,7 +75,7 @@ final class Kills implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        try (LocalCluster cluster = SoakLedger.found(directory, 1, 0)) {
+        try (LocalCluster cluster = SoakLedger.openOrCreate(directory, 1, 0)) {
             return killRepeatedly(cluster);
         }
     }
@@ -84,12 +84,12 @@ final class Kills implements Callable<Integer> {
         SplittableRandom random = new SplittableRandom(seed);
         StoreReport report = null;
         for (int i = 0; i < kills; i++) {
-            Life life = runAndKill(cluster, i, MIN_LIFE_MILLIS + random.nextInt(LIFE_SPREAD_MILLIS));
+            ProcessRun life = runAndKill(cluster, i, MIN_UPTIME_MILLIS + random.nextInt(UPTIME_JITTER_MILLIS));
             starts.add(life.startNanos());
             acknowledged.addAll(life.acknowledged());
             boolean isLast = i == kills - 1;
             report = check(cluster, isLast ? acknowledged : life.acknowledged());
-            say(
+            printLine(
                     "kill %d: up after %.2f s, %d acknowledged, block %d, %s",
                     i + 1,
                     life.startNanos() / 1e9,
@@ -99,7 +99,7 @@ final class Kills implements Callable<Integer> {
         }
         starts.sort(null);
         long slowestStart = starts.get(starts.size() - 1);
-        say(
+        printLine(
                 "%d kills: %d acknowledged, %d lost; verification not clean %d times; start p50 %.2f s, max %.2f s; %s",
                 kills,
                 acknowledged.size(),
@@ -112,7 +112,7 @@ final class Kills implements Callable<Integer> {
     }
 
     /** Starts the node, waits until it is up, lets it work for a time, and kills it. */
-    private static Life runAndKill(LocalCluster cluster, int round, int lifeMillis) throws InterruptedException {
+    private static ProcessRun runAndKill(LocalCluster cluster, int round, int uptimeMillis) throws InterruptedException {
         Set<Hash> receipts = ConcurrentHashMap.newKeySet();
         long began = System.nanoTime();
         AtomicLong startNanos = new AtomicLong(Long.MAX_VALUE);
@@ -128,9 +128,9 @@ final class Kills implements Callable<Integer> {
         while (startNanos.get() == Long.MAX_VALUE && node.isAlive()) {
             TimeUnit.MILLISECONDS.sleep(POLL_INTERVAL.toMillis());
         }
-        TimeUnit.MILLISECONDS.sleep(lifeMillis);
+        TimeUnit.MILLISECONDS.sleep(uptimeMillis);
         cluster.kill(0);
-        return new Life(startNanos.get(), receipts);
+        return new ProcessRun(startNanos.get(), receipts);
     }
 
     /** Verifies the whole store, and counts the expected transactions that it lacks. */

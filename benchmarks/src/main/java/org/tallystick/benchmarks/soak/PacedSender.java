@@ -11,82 +11,81 @@ import org.tallystick.api.SubmitResult;
 import org.tallystick.model.SignedTransaction;
 
 /**
- * Sends to one node, with so many transactions under way at most. What the node does not take for now, as when it is busy,
- * is sent again, with its sequence number. One that can never become final ends the whole, as those behind it in its lane
- * would wait for ever. For one thread.
+ * Submits transactions to one node with a limit on the number in flight. Transient rejections are retried with the same
+ * sequence number. A permanent failure aborts the sender, because it would block its lane. Not thread-safe.
  */
-final class PacedSender implements AutoCloseable {
-    private static final long PAUSE_MILLIS = 10;
+final class ThrottledSender implements AutoCloseable {
+    private static final long RETRY_DELAY_MILLIS = 10;
 
     private final Ledger ledger;
-    private final int most;
-    private final Semaphore room;
-    private final ScheduledExecutorService later = Executors.newSingleThreadScheduledExecutor();
+    private final int maxInFlight;
+    private final Semaphore inFlightPermits;
+    private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor();
     private final AtomicLong failed = new AtomicLong();
-    private final AtomicLong again = new AtomicLong();
-    private volatile String end;
+    private final AtomicLong retries = new AtomicLong();
+    private volatile String abortReason;
 
-    PacedSender(Ledger ledger, int most) {
+    ThrottledSender(Ledger ledger, int maxInFlight) {
         this.ledger = ledger;
-        this.most = most;
-        room = new Semaphore(most);
+        this.maxInFlight = maxInFlight;
+        inFlightPermits = new Semaphore(maxInFlight);
     }
 
-    /** Waits until there is room, and sends. */
+    /** Waits for a permit, then submits. */
     void send(SignedTransaction signed) throws InterruptedException {
         acquire(1);
         submit(signed);
     }
 
-    /** Waits until nothing is under way. */
+    /** Waits until no transactions are in flight. */
     void await() throws InterruptedException {
-        acquire(most);
-        room.release(most);
+        acquire(maxInFlight);
+        inFlightPermits.release(maxInFlight);
     }
 
-    /** How many became final and were refused by their contract. */
+    /** Returns the number of reverted transactions. */
     long failed() {
         return failed.get();
     }
 
-    /** How often something was sent again. */
-    long again() {
-        return again.get();
+    /** Returns the number of retries. */
+    long retries() {
+        return retries.get();
     }
 
     private void acquire(int permits) throws InterruptedException {
         boolean acquired;
         do {
-            acquired = room.tryAcquire(permits, 100, TimeUnit.MILLISECONDS);
-            if (end != null) {
-                throw new IllegalStateException(end);
+            acquired = inFlightPermits.tryAcquire(permits, 100, TimeUnit.MILLISECONDS);
+            if (abortReason != null) {
+                throw new IllegalStateException(abortReason);
             }
         } while (!acquired);
     }
 
     private void submit(SignedTransaction signed) {
-        ledger.submit(signed).whenComplete((result, fault) -> {
-            if (result instanceof SubmitResult.Rejected refused && isWorthAnother(refused.rejection())) {
-                again.incrementAndGet();
-                later.schedule(() -> submit(signed), PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+        ledger.submit(signed).whenComplete((result, error) -> {
+            if (result instanceof SubmitResult.Rejected refused && isRetryable(refused.rejection())) {
+                retries.incrementAndGet();
+                scheduler.schedule(() -> submit(signed), RETRY_DELAY_MILLIS, TimeUnit.MILLISECONDS);
                 return;
             }
             if (!(result instanceof SubmitResult.Final ended)) {
-                end = "not final: " + (fault == null ? result : fault);
+                abortReason = "not final: " + (error == null ? result : error);
             } else if (!ended.receipt().succeeded()) {
                 failed.incrementAndGet();
             }
-            room.release();
+            inFlightPermits.release();
         });
     }
 
-    /** A node that does not run any more is not waited for. */
-    private static boolean isWorthAnother(Rejection rejection) {
+    /** Does not retry against a stopped node. */
+    private static boolean isRetryable(Rejection rejection) {
         return rejection.isTransient() && rejection.reason() != Rejection.Reason.NOT_RUNNING;
     }
 
     @Override
     public void close() {
-        later.shutdownNow();
+        scheduler.shutdownNow();
     }
 }

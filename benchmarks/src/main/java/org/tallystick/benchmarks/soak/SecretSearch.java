@@ -48,11 +48,11 @@ final class SecretSearch {
 
     SecretSearch(Collection<Hash> erased) {
         this.erased = Set.copyOf(erased);
-        addSecret(Bytes.utf8(HolderProcess.MARK));
+        addSecret(Bytes.utf8(CustodianProcess.MARK));
     }
 
     /** Before the erasure: notes the node's root key, the keys and salts of the attachments, and some encrypted files. */
-    void noteSecrets(HolderProcess node) throws IOException {
+    void noteSecrets(CustodianProcess node) throws IOException {
         SealedFiles held = sealedFilesOf(node);
         Map<String, Long> sizes = node.store().open();
         KeyRing ring = new KeyRing(node.store(), node.vault(), sizes);
@@ -92,7 +92,7 @@ final class SecretSearch {
     }
 
     /** After the erasure: no key of the node may be an old one, or open a remnant. */
-    void tryRemainingKeys(HolderProcess node) throws IOException {
+    void tryRemainingKeys(CustodianProcess node) throws IOException {
         KeyRing ring = new KeyRing(node.store(), node.vault(), node.store().open());
         tryKey(node.vault().root().orElseThrow());
         for (int slot = 0; slot < ring.size(); slot++) {
@@ -101,7 +101,7 @@ final class SecretSearch {
     }
 
     /** After the erasure: the node must still be able to read all attachments that had to stay. */
-    void readKept(HolderProcess node, List<Hash> kept) throws IOException {
+    void readKept(CustodianProcess node, List<Hash> kept) throws IOException {
         SealedFiles held = sealedFilesOf(node);
         for (Hash commitment : kept) {
             try {
@@ -129,7 +129,7 @@ final class SecretSearch {
                 lost);
     }
 
-    private static SealedFiles sealedFilesOf(HolderProcess node) throws IOException {
+    private static SealedFiles sealedFilesOf(CustodianProcess node) throws IOException {
         return new SealedFiles(node.store(), node.vault(), node.store().open());
     }
 

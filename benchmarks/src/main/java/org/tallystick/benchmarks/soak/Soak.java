@@ -3,18 +3,18 @@ package org.tallystick.benchmarks.soak;
 import org.tallystick.benchmarks.soak.hostile.HostileSoak;
 import picocli.CommandLine;
 
-/** The group of commands that put real nodes under long load, damage and attack. */
+/** The soak test commands: real nodes under sustained load, corruption and attack. */
 @CommandLine.Command(
         name = "soak",
         synopsisSubcommandLabel = "COMMAND",
-        description = "Puts real nodes under long load, damage and attack.",
+        description = "Tests real nodes under sustained load, corruption and attack.",
         subcommands = {
-            Kills.class,
-            Flips.class,
+            KillSoak.class,
+            BitFlipSoak.class,
             DiskUse.class,
-            Imports.class,
-            Joins.class,
-            Erasures.class,
+            ImportSoak.class,
+            JoinSoak.class,
+            ErasureSoak.class,
             AttachmentSpeed.class,
             HostileSoak.class
         })

@@ -11,13 +11,13 @@ import org.tallystick.storage.rocksdb.RocksDbStorage;
 
 /** The ledger on which stores are stressed: tokens, {@link FillContract}, no governors, and nodes that keep little in memory. */
 final class SoakLedger {
-    /** Small, so that sorted files come about early. */
+    /** Small, so that SST files are written early. */
     private static final long WRITE_BUFFER_BYTES = 8 << 20;
 
     private SoakLedger() {}
 
-    /** Founds the ledger in a directory, or resumes it. */
-    static LocalCluster found(Path directory, int validators, int observers) {
+    /** Creates the network in a directory, or resumes it. */
+    static LocalCluster openOrCreate(Path directory, int validators, int observers) {
         return LocalCluster.in(directory)
                 .network("soak")
                 .validators(validators)

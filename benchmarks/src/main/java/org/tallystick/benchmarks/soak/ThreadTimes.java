@@ -13,9 +13,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Processor time of this process so far, by kind of thread: those of Java by their names, without the numbers in them, the
- * others, of the virtual machine and of the database, by the names that the system knows. Threads that have ended are left
- * out.
+ * A snapshot of this process's CPU time by thread name. Java threads are grouped by name without digits, and JVM and database
+ * threads by their OS names. Terminated threads are excluded.
  */
 final class ThreadTimes {
     private final Map<String, Long> nanos = new TreeMap<>();
@@ -46,7 +45,7 @@ final class ThreadTimes {
         return times;
     }
 
-    /** What was used since, for each of so many, the greatest first; less than a twentieth of a microsecond is left out. */
+    /** Formats CPU time per item since an earlier snapshot, in descending order, omitting values below 0.05 microseconds. */
     String since(ThreadTimes before, double items) {
         StringBuilder out = new StringBuilder();
         nanos.entrySet().stream()

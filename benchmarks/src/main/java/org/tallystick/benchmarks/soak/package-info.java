@@ -1,4 +1,2 @@
-/**
- * What a node bears, measured outside the usual build: kills, flipped bits, use of the disk, import of blocks, joining.
- */
+/** Soak tests that run outside the regular build: kills, bit flips, disk usage, block import and initial sync. */
 package org.tallystick.benchmarks.soak;

@@ -1,14 +1,14 @@
 package org.tallystick.benchmarks.start;
 
-/** A process that does nothing, for comparison: says that it is ready and waits for the end of its input. */
+/** The baseline process: reports that it is ready and waits for its input to close. */
 final class BareJvm {
     private BareJvm() {}
 
-    /** Ends with its input. */
-    public static void main(String[] words) throws Exception {
+    /** Exits when standard input closes. */
+    public static void main(String[] args) throws Exception {
         System.out.println(StartCommand.READY);
         while (System.in.read() >= 0) {
-            Thread.onSpinWait(); // whatever comes is not looked at
+            Thread.onSpinWait(); // input is ignored
         }
     }
 }

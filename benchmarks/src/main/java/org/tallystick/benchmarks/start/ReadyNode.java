@@ -19,8 +19,8 @@ import org.tallystick.p2p.NettyTransport;
 import org.tallystick.storage.rocksdb.RocksDbStorage;
 
 /**
- * An application that does nothing but embed a node: the only validator of its ledger, with keys, genesis and store in a
- * directory, made there the first time. Says when the node takes part, and ends with its input.
+ * A minimal application that embeds a single validator, and creates its keys, genesis and store on first start. Reports when
+ * the node is ready, and exits when its input closes.
  */
 final class ReadyNode {
     private static final char[] PASSPHRASE = "only a measurement".toCharArray();
@@ -28,8 +28,8 @@ final class ReadyNode {
     private ReadyNode() {}
 
     /** Runs in the directory that is its only argument. */
-    public static void main(String[] words) throws Exception {
-        Path directory = Path.of(words[0]);
+    public static void main(String[] args) throws Exception {
+        Path directory = Path.of(args[0]);
         Path genesis = directory.resolve("genesis.json");
         Identity identity = Identity.openOrCreate(directory.resolve("keys.p12"), PASSPHRASE.clone());
         if (!Files.exists(genesis)) {
@@ -47,7 +47,7 @@ final class ReadyNode {
             }
             System.out.println(StartCommand.READY);
             while (System.in.read() >= 0) {
-                Thread.onSpinWait(); // whatever comes is not looked at
+                Thread.onSpinWait(); // input is ignored
             }
         }
     }

@@ -17,14 +17,14 @@ import org.tallystick.benchmarks.fixture.TemporaryDirectory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Starts single nodes, again and again, and beside them JVMs that do nothing; reports medians. */
+/** Repeatedly starts a single node and an empty baseline JVM, and reports the medians. */
 @Command(
         name = "start",
         sortOptions = false,
         description = {
             "Measures the start time and the idle memory of one node.",
-            "Times a node from the start of its JVM until it is ready: the first time, when it makes"
-                    + " keys, genesis and store, and again. A JVM that does nothing runs beside it for" + " comparison."
+            "Times a node from JVM launch until it is ready, both on first start, when it creates keys,"
+ + " genesis and store, and on restart. An empty JVM is the baseline."
         })
 public final class StartCommand implements Callable<Integer> {
     /** What a process prints when it is ready. */
@@ -51,7 +51,7 @@ public final class StartCommand implements Callable<Integer> {
             description = "Flags of the measured JVMs. Default: none.")
     private String flags;
 
-    @Option(names = "--json", paramLabel = "FILE", description = "Also write the figures to FILE.")
+    @Option(names = "--json", paramLabel = "FILE", description = "Also write the results to FILE.")
     private Path json;
 
     private StartCommand() {}
@@ -60,10 +60,10 @@ public final class StartCommand implements Callable<Integer> {
     public Integer call() throws Exception {
         Path directory = Files.createTempDirectory("tallystick-start-");
         try {
-            Map<String, Object> figures = measure(directory);
-            figures.forEach((name, value) -> System.out.printf(Locale.ROOT, "  %-28s %s%n", name, value));
+            Map<String, Object> results = measure(directory);
+            results.forEach((name, value) -> System.out.printf(Locale.ROOT, "  %-28s %s%n", name, value));
             if (json != null) {
-                Json.write(json, figures);
+                Json.write(json, results);
             }
         } finally {
             TemporaryDirectory.delete(directory);
@@ -79,41 +79,41 @@ public final class StartCommand implements Callable<Integer> {
         for (int i = 0; i < runs; i++) {
             List<String> own = List.of(
                     Files.createDirectory(directory.resolve("node-" + i)).toString());
-            try (Started node = Started.of(flags(), ReadyNode.class, own)) {
+            try (StartedProcess node = StartedProcess.of(flags(), ReadyNode.class, own)) {
                 first[i] = node.readyMillis();
             }
-            try (Started node = Started.of(flags(), ReadyNode.class, own)) {
+            try (StartedProcess node = StartedProcess.of(flags(), ReadyNode.class, own)) {
                 again[i] = node.readyMillis();
-                processor[i] = node.processorMillis();
+                processor[i] = node.cpuMillis();
             }
-            try (Started jvm = Started.of(flags(), BareJvm.class, List.of())) {
+            try (StartedProcess jvm = StartedProcess.of(flags(), BareJvm.class, List.of())) {
                 bare[i] = jvm.readyMillis();
             }
         }
-        Map<String, Object> figures = new LinkedHashMap<>();
-        figures.put("java", System.getProperty("java.version"));
-        figures.put("flags", flags);
-        figures.put("ready_first_ms", median(first));
-        figures.put("ready_again_ms", median(again));
-        figures.put("ready_again_max_ms", max(again));
-        figures.put("ready_again_processor_ms", median(processor));
-        figures.put("bare_jvm_ready_ms", median(bare));
-        memory(directory, figures);
-        return figures;
+        Map<String, Object> results = new LinkedHashMap<>();
+        results.put("java", System.getProperty("java.version"));
+        results.put("flags", flags);
+        results.put("ready_first_ms", median(first));
+        results.put("ready_again_ms", median(again));
+        results.put("ready_again_max_ms", max(again));
+        results.put("ready_again_processor_ms", median(processor));
+        results.put("bare_jvm_ready_ms", median(bare));
+        memory(directory, results);
+        return results;
     }
 
-    private void memory(Path directory, Map<String, Object> figures) throws IOException, InterruptedException {
+    private void memory(Path directory, Map<String, Object> results) throws IOException, InterruptedException {
         int looks = Math.max(1, Math.min(3, runs));
         double[] node = new double[looks];
         double[] bare = new double[looks];
         double[] nodeOwn = new double[looks];
         double[] bareOwn = new double[looks];
         for (int i = 0; i < looks; i++) {
-            try (Started nodeJvm = Started.of(
+            try (StartedProcess nodeJvm = StartedProcess.of(
                             flags(),
                             ReadyNode.class,
                             List.of(directory.resolve("node-0").toString()));
-                    Started bareJvm = Started.of(flags(), BareJvm.class, List.of())) {
+                    StartedProcess bareJvm = StartedProcess.of(flags(), BareJvm.class, List.of())) {
                 TimeUnit.MILLISECONDS.sleep(idleMillis);
                 node[i] = nodeJvm.mebibytes("VmRSS");
                 bare[i] = bareJvm.mebibytes("VmRSS");
@@ -121,11 +121,11 @@ public final class StartCommand implements Callable<Integer> {
                 bareOwn[i] = bareJvm.mebibytes("RssAnon");
             }
         }
-        figures.put("idle_rss_mib", median(node));
-        figures.put("bare_jvm_rss_mib", median(bare));
-        figures.put("idle_rss_above_bare_mib", round(median(node) - median(bare)));
-        figures.put("idle_anonymous_mib", median(nodeOwn));
-        figures.put("bare_jvm_anonymous_mib", median(bareOwn));
+        results.put("idle_rss_mib", median(node));
+        results.put("bare_jvm_rss_mib", median(bare));
+        results.put("idle_rss_above_bare_mib", round(median(node) - median(bare)));
+        results.put("idle_anonymous_mib", median(nodeOwn));
+        results.put("bare_jvm_anonymous_mib", median(bareOwn));
     }
 
     private List<String> flags() {

@@ -1,2 +1,2 @@
-/** How long a node takes to start, and what memory it holds: a command that starts processes and looks at them. */
+/** Benchmarks of node startup time and memory footprint. */
 package org.tallystick.benchmarks.start;

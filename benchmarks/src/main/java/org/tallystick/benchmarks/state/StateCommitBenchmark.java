@@ -22,8 +22,8 @@ import org.tallystick.spi.storage.LedgerStore;
 import org.tallystick.storage.rocksdb.RocksDbStorage;
 
 /**
- * Blocks of 1,000 changed values among 100,000 keys: the tree after them, and all of it in RocksDB, synced; changes a
- * second on one thread. The limit is a commit of the values alone. {@link StateCommitCommand} measures larger states.
+ * Measures single-threaded state commits in updates per second: blocks of 1,000 updates among 100,000 keys, with the tree,
+ * synced to RocksDB. The baseline commits only the values. {@link StateCommitCommand} measures larger states.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.Throughput)

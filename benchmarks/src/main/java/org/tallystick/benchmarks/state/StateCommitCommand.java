@@ -1,6 +1,6 @@
 package org.tallystick.benchmarks.state;
 
-import static org.tallystick.benchmarks.Output.say;
+import static org.tallystick.benchmarks.Output.printLine;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -28,10 +28,7 @@ import org.tallystick.storage.rocksdb.RocksDbOptions;
 import org.tallystick.storage.rocksdb.RocksDbStorage;
 import picocli.CommandLine;
 
-/**
- * Commits blocks of random updates to a RocksDB store, each durable before the next is begun to be written, and says
- * what that took. A directory is filled once and can be measured many times.
- */
+/** Measures sequential, durable commits of random state updates to RocksDB. The store is populated once and can be reused. */
 @CommandLine.Command(
         name = "state",
         sortOptions = false,
@@ -78,7 +75,7 @@ public final class StateCommitCommand implements Callable<Integer> {
             names = "--warm-up",
             paramLabel = "SECONDS",
             defaultValue = "10",
-            description = "Time before that. Default: ${DEFAULT-VALUE}.")
+            description = "Warm-up time. Default: ${DEFAULT-VALUE}.")
     private int warmUp;
 
     @CommandLine.Option(
@@ -117,7 +114,7 @@ public final class StateCommitCommand implements Callable<Integer> {
 
     private StateCommitCommand() {}
 
-    /** What the process and the trie have done so far. */
+    /** Cumulative process and trie counters. */
     private record Counters(
             long nanoTime,
             long blocks,
@@ -126,7 +123,7 @@ public final class StateCommitCommand implements Callable<Integer> {
             long leavesRead,
             long hashes,
             long deviceBytes,
-            long processorNanos) {}
+            long cpuNanos) {}
 
     @Override
     public Integer call() throws IOException, InterruptedException, ExecutionException {
@@ -140,7 +137,7 @@ public final class StateCommitCommand implements Callable<Integer> {
             store = opened;
             trie = BucketTrie.open(store, cacheMib * MIB, trieHelper);
             head = trie;
-            say("open: %.2f s, root %s", secondsSince(began), trie.root().shortHex());
+            printLine("open: %.2f s, root %s", secondsSince(began), trie.root().shortHex());
             fill();
             StateWorkload workload = new StateWorkload(seed);
             commitFor(Duration.ofSeconds(warmUp), workload);
@@ -148,7 +145,7 @@ public final class StateCommitCommand implements Callable<Integer> {
             commitFor(Duration.ofSeconds(seconds), workload);
             reportCommits(before, counters());
             measureProofs(workload);
-            say(
+            printLine(
                     "resident: %d MiB now, %d MiB at most; store: %d MiB; entries in memory: %d MiB",
                     residentMib("VmRSS"), residentMib("VmHWM"), store.sizeInBytes() / MIB, trie.cachedBytes() / MIB);
         } finally {
@@ -157,7 +154,7 @@ public final class StateCommitCommand implements Callable<Integer> {
         return ExitStatus.PASSED;
     }
 
-    /** Gives every key a value. Goes on where an earlier run has stopped. */
+    /** Populates every key, resuming after an earlier run. */
     private void fill() {
         int filled = 0;
         while (filled < keys && isStored(endOfFillingBlock(filled) - 1)) {
@@ -171,7 +168,7 @@ public final class StateCommitCommand implements Callable<Integer> {
         for (int first = filled; first < keys; first += KEYS_PER_FILLING_BLOCK) {
             commit(workload.range(first, endOfFillingBlock(first)).applyTo(head));
         }
-        say("filled in %.1f s", secondsSince(began));
+        printLine("filled in %.1f s", secondsSince(began));
     }
 
     private int endOfFillingBlock(int firstKey) {
@@ -229,10 +226,10 @@ public final class StateCommitCommand implements Callable<Integer> {
         double blocks = (double) (after.blocks() - before.blocks());
         double updates = blocks * block;
         double batchBytesPerUpdate = (after.batchBytes() - before.batchBytes()) / updates;
-        say(
+        printLine(
                 "%d keys, blocks of %d: %,.0f updates/s (%.0f blocks/s) over %.1f s",
                 keys, block, updates / elapsed, blocks / elapsed, elapsed);
-        say(
+        printLine(
                 "per update: %.2f buckets read, %.2f rows read, %.1f hashes, %.0f bytes handed to the store (%.2f times"
                         + " key and value), %.0f bytes written to the device, %.1f us of processor",
                 (after.bucketsRead() - before.bucketsRead()) / updates,
@@ -241,7 +238,7 @@ public final class StateCommitCommand implements Callable<Integer> {
                 batchBytesPerUpdate,
                 batchBytesPerUpdate / (StateWorkload.KEY_BYTES + StateWorkload.VALUE_BYTES),
                 (after.deviceBytes() - before.deviceBytes()) / updates,
-                (after.processorNanos() - before.processorNanos()) / 1e3 / updates);
+                (after.cpuNanos() - before.cpuNanos()) / 1e3 / updates);
     }
 
     /** Half of the keys are absent. The first round warms up, and the second overwrites its times. */
@@ -258,7 +255,7 @@ public final class StateCommitCommand implements Callable<Integer> {
             }
         }
         Arrays.sort(micros);
-        say(
+        printLine(
                 "proof of a key: p50 %d us, p99 %d us, at most %d us; at most %d bytes",
                 micros[PROOFS / 2], micros[PROOFS * 99 / 100], micros[PROOFS - 1], maxBytes);
     }

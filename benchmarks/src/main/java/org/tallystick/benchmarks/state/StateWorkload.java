@@ -17,7 +17,7 @@ import org.tallystick.spi.storage.ColumnFamily;
 import org.tallystick.spi.storage.LedgerStore;
 import org.tallystick.spi.storage.WriteBatch;
 
-/** Makes updates of a state whose keys are numbered and whose values are random. Not thread-safe. */
+/** Generates state updates with numbered keys and random values. Not thread-safe. */
 final class StateWorkload {
     static final int KEY_BYTES = 32;
     static final int VALUE_BYTES = 32;
@@ -79,7 +79,7 @@ final class StateWorkload {
         return key(random.nextInt(keys));
     }
 
-    /** Values for the keys from {@code first} up to, but without, {@code end}. */
+    /** Values for the keys from {@code first} (inclusive) to {@code end} (exclusive). */
     Updates range(int first, int end) {
         Map<HashedKey, Optional<Bytes>> values = new HashMap<>(2 * (end - first));
         for (int number = first; number < end; number++) {

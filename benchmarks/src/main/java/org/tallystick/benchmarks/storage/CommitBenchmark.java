@@ -29,8 +29,8 @@ import org.tallystick.spi.storage.WriteBatch;
 import org.tallystick.storage.rocksdb.RocksDbStorage;
 
 /**
- * Synced batches of 1,000 puts with 32-byte keys and 256-byte values, puts a second on one thread. The limit is a bare
- * RocksDB on the same disk.
+ * Measures single-threaded puts per second in synced batches of 1,000, with 32-byte keys and 256-byte values. The baseline is
+ * plain RocksDB on the same disk.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.Throughput)

@@ -23,7 +23,7 @@ import org.tallystick.spi.storage.LedgerStore;
 import org.tallystick.spi.storage.VoteJournal;
 import org.tallystick.storage.rocksdb.RocksDbStorage;
 
-/** Votes of 256 bytes that are on disk, a second. The limit is writing as much into a file that has its size, synced. */
+/** Measures durable appends of 256-byte votes. The baseline is a synced write of the same size to a preallocated file. */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.Throughput)
 @OutputTimeUnit(TimeUnit.SECONDS)

@@ -1,2 +1,2 @@
-/** What reaches the disk: a block's batch, and votes. */
+/** Benchmarks of block commits and the vote journal. */
 package org.tallystick.benchmarks.storage;

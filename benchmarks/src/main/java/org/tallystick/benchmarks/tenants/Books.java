@@ -13,17 +13,17 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /**
- * What the command and its hosts agree on. On each ledger, each host's client issues an asset, and pays one unit after another to one
- * account. So that account's balance counts the transfers that the ledger has kept.
+ * The workload shared by the command and its hosts. On each ledger, each host's client issues an asset and repeatedly pays one
+ * unit to a single account, whose balance therefore counts the committed transfers.
  */
-final class Books {
+final class TenantWorkload {
     /** The number of hosts. Each is a validator of every ledger. */
     static final int HOSTS = 4;
 
     private static final String SYMBOL = "EUR";
     private static final AccountId PAYEE = new AccountId(Sha256.hash(Bytes.utf8("payee")));
 
-    private Books() {}
+    private TenantWorkload() {}
 
     static String ledgerName(int number) {
         return String.format(Locale.ROOT, "town-%04d", number);
@@ -33,7 +33,7 @@ final class Books {
         return IntStream.range(0, HOSTS).mapToObj(host -> "host-" + host).toList();
     }
 
-    /** The key of a made-up account; its name is no secret. */
+    /** Derives a test key from a public name. */
     static PrivateKey key(String name) {
         return PrivateKey.fromSeed(Sha256.hash(Bytes.utf8(name)).toArray());
     }
@@ -46,7 +46,7 @@ final class Books {
         return key("client of host " + host);
     }
 
-    /** Bytes that the transfers of one ledger have as their memo, and that cannot be compressed. */
+    /** An incompressible memo that identifies one ledger's transfers. */
     static Bytes marker(int ledger) {
         return Sha256.hash(Bytes.utf8("marker " + ledger)).toBytes();
     }

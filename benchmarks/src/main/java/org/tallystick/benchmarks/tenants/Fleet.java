@@ -22,7 +22,7 @@ import org.tallystick.node.LedgerTemplate;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.cluster.ChildJvm;
 
-/** Four organisations, each with a {@link HostProgram} on a loopback address of its own. For one thread. */
+/** Four organisations, each with a {@link HostProgram} on a loopback address of its own. Not thread-safe. */
 final class Fleet implements AutoCloseable {
     /**
      * Four saturated hosts share the machine, so a view takes up to a second, and one host's garbage collection as long. With the
@@ -32,10 +32,10 @@ final class Fleet implements AutoCloseable {
 
     private final Path root;
     private final List<String> jvmFlags;
-    private final ChildJvm[] processes = new ChildJvm[Books.HOSTS];
-    private final boolean[] isKilled = new boolean[Books.HOSTS];
-    private final String[] peerAddresses = new String[Books.HOSTS];
-    private final String[] httpAddresses = new String[Books.HOSTS];
+    private final ChildJvm[] processes = new ChildJvm[TenantWorkload.HOSTS];
+    private final boolean[] isKilled = new boolean[TenantWorkload.HOSTS];
+    private final String[] peerAddresses = new String[TenantWorkload.HOSTS];
+    private final String[] httpAddresses = new String[TenantWorkload.HOSTS];
     private final List<LedgerTemplate.Member> members = new CopyOnWriteArrayList<>(); // a transport reads it
 
     Fleet(Path root, List<String> jvmFlags) {
@@ -43,11 +43,11 @@ final class Fleet implements AutoCloseable {
         this.jvmFlags = jvmFlags;
     }
 
-    /** Makes the organisations' keys, and starts their hosts without tenants. */
+    /** Generates the organisations' keys and starts their hosts without tenants. */
     void create() {
-        for (int host = 0; host < Books.HOSTS; host++) {
+        for (int host = 0; host < TenantWorkload.HOSTS; host++) {
             String anyPort = "127.33.0." + (host + 1) + ":0";
-            String name = Books.hostNames().get(host);
+            String name = TenantWorkload.hostNames().get(host);
             try (NodeSettings settings = HostProgram.settings(directory(host), anyPort, anyPort)) {
                 settings.createKeys();
                 peerAddresses[host] = anyPort;
@@ -56,7 +56,7 @@ final class Fleet implements AutoCloseable {
                 Governor governor = new Governor(
                         name,
                         AccountCodec.idOf(settings.account().publicKey()),
-                        Books.key("recovery of " + name).publicKey());
+                        TenantWorkload.key("recovery of " + name).publicKey());
                 members.add(
                         new LedgerTemplate.Member(settings.validator(name), governor, List.of(peerAddresses[host])));
             }
@@ -68,12 +68,12 @@ final class Fleet implements AutoCloseable {
         processes[host] = ChildJvm.command(HostProgram.class)
                 .jvmOptions(jvmFlags)
                 .jvmOptions("--enable-native-access=ALL-UNNAMED", "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn")
-                .jvmOptions("-XX:+DisplayVMOutputToStderr") // or a warning would be taken for an answer
+                .jvmOptions("-XX:+DisplayVMOutputToStderr") // keeps JVM warnings out of the responses
                 .arguments(host, directory(host), peerAddresses[host], httpAddresses[host])
                 .errorsTo(root.resolve("host-" + host + ".log"))
                 .start();
         isKilled[host] = false;
-        String[] addresses = ask(host, "addresses").split(" ");
+        String[] addresses = request(host, "addresses").split(" ");
         peerAddresses[host] = addresses[0];
         httpAddresses[host] = addresses[1];
     }
@@ -86,7 +86,7 @@ final class Fleet implements AutoCloseable {
     /** Writes a template of the four organisations, whose ledgers also admit some other nodes. */
     Path template(String name, PrivateKey... otherNodes) {
         LedgerTemplate.Member first = members.get(0);
-        Genesis.Builder model = NodeSettings.founding("model", List.of())
+        Genesis.Builder model = NodeSettings.genesisBuilder("model", List.of())
                 .parameters(Parameters.DEFAULT.toBuilder()
                         .viewTimeout(VIEW_TIMEOUT, VIEW_TIMEOUT.multipliedBy(2))
                         .build())
@@ -119,28 +119,28 @@ final class Fleet implements AutoCloseable {
         return processes[host].process().toHandle();
     }
 
-    /** Sends one host a request of {@link HostProgram}, and waits for the answer. */
-    String ask(int host, Object... words) {
+    /** Sends a {@link HostProgram} request to one host and waits for the response. */
+    String request(int host, Object... args) {
         try {
-            return processes[host].ask(Stream.of(words).map(Object::toString).collect(Collectors.joining(" ")));
+            return processes[host].ask(Stream.of(args).map(Object::toString).collect(Collectors.joining(" ")));
         } catch (IOException e) {
-            throw new UncheckedIOException("host " + host + " has failed at the request " + words[0], e);
+            throw new UncheckedIOException("host " + host + " has failed at the request " + args[0], e);
         }
     }
 
-    /** The same for an answer that is a list of numbers. */
-    long[] numbers(int host, Object... words) {
-        return Stream.of(ask(host, words).split(" ")).mapToLong(Long::parseLong).toArray();
+    /** Sends a request whose response is a list of numbers. */
+    long[] numbers(int host, Object... args) {
+        return Stream.of(request(host, args).split(" ")).mapToLong(Long::parseLong).toArray();
     }
 
-    /** Sends all hosts but the killed ones a request at once, and returns their answers. Fails if one has crashed. */
-    List<String> askAll(Object... words) {
-        List<CompletableFuture<String>> answers = IntStream.range(0, Books.HOSTS)
+    /** Sends a request concurrently to all hosts that were not killed, and returns the responses. Fails if one has crashed. */
+    List<String> requestAll(Object... args) {
+        List<CompletableFuture<String>> responses = IntStream.range(0, TenantWorkload.HOSTS)
                 .filter(host -> !isKilled[host])
                 .mapToObj(
-                        host -> CompletableFuture.supplyAsync(() -> ask(host, words), task -> new Thread(task).start()))
+                        host -> CompletableFuture.supplyAsync(() -> request(host, args), task -> new Thread(task).start()))
                 .toList();
-        return answers.stream().map(CompletableFuture::join).toList();
+        return responses.stream().map(CompletableFuture::join).toList();
     }
 
     @Override

@@ -25,9 +25,9 @@ import org.tallystick.node.NodeHost;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
 
-/** One host in a process of its own. It answers each line of its input with one line; {@link #answer} has the requests. */
+/** The entry point of a host process. Responds to each input line with one line; {@link #respond} lists the requests. */
 final class HostProgram {
-    private static final int LEDGERS_AT_ONCE = 8;
+    private static final int MAX_CONCURRENT_LEDGERS = 8;
 
     private final NodeHost host;
     private final int number;
@@ -50,12 +50,12 @@ final class HostProgram {
             HostProgram program = new HostProgram(host, Integer.parseInt(arguments[0]));
             BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
             for (String line = input.readLine(); line != null; line = input.readLine()) {
-                System.out.println(program.answer(line.split(" ")));
+                System.out.println(program.respond(line.split(" ")));
             }
         }
     }
 
-    /** The defaults of the program, with a gateway and without lists in SQL. */
+    /** The standalone node's defaults, with a gateway and without SQL projection. */
     static NodeSettings settings(Path directory, String peerAddress, String httpAddress) {
         return new NodeSettings(
                 "",
@@ -73,12 +73,12 @@ final class HostProgram {
     }
 
     /** Most requests name a range of ledgers: the first, and the one after the last. */
-    private Object answer(String[] words) {
-        IntFunction<Integer> at = index -> Integer.parseInt(words[index]);
-        return switch (words[0]) {
+    private Object respond(String[] args) {
+        IntFunction<Integer> at = index -> Integer.parseInt(args[index]);
+        return switch (args[0]) {
             case "addresses" ->
                 host.listenAddress() + " " + host.uri().orElseThrow().getAuthority();
-            case "found" -> found(at.apply(1), at.apply(2), LedgerTemplate.load(Path.of(words[3])), words[4]);
+            case "found" -> createLedgers(at.apply(1), at.apply(2), LedgerTemplate.load(Path.of(args[3])), args[4]);
             case "ready" ->
                 forEach(at.apply(1), at.apply(2), ledger -> ledger(ledger).ready());
             case "issue" -> forEach(at.apply(1), at.apply(2), this::issue);
@@ -89,48 +89,48 @@ final class HostProgram {
                 yield clientsRunning.get();
             }
             case "flood" -> {
-                host.resume(Books.ledgerName(at.apply(1)));
+                host.resume(TenantWorkload.ledgerName(at.apply(1)));
                 flood = new TenantFlood(ledger(at.apply(1)), number, floodAttempts);
                 yield "started";
             }
             case "calm" -> {
                 flood.close();
-                host.suspend(Books.ledgerName(at.apply(1)));
+                host.suspend(TenantWorkload.ledgerName(at.apply(1)));
                 yield floodAttempts.getAndSet(0);
             }
             case "resume" -> {
-                host.resume(Books.ledgerName(at.apply(1)));
+                host.resume(TenantWorkload.ledgerName(at.apply(1)));
                 yield "open";
             }
-            case "quota" -> setQuota(Books.ledgerName(at.apply(1)), words[2]);
+            case "quota" -> setQuota(TenantWorkload.ledgerName(at.apply(1)), args[2]);
             case "health" -> ledger(at.apply(1)).health().describe().replace('\n', ' ');
             case "move" -> {
-                host.move(Books.ledgerName(at.apply(1)), words[2]);
-                yield host.tenant(Books.ledgerName(at.apply(1))).isEmpty();
+                host.move(TenantWorkload.ledgerName(at.apply(1)), args[2]);
+                yield host.tenant(TenantWorkload.ledgerName(at.apply(1))).isEmpty();
             }
-            case "millis" -> list(at.apply(1), at.apply(2), ledger -> millis(ledger, words[3]));
+            case "millis" -> list(at.apply(1), at.apply(2), ledger -> millis(ledger, args[3]));
             case "confirmed" -> list(at.apply(1), at.apply(2), this::confirmedOn);
             case "paid" ->
                 list(
                         at.apply(1),
                         at.apply(2),
                         ledger ->
-                                ledger(ledger).query(Books.paidBy(at.apply(3))).join());
+                                ledger(ledger).query(TenantWorkload.paidBy(at.apply(3))).join());
             case "heads" ->
                 list(at.apply(1), at.apply(2), ledger -> ledger(ledger).head().hash());
-            default -> throw new IllegalArgumentException("there is no request " + words[0]);
+            default -> throw new IllegalArgumentException("there is no request " + args[0]);
         };
     }
 
     private Ledger ledger(int ledger) {
-        String name = Books.ledgerName(ledger);
+        String name = TenantWorkload.ledgerName(ledger);
         return host.ledger(name)
                 .orElseThrow(() -> new IllegalStateException(name + " is not open: " + host.tenant(name)));
     }
 
     /** A tenant's counter of seconds; 0 while it is suspended. */
     private long millis(int ledger, String family) {
-        return host.ledger(Books.ledgerName(ledger)).stream()
+        return host.ledger(TenantWorkload.ledgerName(ledger)).stream()
                 .flatMap(open -> open.operations().metrics().series().stream())
                 .filter(series -> series.family().equals(family))
                 .mapToLong(series -> Math.round(series.value() * 1000))
@@ -138,16 +138,16 @@ final class HostProgram {
     }
 
     private AccountClient client(int ledger) {
-        return ledger(ledger).account(Books.client(number));
+        return ledger(ledger).account(TenantWorkload.client(number));
     }
 
     private AtomicLong confirmedOn(int ledger) {
         return confirmed.computeIfAbsent(ledger, first -> new AtomicLong());
     }
 
-    private String found(int from, int to, LedgerTemplate template, String reader) {
+    private String createLedgers(int from, int to, LedgerTemplate template, String reader) {
         Map<String, String> own = Map.of(Setting.GATEWAY_READERS.key(), reader);
-        return list(from, to, ledger -> host.found(Books.ledgerName(ledger), template, Books.hostNames(), own));
+        return list(from, to, ledger -> host.found(TenantWorkload.ledgerName(ledger), template, TenantWorkload.hostNames(), own));
     }
 
     private String setQuota(String name, String megabytes) {
@@ -158,11 +158,11 @@ final class HostProgram {
     }
 
     private CompletableFuture<?> issue(int ledger) {
-        return client(ledger).call(Books.issue(number)).thenApply(result -> result.resultOrThrow());
+        return client(ledger).call(TenantWorkload.issue(number)).thenApply(result -> result.resultOrThrow());
     }
 
     private CompletableFuture<?> pay(int ledger, AccountClient client) {
-        return client.call(Books.payment(number, Books.marker(ledger))).thenAccept(result -> {
+        return client.call(TenantWorkload.payment(number, TenantWorkload.marker(ledger))).thenAccept(result -> {
             if (result.submitted() instanceof SubmitResult.Final done
                     && done.receipt().outcome() instanceof Outcome.Succeeded) {
                 confirmedOn(ledger).incrementAndGet();
@@ -194,10 +194,10 @@ final class HostProgram {
         }
     }
 
-    /** Does something on each ledger of a range, on a few at a time, and returns their number. */
+    /** Applies an action to a range of ledgers with bounded concurrency, and returns their count. */
     private static int forEach(int from, int to, IntFunction<CompletableFuture<?>> action) {
-        for (int first = from; first < to; first += LEDGERS_AT_ONCE) {
-            List<CompletableFuture<?>> started = IntStream.range(first, Math.min(to, first + LEDGERS_AT_ONCE))
+        for (int first = from; first < to; first += MAX_CONCURRENT_LEDGERS) {
+            List<CompletableFuture<?>> started = IntStream.range(first, Math.min(to, first + MAX_CONCURRENT_LEDGERS))
                     .mapToObj(action)
                     .toList();
             started.forEach(

@@ -36,12 +36,12 @@ import org.tallystick.spi.transport.NetworkListener;
 import org.tallystick.spi.transport.Topic;
 
 /**
- * Looks for what one tenant gives away: to an outsider that is a peer and a reader of the first ledger and knows all chain ids, and
- * into the files of another tenant. Each search must also find what it is meant to find, or it fails.
+ * Tests tenant isolation. Searches for leaks into other tenants' files, and to a third party that is a peer and reader of the
+ * first ledger and knows all chain ids. Each search has a positive control that must succeed.
  */
 final class LeakSearch {
-    /** The key of the outsider's node and of its account. */
-    static final PrivateKey OUTSIDER = Books.key("outsider");
+    /** The third party's node and account key. */
+    static final PrivateKey THIRD_PARTY = TenantWorkload.key("outsider");
 
     private static final int OWN_LEDGER = 0;
     private static final int NO_LEDGER = 9_999;
@@ -76,17 +76,17 @@ final class LeakSearch {
 
     private void asReader() throws IOException, InterruptedException {
         TenantReader reader = new TenantReader(fleet.httpPort(0));
-        Optional<String> own = reader.token(chains.get(OWN_LEDGER), OUTSIDER);
+        Optional<String> own = reader.token(chains.get(OWN_LEDGER), THIRD_PARTY);
         require(reader.get(OWN_LEDGER, "/v1/status", own).status() == 200, "the outsider cannot read its own ledger");
         for (int ledger = 1; ledger <= lastTried(); ledger++) {
             for (Optional<String> token :
-                    List.of(Optional.<String>empty(), own, reader.token(chains.get(ledger), OUTSIDER))) {
+                    List.of(Optional.<String>empty(), own, reader.token(chains.get(ledger), THIRD_PARTY))) {
                 leaks.addAll(differences(reader, ledger, token));
             }
         }
     }
 
-    /** Tries all paths at once, since a refusal is delayed on purpose. */
+    /** Tries all paths concurrently, because rejections are deliberately delayed. */
     private static List<String> differences(TenantReader reader, int ledger, Optional<String> token) {
         List<CompletableFuture<Optional<String>>> trials = PATHS.stream()
                 .map(path -> reader.request(ledger, path, token)
@@ -97,7 +97,7 @@ final class LeakSearch {
         return trials.stream().flatMap(trial -> trial.join().stream()).toList();
     }
 
-    private static Optional<String> difference(String path, TenantReader.Seen existing, TenantReader.Seen absent) {
+    private static Optional<String> difference(String path, TenantReader.ObservedResponse existing, TenantReader.ObservedResponse absent) {
         return existing.equals(absent)
                 ? Optional.empty()
                 : Optional.of(path + " answers " + existing + " for a ledger, and " + absent + " for none");
@@ -105,7 +105,7 @@ final class LeakSearch {
 
     private void asPeer(Predicate<NodeId> admission) throws InterruptedException {
         require(
-                dial(chains.get(OWN_LEDGER), admission).startsWith(Listener.HEARD),
+                dial(chains.get(OWN_LEDGER), admission).startsWith(Listener.CONTACTED),
                 "the outsider cannot join its own ledger");
         String absent = dial(NO_CHAIN, admission);
         for (int ledger = 1; ledger <= LEDGERS_DIALLED; ledger++) {
@@ -125,45 +125,45 @@ final class LeakSearch {
         try (LedgerHost threads = LedgerHost.create();
                 NodeRuntime runtime = threads.newRuntime("outsider");
                 Network network = transport.open(
-                        new NetworkContext(chain, NodeFactory.PROTOCOL_VERSION, OUTSIDER, admission, runtime),
+                        new NetworkContext(chain, NodeFactory.PROTOCOL_VERSION, THIRD_PARTY, admission, runtime),
                         listener)) {
-            int patience = chain.equals(chains.get(OWN_LEDGER)) ? 30 : 2;
-            return listener.heard.await(patience, TimeUnit.SECONDS)
-                    ? Listener.HEARD
+            int timeout = chain.equals(chains.get(OWN_LEDGER)) ? 30 : 2;
+            return listener.contacted.await(timeout, TimeUnit.SECONDS)
+                    ? Listener.CONTACTED
                     : network.attempts().toString();
         }
     }
 
-    /** Notes whether anything at all has come from a peer. */
+    /** Records whether anything was received from a peer. */
     private static final class Listener implements NetworkListener {
-        static final String HEARD = "a peer";
+        static final String CONTACTED = "a peer";
 
-        final CountDownLatch heard = new CountDownLatch(1);
+        final CountDownLatch contacted = new CountDownLatch(1);
 
         @Override
         public void onConnected(NodeId peer) {
-            heard.countDown();
+            contacted.countDown();
         }
 
         @Override
         public void onDisconnected(NodeId peer, String reason) {
-            heard.countDown();
+            contacted.countDown();
         }
 
         @Override
         public void onMessage(NodeId from, MessageKind kind, byte[] payload) {
-            heard.countDown();
+            contacted.countDown();
         }
 
         @Override
         public boolean wants(Topic topic, Hash id) {
-            heard.countDown();
+            contacted.countDown();
             return false;
         }
 
         @Override
         public void onGossip(NodeId from, Topic topic, Hash claimedId, byte[] payload) {
-            heard.countDown();
+            contacted.countDown();
         }
     }
 
@@ -171,10 +171,10 @@ final class LeakSearch {
     private void inFiles() throws IOException {
         Map<Long, Integer> ledgersByMarker = new HashMap<>();
         for (int ledger = 0; ledger < chains.size(); ledger++) {
-            ledgersByMarker.put(ByteBuffer.wrap(Books.marker(ledger).toArray()).getLong(), ledger);
+            ledgersByMarker.put(ByteBuffer.wrap(TenantWorkload.marker(ledger).toArray()).getLong(), ledger);
         }
         for (int ledger = 0; ledger < chains.size(); ledger++) {
-            Path directory = fleet.directory(Books.HOSTS - 1).resolve("tenants").resolve(Books.ledgerName(ledger));
+            Path directory = fleet.directory(TenantWorkload.HOSTS - 1).resolve("tenants").resolve(TenantWorkload.ledgerName(ledger));
             Set<Integer> found = markersIn(directory, ledgersByMarker);
             require(found.remove(ledger), "the files in " + directory + " lack their own marker");
             if (!found.isEmpty()) {
@@ -212,7 +212,7 @@ final class LeakSearch {
 
     private static void require(boolean holds, String otherwise) {
         if (!holds) {
-            throw new IllegalStateException("the search for leaks proves nothing: " + otherwise);
+            throw new IllegalStateException("the leak search failed its positive control: " + otherwise);
         }
     }
 }

@@ -4,26 +4,26 @@ import java.util.List;
 import java.util.function.ToDoubleFunction;
 
 /**
- * Final transfers a second of all busy ledgers, in three phases that lie close together.
+ * Final transfers per second of all busy ledgers, in three phases that lie close together.
  *
- * @param calm while the hostile tenant is suspended
+ * @param baseline while the hostile tenant is suspended
  * @param flooded while it floods
  * @param full while it floods with its disk quota used up
  */
-record NeighbourRates(double calm, double flooded, double full) {
+record NeighbourRates(double baseline, double flooded, double full) {
     static double mean(List<NeighbourRates> samples, ToDoubleFunction<NeighbourRates> kind) {
         return samples.stream().mapToDouble(kind).average().orElseThrow();
     }
 
-    /** The mean rate of one kind of phase, divided by that of the calm ones. */
+    /** The mean rate of one kind of phase, relative to the baseline phases. */
     static double ratio(List<NeighbourRates> samples, ToDoubleFunction<NeighbourRates> kind) {
-        return mean(samples, kind) / mean(samples, NeighbourRates::calm);
+        return mean(samples, kind) / mean(samples, NeighbourRates::baseline);
     }
 
     /** The standard error of {@link #ratio}, as of a ratio estimator over paired samples. It needs two samples. */
     static double standardError(List<NeighbourRates> samples, ToDoubleFunction<NeighbourRates> kind) {
         double ratio = ratio(samples, kind);
-        double squares = mean(samples, sample -> Math.pow(kind.applyAsDouble(sample) - ratio * sample.calm(), 2));
-        return Math.sqrt(squares / (samples.size() - 1)) / mean(samples, NeighbourRates::calm);
+        double squares = mean(samples, sample -> Math.pow(kind.applyAsDouble(sample) - ratio * sample.baseline(), 2));
+        return Math.sqrt(squares / (samples.size() - 1)) / mean(samples, NeighbourRates::baseline);
     }
 }

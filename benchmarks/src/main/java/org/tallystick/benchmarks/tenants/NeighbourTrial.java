@@ -10,17 +10,19 @@ import org.tallystick.benchmarks.Output;
 import org.tallystick.model.Hash;
 
 /**
- * Compares the rate of the busy ledgers with and without a hostile tenant, in turns, so that a machine's drift cancels out.
+ * Noisy-neighbour benchmark: measures the busy ledgers alternately with and without a hostile tenant, so that machine drift
+ * cancels out.
  *
- * <p>In a calm phase the hostile tenant is suspended. Else it would work off its queues then, and cost as much as during a flood.
+ * <p>The hostile tenant is suspended in baseline phases. Otherwise it would drain its queues and cost as much as during a
+ * flood.
  */
-final class NeighbourTrial {
+final class NoisyNeighbourRun {
     /** The hostile tenant's disk quota while it has one. */
     static final int QUOTA_MB = 4;
 
     private static final int NO_QUOTA = 0;
-    private static final Duration BETWEEN_REQUESTS = Duration.ofMillis(10);
-    private static final String PROCESSOR_TIME = "tallystick_tenant_processor_seconds_total";
+    private static final Duration REQUEST_INTERVAL = Duration.ofMillis(10);
+    private static final String CPU_TIME_METRIC = "tallystick_tenant_processor_seconds_total";
 
     private final Fleet fleet;
     private final int busy;
@@ -29,7 +31,7 @@ final class NeighbourTrial {
     private final Duration phase;
 
     /** The busy ledgers are the first ones, and the hostile one follows them. */
-    NeighbourTrial(Fleet fleet, int busy, Hash hostileChain, Duration phase) {
+    NoisyNeighbourRun(Fleet fleet, int busy, Hash hostileChain, Duration phase) {
         this.fleet = fleet;
         this.busy = busy;
         this.hostile = busy;
@@ -39,10 +41,10 @@ final class NeighbourTrial {
 
     /** Measures each kind of phase once early and once late. The hostile tenant is suspended before and after. */
     List<NeighbourRates> round() throws InterruptedException {
-        NeighbourRates early = new NeighbourRates(calm(), attacked(NO_QUOTA), attacked(QUOTA_MB));
+        NeighbourRates early = new NeighbourRates(baseline(), attacked(NO_QUOTA), attacked(QUOTA_MB));
         double full = attacked(QUOTA_MB);
         double flooded = attacked(NO_QUOTA);
-        return List.of(early, new NeighbourRates(calm(), flooded, full));
+        return List.of(early, new NeighbourRates(baseline(), flooded, full));
     }
 
     /** Lets the hosts compile the code of all phases. */
@@ -51,26 +53,26 @@ final class NeighbourTrial {
         attacked(QUOTA_MB);
     }
 
-    private double calm() throws InterruptedException {
+    private double baseline() throws InterruptedException {
         double rate = rate();
-        Output.say("  %,6.0f transfers/s alone", rate);
+        Output.printLine("  %,6.0f transfers/s alone", rate);
         return rate;
     }
 
     private double attacked(int quota) throws InterruptedException {
-        fleet.askAll("quota", hostile, quota);
-        fleet.askAll("flood", hostile);
+        fleet.requestAll("quota", hostile, quota);
+        fleet.requestAll("flood", hostile);
         Thread readers = new Thread(this::floodOverHttp);
         readers.start();
         double rate = rate();
         readers.interrupt();
         readers.join();
-        long millis = sum(fleet.askAll("millis", hostile, hostile + 1, PROCESSOR_TIME));
-        long answered = sum(fleet.askAll("calm", hostile));
+        long millis = sum(fleet.requestAll("millis", hostile, hostile + 1, CPU_TIME_METRIC));
+        long answered = sum(fleet.requestAll("calm", hostile));
         if (answered == 0) {
             throw new IllegalStateException("the phase proves nothing: no request of the flood was answered");
         }
-        Output.say(
+        Output.printLine(
                 "  %,6.0f transfers/s beside a flood %s (it got %,d answers and %,d ms)",
                 rate, quota == NO_QUOTA ? "without a quota" : "at a full quota", answered, millis);
         return rate;
@@ -79,29 +81,29 @@ final class NeighbourTrial {
     /** Measures one phase, after a quarter of its time for the queues to fill or drain. */
     private double rate() throws InterruptedException {
         TimeUnit.NANOSECONDS.sleep(phase.toNanos() / 4);
-        long before = sum(fleet.askAll("confirmed", 0, busy));
+        long before = sum(fleet.requestAll("confirmed", 0, busy));
         long began = System.nanoTime();
         TimeUnit.NANOSECONDS.sleep(phase.toNanos());
-        return (sum(fleet.askAll("confirmed", 0, busy)) - before) / secondsSince(began);
+        return (sum(fleet.requestAll("confirmed", 0, busy)) - before) / secondsSince(began);
     }
 
-    /** Asks for the hostile tenant's blocks. It is paced, since its own processor time is taken from the hosts. */
+    /** Requests the hostile tenant's blocks. Throttled, because this client shares the hosts' CPUs. */
     private void floodOverHttp() {
         TenantReader reader = new TenantReader(fleet.httpPort(0));
         Optional<String> token = reader.token(hostileChain, TenantsScenario.READER);
         try {
             while (!Thread.currentThread().isInterrupted()) {
                 reader.get(hostile, "/v1/blocks?limit=50", token);
-                TimeUnit.NANOSECONDS.sleep(BETWEEN_REQUESTS.toNanos());
+                TimeUnit.NANOSECONDS.sleep(REQUEST_INTERVAL.toNanos());
             }
         } catch (InterruptedException | IOException e) {
             Thread.currentThread().interrupt(); // the phase is over, or the gateway has shut this client out
         }
     }
 
-    private static long sum(List<String> answers) {
-        return answers.stream()
-                .flatMap(answer -> Stream.of(answer.split(" ")))
+    private static long sum(List<String> responses) {
+        return responses.stream()
+                .flatMap(response -> Stream.of(response.split(" ")))
                 .mapToLong(Long::parseLong)
                 .sum();
     }

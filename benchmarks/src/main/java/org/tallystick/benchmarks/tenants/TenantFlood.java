@@ -18,13 +18,13 @@ import org.tallystick.model.TransactionSignature;
 import org.tallystick.spi.runtime.NodeRuntime;
 
 /**
- * A tenant whose application sends all that it can, and never pauses: large valid transfers, transfers with false signatures, and
- * queries. It runs on the tenant's own threads, as a service of that ledger would.
+ * An unthrottled hostile tenant that sends large valid transfers, transfers with forged signatures, and queries. It runs on the
+ * tenant's own threads, like a ledger service.
  */
 final class TenantFlood implements AutoCloseable {
-    private static final int TRANSFERS_AT_ONCE = 200;
-    private static final int FORGERIES_AT_ONCE = 100;
-    private static final int QUERIES_AT_ONCE = 50;
+    private static final int CONCURRENT_TRANSFERS = 200;
+    private static final int CONCURRENT_FORGERIES = 100;
+    private static final int CONCURRENT_QUERIES = 50;
     private static final int MEMO_BYTES = 1024;
 
     private final Ledger ledger;
@@ -32,35 +32,35 @@ final class TenantFlood implements AutoCloseable {
     private final AtomicLong attempts;
     private final NodeRuntime runtime;
     private final Executor thread;
-    private final TransactionSignature falseSignature;
+    private final TransactionSignature forgedSignature;
     private volatile boolean stopped;
 
-    /** Starts at once, and counts each request that has had its answer. */
+    /** Starts immediately, and counts completed requests. */
     TenantFlood(Ledger ledger, int host, AtomicLong attempts) {
         this.ledger = ledger;
         this.host = host;
         this.attempts = attempts;
         this.runtime = ledger.operations().newRuntime("flood");
         this.thread = runtime.serial("sender");
-        PrivateKey victim = Books.key("victim");
-        this.falseSignature = new TransactionSignature(
+        PrivateKey victim = TenantWorkload.key("victim");
+        this.forgedSignature = new TransactionSignature(
                 victim.publicKey(), victim.sign(Bytes.utf8("another message").toArray()));
 
-        AccountClient client = ledger.account(Books.client(host));
-        repeat(TRANSFERS_AT_ONCE, () -> client.call(Books.payment(host, randomMemo())));
-        repeat(FORGERIES_AT_ONCE, () -> ledger.submit(forgery()));
-        repeat(QUERIES_AT_ONCE, () -> ledger.query(Books.paidBy(host)));
+        AccountClient client = ledger.account(TenantWorkload.client(host));
+        repeat(CONCURRENT_TRANSFERS, () -> client.call(TenantWorkload.payment(host, randomMemo())));
+        repeat(CONCURRENT_FORGERIES, () -> ledger.submit(forgery()));
+        repeat(CONCURRENT_QUERIES, () -> ledger.query(TenantWorkload.paidBy(host)));
     }
 
-    private void repeat(int atOnce, Supplier<CompletableFuture<?>> request) {
-        for (int i = 0; i < atOnce; i++) {
+    private void repeat(int concurrency, Supplier<CompletableFuture<?>> request) {
+        for (int i = 0; i < concurrency; i++) {
             thread.execute(() -> send(request));
         }
     }
 
     private void send(Supplier<CompletableFuture<?>> request) {
         if (!stopped) {
-            request.get().whenComplete((answer, failure) -> {
+            request.get().whenComplete((response, failure) -> {
                 attempts.incrementAndGet();
                 thread.execute(() -> send(request));
             });
@@ -74,14 +74,14 @@ final class TenantFlood implements AutoCloseable {
     }
 
     private SignedTransaction forgery() {
-        Bytes call = ledger.state().codec(TokenContract.Transfer.class).encode(Books.payment(host, randomMemo()));
-        Transaction body = Transaction.builder(ledger.chainId(), AccountCodec.idOf(falseSignature.key()))
-                .place(0, 0)
+        Bytes call = ledger.state().codec(TokenContract.Transfer.class).encode(TenantWorkload.payment(host, randomMemo()));
+        Transaction body = Transaction.builder(ledger.chainId(), AccountCodec.idOf(forgedSignature.key()))
+                .laneAndSequence(0, 0)
                 .resourceLimit(ledger.config().parameters().maxResourceLimit())
                 .validUntil(ledger.now().plus(Duration.ofMinutes(1)))
                 .call(TokenContract.ID, call)
                 .build();
-        return new SignedTransaction(body, List.of(falseSignature));
+        return new SignedTransaction(body, List.of(forgedSignature));
     }
 
     @Override

@@ -16,23 +16,24 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Runs the {@link TenantsScenario}, and compares its figures with the goals. */
+/** Runs the {@link TenantsScenario} and compares its results with the targets. */
 @Command(
         name = "tenants",
         sortOptions = false,
         showDefaultValues = true,
         description = {
             "Runs hundreds of ledgers on four hosts, with a flood, a crash and a move.",
-            "Each host is a process, and a validator of every ledger. Each ledger has a gateway, and no lists in SQL. It needs"
-                    + " Linux, 6 GB of memory and 4 GB of disk. The hosts' logs are kept if the run cannot be finished."
+            "Each host is a process, and a validator of every ledger. Each ledger has a gateway but no"
+ + " SQL projection. Needs Linux, 6 GB of memory and 4 GB of disk. The hosts' logs are kept if"
+ + " the run cannot be finished."
         })
 public final class TenantsCommand implements Callable<Integer> {
     private static final int MAX_LEDGERS = 5_000;
 
-    /** The range in which a figure must lie. */
-    private record Goal(String figure, double min, double max) {
-        boolean isMetBy(Map<String, Object> figures) {
-            double value = ((Number) figures.get(figure)).doubleValue();
+    /** The target range of a metric. */
+    private record Goal(String metric, double min, double max) {
+        boolean isMetBy(Map<String, Object> results) {
+            double value = ((Number) results.get(metric)).doubleValue();
             return value >= min && value <= max;
         }
     }
@@ -51,7 +52,7 @@ public final class TenantsCommand implements Callable<Integer> {
     @Option(names = "--ledgers", paramLabel = "N", defaultValue = "342", description = "Ledgers on each host.")
     private int ledgers;
 
-    @Option(names = "--busy", paramLabel = "N", defaultValue = "20", description = "Those with eight clients each.")
+    @Option(names = "--busy", paramLabel = "N", defaultValue = "20", description = "Busy ledgers, with eight clients each.")
     private int busy;
 
     @Option(names = "--phase", paramLabel = "TIME", defaultValue = "5s", description = "Time for each measured rate.")
@@ -81,7 +82,7 @@ public final class TenantsCommand implements Callable<Integer> {
     @Option(names = "--only-neighbours", description = "Measure only what the hostile tenant costs the others.")
     private boolean onlyNeighbours;
 
-    @Option(names = "--json", paramLabel = "FILE", description = "Also write the figures to FILE.")
+    @Option(names = "--json", paramLabel = "FILE", description = "Also write the results to FILE.")
     private Path json;
 
     private TenantsCommand() {}
@@ -95,26 +96,26 @@ public final class TenantsCommand implements Callable<Integer> {
                             + ", and --phase above 0");
         }
         Path root = Files.createTempDirectory("tallystick-tenants-");
-        Output.say("The hosts' files and logs are in %s", root);
-        Map<String, Object> figures;
+        Output.printLine("The hosts' files and logs are in %s", root);
+        Map<String, Object> results;
         try (Fleet fleet = new Fleet(root, List.of(flags.strip().split("\\s+")))) {
             TenantsScenario scenario =
                     new TenantsScenario(fleet, new TenantsScenario.Plan(ledgers, busy, phase, floodsUntil, idle), root);
-            figures = onlyNeighbours ? scenario.runNeighbours() : scenario.run();
+            results = onlyNeighbours ? scenario.runNeighbours() : scenario.run();
         }
         TemporaryDirectory.delete(root);
 
-        figures.put("flags", flags);
-        figures.forEach((name, value) -> Output.say("  %-26s %s", name, value));
+        results.put("flags", flags);
+        results.forEach((name, value) -> Output.printLine("  %-26s %s", name, value));
         if (json != null) {
-            Json.write(json, figures);
+            Json.write(json, results);
         }
         List<String> missed = GOALS.stream()
-                .filter(goal -> !onlyNeighbours || figures.containsKey(goal.figure()))
-                .filter(goal -> !goal.isMetBy(figures))
-                .map(Goal::figure)
+                .filter(goal -> !onlyNeighbours || results.containsKey(goal.metric()))
+                .filter(goal -> !goal.isMetBy(results))
+                .map(Goal::metric)
                 .toList();
-        Output.say("%s", missed.isEmpty() ? "PASSED" : "FAILED: " + String.join(", ", missed));
+        Output.printLine("%s", missed.isEmpty() ? "PASSED" : "FAILED: " + String.join(", ", missed));
         return ExitStatus.of(missed.isEmpty());
     }
 }

@@ -27,12 +27,12 @@ import org.tallystick.node.Setting;
 /** The steps of {@link TenantsCommand}. The first ledgers are busy, the next is hostile, and the others are idle. */
 final class TenantsScenario {
     /** Reads all ledgers but the first, which is the outsider's. */
-    static final PrivateKey READER = Books.key("reader");
+    static final PrivateKey READER = TenantWorkload.key("reader");
 
     private static final int CLIENTS_OF_EACH_HOST = 2;
-    private static final int KILLED = Books.HOSTS - 1;
+    private static final int KILLED = TenantWorkload.HOSTS - 1;
     private static final int MOVED_FROM = 0;
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     /**
      * The size of a run.
@@ -47,7 +47,7 @@ final class TenantsScenario {
     private final Plan plan;
     private final Path root;
     private final List<Hash> chains = new ArrayList<>();
-    private final Map<String, Object> figures = new LinkedHashMap<>();
+    private final Map<String, Object> results = new LinkedHashMap<>();
     private final long began = System.nanoTime();
     private long[] confirmedBeforeTheKill;
 
@@ -58,48 +58,48 @@ final class TenantsScenario {
     }
 
     Map<String, Object> run() throws IOException, InterruptedException {
-        figures.put("ledgers", plan.ledgers());
-        figures.put("busy", plan.busy());
+        results.put("ledgers", plan.ledgers());
+        results.put("busy", plan.busy());
         fleet.create();
         measureIdleLedgers();
         measureNeighbours();
         killAndRestart();
         step("searching for leaks");
         List<String> leaks = LeakSearch.run(fleet, chains);
-        leaks.forEach(leak -> Output.say("  LEAK: %s", leak));
-        figures.put("leaks", leaks.size());
-        step("checking the books");
+        leaks.forEach(leak -> Output.printLine("  LEAK: %s", leak));
+        results.put("leaks", leaks.size());
+        step("checking the balances");
         long lost = lostTransfers();
-        figures.put("lost", lost + moveATenant());
-        figures.put("run_s", Math.round(NeighbourTrial.secondsSince(began)));
-        return figures;
+        results.put("lost", lost + migrateTenant());
+        results.put("run_s", Math.round(NoisyNeighbourRun.secondsSince(began)));
+        return results;
     }
 
-    /** Only founds the ledgers, and measures what the hostile one does to the busy ones. */
+    /** Creates the ledgers and runs only the noisy-neighbour benchmark. */
     Map<String, Object> runNeighbours() throws InterruptedException {
-        figures.put("ledgers", plan.ledgers());
-        figures.put("busy", plan.busy());
+        results.put("ledgers", plan.ledgers());
+        results.put("busy", plan.busy());
         fleet.create();
         step("founding");
-        found(0, plan.ledgers(), fleet.template("template"), READER);
+        createLedgers(0, plan.ledgers(), fleet.template("template"), READER);
         measureNeighbours();
-        return figures;
+        return results;
     }
 
     private void step(String doing) {
-        Output.say("%4.0f s  %s", NeighbourTrial.secondsSince(began), doing);
+        Output.printLine("%4.0f s  %s", NoisyNeighbourRun.secondsSince(began), doing);
     }
 
     /** What the worst host needs for each ledger beyond its first. No garbage collection is forced. */
     private void measureIdleLedgers() throws InterruptedException {
-        step("founding one ledger");
-        found(0, 1, fleet.template("with-outsider", LeakSearch.OUTSIDER), LeakSearch.OUTSIDER);
+        step("creating one ledger");
+        createLedgers(0, 1, fleet.template("with-outsider", LeakSearch.THIRD_PARTY), LeakSearch.THIRD_PARTY);
         pause(plan.idle());
         long[] memoryOfOne = statusOfHosts("VmRSS");
         long[] threadsOfOne = statusOfHosts("Threads");
 
-        step("founding " + (plan.ledgers() - 1) + " more, and making two calls on each");
-        found(1, plan.ledgers(), fleet.template("template"), READER);
+        step("creating " + (plan.ledgers() - 1) + " more, and making two calls on each");
+        createLedgers(1, plan.ledgers(), fleet.template("template"), READER);
         step("idle");
         pause(plan.idle());
         long[] memory = statusOfHosts("VmRSS");
@@ -109,80 +109,80 @@ final class TenantsScenario {
         Duration processor = ProcessUsage.cpu(fleet.process(0)).minus(processorBefore);
 
         int added = plan.ledgers() - 1;
-        figures.put("idle_mb_per_ledger", round(largestGrowth(memoryOfOne, memory) * 1024 / 1e6 / added));
-        figures.put("idle_threads_per_ledger", round(largestGrowth(threadsOfOne, threads) / added));
-        figures.put("idle_host_mb", Math.round(memory[0] * 1024 / 1e6));
-        figures.put("idle_host_threads", threads[0]);
-        figures.put(
+        results.put("idle_mb_per_ledger", round(largestGrowth(memoryOfOne, memory) * 1024 / 1e6 / added));
+        results.put("idle_threads_per_ledger", round(largestGrowth(threadsOfOne, threads) / added));
+        results.put("idle_host_mb", Math.round(memory[0] * 1024 / 1e6));
+        results.put("idle_host_threads", threads[0]);
+        results.put(
                 "idle_host_cpu_percent",
                 round(100.0 * processor.toNanos() / plan.phase().toNanos()));
-        Output.say("  %s", figures);
+        Output.printLine("  %s", results);
     }
 
-    private void found(int from, int to, Path template, PrivateKey reader) {
-        List<String> chainIds = fleet.askAll("found", from, to, template, Books.idOf(reader));
+    private void createLedgers(int from, int to, Path template, PrivateKey reader) {
+        List<String> chainIds = fleet.requestAll("found", from, to, template, TenantWorkload.idOf(reader));
         if (Set.copyOf(chainIds).size() != 1) {
             throw new IllegalStateException("the hosts have derived different ledgers from one template");
         }
         Stream.of(chainIds.get(0).split(" ")).map(Hash::fromHex).forEach(chains::add);
-        fleet.askAll("ready", from, to);
-        fleet.ask(0, "issue", from, to);
-        fleet.ask(0, "pay", from, to);
+        fleet.requestAll("ready", from, to);
+        fleet.request(0, "issue", from, to);
+        fleet.request(0, "pay", from, to);
     }
 
     private long[] statusOfHosts(String field) {
-        return IntStream.range(0, Books.HOSTS)
+        return IntStream.range(0, TenantWorkload.HOSTS)
                 .mapToLong(host -> ProcessUsage.kibibytes(fleet.process(host).pid(), field))
                 .toArray();
     }
 
     private static double largestGrowth(long[] before, long[] after) {
-        return IntStream.range(0, Books.HOSTS)
+        return IntStream.range(0, TenantWorkload.HOSTS)
                 .mapToLong(host -> after[host] - before[host])
                 .reduce(0, Math::max);
     }
 
     private void measureNeighbours() throws InterruptedException {
         int hostile = plan.busy();
-        NeighbourTrial trial = new NeighbourTrial(fleet, plan.busy(), chains.get(hostile), plan.phase());
-        fleet.askAll("issue", 0, hostile + 1);
+        NoisyNeighbourRun trial = new NoisyNeighbourRun(fleet, plan.busy(), chains.get(hostile), plan.phase());
+        fleet.requestAll("issue", 0, hostile + 1);
 
-        step("one tenant fills its quota"); // before the load, beside which it gets too small a share for that
-        fleet.askAll("quota", hostile, NeighbourTrial.QUOTA_MB);
-        fleet.askAll("flood", hostile);
+        step("one tenant fills its quota"); // before the load, under which its fair share would be too small
+        fleet.requestAll("quota", hostile, NoisyNeighbourRun.QUOTA_MB);
+        fleet.requestAll("flood", hostile);
         await("the quota is reached", () -> isStoppedByQuota(hostile));
-        fleet.askAll("calm", hostile);
+        fleet.requestAll("calm", hostile);
 
         step("warming up");
-        fleet.askAll("load", 0, plan.busy(), CLIENTS_OF_EACH_HOST);
+        fleet.requestAll("load", 0, plan.busy(), CLIENTS_OF_EACH_HOST);
         trial.warmUp();
 
-        step("it floods in turns");
+        step("alternating flood and baseline");
         List<NeighbourRates> samples = new ArrayList<>();
         double roundSeconds;
         do {
             long roundBegan = System.nanoTime();
             samples.addAll(trial.round());
-            roundSeconds = NeighbourTrial.secondsSince(roundBegan);
-        } while (NeighbourTrial.secondsSince(began) + roundSeconds
+            roundSeconds = NoisyNeighbourRun.secondsSince(roundBegan);
+        } while (NoisyNeighbourRun.secondsSince(began) + roundSeconds
                 < plan.floodsUntil().toSeconds());
-        fleet.askAll("quota", hostile, 0);
-        fleet.askAll("resume", hostile);
+        fleet.requestAll("quota", hostile, 0);
+        fleet.requestAll("resume", hostile);
 
         double flooded = NeighbourRates.ratio(samples, NeighbourRates::flooded);
         double full = NeighbourRates.ratio(samples, NeighbourRates::full);
         ToDoubleFunction<NeighbourRates> worse = flooded < full ? NeighbourRates::flooded : NeighbourRates::full;
-        figures.put("transfers_per_s", Math.round(NeighbourRates.mean(samples, NeighbourRates::calm)));
-        figures.put("phases_of_each_kind", samples.size());
-        figures.put("flood_ratio", round(flooded));
-        figures.put("full_quota_ratio", round(full));
-        figures.put("neighbour_ratio", round(NeighbourRates.ratio(samples, worse)));
-        figures.put("neighbour_ratio_error", round(NeighbourRates.standardError(samples, worse)));
+        results.put("transfers_per_s", Math.round(NeighbourRates.mean(samples, NeighbourRates::baseline)));
+        results.put("phases_of_each_kind", samples.size());
+        results.put("flood_ratio", round(flooded));
+        results.put("full_quota_ratio", round(full));
+        results.put("neighbour_ratio", round(NeighbourRates.ratio(samples, worse)));
+        results.put("neighbour_ratio_error", round(NeighbourRates.standardError(samples, worse)));
     }
 
-    /** With two of four validators suspended a ledger stands still. */
+    /** A ledger halts when two of its four validators are suspended. */
     private boolean isStoppedByQuota(int ledger) {
-        return fleet.askAll("health", ledger).stream()
+        return fleet.requestAll("health", ledger).stream()
                         .filter(health -> health.contains("disk quota"))
                         .count()
                 > 1;
@@ -199,27 +199,27 @@ final class TenantsScenario {
         step("restarting it");
         long restarted = System.nanoTime();
         fleet.start(KILLED);
-        fleet.ask(KILLED, "ready", 0, plan.ledgers());
+        fleet.request(KILLED, "ready", 0, plan.ledgers());
         await("the host has caught up", () -> agree(plan.busy()));
-        figures.put("restart_s", round(NeighbourTrial.secondsSince(restarted)));
+        results.put("restart_s", round(NoisyNeighbourRun.secondsSince(restarted)));
         await("all hosts have the same blocks", () -> agree(plan.ledgers()));
     }
 
     private void stopLoad() throws InterruptedException {
         await(
-                "the clients have their answers",
-                () -> fleet.askAll("unload").stream().allMatch("0"::equals));
+                "all requests have completed",
+                () -> fleet.requestAll("unload").stream().allMatch("0"::equals));
     }
 
     private boolean agree(int ledgers) {
-        return Set.copyOf(fleet.askAll("heads", 0, ledgers)).size() == 1;
+        return Set.copyOf(fleet.requestAll("heads", 0, ledgers)).size() == 1;
     }
 
-    /** Transfers that a client was told are final, and that the restarted host lacks. The other hosts have the same blocks. */
+    /** Counts acknowledged transfers that the restarted host lacks. The other hosts have the same blocks. */
     private long lostTransfers() {
         long lost = 0;
         long confirmedInAll = 0;
-        for (int payer = 0; payer < Books.HOSTS; payer++) {
+        for (int payer = 0; payer < TenantWorkload.HOSTS; payer++) {
             long[] confirmed =
                     payer == KILLED ? confirmedBeforeTheKill : fleet.numbers(payer, "confirmed", 0, plan.ledgers());
             long[] kept = fleet.numbers(KILLED, "paid", 0, plan.ledgers(), payer);
@@ -228,7 +228,7 @@ final class TenantsScenario {
                 confirmedInAll += confirmed[ledger];
             }
         }
-        figures.put("confirmed", confirmedInAll);
+        results.put("confirmed", confirmedInAll);
         return lost;
     }
 
@@ -236,7 +236,7 @@ final class TenantsScenario {
      * Moves a ledger to a second host of one organisation, in this process, while another organisation pays on it. A third one's
      * host is then killed, so that the next call needs the moved validator's vote. Returns the transfers that were lost.
      */
-    private long moveATenant() throws IOException, InterruptedException {
+    private long migrateTenant() throws IOException, InterruptedException {
         step("moving a tenant");
         int moved = 1;
         int payer = 1;
@@ -248,20 +248,20 @@ final class TenantsScenario {
                 Files.copy(original, settings.path(file), StandardCopyOption.COPY_ATTRIBUTES);
             }
             try (NodeHost second = NodeHost.builder(settings).open()) {
-                fleet.ask(payer, "load", moved, moved + 1, CLIENTS_OF_EACH_HOST);
+                fleet.request(payer, "load", moved, moved + 1, CLIENTS_OF_EACH_HOST);
                 long moveBegan = System.nanoTime();
-                fleet.ask(MOVED_FROM, "move", moved, second.moveAddress().orElseThrow());
+                fleet.request(MOVED_FROM, "move", moved, second.moveAddress().orElseThrow());
                 await(
                         "the tenant is open",
-                        () -> second.ledger(Books.ledgerName(moved)).isPresent());
-                Ledger ledger = second.ledger(Books.ledgerName(moved)).orElseThrow();
+                        () -> second.ledger(TenantWorkload.ledgerName(moved)).isPresent());
+                Ledger ledger = second.ledger(TenantWorkload.ledgerName(moved)).orElseThrow();
                 await("the tenant is ready", ledger.ready()::isDone);
-                figures.put("move_s", round(NeighbourTrial.secondsSince(moveBegan)));
+                results.put("move_s", round(NoisyNeighbourRun.secondsSince(moveBegan)));
                 stopLoad();
 
                 fleet.kill(KILLED);
-                fleet.ask(payer, "issue", moved, moved + 1);
-                String head = fleet.ask(payer, "heads", moved, moved + 1);
+                fleet.request(payer, "issue", moved, moved + 1);
+                String head = fleet.request(payer, "heads", moved, moved + 1);
                 await(
                         "the tenant has caught up",
                         () -> ledger.chain().block(Hash.fromHex(head)).join().isPresent());
@@ -270,16 +270,16 @@ final class TenantsScenario {
                         0,
                         confirmed
                                 - Long.parseLong(
-                                        ledger.query(Books.paidBy(payer)).join().toString()));
+                                        ledger.query(TenantWorkload.paidBy(payer)).join().toString()));
             }
         }
     }
 
     private static void await(String what, BooleanSupplier condition) throws InterruptedException {
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - deadline > 0) {
-                throw new IllegalStateException("after " + PATIENCE.toSeconds() + " s it is not yet so that " + what);
+                throw new IllegalStateException("timed out after " + TIMEOUT.toSeconds() + " s waiting until " + what);
             }
             pause(Duration.ofMillis(100));
         }

@@ -1,2 +1,2 @@
-/** Hundreds of ledgers on four hosts: what an idle one costs, and what a hostile one, a crash and a move do to the others. */
+/** Multi-tenancy benchmark with hundreds of ledgers on four hosts: idle footprint, noisy neighbour, crash and migration. */
 package org.tallystick.benchmarks.tenants;

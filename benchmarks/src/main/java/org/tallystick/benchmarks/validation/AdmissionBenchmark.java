@@ -36,9 +36,9 @@ import org.tallystick.model.Parameters;
 import org.tallystick.testkit.store.InMemoryStorage;
 
 /**
- * The full validation of transfers: all that needs no state, and then the account rules against the state on admission
- * to the mempool. 6,400 transfers of 1,600 accounts in batches of 64, on one thread, with a node's default verifier.
- * It knows the keys, but none of the transfers. The limits are bare verifications of the same signatures.
+ * Measures mempool admission: stateless validation, then account rules against the state. Uses 6,400 transfers from 1,600
+ * accounts in batches of 64, on one thread, with the default verifier. Keys are cached, but transfers are not. The baselines
+ * only verify the same signatures.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.SingleShotTime)
@@ -57,10 +57,10 @@ public class AdmissionBenchmark {
     private BenchLedger ledger;
     private List<byte[]> received = List.of();
     private List<SignatureCheck> signatures = List.of();
-    private TransactionValidator checks;
+    private TransactionValidator validator;
     private Mempool mempool;
 
-    /** Makes the ledger and the transfers. */
+    /** Creates the ledger and the transfers. */
     @Setup
     public void prepare() throws GeneralSecurityException {
         ledger = new BenchLedger(new InMemoryStorage(), verifier);
@@ -77,10 +77,10 @@ public class AdmissionBenchmark {
         }
     }
 
-    /** Forgets all. */
+    /** Resets the validator and the mempool. */
     @Setup(Level.Iteration)
-    public void forget() {
-        checks = Transfers.checks(BenchLedger.chainId(), verifier);
+    public void reset() {
+        validator = Transfers.checks(BenchLedger.chainId(), verifier);
         mempool = new Mempool(MempoolLimits.DEFAULT, new AccountValidator(Parameters.DEFAULT));
     }
 
@@ -90,12 +90,12 @@ public class AdmissionBenchmark {
     public boolean rawBatch() {
         boolean good = true;
         for (int from = 0; from < SIZE; from += ROUND) {
-            good &= bare.allGood(signatures.subList(from, from + ROUND));
+            good &= bare.allValid(signatures.subList(from, from + ROUND));
         }
         return good;
     }
 
-    /** The native provider's verification, one by one, its key objects at hand. */
+    /** Baseline: unbatched native verification with prepared key objects. */
     @Benchmark
     @OperationsPerInvocation(SIZE)
     public boolean rawCorretto(StatelessBenchmark.Native bareNative) throws GeneralSecurityException {
@@ -119,11 +119,11 @@ public class AdmissionBenchmark {
             List<EncodedTransaction> transactions = new ArrayList<>(ROUND);
             for (byte[] bytes : received.subList(from, from + ROUND)) {
                 EncodedTransaction transaction = decoder.decode(Bytes.wrap(bytes));
-                if (checks.checkForm(transaction).isEmpty()) {
+                if (validator.checkStructure(transaction).isEmpty()) {
                     transactions.add(transaction);
                 }
             }
-            boolean[] good = checks.signaturesGood(transactions);
+            boolean[] good = validator.verifySignatures(transactions);
             for (int i = 0; i < good.length; i++) {
                 if (good[i]) {
                     mempool.add(transactions.get(i), ledger::head, Transfers.BEGIN + 1, 0);

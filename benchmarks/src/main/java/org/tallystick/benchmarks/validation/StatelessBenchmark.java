@@ -32,9 +32,8 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /**
- * Everything about a transfer that needs no state, as a node does it with what comes from peers: decoded, its form
- * checked, its signature verified, in batches of 64. Transfers a second; the limits are bare verifications of the same
- * signatures. No transfer comes again while a node would remember it.
+ * Measures stateless validation of gossiped transfers in batches of 64: decoding, format and signature. The baselines only
+ * verify the same signatures. No transfer recurs while it is still cached.
  */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.Throughput)
@@ -44,14 +43,14 @@ import org.tallystick.model.Hash;
 @Fork(2)
 public abstract class StatelessBenchmark {
     private static final int ROUND = 64;
-    private static final int ROUNDS = 640; // 40,960 transfers, of which a node remembers 32,768
+    private static final int ROUNDS = 640; // 40,960 transfers; a node caches 32,768
 
-    /** Senders; a verifier knows the keys of 500, and has forgotten those of 8,000 when they come again. */
+    /** The number of senders: 500 keys fit the verifier's cache, and 8,000 do not. */
     @Param({"500", "8000"})
     public int accounts;
 
     private final AtomicInteger next = new AtomicInteger();
-    private final TransactionValidator checks = Transfers.checks(Hash.ZERO, SignatureProvider.AUTO.verifier());
+    private final TransactionValidator validator = Transfers.checks(Hash.ZERO, SignatureProvider.AUTO.verifier());
     private final SignatureVerifier bare = SignatureProvider.AUTO.verifier();
     private List<byte[]> received = List.of();
     private List<SignatureCheck> signatures = List.of();
@@ -72,7 +71,7 @@ public abstract class StatelessBenchmark {
         }
     }
 
-    /** Makes the transfers. */
+    /** Generates the transfers. */
     @Setup
     public void prepare() throws GeneralSecurityException {
         List<EncodedTransaction> transfers = new Transfers(Hash.ZERO, accounts).next(ROUND * ROUNDS);
@@ -101,12 +100,12 @@ public abstract class StatelessBenchmark {
         List<EncodedTransaction> transactions = new ArrayList<>(ROUND);
         for (int i = from; i < from + ROUND; i++) {
             EncodedTransaction transaction = decoder.decode(Bytes.wrap(received.get(i)));
-            if (checks.checkForm(transaction).isPresent()) {
+            if (validator.checkStructure(transaction).isPresent()) {
                 throw new IllegalStateException("a good transfer was rejected");
             }
             transactions.add(transaction);
         }
-        boolean[] good = checks.signaturesGood(transactions);
+        boolean[] good = validator.verifySignatures(transactions);
         if (!good[0] || !good[ROUND - 1]) {
             throw new IllegalStateException("a good signature was rejected");
         }
@@ -142,6 +141,6 @@ public abstract class StatelessBenchmark {
     @OperationsPerInvocation(ROUND)
     public boolean rawBatch() {
         int from = round();
-        return bare.allGood(signatures.subList(from, from + ROUND));
+        return bare.allValid(signatures.subList(from, from + ROUND));
     }
 }

@@ -128,7 +128,7 @@ class ClusterCommandIT {
         JsonNode result =
                 run("--engine", engine, "--clients", "8", "--accounts", "20", "--warmup", "0s", "--duration", "3s");
         assertThat(result.get("engine").asString()).isEqualTo(engine);
-        // How many of the load's own become final in so short a time is up to chance; those that fund the accounts did.
+        // The number of final workload transactions varies in such a short run, but the funding ones are always final.
         assertThat(result.get("transactions").asLong()).isGreaterThanOrEqualTo(20);
         assertGood(result);
     }

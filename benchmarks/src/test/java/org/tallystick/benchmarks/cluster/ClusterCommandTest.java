@@ -17,7 +17,7 @@ import org.tallystick.benchmarks.Bench;
 import picocli.CommandLine;
 import picocli.CommandLine.ParseResult;
 
-/** What the command answers before it starts a node; {@link ClusterCommandIT} runs real clusters. */
+/** Tests the command up to the point of starting nodes; {@link ClusterCommandIT} runs real clusters. */
 class ClusterCommandTest {
     @TempDir
     private Path directory;
@@ -30,7 +30,7 @@ class ClusterCommandTest {
         assertThat(execute("--clients", "5", "--rate", "5")).isEqualTo(2);
         assertThat(err.toString()).contains("give either --clients or --rate");
         assertThat(execute("--rate", "5", "--loads", "1,2")).isEqualTo(2);
-        assertThat(err.toString()).contains("--loads goes with --clients");
+        assertThat(err.toString()).contains("--loads requires --clients");
         assertThat(execute("--duration", "soon")).isEqualTo(2);
         assertThat(err.toString()).contains("write 250ms, 60s, 2m or 1.5h");
         assertThat(execute("--nodes", "3", "--chaos")).isEqualTo(2);
@@ -44,9 +44,9 @@ class ClusterCommandTest {
                 "--workload tpcc | SMALLBANK",
                 "--reads 95 | --reads must be from 0 to 1",
                 "--skew NaN | --skew must be from 0 to 2",
-                "--records 5 | --records goes with smallbank or kv",
+                "--records 5 | --records requires smallbank or kv",
                 "--workload kv --records 1 | --records must be from 2",
-                "--workload kv --payload 5 | --payload goes with --workload transfer",
+                "--workload kv --payload 5 | --payload requires --workload transfer",
                 "--reads 1 --chaos | --chaos needs some writes"
             })
     void aWorkloadThatCannotBeRunIsAUsageError(String words, String message) {
@@ -76,8 +76,8 @@ class ClusterCommandTest {
                         "4 nodes need as many hosts",
                         "either --hosts or --delay",
                         "there is no network \"moon\"",
-                        "--delay go without --data and --keep",
-                        "--load-on goes without");
+                        "--delay cannot be combined with --data or --keep",
+                        "--load-on cannot be combined");
     }
 
     @Test
@@ -86,7 +86,7 @@ class ClusterCommandTest {
                 .registerConverter(Duration.class, text -> Duration.ZERO)
                 .parseArgs(
                         "--loads", "1,2", "--json", "a", "--chaos", "--load-on", "ssh b", "--loads=3", "--warmup=1s");
-        assertThat(HostedLoad.handedOn(parsed)).containsExactly("--loads=1,2", "--loads=3", "--chaos", "--warmup=1s");
+        assertThat(RemoteLoadRunner.forwardedArguments(parsed)).containsExactly("--loads=1,2", "--loads=3", "--chaos", "--warmup=1s");
     }
 
     @Test

@@ -43,7 +43,7 @@ class ColdComparisonTest {
     }
 
     @Test
-    void theTwoTakeTurnsAndTheEarlierOneRunsOnlyWhatIsCompared() throws Exception {
+    void variantsAlternateAndTheBaselineRunsOnlyComparedScenarios() throws Exception {
         ColdComparison.measure(contender("old", 1, 1), contender("new", 1, 1), 2);
 
         assertThat(String.join(" ", order))
@@ -51,8 +51,8 @@ class ColdComparisonTest {
     }
 
     @Test
-    void aRunThatFailsGivesNoFigures() {
-        Contender failing = options -> {
+    void aFailedRunGivesNoResults() {
+        BenchmarkVariant failing = options -> {
             throw new IOException("a transfer was lost");
         };
         assertThatThrownBy(() -> ColdComparison.measure(contender("old", 1), failing, 1))
@@ -60,11 +60,11 @@ class ColdComparisonTest {
     }
 
     /** Its speed in each turn multiplies rates and divides times. */
-    private Contender contender(String name, double... speeds) {
-        Map<String, Integer> turns = new HashMap<>();
+    private BenchmarkVariant contender(String name, double... speeds) {
+        Map<String, Integer> rounds = new HashMap<>();
         return options -> {
             order.add(name);
-            double speed = speeds[turns.merge(options, 1, Integer::sum) - 1];
+            double speed = speeds[rounds.merge(options, 1, Integer::sum) - 1];
             return new ClusterResult(Map.of(
                     "throughput_tps",
                     1_000 * speed,

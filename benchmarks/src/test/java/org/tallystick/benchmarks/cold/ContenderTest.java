@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.benchmarks.Checkout;
 
-class ContenderTest {
+class BenchmarkVariantTest {
     @TempDir
     private Path tree;
 
@@ -18,22 +18,22 @@ class ContenderTest {
     void aPlainOneReplacesTheFlagsOfTheScriptAndATunedOneLeavesThem() throws Exception {
         script("printf '{\"flags\": \"%s\", \"clients\": %s}' \"$BENCH_JVM\" \"$3\" >\"$5\"");
 
-        ClusterResult plain = Contender.plain(tree).run("--clients 7");
+        ClusterResult plain = BenchmarkVariant.plain(tree).run("--clients 7");
         assertThat(plain.number("clients")).isEqualTo(7);
-        assertThat(plain.fields()).containsEntry("flags", Contender.PLAIN_FLAGS);
-        assertThat(Contender.tuned(tree).run("--clients 7").fields()).containsEntry("flags", "");
+        assertThat(plain.fields()).containsEntry("flags", BenchmarkVariant.PLAIN_FLAGS);
+        assertThat(BenchmarkVariant.tuned(tree).run("--clients 7").fields()).containsEntry("flags", "");
         assertThatThrownBy(() -> plain.number("finality_ms.p50")).hasMessageContaining("no number finality_ms.p50");
     }
 
     @Test
-    void theFiguresOfAClusterThatFailedItsCheckAreNotUsed() throws Exception {
+    void resultsOfAClusterThatFailedItsCheckAreNotUsed() throws Exception {
         script("echo '{}' >\"$5\"; exit 1");
 
-        assertThatThrownBy(() -> Contender.plain(tree).run("--clients 7")).hasMessageContaining("status 1");
+        assertThatThrownBy(() -> BenchmarkVariant.plain(tree).run("--clients 7")).hasMessageContaining("status 1");
     }
 
     @Test
-    void hostsAreToldTheCompilerSettingsThatTheProgramHas() throws Exception {
+    void documentedJitSettingsMatchTheStandaloneNode() throws Exception {
         String settings = Files.readAllLines(Checkout.root().resolve("ledger-core/node/launch.sh")).stream()
                 .filter(line -> line.matches("compiler='.+'"))
                 .map(line -> line.substring("compiler='".length(), line.length() - 1))

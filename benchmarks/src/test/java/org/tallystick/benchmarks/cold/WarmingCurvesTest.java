@@ -20,7 +20,7 @@ class WarmingCurvesTest {
     }
 
     /** It has completed {@code factor * t * t} requests after t seconds. */
-    private static Contender rising(int factor, int bound) {
+    private static BenchmarkVariant rising(int factor, int bound) {
         return options -> {
             assertThat(options).isEqualTo("--clients 800 --warmup 90s --duration 30s");
             return new ClusterResult(Map.of(

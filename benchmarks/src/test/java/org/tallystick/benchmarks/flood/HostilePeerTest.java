@@ -24,14 +24,14 @@ class HostilePeerTest {
                 .found()) {
             Ledger victim = cluster.start(0);
             try (HostilePeer peer = new HostilePeer(victim.chainId(), cluster.address(0), victim.nodeId())) {
-                patiently().until(() -> !pushNonsense(peer) && peer.renew());
+                awaitWithTimeout().until(() -> !pushNonsense(peer) && peer.renew());
 
-                patiently().until(() -> pushNonsense(peer));
+                awaitWithTimeout().until(() -> pushNonsense(peer));
             }
         }
     }
 
-    private static ConditionFactory patiently() {
+    private static ConditionFactory awaitWithTimeout() {
         return await().atMost(Duration.ofMinutes(2)).pollInterval(Duration.ofMillis(5));
     }
 

@@ -20,22 +20,22 @@ class CommitComparisonTest {
     }
 
     @Test
-    void withoutALimitTheFiguresThemselvesAreCompared() {
-        Figure slow = figure("walk", 8, false);
-        Figure fast = figure("walk", 4, false);
+    void withoutABaselineRawScoresAreCompared() {
+        JmhScore slow = jmhScore("walk", 8, false);
+        JmhScore fast = jmhScore("walk", 4, false);
         assertThat(report(List.of(List.of(slow)), List.of(List.of(fast))))
                 .containsPattern("s.B.walk +8.000 +4.000 +2.00 {2}100 -> 100 {2}unit");
     }
 
-    private static List<Figure> run(String name, double score, double limit) {
-        return List.of(figure("rawHash", limit, true), figure(name, score, true));
+    private static List<JmhScore> run(String name, double score, double limit) {
+        return List.of(jmhScore("rawHash", limit, true), jmhScore(name, score, true));
     }
 
-    private static Figure figure(String name, double score, boolean isRate) {
-        return new Figure("s.B", name, "", score, Double.NaN, "unit", isRate, OptionalDouble.of(100));
+    private static JmhScore jmhScore(String name, double score, boolean isRate) {
+        return new JmhScore("s.B", name, "", score, Double.NaN, "unit", isRate, OptionalDouble.of(100));
     }
 
-    private static String report(List<List<Figure>> before, List<List<Figure>> after) {
+    private static String report(List<List<JmhScore>> before, List<List<JmhScore>> after) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         CommitComparison.report(before, after, new PrintStream(bytes, true, StandardCharsets.UTF_8));
         return bytes.toString(StandardCharsets.UTF_8);

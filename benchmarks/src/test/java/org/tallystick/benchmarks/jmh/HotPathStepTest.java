@@ -51,8 +51,8 @@ class HotPathStepTest {
     }
 
     @Test
-    void aStepStandsBesideTheFastestLimitOfItsOwnClass() {
-        List<Figure> run = List.of(
+    void aStepIsComparedWithTheFastestBaselineOfItsClass() {
+        List<JmhScore> run = List.of(
                 rate(SUITE, "rawJdk", 1_250),
                 rate(SUITE, "rawCorretto", 2_000),
                 rate("codec.BlockCodecBenchmark", "rawTwoHashes", 9_000),
@@ -62,7 +62,7 @@ class HotPathStepTest {
 
     @Test
     void timesAreReadInTheirUnits() {
-        assertThat(new Figure(SUITE, "root", "", 2_500, 0, "ns/op", false, OptionalDouble.empty()).micros())
+        assertThat(new JmhScore(SUITE, "root", "", 2_500, 0, "ns/op", false, OptionalDouble.empty()).micros())
                 .isEqualTo(2.5);
     }
 
@@ -73,7 +73,7 @@ class HotPathStepTest {
                 .withMessageContaining("bench.sh jmh MerkleBenchmark");
     }
 
-    private static Figure rate(String suite, String name, double perSecond) {
-        return new Figure(suite, name, "", perSecond, perSecond / 20, "ops/s", true, OptionalDouble.empty());
+    private static JmhScore rate(String suite, String name, double perSecond) {
+        return new JmhScore(suite, name, "", perSecond, perSecond / 20, "ops/s", true, OptionalDouble.empty());
     }
 }

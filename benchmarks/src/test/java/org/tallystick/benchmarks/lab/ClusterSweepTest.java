@@ -102,7 +102,7 @@ class ClusterSweepTest {
         List<String> all = new ArrayList<>(List.of(words));
         all.addAll(List.of("--report", "--out", directory.toString()));
         new CommandLine(host).parseArgs(all.toArray(String[]::new));
-        return host.options.make(this::run, new PrintStream(printed, true, StandardCharsets.UTF_8));
+        return host.options.generate(this::run, new PrintStream(printed, true, StandardCharsets.UTF_8));
     }
 
     /** What has the options. */

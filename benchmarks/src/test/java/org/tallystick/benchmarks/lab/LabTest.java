@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.benchmarks.Bench;
 import org.tallystick.benchmarks.Json;
-import org.tallystick.benchmarks.Spans;
+import org.tallystick.benchmarks.DurationParser;
 import org.tallystick.testkit.LongRun;
 import org.tallystick.testkit.RunLength;
 import org.tallystick.testkit.sim.Scenario;
@@ -135,8 +135,8 @@ class LabTest {
         Manifest manifest = manifest("wan", 7, "");
         assertThat(manifest.hash()).isEqualTo(manifest("wan", 7, "").hash());
         assertThat(manifest.hash()).isNotEqualTo(manifest("wan", 7, "crash=1").hash());
-        assertThat(Spans.parse("1.5h")).isEqualTo(5_400 * SECOND);
-        assertThatThrownBy(() -> Spans.parse("5 days")).hasMessageContaining("write 250ms");
+        assertThat(DurationParser.parse("1.5h")).isEqualTo(5_400 * SECOND);
+        assertThatThrownBy(() -> DurationParser.parse("5 days")).hasMessageContaining("write 250ms");
     }
 
     @Test
@@ -150,11 +150,11 @@ class LabTest {
     @LongRun
     void acrossTheWorldABlockIsFinalInLittleMoreThanThreeDelaysToAQuorum() {
         for (int validators : RunLength.isFull() ? List.of(4, 7, 16) : List.of(4)) {
-            Map<String, Object> figures =
-                    LabMeasurement.of(manifest("wan", validators, "")).figures();
-            assertThat(figures).containsEntry("safety", "held").containsEntry("liveness", "held");
-            assertThat((Double) figures.get("finality_p50_to_bound"))
-                    .as("%d validators: %s ms", validators, figures.get("finality_p50_ms"))
+            Map<String, Object> metrics =
+                    LabMeasurement.of(manifest("wan", validators, "")).metrics();
+            assertThat(metrics).containsEntry("safety", "held").containsEntry("liveness", "held");
+            assertThat((Double) metrics.get("finality_p50_to_bound"))
+                    .as("%d validators: %s ms", validators, metrics.get("finality_p50_ms"))
                     .isBetween(0.95, 1.10);
         }
     }
@@ -164,10 +164,10 @@ class LabTest {
     void withDeadLeadersFinalityTakesAtMostTwiceAsLong() {
         for (int validators : RunLength.isFull() ? List.of(4, 7) : List.of(4)) {
             Map<String, Object> whole =
-                    LabMeasurement.of(manifest("wan", validators, "")).figures();
+                    LabMeasurement.of(manifest("wan", validators, "")).metrics();
             Map<String, Object> reduced = LabMeasurement.of(
                             manifest("wan", validators, "crash=" + (validators - 1) / 3))
-                    .figures();
+                    .metrics();
             assertThat((Double) reduced.get("finality_p99_ms"))
                     .as("%d validators", validators)
                     .isLessThanOrEqualTo(2 * (Double) whole.get("finality_p99_ms"));

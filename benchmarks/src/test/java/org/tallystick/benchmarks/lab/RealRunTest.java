@@ -34,7 +34,7 @@ class RealRunTest {
 
     private static Object trace(String load) {
         Manifest manifest = new Manifest("bft", 4, "wan", "", LoadSpec.parse(load), 1, 500_000_000, 0);
-        return LabMeasurement.of(manifest).figures().get("trace_hash");
+        return LabMeasurement.of(manifest).metrics().get("trace_hash");
     }
 
     @Test

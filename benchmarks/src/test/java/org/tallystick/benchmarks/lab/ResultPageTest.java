@@ -31,7 +31,7 @@ class ResultPageTest {
     }
 
     @Test
-    void theCsvFileQuotesCommasAndQuotesAndLeavesAMissingFigureEmpty() {
+    void theCsvFileQuotesCommasAndQuotesAndLeavesAMissingValueEmpty() {
         assertThat(directory.resolve("results.csv"))
                 .content()
                 .isEqualTo(
@@ -48,7 +48,7 @@ class ResultPageTest {
     }
 
     @Test
-    void theJsonFileHasAllFigures() throws IOException {
+    void theJsonFileHasAllMetrics() throws IOException {
         assertThat(Json.read(directory.resolve("results.json"))).containsEntry("runs", RESULTS);
     }
 }

@@ -31,7 +31,7 @@ class PollBenchCommandTest {
     }
 
     @Test
-    void theMediansOfTurnsMustGiveAtMostAHalf() {
+    void theRatioOfMediansMustBeAtMostAHalf() {
         assertThat(bench(took(1), took(4), took(9), took(4), took(2), took(1))).isEqualTo(ExitStatus.PASSED);
         assertThat(directory.resolve("figures")).content().containsPattern("cpu_ratio\"\\s*:\\s*0.5\\b");
         assertThat(copies)
@@ -42,7 +42,7 @@ class PollBenchCommandTest {
     }
 
     @Test
-    void aQuickRejectionIsNoFigure() {
+    void aQuickRejectionIsNotAResult() {
         TimedRun rejection = new TimedRun(1, "invalid", 9);
 
         assertThat(bench(rejection, took(100))).isEqualTo(ExitStatus.FAILED);
@@ -66,7 +66,7 @@ class PollBenchCommandTest {
         return new TimedRun(0, "", seconds);
     }
 
-    /** The runs are ours and theirs in turns. */
+    /** The runs alternate between verify-poll and belenios-tool. */
     private int bench(TimedRun... runs) {
         Iterator<TimedRun> next = List.of(runs).iterator();
         PollBenchCommand command = new PollBenchCommand((where, words) -> {

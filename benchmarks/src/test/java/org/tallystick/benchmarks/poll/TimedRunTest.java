@@ -32,7 +32,7 @@ class TimedRunTest {
 
     @Test
     @DisabledOnOs(OS.WINDOWS) // it has no sh
-    void tellsStatusAndOutputOfARealProgram(@TempDir Path directory) throws Exception {
+    void reportsStatusAndOutputOfARealProgram(@TempDir Path directory) throws Exception {
         TimedRun run = TimedRun.of(directory, List.of("sh", "-c", "echo 'a fault' >&2; exit 7"));
 
         assertThat(run.status()).isEqualTo(7);

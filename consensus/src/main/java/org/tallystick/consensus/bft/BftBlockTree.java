@@ -12,17 +12,17 @@ import org.tallystick.spi.consensus.Effect;
 import org.tallystick.spi.consensus.EpochInfo;
 import org.tallystick.spi.consensus.ProposedBlock;
 
-/** The blocks above the last final one, and what checking them has shown. */
+/** The tree of non-final blocks, with their validation status. */
 final class BftBlockTree {
-    /** The progress of checking a block. */
+    /** The validation status of a block. */
     enum Status {
-        /** To be checked as soon as its parent is. */
+        /** Waiting for its parent to be validated. */
         WAITING,
-        /** The node is at it. */
+        /** Validation is in progress. */
         CHECKING,
-        /** Fit to be voted for and built on. */
+        /** May be voted for and built on. */
         VALID,
-        /** Too far ahead of the clock, so far. */
+        /** The timestamp is still too far ahead of the local clock. */
         UNTIMELY,
         /** Invalid; the copy is dropped when a quorum votes for the block. */
         INVALID
@@ -33,9 +33,9 @@ final class BftBlockTree {
         private Status status = Status.WAITING;
         private boolean certified;
         private boolean checkedAsCertified;
-        private boolean direct; // whether the copy came from whom it should come from
-        private ProposedBlock spare; // such a copy, while another is looked at
-        private int invalidCopies; // of those that others sent
+        private boolean direct; // whether the copy came from the expected sender
+        private ProposedBlock spare; // a direct copy, held while another is validated
+        private int invalidCopies; // counts copies from other senders
         private int invalidDirect;
         private EpochInfo epochInfo;
 
@@ -43,22 +43,22 @@ final class BftBlockTree {
             this.block = block;
         }
 
-        void take(ProposedBlock copy, boolean isDirect) {
+        void setCopy(ProposedBlock copy, boolean isDirect) {
             block = copy;
             direct = isDirect;
             status = Status.WAITING;
         }
 
-        boolean takesAnother(boolean isDirect) {
-            return certified || (isDirect ? invalidDirect : invalidCopies) < Limits.INVALID_COPIES;
+        boolean acceptsAnotherCopy(boolean isDirect) {
+            return certified || (isDirect ? invalidDirect : invalidCopies) < Limits.MAX_INVALID_COPIES;
         }
     }
 
     private final ViewTable views;
     private final BftEffects out;
     private final Map<Hash, Entry> entries = new LinkedHashMap<>();
-    private final Map<Hash, ProposedBlock> checking = new HashMap<>(); // the copies that the node is at
-    private boolean headLeadsToEnd;
+    private final Map<Hash, ProposedBlock> checking = new HashMap<>(); // the copies being validated
+    private boolean headLeadsToBoundary;
 
     BftBlockTree(ViewTable views, BftEffects out) {
         this.views = views;
@@ -66,9 +66,9 @@ final class BftBlockTree {
     }
 
     /**
-     * Takes a block in, or a fresh copy of one whose copy was invalid.
+     * Adds a block, or a new copy of one whose copy was invalid.
      *
-     * @param certified whether a quorum stands behind it already
+     * @param certified whether it already has a quorum certificate
      * @param direct whether it came from the expected node, whose copy must not be displaced by others
      */
     void offer(ProposedBlock block, boolean certified, boolean direct) {
@@ -83,15 +83,15 @@ final class BftBlockTree {
             entries.put(block.hash(), entry);
         } else if (entry.status == Status.INVALID) {
             // A header binds its body, so a wrong body under a right header is the deliverer's fault, not the block's.
-            if (entry.takesAnother(direct)) {
-                entry.take(block, direct);
+            if (entry.acceptsAnotherCopy(direct)) {
+                entry.setCopy(block, direct);
             }
         } else if (direct && !entry.direct && entry.status != Status.VALID && entry.spare == null) {
             entry.spare = block;
         }
     }
 
-    /** Takes in a block that this node built, which counts as checked. */
+    /** Adds a locally built block, which needs no validation. */
     void offerBuilt(ProposedBlock block, EpochInfo epochInfo) {
         Entry entry = new Entry(block);
         entry.epochInfo = epochInfo;
@@ -99,7 +99,7 @@ final class BftBlockTree {
         entries.put(block.hash(), entry);
     }
 
-    /** A quorum stands behind the block: its time is waived, and a copy that was invalid is worth replacing. */
+    /** Marks a block as certified: the timestamp check is waived, and an invalid copy may be replaced. */
     void certify(Hash block) {
         Entry entry = entries.get(block);
         if (entry != null) {
@@ -136,13 +136,13 @@ final class BftBlockTree {
 
     /** Sets the epoch information after the last final block. */
     void setHeadEpochInfo(EpochInfo epochInfo) {
-        headLeadsToEnd = epochInfo.isEnding();
+        headLeadsToBoundary = epochInfo.isEnding();
     }
 
-    /** Whether only empty blocks may follow a block, up to the last of the epoch; so far as it has been checked. */
-    boolean leadsToEnd(Hash block) {
+    /** Whether only empty blocks may follow a block until the epoch boundary, as far as validation has shown. */
+    boolean leadsToBoundary(Hash block) {
         if (block.equals(views.headHash())) {
-            return headLeadsToEnd;
+            return headLeadsToBoundary;
         }
         Entry entry = entries.get(block);
         return entry != null && entry.epochInfo != null && entry.epochInfo.isEnding();
@@ -154,12 +154,12 @@ final class BftBlockTree {
         return entry != null && isBoundary(entry.block.header());
     }
 
-    /** Whether a header says that its block is the last of the epoch: another configuration follows it. */
+    /** Whether a header marks the epoch boundary, that is, a new configuration follows it. */
     static boolean isBoundary(BlockHeader header) {
         return !header.configHash().equals(header.nextConfigHash());
     }
 
-    /** How many transactions a block and its ancestors above the last final one hold, as far as they are here. */
+    /** Counts the transactions in a block and its locally available non-final ancestors. */
     int transactionsThrough(Hash block) {
         int count = 0;
         Entry entry = entries.get(block);
@@ -170,9 +170,9 @@ final class BftBlockTree {
         return count;
     }
 
-    /** Asks for every check that can be made now. */
+    /** Requests validation of every block that is ready for it. */
     void advance() {
-        List<Effect> checks = List.of(); // there are some once a block, and this is asked after every event
+        List<Effect> checks = List.of(); // usually stays empty: this runs after every event
         for (Entry entry : entries.values()) {
             boolean waived = entry.status == Status.UNTIMELY && entry.certified && !entry.checkedAsCertified;
             boolean due = (entry.status == Status.WAITING
@@ -188,12 +188,12 @@ final class BftBlockTree {
         checks.forEach(out::emit);
     }
 
-    /** Takes the outcome of a check. */
+    /** Handles a validation result. */
     void checked(Hash block, CheckResult result) {
         ProposedBlock judged = checking.remove(block);
         Entry entry = entries.get(block);
         if (entry == null || entry.status != Status.CHECKING || !sameCopy(entry.block, judged)) {
-            return; // another copy has taken its place, which is judged by itself
+            return; // replaced by another copy, which is validated separately
         }
         if (result instanceof CheckResult.Valid valid) {
             entry.spare = null;
@@ -209,7 +209,7 @@ final class BftBlockTree {
             entry.invalidCopies += entry.direct ? 0 : 1;
             entry.invalidDirect += entry.direct ? 1 : 0;
             if (entry.spare != null) {
-                entry.take(entry.spare, true);
+                entry.setCopy(entry.spare, true);
                 entry.spare = null;
             }
         } else {
@@ -225,7 +225,7 @@ final class BftBlockTree {
         return first == second;
     }
 
-    /** Blocks that could not be judged may be now. */
+    /** Retries blocks whose validation was deferred. */
     void unpark() {
         for (Entry entry : entries.values()) {
             if (entry.status == Status.UNTIMELY) {
@@ -260,12 +260,12 @@ final class BftBlockTree {
      */
     record Missing(Hash block, long height, boolean held) {}
 
-    /** Forgets what is final now, and what can no longer become so. */
+    /** Discards blocks that are final or can no longer become final. */
     void prune() {
         entries.values().removeIf(entry -> entry.block.header().height() <= views.headHeight());
     }
 
-    /** Forgets a block that did not get through its view. */
+    /** Discards a block that was not notarized in its view. */
     void drop(Hash block) {
         Entry entry = entries.get(block);
         if (entry != null && !entry.certified) {

@@ -8,62 +8,59 @@ import org.tallystick.model.NodeId;
 import org.tallystick.spi.consensus.ProposedBlock;
 
 /**
- * Serves blocks and certificates, and sends the later ones to validators that have fallen behind. Each peer gets a bounded
- * number of answers in a window of time; the window's timer runs only after an answer was given.
+ * Serves blocks and certificates to lagging validators. Responses are rate-limited per peer with a fixed window, whose timer
+ * runs only after a response was sent.
  */
 final class BftCatchUpServer {
     private final Core core;
     private final NodeId self;
-    private final Map<NodeId, Integer> given = new HashMap<>();
+    private final Map<NodeId, Integer> responseCounts = new HashMap<>();
 
     BftCatchUpServer(Core core, NodeId self) {
         this.core = core;
         this.self = self;
     }
 
-    /** A new window begins. */
-    void fired() {
-        given.clear();
+    /** Starts a new rate limit window. */
+    void onTimer() {
+        responseCounts.clear();
     }
 
-    /** Whether a peer may be answered once more in this window; what was passed on stands in this node's own name. */
+    /** Whether the rate limit allows another response to a peer. Relayed messages carry this node's own id. */
     boolean allows(NodeId peer) {
         if (peer.equals(self)) {
             return false;
         }
-        if (given.size() >= Limits.SENDERS && !given.containsKey(peer)) {
+        if (responseCounts.size() >= Limits.MAX_SENDERS && !responseCounts.containsKey(peer)) {
             return false;
         }
-        if (given.isEmpty()) {
-            core.out().timer(Timers.ANSWER, Timers.ANSWER_WINDOW);
+        if (responseCounts.isEmpty()) {
+            core.out().timer(Timers.RESPONSE, Timers.RESPONSE_WINDOW);
         }
-        return given.merge(peer, 1, Integer::sum) <= Limits.ANSWERS;
+        return responseCounts.merge(peer, 1, Integer::sum) <= Limits.MAX_RESPONSES;
     }
 
-    /** A request for a block that is not final yet. One that is final here is answered with its finality. */
+    /** Serves a request for a non-final block. If the block is final locally, responds with its finalization. */
     void block(Item.BlockRequest request, NodeId from) {
         ProposedBlock block =
                 core.blocks().holds(request.block()) ? core.blocks().get(request.block()) : null;
-        List<Item> answer = new ArrayList<>(1);
+        List<Item> response = new ArrayList<>(1);
         if (block != null) {
-            answer.add(new Item.BlockReply(block));
+            response.add(new Item.BlockReply(block));
         } else if (core.views().newestFinalization() != null) {
-            answer.add(core.views().newestFinalization());
+            response.add(core.views().newestFinalization());
         }
-        if (!answer.isEmpty() && allows(from)) {
-            core.out().send(from, answer, false);
+        if (!response.isEmpty() && allows(from)) {
+            core.out().send(from, response, false);
         }
     }
 
     void certificates(Item.CertificateRequest request, NodeId from) {
-        tell(request.from(), request.to(), from);
+        sendCertificates(request.from(), request.to(), from);
     }
 
-    /**
-     * A message that was sent again: its sender is stuck. If it is in a lower view, or knows less to be final, it gets
-     * what brings it here.
-     */
-    void repeated(List<Item> items, NodeId from) {
+    /** Handles a retransmission from a stuck sender. If the sender's view or finality lags, sends what it needs to catch up. */
+    void onRetransmission(List<Item> items, NodeId from) {
         long view = 1;
         long decided = 0;
         for (Item item : items) {
@@ -77,12 +74,12 @@ final class BftCatchUpServer {
             }
         }
         if (view < core.views().current() || decided < core.views().decided()) {
-            tell(view, core.views().current() - 1, from);
+            sendCertificates(view, core.views().current() - 1, from);
         }
     }
 
-    /** The newest finalization and the certificates of a range, newest first when they are too many. */
-    private void tell(long from, long to, NodeId peer) {
+    /** Sends the newest finalization and the certificates of a range, preferring the newest if there are too many. */
+    private void sendCertificates(long from, long to, NodeId peer) {
         ViewTable views = core.views();
         List<Item> items = new ArrayList<>();
         Certificate finalization = views.newestFinalization();

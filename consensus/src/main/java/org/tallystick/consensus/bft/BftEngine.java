@@ -8,11 +8,11 @@ import org.tallystick.spi.consensus.EvidenceVerifier;
 import org.tallystick.spi.consensus.FinalityVerifier;
 
 /**
- * The BFT consensus engine, {@code bft}, with immediate finality. It tolerates faulty validators with less than a third of the voting power, under
- * partial synchrony. It is Simplex (Chan and Pass, TCC 2023) in its notarize, nullify and finalize form. What it does, byte
- * for byte, stands in {@code ledger-core/docs/reference/consensus-bft.md}.
+ * The Byzantine fault tolerant consensus engine, {@code bft}, with immediate finality. Under partial synchrony it tolerates
+ * Byzantine validators with less than a third of the voting power. It implements Simplex (Chan and Pass, TCC 2023) with
+ * notarize, nullify and finalize votes, as specified in {@code ledger-core/docs/reference/consensus-bft.md}.
  *
- * <p>One object may serve several nodes; it has no state.
+ * <p>Stateless; several nodes may share an instance.
  */
 public final class BftEngine implements ConsensusEngine {
     /** The name of this engine in a genesis. */
@@ -21,7 +21,7 @@ public final class BftEngine implements ConsensusEngine {
     private final FinalityVerifier verifier = new BftFinalityVerifier();
     private final boolean hasHadOthers;
 
-    /** Does nothing. */
+    /** Creates the engine. */
     public BftEngine() {
         this(false);
     }
@@ -31,8 +31,8 @@ public final class BftEngine implements ConsensusEngine {
     }
 
     /**
-     * The engine for a validator that was once the only one, on a ledger that has had others since. With an empty vote journal it
-     * does not vote in an epoch without others. It would else take an old backup, or the genesis, for the end of the chain.
+     * Returns the engine for a former sole validator whose ledger has since had other validators. With an empty vote journal it
+     * does not vote in a single-validator epoch, because it could mistake an old backup, or the genesis, for the chain head.
      */
     public static BftEngine noLongerAlone() {
         return new BftEngine(true);

@@ -19,34 +19,34 @@ final class BftEquivocationDetector {
         this.out = out;
     }
 
-    /** Holds a verified vote, before it is counted, against what its validator said in the same view. */
+    /** Compares a verified vote, before it is counted, with its validator's other votes in the same view. */
     void examine(ViewSlot slot, Vote vote) {
-        Vote other = slot.tally(vote.kind()).contradicting(vote);
+        Vote other = slot.tally(vote.kind()).conflicting(vote);
         if (other != null) {
-            accuse(slot, twoOf(vote), other, vote);
+            reportEquivocation(slot, doubleVoteKind(vote), other, vote);
         }
         if (vote.kind() == VoteKind.FINALIZE) {
-            accuseIfPresent(slot, slot.tally(VoteKind.NULLIFY).of(vote.validator()), vote);
+            reportIfPresent(slot, slot.tally(VoteKind.NULLIFY).of(vote.validator()), vote);
         } else if (vote.kind() == VoteKind.NULLIFY) {
-            accuseIfPresent(slot, slot.tally(VoteKind.FINALIZE).of(vote.validator()), vote);
+            reportIfPresent(slot, slot.tally(VoteKind.FINALIZE).of(vote.validator()), vote);
         }
     }
 
-    private void accuseIfPresent(ViewSlot slot, Vote other, Vote vote) {
+    private void reportIfPresent(ViewSlot slot, Vote other, Vote vote) {
         if (other != null) {
-            accuse(slot, "finalize-and-nullify", other, vote);
+            reportEquivocation(slot, "finalize-and-nullify", other, vote);
         }
     }
 
-    private String twoOf(Vote vote) {
+    private String doubleVoteKind(Vote vote) {
         if (vote.kind() == VoteKind.FINALIZE) {
             return "two-finalize-votes";
         }
         return committee.leader(vote.view()) == vote.validator() ? "two-proposals" : "two-notarize-votes";
     }
 
-    private void accuse(ViewSlot slot, String kind, Vote first, Vote second) {
-        if (slot.accuse(first.validator())) {
+    private void reportEquivocation(ViewSlot slot, String kind, Vote first, Vote second) {
+        if (slot.markEquivocator(first.validator())) {
             emit(kind, first, second);
         }
     }
@@ -55,7 +55,7 @@ final class BftEquivocationDetector {
         out.emit(new Effect.ReportEquivocation(first.validator(), kind, codec.encode(first), codec.encode(second)));
     }
 
-    /** Keeps the nullification of a view that is being forgotten. */
+    /** Archives the nullification of a view that is being pruned. */
     void archive(ViewSlot slot) {
         Certificate nullification = slot.certificate(VoteKind.NULLIFY);
         if (nullification != null) {
@@ -67,19 +67,19 @@ final class BftEquivocationDetector {
     }
 
     /**
-     * Hands the node the certificate of a closed view that has none beside a block (rule: Forks). Any finalization of the view on
-     * another branch contradicts a nullification, so that is preferred.
+     * Has the node retain the certificate of a closed view that has none stored with a block (rule: Forks). Prefers a
+     * nullification, because it conflicts with any finalization of that view on another branch.
      */
-    void keepUnfinished(ViewSlot slot) {
-        keep(slot, false, VoteKind.NULLIFY, VoteKind.FINALIZE, VoteKind.NOTARIZE);
+    void retainUnfinalized(ViewSlot slot) {
+        retain(slot, false, VoteKind.NULLIFY, VoteKind.FINALIZE, VoteKind.NOTARIZE);
     }
 
-    /** Hands the node the notarization of the last final block. Only that contradicts a notarization of another block. */
-    void keepLastFinal(ViewSlot slot) {
-        keep(slot, true, VoteKind.NOTARIZE);
+    /** Has the node retain the notarization of the last final block. Only that conflicts with a notarization of another block. */
+    void retainLastFinal(ViewSlot slot) {
+        retain(slot, true, VoteKind.NOTARIZE);
     }
 
-    private void keep(ViewSlot slot, boolean ofLastFinal, VoteKind... preferred) {
+    private void retain(ViewSlot slot, boolean ofLastFinal, VoteKind... preferred) {
         if (slot == null) {
             return;
         }
@@ -91,7 +91,7 @@ final class BftEquivocationDetector {
         }
     }
 
-    /** Whether a finalization of a forgotten view would contradict a nullification that is still remembered. */
+    /** Whether a finalization of a pruned view would conflict with an archived nullification. */
     boolean isArchived(long view) {
         return archive.containsKey(view);
     }

@@ -30,7 +30,7 @@ final class BftEvidence implements EvidenceVerifier {
     /** A view both finalized and nullified. */
     public static final String FINALIZE_AND_NULLIFY = "finalize-and-nullify";
 
-    /** Does nothing. */
+    /** Creates the verifier. */
     public BftEvidence() {}
 
     @Override
@@ -48,13 +48,13 @@ final class BftEvidence implements EvidenceVerifier {
         }
         int validator = first.get().validator();
         int leader = new LeaderSchedule(validators).leader(first.get().view());
-        Optional<String> kind = contradiction(first.get(), second.get(), leader == validator);
+        Optional<String> kind = equivocationKind(first.get(), second.get(), leader == validator);
         PublicKey key = validators.get(validator).key();
         return kind.isPresent()
                 && kind.get().equals(evidence.kind())
                 && key.equals(evidence.validator())
-                && isGood(evidence, first.get(), key, signatures)
-                && isGood(evidence, second.get(), key, signatures);
+                && hasValidSignature(evidence, first.get(), key, signatures)
+                && hasValidSignature(evidence, second.get(), key, signatures);
     }
 
     @Override
@@ -77,7 +77,7 @@ final class BftEvidence implements EvidenceVerifier {
             Vote opposed = second.of(vote.validator());
             if (opposed != null) {
                 PublicKey key = validators.get(vote.validator()).key();
-                contradiction(vote, opposed, vote.validator() == leader)
+                equivocationKind(vote, opposed, vote.validator() == leader)
                         .map(kind -> Evidence.of(
                                 chainId,
                                 BftEngine.NAME,
@@ -101,12 +101,12 @@ final class BftEvidence implements EvidenceVerifier {
                     ? Optional.of(only)
                     : Optional.empty();
         } catch (MalformedException e) {
-            return Optional.empty(); // the caller learns it from the verdict
+            return Optional.empty(); // reported through the result
         }
     }
 
     /** The kind of equivocation that two votes of a validator are, in either order, if any. */
-    static Optional<String> contradiction(Vote first, Vote second, boolean leading) {
+    static Optional<String> equivocationKind(Vote first, Vote second, boolean leading) {
         if (first.view() != second.view() || first.subject().equals(second.subject())) {
             return Optional.empty();
         }
@@ -122,7 +122,7 @@ final class BftEvidence implements EvidenceVerifier {
         return finalized && nullified ? Optional.of(FINALIZE_AND_NULLIFY) : Optional.empty();
     }
 
-    private static boolean isGood(Evidence evidence, Vote vote, PublicKey key, SignatureVerifier signatures) {
+    private static boolean hasValidSignature(Evidence evidence, Vote vote, PublicKey key, SignatureVerifier signatures) {
         byte[] message = vote.subject().signedMessage(evidence.chainId(), evidence.epoch());
         return signatures.verify(key, message, vote.signature());
     }

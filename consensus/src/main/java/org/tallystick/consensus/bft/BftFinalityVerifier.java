@@ -37,7 +37,7 @@ final class BftFinalityVerifier implements FinalityVerifier {
             return false;
         }
         Bytes message = Bytes.wrap(proof.subject().signedMessage(chainId, validators.epoch()));
-        return signatures.allGood(proof.votes().stream()
+        return signatures.allValid(proof.votes().stream()
                 .map(vote -> new SignatureCheck(validators.get(vote.validator()).key(), message, vote.signature()))
                 .toList());
     }
@@ -60,7 +60,7 @@ final class BftFinalityVerifier implements FinalityVerifier {
                     ? only
                     : null;
         } catch (MalformedException e) {
-            return null; // the caller learns it from the verdict
+            return null; // reported through the result
         }
     }
 }

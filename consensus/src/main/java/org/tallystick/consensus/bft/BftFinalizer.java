@@ -10,29 +10,29 @@ import org.tallystick.spi.consensus.Effect;
  */
 final class BftFinalizer {
     private final Core core;
-    private Hash asked = Hash.ZERO;
+    private Hash requested = Hash.ZERO;
 
     BftFinalizer(Core core) {
         this.core = core;
     }
 
-    /** The newest finalization that the node has not carried out yet, or null. */
+    /** The newest finalization that the node has not applied yet, or null. */
     Certificate target() {
         Certificate newest = core.views().newestFinalization();
         return newest == null || newest.subject().height() <= core.views().headHeight() ? null : newest;
     }
 
-    /** Has the newest finalization carried out when nothing is missing. */
+    /** Has the node apply the newest finalization once all its blocks are available. */
     void advance() {
         Certificate target = target();
-        if (target == null || target.subject().block().equals(asked)) {
+        if (target == null || target.subject().block().equals(requested)) {
             return;
         }
         Subject subject = target.subject();
         Missing missing = core.blocks().firstUnready(subject.block(), subject.height());
         if (missing == null) {
-            asked = subject.block();
-            core.out().emit(new Effect.Finalize(asked, core.codec().encode(target)));
+            requested = subject.block();
+            core.out().emit(new Effect.Finalize(requested, core.codec().encode(target)));
         }
     }
 }

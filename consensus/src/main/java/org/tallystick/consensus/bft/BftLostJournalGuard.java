@@ -10,81 +10,82 @@ import org.tallystick.model.NodeId;
 import org.tallystick.spi.consensus.EngineStatus.Role;
 
 /**
- * Prevents a validator from voting while its vote journal may be incomplete (rule: Lost journal). One with an empty journal
- * asks the others first; one that is shown a vote of its own that its journal does not know is silent for the epoch.
+ * Double-signing protection: prevents a validator from voting while its vote journal may be incomplete (rule: Lost journal).
+ * With an empty journal it queries the other validators first. If it sees one of its own votes that is not in the journal, it
+ * abstains for the epoch.
  */
 final class BftLostJournalGuard {
     private final Core core;
-    private final BftSignatureChecks desk;
-    private final BftCatchUpServer answers;
+    private final BftSignatureChecks signatureChecks;
+    private final BftCatchUpServer catchUpServer;
     private final Vote[] highest;
-    private final long[] highestViews; // of these, from 1; cached, as every vote is compared with them
+    private final long[] highestViews; // their views, from 1; cached, as every vote is compared with them
     private final boolean[] heldNone;
     private final boolean[] sawOpen;
     private final boolean hasKey;
-    private boolean witnessed;
-    private final Set<NodeId> asked = new HashSet<>();
+    private boolean presenceRecorded;
+    private final Set<NodeId> queriedPeers = new HashSet<>();
     private long delay = Timers.RESEND_FIRST;
 
-    /** For a node; one without any voting key will never vote, and has nothing to guard. */
-    BftLostJournalGuard(Core core, BftSignatureChecks desk, BftCatchUpServer answers, boolean hasKey) {
+    /** Creates the guard. A node without a voting key never votes and needs no protection. */
+    BftLostJournalGuard(Core core, BftSignatureChecks signatureChecks, BftCatchUpServer catchUpServer, boolean hasKey) {
         this.core = core;
         this.hasKey = hasKey;
         sawOpen = new boolean[core.committee().size()];
-        this.desk = desk;
-        this.answers = answers;
+        this.signatureChecks = signatureChecks;
+        this.catchUpServer = catchUpServer;
         highest = new Vote[core.committee().size()];
         highestViews = new long[highest.length];
         heldNone = new boolean[core.committee().size()];
     }
 
     /**
-     * Decides what this node is, given what its journal held.
+     * Determines this node's role from the replayed journal.
      *
-     * @param vouched whether the journal has all votes of this epoch
-     * @param over whether this node has voted in a later epoch: the records of this one are gone then, and its end was
+     * @param journalComplete whether the journal has all votes of this epoch
+     * @param votedInLaterEpoch whether this node has voted in a later epoch: the records of this one are gone then, and its end was
      *     final, though the store may have lost it since
      */
-    void start(Journal.Replay replay, Certificate headCertificate, boolean vouched, boolean over) {
-        witnessed = replay.witnessed();
+    void start(Journal.Replay replay, Certificate headCertificate, boolean journalComplete, boolean votedInLaterEpoch) {
+        presenceRecorded = replay.presenceRecorded();
         if (!core.committee().isMember()) {
             core.setRole(Role.OBSERVER);
-            if (vouched && hasKey && !witnessed) {
-                witness(); // what is not said in this epoch leaves the journal as complete as it was
+            if (journalComplete && hasKey && !presenceRecorded) {
+                recordPresence(); // abstaining in this epoch leaves the journal complete
             }
-        } else if (replay.lost() || over) {
+        } else if (replay.lost() || votedInLaterEpoch) {
             core.setRole(Role.LOST_JOURNAL);
         } else if (!replay.empty()) {
             core.setRole(Role.VALIDATOR);
-        } else if (vouched) {
+        } else if (journalComplete) {
             core.setRole(Role.VALIDATOR);
             core.journal().mark(Journal.Kind.CONFIRMED);
-            askForRollback();
+            checkForRollback();
         } else {
             core.setRole(Role.CONFIRMING);
         }
         if (headCertificate != null) {
             trusted(headCertificate);
         }
-        ask();
+        sendQueries();
         confirmIfEnough();
     }
 
     /**
-     * Whether the next epoch begins after this node came to be, or its journal holds all that it ever said: then it may
-     * vote there from the beginning (rule: Lost journal).
+     * Whether this node may vote from the start of the next epoch: it existed before that epoch, or its journal holds all its
+     * votes (rule: Lost journal).
      */
-    boolean vouchesForNext() {
-        return witnessed || core.role() == Role.VALIDATOR;
+    boolean mayVoteInNextEpoch() {
+        return presenceRecorded || core.role() == Role.VALIDATOR;
     }
 
-    /** Whether this node must learn that the epoch is open still, in order to vote in the next one. */
-    private boolean isToWitness() {
-        return hasKey && !witnessed && core.role() != Role.VALIDATOR;
+    /** Whether this node must confirm that the epoch is still open in order to vote in the next one. */
+    private boolean needsPresenceRecord() {
+        return hasKey && !presenceRecorded && core.role() != Role.VALIDATOR;
     }
 
-    /** This may be an old journal that has come through the epochs again: who holds a vote of this one then shows it. */
-    private void askForRollback() {
+    /** Detects a rolled-back journal that has caught up through the epochs: peers report any vote of this validator in this epoch. */
+    private void checkForRollback() {
         for (int i = 0; i < core.committee().size(); i++) {
             if (i != core.committee().self()) {
                 Item question = new Item.VoteQuery(core.committee().self());
@@ -94,7 +95,7 @@ final class BftLostJournalGuard {
     }
 
     /** Keeps a verified vote, to report it to its validator on request. */
-    void note(Vote vote) {
+    void recordVote(Vote vote) {
         int validator = vote.validator();
         if (highestViews[validator] <= vote.view()) {
             highestViews[validator] = vote.view();
@@ -103,7 +104,7 @@ final class BftLostJournalGuard {
     }
 
     /** The highest view with a vote of a validator since this node started, or -1. */
-    long lastHeard(int validator) {
+    long lastVotedView(int validator) {
         return highest[validator] == null ? -1 : highest[validator].view();
     }
 
@@ -112,25 +113,25 @@ final class BftLostJournalGuard {
      * journal lacks its vote there. It may continue, as no other validator can hold later votes of it.
      */
     void trusted(Certificate certificate) {
-        certificate.votes().forEach(this::note);
+        certificate.votes().forEach(this::recordVote);
         if (core.committee().size() == 1) {
             return;
         }
         Vote own = certificate.of(core.committee().self());
         if (own != null && isGuarding() && !isKnown(own)) {
-            lose();
+            markJournalLost();
         }
     }
 
-    /** A vote in this validator's name was seen. Checks are bounded by sender, so that no forgery hides a true one. */
-    void sawOwn(Vote vote, NodeId from) {
+    /** Handles a vote attributed to this validator. Verification is limited per sender, so forgeries cannot mask a genuine vote. */
+    void onOwnVote(Vote vote, NodeId from) {
         if (!isGuarding() || isKnown(vote)) {
             return;
         }
-        desk.check(List.of(vote), from, good -> {
+        signatureChecks.check(List.of(vote), from, good -> {
             if (good && isGuarding() && !isKnown(vote)) {
-                note(vote);
-                lose();
+                recordVote(vote);
+                markJournalLost();
             }
         });
     }
@@ -143,34 +144,34 @@ final class BftLostJournalGuard {
         return accountsFor(vote.subject());
     }
 
-    /** Whether the journal accounts for a vote: it is on record, or of a view whose records may have been forgotten. */
-    boolean accountsFor(Subject said) {
-        if (said.view() > core.journal().highestVoted()) {
+    /** Whether the journal accounts for a vote: it is recorded, or its view's records may have been pruned. */
+    boolean accountsFor(Subject voteSubject) {
+        if (voteSubject.view() > core.journal().highestVoted()) {
             return false;
         }
-        if (said.view() < Math.max(core.views().headView(), core.journal().openFrom())) {
+        if (voteSubject.view() < Math.max(core.views().headView(), core.journal().openFrom())) {
             return true;
         }
-        ViewSlot slot = core.views().peek(said.view());
-        Vote own = slot == null ? null : slot.own(said.kind());
-        return own != null && own.subject().equals(said);
+        ViewSlot slot = core.views().peek(voteSubject.view());
+        Vote own = slot == null ? null : slot.own(voteSubject.kind());
+        return own != null && own.subject().equals(voteSubject);
     }
 
-    private void lose() {
+    private void markJournalLost() {
         core.setRole(Role.LOST_JOURNAL);
         core.journal().mark(Journal.Kind.LOST);
         core.out().cancel(Timers.QUERY);
-        ask();
+        sendQueries();
     }
 
-    /** Asks all validators for votes that they have seen, and repeats this. */
-    void ask() {
-        if (core.role() != Role.CONFIRMING && !isToWitness()) {
+    /** Queries all validators for votes that they have seen, with retries. */
+    void sendQueries() {
+        if (core.role() != Role.CONFIRMING && !needsPresenceRecord()) {
             return;
         }
         for (int i = 0; i < heldNone.length; i++) {
             if (i != core.committee().self()) {
-                core.out().send(core.committee().node(i), questions(i), false);
+                core.out().send(core.committee().node(i), pendingQueries(i), false);
             }
         }
         if (core.committee().size() > 1 || !core.committee().isMember()) {
@@ -179,36 +180,33 @@ final class BftLostJournalGuard {
         }
     }
 
-    /** A validator that connects is asked once; its answer may show a rollback. */
+    /** Queries a newly connected validator once; its response may reveal a rollback. */
     void connected(NodeId peer) {
         int other = core.committee().indexOf(peer);
         if (other < 0 || other == core.committee().self()) {
             return;
         }
-        if (core.role() == Role.VALIDATOR && asked.add(peer)) {
+        if (core.role() == Role.VALIDATOR && queriedPeers.add(peer)) {
             core.out().send(peer, List.of(new Item.VoteQuery(core.committee().self())), false);
         } else {
-            core.out().send(peer, questions(other), false);
+            core.out().send(peer, pendingQueries(other), false);
         }
     }
 
-    /** The open questions to a validator. */
-    private List<Item> questions(int validator) {
+    /** The outstanding queries for a validator. */
+    private List<Item> pendingQueries(int validator) {
         List<Item> questions = new ArrayList<>(2);
         if (core.role() == Role.CONFIRMING && !heldNone[validator]) {
             questions.add(new Item.VoteQuery(core.committee().self()));
         }
-        if (isToWitness() && !sawOpen[validator]) {
+        if (needsPresenceRecord() && !sawOpen[validator]) {
             questions.add(new Item.EpochQuery());
         }
         return questions;
     }
 
-    /**
-     * A node wants to know whether the epoch is open. It is, so far as this validator can tell, unless it has voted
-     * finalize for its last block.
-     */
-    void askedForEpoch(NodeId from) {
+    /** Handles an epoch query. This validator considers the epoch open until it has voted finalize for the boundary. */
+    void onEpochQuery(NodeId from) {
         if (core.role() != Role.VALIDATOR) {
             return;
         }
@@ -220,61 +218,61 @@ final class BftLostJournalGuard {
                 return;
             }
         }
-        if (answers.allows(from)) {
+        if (catchUpServer.allows(from)) {
             core.out().send(from, List.of(new Item.EpochReport()), false);
         }
     }
 
     /**
-     * The epoch was open for a validator after this node was created. If a quorum reports this, enough honest ones had not
-     * voted for its end, so the next epoch had not begun. Where there are too few to tolerate a faulty one, all others must
-     * say so.
+     * Handles a report that the epoch was open after this node was created. A quorum of reports proves that the next epoch had
+     * not started, since enough honest validators had not voted for the boundary. If the set is too small to tolerate a fault,
+     * all other validators must report.
      */
-    void epochReported(NodeId from) {
+    void onEpochReport(NodeId from) {
         int reporter = core.committee().indexOf(from);
-        if (!isToWitness() || reporter < 0 || reporter == core.committee().self()) {
+        if (!needsPresenceRecord() || reporter < 0 || reporter == core.committee().self()) {
             return;
         }
         sawOpen[reporter] = true;
-        if (areEnough(sawOpen)) {
-            witness();
+        if (hasEnoughResponses(sawOpen)) {
+            recordPresence();
             if (core.role() != Role.CONFIRMING) {
                 core.out().cancel(Timers.QUERY);
             }
         }
     }
 
-    /** Whether the validators that have answered hold a quorum, or are all others where these hold less. */
-    private boolean areEnough(boolean[] answered) {
+    /** Whether the respondents hold a quorum, or are all other validators if those hold less. */
+    private boolean hasEnoughResponses(boolean[] responded) {
         Committee committee = core.committee();
-        long power = committee.validators().powerOf(validator -> answered[validator]);
+        long power = committee.validators().powerOf(validator -> responded[validator]);
         return power >= Math.min(committee.quorum(), committee.powerOfOthers());
     }
 
-    private void witness() {
-        witnessed = true;
-        core.journal().mark(Journal.Kind.WITNESS);
+    private void recordPresence() {
+        presenceRecorded = true;
+        core.journal().mark(Journal.Kind.PRESENCE);
     }
 
-    /** Answers a validator that asks for its own votes. */
-    void queried(Item.VoteQuery query, NodeId from) {
-        if (core.committee().node(query.validator()).equals(from) && answers.allows(from)) {
+    /** Responds to a validator's query for its own votes. */
+    void onVoteQuery(Item.VoteQuery query, NodeId from) {
+        if (core.committee().node(query.validator()).equals(from) && catchUpServer.allows(from)) {
             Optional<Vote> held = Optional.ofNullable(highest[query.validator()]);
             core.out().send(from, List.of(new Item.VoteReport(query.validator(), held)), false);
         }
     }
 
     /**
-     * Takes an answer. A vote speaks for itself; that there is none only a validator's own node can say, so answers for
-     * others and old ones do not count.
+     * Handles a vote report. A vote is authenticated by its signature. An empty report counts only from a validator's own node,
+     * so relayed and stale ones are ignored.
      */
-    void reported(Item.VoteReport report, NodeId from) {
+    void onVoteReport(Item.VoteReport report, NodeId from) {
         int reporter = core.committee().indexOf(from);
         if (report.about() != core.committee().self()) {
             return;
         }
         if (report.highest().isPresent()) {
-            sawOwn(report.highest().get(), from);
+            onOwnVote(report.highest().get(), from);
         } else if (core.role() == Role.CONFIRMING
                 && reporter >= 0
                 && reporter != core.committee().self()) {
@@ -284,7 +282,7 @@ final class BftLostJournalGuard {
     }
 
     private void confirmIfEnough() {
-        if (core.role() != Role.CONFIRMING || !areEnough(heldNone)) {
+        if (core.role() != Role.CONFIRMING || !hasEnoughResponses(heldNone)) {
             return;
         }
         core.setRole(Role.VALIDATOR);

@@ -10,32 +10,32 @@ import org.tallystick.model.NodeId;
  */
 final class BftMessageValidator {
     private final Core core;
-    private final BftSignatureChecks desk;
+    private final BftSignatureChecks signatureChecks;
     private final BftLostJournalGuard guard;
     private final BftEquivocationDetector evidence;
     private final Certifier certifier;
 
     BftMessageValidator(
             Core core,
-            BftSignatureChecks desk,
+            BftSignatureChecks signatureChecks,
             BftLostJournalGuard guard,
             BftEquivocationDetector evidence,
             Certifier certifier) {
         this.core = core;
-        this.desk = desk;
+        this.signatureChecks = signatureChecks;
         this.guard = guard;
         this.evidence = evidence;
         this.certifier = certifier;
     }
 
     /**
-     * A single vote. Nearly always it waits now for its signature to be checked, or is not needed.
+     * Handles a single vote, which is usually queued for signature verification or ignored as redundant.
      *
-     * @return whether anything has changed that rules look at: this is the first vote of its view
+     * @return whether the rules must be re-evaluated, because this is the first vote of its view
      */
     boolean vote(Vote vote, NodeId from) {
         if (vote.validator() == core.committee().self()) {
-            guard.sawOwn(vote, from); // own votes count where they are cast
+            guard.onOwnVote(vote, from); // own votes count where they are cast
             return false;
         }
         ViewTable views = core.views();
@@ -48,13 +48,13 @@ final class BftMessageValidator {
         BftVoteTally tally = views.at(vote.view()).tally(vote.kind());
         boolean settled =
                 tally.certificate() != null && tally.certificate().subject().equals(vote.subject());
-        if (settled || tally.has(vote) || tally.exhausted(vote.validator()) || isUnderWay(vote, from)) {
+        if (settled || tally.has(vote) || tally.exhausted(vote.validator()) || isBeingVerified(vote, from)) {
             return first;
         }
         tally.startCheck(vote);
-        boolean started = desk.check(vote, from, good -> {
+        boolean started = signatureChecks.check(vote, from, valid -> {
             tally.endCheck(vote);
-            settled(vote, good);
+            onVerified(vote, valid);
         });
         if (!started) {
             tally.endCheck(vote);
@@ -63,21 +63,21 @@ final class BftMessageValidator {
     }
 
     /**
-     * Whether a vote's signature is being checked already, perhaps together with others in a false certificate that was
-     * sent to suppress it. If the vote comes from its own validator now, it is looked at again should they fail.
+     * Whether a vote's signature is already being verified, possibly in the batch of a forged certificate sent to suppress it.
+     * If the vote now arrives from its own validator, it is retried when that batch fails.
      */
-    boolean isUnderWay(Vote vote, NodeId from) {
+    boolean isBeingVerified(Vote vote, NodeId from) {
         BftVoteTally tally = core.views().at(vote.view()).tally(vote.kind());
         boolean pending = tally.isPending(vote);
         if (pending && core.committee().node(vote.validator()).equals(from)) {
-            tally.askAgain(vote);
+            tally.markForRetry(vote);
         }
         return pending;
     }
 
-    /** Counts a vote that is genuine, and makes a certificate of it and others as soon as they are enough. */
+    /** Counts a verified vote, and assembles a certificate once there is a quorum. */
     void count(Vote vote) {
-        guard.note(vote);
+        guard.recordVote(vote);
         if (vote.view() <= core.views().headView()) {
             return;
         }
@@ -93,8 +93,8 @@ final class BftMessageValidator {
     }
 
     /**
-     * Makes the certificates that a crash has kept from the journal. The votes that it restores are a quorum where one or two
-     * validators hold that much power, and no further vote need ever come.
+     * Assembles certificates that were not journaled before a crash. If one or two validators hold a quorum, the restored votes
+     * suffice and no further vote may ever arrive.
      */
     void completeRestored() {
         for (ViewSlot slot : List.copyOf(core.views().above(core.views().headView()))) {
@@ -113,16 +113,16 @@ final class BftMessageValidator {
     }
 
     /**
-     * Whether a certificate says nothing that is not known already: its view is over, or has one that says the same; and
-     * it does not show a vote in this validator's name of which there is no record.
+     * Whether a certificate is redundant: its view is closed or has one with the same subject, and it contains no unrecorded
+     * vote attributed to this validator.
      */
     boolean isKnown(Subject subject, Bytes signers) {
         int self = core.committee().self();
         boolean names = self >= 0 && (signers.get(self >> 3) >> (self & 7) & 1) != 0;
-        return (isOver(subject) || isCertified(subject)) && (!names || guard.accountsFor(subject));
+        return (isViewClosed(subject) || isCertified(subject)) && (!names || guard.accountsFor(subject));
     }
 
-    private boolean isOver(Subject subject) {
+    private boolean isViewClosed(Subject subject) {
         return subject.view() <= core.views().headView()
                 && !(subject.kind() == VoteKind.FINALIZE && evidence.isArchived(subject.view()));
     }
@@ -137,7 +137,7 @@ final class BftMessageValidator {
     void certificate(Certificate certificate, NodeId from) {
         Vote own = certificate.of(core.committee().self());
         if (own != null) {
-            guard.sawOwn(own, from);
+            guard.onOwnVote(own, from);
         }
         ViewTable views = core.views();
         if (!certificate.hasQuorum(core.committee().validators())) {
@@ -151,16 +151,16 @@ final class BftMessageValidator {
         ViewSlot known = views.peek(certificate.view());
         Certificate same = known == null ? null : known.certificate(certificate.kind());
         if (same != null && same.subject().equals(certificate.subject())) {
-            return; // one that says something else is looked at, as it names those who signed both
+            return; // a conflicting one is verified, as it identifies double signers
         }
         // A view far ahead gets a slot in the table only once the certificate has turned out genuine.
         boolean near = certificate.view() <= views.current() + Limits.VOTE_WINDOW;
         ViewSlot slot = near ? views.at(certificate.view()) : new ViewSlot(certificate.view());
         BftVoteTally tally = (known != null ? known : slot).tally(certificate.kind());
-        checkLacking(certificate, tally, from);
+        verifyMissingVotes(certificate, tally, from);
     }
 
-    private void checkLacking(Certificate certificate, BftVoteTally tally, NodeId from) {
+    private void verifyMissingVotes(Certificate certificate, BftVoteTally tally, NodeId from) {
         Committee committee = core.committee();
         List<Vote> fresh = new ArrayList<>();
         long verified = 0;
@@ -180,7 +180,7 @@ final class BftMessageValidator {
         }
         long lacking = committee.quorum() - verified - underWay;
         if (lacking <= 0) {
-            tally.park(from, certificate); // votes under way are likely to make one here
+            tally.park(from, certificate); // in-flight votes will probably complete one locally
             return;
         }
         int taken = 0;
@@ -192,17 +192,17 @@ final class BftMessageValidator {
             tally.park(from, certificate);
         }
         needed.forEach(tally::startCheck);
-        boolean started = desk.check(needed, from, good -> {
+        boolean started = signatureChecks.check(needed, from, valid -> {
             needed.forEach(tally::endCheck);
-            if (good) {
-                // A certificate may be of any view ahead; verified, it is what takes this node there.
+            if (valid) {
+                // A certificate may be for any future view; once verified, it advances this node to that view.
                 needed.forEach(this::count);
             } else {
                 tally.discard(from, certificate);
-                tally.takeAskedAgain()
+                tally.takeRetries()
                         .forEach(vote -> vote(vote, core.committee().node(vote.validator())));
             }
-            reconsider(tally);
+            retryParked(tally);
         });
         if (!started) {
             needed.forEach(tally::endCheck);
@@ -212,31 +212,31 @@ final class BftMessageValidator {
     /** A finalization of a view long passed matters only if that view was nullified. */
     private void examineOld(Certificate certificate, NodeId from) {
         if (certificate.kind() == VoteKind.FINALIZE && evidence.isArchived(certificate.view())) {
-            desk.check(certificate.votes(), from, good -> {
-                if (good) {
+            signatureChecks.check(certificate.votes(), from, valid -> {
+                if (valid) {
                     evidence.examineArchived(certificate);
                 }
             });
         }
     }
 
-    /** A vote's signature has been checked, and the tally told that the check has ended. */
-    void settled(Vote vote, boolean good) {
-        if (good) {
+    /** Called after a vote's signature has been verified and the tally notified. */
+    void onVerified(Vote vote, boolean valid) {
+        if (valid) {
             count(vote);
             return;
         }
         ViewSlot slot = core.views().peek(vote.view());
         if (slot != null) {
-            if (slot.refute(vote)) {
+            if (slot.rejectProposal(vote)) {
                 core.blocks().drop(vote.subject().block());
             }
-            reconsider(slot.tally(vote.kind()));
+            retryParked(slot.tally(vote.kind()));
         }
     }
 
-    /** The outcome of a check may have left certificates that wait for it short of a vote. */
-    private void reconsider(BftVoteTally tally) {
+    /** Re-evaluates parked certificates, which a verification result may have left one vote short. */
+    private void retryParked(BftVoteTally tally) {
         if (tally.certificate() == null) {
             tally.takeParked().forEach((from, certificate) -> certificate(certificate, from));
         }

@@ -4,8 +4,8 @@ import org.tallystick.model.Bytes;
 import org.tallystick.spi.consensus.ProposedBlock;
 
 /**
- * A leader's block for a view. Its one signature is the leader's notarize vote; the view of the parent is not signed,
- * since certificates decide it and here it only says what to ask for when they are missing.
+ * A leader's block proposal for a view. Its signature is the leader's notarize vote. The parent's view is an unsigned hint:
+ * certificates determine it, and the hint only indicates which missing ones to request.
  *
  * @param view the view, whose leader made it
  * @param parentView the view in which the parent was notarized
@@ -22,23 +22,23 @@ record BftProposal(long view, long parentView, ProposedBlock block, Bytes signat
         }
     }
 
-    /** What the leader's signature says. */
+    /** The subject that the leader signed. */
     Subject subject() {
         return Subject.notarize(view, block.header().height(), block.hash());
     }
 
-    /** The notarize vote that this proposal is. */
+    /** Returns this proposal as a notarize vote. */
     Vote vote(int leader) {
         return new Vote(subject(), leader, signature);
     }
 
-    /** The same with another copy of the block. */
+    /** Returns this proposal with another copy of the block. */
     BftProposal with(ProposedBlock copy) {
         return new BftProposal(view, parentView, copy, signature);
     }
 
-    /** The same with a signature that is known to be good. */
-    BftProposal signed(Bytes good) {
-        return new BftProposal(view, parentView, block, good);
+    /** Returns this proposal with a verified signature. */
+    BftProposal signed(Bytes verified) {
+        return new BftProposal(view, parentView, block, verified);
     }
 }

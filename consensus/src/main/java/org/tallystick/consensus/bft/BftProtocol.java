@@ -14,17 +14,17 @@ import org.tallystick.spi.consensus.EngineStatus;
 import org.tallystick.spi.storage.VoteJournal;
 
 /**
- * A node's part in the protocol, epoch after epoch (rule: Epochs). Each epoch is an instance of its own, which ends with
- * the epoch's last block; the next begins on that block, with its views counted from 1. One thread calls it.
+ * Runs the BFT protocol across epochs (rule: Epochs). Each epoch has its own instance, which ends at the boundary block; the
+ * next starts on that block at view 1. Not thread-safe.
  */
 final class BftProtocol implements ConsensusProtocol {
     private final EngineContext context;
     private final boolean hasHadOthers;
-    private final EarlyMessages early = new EarlyMessages();
+    private final FutureMessageBuffer early = new FutureMessageBuffer();
     private List<VoteJournal.Entry> laterRecords = List.of();
     private EpochProtocol epoch;
-    private Bytes endOfLast = Bytes.EMPTY;
-    private Hash lastOfLast = Hash.ZERO;
+    private Bytes boundaryCertificate = Bytes.EMPTY;
+    private Hash boundaryHash = Hash.ZERO;
     private int readyTransactions;
     private long lastRequest;
 
@@ -42,7 +42,7 @@ final class BftProtocol implements ConsensusProtocol {
     public void handle(EngineEvent event, Consumer<Effect> effects) {
         if (event instanceof EngineEvent.Start start) {
             readyTransactions = start.readyTransactions();
-            begin(start, false, effects);
+            startEpoch(start, false, effects);
         } else if (event instanceof EngineEvent.Received received) {
             received(received, effects);
         } else if (event instanceof EngineEvent.Finalized finalized
@@ -56,28 +56,28 @@ final class BftProtocol implements ConsensusProtocol {
         }
     }
 
-    /** Begins the epoch of which the instance has been made. */
-    private void begin(EngineEvent.Start start, boolean vouched, Consumer<Effect> effects) {
+    /** Starts the newly created epoch instance. */
+    private void startEpoch(EngineEvent.Start start, boolean journalComplete, Consumer<Effect> effects) {
         laterRecords = Journal.after(start.journal(), epoch.committee().epoch());
         boolean atTheBeginning = !start.head()
                 .engineFields()
                 .equals(Committee.engineFields(epoch.committee().epoch()));
         boolean ours =
                 MessageCodec.epochOf(start.certificate()) == epoch.committee().epoch() - 1;
-        lastOfLast = start.headHash();
-        endOfLast = atTheBeginning && ours ? start.certificate() : Bytes.EMPTY; // else a recovery's
-        boolean isOver = !laterRecords.isEmpty() || (!vouched && mayBeAloneInThePast(start));
-        epoch.start(start, vouched, isOver, effects);
+        boundaryHash = start.headHash();
+        boundaryCertificate = atTheBeginning && ours ? start.certificate() : Bytes.EMPTY; // else a recovery's
+        boolean isOver = !laterRecords.isEmpty() || (!journalComplete && mayBeStaleSoleValidator(start));
+        epoch.start(start, journalComplete, isOver, effects);
     }
 
-    /** In such an epoch there is no validator that could tell this one of its lost votes. */
-    private boolean mayBeAloneInThePast(EngineEvent.Start start) {
+    /** In a single-validator epoch, no peer could report this validator's lost votes. */
+    private boolean mayBeStaleSoleValidator(EngineEvent.Start start) {
         return hasHadOthers && epoch.committee().size() == 1 && start.journal().isEmpty();
     }
 
     /** The last block of the epoch is final and on disk: views restart, and nothing of the old epoch counts. */
     private void enter(EngineEvent.Finalized last, Consumer<Effect> effects) {
-        boolean vouched = epoch.vouchesForNext();
+        boolean journalComplete = epoch.mayVoteInNextEpoch();
         epoch.end(last, effects);
         for (int timer = Timers.FIRST; timer <= Timers.LAST; timer++) {
             effects.accept(new Effect.CancelTimer(timer));
@@ -86,14 +86,14 @@ final class BftProtocol implements ConsensusProtocol {
         epoch = new EpochProtocol(context.in(last.epochInfo().config()), this::nextRequest);
         EngineEvent.Start start = new EngineEvent.Start(
                 last.head(), last.hash(), last.certificate(), records, readyTransactions, last.epochInfo());
-        begin(start, vouched, effects);
+        startEpoch(start, journalComplete, effects);
         early.take(epoch.committee().epoch()).forEach(message -> epoch.handle(message, effects));
     }
 
     /**
-     * Messages of the epoch before get the proof that it is over, unless they are that proof: or two nodes would answer
-     * each other for ever. Those of the next one are kept for a while, as their sender is only a little faster. What was
-     * only passed on counts in this epoch alone: the relay has neither asked nor is ahead.
+     * Routes a message by epoch. One from the previous epoch gets the boundary's finalization in response, unless it is that
+     * finalization, which would cause an endless exchange. One from the next epoch is buffered, as its sender is only slightly
+     * ahead. Relayed messages count only in the current epoch: the relay is neither the requester nor ahead.
      */
     private void received(EngineEvent.Received message, Consumer<Effect> effects) {
         long now = epoch.committee().epoch();
@@ -102,24 +102,24 @@ final class BftProtocol implements ConsensusProtocol {
             epoch.handle(message, effects);
         } else if (message.relayed()) {
             return;
-        } else if (named == now - 1 && endOfLast.size() > 0) {
-            if (!MessageCodec.isFinalizationOf(message.message(), lastOfLast)) {
-                answer(message.from(), new Effect.Send(message.from(), endOfLast), effects);
+        } else if (named == now - 1 && boundaryCertificate.size() > 0) {
+            if (!MessageCodec.isFinalizationOf(message.message(), boundaryHash)) {
+                respond(message.from(), new Effect.Send(message.from(), boundaryCertificate), effects);
             }
         } else if (named > now) {
             if (named == now + 1) {
                 early.add(message, epoch.committee().indexOf(message.from()) >= 0);
             }
-            answer(message.from(), new Effect.CatchUp(message.from(), epoch.headHeight() + 1), effects);
+            respond(message.from(), new Effect.CatchUp(message.from(), epoch.headHeight() + 1), effects);
         }
     }
 
-    private void answer(NodeId from, Effect answer, Consumer<Effect> effects) {
+    private void respond(NodeId from, Effect response, Consumer<Effect> effects) {
         List<Effect> others = new ArrayList<>(1);
-        boolean allowed = epoch.answers(from, others::add);
+        boolean allowed = epoch.mayRespond(from, others::add);
         others.forEach(effects);
         if (allowed) {
-            effects.accept(answer);
+            effects.accept(response);
         }
     }
 

@@ -11,25 +11,25 @@ import org.tallystick.model.NodeId;
 import org.tallystick.spi.consensus.Effect;
 
 /**
- * Has signatures checked by the node, and tracks the open checks. Checks under way are bounded per validator named, so that
- * forged votes of a validator cannot crowd out those that its own node delivers, and per sender.
+ * Submits signatures to the node for verification and tracks the pending requests. In-flight checks are limited per sender and
+ * per claimed validator, so forged votes cannot crowd out those from the validator's own node.
  */
 final class BftSignatureChecks {
     private interface Done {
-        void done(boolean good);
+        void done(boolean valid);
     }
 
     /** Receives the result of a check. */
     interface Outcome {
-        void decided(boolean good);
+        void decided(boolean valid);
     }
 
     private final Committee committee;
     private final BftEffects out;
     private final Map<Long, Done> open = new HashMap<>();
-    private final NodeId[] speakers; // the id under which each validator's node was last met, to be known at a glance
+    private final NodeId[] cachedNodeIds; // the last id instance seen per validator, for a fast identity comparison
     private final Subject[] subjects = new Subject[VoteKind.values().length]; // of the last votes of each kind,
-    private final Bytes[] messages = new Bytes[VoteKind.values().length]; // and what is signed for them
+    private final Bytes[] messages = new Bytes[VoteKind.values().length]; // and their signed messages
     private final int[] direct;
     private final int[] relayed;
     private final Map<NodeId, Integer> certificates = new HashMap<>();
@@ -39,67 +39,67 @@ final class BftSignatureChecks {
         this.requests = requests;
         this.committee = committee;
         this.out = out;
-        speakers = new NodeId[committee.size()];
+        cachedNodeIds = new NodeId[committee.size()];
         direct = new int[committee.size()];
         relayed = new int[committee.size()];
     }
 
-    /** Has one vote checked. False when there are too many checks under way, or its signature cannot be one. */
+    /** Submits one vote. Returns false if too many checks are in flight, or the signature is malformed. */
     boolean check(Vote vote, NodeId from, Outcome outcome) {
         int validator = vote.validator();
-        boolean own = speaksFor(validator, from);
+        boolean own = isNodeOf(validator, from);
         int[] counts = own ? direct : relayed;
-        if (!committee.plausible(vote) || counts[validator] >= (own ? Limits.DIRECT_CHECKS : Limits.RELAYED_CHECKS)) {
+        if (!committee.hasValidSignatureLength(vote) || counts[validator] >= (own ? Limits.MAX_DIRECT_CHECKS : Limits.MAX_RELAYED_CHECKS)) {
             return false;
         }
         counts[validator]++;
-        submit(List.of(checkOf(vote)), good -> {
+        submit(List.of(checkOf(vote)), valid -> {
             counts[validator]--;
-            outcome.decided(good);
+            outcome.decided(valid);
         });
         return true;
     }
 
-    /** Has several votes of one certificate checked together. */
+    /** Submits several votes of one certificate as a batch. */
     boolean check(List<Vote> votes, NodeId from, Outcome outcome) {
         int running = certificates.getOrDefault(from, 0);
         boolean member = committee.indexOf(from) >= 0;
-        if (running >= (member ? Limits.CERTIFICATE_CHECKS : 1)
-                || certificates.size() >= Limits.SENDERS
-                || !votes.stream().allMatch(committee::plausible)) {
+        if (running >= (member ? Limits.MAX_CERTIFICATE_CHECKS : 1)
+                || certificates.size() >= Limits.MAX_SENDERS
+                || !votes.stream().allMatch(committee::hasValidSignatureLength)) {
             return false;
         }
         certificates.put(from, running + 1);
         List<SignatureCheck> checks = new ArrayList<>(votes.size());
         votes.forEach(vote -> checks.add(checkOf(vote)));
-        submit(checks, good -> {
+        submit(checks, valid -> {
             certificates.computeIfPresent(from, (node, count) -> count == 1 ? null : count - 1);
-            outcome.decided(good);
+            outcome.decided(valid);
         });
         return true;
     }
 
-    /** Takes the answer to a request; one that is not known is ignored. */
-    void answered(long request, boolean allGood) {
+    /** Handles the result of a request; unknown requests are ignored. */
+    void onResult(long request, boolean allValid) {
         Done done = open.remove(request);
         if (done != null) {
-            done.done(allGood);
+            done.done(allValid);
         }
     }
 
-    @SuppressWarnings("ReferenceEquality") // where the objects differ, what they say is compared
-    private boolean speaksFor(int validator, NodeId node) {
-        if (speakers[validator] == node) { // most often
+    @SuppressWarnings("ReferenceEquality") // falls back to equals
+    private boolean isNodeOf(int validator, NodeId node) {
+        if (cachedNodeIds[validator] == node) { // fast path
             return true;
         }
         boolean same = committee.node(validator).equals(node);
         if (same) {
-            speakers[validator] = node;
+            cachedNodeIds[validator] = node;
         }
         return same;
     }
 
-    /** What has to be checked for a vote; the votes of a view say the same, so the message is made once for all. */
+    /** Builds the signature check for a vote. Votes in a view share a subject, so the signed message is cached. */
     private SignatureCheck checkOf(Vote vote) {
         int kind = vote.kind().ordinal();
         if (!vote.subject().equals(subjects[kind])) {

@@ -11,8 +11,8 @@ import org.tallystick.model.NodeId;
 
 /** The verified votes of one kind in one view. */
 final class BftVoteTally {
-    /** Most subjects an individual validator may vote for before its further votes are ignored. */
-    private static final int MAX_SUBJECTS_OF_ONE = 2;
+    /** Maximum number of subjects per validator; further votes are ignored. */
+    private static final int MAX_SUBJECTS_PER_VALIDATOR = 2;
 
     private static final int MAX_PARKED = 8;
 
@@ -32,7 +32,7 @@ final class BftVoteTally {
         }
     }
 
-    /** The votes that say the same. */
+    /** The votes for one subject. */
     private static final class Group {
         private final Subject subject;
         private final Ballots ballots = new Ballots();
@@ -45,9 +45,9 @@ final class BftVoteTally {
 
     private final List<Group> groups = new ArrayList<>(1);
     private final Ballots pending = new Ballots();
-    private final Set<Vote> furtherPending = new HashSet<>(0); // of validators of whom one is pending already
+    private final Set<Vote> furtherPending = new HashSet<>(0); // from validators that already have a pending vote
     private final Map<NodeId, Certificate> parked = new LinkedHashMap<>();
-    private final Map<Integer, Vote> again = new LinkedHashMap<>(0);
+    private final Map<Integer, Vote> retries = new LinkedHashMap<>(0);
     private Certificate certificate;
 
     /** Adds a verified vote with the power of its validator. False when it was there already. */
@@ -65,8 +65,8 @@ final class BftVoteTally {
         return true;
     }
 
-    /** A verified vote of the validator that says something else, or null. */
-    Vote contradicting(Vote vote) {
+    /** A verified vote of the same validator for a different subject, or null. */
+    Vote conflicting(Vote vote) {
         for (Group group : groups) {
             Vote other = group.ballots.of(vote.validator());
             if (other != null && !group.subject.equals(vote.subject())) {
@@ -91,13 +91,13 @@ final class BftVoteTally {
         return find(vote) != null;
     }
 
-    /** The verified vote of the same validator that says the same, or null. Its signature may be another. */
+    /** The verified vote of the same validator for the same subject, or null. Its signature may differ. */
     Vote find(Vote vote) {
         Group group = group(vote.subject());
         return group == null ? null : group.ballots.of(vote.validator());
     }
 
-    /** Whether the validator has said as much as is listened to. */
+    /** Whether the validator has reached its limit of subjects. */
     boolean exhausted(int validator) {
         int subjects = 0;
         for (Group group : groups) {
@@ -105,10 +105,10 @@ final class BftVoteTally {
                 subjects++;
             }
         }
-        return subjects >= MAX_SUBJECTS_OF_ONE;
+        return subjects >= MAX_SUBJECTS_PER_VALIDATOR;
     }
 
-    /** The power of all verified votes, whatever they say. */
+    /** The power of all verified votes, for any subject. */
     long power() {
         long power = 0;
         for (Group group : groups) {
@@ -117,13 +117,13 @@ final class BftVoteTally {
         return power;
     }
 
-    /** The power of the verified votes that say this. */
+    /** The power of the verified votes for a subject. */
     long power(Subject subject) {
         Group group = group(subject);
         return group == null ? 0 : group.power;
     }
 
-    /** What the verified votes say. */
+    /** The subjects of the verified votes. */
     List<Subject> subjects() {
         return groups.stream().map(group -> group.subject).toList();
     }
@@ -151,15 +151,15 @@ final class BftVoteTally {
         parked.clear();
     }
 
-    /** Notes that a vote whose signature is being checked has come from its own validator. One of each. */
-    void askAgain(Vote vote) {
-        again.put(vote.validator(), vote);
+    /** Marks for retry a vote that arrived from its own validator while it was being verified. One per validator. */
+    void markForRetry(Vote vote) {
+        retries.put(vote.validator(), vote);
     }
 
-    /** Hands out those of them that were not found good. */
-    List<Vote> takeAskedAgain() {
-        List<Vote> left = again.values().stream().filter(vote -> !has(vote)).toList();
-        again.clear();
+    /** Removes and returns the votes marked for retry that have not been verified. */
+    List<Vote> takeRetries() {
+        List<Vote> left = retries.values().stream().filter(vote -> !has(vote)).toList();
+        retries.clear();
         return left;
     }
 
@@ -189,8 +189,8 @@ final class BftVoteTally {
     }
 
     /**
-     * Keeps a certificate that waits for the outcome of checks under way, which may make its own needless. One for each
-     * of a few senders, so that a sender of false ones does not displace a true one.
+     * Parks a certificate until in-flight checks finish, which may make verifying it unnecessary. Holds one per sender for a
+     * few senders, so forged certificates cannot evict a genuine one.
      */
     void park(NodeId from, Certificate waiting) {
         if (parked.size() < MAX_PARKED) {
@@ -198,12 +198,12 @@ final class BftVoteTally {
         }
     }
 
-    /** Drops a certificate in which a signature has turned out false: nothing that is awaited makes it good. */
-    void discard(NodeId from, Certificate spoilt) {
-        parked.remove(from, spoilt);
+    /** Drops a parked certificate that contains an invalid signature. */
+    void discard(NodeId from, Certificate invalid) {
+        parked.remove(from, invalid);
     }
 
-    /** Hands out what was parked, by sender. */
+    /** Removes and returns the parked certificates, by sender. */
     Map<NodeId, Certificate> takeParked() {
         Map<NodeId, Certificate> taken = new LinkedHashMap<>(parked);
         parked.clear();

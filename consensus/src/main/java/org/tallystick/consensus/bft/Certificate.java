@@ -4,9 +4,9 @@ import java.util.List;
 import org.tallystick.model.ValidatorSet;
 
 /**
- * Votes of several validators that say the same. Whether they are enough, and genuine, is for the reader to check.
+ * A set of votes for one subject. The caller must verify the quorum and the signatures.
  *
- * @param subject what all of them say
+ * @param subject the subject of all votes
  * @param votes by ascending validator, each validator once
  */
 record Certificate(Subject subject, List<Vote> votes) implements Item {
@@ -15,7 +15,7 @@ record Certificate(Subject subject, List<Vote> votes) implements Item {
         int last = -1;
         for (Vote vote : votes) {
             if (vote.validator() <= last || !vote.subject().equals(subject)) {
-                throw new IllegalArgumentException("the votes of a certificate say the same and are sorted");
+                throw new IllegalArgumentException("certificate votes must have the same subject and be sorted");
             }
             last = vote.validator();
         }

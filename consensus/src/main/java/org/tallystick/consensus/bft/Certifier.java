@@ -6,7 +6,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
 import org.tallystick.spi.consensus.Effect;
 
-/** Processes a new certificate: keeps it, passes it on, votes on it, and enters the next view. */
+/** Processes a new certificate: stores it, broadcasts it, votes on it, and enters the next view. */
 final class Certifier {
     private final Core core;
     private final Voter voter;
@@ -53,7 +53,7 @@ final class Certifier {
         }
     }
 
-    /** Keeps a certificate without acting on it. False when there was one already. */
+    /** Stores a certificate without acting on it. Returns false if there already was one. */
     boolean record(Certificate certificate) {
         if (certificate.view() < core.views().headView()) {
             return false;
@@ -70,7 +70,7 @@ final class Certifier {
         return true;
     }
 
-    /** Rule: any validator that sees a higher certified view joins the one after it at once. */
+    /** Rule: a validator that sees a higher certified view immediately enters the next one. */
     void enter(long view) {
         ViewTable views = core.views();
         long left = views.current();
@@ -78,16 +78,16 @@ final class Certifier {
         route();
         for (ViewSlot slot : views.range(left, view - 1)) {
             if (slot.own(VoteKind.NOTARIZE) == null) {
-                forgetBody(slot);
+                evictBody(slot);
             }
         }
-        for (ViewSlot slot : views.range(left - Limits.KEPT_BODIES, view - 1 - Limits.KEPT_BODIES)) {
-            forgetBody(slot);
+        for (ViewSlot slot : views.range(left - Limits.BODY_RETENTION_VIEWS, view - 1 - Limits.BODY_RETENTION_VIEWS)) {
+            evictBody(slot);
         }
     }
 
-    /** Bodies of blocks that did not get through their view would pile up, also where another block did. */
-    private void forgetBody(ViewSlot slot) {
+    /** Evicts the body of a block that was not notarized in its view, even if another block was. */
+    private void evictBody(ViewSlot slot) {
         Subject notarized = slot.notarized();
         Hash proposed = slot.proposal() == null ? null : slot.proposal().block().hash();
         if (proposed != null && (notarized == null || !notarized.block().equals(proposed))) {
@@ -109,7 +109,7 @@ final class Certifier {
         return false;
     }
 
-    /** Rule: Speed. Fresh transactions go whole to the current and the next leader. */
+    /** Rule: Speed. New transactions are pushed in full to the current and the next leader. */
     void route() {
         Committee committee = core.committee();
         long view = core.views().current();

@@ -11,7 +11,7 @@ import org.tallystick.model.PublicKey;
 import org.tallystick.model.ValidatorSet;
 import org.tallystick.spi.consensus.EngineContext;
 
-/** The validators of the epoch, who this node is among them, and what they sign. Immutable. */
+/** An epoch's validator set, this node's index in it, and vote signing. Immutable. */
 final class Committee {
     private final Hash chainId;
     private final ValidatorSet validators;
@@ -98,7 +98,7 @@ final class Committee {
         return validators.get(validator).node();
     }
 
-    /** The validator for which a node speaks, or -1. */
+    /** The index of a node's validator, or -1. */
     int indexOf(NodeId node) {
         return byNode.getOrDefault(node, -1);
     }
@@ -129,8 +129,8 @@ final class Committee {
         return Bytes.wrap(subject.signedMessage(chainId, epoch()));
     }
 
-    /** Whether a vote's signature has the length that the validator's scheme asks for. */
-    boolean plausible(Vote vote) {
+    /** Whether a vote's signature has the length that the validator's scheme requires. */
+    boolean hasValidSignatureLength(Vote vote) {
         return vote.signature().size()
                 == validators.get(vote.validator()).key().scheme().signatureSize();
     }

@@ -4,7 +4,7 @@ import org.tallystick.model.Parameters;
 import org.tallystick.spi.consensus.EngineContext;
 import org.tallystick.spi.consensus.EngineStatus.Role;
 
-/** The shared state of a protocol instance. One thread uses it. */
+/** The shared state of a protocol instance. Not thread-safe. */
 final class Core {
     private final Committee committee;
     private final Parameters parameters;
@@ -78,15 +78,15 @@ final class Core {
     /** Whether the newest block known leads to the end of the epoch, but is not yet it. */
     boolean isEpochEnding() {
         if (!views.hasUnfinal()) {
-            return blocks.leadsToEnd(views.headHash());
+            return blocks.leadsToBoundary(views.headHash());
         }
         ViewSlot top = views.peek(views.topNotarized());
         return top != null
                 && top.notarized() != null
-                && blocks.leadsToEnd(top.notarized().block());
+                && blocks.leadsToBoundary(top.notarized().block());
     }
 
-    /** Whether a vote may still be cast in a view: it is not closed, and what was said in it before is known. */
+    /** Whether a vote may still be cast in a view: it is not closed, and the journal covers all earlier votes in it. */
     boolean isOpen(ViewSlot slot) {
         return isVoting() && slot.view() > views.headView() && slot.view() >= journal.openFrom();
     }

@@ -10,29 +10,29 @@ import org.tallystick.model.NodeId;
 import org.tallystick.spi.consensus.EngineEvent;
 
 /**
- * Messages of the coming epoch, from nodes that are in it a moment earlier: a few of each, and few bytes in all. When those are
- * used up, the sender with the most loses its newest message, which is no worse than a lost one.
+ * A buffer for next-epoch messages from nodes that are slightly ahead, bounded per sender and in total bytes. On overflow the
+ * largest sender's newest message is dropped, which is equivalent to message loss.
  */
-final class EarlyMessages {
-    private static final int SENDERS = 64;
-    private static final int MESSAGES = 8;
-    private static final long BYTES = 4L << 20;
+final class FutureMessageBuffer {
+    private static final int MAX_SENDERS = 64;
+    private static final int MAX_MESSAGES_PER_SENDER = 8;
+    private static final long MAX_BYTES = 4L << 20;
 
     private final Map<NodeId, List<EngineEvent.Received>> bySender = new LinkedHashMap<>();
     private long bytes;
 
-    /** A validator of the present epoch has a place, however many other senders there are. */
+    /** Buffers a message. Validators of the current epoch are exempt from the sender limit. */
     void add(EngineEvent.Received message, boolean isFromValidator) {
         List<EngineEvent.Received> kept = bySender.get(message.from());
-        boolean full = kept == null ? !isFromValidator && bySender.size() >= SENDERS : kept.size() >= MESSAGES;
+        boolean full = kept == null ? !isFromValidator && bySender.size() >= MAX_SENDERS : kept.size() >= MAX_MESSAGES_PER_SENDER;
         if (full) {
             return;
         }
         bytes += message.message().size();
         bySender.computeIfAbsent(message.from(), sender -> new ArrayList<>()).add(message);
-        while (bytes > BYTES) {
+        while (bytes > MAX_BYTES) {
             List<EngineEvent.Received> most =
-                    Collections.max(bySender.values(), Comparator.comparingLong(EarlyMessages::bytesOf));
+                    Collections.max(bySender.values(), Comparator.comparingLong(FutureMessageBuffer::bytesOf));
             bytes -= most.remove(most.size() - 1).message().size();
         }
     }
@@ -41,7 +41,7 @@ final class EarlyMessages {
         return messages.stream().mapToLong(kept -> kept.message().size()).sum();
     }
 
-    /** Those of an epoch, by sender in the order of coming; all others are forgotten. */
+    /** Returns an epoch's messages by sender in arrival order, and discards all others. */
     List<EngineEvent.Received> take(long epoch) {
         List<EngineEvent.Received> taken = new ArrayList<>();
         bySender.values()

@@ -5,8 +5,8 @@ import java.util.List;
 /**
  * A consensus message.
  *
- * @param repeat whether the sender sends again because it is stuck, and wants answers from nodes that are ahead
- * @param items what it carries, 1 to {@link Limits#MAX_ITEMS}
+ * @param repeat whether this is a retransmission by a stuck sender, to which nodes that are ahead should respond
+ * @param items the payload, 1 to {@link Limits#MAX_ITEMS} items
  */
 record Envelope(boolean repeat, List<Item> items) {
     Envelope {

@@ -15,37 +15,36 @@ import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.consensus.EngineStatus;
 
 /**
- * One validator's or observer's part in the protocol in one epoch. Events change what is known; then every rule looks at
- * what it may do now, until nothing changes. One thread calls it.
+ * The protocol state machine of a validator or observer for one epoch. Each event updates the state, then all rules run until
+ * nothing changes. Not thread-safe.
  */
 final class EpochProtocol {
     private final NodeId self;
     private final Core core;
-    private final BftSignatureChecks desk;
+    private final BftSignatureChecks signatureChecks;
     private final BftEquivocationDetector evidence;
     private final Voter voter;
     private final Certifier certifier;
     private final Proposer proposer;
     private final BftFinalizer finalizer;
     private final Fetcher fetcher;
-    private final BftCatchUpServer answers;
+    private final BftCatchUpServer catchUpServer;
     private final BftLostJournalGuard guard;
     private final BftMessageValidator messageValidator;
-    private final ProposalIntake proposals;
+    private final BftProposalHandler proposals;
     private final Pacemaker pacemaker;
     private final Resender resender;
     private final Recovery recovery;
 
     /**
-     * Does nothing until it is started.
+     * Creates an instance that is inactive until started.
      *
-     * @param requests numbers that answers are known by; shared by all epochs, so that an answer never meets another
-     *     epoch's question
+     * @param requests supplies request ids; shared by all epochs, so that a response never matches another epoch's request
      */
     EpochProtocol(EngineContext context, LongSupplier requests) {
         self = context.self();
         core = new Core(context);
-        desk = new BftSignatureChecks(core.committee(), core.out(), requests);
+        signatureChecks = new BftSignatureChecks(core.committee(), core.out(), requests);
         evidence = new BftEquivocationDetector(core.committee(), core.codec(), core.out());
         ParentRule parents = new ParentRule(core);
         voter = new Voter(core, parents);
@@ -53,11 +52,11 @@ final class EpochProtocol {
         proposer = new Proposer(core, parents, voter, requests);
         finalizer = new BftFinalizer(core);
         fetcher = new Fetcher(core, finalizer, parents);
-        answers = new BftCatchUpServer(core, self);
-        guard = new BftLostJournalGuard(core, desk, answers, !context.signers().isEmpty());
-        messageValidator = new BftMessageValidator(core, desk, guard, evidence, certifier);
-        proposals = new ProposalIntake(core, desk, messageValidator, fetcher);
-        voter.countAt(messageValidator);
+        catchUpServer = new BftCatchUpServer(core, self);
+        guard = new BftLostJournalGuard(core, signatureChecks, catchUpServer, !context.signers().isEmpty());
+        messageValidator = new BftMessageValidator(core, signatureChecks, guard, evidence, certifier);
+        proposals = new BftProposalHandler(core, signatureChecks, messageValidator, fetcher);
+        voter.setMessageValidator(messageValidator);
         pacemaker = new Pacemaker(core, voter, proposer, guard);
         resender = new Resender(core);
         recovery = new Recovery(core, certifier, guard);
@@ -66,15 +65,15 @@ final class EpochProtocol {
     /**
      * The first call.
      *
-     * @param vouched whether this node's journal is known to have all its votes up to the epoch before
-     * @param over whether this node has voted in a later epoch, so that this one is over for it
+     * @param journalComplete whether this node's journal is known to have all its votes up to the epoch before
+     * @param votedInLaterEpoch whether this node has voted in a later epoch, so that this one is over for it
      */
-    void start(EngineEvent.Start start, boolean vouched, boolean over, Consumer<Effect> effects) {
+    void start(EngineEvent.Start start, boolean journalComplete, boolean votedInLaterEpoch, Consumer<Effect> effects) {
         core.out().open(effects);
-        recovery.start(start, vouched, over);
+        recovery.start(start, journalComplete, votedInLaterEpoch);
         messageValidator.completeRestored();
-        evidence.keepLastFinal(core.views().peek(core.views().headView()));
-        settle();
+        evidence.retainLastFinal(core.views().peek(core.views().headView()));
+        runRules();
     }
 
     /** The last call: the epoch's last block is final. */
@@ -82,26 +81,26 @@ final class EpochProtocol {
         core.out().open(effects);
         Certificate certificate = BftFinalityVerifier.read(core.codec(), last.certificate());
         if (certificate != null) {
-            keepForForks(certificate.view());
+            retainForkEvidence(certificate.view());
         }
     }
 
     /** Rule: Forks. The views from the head's to a later one are about to be closed. */
-    private void keepForForks(long finalView) {
-        core.views().range(core.views().headView() + 1, finalView - 1).forEach(evidence::keepUnfinished);
-        evidence.keepLastFinal(core.views().peek(finalView));
+    private void retainForkEvidence(long finalView) {
+        core.views().range(core.views().headView() + 1, finalView - 1).forEach(evidence::retainUnfinalized);
+        evidence.retainLastFinal(core.views().peek(finalView));
     }
 
     void handle(EngineEvent event, Consumer<Effect> effects) {
         core.out().open(effects);
         if (apply(event)) {
-            settle();
+            runRules();
         }
     }
 
-    /** Whether the next epoch begins after this node came to be, so that it cannot have said anything in it before. */
-    boolean vouchesForNext() {
-        return guard.vouchesForNext();
+    /** Whether this node existed before the next epoch, and so cannot have voted in it earlier. */
+    boolean mayVoteInNextEpoch() {
+        return guard.mayVoteInNextEpoch();
     }
 
     Committee committee() {
@@ -112,26 +111,25 @@ final class EpochProtocol {
         return core.views().headHeight();
     }
 
-    /** Whether a peer may be answered once more in this window of time. */
-    boolean answers(NodeId peer, Consumer<Effect> effects) {
+    /** Whether the rate limit allows another response to a peer. */
+    boolean mayRespond(NodeId peer, Consumer<Effect> effects) {
         core.out().open(effects);
-        return answers.allows(peer);
+        return catchUpServer.allows(peer);
     }
 
-    /** False when nothing has changed that any rule looks at. */
+    /** Applies an event. Returns false if the rules need no re-evaluation. */
     private boolean apply(EngineEvent event) {
         if (event instanceof EngineEvent.Received received) {
-            // The origin of a relayed message is unknown; as if from this node itself, nothing counts of it but
-            // signatures.
+            // The origin of a relayed message is unknown. Attribute it to this node, so that only its signatures count.
             return received(received.relayed() ? self : received.from(), received.message());
         } else if (event instanceof EngineEvent.Verified verified) {
-            desk.answered(verified.request(), verified.allGood());
+            signatureChecks.onResult(verified.request(), verified.allGood());
         } else if (event instanceof EngineEvent.Checked checked) {
             core.blocks().checked(checked.block(), checked.result());
         } else if (event instanceof EngineEvent.Built built) {
             proposer.built(built);
         } else if (event instanceof EngineEvent.TimerFired fired) {
-            fired(fired.timer());
+            onTimer(fired.timer());
         } else if (event instanceof EngineEvent.PendingTransactions work) {
             core.setReadyTransactions(work.readyTransactions());
             proposer.workChanged();
@@ -139,13 +137,13 @@ final class EpochProtocol {
             finalized(finalized);
         } else if (event instanceof EngineEvent.PeerConnected connected) {
             guard.connected(connected.peer());
-            resender.greet(connected.peer());
+            resender.onPeerConnected(connected.peer());
         }
         return true;
     }
 
-    /** Lets every rule act, until a whole round leaves views and votes as they were. */
-    private void settle() {
+    /** Runs all rules until a full pass leaves views and votes unchanged. */
+    private void runRules() {
         long view;
         long decided;
         do {
@@ -162,20 +160,20 @@ final class EpochProtocol {
         fetcher.update();
     }
 
-    /** Nothing that comes from the network throws; what cannot be read is ignored. */
+    /** Never throws on network input; undecodable messages are ignored. */
     private boolean received(NodeId from, Bytes message) {
         Envelope envelope;
         try {
             envelope = core.codec().decode(message, messageValidator::isKnown);
         } catch (MalformedException e) {
-            return false; // not a message of this chain and epoch; the transport sees to senders of noise
+            return false; // wrong chain or epoch; the transport handles spam
         }
         boolean changed = envelope.repeat();
         for (Item item : envelope.items()) {
             changed |= dispatch(item, from);
         }
         if (envelope.repeat()) {
-            answers.repeated(envelope.items(), from);
+            catchUpServer.onRetransmission(envelope.items(), from);
         }
         return changed;
     }
@@ -190,40 +188,40 @@ final class EpochProtocol {
         } else if (item instanceof Item.BlockReply reply) {
             proposals.reply(reply.block());
         } else if (item instanceof Item.BlockRequest request) {
-            answers.block(request, from);
+            catchUpServer.block(request, from);
         } else if (item instanceof Item.CertificateRequest request) {
-            answers.certificates(request, from);
+            catchUpServer.certificates(request, from);
         } else if (item instanceof Item.VoteQuery query) {
-            guard.queried(query, from);
+            guard.onVoteQuery(query, from);
         } else if (item instanceof Item.VoteReport report) {
-            guard.reported(report, from);
+            guard.onVoteReport(report, from);
         } else if (item instanceof Item.EpochQuery) {
-            guard.askedForEpoch(from);
+            guard.onEpochQuery(from);
         } else if (item instanceof Item.EpochReport) {
-            guard.epochReported(from);
+            guard.onEpochReport(from);
         }
         return true;
     }
 
-    private void fired(int timer) {
+    private void onTimer(int timer) {
         switch (timer) {
             case Timers.VIEW -> pacemaker.viewFired();
             case Timers.RESEND -> {
                 proposer.workChanged();
-                resender.fired();
+                resender.onTimer();
             }
             case Timers.GATHER -> proposer.gatherFired();
             case Timers.EMPTY -> pacemaker.emptyFired();
             case Timers.HEARTBEAT -> pacemaker.heartbeatFired();
-            case Timers.QUERY -> guard.ask();
-            case Timers.ANSWER -> answers.fired();
-            case Timers.FETCH -> fetcher.fired();
+            case Timers.QUERY -> guard.sendQueries();
+            case Timers.RESPONSE -> catchUpServer.onTimer();
+            case Timers.FETCH -> fetcher.onTimer();
             case Timers.RECHECK -> core.blocks().unpark();
             default -> throw new IllegalArgumentException("timer " + timer + " was never set");
         }
     }
 
-    /** A block is final and on disk: everything of earlier views and heights is over. */
+    /** A block is final and on disk, which closes all earlier views and heights. */
     private void finalized(EngineEvent.Finalized event) {
         BlockHeader head = event.head();
         Hash hash = event.hash();
@@ -237,7 +235,7 @@ final class EpochProtocol {
             guard.trusted(certificate);
             certifier.record(certificate);
         }
-        keepForForks(view);
+        retainForkEvidence(view);
         views.setHead(hash, head.height(), head.timestamp(), view);
         core.blocks().setHeadEpochInfo(event.epochInfo());
         if (view >= views.current()) {
@@ -262,7 +260,7 @@ final class EpochProtocol {
         List<String> silent = new ArrayList<>();
         if (waiting) {
             for (int i = 0; i < core.committee().size(); i++) {
-                if (i != core.committee().self() && !isHeard(i)) {
+                if (i != core.committee().self() && !isActive(i)) {
                     silent.add(core.committee().name(i));
                 }
             }
@@ -275,7 +273,7 @@ final class EpochProtocol {
                 silent,
                 detail(),
                 finalHeight(),
-                guard.vouchesForNext());
+                guard.mayVoteInNextEpoch());
     }
 
     private long finalHeight() {
@@ -283,10 +281,10 @@ final class EpochProtocol {
         return ahead == null ? core.views().headHeight() : ahead.subject().height();
     }
 
-    private boolean isHeard(int validator) {
+    private boolean isActive(int validator) {
         ViewTable views = core.views();
         for (ViewSlot slot : views.above(Math.max(views.decided(), views.current() - 2))) {
-            if (slot.heardOf(validator)) {
+            if (slot.hasVoted(validator)) {
                 return true;
             }
         }

@@ -9,8 +9,8 @@ import org.tallystick.model.NodeId;
 import org.tallystick.spi.consensus.Effect;
 
 /**
- * Asks for what is missing (rule: Lost messages): blocks that a quorum stands behind, and certificates of views that
- * were passed over. It waits a moment first, since most of it is on its way, then asks one validator after another.
+ * Fetches missing certified blocks and the certificates of skipped views (rule: Retransmission). It waits briefly, since they
+ * are usually in flight, then queries the validators round-robin.
  */
 final class Fetcher {
     private final Core core;
@@ -23,7 +23,7 @@ final class Fetcher {
     private boolean armed;
     private long delay = Timers.FETCH_FIRST;
     private int attempt;
-    private int fruitless;
+    private int failedAttempts;
 
     Fetcher(Core core, BftFinalizer finalizer, ParentRule parents) {
         this.core = core;
@@ -36,7 +36,7 @@ final class Fetcher {
         return blocks.contains(block);
     }
 
-    /** Compares what is needed with what is there; the timer runs while something is missing. */
+    /** Recomputes the missing items; the timer runs while there are any. */
     void update() {
         Set<Hash> before = blocks;
         Item.CertificateRequest rangeBefore = views;
@@ -52,7 +52,7 @@ final class Fetcher {
         }
         boolean changed = !blocks.equals(before) || !java.util.Objects.equals(views, rangeBefore);
         if (changed) {
-            fruitless = 0;
+            failedAttempts = 0;
         }
         if (changed && delay > Timers.FETCH_FIRST) {
             delay = Timers.FETCH_FIRST;
@@ -64,13 +64,13 @@ final class Fetcher {
         }
     }
 
-    /** Time to ask. */
-    void fired() {
+    /** Sends the requests. */
+    void onTimer() {
         armed = false;
         delay = Math.min(Timers.RESEND_MAX, delay * 2);
         attempt++;
-        // Those that have a block's finality on disk no longer keep it here; then only the node can fetch it.
-        if (finalMissing != null && fruitless++ > 0) {
+        // Peers' engines drop a block once it is final on disk; after that only block sync can fetch it.
+        if (finalMissing != null && failedAttempts++ > 0) {
             catchUp = finalMissing;
         }
         if (catchUp != null) {
@@ -128,7 +128,7 @@ final class Fetcher {
         }
         want(missing.block()); // perhaps no node is further than this one, and all the rest is only notarized
         if (missing.height() - core.views().headHeight() > Limits.MISSING_BEFORE_CATCH_UP + 1L) {
-            // Or others are final further on; what they answer names a finalization to catch up with.
+            // Or peers have finalized further; their response contains a finalization to catch up to.
             request(core.views().decided() + 1, slot.view());
         }
     }
@@ -145,19 +145,19 @@ final class Fetcher {
         }
     }
 
-    /** Whether others are ahead, so that the certificates which lead there are asked for. */
+    /** Whether peers are ahead; if so, requests the certificates that lead to their view. */
     private boolean findViewsAhead(ViewTable table) {
         for (long v = table.current() + Limits.PROPOSAL_WINDOW; v > table.current(); v--) {
             ViewSlot ahead = table.peek(v);
-            boolean proposed = ahead != null && ahead.proposal() != null && ahead.proposalGenuine();
+            boolean proposed = ahead != null && ahead.proposal() != null && ahead.proposalVerified();
             if (proposed) {
                 request(table.current(), v - 1);
                 return true;
             }
         }
         for (ViewSlot ahead : table.above(table.current())) {
-            // More power than can be faulty is there, so there is a certificate that leads there.
-            if (ahead.hasHonestVoice(core.committee())) {
+            // More than f power is in that view, so a certificate leads to it.
+            if (ahead.hasHonestVote(core.committee())) {
                 request(table.current(), ahead.view() - 1);
                 return true;
             }
@@ -167,7 +167,7 @@ final class Fetcher {
 
     private void findViewsBehind(ViewTable table) {
         ViewSlot now = table.peek(table.current());
-        if (now != null && now.proposal() != null && now.proposalGenuine() && now.own(VoteKind.NOTARIZE) == null) {
+        if (now != null && now.proposal() != null && now.proposalVerified() && now.own(VoteKind.NOTARIZE) == null) {
             long missing = parents.missing(now.view(), now.proposal().block());
             if (missing > 0) {
                 request(Math.max(now.proposal().parentView(), missing - Limits.MAX_RANGE / 4), missing);
@@ -195,7 +195,7 @@ final class Fetcher {
         return notarization != null ? notarization : slot.certificate(VoteKind.FINALIZE);
     }
 
-    /** The validator whose turn it is to be asked, among those that signed a certificate, or among all. */
+    /** The next validator to query, round-robin among a certificate's signers or among all validators. */
     private NodeId target(Certificate certificate) {
         Committee committee = core.committee();
         int count = certificate == null ? committee.size() : certificate.votes().size();

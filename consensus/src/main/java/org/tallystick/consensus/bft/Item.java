@@ -4,19 +4,19 @@ import java.util.Optional;
 import org.tallystick.model.Hash;
 import org.tallystick.spi.consensus.ProposedBlock;
 
-/** One of the things a message carries. */
+/** An item in a consensus message. */
 sealed interface Item permits Item.Unsigned, Certificate, BftProposal, Vote {
-    /** Requests and answers, which carry no signature of their own. */
+    /** Unsigned requests and responses. */
     sealed interface Unsigned extends Item {}
 
-    /** Asks for a block that is not final yet. */
+    /** Requests a non-final block. */
     record BlockRequest(Hash block) implements Unsigned {}
 
-    /** A block; it proves itself by its hash. */
+    /** A block, authenticated by its hash. */
     record BlockReply(ProposedBlock block) implements Unsigned {}
 
     /**
-     * Asks for the certificates of views, and for the newest finalization.
+     * Requests the certificates of a range of views, and the newest finalization.
      *
      * @param from the first view
      * @param to the last, less than {@link Limits#MAX_RANGE} further
@@ -29,23 +29,23 @@ sealed interface Item permits Item.Unsigned, Certificate, BftProposal, Vote {
         }
     }
 
-    /** Asks what the receiver has seen of a validator's votes. */
+    /** Queries which of a validator's votes the receiver has seen. */
     record VoteQuery(int validator) implements Unsigned {}
 
     /**
-     * Answers {@link VoteQuery}. Counts only when the reporter's own node delivers it, which makes it fresh and authentic
-     * without a signature.
+     * The response to {@link VoteQuery}. Counts only when the reporter's own node delivers it, which makes it fresh and
+     * authentic without a signature.
      *
      * @param about the validator asked about
      * @param highest its vote with the highest view that the reporter holds, if any
      */
     record VoteReport(int about, Optional<Vote> highest) implements Unsigned {}
 
-    /** Asks whether the epoch is still open for the receiver. */
+    /** Queries whether the receiver considers the epoch open. */
     record EpochQuery() implements Unsigned {}
 
     /**
-     * Answers {@link EpochQuery}: its sender, a voting validator, has said nothing yet that could end the epoch. Counts
+     * The response to {@link EpochQuery}: the sender, a voting validator, has cast no vote that could end the epoch. Counts
      * only when the reporter's own node delivers it.
      */
     record EpochReport() implements Unsigned {}

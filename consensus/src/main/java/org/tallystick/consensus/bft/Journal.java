@@ -10,21 +10,21 @@ import org.tallystick.spi.consensus.Effect;
 import org.tallystick.spi.storage.VoteJournal;
 
 /**
- * The validator's vote journal (rule: durable before sent). Every record carries two numbers besides its items: the floor,
- * below which records may have been forgotten, and the highest view voted in so far. As the last record is never forgotten,
- * both are known exactly after a restart, so that "I did not vote there" and "I do not remember" are never confused.
+ * The validator's write-ahead log of votes (rule: durable before sent). Every record also carries the floor, below which
+ * records may have been pruned, and the highest view voted in. The last record is never pruned, so after a restart a view
+ * without a vote is never confused with a pruned one.
  */
 final class Journal {
     /** The purpose of a record. */
     enum Kind {
         /** The journal is known to be complete from here on. */
         CONFIRMED(1),
-        /** Votes were lost; this validator stays silent for the epoch. */
+        /** Votes were lost; this validator abstains for the epoch. */
         LOST(2),
         /** Votes, the blocks they name, and certificates. */
         ITEMS(3),
-        /** This node was here before the epoch ended, so the journal holds all that it will say in the next one. */
-        WITNESS(4);
+        /** This node existed before the epoch ended, so the journal will hold all its votes in the next one. */
+        PRESENCE(4);
 
         private final int tag;
 
@@ -38,11 +38,11 @@ final class Journal {
      *
      * @param empty whether nothing of this epoch was there
      * @param lost whether the loss of votes had been noted
-     * @param witnessed whether the epoch was known to be open
+     * @param presenceRecorded whether the epoch was known to be open
      * @param vouched whether records of the epoch before prove that this validator did not vote in this one before
      * @param items all votes, proposals and certificates, in the order of writing
      */
-    record Replay(boolean empty, boolean lost, boolean witnessed, boolean vouched, List<Item> items) {}
+    record Replay(boolean empty, boolean lost, boolean presenceRecorded, boolean vouched, List<Item> items) {}
 
     private static final int VIEW_BITS = 40;
 
@@ -54,7 +54,7 @@ final class Journal {
     private long discarded;
     private long highestVoted;
     private long openFrom;
-    private boolean begun;
+    private boolean started;
     private boolean cleared;
 
     Journal(Committee committee, MessageCodec codec, BftEffects out) {
@@ -63,7 +63,7 @@ final class Journal {
         this.out = out;
     }
 
-    /** Votes are cast only in views from here on: what was said in earlier ones may be forgotten. */
+    /** The lowest view in which votes may be cast; records of earlier views may have been pruned. */
     long openFrom() {
         return openFrom;
     }
@@ -73,7 +73,7 @@ final class Journal {
         return highestVoted;
     }
 
-    /** Makes votes and what they rest on durable. All items are of the given view. */
+    /** Persists votes and their justification. All items belong to the given view. */
     void write(long view, List<Item> items) {
         for (Item item : items) {
             if (item instanceof Vote || item instanceof BftProposal) {
@@ -83,23 +83,23 @@ final class Journal {
         append(Kind.ITEMS, view, codec.encode(new Envelope(false, items)));
     }
 
-    /** Makes a decision about the journal itself durable. */
+    /** Persists a change of the journal's own status. */
     void mark(Kind kind) {
         append(kind, floor, Bytes.EMPTY);
     }
 
-    /** Views below are closed for good; records of them may go once a later record says so. */
+    /** Permanently closes lower views. Their records may be pruned once a later record carries the new floor. */
     void raiseFloor(long view) {
         floor = Math.max(floor, view);
     }
 
     private void append(Kind kind, long view, Bytes envelope) {
-        if (begun && !cleared && committee.epoch() > 0) {
-            // The epoch has a record of its own: those of earlier ones, which are closed for ever, may go.
+        if (started && !cleared && committee.epoch() > 0) {
+            // This epoch now has a record, so those of earlier epochs can be pruned.
             cleared = true;
             out.emit(new Effect.Discard(position(0)));
         }
-        begun = true;
+        started = true;
         if (writtenFloor > discarded) {
             discarded = writtenFloor;
             out.emit(new Effect.Discard(position(discarded)));
@@ -123,25 +123,25 @@ final class Journal {
         List<Item> items = new ArrayList<>();
         boolean voted = false;
         boolean lost = false;
-        boolean witnessed = false;
+        boolean presenceRecorded = false;
         boolean before = false;
         boolean lostBefore = false;
-        boolean witnessedBefore = false;
+        boolean presentBefore = false;
         for (VoteJournal.Entry entry : entries) {
             try {
                 CanonicalReader in = new CanonicalReader(entry.data());
                 int tag = in.u8("kind of record");
                 long epoch = in.u64("epoch");
                 if (epoch == committee.epoch() - 1) {
-                    before |= tag != Kind.WITNESS.tag;
+                    before |= tag != Kind.PRESENCE.tag;
                     lostBefore |= tag == Kind.LOST.tag;
-                    witnessedBefore |= tag == Kind.WITNESS.tag;
+                    presentBefore |= tag == Kind.PRESENCE.tag;
                 }
                 if (epoch != committee.epoch()) {
                     continue;
                 }
-                begun = true;
-                voted |= tag != Kind.WITNESS.tag;
+                started = true;
+                voted |= tag != Kind.PRESENCE.tag;
                 floor = Math.max(floor, in.u64("floor"));
                 highestVoted = Math.max(highestVoted, in.u64("highest view voted in"));
                 Bytes envelope = in.bytes32("items", VoteJournal.MAX_RECORD);
@@ -150,8 +150,8 @@ final class Journal {
                     items.addAll(codec.decode(envelope).items());
                 } else if (tag == Kind.LOST.tag) {
                     lost = true;
-                } else if (tag == Kind.WITNESS.tag) {
-                    witnessed = true;
+                } else if (tag == Kind.PRESENCE.tag) {
+                    presenceRecorded = true;
                 } else if (tag != Kind.CONFIRMED.tag) {
                     throw new MalformedException("unknown kind of record " + tag);
                 }
@@ -165,11 +165,11 @@ final class Journal {
         openFrom = floor;
         writtenFloor = floor;
         discarded = floor;
-        boolean vouched = witnessedBefore || (before && !lostBefore);
-        return new Replay(!voted, lost, witnessed, vouched, items);
+        boolean vouched = presentBefore || (before && !lostBefore);
+        return new Replay(!voted, lost, presenceRecorded, vouched, items);
     }
 
-    /** The records of epochs after one; what cannot be read is kept for the epoch that will try. */
+    /** Returns the records of later epochs. Undecodable ones are included, for that epoch's replay to handle. */
     static List<VoteJournal.Entry> after(List<VoteJournal.Entry> entries, long epoch) {
         return entries.stream()
                 .filter(entry -> entry.position() >>> VIEW_BITS > epoch)

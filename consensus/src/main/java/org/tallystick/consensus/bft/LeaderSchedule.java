@@ -4,9 +4,10 @@ import java.util.Arrays;
 import org.tallystick.model.ValidatorSet;
 
 /**
- * The leader of each view of an epoch (rule: Leaders). With equal powers the validators take turns. Otherwise each has an arc of
- * a circle as long as its power, and every view moves a point on by the golden ratio of the circle. Any run of views then lies
- * almost evenly on it, so turns follow power closely and faulty validators cannot lead for long. Immutable.
+ * Selects the leader of each view in an epoch (rule: Leaders). With equal powers the order is round-robin. Otherwise each
+ * validator owns an arc of a circle proportional to its power, and each view advances a point by the golden ratio. Any run of
+ * views is then distributed almost evenly, so leadership follows power closely and Byzantine validators cannot lead for long.
+ * Immutable.
  */
 final class LeaderSchedule {
     /** 2⁶⁴ divided by the golden ratio. */
@@ -36,7 +37,7 @@ final class LeaderSchedule {
         if (rotates) {
             return (int) (view % arcEnds.length);
         }
-        long fraction = (origin + view * VIEW_STEP) >>> 1; // of the circle, in 63 bits; the overflow is whole turns
+        long fraction = (origin + view * VIEW_STEP) >>> 1; // of the circle, in 63 bits; overflow drops full rotations
         long point = Math.multiplyHigh(fraction, 2 * arcEnds[arcEnds.length - 1]);
         int found = Arrays.binarySearch(arcEnds, point);
         return found >= 0 ? found + 1 : -found - 1;

@@ -8,16 +8,16 @@ final class Limits {
     /** The highest epoch. */
     static final long MAX_EPOCH = (1L << 22) - 1;
 
-    /** Most items in one message. */
+    /** Maximum number of items per message. */
     static final int MAX_ITEMS = 128;
 
-    /** Most bytes of an encoded header. */
+    /** Maximum size of an encoded header, in bytes. */
     static final int MAX_HEADER = 4 << 10;
 
-    /** Most bytes of a block's body; leaves room for the rest of the message in a frame of 33 MiB. */
+    /** Maximum size of a block body, in bytes; leaves space for the rest of the message in a 33 MiB frame. */
     static final int MAX_BODY = (33 << 20) - (256 << 10);
 
-    /** Most bytes of a signature, whatever its scheme. */
+    /** Maximum size of a signature in any scheme, in bytes. */
     static final int MAX_SIGNATURE = 8 << 10;
 
     /** Single votes are taken for views up to this far ahead of the current one; certificates for any view. */
@@ -29,32 +29,32 @@ final class Limits {
     /** Views in one request for certificates. */
     static final int MAX_RANGE = 64;
 
-    /** Signature checks under way for votes that came straight from the node of the validator they name. */
-    static final int DIRECT_CHECKS = 64;
+    /** Maximum in-flight signature checks for votes from the validator's own node. */
+    static final int MAX_DIRECT_CHECKS = 64;
 
-    /** Signature checks under way for votes of one validator that other nodes delivered. */
-    static final int RELAYED_CHECKS = 8;
+    /** Maximum in-flight signature checks for one validator's votes delivered by other nodes. */
+    static final int MAX_RELAYED_CHECKS = 8;
 
-    /** Certificates of one validator's node whose signatures are being checked; of any other node it is one. */
-    static final int CERTIFICATE_CHECKS = 8;
+    /** Maximum in-flight certificate checks per validator node; other nodes get one. */
+    static final int MAX_CERTIFICATE_CHECKS = 8;
 
-    /** Senders whose certificates are being checked at a time. */
-    static final int SENDERS = 4096;
+    /** Maximum number of senders with certificate checks in flight. */
+    static final int MAX_SENDERS = 4096;
 
     /** How often an uncertified block may turn out invalid before further copies of it are ignored. */
-    static final int INVALID_COPIES = 3;
+    static final int MAX_INVALID_COPIES = 3;
 
     /** Heights that may be missing below a final block before the node is asked to catch up instead. */
     static final int MISSING_BEFORE_CATCH_UP = 2;
 
-    /** Answers of each kind to one peer within an answer window. */
-    static final int ANSWERS = 4;
+    /** Maximum responses of each kind per peer and rate limit window. */
+    static final int MAX_RESPONSES = 4;
 
     /** Nullifications below the final view that are kept to detect equivocation. */
     static final int ARCHIVED_VIEWS = 64;
 
     /** Bodies of blocks that were voted for but not certified are kept for this many views. */
-    static final int KEPT_BODIES = 64;
+    static final int BODY_RETENTION_VIEWS = 64;
 
     private Limits() {}
 }

@@ -14,8 +14,8 @@ import org.tallystick.spi.consensus.Effect;
 import org.tallystick.spi.consensus.ProposedBlock;
 
 /**
- * The canonical encoding of consensus messages on one chain in one epoch. It also serves for certificates beside blocks,
- * for evidence and inside the journal. Decoding accepts only what encodes back to the same bytes.
+ * The canonical encoding of consensus messages for one chain and epoch. Also used for stored certificates, evidence and journal
+ * records. Decoding accepts only input that re-encodes to the same bytes.
  */
 final class MessageCodec {
     private static final int VERSION = 1;
@@ -32,10 +32,10 @@ final class MessageCodec {
     private static final int EPOCH_QUERY = 9;
     private static final int EPOCH_REPORT = 10;
 
-    /** Says which certificates have nothing new to say. */
-    interface Known {
+    /** Identifies redundant certificates. */
+    interface CertificateFilter {
         /** Nothing is known. */
-        Known NOTHING = (subject, signers) -> false;
+        CertificateFilter NOTHING = (subject, signers) -> false;
 
         /**
          * Whether a certificate need not be read.
@@ -64,30 +64,30 @@ final class MessageCodec {
         return broadcast(envelope).message();
     }
 
-    /** A message to all. In one that is sent for the first time, the position of the proposed block is stated. */
+    /** Encodes a broadcast. A first transmission includes the offset of the proposed block. */
     Effect.Broadcast broadcast(Envelope envelope) {
         CanonicalWriter out = new CanonicalWriter(estimate(envelope.items()));
         out.u8(VERSION).u8(envelope.repeat() ? REPEAT : 0).hash(chainId).u64(epoch);
         out.u8(envelope.items().size());
-        Effect.BlockPlace place = null;
+        Effect.BlockBodyRange place = null;
         for (Item item : envelope.items()) {
             write(out, item);
             if (item instanceof BftProposal proposal && !envelope.repeat()) {
                 ProposedBlock block = proposal.block();
                 int length = block.body().size();
-                place = new Effect.BlockPlace(block.hash(), out.size() - length, length);
+                place = new Effect.BlockBodyRange(block.hash(), out.size() - length, length);
             }
         }
         return new Effect.Broadcast(Bytes.wrap(out.toArray()), Optional.ofNullable(place));
     }
 
-    /** The epoch that a message names, without a look at the rest; -1 when it is too short to be one. */
+    /** Peeks at a message's epoch; -1 if the message is too short. */
     static long epochOf(Bytes message) {
         int at = 2 + Hash.SIZE;
         return message.size() < at + Long.BYTES ? -1 : message.toBuffer().getLong(at) & Long.MAX_VALUE;
     }
 
-    /** The view of a message that is one certificate, without a look at the rest; -1 for another message. */
+    /** Peeks at the view of a single-certificate message; -1 for any other message. */
     static long viewOfCertificate(Bytes message) {
         int count = 2 + Hash.SIZE + Long.BYTES;
         int view = count + 3; // after tag and kind
@@ -96,7 +96,7 @@ final class MessageCodec {
         return isOne ? message.toBuffer().getLong(view) & Long.MAX_VALUE : -1;
     }
 
-    /** Whether a message says nothing but that a block is final, without a look at the signatures, or at its epoch. */
+    /** Whether a message consists only of a block's finalization. Checks neither signatures nor epoch. */
     static boolean isFinalizationOf(Bytes message, Hash block) {
         int kind = 2 + Hash.SIZE + Long.BYTES + 2;
         int hash = kind + 1 + 2 * Long.BYTES;
@@ -110,14 +110,14 @@ final class MessageCodec {
     }
 
     Envelope decode(Bytes message) throws MalformedException {
-        return decode(message, Known.NOTHING);
+        return decode(message, CertificateFilter.NOTHING);
     }
 
     /**
-     * Decodes a message without the certificates that have nothing new to say, which all validators send to all: only the
-     * lengths of their signatures are looked at. What the sender repeats because it is stuck is read in full.
+     * Decodes a message, skipping redundant certificates, which every validator broadcasts; only their signature lengths are
+     * read. Retransmissions are decoded in full.
      */
-    Envelope decode(Bytes message, Known known) throws MalformedException {
+    Envelope decode(Bytes message, CertificateFilter known) throws MalformedException {
         CanonicalReader in = CanonicalReader.of(message);
         int version = in.u8("message version");
         if (version != VERSION) {
@@ -140,7 +140,7 @@ final class MessageCodec {
         }
         List<Item> items = new ArrayList<>(Math.min(count, 16));
         try {
-            Known passedOver = flags == REPEAT ? Known.NOTHING : known;
+            CertificateFilter passedOver = flags == REPEAT ? CertificateFilter.NOTHING : known;
             for (int i = 0; i < count; i++) {
                 Item item = read(in, passedOver);
                 if (item != null) {
@@ -196,7 +196,7 @@ final class MessageCodec {
         }
     }
 
-    private Item read(CanonicalReader in, Known known) throws MalformedException {
+    private Item read(CanonicalReader in, CertificateFilter known) throws MalformedException {
         int tag = in.u8("kind of item");
         return switch (tag) {
             case PROPOSAL -> {
@@ -246,7 +246,7 @@ final class MessageCodec {
         out.u8(subject.kind().tag()).u64(subject.view()).u64(subject.height()).hash(subject.block());
     }
 
-    /** The votes of a view say the same, and so share one object: with many validators they are most of what a node holds. */
+    /** Interns the subject that a view's votes share: with many validators, votes dominate memory use. */
     private Subject readSubject(CanonicalReader in) throws MalformedException {
         int tag = in.u8("kind of vote");
         VoteKind kind = VoteKind.ofTag(tag);
@@ -293,8 +293,8 @@ final class MessageCodec {
         }
     }
 
-    /** Null when it has nothing new to say. */
-    private Certificate readCertificate(CanonicalReader in, Known known) throws MalformedException {
+    /** Returns null if the certificate is redundant. */
+    private Certificate readCertificate(CanonicalReader in, CertificateFilter known) throws MalformedException {
         Subject subject = readSubject(in);
         Bytes bitmap = in.raw("signers", (validators + 7) / 8);
         boolean needless = known.isKnown(subject, bitmap);

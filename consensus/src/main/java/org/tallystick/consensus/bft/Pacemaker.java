@@ -3,13 +3,13 @@ package org.tallystick.consensus.bft;
 import org.tallystick.model.Hash;
 
 /**
- * The timers of views (rule: When timers run). After every event it compares what should run with what runs, so no
- * rule needs to think of timers.
+ * Manages the view timers (rule: Timers). It reconciles them with the state after every event, so other rules need not handle
+ * timers.
  */
 final class Pacemaker {
     private static final long OFF = -1;
 
-    /** A leader that has been silent since its last turn gets this part of the usual time. */
+    /** Divides the timeout for a leader that has been silent since it last led. */
     private static final int SILENT_FRACTION = 10;
 
     private final Core core;
@@ -28,14 +28,14 @@ final class Pacemaker {
         this.proposer = proposer;
     }
 
-    /** Sets and stops timers as the state asks for. */
+    /** Starts and cancels timers to match the state. */
     void update() {
         updateHeartbeat();
         updateView();
         updateEmpty();
     }
 
-    /** The view has waited long enough. */
+    /** The view has timed out. */
     void viewFired() {
         boolean ofThisView = viewTimer == core.views().current();
         viewTimer = OFF;
@@ -57,7 +57,7 @@ final class Pacemaker {
         proposer.workChanged();
     }
 
-    /** How long a view waits: doubled for each nullified view since the last decided block, and capped. */
+    /** The view timeout: doubled for each nullified view since the last decided block, and capped. */
     long timeout() {
         int doublings = Math.min(20, core.views().nullifiedSinceDecided());
         long base = core.parameters().viewTimeoutMs();
@@ -68,14 +68,13 @@ final class Pacemaker {
     }
 
     /**
-     * Whether the leader missed its last turn and was in no certificate since: then little time is lost on it. Safe at
-     * any length of the wait; and it costs no liveness, as a validator without whom there is no quorum is heard of in
-     * every certificate.
+     * Whether the leader missed its last view and has signed no certificate since, which shortens the timeout. Safety holds for
+     * any timeout. Liveness is unaffected, since a validator needed for a quorum appears in every certificate.
      */
     private boolean isLeaderSilent() {
         long view = core.views().current();
         int leader = core.committee().leader(view);
-        long heard = guard.lastHeard(leader);
+        long heard = guard.lastVotedView(leader);
         return leader != core.committee().self()
                 && heard >= 0
                 && core.committee().leaders().ledAfter(heard, view);
@@ -95,9 +94,8 @@ final class Pacemaker {
     }
 
     /**
-     * Rule: When timers run. On a transaction held that could be included, a notarized block that is not final, a
-     * genuine proposal of the view, or votes of the view with the power f + 1; also when a heartbeat or the end of
-     * the epoch is due.
+     * Rule: Timers. The view timer runs for an includable transaction, a notarized block that is not final, a verified
+     * proposal, votes with power f + 1 in the view, a due heartbeat, or the end of the epoch.
      */
     private boolean isViewWaiting() {
         ViewTable views = core.views();
@@ -117,14 +115,14 @@ final class Pacemaker {
         if (slot == null) {
             return false;
         }
-        boolean proposed = slot.proposal() != null && slot.proposalGenuine();
-        return proposed || slot.own(VoteKind.NOTARIZE) != null || slot.hasHonestVoice(core.committee());
+        boolean proposed = slot.proposal() != null && slot.proposalVerified();
+        return proposed || slot.own(VoteKind.NOTARIZE) != null || slot.hasHonestVote(core.committee());
     }
 
     /** Rule: The last block. The leader gives finalize votes a moment before it proposes an empty block. */
     private void updateEmpty() {
         ViewTable views = core.views();
-        boolean waiting = views.hasUnfinal() && proposer.isToPropose();
+        boolean waiting = views.hasUnfinal() && proposer.shouldPropose();
         if (!waiting) {
             if (emptyTimer != OFF) {
                 emptyTimer = OFF;

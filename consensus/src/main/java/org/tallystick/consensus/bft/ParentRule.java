@@ -1,17 +1,17 @@
 package org.tallystick.consensus.bft;
 
-import org.tallystick.consensus.bft.ViewTable.Standing;
+import org.tallystick.consensus.bft.ViewTable.NotarizedBlock;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Hash;
 import org.tallystick.spi.consensus.ProposedBlock;
 
 /**
- * Which block may be the parent of a proposal (Simplex, Chan and Pass 2023: a block extends a notarized blockchain and
- * every iteration between is a dummy block; rule: Propose): one that stands notarized in an earlier view, with a
- * nullification of every view between.
+ * Determines the valid parents of a proposal (rule: Propose). A parent must be notarized in an earlier view, with every view
+ * between nullified. In Simplex (Chan and Pass 2023), a block extends a notarized blockchain and every iteration between is a
+ * dummy block.
  */
 final class ParentRule {
-    /** Every certificate is there. */
+    /** No certificate is missing. */
     static final long NOTHING = -1;
 
     /** No certificate would help. */
@@ -38,7 +38,7 @@ final class ParentRule {
         BlockHeader header = block.header();
         ViewTable views = core.views();
         for (long v = view - 1; v >= views.headView(); v--) {
-            Standing standing = views.notarized(v);
+            NotarizedBlock standing = views.notarized(v);
             if (standing != null && standing.block().equals(header.parent())) {
                 boolean fits = header.height() == standing.height() + 1
                         && header.proposer()
@@ -57,15 +57,14 @@ final class ParentRule {
     }
 
     /**
-     * The best parent for a view: the highest notarized one that can be built on. A block that cannot be had is passed
-     * over when its view was nullified as well.
+     * Returns the highest notarized block that can be built on. An unavailable block is skipped if its view was also nullified.
      *
      * @return null when a certificate or the block is missing
      */
-    Standing best(long view) {
+    NotarizedBlock best(long view) {
         ViewTable views = core.views();
         for (long v = view - 1; v >= views.headView(); v--) {
-            Standing standing = views.notarized(v);
+            NotarizedBlock standing = views.notarized(v);
             if (standing != null && core.blocks().isReady(standing.block())) {
                 return standing;
             }
@@ -96,7 +95,7 @@ final class ParentRule {
         return block.equals(at);
     }
 
-    /** Says whether the time of a heartbeat has passed here since the last final block. */
+    /** Sets whether the heartbeat interval has elapsed locally since the last final block. */
     void setHeartbeatDue(boolean due) {
         heartbeatDue = due;
     }
@@ -106,8 +105,8 @@ final class ParentRule {
     }
 
     /**
-     * Whether an empty block comes late enough after its parent to be a heartbeat: by its timestamp, or by the time that has
-     * passed here, as timestamps stand still while the last one is ahead of all clocks.
+     * Whether an empty block is late enough after its parent to be a heartbeat, by its timestamp or by local elapsed time.
+     * Timestamps stop advancing while the last one is ahead of all clocks.
      */
     boolean isHeartbeatDue(BlockHeader header) {
         ProposedBlock parent = core.blocks().get(header.parent());

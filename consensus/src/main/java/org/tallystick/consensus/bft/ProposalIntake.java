@@ -5,15 +5,15 @@ import org.tallystick.model.NodeId;
 import org.tallystick.spi.consensus.ProposedBlock;
 
 /** Admits proposals and blocks: few at a time, for near views; single blocks only when requested. */
-final class ProposalIntake {
+final class BftProposalHandler {
     private final Core core;
-    private final BftSignatureChecks desk;
+    private final BftSignatureChecks signatureChecks;
     private final BftMessageValidator votes;
     private final Fetcher fetcher;
 
-    ProposalIntake(Core core, BftSignatureChecks desk, BftMessageValidator votes, Fetcher fetcher) {
+    BftProposalHandler(Core core, BftSignatureChecks signatureChecks, BftMessageValidator votes, Fetcher fetcher) {
         this.core = core;
-        this.desk = desk;
+        this.signatureChecks = signatureChecks;
         this.votes = votes;
         this.fetcher = fetcher;
     }
@@ -39,8 +39,8 @@ final class ProposalIntake {
         ViewSlot slot = views.at(proposal.view());
         BftProposal first = slot.proposal();
         if (first != null && !first.block().hash().equals(block.hash())) {
-            votes.vote(vote, from); // a second proposal is looked at as evidence only
-        } else if (first != null && slot.proposalGenuine()) {
+            votes.vote(vote, from); // a second proposal counts only as evidence
+        } else if (first != null && slot.proposalVerified()) {
             core.blocks()
                     .offer(
                             block,
@@ -51,7 +51,7 @@ final class ProposalIntake {
         }
     }
 
-    /** Rule: Epochs. Only the last block of an epoch is proposed by others than its maker; when is for the voter to see. */
+    /** Rule: Epochs. Only the boundary block may be proposed by a validator other than its builder; the voter checks when. */
     private boolean mayBeProposedBy(int leader, BlockHeader header) {
         Committee committee = core.committee();
         return header.proposer().equals(committee.key(leader))
@@ -64,11 +64,11 @@ final class ProposalIntake {
         boolean direct = core.committee().node(vote.validator()).equals(from);
         Vote known = tally.find(vote);
         if (known != null) {
-            keep(slot, proposal.signed(known.signature()), true, direct);
-        } else if (votes.isUnderWay(vote, from) || check(slot, proposal, vote, from, direct)) {
+            store(slot, proposal.signed(known.signature()), true, direct);
+        } else if (votes.isBeingVerified(vote, from) || check(slot, proposal, vote, from, direct)) {
             if (direct && slot.proposal() == null && !slot.leaderForged()) {
-                // From the leader's own connection it is credible enough to begin checking the block meanwhile.
-                keep(slot, proposal, false, true);
+                // It came directly from the leader, so start validating the block optimistically.
+                store(slot, proposal, false, true);
             }
         }
     }
@@ -79,15 +79,15 @@ final class ProposalIntake {
             return false;
         }
         tally.startCheck(vote);
-        boolean started = desk.check(vote, from, good -> {
+        boolean started = signatureChecks.check(vote, from, good -> {
             tally.endCheck(vote);
             slot.endProposalCheck(direct);
             if (good && slot.proposal() == null) {
-                keep(slot, proposal, true, direct);
+                store(slot, proposal, true, direct);
             } else if (!good && direct) {
                 slot.setLeaderForged();
             }
-            votes.settled(vote, good);
+            votes.onVerified(vote, good);
         });
         if (!started) {
             tally.endCheck(vote);
@@ -96,14 +96,14 @@ final class ProposalIntake {
         return started;
     }
 
-    private void keep(ViewSlot slot, BftProposal proposal, boolean genuine, boolean direct) {
+    private void store(ViewSlot slot, BftProposal proposal, boolean verified, boolean direct) {
         if (slot.view() >= core.views().current()) {
-            slot.setProposal(proposal, genuine);
+            slot.setProposal(proposal, verified);
             core.blocks().offer(proposal.block(), slot.notarized() != null, direct);
         }
     }
 
-    /** A block that was asked for, or is known to be needed. Its hash proves it. */
+    /** Handles a requested or needed block, which its hash authenticates. */
     void reply(ProposedBlock block) {
         if (fits(block) && fetcher.wants(block.hash())) {
             core.blocks().offer(block, true, false);

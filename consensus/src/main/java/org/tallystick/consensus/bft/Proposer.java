@@ -1,7 +1,7 @@
 package org.tallystick.consensus.bft;
 
 import java.util.function.LongSupplier;
-import org.tallystick.consensus.bft.ViewTable.Standing;
+import org.tallystick.consensus.bft.ViewTable.NotarizedBlock;
 import org.tallystick.spi.consensus.Effect;
 import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.consensus.ProposedBlock;
@@ -18,7 +18,7 @@ final class Proposer {
     private final Voter voter;
     private final LongSupplier requests;
     private long building = NONE;
-    private Standing parent;
+    private NotarizedBlock parent;
     private long workStamp;
     private long triedView = NONE;
     private long triedStamp;
@@ -56,7 +56,7 @@ final class Proposer {
     }
 
     /** Whether this node leads the current view, may propose in it and has not done so. */
-    boolean isToPropose() {
+    boolean shouldPropose() {
         long view = core.views().current();
         if (!core.isVoting() || !core.committee().leads(view)) {
             return false;
@@ -68,9 +68,9 @@ final class Proposer {
                 && !slot.certified();
     }
 
-    /** Asks for a block when there is reason to; at most one is being built at a time. */
+    /** Requests a block build when needed; at most one build runs at a time. */
     void advance() {
-        if (building != NONE || !isToPropose()) {
+        if (building != NONE || !shouldPropose()) {
             return;
         }
         long view = core.views().current();
@@ -80,11 +80,11 @@ final class Proposer {
             endGathering();
             return;
         }
-        if (!empty && isWorthFilling() && !hasGathered(view)) {
+        if (!empty && shouldBatch() && !hasGathered(view)) {
             return;
         }
         boolean tried = triedView == view && triedStamp == workStamp && (triedEmpty || !empty);
-        Standing best = tried ? null : parents.best(view);
+        NotarizedBlock best = tried ? null : parents.best(view);
         if (best == null) {
             return;
         }
@@ -92,7 +92,7 @@ final class Proposer {
             proposeAgain(view, best);
             return;
         }
-        if (!empty && isAllUnderWay(view, best) && !hasGathered(view)) {
+        if (!empty && areAllInFlight(view, best) && !hasGathered(view)) {
             return;
         }
         endGathering();
@@ -105,33 +105,33 @@ final class Proposer {
                 .emit(new Effect.Build(building, best.block(), core.committee().engineFields(), empty));
     }
 
-    /** Whether as many transactions as are ready stand in blocks that should be final in a moment: most likely the same. */
-    private boolean isAllUnderWay(long view, Standing last) {
+    /** Whether nearly final blocks contain as many transactions as are ready, and so probably the same ones. */
+    private boolean areAllInFlight(long view, NotarizedBlock last) {
         return last.view() == view - 1
                 && core.readyTransactions() <= core.blocks().transactionsThrough(last.block());
     }
 
     /**
-     * Rule: Epochs. Nothing comes after the epoch's last block, so where another would build on it to make it final, it
-     * is proposed once more itself; after the same moment's wait for the finalize votes under way.
+     * Rule: Epochs. The boundary block has no child, so it is re-proposed instead of extended, after the same short wait for
+     * in-flight finalize votes.
      */
-    private void proposeAgain(long view, Standing last) {
+    private void proposeAgain(long view, NotarizedBlock last) {
         if (emptyDueView == view && !parents.isKnownFinal(last.block())) {
             voter.propose(core.views().at(view), last.view(), core.blocks().get(last.block()));
         }
     }
 
     /**
-     * Under load a block is worth a short wait: agreeing costs the same for one transaction and for a thousand. A lone
-     * transaction never waits, and a full block does not either. The first after a block of many is not alone.
+     * Whether to delay briefly for batching: consensus costs the same for one transaction as for a thousand. A full block never
+     * waits, nor does a lone transaction, unless it follows a large block.
      */
-    private boolean isWorthFilling() {
+    private boolean shouldBatch() {
         int ready = core.readyTransactions();
-        return Math.max(ready, lastFinal) > Timers.FEW
+        return Math.max(ready, lastFinal) > Timers.MAX_UNBATCHED
                 && ready < core.parameters().maxBlockTransactions();
     }
 
-    /** Whether a short wait, once a view, is over; it begins with the first call. */
+    /** Whether this view's batching delay has elapsed; the first call starts it. */
     private boolean hasGathered(long view) {
         if (gatherView != view) {
             gatherView = view;
@@ -141,7 +141,7 @@ final class Proposer {
         return gathered;
     }
 
-    /** There is nothing to wait for any more; an idle network has no timers. */
+    /** Cancels the batching delay, so that an idle network runs no timers. */
     private void endGathering() {
         if (gatherView == core.views().current() && !gathered) {
             gatherView = NONE;
@@ -149,7 +149,7 @@ final class Proposer {
         }
     }
 
-    /** The short wait is over. */
+    /** The batching delay has elapsed. */
     void gatherFired() {
         gathered = true;
     }
@@ -161,7 +161,7 @@ final class Proposer {
         }
         building = NONE;
         long view = core.views().current();
-        if (event.block().isEmpty() || triedView != view || !isToPropose()) {
+        if (event.block().isEmpty() || triedView != view || !shouldPropose()) {
             return;
         }
         ProposedBlock block = event.block().get();
@@ -170,7 +170,7 @@ final class Proposer {
         }
         boolean needless = block.header().transactionCount() == 0
                 && parents.isKnownFinal(block.header().parent())
-                && !core.blocks().leadsToEnd(block.header().parent())
+                && !core.blocks().leadsToBoundary(block.header().parent())
                 && !parents.isHeartbeatDue(block.header());
         if (needless) {
             return; // the block to be finished became final meanwhile

@@ -15,7 +15,7 @@ final class Recovery {
         this.guard = guard;
     }
 
-    void start(EngineEvent.Start start, boolean vouched, boolean over) {
+    void start(EngineEvent.Start start, boolean journalComplete, boolean votedInLaterEpoch) {
         BlockHeader head = start.head();
         ViewTable views = core.views();
         Certificate certificate = BftFinalityVerifier.read(core.codec(), start.certificate());
@@ -42,7 +42,7 @@ final class Recovery {
         core.journal().raiseFloor(views.headView());
         views.prune();
         core.setReadyTransactions(start.readyTransactions());
-        guard.start(replay, certificate, vouched || replay.vouched(), over);
+        guard.start(replay, certificate, journalComplete || replay.vouched(), votedInLaterEpoch);
         if (resume > views.current()) {
             certifier.enter(resume);
         } else {
@@ -50,15 +50,15 @@ final class Recovery {
         }
     }
 
-    /** Takes one journaled item back in; returns the view it shows this node to have been in. */
+    /** Restores one journaled item; returns the view that it shows this node had reached. */
     private long restore(Item item) {
         if (item instanceof Certificate certificate) {
             certifier.record(certificate);
-            certificate.votes().forEach(guard::note);
+            certificate.votes().forEach(guard::recordVote);
             return certificate.view() + 1;
         }
         if (item instanceof Vote vote && vote.validator() == core.committee().self()) {
-            remember(vote);
+            restoreVote(vote);
             return vote.kind() == VoteKind.FINALIZE ? vote.view() + 1 : vote.view();
         }
         if (item instanceof BftProposal proposal) {
@@ -80,13 +80,13 @@ final class Recovery {
             core.blocks().offer(proposal.block(), slot.notarized() != null, true);
         }
         if (leader == core.committee().self()) {
-            remember(proposal.vote(leader));
+            restoreVote(proposal.vote(leader));
         }
         return proposal.view();
     }
 
-    private void remember(Vote vote) {
-        guard.note(vote);
+    private void restoreVote(Vote vote) {
+        guard.recordVote(vote);
         if (vote.view() >= core.views().headView()) {
             ViewSlot slot = core.views().at(vote.view());
             slot.setOwn(vote);

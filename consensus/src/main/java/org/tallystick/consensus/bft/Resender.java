@@ -6,13 +6,13 @@ import org.tallystick.model.NodeId;
 import org.tallystick.spi.consensus.Effect;
 
 /**
- * Repeats messages about unfinished views, at capped intervals, until the head is final and nothing is pending (rule: Lost
- * messages). Nothing runs, and nothing is sent, when all is final.
+ * Retransmits messages of unfinished views with capped backoff, until the head is final and nothing is pending (rule:
+ * Retransmission). Idle once all blocks are final.
  */
 final class Resender {
     private static final int MAX_FINALIZE = 8;
 
-    /** Leaves room for the rest in a message; with over 300 validators the votes of others take several senders. */
+    /** Leaves space for the rest of a message; with over 300 validators, forwarding the votes takes several senders. */
     private static final int MAX_OTHERS = 100;
 
     private final Core core;
@@ -30,7 +30,7 @@ final class Resender {
         if (pending && !armed) {
             armed = true;
             delay = Timers.RESEND_FIRST;
-            remember();
+            recordProgress();
             core.out().timer(Timers.RESEND, delay);
         } else if (!pending && armed) {
             armed = false;
@@ -38,8 +38,8 @@ final class Resender {
         }
     }
 
-    /** Time to send again, unless there was progress since the timer was set. */
-    void fired() {
+    /** Retransmits, unless there was progress since the timer was set. */
+    void onTimer() {
         armed = false;
         if (!isPending()) {
             return;
@@ -51,12 +51,12 @@ final class Resender {
             delay = Timers.RESEND_FIRST;
         }
         armed = true;
-        remember();
+        recordProgress();
         core.out().timer(Timers.RESEND, delay);
     }
 
     /** Brings a validator that has just connected up to date, if anything is unfinished. */
-    void greet(NodeId peer) {
+    void onPeerConnected(NodeId peer) {
         if (core.committee().indexOf(peer) >= 0 && isPending()) {
             core.out().send(peer, state(true), true);
         }
@@ -72,9 +72,9 @@ final class Resender {
     }
 
     /**
-     * Whether a vote in the current view should lead to something. A nullify that no other validator has a reason to join
-     * (what it waited for has become final elsewhere, or has expired) leads to nothing, and should not: it is sent again
-     * once enough others have voted in the view, which is also when their timers run.
+     * Whether a vote in the current view can lead to progress. A nullify that no other validator has reason to join cannot, as
+     * its transaction is final elsewhere or has expired. It is resent once enough others have voted in the view, which also
+     * starts their timers.
      */
     private boolean isVoteAwaited() {
         ViewSlot slot = core.views().peek(core.views().current());
@@ -82,7 +82,7 @@ final class Resender {
             return false;
         }
         if (slot.own(VoteKind.NULLIFY) != null) {
-            return slot.hasHonestVoice(core.committee());
+            return slot.hasHonestVote(core.committee());
         }
         return slot.own(VoteKind.NOTARIZE) != null;
     }
@@ -101,20 +101,20 @@ final class Resender {
         List<Item> brief = state(false);
         for (int i = 0; i < core.committee().size(); i++) {
             if (i != core.committee().self()) {
-                core.out().send(core.committee().node(i), slot.heardOf(i) ? brief : full, true);
+                core.out().send(core.committee().node(i), slot.hasVoted(i) ? brief : full, true);
             }
         }
     }
 
     /**
-     * Whether this validator has given the view up for a transaction that hardly anybody else seems to hold: what it sent
-     * beside its nullify was lost, or forgotten by a crash.
+     * Whether this validator nullified the view for a transaction that few peers seem to have, because the copy sent with its
+     * vote was lost in transit or in a crash.
      */
     private boolean isAlone(ViewSlot slot) {
         return slot != null
                 && core.readyTransactions() > 0
                 && slot.own(VoteKind.NULLIFY) != null
-                && !slot.hasHonestVoice(core.committee());
+                && !slot.hasHonestVote(core.committee());
     }
 
     private boolean isOwnProposal(ViewSlot slot) {
@@ -123,7 +123,7 @@ final class Resender {
                 && core.committee().leads(slot.view());
     }
 
-    /** The highest certificates, what was said in this view, and finalize votes that have not led to finality yet. */
+    /** The highest certificates, this view's votes, and finalize votes that have not led to finality yet. */
     private List<Item> state(boolean withProposal) {
         ViewTable views = core.views();
         List<Item> items = new ArrayList<>();
@@ -145,21 +145,18 @@ final class Resender {
                 items.add(slot.own(VoteKind.NULLIFY));
                 addOthersVotes(slot, items);
             }
-            if (slot.proposal() != null && slot.proposalGenuine() && !isOwnProposal(slot)) {
+            if (slot.proposal() != null && slot.proposalVerified() && !isOwnProposal(slot)) {
                 // Others may have no vote of the leader, and start their timers only once they have enough votes.
                 items.add(slot.proposal().vote(core.committee().leader(slot.view())));
             }
         }
         if (items.isEmpty()) {
-            items.add(new Item.CertificateRequest(0, 0)); // nothing to tell yet, but nodes that are ahead may answer
+            items.add(new Item.CertificateRequest(0, 0)); // nothing to send yet, but nodes that are ahead may respond
         }
         return items;
     }
 
-    /**
-     * The votes that make others join: the power f + 1 that nullifies. Each of them may be the only one that has the votes of the
-     * others, and without them no other ever joins.
-     */
+    /** Adds nullify votes up to power f + 1, which make other validators join. This node may be the only one that has them all. */
     private void addOthersVotes(ViewSlot slot, List<Item> items) {
         long lacking = core.committee().maxFaulty();
         int left = MAX_OTHERS;
@@ -189,7 +186,7 @@ final class Resender {
         }
     }
 
-    private void remember() {
+    private void recordProgress() {
         seenView = core.views().current();
         seenDecided = core.views().decided();
     }

@@ -6,10 +6,10 @@ import org.tallystick.crypto.SigningDomain;
 import org.tallystick.model.Hash;
 
 /**
- * The content of a vote, without its validator. Two votes contradict each other or add up according to their subjects.
+ * The content of a vote, without its validator. Subjects determine whether two votes agree or conflict.
  *
- * @param kind what is said
- * @param view the view it is said of, from 1
+ * @param kind the kind of vote
+ * @param view the view, from 1
  * @param height height of the block; 0 in a nullify
  * @param block hash of the block; zero in a nullify
  */

@@ -8,9 +8,9 @@ final class ViewSlot {
     private final long view;
     private final BftVoteTally[] tallies = new BftVoteTally[VoteKind.values().length];
     private final Vote[] own = new Vote[VoteKind.values().length];
-    private final Set<Integer> accused = new HashSet<>();
+    private final Set<Integer> equivocators = new HashSet<>();
     private BftProposal proposal;
-    private boolean proposalGenuine;
+    private boolean proposalVerified;
     private boolean leaderForged;
     private boolean checkingDirect;
     private boolean checkingRelayed;
@@ -43,10 +43,7 @@ final class ViewSlot {
         own[vote.kind().ordinal()] = vote;
     }
 
-    /**
-     * What stands notarized in this view: by a notarization, or by a finalization, which honest validators sign only on
-     * seeing one.
-     */
+    /** The subject notarized in this view. A finalization counts too, since honest validators sign it only after a notarization. */
     Subject notarized() {
         Certificate shown = certificate(VoteKind.NOTARIZE);
         if (shown == null) {
@@ -68,9 +65,9 @@ final class ViewSlot {
         return proposal;
     }
 
-    /** Whether the proposal's signature has been found good. */
-    boolean proposalGenuine() {
-        return proposalGenuine;
+    /** Whether the proposal's signature has been verified. */
+    boolean proposalVerified() {
+        return proposalVerified;
     }
 
     /**
@@ -106,18 +103,18 @@ final class ViewSlot {
         leaderForged = true;
     }
 
-    /** The leader's vote was found good, which makes the proposal that it is genuine. */
+    /** Marks the proposal as verified, after the leader's matching vote was. */
     void confirm(Vote vote) {
-        if (proposal != null && !proposalGenuine && proposal.subject().equals(vote.subject())) {
+        if (proposal != null && !proposalVerified && proposal.subject().equals(vote.subject())) {
             proposal = proposal.signed(vote.signature());
-            proposalGenuine = true;
+            proposalVerified = true;
         }
     }
 
-    /** A signature was found false; forgets the proposal if it is that one. True when it was. */
-    boolean refute(Vote vote) {
+    /** Discards the proposal if it has this invalid signature, and returns whether it did. */
+    boolean rejectProposal(Vote vote) {
         boolean same = proposal != null
-                && !proposalGenuine
+                && !proposalVerified
                 && proposal.subject().equals(vote.subject())
                 && proposal.signature().equals(vote.signature());
         if (same) {
@@ -126,19 +123,19 @@ final class ViewSlot {
         return same;
     }
 
-    /** Forgets the proposal, with the block it holds. */
+    /** Discards the proposal and its block. */
     void dropProposal() {
         proposal = null;
-        proposalGenuine = false;
+        proposalVerified = false;
     }
 
-    void setProposal(BftProposal first, boolean genuine) {
+    void setProposal(BftProposal first, boolean verified) {
         proposal = first;
-        proposalGenuine = genuine;
+        proposalVerified = verified;
     }
 
     /** Whether a validator has voted in this view. */
-    boolean heardOf(int validator) {
+    boolean hasVoted(int validator) {
         for (BftVoteTally tally : tallies) {
             if (tally.of(validator) != null) {
                 return true;
@@ -148,15 +145,15 @@ final class ViewSlot {
     }
 
     /** Whether validators with more power than can be faulty have voted in this view. */
-    boolean hasHonestVoice(Committee committee) {
+    boolean hasHonestVote(Committee committee) {
         long faulty = committee.maxFaulty();
         long votes = 0;
         for (BftVoteTally tally : tallies) {
             votes += tally.power();
         }
         long voices = 0;
-        for (int i = 0; i < committee.size() && votes > faulty; i++) { // asked after each event, so it ends early
-            voices += heardOf(i) ? committee.power(i) : 0;
+        for (int i = 0; i < committee.size() && votes > faulty; i++) { // runs after each event, so exit early
+            voices += hasVoted(i) ? committee.power(i) : 0;
             if (voices > faulty) {
                 return true;
             }
@@ -164,8 +161,8 @@ final class ViewSlot {
         return false;
     }
 
-    /** Notes that a validator is accused; false when it was already. */
-    boolean accuse(int validator) {
-        return accused.add(validator);
+    /** Marks a validator as an equivocator; false if it was already marked. */
+    boolean markEquivocator(int validator) {
+        return equivocators.add(validator);
     }
 }

@@ -10,9 +10,9 @@ import org.tallystick.model.Hash;
 /** All views that still matter, from that of the last final block on. */
 final class ViewTable {
     private final TreeMap<Long, ViewSlot> slots = new TreeMap<>();
-    private ViewSlot recent; // the one asked for last, which is nearly always asked for again
+    private ViewSlot recent; // caches the last lookup, which is usually repeated
     private long recentView;
-    private ViewSlot newest; // that of the view decided last, as soon as it was asked for
+    private ViewSlot newest; // lazily caches the last decided view
     private long newestView;
     private long current = 1;
     private long decided;
@@ -51,7 +51,7 @@ final class ViewTable {
         return current;
     }
 
-    /** Moves on. */
+    /** Advances to a view. */
     void enter(long view) {
         if (view <= current) {
             throw new IllegalArgumentException("from view " + current + " to " + view);
@@ -119,7 +119,7 @@ final class ViewTable {
         base = height;
     }
 
-    /** The views below the head's, which are forgotten now. */
+    /** Removes and returns the views below the head's. */
     List<ViewSlot> prune() {
         NavigableMap<Long, ViewSlot> old = slots.headMap(headView, false);
         List<ViewSlot> pruned = new ArrayList<>(old.values());
@@ -129,18 +129,18 @@ final class ViewTable {
         return pruned;
     }
 
-    /** The block notarized in a view as (view, height, hash), or null. What the epoch builds on stands in view 0. */
-    Standing notarized(long view) {
+    /** The block notarized in a view, or null. The epoch's base block is in view 0. */
+    NotarizedBlock notarized(long view) {
         if (view == 0) {
-            return headHeight == base ? new Standing(0, headHeight, headHash) : null;
+            return headHeight == base ? new NotarizedBlock(0, headHeight, headHash) : null;
         }
         ViewSlot slot = peek(view);
         Subject subject = slot == null ? null : slot.notarized();
-        return subject == null ? null : new Standing(view, subject.height(), subject.block());
+        return subject == null ? null : new NotarizedBlock(view, subject.height(), subject.block());
     }
 
     /** A block that may be a parent, and the view in which it was notarized. */
-    record Standing(long view, long height, Hash block) {}
+    record NotarizedBlock(long view, long height, Hash block) {}
 
     boolean nullified(long view) {
         ViewSlot slot = peek(view);

@@ -5,8 +5,8 @@ import org.tallystick.model.Bytes;
 /**
  * A signed vote.
  *
- * @param subject what it says
- * @param validator index of who says it
+ * @param subject the vote's content
+ * @param validator the voter's index
  * @param signature over {@link Subject#signedMessage}
  */
 record Vote(Subject subject, int validator, Bytes signature) implements Item {

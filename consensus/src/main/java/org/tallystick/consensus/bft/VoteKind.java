@@ -1,8 +1,8 @@
 package org.tallystick.consensus.bft;
 
-/** The kinds of votes. The tag stands in every encoding and in what is signed. */
+/** The kinds of votes. The tag is part of every encoding and signed message. */
 enum VoteKind {
-    /** This block is good and may stand in this view. */
+    /** The block is valid for this view. */
     NOTARIZE(1),
     /** This view may be skipped. */
     NULLIFY(2),

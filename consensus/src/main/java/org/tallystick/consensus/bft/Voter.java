@@ -8,8 +8,8 @@ import org.tallystick.spi.consensus.Effect;
 import org.tallystick.spi.consensus.ProposedBlock;
 
 /**
- * Casts this validator's votes. Each is journaled, with the block and certificates that it refers to, before it is sent
- * (rule: durable before sent), and only once: what was said in a view stands in its slot, also after a restart.
+ * Casts this validator's votes. Each vote is journaled with the block and certificates that it refers to before it is sent
+ * (rule: durable before sent). The view's slot records it, even across restarts, so it is cast only once.
  */
 final class Voter {
     private final Core core;
@@ -22,7 +22,7 @@ final class Voter {
     }
 
     /** Sets the counter of own votes. */
-    void countAt(BftMessageValidator counter) {
+    void setMessageValidator(BftMessageValidator counter) {
         messageValidator = counter;
     }
 
@@ -32,7 +32,7 @@ final class Voter {
      */
     void notarize() {
         ViewSlot slot = core.views().peek(core.views().current());
-        if (slot == null || slot.proposal() == null || !slot.proposalGenuine() || !mayNotarize(slot)) {
+        if (slot == null || slot.proposal() == null || !slot.proposalVerified() || !mayNotarize(slot)) {
             return;
         }
         ProposedBlock block = core.blocks().get(slot.proposal().block().hash());
@@ -65,8 +65,8 @@ final class Voter {
     }
 
     /**
-     * Simplex, Chan and Pass 2023, protocol for iteration h, step "timer fires"; rule: Nullify. Own notarize does not
-     * stand in the way, own finalize does.
+     * Simplex, Chan and Pass 2023, protocol for iteration h, step "timer fires"; rule: Nullify. Allowed after this validator's
+     * notarize vote, but not after its finalize vote.
      */
     void nullify() {
         ViewSlot slot = core.views().currentSlot();
@@ -106,7 +106,7 @@ final class Voter {
         return core.committee().sign(Subject.finalize(subject.view(), subject.height(), subject.block()));
     }
 
-    /** What is journaled with a finalize vote: the vote, and the block it names unless that stands there already. */
+    /** The items to journal for a finalize vote: the vote, and its block unless already journaled. */
     List<Item> withBlock(ViewSlot slot, Vote vote) {
         List<Item> items = new ArrayList<>(3);
         items.add(vote);
@@ -149,7 +149,7 @@ final class Voter {
 
     /** Rule: The last block. An empty block on a parent known final is rejected, unless a heartbeat or an epoch's end is due. */
     private boolean isNeedlesslyEmpty(BlockHeader header) {
-        boolean wanted = core.blocks().leadsToEnd(header.parent());
+        boolean wanted = core.blocks().leadsToBoundary(header.parent());
         if (header.transactionCount() > 0 || wanted || !parents.isKnownFinal(header.parent())) {
             return false;
         }

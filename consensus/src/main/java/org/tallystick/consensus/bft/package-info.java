@@ -1,4 +1,5 @@
 /**
- * The engine for known authorities under partial synchrony: one leader a view, and blocks that are final at once.
+ * Byzantine fault tolerant consensus for a known validator set under partial synchrony, with one leader per view and immediate
+ * finality.
  */
 package org.tallystick.consensus.bft;

@@ -15,19 +15,20 @@ import org.tallystick.spi.consensus.FinalityVerifier;
 import org.tallystick.spi.consensus.HeaderRule;
 
 /**
- * The proof-of-authority engine, {@code poa}. Authorities seal blocks in turn, and a backup steps in after a delay. Each
- * seals at most one of any ⌊n/2⌋ + 1 blocks in a row. The longest chain wins, and a block is final once more than half of
- * the authorities have sealed it or built on it. It tolerates stopped authorities as long as more than half keep running,
- * <em>not</em> ones that lie, and only in a network that delivers within the backup's delay; what that means exactly stands
- * in {@code ledger-core/docs/reference/consensus-poa.md}.
+ * The proof-of-authority engine, {@code poa}. Authorities seal blocks round-robin, and a backup steps in after a delay. Each
+ * seals at most one of any ⌊n/2⌋ + 1 consecutive blocks. The longest chain wins, and a block is final once more than half of
+ * the authorities have sealed it or built on it.
  *
- * <p>One object may serve several nodes; it has no state.
+ * <p>It tolerates crash faults while more than half of the authorities run, but <em>not</em> Byzantine faults, and it requires
+ * message delivery within the backup delay. See {@code ledger-core/docs/reference/consensus-poa.md}.
+ *
+ * <p>Stateless; several nodes may share an instance.
  */
 public final class PoaEngine implements ConsensusEngine {
     /** The name of this engine in a genesis. */
     public static final String NAME = "poa";
 
-    /** Does nothing. */
+    /** Creates the engine. */
     public PoaEngine() {}
 
     @Override
@@ -41,14 +42,14 @@ public final class PoaEngine implements ConsensusEngine {
         if (validators.hasPowers()) {
             throw new IllegalArgumentException("poa has no voting power; give every validator the power 1, or use bft");
         }
-        if (validators.size() > Turn.MAX_AUTHORITIES) {
+        if (validators.size() > PoaHeaderFields.MAX_AUTHORITIES) {
             throw new IllegalArgumentException("poa has at most 255 authorities, not " + validators.size());
         }
     }
 
     @Override
     public int requiredOnline(ValidatorSet validators) {
-        return Turn.span(validators.size());
+        return PoaHeaderFields.span(validators.size());
     }
 
     @Override

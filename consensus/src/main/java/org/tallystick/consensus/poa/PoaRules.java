@@ -14,7 +14,7 @@ import org.tallystick.model.ValidatorSet;
 
 /** The rules for sealing, and the weights of blocks. Stateless. */
 final class PoaRules implements ForkRules {
-    /** What is signed begins with this; other engines' messages have other kinds and another length. */
+    /** The first byte of the signed content; other engines' messages differ in kind and length. */
     private static final int SEAL_KIND = 16;
 
     private static final BigInteger BLOCK = BigInteger.ONE.shiftLeft(32);
@@ -30,7 +30,7 @@ final class PoaRules implements ForkRules {
 
     @Override
     public Optional<String> violation(BlockHeader parent, BlockHeader header, Hash hash) {
-        Optional<Turn> turn = Turn.above(parent, authorities);
+        Optional<PoaHeaderFields> turn = PoaHeaderFields.forChildOf(parent, authorities);
         if (turn.isEmpty()) {
             return Optional.of("the parent's engine fields or proposer are not those of poa");
         }
@@ -62,7 +62,7 @@ final class PoaRules implements ForkRules {
         return Optional.of(new SignatureCheck(header.proposer(), Bytes.wrap(sealMessage(header, hash)), seal));
     }
 
-    /** What the seal of a header signs. */
+    /** The message that a header's seal signs. */
     byte[] sealMessage(BlockHeader header, Hash hash) {
         byte[] content = new CanonicalWriter(64)
                 .u8(SEAL_KIND)
@@ -73,11 +73,11 @@ final class PoaRules implements ForkRules {
         return SigningDomain.CONSENSUS.message(chainId, content);
     }
 
-    /** Longer chains always win; among equally long ones that with more blocks by those whose turn it was. */
+    /** Longer chains always win; at equal length, the one with more in-turn blocks. */
     @Override
     public BigInteger weight(BlockHeader header) {
         PublicKey due = authorities
-                .get(Turn.inTurn(header.height(), authorities.size()))
+                .get(PoaHeaderFields.inTurn(header.height(), authorities.size()))
                 .key();
         return header.proposer().equals(due) ? BLOCK_IN_TURN : BLOCK;
     }
@@ -88,7 +88,7 @@ final class PoaRules implements ForkRules {
     }
 
     private int span() {
-        return Turn.span(authorities.size());
+        return PoaHeaderFields.span(authorities.size());
     }
 
     /** The block and those on top of it have been sealed by more than half of the authorities, all of them different. */
@@ -99,7 +99,7 @@ final class PoaRules implements ForkRules {
 
     @Override
     public boolean mayBeEmpty(BlockHeader parent) {
-        return Turn.above(parent, authorities)
+        return PoaHeaderFields.forChildOf(parent, authorities)
                 .map(turn -> turn.mayBeEmpty(authorities.size()))
                 .orElse(false);
     }

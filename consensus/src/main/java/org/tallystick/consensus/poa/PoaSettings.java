@@ -9,27 +9,26 @@ import org.tallystick.model.Parameters;
 /**
  * The settings of {@code poa} in the ledger's parameters.
  *
- * @param periodMs how long the authority whose turn it is waits after a block before it seals the next, so that more
- *     transactions come into one block; 0 to 60,000 ms
- * @param backupMs how long the next authority waits for the one whose turn it is, and each further one for the one before
- *     it; 1 to 60,000 ms. It must exceed the time in which a block reaches all authorities, or forks become usual
+ * @param periodMs the block period: how long the in-turn authority waits after a block, to batch transactions; 0 to 60,000 ms
+ * @param backupMs the additional delay for each successive out-of-turn authority; 1 to 60,000 ms. It must exceed the block
+ *     propagation time, or forks become frequent
  */
 public record PoaSettings(int periodMs, int backupMs) {
     private static final int VERSION = 1;
-    private static final int MAX_SIZE = 60_000;
+    private static final int MAX_MILLIS = 60_000;
     private static final int DEFAULT_PERIOD = 10;
 
     /** Checks the bounds. */
     public PoaSettings {
-        if (periodMs < 0 || periodMs > MAX_SIZE) {
+        if (periodMs < 0 || periodMs > MAX_MILLIS) {
             throw new IllegalArgumentException("the period must be from 0 to 60000 ms, not " + periodMs);
         }
-        if (backupMs < 1 || backupMs > MAX_SIZE) {
+        if (backupMs < 1 || backupMs > MAX_MILLIS) {
             throw new IllegalArgumentException("the backup's delay must be from 1 to 60000 ms, not " + backupMs);
         }
     }
 
-    /** As the parameters' engine settings. */
+    /** Encodes these as the engine settings of the ledger's parameters. */
     public Bytes encode() {
         return new CanonicalWriter(16).u8(VERSION).u32(periodMs).u32(backupMs).toBytes();
     }
@@ -49,7 +48,7 @@ public record PoaSettings(int periodMs, int backupMs) {
             if (in.u8("version") != VERSION) {
                 throw new IllegalArgumentException("the engine settings are not those of poa, version 1");
             }
-            PoaSettings settings = new PoaSettings(in.u32("period", MAX_SIZE), in.u32("backup's delay", MAX_SIZE));
+            PoaSettings settings = new PoaSettings(in.u32("period", MAX_MILLIS), in.u32("backup's delay", MAX_MILLIS));
             in.end("settings of poa");
             return settings;
         } catch (MalformedException e) {

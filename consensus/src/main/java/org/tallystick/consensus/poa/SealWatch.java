@@ -14,31 +14,30 @@ import org.tallystick.model.Hash;
 import org.tallystick.spi.consensus.Effect;
 
 /**
- * Remembers who sealed what, around the last final block, and accuses those who sealed two blocks of one height or a
- * block that was not theirs to seal. Each accusation shows sealed headers, so that anyone who knows the authorities can
- * check it.
+ * Detects authorities that sealed two blocks at one height, or a block that they were not allowed to seal, near the last final
+ * block. The evidence consists of sealed headers and can be verified against the authority set.
  */
-final class SealWatch {
+final class PoaEquivocationDetector {
     /** Heights below the last final block that are still watched. */
-    private static final long KEPT_HEIGHTS = 128;
+    private static final long RETAINED_HEIGHTS = 128;
 
-    private static final int KEPT_A_HEIGHT = 2;
+    private static final int MAX_SEALS_PER_HEIGHT = 2;
 
-    /** An accusation that was made. */
-    private record Charge(int authority, long height, String kind) {}
+    /** An offence that has been reported. */
+    private record ReportedOffence(int authority, long height, String kind) {}
 
     private final ForkContext core;
     private final Map<Long, List<SealedBlock>> seals = new TreeMap<>(); // bodies are left out
-    private final Set<Charge> charges = new HashSet<>(); // asked only
+    private final Set<ReportedOffence> reported = new HashSet<>(); // never iterated
 
-    SealWatch(ForkContext core) {
+    PoaEquivocationDetector(ForkContext core) {
         this.core = core;
     }
 
-    /** A block with a good seal was seen. */
+    /** Records a validly sealed block. */
     void seen(SealedBlock block) {
         long height = block.height();
-        if (height + KEPT_HEIGHTS < core.tree().rootHeight()) {
+        if (height + RETAINED_HEIGHTS < core.tree().rootHeight()) {
             return;
         }
         List<SealedBlock> others = seals.computeIfAbsent(height, at -> new ArrayList<>());
@@ -49,34 +48,34 @@ final class SealWatch {
                 if (other.hash().equals(block.hash())) {
                     return;
                 }
-                accuse("two-seals", other, block);
+                report("two-seals", other, block);
             }
         }
-        if (count < KEPT_A_HEIGHT) {
+        if (count < MAX_SEALS_PER_HEIGHT) {
             others.add(new SealedBlock(
                     new org.tallystick.spi.consensus.ProposedBlock(block.header(), block.hash(), Bytes.EMPTY),
                     block.seal()));
         }
-        seals.keySet().removeIf(at -> at + KEPT_HEIGHTS < core.tree().rootHeight());
-        charges.removeIf(charge -> charge.height() + KEPT_HEIGHTS < core.tree().rootHeight());
+        seals.keySet().removeIf(at -> at + RETAINED_HEIGHTS < core.tree().rootHeight());
+        reported.removeIf(charge -> charge.height() + RETAINED_HEIGHTS < core.tree().rootHeight());
     }
 
     /**
-     * A block with a good seal may not follow its parent. The parent's sealed header beside it shows that, if the parent
-     * is no more than seen; without the parent there is no proof.
+     * Reports a validly sealed block that may not follow its parent. The evidence needs the parent's sealed header, so nothing
+     * is reported unless the parent has been seen.
      */
-    void breach(SealedBlock block) {
+    void onViolation(SealedBlock block) {
         Hash parent = block.header().parent();
         for (SealedBlock below : seals.getOrDefault(block.height() - 1, List.of())) {
             if (below.hash().equals(parent)) {
-                accuse("seal-out-of-turn", below, block);
+                report("seal-out-of-turn", below, block);
             }
         }
     }
 
-    private void accuse(String kind, SealedBlock first, SealedBlock second) {
+    private void report(String kind, SealedBlock first, SealedBlock second) {
         int authority = core.validators().indexOf(second.header().proposer()).orElse(-1);
-        if (authority >= 0 && charges.add(new Charge(authority, second.height(), kind))) {
+        if (authority >= 0 && reported.add(new ReportedOffence(authority, second.height(), kind))) {
             core.out()
                     .emit(new Effect.ReportEquivocation(
                             authority, kind, ForkCodec.sealedHeader(first), ForkCodec.sealedHeader(second)));

@@ -23,34 +23,34 @@ import org.tallystick.spi.consensus.EngineStatus.Role;
 import org.tallystick.spi.consensus.ProposedBlock;
 
 /**
- * Seals blocks: at once when it is this authority's turn, later when it is another's, never twice at a height, and not
- * while others may still tell of blocks that this node does not know.
+ * Seals blocks, immediately when in-turn and after a delay otherwise. Never seals twice at one height, or while peers may still
+ * report unknown blocks.
  */
 final class Sealer implements Producer {
-    private static final int SEAL = ForkTimers.FIRST_OF_ENGINE;
-    private static final int SETTLE = ForkTimers.FIRST_OF_ENGINE + 1;
+    private static final int SEAL = ForkTimers.FIRST_ENGINE_TIMER;
+    private static final int SETTLE = ForkTimers.FIRST_ENGINE_TIMER + 1;
 
     /** The head that a peer reports. */
-    private record Told(Hash head, long height) {}
+    private record ReportedHead(Hash head, long height) {}
 
     private final ForkContext core;
     private final ForkTree tree;
     private final PoaRules rules;
     private final PoaSettings settings;
-    private final SealWatch watch;
-    private final Set<Integer> heard = new HashSet<>(); // asked and counted only
+    private final PoaEquivocationDetector equivocationDetector;
+    private final Set<Integer> reporters = new HashSet<>(); // never iterated
     private Role role = Role.OBSERVER;
-    private final Map<NodeId, Told> awaited = new HashMap<>(); // newly connected, and what they have told
+    private final Map<NodeId, ReportedHead> awaited = new HashMap<>(); // newly connected peers and their reported heads
     private boolean settling;
     private boolean fixedSettling;
     private int settlings;
     private long settledRoot;
-    private long highestHeard;
+    private long highestReported;
     private Hash armedFor = Hash.ZERO; // the head that the seal timer runs for
     private long armedRank;
-    private Hash fruitless = Hash.ZERO; // the head on which there was nothing to build
+    private Hash idleHead = Hash.ZERO; // the head on which there was nothing to build
     private Hash buildingOn; // null when nothing is being built
-    private boolean moreCame; // since then
+    private boolean hasNewWork; // since then
     private long request;
 
     Sealer(ForkContext core, PoaRules rules, PoaSettings settings) {
@@ -58,7 +58,7 @@ final class Sealer implements Producer {
         this.tree = core.tree();
         this.rules = rules;
         this.settings = settings;
-        this.watch = new SealWatch(core);
+        this.equivocationDetector = new PoaEquivocationDetector(core);
     }
 
     @Override
@@ -71,9 +71,9 @@ final class Sealer implements Producer {
     }
 
     /**
-     * For one delay of the backup nothing is sealed, so that all that others know can come first.
+     * Suspends sealing for one backup delay, so that peers' blocks can arrive first.
      *
-     * @param fixed whether the whole delay has to pass; otherwise until all that were awaited have told what they know
+     * @param fixed whether the full delay must elapse; otherwise it ends once all awaited peers have reported
      */
     private void settle(boolean fixed) {
         settling = true;
@@ -82,7 +82,7 @@ final class Sealer implements Producer {
         disarm();
     }
 
-    /** Settling again is bounded between two final blocks, or a peer that connects again and again could stop us. */
+    /** Suspensions between two final blocks are limited, or a peer could halt sealing by reconnecting repeatedly. */
     private void settleAgain(boolean fixed) {
         if (core.self() >= 0 && settlings < 4 * core.validators().size()) {
             settlings++;
@@ -93,7 +93,7 @@ final class Sealer implements Producer {
     @Override
     public void connected(NodeId peer) {
         if (core.validators().indexOf(peer).isPresent()) {
-            awaited.put(peer, new Told(Hash.ZERO, Long.MAX_VALUE));
+            awaited.put(peer, new ReportedHead(Hash.ZERO, Long.MAX_VALUE));
             settleAgain(false);
         }
     }
@@ -108,21 +108,21 @@ final class Sealer implements Producer {
     }
 
     @Override
-    public void heard(NodeId peer, Hash head, long height) {
-        awaited.computeIfPresent(peer, (node, told) -> new Told(head, height));
+    public void onPeerHead(NodeId peer, Hash head, long height) {
+        awaited.computeIfPresent(peer, (node, told) -> new ReportedHead(head, height));
         core.validators().indexOf(peer).ifPresent(authority -> {
             if (authority != core.self()) {
-                heard.add(authority);
+                reporters.add(authority);
             }
         });
         if (role == Role.CONFIRMING && core.validators().indexOf(peer).isPresent()) {
-            highestHeard = Math.max(highestHeard, height);
+            highestReported = Math.max(highestReported, height);
         }
     }
 
     @Override
     public void sealSeen(SealedBlock block) {
-        watch.seen(block);
+        equivocationDetector.seen(block);
         PublicKey sealer = block.header().proposer();
         if (core.self() >= 0 && sealer.equals(core.validators().get(core.self()).key())) {
             core.own().raise(block.height()); // sealed by this authority, whatever its journal says
@@ -130,8 +130,8 @@ final class Sealer implements Producer {
     }
 
     @Override
-    public void breach(SealedBlock block) {
-        watch.breach(block);
+    public void onViolation(SealedBlock block) {
+        equivocationDetector.onViolation(block);
     }
 
     @Override
@@ -146,30 +146,30 @@ final class Sealer implements Producer {
         int n = core.validators().size();
         List<NodeId> next = new ArrayList<>();
         for (long height = tree.headHeight() + 1; height <= tree.headHeight() + 2; height++) {
-            next.add(core.validators().get(Turn.inTurn(height, n)).node());
+            next.add(core.validators().get(PoaHeaderFields.inTurn(height, n)).node());
         }
         core.out().emit(new Effect.SetNextLeaders(next));
     }
 
     @Override
     public void workChanged() {
-        fruitless = Hash.ZERO;
-        moreCame = true;
+        idleHead = Hash.ZERO;
+        hasNewWork = true;
     }
 
-    /** An authority that has no memory may have sealed before: it asks more than half what there is. */
+    /** An authority with an empty journal may have sealed before, so it queries a majority for their heads. */
     private void confirm() {
         if (role == Role.CONFIRMING
                 && !settling
-                && heard.size() >= Turn.span(core.validators().size()) - 1) {
-            core.own().raise(Math.max(highestHeard, tree.headHeight()));
+                && reporters.size() >= PoaHeaderFields.span(core.validators().size()) - 1) {
+            core.own().raise(Math.max(highestReported, tree.headHeight()));
             core.own().confirm();
             role = Role.VALIDATOR;
         }
     }
 
     @Override
-    public boolean isAsking() {
+    public boolean isQuerying() {
         return role == Role.CONFIRMING;
     }
 
@@ -181,7 +181,7 @@ final class Sealer implements Producer {
         }
         endSettling();
         confirm();
-        Optional<Turn> turn = role == Role.VALIDATOR ? turn() : Optional.empty();
+        Optional<PoaHeaderFields> turn = role == Role.VALIDATOR ? turn() : Optional.empty();
         int rank = turn.map(due -> due.rank(
                         tree.headHeight() + 1, core.self(), core.validators().size()))
                 .orElse(-1);
@@ -198,12 +198,12 @@ final class Sealer implements Producer {
         }
     }
 
-    private Optional<Turn> turn() {
-        return Turn.above(tree.headHeader(), core.validators());
+    private Optional<PoaHeaderFields> turn() {
+        return PoaHeaderFields.forChildOf(tree.headHeader(), core.validators());
     }
 
-    private boolean isWanted(Turn turn) {
-        return !fruitless.equals(tree.headHash())
+    private boolean isWanted(PoaHeaderFields turn) {
+        return !idleHead.equals(tree.headHash())
                 && (core.readyTransactions() > 0
                         || turn.mayBeEmpty(core.validators().size()));
     }
@@ -216,7 +216,7 @@ final class Sealer implements Producer {
     }
 
     @Override
-    public void fired(int timer) {
+    public void onTimer(int timer) {
         if (timer == SETTLE) {
             settling = false;
             fixedSettling = false;
@@ -230,15 +230,15 @@ final class Sealer implements Producer {
     }
 
     private void build() {
-        Optional<Turn> turn = turn();
+        Optional<PoaHeaderFields> turn = turn();
         if (turn.isEmpty() || buildingOn != null) {
             return;
         }
         if (armedRank > 0) {
-            core.out().emit(new Effect.RebroadcastPending()); // those before may lack what is to be ordered
+            core.out().emit(new Effect.RebroadcastPending()); // earlier authorities may lack the pending transactions
         }
         buildingOn = tree.headHash();
-        moreCame = false;
+        hasNewWork = false;
         boolean empty = turn.get().mayBeEmpty(core.validators().size());
         core.out().emit(new Effect.Build(++request, buildingOn, turn.get().encode(), empty));
     }
@@ -252,7 +252,7 @@ final class Sealer implements Producer {
         }
         buildingOn = null;
         if (built.block().isEmpty()) {
-            fruitless = moreCame ? Hash.ZERO : parent;
+            idleHead = hasNewWork ? Hash.ZERO : parent;
             return;
         }
         ProposedBlock block = built.block().get();
@@ -264,7 +264,7 @@ final class Sealer implements Producer {
             return;
         }
         SealedBlock sealed = seal(block);
-        watch.seen(sealed);
+        equivocationDetector.seen(sealed);
         core.publish(sealed);
         tree.offerBuilt(sealed);
     }
@@ -282,7 +282,7 @@ final class Sealer implements Producer {
 
     @Override
     public String detail() {
-        int due = Turn.inTurn(tree.headHeight() + 1, core.validators().size());
+        int due = PoaHeaderFields.inTurn(tree.headHeight() + 1, core.validators().size());
         return "the next block is due from " + core.validators().get(due).name()
                 + (role == Role.CONFIRMING ? "; asks the other authorities for blocks that it sealed before" : "");
     }

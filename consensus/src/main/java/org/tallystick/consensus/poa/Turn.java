@@ -11,20 +11,20 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.ValidatorSet;
 
 /**
- * The engine fields of a header. They state what decides who may seal the block and whether it may be empty, so that a
- * header can be verified with its parent's alone.
+ * The {@code poa} fields of a header. They determine which authority may seal the block and whether it may be empty, so that a
+ * header can be verified against its parent alone.
  *
  * @param epoch the epoch
- * @param quiet how many blocks without transactions stand directly below, at most as many as make a block final
- * @param recent who sealed the blocks below, the nearest first: as many as must pass before an authority seals again
+ * @param quiet the number of directly preceding empty blocks, capped at the finality depth
+ * @param recent the sealers of the preceding blocks, nearest first; as many as must pass before an authority seals again
  */
-record Turn(long epoch, int quiet, List<Integer> recent) {
+record PoaHeaderFields(long epoch, int quiet, List<Integer> recent) {
     private static final int VERSION = 1;
 
     /** More would not fit into a header's engine fields. */
     static final int MAX_AUTHORITIES = 255;
 
-    Turn {
+    PoaHeaderFields {
         recent = List.copyOf(recent);
     }
 
@@ -33,13 +33,13 @@ record Turn(long epoch, int quiet, List<Integer> recent) {
         return authorities / 2 + 1;
     }
 
-    /** What the block above a header carries; empty when the header is not one of this engine's. */
-    static Optional<Turn> above(BlockHeader parent, ValidatorSet authorities) {
+    /** Derives the fields of a header's child; empty if the header is not from this engine. */
+    static Optional<PoaHeaderFields> forChildOf(BlockHeader parent, ValidatorSet authorities) {
         int most = span(authorities.size()) - 1;
         if (parent.height() == 0) {
-            return Optional.of(new Turn(authorities.epoch(), most, List.of()));
+            return Optional.of(new PoaHeaderFields(authorities.epoch(), most, List.of()));
         }
-        Turn below = decode(parent.engineFields());
+        PoaHeaderFields below = decode(parent.engineFields());
         int sealer = authorities.indexOf(parent.proposer()).orElse(-1);
         if (below == null || sealer < 0 || below.recent().size() > most) {
             return Optional.empty();
@@ -48,7 +48,7 @@ record Turn(long epoch, int quiet, List<Integer> recent) {
         recent.add(sealer);
         recent.addAll(below.recent());
         int quiet = parent.transactionCount() > 0 ? 0 : Math.min(most, below.quiet() + 1);
-        return Optional.of(new Turn(authorities.epoch(), quiet, recent.subList(0, Math.min(most, recent.size()))));
+        return Optional.of(new PoaHeaderFields(authorities.epoch(), quiet, recent.subList(0, Math.min(most, recent.size()))));
     }
 
     /** The authority in turn at a height. */
@@ -66,10 +66,7 @@ record Turn(long epoch, int quiet, List<Integer> recent) {
         return quiet < span(authorities) - 1;
     }
 
-    /**
-     * How many authorities come before one, counted from that whose turn it is and leaving out those that may not seal;
-     * -1 when it may not seal itself.
-     */
+    /** An authority's distance from the in-turn one, skipping those that may not seal; -1 if it may not seal itself. */
     int rank(long height, int authority, int authorities) {
         if (!maySeal(authority)) {
             return -1;
@@ -91,8 +88,8 @@ record Turn(long epoch, int quiet, List<Integer> recent) {
         return out.toBytes();
     }
 
-    /** Null when the bytes are no such fields. */
-    private static Turn decode(Bytes fields) {
+    /** Returns null if the bytes are malformed. */
+    private static PoaHeaderFields decode(Bytes fields) {
         CanonicalReader in = CanonicalReader.of(fields);
         try {
             if (in.u8("version") != VERSION) {
@@ -106,9 +103,9 @@ record Turn(long epoch, int quiet, List<Integer> recent) {
                 recent.add(in.u8("recent sealer"));
             }
             in.end("engine fields");
-            return new Turn(epoch, quiet, recent);
+            return new PoaHeaderFields(epoch, quiet, recent);
         } catch (MalformedException e) {
-            return null; // the caller says what is wrong
+            return null; // the caller reports the error
         }
     }
 }

@@ -1,2 +1,2 @@
-/** The engine {@code poa}: authorities in turn; see {@code ledger-core/docs/reference/consensus-poa.md}. */
+/** The round-robin proof-of-authority engine {@code poa}; see {@code ledger-core/docs/reference/consensus-poa.md}. */
 package org.tallystick.consensus.poa;

@@ -3,9 +3,9 @@ package org.tallystick.consensus.pow;
 import java.math.BigInteger;
 
 /**
- * The retarget rule aserti3-2d, in integers: the target is the anchor's, times two to the power of how late the chain is,
- * counted in half-lives. The power's fraction comes from a cubic polynomial that is off by less than 0.013 percent.
- * Nothing but the anchor and the parent is looked at, so there is no window whose ends could be played with.
+ * The aserti3-2d difficulty adjustment in integer arithmetic: the target is the anchor target times two to the power of the
+ * chain's lag in half-lives. A cubic polynomial approximates the fractional power to within 0.013 percent. Only the anchor and
+ * the parent are used, so there is no window to manipulate.
  */
 final class Asert {
     private static final BigInteger C1 = BigInteger.valueOf(195_766_423_245_049L);
@@ -17,13 +17,13 @@ final class Asert {
     private Asert() {}
 
     /**
-     * The target of the block above a parent.
+     * Computes the target of a parent's child.
      *
      * @param anchor the anchor's target
-     * @param elapsed from the anchor to the parent, in any unit
-     * @param due how much should have passed by then, in the same unit
-     * @param halfLife being late by so much doubles the target, in the same unit
-     * @param easiest what the result never exceeds
+     * @param elapsed the time from the anchor to the parent, in any unit
+     * @param due the scheduled time for that span, in the same unit
+     * @param halfLife the lag that doubles the target, in the same unit
+     * @param easiest the maximum target
      */
     static BigInteger next(BigInteger anchor, long elapsed, long due, long halfLife, BigInteger easiest) {
         // Division truncates towards zero and the shift rounds towards minus infinity, as in the published rule.

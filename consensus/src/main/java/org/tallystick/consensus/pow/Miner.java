@@ -16,24 +16,24 @@ import org.tallystick.spi.consensus.EngineStatus.Role;
 import org.tallystick.spi.consensus.ProposedBlock;
 
 /**
- * Mines while there is something to order or to make final: has a block built on the head, then has its nonces tried piece
- * by piece beside the engine's thread, with a pause after each. At most one block is being tried and one piece computed.
+ * Mines while transactions are pending or not yet final. It has a block template built on the head, then searches nonces in
+ * batches off the engine's thread, with a delay after each. At most one template and one batch are active.
  */
 final class Miner implements Producer {
-    private static final int PAUSE = ForkTimers.FIRST_OF_ENGINE;
-    private static final int REFRESH = ForkTimers.FIRST_OF_ENGINE + 1;
+    private static final int PAUSE = ForkTimers.FIRST_ENGINE_TIMER;
+    private static final int REFRESH = ForkTimers.FIRST_ENGINE_TIMER + 1;
 
     private final ForkContext core;
     private final ForkTree tree;
     private final PowRules rules;
     private final PowSettings settings;
     private final PowMining mining;
-    private Hash fruitless = Hash.ZERO; // the head on which there was nothing to build
+    private Hash idleHead = Hash.ZERO; // the head on which there was nothing to build
     private Hash foundOn = Hash.ZERO; // the head on which a block was found that is still being checked
     private Hash buildingOn; // null when nothing is being built
-    private boolean moreCame; // since then
+    private boolean hasNewWork; // since then
     private long request;
-    private ProposedBlock template; // null when nothing is being tried
+    private ProposedBlock template; // null when not mining
     private Work work;
     private long nextNonce;
     private boolean computing;
@@ -58,14 +58,14 @@ final class Miner implements Producer {
 
     @Override
     public void workChanged() {
-        fruitless = Hash.ZERO;
+        idleHead = Hash.ZERO;
         foundOn = Hash.ZERO;
-        moreCame = true;
+        hasNewWork = true;
     }
 
     @Override
     public void headChanged(boolean extended) {
-        // what is being tried stands on another head; update() sees to it
+        // update() discards a template for a stale head
     }
 
     @Override
@@ -74,26 +74,26 @@ final class Miner implements Producer {
             return;
         }
         if (template != null && (stale || !template.header().parent().equals(tree.headHash()))) {
-            giveUp();
+            abandonTemplate();
         }
         if (template != null) {
-            tryPiece();
+            searchBatch();
         } else if (buildingOn == null && isWanted()) {
             build();
         }
     }
 
     private boolean isWanted() {
-        return !fruitless.equals(tree.headHash())
+        return !idleHead.equals(tree.headHash())
                 && !foundOn.equals(tree.headHash())
                 && (core.readyTransactions() > 0 || rules.mayBeEmpty(tree.headHeader()));
     }
 
     private void build() {
-        Optional<Work> due = rules.above(tree.headHeader());
+        Optional<Work> due = rules.forChildOf(tree.headHeader());
         if (due.isPresent()) {
             buildingOn = tree.headHash();
-            moreCame = false;
+            hasNewWork = false;
             work = due.get();
             core.out()
                     .emit(new Effect.Build(++request, buildingOn, work.encode(), rules.mayBeEmpty(tree.headHeader())));
@@ -108,7 +108,7 @@ final class Miner implements Producer {
         Hash parent = buildingOn;
         buildingOn = null;
         if (built.block().isEmpty()) {
-            fruitless = moreCame ? Hash.ZERO : parent;
+            idleHead = hasNewWork ? Hash.ZERO : parent;
             return;
         }
         template = built.block().get();
@@ -118,22 +118,22 @@ final class Miner implements Producer {
     }
 
     /** Stops the current search, and discards the block and its state. */
-    private void giveUp() {
+    private void abandonTemplate() {
         core.out().cancel(REFRESH);
         core.out().emit(new Effect.DiscardBlock(template.hash()));
         template = null;
         stale = false;
     }
 
-    private void tryPiece() {
+    private void searchBatch() {
         if (!computing && !pausing) {
             computing = true;
             core.out()
                     .emit(new Effect.Compute(
                             request,
-                            new Piece(
-                                    template.header(), Target.decode(work.target()), nextNonce, mining.triesAPiece())));
-            nextNonce += mining.triesAPiece();
+                            new NonceSearch(
+                                    template.header(), Target.decode(work.target()), nextNonce, mining.batchSize())));
+            nextNonce += mining.batchSize();
         }
     }
 
@@ -152,7 +152,7 @@ final class Miner implements Producer {
     private void found(long nonce) {
         ProposedBlock mined = withNonce(template, work.with(nonce));
         boolean current = template.header().parent().equals(tree.headHash());
-        giveUp();
+        abandonTemplate();
         if (current) {
             foundOn = tree.headHash();
             SealedBlock block = new SealedBlock(mined, Bytes.EMPTY);
@@ -181,11 +181,11 @@ final class Miner implements Producer {
     }
 
     @Override
-    public void fired(int timer) {
+    public void onTimer(int timer) {
         if (timer == PAUSE) {
             pausing = false;
         } else if (timer == REFRESH) {
-            stale = true; // with a later time, and with what has come since
+            stale = true; // rebuild with a later timestamp and new transactions
         } else {
             throw new IllegalArgumentException("timer " + timer + " was never set");
         }

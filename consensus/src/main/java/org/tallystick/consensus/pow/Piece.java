@@ -10,14 +10,14 @@ import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
 
 /**
- * A bounded number of tries at a header: a function of its arguments, to be computed on any thread. The nonce stands at
- * the end of the encoded header, so all before it is hashed once.
+ * A bounded nonce search for a header; a pure function that may run on any thread. The nonce is at the end of the encoded
+ * header, so the prefix is hashed only once.
  *
  * @param header with any nonce
  * @param first the first nonce to try
  * @param count how many
  */
-record Piece(BlockHeader header, BigInteger target, long first, int count) implements Supplier<Bytes> {
+record NonceSearch(BlockHeader header, BigInteger target, long first, int count) implements Supplier<Bytes> {
     /** The nonce that meets the target, in eight bytes; empty when none did. */
     @Override
     public Bytes get() {

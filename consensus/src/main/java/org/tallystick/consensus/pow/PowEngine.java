@@ -15,12 +15,12 @@ import org.tallystick.spi.consensus.FinalityVerifier;
 import org.tallystick.spi.consensus.HeaderRule;
 
 /**
- * The proof-of-work engine, {@code pow}: double SHA-256, with a target that aserti3-2d adjusts. The chain with the most
- * work wins, and a block is final under k others. For demonstration and research: what it promises holds with a probability
- * that depends on the honest share of the work and on the network's delay against the interval, as
- * {@code ledger-core/docs/reference/consensus-pow.md} says.
+ * The proof-of-work engine, {@code pow}: double SHA-256 with aserti3-2d difficulty adjustment. The chain with the most work
+ * wins, and a block is final at depth k. For demonstration and research: its guarantees are probabilistic, and depend on the
+ * honest share of the hash power and on network delay relative to the block interval. See
+ * {@code ledger-core/docs/reference/consensus-pow.md}.
  *
- * <p>One object may serve several nodes; it has no state.
+ * <p>Stateless; several nodes may share an instance.
  */
 public final class PowEngine implements ConsensusEngine {
     /** The name of this engine in a genesis. */
@@ -28,12 +28,12 @@ public final class PowEngine implements ConsensusEngine {
 
     private final PowMining mining;
 
-    /** Mines gently. */
+    /** Creates the engine with throttled mining. */
     public PowEngine() {
-        this(PowMining.GENTLE);
+        this(PowMining.THROTTLED);
     }
 
-    /** Mines as hard as is said. */
+    /** Creates the engine with the given mining rate. */
     public PowEngine(PowMining mining) {
         this.mining = mining;
     }

@@ -1,22 +1,22 @@
 package org.tallystick.consensus.pow;
 
 /**
- * How hard a node mines. Local to the node; not part of the ledger.
+ * A node's mining rate. Local to the node; not part of the ledger.
  *
- * @param triesAPiece nonces tried in one task on a worker thread of the node, 1 to 1,000,000
- * @param pauseMs pause after each such piece, 0 to 60,000 ms
+ * @param batchSize nonces tried per task on a worker thread of the node, 1 to 1,000,000
+ * @param pauseMs delay after each batch, 0 to 60,000 ms
  */
-public record PowMining(int triesAPiece, int pauseMs) {
-    /** About 200,000 tries a second, which takes a tenth to a quarter of a processor. */
-    public static final PowMining GENTLE = new PowMining(2_000, 10);
+public record PowMining(int batchSize, int pauseMs) {
+    /** About 200,000 attempts per second, which uses a tenth to a quarter of a core. */
+    public static final PowMining THROTTLED = new PowMining(2_000, 10);
 
-    /** All that one thread can do, in pieces of some milliseconds. */
+    /** One thread at full speed, in batches of a few milliseconds. */
     public static final PowMining FULL = new PowMining(8_192, 0);
 
     /** Checks the bounds. */
     public PowMining {
-        if (triesAPiece < 1 || triesAPiece > 1_000_000) {
-            throw new IllegalArgumentException("a piece has 1 to 1000000 tries, not " + triesAPiece);
+        if (batchSize < 1 || batchSize > 1_000_000) {
+            throw new IllegalArgumentException("the batch size must be from 1 to 1000000, not " + batchSize);
         }
         if (pauseMs < 0 || pauseMs > 60_000) {
             throw new IllegalArgumentException("the pause must be from 0 to 60000 ms, not " + pauseMs);

@@ -13,7 +13,7 @@ import org.tallystick.model.ValidatorSet;
 
 /** The rules for the proof of work of a header. Stateless. */
 final class PowRules implements ForkRules {
-    /** The chain's clock advances by at most this many intervals a block. */
+    /** The chain's clock advances by at most this many intervals per block. */
     static final int MAX_INTERVALS = 8;
 
     private final Hash chainId;
@@ -26,8 +26,8 @@ final class PowRules implements ForkRules {
         this.settings = settings;
     }
 
-    /** What the block above a header carries, but for the nonce; empty when the header is not one of this engine's. */
-    Optional<Work> above(BlockHeader parent) {
+    /** Derives the fields of a header's child, except the nonce; empty if the header is not from this engine. */
+    Optional<Work> forChildOf(BlockHeader parent) {
         if (parent.height() == 0) {
             return Optional.of(work(settings.depth(), 0, parent));
         }
@@ -55,7 +55,7 @@ final class PowRules implements ForkRules {
 
     @Override
     public Optional<String> violation(BlockHeader parent, BlockHeader header, Hash hash) {
-        Optional<Work> due = above(parent);
+        Optional<Work> due = forChildOf(parent);
         Optional<Work> stated = Work.of(header);
         if (due.isEmpty() || stated.isEmpty()) {
             return Optional.of("the engine fields are not those of pow");
@@ -116,6 +116,6 @@ final class PowRules implements ForkRules {
 
     @Override
     public boolean mayBeEmpty(BlockHeader parent) {
-        return above(parent).map(work -> work.quiet() < settings.depth()).orElse(false);
+        return forChildOf(parent).map(work -> work.quiet() < settings.depth()).orElse(false);
     }
 }

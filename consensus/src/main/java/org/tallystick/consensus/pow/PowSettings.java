@@ -11,8 +11,8 @@ import org.tallystick.model.Parameters;
  * The settings of {@code pow} in the ledger's parameters.
  *
  * @param depth how many blocks on top of a block make it final, k; 1 to 100
- * @param intervalMs how long a block should take while there is something to do; 10 to 3,600,000 ms
- * @param halfLifeMs being late by so much halves the difficulty; from the interval to 10⁹ ms
+ * @param intervalMs the target block interval while work is pending; 10 to 3,600,000 ms
+ * @param halfLifeMs the lag that halves the difficulty; from the interval to 10⁹ ms
  * @param anchorTarget the target of a chain that is on time, in compact form; at most the easiest, {@code 0x207fffff}
  */
 public record PowSettings(int depth, int intervalMs, int halfLifeMs, int anchorTarget) {
@@ -53,7 +53,7 @@ public record PowSettings(int depth, int intervalMs, int halfLifeMs, int anchorT
         return new PowSettings(depth, intervalMs, halfLifeMs, Target.encode(target.min(Target.EASIEST)));
     }
 
-    /** As the parameters' engine settings. */
+    /** Encodes these as the engine settings of the ledger's parameters. */
     public Bytes encode() {
         return new CanonicalWriter(32)
                 .u8(VERSION)

@@ -32,7 +32,7 @@ final class Target {
         int mantissa = size <= 3
                 ? target.intValueExact() << (8 * (3 - size))
                 : target.shiftRight(8 * (size - 3)).intValueExact();
-        if ((mantissa & 0x00800000) != 0) { // the bit is that of a sign
+        if ((mantissa & 0x00800000) != 0) { // the sign bit
             mantissa >>= 8;
             size++;
         }
@@ -50,7 +50,7 @@ final class Target {
         return ALL.divide(target.add(BigInteger.ONE));
     }
 
-    /** Whether a proof, read as a number with its first byte the highest, meets a target. */
+    /** Whether a proof, read as a big-endian number, meets a target. */
     static boolean isMet(Hash proof, BigInteger target) {
         return new BigInteger(1, proof.toArray()).compareTo(target) <= 0;
     }

@@ -8,14 +8,14 @@ import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
 
 /**
- * The engine fields of a header.
+ * The {@code pow} fields of a header.
  *
  * @param epoch the epoch
- * @param quiet how many blocks without transactions stand directly below, at most as many as make a block final
- * @param clock what the chain's clock shows at the parent, in ms: time during which there was something to do
+ * @param quiet the number of directly preceding empty blocks, capped at the finality depth
+ * @param clock the chain's accumulated non-idle time at the parent, in ms
  * @param parentTime the parent's timestamp
- * @param target what the proof must not exceed, in compact form
- * @param nonce what was varied until it did not; the last bytes of the header's encoding
+ * @param target the maximum proof value, in compact form
+ * @param nonce the mined nonce; the last bytes of the encoded header
  */
 record Work(long epoch, int quiet, long clock, long parentTime, int target, long nonce) {
     /** Bytes of the nonce, with which an encoded header ends. */
@@ -40,7 +40,7 @@ record Work(long epoch, int quiet, long clock, long parentTime, int target, long
                 .toBytes();
     }
 
-    /** What a header carries; empty when it is not one of this engine's. */
+    /** Decodes a header's fields; empty if it is not from this engine. */
     static Optional<Work> of(BlockHeader header) {
         CanonicalReader in = CanonicalReader.of(header.engineFields());
         try {
@@ -57,7 +57,7 @@ record Work(long epoch, int quiet, long clock, long parentTime, int target, long
             in.end("engine fields");
             return Optional.of(work);
         } catch (MalformedException e) {
-            return Optional.empty(); // the caller says what is wrong
+            return Optional.empty(); // the caller reports the error
         }
     }
 }

@@ -15,21 +15,21 @@ import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.consensus.EngineStatus;
 import org.tallystick.testkit.sim.SimCrypto;
 
-/** What faulty validators that understand the protocol share: they read what they hear, and answer as they like. */
+/** Base class for protocol-aware Byzantine validators, which decode received messages and respond arbitrarily. */
 abstract class BftByzantineBehaviour implements ConsensusProtocol {
     final EngineContext context;
     final SimCrypto crypto;
-    final RandomGenerator chance;
+    final RandomGenerator random;
     Committee committee;
     MessageCodec codec;
     private final ConsensusProtocol honest;
     private Consumer<Effect> effects = effect -> {};
 
-    BftByzantineBehaviour(ConsensusProtocol honest, EngineContext context, SimCrypto crypto, RandomGenerator chance) {
+    BftByzantineBehaviour(ConsensusProtocol honest, EngineContext context, SimCrypto crypto, RandomGenerator random) {
         this.honest = honest;
         this.context = context;
         this.crypto = crypto;
-        this.chance = chance;
+        this.random = random;
         committee = new Committee(context);
         codec = new MessageCodec(context.chainId(), committee.epoch(), committee.size());
     }
@@ -98,7 +98,7 @@ abstract class BftByzantineBehaviour implements ConsensusProtocol {
     }
 
     int someone() {
-        return chance.nextInt(committee.size());
+        return random.nextInt(committee.size());
     }
 
     private NodeId node(int validator) {

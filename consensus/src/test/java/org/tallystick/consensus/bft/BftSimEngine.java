@@ -8,7 +8,7 @@ import org.tallystick.model.Genesis;
 import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.testkit.sim.SimCluster;
 import org.tallystick.testkit.sim.SimEngine;
-import org.tallystick.testkit.sim.SimWitness;
+import org.tallystick.testkit.sim.SimForensics;
 import org.tallystick.testkit.sim.byzantine.ByzantineBehaviour;
 
 /** The engine {@code bft} in simulations. */
@@ -32,12 +32,12 @@ public final class BftSimEngine implements SimEngine {
     }
 
     @Override
-    public boolean namesCulprits() {
+    public boolean isAccountable() {
         return true;
     }
 
     @Override
-    public boolean bearsOutages() {
+    public boolean toleratesOutages() {
         return true;
     }
 
@@ -48,8 +48,8 @@ public final class BftSimEngine implements SimEngine {
     }
 
     @Override
-    public Optional<SimWitness> witness(Genesis genesis, SignatureVerifier signatures) {
-        return Optional.of(new BftWitness(genesis, signatures));
+    public Optional<SimForensics> forensics(Genesis genesis, SignatureVerifier signatures) {
+        return Optional.of(new BftForensics(genesis, signatures));
     }
 
     @Override

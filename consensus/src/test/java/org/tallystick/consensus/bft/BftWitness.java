@@ -16,10 +16,10 @@ import org.tallystick.model.Evidence;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
 import org.tallystick.model.ValidatorSet;
-import org.tallystick.testkit.sim.SimWitness;
+import org.tallystick.testkit.sim.SimForensics;
 
 /** Puts all votes together that honest machines have heard in the first epoch, and lets {@link BftEvidence} judge. */
-final class BftWitness implements SimWitness {
+final class BftForensics implements SimForensics {
     private record Place(int validator, long view) {}
 
     private final Hash chainId;
@@ -30,7 +30,7 @@ final class BftWitness implements SimWitness {
     private final Map<Place, List<Vote>> votes = new HashMap<>(); // looked up, never iterated
     private final Set<Integer> culprits = new TreeSet<>();
 
-    BftWitness(Genesis genesis, SignatureVerifier signatures) {
+    BftForensics(Genesis genesis, SignatureVerifier signatures) {
         this.chainId = GenesisCodec.chainId(genesis);
         this.validators = genesis.validators();
         this.signatures = signatures;
@@ -38,7 +38,7 @@ final class BftWitness implements SimWitness {
     }
 
     @Override
-    public void heard(Bytes message) {
+    public void observe(Bytes message) {
         try {
             codec.decode(message).items().forEach(this::heard);
         } catch (MalformedException e) {
@@ -69,7 +69,7 @@ final class BftWitness implements SimWitness {
         List<Vote> others = votes.computeIfAbsent(new Place(vote.validator(), vote.view()), place -> new ArrayList<>());
         for (Vote other : others) {
             boolean leads = vote.view() % validators.size() == vote.validator();
-            Optional<String> kind = BftEvidence.contradiction(vote, other, leads);
+            Optional<String> kind = BftEvidence.equivocationKind(vote, other, leads);
             if (kind.isPresent() && proves(kind.get(), vote, other)) {
                 culprits.add(vote.validator());
             }

@@ -63,7 +63,7 @@ class BoundsTest {
         }
         Effect.Verify verify = probe.effects(Effect.Verify.class).get(0);
         assertThat(probe.effects(Effect.Verify.class)).hasSize(1);
-        probe.handle(probe.answer(verify));
+        probe.handle(probe.respond(verify));
         assertThat(probe.status().view()).isEqualTo(2);
     }
 
@@ -77,7 +77,7 @@ class BoundsTest {
         probe.receive(2, probe.certificate(Subject.nullify(1), 0, 1, 2));
         int done = 0;
         while (done < probe.effects(Effect.Verify.class).size()) {
-            probe.handle(probe.answer(probe.effects(Effect.Verify.class).get(done++)));
+            probe.handle(probe.respond(probe.effects(Effect.Verify.class).get(done++)));
         }
         assertThat(probe.status().view()).isEqualTo(2);
     }
@@ -91,7 +91,7 @@ class BoundsTest {
         probe.receive(0, underWay);
         probe.receive(2, new Certificate(Subject.nullify(1), java.util.List.of(underWay, forged, third)));
         assertThat(probe.effects(Effect.Verify.class)).hasSize(2);
-        probe.handle(probe.answer(probe.effects(Effect.Verify.class).get(1)));
+        probe.handle(probe.respond(probe.effects(Effect.Verify.class).get(1)));
         assertThat(probe.effects(Effect.Verify.class)).hasSize(2);
     }
 
@@ -102,9 +102,9 @@ class BoundsTest {
             Bytes noise = MockSigner.numbered(500 + i).sign(new byte[] {1});
             probe.receive(2, new Vote(Subject.nullify(1), 0, noise));
         }
-        assertThat(probe.effects(Effect.Verify.class)).hasSize(Limits.RELAYED_CHECKS);
+        assertThat(probe.effects(Effect.Verify.class)).hasSize(Limits.MAX_RELAYED_CHECKS);
         probe.receive(0, probe.vote(0, Subject.nullify(1)));
-        assertThat(probe.effects(Effect.Verify.class)).hasSize(Limits.RELAYED_CHECKS + 1);
+        assertThat(probe.effects(Effect.Verify.class)).hasSize(Limits.MAX_RELAYED_CHECKS + 1);
     }
 
     @Test
@@ -148,7 +148,7 @@ class BoundsTest {
     }
 
     @Test
-    void answersToQuestionsNeverAskedAreIgnored() {
+    void unsolicitedResponsesAreIgnored() {
         probe.handle(new EngineEvent.Verified(99, true));
         probe.handle(new EngineEvent.Built(
                 99,

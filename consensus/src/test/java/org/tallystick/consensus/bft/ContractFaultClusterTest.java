@@ -52,7 +52,7 @@ class ContractFaultClusterTest {
         long until = SimClock.EPOCH_MS + cluster.scheduler().now() / 1_000_000 + 600_000;
         SignedTransaction transaction = TransactionCodec.sign(
                 Transaction.builder(ledger.chainId(), account)
-                        .place(lane, sequence)
+                        .laneAndSequence(lane, sequence)
                         .validUntil(Instant.ofEpochMilli(until))
                         .call(TokenContract.ID, call)
                         .resourceLimit(900_000)

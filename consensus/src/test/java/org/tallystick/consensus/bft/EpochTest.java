@@ -89,7 +89,7 @@ class EpochTest {
     }
 
     @Test
-    void theLastBlockIsVotedForAgainWhoeverMadeIt() {
+    void theLastBlockIsVotedForAgainRegardlessOfProposer() {
         probe.autoFinalize = false;
         ProposedBlock last = boundary(probe.block(1, genesis, 5));
         notarize(1, last, 0);
@@ -267,7 +267,7 @@ class EpochTest {
     @Test
     void whatWasPassedOnOfAnotherEpochCostsWhoPassedItOnNothing() {
         Bytes later = new MessageCodec(Probe.CHAIN, 1, 4).encode(new Item.CertificateRequest(0, 0));
-        for (int i = 0; i < 2 * Limits.ANSWERS; i++) {
+        for (int i = 0; i < 2 * Limits.MAX_RESPONSES; i++) {
             probe.handle(new EngineEvent.Received(probe.node(0), later, true));
         }
         assertThat(probe.effects(Effect.CatchUp.class)).isEmpty();

@@ -22,13 +22,13 @@ record Equivocating() implements ByzantineBehaviour {
 
     @Override
     public ConsensusProtocol corrupt(
-            ConsensusProtocol honest, EngineContext context, SimCrypto crypto, RandomGenerator chance) {
-        return new Equivocator(honest, context, crypto, chance);
+            ConsensusProtocol honest, EngineContext context, SimCrypto crypto, RandomGenerator random) {
+        return new Equivocator(honest, context, crypto, random);
     }
 
     private static final class Equivocator extends BftByzantineBehaviour {
-        Equivocator(ConsensusProtocol honest, EngineContext context, SimCrypto crypto, RandomGenerator chance) {
-            super(honest, context, crypto, chance);
+        Equivocator(ConsensusProtocol honest, EngineContext context, SimCrypto crypto, RandomGenerator random) {
+            super(honest, context, crypto, random);
         }
 
         @Override
@@ -57,12 +57,12 @@ record Equivocating() implements ByzantineBehaviour {
                     return false;
                 }
             }
-            return chance.nextInt(4) > 0;
+            return random.nextInt(4) > 0;
         }
 
         private void confuse(Subject seen) {
             for (int to = 0; to < committee.size(); to++) {
-                switch (chance.nextInt(10)) {
+                switch (random.nextInt(10)) {
                     case 0 -> tell(to, sign(Subject.notarize(seen.view(), seen.height(), seen.block())));
                     case 1 -> tell(to, sign(Subject.finalize(seen.view(), seen.height(), seen.block())));
                     case 2 -> tell(to, sign(Subject.nullify(seen.view())));
@@ -77,7 +77,7 @@ record Equivocating() implements ByzantineBehaviour {
         /** The block again, with a later timestamp: in the name of its leader, or its own when it leads. */
         private void twist(BftProposal proposal) {
             BlockHeader header = proposal.block().header();
-            long view = proposal.view() + chance.nextInt(3);
+            long view = proposal.view() + random.nextInt(3);
             BlockHeader changed = Headers.later(header, committee.key(committee.self()));
             Hash hash = org.tallystick.codec.HeaderCodec.hash(changed);
             ProposedBlock block =
@@ -88,7 +88,7 @@ record Equivocating() implements ByzantineBehaviour {
                 for (int to = 0; to < committee.size(); to += 2) {
                     tell(to, twisted);
                 }
-            } else if (chance.nextInt(4) == 0) {
+            } else if (random.nextInt(4) == 0) {
                 tell(someone(), twisted);
             }
         }

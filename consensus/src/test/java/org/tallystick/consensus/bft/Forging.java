@@ -22,25 +22,25 @@ record Forging() implements ByzantineBehaviour {
 
     @Override
     public ConsensusProtocol corrupt(
-            ConsensusProtocol honest, EngineContext context, SimCrypto crypto, RandomGenerator chance) {
-        return new Forger(honest, context, crypto, chance);
+            ConsensusProtocol honest, EngineContext context, SimCrypto crypto, RandomGenerator random) {
+        return new Forger(honest, context, crypto, random);
     }
 
     private static final class Forger extends BftByzantineBehaviour {
         private final List<Vote> known = new ArrayList<>();
 
-        Forger(ConsensusProtocol honest, EngineContext context, SimCrypto crypto, RandomGenerator chance) {
-            super(honest, context, crypto, chance);
+        Forger(ConsensusProtocol honest, EngineContext context, SimCrypto crypto, RandomGenerator random) {
+            super(honest, context, crypto, random);
         }
 
         @Override
         void heard(Item item) {
             if (item instanceof Vote vote) {
                 remember(vote);
-                if (chance.nextInt(3) == 0) {
+                if (random.nextInt(3) == 0) {
                     forge(vote.subject());
                 }
-            } else if (item instanceof Certificate certificate && chance.nextInt(3) == 0) {
+            } else if (item instanceof Certificate certificate && random.nextInt(3) == 0) {
                 certificate.votes().forEach(this::remember);
                 forge(certificate.subject());
             } else if (item instanceof BftProposal proposal) {
@@ -60,16 +60,16 @@ record Forging() implements ByzantineBehaviour {
 
         private void forge(Subject seen) {
             Subject subject = variant(seen);
-            if (chance.nextBoolean()) {
+            if (random.nextBoolean()) {
                 // a single vote in another's name, under a signature of its own or of the other's for another thing
                 int victim = someone();
                 tell(someone(), new Vote(subject, victim, signature(subject, victim)));
                 return;
             }
             int enough = committee.validators().sufficientCount();
-            int signers = chance.nextInt(3) == 0 ? enough : enough - 1;
+            int signers = random.nextInt(3) == 0 ? enough : enough - 1;
             List<Vote> votes = new ArrayList<>();
-            int skipped = chance.nextInt(committee.size());
+            int skipped = random.nextInt(committee.size());
             for (int i = 0; i < committee.size() && votes.size() < signers; i++) {
                 if (i != skipped) {
                     votes.add(new Vote(subject, i, signature(subject, i)));
@@ -81,10 +81,10 @@ record Forging() implements ByzantineBehaviour {
         }
 
         private Subject variant(Subject seen) {
-            if (seen.kind() == VoteKind.NULLIFY || chance.nextInt(4) == 0) {
+            if (seen.kind() == VoteKind.NULLIFY || random.nextInt(4) == 0) {
                 return Subject.nullify(seen.view());
             }
-            return chance.nextBoolean()
+            return random.nextBoolean()
                     ? Subject.finalize(seen.view(), seen.height(), seen.block())
                     : Subject.notarize(seen.view(), seen.height(), seen.block());
         }
@@ -99,7 +99,7 @@ record Forging() implements ByzantineBehaviour {
                 }
             }
             for (Vote vote : known) {
-                boolean similar = vote.view() == subject.view() || chance.nextInt(8) == 0;
+                boolean similar = vote.view() == subject.view() || random.nextInt(8) == 0;
                 if (vote.validator() == validator && similar) {
                     return vote.signature();
                 }

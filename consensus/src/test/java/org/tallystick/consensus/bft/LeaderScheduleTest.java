@@ -19,7 +19,7 @@ class LeaderScheduleTest {
     }
 
     @Test
-    void equalPowersTakeTurns() {
+    void equalPowersLeadRoundRobin() {
         assertThat(firstLeaders(new LeaderSchedule(set(3, List.of(7L, 7L, 7L, 7L)))))
                 .containsExactly(1, 2, 3, 0, 1, 2, 3, 0, 1, 2);
     }
@@ -50,11 +50,11 @@ class LeaderScheduleTest {
 
     @Test
     void ofKValidatorsBelowAThirdFewerThanFiveKLeadInARow() {
-        SplittableRandom chance = new SplittableRandom(1);
+        SplittableRandom random = new SplittableRandom(1);
         for (int epoch = 0; epoch < 200; epoch++) {
-            int faulty = 1 + chance.nextInt(8);
+            int faulty = 1 + random.nextInt(8);
             // The odd validators are faulty, and each has less than half the power of the one before it.
-            List<Long> powers = chance.longs(faulty, 2, 1_000)
+            List<Long> powers = random.longs(faulty, 2, 1_000)
                     .flatMap(power -> LongStream.of(2 * power + 1, power))
                     .boxed()
                     .toList();

@@ -29,9 +29,9 @@ import org.tallystick.testkit.CanonicalForm;
 
 /** Proofs with true signatures, judged from a genesis and from checkpoints. */
 class LightClientTest {
-    private static final ProofBench BENCH = new ProofBench(3);
+    private static final ProofChainFixture FIXTURE = new ProofChainFixture(3);
     private static final Function<Parameters, FinalityVerifier> FINALITY = new BftEngine()::finalityVerifier;
-    private final LightClient client = LightClient.of(BENCH.genesis, FINALITY);
+    private final LightClient client = LightClient.of(FIXTURE.genesis, FINALITY);
 
     private static VerificationResult.Verified verified(VerificationResult verdict) {
         assertThat(verdict).isInstanceOf(VerificationResult.Verified.class);
@@ -47,7 +47,7 @@ class LightClientTest {
 
     @Test
     void everyKindOfProofIsVerifiedFromItsFile() {
-        for (Proof proof : BENCH.everyKind()) {
+        for (Proof proof : FIXTURE.everyKind()) {
             VerificationResult.Verified verdict = verified(client.verify(proof.toBytes()));
             assertThat(verdict.proof()).isEqualTo(proof);
             assertThat(verdict.attestors()).extracting(Validator::name).hasSize(3);
@@ -58,24 +58,24 @@ class LightClientTest {
     void fileIsCanonical() throws MalformedException {
         CanonicalForm<Proof> form = new CanonicalForm<>(Proof::toBytes, Proof::read);
         Random random = new Random(1);
-        for (Proof proof : BENCH.everyKind()) {
+        for (Proof proof : FIXTURE.everyKind()) {
             form.check(proof, random);
         }
         CanonicalForm<Checkpoint> checkpoints = new CanonicalForm<>(Checkpoint::toBytes, Checkpoint::read);
-        checkpoints.check(Checkpoint.of(BENCH.genesis), random);
+        checkpoints.check(Checkpoint.of(FIXTURE.genesis), random);
     }
 
     @Test
     void changedValidatorsAreFollowedFromGenesisAndFromACheckpoint() {
-        VerificationResult.Verified first = verified(client.verify(BENCH.block(6)));
+        VerificationResult.Verified first = verified(client.verify(FIXTURE.block(6)));
         assertThat(first.attestors())
                 .extracting(Validator::name)
                 .containsExactly("validator-1", "validator-2", "validator-3");
         LightClient later = LightClient.at(first.checkpoint(), FINALITY);
-        Proof whole = BENCH.block(11);
+        Proof whole = FIXTURE.block(11);
         Proof shorter =
-                new Proof(BENCH.steps(1, 2), whole.attested(), whole.certificate(), Optional.empty(), List.of());
-        assertThat(verified(later.verify(shorter)).checkpoint().config()).isEqualTo(ProofBench.config(2));
+                new Proof(FIXTURE.steps(1, 2), whole.attested(), whole.certificate(), Optional.empty(), List.of());
+        assertThat(verified(later.verify(shorter)).checkpoint().config()).isEqualTo(ProofChainFixture.config(2));
         assertThat(verified(later.verify(whole)).proof())
                 .as("begins before what is trusted")
                 .isEqualTo(shorter);
@@ -84,40 +84,40 @@ class LightClientTest {
 
     @Test
     void checkpointDoesNotGoBack() {
-        Checkpoint at3 = verified(client.verify(BENCH.block(3))).checkpoint();
-        assertThat(verified(LightClient.at(at3, FINALITY).verify(BENCH.block(2)))
+        Checkpoint at3 = verified(client.verify(FIXTURE.block(3))).checkpoint();
+        assertThat(verified(LightClient.at(at3, FINALITY).verify(FIXTURE.block(2)))
                         .checkpoint())
                 .isEqualTo(at3);
     }
 
     @Test
     void aQuorumIsNeededAndItsVotesMustBeFinal() {
-        BlockHeader header = BENCH.headers.get(2);
-        LedgerConfig config = ProofBench.config(0);
+        BlockHeader header = FIXTURE.headers.get(2);
+        LedgerConfig config = ProofChainFixture.config(0);
         List<Bytes> bad = List.of(
-                BENCH.certificate(2, 0, 1),
-                BENCH.certificate(header, 0, config, VoteKind.NOTARIZE, 0, 1, 2),
-                BENCH.certificate(header, 1, config, VoteKind.FINALIZE, 0, 1, 2),
-                BENCH.certificate(header, 0, ProofBench.config(1), VoteKind.FINALIZE, 0, 1, 2),
-                BENCH.certificate(3, 0, 1, 2),
+                FIXTURE.certificate(2, 0, 1),
+                FIXTURE.certificate(header, 0, config, VoteKind.NOTARIZE, 0, 1, 2),
+                FIXTURE.certificate(header, 1, config, VoteKind.FINALIZE, 0, 1, 2),
+                FIXTURE.certificate(header, 0, ProofChainFixture.config(1), VoteKind.FINALIZE, 0, 1, 2),
+                FIXTURE.certificate(3, 0, 1, 2),
                 Bytes.EMPTY);
         for (Bytes certificate : bad) {
             assertRefused(
                     new Proof(List.of(), header, certificate, Optional.empty(), List.of()), Reason.BAD_CERTIFICATE);
         }
         assertThat(verified(client.verify(new Proof(
-                                List.of(), header, BENCH.certificate(2, 0, 1, 2, 3), Optional.empty(), List.of())))
+                                List.of(), header, FIXTURE.certificate(2, 0, 1, 2, 3), Optional.empty(), List.of())))
                         .attestors())
                 .hasSize(4);
     }
 
     @Test
     void validatorsThatNobodyNamedAreRefused() {
-        EpochTransition step = BENCH.steps(0, 1).get(0);
-        EpochTransition forged = new EpochTransition(step.last(), step.certificate(), ProofBench.config(2));
+        EpochTransition step = FIXTURE.steps(0, 1).get(0);
+        EpochTransition forged = new EpochTransition(step.last(), step.certificate(), ProofChainFixture.config(2));
         EpochTransition notLast =
-                new EpochTransition(BENCH.headers.get(3), BENCH.certificate(3, 0, 1, 2), ProofBench.config(1));
-        Proof proof = BENCH.block(6);
+                new EpochTransition(FIXTURE.headers.get(3), FIXTURE.certificate(3, 0, 1, 2), ProofChainFixture.config(1));
+        Proof proof = FIXTURE.block(6);
         for (EpochTransition bad : List.of(forged, notLast)) {
             assertRefused(
                     new Proof(List.of(bad), proof.attested(), proof.certificate(), Optional.empty(), List.of()),
@@ -129,7 +129,7 @@ class LightClientTest {
     void anotherLedgerIsNamed() {
         LightClient other = LightClient.at(
                 new Checkpoint(Hash.ZERO, 0, Hash.ZERO, client.trusted().config()), FINALITY);
-        assertThat(other.verify(BENCH.block(1)))
+        assertThat(other.verify(FIXTURE.block(1)))
                 .isInstanceOfSatisfying(
                         VerificationResult.Rejected.class,
                         rejected -> assertThat(rejected.reason()).isEqualTo(Reason.OTHER_LEDGER));
@@ -143,7 +143,7 @@ class LightClientTest {
                 Hash.fromHex("11".repeat(32)),
                 client.trusted().config());
         LightClient misled = LightClient.at(wrong, FINALITY);
-        for (Proof proof : List.of(BENCH.block(2), BENCH.of(4, Optional.of(BENCH.ancestor(2, 4)), List.of()))) {
+        for (Proof proof : List.of(FIXTURE.block(2), FIXTURE.of(4, Optional.of(FIXTURE.ancestor(2, 4)), List.of()))) {
             assertThat(misled.verify(proof))
                     .isInstanceOfSatisfying(
                             VerificationResult.Rejected.class,
@@ -154,7 +154,7 @@ class LightClientTest {
                 5,
                 Hash.fromHex("11".repeat(32)),
                 client.trusted().config());
-        assertThat(LightClient.at(beyond, FINALITY).verify(BENCH.block(6)))
+        assertThat(LightClient.at(beyond, FINALITY).verify(FIXTURE.block(6)))
                 .as("the epoch of the trusted block ended below it")
                 .isInstanceOfSatisfying(
                         VerificationResult.Rejected.class,
@@ -163,22 +163,22 @@ class LightClientTest {
 
     @Test
     void claimsOfOneBlockDoNotHoldForAnother() {
-        assertRefused(BENCH.of(3, Optional.empty(), List.of(BENCH.ended(2, 0))), Reason.BAD_CLAIM);
-        assertRefused(BENCH.of(4, Optional.of(BENCH.ancestor(1, 3)), List.of()), Reason.BAD_ANCESTOR);
-        assertRefused(BENCH.of(3, Optional.of(BENCH.ancestor(3, 4)), List.of()), Reason.BAD_ANCESTOR);
-        assertRefused(BENCH.of(4, Optional.empty(), List.of(BENCH.continues(2, 3))), Reason.BAD_CLAIM);
-        Claim.Held held = (Claim.Held) BENCH.held();
-        Claim.Held absent = (Claim.Held) BENCH.absent();
+        assertRefused(FIXTURE.of(3, Optional.empty(), List.of(FIXTURE.ended(2, 0))), Reason.BAD_CLAIM);
+        assertRefused(FIXTURE.of(4, Optional.of(FIXTURE.ancestor(1, 3)), List.of()), Reason.BAD_ANCESTOR);
+        assertRefused(FIXTURE.of(3, Optional.of(FIXTURE.ancestor(3, 4)), List.of()), Reason.BAD_ANCESTOR);
+        assertRefused(FIXTURE.of(4, Optional.empty(), List.of(FIXTURE.continues(2, 3))), Reason.BAD_CLAIM);
+        Claim.Held held = (Claim.Held) FIXTURE.held();
+        Claim.Held absent = (Claim.Held) FIXTURE.absent();
         List<Claim> lies = List.of(
                 new Claim.Held(held.space(), held.key(), Optional.of(Bytes.EMPTY), held.proof()),
                 new Claim.Held(held.space(), held.key(), Optional.empty(), absent.proof()),
                 new Claim.Held("other", held.key(), held.value(), held.proof()));
-        lies.forEach(lie -> assertRefused(BENCH.of(3, Optional.empty(), List.of(lie)), Reason.BAD_CLAIM));
+        lies.forEach(lie -> assertRefused(FIXTURE.of(3, Optional.empty(), List.of(lie)), Reason.BAD_CLAIM));
     }
 
     @Test
     void stepsOutOfOrderOrTwiceAreRefused() {
-        Proof proof = BENCH.block(11);
+        Proof proof = FIXTURE.block(11);
         List<EpochTransition> reversed = new ArrayList<>(proof.steps());
         Collections.reverse(reversed);
         List<EpochTransition> twice = new ArrayList<>(proof.steps());
@@ -188,6 +188,6 @@ class LightClientTest {
                     new Proof(steps, proof.attested(), proof.certificate(), Optional.empty(), List.of()),
                     Reason.NOT_FROM_HERE);
         }
-        assertThat(ConfigCodec.hash(ProofBench.config(0))).isNotEqualTo(ConfigCodec.hash(ProofBench.config(1)));
+        assertThat(ConfigCodec.hash(ProofChainFixture.config(0))).isNotEqualTo(ConfigCodec.hash(ProofChainFixture.config(1)));
     }
 }

@@ -46,7 +46,7 @@ import org.tallystick.proof.VerificationResult.Verified;
  */
 class LongRangeAttackTest {
     private static final Path VECTORS = Path.of("../ledger-core/src/test/resources/formats/power.txt");
-    private static final Instant FOUNDED = Instant.ofEpochMilli(1_700_000_000_000L);
+    private static final Instant GENESIS_TIME = Instant.ofEpochMilli(1_700_000_000_000L);
     private static final Genesis GENESIS = genesis(6_000, 2_000, 1_000, 1_000);
     private static final Hash CHAIN = GenesisCodec.chainId(GENESIS);
     private static final LedgerConfig FOUNDERS = GENESIS.config();
@@ -72,24 +72,24 @@ class LongRangeAttackTest {
     private final LightClient fromGenesis = LightClient.of(GENESIS, new BftEngine()::finalityVerifier);
 
     private static Instant day(int number) {
-        return FOUNDED.plus(Duration.ofDays(number));
+        return GENESIS_TIME.plus(Duration.ofDays(number));
     }
 
     private static List<Validator> validators(int first) {
-        return ProofBench.config(first).validators().validators();
+        return ProofChainFixture.config(first).validators().validators();
     }
 
     private static Genesis genesis(long... stakes) {
         List<Economy.Founder> founders = IntStream.range(0, stakes.length)
                 .mapToObj(i -> new Economy.Founder(
-                        AccountCodec.idOf(ProofBench.key(100 + i).publicKey()), Amount.of(stakes[i]), 0))
+                        AccountCodec.idOf(ProofChainFixture.key(100 + i).publicKey()), Amount.of(stakes[i]), 0))
                 .toList();
         AccountId chair = founders.get(0).operator();
         StakingTerms terms = new StakingTerms(
                 4, Amount.of(1_000), Duration.ofDays(15), Duration.ofHours(1), Duration.ofMinutes(1), 60, 10);
-        Genesis.Builder genesis = Genesis.builder("stake", BftEngine.NAME, FOUNDED)
+        Genesis.Builder genesis = Genesis.builder("stake", BftEngine.NAME, GENESIS_TIME)
                 .governance(new Governance(
-                        List.of(new Governor("chair", chair, ProofBench.key(200).publicKey())), 1, 1))
+                        List.of(new Governor("chair", chair, ProofChainFixture.key(200).publicKey())), 1, 1))
                 .economy(Economy.of("STAKE", Map.of(chair, Amount.of(1))).withStaking(terms, founders));
         validators(0).forEach(genesis::validator);
         return genesis.build();
@@ -118,7 +118,7 @@ class LongRangeAttackTest {
         byte[] message = subject.signedMessage(CHAIN, config.epoch());
         List<Vote> votes = IntStream.of(signers)
                 .mapToObj(signer -> new Vote(
-                        subject, signer, ProofBench.key(firstKey + signer).sign(message)))
+                        subject, signer, ProofChainFixture.key(firstKey + signer).sign(message)))
                 .toList();
         return new MessageCodec(CHAIN, config.epoch(), config.validators().size())
                 .encode(new Certificate(subject, votes));
@@ -151,7 +151,7 @@ class LongRangeAttackTest {
     }
 
     @Test
-    void withoutATrustingPeriodBothForgeriesConvince() {
+    void withoutATrustingPeriodBothForgeriesVerify() {
         LightClient naive = fromGenesis.movedTo(new Checkpoint(CHAIN, 0, Hash.ZERO, FOUNDERS));
         assertThat(List.of(naive.verify(NEVER_LEFT), naive.verify(BACKDATED))).hasOnlyElementsOfType(Verified.class);
     }

@@ -89,7 +89,7 @@ class LostJournalTest {
         probe.receive(1, new Item.VoteReport(3, Optional.of(probe.vote(3, Subject.nullify(4)))));
         List<Effect.Verify> checks = List.copyOf(probe.effects(Effect.Verify.class));
         assertThat(checks).hasSizeLessThan(20);
-        checks.forEach(check -> probe.handle(probe.answer(check)));
+        checks.forEach(check -> probe.handle(probe.respond(check)));
         assertThat(probe.status().role()).isEqualTo(Role.LOST_JOURNAL);
     }
 
@@ -195,7 +195,7 @@ class LostJournalTest {
     }
 
     @Test
-    void aRestartedValidatorAsksWhoeverConnectsOnce() {
+    void aRestartedValidatorQueriesEachConnectingPeerOnce() {
         Probe voter = Probe.running(4, 3);
         voter.handle(new EngineEvent.PeerConnected(voter.node(0)));
         voter.handle(new EngineEvent.PeerConnected(voter.node(0)));
@@ -203,7 +203,7 @@ class LostJournalTest {
     }
 
     @Test
-    void aQuestionIsAnsweredWithTheHighestVoteHeld() {
+    void aRequestReturnsTheHighestKnownVote() {
         Probe voter = Probe.running(4, 3);
         voter.receive(0, new Item.VoteQuery(0));
         assertThat(voter.items(Item.VoteReport.class)).containsExactly(new Item.VoteReport(0, Optional.empty()));

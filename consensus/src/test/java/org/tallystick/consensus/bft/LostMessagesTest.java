@@ -8,7 +8,7 @@ import org.tallystick.spi.consensus.Effect;
 import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.consensus.ProposedBlock;
 
-/** Rule: Lost messages. */
+/** Rule: Retransmission. */
 class LostMessagesTest {
     private final Probe probe = Probe.running(4, 3);
     private final ProposedBlock genesis = probe.ledger.head();
@@ -78,7 +78,7 @@ class LostMessagesTest {
     }
 
     @Test
-    void whoeverIsStuckInALowerViewIsToldWhatCameAfter() {
+    void aPeerStuckInALowerViewIsSentLaterProgress() {
         probe.receive(0, probe.certificate(Subject.nullify(1), 0, 1, 2));
         probe.receive(0, probe.certificate(Subject.nullify(2), 0, 1, 2));
         probe.effects.clear();
@@ -93,7 +93,7 @@ class LostMessagesTest {
     }
 
     @Test
-    void whatWasPassedOnIsCountedButNotAnswered() {
+    void relayedMessagesAreCountedButGetNoResponse() {
         probe.receive(0, probe.certificate(Subject.nullify(1), 0, 1, 2));
         probe.receive(0, probe.certificate(Subject.nullify(2), 0, 1, 2));
         probe.effects.clear();
@@ -106,7 +106,7 @@ class LostMessagesTest {
     }
 
     @Test
-    void whoeverLacksFinalityIsToldOfIt() {
+    void aPeerThatLacksFinalityIsNotified() {
         ProposedBlock block = probe.notarized(1, 0, genesis, 5);
         probe.finalizedBy(1, block, 0, 1);
         probe.effects.clear();
@@ -117,16 +117,16 @@ class LostMessagesTest {
     }
 
     @Test
-    void answersToOnePeerAreBoundedInAWindow() {
+    void responsesAreRateLimitedPerPeer() {
         probe.receive(0, probe.certificate(Subject.nullify(1), 0, 1, 2));
         probe.effects.clear();
         for (int i = 0; i < 50; i++) {
             probe.receive(2, true, probe.vote(2, Subject.nullify(1)));
         }
-        assertThat(probe.sent()).hasSize(Limits.ANSWERS);
-        probe.fire(Timers.ANSWER);
+        assertThat(probe.sent()).hasSize(Limits.MAX_RESPONSES);
+        probe.fire(Timers.RESPONSE);
         probe.receive(2, true, probe.vote(2, Subject.nullify(1)));
-        assertThat(probe.sent()).hasSize(Limits.ANSWERS + 1);
+        assertThat(probe.sent()).hasSize(Limits.MAX_RESPONSES + 1);
     }
 
     @Test

@@ -41,11 +41,11 @@ class MessageCodecTest {
     }
 
     @Test
-    void theBodyOfAProposalIsFoundWhereItIsSaidToBe() {
+    void theBodyOfAProposalIsAtTheReportedOffset() {
         Item vote = probe.vote(9, Probe.notarize(1, block));
         Envelope first = new Envelope(false, List.of(vote, probe.proposal(1, 0, block), vote));
         Effect.Broadcast broadcast = codec.broadcast(first);
-        Effect.BlockPlace place = broadcast.block().orElseThrow();
+        Effect.BlockBodyRange place = broadcast.block().orElseThrow();
         assertThat(broadcast.message()).isEqualTo(codec.encode(first));
         assertThat(place.block()).isEqualTo(block.hash());
         assertThat(broadcast.message().slice(place.from(), place.length())).isEqualTo(block.body());

@@ -266,7 +266,7 @@ final class MiniCluster {
         }
     }
 
-    /** A transaction goes to one node and spreads from there. */
+    /** Submits a transaction to one node, which gossips it. */
     void submit(int index, long transaction) {
         nodes.get(index).submit(transaction);
         gossip(index, transaction);

@@ -53,7 +53,7 @@ class OutageTest {
         SimCluster cluster = cluster(7);
         cluster.startAll();
         SimWorkload workload = new SimWorkload(cluster, 2, 1, 5 * SECOND, 3);
-        workload.begin();
+        workload.start();
         assertThat(cluster.runUntil(() -> cluster.checks().head() >= 3, 60 * SECOND))
                 .isTrue();
         for (int i = 0; i < dead; i++) {
@@ -66,7 +66,7 @@ class OutageTest {
         long head = cluster.checks().head();
         cluster.healNetwork();
         long healed = cluster.scheduler().now();
-        workload.hurry();
+        workload.skipPauses();
         boolean goesOn = cluster.runUntil(() -> cluster.checks().head() > head, 120 * SECOND);
         assertThat(cluster.checks().violations()).isEmpty();
         assertThat(goesOn).isTrue();
@@ -90,7 +90,7 @@ class OutageTest {
         });
         cluster.startAll();
         SimWorkload workload = new SimWorkload(cluster, 4, 4, SECOND / 50, 3);
-        workload.begin();
+        workload.start();
         assertThat(cluster.runUntil(() -> cluster.checks().head() >= 10, 60 * SECOND))
                 .isTrue();
         cluster.crash(2);

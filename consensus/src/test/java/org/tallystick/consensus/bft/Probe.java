@@ -30,8 +30,8 @@ import org.tallystick.testkit.MockSigner;
 import org.tallystick.testkit.MockVerifier;
 
 /**
- * One engine under a magnifying glass: events are handed in by the test, effects are recorded, and what a node would
- * answer at once is answered at once unless the test wants to do it itself.
+ * Test driver for one engine. The test injects events, and effects are recorded. The node's immediate responses are simulated
+ * unless the test supplies them.
  */
 final class Probe {
     static final Hash CHAIN = Sha256.hash(new byte[] {7});
@@ -54,7 +54,7 @@ final class Probe {
     long now = 10_000;
     private final Parameters parameters;
     private final boolean observer;
-    private final Deque<EngineEvent> answers = new ArrayDeque<>();
+    private final Deque<EngineEvent> responses = new ArrayDeque<>();
     private ConsensusProtocol protocol;
     private boolean handling;
 
@@ -151,14 +151,14 @@ final class Probe {
     }
 
     void handle(EngineEvent event) {
-        answers.add(event);
+        responses.add(event);
         if (handling) {
             return;
         }
         handling = true;
-        while (!answers.isEmpty()) {
+        while (!responses.isEmpty()) {
             List<Effect> out = new ArrayList<>();
-            protocol.handle(answers.poll(), out::add);
+            protocol.handle(responses.poll(), out::add);
             out.forEach(this::took);
         }
         handling = false;
@@ -169,12 +169,12 @@ final class Probe {
         if (effect instanceof Effect.Persist record) {
             journal.add(new VoteJournal.Entry(record.position(), record.data().toArray()));
         } else if (effect instanceof Effect.Verify verify && autoVerify) {
-            answers.add(answer(verify));
+            responses.add(respond(verify));
         } else if (effect instanceof Effect.Check check && autoCheck) {
             CheckResult result = ledger.check(check.block(), check.certified(), now);
-            answers.add(new EngineEvent.Checked(check.block().hash(), result));
+            responses.add(new EngineEvent.Checked(check.block().hash(), result));
         } else if (effect instanceof Effect.Build build && autoBuild) {
-            answers.add(answer(build));
+            responses.add(respond(build));
         } else if (effect instanceof Effect.Finalize done && autoFinalize) {
             finish(done);
         } else if (effect instanceof Effect.SetTimer timer) {
@@ -184,23 +184,23 @@ final class Probe {
         }
     }
 
-    EngineEvent.Verified answer(Effect.Verify verify) {
+    EngineEvent.Verified respond(Effect.Verify verify) {
         MockVerifier verifier = new MockVerifier();
         boolean good = verify.checks().stream()
                 .allMatch(check -> verifier.verify(check.key(), check.message().toArray(), check.signature()));
         return new EngineEvent.Verified(verify.request(), good);
     }
 
-    EngineEvent.Built answer(Effect.Build build) {
+    EngineEvent.Built respond(Effect.Build build) {
         Optional<ProposedBlock> built = ledger.build(build.parent(), build.evenIfEmpty(), now);
         return new EngineEvent.Built(build.request(), built, built.map(block -> ledger.epochInfo()));
     }
 
     void finish(Effect.Finalize done) {
         if (ledger.finish(done.block(), done.certificate())) {
-            answers.add(new EngineEvent.Finalized(
+            responses.add(new EngineEvent.Finalized(
                     ledger.head().header(), ledger.head().hash(), ledger.headCertificate(), ledger.epochInfo()));
-            answers.add(new EngineEvent.PendingTransactions(ledger.held().size()));
+            responses.add(new EngineEvent.PendingTransactions(ledger.held().size()));
         }
     }
 
@@ -228,7 +228,7 @@ final class Probe {
         handle(new EngineEvent.Received(node(from), codec.encode(new Envelope(repeat, List.of(items)))));
     }
 
-    /** A validator passes on what somebody else sent. */
+    /** Simulates a validator relaying another node's messages. */
     void relay(int by, Item... items) {
         handle(new EngineEvent.Received(node(by), codec.encode(new Envelope(false, List.of(items))), true));
     }

@@ -37,10 +37,10 @@ import org.tallystick.proof.Proof.Ancestor;
 import org.tallystick.testkit.Generators;
 
 /**
- * A made-up chain of headers with true certificates, of several epochs whose validators change, and every proof that can
- * be made of it. Epoch e has the validators e to e + 3 and ends with block 4e + 4.
+ * A synthetic header chain with valid certificates and changing validators, and all its proofs. Epoch e has the validators e to
+ * e + 3, and ends with block 4e + 4.
  */
-final class ProofBench {
+final class ProofChainFixture {
     static final int BLOCKS_AN_EPOCH = 4;
     static final String SPACE = "token";
     static final Bytes KEY = Bytes.utf8("a key");
@@ -55,7 +55,7 @@ final class ProofBench {
     private final Hash keyHash = StateKeys.hash(SPACE, KEY);
     private final Hash chainId;
 
-    ProofBench(int epochs) {
+    ProofChainFixture(int epochs) {
         genesis = new Genesis(
                 "bench",
                 1_700_000_000_000L,
@@ -70,7 +70,7 @@ final class ProofBench {
         chainId = GenesisCodec.chainId(genesis);
         Generators generators = new Generators(9);
         for (int i = 0; i < 5; i++) {
-            transactions.add(EncodedTransaction.of(generators.trulySignedTransaction()));
+            transactions.add(EncodedTransaction.of(generators.validlySignedTransaction()));
         }
         for (long height = 0; height <= (long) epochs * BLOCKS_AN_EPOCH; height++) {
             headers.add(header(height));

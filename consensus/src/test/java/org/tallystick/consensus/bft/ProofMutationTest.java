@@ -25,14 +25,14 @@ import org.tallystick.testkit.CanonicalForm;
 class ProofMutationTest {
     private static final int MUTATIONS = Integer.getInteger("tallystick.proof.mutations", 4_000);
 
-    private final ProofBench bench = new ProofBench(3);
-    private final LightClient client = LightClient.of(bench.genesis, new BftEngine()::finalityVerifier);
+    private final ProofChainFixture fixture = new ProofChainFixture(3);
+    private final LightClient client = LightClient.of(fixture.genesis, new BftEngine()::finalityVerifier);
     private final Random random = new Random(20261121);
     private final Map<Reason, Integer> reasons = new EnumMap<>(Reason.class);
 
     @Test
     void noMutationOfAProofIsAcceptedAndNoneCrashesTheVerifier() {
-        List<Bytes> files = bench.everyKind().stream().map(Proof::toBytes).toList();
+        List<Bytes> files = fixture.everyKind().stream().map(Proof::toBytes).toList();
         int identical = 0;
         for (int i = 0; i < MUTATIONS; i++) {
             Bytes file = files.get(i % files.size());
@@ -49,10 +49,10 @@ class ProofMutationTest {
                 MUTATIONS + " mutations: " + identical + " left the file as it was, rejected were " + reasons);
     }
 
-    /** Somebody who changes a proof can give it a checksum, but can make it say nothing that is false. */
+    /** An attacker can recompute the checksum of a modified proof, but cannot make it prove a false claim. */
     @Test
     void noMutationWithAChecksumThatFitsIsAcceptedUnlessItSaysAnotherTruth() {
-        List<Proof> proofs = bench.everyKind();
+        List<Proof> proofs = fixture.everyKind();
         int truths = 0;
         for (int i = 0; i < MUTATIONS; i++) {
             Proof proof = proofs.get(i % proofs.size());

@@ -11,12 +11,15 @@ import org.tallystick.testkit.sim.SimCrypto;
 import org.tallystick.testkit.sim.byzantine.ByzantineBehaviour;
 
 /**
- * Says again what honest validators said elsewhere: on another chain with the same keys, in another epoch, view or
- * height, and of another kind. All of them honestly signed nullify for many views of other chains and epochs, so whoever
- * left one of these out of what is signed can be given nullifications of any view here.
+ * Replay attack: resends honest validators' messages from another chain with the same keys, or from another epoch, view, height
+ * or kind. They have signed nullify for many views of other chains and epochs, so an engine that omitted one of these fields
+ * from the signed message would accept nullifications of any view.
  */
 record Replaying() implements ByzantineBehaviour {
-    /** Far more than in any run that ends; more than two would else answer each other's replays with replays for ever. */
+    /**
+     * Far more than any terminating run needs. Without a limit, three or more attackers would replay each other's replays
+     * indefinitely.
+     */
     private static final int MAX_REPLAYS = 50_000;
 
     /** So far ahead that no run gets there: else these would be votes that honest validators never cast, and yet count. */
@@ -31,31 +34,31 @@ record Replaying() implements ByzantineBehaviour {
 
     @Override
     public ConsensusProtocol corrupt(
-            ConsensusProtocol honest, EngineContext context, SimCrypto crypto, RandomGenerator chance) {
-        return new Replayer(honest, context, crypto, chance);
+            ConsensusProtocol honest, EngineContext context, SimCrypto crypto, RandomGenerator random) {
+        return new Replayer(honest, context, crypto, random);
     }
 
     private static final class Replayer extends BftByzantineBehaviour {
         private final List<Item> heard = new ArrayList<>();
         private int replays;
 
-        Replayer(ConsensusProtocol honest, EngineContext context, SimCrypto crypto, RandomGenerator chance) {
-            super(honest, context, crypto, chance);
+        Replayer(ConsensusProtocol honest, EngineContext context, SimCrypto crypto, RandomGenerator random) {
+            super(honest, context, crypto, random);
         }
 
         @Override
         void heard(Item item) {
             heard.add(item);
             if (heard.size() > 128) {
-                heard.remove(chance.nextInt(heard.size()));
+                heard.remove(random.nextInt(heard.size()));
             }
             if (item instanceof Vote vote) {
                 replay(vote.subject(), vote);
             } else if (item instanceof BftProposal proposal) {
                 replay(proposal.subject(), proposal.vote(committee.leader(proposal.view())));
             }
-            if (chance.nextInt(8) == 0) {
-                tell(someone(), heard.get(chance.nextInt(heard.size())));
+            if (random.nextInt(8) == 0) {
+                tell(someone(), heard.get(random.nextInt(heard.size())));
             }
         }
 
@@ -63,11 +66,11 @@ record Replaying() implements ByzantineBehaviour {
             if (++replays > MAX_REPLAYS) {
                 return;
             }
-            switch (chance.nextInt(6)) {
+            switch (random.nextInt(6)) {
                 case 0 -> elsewhere(Subject.nullify(subject.view()), OTHER_CHAIN, committee.epoch());
                 case 1 -> elsewhere(Subject.nullify(subject.view()), context.chainId(), OTHER_EPOCH);
                 case 2 -> relabelled(vote, subject.view(), subject.height(), true);
-                case 3 -> relabelled(vote, subject.view() + 1 + chance.nextInt(3), subject.height(), false);
+                case 3 -> relabelled(vote, subject.view() + 1 + random.nextInt(3), subject.height(), false);
                 case 4 -> relabelled(vote, subject.view(), subject.height() + 1, false);
                 default -> {
                     // not this time
@@ -83,10 +86,10 @@ record Replaying() implements ByzantineBehaviour {
                 Bytes signature = i == committee.self() ? sign(subject).signature() : foreign(i, subject, chain, epoch);
                 votes.add(new Vote(subject, i, signature));
             }
-            if (chance.nextBoolean()) {
+            if (random.nextBoolean()) {
                 tell(to, new Certificate(subject, votes));
             } else {
-                tell(to, votes.get(chance.nextInt(votes.size())));
+                tell(to, votes.get(random.nextInt(votes.size())));
             }
         }
 

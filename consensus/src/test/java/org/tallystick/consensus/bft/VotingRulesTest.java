@@ -83,7 +83,7 @@ class VotingRulesTest {
     }
 
     @Test
-    void waitAMomentWhileAllThatIsReadyMayStandInTheBlockOfTheViewBefore() {
+    void waitBrieflyWhileAllReadyTransactionsMayBeInThePreviousViewsBlock() {
         Probe leader = Probe.running(4, 2);
         leader.work(5);
         leader.effects.clear();
@@ -124,7 +124,7 @@ class VotingRulesTest {
         leader.work(5);
         Effect.Build build = leader.effects(Effect.Build.class).get(0);
         leader.receive(0, leader.certificate(Subject.nullify(1), 0, 2, 3));
-        leader.handle(leader.answer(build));
+        leader.handle(leader.respond(build));
         assertThat(leader.items(BftProposal.class)).isEmpty();
     }
 
@@ -135,7 +135,7 @@ class VotingRulesTest {
         leader.work(5);
         Effect.Build build = leader.effects(Effect.Build.class).get(0);
         leader.fire(Timers.VIEW);
-        leader.handle(leader.answer(build));
+        leader.handle(leader.respond(build));
         assertThat(leader.items(BftProposal.class)).isEmpty();
         assertThat(leader.votes(VoteKind.NULLIFY)).hasSize(1);
     }
@@ -179,7 +179,7 @@ class VotingRulesTest {
         probe.receive(1, probe.proposal(1, 0, block));
         assertThat(probe.effects(Effect.Check.class)).as("checked meanwhile").hasSize(1);
         assertThat(probe.votes(VoteKind.NOTARIZE)).isEmpty();
-        probe.handle(probe.answer(probe.effects(Effect.Verify.class).get(0)));
+        probe.handle(probe.respond(probe.effects(Effect.Verify.class).get(0)));
         assertThat(probe.votes(VoteKind.NOTARIZE)).hasSize(1);
     }
 
@@ -343,7 +343,7 @@ class VotingRulesTest {
         probe.receive(0, probe.vote(1, Probe.notarize(1, block)));
         probe.receive(1, probe.proposal(1, 0, block));
         assertThat(probe.effects(Effect.Verify.class)).hasSize(1);
-        probe.handle(probe.answer(probe.effects(Effect.Verify.class).get(0)));
+        probe.handle(probe.respond(probe.effects(Effect.Verify.class).get(0)));
         assertThat(probe.votes(VoteKind.NOTARIZE)).hasSize(1);
     }
 
@@ -415,7 +415,7 @@ class VotingRulesTest {
         Effect.Verify joint = probe.effects(Effect.Verify.class).get(0);
         probe.receive(2, good.votes().get(2)); // under way already
         probe.autoVerify = true;
-        probe.handle(probe.answer(joint));
+        probe.handle(probe.respond(joint));
         probe.receive(0, good.votes().get(0));
         probe.receive(1, good.votes().get(1));
         assertThat(probe.status().view()).isEqualTo(2);

@@ -28,10 +28,10 @@ import org.tallystick.proof.VerificationResult.Reason;
 import org.tallystick.proof.VerificationResult.Rejected;
 import org.tallystick.proof.VerificationResult.Verified;
 
-/** What the recovery keys and voting keys of an epoch can make a light client believe, in that epoch and after it. */
+/** Tests what a light client accepts from an epoch's recovery and voting keys, during and after that epoch. */
 class WithdrawnAuthorityTest {
-    private static final ProofBench BENCH = new ProofBench(3);
-    private static final Hash CHAIN = BENCH.headers.get(0).chainId();
+    private static final ProofChainFixture FIXTURE = new ProofChainFixture(3);
+    private static final Hash CHAIN = FIXTURE.headers.get(0).chainId();
     private static final int FOUNDERS = 501;
     private static final int SUCCESSORS = 601;
 
@@ -42,11 +42,11 @@ class WithdrawnAuthorityTest {
                 .mapToObj(WithdrawnAuthorityTest::governor)
                 .sorted(Comparator.comparing(Governor::account))
                 .toList();
-        return ProofBench.config(epoch).with(new Governance(governors, 2, 2));
+        return ProofChainFixture.config(epoch).with(new Governance(governors, 2, 2));
     }
 
     private static Governor governor(int number) {
-        PublicKey key = ProofBench.key(number).publicKey();
+        PublicKey key = ProofChainFixture.key(number).publicKey();
         return new Governor("g" + number, AccountCodec.idOf(key), key);
     }
 
@@ -59,7 +59,7 @@ class WithdrawnAuthorityTest {
     }
 
     private static BlockHeader header(int height, long epoch, long nextEpoch, Bytes engineFields) {
-        BlockHeader like = BENCH.headers.get(height);
+        BlockHeader like = FIXTURE.headers.get(height);
         return new BlockHeader(
                 CHAIN,
                 height,
@@ -77,13 +77,13 @@ class WithdrawnAuthorityTest {
     }
 
     private static BlockHeader header(int height) {
-        Bytes engineFields = BENCH.headers.get(height).engineFields();
-        return header(height, ProofBench.epochOf(height), ProofBench.epochOf(height + 1), engineFields);
+        Bytes engineFields = FIXTURE.headers.get(height).engineFields();
+        return header(height, ProofChainFixture.epochOf(height), ProofChainFixture.epochOf(height + 1), engineFields);
     }
 
     private static Bytes certificate(BlockHeader header) {
-        long epoch = ProofBench.epochOf(header.height());
-        return BENCH.certificate(header, epoch, config(epoch), VoteKind.FINALIZE, 0, 1, 2);
+        long epoch = ProofChainFixture.epochOf(header.height());
+        return FIXTURE.certificate(header, epoch, config(epoch), VoteKind.FINALIZE, 0, 1, 2);
     }
 
     private static EpochTransition handover() {
@@ -91,9 +91,9 @@ class WithdrawnAuthorityTest {
     }
 
     private static RecoveryStatement statement(int height) {
-        BlockHeader like = BENCH.headers.get(height);
+        BlockHeader like = FIXTURE.headers.get(height);
         return new RecoveryStatement(
-                height - 1, like.parent(), like.timestamp(), config(ProofBench.epochOf(height) + 1));
+                height - 1, like.parent(), like.timestamp(), config(ProofChainFixture.epochOf(height) + 1));
     }
 
     private static EpochTransition recovery(int height, int... signers) {
@@ -101,9 +101,9 @@ class WithdrawnAuthorityTest {
         RecoveryCertificate certificate = RecoveryCertificate.of(
                 statement,
                 IntStream.of(signers)
-                        .mapToObj(number -> RecoveryCertificate.sign(statement, CHAIN, ProofBench.key(number)))
+                        .mapToObj(number -> RecoveryCertificate.sign(statement, CHAIN, ProofChainFixture.key(number)))
                         .toList());
-        long epoch = ProofBench.epochOf(height);
+        long epoch = ProofChainFixture.epochOf(height);
         BlockHeader header = header(height, epoch, epoch + 1, RecoveryCertificate.mark());
         return new EpochTransition(header, certificate.encode(), statement.config());
     }
@@ -161,7 +161,7 @@ class WithdrawnAuthorityTest {
                 recovery(3, FOUNDERS, 1),
                 new EpochTransition(
                         good.last(), recovery(2, FOUNDERS, FOUNDERS + 1).certificate(), good.next()),
-                new EpochTransition(good.last(), BENCH.certificate(3, 0, 1, 2), good.next()));
+                new EpochTransition(good.last(), FIXTURE.certificate(3, 0, 1, 2), good.next()));
         for (EpochTransition lie : lies) {
             assertRejected(client.verify(proof(6, lie)), Reason.BAD_CERTIFICATE);
         }

@@ -24,7 +24,7 @@ public final class AttachmentHunt {
         while (runs < maxRuns && spentNanos < maxProcessorNanos && found.isEmpty()) {
             long seed = firstSeed + runs++;
             List<String> violations =
-                    AttachmentRun.play(seed, new BftSimEngine()).violations();
+                    AttachmentRun.run(seed, new BftSimEngine()).violations();
             spentNanos = processor.getCurrentThreadCpuTime() - began;
             if (!violations.isEmpty()) {
                 found.put("seed", seed);

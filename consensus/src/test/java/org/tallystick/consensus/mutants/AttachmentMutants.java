@@ -11,7 +11,7 @@ final class AttachmentMutants {
     static final Mutant SERVES_AFTER_START = Mutant.of(
             "attachments served before the node has caught up",
             new Edit(
-                    ATTACHMENT + "HolderLease.java",
+                    ATTACHMENT + "CustodianLease.java",
                     "renewals.await(this::isCurrent, PATIENCE)",
                     "renewals.await(() -> true, PATIENCE)"));
 

@@ -19,11 +19,11 @@ import java.util.stream.Stream;
  */
 record Mutant(String name, List<Edit> edits) {
     /**
-     * A change in one place.
+     * A single source edit.
      *
-     * @param file path below the project's root
-     * @param original what stands there; any white space stands for any other
-     * @param replacement what takes its place
+     * @param file the path relative to the project root
+     * @param original the text to replace; differences in white space are ignored
+     * @param replacement the new text
      */
     record Edit(String file, String original, String replacement) {
         private String apply(String source, String mutant) {
@@ -45,7 +45,7 @@ record Mutant(String name, List<Edit> edits) {
     /**
      * The changed sources by their path.
      *
-     * @throws IllegalStateException if a piece does not stand in its file exactly once: the code was changed, and the
+     * @throws IllegalStateException if a piece does not occur in its file exactly once: the code was changed, and the
      *     mutant has to follow
      */
     Map<String, String> sources(Path root) throws IOException {

@@ -15,8 +15,8 @@ import java.util.Optional;
  * @param root the checkout whose sources are copied and changed
  * @param firstSeed the seed of the first scenario of each search
  * @param maxRuns the scenarios after which a search gives up
- * @param maxProcessorTime the processor time after which a search gives up
- * @param threads the scenarios that are played at a time
+ * @param maxProcessorTime the CPU time after which a search gives up
+ * @param threads the scenarios that run concurrently
  */
 public record MutantHunt(Path root, long firstSeed, long maxRuns, Duration maxProcessorTime, int threads) {
     /**

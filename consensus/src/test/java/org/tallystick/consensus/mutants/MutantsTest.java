@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.testkit.LongRun;
 import org.tallystick.testkit.RunLength;
 
-/** That the simulator's checks can fail. {@code bench.sh mutants} searches for all seeded bugs, this test for a few. */
+/** Verifies that the simulator's checks can fail. {@code bench.sh mutants} searches for all seeded bugs, this test for a few. */
 class MutantsTest {
     private static final List<String> QUICK = List.of(
             "a quorum of f + 1", "finalize after nullify", "notarize votes not in the journal", "no view timer");

@@ -42,7 +42,7 @@ class PoaProtocolTest {
 
     private static SealedBlock block(
             PoaRules rules, ValidatorSet validators, BlockHeader parent, int sealer, int transactions) {
-        Bytes fields = Turn.above(parent, validators).orElseThrow().encode();
+        Bytes fields = PoaHeaderFields.forChildOf(parent, validators).orElseThrow().encode();
         BlockHeader header = ForkProbe.child(parent, sealer, transactions, parent.timestamp() + 5, fields);
         return seal(rules, header, sealer);
     }
@@ -197,14 +197,14 @@ class PoaProtocolTest {
     }
 
     @Test
-    void theBodyOfASealedBlockIsFoundWhereItIsSaidToBe() {
+    void theBodyOfASealedBlockIsAtTheReportedOffset() {
         ForkProbe probe = ready(1);
         SealedBlock own = sealed(probe);
         assertThat(probe.emitted(Effect.Broadcast.class))
                 .filteredOn(broadcast -> broadcast.block().isPresent())
                 .singleElement()
                 .satisfies(broadcast -> {
-                    Effect.BlockPlace place = broadcast.block().orElseThrow();
+                    Effect.BlockBodyRange place = broadcast.block().orElseThrow();
                     assertThat(place.block()).isEqualTo(own.block().hash());
                     assertThat(broadcast.message().slice(place.from(), place.length()))
                             .isEqualTo(own.block().body());
@@ -222,7 +222,7 @@ class PoaProtocolTest {
         probe.fire(SETTLE);
         assertThat(probe.timers).doesNotContainKey(SEAL);
         probe.handle(new EngineEvent.PeerConnected(ForkProbe.node(2)));
-        assertThat(probe.emitted(Effect.Send.class)).hasSize(2); // where it stands, and its block
+        assertThat(probe.emitted(Effect.Send.class)).hasSize(2); // its head, and its block
         probe.handle(new EngineEvent.Checked(own.hash(), new CheckResult.Valid(ForkProbe.EPOCH_INFO)));
         assertThat(probe.status().view()).isEqualTo(1);
     }
@@ -243,7 +243,7 @@ class PoaProtocolTest {
 
     /** Any peer may have authorities pass on what it likes, in nobody's name. */
     @Test
-    void whereNobodyKnowsWhoStandsIsNoAnswerForAnAuthorityThatLostItsJournal() {
+    void anUnattributedHeadDoesNotCountForAnAuthorityThatLostItsJournal() {
         ForkProbe probe = probe(FOUR, 1);
         for (int relay = 0; relay < FOUR; relay++) {
             probe.relayHead(relay, HeaderCodec.hash(ForkProbe.genesis()), 0);
@@ -290,7 +290,7 @@ class PoaProtocolTest {
         assertThat(probe.timers).doesNotContainKey(SEAL);
         for (int i = 0; i < 4; i++) {
             assertThat(probe.emitted(Effect.RebroadcastPending.class)).isEmpty();
-            probe.fire(1); // says again where it stands
+            probe.fire(1); // announces its head again
         }
         assertThat(probe.emitted(Effect.RebroadcastPending.class)).hasSize(1);
     }
@@ -336,7 +336,7 @@ class PoaProtocolTest {
             List<BlockHeader> parents = new ArrayList<>(List.of(ForkProbe.genesis()));
             for (int i = 0; i < 14; i++) {
                 BlockHeader parent = parents.get(random.nextInt(parents.size()));
-                Turn turn = Turn.above(parent, many).orElseThrow();
+                PoaHeaderFields turn = PoaHeaderFields.forChildOf(parent, many).orElseThrow();
                 int sealer = random.nextInt(size);
                 if (turn.maySeal(sealer) && parent.height() < 4) {
                     SealedBlock made = block(their, many, parent, sealer, 1);

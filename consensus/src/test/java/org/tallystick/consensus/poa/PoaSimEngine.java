@@ -66,30 +66,30 @@ public final class PoaSimEngine implements SimEngine {
 
     @Override
     public int maxFaulty(int validators) {
-        return validators - Turn.span(validators);
+        return validators - PoaHeaderFields.span(validators);
     }
 
     @Override
-    public boolean bears(FaultType fault) {
+    public boolean tolerates(FaultType fault) {
         return BEARABLE.contains(fault.name());
     }
 
     @Override
-    public SimFault within(SimFault drawn) {
+    public SimFault clamp(SimFault drawn) {
         Fault fault = drawn.fault();
         boolean late = fault.name().equals("reordering") || fault.name().equals("delay");
         return late && fault.value() > MAX_DELAY
-                ? drawn.with(FaultCatalogue.type(fault.name()).make().apply(MAX_DELAY))
+                ? drawn.with(FaultCatalogue.type(fault.name()).factory().apply(MAX_DELAY))
                 : drawn;
     }
 
     @Override
-    public boolean bearsFaultsOfFewOnly() {
+    public boolean requiresConfinedFaults() {
         return true;
     }
 
     @Override
-    public boolean bearsTwins() {
+    public boolean toleratesTwins() {
         return false;
     }
 }

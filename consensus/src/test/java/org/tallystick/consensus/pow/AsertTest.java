@@ -52,9 +52,9 @@ class AsertTest {
 
     @Test
     void itFollowsThePowerOfTwoCloselyAndNeverGoesBack() {
-        SplittableRandom chance = new SplittableRandom(1);
+        SplittableRandom random = new SplittableRandom(1);
         for (int i = 0; i < 5_000; i++) {
-            long late = chance.nextLong(-20 * HALF_LIFE, 20 * HALF_LIFE);
+            long late = random.nextLong(-20 * HALF_LIFE, 20 * HALF_LIFE);
             double exact = Math.pow(2, (double) late / HALF_LIFE);
             double got = next(late, 0).doubleValue() / ANCHOR.doubleValue();
             assertThat(got / exact).isCloseTo(1, within(0.00015));
@@ -88,9 +88,9 @@ class AsertTest {
 
     @Test
     void anyTargetIsRoundedDownByLessThanOnePartIn32768() {
-        SplittableRandom chance = new SplittableRandom(2);
+        SplittableRandom random = new SplittableRandom(2);
         for (int i = 0; i < 5_000; i++) {
-            BigInteger target = new BigInteger(1 + chance.nextInt(254), new java.util.Random(chance.nextLong()))
+            BigInteger target = new BigInteger(1 + random.nextInt(254), new java.util.Random(random.nextLong()))
                     .add(BigInteger.ONE);
             BigInteger back = Target.decode(Target.encode(target));
             assertThat(back).isLessThanOrEqualTo(target);

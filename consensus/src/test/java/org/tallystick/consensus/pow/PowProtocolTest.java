@@ -36,12 +36,12 @@ class PowProtocolTest {
     }
 
     private SealedBlock mine(BlockHeader parent, int miner, int transactions, long time) {
-        return mine(parent, miner, transactions, time, rules.above(parent).orElseThrow());
+        return mine(parent, miner, transactions, time, rules.forChildOf(parent).orElseThrow());
     }
 
     private static SealedBlock mine(BlockHeader parent, int miner, int transactions, long time, Work work) {
         BlockHeader header = ForkProbe.child(parent, miner, transactions, time, work.encode());
-        Bytes nonce = new Piece(header, Target.decode(work.target()), 0, 1_000_000).get();
+        Bytes nonce = new NonceSearch(header, Target.decode(work.target()), 0, 1_000_000).get();
         long found = nonce.toBuffer().getLong();
         return ForkProbe.sealed(
                 ForkProbe.child(
@@ -96,7 +96,7 @@ class PowProtocolTest {
         BlockHeader parent = chain(ForkProbe.genesis(), 0, 3, 10).get(2).header();
         SealedBlock good = mine(parent, 1, 1, parent.timestamp() + 10);
         assertThat(rules.violation(parent, good.header(), good.hash())).isEmpty();
-        Work due = rules.above(parent).orElseThrow();
+        Work due = rules.forChildOf(parent).orElseThrow();
         Work easy = new Work(due.epoch(), due.quiet(), due.clock(), due.parentTime(), 0x207fffff, 0);
         SealedBlock cheap = mine(parent, 1, 1, parent.timestamp() + 10, easy);
         assertThat(rules.violation(parent, cheap.header(), cheap.hash())).isPresent();
@@ -131,8 +131,8 @@ class PowProtocolTest {
     }
 
     /**
-     * What a node that joins must be spared by those who run it, see consensus-pow.md: somebody who alone reaches it makes
-     * the chain that it shows easier and easier to make.
+     * Eclipse attack on a joining node, which operators must prevent (see consensus-pow.md): its only peer presents a chain of
+     * ever lower difficulty.
      */
     @Test
     void aChainMadeAloneCostsAFewBlocksWorkHoweverLongItIs() {
@@ -148,7 +148,7 @@ class PowProtocolTest {
         BlockHeader at = ForkProbe.genesis();
         BigInteger sum = BigInteger.ZERO;
         for (int i = 0; i < blocks; i++) {
-            Work due = rules.above(at).orElseThrow();
+            Work due = rules.forChildOf(at).orElseThrow();
             at = ForkProbe.child(at, 0, 1, at.timestamp() + step, due.encode()); // the sum takes the proof as given
             sum = sum.add(rules.weight(at));
         }
@@ -176,15 +176,15 @@ class PowProtocolTest {
      */
     @Test
     void noChoiceOfTimestampsMakesTheClockRunAhead() {
-        SplittableRandom chance = new SplittableRandom(7);
+        SplittableRandom random = new SplittableRandom(7);
         for (int run = 0; run < 200; run++) {
             BlockHeader at = ForkProbe.genesis();
             for (int i = 0; i < 60; i++) {
-                Work work = rules.above(at).orElseThrow();
+                Work work = rules.forChildOf(at).orElseThrow();
                 assertThat(work.clock()).isLessThanOrEqualTo(at.timestamp() - ForkProbe.BEGIN);
-                long step = chance.nextInt(3) == 0 ? 1 : 1 + chance.nextLong(40L * INTERVAL);
+                long step = random.nextInt(3) == 0 ? 1 : 1 + random.nextLong(40L * INTERVAL);
                 // the rule looks at no proof below, so none is made here
-                at = ForkProbe.child(at, 0, chance.nextInt(2), at.timestamp() + step, work.encode());
+                at = ForkProbe.child(at, 0, random.nextInt(2), at.timestamp() + step, work.encode());
             }
         }
     }
@@ -196,9 +196,9 @@ class PowProtocolTest {
         for (int i = 0; i < DEPTH; i++) {
             at = mine(at, 0, 0, at.timestamp() + INTERVAL).header();
         }
-        long before = rules.above(at).orElseThrow().clock();
+        long before = rules.forChildOf(at).orElseThrow().clock();
         SealedBlock late = mine(at, 0, 1, at.timestamp() + 86_400_000);
-        assertThat(rules.above(late.header()).orElseThrow().clock()).isEqualTo(before + INTERVAL);
+        assertThat(rules.forChildOf(late.header()).orElseThrow().clock()).isEqualTo(before + INTERVAL);
         SealedBlock needless = mine(at, 0, 0, at.timestamp() + 10);
         assertThat(rules.violation(at, needless.header(), needless.hash())).isPresent();
     }

@@ -16,10 +16,10 @@ import org.tallystick.testkit.sim.fault.FaultCatalogue;
 import org.tallystick.testkit.sim.fault.FaultType;
 
 /**
- * The engine {@code pow} in simulations, within what it assumes: real proofs of work at a tiny difficulty, 200 tries a
- * second a node, a block every 0.4 s while there is work, and a network that is fast against that. One miner may keep blocks
- * to itself while another one stops, loses its disk and comes back, so that most of the work is always honest; messages
- * come twice, a little late and in disorder. Whoever is cut off works on a chain of its own and may come to hold it final, so nobody is.
+ * Simulates {@code pow} within its assumptions: real proofs of work at a tiny difficulty, 200 attempts per second per node, a
+ * block every 0.4 s under load, and a comparatively fast network. One miner may withhold blocks while another crashes, loses
+ * its disk and returns, so most of the hash power is always honest. Messages are duplicated, slightly delayed and reordered.
+ * There are no partitions, since an isolated node could finalise its own fork.
  */
 public final class PowSimEngine implements SimEngine {
     private static final PowSettings SETTINGS = PowSettings.of(6, 400, 20_000, 4 * 80);
@@ -52,11 +52,11 @@ public final class PowSimEngine implements SimEngine {
     private static final double MAX_DELAY = 20;
 
     /**
-     * Faults that leave one miner alone when they last: after ten lies the others ban a node, and each of its blocks is
-     * one; another fault that ends while the power is out for all starts its machine; and to one whose clock stands still
-     * the others' blocks come from the future.
+     * Faults that eventually isolate a miner. Peers ban a node after ten invalid responses, and each of its blocks is one.
+     * Another fault that ends during a global power cut restarts its machine alone. A node with a frozen clock sees all other
+     * blocks as being from the future.
      */
-    private static final Set<String> CUTTING_OFF = Set.of("lying-sync", "power-cut", "clock-freeze");
+    private static final Set<String> ISOLATING_FAULTS = Set.of("lying-sync", "power-cut", "clock-freeze");
 
     /** In ns; alone for that long and until the others are back, a miner does not get 20 blocks far. */
     private static final long LONGEST_CUT = 5_000_000_000L;
@@ -85,7 +85,7 @@ public final class PowSimEngine implements SimEngine {
     }
 
     @Override
-    public Bytes settingsAmidFaults() {
+    public Bytes settingsUnderFaults() {
         return DEEP.encode();
     }
 
@@ -95,7 +95,7 @@ public final class PowSimEngine implements SimEngine {
     }
 
     @Override
-    public boolean bearsFaultsOfFewOnly() {
+    public boolean requiresConfinedFaults() {
         return true;
     }
 
@@ -105,24 +105,24 @@ public final class PowSimEngine implements SimEngine {
     }
 
     @Override
-    public boolean bears(FaultType fault) {
+    public boolean tolerates(FaultType fault) {
         return BEARABLE.contains(fault.name());
     }
 
     @Override
-    public SimFault within(SimFault drawn) {
+    public SimFault clamp(SimFault drawn) {
         Fault fault = drawn.fault();
-        if (CUTTING_OFF.contains(fault.name())) {
-            return drawn.lasting(Math.min(drawn.duration(), LONGEST_CUT));
+        if (ISOLATING_FAULTS.contains(fault.name())) {
+            return drawn.withDuration(Math.min(drawn.duration(), LONGEST_CUT));
         }
         boolean late = fault.name().equals("reordering") || fault.name().equals("delay");
         return late && fault.value() > MAX_DELAY
-                ? drawn.with(FaultCatalogue.type(fault.name()).make().apply(MAX_DELAY))
+                ? drawn.with(FaultCatalogue.type(fault.name()).factory().apply(MAX_DELAY))
                 : drawn;
     }
 
     @Override
-    public boolean bearsTwins() {
+    public boolean toleratesTwins() {
         return false;
     }
 

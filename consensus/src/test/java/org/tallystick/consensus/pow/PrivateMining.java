@@ -18,7 +18,7 @@ import org.tallystick.testkit.sim.byzantine.ByzantineBehaviour;
  * not enough", 2014); says nothing else meanwhile.
  */
 record PrivateMining() implements ByzantineBehaviour {
-    /** Where the kind of a message stands, and what it is for blocks; see {@code consensus-poa.md}. */
+    /** Offset of the message kind, and its value for blocks; see {@code consensus-poa.md}. */
     private static final int KIND_AT = 41;
 
     private static final int BLOCKS = 1;
@@ -31,7 +31,7 @@ record PrivateMining() implements ByzantineBehaviour {
 
     @Override
     public ConsensusProtocol corrupt(
-            ConsensusProtocol honest, EngineContext context, SimCrypto crypto, RandomGenerator chance) {
+            ConsensusProtocol honest, EngineContext context, SimCrypto crypto, RandomGenerator random) {
         return new ConsensusProtocol() {
             private final List<Effect> kept = new ArrayList<>();
 

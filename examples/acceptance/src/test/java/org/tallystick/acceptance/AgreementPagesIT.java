@@ -9,20 +9,20 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.examples.municipality.agreements.AgreementOperations.OfferedTerms;
 import org.tallystick.examples.municipality.agreements.AgreementOperations.SignAgreement;
-import org.tallystick.examples.municipality.demo.Cast;
-import org.tallystick.examples.municipality.demo.MadeUpOrganisation;
+import org.tallystick.examples.municipality.demo.DemoTopology;
+import org.tallystick.examples.municipality.demo.DemoOrganisation;
 import org.tallystick.examples.municipality.demo.TermsDesk;
 import org.tallystick.model.Hash;
 
 /** The contract generator: one organisation proposes in English at a desk, and the other signs and amends in Dutch on a phone. */
 class AgreementPagesIT extends TownBrowser {
-    private final MadeUpOrganisation client =
-            town.organisation(Cast.SMALL_REGION.members().get(0).id());
-    private final MadeUpOrganisation supplier =
-            town.organisation(Cast.SMALL_REGION.members().get(1).id());
+    private final DemoOrganisation client =
+            town.organisation(DemoTopology.SMALL_REGION.members().get(0).id());
+    private final DemoOrganisation supplier =
+            town.organisation(DemoTopology.SMALL_REGION.members().get(1).id());
 
     AgreementPagesIT() {
-        super(Cast.SMALL_REGION);
+        super(DemoTopology.SMALL_REGION);
     }
 
     @Test

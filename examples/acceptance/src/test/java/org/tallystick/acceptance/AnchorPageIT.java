@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.anchor.AnchorEvidence;
 import org.tallystick.anchor.AnchorService;
 import org.tallystick.anchor.AnchoredProof;
-import org.tallystick.anchor.MadeUpAuthority;
+import org.tallystick.anchor.FakeTimeStampAuthority;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.ProofRequest;
 import org.tallystick.contracts.anchors.Anchors;
@@ -28,8 +28,8 @@ import org.tallystick.projection.Town;
 
 /** Anchors on the ledger's page: fetching one, trusting an authority, and checking a kept file against a rewritten ledger. */
 class AnchorPageIT extends InBrowser {
-    private final MadeUpAuthority authority =
-            new MadeUpAuthority("Stamps", "seed", InstantSource.system(), Duration.ofDays(800));
+    private final FakeTimeStampAuthority authority =
+            new FakeTimeStampAuthority("Stamps", "seed", InstantSource.system(), Duration.ofDays(800));
 
     @TempDir
     private Path directory;
@@ -69,7 +69,7 @@ class AnchorPageIT extends InBrowser {
         Page page = visitor("en", 1_280, gateway.uri() + "#/blocks/" + height);
         press(page, "Check this yourself");
         press(page, "Ask for outside witnesses");
-        see(page, "No witness has fixed this block yet");
+        see(page, "No witness has anchored this block yet");
 
         Town.decide(ledger, anchors.mandate());
         anchors.anchorNow();

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.node.cli.Tallystick;
 
-/** Follows {@code an-application.md}, with javac in the place of Maven. The node is the program in a process of its own. */
+/** Follows {@code an-application.md} with javac instead of Maven, and a standalone node in a separate process. */
 @Timeout(300)
 class ApplicationGuideIT extends InBrowser {
     private static final Path GUIDE = Path.of("../../ledger-core/docs/start/an-application.md");
@@ -126,8 +126,8 @@ class ApplicationGuideIT extends InBrowser {
                 .redirectError(folder.resolve("node.log").toFile())
                 .start();
         String started = node.inputReader(StandardCharsets.UTF_8).readLine();
-        assertThat(started).as(Files.readString(folder.resolve("node.log"))).contains("Its page");
-        gateway = TownGuide.found("Its page: (http://[\\d.:]+)", started);
+        assertThat(started).as(Files.readString(folder.resolve("node.log"))).contains("Block explorer");
+        gateway = TownGuide.found("Block explorer: (http://[\\d.:]+)", started);
     }
 
     private Page signIn(String address, String name) {
@@ -138,11 +138,11 @@ class ApplicationGuideIT extends InBrowser {
         return page;
     }
 
-    private static void enter(Page page, String iban, String answer) {
+    private static void enter(Page page, String iban, String response) {
         page.fill("[name=name]", "Bakkerij Smit");
         page.fill("[name=iban]", iban);
         button(page, "Prepare").click();
-        see(page, answer);
+        see(page, response);
     }
 
     private static void openWaitingOrder(Page page) {

@@ -104,7 +104,7 @@ final class AttackedCluster implements AutoCloseable {
                 .jvmOptions("-Dorg.slf4j.simpleLogger.log.org.tallystick=trace")
                 .arguments(gateways.get(SIZE - 1).getPort())
                 .errorsTo(log)
-                .endsWithItsInput();
+                .exitsOnEndOfInput();
     }
 
     private void start(int index) {
@@ -226,7 +226,7 @@ final class AttackedCluster implements AutoCloseable {
     /** The calls in all blocks of a node, also those that have reverted. */
     static List<Bytes> callsIn(Ledger node) {
         return LongStream.rangeClosed(
-                        Math.max(1, node.chain().firstKept()), node.head().height())
+                        Math.max(1, node.chain().firstRetained()), node.head().height())
                 .mapToObj(height -> node.chain().block(height).join().orElseThrow())
                 .flatMap(block -> block.block().transactions().stream())
                 .map(transaction -> transaction.body().call())
@@ -245,7 +245,7 @@ final class AttackedCluster implements AutoCloseable {
         return new RelayVoter(lastFirst, LightClient.of(nodes.genesis(), new BftEngine()::finalityVerifier));
     }
 
-    /** The verdict of a relay on a ballot from {@link #OTHER_ADDRESS}; an answer without one is given whole. */
+    /** Posts a ballot from {@link #OTHER_ADDRESS}. Returns the relay's verdict, or the entire response if it has none. */
     String post(int relay, String poll, Bytes ballot) throws IOException {
         int port = gateways.get(relay - 1).getPort();
         InetAddress from = InetAddress.getByName(OTHER_ADDRESS);
@@ -255,9 +255,9 @@ final class AttackedCluster implements AutoCloseable {
                     + ballot.size() + "\r\n\r\n" + new String(ballot.toArray(), ISO_8859_1);
             socket.setSoTimeout(120_000);
             socket.getOutputStream().write(request.getBytes(ISO_8859_1));
-            String answer = new String(socket.getInputStream().readAllBytes(), ISO_8859_1);
-            Matcher verdict = VERDICT.matcher(answer);
-            return verdict.find() ? verdict.group(1) : answer;
+            String response = new String(socket.getInputStream().readAllBytes(), ISO_8859_1);
+            Matcher verdict = VERDICT.matcher(response);
+            return verdict.find() ? verdict.group(1) : response;
         }
     }
 

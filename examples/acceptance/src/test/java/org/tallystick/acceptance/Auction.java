@@ -21,7 +21,7 @@ public final class Auction extends RecordContract {
 
     public record Bid(int lot, Amount amount, LocalDate delivery) implements Call<Void> {}
 
-    /** Answers with a text on the highest bids among the first lots that have one. */
+    /** Returns a text on the highest bids among the first lots that have one. */
     public record Report(int lots) implements Call<String> {}
 
     public record Offer(AccountId bidder, Amount amount, LocalDate delivery) {}

@@ -48,7 +48,7 @@ class BenchJobIT {
             String[] names = IntStream.rangeClosed(0, Integer.parseInt(variables.get("VALIDATORS")))
                     .mapToObj(index -> job + "-" + index + "." + job)
                     .toArray(String[]::new);
-            patiently(() -> assertThat(cluster.get("pods").findValues("spec"))
+            eventually(() -> assertThat(cluster.get("pods").findValues("spec"))
                     .map(pod -> pod.path("hostname").asText() + "."
                             + pod.path("subdomain").asText())
                     .containsExactlyInAnyOrder(names));
@@ -58,13 +58,13 @@ class BenchJobIT {
                     FILES,
                     "kubectl patch $(kubectl get pods -o name -l batch.kubernetes.io/job-completion-index=0)"
                             + " --subresource=status -p '{\"status\":{\"phase\":\"Succeeded\"}}'");
-            patiently(() -> assertThat(cluster.get("jobs").at("/0/status").findValuesAsText("type"))
+            eventually(() -> assertThat(cluster.get("jobs").at("/0/status").findValuesAsText("type"))
                     .contains("Complete"));
         }
     }
 
-    private static void patiently(ThrowingRunnable assertion) {
-        await().atMost(KubernetesIT.PATIENCE)
+    private static void eventually(ThrowingRunnable assertion) {
+        await().atMost(KubernetesIT.TIMEOUT)
                 .pollInterval(Duration.ofSeconds(1))
                 .untilAsserted(assertion);
     }

@@ -28,10 +28,10 @@ import org.tallystick.examples.municipality.care.CareOperations.ListCareCases;
 import org.tallystick.examples.municipality.care.CarePart;
 import org.tallystick.examples.municipality.demo.BooksDesk;
 import org.tallystick.examples.municipality.demo.CareDesk;
-import org.tallystick.examples.municipality.demo.Cast;
-import org.tallystick.examples.municipality.demo.MadeUpOrganisation;
-import org.tallystick.examples.municipality.demo.MadeUpTown;
-import org.tallystick.examples.municipality.demo.Patience;
+import org.tallystick.examples.municipality.demo.DemoTopology;
+import org.tallystick.examples.municipality.demo.DemoOrganisation;
+import org.tallystick.examples.municipality.demo.DemoTown;
+import org.tallystick.examples.municipality.demo.DemoWait;
 import org.tallystick.examples.municipality.demo.TermsBuilder;
 import org.tallystick.examples.municipality.demo.TermsDesk;
 import org.tallystick.examples.municipality.demo.WorkDesk;
@@ -52,8 +52,8 @@ class CareLogIT extends TownBrowser {
           globalThis.setTimeout = (task, millis, ...rest) => usual(task, [4000, 5000].includes(millis) ? 600000 : millis, ...rest);
         })(setTimeout)""";
 
-    private final MadeUpOrganisation home = town.organisation(MadeUpTown.FOUNDATION);
-    private final MadeUpOrganisation insurer = town.organisation(Cast.INSURER);
+    private final DemoOrganisation home = town.organisation(DemoTown.FOUNDATION);
+    private final DemoOrganisation insurer = town.organisation(DemoTopology.INSURER);
     private final CareDesk desk = new CareDesk(home);
     private final LocalDate born = town.today().minusDays(3);
 
@@ -61,14 +61,14 @@ class CareLogIT extends TownBrowser {
     private String family;
 
     CareLogIT() {
-        super(Cast.SMALL_REGION);
+        super(DemoTopology.SMALL_REGION);
     }
 
     @Test
-    void aWeekOfCareBecomesAnInvoiceAndNothingOfItStandsOnTheLedger() throws IOException {
+    void aWeekOfCareBecomesAnInvoiceAndItsDetailsStayOffChain() throws IOException {
         agree();
         for (int mother : List.of(901, 902)) {
-            desk.week(CareDesk.mother(mother, Cast.INSURER, born.minusDays(20)), 0, CareDesk.FULL_WEEK);
+            desk.week(CareDesk.mother(mother, DemoTopology.INSURER, born.minusDays(20)), 0, CareDesk.FULL_WEEK);
         }
         speak("en");
         Page office = staff(home, CarePart.OFFICE, 0, "care");
@@ -203,7 +203,7 @@ class CareLogIT extends TownBrowser {
         press(lead, "Sign as preparer");
         read(lead, "The statement is prepared");
         CaseOf billed = new CaseOf(new CareKey(home.id(), onLedger));
-        Patience.await("the statement", () -> town.query(billed).last().isPresent());
+        DemoWait.await("the statement", () -> town.query(billed).last().isPresent());
         WorkOf id = new WorkOf(town.query(billed).last().orElseThrow());
         WorkRow work = town.query(id).orElseThrow();
         WorkEntry entry = work.entry();
@@ -212,7 +212,7 @@ class CareLogIT extends TownBrowser {
         WorkDesk.approve(home.manager(), statement);
         insurer.catchUpWith(home);
         WorkDesk.accept(insurer.manager(), statement);
-        Patience.await(
+        DemoWait.await(
                 "the invoice", () -> town.query(id).orElseThrow().invoice().isPresent());
         assertThat(insurer.manager().call(new ReceivedCare()).get(0).lines())
                 .filteredOn(line -> line.insured().equals(POLICY))

@@ -98,7 +98,7 @@ class DeployFilesIT {
             Map<String, String> environment) {}
 
     @Test
-    void theComposeFileFoundsALedgerOfFour(@TempDir Path volume) throws Exception {
+    void theComposeFileCreatesAFourNodeNetwork(@TempDir Path volume) throws Exception {
         Map<String, Object> file = new Yaml().load(Files.readString(DEPLOY.resolve("compose.yaml")));
         file.keySet().removeIf(name -> name.startsWith("x-"));
         Map<String, ComposeService> services =
@@ -160,13 +160,13 @@ class DeployFilesIT {
                         .map(MatchResult::group)
                         .toList());
         List<?> series = real.stream()
-                .map(figure -> Map.of(
+                .map(metric -> Map.of(
                         "values",
                         "0+1x9",
                         "series",
-                        figure.family()
-                                + figure.suffix()
-                                + figure.labels().entrySet().stream()
+                        metric.family()
+                                + metric.suffix()
+                                + metric.labels().entrySet().stream()
                                         .map(label -> "," + label.getKey() + "='" + label.getValue() + "'")
                                         .collect(Collectors.joining("", "{instance='$node'", "}"))))
                 .toList();

@@ -84,7 +84,7 @@ class ErasurePageIT extends InBrowser {
     }
 
     @Test
-    void aControllerCallsOffAPendingOrderAndDepositsWithAForm() throws IOException {
+    void aControllerCancelsAPendingOrderAndDepositsWithAForm() throws IOException {
         InMemoryAttachments attachments = new InMemoryAttachments();
         SqlProjection lists = SqlProjection.embedded(directory);
         try (Ledger ledger = Town.node(directory)
@@ -98,9 +98,9 @@ class ErasurePageIT extends InBrowser {
             see(phone, "Opdracht 1: in afwachting");
             inspect(phone, "pending-order-nl-360");
             Page page = orders("en", 1_280);
-            page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName("Call off"))
+            page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName("Cancel erasure"))
                     .click();
-            see(page, "Order 1: called off");
+            see(page, "Order 1: cancelled");
             inspect(page, "called-off-en-1280");
             deposit(phone, "deposit-nl-360", "Onderteken en verstuur", "Definitief in blok");
             deposit(page, "deposit-en-1280", "Sign and send", "Final in block");

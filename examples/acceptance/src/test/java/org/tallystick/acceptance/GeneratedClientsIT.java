@@ -21,7 +21,7 @@ import org.tallystick.contract.Deposit.DataClass;
 import org.tallystick.contract.attachments.AttachmentRecords.SetClass;
 import org.tallystick.gateway.GatewayLimits;
 import org.tallystick.gateway.HttpGateway;
-import org.tallystick.gateway.ReaderStatement;
+import org.tallystick.gateway.AccessToken;
 import org.tallystick.projection.SqlProjection;
 import org.tallystick.projection.Town;
 import org.tallystick.testkit.store.InMemoryAttachments;
@@ -70,7 +70,7 @@ class GeneratedClientsIT {
 
     private static String token() {
         Instant end = Instant.now().plus(Duration.ofMinutes(5));
-        return ReaderStatement.sign(ledger.chainId(), address, Town.id(Town.FAMILY), end, Town.FAMILY)
+        return AccessToken.sign(ledger.chainId(), address, Town.id(Town.FAMILY), end, Town.FAMILY)
                 .token();
     }
 

@@ -27,7 +27,7 @@ import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Bytes;
 
 /** A new poll whose first trustee is played by the test, beside three real services. Each step waits until it is possible. */
-final class HostileSeat {
+final class MaliciousTrustee {
     private static final int NUMBER = 1;
 
     final CodedPoll poll;
@@ -38,7 +38,7 @@ final class HostileSeat {
     private final PlainTrustee decrypter = new PlainTrustee(SIZE, THRESHOLD, NUMBER, 1);
     private int attempt = 1;
 
-    HostileSeat(AttackedCluster cluster) {
+    MaliciousTrustee(AttackedCluster cluster) {
         this.cluster = cluster;
         this.poll = cluster.begin(3, Duration.ofDays(1), cluster.attacker.id());
     }

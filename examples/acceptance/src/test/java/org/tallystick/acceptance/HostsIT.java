@@ -165,7 +165,7 @@ class HostsIT {
                 : "<dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-flyway</artifactId></dependency>";
     }
 
-    /** In turns, the same application with its node and without. */
+    /** Runs the same application alternately with and without its node. */
     private void measure() throws Exception {
         Files.delete(project.resolve("target/classes/example/Votes.class"));
         Files.writeString(

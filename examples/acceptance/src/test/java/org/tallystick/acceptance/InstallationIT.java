@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The script that installs the program for systemd and for the image. */
+/** Tests the script that installs the CLI for systemd and the container image. */
 class InstallationIT {
     @TempDir
     private Path directory;

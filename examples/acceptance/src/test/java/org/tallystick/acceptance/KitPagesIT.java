@@ -134,7 +134,7 @@ class KitPagesIT extends InBrowser {
                         List.of(cluster.identity(0).nodeId().key()))
                 .office(LendingLibrary.ROLE)
                 .signIn(accountOf(settings, StaffSignIn.SIGNER), LendingLibrary.ROLE)
-                .madeUpStaff(accountOf(settings, StaffSignIn.SIGNER), "Anna Smit", "Bram Kok");
+                .demoStaff(accountOf(settings, StaffSignIn.SIGNER), "Anna Smit", "Bram Kok");
         cluster.start(
                 0,
                 node -> settings.addServices(

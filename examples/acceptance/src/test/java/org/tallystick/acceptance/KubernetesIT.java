@@ -38,7 +38,7 @@ import org.tallystick.projection.Postgres;
  * in a move would stop its ledger.
  */
 class KubernetesIT {
-    static final Duration PATIENCE = Duration.ofMinutes(3);
+    static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     private static final List<String> TENANTS = List.of("pair", "delft", "ede", "goes");
     private static final String SITE = "ledgers.assen.example";
@@ -54,12 +54,12 @@ class KubernetesIT {
 
     private final Map<String, JsonNode> lastStatus = new HashMap<>();
     private ControlPlane cluster;
-    private PlayedPods pods;
+    private FakeKubelet pods;
     private Iterator<String> guide;
     private String account;
 
-    private static ConditionFactory patiently() {
-        return await().atMost(PATIENCE).pollDelay(Duration.ZERO).pollInterval(Duration.ofSeconds(1));
+    private static ConditionFactory awaitWithTimeout() {
+        return await().atMost(TIMEOUT).pollDelay(Duration.ZERO).pollInterval(Duration.ofSeconds(1));
     }
 
     @Test
@@ -75,7 +75,7 @@ class KubernetesIT {
                 .iterator();
         try (Postgres lists = new Postgres();
                 ControlPlane started = new ControlPlane(directory.resolve("control"), network + 1);
-                PlayedPods played = new PlayedPods(started, directory.resolve("pods"), network)) {
+                FakeKubelet played = new FakeKubelet(started, directory.resolve("pods"), network)) {
             cluster = started;
             pods = played;
             cluster.start();
@@ -87,7 +87,7 @@ class KubernetesIT {
                     Map.of("TALLYSTICK_TENANTS", "true", "TALLYSTICK_PROJECTION", "false"),
                     List.of("-d", directory.resolve("breda").toString(), "run"));
             try {
-                found();
+                createTenants();
                 grow();
                 shrink();
                 destroy(lists);
@@ -143,10 +143,10 @@ class KubernetesIT {
         } while (!line.contains(text));
     }
 
-    private void found() throws Exception {
+    private void createTenants() throws Exception {
         pods.awaitProbes();
-        patiently().untilAsserted(() -> pods.names().forEach(pod -> ok(pods.volumeOf(pod), "tenant list")));
-        patiently().untilAsserted(() -> ok(directory.resolve("breda"), "tenant list"));
+        awaitWithTimeout().untilAsserted(() -> pods.names().forEach(pod -> ok(pods.volumeOf(pod), "tenant list")));
+        awaitWithTimeout().untilAsserted(() -> ok(directory.resolve("breda"), "tenant list"));
         typeThrough("tenant found pair");
         for (String tenant : TENANTS) {
             if (!tenant.equals("pair")) {
@@ -193,7 +193,7 @@ class KubernetesIT {
         pods.follow(3);
         awaitArrivalOf(heavy, podOf(heavy, 2));
         pods.killAndRestart("hosts-2"); // the sender
-        patiently().untilAsserted(() -> ok(pods.volumeOf("hosts-2"), "tenant list"));
+        awaitWithTimeout().untilAsserted(() -> ok(pods.volumeOf("hosts-2"), "tenant list"));
         typeThrough("--replicas=2");
         pods.follow(2);
         checkTenants(2);
@@ -204,7 +204,7 @@ class KubernetesIT {
 
     /** Returns when the first files of a tenant have reached a pod. */
     private void awaitArrivalOf(String tenant, String pod) {
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(5))
                 .until(() -> Stream.of("drafts", "tenants")
                         .map(place -> pods.volumeOf(pod).resolve(place).toFile())
@@ -221,32 +221,32 @@ class KubernetesIT {
                     .filter(tenant -> podOf(tenant, count).equals(pod))
                     .sorted()
                     .toList();
-            patiently()
+            awaitWithTimeout()
                     .untilAsserted(() -> assertThat(
                                     json(pods.volumeOf(pod), "tenant list").findValuesAsText("name"))
                             .isEqualTo(own));
         }
         for (String tenant : TENANTS) {
             Path home = pods.volumeOf(podOf(tenant, count));
-            patiently().untilAsserted(() -> ok(home, "-t " + tenant + " status"));
+            awaitWithTimeout().untilAsserted(() -> ok(home, "-t " + tenant + " status"));
             if (lastStatus.containsKey(tenant)) {
                 long before = lastStatus.get(tenant).get("height").asLong();
-                patiently()
+                awaitWithTimeout()
                         .untilAsserted(() -> assertThat(json(home, "-t " + tenant + " status")
                                         .get("height")
                                         .asLong())
                                 .isGreaterThanOrEqualTo(before));
             }
             ok(home, "-t " + tenant + " call token Issue symbol=EUR to=" + account + " amount=1");
-            patiently().untilAsserted(() -> lastStatus.put(tenant, json(home, "-t " + tenant + " status --wait")));
+            awaitWithTimeout().untilAsserted(() -> lastStatus.put(tenant, json(home, "-t " + tenant + " status --wait")));
         }
         for (String pod : pods.names()) {
             for (String tenant : TENANTS.subList(1, TENANTS.size())) {
                 String id = lastStatus.get(tenant).get("id").asText();
-                patiently()
+                awaitWithTimeout()
                         .untilAsserted(() -> assertThat(fetch(pod, SITE, "/ledgers/" + tenant + "/health/ready"))
                                 .contains(id));
-                patiently()
+                awaitWithTimeout()
                         .untilAsserted(() -> assertThat(fetch(pod, tenant + "." + SITE, "/health/ready"))
                                 .contains(id));
             }

@@ -17,7 +17,7 @@ import org.tallystick.application.PrintedCode;
 import org.tallystick.application.QrOperations;
 import org.tallystick.application.Request;
 import org.tallystick.application.WriteRequest;
-import org.tallystick.application.signin.MadeUpProvider;
+import org.tallystick.application.signin.DemoIdentityProvider;
 import org.tallystick.application.signin.StaffSignIn;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.model.Amount;
@@ -54,7 +54,7 @@ public final class LendingLibrary extends Application {
     /** Prepares a change. */
     public record ChangeMember(Hash id, String iban, long fee) implements Operation.Write<Orders.Draft> {}
 
-    /** Answers with the name that belongs to a code. */
+    /** Returns the name that belongs to a code. */
     public record Activate(String code) implements Operation.Write<String> {}
 
     private Kit kit;
@@ -87,7 +87,7 @@ public final class LendingLibrary extends Application {
         application.write(ChangeMember.class, staff, this::change);
         application.write(Activate.class, Access.ANYONE, this::activate);
         QrOperations.install(application, staff, staff);
-        MadeUpProvider provider = new MadeUpProvider().with("Anna Smit", "desk").with("Bram Kok", "desk");
+        DemoIdentityProvider provider = new DemoIdentityProvider().with("Anna Smit", "desk").with("Bram Kok", "desk");
         StaffSignIn.of(provider, application.setup().values().signer(StaffSignIn.SIGNER))
                 .role("desk", ROLE)
                 .install(application);
@@ -134,6 +134,6 @@ public final class LendingLibrary extends Application {
                 .filter(listed -> PrintedCode.parse(listed.code()).equals(PrintedCode.parse(activate.code())))
                 .map(listed -> listed.member().name())
                 .findFirst()
-                .orElseThrow(() -> Operation.refusal("UnknownCode", "letters", NEWCOMERS.size()));
+                .orElseThrow(() -> Operation.rejection("UnknownCode", "letters", NEWCOMERS.size()));
     }
 }

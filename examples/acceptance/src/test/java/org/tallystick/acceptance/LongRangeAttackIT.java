@@ -47,7 +47,7 @@ import org.tallystick.storage.rocksdb.RocksDbStorage;
  * gateway of its own. Both light clients fetch proofs from both gateways. Their clocks are set, so the test waits for no delay.
  */
 class LongRangeAttackIT {
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final Amount STAKE = Amount.of(4_000_000_000L);
     private static final Identity FOUNDER = Identity.of(Town.key(10), Optional.of(Town.key(11)));
     private static final Identity SUCCESSOR = Identity.of(Town.key(20), Optional.of(Town.key(21)));
@@ -85,7 +85,7 @@ class LongRangeAttackIT {
     }
 
     private static void until(Callable<Boolean> condition) {
-        await().atMost(PATIENCE).until(condition);
+        await().atMost(TIMEOUT).until(condition);
     }
 
     private void handOver(Ledger founder, Ledger successor) {
@@ -114,7 +114,7 @@ class LongRangeAttackIT {
     }
 
     @Test
-    void theKeysOfAValidatorThatHasLeftConvinceNeitherClient() throws Exception {
+    void neitherClientTrustsTheKeysOfAFormerValidator() throws Exception {
         try (PeerPort port = NettyTransport.listen("127.0.0.1", 0).openPort();
                 Ledger successor = node("successor", SUCCESSOR, dialling(port))
                         .service(honest)

@@ -50,7 +50,7 @@ import org.tallystick.node.cluster.LocalCluster;
 @Timeout(300)
 class MixedJavaIT {
     private static final String TOWN = "municipality";
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final int MIN_ROUNDS = 12;
     private static final int MAX_ROUNDS = 200;
 
@@ -62,7 +62,7 @@ class MixedJavaIT {
         String java25 = System.getenv("JAVA_25_HOME");
         assumeTrue(java25 != null, "JAVA_25_HOME names no JDK 25; .ci/acceptance finds or installs one");
         assumeTrue(Runtime.version().feature() == 17, "the tests themselves must run on Java 17");
-        try (LocalCluster cluster = found()) {
+        try (LocalCluster cluster = createCluster()) {
             List<ChildJvm> others = List.of(spawn(cluster, 2, java25), spawn(cluster, 3, java25));
             cluster.start(0, node -> node.holdFor(TOWN));
             cluster.start(1, node -> node.holdFor(TOWN));
@@ -83,7 +83,7 @@ class MixedJavaIT {
         }
     }
 
-    private LocalCluster found() {
+    private LocalCluster createCluster() {
         return LocalCluster.in(directory)
                 .names(TOWN, "neighbour", "province", "state")
                 .governors("council")
@@ -107,7 +107,7 @@ class MixedJavaIT {
                         .jvmOptions("-Xmx384m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1")
                         .jvmOptions("--enable-native-access=ALL-UNNAMED", "-Djava.io.tmpdir=" + temporary)
                         .jvmOptions("-Duser.language=tr", "-Duser.timezone=Pacific/Kiritimati")
-                        .endsWithItsInput());
+                        .exitsOnEndOfInput());
     }
 
     /** Admits the players, gives the officer the roles, and lets the two nodes in this JVM hold attachments. */
@@ -122,16 +122,16 @@ class MixedJavaIT {
         cluster.decide(decision.toArray(Call<?>[]::new));
         cluster.decide(play.entitlementSetUp().toArray(Call<?>[]::new));
         DataClass benefits = new DataClass(TOWN, "benefits");
-        List<PublicKey> holders = Stream.of(0, 1)
+        List<PublicKey> custodians = Stream.of(0, 1)
                 .map(node -> cluster.identity(node).nodeKey().publicKey())
                 .toList();
         Ledger town = cluster.node(0);
         town.account(play.officer)
-                .call(new SetClass(benefits, 365, 0, holders))
+                .call(new SetClass(benefits, 365, 0, custodians))
                 .join()
                 .resultOrThrow();
         cluster.awaitHeight(town.head().height(), 1);
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .until(() -> cluster.nodes().stream()
                         .allMatch(node -> node.query(new RulesOf(benefits))
                                 .join()
@@ -172,7 +172,7 @@ class MixedJavaIT {
 
     /** Blocks until a node has executed a block; it would fail if its own results differed from the header. */
     private static String rootsAt(Ledger node, long height) {
-        await().atMost(PATIENCE).until(() -> node.head().height() >= height);
+        await().atMost(TIMEOUT).until(() -> node.head().height() >= height);
         BlockHeader header =
                 node.chain().block(height).join().orElseThrow().block().header();
         return "state " + header.stateRoot() + ", receipts " + header.receiptRoot() + ", history "

@@ -24,7 +24,7 @@ import org.tallystick.contract.Deposit.DataClass;
 import org.tallystick.contract.attachments.AttachmentRecords.SetClass;
 import org.tallystick.gateway.GatewayLimits;
 import org.tallystick.gateway.HttpGateway;
-import org.tallystick.gateway.ReaderStatement;
+import org.tallystick.gateway.AccessToken;
 import org.tallystick.projection.SqlProjection;
 import org.tallystick.projection.Town;
 import org.tallystick.testkit.store.InMemoryAttachments;
@@ -191,7 +191,7 @@ class NginxIT extends InBrowser {
                         0,
                         List.of(ledger.nodeId().key())));
         assertThat(run("node", "attachments.test.mjs")).contains("fail 0");
-        String token = ReaderStatement.sign(
+        String token = AccessToken.sign(
                         ledger.chainId(),
                         URI.create(shipped),
                         Town.id(Town.FAMILY),

@@ -11,9 +11,9 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.ballot.PollVerifier;
-import org.tallystick.ballot.contract.PollBench;
+import org.tallystick.ballot.contract.PollFixture;
 import org.tallystick.ballot.contract.PollDraft;
-import org.tallystick.ballot.internal.record.BallotMaker;
+import org.tallystick.ballot.internal.record.BallotEncryptor;
 import org.tallystick.ballot.internal.record.PollQueries;
 import org.tallystick.ballot.internal.record.RecordStream;
 import org.tallystick.contract.ContractRevert;
@@ -59,7 +59,7 @@ class OddPollRecordsIT {
 
     @Test
     void aBallotWithoutRandomnessAndTwoWhoseSumIsTheIdentity() throws Exception {
-        PollBench poll = open();
+        PollFixture poll = open();
         poll.cast(withRandomness(poll, 0, 7));
         poll.cast(withRandomness(poll, 1, -7));
         poll.cast(withRandomness(poll, 2, 0));
@@ -80,8 +80,8 @@ class OddPollRecordsIT {
         ask(0, 1, true, 1);
         ask(2, 2, false, 2);
         ask(1, 1, false, 1);
-        PollBench poll = open();
-        poll.cast(poll.maker().make(PollDraft.code(0), List.of(List.of(), List.of(), List.of(0, 1), List.of(0))));
+        PollFixture poll = open();
+        poll.cast(poll.maker().createBallot(PollDraft.code(0), List.of(List.of(), List.of(), List.of(0, 1), List.of(0))));
         List<List<Integer>> nothingButNotBlank = List.of(List.of(1, 1), List.of(0, 0), List.of(1, 1), List.of(1));
         poll.cast(poll.maker().encrypt(PollDraft.code(1), nothingButNotBlank));
 
@@ -90,7 +90,7 @@ class OddPollRecordsIT {
 
     @Test
     void aVoidPoll() throws Exception {
-        PollBench poll = open();
+        PollFixture poll = open();
         poll.vote(0, 1);
         poll.close();
 
@@ -99,7 +99,7 @@ class OddPollRecordsIT {
 
     @Test
     void aPollWithoutBallots() throws Exception {
-        PollBench poll = open();
+        PollFixture poll = open();
         poll.close();
 
         assertAllAccept(poll);
@@ -112,28 +112,28 @@ class OddPollRecordsIT {
         draft.questions.add(new QuestionTerms("Which?", min, max, blank, Optional.empty()));
     }
 
-    private PollBench open() throws ContractRevert {
-        return new PollBench(draft).reach(Phase.OPEN);
+    private PollFixture open() throws ContractRevert {
+        return new PollFixture(draft).reach(Phase.OPEN);
     }
 
-    private static Bytes withRandomness(PollBench poll, int voter, int number) throws ContractRevert {
-        Random chosen = new ChosenRandomness(number, poll.terms.asked().get(0).choices());
-        return new BallotMaker(poll.election(), chosen).make(PollDraft.code(voter), List.of(List.of(0)));
+    private static Bytes withRandomness(PollFixture poll, int voter, int number) throws ContractRevert {
+        Random chosen = new ChosenRandomness(number, poll.terms.protocolQuestions().get(0).choices());
+        return new BallotEncryptor(poll.election(), chosen).createBallot(PollDraft.code(voter), List.of(List.of(0)));
     }
 
-    private static PollBench counted(PollBench poll, Integer... trustees) throws ContractRevert {
+    private static PollFixture counted(PollFixture poll, Integer... trustees) throws ContractRevert {
         poll.close();
         poll.count(List.of(trustees));
         return poll;
     }
 
-    private void assertAllAccept(PollBench poll) throws Exception {
-        Overview rows = poll.bench.query(new OverviewOf(poll.id));
+    private void assertAllAccept(PollFixture poll) throws Exception {
+        Overview rows = poll.harness.query(new OverviewOf(poll.id));
         PollQueries queries = new PollQueries() {
             @Override
-            public <R> R ask(Query<R> query) {
+            public <R> R query(Query<R> query) {
                 try {
-                    return poll.bench.query(query);
+                    return poll.harness.query(query);
                 } catch (ContractRevert e) {
                     throw new AssertionError(e);
                 }

@@ -337,7 +337,7 @@ class PageIT extends InBrowser {
     }
 
     @Test
-    void aProofOverARecoveryNeedsItsIdAndADelayedDecisionCanBeCalledOff() throws Exception {
+    void aProofOverARecoveryNeedsItsIdAndADelayedDecisionCanBeCancelled() throws Exception {
         Town.call(ledger, Town.grant(1, 1, "before"));
         Governance seats = ledger.config().governance().orElseThrow();
         RecoveryStatement statement = new RecoveryStatement(
@@ -391,7 +391,7 @@ class PageIT extends InBrowser {
 
         page.route("**/preview*", Route::abort); // a proposal without a preview hides none, and can be opposed
         go(page, "governance");
-        see(page, "It can be called off until");
+        see(page, "It can be cancelled until");
         press(page, "Oppose");
         see(page, "Opposed by");
         assertThat(ledger.governance()

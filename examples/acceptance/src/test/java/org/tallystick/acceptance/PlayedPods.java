@@ -23,7 +23,7 @@ import java.util.TreeMap;
  * Stands in for kubelet and the DNS: runs each pod of the StatefulSet {@code hosts} as a process, by its specification in the API
  * server. A pod has a loopback address of its own. A volume is a directory, and paths below a mount point are rewritten to it.
  */
-final class PlayedPods implements AutoCloseable {
+final class FakeKubelet implements AutoCloseable {
     private static final String SET = "hosts";
     private static final int FIRST_POD = 10;
 
@@ -35,7 +35,7 @@ final class PlayedPods implements AutoCloseable {
     private final Map<String, Process> running = new HashMap<>();
 
     /** Takes the first three numbers of the pods' addresses, with a dot after each. */
-    PlayedPods(ControlPlane cluster, Path directory, String network) throws IOException {
+    FakeKubelet(ControlPlane cluster, Path directory, String network) throws IOException {
         this.cluster = cluster;
         this.directory = Files.createDirectories(directory);
         this.network = network;
@@ -51,7 +51,7 @@ final class PlayedPods implements AutoCloseable {
 
     /** Waits until the controller has made some pods, then makes processes, names and volumes follow the API server. */
     void follow(int count) throws Exception {
-        await().atMost(KubernetesIT.PATIENCE)
+        await().atMost(KubernetesIT.TIMEOUT)
                 .pollInterval(Duration.ofSeconds(1))
                 .until(() -> read() == count);
         StringBuilder names = new StringBuilder("127.0.0.1 localhost\n");
@@ -214,7 +214,7 @@ final class PlayedPods implements AutoCloseable {
                 JsonNode get = container(pod).get(probe).get("httpGet");
                 String url = get.get("scheme").asText() + "://" + ipOf(pod) + ":" + portOf(pod, get.get("port"))
                         + get.get("path").asText();
-                await().atMost(KubernetesIT.PATIENCE)
+                await().atMost(KubernetesIT.TIMEOUT)
                         .pollDelay(Duration.ZERO)
                         .pollInterval(Duration.ofSeconds(1))
                         .untilAsserted(() -> Programs.run(new ProcessBuilder("curl", "-fsSk", "--noproxy", "*", url)));

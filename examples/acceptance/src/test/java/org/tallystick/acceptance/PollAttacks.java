@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.acceptance.AttackedCluster.CodedPoll;
 import org.tallystick.api.RevertedException;
 import org.tallystick.ballot.Relay.Verdict;
-import org.tallystick.ballot.internal.record.BallotMaker;
+import org.tallystick.ballot.internal.record.BallotEncryptor;
 import org.tallystick.ballot.internal.record.LedgerRecord;
 import org.tallystick.contract.Reason;
 import org.tallystick.contracts.poll.PollFault;
@@ -56,7 +56,7 @@ abstract class PollAttacks {
     /** Outlasts all moves of the clock. Each use takes a new code. */
     CodedPoll shared;
 
-    BallotMaker maker;
+    BallotEncryptor maker;
 
     private int usedCodes;
     private int usedRelays;
@@ -84,8 +84,8 @@ abstract class PollAttacks {
         return LedgerRecord.electionOf(cluster.query(new OverviewOf(poll.id())));
     }
 
-    BallotMaker makerOf(CodedPoll poll) {
-        return new BallotMaker(electionOf(poll));
+    BallotEncryptor makerOf(CodedPoll poll) {
+        return new BallotEncryptor(electionOf(poll));
     }
 
     /** The first voter says yes, and the second no. */

@@ -33,7 +33,7 @@ import org.tallystick.ballot.PollVerifier;
 import org.tallystick.ballot.Registrar;
 import org.tallystick.ballot.Relay.Verdict;
 import org.tallystick.ballot.contract.PollReverts;
-import org.tallystick.ballot.internal.record.BallotMaker;
+import org.tallystick.ballot.internal.record.BallotEncryptor;
 import org.tallystick.ballot.internal.secret.CheatingTrustee;
 import org.tallystick.contract.group.Group;
 import org.tallystick.contracts.poll.PollFault;
@@ -60,7 +60,7 @@ import org.tallystick.model.Hash;
 
 /** The table of attacks in {@code docs/reference/ballots.md}, on four nodes. Those on the page are in {@code TownVoteIT}. */
 class PollAttacksIT extends PollAttacks {
-    // Places of words in a ballot.
+    // Word offsets in a ballot.
     private static final int FIRST_ALPHA = 1;
     private static final int FIRST_BETA = 2;
     private static final int FIRST_CHALLENGE = 7;
@@ -91,28 +91,28 @@ class PollAttacksIT extends PollAttacks {
 
     @Test
     void copiedAnswersOrThoseOfAnotherPoll() throws Exception {
-        Bytes victims = maker.make(nextCode(), YES);
+        Bytes victims = maker.createBallot(nextCode(), YES);
         assertRefusedAsOwn(nextCode(), victims);
 
         String code = nextCode();
-        List<Bytes> half = Words.split(maker.make(code, NO));
+        List<Bytes> half = Words.split(maker.createBallot(code, NO));
         IntStream.range(FIRST_ALPHA, SECOND_ALPHA).forEach(word -> half.set(word, Words.at(victims, word)));
         assertRefusedAsOwn(code, Words.join(half));
 
         // The same voter, key and questions: only the hash of the election differs.
         code = nextCode();
-        Bytes ofAnother = new BallotMaker(new Election(
+        Bytes ofAnother = new BallotEncryptor(new Election(
                         shared.id(),
                         Hash.ZERO,
                         electionOf(shared).key(),
                         electionOf(shared).questions()))
-                .make(code, YES);
+                .createBallot(code, YES);
         assertRefused(ofAnother, Verdict.FALSE_SIGNATURE, PollFault.SIGNATURE);
         assertRefusedAsOwn(code, ofAnother);
     }
 
     private void assertRefusedAsOwn(String code, Bytes answers) throws IOException {
-        Bytes relabelled = withWord(answers, 0, credential -> BallotMaker.credentialOf(shared.id(), code));
+        Bytes relabelled = withWord(answers, 0, credential -> BallotEncryptor.credentialOf(shared.id(), code));
         assertRefused(maker.sign(code, relabelled), Verdict.FALSE_PROOF, PollFault.CHOICE_PROOF);
     }
 
@@ -123,19 +123,19 @@ class PollAttacksIT extends PollAttacks {
         for (int word : List.of(FIRST_ALPHA, FIRST_BETA, SECOND_ALPHA)) {
             for (UnaryOperator<Bytes> change : changes) {
                 String code = nextCode();
-                Bytes ballot = maker.sign(code, withWord(maker.make(code, YES), word, change));
+                Bytes ballot = maker.sign(code, withWord(maker.createBallot(code, YES), word, change));
                 assertRefused(ballot, Verdict.FALSE_PROOF, PollFault.POINT);
             }
         }
         String code = nextCode();
-        Bytes twin = maker.sign(code, withWord(maker.make(code, YES), 0, PollReverts::outsideGroup));
+        Bytes twin = maker.sign(code, withWord(maker.createBallot(code, YES), 0, PollReverts::outsideGroup));
         assertRefused(shared, twin, Verdict.NOT_LISTED, new NotListed());
         assertCannotBeListed(Words.at(twin, 0));
     }
 
     private void assertCannotBeListed(Bytes credential) {
         String poll = Registrar.newPollId();
-        Registrar list = Registrar.ofCredentials(poll, List.of(credential, BallotMaker.credentialOf(poll, "code")));
+        Registrar list = Registrar.ofCredentials(poll, List.of(credential, BallotEncryptor.credentialOf(poll, "code")));
         cluster.propose(list, DAY);
         assertReverts(PollFault.CREDENTIAL_LIST, () -> cluster.send(list.calls().get(0)));
     }
@@ -143,7 +143,7 @@ class PollAttacksIT extends PollAttacks {
     @Test
     void aPointOfSmallOrderInAMessageOfATrustee() throws Exception {
         UnaryOperator<Bytes> spoil = PollReverts::outsideGroup;
-        HostileSeat seat = new HostileSeat(cluster);
+        MaliciousTrustee seat = new MaliciousTrustee(cluster);
         assertReverts(PollFault.TRUSTEES, () -> seat.certify(seat.cheat.certificate(spoil, identity())));
         assertReverts(PollFault.TRUSTEES, () -> seat.certify(seat.cheat.certificate(identity(), spoil)));
         List<Bytes> certificates = seat.certify();
@@ -171,7 +171,7 @@ class PollAttacksIT extends PollAttacks {
 
     @Test
     void aScalarPlusTheOrderOrOtherJsonForOneBallot() throws Exception {
-        Bytes ballot = maker.make(nextCode(), YES);
+        Bytes ballot = maker.createBallot(nextCode(), YES);
         int last = ballot.size() / Words.SIZE - 1;
         for (int word : List.of(FIRST_CHALLENGE, FIRST_CHALLENGE + 1, last - 1, last)) {
             assertRefused(plusOrder(ballot, word), Verdict.MALFORMED, PollFault.SCALAR);
@@ -191,12 +191,12 @@ class PollAttacksIT extends PollAttacks {
 
     @Test
     void anUnlistedOrIdentityCredentialOrAFalseSignature() throws Exception {
-        Bytes unlisted = maker.make(Registrar.newCodes(1).get(0), YES);
+        Bytes unlisted = maker.createBallot(Registrar.newCodes(1).get(0), YES);
         assertRefused(shared, unlisted, Verdict.NOT_LISTED, new NotListed());
         assertRefused(shared, withWord(unlisted, 0, key -> IDENTITY), Verdict.NOT_LISTED, new NotListed());
         assertCannotBeListed(IDENTITY);
 
-        Bytes ballot = maker.make(nextCode(), YES);
+        Bytes ballot = maker.createBallot(nextCode(), YES);
         assertRefused(maker.sign(nextCode(), ballot), Verdict.FALSE_SIGNATURE, PollFault.SIGNATURE);
         Bytes changed = withWord(ballot, FIRST_BETA, beta -> Words.at(unlisted, FIRST_BETA));
         assertRefused(changed, Verdict.FALSE_SIGNATURE, PollFault.SIGNATURE);
@@ -205,9 +205,9 @@ class PollAttacksIT extends PollAttacks {
     @Test
     void twoBallotsOfACodeAReplayOrALateBallot() throws Exception {
         CodedPoll poll = cluster.open(3, DAY);
-        BallotMaker own = makerOf(poll);
+        BallotEncryptor own = makerOf(poll);
         String code = poll.codes().get(0);
-        List<Bytes> rivals = List.of(own.make(code, YES), own.make(code, NO));
+        List<Bytes> rivals = List.of(own.createBallot(code, YES), own.createBallot(code, NO));
         Future<String> atFirst = threads.submit(() -> lastingVerdict(1, poll, rivals.get(0)));
         List<String> verdicts = new ArrayList<>(List.of(lastingVerdict(2, poll, rivals.get(1))));
         verdicts.add(0, atFirst.get());
@@ -221,7 +221,7 @@ class PollAttacksIT extends PollAttacks {
         assertRefused(shared, rivals.get(winner), Verdict.NOT_LISTED, new NotListed());
 
         cluster.voter().vote(poll.id(), poll.codes().get(1), winner == 0 ? NO : YES);
-        Bytes late = own.make(poll.codes().get(2), YES);
+        Bytes late = own.createBallot(poll.codes().get(2), YES);
         assertCountedTwo(cluster.passDeadline(poll, Phase.COUNTED));
         assertRefused(poll, late, Verdict.CLOSED, new WrongPhase(Phase.COUNTED));
     }
@@ -235,7 +235,7 @@ class PollAttacksIT extends PollAttacks {
 
     @Test
     void aWrongFactorWithAValidProof() throws Exception {
-        HostileSeat seat = new HostileSeat(cluster);
+        MaliciousTrustee seat = new MaliciousTrustee(cluster);
         seat.dealHonestly();
         seat.open();
         voteTwice(seat.poll);
@@ -260,7 +260,7 @@ class PollAttacksIT extends PollAttacks {
     /** Each attempt meets another attack, until none is left. */
     @Test
     void aRogueKeyABadShareOrDifferentCertificates() {
-        HostileSeat seat = new HostileSeat(cluster);
+        MaliciousTrustee seat = new MaliciousTrustee(cluster);
         cancelTheKeysOfTheOthers(seat);
         showTwoCertificates(seat);
         dealToTheSecond(seat, (certificates, shares) -> seat.cheat.falseShareFor(certificates.get(1)));
@@ -276,7 +276,7 @@ class PollAttacksIT extends PollAttacks {
         return Words.join(List.of(alpha, sealed.slice(Words.SIZE, sealed.size() - Words.SIZE)));
     }
 
-    private void cancelTheKeysOfTheOthers(HostileSeat seat) {
+    private void cancelTheKeysOfTheOthers(MaliciousTrustee seat) {
         List<Bytes> certificates = seat.certify();
         seat.promise(seat.cheat.commitments(certificates, identity()));
         Group.Element known = group.generator();
@@ -292,7 +292,7 @@ class PollAttacksIT extends PollAttacks {
         seat.giveUp();
     }
 
-    private void showTwoCertificates(HostileSeat seat) {
+    private void showTwoCertificates(MaliciousTrustee seat) {
         List<Bytes> certificates = new ArrayList<>(seat.certify());
         Bytes second = new CheatingTrustee(SIZE, THRESHOLD, 1).honest.certificate();
         assertReverts(new AlreadySent(Step.CERTIFICATE), () -> seat.certify(second));
@@ -305,7 +305,7 @@ class PollAttacksIT extends PollAttacks {
         seat.awaitEndOfAttempt();
     }
 
-    private void dealToTheSecond(HostileSeat seat, BiFunction<List<Bytes>, List<Bytes>, Bytes> badShare) {
+    private void dealToTheSecond(MaliciousTrustee seat, BiFunction<List<Bytes>, List<Bytes>, Bytes> badShare) {
         List<Bytes> certificates = seat.certify();
         Bytes commitments = seat.cheat.commitments(certificates, identity());
         List<Bytes> shares = new ArrayList<>(seat.cheat.honest.shares(certificates));
@@ -316,10 +316,10 @@ class PollAttacksIT extends PollAttacks {
         assertThat(cluster.head(seat.poll).phase()).isIn(Phase.CEREMONY, Phase.FAILED);
     }
 
-    /** {@code SeedHolderTest} has the same attacks by a contract that lies. */
+    /** {@code SeedManagerTest} has the same attacks by a contract that lies. */
     @Test
     void trusteesAskedToDecryptEarlyOrOneBallot() throws Exception {
-        HostileSeat seat = new HostileSeat(cluster);
+        MaliciousTrustee seat = new MaliciousTrustee(cluster);
         CodedPoll poll = seat.poll;
         seat.dealHonestly();
         seat.open();
@@ -369,7 +369,7 @@ class PollAttacksIT extends PollAttacks {
             secrets.add(Files.readString(seed));
         }
         for (String code : poll.codes()) {
-            Group.Scalar key = group.reduce(BallotMaker.secretOf(poll.id(), code));
+            Group.Scalar key = group.reduce(BallotEncryptor.secretOf(poll.id(), code));
             Bytes word = key.toBytes();
             secrets.addAll(List.of(code, code.replace("-", ""), group.decimal(key), word.toHex(), latin(word)));
         }
@@ -416,11 +416,14 @@ class PollAttacksIT extends PollAttacks {
         return ((PollVerifier.Rejected) PollVerifier.verify(record.writeLike(original))).fault();
     }
 
-    /** At every relay a stranger poses as an honest voter, and a voter sends false proofs; a member sends those to the ledger. */
+    /**
+     * At every relay an attacker impersonates an honest voter, and a voter sends invalid proofs; a member submits those to the
+     * ledger.
+     */
     @Test
     void aFloodOfFalseBallots() throws Exception {
         List<String> honest = List.of(nextCode(), nextCode(), nextCode());
-        Bytes posing = maker.sign(nextCode(), maker.make(honest.get(0), NO));
+        Bytes posing = maker.sign(nextCode(), maker.createBallot(honest.get(0), NO));
         Bytes unproved = maker.encrypt(nextCode(), List.of(List.of(0, 1, 0), List.of(1, 1, 1)));
         int before = cluster.head(shared).turnout();
         AtomicBoolean floods = new AtomicBoolean(true);

@@ -46,7 +46,7 @@ class ProxyFirewallIT {
             curl -s --noproxy '*' --max-time 30 --interface 127.0.0.2 http://127.0.0.1:443/page || echo shut out
             """;
 
-    /** Plays a gateway that answers only the other client. Two pings show that nginx has taken up a connection's requests. */
+    /** Simulates a gateway that responds only to the other client. Two pings show that nginx has taken up a connection's requests. */
     private static final String HTTP2_FLOOD = """
             import { once } from 'node:events';
             import { createServer } from 'node:http';
@@ -96,7 +96,7 @@ class ProxyFirewallIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"nginx.conf", "nginx-ledgers.conf"})
-    void aFewConnectionsOfHttp2LeaveRoomForAnotherClient(String file) throws Exception {
+    void aFewHttp2ConnectionsLeaveCapacityForAnotherClient(String file) throws Exception {
         String proxy = Integer.toString(Nginx.freePort());
         String gateway = Integer.toString(Nginx.freePort());
         Map<String, String> replacements = Map.of(

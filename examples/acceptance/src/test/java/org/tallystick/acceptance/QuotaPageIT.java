@@ -41,12 +41,12 @@ class QuotaPageIT extends InBrowser {
         }""";
 
     /**
-     * The status and body of the gateway's first answer to that call, which the client would repeat for minutes.
+     * The status and body of the gateway's first response to that call, which the client would repeat for minutes.
      *
-     * <p>They are read in the page. The client reads answers as streams, and Chromium reports some of those to Playwright as
+     * <p>They are read in the page. The client reads responses as streams, and Chromium reports some of those to Playwright as
      * aborted and without a body, although the page has received them whole.
      */
-    private static final String FIRST_ANSWER_TO_ISSUE = """
+    private static final String FIRST_RESPONSE_TO_ISSUE = """
         to => new Promise((resolve, reject) => {
           const send = fetch;
           globalThis.fetch = async (url, options) => {
@@ -127,9 +127,9 @@ class QuotaPageIT extends InBrowser {
 
             Page page = nodes("en", 1_280);
             assertThat((String) page.evaluate(
-                            FIRST_ANSWER_TO_ISSUE, Town.id(MUNICIPALITY).toString()))
+                            FIRST_RESPONSE_TO_ISSUE, Town.id(MUNICIPALITY).toString()))
                     .startsWith("503 ")
-                    .contains("BUSY", "1 bytes a minute");
+                    .contains("BUSY", "1 bytes per minute");
             page.context().close();
         }
         assertThat(errors).isEmpty();

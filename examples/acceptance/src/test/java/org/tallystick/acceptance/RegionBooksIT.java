@@ -21,14 +21,14 @@ import org.tallystick.contracts.agreement.WorkRecords.InvoiceId;
 import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.examples.municipality.books.SettlementOperations.SettlementView;
 import org.tallystick.examples.municipality.demo.BooksDesk;
-import org.tallystick.examples.municipality.demo.Cast;
+import org.tallystick.examples.municipality.demo.DemoTopology;
 import org.tallystick.examples.municipality.demo.InvoiceDesk;
-import org.tallystick.examples.municipality.demo.MadeUpBank;
-import org.tallystick.examples.municipality.demo.MadeUpBank.Style;
-import org.tallystick.examples.municipality.demo.MadeUpBookkeeper.Mood;
-import org.tallystick.examples.municipality.demo.MadeUpOrganisation;
-import org.tallystick.examples.municipality.demo.MadeUpTown;
-import org.tallystick.examples.municipality.demo.Patience;
+import org.tallystick.examples.municipality.demo.FakeBank;
+import org.tallystick.examples.municipality.demo.FakeBank.Style;
+import org.tallystick.examples.municipality.demo.FakeBookkeeper.FailureMode;
+import org.tallystick.examples.municipality.demo.DemoOrganisation;
+import org.tallystick.examples.municipality.demo.DemoTown;
+import org.tallystick.examples.municipality.demo.DemoWait;
 import org.tallystick.examples.municipality.demo.TermsBuilder;
 import org.tallystick.examples.municipality.demo.TermsDesk;
 import org.tallystick.examples.municipality.demo.WorkDesk;
@@ -38,19 +38,19 @@ import org.tallystick.model.Hash;
 
 /** The screens for payments and the financial system. The insurer's system has an address, the care organisation's a folder. */
 class RegionBooksIT extends TownBrowser {
-    private final MadeUpOrganisation insurer = town.organisation(Cast.INSURER);
-    private final MadeUpOrganisation carers = town.organisation(MadeUpTown.FOUNDATION);
+    private final DemoOrganisation insurer = town.organisation(DemoTopology.INSURER);
+    private final DemoOrganisation carers = town.organisation(DemoTown.FOUNDATION);
     private final BooksDesk payer = new BooksDesk(insurer);
     private final BooksDesk payee = new BooksDesk(carers);
     private final LocalDate today = town.today();
 
     RegionBooksIT() {
-        super(Cast.SMALL_REGION);
+        super(DemoTopology.SMALL_REGION);
     }
 
     @AfterEach
     void theFinancialSystemWorksAgain() {
-        payer.bookkeeper().become(Mood.WELL);
+        payer.bookkeeper().setFailureMode(FailureMode.HEALTHY);
         payer.bookkeeper().setClosed(today.getYear(), false);
     }
 
@@ -83,9 +83,9 @@ class RegionBooksIT extends TownBrowser {
         read(phone, "Het financiële systeem heeft het nu");
 
         speak("en");
-        payer.bookkeeper().become(Mood.AWAY);
+        payer.bookkeeper().setFailureMode(FailureMode.UNAVAILABLE);
         payAtADesk(netting);
-        payer.bookkeeper().become(Mood.WELL);
+        payer.bookkeeper().setFailureMode(FailureMode.HEALTHY);
         payer.awaitDelivered();
         carers.catchUpWith(insurer);
         payee.receive();
@@ -116,9 +116,9 @@ class RegionBooksIT extends TownBrowser {
                 .flatMap(ProfileRow::particulars)
                 .orElseThrow()
                 .iban();
-        MadeUpBank bank = new MadeUpBank(iban, MadeUpBank.OPENING_CENTS);
+        FakeBank bank = new FakeBank(iban, FakeBank.OPENING_CENTS);
         bank.submit(file);
-        bank.transferToTown(MadeUpTown.IBAN, 12_100, "Factuur 2019-00077", today);
+        bank.transferToTown(DemoTown.IBAN, 12_100, "Factuur 2019-00077", today);
         go(desk, "contracts/payments");
         choose(desk, "statement.xml", bank.statement(Style.USUAL));
         press(desk, "Read the statement");
@@ -126,7 +126,7 @@ class RegionBooksIT extends TownBrowser {
         press(desk, "Dealt with");
         read(desk, "Saved");
 
-        Patience.await(
+        DemoWait.await(
                 "a fault of the link", () -> payer.deliveries().delivering().isPresent());
         go(desk, "contracts/books");
         look(desk, "None is lost", "books-away");
@@ -134,7 +134,7 @@ class RegionBooksIT extends TownBrowser {
         look(desk, "Journal lines", "books-entry");
     }
 
-    private InvoiceId bill(MadeUpOrganisation client, MadeUpOrganisation supplier, long hours) {
+    private InvoiceId bill(DemoOrganisation client, DemoOrganisation supplier, long hours) {
         TermsBuilder terms = new TermsBuilder(
                         TermsDesk.partyOf(client),
                         TermsDesk.partyOf(supplier),

@@ -18,10 +18,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.contracts.agreement.WorkRecords.InvoiceId;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.examples.municipality.Organisation;
-import org.tallystick.examples.municipality.demo.Cast;
+import org.tallystick.examples.municipality.demo.DemoTopology;
 import org.tallystick.examples.municipality.demo.InvoiceDesk;
-import org.tallystick.examples.municipality.demo.MadeUpOrganisation;
-import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.examples.municipality.demo.DemoOrganisation;
+import org.tallystick.examples.municipality.demo.DemoTown;
 import org.tallystick.examples.municipality.demo.TermsBuilder;
 import org.tallystick.examples.municipality.demo.TermsDesk;
 import org.tallystick.examples.municipality.demo.WorkDesk;
@@ -32,23 +32,23 @@ import org.tallystick.node.cli.Tallystick;
 
 /** The overview, an invoice and its files in a browser, and its proof in the hands of an outsider. */
 class RegionInvoicesIT extends TownBrowser {
-    /** Stands before the titles of other tests, so it is on the first page of the overview. */
+    /** Sorts before the titles of other tests, so it is on the first page of the overview. */
     private static final String TITLE = "Aanleg van de dijkweg";
 
     private static final String RATE = "Werkvoorbereider";
 
-    private final MadeUpOrganisation client = town.organisation(MadeUpTown.TOWN);
-    private final MadeUpOrganisation supplier = town.organisation(MadeUpTown.NEIGHBOUR);
+    private final DemoOrganisation client = town.organisation(DemoTown.TOWN);
+    private final DemoOrganisation supplier = town.organisation(DemoTown.NEIGHBOUR);
 
     @TempDir
     private Path directory;
 
     RegionInvoicesIT() {
-        super(Cast.SMALL_REGION);
+        super(DemoTopology.SMALL_REGION);
     }
 
     @Test
-    void anInvoiceIsFoundFromTheOverviewAndAnOutsiderChecksItsProof() throws IOException {
+    void anInvoiceIsFoundFromTheOverviewAndAThirdPartyChecksItsProof() throws IOException {
         Hash agreement = agreeAndWork();
         InvoiceId id = new InvoiceDesk(client).await(agreement, 1).get(0).id();
 
@@ -131,7 +131,7 @@ class RegionInvoicesIT extends TownBrowser {
         assertThat(refusal.toString()).contains("proves nothing (BAD_CLAIM)");
     }
 
-    /** Changes the total as a forger would, who also mends the checksum at the end of the file. */
+    /** Forges the total and recomputes the file's checksum. */
     private static byte[] withHigherTotal(byte[] proof) {
         HexFormat hex = HexFormat.of();
         String content = hex.formatHex(proof, 0, proof.length - Hash.SIZE);
@@ -143,7 +143,7 @@ class RegionInvoicesIT extends TownBrowser {
     }
 
     private int checkProof(Path proof, StringWriter output) {
-        Path genesis = town.home(Cast.INSURER).resolve("genesis.json");
+        Path genesis = town.home(DemoTopology.INSURER).resolve("genesis.json");
         return Tallystick.run(output, output, "check-proof", proof.toString(), "--genesis", genesis.toString());
     }
 

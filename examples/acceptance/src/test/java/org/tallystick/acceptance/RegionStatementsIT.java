@@ -13,10 +13,10 @@ import java.time.YearMonth;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.examples.municipality.Organisation;
-import org.tallystick.examples.municipality.demo.Cast;
+import org.tallystick.examples.municipality.demo.DemoTopology;
 import org.tallystick.examples.municipality.demo.InvoiceDesk;
-import org.tallystick.examples.municipality.demo.MadeUpOrganisation;
-import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.examples.municipality.demo.DemoOrganisation;
+import org.tallystick.examples.municipality.demo.DemoTown;
 import org.tallystick.examples.municipality.demo.TermsBuilder;
 import org.tallystick.examples.municipality.demo.TermsDesk;
 import org.tallystick.examples.municipality.demo.WorkDesk;
@@ -27,13 +27,13 @@ import org.tallystick.node.cli.Tallystick;
 class RegionStatementsIT extends TownBrowser {
     private static final long MAXIMUM = 5_000_000;
 
-    private final MadeUpOrganisation client = town.organisation(MadeUpTown.TOWN);
-    private final MadeUpOrganisation supplier = town.organisation(MadeUpTown.NEIGHBOUR);
+    private final DemoOrganisation client = town.organisation(DemoTown.TOWN);
+    private final DemoOrganisation supplier = town.organisation(DemoTown.NEIGHBOUR);
     private final LocalDate day = town.today();
     private final YearMonth period = YearMonth.from(day);
 
     RegionStatementsIT() {
-        super(Cast.SMALL_REGION);
+        super(DemoTopology.SMALL_REGION);
     }
 
     @Test
@@ -120,7 +120,7 @@ class RegionStatementsIT extends TownBrowser {
         press(page, "Regels en verloop");
         page.waitForDownload(() -> press(page, "Download het bewijs.*")).saveAs(file);
         StringWriter said = new StringWriter();
-        String genesis = town.home(MadeUpTown.TOWN).resolve("genesis.json").toString();
+        String genesis = town.home(DemoTown.TOWN).resolve("genesis.json").toString();
         assertThat(Tallystick.run(said, said, "check-proof", file.toString(), "--genesis", genesis))
                 .as("%s", said)
                 .isZero();

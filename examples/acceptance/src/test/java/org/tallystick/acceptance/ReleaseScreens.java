@@ -106,7 +106,7 @@ record ReleaseScreens(InBrowser browser, Ledger ledger, Page proposer, Page vote
     private void readWhatVersionOneWrote(Hash paid, String hash) throws IOException {
         see(proposer, "Version 2, from block");
         see(proposer, hash);
-        see(proposer, "A newer version has come into force");
+        see(proposer, "A newer version has taken effect");
         browser.inspect(proposer, "release-versions");
         press(proposer, "Show the newer version");
         see(proposer, "Barked");

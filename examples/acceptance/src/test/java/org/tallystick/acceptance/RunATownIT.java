@@ -38,7 +38,7 @@ import org.tallystick.acceptance.TownGuide.GuideBlock;
 import org.tallystick.application.ApplicationClient;
 import org.tallystick.application.KitOperations.ShowOrder;
 import org.tallystick.application.Orders.Summary;
-import org.tallystick.application.signin.MadeUpProvider;
+import org.tallystick.application.signin.DemoIdentityProvider;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.examples.municipality.TownApplication.AboutTown;
 import org.tallystick.examples.municipality.demo.SchemeDesk;
@@ -50,13 +50,13 @@ import org.tallystick.node.cli.Tallystick;
 import org.tallystick.node.cluster.ChildJvm;
 import org.tallystick.projection.Postgres;
 
-/** Types what {@code run-a-town.md} says. Each node is the program in a process of its own; short commands run in this JVM. */
+/** Runs the commands of {@code run-a-town.md}. Each node is a separate process; short CLI commands run in this JVM. */
 @Tag("on-demand")
 @Timeout(900)
 class RunATownIT {
     private static final String TOWN = "kerfstede";
     private static final String SUCCESSOR = "successor";
-    private static final Duration PATIENCE = Duration.ofMinutes(4);
+    private static final Duration TIMEOUT = Duration.ofMinutes(4);
 
     @TempDir
     private Path directory;
@@ -65,8 +65,8 @@ class RunATownIT {
     private final SSLSocketFactory usualTrust = HttpsURLConnection.getDefaultSSLSocketFactory();
     private final Map<String, ChildJvm> nodes = new HashMap<>();
 
-    /** What stands for the capitals of the guide. */
-    private final Map<String, String> learned = new HashMap<>();
+    /** Values for the guide's upper-case placeholders. */
+    private final Map<String, String> placeholders = new HashMap<>();
 
     private Postgres database;
 
@@ -80,14 +80,14 @@ class RunATownIT {
     }
 
     @Test
-    void fourOrganisationsFoundATownAndTheNeighbourTakesItOver() throws Exception {
+    void fourOrganisationsCreateATownAndTheNeighbourTakesItOver() throws Exception {
         database = new Postgres();
         makeToken();
         makeCertificate();
         List<List<GuideBlock>> guide = TownGuide.parts();
 
         follow(guide.get(0));
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(command(
                                 List.of("-d", home(TOWN).toString(), "query", "members", "AllQuotas", "--json")))
                         .contains("\"bytesPerMinute\":\"8388608\""));
@@ -97,7 +97,7 @@ class RunATownIT {
         assertThat(home(TOWN).resolve("service.p12")).doesNotExist();
         assertThat(first.call(new AboutTown()).publicUrl()).isEqualTo(gateway(TOWN) + "/app/");
         ApplicationClient auditor = staff("auditor", "Cas");
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .ignoreExceptions()
                 .untilAsserted(() -> assertThat(auditor.call(new ShowOrder(before))
                                 .summary()
@@ -127,8 +127,8 @@ class RunATownIT {
     private ApplicationClient staff(String organisation, String name) {
         PrivateKey key = PrivateKey.generate(new SecureRandom());
         ApplicationClient client =
-                new ApplicationClient(gateway(organisation), Hash.fromHex(learned.get("ID")), key, Clock.systemUTC());
-        await().atMost(PATIENCE).ignoreExceptions().untilAsserted(() -> MadeUpProvider.signIn(client, name));
+                new ApplicationClient(gateway(organisation), Hash.fromHex(placeholders.get("ID")), key, Clock.systemUTC());
+        await().atMost(TIMEOUT).ignoreExceptions().untilAsserted(() -> DemoIdentityProvider.signIn(client, name));
         return client;
     }
 
@@ -175,7 +175,7 @@ class RunATownIT {
         }
         String adapted = line.replace("0.0.0.0", host(organisation))
                 .replace("/etc/town", directory.toString())
-                .replace("CODE", learned.getOrDefault("CODE", ""));
+                .replace("CODE", placeholders.getOrDefault("CODE", ""));
         for (String other : TownGuide.ORGANISATIONS) {
             adapted = adapted.replace(other + ".example", host(other));
         }
@@ -183,22 +183,22 @@ class RunATownIT {
     }
 
     private void type(String organisation, String line) throws Exception {
-        learned.put("NAME", organisation);
+        placeholders.put("NAME", organisation);
         List<String> words = new ArrayList<>(List.of("-d", home(organisation).toString()));
         Stream.of(line.split(" "))
                 .skip(1)
-                .map(word -> isFile(word) ? directory.resolve(word).toString() : learned.getOrDefault(word, word))
+                .map(word -> isFile(word) ? directory.resolve(word).toString() : placeholders.getOrDefault(word, word))
                 .forEach(words::add);
         switch (words.get(2)) {
             case "init" -> initialise(organisation, words);
             case "run" -> run(organisation, words);
             case "found" -> {
                 words.addAll(List.of("--out", directory.resolve("genesis.json").toString()));
-                learned.put("ID", TownGuide.found("(\\w{64})\\s*$", command(words)));
+                placeholders.put("ID", TownGuide.found("(\\w{64})\\s*$", command(words)));
             }
             case "status" -> command(words, "--timeout", "240");
-            case "propose" -> learned.put("PROPOSAL", TownGuide.found("\"id\":\"(\\w+)\"", command(words, "--json")));
-            case "vote" -> await().atMost(PATIENCE).pollDelay(Duration.ZERO).untilAsserted(() -> command(words));
+            case "propose" -> placeholders.put("PROPOSAL", TownGuide.found("\"id\":\"(\\w+)\"", command(words, "--json")));
+            case "vote" -> await().atMost(TIMEOUT).pollDelay(Duration.ZERO).untilAsserted(() -> command(words));
             default -> command(words);
         }
     }
@@ -255,13 +255,13 @@ class RunATownIT {
         ChildJvm node = process(organisation, words, line -> listens.set(true));
         nodes.put(organisation, node);
         if (organisation.equals(SUCCESSOR) || nodes.size() == TownGuide.ORGANISATIONS.size()) {
-            await().atMost(PATIENCE).until(() -> listens.get() || !node.isAlive());
+            await().atMost(TIMEOUT).until(() -> listens.get() || !node.isAlive());
         }
-        if (organisation.equals(SUCCESSOR) && !learned.containsKey("CODE")) {
+        if (organisation.equals(SUCCESSOR) && !placeholders.containsKey("CODE")) {
             assertThat(node.isAlive())
                     .as("a successor that has not declared the loss")
                     .isFalse();
-            learned.put("CODE", TownGuide.found("declare-loss=(\\w+)", log(organisation)));
+            placeholders.put("CODE", TownGuide.found("declare-loss=(\\w+)", log(organisation)));
         }
         for (Map.Entry<String, ChildJvm> other : nodes.entrySet()) {
             if (!other.getKey().equals(SUCCESSOR) || listens.get()) {

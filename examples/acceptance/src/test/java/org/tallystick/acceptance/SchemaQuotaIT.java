@@ -44,8 +44,8 @@ class SchemaQuotaIT {
                 NodeSettings settings = withNewKeys(directory);
                 NodeHost host =
                         NodeHost.builder(settings).database(postgres.source()).open()) {
-            Ledger large = found(host, settings, "large");
-            Ledger small = found(host, settings, "small");
+            Ledger large = createTenant(host, settings, "large");
+            Ledger small = createTenant(host, settings, "small");
 
             until(() -> execute(postgres, BALLAST_OF_20_MB)); // once the schema is there
             AccountClient ofLarge = settings.client(large);
@@ -69,11 +69,11 @@ class SchemaQuotaIT {
         return settings;
     }
 
-    private static Ledger found(NodeHost host, NodeSettings settings, String name) {
+    private static Ledger createTenant(NodeHost host, NodeSettings settings, String name) {
         PublicKey key = settings.account().publicKey();
         Governor governor = new Governor("us", AccountCodec.idOf(key), key);
         LedgerTemplate template = new LedgerTemplate(
-                NodeSettings.alone(settings.identity(), key, List.of()),
+                NodeSettings.singleNodeGenesis(settings.identity(), key, List.of()),
                 List.of(new LedgerTemplate.Member(settings.validator("us"), governor, List.of())),
                 List.of());
         host.found(name, template, List.of("us"), Map.of());

@@ -152,7 +152,7 @@ class SharedPortPageIT extends InBrowser {
     }
 
     @Test
-    void underItsSubdomainAForwardedLedgerRefusesAStrangerAndStaysLiveForAGovernor() throws IOException {
+    void underItsSubdomainAForwardedLedgerRejectsANonMemberAndStaysLiveForAGovernor() throws IOException {
         Page page = tab("nl", 380);
         page.navigate(assen.service(HttpGateway.class).orElseThrow().link().toString());
         useKey(page, FAMILY);
@@ -184,7 +184,7 @@ class SharedPortPageIT extends InBrowser {
 
             assertThat(Programs.run(new ProcessBuilder(
                             "curl", "--silent", "--cacert", nginx.certificate().toString(), url)))
-                    .contains("does not answer");
+                    .contains("does not respond");
         }
     }
 }

@@ -26,9 +26,9 @@ import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.examples.municipality.Trade;
 import org.tallystick.examples.municipality.demo.Caseworker;
-import org.tallystick.examples.municipality.demo.Desk;
-import org.tallystick.examples.municipality.demo.MadeUpBank;
-import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.examples.municipality.demo.FamiliesDesk;
+import org.tallystick.examples.municipality.demo.FakeBank;
+import org.tallystick.examples.municipality.demo.DemoTown;
 import org.tallystick.examples.municipality.demo.PaperDesk;
 import org.tallystick.examples.municipality.demo.PayingPhone;
 import org.tallystick.examples.municipality.demo.Phone;
@@ -85,14 +85,14 @@ class TownAuditIT extends TownBrowser {
         phone.complain(twin.book(theft).payment(), "Dit waren wij niet");
         Shopkeepers.change(town, real.client().account(), details.withIban(Shopkeepers.iban("5550002222")));
         Treasury treasury = new Treasury(town);
-        MadeUpBank bank = new MadeUpBank(MadeUpTown.IBAN, MadeUpBank.OPENING_CENTS);
+        FakeBank bank = new FakeBank(DemoTown.IBAN, FakeBank.OPENING_CENTS);
         period = treasury.payOut(bank, scheme);
         treasury.settle(
                 Optional.empty(),
                 Settlement.RETURNED,
                 new PayoutId(period, new Payee(scheme, twin.client().account())));
         Shopkeepers.change(town, real.client().account(), details);
-        Desk.erase(town, Residents.household(town, scheme).id());
+        FamiliesDesk.erase(town, Residents.household(town, scheme).id());
     }
 
     @ParameterizedTest

@@ -27,9 +27,9 @@ import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.tallystick.application.KitOperations.ListOrders;
 import org.tallystick.application.Orders.Summary;
-import org.tallystick.examples.municipality.demo.Cast;
-import org.tallystick.examples.municipality.demo.MadeUpOrganisation;
-import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.examples.municipality.demo.DemoTopology;
+import org.tallystick.examples.municipality.demo.DemoOrganisation;
+import org.tallystick.examples.municipality.demo.DemoTown;
 
 /**
  * The base of the town's browser tests, which share one town. A test calls {@link #speak} first. In Dutch it has a phone and a
@@ -72,19 +72,19 @@ abstract class TownBrowser extends InBrowser {
               });
             })""";
 
-    private static final Map<Cast, MadeUpTown> SHARED = new ConcurrentHashMap<>();
+    private static final Map<DemoTopology, DemoTown> SHARED = new ConcurrentHashMap<>();
 
-    final MadeUpTown town;
+    final DemoTown town;
 
     String language = "en";
 
     TownBrowser() {
-        this(Cast.BENEFITS_ONLY);
+        this(DemoTopology.BENEFITS_ONLY);
     }
 
-    /** All tests with the same cast share one ledger. Those of agreements and care take {@link Cast#SMALL_REGION}. */
-    TownBrowser(Cast cast) {
-        town = SHARED.computeIfAbsent(cast, MadeUpTown::startTemporary);
+    /** All tests with the same cast share one ledger. Those of agreements and care take {@link DemoTopology#SMALL_REGION}. */
+    TownBrowser(DemoTopology cast) {
+        town = SHARED.computeIfAbsent(cast, DemoTown::startTemporary);
     }
 
     /** Prints what the pages showed last, for a test that has failed. */
@@ -131,16 +131,16 @@ abstract class TownBrowser extends InBrowser {
 
     /** A new browser in which one of the three officers has signed in. */
     Page officer(int index) {
-        return signIn(open("office"), MadeUpTown.OFFICERS.get(index));
+        return signIn(open("office"), DemoTown.OFFICERS.get(index));
     }
 
     /** A new browser in which the auditor has signed in. */
     Page auditor() {
-        return signIn(open(town.auditorUri(), "audit"), MadeUpTown.AUDITOR_NAME);
+        return signIn(open(town.auditorUri(), "audit"), DemoTown.AUDITOR_NAME);
     }
 
     /** A new browser at a path such as {@code contracts}, in which one of an organisation's staff with a role has signed in. */
-    Page staff(MadeUpOrganisation organisation, String role, int index, String path) {
+    Page staff(DemoOrganisation organisation, String role, int index, String path) {
         return signIn(
                 open(organisation.uri(), path),
                 organisation.member().namesOf(role).get(index));

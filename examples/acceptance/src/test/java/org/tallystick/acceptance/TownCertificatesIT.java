@@ -21,14 +21,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.application.Orders.Summary;
 import org.tallystick.application.PrintedCode;
 import org.tallystick.certificates.CertificateHolder.Challenge;
-import org.tallystick.certificates.CertificateKnowledge;
+import org.tallystick.certificates.CertificateRegistrySnapshot;
 import org.tallystick.certificates.CertificateVerdict;
 import org.tallystick.certificates.CertificateVerdict.Status;
 import org.tallystick.certificates.CertificateVerdict.Subject;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.MakeIssuerKey;
 import org.tallystick.examples.municipality.demo.CertificateDesk;
-import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.examples.municipality.demo.DemoTown;
 
 /** The life of certificates on the screens of officers and a resident. zbarimg reads what they print and show. */
 class TownCertificatesIT extends TownBrowser {
@@ -61,7 +61,7 @@ class TownCertificatesIT extends TownBrowser {
     }
 
     private Page signedInAtDesk() {
-        return staff(town.organisation(MadeUpTown.TOWN), Town.OFFICER, 0, "desk");
+        return staff(town.organisation(DemoTown.TOWN), Town.OFFICER, 0, "desk");
     }
 
     private void defineKind(Page desk) throws IOException {
@@ -144,7 +144,7 @@ class TownCertificatesIT extends TownBrowser {
 
         String text = scan(print(phone, "phone")).orElseThrow();
 
-        CertificateKnowledge knowledge = driver.knowledge();
+        CertificateRegistrySnapshot knowledge = driver.knowledge();
         CertificateVerdict.Shown shown =
                 knowledge.check(text, town.now(), challenge).shown().orElseThrow();
         assertThat(shown.values()).isEqualTo(Map.of("is_18_or_older", "true"));
@@ -228,7 +228,7 @@ class TownCertificatesIT extends TownBrowser {
         return driver.knowledge().check(text, town.now()).status();
     }
 
-    /** The newest key stands first. */
+    /** The newest key is listed first. */
     private void reportTheftAndVouch(Page desk, int key, String paper) throws IOException {
         assertThat(driver.steal(key)).as("a copy of the key's file signs").isNotNull();
         go(desk, "desk/keys");

@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
-import org.tallystick.examples.municipality.demo.Desk;
+import org.tallystick.examples.municipality.demo.FamiliesDesk;
 import org.tallystick.examples.municipality.demo.Residents;
 import org.tallystick.examples.municipality.demo.Residents.Resident;
 import org.tallystick.examples.municipality.demo.SchemeDesk;
@@ -22,7 +22,7 @@ class TownFamiliesIT extends TownBrowser {
         speak(spoken);
         Scheme scheme = SchemeDesk.create(town, SchemeDesk.budget("Gezinspakket " + spoken));
         Resident known = Residents.household(town);
-        String number = "B" + Desk.randomBsn();
+        String number = "B" + FamiliesDesk.randomBsn();
         Page page = officer(0);
         upload(page, scheme, known, number);
         correct(page, number);
@@ -38,11 +38,11 @@ class TownFamiliesIT extends TownBrowser {
     private void upload(Page page, Scheme scheme, Resident known, String number) throws IOException {
         String family = number + ";M. Verhoef;Sluisweg 4;9999 KT;Kerfstede;;105;";
         String list = "Nr;Naam;Adres;Postcode;Plaats;IBAN;Inkomen;Kind;BSN;Geboortedatum\n"
-                + family + "Tess Verhoef;" + Desk.randomBsn() + ";14-3-2019\n"
+                + family + "Tess Verhoef;" + FamiliesDesk.randomBsn() + ";14-3-2019\n"
                 + family + "Finn Verhoef;123;2-11-2021\n"
                 + known.household().clientNumber()
                 + ";J. Jansen;Dorpsstraat 1;9999 AB;Kerfstede;NL69TEST0000000777;100;"
-                + "Noor Jansen;" + Desk.randomBsn() + ";00-00-2020\n";
+                + "Noor Jansen;" + FamiliesDesk.randomBsn() + ";00-00-2020\n";
         go(page, "office/list?scheme=" + scheme.name());
         choose(page, "list.csv", list.getBytes(StandardCharsets.UTF_8));
         press(page, "Show what would change|Toon wat er verandert");
@@ -75,7 +75,7 @@ class TownFamiliesIT extends TownBrowser {
         type(page, "amount", "250");
         press(page, "Ask approval of the amount|Vraag akkoord voor het bedrag");
         approve(page);
-        go(page, "office/family?id=" + Desk.family(town, number).id().toHex());
+        go(page, "office/family?id=" + FamiliesDesk.family(town, number).id().toHex());
         press(page, "Gezinspakket.*", "History|Geschiedenis");
         read(page, "Changed circumstances|Gewijzigde situatie");
         look(page, "approved by Otto de Wit|goedgekeurd door Otto de Wit", "family");
@@ -84,7 +84,7 @@ class TownFamiliesIT extends TownBrowser {
         look(page, "First parent|Eerste ouder", "edit-family");
         press(page, "Ask approval|Vraag akkoord");
         approve(page);
-        assertThat(Desk.family(town, number).address().street()).isEqualTo("Kade");
+        assertThat(FamiliesDesk.family(town, number).address().street()).isEqualTo("Kade");
     }
 
     private void undo(Page page) throws IOException {
@@ -104,7 +104,7 @@ class TownFamiliesIT extends TownBrowser {
         type(page, "parent0", "O. Oud");
         press(page, "Add a child or adult|Voeg een kind of volwassene toe");
         type(page, "name0", "O. Oud");
-        type(page, "bsn0", Desk.randomBsn());
+        type(page, "bsn0", FamiliesDesk.randomBsn());
         page.fill("[name=born0]", "1950-02-01");
         page.selectOption("[name=self0]", "FIRST");
         page.getByLabel("Gezinspakket " + language).check();

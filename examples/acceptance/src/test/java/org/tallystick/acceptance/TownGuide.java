@@ -19,7 +19,7 @@ final class TownGuide {
 
     private TownGuide() {}
 
-    /** Those that found the town, and then those of the takeover. */
+    /** The blocks that create the town, followed by those of the takeover. */
     static List<List<GuideBlock>> parts() throws IOException {
         String guide = Files.readString(GUIDE);
         return Stream.of(guide.split("## Take over", 2))

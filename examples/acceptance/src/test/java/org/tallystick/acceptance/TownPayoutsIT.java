@@ -10,9 +10,9 @@ import org.tallystick.application.PrintedCode;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.examples.municipality.Trade;
-import org.tallystick.examples.municipality.demo.MadeUpBank;
-import org.tallystick.examples.municipality.demo.MadeUpBank.Style;
-import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.examples.municipality.demo.FakeBank;
+import org.tallystick.examples.municipality.demo.FakeBank.Style;
+import org.tallystick.examples.municipality.demo.DemoTown;
 import org.tallystick.examples.municipality.demo.PayingPhone;
 import org.tallystick.examples.municipality.demo.Residents;
 import org.tallystick.examples.municipality.demo.Residents.Resident;
@@ -50,11 +50,11 @@ class TownPayoutsIT extends TownBrowser {
                 .path());
         look(office, "pain.001-" + period + ".xml", "payouts-period");
 
-        MadeUpBank bank = new MadeUpBank(MadeUpTown.IBAN, MadeUpBank.OPENING_CENTS);
+        FakeBank bank = new FakeBank(DemoTown.IBAN, FakeBank.OPENING_CENTS);
         bank.close(details.iban());
         bank.submit(file);
         go(office, "office/payouts");
-        choose(office, "statement.zip", MadeUpBank.zip(bank.statement(Style.USUAL)));
+        choose(office, "statement.zip", FakeBank.zip(bank.statement(Style.USUAL)));
         press(office, "Read the file|Lees het bestand in", details.name() + ".*");
         look(office, "A decision waits|Een besluit wacht", "payouts-task");
         Hash order = approveLatest().order();
@@ -69,7 +69,7 @@ class TownPayoutsIT extends TownBrowser {
         go(auditor, "audit/payouts");
         String altered =
                 new String(file, StandardCharsets.UTF_8).replace(details.iban(), Shopkeepers.iban("6660000001"));
-        choose(auditor, "own.xml", MadeUpBank.answer(altered.getBytes(StandardCharsets.UTF_8)));
+        choose(auditor, "own.xml", FakeBank.statementFor(altered.getBytes(StandardCharsets.UTF_8)));
         press(auditor, "Compare|Vergelijk");
         look(auditor, "Transfers with the approved|Overboekingen met het goedgekeurde", "payouts-checked");
 

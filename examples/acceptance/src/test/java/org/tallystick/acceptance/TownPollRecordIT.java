@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.acceptance.Programs.Ended;
-import org.tallystick.ballot.internal.record.BallotMaker;
+import org.tallystick.ballot.internal.record.BallotEncryptor;
 import org.tallystick.ballot.internal.record.LedgerRecord;
 import org.tallystick.ballot.internal.record.RecordMessages;
 import org.tallystick.contract.group.Group;
@@ -26,7 +26,7 @@ import org.tallystick.contracts.poll.PollRecords.QuestionResult;
 import org.tallystick.contracts.poll.internal.Election;
 import org.tallystick.contracts.poll.internal.Words;
 import org.tallystick.examples.municipality.demo.PollDesk;
-import org.tallystick.examples.municipality.demo.PollDesk.Asked;
+import org.tallystick.examples.municipality.demo.PollDesk.QuestionSpec;
 import org.tallystick.examples.municipality.demo.PollDesk.OpenPoll;
 import org.tallystick.model.Bytes;
 import org.tallystick.node.cli.Tallystick;
@@ -52,8 +52,8 @@ class TownPollRecordIT extends TownBrowser {
     @BeforeAll
     void holdAPoll(@TempDir Path temporary) throws Exception {
         directory = temporary;
-        Asked bridge = Asked.oneOf("Een brug in Fryslân, of 橋?", YES, NO);
-        Asked plans = Asked.between(0, 2, "Hangi planı / أي خطة؟", List.of(TREES, CAFE));
+        QuestionSpec bridge = QuestionSpec.oneOf("Een brug in Fryslân, of 橋?", YES, NO);
+        QuestionSpec plans = QuestionSpec.between(0, 2, "Hangi planı / أي خطة؟", List.of(TREES, CAFE));
         poll = desk.open(
                 desk.outline("De \"Brêge\" 🌉", "A\\B </script> \\u0041", Duration.ofHours(1), 2, bridge, plans),
                 VOTERS);
@@ -132,7 +132,7 @@ class TownPollRecordIT extends TownBrowser {
     void aSignedBallotWithAHundredVotesFails() throws Exception {
         Election election = LedgerRecord.electionOf(opened);
         Bytes ballot =
-                new BallotMaker(election).encrypt(poll.codes().get(0), List.of(List.of(0, 100, -99), List.of(0, 1)));
+                new BallotEncryptor(election).encrypt(poll.codes().get(0), List.of(List.of(0, 100, -99), List.of(0, 1)));
         String json = election.write(Group.unmetered(), ballot).orElseThrow().json();
         RecordFile content = RecordFile.read(record);
         Path spoiled = content.with("Ballot", valid -> json).writeLike(record);

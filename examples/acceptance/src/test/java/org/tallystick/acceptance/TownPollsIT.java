@@ -16,8 +16,8 @@ import org.tallystick.contracts.poll.PollRecords.HeadOf;
 import org.tallystick.contracts.poll.PollRecords.Phase;
 import org.tallystick.contracts.poll.PollRecords.TermsOf;
 import org.tallystick.examples.municipality.Town;
-import org.tallystick.examples.municipality.demo.MadeUpTown;
-import org.tallystick.examples.municipality.demo.Patience;
+import org.tallystick.examples.municipality.demo.DemoTown;
+import org.tallystick.examples.municipality.demo.DemoWait;
 import org.tallystick.examples.municipality.demo.PollDesk;
 import org.tallystick.examples.municipality.polls.PollOperations.FollowPoll;
 import org.tallystick.examples.municipality.polls.PollOperations.ShowPoll;
@@ -60,11 +60,11 @@ class TownPollsIT extends TownBrowser {
         speak("en");
         Page colleague = officer(1);
         approve(colleague, poll);
-        desk.consent(poll, MadeUpTown.NEIGHBOUR);
+        desk.consent(poll, DemoTown.NEIGHBOUR);
         town.catchUp();
         go(colleague, "polls/poll?id=" + poll);
         look(colleague, "Has consented|Heeft ingestemd", "polls-trustees");
-        Stream.of(MadeUpTown.TOWN, MadeUpTown.FOUNDATION, MadeUpTown.AUDITOR).forEach(name -> desk.consent(poll, name));
+        Stream.of(DemoTown.TOWN, DemoTown.FOUNDATION, DemoTown.AUDITOR).forEach(name -> desk.consent(poll, name));
         desk.await(poll, Phase.OPEN);
         printLetters(colleague, poll);
         withdraw(colleague, poll);
@@ -124,7 +124,7 @@ class TownPollsIT extends TownBrowser {
         tick(page, "sure");
         press(page, "Approve|Goedkeuren");
         read(page, "You have approved this order|U hebt deze opdracht goedgekeurd");
-        Patience.await("the proposal", () -> town.query(new HeadOf(poll)).isPresent());
+        DemoWait.await("the proposal", () -> town.query(new HeadOf(poll)).isPresent());
     }
 
     private void printLetters(Page page, String poll) throws Exception {
@@ -183,7 +183,7 @@ class TownPollsIT extends TownBrowser {
         press(page, "Withdraw|Intrekken");
         page.waitForSelector(".note.warn b");
         approveLatest();
-        Patience.await(
+        DemoWait.await(
                 "the destruction",
                 () -> town.officer(0)
                         .call(new FollowPoll(poll))

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.ballot.PollVerifier;
 import org.tallystick.contracts.poll.PollRecords.Phase;
 import org.tallystick.examples.municipality.demo.PollDesk;
-import org.tallystick.examples.municipality.demo.PollDesk.Asked;
+import org.tallystick.examples.municipality.demo.PollDesk.QuestionSpec;
 
 /** The public pages with the results of polls, and their verifier: served, saved, and behind relays that lie. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -54,8 +54,8 @@ class TownResultsIT extends TownBrowser {
     @BeforeAll
     void holdTwoPolls() {
         PollDesk desk = new PollDesk(town);
-        Asked square = Asked.oneOf("Moet het plein autovrij worden?", "Voor", "Tegen");
-        Asked plans = Asked.between(1, 2, "Welke plannen kiest u?", List.of("Bankjes", "Waterspeelplaats", "Bomen"))
+        QuestionSpec square = QuestionSpec.oneOf("Moet het plein autovrij worden?", "Voor", "Tegen");
+        QuestionSpec plans = QuestionSpec.between(1, 2, "Welke plannen kiest u?", List.of("Bankjes", "Waterspeelplaats", "Bomen"))
                 .within(5_000_000, List.of(800_000L, 3_000_000L, 4_000_000L));
         counted = desk.propose(desk.outline("Het Kerfplein", "U kiest.", OPEN_FOR, MIN_TURNOUT, square, plans), VOTERS);
         voided = desk.propose(desk.outline("De stille steeg", "", OPEN_FOR, MIN_TURNOUT, square), VOTERS);
@@ -141,7 +141,7 @@ class TownResultsIT extends TownBrowser {
     }
 
     @Test
-    void relaysThatLieGetNoFiguresShownAndNoRecordApproved() {
+    void maliciousRelaysGetNoResultsShownAndNoRecordApproved() {
         speak("en");
         Page page = open("results/poll?id=" + counted);
         page.route(

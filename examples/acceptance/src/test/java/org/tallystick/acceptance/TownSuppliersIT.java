@@ -13,9 +13,9 @@ import org.tallystick.contracts.agreement.TermsRecords.Particulars;
 import org.tallystick.contracts.agreement.TermsRecords.Party;
 import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.examples.municipality.agreements.AgreementOperations.OfferedTerms;
-import org.tallystick.examples.municipality.demo.Cast;
+import org.tallystick.examples.municipality.demo.DemoTopology;
 import org.tallystick.examples.municipality.demo.InvoiceDesk;
-import org.tallystick.examples.municipality.demo.MadeUpOrganisation;
+import org.tallystick.examples.municipality.demo.DemoOrganisation;
 import org.tallystick.examples.municipality.demo.SupplierDesk;
 import org.tallystick.examples.municipality.demo.TermsBuilder;
 import org.tallystick.examples.municipality.demo.TermsDesk;
@@ -29,10 +29,10 @@ class TownSuppliersIT extends TownBrowser {
     private static final Particulars GARDENER = SupplierDesk.particulars("Tuinwerk Jansen");
     private static final long BUDGET = 1_000_000_000;
 
-    private final MadeUpOrganisation client = town.organisation(Cast.INSURER);
+    private final DemoOrganisation client = town.organisation(DemoTopology.INSURER);
 
     TownSuppliersIT() {
-        super(Cast.SMALL_REGION);
+        super(DemoTopology.SMALL_REGION);
     }
 
     @Test

@@ -32,7 +32,7 @@ import org.tallystick.examples.municipality.Offer;
 import org.tallystick.examples.municipality.Trade;
 import org.tallystick.examples.municipality.demo.PaperDesk;
 import org.tallystick.examples.municipality.demo.PaperDesk.PinCard;
-import org.tallystick.examples.municipality.demo.Patience;
+import org.tallystick.examples.municipality.demo.DemoWait;
 import org.tallystick.examples.municipality.demo.Residents;
 import org.tallystick.examples.municipality.demo.Residents.Resident;
 import org.tallystick.examples.municipality.demo.SchemeDesk;
@@ -133,7 +133,7 @@ class TownTillIT extends TownBrowser {
                     route.fetch();
                     route.abort();
                 },
-                new Page.RouteOptions().setTimes(1)); // the answer gets lost
+                new Page.RouteOptions().setTimes(1)); // the response is lost
         charge(till, "349");
         look(phone, "You have €300.00 left|U hebt nog € 300,00", "pay-part");
         type(phone, "amount", "189,50");
@@ -204,11 +204,11 @@ class TownTillIT extends TownBrowser {
         press(second, "Voer in");
         second.waitForSelector("main .badge");
         look(second, "binnen een week", "till-paper");
-        Patience.await("the paper list", () -> paid() == 750);
+        DemoWait.await("the paper list", () -> paid() == 750);
         till.reload();
         till.context().setOffline(false);
         read(till, "Meld aan de gemeente");
-        Patience.await(
+        DemoWait.await(
                 "the other two sales", () -> till.locator("main .live li").count() == 1);
         look(till, "Nog niet geboekt", "till-unbooked");
         press(till, "Meld aan de gemeente");
@@ -276,7 +276,7 @@ class TownTillIT extends TownBrowser {
         charge(till, "1");
         read(till, ": 1 visit");
         Till again = new Till(town, shopCode.key(""), Trade.SPORT);
-        Patience.await("a payment that is held", () -> isHeld(again, card));
+        DemoWait.await("a payment that is held", () -> isHeld(again, card));
 
         go(office, "office/held");
         look(office, "Bad De Golf", "held");

@@ -33,7 +33,7 @@ import org.tallystick.contracts.poll.PollRecords.ElectionOf;
 import org.tallystick.contracts.poll.PollRecords.Result;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.examples.municipality.demo.PollDesk;
-import org.tallystick.examples.municipality.demo.PollDesk.Asked;
+import org.tallystick.examples.municipality.demo.PollDesk.QuestionSpec;
 import org.tallystick.examples.municipality.demo.PollDesk.OpenPoll;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
@@ -101,8 +101,8 @@ class TownVoteIT extends TownBrowser {
         List<Long> costs = IntStream.rangeClosed(1, PLANS)
                 .mapToObj(number -> number * 50_000L)
                 .toList();
-        Asked square = Asked.oneOf(QUESTION, "Voor", "Tegen");
-        Asked budget = Asked.between(1, 5, "Welke plannen kiest u?", plans).within(5_000_000, costs);
+        QuestionSpec square = QuestionSpec.oneOf(QUESTION, "Voor", "Tegen");
+        QuestionSpec budget = QuestionSpec.between(1, 5, "Welke plannen kiest u?", plans).within(5_000_000, costs);
         poll = desk.open(
                 desk.outline("Oosterpark kiest", "Over het plein en de buurt.", Duration.ofHours(1), 1, square, budget),
                 VOTERS);
@@ -298,7 +298,7 @@ class TownVoteIT extends TownBrowser {
         return JsonParser.parseString(text).getAsJsonObject();
     }
 
-    /** Changes a text in a proof file, and mends the file's checksum. */
+    /** Changes a text in a proof file and recomputes its checksum. */
     private static void forge(Route route, String text, String other) {
         String file = new String(download(route.request().url()), ISO_8859_1).replace(text, other);
         Bytes content = Bytes.wrap(file.substring(0, file.length() - Hash.SIZE).getBytes(ISO_8859_1));

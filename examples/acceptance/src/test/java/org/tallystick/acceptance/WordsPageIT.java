@@ -103,7 +103,7 @@ class WordsPageIT extends InBrowser {
     }
 
     @Test
-    void recordsAccountsAndFiguresAreToldInWords(@TempDir Path directory) throws IOException {
+    void recordsAccountsAndMetricsHaveReadableLabels(@TempDir Path directory) throws IOException {
         SqlProjection lists = SqlProjection.embedded(directory);
         HttpGateway gateway = HttpGateway.listen("127.0.0.1", 0).publicScope("").application(new Shops());
         Path key = Files.writeString(directory.resolve("key.pem"), CLERK.toPem(SecretAccess.granted()));

@@ -17,10 +17,11 @@ import org.tallystick.codec.MalformedException;
 import org.tallystick.schema.SchemaDecoder;
 
 /**
- * The projection's tables in memory, filled by a test instead of a node. It stands in this package so that names, columns and values
- * are the projection's own. All tests of a JVM share one database, since making the tables takes longer than many tests do.
+ * In-memory projection tables, populated by a test instead of a node. Defined in this package so that it uses the projection's
+ * own names, columns and values. All tests in a JVM share one database, because creating the tables takes longer than many
+ * tests.
  */
-public final class BenchTables {
+public final class HarnessTables {
     private static final String PREFIX = "ledger_";
     private static final Pattern TABLE = Pattern.compile(PREFIX + "([a-z]+)_\\w+");
     private static final Set<String> PREPARED_CONTRACTS = new HashSet<>();
@@ -45,13 +46,13 @@ public final class BenchTables {
 
     /** Reads from the database. */
     public interface Reading<T> {
-        /** The answer. */
+        /** Returns the result. */
         T from(Connection connection) throws SQLException;
     }
 
     private record SourcedTable(SqlTable.Source source, SqlTable table) {}
 
-    private BenchTables() {}
+    private HarnessTables() {}
 
     /** Fills the tables that a statement names, and then reads. */
     public static synchronized <T> T read(Origin origin, String sql, Reading<T> reading) {

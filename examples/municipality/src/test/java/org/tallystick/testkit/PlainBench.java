@@ -5,14 +5,14 @@ import java.util.Optional;
 import org.tallystick.contract.Contract;
 
 /**
- * Makes a bench that runs contracts once and from the test's own classes, which takes half the time. It is for tests of what stands on
- * contracts; these have their own tests, under the brake.
+ * Creates a harness that runs contracts once, from the test's own classes, which halves the run time. For testing code built on
+ * contracts; the contracts have their own tests, with the execution limiter.
  */
-public final class PlainBench {
-    private PlainBench() {}
+public final class PlainHarness {
+    private PlainHarness() {}
 
     /** With these contracts and the built-in ones. */
-    public static ContractBench of(List<Contract<?>> contracts) {
-        return new ContractBench(Optional.empty(), new BenchContracts(contracts, /* loadsCode= */ false));
+    public static ContractTestHarness of(List<Contract<?>> contracts) {
+        return new ContractTestHarness(Optional.empty(), new HarnessContracts(contracts, /* loadsCode= */ false));
     }
 }

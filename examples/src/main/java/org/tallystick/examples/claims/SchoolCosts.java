@@ -10,13 +10,13 @@ import org.tallystick.contract.Unit;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
-/** Parents claim school costs with a bill. The amount is on the ledger; the bill is beside it. */
+/** Example contract: parents claim school costs with a bill. The amount is on-chain; the bill is stored off-chain. */
 public final class SchoolCosts extends RecordContract {
     /** Kept under the retention class "benefits". */
     @Personal("benefits")
     public record Bill(String child, String iban, Blob scan) {}
 
-    /** Answers with the bill's commitment. */
+    /** Submits a claim, and returns the bill's commitment. */
     public record Claim(
             Attachment<Bill> bill, @Unit("EUR/100") Amount amount) implements Call<Hash> {}
 

@@ -14,16 +14,13 @@ import org.tallystick.model.Validator;
 import org.tallystick.p2p.NettyTransport;
 import org.tallystick.storage.rocksdb.RocksDbStorage;
 
-/**
- * What one organisation runs inside its own application: a validator with its keys, the genesis and a store, all in one
- * directory.
- */
+/** One organisation's embedded validator, with its keys, genesis and store in one directory. */
 public final class FoundingMember {
     private final String name;
     private final Path directory;
     private final Identity identity;
 
-    /** Opens the organisation's keys, or makes them at the first call. */
+    /** Opens the organisation's keys, or generates them on first use. */
     public FoundingMember(String name, Path directory, char[] passphrase) throws IOException {
         this.name = name;
         this.directory = Files.createDirectories(directory);
@@ -35,7 +32,7 @@ public final class FoundingMember {
         return identity.validator(name);
     }
 
-    /** Where the genesis is, the same text for all organisations. */
+    /** Returns the path of the genesis file, whose content is identical for all organisations. */
     public Path genesisFile() {
         return directory.resolve("genesis.json");
     }
@@ -44,7 +41,7 @@ public final class FoundingMember {
      * Opens the node.
      *
      * @param address where it listens for the other nodes
-     * @param others addresses of other nodes; two or three suffice, as nodes tell each other of more
+     * @param others addresses of other nodes; two or three suffice, as peer discovery finds the rest
      */
     public Ledger open(InetSocketAddress address, List<InetSocketAddress> others) {
         Genesis genesis = GenesisFile.load(genesisFile());

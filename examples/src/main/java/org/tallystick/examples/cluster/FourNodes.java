@@ -23,16 +23,16 @@ import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
 
 /**
- * Four organisations found a ledger and use it, also while one of them is away. Here their nodes run in one process, on
- * ports of 127.0.0.1 that the system chooses. In earnest each organisation has its {@link FoundingMember} on a machine of its
- * own, on a port that the others know.
+ * Example: four organisations create a network and keep using it while one node is offline. The nodes run in one process, on
+ * ephemeral ports of 127.0.0.1. In production, each organisation runs its {@link FoundingMember} on a separate machine, on a
+ * port known to the others.
  */
 public final class FourNodes implements AutoCloseable {
     private static final List<String> NAMES = List.of("amersfoort", "bergen", "culemborg", "delft");
 
     private final List<Ledger> nodes = new ArrayList<>();
 
-    /** Opens the four nodes in a directory; founds their ledger if there is none yet. */
+    /** Opens the four nodes in a directory, creating their ledger on first use. */
     FourNodes(Path directory, char[] passphrase) throws Exception {
         List<FoundingMember> organisations = new ArrayList<>();
         for (String name : NAMES) {
@@ -70,12 +70,12 @@ public final class FourNodes implements AutoCloseable {
         Hash euro = TokenContract.assetId(issuer.id(), "EUR");
         call(issuer, new TokenContract.Issue("EUR", issuer.id(), Amount.of(100)));
         call(issuer, new TokenContract.Transfer(euro, account.id(), Amount.of(30)));
-        nodes.get(0).close(); // four validators do without one
+        nodes.get(0).close(); // four validators tolerate one failure
         call(issuer, new TokenContract.Transfer(euro, account.id(), Amount.of(12)));
         call(
                 account,
                 new TokenContract.Transfer(
-                        euro, issuer.id(), Amount.of(2))); // the last node has the transfers before, too
+                        euro, issuer.id(), Amount.of(2))); // ensures that the last node has the earlier transfers
         return nodes.get(3)
                 .query(new TokenContract.BalanceOf(euro, account.id()))
                 .get();
@@ -94,12 +94,12 @@ public final class FourNodes implements AutoCloseable {
     /**
      * Runs the example.
      *
-     * @param words a directory, whose keys the environment variable {@code TALLYSTICK_PASSPHRASE} opens; without it, a
+     * @param args a directory, whose keys the environment variable {@code TALLYSTICK_PASSPHRASE} opens; without it, a
      *     temporary one is used and left behind
      */
-    public static void main(String[] words) throws Exception {
-        Path directory = words.length > 0 ? Path.of(words[0]) : Files.createTempDirectory("tallystick-four-nodes-");
-        String passphrase = words.length > 0
+    public static void main(String[] args) throws Exception {
+        Path directory = args.length > 0 ? Path.of(args[0]) : Files.createTempDirectory("tallystick-four-nodes-");
+        String passphrase = args.length > 0
                 ? System.getenv("TALLYSTICK_PASSPHRASE")
                 : UUID.randomUUID().toString();
         PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);

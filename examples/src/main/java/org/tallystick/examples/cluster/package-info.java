@@ -1,2 +1,2 @@
-/** Four organisations with a ledger in common: {@link org.tallystick.examples.cluster.FourNodes} is the program. */
+/** Example network of four organisations; the main class is {@link org.tallystick.examples.cluster.FourNodes}. */
 package org.tallystick.examples.cluster;

@@ -16,7 +16,7 @@ import org.tallystick.model.MaxBytes;
 
 /** A guest book in which each account may write one entry. */
 public final class Guestbook extends RecordContract {
-    /** Writes an entry, and answers with its number. */
+    /** Writes an entry, and returns its number. */
     public record Write(@Published @MaxBytes(200) String text) implements Call<Long> {}
 
     /** The first entries after a number, at most ten. */
@@ -55,7 +55,7 @@ public final class Guestbook extends RecordContract {
     private final StateMap<Long, Entry> entries = table("entries", Long.class, Entry.class);
     private final StateMap.Index<Long, Entry> byAuthor = index(entries, "value.author");
 
-    /** The rule for each call and query. */
+    /** Registers the call and query handlers. */
     public Guestbook() {
         super("guestbook", 1);
         labels("en", ENGLISH);

@@ -1,4 +1,2 @@
-/**
- * The programs of the first documents: a node inside an application, and a contract.
- */
+/** Code of the introductory guides: an embedded node and a smart contract. */
 package org.tallystick.examples.quickstart;

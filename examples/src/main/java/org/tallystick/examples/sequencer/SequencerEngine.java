@@ -28,19 +28,19 @@ import org.tallystick.spi.consensus.ProposedBlock;
 import org.tallystick.spi.storage.VoteJournal;
 
 /**
- * The simplest engine that works: the first validator orders everything, and its signature makes a block final. The
- * others check what it says and follow. While it is down nothing is ordered; if it lies, or loses its disk, the ledger may
- * fork. Made to be read, and copied as a start.
+ * Minimal single-sequencer consensus engine, intended as a starting point. The first validator orders all transactions, and its
+ * signature finalises a block; the other nodes validate and follow. The chain halts while the sequencer is down, and may fork
+ * if the sequencer is Byzantine or loses its disk.
  */
 public final class SequencerEngine implements ConsensusEngine {
-    /** The name that a genesis asks for. */
+    /** The engine name used in the genesis. */
     public static final String NAME = "sequencer";
 
     private static final int MAX_HEADER = 4 << 10;
     private static final int MAX_BODY = 32 << 20;
     private static final int MAX_SIGNATURE = 8 << 10;
 
-    /** Does nothing. */
+    /** Creates the engine. */
     public SequencerEngine() {}
 
     @Override
@@ -114,28 +114,28 @@ public final class SequencerEngine implements ConsensusEngine {
         }
     }
 
-    /** One node's part. One thread calls it; it never blocks, and what is to be done leaves it as effects. */
+    /** One node's state machine. Single-threaded and non-blocking; all actions are emitted as effects. */
     private static final class Sequencer implements ConsensusProtocol {
-        private static final int REMIND = 1;
-        private static final long REMIND_MS = 1_000;
+        private static final int RESEND_TIMER = 1;
+        private static final long RESEND_INTERVAL_MS = 1_000;
 
         private final EngineContext context;
         private final PublicKey sequencer;
-        private final boolean leads;
+        private final boolean isLeader;
         private Hash head;
         private long height;
         private int ready;
-        private boolean reminding;
+        private boolean resendScheduled;
         private boolean building;
-        private boolean moreCame; // since the block being built was asked for
-        private long request; // number of the newest question to the node; answers to earlier ones are stale
-        private EngineEvent.Received next; // one message that came while another was dealt with; or null
+        private boolean hasNewTransactions; // since the current build was requested
+        private long request; // id of the latest request to the node; earlier responses are stale
+        private EngineEvent.Received next; // one message buffered while another is processed, or null
         private Signed candidate; // the one block that is being checked or made final; null when there is none
 
         Sequencer(EngineContext context) {
             this.context = context;
             this.sequencer = context.validators().get(0).key();
-            this.leads = context.signer()
+            this.isLeader = context.signer()
                     .map(signer -> signer.publicKey().equals(sequencer))
                     .orElse(false);
         }
@@ -146,7 +146,7 @@ public final class SequencerEngine implements ConsensusEngine {
                 start(start, effects);
             } else if (event instanceof EngineEvent.PendingTransactions work) {
                 ready = work.readyTransactions();
-                moreCame = true;
+                hasNewTransactions = true;
             } else if (event instanceof EngineEvent.Built built) {
                 built(built, effects);
             } else if (event instanceof EngineEvent.Received received) {
@@ -166,10 +166,10 @@ public final class SequencerEngine implements ConsensusEngine {
                 height = done.head().height();
                 candidate = null;
             } else if (event instanceof EngineEvent.TimerFired) {
-                reminding = false;
+                resendScheduled = false;
                 effects.accept(new Effect.RebroadcastPending());
             }
-            goOn(effects);
+            advance(effects);
         }
 
         private void start(EngineEvent.Start start, Consumer<Effect> effects) {
@@ -177,7 +177,7 @@ public final class SequencerEngine implements ConsensusEngine {
             height = start.head().height();
             effects.accept(new Effect.SetNextLeaders(
                     List.of(context.validators().get(0).node())));
-            if (leads && !start.journal().isEmpty()) {
+            if (isLeader && !start.journal().isEmpty()) {
                 List<VoteJournal.Entry> journal = start.journal();
                 try {
                     Signed last = Signed.decode(
@@ -187,48 +187,48 @@ public final class SequencerEngine implements ConsensusEngine {
                         effects.accept(new Effect.Check(last.block(), true));
                     }
                 } catch (MalformedException e) {
-                    throw new IllegalStateException("the journal is another program's", e);
+                    throw new IllegalStateException("the vote journal was written by a different engine", e);
                 }
             }
         }
 
-        /** The leader orders what there is, one block at a time; the others see that it gets it. */
-        private void goOn(Consumer<Effect> effects) {
+        /** The leader builds one block at a time; followers forward pending transactions to it. */
+        private void advance(Consumer<Effect> effects) {
             if (next != null && candidate == null && head != null) {
                 EngineEvent.Received message = next;
                 next = null;
                 received(message.from(), message.message(), effects);
             }
-            if (leads && ready > 0 && !building && candidate == null) {
+            if (isLeader && ready > 0 && !building && candidate == null) {
                 building = true;
-                moreCame = false;
+                hasNewTransactions = false;
                 effects.accept(new Effect.Build(++request, head, Bytes.EMPTY, false));
-            } else if (!leads && ready > 0 && !reminding) {
-                reminding = true;
-                effects.accept(new Effect.SetTimer(REMIND, REMIND_MS));
+            } else if (!isLeader && ready > 0 && !resendScheduled) {
+                resendScheduled = true;
+                effects.accept(new Effect.SetTimer(RESEND_TIMER, RESEND_INTERVAL_MS));
             }
         }
 
         private void built(EngineEvent.Built built, Consumer<Effect> effects) {
             building = false;
             if (built.block().isEmpty()) {
-                ready = moreCame ? ready : 0; // told again when something comes
+                ready = hasNewTransactions ? ready : 0; // the node reports new transactions again
                 return;
             }
             ProposedBlock block = built.block().get();
             byte[] statement = statement(context.chainId(), block.header().height(), block.hash());
             candidate = new Signed(block, context.signer().orElseThrow().sign(statement));
             Bytes message = candidate.encode();
-            // Durable before visible: the node carries out neither of the other two before this is on disk.
+            // Write-ahead: the node runs the next two effects only after this one is on disk.
             effects.accept(new Effect.Persist(block.header().height(), message));
             effects.accept(new Effect.Finalize(block.hash(), candidate.signature()));
             effects.accept(new Effect.Broadcast(message));
             effects.accept(new Effect.Discard(block.header().height()));
         }
 
-        /** Anyone may have sent anything: it is looked at only if it can be the next block. What is missed is fetched. */
+        /** Handles an untrusted message, but only if it can be the next block. Missed blocks are fetched by sync. */
         private void received(NodeId from, Bytes message, Consumer<Effect> effects) {
-            if (leads) {
+            if (isLeader) {
                 return;
             }
             try {
@@ -245,7 +245,7 @@ public final class SequencerEngine implements ConsensusEngine {
                     effects.accept(new Effect.Verify(++request, List.of(check)));
                 }
             } catch (MalformedException e) {
-                return; // nothing that comes from the network may make a node fail
+                return; // network input must never crash a node
             }
         }
 
@@ -255,7 +255,7 @@ public final class SequencerEngine implements ConsensusEngine {
             }
             if (checked.result() instanceof CheckResult.Valid) {
                 effects.accept(new Effect.Finalize(checked.block(), candidate.signature()));
-                if (leads) {
+                if (isLeader) {
                     effects.accept(new Effect.Broadcast(candidate.encode()));
                 }
             } else {
@@ -265,8 +265,8 @@ public final class SequencerEngine implements ConsensusEngine {
 
         @Override
         public EngineStatus status() {
-            EngineStatus.Role role = leads ? EngineStatus.Role.VALIDATOR : EngineStatus.Role.OBSERVER;
-            String detail = (leads ? "orders" : "follows") + ", at height " + height;
+            EngineStatus.Role role = isLeader ? EngineStatus.Role.VALIDATOR : EngineStatus.Role.OBSERVER;
+            String detail = (isLeader ? "orders" : "follows") + ", at height " + height;
             return new EngineStatus(context.validators().epoch(), height, role, ready > 0, List.of(), detail);
         }
     }

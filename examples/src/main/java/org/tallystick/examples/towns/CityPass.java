@@ -16,16 +16,16 @@ import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
 /**
- * A town's city pass, on that town's own ledger. A holder spends a budget here, or moves a part of it to a ticket for the
- * neighbouring town. A ticket is a new key, so the neighbour learns no more than that key and an amount.
+ * City pass contract on a town's own ledger. A beneficiary spends a budget locally, or moves part of it to a ticket for the
+ * neighbouring town. A ticket is a new key, so the neighbour learns only that key and an amount.
  *
- * <p>The budget leaves the pass before the ticket gets it, so no amount can be spent in both towns.
+ * <p>The pass is debited before the ticket is credited, which prevents double spending.
  */
 public final class CityPass extends RecordContract {
     /** The role that may issue budgets, for the amount. */
     public static final String ISSUER = "issuer";
 
-    /** Adds to a holder's budget. */
+    /** Adds to a beneficiary's budget. */
     public record Issue(AccountId holder, @Unit("EUR/100") Amount amount) implements Call<Void> {}
 
     /** The sender pays with its pass. */
@@ -34,32 +34,32 @@ public final class CityPass extends RecordContract {
     /** The sender moves a part of its budget to a ticket, the account of a key that it uses nowhere else. */
     public record Reserve(AccountId ticket, @Unit("EUR/100") Amount amount) implements Call<Void> {}
 
-    /** Honours a ticket of the neighbouring town. Any account may bring the proof. */
+    /** Honours a ticket of the neighbouring town. Any account may submit the proof. */
     public record Honour(Proven<Settlement.Guaranteed> guarantee) implements Call<Void> {}
 
     /** The sender, a ticket, pays. */
     public record PayWithTicket(
             AccountId shop, @Unit("EUR/100") Amount amount) implements Call<Void> {}
 
-    /** What is left on a pass. */
+    /** Returns the balance of a pass. */
     public record BudgetOf(AccountId holder) implements Query<Amount> {}
 
-    /** What is left on a ticket of the neighbouring town. */
+    /** Returns the balance of a ticket from the neighbouring town. */
     public record TicketOf(AccountId ticket) implements Query<Amount> {}
 
-    /** What a shop has earned. */
+    /** Returns a shop's earnings. */
     public record TakingsOf(AccountId shop) implements Query<Amount> {}
 
-    /** For the ledger of the settlement: this town pays for a ticket. It names no holder. */
+    /** Event for the settlement ledger: this town funds a ticket. Does not identify the beneficiary. */
     public record Reserved(
             Hash destination,
             AccountId ticket,
             @Unit("EUR/100") Amount amount) implements Event {}
 
-    /** For the ledger of the settlement: a guest has paid here. It names neither the ticket nor the shop. */
+    /** Event for the settlement ledger: a visitor has paid here. Identifies neither the ticket nor the shop. */
     public record Spent(Hash destination, @Unit("EUR/100") Amount amount) implements Event {}
 
-    /** The governors have not registered the ledger of the settlement. */
+    /** The governors have not registered the settlement ledger. */
     public record NoNeighbour() implements Reason {}
 
     /** The amount is zero. An account without a budget could otherwise keep the relays and three ledgers busy. */
@@ -106,7 +106,7 @@ public final class CityPass extends RecordContract {
         tickets.update(context, guarantee.ticket(), Amount.ZERO, guarantee.amount()::plus);
     }
 
-    /** A proof shows the whole receipt, so this call emits nothing else and answers nothing. */
+    /** A proof discloses the complete receipt, so this call emits no other event and returns no result. */
     private void payWithTicket(PayWithTicket call, CallContext context) throws ContractRevert {
         require(!call.amount().isZero(), new NoAmount());
         pay(tickets, call.shop(), call.amount(), context);

@@ -18,8 +18,8 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.MaxBytes;
 
 /**
- * The books of two towns, on a ledger that only they hold. It passes each town's tickets on to the other, and counts what each
- * owes. A town can never claim more than the other has guaranteed, whatever its own ledger says.
+ * Settlement contract on a ledger shared by two towns. It forwards each town's tickets to the other, and tracks their debts. A
+ * town can never claim more than the other has guaranteed, regardless of its own ledger.
  */
 public final class Settlement extends RecordContract {
     /** The role that confirms payments, in the scope of the town that receives them. */
@@ -28,10 +28,10 @@ public final class Settlement extends RecordContract {
     /** The names under which the ledgers of the two towns are registered. */
     public record Towns(String first, String second) {}
 
-    /** Takes a town's reservation for a ticket. */
+    /** Accepts a town's reservation for a ticket. */
     public record Guarantee(Proven<CityPass.Reserved> reservation) implements Call<Void> {}
 
-    /** Takes a payment that a guest has made in a town. */
+    /** Accepts a payment that a visitor has made in a town. */
     public record Charge(Proven<CityPass.Spent> payment) implements Call<Void> {}
 
     /** The other town's treasurer confirms that a town has paid off a part of its debt. */
@@ -51,7 +51,7 @@ public final class Settlement extends RecordContract {
     public record NoSuchTown() implements Reason {}
 
     /**
-     * What a town stands for.
+     * A town's liabilities.
      *
      * @param guaranteed on its tickets, and not spent yet
      * @param owed for what its residents have spent in the other town

@@ -16,7 +16,7 @@ import org.tallystick.node.NodeHost;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
 
-/** One town's process: a host with the town's own ledger, which has the town's name, and the ledger of the settlement. */
+/** One town's host. It runs the town's own ledger, named after the town, and the settlement ledger. */
 final class TownHost implements AutoCloseable {
     static final String SETTLEMENT = "settlement";
 
@@ -28,13 +28,13 @@ final class TownHost implements AutoCloseable {
 
     private final NodeSettings settings;
 
-    /** Makes keys in a directory, and opens a host without tenants on a port that the system chooses. */
-    TownHost(String name, Path directory, Map<Setting, String> further) {
+    /** Generates keys in a directory, and opens an empty host on an ephemeral port. */
+    TownHost(String name, Path directory, Map<Setting, String> extraSettings) {
         Map<Setting, String> given = new EnumMap<>(Map.of(
                 Setting.DIRECTORY, directory.resolve(name).toString(),
                 Setting.LISTEN, "127.0.0.1:0",
                 Setting.PROJECTION, "false"));
-        given.putAll(further);
+        given.putAll(extraSettings);
         this.name = name;
         this.settings = new NodeSettings("", given);
         settings.createKeys();
@@ -49,7 +49,7 @@ final class TownHost implements AutoCloseable {
                 .open();
     }
 
-    /** What the other town knows of this one. */
+    /** Returns this town's public member details. */
     LedgerTemplate.Member card() {
         Governor governor =
                 new Governor(name, account(), settings.recoveryKey(true).publicKey());

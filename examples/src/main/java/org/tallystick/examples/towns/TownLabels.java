@@ -1,6 +1,6 @@
 package org.tallystick.examples.towns;
 
-/** What people read of the two contracts. */
+/** Localised labels of the two contracts. */
 final class TownLabels {
     static final String PASS_ENGLISH = """
             Honour = Honour a ticket of {guarantee.event.amount}.

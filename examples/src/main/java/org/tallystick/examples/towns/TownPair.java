@@ -33,18 +33,18 @@ final class TownPair implements AutoCloseable {
     final TownHost gouda;
 
     /** Opens the two hosts, with further settings for both. */
-    TownPair(Path directory, Map<Setting, String> further) {
-        delft = new TownHost("delft", directory, further);
+    TownPair(Path directory, Map<Setting, String> extraSettings) {
+        delft = new TownHost("delft", directory, extraSettings);
         try {
-            gouda = new TownHost("gouda", directory, further);
+            gouda = new TownHost("gouda", directory, extraSettings);
         } catch (RuntimeException e) {
             delft.close();
             throw e;
         }
     }
 
-    /** Founds the three ledgers, and has their governors register each other's. */
-    void found() throws Exception {
+    /** Creates the three ledgers, and registers them with each other's bridges. */
+    void createLedgers() throws Exception {
         List<LedgerTemplate.Member> members = List.of(delft.card(), gouda.card());
         LedgerTemplate ofTown = template(new CityPass(), members);
         LedgerTemplate ofPair = template(new Settlement(), members);
@@ -77,9 +77,9 @@ final class TownPair implements AutoCloseable {
         }
     }
 
-    /** The heartbeat gives an idle ledger the blocks with which its relays renew the trust in it. */
+    /** The heartbeat makes an idle ledger produce the blocks that relays need to renew the trusting period. */
     private static LedgerTemplate template(Contract<?> contract, List<LedgerTemplate.Member> members) {
-        Genesis model = NodeSettings.founding("model", List.of(contract))
+        Genesis model = NodeSettings.genesisBuilder("model", List.of(contract))
                 .contract(BridgeContract.ID, BridgeContract.VERSION)
                 .parameters(Parameters.DEFAULT.toBuilder()
                         .heartbeat(Duration.ofDays(1))
@@ -90,7 +90,7 @@ final class TownPair implements AutoCloseable {
         return new LedgerTemplate(model, members, List.of());
     }
 
-    /** Offers a checkpoint of a source to the account's ledger, and returns the call on which its governors decide. */
+    /** Submits a source checkpoint to the account's ledger, and returns the registration call to propose. */
     private static Call<?> registration(String name, Ledger source, AccountClient account) throws Exception {
         Checkpoint checkpoint = source.governance().checkpoint();
         Hash id = account.call(new BridgeContract.OfferCheckpoint(checkpoint.toBytes()))
@@ -104,7 +104,7 @@ final class TownPair implements AutoCloseable {
                 new AccessContract.Holder(role, town.account(), scope), AccessContract.Terms.UNLIMITED);
     }
 
-    /** On a town's own ledger its proposal is the decision. */
+    /** On a town's own ledger, its proposal is approved immediately. */
     static Hash propose(TownHost town, Ledger ledger, Call<?>... calls) throws Exception {
         return town.on(ledger)
                 .call(new GovernanceContract.Propose(ledger.governance().proposal(calls)))

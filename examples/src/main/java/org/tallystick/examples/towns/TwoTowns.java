@@ -34,11 +34,11 @@ import org.tallystick.proof.Claim;
 import org.tallystick.proof.Proof;
 
 /**
- * Anna has a city pass of Delft, and pays with it in Gouda. The two towns settle on a ledger of their own. Here both hosts run
- * in one process; in earnest each town has its {@link TownHost} on its own machine.
+ * Cross-chain example: Anna pays in Gouda with a city pass from Delft, and the towns settle on a shared ledger. Both hosts run
+ * in one process; in production, each town runs its {@link TownHost} on a separate machine.
  */
 public final class TwoTowns {
-    private static final long PATIENCE_MINUTES = 2;
+    private static final long TIMEOUT_MINUTES = 2;
 
     final PrivateKey anna = newKey();
     final PrivateKey ticket = newKey();
@@ -54,19 +54,19 @@ public final class TwoTowns {
         this.out = out;
     }
 
-    /** Tells the story in a temporary directory. */
+    /** Runs the scenario in a temporary directory. */
     public static void main(String[] args) throws Exception {
         Path directory = Files.createTempDirectory("two-towns");
         try (TownPair towns = new TownPair(directory, Map.of())) {
-            towns.found();
+            towns.createLedgers();
             System.out.println("Delft and Gouda each have a ledger, and share a third.");
-            new TwoTowns(towns, System.out::println).tell();
+            new TwoTowns(towns, System.out::println).runScenario();
         } finally {
             delete(directory);
         }
     }
 
-    void tell() throws Exception {
+    void runScenario() throws Exception {
         Proven<CityPass.Reserved> reservation = visit();
         spendTwice();
         replayAndForge(reservation);
@@ -86,7 +86,7 @@ public final class TwoTowns {
         return reservation;
     }
 
-    /** The relays carry the event. This proves it by hand as well, to try what a cheat would. */
+    /** The relays deliver the event. This method also creates a proof manually, to simulate attacks with it. */
     Proven<CityPass.Reserved> reserve(Amount amount) throws Exception {
         Receipt receipt = call(delft.own().account(anna), new CityPass.Reserve(idOf(ticket), amount));
         return prove(
@@ -110,8 +110,8 @@ public final class TwoTowns {
     }
 
     private void replayAndForge(Proven<CityPass.Reserved> real) throws Exception {
-        AccountClient cheat = gouda.on(gouda.settlement());
-        attempt("Submitting the same proof again", cheat, new Settlement.Guarantee(real));
+        AccountClient attacker = gouda.on(gouda.settlement());
+        attempt("Submitting the same proof again", attacker, new Settlement.Guarantee(real));
 
         CityPass.Reserved more = new CityPass.Reserved(real.event().destination(), idOf(ticket), euros(3_000));
         Proof proof = Proof.read(real.proof());
@@ -129,7 +129,7 @@ public final class TwoTowns {
         Proof forgery = new Proof(proof.steps(), proof.attested(), proof.certificate(), proof.ancestor(), claims);
         attempt(
                 "Forging a receipt of 3,000 euros",
-                cheat,
+                attacker,
                 new Settlement.Guarantee(new Proven<>("delft", more, 0, forgery.toBytes())));
     }
 
@@ -188,9 +188,9 @@ public final class TwoTowns {
         Subscription subscription = ledger.chain().subscribe(ledger.head().height(), block -> blocks.release());
         try (subscription) {
             while (!condition.call()) {
-                if (!blocks.tryAcquire(PATIENCE_MINUTES, TimeUnit.MINUTES)) {
+                if (!blocks.tryAcquire(TIMEOUT_MINUTES, TimeUnit.MINUTES)) {
                     throw new TimeoutException(
-                            "nothing arrives: " + ledger.health().describe());
+                            "timed out waiting for the relay: " + ledger.health().describe());
                 }
             }
         }

@@ -17,30 +17,30 @@ import org.tallystick.contract.Unit;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 
-/** Schemes of issuers: each gives holders a budget, which they spend at the shops that it admits, until a date. */
+/** Voucher contract: each issuer gives beneficiaries a budget to spend at admitted shops until an end date. */
 public final class Voucher extends RecordContract {
-    /** Begins the sender's scheme, or moves its end. */
+    /** Opens the sender's scheme, or changes its end date. */
     public record Open(Instant until) implements Call<Void> {}
 
     /** Admits a shop to the sender's scheme. */
     public record Admit(AccountId shop) implements Call<Void> {}
 
-    /** Adds to a holder's budget in the sender's scheme. */
+    /** Adds to a beneficiary's budget in the sender's scheme. */
     public record Issue(AccountId holder, @Unit("EUR/100") Amount amount) implements Call<Void> {}
 
-    /** The holder pays, and learns what is left. */
+    /** Pays from the sender's budget, and returns the remaining balance. */
     public record Pay(Payment payment) implements Call<Amount> {}
 
-    /** The shop submits what a holder has signed without a connection, or with a printed code. */
+    /** The shop submits a payment that a beneficiary signed offline, or with a printed code. */
     public record Collect(Signed<Consent> consent) implements Call<Amount> {}
 
-    /** What is paid, from the budget of which issuer, to which shop. */
+    /** A payment to a shop from an issuer's budget. */
     public record Payment(
             AccountId issuer,
             AccountId shop,
             @Unit("EUR/100") Amount amount) {}
 
-    /** A holder's consent to one payment. */
+    /** A beneficiary's consent to one payment. */
     public record Consent(Payment payment, long number, Instant validUntil) implements Statement {
         @Override
         public Optional<AccountId> submitter() {
@@ -48,10 +48,10 @@ public final class Voucher extends RecordContract {
         }
     }
 
-    /** What a holder can still spend. */
+    /** Returns a beneficiary's remaining budget. */
     public record BudgetOf(AccountId issuer, AccountId holder) implements Query<Amount> {}
 
-    /** What a shop has earned. */
+    /** Returns a shop's earnings. */
     public record EarnedBy(AccountId issuer, AccountId shop) implements Query<Amount> {}
 
     /** A payment was made. */
@@ -67,7 +67,7 @@ public final class Voucher extends RecordContract {
     @Label(in = "nl", value = "Deze winkel doet niet mee met de regeling.")
     public record ShopNotAdmitted(AccountId shop) implements Reason {}
 
-    /** A holder or shop in the scheme of an issuer. */
+    /** A beneficiary or shop in an issuer's scheme. */
     public record Member(AccountId issuer, AccountId account) {}
 
     private static final String ENGLISH = """
@@ -119,7 +119,7 @@ public final class Voucher extends RecordContract {
     private final StateMap<Member, Amount> budgets = table("budgets", Member.class, Amount.class);
     private final StateMap<Member, Amount> shops = table("shops", Member.class, Amount.class);
 
-    /** The rule for each call and query. */
+    /** Registers the call and query handlers. */
     public Voucher() {
         super("voucher", 1);
         labels("en", ENGLISH);

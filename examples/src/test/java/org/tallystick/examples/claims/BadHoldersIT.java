@@ -28,7 +28,7 @@ import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 import org.tallystick.model.TransactionSignature;
 
-class BadHoldersIT extends Holders {
+class FaultyCustodiansIT extends CustodianClusterFixture {
     @Test
     void withoutCustodyOrWithAnothersNoCallNamesAnAttachment() {
         Attachment<Bill> bill = bill(0);
@@ -62,7 +62,7 @@ class BadHoldersIT extends Holders {
         cluster.stop(NEIGHBOUR);
         cluster.stop(ARCHIVE);
         until(() -> node(TOWN).operations().peers().isEmpty());
-        assertThatThrownBy(() -> claim(0)).hasMessageContaining("too few holders");
+        assertThatThrownBy(() -> claim(0)).hasMessageContaining("too few custodians");
     }
 
     @Test
@@ -87,7 +87,7 @@ class BadHoldersIT extends Holders {
     }
 
     @Test
-    void aNodeThatIsNoHolderGetsNothingWithoutAReadersKeyOrAfterItsRoleHasEnded() throws Exception {
+    void aNonCustodianGetsNothingWithoutAReadersKeyOrAfterItsRoleHasEnded() throws Exception {
         Hash id = claim(1_000_000);
         openAuditor();
         assertThat(node(AUDITOR).attachments().audit(id)).hasSize(3);
@@ -103,7 +103,7 @@ class BadHoldersIT extends Holders {
     }
 
     @Test
-    void aTransferOutlivesARestartOfItsHolder() throws Exception {
+    void aTransferSurvivesACustodianRestart() throws Exception {
         Hash id = claim(1_000_000);
         cluster.stop(NEIGHBOUR);
         cluster.stop(ARCHIVE);
@@ -133,7 +133,7 @@ class BadHoldersIT extends Holders {
         assertThat(read(NEIGHBOUR, stays).child()).isEqualTo(CHILD);
     }
 
-    /** The same holder lies: it has given its word, and kept a copy of its whole directory. */
+    /** The same custodian is malicious: it confirmed the erasure but kept a copy of its directory. */
     @Test
     void aCopyFromBeforeTheOrderIsErasedBeforeItServesThoughNoReceiptCanShowThatItExists() throws Exception {
         Hash id = claim(0);

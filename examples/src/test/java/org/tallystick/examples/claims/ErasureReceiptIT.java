@@ -16,7 +16,7 @@ import org.tallystick.node.cli.Tallystick;
 import org.tallystick.proof.Claim;
 import org.tallystick.proof.Proof;
 
-class ErasureReceiptIT extends Holders {
+class ErasureReceiptIT extends CustodianClusterFixture {
     private static final String NO_RECEIPT = "NOT the whole receipt";
 
     private String check(long order, UnaryOperator<List<Claim>> change) throws IOException {
@@ -70,7 +70,7 @@ class ErasureReceiptIT extends Holders {
     }
 
     @Test
-    void anOrderThatIsPendingOrCalledOffOrHasALostStoreNeverReadsAsDone() throws IOException {
+    void anOrderThatIsPendingOrCancelledOrHasALostStoreNeverReadsAsDone() throws IOException {
         Hash lost = claim(0);
         Hash stays = claim(0);
         declareLossOfVault(ARCHIVE);
@@ -79,10 +79,10 @@ class ErasureReceiptIT extends Holders {
                 .contains("A lost store may still have it, at: \"archive\"", "declared lost on")
                 .contains("Verdict: the erasure is NOT complete.")
                 .doesNotContain("Every organisation");
-        setCallOffHours(48);
+        setCancellationHours(48);
         long order = erase(stays);
         assertThat(check(order, all -> all)).startsWith("This order has erased nothing yet");
-        callOff(order);
-        assertThat(check(order, all -> all)).startsWith("This order was called off");
+        cancelOrder(order);
+        assertThat(check(order, all -> all)).startsWith("This order was cancelled");
     }
 }

@@ -56,7 +56,7 @@ import org.tallystick.node.cluster.LocalCluster;
 
 /** A closed ledger on sockets and disks: town, neighbour and archive hold bills, the auditor does not. Only the town validates. */
 @Timeout(180)
-abstract class Holders {
+abstract class CustodianClusterFixture {
     static final int TOWN = 0;
     static final int NEIGHBOUR = 1;
     static final int ARCHIVE = 2;
@@ -103,10 +103,10 @@ abstract class Holders {
     }
 
     @BeforeEach
-    void found() {
+    void createNetwork() {
         cluster = LocalCluster.in(directory)
                 .validators(1)
-                .outsiders(3)
+                .nonMembers(3)
                 .names("town", "neighbour", "archive", "auditor")
                 .governors("council")
                 .genesis(Genesis.Builder::closedNetwork)
@@ -128,7 +128,7 @@ abstract class Holders {
                         new AccessContract.Holder(role, id(person), "town"), AccessContract.Terms.UNLIMITED)));
         cluster.decide(calls.toArray(Call<?>[]::new));
         AccountClient controller = node(TOWN).account(OFFICER);
-        List<PublicKey> nodeKeys = holderKeys();
+        List<PublicKey> nodeKeys = custodianKeys();
         Instant until = node(TOWN).now().plus(Duration.ofDays(365));
         DataClass benefits = new DataClass("town", "benefits");
         controller.call(new SetClass(benefits, 7 * 365, 0, nodeKeys)).join().resultOrThrow();
@@ -164,7 +164,7 @@ abstract class Holders {
         return Attachment.of(new Bill(CHILD, "NL00TEST0123456789", Blob.of(Bytes.wrap(new byte[scanBytes]))));
     }
 
-    /** Returns when all three holders have it. */
+    /** Returns when all three custodians store the attachment. */
     Hash claim(int scanBytes) {
         Hash commitment = call(PARENT, new Claim(bill(scanBytes), Amount.of(5_000)));
         until(() -> IntStream.range(0, 3)
@@ -177,17 +177,17 @@ abstract class Holders {
         return call(OFFICER, new Erase(List.of(commitment)));
     }
 
-    void setCallOffHours(int hours) {
-        call(OFFICER, new SetClass(BENEFITS, 365, hours, holderKeys()));
+    void setCancellationHours(int hours) {
+        call(OFFICER, new SetClass(BENEFITS, 365, hours, custodianKeys()));
     }
 
-    List<PublicKey> holderKeys() {
+    List<PublicKey> custodianKeys() {
         return Stream.of(TOWN, NEIGHBOUR, ARCHIVE)
                 .map(node -> nodeKey(node).publicKey())
                 .toList();
     }
 
-    void callOff(long order) {
+    void cancelOrder(long order) {
         call(COURT, new CallOff(order));
     }
 
@@ -236,7 +236,7 @@ abstract class Holders {
                         == node(TOWN).operations().peers().size());
     }
 
-    /** Opens the holders again, with their clocks ahead. */
+    /** Restarts the custodians with their clocks advanced. */
     void later(Duration by, int... which) {
         cluster.stopAll();
         IntStream.of(which).forEach(node -> open(node, builder -> builder.clock(Clock.offset(Clock.systemUTC(), by))));

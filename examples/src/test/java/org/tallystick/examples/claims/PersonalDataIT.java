@@ -39,7 +39,7 @@ import org.tallystick.projection.SqlProjection;
 import org.tallystick.proof.Disclosure;
 
 /** The duties of erasure.md, one test each. */
-class PersonalDataIT extends Holders {
+class PersonalDataIT extends CustodianClusterFixture {
     @Test
     void aBillIsHeldEncryptedReadForAPurposeAndShownInPart() throws Exception {
         Path file = Files.write(directory.resolve("scan"), AesGcm.random(10_000_000));
@@ -80,7 +80,7 @@ class PersonalDataIT extends Holders {
     }
 
     @Test
-    void aPersonSeesWhoHasReadAtAnyHolderAndTheDaysRootIsOnTheLedger() {
+    void aPersonSeesWhoHasReadAtAnyCustodianAndTheDaysRootIsOnTheLedger() {
         Hash id = claim(0);
         read(NEIGHBOUR, id);
         cluster.stop(ARCHIVE);
@@ -125,7 +125,7 @@ class PersonalDataIT extends Holders {
     }
 
     @Test
-    void whatIsPastItsTermGoesUnlessFrozenAlsoAtAHolderWhoseClockIsSetBack() {
+    void expiredDataIsErasedUnlessFrozenEvenIfACustodiansClockIsSetBack() {
         Hash goes = claim(0);
         Hash frozen = claim(0);
         call(COURT, new SetHold(frozen, "case 12", true));
@@ -151,7 +151,7 @@ class PersonalDataIT extends Holders {
     }
 
     @Test
-    void aHolderSignsOnlyWhenItsHostAndItsDatabaseHaveDeletedToo() throws Exception {
+    void aCustodianSignsOnlyWhenItsHostAndItsDatabaseHaveDeletedToo() throws Exception {
         Hash id = claim(0);
         AtomicBoolean deletes = new AtomicBoolean();
         SqlProjection lists = SqlProjection.embedded(directory).erasing("letters", "bill");
@@ -173,7 +173,7 @@ class PersonalDataIT extends Holders {
     }
 
     @Test
-    void aNewHolderFetchesWhatItShouldHoldAndAFormerOneIsStillAsked() {
+    void aNewCustodianFetchesItsReplicasAndAFormerOneIsStillAsked() {
         Hash id = claim(200_000);
         cluster.stop(ARCHIVE);
         call(
@@ -192,7 +192,7 @@ class PersonalDataIT extends Holders {
     record Careless(Bill bill) implements Call<Void> {}
 
     @Test
-    void aPersonalRecordCannotStandOnTheLedger() {
+    void aPersonalRecordCannotBeStoredOnChain() {
         assertThatThrownBy(() -> new RecordContract("careless", 1) {
                     {
                         act(Careless.class, (call, context) -> {});

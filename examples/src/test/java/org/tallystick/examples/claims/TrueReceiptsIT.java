@@ -34,8 +34,8 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.TransactionSignature;
 import org.tallystick.spi.storage.StorageException;
 
-/** Stores that are absent, duties that a node has not asked for, and orders that can be called off. */
-class TrueReceiptsIT extends Holders {
+/** Tests missing stores, custody without consent, and cancellable erasure orders. */
+class TrueReceiptsIT extends CustodianClusterFixture {
     private ErasureReceipt receipt(long order) {
         return node(TOWN).query(new ReceiptOf(order)).join().orElseThrow();
     }
@@ -53,7 +53,7 @@ class TrueReceiptsIT extends Holders {
     }
 
     @Test
-    void aHolderWithoutItsVolumeGivesNoWordUntilTheLossIsDeclaredAndTheReceiptShowsIt() throws IOException {
+    void aCustodianWithoutItsVolumeConfirmsNothingUntilTheLossIsDeclaredAndTheReceiptShowsIt() throws IOException {
         Hash first = claim(0);
         Hash second = claim(0);
         Path volume = home(ARCHIVE).resolve("attachments");
@@ -90,7 +90,7 @@ class TrueReceiptsIT extends Holders {
         until(() -> file(ARCHIVE, stays).isPresent());
     }
 
-    /** Two holders sign for attachments that do not exist. */
+    /** Two custodians sign for attachments that do not exist. */
     private void registerFakes(DataClass of, int count, int... signers) {
         DepositTerms terms = new DepositTerms(
                 "Bill",
@@ -120,10 +120,10 @@ class TrueReceiptsIT extends Holders {
     void attachmentsThatDoNotExistAreNoDutyWithoutConsentAndWithItDelayOnlyTheirOrganisation() throws IOException {
         DataClass fakes = new DataClass("neighbour", BENEFITS.name());
         open(TOWN, node -> node.holdFor("neighbour"));
-        cluster.decide(new SetClass(fakes, 1, 0, holderKeys()));
+        cluster.decide(new SetClass(fakes, 1, 0, custodianKeys()));
         until(() -> node(TOWN).query(new RulesOf(fakes)).join().present().size() == 2);
         registerFakes(fakes, 20, TOWN, NEIGHBOUR);
-        awaitHealth(TOWN, "lacks 20 of the attachments that it holds for neighbour");
+        awaitHealth(TOWN, "lacks 20 of the attachments that it stores for neighbour");
         until(() -> node(NEIGHBOUR).operations().peers().size() == 2
                 && node(ARCHIVE).operations().peers().size() == 2);
         Hash real = claim(0);
@@ -138,11 +138,11 @@ class TrueReceiptsIT extends Holders {
     }
 
     @Test
-    void theScheduledAuditReportsACopyThatAnotherHolderLacksAndMendsItsOwn() throws IOException {
+    void theScheduledAuditReportsACopyThatAnotherCustodianLacksAndRepairsItsOwn() throws IOException {
         Hash id = claim(200_000);
         cluster.stop(ARCHIVE);
         open(NEIGHBOUR, node -> node.auditEvery(Duration.ofSeconds(1)));
-        awaitHealth(NEIGHBOUR, "The holder archive did not show its copy of 1 ");
+        awaitHealth(NEIGHBOUR, "The custodian archive did not show its copy of 1 ");
         assertThat(node(NEIGHBOUR).operations().metrics().series())
                 .filteredOn(series -> series.family().equals("tallystick_attachments_missing_elsewhere"))
                 .extracting(Metrics.Series::value)
@@ -163,15 +163,15 @@ class TrueReceiptsIT extends Holders {
     }
 
     @Test
-    void anOrderWaitsForItsPeriodAndThenComesIntoForceByItselfUnlessItWasCalledOff() {
-        setCallOffHours(48);
+    void anOrderTakesEffectAfterItsPeriodUnlessCancelled() {
+        setCancellationHours(48);
         Hash stays = claim(0);
         Hash goes = claim(0);
         long mistaken = erase(stays);
         long meant = erase(goes);
         assertThat(read(NEIGHBOUR, goes).child()).isEqualTo(CHILD);
         assertThat(pendingOrders()).isEqualTo(2);
-        callOff(mistaken);
+        cancelOrder(mistaken);
         assertThat(pendingOrders()).isEqualTo(1);
         later(Duration.ofHours(49), TOWN, NEIGHBOUR, ARCHIVE);
         until(() -> receipt(meant).isComplete());

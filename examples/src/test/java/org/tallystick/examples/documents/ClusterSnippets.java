@@ -15,7 +15,7 @@ final class ClusterSnippets {
     static LocalCluster describe(Path directory) {
         LocalCluster cluster = LocalCluster.in(directory)
                 .validators(4)
-                .outsiders(1)
+                .nonMembers(1)
                 .names("assen", "breda", "cuijk", "delft", "ede")
                 .builtInContracts(TokenContract.ID)
                 .genesis(Genesis.Builder::closedNetwork)

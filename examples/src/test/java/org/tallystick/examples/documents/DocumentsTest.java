@@ -171,7 +171,7 @@ class DocumentsTest {
 
     @Test
     @Timeout(60)
-    void theProgramOfTheReadmeRunsAndGoesOnWithItsLedgerAtTheSecondRun() throws Exception {
+    void theReadmeExampleRunsAndResumesItsLedgerOnTheSecondRun() throws Exception {
         assertThat(run("org.tallystick.examples.quickstart.Quickstart")).contains("Block 1 is final");
         assertThat(run("org.tallystick.examples.quickstart.Quickstart")).contains("Block 2 is final");
     }

@@ -23,7 +23,7 @@ import org.tallystick.model.SignedTransaction;
 final class FeeSnippets {
     private FeeSnippets() {}
 
-    static Hash found(Genesis.Builder genesis, AccountId treasury) {
+    static Hash createNetwork(Genesis.Builder genesis, AccountId treasury) {
         Economy economy = Economy.of("TLY", Map.of(treasury, Amount.of(1_000_000_000_000L)));
         genesis.economy(economy);
         Hash token = FeesContract.asset(economy);

@@ -30,13 +30,13 @@ class PublicApiTest {
     private static final List<Path> KIT = Stream.of("ledger-core/contracts", "p2p/application", "ledger-core/signers")
             .map(ROOT::resolve)
             .toList();
-    /** The packages for certificates, the notary and anchors, wherever they stand. */
+    /** The packages for certificates, the notary and anchors, in any module. */
     private static final List<String> EVIDENCE = List.of("anchor", "anchors", "certificate", "certificates", "notary");
 
-    /** The packages for secret ballots and their group operations, wherever they stand. */
+    /** The packages for secret ballots and their group operations, in any module. */
     private static final List<String> POLLS = List.of("ballot", "group", "poll");
 
-    /** The types for hosts of many ledgers, for facts between ledgers and for stake, which stand among those of the core. */
+    /** The types for multi-tenancy, cross-ledger events and staking, which share packages with the core API. */
     private static final List<String> GROWTH = List.of(
             "BridgeContract",
             "Economy",
@@ -55,7 +55,7 @@ class PublicApiTest {
             "StakingTerms");
 
     private static final Path PROMISE = ROOT.resolve("ledger-core/docs/reference/compatibility.md");
-    private static final List<String> PROMISED_OF_TEST_KIT = List.of("ContractBench", "ReleasedSchemas");
+    private static final List<String> PROMISED_OF_TEST_KIT = List.of("ContractTestHarness", "ReleasedSchemas");
 
     private static final Pattern MODULE = Pattern.compile("<module>(.+)</module>");
     private static final Pattern PUBLIC_TOP_LEVEL_TYPE = Pattern.compile("(?m)^public ");

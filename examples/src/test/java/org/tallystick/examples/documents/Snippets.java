@@ -111,7 +111,7 @@ abstract class Snippets {
         return validator;
     }
 
-    Hash found(
+    Hash createNetwork(
             Validator validator,
             String votingKey,
             String nodeKey,

@@ -146,13 +146,13 @@ class FormerAuthorityIT {
     private LocalCluster oneValidator() {
         return TokenLedger.in(directory)
                 .validators(1)
-                .outsiders(4)
+                .nonMembers(4)
                 .genesis(Genesis.Builder::openNetwork)
                 .found();
     }
 
     @Test
-    void aPrivateRecoveryConvincesNoVerifierAndNoNewNodeWithoutItsId() throws Exception {
+    void noVerifierOrNewNodeAcceptsAPrivateRecoveryWithoutItsId() throws Exception {
         try (LocalCluster cluster = oneValidator();
                 Ledger branch = fresh(cluster, 1).open()) {
             RecoveryCertificate certificate = recovery(branch, cluster.validator(1), List.of(cluster.recoveryKey(0)));

@@ -29,7 +29,7 @@ import org.tallystick.model.Validator;
 
 /** The steps of found-a-network.md: organisations that show no private key to each other, and share one genesis. */
 @Timeout(120)
-class FoundingIT {
+class NetworkCreationIT {
     private static final List<String> NAMES = List.of("amersfoort", "bergen", "culemborg", "delft");
 
     @TempDir

@@ -87,7 +87,7 @@ import org.tallystick.testkit.TokenCalls;
 /** Decisions, upgrades, members, keys, stops and keepers over real sockets and disks. The documents quote this code. */
 @Timeout(120)
 class GovernedLedgerIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final Scheme SCHEME = new Scheme("delft/sport/2027");
 
     @TempDir
@@ -95,11 +95,11 @@ class GovernedLedgerIT {
 
     private LocalCluster cluster;
 
-    private void found(int validators, int observers, Consumer<Genesis.Builder> genesis) {
+    private void createNetwork(int validators, int observers, Consumer<Genesis.Builder> genesis) {
         cluster = TokenLedger.in(directory)
                 .validators(validators)
                 .observers(observers)
-                .outsiders(1)
+                .nonMembers(1)
                 .genesis(genesis)
                 .found();
     }
@@ -133,7 +133,7 @@ class GovernedLedgerIT {
 
     @Test
     void governorsSeeWhatAProposalDoesAndWhatHasChangedSince() throws Exception {
-        found(2, 0, genesis -> {});
+        createNetwork(2, 0, genesis -> {});
         Ledger ledger = cluster.start(0);
         cluster.start(1);
         AccountClient governor = ledger.account(cluster.governorKey(1));
@@ -186,7 +186,7 @@ class GovernedLedgerIT {
                                         .get())
                         .get())
                 .isEmpty();
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .until(() -> cluster.node(1).config().parameters().maxLanes() == 64);
         assertThat(cluster.node(1)
                         .query(new AccessContract.RequireRole(
@@ -195,7 +195,7 @@ class GovernedLedgerIT {
                                 "delft/sport",
                                 Amount.of(50_001),
                                 ledger.head().timestamp())))
-                .failsWithin(PATIENCE)
+                .failsWithin(TIMEOUT)
                 .withThrowableThat()
                 .withMessageContaining("needs the role payer");
     }
@@ -206,7 +206,7 @@ class GovernedLedgerIT {
                 .validators(4)
                 .observers(1)
                 .separateOperators()
-                .timeout(PATIENCE)
+                .timeout(TIMEOUT)
                 .genesis(genesis -> genesis.contract(new Visits().ref()))
                 .found();
         IntStream.range(0, 3)
@@ -223,11 +223,11 @@ class GovernedLedgerIT {
                 .upload(ledger.account(cluster.governorKey(0)), second)
                 .get();
         cluster.decide(release.from(height));
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .until(() -> late.health().warningsOf(Health.MissingVersion.class).stream()
                         .map(Health.Warning::suggestion)
                         .anyMatch(text -> text.startsWith("Version 2 of visits is needed from block " + height)));
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .until(() -> ledger.query(new RegistryContract.ProgressOf("visits"))
                                 .get()
                                 .carriers()
@@ -239,7 +239,7 @@ class GovernedLedgerIT {
         }
         call(alice, new VisitsV2.GroupVisit(1, Amount.of(9)));
 
-        await().atMost(PATIENCE).until(() -> late.health().code().equals("VersionNeeded"));
+        await().atMost(TIMEOUT).until(() -> late.health().code().equals("VersionNeeded"));
         assertThat(late.health().describe()).contains(second.hash().toHex(), "acceptCode");
         assertThat(late.head().height()).isLessThan(height);
         assertThat(late.query(new Visits.VisitorsOf(1)).get()).isEqualTo(1);
@@ -260,10 +260,10 @@ class GovernedLedgerIT {
 
     @Test
     void aContractIsAddedAndTheProtocolRaisedUpToWhatTheNodesKnow() throws Exception {
-        found(1, 1, genesis -> {});
+        createNetwork(1, 1, genesis -> {});
         Ledger ledger = daysLater(0);
         cluster.decide(Release.builtIn(AccountsContract.ID));
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .until(() ->
                         ledger.query(new RegistryContract.AllVersions()).get().versionOf("accounts") == 1);
         List<Signer> both = List.of(newKey(), newKey());
@@ -280,7 +280,7 @@ class GovernedLedgerIT {
         long before = price.getAsLong();
 
         cluster.decide(Release.protocol(2, 0));
-        await().atMost(PATIENCE).until(() -> ledger.config().parameters().protocol() == 2);
+        await().atMost(TIMEOUT).until(() -> ledger.config().parameters().protocol() == 2);
         assertThat(price.getAsLong()).isEqualTo(before + 500);
 
         Release unknown = Release.protocol(Parameters.MAX_PROTOCOL + 1, 0);
@@ -288,16 +288,16 @@ class GovernedLedgerIT {
         call(
                 ledger.account(cluster.identity(0).validatorKey().orElseThrow()),
                 new RegistryContract.Announce(unknown, true));
-        await().atMost(PATIENCE).until(() -> ledger.health() instanceof Health.Failed);
+        await().atMost(TIMEOUT).until(() -> ledger.health() instanceof Health.Failed);
         assertThat(((Health.Failed) daysLater(0).health()).failure().suggestion())
-                .contains("the protocol", "a later Tallystick");
+                .contains("the protocol", "a newer Tallystick");
     }
 
     @ParameterizedTest
     @CsvSource({"open, true, true", "hybrid, true, false", "closed, false, false"})
-    void aStrangerHasTheRightsOfItsKindOfNetwork(String kind, boolean verifiesAndReads, boolean writes)
+    void aNonMembersRightsDependOnTheNetworkType(String kind, boolean verifiesAndReads, boolean writes)
             throws Exception {
-        found(
+        createNetwork(
                 1,
                 0,
                 switch (kind) {
@@ -308,13 +308,13 @@ class GovernedLedgerIT {
         AccountClient governor = cluster.start(0).account(cluster.governorKey(0));
         TokenLedger.issue(governor);
 
-        Ledger stranger = cluster.start(1);
+        Ledger nonMember = cluster.start(1);
         if (verifiesAndReads) {
             assertThat(TokenLedger.supply(awaitSynchronized(1), governor.id(), "EUR"))
                     .isEqualTo(1);
         } else {
-            await().atMost(PATIENCE).until(() -> stranger.health().toString().contains("does not admit"));
-            assertThat(stranger.head().height()).isZero();
+            await().atMost(TIMEOUT).until(() -> nonMember.health().toString().contains("does not admit"));
+            assertThat(nonMember.head().height()).isZero();
         }
         assertThat(rejection(newAccount(0)))
                 .isEqualTo(writes ? Optional.empty() : Optional.of(Rejection.Reason.NOT_ADMITTED));
@@ -322,7 +322,7 @@ class GovernedLedgerIT {
 
     @Test
     void anOrganisationIsAdmittedAndRemoved() throws Exception {
-        found(2, 0, Genesis.Builder::closedNetwork);
+        createNetwork(2, 0, Genesis.Builder::closedNetwork);
         cluster.start(0);
         cluster.start(1);
         AccountClient gatekeeper = newAccount(0);
@@ -363,7 +363,7 @@ class GovernedLedgerIT {
 
     @Test
     void delegatesReplaceALostKey() throws Exception {
-        found(1, 1, genesis -> genesis.contract(AccountsContract.ID, AccountsContract.VERSION));
+        createNetwork(1, 1, genesis -> genesis.contract(AccountsContract.ID, AccountsContract.VERSION));
         Ledger ledger = daysLater(0);
         PrivateKey key = newKey();
         PrivateKey newKey = newKey();
@@ -379,14 +379,14 @@ class GovernedLedgerIT {
         ledger = daysLater(8);
         delegate = newAccount(0);
         Transaction early = Transaction.builder(ledger.chainId(), alice.id())
-                .place(999, 1)
+                .laneAndSequence(999, 1)
                 .validUntil(Instant.now().plus(Duration.ofDays(8)).plusSeconds(600))
                 .call(TokenContract.ID, TokenCalls.issue("EUR", alice.id(), 1))
                 .build();
         CompletableFuture<SubmitResult> pending = ledger.submit(TransactionCodec.sign(early, List.of(key)));
         LedgerChain chain = cluster.node(0).chain();
         Hash earlyId = TransactionCodec.id(early);
-        await().atMost(PATIENCE).until(() -> chain.status(earlyId).get() instanceof TransactionStatus.Pending);
+        await().atMost(TIMEOUT).until(() -> chain.status(earlyId).get() instanceof TransactionStatus.Pending);
         delegate.call(new AccountsContract.Complete(alice.id(), newKeys)).get().resultOrThrow();
         AccountClient again = ledger.account(alice.id(), List.of(newKey));
 
@@ -401,7 +401,7 @@ class GovernedLedgerIT {
 
     @Test
     void twoOrganisationsStopAContractAndRefundsGoOn() throws Exception {
-        found(1, 1, genesis -> genesis.contract(new Entitlement().ref()));
+        createNetwork(1, 1, genesis -> genesis.contract(new Entitlement().ref()));
         Ledger ledger = daysLater(0);
         AccountClient shop = newAccount(1);
         AccountClient ofDelft = newAccount(0);
@@ -438,7 +438,7 @@ class GovernedLedgerIT {
 
     @Test
     void theKeepersOfTwoNodesConfirmAReservationOnce() throws Exception {
-        found(1, 1, genesis -> genesis.contract(new Entitlement().ref()));
+        createNetwork(1, 1, genesis -> genesis.contract(new Entitlement().ref()));
         daysLater(0);
         AccountClient shop = newAccount(1);
         PaymentId payment = new Reservations(cluster, SCHEME).reserve(shop);
@@ -452,7 +452,7 @@ class GovernedLedgerIT {
             keepers.add(keeper);
         }
 
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .until(() ->
                         log.stream().anyMatch(result -> result.receiptOrThrow().succeeded()));
         keepers.forEach(Keeper::close);

@@ -19,7 +19,7 @@ import org.tallystick.spi.runtime.NodeRuntime;
 /** Three validators of a ledger are tenants of a host. The fourth is not, so it never stops sending its status. */
 @Timeout(300)
 class IdleTenantsIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     @Test
     void idleTenantsStayPresentAndWakeForCallsAndLosses(@TempDir Path directory) throws Exception {
@@ -32,21 +32,21 @@ class IdleTenantsIT {
             List<NodeRuntime> runtimes = tenants.stream()
                     .map(tenant -> tenant.operations().newRuntime("observer"))
                     .toList();
-            await().atMost(PATIENCE).until(() -> seesAll(single));
+            await().atMost(TIMEOUT).until(() -> seesAll(single));
 
             await("longer than a silent validator counts as present")
-                    .atMost(PATIENCE)
+                    .atMost(TIMEOUT)
                     .during(Duration.ofSeconds(4))
                     .until(() -> runtimes.stream().allMatch(NodeRuntime::isIdle)
                             && seesAll(single)
                             && tenants.stream().allMatch(IdleTenantsIT::seesAll));
 
             TokenLedger.issue(TokenLedger.newAccount(tenants.get(0)));
-            await().atMost(PATIENCE).until(() -> tenants.get(2).head().height() > 0);
+            await().atMost(TIMEOUT).until(() -> tenants.get(2).head().height() > 0);
 
-            await().atMost(PATIENCE).until(() -> runtimes.stream().allMatch(NodeRuntime::isIdle));
+            await().atMost(TIMEOUT).until(() -> runtimes.stream().allMatch(NodeRuntime::isIdle));
             tenants.get(2).close();
-            await().atMost(PATIENCE).until(() -> !seesAll(tenants.get(0)) && !seesAll(single));
+            await().atMost(TIMEOUT).until(() -> !seesAll(tenants.get(0)) && !seesAll(single));
             TokenLedger.issue(TokenLedger.newAccount(single));
             assertThat(single.head().height()).isGreaterThan(1);
         }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.AccountClient;
-import org.tallystick.api.BlocksNotKeptException;
+import org.tallystick.api.BlocksPrunedException;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.api.Subscription;
@@ -108,11 +108,11 @@ class JoinBySnapshotIT {
             assertThat(early.ended())
                     .failsWithin(Duration.ofSeconds(10))
                     .withThrowableThat()
-                    .withCauseInstanceOf(BlocksNotKeptException.class);
+                    .withCauseInstanceOf(BlocksPrunedException.class);
             assertThatThrownBy(() -> joined.chain().subscribe(0, block -> {}))
                     .isInstanceOfSatisfying(
-                            BlocksNotKeptException.class,
-                            rejected -> assertThat(rejected.firstKept())
+                            BlocksPrunedException.class,
+                            rejected -> assertThat(rejected.firstRetained())
                                     .isBetween(2L, joined.head().height() + 1));
             call(account, TokenCalls.transfer(asset, account.id(), 1));
             long after = cluster.node(0).head().height();
@@ -130,7 +130,7 @@ class JoinBySnapshotIT {
         }
     }
 
-    /** Versions 2 and 3 are released, so neither the genesis nor the version in force describes the event of version 2. */
+    /** Versions 2 and 3 are released, so neither the genesis nor the active version describes the event of version 2. */
     private static ContractEvent payAndDropTheEvent(LocalCluster cluster) {
         cluster.release(new PayingTill());
         ContractEvent paid = cluster.node(0)

@@ -70,7 +70,7 @@ class MembershipIT {
 
     @Test
     void aFifthNodeComesAndOneOfTheFirstFourGoesUnderLoad() throws Exception {
-        try (LocalCluster cluster = TokenLedger.in(directory).outsiders(1).found()) {
+        try (LocalCluster cluster = TokenLedger.in(directory).nonMembers(1).found()) {
             IntStream.range(0, 4).forEach(cluster::start);
             Ledger via = cluster.node(1);
             AccountClient payer = via.account(PrivateKey.generate(new SecureRandom()));

@@ -65,7 +65,7 @@ class ModulePathIT {
             import org.tallystick.p2p.NettyTransport;
             import org.tallystick.projection.SqlProjection;
             import org.tallystick.storage.rocksdb.RocksDbStorage;
-            import org.tallystick.testkit.ContractBench;
+            import org.tallystick.testkit.ContractTestHarness;
 
             public class Everything {
                 public static void main(String[] words) throws Exception {
@@ -73,8 +73,8 @@ class ModulePathIT {
                     new GuestbookTest().anEntryCanBeRead();
                     new GuestbookTest().anAccountWritesOnce();
 
-                    new ContractBench(new Entitlement());
-                    ContractBench token = new ContractBench(new TokenContract());
+                    new ContractTestHarness(new Entitlement());
+                    ContractTestHarness token = new ContractTestHarness(new TokenContract());
                     token.call(token.account("alice"), new TokenContract.Issue("EUR", token.account("bob"), Amount.of(1)));
 
                     Identity identity = Identity.openOrCreate(Path.of("keys"), "a passphrase".toCharArray());

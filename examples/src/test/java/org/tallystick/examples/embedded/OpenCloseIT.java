@@ -53,7 +53,7 @@ class OpenCloseIT {
     private LocalCluster alone;
 
     @BeforeEach
-    void found() {
+    void createNetwork() {
         alone = TokenLedger.in(directory).validators(1).found();
     }
 
@@ -178,15 +178,15 @@ class OpenCloseIT {
     }
 
     @Test
-    void strangerIsToldThatTheLedgerDoesNotAdmitIt() {
-        Identity stranger = Identity.of(PrivateKey.generate(new SecureRandom()), java.util.Optional.empty());
+    void aNonMemberLearnsThatItIsNotAdmitted() {
+        Identity nonMember = Identity.of(PrivateKey.generate(new SecureRandom()), java.util.Optional.empty());
         // Without governors, who could admit it later.
         try (LocalCluster fixed = TokenLedger.in(directory.resolve("poa"))
                 .validators(1)
                 .engine(new PoaEngine())
                 .found()) {
             assertThatThrownBy(() -> fixed.builder(0)
-                            .identity(stranger)
+                            .identity(nonMember)
                             .storage(RocksDbStorage.at(directory.resolve("stranger")))
                             .open())
                     .isInstanceOf(LedgerException.class)

@@ -22,7 +22,7 @@ import org.tallystick.node.cluster.LocalCluster;
 /** The applications of two of four operators construct a contract with another setting. The documents quote this code. */
 @Timeout(120)
 class OtherSettingsIT {
-    /** Answers with the fee for a sale. */
+    /** Returns the fee for a sale. */
     public static final class Fee extends RecordContract {
         public record Settings(int version, int percent) {}
 

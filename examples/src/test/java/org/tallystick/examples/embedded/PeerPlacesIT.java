@@ -14,31 +14,31 @@ import org.tallystick.node.cluster.LocalCluster;
 import org.tallystick.p2p.NettyTransport;
 import org.tallystick.p2p.TransportLimits;
 
-/** Any node may connect to a hybrid network, and a node has a limited number of places for peers. */
+/** Any node may connect to a hybrid network, but peer slots are limited. */
 @Timeout(300)
-class PeerPlacesIT {
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+class PeerSlotsIT {
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final int VALIDATOR = 0;
     private static final int OBSERVER = 1;
-    private static final int STRANGER = 2;
+    private static final int UNKNOWN_PEER = 2;
 
     @Test
-    void strangersDoNotKeepAMembersNodeOut(@TempDir Path directory) {
+    void unknownPeersDoNotLockOutAMembersNode(@TempDir Path directory) {
         try (LocalCluster cluster = TokenLedger.in(directory)
                 .validators(1)
                 .observers(1)
-                .outsiders(1)
+                .nonMembers(1)
                 .genesis(Genesis.Builder::hybridNetwork)
                 .found()) {
             NettyTransport onePlace =
                     NettyTransport.listen(cluster.address(VALIDATOR)).limits(TransportLimits.DEFAULT.withMaxPeers(1));
             Ledger validator = cluster.start(VALIDATOR, node -> node.transport(onePlace));
-            cluster.start(STRANGER);
-            await().atMost(PATIENCE).until(() -> validator.operations().peers().size() == 1);
+            cluster.start(UNKNOWN_PEER);
+            await().atMost(TIMEOUT).until(() -> validator.operations().peers().size() == 1);
 
             NodeId member = cluster.start(OBSERVER).nodeId();
 
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .until(() -> validator.operations().peers().stream()
                             .anyMatch(peer -> peer.id().equals(member)));
         }

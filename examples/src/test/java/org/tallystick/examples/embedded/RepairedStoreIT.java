@@ -131,7 +131,7 @@ class RepairedStoreIT {
         byte[] signature = block.block()
                 .transactions()
                 .get(0)
-                .witnesses()
+                .signatures()
                 .get(0)
                 .signature()
                 .toArray();
@@ -163,7 +163,7 @@ class RepairedStoreIT {
             assertThat(node.prove(ProofRequest.transaction(
                                     block.receipts().get(0).transactionId()))
                             .get(10, TimeUnit.SECONDS))
-                    .isInstanceOf(ProofResult.Made.class);
+                    .isInstanceOf(ProofResult.Created.class);
             cluster.stop(3);
             StoreReport after = TokenLedger.verifyStore(cluster, 3);
             assertThat(after.clean()).as(after.toString()).isTrue();
@@ -186,7 +186,7 @@ class RepairedStoreIT {
     }
 
     @Test
-    void damageInTheStateIsFoundAndTheStoreReplacedWithAllItsBlocks() throws Exception {
+    void stateCorruptionIsDetectedAndTheStoreReplacedWithAllItsBlocks() throws Exception {
         try (LocalCluster cluster = TokenLedger.in(directory).found().startAll()) {
             FinalBlock block = fill(cluster);
             change(cluster, ColumnFamily.STATE); // opening does not read it

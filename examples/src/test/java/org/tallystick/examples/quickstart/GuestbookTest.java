@@ -11,24 +11,24 @@ import org.tallystick.examples.quickstart.Guestbook.Read;
 import org.tallystick.examples.quickstart.Guestbook.Write;
 import org.tallystick.examples.quickstart.Guestbook.Written;
 import org.tallystick.model.AccountId;
-import org.tallystick.testkit.ContractBench;
+import org.tallystick.testkit.ContractTestHarness;
 
 class GuestbookTest {
-    private final ContractBench bench = new ContractBench(new Guestbook());
-    private final AccountId alice = bench.account("alice");
+    private final ContractTestHarness harness = new ContractTestHarness(new Guestbook());
+    private final AccountId alice = harness.account("alice");
 
     @Test
     void anEntryCanBeRead() throws Exception {
-        assertThat(bench.call(alice, new Write("Hello"))).isEqualTo(1);
-        assertThat(bench.events()).containsExactly(new Written(1, alice));
-        assertThat(bench.query(new Read(0))).containsExactly(new Entry(alice, "Hello"));
+        assertThat(harness.call(alice, new Write("Hello"))).isEqualTo(1);
+        assertThat(harness.events()).containsExactly(new Written(1, alice));
+        assertThat(harness.query(new Read(0))).containsExactly(new Entry(alice, "Hello"));
     }
 
     @Test
     void anAccountWritesOnce() throws Exception {
-        bench.call(alice, new Write("Hello"));
+        harness.call(alice, new Write("Hello"));
         assertThatExceptionOfType(ContractRevert.class)
-                .isThrownBy(() -> bench.call(alice, new Write("Again")))
+                .isThrownBy(() -> harness.call(alice, new Write("Again")))
                 .satisfies(revert -> assertThat(revert.reason()).contains(new AlreadyWritten(1)));
     }
 }

@@ -62,7 +62,7 @@ class SequencerEngineTest {
     @LongRun
     void whateverFailsButTheSequencersDiskTheLedgerStaysOneAndGoesOn() {
         for (long seed = 1; seed <= RUNS; seed++) {
-            SimRun.Result result = SimRun.play(scenario(seed), SimCrypto.MOCK, new LedgerNodes(new Simulated()));
+            SimRun.Result result = SimRun.run(scenario(seed), SimCrypto.MOCK, new LedgerNodes(new Simulated()));
             assertThat(result.violations()).as("seed %d", seed).isEmpty();
             assertThat(result.height()).isGreaterThanOrEqualTo(Scenario.MIN_HEIGHTS);
         }

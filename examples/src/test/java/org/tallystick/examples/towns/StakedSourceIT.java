@@ -46,7 +46,7 @@ import org.tallystick.storage.rocksdb.RocksDbStorage;
 /** A relay from a ledger with stake, whose node prunes its blocks, to a ledger with fees. Both run the engine {@code bft}. */
 class StakedSourceIT {
     private static final SecureRandom RANDOM = new SecureRandom();
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final Duration TRUSTING_PERIOD = Duration.ofMinutes(20);
     private static final StakingTerms TERMS = new StakingTerms(
             4, Amount.of(1_000), Duration.ofMinutes(30), Duration.ofSeconds(4), Duration.ofSeconds(1), 2, 10);
@@ -73,7 +73,7 @@ class StakedSourceIT {
 
             reserve(delft);
             long reserved = delft.head().height();
-            while (delft.chain().firstKept() <= reserved) {
+            while (delft.chain().firstRetained() <= reserved) {
                 call(delft, new CityPass.Issue(account, Amount.of(1)));
             }
             try (EventRelay relay = relay(delft, shared)) {
@@ -84,7 +84,7 @@ class StakedSourceIT {
             reserve(delft);
             long epoch = delft.config().epoch();
             call(delft, new StakingRecords.Bond(account, Amount.of(1_000)));
-            await().atMost(PATIENCE).pollInterval(Duration.ofSeconds(1)).until(() -> {
+            await().atMost(TIMEOUT).pollInterval(Duration.ofSeconds(1)).until(() -> {
                 call(delft, new CityPass.Issue(account, Amount.of(1))); // its fee causes a round, which elects
                 return delft.config().epoch() > epoch;
             });
@@ -203,6 +203,6 @@ class StakedSourceIT {
     }
 
     private static void until(Callable<Boolean> condition) {
-        await().atMost(PATIENCE).pollInterval(Duration.ofMillis(20)).until(condition);
+        await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(20)).until(condition);
     }
 }

@@ -40,11 +40,11 @@ class TwoTownsIT {
     void aPassOfDelftIsHonouredInGouda() throws Exception {
         Map<Setting, String> withHttp = Map.of(Setting.GATEWAY_LISTEN, "127.0.0.1:0", Setting.GATEWAY_PUBLIC, "all");
         try (TownPair towns = new TownPair(directory, withHttp)) {
-            towns.found();
+            towns.createLedgers();
             List<String> told = new ArrayList<>();
             TwoTowns story = new TwoTowns(towns, told::add);
 
-            story.tell();
+            story.runScenario();
 
             assertThat(String.join("\n", told))
                     .containsSubsequence(
@@ -130,7 +130,7 @@ class TwoTownsIT {
         return value.group(1);
     }
 
-    /** An account stands in the calls of one ledger, and in none of the others. */
+    /** An account appears in the calls of one ledger, and in none of the others. */
     private static void assertNeverSeen(AccountId account, Ledger home, Ledger... others) throws Exception {
         assertThat(allCallsOf(home)).contains(account.hash().toHex());
         for (Ledger other : others) {

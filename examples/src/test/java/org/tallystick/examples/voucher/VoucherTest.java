@@ -28,23 +28,23 @@ import org.tallystick.examples.voucher.Voucher.Payment;
 import org.tallystick.examples.voucher.Voucher.ShopNotAdmitted;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
-import org.tallystick.testkit.ContractBench;
+import org.tallystick.testkit.ContractTestHarness;
 
 class VoucherTest {
     private static final Amount TEN_EURO = Amount.of(1_000);
 
-    private final ContractBench bench = new ContractBench(new Voucher());
-    private final AccountId town = bench.account("town");
-    private final AccountId family = bench.account("family");
-    private final AccountId pool = bench.account("swimming pool");
+    private final ContractTestHarness harness = new ContractTestHarness(new Voucher());
+    private final AccountId town = harness.account("town");
+    private final AccountId family = harness.account("family");
+    private final AccountId pool = harness.account("swimming pool");
     private final Payment tenEuro = new Payment(town, pool, TEN_EURO);
-    private final Instant end = bench.now().plus(Duration.ofDays(300));
+    private final Instant end = harness.now().plus(Duration.ofDays(300));
 
     @BeforeEach
     void begin() throws Exception {
-        bench.call(town, new Open(end));
-        bench.call(town, new Admit(pool));
-        bench.call(town, new Issue(family, Amount.of(2_500)));
+        harness.call(town, new Open(end));
+        harness.call(town, new Admit(pool));
+        harness.call(town, new Issue(family, Amount.of(2_500)));
     }
 
     private static void assertReverts(Reason reason, ThrowingCallable call) {
@@ -54,37 +54,37 @@ class VoucherTest {
     }
 
     @Test
-    void aHolderPaysUntilTheBudgetIsSpent() throws Exception {
-        assertThat(bench.call(family, new Pay(tenEuro))).isEqualTo(Amount.of(1_500));
-        assertThat(bench.events()).containsExactly(new Paid(family, tenEuro));
-        bench.call(family, new Pay(tenEuro));
-        assertReverts(new AmountBelowZero(Amount.of(500), TEN_EURO), () -> bench.call(family, new Pay(tenEuro)));
-        assertThat(bench.query(new BudgetOf(town, family))).isEqualTo(Amount.of(500));
-        assertThat(bench.query(new EarnedBy(town, pool))).isEqualTo(Amount.of(2_000));
+    void aBeneficiaryPaysUntilTheBudgetIsSpent() throws Exception {
+        assertThat(harness.call(family, new Pay(tenEuro))).isEqualTo(Amount.of(1_500));
+        assertThat(harness.events()).containsExactly(new Paid(family, tenEuro));
+        harness.call(family, new Pay(tenEuro));
+        assertReverts(new AmountBelowZero(Amount.of(500), TEN_EURO), () -> harness.call(family, new Pay(tenEuro)));
+        assertThat(harness.query(new BudgetOf(town, family))).isEqualTo(Amount.of(500));
+        assertThat(harness.query(new EarnedBy(town, pool))).isEqualTo(Amount.of(2_000));
     }
 
     @Test
     void aConsentThatWasSignedWithoutConnectionIsPaidOnce() throws Exception {
-        Instant tomorrow = bench.now().plus(Duration.ofDays(1));
-        Signed<Consent> consent = bench.sign(family, new Consent(tenEuro, 1, tomorrow));
-        assertReverts(new StatementRejected(Cause.OTHER_SUBMITTER), () -> bench.call(town, new Collect(consent)));
-        assertThat(bench.call(pool, new Collect(consent))).isEqualTo(Amount.of(1_500));
-        assertReverts(new StatementRejected(Cause.ALREADY_USED), () -> bench.call(pool, new Collect(consent)));
-        Signed<Consent> late = bench.sign(family, new Consent(tenEuro, 2, tomorrow));
-        bench.advance(Duration.ofDays(2));
-        assertReverts(new StatementRejected(Cause.EXPIRED), () -> bench.call(pool, new Collect(late)));
+        Instant tomorrow = harness.now().plus(Duration.ofDays(1));
+        Signed<Consent> consent = harness.sign(family, new Consent(tenEuro, 1, tomorrow));
+        assertReverts(new StatementRejected(Cause.OTHER_SUBMITTER), () -> harness.call(town, new Collect(consent)));
+        assertThat(harness.call(pool, new Collect(consent))).isEqualTo(Amount.of(1_500));
+        assertReverts(new StatementRejected(Cause.ALREADY_USED), () -> harness.call(pool, new Collect(consent)));
+        Signed<Consent> late = harness.sign(family, new Consent(tenEuro, 2, tomorrow));
+        harness.advance(Duration.ofDays(2));
+        assertReverts(new StatementRejected(Cause.EXPIRED), () -> harness.call(pool, new Collect(late)));
     }
 
     @Test
     void nothingIsPaidElsewhereFromAnothersSchemeOrAfterTheEnd() throws Exception {
         assertReverts(
-                new ShopNotAdmitted(family), () -> bench.call(family, new Pay(new Payment(town, family, TEN_EURO))));
-        bench.call(pool, new Open(end));
-        bench.call(pool, new Admit(pool));
+                new ShopNotAdmitted(family), () -> harness.call(family, new Pay(new Payment(town, family, TEN_EURO))));
+        harness.call(pool, new Open(end));
+        harness.call(pool, new Admit(pool));
         assertReverts(
                 new AmountBelowZero(Amount.ZERO, TEN_EURO),
-                () -> bench.call(family, new Pay(new Payment(pool, pool, TEN_EURO))));
-        bench.advance(Duration.ofDays(301));
-        assertReverts(new Ended(end), () -> bench.call(family, new Pay(tenEuro)));
+                () -> harness.call(family, new Pay(new Payment(pool, pool, TEN_EURO))));
+        harness.advance(Duration.ofDays(301));
+        assertReverts(new Ended(end), () -> harness.call(family, new Pay(tenEuro)));
     }
 }

@@ -15,20 +15,20 @@ import org.tallystick.model.LedgerException;
 import org.tallystick.proof.Claim;
 
 /**
- * The anchor of one block: what leads from its hash to witnesses outside the ledger. It belongs to any proof about that block;
- * see {@link AnchoredProof}. It has no say in which witnesses are trusted, and is worth nothing until it is
+ * The anchor of one block: the evidence that links its hash to external time stamps. It applies to any proof about that block;
+ * see {@link AnchoredProof}. It does not determine which witnesses are trusted, and proves nothing until
  * {@linkplain AnchorVerifier verified}.
  *
- * @param checkpoint a signed note with a history root; the witnesses fixed its SHA-256 hash
- * @param path RFC 6962 inclusion of the block's hash in that root
- * @param receipts of the witnesses for the checkpoint, from 1 to {@link #MAX_RECEIPTS}
- * @param renewals later receipts that keep earlier ones good, oldest first, at most {@link #MAX_RENEWALS}
+ * @param checkpoint a signed note with a history root; the witnesses time-stamped its SHA-256 hash
+ * @param path RFC 6962 inclusion proof of the block's hash in that root
+ * @param receipts the witnesses' receipts for the checkpoint, from 1 to {@link #MAX_RECEIPTS}
+ * @param renewals later receipts that extend the validity of earlier ones, oldest first, at most {@link #MAX_RENEWALS}
  */
 public record AnchorEvidence(Bytes checkpoint, List<Hash> path, List<WitnessReceipt> receipts, List<Renewal> renewals) {
-    /** The most receipts for the checkpoint. */
+    /** The maximum number of receipts for the checkpoint. */
     public static final int MAX_RECEIPTS = Anchors.MAX_RECEIPTS;
 
-    /** The most renewals. */
+    /** The maximum number of renewals. */
     public static final int MAX_RENEWALS = 200;
 
     /** Checks the bounds, and that each renewal covers only receipts before it. */
@@ -50,10 +50,10 @@ public record AnchorEvidence(Bytes checkpoint, List<Hash> path, List<WitnessRece
     }
 
     /**
-     * What a witness gave for a hash.
+     * A witness's evidence for a hash.
      *
      * @param kind such as {@code rfc3161}, at most {@link Anchors#MAX_NAME} bytes
-     * @param bytes in the form of that kind
+     * @param bytes the evidence, in the format of that kind
      */
     public record WitnessReceipt(String kind, Bytes bytes) {
         /** Checks the bounds. */
@@ -80,7 +80,7 @@ public record AnchorEvidence(Bytes checkpoint, List<Hash> path, List<WitnessRece
     }
 
     /**
-     * The place of an earlier receipt in the tree of a renewal.
+     * The position of an earlier receipt in a renewal's Merkle tree.
      *
      * @param position in this anchor, from 0: first its receipts, then those of its renewals
      * @param index in the tree, from 0
@@ -94,19 +94,19 @@ public record AnchorEvidence(Bytes checkpoint, List<Hash> path, List<WitnessRece
         }
     }
 
-    /** What a node answers when it is asked for an anchor. */
+    /** The result of looking up an anchor on a node. */
     public sealed interface Lookup {
-        /** The anchor, with the renewals that there are now. */
+        /** The anchor, with its current renewals. */
         record Found(AnchorEvidence evidence) implements Lookup {}
 
-        /** No witness has fixed a checkpoint that covers the block; ask again after the next anchor. */
+        /** No time-stamped checkpoint covers the block yet; retry after the next anchor. */
         record NotYet(String message) implements Lookup {}
 
         /** The ledger has no anchors or another history, or this node lacks that part of it. */
         record Unavailable(String message) implements Lookup {}
 
         /**
-         * The anchor.
+         * Returns the anchor.
          *
          * @throws LedgerException when there is none, with the reason
          */
@@ -119,7 +119,7 @@ public record AnchorEvidence(Bytes checkpoint, List<Hash> path, List<WitnessRece
     }
 
     /**
-     * The earliest anchor that covers a block. Any node has it, also one that has pruned the block. Blocks on the node's disk.
+     * Finds the earliest anchor that covers a block, even if the node has pruned the block. Blocks on disk I/O.
      *
      * @throws IllegalArgumentException when the height is negative
      */
@@ -128,8 +128,8 @@ public record AnchorEvidence(Bytes checkpoint, List<Hash> path, List<WitnessRece
     }
 
     /**
-     * The same among the anchors of more than {@code above} blocks. Give the size of an anchor to pass over it, such as one
-     * that has no receipt of a witness that the reader trusts.
+     * Finds the earliest covering anchor of more than {@code above} blocks. Pass an anchor's size to skip it, for example when
+     * the verifier trusts none of its witnesses.
      */
     public static Lookup find(Ledger ledger, long height, long above) {
         require(height >= 0, "a height is at least 0, not " + height);
@@ -137,7 +137,7 @@ public record AnchorEvidence(Bytes checkpoint, List<Hash> path, List<WitnessRece
     }
 
     /**
-     * The history that the checkpoint speaks of. Nothing is verified.
+     * Parses the checkpoint's history head without verifying it.
      *
      * @throws MalformedException when it is no signed checkpoint of a ledger
      */
@@ -159,7 +159,7 @@ public record AnchorEvidence(Bytes checkpoint, List<Hash> path, List<WitnessRece
     }
 
     /** Whether this has the checkpoint and the receipts of an older copy, and was renewed at least as far. */
-    boolean keepsAllOf(AnchorEvidence older) {
+    boolean supersedes(AnchorEvidence older) {
         return checkpoint.equals(older.checkpoint)
                 && receipts.containsAll(older.receipts)
                 && renewedLeaves() >= older.renewedLeaves();
@@ -174,8 +174,8 @@ public record AnchorEvidence(Bytes checkpoint, List<Hash> path, List<WitnessRece
         return AnchorEvidenceCodec.encode(this);
     }
 
-    private static void require(boolean holds, String otherwise) {
-        if (!holds) {
+    private static void require(boolean condition, String otherwise) {
+        if (!condition) {
             throw new IllegalArgumentException(otherwise);
         }
     }

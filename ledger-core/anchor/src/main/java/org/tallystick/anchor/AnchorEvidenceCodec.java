@@ -12,11 +12,11 @@ import org.tallystick.contracts.anchors.Anchors;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
-/** The encoding of an anchor. Its length and its mark stand last, so that it is found behind any proof. */
+/** Encodes and decodes an anchor. The length and magic bytes come last, so the anchor can be located after any proof. */
 final class AnchorEvidenceCodec {
-    private static final Bytes MARK = Bytes.utf8("tallystick/fixed");
+    private static final Bytes MAGIC = Bytes.utf8("tallystick/fixed");
     private static final int VERSION = 1;
-    private static final int TRAILER_BYTES = Integer.BYTES + MARK.size();
+    private static final int TRAILER_BYTES = Integer.BYTES + MAGIC.size();
 
     private AnchorEvidenceCodec() {}
 
@@ -28,7 +28,7 @@ final class AnchorEvidenceCodec {
         evidence.receipts().forEach(receipt -> writeReceipt(out, receipt));
         out.u8(evidence.renewals().size());
         evidence.renewals().forEach(renewal -> writeRenewal(out, renewal));
-        return out.u32(out.size()).raw(MARK).toBytes();
+        return out.u32(out.size()).raw(MAGIC).toBytes();
     }
 
     private static void writeRenewal(CanonicalWriter out, Renewal renewal) {
@@ -49,10 +49,10 @@ final class AnchorEvidenceCodec {
         path.forEach(out::hash);
     }
 
-    /** A proof ends with its checksum, so never with the mark. */
+    /** A proof ends with its checksum, never with the magic bytes. */
     static AnchoredProof split(Bytes file) throws MalformedException {
         int trailerAt = file.size() - TRAILER_BYTES;
-        if (trailerAt < 0 || !file.hasAt(file.size() - MARK.size(), MARK)) {
+        if (trailerAt < 0 || !file.hasAt(file.size() - MAGIC.size(), MAGIC)) {
             return new AnchoredProof(file, Optional.empty());
         }
         int length = CanonicalReader.of(file.slice(trailerAt, Integer.BYTES)).u32("length of the anchor", trailerAt);

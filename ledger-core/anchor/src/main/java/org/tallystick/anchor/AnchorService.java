@@ -11,10 +11,10 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.tallystick.anchor.internal.MlDsaCosignature;
 import org.tallystick.anchor.internal.service.AnchorLedger;
-import org.tallystick.anchor.internal.service.AnchorSchedule;
+import org.tallystick.anchor.internal.service.AnchorScheduler;
 import org.tallystick.anchor.internal.service.CheckpointSigner;
 import org.tallystick.anchor.internal.service.NodeAnchorLedger;
-import org.tallystick.anchor.internal.service.WitnessFigures;
+import org.tallystick.anchor.internal.service.WitnessMetrics;
 import org.tallystick.anchor.internal.service.WitnessTask;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerService;
@@ -31,16 +31,16 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 
 /**
- * Anchors a ledger: on a schedule it publishes the history root as a signed checkpoint, has each {@link Witness} fix that, and
- * brings the receipts onto the ledger. It renews stamps before their certificates end.
+ * Anchors a ledger: periodically publishes the history root as a signed checkpoint, has each {@link Witness} time-stamp it, and
+ * stores the receipts on the ledger. Renews time stamps before their certificates expire.
  *
- * <p>The node needs {@link Anchors} among its contracts, and the key's account needs the {@linkplain #mandate mandate}. The
- * service has one thread, and one for each witness; no block waits for them. What fails is tried again, also after a restart, and
- * stands in the node's health meanwhile. All times are those of {@link Ledger#now()}. Safe for use by several threads.
+ * <p>The node needs the {@link Anchors} contract, and the key's account needs the {@linkplain #mandate mandate}. The service
+ * uses one thread plus one per witness, and never delays block production. Failures are retried, also after a restart, and
+ * appear in the node's health report meanwhile. All times come from {@link Ledger#now()}. Thread-safe.
  */
 public final class AnchorService implements LedgerService {
     private static final Duration DAY = Duration.ofDays(1);
-    private static final int MAX_RENEWALS_A_DAY = 24;
+    private static final int MAX_RENEWALS_PER_DAY = 24;
 
     private final Signer key;
     private final Path directory;
@@ -53,7 +53,7 @@ public final class AnchorService implements LedgerService {
     private boolean closed; // guarded by this
 
     private record Started(
-            AnchorLedger ledger, List<ServiceTask> tasks, List<WitnessTask> ofWitnesses, ServiceThreads threads) {}
+            AnchorLedger ledger, List<ServiceTask> tasks, List<WitnessTask> witnessTasks, ServiceThreads threads) {}
 
     private AnchorService(Builder builder) {
         key = builder.key;
@@ -66,10 +66,10 @@ public final class AnchorService implements LedgerService {
     }
 
     /**
-     * Starts the configuration of a service.
+     * Returns a builder.
      *
-     * @param key signs the checkpoints, and the calls of its account; give it no other role
-     * @param directory keeps what witnesses have yet to finish; made when it is needed, and for this service alone
+     * @param key signs the checkpoints and the account's calls; grant it no other role
+     * @param directory stores pending witness requests; created on demand, and exclusive to this service
      */
     public static Builder builder(Signer key, Path directory) {
         return new Builder(key, directory);
@@ -80,29 +80,29 @@ public final class AnchorService implements LedgerService {
         return AccountCodec.idOf(key.publicKey());
     }
 
-    /** The role that the governors must grant: for twice the calls that the schedule and the renewals can need in a day. */
+    /** Returns the role that the governors must grant. It allows twice the calls that anchors and renewals can need per day. */
     public AccessContract.Grant mandate() {
         long anchors = DAY.dividedBy(interval) + 1;
-        long calls = anchors * (2 + witnesses.size()) + (long) MAX_RENEWALS_A_DAY * witnesses.size();
+        long calls = anchors * (2 + witnesses.size()) + (long) MAX_RENEWALS_PER_DAY * witnesses.size();
         return new AccessContract.Grant(
                 new AccessContract.Holder(Anchors.ANCHORER, account(), AccessContract.EVERYWHERE),
                 new AccessContract.Terms(Optional.empty(), Amount.of(2 * calls)));
     }
 
-    /** The keys that check this service's checkpoints of a ledger: Ed25519, and ML-DSA-44 if it has one. */
+    /** Returns the keys that verify this service's checkpoints of a ledger: Ed25519, and ML-DSA-44 if configured. */
     public List<SignedNote.VerifierKey> verifierKeys(Hash chainId) {
         return signer.verifierKeys(chainId);
     }
 
     /**
-     * Asks for an anchor over the present head, ahead of the schedule and also on an idle ledger, and repeats what has failed. Does
-     * not block; {@link Anchors.Witnessed} announces the receipt.
+     * Requests an immediate anchor over the current head, even on an idle ledger, and retries failed steps. Does not block;
+     * {@link Anchors.Witnessed} announces the receipt.
      *
      * @throws IllegalStateException when the service does not run
      */
     public void anchorNow() {
-        Started running = started.orElseThrow(() -> new IllegalStateException("the anchor service does not run"));
-        running.tasks().forEach(ServiceTask::hurry);
+        Started running = started.orElseThrow(() -> new IllegalStateException("the anchor service is not running"));
+        running.tasks().forEach(ServiceTask::skipBackoff);
         running.threads().wake();
     }
 
@@ -112,13 +112,13 @@ public final class AnchorService implements LedgerService {
             throw new IllegalStateException("an anchor service serves one node, once");
         }
         AnchorLedger ledger = new NodeAnchorLedger(node, node.account(key));
-        List<WitnessTask> ofWitnesses = witnesses.stream()
+        List<WitnessTask> witnessTasks = witnesses.stream()
                 .map(witness -> new WitnessTask(ledger, witness, directory, renewalMargin))
                 .toList();
-        List<ServiceTask> tasks = new ArrayList<>(List.of(new AnchorSchedule(ledger, signer, interval)));
-        tasks.addAll(ofWitnesses);
+        List<ServiceTask> tasks = new ArrayList<>(List.of(new AnchorScheduler(ledger, signer, interval)));
+        tasks.addAll(witnessTasks);
         ServiceThreads threads = new ServiceThreads(node.operations()::newRuntime, "anchor", tasks, poll);
-        started = Optional.of(new Started(ledger, tasks, ofWitnesses, threads));
+        started = Optional.of(new Started(ledger, tasks, witnessTasks, threads));
         threads.start();
     }
 
@@ -136,8 +136,8 @@ public final class AnchorService implements LedgerService {
     public List<Metrics.Series> metrics() {
         return ifRunning(running -> {
             Instant now = running.ledger().now();
-            return WitnessFigures.series(running.ofWitnesses().stream()
-                    .map(task -> task.figures(now))
+            return WitnessMetrics.series(running.witnessTasks().stream()
+                    .map(task -> task.metrics(now))
                     .toList());
         });
     }
@@ -150,7 +150,7 @@ public final class AnchorService implements LedgerService {
         }
     }
 
-    /** Ends the threads, and closes the witnesses. What they have not finished is taken up by the next service. */
+    /** Stops the threads and closes the witnesses. The next service resumes pending requests. */
     @Override
     public synchronized void close() {
         if (!closed) {
@@ -161,7 +161,7 @@ public final class AnchorService implements LedgerService {
         }
     }
 
-    /** The settings of a service. Methods throw {@link IllegalArgumentException} for a value out of bounds. For one thread. */
+    /** Builds an anchor service. Methods throw {@link IllegalArgumentException} for out-of-range values. Not thread-safe. */
     public static final class Builder {
         private static final Pattern NAME = Pattern.compile("[A-Za-z0-9 ._-]{1," + Anchors.MAX_NAME + "}");
         private static final Duration YEAR = Duration.ofDays(366);
@@ -179,7 +179,10 @@ public final class AnchorService implements LedgerService {
             this.directory = directory.toAbsolutePath();
         }
 
-        /** Adds a witness, which the service closes with itself. It needs 1 to {@link Anchors#MAX_RECEIPTS}, each with its own name. */
+        /**
+         * Adds a witness, which is closed with the service. Requires 1 to {@link Anchors#MAX_RECEIPTS} witnesses with unique
+         * names.
+         */
         public Builder witness(Witness witness) {
             String name = witness.name();
             require(
@@ -195,25 +198,25 @@ public final class AnchorService implements LedgerService {
             return this;
         }
 
-        /** The time from one anchor to the next, from a second to a year; an hour without this call. An idle ledger gets none. */
+        /** Sets the anchoring interval, from a second to a year; the default is an hour. An idle ledger is not anchored. */
         public Builder every(Duration value) {
-            require(isWithin(value, Duration.ofSeconds(1), YEAR), "anchors are from a second to a year apart");
+            require(isWithin(value, Duration.ofSeconds(1), YEAR), "the anchoring interval must be from a second to a year");
             interval = value;
             return this;
         }
 
-        /** How long before a certificate ends its stamps are renewed, from a day to a year; 30 days without this call. */
+        /** Sets how long before certificate expiry time stamps are renewed, from a day to a year; the default is 30 days. */
         public Builder renewBefore(Duration value) {
-            require(isWithin(value, DAY, YEAR), "stamps are renewed from a day to a year before their end");
+            require(isWithin(value, DAY, YEAR), "the renewal margin must be from a day to a year");
             renewalMargin = value;
             return this;
         }
 
-        /** The real time between two looks at the ledger and its clock, from 10 ms to a minute; a second without this call. */
+        /** Sets the wall-clock interval for polling the ledger and its clock, from 10 ms to a minute; the default is a second. */
         public Builder poll(Duration value) {
             require(
                     isWithin(value, Duration.ofMillis(10), Duration.ofMinutes(1)),
-                    "the service looks every 10 ms to 60 s");
+                    "the poll interval must be 10 ms to 60 s");
             poll = value;
             return this;
         }
@@ -235,8 +238,8 @@ public final class AnchorService implements LedgerService {
             return value.compareTo(min) >= 0 && value.compareTo(max) <= 0;
         }
 
-        private static void require(boolean holds, String rule) {
-            if (!holds) {
+        private static void require(boolean condition, String rule) {
+            if (!condition) {
                 throw new IllegalArgumentException(rule);
             }
         }

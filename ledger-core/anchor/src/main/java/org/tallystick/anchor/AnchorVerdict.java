@@ -8,16 +8,16 @@ import org.tallystick.anchor.WitnessTrust.Finding;
 import org.tallystick.anchor.WitnessTrust.Refuted;
 import org.tallystick.model.SafeText;
 
-/** The result of {@link AnchorVerifier#verify}. Only {@link Witnessed} shows anything. */
+/** The result of {@link AnchorVerifier#verify}. Only {@link Witnessed} proves anything. */
 public sealed interface AnchorVerdict {
-    /** The verdict in English, and then a line for each receipt. Texts from the file cannot begin a line of their own. */
+    /** Returns the verdict in English, followed by one line per receipt. Text from the file cannot inject lines. */
     List<String> lines();
 
     /**
-     * The block existed at a time, whatever the members of the ledger do or say.
+     * The block existed by a given time, independently of the ledger's members.
      *
      * @param earliest the confirmed receipt with the earliest time
-     * @param findings one for each receipt, in their order; the end of a confirmed one is that of its last renewal
+     * @param findings one per receipt, in order; a confirmed receipt has the expiry of its last renewal
      */
     record Witnessed(HistoryHead history, Confirmed earliest, List<Finding> findings) implements AnchorVerdict {
         /** Copies the list. */
@@ -42,9 +42,9 @@ public sealed interface AnchorVerdict {
     }
 
     /**
-     * The anchor fits the block, but no trusted witness stands for it now.
+     * The anchor matches the block, but no trusted witness currently confirms it.
      *
-     * @param findings one for each receipt; a stamp whose certificates have ended without a renewal is unchecked
+     * @param findings one per receipt; a time stamp that expired without renewal is unchecked
      */
     record Unconfirmed(HistoryHead history, List<Finding> findings) implements AnchorVerdict {
         /** Copies the list. */
@@ -58,7 +58,7 @@ public sealed interface AnchorVerdict {
         }
     }
 
-    /** The anchor is damaged, of another block, or has a false receipt and no confirmed one. */
+    /** The anchor is corrupt, belongs to another block, or has an invalid receipt and no confirmed one. */
     record Rejected(String message) implements AnchorVerdict {
         /** Makes the message one line that is safe to print. */
         public Rejected {

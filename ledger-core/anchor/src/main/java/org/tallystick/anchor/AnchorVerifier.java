@@ -17,7 +17,7 @@ import org.tallystick.proof.Proof;
 import org.tallystick.proof.VerificationResult.Verified;
 
 /**
- * Verifies the anchor of a proof against the witnesses that the caller trusts. Immutable; any thread may call it.
+ * Verifies the anchor of a proof against the witnesses that the caller trusts. Immutable and thread-safe.
  *
  * <pre>{@code
  * AnchoredProof file = AnchoredProof.read(bytes);
@@ -30,13 +30,13 @@ public final class AnchorVerifier {
     private final WitnessTrust witnesses;
     private final List<VerifierKey> signers;
 
-    /** What a later proof says of the history in an older anchor. */
+    /** The result of comparing an older anchor's history with a later proof. */
     public enum Continuity {
         /** The ledger begins with that history, as of the proof's block. */
         EXTENDED,
         /** The ledger has other blocks there. If the anchor is genuine, its history was rewritten. */
         DIFFERS,
-        /** The proof is of another ledger, or does not speak of that many blocks. */
+        /** The proof belongs to another ledger, or makes no claim about that number of blocks. */
         NOT_SHOWN
     }
 
@@ -45,31 +45,32 @@ public final class AnchorVerifier {
         this.signers = List.copyOf(signers);
     }
 
-    /** A verifier that believes these witnesses, and does not ask who signed the checkpoint. */
+    /** Returns a verifier that trusts these witnesses and does not check who signed the checkpoint. */
     public static AnchorVerifier trusting(WitnessTrust witnesses) {
         return new AnchorVerifier(witnesses, List.of());
     }
 
     /**
-     * The same, but each of these keys must have signed the checkpoint, such as a node's Ed25519 key and its ML-DSA key. A time
-     * does not rest on this. It shows that the checkpoint is the ledger's own, since anyone can have a root stamped.
+     * Returns a verifier that also requires a checkpoint signature from each of these keys, such as a node's Ed25519 and ML-DSA
+     * keys. The confirmed time does not depend on this. It authenticates the checkpoint, since anyone can have a root
+     * time-stamped.
      */
     public AnchorVerifier signedBy(Collection<VerifierKey> keys) {
         return new AnchorVerifier(witnesses, keys);
     }
 
     /**
-     * Checks that the block of a proof is in the anchored history, and what the witnesses say of that. Never throws on bad
-     * evidence. Offline, except that it blocks while it asks a trusted Ethereum node.
+     * Verifies that the proof's block is in the anchored history, and checks the witnesses' receipts. Never throws on invalid
+     * evidence. Works offline, except for blocking requests to a trusted Ethereum node.
      *
-     * @param now a stamp counts only while its certificates, or those of a renewal that came in time, have not ended
+     * @param now a time stamp is accepted only until its certificates, or those of a timely renewal, expire
      */
     public AnchorVerdict verify(Verified proof, AnchorEvidence evidence, Instant now) {
         try {
             HistoryHead history = evidence.history();
             requireSigned(SignedNote.parse(evidence.checkpoint()));
             evidence.requireCovers(proof.proof().subject());
-            return judge(history, new ReceiptCheck(witnesses, evidence).findings(now));
+            return toVerdict(history, new ReceiptCheck(witnesses, evidence).findings(now));
         } catch (MalformedException e) {
             return new AnchorVerdict.Rejected(e.getMessage());
         }
@@ -81,8 +82,8 @@ public final class AnchorVerifier {
         }
     }
 
-    /** An anchorer can file a false receipt beside good ones; that must not spoil them. */
-    private static AnchorVerdict judge(HistoryHead history, List<Finding> findings) {
+    /** An anchorer can add an invalid receipt next to valid ones; it must not invalidate them. */
+    private static AnchorVerdict toVerdict(HistoryHead history, List<Finding> findings) {
         Optional<Confirmed> earliest = findings.stream()
                 .filter(Confirmed.class::isInstance)
                 .map(Confirmed.class::cast)

@@ -35,8 +35,8 @@ public record AnchoredProof(Bytes proof, Optional<AnchorEvidence> evidence) {
     }
 
     /**
-     * Asks a node for the earliest anchor of this proof, or for the renewals of the one that it has. Blocks on the node's disk.
-     * A ledger that has another block there, or less than this anchor, gives none: this file is then evidence, and must be kept.
+     * Looks up the earliest anchor of this proof, or the renewals of its existing anchor. Blocks on disk I/O. Finds nothing if
+     * the ledger has a different block at that height or lacks part of this anchor; retain the file as evidence in that case.
      *
      * @throws MalformedException when this file is no proof
      */
@@ -61,13 +61,13 @@ public record AnchoredProof(Bytes proof, Optional<AnchorEvidence> evidence) {
         } catch (MalformedException e) {
             return new Lookup.Unavailable(e.getMessage() + " of this ledger; keep the file");
         }
-        if (above < ownSize && !found.evidence().keepsAllOf(evidence.orElseThrow())) {
+        if (above < ownSize && !found.evidence().supersedes(evidence.orElseThrow())) {
             return new Lookup.Unavailable("this ledger does not have the anchor that the file has; keep the file");
         }
         return found;
     }
 
-    /** The same proof with this anchor, in place of any that it has. */
+    /** Returns the same proof with this anchor, replacing any existing one. */
     public AnchoredProof with(AnchorEvidence other) {
         return new AnchoredProof(proof, Optional.of(other));
     }

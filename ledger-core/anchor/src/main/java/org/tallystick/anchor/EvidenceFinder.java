@@ -19,14 +19,14 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 
 /**
- * Puts the anchor of a block together from the state and the history tree, neither of which is ever pruned. The log of stamps
- * only grows, so its queries need no common height. For one thread; blocks.
+ * Assembles a block's anchor from the state and the history tree, which are never pruned. The time-stamp log is append-only, so
+ * queries need no common height. Blocking; not thread-safe.
  */
 final class EvidenceFinder {
     /** For each account. Bounds the work for one request, whatever an anchorer has sent. */
     private static final int MAX_RENEWALS_READ = 16 * Anchors.MAX_NUMBERS;
 
-    private static final int MAX_FALSE_ANCHORS = 64;
+    private static final int MAX_INVALID_ANCHORS = 64;
 
     private final Ledger ledger;
 
@@ -43,27 +43,27 @@ final class EvidenceFinder {
                     "this ledger has no contract " + codec.id().name() + ", and so no anchors");
         }
         long passed = Math.max(height, above);
-        for (int tried = 0; tried < MAX_FALSE_ANCHORS; tried++) {
+        for (int tried = 0; tried < MAX_INVALID_ANCHORS; tried++) {
             List<Entry> receipts = earliestReceipts(passed);
             if (receipts.isEmpty()) {
-                return new Lookup.NotYet("no witness has fixed block " + height + " yet"
+                return new Lookup.NotYet("no witness has time-stamped block " + height + " yet"
                         + (above > height ? " in an anchor of more than " + above + " blocks" : ""));
             }
             long size = receipts.get(0).anchor().orElseThrow();
-            Bytes note = ask(new Anchors.AnchorOf(size)).orElseThrow().note();
+            Bytes note = runQuery(new Anchors.AnchorOf(size)).orElseThrow().note();
             List<Entry> sound = receipts.stream()
-                    .filter(receipt -> !isPlainlyFalse(receipt, note))
+                    .filter(receipt -> !isInvalidForAllVerifiers(receipt, note))
                     .toList();
             if (!sound.isEmpty()) {
                 return evidence(height, size, note, sound);
             }
             passed = size;
         }
-        return new Lookup.Unavailable("an anchorer has filed false anchors; ask for one above " + passed + " blocks");
+        return new Lookup.Unavailable("an anchorer has submitted invalid anchors; request one above " + passed + " blocks");
     }
 
     /** The contract checks neither signatures nor stamps, and an anchor that every verifier rejects would spoil the proof. */
-    private static boolean isPlainlyFalse(Entry receipt, Bytes note) {
+    private static boolean isInvalidForAllVerifiers(Entry receipt, Bytes note) {
         try {
             Hash digest = SignedNote.parse(note).digest();
             return WitnessTrust.NONE.check(
@@ -77,8 +77,8 @@ final class EvidenceFinder {
     private Lookup evidence(long height, long size, Bytes note, List<Entry> receipts) {
         Optional<List<Hash>> path = ledger.chain().historyPath(height, size).join();
         if (path.isEmpty()) {
-            return new Lookup.Unavailable("this node began with a snapshot and lacks the history at block " + height
-                    + "; ask a node that was there before");
+            return new Lookup.Unavailable("this node started from a snapshot and lacks the history at block " + height
+                    + "; query an older node");
         }
         return new Lookup.Found(new AnchorEvidence(
                 note,
@@ -89,7 +89,7 @@ final class EvidenceFinder {
 
     private List<Entry> earliestReceipts(long height) {
         List<Entry> receipts = new ArrayList<>();
-        for (long number : ask(new Anchors.Covering(height, Optional.empty()))) {
+        for (long number : runQuery(new Anchors.Covering(height, Optional.empty()))) {
             Entry entry = entry(number);
             if (!receipts.isEmpty() && !entry.anchor().equals(receipts.get(0).anchor())) {
                 break;
@@ -100,10 +100,10 @@ final class EvidenceFinder {
     }
 
     private List<Renewal> renewalsOf(List<Entry> receipts) {
-        List<Entry> renewals = ask(new Anchors.Renewers()).stream()
+        List<Entry> renewals = runQuery(new Anchors.Renewers()).stream()
                 .flatMap(account -> renewalsAfter(account, receipts.get(0).number()).stream())
                 .toList();
-        RenewalChoice choice = RenewalChoice.of(receipts, renewals);
+        RenewalSelector choice = RenewalSelector.of(receipts, renewals);
         return choice.renewals().stream()
                 .map(renewal -> withPaths(renewal, choice))
                 .toList();
@@ -111,22 +111,22 @@ final class EvidenceFinder {
 
     private List<Entry> renewalsAfter(AccountId by, long number) {
         List<Entry> renewals = new ArrayList<>();
-        List<Long> page = ask(new Anchors.RenewalsAfter(by, number));
+        List<Long> page = runQuery(new Anchors.RenewalsAfter(by, number));
         while (!page.isEmpty() && renewals.size() < MAX_RENEWALS_READ) {
             page.forEach(next -> renewals.add(entry(next)));
-            page = ask(new Anchors.RenewalsAfter(by, page.get(page.size() - 1)));
+            page = runQuery(new Anchors.RenewalsAfter(by, page.get(page.size() - 1)));
         }
         return renewals;
     }
 
-    private Renewal withPaths(Entry renewal, RenewalChoice choice) {
+    private Renewal withPaths(Entry renewal, RenewalSelector choice) {
         List<Covered> covered = new ArrayList<>();
         for (Entry earlier : choice.renewedBy(renewal)) {
             List<Hash> path =
-                    ask(new Anchors.PathOf(earlier.number(), renewal.renews())).path();
+                    runQuery(new Anchors.PathOf(earlier.number(), renewal.renews())).path();
             covered.add(new Covered(choice.positionOf(earlier), earlier.number(), path));
         }
-        Hash root = ask(new Anchors.PathOf(0, renewal.renews())).root();
+        Hash root = runQuery(new Anchors.PathOf(0, renewal.renews())).root();
         return new Renewal(receiptOf(renewal), renewal.renews(), root, covered);
     }
 
@@ -135,16 +135,16 @@ final class EvidenceFinder {
     }
 
     private Entry entry(long number) {
-        return ask(new Anchors.EntryOf(number)).orElseThrow();
+        return runQuery(new Anchors.EntryOf(number)).orElseThrow();
     }
 
-    private <R> R ask(Query<R> query) {
+    private <R> R runQuery(Query<R> query) {
         try {
-            return codec.answer(
+            return codec.decodeResult(
                     query,
-                    ledger.state().queryHere(codec.id(), codec.encode(query)).resultOrThrow());
+                    ledger.state().queryBlocking(codec.id(), codec.encode(query)).resultOrThrow());
         } catch (MalformedException e) {
-            throw new LedgerException("the answer to " + query + " cannot be read: " + e.getMessage(), e);
+            throw new LedgerException("the result of " + query + " cannot be read: " + e.getMessage(), e);
         }
     }
 }

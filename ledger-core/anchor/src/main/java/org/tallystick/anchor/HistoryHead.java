@@ -9,8 +9,8 @@ import org.tallystick.contracts.anchors.Anchors;
 import org.tallystick.model.Hash;
 
 /**
- * What a C2SP checkpoint (c2sp.org/tlog-checkpoint) says of a ledger: the root over its first blocks. Not to be confused with a
- * {@link org.tallystick.proof.Checkpoint}, which names validators.
+ * The content of a C2SP checkpoint (c2sp.org/tlog-checkpoint): the Merkle root of a ledger's first blocks. Not to be confused
+ * with a {@link org.tallystick.proof.Checkpoint}, which lists validators.
  *
  * @param size the number of blocks, at least 1: it covers those below this height
  * @param root RFC 6962 root over their hashes; the history root of the block at that height

@@ -18,13 +18,13 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /**
- * An RFC 3161 authority for demonstrations and tests, which can be told to fail and to lie. <b>Its stamps prove nothing</b>:
- * the seed gives its keys. Safe for several threads.
+ * A fake RFC 3161 time-stamp authority with fault injection, for demos and tests. <b>Its time stamps prove nothing</b>: its
+ * keys are derived from the seed. Thread-safe.
  *
- * <p>The same name and seed give the same root certificate, which does not end. The certificate that signs is replaced when
- * half its life has passed, so a fresh stamp is good for between half a life and a whole one.
+ * <p>The same name and seed yield the same root certificate, which never expires. The signing certificate is rotated halfway
+ * through its lifetime, so a fresh time stamp is valid for between half and all of that lifetime.
  */
-public final class MadeUpAuthority implements AutoCloseable {
+public final class FakeTimeStampAuthority implements AutoCloseable {
     /** A TimeStampResp with the status "rejection". */
     private static final Bytes REJECTION = Bytes.fromHex("30053003020102");
 
@@ -35,38 +35,38 @@ public final class MadeUpAuthority implements AutoCloseable {
     private Behaviour behaviour = Behaviour.HONEST;
     private LoopbackServer server; // null unless it serves
 
-    /** How the authority answers requests. */
+    /** How the authority responds to requests. */
     public enum Behaviour {
         HONEST,
-        /** Does not answer. */
+        /** Does not respond. */
         AWAY,
         /** Holds each request until the behaviour changes. */
         SLOW,
-        /** Answers with a rejection. */
+        /** Responds with a rejection. */
         REFUSING,
         /** Stamps other data. */
         WRONG_DIGEST,
-        /** Answers with another nonce, as a replayed answer would. */
+        /** Responds with a different nonce, like a replayed response. */
         WRONG_NONCE,
         /** Dates its stamps a year back. */
         WRONG_TIME,
         /** Signs under another root of the same name. */
         WRONG_KEY,
-        /** Sends a stamp with a damaged signature. */
+        /** Returns a time stamp with a corrupt signature. */
         WRONG_SIGNATURE
     }
 
     /**
-     * Makes an honest authority.
+     * Creates an honest authority.
      *
      * @param name the name in its certificates, of at most 59 characters
      * @param clock gives the time of its stamps, which it cuts to whole seconds
-     * @param certificateLife at least two seconds
+     * @param certificateLifetime at least two seconds
      */
-    public MadeUpAuthority(String name, String seed, InstantSource clock, Duration certificateLife) {
+    public FakeTimeStampAuthority(String name, String seed, InstantSource clock, Duration certificateLifetime) {
         this.name = name;
-        this.issuer = new StampIssuer(name, seed, certificateLife);
-        this.impostor = new StampIssuer(name, seed + "/impostor", certificateLife);
+        this.issuer = new StampIssuer(name, seed, certificateLifetime);
+        this.impostor = new StampIssuer(name, seed + "/impostor", certificateLifetime);
         this.clock = clock;
     }
 
@@ -82,39 +82,38 @@ public final class MadeUpAuthority implements AutoCloseable {
 
     /** The ordinary witness for an authority, connected to this one without a socket. It has the authority's name. */
     public Witness witness() {
-        return new StampWitness(name, this::answer, trust().authorities(), clock);
+        return new StampWitness(name, this::respond, trust().authorities(), clock);
     }
 
-    /** An honest token for a digest at the present time, whatever the behaviour is. */
+    /** Returns a valid token for a digest at the current time, regardless of the behaviour. */
     public Bytes stamp(Hash digest) {
         return issuer.token(digest, clock.instant());
     }
 
-    /** Changes how requests are answered, also those that are being held. */
-    public synchronized void behave(Behaviour next) {
+    /** Sets the behaviour, including for requests that are being held. */
+    public synchronized void setBehaviour(Behaviour next) {
         behaviour = next;
         notifyAll();
     }
 
     /**
-     * Answers over HTTP on a free port of the loopback address, until it is closed. Needs the JDK's module
-     * {@code jdk.httpserver}.
+     * Serves HTTP on a free loopback port until closed. Requires the JDK module {@code jdk.httpserver}.
      *
      * @return the address, which is the same for every call
      */
     public synchronized URI serve() throws IOException {
         if (server == null) {
-            server = LoopbackServer.start("application/timestamp-reply", this::answer);
+            server = LoopbackServer.start("application/timestamp-reply", this::respond);
         }
         return server.address();
     }
 
-    /** Stops serving, and is away from then on. */
+    /** Stops serving; the authority is unavailable afterwards. */
     @Override
     public void close() {
         LoopbackServer running;
         synchronized (this) {
-            behave(Behaviour.AWAY);
+            setBehaviour(Behaviour.AWAY);
             running = server;
             server = null;
         }
@@ -123,7 +122,7 @@ public final class MadeUpAuthority implements AutoCloseable {
         }
     }
 
-    private byte[] answer(byte[] encoded) throws IOException {
+    private byte[] respond(byte[] encoded) throws IOException {
         TimeStampRequest request = new TimeStampRequest(encoded);
         Behaviour chosen = awaitBehaviour();
         Instant now = clock.instant();
@@ -149,9 +148,9 @@ public final class MadeUpAuthority implements AutoCloseable {
                 .getEncoded();
     }
 
-    private static byte[] withLastBitFlipped(byte[] answer) {
-        answer[answer.length - 1] ^= 1;
-        return answer;
+    private static byte[] withLastBitFlipped(byte[] response) {
+        response[response.length - 1] ^= 1;
+        return response;
     }
 
     private synchronized Behaviour awaitBehaviour() throws InterruptedIOException {

@@ -17,8 +17,8 @@ import org.tallystick.internal.crypto.MerkleTree;
 import org.tallystick.model.Hash;
 
 /**
- * Checks the receipts of an anchor through their renewals, as in RFC 4998, section 5.3. The key of an ended certificate may have
- * leaked, and can then stamp any date. So a stamp counts after its end only if a stamp that counts has covered it before.
+ * Verifies an anchor's receipts through their renewals (RFC 4998, section 5.3). The key of an expired certificate may have
+ * leaked and could sign any date, so an expired time stamp is accepted only if an accepted one covered it before expiry.
  */
 record ReceiptCheck(WitnessTrust witnesses, AnchorEvidence evidence) {
     /**
@@ -39,8 +39,8 @@ record ReceiptCheck(WitnessTrust witnesses, AnchorEvidence evidence) {
             for (Covered covered : evidence.renewals().get(position - receipts).covered()) {
                 if (renewed.get(position) instanceof Confirmed renewal
                         && own.get(covered.position()) instanceof Confirmed earlier
-                        && !renewal.time().isAfter(endOf(earlier))) {
-                    renewed.set(covered.position(), prolonged((Confirmed) renewed.get(covered.position()), renewal));
+                        && !renewal.time().isAfter(expiryOf(earlier))) {
+                    renewed.set(covered.position(), extendedBy((Confirmed) renewed.get(covered.position()), renewal));
                 }
             }
         }
@@ -67,20 +67,20 @@ record ReceiptCheck(WitnessTrust witnesses, AnchorEvidence evidence) {
         return witnesses.check(receipt.kind(), receipt.bytes(), digest);
     }
 
-    private static Confirmed prolonged(Confirmed stamp, Confirmed renewal) {
-        Optional<Instant> end = endOf(renewal).isAfter(endOf(stamp)) ? renewal.validUntil() : stamp.validUntil();
+    private static Confirmed extendedBy(Confirmed stamp, Confirmed renewal) {
+        Optional<Instant> end = expiryOf(renewal).isAfter(expiryOf(stamp)) ? renewal.validUntil() : stamp.validUntil();
         return new Confirmed(stamp.witness(), stamp.time(), end);
     }
 
     private static Finding asOf(Instant now, Finding finding) {
-        if (finding instanceof Confirmed stamp && now.isAfter(endOf(stamp))) {
+        if (finding instanceof Confirmed stamp && now.isAfter(expiryOf(stamp))) {
             return new Unchecked("the stamp of " + stamp.witness() + " at " + stamp.time() + " was good until "
-                    + endOf(stamp) + ", and this file has no trusted renewal of it; add the anchor again");
+                    + expiryOf(stamp) + ", and this file has no trusted renewal of it; add the anchor again");
         }
         return finding;
     }
 
-    private static Instant endOf(Confirmed stamp) {
+    private static Instant expiryOf(Confirmed stamp) {
         return stamp.validUntil().orElse(Instant.MAX);
     }
 }

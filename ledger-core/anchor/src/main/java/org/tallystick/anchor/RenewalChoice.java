@@ -17,12 +17,13 @@ import org.tallystick.contracts.anchors.Anchors.Entry;
 import org.tallystick.model.AccountId;
 
 /**
- * The renewals that some receipts need. For a stamp that ends, it takes from each witness the renewal that came in time and
- * lasts longest, and does the same for that renewal. Each witness is kept because the reader's trust is not known here.
+ * Selects the renewals that a set of receipts needs. For each expiring time stamp it takes, per witness, the timely renewal
+ * with the latest expiry, recursively. All witnesses are included because the verifier's trust is unknown here.
  *
- * <p>Dates and names are an anchorer's word, and places are few. So the anchorers take turns, and a liar cannot take all.
+ * <p>Dates and names are unverified, and slots are limited. Anchorers are therefore served round-robin, so a malicious one
+ * cannot take all slots.
  */
-final class RenewalChoice {
+final class RenewalSelector {
     private final List<Entry> receipts;
     private final List<Entry> candidates;
     private final NavigableMap<Entry, List<Entry>> renewed = new TreeMap<>(Comparator.comparingLong(Entry::number));
@@ -32,14 +33,14 @@ final class RenewalChoice {
 
     private record Link(Entry stamp, Entry renewal) {}
 
-    private RenewalChoice(List<Entry> receipts, List<Entry> candidates) {
+    private RenewalSelector(List<Entry> receipts, List<Entry> candidates) {
         this.receipts = receipts;
         this.candidates = candidates;
     }
 
     /** Chooses among renewals; those of one account are in the order of the log. */
-    static RenewalChoice of(List<Entry> receipts, List<Entry> renewals) {
-        RenewalChoice choice = new RenewalChoice(receipts, renewals);
+    static RenewalSelector of(List<Entry> receipts, List<Entry> renewals) {
+        RenewalSelector choice = new RenewalSelector(receipts, renewals);
         receipts.forEach(choice::offerRenewalsOf);
         while (!choice.waiting.isEmpty()) {
             List<Link> round =
@@ -70,18 +71,18 @@ final class RenewalChoice {
         Map<Engagement, Entry> best = new LinkedHashMap<>();
         for (Entry renewal : renewals) {
             boolean isInTime =
-                    renewal.renews() > stamp.number() && !renewal.stamp().time().isAfter(endOf(stamp));
-            if (isInTime && endOf(renewal).isAfter(endOf(stamp))) {
+                    renewal.renews() > stamp.number() && !renewal.stamp().time().isAfter(expiryOf(stamp));
+            if (isInTime && expiryOf(renewal).isAfter(expiryOf(stamp))) {
                 best.merge(
                         new Engagement(renewal.by(), renewal.stamp().witness()),
                         renewal,
-                        BinaryOperator.maxBy(Comparator.comparing(RenewalChoice::endOf)));
+                        BinaryOperator.maxBy(Comparator.comparing(RenewalSelector::expiryOf)));
             }
         }
         return best.values();
     }
 
-    private static Instant endOf(Entry entry) {
+    private static Instant expiryOf(Entry entry) {
         return entry.stamp().expires().orElse(Instant.MAX);
     }
 
@@ -90,7 +91,7 @@ final class RenewalChoice {
         return List.copyOf(renewed.keySet());
     }
 
-    /** The stamps for whose sake a renewal was chosen. */
+    /** The time stamps that a renewal was selected for. */
     List<Entry> renewedBy(Entry renewal) {
         return renewed.get(renewal);
     }

@@ -18,22 +18,22 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.PublicKey;
 
 /**
- * A text with signatures (c2sp.org/signed-note), as transparency logs publish their checkpoints. A note has exactly one form in
- * bytes. Immutable.
+ * A signed note (c2sp.org/signed-note), the format in which transparency logs publish checkpoints. The encoding is canonical.
+ * Immutable.
  *
  * @param text ends with a newline, and has no other control characters
  * @param signatures 1 to {@link #MAX_SIGNATURES}; none has been checked before {@link #verify}
  */
 public record SignedNote(String text, List<Line> signatures) {
-    /** The most signatures of a note. */
+    /** The maximum number of signatures in a note. */
     public static final int MAX_SIGNATURES = 100;
 
-    /** The most bytes of a note that is read. */
+    /** The maximum size of a parsed note, in bytes. */
     public static final int MAX_BYTES = 1 << 20;
 
     private static final String DASH = "— ";
 
-    /** Checks the form. */
+    /** Validates the format. */
     public SignedNote {
         signatures = List.copyOf(signatures);
         require(text.endsWith("\n"), "the text of a note ends with a newline");
@@ -49,7 +49,7 @@ public record SignedNote(String text, List<Line> signatures) {
      * @param keyId see {@link VerifierKey#id()}
      */
     public record Line(String name, int keyId, Bytes signature) {
-        /** Checks the form. */
+        /** Validates the format. */
         public Line {
             requireName(name);
             require(signature.size() > 0, "a signature has bytes after the id of its key");
@@ -62,7 +62,7 @@ public record SignedNote(String text, List<Line> signatures) {
      * @param material the type, 1 for Ed25519 or 6 for ML-DSA-44 (c2sp.org/tlog-cosignature), and then the public key
      */
     public record VerifierKey(String name, Bytes material) {
-        /** Checks the form. */
+        /** Validates the format. */
         public VerifierKey {
             requireName(name);
             require(NoteAlgorithm.of(material).isPresent(), "a verifier key is one of Ed25519 or ML-DSA-44");
@@ -186,7 +186,7 @@ public record SignedNote(String text, List<Line> signatures) {
         return Bytes.utf8(note.toString());
     }
 
-    /** What a {@link Witness} fixes: the SHA-256 of the file, signatures included. */
+    /** Returns the digest that a {@link Witness} time-stamps: the SHA-256 of the file, including signatures. */
     public Hash digest() {
         return Sha256.hash(toBytes());
     }
@@ -216,8 +216,8 @@ public record SignedNote(String text, List<Line> signatures) {
         require(!name.isEmpty() && isPlain, "the name of a key is not empty, and has no space and no '+'");
     }
 
-    private static void require(boolean holds, String rule) {
-        if (!holds) {
+    private static void require(boolean condition, String rule) {
+        if (!condition) {
             throw new IllegalArgumentException(rule);
         }
     }

@@ -10,33 +10,36 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /**
- * A party outside the ledger that fixes a digest in time, such as a time-stamping authority or a public chain. The
- * {@link AnchorService} gives each witness a thread of its own, and one digest at a time.
+ * An external anchoring service that time-stamps digests, such as a time-stamp authority or a public blockchain. The
+ * {@link AnchorService} calls each witness on a dedicated thread, with one digest at a time.
  */
 public interface Witness extends AutoCloseable {
-    /** The most bytes that a witness keeps between two steps. */
+    /** The maximum size of a witness's state between steps, in bytes. */
     int MAX_STATE = 256 << 10;
 
-    /** The form of its evidence, by which a verifier chooses its check, such as {@code rfc3161}; at most 64 bytes. */
+    /** Returns the evidence format, such as {@code rfc3161}, which selects the verification method; at most 64 bytes. */
     String kind();
 
-    /** The operator's name for it, which stands on the ledger and in health: 1 to 64 of a-z, A-Z, 0-9, space, '.', '_' and '-'. */
+    /**
+     * Returns the operator's name for it, shown on the ledger and in health reports: 1 to 64 of a-z, A-Z, 0-9, space, '.', '_'
+     * and '-'.
+     */
     String name();
 
     /**
-     * Takes the next step towards fixing a digest. May block, with a time limit of its own, and must end when its thread is
-     * interrupted.
+     * Performs the next step of time-stamping a digest. May block, subject to its own timeout, and must respond to
+     * interruption.
      *
-     * <p>A crash can repeat any step with the same state. So what must not be forgotten once it is sent, such as a signed
-     * transaction, is first returned as {@link Progress.Pending}, and sent in the next step.
+     * <p>After a crash, any step can be repeated with the same state. Data that must be durable before it is sent, such as a
+     * signed transaction, is therefore first returned as {@link Progress.Pending}, and sent in the next step.
      *
-     * @param digest a SHA-256 hash; the same until it is {@link Progress.Fixed}
-     * @param state that of the last {@link Progress.Pending}, which is on the disk by now; no bytes at first
-     * @throws IOException when the witness is away; this and any unchecked exception count as {@link Progress.Failed}
+     * @param digest a SHA-256 hash; unchanged until the result is {@link Progress.Stamped}
+     * @param state the persisted state of the last {@link Progress.Pending}; initially empty
+     * @throws IOException if the witness is unreachable; this and any unchecked exception count as {@link Progress.Failed}
      */
     Progress advance(Hash digest, Bytes state) throws IOException;
 
-    /** Releases what the witness holds, after its last step. Idempotent. */
+    /** Releases the witness's resources after its last step. Idempotent. */
     @Override
     default void close() {}
 
@@ -46,7 +49,7 @@ public interface Witness extends AutoCloseable {
          * More steps are needed.
          *
          * @param state for the next step, at most {@link #MAX_STATE} bytes
-         * @param pause before it; zero for at once
+         * @param pause the delay before the next step; may be zero
          */
         record Pending(Bytes state, Duration pause) implements Progress {
             /** Checks the bounds. */
@@ -59,15 +62,15 @@ public interface Witness extends AutoCloseable {
         }
 
         /**
-         * The digest is fixed for good, and the witness has checked the evidence as a verifier would.
+         * The time stamp is final, and the witness has verified the evidence as a verifier would.
          *
-         * @param time at which the digest existed, by the evidence
-         * @param expires when the first certificate ends on which the evidence rests; empty if it rests on none
+         * @param time when the digest existed, according to the evidence
+         * @param expires the earliest expiry of a certificate that the evidence depends on; empty if there is none
          * @param evidence 1 to {@link Anchors#MAX_EVIDENCE} bytes
          */
-        record Fixed(Instant time, Optional<Instant> expires, Bytes evidence) implements Progress {
+        record Stamped(Instant time, Optional<Instant> expires, Bytes evidence) implements Progress {
             /** Checks the bounds. */
-            public Fixed {
+            public Stamped {
                 Objects.requireNonNull(time, "time");
                 Objects.requireNonNull(expires, "expires");
                 if (evidence.size() < 1 || evidence.size() > Anchors.MAX_EVIDENCE) {
@@ -78,7 +81,7 @@ public interface Witness extends AutoCloseable {
         }
 
         /**
-         * The witness has refused or lied. The step is repeated later, with the same state.
+         * The witness rejected the request or returned an invalid response. The step is retried later with the same state.
          *
          * @param reason for the operator, without secrets
          */

@@ -14,8 +14,8 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.SafeText;
 
 /**
- * The witnesses that a verifier believes, and the check of their receipts. Trust comes from the verifier alone: a
- * certificate in a receipt adds none. Immutable, and safe for several threads.
+ * A verifier's trust store of witnesses, which verifies their receipts. Certificates embedded in a receipt add no trust.
+ * Immutable and thread-safe.
  *
  * <pre>{@code
  * WitnessTrust trust = WitnessTrust.NONE.withAuthorities(Files.readString(roots)).withEthereum(ownNode);
@@ -28,7 +28,7 @@ public final class WitnessTrust {
     /** The kind of an Ethereum chain. Its evidence names chain, block and transaction. */
     public static final String ETHEREUM = "ethereum";
 
-    /** Believes no witness. */
+    /** Trusts no witness. */
     public static final WitnessTrust NONE = new WitnessTrust(AuthorityCertificates.NONE, List.of());
 
     private final AuthorityCertificates authorities;
@@ -54,7 +54,7 @@ public final class WitnessTrust {
         }
     }
 
-    /** The receipt may be right or wrong: its witness is not trusted, or cannot be asked. It proves nothing. */
+    /** The receipt could not be verified because its witness is untrusted or unreachable. It proves nothing. */
     public record Unchecked(String reason) implements Finding {
         @Override
         public String describe() {
@@ -62,7 +62,7 @@ public final class WitnessTrust {
         }
     }
 
-    /** The receipt is damaged, forged, or for other data. */
+    /** The receipt is corrupt, forged, or for other data. */
     public record Refuted(String reason) implements Finding {
         @Override
         public String describe() {
@@ -76,17 +76,17 @@ public final class WitnessTrust {
     }
 
     /**
-     * Also believes the time-stamp authorities under the certificates of a PEM text: roots, whole chains, or the
-     * authorities' own certificates.
+     * Returns a copy that also trusts the time-stamp authorities under the given PEM certificates: roots, complete chains, or
+     * the authorities' own certificates.
      *
-     * @throws IllegalArgumentException when the text has no certificate, or a damaged one
+     * @throws IllegalArgumentException if the text has no certificate, or a corrupt one
      */
     public WitnessTrust withAuthorities(String pem) {
         return new WitnessTrust(authorities.with(pem), nodes);
     }
 
     /**
-     * Also believes what an Ethereum node says about its own chain. The node learns which anchors are checked.
+     * Returns a copy that also trusts an Ethereum node about its own chain. The node learns which anchors are verified.
      *
      * @throws IllegalArgumentException when the address is not of the scheme https or http
      */
@@ -96,7 +96,7 @@ public final class WitnessTrust {
     }
 
     /**
-     * Checks that a witness has fixed a SHA-256 digest. Bad evidence never makes it throw.
+     * Verifies that a witness has time-stamped a SHA-256 digest. Never throws on invalid evidence.
      *
      * <p>A time stamp is checked offline and as of its own time; revocation lists are not read. An Ethereum receipt takes
      * four requests to each node, of at most 30 seconds each.

@@ -14,26 +14,25 @@ import org.tallystick.anchor.internal.witness.HttpEndpoint;
 import org.tallystick.anchor.internal.witness.StampWitness;
 
 /**
- * Makes the witnesses that ship with the library. They connect only when asked to advance, give up on a request after 30
- * seconds, and hold nothing between requests. A user and password in an address are sent by basic authentication; of an
- * address only host and port ever appear in a message.
+ * Factory methods for the built-in witnesses. They connect only during a step, time out requests after 30 seconds, and hold no
+ * resources between requests. Credentials in a URL are sent by basic authentication; messages include only host and port.
  */
 public final class Witnesses {
     /** The usual limit for the cost of one Ethereum transaction: 0.002 ether, enough at 70 gwei a unit of gas. */
     public static final long DEFAULT_MAX_COST_GWEI = 2_000_000;
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
-    private static final int MAX_STAMP_ANSWER_BYTES = 32 * 1024;
-    private static final int MAX_RPC_ANSWER_BYTES = 4 << 20;
+    private static final int MAX_STAMP_RESPONSE_BYTES = 32 * 1024;
+    private static final int MAX_RPC_RESPONSE_BYTES = 4 << 20;
     private static final BigInteger WEI_PER_GWEI = BigInteger.TEN.pow(9);
 
     private Witnesses() {}
 
     /**
-     * An RFC 3161 time-stamp authority. A stamp counts only if the trust confirms it, it answers the request's nonce, and its
-     * time is within five minutes of the clock.
+     * Creates a witness for an RFC 3161 time-stamp authority. A time stamp is accepted only if the trust store confirms it, it
+     * has the request's nonce, and its time is within five minutes of the clock.
      *
-     * @param name stands in receipts and in health
+     * @param name appears in receipts and health reports
      * @param trust has the authority's root certificate
      * @throws IllegalArgumentException when the trust has no certificate, or the address is not of the scheme https or http
      */
@@ -42,7 +41,7 @@ public final class Witnesses {
             throw new IllegalArgumentException("the time-stamp authority " + name + " needs its root certificate");
         }
         HttpEndpoint endpoint =
-                new HttpEndpoint(address, "application/timestamp-query", MAX_STAMP_ANSWER_BYTES, TIMEOUT);
+                new HttpEndpoint(address, "application/timestamp-query", MAX_STAMP_RESPONSE_BYTES, TIMEOUT);
         return new StampWitness(name, endpoint, trust.authorities(), clock);
     }
 
@@ -50,11 +49,11 @@ public final class Witnesses {
      * An Ethereum chain with EIP-1559 fees and finalized blocks. A transaction that waits five minutes is replaced by one
      * with higher fees; only a finalized one counts.
      *
-     * @param name stands in receipts and in health
+     * @param name appears in receipts and health reports
      * @param nodes JSON-RPC addresses: the first takes the transactions, and all must confirm a receipt
      * @param chainId such as 1 for the main network; nothing is signed for another chain
      * @param keyFile has the account's key as 64 hexadecimal digits; use the account for nothing else
-     * @param maxCostGwei the most that one transaction may cost, such as {@link #DEFAULT_MAX_COST_GWEI}
+     * @param maxCostGwei the maximum cost of one transaction, such as {@link #DEFAULT_MAX_COST_GWEI}
      * @throws IOException when the file cannot be read or holds no key
      * @throws IllegalArgumentException when there is no node, an address is unfit, or a number is not positive
      */
@@ -75,6 +74,6 @@ public final class Witnesses {
     }
 
     static EthereumNode ethereumNode(URI address) {
-        return new EthereumNode(new HttpEndpoint(address, "application/json", MAX_RPC_ANSWER_BYTES, TIMEOUT));
+        return new EthereumNode(new HttpEndpoint(address, "application/json", MAX_RPC_RESPONSE_BYTES, TIMEOUT));
     }
 }

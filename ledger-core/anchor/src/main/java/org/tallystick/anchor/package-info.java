@@ -1,2 +1,2 @@
-/** Proof of existence: a notary, and checkpoints that witnesses outside the ledger have fixed in time. */
+/** Proof of existence: a notary, and checkpoints time-stamped by external witnesses. */
 package org.tallystick.anchor;

@@ -38,7 +38,7 @@ final class AnchorCases {
 
     private static final String TRUSTED = "Stamps";
     private static final String SECOND = "Second stamps";
-    private static final String STRANGER = "Own stamps";
+    private static final String UNTRUSTED_AUTHORITY = "Own stamps";
     private static final long HEIGHT = 2;
     private static final long SIZE = 5;
 
@@ -117,8 +117,8 @@ final class AnchorCases {
         WitnessReceipt good = receipt(TRUSTED, 10);
         WitnessReceipt ofOtherData = stamp(TRUSTED, 1, Hash.ZERO);
         add("a stamp of a trusted authority", 20, day(10), anchor(good));
-        add("the earliest confirmed stamp counts", 20, day(5), anchor(good, receipt(SECOND, 5), receipt(STRANGER, 1)));
-        add("a stamp of an authority of the sender's own", 20, "UNCONFIRMED", anchor(receipt(STRANGER, 1)));
+        add("the earliest confirmed stamp counts", 20, day(5), anchor(good, receipt(SECOND, 5), receipt(UNTRUSTED_AUTHORITY, 1)));
+        add("a stamp of an authority of the sender's own", 20, "UNCONFIRMED", anchor(receipt(UNTRUSTED_AUTHORITY, 1)));
         add("an unknown kind of witness", 20, "UNCONFIRMED", anchor(new WitnessReceipt("oracle\n", good.bytes())));
         add("a stamp of other data", 20, "REJECTED", anchor(ofOtherData));
         add("a stamp with a changed signature", 20, "REJECTED", anchor(withLastByteChanged(good)));
@@ -149,7 +149,7 @@ final class AnchorCases {
         add("renewed twice, by two authorities", 400, day(10), renewed(first, inTime, again));
         add("the last renewal has ended", 301, "UNCONFIRMED", renewed(first, inTime));
         add("renewed too late", 250, "UNCONFIRMED", renewed(first, renewal(TRUSTED, 201, first, 0)));
-        add("renewed by a stranger", 250, "UNCONFIRMED", renewed(first, renewal(STRANGER, 190, first, 0)));
+        add("renewed by a stranger", 250, "UNCONFIRMED", renewed(first, renewal(UNTRUSTED_AUTHORITY, 190, first, 0)));
         add(
                 "the renewal itself is not renewed",
                 350,
@@ -159,7 +159,7 @@ final class AnchorCases {
         Renewal ofOtherRoot =
                 new Renewal(stamp(TRUSTED, 190, Hash.ZERO), inTime.size(), inTime.root(), inTime.covered());
         add("a renewal whose stamp is of another root", 250, "UNCONFIRMED", renewed(first, ofOtherRoot));
-        WitnessReceipt own = receipt(STRANGER, 1);
+        WitnessReceipt own = receipt(UNTRUSTED_AUTHORITY, 1);
         add("a renewal lends a stranger no trust", 250, "UNCONFIRMED", renewed(own, renewal(TRUSTED, 190, own, 0)));
     }
 
@@ -205,8 +205,8 @@ final class AnchorCases {
         return new WitnessReceipt(receipt.kind(), Bytes.wrap(bytes));
     }
 
-    static MadeUpAuthority authority(String name, int day) {
-        return new MadeUpAuthority(name, name, () -> day(day), Duration.ofDays(200));
+    static FakeTimeStampAuthority authority(String name, int day) {
+        return new FakeTimeStampAuthority(name, name, () -> day(day), Duration.ofDays(200));
     }
 
     static Instant day(int number) {

@@ -24,7 +24,7 @@ import org.tallystick.model.Hash;
 
 @Timeout(300)
 class AnchorServiceTest {
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     @TempDir
     private Path directory;
@@ -72,8 +72,8 @@ class AnchorServiceTest {
 
     @Test
     void aNodeAnchorsItsRealHistoryWhileOneWitnessHangsAndAnotherIsAwayForAWhile() throws Exception {
-        MadeUpAuthority authority = new MadeUpAuthority("Stamps", "seed", Clock.systemUTC(), Duration.ofDays(730));
-        authority.behave(MadeUpAuthority.Behaviour.AWAY);
+        FakeTimeStampAuthority authority = new FakeTimeStampAuthority("Stamps", "seed", Clock.systemUTC(), Duration.ofDays(730));
+        authority.setBehaviour(FakeTimeStampAuthority.Behaviour.AWAY);
         Hanging hanging = new Hanging("hanging");
         AnchorService service = builder()
                 .witness(hanging)
@@ -84,13 +84,13 @@ class AnchorServiceTest {
 
         try (Ledger ledger = AnchoredNode.open(service)) {
             hanging.thread.join();
-            await().atMost(PATIENCE).until(() -> ledger.health().describe().contains("witness Stamps fails"));
+            await().atMost(TIMEOUT).until(() -> ledger.health().describe().contains("witness Stamps fails"));
             assertThat(ledger.operations().metrics().series())
                     .anyMatch(series -> series.family().equals("tallystick_anchor_failing") && series.value() == 1);
             long duringOutage = AnchoredNode.decide(ledger, service.mandate());
 
-            authority.behave(MadeUpAuthority.Behaviour.HONEST);
-            Anchors.Anchor anchor = await().atMost(PATIENCE)
+            authority.setBehaviour(FakeTimeStampAuthority.Behaviour.HONEST);
+            Anchors.Anchor anchor = await().atMost(TIMEOUT)
                     .until(() -> AnchoredNode.anchorOver(ledger, duringOutage), Optional::isPresent)
                     .orElseThrow();
 
@@ -104,7 +104,7 @@ class AnchorServiceTest {
                             .historyRoot());
             assertThat(SignedNote.parse(anchor.note()).verify(service.verifierKeys(ledger.chainId())))
                     .hasSize(1);
-            await().atMost(PATIENCE).until(() -> service.warnings().isEmpty());
+            await().atMost(TIMEOUT).until(() -> service.warnings().isEmpty());
         }
 
         assertThat(hanging.thread.join().isAlive()).isFalse();

@@ -29,7 +29,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.proof.LightClient;
 import org.tallystick.proof.VerificationResult.Verified;
 
-/** The cases stand in a file, so they pin the format, and {@code anchors.test.mjs} gives them to the client in JavaScript. */
+/** The cases are stored in a file, so they pin the format, and {@code anchors.test.mjs} runs them against the JavaScript client. */
 class AnchorVerifierTest {
     private static final Path CASES = Path.of("src/test/resources/anchor-cases.txt");
     private static final String PLAIN = "a stamp of a trusted authority";
@@ -165,8 +165,8 @@ class AnchorVerifierTest {
     void aCopyWithoutTheLastRenewalDoesNotKeepAllOfAnAnchor() throws MalformedException {
         AnchorEvidence renewedOnce = evidence("the last renewal has ended");
 
-        assertThat(evidence(RENEWED).keepsAllOf(renewedOnce)).isTrue();
-        assertThat(renewedOnce.keepsAllOf(evidence(RENEWED))).isFalse();
+        assertThat(evidence(RENEWED).supersedes(renewedOnce)).isTrue();
+        assertThat(renewedOnce.supersedes(evidence(RENEWED))).isFalse();
     }
 
     @Test

@@ -21,7 +21,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.proof.LightClient;
 import org.tallystick.proof.VerificationResult.Verified;
 
-/** The whole way: a node's checkpoint goes to a real Ethereum node, comes back, and convinces a verifier. */
+/** End to end: a node's checkpoint is anchored on a real Ethereum node, and a verifier accepts the receipt. */
 @Timeout(300)
 class EthereumAnchorIT {
     private static final String KEY = "0".repeat(63) + "1";

@@ -52,8 +52,8 @@ class EvidenceFinderTest {
 
     private Ledger ledger = open(1_000);
 
-    /** Each ledger of this method has the same genesis and keys. The mandate stands in its first block. */
-    private static Ledger open(long callsADay) {
+    /** Every ledger from this method has the same genesis and keys. The mandate is granted in its first block. */
+    private static Ledger open(long callsPerDay) {
         Governor chair = new Governor("alone", CHAIR_ID, MockSigner.numbered(2).publicKey());
         SoloLedger solo = new SoloLedger()
                 .contract(new GovernanceContract())
@@ -61,14 +61,14 @@ class EvidenceFinderTest {
                 .contract(new Anchors())
                 .governance(new Governance(List.of(chair), 1, 1));
         Ledger opened = SoloLedger.open(solo.config(), Retention.ofBlocks(Retention.MIN_BLOCKS));
-        mandate(opened, CHAIR_ID, callsADay);
+        mandate(opened, CHAIR_ID, callsPerDay);
         return opened;
     }
 
-    private static void mandate(Ledger opened, AccountId anchorer, long callsADay) {
+    private static void mandate(Ledger opened, AccountId anchorer, long callsPerDay) {
         AccessContract.Grant mandate = new AccessContract.Grant(
                 new AccessContract.Holder(Anchors.ANCHORER, anchorer, AccessContract.EVERYWHERE),
-                new AccessContract.Terms(Optional.empty(), Amount.of(callsADay)));
+                new AccessContract.Terms(Optional.empty(), Amount.of(callsPerDay)));
         opened.account(CHAIR)
                 .call(new GovernanceContract.Propose(opened.governance().proposal(mandate)))
                 .join()
@@ -111,7 +111,7 @@ class EvidenceFinderTest {
     }
 
     private static Anchors.Stamp stamp(String witness, int day, Hash digest) {
-        MadeUpAuthority authority = authority(witness, day);
+        FakeTimeStampAuthority authority = authority(witness, day);
         Bytes token = authority.stamp(digest);
         WitnessTrust.Confirmed found =
                 (WitnessTrust.Confirmed) authority.trust().check(WitnessTrust.RFC_3161, token, digest);
@@ -175,7 +175,7 @@ class EvidenceFinderTest {
     }
 
     @Test
-    void aReaderCanPassOverAnAnchorThatOnlyStrangersWitnessedAndThenKeepsTheLaterOne() throws MalformedException {
+    void aVerifierCanSkipAnAnchorOfUntrustedWitnessesAndThenKeepsTheLaterOne() throws MalformedException {
         AnchoredProof proof = proofOfHead();
         long first = publish();
         witness(first, "Other", 1);
@@ -198,7 +198,7 @@ class EvidenceFinderTest {
             anchor(day);
             renew(day);
         }
-        while (ledger.chain().firstKept() <= size + 2) {
+        while (ledger.chain().firstRetained() <= size + 2) {
             send(new Anchors.Cut());
         }
 
@@ -279,12 +279,12 @@ class EvidenceFinderTest {
     void aFloodOfFalseRenewalsBuriesNoTrueOne() throws MalformedException {
         AnchoredProof proof = proofOfHead();
         anchor(10);
-        Signer liar = MockSigner.numbered(3);
-        mandate(ledger, AccountCodec.idOf(liar.publicKey()), 1_000);
+        Signer attacker = MockSigner.numbered(3);
+        mandate(ledger, AccountCodec.idOf(attacker.publicKey()), 1_000);
         for (int i = 0; i < AnchorEvidence.MAX_RENEWALS; i++) {
             Anchors.Stamp invented = new Anchors.Stamp(
                     WitnessTrust.RFC_3161, "invented " + i, day(11), Optional.empty(), Bytes.utf8("false"));
-            ledger.account(liar).call(new Anchors.Renew(1, invented)).join().resultOrThrow();
+            ledger.account(attacker).call(new Anchors.Renew(1, invented)).join().resultOrThrow();
         }
         renew(190);
         renew(290);
@@ -295,16 +295,16 @@ class EvidenceFinderTest {
     @Test
     void aNodeThatLacksTheOldHistorySaysSo() {
         anchor(1);
-        LedgerChain withoutPaths = answering(
+        LedgerChain withoutPaths = stubbing(
                 LedgerChain.class, ledger.chain(), "historyPath", CompletableFuture.completedFuture(Optional.empty()));
-        Ledger fromSnapshot = answering(Ledger.class, ledger, "chain", withoutPaths);
+        Ledger fromSnapshot = stubbing(Ledger.class, ledger, "chain", withoutPaths);
 
         assertThatThrownBy(AnchorEvidence.find(fromSnapshot, 0)::orElseThrow)
-                .hasMessageContaining("began with a snapshot");
+                .hasMessageContaining("started from a snapshot");
     }
 
-    /** An object that has a fixed answer for one method, and is the real one otherwise. */
-    private static <T> T answering(Class<T> type, T real, String name, Object answer) {
+    /** A proxy that stubs one method, and delegates the others. */
+    private static <T> T stubbing(Class<T> type, T real, String name, Object answer) {
         InvocationHandler handler =
                 (proxy, method, arguments) -> method.getName().equals(name) ? answer : method.invoke(real, arguments);
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));

@@ -45,7 +45,7 @@ class GoTransparencyIT {
 
     private static Process go;
     private static Writer questions;
-    private static BufferedReader answers;
+    private static BufferedReader responses;
     private static AnchorService service;
     private static Ledger ledger;
     private static VerifierKey key;
@@ -62,10 +62,10 @@ class GoTransparencyIT {
                         "GOCACHE", Path.of("target/go-cache").toAbsolutePath().toString());
         go = command.redirectErrorStream(true).start();
         questions = go.outputWriter(UTF_8);
-        answers = go.inputReader(UTF_8);
+        responses = go.inputReader(UTF_8);
 
         service = AnchorService.builder(AnchoredNode.key(9), directory)
-                .witness(new MadeUpAuthority("Stamps", "seed", Clock.systemUTC(), Duration.ofDays(730)).witness())
+                .witness(new FakeTimeStampAuthority("Stamps", "seed", Clock.systemUTC(), Duration.ofDays(730)).witness())
                 .mlDsa(new byte[32])
                 .build();
         ledger = AnchoredNode.open(service);
@@ -97,7 +97,7 @@ class GoTransparencyIT {
     private static String ask(Object... words) throws IOException {
         questions.write(word(List.of(words)) + "\n");
         questions.flush();
-        return answers.readLine();
+        return responses.readLine();
     }
 
     private static String word(Object value) {
@@ -172,9 +172,9 @@ class GoTransparencyIT {
 
     @Test
     void weAcceptGosCheckpointOfTheSameBlocksAndRefuseASpoiledOne() throws Exception {
-        String[] answer = ask("sign", key.name(), blockHashes(newer.size())).split(" ", 2);
-        List<VerifierKey> keys = List.of(VerifierKey.parse(answer[0]));
-        SignedNote note = SignedNote.parse(decode(answer[1]));
+        String[] response = ask("sign", key.name(), blockHashes(newer.size())).split(" ", 2);
+        List<VerifierKey> keys = List.of(VerifierKey.parse(response[0]));
+        SignedNote note = SignedNote.parse(decode(response[1]));
 
         assertThat(note.verify(keys)).isEqualTo(keys);
         assertThat(note.text()).isEqualTo(SignedNote.parse(newer.note()).text());

@@ -11,25 +11,25 @@ import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.tallystick.anchor.MadeUpAuthority.Behaviour;
+import org.tallystick.anchor.FakeTimeStampAuthority.Behaviour;
 import org.tallystick.anchor.Witness.Progress;
 import org.tallystick.anchor.WitnessTrust.Confirmed;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
-class MadeUpAuthorityTest {
+class FakeTimeStampAuthorityTest {
     private static final Hash DIGEST = Sha256.hash(Bytes.utf8("a checkpoint"));
     private static final Duration LIFE = Duration.ofDays(730);
 
     private volatile Instant now = Instant.parse("2031-03-04T05:06:07Z");
-    private final MadeUpAuthority authority = new MadeUpAuthority("Made-up time", "seed", () -> now, LIFE);
+    private final FakeTimeStampAuthority authority = new FakeTimeStampAuthority("Made-up time", "seed", () -> now, LIFE);
 
     @Test
     void theSameSeedGivesTheSameRootAtAnyTime() {
-        assertThat(new MadeUpAuthority("Made-up time", "seed", () -> Instant.EPOCH, LIFE).rootPem())
+        assertThat(new FakeTimeStampAuthority("Made-up time", "seed", () -> Instant.EPOCH, LIFE).rootPem())
                 .isEqualTo(authority.rootPem());
-        assertThat(new MadeUpAuthority("Made-up time", "other", () -> now, LIFE).rootPem())
+        assertThat(new FakeTimeStampAuthority("Made-up time", "other", () -> now, LIFE).rootPem())
                 .isNotEqualTo(authority.rootPem());
     }
 
@@ -53,33 +53,33 @@ class MadeUpAuthorityTest {
         "WRONG_KEY, no chain of certificates to a trusted root",
         "WRONG_SIGNATURE, is not valid"
     })
-    void itsWitnessSeesThroughEachLieAndRecovers(Behaviour lie, String reason) throws IOException {
+    void itsWitnessDetectsEachMisbehaviourAndRecovers(Behaviour lie, String reason) throws IOException {
         Witness witness = authority.witness();
-        authority.behave(lie);
+        authority.setBehaviour(lie);
         assertThat(((Progress.Failed) witness.advance(DIGEST, Bytes.EMPTY)).reason())
                 .contains(reason);
 
-        authority.behave(Behaviour.HONEST);
-        assertThat(((Progress.Fixed) witness.advance(DIGEST, Bytes.EMPTY)).time())
+        authority.setBehaviour(Behaviour.HONEST);
+        assertThat(((Progress.Stamped) witness.advance(DIGEST, Bytes.EMPTY)).time())
                 .isEqualTo(now);
     }
 
     @Test
-    void aSlowAuthorityAnswersWhenItsBehaviourChanges() throws Exception {
-        authority.behave(Behaviour.SLOW);
+    void aSlowAuthorityRespondsWhenItsBehaviourChanges() throws Exception {
+        authority.setBehaviour(Behaviour.SLOW);
         FutureTask<Progress> step = new FutureTask<>(() -> authority.witness().advance(DIGEST, Bytes.EMPTY));
         Thread asking = new Thread(step);
         asking.start();
 
-        authority.behave(Behaviour.HONEST);
+        authority.setBehaviour(Behaviour.HONEST);
 
-        assertThat(step.get()).isInstanceOf(Progress.Fixed.class);
+        assertThat(step.get()).isInstanceOf(Progress.Stamped.class);
         asking.join();
     }
 
     @Test
     void anInterruptEndsTheWaitForASlowAuthority() {
-        authority.behave(Behaviour.SLOW);
+        authority.setBehaviour(Behaviour.SLOW);
         Witness witness = authority.witness();
         Thread.currentThread().interrupt();
         try {
@@ -95,9 +95,9 @@ class MadeUpAuthorityTest {
     void servesOverHttp() throws IOException {
         try (authority) {
             Witness witness = Witnesses.timeStampAuthority("tsa", authority.serve(), authority.trust(), () -> now);
-            assertThat(witness.advance(DIGEST, Bytes.EMPTY)).isInstanceOf(Progress.Fixed.class);
+            assertThat(witness.advance(DIGEST, Bytes.EMPTY)).isInstanceOf(Progress.Stamped.class);
 
-            authority.behave(Behaviour.AWAY);
+            authority.setBehaviour(Behaviour.AWAY);
             assertThatIOException()
                     .isThrownBy(() -> witness.advance(DIGEST, Bytes.EMPTY))
                     .withMessageEndingWith("gave no answer: HTTP status 503");

@@ -15,10 +15,10 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.testkit.MockSigner;
 
-class RenewalChoiceTest {
+class RenewalSelectorTest {
     private static final AccountId HONEST =
             AccountCodec.idOf(MockSigner.numbered(1).publicKey());
-    private static final AccountId LIAR =
+    private static final AccountId ATTACKER =
             AccountCodec.idOf(MockSigner.numbered(2).publicKey());
     private static final Entry RECEIPT = new Entry(0, Optional.of(5L), 0, stamp("a", 0, 100), HONEST);
 
@@ -32,14 +32,14 @@ class RenewalChoiceTest {
     }
 
     private static List<Entry> chosen(Entry... renewals) {
-        return RenewalChoice.of(List.of(RECEIPT), List.of(renewals)).renewals();
+        return RenewalSelector.of(List.of(RECEIPT), List.of(renewals)).renewals();
     }
 
     @Test
     void eachStampGetsTheRenewalThatCameInTimeAndLastsLongest() {
         Entry longest = renewal(2, "a", 100, 300);
         Entry next = renewal(3, "a", 290, 500);
-        RenewalChoice choice = RenewalChoice.of(List.of(RECEIPT), List.of(renewal(1, "a", 50, 200), longest, next));
+        RenewalSelector choice = RenewalSelector.of(List.of(RECEIPT), List.of(renewal(1, "a", 50, 200), longest, next));
 
         assertThat(choice.renewals()).containsExactly(longest, next);
         assertThat(choice.renewedBy(longest)).containsExactly(RECEIPT);
@@ -57,7 +57,7 @@ class RenewalChoiceTest {
         Entry receipt = new Entry(4, Optional.of(5L), 0, stamp("a", 0, 100), HONEST);
         Entry ofEarlierTree = new Entry(5, Optional.empty(), 4, stamp("a", 50, 200), HONEST);
 
-        assertThat(RenewalChoice.of(List.of(receipt), List.of(ofEarlierTree)).renewals())
+        assertThat(RenewalSelector.of(List.of(receipt), List.of(ofEarlierTree)).renewals())
                 .isEmpty();
     }
 
@@ -66,7 +66,7 @@ class RenewalChoiceTest {
         Stamp onChain = new Stamp("ethereum", "chain", day(0), Optional.empty(), Bytes.utf8("block"));
         Entry receipt = new Entry(0, Optional.of(5L), 0, onChain, HONEST);
 
-        assertThat(RenewalChoice.of(List.of(receipt), List.of(renewal(1, "a", 50, 200)))
+        assertThat(RenewalSelector.of(List.of(receipt), List.of(renewal(1, "a", 50, 200)))
                         .renewals())
                 .isEmpty();
     }
@@ -75,15 +75,15 @@ class RenewalChoiceTest {
     void neitherAnotherWitnessNorALyingAnchorerDisplacesARenewal() {
         Entry honest = renewal(1, "a", 90, 200);
         Entry ofOtherWitness = renewal(2, "b", 90, 900);
-        Entry invented = new Entry(3, Optional.empty(), 3, stamp("a", 90, 9_000), LIAR);
+        Entry invented = new Entry(3, Optional.empty(), 3, stamp("a", 90, 9_000), ATTACKER);
 
         assertThat(chosen(honest, ofOtherWitness, invented)).containsExactly(honest, ofOtherWitness, invented);
     }
 
     @Test
-    void aLyingAnchorerCannotTakeAllPlaces() {
+    void aMaliciousAnchorerCannotTakeAllSlots() {
         Stream<Entry> invented = IntStream.rangeClosed(1, 300)
-                .mapToObj(number -> new Entry(number, Optional.empty(), number, stamp("w" + number, 90, 150), LIAR));
+                .mapToObj(number -> new Entry(number, Optional.empty(), number, stamp("w" + number, 90, 150), ATTACKER));
         Entry first = renewal(301, "a", 90, 200);
         Entry second = renewal(302, "a", 190, 300);
 

@@ -12,8 +12,8 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 class WitnessTrustTest {
-    private final MadeUpAuthority first = authority("first");
-    private final MadeUpAuthority second = authority("second");
+    private final FakeTimeStampAuthority first = authority("first");
+    private final FakeTimeStampAuthority second = authority("second");
 
     @Test
     void addingTrustLeavesTheOriginalAsItWas() {
@@ -38,7 +38,7 @@ class WitnessTrustTest {
     }
 
     /** Both have one name, as an authority does that has replaced its root. */
-    private static MadeUpAuthority authority(String seed) {
-        return new MadeUpAuthority("Time", seed, () -> Instant.parse("2030-01-01T00:00:00Z"), Duration.ofDays(730));
+    private static FakeTimeStampAuthority authority(String seed) {
+        return new FakeTimeStampAuthority("Time", seed, () -> Instant.parse("2030-01-01T00:00:00Z"), Duration.ofDays(730));
     }
 }

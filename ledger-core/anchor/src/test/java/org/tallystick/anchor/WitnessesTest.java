@@ -30,7 +30,7 @@ class WitnessesTest {
     }
 
     @Test
-    void anEthereumWitnessIsCheckedAtOnceButDoesNotConnect() throws IOException {
+    void anEthereumWitnessIsValidatedEagerlyButDoesNotConnect() throws IOException {
         Path key = directory.resolve("key");
         assertThatIOException().isThrownBy(() -> Witnesses.ethereum("chain", List.of(ADDRESS), 1, key, 1, CLOCK));
         OwnerOnlyFile.restrict(Files.writeString(key, "1".repeat(64)));

@@ -16,7 +16,7 @@ import org.tallystick.contracts.poll.internal.RecordJson;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Bytes;
 
-/** Finds where the rows of a poll say anything else than its verified record. */
+/** Compares a poll's on-chain rows with its verified election record. */
 final class LedgerComparison {
     private LedgerComparison() {}
 
@@ -52,14 +52,14 @@ final class LedgerComparison {
         return Optional.empty();
     }
 
-    /** Whether the stored election is the record's, and says what the terms say. */
+    /** Whether the stored election matches both the record and the terms. */
     private static boolean isElectionOf(PollVerifier.Valid record, Overview ledger) {
         Terms terms = ledger.terms();
         try {
             return ledger.election()
                     .filter(fixed -> Sha256.hash(fixed.json()).equals(record.election()))
                     .map(fixed -> RecordJson.election(
-                            terms.poll(), terms.name(), terms.description(), fixed.key(), terms.asked()))
+                            terms.poll(), terms.name(), terms.description(), fixed.key(), terms.protocolQuestions()))
                     .filter(written -> RecordJson.hash(written).equals(record.election()))
                     .isPresent();
         } catch (IllegalArgumentException textsThatNoElectionHas) {

@@ -18,8 +18,8 @@ import org.tallystick.proof.Claim;
 import org.tallystick.proof.Proof;
 
 /**
- * The record of a poll as of one block, as a Belenios archive, with the proof that ties it to the ledger. Every node can export,
- * also one that keeps no old blocks, and all write the same bytes. Immutable.
+ * A poll's election record as of one block, as a Belenios archive, with the proof that binds it to the ledger. Every node,
+ * including a pruned one, exports identical bytes. Immutable.
  */
 public final class PollExport {
     private final PollQueries ledger;
@@ -35,19 +35,19 @@ public final class PollExport {
     }
 
     /**
-     * The record after the node's last block; empty if the poll's election is not fixed. Waits for the node.
+     * Exports the record as of the node's latest block; empty if the poll's election is not finalized. Blocking.
      *
-     * @throws LedgerException if the ledger has no such poll, or the node cannot make proofs now
+     * @throws LedgerException if the ledger has no such poll, or the node cannot currently generate proofs
      */
     public static Optional<PollExport> of(Ledger ledger, String poll) {
         OverviewOf query = new OverviewOf(poll);
-        Overview before = ledger.state().queryHere(query);
+        Overview before = ledger.state().queryBlocking(query);
         if (before.election().isEmpty()) {
             return Optional.empty();
         }
         Proof proof = ledger.prove(query).join().resultOrThrow();
         Overview proven = new Overview(headIn(proof, poll), before.terms(), before.election());
-        return Optional.of(new PollExport(ledger.state()::queryHere, proven, proof, Long.MAX_VALUE));
+        return Optional.of(new PollExport(ledger.state()::queryBlocking, proven, proof, Long.MAX_VALUE));
     }
 
     /** A ballot can come in between a query and a proof, so the record must end where the proof says. */
@@ -66,7 +66,7 @@ public final class PollExport {
         throw new LedgerException("the node's proof lacks the head of the poll " + poll);
     }
 
-    /** Where the poll stands at the end of this record. */
+    /** Returns the poll's state at the end of this record. */
     public Head head() {
         return poll.head();
     }
@@ -77,8 +77,8 @@ public final class PollExport {
     }
 
     /**
-     * The beginning of this record, up to a number of ballots; with 0 it is the setup alone. Only a proof that was made at that
-     * turnout fits it.
+     * Returns this record truncated after a number of ballots; 0 leaves only the setup. Only a proof generated at that turnout
+     * matches it.
      *
      * @throws IllegalArgumentException if the record has fewer
      */
@@ -90,14 +90,14 @@ public final class PollExport {
     }
 
     /**
-     * The archive; other verifiers expect the file name {@code POLL.bel}. The stream reads the node's state as it goes, keeps little
-     * in memory, and need not be closed. It fails rather than end early.
+     * Opens the archive; other verifiers expect the file name {@code POLL.bel}. The stream reads the node's state lazily, uses
+     * little memory, and need not be closed. It throws rather than truncate the archive.
      */
     public InputStream open() {
         return new RecordStream(ledger, poll, maxEvents);
     }
 
-    /** About the bytes of memory that each stream of {@link #open} keeps: up to 300 KB, by the poll's questions. */
+    /** Returns the approximate heap usage of each {@link #open} stream, in bytes: up to 300 KB, depending on the questions. */
     public long heapBytes() {
         return RecordStream.heapBytes(poll);
     }

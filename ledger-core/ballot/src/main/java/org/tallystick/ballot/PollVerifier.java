@@ -23,15 +23,15 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /**
- * Verifies the record of a poll offline: any Belenios archive of protocol version 1 with the group Ed25519 and homomorphic
- * questions, also with {@code Single} trustees, weights and second votes.
+ * Verifies a poll's election record offline. Supports any Belenios archive of protocol version 1 with the group Ed25519 and
+ * homomorphic questions, including {@code Single} trustees, weights and revotes.
  *
- * <p>It checks the chain of events, the key ceremony, every credential and ballot, the encrypted tally, the partial decryptions
- * and the counts. That shows that a record is right in itself, by the rules of Belenios. These let a trustee who also casts the last
- * ballot shift the counts. {@link Valid#differenceFrom} shows that none has, and that the record is a ledger's.
+ * <p>It checks the event chain, the key ceremony, every credential and ballot, the encrypted tally, the partial decryptions and
+ * the counts. This shows that the record is internally consistent under the Belenios rules, which still let a trustee who casts
+ * the last ballot shift the counts. {@link Valid#differenceFrom} rules that out, and binds the record to a ledger.
  */
 public final class PollVerifier {
-    private static final int WAITING_CHECKS_A_THREAD = 4;
+    private static final int PENDING_CHECKS_PER_THREAD = 4;
 
     private PollVerifier() {}
 
@@ -39,23 +39,24 @@ public final class PollVerifier {
     public sealed interface Verdict {}
 
     /**
-     * All that the record has is right. Without {@link #result} it is of a running or a void poll, or it was cut short.
+     * The record is valid. Without a {@link #result}, the poll is running or void, or the record was truncated.
      *
      * @param poll the election's uuid
-     * @param name the election's name, which may have any characters
-     * @param questions as the election has them
+     * @param name the election's name, which may contain any characters
+     * @param questions the election's questions
      * @param election the hash of the election
-     * @param trustees their number
-     * @param committees the groups of them, all of which must decrypt; a {@code Single} trustee is one. A ledger's poll has one
-     * @param threshold the fewest of them who can decrypt together
-     * @param credentials the number of listed credentials. Only people can check that it fits the electorate
-     * @param credentialList the hash of their list
-     * @param isWeighted whether any of them has another weight than 1
-     * @param ballots how many count
-     * @param replacedBallots how many more a second vote has replaced
-     * @param lastEvent the hash that fixes the whole record
-     * @param factors by the number of each trustee that has decrypted: its key, and alpha and factor of each choice
-     * @param result for each question the count of each choice, the blank one first
+     * @param trustees the number of trustees
+     * @param committees the number of trustee groups, all of which must decrypt; a {@code Single} trustee is a group. A
+     *     ledger's poll has one
+     * @param threshold the minimum number of trustees needed to decrypt
+     * @param credentials the number of listed credentials; must be checked manually against the electorate
+     * @param credentialList the hash of the credential list
+     * @param isWeighted whether any credential has a weight other than 1
+     * @param ballots the number of counted ballots
+     * @param replacedBallots the number of further ballots that revotes replaced
+     * @param lastEvent the hash that commits to the entire record
+     * @param factors by number of each trustee that has decrypted: its key, and alpha and factor of each choice
+     * @param result per question, the count of each choice, the blank one first
      */
     public record Valid(
             String poll,
@@ -86,10 +87,10 @@ public final class PollVerifier {
     }
 
     /**
-     * The record has a fault, or cannot be checked here.
+     * The record is invalid or unsupported.
      *
-     * @param fault the first in the file
-     * @param message one line for people, safe to print
+     * @param fault the first error in the file
+     * @param message one human-readable line, safe to print
      */
     public record Rejected(PollFault fault, String message) implements Verdict {}
 
@@ -114,7 +115,7 @@ public final class PollVerifier {
             return thread;
         });
         try (ArchiveReader archive = new ArchiveReader(file)) {
-            RecordAudit audit = new RecordAudit(workers, WAITING_CHECKS_A_THREAD * threads, archive::readAgain);
+            RecordAudit audit = new RecordAudit(workers, PENDING_CHECKS_PER_THREAD * threads, archive::readAgain);
             for (Optional<ArchiveEntry> entry = next(archive, audit); entry.isPresent(); entry = next(archive, audit)) {
                 audit.accept(entry.get());
             }
@@ -133,7 +134,7 @@ public final class PollVerifier {
         try {
             return archive.next();
         } catch (RecordRejected e) {
-            audit.settle(); // a ballot that is still being checked stands earlier
+            audit.awaitChecks(); // an error in a pending ballot check comes first
             throw e;
         }
     }

@@ -15,14 +15,15 @@ import org.tallystick.contracts.poll.PollRecords.ListCredentials;
 import org.tallystick.contracts.poll.PollRecords.TermsOf;
 import org.tallystick.contracts.poll.internal.RecordJson;
 import org.tallystick.internal.crypto.JdkProvider;
-import org.tallystick.internal.runtime.ServiceAnswers;
+import org.tallystick.internal.runtime.ServiceFutures;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 
 /**
- * Makes voters' codes, and puts their public credentials on the ledger. An instance has only those credentials, sorted, so it knows
- * neither codes nor their order. The caller keeps the codes, hands them out, and destroys them at the close. Immutable.
+ * Generates voting codes and uploads their public credentials to the ledger. An instance holds only the sorted credentials, so
+ * it knows neither the codes nor their order. The caller stores and distributes the codes, and destroys them when the poll
+ * closes. Immutable.
  */
 public final class Registrar {
     private final String poll;
@@ -40,7 +41,7 @@ public final class Registrar {
                 batches.get(0).link());
     }
 
-    /** A random id for a poll. Credentials depend on it, so it comes first. */
+    /** Generates a random poll id. Call this first, because credentials depend on it. */
     public static String newPollId() {
         return VoterCodes.digitsOf(randomHash(JdkProvider.random()));
     }
@@ -57,7 +58,7 @@ public final class Registrar {
     }
 
     /**
-     * The code that a secret gives.
+     * Derives a code from a secret.
      *
      * @param secret random, used for this one code, and never derived from a key that outlasts the poll
      */
@@ -66,9 +67,9 @@ public final class Registrar {
     }
 
     /**
-     * The list of these codes in a poll. It takes a multiplication on the curve for each, on the calling thread.
+     * Creates the credential list for these codes. Performs one curve multiplication per code, on the calling thread.
      *
-     * @throws IllegalArgumentException if a code is malformed or stands twice, or there are none or too many
+     * @throws IllegalArgumentException if a code is malformed or duplicated, or there are none or too many
      */
     public static Registrar of(String poll, List<String> codes) {
         requireSize(codes.size());
@@ -77,12 +78,12 @@ public final class Registrar {
                 codes.stream().map(code -> VoterCodes.credentialOf(poll, code)).toList());
     }
 
-    /** The same from the {@link #credentials} of an earlier instance, in any order. The contract checks that they are keys. */
+    /** Creates the list from the {@link #credentials} of an earlier instance, in any order. The contract validates the keys. */
     public static Registrar ofCredentials(String poll, List<Bytes> credentials) {
         requireSize(credentials.size());
         List<Bytes> sorted = credentials.stream().distinct().sorted().toList();
         if (sorted.size() < credentials.size()) {
-            throw new IllegalArgumentException("a code stands twice in the list");
+            throw new IllegalArgumentException("a code appears twice in the list");
         }
         return new Registrar(poll, sorted);
     }
@@ -109,7 +110,7 @@ public final class Registrar {
         return credentials;
     }
 
-    /** What the poll's terms say of this list. */
+    /** Returns the description of this list for the poll's terms. */
     public CredentialList list() {
         return list;
     }
@@ -120,20 +121,20 @@ public final class Registrar {
     }
 
     /**
-     * Sends the {@link #calls} that the proposed poll still lacks, one a block, and waits for each. After a failure call it again;
-     * several accounts may do so at once.
+     * Submits the outstanding {@link #calls} of the proposed poll, one per block, and waits for each. Call it again after a
+     * failure; several accounts may upload concurrently.
      *
      * @param sender needs no role; its organisation's quota pays
      * @throws LedgerException if the terms name another list, or a call does not succeed
      */
     public void upload(Ledger ledger, AccountClient sender) throws InterruptedException {
-        if (!ledger.state().queryHere(new TermsOf(poll)).credentials().equals(list)) {
+        if (!ledger.state().queryBlocking(new TermsOf(poll)).credentials().equals(list)) {
             throw new LedgerException("the terms of the poll " + poll + " name another list of credentials");
         }
         int listed = listedOn(ledger);
         while (listed < list.size()) {
             Batch next = batches.get(listed / Poll.BATCH_SIZE);
-            CallResult<Void> result = ServiceAnswers.await(sender.call(new ListCredentials(poll, next)));
+            CallResult<Void> result = ServiceFutures.await(sender.call(new ListCredentials(poll, next)));
             int before = listed;
             listed = listedOn(ledger);
             if (listed == before) { // else this call or that of another sender has succeeded
@@ -143,6 +144,6 @@ public final class Registrar {
     }
 
     private int listedOn(Ledger ledger) {
-        return ledger.state().queryHere(new HeadOf(poll)).orElseThrow().listed();
+        return ledger.state().queryBlocking(new HeadOf(poll)).orElseThrow().listed();
     }
 }

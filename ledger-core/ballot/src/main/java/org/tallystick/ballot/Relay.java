@@ -34,15 +34,15 @@ import org.tallystick.model.Bytes;
 import org.tallystick.spi.runtime.NodeRuntime;
 
 /**
- * Submits the ballots of voters, who have no account. It checks each ballot first, so a false one costs the ledger nothing. Add it to
- * a node before the gateway, which then serves all polls to the public under {@code /relay/}.
+ * Submits ballots on behalf of voters, who have no account. It validates each ballot first, so invalid ones cost the ledger
+ * nothing. Register it on a node before the gateway, which then serves all polls publicly under {@code /relay/}.
  *
- * <p>A relay can withhold a ballot, but can neither read nor change it. It stores and logs nothing about a voter. Proofs are checked
- * on one thread of its own. Safe for use by several threads.
+ * <p>A relay can censor a ballot, but cannot read or modify it. It stores and logs nothing about voters. Proofs are verified on
+ * one dedicated thread. Thread-safe.
  */
 public final class Relay implements LedgerService {
-    private static final int MAX_OTHERS = 15;
-    private static final int MAX_UNDER_WAY = 256;
+    private static final int MAX_OTHER_RELAYS = 15;
+    private static final int MAX_IN_FLIGHT = 256;
     private static final int MAX_IDS = 1_000;
     private static final Pattern ID = Pattern.compile("[A-Za-z0-9]{1," + Poll.MAX_ID + "}");
     private static final Pattern PATH = Pattern.compile("(/[\\w~-][\\w.~-]*)*/?");
@@ -55,7 +55,7 @@ public final class Relay implements LedgerService {
 
     private record Started(Ledger ledger, NodeRuntime threads, BallotIntake intake) {}
 
-    /** What a relay says of a ballot. It is only its word: a voter believes the proof of the credential's row. */
+    /** A relay's response to a ballot. It is untrusted: voters rely on the proof of the credential's row. */
     public enum Verdict {
         RECORDED("the ledger has this ballot"),
         UNKNOWN_POLL("the ledger has no such poll"),
@@ -83,24 +83,24 @@ public final class Relay implements LedgerService {
     }
 
     /**
-     * Makes a relay, without starting it.
+     * Creates a relay without starting it.
      *
-     * @param account submits the ballots; it needs no role, and its organisation's quota pays, for the polls of other
-     *     organisations until half is used. Asked once, at the start
-     * @param others the gateways of up to 15 other relays, as {@code https://HOST[:PORT][/PREFIX]}, which a page tries next
-     * @throws IllegalArgumentException for another form of address, or more of them
+     * @param account submits the ballots; called once, at startup. It needs no role, and is charged to its organisation's
+     *     quota; other organisations' polls are served until half of that is used
+     * @param others the gateways of up to 15 other relays for failover, as {@code https://HOST[:PORT][/PREFIX]}
+     * @throws IllegalArgumentException if a URL has another format, or there are too many
      */
     public Relay(Function<Ledger, AccountClient> account, List<URI> others) {
         this.account = Objects.requireNonNull(account, "account");
         this.others = List.copyOf(others);
-        if (others.size() > MAX_OTHERS || !others.stream().allMatch(Relay::isGateway)) {
+        if (others.size() > MAX_OTHER_RELAYS || !others.stream().allMatch(Relay::isGateway)) {
             throw new IllegalArgumentException(
-                    "expected at most " + MAX_OTHERS + " addresses such as https://HOST[:PORT][/PREFIX]");
+                    "expected at most " + MAX_OTHER_RELAYS + " addresses such as https://HOST[:PORT][/PREFIX]");
         }
     }
 
     static boolean isGateway(URI address) {
-        return BoundedHttp.canReach(address)
+        return BoundedHttp.isSupported(address)
                 && PATH.matcher(address.getRawPath()).matches()
                 && Stream.of(address.getRawUserInfo(), address.getRawQuery(), address.getRawFragment())
                         .allMatch(Objects::isNull);
@@ -114,24 +114,24 @@ public final class Relay implements LedgerService {
     @Override
     public synchronized void start(Ledger ledger) {
         if (started.isPresent()) {
-            throw new IllegalStateException("this relay has been started; make another");
+            throw new IllegalStateException("this relay has been started; create a new one");
         }
         AccountClient sender = account.apply(ledger);
         NodeRuntime threads =
                 ledger.operations().newRuntime("tallystick-" + ledger.nodeId().shortHex() + "-relay");
         BallotIntake intake = new BallotIntake(
-                ledger.state()::queryHere,
+                ledger.state()::queryBlocking,
                 ledger::now,
                 () -> quotasOf(sender.id(), ledger.state()),
                 threads.serial("proofs"),
-                MAX_UNDER_WAY,
+                MAX_IN_FLIGHT,
                 cast -> sender.call(cast).thenApply(Relay::revertIn));
         started = Optional.of(new Started(ledger, threads, intake));
     }
 
     private static List<QuotaUse> quotasOf(AccountId account, LedgerState state) {
         boolean hasMembers = state.schemas().containsKey(MembersContract.ID.name());
-        return hasMembers ? state.queryHere(new QuotaOf(account)) : List.of();
+        return hasMembers ? state.queryBlocking(new QuotaOf(account)) : List.of();
     }
 
     private static Optional<Reason> revertIn(CallResult<?> result) {
@@ -149,14 +149,14 @@ public final class Relay implements LedgerService {
     }
 
     /**
-     * Checks and submits a binary ballot; sending it again is harmless. The caller's thread reads a few rows and checks one
-     * signature, so a caller that serves the public must share that thread fairly, as the gateway does.
+     * Validates and submits a binary ballot. Idempotent. Reads a few rows and verifies one signature on the calling thread, so
+     * a public-facing caller must schedule that thread fairly, as the gateway does.
      *
      * @return completes when the ballot is final or refused; with {@link Verdict#BUSY} when that is not known
      * @throws org.tallystick.model.LedgerException when the node is closed or has failed
      */
     public CompletableFuture<Verdict> cast(String poll, Bytes ballot) {
-        CompletableFuture<Verdict> verdict = knows(poll)
+        CompletableFuture<Verdict> verdict = hasPoll(poll)
                 ? running().intake().cast(poll, ballot)
                 : CompletableFuture.completedFuture(Verdict.UNKNOWN_POLL);
         return verdict.thenApply(reached -> {
@@ -166,23 +166,23 @@ public final class Relay implements LedgerService {
     }
 
     /** Whether the ledger has a poll with this id. Reads the state on the caller's thread. */
-    public boolean knows(String poll) {
+    public boolean hasPoll(String poll) {
         return ID.matcher(poll).matches()
                 && hasContract()
-                && running().ledger().state().queryHere(new HeadOf(poll)).isPresent();
+                && running().ledger().state().queryBlocking(new HeadOf(poll)).isPresent();
     }
 
     /**
      * The ids of up to 1,000 polls, in the ledger's order. Reads the state on the caller's thread.
      *
-     * @param after the last id of the previous answer; empty at first
+     * @param after the last id of the previous page; empty at first
      */
     public List<String> polls(String after) {
         List<String> ids = new ArrayList<>();
         boolean hasMore = hasContract();
         while (hasMore && ids.size() < MAX_IDS) {
             String last = ids.isEmpty() ? after : ids.get(ids.size() - 1);
-            List<Head> page = running().ledger().state().queryHere(new AllPolls(last));
+            List<Head> page = running().ledger().state().queryBlocking(new AllPolls(last));
             page.forEach(head -> ids.add(head.poll()));
             hasMore = page.size() == Poll.MAX_PAGE;
         }
@@ -193,7 +193,7 @@ public final class Relay implements LedgerService {
         return running().ledger().state().schemas().containsKey(contract);
     }
 
-    /** Says why valid ballots have not reached the ledger in the last minute. */
+    /** Reports why valid ballots have not reached the ledger in the last minute. */
     @Override
     public List<String> warnings() {
         return started.flatMap(parts -> parts.intake().warning()).stream().toList();
@@ -206,14 +206,14 @@ public final class Relay implements LedgerService {
                 .map(verdict -> new Metrics.Series(
                         "tallystick_relay_ballots_total",
                         Metrics.MetricType.COUNTER,
-                        "Ballots that the relay has answered",
+                        "Ballots that the relay has responded to",
                         "",
                         Map.of("verdict", verdict.name().toLowerCase(Locale.ROOT)),
                         (double) verdicts.get(verdict.ordinal())))
                 .toList();
     }
 
-    /** Answers the ballots that wait with {@link Verdict#BUSY}; those that were submitted may still become final. */
+    /** Completes pending ballots with {@link Verdict#BUSY}; those already submitted may still become final. */
     @Override
     public synchronized void close() {
         started.ifPresent(parts -> {

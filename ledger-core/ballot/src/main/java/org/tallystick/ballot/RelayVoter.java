@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.tallystick.ballot.Relay.Verdict;
-import org.tallystick.ballot.internal.record.BallotMaker;
+import org.tallystick.ballot.internal.record.BallotEncryptor;
 import org.tallystick.ballot.internal.record.LedgerRecord;
 import org.tallystick.ballot.internal.relay.ProvingRelay;
 import org.tallystick.ballot.internal.relay.ProvingRelay.Listing;
@@ -29,40 +29,43 @@ import org.tallystick.model.LedgerException;
 import org.tallystick.proof.LightClient;
 
 /**
- * Votes over HTTP as the voter's page does: it believes only proofs, and tries one relay after another. The code never leaves this
- * process. Ballots are encrypted in constant time. But it sees code and choices, so it belongs on the voter's own machine.
+ * An HTTP voting client that works like the voting page: it trusts only proofs, and fails over between relays. The code never
+ * leaves this process, and ballots are encrypted in constant time. It sees the code and the choices, so run it on the voter's
+ * own machine.
  *
- * <p>Immutable. Methods block, for at most 15 seconds a request, and throw {@link IOException} when no relay gives a valid proof.
+ * <p>Immutable. Methods block for at most 15 seconds per request, and throw {@link IOException} if no relay returns a valid
+ * proof.
  */
 public final class RelayVoter {
     private final List<ProvingRelay> relays;
 
     /**
-     * A ballot is not recorded. {@link Verdict#NOT_OPEN_YET}, {@link Verdict#CLOSED} and {@link Verdict#TOO_MANY_TRIES} are the word
-     * of all relays that answer; every other verdict is proven, or checked here.
+     * Thrown when a ballot is not recorded. {@link Verdict#NOT_OPEN_YET}, {@link Verdict#CLOSED} and
+     * {@link Verdict#TOO_MANY_TRIES} are unproven claims of all responding relays; every other verdict is proven or checked
+     * locally.
      */
-    public static final class RefusedBallotException extends LedgerException {
+    public static final class BallotRejectedException extends LedgerException {
         private static final long serialVersionUID = 1L;
 
         private final Verdict verdict;
 
-        private RefusedBallotException(Verdict verdict) {
+        private BallotRejectedException(Verdict verdict) {
             super(verdict.meaning());
             this.verdict = verdict;
         }
 
-        /** Why. */
+        /** Returns the reason for the rejection. */
         public Verdict verdict() {
             return verdict;
         }
     }
 
     private interface Request<R, T> {
-        T askAt(R relay) throws IOException;
+        T sendTo(R relay) throws IOException;
     }
 
     /**
-     * Makes a voter, without connecting.
+     * Creates a voter without connecting.
      *
      * @param gateways of relays, as {@code https://HOST[:PORT][/PREFIX]}, in the order in which they are tried; at least one
      * @param ledger trusts the genesis or a checkpoint of the poll's ledger
@@ -84,31 +87,34 @@ public final class RelayVoter {
 
     /** Fetches the genesis that has a chain id, for a voter who has only that from the letter. It lacks the contracts' classes. */
     public static Genesis genesis(List<URI> gateways, Hash chainId) throws IOException {
-        return answers(linksTo(gateways), relay -> relay.genesis(chainId), genesis -> true)
+        return collectResponses(linksTo(gateways), relay -> relay.genesis(chainId), genesis -> true)
                 .get(0);
     }
 
-    /** The tracker of a ballot in the form that the page and other verifiers show. */
+    /** Formats a ballot's tracker as the voting page and other verifiers display it. */
     public static String trackerOf(Vote vote) {
         return RecordJson.base64(vote.tracker());
     }
 
-    /** Head, terms and election of a poll. A relay can prove an old state, so all are asked until one proves an election. */
+    /**
+     * Returns a poll's proven head, terms and election. A relay can prove a stale state, so relays are queried until one proves
+     * an election.
+     */
     public Overview prove(String poll) throws IOException {
         return best(
                 relay -> relay.overview(poll), overview -> overview.election().isPresent());
     }
 
     /**
-     * The row of a code; empty if the poll has opened without it. All relays are asked until one proves a vote, since a row without
-     * one may be out of date.
+     * Returns the row of a code; empty if the poll opened without it. Relays are queried until one proves a vote, because a row
+     * without one may be stale.
      */
     public Optional<Voter> find(String poll, String code) throws IOException {
         Bytes credential = VoterCodes.credentialOf(poll, code);
         return best(relay -> rowAt(relay, poll, credential), row -> voteIn(row).isPresent());
     }
 
-    /** Before the election is fixed the list can be incomplete, so an absent row then shows nothing. */
+    /** Until the election is finalized the list can be incomplete, so an absent row proves nothing. */
     private static Proven<Optional<Voter>> rowAt(ProvingRelay relay, String poll, Bytes credential) throws IOException {
         Proven<Listing> proven = relay.listing(poll, credential);
         Listing listing = proven.value();
@@ -119,7 +125,8 @@ public final class RelayVoter {
     }
 
     /**
-     * Proves the poll, makes a ballot, and casts it. To try again after an {@link IOException} use {@link #seal} and {@link #cast}.
+     * Verifies the poll, creates a ballot, and casts it. To be able to retry after an {@link IOException}, use {@link #seal}
+     * and {@link #cast}.
      *
      * @param choices as for {@link #seal}
      */
@@ -129,21 +136,21 @@ public final class RelayVoter {
     }
 
     /**
-     * Makes an encrypted ballot, which is another one each time.
+     * Creates an encrypted ballot. Encryption is randomised, so each call returns different bytes.
      *
      * @param poll from {@link #prove}
-     * @param choices for each question the places of the chosen options, from 0. None is a blank vote where that is allowed
+     * @param choices per question, the zero-based indexes of the chosen options; empty for a blank vote, where allowed
      * @throws IllegalArgumentException for a malformed code, or choices that the questions do not allow
-     * @throws RefusedBallotException if the poll has no election
+     * @throws BallotRejectedException if the poll has no election
      */
     public static Bytes seal(Overview poll, String code, List<List<Integer>> choices) {
-        return new BallotMaker(electionOf(poll)).make(VoterCodes.parse(code), choices);
+        return new BallotEncryptor(electionOf(poll)).createBallot(VoterCodes.parse(code), choices);
     }
 
     /**
      * Sends a ballot to one relay after another, until one proves that the ledger has it under its own credential and tracker.
      *
-     * @throws RefusedBallotException if it is not recorded
+     * @throws BallotRejectedException if it is not recorded
      * @throws IOException if that is not known. It may still count: call this again with the same ballot
      */
     public Vote cast(Overview poll, Bytes ballot) throws IOException {
@@ -155,23 +162,23 @@ public final class RelayVoter {
             return rowAt(relay, election.uuid(), Election.credential(ballot)).value();
         };
         List<Optional<Voter>> rows =
-                answers(relays, attempt, row -> row.isEmpty() || voteIn(row).isPresent());
+                collectResponses(relays, attempt, row -> row.isEmpty() || voteIn(row).isPresent());
         Optional<Vote> vote = rows.get(rows.size() - 1)
-                .orElseThrow(() -> new RefusedBallotException(Verdict.NOT_LISTED))
+                .orElseThrow(() -> new BallotRejectedException(Verdict.NOT_LISTED))
                 .vote();
         if (vote.isEmpty()) {
-            if (verdicts.stream().distinct().count() == 1 && isCredibleRefusal(verdicts.get(0), election, ballot)) {
-                throw new RefusedBallotException(verdicts.get(0));
+            if (verdicts.stream().distinct().count() == 1 && isCredibleRejection(verdicts.get(0), election, ballot)) {
+                throw new BallotRejectedException(verdicts.get(0));
             }
             throw new IOException("no relay proves that the ledger has the ballot; they answer " + verdicts);
         } else if (!vote.get().tracker().equals(tracker)) {
-            throw new RefusedBallotException(Verdict.ALREADY_USED);
+            throw new BallotRejectedException(Verdict.ALREADY_USED);
         }
         return vote.get();
     }
 
-    /** For a credential that is proven to be listed and unused. The other verdicts pass, or contradict that proof. */
-    private static boolean isCredibleRefusal(Verdict verdict, Election election, Bytes ballot) {
+    /** For a credential that is proven to be listed and unused. The other verdicts are transient, or contradict that proof. */
+    private static boolean isCredibleRejection(Verdict verdict, Election election, Bytes ballot) {
         return switch (verdict) {
             case NOT_OPEN_YET, CLOSED, TOO_MANY_TRIES -> true;
             case FALSE_SIGNATURE, FALSE_PROOF ->
@@ -182,7 +189,7 @@ public final class RelayVoter {
 
     private static Election electionOf(Overview poll) {
         if (poll.election().isEmpty()) {
-            throw new RefusedBallotException(poll.head().phase().isOver() ? Verdict.CLOSED : Verdict.NOT_OPEN_YET);
+            throw new BallotRejectedException(poll.head().phase().isOver() ? Verdict.CLOSED : Verdict.NOT_OPEN_YET);
         }
         return LedgerRecord.electionOf(poll);
     }
@@ -191,7 +198,7 @@ public final class RelayVoter {
         return Optional.of(ballot)
                 .filter(bytes -> bytes.size() == Election.ballotSize(election.questions()))
                 .flatMap(bytes -> election.write(Group.unmetered(), bytes))
-                .orElseThrow(() -> new RefusedBallotException(Verdict.MALFORMED))
+                .orElseThrow(() -> new BallotRejectedException(Verdict.MALFORMED))
                 .tracker();
     }
 
@@ -201,22 +208,22 @@ public final class RelayVoter {
 
     /** The first proven value that suffices, or else that of the latest block. */
     private <T> T best(Request<ProvingRelay, Proven<T>> request, Predicate<T> suffices) throws IOException {
-        return answers(relays, request, proven -> suffices.test(proven.value())).stream()
+        return collectResponses(relays, request, proven -> suffices.test(proven.value())).stream()
                 .reduce((best, next) -> suffices.test(next.value()) || next.height() > best.height() ? next : best)
                 .orElseThrow()
                 .value();
     }
 
-    /** The answers of the relays in turn, up to the first that suffices; at least one. */
-    private static <R, T> List<T> answers(List<R> relays, Request<R, T> request, Predicate<T> suffices)
+    /** Collects the relays' responses in order, up to the first sufficient one; returns at least one. */
+    private static <R, T> List<T> collectResponses(List<R> relays, Request<R, T> request, Predicate<T> suffices)
             throws IOException {
-        List<T> answers = new ArrayList<>();
+        List<T> responses = new ArrayList<>();
         List<String> failures = new ArrayList<>();
         for (R relay : relays) {
             try {
-                T answer = request.askAt(relay);
-                answers.add(answer);
-                if (suffices.test(answer)) {
+                T response = request.sendTo(relay);
+                responses.add(response);
+                if (suffices.test(response)) {
                     break;
                 }
             } catch (InterruptedIOException e) {
@@ -225,9 +232,9 @@ public final class RelayVoter {
                 failures.add(e.getMessage());
             }
         }
-        if (answers.isEmpty()) {
+        if (responses.isEmpty()) {
             throw new IOException(String.join("; ", failures));
         }
-        return answers;
+        return responses;
     }
 }

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.ballot.internal.record.ArchiveEntry;
 import org.tallystick.ballot.internal.record.ArchiveReader;
 import org.tallystick.ballot.internal.record.ArchiveWriter;
-import org.tallystick.ballot.internal.record.BallotMaker;
+import org.tallystick.ballot.internal.record.BallotEncryptor;
 import org.tallystick.ballot.internal.record.RecordMessages;
 import org.tallystick.ballot.internal.record.RecordRejected;
 import org.tallystick.contracts.poll.PollFault;
@@ -108,7 +108,7 @@ class BeleniosVectorsTest {
                 .members()
                 .values()) {
             credentials.add(
-                    BallotMaker.credentialOf(election.uuid(), code.text()).toHex());
+                    BallotEncryptor.credentialOf(election.uuid(), code.text()).toHex());
         }
 
         assertThat(RecordJson.election(

@@ -12,9 +12,9 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.tallystick.ballot.contract.PollBench;
+import org.tallystick.ballot.contract.PollFixture;
 import org.tallystick.ballot.contract.PollDraft;
-import org.tallystick.ballot.internal.record.BenchQueries;
+import org.tallystick.ballot.internal.record.HarnessPollQueries;
 import org.tallystick.ballot.internal.record.RecordStream;
 import org.tallystick.contracts.poll.PollRecords.Head;
 import org.tallystick.contracts.poll.PollRecords.Overview;
@@ -33,16 +33,16 @@ class LedgerComparisonTest {
 
     @BeforeAll
     static void countAPoll(@TempDir Path directory) throws Exception {
-        PollBench poll = new PollBench().reach(Phase.OPEN);
+        PollFixture poll = new PollFixture().reach(Phase.OPEN);
         poll.vote(0, 0);
         poll.vote(1, 0);
-        whileOpen = poll.bench.query(new OverviewOf(poll.id));
+        whileOpen = poll.harness.query(new OverviewOf(poll.id));
         poll.close();
         poll.count(List.of(1, 2, 4));
-        rows = poll.bench.query(new OverviewOf(poll.id));
+        rows = poll.harness.query(new OverviewOf(poll.id));
 
         Path file = directory.resolve("poll.bel");
-        try (InputStream archive = new RecordStream(new BenchQueries(poll.bench), rows, Long.MAX_VALUE)) {
+        try (InputStream archive = new RecordStream(new HarnessPollQueries(poll.harness), rows, Long.MAX_VALUE)) {
             Files.copy(archive, file);
         }
         record = (PollVerifier.Valid) PollVerifier.verify(file);
@@ -79,7 +79,7 @@ class LedgerComparisonTest {
     }
 
     @Test
-    void aHeadWithOtherFiguresIsNoticed() {
+    void aHeadWithOtherNumbersIsDetected() {
         Optional<Result> real = rows.head().result();
         QuestionResult otherVotes = new QuestionResult(0, List.of(1, 1), List.of());
         QuestionResult otherWinners = new QuestionResult(0, List.of(2, 0), List.of(1));

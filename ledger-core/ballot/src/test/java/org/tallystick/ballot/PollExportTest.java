@@ -20,9 +20,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerState;
 import org.tallystick.api.ProofResult;
-import org.tallystick.ballot.contract.PollBench;
+import org.tallystick.ballot.contract.PollFixture;
 import org.tallystick.ballot.contract.PollDraft;
-import org.tallystick.ballot.internal.record.BenchQueries;
+import org.tallystick.ballot.internal.record.HarnessPollQueries;
 import org.tallystick.ballot.internal.record.PollQueries;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Query;
@@ -43,15 +43,15 @@ import org.tallystick.testkit.Generators;
 /** Exports of a poll with two ballots, from a node whose proofs have the rows that a test chooses. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class PollExportTest {
-    private final PollBench poll = new PollBench();
+    private final PollFixture poll = new PollFixture();
     private final List<Overview> byTurnout = new ArrayList<>();
 
     @BeforeAll
     void voteTwice() throws ContractRevert {
-        byTurnout.add(poll.reach(Phase.OPEN).bench.query(new OverviewOf(poll.id)));
+        byTurnout.add(poll.reach(Phase.OPEN).harness.query(new OverviewOf(poll.id)));
         for (int voter = 0; voter < 2; voter++) {
             poll.vote(voter, 0);
-            byTurnout.add(poll.bench.query(new OverviewOf(poll.id)));
+            byTurnout.add(poll.harness.query(new OverviewOf(poll.id)));
         }
     }
 
@@ -62,13 +62,13 @@ class PollExportTest {
     }
 
     private Optional<PollExport> export(String id, Claim... proven) {
-        PollQueries rows = new BenchQueries(poll.bench);
+        PollQueries rows = new HarnessPollQueries(poll.harness);
         Proof proof = new Proof(List.of(), new Generators(1).header(), Bytes.EMPTY, Optional.empty(), List.of(proven));
-        LedgerState state = stub(LedgerState.class, arguments -> rows.ask((Query<?>) arguments[0]));
+        LedgerState state = stub(LedgerState.class, arguments -> rows.query((Query<?>) arguments[0]));
         Ledger node = stub(
                 Ledger.class,
                 arguments ->
-                        arguments == null ? state : CompletableFuture.completedFuture(new ProofResult.Made(proof)));
+                        arguments == null ? state : CompletableFuture.completedFuture(new ProofResult.Created(proof)));
         return PollExport.of(node, id);
     }
 
@@ -114,7 +114,7 @@ class PollExportTest {
     void aPollWithoutAnElectionHasNoRecord() throws ContractRevert {
         PollDraft draft = new PollDraft();
         draft.id = "Another2345678";
-        new PollBench(poll.bench, draft).reach(Phase.PROPOSED);
+        new PollFixture(poll.harness, draft).reach(Phase.PROPOSED);
 
         assertThat(export(draft.id)).isEmpty();
     }

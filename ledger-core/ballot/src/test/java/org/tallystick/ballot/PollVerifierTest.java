@@ -13,13 +13,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.ballot.internal.record.ArchiveEntry;
-import org.tallystick.ballot.internal.record.MadeUpRecord;
+import org.tallystick.ballot.internal.record.SyntheticPollRecord;
 import org.tallystick.contracts.poll.PollFault;
 import org.tallystick.model.Hash;
 
 /** Whole files, honest and hostile, beyond the faults that the vectors have. */
 class PollVerifierTest {
-    private final MadeUpRecord record = new MadeUpRecord();
+    private final SyntheticPollRecord record = new SyntheticPollRecord();
 
     @TempDir
     private Path directory;
@@ -65,8 +65,8 @@ class PollVerifierTest {
 
     @Test
     void onlyTheLastBallotOfAVoterCountsTimesItsWeight() throws IOException {
-        record.credentialsJson = "[\"" + MadeUpRecord.credential(0).toHex() + ",5\",\""
-                + MadeUpRecord.credential(1).toHex() + ",2\"]";
+        record.credentialsJson = "[\"" + SyntheticPollRecord.credential(0).toHex() + ",5\",\""
+                + SyntheticPollRecord.credential(1).toHex() + ",2\"]";
         record.setup()
                 .vote(0, 0, 0)
                 .vote(1, 0, 2)
@@ -164,7 +164,7 @@ class PollVerifierTest {
     void anEventWithoutItsDataIsRejected() throws IOException {
         record.setup().add(record.chain.ballot(Hash.ZERO));
 
-        assertRejected(PollFault.ARCHIVE, "does not stand before");
+        assertRejected(PollFault.ARCHIVE, "does not precede");
     }
 
     @Test

@@ -68,7 +68,7 @@ class RecordForgeriesTest {
         int height = 0;
         try (OutputStream out = Files.newOutputStream(file)) {
             ArchiveWriter archive = new ArchiveWriter(out, Instant.EPOCH);
-            for (int place : placesIn(fields[1])) {
+            for (int place : indexesIn(fields[1])) {
                 ArchiveEntry original = sample.get(place);
                 String text = HASH.matcher(original.content().toUtf8())
                         .replaceAll(hash -> newHashes.getOrDefault(hash.group(), hash.group()));
@@ -93,7 +93,7 @@ class RecordForgeriesTest {
     }
 
     /** The numbers in ranges such as {@code 0-4 11}. */
-    private static int[] placesIn(String ranges) {
+    private static int[] indexesIn(String ranges) {
         return Arrays.stream(ranges.split(" ", -1))
                 .map(range -> range.split("-", -1))
                 .flatMapToInt(ends ->

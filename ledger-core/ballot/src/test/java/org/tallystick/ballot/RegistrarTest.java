@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.tallystick.ballot.contract.PollBench;
+import org.tallystick.ballot.contract.PollFixture;
 import org.tallystick.ballot.contract.PollDraft;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contracts.poll.Poll;
@@ -43,7 +43,7 @@ class RegistrarTest {
         PollDraft draft = new PollDraft();
         draft.voters = Poll.BATCH_SIZE + 1;
         List<Bytes> credentials = draft.credentials();
-        PollBench poll = new PollBench(draft).reach(Phase.PROPOSED);
+        PollFixture poll = new PollFixture(draft).reach(Phase.PROPOSED);
         Registrar registrar = Registrar.ofCredentials(poll.id, credentials);
 
         for (ListCredentials call : registrar.calls()) {

@@ -43,7 +43,7 @@ class RelayTest {
     }
 
     @Test
-    void beforeItsStartItHasFiguresAndTakesNoBallot() {
+    void beforeItsStartItHasMetricsAndAcceptsNoBallot() {
         try (Relay relay = relayWith(List.of())) {
             assertThat(relay.warnings()).isEmpty();
             assertThat(relay.metrics()).hasSameSizeAs(Relay.Verdict.values());

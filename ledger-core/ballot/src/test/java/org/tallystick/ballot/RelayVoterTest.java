@@ -16,10 +16,10 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.tallystick.ballot.Relay.Verdict;
-import org.tallystick.ballot.RelayVoter.RefusedBallotException;
-import org.tallystick.ballot.contract.PollBench;
+import org.tallystick.ballot.RelayVoter.BallotRejectedException;
+import org.tallystick.ballot.contract.PollFixture;
 import org.tallystick.ballot.contract.PollDraft;
-import org.tallystick.ballot.internal.record.BenchQueries;
+import org.tallystick.ballot.internal.record.HarnessPollQueries;
 import org.tallystick.ballot.internal.record.PollQueries;
 import org.tallystick.ballot.internal.relay.ProvingRelay;
 import org.tallystick.contract.ContractRevert;
@@ -33,7 +33,7 @@ import org.tallystick.contracts.poll.PollRecords.Voter;
 import org.tallystick.contracts.poll.PollRecords.VoterOf;
 import org.tallystick.model.Bytes;
 
-/** A voter before relays that lie, or prove old states. Each test that reaches the bench has a code of its own. */
+/** A voter against relays that lie or prove stale states. Each test that reaches the test harness has its own code. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RelayVoterTest {
     private static final List<String> CODES = IntStream.rangeClosed(1, 4)
@@ -43,7 +43,7 @@ class RelayVoterTest {
     private static final String UNLISTED = "x".repeat(22);
     private static final List<List<Integer>> YES = List.of(List.of(0));
 
-    private PollBench poll;
+    private PollFixture poll;
     private PollQueries present;
     private PollQueries proposed;
     private PollQueries justOpened;
@@ -53,16 +53,16 @@ class RelayVoterTest {
         Verdict take(Bytes ballot) throws IOException;
     }
 
-    private record MadeUpRelay(PollQueries state, long height, Intake intake) implements ProvingRelay {
+    private record FakeRelay(PollQueries state, long height, Intake intake) implements ProvingRelay {
         @Override
         public Proven<Overview> overview(String poll) {
-            return new Proven<>(state.ask(new OverviewOf(poll)), height);
+            return new Proven<>(state.query(new OverviewOf(poll)), height);
         }
 
         @Override
         public Proven<Listing> listing(String poll, Bytes credential) {
-            Head head = state.ask(new HeadOf(poll)).orElseThrow();
-            return new Proven<>(new Listing(head, state.ask(new VoterOf(poll, credential))), height);
+            Head head = state.query(new HeadOf(poll)).orElseThrow();
+            return new Proven<>(new Listing(head, state.query(new VoterOf(poll, credential))), height);
         }
 
         @Override
@@ -76,15 +76,15 @@ class RelayVoterTest {
         PollDraft draft = new PollDraft();
         List<Bytes> credentials = Registrar.of(draft.id, CODES).credentials();
         draft.listing = others -> credentials;
-        poll = new PollBench(draft).reach(Phase.OPEN);
-        present = new BenchQueries(poll.bench);
-        proposed = new BenchQueries(new PollBench(draft).reach(Phase.PROPOSED).bench);
-        justOpened = new BenchQueries(new PollBench(draft).reach(Phase.OPEN).bench);
-        open = present.ask(new OverviewOf(poll.id));
+        poll = new PollFixture(draft).reach(Phase.OPEN);
+        present = new HarnessPollQueries(poll.harness);
+        proposed = new HarnessPollQueries(new PollFixture(draft).reach(Phase.PROPOSED).harness);
+        justOpened = new HarnessPollQueries(new PollFixture(draft).reach(Phase.OPEN).harness);
+        open = present.query(new OverviewOf(poll.id));
     }
 
     private ProvingRelay honest() {
-        return new MadeUpRelay(present, 3, ballot -> {
+        return new FakeRelay(present, 3, ballot -> {
             try {
                 poll.cast(ballot);
                 return Verdict.RECORDED;
@@ -95,15 +95,15 @@ class RelayVoterTest {
     }
 
     private ProvingRelay saying(Verdict verdict) {
-        return new MadeUpRelay(justOpened, 2, ballot -> verdict);
+        return new FakeRelay(justOpened, 2, ballot -> verdict);
     }
 
     private ProvingRelay beforeTheList() {
-        return new MadeUpRelay(proposed, 1, ballot -> Verdict.NOT_LISTED);
+        return new FakeRelay(proposed, 1, ballot -> Verdict.NOT_LISTED);
     }
 
     private ProvingRelay failing(IOException failure) {
-        return new MadeUpRelay(present, 3, ballot -> {
+        return new FakeRelay(present, 3, ballot -> {
             throw failure;
         });
     }
@@ -113,7 +113,7 @@ class RelayVoterTest {
     }
 
     private static void assertRefused(Verdict verdict, ThrowingCallable cast) {
-        assertThatExceptionOfType(RefusedBallotException.class).isThrownBy(cast).withMessage(verdict.meaning());
+        assertThatExceptionOfType(BallotRejectedException.class).isThrownBy(cast).withMessage(verdict.meaning());
     }
 
     @Test
@@ -135,7 +135,7 @@ class RelayVoterTest {
     void onlyItsOwnTrackerIsASuccess() throws IOException {
         Bytes ballot = RelayVoter.seal(open, CODES.get(2), YES);
         Vote vote = voter(honest()).cast(open, ballot);
-        RelayVoter flattered = voter(new MadeUpRelay(present, 3, any -> Verdict.RECORDED));
+        RelayVoter flattered = voter(new FakeRelay(present, 3, any -> Verdict.RECORDED));
 
         assertThat(flattered.cast(open, ballot)).isEqualTo(vote);
         assertRefused(Verdict.ALREADY_USED, () -> flattered.vote(poll.id, CODES.get(2), YES));

@@ -20,12 +20,12 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
-import org.tallystick.ballot.contract.PollBench;
+import org.tallystick.ballot.contract.PollFixture;
 import org.tallystick.ballot.contract.PollDraft;
 import org.tallystick.ballot.internal.record.ArchiveEntry;
 import org.tallystick.ballot.internal.record.ArchiveWriter;
-import org.tallystick.ballot.internal.record.BallotMaker;
-import org.tallystick.ballot.internal.record.BenchQueries;
+import org.tallystick.ballot.internal.record.BallotEncryptor;
+import org.tallystick.ballot.internal.record.HarnessPollQueries;
 import org.tallystick.ballot.internal.record.RecordStream;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.group.Group;
@@ -56,7 +56,7 @@ class ShiftedCountsTest {
     private static final List<Integer> FALSE_COUNTS = List.of(0, 1, 3);
 
     private final Group group = Group.unmetered();
-    private final PollBench poll = new PollBench();
+    private final PollFixture poll = new PollFixture();
     private final List<Bytes> messages = new ArrayList<>();
     private Decryptions tally;
 
@@ -73,7 +73,7 @@ class ShiftedCountsTest {
         for (int choice = 0; choice < SHIFTS.size(); choice++) {
             plans.add(planFor(choice));
         }
-        poll.cast(new BallotMaker(poll.election(), drawing(plans)).make(PollDraft.code(3), List.of(List.of(1))));
+        poll.cast(new BallotEncryptor(poll.election(), drawing(plans)).createBallot(PollDraft.code(3), List.of(List.of(1))));
         poll.close();
 
         tally = new Decryptions(group, poll.election(), poll.tally());
@@ -138,7 +138,7 @@ class ShiftedCountsTest {
 
     @Test
     void theRulesOfBeleniosAcceptItsRecordAndTheComparisonWithALedgerDoesNot(@TempDir Path directory) throws Exception {
-        Overview closed = poll.bench.query(new OverviewOf(poll.id));
+        Overview closed = poll.harness.query(new OverviewOf(poll.id));
         Path file = Files.write(directory.resolve("poll.bel"), withFalseResult(closed));
 
         PollVerifier.Valid record = (PollVerifier.Valid) PollVerifier.verify(file, 1);
@@ -164,7 +164,7 @@ class ShiftedCountsTest {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ArchiveWriter writer = new ArchiveWriter(out, Instant.EPOCH);
         out.reset(); // the export has a header of its own
-        new RecordStream(new BenchQueries(poll.bench), closed, Long.MAX_VALUE).transferTo(out);
+        new RecordStream(new HarnessPollQueries(poll.harness), closed, Long.MAX_VALUE).transferTo(out);
         LastEvent last = closed.head().lastEvent().orElseThrow();
         EventChain chain = new EventChain(last.hash(), last.height() + 1L);
         List<ArchiveEntry> entries = new ArrayList<>();
@@ -174,7 +174,7 @@ class ShiftedCountsTest {
             chain = step.chain();
         }
         List<Long> counts = FALSE_COUNTS.stream().map(Long::valueOf).toList();
-        entries.addAll(ArchiveEntry.of(chain.result(RecordJson.result(poll.terms.asked(), counts))));
+        entries.addAll(ArchiveEntry.of(chain.result(RecordJson.result(poll.terms.protocolQuestions(), counts))));
         for (ArchiveEntry entry : entries) {
             writer.write(entry);
         }

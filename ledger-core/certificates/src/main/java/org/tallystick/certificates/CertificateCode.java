@@ -11,9 +11,9 @@ import org.tallystick.contracts.certificate.CertificateRecords.KeyTerms;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
-/** The text of a certificate in one of its two forms: read, but not verified. */
+/** A parsed but unverified certificate, in either format. */
 sealed interface CertificateCode permits PaperCode, WalletCode {
-    /** The most characters of a text. */
+    /** The maximum length of an encoded certificate, in characters. */
     int MAX_LENGTH = 32_768;
 
     static CertificateCode read(String text) throws MalformedException {
@@ -28,18 +28,18 @@ sealed interface CertificateCode permits PaperCode, WalletCode {
     /** Whether the key has signed the header and every field that is shown. */
     boolean isSignedBy(Bytes publicKey, Hash chainId);
 
-    /** What an issuer vouches for; empty for a form that cannot be vouched for. */
+    /** The fingerprint that an issuer vouches for; empty for a format that does not support vouching. */
     Optional<Hash> fingerprint(Hash chainId);
 
     /** The shown values by name, in the order of the kind; empty if the code does not fit the kind or the key. */
     Optional<Map<String, String>> values(Definition definition, KeyTerms terms);
 
-    /** Whether the holder has signed this challenge together with just what is shown. */
-    boolean answers(Challenge challenge, Instant now);
+    /** Whether the holder has signed this challenge together with exactly the disclosed fields. */
+    boolean hasValidResponse(Challenge challenge, Instant now);
 
     /** The text that hides all fields but these, without a holder's signature. */
-    String showing(Definition definition, Set<String> names) throws MalformedException;
+    String disclosing(Definition definition, Set<String> names) throws MalformedException;
 
     /** The text with the holder's signature over a challenge. */
-    String answer(P256Key key, Challenge challenge, Instant now);
+    String respond(P256Key key, Challenge challenge, Instant now);
 }

@@ -7,7 +7,7 @@ import org.tallystick.contracts.certificate.CertificateRecords.IssuerKey;
 import org.tallystick.model.Bytes;
 
 /**
- * What both forms of a certificate always show.
+ * The fields that both certificate formats always disclose.
  *
  * @param key the number of the issuer's key
  * @param kind the number of its kind
@@ -17,15 +17,15 @@ import org.tallystick.model.Bytes;
  * @param holder the public key of the subject's phone
  */
 record CertificateHeader(int key, int kind, int index, Instant issuedAt, Instant validUntil, Optional<Bytes> holder) {
-    /** Whether key and kind allow these times. The issuer asks this before it signs, and the checker afterwards. */
+    /** Whether the key and kind allow these times. Checked by the issuer before signing, and by the verifier. */
     boolean isWithin(IssuerKey signer, Definition definition) {
         return signer.terms().issuer().equals(definition.issuer())
                 && signer.signsAt(issuedAt)
                 && validUntil.isAfter(issuedAt)
-                && !validUntil.isAfter(latestEnd(signer, definition, issuedAt));
+                && !validUntil.isAfter(latestExpiry(signer, definition, issuedAt));
     }
 
-    static Instant latestEnd(IssuerKey signer, Definition definition, Instant issuedAt) {
+    static Instant latestExpiry(IssuerKey signer, Definition definition, Instant issuedAt) {
         long byKind = issuedAt.getEpochSecond() + definition.longest().toSeconds();
         return Instant.ofEpochSecond(Math.min(byKind, signer.terms().expires().getEpochSecond()));
     }

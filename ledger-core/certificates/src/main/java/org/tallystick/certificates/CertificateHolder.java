@@ -10,15 +10,15 @@ import org.tallystick.contracts.certificate.CertificateRecords.Kind;
 import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.model.Bytes;
 
-/** What the holder does with a certificate in either form: hide fields, and prove being its subject. Needs no network. */
+/** A certificate holder's operations, for either format: selective disclosure and proof of possession. Works offline. */
 public final class CertificateHolder {
     private CertificateHolder() {}
 
     /**
-     * What a checker asks the holder to sign. A checker uses each challenge for one check only.
+     * A verifier's challenge for the holder to sign. Use each challenge only once.
      *
-     * @param audience names the checker, so that the holder sees to whom the answer goes; 1 to 200 characters
-     * @param nonce cannot be guessed; 8 to 200 characters
+     * @param audience identifies the verifier, so that the holder sees who receives the response; 1 to 200 characters
+     * @param nonce an unguessable value of 8 to 200 characters
      */
     public record Challenge(String audience, String nonce) {
         private static final int MIN_NONCE = 8;
@@ -44,7 +44,7 @@ public final class CertificateHolder {
     }
 
     /**
-     * The same certificate with all fields hidden but these. A field that is hidden already stays so.
+     * Returns the certificate with only these fields disclosed. Hidden fields stay hidden.
      *
      * @param kind that of the certificate
      * @throws MalformedException when the text is no certificate of this kind
@@ -61,21 +61,22 @@ public final class CertificateHolder {
             throw new MalformedException(
                     "the certificate is of kind " + code.header().kind() + ", not " + kind.number());
         }
-        return code.showing(kind.definition(), fields);
+        return code.disclosing(kind.definition(), fields);
     }
 
     /**
-     * The same text with the holder's signature over a challenge and over what is shown. So choose the fields first.
+     * Adds the holder's signature over a challenge and the disclosed fields, so select the fields first.
      *
      * @param key the one that the certificate was issued for; with another the verdict is {@code NOT_THE_HOLDER}
      * @throws MalformedException when the text is no certificate
      */
     public static String answer(String text, P256Key key, Challenge challenge, Instant now) throws MalformedException {
-        return CertificateCode.read(text).answer(key, challenge, now);
+        return CertificateCode.read(text).respond(key, challenge, now);
     }
 
     /**
-     * The public key that a text names as its holder's; empty for one that is only printed. It is true only if a check has passed.
+     * Returns the holder's public key in a certificate; empty for a print-only one. Trust it only after successful
+     * verification.
      *
      * @throws MalformedException when the text is no certificate
      */

@@ -20,15 +20,15 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /**
- * Signs certificates with one admitted key, and the documents that wallets fetch. It sends nothing to the ledger. Immutable;
- * any thread may use it. Make a new one when the ledger's record of the key changes.
+ * Signs certificates, and the documents that wallets fetch, with one registered key. Sends nothing to the ledger. Immutable and
+ * thread-safe. Create a new instance when the key's on-chain record changes.
  */
 public final class CertificateIssuer {
     /** What the largest QR code holds at level M, less the 96 characters of a holder's signature. */
     private static final int MAX_PAPER_LENGTH = 3_391 - 96;
 
-    private static final Duration LIST_CACHED = Duration.ofMinutes(15);
-    private static final Duration LIST_VALID = Duration.ofDays(1);
+    private static final Duration STATUS_LIST_TTL = Duration.ofMinutes(15);
+    private static final Duration STATUS_LIST_VALIDITY = Duration.ofDays(1);
 
     private final Hash chainId;
     private final IssuerKey key;
@@ -37,7 +37,7 @@ public final class CertificateIssuer {
     private final SecureRandom random = JdkProvider.random();
 
     /**
-     * What a certificate is to say.
+     * The content of a certificate to be issued.
      *
      * @param kind as the ledger has it
      * @param values by name, for every field that is no derived answer
@@ -62,7 +62,7 @@ public final class CertificateIssuer {
     /**
      * An issuer for a key of a ledger.
      *
-     * @param key the answer to {@code KeyOf}
+     * @param key the result of {@code KeyOf}
      * @throws IllegalArgumentException when the secret, or the first certificate of the key's chain, is of another key
      */
     public CertificateIssuer(Hash chainId, IssuerKey key, P256Key secret) {
@@ -80,9 +80,9 @@ public final class CertificateIssuer {
         this.indexes = new IndexPermutation(secret.derive("indexes"));
     }
 
-    /** The latest end of a certificate that is issued at a moment: by its kind, or when the key expires. */
+    /** Returns the latest expiry of a certificate issued at the given time, as limited by its kind and the key's expiry. */
     public Instant latestEnd(Kind kind, Instant issuedAt) {
-        return CertificateHeader.latestEnd(key, kind.definition(), issuedAt);
+        return CertificateHeader.latestExpiry(key, kind.definition(), issuedAt);
     }
 
     /**
@@ -95,7 +95,7 @@ public final class CertificateIssuer {
     }
 
     /**
-     * Signs a certificate in both forms, with new salts.
+     * Signs a certificate in both formats, with fresh salts.
      *
      * @param serial this key's next number, from 0. Store it as used before the certificate leaves: two certificates with one
      *     number can only be revoked together. Gaps do no harm
@@ -153,8 +153,8 @@ public final class CertificateIssuer {
     }
 
     /**
-     * The Status List Token of a key, to be served at {@code ADDRESS/status/KEY} as {@code application/statuslist+jwt}. Wallets
-     * may keep it for 15 minutes, and it ends after a day. All certificates of a stolen or expired key are revoked in it.
+     * Returns a key's Status List Token, to be served at {@code ADDRESS/status/KEY} as {@code application/statuslist+jwt}.
+     * Wallets may cache it for 15 minutes, and it expires after a day. It revokes all certificates of a stolen or expired key.
      *
      * @param list from a present catalogue: of this key, or of another one of this issuer, whose secret may be gone
      * @throws IllegalArgumentException when the list is another issuer's, or this key is stolen and the list is not its own
@@ -169,8 +169,8 @@ public final class CertificateIssuer {
                 "iss", listed.terms().address(),
                 "sub", WalletCode.statusUrl(listed.terms().address(), listed.number()),
                 "iat", now.getEpochSecond(),
-                "exp", now.plus(LIST_VALID).getEpochSecond(),
-                "ttl", LIST_CACHED.toSeconds(),
+                "exp", now.plus(STATUS_LIST_VALIDITY).getEpochSecond(),
+                "ttl", STATUS_LIST_TTL.toSeconds(),
                 "status_list", TokenStatusList.of(list).toJson());
         return Jws.sign(secret, TokenStatusList.TYPE, WalletCode.keyHeader(key), payload);
     }

@@ -8,41 +8,41 @@ import java.util.Optional;
 import org.tallystick.contracts.certificate.CertificateRecords.Kind;
 
 /**
- * The result of checking a certificate. It is true as of a block: a later revocation is not in it, so always say that time.
+ * The result of verifying a certificate. It holds as of a block and omits later revocations, so always display that time.
  *
- * @param status valid, or why not
- * @param height of the block that the checker's knowledge is from
+ * @param status valid, or the reason for rejection
+ * @param height the block height of the verifier's registry snapshot
  * @param asOf the time of that block
- * @param shown present if the issuer has really said it: when valid, revoked, not yet valid, or expired before its key
+ * @param shown present if the claims are authentic: when valid, revoked, not yet valid, or expired before its key
  */
 public record CertificateVerdict(Status status, long height, Instant asOf, Optional<Shown> shown) {
     /** Valid, or the first reason why not; {@code docs/reference/certificates.md} has the order. */
     public enum Status {
         /** Signed by an admitted key within its terms, not revoked, and within its validity. */
         VALID,
-        /** The text is no certificate, or is damaged. */
+        /** The text is not a certificate, or is corrupt. */
         UNREADABLE,
-        /** Its key or kind is not known: it is newer than the knowledge, of another ledger, or made up. */
+        /** Its key or kind is unknown: it is newer than the snapshot, from another ledger, or fabricated. */
         UNKNOWN,
         /** The issuer has not signed this. */
         FORGED,
         /** Its key was stolen, and the issuer has not vouched for it. */
         KEY_STOLEN,
-        /** The key has signed what it was not admitted for: at another time, for too long, or not of the kind. */
+        /** It violates the key's terms: signed at another time, valid for too long, or not matching its kind. */
         OUTSIDE_TERMS,
         /** The issuer has revoked it. */
         REVOKED,
-        /** Its time of issue is still to come. */
+        /** Its time of issue is in the future. */
         NOT_YET_VALID,
-        /** It has ended, or its key has. */
+        /** It or its key has expired. */
         EXPIRED,
-        /** The challenge was not answered with the subject's key. */
+        /** The challenge was not signed with the subject's key. */
         NOT_THE_HOLDER
     }
 
-    /** What ties the bearer to the person whom the certificate is about. */
+    /** How the bearer is bound to the certificate's subject. */
     public enum Subject {
-        /** The bearer has answered the challenge with the subject's key. */
+        /** The bearer has signed the challenge with the subject's key. */
         PROVEN,
         /** All fields that identify are shown: compare them with an identity card. */
         NAMED,
@@ -51,7 +51,7 @@ public record CertificateVerdict(Status status, long height, Instant asOf, Optio
     }
 
     /**
-     * What the issuer has said, as far as the holder shows it.
+     * The issuer's claims that the holder has disclosed.
      *
      * @param kind has the issuer, the title and the labels
      * @param issuedAt also the moment as of which derived answers hold
@@ -79,7 +79,7 @@ public record CertificateVerdict(Status status, long height, Instant asOf, Optio
         }
     }
 
-    /** Whether the certificate is valid. Whether it is the bearer's is another question: see {@link Shown#subject}. */
+    /** Returns whether the certificate is valid. For whether it belongs to the bearer, see {@link Shown#subject}. */
     public boolean isValid() {
         return status == Status.VALID;
     }

@@ -11,7 +11,7 @@ import java.util.Set;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.codec.JsonNode;
 
-/** Puts the disclosures of an SD-JWT in the places of their digests, and rejects all that RFC 9901, section 7.1, rejects. */
+/** Replaces the digests in an SD-JWT with their disclosures, enforcing RFC 9901, section 7.1. */
 final class DisclosedClaims {
     private static final String DIGESTS = "_sd";
     private static final String ALGORITHM = "_sd_alg";
@@ -93,7 +93,7 @@ final class DisclosedClaims {
     /** The disclosure of a digest; empty if the holder hides it, or the digest is a decoy. */
     private Optional<List<JsonNode>> take(JsonNode digest, int length) throws MalformedException {
         if (!seen.add(digest.text())) {
-            throw new MalformedException("a digest stands twice");
+            throw new MalformedException("a digest appears twice");
         }
         List<JsonNode> disclosure = unused.remove(digest.text());
         if (disclosure != null

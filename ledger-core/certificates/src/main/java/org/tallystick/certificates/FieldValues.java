@@ -15,7 +15,7 @@ import org.tallystick.contracts.certificate.CertificateRecords.ValueType;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.SafeText;
 
-/** The values of fields. Each is a text; its type says which texts, and what they are in JSON. */
+/** Validates and converts field values. Each is a string whose type determines its syntax and JSON representation. */
 final class FieldValues {
     private static final int MAX_BYTES = 255;
     private static final Pattern DATE = Pattern.compile("[0-9]{4}-[0-9]{2}-[0-9]{2}");
@@ -47,7 +47,7 @@ final class FieldValues {
     }
 
     /**
-     * The values of all fields in order, with the answers as of a day. No message repeats a value: it may reach a log.
+     * Returns all field values in order, with derived claims as of a day. Error messages omit values, since they may be logged.
      *
      * @throws IllegalArgumentException when a value is missing, is not asked for, or does not fit
      */
@@ -61,12 +61,12 @@ final class FieldValues {
         }
         asked.forEach(field -> check(field, given.get(field.name())));
         return definition.fields().stream()
-                .map(field -> field.age().map(age -> answer(age, given, today)).orElse(given.get(field.name())))
+                .map(field -> field.age().map(age -> deriveAgeClaim(age, given, today)).orElse(given.get(field.name())))
                 .toList();
     }
 
     /** A person born on 29 February has a birthday on 1 March in other years. */
-    private static String answer(Age age, Map<String, String> given, LocalDate today) {
+    private static String deriveAgeClaim(Age age, Map<String, String> given, LocalDate today) {
         LocalDate date = LocalDate.parse(given.get(age.field()));
         return Boolean.toString(Period.between(date, today).getYears() >= age.years());
     }

@@ -4,7 +4,8 @@ import java.time.Instant;
 import org.tallystick.model.Hash;
 
 /**
- * A certificate in both forms, with every field shown. The two texts are personal data: keep them where they can be erased.
+ * A certificate in both formats, with every field disclosed. Both strings are personal data: store them where they can be
+ * erased.
  *
  * @param key the number of the key that signed it; with the index, what {@code Revoke} needs
  * @param index in that key's status list

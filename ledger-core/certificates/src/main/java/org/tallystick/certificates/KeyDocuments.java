@@ -36,7 +36,7 @@ import org.tallystick.contracts.certificate.CertificateRecords.X509;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Bytes;
 
-/** The X.509 documents of a {@link P256Key}, in DER. Only wallets look at them; the ledger's checkers do not. */
+/** The DER-encoded X.509 documents of a {@link P256Key}. Only wallets use them; ledger-based verifiers do not. */
 final class KeyDocuments {
     private static final int SERIAL_BYTES = 16;
 
@@ -54,7 +54,7 @@ final class KeyDocuments {
 
     static Bytes root(P256Key key, String name, Instant from, Instant until) {
         try {
-            X509v3CertificateBuilder root = begin(name, name, key.publicKey(), from, until)
+            X509v3CertificateBuilder root = newBuilder(name, name, key.publicKey(), from, until)
                     .addExtension(Extension.basicConstraints, true, new BasicConstraints(0))
                     .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign));
             return sign(root, key);
@@ -73,7 +73,7 @@ final class KeyDocuments {
             new GeneralName(IPAddress.isValid(host) ? GeneralName.iPAddress : GeneralName.dNSName, host)
         };
         try {
-            X509v3CertificateBuilder leaf = begin(
+            X509v3CertificateBuilder leaf = newBuilder(
                             authorityName, terms.issuer(), terms.publicKey(), terms.from(), terms.expires())
                     .addExtension(Extension.basicConstraints, true, new BasicConstraints(false))
                     .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature))
@@ -95,7 +95,7 @@ final class KeyDocuments {
         }
     }
 
-    private static X509v3CertificateBuilder begin(
+    private static X509v3CertificateBuilder newBuilder(
             String authority, String subject, Bytes publicKey, Instant from, Instant until) throws IOException {
         SubjectPublicKeyInfo info = info(publicKey);
         Bytes unique = new CanonicalWriter(64)

@@ -13,8 +13,8 @@ import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.model.Bytes;
 
 /**
- * A private key on the curve P-256, of an issuer or a holder. Wallets and phones' secure hardware know this curve, and not the
- * ledger's Ed25519. Immutable; any thread may use it.
+ * A P-256 private key of an issuer or a certificate holder. Wallets and phones' secure hardware support this curve, but not the
+ * ledger's Ed25519. Immutable and thread-safe.
  */
 public final class P256Key {
     private static final int MIN_SEED_BYTES = 32;
@@ -61,16 +61,16 @@ public final class P256Key {
     }
 
     /**
-     * A request (PKCS #10, in DER) with which a certificate authority makes this key's X.509 certificate. Ask it
-     * to name the key's address as an alternative name: wallets compare that with the issuer.
+     * Returns a certificate signing request (PKCS #10, in DER). Have the certificate authority include the key's URL as a
+     * subject alternative name: wallets compare it with the issuer.
      */
     public Bytes signingRequest(String name) {
         return KeyDocuments.request(this, name);
     }
 
     /**
-     * This key's self-signed X.509 certificate as an authority, in DER: for a trial, or an organisation that is its own
-     * authority. A wallet accepts only the authorities that its maker has admitted.
+     * Returns this key's self-signed X.509 CA certificate, in DER: for tests, or for an organisation that runs its own CA. A
+     * wallet accepts only authorities approved by its vendor.
      */
     public Bytes rootCertificate(String name, Instant from, Instant until) {
         return KeyDocuments.root(this, name, from, until);
@@ -99,7 +99,7 @@ public final class P256Key {
         return Es256.sign(secret, message);
     }
 
-    /** A secret for one use, which tells nothing of those for others. */
+    /** Derives an independent secret for one purpose. */
     Bytes derive(String use) {
         HKDFBytesGenerator hkdf = new HKDFBytesGenerator(new SHA256Digest());
         hkdf.init(new HKDFParameters(

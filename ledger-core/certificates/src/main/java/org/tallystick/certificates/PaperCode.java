@@ -21,7 +21,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /**
- * The small form of a certificate, for a QR code; {@code docs/reference/certificates.md} has its bytes.
+ * The compact certificate format for QR codes, specified in {@code docs/reference/certificates.md}.
  *
  * @param header what is always shown
  * @param parts one for each field of the kind, in order
@@ -176,7 +176,7 @@ record PaperCode(CertificateHeader header, List<Part> parts, Bytes signature, Op
         return Es256.verify(publicKey, issuersMessage(chainId), signature);
     }
 
-    /** Not over the signature, of which any reader can make a second valid one. */
+    /** Excludes the signature, which is malleable. */
     @Override
     public Optional<Hash> fingerprint(Hash chainId) {
         return Optional.of(Sha256.hash(issuersMessage(chainId)));
@@ -201,14 +201,14 @@ record PaperCode(CertificateHeader header, List<Part> parts, Bytes signature, Op
     }
 
     @Override
-    public boolean answers(Challenge challenge, Instant now) {
+    public boolean hasValidResponse(Challenge challenge, Instant now) {
         return header.holder().isPresent()
                 && proof.isPresent()
                 && Es256.verify(header.holder().get(), holdersMessage(challenge), proof.get());
     }
 
     @Override
-    public String showing(Definition definition, Set<String> names) throws MalformedException {
+    public String disclosing(Definition definition, Set<String> names) throws MalformedException {
         if (parts.size() != definition.fields().size()) {
             throw new MalformedException("the certificate does not have the fields of its kind");
         }
@@ -222,7 +222,7 @@ record PaperCode(CertificateHeader header, List<Part> parts, Bytes signature, Op
     }
 
     @Override
-    public String answer(P256Key key, Challenge challenge, Instant now) {
+    public String respond(P256Key key, Challenge challenge, Instant now) {
         return new PaperCode(header, parts, signature, Optional.of(key.sign(holdersMessage(challenge)))).text();
     }
 }

@@ -22,8 +22,8 @@ import org.tallystick.model.Bytes;
  * @param keyBinding the holder's JWT, if there is one
  */
 record SdJwt(String token, Jws jws, List<String> disclosures, Optional<Jws> keyBinding) {
-    /** How far a phone's clock may be from the checker's. The nonce is what makes an answer fresh. */
-    private static final Duration MAX_CLOCK_DIFFERENCE = Duration.ofMinutes(15);
+    /** The maximum skew between the phone's and the verifier's clock. Freshness comes from the nonce. */
+    private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(15);
 
     private static final String KEY_BINDING = "kb+jwt";
 
@@ -63,7 +63,7 @@ record SdJwt(String token, Jws jws, List<String> disclosures, Optional<Jws> keyB
     }
 
     /** The text with key binding. */
-    String answer(P256Key key, Challenge challenge, Instant now) {
+    String withKeyBinding(P256Key key, Challenge challenge, Instant now) {
         Map<String, Object> payload = JsonText.object(
                 "iat", now.getEpochSecond(),
                 "aud", challenge.audience(),
@@ -73,7 +73,7 @@ record SdJwt(String token, Jws jws, List<String> disclosures, Optional<Jws> keyB
     }
 
     /** RFC 9901, section 7.3. */
-    boolean answers(Challenge challenge, Instant now) {
+    boolean hasValidKeyBinding(Challenge challenge, Instant now) {
         try {
             Optional<Bytes> holder = holder();
             if (holder.isEmpty() || keyBinding.isEmpty()) {
@@ -85,7 +85,7 @@ record SdJwt(String token, Jws jws, List<String> disclosures, Optional<Jws> keyB
             Jws.require(binding.payload(), "nonce", challenge.nonce());
             Jws.require(binding.payload(), "sd_hash", digest(presentation()));
             Duration difference = Duration.between(binding.time("iat"), now).abs();
-            return difference.compareTo(MAX_CLOCK_DIFFERENCE) <= 0 && binding.isSignedBy(holder.get());
+            return difference.compareTo(MAX_CLOCK_SKEW) <= 0 && binding.isSignedBy(holder.get());
         } catch (MalformedException e) {
             return false;
         }

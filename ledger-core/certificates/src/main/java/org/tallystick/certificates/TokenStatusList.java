@@ -27,7 +27,7 @@ import org.tallystick.model.Bytes;
 record TokenStatusList(int bits, Bytes bytes) {
     static final String TYPE = "statuslist+jwt";
 
-    /** The most bytes after inflating: a few kilobytes of zlib can stand for gigabytes. */
+    /** The maximum decompressed size, against decompression bombs. */
     static final int MAX_BYTES = 1 << 20;
 
     /** The list of a key. One that is stolen or has expired has no valid certificate for a wallet, so every bit is set. */

@@ -22,7 +22,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /**
- * The form of a certificate that wallets know: an SD-JWT VC whose claims are the fields of a kind.
+ * The certificate format for wallets: an SD-JWT VC whose claims are the fields of a kind.
  *
  * @param header what its claims say of key, kind, index, times and holder
  * @param addresses its URLs
@@ -78,7 +78,7 @@ record WalletCode(CertificateHeader header, Addresses addresses, SdJwt sdJwt) im
         return SdJwt.join(Jws.sign(secret, TYPE, keyHeader(key), payload), disclosures);
     }
 
-    /** The header comes from the signed payload alone: a holder could withhold what stands in a disclosure. */
+    /** The header comes from the signed payload alone, because a holder could withhold a disclosure. */
     static WalletCode read(String text) throws MalformedException {
         SdJwt sdJwt = SdJwt.read(text);
         Jws jws = sdJwt.jws();
@@ -110,7 +110,7 @@ record WalletCode(CertificateHeader header, Addresses addresses, SdJwt sdJwt) im
         return sdJwt.jws().isSignedBy(publicKey) && claims().isPresent();
     }
 
-    /** Wallets know no vouchers, and every checker must come to the verdict that they do. */
+    /** Wallets do not support vouchers, and every verifier must reach the same verdict as they do. */
     @Override
     public Optional<Hash> fingerprint(Hash chainId) {
         return Optional.empty();
@@ -141,12 +141,12 @@ record WalletCode(CertificateHeader header, Addresses addresses, SdJwt sdJwt) im
     }
 
     @Override
-    public boolean answers(Challenge challenge, Instant now) {
-        return sdJwt.answers(challenge, now);
+    public boolean hasValidResponse(Challenge challenge, Instant now) {
+        return sdJwt.hasValidKeyBinding(challenge, now);
     }
 
     @Override
-    public String showing(Definition definition, Set<String> names) throws MalformedException {
+    public String disclosing(Definition definition, Set<String> names) throws MalformedException {
         List<String> chosen = new ArrayList<>();
         for (String disclosure : sdJwt.disclosures()) {
             List<JsonNode> parts = Jws.decode(disclosure).list(3);
@@ -158,7 +158,7 @@ record WalletCode(CertificateHeader header, Addresses addresses, SdJwt sdJwt) im
     }
 
     @Override
-    public String answer(P256Key key, Challenge challenge, Instant now) {
-        return sdJwt.answer(key, challenge, now);
+    public String respond(P256Key key, Challenge challenge, Instant now) {
+        return sdJwt.withKeyBinding(key, challenge, now);
     }
 }

@@ -1,2 +1,2 @@
-/** Issues, presents and checks certificates, as a printed code and as SD-JWT VC. */
+/** Issues, presents and verifies certificates (verifiable credentials), as printed QR codes and as SD-JWT VC. */
 package org.tallystick.certificates;

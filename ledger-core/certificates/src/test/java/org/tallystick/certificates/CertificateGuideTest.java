@@ -34,24 +34,24 @@ import org.tallystick.crypto.Sha256;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
-import org.tallystick.testkit.ContractBench;
+import org.tallystick.testkit.ContractTestHarness;
 
 /** The code of {@code docs/start/certificates.md}. */
 class CertificateGuideTest {
-    private final ContractBench bench = new ContractBench(new Certificates());
+    private final ContractTestHarness harness = new ContractTestHarness(new Certificates());
     private final ApprovalsContract.Office office = new ApprovalsContract.Office("officer", "delft");
-    private final AccountId service = bench.grant(bench.account("service"), Certificates.REVOKER, "delft");
-    private final Hash chainId = ContractBench.CHAIN;
+    private final AccountId service = harness.grant(harness.account("service"), Certificates.REVOKER, "delft");
+    private final Hash chainId = ContractTestHarness.CHAIN;
     private final P256Key phone = P256Key.generate();
     private final Bytes seed = Sha256.hash(Bytes.utf8("for a test only")).toBytes();
-    private final Instant now = bench.now();
+    private final Instant now = harness.now();
 
     @Test
     void fromDefiningToRevoking() throws Exception {
-        bench.grant(office.account(), Certificates.CERTIFIER, "delft");
+        harness.grant(office.account(), Certificates.CERTIFIER, "delft");
         Kind kind = define();
         IssuedCertificate certificate = issue(admit(), kind, 0);
-        CertificateKnowledge knowledge = knowledge();
+        CertificateRegistrySnapshot knowledge = knowledge();
 
         Challenge challenge = Challenge.fresh("Verhuur De Sleutel");
         String chosen = CertificateHolder.show(certificate.paper(), kind, Set.of("adult"));
@@ -60,7 +60,7 @@ class CertificateGuideTest {
 
         assertThat(verdict.isValid()).isTrue();
         assertThat(verdict.shown().orElseThrow().values()).isEqualTo(Map.of("adult", "true"));
-        bench.call(service, new Revoke(certificate.key(), certificate.index()));
+        harness.call(service, new Revoke(certificate.key(), certificate.index()));
         assertThat(knowledge().check(certificate.sdJwt(), now).status()).isEqualTo(Status.REVOKED);
     }
 
@@ -72,7 +72,7 @@ class CertificateGuideTest {
         Wording town = new Wording("Gemeente Delft", "Municipality of Delft");
         Wording title = new Wording("Uittreksel", "Extract");
         Define define = new Define(new Definition("delft", "extract", town, title, fields, Duration.ofDays(180)));
-        return bench.query(new KindOf(bench.order(office, define))).orElseThrow();
+        return harness.query(new KindOf(harness.order(office, define))).orElseThrow();
     }
 
     private IssuerKey admit() throws ContractRevert {
@@ -81,7 +81,7 @@ class CertificateGuideTest {
         Instant expires = until.plus(Duration.ofDays(180));
         AdmitKey admit = new AdmitKey(
                 new KeyTerms("delft", secret.publicKey(), now, until, expires, "https://delft.example", List.of()));
-        return bench.query(new KeyOf(bench.order(office, admit))).orElseThrow();
+        return harness.query(new KeyOf(harness.order(office, admit))).orElseThrow();
     }
 
     private IssuedCertificate issue(IssuerKey key, Kind kind, int serial) {
@@ -95,7 +95,7 @@ class CertificateGuideTest {
         return certificate;
     }
 
-    private CertificateKnowledge knowledge() throws ContractRevert {
-        return CertificateKnowledge.trusting(chainId, bench.nextHeight(), bench.now(), bench.query(new Everything()));
+    private CertificateRegistrySnapshot knowledge() throws ContractRevert {
+        return CertificateRegistrySnapshot.trusting(chainId, harness.nextHeight(), harness.now(), harness.query(new Everything()));
     }
 }

@@ -32,7 +32,7 @@ class CertificateHolderTest {
     }
 
     @Test
-    void choosingAgainDropsAnEarlierAnswer() throws Exception {
+    void choosingAgainDropsAnEarlierResponse() throws Exception {
         for (String text : List.of(certificate.paper(), certificate.sdJwt())) {
             String answered = CertificateHolder.answer(text, Delft.PHONE, Challenge.fresh("landlord"), Delft.ISSUED);
 

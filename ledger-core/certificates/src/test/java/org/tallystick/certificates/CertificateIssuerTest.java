@@ -49,7 +49,7 @@ class CertificateIssuerTest {
     }
 
     @Test
-    void theAnswerIsAsOfTheDateInTheIssuersZone() {
+    void aDerivedClaimIsAsOfTheDateInTheIssuersZone() {
         Instant lateEvening = Instant.parse("2027-01-02T23:30:00Z");
         ZonedDateTime afterMidnight = lateEvening.atZone(ZoneOffset.ofHours(1));
         Request request = new Request(
@@ -103,7 +103,7 @@ class CertificateIssuerTest {
     void aSuccessorSignsTheListOfAStolenKeyButNotTheOtherWayRound() throws Exception {
         KeyStatus stolen = Delft.lists(Delft.stolen(key));
         KeyStatus next = Delft.lists(Delft.key(2), 5);
-        CertificateKnowledge knowledge = Delft.knowledge(stolen, next);
+        CertificateRegistrySnapshot knowledge = Delft.knowledge(stolen, next);
         CertificateIssuer successor = Delft.issuer(next.key());
         Instant now = Delft.day(3);
 
@@ -122,7 +122,7 @@ class CertificateIssuerTest {
 
     @Test
     void aTokenCountsForItsOwnListAndDayOnly() {
-        CertificateKnowledge knowledge = Delft.knowledge(Delft.lists(key), Delft.lists(Delft.key(2)));
+        CertificateRegistrySnapshot knowledge = Delft.knowledge(Delft.lists(key), Delft.lists(Delft.key(2)));
         String token = issuer.statusListToken(Delft.lists(key), Delft.day(3));
         String spoiled = token.substring(0, token.lastIndexOf('.') + 1) + Jws.base64(Delft.PHONE.sign(Bytes.EMPTY));
         List<ThrowingCallable> wrong = List.of(

@@ -14,23 +14,23 @@ import org.tallystick.certificates.CertificateVerdict.Subject;
 import org.tallystick.contracts.certificate.CertificateRecords.Everything;
 import org.tallystick.contracts.certificate.CertificateRecords.IssuerKey;
 import org.tallystick.contracts.certificate.Certificates;
-import org.tallystick.testkit.ContractBench;
+import org.tallystick.testkit.ContractTestHarness;
 
-class CertificateKnowledgeTest {
+class CertificateRegistrySnapshotTest {
     private final IssuerKey key = Delft.key(1);
     private final IssuedCertificate certificate = Delft.issuer(key).issue(0, Delft.request());
-    private final CertificateKnowledge knowledge = Delft.knowledge(Delft.lists(key));
+    private final CertificateRegistrySnapshot knowledge = Delft.knowledge(Delft.lists(key));
 
     @Test
     void everyCaseGetsItsVerdict() throws Exception {
-        ContractBench bench = new ContractBench(new Certificates());
-        CheckCases cases = new CheckCases(ContractBench.CHAIN);
-        bench.advanceTo(Delft.START);
-        bench.decide(CheckCases.founding());
-        bench.advanceTo(Delft.day(40));
-        bench.decide(cases.later());
-        CertificateKnowledge known =
-                CertificateKnowledge.trusting(ContractBench.CHAIN, 9, bench.now(), bench.query(new Everything()));
+        ContractTestHarness harness = new ContractTestHarness(new Certificates());
+        CheckCases cases = new CheckCases(ContractTestHarness.CHAIN);
+        harness.advanceTo(Delft.START);
+        harness.decide(CheckCases.founding());
+        harness.advanceTo(Delft.day(40));
+        harness.decide(cases.later());
+        CertificateRegistrySnapshot known =
+                CertificateRegistrySnapshot.trusting(ContractTestHarness.CHAIN, 9, harness.now(), harness.query(new Everything()));
 
         List<CheckCase> all = cases.all();
 

@@ -67,8 +67,8 @@ class CertificateLedgerIT {
         CheckCases cases = new CheckCases(GenesisCodec.chainId(genesis));
         Bytes older = decideAndProve(Delft.START, CheckCases.founding());
         Bytes file = decideAndProve(Delft.day(40), cases.later());
-        CertificateKnowledge knowledge =
-                CertificateKnowledge.verify(LightClient.of(genesis, new BftEngine()::finalityVerifier), file);
+        CertificateRegistrySnapshot knowledge =
+                CertificateRegistrySnapshot.verify(LightClient.of(genesis, new BftEngine()::finalityVerifier), file);
 
         List<CheckCase> all = cases.all();
         all.forEach(each -> each.assertHolds(knowledge));
@@ -94,11 +94,11 @@ class CertificateLedgerIT {
         decideAndProve(Delft.day(1), new SetDelay(1));
         Bytes honest = decideAndProve(Delft.day(2), new Refresh());
         LightClient client = LightClient.of(genesis, new BftEngine()::finalityVerifier);
-        CertificateKnowledge known = CertificateKnowledge.verify(client, honest);
+        CertificateRegistrySnapshot known = CertificateRegistrySnapshot.verify(client, honest);
 
         InMemoryStorage branch = new InMemoryStorage();
         Bytes longer = decideAndProve(branch, Delft.day(3), CheckCases.founding());
-        for (int day = 4; CertificateKnowledge.verify(client, longer).height() <= known.height(); day++) {
+        for (int day = 4; CertificateRegistrySnapshot.verify(client, longer).height() <= known.height(); day++) {
             longer = decideAndProve(branch, Delft.day(day), new Define(Delft.extract("issuer " + day)));
         }
         Bytes forged = longer;
@@ -106,10 +106,10 @@ class CertificateLedgerIT {
         assertThatExceptionOfType(MalformedException.class).isThrownBy(() -> known.updatedBy(client, forged));
         assertThat(known.updatedBy(client, honest)).isSameAs(known);
 
-        CertificateKnowledge misled = CertificateKnowledge.verify(client, forged);
+        CertificateRegistrySnapshot misled = CertificateRegistrySnapshot.verify(client, forged);
         LightClient told = client.movedTo(((VerificationResult.Verified) client.verify(honest)).checkpoint());
         assertThatExceptionOfType(MalformedException.class).isThrownBy(() -> misled.updatedBy(told, forged));
-        CertificateKnowledge cured = misled.updatedBy(told, honest);
+        CertificateRegistrySnapshot cured = misled.updatedBy(told, honest);
         assertThat(cured.catalogue()).isEqualTo(known.catalogue());
         assertThat(cured.height()).isEqualTo(known.height());
         assertThatExceptionOfType(MalformedException.class).isThrownBy(() -> cured.updatedBy(client, forged));
@@ -125,7 +125,7 @@ class CertificateLedgerIT {
         Bytes withoutSteps =
                 new Proof(List.of(), third.attested(), third.certificate(), third.ancestor(), third.claims()).toBytes();
         LightClient client = LightClient.of(genesis, new BftEngine()::finalityVerifier);
-        CertificateKnowledge known = CertificateKnowledge.verify(client, second).updatedBy(client, withoutSteps);
+        CertificateRegistrySnapshot known = CertificateRegistrySnapshot.verify(client, second).updatedBy(client, withoutSteps);
         assertThat(known.height()).isEqualTo(third.subject().height());
 
         LightClient told = client.movedTo(((VerificationResult.Verified) client.verify(first)).checkpoint());

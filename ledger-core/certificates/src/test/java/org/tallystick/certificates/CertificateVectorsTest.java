@@ -73,9 +73,9 @@ class CertificateVectorsTest {
         SdJwt sdJwt = SdJwt.read(text("sd-jwt/with_kb.jwt"));
         Instant then = sdJwt.keyBinding().orElseThrow().time("iat");
 
-        assertThat(sdJwt.answers(new Challenge("https://verifier.example.org", "1234567890"), then))
+        assertThat(sdJwt.hasValidKeyBinding(new Challenge("https://verifier.example.org", "1234567890"), then))
                 .isTrue();
-        assertThat(sdJwt.answers(new Challenge("https://verifier.example.org", "1234567891"), then))
+        assertThat(sdJwt.hasValidKeyBinding(new Challenge("https://verifier.example.org", "1234567891"), then))
                 .isFalse();
     }
 

@@ -21,17 +21,17 @@ record CheckCase(
         Optional<Challenge> challenge,
         Status status,
         Optional<Subject> subject) {
-    CertificateVerdict verdict(CertificateKnowledge knowledge) {
+    CertificateVerdict verdict(CertificateRegistrySnapshot knowledge) {
         return challenge.map(asked -> knowledge.check(text, now, asked)).orElseGet(() -> knowledge.check(text, now));
     }
 
-    void assertHolds(CertificateKnowledge knowledge) {
+    void assertHolds(CertificateRegistrySnapshot knowledge) {
         CertificateVerdict verdict = verdict(knowledge);
         assertThat(verdict.status()).as(name).isEqualTo(status);
         assertThat(verdict.shown().map(Shown::subject)).as(name).isEqualTo(subject);
     }
 
-    Map<String, Object> toJson(CertificateKnowledge knowledge) {
+    Map<String, Object> toJson(CertificateRegistrySnapshot knowledge) {
         Optional<Shown> shown = verdict(knowledge).shown();
         return JsonText.object(
                 "name", name,

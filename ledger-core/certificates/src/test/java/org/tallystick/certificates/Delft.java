@@ -26,7 +26,7 @@ import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
-/** A made-up issuer with one kind, whose keys are the same in every run. */
+/** A test issuer with one kind and deterministic keys. */
 final class Delft {
     static final Instant START = Instant.parse("2027-01-01T00:00:00Z");
     static final Instant ISSUED = day(1);
@@ -119,7 +119,7 @@ final class Delft {
                 List.of());
     }
 
-    static CertificateKnowledge knowledge(KeyStatus... keys) {
-        return CertificateKnowledge.trusting(CHAIN, 7, ISSUED, new Catalogue(List.of(EXTRACT), List.of(keys)));
+    static CertificateRegistrySnapshot knowledge(KeyStatus... keys) {
+        return CertificateRegistrySnapshot.trusting(CHAIN, 7, ISSUED, new Catalogue(List.of(EXTRACT), List.of(keys)));
     }
 }

@@ -42,10 +42,10 @@ class DisclosedClaimsTest {
     }
 
     @Test
-    void nothingStandsTwice() {
+    void duplicatesAreRejected() {
         String other = Jws.encode(List.of("pepper", "street", "Dam"));
 
-        assertRejected("digest stands twice", Map.of("a", digestOf(STREET), "b", digestOf(STREET)));
+        assertRejected("digest appears twice", Map.of("a", digestOf(STREET), "b", digestOf(STREET)));
         assertRejected("given twice", digestOf(STREET), STREET, STREET);
         assertRejected("replaces", Map.of("_sd", List.of(SdJwt.digest(STREET), SdJwt.digest(other))), STREET, other);
     }

@@ -13,7 +13,7 @@ class FieldValuesTest {
     private static final Definition EXTRACT = Delft.EXTRACT.definition();
 
     @Test
-    void theAnswerTurnsOnTheBirthday() {
+    void theAgeClaimChangesOnTheBirthday() {
         assertThat(isAdult("2009-01-02", "2027-01-01")).isEqualTo("false");
         assertThat(isAdult("2009-01-02", "2027-01-02")).isEqualTo("true");
         assertThat(isAdult("2008-02-29", "2026-02-28")).isEqualTo("false");
@@ -35,7 +35,7 @@ class FieldValuesTest {
     }
 
     @Test
-    void anAnswerCannotBeGivenAndNoFieldLeftOut() {
+    void aDerivedClaimCannotBeGivenAndNoFieldOmitted() {
         for (Map<String, String> values :
                 List.of(Delft.with("adult", "true"), Delft.with("bsn", "1"), Map.of("name", "Eva"))) {
             assertThatIllegalArgumentException()

@@ -32,7 +32,7 @@ import org.tallystick.proof.Proof;
 import org.tallystick.testkit.MockSigner;
 
 /**
- * How {@link CertificateKnowledge#updatedBy} follows epochs and checkpoints. All blocks have the same recorded state. Every
+ * How {@link CertificateRegistrySnapshot#updatedBy} follows epochs and checkpoints. All blocks have the same recorded state. Every
  * certificate counts, as if the forger had the keys of all epochs; only the chain of configurations tells the branches apart.
  */
 class KnowledgeUpdatesTest {
@@ -107,17 +107,17 @@ class KnowledgeUpdatesTest {
         return MockSigner.numbered(name.hashCode()).publicKey();
     }
 
-    private CertificateKnowledge knowing(Bytes file) throws MalformedException {
-        return CertificateKnowledge.verify(fromGenesis, file);
+    private CertificateRegistrySnapshot knowing(Bytes file) throws MalformedException {
+        return CertificateRegistrySnapshot.verify(fromGenesis, file);
     }
 
-    private static void assertRejects(CertificateKnowledge known, LightClient client, Bytes file) {
+    private static void assertRejects(CertificateRegistrySnapshot known, LightClient client, Bytes file) {
         assertThatExceptionOfType(MalformedException.class).isThrownBy(() -> known.updatedBy(client, file));
     }
 
     @Test
     void onlyAHigherBlockIsAnUpdate() throws MalformedException {
-        CertificateKnowledge known = knowing(second.file(15));
+        CertificateRegistrySnapshot known = knowing(second.file(15));
 
         assertThat(known.updatedBy(fromGenesis, second.file(14))).isSameAs(known);
         assertThat(known.updatedBy(fromGenesis, second.file(15))).isSameAs(known);
@@ -126,7 +126,7 @@ class KnowledgeUpdatesTest {
 
     @Test
     void replacedValidatorsMakeNoUpdateHoweverFarTheyGoOn() throws MalformedException {
-        CertificateKnowledge known = knowing(FIRST.file(5)).updatedBy(fromGenesis, second.file(15));
+        CertificateRegistrySnapshot known = knowing(FIRST.file(5)).updatedBy(fromGenesis, second.file(15));
         Epoch forged = FIRST.endAt(10, "forger");
 
         assertRejects(known, fromGenesis, FIRST.file(99));
@@ -136,7 +136,7 @@ class KnowledgeUpdatesTest {
 
     @Test
     void noTrueCheckpointWithdrawsKnowledgeWhoseFilesHadOneStepEach() throws MalformedException {
-        CertificateKnowledge known = knowing(second.file(15))
+        CertificateRegistrySnapshot known = knowing(second.file(15))
                 .updatedBy(fromGenesis, third.fileSince(second, 25))
                 .updatedBy(fromGenesis, fourth.fileSince(third, 35))
                 .updatedBy(fromGenesis, fourth.fileSince(fourth, 36));
@@ -150,7 +150,7 @@ class KnowledgeUpdatesTest {
 
     @Test
     void theStepsSinceOneCheckpointServeTheNext() throws MalformedException {
-        CertificateKnowledge known = knowing(third.file(25))
+        CertificateRegistrySnapshot known = knowing(third.file(25))
                 .updatedBy(second.trustedAt(12), fourth.fileSince(third, 35))
                 .updatedBy(second.trustedAt(13), fourth.fileSince(fourth, 36));
 
@@ -160,7 +160,7 @@ class KnowledgeUpdatesTest {
     @Test
     void aCheckpointEndsAFalseBranchButLetsNoBlockBelowItselfIn() throws MalformedException {
         Epoch forged = FIRST.endAt(10, "forger").endAt(20, "accomplice");
-        CertificateKnowledge misled = knowing(forged.file(99));
+        CertificateRegistrySnapshot misled = knowing(forged.file(99));
         LightClient told = second.trustedAt(15);
 
         assertRejects(misled, fromGenesis, second.file(15));
@@ -171,7 +171,7 @@ class KnowledgeUpdatesTest {
 
     @Test
     void anotherBlockAtTheSameHeightEndsABranchWithinAnEpoch() throws MalformedException {
-        CertificateKnowledge misled = knowing(second.file(15));
+        CertificateRegistrySnapshot misled = knowing(second.file(15));
         LightClient told = second.trustedAt(15, Sha256.hash(Bytes.utf8("the true block")));
 
         assertRejects(misled, told, second.file(15));
@@ -181,7 +181,7 @@ class KnowledgeUpdatesTest {
     /** As after a recovery, which goes on from a lower block. */
     @Test
     void aCheckpointOfALaterEpochCountsAlsoBelowTheLastOne() throws MalformedException {
-        CertificateKnowledge lost = CertificateKnowledge.verify(second.trustedAt(50), second.file(60));
+        CertificateRegistrySnapshot lost = CertificateRegistrySnapshot.verify(second.trustedAt(50), second.file(60));
 
         assertThat(lost.updatedBy(third.trustedAt(21), third.file(22)).height()).isEqualTo(22);
     }
@@ -189,7 +189,7 @@ class KnowledgeUpdatesTest {
     @Test
     void anOlderCheckpointBringsNoWithdrawnBranchBack() throws MalformedException {
         Epoch forged = FIRST.endAt(10, "forger");
-        CertificateKnowledge cured = knowing(forged.file(99))
+        CertificateRegistrySnapshot cured = knowing(forged.file(99))
                 .updatedBy(third.trustedAt(25), third.file(25))
                 .updatedBy(fromGenesis, third.file(26));
 
@@ -200,7 +200,7 @@ class KnowledgeUpdatesTest {
 
     @Test
     void knowledgeWithoutAProofKeepsItsEpochFromTheFirstUpdateOn() throws MalformedException {
-        CertificateKnowledge trusted = CertificateKnowledge.trusting(
+        CertificateRegistrySnapshot trusted = CertificateRegistrySnapshot.trusting(
                 Delft.CHAIN, 15, Delft.ISSUED, Delft.knowledge().catalogue());
 
         assertThat(trusted.updatedBy(second.trustedAt(12), second.file(14))).isSameAs(trusted);

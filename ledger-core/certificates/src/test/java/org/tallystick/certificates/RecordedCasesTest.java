@@ -33,7 +33,7 @@ class RecordedCasesTest {
 
     @Test
     void certificatesThatWereIssuedKeepTheirVerdicts() throws Exception {
-        CertificateKnowledge knowledge = CertificateKnowledge.verify(client, bytes("knowledge"));
+        CertificateRegistrySnapshot knowledge = CertificateRegistrySnapshot.verify(client, bytes("knowledge"));
 
         for (JsonNode json : Jws.member(file, "cases").list(1_000)) {
             CheckCase recorded = CheckCase.fromJson(json);
@@ -63,7 +63,7 @@ class RecordedCasesTest {
                     new Proof(whole.steps(), whole.attested(), whole.certificate(), whole.ancestor(), rest).toBytes();
 
             assertThatExceptionOfType(MalformedException.class)
-                    .isThrownBy(() -> CertificateKnowledge.verify(client, part))
+                    .isThrownBy(() -> CertificateRegistrySnapshot.verify(client, part))
                     .withMessageContaining("does not have all");
         }
     }
@@ -80,14 +80,14 @@ class RecordedCasesTest {
         Bytes lie = new Proof(whole.steps(), whole.attested(), whole.certificate(), whole.ancestor(), claims).toBytes();
 
         assertThatExceptionOfType(MalformedException.class)
-                .isThrownBy(() -> CertificateKnowledge.verify(client, lie))
+                .isThrownBy(() -> CertificateRegistrySnapshot.verify(client, lie))
                 .withMessageContaining("not proven");
     }
 
     @Test
     void olderKnowledgeNeverReplacesNewer() throws Exception {
-        CertificateKnowledge older = CertificateKnowledge.verify(client, bytes("olderKnowledge"));
-        CertificateKnowledge newer = CertificateKnowledge.verify(client, bytes("knowledge"));
+        CertificateRegistrySnapshot older = CertificateRegistrySnapshot.verify(client, bytes("olderKnowledge"));
+        CertificateRegistrySnapshot newer = CertificateRegistrySnapshot.verify(client, bytes("knowledge"));
 
         assertThat(older.updatedBy(client, bytes("knowledge")).height()).isEqualTo(newer.height());
         assertThat(newer.updatedBy(client, bytes("olderKnowledge"))).isSameAs(newer);

@@ -41,7 +41,7 @@ class SdJwtPeerIT {
     private final IssuedCertificate certificate = issuer.issue(0, Delft.request());
     private final String nothingRevoked = issuer.statusListToken(Delft.lists(key, issuer.indexOf(1)), NOW);
     private Process process;
-    private BufferedReader answers;
+    private BufferedReader responses;
     private Writer tasks;
 
     @BeforeAll
@@ -49,7 +49,7 @@ class SdJwtPeerIT {
         process = new ProcessBuilder("node", "src/test/js/sd-jwt-peer.mjs")
                 .redirectError(Path.of("target/sd-jwt-peer.log").toFile())
                 .start();
-        answers = process.inputReader(StandardCharsets.UTF_8);
+        responses = process.inputReader(StandardCharsets.UTF_8);
         tasks = process.outputWriter(StandardCharsets.UTF_8);
     }
 
@@ -68,7 +68,7 @@ class SdJwtPeerIT {
         JsonNode claims = Jws.member(result, "claims");
         assertThat(claims.members()).containsOnlyKeys("iss", "vct", "iat", "exp", "status", "cnf", "name", "adult");
         assertThat(Jws.member(claims, "name").text()).isEqualTo(Delft.VALUES.get("name"));
-        assertThat(Jws.member(claims, "adult").truth()).isTrue();
+        assertThat(Jws.member(claims, "adult").booleanValue()).isTrue();
     }
 
     @Test
@@ -132,7 +132,7 @@ class SdJwtPeerIT {
                 true);
         String issued = result("task", "issue", "claims", claims, "fields", List.of("name", "adult"), "kid", "1")
                 .text();
-        CertificateKnowledge knowledge = Delft.knowledge(Delft.lists(itsKey()));
+        CertificateRegistrySnapshot knowledge = Delft.knowledge(Delft.lists(itsKey()));
 
         assertProven(knowledge.check(present(issued), NOW, Delft.CHALLENGE));
         assertThat(Delft.knowledge(Delft.lists(itsKey(), 77)).check(issued, NOW).status())
@@ -150,7 +150,7 @@ class SdJwtPeerIT {
         Map<String, Object> claims = Map.of("sub", LIST, "iat", NOW.getEpochSecond());
         String token = result("task", "statusList", "size", 1_000, "revoked", 77, "claims", claims, "kid", "1")
                 .text();
-        CertificateKnowledge knowledge = Delft.knowledge(Delft.lists(itsKey()));
+        CertificateRegistrySnapshot knowledge = Delft.knowledge(Delft.lists(itsKey()));
 
         assertThat(knowledge.isRevokedForWallets(token, 1, 77, NOW)).isTrue();
         assertThat(knowledge.isRevokedForWallets(token, 1, 78, NOW)).isFalse();
@@ -205,15 +205,15 @@ class SdJwtPeerIT {
     }
 
     private JsonNode result(Object... task) throws Exception {
-        JsonNode answer = ask(task);
-        assertThat(answer.members()).as(answer.source()).containsKey("result");
-        return Jws.member(answer, "result");
+        JsonNode response = ask(task);
+        assertThat(response.members()).as(response.source()).containsKey("result");
+        return Jws.member(response, "result");
     }
 
     private JsonNode ask(Object... task) throws Exception {
         tasks.write(JsonText.compact(JsonText.object(task)) + "\n");
         tasks.flush();
-        String line = answers.readLine();
+        String line = responses.readLine();
         assertThat(line)
                 .as("an answer; see target/sd-jwt-peer.log, and run .ci/javascript install")
                 .isNotNull();

@@ -21,11 +21,11 @@ import org.tallystick.crypto.SecretAccess;
 import org.tallystick.crypto.Signer;
 import org.tallystick.signers.DeviceSigner;
 
-/** Makes the anchor service from the settings {@code anchor.*}. A node anchors if they name a witness. */
+/** Builds the anchor service from the {@code anchor.*} settings. Anchoring is enabled if a witness is configured. */
 record AnchorSettings(NodeSettings settings) {
     private static final String DIRECTORY = "anchors";
 
-    /** The time of a node, for witnesses, which are made before it. */
+    /** Late-bound node clock for witnesses, which are created before the node. */
     private static final class WitnessClock implements LedgerService, InstantSource {
         private volatile Ledger ledger;
 
@@ -50,7 +50,7 @@ record AnchorSettings(NodeSettings settings) {
         }
     }
 
-    /** Adds the service, if the node anchors. Makes its key files if it has not anchored before. */
+    /** Adds the service if anchoring is enabled. Creates its key files if the node has not anchored before. */
     void addServiceTo(LedgerBuilder node) {
         if (!hasWitness()) {
             return;
@@ -117,7 +117,7 @@ record AnchorSettings(NodeSettings settings) {
         throw settings.wrong(Setting.ANCHOR_ML_DSA_KEY, "it must name a key file of its own, and no device");
     }
 
-    /** Verifiers know the keys, so a new one must not take the place of an absent one unseen. */
+    /** Verifiers pin these keys, so a missing key must not be silently regenerated. */
     private Signer key(Setting setting) {
         boolean isAbsent = !DeviceSigner.isAddress(settings.text(setting)) && !Files.exists(settings.path(setting));
         if (isAbsent && Files.exists(settings.file(DIRECTORY))) {
@@ -131,7 +131,7 @@ record AnchorSettings(NodeSettings settings) {
                 setting, place -> settings.keys().openOrCreate(setting.key(), place, NodeSettings.ACCOUNT_KEY));
     }
 
-    /** The host, which has no secret in it, as the rest of an address may. It stands on the ledger. */
+    /** Returns only the host name: it is stored on-chain, and the rest of the URI may contain a secret. */
     private static String nameOf(URI address) {
         String name = address.getHost().replaceAll("[^A-Za-z0-9.-]", "_")
                 + (address.getPort() < 0 ? "" : "_" + address.getPort());

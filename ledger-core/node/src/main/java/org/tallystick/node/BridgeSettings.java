@@ -10,9 +10,12 @@ import java.util.regex.Pattern;
 import org.tallystick.api.Ledger;
 import org.tallystick.bridge.relay.EventRelay;
 
-/** Makes a tenant's relays from its setting {@code bridges}. The tenant's governors register each source under its name here. */
+/**
+ * Builds a tenant's cross-chain relays from its {@code bridges} setting. The governors register each source under its local
+ * tenant name.
+ */
 record BridgeSettings(NodeSettings settings) {
-    /** A source tenant alone, or with its contract and the contract and call here. */
+    /** A source tenant, optionally followed by the source contract and the target contract and call. */
     private static final Pattern ROUTE = Pattern.compile("([a-z][a-z0-9-]*)(?:/([^/:]+):([^/:]+)/([A-Z]\\w*))?");
 
     /** One relay for each source; {@code tenants} gives a tenant's ledger while it is open. */
@@ -31,7 +34,7 @@ record BridgeSettings(NodeSettings settings) {
         return List.copyOf(bySource.values());
     }
 
-    /** For a node that is no tenant, and so has no other ledger to read. */
+    /** Rejects the setting on a single-ledger node, which has no source ledger to read. */
     void requireNone() {
         if (!settings.text(Setting.BRIDGES).isEmpty()) {
             throw settings.wrong(Setting.BRIDGES, "only a tenant of a host has other ledgers beside it");

@@ -10,17 +10,19 @@ import org.tallystick.api.Subscription;
 import org.tallystick.node.internal.tenant.TenantFiles;
 
 /**
- * Notes beside the keys of a ledger's only founder that other validators have come. A node that has lost its store cannot learn that
- * from an old backup or from the genesis. A host makes the same note for its tenants. Safe for use by several threads.
+ * Writes a marker file next to the keys once other validators join a network that this node created alone.
+ *
+ * <p>A node that has lost its store cannot learn this from an old backup or the genesis. A host writes the same marker for its
+ * tenants. Thread-safe.
  */
-final class FoundersWatch implements LedgerService {
-    private static final Logger LOG = LoggerFactory.getLogger(FoundersWatch.class);
+final class SoleValidatorMonitor implements LedgerService {
+    private static final Logger LOG = LoggerFactory.getLogger(SoleValidatorMonitor.class);
 
     private final Path directory;
     private Ledger ledger; // guarded by this, as is the next
     private Subscription blocks; // null while there is nothing to watch
 
-    FoundersWatch(Path directory) {
+    SoleValidatorMonitor(Path directory) {
         this.directory = directory;
     }
 
@@ -30,7 +32,7 @@ final class FoundersWatch implements LedgerService {
         boolean isFounder = node.genesis().validators().indexOf(node.nodeId()).isPresent();
         if (isFounder
                 && node.genesis().governance().isPresent()
-                && TenantFiles.wasAlwaysAlone(directory, node.genesis())) {
+                && TenantFiles.wasAlwaysSoleValidator(directory, node.genesis())) {
             blocks = node.chain().subscribe(node.head().height() + 1, block -> check());
             check();
         }
@@ -39,10 +41,10 @@ final class FoundersWatch implements LedgerService {
     private synchronized void check() {
         if (blocks != null && TenantFiles.hasOtherValidators(ledger)) {
             try {
-                TenantFiles.noteNotAlone(directory);
+                TenantFiles.markNotAlone(directory);
                 stop();
             } catch (IOException e) {
-                LOG.warn("cannot note in {} that the ledger has other validators: {}", directory, e.toString());
+                LOG.warn("cannot record in {} that the ledger has other validators: {}", directory, e.toString());
             }
         }
     }

@@ -13,43 +13,46 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.model.SafeText;
 import org.tallystick.node.internal.tenant.PodSet;
-import org.tallystick.node.internal.tenant.StretchingPool;
+import org.tallystick.node.internal.tenant.ElasticThreadPool;
 import org.tallystick.node.internal.tenant.TenantRecord;
 import org.tallystick.node.internal.tenant.TenantRecord.Stage;
-import org.tallystick.node.internal.tenant.UpkeepThreads;
+import org.tallystick.node.internal.tenant.HostExecutors;
 
-/** Looks at the tenants every second: opens and reopens them, finishes what a kill broke off, and sends each to its pod. */
-final class HostUpkeep {
-    private static final Logger LOG = LoggerFactory.getLogger(HostUpkeep.class);
+/**
+ * Reconciliation loop that runs every second: opens and reopens tenants, resumes interrupted operations, and migrates each
+ * tenant to its pod.
+ */
+final class TenantReconciler {
+    private static final Logger LOG = LoggerFactory.getLogger(TenantReconciler.class);
     private static final Duration INTERVAL = Duration.ofSeconds(1);
-    private static final Duration LONGEST_START = Duration.ofSeconds(60);
+    private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(60);
     private static final int PARALLEL_MOVES = 2;
 
-    /** A look at the health of hundreds of tenants each second would keep an idle host busy. So open ones take turns. */
-    private static final int OPEN_TENANTS_A_ROUND = 40;
+    /** Open tenants are checked round-robin: checking hundreds every second would keep an idle host busy. */
+    private static final int HEALTH_CHECKS_PER_ROUND = 40;
 
-    /** Opening waits for the disk much of the time. */
+    /** Opening is largely I/O-bound. */
     static final int PARALLEL_OPENINGS = Math.max(8, 2 * Runtime.getRuntime().availableProcessors());
 
     private final Tenants tenants;
-    private final TenantMoves moves;
+    private final TenantMigrationSender moves;
     private final PodSettings podSettings;
-    private final UpkeepThreads threads;
-    private final StretchingPool openings;
-    private final Executor departures; // apart, so that a host that does not answer delays no opening
+    private final HostExecutors threads;
+    private final ElasticThreadPool openExecutor;
+    private final Executor migrationExecutor; // separate, so that an unresponsive host cannot delay opening
     private volatile Optional<PodSet> pods;
     private volatile List<String> warnings = List.of();
     private volatile boolean hasStarted;
-    private long rounds; // for the thread of the rounds
+    private long rounds; // confined to the reconciliation thread
 
-    HostUpkeep(Tenants tenants, TenantMoves moves, PodSettings podSettings, UpkeepThreads threads) {
+    TenantReconciler(Tenants tenants, TenantMigrationSender moves, PodSettings podSettings, HostExecutors threads) {
         this.tenants = tenants;
         this.moves = moves;
         this.podSettings = podSettings;
         this.pods = podSettings.read();
         this.threads = threads;
-        this.openings = threads.stretchingPool("open", PARALLEL_OPENINGS);
-        this.departures = threads.pool("move", PARALLEL_MOVES);
+        this.openExecutor = threads.elasticPool("open", PARALLEL_OPENINGS);
+        this.migrationExecutor = threads.pool("move", PARALLEL_MOVES);
     }
 
     /** The set of pods, as it was last read. */
@@ -61,74 +64,74 @@ final class HostUpkeep {
         return warnings;
     }
 
-    /** Whether each tenant of the start has opened or failed. */
+    /** Whether every tenant present at startup has opened or failed. */
     boolean hasStarted() {
         return hasStarted;
     }
 
-    /** Opens all tenants in parallel and waits for them, but not for ever; then goes on in the background. */
+    /** Opens all tenants in parallel and waits up to the startup timeout, then continues in the background. */
     void start() {
         List<TenantRecord> all = List.copyOf(tenants.register().tenants());
         CountDownLatch done = new CountDownLatch(all.size());
-        all.forEach(tenant -> enqueue(tenants.slot(tenant.name()), openings, tenants::settle, done::countDown));
+        all.forEach(tenant -> enqueue(tenants.slot(tenant.name()), openExecutor, tenants::reconcile, done::countDown));
         try {
             long began = System.nanoTime();
             while (!done.await(INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
-                openings.stretch(System.nanoTime());
-                if (System.nanoTime() - began >= LONGEST_START.toNanos()) {
+                openExecutor.resize(System.nanoTime());
+                if (System.nanoTime() - began >= STARTUP_TIMEOUT.toNanos()) {
                     LOG.warn("{} tenants are still opening", done.getCount());
                     break;
                 }
             }
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt(); // they open all the same
+            Thread.currentThread().interrupt(); // they still open
         }
-        warnings = look();
+        warnings = refreshPodsAndWarnings();
         hasStarted = true;
         threads.repeat(INTERVAL, () -> round(System.nanoTime()));
     }
 
-    /** One look at all tenants, at a time of {@link System#nanoTime}. What one of them throws is its own problem. */
+    /** Runs one reconciliation pass at the given {@link System#nanoTime}. Failures are isolated per tenant. */
     void round(long now) {
-        warnings = look();
-        openings.stretch(now);
-        moves.link().closeOverdue(now);
+        warnings = refreshPodsAndWarnings();
+        openExecutor.resize(now);
+        moves.link().closeTimedOut(now);
         List<TenantRecord> all = List.copyOf(tenants.register().tenants());
-        int turns = 1 + all.size() / OPEN_TENANTS_A_ROUND;
+        int roundsPerCycle = 1 + all.size() / HEALTH_CHECKS_PER_ROUND;
         rounds++;
         for (TenantRecord tenant : all) {
             TenantSlot slot = tenants.slot(tenant.name());
-            boolean isItsTurn = Math.floorMod(tenant.name().hashCode() + rounds, turns) == 0;
+            boolean isItsTurn = Math.floorMod(tenant.name().hashCode() + rounds, roundsPerCycle) == 0;
             if (slot.open().isPresent() && !isItsTurn && !isMisplaced(tenant)) {
                 continue;
             }
             try {
-                lookAfter(tenant, slot, now);
+                reconcile(tenant, slot, now);
             } catch (RuntimeException | LinkageError e) {
                 slot.failed(e);
             }
         }
     }
 
-    private void lookAfter(TenantRecord tenant, TenantSlot slot, long now) {
+    private void reconcile(TenantRecord tenant, TenantSlot slot, long now) {
         slot.open().ifPresent(open -> open.announcer().check());
         if (slot.lock.isLocked() || !slot.mayRetry(now)) {
             return;
         }
         if (tenant.stage() == Stage.LEAVING || isMisplaced(tenant)) {
-            enqueue(slot, departures, this::depart, () -> {});
-        } else if (!tenants.isSettled(tenant) || slot.problem().isPresent()) {
-            enqueue(slot, openings, tenants::settle, () -> {});
+            enqueue(slot, migrationExecutor, this::migrate, () -> {});
+        } else if (!tenants.isReconciled(tenant) || slot.problem().isPresent()) {
+            enqueue(slot, openExecutor, tenants::reconcile, () -> {});
         }
     }
 
-    /** Reads the number of pods, and returns what needs an operator. A file that cannot be read changes nothing. */
-    private List<String> look() {
+    /** Reloads the pod count and returns operator warnings. An unreadable file leaves the count unchanged. */
+    private List<String> refreshPodsAndWarnings() {
         tenants.register().reread();
         List<String> found = new ArrayList<>(tenants.register().problems());
         try {
             pods = podSettings.read();
-            for (Path stray : tenants.files().strays(tenants.register())) {
+            for (Path stray : tenants.files().orphanedDirectories(tenants.register())) {
                 found.add(SafeText.line(stray + " is no tenant of this host. Remove it, or add it with its genesis."));
             }
         } catch (IOException | SettingException e) {
@@ -142,7 +145,7 @@ final class HostUpkeep {
                 && pods.filter(set -> !set.isHomeOf(tenant.name())).isPresent();
     }
 
-    private void depart(TenantSlot slot) throws IOException {
+    private void migrate(TenantSlot slot) throws IOException {
         Optional<TenantRecord> tenant = tenants.register().named(slot.name);
         if (tenant.isPresent() && tenant.get().stage() == Stage.LEAVING) {
             moves.handOver(slot, tenant.get());
@@ -151,7 +154,7 @@ final class HostUpkeep {
             try {
                 moves.move(slot, tenant.get(), set.addressOf(set.homeOf(slot.name)));
             } finally {
-                tenants.settle(slot); // one that cannot go runs here meanwhile
+                tenants.reconcile(slot); // keep it running here until it can migrate
             }
         }
     }
@@ -162,9 +165,9 @@ final class HostUpkeep {
         }
         executor.execute(() -> {
             try {
-                tenants.change(slot.name, locked -> tenants.reporting(locked, step));
+                tenants.change(slot.name, locked -> tenants.runAndRecordOutcome(locked, step));
             } catch (RuntimeException | Error e) {
-                LOG.debug("the status of {} has the problem", slot.name, SafeText.thrown(e));
+                LOG.debug("operation on tenant {} failed; see its status", slot.name, SafeText.thrown(e));
             } finally {
                 slot.isQueued.set(false);
                 whenDone.run();
@@ -172,10 +175,10 @@ final class HostUpkeep {
         });
     }
 
-    /** Closes all tenants in parallel, each after the step that is under way for it. */
+    /** Closes all tenants in parallel, each after its in-flight step. */
     void closeTenants() {
         for (TenantSlot slot : tenants.beginClosing()) {
-            openings.execute(() -> {
+            openExecutor.execute(() -> {
                 slot.lock.lock();
                 try {
                     slot.close();

@@ -30,14 +30,15 @@ import org.tallystick.node.internal.tenant.FileTrees;
 import org.tallystick.node.internal.tenant.TenantNames;
 
 /**
- * What organisations that know each other agree on once, so that each can derive the genesis of a further ledger by itself. The
- * genesis depends on the model, the ledger's name, and the founders' names and keys; not on their order, their addresses, the
- * roles or the other members. Immutable.
+ * Genesis template that a consortium agrees on once, so that each member can derive the genesis of a new ledger independently.
  *
- * @param model gives date, engine, kind of network, parameters, contracts and the delay of decisions; its name, validators and
- *     governors are replaced. It has governors, and no token for fees
- * @param members from whom founders are chosen; 1 to 10,000, with different names
- * @param roles that the founders' hosts grant by a first decision
+ * <p>The genesis depends on the model, the ledger name, and the founding members' names and keys. It does not depend on their
+ * order, their addresses, the roles or the other members. Immutable.
+ *
+ * @param model supplies the date, engine, network type, parameters, contracts and governance delay; its name, validators and
+ *     governors are replaced. Must have governors and no fee token
+ * @param members the potential founding members; 1 to 10,000, with unique names
+ * @param roles the roles that the founding members' hosts grant in a first proposal
  */
 public record LedgerTemplate(Genesis model, List<Member> members, List<Role> roles) {
     static final int MAX_MEMBERS = 10_000;
@@ -48,7 +49,7 @@ public record LedgerTemplate(Genesis model, List<Member> members, List<Role> rol
      * @param peers HOST:PORT at which the others reach its host
      */
     public record Member(Validator validator, Governor governor, List<String> peers) {
-        /** Checks that both seats have one name, and the form of the addresses. */
+        /** Checks that validator and governor have the same name, and that the addresses are well-formed. */
         public Member {
             peers = List.copyOf(peers);
             peers.forEach(NetworkSettings::address);
@@ -64,11 +65,11 @@ public record LedgerTemplate(Genesis model, List<Member> members, List<Role> rol
     }
 
     /**
-     * A role for the accounts of founders, without an end.
+     * A non-expiring role for founding members' accounts.
      *
-     * @param member gets it if it is a founder; empty for each founder
-     * @param scope empty for the name of the founder that gets it
-     * @param upTo the largest amount that it covers at once
+     * @param member the grantee, if it is a founding member; empty for every founding member
+     * @param scope the role's scope; empty for the grantee's name
+     * @param upTo the maximum amount per use
      */
     public record Role(String role, Optional<String> member, Optional<String> scope, Amount upTo) {
         /** Checks the names as the contract {@code access} does. */
@@ -78,7 +79,7 @@ public record LedgerTemplate(Genesis model, List<Member> members, List<Role> rol
             new AccessContract.Holder(role, new AccountId(Hash.ZERO), scope.orElse(""));
         }
 
-        /** A role that each founder gets in the scope of its own name, and that covers no amount. */
+        /** Returns a role that every founding member gets, scoped to its own name and covering no amount. */
         public static Role ofEachFounder(String role) {
             return new Role(role, Optional.empty(), Optional.empty(), Amount.ZERO);
         }
@@ -96,7 +97,7 @@ public record LedgerTemplate(Genesis model, List<Member> members, List<Role> rol
         roles = List.copyOf(roles);
         Set<String> names = members.stream().map(Member::name).collect(Collectors.toSet());
         if (members.isEmpty() || members.size() > MAX_MEMBERS || names.size() < members.size()) {
-            throw new IllegalArgumentException("a template has 1 to 10000 members, each with a name of its own");
+            throw new IllegalArgumentException("a template must have 1 to 10000 members with unique names");
         } else if (model.governance().isEmpty() || model.economy().isPresent()) {
             throw new IllegalArgumentException("the model of a template has governors, and no token for fees");
         } else if (!roles.isEmpty() && !model.lists(AccessContract.ID)) {
@@ -124,7 +125,7 @@ public record LedgerTemplate(Genesis model, List<Member> members, List<Role> rol
     }
 
     /**
-     * Writes or replaces a file in one step. It has no secrets.
+     * Atomically writes or replaces the template file, which contains no secrets.
      *
      * @throws LedgerException when it cannot be written
      */
@@ -137,7 +138,7 @@ public record LedgerTemplate(Genesis model, List<Member> members, List<Role> rol
     }
 
     /**
-     * The genesis of a ledger. Each founder is a validator and a governor, and more than half of them decide.
+     * Derives the genesis of a ledger. Each founding member is a validator and a governor; proposals need a majority.
      *
      * @param founders names of members, in any order
      * @throws IllegalArgumentException for a name that no tenant can have, or an unknown founder
@@ -163,7 +164,7 @@ public record LedgerTemplate(Genesis model, List<Member> members, List<Role> rol
                 Optional.of(new Governance(governors, majority, majority, delay)));
     }
 
-    /** The members with some names, sorted by name. */
+    /** Returns the named members, sorted by name. */
     List<Member> chosen(Collection<String> founders) {
         Set<String> unknown = new TreeSet<>(founders);
         List<Member> chosen =
@@ -176,7 +177,7 @@ public record LedgerTemplate(Genesis model, List<Member> members, List<Role> rol
         return chosen;
     }
 
-    /** The calls of the first decision. */
+    /** Returns the calls of the first proposal. */
     List<AccessContract.Grant> grants(Collection<String> founders) {
         List<Member> chosen = chosen(founders);
         List<AccessContract.Grant> grants = roles.stream()

@@ -16,23 +16,23 @@ import org.tallystick.crypto.Signer;
 import org.tallystick.node.NodeApplication.Option;
 import org.tallystick.signers.DeviceSigner;
 
-/** An application with its settings, all of which it has declared. Safe for use by several threads. */
+/** An application bound to its declared settings. Thread-safe. */
 final class LoadedApplication implements NodeApplication.Values {
-    /** Stands before the name of each setting of an application. */
+    /** Prefix of all application settings. */
     static final String PREFIX = Setting.APPLICATION.key() + ".";
 
     private final NodeApplication application;
     private final NodeSettings settings;
     private final Map<String, Option> optionsByVariable = new LinkedHashMap<>();
     private final Map<String, String> givenByVariable = new TreeMap<>();
-    private final boolean makesMissingKeys;
+    private final boolean createsMissingKeys;
     private final Map<String, Signer> signers = new ConcurrentHashMap<>(); // a key file is slow to open
 
     /** Takes values by their names after the prefix, written as in a file or as in the environment. */
     LoadedApplication(NodeApplication application, NodeSettings settings, Map<String, String> given) {
         this.application = application;
         this.settings = settings;
-        this.makesMissingKeys = settings.flag(Setting.DEVELOPMENT) || !settings.hasHadStore();
+        this.createsMissingKeys = settings.flag(Setting.DEVELOPMENT) || !settings.hasHadStore();
         application.options().forEach(this::declare);
         for (String signer : application.signers()) {
             declare(new Option(keyOf(signer), signer + ".p12", "The file or device with the key " + signer));
@@ -41,7 +41,7 @@ final class LoadedApplication implements NodeApplication.Values {
         new TreeMap<>(given).descendingMap().forEach(this::accept);
     }
 
-    /** The one application of a name on the class path. */
+    /** Finds the single application with the given name on the class path. */
     static NodeApplication find(String name, NodeSettings settings) {
         List<NodeApplication> all = new ArrayList<>();
         try {
@@ -59,7 +59,7 @@ final class LoadedApplication implements NodeApplication.Values {
             throw settings.wrong(
                     Setting.APPLICATION,
                     "the class path has no application " + name + (names.isEmpty() ? "" : ", only " + names)
-                            + "; the program takes its jars from TALLYSTICK_CLASSPATH");
+                            + "; the CLI loads its jars from TALLYSTICK_CLASSPATH");
         }
         return named.get(0);
     }
@@ -140,9 +140,9 @@ final class LoadedApplication implements NodeApplication.Values {
         return signers.computeIfAbsent(name, absent -> read(key, place -> open(key, place)));
     }
 
-    /** An application derives secrets from its keys, so a new key in place of an absent one would change those unseen. */
+    /** Applications derive secrets from their keys, so regenerating a missing key would silently change those secrets. */
     private Signer open(String key, String place) {
-        if (!makesMissingKeys && !DeviceSigner.isAddress(place) && !Files.exists(path(key))) {
+        if (!createsMissingKeys && !DeviceSigner.isAddress(place) && !Files.exists(path(key))) {
             throw wrong(
                     key,
                     "there is no " + path(key) + "; put it back, or if this node never had that key, make it with"

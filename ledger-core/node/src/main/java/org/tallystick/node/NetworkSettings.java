@@ -15,7 +15,7 @@ import org.tallystick.p2p.PeerPort;
 import org.tallystick.schema.FieldType;
 import org.tallystick.schema.ValueJson;
 
-/** Makes transports, gateways and the ports of a host from their settings. Nothing is opened. */
+/** Builds transports, gateways and shared host ports from the settings, without opening them. */
 record NetworkSettings(NodeSettings settings) {
     /** HOST:PORT; the brackets around an IPv6 address are no part of the first group. */
     private static final Pattern HOST_AND_PORT = Pattern.compile("\\[?([^\\s/\\]]+)]?:([0-9]{1,5})");
@@ -56,7 +56,7 @@ record NetworkSettings(NodeSettings settings) {
         return settings.each(Setting.PEERS, NetworkSettings::address);
     }
 
-    /** The gateway of a single node, if one is wanted. */
+    /** Returns the gateway of a single node, if configured. */
     Optional<HttpGateway> gateway() {
         return httpAddress().map(local -> {
             HttpGateway gateway = withReaders(HttpGateway.listen(local.getHostString(), local.getPort()));
@@ -71,7 +71,7 @@ record NetworkSettings(NodeSettings settings) {
         return withReaders(HttpGateway.on(port, name));
     }
 
-    /** The port of a host, if one is wanted. */
+    /** Returns the shared HTTP port of a host, if configured. */
     Optional<HttpPort.Builder> httpPort() {
         return httpAddress().map(local -> {
             HttpPort.Builder port = HttpPort.listen(local.getHostString(), local.getPort());
@@ -80,7 +80,7 @@ record NetworkSettings(NodeSettings settings) {
             port.limits(limits());
             settings.each(Setting.GATEWAY_PROXIES, port::trustedProxy);
             if (!settings.text(Setting.GATEWAY_TOKEN_FILE).isEmpty()) {
-                String first = operatorToken(); // an unfit one ends the start
+                String first = operatorToken(); // fail fast on an invalid token
                 settings.read(Setting.GATEWAY_TOKEN_FILE, unused -> port.operatorToken(first));
                 port.operatorToken(this::operatorToken);
             }

@@ -18,17 +18,18 @@ import org.tallystick.model.Genesis;
 import org.tallystick.projection.SqlProjection;
 
 /**
- * An application that the program and the starter run inside their node, when the setting {@code application} names it.
+ * Service provider interface for an application that runs inside the standalone node or the Spring Boot starter. The
+ * {@code application} setting selects it.
  *
  * <p>It is found by {@link java.util.ServiceLoader}: the class needs a public constructor without parameters, and a line in
- * {@code META-INF/services/org.tallystick.node.NodeApplication}. Each node makes an instance of its own. All methods but
+ * {@code META-INF/services/org.tallystick.node.NodeApplication}. Each node creates its own instance. All methods but
  * {@link #mandate} are called on the thread that starts the node, and of those only {@link #configure} may block.
  */
 public interface NodeApplication {
     /** The value of the setting {@code application} that selects this one. */
     String name();
 
-    /** The contracts that a new ledger begins with. The node gets their typed clients, and consents to their code. */
+    /** Returns the smart contracts to include in a new genesis. The node registers their typed clients and consents to their code. */
     default List<Contract<?>> contracts() {
         return List.of();
     }
@@ -37,8 +38,8 @@ public interface NodeApplication {
     default void amendGenesis(Genesis.Builder genesis) {}
 
     /**
-     * What the governors must decide before this node's organisation can run the application, such as the roles of its keys.
-     * {@code tallystick propose mandate} proposes it. Called on a thread of the running node; may block.
+     * Returns the calls that governance must approve before this organisation can run the application, such as role grants for
+     * its keys. {@code tallystick propose mandate} proposes them. Called on a thread of the running node; may block.
      *
      * @throws SettingException for a value that cannot be used
      */
@@ -46,14 +47,14 @@ public interface NodeApplication {
         return List.of();
     }
 
-    /** The application's own settings. Any other name that begins with {@code application.} is refused. */
+    /** Returns the application's settings. Any other setting with the prefix {@code application.} is rejected. */
     default List<Option> options() {
         return List.of();
     }
 
     /**
-     * The names of the keys that the application signs with, such as {@code service}. Each adds the setting {@code
-     * application.NAME-key}, which names a key file or a key in a device. Its preset is the file {@code NAME.p12}.
+     * Returns the names of the application's signing keys, such as {@code service}. Each adds the setting
+     * {@code application.NAME-key}, which specifies a key file or a key in an HSM or Vault, and defaults to {@code NAME.p12}.
      */
     default List<String> signers() {
         return List.of();
@@ -68,16 +69,16 @@ public interface NodeApplication {
     void configure(Setup setup);
 
     /**
-     * A setting of an application.
+     * An application setting.
      *
-     * @param key the name after {@code application.}: lower-case words and numbers, with dots or dashes between them
-     * @param preset the value when none is given; empty means not set
-     * @param meaning what it is for, without a full stop
+     * @param key the name after {@code application.}: lower-case words and numbers, separated by dots or dashes
+     * @param preset the default value; empty means not set
+     * @param meaning the description, without a full stop
      */
     record Option(String key, String preset, String meaning) {
         private static final Pattern KEY = Pattern.compile("[a-z][a-z0-9]*([.-][a-z0-9]+)*");
 
-        /** Checks the form of the key. */
+        /** Validates the key's format. */
         public Option {
             Objects.requireNonNull(preset, "preset");
             Objects.requireNonNull(meaning, "meaning");
@@ -88,21 +89,21 @@ public interface NodeApplication {
         }
     }
 
-    /** The settings and keys of an application. A name that it has not declared is an {@link IllegalArgumentException}. */
+    /** The settings and keys of an application. Methods throw {@link IllegalArgumentException} for an undeclared name. */
     interface Values {
-        /** The given value of an option, or else its preset, without surrounding white space. Empty means not set. */
+        /** Returns the configured or default value of an option, trimmed. Empty means not set. */
         String text(String key);
 
         /** Parses an option; turns the parser's {@link IllegalArgumentException} into a {@link SettingException}. */
         <T> T read(String key, Function<String, T> parser);
 
-        /** The file that an option names. A relative name starts in the node's directory. */
+        /** Returns an option as a path, resolved against the node's directory. */
         Path path(String key);
 
         /**
-         * The text of the file that an option names, as it is now, without surrounding white space. For a password or a token.
+         * Reads a password or token from the file that an option specifies. The content is trimmed and not cached.
          *
-         * @throws SettingException unless it is a regular file of at most 64 KiB that is not open to every user
+         * @throws SettingException unless it is a regular file of at most 64 KiB that is not world-accessible
          */
         default String secret(String key) {
             try {
@@ -112,13 +113,13 @@ public interface NodeApplication {
             }
         }
 
-        /** Makes, and does not throw, the exception for a value that cannot be used. Its message names the setting. */
+        /** Creates, without throwing, the exception for an invalid value. Its message identifies the setting. */
         SettingException wrong(String key, String why);
 
         /**
-         * One of the {@link NodeApplication#signers()}, or the key that a declared option {@code NAME-key} names. A missing key file
-         * is made only in development, or before the node's first start; a key in a device must exist. The signer works until the
-         * node's settings are closed. May block.
+         * Returns one of the {@link NodeApplication#signers()}, or the key specified by a declared {@code NAME-key} option. A
+         * missing key file is created only in development mode or before the node's first start; an HSM or Vault key must
+         * exist. The signer is valid until the node's settings are closed. May block.
          */
         Signer signer(String name);
     }

@@ -9,20 +9,20 @@ import org.tallystick.storage.rocksdb.RocksDbMemory;
 import org.tallystick.storage.rocksdb.RocksDbStorage;
 
 /**
- * The store and the attachments in the directory of a node, not yet opened. With a quota, all files in that directory count.
+ * A node's block store and attachment store, not yet opened. A disk quota covers all files in the node's directory.
  *
- * <p>Attachments are refused at three quarters of the quota, and blocks at the whole. The rest between is for the blocks that order
- * and confirm an erasure, so a ledger that is full of attachments can erase some.
+ * <p>Attachments are rejected at 75% of the quota, and blocks at 100%. The headroom is for the blocks that order and confirm
+ * erasures, so that a ledger that is full of attachments can still free space.
  */
 record NodeDisk(RocksDbStorage storage, FileAttachmentStore attachments) {
     static NodeDisk of(NodeSettings settings) {
         return of(settings, () -> 0);
     }
 
-    /** The same for a tenant that also has bytes elsewhere, in the host's database. They count as its files do. */
+    /** Variant for a tenant whose usage of the host's database also counts towards the quota. */
     static NodeDisk of(NodeSettings settings, LongSupplier elsewhere) {
         RocksDbStorage storage = RocksDbStorage.at(settings.file(TenantFiles.STORE))
-                .witnessedBy(settings.file(NodeSettings.STORE_WITNESS), settings.declaredLosses());
+                .withMarker(settings.file(NodeSettings.STORE_MARKER), settings.declaredLosses());
         Path attachments = settings.file("attachments");
         return settings.bytes(Setting.QUOTA_MB, quota -> {
             if (quota == 0) {
@@ -37,7 +37,7 @@ record NodeDisk(RocksDbStorage storage, FileAttachmentStore attachments) {
         });
     }
 
-    /** The same with memory that other stores use too. */
+    /** Returns a copy that shares RocksDB memory with other stores. */
     NodeDisk sharing(RocksDbMemory memory) {
         return new NodeDisk(storage.sharing(memory), attachments);
     }

@@ -35,43 +35,45 @@ import org.tallystick.node.internal.tenant.TenantFiles;
 import org.tallystick.node.internal.tenant.TenantNames;
 import org.tallystick.node.internal.tenant.TenantRecord;
 import org.tallystick.node.internal.tenant.TenantRecord.Stage;
-import org.tallystick.node.internal.tenant.TenantRegister;
-import org.tallystick.node.internal.tenant.UpkeepThreads;
+import org.tallystick.node.internal.tenant.TenantRegistry;
+import org.tallystick.node.internal.tenant.HostExecutors;
 
 /**
- * Many ledgers of one organisation in one process, its <i>tenants</i>. They share its keys, one port for peers, one for HTTP, and one
- * budget of threads and memory. Each has a directory {@code tenants/NAME} with settings of its own.
+ * Multi-tenant host: runs many ledgers of one organisation, its <i>tenants</i>, in one process.
  *
- * <p>Safe for use by several threads. Methods that change a tenant block, one at a time for each name, and throw {@link
- * LedgerException} with the reason when they fail. A change is made whole or not at all, also when the process is killed. What remains
- * to be done, and a tenant that does not open, is tried again in the background; {@link #tenants()} has the problem.
+ * <p>Tenants share the host's keys, one peer-to-peer port, one HTTP port, and one thread and memory budget. Each has a
+ * directory {@code tenants/NAME} with its own settings.
  *
- * <p>A name has 1 to 40 of a-z, 0-9 and single dashes between them, and begins with a letter. Another is an {@link
- * IllegalArgumentException}.
+ * <p>Thread-safe. Methods that change a tenant block, are serialised per name, and throw {@link LedgerException} on failure.
+ * Changes are atomic, even if the process is killed. Unfinished work and tenants that fail to open are retried in the
+ * background; {@link #tenants()} reports the error.
+ *
+ * <p>A name has 1 to 40 characters (a-z, 0-9 and single inner dashes) and starts with a letter. Any other name causes an
+ * {@link IllegalArgumentException}.
  */
 public final class NodeHost implements AutoCloseable {
-    /** What a tenant is doing. */
+    /** Lifecycle state of a tenant. */
     public enum State {
-        /** Its ledger is open, with a health of its own. */
+        /** The ledger is open and reports its own health. */
         OPEN,
-        /** It is being opened, or that has failed and is tried again. */
+        /** Opening, or waiting to retry after a failure to open. */
         OPENING,
-        /** Its operator has closed it. */
+        /** Closed by the operator. */
         SUSPENDED,
-        /** It is closed here, and on its way to another host. */
+        /** Closed here and migrating to another host. */
         MOVING,
-        /** It is closed for good, and not all of it has been removed yet. */
+        /** Permanently closed; deletion is not yet complete. */
         DESTROYING
     }
 
     /**
-     * A tenant at one moment.
+     * Snapshot of a tenant's status.
      *
      * @param health present while its ledger is open
      * @param problem why the last attempt to open, move or destroy it has failed
      */
     public record Tenant(String name, Hash chainId, State state, Optional<Health> health, Optional<String> problem) {
-        /** Whether it neither lets calls become final nor was suspended, or has a problem. */
+        /** Returns whether the tenant has an error, or cannot finalise calls although it is not suspended. */
         public boolean needsAttention() {
             return problem.isPresent()
                     || !(state == State.SUSPENDED
@@ -86,7 +88,7 @@ public final class NodeHost implements AutoCloseable {
         }
     }
 
-    /** Configures a host. Not safe for use by several threads. */
+    /** Builder for a host. Not thread-safe. */
     public static final class Builder {
         private final NodeSettings settings;
         private final List<Contract<?>> contracts = new ArrayList<>();
@@ -103,13 +105,19 @@ public final class NodeHost implements AutoCloseable {
             return this;
         }
 
-        /** The database for the lists, with a schema {@code ledger_NAME} for each tenant. Without it each has H2 in its directory. */
+        /**
+         * Sets the SQL projection database, with a schema {@code ledger_NAME} per tenant. By default, each tenant uses H2 in
+         * its directory.
+         */
         public Builder database(DataSource value) {
             database = Optional.of(value);
             return this;
         }
 
-        /** Adds what no setting gives. It gets a tenant's name and builder each time before that opens, for several at once. */
+        /**
+         * Adds a customiser that receives a tenant's name and builder before each opening. It is called concurrently for
+         * different tenants.
+         */
         public Builder customize(BiConsumer<String, LedgerBuilder> customizer) {
             customizers.add(Objects.requireNonNull(customizer, "customizer"));
             return this;
@@ -139,13 +147,13 @@ public final class NodeHost implements AutoCloseable {
     }
 
     private final NodeSettings settings;
-    private final Deque<AutoCloseable> opened; // the last one first; guarded by itself
-    private final TenantRegister register;
+    private final Deque<AutoCloseable> opened; // in reverse opening order; guarded by itself
+    private final TenantRegistry registry;
     private final SharedResources resources;
-    private final UpkeepThreads threads = new UpkeepThreads();
+    private final HostExecutors threads = new HostExecutors();
     private final Tenants tenants;
-    private final TenantMoves moves;
-    private final HostUpkeep upkeep;
+    private final TenantMigrationSender moves;
+    private final TenantReconciler reconciler;
     private final TenantAdmission admission;
 
     private NodeHost(NodeSettings settings, SharedResources.Additions additions, Deque<AutoCloseable> opened)
@@ -160,15 +168,15 @@ public final class NodeHost implements AutoCloseable {
                 .read()
                 .map(pods -> pods.addressOf(pods.own()))
                 .orElse(settings.text(Setting.HOST_LISTEN));
-        register = own(TenantRegister.open(settings.file("register"), address));
+        registry = own(TenantRegistry.open(settings.file("register"), address));
         resources = own(new SharedResources(settings, additions));
         own(threads);
-        tenants = new Tenants(settings, register, resources);
-        tenants.files().prepare(register);
-        moves = new TenantMoves(tenants, new HostLink(tls, register.self().id()));
-        upkeep = new HostUpkeep(tenants, moves, new PodSettings(settings), threads);
-        admission = new TenantAdmission(settings, tenants, moves, resources, upkeep::pods);
-        own((AutoCloseable) upkeep::closeTenants);
+        tenants = new Tenants(settings, registry, resources);
+        tenants.files().prepare(registry);
+        moves = new TenantMigrationSender(tenants, new HostLink(tls, registry.self().id()));
+        reconciler = new TenantReconciler(tenants, moves, new PodSettings(settings), threads);
+        admission = new TenantAdmission(settings, tenants, moves, resources, reconciler::pods);
+        own((AutoCloseable) reconciler::closeTenants);
         own(moves.link());
     }
 
@@ -180,7 +188,7 @@ public final class NodeHost implements AutoCloseable {
     private void start() throws IOException {
         new NetworkSettings(settings)
                 .httpPort()
-                .ifPresent(port -> resources.openHttp(port.readyWhen(upkeep::hasStarted)
+                .ifPresent(port -> resources.openHttp(port.readyWhen(reconciler::hasStarted)
                         .metrics(this::metrics)
                         .placement(this::httpAddressOf)));
         if (!settings.text(Setting.HOST_LISTEN).isEmpty()) {
@@ -188,14 +196,14 @@ public final class NodeHost implements AutoCloseable {
                     .listen(
                             settings.read(Setting.HOST_LISTEN, NetworkSettings::address),
                             threads,
-                            new TenantArrivals(tenants, upkeep::pods));
+                            new TenantMigrationReceiver(tenants, reconciler::pods));
         }
-        upkeep.start();
+        reconciler.start();
     }
 
     /** Where the pod to which a name belongs serves HTTP; all pods use the same port. */
     private Optional<InetSocketAddress> httpAddressOf(String name) {
-        return upkeep.pods()
+        return reconciler.pods()
                 .filter(pods -> !pods.isHomeOf(name))
                 .map(pods -> InetSocketAddress.createUnresolved(
                         NetworkSettings.address(pods.addressOf(pods.homeOf(name)))
@@ -206,13 +214,13 @@ public final class NodeHost implements AutoCloseable {
                                 .getPort()));
     }
 
-    /** Starts the configuration of a host in the directory of some settings. The caller closes them after the host. */
+    /** Returns a builder for a host in the settings' directory. The caller must close the settings after the host. */
     public static Builder builder(NodeSettings settings) {
         return new Builder(settings);
     }
 
     /**
-     * Founds a ledger from a template, and opens it. Every founder does the same on its own host. May be repeated.
+     * Creates a ledger from a template and opens it. Every founding member does the same on its own host. Idempotent.
      *
      * @param founders names of the template's members, this host's organisation among them
      * @param own the tenant's settings by their keys; {@code peers} is the founders' addresses unless it is given
@@ -224,9 +232,10 @@ public final class NodeHost implements AutoCloseable {
     }
 
     /**
-     * Adds the ledger of a genesis, and opens it. A repetition changes no setting. It is refused if this host has had that ledger, or another
-     * pod has; so all pods must run. If the directory of a stopped node of that ledger is in the tenant's place, it becomes the
-     * tenant; its file of settings gets those of {@code own} that it lacks. A tenant that was added stays, also if it does not open.
+     * Adds and opens the ledger of a genesis. Repeating the call changes no setting. Fails if this host or another pod has
+     * previously hosted that ledger, so all pods must be running. If the tenant directory contains a stopped node of that
+     * ledger, it is adopted, and missing settings are added from {@code own}. The tenant remains registered even if it fails to
+     * open.
      *
      * @param own the tenant's settings by their keys, such as {@code peers}, {@code gateway.readers} and {@code quota-mb}
      * @return the chain id
@@ -235,7 +244,10 @@ public final class NodeHost implements AutoCloseable {
         return admission.add(name, genesis, own, draft -> {});
     }
 
-    /** The same with a store from a backup. It is refused if the tenant's directory exists; {@link #restore} is for that. */
+    /**
+     * Adds a ledger and restores its store from a backup. Fails if the tenant's directory exists; use {@link #restore} in that
+     * case.
+     */
     public Hash add(String name, Genesis genesis, Map<String, String> own, Path backup) {
         if (Files.exists(tenants.files().of(name))) {
             throw new LedgerException(name + " has a directory here already, and the backup was not read; use restore");
@@ -243,24 +255,24 @@ public final class NodeHost implements AutoCloseable {
         return admission.add(name, genesis, own, draft -> TenantFiles.prepareRestore(draft, backup, genesis));
     }
 
-    /** The ledger of a tenant while it is open. Ask for it each time: one that is reopened is another. Never close it. */
+    /** Returns a tenant's ledger while it is open. Do not close or cache it: reopening creates a new instance. */
     public Optional<Ledger> ledger(String name) {
         return tenants.open(name).map(TenantSlot.Open::ledger);
     }
 
-    /** The settings with which a tenant is open, and so its account. The host closes them. */
+    /** Returns the settings of an open tenant, which give access to its account. The host closes them. */
     public Optional<NodeSettings> settings(String name) {
         return tenants.open(name).map(TenantSlot.Open::settings);
     }
 
     /** All tenants of this host, by name. Does not block. */
     public List<Tenant> tenants() {
-        return register.tenants().stream().map(this::statusOf).toList();
+        return registry.tenants().stream().map(this::statusOf).toList();
     }
 
     /** One tenant of this host. Does not block. */
     public Optional<Tenant> tenant(String name) {
-        return register.named(name).map(this::statusOf);
+        return registry.named(name).map(this::statusOf);
     }
 
     private Tenant statusOf(TenantRecord tenant) {
@@ -279,12 +291,12 @@ public final class NodeHost implements AutoCloseable {
                 tenants.slot(tenant.name()).problem());
     }
 
-    /** The number of the pod to which a name belongs; empty if this host is in no set of pods. */
+    /** Returns the ordinal of the pod that a name maps to; empty if this host is not part of a pod set. */
     public Optional<Integer> podOf(String name) {
-        return upkeep.pods().map(pods -> pods.homeOf(name));
+        return reconciler.pods().map(pods -> pods.homeOf(name));
     }
 
-    /** The values in a tenant's own file of settings, by their keys. */
+    /** Returns the entries of a tenant's settings file. */
     public Map<String, String> configuration(String name) {
         recordOf(name);
         return tenants.settingsOf(name).ownValues();
@@ -294,7 +306,7 @@ public final class NodeHost implements AutoCloseable {
     public void configure(String name, Map<String, String> own) {
         admission.check(name, own);
         tenants.change(name, slot -> {
-            tenants.files().requirePresent(recordOf(name)); // or the new file would pass for the tenant
+            tenants.files().requirePresent(recordOf(name)); // otherwise the new file would hide a missing volume
             Optional<Map<String, String>> working = slot.open().map(open -> configuration(name));
             try {
                 reopenWith(slot, own);
@@ -311,7 +323,7 @@ public final class NodeHost implements AutoCloseable {
     private void reopenWith(TenantSlot slot, Map<String, String> own) throws IOException {
         SettingsFile.write(tenants.files().of(slot.name), own);
         slot.close();
-        tenants.reporting(slot, tenants::settle);
+        tenants.runAndRecordOutcome(slot, tenants::reconcile);
     }
 
     /** Closes a tenant, and keeps it closed across restarts and moves. Its files stay. */
@@ -331,7 +343,7 @@ public final class NodeHost implements AutoCloseable {
     public void restore(String name, Path backup) {
         tenants.change(name, slot -> {
             recordHere(name);
-            tenants.noteValidators(slot);
+            tenants.recordValidators(slot);
             try (NodeSettings tenant = settings.ofTenant(name)) {
                 TenantFiles.prepareRestore(tenants.files().of(name), backup, tenant.genesis());
             } finally {
@@ -339,20 +351,20 @@ public final class NodeHost implements AutoCloseable {
                     slot.close();
                 }
             }
-            tenants.reporting(slot, tenants::settle);
+            tenants.runAndRecordOutcome(slot, tenants::reconcile);
         });
     }
 
     /**
-     * Moves a tenant with its votes, attachments and settings to another host that has the same node key and passphrase. It is closed
-     * while its files travel. After a failure it is either open here, or {@link State#MOVING} until that host answers. A schema in the
-     * host's database stays where it is.
+     * Migrates a tenant with its votes, attachments and settings to another host that has the same node key and passphrase. The
+     * tenant is closed during the transfer. After a failure it is either open here, or {@link State#MOVING} until the receiver
+     * responds. Its schema in the host's database is not moved.
      *
      * @param address HOST:PORT of that host's {@code host.listen}; for a tenant that is moving, its receiver's new address
      */
     public void move(String name, String address) {
         NetworkSettings.address(address);
-        if (upkeep.pods().isPresent()) {
+        if (reconciler.pods().isPresent()) {
             throw new LedgerException("pods place their tenants themselves; change the number of pods instead");
         }
         tenants.change(name, slot -> {
@@ -360,18 +372,18 @@ public final class NodeHost implements AutoCloseable {
             if (tenant.stage() == Stage.LEAVING) {
                 HostRef receiver = new HostRef(tenant.holder().id(), address);
                 TenantRecord redirected = tenant.in(Stage.LEAVING, tenant.generation(), receiver);
-                register.put(redirected);
-                tenants.reporting(slot, locked -> moves.handOver(locked, redirected));
+                registry.put(redirected);
+                tenants.runAndRecordOutcome(slot, locked -> moves.handOver(locked, redirected));
             } else {
                 TenantRecord here = recordHere(name);
-                tenants.reporting(slot, locked -> moves.move(locked, here, address));
+                tenants.runAndRecordOutcome(slot, locked -> moves.move(locked, here, address));
             }
         });
     }
 
     /**
-     * Removes a tenant for good: its store, votes, attachments with their keys, and schema. The host keeps the chain id, and never
-     * takes that ledger again. Backups, and the other members' copies, are not touched.
+     * Permanently deletes a tenant's store, votes, attachments with their keys, and schema. The host records the chain id and
+     * never accepts that ledger again. Backups and other members' copies are not affected.
      *
      * @throws LedgerException if its directory, store or attachments are absent, as when its volume is not mounted
      */
@@ -379,19 +391,19 @@ public final class NodeHost implements AutoCloseable {
         tenants.change(name, slot -> {
             boolean isRepeated = recordOf(name).stage() == Stage.DESTROYING;
             if (!isRepeated) {
-                tenants.files().requireWhole(recordHere(name));
+                tenants.files().requireAllVolumes(recordHere(name));
             }
             record(slot, recordOf(name).in(Stage.DESTROYING));
         });
     }
 
     private void record(TenantSlot slot, TenantRecord next) throws IOException {
-        register.put(next);
-        tenants.reporting(slot, tenants::settle);
+        registry.put(next);
+        tenants.runAndRecordOutcome(slot, tenants::reconcile);
     }
 
     private TenantRecord recordOf(String name) {
-        return register.named(TenantNames.require(name))
+        return registry.named(TenantNames.require(name))
                 .orElseThrow(() -> new LedgerException("this host has no tenant " + name
                         + podOf(name)
                                 .map(pod -> "; that name belongs to the pod " + pod)
@@ -407,14 +419,14 @@ public final class NodeHost implements AutoCloseable {
         return tenant;
     }
 
-    /** What needs an operator's attention apart from single tenants, each in English sentences. Does not block. */
+    /** Returns host-level operator warnings, in English. Does not block. */
     public List<String> warnings() {
         return Stream.concat(
-                        upkeep.warnings().stream(), resources.http().stream().flatMap(port -> port.warnings().stream()))
+                        reconciler.warnings().stream(), resources.http().stream().flatMap(port -> port.warnings().stream()))
                 .toList();
     }
 
-    /** The number of tenants in each state, and of those that need attention. Each ledger has figures of its own. */
+    /** Returns gauges of the tenants in each state and of those that need attention. Each ledger has its own metrics. */
     public List<Metrics.Series> metrics() {
         List<Tenant> all = tenants();
         List<Metrics.Series> series = new ArrayList<>();
@@ -442,12 +454,15 @@ public final class NodeHost implements AutoCloseable {
         return moves.link().listenAddress();
     }
 
-    /** The address under which a tenant's page is {@code ledgers/NAME/}; empty without {@code gateway.listen}. */
+    /** Returns the base URI; a tenant's block explorer is at {@code ledgers/NAME/}. Empty without {@code gateway.listen}. */
     public Optional<URI> uri() {
         return resources.http().map(HttpPort::uri);
     }
 
-    /** Closes all tenants, and returns when ports, files and threads are released. A move goes on at the next start. Idempotent. */
+    /**
+     * Closes all tenants, and returns when ports, files and threads are released. Migrations resume at the next start.
+     * Idempotent.
+     */
     @Override
     public void close() {
         closeAll(opened);
@@ -459,7 +474,7 @@ public final class NodeHost implements AutoCloseable {
                 try {
                     parts.pop().close();
                 } catch (Exception e) {
-                    LoggerFactory.getLogger(NodeHost.class).warn("a part of the host cannot be closed", e);
+                    LoggerFactory.getLogger(NodeHost.class).warn("failed to close a host component", e);
                 }
             }
         }

@@ -26,20 +26,20 @@ import org.tallystick.signers.DeviceException;
 import org.tallystick.signers.DeviceSigner;
 
 /**
- * Opens the keys that settings name, in files or in devices, and keeps one connection for each device's key. Methods throw {@link
- * IllegalArgumentException} for a value that names no key. Safe for use by several threads.
+ * Opens the configured keys from files, HSMs or Vault, and maintains one connection per device key. Methods throw
+ * {@link IllegalArgumentException} for a value that does not identify a key. Thread-safe.
  */
 final class NodeKeys {
     private static final String NODE_KEY = "node";
     private static final int PASSPHRASE_BYTES = 24;
-    private static final int MAX_KEPT_FILE_BYTES = 64 << 10;
+    private static final int MAX_CACHED_FILE_BYTES = 64 << 10;
 
     /** A key, and the hash of the file and passphrase that gave it. */
     private record Unlocked(Hash source, Object key) {}
 
     private final NodeSettings settings;
     private final Map<String, DeviceSigner> devicesBySetting = new ConcurrentSkipListMap<>(); // written under this
-    private final Map<String, Unlocked> unlockedByPlace = new ConcurrentHashMap<>();
+    private final Map<String, Unlocked> keyCache = new ConcurrentHashMap<>();
     private boolean closed; // guarded by this
 
     NodeKeys(NodeSettings settings) {
@@ -47,7 +47,7 @@ final class NodeKeys {
     }
 
     /**
-     * A key that exists.
+     * Opens an existing key.
      *
      * @param setting the name of the setting, and {@code place} its value
      * @param name of the key in a file
@@ -64,17 +64,17 @@ final class NodeKeys {
         return unlocked(file, NODE_KEY, Identity.class, secret -> Identity.openOrCreate(file, secret));
     }
 
-    /** Opening a key file is slow on purpose, so it is done again only when the file or the passphrase has changed. */
+    /** Caches decrypted keys until the file or passphrase changes, because opening a key file is deliberately slow. */
     private <T> T unlocked(Path file, String name, Class<T> type, Function<char[], T> opener) {
         char[] passphrase = settings.secret(Setting.PASSPHRASE_FILE);
         MessageDigest digest = Sha256.digest();
         try {
-            digest.update(OwnerOnlyFile.read(file, MAX_KEPT_FILE_BYTES).orElseThrow(IOException::new));
+            digest.update(OwnerOnlyFile.read(file, MAX_CACHED_FILE_BYTES).orElseThrow(IOException::new));
         } catch (IOException e) {
-            return opener.apply(passphrase); // which says what is wrong
+            return opener.apply(passphrase); // throws a descriptive error
         }
         Hash source = Hash.of(digest.digest(new String(passphrase).getBytes(StandardCharsets.UTF_8)));
-        Unlocked present = unlockedByPlace.compute(
+        Unlocked present = keyCache.compute(
                 name + " " + file,
                 (place, known) -> known != null && known.source().equals(source)
                         ? known
@@ -82,7 +82,7 @@ final class NodeKeys {
         return type.cast(present.key());
     }
 
-    /** The same, but a key file is made if it is missing. */
+    /** Opens a key, creating the key file if it is missing. */
     Signer openOrCreate(String setting, String place, String name) {
         createDirectory();
         return DeviceSigner.isAddress(place)
@@ -106,7 +106,7 @@ final class NodeKeys {
                         .map(given -> device(Setting.VALIDATOR_KEY.key(), given)));
     }
 
-    /** Makes the node's key file if it is missing; with a voting key only if that is not in a device. */
+    /** Creates the node's key file if it is missing. It includes a voting key unless that is in an HSM or Vault. */
     Identity createIdentity() {
         createDirectory();
         Path file = settings.path(Setting.KEYS);
@@ -151,7 +151,7 @@ final class NodeKeys {
         }
     }
 
-    /** Keeps the cause, by which the program tells a full disk from a wrong setting. */
+    /** Preserves the cause, so that the CLI can distinguish a full disk from an invalid setting. */
     private SettingException unwritableDirectory(IOException cause) {
         SettingException fault =
                 settings.wrong(Setting.DIRECTORY, settings.path(Setting.DIRECTORY) + " cannot be written: " + cause);
@@ -159,7 +159,7 @@ final class NodeKeys {
         return fault;
     }
 
-    /** Makes a random passphrase for a node without keys. For one that has keys, a new one would only hide the loss. */
+    /** Generates a passphrase only for a node without keys. Otherwise a new passphrase would mask the loss of the old one. */
     private char[] passphraseForNewFile() {
         Path file = settings.path(Setting.PASSPHRASE_FILE);
         if (!Files.exists(file) && !Files.exists(settings.path(Setting.KEYS))) {
@@ -197,6 +197,6 @@ final class NodeKeys {
         closed = true;
         devicesBySetting.values().forEach(DeviceSigner::close);
         devicesBySetting.clear();
-        unlockedByPlace.clear();
+        keyCache.clear();
     }
 }

@@ -57,8 +57,10 @@ import org.tallystick.storage.attachments.FileKeyVault;
 import org.tallystick.storage.rocksdb.RocksDbStorage;
 
 /**
- * Makes the parts of a node from its settings. Methods read files, and throw {@link SettingException} for a wrong value.
- * Safe for use by several threads. Close the settings after the node, since they own the connections to devices with keys.
+ * Builds the components of a node from its settings.
+ *
+ * <p>Methods read files, and throw {@link SettingException} for an invalid value. Thread-safe. Close the settings after the
+ * node, because they own the connections to HSMs and Vault.
  */
 public final class NodeSettings implements AutoCloseable {
     /** The name of the key in an account's key file. */
@@ -67,44 +69,44 @@ public final class NodeSettings implements AutoCloseable {
     /** The name of the key in a governor's recovery file. */
     public static final String RECOVERY_KEY = "recovery";
 
-    /** The name of a ledger that {@link #alone} founds. */
+    /** The network name used by {@link #singleNodeGenesis}. */
     public static final String DEVELOPMENT_NETWORK = "development";
 
-    static final String STORE_WITNESS = TenantFiles.STORE_WITNESS;
+    static final String STORE_MARKER = TenantFiles.STORE_MARKER;
     private static final String DEVELOPER = "developer";
     private static final long MEGABYTE = 1 << 20;
 
     private final String prefix;
     private final Map<Setting, String> given;
-    private final Map<String, String> givenToApplication;
+    private final Map<String, String> applicationProperties;
     private final Optional<NodeSettings> host; // present for a tenant, which uses its keys
     private final NodeKeys keys = new NodeKeys(this);
     private LoadedApplication application; // guarded by this
 
     /**
-     * Copies the values.
+     * Creates settings from a copy of the given values.
      *
-     * @param prefix stands before the name of a setting in messages
-     * @param given the values that differ from the presets
+     * @param prefix prepended to setting names in messages
+     * @param given the values that override the defaults
      */
     public NodeSettings(String prefix, Map<Setting, String> given) {
         this(prefix, given, Map.of());
     }
 
-    /** The same with values for the {@link NodeApplication}, by their names after {@code application.}. */
-    public NodeSettings(String prefix, Map<Setting, String> given, Map<String, String> givenToApplication) {
-        this(prefix, new SettingsFile(given, givenToApplication), Optional.empty());
+    /** Creates settings that include {@link NodeApplication} values, keyed by their names after {@code application.}. */
+    public NodeSettings(String prefix, Map<Setting, String> given, Map<String, String> applicationProperties) {
+        this(prefix, new SettingsFile(given, applicationProperties), Optional.empty());
     }
 
     NodeSettings(String prefix, SettingsFile values, Optional<NodeSettings> host) {
         this.prefix = prefix;
         this.host = host;
         this.given = values.own();
-        this.givenToApplication = values.ofApplication();
+        this.applicationProperties = values.ofApplication();
     }
 
     /**
-     * The settings of a tenant of this host: those in the tenant's directory, over these. Close them before these.
+     * Returns a tenant's settings: these settings, overridden by the file in the tenant's directory. Close them before these.
      *
      * @throws SettingException when the host has no such tenant, or the tenant's file is wrong
      */
@@ -113,7 +115,7 @@ public final class NodeSettings implements AutoCloseable {
     }
 
     SettingsFile values() {
-        return new SettingsFile(given, givenToApplication);
+        return new SettingsFile(given, applicationProperties);
     }
 
     /** The settings that own the organisation's keys. */
@@ -121,7 +123,7 @@ public final class NodeSettings implements AutoCloseable {
         return host.orElse(this);
     }
 
-    /** The values of the node's own settings that were given. */
+    /** Returns the explicitly configured node settings. */
     public Map<Setting, String> given() {
         return given;
     }
@@ -147,15 +149,15 @@ public final class NodeSettings implements AutoCloseable {
 
     private synchronized Optional<LoadedApplication> loadedApplication() {
         String name = text(Setting.APPLICATION);
-        if (name.isEmpty() && !givenToApplication.isEmpty()) {
+        if (name.isEmpty() && !applicationProperties.isEmpty()) {
             throw wrong(Setting.APPLICATION, "it is empty, but there are settings of an application");
         } else if (!name.isEmpty() && application == null) {
-            application = new LoadedApplication(LoadedApplication.find(name, this), this, givenToApplication);
+            application = new LoadedApplication(LoadedApplication.find(name, this), this, applicationProperties);
         }
         return Optional.ofNullable(application);
     }
 
-    /** Adds projection, anchors, application and gateway to a node, as far as it has them, and returns its builder. */
+    /** Adds the projection, anchoring, application and gateway to a node where configured, and returns its builder. */
     public LedgerBuilder addServices(LedgerBuilder node, Optional<SqlProjection> projection) {
         new BridgeSettings(this).requireNone();
         return addServices(node, projection, gateway());
@@ -176,13 +178,13 @@ public final class NodeSettings implements AutoCloseable {
         return keys;
     }
 
-    /** Ends the connections to devices. Their signers then throw. */
+    /** Closes the connections to HSMs and Vault. Their signers throw afterwards. */
     @Override
     public void close() {
         keys.close();
     }
 
-    /** The given value of a setting, or else its preset, without surrounding white space. Empty means not set. */
+    /** Returns the configured or default value of a setting, trimmed. Empty means not set. */
     public String text(Setting setting) {
         return given.getOrDefault(setting, setting.preset()).strip();
     }
@@ -192,7 +194,7 @@ public final class NodeSettings implements AutoCloseable {
         return (Boolean) read(setting, text -> ValueJson.parse(FieldType.Basic.BOOLEAN, text));
     }
 
-    /** The absolute path that a setting names. A relative one starts in the node's directory. */
+    /** Returns a setting as an absolute path, resolved against the node's directory. */
     public Path path(Setting setting) {
         return setting == Setting.DIRECTORY
                 ? Path.of(text(setting)).toAbsolutePath().normalize()
@@ -204,7 +206,7 @@ public final class NodeSettings implements AutoCloseable {
         return path(Setting.DIRECTORY).resolve(name);
     }
 
-    /** The first line of the file that a setting names, as it is now. A file that is open to every user is refused. */
+    /** Reads the first line of the file that a setting specifies, without caching. Rejects a world-accessible file. */
     public char[] secret(Setting setting) {
         try {
             return OwnerOnlyFile.readSecretText(path(setting))
@@ -217,7 +219,7 @@ public final class NodeSettings implements AutoCloseable {
         }
     }
 
-    /** Makes, and does not throw, the exception for a value that cannot be used. Its message names the setting. */
+    /** Creates, without throwing, the exception for an invalid value. Its message identifies the setting. */
     public SettingException wrong(Setting setting, String why) {
         return new SettingException("change " + prefix + setting.key() + ": " + why);
     }
@@ -289,7 +291,7 @@ public final class NodeSettings implements AutoCloseable {
         return read(Setting.ACCOUNT, place -> organisation().keys.open(Setting.ACCOUNT.key(), place, ACCOUNT_KEY));
     }
 
-    /** Opens the governor's recovery key, in a file or a device. A file that is missing is made if {@code creates}. */
+    /** Opens the governor's recovery key from a file, an HSM or Vault. Creates a missing file if {@code creates} is true. */
     public Signer recoveryKey(boolean creates) {
         String setting = Setting.RECOVERY_KEY.key();
         NodeKeys owner = organisation().keys;
@@ -327,7 +329,7 @@ public final class NodeSettings implements AutoCloseable {
         return Set.copyOf(each(Setting.DECLARE_LOSS, code -> code));
     }
 
-    /** Makes the directory, a random passphrase and the key files of node, account and application, as far as they are missing. */
+    /** Creates the directory, a random passphrase, and the node, account and application key files, where missing. */
     public Identity createKeys() {
         Identity identity = keys.createIdentity();
         read(Setting.ACCOUNT, place -> keys.openOrCreate(Setting.ACCOUNT.key(), place, ACCOUNT_KEY));
@@ -335,8 +337,8 @@ public final class NodeSettings implements AutoCloseable {
         return identity;
     }
 
-    /** Begins a genesis with the engine bft, the built-in contracts, and the code of other contracts. */
-    public static Genesis.Builder founding(String network, List<Contract<?>> contracts) {
+    /** Returns a genesis builder with the BFT engine, the built-in contracts, and the code of the given contracts. */
+    public static Genesis.Builder genesisBuilder(String network, List<Contract<?>> contracts) {
         Genesis.Builder genesis = Genesis.builder(network, BftEngine.NAME, SystemRuntime.CLOCK.instant());
         for (ContractId builtIn : List.of(
                 TokenContract.ID,
@@ -350,14 +352,14 @@ public final class NodeSettings implements AutoCloseable {
         return genesis;
     }
 
-    /** As {@link #founding}, with what {@link #application()}, anchoring and polls add. */
-    public Genesis.Builder foundingWithApplication(String network, List<Contract<?>> contracts) {
-        Genesis.Builder genesis = founding(network, withThoseOfSettings(contracts));
+    /** As {@link #genesisBuilder}, with what {@link #application()}, anchoring and polls add. */
+    public Genesis.Builder genesisBuilderWithApplication(String network, List<Contract<?>> contracts) {
+        Genesis.Builder genesis = genesisBuilder(network, withConfiguredContracts(contracts));
         application().ifPresent(loaded -> loaded.amendGenesis(genesis));
         return genesis;
     }
 
-    private List<Contract<?>> withThoseOfSettings(List<Contract<?>> contracts) {
+    private List<Contract<?>> withConfiguredContracts(List<Contract<?>> contracts) {
         List<Contract<?>> all = new ArrayList<>(contracts);
         application().ifPresent(loaded -> all.addAll(loaded.contracts()));
         new AnchorSettings(this).addContractTo(all);
@@ -366,11 +368,11 @@ public final class NodeSettings implements AutoCloseable {
     }
 
     /** The genesis of a ledger with one validator and one governor. */
-    public static Genesis alone(Identity identity, PublicKey governor, List<Contract<?>> contracts) {
-        return alone(founding(DEVELOPMENT_NETWORK, contracts), identity.validator(DEVELOPER), governor);
+    public static Genesis singleNodeGenesis(Identity identity, PublicKey governor, List<Contract<?>> contracts) {
+        return singleNodeGenesis(genesisBuilder(DEVELOPMENT_NETWORK, contracts), identity.validator(DEVELOPER), governor);
     }
 
-    private static Genesis alone(Genesis.Builder genesis, Validator validator, PublicKey governor) {
+    private static Genesis singleNodeGenesis(Genesis.Builder genesis, Validator validator, PublicKey governor) {
         return genesis.validator(validator)
                 .governance(
                         new Governance(List.of(new Governor(DEVELOPER, AccountCodec.idOf(governor), governor)), 1, 1))
@@ -382,32 +384,32 @@ public final class NodeSettings implements AutoCloseable {
         return new NetworkSettings(this).transport();
     }
 
-    /** The gateway, if one is wanted; not yet started. */
+    /** Returns the gateway, if configured; not yet started. */
     public Optional<HttpGateway> gateway() {
         return new NetworkSettings(this).gateway();
     }
 
     /**
-     * A node without {@linkplain #addServices services}. In development this founds its ledger, once.
+     * Returns a node builder without {@linkplain #addServices services}. In development mode, creates the network on first use.
      *
      * @param contracts the host's typed clients; the node consents to exactly their code
      */
     public LedgerBuilder builder(List<Contract<?>> contracts) {
         NettyTransport transport = transport();
         NodeDisk disk = NodeDisk.of(this);
-        read(Setting.KEEP_BLOCKS, NodeSettings::retention); // a wrong value founds nothing
+        read(Setting.KEEP_BLOCKS, NodeSettings::retention); // validate before creating the network
         if (flag(Setting.DEVELOPMENT) && !hasLedger()) {
             createKeys();
-            Genesis.Builder begun = foundingWithApplication(DEVELOPMENT_NETWORK, contracts);
+            Genesis.Builder begun = genesisBuilderWithApplication(DEVELOPMENT_NETWORK, contracts);
             GenesisFile.save(
                     path(Setting.GENESIS),
-                    alone(begun, validator(DEVELOPER), account().publicKey()));
+                    singleNodeGenesis(begun, validator(DEVELOPER), account().publicKey()));
         }
         return builder(contracts, transport, disk, vault -> FileKeyVault.at(vault, secret(Setting.PASSPHRASE_FILE)))
-                .service(new FoundersWatch(path(Setting.DIRECTORY)));
+                .service(new SoleValidatorMonitor(path(Setting.DIRECTORY)));
     }
 
-    /** The same with the parts that the tenants of a host share. */
+    /** Variant that uses the resources shared by a host's tenants. */
     LedgerBuilder builder(
             List<Contract<?>> contracts, Transport transport, NodeDisk disk, Function<Path, KeyVault> vaults) {
         Genesis genesis = genesis();
@@ -415,7 +417,7 @@ public final class NodeSettings implements AutoCloseable {
                 .transport(transport)
                 .storage(disk.storage())
                 .retention(read(Setting.KEEP_BLOCKS, NodeSettings::retention));
-        withThoseOfSettings(contracts).forEach(node::contract);
+        withConfiguredContracts(contracts).forEach(node::contract);
         organisation().keys.votingDevice().ifPresent(node::additionalValidatorKey);
         node.service(keys.warnings());
         host.ifPresent(shared -> node.service(shared.keys.warnings()));
@@ -443,7 +445,7 @@ public final class NodeSettings implements AutoCloseable {
     }
 
     private ConsensusEngine engineOf(Genesis genesis) {
-        if (genesis.engine().equals(BftEngine.NAME) && TenantFiles.isNotedNotAlone(path(Setting.DIRECTORY))) {
+        if (genesis.engine().equals(BftEngine.NAME) && TenantFiles.isMarkedNotAlone(path(Setting.DIRECTORY))) {
             return BftEngine.noLongerAlone();
         }
         return BuiltInEngines.named(genesis.engine()).orElseGet(BftEngine::new);
@@ -471,7 +473,7 @@ public final class NodeSettings implements AutoCloseable {
 
     /** Whether the node has run before, even if its store is absent now. */
     boolean hasHadStore() {
-        return Files.exists(file(TenantFiles.STORE)) || Files.exists(file(STORE_WITNESS));
+        return Files.exists(file(TenantFiles.STORE)) || Files.exists(file(STORE_MARKER));
     }
 
     /** A store counts too: if only its genesis file is missing, a new genesis would not fit it. */
@@ -487,7 +489,7 @@ public final class NodeSettings implements AutoCloseable {
         }
     }
 
-    /** Without the values: the address of a database can have a password. */
+    /** Omits the values, because a database URL can contain a password. */
     @Override
     public String toString() {
         return "the settings of " + path(Setting.DIRECTORY);

@@ -7,11 +7,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.tallystick.node.internal.tenant.PodSet;
 
-/** Reads the place of a host in a set of pods from the settings {@code host.pod*}. */
+/** Reads a host's position in a pod set from the {@code host.pod*} settings. */
 record PodSettings(NodeSettings settings) {
     private static final Pattern NUMBERED_NAME = Pattern.compile("(?:.*-)?([0-9]{1,3})");
 
-    /** The set as its file has it now; empty for a host on its own. */
+    /** Reads the current pod set; empty for a standalone host. */
     Optional<PodSet> read() {
         if (settings.text(Setting.HOST_POD).isEmpty()) {
             return Optional.empty();

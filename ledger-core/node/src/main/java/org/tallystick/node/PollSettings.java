@@ -8,7 +8,7 @@ import org.tallystick.ballot.Trustee;
 import org.tallystick.contract.Contract;
 import org.tallystick.contracts.poll.Poll;
 
-/** Makes the services of secret ballots from their settings. */
+/** Builds the secret ballot services from their settings. */
 record PollSettings(NodeSettings settings) {
     private static final String SEEDS = "seeds";
 

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.tallystick.model.LedgerException;
 
-/** A setting is wrong. The message is one sentence that names it. */
+/** Thrown for an invalid setting. The message is one sentence that identifies it. */
 public final class SettingException extends LedgerException {
     private static final long serialVersionUID = 1L;
     private static final int WEIGHT_OF_SHARED_PAIR = 4;
@@ -26,7 +26,7 @@ public final class SettingException extends LedgerException {
         return new SettingException("there is no setting " + name + "; remove it, or write " + nearest);
     }
 
-    /** Counts shared pairs of letters. Length counts against a candidate, as a long name shares pairs by chance. */
+    /** Counts shared bigrams. Length is penalised, because long names share bigrams by coincidence. */
     private static long similarity(String name, String candidate) {
         long sharedPairs = IntStream.range(0, name.length() - 1)
                 .mapToObj(start -> name.substring(start, start + 2))

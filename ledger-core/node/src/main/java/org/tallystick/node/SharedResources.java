@@ -13,16 +13,16 @@ import org.tallystick.api.LedgerHost;
 import org.tallystick.contract.Contract;
 import org.tallystick.gateway.HttpPort;
 import org.tallystick.model.Hash;
-import org.tallystick.node.internal.tenant.FirstRoles;
+import org.tallystick.node.internal.tenant.InitialRolesService;
 import org.tallystick.p2p.PeerPort;
 import org.tallystick.projection.SqlProjection;
 import org.tallystick.spi.storage.KeyVault;
 import org.tallystick.storage.attachments.FileKeyVault;
 import org.tallystick.storage.rocksdb.RocksDbMemory;
 
-/** What the tenants of a host share: threads, memory, ports, keys and the database. Safe for use by several threads. */
+/** Resources shared by a host's tenants: threads, memory, ports, keys and the database. Thread-safe. */
 final class SharedResources implements AutoCloseable {
-    /** What the application that embeds a host adds to each tenant. */
+    /** Customisations that the host application applies to each tenant. */
     record Additions(
             List<Contract<?>> contracts,
             Optional<DataSource> database,
@@ -74,7 +74,7 @@ final class SharedResources implements AutoCloseable {
         return peers.listenAddress();
     }
 
-    /** Throws for the wrong values that show without the tenant's files. */
+    /** Validates the settings that can be checked without the tenant's files. */
     void check(String name, NodeSettings tenant) {
         NetworkSettings network = new NetworkSettings(tenant);
         network.transportOn(peers);
@@ -97,7 +97,7 @@ final class SharedResources implements AutoCloseable {
                         vaults)
                 .host(threads);
         tenant.addServices(node, lists, http.map(port -> network.gatewayOn(port, name)));
-        FirstRoles.of(tenant.path(Setting.DIRECTORY), tenant::client).ifPresent(node::service);
+        InitialRolesService.of(tenant.path(Setting.DIRECTORY), tenant::client).ifPresent(node::service);
         new BridgeSettings(tenant).relays(others).forEach(node::service);
         additions.customizers().forEach(customizer -> customizer.accept(name, node));
         return node.open();
@@ -111,7 +111,7 @@ final class SharedResources implements AutoCloseable {
                 .tenant(name));
     }
 
-    /** Drops what a closed tenant has in the host's database. */
+    /** Drops a closed tenant's schema from the host's database. */
     void dropSchema(String name, Hash chain) {
         database.ifPresent(shared -> shared.tenant(name).dropSchema(chain));
     }

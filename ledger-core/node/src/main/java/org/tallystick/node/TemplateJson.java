@@ -62,7 +62,7 @@ final class TemplateJson {
             roles.add(role(item));
         }
         Genesis model = GenesisJson.parse(JsonText.print(JsonText.valueOf(fields.get("model"))));
-        return root.make(() -> new LedgerTemplate(model, members, roles));
+        return root.create(() -> new LedgerTemplate(model, members, roles));
     }
 
     private static Member member(JsonNode item) throws MalformedException {
@@ -72,7 +72,7 @@ final class TemplateJson {
         for (JsonNode peer : fields.get("peers").list(MAX_PEERS)) {
             peers.add(peer.text());
         }
-        return item.make(() -> new Member(card.validator(), card.governor(), peers));
+        return item.create(() -> new Member(card.validator(), card.governor(), peers));
     }
 
     private static Role role(JsonNode item) throws MalformedException {
@@ -81,7 +81,7 @@ final class TemplateJson {
                 || !fields.keySet().containsAll(Set.of("role", "up_to"))) {
             throw item.error("a role has the names role and up_to, and may have member and scope");
         }
-        return item.make(() -> new Role(
+        return item.create(() -> new Role(
                 fields.get("role").text(),
                 optionalText(fields.get("member")),
                 optionalText(fields.get("scope")),

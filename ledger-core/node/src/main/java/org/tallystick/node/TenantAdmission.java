@@ -24,19 +24,19 @@ import org.tallystick.model.LedgerException;
 import org.tallystick.node.LedgerTemplate.Member;
 import org.tallystick.node.internal.MemberCard;
 import org.tallystick.node.internal.SettingsFile;
-import org.tallystick.node.internal.tenant.FirstRoles;
+import org.tallystick.node.internal.tenant.InitialRolesService;
 import org.tallystick.node.internal.tenant.PodSet;
 import org.tallystick.node.internal.tenant.TenantRecord;
 import org.tallystick.node.internal.tenant.TenantRecord.Stage;
 
-/** Gives a host a ledger that none of its organisation's hosts has. The tenant exists from the moment its record is written. */
+/** Adds a ledger that is new to all of the organisation's hosts. Writing the tenant record is the commit point. */
 record TenantAdmission(
         NodeSettings host,
         Tenants tenants,
-        TenantMoves moves,
+        TenantMigrationSender moves,
         SharedResources resources,
         Supplier<Optional<PodSet>> pods) {
-    /** Puts further files into the draft of a tenant. */
+    /** Writes additional files to a tenant's staging directory. */
     interface Contents {
         void writeTo(Path draft) throws IOException;
     }
@@ -45,10 +45,10 @@ record TenantAdmission(
         Genesis genesis = template.genesis(name, founders);
         List<Member> chosen = template.chosen(founders);
         List<AccessContract.Grant> grants = template.grants(founders);
-        Member own = ownAmong(chosen);
+        Member own = findOwnMember(chosen);
         try (NodeSettings tenant = tenants.settingsOf(name).with(settings)) {
             requireOwnGovernor(own, tenant);
-            requirePresentKey(own, tenant);
+            requireCurrentKey(own, tenant);
         }
         requireOwnAccounts(own, genesis);
         List<String> peers = chosen.stream()
@@ -59,12 +59,12 @@ record TenantAdmission(
         values.putIfAbsent(Setting.PEERS.key(), String.join(",", peers));
         return add(name, genesis, values, draft -> {
             if (!grants.isEmpty()) {
-                FirstRoles.note(draft, chosen.get(0).governor().account(), SystemRuntime.CLOCK.instant(), grants);
+                InitialRolesService.savePending(draft, chosen.get(0).governor().account(), SystemRuntime.CLOCK.instant(), grants);
             }
         });
     }
 
-    private Member ownAmong(List<Member> founders) {
+    private Member findOwnMember(List<Member> founders) {
         return founders.stream()
                 .filter(founder -> founder.validator().equals(host.validator(founder.name())))
                 .findFirst()
@@ -92,8 +92,8 @@ record TenantAdmission(
         }
     }
 
-    /** An account begins with the key from which its id follows. A change of keys on one ledger does not count on a new one. */
-    private static void requirePresentKey(Member own, NodeSettings tenant) {
+    /** An account starts with the key that its id derives from. A key rotation on one ledger does not carry over to a new one. */
+    private static void requireCurrentKey(Member own, NodeSettings tenant) {
         AccountId listed = own.governor().account();
         if (hasReplacedKeyOf(listed, tenant)) {
             throw new LedgerException("the template gives the vote of " + own.name()
@@ -108,8 +108,11 @@ record TenantAdmission(
                 && !AccountCodec.idOf(settings.account().publicKey()).equals(account);
     }
 
-    /** A genesis does not tell whether the key was changed on its ledger too. The operator says so by naming the account. */
-    private void requireWordOnReplacedKey(Genesis genesis, Map<String, String> settings) {
+    /**
+     * A genesis does not show whether the key was also rotated on that ledger. The operator confirms this by setting the
+     * account id.
+     */
+    private void requireKeyRotationConfirmed(Genesis genesis, Map<String, String> settings) {
         for (Governor governor : genesis.governance().map(Governance::governors).orElse(List.of())) {
             String account = governor.account().toString();
             if (hasReplacedKeyOf(governor.account(), host) && !account.equals(settings.get(Setting.ACCOUNT_ID.key()))) {
@@ -140,15 +143,15 @@ record TenantAdmission(
                     .filter(known -> known.chain().equals(chain) && known.stage() == Stage.HERE)
                     .isPresent();
             if (!isRepeated) {
-                requireWordOnReplacedKey(genesis, settings);
+                requireKeyRotationConfirmed(genesis, settings);
                 admit(wanted, genesis, settings, declaredLosses, further);
             }
-            tenants.reporting(slot, tenants::settle);
+            tenants.runAndRecordOutcome(slot, tenants::reconcile);
         });
         return chain;
     }
 
-    /** Throws for settings that are plainly wrong; returns the losses that they declare. */
+    /** Validates the settings and returns the declared losses. */
     Set<String> check(String name, Map<String, String> settings) {
         try (NodeSettings tenant = tenants.settingsOf(name).with(settings)) {
             resources.check(name, tenant);
@@ -163,7 +166,7 @@ record TenantAdmission(
             Set<String> declaredLosses,
             Contents further)
             throws IOException {
-        Optional<String> obstacle = tenants.register().obstacleTo(wanted);
+        Optional<String> obstacle = tenants.register().rejectionReason(wanted);
         if (obstacle.isPresent()) {
             throw new LedgerException(obstacle.get());
         } else if (tenants.register().named(wanted.name()).isPresent()) {
@@ -173,19 +176,19 @@ record TenantAdmission(
         try {
             boolean isAdopted = isAdopted(wanted, genesis);
             if (isAdopted) {
-                tenants.files().discardDraft(wanted);
+                tenants.files().discardStagingDirectory(wanted);
             } else {
-                Path draft = tenants.files().newDraft(wanted);
+                Path draft = tenants.files().newStagingDirectory(wanted);
                 GenesisFile.save(draft.resolve(Setting.GENESIS.preset()), genesis);
                 SettingsFile.write(draft, settings);
                 further.writeTo(draft);
             }
             generation = moves.claim(wanted, declaredLosses, pods.get());
-            if (isAdopted) { // only now, so that a refusal leaves the directory as it was
+            if (isAdopted) { // deferred, so that a rejection leaves the directory unchanged
                 addMissing(wanted.name(), settings);
             }
         } catch (IOException | RuntimeException e) {
-            tenants.files().discardDraft(wanted);
+            tenants.files().discardStagingDirectory(wanted);
             throw e;
         }
         tenants.admit(wanted.in(Stage.HERE, generation, wanted.holder()));
@@ -200,7 +203,7 @@ record TenantAdmission(
         }
     }
 
-    /** Whether the operator has put the directory of a stopped node of this ledger in the tenant's place. */
+    /** Whether the tenant directory already contains a stopped node of this ledger. */
     private boolean isAdopted(TenantRecord wanted, Genesis genesis) {
         Path directory = tenants.files().of(wanted.name());
         Path file = directory.resolve(Setting.GENESIS.preset());

@@ -9,141 +9,143 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.model.LedgerException;
 import org.tallystick.node.internal.tenant.HostConnection;
-import org.tallystick.node.internal.tenant.HostConnection.Answer;
+import org.tallystick.node.internal.tenant.HostConnection.Response;
 import org.tallystick.node.internal.tenant.HostConnection.Request;
 import org.tallystick.node.internal.tenant.HostConnection.Verdict;
 import org.tallystick.node.internal.tenant.HostLink;
 import org.tallystick.node.internal.tenant.PodSet;
 import org.tallystick.node.internal.tenant.TenantRecord;
 import org.tallystick.node.internal.tenant.TenantRecord.Stage;
-import org.tallystick.node.internal.tenant.TenantRegister;
+import org.tallystick.node.internal.tenant.TenantRegistry;
 
 /**
- * Answers the requests of {@link TenantMoves}.
+ * Receiving side of tenant migration: handles the requests of {@link TenantMigrationSender}.
  *
- * <p>A hand-over holds the tenant's lock from its first answer until the record is written, and files come only after that answer.
- * So a refusal is final: no earlier attempt is still under way, and no later one comes once the sender has taken the tenant back.
+ * <p>A migration holds the tenant's lock from its first response until the record is written, and files are sent only after
+ * that response. A rejection is therefore final: no earlier attempt is still in flight, and none follows once the sender has
+ * reclaimed the tenant.
  */
-final class TenantArrivals implements HostLink.Handler {
-    private static final Logger LOG = LoggerFactory.getLogger(TenantArrivals.class);
+final class TenantMigrationReceiver implements HostLink.Handler {
+    private static final Logger LOG = LoggerFactory.getLogger(TenantMigrationReceiver.class);
 
-    /** What an arrival leaves free on the disk for the other tenants. */
+    /** Disk space that an incoming migration must leave free for other tenants. */
     private static final long RESERVE_BYTES = 64 << 20;
 
-    /** More than any tenant has, and small enough to be added up. */
+    /** Larger than any tenant, but small enough to sum without overflow. */
     private static final long MAX_BYTES = 1L << 50;
 
     private final Tenants tenants;
     private final Supplier<Optional<PodSet>> pods;
-    private final AtomicLong promised = new AtomicLong(); // the bytes of the arrivals that are under way
+    private final AtomicLong inFlightBytes = new AtomicLong(); // total size of incoming migrations
 
-    TenantArrivals(Tenants tenants, Supplier<Optional<PodSet>> pods) {
+    TenantMigrationReceiver(Tenants tenants, Supplier<Optional<PodSet>> pods) {
         this.tenants = tenants;
         this.pods = pods;
     }
 
-    private TenantRegister register() {
+    private TenantRegistry register() {
         return tenants.register();
     }
 
     @Override
-    public Answer answer(Request request, HostConnection connection) {
+    public Response handle(Request request, HostConnection connection) {
         try {
             return switch (request.kind()) {
                 case CLAIM ->
-                    new Answer(Verdict.ACCEPTED, register().claim(request.tenant(), request.declaredLosses()), "");
-                case OFFER -> consider(request);
+                    new Response(Verdict.ACCEPTED, register().claim(request.tenant(), request.declaredLosses()), "");
+                case OFFER -> evaluateOffer(request);
                 case HAND_OVER -> takeOver(request, connection);
             };
-        } catch (LedgerException e) { // never a refusal: the record that could not be read may say otherwise
-            return Answer.of(Verdict.LATER, e.getMessage());
+        } catch (LedgerException e) { // never reject: the unreadable record may show an acceptance
+            return Response.of(Verdict.LATER, e.getMessage());
         } catch (IOException | RuntimeException e) {
-            return Answer.of(Verdict.LATER, register().self() + " has failed: " + e);
+            return Response.of(Verdict.LATER, register().self() + " has failed: " + e);
         }
     }
 
-    private Answer consider(Request offer) {
+    private Response evaluateOffer(Request offer) {
         // While pods disagree on their number, they would send a tenant back and forth.
         if (pods.get().filter(set -> !set.isHomeOf(offer.tenant().name())).isPresent()) {
-            return Answer.of(Verdict.LATER, register().self() + " does not count this tenant among its own");
+            return Response.of(Verdict.LATER, register().self() + " does not count this tenant among its own");
         }
-        Optional<String> obstacle = obstacleTo(offer, promised.get());
+        Optional<String> obstacle = rejectionReason(offer, inFlightBytes.get());
         return obstacle.isPresent()
-                ? Answer.of(Verdict.REFUSED, obstacle.get())
-                : new Answer(Verdict.ACCEPTED, knownGeneration(offer.tenant()), "");
+                ? Response.of(Verdict.REFUSED, obstacle.get())
+                : new Response(Verdict.ACCEPTED, knownGeneration(offer.tenant()), "");
     }
 
     private long knownGeneration(TenantRecord tenant) {
         return register().of(tenant.chain()).map(TenantRecord::generation).orElse(0L);
     }
 
-    private Optional<String> obstacleTo(Request request, long promisedToOthers) {
+    private Optional<String> rejectionReason(Request request, long otherInFlightBytes) {
         Path directory = tenants.files().of(request.tenant().name());
-        Optional<String> inRegister = register().obstacleTo(request.tenant());
+        Optional<String> inRegister = register().rejectionReason(request.tenant());
         if (inRegister.isPresent()) {
             return inRegister;
         } else if (register().named(request.tenant().name()).isEmpty()
                 && tenants.files().isTaken(request.tenant().name())) {
             return Optional.of(register().self() + " has other files in " + directory);
-        } else if (directory.getParent().toFile().getUsableSpace() - RESERVE_BYTES - promisedToOthers
+        } else if (directory.getParent().toFile().getUsableSpace() - RESERVE_BYTES - otherInFlightBytes
                 < request.bytes()) {
-            return Optional.of(register().self() + " has no room for " + request.bytes() + " bytes");
+            return Optional.of(register().self() + " has no space for " + request.bytes() + " bytes");
         }
         return Optional.empty();
     }
 
-    private Answer takeOver(Request request, HostConnection connection) throws IOException {
+    private Response takeOver(Request request, HostConnection connection) throws IOException {
         TenantRecord sent = request.tenant();
         if (sent.generation() == 0 || request.bytes() < 0 || request.bytes() > MAX_BYTES) {
-            // Generation 0 would pass for one that has been here, and the sender would remove its only copy.
-            return Answer.of(Verdict.LATER, "a hand-over has a generation from 1, and the size of its files");
+            // Generation 0 would look like a completed migration, and the sender would delete its only copy.
+            return Response.of(Verdict.LATER, "a hand-over has a generation from 1, and the size of its files");
         }
         TenantSlot slot = tenants.slot(sent.name());
         if (!slot.lock.tryLock()) {
-            return Answer.of(Verdict.LATER, register().self() + " is busy with this tenant");
+            return Response.of(Verdict.LATER, register().self() + " is busy with this tenant");
         }
-        long promisedToOthers = promised.getAndAdd(request.bytes());
+        long otherInFlightBytes = inFlightBytes.getAndAdd(request.bytes());
         try {
             if (knownGeneration(sent) >= sent.generation()) {
-                return Answer.of(Verdict.ACCEPTED, ""); // an earlier answer was lost
+                return Response.of(Verdict.ACCEPTED, ""); // an earlier response was lost
             }
             if (register()
                     .of(sent.chain())
                     .filter(known -> known.stage().hasFiles())
                     .isEmpty()) {
-                tenants.files().discardDraft(sent); // of a killed attempt; after a refusal no erasure would reach it
+                // left by a killed attempt; after a rejection no erasure would reach it
+                tenants.files().discardStagingDirectory(sent);
             }
-            Optional<String> obstacle = obstacleTo(request, promisedToOthers);
+            Optional<String> obstacle = rejectionReason(request, otherInFlightBytes);
             if (obstacle.isPresent()) {
-                return Answer.of(Verdict.REFUSED, obstacle.get());
+                return Response.of(Verdict.REFUSED, obstacle.get());
             }
             removeEarlierCopy(slot);
             receive(request, connection);
             tenants.admit(sent.in(Stage.HERE, sent.generation(), register().self()));
             LOG.info("The tenant {} has arrived from the host {}.", sent.name(), connection.peerId());
             open(slot);
-            return Answer.of(Verdict.ACCEPTED, "");
+            return Response.of(Verdict.ACCEPTED, "");
         } finally {
-            promised.addAndGet(-request.bytes());
+            inFlightBytes.addAndGet(-request.bytes());
             slot.lock.unlock();
         }
     }
 
-    /** A tenant that comes back shows that it had arrived elsewhere, although the answer was lost. */
+    /** A returning tenant proves that its outbound migration succeeded, even though the response was lost. */
     private void removeEarlierCopy(TenantSlot slot) throws IOException {
         Optional<TenantRecord> earlier = register().named(slot.name);
         if (earlier.isPresent()) {
             register().put(earlier.get().in(Stage.MOVED));
-            tenants.settle(slot);
+            tenants.reconcile(slot);
         }
     }
 
     private void receive(Request request, HostConnection connection) throws IOException {
         try {
-            connection.receive(request, tenants.files().newDraft(request.tenant()));
+            connection.receive(request, tenants.files().newStagingDirectory(request.tenant()));
         } catch (IOException | RuntimeException e) {
             LOG.warn("the tenant {} has not arrived: {}", request.tenant().name(), e.toString());
-            tenants.files().discardDraft(request.tenant());
+            tenants.files().discardStagingDirectory(request.tenant());
             throw e;
         }
     }
@@ -151,9 +153,9 @@ final class TenantArrivals implements HostLink.Handler {
     /** The tenant is this host's now, whether it opens or not. */
     private void open(TenantSlot slot) {
         try {
-            tenants.reporting(slot, tenants::settle);
+            tenants.runAndRecordOutcome(slot, tenants::reconcile);
         } catch (IOException | RuntimeException e) {
-            LOG.debug("its status has the problem", e);
+            LOG.debug("failed to open the tenant; see its status", e);
         }
     }
 }

@@ -9,7 +9,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.model.LedgerException;
 import org.tallystick.node.internal.tenant.HostConnection;
-import org.tallystick.node.internal.tenant.HostConnection.Answer;
+import org.tallystick.node.internal.tenant.HostConnection.Response;
 import org.tallystick.node.internal.tenant.HostConnection.Kind;
 import org.tallystick.node.internal.tenant.HostConnection.Request;
 import org.tallystick.node.internal.tenant.HostConnection.Verdict;
@@ -19,23 +19,23 @@ import org.tallystick.node.internal.tenant.PodSet;
 import org.tallystick.node.internal.tenant.TenantArchive;
 import org.tallystick.node.internal.tenant.TenantRecord;
 import org.tallystick.node.internal.tenant.TenantRecord.Stage;
-import org.tallystick.node.internal.tenant.TenantRegister;
+import org.tallystick.node.internal.tenant.TenantRegistry;
 
 /**
- * What a host asks of its organisation's other hosts; {@link TenantArrivals} answers there. Callers hold the tenant's lock.
+ * Sending side of tenant migration; {@link TenantMigrationReceiver} handles the requests. Callers hold the tenant's lock.
  *
- * <p>A tenant never votes in two places: its record says {@code LEAVING}, and names one receiver, before a byte is sent. From then on
- * only that receiver's answer opens or removes it here.
+ * <p>A tenant never votes on two hosts: its record is set to {@code LEAVING}, with a single receiver, before any data is sent.
+ * From then on, only that receiver's response can reopen or delete it here.
  */
-record TenantMoves(Tenants tenants, HostLink link) {
-    private static final Logger LOG = LoggerFactory.getLogger(TenantMoves.class);
+record TenantMigrationSender(Tenants tenants, HostLink link) {
+    private static final Logger LOG = LoggerFactory.getLogger(TenantMigrationSender.class);
 
-    private TenantRegister register() {
+    private TenantRegistry register() {
         return tenants.register();
     }
 
     /**
-     * Has every pod note that this host begins a ledger. All ask pod 0 first, so of two that try at once only one goes on.
+     * Claims a new ledger on every pod. All hosts contact pod 0 first, so only one of two concurrent claims succeeds.
      *
      * @return the highest generation that any of them knows
      */
@@ -55,7 +55,7 @@ record TenantMoves(Tenants tenants, HostLink link) {
 
     private long claimAt(String address, Request claim) throws IOException {
         try (HostConnection other = connect(address)) {
-            return requireAccepted(other.ask(claim)).generation();
+            return requireAccepted(other.request(claim)).generation();
         }
     }
 
@@ -68,23 +68,23 @@ record TenantMoves(Tenants tenants, HostLink link) {
         return other;
     }
 
-    private static Answer requireAccepted(Answer answer) {
+    private static Response requireAccepted(Response answer) {
         if (answer.verdict() != Verdict.ACCEPTED) {
             throw new LedgerException(answer.reason());
         }
         return answer;
     }
 
-    /** Moves a tenant that is here. It runs on undisturbed unless the other host answers that it would take it. */
+    /** Migrates a local tenant. It keeps running unless the other host accepts the offer. */
     void move(TenantSlot slot, TenantRecord tenant, String address) throws IOException {
         if (slot.open().isEmpty()) {
             tenants.files().complete(tenant);
         }
-        tenants.files().requireWhole(tenant);
+        tenants.files().requireAllVolumes(tenant);
         long bytes = TenantArchive.of(tenants.files().of(slot.name)).bytes();
         TenantRecord leaving;
         try (HostConnection other = connect(address)) {
-            Answer answer = requireAccepted(other.ask(new Request(Kind.OFFER, tenant, bytes, Set.of())));
+            Response answer = requireAccepted(other.request(new Request(Kind.OFFER, tenant, bytes, Set.of())));
             long generation = Math.max(tenant.generation(), answer.generation()) + 1;
             leaving = tenant.in(Stage.LEAVING, generation, new HostRef(other.peerId(), address));
         }
@@ -92,33 +92,32 @@ record TenantMoves(Tenants tenants, HostLink link) {
         handOver(slot, leaving);
     }
 
-    /** Goes on with a tenant that is leaving, until the receiver has it or has refused it. May be repeated. */
+    /** Resumes an outbound migration until the receiver accepts or rejects it. Idempotent. */
     void handOver(TenantSlot slot, TenantRecord leaving) throws IOException {
-        tenants.settle(slot); // closes it
-        tenants.files().requireWhole(leaving);
+        tenants.reconcile(slot); // closes it
+        tenants.files().requireAllVolumes(leaving);
         String lossCode = leaving.holder().lossCode(leaving.chain(), leaving.generation());
         if (declaredLosses(slot.name).contains(lossCode)) {
-            tenants.files().forgetVotes(leaving); // the receiver may have cast later ones
+            tenants.files().deleteVoteJournal(leaving); // the receiver may have cast later ones
             tenants.files().declareCopyLost(leaving);
-            takeBack(slot, leaving);
+            reclaim(slot, leaving);
             return;
         }
-        Answer answer;
+        Response answer;
         try {
             answer = send(leaving);
         } catch (IOException e) {
             throw new IOException(
-                    reasonOf(e) + "; it stays closed until " + leaving.holder() + " answers. Only if that is gone"
-                            + " for good, add the tenant's setting declare-loss=" + lossCode,
+                    reasonOf(e) + "; it stays closed until " + leaving.holder() + " responds. Only if that host is permanently lost, add the tenant's setting declare-loss=" + lossCode,
                     e);
         }
         if (answer.verdict() == Verdict.REFUSED) {
-            takeBack(slot, leaving);
+            reclaim(slot, leaving);
         }
         requireAccepted(answer);
         register().put(leaving.in(Stage.MOVED));
         LOG.info("The tenant {} has moved to {}.", slot.name, leaving.holder());
-        tenants.settle(slot);
+        tenants.reconcile(slot);
     }
 
     private static String reasonOf(IOException fault) {
@@ -130,20 +129,20 @@ record TenantMoves(Tenants tenants, HostLink link) {
         return Set.copyOf(List.of(codes.split("[,\\s]+")));
     }
 
-    private Answer send(TenantRecord leaving) throws IOException {
+    private Response send(TenantRecord leaving) throws IOException {
         TenantArchive archive = TenantArchive.of(tenants.files().of(leaving.name()));
         try (HostConnection other =
                 link.connect(NetworkSettings.address(leaving.holder().address()))) {
             if (!other.peerId().equals(leaving.holder().id())) {
                 throw new IOException("its address now leads to the host " + other.peerId());
             }
-            Answer first = other.ask(new Request(Kind.HAND_OVER, leaving, archive.bytes(), Set.of()));
+            Response first = other.request(new Request(Kind.HAND_OVER, leaving, archive.bytes(), Set.of()));
             return first.verdict() == Verdict.SEND ? other.send(archive) : first;
         }
     }
 
-    private void takeBack(TenantSlot slot, TenantRecord leaving) throws IOException {
+    private void reclaim(TenantSlot slot, TenantRecord leaving) throws IOException {
         register().put(leaving.in(Stage.HERE, leaving.generation(), register().self()));
-        tenants.settle(slot);
+        tenants.reconcile(slot);
     }
 }

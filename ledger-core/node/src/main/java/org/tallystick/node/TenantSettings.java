@@ -11,7 +11,7 @@ import java.util.Optional;
 import org.tallystick.node.internal.SettingsFile;
 import org.tallystick.node.internal.tenant.TenantFiles;
 
-/** Lays the settings of a tenant over those of its host. Relative paths then start in the tenant's directory. */
+/** Overlays a tenant's settings on those of its host. Relative paths are resolved against the tenant's directory. */
 record TenantSettings(NodeSettings host, String name) {
     /** These make sense for one ledger only, or mean something else for the host. */
     private static final List<Setting> NOT_INHERITED = List.of(
@@ -31,7 +31,7 @@ record TenantSettings(NodeSettings host, String name) {
         return new TenantFiles(host.path(Setting.DIRECTORY)).of(name);
     }
 
-    /** With the tenant's file. */
+    /** Loads the tenant's settings file. */
     NodeSettings load() {
         return with(ownValues());
     }
@@ -47,7 +47,7 @@ record TenantSettings(NodeSettings host, String name) {
         }
     }
 
-    /** With values by their keys, in place of the tenant's file. */
+    /** Uses the given values instead of the tenant's settings file. */
     NodeSettings with(Map<String, String> values) {
         SettingsFile own = SettingsFile.of(values, Map.of());
         Map<Setting, String> given = new EnumMap<>(Setting.class);
@@ -55,7 +55,7 @@ record TenantSettings(NodeSettings host, String name) {
         NOT_INHERITED.forEach(given::remove);
         FILES_OF_HOST.forEach(setting -> given.put(setting, host.path(setting).toString()));
         own.own().forEach((setting, value) -> {
-            if (setting.isOfHost()) {
+            if (setting.isHostLevel()) {
                 throw new SettingException("remove " + setting.key() + " from the settings of " + name
                         + ": the host sets it for all its tenants");
             }

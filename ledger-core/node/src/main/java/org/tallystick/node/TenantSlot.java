@@ -13,11 +13,11 @@ import org.tallystick.api.Ledger;
 import org.tallystick.model.SafeText;
 import org.tallystick.node.internal.ReadinessAnnouncer;
 
-/** A tenant's name in a running host: its ledger, its last failure, and the lock that every change of it takes. */
+/** Runtime state of a tenant: its ledger, its last failure, and the lock that serialises changes. */
 final class TenantSlot {
     private static final Logger LOG = LoggerFactory.getLogger(TenantSlot.class);
-    private static final Duration FIRST_RETRY = Duration.ofSeconds(1);
-    private static final Duration LAST_RETRY = Duration.ofSeconds(30);
+    private static final Duration INITIAL_BACKOFF = Duration.ofSeconds(1);
+    private static final Duration MAX_BACKOFF = Duration.ofSeconds(30);
 
     /** An open ledger with its settings. */
     record Open(Ledger ledger, NodeSettings settings, ReadinessAnnouncer announcer) {}
@@ -30,13 +30,13 @@ final class TenantSlot {
     final String name;
     final ReentrantLock lock = new ReentrantLock();
 
-    /** Whether a step in the background is waiting or under way. */
+    /** Whether a background step is queued or running. */
     final AtomicBoolean isQueued = new AtomicBoolean();
 
     private volatile Optional<Open> open = Optional.empty();
     private volatile Optional<String> problem = Optional.empty();
     private volatile long retryAt = System.nanoTime();
-    private volatile Duration pause = FIRST_RETRY;
+    private volatile Duration backoff = INITIAL_BACKOFF;
 
     TenantSlot(String name) {
         this.name = name;
@@ -50,7 +50,7 @@ final class TenantSlot {
         return problem;
     }
 
-    /** The health of the ledger while it is open. If a service of the application throws for it, that is the tenant's problem. */
+    /** Returns the health of the open ledger. An exception from an application service is recorded as the tenant's error. */
     Optional<Health> health() {
         try {
             return open.map(tenant -> tenant.ledger().health());
@@ -60,8 +60,8 @@ final class TenantSlot {
         }
     }
 
-    /** Whether the ledger is open, and has no fault that reopening could mend. */
-    boolean isSound() {
+    /** Whether the ledger is open and has no failure that reopening could fix. */
+    boolean isLive() {
         return open.filter(tenant -> !tenant.ledger().health().needsRestart()).isPresent();
     }
 
@@ -78,15 +78,15 @@ final class TenantSlot {
         });
     }
 
-    /** Whether the pause after the last failure is over. */
+    /** Whether the backoff after the last failure has elapsed. */
     boolean mayRetry(long nowNanos) {
         return nowNanos - retryAt >= 0;
     }
 
-    /** Notes that the ledger is reopened after a fault. If it fails again at once, it must not keep the host busy. */
-    void restarts(String why) {
+    /** Records a restart after a failure, so that a crash loop cannot keep the host busy. */
+    void recordRestart(String why) {
         LOG.warn("the tenant {} is reopened: {}", name, why);
-        retryAt = System.nanoTime() + LAST_RETRY.toNanos();
+        retryAt = System.nanoTime() + MAX_BACKOFF.toNanos();
     }
 
     void retryNow() {
@@ -95,18 +95,18 @@ final class TenantSlot {
 
     void succeeded() {
         problem = Optional.empty();
-        pause = FIRST_RETRY;
+        backoff = INITIAL_BACKOFF;
     }
 
-    /** Notes a failure, logs it unless it is the same as the last, and doubles the pause before the next attempt. */
-    void failed(Throwable fault) {
-        String text = SafeText.line(Objects.requireNonNullElse(fault.getMessage(), fault.toString()));
+    /** Records a failure, logs it unless it repeats the previous one, and doubles the backoff. */
+    void failed(Throwable failure) {
+        String text = SafeText.line(Objects.requireNonNullElse(failure.getMessage(), failure.toString()));
         if (!problem.equals(Optional.of(text))) {
             LOG.warn("the tenant {} has a problem: {}", name, text);
-            LOG.debug("its cause", SafeText.thrown(fault));
+            LOG.debug("its cause", SafeText.thrown(failure));
         }
         problem = Optional.of(text);
-        retryAt = System.nanoTime() + pause.toNanos();
-        pause = pause.compareTo(LAST_RETRY.dividedBy(2)) < 0 ? pause.multipliedBy(2) : LAST_RETRY;
+        retryAt = System.nanoTime() + backoff.toNanos();
+        backoff = backoff.compareTo(MAX_BACKOFF.dividedBy(2)) < 0 ? backoff.multipliedBy(2) : MAX_BACKOFF;
     }
 }

@@ -11,28 +11,28 @@ import org.tallystick.node.internal.tenant.TenantFiles;
 import org.tallystick.node.internal.tenant.TenantNames;
 import org.tallystick.node.internal.tenant.TenantRecord;
 import org.tallystick.node.internal.tenant.TenantRecord.Stage;
-import org.tallystick.node.internal.tenant.TenantRegister;
+import org.tallystick.node.internal.tenant.TenantRegistry;
 
 /**
- * Makes the ledger and the files of each tenant follow its record. Every change first writes the record and then calls {@link
- * #settle}, and so does a start after a kill. Safe for use by several threads.
+ * Reconciles each tenant's ledger and files with its record. Every change writes the record first and then calls
+ * {@link #reconcile}, which also runs on startup after a crash. Thread-safe.
  */
 final class Tenants {
     private final NodeSettings host;
-    private final TenantRegister register;
+    private final TenantRegistry register;
     private final TenantFiles files;
     private final SharedResources resources;
     private final Map<String, TenantSlot> slots = new ConcurrentHashMap<>();
     private volatile boolean closing;
 
-    Tenants(NodeSettings host, TenantRegister register, SharedResources resources) {
+    Tenants(NodeSettings host, TenantRegistry register, SharedResources resources) {
         this.host = host;
         this.register = register;
         this.files = new TenantFiles(host.path(Setting.DIRECTORY));
         this.resources = resources;
     }
 
-    TenantRegister register() {
+    TenantRegistry register() {
         return register;
     }
 
@@ -44,7 +44,7 @@ final class Tenants {
         return new TenantSettings(host, name);
     }
 
-    /** The slot of a name, which is made if it is the first use. */
+    /** Returns the slot for a name, creating it on first use. */
     TenantSlot slot(String name) {
         return slots.computeIfAbsent(TenantNames.require(name), TenantSlot::new);
     }
@@ -53,7 +53,7 @@ final class Tenants {
         return Optional.ofNullable(slots.get(name)).flatMap(TenantSlot::open);
     }
 
-    /** Runs a step when no other is under way for that name. A failure of the disk or network is a {@link LedgerException}. */
+    /** Runs a step under the tenant's lock. I/O failures are thrown as {@link LedgerException}. */
     void change(String name, TenantSlot.Step step) {
         TenantSlot slot = slot(name);
         slot.lock.lock();
@@ -69,8 +69,8 @@ final class Tenants {
         }
     }
 
-    /** Runs a step, and keeps its outcome as the tenant's problem. The caller holds the lock. */
-    void reporting(TenantSlot slot, TenantSlot.Step step) throws IOException {
+    /** Runs a step and records its outcome in the tenant's status. The caller holds the lock. */
+    void runAndRecordOutcome(TenantSlot slot, TenantSlot.Step step) throws IOException {
         try {
             step.run(slot);
             slot.succeeded();
@@ -85,74 +85,74 @@ final class Tenants {
         try {
             register.admit(tenant);
         } catch (LedgerException refused) {
-            files.discardDraft(tenant);
+            files.discardStagingDirectory(tenant);
             throw refused;
         } catch (IOException e) {
             // The record may exist all the same. If that cannot be known, this throws, and the draft stays.
             if (register.of(tenant.chain()).filter(tenant::equals).isEmpty()) {
-                files.discardDraft(tenant);
+                files.discardStagingDirectory(tenant);
             }
             throw e;
         }
     }
 
-    /** Whether {@link #settle}, or a hand-over, has nothing to do. */
-    boolean isSettled(TenantRecord tenant) {
+    /** Whether {@link #reconcile}, or a hand-over, has nothing to do. */
+    boolean isReconciled(TenantRecord tenant) {
         TenantSlot slot = slot(tenant.name());
         return tenant.stage() == Stage.HERE
-                && (tenant.suspended() ? slot.open().isEmpty() : slot.isSound() && !hasUnnotedValidators(slot));
+                && (tenant.suspended() ? slot.open().isEmpty() : slot.isLive() && !hasUnrecordedValidators(slot));
     }
 
-    private boolean hasUnnotedValidators(TenantSlot slot) {
+    private boolean hasUnrecordedValidators(TenantSlot slot) {
         return slot.open()
                 .map(TenantSlot.Open::ledger)
                 .filter(TenantFiles::hasOtherValidators)
-                .filter(ledger -> TenantFiles.wasAlwaysAlone(files.of(slot.name), ledger.genesis()))
+                .filter(ledger -> TenantFiles.wasAlwaysSoleValidator(files.of(slot.name), ledger.genesis()))
                 .isPresent();
     }
 
     /** A restore must know of other validators also when the store can no longer be read. The caller holds the lock. */
-    void noteValidators(TenantSlot slot) throws IOException {
-        if (hasUnnotedValidators(slot)) {
-            TenantFiles.noteNotAlone(files.of(slot.name));
+    void recordValidators(TenantSlot slot) throws IOException {
+        if (hasUnrecordedValidators(slot)) {
+            TenantFiles.markNotAlone(files.of(slot.name));
         }
     }
 
-    /** Does what the record asks for, short of talking to another host. The caller holds the lock. */
-    void settle(TenantSlot slot) throws IOException {
+    /** Applies the recorded desired state, without contacting other hosts. The caller holds the lock. */
+    void reconcile(TenantSlot slot) throws IOException {
         Optional<TenantRecord> found = register.named(slot.name);
         if (found.isEmpty()) {
             return;
         }
         TenantRecord tenant = found.get();
         if (tenant.stage() == Stage.HERE) {
-            noteValidators(slot);
+            recordValidators(slot);
         }
         boolean shouldRun = tenant.stage() == Stage.HERE && !tenant.suspended();
-        if (shouldRun && slot.isSound()) {
+        if (shouldRun && slot.isLive()) {
             return;
         } else if (shouldRun) {
             slot.open()
-                    .ifPresent(failed -> slot.restarts(failed.ledger().health().describe()));
+                    .ifPresent(failed -> slot.recordRestart(failed.ledger().health().describe()));
         }
         slot.close();
         if (tenant.stage() == Stage.MOVED) {
             files.requireRemovable(tenant);
             files.remove(tenant);
             register.put(tenant.in(Stage.AWAY));
-            files.forgetRemoval(tenant);
+            files.clearRemovalMarker(tenant);
         } else if (tenant.stage() == Stage.DESTROYING) {
             files.requireRemovable(tenant);
             files.remove(tenant);
             resources.dropSchema(tenant.name(), tenant.chain());
             register.put(tenant.in(Stage.DESTROYED));
-            files.forgetRemoval(tenant);
+            files.clearRemovalMarker(tenant);
         } else {
             files.complete(tenant);
         }
         if (shouldRun && !closing) {
             open(slot, tenant);
-            files.forgetLoss(tenant);
+            files.clearLossMarker(tenant);
         }
     }
 
@@ -171,7 +171,7 @@ final class Tenants {
         }
     }
 
-    /** Refuses further changes, and returns the slots that the caller must close. */
+    /** Rejects further changes, and returns the slots that the caller must close. */
     Collection<TenantSlot> beginClosing() {
         closing = true;
         return slots.values();

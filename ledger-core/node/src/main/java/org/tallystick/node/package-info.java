@@ -1,2 +1,2 @@
-/** The local settings of a node, for the program {@code tallystick} and the Spring Boot starter. */
+/** Local node settings for the {@code tallystick} CLI and the Spring Boot starter. */
 package org.tallystick.node;

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.tallystick.anchor.MadeUpAuthority;
+import org.tallystick.anchor.FakeTimeStampAuthority;
 import org.tallystick.api.Ledger;
 import org.tallystick.contract.Contract;
 import org.tallystick.contracts.anchors.Anchors;
@@ -30,8 +30,8 @@ class AnchorSettingsTest {
 
     @BeforeAll
     static void writeTheFiles() throws IOException {
-        try (MadeUpAuthority authority =
-                new MadeUpAuthority("Stamps", "seed", InstantSource.fixed(Instant.EPOCH), Duration.ofDays(1))) {
+        try (FakeTimeStampAuthority authority =
+                new FakeTimeStampAuthority("Stamps", "seed", InstantSource.fixed(Instant.EPOCH), Duration.ofDays(1))) {
             Files.writeString(directory.resolve("authorities.pem"), authority.rootPem());
         }
         OwnerOnlyFile.restrict(Files.writeString(directory.resolve("ethereum.key"), "11".repeat(32)));

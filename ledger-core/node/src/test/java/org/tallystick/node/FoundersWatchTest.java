@@ -27,7 +27,7 @@ import org.tallystick.model.PublicKey;
 import org.tallystick.model.Validator;
 import org.tallystick.node.internal.tenant.TenantFiles;
 
-class FoundersWatchTest {
+class SoleValidatorMonitorTest {
     private static final Validator FOUNDER = new Validator("assen", key(1), new NodeId(key(2)));
     private static final Validator SECOND = new Validator("breda", key(3), new NodeId(key(4)));
     private static final Genesis GENESIS = Genesis.builder("towns", "bft", Instant.EPOCH)
@@ -60,9 +60,9 @@ class FoundersWatchTest {
         return fake(Subscription.class, (close, none) -> subscribers.remove(listener));
     }
 
-    private FoundersWatch startAt(Validator node) {
+    private SoleValidatorMonitor startAt(Validator node) {
         LedgerChain chain = fake(LedgerChain.class, (name, arguments) -> subscribe((BlockListener) arguments[1]));
-        FoundersWatch watch = new FoundersWatch(directory);
+        SoleValidatorMonitor watch = new SoleValidatorMonitor(directory);
         watch.start(fake(Ledger.class, (name, arguments) -> switch (name) {
             case "genesis" -> GENESIS;
             case "nodeId" -> node.node();
@@ -79,7 +79,7 @@ class FoundersWatchTest {
     }
 
     private boolean isNoted() {
-        return TenantFiles.isNotedNotAlone(directory);
+        return TenantFiles.isMarkedNotAlone(directory);
     }
 
     @Test
@@ -105,7 +105,7 @@ class FoundersWatchTest {
 
     @Test
     void aBlockThatWasNotDeliveredIsNotedAtTheClose() {
-        FoundersWatch watch = startAt(FOUNDER);
+        SoleValidatorMonitor watch = startAt(FOUNDER);
         addValidator();
         watch.close();
 

@@ -2,7 +2,7 @@ package org.tallystick.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.tallystick.node.TestHost.patiently;
+import static org.tallystick.node.TestHost.awaitWithTimeout;
 
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -35,7 +35,7 @@ final class FullDiskScenario {
         this.template = us.template();
     }
 
-    /** Takes a directory on the small file system, and one with room. */
+    /** Takes a directory on the small file system, and one with free space. */
     public static void main(String[] directories) throws IOException {
         try (TestHost us = TestHost.withNewKeys(Path.of(directories[0], "us"), Map.of());
                 TestHost other = us.sibling(Path.of(directories[1]), Map.of())) {
@@ -46,13 +46,13 @@ final class FullDiskScenario {
     private void run() throws IOException {
         us.host.found("busy", template, List.of("us"), Map.of("projection", "true"));
         for (String name : List.of("paused", "leaving", "large")) {
-            us.foundAlone(name, template);
+            us.createAlone(name, template);
         }
-        other.foundAlone("coming", template);
+        other.createAlone("coming", template);
         long acknowledged = us.write("busy");
         long ofLeaving = us.write("leaving");
 
-        us.names().forEach(us.host::suspend); // one that runs could give room back at any moment
+        us.names().forEach(us.host::suspend); // a running tenant could free space at any moment
         fillDisk();
         additionsAreRefusedWhole();
         fillDisk();
@@ -75,7 +75,7 @@ final class FullDiskScenario {
         theBusyTenantGoesOnFrom(acknowledged);
         us.host.resume("paused");
         us.write("paused");
-        us.foundAlone("new", template);
+        us.createAlone("new", template);
         assertThat(us.names()).containsExactly("busy", "new", "paused");
         assertThat(us.host.warnings()).isEmpty();
     }
@@ -84,7 +84,7 @@ final class FullDiskScenario {
         return us.directoryOf("large").resolve("filling");
     }
 
-    /** Makes the tenant {@code large} take all room, also what the others have given back. */
+    /** Makes the tenant {@code large} use all space, including any that the others have freed. */
     private void fillDisk() throws IOException {
         try (OutputStream out = new FileOutputStream(filling().toFile(), true)) {
             byte[] block = new byte[64 << 10];
@@ -98,12 +98,12 @@ final class FullDiskScenario {
 
     private void additionsAreRefusedWhole() throws IOException {
         Genesis genesis = template.genesis("new", List.of("us"));
-        assertThatThrownBy(() -> us.foundAlone("new", template)).hasMessageContaining(NO_SPACE);
+        assertThatThrownBy(() -> us.createAlone("new", template)).hasMessageContaining(NO_SPACE);
         assertThatThrownBy(() -> us.host.add("new", genesis, Map.of())).hasMessageContaining(NO_SPACE);
         assertThatThrownBy(() -> us.host.configure("paused", Map.of("quota-mb", "50")))
                 .hasMessageContaining(NO_SPACE);
         assertThatThrownBy(() -> other.host.move("coming", us.host.moveAddress().orElseThrow()))
-                .hasMessageContaining("has no room");
+                .hasMessageContaining("has no space");
 
         assertThat(us.names()).containsExactly("busy", "large", "leaving", "paused");
         assertThat(us.settings.file("drafts")).isEmptyDirectory();
@@ -139,7 +139,7 @@ final class FullDiskScenario {
     }
 
     private void aRunningTenantStallsAndIsRead(Ledger busy) {
-        patiently().until(() -> {
+        awaitWithTimeout().until(() -> {
             fillDisk();
             var unused = us.settings.client(busy).call(new TokenContract.Issue("EUR", us.account(), Amount.of(1)));
             return busy.health().describe().contains("The disk cannot be written");
@@ -152,9 +152,9 @@ final class FullDiskScenario {
         Ledger busy = us.running("busy");
         assertThat(busy.head().height()).isGreaterThanOrEqualTo(acknowledged);
         // A call from before the stall may still become final, and take this one's sequence number.
-        long height = patiently().ignoreExceptions().until(() -> us.write("busy"), reached -> reached > acknowledged);
+        long height = awaitWithTimeout().ignoreExceptions().until(() -> us.write("busy"), reached -> reached > acknowledged);
         Projection lists = busy.service(Projection.class).orElseThrow();
-        patiently()
+        awaitWithTimeout()
                 .until(() -> lists.lag().blocks() == 0 && lists.lag().problem().isEmpty());
         return height;
     }

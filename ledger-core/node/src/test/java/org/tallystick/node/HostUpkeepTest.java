@@ -3,7 +3,7 @@ package org.tallystick.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.tallystick.node.TestHost.patiently;
+import static org.tallystick.node.TestHost.awaitWithTimeout;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,24 +34,24 @@ import org.tallystick.node.internal.tenant.HostLink;
 import org.tallystick.node.internal.tenant.HostTls;
 import org.tallystick.node.internal.tenant.TenantRecord;
 import org.tallystick.node.internal.tenant.TenantRecord.Stage;
-import org.tallystick.node.internal.tenant.TenantRegister;
-import org.tallystick.node.internal.tenant.UpkeepThreads;
+import org.tallystick.node.internal.tenant.TenantRegistry;
+import org.tallystick.node.internal.tenant.HostExecutors;
 
 /** The rounds of a host, which the test starts and dates itself. */
-class HostUpkeepTest {
+class TenantReconcilerTest {
     @TempDir
     private static Path directory;
 
     private static TestHost us;
     private static HostTls tls;
 
-    private final UpkeepThreads threads = new UpkeepThreads();
+    private final HostExecutors threads = new HostExecutors();
     private final CompletableFuture<Void> endOfTest = new CompletableFuture<>();
     private volatile BiConsumer<String, LedgerBuilder> beforeOpening;
-    private TenantRegister register;
+    private TenantRegistry register;
     private SharedResources resources;
     private Tenants tenants;
-    private HostUpkeep upkeep;
+    private TenantReconciler maintenance;
 
     @BeforeAll
     static void makeKeys() {
@@ -66,21 +66,21 @@ class HostUpkeepTest {
 
     @BeforeEach
     void assemble() throws IOException {
-        register = TenantRegister.open(us.settings.file("register"), "");
+        register = TenantRegistry.open(us.settings.file("register"), "");
         resources = new SharedResources(
                 us.settings,
                 new SharedResources.Additions(
                         List.of(), Optional.empty(), List.of((name, node) -> beforeOpening.accept(name, node))));
         tenants = new Tenants(us.settings, register, resources);
         tenants.files().prepare(register);
-        TenantMoves moves = new TenantMoves(tenants, new HostLink(tls, "us"));
-        upkeep = new HostUpkeep(tenants, moves, new PodSettings(us.settings), threads);
+        TenantMigrationSender moves = new TenantMigrationSender(tenants, new HostLink(tls, "us"));
+        maintenance = new TenantReconciler(tenants, moves, new PodSettings(us.settings), threads);
     }
 
     @AfterEach
     void takeApart() throws IOException {
         endOfTest.cancel(false);
-        upkeep.closeTenants();
+        maintenance.closeTenants();
         threads.close();
         resources.close();
         register.close();
@@ -98,8 +98,8 @@ class HostUpkeepTest {
 
     /** Runs rounds an hour from now, when every pause is over. */
     private void roundsUntil(Callable<Boolean> condition) {
-        patiently().until(() -> {
-            upkeep.round(System.nanoTime() + Duration.ofHours(1).toNanos());
+        awaitWithTimeout().until(() -> {
+            maintenance.round(System.nanoTime() + Duration.ofHours(1).toNanos());
             return condition.call();
         });
     }
@@ -117,14 +117,14 @@ class HostUpkeepTest {
             hanging.incrementAndGet();
             endOfTest.join();
         };
-        for (int number = 0; number < HostUpkeep.PARALLEL_OPENINGS; number++) {
+        for (int number = 0; number < TenantReconciler.PARALLEL_OPENINGS; number++) {
             record("hanging-" + number, Stage.HERE);
         }
-        roundsUntil(() -> hanging.get() == HostUpkeep.PARALLEL_OPENINGS);
+        roundsUntil(() -> hanging.get() == TenantReconciler.PARALLEL_OPENINGS);
 
         anotherTenantIsLookedAfter();
 
-        assertThat(hanging).hasValue(HostUpkeep.PARALLEL_OPENINGS);
+        assertThat(hanging).hasValue(TenantReconciler.PARALLEL_OPENINGS);
     }
 
     @Test
@@ -136,10 +136,10 @@ class HostUpkeepTest {
         record("failing", Stage.HERE);
         TenantSlot slot = tenants.slot("failing");
         long before = System.nanoTime();
-        upkeep.round(before);
-        patiently().until(() -> !slot.isQueued.get());
+        maintenance.round(before);
+        awaitWithTimeout().until(() -> !slot.isQueued.get());
 
-        upkeep.round(before);
+        maintenance.round(before);
 
         assertThat(slot.isQueued).isFalse();
         assertThat(slot.problem()).contains("attempt 1");
@@ -167,12 +167,12 @@ class HostUpkeepTest {
         record("faulty", Stage.HERE);
         TenantSlot slot = tenants.slot("faulty");
         roundsUntil(() -> slot.health().filter(Health::isRunning).isPresent());
-        patiently().until(() -> !slot.isQueued.get());
+        awaitWithTimeout().until(() -> !slot.isQueued.get());
         record("last", Stage.DESTROYING);
 
         // Services are asked only while the node runs, and on a busy machine it may report a stall for a moment.
-        patiently().pollInSameThread().untilAsserted(() -> {
-            upkeep.round(System.nanoTime() + Duration.ofHours(1).toNanos());
+        awaitWithTimeout().pollInSameThread().untilAsserted(() -> {
+            maintenance.round(System.nanoTime() + Duration.ofHours(1).toNanos());
 
             assertThat(register.named("last")).isEmpty();
             assertThat(slot.problem()).contains("a faulty service");
@@ -186,11 +186,11 @@ class HostUpkeepTest {
         Files.createFile(us.directoryOf("gone").resolve("store.witness"));
         Path store = Files.createDirectory(us.directoryOf("gone").resolve("store"));
 
-        assertThatThrownBy(() -> tenants.change("gone", tenants::settle)).hasMessageContaining("mount its volume");
+        assertThatThrownBy(() -> tenants.change("gone", tenants::reconcile)).hasMessageContaining("mount its volume");
         assertThat(register.named("gone")).contains(tenant);
 
         Files.writeString(store.resolve("votes"), "cast");
-        tenants.change("gone", tenants::settle);
+        tenants.change("gone", tenants::reconcile);
         assertThat(register.named("gone")).isEmpty();
         assertThat(us.directoryOf("gone")).doesNotExist();
     }
@@ -203,9 +203,9 @@ class HostUpkeepTest {
         Files.createDirectories(obstacle.resolve("in the way"));
         assertThatIOException().isThrownBy(() -> register.put(away.in(Stage.HERE)));
 
-        upkeep.round(System.nanoTime());
+        maintenance.round(System.nanoTime());
 
-        assertThat(upkeep.warnings()).isEmpty();
+        assertThat(maintenance.warnings()).isEmpty();
         assertThat(register.of(away.chain())).contains(away);
     }
 }

@@ -71,7 +71,7 @@ class KeptLedgersTest {
     /** Writes a ledger with two epochs and the code of a contract into the new directory that is given; zip its content, without RocksDB's LOG and OPTIONS files. */
     public static void main(String[] words) throws IOException {
         Path directory = Files.createDirectory(Path.of(words[0]));
-        Genesis genesis = NodeSettings.founding("kept", List.of(new Notebook()))
+        Genesis genesis = NodeSettings.genesisBuilder("kept", List.of(new Notebook()))
                 .openNetwork()
                 .validator(IDENTITY.validator("first"))
                 .governance(new Governance(List.of(new Governor("first", ISSUE.to(), key(4).publicKey())), 1, 1))

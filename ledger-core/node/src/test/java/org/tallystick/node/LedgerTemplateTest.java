@@ -29,7 +29,7 @@ class LedgerTemplateTest {
     private static final Member A = member("a", "a.example:1");
     private static final Member B = member("b", "b.example:1");
     private static final Member C = member("c", "c.example:1");
-    private static final Genesis MODEL = NodeSettings.founding("model", List.of())
+    private static final Genesis MODEL = NodeSettings.genesisBuilder("model", List.of())
             .timestamp(Instant.parse("2026-01-01T00:00:00Z"))
             .closedNetwork()
             .validator(C.validator())
@@ -93,7 +93,7 @@ class LedgerTemplateTest {
     void wrongNamesAreRejected() {
         assertThatThrownBy(() -> template.genesis("pair", List.of("a", "B"))).hasMessageContaining("no members [B]");
         assertThatThrownBy(() -> new LedgerTemplate(MODEL, List.of(A, A), List.of()))
-                .hasMessageContaining("a name of its own");
+                .hasMessageContaining("with unique names");
         for (String name :
                 List.of("", "Delft", "a_b", "a.b", "../a", "a/b", "a-", "xn--a", "1a", "é", "a\n", "a".repeat(41))) {
             assertThatThrownBy(() -> template.genesis(name, List.of("a"))).hasMessageContaining("a tenant's name");

@@ -56,9 +56,9 @@ class NodeHostTest {
     }
 
     @Test
-    void aTenantThatCannotOpenIsReportedHarmsNoOtherAndOpensOnceItIsMended() throws IOException {
-        us.foundAlone("assen", template);
-        us.foundAlone("breda", template);
+    void aTenantThatCannotOpenIsReportedHarmsNoOtherAndOpensOnceItIsRepaired() throws IOException {
+        us.createAlone("assen", template);
+        us.createAlone("breda", template);
         long height = us.write("assen");
         Path genesis = us.directoryOf("breda").resolve("genesis.json");
         String own = Files.readString(genesis);
@@ -109,10 +109,10 @@ class NodeHostTest {
 
     @Test
     void oneLedgerIsOneTenantAndFoundingMayBeRepeated() {
-        Hash id = us.foundAlone("delft", template);
+        Hash id = us.createAlone("delft", template);
         Ledger ledger = us.running("delft");
 
-        assertThat(us.foundAlone("delft", template)).isEqualTo(id);
+        assertThat(us.createAlone("delft", template)).isEqualTo(id);
         assertThat(us.host.ledger("delft")).containsSame(ledger);
         assertThatThrownBy(() -> us.host.add("twin", ledger.genesis(), Map.of()))
                 .hasMessageContaining("has this ledger already, as delft");
@@ -130,7 +130,7 @@ class NodeHostTest {
                 new Governor("us", new AccountId(Hash.ZERO), own.governor().recoveryKey());
         var forged = List.of(new LedgerTemplate.Member(own.validator(), usurper, List.of()));
 
-        assertThatThrownBy(() -> us.foundAlone("urk", new LedgerTemplate(template.model(), forged, List.of())))
+        assertThatThrownBy(() -> us.createAlone("urk", new LedgerTemplate(template.model(), forged, List.of())))
                 .hasMessageContaining("another account or recovery key");
         assertThat(us.host.tenants()).isEmpty();
     }
@@ -145,7 +145,7 @@ class NodeHostTest {
 
         try (TestHost changed = us.sibling(directory.resolve("changed"), Map.of(Setting.ACCOUNT_ID, old.toString()))
                 .start()) {
-            assertThatThrownBy(() -> changed.foundAlone("oss", stale)).hasMessageContaining("has replaced");
+            assertThatThrownBy(() -> changed.createAlone("oss", stale)).hasMessageContaining("has replaced");
 
             changed.host.found("oss", template, List.of("us"), Map.of("account-id", ""));
             assertThat(changed.host.settings("oss").orElseThrow().governor()).contains(us.account());
@@ -180,20 +180,20 @@ class NodeHostTest {
         LedgerTemplate.Member own = us.member("us");
         AccountRecord authorsKey =
                 new AccountRecord(List.of(MockSigner.numbered(66).publicKey()), 1, List.of());
-        Genesis model = NodeSettings.founding("model", List.of())
+        Genesis model = NodeSettings.genesisBuilder("model", List.of())
                 .validator(own.validator())
                 .governance(new Governance(List.of(own.governor()), 1, 1))
                 .account(own.governor().account(), authorsKey)
                 .build();
 
-        assertThatThrownBy(() -> us.foundAlone("epe", new LedgerTemplate(model, List.of(own), List.of())))
+        assertThatThrownBy(() -> us.createAlone("epe", new LedgerTemplate(model, List.of(own), List.of())))
                 .hasMessageContaining("other keys or delegates");
         assertThat(us.host.tenants()).isEmpty();
     }
 
     @Test
     void aBackupIsRestoredAndABadOneChangesNothing() throws IOException {
-        us.foundAlone("ede", template);
+        us.createAlone("ede", template);
         long saved = us.write("ede");
         Path backup = directory.resolve("ede.backup");
         us.running("ede").operations().backup(backup).join();
@@ -213,7 +213,7 @@ class NodeHostTest {
     /** An I/O error at the last sync leaves the backup prepared. Blocks after that would vanish at the next opening. */
     @Test
     void aTenantDoesNotGoOnBesideTheBackupOfARestoreThatHasFailed() throws IOException {
-        us.foundAlone("epe", template);
+        us.createAlone("epe", template);
         Ledger before = us.running("epe");
         Path backup = directory.resolve("epe.backup");
         before.operations().backup(backup).join();
@@ -229,7 +229,7 @@ class NodeHostTest {
     void aTenantWhoseStoreHasAVolumeOfItsOwnIsRestored() throws IOException {
         Path memory = Path.of("/dev/shm");
         assumeTrue(Files.isWritable(memory) && memory.toFile().getUsableSpace() > 512 << 20, "needs a second volume");
-        us.foundAlone("zwolle", template);
+        us.createAlone("zwolle", template);
         Path backup = directory.resolve("backup of zwolle");
         us.running("zwolle").operations().backup(backup).join();
         us.host.suspend("zwolle");
@@ -251,7 +251,7 @@ class NodeHostTest {
 
     @Test
     void aLossThatIsOverDoesNotExcuseAVolumeThatIsAbsentLater() throws IOException {
-        us.foundAlone("medemblik", template);
+        us.createAlone("medemblik", template);
         us.host.suspend("medemblik");
         Files.createFile(us.directoryOf("medemblik").resolve("lost"));
         us.host.resume("medemblik");
@@ -265,8 +265,8 @@ class NodeHostTest {
     }
 
     @Test
-    void aDestroyedLedgerIsNeverFoundedAgainAlsoAfterAKillInTheMiddle() throws IOException {
-        us.foundAlone("goes", template);
+    void aDestroyedLedgerIsNeverCreatedAgainAlsoAfterAKillInTheMiddle() throws IOException {
+        us.createAlone("goes", template);
         Path vault = Files.writeString(us.directoryOf("goes").resolve("vault"), "root key");
         Files.writeString(
                 Files.createDirectories(vault.resolveSibling("attachments")).resolve("one"), "sealed");
@@ -277,13 +277,13 @@ class NodeHostTest {
 
         assertThat(us.directoryOf("goes")).doesNotExist();
         assertThat(Files.readAllBytes(sameBlocks)).containsOnly(0);
-        assertThatThrownBy(() -> us.foundAlone("goes", template)).hasMessageContaining("could contradict them");
+        assertThatThrownBy(() -> us.createAlone("goes", template)).hasMessageContaining("could equivocate");
         us.host.add("goes", template.genesis("another-ledger", List.of("us")), Map.of());
     }
 
     @Test
     void aKillBeforeTheRecordLeavesNoTenantAndOneAfterItLeavesAWholeOne() throws IOException {
-        Hash id = us.foundAlone("hoorn", template);
+        Hash id = us.createAlone("hoorn", template);
         us.host.suspend("hoorn");
         us.host.close();
         Path drafts = us.settings.file("drafts");
@@ -300,7 +300,7 @@ class NodeHostTest {
 
     @Test
     void aDirectoryWithoutARecordIsLeftAloneUntilItIsAdded() throws IOException {
-        Hash id = us.foundAlone("lisse", template);
+        Hash id = us.createAlone("lisse", template);
         long height = us.write("lisse");
         us.host.close();
         FileTrees.delete(us.settings.file("register").resolve(id.toHex() + ".json"));

@@ -165,7 +165,7 @@ class NodeSettingsTest {
     }
 
     @Test
-    void developmentFoundsNoNewLedgerOverAnExistingStore() throws IOException {
+    void developmentCreatesNoNewLedgerOverAnExistingStore() throws IOException {
         NodeSettings settings = with(Setting.DEVELOPMENT, "true");
         Files.createDirectory(settings.storage().directory());
 

@@ -28,7 +28,7 @@ import org.tallystick.node.internal.tenant.HostTls;
 import org.tallystick.node.internal.tenant.PodSet;
 import org.tallystick.node.internal.tenant.TenantRecord;
 import org.tallystick.node.internal.tenant.TenantRecord.Stage;
-import org.tallystick.node.internal.tenant.TenantRegister;
+import org.tallystick.node.internal.tenant.TenantRegistry;
 
 /** Admissions that fail, and so must leave nothing behind. {@link NodeHostTest} has those that succeed. */
 class TenantAdmissionTest {
@@ -37,10 +37,10 @@ class TenantAdmissionTest {
 
     private static TestHost us;
     private static LedgerTemplate template;
-    private static TenantRegister register;
+    private static TenantRegistry register;
     private static SharedResources resources;
     private static Tenants tenants;
-    private static TenantMoves moves;
+    private static TenantMigrationSender moves;
 
     private Optional<PodSet> pods = Optional.empty();
     private final TenantAdmission admission = new TenantAdmission(us.settings, tenants, moves, resources, () -> pods);
@@ -49,13 +49,13 @@ class TenantAdmissionTest {
     static void assemble() throws IOException {
         us = TestHost.withNewKeys(directory, Map.of());
         template = us.template();
-        register = TenantRegister.open(us.settings.file("register"), "");
+        register = TenantRegistry.open(us.settings.file("register"), "");
         resources =
                 new SharedResources(us.settings, new SharedResources.Additions(List.of(), Optional.empty(), List.of()));
         tenants = new Tenants(us.settings, register, resources);
         tenants.files().prepare(register);
         HostTls tls = new HostTls(us.settings.identity().nodeKey(), us.settings.secret(Setting.PASSPHRASE_FILE));
-        moves = new TenantMoves(tenants, new HostLink(tls, register.self().id()));
+        moves = new TenantMigrationSender(tenants, new HostLink(tls, register.self().id()));
     }
 
     @AfterEach

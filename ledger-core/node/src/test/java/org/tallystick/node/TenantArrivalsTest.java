@@ -2,7 +2,7 @@ package org.tallystick.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
-import static org.tallystick.node.TestHost.patiently;
+import static org.tallystick.node.TestHost.awaitWithTimeout;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,7 +18,7 @@ import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Bytes;
 import org.tallystick.node.internal.tenant.FileTrees;
 import org.tallystick.node.internal.tenant.HostConnection;
-import org.tallystick.node.internal.tenant.HostConnection.Answer;
+import org.tallystick.node.internal.tenant.HostConnection.Response;
 import org.tallystick.node.internal.tenant.HostConnection.Kind;
 import org.tallystick.node.internal.tenant.HostConnection.Request;
 import org.tallystick.node.internal.tenant.HostConnection.Verdict;
@@ -31,7 +31,7 @@ import org.tallystick.node.internal.tenant.TenantRecord.Stage;
 
 /** A host, and a sender with its keys that keeps to no rule. The tenants are suspended, so no ledger opens. */
 @Timeout(300)
-class TenantArrivalsTest {
+class TenantMigrationReceiverTest {
     @TempDir
     private static Path directory;
 
@@ -68,9 +68,9 @@ class TenantArrivalsTest {
         return sender.connect(NetworkSettings.address(us.host.moveAddress().orElseThrow()));
     }
 
-    private static Answer deliver(Request request) throws IOException {
+    private static Response deliver(Request request) throws IOException {
         try (HostConnection connection = connect()) {
-            Answer first = connection.ask(request);
+            Response first = connection.request(request);
             return first.verdict() == Verdict.SEND ? connection.send(files) : first;
         }
     }
@@ -90,8 +90,8 @@ class TenantArrivalsTest {
         assertThat(deliver(assen)).isEqualTo(Verdict.ACCEPTED);
         Path votes = Files.writeString(us.directoryOf("assen").resolve("votes"), "cast since");
 
-        patiently().until(() -> deliver(assen) == Verdict.ACCEPTED); // the upkeep may have its lock for a moment
-        patiently().until(() -> deliver(tenant("assen", 3)) == Verdict.REFUSED);
+        awaitWithTimeout().until(() -> deliver(assen) == Verdict.ACCEPTED); // maintenance may briefly hold its lock
+        awaitWithTimeout().until(() -> deliver(tenant("assen", 3)) == Verdict.REFUSED);
         assertThat(deliver(new TenantRecord(assen.chain(), "twin", Stage.LEAVING, 3, assen.holder(), true)))
                 .isEqualTo(Verdict.REFUSED);
 
@@ -112,7 +112,7 @@ class TenantArrivalsTest {
 
     @Test
     void filesThatAreNotAsAnnouncedLeaveNothingAndTheSenderLearnsWhy() throws IOException {
-        Answer answer = deliver(handOver(tenant("cuijk", 1), files.bytes() + 1));
+        Response answer = deliver(handOver(tenant("cuijk", 1), files.bytes() + 1));
 
         assertThat(answer.verdict()).isEqualTo(Verdict.LATER);
         assertThat(answer.reason()).contains("smaller than announced");
@@ -120,18 +120,18 @@ class TenantArrivalsTest {
     }
 
     @Test
-    void anArrivalUnderWayKeepsItsNameAndItsRoomUntilItBreaksOff() throws IOException {
+    void anArrivalInProgressKeepsItsNameAndItsCapacityUntilItBreaksOff() throws IOException {
         long mostOfTheDisk = Files.getFileStore(directory).getUsableSpace() / 3 * 2;
         Request offer = new Request(Kind.OFFER, tenant("ede", 0), mostOfTheDisk, Set.of());
         try (HostConnection first = connect()) {
-            assertThat(first.ask(handOver(tenant("delft", 1), mostOfTheDisk)).verdict())
+            assertThat(first.request(handOver(tenant("delft", 1), mostOfTheDisk)).verdict())
                     .isEqualTo(Verdict.SEND);
 
             assertThat(deliver(tenant("delft", 1))).isEqualTo(Verdict.LATER);
-            assertThat(deliver(offer).reason()).contains("has no room");
+            assertThat(deliver(offer).reason()).contains("has no space");
         }
 
-        patiently().until(() -> deliver(offer).verdict() == Verdict.ACCEPTED);
+        awaitWithTimeout().until(() -> deliver(offer).verdict() == Verdict.ACCEPTED);
         assertNothingOf("delft");
     }
 

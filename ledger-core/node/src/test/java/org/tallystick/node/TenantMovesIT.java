@@ -2,7 +2,7 @@ package org.tallystick.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.tallystick.node.TestHost.patiently;
+import static org.tallystick.node.TestHost.awaitWithTimeout;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -47,7 +47,7 @@ import org.tallystick.node.internal.tenant.TenantRecord.Stage;
  * so a final call shows that no vote was forgotten.
  */
 @Timeout(400)
-class TenantMovesIT {
+class TenantMigrationSenderIT {
     private static final long MORE_THAN_A_HANDSHAKE = 20_000;
 
     @TempDir
@@ -80,7 +80,7 @@ class TenantMovesIT {
             host.start();
         }
         template = new LedgerTemplate(
-                NodeSettings.alone(
+                NodeSettings.singleNodeGenesis(
                         one.settings.identity(), one.settings.account().publicKey(), List.of(new Letters())),
                 List.of(one.member("us"), them.member("them", them.host.listenAddress())),
                 List.of(Role.ofEachFounder("controller")));
@@ -99,13 +99,13 @@ class TenantMovesIT {
         return host.host.tenant(name).map(NodeHost.Tenant::state);
     }
 
-    /** Founds a ledger, and waits for its first roles. */
-    private static void found(String name, TestHost... founders) {
+    /** Creates a ledger, and waits for its first roles. */
+    private static void createNetwork(String name, TestHost... founders) {
         List<String> names = List.of("us", "them").subList(0, founders.length);
         for (TestHost founder : founders) {
             founder.host.found(name, template, names, Map.of());
         }
-        patiently()
+        awaitWithTimeout()
                 .until(() -> one.running(name)
                                 .query(new AccessContract.HoldersOf("controller", Optional.empty()))
                                 .join()
@@ -115,7 +115,7 @@ class TenantMovesIT {
 
     @Test
     void aValidatorVotesOnAfterAMoveThereAndBackAndAfterARestore() {
-        found("pair", one, them);
+        createNetwork("pair", one, them);
         Path backup = directory.resolve("pair.backup");
         one.running("pair").operations().backup(backup).join();
         long before = one.write("pair");
@@ -129,7 +129,7 @@ class TenantMovesIT {
         two.host.move("pair", addressOf(one));
         long back = one.write("pair");
         one.host.restore("pair", backup);
-        patiently().until(() -> one.running("pair").head().height() >= back);
+        awaitWithTimeout().until(() -> one.running("pair").head().height() >= back);
         assertThat(one.write("pair")).isGreaterThan(back);
         assertThat(one.running("pair").config().epoch()).isZero();
         assertThat(them.running("pair").governance().evidence()).isEmpty();
@@ -137,7 +137,7 @@ class TenantMovesIT {
 
     @Test
     void attachmentsMoveWithTheirKeysAndAreDestroyedWithThem() {
-        found("post", one);
+        createNetwork("post", one);
         Ledger ledger = one.running("post");
         AccountClient controller = one.settings.client(ledger);
         DataClass post = new DataClass("us", "post");
@@ -153,7 +153,7 @@ class TenantMovesIT {
 
         one.host.move("post", addressOf(two));
 
-        patiently()
+        awaitWithTimeout()
                 .ignoreExceptions()
                 .until(() -> two.running("post")
                         .attachments()
@@ -166,7 +166,7 @@ class TenantMovesIT {
 
     @Test
     void aTenantWhoseVolumeIsAwayIsNotCalledDestroyed(@TempDir Path volume) throws IOException {
-        found("away", one, them);
+        createNetwork("away", one, them);
         one.host.suspend("away");
         Path mountPoint = one.directoryOf("away");
         Files.move(mountPoint.resolve("store"), volume.resolve("store"));
@@ -186,7 +186,7 @@ class TenantMovesIT {
 
     @Test
     void aTransferThatBreaksOffLeavesTheTenantClosedUntilItIsFinished() throws IOException {
-        found("cut", one, them);
+        createNetwork("cut", one, them);
         long before = one.write("cut");
         try (CuttingProxy proxy = new CuttingProxy(() -> addressOf(two))) {
             proxy.cuts = bytes -> bytes > MORE_THAN_A_HANDSHAKE;
@@ -199,14 +199,14 @@ class TenantMovesIT {
             assertThat(state(two, "cut")).isEmpty();
             assertThatThrownBy(() -> one.host.resume("cut")).hasMessageContaining("It is moving");
             proxy.cuts = bytes -> false;
-            patiently().until(() -> state(one, "cut").isEmpty());
+            awaitWithTimeout().until(() -> state(one, "cut").isEmpty());
         }
         assertThat(two.write("cut")).isGreaterThan(before);
     }
 
     /** Returns the height that the tenant has reached at its receiver. */
-    private static long moveAndLoseTheAnswer(String name, CuttingProxy proxy) {
-        found(name, one, them);
+    private static long moveAndLoseTheResponse(String name, CuttingProxy proxy) {
+        createNetwork(name, one, them);
         proxy.cuts = bytes -> state(two, name).isPresent();
         assertThatThrownBy(() -> one.host.move(name, proxy.address())).hasMessageContaining("stays closed");
         proxy.cuts = bytes -> true;
@@ -217,7 +217,7 @@ class TenantMovesIT {
     @Test
     void aRepeatedHandOverBringsNothingBackEvenAfterTheReceiverHasDestroyedIt() throws IOException {
         try (CuttingProxy proxy = new CuttingProxy(() -> addressOf(two))) {
-            moveAndLoseTheAnswer("twice", proxy);
+            moveAndLoseTheResponse("twice", proxy);
             two.host.destroy("twice");
 
             one.host.move("twice", addressOf(two));
@@ -227,12 +227,12 @@ class TenantMovesIT {
     }
 
     @Test
-    void aTenantThatComesBackReplacesTheCopyThatStillWaitsForItsAnswer() throws IOException {
+    void aTenantThatComesBackReplacesTheCopyThatStillWaitsForItsResponse() throws IOException {
         try (CuttingProxy proxy = new CuttingProxy(() -> addressOf(two))) {
-            long there = moveAndLoseTheAnswer("back", proxy);
+            long there = moveAndLoseTheResponse("back", proxy);
 
             // The sender may be busy with an attempt of its own, and is then asked again.
-            patiently().ignoreExceptions().until(() -> {
+            awaitWithTimeout().ignoreExceptions().until(() -> {
                 if (state(two, "back").isPresent()) {
                     two.host.move("back", addressOf(one));
                 }
@@ -245,7 +245,7 @@ class TenantMovesIT {
 
     @Test
     void aTenantThatIsRefusedRunsOnWhereItWas() throws IOException {
-        found("taken", one, them);
+        createNetwork("taken", one, them);
         Ledger undisturbed = one.running("taken");
         two.host.add("taken", template.genesis("another", List.of("us")), Map.of());
 
@@ -263,7 +263,7 @@ class TenantMovesIT {
 
     @Test
     void onlyTheDeclaredLossOfItsReceiverGivesATenantBackAndThenWithoutItsVotes() throws IOException {
-        found("lost", one);
+        createNetwork("lost", one);
         long before = one.write("lost");
         HostRef gone = new HostRef("gone", addressOf(two)); // a new host has taken its address
         one.killedWith("lost", record -> record.in(Stage.LEAVING, 1, gone));
@@ -280,10 +280,10 @@ class TenantMovesIT {
 
     @Test
     void receiptsNameTheCopyOfTheAttachmentsThatALostReceiverMayHave() throws IOException {
-        found("copied", one);
+        createNetwork("copied", one);
         AccountClient before = one.settings.client(one.running("copied"));
-        List<PublicKey> holders = List.of(one.running("copied").nodeId().key());
-        before.call(new SetClass(new DataClass("us", "post"), 1, 0, holders))
+        List<PublicKey> custodians = List.of(one.running("copied").nodeId().key());
+        before.call(new SetClass(new DataClass("us", "post"), 1, 0, custodians))
                 .join()
                 .resultOrThrow();
         Letters.Send send = new Letters.Send(Attachment.of(new Letters.Letter("private")));
@@ -300,7 +300,7 @@ class TenantMovesIT {
                 .join()
                 .resultOrThrow();
 
-        ErasureReceipt receipt = patiently()
+        ErasureReceipt receipt = awaitWithTimeout()
                 .until(
                         () -> ledger.query(new ReceiptOf(order)).join().orElseThrow(),
                         found -> found.missing().isEmpty());
@@ -310,13 +310,13 @@ class TenantMovesIT {
     private static String lossCodeOf(String name) {
         String remedy = "declare-loss=";
         String problem =
-                patiently().until(() -> one.host.tenant(name).orElseThrow().describe(), text -> text.contains(remedy));
+                awaitWithTimeout().until(() -> one.host.tenant(name).orElseThrow().describe(), text -> text.contains(remedy));
         return problem.substring(problem.indexOf(remedy) + remedy.length());
     }
 
     @Test
     void aDeclaredLossThatStaysInTheSettingsDoesNotEndALaterMove() throws IOException {
-        found("again", one);
+        createNetwork("again", one);
         HostRef unreachable = new HostRef(Files.readString(two.settings.file("register/host-id")), addressOf(them));
         one.killedWith("again", record -> record.in(Stage.LEAVING, 1, unreachable));
         one.start();
@@ -332,7 +332,7 @@ class TenantMovesIT {
     /** Without its votes the founder would take itself for the only validator again, and sign other blocks at the same heights. */
     @Test
     void aFounderThatIsNoLongerAloneKeepsItsVotesThroughARestore() throws IOException {
-        Genesis genesis = NodeSettings.founding("grown", List.of())
+        Genesis genesis = NodeSettings.genesisBuilder("grown", List.of())
                 .validator(one.settings.validator("us"))
                 .governance(new Governance(List.of(one.member("us").governor()), 1, 1))
                 .openNetwork()
@@ -345,7 +345,7 @@ class TenantMovesIT {
         ledger.operations().backup(backup).join();
         Proposal growth = ledger.governance().proposal(new Change.AddValidator(them.settings.validator("them")));
         one.settings.client(ledger).call(new Propose(growth)).join().resultOrThrow();
-        patiently().until(() -> ledger.config().validators().size() == 2);
+        awaitWithTimeout().until(() -> ledger.config().validators().size() == 2);
         long before = one.write("grown");
         one.host.suspend("grown");
         Path ofJournal = Files.createFile(one.directoryOf("grown").resolve("store/votes/marker"));
@@ -354,7 +354,7 @@ class TenantMovesIT {
 
         assertThat(ofJournal).exists();
         one.host.resume("grown");
-        patiently().until(() -> one.running("grown").head().height() >= before);
+        awaitWithTimeout().until(() -> one.running("grown").head().height() >= before);
         assertThat(one.write("grown")).isGreaterThan(before);
     }
 }

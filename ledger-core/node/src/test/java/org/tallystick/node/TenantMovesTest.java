@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 import org.tallystick.node.internal.SettingsFile;
-import org.tallystick.node.internal.tenant.HostConnection.Answer;
+import org.tallystick.node.internal.tenant.HostConnection.Response;
 import org.tallystick.node.internal.tenant.HostConnection.Kind;
 import org.tallystick.node.internal.tenant.HostConnection.Request;
 import org.tallystick.node.internal.tenant.HostConnection.Verdict;
@@ -32,28 +32,28 @@ import org.tallystick.node.internal.tenant.HostTls;
 import org.tallystick.node.internal.tenant.PodSet;
 import org.tallystick.node.internal.tenant.TenantRecord;
 import org.tallystick.node.internal.tenant.TenantRecord.Stage;
-import org.tallystick.node.internal.tenant.TenantRegister;
-import org.tallystick.node.internal.tenant.UpkeepThreads;
+import org.tallystick.node.internal.tenant.TenantRegistry;
+import org.tallystick.node.internal.tenant.HostExecutors;
 
-/** A sender without upkeep, and a receiver that answers as it is told. The tenant is suspended, so no ledger opens. */
+/** Uses a sender without background maintenance and a scripted receiver. The tenant is suspended, so no ledger opens. */
 @Timeout(120)
-class TenantMovesTest {
+class TenantMigrationSenderTest {
 
     private static final String NAME = "assen";
-    private static final Answer ACCEPTED = Answer.of(Verdict.ACCEPTED, "");
+    private static final Response ACCEPTED = Response.of(Verdict.ACCEPTED, "");
 
     private static TestHost keys;
     private static HostTls tls;
 
-    private final UpkeepThreads threads = new UpkeepThreads();
+    private final HostExecutors threads = new HostExecutors();
 
     /** The kind of each request, with the stage that the sender had recorded by then. */
     private final List<String> asked = new CopyOnWriteArrayList<>();
 
     private Path directory;
     private NodeSettings settings;
-    private TenantRegister register;
-    private TenantMoves moves;
+    private TenantRegistry register;
+    private TenantMigrationSender moves;
     private HostLink receiver;
     private Path votes;
 
@@ -72,10 +72,10 @@ class TenantMovesTest {
     void openSender(@TempDir Path home) throws IOException {
         directory = home;
         settings = new NodeSettings("", Map.of(Setting.DIRECTORY, home.toString()));
-        register = TenantRegister.open(home.resolve("register"), "");
+        register = TenantRegistry.open(home.resolve("register"), "");
         Tenants tenants = new Tenants(settings, register, /* resources= */ null);
         tenants.files().prepare(register);
-        moves = new TenantMoves(tenants, new HostLink(tls, register.self().id()));
+        moves = new TenantMigrationSender(tenants, new HostLink(tls, register.self().id()));
         register.admit(new TenantRecord(Hash.ZERO, NAME, Stage.HERE, 2, register.self(), /* suspended= */ true));
         votes = Files.createDirectories(tenants.files().of(NAME).resolve("store"))
                 .resolve("votes");
@@ -95,8 +95,8 @@ class TenantMovesTest {
         return register.of(Hash.ZERO).orElseThrow();
     }
 
-    /** Starts the receiver, and returns its address. It gives the answers in turn, and hangs up when it has none left. */
-    private String receiver(String id, Answer... answers) throws IOException {
+    /** Starts the receiver and returns its address. It sends the responses in order, then disconnects. */
+    private String receiver(String id, Response... answers) throws IOException {
         receiver = new HostLink(tls, id);
         receiver.listen(NetworkSettings.address("127.0.0.1:0"), threads, (request, connection) -> {
             int turn = asked.size();
@@ -122,7 +122,7 @@ class TenantMovesTest {
 
     @Test
     void aTenantIsFencedBeforeItsFilesGoAndThenRemoved() throws IOException {
-        move(receiver("other", new Answer(Verdict.ACCEPTED, 7, ""), Answer.of(Verdict.SEND, "")));
+        move(receiver("other", new Response(Verdict.ACCEPTED, 7, ""), Response.of(Verdict.SEND, "")));
 
         assertThat(asked).containsExactly("OFFER HERE", "HAND_OVER LEAVING");
         assertThat(tenant().stage()).isEqualTo(Stage.AWAY);
@@ -134,7 +134,7 @@ class TenantMovesTest {
     @Test
     void anEmptyMountPointIsNotOfferedInPlaceOfTheTenant() throws IOException {
         TenantRecord before = tenant();
-        String address = receiver("other", ACCEPTED, Answer.of(Verdict.SEND, ""));
+        String address = receiver("other", ACCEPTED, Response.of(Verdict.SEND, ""));
         unmount();
 
         assertThatThrownBy(() -> move(address)).hasMessageContaining("mount its volume");
@@ -146,7 +146,7 @@ class TenantMovesTest {
     @Test
     void aLeavingTenantWaitsForItsVolume() throws IOException {
         register.put(tenant().in(
-                        Stage.LEAVING, 3, new HostRef("other", receiver("other", Answer.of(Verdict.SEND, "")))));
+                        Stage.LEAVING, 3, new HostRef("other", receiver("other", Response.of(Verdict.SEND, "")))));
         Path volume = unmount();
 
         assertThatThrownBy(this::handOver).hasMessageContaining("mount its volume");
@@ -173,7 +173,7 @@ class TenantMovesTest {
 
     @Test
     void aRootKeyDoesNotLeaveWithoutItsAttachments() throws IOException {
-        String address = receiver("other", ACCEPTED, Answer.of(Verdict.SEND, ""));
+        String address = receiver("other", ACCEPTED, Response.of(Verdict.SEND, ""));
         Path own = moves.tenants().files().of(NAME);
         Files.writeString(own.resolve("vault"), "key");
         Files.createDirectory(own.resolve("attachments"));
@@ -217,23 +217,23 @@ class TenantMovesTest {
         receiver("other");
         TenantRecord namesake =
                 new TenantRecord(Hash.ofWords(1, 0, 0, 0), NAME, Stage.LEAVING, 1, register.self(), true);
-        Path draft = moves.tenants().files().newDraft(namesake);
+        Path draft = moves.tenants().files().newStagingDirectory(namesake);
         Files.writeString(draft.resolve("vault"), "key");
         register.close();
         Files.writeString(directory.resolve("register/" + "f".repeat(64) + ".json"), "damaged");
-        register = TenantRegister.open(directory.resolve("register"), "");
+        register = TenantRegistry.open(directory.resolve("register"), "");
         Tenants restarted = new Tenants(settings, register, /* resources= */ null);
         restarted.files().prepare(register);
 
-        Answer answer = new TenantArrivals(restarted, Optional::empty)
-                .answer(new Request(Kind.HAND_OVER, namesake, 0, Set.of()), /* connection= */ null);
+        Response answer = new TenantMigrationReceiver(restarted, Optional::empty)
+                .handle(new Request(Kind.HAND_OVER, namesake, 0, Set.of()), /* connection= */ null);
 
         assertThat(answer.verdict()).isEqualTo(Verdict.REFUSED);
         assertThat(draft).doesNotExist();
     }
 
     private void settle() throws IOException {
-        moves.tenants().settle(moves.tenants().slot(NAME));
+        moves.tenants().reconcile(moves.tenants().slot(NAME));
     }
 
     /** Leaves an empty directory in the tenant's place, and returns where its files are now. */
@@ -247,7 +247,7 @@ class TenantMovesTest {
     @Test
     void anOfferThatIsNotAcceptedChangesNothing() throws IOException {
         TenantRecord before = tenant();
-        String address = receiver("other", Answer.of(Verdict.LATER, "no room"));
+        String address = receiver("other", Response.of(Verdict.LATER, "no room"));
 
         assertThatThrownBy(() -> move(address))
                 .isInstanceOf(LedgerException.class)
@@ -268,7 +268,7 @@ class TenantMovesTest {
     @Test
     void onlyARefusalGivesALeavingTenantBack() throws IOException {
         String address =
-                receiver("other", ACCEPTED, Answer.of(Verdict.LATER, "busy"), Answer.of(Verdict.REFUSED, "taken"));
+                receiver("other", ACCEPTED, Response.of(Verdict.LATER, "busy"), Response.of(Verdict.REFUSED, "taken"));
 
         assertThatThrownBy(() -> move(address)).hasMessage("busy");
         assertThat(tenant().stage()).isEqualTo(Stage.LEAVING);
@@ -304,7 +304,7 @@ class TenantMovesTest {
 
     @Test
     void aClaimStopsAtTheFirstPodThatRefusesAndElseGivesTheHighestGeneration() throws IOException {
-        String address = receiver("pod 0", Answer.of(Verdict.REFUSED, "taken"), new Answer(Verdict.ACCEPTED, 5, ""));
+        String address = receiver("pod 0", Response.of(Verdict.REFUSED, "taken"), new Response(Verdict.ACCEPTED, 5, ""));
         Optional<PodSet> pods = Optional.of(new PodSet(1, 2, address));
         TenantRecord breda = new TenantRecord(Hash.ofWords(1, 0, 0, 0), "breda", Stage.HERE, 0, register.self(), true);
 

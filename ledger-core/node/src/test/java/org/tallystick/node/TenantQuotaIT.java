@@ -1,7 +1,7 @@
 package org.tallystick.node;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.tallystick.node.TestHost.patiently;
+import static org.tallystick.node.TestHost.awaitWithTimeout;
 
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -61,7 +61,7 @@ class TenantQuotaIT {
         us.options = builder -> builder.contract(new Scans());
         us.start();
         template = new LedgerTemplate(
-                NodeSettings.alone(us.settings.identity(), us.settings.account().publicKey(), List.of(new Scans())),
+                NodeSettings.singleNodeGenesis(us.settings.identity(), us.settings.account().publicKey(), List.of(new Scans())),
                 List.of(us.member("us")),
                 List.of(Role.ofEachFounder("controller")));
     }
@@ -78,10 +78,10 @@ class TenantQuotaIT {
     }
 
     @Test
-    void attachmentsAreRefusedWhileBlocksStillHaveRoomSoAnErasureMakesRoom() {
-        us.foundAlone("post", template);
+    void attachmentsAreRefusedWhileBlocksStillHaveCapacitySoAnErasureFreesSpace() {
+        us.createAlone("post", template);
         Ledger ledger = us.running("post");
-        patiently()
+        awaitWithTimeout()
                 .until(() -> !ledger.query(new AccessContract.HoldersOf("controller", Optional.empty()))
                         .join()
                         .isEmpty());
@@ -96,17 +96,17 @@ class TenantQuotaIT {
                 .resultOrThrow();
         List<Hash> scans = List.of(sendScan(controller), sendScan(controller));
 
-        assertThatThrownBy(() -> sendScan(controller)).hasMessageContaining("room");
+        assertThatThrownBy(() -> sendScan(controller)).hasMessageContaining("space");
 
         controller.call(new Erase(scans)).join().resultOrThrow();
-        patiently().until(() -> ledger.attachments().usage().bytes() == 0);
-        patiently().ignoreExceptions().until(() -> sendScan(controller) != null);
+        awaitWithTimeout().until(() -> ledger.attachments().usage().bytes() == 0);
+        awaitWithTimeout().ignoreExceptions().until(() -> sendScan(controller) != null);
     }
 
     @Test
     void listsCountAndStopTheirOwnLedgerOnlyUntilTheyShrink() throws IOException {
-        us.foundAlone("large", us.template());
-        us.foundAlone("small", us.template());
+        us.createAlone("large", us.template());
+        us.createAlone("small", us.template());
         Ledger large = us.running("large");
         Path lists = Files.createDirectories(us.directoryOf("large").resolve("lists"))
                 .resolve("lists.mv.db");
@@ -114,7 +114,7 @@ class TenantQuotaIT {
             file.setLength(16 * MIB);
         }
 
-        patiently().until(() -> {
+        awaitWithTimeout().until(() -> {
             var unused = us.settings.client(large).call(new TokenContract.Issue("EUR", us.account(), Amount.of(1)));
             return large.health().describe().matches("(?s).*disk quota.*no erasure orders.*");
         });

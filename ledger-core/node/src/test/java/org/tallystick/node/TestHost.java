@@ -25,11 +25,11 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.PublicKey;
 import org.tallystick.node.LedgerTemplate.Member;
 import org.tallystick.node.internal.tenant.TenantRecord;
-import org.tallystick.node.internal.tenant.TenantRegister;
+import org.tallystick.node.internal.tenant.TenantRegistry;
 
 /** A host in a directory, which a test stops and starts. */
 final class TestHost implements AutoCloseable {
-    static final Duration PATIENCE = Duration.ofMinutes(2);
+    static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     final NodeSettings settings;
     UnaryOperator<NodeHost.Builder> options = builder -> builder;
@@ -61,8 +61,8 @@ final class TestHost implements AutoCloseable {
         return new TestHost(directory, further);
     }
 
-    static ConditionFactory patiently() {
-        return await().atMost(PATIENCE).pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(20));
+    static ConditionFactory awaitWithTimeout() {
+        return await().atMost(TIMEOUT).pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(20));
     }
 
     TestHost start() {
@@ -78,7 +78,7 @@ final class TestHost implements AutoCloseable {
     /** Stops the host, and changes a record as a kill in the middle of a step would have left it. */
     void killedWith(String name, UnaryOperator<TenantRecord> change) throws IOException {
         host.close();
-        try (TenantRegister register = TenantRegister.open(settings.file("register"), "")) {
+        try (TenantRegistry register = TenantRegistry.open(settings.file("register"), "")) {
             register.put(change.apply(register.named(name).orElseThrow()));
         }
     }
@@ -93,7 +93,7 @@ final class TestHost implements AutoCloseable {
     }
 
     Genesis model() {
-        return NodeSettings.alone(settings.identity(), settings.account().publicKey(), List.of());
+        return NodeSettings.singleNodeGenesis(settings.identity(), settings.account().publicKey(), List.of());
     }
 
     /** A template whose only member, {@code us}, is this organisation. */
@@ -101,7 +101,7 @@ final class TestHost implements AutoCloseable {
         return new LedgerTemplate(model(), List.of(member("us")), List.of());
     }
 
-    Hash foundAlone(String name, LedgerTemplate template) {
+    Hash createAlone(String name, LedgerTemplate template) {
         return host.found(name, template, List.of("us"), Map.of());
     }
 
@@ -110,7 +110,7 @@ final class TestHost implements AutoCloseable {
     }
 
     Ledger running(String name) {
-        patiently()
+        awaitWithTimeout()
                 .untilAsserted(() -> assertThat(host.ledger(name)
                                 .filter(ledger -> ledger.health().isRunning()))
                         .as("%s", host.tenant(name))
@@ -125,7 +125,7 @@ final class TestHost implements AutoCloseable {
                 .orElseThrow()
                 .client(ledger)
                 .call(new TokenContract.Issue("EUR", account(), Amount.of(1)))
-                .orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS)
+                .orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS)
                 .join()
                 .resultOrThrow();
         return ledger.head().height();

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.AccountClient;
 import org.tallystick.ballot.Registrar;
 import org.tallystick.ballot.Trustee;
-import org.tallystick.ballot.internal.record.BallotMaker;
+import org.tallystick.ballot.internal.record.BallotEncryptor;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.governance.GovernanceContract;
@@ -133,11 +133,11 @@ class TrusteesOnFourNodesIT {
 
     private void vote(Terms terms) {
         FixedElection fixed = query(new ElectionOf(poll)).orElseThrow();
-        BallotMaker maker = new BallotMaker(new Election(poll, Sha256.hash(fixed.json()), fixed.key(), terms.asked()));
+        BallotEncryptor maker = new BallotEncryptor(new Election(poll, Sha256.hash(fixed.json()), fixed.key(), terms.protocolQuestions()));
         AccountClient relay = cluster.node(0).account(cluster.accountKey("relay"));
         IntStream.range(0, codes.size())
                 .mapToObj(voter ->
-                        relay.call(new Cast(poll, maker.make(codes.get(voter), List.of(List.of(voter % 2))))))
+                        relay.call(new Cast(poll, maker.createBallot(codes.get(voter), List.of(List.of(voter % 2))))))
                 .toList()
                 .forEach(cast -> cast.join().resultOrThrow());
     }

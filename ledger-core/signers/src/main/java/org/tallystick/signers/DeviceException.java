@@ -2,16 +2,16 @@ package org.tallystick.signers;
 
 import org.tallystick.model.LedgerException;
 
-/** A device or vault cannot be used now. The message says why and what to do; it never has a PIN or a token. */
+/** Thrown when an HSM or Vault is unavailable. The message gives the cause and remedy, and never contains a PIN or token. */
 public final class DeviceException extends LedgerException {
     private static final long serialVersionUID = 1L;
 
-    /** With the reason. */
+    /** Creates an exception with a message. */
     public DeviceException(String message) {
         super(message);
     }
 
-    /** With the reason and its cause. */
+    /** Creates an exception with a message and a cause. */
     public DeviceException(String message, Throwable cause) {
         super(message, cause);
     }

@@ -15,7 +15,7 @@ import org.tallystick.signers.internal.VaultAddress;
 import org.tallystick.signers.internal.VaultDevice;
 
 /**
- * An Ed25519 key that stays in a PKCS #11 device or in Vault's transit engine. Safe for use by several threads.
+ * Ed25519 signer backed by a PKCS #11 hardware security module (HSM) or Vault's transit engine. Thread-safe.
  *
  * <p>An address names the key, and the file with the PIN or the token:
  *
@@ -25,10 +25,10 @@ import org.tallystick.signers.internal.VaultDevice;
  * }</pre>
  *
  * <p>The signer has one thread, which talks to the device and checks it twice a minute. Each signature is verified before it is
- * returned. While the device is away {@link #sign} throws at once, and the signer connects again by itself.
+ * returned. While the device is unavailable, {@link #sign} fails fast and the signer reconnects automatically.
  */
 public final class DeviceSigner implements Signer, AutoCloseable {
-    /** How long a caller waits for a signature, unless {@link #open(String, Path, Duration)} says otherwise. */
+    /** The signing timeout, unless overridden with {@link #open(String, Path, Duration)}. */
     public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(5);
 
     private static final Pattern ADDRESS = Pattern.compile("[A-Za-z][A-Za-z0-9]+:.*", Pattern.DOTALL);
@@ -39,7 +39,7 @@ public final class DeviceSigner implements Signer, AutoCloseable {
         this.worker = worker;
     }
 
-    /** Whether a text begins with a scheme, and so is meant as an address and not as the name of a file. */
+    /** Returns whether the text starts with a scheme, and is therefore a key URI rather than a file name. */
     public static boolean isAddress(String text) {
         return ADDRESS.matcher(text).matches();
     }
@@ -50,13 +50,13 @@ public final class DeviceSigner implements Signer, AutoCloseable {
     }
 
     /**
-     * Connects to a key that exists, and tries it. Blocks for at most five times the timeout.
+     * Connects to an existing key and runs a self-test. Blocks for at most five times the timeout.
      *
-     * @param directory where relative file names in the address start. A rejected PIN is noted there, so that no later process
-     *     tries it again.
-     * @param timeout the longest wait for one signature, from 1 ms to a minute
-     * @throws IllegalArgumentException for a wrong address; the message does not repeat it
-     * @throws DeviceException if the key cannot be used now
+     * @param directory the base for relative paths in the URI. A rejected PIN is recorded there, so that no later process
+     *     retries it
+     * @param timeout the timeout per signature, from 1 ms to one minute
+     * @throws IllegalArgumentException for an invalid URI; the message does not include it
+     * @throws DeviceException if the key is currently unusable
      */
     public static DeviceSigner open(String address, Path directory, Duration timeout) {
         if (timeout.toMillis() < 1 || timeout.compareTo(Duration.ofMinutes(1)) > 0) {
@@ -81,9 +81,9 @@ public final class DeviceSigner implements Signer, AutoCloseable {
     }
 
     /**
-     * Has the device sign; blocks for at most the timeout.
+     * Signs on the device, blocking for at most the timeout.
      *
-     * @throws DeviceException if the device is away, slow or wrong, or this signer is closed. The call may be repeated.
+     * @throws DeviceException if the device is unavailable, slow or faulty, or this signer is closed. The call can be retried.
      */
     @Override
     public Bytes sign(byte[] message) {
@@ -95,7 +95,7 @@ public final class DeviceSigner implements Signer, AutoCloseable {
         return worker.problem();
     }
 
-    /** Ends the session and the thread. Waits at most twice the timeout for a device that hangs. Idempotent. */
+    /** Closes the session and stops the thread. Waits at most twice the timeout for a hung device. Idempotent. */
     @Override
     public void close() {
         worker.close();

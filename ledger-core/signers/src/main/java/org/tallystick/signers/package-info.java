@@ -1,2 +1,2 @@
-/** Signers whose keys stay in a device or a vault. */
+/** Signers backed by an HSM or Vault. */
 package org.tallystick.signers;

@@ -10,8 +10,8 @@ import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.core.PriorityOrdered;
 
 /**
- * Records the real classes of beans, so that {@link LedgerListeners} finds listeners that an interface or a wrapper
- * hides. It keeps the class of each bean before it is wrapped, and the class of what each factory bean makes.
+ * Records the target classes of beans and factory bean products before they are wrapped, so that {@link LedgerListeners} can
+ * find listeners hidden by an interface or wrapper.
  */
 final class BeanClasses implements BeanPostProcessor, PriorityOrdered {
     private final Set<String> factories = ConcurrentHashMap.newKeySet();

@@ -8,7 +8,7 @@ import org.springframework.core.PriorityOrdered;
 import org.tallystick.contract.Contract;
 import org.tallystick.node.SettingException;
 
-/** Keeps aspects and proxies away from contracts: the code of a bean is read from its class, and a proxy has another one. */
+/** Prevents contract beans from being proxied, because contract code is read from the bean's class. */
 final class ContractBeans implements BeanPostProcessor, PriorityOrdered {
     /** Null keeps the bean as it is and skips the post-processors that follow, among them all that make proxies. */
     @Override
@@ -21,7 +21,7 @@ final class ContractBeans implements BeanPostProcessor, PriorityOrdered {
         return HIGHEST_PRECEDENCE;
     }
 
-    /** The contracts behind the proxies that the host has made itself. */
+    /** Unwraps contracts that the host application has proxied itself. */
     static List<Contract<?>> unwrap(List<Contract<?>> beans) {
         return beans.stream().<Contract<?>>map(ContractBeans::unwrap).toList();
     }

@@ -19,7 +19,7 @@ import org.tallystick.contract.Contract;
 import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.registry.Versions;
 import org.tallystick.internal.code.DebugInformation;
-import org.tallystick.internal.runtime.ServiceAnswers;
+import org.tallystick.internal.runtime.ServiceFutures;
 import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.ContractCode;
 import org.tallystick.model.LedgerException;
@@ -30,11 +30,11 @@ import org.tallystick.node.SettingException;
 import org.tallystick.spi.runtime.NodeRuntime;
 
 /**
- * Brings the versions of contract beans onto the ledger.
+ * Releases new versions of contract beans on-chain.
  *
  * <ul>
- *   <li>On a development ledger the start waits until they are in force, and fails if they cannot be.
- *   <li>Elsewhere, with {@link #PROPERTY}, a thread proposes or approves them until the governors have decided.
+ * <li>On a development ledger, startup waits until they are active, and fails if they cannot be activated.
+ * <li>Otherwise, with {@link #PROPERTY}, a background thread proposes or approves them until the proposal passes.
  * </ul>
  */
 final class ContractReleases implements SmartLifecycle {
@@ -43,8 +43,8 @@ final class ContractReleases implements SmartLifecycle {
     private static final Logger LOG = LoggerFactory.getLogger(ContractReleases.class);
     private static final Duration INTERVAL = Duration.ofSeconds(2);
     private static final Duration INTERVAL_AFTER_FAILURE = Duration.ofSeconds(30);
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
-    private static final Duration POLL = Duration.ofMillis(20);
+    private static final Duration ACTIVATION_TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
     /** Below the phases of listeners and of the web server, which use the contracts. */
     private static final int PHASE = DEFAULT_PHASE - 8_192;
@@ -87,7 +87,7 @@ final class ContractReleases implements SmartLifecycle {
         }
     }
 
-    /** The setting alone is not enough: it may have stayed behind in a host that has joined a real ledger. */
+    /** The setting alone is not enough: it may be left over in an application that has joined a real network. */
     private boolean isDevelopmentLedger() {
         return settings.flag(Setting.DEVELOPMENT)
                 && ledger.genesis().network().equals(NodeSettings.DEVELOPMENT_NETWORK)
@@ -104,36 +104,36 @@ final class ContractReleases implements SmartLifecycle {
     }
 
     private void releaseNow(List<ContractCode> codes) {
-        codes.forEach(this::requireNewNumberIfEdited);
-        if (areInForce(codes)) {
+        codes.forEach(this::requireVersionBumpIfEdited);
+        if (areActive(codes)) {
             return;
         }
         try {
-            ServiceAnswers.join(ledger.ready(), PATIENCE);
+            ServiceFutures.join(ledger.ready(), ACTIVATION_TIMEOUT);
             new ReleaseProposer(ledger, account.getObject(), codes).step();
-            awaitInForce(codes);
+            awaitActive(codes);
         } catch (CompletionException | IllegalArgumentException | IllegalStateException | LedgerException e) {
-            throw cannotGoOn("mend the contract, as its release has failed: " + reasonOf(e));
+            throw startupFailure("fix the contract, as its release has failed: " + reasonOf(e));
         }
     }
 
     /** Else the application would run with a ledger that executes the class as it was before the edit. */
-    private void requireNewNumberIfEdited(ContractCode code) {
-        for (Versions.InForce inForce : versions().inForce()) {
-            boolean needsNumber = inForce.name().equals(code.id().name())
-                    && inForce.version() >= code.version()
-                    && inForce.code()
+    private void requireVersionBumpIfEdited(ContractCode code) {
+        for (Versions.InForce active : versions().inForce()) {
+            boolean needsNumber = active.name().equals(code.id().name())
+                    && active.version() >= code.version()
+                    && active.code()
                             .flatMap(hash -> ledger.governance().code(hash).join())
                             .filter(released -> DebugInformation.isOnlyDifference(released, code))
                             .isEmpty();
             if (needsNumber) {
-                throw cannotGoOn("raise the version in " + code.mainClass() + " to " + (inForce.version() + 1)
-                        + ", as the development ledger runs other code as version " + inForce.version());
+                throw startupFailure("raise the version in " + code.mainClass() + " to " + (active.version() + 1)
+                        + ", as the development ledger runs other code as version " + active.version());
             }
         }
     }
 
-    private SettingException cannotGoOn(String remedy) {
+    private SettingException startupFailure(String remedy) {
         return new SettingException(remedy + ". For an empty ledger instead, delete the directory "
                 + settings.path(Setting.DIRECTORY) + " and the ledger's SQL tables");
     }
@@ -142,18 +142,18 @@ final class ContractReleases implements SmartLifecycle {
         return ledger.query(new RegistryContract.AllVersions()).join();
     }
 
-    private boolean areInForce(List<ContractCode> codes) {
+    private boolean areActive(List<ContractCode> codes) {
         Versions versions = versions();
         return codes.stream().allMatch(code -> versions.versionOf(code.id().name()) >= code.version());
     }
 
-    private void awaitInForce(List<ContractCode> codes) {
-        Instant deadline = ledger.now().plus(PATIENCE);
+    private void awaitActive(List<ContractCode> codes) {
+        Instant deadline = ledger.now().plus(ACTIVATION_TIMEOUT);
         CountDownLatch never = new CountDownLatch(1);
-        while (!areInForce(codes)) {
-            if (ledger.now().isAfter(deadline) || !pause(never, POLL)) {
+        while (!areActive(codes)) {
+            if (ledger.now().isAfter(deadline) || !pause(never, POLL_INTERVAL)) {
                 throw new IllegalStateException(
-                        "it has not come into force. " + ledger.health().describe());
+                        "it has not become active. " + ledger.health().describe());
             }
         }
     }
@@ -173,7 +173,7 @@ final class ContractReleases implements SmartLifecycle {
         } while (pause(stopping, wait));
     }
 
-    /** Waits, and returns whether to go on. */
+    /** Waits, and returns whether to continue. */
     private static boolean pause(CountDownLatch stopping, Duration time) {
         try {
             return !stopping.await(time.toMillis(), TimeUnit.MILLISECONDS);

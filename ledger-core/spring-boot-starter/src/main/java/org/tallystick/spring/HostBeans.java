@@ -7,7 +7,7 @@ import javax.sql.DataSource;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
-/** Inspects beans by the names of their classes and methods, as the host may lack the libraries that have them. */
+/** Inspects beans reflectively by class and method name, because the libraries may be absent from the host application. */
 final class HostBeans {
     private static final String TRANSACTION_AWARE =
             "org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy";
@@ -35,8 +35,8 @@ final class HostBeans {
     }
 
     /**
-     * The data source behind a proxy that hands out the connection of the caller's transaction. Transactions are bound to that
-     * one, and a list that is read through it ends no transaction of its caller.
+     * Unwraps a transaction-aware proxy. Transactions are bound to its target, and projection reads through the target do not
+     * end the caller's transaction.
      */
     static DataSource withoutTransactionProxy(DataSource source) {
         return isA(source, TRANSACTION_AWARE)
@@ -44,7 +44,7 @@ final class HostBeans {
                 : source;
     }
 
-    /** The same if that proxy is inside other wrappers, such as one that logs statements. These are left out with it. */
+    /** Also unwraps a proxy nested in other wrappers, such as a SQL logger. Those wrappers are dropped too. */
     static DataSource withoutInnerTransactionProxy(DataSource source) {
         return unwrap(source, TRANSACTION_AWARE)
                 .map(HostBeans::withoutTransactionProxy)

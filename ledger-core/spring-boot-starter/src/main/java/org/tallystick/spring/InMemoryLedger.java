@@ -18,8 +18,8 @@ import org.tallystick.testkit.store.InMemoryAttachments;
 import org.tallystick.testkit.store.InMemoryStorage;
 
 /**
- * Makes the node one of a new ledger in memory, without files or peers. Import it into a {@code @SpringBootTest}. The bean
- * {@link AccountClient} is its only governor. Needs {@code tallystick-testkit}.
+ * Test configuration for a fresh in-memory ledger without files or peers. Import it into a {@code @SpringBootTest}. The
+ * {@link AccountClient} bean is its only governor. Requires {@code tallystick-testkit}.
  */
 public final class InMemoryLedger {
     private final PrivateKey governor = key();
@@ -34,7 +34,7 @@ public final class InMemoryLedger {
         Identity identity = Identity.of(key(), Optional.of(key()));
         InMemoryAttachments attachments = new InMemoryAttachments();
         LedgerBuilder node = Ledger.builder()
-                .genesis(NodeSettings.alone(identity, governor.publicKey(), contracts))
+                .genesis(NodeSettings.singleNodeGenesis(identity, governor.publicKey(), contracts))
                 .identity(identity)
                 .storage(new InMemoryStorage())
                 .attachments(attachments, attachments)

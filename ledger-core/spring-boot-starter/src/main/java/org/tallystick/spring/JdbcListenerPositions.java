@@ -26,7 +26,7 @@ import org.springframework.util.function.SingletonSupplier;
 import org.tallystick.api.FinalEvent.Position;
 import org.tallystick.model.Hash;
 
-/** Keeps listeners' positions in the host's database. A class of its own, as a host need not have Spring JDBC. */
+/** Stores listener positions in the application's database. A separate class, because Spring JDBC is optional. */
 final class JdbcListenerPositions implements ListenerPositions {
     private static final String CREATE = "create table listener_positions (chain_id varchar(64), listener varchar(100),"
             + " block_height bigint not null, event_index integer not null, block_hash varchar(64),"
@@ -40,10 +40,10 @@ final class JdbcListenerPositions implements ListenerPositions {
     /** Fails if the table is missing, or the transaction has been aborted. */
     private static final String PROBE = "select 1 from listener_positions where 1 = 0";
 
-    /** PostgreSQL's state for each statement that follows a failed one in a transaction. */
+    /** PostgreSQL's SQLSTATE for any statement in an aborted transaction. */
     private static final String ABORTED = "25P02";
 
-    /** The state when, above read committed, another transaction has changed a row that this one wants to lock. */
+    /** SQLSTATE for a serialisation failure: above read committed, another transaction has changed the row to be locked. */
     private static final String CONFLICT = "40001";
 
     private final DataSource database;
@@ -51,13 +51,13 @@ final class JdbcListenerPositions implements ListenerPositions {
     private final Supplier<TransactionTemplate> transactions;
     private final String chain;
 
-    /** The listeners that have gone on after a failed statement. */
+    /** Listeners that have continued after a failed SQL statement. */
     private final Set<String> needSavepoints = ConcurrentHashMap.newKeySet();
 
     private boolean hasTable; // guarded by this
     private volatile boolean isSerializablePostgres;
 
-    /** How an attempt to move a listener has ended. */
+    /** The outcome of an attempt to advance a listener. */
     private enum Outcome {
         OVERTAKEN,
         SAVED,
@@ -76,7 +76,7 @@ final class JdbcListenerPositions implements ListenerPositions {
     static Optional<ListenerPositions> of(BeanFactory beans, Hash chain) {
         return Optional.ofNullable(beans.getBeanProvider(DataSource.class).getIfUnique())
                 .map(HostBeans::withoutTransactionProxy)
-                .map(PoolSchema::requireLasting)
+                .map(PoolSchema::requireStableSchema)
                 .map(found -> new JdbcListenerPositions(found, TransactionManagers.of(found, beans), chain));
     }
 
@@ -91,7 +91,7 @@ final class JdbcListenerPositions implements ListenerPositions {
             });
         } catch (BadSqlGrammarException e) {
             synchronized (this) {
-                hasTable = false; // a restore may have taken it
+                hasTable = false; // a database restore may have removed it
             }
             throw e;
         }
@@ -142,7 +142,7 @@ final class JdbcListenerPositions implements ListenerPositions {
         } else if (needSavepoints.add(listener)) {
             return advance(listener, from, next, work); // once more, now with savepoints
         }
-        throw new ListenerException("it went on after a failed statement, which has ended its transaction");
+        throw new ListenerException("it continued after a failed SQL statement, which aborted its transaction");
     }
 
     private Outcome attempt(String listener, Cursor from, Cursor next, Runnable work) {
@@ -174,7 +174,7 @@ final class JdbcListenerPositions implements ListenerPositions {
         return stored.map(Cursor::handled).equals(Optional.of(expected.handled()));
     }
 
-    /** Spring only logs a failure in {@code beforeCompletion}, so only the stored row shows whether the commit was one. */
+    /** Spring only logs a failure in {@code beforeCompletion}, so only the stored row shows whether the commit succeeded. */
     private boolean isStillAt(String listener, Cursor from) {
         return isAt(from, transactions.get().execute(status -> select(SELECT, listener)));
     }
@@ -204,8 +204,8 @@ final class JdbcListenerPositions implements ListenerPositions {
     }
 
     /**
-     * Makes a failed statement undo only itself until the transaction ends, as in other databases. Savepoints cost, so only
-     * listeners that need them get them.
+     * Enables statement-level rollback for the rest of the transaction, as in other databases. Savepoints are costly, so they
+     * are used only for listeners that need them.
      */
     private void runWithSavepoints(Runnable work) {
         TransactionSynchronization ending =
@@ -244,8 +244,8 @@ final class JdbcListenerPositions implements ListenerPositions {
     }
 
     /**
-     * Runs a statement on one row without reading the others. PostgreSQL scans so small a table, and of serializable listeners that
-     * have read each other's rows, all but one would fail at each event.
+     * Forces an index scan. PostgreSQL would scan such a small table sequentially, so serialisable listeners would read each
+     * other's rows and all but one would fail on each event.
      */
     private <T> T byIndex(Supplier<T> statement) {
         if (!isSerializablePostgres) {
@@ -291,7 +291,7 @@ final class JdbcListenerPositions implements ListenerPositions {
         return new SqlParameterValue(Types.VARCHAR, hash.map(Hash::toHex).orElse(null));
     }
 
-    /** A class of its own, as a host need not have PostgreSQL's driver. */
+    /** A separate class, because the PostgreSQL driver is optional. */
     private static final class Autosave {
         /** Turns savepoints on, and returns the callback that turns them off. */
         static TransactionSynchronization begin(Connection connection) throws SQLException {

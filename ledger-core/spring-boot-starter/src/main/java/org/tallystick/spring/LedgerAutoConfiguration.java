@@ -38,8 +38,8 @@ import org.tallystick.node.SettingException;
 import org.tallystick.projection.SqlProjection;
 
 /**
- * Opens a node from the properties {@code tallystick.*}. Every bean that is a {@link Contract} is a typed client, and the
- * node's consent to exactly that code.
+ * Auto-configuration for an embedded node, driven by the {@code tallystick.*} properties. Every {@link Contract} bean registers
+ * a typed client and the node's consent to exactly that code.
  */
 @AutoConfiguration
 @ConditionalOnProperty(name = "tallystick.enabled", matchIfMissing = true)
@@ -64,10 +64,10 @@ public final class LedgerAutoConfiguration {
         return settingsIn(environment, Map.of());
     }
 
-    /** The settings that the properties give, over some values that replace their presets. */
+    /** Binds the properties to settings, with the given defaults replacing the built-in ones. */
     static NodeSettings settingsIn(Environment environment, Map<Setting, String> defaults) {
         List<Setting> all = Stream.of(Setting.values())
-                .filter(setting -> !setting.isOfProgram())
+                .filter(setting -> !setting.isCliOnly())
                 .toList();
         List<String> known = Stream.concat(all.stream().map(Setting::key), Stream.of("enabled", "propose-releases"))
                 .map(PREFIX::concat)
@@ -116,7 +116,10 @@ public final class LedgerAutoConfiguration {
         return settings.builder(ContractBeans.unwrap(contracts));
     }
 
-    /** Opens after migrations, which may set up its database. Taking all databases makes Spring close them after the node. */
+    /**
+     * Opens after migrations, which may set up its database. Depends on all data sources, so that Spring closes them after the
+     * node.
+     */
     @Bean
     @ConditionalOnMissingBean
     @DependsOnDatabaseInitialization

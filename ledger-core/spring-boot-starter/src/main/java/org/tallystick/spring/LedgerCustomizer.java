@@ -2,13 +2,13 @@ package org.tallystick.spring;
 
 import org.tallystick.api.LedgerBuilder;
 
-/** A bean that changes the builder before the node is opened, for what no property sets. */
+/** Callback bean that customises the ledger builder before the node opens, for options that have no property. */
 @FunctionalInterface
 public interface LedgerCustomizer {
     /** Called once, after the properties have been applied. */
     void customize(LedgerBuilder builder);
 
-    /** With {@code tallystick.tenants=true}: called each time before a tenant opens, for several at once. */
+    /** With {@code tallystick.tenants=true}, called each time before a tenant opens, concurrently for different tenants. */
     default void customize(String tenant, LedgerBuilder builder) {
         customize(builder);
     }

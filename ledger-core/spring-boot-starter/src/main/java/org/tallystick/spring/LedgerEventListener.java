@@ -7,24 +7,27 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Calls a method of a singleton bean for each event of a type, in order, from the first block that the node keeps.
+ * Marks a method of a singleton bean as a listener for smart contract events of one type. Events are delivered in order, from
+ * the oldest retained block.
  *
- * <p>The method returns void and has one parameter: an event, or {@code FinalEvent<TheEvent>}. It runs in a transaction of the host's database that
- * also moves its position, so what it writes there happens exactly once, also with several instances of the application. What
- * else it does can happen again. When it throws, the transaction is rolled back, and the same event comes again after 1 to 30 s.
- * The same happens when an aspect hides the exception, skips the method, or moves it to another thread or transaction.
+ * <p>The method returns void and has one parameter: the event, or {@code FinalEvent<TheEvent>}. It runs in a transaction on the
+ * application's database that also advances its position, so its writes to that database happen exactly once, even with
+ * multiple instances. Other side effects can be repeated.
+ *
+ * <p>If the method throws, the transaction is rolled back and the event is redelivered with a backoff of 1 to 30 s. The same
+ * happens if an aspect swallows the exception, skips the method, or moves it to another thread or transaction.
  */
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)
 @Documented
 public @interface LedgerEventListener {
-    /** The name under which its position is kept; unique, at most 100 characters. Under another name it begins again. */
+    /** The unique name under which the position is stored, at most 100 characters. A renamed listener starts from the beginning. */
     String value();
 
     /**
-     * The name of a method of the same bean, without parameters, that deletes all that this listener has written. If a restore or a
-     * recovery has lost events that the listener has handled, that method is called in the transaction that sets the position back,
-     * and all events come again. Without it, or on a node that has pruned blocks, the listener then waits, and health says so.
+     * The name of a parameterless method of the same bean that deletes everything this listener has written. If a restore or
+     * recovery loses events that were already handled, it is called in the transaction that resets the position, and all events
+     * are replayed. Without it, or on a pruned node, the listener waits and raises a health warning.
      */
     String reset() default "";
 }

@@ -10,7 +10,7 @@ import org.tallystick.signers.DeviceException;
 import org.tallystick.spi.storage.StorageException;
 import org.tallystick.spi.transport.TransportException;
 
-/** Replaces the stack trace of a node that cannot be opened by its reason and the property to change. */
+/** Reports a node's startup failure with its reason and the property to change, instead of a stack trace. */
 final class LedgerFailureAnalyzer extends AbstractFailureAnalyzer<LedgerException> {
     @Override
     protected FailureAnalysis analyze(Throwable root, LedgerException cause) {
@@ -29,7 +29,7 @@ final class LedgerFailureAnalyzer extends AbstractFailureAnalyzer<LedgerExceptio
             action = "Stop what uses the port, or change " + property + ".";
         } else if (cause instanceof StorageException storage && storage.kind() == StorageException.Kind.LOST) {
             action =
-                    "Mount what is missing. Only if it is gone for good, set tallystick.declare-loss to the code above.";
+                    "Mount the missing volume. Only if it is permanently lost, set tallystick.declare-loss to the code above.";
         } else if (cause instanceof StorageException) {
             action = "Check tallystick.directory and tallystick.genesis.";
         } else if (cause.getClass() != LedgerException.class) {

@@ -25,7 +25,7 @@ import org.tallystick.spi.runtime.NodeRuntime;
 
 /** Finds the {@link LedgerEventListener}s. They stop after the web server, and before the node and the database close. */
 final class LedgerListeners implements SmartLifecycle {
-    private static final int MAX_NAME_LENGTH = 100; // of the column that keeps it
+    private static final int MAX_NAME_LENGTH = 100; // the column width
 
     /** Below the phases of the web server, so listeners start before it and stop after it. */
     private static final int PHASE = DEFAULT_PHASE - 4_096;
@@ -34,7 +34,7 @@ final class LedgerListeners implements SmartLifecycle {
     private final Ledger ledger;
     private final ListenerWarnings warnings;
     private final BeanClasses classes;
-    private final Map<Class<?>, Boolean> listening = new ConcurrentHashMap<>(); // a bean may be made for each request
+    private final Map<Class<?>, Boolean> hasListenersCache = new ConcurrentHashMap<>(); // a bean may be made for each request
     private volatile Run run;
 
     /** The listeners between a start and a stop. */
@@ -45,7 +45,7 @@ final class LedgerListeners implements SmartLifecycle {
         private final Set<String> names = new HashSet<>();
         private ListenerPositions positions;
 
-        /** Makes a runner for each listener of a bean, by the listener's name; none if this run serves the bean already. */
+        /** Creates a runner for each listener of a bean, keyed by name; empty if the bean is already served. */
         synchronized Map<String, ListenerRunner> runnersOf(String beanName, Object bean) {
             Map<String, ListenerRunner> runners = new LinkedHashMap<>();
             if (beanNames.contains(beanName)) {
@@ -54,8 +54,8 @@ final class LedgerListeners implements SmartLifecycle {
             if (positions == null) { // only now: an application without listeners needs no database
                 positions = findPositions();
             }
-            ListenerRunner.Surroundings surroundings =
-                    new ListenerRunner.Surroundings(ledger, positions, warnings, stopping);
+            ListenerRunner.ListenerContext surroundings =
+                    new ListenerRunner.ListenerContext(ledger, positions, warnings, stopping);
             listenersOf(AopProxyUtils.ultimateTargetClass(bean)).forEach((method, listener) -> {
                 String name = listener.value();
                 boolean isTaken = names.contains(name) || runners.containsKey(name);
@@ -138,7 +138,7 @@ final class LedgerListeners implements SmartLifecycle {
                 : AutoProxyUtils.determineTargetClass(beans, name);
     }
 
-    /** A listener that cannot be reached through what wraps its bean would never be called, and nothing would show it. */
+    /** Fails for a listener hidden by its bean's wrapper, which would otherwise silently never be called. */
     private void requireNoneHidden(String name, Run found) {
         String declaredName = ScopedProxyUtils.isScopedTarget(name) ? ScopedProxyUtils.getOriginalBeanName(name) : name;
         if (classes.unwrappedClassOf(name).filter(this::hasListeners).isPresent() && !found.serves(declaredName)) {
@@ -155,7 +155,7 @@ final class LedgerListeners implements SmartLifecycle {
     }
 
     private boolean hasListeners(Class<?> type) {
-        return type != null && listening.computeIfAbsent(type, LedgerListeners::declaresListeners);
+        return type != null && hasListenersCache.computeIfAbsent(type, LedgerListeners::declaresListeners);
     }
 
     static boolean declaresListeners(Class<?> type) {
@@ -193,12 +193,12 @@ final class LedgerListeners implements SmartLifecycle {
                                 + " a @LedgerEventListener keeps its position there"));
     }
 
-    /** The listeners that cannot go on, with the reason. */
+    /** Returns the blocked listeners with their reasons. */
     Map<String, String> failing() {
         return warnings.byListener();
     }
 
-    /** Lets the events in hand finish, for ten seconds. */
+    /** Waits up to ten seconds for in-flight events. */
     @Override
     public void stop() {
         Run last = run;

@@ -20,29 +20,32 @@ import org.springframework.context.SmartLifecycle;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Metrics;
-import org.tallystick.internal.runtime.OwnThread;
+import org.tallystick.internal.runtime.DedicatedThread;
 import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.node.NodeHost;
 import org.tallystick.spi.runtime.NodeRuntime;
 
-/** Figures in Micrometer, read every five seconds. Meters come and go with validators and tenants, and all go at the end. */
+/**
+ * Publishes metrics to Micrometer, refreshed every five seconds. Meters are added and removed with validators and tenants, and
+ * all are removed on shutdown.
+ */
 abstract class LedgerMeters implements SmartLifecycle {
     private static final Duration READ_INTERVAL = Duration.ofSeconds(5);
 
     private final ObjectProvider<MeterRegistry> registries;
     private final Map<SeriesKey, Meter> meters = new HashMap<>();
-    private volatile Map<SeriesKey, Metrics.Series> figures = Map.of();
+    private volatile Map<SeriesKey, Metrics.Series> snapshot = Map.of();
     private volatile NodeRuntime timer;
     private MeterRegistry registry;
 
-    /** What tells one series from another. */
+    /** The identity of a series. */
     private record SeriesKey(String family, String suffix, Map<String, String> labels) {
         static SeriesKey of(Metrics.Series series) {
             return new SeriesKey(series.family(), series.suffix(), series.labels());
         }
     }
 
-    /** Those of a single node. */
+    /** Metrics of a single node. */
     @ConditionalOnClass(name = "io.micrometer.core.instrument.MeterRegistry")
     static final class OfLedger extends LedgerMeters {
         private final Ledger ledger;
@@ -67,7 +70,7 @@ abstract class LedgerMeters implements SmartLifecycle {
         }
     }
 
-    /** Those of a host, and only two for each tenant: all figures of hundreds would swamp a registry. */
+    /** Metrics of a host, with only two series per tenant to limit cardinality. */
     @ConditionalOnClass(name = "io.micrometer.core.instrument.MeterRegistry")
     static final class OfHost extends LedgerMeters {
         private final NodeHost host;
@@ -97,7 +100,7 @@ abstract class LedgerMeters implements SmartLifecycle {
         this.registries = registries;
     }
 
-    /** The figures now. */
+    /** Returns the current metrics. */
     abstract List<Metrics.Series> series();
 
     private static Metrics.Series gauge(String family, String help, Map<String, String> labels, double value) {
@@ -110,7 +113,7 @@ abstract class LedgerMeters implements SmartLifecycle {
         if (registry != null) {
             timer = new SystemRuntime("tallystick-meters", (thread, thrown) -> {});
             // A thread that has read the store keeps RocksDB loaded, and the one that deploys outlives the application.
-            OwnThread.call("meters", () -> {
+            DedicatedThread.call("meters", () -> {
                 read();
                 return null;
             });
@@ -122,15 +125,15 @@ abstract class LedgerMeters implements SmartLifecycle {
         publish(series());
     }
 
-    /** Replaces the figures, removes the meters of series that are gone, and registers those of new ones. */
+    /** Replaces the snapshot, removes obsolete meters, and registers new ones. */
     private synchronized void publish(List<Metrics.Series> all) {
-        figures = all.stream().collect(Collectors.toMap(SeriesKey::of, Function.identity()));
+        snapshot = all.stream().collect(Collectors.toMap(SeriesKey::of, Function.identity()));
         for (SeriesKey key : List.copyOf(meters.keySet())) {
-            if (!figures.containsKey(key)) {
+            if (!snapshot.containsKey(key)) {
                 registry.remove(meters.remove(key));
             }
         }
-        figures.forEach((key, figure) -> meters.computeIfAbsent(key, unused -> register(key, figure)));
+        snapshot.forEach((key, sample) -> meters.computeIfAbsent(key, unused -> register(key, sample)));
     }
 
     /** Micrometer cannot take a histogram that was counted elsewhere, so its parts are gauges. */
@@ -140,7 +143,7 @@ abstract class LedgerMeters implements SmartLifecycle {
                 .flatMap(label -> Stream.of(label.getKey(), label.getValue()))
                 .toArray(String[]::new));
         ToDoubleFunction<LedgerMeters> value =
-                self -> self.figures.getOrDefault(key, first).value();
+                self -> self.snapshot.getOrDefault(key, first).value();
         if (first.type() == Metrics.MetricType.COUNTER) {
             return FunctionCounter.builder(name, this, value)
                     .description(first.help())

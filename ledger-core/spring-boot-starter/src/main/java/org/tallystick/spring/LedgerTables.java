@@ -43,35 +43,35 @@ final class LedgerTables {
         SqlProjection bean = own.getIfAvailable();
         if (bean != null) {
             requireNoTransactionProxy(bean.dataSource());
-            PoolSchema.requireLasting(bean.dataSource());
+            PoolSchema.requireStableSchema(bean.dataSource());
             return Optional.of(bean);
         }
         boolean hasDatabase = databases.stream().findAny().isPresent();
-        boolean isAskedFor = settings.given().containsKey(Setting.PROJECTION); // and not just on by default
-        if (!hasDatabase && !isAskedFor) {
+        boolean isExplicit = settings.given().containsKey(Setting.PROJECTION); // and not just on by default
+        if (!hasDatabase && !isExplicit) {
             return Optional.empty();
         }
         DataSource database = databases.getIfUnique(() -> {
             throw settings.wrong(Setting.PROJECTION, "it needs one DataSource, or a primary one");
         });
-        PoolSchema.requireLasting(database);
+        PoolSchema.requireStableSchema(database);
         return Optional.of(SqlProjection.into(HostBeans.withoutInnerTransactionProxy(database)));
     }
 
     private static void requireNoTransactionProxy(DataSource source) {
         if (!HostBeans.withoutInnerTransactionProxy(source).equals(source)) {
-            throw new SettingException("give the SqlProjection the target of the TransactionAwareDataSourceProxy:"
-                    + " through the proxy, reading a list would roll back the caller's transaction");
+            throw new SettingException("give the SqlProjection the target of the TransactionAwareDataSourceProxy: through the"
+ + " proxy, reading a table would roll back the caller's transaction");
         }
     }
 
     /**
-     * Creates the tables of the contract beans. A failure is logged only: a migration that needs them fails by itself, and health
-     * reports what keeps the projection from working.
+     * Creates the tables of the contract beans. Failures are only logged: a migration that needs the tables fails anyway, and
+     * the health status reports projection errors.
      *
      * @param migrations where migrations run; in the projection's schema their user makes the tables, as only an owner can index one
      */
-    void create(Optional<MigrationPlace> migrations) {
+    void create(Optional<MigrationTarget> migrations) {
         Optional<SqlProjection> projection = projection();
         if (projection.isEmpty()) {
             return;
@@ -89,7 +89,7 @@ final class LedgerTables {
     }
 
     /** Adds the triggers of {@link SqlProjection#erasing} to tables that migrations have made; only their user may be able to. */
-    void afterMigrations(Optional<MigrationPlace> migrations) {
+    void afterMigrations(Optional<MigrationTarget> migrations) {
         if (settings.flag(Setting.PROJECTION) && own.getIfAvailable() != null) {
             create(migrations);
         }

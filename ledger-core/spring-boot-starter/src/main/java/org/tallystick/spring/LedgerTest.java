@@ -13,7 +13,7 @@ import org.springframework.core.annotation.AliasFor;
 import org.springframework.test.context.ContextConfiguration;
 import org.springframework.test.context.junit.jupiter.SpringExtension;
 
-/** A test with an {@link InMemoryLedger} and the beans that it names, and no other part of the application. */
+/** Test slice that loads only an {@link InMemoryLedger} and the listed beans. */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @Documented

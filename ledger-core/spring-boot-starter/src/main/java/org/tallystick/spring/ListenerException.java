@@ -2,7 +2,10 @@ package org.tallystick.spring;
 
 import org.tallystick.model.LedgerException;
 
-/** Why a listener cannot go on, with the remedy. Unlike the message of a listener's own exception, health may show this one. */
+/**
+ * Explains why a listener is blocked, with the remedy. Unlike a listener's own exception, its message is safe to show in the
+ * health status.
+ */
 final class ListenerException extends LedgerException {
     private static final long serialVersionUID = 1L;
 

@@ -18,8 +18,8 @@ import org.springframework.util.ReflectionUtils;
 import org.tallystick.node.SettingException;
 
 /**
- * Calls a method of a listener through its aspects, and sees for itself that the method ran: on this thread, in the transaction
- * of the position, and to its end. So no aspect, known or not, can make an event count as handled when it was not. For one thread.
+ * Invokes a listener method through its aspects, and verifies that it ran to completion on this thread and in the position's
+ * transaction. No aspect can therefore cause an unhandled event to be marked as handled. Not thread-safe.
  */
 final class ListenerMethod {
     private static final String TRANSACTIONAL = "org.springframework.transaction.annotation.Transactional";
@@ -30,7 +30,7 @@ final class ListenerMethod {
     private final boolean proxied;
     private volatile Call current;
 
-    /** What is known of the call under way. Only its own thread changes it. */
+    /** State of the in-flight call, modified only by its own thread. */
     private static final class Call {
         final Thread thread = Thread.currentThread();
         final Optional<Object> transaction;
@@ -55,7 +55,7 @@ final class ListenerMethod {
             throw new SettingException("the method " + declared.getName() + " of the listener " + name
                     + " must not be static, nor private or final in a bean with a proxy");
         }
-        this.bean = bean instanceof Advised advised ? witnessed(advised) : bean;
+        this.bean = bean instanceof Advised advised ? withVerification(advised) : bean;
         this.method = invocable(declared, this.bean);
         ReflectionUtils.makeAccessible(method);
     }
@@ -83,7 +83,7 @@ final class ListenerMethod {
         return AopUtils.selectInvocableMethod(declared, bean.getClass());
     }
 
-    /** The usual mistakes end the start; {@link #witness} finds all others when they happen. */
+    /** Fails startup for common mistakes; {@link #verifyInvocation} detects the rest at run time. */
     private static void requireSynchronous(String name, Method declared, Class<?> type) {
         MergedAnnotations ofMethod = MergedAnnotations.from(declared, SearchStrategy.TYPE_HIERARCHY);
         MergedAnnotations ofType = MergedAnnotations.from(type, SearchStrategy.TYPE_HIERARCHY);
@@ -94,7 +94,7 @@ final class ListenerMethod {
         if (ofMethod.isPresent(Async.class) || ofType.isPresent(Async.class) || leavesTransaction) {
             throw new SettingException("remove @Async or the propagation from the listener " + name
                     + ", its class and their supertypes: it must run in the transaction of its position");
-        } else if (asksForStrictIsolation(ofMethod.isPresent(TRANSACTIONAL) ? ofMethod : ofType)) {
+        } else if (requestsStrictIsolation(ofMethod.isPresent(TRANSACTIONAL) ? ofMethod : ofType)) {
             throw new SettingException(
                     "remove the isolation from the listener " + name
                             + ", and set it for the pool: the transaction of its position has begun before, and would ignore it");
@@ -104,7 +104,7 @@ final class ListenerMethod {
         }
     }
 
-    private static boolean asksForStrictIsolation(MergedAnnotations annotations) {
+    private static boolean requestsStrictIsolation(MergedAnnotations annotations) {
         return annotations
                 .get(TRANSACTIONAL)
                 .getValue("isolation")
@@ -120,23 +120,23 @@ final class ListenerMethod {
                 .map(Object::toString);
     }
 
-    /** A proxy with the same aspects as the bean's, each followed by a look for failures, and the witness before the target. */
-    private Object witnessed(Advised original) {
+    /** Returns a proxy with the bean's aspects, a failure recorder after each, and the verifying advice before the target. */
+    private Object withVerification(Advised original) {
         ProxyFactory copy = new ProxyFactory(original.getProxiedInterfaces());
         copy.setProxyTargetClass(AopUtils.isCglibProxy(original));
         copy.setExposeProxy(original.isExposeProxy());
         copy.setPreFiltered(original.isPreFiltered());
         for (Advisor advisor : original.getAdvisors()) {
             copy.addAdvisor(advisor);
-            copy.addAdvice((MethodInterceptor) this::noteFailure);
+            copy.addAdvice((MethodInterceptor) this::recordFailure);
         }
         copy.setTargetSource(original.getTargetSource());
-        copy.addAdvice((MethodInterceptor) this::witness);
+        copy.addAdvice((MethodInterceptor) this::verifyInvocation);
         return copy.getProxy(original.getClass().getClassLoader());
     }
 
     /** Records what the method throws, or an inner aspect after it, as when a commit to another database fails. */
-    private Object noteFailure(MethodInvocation invocation) throws Throwable {
+    private Object recordFailure(MethodInvocation invocation) throws Throwable {
         try {
             return invocation.proceed();
         } catch (Throwable e) {
@@ -156,12 +156,12 @@ final class ListenerMethod {
     }
 
     /** The innermost advice: checks that the call has arrived on its own thread and transaction, and records its return. */
-    private Object witness(MethodInvocation invocation) throws Throwable {
+    private Object verifyInvocation(MethodInvocation invocation) throws Throwable {
         if (!isOfMethod(invocation)) {
-            return invocation.proceed(); // an aspect asks the bean something else
+            return invocation.proceed(); // an aspect is calling another method of the bean
         }
         if (invocation.getThis() instanceof Advised inner) { // behind a scope it can differ from call to call
-            Object proxy = witnessed(inner);
+            Object proxy = withVerification(inner);
             Method ofProxy = invocable(invocation.getMethod(), proxy);
             return AopUtils.invokeJoinpointUsingReflection(proxy, ofProxy, invocation.getArguments());
         }

@@ -5,10 +5,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.tallystick.api.FinalEvent.Position;
 
-/** Where listeners stand. Safe for use by one thread for each listener. */
+/** Offset store for event listeners. Safe for use by one thread per listener. */
 interface ListenerPositions {
     /**
-     * Where one listener stands.
+     * The position of one listener.
      *
      * @param handled after its last event, or where it began; what it has written depends on the blocks up to here
      * @param time of that event's block
@@ -24,17 +24,17 @@ interface ListenerPositions {
     Cursor load(String listener, Cursor first);
 
     /**
-     * Does some work and moves a listener to {@code next}, both or neither.
+     * Atomically runs the work and advances the listener to {@code next}.
      *
      * @return false, with nothing done, if its last event is no longer that of {@code from}: another instance has moved it, or the
      *     database has been restored
      */
     boolean advance(String listener, Cursor from, Cursor next, Runnable work);
 
-    /** An object that stands for the calling thread's transaction, and is another one in a transaction within it. */
+    /** Returns an object that identifies the calling thread's transaction; an inner transaction has a different one. */
     Optional<Object> transaction();
 
-    /** For a ledger that ends with the process. */
+    /** Non-persistent positions for an in-memory ledger. */
     record InMemory(Map<String, Cursor> all) implements ListenerPositions {
         @Override
         public Cursor load(String listener, Cursor first) {

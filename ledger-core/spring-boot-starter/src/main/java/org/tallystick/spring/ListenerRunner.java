@@ -27,9 +27,9 @@ import org.tallystick.node.SettingException;
 import org.tallystick.spring.ListenerPositions.Cursor;
 
 /**
- * Feeds one {@link LedgerEventListener} on a thread of its own.
+ * Delivers events to one {@link LedgerEventListener} on a dedicated thread.
  *
- * <p>Each round loads the listener's cursor, finds in {@link #resume} where that stands in this node's chain, and then
+ * <p>Each round loads the listener's cursor, finds in {@link #resume} where that is in this node's chain, and then
  * {@linkplain #follow follows} the chain from there. A round ends when something fails, when another instance of the
  * application moves the cursor, or when a restore changes the database or the chain.
  */
@@ -39,10 +39,10 @@ final class ListenerRunner implements Runnable {
     private static final long POLL_MS = 20;
     private static final int POLLS_WHILE_AHEAD = 100; // another instance may be this far ahead without a fault
     private static final int POLLS_BETWEEN_CHECKS = 250;
-    private static final long MAX_PAUSE_SECONDS = 30;
+    private static final long MAX_BACKOFF_SECONDS = 30;
 
     private final String name;
-    private final Surroundings surroundings;
+    private final ListenerContext context;
     private final Ledger ledger;
     private final ListenerPositions positions;
     private final ListenerMethod method;
@@ -50,14 +50,14 @@ final class ListenerRunner implements Runnable {
     private final Class<?> type;
     private final boolean wantsFinalEvent;
     private final ContractCodec codec;
-    private long pauseSeconds = 1;
+    private long backoffSeconds = 1;
     private Cursor cursor;
 
-    /** What all listeners of an application share. */
-    record Surroundings(
+    /** State shared by all listeners of an application. */
+    record ListenerContext(
             Ledger ledger, ListenerPositions positions, ListenerWarnings warnings, CountDownLatch stopping) {}
 
-    ListenerRunner(LedgerEventListener listener, Object bean, Method declared, Surroundings surroundings) {
+    ListenerRunner(LedgerEventListener listener, Object bean, Method declared, ListenerContext context) {
         Class<?> beanType = AopProxyUtils.ultimateTargetClass(bean);
         ResolvableType parameter = declared.getParameterCount() == 1
                 ? ResolvableType.forMethodParameter(declared, 0, beanType)
@@ -69,9 +69,9 @@ final class ListenerRunner implements Runnable {
             throw new SettingException(
                     "give the listener " + name + " one parameter: an event of a contract, or a FinalEvent of one");
         }
-        this.surroundings = surroundings;
-        this.ledger = surroundings.ledger();
-        this.positions = surroundings.positions();
+        this.context = context;
+        this.ledger = context.ledger();
+        this.positions = context.positions();
         this.codec = ledger.state().codec(type);
         this.method = new ListenerMethod(name, bean, declared, positions);
         this.reset = listener.reset().isEmpty()
@@ -99,21 +99,21 @@ final class ListenerRunner implements Runnable {
                     }
                 }
             } catch (Exception | Error e) { // a callback of a transaction can throw what it does not declare
-                surroundings.warnings().report(name, describe(e));
-                LOG.warn("the listener {} failed, and is tried again in {} s", name, pauseSeconds, SafeText.thrown(e));
-                pause(TimeUnit.SECONDS.toMillis(pauseSeconds));
-                pauseSeconds = Math.min(MAX_PAUSE_SECONDS, 2 * pauseSeconds);
+                context.warnings().report(name, describe(e));
+                LOG.warn("the listener {} failed, and is tried again in {} s", name, backoffSeconds, SafeText.thrown(e));
+                pause(TimeUnit.SECONDS.toMillis(backoffSeconds));
+                backoffSeconds = Math.min(MAX_BACKOFF_SECONDS, 2 * backoffSeconds);
             }
         }
     }
 
     private Cursor load() {
-        return surroundings.warnings().watch(name, () -> positions.load(name, firstCursor()));
+        return context.warnings().watch(name, () -> positions.load(name, firstCursor()));
     }
 
-    /** Where a new listener begins: at the first block that this node keeps. */
+    /** Returns the cursor of a new listener: the oldest retained block. */
     private Cursor firstCursor() {
-        return Cursor.startOf(ledger.chain().firstKept());
+        return Cursor.startOf(ledger.chain().firstRetained());
     }
 
     /** The text for the node's health, which must not show the message of a listener's own exception. */
@@ -126,20 +126,20 @@ final class ListenerRunner implements Runnable {
                 : fault.getClass().getSimpleName() + "; see the log";
     }
 
-    /** Returns whether to stop. Only the latch says so: an interrupt can be one that the listener has left behind. */
+    /** Returns whether to stop. Only the latch decides, because the listener may have left the interrupt flag set. */
     private boolean pause(long millis) {
         try {
-            return surroundings.stopping().await(millis, TimeUnit.MILLISECONDS);
+            return context.stopping().await(millis, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             return isStopping();
         }
     }
 
     private boolean isStopping() {
-        return surroundings.stopping().getCount() == 0;
+        return context.stopping().getCount() == 0;
     }
 
-    /** Where to go on in this node's chain; empty if the cursor must be loaded again. */
+    /** Returns the position at which to resume; empty if the cursor must be reloaded. */
     private Optional<Position> resume() {
         Position furthest = cursor.scanned().orElse(cursor.handled());
         awaitBriefly(furthest.height());
@@ -154,11 +154,11 @@ final class ListenerRunner implements Runnable {
         }
         if (isOnChain(handled)) {
             // The blocks that were scanned beyond it had no event for it, so their loss would undo nothing.
-            boolean mustWait = handled.nextHeight() < ledger.chain().firstKept()
+            boolean mustWait = handled.nextHeight() < ledger.chain().firstRetained()
                     && furthest.height() > ledger.head().height();
             return mustWait ? reportAhead(furthest) : Optional.of(handled);
         }
-        return resumeOffChain(handled);
+        return resumeFromUnknownBlock(handled);
     }
 
     /** Gives this node a moment to reach a block that another instance has seen. */
@@ -169,10 +169,10 @@ final class ListenerRunner implements Runnable {
     }
 
     /** The block of the last handled event is not in this node's chain: it is still to come, was skipped, or is lost. */
-    private Optional<Position> resumeOffChain(Position handled) {
+    private Optional<Position> resumeFromUnknownBlock(Position handled) {
         BlockRef head = ledger.head();
         if (handled.height() > head.height()) {
-            // Times rise along a chain, so the block can still come only if the head is older.
+            // Timestamps increase along the chain, so the block can still arrive only if the head is older.
             if (head.timestamp().isBefore(cursor.time())) {
                 return reportAhead(handled);
             }
@@ -182,7 +182,7 @@ final class ListenerRunner implements Runnable {
                 return Optional.of(handled);
             }
         }
-        startOver();
+        resetAndReplay();
         return Optional.empty();
     }
 
@@ -193,7 +193,7 @@ final class ListenerRunner implements Runnable {
     }
 
     private Optional<Position> reportAhead(Position position) {
-        surroundings
+        context
                 .warnings()
                 .report(
                         name,
@@ -202,9 +202,9 @@ final class ListenerRunner implements Runnable {
         return Optional.empty();
     }
 
-    /** The listener has handled events that the ledger has lost. Only its own code can undo what it made of them. */
-    private void startOver() {
-        if (reset.isEmpty() || ledger.chain().firstKept() > 1) {
+    /** Handles the loss of events that were already delivered. Only the listener's own code can undo their effects. */
+    private void resetAndReplay() {
+        if (reset.isEmpty() || ledger.chain().firstRetained() > 1) {
             String remedy = reset.isEmpty()
                     ? ", or give it a reset method"
                     : ", which this node with pruned blocks leaves to you";
@@ -254,7 +254,7 @@ final class ListenerRunner implements Runnable {
         return advance(new Cursor(cursor.handled(), cursor.time(), Optional.of(seen)), () -> {});
     }
 
-    /** Notices a restored database while no event comes. */
+    /** Detects a restored database while the listener is idle. */
     private boolean isCurrent(Position seen) {
         return load().handled().equals(cursor.handled()) && isOnChain(seen);
     }
@@ -264,8 +264,8 @@ final class ListenerRunner implements Runnable {
                 .block(height)
                 .join()
                 .orElseThrow(() -> new ListenerException("this node does not keep block " + height
-                        + "; delete its row in listener_positions to go on from block "
-                        + ledger.chain().firstKept()
+                        + "; delete its row in listener_positions to resume from block "
+                        + ledger.chain().firstRetained()
                         + " without the events in between"));
     }
 
@@ -289,7 +289,7 @@ final class ListenerRunner implements Runnable {
         return true;
     }
 
-    /** Asked for each event: since the start, the ledger may have got a release that gives the event's name another meaning. */
+    /** Checked per event, because a release since startup may have given the event's name a different meaning. */
     private ContractCodec agreedCodec() {
         try {
             return ledger.state().codec(type);
@@ -304,7 +304,7 @@ final class ListenerRunner implements Runnable {
 
     /** Does work and moves the cursor in one transaction. Returns false, with nothing done, if the round must end. */
     private boolean advance(Cursor next, Runnable work) {
-        if (isStopping() || !surroundings.warnings().watch(name, () -> positions.advance(name, cursor, next, work))) {
+        if (isStopping() || !context.warnings().watch(name, () -> positions.advance(name, cursor, next, work))) {
             return false;
         }
         cursor = next;
@@ -312,7 +312,7 @@ final class ListenerRunner implements Runnable {
     }
 
     private void recovered() {
-        surroundings.warnings().clear(name);
-        pauseSeconds = 1;
+        context.warnings().clear(name);
+        backoffSeconds = 1;
     }
 }

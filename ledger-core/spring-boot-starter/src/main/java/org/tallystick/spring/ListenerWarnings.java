@@ -10,13 +10,13 @@ import java.util.function.Supplier;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerService;
 
-/** Puts the listeners that cannot go on into the node's own health. Safe for use by several threads. */
+/** Reports blocked listeners as node health warnings. Thread-safe. */
 final class ListenerWarnings implements LedgerService {
-    /** Longer than a pool waits for a connection, which ends in a failure with its own reason. */
-    private static final Duration LONGEST_STEP = Duration.ofMinutes(1);
+    /** Longer than a pool's connection timeout, which produces a more specific error. */
+    private static final Duration SLOW_STEP_THRESHOLD = Duration.ofMinutes(1);
 
     private final Map<String, String> problems = new ConcurrentHashMap<>();
-    private final Map<String, Long> stepsBegun = new ConcurrentHashMap<>();
+    private final Map<String, Long> stepStartNanos = new ConcurrentHashMap<>();
     private final LongSupplier nanoTime;
 
     ListenerWarnings() {
@@ -27,14 +27,14 @@ final class ListenerWarnings implements LedgerService {
         this.nanoTime = nanoTime;
     }
 
-    /** Runs a step that depends on the host's code or database. One that hangs throws nothing, so its time shows it. */
+    /** Runs a step that depends on application code or its database, and times it to detect hangs. */
     <T> T watch(String listener, Supplier<T> step) {
         long begun = nanoTime.getAsLong();
-        stepsBegun.put(listener, begun);
+        stepStartNanos.put(listener, begun);
         try {
             return step.get();
         } finally {
-            stepsBegun.remove(listener, begun);
+            stepStartNanos.remove(listener, begun);
         }
     }
 
@@ -50,8 +50,8 @@ final class ListenerWarnings implements LedgerService {
     Map<String, String> byListener() {
         Map<String, String> all = new TreeMap<>(problems);
         long now = nanoTime.getAsLong();
-        stepsBegun.forEach((listener, begun) -> {
-            if (now - begun > LONGEST_STEP.toNanos()) {
+        stepStartNanos.forEach((listener, begun) -> {
+            if (now - begun > SLOW_STEP_THRESHOLD.toNanos()) {
                 all.put(listener, "its method, its database or a lock there has held it for over a minute");
             }
         });

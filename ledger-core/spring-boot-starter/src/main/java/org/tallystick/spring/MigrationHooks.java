@@ -18,7 +18,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.tallystick.api.Ledger;
 
-/** Creates the ledger's tables before whatever may refer to them at the start: migrations, scripts, and JPA's validation. */
+/** Creates the ledger's tables before migrations, SQL scripts and JPA validation run. */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnMissingBean(Ledger.class)
 final class MigrationHooks {
@@ -32,7 +32,7 @@ final class MigrationHooks {
             @Override
             public Object postProcessBeforeInitialization(Object bean, String name) {
                 if (migrates(bean, context)) {
-                    context.getBean(LedgerTables.class).create(placeOf(bean));
+                    context.getBean(LedgerTables.class).create(targetOf(bean));
                 } else if (HostBeans.isA(bean, JPA)) {
                     context.getBean(LedgerTables.class).create(Optional.empty());
                 }
@@ -42,15 +42,15 @@ final class MigrationHooks {
             @Override
             public Object postProcessAfterInitialization(Object bean, String name) {
                 if (migrates(bean, context)) {
-                    context.getBean(LedgerTables.class).afterMigrations(placeOf(bean));
+                    context.getBean(LedgerTables.class).afterMigrations(targetOf(bean));
                 }
                 return bean;
             }
         };
     }
 
-    private static Optional<MigrationPlace> placeOf(Object bean) {
-        return HostBeans.dataSourceOf(bean).map(source -> new MigrationPlace(source, HostBeans.defaultSchemaOf(bean)));
+    private static Optional<MigrationTarget> targetOf(Object bean) {
+        return HostBeans.dataSourceOf(bean).map(source -> new MigrationTarget(source, HostBeans.defaultSchemaOf(bean)));
     }
 
     private static boolean migrates(Object bean, ApplicationContext context) {
@@ -64,7 +64,7 @@ final class MigrationHooks {
         return !mode.equalsIgnoreCase("never") && (hasScript("schema", context) || hasScript("data", context));
     }
 
-    /** Every application with JDBC has the bean for scripts; one without scripts can start while its database is away. */
+    /** Every JDBC application has the script initialiser bean; one without scripts can start while its database is unavailable. */
     private static boolean hasScript(String kind, ApplicationContext context) {
         Binder properties = Binder.get(context.getEnvironment());
         String platform =
@@ -118,8 +118,8 @@ final class MigrationHooks {
             var configuration = context.getConfiguration();
             Optional<String> schema = Optional.ofNullable(configuration.getDefaultSchema())
                     .or(() -> Stream.of(configuration.getSchemas()).findFirst());
-            Optional<MigrationPlace> migrations = Optional.ofNullable(configuration.getDataSource())
-                    .map(source -> new MigrationPlace(source, schema));
+            Optional<MigrationTarget> migrations = Optional.ofNullable(configuration.getDataSource())
+                    .map(source -> new MigrationTarget(source, schema));
             if (event == Event.BEFORE_MIGRATE) {
                 tables.create(migrations);
             } else {

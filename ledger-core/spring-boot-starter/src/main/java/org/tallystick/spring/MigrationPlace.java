@@ -10,26 +10,26 @@ import org.aopalliance.intercept.MethodInterceptor;
 import org.springframework.aop.framework.ProxyFactory;
 
 /**
- * Where migrations or scripts run.
+ * The database and schema in which migrations or scripts run.
  *
- * @param schema the one that their tool selects, if it is told one
+ * @param schema the schema configured for the migration tool, if any
  */
-record MigrationPlace(DataSource source, Optional<String> schema) {
-    /** The same for each address, pooler and user of one database. */
+record MigrationTarget(DataSource source, Optional<String> schema) {
+    /** Identifies a database regardless of address, pooler and user. */
     private static final String POSTGRES_IDENTITY =
             "select current_database() || ' ' || extract(epoch from pg_postmaster_start_time())";
 
-    /** What connects as the migrations' user, if they have one of their own and work in the schema of the application's database. */
+    /** Returns the migration user's data source, if migrations use a dedicated user in the application's schema. */
     Optional<DataSource> asOwnerOf(DataSource database) throws SQLException {
         if (source.equals(database)) {
             return Optional.empty();
         }
-        Place application = Place.of(database);
-        Place own = Place.of(source);
+        SchemaIdentity application = SchemaIdentity.of(database);
+        SchemaIdentity own = SchemaIdentity.of(source);
         if (own.equals(application)) {
             return Optional.of(source);
         }
-        boolean toolSelectsIt = new Place(own.database(), schema).equals(application);
+        boolean toolSelectsIt = new SchemaIdentity(own.database(), schema).equals(application);
         return toolSelectsIt ? schema.map(this::selecting) : Optional.empty();
     }
 
@@ -48,10 +48,10 @@ record MigrationPlace(DataSource source, Optional<String> schema) {
         return (DataSource) proxy.getProxy(getClass().getClassLoader());
     }
 
-    private record Place(String database, Optional<String> schema) {
-        static Place of(DataSource source) throws SQLException {
+    private record SchemaIdentity(String database, Optional<String> schema) {
+        static SchemaIdentity of(DataSource source) throws SQLException {
             try (Connection connection = source.getConnection()) {
-                return new Place(databaseOf(connection), Optional.ofNullable(connection.getSchema()));
+                return new SchemaIdentity(databaseOf(connection), Optional.ofNullable(connection.getSchema()));
             }
         }
 

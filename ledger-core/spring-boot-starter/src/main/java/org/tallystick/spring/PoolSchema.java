@@ -5,8 +5,9 @@ import javax.sql.DataSource;
 import org.tallystick.node.SettingException;
 
 /**
- * Finds a pool whose connections can lose their schema. Without auto-commit HikariCP selects it in a transaction that it leaves open,
- * and in PostgreSQL the first rollback undoes that. Lists and positions would then be made again in another schema.
+ * Detects a pool whose connections can lose their schema. Without auto-commit, HikariCP selects the schema in a transaction
+ * that it leaves open, and on PostgreSQL the first rollback undoes that. Projection and position tables would then be recreated
+ * in another schema.
  */
 final class PoolSchema {
     private static final String HIKARI = "com.zaxxer.hikari.HikariDataSource";
@@ -14,7 +15,7 @@ final class PoolSchema {
     private PoolSchema() {}
 
     /** Returns the source, or throws {@link SettingException}. Does not connect. */
-    static DataSource requireLasting(DataSource source) {
+    static DataSource requireStableSchema(DataSource source) {
         if (HostBeans.unwrap(source, HIKARI).filter(PoolSchema::canLoseSchema).isPresent()) {
             throw new SettingException("set the pool's connection-init-sql to \"commit\", or end it with \"; commit\":"
                     + " with auto-commit=false a rollback would take a connection out of its schema");

@@ -21,10 +21,10 @@ import org.tallystick.model.ContractCode;
 import org.tallystick.model.Hash;
 
 /**
- * Takes one governor's steps towards the release of an application's contracts. For one thread.
+ * Proposes or approves the release of an application's contracts on behalf of one governor. Not thread-safe.
  *
- * <p>Each step follows from the ledger's state, so restarts, replicas and other organisations with the same application
- * arrive at one decision. It approves only a proposal that releases exactly its own code, at once, and does nothing else.
+ * <p>Each step is derived from on-chain state, so restarts, replicas and other organisations with the same application converge
+ * on one proposal. It approves only a proposal that immediately releases exactly its own code and does nothing else.
  */
 final class ReleaseProposer {
     private final Ledger ledger;
@@ -44,7 +44,7 @@ final class ReleaseProposer {
      * Proposes or approves the release of the versions that are newer than the ledger's. Blocks until that is final.
      *
      * @return whether the governors have decided on all of them
-     * @throws RuntimeException with what stands in the way
+     * @throws RuntimeException if the release is blocked
      */
     boolean step() {
         Versions versions = ledger.query(new RegistryContract.AllVersions()).join();
@@ -58,7 +58,7 @@ final class ReleaseProposer {
             throw new IllegalStateException("the account " + governor.id() + " is no governor");
         }
         List<OpenProposal> alive = status.open().stream()
-                .filter(open -> open.proposal().isAlive(ledger.config().epoch(), ledger.now()))
+                .filter(open -> open.proposal().isValidAt(ledger.config().epoch(), ledger.now()))
                 .toList();
         Set<Release> wanted = newer.stream().map(Release::of).collect(Collectors.toSet());
         List<OpenProposal> matching = alive.stream()

@@ -53,7 +53,7 @@ final class TenantsAutoConfiguration {
         }
     }
 
-    /** As for a single ledger, there are no lists by default in an application without a database. */
+    /** As for a single ledger, the SQL projection is off by default if the application has no database. */
     @Bean
     NodeSettings hostSettings(Environment environment, List<DataSource> databases) {
         if (environment.getProperty(ContractReleases.PROPERTY, Boolean.class, false)) {
@@ -64,7 +64,7 @@ final class TenantsAutoConfiguration {
                 environment, Map.of(Setting.PROJECTION, Boolean.toString(!databases.isEmpty())));
     }
 
-    /** Stands before {@link #nodeHost}, so that it applies only with that bean. */
+    /** Declared before {@link #nodeHost}, so that it applies only together with that bean. */
     @Bean
     @ConditionalOnMissingBean(NodeHost.class)
     @ConditionalOnClass(name = {"jakarta.transaction.UserTransaction", "org.springframework.jdbc.core.JdbcTemplate"})

@@ -25,7 +25,7 @@ final class TransactionManagers {
     /**
      * The host's JTA manager if the data source joins that, or else its manager of the data source, or else a new one. JTA comes
      * first: a global transaction inside a local one commits by itself, while a local one inside a global one fails.
-     * The supplier may connect, so it fails while the database is away.
+     * The supplier may connect, so it fails while the database is unavailable.
      */
     static Supplier<PlatformTransactionManager> of(DataSource database, BeanFactory beans) {
         List<PlatformTransactionManager> all = allOf(beans);
@@ -34,17 +34,17 @@ final class TransactionManagers {
                 .orElseGet(() -> new DataSourceTransactionManager(database));
     }
 
-    /** Rejects a data source for lists that joins the host's JTA manager. One that is away passes, so that the host can start. */
-    static void requirePlainPool(DataSource lists, BeanFactory beans, String remedy) {
+    /** Rejects a projection data source that enlists in JTA. An unavailable one is accepted, so that the application can start. */
+    static void requirePlainPool(DataSource projectionSource, BeanFactory beans, String remedy) {
         boolean isGlobal;
         try {
-            isGlobal = global(lists, allOf(beans)).isPresent();
+            isGlobal = global(projectionSource, allOf(beans)).isPresent();
         } catch (RuntimeException e) {
             return; // health reports a database that cannot be used
         }
         if (isGlobal) {
-            throw new SettingException(remedy + ", or set tallystick.projection=false:"
-                    + " lists end their own transactions, which a DataSource of JTA does not allow");
+            throw new SettingException(remedy + ", or set tallystick.projection=false: the projection manages its own transactions, which a"
+ + " JTA DataSource does not allow");
         }
     }
 

@@ -1,2 +1,2 @@
-/** Makes a node a bean of Spring Boot; {@code ledger-core/docs/run/spring.md} is the guide. */
+/** Spring Boot auto-configuration for an embedded blockchain node. See {@code ledger-core/docs/run/spring.md}. */
 package org.tallystick.spring;

@@ -129,7 +129,7 @@ class ContractReleasesTest {
                 .sorted(Comparator.comparing(Governor::account))
                 .toList();
         Ledger ledger = Ledger.builder()
-                .genesis(NodeSettings.founding("towns", List.of())
+                .genesis(NodeSettings.genesisBuilder("towns", List.of())
                         .validator(identity.validator("node"))
                         .governance(new Governance(seats, 3, 3))
                         .build())
@@ -184,7 +184,7 @@ class ContractReleasesTest {
                     .withBean(Bell.class)
                     .withPropertyValues(ContractReleases.PROPERTY + "=true")
                     .run(context -> {
-                        await().atMost(Hosts.PATIENCE).until(() -> versionOf("bell", ledger) == 1);
+                        await().atMost(Hosts.TIMEOUT).until(() -> versionOf("bell", ledger) == 1);
                         assertThat(second.step()).isTrue();
                     });
         }

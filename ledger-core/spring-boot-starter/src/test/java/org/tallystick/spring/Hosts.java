@@ -16,7 +16,7 @@ import org.tallystick.api.Ledger;
 
 /** Applications with a {@link Bell}, whose listeners write the numbers that they hear into the table {@code notes}. */
 final class Hosts {
-    static final Duration PATIENCE = Duration.ofSeconds(90);
+    static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     private Hosts() {}
 
@@ -58,14 +58,14 @@ final class Hosts {
     }
 
     static void awaitNotes(DataSource database, Long... numbers) {
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(new JdbcTemplate(database)
                                 .queryForList("select number from notes order by 1", Long.class))
                         .containsExactly(numbers));
     }
 
     static void awaitHealth(ApplicationContext context, String text) {
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(20))
                 .untilAsserted(
                         () -> assertThat(context.getBean(Ledger.class).health().describe())

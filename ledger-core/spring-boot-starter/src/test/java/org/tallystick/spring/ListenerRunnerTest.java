@@ -34,7 +34,7 @@ import org.tallystick.spring.ListenerPositions.Cursor;
 /** One runner without an application context, on a ledger where the bell has rung with the numbers 1, 2 and 3. */
 @Timeout(240)
 class ListenerRunnerTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final String NAME = "diary";
     private static final Cursor IN_A_LOST_BLOCK =
             new Cursor(Position.after(1, Hash.ZERO), Instant.EPOCH, Optional.empty());
@@ -122,8 +122,8 @@ class ListenerRunnerTest {
                 .filter(candidate -> candidate.getName().equals(methodName))
                 .findFirst()
                 .orElseThrow();
-        ListenerRunner.Surroundings surroundings =
-                new ListenerRunner.Surroundings(ledger, new ListenerPositions.InMemory(cursors), warnings, stopping);
+        ListenerRunner.ListenerContext surroundings =
+                new ListenerRunner.ListenerContext(ledger, new ListenerPositions.InMemory(cursors), warnings, stopping);
         return new ListenerRunner(method.getAnnotation(LedgerEventListener.class), diary, method, surroundings);
     }
 
@@ -133,11 +133,11 @@ class ListenerRunnerTest {
     }
 
     private void awaitLines(String... lines) {
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(diary.lines).containsExactly(lines));
+        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(diary.lines).containsExactly(lines));
     }
 
     private String awaitWarning() {
-        return await().atMost(PATIENCE).until(() -> warnings.byListener().get(NAME), Objects::nonNull);
+        return await().atMost(TIMEOUT).until(() -> warnings.byListener().get(NAME), Objects::nonNull);
     }
 
     @Test

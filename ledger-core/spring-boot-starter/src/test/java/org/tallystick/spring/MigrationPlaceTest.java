@@ -9,7 +9,7 @@ import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
-class MigrationPlaceTest {
+class MigrationTargetTest {
     private static final String CREATE_SCHEMA = ";INIT=create schema if not exists town";
     private static final String SELECT_SCHEMA = CREATE_SCHEMA + "\\;set schema town";
 
@@ -18,7 +18,7 @@ class MigrationPlaceTest {
     }
 
     private static Optional<DataSource> ownerOf(DataSource application, DataSource migrations) throws SQLException {
-        return new MigrationPlace(migrations, Optional.empty()).asOwnerOf(application);
+        return new MigrationTarget(migrations, Optional.empty()).asOwnerOf(application);
     }
 
     @Test
@@ -34,7 +34,7 @@ class MigrationPlaceTest {
 
     @Test
     void theSchemaThatTheirToolSelectsIsSelectedForTheTablesToo() throws SQLException {
-        MigrationPlace place = new MigrationPlace(database("selected" + CREATE_SCHEMA), Optional.of("TOWN"));
+        MigrationTarget place = new MigrationTarget(database("selected" + CREATE_SCHEMA), Optional.of("TOWN"));
 
         DataSource owner = place.asOwnerOf(database("selected" + SELECT_SCHEMA)).orElseThrow();
 

@@ -54,6 +54,6 @@ class PoolSchemaTest {
         pool.setAutoCommit(autoCommit);
         pool.setIsolateInternalQueries(isolatesInitSql);
 
-        assertThat(PoolSchema.requireLasting(pool)).isSameAs(pool);
+        assertThat(PoolSchema.requireStableSchema(pool)).isSameAs(pool);
     }
 }

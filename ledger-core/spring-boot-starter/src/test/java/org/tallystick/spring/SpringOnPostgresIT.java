@@ -106,7 +106,7 @@ class SpringOnPostgresIT {
         assertThat(Town.sql(database, "select tablename from pg_indexes where indexname = 'rung_by_number'"))
                 .containsExactly("ledger_bell_rung_events");
         ring(context, 5);
-        await().atMost(Hosts.PATIENCE)
+        await().atMost(Hosts.TIMEOUT)
                 .untilAsserted(() -> assertThat(Town.sql(database, "select number from ledger_bell_rung_events"))
                         .containsExactly("5"));
     }
@@ -299,7 +299,7 @@ class SpringOnPostgresIT {
 
         positions.advance("shared", FIRST, NEXT, () -> {
             slower.add(advanceElsewhere(positions, "shared"));
-            await().atMost(Hosts.PATIENCE)
+            await().atMost(Hosts.TIMEOUT)
                     .until(() -> !Town.sql(database, "select 1 from pg_locks where not granted")
                             .isEmpty());
         });

@@ -189,7 +189,7 @@ class StarterTest {
     }
 
     @Test
-    void aHolderWithoutItsAttachmentsStartsOnlyWhenTheLossIsDeclared() throws IOException {
+    void aCustodianWithoutItsAttachmentsStartsOnlyWhenTheLossIsDeclared() throws IOException {
         host().run(context -> {
             Ledger ledger = context.getBean(Ledger.class);
             SetClass held = new SetClass(
@@ -235,7 +235,7 @@ class StarterTest {
                         "description",
                         "Whether the account proposes or approves the release of contract beans that are newer than the ledger's."));
         Stream.of(Setting.values())
-                .filter(setting -> !setting.isOfProgram())
+                .filter(setting -> !setting.isCliOnly())
                 .forEach(setting -> all.add(JsonText.object(
                         "name",
                         "tallystick." + setting.key(),

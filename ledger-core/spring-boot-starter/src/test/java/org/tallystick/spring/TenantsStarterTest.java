@@ -53,14 +53,14 @@ class TenantsStarterTest {
                     NodeHost host = context.getBean(NodeHost.class);
                     NodeSettings keys = context.getBean(NodeSettings.class);
                     Genesis genesis =
-                            NodeSettings.alone(keys.identity(), keys.account().publicKey(), List.of(new Bell()));
+                            NodeSettings.singleNodeGenesis(keys.identity(), keys.account().publicKey(), List.of(new Bell()));
                     host.add("delft", genesis, Map.of());
                     Ledger delft = host.ledger("delft").orElseThrow();
                     delft.ready().join();
                     keys.client(delft).call(new Bell.Ring(7)).join().resultOrThrow();
 
                     assertThat(customized).hasSize(1);
-                    await().atMost(Hosts.PATIENCE)
+                    await().atMost(Hosts.TIMEOUT)
                             .until(() -> !schemas(database).isEmpty());
                     LedgerMeters meters = context.getBean(LedgerMeters.class);
                     meters.stop(); // spares the wait for its next reading

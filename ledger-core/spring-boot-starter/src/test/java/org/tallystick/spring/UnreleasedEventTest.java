@@ -34,7 +34,7 @@ class UnreleasedEventTest {
                     List<DraftBell.Tuned> heard = context.getBean(Tuner.class).heard;
                     AccountClient governor = context.getBean(AccountClient.class);
                     ledger.governance().release(governor, new TunedBell()).join();
-                    await().atMost(Hosts.PATIENCE).until(() -> {
+                    await().atMost(Hosts.TIMEOUT).until(() -> {
                         Hosts.ring(context, 7);
                         return !heard.isEmpty() || ledger.health().describe().contains("tuner");
                     });

@@ -23,7 +23,7 @@ import org.tallystick.proof.Proof;
 
 /** Keeps the target's light client of the source current, and watches it for a fork. Methods block. */
 record ClientUpdater(RelayTarget target) {
-    /** Moves the client on after a change of validators, or when a third of its trusting period has passed. */
+    /** Advances the client after a validator set change, or when a third of its trusting period has elapsed. */
     Client update(RelaySource source) {
         Client client = target.client();
         long head = source.height();
@@ -39,27 +39,27 @@ record ClientUpdater(RelayTarget target) {
         if (!isWanted || head <= client.latest().map(BlockMark::height).orElse(0L)) {
             return client;
         }
-        ProofResult whole = source.prove(ProofRequest.block(head), client.epoch());
-        if (whole instanceof ProofResult.NotFinalYet) {
+        ProofResult fullProof = source.prove(ProofRequest.block(head), client.epoch());
+        if (fullProof instanceof ProofResult.NotFinalYet) {
             return client; // the registered epoch has no block yet
         }
-        for (Bytes piece : pieces(whole.resultOrThrow(), target.maxProofBytes())) {
+        for (Bytes piece : splitProof(fullProof.resultOrThrow(), target.maxProofBytes())) {
             target.call(new BridgeContract.Update(target.sourceName(), piece));
         }
         return target.client();
     }
 
     /** Cuts a proof into files that lead from epoch to epoch. Each but the last ends with the block that the next begins with. */
-    static List<Bytes> pieces(Proof whole, int maxBytes) {
+    static List<Bytes> splitProof(Proof fullProof, int maxBytes) {
         List<Bytes> pieces = new ArrayList<>();
-        int steps = whole.steps().size();
+        int steps = fullProof.steps().size();
         int from = 0;
         do {
             int to = Math.min(from + 1, steps);
-            while (to < steps && piece(whole, from, to + 1).size() <= maxBytes) {
+            while (to < steps && piece(fullProof, from, to + 1).size() <= maxBytes) {
                 to++;
             }
-            Bytes piece = piece(whole, from, to);
+            Bytes piece = piece(fullProof, from, to);
             if (piece.size() > maxBytes) {
                 throw new LedgerException("that ledger has too many validators: the proof of one change takes "
                         + piece.size() + " bytes, and a call here can have " + maxBytes);
@@ -70,12 +70,12 @@ record ClientUpdater(RelayTarget target) {
         return pieces;
     }
 
-    private static Bytes piece(Proof whole, int from, int to) {
-        List<EpochTransition> steps = whole.steps().subList(from, to);
-        if (to == whole.steps().size()) {
-            return new Proof(steps, whole.attested(), whole.certificate(), Optional.empty(), List.of()).toBytes();
+    private static Bytes piece(Proof fullProof, int from, int to) {
+        List<EpochTransition> steps = fullProof.steps().subList(from, to);
+        if (to == fullProof.steps().size()) {
+            return new Proof(steps, fullProof.attested(), fullProof.certificate(), Optional.empty(), List.of()).toBytes();
         }
-        EpochTransition next = whole.steps().get(to);
+        EpochTransition next = fullProof.steps().get(to);
         return new Proof(steps, next.last(), next.certificate(), Optional.empty(), List.of()).toBytes();
     }
 
@@ -95,10 +95,13 @@ record ClientUpdater(RelayTarget target) {
                         .isPresent();
     }
 
-    /** The evidence begins in the first epoch of which the client has a false block, as its validators are still the true ones. */
+    /**
+     * The evidence starts in the first epoch in which the client has a forged block, as its validators are still the genuine
+     * ones.
+     */
     private void reportAnyFork(RelaySource source, Client client) {
         for (long epoch = client.firstEpoch(); epoch <= client.epoch(); epoch++) {
-            BlockMark trusted = target.ask(new BridgeContract.EpochOf(target.sourceName(), epoch))
+            BlockMark trusted = target.runQuery(new BridgeContract.EpochOf(target.sourceName(), epoch))
                     .flatMap(Epoch::end)
                     .map(EpochEnd::last)
                     .or(client::latest)
@@ -116,17 +119,17 @@ record ClientUpdater(RelayTarget target) {
     private static Bytes evidenceIn(Proof own) {
         if (own.steps().isEmpty()) {
             return own.toBytes();
-        } else if (RecoveryCertificate.standsBeside(own.steps().get(0).last())) {
+        } else if (RecoveryCertificate.isRecoveryBlock(own.steps().get(0).last())) {
             throw new LedgerException("the light client follows validators that a recovery has replaced; the governors"
                     + " must register a checkpoint from after it with bridge Register");
         }
         return piece(own, 0, 0);
     }
 
-    /** Proves the schema of the source's version that has a route's event in the target's form, unless that is proven. */
+    /** Proves the schema of the source version that has a route's event in the target's format, unless already proven. */
     void proveForm(RelaySource source, RelayRoute route) {
         ContractId emitter = route.names().emitter();
-        if (target.ask(new BridgeContract.HasForm(target.sourceName(), emitter.name(), route.formHash()))) {
+        if (target.runQuery(new BridgeContract.HasForm(target.sourceName(), emitter.name(), route.formHash()))) {
             return;
         }
         int version = versionWithForm(source.ledger().state(), route);

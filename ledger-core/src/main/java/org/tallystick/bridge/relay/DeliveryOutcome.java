@@ -10,12 +10,12 @@ import org.tallystick.model.Outcome;
 import org.tallystick.schema.SchemaDecoder;
 
 /**
- * What became of an attempt to deliver an event.
+ * The outcome of an attempt to deliver an event.
  *
- * @param problem for people; empty if there is none
+ * @param problem a human-readable description; empty if there is none
  */
 record DeliveryOutcome(Kind kind, String problem) {
-    /** The reverts that say nothing about the event, as {@code contract code}: any other event would meet them too. */
+    /** The reverts that would affect any event, as {@code contract code}. */
     private static final List<String> COMMON_REVERTS = List.of(
             "access Stopped",
             "bridge ClientExpired",
@@ -23,7 +23,7 @@ record DeliveryOutcome(Kind kind, String problem) {
             "bridge ProofRejected",
             "members StateQuotaExceeded");
 
-    /** The one fault of a proof that is its event's own: the target's record has changed a value, or cannot hold it. */
+    /** The only event-specific proof error: the target's record has changed a value, or cannot hold it. */
     private static final Outcome.Reverted OTHER_CLAIM =
             new BridgeContract().codec().reverted(new BridgeContract.ProofRejected(BridgeContract.Fault.OTHER_CLAIM));
 
@@ -31,11 +31,11 @@ record DeliveryOutcome(Kind kind, String problem) {
         DELIVERED,
         /** The contract had accepted it already, or it is for another ledger. */
         REDUNDANT,
-        /** The problem is this event's own, so it is parked and the others go on. */
-        REFUSED,
+        /** The failure is specific to this event, so it is parked and the others continue. */
+        REJECTED,
         /** The source's node no longer has its block. */
         PRUNED,
-        /** The problem holds up all events, or the outcome is not known. */
+        /** The failure blocks all events, or the outcome is unknown. */
         BLOCKED
     }
 
@@ -43,20 +43,20 @@ record DeliveryOutcome(Kind kind, String problem) {
         return new DeliveryOutcome(kind, "");
     }
 
-    /** Judges a result; {@code schemas} are the target's, for the words of a revert. */
+    /** Classifies a result; the target's {@code schemas} are used to describe a revert. */
     static DeliveryOutcome of(SubmitResult result, Map<String, SchemaDecoder> schemas) {
         if (result instanceof SubmitResult.Rejected rejected) {
             Rejection.Reason reason = rejected.rejection().reason();
             boolean isOwn = reason == Rejection.Reason.BAD_CALL || reason == Rejection.Reason.TOO_LARGE;
             return new DeliveryOutcome(
-                    isOwn ? Kind.REFUSED : Kind.BLOCKED, rejected.rejection().message());
+                    isOwn ? Kind.REJECTED : Kind.BLOCKED, rejected.rejection().message());
         }
         if (!(result instanceof SubmitResult.Final ended)) {
             return new DeliveryOutcome(Kind.BLOCKED, "a call has not become final: " + result);
         }
         Outcome outcome = ended.receipt().outcome();
         if (outcome instanceof Outcome.Failed failed) {
-            return new DeliveryOutcome(Kind.REFUSED, "the call has failed: " + failed.cause());
+            return new DeliveryOutcome(Kind.REJECTED, "the call has failed: " + failed.cause());
         }
         return outcome instanceof Outcome.Reverted reverted ? of(reverted, schemas) : of(Kind.DELIVERED);
     }
@@ -66,7 +66,7 @@ record DeliveryOutcome(Kind kind, String problem) {
         if (code.equals("bridge AlreadyAccepted")) {
             return of(Kind.REDUNDANT);
         }
-        Kind kind = COMMON_REVERTS.contains(code) && !reverted.equals(OTHER_CLAIM) ? Kind.BLOCKED : Kind.REFUSED;
+        Kind kind = COMMON_REVERTS.contains(code) && !reverted.equals(OTHER_CLAIM) ? Kind.BLOCKED : Kind.REJECTED;
         SchemaDecoder decoder = schemas.get(reverted.contract().name());
         try {
             return new DeliveryOutcome(

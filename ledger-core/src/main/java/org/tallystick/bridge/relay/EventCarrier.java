@@ -33,19 +33,19 @@ import org.tallystick.proof.Claim;
 import org.tallystick.proof.Proof;
 
 /**
- * Finds the events of some routes in the source's blocks, and delivers them. For one thread at a time; blocks.
+ * Scans the source's blocks for the events of a set of routes, and delivers them at least once. Blocking; not thread-safe.
  *
- * <p>Every event up to the position is accepted, parked or given up. The position moves only after that is known, and the
- * bookmark on the target never runs ahead of it. So a crash repeats work, and loses none.
+ * <p>Every event up to the position is accepted, parked or dropped. The position advances only once that is known, and the
+ * bookmark on the target is never ahead of it, so a crash repeats work but loses none.
  */
-final class EventCarrier {
-    /** How many calls are under way at once. A round reads no further block once it has found as many events. */
+final class EventForwarder {
+    /** The maximum number of in-flight calls. A round stops reading blocks once it has found this many events. */
     private static final int WINDOW = 64;
 
-    /** The most blocks of a round, and the most between two bookmarks. */
+    /** The maximum number of blocks per round, and between two bookmarks. */
     private static final int MAX_BLOCKS = 1_000;
 
-    /** The most blocks between two bookmarks if the source's node prunes, so that a restart finds the next block there. */
+    /** The maximum number of blocks between bookmarks if the source node prunes, so that a restart still finds the next block. */
     private static final long MAX_BLOCKS_WHILE_PRUNING = Retention.MIN_BLOCKS / 2;
 
     /** The genesis block has no events. */
@@ -57,12 +57,12 @@ final class EventCarrier {
     private Hash routesId = Hash.ZERO;
     private Optional<Bookmark> saved = Optional.empty();
     private Position position = START;
-    private int window = 1; // one call tries the way, at the start and after a problem of all events
+    private int window = 1; // probe with one call at startup, and after a failure that affects all events
 
     /** The last block that is handled; its hash is zero where none is known. */
     private record Position(long height, Hash block) {}
 
-    EventCarrier(RelayTarget target, RelayStatus status) {
+    EventForwarder(RelayTarget target, RelayStatus status) {
         this.target = target;
         this.status = status;
     }
@@ -73,7 +73,7 @@ final class EventCarrier {
      * @param prepare makes sure that the target knows the form of a route's event
      * @return how long until there is more to do, if no block comes
      */
-    Duration carry(RelaySource source, List<RelayRoute> routes, Consumer<RelayRoute> prepare) {
+    Duration forward(RelaySource source, List<RelayRoute> routes, Consumer<RelayRoute> prepare) {
         resume(source, routes);
         List<Delivery> events = new ArrayList<>(parked.dueAt(now()));
         int retried = events.size();
@@ -96,7 +96,7 @@ final class EventCarrier {
             events.stream().map(Delivery::route).distinct().map(routes::get).forEach(prepare);
             deliverAll(source, routes, events);
             position = reached;
-            save(events.size() > retried, source.ledger().chain().firstKept() > 1);
+            save(events.size() > retried, source.ledger().chain().firstRetained() > 1);
         } finally {
             report(head);
         }
@@ -107,10 +107,10 @@ final class EventCarrier {
                         .orElse(BridgeContract.MAX_TRUSTING_PERIOD);
     }
 
-    /** The bookmark counts if it is not the last that was seen: at the start, and after a recovery of the target. */
+    /** Reloads the bookmark if it differs from the last one seen: at startup, and after a recovery of the target. */
     private void resume(RelaySource source, List<RelayRoute> routes) {
         Hash id = idOf(source.ledger().chainId(), routes);
-        Optional<Bookmark> stored = target.ask(new BridgeContract.BookmarkOf(target.account(), id));
+        Optional<Bookmark> stored = target.runQuery(new BridgeContract.BookmarkOf(target.account(), id));
         if (!id.equals(routesId) || !stored.equals(saved)) {
             routesId = id;
             saved = stored;
@@ -130,7 +130,7 @@ final class EventCarrier {
                         .isPresent()) {
             position = START; // a recovery of the source has replaced that block
         }
-        long firstKept = source.ledger().chain().firstKept();
+        long firstKept = source.ledger().chain().firstRetained();
         if (position.height() + 1 < firstKept) {
             status.warn(
                     Concern.PRUNED,
@@ -155,7 +155,7 @@ final class EventCarrier {
             for (int index = 0; index < receipt.events().size(); index++) {
                 for (int route = 0; route < routes.size(); route++) {
                     Delivery event = new Delivery(receipt.transactionId(), index, route);
-                    if (routes.get(route).takes(receipt.events().get(index), here) && !parked.contains(event)) {
+                    if (routes.get(route).matches(receipt.events().get(index), here) && !parked.contains(event)) {
                         events.add(event);
                     }
                 }
@@ -174,7 +174,7 @@ final class EventCarrier {
             done += window;
             window = 1;
             List<String> blocked = new ArrayList<>();
-            underWay.forEach((event, outcome) -> note(event, RelaySource.await(outcome), blocked));
+            underWay.forEach((event, outcome) -> recordOutcome(event, RelaySource.await(outcome), blocked));
             if (!blocked.isEmpty()) {
                 throw new LedgerException(blocked.get(0));
             }
@@ -186,24 +186,24 @@ final class EventCarrier {
             RelaySource source, Client client, RelayRoute route, Delivery event) {
         Acceptance acceptance = new Acceptance(
                 AccountCodec.idOf(route.names().acceptor()), client.chainId(), event.transaction(), event.index());
-        if (target.ask(new BridgeContract.IsAccepted(acceptance))) {
+        if (target.runQuery(new BridgeContract.IsAccepted(acceptance))) {
             return CompletableFuture.completedFuture(DeliveryOutcome.of(Kind.REDUNDANT));
         }
         ProofResult result = source.prove(ProofRequest.receipt(event.transaction()), client);
         if (result instanceof ProofResult.Pruned pruned) {
             return settled(Kind.PRUNED, pruned.message());
         } else if (result instanceof ProofResult.Unknown unknown) {
-            return settled(Kind.REFUSED, unknown.message()); // this node may be behind the one that parked it
+            return settled(Kind.REJECTED, unknown.message()); // this node may be behind the one that parked it
         }
         Proof proof = result.resultOrThrow();
         List<ContractEvent> emitted =
                 ((Claim.Ended) proof.claims().get(0)).receipt().events();
         Bytes file = proof.toBytes();
         if (file.size() > Proven.MAX_PROOF) {
-            return settled(Kind.REFUSED, "its proof has " + file.size() + " bytes, more than " + Proven.MAX_PROOF);
+            return settled(Kind.REJECTED, "its proof has " + file.size() + " bytes, more than " + Proven.MAX_PROOF);
         } else if (event.index() < 0
                 || event.index() >= emitted.size()
-                || !route.takes(emitted.get(event.index()), target.ledger().chainId())) {
+                || !route.matches(emitted.get(event.index()), target.ledger().chainId())) {
             return settled(Kind.REDUNDANT, ""); // a later version of the target reads that it is for another ledger
         }
         Bytes call = route.encode(target.sourceName(), emitted.get(event.index()), event.index(), file);
@@ -216,19 +216,19 @@ final class EventCarrier {
         return CompletableFuture.completedFuture(new DeliveryOutcome(kind, problem));
     }
 
-    private void note(Delivery event, DeliveryOutcome outcome, List<String> blocked) {
+    private void recordOutcome(Delivery event, DeliveryOutcome outcome, List<String> blocked) {
         switch (outcome.kind()) {
             case DELIVERED -> {
                 parked.remove(event);
                 status.countDelivered();
             }
             case REDUNDANT -> parked.remove(event);
-            case REFUSED ->
+            case REJECTED ->
                 parked.park(event, outcome.problem(), now())
-                        .ifPresent(oldest -> status.countGivenUp(describe(oldest), "too many events are parked"));
+                        .ifPresent(oldest -> status.countDropped(describe(oldest), "too many events are parked"));
             case PRUNED -> {
                 parked.remove(event);
-                status.countGivenUp(describe(event), outcome.problem());
+                status.countDropped(describe(event), outcome.problem());
             }
             case BLOCKED -> blocked.add(outcome.problem());
         }
@@ -264,7 +264,7 @@ final class EventCarrier {
             status.warn(
                     Concern.PARKED,
                     "has parked events, " + waiting.size()
-                            + " in all, and tries them again. Remove the cause. The oldest" + " is "
+                            + " in all, and retries them. Remove the cause. The oldest is "
                             + describe(waiting.get(0)) + ": " + parked.problemOf(waiting.get(0)));
         }
     }

@@ -15,18 +15,18 @@ import org.tallystick.contract.Proven;
 import org.tallystick.model.ContractId;
 
 /**
- * Carries events from a source ledger to the ledger that it is a service of, the target. It also keeps the target's light
- * client of the source up to date, and reports a fork when that client trusts a block that the source does not have.
+ * A cross-chain relayer: forwards events from a source ledger to the target, the ledger on which this service runs. It also
+ * updates the target's light client of the source, and reports a fork if that client trusts a block that the source lacks.
  *
  * <ul>
- *   <li>It needs no trust and no role: the target verifies everything. Several relays may carry the same events.
- *   <li>It has no files. Its position is a bookmark on the target, so after a crash, a move or a restore it goes on from there.
- *   <li>Events arrive in no particular order. One that reverts is parked and tried again, after pauses that double up to an
- *       hour. Beyond 256 parked events it gives up the oldest, and says so in health.
- *   <li>On a shared host it holds a thread only while it works.
+ * <li>It is untrusted and needs no role: the target verifies everything. Several relays may forward the same events.
+ * <li>It stores no files. Its position is a bookmark on the target, from which it resumes after a crash, migration or restore.
+ * <li>Delivery is unordered. An event that reverts is parked and retried with exponential backoff, up to an hour. Beyond 256
+ *     parked events, the oldest is dropped with a health warning.
+ * <li>On a shared host it occupies a thread only while working.
  * </ul>
  *
- * <p>Configure it on one thread before it starts; after that any thread may call it.
+ * <p>Configure it on one thread before it starts; afterwards it is thread-safe.
  */
 public final class EventRelay implements LedgerService {
     private final String sourceName;
@@ -45,12 +45,12 @@ public final class EventRelay implements LedgerService {
     }
 
     /**
-     * A relay that carries no events yet.
+     * Creates a relay without routes.
      *
-     * @param name under which the target's governors register the source
-     * @param source gives this process's node of it, or nothing while that is not open; asked before each round of work
-     * @param account gives the account that sends on the target, as in {@code ledger -> ledger.account(key)}; asked at the start
-     * @throws IllegalArgumentException when the name has not the form of a contract's id
+     * @param name the name under which the target's governors register the source
+     * @param source supplies this process's source node, or empty while it is not open; called before each round
+     * @param account supplies the sending account on the target, as in {@code ledger -> ledger.account(key)}; called at startup
+     * @throws IllegalArgumentException if the name does not have the format of a contract id
      */
     public static EventRelay from(
             String name, Supplier<Optional<Ledger>> source, Function<Ledger, AccountClient> account) {
@@ -58,9 +58,9 @@ public final class EventRelay implements LedgerService {
     }
 
     /**
-     * Adds a route: each event of a source contract becomes a call on the target. An event with a field {@code Hash destination}
-     * is carried only if that is the target's chain id. With other routes than before, a relay reads the source from its
-     * first block again, and skips what was accepted.
+     * Adds a route that turns each event of a source contract into a call on the target. An event with a field
+     * {@code Hash destination} is forwarded only if that is the target's chain id. When its routes change, a relay rescans the
+     * source from the first block, and skips accepted events.
      *
      * @param call of a contract on the target; its only field is a {@link Proven} of the event
      */
@@ -70,7 +70,7 @@ public final class EventRelay implements LedgerService {
                 new RelayRoute.Names(emitter, target.state().codec(call).id(), call.getSimpleName()));
     }
 
-    /** The same by names, for a process that has no classes of the contracts. */
+    /** Adds a route by names, for a process without the contracts' classes. */
     public EventRelay carry(String sourceContract, String targetContract, String call) {
         RelayRoute.Names names = new RelayRoute.Names(
                 new ContractId(sourceContract), new ContractId(targetContract), Objects.requireNonNull(call, "call"));

@@ -10,27 +10,27 @@ import java.util.Optional;
 import org.tallystick.bridge.BridgeContract;
 import org.tallystick.bridge.BridgeContract.Delivery;
 
-/** The events that wait for another attempt, the oldest first; at most {@link BridgeContract#MAX_PARKED}. For one thread. */
+/** The retry queue of events, oldest first; at most {@link BridgeContract#MAX_PARKED}. Not thread-safe. */
 final class ParkedEvents {
-    private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
-    private static final Duration MAX_PAUSE = Duration.ofHours(1);
+    private static final Duration INITIAL_BACKOFF = Duration.ofSeconds(1);
+    private static final Duration MAX_BACKOFF = Duration.ofHours(1);
 
     private final Map<Delivery, Retry> retries = new LinkedHashMap<>();
 
-    private record Retry(Instant at, Duration pause, String problem) {}
+    private record Retry(Instant at, Duration backoff, String problem) {}
 
-    /** Takes the list of a bookmark. Events that were not parked before are due at once. */
+    /** Loads the list of a bookmark. Events that were not parked before are due immediately. */
     void replaceBy(List<Delivery> listed, Instant now) {
         retries.keySet().retainAll(listed);
         listed.forEach(event -> retries.putIfAbsent(event, new Retry(now, Duration.ZERO, "it was parked earlier")));
     }
 
-    /** Parks an event, or doubles its pause. Returns the event that has lost its place to it. */
+    /** Parks an event, or doubles its backoff. Returns the evicted event, if any. */
     Optional<Delivery> park(Delivery event, String problem, Instant now) {
         Duration doubled =
-                retries.containsKey(event) ? retries.get(event).pause().multipliedBy(2) : Duration.ZERO;
-        Duration pause = doubled.isZero() ? FIRST_PAUSE : doubled.compareTo(MAX_PAUSE) < 0 ? doubled : MAX_PAUSE;
-        retries.put(event, new Retry(now.plus(pause), pause, problem));
+                retries.containsKey(event) ? retries.get(event).backoff().multipliedBy(2) : Duration.ZERO;
+        Duration backoff = doubled.isZero() ? INITIAL_BACKOFF : doubled.compareTo(MAX_BACKOFF) < 0 ? doubled : MAX_BACKOFF;
+        retries.put(event, new Retry(now.plus(backoff), backoff, problem));
         if (retries.size() <= BridgeContract.MAX_PARKED) {
             return Optional.empty();
         }

@@ -12,19 +12,19 @@ import org.tallystick.model.LedgerException;
 import org.tallystick.spi.runtime.NodeRuntime;
 
 /**
- * Decides when a relay works: after a block of the source, within a second of a block of the target, and when a timer that the
- * last round has set runs out. Rounds run one after another, and only they touch the fields that are not final.
+ * Schedules a relay's rounds: after a source block, within a second of a target block, and when the previous round's timer
+ * fires. Rounds run sequentially, and only they access the non-final fields.
  */
 final class RelayLoop implements AutoCloseable {
     private static final Duration TARGET_DELAY = Duration.ofSeconds(1);
-    private static final Duration FIRST_RETRY = Duration.ofMillis(250);
-    private static final Duration MAX_RETRY = Duration.ofMinutes(1);
+    private static final Duration INITIAL_BACKOFF = Duration.ofMillis(250);
+    private static final Duration MAX_BACKOFF = Duration.ofMinutes(1);
 
-    /** Two ledgers of a host open in either order, and two relays race; so the first failures are no news. */
+    /** Two ledgers of a host open in either order, and two relays race, so the first failures are not reported. */
     private static final int QUIET_FAILURES = 2;
 
     /** About a minute of failures, or a few seconds on a busy ledger. */
-    private static final int LOGGED_FAILURE = 9;
+    private static final int FAILURES_BEFORE_LOGGING = 9;
 
     private final Supplier<Optional<Ledger>> source;
     private final RelayRound round;
@@ -36,7 +36,7 @@ final class RelayLoop implements AutoCloseable {
     private final Ledger target;
     private final AtomicBoolean isQueued = new AtomicBoolean();
     private final AtomicBoolean isQueuedSoon = new AtomicBoolean();
-    private volatile boolean isResting; // after a failure that has cost transactions; only the timer ends it
+    private volatile boolean isBackingOff; // after a failure that has cost transactions; only the timer ends it
     private volatile boolean isClosed;
     private NodeRuntime.Scheduled timer = () -> {};
     private int failures;
@@ -55,7 +55,7 @@ final class RelayLoop implements AutoCloseable {
     }
 
     private void wake() {
-        if (!isResting && isQueued.compareAndSet(false, true)) {
+        if (!isBackingOff && isQueued.compareAndSet(false, true)) {
             rounds.execute(this::run);
         }
     }
@@ -71,18 +71,18 @@ final class RelayLoop implements AutoCloseable {
 
     private void run() {
         isQueued.set(false);
-        if (isResting || isClosed) {
+        if (isBackingOff || isClosed) {
             return;
         }
         timer.cancel();
         Duration pause = attempt();
         timer = runtime.schedule(pause, () -> {
-            isResting = false;
+            isBackingOff = false;
             wake();
         });
     }
 
-    /** Does a round, and returns the longest pause before the next. */
+    /** Runs a round, and returns the maximum delay before the next. */
     private Duration attempt() {
         long sentBefore = round.transactionsSent();
         try {
@@ -97,22 +97,22 @@ final class RelayLoop implements AutoCloseable {
         } catch (RuntimeException e) {
             failures = Math.min(failures + 1, Long.SIZE / 2);
             if (failures > QUIET_FAILURES && !isClosed) {
-                status.warn(Concern.STALLED, "cannot go on, and keeps trying: " + describe(e));
-                if (failures == LOGGED_FAILURE) {
+                status.warn(Concern.STALLED, "is stalled, and keeps retrying: " + describe(e));
+                if (failures == FAILURES_BEFORE_LOGGING) {
                     status.logStall();
                 }
             }
-            isResting = round.transactionsSent() > sentBefore;
-            Duration doubled = FIRST_RETRY.multipliedBy(1L << (failures - 1));
-            return doubled.compareTo(MAX_RETRY) < 0 ? doubled : MAX_RETRY;
+            isBackingOff = round.transactionsSent() > sentBefore;
+            Duration doubled = INITIAL_BACKOFF.multipliedBy(1L << (failures - 1));
+            return doubled.compareTo(MAX_BACKOFF) < 0 ? doubled : MAX_BACKOFF;
         }
     }
 
-    private static String describe(RuntimeException fault) {
-        return fault instanceof LedgerException ? fault.getMessage() : fault.toString();
+    private static String describe(RuntimeException error) {
+        return error instanceof LedgerException ? error.getMessage() : error.toString();
     }
 
-    /** Interrupts a round that is under way. What it has sent may still become final. */
+    /** Interrupts a round in progress. Its submitted transactions may still become final. */
     @Override
     public void close() {
         isClosed = true;
@@ -136,7 +136,7 @@ final class RelayLoop implements AutoCloseable {
         synchronized void follow(Ledger ledger) {
             if (!isClosed && (subscription == null || subscription.ended().isDone())) {
                 subscription = ledger.chain().subscribe(ledger.head().height() + 1, block -> onBlock.run());
-                subscription.ended().whenComplete((ended, fault) -> onEnd.run());
+                subscription.ended().whenComplete((ended, error) -> onEnd.run());
             }
         }
 

@@ -9,17 +9,17 @@ import org.tallystick.bridge.BridgeContract.Client;
 import org.tallystick.bridge.relay.RelayStatus.Concern;
 import org.tallystick.model.LedgerException;
 
-/** One round of a relay's work, which may be repeated or cut off at any point. For one thread at a time; blocks. */
+/** One round of a relay's work, which may be repeated or aborted at any point. Blocking; not thread-safe. */
 final class RelayRound {
-    private static final Duration MAX_PAUSE = Duration.ofHours(1);
-    private static final Duration MIN_REFRESH_PAUSE = Duration.ofSeconds(1);
+    private static final Duration MAX_DELAY = Duration.ofHours(1);
+    private static final Duration MIN_REFRESH_DELAY = Duration.ofSeconds(1);
 
     private final String sourceName;
     private final RelayTarget target;
     private final List<Function<Ledger, RelayRoute.Names>> routeNames;
     private final RelayStatus status;
     private final ClientUpdater updater;
-    private final EventCarrier carrier;
+    private final EventForwarder forwarder;
 
     RelayRound(
             String sourceName,
@@ -32,7 +32,7 @@ final class RelayRound {
         this.routeNames = routeNames;
         this.status = status;
         this.updater = new ClientUpdater(this.target);
-        this.carrier = new EventCarrier(this.target, status);
+        this.forwarder = new EventForwarder(this.target, status);
     }
 
     long transactionsSent() {
@@ -40,7 +40,7 @@ final class RelayRound {
     }
 
     /**
-     * Does what there is to do, or a bounded part of it.
+     * Performs a bounded amount of pending work.
      *
      * @return how long the next round can wait if no block comes
      * @throws LedgerException when something holds up all events, with the remedy
@@ -55,9 +55,9 @@ final class RelayRound {
                         names.apply(target.ledger()), target.ledger().state().schemas()))
                 .toList();
         Duration pause = client.trustingPeriod().dividedBy(10);
-        pause = pause.compareTo(MIN_REFRESH_PAUSE) < 0 ? MIN_REFRESH_PAUSE : shorter(pause, MAX_PAUSE);
+        pause = pause.compareTo(MIN_REFRESH_DELAY) < 0 ? MIN_REFRESH_DELAY : shorter(pause, MAX_DELAY);
         if (!routes.isEmpty()) {
-            pause = shorter(pause, carrier.carry(source, routes, route -> updater.proveForm(source, route)));
+            pause = shorter(pause, forwarder.forward(source, routes, route -> updater.proveForm(source, route)));
         }
         return pause;
     }

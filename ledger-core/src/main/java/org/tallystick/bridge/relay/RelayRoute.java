@@ -6,7 +6,7 @@ import java.util.Optional;
 import org.tallystick.bridge.BridgeContract;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.contract.Proven;
-import org.tallystick.internal.schema.EventForm;
+import org.tallystick.internal.schema.EventFormat;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractEvent;
 import org.tallystick.model.ContractId;
@@ -17,11 +17,11 @@ import org.tallystick.schema.RecordType;
 import org.tallystick.schema.SchemaDecoder;
 
 /**
- * Which events of the source become which call on the target. It follows from the target's schema, and needs no classes.
+ * Maps events of the source to a call on the target. Derived from the target's schema, without contract classes.
  *
  * @param formHash of the event, as the target's contract has it
  */
-record RelayRoute(Names names, EventForm form, Hash formHash) {
+record RelayRoute(Names names, EventFormat form, Hash formHash) {
     /** A route as its operator has given it. */
     record Names(ContractId emitter, ContractId acceptor, String call) {}
 
@@ -35,7 +35,7 @@ record RelayRoute(Names names, EventForm form, Hash formHash) {
                 .flatMap(RelayRoute::eventIn)
                 .orElseThrow(() -> new LedgerException("this ledger has no contract " + names.acceptor()
                         + " with a call " + names.call() + " whose only field is a Proven of one record"));
-        return new RelayRoute(names, new EventForm(event), BridgeContract.formOf(event));
+        return new RelayRoute(names, new EventFormat(event), BridgeContract.formOf(event));
     }
 
     private static Optional<RecordType> eventIn(RecordType call) {
@@ -53,7 +53,7 @@ record RelayRoute(Names names, EventForm form, Hash formHash) {
     }
 
     /** Whether an event takes this route to the ledger with a chain id. */
-    boolean takes(ContractEvent event, Hash target) {
+    boolean matches(ContractEvent event, Hash target) {
         return event.contract().equals(names.emitter())
                 && event.name().equals(form.name())
                 && form.isFor(target, event.data());

@@ -22,17 +22,17 @@ record RelaySource(Ledger ledger) {
     /** Twice the validity of a call, after which its future has an outcome. */
     private static final long MAX_WAIT_SECONDS = 120;
 
-    /** Waits for an answer of either ledger. */
-    static <T> T await(CompletableFuture<T> answer) {
+    /** Waits for a response from either ledger. */
+    static <T> T await(CompletableFuture<T> response) {
         try {
-            return answer.get(MAX_WAIT_SECONDS, TimeUnit.SECONDS);
+            return response.get(MAX_WAIT_SECONDS, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new LedgerException("it is being closed", e);
         } catch (ExecutionException e) {
             throw new LedgerException(String.valueOf(e.getCause().getMessage()), e.getCause());
         } catch (TimeoutException e) {
-            throw new LedgerException("a node has not answered for " + MAX_WAIT_SECONDS + " s", e);
+            throw new LedgerException("a node has not responded for " + MAX_WAIT_SECONDS + " s", e);
         }
     }
 
@@ -60,7 +60,7 @@ record RelaySource(Ledger ledger) {
                 .filter(BlockMark::endsEpoch)
                 .map(BlockMark::height)
                 .orElse(0L);
-        if (!(result instanceof ProofResult.Made made)
+        if (!(result instanceof ProofResult.Created made)
                 || made.proof().attested().height() >= end) {
             return result;
         }
@@ -70,7 +70,7 @@ record RelaySource(Ledger ledger) {
         if (path.isEmpty()) {
             return new ProofResult.Pruned("the history up to block " + subject.height() + " is not kept here");
         }
-        return new ProofResult.Made(new Proof(
+        return new ProofResult.Created(new Proof(
                 List.of(),
                 last.attested(),
                 last.certificate(),

@@ -10,7 +10,7 @@ import org.tallystick.api.Metrics.MetricType;
 import org.tallystick.api.Metrics.Series;
 import org.tallystick.model.SafeText;
 
-/** What a relay reports in health and metrics. Safe for use by several threads. */
+/** A relay's health warnings and metrics. Thread-safe. */
 final class RelayStatus {
     private static final Logger LOG = LoggerFactory.getLogger(RelayStatus.class);
 
@@ -27,7 +27,7 @@ final class RelayStatus {
     private final String source;
     private final Map<Concern, String> warnings = new EnumMap<>(Concern.class);
     private long delivered;
-    private long givenUp;
+    private long dropped;
     private long parked;
     private long lag;
     private long trustedUntil;
@@ -44,7 +44,7 @@ final class RelayStatus {
         }
     }
 
-    /** Logs a stall that has lasted. */
+    /** Logs a persistent stall. */
     synchronized void logStall() {
         LOG.warn("{}", warnings.get(Concern.STALLED));
     }
@@ -58,12 +58,12 @@ final class RelayStatus {
     }
 
     /** Every such event is logged, as health names only the last. */
-    synchronized void countGivenUp(String event, String why) {
-        givenUp++;
+    synchronized void countDropped(String event, String why) {
+        dropped++;
         warnings.remove(Concern.GIVEN_UP);
         warn(
                 Concern.GIVEN_UP,
-                "has given up events, " + givenUp + " in all. The last is " + event + ": " + why
+                "has given up events, " + dropped + " in all. The last is " + event + ": " + why
                         + ". Submit their proofs"
                         + " by hand, or run a relay with another account, which tries all events again.");
     }
@@ -83,15 +83,15 @@ final class RelayStatus {
 
     synchronized List<Series> series() {
         return List.of(
-                figure("stalled", "1 while the relay cannot go on", warnings.containsKey(Concern.STALLED) ? 1 : 0),
-                figure("delivered_total", "Events that this relay has delivered", delivered),
-                figure("parked_events", "Events that have reverted, and are tried again", parked),
-                figure("given_up_total", "Events that are not tried again", givenUp),
-                figure("lag_blocks", "Blocks of the source that the relay has not handled", lag),
-                figure("trusted_until_seconds", "When the light client of the source expires", trustedUntil));
+                metric("stalled", "1 while the relay is stalled", warnings.containsKey(Concern.STALLED) ? 1 : 0),
+                metric("delivered_total", "Events that this relay has delivered", delivered),
+                metric("parked_events", "Events that have reverted, and are being retried", parked),
+                metric("given_up_total", "Events that were dropped and are not retried", dropped),
+                metric("lag_blocks", "Blocks of the source that the relay has not handled", lag),
+                metric("trusted_until_seconds", "When the light client of the source expires", trustedUntil));
     }
 
-    private Series figure(String name, String help, long value) {
+    private Series metric(String name, String help, long value) {
         MetricType type = name.endsWith("_total") ? MetricType.COUNTER : MetricType.GAUGE;
         return new Series("tallystick_bridge_" + name, type, help, "", Map.of("source", source), (double) value);
     }

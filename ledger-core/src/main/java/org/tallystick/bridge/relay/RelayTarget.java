@@ -14,9 +14,9 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.LedgerException;
 
-/** The ledger that a relay writes to. For one thread at a time. Methods block, and throw {@link LedgerException}. */
+/** The ledger that a relay writes to. Not thread-safe. Methods block, and throw {@link LedgerException}. */
 final class RelayTarget {
-    /** What a transaction takes beside a proof, with room to spare. */
+    /** A generous estimate of a transaction's size without its proof. */
     private static final int TRANSACTION_OVERHEAD = 1_024;
 
     private final Ledger ledger;
@@ -47,7 +47,7 @@ final class RelayTarget {
         return sent;
     }
 
-    /** The most bytes of a proof that a call can have here. */
+    /** The maximum proof size in a call on this ledger, in bytes. */
     int maxProofBytes() {
         return Math.min(Proven.MAX_PROOF, ledger.config().parameters().maxTransactionBytes() - TRANSACTION_OVERHEAD);
     }
@@ -58,7 +58,7 @@ final class RelayTarget {
             throw new LedgerException("this ledger lacks the contract bridge; its governors can release it");
         }
         String remedy = "; the governors must register a recent checkpoint of it with bridge Register";
-        Client client = ask(new BridgeContract.ClientOf(sourceName))
+        Client client = runQuery(new BridgeContract.ClientOf(sourceName))
                 .orElseThrow(() -> new LedgerException("that ledger is not registered here" + remedy));
         if (client.frozen()) {
             throw new LedgerException("the light client of that ledger is frozen" + remedy);
@@ -68,8 +68,8 @@ final class RelayTarget {
         return client;
     }
 
-    <R> R ask(Query<R> query) {
-        return ledger.state().queryHere(query);
+    <R> R runQuery(Query<R> query) {
+        return ledger.state().queryBlocking(query);
     }
 
     /** Makes a call that must succeed. */

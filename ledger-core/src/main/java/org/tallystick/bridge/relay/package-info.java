@@ -1,2 +1,2 @@
-/** The service that carries events and changes of validators from one ledger to another. */
+/** The service that relays events and validator set changes from one ledger to another. */
 package org.tallystick.bridge.relay;

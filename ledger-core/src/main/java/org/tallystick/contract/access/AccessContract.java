@@ -15,7 +15,7 @@ import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.StateMap;
 import org.tallystick.contract.StateReader;
 import org.tallystick.contract.governance.GovernanceContract;
-import org.tallystick.internal.contract.Acts;
+import org.tallystick.internal.contract.ActionTracker;
 import org.tallystick.internal.contract.SystemContext;
 import org.tallystick.internal.text.Names;
 import org.tallystick.model.AccountId;
@@ -25,42 +25,42 @@ import org.tallystick.model.Genesis;
 import org.tallystick.model.MaxBytes;
 
 /**
- * The built-in contract for roles, which other contracts ask with {@link CallContext#requireRole}. Every role has an admin
- * role, whose holders grant and revoke it, within their own scope, time and amount. That is {@link #ROOT} unless another is
- * named. The governors hold {@code ROOT} together, through the calls that they decide on, and cannot lose it. After
- * OpenZeppelin's AccessControl.
+ * Built-in contract for role-based access control, which other contracts query with {@link CallContext#requireRole}. Every role
+ * has an admin role, {@link #ROOT} by default. Admins grant and revoke the role within their own scope, expiry and amount. The
+ * governors jointly and irrevocably have {@code ROOT}, and exercise it through proposals. Modelled on OpenZeppelin's
+ * AccessControl.
  */
 public final class AccessContract extends RecordContract {
-    /** The name under which a genesis lists it. */
+    /** The contract id. */
     public static final ContractId ID = new ContractId("access");
 
-    /** The version of this behaviour. */
+    /** The contract version. */
     public static final int VERSION = 1;
 
-    /** The admin role of all roles for which no other is named. Only the governors grant it. */
+    /** The default admin role. Only the governors can grant it. */
     public static final String ROOT = "root";
 
-    /** The role that stops contracts. Only the governors grant it; its scope is its holder's organisation. */
+    /** The emergency stop role. Only the governors can grant it; its scope is the grantee's organisation. */
     public static final String STOPPER = "stopper";
 
-    /** For how long at most a contract is stopped by one request. */
+    /** Maximum duration of one stop request. */
     public static final Duration MAX_STOP = Duration.ofDays(30);
 
-    /** The scope that covers all others. */
+    /** The global scope, which covers all others. */
     public static final String EVERYWHERE = "";
 
-    /** How many holders one answer lists. */
+    /** Maximum number of grantees per query result. */
     public static final int MAX_HOLDERS = 100;
 
     private static final String ROLE_CHANGE = "role";
 
     /**
-     * A role of an account.
+     * A role assignment.
      *
-     * @param role a name that the contracts give it, such as {@code payer}
-     * @param account who has it
-     * @param scope where it holds: names with '/' between them, such as {@code delft/sport}. It covers all that begin with it:
-     *     {@code delft} covers {@code delft/sport}, and {@link #EVERYWHERE} covers everything.
+     * @param role a contract-defined name, such as {@code payer}
+     * @param account the grantee
+     * @param scope a '/'-separated path, such as {@code delft/sport}. A scope covers its descendants: {@code delft} covers
+     *     {@code delft/sport}, and {@link #EVERYWHERE} covers everything.
      */
     public record Holder(
             @MaxBytes(32) String role,
@@ -74,13 +74,13 @@ public final class AccessContract extends RecordContract {
     }
 
     /**
-     * How far a role goes.
+     * The limits of a role.
      *
-     * @param until when it ends, by the clock of blocks; empty for never
-     * @param upTo the largest amount that it covers at once; {@link Amount#UNLIMITED} for any
+     * @param until the expiry, in block time; empty for none
+     * @param upTo the maximum amount per use; {@link Amount#UNLIMITED} for no limit
      */
     public record Terms(Optional<Instant> until, Amount upTo) {
-        /** Without an end, for any amount. */
+        /** No expiry and no amount limit. */
         public static final Terms UNLIMITED = new Terms(Optional.empty(), Amount.UNLIMITED);
 
         boolean cover(Amount amount, Instant now) {
@@ -89,7 +89,10 @@ public final class AccessContract extends RecordContract {
         }
     }
 
-    /** Gives a member a role or new terms, until its removal at most. The sender must have the admin role there. */
+    /**
+     * Grants a role to a member, or updates its terms. The role expires when the member is removed. The sender needs the admin
+     * role in that scope.
+     */
     @Label(
             in = "en",
             value =
@@ -99,7 +102,7 @@ public final class AccessContract extends RecordContract {
             value =
                     "Geef {holder.account} de rol {holder.role} in \"{holder.scope}\"; maximum: {terms.upTo}, einde: {terms.until}.")
     public record Grant(Holder holder, Terms terms) implements Call<Void> {
-        /** Rejects a stopper that could stop nothing. */
+        /** Rejects a stopper role whose scope is not an organisation name. */
         public Grant {
             if (holder.role().equals(STOPPER)) {
                 Names.require(holder.scope(), "the scope of a stopper, which is an organisation's name,");
@@ -107,7 +110,7 @@ public final class AccessContract extends RecordContract {
         }
     }
 
-    /** As {@link Grant}, to any account. The role ends with the sender's removal, and never with the holder's. */
+    /** Like {@link Grant}, for any account. The role expires when the sender is removed, not when the grantee is. */
     @Label(
             in = "en",
             value =
@@ -118,7 +121,7 @@ public final class AccessContract extends RecordContract {
                     "Geef de gast {holder.account} de rol {holder.role} in \"{holder.scope}\"; maximum: {terms.upTo}, einde: {terms.until}.")
     public record GrantToGuest(Holder holder, Terms terms) implements Call<Void> {}
 
-    /** Takes a role from an account. The sender must have the admin role there. */
+    /** Revokes a role. The sender needs the admin role in that scope. */
     @Label(in = "en", value = "Revoke the role {holder.role} in \"{holder.scope}\" of {holder.account}.")
     @Label(in = "nl", value = "Trek de rol {holder.role} in \"{holder.scope}\" van {holder.account} in.")
     public record Revoke(Holder holder) implements Call<Void> {}
@@ -127,7 +130,7 @@ public final class AccessContract extends RecordContract {
     public record Renounce(
             @MaxBytes(32) String role, @MaxBytes(64) String scope) implements Call<Void> {}
 
-    /** Names the role whose holders grant and revoke another; only in a proposal. */
+    /** Sets a role's admin role. Allowed only in a proposal. */
     @Label(in = "en", value = "Let holders of {admin} grant and revoke {role}.")
     @Label(in = "nl", value = "Laat houders van {admin} de rol {role} geven en intrekken.")
     public record SetAdminRole(
@@ -142,8 +145,8 @@ public final class AccessContract extends RecordContract {
     /**
      * Reverts with {@link MissingRole} unless an account has a role.
      *
-     * @param amount what it is needed for, or zero
-     * @param at the time for which it is asked
+     * @param amount the required amount limit, or zero
+     * @param at the time at which the role must be valid
      */
     public record RequireRole(
             AccountId account,
@@ -158,72 +161,75 @@ public final class AccessContract extends RecordContract {
         }
     }
 
-    /** The account that granted a guest a role, in the widest scope that has it; empty unless it is held as a guest. */
+    /** Returns the account that granted a role with {@link GrantToGuest}, in the widest matching scope; empty for other roles. */
     public record SponsorOf(RequireRole role) implements Query<Optional<AccountId>> {}
 
-    /** The holders of a role, those included whose time is over; at most {@link #MAX_HOLDERS}, after one if it is given. */
+    /** Lists up to {@link #MAX_HOLDERS} grantees of a role, including expired grants, after an optional cursor. */
     public record HoldersOf(@MaxBytes(32) String role, Optional<Holder> after) implements Query<List<Held>> {}
 
-    /** An answer to {@link HoldersOf}; {@code lapsed} once its holder, or the sponsor of a guest, has been removed. */
+    /**
+     * A result of {@link HoldersOf}. {@code lapsed} is true once the grantee, or the sponsor of a non-member's role, has been
+     * removed.
+     */
     public record Held(Holder holder, Terms terms, boolean lapsed) {}
 
     /**
-     * Speaks for an organisation that wants a contract to stop. It stops while two organisations want that, by two accounts.
-     * Calls marked {@link org.tallystick.contract.AlwaysPossible}, queries and proofs go on. The sender must have the role
-     * {@link #STOPPER} for just this organisation.
-     * A stop on which the governors decide needs no second one.
+     * Requests an emergency stop on behalf of an organisation. The contract is paused while two organisations request it,
+     * through two different accounts. Calls marked {@link org.tallystick.contract.AlwaysPossible}, queries and proofs remain
+     * available. The sender needs the role {@link #STOPPER} for exactly this organisation. A request in a governance proposal
+     * needs no second request.
      */
     @Label(in = "en", value = "Stop {veto.contract} until {halt.until}. Reason: {halt.reason}.")
     @Label(in = "nl", value = "Leg {veto.contract} stil tot {halt.until}. Reden: {halt.reason}.")
     public record Stop(Veto veto, Halt halt) implements Call<Void> {}
 
     /**
-     * Takes back the requests of an organisation for a contract; from one of its stoppers, or the governors. In a proposal or order
-     * it leaves those that a present stopper has made since that was prepared.
+     * Withdraws an organisation's stop requests for a contract. Sent by one of its stoppers, or by the governors. In a proposal
+     * or order, it does not affect requests that a current stopper made after that was prepared.
      */
     @Label(in = "en", value = "End the stop of {veto.contract} by \"{veto.organisation}\".")
     @Label(in = "nl", value = "Hef de stop van {veto.contract} door \"{veto.organisation}\" op.")
     public record Resume(Veto veto) implements Call<Void> {}
 
-    /** A contract, and the organisation that wants it stopped; the empty name for the governors. */
+    /** A contract, and the organisation that requests its pause; the empty name denotes the governors. */
     public record Veto(
             @MaxBytes(64) String contract, @MaxBytes(64) String organisation) {}
 
     /**
-     * What is to stop.
+     * The extent of a pause.
      *
      * @param call the name of one call, or empty for all
      * @param reason a code that the organisations have agreed on, such as {@code leak}
-     * @param until when it ends by itself, at most {@link #MAX_STOP} from now
+     * @param until when it expires, at most {@link #MAX_STOP} from now
      */
     public record Halt(
             @MaxBytes(64) String call, @MaxBytes(32) String reason, Instant until) {}
 
-    /** What an organisation wants stopped, and the account that said so. */
+    /** An organisation's stop request, and the account that sent it. */
     public record StopRequest(String organisation, AccountId account, Halt halt) {}
 
-    /** The requests about one contract. */
+    /** The stop requests for one contract. */
     public record StopRequests(List<StopRequest> all) {}
 
-    /** The requests about a contract, those included that are not seconded or have ended. */
+    /** Lists the stop requests for a contract, including those that are not seconded or have expired. */
     public record StopRequestsFor(@MaxBytes(64) String contract) implements Query<List<StopRequest>> {}
 
-    /** Reverts with {@link Stopped} while a contract is stopped. */
+    /** Reverts with {@link Stopped} while a contract is paused. */
     public record RequireRunning(
             @MaxBytes(64) String contract, @MaxBytes(64) String call, Instant at) implements Query<Void> {}
 
-    /** An organisation wants a contract to stop. */
+    /** An organisation has requested an emergency stop. */
     public record StopWanted(Veto veto, Halt halt) implements Event {}
 
-    /** An organisation has taken back its requests. */
+    /** An organisation has withdrawn its stop requests. */
     public record StopEnded(Veto veto) implements Event {}
 
-    /** Two organisations have stopped the contract, or this call of it. */
+    /** The contract, or this call, is paused. */
     @Label(in = "en", value = "This has been stopped until {until}. Reason: {reason}.")
     @Label(in = "nl", value = "Dit is stilgelegd tot {until}. Reden: {reason}.")
     public record Stopped(@MaxBytes(32) String reason, Instant until) implements Reason {}
 
-    /** The contract cannot be stopped, or the end is not within {@link #MAX_STOP} from now. */
+    /** The contract cannot be paused, or the end time is not within {@link #MAX_STOP} from now. */
     @Label(in = "en", value = "A stop ends within 30 days, and the contracts that govern the ledger cannot stop.")
     @Label(in = "nl", value = "Een stop eindigt binnen 30 dagen, en bestuurscontracten kunnen niet stoppen.")
     public record CannotStop() implements Reason {}
@@ -238,7 +244,7 @@ public final class AccessContract extends RecordContract {
     @Label(in = "nl", value = "De bestuurders moeten hier samen over beslissen.")
     public record GovernorsOnly() implements Reason {}
 
-    /** A stopper must be admitted for the organisation in whose name it speaks. */
+    /** A stopper must be admitted for the organisation that it represents. */
     @Label(in = "en", value = "{account} is not an admitted account of {organisation}.")
     @Label(in = "nl", value = "{account} is geen toegelaten account van {organisation}.")
     public record NotOfOrganisation(
@@ -249,7 +255,7 @@ public final class AccessContract extends RecordContract {
     @Label(in = "nl", value = "{account} is niet toegelaten. Laat het eerst toe, of gebruik GrantToGuest.")
     public record HolderNotAdmitted(AccountId account) implements Reason {}
 
-    /** What is to stop does not exist. */
+    /** The contract or call to pause does not exist. */
     @Label(in = "en", value = "The ledger has no contract {contract} with a call \"{call}\".")
     @Label(in = "nl", value = "Het grootboek heeft geen contract {contract} met een aanroep \"{call}\".")
     public record UnknownCall(
@@ -260,21 +266,21 @@ public final class AccessContract extends RecordContract {
     @Label(in = "nl", value = "De bestuurders kunnen de rol root niet verliezen.")
     public record LastAdmin() implements Reason {}
 
-    /** An account has a role, on these terms. */
+    /** A role was granted on these terms. */
     @Label(in = "en", value = "{holder.account} got the role {holder.role}.")
     @Label(in = "nl", value = "{holder.account} kreeg de rol {holder.role}.")
     public record Granted(Holder holder, Terms terms) implements Event {}
 
-    /** An account no longer has a role there. */
+    /** A role was revoked. */
     @Label(in = "en", value = "{holder.account} lost the role {holder.role}.")
     @Label(in = "nl", value = "{holder.account} verloor de rol {holder.role}.")
     public record Revoked(Holder holder) implements Event {}
 
-    /** Another role decides on a role. */
+    /** A role's admin role has changed. */
     public record AdminRoleSet(
             @MaxBytes(32) String role, @MaxBytes(32) String admin) implements Event {}
 
-    /** The account lacks a role in this scope, or has it for lower amounts only, or its time is over. */
+    /** The account lacks the role in this scope, its amount limit is too low, or the role has expired. */
     @Label(in = "en", value = "This needs the role {role} in \"{scope}\" for an amount of {amount}.")
     @Label(in = "nl", value = "Hiervoor is de rol {role} nodig in \"{scope}\", voor een bedrag van {amount}.")
     public record MissingRole(
@@ -295,7 +301,7 @@ public final class AccessContract extends RecordContract {
     private final StateMap<Target, Stops> stops = lookup("stops", Target.class, Stops.class);
     private final StateMap<Holder, RoleBasis> bases = lookup("bases", Holder.class, RoleBasis.class);
 
-    /** Makes the contract. An instance keeps no state, and is safe for use by several threads. */
+    /** Creates the contract. Instances are stateless and thread-safe. */
     public AccessContract() {
         super(ID.name(), VERSION);
         labels("en", AccessLabels.ENGLISH);
@@ -305,7 +311,7 @@ public final class AccessContract extends RecordContract {
         act(Revoke.class, (revoke, context) -> {
             requireAdmin(context, revoke.holder(), Amount.ZERO, context.timestamp());
             if (holders.get(context, revoke.holder()).isPresent()) {
-                Acts.noteWithRank(context, ROLE_CHANGE, holders.stateKey(revoke.holder()));
+                ActionTracker.recordWithRank(context, ROLE_CHANGE, holders.stateKey(revoke.holder()));
             }
             remove(context, revoke.holder());
         });
@@ -314,27 +320,27 @@ public final class AccessContract extends RecordContract {
                 (renounce, context) ->
                         remove(context, new Holder(renounce.role(), context.sender(), renounce.scope())));
         act(SetAdminRole.class, this::setAdminRole);
-        query(RequireRole.class, (ask, state) -> {
-            requireRole(state, ask.account(), ask.role(), ask.scope(), ask.amount(), ask.at());
+        query(RequireRole.class, (request, state) -> {
+            requireRole(state, request.account(), request.role(), request.scope(), request.amount(), request.at());
             return null;
         });
-        query(SponsorOf.class, (ask, state) -> sponsor(state, ask.role()));
+        query(SponsorOf.class, (request, state) -> sponsor(state, request.role()));
         query(HoldersOf.class, this::holdersOf);
 
-        StopRules stopRules = new StopRules(this, requests, stops);
+        EmergencyStopRules stopRules = new EmergencyStopRules(this, requests, stops);
         act(Stop.class, stopRules::stop);
         act(Resume.class, stopRules::resume);
-        query(StopRequestsFor.class, (ask, state) -> stopRules.requestsFor(state, ask.contract()));
-        query(RequireRunning.class, (ask, state) -> {
-            stops(state, ask.contract()).requireRunning(ask.call(), ask.at());
+        query(StopRequestsFor.class, (request, state) -> stopRules.requestsFor(state, request.contract()));
+        query(RequireRunning.class, (request, state) -> {
+            stops(state, request.contract()).requireRunning(request.call(), request.at());
             return null;
         });
     }
 
     /**
-     * What {@link StateReader#stoppedFor} answers to a contract.
+     * Implements {@link StateReader#stoppedFor} for a contract.
      *
-     * @param state that of this contract
+     * @param state the state of the {@code access} contract
      */
     public Duration stoppedFor(StateReader state, ContractId contract, Instant now) {
         return Duration.ofMillis(stops(state, contract.name()).millisUntil(now));
@@ -343,12 +349,12 @@ public final class AccessContract extends RecordContract {
     private void grant(CallContext context, Holder holder, Terms terms, boolean asGuest) throws ContractRevert {
         boolean isGuestStopper = asGuest && holder.role().equals(STOPPER);
         require(!isGuestStopper, new NotOfOrganisation(holder.account(), holder.scope()));
-        // The sender's own role must last as long, or it could outlive its end through the one that it grants.
+        // The sender's role must last at least as long, or the sender could extend its own access through the grant.
         Instant end = terms.until().orElse(Instant.MAX);
         Instant lastMoment = end.isAfter(context.timestamp()) ? end.minusMillis(1) : context.timestamp();
         requireAdmin(context, holder, terms.upTo(), lastMoment);
         if (holder.role().equals(ROOT) || holder.role().equals(STOPPER)) {
-            requireGovernors(context); // else one admin could outrun a revocation, or speak for two organisations
+            requireGovernors(context); // otherwise one admin could evade a revocation, or act for two organisations
         }
         requireNoLaterChange(context, holder, terms);
         boolean ledgerHasMembers = ((SystemContext) context).hasCall(Genesis.MEMBERS_CONTRACT.name(), "");
@@ -361,12 +367,12 @@ public final class AccessContract extends RecordContract {
         context.emit(new Granted(holder, terms));
     }
 
-    /** An old order or proposal brings back neither a role that was revoked, nor terms that were replaced. */
+    /** Prevents a stale order or proposal from restoring a revoked role or replaced terms. */
     private void requireNoLaterChange(CallContext context, Holder holder, Terms terms) throws ContractRevert {
         Optional<Terms> old = holders.get(context, holder);
         if (!old.equals(Optional.of(terms))) {
-            Acts.requireNotOverruled(context, ROLE_CHANGE, holders.stateKey(holder));
-            old.ifPresent(replaced -> Acts.noteWithRank(context, ROLE_CHANGE, holders.stateKey(holder)));
+            ActionTracker.requireNotOverruled(context, ROLE_CHANGE, holders.stateKey(holder));
+            old.ifPresent(replaced -> ActionTracker.recordWithRank(context, ROLE_CHANGE, holders.stateKey(holder)));
         }
     }
 
@@ -381,33 +387,33 @@ public final class AccessContract extends RecordContract {
         context.emit(new AdminRoleSet(call.role(), call.admin()));
     }
 
-    private List<Held> holdersOf(HoldersOf ask, StateReader state) {
-        StateMap<Holder, Terms>.Slice ofRole = holders.entries(state).under(ask.role());
-        StateMap<Holder, Terms>.Slice remaining = ask.after().map(ofRole::after).orElse(ofRole);
+    private List<Held> holdersOf(HoldersOf request, StateReader state) {
+        StateMap<Holder, Terms>.Slice ofRole = holders.entries(state).under(request.role());
+        StateMap<Holder, Terms>.Slice remaining = request.after().map(ofRole::after).orElse(ofRole);
         return remaining.first(MAX_HOLDERS).stream()
-                .map(entry -> new Held(entry.key(), entry.value(), hasLapsed(state, entry.key())))
+                .map(entry -> new Held(entry.key(), entry.value(), isInvalidated(state, entry.key())))
                 .toList();
     }
 
     /** Whether an account has a role in exactly this scope, for an amount and at a time. */
-    boolean holds(StateReader state, Holder holder, Amount amount, Instant now) {
+    boolean hasRole(StateReader state, Holder holder, Amount amount, Instant now) {
         Optional<Terms> terms = holders.get(state, holder);
-        return terms.isPresent() && terms.get().cover(amount, now) && !hasLapsed(state, holder);
+        return terms.isPresent() && terms.get().cover(amount, now) && !isInvalidated(state, holder);
     }
 
-    /** The widest scope decides, or the admin of a narrow one could make another's guest its own. */
-    private Optional<AccountId> sponsor(StateReader state, RequireRole ask) {
-        return RoleNames.scopesCovering(ask.scope()).stream()
-                .map(scope -> new Holder(ask.role(), ask.account(), scope))
-                .filter(holder -> holds(state, holder, ask.amount(), ask.at()))
+    /** The widest scope wins; otherwise the admin of a narrower scope could take over the sponsorship. */
+    private Optional<AccountId> sponsor(StateReader state, RequireRole request) {
+        return RoleNames.scopesCovering(request.scope()).stream()
+                .map(scope -> new Holder(request.role(), request.account(), scope))
+                .filter(holder -> hasRole(state, holder, request.amount(), request.at()))
                 .reduce((narrower, wider) -> wider)
                 .flatMap(holder -> bases.get(state, holder))
                 .map(RoleBasis::account)
-                .filter(account -> !account.equals(ask.account())); // a member's role has the holder as its basis
+                .filter(account -> !account.equals(request.account())); // a member's role has the holder as its basis
     }
 
-    private boolean hasLapsed(StateReader state, Holder holder) {
-        return bases.get(state, holder).filter(basis -> basis.hasLapsed(state)).isPresent();
+    private boolean isInvalidated(StateReader state, Holder holder) {
+        return bases.get(state, holder).filter(basis -> basis.isInvalidated(state)).isPresent();
     }
 
     private Stops stops(StateReader state, String contract) {
@@ -445,7 +451,7 @@ public final class AccessContract extends RecordContract {
             return;
         }
         for (String covering : RoleNames.scopesCovering(scope)) {
-            if (holds(state, new Holder(role, account, covering), amount, now)) {
+            if (hasRole(state, new Holder(role, account, covering), amount, now)) {
                 return;
             }
         }

@@ -1,6 +1,6 @@
 package org.tallystick.contract.access;
 
-/** What people read of the contract {@code access}, besides the labels on its records. */
+/** Localised labels of the {@code access} contract, in addition to those on its records. */
 final class AccessLabels {
     static final String ENGLISH = """
             Renounce = Give up the role {role} in "{scope}".

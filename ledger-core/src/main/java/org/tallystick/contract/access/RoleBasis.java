@@ -12,12 +12,13 @@ import org.tallystick.contract.members.MembersState;
 import org.tallystick.model.AccountId;
 
 /**
- * The one account whose removal ends a role: the holder if it is a member, and the granting account if it is a guest.
+ * The account whose removal invalidates a role: the grantee for {@code Grant}, and the granting account for
+ * {@code GrantToGuest}.
  *
- * <p>The grant says which of the two applies. The holder's admission cannot tell, because a gatekeeper changes it at will,
- * also just before a grant. It would admit a guest to end its role, or remove a member to make its role permanent.
+ * <p>The call determines the basis, not the grantee's admission status, which a gatekeeper can change at any time. Otherwise a
+ * gatekeeper could admit a non-member to end its role, or remove a member just before a grant to make the role permanent.
  *
- * @param removals how often the account had been removed when the role was granted
+ * @param removals the account's removal count when the role was granted
  */
 record RoleBasis(AccountId account, long removals) {
     /** The basis of a member's role; reverts unless the holder is admitted, and a stopper for its own organisation. */
@@ -36,12 +37,12 @@ record RoleBasis(AccountId account, long removals) {
         return new RoleBasis(holder.account(), membership.removals());
     }
 
-    /** The basis of a guest's role. The governors' common account is never admitted, and so never removed. */
+    /** Returns the basis of a sponsored role. The governors' common account is never admitted, and so never removed. */
     static RoleBasis ofSponsor(StateReader state, AccountId sponsor) {
         return new RoleBasis(sponsor, state.membership(sponsor).removals());
     }
 
-    boolean hasLapsed(StateReader state) {
+    boolean isInvalidated(StateReader state) {
         return state.membership(account).removals() != removals;
     }
 }

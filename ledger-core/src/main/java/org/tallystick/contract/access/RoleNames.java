@@ -3,7 +3,7 @@ package org.tallystick.contract.access;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The form of roles and scopes. Each check throws {@link IllegalArgumentException}. */
+/** Validates role names and scopes. Each check throws {@link IllegalArgumentException}. */
 final class RoleNames {
     private RoleNames() {}
 

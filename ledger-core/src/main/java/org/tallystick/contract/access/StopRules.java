@@ -19,16 +19,16 @@ import org.tallystick.contract.access.AccessContract.Target;
 import org.tallystick.contract.access.AccessContract.UnknownCall;
 import org.tallystick.contract.accounts.AccountsContract;
 import org.tallystick.contract.governance.GovernanceContract;
-import org.tallystick.internal.contract.Acts;
+import org.tallystick.internal.contract.ActionTracker;
 import org.tallystick.internal.contract.SystemContext;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
 
-/** The stop button of {@link AccessContract}: who may request a stop or take it back. {@link Stops} works out their effect. */
-final class StopRules {
-    /** Without these the organisations could neither govern the ledger, nor end a stop, nor erase personal data. */
+/** Emergency stop handlers of {@link AccessContract}: authorises and stores stop requests. {@link Stops} computes their effect. */
+final class EmergencyStopRules {
+    /** Contracts needed to govern the ledger, end a pause, and erase personal data. */
     private static final List<String> UNSTOPPABLE = List.of(
             AccessContract.ID.name(),
             GovernanceContract.ID.name(),
@@ -45,7 +45,7 @@ final class StopRules {
     private final StateMap<Target, StopRequests> requests;
     private final StateMap<Target, Stops> stops;
 
-    StopRules(AccessContract roles, StateMap<Target, StopRequests> requests, StateMap<Target, Stops> stops) {
+    EmergencyStopRules(AccessContract roles, StateMap<Target, StopRequests> requests, StateMap<Target, Stops> stops) {
         this.roles = roles;
         this.requests = requests;
         this.stops = stops;
@@ -56,7 +56,7 @@ final class StopRules {
         String organisation = call.veto().organisation();
         requireStopper(context, organisation);
         if (context.sender().equals(GovernanceContract.ACCOUNT) && !organisation.isEmpty()) {
-            // The governors may not use an organisation's name, as its stoppers could take their request back.
+            // The governors may not use an organisation's name, as its stoppers could then withdraw their request.
             throw notAStopper(context, organisation);
         }
         Instant now = context.timestamp();
@@ -67,13 +67,13 @@ final class StopRules {
         }
         requireCall(context, contract, call.halt().call());
 
-        List<StopRequest> standing = Stops.standing(
+        List<StopRequest> standing = Stops.effectiveRequests(
                 requestsFor(context, contract),
                 request -> isStopper(context, request.account(), request.organisation()),
                 now);
         StopRequest added = new StopRequest(organisation, context.sender(), call.halt());
         Bytes subject = subjectOf(contract, added);
-        if (standing.stream().anyMatch(request -> isCutShort(request, added))) {
+        if (standing.stream().anyMatch(request -> isShortenedBy(request, added))) {
             context.requireNotOvertaken(STOP, subject);
         }
         context.noteAct(STOP, subject);
@@ -87,7 +87,7 @@ final class StopRules {
         requireStopper(context, organisation);
         requireCall(context, contract, ANY_CALL);
         List<StopRequest> staying = requestsFor(context, contract).stream()
-                .filter(request -> !request.organisation().equals(organisation) || isUnseen(context, contract, request))
+                .filter(request -> !request.organisation().equals(organisation) || survivesResume(context, contract, request))
                 .toList();
         setRequests(context, contract, staying);
         if (staying.stream().noneMatch(request -> request.organisation().equals(organisation))) {
@@ -96,15 +96,16 @@ final class StopRules {
     }
 
     /**
-     * Whether a request outlasts a decided {@link Resume}, because it came after the proposal or order. That call does not revert, or
-     * one stopper could veto a proposal. A dismissed stopper's request never stays, or renewing it would defeat its dismissal.
+     * Returns whether a request survives a {@link Resume} because it is newer than the proposal or order. The call does not
+     * revert, since one stopper could then veto a proposal. A revoked stopper's request never survives, since renewing it would
+     * defeat the revocation.
      */
-    private boolean isUnseen(CallContext context, String contract, StopRequest request) {
-        return Acts.isOvertaken(context, STOP, subjectOf(contract, request))
+    private boolean survivesResume(CallContext context, String contract, StopRequest request) {
+        return ActionTracker.isOvertaken(context, STOP, subjectOf(contract, request))
                 && isStopper(context, request.account(), request.organisation());
     }
 
-    private static boolean isCutShort(StopRequest request, StopRequest by) {
+    private static boolean isShortenedBy(StopRequest request, StopRequest by) {
         return request.organisation().equals(by.organisation())
                 && request.halt().call().equals(by.halt().call())
                 && request.halt().until().isAfter(by.halt().until());
@@ -143,7 +144,7 @@ final class StopRules {
             return true;
         }
         Holder stopper = new Holder(AccessContract.STOPPER, account, organisation);
-        return roles.holds(context, stopper, Amount.ZERO, context.timestamp());
+        return roles.hasRole(context, stopper, Amount.ZERO, context.timestamp());
     }
 
     private static ContractRevert notAStopper(CallContext context, String organisation) {

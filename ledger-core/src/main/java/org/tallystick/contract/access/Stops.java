@@ -14,39 +14,40 @@ import org.tallystick.contract.access.AccessContract.StopRequest;
 import org.tallystick.contract.governance.GovernanceContract;
 
 /**
- * What is stopped of a contract. Worked out when the requests change, so that each call reads one small value.
+ * The active pauses of a contract. Recomputed when the requests change, so that each call reads only one small value.
  *
- * @param halts the requests that are seconded, each until the earlier of the two ends
+ * @param halts the seconded requests, each until the earlier of the two end times
  * @param since when the requests last changed
- * @param millisBefore for how long something had been stopped by then
+ * @param millisBefore the total paused time until then
  */
 record Stops(List<Halt> halts, Instant since, long millisBefore) {
     static final Stops NONE = new Stops(List.of(), Instant.EPOCH, 0);
 
     private static final int MAX_REQUESTS = 128;
-    private static final int MAX_REQUESTS_EACH = 8;
+    private static final int MAX_REQUESTS_PER_ORGANISATION = 8;
 
     private static boolean covers(Halt halt, String call) {
         return halt.call().isEmpty() || halt.call().equals(call);
     }
 
     /**
-     * The requests that still count. One whose sender is no stopper any more is cut down to the stops in which it takes part.
-     * So it begins, widens and prolongs no stop, and a third organisation ends none by making a request.
+     * Returns the requests that are still effective. If a sender has lost the stopper role, its request is narrowed to the
+     * active pauses that it supports. It then cannot start, widen or extend a pause, and a third organisation's request cannot
+     * end one.
      */
-    static List<StopRequest> standing(List<StopRequest> requests, Predicate<StopRequest> isOfStopper, Instant now) {
+    static List<StopRequest> effectiveRequests(List<StopRequest> requests, Predicate<StopRequest> isOfStopper, Instant now) {
         List<StopRequest> open = requests.stream()
                 .filter(request -> request.halt().until().isAfter(now))
                 .toList();
         List<StopRequest> standing = new ArrayList<>();
         for (StopRequest request : open) {
-            standing.addAll(isOfStopper.test(request) ? List.of(request) : partsInForce(request, open));
+            standing.addAll(isOfStopper.test(request) ? List.of(request) : activeParts(request, open));
         }
         return standing;
     }
 
-    /** Cuts a request down: one part for each call that it stops together with another request, until that stop ends. */
-    private static List<StopRequest> partsInForce(StopRequest request, List<StopRequest> all) {
+    /** Narrows a request to one part per call that it pauses jointly with another request, lasting until that pause ends. */
+    private static List<StopRequest> activeParts(StopRequest request, List<StopRequest> all) {
         Halt halt = request.halt();
         SortedMap<String, Instant> ends = new TreeMap<>();
         for (StopRequest other : all) {
@@ -68,7 +69,7 @@ record Stops(List<Halt> halts, Instant since, long millisBefore) {
         List<StopRequest> all = new ArrayList<>(requests);
         all.removeIf(
                 isOwn.and(request -> request.halt().call().equals(added.halt().call())));
-        if (all.size() >= MAX_REQUESTS || all.stream().filter(isOwn).count() >= MAX_REQUESTS_EACH) {
+        if (all.size() >= MAX_REQUESTS || all.stream().filter(isOwn).count() >= MAX_REQUESTS_PER_ORGANISATION) {
             throw new ContractRevert(new AccessContract.TooManyRequests());
         }
         all.add(added);
@@ -83,14 +84,14 @@ record Stops(List<Halt> halts, Instant since, long millisBefore) {
         }
     }
 
-    /** For how many milliseconds in all the contract, or a call of it, has been stopped up to a time. */
+    /** Returns the total milliseconds for which the contract, or one of its calls, has been paused up to a time. */
     long millisUntil(Instant now) {
         Instant end =
                 halts.stream().map(Halt::until).max(Comparator.naturalOrder()).orElse(since);
         return millisBefore + Math.max(0, earlier(end, now).toEpochMilli() - since.toEpochMilli());
     }
 
-    /** The stops that are in force once the requests have become these. */
+    /** Returns the active pauses for the updated requests. */
     Stops after(List<StopRequest> requests, Instant now) {
         List<Halt> seconded = new ArrayList<>();
         for (StopRequest request : requests) {

@@ -1,2 +1,2 @@
-/** The built-in contract for roles: who may do what, where, until when and up to which amount. */
+/** Built-in contract for role-based access control and the emergency stop. */
 package org.tallystick.contract.access;

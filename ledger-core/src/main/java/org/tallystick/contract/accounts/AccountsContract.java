@@ -25,17 +25,17 @@ import org.tallystick.model.PublicKey;
 import org.tallystick.model.Transaction;
 
 /**
- * The built-in contract through which accounts outlive their keys. An account changes its own keys; if they are lost, more than
- * half of its delegates can set new ones after {@link #RECOVERY_DELAY}, unless the account objects.
+ * Built-in contract for key rotation and social recovery. An account changes its own keys; if they are lost, more than half of
+ * its delegates can set new ones after {@link #RECOVERY_DELAY}, unless the account objects.
  */
 public final class AccountsContract extends RecordContract {
-    /** The name under which a genesis lists it. */
+    /** The contract id. */
     public static final ContractId ID = new ContractId("accounts");
 
-    /** The version of this behaviour. */
+    /** The contract version. */
     public static final int VERSION = 1;
 
-    /** For how long an account can object to a recovery. */
+    /** The period during which an account can object to a recovery. */
     public static final Duration RECOVERY_DELAY = Duration.ofDays(7);
 
     /**
@@ -65,19 +65,19 @@ public final class AccountsContract extends RecordContract {
         }
     }
 
-    /** Replaces the sender's keys. What the old ones signed and is not final yet no longer counts. */
+    /** Replaces the sender's keys, which invalidates everything signed with the old keys that is not yet final. */
     public record ChangeKeys(Keys keys) implements Call<Void> {}
 
     /** Publishes the key with which others encrypt for the sender. */
     public record PublishEncryptionKey(@MaxBytes(200) Bytes key) implements Call<Void> {}
 
-    /** A delegate asks for new keys for an account that has lost its own; answers from when they can be set. */
+    /** A delegate requests new keys for an account. Returns the earliest time at which they can be set. */
     public record Recover(AccountId account, Keys keys) implements Call<Instant> {}
 
     /** The account objects to all requests of its delegates. */
     public record StopRecovery() implements Call<Void> {}
 
-    /** Sets new keys that more than half of the delegates have asked for since the delay; any account may send it. */
+    /** Sets the keys that more than half of the delegates have requested, once the delay has passed. Any account may send it. */
     public record Complete(AccountId account, Keys keys) implements Call<Void> {}
 
     /** The keys that an account has. */
@@ -89,7 +89,7 @@ public final class AccountsContract extends RecordContract {
     /** The key with which others encrypt for an account. */
     public record EncryptionKeyOf(AccountId account) implements Query<Optional<Bytes>> {}
 
-    /** What the delegates of an account have asked for. */
+    /** Lists the recovery requests for an account. */
     public record RequestsFor(AccountId account) implements Query<List<Request>> {}
 
     /** An account has new keys. */
@@ -97,7 +97,7 @@ public final class AccountsContract extends RecordContract {
     @Label(in = "nl", value = "{account} heeft nieuwe sleutels.")
     public record KeysChanged(AccountId account) implements Event {}
 
-    /** A delegate wants new keys for an account, which can object until then. */
+    /** A delegate has requested new keys; the account can object until the given time. */
     public record RecoveryRequested(AccountId account, AccountId delegate, Instant until) implements Event {}
 
     /** An account has objected. */
@@ -110,7 +110,7 @@ public final class AccountsContract extends RecordContract {
             value = "Een account heeft 1 tot 16 sleutels in oplopende volgorde, en hoogstens zoveel moeten tekenen.")
     public record ImpossibleKeys() implements Reason {}
 
-    /** The keys have changed in this very block. */
+    /** The keys have already changed in this block. */
     @Label(in = "en", value = "The keys were changed a moment ago. Try again.")
     @Label(in = "nl", value = "De sleutels zijn zojuist gewijzigd. Probeer het opnieuw.")
     public record JustChanged() implements Reason {}
@@ -126,23 +126,23 @@ public final class AccountsContract extends RecordContract {
     public record NothingToComplete(AccountId account) implements Reason {}
 
     /**
-     * The keys that a delegate has asked for, and from when they can be set.
+     * The keys that a delegate has requested, and the earliest time at which they can be set.
      *
-     * @param removals of the delegate when it asked; the request does not count after a further one
+     * @param removals the delegate's removal count at the time of the request; a later removal invalidates the request
      */
     public record Request(AccountId delegate, Keys keys, Instant from, long removals) {}
 
     /** The key of a request. */
     public record Delegate(AccountId account, AccountId delegate) {}
 
-    /** Until when an account had some keys. */
+    /** Key of the history table: an account, and the height until which its keys were valid. */
     public record Until(AccountId account, long height) {}
 
     private final StateMap<Until, Keys> history = table("history", Until.class, Keys.class);
     private final StateMap<AccountId, Bytes> encryptionKeys = lookup("encryptionKeys", AccountId.class, Bytes.class);
     private final StateMap<Delegate, Request> requests = lookup("requests", Delegate.class, Request.class);
 
-    /** Without state of its own. */
+    /** Creates the contract. Instances are stateless. */
     public AccountsContract() {
         super(ID.name(), VERSION);
         labels("en", AccountsLabels.ENGLISH);
@@ -153,7 +153,7 @@ public final class AccountsContract extends RecordContract {
                 (publish, context) -> encryptionKeys.put(context, context.sender(), publish.key()));
         call(Recover.class, this::recover);
         act(StopRecovery.class, (stop, context) -> {
-            forgetRequests(context, context.sender());
+            clearRequests(context, context.sender());
             context.emit(new RecoveryStopped(context.sender()));
         });
         act(Complete.class, this::complete);
@@ -181,7 +181,7 @@ public final class AccountsContract extends RecordContract {
                 history.get(context, now).isEmpty(),
                 new JustChanged()); // else the history would miss the keys in between
         history.put(context, now, Keys.of(context.account(account)));
-        forgetRequests(context, account);
+        clearRequests(context, account);
         ((SystemContext) context).setAccount(account, next);
         context.emit(new KeysChanged(account));
     }
@@ -213,21 +213,21 @@ public final class AccountsContract extends RecordContract {
         encryptionKeys.remove(context, call.account()); // it may be lost or stolen too
     }
 
-    /** Whether a transaction objects to a recovery that is under way; an account may do that without being admitted. */
+    /** Returns whether a transaction objects to a pending recovery, which an account may do without being admitted. */
     public boolean isObjection(Transaction body, StateReader state) {
         return body.contract().equals(ID)
                 && body.call().equals(codec().encode(new StopRecovery()))
                 && !requests(state, body.sender()).isEmpty();
     }
 
-    /** Those of the present delegates. */
+    /** Returns the requests of the current delegates. */
     private List<Request> requests(StateReader state, AccountId account) {
         return Keys.of(state.account(account)).delegates().stream()
                 .flatMap(delegate -> requests.get(state, new Delegate(account, delegate)).stream())
                 .toList();
     }
 
-    private void forgetRequests(CallContext context, AccountId account) {
+    private void clearRequests(CallContext context, AccountId account) {
         requests(context, account)
                 .forEach(request -> requests.remove(context, new Delegate(account, request.delegate())));
     }

@@ -1,6 +1,6 @@
 package org.tallystick.contract.accounts;
 
-/** What people read of the contract {@code accounts}, besides the labels on its records. */
+/** Localised labels of the {@code accounts} contract, in addition to those on its records. */
 final class AccountsLabels {
     static final String ENGLISH = """
             ChangeKeys = Give this account the keys {keys.keys}, of which {keys.threshold} must sign. Delegates: \

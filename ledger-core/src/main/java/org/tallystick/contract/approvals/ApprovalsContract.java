@@ -30,48 +30,48 @@ import org.tallystick.model.Outcome;
 import org.tallystick.model.Transaction;
 
 /**
- * The built-in contract for approval by two. An {@link Office} has an account without keys, which makes calls only when one
- * person has prepared them and another has approved them. {@code ledger-core/docs/run/approval-by-two.md} is the guide.
+ * Built-in contract for four-eyes approval. An {@link Office} has a keyless account, which executes calls only after one person
+ * has prepared them and another has approved them. See {@code ledger-core/docs/run/approval-by-two.md}.
  *
- * <p>Persons sign statements, and any account that may write relays them. An instance keeps no state, and is safe for use by
- * several threads.
+ * <p>Persons create signed statements, which any account with write access can relay. Instances are stateless and thread-safe.
  */
 public final class ApprovalsContract extends DeviceRecords {
-    /** The name under which a genesis lists it. */
+    /** The contract id. */
     public static final ContractId ID = Genesis.APPROVALS_CONTRACT;
 
     /** The role that binds keys to persons. */
     public static final String REGISTRAR = "registrar";
 
-    /** For how long at most an order stays open. */
+    /** Maximum time for which an order stays open. */
     public static final Duration MAX_OPEN = Duration.ofDays(30);
 
-    /** The most steps of an order. */
+    /** Maximum number of steps per order. */
     public static final int MAX_STEPS = 1_000_000;
 
-    /** The most open orders that one person has prepared for one office. */
+    /** Maximum number of open orders per preparer and office. */
     public static final int MAX_OPEN_OF_PERSON = 64;
 
-    /** The most open orders of an office. */
+    /** Maximum number of open orders per office. */
     public static final int MAX_OPEN_OF_OFFICE = 512;
 
     private static final ContractCodec CODEC = new ApprovalsContract().codec();
 
     /**
-     * Who may act together. It needs no registration, and has no power but the roles that its {@link #account} is given.
+     * Defines who may prepare and approve orders. An office needs no registration, and has only the roles granted to its
+     * {@link #account}.
      *
-     * @param role its holders prepare orders
-     * @param scope in which they hold the role, and in exactly which they are enrolled
-     * @param approverRole its holders approve orders
+     * @param role the role required to prepare orders
+     * @param scope the scope of the roles, and the exact scope in which the persons are enrolled
+     * @param approverRole the role required to approve orders
      */
     public record Office(
             @MaxBytes(32) String role,
             @MaxBytes(64) String scope,
             @MaxBytes(32) String approverRole) {
-        /** Rejects what is no role or no scope. */
+        /** Rejects an invalid role or scope. */
         public Office {
-            OrderForms.requireRole(role, scope);
-            OrderForms.requireRole(approverRole, scope);
+            OrderValidation.requireRole(role, scope);
+            OrderValidation.requireRole(approverRole, scope);
         }
 
         /** An office whose orders any two holders of one role sign. */
@@ -86,15 +86,15 @@ public final class ApprovalsContract extends DeviceRecords {
     }
 
     /**
-     * Calls that an office makes together, all or none.
+     * Calls that an office executes atomically.
      *
-     * @param calls 1 to 32 that could stand in a batch; none of {@code accounts} or {@code approvals}
+     * @param calls 1 to 32 calls that are allowed in a batch; none to {@code accounts} or {@code approvals}
      */
     public record Step(@MaxItems(BatchContract.MAX_CALLS) List<Part> calls) {
         /** Throws {@link IllegalArgumentException} for calls that an office cannot make. */
         public Step {
             calls = List.copyOf(calls);
-            OrderForms.requireStep(calls);
+            OrderValidation.requireStep(calls);
         }
 
         /** Encodes calls that are records; {@code codecs} gives the codec of the contract that a record belongs to. */
@@ -104,12 +104,13 @@ public final class ApprovalsContract extends DeviceRecords {
     }
 
     /**
-     * What the preparer signs.
+     * The statement that the preparer signs.
      *
-     * @param kind a name for lists, such as {@code close-period}: letters, digits and {@code ._-}. It binds no call
+     * @param kind a display name, such as {@code close-period}: letters, digits and {@code ._-}. It does not constrain the
+     *     calls
      * @param hash {@link #hashOf} the steps
-     * @param steps how many there are
-     * @param expiresAt from when no step runs any more; at most {@link #MAX_OPEN} ahead
+     * @param steps the number of steps
+     * @param expiresAt the time from which no step can run; at most {@link #MAX_OPEN} ahead
      */
     @Label(in = "en", value = "Prepare an order \"{kind}\" of {steps} steps for \"{office.scope}\".")
     @Label(in = "nl", value = "Bereid een opdracht \"{kind}\" van {steps} stappen voor \"{office.scope}\" voor.")
@@ -125,8 +126,8 @@ public final class ApprovalsContract extends DeviceRecords {
             implements Statement {
         /** Checks the kind and the number of steps. */
         public PrepareOrder {
-            OrderForms.requireKind(kind);
-            OrderForms.requireStepCount(steps);
+            OrderValidation.requireKind(kind);
+            OrderValidation.requireStepCount(steps);
         }
 
         /** The id that the order gets on a ledger when an account signs this. */
@@ -135,66 +136,72 @@ public final class ApprovalsContract extends DeviceRecords {
         }
     }
 
-    /** What the approver signs. It names office and {@code hash} too, so the approver need not trust the id. */
+    /** The statement that the approver signs. It repeats the office and {@code hash}, so the approver need not trust the id. */
     @Label(in = "en", value = "Approve the order {order} for \"{office.scope}\".")
     @Label(in = "nl", value = "Keur de opdracht {order} voor \"{office.scope}\" goed.")
     public record ApproveOrder(
             Office office, Hash order, Hash hash, long number, Instant validUntil, Optional<AccountId> submitter)
             implements Statement {}
 
-    /** What a person signs to end an order. */
+    /** The statement that a person signs to reject an order. */
     @Label(in = "en", value = "Reject the order {order}.")
     @Label(in = "nl", value = "Wijs de opdracht {order} af.")
     public record RejectOrder(Hash order, long number, Instant validUntil, Optional<AccountId> submitter)
             implements Statement {}
 
     /**
-     * Binds an account to a person, for good; a repetition changes nothing. Needs the role {@link #REGISTRAR} in the scope.
+     * Permanently binds an account to a person. Idempotent. Needs the role {@link #REGISTRAR} in the scope.
      *
      * @param person a pseudonym, the same for all accounts of one person
      */
     @Label(in = "en", value = "Enrol {account} in \"{scope}\" as the person {person}.")
     @Label(in = "nl", value = "Schrijf {account} in \"{scope}\" in als de persoon {person}.")
     public record Enrol(@MaxBytes(64) String scope, AccountId account, Hash person) implements Call<Void> {
-        /** Rejects what is no scope. */
+        /** Rejects an invalid scope. */
         public Enrol {
-            OrderForms.requireRole(REGISTRAR, scope);
+            OrderValidation.requireRole(REGISTRAR, scope);
         }
     }
 
-    /** Opens an order, and answers with its id. The signer must be enrolled and confirmed, and hold the office's role now. */
+    /** Opens an order, and returns its id. The signer must be enrolled and confirmed, and currently have the office's role. */
     @Label(in = "en", value = "Submit an order \"{signed.statement.kind}\" that {signed.signer} has prepared.")
     @Label(in = "nl", value = "Dien een opdracht \"{signed.statement.kind}\" in die {signed.signer} heeft voorbereid.")
     public record Prepare(Signed<PrepareOrder> signed) implements Call<Hash> {}
 
-    /** Lets an order run. The signer must be confirmed, be another person than the preparer, and hold the approvers' role now. */
+    /**
+     * Approves an order. The signer must be confirmed, be a different person from the preparer, and currently have the approver
+     * role.
+     */
     @Label(in = "en", value = "Submit the approval of {signed.signer} for the order {signed.statement.order}.")
     @Label(in = "nl", value = "Dien de goedkeuring van {signed.signer} in voor de opdracht {signed.statement.order}.")
     public record Approve(Signed<ApproveOrder> signed) implements Call<Void> {}
 
-    /** Ends an open order; steps that have run stay. The signer must be enrolled, and hold one of the office's roles now. */
+    /**
+     * Cancels an open order; executed steps are not rolled back. The signer must be enrolled, and currently have one of the
+     * office's roles.
+     */
     @AlwaysPossible
     @Label(in = "en", value = "Submit the rejection by {signed.signer} of the order {signed.statement.order}.")
     @Label(in = "nl", value = "Dien de afwijzing door {signed.signer} in van de opdracht {signed.statement.order}.")
     public record Reject(Signed<RejectOrder> signed) implements Call<Void> {}
 
     /**
-     * Makes the next step of an approved order; {@link #runsOf} makes these. Any account may send it, in a transaction of its own.
+     * Executes the next step of an approved order; see {@link #runsOf}. Any account may send it, in a separate transaction.
      *
-     * <p>It succeeds also when the step reverts. It reverts, and the step stays due, while a contract of the step is stopped
-     * or the device of the preparer or the approver is withdrawn.
+     * <p>The call succeeds even if the step reverts. It reverts, leaving the step pending, while a contract of the step is
+     * paused or the preparer's or approver's device is withdrawn.
      *
-     * @param index of the step, from 0
-     * @param rest the hash of the steps after it; all zeros after the last
+     * @param index the zero-based index of the step
+     * @param rest the hash of the remaining steps; all zeros after the last
      */
     @Label(in = "en", value = "Carry out a step of the order {order}.")
     @Label(in = "nl", value = "Voer een stap van de opdracht {order} uit.")
     public record Run(Hash order, int index, Step step, Hash rest) implements Call<StepResult> {}
 
-    /** How a step has ended: with the encoded answer to each call, or with a failure and no answers. */
+    /** A step's outcome: the encoded result of each call, or a failure and no results. */
     public record StepResult(List<Bytes> answers, Optional<StepFailure> failure) {}
 
-    /** Why a step had no effect: the place of the call that reverted, from 0, and the reason as a receipt would have it. */
+    /** A step's failure: the zero-based index of the reverted call, and the reason as encoded in receipts. */
     public record StepFailure(
             int call,
             @MaxBytes(64) String contract,
@@ -206,7 +213,7 @@ public final class ApprovalsContract extends DeviceRecords {
         }
     }
 
-    /** How far an order is. Expiry is no state: see {@link Order#isOpenAt}. */
+    /** The lifecycle state of an order. Expiry is not a state: see {@link Order#isOpenAt}. */
     public enum OrderState {
         /** It waits for a second person. */
         @Label(in = "en", value = "waits for approval")
@@ -220,17 +227,17 @@ public final class ApprovalsContract extends DeviceRecords {
         @Label(in = "en", value = "carried out")
         @Label(in = "nl", value = "uitgevoerd")
         DONE,
-        /** A person has ended it. */
+        /** A person has rejected it. */
         @Label(in = "en", value = "rejected")
         @Label(in = "nl", value = "afgewezen")
         REJECTED
     }
 
-    /** Who has signed, and the time of the block that took the statement. */
+    /** A signer, and the timestamp of the block that included the signed statement. */
     public record Signatory(AccountId account, Hash person, Instant at) {}
 
     /**
-     * How far the steps of an order have run.
+     * The execution progress of an order.
      *
      * @param done how many have taken effect
      * @param failed how many have reverted
@@ -244,7 +251,7 @@ public final class ApprovalsContract extends DeviceRecords {
         }
     }
 
-    /** An order, as the table {@code orders} keeps it for good. The first five fields are those of {@link PrepareOrder}. */
+    /** An order, as stored permanently in the {@code orders} table. The first five fields are those of {@link PrepareOrder}. */
     public record Order(
             Office office,
             @MaxBytes(48) String kind,
@@ -265,7 +272,7 @@ public final class ApprovalsContract extends DeviceRecords {
     /** The key of the tables {@code enrolments} and {@code devices}. */
     public record Enrolment(@MaxBytes(64) String scope, AccountId account) {}
 
-    /** As whom an account is enrolled, by whom, and since when. */
+    /** An account's enrolment: the person, the registrar and the time. */
     public record EnrolledAs(Hash person, AccountId registrar, Instant since) {}
 
     /** The key of the table {@code failures}. */
@@ -299,22 +306,22 @@ public final class ApprovalsContract extends DeviceRecords {
     @Label(in = "nl", value = "De persoon {person} keurde de opdracht {order} goed.")
     public record OrderApproved(Hash order, Hash person) implements Event {}
 
-    /** No further step of an order runs. */
+    /** An order was rejected; no further step runs. */
     @Label(in = "en", value = "The person {person} rejected the order {order}.")
     @Label(in = "nl", value = "De persoon {person} wees de opdracht {order} af.")
     public record OrderRejected(Hash order, Hash person) implements Event {}
 
-    /** A step has taken effect; the events before this one in the receipt are its own. The order is done when none is left. */
+    /** A step has succeeded, and emitted the preceding events in the receipt. The order is complete when no steps are left. */
     @Label(in = "en", value = "A step of the order {order} was carried out; {left} to go.")
     @Label(in = "nl", value = "Een stap van de opdracht {order} is uitgevoerd; nog {left} te gaan.")
     public record StepDone(Hash order, int index, int left, AccountId office) implements Event {}
 
-    /** A step has reverted, and had no effect. The order goes on; it is done when none is left. */
+    /** A step has reverted. The order continues, and is complete when no steps are left. */
     @Label(in = "en", value = "A step of the order {order} had no effect ({failure.code}); {left} to go.")
     @Label(in = "nl", value = "Een stap van de opdracht {order} had geen effect ({failure.code}); nog {left} te gaan.")
     public record StepFailed(Hash order, int index, int left, StepFailure failure) implements Event {}
 
-    /** The call counts only as part of an order or of a proposal. */
+    /** The call is allowed only as part of an order or proposal. */
     @Label(in = "en", value = "One person must prepare this, and another must approve it.")
     @Label(in = "nl", value = "Eén persoon moet dit voorbereiden, en een ander moet het goedkeuren.")
     public record NeedsApproval() implements Reason {}
@@ -349,7 +356,7 @@ public final class ApprovalsContract extends DeviceRecords {
     @Label(in = "nl", value = "Dit kan nu niet; de status van de opdracht is: {state}.")
     public record WrongOrderState(OrderState state) implements Reason {}
 
-    /** The order's time is over. */
+    /** The order has expired. */
     @Label(in = "en", value = "The order expired at {expiresAt}.")
     @Label(in = "nl", value = "De opdracht is verlopen op {expiresAt}.")
     public record OrderExpired(Instant expiresAt) implements Reason {}
@@ -359,7 +366,7 @@ public final class ApprovalsContract extends DeviceRecords {
     @Label(in = "nl", value = "Een opdracht verloopt binnen 30 dagen.")
     public record OpenTooLong() implements Reason {}
 
-    /** The person or the office has as many open orders as it may. */
+    /** The person or office has reached its limit of open orders. */
     @Label(in = "en", value = "There are {limit} open orders already. Finish or reject some first.")
     @Label(in = "nl", value = "Er staan al {limit} opdrachten open. Rond er eerst enkele af, of wijs ze af.")
     public record TooManyOrders(int limit) implements Reason {}
@@ -374,12 +381,12 @@ public final class ApprovalsContract extends DeviceRecords {
     @Label(in = "nl", value = "Het account {account} van het bureau is niet toegelaten.")
     public record OfficeNotAdmitted(AccountId account) implements Reason {}
 
-    /** A {@link Run} stands in a proposal, or its transaction lists attachments. */
+    /** A {@link Run} is part of a proposal, or its transaction lists attachments. */
     @Label(in = "en", value = "A step needs a transaction of its own, without attachments.")
     @Label(in = "nl", value = "Een stap vraagt een eigen transactie, zonder bijlagen.")
     public record NeedsOwnTransaction() implements Reason {}
 
-    /** The calls of a step have more events or longer answers together than a receipt holds. */
+    /** The events or results of a step exceed the limits of a receipt. */
     @Label(in = "en", value = "The step has more than 63 events or 4,000 bytes of answers.")
     @Label(in = "nl", value = "De stap geeft meer dan 63 meldingen of 4.000 bytes antwoord.")
     public record StepTooLarge() implements Reason {}
@@ -393,7 +400,7 @@ public final class ApprovalsContract extends DeviceRecords {
         Enrolments enrolments = new Enrolments(table("enrolments", Enrolment.class, EnrolledAs.class));
         StateMap<StepOfOrder, StepFailure> failures = table("failures", StepOfOrder.class, StepFailure.class);
         StateMap<AccountId, Office> offices = table("offices", AccountId.class, Office.class);
-        OrderBook book = new OrderBook(orders, table("open", OrderBook.Slot.class, Hash.class));
+        OrderRepository book = new OrderRepository(orders, table("open", OrderRepository.Slot.class, Hash.class));
         DeviceRules devices = new DeviceRules(
                 enrolments,
                 table("devices", Enrolment.class, Device.class),
@@ -427,16 +434,16 @@ public final class ApprovalsContract extends DeviceRecords {
         return OrderHashes.runsOf(order, steps);
     }
 
-    /** The calls of the step that a transaction asks for; none unless it is a {@link Run}. They may have had no effect. */
+    /** Returns the calls of the step in a transaction; empty unless it is a {@link Run}. The calls may have reverted. */
     public static List<Part> partsOf(Transaction body) {
         return runIn(body).map(run -> run.step().calls()).orElse(List.of());
     }
 
-    /** The encoded answer to each of {@link #partsOf}; none unless the step has taken effect. */
-    public static List<Bytes> answersOf(Transaction body, Outcome outcome) throws MalformedException {
+    /** Returns the encoded result of each of {@link #partsOf}; empty unless the step succeeded. */
+    public static List<Bytes> resultsOf(Transaction body, Outcome outcome) throws MalformedException {
         Optional<Run> run = runIn(body);
         return run.isPresent() && outcome instanceof Outcome.Succeeded succeeded
-                ? CODEC.answer(run.get(), succeeded.result()).answers()
+                ? CODEC.decodeResult(run.get(), succeeded.result()).answers()
                 : List.of();
     }
 

@@ -1,6 +1,6 @@
 package org.tallystick.contract.approvals;
 
-/** The words for the queries, fields and tables of {@link ApprovalsContract}. Sentences stand at their records. */
+/** Localised labels for the queries, fields and tables of {@link ApprovalsContract}. Sentence labels are on the records. */
 final class ApprovalsLabels {
     static final String ENGLISH = """
             FailureOf = Why a step has failed

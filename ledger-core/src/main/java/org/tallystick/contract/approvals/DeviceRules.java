@@ -25,15 +25,15 @@ import org.tallystick.contract.approvals.DeviceRecords.Vouch;
 import org.tallystick.contract.approvals.DeviceRecords.VouchFor;
 import org.tallystick.contract.approvals.DeviceRecords.WithdrawDevice;
 import org.tallystick.contract.governance.GovernanceContract;
-import org.tallystick.internal.contract.Acts;
+import org.tallystick.internal.contract.ActionTracker;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
 /**
- * Which devices are confirmed, and for which keys they vouch.
+ * Handlers for confirming devices and authorising their keys.
  *
- * <p>Every device takes two persons, also a further one of a known person. With one, an officer who can sign in under a
- * colleague's name would confirm a device as that colleague's, and be two.
+ * <p>Every device needs two confirmations, even an additional device of a known person. Otherwise an officer who can sign in as
+ * a colleague could confirm a device in that colleague's name, and act as two persons.
  *
  * @param vouchers the device of each key; both are enrolled as the same person
  */
@@ -75,7 +75,7 @@ record DeviceRules(
         if (first.isPresent()) {
             store(context, key, DeviceState.CONFIRMED, List.of(first.get(), confirmer));
         } else {
-            // The key, not its device, so that the withdrawal of either ends this half.
+            // Store the key, not its device, so that withdrawing either one invalidates this confirmation.
             store(
                     context,
                     key,
@@ -85,16 +85,16 @@ record DeviceRules(
     }
 
     /**
-     * A statement does not say when it was signed, and a registrar can withhold it. So it must be short-lived, and a withdrawn key
-     * waits until all that could have been relayed before has expired.
+     * A signed statement has no signing time, and a registrar can withhold it. It must therefore be short-lived, and a
+     * withdrawn key must wait until all earlier statements have expired.
      */
     private void requireSignedSinceWithdrawal(CallContext context, Statement statement, Enrolment key)
             throws ContractRevert {
         Instant now = context.timestamp();
-        Acts.requireShortLived(context, statement);
+        ActionTracker.requireShortLived(context, statement);
         boolean isJustWithdrawn = devices.get(context, key)
                 .filter(device -> device.state() == DeviceState.WITHDRAWN)
-                .filter(device -> !now.isAfter(device.since().plus(Acts.MAX_VALIDITY)))
+                .filter(device -> !now.isAfter(device.since().plus(ActionTracker.MAX_VALIDITY)))
                 .isPresent();
         if (isJustWithdrawn) {
             throw new ContractRevert(
@@ -121,7 +121,7 @@ record DeviceRules(
         boolean isEnrolled =
                 enrolments.personOf(context, call.scope(), call.device()).isPresent();
         if (isEnrolled || devices.get(context, key).isPresent()) { // a registrar may be withholding its first statement
-            vouchers.remove(context, key); // or it would go on counting through the device that vouches for it
+            vouchers.remove(context, key); // otherwise it would stay valid through the device that vouches for it
             store(context, key, DeviceState.WITHDRAWN, List.of());
         }
     }
@@ -138,7 +138,7 @@ record DeviceRules(
         return deviceOf(state, scope, account).orElseThrow(() -> new ContractRevert(new NotConfirmed(account)));
     }
 
-    /** Reverts unless a confirmed device still stands behind the preparer, and behind the approver if there is one. */
+    /** Reverts unless the preparer and any approver are still backed by confirmed devices. */
     void requireSignersConfirmed(StateReader state, Order order) throws ContractRevert {
         Predicate<Signatory> isWithdrawn = signer ->
                 deviceOf(state, order.office().scope(), signer.account()).isEmpty();

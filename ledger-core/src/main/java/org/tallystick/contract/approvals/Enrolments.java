@@ -15,7 +15,7 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
-/** Which person an account is. Only the enrolment in exactly one scope counts: pseudonyms of two scopes cannot be compared. */
+/** Maps accounts to persons. Enrolment applies to exactly one scope, since pseudonyms are not comparable across scopes. */
 record Enrolments(StateMap<Enrolment, EnrolledAs> rows) {
     static void requireRegistrar(CallContext context, String scope) throws ContractRevert {
         context.requireRole(ApprovalsContract.REGISTRAR, scope, Amount.ZERO);

@@ -20,15 +20,15 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
 /**
- * The orders, and the bounds on those that are open.
+ * Stores orders, and enforces the limits on open orders.
  *
  * @param open the preparer of each order that has not ended. One that has expired stays until the office's next order
  */
-record OrderBook(StateMap<Hash, Order> orders, StateMap<Slot, Hash> open) {
-    /** The most expired slots that one new order frees, so that its cost is bounded. */
+record OrderRepository(StateMap<Hash, Order> orders, StateMap<Slot, Hash> open) {
+    /** Maximum number of expired slots that one new order frees, which bounds its cost. */
     private static final int MAX_FREED = 8;
 
-    /** The place of an order among the open ones of its office; those that expire first come first. */
+    /** Key of an open order within its office, sorted by expiry. */
     record Slot(AccountId office, Instant expiresAt, Hash order) {
         static Slot of(Hash id, Order order) {
             return new Slot(order.office().account(), order.expiresAt(), id);
@@ -60,12 +60,12 @@ record OrderBook(StateMap<Hash, Order> orders, StateMap<Slot, Hash> open) {
                 Optional.empty(),
                 new Progress(0, 0, prepared.hash(), context.timestamp()));
         Slot slot = Slot.of(id, order);
-        makeRoom(context, slot.office(), preparer.person());
+        ensureCapacity(context, slot.office(), preparer.person());
         open.put(context, slot, preparer.person());
         orders.put(context, id, order);
     }
 
-    private void makeRoom(CallContext context, AccountId office, Hash person) throws ContractRevert {
+    private void ensureCapacity(CallContext context, AccountId office, Hash person) throws ContractRevert {
         int ofOffice = 0;
         int ofPerson = 0;
         int freed = 0;

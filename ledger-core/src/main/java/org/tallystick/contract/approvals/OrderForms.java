@@ -5,14 +5,14 @@ import java.util.regex.Pattern;
 import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.contract.batch.BatchContract.Part;
 
-/** The form of offices, kinds and steps. Each check throws {@link IllegalArgumentException}. */
-final class OrderForms {
+/** Validates offices, kinds and steps. Each check throws {@link IllegalArgumentException}. */
+final class OrderValidation {
     private static final Pattern KIND = Pattern.compile("[A-Za-z0-9._-]{1,48}");
 
     /** With {@code accounts} an office could give itself keys, and then act without any order. */
-    private static final List<String> CLOSED_TO_OFFICES = List.of("accounts", "approvals");
+    private static final List<String> FORBIDDEN_CONTRACTS = List.of("accounts", "approvals");
 
-    private OrderForms() {}
+    private OrderValidation() {}
 
     static void requireRole(String role, String scope) {
         if (role.isEmpty()) {
@@ -42,7 +42,7 @@ final class OrderForms {
                     "a step has 1 to " + BatchContract.MAX_CALLS + " calls, not " + calls.size());
         }
         for (Part call : calls) {
-            if (CLOSED_TO_OFFICES.contains(call.contract())) {
+            if (FORBIDDEN_CONTRACTS.contains(call.contract())) {
                 throw new IllegalArgumentException("an office cannot call the contract " + call.contract());
             }
             if (call.call().size() > BatchContract.MAX_CALL_BYTES) {

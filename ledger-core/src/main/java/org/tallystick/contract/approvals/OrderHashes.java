@@ -23,9 +23,9 @@ final class OrderHashes {
 
     static AccountId accountOf(Office office) {
         CanonicalWriter out = new CanonicalWriter(160).raw(OFFICE_TAG);
-        sized(out, Bytes.utf8(office.role()));
-        sized(out, Bytes.utf8(office.scope()));
-        sized(out, Bytes.utf8(office.approverRole()));
+        writeLengthPrefixed(out, Bytes.utf8(office.role()));
+        writeLengthPrefixed(out, Bytes.utf8(office.scope()));
+        writeLengthPrefixed(out, Bytes.utf8(office.approverRole()));
         return new AccountId(Sha256.hash(out.toArray()));
     }
 
@@ -40,14 +40,14 @@ final class OrderHashes {
                 .hash(order.hash())
                 .u32(order.steps())
                 .i64(order.expiresAt().toEpochMilli());
-        sized(out, Bytes.utf8(order.kind()));
+        writeLengthPrefixed(out, Bytes.utf8(order.kind()));
         return Sha256.hash(out.toArray());
     }
 
     /**
      * The hash of a step and all after it.
      *
-     * @param left how many steps follow; it is hashed so that an order whose stated length is a lie never begins
+     * @param left how many steps follow; it is hashed so that an order with a false step count never starts
      */
     static Hash link(Step step, int left, Hash rest) {
         CanonicalWriter out = new CanonicalWriter(256)
@@ -56,15 +56,15 @@ final class OrderHashes {
                 .hash(rest)
                 .u32(step.calls().size());
         for (Part call : step.calls()) {
-            sized(out, Bytes.utf8(call.contract()));
-            sized(out, call.call());
+            writeLengthPrefixed(out, Bytes.utf8(call.contract()));
+            writeLengthPrefixed(out, call.call());
         }
         return Sha256.hash(out.toArray());
     }
 
     /** For each step the hash of the steps from it on, and then the hash of none. */
     static List<Hash> chainOf(List<Step> steps) {
-        OrderForms.requireStepCount(steps.size());
+        OrderValidation.requireStepCount(steps.size());
         Hash[] chain = new Hash[steps.size() + 1];
         chain[steps.size()] = Hash.ZERO;
         for (int i = steps.size() - 1; i >= 0; i--) {
@@ -80,7 +80,7 @@ final class OrderHashes {
                 .toList();
     }
 
-    private static void sized(CanonicalWriter out, Bytes bytes) {
+    private static void writeLengthPrefixed(CanonicalWriter out, Bytes bytes) {
         out.u32(bytes.size()).raw(bytes);
     }
 }

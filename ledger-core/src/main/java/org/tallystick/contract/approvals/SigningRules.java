@@ -25,12 +25,12 @@ import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
 /**
- * Which persons prepare, approve and reject an order.
+ * Handlers for preparing, approving and rejecting orders.
  *
- * <p>A role is checked when its holder's statement arrives, and never again: the key of a browser loses its role at sign-out,
- * and what it has signed must outlast that. A device outlasts a sign-out, so each later use of a signature checks it again.
+ * <p>A role is checked only when the signed statement is submitted: a browser key loses its role at sign-out, and its
+ * signatures must remain valid. A device survives sign-out, so it is checked again on each later use of a signature.
  */
-record SigningRules(OrderBook book, Enrolments enrolments, DeviceRules devices, StateMap<AccountId, Office> offices) {
+record SigningRules(OrderRepository book, Enrolments enrolments, DeviceRules devices, StateMap<AccountId, Office> offices) {
     Hash prepare(Prepare call, CallContext context) throws ContractRevert {
         PrepareOrder prepared = context.accept(call.signed());
         Office office = prepared.office();
@@ -82,7 +82,7 @@ record SigningRules(OrderBook book, Enrolments enrolments, DeviceRules devices, 
         }
     }
 
-    /** To reject needs no confirmed device, since it gains nothing. */
+    /** Rejection needs no confirmed device, since it gives an attacker nothing. */
     private Signatory confirmedSignatory(CallContext context, AccountId account, String role, String scope)
             throws ContractRevert {
         Signatory signatory = signatory(context, account, role, scope);

@@ -34,14 +34,14 @@ import org.tallystick.model.Genesis;
 import org.tallystick.model.Receipt;
 
 /**
- * Runs the steps of approved orders.
+ * Executes the steps of approved orders.
  *
- * <p>A step is used up only when it takes effect or a contract reverts it. What the runner can bring about (too low a resource
- * limit, an empty quota) or wait for (a stop) ends the whole transaction instead, so the step stays due.
+ * <p>A step is consumed only when it succeeds or a contract reverts it. Conditions that the submitter can cause (a low resource
+ * limit, an exhausted quota) or wait for (an emergency stop) abort the whole transaction instead, so the step stays pending.
  */
-record StepRules(OrderBook book, DeviceRules devices, StateMap<StepOfOrder, StepFailure> failures) {
-    /** Leaves room in a receipt for the lengths of 32 answers, and for the rest of a {@link StepResult}. */
-    private static final int MAX_ANSWER_BYTES = 4_000;
+record StepRules(OrderRepository book, DeviceRules devices, StateMap<StepOfOrder, StepFailure> failures) {
+    /** Leaves space in a receipt for 32 length prefixes, and for the rest of a {@link StepResult}. */
+    private static final int MAX_RESULT_BYTES = 4_000;
 
     StepResult run(Run run, CallContext context) throws ContractRevert {
         SystemContext system = (SystemContext) context;
@@ -101,7 +101,7 @@ record StepRules(OrderBook book, DeviceRules devices, StateMap<StepOfOrder, Step
             return new StepResult(
                     system.inOrder(order, preparedAt, inner -> callAll(inner, office, step)), Optional.empty());
         } catch (ContractRevert revert) {
-            if (isStop(revert)) {
+            if (isPaused(revert)) {
                 throw revert;
             }
             ContractId contract = revert.contract().orElse(ApprovalsContract.ID);
@@ -111,14 +111,14 @@ record StepRules(OrderBook book, DeviceRules devices, StateMap<StepOfOrder, Step
         }
     }
 
-    private static boolean isStop(ContractRevert revert) {
+    private static boolean isPaused(ContractRevert revert) {
         return revert.contract().equals(Optional.of(AccessContract.ID))
                 && revert.code().equals(AccessContract.Stopped.class.getSimpleName());
     }
 
     private static List<Bytes> callAll(SystemContext context, AccountId office, Step step) throws ContractRevert {
         List<Bytes> answers = new ArrayList<>();
-        int answerBytes = 0;
+        int resultBytes = 0;
         for (Part part : step.calls()) {
             int place = answers.size();
             try {
@@ -128,9 +128,9 @@ record StepRules(OrderBook book, DeviceRules devices, StateMap<StepOfOrder, Step
                     throw new ContractRevert(new BatchContract.SenderRemoved()).from(BatchContract.ID);
                 }
                 Bytes answer = context.callAs(office, new ContractId(part.contract()), part.call());
-                answerBytes += answer.size();
-                if (answerBytes > MAX_ANSWER_BYTES || context.eventCount() >= Receipt.MAX_EVENTS) {
-                    throw new ContractRevert(new StepTooLarge()); // the step's own event needs room too
+                resultBytes += answer.size();
+                if (resultBytes > MAX_RESULT_BYTES || context.eventCount() >= Receipt.MAX_EVENTS) {
+                    throw new ContractRevert(new StepTooLarge()); // the step's own event also needs space
                 }
                 answers.add(answer);
             } catch (ContractRevert revert) {

@@ -1,2 +1,2 @@
-/** Approval by two: accounts without keys that act only on orders which two persons have signed. */
+/** Four-eyes approval: keyless accounts that act only on orders signed by two persons. */
 package org.tallystick.contract.approvals;

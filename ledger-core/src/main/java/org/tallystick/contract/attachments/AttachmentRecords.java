@@ -20,18 +20,21 @@ import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
 import org.tallystick.model.PublicKey;
 
-/** The records of {@link AttachmentsContract}. Calls are for the organisation's controllers and the governors, unless they say otherwise. */
+/**
+ * The calls, queries, events and revert reasons of {@link AttachmentsContract}. Unless stated otherwise, calls are restricted
+ * to the organisation's controllers and the governors.
+ */
 public abstract class AttachmentRecords extends RecordContract {
-    /** The most attachments in an order, and the most items in an answer. */
+    /** Maximum number of attachments per order, and of items per query result. */
     public static final int MAX_BATCH = 100;
 
-    /** The most organisations that a node names in a {@link CheckIn}. */
+    /** Maximum number of organisations in a {@link CheckIn}. */
     public static final int MAX_CONSENTS = 64;
 
-    /** In {@link CheckIn#holdsFor}: the node holds for every organisation that names it. */
+    /** Wildcard for {@link CheckIn#holdsFor}: the node stores attachments for every organisation that lists it. */
     public static final String EVERY_ORGANISATION = "*";
 
-    /** The holders that must sign for a deposit. */
+    /** Number of custodians that must sign for a deposit. */
     static final int MIN_CUSTODIANS = 2;
 
     AttachmentRecords() {
@@ -41,13 +44,13 @@ public abstract class AttachmentRecords extends RecordContract {
     }
 
     /**
-     * Makes or changes a retention class.
+     * Creates or updates a retention class.
      *
-     * @param days the term, 1 to 40,000; counts from the registration of each later attachment, and never ends within
-     *     the call-off period
-     * @param callOffHours for how long an {@link Erase} waits and can be {@linkplain CallOff called off}, 0 to 720; with 0 it
-     *     comes into force at once. After a reduction no order comes into force before the old period has passed once.
-     * @param nodes asked to hold it; each is a holder only while it {@linkplain CheckIn consents}
+     * @param days the retention period, 1 to 40,000. It starts when each later attachment is registered, and never ends within
+     *     the cancellation period
+     * @param callOffHours the period in which an {@link Erase} can be {@linkplain CallOff cancelled}, 0 to 720; with 0, orders
+     *     take effect immediately. After a reduction, no order takes effect until the old period has elapsed once
+     * @param nodes the invited nodes; each is a custodian only while it {@linkplain CheckIn consents}
      */
     @Label(
             in = "en",
@@ -62,7 +65,7 @@ public abstract class AttachmentRecords extends RecordContract {
             int days,
             int callOffHours,
             @MaxItems(8) List<PublicKey> nodes) implements Call<Void> {
-        /** Checks the term and the period. */
+        /** Validates the retention and cancellation periods. */
         public SetClass {
             if (days < 1 || days > 40_000) {
                 throw new IllegalArgumentException("a term has 1 to 40,000 days, not " + days);
@@ -73,14 +76,15 @@ public abstract class AttachmentRecords extends RecordContract {
         }
     }
 
-    /** Lets those with a role in the organisation's scope read a class for a purpose. A time in the past ends that. */
+    /** Grants a role in the organisation's scope read access to a class, for one purpose. An expiry in the past revokes the grant. */
     @Label(in = "en", value = "Let {grant.role} read {dataClass.name} for {grant.purpose} until {grant.until}.")
     @Label(in = "nl", value = "Laat {grant.role} {dataClass.name} lezen voor {grant.purpose} tot {grant.until}.")
     public record AllowReading(DataClass dataClass, ReadGrant grant) implements Call<Void> {}
 
     /**
-     * Made by the ledger for each attachment in a call, with the record and class that the field asks for. It is undone if that
-     * call reverts. Sent by anybody else, also in a batch or a proposal, it reverts with the code {@code only-for-the-ledger}.
+     * Registers an attachment. The ledger issues this for each attachment in a call, with the record type and class that the
+     * field requires, and rolls it back if that call reverts. From any other sender, even in a batch or proposal, it reverts
+     * with {@code only-for-the-ledger}.
      */
     public record Register(
             Deposit deposit,
@@ -88,33 +92,42 @@ public abstract class AttachmentRecords extends RecordContract {
             @MaxBytes(32) String className) implements Call<Void> {}
 
     /**
-     * Orders all holders to erase; answers with the order's number. If the class has a call-off period, the order names
-     * attachments of that class only, and is {@linkplain OrderStatus#PENDING pending} until the period has passed. An order of
-     * the governors may name attachments that a controller's order names too, so that no controller can make it revert.
+     * Orders all custodians to erase attachments, and returns the order number. If the class has a cancellation period, the
+     * order must cover that class only, and is {@linkplain OrderStatus#PENDING pending} until the period expires. A governance
+     * order may overlap a controller's order, so that a controller cannot cause it to revert.
      */
     public record Erase(@MaxItems(MAX_BATCH) List<Hash> commitments) implements Call<Long> {}
 
-    /** Cancels a pending order within its period. Also for the role {@code legal-hold}; an order of the governors only for them. */
+    /**
+     * Cancels a pending order within its cancellation period. The {@code legal-hold} role may also call it. Only the governors
+     * can cancel their own orders.
+     */
     @Label(in = "en", value = "Call off erasure order {order}.")
     @Label(in = "nl", value = "Trek wisopdracht {order} in.")
     public record CallOff(long order) implements Call<Void> {}
 
     /**
-     * Puts one pending order of an organisation into force if its period has passed, or else orders the erasure of what is past
-     * its term, as far as one order goes. For any account; the organisation's holders send it by themselves.
+     * Activates one of an organisation's due orders, or else issues one order for attachments whose retention period has
+     * expired. Any account may call it; the organisation's custodians do so automatically.
      */
     public record Expire(@MaxBytes(64) String organisation) implements Call<Void> {}
 
-    /** Moves the end of a term, as when a benefit has ended. A term cannot be shortened to end within the call-off period. */
+    /**
+     * Changes an attachment's retention deadline, for example when a benefit ends. It cannot be shortened to fall within the
+     * cancellation period.
+     */
     public record KeepUntil(Hash commitment, Instant until) implements Call<Void> {}
 
-    /** Begins or ends a legal hold for a case. For the role {@code legal-hold} only; the reference must name no person. A new hold calls off pending orders. */
+    /**
+     * Places or lifts a legal hold for a case. Requires the {@code legal-hold} role. The reference must not identify a person.
+     * A new hold cancels pending orders.
+     */
     public record SetHold(
             Hash commitment, @Published @MaxBytes(64) String reference, boolean frozen) implements Call<Void> {}
 
     /**
-     * A node's statement, signed with its node key, of the store that it has and the organisations whose attachments it is
-     * willing to hold. Only for a node that a class has named, which sends it by itself.
+     * Declares a node's attachment store and the organisations that it consents to store for, signed with its node key.
+     * Restricted to nodes that a class has listed, which submit it automatically.
      *
      * @param store reverts with {@link StoreLost} if it is another store than the recorded one, or an older copy of that
      * @param lossDeclared the operator has declared the recorded store lost; receipts say so from then on
@@ -127,21 +140,27 @@ public abstract class AttachmentRecords extends RecordContract {
             boolean lossDeclared,
             @MaxItems(MAX_CONSENTS) List<@MaxBytes(64) String> holdsFor) implements Call<Void> {}
 
-    /** A holder's signed word that it has carried out all orders up to one, named by its {@code turn} and {@code turnHash}. */
+    /**
+     * A custodian's signed confirmation that it has executed all orders up to the one identified by {@code turn} and
+     * {@code turnHash}.
+     */
     @Label(in = "en", value = "Note that this node has carried out the first {upTo} erasure orders in force.")
     @Label(in = "nl", value = "Noteer dat deze node de eerste {upTo} geldende wisopdrachten heeft uitgevoerd.")
     public record Confirm(long upTo, Hash turnHash) implements Call<Void> {}
 
-    /** A holder fixes the root of its log of readings for a past day, counted from 1970 in UTC; once. */
+    /**
+     * Commits the Merkle root of a custodian's access log for a past day, counted from 1970 in UTC. Allowed once per day of the
+     * log.
+     */
     public record AnchorLog(long day, LogRoot log) implements Call<Void> {}
 
-    /** The entry of an attachment, also of an erased one. */
+    /** Returns an attachment's registry entry, even after erasure. */
     public record EntryOf(Hash commitment) implements Query<Optional<Registration>> {}
 
-    /** The entries in the order of their registration, from a number, counted from 0. */
+    /** Returns entries in registration order, from a 0-based index. */
     public record EntriesFrom(long number) implements Query<List<Registration>> {}
 
-    /** The entries about a person, in the order of their commitments. */
+    /** Returns the entries about a data subject, ordered by commitment. */
     public record EntriesAbout(AccountId subject, Optional<Hash> after) implements Query<List<Registration>> {}
 
     /** The rules of a class. */
@@ -152,27 +171,27 @@ public abstract class AttachmentRecords extends RecordContract {
             Hash commitment, AccountId reader, @MaxBytes(32) String purpose, Instant at)
             implements Query<Registration> {}
 
-    /** An order with the confirmation of each holder. A proof of this answer is the receipt. */
+    /** Returns an order with each custodian's confirmation. A proof of this result is the erasure receipt. */
     public record ReceiptOf(long order) implements Query<Optional<ErasureReceipt>> {}
 
-    /** The root that a node's account has fixed for a day. */
+    /** Returns the access log root that a node's account committed for a day. */
     public record LogRootOf(AccountId node, long day) implements Query<Optional<LogRoot>> {}
 
-    /** The order that came into force in a turn, counted from 1. */
+    /** Returns the order with the given activation sequence number ({@code turn}), counted from 1. */
     public record OrderInTurn(long turn) implements Query<Optional<ErasureOrder>> {}
 
-    /** What the register has of a node's account. */
+    /** Returns the registry's status for a node's account. */
     public record DutiesOf(AccountId node) implements Query<Duties> {}
 
-    /** The organisations that a node's account holds for, and for which an {@link Expire} has an effect at a time. */
+    /** Returns the organisations that a node stores for and for which {@link Expire} has an effect at the given time. */
     public record DueFor(AccountId node, Instant now) implements Query<List<String>> {}
 
-    /** Who may read, why, and until when. */
+    /** A read grant: role, purpose and expiry. */
     public record ReadGrant(
             @MaxBytes(32) String role,
             @Published @MaxBytes(32) String purpose,
             Instant until) {
-        /** Checks that it names both. */
+        /** Checks that role and purpose are set. */
         public ReadGrant {
             if (role.isEmpty() || purpose.isEmpty()) {
                 throw new IllegalArgumentException("a grant names a role and a purpose");
@@ -180,31 +199,34 @@ public abstract class AttachmentRecords extends RecordContract {
         }
     }
 
-    /** A node that holds a class, or did until a time. A former one keeps what it has until that is erased. */
+    /** A current or former custodian of a class. A former custodian retains its copies until they are erased. */
     public record Custodian(PublicKey node, String organisation, Optional<Instant> until) {}
 
     /**
-     * The rules of a class.
+     * The rules of a retention class.
      *
-     * @param days the term of new attachments
-     * @param callOffHours for how long an order can be called off
-     * @param holders nodes that are or were both named by the class and consenting
-     * @param invited nodes that the class names, and that do not consent; they have no duties and get no new attachments
-     * @param grants who may read
+     * @param days the retention period of new attachments
+     * @param callOffHours the cancellation period of erasure orders
+     * @param holders the current and former custodians: nodes both listed by the class and consenting
+     * @param invited listed nodes that have not consented; they have no obligations and receive no new attachments
+     * @param grants the read grants
      */
     public record ClassRules(
             int days, int callOffHours, List<Custodian> holders, List<Custodian> invited, List<ReadGrant> grants) {
-        /** The present holders, which get new attachments. */
+        /** Returns the current custodians, which receive new attachments. */
         public List<Custodian> present() {
             return holders.stream().filter(holder -> holder.until().isEmpty()).toList();
         }
 
-        /** Whether a node is a present holder. */
+        /** Returns whether a node is a current custodian. */
         public boolean isHeldBy(PublicKey node) {
             return present().stream().anyMatch(holder -> holder.node().equals(node));
         }
 
-        /** Whether these nodes suffice: two, one of them of the responsible organisation; on a ledger of one node, that one. */
+        /**
+         * Returns whether these nodes meet the replication requirement: two, including one of the responsible organisation, or
+         * the only node of a single-node ledger.
+         */
         public boolean isCustody(Collection<PublicKey> nodes, String responsible) {
             List<Custodian> signed = present().stream()
                     .filter(holder -> nodes.contains(holder.node()))
@@ -214,7 +236,10 @@ public abstract class AttachmentRecords extends RecordContract {
         }
     }
 
-    /** An attachment in the register, with its legal holds, its newer version, the number of the order in force that erases it, and those of pending ones. */
+    /**
+     * An attachment's registry entry, with its legal holds, its successor, and the numbers of its active and pending erasure
+     * orders.
+     */
     public record Registration(
             Hash commitment,
             DepositTerms terms,
@@ -245,7 +270,7 @@ public abstract class AttachmentRecords extends RecordContract {
             return new Registration(commitment, terms, since, until, holds, replacedBy, erasure, orders);
         }
 
-        /** The first order that erased it stays. */
+        /** Preserves the first order that erased it. */
         Registration erasedBy(long order) {
             Optional<Long> first = erasure.or(() -> Optional.of(order));
             return new Registration(commitment, terms, since, until, holds, replacedBy, first, List.of());
@@ -265,7 +290,7 @@ public abstract class AttachmentRecords extends RecordContract {
         MAJORITY
     }
 
-    /** Where an order stands. Only an order in force is carried out. */
+    /** The status of an order. Only active orders are executed. */
     public enum OrderStatus {
         @Label(in = "en", value = "pending")
         @Label(in = "nl", value = "in afwachting")
@@ -281,17 +306,17 @@ public abstract class AttachmentRecords extends RecordContract {
     /**
      * An erasure order.
      *
-     * @param number counts the orders as they are given, from 1
-     * @param cause who or what gave it
-     * @param at when it was given
-     * @param dueAt the end of its call-off period; equal to {@code at} without one
-     * @param status where it stands
-     * @param turn counts the orders as they come into force, from 1; 0 while this one is not in force
-     * @param turnHash covers this order and all before it in force, so that no other history has it; zero without a turn
-     * @param height of the block in which it got its status
-     * @param heldSince no holder had one of its attachments before this time
-     * @param commitments its attachments
-     * @param holders every node that may have held one of them
+     * @param number the sequence number at issuance, from 1
+     * @param cause the origin of the order
+     * @param at the time of issuance
+     * @param dueAt the end of the cancellation period; equal to {@code at} if there is none
+     * @param status the current status
+     * @param turn the activation sequence number, from 1; 0 unless the order is active
+     * @param turnHash hash chain over this and all earlier active orders, unique to this history; zero unless active
+     * @param height the block in which the status was set
+     * @param heldSince no custodian stored any of its attachments before this time
+     * @param commitments the attachments to erase
+     * @param holders every custodian that may have stored one of them
      */
     public record ErasureOrder(
             long number,
@@ -306,21 +331,22 @@ public abstract class AttachmentRecords extends RecordContract {
             List<Hash> commitments,
             List<Custodian> holders) {}
 
-    /** A holder's confirmation: its time, its transaction, and when the holder had last declared a store lost. */
+    /** A custodian's erasure confirmation: its time, its transaction, and the time of the custodian's last declared loss. */
     public record Word(Instant at, Hash transaction, Optional<Instant> lastLoss) {}
 
     /**
-     * A holder's part of a receipt.
+     * A custodian's entry in a receipt.
      *
-     * @param holder the node
-     * @param word empty while it has not signed
-     * @param loss when it declared the loss of a store that may have had the attachments; its confirmation does not cover that store
+     * @param holder the custodian
+     * @param word its confirmation; empty until it has signed
+     * @param loss when it declared the loss of a store that may have contained the attachments; the confirmation does not cover
+     *     that store
      */
     public record HolderWord(Custodian holder, Optional<Word> word, Optional<Instant> loss) {}
 
-    /** How far an order has been carried out. */
+    /** The execution status of an erasure order. */
     public record ErasureReceipt(ErasureOrder order, List<HolderWord> words) {
-        /** The holders that have not confirmed; all of them unless the order is in force. */
+        /** Returns the custodians that have not confirmed; all of them unless the order is active. */
         public List<Custodian> missing() {
             return words.stream()
                     .filter(part -> part.word().isEmpty())
@@ -328,7 +354,7 @@ public abstract class AttachmentRecords extends RecordContract {
                     .toList();
         }
 
-        /** The holders whose confirmation does not cover a store that they had lost. */
+        /** Returns the custodians that lost a store which their confirmation does not cover. */
         public List<Custodian> withLoss() {
             return words.stream()
                     .filter(part -> part.loss().isPresent())
@@ -336,7 +362,10 @@ public abstract class AttachmentRecords extends RecordContract {
                     .toList();
         }
 
-        /** Whether the order is in force, and every holder has signed for every store that may have had the attachments. */
+        /**
+         * Returns whether the order is active and every custodian has confirmed for every store that may have contained the
+         * attachments.
+         */
         public boolean isComplete() {
             return order.status() == OrderStatus.IN_FORCE
                     && missing().isEmpty()
@@ -345,16 +374,16 @@ public abstract class AttachmentRecords extends RecordContract {
     }
 
     /**
-     * Identifies a node's store of attachments and its age.
+     * Identifies a node's attachment store and its version, for rollback detection.
      *
-     * @param id random, chosen when the store is made
-     * @param generation rises at each start and after new attachments, so that an older copy has a lower one
+     * @param id random, chosen when the store is created
+     * @param generation incremented at each start and after new attachments, so an older copy has a lower value
      */
     public record StoreMark(Hash id, long generation) {
-        /** The mark of a node that has not made a store yet. */
+        /** The mark of a node that has no store yet. */
         public static final StoreMark NONE = new StoreMark(Hash.ZERO, 0);
 
-        /** The code with which an operator declares that this store, vault included, is gone for good. */
+        /** Returns the code with which an operator declares this store and its vault permanently lost. */
         public String lossCode() {
             return id.toHex().substring(0, 12);
         }
@@ -365,25 +394,25 @@ public abstract class AttachmentRecords extends RecordContract {
         }
     }
 
-    /** The number of readings of a day, and the RFC 6962 root of their lines. */
+    /** The number of access log entries of a day, and their RFC 6962 Merkle root. */
     public record LogRoot(long readings, Hash root) {}
 
-    /** The numbers of entries, orders given, and orders in force so far. */
+    /** The total numbers of entries, issued orders and activated orders. */
     public record Totals(long entries, long orders, long turns) {}
 
     /**
-     * What the register has of a node.
+     * The registry's status for a node.
      *
-     * @param totals of the register
-     * @param confirmed the last turn that it has confirmed; empty unless a class has named it
-     * @param store of its last {@link CheckIn}
-     * @param holdsFor of its last {@link CheckIn}
-     * @param revisions counts the changes that may have made it a holder of earlier entries
+     * @param totals the registry totals
+     * @param confirmed the last activation sequence number that it confirmed; empty unless a class has listed it
+     * @param store from its last {@link CheckIn}
+     * @param holdsFor from its last {@link CheckIn}
+     * @param revisions the number of changes that may have made it a custodian of earlier entries
      */
     public record Duties(
             Totals totals, Optional<Long> confirmed, StoreMark store, List<String> holdsFor, long revisions) {}
 
-    /** An order was given, and waits for the end of its call-off period. */
+    /** An order was issued and is pending until its cancellation period expires. */
     @Label(in = "en", value = "Erasure order {order} can be called off until {dueAt}. Attachments: {count}.")
     @Label(in = "nl", value = "Wisopdracht {order} is in te trekken tot {dueAt}. Bijlagen: {count}.")
     public record ErasurePending(long order, Instant dueAt, int count) implements Event {}
@@ -393,17 +422,17 @@ public abstract class AttachmentRecords extends RecordContract {
     @Label(in = "nl", value = "Wisopdracht {order} is ingetrokken.")
     public record ErasureCalledOff(long order) implements Event {}
 
-    /** An attachment will be erased sooner than its term said. */
+    /** An attachment's retention period was shortened. */
     @Label(in = "en", value = "The term of {commitment} was shortened to {until}.")
     @Label(in = "nl", value = "De bewaartermijn van {commitment} is verkort tot {until}.")
     public record TermShortened(Hash commitment, Instant until) implements Event {}
 
-    /** Later attachments of a class will be kept for fewer days. */
+    /** The retention period for a class's future attachments was shortened. */
     @Label(in = "en", value = "New attachments of {dataClass.name} are now kept for only {days} days.")
     @Label(in = "nl", value = "Nieuwe bijlagen van {dataClass.name} worden nog maar {days} dagen bewaard.")
     public record ClassTermShortened(DataClass dataClass, int days) implements Event {}
 
-    /** Orders of a class will wait less. */
+    /** A class's cancellation period was shortened. */
     @Label(in = "en", value = "The call-off period of {dataClass.name} was shortened to {hours} hours.")
     @Label(in = "nl", value = "De intrektermijn van {dataClass.name} is verkort tot {hours} uur.")
     public record CallOffShortened(DataClass dataClass, int hours) implements Event {}
@@ -413,17 +442,17 @@ public abstract class AttachmentRecords extends RecordContract {
     @Label(in = "nl", value = "De node met het account {node} is zijn opslag van bijlagen kwijt.")
     public record LossDeclared(AccountId node) implements Event {}
 
-    /** An order has come into force. */
+    /** An erasure order has taken effect. */
     @Label(in = "en", value = "Erasure order {order} was given by {cause}. Attachments: {count}.")
     @Label(in = "nl", value = "Wisopdracht {order} is gegeven door {cause}. Bijlagen: {count}.")
     public record ErasureOrdered(long order, ErasureCause cause, int count) implements Event {}
 
-    /** No {@link SetClass} has been made. */
+    /** The class has not been created with {@link SetClass}. */
     @Label(in = "en", value = "{dataClass.organisation} has no retention class {dataClass.name}.")
     @Label(in = "nl", value = "{dataClass.organisation} heeft geen bewaarklasse {dataClass.name}.")
     public record UnknownClass(DataClass dataClass) implements Reason {}
 
-    /** A class names too few nodes, or too few of its holders have signed for a deposit. */
+    /** A class lists too few nodes, or too few custodians have signed for a deposit. */
     @Label(in = "en", value = "This needs two members' nodes as holders, one of the responsible organisation.")
     @Label(in = "nl", value = "Hiervoor zijn twee nodes van leden nodig, een van de verantwoordelijke organisatie.")
     public record NoCustody() implements Reason {}
@@ -438,32 +467,32 @@ public abstract class AttachmentRecords extends RecordContract {
     @Label(in = "nl", value = "Alleen de nieuwste versie van dezelfde soort, klasse en persoon is te vervangen.")
     public record CannotReplace() implements Reason {}
 
-    /** No final call has named the attachment. */
+    /** No final call has referenced the attachment. */
     @Label(in = "en", value = "There is no attachment {commitment}.")
     @Label(in = "nl", value = "Er is geen bijlage {commitment}.")
     public record UnknownAttachment(Hash commitment) implements Reason {}
 
-    /** An order in force names the attachment. */
+    /** An active erasure order covers the attachment. */
     @Label(in = "en", value = "This was erased by order {order}.")
     @Label(in = "nl", value = "Dit is gewist door opdracht {order}.")
     public record AlreadyErased(long order) implements Reason {}
 
-    /** A pending order names the attachment. */
+    /** A pending erasure order covers the attachment. */
     @Label(in = "en", value = "Order {order} erases this already, unless it is called off.")
     @Label(in = "nl", value = "Opdracht {order} wist dit al, tenzij die wordt ingetrokken.")
     public record AlreadyOrdered(long order) implements Reason {}
 
-    /** An {@link Erase} names several classes, and one of them has a call-off period. */
+    /** An {@link Erase} spans several classes, one of which has a cancellation period. */
     @Label(in = "en", value = "An order that can be called off names attachments of one class only.")
     @Label(in = "nl", value = "Een opdracht die in te trekken is, noemt bijlagen van maar één klasse.")
     public record MixedClasses() implements Reason {}
 
-    /** The order is not pending, its period is over, or it is the governors' and the sender is not. */
+    /** The order is not pending, its cancellation period has expired, or only the governors may cancel it. */
     @Label(in = "en", value = "Order {order} is not pending, or this account cannot call it off.")
     @Label(in = "nl", value = "Opdracht {order} is niet in afwachting, of dit account kan die niet intrekken.")
     public record CannotCallOff(long order) implements Reason {}
 
-    /** {@link KeepUntil} would end a term within the call-off period. */
+    /** {@link KeepUntil} would set a deadline within the cancellation period. */
     @Label(in = "en", value = "The call-off period lets this term end on {earliest} at the earliest.")
     @Label(in = "nl", value = "Door de intrektermijn kan deze bewaartermijn niet eindigen voor {earliest}.")
     public record TooSoon(Instant earliest) implements Reason {}
@@ -483,17 +512,17 @@ public abstract class AttachmentRecords extends RecordContract {
     public record UnderLegalHold(
             Hash commitment, @MaxBytes(64) String reference) implements Reason {}
 
-    /** No grant covers the reader and purpose, or the term is over. */
+    /** No grant covers the reader and purpose, or the retention period has expired. */
     @Label(in = "en", value = "This account may not read this for the purpose {purpose}, or no longer.")
     @Label(in = "nl", value = "Dit account mag dit niet of niet meer lezen voor het doel {purpose}.")
     public record MayNotRead(@MaxBytes(32) String purpose) implements Reason {}
 
-    /** No class names the sending node, or its {@link Confirm} or {@link AnchorLog} has a turn or day that this ledger lacks. */
+    /** No class lists the sending node, or its {@link Confirm} or {@link AnchorLog} has an invalid sequence number or day. */
     @Label(in = "en", value = "Only a holder can say this, about an order that exists or once about a past day.")
     @Label(in = "nl", value = "Alleen een houder kan dit zeggen, over een bestaande opdracht of een voorbije dag.")
     public record WrongWord() implements Reason {}
 
-    /** Too many holders, grants or holds, or an empty order. */
+    /** Too many custodians, grants or legal holds, or an empty order. */
     @Label(in = "en", value = "This list has 1 to {max} items.")
     @Label(in = "nl", value = "Deze lijst heeft 1 tot {max} regels.")
     public record OutOfBounds(int max) implements Reason {}

@@ -21,13 +21,13 @@ import org.tallystick.contract.StateReader;
 import org.tallystick.contract.StateValue;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.attachments.ErasureOrders.PendingOrder;
-import org.tallystick.contract.attachments.HolderRoll.HolderStatus;
-import org.tallystick.contract.attachments.RegisterEntries.Deadline;
+import org.tallystick.contract.attachments.CustodianRegistry.HolderStatus;
+import org.tallystick.contract.attachments.AttachmentEntries.Deadline;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.members.Directory;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.crypto.Sha256;
-import org.tallystick.internal.contract.Acts;
+import org.tallystick.internal.contract.ActionTracker;
 import org.tallystick.internal.contract.SystemContext;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
@@ -43,23 +43,23 @@ import org.tallystick.model.Validator;
 import org.tallystick.model.ValidatorSet;
 
 /**
- * The register of attachments. It has commitments and rules, never their content.
+ * Built-in smart contract that registers off-chain attachments. It stores commitments and rules, never content.
  *
- * <p>This class handles retention classes, registration and the right to read. {@code ErasureOrders} handles erasure, and
- * {@code HolderRoll} what nodes state about themselves. {@code ledger-core/docs/start/erasure.md} is the guide.
+ * <p>This class handles retention classes, registration and read access. {@code ErasureOrders} handles erasure, and
+ * {@code CustodianRegistry} handles the nodes' declarations. See {@code ledger-core/docs/start/erasure.md}.
  */
 public final class AttachmentsContract extends AttachmentRecords {
-    /** The contract's id. It needs the contract {@code access} beside it. */
+    /** The contract's id. It requires the {@code access} contract. */
     public static final ContractId ID = new ContractId("attachments");
 
     /** The role that acts for a responsible organisation, whose name is its scope. */
     public static final String CONTROLLER = "controller";
 
-    /** The role that freezes an organisation's attachments for a court. */
+    /** The role that places legal holds on an organisation's attachments. */
     public static final String LEGAL_HOLD = "legal-hold";
 
-    /** For how long a deposit can be registered. Its holders remove an unregistered one after twice this time. */
-    public static final Duration DEPOSIT_TIME = Duration.ofMinutes(30);
+    /** The time within which a deposit must be registered. Custodians delete an unregistered deposit after twice this time. */
+    public static final Duration DEPOSIT_TTL = Duration.ofMinutes(30);
 
     private static final String ADDRESSEE_TAG = "tallystick/addrs";
     private static final String CLASS_CHANGE = "class";
@@ -71,12 +71,12 @@ public final class AttachmentsContract extends AttachmentRecords {
     private static final long SECONDS_PER_DAY = 86_400;
 
     /**
-     * The depositor gives up deposits, as after a revert. No call can name them afterwards, so their holders erase them at once and
-     * have the room again. A deposit that a call has named already stays as it is.
+     * Withdraws the sender's deposits, for example after a revert. No call can reference them afterwards, so custodians erase
+     * them immediately and reclaim the space. Deposits that a call has already referenced are unaffected.
      */
     public record WithdrawDeposits(@MaxItems(16) List<Deposit> deposits) implements Call<Void> {}
 
-    /** The withdrawals after a number, in their order. Those of lapsed deposits may be missing. */
+    /** Returns the withdrawals after a sequence number, in order. Those of expired deposits may be missing. */
     public record WithdrawalsAfter(long number) implements Query<List<Withdrawal>> {}
 
     /** A withdrawn deposit. Numbers count from 1. */
@@ -98,8 +98,8 @@ public final class AttachmentsContract extends AttachmentRecords {
     private final StateMap<Hash, Registration> registrations = lookup("entries", Hash.class, Registration.class);
     private final StateMap<Deadline, Boolean> deadlines = table("deadlines", Deadline.class, Boolean.class);
     private final StateMap<AccountId, HolderStatus> nodes = lookup("holders", AccountId.class, HolderStatus.class);
-    private final StateMap<OfNode, Word> words = table("words", OfNode.class, Word.class);
-    private final StateMap<Long, ErasureOrder> givenOrders = lookup("orders", Long.class, ErasureOrder.class);
+    private final StateMap<OfNode, Word> confirmations = table("words", OfNode.class, Word.class);
+    private final StateMap<Long, ErasureOrder> issuedOrders = lookup("orders", Long.class, ErasureOrder.class);
     private final StateMap<Long, Long> turns = lookup("turns", Long.class, Long.class);
     private final StateMap<PendingOrder, Boolean> pending = table("pendingOrders", PendingOrder.class, Boolean.class);
     private final StateMap<Long, Withdrawal> withdrawals = table("withdrawals", Long.class, Withdrawal.class);
@@ -111,54 +111,50 @@ public final class AttachmentsContract extends AttachmentRecords {
         act(AllowReading.class, this::allow);
         act(Register.class, this::register);
         call(Erase.class, orders()::erase);
-        act(CallOff.class, orders()::callOff);
+        act(CallOff.class, orders()::handleCancel);
         act(Expire.class, orders()::expire);
         act(KeepUntil.class, this::keepUntil);
         act(SetHold.class, this::hold);
-        act(CheckIn.class, holders()::checkIn);
+        act(CheckIn.class, custodians()::checkIn);
         act(Confirm.class, orders()::confirm);
         act(AnchorLog.class, this::anchorLog);
         act(WithdrawDeposits.class, this::withdraw);
         query(EntryOf.class, (of, state) -> entries().find(state, of.commitment()));
         query(EntriesFrom.class, this::entriesFrom);
         query(EntriesAbout.class, this::entriesAbout);
-        query(RulesOf.class, (of, state) -> holders().rules(state, of.dataClass()));
+        query(RulesOf.class, (of, state) -> custodians().rules(state, of.dataClass()));
         query(RequireReader.class, this::requireReader);
         query(ReceiptOf.class, (of, state) -> orders().receipt(state, of.order()));
         query(OrderInTurn.class, (of, state) -> orders().inTurn(state, of.turn()));
         query(LogRootOf.class, (of, state) -> logRoots.get(state, new OfNode(of.node(), of.day())));
-        query(DutiesOf.class, (of, state) -> holders().duties(state, of.node()));
+        query(DutiesOf.class, (of, state) -> custodians().duties(state, of.node()));
         query(DueFor.class, this::dueFor);
         query(WithdrawalsAfter.class, (after, state) -> withdrawn().after(state, after.number()));
     }
 
-    // The helpers are views of the tables and are made at each use. As fields they would count as what a contract
-    // remembers.
+    // The helpers are table views, created on each use. As fields, they would count as in-memory contract state.
 
-    private RegisterTotals totals() {
-        return new RegisterTotals(counters);
+    private AttachmentCounters totals() {
+        return new AttachmentCounters(counters);
     }
 
-    private RegisterEntries entries() {
-        return new RegisterEntries(registrations, deadlines);
+    private AttachmentEntries entries() {
+        return new AttachmentEntries(registrations, deadlines);
     }
 
     private WithdrawnDeposits withdrawn() {
         return new WithdrawnDeposits(withdrawals, withdrawnCommitments);
     }
 
-    private HolderRoll holders() {
-        return new HolderRoll(nodes, words, classes, totals());
+    private CustodianRegistry custodians() {
+        return new CustodianRegistry(nodes, confirmations, classes, totals());
     }
 
     private ErasureOrders orders() {
-        return new ErasureOrders(givenOrders, turns, pending, entries(), holders(), totals());
+        return new ErasureOrders(issuedOrders, turns, pending, entries(), custodians(), totals());
     }
 
-    /**
-     * The number of erasure orders that can still be called off, for each of the first 1,000 organisations that have a class. For a
-     * node's metrics; it counts up to 100 orders each.
-     */
+    /** Counts the cancellable erasure orders of the first 1,000 organisations that have a class, up to 100 each. Used for metrics. */
     public SortedMap<String, Integer> countPendingOrders(StateReader state) {
         SortedMap<String, Integer> counts = new TreeMap<>();
         for (StateMap.Entry<Responsible, Boolean> row :
@@ -177,8 +173,8 @@ public final class AttachmentsContract extends AttachmentRecords {
     }
 
     /**
-     * The account, without a key, that stands for an organisation as the subject of an attachment. The grants of the attachment's
-     * class then also count for the roles in that organisation's scope, once it has a class of its own.
+     * Returns the keyless account that represents an organisation as an attachment's subject. The class's grants then also
+     * apply to roles in that organisation's scope, once it has its own class.
      */
     public static AccountId addressee(String organisation) {
         return new AccountId(Sha256.hash(Bytes.utf8(ADDRESSEE_TAG + organisation)));
@@ -205,7 +201,7 @@ public final class AttachmentsContract extends AttachmentRecords {
     }
 
     private List<String> dueFor(DueFor request, StateReader state) {
-        List<String> holdsFor = holders().duties(state, request.node()).holdsFor();
+        List<String> holdsFor = custodians().duties(state, request.node()).holdsFor();
         Stream<String> candidates = holdsFor.contains(EVERY_ORGANISATION)
                 ? organisations.entries(state).first(StateMap.MAX_LIST).stream()
                         .map(row -> row.key().organisation())
@@ -218,7 +214,7 @@ public final class AttachmentsContract extends AttachmentRecords {
     private void anchorLog(AnchorLog anchor, CallContext context) throws ContractRevert {
         OfNode key = new OfNode(context.sender(), anchor.day());
         boolean isNamedByAClass =
-                holders().duties(context, key.node()).confirmed().isPresent();
+                custodians().duties(context, key.node()).confirmed().isPresent();
         require(isNamedByAClass, new WrongWord());
         require(logRoots.get(context, key).isEmpty(), new WrongWord());
         boolean isPastDay = anchor.day() >= 0 && anchor.day() < dayOf(context.timestamp());
@@ -245,12 +241,12 @@ public final class AttachmentsContract extends AttachmentRecords {
     }
 
     /**
-     * Whether a holder's node still belongs to the organisation for which its class named it. Being admitted is not enough, as
-     * any gatekeeper can admit the key of a node that was removed.
+     * Returns whether a custodian's node still belongs to the organisation under which the class listed it. Admission alone is
+     * not enough, because any gatekeeper can readmit a removed node's key.
      */
-    public static boolean isOfItsOrganisation(Custodian holder, Optional<Directory> members, ValidatorSet validators) {
-        return organisationOf(new NodeId(holder.node()), members, validators)
-                .equals(Optional.of(holder.organisation()));
+    public static boolean isOfItsOrganisation(Custodian custodian, Optional<Directory> members, ValidatorSet validators) {
+        return organisationOf(new NodeId(custodian.node()), members, validators)
+                .equals(Optional.of(custodian.organisation()));
     }
 
     /** Empty on a ledger without the members contract. */
@@ -273,17 +269,17 @@ public final class AttachmentsContract extends AttachmentRecords {
         List<Custodian> named = inviteNodes(call, old, members, context);
         requireCustodyIsPossible(named, dataClass, context);
         List<Custodian> former = new ArrayList<>(old.nodesLeftOutBy(call.nodes(), context.timestamp()));
-        if (named.size() + former.size() > HolderRoll.MAX_HOLDERS) {
+        if (named.size() + former.size() > CustodianRegistry.MAX_CUSTODIANS) {
             // Otherwise one controller could fill a class with idle keys, and no later one could name a node.
             former.removeIf(
-                    node -> holders().consentOf(context, node, dataClass).isEmpty());
+                    node -> custodians().consentOf(context, node, dataClass).isEmpty());
         }
         named.addAll(former);
-        require(named.size() <= HolderRoll.MAX_HOLDERS, new OutOfBounds(HolderRoll.MAX_HOLDERS));
+        require(named.size() <= CustodianRegistry.MAX_CUSTODIANS, new OutOfBounds(CustodianRegistry.MAX_CUSTODIANS));
 
         Instant noOrderBefore = old.noOrderBefore();
         if (call.callOffHours() < old.callOffHours()) {
-            // Otherwise one stolen key could set the period to zero and erase at once.
+            // Otherwise a stolen key could set the period to zero and erase immediately.
             noOrderBefore = old.earliestErasure(context.timestamp());
             orders().announce(context, dataClass, new CallOffShortened(dataClass, call.callOffHours()));
         }
@@ -292,7 +288,7 @@ public final class AttachmentsContract extends AttachmentRecords {
         }
         StoredClass next = new StoredClass(call.days(), call.callOffHours(), noOrderBefore, named, old.grants());
         if (!next.equals(old)) {
-            Acts.replace(context, CLASS_CHANGE, classes.stateKey(dataClass));
+            ActionTracker.replace(context, CLASS_CHANGE, classes.stateKey(dataClass));
         }
         classes.put(context, dataClass, next);
         organisations.put(context, new Responsible(dataClass.organisation()), true);
@@ -307,15 +303,15 @@ public final class AttachmentsContract extends AttachmentRecords {
             String organisation = organisationOf(new NodeId(node), members, validators(context))
                     .orElseThrow(() -> new ContractRevert(new NoCustody()));
             named.add(new Custodian(node, organisation, Optional.empty()));
-            holders().invite(context, node);
+            custodians().invite(context, node);
             if (mayHaveEntries && !old.names(node)) {
-                holders().joins(context, node, call.dataClass());
+                custodians().onAddedToClass(context, node, call.dataClass());
             }
         }
         return named;
     }
 
-    /** A ledger with one validator makes do with one node. */
+    /** One node is enough on a single-validator ledger. */
     private static void requireCustodyIsPossible(List<Custodian> named, DataClass dataClass, CallContext context)
             throws ContractRevert {
         int needed = Math.min(MIN_CUSTODIANS, validators(context).size());
@@ -323,14 +319,14 @@ public final class AttachmentsContract extends AttachmentRecords {
         require(named.size() >= needed && hasOwnNode, new NoCustody());
     }
 
-    /** A grant replaces the one for its role and purpose. Grants that have ended are dropped, the new one too. */
+    /** A grant replaces the one with the same role and purpose. Expired grants are dropped, including the new one. */
     private void allow(AllowReading call, CallContext context) throws ContractRevert {
         requireController(context, call.dataClass());
-        StoredClass old = holders().stored(context, call.dataClass());
+        StoredClass old = custodians().stored(context, call.dataClass());
         ReadGrant added = call.grant();
         if (!old.grants().contains(added)) {
             String kind = "reading by " + added.role() + " for " + added.purpose();
-            Acts.replace(context, kind, classes.stateKey(call.dataClass()));
+            ActionTracker.replace(context, kind, classes.stateKey(call.dataClass()));
         }
         List<ReadGrant> grants = new ArrayList<>(old.grants());
         grants.removeIf(
@@ -342,8 +338,8 @@ public final class AttachmentsContract extends AttachmentRecords {
     }
 
     private void register(Register call, CallContext context) throws ContractRevert {
-        if (!((SystemContext) context).isMadeForAttachment()) {
-            // Otherwise any account could have holders keep its files for years, and no contract would have a say.
+        if (!((SystemContext) context).isAttachmentCall()) {
+            // Otherwise any account could make custodians store its files for years, bypassing all contracts.
             throw new ContractRevert(
                     "only-for-the-ledger", "only the ledger registers an attachment; name it in a contract's call");
         }
@@ -359,39 +355,39 @@ public final class AttachmentsContract extends AttachmentRecords {
             return;
         }
         require(!now.isAfter(terms.validUntil()) && !withdrawn().contains(context, commitment), new WrongDeposit());
-        ClassRules rules = holders().rules(context, terms.dataClass());
+        ClassRules rules = custodians().rules(context, terms.dataClass());
         requireCustody(call.deposit(), rules, context);
         if (terms.replaces().isPresent()) {
             replace(context, entries().live(context, terms.replaces().get()), terms, commitment);
         }
 
-        // A term that ended within the call-off period would be an erasure that cannot be called off.
+        // A retention period that ended within the cancellation period would be an uncancellable erasure.
         Instant endOfTerm = now.plus(Duration.ofDays(rules.days()));
-        Instant earliest = holders().stored(context, terms.dataClass()).earliestErasure(now);
+        Instant earliest = custodians().stored(context, terms.dataClass()).earliestErasure(now);
         Instant until = endOfTerm.isBefore(earliest) ? earliest : endOfTerm;
         entries().put(context, Registration.fresh(commitment, terms, now, until));
         subjects.put(context, new OfSubject(terms.subject(), commitment), true);
         numbered.put(context, totals().countEntry(context), commitment);
     }
 
-    /** Asks for custody as a registration does, so that made-up deposits take no state. */
+    /** Requires custody signatures, like registration, so that forged deposits cannot consume state. */
     private void withdraw(WithdrawDeposits call, CallContext context) throws ContractRevert {
         for (Deposit deposit : call.deposits()) {
             require(deposit.terms().depositor().equals(context.sender()), new WrongDeposit());
             if (entries().find(context, deposit.commitment()).isEmpty()) {
-                requireCustody(deposit, holders().rules(context, deposit.terms().dataClass()), context);
+                requireCustody(deposit, custodians().rules(context, deposit.terms().dataClass()), context);
                 withdrawn().add(context, deposit);
             }
         }
     }
 
-    /** Only signatures of present holders are verified, and only valid ones count. */
+    /** Only signatures of current custodians are verified, and only valid ones count. */
     private static void requireCustody(Deposit deposit, ClassRules rules, CallContext context) throws ContractRevert {
         Bytes message = deposit.message(context.chainId());
         Optional<Directory> members = members(context);
         ValidatorSet validators = validators(context);
         List<PublicKey> entitled = rules.present().stream()
-                .filter(holder -> isOfItsOrganisation(holder, members, validators))
+                .filter(custodian -> isOfItsOrganisation(custodian, members, validators))
                 .map(Custodian::node)
                 .toList();
         List<PublicKey> signed = deposit.custody().stream()
@@ -418,12 +414,12 @@ public final class AttachmentsContract extends AttachmentRecords {
         Registration old = entries().live(context, call.commitment());
         requireController(context, old.terms().dataClass());
         if (call.until().isAfter(old.until())) {
-            Acts.noteWithRank(context, EXTENSION, call.commitment().toBytes());
+            ActionTracker.recordWithRank(context, EXTENSION, call.commitment().toBytes());
         } else if (call.until().isBefore(old.until())) {
-            Acts.requireNotOverruled(context, EXTENSION, call.commitment().toBytes());
+            ActionTracker.requireNotOverruled(context, EXTENSION, call.commitment().toBytes());
             Instant now = context.timestamp();
             Instant earliest =
-                    holders().stored(context, old.terms().dataClass()).earliestErasure(now);
+                    custodians().stored(context, old.terms().dataClass()).earliestErasure(now);
             boolean mayEraseAtOnce = earliest.equals(now);
             require(mayEraseAtOnce || !call.until().isBefore(earliest), new TooSoon(earliest));
             orders().announce(context, old.terms().dataClass(), new TermShortened(call.commitment(), call.until()));
@@ -455,7 +451,7 @@ public final class AttachmentsContract extends AttachmentRecords {
     private Registration requireReader(RequireReader request, StateReader state) throws ContractRevert {
         Registration entry = entries().live(state, request.commitment());
         DataClass dataClass = entry.terms().dataClass();
-        List<ReadGrant> grants = holders().stored(state, dataClass).grants();
+        List<ReadGrant> grants = custodians().stored(state, dataClass).grants();
         boolean isKept = request.at().isBefore(entry.until()) || !entry.holds().isEmpty();
         require(isKept, new MayNotRead(request.purpose()));
         boolean isSubject = request.reader().equals(entry.terms().subject());

@@ -1,6 +1,6 @@
 package org.tallystick.contract.attachments;
 
-/** What people read of the contract {@code attachments}, besides the labels on its records. */
+/** Display labels of the {@code attachments} contract, in addition to those on its records. */
 final class AttachmentsLabels {
     static final String ENGLISH = """
             AnchorLog = Fix this node's log of readings for day {day} since 1970. Readings: {log.readings}.

@@ -35,7 +35,7 @@ import org.tallystick.contract.attachments.AttachmentRecords.UnderLegalHold;
 import org.tallystick.contract.attachments.AttachmentRecords.WrongWord;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.crypto.Sha256;
-import org.tallystick.internal.contract.Acts;
+import org.tallystick.internal.contract.ActionTracker;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
@@ -43,38 +43,39 @@ import org.tallystick.model.MaxBytes;
 import org.tallystick.model.PublicKey;
 
 /**
- * The life of erasure orders. An order gets its number when it is given, and its turn when it comes into force. Holders work and
- * confirm by turn, so a pending order delays no other, and no confirmation ever covers one.
+ * Lifecycle of erasure orders. An order gets its number when issued, and its activation sequence number ({@code turn}) when it
+ * takes effect. Custodians execute and confirm in activation order, so a pending order never delays another or is covered by a
+ * confirmation.
  */
 record ErasureOrders(
         StateMap<Long, ErasureOrder> orders,
         StateMap<Long, Long> turns,
         StateMap<PendingOrder, Boolean> pending,
-        RegisterEntries entries,
-        HolderRoll holders,
-        RegisterTotals totals) {
+        AttachmentEntries entries,
+        CustodianRegistry custodians,
+        AttachmentCounters totals) {
     private static final Bytes TURN_TAG = Bytes.utf8("tallystick/erase");
 
-    /** The most entries that one {@link Expire} looks at. */
+    /** Maximum number of entries that one {@link Expire} examines. */
     private static final int MAX_EXPIRED = AttachmentRecords.MAX_BATCH / 2;
 
     /** The key of a pending order. Its fields make a queue for each organisation and cause, by the end of the period. */
     record PendingOrder(@MaxBytes(64) String organisation, ErasureCause cause, Instant dueAt, long number) {}
 
-    /** An order's place among those in force, and the hash of all up to it. */
+    /** An order's activation sequence number, and the hash chain up to it. */
     private record Turn(long number, Hash hash) {
         static final Turn NONE = new Turn(0, Hash.ZERO);
     }
 
-    /** What is fixed when an order is given. */
-    private record Given(long number, ErasureCause cause, Instant at, Instant dueAt) {}
+    /** The fields that are fixed when an order is issued. */
+    private record Issuance(long number, ErasureCause cause, Instant at, Instant dueAt) {}
 
     Optional<ErasureReceipt> receipt(StateReader state, long number) {
         return orders.get(state, number)
                 .map(order -> new ErasureReceipt(
                         order,
                         order.holders().stream()
-                                .map(holder -> holders.word(state, holder, order))
+                                .map(custodian -> custodians.confirmationOf(state, custodian, order))
                                 .toList()));
     }
 
@@ -93,18 +94,18 @@ record ErasureOrders(
         Instant now = context.timestamp();
         Instant dueAt = dueAt(context, named);
         ErasureCause cause = byGovernors(context) ? ErasureCause.MAJORITY : ErasureCause.ORGANISATION;
-        Given given = new Given(totals.countOrder(context), cause, now, dueAt);
+        Issuance issuance = new Issuance(totals.countOrder(context), cause, now, dueAt);
         if (dueAt.isAfter(now)) {
-            postpone(context, given, named);
+            postpone(context, issuance, named);
         } else {
-            enforce(context, given, named);
+            activate(context, issuance, named);
         }
-        return given.number();
+        return issuance.number();
     }
 
     /**
-     * The entry, if the sender may order its erasure. No order of a controller, pending or in force, stands in the governors'
-     * way. So an entry has at most two pending orders.
+     * Returns the entry if the sender may order its erasure. A controller's order, pending or active, never blocks the
+     * governors, so an entry has at most two pending orders.
      */
     private Registration erasable(CallContext context, Hash commitment) throws ContractRevert {
         Registration entry =
@@ -123,11 +124,11 @@ record ErasureOrders(
         return entry;
     }
 
-    /** When an order comes into force. A pending one has one class, so that its holders never exceed the limit by then. */
+    /** Returns when an order takes effect. A pending order covers one class, so its custodians cannot exceed the limit by then. */
     private Instant dueAt(CallContext context, List<Registration> named) throws ContractRevert {
         List<DataClass> classes = classesOf(named);
         for (DataClass dataClass : classes) {
-            Instant earliest = holders.stored(context, dataClass).earliestErasure(context.timestamp());
+            Instant earliest = custodians.stored(context, dataClass).earliestErasure(context.timestamp());
             if (earliest.isAfter(context.timestamp())) {
                 if (classes.size() > 1) {
                     throw new ContractRevert(new MixedClasses());
@@ -138,26 +139,29 @@ record ErasureOrders(
         return context.timestamp();
     }
 
-    private void postpone(CallContext context, Given given, List<Registration> named) throws ContractRevert {
+    private void postpone(CallContext context, Issuance issuance, List<Registration> named) throws ContractRevert {
         for (Registration entry : named) {
             List<Long> waiting = new ArrayList<>(entry.pendingOrders());
-            waiting.add(given.number());
+            waiting.add(issuance.number());
             entries.put(context, entry.withPendingOrders(waiting));
         }
-        write(context, given, OrderStatus.PENDING, Turn.NONE, named);
-        pending.put(context, pendingKey(given, named), true);
-        context.emit(new ErasurePending(given.number(), given.dueAt(), named.size()));
+        write(context, issuance, OrderStatus.PENDING, Turn.NONE, named);
+        pending.put(context, pendingKey(issuance, named), true);
+        context.emit(new ErasurePending(issuance.number(), issuance.dueAt(), named.size()));
     }
 
-    private void enforce(CallContext context, Given given, List<Registration> named) throws ContractRevert {
-        named.forEach(entry -> entries.put(context, entry.erasedBy(given.number())));
+    private void activate(CallContext context, Issuance issuance, List<Registration> named) throws ContractRevert {
+        named.forEach(entry -> entries.put(context, entry.erasedBy(issuance.number())));
         Turn turn = nextTurn(context, named);
-        turns.put(context, turn.number(), given.number());
-        write(context, given, OrderStatus.IN_FORCE, turn, named);
-        context.emit(new ErasureOrdered(given.number(), given.cause(), named.size()));
+        turns.put(context, turn.number(), issuance.number());
+        write(context, issuance, OrderStatus.IN_FORCE, turn, named);
+        context.emit(new ErasureOrdered(issuance.number(), issuance.cause(), named.size()));
     }
 
-    /** The time is hashed, since a history that was set back may order the same attachments again, after they were put back. */
+    /**
+     * The hash includes the time, because a rolled-back history may order the erasure of the same attachments again after they
+     * were restored.
+     */
     private Turn nextTurn(CallContext context, List<Registration> named) {
         long number = totals.countTurn(context);
         CanonicalWriter out = new CanonicalWriter(256)
@@ -174,25 +178,28 @@ record ErasureOrders(
                 : inTurn(state, turn).map(ErasureOrder::turnHash);
     }
 
-    /** A signed confirmation outlives a restore or a recovery, after which its turn can be that of another order. */
+    /**
+     * Prevents replay: a signed confirmation survives a restore or recovery, after which its sequence number may belong to
+     * another order.
+     */
     void confirm(Confirm call, CallContext context) throws ContractRevert {
         if (!turnHash(context, call.upTo()).equals(Optional.of(call.turnHash()))) {
             throw new ContractRevert(new WrongWord());
         }
-        holders.confirm(call.upTo(), context);
+        custodians.confirm(call.upTo(), context);
     }
 
-    /** A shortening lets attachments go without a pending order. So those who watch a class's period must hear of it too. */
+    /** Shortening allows erasure without a pending order, so it must also be visible to monitoring. */
     void announce(CallContext context, DataClass dataClass, Event shortening) throws ContractRevert {
         context.emit(shortening);
-        if (holders.stored(context, dataClass)
+        if (custodians.stored(context, dataClass)
                 .earliestErasure(context.timestamp())
                 .isAfter(context.timestamp())) {
-            Acts.noteShortening(context, dataClass.organisation());
+            ActionTracker.recordShortening(context, dataClass.organisation());
         }
     }
 
-    void callOff(CallOff call, CallContext context) throws ContractRevert {
+    void handleCancel(CallOff call, CallContext context) throws ContractRevert {
         ErasureOrder order = orders.get(context, call.order())
                 .filter(found -> found.status() == OrderStatus.PENDING)
                 .filter(found -> context.timestamp().isBefore(found.dueAt()))
@@ -217,26 +224,26 @@ record ErasureOrders(
         }
     }
 
-    /** Calls off an order that is pending. */
+    /** Cancels a pending order. */
     void cancel(CallContext context, long number) throws ContractRevert {
         ErasureOrder order = orders.get(context, number).orElseThrow();
-        List<Registration> named = endWaiting(context, order);
+        List<Registration> named = removePending(context, order);
         for (Registration entry : named) {
             List<Long> waiting = entry.pendingOrders().stream()
                     .filter(other -> other != number)
                     .toList();
             entries.put(context, entry.withPendingOrders(waiting));
         }
-        write(context, given(order), OrderStatus.CALLED_OFF, Turn.NONE, named);
+        write(context, issuanceOf(order), OrderStatus.CALLED_OFF, Turn.NONE, named);
         context.emit(new ErasureCalledOff(number));
     }
 
     /** Takes an order off the list of pending ones, and returns its entries. */
-    private List<Registration> endWaiting(CallContext context, ErasureOrder order) {
+    private List<Registration> removePending(CallContext context, ErasureOrder order) {
         List<Registration> named = order.commitments().stream()
                 .map(commitment -> entries.find(context, commitment).orElseThrow())
                 .toList();
-        pending.remove(context, pendingKey(given(order), named));
+        pending.remove(context, pendingKey(issuanceOf(order), named));
         return named;
     }
 
@@ -258,50 +265,50 @@ record ErasureOrders(
                 .flatMap(row -> orders.get(state, row.key().number()));
     }
 
-    /** Puts the first due order into force, or else orders the erasure of entries whose term is over. */
+    /** Activates the first due order, or else orders the erasure of expired entries. */
     void expire(Expire call, CallContext context) throws ContractRevert {
         Instant now = context.timestamp();
         Optional<ErasureOrder> waiting = dueOrder(context, call.organisation(), now);
         if (waiting.isPresent()) {
-            enforce(context, given(waiting.get()), endWaiting(context, waiting.get()));
+            activate(context, issuanceOf(waiting.get()), removePending(context, waiting.get()));
             return;
         }
         List<Registration> due = entries.due(context, call.organisation(), now, MAX_EXPIRED);
         if (!due.isEmpty()) {
-            // The holders of several classes could exceed the limit, and then nothing would ever expire.
+            // The custodians of several classes could exceed the limit, which would block all expiry.
             List<Registration> ofOneClass = entriesOf(due.get(0).terms().dataClass(), due);
-            enforce(context, new Given(totals.countOrder(context), ErasureCause.RETENTION, now, now), ofOneClass);
+            activate(context, new Issuance(totals.countOrder(context), ErasureCause.RETENTION, now, now), ofOneClass);
         }
     }
 
-    private void write(CallContext context, Given given, OrderStatus status, Turn turn, List<Registration> named)
+    private void write(CallContext context, Issuance issuance, OrderStatus status, Turn turn, List<Registration> named)
             throws ContractRevert {
         ErasureOrder order = new ErasureOrder(
-                given.number(),
-                given.cause(),
-                given.at(),
-                given.dueAt(),
+                issuance.number(),
+                issuance.cause(),
+                issuance.at(),
+                issuance.dueAt(),
                 status,
                 turn.number(),
                 turn.hash(),
                 context.height(),
                 heldSince(named),
                 named.stream().map(Registration::commitment).toList(),
-                possibleHolders(context, named));
-        orders.put(context, given.number(), order);
+                possibleCustodians(context, named));
+        orders.put(context, issuance.number(), order);
     }
 
-    /** Every node that has been a holder of an entry's class at any time since that entry could be deposited. */
-    private List<Custodian> possibleHolders(StateReader state, List<Registration> named) throws ContractRevert {
+    /** Returns every node that has been a custodian of an entry's class since that entry could have been deposited. */
+    private List<Custodian> possibleCustodians(StateReader state, List<Registration> named) throws ContractRevert {
         Map<PublicKey, Custodian> byNode = new LinkedHashMap<>();
         for (DataClass dataClass : classesOf(named)) {
             Instant since = heldSince(entriesOf(dataClass, named));
-            holders.rules(state, dataClass).holders().stream()
-                    .filter(holder -> holder.until().orElse(Instant.MAX).isAfter(since))
-                    .forEach(holder -> byNode.putIfAbsent(holder.node(), holder));
+            custodians.rules(state, dataClass).holders().stream()
+                    .filter(custodian -> custodian.until().orElse(Instant.MAX).isAfter(since))
+                    .forEach(custodian -> byNode.putIfAbsent(custodian.node(), custodian));
         }
-        if (byNode.size() > HolderRoll.MAX_HOLDERS) {
-            throw new ContractRevert(new OutOfBounds(HolderRoll.MAX_HOLDERS));
+        if (byNode.size() > CustodianRegistry.MAX_CUSTODIANS) {
+            throw new ContractRevert(new OutOfBounds(CustodianRegistry.MAX_CUSTODIANS));
         }
         return List.copyOf(byNode.values());
     }
@@ -312,26 +319,29 @@ record ErasureOrders(
                 .toList();
     }
 
-    /** The earliest time at which a node may have had one of the attachments; holders get them before their registration. */
+    /**
+     * Returns the earliest time at which a node may have stored one of the attachments. Custodians receive them before
+     * registration.
+     */
     private static Instant heldSince(List<Registration> named) {
         return named.stream()
                 .map(Registration::since)
                 .min(Comparator.naturalOrder())
                 .orElseThrow()
-                .minus(AttachmentsContract.DEPOSIT_TIME.multipliedBy(2));
+                .minus(AttachmentsContract.DEPOSIT_TTL.multipliedBy(2));
     }
 
-    private static Given given(ErasureOrder order) {
-        return new Given(order.number(), order.cause(), order.at(), order.dueAt());
+    private static Issuance issuanceOf(ErasureOrder order) {
+        return new Issuance(order.number(), order.cause(), order.at(), order.dueAt());
     }
 
     private static List<DataClass> classesOf(List<Registration> named) {
         return named.stream().map(entry -> entry.terms().dataClass()).distinct().toList();
     }
 
-    private static PendingOrder pendingKey(Given given, List<Registration> ofOneClass) {
+    private static PendingOrder pendingKey(Issuance issuance, List<Registration> ofOneClass) {
         String organisation = ofOneClass.get(0).terms().dataClass().organisation();
-        return new PendingOrder(organisation, given.cause(), given.dueAt(), given.number());
+        return new PendingOrder(organisation, issuance.cause(), issuance.dueAt(), issuance.number());
     }
 
     private static boolean byGovernors(CallContext context) {

@@ -29,21 +29,21 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.PublicKey;
 
 /**
- * What nodes have signed about themselves: their consent, their store, and their confirmations. A class only names nodes; a node is its
- * holder while it also consents, and that is decided here alone.
+ * Tracks the nodes' signed declarations: consent, store identity and erasure confirmations. This class alone determines who is
+ * a custodian: a node that a class lists and that also consents.
  */
-record HolderRoll(
+record CustodianRegistry(
         StateMap<AccountId, HolderStatus> nodes,
-        StateMap<OfNode, Word> words,
+        StateMap<OfNode, Word> confirmations,
         StateMap<DataClass, StoredClass> classes,
-        RegisterTotals totals) {
-    /** The most present and former holders of a class. */
-    static final int MAX_HOLDERS = 64;
+        AttachmentCounters totals) {
+    /** Maximum number of current and former custodians per class. */
+    static final int MAX_CUSTODIANS = 64;
 
-    /** Ended consents stay, because orders must name former holders. */
+    /** Withdrawn consents are retained, because orders must list former custodians. */
     private static final int MAX_CONSENTS_EVER = 4 * AttachmentRecords.MAX_CONSENTS;
 
-    /** A node's consent to hold for an organisation, and when it ended. */
+    /** A node's consent to store for an organisation, and when it was withdrawn. */
     record Consent(String organisation, Optional<Instant> until) {}
 
     /**
@@ -53,7 +53,7 @@ record HolderRoll(
      * @param store as of its last check-in
      * @param lastLoss when its operator last declared a store lost
      * @param consents present and ended ones
-     * @param revisions rises when it may have become a holder of earlier entries, so that it reads the register again
+     * @param revisions rises when it may have become a custodian of earlier entries, so that it reads the register again
      */
     record HolderStatus(
             long confirmed, StoreMark store, Optional<Instant> lastLoss, List<Consent> consents, long revisions) {
@@ -83,12 +83,12 @@ record HolderRoll(
         }
     }
 
-    /** The same node as a former holder. An earlier end that it already has stays. */
-    static Custodian endedBy(Custodian holder, Instant end) {
+    /** Returns the node as a former custodian, preserving any earlier end time. */
+    static Custodian endedBy(Custodian custodian, Instant end) {
         return new Custodian(
-                holder.node(),
-                holder.organisation(),
-                Optional.of(holder.until().filter(end::isAfter).orElse(end)));
+                custodian.node(),
+                custodian.organisation(),
+                Optional.of(custodian.until().filter(end::isAfter).orElse(end)));
     }
 
     /** Lets a node check in. */
@@ -96,8 +96,8 @@ record HolderRoll(
         nodes.update(context, AccountCodec.idOf(node), HolderStatus.INVITED, same -> same);
     }
 
-    /** Makes a node that an existing class newly names read the register again, if it consents to hold that class. */
-    void joins(CallContext context, PublicKey node, DataClass dataClass) {
+    /** Triggers a registry rescan on a consenting node that is added to an existing class. */
+    void onAddedToClass(CallContext context, PublicKey node, DataClass dataClass) {
         AccountId account = AccountCodec.idOf(node);
         HolderStatus status = nodes.get(context, account).orElseThrow();
         Optional<Consent> consent = status.consentFor(dataClass.organisation());
@@ -113,23 +113,23 @@ record HolderRoll(
     /** Combines the nodes that a class names with the consents that they have signed. */
     ClassRules rules(StateReader state, DataClass dataClass) throws ContractRevert {
         StoredClass stored = stored(state, dataClass);
-        List<Custodian> holders = new ArrayList<>();
+        List<Custodian> custodians = new ArrayList<>();
         List<Custodian> invited = new ArrayList<>();
         for (Custodian named : stored.nodes()) {
             Optional<Consent> consent = consentOf(state, named, dataClass);
             Optional<Instant> withdrawn = consent.flatMap(Consent::until);
             if (consent.isPresent()) {
-                holders.add(withdrawn.map(end -> endedBy(named, end)).orElse(named));
+                custodians.add(withdrawn.map(end -> endedBy(named, end)).orElse(named));
             }
             boolean consents = consent.isPresent() && withdrawn.isEmpty();
             if (named.until().isEmpty() && !consents) {
                 invited.add(named);
             }
         }
-        return new ClassRules(stored.days(), stored.callOffHours(), holders, invited, stored.grants());
+        return new ClassRules(stored.days(), stored.callOffHours(), custodians, invited, stored.grants());
     }
 
-    /** The present or ended consent of a node to hold a class; empty if it has never given one. */
+    /** Returns a node's current or withdrawn consent for a class; empty if it never consented. */
     Optional<Consent> consentOf(StateReader state, Custodian named, DataClass dataClass) {
         return nodes.get(state, AccountCodec.idOf(named.node()))
                 .flatMap(node -> node.consentFor(dataClass.organisation()));
@@ -192,28 +192,31 @@ record HolderRoll(
         return consents;
     }
 
-    /** Notes the sender's word for all orders up to a turn that exists. */
+    /** Records the sender's confirmation of all orders up to an existing sequence number. */
     void confirm(long turn, CallContext context) throws ContractRevert {
         HolderStatus old = sender(context);
         if (turn > old.confirmed()) {
             nodes.put(context, context.sender(), old.confirmedUpTo(turn));
             Word confirmation = new Word(context.timestamp(), context.transactionId(), old.lastLoss());
-            words.put(context, new OfNode(context.sender(), turn), confirmation);
+            confirmations.put(context, new OfNode(context.sender(), turn), confirmation);
         }
     }
 
-    /** A holder's first confirmation that covers an order. A loss counts unless it was declared before the attachments existed. */
-    HolderWord word(StateReader state, Custodian holder, ErasureOrder order) {
+    /**
+     * Returns a custodian's first confirmation that covers an order. A loss counts unless it was declared before the
+     * attachments existed.
+     */
+    HolderWord confirmationOf(StateReader state, Custodian custodian, ErasureOrder order) {
         if (order.status() != OrderStatus.IN_FORCE) {
-            return new HolderWord(holder, Optional.empty(), Optional.empty());
+            return new HolderWord(custodian, Optional.empty(), Optional.empty());
         }
-        AccountId node = AccountCodec.idOf(holder.node());
+        AccountId node = AccountCodec.idOf(custodian.node());
         OfNode turnBefore = new OfNode(node, order.turn() - 1);
-        Optional<Word> confirmation = words.entries(state).under(node).after(turnBefore).first(1).stream()
+        Optional<Word> confirmation = confirmations.entries(state).under(node).after(turnBefore).first(1).stream()
                 .findFirst()
                 .map(StateMap.Entry::value);
         Optional<Instant> loss =
                 confirmation.flatMap(Word::lastLoss).filter(declared -> !declared.isBefore(order.heldSince()));
-        return new HolderWord(holder, confirmation, loss);
+        return new HolderWord(custodian, confirmation, loss);
     }
 }

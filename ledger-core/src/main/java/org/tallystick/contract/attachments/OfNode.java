@@ -2,5 +2,5 @@ package org.tallystick.contract.attachments;
 
 import org.tallystick.model.AccountId;
 
-/** The key of a node's row for a turn or a day. */
+/** Key of a node's row for an activation sequence number or a day. */
 record OfNode(AccountId node, long number) {}

@@ -13,9 +13,9 @@ import org.tallystick.contract.attachments.AttachmentRecords.UnknownAttachment;
 import org.tallystick.model.Hash;
 import org.tallystick.model.MaxBytes;
 
-/** The entries of the register, and for each organisation the ends of the terms that can expire. */
-record RegisterEntries(StateMap<Hash, Registration> entries, StateMap<Deadline, Boolean> deadlines) {
-    /** Ordered by organisation first, so that no organisation's terms wait behind another's. */
+/** The attachment registry's entries, with a per-organisation index of retention deadlines. */
+record AttachmentEntries(StateMap<Hash, Registration> entries, StateMap<Deadline, Boolean> deadlines) {
+    /** Ordered by organisation first, to avoid head-of-line blocking between organisations. */
     record Deadline(@MaxBytes(64) String organisation, Instant until, Hash commitment) {}
 
     Optional<Registration> find(StateReader state, Hash commitment) {
@@ -26,7 +26,7 @@ record RegisterEntries(StateMap<Hash, Registration> entries, StateMap<Deadline, 
         return find(state, commitment).orElseThrow(() -> new ContractRevert(new UnknownAttachment(commitment)));
     }
 
-    /** The entry of an attachment that no order in force names. */
+    /** Returns the entry of an attachment that has no active erasure order. */
     Registration live(StateReader state, Hash commitment) throws ContractRevert {
         Registration entry = known(state, commitment);
         if (entry.erasure().isPresent()) {
@@ -37,7 +37,7 @@ record RegisterEntries(StateMap<Hash, Registration> entries, StateMap<Deadline, 
 
     /** Adds or replaces an entry, and its deadline with it. */
     void put(CallContext context, Registration entry) {
-        Optional<Deadline> before = find(context, entry.commitment()).flatMap(RegisterEntries::deadline);
+        Optional<Deadline> before = find(context, entry.commitment()).flatMap(AttachmentEntries::deadline);
         Optional<Deadline> after = deadline(entry);
         entries.put(context, entry.commitment(), entry);
         if (!before.equals(after)) {
@@ -52,7 +52,7 @@ record RegisterEntries(StateMap<Hash, Registration> entries, StateMap<Deadline, 
                 : Optional.empty();
     }
 
-    /** An organisation's entries whose term is over, the earliest first. */
+    /** Returns an organisation's expired entries, earliest first. */
     List<Registration> due(StateReader state, String organisation, Instant now, int max) {
         return deadlines.entries(state).under(organisation).first(max).stream()
                 .filter(row -> !row.key().until().isAfter(now))

@@ -5,8 +5,8 @@ import org.tallystick.contract.StateReader;
 import org.tallystick.contract.StateValue;
 import org.tallystick.contract.attachments.AttachmentRecords.Totals;
 
-/** The counters of the register. */
-record RegisterTotals(StateValue<Totals> value) {
+/** The attachment registry's counters. */
+record AttachmentCounters(StateValue<Totals> value) {
     Totals get(StateReader state) {
         return value.get(state).orElse(new Totals(0, 0, 0));
     }
@@ -25,7 +25,7 @@ record RegisterTotals(StateValue<Totals> value) {
         return old.orders() + 1;
     }
 
-    /** Returns the new turn, counted from 1. */
+    /** Returns the next activation sequence number, counted from 1. */
     long countTurn(CallContext context) {
         Totals old = get(context);
         value.set(context, new Totals(old.entries(), old.orders(), old.turns() + 1));

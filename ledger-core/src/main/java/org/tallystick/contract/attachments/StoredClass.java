@@ -10,7 +10,7 @@ import org.tallystick.model.PublicKey;
 /**
  * A retention class as its controller has set it.
  *
- * @param noOrderBefore the end that the call-off period had at the moment when it was last shortened
+ * @param noOrderBefore the end that the cancellation period had at the moment when it was last shortened
  * @param nodes that the class names or has named, whether or not they consent
  */
 record StoredClass(int days, int callOffHours, Instant noOrderBefore, List<Custodian> nodes, List<ReadGrant> grants) {
@@ -28,11 +28,11 @@ record StoredClass(int days, int callOffHours, Instant noOrderBefore, List<Custo
                 .anyMatch(named -> named.node().equals(node) && named.until().isEmpty());
     }
 
-    /** The nodes that a new list lacks, as former holders. They stay in the class, since orders must name them. */
+    /** Returns the nodes that a new list omits, as former custodians. They remain in the class, because orders must list them. */
     List<Custodian> nodesLeftOutBy(List<PublicKey> nextNodes, Instant now) {
         return nodes.stream()
                 .filter(named -> !nextNodes.contains(named.node()))
-                .map(named -> HolderRoll.endedBy(named, now))
+                .map(named -> CustodianRegistry.endedBy(named, now))
                 .toList();
     }
 

@@ -10,12 +10,12 @@ import org.tallystick.contract.attachments.AttachmentsContract.Withdrawal;
 import org.tallystick.model.Hash;
 
 /**
- * The deposits that no call may name any more, although their time has not passed. They are numbered, so that a holder reads each
- * once. A row is needed only until its deposit lapses; later withdrawals remove it.
+ * Unexpired deposits that calls may no longer reference. They are numbered, so that a custodian reads each once. Later
+ * withdrawals garbage-collect the rows of expired deposits.
  */
 record WithdrawnDeposits(StateMap<Long, Withdrawal> numbered, StateMap<Hash, Boolean> commitments) {
     /** More than a withdrawal adds, so that the tables shrink after a burst. */
-    private static final int REMOVED_FOR_EACH = 2;
+    private static final int REMOVALS_PER_WITHDRAWAL = 2;
 
     boolean contains(StateReader state, Hash commitment) {
         return commitments.get(state, commitment).isPresent();
@@ -27,22 +27,22 @@ record WithdrawnDeposits(StateMap<Long, Withdrawal> numbered, StateMap<Hash, Boo
                 .toList();
     }
 
-    /** Leaves out a deposit that is withdrawn already, or whose end is so far that its row would keep later ones. */
+    /** Skips a deposit that is already withdrawn, or whose expiry is so distant that its row would block garbage collection. */
     void add(CallContext context, Deposit deposit) {
         Hash commitment = deposit.commitment();
         Instant validUntil = deposit.terms().validUntil();
-        Instant latest = context.timestamp().plus(AttachmentsContract.DEPOSIT_TIME.multipliedBy(2));
+        Instant latest = context.timestamp().plus(AttachmentsContract.DEPOSIT_TTL.multipliedBy(2));
         if (contains(context, commitment) || validUntil.isAfter(latest)) {
             return;
         }
         long number = numbered.entries(context).last().map(StateMap.Entry::key).orElse(0L) + 1;
-        removeLapsed(context);
+        removeExpired(context);
         numbered.put(context, number, new Withdrawal(number, commitment, validUntil));
         commitments.put(context, commitment, true);
     }
 
-    private void removeLapsed(CallContext context) {
-        for (StateMap.Entry<Long, Withdrawal> row : numbered.entries(context).first(REMOVED_FOR_EACH)) {
+    private void removeExpired(CallContext context) {
+        for (StateMap.Entry<Long, Withdrawal> row : numbered.entries(context).first(REMOVALS_PER_WITHDRAWAL)) {
             if (context.timestamp().isAfter(row.value().validUntil())) {
                 numbered.remove(context, row.key());
                 commitments.remove(context, row.value().commitment());

@@ -1,2 +1,2 @@
-/** The built-in register of attachments: who holds what and until when, who may read it, and what was erased. */
+/** The built-in registry of off-chain attachments: custody, retention, read access and erasure. */
 package org.tallystick.contract.attachments;

@@ -28,10 +28,10 @@ import org.tallystick.model.Receipt;
 import org.tallystick.model.Transaction;
 
 /**
- * The built-in contract that makes calls of other contracts: several at once, or one that is due.
+ * Built-in contract that dispatches atomic batches and scheduled calls to other contracts.
  *
- * <p>Every ledger has it, and no genesis lists it. It has no state. Its transactions are ordinary ones: they get neither an
- * exemption from admission nor reserved room. {@code ledger-core/docs/start/several-calls.md} is the guide.
+ * <p>It is stateless, and present on every ledger without a genesis entry. Its transactions get neither an exemption from
+ * admission nor reserved capacity. See {@code ledger-core/docs/start/several-calls.md}.
  */
 public final class BatchContract extends RecordContract {
     /** The contract's id. */
@@ -40,16 +40,16 @@ public final class BatchContract extends RecordContract {
     /** The sender of the calls that {@link RunDue} makes. It has no keys, and belongs to no organisation. */
     public static final AccountId KEEPER = AccountCodec.idOf(ID);
 
-    /** The most calls in a batch. */
+    /** Maximum number of calls per batch. */
     public static final int MAX_CALLS = 32;
 
-    /** The most bytes of one call in a batch. All of them together must fit a transaction. */
+    /** Maximum size of one call in a batch, in bytes. All calls together must fit in a transaction. */
     public static final int MAX_CALL_BYTES = 65_535;
 
-    /** The most bytes of a call that is due. A keeper pays for them, and the contract chooses them. */
+    /** Maximum size of a scheduled call, in bytes. Bounded because the contract chooses the call and the keeper pays for it. */
     public static final int MAX_DUE_BYTES = 1_024;
 
-    private static final int LENGTH_BYTES = 2; // before the list of answers, and before each of them
+    private static final int LENGTH_BYTES = 2; // prefix of the result list, and of each result
     private static final ContractCodec CODEC = new BatchContract().codec();
 
     /**
@@ -64,14 +64,14 @@ public final class BatchContract extends RecordContract {
         /** Rejects a wrong id, and a call that needs a transaction of its own. */
         public Part {
             Objects.requireNonNull(call, "call");
-            SoleCalls.requireNone(new ContractId(contract), call);
+            UnbatchableCalls.requireBatchable(new ContractId(contract), call);
         }
     }
 
     /**
-     * Makes calls in order, each with the transaction's sender. If one does not succeed, none has an effect.
+     * Executes calls atomically and in order, each with the transaction's sender.
      *
-     * <p>Answers with their encoded answers. Resource limit, events and answers have the bounds of one transaction.
+     * <p>Returns their encoded results. The calls share one transaction's limits on resources, events and results.
      *
      * @param calls 1 to {@link #MAX_CALLS}
      */
@@ -90,7 +90,7 @@ public final class BatchContract extends RecordContract {
          * Encodes calls that are records.
          *
          * @param codecs gives the codec of the contract that a record belongs to
-         * @throws IllegalArgumentException when they cannot stand in a batch, with the reason
+         * @throws IllegalArgumentException if they are not allowed in a batch, with the reason
          */
         public static Batch of(List<? extends Call<?>> calls, Function<Class<?>, ContractCodec> codecs) {
             List<Part> parts = new ArrayList<>();
@@ -106,22 +106,22 @@ public final class BatchContract extends RecordContract {
             return CODEC.encode(this);
         }
 
-        /** The encoded answer to each call, from the result in the transaction's receipt. */
-        public List<Bytes> answers(Bytes result) throws MalformedException {
-            List<Bytes> answers = CODEC.answer(this, result);
-            if (answers.size() != calls.size()) {
-                throw new MalformedException(answers.size() + " answers to " + calls.size() + " calls");
+        /** Extracts each call's encoded result from the result in the receipt. */
+        public List<Bytes> results(Bytes result) throws MalformedException {
+            List<Bytes> results = CODEC.decodeResult(this, result);
+            if (results.size() != calls.size()) {
+                throw new MalformedException(results.size() + " answers to " + calls.size() + " calls");
             }
-            return answers;
+            return results;
         }
     }
 
     /**
-     * Makes a call that its contract's query {@code Due} lists at the block's time. Every account may send it.
+     * Executes a call that its contract's {@code Due} query returns at the block timestamp. Any account may send it.
      *
-     * <p>The call's sender is {@link #KEEPER}, so the contract gets nothing of the authority of the account that signs.
+     * <p>The call's sender is {@link #KEEPER}, so the contract cannot use the signing account's permissions.
      */
-    @AlwaysPossible // terms go on running while only this contract is stopped
+    @AlwaysPossible // deadlines keep running while only this contract is paused
     @Label(in = "en", value = "Make a call of {contract} that is due.")
     @Label(in = "nl", value = "Voer een opdracht van {contract} uit waarvan de termijn is verstreken.")
     public record RunDue(
@@ -129,7 +129,7 @@ public final class BatchContract extends RecordContract {
             @MaxBytes(MAX_DUE_BYTES) Bytes call) implements Call<Void> {
         /** Rejects what a {@link Part} rejects. */
         public RunDue {
-            SoleCalls.requireNone(new ContractId(contract), call);
+            UnbatchableCalls.requireBatchable(new ContractId(contract), call);
         }
 
         /** The call bytes of a transaction for the contract {@link #ID}. */
@@ -138,12 +138,12 @@ public final class BatchContract extends RecordContract {
         }
     }
 
-    /** The contract does not list the call as due. Mostly another keeper was first. */
+    /** The contract does not list the call as due, usually because another keeper has already sent it. */
     @Label(in = "en", value = "The call is not due.")
     @Label(in = "nl", value = "De opdracht is niet aan de beurt.")
     public record NotDue() implements Reason {}
 
-    /** The calls have more events or longer answers together than a receipt holds. */
+    /** The calls' events or results exceed the limits of a receipt. */
     @Label(in = "en", value = "The calls have more than 64 events or 4096 bytes of answers together; send fewer.")
     @Label(
             in = "nl",
@@ -155,28 +155,28 @@ public final class BatchContract extends RecordContract {
     @Label(in = "nl", value = "Een eerdere opdracht heeft de afzender uit zijn organisatie verwijderd.")
     public record SenderRemoved() implements Reason {}
 
-    /** The governors have called this contract. */
+    /** A proposal cannot call this contract. */
     @Label(in = "en", value = "A proposal lists its calls itself.")
     @Label(in = "nl", value = "Een voorstel noemt zijn opdrachten zelf.")
     public record InProposal() implements Reason {}
 
-    /** The typed answers to the calls of a batch. Immutable. */
-    public static final class Answers {
+    /** The typed results of the calls in a batch. Immutable. */
+    public static final class Results {
         private final List<Call<?>> calls;
-        private final List<Object> answers = new ArrayList<>(); // null for a call that answers nothing
+        private final List<Object> results = new ArrayList<>(); // null for a call without a result
 
         /**
          * Reads the result in the receipt of a batch.
          *
          * @param codecs as for {@link Batch#of}
          */
-        public Answers(List<? extends Call<?>> calls, Function<Class<?>, ContractCodec> codecs, Bytes result)
+        public Results(List<? extends Call<?>> calls, Function<Class<?>, ContractCodec> codecs, Bytes result)
                 throws MalformedException {
-            this(calls, codecs, Batch.of(calls, codecs).answers(result));
+            this(calls, codecs, Batch.of(calls, codecs).results(result));
         }
 
-        /** Reads one encoded answer for each call, as the step of an order gives them. */
-        public Answers(List<? extends Call<?>> calls, Function<Class<?>, ContractCodec> codecs, List<Bytes> encoded)
+        /** Decodes one result per call, as returned by the step of an order. */
+        public Results(List<? extends Call<?>> calls, Function<Class<?>, ContractCodec> codecs, List<Bytes> encoded)
                 throws MalformedException {
             if (encoded.size() != calls.size()) {
                 throw new MalformedException(encoded.size() + " answers to " + calls.size() + " calls");
@@ -184,36 +184,36 @@ public final class BatchContract extends RecordContract {
             this.calls = List.copyOf(calls);
             for (int i = 0; i < calls.size(); i++) {
                 Call<?> call = calls.get(i);
-                answers.add(codecs.apply(call.getClass()).answer(call, encoded.get(i)));
+                results.add(codecs.apply(call.getClass()).decodeResult(call, encoded.get(i)));
             }
         }
 
         /**
-         * The answer to one of the calls; null if it answers nothing.
+         * Returns a call's result, or null if it has none.
          *
          * @throws IllegalArgumentException unless the batch has the call exactly once; see {@link #get}
          */
         @SuppressWarnings("unchecked")
         public <R> R of(Call<R> call) {
-            int[] places = IntStream.range(0, calls.size())
-                    .filter(place -> calls.get(place).equals(call))
+            int[] indexes = IntStream.range(0, calls.size())
+                    .filter(index -> calls.get(index).equals(call))
                     .toArray();
-            if (places.length != 1) {
+            if (indexes.length != 1) {
                 throw new IllegalArgumentException(
-                        "the batch has this " + call.getClass().getSimpleName() + " " + places.length
-                                + " times; ask for an answer by its place, with get");
+                        "the batch has this " + call.getClass().getSimpleName() + " " + indexes.length
+                                + " times; use get to select a result by index");
             }
-            return (R) answers.get(places[0]);
+            return (R) results.get(indexes[0]);
         }
 
-        /** The answer to the call at a place, from 0; null if it answers nothing. */
-        public Object get(int place) {
-            return answers.get(place);
+        /** Returns the result of the call at a zero-based index, or null if it has none. */
+        public Object get(int index) {
+            return results.get(index);
         }
 
         @Override
         public String toString() {
-            return answers.toString();
+            return results.toString();
         }
     }
 
@@ -226,7 +226,7 @@ public final class BatchContract extends RecordContract {
         act(RunDue.class, BatchContract::runDue);
     }
 
-    /** The calls of other contracts that a transaction has this one make; none if it is no call of this contract. */
+    /** Returns the nested calls of a transaction; empty if it does not call this contract. */
     public static List<Part> partsOf(Transaction body) {
         Call<?> call = callOrNull(body);
         if (call instanceof RunDue due) {
@@ -241,13 +241,13 @@ public final class BatchContract extends RecordContract {
     }
 
     /**
-     * The encoded answer to each of {@link #partsOf}; none unless the transaction is a batch that has succeeded.
+     * Returns the encoded result of each of {@link #partsOf}; empty unless the transaction is a successful batch.
      *
      * @param outcome from the transaction's receipt
      */
-    public static List<Bytes> answersOf(Transaction body, Outcome outcome) throws MalformedException {
+    public static List<Bytes> resultsOf(Transaction body, Outcome outcome) throws MalformedException {
         return callOrNull(body) instanceof Batch batch && outcome instanceof Outcome.Succeeded succeeded
-                ? batch.answers(succeeded.result())
+                ? batch.results(succeeded.result())
                 : List.of();
     }
 
@@ -263,26 +263,26 @@ public final class BatchContract extends RecordContract {
         SystemContext system = outermost(context);
         boolean hasMembers = system.hasCall(Genesis.MEMBERS_CONTRACT.name(), "");
         Membership admitted = hasMembers ? context.membership(context.sender()) : null;
-        List<Bytes> answers = new ArrayList<>();
-        int answerBytes = LENGTH_BYTES;
+        List<Bytes> results = new ArrayList<>();
+        int resultBytes = LENGTH_BYTES;
         for (Part part : batch.calls()) {
-            int place = answers.size();
+            int index = results.size();
             try {
                 // Admission has checked the sender for the state before the first call only.
                 require(
-                        place == 0 || !hasMembers || admitted.equals(context.membership(context.sender())),
+                        index == 0 || !hasMembers || admitted.equals(context.membership(context.sender())),
                         new SenderRemoved());
                 Bytes answer = system.callAs(context.sender(), new ContractId(part.contract()), part.call());
-                answerBytes += LENGTH_BYTES + answer.size();
+                resultBytes += LENGTH_BYTES + answer.size();
                 require(
-                        answerBytes <= Outcome.MAX_RESULT && system.eventCount() <= Receipt.MAX_EVENTS,
+                        resultBytes <= Outcome.MAX_RESULT && system.eventCount() <= Receipt.MAX_EVENTS,
                         new ReceiptFull());
-                answers.add(answer);
+                results.add(answer);
             } catch (ContractRevert e) {
-                throw e.inCall(place);
+                throw e.inCall(index);
             }
         }
-        return answers;
+        return results;
     }
 
     private static void runDue(RunDue due, CallContext context) throws ContractRevert {
@@ -292,7 +292,7 @@ public final class BatchContract extends RecordContract {
         system.callAs(KEEPER, contract, due.call());
     }
 
-    /** Voters read the calls of a proposal one by one, and its checks look at each. Neither would see into a batch. */
+    /** Rejects use inside a proposal: a batch would hide its calls from voters and from the per-call checks. */
     private static SystemContext outermost(CallContext context) throws ContractRevert {
         SystemContext system = (SystemContext) context;
         require(system.isOutermost(), new InProposal());

@@ -1,6 +1,6 @@
 package org.tallystick.contract.batch;
 
-/** What people read of the contract {@code batch}, besides the labels on its records. */
+/** Localised labels of the {@code batch} contract, in addition to those on its records. */
 final class BatchLabels {
     static final String ENGLISH = """
             batch = several calls

@@ -6,7 +6,7 @@ import org.tallystick.model.ContractId;
 import org.tallystick.model.Genesis;
 
 /**
- * The calls that need a transaction of their own, because a rule of the ledger looks at the transaction that carries them.
+ * Identifies calls that cannot be batched, because a ledger rule depends on their enclosing transaction.
  *
  * <ul>
  *   <li>{@code batch}: there is no nesting, so one look at a batch shows all its calls.
@@ -14,29 +14,29 @@ import org.tallystick.model.Genesis;
  *   <li>{@code registry}: admission takes only calls that change something, and only if they succeed.
  *   <li>The step of an order makes calls itself.
  *   <li>A request for recovery pays in advance for the owner's objection.
- *   <li>The word of a node is charged to the node's organisation, and erasure receipts cite its transaction.
+ *   <li>A node's confirmation is charged to the node's organisation, and erasure receipts cite its transaction.
  * </ul>
  */
-final class SoleCalls {
+final class UnbatchableCalls {
     private static final List<ContractId> CONTRACTS =
             List.of(Genesis.BATCH_CONTRACT, Genesis.GOVERNANCE_CONTRACT, Genesis.REGISTRY_CONTRACT);
 
-    private SoleCalls() {}
+    private UnbatchableCalls() {}
 
-    /** Throws {@link IllegalArgumentException} for one of them. */
-    static void requireNone(ContractId contract, Bytes call) {
+    /** Throws {@link IllegalArgumentException} if the call cannot be batched. */
+    static void requireBatchable(ContractId contract, Bytes call) {
         if (CONTRACTS.contains(contract)) {
-            throw needsItsOwn("a call of " + contract);
+            throw notBatchable("a call of " + contract);
         }
         for (String name : namesIn(contract.name())) {
             Bytes prefix = Bytes.utf8(name + '\0'); // with which an encoded call begins
             if (call.size() >= prefix.size() && call.slice(0, prefix.size()).equals(prefix)) {
-                throw needsItsOwn(name + " of " + contract);
+                throw notBatchable(name + " of " + contract);
             }
         }
     }
 
-    private static IllegalArgumentException needsItsOwn(String call) {
+    private static IllegalArgumentException notBatchable(String call) {
         return new IllegalArgumentException(call + " cannot stand in a batch; send it in a transaction of its own");
     }
 

@@ -1,2 +1,2 @@
-/** The built-in contract {@code batch}: several calls in one transaction, and calls that are due. */
+/** The built-in {@code batch} contract: atomic batches and scheduled calls. */
 package org.tallystick.contract.batch;

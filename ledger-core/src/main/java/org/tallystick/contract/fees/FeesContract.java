@@ -14,7 +14,7 @@ import org.tallystick.contract.StateMap;
 import org.tallystick.contract.StateValue;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.token.TokenContract;
-import org.tallystick.internal.contract.Acts;
+import org.tallystick.internal.contract.ActionTracker;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Economy;
@@ -23,42 +23,42 @@ import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
 
 /**
- * The built-in contract of a ledger with an {@link Economy}. It keeps the terms of fees and the load that sets the base
- * price. The ledger itself charges the fees, and adds them to the token balance of {@link #ACCOUNT} at the end of each block.
+ * The built-in fee contract of a ledger with an {@link Economy}. It stores the fee parameters and the load that sets the base
+ * price. The ledger itself charges the fees, and credits them to {@link #ACCOUNT} at the end of each block.
  */
 public final class FeesContract extends RecordContract {
     /** The name under which a genesis lists it. */
     public static final ContractId ID = Genesis.FEES_CONTRACT;
 
-    /** The version of this behaviour. */
+    /** The contract version. */
     public static final int VERSION = 1;
 
     /** The issuer of the ledger's token, which also collects the fees. It has no keys. */
     public static final AccountId ACCOUNT = AccountCodec.idOf(ID);
 
-    /** Replaces the terms, from the next block on; for a proposal of the governors. */
+    /** Replaces the fee parameters from the next block on. Requires a governance proposal. */
     @Label(in = "en", value = "Change the terms of fees.")
     @Label(in = "nl", value = "Wijzig de voorwaarden van de vergoedingen.")
     public record SetFeeTerms(FeeTerms terms) implements Call<Void> {}
 
-    /** The token, the terms and the load after the last block that was used. */
+    /** Returns the token, the fee parameters and the load after the last block with any usage. */
     public record CurrentTariff() implements Query<Tariff> {}
 
     /** The base price of one unit in a block with a timestamp, if no other block comes first. */
     public record BasePrice(Instant at) implements Query<Long> {}
 
-    /** The governors have changed the terms. */
+    /** Governance has changed the fee parameters. */
     @Label(in = "en", value = "The terms of fees were changed.")
     @Label(in = "nl", value = "De voorwaarden van de vergoedingen zijn gewijzigd.")
     public record FeeTermsSet(FeeTerms terms) implements Event {}
 
-    /** Only a proposal of the governors changes the terms. */
+    /** Only a governance proposal can change the fee parameters. */
     @Label(in = "en", value = "The governors must decide on the terms of fees together.")
     @Label(in = "nl", value = "De bestuurders moeten samen over de vergoedingen beslissen.")
     public record GovernorsOnly() implements Reason {}
 
     /**
-     * All that the base price follows from.
+     * The inputs to the base price.
      *
      * @param asset the token in which fees are paid
      * @param since the block time at which the backlog was measured
@@ -81,19 +81,19 @@ public final class FeesContract extends RecordContract {
     }
 
     /**
-     * What a party has used of its allowance for free calls. Governors, validators and each organisation's holders of the
-     * stop button have one, so that no price keeps them from their duties. The last call may overdraw it.
+     * A party's usage of its allowance for fee-exempt calls. Governors, validators and each organisation's emergency stop
+     * accounts have an allowance, so that they cannot be priced out. The last call may overdraw it.
      *
      * @param units resource units, and one for each byte
      * @param since the block time of the last use
      */
     public record AllowanceUse(long units, Instant since) {
-        /** The allowance, and what is refilled in a day. */
+        /** The size of the allowance, and its daily refill. */
         public static final long UNITS_PER_DAY = 17_280_000;
 
         private static final long MS_PER_UNIT = 86_400_000 / UNITS_PER_DAY;
 
-        /** What is still used at a later block time. */
+        /** Returns the usage that has not been refilled by a later block time. */
         public long unitsAt(Instant time) {
             return Math.max(0, units - Math.max(0, time.toEpochMilli() - since.toEpochMilli()) / MS_PER_UNIT);
         }
@@ -102,7 +102,7 @@ public final class FeesContract extends RecordContract {
     private final StateValue<Tariff> tariff = value("tariff", Tariff.class);
     private final StateMap<Hash, AllowanceUse> allowances = lookup("allowances", Hash.class, AllowanceUse.class);
 
-    /** Without state of its own. */
+    /** Creates a stateless instance. */
     public FeesContract() {
         super(ID.name(), VERSION);
         labels("en", FeesLabels.ENGLISH);
@@ -130,7 +130,7 @@ public final class FeesContract extends RecordContract {
     /** The backlog starts afresh: under a shorter doubling time the old one would make the price jump. */
     private void setTerms(SetFeeTerms call, CallContext context) throws ContractRevert {
         require(context.sender().equals(GovernanceContract.ACCOUNT), new GovernorsOnly());
-        Acts.replace(context, "terms", tariff.stateKey());
+        ActionTracker.replace(context, "terms", tariff.stateKey());
         Hash asset = tariff.get(context).orElseThrow().asset();
         tariff.set(context, new Tariff(asset, call.terms(), context.timestamp(), 0));
         context.emit(new FeeTermsSet(call.terms()));

@@ -1,6 +1,6 @@
 package org.tallystick.contract.fees;
 
-/** What people read of the contract {@code fees}, besides the labels on its records. */
+/** Display labels for the {@code fees} contract, in addition to those on its records. */
 final class FeesLabels {
     static final String ENGLISH = """
             backlogMicros = backlog in microseconds

@@ -26,7 +26,7 @@ final class PriceCurve {
         return Math.min(terms.maxPrice(), doubled + doubled * step / STEPS);
     }
 
-    /** The backlog after more units. It ends at the highest price, so the price falls soon after any overload. */
+    /** Adds units to the backlog. It is capped at the maximum price, so the price falls soon after any overload. */
     static long add(FeeTerms terms, long backlog, long units) {
         BigInteger sum = BigInteger.valueOf(units)
                 .multiply(BigInteger.valueOf(MICROS_PER_SECOND))

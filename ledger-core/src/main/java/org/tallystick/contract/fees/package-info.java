@@ -1,2 +1,2 @@
-/** The built-in contract for fees: their terms, and a base price that follows the load. */
+/** The built-in fee contract: fee parameters, and a base price that follows the load. */
 package org.tallystick.contract.fees;

@@ -10,10 +10,7 @@ import org.tallystick.model.Parameters;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.Validator;
 
-/**
- * The calls of the governance contract that change validators, parameters or governors. They count only in a proposal,
- * and end the epoch.
- */
+/** Governance calls that change validators, parameters or governors. They are allowed only in a proposal, and end the epoch. */
 public sealed interface Change extends Call<Void> {
     /** Adds a validator at the end of the list. */
     @Label(in = "en", value = "Add the validator {validator.name}.")
@@ -64,7 +61,7 @@ public sealed interface Change extends Call<Void> {
         }
     }
 
-    /** Adds a governor. The recovery threshold rises if it would no longer be more than half; the threshold stays. */
+    /** Adds a governor. The recovery threshold rises if needed to remain a majority; the approval threshold is unchanged. */
     @Label(in = "en", value = "Add the governor {governor.name}.")
     @Label(in = "nl", value = "Voeg de bestuurder {governor.name} toe.")
     record AddGovernor(Governor governor) implements Change, Call<Void> {
@@ -74,7 +71,7 @@ public sealed interface Change extends Call<Void> {
         }
     }
 
-    /** Removes a governor and its recovery key. A threshold above the number of the remaining governors falls to that. */
+    /** Removes a governor and its recovery key. Thresholds are capped at the number of remaining governors. */
     @Label(in = "en", value = "Remove the governor {governor}.")
     @Label(in = "nl", value = "Verwijder de bestuurder {governor}.")
     record RemoveGovernor(AccountId governor) implements Change, Call<Void> {
@@ -100,12 +97,15 @@ public sealed interface Change extends Call<Void> {
         }
     }
 
-    /** Sets how many governors decide, and how many sign a recovery, within the bounds of {@link Governance}. */
+    /** Sets the approval and recovery thresholds, within the bounds of {@link Governance}. */
     @Label(in = "en", value = "Require {threshold} governors for a decision, and {recoveryThreshold} for a recovery.")
     @Label(in = "nl", value = "Eis {threshold} bestuurders voor een besluit, en {recoveryThreshold} voor een herstel.")
     record SetThresholds(int threshold, int recoveryThreshold) implements Change, Call<Void> {}
 
-    /** Sets the {@linkplain Governance#delayMs delay} of later decisions. This one still waits for the present delay. */
+    /**
+     * Sets the {@linkplain Governance#delayMs timelock} for later proposals. This change is still subject to the current
+     * timelock.
+     */
     @Label(in = "en", value = "Let decisions wait for {delayMs} milliseconds.")
     @Label(in = "nl", value = "Laat besluiten {delayMs} milliseconden wachten.")
     record SetDelay(long delayMs) implements Change, Call<Void> {}

@@ -11,19 +11,19 @@ import org.tallystick.contract.access.AccessContract.Holder;
 import org.tallystick.contract.members.MembersContract;
 
 /**
- * Keeps the revocation of a gatekeeper for all organisations out of that gatekeeper's reach. A proposal is all or none, and such a
- * gatekeeper can make most calls revert: it removes the organisation or account that they name, or admits a similar name.
+ * Prevents a global gatekeeper from blocking its own revocation. A proposal is atomic, and such a gatekeeper can make most
+ * calls revert, by removing the organisation or account that they refer to, or by admitting a confusable name.
  */
 final class GatekeeperRevocations {
     private static final ContractCodec ACCESS = new AccessContract().codec();
 
     private GatekeeperRevocations() {}
 
-    /** Reverts if some calls revoke such a gatekeeper, and do anything but revoke. */
+    /** Reverts if the calls combine such a revocation with anything but other revocations. */
     static void requireAlone(List<EncodedCall> calls) throws ContractRevert {
         List<Holder> revoked =
                 calls.stream().flatMap(call -> revokedBy(call).stream()).toList();
-        if (revoked.size() < calls.size() && revoked.stream().anyMatch(GatekeeperRevocations::isGatekeeperEverywhere)) {
+        if (revoked.size() < calls.size() && revoked.stream().anyMatch(GatekeeperRevocations::isGlobalGatekeeper)) {
             throw new ContractRevert(
                     "revoke-gatekeeper-alone",
                     "a gatekeeper for all organisations could make the other calls revert, and so keep its role;"
@@ -31,7 +31,7 @@ final class GatekeeperRevocations {
         }
     }
 
-    private static boolean isGatekeeperEverywhere(Holder holder) {
+    private static boolean isGlobalGatekeeper(Holder holder) {
         return holder.role().equals(MembersContract.GATEKEEPER)
                 && holder.scope().equals(AccessContract.EVERYWHERE);
     }

@@ -38,41 +38,42 @@ import org.tallystick.model.Validator;
 import org.tallystick.model.ValidatorSet;
 
 /**
- * The built-in contract through which governors make calls together: of any contract, or a {@link Change} of this one.
+ * Built-in contract for on-chain governance. Governors vote on proposals, which contain calls to any contract or a
+ * {@link Change}.
  *
- * <p>A governor proposes, others approve, and each new validator proves that it has caught up. The last of these steps runs the
- * calls; if it is too early or one reverts, the proposal waits for {@link Execute}. So it does during the
- * {@linkplain Governance#delayMs delay}, in which {@link Retract}, {@link Oppose} and {@link Withdraw} can call it off. A
- * {@link Change} ends the epoch with the next block, which voids all other proposals; nothing else is decided until then.
+ * <p>One governor proposes, others approve, and each new validator proves that it has caught up. The last of these steps
+ * executes the calls. If it is too early or a call reverts, the proposal waits for {@link Execute}. It also waits during the
+ * {@linkplain Governance#delayMs timelock}, in which {@link Retract}, {@link Oppose} and {@link Withdraw} can cancel it. A
+ * {@link Change} ends the epoch with the next block, which invalidates all other proposals; none can execute in between.
  */
 public final class GovernanceContract extends RecordContract {
-    /** The name under which a genesis lists it. */
+    /** The contract id. */
     public static final ContractId ID = Genesis.GOVERNANCE_CONTRACT;
 
-    /** The sender of the calls that governors decide on. It has no keys, and never gets any. */
+    /** The sender of the calls in approved proposals. This account never has keys. */
     public static final AccountId ACCOUNT = AccountCodec.idOf(ID);
 
-    /** The version of this behaviour. */
+    /** The contract version. */
     public static final int VERSION = 1;
 
-    /** For how long at most a proposal stays open. */
+    /** Maximum time for which a proposal stays open. */
     public static final Duration MAX_OPEN = Duration.ofDays(90);
 
-    /** Submits and approves a governor's proposal, which replaces its earlier one; answers with its id. */
+    /** Submits and approves a governor's proposal, replacing its earlier one. Returns the proposal id. */
     public record Propose(Proposal proposal) implements Call<Hash> {}
 
     /**
-     * A governor approves a proposal.
+     * Approves a proposal.
      *
-     * @param proposer whose
-     * @param proposal its id
+     * @param proposer the proposing governor
+     * @param proposal the proposal id
      */
     public record Approve(AccountId proposer, Hash proposal) implements Call<Void> {}
 
-    /** A governor takes back its approval of, or its objection to, a proposal that has not run yet. */
+    /** Retracts the sender's vote on a proposal that has not executed yet. */
     public record Retract(AccountId proposer, Hash proposal) implements Call<Void> {}
 
-    /** A governor objects to a proposal, in place of any approval. A proposal runs only if more approve than object. */
+    /** Votes against a proposal, replacing any approval. A proposal executes only if approvals outnumber objections. */
     public record Oppose(AccountId proposer, Hash proposal) implements Call<Void> {}
 
     /** Withdraws the proposal of a governor. */
@@ -100,12 +101,12 @@ public final class GovernanceContract extends RecordContract {
     @Label(in = "nl", value = "{sender} keurde een voorstel goed.")
     public record Approved(Hash proposal) implements Event {}
 
-    /** A proposal is approved, and can be called off until its delay ends. */
+    /** A proposal is approved, and can be cancelled until its timelock expires. */
     @Label(in = "en", value = "The proposal is approved, and can be called off until {until}.")
     @Label(in = "nl", value = "Het voorstel is goedgekeurd, en kan tot {until} worden afgeblazen.")
     public record Delayed(Hash proposal, Instant until) implements Event {}
 
-    /** A proposal is no longer approved. If it is approved again, its delay begins again. */
+    /** A proposal has lost its approval. If it is approved again, its timelock restarts. */
     @Label(in = "en", value = "{sender} called off a proposal.")
     @Label(in = "nl", value = "{sender} blies een voorstel af.")
     public record CalledOff(Hash proposal) implements Event {}
@@ -113,7 +114,10 @@ public final class GovernanceContract extends RecordContract {
     /** A new validator has caught up. */
     public record CaughtUp(PublicKey validator) implements Event {}
 
-    /** A change was decided; {@code configuration} is the hash of what is in force after block {@code boundary}. */
+    /**
+     * A change was scheduled; {@code configuration} is the hash of the configuration that takes effect after block
+     * {@code boundary}.
+     */
     public record Scheduled(long boundary, Hash configuration) implements Event {}
 
     /** The calls of a proposal have taken effect. */
@@ -129,12 +133,12 @@ public final class GovernanceContract extends RecordContract {
             @MaxBytes(64) String contract,
             @MaxBytes(64) String code) implements Event {}
 
-    /** The call counts only as part of a proposal. */
+    /** The call is allowed only in a proposal. */
     @Label(in = "en", value = "The governors must decide on this together.")
     @Label(in = "nl", value = "De bestuurders moeten hier samen over beslissen.")
     public record NeedsProposal() implements Reason {}
 
-    /** The sender is none of the governors. */
+    /** The sender is not a governor. */
     @Label(in = "en", value = "Only governors can do this.")
     @Label(in = "nl", value = "Alleen bestuurders kunnen dit doen.")
     public record NotAGovernor() implements Reason {}
@@ -144,12 +148,12 @@ public final class GovernanceContract extends RecordContract {
     @Label(in = "nl", value = "Account {proposer} heeft geen open voorstel {proposal}.")
     public record UnknownProposal(AccountId proposer, Hash proposal) implements Reason {}
 
-    /** The proposal is of another epoch, or its time is over or too long. */
+    /** The proposal belongs to another epoch, has expired, or is valid for too long. */
     @Label(in = "en", value = "The proposal is for epoch {epoch} until {validUntil}, and does not count now.")
     @Label(in = "nl", value = "Het voorstel is voor tijdvak {epoch} tot {validUntil}, en telt nu niet.")
     public record ProposalVoid(long epoch, Instant validUntil) implements Reason {}
 
-    /** The changes do not fit what is in force, or the engine; {@code LedgerGovernance.preview} says why. */
+    /** The changes are incompatible with the active configuration or the engine; {@code LedgerGovernance.preview} reports why. */
     @Label(in = "en", value = "The changes do not fit what is in force, or the consensus engine.")
     @Label(in = "nl", value = "De wijzigingen passen niet bij wat nu geldt, of niet bij het consensusprotocol.")
     public record ImpossibleChange() implements Reason {}
@@ -181,33 +185,33 @@ public final class GovernanceContract extends RecordContract {
         }
     }
 
-    // "decided" is the newest configuration; "before" stays in force up to the boundary of the change in "scheduled".
+    // "decided" is the newest configuration; "before" stays active until the boundary of the change in "scheduled".
     final StateValue<Governance> governors = value("governors", Governance.class);
     final StateValue<LedgerConfig> before = value("before", LedgerConfig.class);
     final StateValue<ScheduledChange> scheduled = value("scheduled", ScheduledChange.class);
     final StateMap<AccountId, OpenProposal> proposals = lookup("proposals", AccountId.class, OpenProposal.class);
     private final StateMap<Candidate, Instant> readyUntil = lookup("readyUntil", Candidate.class, Instant.class);
     final StateValue<LedgerConfig> decided = value("decided", LedgerConfig.class);
-    // That of "decided", apart so that a date costs one small read. Absent means UTC.
+    // The time zone of "decided", stored separately so that a date costs one small read. Absent means UTC.
     final StateValue<String> timeZone = value("timeZone", String.class);
-    private final Consumer<LedgerConfig> requirement;
+    private final Consumer<LedgerConfig> engineCheck;
 
-    /** For a ledger whose engine runs with any validators and parameters. */
+    /** Creates the contract for an engine that supports any validators and parameters. */
     public GovernanceContract() {
         this(config -> {});
     }
 
     /**
-     * Only what the ledger's engine can run with can be proposed.
+     * Creates the contract with a check that restricts proposals to configurations that the engine supports.
      *
-     * @param requirement throws {@link IllegalArgumentException}, saying why, for a configuration that the engine does not
-     *     support; depends on nothing but its argument, as its answer becomes part of the ledger's outcomes
+     * @param engineCheck throws {@link IllegalArgumentException} with the reason for an unsupported configuration. It must be a
+     *     pure function, since it affects transaction outcomes
      */
-    public GovernanceContract(Consumer<LedgerConfig> requirement) {
+    public GovernanceContract(Consumer<LedgerConfig> engineCheck) {
         super(ID.name(), VERSION);
         labels("en", GovernanceLabels.ENGLISH);
         labels("nl", GovernanceLabels.DUTCH);
-        this.requirement = Objects.requireNonNull(requirement, "requirement");
+        this.engineCheck = Objects.requireNonNull(engineCheck, "requirement");
         call(Propose.class, this::propose);
         act(Approve.class, this::approve);
         act(Withdraw.class, (withdraw, context) -> {
@@ -251,7 +255,7 @@ public final class GovernanceContract extends RecordContract {
     /** All changes of one proposal lead to the same next epoch. */
     private void change(Change change, CallContext context) throws ContractRevert {
         requireProposal(context);
-        long epoch = GovernanceState.storedInForce(context, context.height()).epoch() + 1;
+        long epoch = GovernanceState.storedActiveConfig(context, context.height()).epoch() + 1;
         LedgerConfig previous = decidedWithPowers(context);
         LedgerConfig next = applyOrRevert(previous, () -> List.of(change), context);
         if (!next.parameters().timeZone().equals(previous.parameters().timeZone())) {
@@ -263,7 +267,7 @@ public final class GovernanceContract extends RecordContract {
         StoredPowers.row(((SystemContext) context).config(), next).ifPresent(row -> context.put(StoredPowers.KEY, row));
     }
 
-    /** No change brings powers to a set without them, so such a ledger's calls do not pay for reading them. */
+    /** No change adds voting powers to an unweighted set, so calls on such a ledger are not charged for reading them. */
     private LedgerConfig decidedWithPowers(CallContext context) {
         LedgerConfig stored = decided.get(context).orElseThrow();
         return ((SystemContext) context).config().validators().hasPowers()
@@ -271,8 +275,8 @@ public final class GovernanceContract extends RecordContract {
                 : stored;
     }
 
-    /** Nothing can be decided between a decision and its boundary. */
-    private void requireNothingUnderWay(CallContext context) throws ContractRevert {
+    /** Reverts while a scheduled change is waiting for its epoch boundary. */
+    private void requireNoPendingChange(CallContext context) throws ContractRevert {
         Optional<ScheduledChange> last = scheduled.get(context);
         if (last.isPresent() && last.get().boundary() >= context.height()) {
             throw new ContractRevert(new ChangeUnderWay(last.get().boundary()));
@@ -280,7 +284,7 @@ public final class GovernanceContract extends RecordContract {
     }
 
     private void requireGovernor(CallContext context) throws ContractRevert {
-        requireNothingUnderWay(context);
+        requireNoPendingChange(context);
         if (GovernanceState.governance(context).find(context.sender()).isEmpty()) {
             throw new ContractRevert(new NotAGovernor());
         }
@@ -289,17 +293,17 @@ public final class GovernanceContract extends RecordContract {
     private Hash propose(Propose call, CallContext context) throws ContractRevert {
         Proposal proposal = call.proposal();
         requireGovernor(context);
-        requireAlive(proposal, context);
+        requireCurrent(proposal, context);
         if (proposal.validUntil().isAfter(context.timestamp().plus(MAX_OPEN))) {
             throw new ContractRevert(new ProposalVoid(proposal.epoch(), proposal.validUntil()));
         }
         GatekeeperRevocations.requireAlone(proposal.calls());
         applyOrRevert(
-                GovernanceState.storedInForce(context, context.height()),
+                GovernanceState.storedActiveConfig(context, context.height()),
                 proposal::changes,
                 context); // only to check them
         drop(context, context.sender());
-        Decision.noteProposal(context);
+        Decision.recordProposal(context);
         OpenProposal open = new OpenProposal(
                 context.transactionId(), proposal, List.of(context.sender()), List.of(), Optional.empty());
         context.emit(new Proposed(open.id()));
@@ -329,7 +333,7 @@ public final class GovernanceContract extends RecordContract {
         }
     }
 
-    /** Stores a proposal after a vote, and announces the beginning or the early end of its delay. */
+    /** Stores a proposal after a vote, and emits an event if its timelock starts or is cancelled. */
     private OpenProposal storeVotes(OpenProposal voted, CallContext context) {
         OpenProposal open = voted.countedAt(context.timestamp(), GovernanceState.governance(context));
         proposals.put(context, open.proposer(), open);
@@ -343,9 +347,9 @@ public final class GovernanceContract extends RecordContract {
         return open;
     }
 
-    /** Only a key that a governor proposes may leave something in the state. */
+    /** Records readiness only for proposed keys, so that arbitrary keys cannot grow the state. */
     private void ready(Ready call, CallContext context) throws ContractRevert {
-        requireNothingUnderWay(context);
+        requireNoPendingChange(context);
         Readiness readiness = call.readiness();
         Candidate candidate = new Candidate(readiness.key(), readiness.node());
         require(isProposed(candidate, context), new NotExpected(readiness.key()));
@@ -360,17 +364,18 @@ public final class GovernanceContract extends RecordContract {
     }
 
     private static boolean isProposed(Candidate candidate, CallContext context) {
-        LedgerConfig inForce = GovernanceState.storedInForce(context, context.height());
+        LedgerConfig active = GovernanceState.storedActiveConfig(context, context.height());
         return GovernanceState.proposals(context).stream()
-                .filter(open -> isAlive(open.proposal(), context))
-                .filter(open -> candidates(open).contains(candidate)) // no unit pays for trying the changes
-                .flatMap(open -> newcomers(inForce, open.proposal()).stream())
-                .anyMatch(newcomer -> Candidate.of(newcomer).equals(candidate));
+                .filter(open -> isCurrent(open.proposal(), context))
+                // filter first, as applying the changes is not metered
+                .filter(open -> candidates(open).contains(candidate))
+                .flatMap(open -> newValidators(active, open.proposal()).stream())
+                .anyMatch(newValidator -> Candidate.of(newValidator).equals(candidate));
     }
 
     /** The validators that must state that they are ready before a proposal can run. */
-    private static List<Validator> newcomers(LedgerConfig inForce, Proposal proposal) {
-        return ConfigChanges.newcomers(inForce, ConfigChanges.apply(inForce, proposal.changes()));
+    private static List<Validator> newValidators(LedgerConfig active, Proposal proposal) {
+        return ConfigChanges.newValidators(active, ConfigChanges.apply(active, proposal.changes()));
     }
 
     private OpenProposal findOpen(AccountId proposer, Hash id, CallContext context) throws ContractRevert {
@@ -378,19 +383,19 @@ public final class GovernanceContract extends RecordContract {
                 .get(context, proposer)
                 .filter(found -> found.id().equals(id))
                 .orElseThrow(() -> new ContractRevert(new UnknownProposal(proposer, id)));
-        requireAlive(open.proposal(), context);
+        requireCurrent(open.proposal(), context);
         return open;
     }
 
-    private static void requireAlive(Proposal proposal, CallContext context) throws ContractRevert {
-        if (!isAlive(proposal, context)) {
+    private static void requireCurrent(Proposal proposal, CallContext context) throws ContractRevert {
+        if (!isCurrent(proposal, context)) {
             throw new ContractRevert(new ProposalVoid(proposal.epoch(), proposal.validUntil()));
         }
     }
 
-    private static boolean isAlive(Proposal proposal, CallContext context) {
-        long epoch = GovernanceState.storedInForce(context, context.height()).epoch();
-        return proposal.isAlive(epoch, context.timestamp());
+    private static boolean isCurrent(Proposal proposal, CallContext context) {
+        long epoch = GovernanceState.storedActiveConfig(context, context.height()).epoch();
+        return proposal.isValidAt(epoch, context.timestamp());
     }
 
     /** The configuration after some changes; reverts if they are malformed, do not fit, or do not suit the engine. */
@@ -398,7 +403,7 @@ public final class GovernanceContract extends RecordContract {
             throws ContractRevert {
         try {
             LedgerConfig next = ConfigChanges.apply(from, changes.get());
-            requirement.accept(next);
+            engineCheck.accept(next);
             ConfigChanges.requireFitsStake(from, next, (SystemContext) context);
             return next;
         } catch (IllegalArgumentException e) {
@@ -406,7 +411,7 @@ public final class GovernanceContract extends RecordContract {
         }
     }
 
-    /** Returns whether the calls have run. If one reverts, the approval that came last stays. */
+    /** Returns whether the calls were executed. If one reverts, the last approval is retained. */
     private boolean executeIfDecided(OpenProposal open, CallContext context) {
         if (!isDecided(open, context, context.height(), context.timestamp())) {
             return false;
@@ -423,22 +428,22 @@ public final class GovernanceContract extends RecordContract {
     /** Whether a proposal can run in a block of this height and time. */
     private boolean isDecided(OpenProposal open, StateReader state, long height, Instant time) {
         Proposal proposal = open.proposal();
-        LedgerConfig inForce = GovernanceState.storedInForce(state, height);
+        LedgerConfig active = GovernanceState.storedActiveConfig(state, height);
         boolean isDelayOver =
                 open.runsFrom().isPresent() && !time.isBefore(open.runsFrom().get());
-        return proposal.isAlive(inForce.epoch(), time)
+        return proposal.isValidAt(active.epoch(), time)
                 && proposal.atHeight() <= height
                 && isDelayOver
-                && newcomers(inForce, proposal).stream().allMatch(newcomer -> isReady(newcomer, state, time));
+                && newValidators(active, proposal).stream().allMatch(newValidator -> isReady(newValidator, state, time));
     }
 
-    private boolean isReady(Validator newcomer, StateReader state, Instant time) {
-        Optional<Instant> until = readyUntil.get(state, Candidate.of(newcomer));
+    private boolean isReady(Validator newValidator, StateReader state, Instant time) {
+        Optional<Instant> until = readyUntil.get(state, Candidate.of(newValidator));
         return until.isPresent() && !until.get().isBefore(time);
     }
 
     private void execute(Execute call, CallContext context) throws ContractRevert {
-        requireNothingUnderWay(context);
+        requireNoPendingChange(context);
         OpenProposal open = findOpen(call.proposer(), call.proposal(), context);
         if (!isDecided(open, context, context.height(), context.timestamp())) {
             throw new ContractRevert(new NotDecided(open.approvals().size()));
@@ -447,14 +452,14 @@ public final class GovernanceContract extends RecordContract {
     }
 
     private void execute(OpenProposal open, CallContext context) throws ContractRevert {
-        LedgerConfig inForce = GovernanceState.storedInForce(context, context.height());
+        LedgerConfig active = GovernanceState.storedActiveConfig(context, context.height());
         ((SystemContext) context).callAll(open.proposal().calls(), Decision.on(open, open.approvals(), context));
         drop(context, open.proposer());
         context.emit(new Executed(open.id()));
         LedgerConfig next = decidedWithPowers(context);
-        if (next.epoch() != inForce.epoch()) { // one of the calls was a Change
+        if (next.epoch() != active.epoch()) { // one of the calls was a Change
             replaceGovernors(next.governance().orElseThrow(), context);
-            before.set(context, inForce);
+            before.set(context, active);
             scheduled.set(context, new ScheduledChange(context.height() + 1, StoredPowers.strip(next)));
             context.emit(new Scheduled(context.height() + 1, ConfigCodec.hash(next)));
         }
@@ -486,7 +491,7 @@ public final class GovernanceContract extends RecordContract {
     }
 
     private static List<Candidate> candidates(OpenProposal open) {
-        return ConfigChanges.brought(open.proposal().changes()).stream()
+        return ConfigChanges.incomingValidators(open.proposal().changes()).stream()
                 .map(Candidate::of)
                 .toList();
     }

@@ -1,6 +1,6 @@
 package org.tallystick.contract.governance;
 
-/** What people read of the contract {@code governance}, besides the labels on its records. */
+/** Localised labels of the {@code governance} contract, in addition to those on its records. */
 final class GovernanceLabels {
     static final String ENGLISH = """
             Approve = Approve the proposal {proposal} of {proposer}.

@@ -17,7 +17,7 @@ import org.tallystick.model.Governor;
 import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.ValidatorSet;
 
-/** What nodes read in the state of the governance contract, and what a genesis and a recovery write there. */
+/** Direct access to the governance contract's state, for nodes, the genesis and recoveries. */
 public final class GovernanceState {
     private static final GovernanceContract TABLES = new GovernanceContract();
 
@@ -41,7 +41,7 @@ public final class GovernanceState {
         return key.get(0) == PROPOSALS_TABLE || key.get(0) == LIBRARY_TABLE;
     }
 
-    /** The state that a genesis gives the contract. */
+    /** Returns the contract's genesis state. */
     public static Map<Bytes, Bytes> of(LedgerConfig config) {
         Map<Bytes, Bytes> state = new TreeMap<>();
         state.put(
@@ -54,8 +54,8 @@ public final class GovernanceState {
     }
 
     /**
-     * What a change that no proposal makes writes to the state. If it replaces another change of the same epoch and has no
-     * {@link #POWERS}, the caller removes that key.
+     * Returns the state writes for a change made without a proposal. If it replaces another change of the same epoch and has no
+     * {@link #POWERS}, the caller must remove that key.
      */
     public static Map<Bytes, Bytes> of(LedgerConfig before, ScheduledChange change) {
         Map<Bytes, Bytes> state = new TreeMap<>();
@@ -72,14 +72,14 @@ public final class GovernanceState {
     }
 
     /**
-     * Schedules the validators that stake has elected, in the state of the governance contract. The open proposals pass
-     * into the next epoch, or any holder of stake could void them.
+     * Schedules the validators elected by stake. Open proposals carry over to the next epoch; otherwise any staker could
+     * invalidate them.
      */
-    public static void elect(CallContext context, LedgerConfig inForce, ValidatorSet next) {
-        of(inForce, new ScheduledChange(context.height() + 1, inForce.with(next)))
+    public static void elect(CallContext context, LedgerConfig active, ValidatorSet next) {
+        of(active, new ScheduledChange(context.height() + 1, active.with(next)))
                 .forEach(context::put);
         for (OpenProposal open : proposals(context)) {
-            if (open.proposal().isAlive(inForce.epoch(), context.timestamp())) {
+            if (open.proposal().isValidAt(active.epoch(), context.timestamp())) {
                 TABLES.proposals.put(context, open.proposer(), open.carriedInto(next.epoch()));
             }
         }
@@ -90,7 +90,7 @@ public final class GovernanceState {
         return Collections.singletonMap(TABLES.timeZone.stateKey(), TABLES.timeZone.encode(rule));
     }
 
-    /** The POSIX TZ rule by which contracts tell dates. */
+    /** Returns the POSIX TZ rule that contracts use for dates. */
     public static String timeZone(StateReader state) {
         return TABLES.timeZone.get(state).orElse(PosixTimeZone.UTC);
     }
@@ -103,12 +103,12 @@ public final class GovernanceState {
         }
     }
 
-    /** The configuration that was decided last; empty for a ledger without governors. */
+    /** Returns the latest approved configuration; empty for a ledger without governors. */
     public static Optional<LedgerConfig> decided(StateReader state) {
         return decided(state, state);
     }
 
-    /** The same for a call that pays for its reads: the powers are read from the same state, free of charge. */
+    /** Returns the latest approved configuration for a metered call. Voting powers are read from the same state, unmetered. */
     public static Optional<LedgerConfig> decided(StateReader metered, StateReader free) {
         return TABLES.decided.get(metered).map(config -> StoredPowers.restore(config, free));
     }
@@ -125,13 +125,13 @@ public final class GovernanceState {
                 .map(change -> new ScheduledChange(change.boundary(), StoredPowers.restore(change.config(), state)));
     }
 
-    /** The configuration in force at a height, by the state after the block before. */
-    public static LedgerConfig inForce(StateReader state, long height) {
-        return StoredPowers.restore(storedInForce(state, height), state);
+    /** Returns the configuration active at a height, given the state after the previous block. */
+    public static LedgerConfig activeConfig(StateReader state, long height) {
+        return StoredPowers.restore(storedActiveConfig(state, height), state);
     }
 
-    /** The same without voting powers, for the contract, whose calls pay for every read. */
-    static LedgerConfig storedInForce(StateReader state, long height) {
+    /** Returns the active configuration without voting powers, for the contract's metered calls. */
+    static LedgerConfig storedActiveConfig(StateReader state, long height) {
         return TABLES.scheduled
                 .get(state)
                 .filter(change -> change.boundary() < height)
@@ -154,7 +154,7 @@ public final class GovernanceState {
         return new GovernanceStatus(governance(state), before, scheduled(state), proposals(state));
     }
 
-    /** The same without voting powers, as the answer to a query has it. */
+    /** Returns the status without voting powers, as in a query result. */
     static GovernanceStatus storedStatus(StateReader state) {
         return new GovernanceStatus(
                 governance(state),

@@ -7,12 +7,12 @@ import org.tallystick.model.Governance;
 import org.tallystick.model.LedgerConfig;
 
 /**
- * The governors, scheduled change and open proposals: the answer to {@link GovernanceContract.Status}.
+ * The result of {@link GovernanceContract.Status}.
  *
- * @param governance who decides
- * @param before what was in force before the last change took effect, or is until the next one does
- * @param scheduled the last change that was decided, if there ever was one
- * @param open the proposals that are not decided; void ones included
+ * @param governance the governors and thresholds
+ * @param before the configuration that precedes the latest scheduled change
+ * @param scheduled the latest scheduled change, if any
+ * @param open the open proposals, including expired ones
  */
 public record GovernanceStatus(
         Governance governance, LedgerConfig before, Optional<ScheduledChange> scheduled, List<OpenProposal> open) {
@@ -24,8 +24,8 @@ public record GovernanceStatus(
         open = List.copyOf(open);
     }
 
-    /** The configuration in force at a height above the last change that took effect. */
-    public LedgerConfig inForce(long height) {
+    /** Returns the configuration active at a height above the last change that took effect. */
+    public LedgerConfig activeConfig(long height) {
         return scheduled
                 .filter(change -> change.boundary() < height)
                 .map(ScheduledChange::config)

@@ -10,7 +10,7 @@ import org.tallystick.model.ValidatorSet;
 /**
  * The effect of proposed changes on a ledger's fault tolerance.
  *
- * @param config what would be in force
+ * @param config the resulting configuration
  * @param before the fault tolerance of the current validators
  * @param after that of the new ones
  * @param newcomers validators that must show that they have caught up before the change can be scheduled
@@ -39,7 +39,7 @@ public record MembershipPreview(
 
     /** A risk to consider before approving. */
     public sealed interface Warning {
-        /** For people. */
+        /** Returns a human-readable description. */
         String message();
 
         /** The ledger would tolerate fewer faulty validators than now. */
@@ -71,19 +71,19 @@ public record MembershipPreview(
     /**
      * Computes the preview of changes.
      *
-     * @throws IllegalArgumentException when they do not fit what is in force, with the reason
+     * @throws IllegalArgumentException if they cannot be applied to the active configuration, with the reason
      */
-    public static MembershipPreview of(LedgerConfig inForce, List<Change> changes) {
-        LedgerConfig config = ConfigChanges.apply(inForce, changes);
-        Tolerance before = Tolerance.of(inForce.validators());
+    public static MembershipPreview of(LedgerConfig active, List<Change> changes) {
+        LedgerConfig config = ConfigChanges.apply(active, changes);
+        Tolerance before = Tolerance.of(active.validators());
         Tolerance after = Tolerance.of(config.validators());
-        List<Validator> newcomers = ConfigChanges.newcomers(inForce, config);
+        List<Validator> newcomers = ConfigChanges.newValidators(active, config);
         List<Warning> warnings = new ArrayList<>();
         if (after.faulty() < before.faulty()) {
             warnings.add(new Warning.ToleratesFewer(before.faulty(), after.faulty()));
         }
         boolean changesValidators =
-                !config.validators().validators().equals(inForce.validators().validators());
+                !config.validators().validators().equals(active.validators().validators());
         if (changesValidators && after.faulty() == 0) {
             warnings.add(new Warning.ToleratesNone(after.validators()));
         }

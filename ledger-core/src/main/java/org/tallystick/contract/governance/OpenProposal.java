@@ -13,10 +13,10 @@ import org.tallystick.model.Hash;
  * A proposal that has not run yet; each governor has at most one.
  *
  * @param id the transaction that made it
- * @param proposal what it says
+ * @param proposal its content
  * @param approvals the governors that approve, in the order in which they did; the proposer first
  * @param objections the governors that oppose it
- * @param runsFrom when the {@linkplain Governance#delayMs delay} ends, by the clock of blocks; empty while the proposal is
+ * @param runsFrom when the {@linkplain Governance#delayMs delay} ends, in block time; empty while the proposal is
  *     not {@linkplain #isApproved approved}
  */
 public record OpenProposal(
@@ -32,18 +32,18 @@ public record OpenProposal(
         }
     }
 
-    /** The governor that made it. */
+    /** Returns the proposing governor. */
     public AccountId proposer() {
         return approvals.get(0);
     }
 
     /** Whether the threshold of governors approves, and more approve than oppose. */
     public boolean isApproved(Governance governance) {
-        long approving = seats(approvals, governance);
-        return approving >= governance.threshold() && approving > seats(objections, governance);
+        long approving = countGovernors(approvals, governance);
+        return approving >= governance.threshold() && approving > countGovernors(objections, governance);
     }
 
-    private static long seats(List<AccountId> accounts, Governance governance) {
+    private static long countGovernors(List<AccountId> accounts, Governance governance) {
         return accounts.stream()
                 .filter(account -> governance.find(account).isPresent())
                 .count();
@@ -72,7 +72,10 @@ public record OpenProposal(
         return new OpenProposal(id, proposal, without(approvals, governor), without(objections, governor), runsFrom);
     }
 
-    /** The same after a vote: the delay begins when the proposal becomes approved, and is forgotten when that ends. */
+    /**
+     * Returns a copy updated after a vote: the timelock starts when the proposal becomes approved, and resets if it loses
+     * approval.
+     */
     OpenProposal countedAt(Instant time, Governance governance) {
         Optional<Instant> from = isApproved(governance)
                 ? Optional.of(runsFrom.orElse(time.plusMillis(governance.delayMs())))

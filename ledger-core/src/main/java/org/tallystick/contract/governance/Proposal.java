@@ -12,14 +12,14 @@ import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
 
 /**
- * Calls that the governors make together, all or none, with {@link GovernanceContract#ACCOUNT} as their sender.
+ * A governance proposal: calls that execute atomically, with {@link GovernanceContract#ACCOUNT} as their sender.
  *
- * @param epoch in which it can be decided; in any other it is void
- * @param atHeight the first block in which the calls may run; 0 for any
- * @param validUntil until when the calls may run, by the clock of blocks
- * @param calls in order: 1 to {@link #MAX_CALLS}, with at most 32 KiB together
- * @param reason for people, at most {@link #MAX_REASON} bytes of UTF-8
- * @param evidence ids of kept proofs that speak for it, at most {@link #MAX_EVIDENCE}
+ * @param epoch the only epoch in which it is valid
+ * @param atHeight the earliest block in which the calls may execute; 0 for any
+ * @param validUntil the expiry, in block time
+ * @param calls 1 to {@link #MAX_CALLS} calls in order, at most 32 KiB in total
+ * @param reason a human-readable justification, at most {@link #MAX_REASON} bytes of UTF-8
+ * @param evidence ids of supporting evidence, at most {@link #MAX_EVIDENCE}
  */
 public record Proposal(
         long epoch,
@@ -28,13 +28,13 @@ public record Proposal(
         @MaxItems(32) List<EncodedCall> calls,
         @Published @MaxBytes(1024) String reason,
         @MaxItems(16) List<Hash> evidence) {
-    /** The most calls. */
+    /** Maximum number of calls. */
     public static final int MAX_CALLS = 32;
 
-    /** The most bytes in the reason. */
+    /** Maximum size of the reason, in bytes. */
     public static final int MAX_REASON = 1024;
 
-    /** The most proofs cited. */
+    /** Maximum number of evidence ids. */
     public static final int MAX_EVIDENCE = 16;
 
     private static final int MAX_CALL_BYTES = 32 * 1024;
@@ -57,28 +57,28 @@ public record Proposal(
         }
     }
 
-    /** A proposal to be carried out as soon as possible. */
+    /** Creates a proposal that executes as soon as possible. */
     public static Proposal of(long epoch, Instant validUntil, List<EncodedCall> calls) {
         return new Proposal(epoch, 0, validUntil, calls, "", List.of());
     }
 
-    /** The same, not to be carried out below a height. */
+    /** Returns a copy that does not execute below the given height. */
     public Proposal from(long height) {
         return new Proposal(epoch, height, validUntil, calls, reason, evidence);
     }
 
-    /** The same with a reason, which every member can read for good. */
+    /** Returns a copy with a justification, which is permanently visible to all members. */
     public Proposal because(String text) {
         return new Proposal(epoch, atHeight, validUntil, calls, text, evidence);
     }
 
     /**
-     * Whether it still counts: its epoch is the present one, and its time is not over.
+     * Returns whether the proposal belongs to the current epoch and has not expired.
      *
-     * @param currentEpoch the epoch in force
-     * @param timestamp of the block in which it is asked
+     * @param currentEpoch the current epoch
+     * @param timestamp the current block's timestamp
      */
-    public boolean isAlive(long currentEpoch, Instant timestamp) {
+    public boolean isValidAt(long currentEpoch, Instant timestamp) {
         return epoch == currentEpoch && !timestamp.isAfter(validUntil);
     }
 

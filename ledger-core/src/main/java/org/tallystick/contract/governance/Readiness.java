@@ -14,16 +14,16 @@ import org.tallystick.model.NodeId;
 import org.tallystick.model.PublicKey;
 
 /**
- * A new validator's signed statement that its node has caught up. It names a recent final block, which proves that the node
- * follows the ledger, and expires soon.
+ * A new validator's signed, short-lived statement that its node has caught up. It references a recent final block to prove that
+ * the node follows the ledger.
  *
  * @param key the voting key
- * @param node the node that will speak for it
- * @param height of a final block that the node has, at most {@code CallContext.MAX_LOOK_BACK} below the block in which
- *     this comes to stand
- * @param block its hash
- * @param validUntil until when this counts, by the clock of blocks
- * @param signature the voting key's, over {@link #message}
+ * @param node the validator's node
+ * @param height the height of a final block on that node, at most {@code CallContext.MAX_LOOK_BACK} below the block that
+ *     includes this statement
+ * @param block that block's hash
+ * @param validUntil the expiry, in block time
+ * @param signature the voting key's signature over {@link #message}
  */
 public record Readiness(
         PublicKey key,

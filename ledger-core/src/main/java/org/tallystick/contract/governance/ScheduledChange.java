@@ -7,7 +7,7 @@ import org.tallystick.model.LedgerConfig;
  * A change that has been decided.
  *
  * @param boundary the height of the last block of the epoch before; it is in the past once the change has taken effect
- * @param config what is in force from the block after it
+ * @param config the configuration that takes effect after the boundary
  */
 public record ScheduledChange(long boundary, LedgerConfig config) {
     /** Rejects null and a boundary at genesis. */

@@ -11,8 +11,8 @@ import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.ValidatorSet;
 
 /**
- * The voting powers of the two configurations in the governance contract's state. Its records have no field for them, so they
- * stand in one row beside its tables. A ledger on which every power has always been 1 has no such row.
+ * Stores the voting powers of the governance contract's two configurations. Its records have no field for them, so they use one
+ * row outside its tables. The row is absent if every power has always been 1.
  */
 final class StoredPowers {
     /** In the library's own part of a contract's state, under a table number that no index has. */
@@ -20,12 +20,12 @@ final class StoredPowers {
 
     private StoredPowers() {}
 
-    /** A configuration as the tables hold it. */
+    /** Removes the voting powers, for storage in the tables. */
     static LedgerConfig strip(LedgerConfig config) {
         return config.with(config.validators().withoutPowers());
     }
 
-    /** The row for the configuration in force and the one decided last; empty when neither has powers. */
+    /** Encodes the row for the active and the latest approved configuration; empty if neither has powers. */
     static Optional<Bytes> row(LedgerConfig before, LedgerConfig decided) {
         if (!before.validators().hasPowers() && !decided.validators().hasPowers()) {
             return Optional.empty();
@@ -38,7 +38,7 @@ final class StoredPowers {
         return Optional.of(out.toBytes());
     }
 
-    /** A configuration of the tables with its powers. A row that does not name its epoch is left from earlier ones. */
+    /** Adds the powers to a stored configuration. A row that does not list its epoch is stale. */
     static LedgerConfig restore(LedgerConfig stored, StateReader state) {
         List<Long> powers =
                 state.get(KEY).map(row -> powersOf(stored.epoch(), row)).orElse(List.of());

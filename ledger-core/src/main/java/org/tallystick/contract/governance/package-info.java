@@ -1,2 +1,2 @@
-/** The built-in governance contract, with the encodings that outsiders need to read and verify its decisions. */
+/** The built-in governance contract, with the encodings that third parties need to read and verify its decisions. */
 package org.tallystick.contract.governance;

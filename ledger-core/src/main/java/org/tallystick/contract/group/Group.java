@@ -19,10 +19,10 @@ import org.tallystick.model.Bytes;
  * RFC 8032 in reverse. Each value has exactly one encoding.
  *
  * <p><b>No operation takes constant time</b>, so none may be given a secret. Values are immutable, and may pass between
- * threads and between instances. An instance is as safe for several threads as its meter.
+ * threads and between instances. An instance is thread-safe if its meter is.
  */
 public final class Group {
-    /** The bytes of an encoded element or scalar. */
+    /** Size of an encoded element or scalar, in bytes. */
     public static final int SIZE = 32;
 
     /** The price of {@link #element}. */
@@ -127,13 +127,13 @@ public final class Group {
         }
     }
 
-    /** The group without charges, for any thread. Not for contracts. */
+    /** Returns a thread-safe, unmetered instance. Not for contracts. */
     public static Group unmetered() {
         return new Group(units -> {});
     }
 
     /**
-     * The group with a meter, which also tells what a computation would cost a contract. Not for contracts.
+     * Returns a metered instance, which can also measure what a computation would cost a contract. Not for contracts.
      *
      * @param meter is given the price of each operation beforehand, and may throw to prevent it
      */
@@ -190,12 +190,12 @@ public final class Group {
         return combine(List.of(a), List.of(x));
     }
 
-    /** The sum x·a + y·b, for less than its parts. */
+    /** Returns x·a + y·b, at a lower cost than the separate operations. */
     public Element combine(Element a, Scalar x, Element b, Scalar y) {
         return combine(List.of(a, b), List.of(x, y));
     }
 
-    /** The sum x·a + y·b + z·c, for less than its parts. */
+    /** Returns x·a + y·b + z·c, at a lower cost than the separate operations. */
     public Element combine(Element a, Scalar x, Element b, Scalar y, Element c, Scalar z) {
         return combine(List.of(a, b, c), List.of(x, y, z));
     }
@@ -219,13 +219,14 @@ public final class Group {
     }
 
     /**
-     * Adds an element to each of several encoded sums: the cheap way to keep running totals in a contract's state.
+     * Adds an element to each of several encoded sums. This is the cheapest way to maintain running totals in a contract's
+     * state.
      *
-     * <p>The order of the sums is not checked, and so no {@link Element} is made of them. A sum that was no element stays
-     * none, and {@link #element} refuses it in the end.
+     * <p>The sums are not checked for subgroup membership, and so are not exposed as an {@link Element}. An invalid sum stays
+     * invalid, and {@link #element} eventually rejects it.
      *
      * @return the new sums, encoded
-     * @throws IllegalArgumentException if the lists differ in size, or a sum is no canonical encoding of a point of the curve
+     * @throws IllegalArgumentException if the lists differ in size, or a sum is not the canonical encoding of a curve point
      */
     public List<Bytes> accumulate(List<Bytes> sums, List<Element> addends) {
         requireSameSize(sums, addends);

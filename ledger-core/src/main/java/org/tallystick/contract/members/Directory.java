@@ -6,7 +6,7 @@ import java.util.Optional;
 import org.tallystick.model.NodeId;
 
 /**
- * The organisations that take part.
+ * The directory of member organisations.
  *
  * @param admissions how many were ever admitted
  * @param organisations in the order of their admission
@@ -48,7 +48,7 @@ public record Directory(long admissions, List<Organisation> organisations) {
                 .findFirst();
     }
 
-    /** The same with a new member, or unchanged if it has one of that name. */
+    /** Returns a copy with a new member, or this directory if the name already exists. */
     Directory admit(String name) {
         if (find(name).isPresent()) {
             return this;
@@ -66,7 +66,7 @@ public record Directory(long admissions, List<Organisation> organisations) {
                         .toList());
     }
 
-    /** The same with a node as the last one of a member. */
+    /** Returns a copy with a node appended to a member's nodes. */
     Directory withNode(String name, NodeId node) {
         List<NodeId> nodes = otherNodes(name, node);
         nodes.add(node);

@@ -23,7 +23,7 @@ import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.members.Directory.Organisation;
-import org.tallystick.internal.contract.Acts;
+import org.tallystick.internal.contract.ActionTracker;
 import org.tallystick.internal.contract.SystemContext;
 import org.tallystick.internal.text.Names;
 import org.tallystick.model.AccountId;
@@ -40,24 +40,24 @@ import org.tallystick.model.Validator;
 import org.tallystick.model.ValidatorSet;
 
 /**
- * The built-in contract that admits and removes organisations, their nodes and their accounts. On a ledger that lists it only
- * admitted accounts and the governors write, and unless the network is hybrid only admitted nodes connect.
+ * Built-in permissioning contract that admits and removes organisations, nodes and accounts. On a ledger that lists it, only
+ * admitted accounts and the governors can write. Unless the network is hybrid, only admitted nodes can connect.
  *
- * <p>All calls but {@link ChooseOrganisation} need the role {@link #GATEKEEPER}: for everywhere to admit or remove an organisation, else for the
- * organisation. The governors can make each of them in a proposal.
+ * <p>All calls except {@link ChooseOrganisation} need the role {@link #GATEKEEPER}: with global scope to admit or remove an
+ * organisation, otherwise with that organisation's scope. The governors can make any of these calls in a proposal.
  */
 public final class MembersContract extends QuotaRecords {
-    /** The name under which a genesis lists it. */
+    /** The contract id. */
     public static final ContractId ID = Genesis.MEMBERS_CONTRACT;
 
-    /** The version of this behaviour. */
+    /** The contract version. */
     public static final int VERSION = 1;
 
-    /** The role that admits and removes. Its scope is the name of an organisation, or everywhere. */
+    /** The role that admits and removes members. Its scope is an organisation's name, or global. */
     public static final String GATEKEEPER = "gatekeeper";
 
     private static final int MAX_ORGANISATIONS = 400;
-    private static final int MAX_NODES_EACH = 32;
+    private static final int MAX_NODES_PER_ORGANISATION = 32;
     private static final String ORGANISATION_REMOVED = "organisation removed";
     private static final String NODE_REMOVED = "node removed";
     static final String ACCOUNT_REMOVED = "account removed";
@@ -68,7 +68,7 @@ public final class MembersContract extends QuotaRecords {
     @Label(in = "en", value = "Admit the organisation {name}.")
     @Label(in = "nl", value = "Laat de organisatie {name} toe.")
     public record AdmitOrganisation(@Published @MaxBytes(64) String name) implements Call<Void> {
-        /** Rejects what is no {@linkplain org.tallystick.model.Validator name}. */
+        /** Rejects an invalid {@linkplain org.tallystick.model.Validator name}. */
         public AdmitOrganisation {
             Names.require(name, "an organisation's name");
         }
@@ -93,7 +93,7 @@ public final class MembersContract extends QuotaRecords {
     @Label(in = "en", value = "Admit the account {account} of {organisation}.")
     @Label(in = "nl", value = "Laat het account {account} van {organisation} toe.")
     public record AdmitAccount(@MaxBytes(64) String organisation, AccountId account) implements Call<Void> {
-        /** Rejects the governors' common account: its removal would end the roles that they gave to guests. */
+        /** Rejects the governors' common account: its removal would invalidate the roles that they granted to non-members. */
         public AdmitAccount {
             if (account.equals(GovernanceContract.ACCOUNT)) {
                 throw new IllegalArgumentException("the governors' common account belongs to no organisation");
@@ -103,12 +103,12 @@ public final class MembersContract extends QuotaRecords {
         }
     }
 
-    /** Ends an account's right to write, and its roles; its pending calls are dropped. */
+    /** Revokes an account's write access and roles; its pending calls are dropped. */
     @Label(in = "en", value = "Remove the account {account} of {organisation}.")
     @Label(in = "nl", value = "Verwijder het account {account} van {organisation}.")
     public record RemoveAccount(@MaxBytes(64) String organisation, AccountId account) implements Call<Void> {}
 
-    /** What an account signs to name the only organisation whose gatekeepers may admit it. */
+    /** Signed statement with which an account selects the only organisation whose gatekeepers may admit it. */
     @Label(in = "en", value = "Let only {organisation} admit this account.")
     @Label(in = "nl", value = "Laat alleen {organisation} dit account toelaten.")
     public record OrganisationChoice(
@@ -116,8 +116,9 @@ public final class MembersContract extends QuotaRecords {
             implements Statement {}
 
     /**
-     * Keeps an account's choice until its next, and removes it from any other organisation. Any account may send it. It admits
-     * nothing, and does not bind the governors. The choice is valid for at most 15 minutes, and replaces none that ends later.
+     * Records an account's choice, and removes the account from any other organisation. Any account may send it. It does not
+     * admit the account, and does not bind the governors. The signed choice is valid for at most 15 minutes, and cannot replace
+     * one with a later expiry.
      */
     @Label(in = "en", value = "Submit that {signed.signer} chooses the organisation {signed.statement.organisation}.")
     @Label(in = "nl", value = "Dien in dat {signed.signer} de organisatie {signed.statement.organisation} kiest.")
@@ -131,7 +132,7 @@ public final class MembersContract extends QuotaRecords {
 
     /** Reverts with {@link QuorumLost} unless enough of some validators' nodes are admitted. */
     public record RequireQuorum(@MaxItems(400) List<NodeId> nodes, int quorum) implements Query<Void> {
-        /** For a set of validators; with voting powers, for as many as make a quorum whichever they are. */
+        /** Creates the query for a validator set; with voting powers, it uses the worst-case quorum size. */
         public RequireQuorum(ValidatorSet validators) {
             this(validators.validators().stream().map(Validator::node).toList(), validators.sufficientCount());
         }
@@ -167,22 +168,25 @@ public final class MembersContract extends QuotaRecords {
     @Label(in = "nl", value = "Slechts {admitted} validators hebben dan een toegelaten node; {quorum} zijn nodig.")
     public record QuorumLost(int admitted, int quorum) implements Reason {}
 
-    /** A gatekeeper wanted to remove a validator's node. */
+    /** A gatekeeper tried to remove a validator's node. */
     @Label(in = "en", value = "Only the governors can remove the node of the validator {name}.")
     @Label(in = "nl", value = "Alleen de bestuurders kunnen de node van de validator {name} verwijderen.")
     public record NodeOfValidator(@MaxBytes(64) String name) implements Reason {}
 
-    /** The organisation or account that is to be removed would keep a seat. */
+    /** The organisation or account to remove is still a validator or governor. */
     @Label(in = "en", value = "The governors must first remove the validator or governor {name}.")
     @Label(in = "nl", value = "De bestuurders moeten eerst de validator of bestuurder {name} verwijderen.")
     public record HoldsSeat(@MaxBytes(64) String name) implements Reason {}
 
-    /** The name of a new organisation could be taken for that of a member or a seat, or that of a new seat for a member's. */
+    /**
+     * A new organisation's name is confusable with that of a member, validator or governor, or a new validator's or governor's
+     * name with a member's.
+     */
     @Label(in = "en", value = "The name looks too much like that of the member {member}.")
     @Label(in = "nl", value = "De naam lijkt te veel op die van het lid {member}.")
     public record ConfusableName(@MaxBytes(64) String member) implements Reason {}
 
-    /** The directory has no room. */
+    /** The directory is full. */
     @Label(in = "en", value = "A ledger has at most 400 organisations with 32 nodes each, and 1,000 in all.")
     @Label(in = "nl", value = "Een grootboek heeft hoogstens 400 organisaties met elk 32 nodes, en 1.000 in totaal.")
     public record DirectoryFull() implements Reason {}
@@ -191,7 +195,7 @@ public final class MembersContract extends QuotaRecords {
 
     /** The name of each member by its {@linkplain Organisation#number number}, so that a call need not read the directory. */
     final StateMap<Long, String> names = lookup("names", Long.class, String.class);
-    /** The number of each account's organisation. The entry outlasts that organisation, and then admits to nothing. */
+    /** The number of each account's organisation. The entry remains after that organisation is removed, but grants no access. */
     final StateMap<AccountId, Long> accounts = lookup("accounts", AccountId.class, Long.class);
     /** How often each account has been removed. */
     final StateMap<AccountId, Long> removals = lookup("removals", AccountId.class, Long.class);
@@ -203,7 +207,7 @@ public final class MembersContract extends QuotaRecords {
     /** The number of the organisation that an account has chosen. A choice ends with that organisation's membership. */
     private final StateMap<AccountId, Long> choices = lookup("choices", AccountId.class, Long.class);
 
-    /** Without state of its own. */
+    /** Creates the contract. Instances are stateless. */
     public MembersContract() {
         super(ID.name(), VERSION);
         labels("en", MembersLabels.ENGLISH);
@@ -257,8 +261,8 @@ public final class MembersContract extends QuotaRecords {
         requireGatekeeper(context, AccessContract.EVERYWHERE);
         Directory all = MembersState.directory(context);
         if (all.find(call.name()).isEmpty()) {
-            requireNoNameOfASeat((SystemContext) context, call.name());
-            Acts.requireNotOverruled(context, ORGANISATION_REMOVED, Bytes.utf8(call.name()));
+            requireUnreservedName((SystemContext) context, call.name());
+            ActionTracker.requireNotOverruled(context, ORGANISATION_REMOVED, Bytes.utf8(call.name()));
         }
         Directory next = all.admit(call.name());
         for (Organisation member : next.organisations()) {
@@ -272,10 +276,10 @@ public final class MembersContract extends QuotaRecords {
     }
 
     /**
-     * An organisation with the name of a seat passes for its holder, and cannot be removed while that seat lasts. So only the
-     * governors give that name, and only in the same spelling.
+     * An organisation named like a validator or governor could impersonate it, and could not be removed while that seat exists.
+     * Only the governors may assign such a name, and only with identical spelling.
      */
-    private static void requireNoNameOfASeat(SystemContext context, String name) throws ContractRevert {
+    private static void requireUnreservedName(SystemContext context, String name) throws ContractRevert {
         for (String seat : MembersState.namesOfSeats(context.decidedConfig())) {
             boolean isGivenByGovernors = seat.equals(name) && byGovernors(context);
             require(isGivenByGovernors || !Names.lookAlike(seat, name), new ConfusableName(seat));
@@ -288,22 +292,22 @@ public final class MembersContract extends QuotaRecords {
         Organisation leaving = find(all, call.name());
         requireNoSeat((SystemContext) context, leaving);
         names.remove(context, leaving.number());
-        Acts.noteWithRank(context, ORGANISATION_REMOVED, Bytes.utf8(call.name()));
-        Acts.noteWithRank(context, ACCOUNT_REMOVED, MembersState.ANY_ACCOUNT);
+        ActionTracker.recordWithRank(context, ORGANISATION_REMOVED, Bytes.utf8(call.name()));
+        ActionTracker.recordWithRank(context, ACCOUNT_REMOVED, MembersState.ANY_ACCOUNT);
         shrink((SystemContext) context, all.remove(call.name()));
         context.emit(new OrganisationChanged(call.name(), false));
     }
 
-    /** A seat would outlive the membership. One proposal can end the seats first, and then the membership. */
+    /** A validator or governor seat must not outlive the membership. One proposal can remove the seats first, then the member. */
     private void requireNoSeat(SystemContext context, Organisation leaving) throws ContractRevert {
         for (Validator validator : context.decidedConfig().validators().validators()) {
             boolean belongs = leaving.nodes().contains(validator.node());
             require(!belongs && !Names.lookAlike(validator.name(), leaving.name()), new HoldsSeat(validator.name()));
         }
-        Governance inForce = context.config().governance().orElseThrow();
+        Governance active = context.config().governance().orElseThrow();
         for (Governor governor : governors(context)) {
             // The leaving organisation may have admitted the account of a coming governor, to make this call revert.
-            boolean belongs = inForce.find(governor.account()).isPresent()
+            boolean belongs = active.find(governor.account()).isPresent()
                     && accounts.get(context, governor.account()).equals(Optional.of(leaving.number()));
             require(!belongs && !Names.lookAlike(governor.name(), leaving.name()), new HoldsSeat(governor.name()));
         }
@@ -316,10 +320,10 @@ public final class MembersContract extends QuotaRecords {
         requireGatekeeper(context, find(all, name).name());
         Optional<String> owner = all.organisationOf(node);
         if (!owner.equals(Optional.of(name))) {
-            Acts.requireNotOverruled(context, NODE_REMOVED, node.key().encoded());
+            ActionTracker.requireNotOverruled(context, NODE_REMOVED, node.key().encoded());
         }
         if (isTakenOver(context, owner, name)) {
-            Acts.noteWithRank(context, NODE_REMOVED, node.key().encoded());
+            ActionTracker.recordWithRank(context, NODE_REMOVED, node.key().encoded());
             all = all.withoutNode(owner.get(), node);
             context.emit(new NodeChanged(owner.get(), node, false));
         } else {
@@ -331,7 +335,7 @@ public final class MembersContract extends QuotaRecords {
             requireGatekeeper(context, AccessContract.EVERYWHERE);
         }
         Directory next = all.withNode(name, node);
-        boolean fits = find(next, name).nodes().size() <= MAX_NODES_EACH
+        boolean fits = find(next, name).nodes().size() <= MAX_NODES_PER_ORGANISATION
                 && next.nodes().size() <= Genesis.MAX_MEMBER_NODES;
         require(fits, new DirectoryFull());
         directory.set(context, next);
@@ -344,7 +348,7 @@ public final class MembersContract extends QuotaRecords {
         requireGatekeeper(context, find(all, name).name());
         requireOwn(context, all.organisationOf(call.node()), name);
         shrink((SystemContext) context, all.withoutNode(name, call.node()));
-        Acts.noteWithRank(context, NODE_REMOVED, call.node().key().encoded());
+        ActionTracker.recordWithRank(context, NODE_REMOVED, call.node().key().encoded());
         context.emit(new NodeChanged(name, call.node(), false));
     }
 
@@ -355,7 +359,7 @@ public final class MembersContract extends QuotaRecords {
         requireGatekeeper(context, name);
         Membership before = MembersState.membership(context, account);
         if (!before.organisation().equals(Optional.of(name))) {
-            Acts.requireNotOverruled(context, ACCOUNT_REMOVED, accounts.stateKey(account));
+            ActionTracker.requireNotOverruled(context, ACCOUNT_REMOVED, accounts.stateKey(account));
         }
         if (isTakenOver(context, before.organisation(), name)) {
             removeAccount(new RemoveAccount(before.organisation().get(), account), context);
@@ -365,7 +369,7 @@ public final class MembersContract extends QuotaRecords {
         if (before.organisation().isEmpty() && !byGovernors(context)) {
             requireNoOtherOwner(choices.get(context, account).flatMap(number -> names.get(context, number)), name);
         }
-        if (seatOf(account, context).isPresent() && before.organisation().isEmpty()) {
+        if (findGovernor(account, context).isPresent() && before.organisation().isEmpty()) {
             requireGatekeeper(context, AccessContract.EVERYWHERE); // as for the node of a validator
         }
         if (before.removals() > 0) {
@@ -388,7 +392,7 @@ public final class MembersContract extends QuotaRecords {
         OrganisationChoice choice = context.accept(call.signed());
         Organisation chosen = find(MembersState.directory(context), choice.organisation());
         AccountId account = call.signed().signer();
-        Acts.replaceByStatement(context, choice, CHOICE, choices.stateKey(account));
+        ActionTracker.replaceByStatement(context, choice, CHOICE, choices.stateKey(account));
         Optional<String> present = MembersState.organisationOf(context, account);
         if (present.isPresent() && !present.get().equals(chosen.name())) {
             remove(context, account, present.get());
@@ -398,17 +402,17 @@ public final class MembersContract extends QuotaRecords {
 
     private void remove(CallContext context, AccountId account, String name) throws ContractRevert {
         Membership before = MembersState.membership(context, account);
-        Optional<Governor> seat = seatOf(account, context);
+        Optional<Governor> seat = findGovernor(account, context);
         if (seat.isPresent()) {
             require(byGovernors(context), new HoldsSeat(seat.get().name()));
         }
         removals.put(context, account, before.removals() + 1); // this ends its roles
         accounts.remove(context, account);
-        Acts.noteWithRank(context, ACCOUNT_REMOVED, accounts.stateKey(account));
+        ActionTracker.recordWithRank(context, ACCOUNT_REMOVED, accounts.stateKey(account));
         context.emit(new AccountChanged(name, account, false));
     }
 
-    private static Optional<Governor> seatOf(AccountId account, CallContext context) {
+    private static Optional<Governor> findGovernor(AccountId account, CallContext context) {
         return governors((SystemContext) context).stream()
                 .filter(governor -> governor.account().equals(account))
                 .findFirst();
@@ -416,7 +420,7 @@ public final class MembersContract extends QuotaRecords {
 
     private void setDefaultQuota(SetDefaultQuota call, CallContext context) throws ContractRevert {
         require(byGovernors(context), new QuotaNeedsGovernors());
-        Acts.replace(context, QUOTA, defaultQuota.stateKey());
+        ActionTracker.replace(context, QUOTA, defaultQuota.stateKey());
         defaultQuota.set(context, call.quota());
         context.emit(new QuotaSet(Optional.empty(), Optional.of(call.quota())));
     }
@@ -425,7 +429,7 @@ public final class MembersContract extends QuotaRecords {
         require(byGovernors(context), new QuotaNeedsGovernors());
         Payer payer = Payer.of(
                 find(MembersState.directory(context), call.organisation()).name());
-        Acts.replace(context, QUOTA, quotas.stateKey(payer));
+        ActionTracker.replace(context, QUOTA, quotas.stateKey(payer));
         quotas.update(context, payer, Limits.NONE, limits -> limits.withQuota(call.quota()));
         context.emit(new QuotaSet(Optional.of(payer), call.quota()));
     }
@@ -434,7 +438,7 @@ public final class MembersContract extends QuotaRecords {
         String name = find(MembersState.directory(context), call.organisation()).name();
         requireGatekeeper(context, name);
         Payer payer = new Payer(Payer.Purpose.CALLS, name, call.account());
-        Acts.replace(context, "account " + QUOTA, quotas.stateKey(payer));
+        ActionTracker.replace(context, "account " + QUOTA, quotas.stateKey(payer));
         if (call.account().isPresent()) {
             requireOwn(
                     context, MembersState.organisationOf(context, call.account().get()), name);
@@ -445,7 +449,10 @@ public final class MembersContract extends QuotaRecords {
         context.emit(new AccountQuotaSet(name, call.account(), call.quota()));
     }
 
-    /** The governors admit what another organisation has: else its gatekeeper could veto their proposal by being first. */
+    /**
+     * The governors can take over another organisation's node or account; otherwise its gatekeeper could veto their proposal by
+     * front-running it.
+     */
     private static boolean isTakenOver(CallContext context, Optional<String> owner, String name) {
         return byGovernors(context) && owner.isPresent() && !owner.get().equals(name);
     }
@@ -465,7 +472,7 @@ public final class MembersContract extends QuotaRecords {
         }
     }
 
-    /** Stores a directory with fewer nodes, if both the present and the coming validators keep a quorum. */
+    /** Stores a directory with fewer nodes, if both the current and the scheduled validator set retain a quorum. */
     private void shrink(SystemContext context, Directory next) throws ContractRevert {
         for (ValidatorSet validators :
                 List.of(context.config().validators(), context.decidedConfig().validators())) {

@@ -1,6 +1,6 @@
 package org.tallystick.contract.members;
 
-/** What people read of the contract {@code members}, besides the labels on its records. */
+/** Localised labels of the {@code members} contract, in addition to those on its records. */
 final class MembersLabels {
     static final String ENGLISH = """
             AccountChanged = The account {account} of {organisation} was {admitted}.

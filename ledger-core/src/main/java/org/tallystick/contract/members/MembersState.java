@@ -11,7 +11,7 @@ import org.tallystick.contract.CallContext;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Membership;
 import org.tallystick.contract.StateReader;
-import org.tallystick.internal.contract.Acts;
+import org.tallystick.internal.contract.ActionTracker;
 import org.tallystick.internal.text.Names;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
@@ -23,11 +23,11 @@ import org.tallystick.model.NodeId;
 import org.tallystick.model.Validator;
 import org.tallystick.model.ValidatorSet;
 
-/** What nodes read in the state of the members contract, and what a genesis writes there. */
+/** Direct access to the members contract's state, for nodes and the genesis. */
 public final class MembersState {
     private static final MembersContract TABLES = new MembersContract();
 
-    /** The organisation of all that a genesis gives to no validator. It is admitted first. */
+    /** The default organisation, for genesis entries that belong to no validator. It is admitted first. */
     private static final String UNNAMED = "";
 
     private static final long NUMBER_OF_UNNAMED = 0;
@@ -85,7 +85,7 @@ public final class MembersState {
         return TABLES.accounts.get(state, account).flatMap(number -> TABLES.names.get(state, number));
     }
 
-    /** What {@link StateReader#membership} answers to a contract. */
+    /** Implements {@link StateReader#membership}. */
     public static Membership membership(StateReader state, AccountId account) {
         Optional<Long> number = TABLES.accounts.get(state, account);
         Optional<String> organisation = number.flatMap(known -> TABLES.names.get(state, known));
@@ -101,13 +101,13 @@ public final class MembersState {
      */
     public static void requireNoLaterRemoval(CallContext context, AccountId account) throws ContractRevert {
         for (Bytes subject : List.of(TABLES.accounts.stateKey(account), ANY_ACCOUNT)) {
-            Acts.requireNotOverruledIn(MembersContract.ID, context, MembersContract.ACCOUNT_REMOVED, subject);
+            ActionTracker.requireNotOverruledIn(MembersContract.ID, context, MembersContract.ACCOUNT_REMOVED, subject);
         }
     }
 
-    /** The account whose admission stands under a key of the contract's state. */
+    /** Returns the account whose admission is stored under a state key. */
     public static Optional<AccountId> accountOf(Bytes key) {
-        int tablePrefix = 1; // the number of the table stands before the key of its entry
+        int tablePrefix = 1; // the table number precedes the entry's key
         if (key.size() != tablePrefix + Hash.SIZE) {
             return Optional.empty();
         }
@@ -124,7 +124,7 @@ public final class MembersState {
     }
 
     /** Reverts with {@link MembersContract.ConfusableName} if there is a {@link #confusableMember}. */
-    public static void requireClearNames(StateReader state, LedgerConfig before, LedgerConfig after)
+    public static void requireUnambiguousNames(StateReader state, LedgerConfig before, LedgerConfig after)
             throws ContractRevert {
         Optional<String> member = confusableMember(state, before, after);
         if (member.isPresent()) {
@@ -133,8 +133,8 @@ public final class MembersState {
     }
 
     /**
-     * A member whose name looks like the new name of a seat, but is another. That member would pass for the seat's holder, and could
-     * not be removed while the seat lasts.
+     * Finds a member whose name is confusable with, but not equal to, a new validator's or governor's name. That member could
+     * impersonate it, and could not be removed while the seat exists.
      */
     public static Optional<String> confusableMember(StateReader state, LedgerConfig before, LedgerConfig after) {
         List<String> added = namesOfSeats(after);

@@ -5,16 +5,16 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.MaxBytes;
 
 /**
- * The party that a transaction is charged to. Quotas, room in blocks and room in the mempool are shared by payer. On a
- * ledger without members all ordinary calls have one payer, the organisation with the empty name.
+ * The party that a transaction is charged to. Quotas, block space and mempool capacity are allocated per payer. On a ledger
+ * without members, all ordinary calls have one payer: the organisation with the empty name.
  *
- * @param purpose ordinary calls, or one of the kinds that have reserved room
- * @param organisation its name; empty for the accounts of the genesis, and where the room is not an organisation's
- * @param account present where one account has the room to itself, as a governor has. An account without a key stands for
- *     all of an organisation's keepers of legal holds
+ * @param purpose ordinary calls, or a category with reserved capacity
+ * @param organisation its name; empty for genesis accounts, and for capacity that belongs to no organisation
+ * @param account present if the capacity is dedicated to one account, such as a governor's. A keyless account represents all of
+ *     an organisation's accounts with the legal hold role
  */
 public record Payer(Purpose purpose, @MaxBytes(64) String organisation, Optional<AccountId> account) {
-    /** What a payer pays for. */
+    /** The category of transactions that a payer is charged for. */
     public enum Purpose {
         /** The ordinary calls of an organisation, or of one of its accounts. */
         CALLS,
@@ -24,15 +24,15 @@ public record Payer(Purpose purpose, @MaxBytes(64) String organisation, Optional
         GOVERNANCE,
         /** {@code Stop} and {@code Resume}, sent by an organisation's stoppers. */
         STOP,
-        /** Calls of the contract {@code attachments}, sent by an organisation's controllers, or by its keepers of legal holds. */
+        /** Calls to {@code attachments} from an organisation's controllers, or its accounts with the legal hold role. */
         ERASURE,
         /** Removals and quotas of accounts, sent by an organisation's gatekeepers. */
         GATEKEEPING,
-        /** What nodes send by themselves: confirmations of erasures, and announcements of versions. */
+        /** Automatic node transactions: erasure confirmations and version announcements. */
         NODES,
         /** An owner's objection to the recovery of its account. It is free, and valid only if it succeeds. */
         OBJECTION,
-        /** A governor's uploads of code. They have their own room, so that they never use up that for its votes. */
+        /** A governor's code uploads. They have separate capacity, so that they cannot exhaust the capacity for its votes. */
         CODE
     }
 
@@ -41,7 +41,7 @@ public record Payer(Purpose purpose, @MaxBytes(64) String organisation, Optional
         return new Payer(Purpose.CALLS, organisation, Optional.empty());
     }
 
-    /** Whether its transactions have reserved room: they go first into a block, and overload does not reject them. */
+    /** Returns whether its transactions use reserved capacity: they have priority in blocks, and are exempt from load shedding. */
     public boolean isReserved() {
         return purpose != Purpose.CALLS && purpose != Purpose.OUTSIDERS;
     }

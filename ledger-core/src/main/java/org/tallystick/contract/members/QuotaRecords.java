@@ -21,7 +21,7 @@ import org.tallystick.model.MaxBytes;
  * of a block pays for the block's header and certificate too.
  */
 public abstract sealed class QuotaRecords extends RecordContract permits MembersContract {
-    /** The bytes a day of each {@linkplain Payer#isReserved reserved room}. Beyond them the organisation's quota pays. */
+    /** Bytes per day of each {@linkplain Payer#isReserved reserved capacity}. Excess usage is charged to the organisation's quota. */
     public static final long RESERVED_BYTES_PER_DAY = 8L << 20;
 
     QuotaRecords(String id, int version) {
@@ -29,19 +29,20 @@ public abstract sealed class QuotaRecords extends RecordContract permits Members
     }
 
     /**
-     * What an organisation or an account may use.
+     * Usage limits of an organisation or account.
      *
-     * @param bytesPerDay from 0 to {@link #MAX}. All may be used at once; they come back evenly in 24 hours of block time
-     * @param stateBytes from 0 to {@link #MAX}: by how much its calls may grow the state in total. An entry counts 100 bytes
-     *     plus key and value; what its calls remove is subtracted
-     * @param bytesPerMinute from 1 to {@link #MAX}; empty for no such limit. The same charges count against it, and come back
-     *     evenly in a minute. It bounds a burst, and so how far the payer can put a node's projection behind
+     * @param bytesPerDay a token bucket of 0 to {@link #MAX} bytes. It may be used in one burst, and refills evenly over 24
+     *     hours of block time
+     * @param stateBytes the maximum net state growth, from 0 to {@link #MAX}. An entry counts as 100 bytes plus key and value;
+     *     deletions are subtracted
+     * @param bytesPerMinute an optional second bucket of 1 to {@link #MAX} bytes, for the same charges, which refills evenly
+     *     over a minute. It limits bursts, and thus the projection lag that the payer can cause
      */
     public record Quota(long bytesPerDay, long stateBytes, Optional<Long> bytesPerMinute) {
-        /** The highest value of each part, 1 PiB. */
+        /** Maximum value of each limit: 1 PiB. */
         public static final long MAX = 1L << 50;
 
-        /** The quota of each organisation until the governors decide otherwise: 4 GiB a day, and 4 GiB of state. */
+        /** The initial quota of each organisation: 4 GiB per day, and 4 GiB of state. */
         public static final Quota DEFAULT = new Quota(4L << 30, 4L << 30);
 
         /** Rejects a part that is out of bounds. */
@@ -56,7 +57,7 @@ public abstract sealed class QuotaRecords extends RecordContract permits Members
             }
         }
 
-        /** A quota of which a whole day's bytes may be used at once. */
+        /** Creates a quota without a per-minute limit. */
         public Quota(long bytesPerDay, long stateBytes) {
             this(bytesPerDay, stateBytes, Optional.empty());
         }
@@ -66,7 +67,7 @@ public abstract sealed class QuotaRecords extends RecordContract permits Members
      * A quota, and how much of it is used.
      *
      * @param payer whose quota it is
-     * @param quota in force
+     * @param quota the active quota
      * @param bytesUsed charged and not refilled yet; the last transaction may have taken it above the quota
      * @param stateUsed by how many bytes the payer's calls have grown the state
      * @param minuteBytesUsed as {@code bytesUsed}, for {@link Quota#bytesPerMinute}; 0 without that limit
@@ -87,7 +88,7 @@ public abstract sealed class QuotaRecords extends RecordContract permits Members
             return quota.bytesPerDay() - bytesUsed;
         }
 
-        /** The same for the limit of a minute; {@link Quota#MAX} without one. */
+        /** Returns the bytes left in the per-minute limit; {@link Quota#MAX} if there is none. */
         public long minuteBytesLeft() {
             return quota.bytesPerMinute().isEmpty()
                     ? Quota.MAX
@@ -128,14 +129,14 @@ public abstract sealed class QuotaRecords extends RecordContract permits Members
     @Label(in = "nl", value = "Geef elke organisatie {quota}.")
     public record SetDefaultQuota(Quota quota) implements Call<Void> {}
 
-    /** Gives an organisation a quota of its own, or with an empty one the default again; only in a proposal. */
+    /** Sets an organisation's quota, or restores the default if it is empty. Allowed only in a proposal. */
     @Label(in = "en", value = "Set the quota of \"{organisation}\" to {quota}.")
     @Label(in = "nl", value = "Stel het quotum van \"{organisation}\" in op {quota}.")
     public record SetQuota(@MaxBytes(64) String organisation, Optional<Quota> quota) implements Call<Void> {}
 
     /**
-     * Limits what an account takes of its organisation's quota; for a gatekeeper of the organisation. The use of an
-     * account is counted only while it has a limit.
+     * Limits an account's use of its organisation's quota. Sent by a gatekeeper of the organisation. An account's usage is
+     * tracked only while it has a limit.
      *
      * @param account empty for each account that has no limit of its own
      * @param quota empty to lift the limit
@@ -151,10 +152,10 @@ public abstract sealed class QuotaRecords extends RecordContract permits Members
     /** The quota of an account's organisation, then the account's own if it has one; none when it is not admitted. */
     public record QuotaOf(AccountId account) implements Query<List<QuotaUse>> {}
 
-    /** The governors have set the quota of an organisation, or without one the default. */
+    /** The governors have set an organisation's quota, or the default if the payer is empty. */
     public record QuotaSet(Optional<Payer> payer, Optional<Quota> quota) implements Event {}
 
-    /** An organisation has set the limit of an account, or without one that of each account. */
+    /** An organisation has set an account's limit, or the per-account default if the account is empty. */
     public record AccountQuotaSet(@MaxBytes(64) String organisation, Optional<AccountId> account, Optional<Quota> quota)
             implements Event {}
 
@@ -163,13 +164,13 @@ public abstract sealed class QuotaRecords extends RecordContract permits Members
     @Label(in = "nl", value = "Hiervoor zijn {needed} bytes opslag nodig; het quotum heeft er nog {left}.")
     public record StateQuotaExceeded(Payer payer, long needed, long left) implements Reason {}
 
-    /** An account wanted to set the quota of an organisation. */
+    /** An ordinary account tried to set an organisation's quota. */
     @Label(in = "en", value = "Only the governors can set the quota of an organisation.")
     @Label(in = "nl", value = "Alleen de bestuurders kunnen het quotum van een organisatie instellen.")
     public record QuotaNeedsGovernors() implements Reason {}
 
     /**
-     * What was set for a payer. Apart from its use, so that calls do not change what a proposal would do.
+     * A payer's configured limits. Stored separately from its usage, so that calls do not change a proposal's effects.
      *
      * @param quota its own, if it has one
      * @param eachAccount of an organisation: the limit of accounts that have none of their own
@@ -186,7 +187,7 @@ public abstract sealed class QuotaRecords extends RecordContract permits Members
         }
     }
 
-    /** What a payer had used after its last transaction; see {@link QuotaUse}. */
+    /** A payer's usage after its last transaction; see {@link QuotaUse}. */
     record Usage(long bytesUsed, long stateUsed, long minuteBytesUsed, Instant asOf) {
         static final Usage NONE = new Usage(0, 0, 0, Instant.EPOCH);
     }

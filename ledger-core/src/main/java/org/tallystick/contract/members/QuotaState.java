@@ -12,12 +12,12 @@ import org.tallystick.contract.members.QuotaRecords.Usage;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 
-/** What nodes read and write about quotas in the state of the members contract. */
+/** Reads and updates quotas in the members contract's state. */
 public final class QuotaState {
     private static final MembersContract TABLES = new MembersContract();
     private static final Quota RESERVED = new Quota(QuotaRecords.RESERVED_BYTES_PER_DAY, Quota.MAX);
 
-    /** The first byte of every key in the table of use. */
+    /** The first byte of every key in the usage table. */
     private static final int USAGE_TABLE = TABLES.usage.stateKey(Payer.of("")).get(0);
 
     private QuotaState() {}
@@ -26,7 +26,7 @@ public final class QuotaState {
     public static List<QuotaUse> all(StateReader state) {
         return MembersState.directory(state).organisations().stream()
                 .map(organisation -> Payer.of(organisation.name()))
-                .map(payer -> use(state, payer, inForce(state, limits(state, payer))))
+                .map(payer -> use(state, payer, effectiveQuota(state, limits(state, payer))))
                 .toList();
     }
 
@@ -36,7 +36,7 @@ public final class QuotaState {
             return List.of(use(state, payer, RESERVED));
         }
         Limits shared = limits(state, payer);
-        QuotaUse ofPayer = use(state, payer, inForce(state, shared));
+        QuotaUse ofPayer = use(state, payer, effectiveQuota(state, shared));
         Payer account = new Payer(Purpose.CALLS, payer.organisation(), Optional.of(sender));
         return limits(state, account)
                 .quota()
@@ -66,7 +66,7 @@ public final class QuotaState {
         return TABLES.quotas.get(state, payer).orElse(Limits.NONE);
     }
 
-    private static Quota inForce(StateReader state, Limits ofOrganisation) {
+    private static Quota effectiveQuota(StateReader state, Limits ofOrganisation) {
         return ofOrganisation.quota().or(() -> TABLES.defaultQuota.get(state)).orElse(Quota.DEFAULT);
     }
 

@@ -1,2 +1,2 @@
-/** The built-in contract that says which organisations, nodes and accounts take part. */
+/** Built-in permissioning contract for organisations, nodes and accounts. */
 package org.tallystick.contract.members;

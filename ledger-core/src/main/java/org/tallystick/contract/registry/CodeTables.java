@@ -32,19 +32,20 @@ import org.tallystick.model.Governance;
 import org.tallystick.model.Hash;
 
 /**
- * The code in the registry's state. Each governor uploads under keys of its own, so none can spoil another's upload. The last
- * part is taken only if the whole has the stated hash, and a release takes the upload out of its governor's hands.
+ * Stores contract code in the registry's state. Uploads are keyed by governor, so no governor can corrupt another's upload. The
+ * last part is accepted only if the complete code matches the declared hash. Once released, an upload is no longer under its
+ * governor's control.
  *
- * @param uploads those that no release has taken
- * @param parts of all uploads, released or not
- * @param released the code that is coming or in force, by hash
+ * @param uploads the unreleased uploads
+ * @param parts the parts of all uploads, released or not
+ * @param released the pending or active code, by hash
  */
 record CodeTables(StateValue<Uploads> uploads, StateMap<PartKey, Bytes> parts, StateMap<Hash, ReleasedCode> released) {
-    private static final int MAX_UPLOADS_OF_A_GOVERNOR = 8;
-    private static final int MAX_BYTES_OF_A_GOVERNOR = 4 * ContractCode.MAX_BYTES;
+    private static final int MAX_UPLOADS_PER_GOVERNOR = 8;
+    private static final int MAX_BYTES_PER_GOVERNOR = 4 * ContractCode.MAX_BYTES;
 
-    /** Only what former governors have left behind can make the list reach this. */
-    private static final int MAX_UPLOADS = MAX_UPLOADS_OF_A_GOVERNOR * Governance.MAX_GOVERNORS;
+    /** Reachable only through uploads left behind by former governors. */
+    private static final int MAX_UPLOADS = MAX_UPLOADS_PER_GOVERNOR * Governance.MAX_GOVERNORS;
 
     List<Upload> unreleased(StateReader state) {
         return uploads.get(state).map(Uploads::all).orElse(List.of());
@@ -68,7 +69,7 @@ record CodeTables(StateValue<Uploads> uploads, StateMap<PartKey, Bytes> parts, S
         if (part.size() != before.size() || part.offset() != before.received()) {
             throw new ContractRevert(new UnexpectedPart(before.received(), before.size()));
         }
-        if (!all.remove(before) && !hasRoom(all, before)) {
+        if (!all.remove(before) && !hasCapacity(all, before)) {
             throw new ContractRevert(new TooManyUploads());
         }
         Upload after = before.with(part.bytes());
@@ -80,14 +81,14 @@ record CodeTables(StateValue<Uploads> uploads, StateMap<PartKey, Bytes> parts, S
         uploads.set(context, new Uploads(all));
     }
 
-    private static boolean hasRoom(List<Upload> all, Upload added) {
+    private static boolean hasCapacity(List<Upload> all, Upload added) {
         List<Upload> own = all.stream()
                 .filter(upload -> upload.uploader().equals(added.uploader()))
                 .toList();
         int reserved = own.stream().mapToInt(Upload::size).sum();
         return all.size() < MAX_UPLOADS
-                && own.size() < MAX_UPLOADS_OF_A_GOVERNOR
-                && reserved + added.size() <= MAX_BYTES_OF_A_GOVERNOR;
+                && own.size() < MAX_UPLOADS_PER_GOVERNOR
+                && reserved + added.size() <= MAX_BYTES_PER_GOVERNOR;
     }
 
     private static ContractCode requireCode(Bytes encoded, Hash stated) throws ContractRevert {
@@ -102,7 +103,7 @@ record CodeTables(StateValue<Uploads> uploads, StateMap<PartKey, Bytes> parts, S
         }
     }
 
-    /** Empty if a part is missing, which only a reader outside a block can meet. */
+    /** Concatenates the parts. Empty if one is missing, which can happen only to a reader outside block execution. */
     private Optional<Bytes> join(StateReader state, Upload upload) {
         CanonicalWriter whole = new CanonicalWriter(upload.size());
         for (int index = 0; index < upload.parts(); index++) {
@@ -115,7 +116,7 @@ record CodeTables(StateValue<Uploads> uploads, StateMap<PartKey, Bytes> parts, S
         return Optional.of(whole.toBytes());
     }
 
-    /** Removes an upload that no release has taken. */
+    /** Removes an unreleased upload. */
     void remove(AccountId uploader, Hash code, CallContext context) throws ContractRevert {
         Upload upload = find(context, uploader, code).orElseThrow(() -> new ContractRevert(new CodeNotUploaded(code)));
         unlist(upload, context);

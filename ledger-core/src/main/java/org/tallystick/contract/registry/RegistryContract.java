@@ -31,34 +31,34 @@ import org.tallystick.model.PublicKey;
 import org.tallystick.model.ValidatorSet;
 
 /**
- * The built-in contract through which contracts and the protocol change on a running ledger.
+ * Built-in contract for deploying and upgrading contracts, and upgrading the protocol, on a running ledger.
  *
- * <p>A governor uploads the code in {@linkplain UploadPart parts}, and the governors decide on a {@link Release} that names its
- * hash. None of it runs until then. Each validator's node that consents loads the code, and announces that by itself. Once a
- * quorum has, and the height has come, the version executes the next block.
+ * <p>A governor uploads the code in {@linkplain UploadPart parts}, and the governors approve a {@link Release} with its hash.
+ * No code runs before that. Each consenting validator node then loads the code and announces it automatically. Once a quorum
+ * has announced it and the height is reached, the version takes effect with the next block.
  */
 public final class RegistryContract extends RecordContract {
-    /** The name under which a genesis lists it. */
+    /** The contract id. */
     public static final ContractId ID = Genesis.REGISTRY_CONTRACT;
 
-    /** The version of this behaviour. */
+    /** The contract version. */
     public static final int VERSION = 1;
 
-    private static final int MAX_COMING = 16;
+    private static final int MAX_PENDING = 16;
     private static final String RELEASE = "release";
     private static final String CANCELLATION = "cancellation";
 
-    /** How often a validator can take back its announcement of one version in a closed or hybrid network. */
+    /** Maximum number of times that a validator can retract its announcement of a version in a closed or hybrid network. */
     private static final int MAX_WITHDRAWALS = 2;
 
     /**
-     * A governor adds the next part of some {@linkplain ContractCode#encode encoded code} to its own upload. It can have 8
-     * uploads that are not released, with 4 MiB together.
+     * Appends a chunk of {@linkplain ContractCode#encode encoded code} to the sending governor's upload. A governor can have 8
+     * unreleased uploads, with 4 MiB in total.
      *
-     * @param code the hash of the whole; the last part reverts unless the whole has it
-     * @param size of the whole in bytes, at most {@link ContractCode#MAX_BYTES}
-     * @param offset the bytes that were uploaded before
-     * @param bytes at most {@link #MAX_BYTES}, and at least {@link #MIN_BYTES} unless they are the last
+     * @param code the hash of the complete code; the last part reverts on a mismatch
+     * @param size the total size in bytes, at most {@link ContractCode#MAX_BYTES}
+     * @param offset the number of bytes already uploaded
+     * @param bytes at most {@link #MAX_BYTES}, and at least {@link #MIN_BYTES} except in the last part
      */
     @Label(in = "en", value = "Upload a part of the code {code}.")
     @Label(in = "nl", value = "Upload een deel van de code {code}.")
@@ -67,18 +67,18 @@ public final class RegistryContract extends RecordContract {
             int size,
             int offset,
             @MaxBytes(UploadPart.MAX_BYTES) Bytes bytes) implements Call<Void> {
-        /** The fewest bytes in a part but the last. It bounds what reading code costs. */
+        /** Minimum size of every part but the last, in bytes. Bounds the cost of reading code. */
         public static final int MIN_BYTES = 1 << 10;
 
-        /** The most bytes in a part. */
+        /** Maximum size of a part, in bytes. */
         public static final int MAX_BYTES = 60 << 10;
 
-        /** Room in a transaction for all but the part: the other fields, and the signatures of an account with many keys. */
-        private static final int FRAME_BYTES = 2_560;
+        /** Transaction overhead: the other fields, and the signatures of an account with many keys. */
+        private static final int OVERHEAD_BYTES = 2_560;
 
-        /** The most bytes in a part that fits a transaction of a ledger. */
-        public static int roomIn(Parameters parameters) {
-            return Math.min(MAX_BYTES, parameters.maxTransactionBytes() - FRAME_BYTES);
+        /** Returns the maximum part size that fits in a transaction under these parameters. */
+        public static int maxBytesFor(Parameters parameters) {
+            return Math.min(MAX_BYTES, parameters.maxTransactionBytes() - OVERHEAD_BYTES);
         }
 
         /** Checks the bounds. */
@@ -105,12 +105,12 @@ public final class RegistryContract extends RecordContract {
     public record UploadsOf(AccountId uploader) implements Query<List<Upload>> {}
 
     /**
-     * Code as far as a governor has uploaded it.
+     * A governor's complete or partial upload.
      *
-     * @param code the hash of the whole, which is verified once it is complete
-     * @param size of the whole, in bytes
-     * @param received so far, in bytes
-     * @param parts how many it has come in
+     * @param code the hash of the complete code, verified on completion
+     * @param size the total size, in bytes
+     * @param received the bytes received so far
+     * @param parts the number of parts received
      */
     public record Upload(AccountId uploader, Hash code, int size, int received, int parts) {
         /** Whether all of it is on the ledger. */
@@ -138,37 +138,37 @@ public final class RegistryContract extends RecordContract {
     public record PartKey(AccountId uploader, Hash code, int index) {}
 
     /**
-     * Code that is coming or in force.
+     * Pending or active code.
      *
      * @param upload where its parts are
      * @param approvers the governors that approved the release, the proposer first; their nodes need no further consent
      */
     public record ReleasedCode(Upload upload, List<AccountId> approvers) {}
 
-    /** Takes back a release that is not in force yet; only in a proposal. */
+    /** Cancels a pending release. Allowed only in a proposal. */
     @Label(in = "en", value = "Cancel the coming version of {name}.")
     @Label(in = "nl", value = "Annuleer de komende versie van {name}.")
     public record CancelRelease(@MaxBytes(64) String name) implements Call<Void> {}
 
     /**
-     * A validator says whether its node has loaded a coming version. Sent by the account of its voting key.
+     * Announces whether a validator's node has loaded a pending version. Sent by the account of its voting key.
      *
-     * @param release as the governors decided it
-     * @param carries false takes an announcement back
+     * @param release the approved release
+     * @param carries false retracts an announcement
      */
     public record Announce(Release release, boolean carries) implements Call<Void> {}
 
-    /** The versions in force and to come. */
+    /** Returns the active and pending versions. */
     public record AllVersions() implements Query<Versions> {}
 
-    /** How far the coming version of a contract has got. */
+    /** Returns the activation progress of a contract's pending version. */
     public record ProgressOf(@MaxBytes(64) String name) implements Query<Progress> {}
 
     /**
-     * What a coming version has of what it needs.
+     * The activation progress of a pending version.
      *
      * @param carriers the voting keys of the validators that have announced it
-     * @param withdrawals the voting keys that have taken an announcement back, once for each time up to twice
+     * @param withdrawals the voting keys that have retracted an announcement, once per retraction and at most twice
      */
     public record Progress(List<PublicKey> carriers, List<PublicKey> withdrawals) {
         static final Progress NONE = new Progress(List.of(), List.of());
@@ -177,7 +177,7 @@ public final class RegistryContract extends RecordContract {
             return withdrawals.stream().filter(key::equals).count() < MAX_WITHDRAWALS;
         }
 
-        /** The same without the keys of former validators, so that the lists stay bounded. */
+        /** Returns a copy without former validators, so that the lists stay bounded. */
         Progress countingOnly(ValidatorSet validators) {
             Predicate<PublicKey> votes = key -> validators.indexOf(key).isPresent();
             return new Progress(
@@ -203,10 +203,10 @@ public final class RegistryContract extends RecordContract {
         }
     }
 
-    /** The governors have decided on a version. */
+    /** A release was approved. */
     public record Released(Release release) implements Event {}
 
-    /** The governors have taken a version back. */
+    /** A release was cancelled. */
     public record Cancelled(Release release) implements Event {}
 
     /** The sender may not make this call. */
@@ -216,29 +216,29 @@ public final class RegistryContract extends RecordContract {
             value = "Een bestuurder uploadt code, de bestuurders brengen die samen uit, en validators melden die.")
     public record WrongSender() implements Reason {}
 
-    /** The version is not above the one in force. */
+    /** The version is not higher than the active one. */
     @Label(in = "en", value = "Version {version} is in force; a release needs a higher one.")
     @Label(in = "nl", value = "Versie {version} geldt al; een nieuwe versie moet hoger zijn.")
     public record NotNewer(int version) implements Reason {}
 
-    /** Another version of the contract comes first. */
+    /** Another version of the contract is pending. */
     @Label(in = "en", value = "Version {version} is coming. Wait for it, or cancel it.")
     @Label(in = "nl", value = "Versie {version} komt eraan. Wacht daarop, of annuleer die.")
     public record ReleaseUnderWay(int version) implements Reason {}
 
-    /** The contract is part of the ledger's own rules. */
+    /** The contract is part of the protocol. */
     @Label(in = "en", value = "The contract {name} changes only with the protocol.")
     @Label(in = "nl", value = "Het contract {name} verandert alleen met het protocol.")
     public record PartOfProtocol(@MaxBytes(64) String name) implements Reason {}
 
-    /** The registry has no room. */
+    /** The registry is full. */
     @Label(in = "en", value = "A ledger has at most 256 contracts of 1,000 versions each, and 16 coming versions.")
     @Label(
             in = "nl",
             value = "Een grootboek heeft hoogstens 256 contracten met elk 1.000 versies, en 16 komende versies.")
     public record RegistryFull() implements Reason {}
 
-    /** No version with this name, number and code is coming. */
+    /** No version with this name, number and code is pending. */
     @Label(in = "en", value = "No such version of {name} is coming.")
     @Label(in = "nl", value = "Zo een versie van {name} komt er niet aan.")
     public record UnknownRelease(@MaxBytes(64) String name) implements Reason {}
@@ -272,12 +272,12 @@ public final class RegistryContract extends RecordContract {
     @Label(in = "nl", value = "De bytes met de hash {code} zijn geen code van een contract.")
     public record MalformedCode(Hash code) implements Reason {}
 
-    /** The code is coming or in force, and needs no upload. */
+    /** The code is already pending or active, and needs no upload. */
     @Label(in = "en", value = "The code {code} is released already.")
     @Label(in = "nl", value = "De code {code} is al uitgebracht.")
     public record AlreadyReleased(Hash code) implements Reason {}
 
-    /** The sender, or all governors together, have no room for another upload. */
+    /** The per-governor or total upload limit has been reached. */
     @Label(in = "en", value = "A governor has at most 8 uploads with 4 MiB together. Remove one with RemoveUpload.")
     @Label(
             in = "nl",
@@ -299,7 +299,7 @@ public final class RegistryContract extends RecordContract {
     @Label(in = "nl", value = "Het schema van {name} is ongeldig, of past niet bij de eerdere versies.")
     public record SchemaConflict(@MaxBytes(64) String name) implements Reason {}
 
-    /** The key of a coming version. */
+    /** The key of a pending version. */
     public record Name(@MaxBytes(64) String name) {}
 
     final StateValue<Versions> versions = value("versions", Versions.class);
@@ -309,7 +309,7 @@ public final class RegistryContract extends RecordContract {
             lookup("parts", PartKey.class, Bytes.class),
             lookup("released", Hash.class, ReleasedCode.class));
 
-    /** Without state of its own. */
+    /** Creates the contract. Instances are stateless. */
     public RegistryContract() {
         super(ID.name(), VERSION);
         labels("en", RegistryLabels.ENGLISH);
@@ -355,18 +355,18 @@ public final class RegistryContract extends RecordContract {
         Versions all = RegistryState.versions(context);
         requireFittingKind(release);
         context.requireNotOvertaken(CANCELLATION, subjectOf(release));
-        int inForce = release.isProtocol()
+        int activeVersion = release.isProtocol()
                 ? ((SystemContext) context).config().parameters().protocol()
                 : all.versionOf(release.name());
-        require(release.version() > inForce, new NotNewer(inForce));
+        require(release.version() > activeVersion, new NotNewer(activeVersion));
         Optional<Release> underWay = all.next(release.name());
         if (underWay.isPresent()) {
             throw new ContractRevert(new ReleaseUnderWay(underWay.get().version()));
         }
-        boolean addsContract = inForce == 0;
-        boolean hasRoomForContract = all.inForce().size() + all.coming().size() < Genesis.MAX_CONTRACTS;
-        require(!addsContract || hasRoomForContract, new RegistryFull());
-        require(all.coming().size() < MAX_COMING, new RegistryFull());
+        boolean addsContract = activeVersion == 0;
+        boolean hasCapacity = all.inForce().size() + all.coming().size() < Genesis.MAX_CONTRACTS;
+        require(!addsContract || hasCapacity, new RegistryFull());
+        require(all.coming().size() < MAX_PENDING, new RegistryFull());
         if (release.code().isPresent()) {
             takeCode(release, (SystemContext) context);
         }
@@ -379,7 +379,7 @@ public final class RegistryContract extends RecordContract {
         require(context.sender().equals(GovernanceContract.ACCOUNT), new WrongSender());
     }
 
-    /** Contracts of the library and the protocol have no code, and all others have. */
+    /** Built-in contracts and the protocol must have no code hash; all other releases need one. */
     private static void requireFittingKind(Release release) throws ContractRevert {
         if (release.isProtocol() || ReleaseRules.isBuiltIn(release.name())) {
             boolean isPossible = release.isProtocol() || ReleaseRules.canBeAdded(release.name(), release.version());
@@ -389,11 +389,11 @@ public final class RegistryContract extends RecordContract {
         }
     }
 
-    /** The check of the classes has no part in this: a later library may judge them otherwise, and receipts must not change. */
+    /** Deliberately skips the code check: a later library version may give a different result, and receipts must not change. */
     private void takeCode(Release release, SystemContext context) throws ContractRevert {
         ContractCode taken = code.take(release.code().orElseThrow(), context.approvers(), context);
         require(release.isOf(taken), new OtherCode(taken.id().name(), taken.version()));
-        List<Bytes> past = context.schemasEverInForce(taken.id());
+        List<Bytes> past = context.schemaHistory(taken.id());
         require(past.size() < ReleaseRules.MAX_VERSIONS, new RegistryFull());
         require(
                 SchemaEvolution.problems(past, taken.id(), taken.version(), taken.schema())
@@ -413,7 +413,7 @@ public final class RegistryContract extends RecordContract {
         context.emit(new Cancelled(release));
     }
 
-    /** Without the height. A cancellation overtakes no proposal of other code, which may be the mend. */
+    /** Excludes the height. A cancellation does not invalidate a proposal for different code, which may be the fix. */
     private Bytes subjectOf(Release release) {
         return codec().encode(release.from(0));
     }

@@ -1,6 +1,6 @@
 package org.tallystick.contract.registry;
 
-/** What people read of the contract {@code registry}, besides the labels on its records. */
+/** Localised labels of the {@code registry} contract, in addition to those on its records. */
 final class RegistryLabels {
     static final String ENGLISH = """
             Announce = Report that this validator {carries} version {release.version} of {release.name}.

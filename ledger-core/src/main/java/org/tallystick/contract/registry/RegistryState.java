@@ -23,7 +23,7 @@ import org.tallystick.model.PublicKey;
 import org.tallystick.model.Validator;
 import org.tallystick.model.ValidatorSet;
 
-/** What nodes read in the state of the registry, and what a genesis and the end of a block write there. */
+/** Direct access to the registry's state, for nodes, the genesis and end-of-block processing. */
 public final class RegistryState {
     private static final RegistryContract TABLES = new RegistryContract();
 
@@ -32,17 +32,17 @@ public final class RegistryState {
 
     private RegistryState() {}
 
-    /** The state that a genesis gives the contract. */
+    /** Returns the contract's genesis state. */
     public static Map<Bytes, Bytes> of(Genesis genesis) {
         return Collections.singletonMap(VERSIONS, TABLES.versions.encode(Versions.of(genesis)));
     }
 
-    /** The versions in force and to come. */
+    /** Returns the active and pending versions. */
     public static Versions versions(StateReader state) {
         return TABLES.versions.get(state).orElse(Versions.NONE);
     }
 
-    /** How far the coming version with a name has got. */
+    /** Returns the activation progress of a pending version. */
     public static Progress progress(StateReader state, String name) {
         return TABLES.progress.get(state, new Name(name)).orElse(Progress.NONE);
     }
@@ -57,12 +57,12 @@ public final class RegistryState {
         return TABLES.code.released().get(state, hash).map(RegistryContract.ReleasedCode::approvers);
     }
 
-    /** Whether a key of the contract is one under which code, or the place of code, is stored. */
-    public static boolean holdsCode(Bytes key) {
+    /** Returns whether a state key stores code or its location. */
+    public static boolean isCodeKey(Bytes key) {
         return key.get(0) >= TABLES.code.uploads().stateKey().get(0);
     }
 
-    /** The changes that bring a release into force from a height; an empty value removes its key. */
+    /** Returns the state changes that activate a release at a height; an empty value removes its key. */
     public static Map<Bytes, Optional<Bytes>> activate(StateReader state, Release release, long since) {
         Map<Bytes, Optional<Bytes>> changes = new TreeMap<>();
         changes.put(VERSIONS, Optional.of(TABLES.versions.encode(versions(state).activate(release, since))));
@@ -83,7 +83,7 @@ public final class RegistryState {
         return changes;
     }
 
-    /** The release that a call is, if it is one. */
+    /** Decodes a call as a release, if it is one. */
     public static Optional<Release> release(EncodedCall call) {
         try {
             return call.contract().equals(RegistryContract.ID.name())
@@ -100,29 +100,29 @@ public final class RegistryState {
         return TABLES.codec().encode(call);
     }
 
-    /** How far each coming version has got. */
-    public static Map<Release, Progress> coming(StateReader state) {
-        Map<Release, Progress> coming = new LinkedHashMap<>();
-        versions(state).coming().forEach(release -> coming.put(release, progress(state, release.name())));
-        return coming;
+    /** Returns the activation progress of each pending version. */
+    public static Map<Release, Progress> pendingReleases(StateReader state) {
+        Map<Release, Progress> pending = new LinkedHashMap<>();
+        versions(state).coming().forEach(release -> pending.put(release, progress(state, release.name())));
+        return pending;
     }
 
     /**
-     * Whether a call is an announcement by which a validator changes the progress of a coming version. It has no bytes
-     * of the validator's choice, and a validator can make only a few for each version.
+     * Returns whether a call is an announcement that changes a pending version's progress. Such a call contains no
+     * validator-chosen bytes, and a validator can send only a few per version.
      *
-     * @param coming as {@link #coming} gives it
+     * @param pending the result of {@link #pendingReleases}
      */
-    public static boolean isNews(Map<Release, Progress> coming, PublicKey key, Bytes call) {
+    public static boolean changesProgress(Map<Release, Progress> pending, PublicKey key, Bytes call) {
         try {
-            return TABLES.codec().call(call) instanceof Announce announce && isNews(coming, key, announce);
+            return TABLES.codec().call(call) instanceof Announce announce && changesProgress(pending, key, announce);
         } catch (MalformedException e) {
             return false;
         }
     }
 
-    private static boolean isNews(Map<Release, Progress> coming, PublicKey key, Announce announce) {
-        Progress before = coming.get(announce.release());
+    private static boolean changesProgress(Map<Release, Progress> pending, PublicKey key, Announce announce) {
+        Progress before = pending.get(announce.release());
         if (before == null) {
             return false;
         }

@@ -11,18 +11,18 @@ import org.tallystick.model.MaxBytes;
 import org.tallystick.model.Parameters;
 
 /**
- * Brings a new contract, a new version of one, or a new protocol into force. Counts only in a proposal, and only once the code
- * is on the ledger; {@code LedgerGovernance.release} uploads it and makes the proposal.
+ * Activates a new contract, contract version or protocol version. Allowed only in a proposal, and only once the code is
+ * on-chain; {@code LedgerGovernance.release} uploads the code and submits the proposal.
  *
  * @param name the contract's id, or {@link #PROTOCOL}
- * @param version above the one in force
+ * @param version higher than the active version
  * @param code the {@linkplain ContractCode#hash hash} of the code; empty for a built-in contract and for the protocol
  * @param height of the first block that it executes; later if a quorum of validators has not announced it by then
  */
 @Label(in = "en", value = "Bring version {version} of {name} into force from block {height}.")
 @Label(in = "nl", value = "Laat versie {version} van {name} ingaan vanaf blok {height}.")
 public record Release(@MaxBytes(64) String name, int version, Optional<Hash> code, long height) implements Call<Void> {
-    /** The name of the ledger's own rules, which no contract can have. */
+    /** The name that denotes the protocol; no contract can have it. */
     public static final String PROTOCOL = "the protocol";
 
     /** Checks name and height. */
@@ -34,7 +34,7 @@ public record Release(@MaxBytes(64) String name, int version, Optional<Hash> cod
         }
     }
 
-    /** Brings code into force as soon as a quorum of validators has announced it. */
+    /** Creates a release that takes effect as soon as a quorum of validators has announced it. */
     public static Release of(ContractCode code) {
         return new Release(code.id().name(), code.version(), Optional.of(code.hash()), 0);
     }
@@ -49,7 +49,7 @@ public record Release(@MaxBytes(64) String name, int version, Optional<Hash> cod
         return new Release(PROTOCOL, number, Optional.empty(), height);
     }
 
-    /** The same, not to execute a block below a height. */
+    /** Returns a copy that does not take effect below the given height. */
     public Release from(long firstBlock) {
         return new Release(name, version, code, firstBlock);
     }
@@ -59,7 +59,7 @@ public record Release(@MaxBytes(64) String name, int version, Optional<Hash> cod
         return name.equals(declared.id().name()) && version == declared.version();
     }
 
-    /** Whether it is about the ledger's own rules. */
+    /** Returns whether this is a protocol upgrade. */
     public boolean isProtocol() {
         return name.equals(PROTOCOL);
     }

@@ -9,19 +9,19 @@ import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
 
 /**
- * The contracts of a ledger after a block.
+ * A ledger's contract versions after a block.
  *
- * @param inForce what executes the next block
- * @param coming what is decided and not in force yet; at most one for a name
- * @param replaced what was in force until this very block. Its code leaves the state with the next one, so a node that stops
- *     here for lack of the new version still answers queries.
+ * @param inForce the active versions, which execute the next block
+ * @param coming approved releases that are not active yet; at most one per name
+ * @param replaced the versions replaced in this block. Their code is removed with the next block, so a node that stalls here
+ *     for lack of the new version can still serve queries.
  */
 public record Versions(List<InForce> inForce, List<Release> coming, List<InForce> replaced) {
     /** Of a ledger without a registry, which keeps the contracts of its genesis. */
     public static final Versions NONE = new Versions(List.of(), List.of(), List.of());
 
     /**
-     * A version in force.
+     * An active version.
      *
      * @param name the contract's id
      * @param version from 1
@@ -42,12 +42,12 @@ public record Versions(List<InForce> inForce, List<Release> coming, List<InForce
         replaced = List.copyOf(replaced);
     }
 
-    /** What a ledger begins with. */
+    /** Returns the versions in a genesis. */
     public static Versions of(Genesis genesis) {
         return new Versions(genesis.contracts().stream().map(InForce::of).toList(), List.of(), List.of());
     }
 
-    /** The version of a contract that is in force; 0 when the ledger has no such contract. */
+    /** Returns a contract's active version; 0 if the ledger has no such contract. */
     public int versionOf(String name) {
         return inForce.stream()
                 .filter(contract -> contract.name().equals(name))
@@ -56,7 +56,7 @@ public record Versions(List<InForce> inForce, List<Release> coming, List<InForce
                 .orElse(0);
     }
 
-    /** The coming version with a name. */
+    /** Returns the pending release with this name. */
     public Optional<Release> next(String name) {
         return coming.stream().filter(release -> release.name().equals(name)).findFirst();
     }
@@ -71,7 +71,7 @@ public record Versions(List<InForce> inForce, List<Release> coming, List<InForce
                 inForce, coming.stream().filter(other -> !other.equals(release)).toList(), replaced);
     }
 
-    /** The same with a coming release in force from a height. The protocol is a parameter, and is not listed here. */
+    /** Returns a copy with a pending release activated at a height. The protocol version is a parameter, and is not listed here. */
     Versions activate(Release release, long since) {
         List<InForce> next = new ArrayList<>(inForce);
         List<InForce> former = new ArrayList<>(replaced);

@@ -1,2 +1,2 @@
-/** The built-in contract that says which versions of contracts are in force, and which come next. */
+/** Built-in registry of active and pending contract versions. */
 package org.tallystick.contract.registry;

@@ -31,10 +31,10 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.Validator;
 
-/** The candidates: their keys, names and standing, and their order by stake. */
-record CandidateRoll(StakingTables tables, StateMap.Index<AccountId, Rank> byStake, EraBook eras) {
+/** The registry of validator candidates: keys, names, status, and ranking by stake. */
+record CandidateRegistry(StakingTables tables, StateMap.Index<AccountId, Rank> byStake, EraHistory eras) {
 
-    /** Enters a candidate whose keys have both signed for the sender. Its stake is bonded afterwards. */
+    /** Registers a candidate after verifying both proofs of possession. Its stake is bonded afterwards. */
     void register(Register call, SystemContext context) throws ContractRevert {
         Amount minStake = tables.terms(context).minStake();
         if (tables.candidates().get(context, context.sender()).isPresent()) {
@@ -45,18 +45,18 @@ record CandidateRoll(StakingTables tables, StateMap.Index<AccountId, Rank> bySta
         }
         Validator validator = call.validator();
         Bytes message = Register.message(context.chainId(), context.sender(), validator);
-        requireOwnKey(validator.key(), message, call.keySignature(), context);
-        requireOwnKey(validator.node().key(), message, call.nodeSignature(), context);
+        requireProofOfPossession(validator.key(), message, call.keySignature(), context);
+        requireProofOfPossession(validator.node().key(), message, call.nodeSignature(), context);
         Optional<AccountId> holder = tables.names().get(context, nameKey(validator));
         if (holder.isPresent()) {
             takeNameFrom(holder.get(), context);
         }
-        requireNoNameOfAnotherSeat(validator, context);
-        enter(context.sender(), validator, call.commissionPercent(), context);
+        requireNameUnusedByValidators(validator, context);
+        insert(context.sender(), validator, call.commissionPercent(), context);
         context.emit(new Registered(context.sender(), validator));
     }
 
-    private void requireOwnKey(PublicKey key, Bytes message, Bytes signature, CallContext context)
+    private void requireProofOfPossession(PublicKey key, Bytes message, Bytes signature, CallContext context)
             throws ContractRevert {
         if (tables.keys().get(context, key).isPresent()) {
             throw new ContractRevert(new KeyTaken(key));
@@ -66,8 +66,8 @@ record CandidateRoll(StakingTables tables, StateMap.Index<AccountId, Rank> bySta
         }
     }
 
-    /** A validator that a recovery has named is no candidate yet, so the table of names lacks it. */
-    private static void requireNoNameOfAnotherSeat(Validator validator, SystemContext context) throws ContractRevert {
+    /** A validator appointed by a recovery is not a candidate yet, so it is missing from the name table. */
+    private static void requireNameUnusedByValidators(Validator validator, SystemContext context) throws ContractRevert {
         for (Validator seated : context.config().validators().validators()) {
             if (!seated.key().equals(validator.key()) && Names.lookAlike(seated.name(), validator.name())) {
                 throw new ContractRevert(new NameTaken(AccountCodec.idOf(seated.key())));
@@ -75,7 +75,7 @@ record CandidateRoll(StakingTables tables, StateMap.Index<AccountId, Rank> bySta
         }
     }
 
-    /** A name is held only by stake: without that it goes to the next who registers it. */
+    /** Only stake reserves a name; without it, the next registration takes the name. */
     private void takeNameFrom(AccountId holder, CallContext context) throws ContractRevert {
         Candidate candidate = require(context, holder);
         boolean isConvicted = candidate.standing() == Standing.CONVICTED;
@@ -87,8 +87,8 @@ record CandidateRoll(StakingTables tables, StateMap.Index<AccountId, Rank> bySta
         }
     }
 
-    /** Enters a candidate without any check; also those of the genesis. */
-    void enter(AccountId operator, Validator validator, int commissionPercent, CallContext context) {
+    /** Inserts a candidate without validation; also used for genesis validators. */
+    void insert(AccountId operator, Validator validator, int commissionPercent, CallContext context) {
         tables.candidates().put(context, operator, new Candidate(validator, commissionPercent, Standing.GOOD, 0));
         tables.keys().put(context, validator.key(), operator);
         tables.keys().put(context, validator.node().key(), operator);
@@ -116,7 +116,7 @@ record CandidateRoll(StakingTables tables, StateMap.Index<AccountId, Rank> bySta
                 .orElseThrow(() -> new ContractRevert(new UnknownCandidate(operator)));
     }
 
-    /** The candidate with a voting key, by its operator. A validator that a recovery has named may have none. */
+    /** Looks up a candidate and its operator by voting key. A validator appointed by a recovery may have none. */
     Optional<StateMap.Entry<AccountId, Candidate>> withKey(StateReader state, PublicKey votingKey) {
         return tables.keys()
                 .get(state, votingKey)
@@ -125,13 +125,13 @@ record CandidateRoll(StakingTables tables, StateMap.Index<AccountId, Rank> bySta
                 .filter(found -> found.value().validator().key().equals(votingKey));
     }
 
-    /** Changes the standing of a candidate. */
+    /** Changes a candidate's status. */
     void update(CallContext context, AccountId operator, Candidate candidate) {
         tables.candidates().put(context, operator, candidate);
         rank(context, operator);
     }
 
-    /** Puts a candidate in its place after its stake or standing has changed. */
+    /** Re-ranks a candidate after its stake or status has changed. */
     void rank(CallContext context, AccountId operator) {
         Standing standing =
                 tables.candidates().get(context, operator).orElseThrow().standing();
@@ -165,6 +165,6 @@ record CandidateRoll(StakingTables tables, StateMap.Index<AccountId, Rank> bySta
     }
 
     private boolean isSeated(StateReader state, Candidate candidate) {
-        return eras.seating(state, candidate.validator().key()).isPresent();
+        return eras.latestEraOf(state, candidate.validator().key()).isPresent();
     }
 }

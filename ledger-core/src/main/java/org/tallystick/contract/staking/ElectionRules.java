@@ -11,7 +11,7 @@ import org.tallystick.contract.StateMap;
 import org.tallystick.contract.StateReader;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.GovernanceState;
-import org.tallystick.contract.staking.SeatElection.Contender;
+import org.tallystick.contract.staking.ValidatorElection.Contender;
 import org.tallystick.contract.staking.StakingRecords.Candidate;
 import org.tallystick.contract.staking.StakingRecords.Elected;
 import org.tallystick.contract.staking.StakingRecords.Era;
@@ -25,17 +25,17 @@ import org.tallystick.model.PublicKey;
 import org.tallystick.model.Validator;
 import org.tallystick.model.ValidatorSet;
 
-/** What a closed round means for the validators: absence is counted, and an election may begin an epoch. */
-record ElectionRules(StakingTables tables, CandidateRoll roll, EraBook eras) {
+/** Tracks downtime and runs the validator election when a round closes. */
+record ElectionRules(StakingTables tables, CandidateRegistry registry, EraHistory eras) {
 
-    /** The worst that a round has found, in ascending order. */
+    /** The most severe outcome of a round, in ascending order. */
     enum Absence {
         NONE,
         MISSED,
         SUSPENDED
     }
 
-    /** Counts a miss for each validator and called candidate that did not sign, and suspends those with too many. */
+    /** Counts a miss for each validator and standby candidate that did not attest, and suspends those with too many. */
     Absence countAbsence(Round round, SystemContext context) {
         List<PublicKey> validators = context.config().validators().validators().stream()
                 .map(Validator::key)
@@ -50,7 +50,7 @@ record ElectionRules(StakingTables tables, CandidateRoll roll, EraBook eras) {
         boolean anyMissed = false;
         for (PublicKey key : expected) {
             Optional<StateMap.Entry<AccountId, Candidate>> found =
-                    roll.withKey(context, key).filter(entry -> entry.value().standing() == Standing.GOOD);
+                    registry.withKey(context, key).filter(entry -> entry.value().standing() == Standing.GOOD);
             if (found.isEmpty()) {
                 continue;
             }
@@ -59,7 +59,7 @@ record ElectionRules(StakingTables tables, CandidateRoll roll, EraBook eras) {
             int missed = round.signers().contains(key) ? 0 : Math.min(candidate.missedRounds(), maxMissed - 1) + 1;
             anyMissed |= missed > 0;
             if (missed == maxMissed) {
-                roll.update(context, operator, candidate.with(Standing.SUSPENDED, missed));
+                registry.update(context, operator, candidate.with(Standing.SUSPENDED, missed));
                 suspended.add(operator);
             } else if (missed != candidate.missedRounds()) {
                 tables.candidates().put(context, operator, candidate.with(Standing.GOOD, missed));
@@ -72,7 +72,7 @@ record ElectionRules(StakingTables tables, CandidateRoll roll, EraBook eras) {
         return anyMissed ? Absence.MISSED : Absence.NONE;
     }
 
-    /** From when an election may end the latest era; it must have begun. */
+    /** The earliest time at which an election may end the latest era, which must have started. */
     Instant nextElection(StateReader state) {
         Optional<Instant> began = eras.latest(state).value().began();
         return began.map(time -> time.plus(tables.terms(state).electionInterval()))
@@ -80,16 +80,16 @@ record ElectionRules(StakingTables tables, CandidateRoll roll, EraBook eras) {
     }
 
     /**
-     * Begins an epoch if the seats change, or stake waits for the end of the era. Without any contender the validators stay.
-     * The election is put off while those who signed would be no quorum: it would stall the ledger.
+     * Starts an epoch if the seats change, or unbonding stake is waiting for the era to end. Without contenders the validators
+     * stay. The election is deferred while the attesters would not form a quorum, which would stall the ledger.
      */
     void elect(Round round, SystemContext context) {
         Era era = eras.latest(context).value();
         List<Contender> contenders = contenders(era, round, context);
         if (!isBackedByStake(era, contenders)) {
-            return; // a registration or a resumption asks for the next round
+            return; // a registration or a resumption triggers the next round
         }
-        List<Seat> seats = SeatElection.elect(
+        List<Seat> seats = ValidatorElection.elect(
                 era.seats(), contenders, tables.terms(context).maxValidators());
         boolean isWanted = !seats.isEmpty()
                 && (!seats.equals(era.seats())
@@ -100,22 +100,22 @@ record ElectionRules(StakingTables tables, CandidateRoll roll, EraBook eras) {
     }
 
     /**
-     * Whether a quorum of the validators has stood for stake in this era. A recovery may name some that have none yet. An
-     * election without them would give the ledger to any candidate, however small. Those who can keep it waiting can halt
-     * the ledger anyway.
+     * Whether a quorum of the validators has been backed by stake in this era. A recovery may appoint validators without stake,
+     * and an election without them would hand the ledger to any candidate, however small. Validators that can defer the
+     * election could halt the ledger anyway.
      */
     private static boolean isBackedByStake(Era era, List<Contender> contenders) {
         Stream<Validator> fromTheStart =
                 era.seats().stream().filter(seat -> !seat.weight().isZero()).map(Seat::validator);
         Stream<Validator> now = contenders.stream().filter(Contender::signed).map(Contender::validator);
         return hasQuorum(
-                EraBook.validators(0, era.seats()),
+                EraHistory.validators(0, era.seats()),
                 Stream.concat(fromTheStart, now).map(Validator::key).toList());
     }
 
     private boolean schedule(List<Seat> seats, Round round, SystemContext context) {
         long epoch = context.config().epoch();
-        ValidatorSet next = EraBook.validators(epoch + 1, seats);
+        ValidatorSet next = EraHistory.validators(epoch + 1, seats);
         boolean isChangeUnderWay = context.decidedConfig().epoch() != epoch;
         if (isChangeUnderWay
                 || context.timestamp().isBefore(nextElection(context))
@@ -133,7 +133,7 @@ record ElectionRules(StakingTables tables, CandidateRoll roll, EraBook eras) {
         return validators.powerOf(i -> signers.contains(validators.get(i).key())) >= validators.quorum();
     }
 
-    /** The validators in their order, then the called candidates that have signed. */
+    /** The validators in order, then the standby candidates that attested. */
     private List<Contender> contenders(Era era, Round round, StateReader state) {
         List<Contender> contenders = new ArrayList<>();
         for (Seat seat : era.seats()) {
@@ -152,8 +152,8 @@ record ElectionRules(StakingTables tables, CandidateRoll roll, EraBook eras) {
 
     private Optional<Contender> contender(PublicKey key, Optional<Seat> seat, Round round, StateReader state) {
         boolean signed = round.signers().contains(key);
-        return roll.withKey(state, key)
-                .flatMap(found -> roll.electableStake(state, found.key())
+        return registry.withKey(state, key)
+                .flatMap(found -> registry.electableStake(state, found.key())
                         .map(stake -> new Contender(found.value().validator(), stake, seat, signed)));
     }
 }

@@ -17,14 +17,14 @@ import org.tallystick.model.Validator;
 import org.tallystick.model.ValidatorSet;
 
 /**
- * Which validators had which power, and until when. An era is the epochs between two elections or recoveries. It is kept
- * for the unbonding delay after its end: so long does its stake wait, and so long is evidence from it taken.
+ * The history of validator sets. An era is the epochs between two elections or recoveries. It is retained for the unbonding
+ * period after it ends; until then its stake stays locked and its evidence is accepted.
  */
-record EraBook(StakingTables tables) {
-    /** More than one, so that forgetting keeps up with the eras that are added. */
-    private static final int FORGOTTEN_AT_ONCE = 2;
+record EraHistory(StakingTables tables) {
+    /** More than one, so that pruning keeps up with new eras. */
+    private static final int PRUNE_BATCH_SIZE = 2;
 
-    /** The newest era, by its first epoch. After an election it is not in force until the next block has passed. */
+    /** The newest era, keyed by its first epoch. After an election it takes effect only after the next block. */
     StateMap.Entry<Long, Era> latest(StateReader state) {
         return tables.eras().entries(state).last().orElseThrow();
     }
@@ -34,11 +34,11 @@ record EraBook(StakingTables tables) {
         tables.eras().put(context, epoch, new Era(latest(context).key(), Optional.empty(), seats));
     }
 
-    /** Notes that an elected era has begun, or that a recovery has put other validators in force. */
+    /** Records that an elected era has started, or that a recovery has activated other validators. */
     void settle(SystemContext context) {
-        ValidatorSet inForce = context.config().validators();
+        ValidatorSet active = context.config().validators();
         StateMap.Entry<Long, Era> latest = latest(context);
-        if (latest.key() > inForce.epoch()) {
+        if (latest.key() > active.epoch()) {
             return;
         }
         Optional<Instant> now = Optional.of(context.timestamp());
@@ -46,15 +46,15 @@ record EraBook(StakingTables tables) {
         if (era.began().isEmpty()) {
             tables.eras().put(context, latest.key(), new Era(era.previous(), now, era.seats()));
         }
-        if (!validators(inForce.epoch(), era.seats()).equals(inForce)) {
-            long previous = latest.key() == inForce.epoch() ? era.previous() : latest.key();
-            tables.eras().put(context, inForce.epoch(), new Era(previous, now, seatsOf(context, inForce)));
+        if (!validators(active.epoch(), era.seats()).equals(active)) {
+            long previous = latest.key() == active.epoch() ? era.previous() : latest.key();
+            tables.eras().put(context, active.epoch(), new Era(previous, now, seatsOf(context, active)));
             tables.electionWanted().set(context, true);
         }
-        forgetExpired(context);
+        pruneExpired(context);
     }
 
-    /** The seats of validators that no election chose: each stands for the stake with which it could be elected, or for none. */
+    /** The seats of unelected validators, each weighted by its eligible stake, if any. */
     List<Seat> seatsOf(StateReader state, ValidatorSet validators) {
         List<Seat> seats = new ArrayList<>();
         for (int i = 0; i < validators.size(); i++) {
@@ -77,8 +77,8 @@ record EraBook(StakingTables tables) {
                 && tables.ranks().get(state, operator).isPresent();
     }
 
-    private void forgetExpired(CallContext context) {
-        List<StateMap.Entry<Long, Era>> oldest = tables.eras().entries(context).first(FORGOTTEN_AT_ONCE + 1);
+    private void pruneExpired(CallContext context) {
+        List<StateMap.Entry<Long, Era>> oldest = tables.eras().entries(context).first(PRUNE_BATCH_SIZE + 1);
         for (int i = 0; i + 1 < oldest.size(); i++) {
             if (isReleased(context, oldest.get(i).key(), context.timestamp())) {
                 tables.eras().remove(context, oldest.get(i).key());
@@ -87,8 +87,8 @@ record EraBook(StakingTables tables) {
     }
 
     /**
-     * When the stake of an era can no longer be burned; empty while the era goes on. For one that is forgotten the answer
-     * is too late, but has passed as well.
+     * When an era's stake can no longer be slashed; empty while the era lasts. For a pruned era the result is later than the
+     * true time, but also in the past.
      */
     Optional<Instant> releasedAt(StateReader state, long era) {
         return following(state, era)
@@ -106,8 +106,8 @@ record EraBook(StakingTables tables) {
                 .map(StateMap.Entry::value);
     }
 
-    /** The era of an epoch that has begun, while its stake can still be burned. */
-    Optional<StateMap.Entry<Long, Era>> liable(StateReader state, long epoch, Instant now) {
+    /** The era of an epoch that has started, while its stake can still be slashed. */
+    Optional<StateMap.Entry<Long, Era>> slashableEra(StateReader state, long epoch, Instant now) {
         long first = following(state, epoch)
                 .map(Era::previous)
                 .orElseGet(() -> latest(state).key());
@@ -118,7 +118,7 @@ record EraBook(StakingTables tables) {
     }
 
     /** The latest era in which a voting key has power now, or is about to. */
-    Optional<Long> seating(StateReader state, PublicKey key) {
+    Optional<Long> latestEraOf(StateReader state, PublicKey key) {
         StateMap.Entry<Long, Era> latest = latest(state);
         if (seatOf(latest.value(), key).isPresent()) {
             return Optional.of(latest.key());

@@ -25,27 +25,27 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Evidence;
 import org.tallystick.model.ValidatorSet;
 
-/** Burns stake for equivocation. All that a validator does wrong in one epoch is one offence, and no stake is fined twice. */
-record OffenceRules(StakingTables tables, CandidateRoll roll, EraBook eras, StakingContract.Judge judge) {
+/** Slashes stake for equivocation. All misbehaviour by a validator in one epoch is one offence, and no stake is slashed twice. */
+record SlashingRules(StakingTables tables, CandidateRegistry registry, EraHistory eras, StakingContract.EvidenceCheck evidenceCheck) {
 
     /** An offence that has not been punished, with the era and the validators of its epoch. */
-    record Charge(Offence offence, long era, ValidatorSet validators) {}
+    record PendingOffence(Offence offence, long era, ValidatorSet validators) {}
 
-    /** What evidence would convict of, if it holds. Verifies no signature. */
-    Charge charge(StateReader state, Evidence evidence, Instant now) throws ContractRevert {
-        AccountId operator = roll.withKey(state, evidence.validator())
+    /** Returns the offence that the evidence would prove if valid. Verifies no signature. */
+    PendingOffence pendingOffence(StateReader state, Evidence evidence, Instant now) throws ContractRevert {
+        AccountId operator = registry.withKey(state, evidence.validator())
                 .orElseThrow(() -> new ContractRevert(new NotProven()))
                 .key();
         Offence offence = new Offence(operator, evidence.epoch());
         if (tables.offences().get(state, offence).isPresent()) {
             throw new ContractRevert(new AlreadySlashed(evidence.epoch()));
         }
-        StateMap.Entry<Long, Era> era = eras.liable(state, evidence.epoch(), now)
+        StateMap.Entry<Long, Era> era = eras.slashableEra(state, evidence.epoch(), now)
                 .orElseThrow(() -> new ContractRevert(new EvidenceExpired(evidence.epoch())));
-        return new Charge(
+        return new PendingOffence(
                 offence,
                 era.key(),
-                EraBook.validators(evidence.epoch(), era.value().seats()));
+                EraHistory.validators(evidence.epoch(), era.value().seats()));
     }
 
     void report(Report call, SystemContext context) throws ContractRevert {
@@ -55,16 +55,16 @@ record OffenceRules(StakingTables tables, CandidateRoll roll, EraBook eras, Stak
             throw new ContractRevert(new NotProven());
         }
         eras.settle(context);
-        Charge charge = charge(context, evidence, context.timestamp());
+        PendingOffence charge = pendingOffence(context, evidence, context.timestamp());
         SignatureVerifier metered = (key, message, signature) -> context.verify(key, Bytes.wrap(message), signature);
-        if (!judge.proves(evidence, charge.validators(), metered)) {
+        if (!evidenceCheck.proves(evidence, charge.validators(), metered)) {
             throw new ContractRevert(new NotProven());
         }
         AccountId operator = charge.offence().operator();
-        Amount fine = takeFine(operator, charge.era(), context);
+        Amount fine = slash(operator, charge.era(), context);
         TokenBurner.burn(tables, StakingContract.ACCOUNT, fine, context);
         tables.offences().put(context, charge.offence(), fine);
-        roll.update(context, operator, roll.require(context, operator).with(Standing.CONVICTED, 0));
+        registry.update(context, operator, registry.require(context, operator).with(Standing.CONVICTED, 0));
         context.emit(new Slashed(operator, evidence.epoch(), fine));
     }
 
@@ -76,16 +76,16 @@ record OffenceRules(StakingTables tables, CandidateRoll roll, EraBook eras, Stak
         }
     }
 
-    /** Takes a part of the bonded stake, and of all that has left the candidate in the era of the offence or later. */
-    private Amount takeFine(AccountId operator, long era, CallContext context) {
+    /** Slashes the bonded stake, and all stake unbonded from the candidate in the era of the offence or later. */
+    private Amount slash(AccountId operator, long era, CallContext context) {
         int percent = tables.terms(context).slashPercent();
         Pool bonded = tables.pool(context, operator);
-        Pool fine = bonded.fine(percent);
+        Pool fine = bonded.slashedPart(percent);
         tables.pools().put(context, operator, bonded.minus(fine));
         StateMap<Exit, Pool>.Slice since =
                 tables.exits().entries(context).under(operator).after(new Exit(operator, era - 1));
         for (StateMap.Entry<Exit, Pool> exit : since.first(StateMap.MAX_LIST)) {
-            Pool ofExit = exit.value().fine(percent);
+            Pool ofExit = exit.value().slashedPart(percent);
             tables.exits().put(context, exit.key(), exit.value().minus(ofExit));
             fine = fine.plus(ofExit);
         }

@@ -12,11 +12,11 @@ import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 
 /**
- * The rewards of candidates and their delegators. A reward only raises the candidate's sum for one share, and a delegator
- * is owed its shares times the rise since it was last paid. So a round costs the same for any number of delegators.
- * Every division rounds down, so the claims never exceed what was credited.
+ * Distributes rewards to candidates and their delegators. A reward only increases the candidate's reward-per-share accumulator,
+ * and a delegator is owed its shares times the increase since its last payout. A round therefore costs the same for any number
+ * of delegators. Every division rounds down, so claims never exceed credits.
  */
-record RewardBook(StakingTables tables) {
+record RewardDistribution(StakingTables tables) {
     /** Since there are fewer than 2⁶³ shares, a round loses less than one unit to rounding. */
     private static final int FRACTION_BITS = 64;
 
@@ -37,12 +37,12 @@ record RewardBook(StakingTables tables) {
                 : BigInteger.valueOf(shared.units())
                         .shiftLeft(FRACTION_BITS)
                         .divide(BigInteger.valueOf(shares.units()));
-        long roomToCount = Amount.UNLIMITED.minus(before.earned()).units();
+        long headroom = Amount.UNLIMITED.minus(before.earned()).units();
         Earnings after = new Earnings(
                 Bytes.wrap(number(before.perShare()).add(rise).toByteArray()),
                 before.unclaimed().plus(shared),
                 before.commission().plus(commission),
-                before.earned().plus(Amount.of(Math.min(reward.units(), roomToCount))));
+                before.earned().plus(Amount.of(Math.min(reward.units(), headroom))));
         tables.earnings().put(context, operator, after);
     }
 
@@ -57,10 +57,10 @@ record RewardBook(StakingTables tables) {
     }
 
     /**
-     * Gives a delegation another number of shares, after the candidate's pool has got or lost them. When the last share
-     * leaves, what rounding has left becomes commission.
+     * Sets a delegation's shares after the candidate's pool was updated. When the last share leaves, the rounding remainder
+     * becomes commission.
      *
-     * @return what its holder must be paid now: the rewards of the shares so far, and an operator's commission
+     * @return the payout now due to the delegator: accrued rewards, and an operator's commission
      */
     Amount settle(CallContext context, Position position, Amount shares) {
         Earnings before = of(context, position.operator());

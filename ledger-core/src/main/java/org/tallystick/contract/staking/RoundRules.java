@@ -28,27 +28,27 @@ import org.tallystick.model.PublicKey;
 import org.tallystick.model.ValidatorSet;
 
 /**
- * Rounds, by which the ledger learns who keeps it. Each validator signs the round's block in a transaction of its own, which
- * any leader can include; the round closes a stated time after a quorum has. So it does not matter whose votes stand in a
- * certificate, or how fast they came. A round opens only when it has something to settle.
+ * Attestation rounds, which measure validator uptime. Each validator signs the round's block in a separate transaction that any
+ * leader can include, and the round closes a fixed time after a quorum has signed. Uptime therefore does not depend on which
+ * votes reach a certificate, or how fast. A round opens only when there is something to settle.
  */
-record RoundRules(StakingTables tables, CandidateRoll roll, EraBook eras, RewardBook rewards, ElectionRules elections) {
+record RoundRules(StakingTables tables, CandidateRegistry registry, EraHistory eras, RewardDistribution rewards, ElectionRules elections) {
 
     private Round latest(StateReader state) {
         return tables.round().get(state).orElseThrow();
     }
 
-    private static boolean isOpen(Round round, ValidatorSet inForce) {
-        return !round.closed() && round.epoch() == inForce.epoch();
+    private static boolean isOpen(Round round, ValidatorSet active) {
+        return !round.closed() && round.epoch() == active.epoch();
     }
 
     /** The call that opens the next round or closes the open one, if it would succeed at a time. */
-    Optional<Call<Void>> step(StateReader state, ValidatorSet inForce, Amount fees, Instant now) {
+    Optional<Call<Void>> step(StateReader state, ValidatorSet active, Amount fees, Instant now) {
         Round round = latest(state);
-        if (isOpen(round, inForce)) {
+        if (isOpen(round, active)) {
             return round.closesAt().filter(time -> !now.isBefore(time)).map(time -> new CloseRound(round.number()));
         }
-        boolean hasWork = round.epoch() != inForce.epoch() || isNeededAtOnce(state, fees) || isElectionNear(state, now);
+        boolean hasWork = round.epoch() != active.epoch() || isNeededImmediately(state, fees) || isElectionNear(state, now);
         return hasWork ? Optional.of(new OpenRound(round.number() + 1)) : Optional.empty();
     }
 
@@ -56,14 +56,14 @@ record RoundRules(StakingTables tables, CandidateRoll roll, EraBook eras, Reward
         return fees.compareTo(tables.leftOver().get(state).orElse(Amount.ZERO)) > 0;
     }
 
-    private boolean isNeededAtOnce(StateReader state, Amount fees) {
+    private boolean isNeededImmediately(StateReader state, Amount fees) {
         return hasNewFees(state, fees) || tables.roundsToFollow().get(state).orElse(0) > 0;
     }
 
-    /** Whether no round is open or to come, unless governors begin an epoch. */
+    /** Whether no round is open or scheduled, unless governance starts an epoch. */
     boolean isSettled(StateReader state, Amount fees) {
         return latest(state).closed()
-                && !isNeededAtOnce(state, fees)
+                && !isNeededImmediately(state, fees)
                 && !tables.electionWanted().get(state).orElse(false)
                 && eras.latest(state).value().began().isPresent();
     }
@@ -73,11 +73,11 @@ record RoundRules(StakingTables tables, CandidateRoll roll, EraBook eras, Reward
                 && !now.plus(tables.terms(state).round()).isBefore(elections.nextElection(state));
     }
 
-    /** The call with which a voting key signs the open round, if it is asked to and has not yet. */
-    Optional<Attest> attestation(StateReader state, ValidatorSet inForce, PublicKey key) {
+    /** The attestation of a voting key for the open round, if one is expected and still missing. */
+    Optional<Attest> attestation(StateReader state, ValidatorSet active, PublicKey key) {
         Round round = latest(state);
-        boolean isAsked = inForce.indexOf(key).isPresent() || round.called().contains(key);
-        return isOpen(round, inForce) && isAsked && !round.signers().contains(key)
+        boolean isAsked = active.indexOf(key).isPresent() || round.called().contains(key);
+        return isOpen(round, active) && isAsked && !round.signers().contains(key)
                 ? Optional.of(new Attest(key, round.number(), round.block()))
                 : Optional.empty();
     }
@@ -96,36 +96,36 @@ record RoundRules(StakingTables tables, CandidateRoll roll, EraBook eras, Reward
     void open(OpenRound call, SystemContext context) throws ContractRevert {
         requireStep(call, call.round(), context);
         eras.settle(context);
-        tables.electionWanted().set(context, false); // what changes from now on needs a further round
-        ValidatorSet inForce = context.config().validators();
+        tables.electionWanted().set(context, false); // later changes need another round
+        ValidatorSet active = context.config().validators();
         int seats = tables.terms(context).maxValidators();
-        List<PublicKey> called = roll.largest(context, seats + inForce.size()).stream()
+        List<PublicKey> called = registry.largest(context, seats + active.size()).stream()
                 .map(operator -> tables.candidates()
                         .get(context, operator)
                         .orElseThrow()
                         .validator()
                         .key())
-                .filter(key -> inForce.indexOf(key).isEmpty())
+                .filter(key -> active.indexOf(key).isEmpty())
                 .limit(seats)
                 .toList();
         Hash block = context.blockHash(context.height() - 1).orElseThrow();
         tables.round()
                 .set(
                         context,
-                        new Round(call.round(), inForce.epoch(), block, called, List.of(), Optional.empty(), false));
+                        new Round(call.round(), active.epoch(), block, called, List.of(), Optional.empty(), false));
     }
 
     void attest(Attest call, SystemContext context) throws ContractRevert {
-        ValidatorSet inForce = context.config().validators();
+        ValidatorSet active = context.config().validators();
         if (!context.sender().equals(AccountCodec.idOf(call.key()))
-                || !attestation(context, inForce, call.key()).equals(Optional.of(call))) {
+                || !attestation(context, active, call.key()).equals(Optional.of(call))) {
             throw new ContractRevert(new NotDue(call.round()));
         }
         Round round = latest(context);
         List<PublicKey> signers =
                 Stream.concat(round.signers().stream(), Stream.of(call.key())).toList();
         Optional<Instant> closesAt = round.closesAt();
-        if (closesAt.isEmpty() && ElectionRules.hasQuorum(inForce, signers)) {
+        if (closesAt.isEmpty() && ElectionRules.hasQuorum(active, signers)) {
             closesAt =
                     Optional.of(context.timestamp().plus(tables.terms(context).round()));
         }
@@ -157,14 +157,14 @@ record RoundRules(StakingTables tables, CandidateRoll roll, EraBook eras, Reward
                                 round.closesAt(),
                                 true));
         boolean wasUsed = hasNewFees(context, context.tokenBalance(FeesContract.ACCOUNT));
-        shareFees(round, context);
+        distributeFees(round, context);
         planRounds(elections.countAbsence(round, context), wasUsed, context);
         elections.elect(round, context);
     }
 
     /**
-     * After a miss, rounds follow until the absent one has signed or is suspended. Without new fees they are counted down,
-     * or two candidates that miss in turns could keep an unused ledger busy.
+     * After a miss, rounds continue until the absentee attests or is suspended. Without new fees their number is limited, or
+     * two candidates that miss alternately could keep an idle ledger busy.
      */
     private void planRounds(ElectionRules.Absence absence, boolean wasUsed, CallContext context) {
         int planned = tables.roundsToFollow().get(context).orElse(0);
@@ -177,18 +177,18 @@ record RoundRules(StakingTables tables, CandidateRoll roll, EraBook eras, Reward
         tables.roundsToFollow().set(context, toFollow);
     }
 
-    /** Divides the fees by power. A part that is not earned is burned, so that none gains by keeping another from signing. */
-    private void shareFees(Round round, SystemContext context) throws ContractRevert {
-        ValidatorSet inForce = context.config().validators();
+    /** Distributes the fees by voting power. Unearned portions are burned, so that no validator gains by censoring another. */
+    private void distributeFees(Round round, SystemContext context) throws ContractRevert {
+        ValidatorSet active = context.config().validators();
         Amount fees = context.tokenBalance(FeesContract.ACCOUNT);
         Amount paid = Amount.ZERO;
         Amount forfeited = Amount.ZERO;
         int signed = 0;
-        for (int i = 0; i < inForce.size(); i++) {
-            Amount part = fees.times(inForce.power(i), inForce.totalPower(), RoundingMode.DOWN);
-            boolean hasSigned = round.signers().contains(inForce.get(i).key());
-            Optional<StateMap.Entry<AccountId, Candidate>> earner = roll.withKey(
-                            context, inForce.get(i).key())
+        for (int i = 0; i < active.size(); i++) {
+            Amount part = fees.times(active.power(i), active.totalPower(), RoundingMode.DOWN);
+            boolean hasSigned = round.signers().contains(active.get(i).key());
+            Optional<StateMap.Entry<AccountId, Candidate>> earner = registry.withKey(
+                            context, active.get(i).key())
                     .filter(found -> hasSigned && found.value().standing() != Standing.CONVICTED);
             if (earner.isPresent()) {
                 rewards.credit(context, earner.get().key(), earner.get().value().commissionPercent(), part);

@@ -12,17 +12,17 @@ import org.tallystick.model.Validator;
 import org.tallystick.model.ValidatorSet;
 
 /**
- * Turns stake into seats. The largest stakes are elected, and power follows stake, with two exceptions that keep the ledger
- * going:
+ * Elects the validator set by stake. The largest stakes win and voting power follows stake, with two exceptions that protect
+ * liveness:
  *
  * <ul>
- *   <li>A validator that did not sign the round gains no weight.
- *   <li>Newcomers have not shown yet that they vote. In their first era they get at most a quarter of the weight together,
- *       less what absent validators have; or as much as the weight that leaves, if that is more. So holding them back
- *       never raises the share of one that stays above what it had, unless its own stake has grown.
+ * <li>A validator that did not attest in the round gains no weight.
+ * <li>Newcomers have not yet shown that they vote. In their first era their total is capped at a quarter of the weight, less
+ *     that of absent validators, or at the departing weight if that is more. The cap therefore never increases a remaining
+ *     validator's share, unless its own stake has grown.
  * </ul>
  */
-final class SeatElection {
+final class ValidatorElection {
     /**
      * A candidate that can be elected.
      *
@@ -43,15 +43,15 @@ final class SeatElection {
         }
     }
 
-    private SeatElection() {}
+    private ValidatorElection() {}
 
     /**
      * The next seats, in the order of the contenders. Of equal stakes the earlier one wins.
      *
-     * @param sitting the seats of the era that ends
+     * @param incumbents the seats of the era that ends
      * @return none only if there are no contenders
      */
-    static List<Seat> elect(List<Seat> sitting, List<Contender> contenders, int maxValidators) {
+    static List<Seat> elect(List<Seat> incumbents, List<Contender> contenders, int maxValidators) {
         List<Contender> elected = IntStream.range(0, contenders.size())
                 .boxed()
                 .sorted(Comparator.comparingLong(place -> -contenders.get(place).weight()))
@@ -60,14 +60,14 @@ final class SeatElection {
                 .map(contenders::get)
                 .toList();
         long wanted = sum(elected, Contender::isNewcomer);
-        long room = Math.min(wanted, roomForNewcomers(sitting, elected));
+        long cap = Math.min(wanted, newcomerCap(incumbents, elected));
         List<Long> weights = elected.stream()
                 .map(contender -> contender.isNewcomer()
                         ? Math.max(
                                 1,
                                 contender
                                         .stake()
-                                        .times(room, wanted, RoundingMode.DOWN)
+                                        .times(cap, wanted, RoundingMode.DOWN)
                                         .units())
                         : contender.weight())
                 .toList();
@@ -77,13 +77,13 @@ final class SeatElection {
                 .toList();
     }
 
-    private static long roomForNewcomers(List<Seat> sitting, List<Contender> elected) {
+    private static long newcomerCap(List<Seat> incumbents, List<Contender> elected) {
         long staying = sum(elected, contender -> !contender.isNewcomer());
         if (staying == 0) {
             return Long.MAX_VALUE;
         }
         long absent = sum(elected, contender -> !contender.signed());
-        long before = sitting.stream().mapToLong(seat -> seat.weight().units()).sum();
+        long before = incumbents.stream().mapToLong(seat -> seat.weight().units()).sum();
         return Math.max(0, Math.max(before - staying, (staying - absent) / 3 - absent));
     }
 

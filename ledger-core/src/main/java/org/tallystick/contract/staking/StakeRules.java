@@ -30,15 +30,12 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.PublicKey;
 
-/**
- * Bonding, unbonding and paying out. Stake never moves from one candidate to another without unbonding, so there is no
- * path on which it could escape a conviction.
- */
-record StakeRules(StakingTables tables, CandidateRoll roll, EraBook eras, RewardBook rewards) {
-    private static final int MAX_WITHDRAWN_AT_ONCE = 64;
+/** Bonding, unbonding and payouts. There is no redelegation without unbonding, so stake cannot escape slashing. */
+record StakeRules(StakingTables tables, CandidateRegistry registry, EraHistory eras, RewardDistribution rewards) {
+    private static final int MAX_ERAS_PER_WITHDRAWAL = 64;
 
     void bond(Bond call, SystemContext context) throws ContractRevert {
-        Standing standing = roll.require(context, call.operator()).standing();
+        Standing standing = registry.require(context, call.operator()).standing();
         if (standing == Standing.CONVICTED || standing == Standing.RETIRED) {
             throw new ContractRevert(new WrongStanding(standing));
         }
@@ -48,18 +45,18 @@ record StakeRules(StakingTables tables, CandidateRoll roll, EraBook eras, Reward
         context.emit(new Bonded(context.sender(), call.operator(), call.amount()));
     }
 
-    /** Books tokens that the contract holds as stake, a share for each. Returns the rewards that are due. */
+    /** Records tokens held by the contract as stake, one share each. Returns the rewards that are due. */
     Amount addShares(Position position, Amount amount, CallContext context) {
         tables.pools().update(context, position.operator(), Pool.EMPTY, new Pool(amount, amount)::plus);
         Amount due = rewards.settle(
                 context, position, tables.shares(context, position).plus(amount));
-        roll.rank(context, position.operator());
+        registry.rank(context, position.operator());
         return due;
     }
 
     void unbond(Unbond call, SystemContext context) throws ContractRevert {
         AccountId operator = call.operator();
-        Candidate candidate = roll.require(context, operator);
+        Candidate candidate = registry.require(context, operator);
         Position position = new Position(context.sender(), operator);
         Amount held = tables.shares(context, position);
         if (held.compareTo(call.shares()) < 0) {
@@ -69,15 +66,15 @@ record StakeRules(StakingTables tables, CandidateRoll roll, EraBook eras, Reward
         Pool leaving = pool.part(call.shares());
         tables.pools().put(context, operator, pool.minus(leaving));
         payRewards(position, rewards.settle(context, position, held.minus(call.shares())), context);
-        roll.rank(context, operator);
+        registry.rank(context, operator);
         beginUnbonding(position, candidate.validator().key(), leaving, context);
         context.emit(new Unbonded(context.sender(), operator, leaving.tokens()));
     }
 
-    /** The stake joins all that leaves the candidate in this era, and answers with that for offences up to the era's end. */
+    /** Moves stake into the candidate's unbonding pool for this era, which is slashable for offences up to the era's end. */
     private void beginUnbonding(Position position, PublicKey key, Pool leaving, SystemContext context) {
         eras.settle(context);
-        Optional<Long> seating = eras.seating(context, key);
+        Optional<Long> seating = eras.latestEraOf(context, key);
         long latest = eras.latest(context).key();
         long era = seating.orElse(latest);
         if (seating.equals(Optional.of(latest))) {
@@ -101,7 +98,7 @@ record StakeRules(StakingTables tables, CandidateRoll roll, EraBook eras, Reward
                 .unbondings()
                 .entries(context)
                 .under(context.sender(), call.operator())
-                .first(MAX_WITHDRAWN_AT_ONCE)
+                .first(MAX_ERAS_PER_WITHDRAWAL)
                 .stream()
                 .filter(entry -> releasedAt(context, entry)
                         .filter(time -> !context.timestamp().isBefore(time))
@@ -112,14 +109,14 @@ record StakeRules(StakingTables tables, CandidateRoll roll, EraBook eras, Reward
         }
         Amount amount = Amount.ZERO;
         for (StateMap.Entry<Departure, Unbonding> entry : released) {
-            amount = amount.plus(takeOut(entry.key(), entry.value().shares(), context));
+            amount = amount.plus(redeem(entry.key(), entry.value().shares(), context));
         }
         context.moveTokens(StakingContract.ACCOUNT, context.sender(), amount);
         context.emit(new Withdrawn(context.sender(), call.operator(), amount));
         return amount;
     }
 
-    private Amount takeOut(Departure departure, Amount shares, CallContext context) {
+    private Amount redeem(Departure departure, Amount shares, CallContext context) {
         Exit exit = new Exit(departure.operator(), departure.era());
         Pool pool = tables.exits().get(context, exit).orElseThrow();
         Pool part = pool.part(shares);
@@ -132,7 +129,7 @@ record StakeRules(StakingTables tables, CandidateRoll roll, EraBook eras, Reward
         return part.tokens();
     }
 
-    /** The delay after the call, or after the end of the era in which the stake carries power; empty until that end. */
+    /** One unbonding period after the call, or after the end of the era in which the stake carries power; empty until that end. */
     Optional<Instant> releasedAt(StateReader state, StateMap.Entry<Departure, Unbonding> entry) {
         Instant afterCall = entry.value().since().plus(tables.terms(state).unbonding());
         return entry.value().seated()
@@ -141,7 +138,7 @@ record StakeRules(StakingTables tables, CandidateRoll roll, EraBook eras, Reward
     }
 
     Amount claim(Claim call, SystemContext context) throws ContractRevert {
-        roll.require(context, call.operator());
+        registry.require(context, call.operator());
         Position position = new Position(context.sender(), call.operator());
         Amount due = rewards.settle(context, position, tables.shares(context, position));
         payRewards(position, due, context);

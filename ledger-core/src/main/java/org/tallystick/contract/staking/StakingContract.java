@@ -25,28 +25,29 @@ import org.tallystick.model.StakingTerms;
 import org.tallystick.model.ValidatorSet;
 
 /**
- * The built-in contract by which stake elects the validators of an open network. {@link StakingRecords} has its calls.
+ * The built-in proof-of-stake contract, which elects the validators of an open network. {@link StakingRecords} defines its
+ * calls.
  *
- * <p>Operators register candidates, and any account bonds tokens to them. The validators' nodes hold <em>rounds</em>, in
- * which each signs a block. Closing a round gives the collected fees to those that signed and their delegators, suspends
- * those that were absent for long, and elects the largest stakes. Evidence of equivocation burns stake, until the
- * unbonding delay has passed since that stake last carried power.
+ * <p>Operators register candidates, and any account can bond tokens to them. Validator nodes run <em>rounds</em> in which each
+ * attests to a block. Closing a round distributes the collected fees to the attesters and their delegators, suspends validators
+ * with extended downtime, and elects the largest stakes. Evidence of equivocation slashes stake until one unbonding period
+ * after that stake last carried voting power.
  *
- * <p>It has no state of its own, and is safe for use by several threads. The methods besides its constructors are for nodes.
+ * <p>Stateless and thread-safe. Apart from the constructors, its methods are for use by nodes.
  */
 public final class StakingContract extends StakingRecords {
     /** The name under which a genesis lists it. */
     public static final ContractId ID = Genesis.STAKING_CONTRACT;
 
-    /** The version of this behaviour. */
+    /** The contract version. */
     public static final int VERSION = 1;
 
-    /** Holds all stake and unclaimed rewards. It has no keys; what is transferred to it is lost. */
+    /** Holds all stake and unclaimed rewards. It has no keys; tokens transferred to it are lost. */
     public static final AccountId ACCOUNT = AccountCodec.idOf(ID);
 
-    /** The engine's {@code EvidenceVerifier}. Depends on its arguments alone, and never throws on bad input. */
+    /** The engine's {@code EvidenceVerifier}. A pure function that never throws on invalid input. */
     @FunctionalInterface
-    public interface Judge {
+    public interface EvidenceCheck {
         /** Whether the evidence proves equivocation by one of the validators of its epoch. */
         boolean proves(Evidence evidence, ValidatorSet validators, SignatureVerifier signatures);
     }
@@ -70,39 +71,39 @@ public final class StakingContract extends StakingRecords {
             value("roundsToFollow", Integer.class),
             value("electionWanted", Boolean.class),
             value("stakeLeft", Boolean.class));
-    private final EraBook eras = new EraBook(tables);
-    private final RewardBook rewards = new RewardBook(tables);
-    private final CandidateRoll roll = new CandidateRoll(tables, index(tables.ranks(), "value.order"), eras);
-    private final StakeRules stakes = new StakeRules(tables, roll, eras, rewards);
+    private final EraHistory eras = new EraHistory(tables);
+    private final RewardDistribution rewards = new RewardDistribution(tables);
+    private final CandidateRegistry registry = new CandidateRegistry(tables, index(tables.ranks(), "value.order"), eras);
+    private final StakeRules stakes = new StakeRules(tables, registry, eras, rewards);
     private final RoundRules rounds =
-            new RoundRules(tables, roll, eras, rewards, new ElectionRules(tables, roll, eras));
-    private final OffenceRules offences;
+            new RoundRules(tables, registry, eras, rewards, new ElectionRules(tables, registry, eras));
+    private final SlashingRules offences;
 
-    /** For encoding and reading; it takes no evidence. */
+    /** Creates an instance for encoding and reading, which rejects all evidence. */
     public StakingContract() {
         this((evidence, validators, signatures) -> false);
     }
 
-    /** For a ledger whose engine judges evidence so. */
-    public StakingContract(Judge judge) {
+    /** Creates an instance that verifies evidence with the engine's check. */
+    public StakingContract(EvidenceCheck evidenceCheck) {
         super(ID.name(), VERSION);
         labels("en", StakingLabels.ENGLISH);
         labels("nl", StakingLabels.DUTCH);
-        offences = new OffenceRules(tables, roll, eras, Objects.requireNonNull(judge, "judge"));
+        offences = new SlashingRules(tables, registry, eras, Objects.requireNonNull(evidenceCheck, "judge"));
         act(Register.class, (call, context) -> {
-            roll.register(call, (SystemContext) context);
+            registry.register(call, (SystemContext) context);
             stakes.bond(new Bond(context.sender(), call.stake()), (SystemContext) context);
         });
         act(Bond.class, (call, context) -> stakes.bond(call, (SystemContext) context));
         act(Unbond.class, (call, context) -> stakes.unbond(call, (SystemContext) context));
         call(Withdraw.class, (call, context) -> stakes.withdraw(call, (SystemContext) context));
         call(Claim.class, (call, context) -> stakes.claim(call, (SystemContext) context));
-        act(Resume.class, (call, context) -> roll.resume(context));
+        act(Resume.class, (call, context) -> registry.resume(context));
         act(OpenRound.class, (call, context) -> rounds.open(call, (SystemContext) context));
         act(Attest.class, (call, context) -> rounds.attest(call, (SystemContext) context));
         act(CloseRound.class, (call, context) -> rounds.close(call, (SystemContext) context));
         act(Report.class, (call, context) -> offences.report(call, (SystemContext) context));
-        StakingViews views = new StakingViews(tables, roll, eras, rewards, stakes, rounds);
+        StakingViews views = new StakingViews(tables, registry, eras, rewards, stakes, rounds);
         query(CurrentTerms.class, (query, state) -> tables.terms(state));
         query(Overview.class, (query, state) -> views.summary(state));
         query(CandidateOf.class, (query, state) -> views.profile(state, query.operator()));
@@ -113,14 +114,14 @@ public final class StakingContract extends StakingRecords {
         return tables;
     }
 
-    /** Writes the first state: the validators of a genesis with stake as candidates. The tokens are booked elsewhere. */
-    public void found(Genesis genesis, CallContext context) {
+    /** Writes the initial state, with the genesis validators as candidates. Token balances are written elsewhere. */
+    public void initialize(Genesis genesis, CallContext context) {
         Economy.Staking staking = genesis.staking().orElseThrow();
         ValidatorSet validators = genesis.validators();
         tables.terms().set(context, staking.terms());
         for (int i = 0; i < validators.size(); i++) {
             Economy.Founder founder = staking.founders().get(i);
-            roll.enter(founder.operator(), validators.get(i), founder.commissionPercent(), context);
+            registry.insert(founder.operator(), validators.get(i), founder.commissionPercent(), context);
             stakes.addShares(new Position(founder.operator(), founder.operator()), founder.stake(), context);
         }
         List<Seat> seats = eras.seatsOf(context, validators);
@@ -134,17 +135,17 @@ public final class StakingContract extends StakingRecords {
      *
      * @param fees the balance of the account that collects them
      */
-    public Optional<Call<Void>> roundStep(StateReader state, ValidatorSet inForce, Amount fees, Instant now) {
-        return rounds.step(state, inForce, fees, now);
+    public Optional<Call<Void>> roundStep(StateReader state, ValidatorSet active, Amount fees, Instant now) {
+        return rounds.step(state, active, fees, now);
     }
 
-    /** The call with which a voting key signs the open round, if it is asked to and has not yet. */
-    public Optional<Attest> attestation(StateReader state, ValidatorSet inForce, PublicKey key) {
-        return rounds.attestation(state, inForce, key);
+    /** Returns the attestation of a voting key for the open round, if one is expected and still missing. */
+    public Optional<Attest> attestation(StateReader state, ValidatorSet active, PublicKey key) {
+        return rounds.attestation(state, active, key);
     }
 
-    /** The accounts of the voting keys of the candidates which the latest round has called. */
-    public List<AccountId> calledAccounts(StateReader state) {
+    /** Returns the voting key accounts of the latest round's standby candidates. */
+    public List<AccountId> standbyAccounts(StateReader state) {
         return tables.round().get(state).map(Round::called).orElse(List.of()).stream()
                 .map(AccountCodec::idOf)
                 .toList();
@@ -152,21 +153,21 @@ public final class StakingContract extends StakingRecords {
 
     /** The candidate that is registered with a voting key. */
     public Optional<Candidate> candidateWith(StateReader state, PublicKey key) {
-        return roll.withKey(state, key).map(StateMap.Entry::value);
+        return registry.withKey(state, key).map(StateMap.Entry::value);
     }
 
     /** Whether a node key is registered for a candidate that can be elected. */
     public boolean isElectable(StateReader state, NodeId node) {
         return tables.keys()
                 .get(state, node.key())
-                .flatMap(operator -> roll.electableStake(state, operator))
+                .flatMap(operator -> registry.electableStake(state, operator))
                 .isPresent();
     }
 
-    /** Whether a {@link Report} would succeed with evidence that holds against these validators of its epoch. */
-    public boolean wouldConvict(StateReader state, Evidence evidence, ValidatorSet validators, Instant now) {
+    /** Whether a {@link Report} would succeed, given evidence that is valid for these validators of its epoch. */
+    public boolean wouldSlash(StateReader state, Evidence evidence, ValidatorSet validators, Instant now) {
         try {
-            return offences.charge(state, evidence, now).validators().equals(validators);
+            return offences.pendingOffence(state, evidence, now).validators().equals(validators);
         } catch (ContractRevert settled) {
             return false;
         }

@@ -1,6 +1,6 @@
 package org.tallystick.contract.staking;
 
-/** What people read of the contract {@code staking}. */
+/** Display labels for the {@code staking} contract. */
 final class StakingLabels {
     static final String ENGLISH = """
             Register = Register the validator {validator.name}, with a stake of {stake} and {commissionPercent} % commission.

@@ -25,10 +25,10 @@ import org.tallystick.model.StakingTerms;
 import org.tallystick.model.Validator;
 
 /**
- * The records of {@link StakingContract}.
+ * The calls, queries, events and state of {@link StakingContract}.
  *
- * <p>A candidate is known by its <em>operator</em>, the account that registered it. Amounts are smallest units of the
- * ledger's token. Each bonded unit gives one <em>share</em>, which is worth one unit until the candidate is convicted.
+ * <p>A candidate is identified by its <em>operator</em>, the account that registered it. Amounts are in the smallest unit of
+ * the ledger's token. Each bonded unit gives one <em>share</em>, which is worth one unit until the candidate is slashed.
  */
 public abstract sealed class StakingRecords extends RecordContract permits StakingContract {
     StakingRecords(String id, int version) {
@@ -38,8 +38,8 @@ public abstract sealed class StakingRecords extends RecordContract permits Staki
     // Calls of operators and delegators
 
     /**
-     * Registers a candidate with the sender as its operator, and bonds the operator's stake. An account and a key serve
-     * one candidate, for good. Make it with {@link #sign}.
+     * Registers a candidate with the sender as its operator, and bonds the operator's stake. Each account and key is
+     * permanently bound to one candidate. Create it with {@link #sign}.
      *
      * @param commissionPercent the operator's part of all rewards, 0 to 100; it never changes
      * @param stake at least {@link StakingTerms#minStake}
@@ -65,7 +65,7 @@ public abstract sealed class StakingRecords extends RecordContract permits Staki
             }
         }
 
-        /** The call for one operator on one ledger, signed with both keys of the node. Blocks if a key does. */
+        /** Creates the call for one operator and ledger, signed with both of the node's keys. Blocks if a signer does. */
         public static Register sign(
                 Hash chainId,
                 AccountId operator,
@@ -79,7 +79,7 @@ public abstract sealed class StakingRecords extends RecordContract permits Staki
             return new Register(validator, commissionPercent, stake, votingKey.sign(message), nodeKey.sign(message));
         }
 
-        /** What both keys sign: purpose, chain id, version, operator, name, voting key, node key. */
+        /** Returns the message that both keys sign: purpose, chain id, version, operator, name, voting key, node key. */
         public static Bytes message(Hash chainId, AccountId operator, Validator validator) {
             CanonicalWriter content = new CanonicalWriter(192)
                     .u8(MESSAGE_VERSION)
@@ -91,7 +91,7 @@ public abstract sealed class StakingRecords extends RecordContract permits Staki
         }
     }
 
-    /** Bonds more than nothing to a candidate: its operator's own stake, or a delegation. Pays the sender's rewards there. */
+    /** Bonds a positive amount to a candidate, as self-bond or delegation. Pays out the sender's rewards from that candidate. */
     public record Bond(AccountId operator, Amount amount) implements Call<Void> {
         /** Rejects zero. */
         public Bond {
@@ -99,7 +99,7 @@ public abstract sealed class StakingRecords extends RecordContract permits Staki
         }
     }
 
-    /** Begins to unbond shares, which earn nothing from now on. Pays the sender's rewards at that candidate. */
+    /** Starts unbonding shares, which stop earning. Pays out the sender's rewards from that candidate. */
     public record Unbond(AccountId operator, Amount shares) implements Call<Void> {
         /** Rejects zero. */
         public Unbond {
@@ -107,13 +107,13 @@ public abstract sealed class StakingRecords extends RecordContract permits Staki
         }
     }
 
-    /** Pays out the sender's stake at a candidate whose unbonding is over, of at most 64 eras; answers with the amount. */
+    /** Withdraws the sender's fully unbonded stake from a candidate, for at most 64 eras. Returns the amount. */
     public record Withdraw(AccountId operator) implements Call<Amount> {}
 
-    /** Pays the sender's rewards at a candidate, and to its operator the commission too; answers with the amount. */
+    /** Pays out the sender's rewards from a candidate, plus the commission if the sender is its operator. Returns the amount. */
     public record Claim(AccountId operator) implements Call<Amount> {}
 
-    /** Ends the suspension of the sender's candidate. It can be elected again once its node has signed a round. */
+    /** Lifts the suspension of the sender's candidate. It can be elected again once its node has attested in a round. */
     public record Resume() implements Call<Void> {}
 
     private static void requirePositive(Amount amount) {
@@ -122,7 +122,7 @@ public abstract sealed class StakingRecords extends RecordContract permits Staki
         }
     }
 
-    // Calls that nodes make by themselves
+    // Calls that nodes send automatically
 
     /** Opens the next round, if there are fees to share or the validators may change. Any account may send it. */
     public record OpenRound(long round) implements Call<Void> {}
@@ -130,15 +130,15 @@ public abstract sealed class StakingRecords extends RecordContract permits Staki
     /** A voting key signs the block of the open round. The sender is the account of that key. */
     public record Attest(PublicKey key, long round, Hash block) implements Call<Void> {}
 
-    /** Closes a round whose time is over: shares the fees, counts absence, and elects. Any account may send it. */
+    /** Closes a round that is due: distributes fees, tracks downtime, and runs the election. Any account may send it. */
     public record CloseRound(long round) implements Call<Void> {}
 
-    /** Shows encoded {@link org.tallystick.model.Evidence} of equivocation, which burns stake. Any account may send it. */
+    /** Submits encoded {@link org.tallystick.model.Evidence} of equivocation, which slashes stake. Any account may send it. */
     public record Report(@MaxBytes(EvidenceCodec.MAX_BYTES) Bytes evidence) implements Call<Void> {}
 
     // Queries
 
-    /** The terms of the genesis. */
+    /** Returns the staking parameters from the genesis. */
     public record CurrentTerms() implements Query<StakingTerms> {}
 
     /** The terms, the validators, and up to 200 other candidates. */
@@ -147,7 +147,7 @@ public abstract sealed class StakingRecords extends RecordContract permits Staki
     /** One candidate. */
     public record CandidateOf(AccountId operator) implements Query<Optional<Profile>> {}
 
-    /** What an account has bonded and is unbonding; at most 100 of each. */
+    /** Returns an account's bonded and unbonding stakes; at most 100 of each. */
     public record StakesOf(AccountId account) implements Query<Stakes> {}
 
     /**
@@ -192,7 +192,7 @@ public abstract sealed class StakingRecords extends RecordContract permits Staki
     /** Shares at a candidate, what they are worth, and the rewards that can be claimed for them. */
     public record BondedStake(AccountId operator, Amount shares, Amount amount, Amount rewards) {}
 
-    /** Stake on its way out. It has no time of release while it still carries power. */
+    /** Unbonding stake. It has no release time while it still carries voting power. */
     public record UnbondingStake(AccountId operator, Amount amount, Optional<Instant> releasedAt) {}
 
     // Events
@@ -219,10 +219,10 @@ public abstract sealed class StakingRecords extends RecordContract permits Staki
     public record Suspended(
             @MaxItems(StakingTerms.MAX_VALIDATORS) List<AccountId> operators) implements Event {}
 
-    /** A suspension was ended. */
+    /** A suspension was lifted. */
     public record Resumed(AccountId operator) implements Event {}
 
-    /** Other validators or powers are in force after the next block. */
+    /** A new validator set or new voting powers take effect after the next block. */
     public record Elected(long epoch, int validators) implements Event {}
 
     /** A validator equivocated in an epoch. */
@@ -252,7 +252,7 @@ public abstract sealed class StakingRecords extends RecordContract permits Staki
     /** The account operates no candidate. */
     public record UnknownCandidate(AccountId operator) implements Reason {}
 
-    /** The call does not fit the candidate's standing. */
+    /** The call is not allowed in the candidate's current status. */
     public record WrongStanding(Standing standing) implements Reason {}
 
     /** The sender has fewer shares at the candidate. */
@@ -267,10 +267,10 @@ public abstract sealed class StakingRecords extends RecordContract permits Staki
     /** The bytes do not prove that a candidate equivocated as a validator of this ledger. */
     public record NotProven() implements Reason {}
 
-    /** The epoch's validators were replaced more than the unbonding delay ago. */
+    /** The epoch's validators were replaced more than one unbonding period ago. */
     public record EvidenceExpired(long epoch) implements Reason {}
 
-    /** The validator's stake was burned for this epoch already. */
+    /** The validator was already slashed for this epoch. */
     public record AlreadySlashed(long epoch) implements Reason {}
 
     /** Governors cannot add, remove or replace a validator of a ledger with stake. */
@@ -283,13 +283,13 @@ public abstract sealed class StakingRecords extends RecordContract permits Staki
 
     /** Whether a candidate can be elected. */
     public enum Standing {
-        /** It can, while its operator has the minimum stake. */
+        /** Eligible while its operator has the minimum stake. */
         GOOD,
-        /** Not until its operator sends {@link Resume}. */
+        /** Ineligible until its operator sends {@link Resume}. */
         SUSPENDED,
-        /** Never again: it equivocated. */
+        /** Permanently ineligible: it was slashed for equivocation. */
         CONVICTED,
-        /** Never again: another took its name while it lacked the minimum stake. */
+        /** Permanently ineligible: another candidate took its name while it lacked the minimum stake. */
         RETIRED
     }
 
@@ -301,8 +301,8 @@ public abstract sealed class StakingRecords extends RecordContract permits Staki
     }
 
     /**
-     * Tokens that belong to the holders of shares. Only burning changes the worth of a share, so a gift or a first deposit
-     * cannot be used against those who come later.
+     * A pool of tokens owned through shares. Only slashing changes the value of a share, which rules out donation and
+     * first-depositor attacks.
      */
     public record Pool(Amount shares, Amount tokens) {
         static final Pool EMPTY = new Pool(Amount.ZERO, Amount.ZERO);
@@ -323,16 +323,16 @@ public abstract sealed class StakingRecords extends RecordContract permits Staki
         }
 
         /**
-         * The tokens that an offence takes, rounded up; none if the pool has paid a fine, as the worth of its shares shows. A stolen
-         * key can sign for every epoch that still counts, and would otherwise burn all stake.
+         * The tokens to slash, rounded up; none if the share value shows that the pool was already slashed. A stolen key can
+         * sign for every slashable epoch, and could otherwise burn all stake.
          */
-        Pool fine(int percent) {
+        Pool slashedPart(int percent) {
             boolean hasPaid = tokens.compareTo(shares) < 0;
             return hasPaid ? EMPTY : new Pool(Amount.ZERO, tokens.times(percent, 100, RoundingMode.UP));
         }
     }
 
-    /** The place of a candidate that can be elected: its stake, negated so that the largest comes first. */
+    /** The sort key of an eligible candidate: its stake, negated so that the largest comes first. */
     public record Rank(long order) {}
 
     /**
@@ -349,7 +349,7 @@ public abstract sealed class StakingRecords extends RecordContract permits Staki
     /** Bonded shares, and {@link Earnings#perShare} when their rewards were last paid. */
     public record Delegation(Amount shares, Bytes paidPerShare) {}
 
-    /** The key of all stake that left a candidate in one era. */
+    /** The key of a candidate's unbonding pool for one era. */
     public record Exit(AccountId operator, long era) {}
 
     /** The key of one account's part of an {@link Exit}. */
@@ -358,14 +358,14 @@ public abstract sealed class StakingRecords extends RecordContract permits Staki
     /** Shares that began to unbond at a time; {@code seated} if they carry power until their era ends. */
     public record Unbonding(Amount shares, Instant since, boolean seated) {}
 
-    /** A validator of an era, and the stake that its power stands for; 0 only if a recovery named it without any. */
+    /** A validator of an era, and the stake behind its power; 0 only if a recovery appointed it without stake. */
     public record Seat(Validator validator, long power, Amount weight) {}
 
     /**
-     * The epochs between two elections or recoveries; known by the first of them.
+     * The epochs between two elections or recoveries, keyed by the first of them.
      *
-     * @param previous the era before
-     * @param began a time not before the end of that one; empty until a call has seen this one in force
+     * @param previous the previous era
+     * @param began a time not before the end of the previous era; empty until a call has seen this era active
      */
     public record Era(long previous, Optional<Instant> began, List<Seat> seats) {}
 

@@ -22,15 +22,15 @@ import org.tallystick.model.PublicKey;
 import org.tallystick.model.StakingTerms;
 
 /**
- * The tables of the contract {@code staking}. Those with an account as their key are by operator.
+ * The state tables of the {@code staking} contract. Tables keyed by account use the operator's account.
  *
  * @param keys the operator of each voting key and node key that was ever registered
- * @param names the operator that holds each name, by what the name looks like
- * @param ranks the candidates that can be elected
- * @param offences what each has burned
- * @param leftOver the fees that the last round could not divide
- * @param roundsToFollow how many rounds are still held without fees, to see whether absent candidates return
- * @param electionWanted whether stake has changed since the latest round opened, or its election was put off
+ * @param names the operator that owns each name, keyed so that confusable names collide
+ * @param ranks the eligible candidates
+ * @param offences the amount slashed for each offence
+ * @param leftOver the undistributed remainder of the last round's fees
+ * @param roundsToFollow how many more rounds run without fees, to see whether absent candidates return
+ * @param electionWanted whether stake has changed since the latest round opened, or its election was deferred
  * @param stakeLeft whether unbonding stake waits for the end of the latest era
  */
 record StakingTables(
@@ -57,7 +57,7 @@ record StakingTables(
         return terms.get(state).orElseThrow();
     }
 
-    /** What is bonded to a candidate. */
+    /** The stake bonded to a candidate. */
     Pool pool(StateReader state, AccountId operator) {
         return pools.get(state, operator).orElse(Pool.EMPTY);
     }

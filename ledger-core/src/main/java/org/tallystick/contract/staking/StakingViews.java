@@ -27,12 +27,12 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
-/** Answers the queries of the contract {@code staking}. */
+/** Handles the queries of the {@code staking} contract. */
 record StakingViews(
         StakingTables tables,
-        CandidateRoll roll,
-        EraBook eras,
-        RewardBook rewards,
+        CandidateRegistry registry,
+        EraHistory eras,
+        RewardDistribution rewards,
         StakeRules stakes,
         RoundRules rounds) {
     private static final int MAX_LISTED = 100;
@@ -40,10 +40,10 @@ record StakingViews(
     Summary summary(StateReader state) throws ContractRevert {
         Era era = eras.latest(state).value();
         Stream<AccountId> seated = era.seats().stream()
-                .flatMap(seat -> roll.withKey(state, seat.validator().key()).stream())
+                .flatMap(seat -> registry.withKey(state, seat.validator().key()).stream())
                 .map(StateMap.Entry::key);
         Stream<AccountId> others = Stream.concat(
-                roll.largest(state, MAX_LISTED).stream(),
+                registry.largest(state, MAX_LISTED).stream(),
                 tables.candidates().entries(state).first(MAX_LISTED).stream().map(StateMap.Entry::key));
         List<Profile> profiles = Stream.concat(seated, others)
                 .distinct()
@@ -73,7 +73,7 @@ record StakingViews(
         return tables.candidates().get(state, operator).map(candidate -> {
             Pool pool = tables.pool(state, operator);
             Pool own = pool.part(tables.shares(state, new Position(operator, operator)));
-            long power = EraBook.seatOf(era, candidate.validator().key())
+            long power = EraHistory.seatOf(era, candidate.validator().key())
                     .map(Seat::power)
                     .orElse(0L);
             Earnings earnings = rewards.of(state, operator);
@@ -95,7 +95,7 @@ record StakingViews(
     private BondedStake bonded(StateReader state, AccountId operator, Delegation delegation) {
         Pool part = tables.pool(state, operator).part(delegation.shares());
         return new BondedStake(
-                operator, part.shares(), part.tokens(), RewardBook.owed(delegation, rewards.of(state, operator)));
+                operator, part.shares(), part.tokens(), RewardDistribution.owed(delegation, rewards.of(state, operator)));
     }
 
     private UnbondingStake unbonding(StateReader state, StateMap.Entry<Departure, Unbonding> entry) {

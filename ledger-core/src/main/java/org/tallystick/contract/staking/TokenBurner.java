@@ -9,7 +9,7 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
-/** Takes the ledger's token out of an account and out of the supply. */
+/** Burns native tokens from an account, reducing the supply. */
 final class TokenBurner {
     private static final TokenContract TOKEN = new TokenContract();
 

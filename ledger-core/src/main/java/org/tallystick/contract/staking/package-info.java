@@ -1,2 +1,2 @@
-/** The built-in contract {@code staking}: bonded stake elects the validators, earns the fees, and burns for equivocation. */
+/** The built-in {@code staking} contract: bonded stake elects the validators, earns the fees, and is slashed for equivocation. */
 package org.tallystick.contract.staking;

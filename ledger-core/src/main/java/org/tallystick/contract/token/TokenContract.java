@@ -25,16 +25,16 @@ import org.tallystick.model.MaxBytes;
  * an asset's id is derived from its issuer. The balances of an asset always add up to its supply.
  */
 public final class TokenContract extends RecordContract {
-    /** The name under which a genesis lists it. */
+    /** The contract id. */
     public static final ContractId ID = new ContractId("token");
 
-    /** The version of this behaviour. */
+    /** The contract version. */
     public static final int VERSION = 1;
 
     private static final Bytes ASSET_TAG = Bytes.utf8("tallystick/asset");
 
     /**
-     * Creates an amount of the sender's own asset, and answers with its id. The first issue brings the asset into being.
+     * Mints an amount of the sender's own asset, and returns the asset id. The first issue creates the asset.
      *
      * @param symbol an upper-case letter followed by at most 31 of A-Z, 0-9, '.', '-'
      * @param to who receives it
@@ -56,7 +56,7 @@ public final class TokenContract extends RecordContract {
      * @param asset see {@link #assetId}
      * @param to who receives it; need not have been seen before
      * @param amount more than zero
-     * @param memo for the parties' own use; it stays on the ledger for good, so it must hold nothing personal
+     * @param memo for the parties' own use; it is stored on-chain permanently, so it must contain no personal data
      */
     @Label(in = "en", value = "Transfer {amount} {asset} to {to}.")
     @Label(in = "nl", value = "Maak {amount} {asset} over naar {to}.")
@@ -82,12 +82,12 @@ public final class TokenContract extends RecordContract {
     /** Issuer, symbol and supply of an asset. */
     public record AssetOf(Hash asset) implements Query<Optional<Asset>> {}
 
-    /** An amount was created; {@code supply} is what there is of the asset now. */
+    /** An amount was minted; {@code supply} is the new total supply. */
     @Label(in = "en", value = "{sender} issued {amount} {asset} to {to}.")
     @Label(in = "nl", value = "{sender} gaf {amount} {asset} uit aan {to}.")
     public record Issued(Hash asset, AccountId to, Amount amount, Amount supply) implements Event {}
 
-    /** An amount changed hands. */
+    /** An amount was transferred. */
     @Label(in = "en", value = "{from} transferred {amount} {asset} to {to}.")
     @Label(in = "nl", value = "{from} maakte {amount} {asset} over naar {to}.")
     public record Transferred(Hash asset, AccountId from, AccountId to, Amount amount) implements Event {}
@@ -97,7 +97,7 @@ public final class TokenContract extends RecordContract {
     @Label(in = "nl", value = "Bezit {asset} is nooit uitgegeven.")
     public record UnknownAsset(Hash asset) implements Reason {}
 
-    /** What the state holds of an asset. */
+    /** An asset's stored metadata. */
     public record Asset(AccountId issuer, String symbol, Amount supply) {}
 
     /** The key of a balance. */
@@ -106,7 +106,7 @@ public final class TokenContract extends RecordContract {
     private final StateMap<Holding, Amount> balances = lookup("balances", Holding.class, Amount.class);
     private final StateMap<Hash, Asset> assets = lookup("assets", Hash.class, Asset.class);
 
-    /** Without state of its own. */
+    /** Creates the contract. Instances are stateless. */
     public TokenContract() {
         super(ID.name(), VERSION);
         labels("en", TokenLabels.ENGLISH);
@@ -120,7 +120,7 @@ public final class TokenContract extends RecordContract {
         query(AssetOf.class, (query, state) -> assets.get(state, query.asset()));
     }
 
-    /** The balances, of which one of zero has no entry; for proofs. */
+    /** Returns the balances table, for proofs. Zero balances have no entry. */
     public StateMap<Holding, Amount> balances() {
         return balances;
     }
@@ -162,7 +162,7 @@ public final class TokenContract extends RecordContract {
         if (balance.isZero() && assets.get(context, call.asset()).isEmpty()) {
             throw new ContractRevert(new UnknownAsset(call.asset()));
         }
-        // The giver's entry is written first, so a transfer to oneself leaves the balance as it is.
+        // Debit the sender first, so that a self-transfer leaves the balance unchanged.
         Amount left = balance.minus(call.amount());
         if (left.isZero()) {
             balances.remove(context, from);

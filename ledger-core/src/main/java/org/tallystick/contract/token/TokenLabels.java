@@ -1,6 +1,6 @@
 package org.tallystick.contract.token;
 
-/** What people read of the contract {@code token}, besides the labels on its records. */
+/** Localised labels of the {@code token} contract, in addition to those on its records. */
 final class TokenLabels {
     static final String ENGLISH = """
             assetOf = look up an asset

@@ -16,10 +16,10 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /**
- * Seals answers to a key that only the asking process has, and for a minute only. HPKE (RFC 9180) with DHKEM P-256 exports a key
- * for AES-256-GCM, which serves all answers to that recipient key. Thread-safe.
+ * Encrypts responses to an ephemeral key that the requesting process uses for one minute. HPKE (RFC 9180) with DHKEM P-256
+ * exports an AES-256-GCM key for all responses to that recipient key. Thread-safe.
  */
-final class AnswerCipher {
+final class ResponseCipher {
 
     /** The bytes of an uncompressed point on P-256. */
     static final int POINT_SIZE = 65;
@@ -30,13 +30,13 @@ final class AnswerCipher {
     private static final int SEED_SIZE = 32;
     private static final byte[] NO_CONTEXT = {};
 
-    /** A key pair of this process; {@code point} is its public key as it travels. */
+    /** A key pair of this process; {@code point} is the public key in wire format. */
     record Recipient(AsymmetricCipherKeyPair keys, Bytes point) {}
 
-    /** The key for answers to one recipient, and the encapsulation from which the recipient derives it. */
+    /** The key for responses to one recipient, and the encapsulation from which the recipient derives it. */
     private record Outbound(Bytes encapsulation, Bytes key) {}
 
-    /** Identifies the key of answers from one sender. */
+    /** Identifies the key for responses from one sender. */
     private record Inbound(Bytes recipient, Bytes encapsulation) {}
 
     private final Hash chainId;
@@ -46,7 +46,7 @@ final class AnswerCipher {
     private Optional<Recipient> own = Optional.empty();
     private long renewedAt;
 
-    AnswerCipher(Hash chainId, LongSupplier nanoTime) {
+    ResponseCipher(Hash chainId, LongSupplier nanoTime) {
         this.chainId = chainId;
         this.nanoTime = nanoTime;
         this.renewedAt = nanoTime.getAsLong();
@@ -66,7 +66,7 @@ final class AnswerCipher {
         }
     }
 
-    /** The key to which the answer to a new request is to be sealed. */
+    /** Returns the recipient key for a new request. */
     synchronized Recipient recipient() {
         dropOldKeys();
         if (own.isEmpty()) {
@@ -77,10 +77,10 @@ final class AnswerCipher {
         return own.get();
     }
 
-    /** The encapsulation, followed by the encrypted answer to the request with a number. */
-    Bytes seal(Bytes recipient, long number, Bytes answer) {
+    /** Returns the encapsulation followed by the encrypted response to the numbered request. */
+    Bytes seal(Bytes recipient, long number, Bytes response) {
         Outbound session = outboundTo(recipient);
-        byte[] sealed = new AesGcm(session.key().toArray()).seal(number, answer.toArray());
+        byte[] sealed = new AesGcm(session.key().toArray()).seal(number, response.toArray());
         return new CanonicalWriter(POINT_SIZE + sealed.length)
                 .raw(session.encapsulation())
                 .raw(Bytes.wrap(sealed))
@@ -110,8 +110,8 @@ final class AnswerCipher {
         CanonicalReader in = CanonicalReader.of(sealed);
         try {
             Bytes key = inboundKey(recipient, in.raw("encapsulation", POINT_SIZE));
-            byte[] answer = in.raw("answer", in.remaining()).toArray();
-            return new AesGcm(key.toArray()).open(number, answer).map(Bytes::wrap);
+            byte[] response = in.raw("answer", in.remaining()).toArray();
+            return new AesGcm(key.toArray()).open(number, response).map(Bytes::wrap);
         } catch (MalformedException | RuntimeException e) { // such as a point that is not on the curve
             return Optional.empty();
         }

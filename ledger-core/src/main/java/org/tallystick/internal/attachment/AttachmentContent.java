@@ -37,7 +37,7 @@ public record AttachmentContent(Hash terms, List<ManifestLine> lines) {
 
     private static final int MAX_MANIFEST = 16 << 10;
 
-    /** The most bytes that follow the fields. */
+    /** Maximum number of bytes after the fields. */
     static final int MAX_TAIL = MAX_MANIFEST + Integer.BYTES;
 
     private static final int MAX_NAME_BYTES = 64;
@@ -67,7 +67,7 @@ public record AttachmentContent(Hash terms, List<ManifestLine> lines) {
         return lines.stream().mapToInt(ManifestLine::size).sum();
     }
 
-    /** The indices of the chunks in which fields stand that are no blobs. */
+    /** Returns the indices of the chunks that contain non-blob fields. */
     NavigableSet<Integer> chunksOfSmallFields() {
         NavigableSet<Integer> indices = new TreeSet<>();
         int offset = 0;
@@ -88,12 +88,12 @@ public record AttachmentContent(Hash terms, List<ManifestLine> lines) {
             throw new IllegalArgumentException("an attachment has at most 64 fields");
         }
         List<ManifestLine> lines = new ArrayList<>();
-        int room = LedgerAttachments.MAX_BYTES;
+        int remaining = LedgerAttachments.MAX_BYTES;
         for (Part field : fields) {
-            int maxSize = field.isBlob() ? room : Math.min(room, PersonalCodec.MAX_JSON);
+            int maxSize = field.isBlob() ? remaining : Math.min(remaining, PersonalCodec.MAX_JSON);
             ManifestLine line = writeField(field, maxSize, salts.next(), out);
             lines.add(line);
-            room -= line.size();
+            remaining -= line.size();
         }
         AttachmentContent content = new AttachmentContent(terms, lines);
         content.writeManifest(out);

@@ -1,7 +1,7 @@
 package org.tallystick.internal.attachment;
 
 import static java.util.concurrent.CompletableFuture.failedFuture;
-import static org.tallystick.internal.attachment.Steps.step;
+import static org.tallystick.internal.attachment.IoFutures.step;
 
 import java.io.IOException;
 import java.time.Instant;
@@ -14,10 +14,10 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.PublicKey;
 
 /**
- * Copies attachments from other holders to this node. Thread-safe.
+ * Copies attachments from other custodians to this node. Thread-safe.
  *
- * <p>A copy must never outlive an erasure. So it first marks its attachment as arriving, and then looks for an order. An order
- * that it does not see finds the mark, and the {@link ErasureExecutor} waits for the copy to end.
+ * <p>A copy must never outlive an erasure, so a transfer first marks its attachment as in flight and then checks for an order.
+ * Any order that it misses sees the mark, and the {@link ErasureExecutor} waits for the transfer to finish.
  */
 final class AttachmentCopier {
 
@@ -25,65 +25,65 @@ final class AttachmentCopier {
      * An attachment to copy.
      *
      * @param commitment its id
-     * @param payer the organisation whose share of the volume it takes
-     * @param validUntil the end of its deposit
+     * @param payer the organisation whose storage quota it is charged to
+     * @param validUntil the deposit's expiry
      */
-    record Wanted(Hash commitment, String payer, Instant validUntil) {}
+    record CopyRequest(Hash commitment, String payer, Instant validUntil) {}
 
-    private final HolderParts parts;
-    private final Map<Hash, Integer> arriving = new ConcurrentHashMap<>(); // the number of copies under way
+    private final CustodianContext parts;
+    private final Map<Hash, Integer> inFlight = new ConcurrentHashMap<>(); // number of concurrent transfers
 
-    AttachmentCopier(HolderParts parts) {
+    AttachmentCopier(CustodianContext parts) {
         this.parts = parts;
     }
 
-    boolean isArriving(Hash commitment) {
-        return arriving.containsKey(commitment);
+    boolean isInFlight(Hash commitment) {
+        return inFlight.containsKey(commitment);
     }
 
-    /** Completes when this node has a sound copy. Fails with an {@link IOException} if the attachment has been erased. */
-    CompletableFuture<Void> copy(PublicKey holder, Wanted wanted, TransferLimiter.Pace pace) {
-        return isArriving(wanted.commitment())
+    /** Completes when this node has an intact copy. Fails with an {@link IOException} if the attachment has been erased. */
+    CompletableFuture<Void> copy(PublicKey custodian, CopyRequest request, TransferLimiter.Throttle throttle) {
+        return isInFlight(request.commitment())
                 ? failedFuture(new IOException("it is being copied already"))
-                : copyOffered(holder, wanted, pace);
+                : copyOffered(custodian, request, throttle);
     }
 
     /**
-     * As {@link #copy}, but also beside another copy. Else a holder could make a deposit fail: it would pass the offer on first, and
-     * then stall. Each peer has one offer under way.
+     * Like {@link #copy}, but may run concurrently with another transfer. Otherwise a custodian could make a deposit fail by
+     * forwarding the offer first and then stalling. Each peer has one offer in flight.
      */
-    CompletableFuture<Void> copyOffered(PublicKey holder, Wanted wanted, TransferLimiter.Pace pace) {
-        Hash commitment = wanted.commitment();
-        arriving.merge(commitment, 1, Integer::sum);
-        return Steps.start(() -> copyUnlessHere(holder, wanted, pace))
+    CompletableFuture<Void> copyOffered(PublicKey custodian, CopyRequest request, TransferLimiter.Throttle throttle) {
+        Hash commitment = request.commitment();
+        inFlight.merge(commitment, 1, Integer::sum);
+        return IoFutures.start(() -> copyIfAbsent(custodian, request, throttle))
                 .whenComplete((copied, failure) ->
-                        arriving.compute(commitment, (same, copies) -> copies == 1 ? null : copies - 1));
+                        inFlight.compute(commitment, (same, copies) -> copies == 1 ? null : copies - 1));
     }
 
-    private CompletableFuture<Void> copyUnlessHere(PublicKey holder, Wanted wanted, TransferLimiter.Pace pace)
+    private CompletableFuture<Void> copyIfAbsent(PublicKey custodian, CopyRequest request, TransferLimiter.Throttle throttle)
             throws IOException {
-        parts.register().requireUnerased(wanted.commitment());
-        if (parts.files().hasSound(wanted.commitment())) {
-            return Steps.done();
+        parts.registry().requireUnerased(request.commitment());
+        if (parts.files().hasIntact(request.commitment())) {
+            return IoFutures.done();
         }
-        RemoteChunks remote = RemoteChunks.forCopy(parts, holder, wanted.commitment(), HolderClient.Patience.ASK_ALL);
-        ChunkSpool spool = parts.files().newSpool(wanted.payer());
-        return new Transfer(wanted, remote, spool, pace).run().whenComplete((stored, failure) -> spool.close());
+        RemoteChunks remote = RemoteChunks.forCopy(parts, custodian, request.commitment(), CustodianClient.SlowPeerPolicy.INCLUDE_SLOW);
+        ChunkSpool spool = parts.files().newSpool(request.payer());
+        return new Transfer(request, remote, spool, throttle).run().whenComplete((stored, failure) -> spool.close());
     }
 
     /** One copy: the manifest, then the chunks of the fields in their order, then the file. */
     private final class Transfer {
 
-        private final Wanted wanted;
+        private final CopyRequest request;
         private final RemoteChunks remote;
         private final ChunkSpool spool;
-        private final TransferLimiter.Pace pace;
+        private final TransferLimiter.Throttle throttle;
 
-        Transfer(Wanted wanted, RemoteChunks remote, ChunkSpool spool, TransferLimiter.Pace pace) {
-            this.wanted = wanted;
+        Transfer(CopyRequest request, RemoteChunks remote, ChunkSpool spool, TransferLimiter.Throttle throttle) {
+            this.request = request;
             this.remote = remote;
             this.spool = spool;
-            this.pace = pace;
+            this.throttle = throttle;
         }
 
         CompletableFuture<Void> run() {
@@ -92,35 +92,35 @@ final class AttachmentCopier {
         }
 
         private CompletableFuture<Void> download(AttachmentContent content) throws IOException {
-            spool.requireRoomFor(content.fieldBytes());
+            spool.requireSpaceFor(content.fieldBytes());
             List<Integer> indices = IntStream.range(0, Chunk.countFor(content.fieldBytes()))
                     .boxed()
                     .toList();
-            return Steps.inSequence(indices, this::downloadChunk).thenCompose(downloaded -> pace.item());
+            return IoFutures.inSequence(indices, this::downloadChunk).thenCompose(downloaded -> throttle.item());
         }
 
         private CompletableFuture<Void> downloadChunk(int index) throws IOException {
             if (index > 0) {
-                parts.register().requireUnerased(wanted.commitment());
+                parts.registry().requireUnerased(request.commitment());
             }
             return remote.fetch(index).thenCompose(step(chunk -> {
                 spool.add(chunk);
-                return pace.chunks(chunk.bytes().length / Chunk.SIZE);
+                return throttle.chunks(chunk.bytes().length / Chunk.SIZE);
             }));
         }
 
         /** Writing checks each field against the manifest. */
         private CompletableFuture<Void> store(AttachmentContent content) throws IOException {
-            if (parts.files().hasSound(wanted.commitment())) { // another copy was faster
-                return Steps.done();
+            if (parts.files().hasIntact(request.commitment())) { // another copy was faster
+                return IoFutures.done();
             }
             parts.files()
                     .put(
-                            wanted.payer(),
-                            wanted.validUntil(),
+                            request.payer(),
+                            request.validUntil(),
                             parts.runtime()::requireOpen,
                             out -> content.copy(spool.cached(), out));
-            return Steps.done();
+            return IoFutures.done();
         }
     }
 }

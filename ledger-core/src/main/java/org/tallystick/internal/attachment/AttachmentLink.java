@@ -17,7 +17,10 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.ValidatorSet;
 
-/** All that attachments need of their node. Thread-safe. No method waits for another thread; some wait for the disk. */
+/**
+ * The attachment subsystem's interface to its node. Thread-safe. Methods never wait for another thread, but some block on the
+ * disk.
+ */
 public interface AttachmentLink {
 
     Hash chainId();
@@ -37,17 +40,17 @@ public interface AttachmentLink {
     /** The number of transactions that have become final since the node was opened. */
     long finalTransactions();
 
-    /** The validators in force. */
+    /** Returns the active validator set. */
     ValidatorSet validators();
 
     /** Whether the ledger has the contract {@code attachments}. */
-    boolean hasRegister();
+    boolean hasRegistry();
 
     /** Whether the ledger has the contract {@code members}. */
     boolean hasMembers();
 
     /**
-     * Answers a query from the last final state, on the caller's thread.
+     * Runs a query against the last final state, on the caller's thread.
      *
      * @throws RevertedException if the contract reverts
      */
@@ -68,9 +71,9 @@ public interface AttachmentLink {
     /** Whether the ledger lists a node, or it is a validator's. Never blocks. */
     boolean isKnownNode(NodeId peer);
 
-    /** The record that the attachments keep in the node's store of blocks. */
-    WitnessNote note();
+    /** Returns the volume marker's record in the block store. */
+    VolumeMarkerRecord markerRecord();
 
-    /** Marks the node's store of blocks as used by a holder. True if it had no such mark, as when it is new or restored. May block. */
+    /** Marks the block store as used by a custodian. Returns true if it was unmarked, as when it is new or restored. May block. */
     boolean markFirstUse() throws IOException;
 }

@@ -2,7 +2,7 @@ package org.tallystick.internal.attachment;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
-import static org.tallystick.internal.attachment.Steps.compute;
+import static org.tallystick.internal.attachment.IoFutures.compute;
 
 import java.io.IOException;
 import java.time.Instant;
@@ -26,99 +26,101 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.PublicKey;
 
-/** Opens one attachment for one reader: from this node's copy if that is sound, else from the first other holder that delivers. */
+/** Opens an attachment for a reader, from the local copy if it is intact, or else from the first custodian that serves it. */
 final class AttachmentReader {
 
-    private final HolderParts parts;
-    private final ReadingRight right;
+    private final CustodianContext parts;
+    private final ReadPermission permission;
     private final Hash commitment;
     private final List<Signer> keys;
     private final List<String> failures = new ArrayList<>();
 
-    private AttachmentReader(HolderParts parts, ReadingRight right, List<Signer> keys) {
+    private AttachmentReader(CustodianContext parts, ReadPermission permission, List<Signer> keys) {
         this.parts = parts;
-        this.right = right;
-        this.commitment = right.entry().commitment();
+        this.permission = permission;
+        this.commitment = permission.entry().commitment();
         this.keys = keys;
     }
 
     /** See {@link LedgerAttachments#read}. */
     static CompletableFuture<OpenAttachment> open(
-            HolderParts parts, Hash commitment, AccountId reader, String purpose, List<Signer> keys) {
+            CustodianContext parts, Hash commitment, AccountId reader, String purpose, List<Signer> keys) {
         Supplier<AttachmentReader> entitled =
-                () -> new AttachmentReader(parts, new ReadingRight(parts, commitment, reader, purpose), keys);
-        if (parts.files().hasSound(commitment)) {
+                () -> new AttachmentReader(parts, new ReadPermission(parts, commitment, reader, purpose), keys);
+        if (parts.files().hasIntact(commitment)) {
             return parts.lease()
                     .whenCurrent()
                     .thenCompose(current -> entitled.get().openOwnCopy());
         }
-        return entitled.get().openElsewhere();
+        return entitled.get().openRemote();
     }
 
     private CompletableFuture<OpenAttachment> openOwnCopy() {
-        Registration entry = right.entry();
+        Registration entry = permission.entry();
         try {
             parts.store()
-                    .logReading(
+                    .logAccess(
                             entry,
-                            right.reader(),
-                            right.purpose(),
+                            permission.reader(),
+                            permission.purpose(),
                             entry.terms().dataClass().organisation());
             ChunkSource file = parts.files().source(commitment);
             AttachmentContent content = AttachmentContent.open(file, commitment);
-            return completedFuture(new GuardedAttachment(entry, content, file, file, () -> right.require(true)));
+            return completedFuture(new GuardedAttachment(entry, content, file, file, () -> permission.require(true)));
         } catch (IOException e) {
             failures.add(e.getMessage());
-            return openElsewhere();
+            return openRemote();
         }
     }
 
-    private CompletableFuture<OpenAttachment> openElsewhere() {
-        PublicKey self = parts.register().self();
-        ClassRules rules = parts.register().rules(right.entry());
-        if (keys.isEmpty() && !rules.isHeldBy(self)) { // only a dishonest holder would answer
-            throw new LedgerBusyException("a node that is no holder needs the reader's keys");
+    private CompletableFuture<OpenAttachment> openRemote() {
+        PublicKey self = parts.registry().self();
+        ClassRules rules = parts.registry().rules(permission.entry());
+        if (keys.isEmpty() && !rules.isHeldBy(self)) { // only a dishonest custodian would respond
+            throw new LedgerBusyException("a node that is not a custodian needs the reader's keys");
         }
         Instant until = parts.link().now().plus(ReadTicket.LIFETIME);
-        ReadTicket ticket = new ReadTicket(right.reader(), right.purpose(), until, List.of())
+        ReadTicket ticket = new ReadTicket(permission.reader(), permission.purpose(), until, List.of())
                 .signedBy(keys, new ReadTicket.Scope(parts.link().chainId(), new NodeId(self), commitment));
         return openAtAny(othersSlowLast(rules).iterator(), ticket);
     }
 
     private List<Custodian> othersSlowLast(ClassRules rules) {
         List<Custodian> others = new ArrayList<>(rules.holders());
-        others.removeIf(parts.register()::isSelf);
-        Collections.rotate(others, parts.runtime().random().nextInt()); // a second attempt need not meet the same liar
-        Set<PublicKey> slow = parts.peers().slowHolders();
-        others.sort(Comparator.comparing(holder -> slow.contains(holder.node())));
+        others.removeIf(parts.registry()::isSelf);
+        // so that a retry can avoid the same faulty custodian
+        Collections.rotate(others, parts.runtime().random().nextInt());
+        Set<PublicKey> slow = parts.peers().slowCustodians();
+        others.sort(Comparator.comparing(custodian -> slow.contains(custodian.node())));
         return others;
     }
 
-    private CompletableFuture<OpenAttachment> openAtAny(Iterator<Custodian> holders, ReadTicket ticket) {
-        if (!holders.hasNext()) {
-            return failedFuture(new LedgerBusyException("no holder delivered the attachment " + failures));
+    private CompletableFuture<OpenAttachment> openAtAny(Iterator<Custodian> custodians, ReadTicket ticket) {
+        if (!custodians.hasNext()) {
+            return failedFuture(new LedgerBusyException("no custodian delivered the attachment " + failures));
         }
-        Custodian holder = holders.next();
-        return openAt(holder, ticket).exceptionallyCompose(Steps.catching(IOException.class, failure -> {
-            failures.add(holder.organisation() + ": " + failure.getMessage());
-            parts.register()
-                    .requireReader(commitment, right.reader(), right.purpose()); // the right may be what has ended
-            return openAtAny(holders, ticket);
+        Custodian custodian = custodians.next();
+        return openAt(custodian, ticket).exceptionallyCompose(IoFutures.catching(IOException.class, failure -> {
+            failures.add(custodian.organisation() + ": " + failure.getMessage());
+            parts.registry()
+                    // the cause may be that read access has expired
+                    .requireReader(commitment, permission.reader(), permission.purpose());
+            return openAtAny(custodians, ticket);
         }));
     }
 
-    private CompletableFuture<OpenAttachment> openAt(Custodian holder, ReadTicket ticket) {
+    private CompletableFuture<OpenAttachment> openAt(Custodian custodian, ReadTicket ticket) {
         // A gateway reads without keys, on a thread that other readers wait for.
-        HolderClient.Patience patience =
-                keys.isEmpty() ? HolderClient.Patience.SKIP_SLOW : HolderClient.Patience.ASK_ALL;
-        RemoteChunks remote = RemoteChunks.forReader(parts, holder.node(), commitment, ticket, patience);
+        CustodianClient.SlowPeerPolicy slowPeerPolicy =
+                keys.isEmpty() ? CustodianClient.SlowPeerPolicy.SKIP_SLOW : CustodianClient.SlowPeerPolicy.INCLUDE_SLOW;
+        RemoteChunks remote = RemoteChunks.forReader(parts, custodian.node(), commitment, ticket, slowPeerPolicy);
         return remote.manifest()
-                .thenCompose(content -> Steps.inSequence(content.chunksOfSmallFields(), remote::keep)
+                .thenCompose(content -> IoFutures.inSequence(content.chunksOfSmallFields(), remote::prefetch)
                         .thenApply(compute(kept -> new GuardedAttachment(
-                                right.entry(),
+                                permission.entry(),
                                 content,
-                                remote.keptChunks(),
+                                remote.cachedChunks(),
                                 remote.blocking(),
-                                () -> right.require(false)))));
+                                () -> permission.require(false)))));
     }
 }

@@ -1,7 +1,7 @@
 package org.tallystick.internal.attachment;
 
-import static org.tallystick.internal.attachment.Steps.compute;
-import static org.tallystick.internal.attachment.Steps.step;
+import static org.tallystick.internal.attachment.IoFutures.compute;
+import static org.tallystick.internal.attachment.IoFutures.step;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -16,17 +16,17 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.PublicKey;
 
-/** Answers other nodes, in the turns of {@link PeerQueues} and only while this node is current. Thread-safe. */
+/** Serves peers' attachment requests, scheduled by {@link PeerQueues}, while this node is up to date. Thread-safe. */
 final class AttachmentServer {
 
     private static final int MAX_REQUEST_BYTES = 4_096;
-    private static final String NO_ROOM = "too many or too large requests";
+    private static final String OVERLOADED = "too many or too large requests";
 
-    /** An answer about readings reads hundreds of lines, each from another place of the disk. */
-    private static final Duration PAUSE_BEFORE_READINGS = Duration.ofMillis(100);
+    /** An access log query performs hundreds of random disk reads. */
+    private static final Duration ACCESS_LOG_QUERY_DELAY = Duration.ofMillis(100);
 
-    private final HolderParts parts;
-    private final RegisterClient register;
+    private final CustodianContext parts;
+    private final AttachmentRegistryClient registry;
     private final SealedChannel channel;
     private final SignatureVerifier verifier;
     private final CustodyCollector collector;
@@ -34,13 +34,13 @@ final class AttachmentServer {
     private final PeerQueues queues;
 
     AttachmentServer(
-            HolderParts parts,
+            CustodianContext parts,
             SealedChannel channel,
             SignatureVerifier verifier,
             CustodyCollector collector,
             OfferAcceptor acceptor) {
         this.parts = parts;
-        this.register = parts.register();
+        this.registry = parts.registry();
         this.channel = channel;
         this.verifier = verifier;
         this.collector = collector;
@@ -49,27 +49,27 @@ final class AttachmentServer {
                 parts.link()::isKnownNode, parts.limiter(), parts.runtime().newPool("peers"));
     }
 
-    /** A message of a peer, on the transport's thread. */
+    /** Handles a peer's message, on the transport thread. */
     void received(NodeId from, byte[] payload) {
         channel.received(from, payload).ifPresent(this::enqueue);
     }
 
-    private void enqueue(SealedChannel.Asked asked) {
-        boolean isTaken = asked.body().size() <= MAX_REQUEST_BYTES
-                && queues.add(asked.from(), PeerRequestCodec.isOffer(asked.body()), pace -> serve(asked, pace));
+    private void enqueue(SealedChannel.IncomingRequest incoming) {
+        boolean isTaken = incoming.body().size() <= MAX_REQUEST_BYTES
+                && queues.add(incoming.from(), PeerRequestCodec.isOffer(incoming.body()), throttle -> serve(incoming, throttle));
         if (!isTaken) {
-            channel.deny(asked, NO_ROOM);
+            channel.deny(incoming, OVERLOADED);
         }
     }
 
-    private CompletableFuture<Void> serve(SealedChannel.Asked asked, TransferLimiter.Pace pace) {
+    private CompletableFuture<Void> serve(SealedChannel.IncomingRequest incoming, TransferLimiter.Throttle throttle) {
         return parts.lease()
                 .whenCurrent()
-                .thenCompose(step(current -> answer(asked.from(), decode(asked.body()), pace)))
-                .thenAccept(answer -> channel.answer(asked, answer))
+                .thenCompose(step(current -> handle(incoming.from(), decode(incoming.body()), throttle)))
+                .thenAccept(answer -> channel.respond(incoming, answer))
                 .exceptionallyCompose(failure -> {
-                    channel.deny(asked, String.valueOf(Steps.causeOf(failure).getMessage()));
-                    return pace.item();
+                    channel.deny(incoming, String.valueOf(IoFutures.causeOf(failure).getMessage()));
+                    return throttle.item();
                 });
     }
 
@@ -81,49 +81,49 @@ final class AttachmentServer {
         }
     }
 
-    /** The right is checked for each chunk, after all waiting. */
-    private CompletableFuture<Bytes> answer(NodeId from, PeerRequest request, TransferLimiter.Pace pace) {
+    /** Authorisation is checked for each chunk, after any queueing. */
+    private CompletableFuture<Bytes> handle(NodeId from, PeerRequest request, TransferLimiter.Throttle throttle) {
         if (request instanceof PeerRequest.Offer offer) {
-            return acceptor.accept(from, offer.deposit(), pace);
+            return acceptor.accept(from, offer.deposit(), throttle);
         }
-        CompletableFuture<Void> paced = pace.chunks(1);
+        CompletableFuture<Void> paced = throttle.chunks(1);
         if (request instanceof PeerRequest.CopyChunk copy) {
-            return paced.thenApply(compute(ready -> chunkForHolder(from, copy)));
+            return paced.thenApply(compute(ready -> chunkForCustodian(from, copy)));
         } else if (request instanceof PeerRequest.ReadChunk read) {
             return paced.thenApply(compute(ready -> chunkForReader(from, read)));
         }
         return paced.thenCompose(step(ready -> readings(from, (PeerRequest.Readings) request)));
     }
 
-    private boolean isHolder(NodeId peer, Registration entry) {
-        return register.rules(entry).isHeldBy(peer.key());
+    private boolean isCustodian(NodeId peer, Registration entry) {
+        return registry.rules(entry).isHeldBy(peer.key());
     }
 
-    private Bytes chunkForHolder(NodeId from, PeerRequest.CopyChunk request) throws IOException {
-        boolean mayCopy = register.entry(request.commitment())
-                .map(entry -> entry.erasure().isEmpty() && isHolder(from, entry))
+    private Bytes chunkForCustodian(NodeId from, PeerRequest.CopyChunk request) throws IOException {
+        boolean mayCopy = registry.entry(request.commitment())
+                .map(entry -> entry.erasure().isEmpty() && isCustodian(from, entry))
                 .orElseGet(() -> collector.isOfferedTo(from, request.commitment()));
         if (!mayCopy) {
-            throw new IOException("it has been erased, or your node is not its holder");
+            throw new IOException("it has been erased, or your node is not its custodian");
         }
         return PeerRequestCodec.encodeChunk(
                 parts.files().source(request.commitment()).read(request.index()));
     }
 
-    /** A holder could read without asking, so its word counts for the reader's. */
+    /** A custodian has access anyway, so it is trusted to vouch for the reader. */
     private Bytes chunkForReader(NodeId from, PeerRequest.ReadChunk request) throws IOException {
         ReadTicket ticket = request.ticket();
-        Registration entry = register.requireReader(request.commitment(), ticket.reader(), ticket.purpose());
-        if (!isHolder(from, entry) && !isSignedByReader(ticket, from, request.commitment())) {
-            throw new IOException("a node that is no holder needs the reader's keys");
+        Registration entry = registry.requireReader(request.commitment(), ticket.reader(), ticket.purpose());
+        if (!isCustodian(from, entry) && !isSignedByReader(ticket, from, request.commitment())) {
+            throw new IOException("a node that is not a custodian needs the reader's keys");
         }
         ChunkSource file = parts.files().source(request.commitment());
         parts.store()
-                .logReading(
+                .logAccess(
                         entry,
                         ticket.reader(),
                         ticket.purpose(),
-                        register.organisationOf(from).orElse(""));
+                        registry.organisationOf(from).orElse(""));
         return PeerRequestCodec.encodeChunk(file.read(request.index()));
     }
 
@@ -138,14 +138,14 @@ final class AttachmentServer {
 
     private CompletableFuture<Bytes> readings(NodeId from, PeerRequest.Readings request) throws IOException {
         for (Hash commitment : request.commitments()) {
-            if (register.entry(commitment)
-                    .filter(entry -> isHolder(from, entry))
+            if (registry.entry(commitment)
+                    .filter(entry -> isCustodian(from, entry))
                     .isEmpty()) {
-                throw new IOException("your node is not its holder");
+                throw new IOException("your node is not its custodian");
             }
         }
         return parts.runtime()
-                .delay(PAUSE_BEFORE_READINGS)
+                .delay(ACCESS_LOG_QUERY_DELAY)
                 .thenApply(compute(paused -> parts.store().log().about(Set.copyOf(request.commitments()))));
     }
 }

@@ -30,49 +30,52 @@ import org.tallystick.model.PublicKey;
 import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.spi.storage.StorageException;
 
-/** The attachments of a node: puts their parts together, and passes on what the application and the node ask. Thread-safe. */
+/**
+ * Facade of a node's attachment subsystem: wires its components and dispatches requests from the application and the node.
+ * Thread-safe.
+ */
 public final class AttachmentService implements LedgerAttachments {
 
     private final SealedChannel channel;
-    private final HolderParts parts;
+    private final CustodianContext parts;
     private final Executor callbacks;
     private final ChangeSignal finalBlocks;
-    private final UnnamedDeposits unnamed;
+    private final UnreferencedDeposits unreferenced;
     private final DepositQueues deposits;
     private final Depositor depositor;
     private final AttachmentServer server;
-    private final HolderDuties duties;
+    private final CustodianTaskScheduler maintenance;
 
     private AttachmentService(
-            HolderSetup setup,
-            HolderStore store,
+            CustodianSetup setup,
+            CustodianStore store,
             AttachmentLink link,
             NodeRuntime nodeRuntime,
             SignatureVerifier verifier) {
-        HolderRuntime runtime = new HolderRuntime(nodeRuntime);
+        CustodianRuntime runtime = new CustodianRuntime(nodeRuntime);
         this.channel = new SealedChannel(link::send, runtime, link.chainId());
-        this.parts = new HolderParts(
+        this.parts = new CustodianContext(
                 link,
                 runtime,
-                new RegisterClient(link, setup.nodeKey(), runtime),
-                new HolderLease(link::isRunning, runtime),
+                new AttachmentRegistryClient(link, setup.nodeKey(), runtime),
+                new CustodianLease(link::isRunning, runtime),
                 new TransferLimiter(runtime),
                 store,
-                new HolderClient(channel, runtime));
+                new CustodianClient(channel, runtime));
         this.callbacks = nodeRuntime.callbacks("attachments-callbacks");
         this.finalBlocks = new ChangeSignal(runtime);
-        this.unnamed = new UnnamedDeposits(store.files());
+        this.unreferenced = new UnreferencedDeposits(store.files());
         this.deposits = new DepositQueues(runtime.newPool("deposits"));
 
         AttachmentCopier copier = new AttachmentCopier(parts);
         ConsentWaiter consent =
-                new ConsentWaiter(parts.register(), setup.options().holdsFor(), finalBlocks);
+                new ConsentWaiter(parts.registry(), setup.options().holdsFor(), finalBlocks);
         CustodyCollector collector =
                 new CustodyCollector(link.chainId(), parts.peers()::offer, setup.nodeKey(), verifier);
-        OfferAcceptor acceptor = new OfferAcceptor(parts, setup.nodeKey(), consent, copier, unnamed);
-        this.depositor = new Depositor(parts, consent, collector, unnamed);
+        OfferAcceptor acceptor = new OfferAcceptor(parts, setup.nodeKey(), consent, copier, unreferenced);
+        this.depositor = new Depositor(parts, consent, collector, unreferenced);
         this.server = new AttachmentServer(parts, channel, verifier, collector, acceptor);
-        this.duties = new HolderDuties(parts, setup.options(), copier, unnamed);
+        this.maintenance = new CustodianTaskScheduler(parts, setup.options(), copier, unreferenced);
     }
 
     /**
@@ -82,18 +85,18 @@ public final class AttachmentService implements LedgerAttachments {
      * @throws StorageException of kind LOST if a part of the store is absent or older, and its loss has not been declared
      */
     public static AttachmentService open(
-            HolderSetup setup, AttachmentLink link, NodeRuntime runtime, SignatureVerifier verifier) {
+            CustodianSetup setup, AttachmentLink link, NodeRuntime runtime, SignatureVerifier verifier) {
         PublicKey self = setup.nodeKey().publicKey();
-        StoreMark recorded = link.hasRegister()
+        StoreMark recorded = link.hasRegistry()
                 ? link.query(new DutiesOf(AccountCodec.idOf(self))).store()
                 : StoreMark.NONE;
         try {
             Hash owner = StoreLabel.ownerOf(link.chainId(), self);
             LastCopies lastCopies = new LastCopies(link, self);
-            HolderStore store =
-                    HolderStore.open(setup, link.note(), owner, recorded, lastCopies::isAnyMissingFrom, link::now);
+            CustodianStore store =
+                    CustodianStore.open(setup, link.markerRecord(), owner, recorded, lastCopies::isAnyMissingFrom, link::now);
             return new AttachmentService(setup, store, link, runtime, verifier);
-        } catch (StoreLoss loss) {
+        } catch (StoreLossException loss) {
             throw new StorageException(
                     StorageException.Kind.LOST, "the attachments cannot be opened: " + loss.advice(), loss);
         } catch (IOException e) {
@@ -102,15 +105,15 @@ public final class AttachmentService implements LedgerAttachments {
         }
     }
 
-    /** Starts the duties. They reach the node through the link, not through this argument. */
+    /** Starts the background tasks. They access the node through the link, not through this argument. */
     @Override
     public void start(Ledger ledger) {
-        duties.start();
+        maintenance.start();
     }
 
     /** The node has new final blocks. Never blocks. */
     public void onFinalBlocks() {
-        duties.onFinalBlocks();
+        maintenance.onFinalBlocks();
         finalBlocks.signal();
     }
 
@@ -119,7 +122,7 @@ public final class AttachmentService implements LedgerAttachments {
         channel.disconnected(peer);
     }
 
-    /** A message of a peer, on the transport's thread. */
+    /** Handles a peer's message, on the transport thread. */
     public void received(NodeId from, byte[] payload) {
         server.received(from, payload);
     }
@@ -128,7 +131,7 @@ public final class AttachmentService implements LedgerAttachments {
     public CompletableFuture<Void> deposit(AccountId sender, Attachment<?> attachment) {
         String responsible =
                 attachment.draft().flatMap(Attachment.Undeposited::organisation).orElse("");
-        return enqueue(responsible, sender, () -> depositInTurn(sender, attachment));
+        return enqueue(responsible, sender, () -> runDeposit(sender, attachment));
     }
 
     @Override
@@ -137,22 +140,22 @@ public final class AttachmentService implements LedgerAttachments {
     }
 
     /** Queues a deposit; the application gets the outcome on a thread for callbacks. */
-    private <T> CompletableFuture<T> enqueue(String responsible, AccountId sender, Steps.FirstStep<T> deposit) {
-        Steps.FirstStep<T> translated = () -> Steps.start(deposit)
-                .exceptionallyCompose(Steps.catching(IOException.class, failure -> failedFuture(unavailable(failure))));
+    private <T> CompletableFuture<T> enqueue(String responsible, AccountId sender, IoFutures.AsyncOperation<T> deposit) {
+        IoFutures.AsyncOperation<T> translated = () -> IoFutures.start(deposit)
+                .exceptionallyCompose(IoFutures.catching(IOException.class, failure -> failedFuture(unavailable(failure))));
         CompletableFuture<T> deposited = parts.runtime().request(() -> deposits.add(responsible, sender, translated));
         if (deposited.isDone()) {
             return deposited;
         }
-        CompletableFuture<T> answer = new CompletableFuture<>();
-        deposited.whenCompleteAsync((value, failure) -> Steps.settle(answer, value, failure), callbacks);
-        return answer;
+        CompletableFuture<T> response = new CompletableFuture<>();
+        deposited.whenCompleteAsync((value, failure) -> IoFutures.settle(response, value, failure), callbacks);
+        return response;
     }
 
-    private CompletableFuture<Void> depositInTurn(AccountId sender, Attachment<?> attachment) throws IOException {
+    private CompletableFuture<Void> runDeposit(AccountId sender, Attachment<?> attachment) throws IOException {
         Optional<Attachment.Undeposited> draft = attachment.draft();
         if (draft.isEmpty()) {
-            return Steps.done();
+            return IoFutures.done();
         }
         return depositor
                 .deposit(sender, Depositor.draftOf(draft.get()))
@@ -160,30 +163,30 @@ public final class AttachmentService implements LedgerAttachments {
     }
 
     @Override
-    public boolean isUnnamed(Hash commitment) {
-        return unnamed.all().contains(commitment);
+    public boolean isUnreferenced(Hash commitment) {
+        return unreferenced.all().contains(commitment);
     }
 
     @Override
     public OpenAttachment read(Hash commitment, AccountId reader, String purpose, Signer... keys) {
-        return await(() -> beginRead(commitment, reader, purpose, List.of(keys)));
+        return await(() -> readAsync(commitment, reader, purpose, List.of(keys)));
     }
 
-    /** {@link #read} for a caller that must not wait, as in the simulator. */
-    public CompletableFuture<OpenAttachment> beginRead(
+    /** Non-blocking variant of {@link #read}, for example for the simulator. */
+    public CompletableFuture<OpenAttachment> readAsync(
             Hash commitment, AccountId reader, String purpose, List<Signer> keys) {
-        return Steps.start(() -> AttachmentReader.open(parts, commitment, reader, purpose, keys));
+        return IoFutures.start(() -> AttachmentReader.open(parts, commitment, reader, purpose, keys));
     }
 
     @Override
     public List<Holding> about(AccountId subject, Optional<Hash> after) {
-        return await(() -> beginAbout(subject, after));
+        return await(() -> aboutAsync(subject, after));
     }
 
-    /** {@link #about} for a caller that must not wait. */
-    CompletableFuture<List<Holding>> beginAbout(AccountId subject, Optional<Hash> after) {
-        return Steps.start(
-                () -> new SubjectAccess(parts).holdings(parts.register().entriesAbout(subject, after)));
+    /** Non-blocking variant of {@link #about}. */
+    CompletableFuture<List<Holding>> aboutAsync(AccountId subject, Optional<Hash> after) {
+        return IoFutures.start(
+                () -> new SubjectAccess(parts).holdings(parts.registry().entriesAbout(subject, after)));
     }
 
     @Override
@@ -192,7 +195,7 @@ public final class AttachmentService implements LedgerAttachments {
             List<Reading> readings = new ArrayList<>();
             parts.store()
                     .log()
-                    .forEach(day.toEpochDay(), line -> ReadingLog.parse(line).forEach(readings::add));
+                    .forEach(day.toEpochDay(), line -> AttachmentAccessLog.parse(line).forEach(readings::add));
             return completedFuture(readings);
         });
     }
@@ -201,20 +204,20 @@ public final class AttachmentService implements LedgerAttachments {
     public List<Custodian> audit(Hash commitment) {
         return await(() -> {
             Registration entry =
-                    parts.register().entry(commitment).orElseThrow(() -> new IOException("no final call has named it"));
-            List<Custodian> holders = parts.register().rules(entry).present();
-            return completedFuture(holders.stream()
-                    .filter(holder -> !delivers(holder, commitment))
+                    parts.registry().entry(commitment).orElseThrow(() -> new IOException("no final call has named it"));
+            List<Custodian> custodians = parts.registry().rules(entry).present();
+            return completedFuture(custodians.stream()
+                    .filter(custodian -> !delivers(custodian, commitment))
                     .toList());
         });
     }
 
-    /** Reads a holder's whole copy on the caller's thread. */
-    private boolean delivers(Custodian holder, Hash commitment) {
+    /** Reads a custodian's entire copy on the caller's thread. */
+    private boolean delivers(Custodian custodian, Hash commitment) {
         try {
-            ChunkSource copy = parts.register().isSelf(holder)
+            ChunkSource copy = parts.registry().isSelf(custodian)
                     ? parts.files().source(commitment)
-                    : RemoteChunks.forCopy(parts, holder.node(), commitment, HolderClient.Patience.ASK_ALL)
+                    : RemoteChunks.forCopy(parts, custodian.node(), commitment, CustodianClient.SlowPeerPolicy.INCLUDE_SLOW)
                             .blocking();
             AttachmentContent.verify(copy, commitment);
             return true;
@@ -223,7 +226,7 @@ public final class AttachmentService implements LedgerAttachments {
         }
     }
 
-    private <T> T await(Steps.FirstStep<T> request) {
+    private <T> T await(IoFutures.AsyncOperation<T> request) {
         try {
             return parts.runtime().await(request);
         } catch (IOException e) {
@@ -231,14 +234,14 @@ public final class AttachmentService implements LedgerAttachments {
         }
     }
 
-    /** A failure of the disk or a peer, as the application gets it. */
+    /** Wraps a disk or peer failure for the application. */
     static LedgerException unavailable(IOException cause) {
         return new LedgerException("the attachment cannot be read or stored: " + cause.getMessage(), cause);
     }
 
     @Override
     public List<String> warnings() {
-        return Stream.of(duties.problems(), parts.files().warnings(), duties.warnings())
+        return Stream.of(maintenance.problems(), parts.files().warnings(), maintenance.warnings())
                 .flatMap(Collection::stream)
                 .distinct()
                 .toList();
@@ -249,12 +252,12 @@ public final class AttachmentService implements LedgerAttachments {
         return new AttachmentUsage(
                 parts.files().all().size(),
                 parts.files().bytes(),
-                unnamed.all().size(),
-                unnamed.oldestAge(parts.link().now()),
-                duties.missingHere(),
-                duties.missingElsewhere(),
-                duties.openOrders(),
-                duties.problems().stream().findFirst());
+                unreferenced.all().size(),
+                unreferenced.oldestAge(parts.link().now()),
+                maintenance.missingHere(),
+                maintenance.missingElsewhere(),
+                maintenance.openOrders(),
+                maintenance.problems().stream().findFirst());
     }
 
     @Override

@@ -14,25 +14,25 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.SafeText;
 
 /**
- * The copies that other holders did not show when they were last asked, and those that have no other holder left. Only attachments
- * that this node holds are entered, so {@link SealedFiles#MAX_FILES} bounds both. Thread-safe.
+ * Audit results: replicas that other custodians failed to serve, and attachments with no other custodian left. Only locally
+ * stored attachments are recorded, so {@link SealedFiles#MAX_FILES} bounds both. Thread-safe.
  */
 final class AuditFindings {
-    private final Map<Hash, List<String>> lacking = new HashMap<>();
-    private final SortedMap<String, Long> byHolder = new TreeMap<>();
+    private final Map<Hash, List<String>> missingCopies = new HashMap<>();
+    private final SortedMap<String, Long> byCustodian = new TreeMap<>();
     private final Map<DataClass, Set<Hash>> lastCopies = new LinkedHashMap<>(); // no set is empty
 
-    /** Replaces what is known of an attachment by the organisations of the holders that lack it. */
-    synchronized void put(Hash commitment, List<String> holders) {
-        List<String> before = holders.isEmpty() ? lacking.remove(commitment) : lacking.put(commitment, holders);
-        holders.forEach(holder -> byHolder.merge(holder, 1L, Long::sum));
+    /** Sets the organisations whose custodians lack an attachment. */
+    synchronized void put(Hash commitment, List<String> custodians) {
+        List<String> before = custodians.isEmpty() ? missingCopies.remove(commitment) : missingCopies.put(commitment, custodians);
+        custodians.forEach(custodian -> byCustodian.merge(custodian, 1L, Long::sum));
         if (before != null) {
-            before.forEach(holder -> byHolder.computeIfPresent(holder, (same, count) -> count > 1 ? count - 1 : null));
+            before.forEach(custodian -> byCustodian.computeIfPresent(custodian, (same, count) -> count > 1 ? count - 1 : null));
         }
     }
 
-    synchronized boolean has(Hash commitment, String holder) {
-        return lacking.getOrDefault(commitment, List.of()).contains(holder);
+    synchronized boolean has(Hash commitment, String custodian) {
+        return missingCopies.getOrDefault(commitment, List.of()).contains(custodian);
     }
 
     synchronized void addLastCopy(DataClass dataClass, Hash commitment) {
@@ -46,11 +46,11 @@ final class AuditFindings {
                 .toList();
     }
 
-    synchronized void forgetLastCopies(DataClass dataClass) {
+    synchronized void removeLastCopies(DataClass dataClass) {
         lastCopies.remove(dataClass);
     }
 
-    synchronized void forget(Hash commitment) {
+    synchronized void remove(Hash commitment) {
         put(commitment, List.of());
         lastCopies.values().forEach(copies -> copies.remove(commitment));
         lastCopies.values().removeIf(Set::isEmpty);
@@ -58,24 +58,23 @@ final class AuditFindings {
 
     synchronized void clear() {
         lastCopies.clear();
-        lacking.clear();
-        byHolder.clear();
+        missingCopies.clear();
+        byCustodian.clear();
     }
 
     /** The number of copies that are missing. */
     synchronized long count() {
-        return byHolder.values().stream().mapToLong(Long::longValue).sum()
+        return byCustodian.values().stream().mapToLong(Long::longValue).sum()
                 + lastCopies.values().stream().mapToLong(Set::size).sum();
     }
 
     synchronized List<String> warnings() {
-        Stream<String> notShown = byHolder.entrySet().stream()
-                .map(holder -> "The holder " + SafeText.line(holder.getKey()) + " did not show its copy of "
-                        + holder.getValue()
-                        + " of this node's attachments. Tell its operator, or give the class another"
-                        + " holder.");
+        Stream<String> notShown = byCustodian.entrySet().stream()
+                .map(custodian -> "The custodian " + SafeText.line(custodian.getKey()) + " did not show its copy of "
+                        + custodian.getValue()
+                        + " of this node's attachments. Notify its operator, or add another custodian to the class.");
         Stream<String> alone = lastCopies.entrySet().stream()
-                .map(copies -> "This node is the only holder left of "
+                .map(copies -> "This node is the only custodian left of "
                         + copies.getValue().size()
                         + " attachments in the class "
                         + SafeText.quote(copies.getKey().name()) + " of "

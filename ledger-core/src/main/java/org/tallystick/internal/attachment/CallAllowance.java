@@ -4,25 +4,25 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /**
- * Limits calls that a node pays for and that another organisation can cause. Without a limit, that organisation could use up the
- * node's reserved room, and then the quota of the node's own organisation. For one thread.
+ * Token bucket for calls that this node pays for but another organisation can trigger. Without it, that organisation could
+ * exhaust the node's reserved capacity and then its organisation's quota. Not thread-safe.
  */
-final class CallAllowance {
+final class CustodianCallRateLimiter {
     private final long intervalNanos;
     private final long burstNanos;
     private final LongSupplier nanoTime;
-    private long fullAt; // when all calls so far have been earned back
+    private long fullAt; // when the bucket will be full again
 
-    /** Allows {@code burst} calls at once, and then one in each interval. */
-    CallAllowance(int burst, Duration interval, LongSupplier nanoTime) {
+    /** Allows a burst of {@code burst} calls, and then one per interval. */
+    CustodianCallRateLimiter(int burst, Duration interval, LongSupplier nanoTime) {
         this.intervalNanos = interval.toNanos();
         this.burstNanos = burst * intervalNanos;
         this.nanoTime = nanoTime;
         this.fullAt = nanoTime.getAsLong();
     }
 
-    /** Counts a call, if one is allowed now. */
-    boolean tryTake() {
+    /** Takes a token if one is available. */
+    boolean tryAcquire() {
         long now = nanoTime.getAsLong();
         long owed = Math.max(0, fullAt - now) + intervalNanos;
         if (owed > burstNanos) {

@@ -7,29 +7,29 @@ import org.tallystick.api.BlockRef;
 import org.tallystick.model.Hash;
 
 /**
- * The last block on which a cursor rests. A store that is replaced while the node runs can come back shorter, or with another
- * history; the same numbers then mean other orders and entries. Thread-safe.
+ * Detects a rollback or fork beneath a cursor. A store that is replaced at run time can be shorter or have a different history,
+ * in which the same numbers refer to different orders and entries. Thread-safe.
  */
-final class ChainAnchor {
+final class ChainRollbackDetector {
 
     private final Supplier<BlockRef> head;
     private final LongFunction<Optional<Hash>> hashAt;
     private BlockRef last;
     private boolean broken;
 
-    ChainAnchor(AttachmentLink link) {
+    ChainRollbackDetector(AttachmentLink link) {
         this(link::head, link::hashAt);
     }
 
-    /** Anchors at the present head; {@code hashAt} is empty for a height at which the node has no block. */
-    ChainAnchor(Supplier<BlockRef> head, LongFunction<Optional<Hash>> hashAt) {
+    /** Starts at the current head; {@code hashAt} returns empty for a height at which the node has no block. */
+    ChainRollbackDetector(Supplier<BlockRef> head, LongFunction<Optional<Hash>> hashAt) {
         this.head = head;
         this.hashAt = hashAt;
         this.last = head.get();
     }
 
-    /** Whether the chain has only grown since this anchor was made. Once false, always false. */
-    synchronized boolean holds() {
+    /** Whether the chain has only been extended since construction. Once false, always false. */
+    synchronized boolean isIntact() {
         BlockRef present = head.get();
         if (!broken && !present.equals(last)) {
             boolean hasGrown = present.height() > last.height()

@@ -10,19 +10,19 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import org.tallystick.spi.runtime.NodeRuntime;
 
-/** Lets work wait for a condition without a thread: the condition is tested again after each signal. Thread-safe. */
+/** Asynchronous condition variable: conditions are re-evaluated after each signal, without blocking a thread. Thread-safe. */
 final class ChangeSignal {
 
-    private final HolderRuntime runtime;
+    private final CustodianRuntime runtime;
     private final Set<Runnable> tests = new LinkedHashSet<>(); // guarded by this, as what follows
     private final Set<Runnable> queued = new HashSet<>(); // the tests that wait for a worker
 
-    ChangeSignal(HolderRuntime runtime) {
+    ChangeSignal(CustodianRuntime runtime) {
         this.runtime = runtime;
     }
 
-    /** Completes with true when the condition holds, at once if it does now, and with false when the patience has run out. */
-    CompletableFuture<Boolean> await(BooleanSupplier condition, Duration patience) {
+    /** Completes with true as soon as the condition holds, or with false on timeout. */
+    CompletableFuture<Boolean> await(BooleanSupplier condition, Duration maxWait) {
         if (condition.getAsBoolean()) {
             return completedFuture(true);
         }
@@ -30,7 +30,7 @@ final class ChangeSignal {
         Runnable test = () -> test(condition, outcome);
         add(test);
         NodeRuntime.Scheduled timeout =
-                runtime.schedule(patience, () -> runtime.workers().execute(() -> outcome.complete(false)));
+                runtime.schedule(maxWait, () -> runtime.workers().execute(() -> outcome.complete(false)));
         test.run(); // the change may have come before the test was added
         return outcome.whenComplete((held, failure) -> {
             timeout.cancel();
@@ -56,7 +56,7 @@ final class ChangeSignal {
         tests.remove(test);
     }
 
-    /** Has the workers test all conditions again; signals that come before a test begins count as one. Never blocks. */
+    /** Re-evaluates all conditions on the workers. Signals that arrive before an evaluation starts are coalesced. Never blocks. */
     synchronized void signal() {
         for (Runnable test : tests) {
             if (queued.add(test)) {

@@ -1,7 +1,7 @@
 package org.tallystick.internal.attachment;
 
 import static java.util.concurrent.CompletableFuture.failedFuture;
-import static org.tallystick.internal.attachment.Steps.step;
+import static org.tallystick.internal.attachment.IoFutures.step;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -10,22 +10,22 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 
-/** Decides when a holder checks in: after an absence, when its consent has changed, and after new files. One check-in at a time. */
+/** Schedules a custodian's check-ins: after downtime, after a consent change, and after new files. Runs one check-in at a time. */
 final class CheckInSchedule {
 
-    /** At most one check-in in this time is for new files, or repeats one that was refused. */
+    /** Minimum interval between check-ins for new files, and between retries of a rejected one. */
     static final Duration INTERVAL = Duration.ofMinutes(1);
 
-    private final HolderStore store;
-    private final HolderStore.Registry registry;
+    private final CustodianStore store;
+    private final CustodianStore.Registry registry;
     private final LongSupplier nanoTime;
     private boolean advancedSinceStart;
     private long filesMarked;
     private long markedAt;
-    private Optional<StoreLoss> refusal = Optional.empty();
-    private long refusedAt;
+    private Optional<StoreLossException> rejection = Optional.empty();
+    private long rejectedAt;
 
-    CheckInSchedule(HolderStore store, HolderStore.Registry registry, LongSupplier nanoTime) {
+    CheckInSchedule(CustodianStore store, CustodianStore.Registry registry, LongSupplier nanoTime) {
         this.store = store;
         this.registry = registry;
         this.nanoTime = nanoTime;
@@ -33,25 +33,25 @@ final class CheckInSchedule {
     }
 
     /** Checks in now. The first success also advances the store's mark. */
-    CompletableFuture<Void> now(List<String> holdsFor) throws IOException {
-        if (refusal.isPresent() && !isOver(refusedAt)) {
-            throw refusal.get();
+    CompletableFuture<Void> checkInNow(List<String> holdsFor) throws IOException {
+        if (rejection.isPresent() && !hasIntervalElapsed(rejectedAt)) {
+            throw rejection.get();
         }
         return store.checkIn(registry, holdsFor)
-                .exceptionallyCompose(Steps.catching(StoreLoss.class, this::refused))
-                .thenCompose(step(accepted -> accepted(holdsFor)));
+                .exceptionallyCompose(IoFutures.catching(StoreLossException.class, this::onRejected))
+                .thenCompose(step(accepted -> onAccepted(holdsFor)));
     }
 
-    private CompletableFuture<Void> refused(StoreLoss loss) {
-        refusal = Optional.of(loss);
-        refusedAt = nanoTime.getAsLong();
+    private CompletableFuture<Void> onRejected(StoreLossException loss) {
+        rejection = Optional.of(loss);
+        rejectedAt = nanoTime.getAsLong();
         return failedFuture(loss);
     }
 
-    private CompletableFuture<Void> accepted(List<String> holdsFor) throws IOException {
-        refusal = Optional.empty();
+    private CompletableFuture<Void> onAccepted(List<String> holdsFor) throws IOException {
+        rejection = Optional.empty();
         if (advancedSinceStart && !store.files().label().lossDeclared()) {
-            return Steps.done();
+            return IoFutures.done();
         }
         return store.advance(registry, holdsFor).thenRun(() -> advancedSinceStart = true);
     }
@@ -59,8 +59,8 @@ final class CheckInSchedule {
     /** Advances the mark if files have been added, so that a copy without them is noticed. Only while the node is current. */
     CompletableFuture<Void> afterNewFiles(List<String> holdsFor) throws IOException {
         long written = store.files().written();
-        if (written == filesMarked || !isOver(markedAt)) {
-            return Steps.done();
+        if (written == filesMarked || !hasIntervalElapsed(markedAt)) {
+            return IoFutures.done();
         }
         return store.advance(registry, holdsFor).thenRun(() -> {
             filesMarked = written;
@@ -68,7 +68,7 @@ final class CheckInSchedule {
         });
     }
 
-    private boolean isOver(long since) {
+    private boolean hasIntervalElapsed(long since) {
         return nanoTime.getAsLong() - since >= INTERVAL.toNanos();
     }
 }

@@ -1,10 +1,10 @@
 package org.tallystick.internal.attachment;
 
 /**
- * A piece of an attachment's plain bytes.
+ * A chunk of an attachment's plaintext.
  *
- * @param total the size of all pieces together
- * @param bytes {@link #SIZE} of them, except in the last piece
+ * @param total the size of the entire plaintext
+ * @param bytes {@link #SIZE} bytes, except in the last chunk
  */
 @SuppressWarnings("ArrayRecordComponent") // compared nowhere
 public record Chunk(int total, byte[] bytes) {

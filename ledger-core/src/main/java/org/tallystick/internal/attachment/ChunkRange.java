@@ -8,7 +8,7 @@ import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
-/** A range of an attachment's plain bytes. With an expected hash, they are checked before the last of them are given out. */
+/** Streams a range of an attachment's plaintext. An expected hash is verified before the last bytes are returned. */
 final class ChunkRange extends InputStream {
 
     private final ChunkSource source;

@@ -4,14 +4,14 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The plain bytes of one attachment, in chunks. */
+/** Chunked access to an attachment's plaintext. */
 @FunctionalInterface
 public interface ChunkSource {
 
     /** The chunk with an index from 0, or with {@link Chunk#LAST} the last one. */
     Chunk read(int index) throws IOException;
 
-    /** The same source, which keeps the chunk that was read last: a small attachment has no other. */
+    /** Returns a view that caches the last chunk read, which is the only chunk of a small attachment. */
     default ChunkSource cached() {
         Map<Integer, Chunk> kept = new ConcurrentHashMap<>();
         return index -> {

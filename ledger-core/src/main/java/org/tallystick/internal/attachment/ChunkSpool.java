@@ -10,9 +10,11 @@ import org.tallystick.internal.crypto.AesGcm;
 import org.tallystick.spi.storage.AttachmentStore;
 
 /**
- * Holds the chunks of a transfer until all have come, since the store writes a file in one go and no thread may wait for a peer.
- * Up to 1 MiB stays in memory. The rest goes to a scratch file in the payer's share, under a key that is never stored, so a crash
- * leaves nothing readable. For one thread at a time.
+ * Buffers a transfer's chunks until all have arrived, because the store writes a file in one pass and no thread may block on a
+ * peer.
+ *
+ * <p>Up to 1 MiB stays in memory. The rest spills to a temporary file, charged to the payer's quota and encrypted with an
+ * ephemeral key, so a crash leaves nothing readable. Not thread-safe.
  */
 final class ChunkSpool implements ChunkSource, AutoCloseable {
 
@@ -22,7 +24,7 @@ final class ChunkSpool implements ChunkSource, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ChunkSpool.class);
 
     private final AttachmentStore store;
-    private final VolumeShares shares;
+    private final VolumeQuotas quotas;
     private final String payer;
     private final String fileName;
     private final AesGcm cipher = new AesGcm(AesGcm.random(AesGcm.KEY_SIZE));
@@ -30,18 +32,18 @@ final class ChunkSpool implements ChunkSource, AutoCloseable {
     private int chunksInFile;
 
     /** No other spool with this number may be open. */
-    ChunkSpool(AttachmentStore store, VolumeShares shares, String payer, long number) {
+    ChunkSpool(AttachmentStore store, VolumeQuotas quotas, String payer, long number) {
         this.store = store;
-        this.shares = shares;
+        this.quotas = quotas;
         this.payer = payer;
         this.fileName = PREFIX + number;
     }
 
-    /** Throws if the payer's share cannot take an attachment with fields of this size, and its scratch file beside it. */
-    void requireRoomFor(int fieldBytes) throws IOException {
+    /** Throws if the payer's quota cannot fit both an attachment with fields of this size and its temporary file. */
+    void requireSpaceFor(int fieldBytes) throws IOException {
         int spills = Math.max(0, Chunk.countFor(fieldBytes) - 1) / CHUNKS_IN_MEMORY;
         long scratchBytes = (long) spills * CHUNKS_IN_MEMORY * SealedFile.SEALED_CHUNK;
-        shares.requireRoom(payer, 1, VolumeShares.BLOCK + fieldBytes + scratchBytes);
+        quotas.requireCapacity(payer, 1, VolumeQuotas.BLOCK + fieldBytes + scratchBytes);
     }
 
     /** Adds the next chunk. All but the last must be full. */
@@ -58,7 +60,7 @@ final class ChunkSpool implements ChunkSource, AutoCloseable {
     private void spill() throws IOException {
         ByteBuffer sealed = ByteBuffer.allocate(inMemory.size() * SealedFile.SEALED_CHUNK);
         long position = fileSize();
-        shares.take(payer, 0, sealed.capacity());
+        quotas.allocate(payer, 0, sealed.capacity());
         for (Chunk chunk : inMemory) {
             sealed.put(cipher.seal(chunksInFile++, chunk.bytes()));
         }
@@ -78,7 +80,7 @@ final class ChunkSpool implements ChunkSource, AutoCloseable {
         }
         byte[] sealed = store.read(fileName, (long) index * SealedFile.SEALED_CHUNK, SealedFile.SEALED_CHUNK);
         byte[] plain =
-                cipher.open(index, sealed).orElseThrow(() -> new IOException("its scratch file here is damaged"));
+                cipher.open(index, sealed).orElseThrow(() -> new IOException("its local temporary file is corrupt"));
         return new Chunk(inMemory.get(0).total(), plain);
     }
 
@@ -87,7 +89,7 @@ final class ChunkSpool implements ChunkSource, AutoCloseable {
         if (chunksInFile == 0) {
             return;
         }
-        shares.count(VolumeShares.tagOf(payer), 0, -fileSize());
+        quotas.count(VolumeQuotas.tagOf(payer), 0, -fileSize());
         try {
             store.delete(List.of(fileName));
         } catch (IOException | RuntimeException e) {

@@ -18,21 +18,23 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /**
- * Audits custody on a schedule: reads this node's own copy of each attachment in full, and compares a random chunk with each other
- * holder's. A damaged copy here goes to the {@link Replicator}; a holder that fails twice is reported until it passes. A slow
- * holder is asked later, so that it cannot hold up the audit of the other copies. Thread-safe.
+ * Periodic scrubber and replica audit: reads each local attachment in full, and compares a random chunk with every other
+ * custodian.
+ *
+ * <p>A corrupt local copy is passed to the {@link Replicator}. A custodian that fails twice is reported until it passes. Slow
+ * custodians are deferred, so that they cannot block the audit of other copies. Thread-safe.
  */
 final class CustodyAuditor {
 
-    private static final Duration LONGEST_PAUSE = Duration.ofMinutes(10);
+    private static final Duration MAX_BACKOFF = Duration.ofMinutes(10);
 
     /** A node that restarts more often than its interval must still audit. */
-    private static final Duration FIRST_AUDIT = Duration.ofMinutes(10);
+    private static final Duration INITIAL_DELAY = Duration.ofMinutes(10);
 
-    /** Bounds the rate of requests to holders that lack their copies. */
-    private static final Duration PAUSE_AFTER_FAILURE = Duration.ofMillis(10);
+    /** Limits the request rate to custodians that lack their copies. */
+    private static final Duration FAILURE_DELAY = Duration.ofMillis(10);
 
-    /** Six pauses take about a minute. A holder that is slow for longer fails, or slowness would evade the audit. */
+    /** Six backoffs take about a minute. A custodian that is slow for longer fails, so that slowness cannot evade the audit. */
     private static final int MAX_POSTPONEMENTS = 6;
 
     private enum Verdict {
@@ -41,27 +43,27 @@ final class CustodyAuditor {
         POSTPONED
     }
 
-    /** The chunk that the other holders must show. */
+    /** The chunk that the other custodians must return. */
     private record Sample(Hash commitment, int index, Bytes bytes) {}
 
-    private final HolderParts parts;
+    private final CustodianContext parts;
     private final Duration interval;
     private final PayerBacklog unaudited;
     private final AuditFindings findings = new AuditFindings();
     private final Executor threads;
-    private final Map<String, TransferLimiter.Pace> paceByPayer = new ConcurrentHashMap<>();
+    private final Map<String, TransferLimiter.Throttle> throttleByPayer = new ConcurrentHashMap<>();
     private long nextAudit; // in nanoseconds; guarded by this
 
-    CustodyAuditor(HolderParts parts, Duration interval) {
+    CustodyAuditor(CustodianContext parts, Duration interval) {
         this.parts = parts;
         this.interval = interval;
-        this.unaudited = new PayerBacklog(SealedFiles.MAX_FILES, LONGEST_PAUSE, parts.runtime()::nanoTime);
+        this.unaudited = new PayerBacklog(SealedFiles.MAX_FILES, MAX_BACKOFF, parts.runtime()::nanoTime);
         this.threads = parts.runtime().newPool("audits");
-        this.nextAudit = parts.runtime().nanoTime() + Math.min(interval.toNanos(), FIRST_AUDIT.toNanos());
+        this.nextAudit = parts.runtime().nanoTime() + Math.min(interval.toNanos(), INITIAL_DELAY.toNanos());
     }
 
-    /** True once in each interval; the caller then passes every entry that this node holds to {@link #include}. */
-    synchronized boolean beginsAudit() {
+    /** Returns true once per interval. The caller then passes every locally stored entry to {@link #include}. */
+    synchronized boolean tryStartAudit() {
         long now = parts.runtime().nanoTime();
         if (now - nextAudit < 0) {
             return false;
@@ -74,12 +76,12 @@ final class CustodyAuditor {
         unaudited.add(entry.terms().dataClass().organisation(), entry.commitment(), Duration.ZERO);
     }
 
-    void forget(Hash commitment) {
+    void remove(Hash commitment) {
         unaudited.remove(commitment);
-        findings.forget(commitment);
+        findings.remove(commitment);
     }
 
-    void forgetAll() {
+    void clear() {
         unaudited.clear();
         findings.clear();
     }
@@ -94,21 +96,21 @@ final class CustodyAuditor {
         findings.lastCopyOfEachClass().forEach(this::reviewClassOf);
     }
 
-    /** Ends the report of a class as soon as it has a second holder again. */
+    /** Clears a class's warning once it has a second custodian again. */
     private void reviewClassOf(Hash lastCopy) {
         Optional<Registration> entry =
-                parts.register().entry(lastCopy).filter(found -> found.erasure().isEmpty());
+                parts.registry().entry(lastCopy).filter(found -> found.erasure().isEmpty());
         if (entry.isEmpty()) {
-            findings.forget(lastCopy);
-        } else if (!isLastHolder(parts.register().rules(entry.get()))) {
-            findings.forgetLastCopies(entry.get().terms().dataClass());
+            findings.remove(lastCopy);
+        } else if (!isLastCustodian(parts.registry().rules(entry.get()))) {
+            findings.removeLastCopies(entry.get().terms().dataClass());
         }
     }
 
-    /** A holder that withdraws its consent or is removed is not asked any more. A ledger with one validator needs only one. */
-    private boolean isLastHolder(ClassRules rules) {
+    /** Custodians that withdrew consent or were removed do not count. A single-validator ledger needs only one. */
+    private boolean isLastCustodian(ClassRules rules) {
         boolean isAlone =
-                rules.present().size() == 1 && rules.isHeldBy(parts.register().self());
+                rules.present().size() == 1 && rules.isHeldBy(parts.registry().self());
         return isAlone
                 && rules.holders().size() > 1
                 && parts.link().validators().size() > 1;
@@ -117,72 +119,72 @@ final class CustodyAuditor {
     /** Only the first attempt reads the own copy in full. */
     private CompletableFuture<Boolean> audit(PayerBacklog.Job job) throws IOException {
         Hash commitment = job.commitment();
-        Optional<RegisterClient.Duty> duty = parts.register().duty(commitment);
+        Optional<AttachmentRegistryClient.Assignment> assignment = parts.registry().assignment(commitment);
         boolean isFirstAttempt = job.failures() == 0;
-        if (duty.isEmpty()
+        if (assignment.isEmpty()
                 || !(isFirstAttempt
                         ? parts.files().verify(commitment)
-                        : parts.files().hasSound(commitment))) {
+                        : parts.files().hasIntact(commitment))) {
             return conclude(job, Map.of());
         }
-        if (isLastHolder(duty.get().rules())) {
-            findings.addLastCopy(duty.get().entry().terms().dataClass(), commitment);
+        if (isLastCustodian(assignment.get().rules())) {
+            findings.addLastCopy(assignment.get().entry().terms().dataClass(), commitment);
         }
         ChunkSource own = parts.files().source(commitment);
         int chunks = Chunk.countFor(own.read(0).total());
         int index = parts.runtime().random().nextInt(chunks);
         Sample sample = new Sample(commitment, index, Bytes.wrap(own.read(index).bytes()));
-        TransferLimiter.Pace pace = paceByPayer.computeIfAbsent(
-                job.payer(), unused -> parts.limiter().newPace());
+        TransferLimiter.Throttle pace = throttleByPayer.computeIfAbsent(
+                job.payer(), unused -> parts.limiter().newThrottle());
         return pace.chunks(isFirstAttempt ? chunks : 0)
-                .thenCompose(paced -> askOthers(duty.get().rules().present(), sample))
+                .thenCompose(paced -> challengeOthers(assignment.get().rules().present(), sample))
                 .thenCompose(verdicts -> conclude(job, verdicts));
     }
 
-    private CompletableFuture<Map<Custodian, Verdict>> askOthers(List<Custodian> holders, Sample sample) {
-        List<Custodian> others = holders.stream()
-                .filter(holder -> !parts.register().isSelf(holder))
+    private CompletableFuture<Map<Custodian, Verdict>> challengeOthers(List<Custodian> custodians, Sample sample) {
+        List<Custodian> others = custodians.stream()
+                .filter(custodian -> !parts.registry().isSelf(custodian))
                 .toList();
         Map<Custodian, Verdict> verdicts = new LinkedHashMap<>();
-        return Steps.inSequence(
-                        others, holder -> ask(holder, sample).thenAccept(verdict -> verdicts.put(holder, verdict)))
+        return IoFutures.inSequence(
+                        others, custodian -> challenge(custodian, sample).thenAccept(verdict -> verdicts.put(custodian, verdict)))
                 .thenApply(askedAll -> verdicts);
     }
 
-    private CompletableFuture<Verdict> ask(Custodian holder, Sample sample) {
-        return RemoteChunks.forCopy(parts, holder.node(), sample.commitment(), HolderClient.Patience.SKIP_SLOW)
+    private CompletableFuture<Verdict> challenge(Custodian custodian, Sample sample) {
+        return RemoteChunks.forCopy(parts, custodian.node(), sample.commitment(), CustodianClient.SlowPeerPolicy.SKIP_SLOW)
                 .fetch(sample.index())
                 .thenApply(
                         chunk -> Bytes.wrap(chunk.bytes()).equals(sample.bytes()) ? Verdict.SHOWN : Verdict.NOT_SHOWN)
-                .exceptionallyCompose(Steps.catching(
+                .exceptionallyCompose(IoFutures.catching(
                         IOException.class,
                         failure -> completedFuture(
-                                failure instanceof HolderClient.TooSlow ? Verdict.POSTPONED : Verdict.NOT_SHOWN)));
+                                failure instanceof CustodianClient.SlowPeerException ? Verdict.POSTPONED : Verdict.NOT_SHOWN)));
     }
 
-    /** Notes the findings, and completes with whether every holder has passed. */
+    /** Records the findings, and completes with whether every custodian passed. */
     private CompletableFuture<Boolean> conclude(PayerBacklog.Job job, Map<Custodian, Verdict> verdicts) {
         List<String> lacking = verdicts.keySet().stream()
-                .filter(holder -> hasFailed(job, holder, verdicts.get(holder)))
+                .filter(custodian -> hasFailed(job, custodian, verdicts.get(custodian)))
                 .map(Custodian::organisation)
                 .toList();
-        // A holder may have seen an erasure order before this node has.
+        // A custodian may have seen an erasure order before this node.
         boolean isConfirmed = !lacking.isEmpty()
                 && job.failures() > 0
-                && parts.register().duty(job.commitment()).isPresent();
+                && parts.registry().assignment(job.commitment()).isPresent();
         findings.put(job.commitment(), isConfirmed ? lacking : List.of());
         boolean allPassed = verdicts.values().stream().allMatch(Verdict.SHOWN::equals);
         return parts.runtime()
-                .delay(lacking.isEmpty() ? Duration.ZERO : PAUSE_AFTER_FAILURE)
+                .delay(lacking.isEmpty() ? Duration.ZERO : FAILURE_DELAY)
                 .thenApply(paused -> allPassed);
     }
 
-    private boolean hasFailed(PayerBacklog.Job job, Custodian holder, Verdict verdict) {
+    private boolean hasFailed(PayerBacklog.Job job, Custodian custodian, Verdict verdict) {
         return switch (verdict) {
             case SHOWN -> false;
             case NOT_SHOWN -> true;
             case POSTPONED ->
-                job.failures() >= MAX_POSTPONEMENTS || findings.has(job.commitment(), holder.organisation());
+                job.failures() >= MAX_POSTPONEMENTS || findings.has(job.commitment(), custodian.organisation());
         };
     }
 }

@@ -20,13 +20,13 @@ import org.tallystick.model.NodeId;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.TransactionSignature;
 
-/** Offers new attachments to the other holders, and collects their signatures of custody. Thread-safe. */
+/** Offers new attachments to the other custodians and collects their custody signatures. Thread-safe. */
 final class CustodyCollector {
 
-    /** Offers an attachment to another holder; see {@link HolderClient#offer}. */
+    /** Offers an attachment to another custodian; see {@link CustodianClient#offer}. */
     @FunctionalInterface
     interface Offers {
-        CompletableFuture<Bytes> offer(PublicKey holder, Deposit deposit);
+        CompletableFuture<Bytes> offer(PublicKey custodian, Deposit deposit);
     }
 
     private final Hash chainId;
@@ -49,29 +49,29 @@ final class CustodyCollector {
     }
 
     /**
-     * Completes with the first signatures that suffice; the other holders go on copying. Fails with {@link LedgerBusyException}
-     * when all have answered and too few have signed.
+     * Completes as soon as there are enough signatures; the other custodians continue copying. Fails with
+     * {@link LedgerBusyException} if all have responded and too few have signed.
      */
     CompletableFuture<List<TransactionSignature>> collect(Deposit unsigned, ClassRules rules) {
         Signatures signatures = new Signatures(unsigned, rules);
         openOffers.put(unsigned.commitment(), rules);
-        CompletableFuture<?>[] answers =
-                rules.present().stream().map(signatures::ask).toArray(CompletableFuture<?>[]::new);
-        CompletableFuture.allOf(answers).whenComplete((answered, failure) -> {
+        CompletableFuture<?>[] responses =
+                rules.present().stream().map(signatures::sendOffer).toArray(CompletableFuture<?>[]::new);
+        CompletableFuture.allOf(responses).whenComplete((answered, failure) -> {
             openOffers.remove(unsigned.commitment());
             signatures.end();
         });
         return signatures.enough;
     }
 
-    /** The answers to one offer. */
+    /** The responses to one offer. */
     private final class Signatures {
 
         private final Deposit deposit;
         private final ClassRules rules;
         private final byte[] message;
         private final Map<PublicKey, TransactionSignature> signed = new ConcurrentSkipListMap<>();
-        private final Queue<String> refusals = new ConcurrentLinkedQueue<>();
+        private final Queue<String> rejections = new ConcurrentLinkedQueue<>();
         private final CompletableFuture<List<TransactionSignature>> enough = new CompletableFuture<>();
 
         Signatures(Deposit deposit, ClassRules rules) {
@@ -80,40 +80,40 @@ final class CustodyCollector {
             this.message = deposit.message(chainId).toArray();
         }
 
-        CompletableFuture<?> ask(Custodian holder) {
-            if (holder.node().equals(nodeKey.publicKey())) {
-                add(holder, nodeKey.sign(message));
-                return Steps.done();
+        CompletableFuture<?> sendOffer(Custodian custodian) {
+            if (custodian.node().equals(nodeKey.publicKey())) {
+                add(custodian, nodeKey.sign(message));
+                return IoFutures.done();
             }
-            return peers.offer(holder.node(), deposit).whenComplete((signature, failure) -> {
+            return peers.offer(custodian.node(), deposit).whenComplete((signature, failure) -> {
                 if (failure != null) {
-                    refusals.add(holder.organisation() + ": "
-                            + Steps.causeOf(failure).getMessage());
+                    rejections.add(custodian.organisation() + ": "
+                            + IoFutures.causeOf(failure).getMessage());
                 } else if (!enough.isDone()) {
-                    verifyAndAdd(holder, signature);
+                    verifyAndAdd(custodian, signature);
                 }
             });
         }
 
-        private void verifyAndAdd(Custodian holder, Bytes signature) {
-            if (verifier.verify(holder.node(), message, signature)) {
-                add(holder, signature);
+        private void verifyAndAdd(Custodian custodian, Bytes signature) {
+            if (verifier.verify(custodian.node(), message, signature)) {
+                add(custodian, signature);
             } else {
-                refusals.add(holder.organisation() + ": its signature is wrong");
+                rejections.add(custodian.organisation() + ": its signature is wrong");
             }
         }
 
-        private void add(Custodian holder, Bytes signature) {
-            signed.put(holder.node(), new TransactionSignature(holder.node(), signature));
+        private void add(Custodian custodian, Bytes signature) {
+            signed.put(custodian.node(), new TransactionSignature(custodian.node(), signature));
             if (rules.isCustody(signed.keySet(), deposit.terms().dataClass().organisation())) {
                 enough.complete(List.copyOf(signed.values()));
             }
         }
 
-        /** Has no effect if enough holders have signed. */
+        /** Has no effect if enough custodians have signed. */
         void end() {
-            LedgerBusyException tooFew = new LedgerBusyException("too few holders took the attachment " + refusals);
-            if (signed.keySet().stream().anyMatch(holder -> !holder.equals(nodeKey.publicKey()))) {
+            LedgerBusyException tooFew = new LedgerBusyException("too few custodians accepted the attachment " + rejections);
+            if (signed.keySet().stream().anyMatch(custodian -> !custodian.equals(nodeKey.publicKey()))) {
                 tooFew.initCause(new CopiesLeftException());
             }
             enough.completeExceptionally(tooFew);

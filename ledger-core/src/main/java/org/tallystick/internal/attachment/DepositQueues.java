@@ -11,54 +11,54 @@ import org.tallystick.api.LedgerBusyException;
 import org.tallystick.model.AccountId;
 
 /**
- * Deposits that wait, in one queue for each responsible organisation. A deposit waits for that organisation's holders, so each queue
- * has its own limit of deposits under way. Within a queue the senders take turns. Thread-safe.
+ * Bulkhead for deposits, with a queue and a concurrency limit per responsible organisation, because a deposit waits for that
+ * organisation's custodians. Senders are served round-robin within a queue. Thread-safe.
  */
 final class DepositQueues {
 
-    static final int MAX_UNDER_WAY = 4;
+    static final int MAX_IN_FLIGHT = 4;
 
-    private static final int MAX_WAITING = 20_000;
+    private static final int MAX_QUEUED = 20_000;
 
-    private static final class Lane {
-        final RoundRobinQueue<AccountId, Steps.FirstStep<?>> waiting = new RoundRobinQueue<>(MAX_WAITING);
-        int underWay;
+    private static final class Partition {
+        final RoundRobinQueue<AccountId, IoFutures.AsyncOperation<?>> waiting = new RoundRobinQueue<>(MAX_QUEUED);
+        int inFlight;
     }
 
     private final Executor threads;
-    private final Map<String, Lane> lanes = new HashMap<>(); // those with deposits under way; guarded by this
+    private final Map<String, Partition> partitions = new HashMap<>(); // only those with deposits in flight; guarded by this
 
     DepositQueues(Executor threads) {
         this.threads = threads;
     }
 
-    /** Queues a deposit. The future has its outcome, or fails with {@link LedgerBusyException} if the sender has no room. */
-    synchronized <T> CompletableFuture<T> add(String organisation, AccountId sender, Steps.FirstStep<T> deposit) {
+    /** Queues a deposit. The future fails with {@link LedgerBusyException} if the sender has no queue capacity. */
+    synchronized <T> CompletableFuture<T> add(String organisation, AccountId sender, IoFutures.AsyncOperation<T> deposit) {
         CompletableFuture<T> outcome = new CompletableFuture<>();
-        Steps.FirstStep<T> reported =
-                () -> Steps.start(deposit).whenComplete((value, failure) -> Steps.settle(outcome, value, failure));
-        Lane lane = lanes.computeIfAbsent(organisation, unused -> new Lane());
-        if (!lane.waiting.offer(sender, reported)) {
-            return failedFuture(new LedgerBusyException("too many attachments of this account wait"));
+        IoFutures.AsyncOperation<T> reported =
+                () -> IoFutures.start(deposit).whenComplete((value, failure) -> IoFutures.settle(outcome, value, failure));
+        Partition partition = partitions.computeIfAbsent(organisation, unused -> new Partition());
+        if (!partition.waiting.offer(sender, reported)) {
+            return failedFuture(new LedgerBusyException("too many queued attachments for this account"));
         }
-        if (lane.underWay < MAX_UNDER_WAY) {
-            lane.underWay++;
-            beginNext(organisation, lane);
+        if (partition.inFlight < MAX_IN_FLIGHT) {
+            partition.inFlight++;
+            startNext(organisation, partition);
         }
         return outcome;
     }
 
-    /** Gives a place that has become free to the next deposit, if one waits. */
-    private synchronized void beginNext(String organisation, Lane lane) {
-        Optional<Steps.FirstStep<?>> next = lane.waiting.poll();
+    /** Assigns a freed slot to the next queued deposit, if any. */
+    private synchronized void startNext(String organisation, Partition partition) {
+        Optional<IoFutures.AsyncOperation<?>> next = partition.waiting.poll();
         if (next.isPresent()) {
             threads.execute(
-                    () -> Steps.start(next.get()).whenComplete((value, failure) -> beginNext(organisation, lane)));
+                    () -> IoFutures.start(next.get()).whenComplete((value, failure) -> startNext(organisation, partition)));
             return;
         }
-        lane.underWay--;
-        if (lane.underWay == 0) {
-            lanes.remove(organisation);
+        partition.inFlight--;
+        if (partition.inFlight == 0) {
+            partitions.remove(organisation);
         }
     }
 }

@@ -1,13 +1,13 @@
 package org.tallystick.internal.attachment;
 
-import static org.tallystick.internal.attachment.Steps.compute;
+import static org.tallystick.internal.attachment.IoFutures.compute;
 
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.tallystick.api.LedgerAttachments.DepositDraft;
 import org.tallystick.api.LedgerAttachments.Deposited;
-import org.tallystick.api.LedgerAttachments.NotAHolderException;
+import org.tallystick.api.LedgerAttachments.NotACustodianException;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.Attachment;
@@ -25,21 +25,21 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.PublicKey;
 
-/** Deposits the application's attachments: stores each at this node, and has enough holders sign for it. Thread-safe. */
+/** Deposits the application's attachments: stores each locally and collects enough custody signatures. Thread-safe. */
 final class Depositor {
 
-    private final HolderParts parts;
+    private final CustodianContext parts;
     private final ConsentWaiter consent;
     private final CustodyCollector collector;
-    private final UnnamedDeposits unnamed;
-    private final TransferLimiter.Pace pace;
+    private final UnreferencedDeposits unreferenced;
+    private final TransferLimiter.Throttle throttle;
 
-    Depositor(HolderParts parts, ConsentWaiter consent, CustodyCollector collector, UnnamedDeposits unnamed) {
+    Depositor(CustodianContext parts, ConsentWaiter consent, CustodyCollector collector, UnreferencedDeposits unreferenced) {
         this.parts = parts;
         this.consent = consent;
         this.collector = collector;
-        this.unnamed = unnamed;
-        this.pace = parts.limiter().newPace();
+        this.unreferenced = unreferenced;
+        this.throttle = parts.limiter().newThrottle();
     }
 
     /** The draft of a value of a Java class. */
@@ -61,9 +61,9 @@ final class Depositor {
 
     CompletableFuture<Deposited> deposit(AccountId sender, DepositDraft draft) {
         DataClass dataClass = new DataClass(draft.organisation().orElseGet(this::ownOrganisation), draft.className());
-        return consent.rulesOnce(dataClass, rules -> isHolder(rules) && hasEnoughHolders(rules, dataClass))
+        return consent.awaitRules(dataClass, rules -> isCustodian(rules) && hasEnoughCustodians(rules, dataClass))
                 .thenCompose(rules -> {
-                    requireHolders(rules, dataClass);
+                    requireCustodians(rules, dataClass);
                     Hash random = parts.store().salts().next();
                     SaltSource salts = SaltSource.derivedFrom(draft.random(), random);
                     return parts.lease()
@@ -76,36 +76,36 @@ final class Depositor {
     }
 
     private String ownOrganisation() {
-        return parts.register().ownOrganisation().orElse("");
+        return parts.registry().ownOrganisation().orElse("");
     }
 
-    private boolean isHolder(ClassRules rules) {
-        return rules.isHeldBy(parts.register().self());
+    private boolean isCustodian(ClassRules rules) {
+        return rules.isHeldBy(parts.registry().self());
     }
 
-    private static boolean hasEnoughHolders(ClassRules rules, DataClass dataClass) {
+    private static boolean hasEnoughCustodians(ClassRules rules, DataClass dataClass) {
         List<PublicKey> present = rules.present().stream().map(Custodian::node).toList();
         return rules.isCustody(present, dataClass.organisation());
     }
 
-    private void requireHolders(ClassRules rules, DataClass dataClass) {
+    private void requireCustodians(ClassRules rules, DataClass dataClass) {
         String name = dataClass.name() + " of " + dataClass.organisation();
-        if (!isHolder(rules)) {
-            throw new NotAHolderException("this node is no holder of " + name + ", and only a holder takes a deposit. "
-                    + adviceOnHolders(rules)
+        if (!isCustodian(rules)) {
+            throw new NotACustodianException("this node is not a custodian of " + name + ", and only a custodian accepts deposits. "
+                    + adviceOnCustodians(rules)
                     + "have a controller of " + dataClass.organisation() + " name this node in SetClass. For another"
                     + " organisation's class, use Attachment.keptFor" + adviceOnConsent(rules));
-        } else if (!rules.invited().isEmpty() && !hasEnoughHolders(rules, dataClass)) {
+        } else if (!rules.invited().isEmpty() && !hasEnoughCustodians(rules, dataClass)) {
             throw new LedgerBusyException("too few nodes hold " + name + adviceOnConsent(rules));
         }
     }
 
-    private static String adviceOnHolders(ClassRules rules) {
-        List<String> holders =
+    private static String adviceOnCustodians(ClassRules rules) {
+        List<String> custodians =
                 rules.present().stream().map(Custodian::organisation).distinct().toList();
-        return holders.isEmpty()
+        return custodians.isEmpty()
                 ? "It has none yet; "
-                : "Send the call through a holder's node or its HTTP gateway (there are holders at " + holders
+                : "Send the call through a custodian's node or its HTTP gateway (there are custodians at " + custodians
                         + "), or ";
     }
 
@@ -126,32 +126,32 @@ final class Depositor {
                 draft.subject().orElse(sender),
                 sender,
                 draft.replaces(),
-                parts.link().now().plus(AttachmentsContract.DEPOSIT_TIME));
+                parts.link().now().plus(AttachmentsContract.DEPOSIT_TTL));
     }
 
     /** Writes the file, and returns its deposit without signatures. */
     private Deposit store(DepositTerms terms, List<Part> fields, SaltSource salts) throws IOException {
-        UnnamedDeposits.Origin origin =
-                new UnnamedDeposits.Origin(new NodeId(parts.register().self()), terms.depositor());
-        unnamed.requireQuota(origin);
+        UnreferencedDeposits.Origin origin =
+                new UnreferencedDeposits.Origin(new NodeId(parts.registry().self()), terms.depositor());
+        unreferenced.requireQuota(origin);
         AttachmentContent content = parts.files()
                 .put(
                         ownOrganisation(),
                         terms.validUntil(),
                         parts.runtime()::requireOpen,
                         out -> AttachmentContent.write(terms.hash(), fields, salts, out));
-        unnamed.add(content.commitment(), origin);
+        unreferenced.add(content.commitment(), origin);
         return new Deposit(terms, content.root(), List.of());
     }
 
     private CompletableFuture<Deposit> collectCustody(Deposit unsigned, ClassRules rules) {
         Hash commitment = unsigned.commitment();
-        return pace.file(parts.files().find(commitment).map(SealedFile::size).orElse(0L))
+        return throttle.file(parts.files().find(commitment).map(SealedFile::size).orElse(0L))
                 .thenCompose(paced -> collector.collect(unsigned, rules))
                 .thenApply(custody -> new Deposit(unsigned.terms(), unsigned.root(), custody))
-                .exceptionallyCompose(Steps.catching(LedgerBusyException.class, tooFew -> {
-                    parts.files().erase(List.of(commitment)); // no call can name it
-                    unnamed.remove(commitment);
+                .exceptionallyCompose(IoFutures.catching(LedgerBusyException.class, tooFew -> {
+                    parts.files().erase(List.of(commitment)); // no call can reference it
+                    unreferenced.remove(commitment);
                     throw tooFew;
                 }));
     }

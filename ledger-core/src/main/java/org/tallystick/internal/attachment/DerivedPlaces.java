@@ -14,22 +14,24 @@ import org.tallystick.model.Bytes;
 import org.tallystick.spi.storage.AttachmentStore;
 
 /**
- * Remembers where the host has kept what it derives from attachments: its listeners, and the projection's tables. A node that
- * starts without one of them cannot tell whether the data is gone or merely out of reach, so only its operator can make it forget.
- * The file has a line for each place: a random id, a space, and the description. A first line has their hash, so that a
- * file that was cut short is not read as one with fewer places. Thread-safe.
+ * Persistent list of the locations of data derived from attachments: the application's listeners and the projection's tables.
+ *
+ * <p>A node that starts without one of them cannot determine whether the data is deleted or merely unreachable, so only the
+ * operator can remove a location. The file has one line per location: a random id, a space, and the description. A leading hash
+ * line detects truncation. Thread-safe.
  */
-final class DerivedPlaces {
+final class DerivedDataLocations {
     static final String FILE = "derived";
 
     private static final int ID_BYTES = 8;
 
     private final AttachmentStore store;
     private final Set<String> declaredLosses;
-    private SortedMap<String, String> ids = new TreeMap<>(); // by description; with them, a code declares no later loss
+    // by description; the ids prevent a loss code from matching a later loss
+    private SortedMap<String, String> ids = new TreeMap<>();
     private boolean stored;
 
-    DerivedPlaces(AttachmentStore store, Map<String, Long> found, Set<String> declaredLosses) throws IOException {
+    DerivedDataLocations(AttachmentStore store, Map<String, Long> found, Set<String> declaredLosses) throws IOException {
         this.store = store;
         this.declaredLosses = declaredLosses;
         byte[] bytes =
@@ -49,15 +51,15 @@ final class DerivedPlaces {
         return Sha256.hash(Bytes.utf8(lines)).toHex() + "\n" + lines;
     }
 
-    /** A place that the node has had is out of its reach. The message is meant for health. */
-    static final class OutOfReach extends IOException {
+    /** Thrown when a recorded location is unreachable. The message is shown in the health status. */
+    static final class UnreachableLocationException extends IOException {
         private static final long serialVersionUID = 1L;
 
-        OutOfReach(Collection<String> places, String code) {
+        UnreachableLocationException(Collection<String> locations, String code) {
             super("This node confirms no erasure, since it no longer deletes derived data through "
-                    + String.join(" and ", places)
-                    + ". Start it with the projection, database and listeners that it had. If that data is deleted for"
-                    + " good, start it with the setting declare-loss=" + code
+                    + String.join(" and ", locations)
+                    + ". Start it with the projection, database and listeners that it had. If that data is"
+ + " permanently deleted, start it with the setting declare-loss=" + code
                     + " (in Java: LedgerBuilder.declareLoss).");
         }
     }
@@ -68,28 +70,28 @@ final class DerivedPlaces {
     }
 
     /** Makes sure that the file exists, so that its absence means a loss from now on. */
-    synchronized void begin() throws IOException {
+    synchronized void initialize() throws IOException {
         if (!stored) {
             save(ids);
         }
     }
 
-    synchronized boolean knows(Set<String> places) {
-        return ids.keySet().containsAll(places);
+    synchronized boolean containsAll(Set<String> locations) {
+        return ids.keySet().containsAll(locations);
     }
 
-    /** Adds places; durable when this returns. */
-    synchronized void remember(Set<String> places) throws IOException {
+    /** Durably adds locations. */
+    synchronized void addAll(Set<String> locations) throws IOException {
         SortedMap<String, String> next = new TreeMap<>(ids);
-        places.forEach(place ->
+        locations.forEach(place ->
                 next.putIfAbsent(place, Bytes.wrap(AesGcm.random(ID_BYTES)).toHex()));
         save(next);
     }
 
     /**
-     * Checks that every remembered place is among these, and forgets those whose loss has been declared.
+     * Checks that every recorded location is reachable, and removes those whose loss has been declared.
      *
-     * @throws OutOfReach if one is missing
+     * @throws UnreachableLocationException if one is missing
      */
     synchronized void requireAllIn(Set<String> reached) throws IOException {
         SortedMap<String, String> missing = new TreeMap<>(ids);
@@ -97,9 +99,9 @@ final class DerivedPlaces {
         if (missing.isEmpty()) {
             return;
         }
-        String code = new StoreLoss("derived data is out of reach", "derived " + missing).code();
+        String code = new StoreLossException("derived data is out of reach", "derived " + missing).code();
         if (!declaredLosses.contains(code)) {
-            throw new OutOfReach(missing.keySet(), code);
+            throw new UnreachableLocationException(missing.keySet(), code);
         }
         SortedMap<String, String> next = new TreeMap<>(ids);
         next.keySet().retainAll(reached);

@@ -14,95 +14,95 @@ import org.tallystick.contract.attachments.AttachmentRecords.ErasureOrder;
 import org.tallystick.model.SafeText;
 
 /**
- * Confirms erasures on the ledger. It confirms an order only when the {@link ErasureExecutor} has carried it out, and the host's
- * listeners and the projection have deleted what they derived. It has a thread of its own, so a slow host delays no erasure.
+ * Confirms erasures on-chain, once the {@link ErasureExecutor} has executed the order and the application's listeners and the
+ * projection have deleted their derived data. Runs on a dedicated thread, so a slow application cannot delay erasure.
  */
 final class ErasureConfirmer {
 
     /** A confirmation covers all earlier orders, so a limit only delays it. */
-    private static final int CONFIRMATIONS_AT_ONCE = 500;
+    private static final int CONFIRMATION_BURST = 500;
 
     private static final Duration CONFIRMATION_INTERVAL = Duration.ofMinutes(2);
 
     private final AttachmentLink link;
-    private final RegisterClient register;
-    private final HolderLease lease;
-    private final HolderStore store;
+    private final AttachmentRegistryClient registry;
+    private final CustodianLease lease;
+    private final CustodianStore store;
     private final ErasureExecutor executor;
     private final List<Consumer<ErasureOrder>> listeners;
-    private final CallAllowance allowance;
-    private ChainAnchor history; // in which the two turns count
-    private volatile long toldTurn; // the last order that all listeners have had
+    private final CustodianCallRateLimiter rateLimiter;
+    private ChainRollbackDetector history; // the history that the two sequence numbers refer to
+    private volatile long notifiedTurn; // the last order delivered to all listeners
     private long settledTurn; // the last order that is confirmed or does not name this node
 
-    ErasureConfirmer(HolderParts parts, ErasureExecutor executor, List<Consumer<ErasureOrder>> listeners) {
+    ErasureConfirmer(CustodianContext parts, ErasureExecutor executor, List<Consumer<ErasureOrder>> listeners) {
         this.link = parts.link();
-        this.register = parts.register();
+        this.registry = parts.registry();
         this.lease = parts.lease();
         this.store = parts.store();
         this.executor = executor;
         this.listeners = listeners;
-        this.allowance = new CallAllowance(CONFIRMATIONS_AT_ONCE, CONFIRMATION_INTERVAL, parts.runtime()::nanoTime);
+        this.rateLimiter = new CustodianCallRateLimiter(CONFIRMATION_BURST, CONFIRMATION_INTERVAL, parts.runtime()::nanoTime);
         this.history = executor.progress().history();
     }
 
     /** The number of orders that the node or its listeners have yet to carry out. Never blocks. */
     long openOrders() {
-        long carriedOut = Math.min(executor.progress().turn(), toldTurn);
-        return Math.max(0, register.lastDuties().totals().turns() - carriedOut);
+        long carriedOut = Math.min(executor.progress().turn(), notifiedTurn);
+        return Math.max(0, registry.lastDuties().totals().turns() - carriedOut);
     }
 
     CompletableFuture<Void> round() throws IOException {
         ErasureExecutor.Progress erased = executor.progress();
         if (!erased.history().equals(history)) {
             history = erased.history();
-            toldTurn = 0;
+            notifiedTurn = 0;
             settledTurn = 0;
         }
         Optional<Projection.Erased> projection = link.projectedErasures();
         long projectedHeight = projection.map(Projection.Erased::height).orElse(Long.MAX_VALUE);
-        Set<String> places = placesOfDerivedData(projection);
-        remember(places);
-        tellListenersUpTo(erased.turn());
+        Set<String> locations = derivedDataLocations(projection);
+        recordLocations(locations);
+        notifyListenersUpTo(erased.turn());
         if (projectedHeight >= 0) { // before that, the projection does not know its database
-            store.derived().requireAllIn(places);
+            store.derived().requireAllIn(locations);
         }
-        Optional<Long> confirmed = register.lastDuties().confirmed();
+        Optional<Long> confirmed = registry.lastDuties().confirmed();
         if (confirmed.isEmpty() || !lease.isCurrent()) {
-            return Steps.done();
+            return IoFutures.done();
         }
         settledTurn = Math.max(settledTurn, confirmed.get());
         return confirm(ordersReady(projectedHeight));
     }
 
-    private Set<String> placesOfDerivedData(Optional<Projection.Erased> projection) {
-        Set<String> places = new TreeSet<>();
-        projection.ifPresent(erased -> erased.places().forEach(place -> places.add(SafeText.line(place))));
+    private Set<String> derivedDataLocations(Optional<Projection.Erased> projection) {
+        Set<String> locations = new TreeSet<>();
+        projection.ifPresent(erased -> erased.places().forEach(place -> locations.add(SafeText.line(place))));
         for (int number = 1; number <= listeners.size(); number++) {
-            places.add("listener " + number + " of onErased");
+            locations.add("listener " + number + " of onErased");
         }
-        return places;
+        return locations;
     }
 
-    private void remember(Set<String> places) throws IOException {
-        if (!store.derived().knows(places)) {
+    private void recordLocations(Set<String> locations) throws IOException {
+        if (!store.derived().containsAll(locations)) {
             store.files().requireVolume();
-            store.derived().remember(places);
+            store.derived().addAll(locations);
         }
     }
 
-    private void tellListenersUpTo(long lastTurn) {
-        for (long turn = toldTurn + 1;
+    private void notifyListenersUpTo(long lastTurn) {
+        for (long turn = notifiedTurn + 1;
                 turn <= lastTurn && history.equals(executor.progress().history());
                 turn++) {
-            ErasureOrder order = register.order(turn);
+            ErasureOrder order = registry.order(turn);
             listeners.forEach(listener -> listener.accept(order));
-            toldTurn = turn;
+            notifiedTurn = turn;
         }
     }
 
     /**
-     * Orders that follow the settled ones, and of which nothing is left at this node.
+     * The orders after the settled ones whose data is fully deleted on this node.
      *
      * @param lastTurn of these orders; the settled one if there are none
      * @param nameThisNode whether one of them waits for this node's confirmation
@@ -112,12 +112,12 @@ final class ErasureConfirmer {
     private ReadyOrders ordersReady(long projectedHeight) {
         long lastTurn = settledTurn;
         boolean nameThisNode = false;
-        while (lastTurn < toldTurn) {
-            ErasureOrder next = register.order(lastTurn + 1);
+        while (lastTurn < notifiedTurn) {
+            ErasureOrder next = registry.order(lastTurn + 1);
             if (next.height() > projectedHeight) {
                 break;
             }
-            nameThisNode |= next.holders().stream().anyMatch(register::isSelf);
+            nameThisNode |= next.holders().stream().anyMatch(registry::isSelf);
             lastTurn++;
         }
         return new ReadyOrders(lastTurn, nameThisNode);
@@ -126,16 +126,16 @@ final class ErasureConfirmer {
     private CompletableFuture<Void> confirm(ReadyOrders ready) throws IOException {
         if (!ready.nameThisNode()) {
             settledTurn = ready.lastTurn();
-            return Steps.done();
+            return IoFutures.done();
         }
-        ErasureOrder last = register.order(ready.lastTurn()); // read first, so that the next check covers it
-        if (!history.holds()) {
-            return Steps.done();
+        ErasureOrder last = registry.order(ready.lastTurn()); // read first, so that the next check covers it
+        if (!history.isIntact()) {
+            return IoFutures.done();
         }
         store.files().requirePresent();
-        if (!allowance.tryTake()) {
-            return Steps.done();
+        if (!rateLimiter.tryAcquire()) {
+            return IoFutures.done();
         }
-        return register.call(new Confirm(last.turn(), last.turnHash())).thenRun(() -> settledTurn = last.turn());
+        return registry.call(new Confirm(last.turn(), last.turnHash())).thenRun(() -> settledTurn = last.turn());
     }
 }

@@ -9,71 +9,71 @@ import org.tallystick.contract.attachments.AttachmentRecords.Registration;
 import org.tallystick.model.Hash;
 
 /**
- * Carries out the erasure orders in the order of their turns. Each start goes through all orders or all files, since files may
- * have been put back. One thread at a time erases; any thread may ask for the progress.
+ * Executes erasure orders in activation order. Each start rechecks all orders or all files, because files may have been
+ * restored. Only one thread erases at a time; any thread may read the progress.
  */
 final class ErasureExecutor {
 
     /**
-     * How far the node has come.
+     * The node's erasure progress.
      *
-     * @param history the chain in which the turn counts; replaced when the node starts over
-     * @param turn no key of this node opens an attachment of this order or an earlier one
+     * @param history the chain that the sequence number refers to; replaced on reset
+     * @param turn no local key can decrypt an attachment of this or any earlier order
      */
-    record Progress(ChainAnchor history, long turn) {}
+    record Progress(ChainRollbackDetector history, long turn) {}
 
     private final AttachmentLink link;
-    private final RegisterClient register;
+    private final AttachmentRegistryClient registry;
     private final SealedFiles files;
-    private final Predicate<Hash> isArriving;
-    private final Consumer<Hash> forget;
+    private final Predicate<Hash> isInFlight;
+    private final Consumer<Hash> cancelWork;
     private volatile Progress progress;
-    private boolean hasBegun;
+    private boolean hasStarted;
 
     /**
-     * Makes an executor that has carried out nothing.
+     * Creates an executor with no progress.
      *
-     * @param isArriving whether an attachment is being copied to this node
-     * @param forget cancels other work for an attachment that an order names
+     * @param isInFlight whether an attachment is being copied to this node
+     * @param cancelWork cancels other work for an attachment that an order names
      */
-    ErasureExecutor(HolderParts parts, Predicate<Hash> isArriving, Consumer<Hash> forget) {
+    ErasureExecutor(CustodianContext parts, Predicate<Hash> isInFlight, Consumer<Hash> cancelWork) {
         this.link = parts.link();
-        this.register = parts.register();
+        this.registry = parts.registry();
         this.files = parts.files();
-        this.isArriving = isArriving;
-        this.forget = forget;
-        this.progress = new Progress(new ChainAnchor(link), 0);
+        this.isInFlight = isInFlight;
+        this.cancelWork = cancelWork;
+        this.progress = new Progress(new ChainRollbackDetector(link), 0);
     }
 
     Progress progress() {
         return progress;
     }
 
-    /** Begins again with the first order of the node's present chain. */
-    void startOver() {
-        progress = new Progress(new ChainAnchor(link), 0);
+    /** Restarts from the first order of the node's current chain. */
+    void reset() {
+        progress = new Progress(new ChainRollbackDetector(link), 0);
     }
 
     /**
-     * Erases what the orders up to a turn name. An order counts as carried out only when none of its attachments is still
-     * arriving, since that copy would outlive the erasure.
+     * Executes the orders up to a sequence number. An order is complete only when none of its attachments is in flight, because
+     * that copy would outlive the erasure.
      *
      * @return whether all these orders have been carried out
      */
-    boolean carryOutUpTo(long lastTurn) throws IOException {
-        if (!hasBegun && files.all().size() < lastTurn) {
+    boolean executeUpTo(long lastTurn) throws IOException {
+        if (!hasStarted && files.all().size() < lastTurn) {
             eraseByEntries(lastTurn);
         }
-        hasBegun = true;
+        hasStarted = true;
         long carriedOut = progress.turn();
         boolean waitsForCopy = false;
         List<Hash> held = new ArrayList<>();
         for (long turn = progress.turn() + 1; turn <= lastTurn; turn++) {
-            List<Hash> named = register.order(turn).commitments();
-            // First what arrives, then what is here: a copy that ends between the two is seen by both.
-            waitsForCopy |= named.stream().anyMatch(isArriving);
+            List<Hash> named = registry.order(turn).commitments();
+            // Check in-flight transfers before stored files, so that a transfer finishing in between is not missed.
+            waitsForCopy |= named.stream().anyMatch(isInFlight);
             named.stream().filter(files.all()::contains).forEach(held::add);
-            named.forEach(forget);
+            named.forEach(cancelWork);
             if (!waitsForCopy) {
                 carriedOut = turn;
             }
@@ -84,12 +84,12 @@ final class ErasureExecutor {
     }
 
     /**
-     * Asks for the entry of each file, so that millions of orders of other organisations delay no start. Only before the node has been
-     * current, when no copy is arriving and no other work waits.
+     * Looks up each local file's entry, so that millions of other organisations' orders cannot delay startup. Only valid before
+     * the node first becomes current, when no transfer or other work is pending.
      */
     private void eraseByEntries(long lastTurn) throws IOException {
         files.erase(files.all().stream()
-                .filter(commitment -> register.entry(commitment)
+                .filter(commitment -> registry.entry(commitment)
                         .flatMap(Registration::erasure)
                         .isPresent())
                 .toList());

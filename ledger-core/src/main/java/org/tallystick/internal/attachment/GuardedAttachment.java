@@ -11,7 +11,7 @@ import org.tallystick.contract.attachments.AttachmentRecords.Registration;
 import org.tallystick.model.Bytes;
 import org.tallystick.proof.Disclosure;
 
-/** An attachment that is open for one reader. Nothing leaves it before the guard has run, which throws when the right has ended. */
+/** An attachment opened for one reader. Every access first runs a guard, which throws if the read permission has ended. */
 final class GuardedAttachment implements OpenAttachment {
 
     private final Registration entry;
@@ -20,18 +20,18 @@ final class GuardedAttachment implements OpenAttachment {
     private final List<Part> fields;
 
     /**
-     * Reads the fields that are no blobs at once, so that another holder can be asked if they are wrong.
+     * Reads the non-blob fields eagerly, so that another custodian can be tried if they are invalid.
      *
-     * @param atHand has the chunks of these fields
+     * @param prefetched has the chunks of these fields
      * @param onDemand has all chunks; the reader's thread asks it when it opens a blob
      */
     GuardedAttachment(
-            Registration entry, AttachmentContent content, ChunkSource atHand, ChunkSource onDemand, Runnable guard)
+            Registration entry, AttachmentContent content, ChunkSource prefetched, ChunkSource onDemand, Runnable guard)
             throws IOException {
         this.entry = entry;
         this.content = content;
         this.guard = guard;
-        List<Part> eager = content.parts(atHand);
+        List<Part> eager = content.parts(prefetched);
         List<Part> lazy = content.parts(index -> {
             guard.run();
             return onDemand.read(index);

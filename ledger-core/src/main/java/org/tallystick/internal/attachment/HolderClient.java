@@ -11,60 +11,60 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.PublicKey;
 
-/** Asks other holders, and remembers which of them are slow. Its futures fail with an {@link IOException}. Thread-safe. */
-final class HolderClient {
+/** Client for requests to other custodians, with slow-peer tracking. Its futures fail with an {@link IOException}. Thread-safe. */
+final class CustodianClient {
 
-    private static final Duration ANSWER_TIME = Duration.ofSeconds(5);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
 
-    /** The holder copies the whole attachment before it answers an offer. */
-    private static final Duration OFFER_TIME = Duration.ofSeconds(60);
+    /** A custodian copies the entire attachment before responding to an offer. */
+    private static final Duration OFFER_TIMEOUT = Duration.ofSeconds(60);
 
-    /** What to do about a holder that {@linkplain SlowHolders counts as slow}. */
-    enum Patience {
-        ASK_ALL,
-        /** For work that others wait behind. */
+    /** How to treat a custodian that is {@linkplain SlowCustodianTracker marked as slow}. */
+    enum SlowPeerPolicy {
+        INCLUDE_SLOW,
+        /** For work that would block other queued work. */
         SKIP_SLOW
     }
 
-    /** The holder has not been asked, so this says nothing about its copy. */
-    static final class TooSlow extends IOException {
+    /** The custodian was skipped, so this implies nothing about its copy. */
+    static final class SlowPeerException extends IOException {
 
         private static final long serialVersionUID = 1L;
 
-        TooSlow() {
+        SlowPeerException() {
             super("it has answered too slowly, and is not asked for some seconds");
         }
     }
 
     private final SealedChannel channel;
-    private final HolderRuntime runtime;
-    private final SlowHolders slowHolders;
+    private final CustodianRuntime runtime;
+    private final SlowCustodianTracker slowCustodians;
 
-    HolderClient(SealedChannel channel, HolderRuntime runtime) {
+    CustodianClient(SealedChannel channel, CustodianRuntime runtime) {
         this.channel = channel;
         this.runtime = runtime;
-        this.slowHolders = new SlowHolders(runtime::nanoTime);
+        this.slowCustodians = new SlowCustodianTracker(runtime::nanoTime);
     }
 
-    CompletableFuture<Bytes> ask(PublicKey holder, PeerRequest request, Patience patience) {
-        if (patience == Patience.SKIP_SLOW && slowHolders().contains(holder)) {
-            return failedFuture(new TooSlow());
+    CompletableFuture<Bytes> request(PublicKey custodian, PeerRequest request, SlowPeerPolicy waitPolicy) {
+        if (waitPolicy == SlowPeerPolicy.SKIP_SLOW && slowCustodians().contains(custodian)) {
+            return failedFuture(new SlowPeerException());
         }
         long sentAt = runtime.nanoTime();
-        return runtime.onWorker(send(holder, request, ANSWER_TIME)
-                .whenComplete((answer, failure) -> slowHolders.waitedFor(holder, sentAt)));
+        return runtime.onWorker(send(custodian, request, REQUEST_TIMEOUT)
+                .whenComplete((response, failure) -> slowCustodians.recordLatency(custodian, sentAt)));
     }
 
-    /** Completes with what the holder gives as its signature of custody. The time for that does not make it slow. */
-    CompletableFuture<Bytes> offer(PublicKey holder, Deposit deposit) {
-        return runtime.onWorker(send(holder, new PeerRequest.Offer(deposit), OFFER_TIME));
+    /** Completes with the custodian's unverified custody signature. The elapsed time does not count towards slowness. */
+    CompletableFuture<Bytes> offer(PublicKey custodian, Deposit deposit) {
+        return runtime.onWorker(send(custodian, new PeerRequest.Offer(deposit), OFFER_TIMEOUT));
     }
 
-    private CompletableFuture<Bytes> send(PublicKey holder, PeerRequest request, Duration patience) {
-        return channel.ask(new NodeId(holder), PeerRequestCodec.encode(request), patience);
+    private CompletableFuture<Bytes> send(PublicKey custodian, PeerRequest request, Duration waitPolicy) {
+        return channel.request(new NodeId(custodian), PeerRequestCodec.encode(request), waitPolicy);
     }
 
-    Set<PublicKey> slowHolders() {
-        return slowHolders.now();
+    Set<PublicKey> slowCustodians() {
+        return slowCustodians.currentlySlow();
     }
 }

@@ -8,61 +8,61 @@ import java.util.stream.Stream;
 import org.tallystick.model.Hash;
 
 /**
- * Starts what a node does automatically. A final block wakes the erasure, and the erasure wakes what follows from it. A heartbeat
- * wakes all duties, for what depends on time alone. Each duty has its own thread, so a slow host or peer delays no erasure.
+ * Schedules a custodian's background tasks. A final block triggers the erasure task, which triggers its dependants. A heartbeat
+ * triggers all tasks for time-based work. Each task has its own thread, so a slow application or peer cannot delay erasure.
  */
-final class HolderDuties {
+final class CustodianTaskScheduler {
 
     private static final Duration HEARTBEAT = Duration.ofSeconds(1);
 
     /** On an idle ledger. Well below the term of the lease, which a transaction would have to renew. */
     private static final Duration IDLE_HEARTBEAT = Duration.ofSeconds(2);
 
-    /** On an idle ledger, and on a node that is no holder, one in this many heartbeats wakes the duties. */
-    private static final int QUIET_BEATS_A_ROUND = 10;
+    /** On an idle ledger or a non-custodian node, only one in this many heartbeats triggers the tasks. */
+    private static final int IDLE_HEARTBEATS_PER_ROUND = 10;
 
-    /** Orders within this time share one replacement of the root key, and one confirmation. */
-    private static final Duration ERASURE_PAUSE = Duration.ofMillis(200);
+    /** Orders within this interval are batched into one root key rotation and one confirmation. */
+    private static final Duration ERASURE_INTERVAL = Duration.ofMillis(200);
 
-    private static final Duration FETCH_PAUSE = Duration.ofMillis(500);
-    private static final Duration EXPIRY_PAUSE = Duration.ofMillis(900);
+    private static final Duration FETCH_INTERVAL = Duration.ofMillis(500);
+    private static final Duration EXPIRY_INTERVAL = Duration.ofMillis(900);
 
-    private final HolderParts parts;
+    private final CustodianContext parts;
     private final Replicator replicator;
     private final CustodyAuditor auditor;
     private final ErasureConfirmer confirmer;
     private final RetentionEnforcer enforcer;
-    private final HolderRound round;
-    private final RecurringTask erasing;
-    private final RecurringTask confirming;
-    private final RecurringTask fetching;
+    private final CustodianReconciler round;
+    private final RecurringTask erasureTask;
+    private final RecurringTask confirmationTask;
+    private final RecurringTask fetchTask;
     private final List<RecurringTask> tasks;
-    private int quietBeats; // on the timer
+    private int idleHeartbeats; // on the timer
 
-    HolderDuties(HolderParts parts, HolderOptions options, AttachmentCopier copier, UnnamedDeposits unnamed) {
+    CustodianTaskScheduler(CustodianContext parts, CustodianOptions options, AttachmentCopier copier, UnreferencedDeposits unnamed) {
         this.parts = parts;
         this.replicator = new Replicator(parts, copier);
         this.auditor = new CustodyAuditor(parts, options.auditInterval());
-        ErasureExecutor executor = new ErasureExecutor(parts, copier::isArriving, this::forget);
+        ErasureExecutor executor = new ErasureExecutor(parts, copier::isInFlight, this::cancelWork);
         this.confirmer = new ErasureConfirmer(parts, executor, options.onErased());
         this.enforcer = new RetentionEnforcer(parts);
-        this.round = new HolderRound(
+        this.round = new CustodianReconciler(
                 parts,
                 options.holdsFor(),
                 executor,
-                new RegisterScanner(parts, unnamed, replicator, auditor),
-                new LapsedDepositSweeper(parts.link(), parts.runtime(), parts.register(), parts.files(), unnamed),
+                new AttachmentRegistryScanner(parts, unnamed, replicator, auditor),
+                new ExpiredDepositSweeper(parts.link(), parts.runtime(), parts.registry(), parts.files(), unnamed),
                 enforcer);
 
-        HolderRuntime runtime = parts.runtime();
-        this.erasing = new RecurringTask("erase", ERASURE_PAUSE, runtime, this::erase);
-        this.confirming = new RecurringTask("confirm", ERASURE_PAUSE, runtime, confirmer::round);
-        this.fetching = new RecurringTask("fetch", FETCH_PAUSE, runtime, this::fetch);
-        RecurringTask expiring = new RecurringTask("expire", EXPIRY_PAUSE, runtime, enforcer::round);
-        this.tasks = List.of(confirming, erasing, expiring, fetching);
+        CustodianRuntime runtime = parts.runtime();
+        this.erasureTask = new RecurringTask("erase", ERASURE_INTERVAL, runtime, this::erase);
+        this.confirmationTask = new RecurringTask("confirm", ERASURE_INTERVAL, runtime, confirmer::round);
+        this.fetchTask = new RecurringTask("fetch", FETCH_INTERVAL, runtime, this::fetch);
+        RecurringTask expiring = new RecurringTask("expire", EXPIRY_INTERVAL, runtime, enforcer::round);
+        this.tasks = List.of(confirmationTask, erasureTask, expiring, fetchTask);
     }
 
-    /** Runs the first heartbeat; they go on until the runtime closes. */
+    /** Starts the heartbeats, which continue until the runtime closes. */
     void start() {
         heartbeat();
     }
@@ -74,33 +74,33 @@ final class HolderDuties {
         } else {
             parts.runtime().schedule(isIdle ? IDLE_HEARTBEAT : HEARTBEAT, this::heartbeat);
         }
-        long registrations = parts.register().lastDuties().totals().entries();
-        parts.limiter().observe(parts.link().finalTransactions() - registrations); // a node that rests still deposits
-        boolean isCurrent = parts.lease().isCurrent(); // notices absences
+        long registrations = parts.registry().lastDuties().totals().entries();
+        parts.limiter().observe(parts.link().finalTransactions() - registrations); // an idle node can still deposit
+        boolean isCurrent = parts.lease().isCurrent(); // detects outages
         boolean mayRest = isUninvited() || (isIdle && isCurrent);
         boolean hasNothingToDo =
                 mayRest && missingHere() == 0 && openOrders() == 0 && problems().isEmpty();
-        if (hasNothingToDo && quietBeats++ % QUIET_BEATS_A_ROUND != 0) {
+        if (hasNothingToDo && idleHeartbeats++ % IDLE_HEARTBEATS_PER_ROUND != 0) {
             return;
         }
         tasks.forEach(RecurringTask::wake);
     }
 
     private boolean isUninvited() {
-        return parts.register().lastDuties().confirmed().isEmpty();
+        return parts.registry().lastDuties().confirmed().isEmpty();
     }
 
     /** The node has new final blocks. Never blocks. */
     void onFinalBlocks() {
-        erasing.wake();
+        erasureTask.wake();
     }
 
     private CompletableFuture<Void> erase() throws IOException {
         return round.run().thenAccept(hasLeftWork -> {
-            confirming.wake();
-            fetching.wake();
+            confirmationTask.wake();
+            fetchTask.wake();
             if (hasLeftWork) {
-                erasing.wake();
+                erasureTask.wake();
             }
         });
     }
@@ -108,15 +108,15 @@ final class HolderDuties {
     private CompletableFuture<Void> fetch() {
         replicator.dispatch();
         auditor.dispatch();
-        return Steps.done();
+        return IoFutures.done();
     }
 
-    private void forget(Hash erased) {
-        replicator.forget(erased);
-        auditor.forget(erased);
+    private void cancelWork(Hash erased) {
+        replicator.remove(erased);
+        auditor.remove(erased);
     }
 
-    /** Why duties have failed in their last round. */
+    /** Returns the errors from the tasks' last rounds. */
     List<String> problems() {
         return tasks.stream().flatMap(task -> task.problem().stream()).toList();
     }

@@ -6,44 +6,46 @@ import java.util.function.BooleanSupplier;
 import org.tallystick.api.LedgerBusyException;
 
 /**
- * Decides whether this node may serve and confirm. It may only while it is <em>current</em>: it has carried out every erasure
- * order that became final during its last absence. A start is an absence, and so is each time at which the node may have missed
- * blocks: it was not running, it was frozen, or its chain was replaced. Thread-safe.
+ * Lease that allows this node to serve attachments and confirm erasures only while it is <em>current</em>: it has executed
+ * every erasure order that became final during its last outage.
+ *
+ * <p>Startup counts as an outage, as does any period in which the node may have missed blocks because it was not running, was
+ * frozen, or had its chain replaced. Thread-safe.
  */
-final class HolderLease {
+final class CustodianLease {
 
-    /** A node that has not looked at its lease for longer counts as frozen. */
-    static final Duration TERM = Duration.ofSeconds(5);
+    /** A node that has not checked its lease for longer than this is considered frozen. */
+    static final Duration LEASE_DURATION = Duration.ofSeconds(5);
 
-    static final Duration PATIENCE = Duration.ofSeconds(10);
+    static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(10);
 
     private final BooleanSupplier isRunning;
-    private final HolderRuntime runtime;
+    private final CustodianRuntime runtime;
     private final ChangeSignal renewals;
-    private long absences = 1; // guarded by this, as what follows
-    private long absencesMadeUp;
-    private long lookedAt; // in nanoseconds
+    private long outages = 1; // guarded by this, as what follows
+    private long outagesCaughtUp;
+    private long lastCheckedAt; // in nanoseconds
 
-    HolderLease(BooleanSupplier isRunning, HolderRuntime runtime) {
+    CustodianLease(BooleanSupplier isRunning, CustodianRuntime runtime) {
         this.isRunning = isRunning;
         this.runtime = runtime;
         this.renewals = new ChangeSignal(runtime);
-        this.lookedAt = runtime.nanoTime();
+        this.lastCheckedAt = runtime.nanoTime();
     }
 
-    /** Also notices absences, so it must be called more often than once in a {@link #TERM}. */
+    /** Also detects outages, so it must be called more than once per {@link #LEASE_DURATION}. */
     synchronized boolean isCurrent() {
         long now = runtime.nanoTime();
-        if (now - lookedAt > TERM.toNanos() || !isRunning.getAsBoolean()) {
-            noteAbsence();
+        if (now - lastCheckedAt > LEASE_DURATION.toNanos() || !isRunning.getAsBoolean()) {
+            recordOutage();
         }
-        lookedAt = now;
-        return hasMadeUp(absences);
+        lastCheckedAt = now;
+        return hasCaughtUp(outages);
     }
 
-    /** Completes when the node is current; fails with {@link LedgerBusyException} if that takes longer than {@link #PATIENCE}. */
+    /** Completes when the node is current; fails with {@link LedgerBusyException} if that takes longer than {@link #CATCH_UP_TIMEOUT}. */
     CompletableFuture<Void> whenCurrent() {
-        return renewals.await(this::isCurrent, PATIENCE).thenAccept(isCurrent -> {
+        return renewals.await(this::isCurrent, CATCH_UP_TIMEOUT).thenAccept(isCurrent -> {
             if (!isCurrent) {
                 throw new LedgerBusyException(
                         "it serves attachments once it is in step and has carried out all erasure orders");
@@ -51,23 +53,23 @@ final class HolderLease {
         });
     }
 
-    synchronized void noteAbsence() {
-        absences++;
+    synchronized void recordOutage() {
+        outages++;
     }
 
-    /** The number of the last absence. Take it before catching up, and hand it to {@link #renew} afterwards. */
-    synchronized long lastAbsence() {
-        return absences;
+    /** Returns the number of the last outage. Read it before catching up, and pass it to {@link #renew} afterwards. */
+    synchronized long lastOutage() {
+        return outages;
     }
 
-    synchronized boolean hasMadeUp(long absence) {
-        return absencesMadeUp == absence;
+    synchronized boolean hasCaughtUp(long outage) {
+        return outagesCaughtUp == outage;
     }
 
-    /** The node has caught up with an absence. If a later one has begun meanwhile, it is still not current. */
-    void renew(long absence) {
+    /** Records that the node has caught up after an outage. If another has started meanwhile, the node is still not current. */
+    void renew(long outage) {
         synchronized (this) {
-            absencesMadeUp = absence;
+            outagesCaughtUp = outage;
         }
         renewals.signal();
     }

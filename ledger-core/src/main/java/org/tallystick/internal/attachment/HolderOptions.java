@@ -7,20 +7,20 @@ import java.util.function.Consumer;
 import org.tallystick.contract.attachments.AttachmentRecords.ErasureOrder;
 
 /**
- * What the host has set for its node's attachments.
+ * The host application's attachment options.
  *
- * @param holdsFor the organisations for which it consents to hold, beside its own
- * @param auditInterval between the beginnings of two audits
- * @param declaredLosses the codes of the losses that its operator has declared
- * @param onErased the listeners that delete what the host has derived
+ * @param holdsFor the other organisations that the node consents to store for
+ * @param auditInterval the time between audit starts
+ * @param declaredLosses the loss codes that the operator has declared
+ * @param onErased the listeners that delete derived data
  */
-public record HolderOptions(
+public record CustodianOptions(
         Set<String> holdsFor,
         Duration auditInterval,
         Set<String> declaredLosses,
         List<Consumer<ErasureOrder>> onErased) {
     /** Copies the collections. */
-    public HolderOptions {
+    public CustodianOptions {
         holdsFor = Set.copyOf(holdsFor);
         onErased = List.copyOf(onErased);
         declaredLosses = Set.copyOf(declaredLosses);

@@ -1,24 +1,24 @@
 package org.tallystick.internal.attachment;
 
 /**
- * The parts that all duties and requests of a node's attachments build on. Each part guards its own state.
+ * Components shared by all attachment tasks and requests. Each guards its own state.
  *
  * @param link the node
- * @param runtime its time and threads
- * @param register its view of the register
- * @param lease whether it may serve
- * @param limiter its pace
- * @param store its files, keys and log
- * @param peers its way to other holders
+ * @param runtime the clock and threads
+ * @param registry the local view of the on-chain registry
+ * @param lease determines whether the node may serve
+ * @param limiter the transfer rate limiter
+ * @param store the files, keys and access log
+ * @param peers the client for other custodians
  */
-record HolderParts(
+record CustodianContext(
         AttachmentLink link,
-        HolderRuntime runtime,
-        RegisterClient register,
-        HolderLease lease,
+        CustodianRuntime runtime,
+        AttachmentRegistryClient registry,
+        CustodianLease lease,
         TransferLimiter limiter,
-        HolderStore store,
-        HolderClient peers) {
+        CustodianStore store,
+        CustodianClient peers) {
 
     SealedFiles files() {
         return store.files();

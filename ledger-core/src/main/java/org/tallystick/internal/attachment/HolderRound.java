@@ -1,6 +1,6 @@
 package org.tallystick.internal.attachment;
 
-import static org.tallystick.internal.attachment.Steps.step;
+import static org.tallystick.internal.attachment.IoFutures.step;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -15,32 +15,35 @@ import org.tallystick.contract.attachments.AttachmentRecords.StoreMark;
 import org.tallystick.contract.attachments.AttachmentsContract;
 
 /**
- * Brings a node's files into line with the register. One round at a time, in these steps:
+ * Reconciles a node's files with the on-chain registry. Rounds do not overlap, and have these steps:
  *
  * <ol>
- *   <li>It starts over if the node's chain has been replaced, and notices a ledger that has been set back.
- *   <li>It carries out the orders that the node knows.
- *   <li>After an absence it checks in, carries out the orders that it has missed, and renews the lease.
- *   <li>It reads new entries.
- *   <li>If the node is current, it erases lapsed and withdrawn deposits and tells the ledger of new files.
+ * <li>Reset if the node's chain was replaced, and detect a ledger rollback.
+ * <li>Execute the known erasure orders.
+ * <li>After an outage, check in, execute the missed orders, and renew the lease.
+ * <li>Read new entries.
+ * <li>If the node is current, erase expired and withdrawn deposits, and report new files to the ledger.
  * </ol>
  */
-final class HolderRound {
+final class CustodianReconciler {
 
-    private static final Logger LOG = LoggerFactory.getLogger(HolderRound.class);
+    private static final Logger LOG = LoggerFactory.getLogger(CustodianReconciler.class);
 
-    /** Between two looks at volume and vault, and at the node's organisation. Below a second, so that each heartbeat has one. */
+    /**
+     * Interval between checks of the volume, the vault and the node's organisation. Under a second, so that every heartbeat
+     * triggers one.
+     */
     private static final Duration REVIEW_INTERVAL = Duration.ofMillis(900);
 
     private final AttachmentLink link;
-    private final HolderRuntime runtime;
-    private final RegisterClient register;
-    private final HolderLease lease;
+    private final CustodianRuntime runtime;
+    private final AttachmentRegistryClient registry;
+    private final CustodianLease lease;
     private final SealedFiles files;
     private final Set<String> consents;
     private final ErasureExecutor executor;
-    private final RegisterScanner scanner;
-    private final LapsedDepositSweeper sweeper;
+    private final AttachmentRegistryScanner scanner;
+    private final ExpiredDepositSweeper sweeper;
     private final RetentionEnforcer enforcer;
     private final CheckInSchedule checkIns;
     private List<String> holdsFor = List.of();
@@ -48,17 +51,17 @@ final class HolderRound {
     private volatile int orphans; // the node's files, while no class names it
     private long reviewedAt; // in nanoseconds
 
-    /** {@code consents} are the organisations for which the operator lets the node hold, beside its own. */
-    HolderRound(
-            HolderParts parts,
+    /** {@code consents} lists the other organisations that the operator allows the node to store for. */
+    CustodianReconciler(
+            CustodianContext parts,
             Set<String> consents,
             ErasureExecutor executor,
-            RegisterScanner scanner,
-            LapsedDepositSweeper sweeper,
+            AttachmentRegistryScanner scanner,
+            ExpiredDepositSweeper sweeper,
             RetentionEnforcer enforcer) {
         this.link = parts.link();
         this.runtime = parts.runtime();
-        this.register = parts.register();
+        this.registry = parts.registry();
         this.lease = parts.lease();
         this.files = parts.files();
         this.consents = consents;
@@ -66,56 +69,56 @@ final class HolderRound {
         this.scanner = scanner;
         this.sweeper = sweeper;
         this.enforcer = enforcer;
-        this.checkIns = new CheckInSchedule(parts.store(), register, runtime::nanoTime);
+        this.checkIns = new CheckInSchedule(parts.store(), registry, runtime::nanoTime);
         this.reviewedAt = runtime.nanoTime() - REVIEW_INTERVAL.toNanos();
     }
 
     /** Completes with whether the round has left work that should not wait for the next block. */
     CompletableFuture<Boolean> run() throws IOException {
-        if (!executor.progress().history().holds()) {
-            startOver();
+        if (!executor.progress().history().isIntact()) {
+            reset();
         }
-        long absence = lease.lastAbsence();
-        Duties duties = register.duties();
+        long outage = lease.lastOutage();
+        Duties duties = registry.duties();
         boolean isInvited = duties.confirmed().isPresent();
         boolean isRunning = link.isRunning();
-        noticeSetback(duties, isRunning);
+        detectRollback(duties, isRunning);
         if (isInvited && runtime.nanoTime() - reviewedAt >= REVIEW_INTERVAL.toNanos()) {
             review();
         }
-        boolean hasErasedAll = executor.carryOutUpTo(duties.totals().turns());
-        boolean mustCheckIn = !lease.hasMadeUp(absence) || !holdsFor.equals(duties.holdsFor());
-        CompletableFuture<Void> checkedIn = isInvited && mustCheckIn && isRunning ? checkIn(absence) : Steps.done();
+        boolean hasErasedAll = executor.executeUpTo(duties.totals().turns());
+        boolean mustCheckIn = !lease.hasCaughtUp(outage) || !holdsFor.equals(duties.holdsFor());
+        CompletableFuture<Void> checkedIn = isInvited && mustCheckIn && isRunning ? checkIn(outage) : IoFutures.done();
         return checkedIn
                 .thenCompose(step(done -> followEntries()))
                 .thenApply(done -> !hasErasedAll || scanner.hasMoreToRead(duties));
     }
 
-    private void startOver() {
+    private void reset() {
         LOG.warn(
                 "the ledger no longer has a block that the attachments relied on; all orders and entries are read again");
-        lease.noteAbsence();
-        executor.startOver();
-        scanner.startOver();
-        sweeper.startOver();
+        lease.recordOutage();
+        executor.reset();
+        scanner.reset();
+        sweeper.reset();
         hasComparedMarks = false;
     }
 
     /**
-     * A ledger that has been set back lacks the store's last mark. That counts once for each start and each replaced chain, or a
-     * leader that holds up check-ins could keep lapsed deposits from being erased.
+     * A rolled-back ledger lacks the store's last mark. This counts once per start and per replaced chain; otherwise a leader
+     * that delays check-ins could prevent expired deposits from being erased.
      */
-    private void noticeSetback(Duties duties, boolean isRunning) throws IOException {
+    private void detectRollback(Duties duties, boolean isRunning) throws IOException {
         boolean isInvited = duties.confirmed().isPresent();
         if (isRunning && isInvited && !hasComparedMarks) {
             StoreLabel label = files.label();
             if (!label.lossDeclared() && !label.mark().equals(duties.store())) {
-                sweeper.reprieve();
+                sweeper.startGracePeriod();
             }
             // A stop during a check-in leaves the ledger one generation behind.
             boolean hasLostCheckIns = label.mark().generation() > duties.store().generation() + 1;
             if (hasLostCheckIns) {
-                enforcer.reprieve();
+                enforcer.startGracePeriod();
             }
             hasComparedMarks = true;
         }
@@ -123,8 +126,8 @@ final class HolderRound {
     }
 
     /**
-     * Files that no receipt would cover. Those of a node that no class names are not destroyed, since its store of blocks may only
-     * be absent. For any thread.
+     * Reports files that no receipt would cover. If no class lists the node, its files are retained, because its block store
+     * may only be unmounted. Thread-safe.
      */
     List<String> warnings() {
         int count = orphans;
@@ -136,40 +139,40 @@ final class HolderRound {
                 + " those that the ledger has lost.");
     }
 
-    /** Notices a volume or vault that has gone, and a change of the organisations that the node holds for. */
+    /** Detects a missing volume or vault, and changes to the organisations that the node stores for. */
     private void review() throws IOException {
         files.requirePresent();
         Set<String> names = new TreeSet<>(consents);
-        register.ownOrganisation().ifPresent(names::add);
+        registry.ownOrganisation().ifPresent(names::add);
         holdsFor = List.copyOf(names);
-        files.shareAmong(names.contains(AttachmentsContract.EVERY_ORGANISATION) ? register.organisations() : names);
+        files.reserveFor(names.contains(AttachmentsContract.EVERY_ORGANISATION) ? registry.organisations() : names);
         reviewedAt = runtime.nanoTime();
     }
 
-    /** Once a new transaction is final at this node, so is every order that came into force before it was sent. */
-    private CompletableFuture<Void> checkIn(long absence) throws IOException {
+    /** Once a new transaction is final on this node, so is every order that took effect before it was sent. */
+    private CompletableFuture<Void> checkIn(long outage) throws IOException {
         review();
-        // Also without files: this node's Expire would erase those of all other holders.
-        boolean hasHeldBefore = !files.all().isEmpty() || !register.recorded().equals(StoreMark.NONE);
-        return checkIns.now(holdsFor).thenCompose(step(accepted -> {
+        // Applies even without local files: this node's Expire would erase those of all other custodians.
+        boolean hasHeldBefore = !files.all().isEmpty() || !registry.recorded().equals(StoreMark.NONE);
+        return checkIns.checkInNow(holdsFor).thenCompose(step(accepted -> {
             // Only now, or a restart of a restored ledger that takes no calls yet would end the wait unseen.
             if (link.markFirstUse() && hasHeldBefore) {
-                enforcer.reprieve();
+                enforcer.startGracePeriod();
             }
-            if (executor.carryOutUpTo(register.duties().totals().turns())) {
-                lease.renew(absence);
+            if (executor.executeUpTo(registry.duties().totals().turns())) {
+                lease.renew(outage);
             }
-            return Steps.done();
+            return IoFutures.done();
         }));
     }
 
     private CompletableFuture<Void> followEntries() throws IOException {
-        Duties duties = register.duties();
+        Duties duties = registry.duties();
         scanner.scan(duties);
-        if (!executor.progress().history().holds() || !lease.isCurrent()) {
-            return Steps.done();
+        if (!executor.progress().history().isIntact() || !lease.isCurrent()) {
+            return IoFutures.done();
         }
-        CompletableFuture<Void> swept = scanner.hasReadAll(duties) ? sweeper.sweep() : Steps.done();
+        CompletableFuture<Void> swept = scanner.hasReadAll(duties) ? sweeper.sweep() : IoFutures.done();
         return swept.thenCompose(step(done -> checkIns.afterNewFiles(holdsFor)));
     }
 }

@@ -16,21 +16,21 @@ import org.tallystick.model.LedgerException;
 import org.tallystick.spi.runtime.NodeRuntime;
 
 /**
- * The part of the node's runtime that attachments use, and that closes before the node does. Thread-safe.
+ * The attachment subsystem's view of the node runtime, which closes before the node does. Thread-safe.
  *
- * <p>The futures of this package complete on {@link #workers()}, so each step may use the disk. No step waits for another thread.
- * After {@link #close()} no task begins: work under way simply never continues, and only the application's requests are failed.
+ * <p>Futures in this package complete on {@link #workers()}, so each step may access the disk. No step waits for another
+ * thread. After {@link #close()}, no task starts: in-flight work is abandoned, and only the application's requests are failed.
  */
-final class HolderRuntime {
+final class CustodianRuntime {
 
     private final NodeRuntime runtime;
     private final Executor workers;
     private final CompletableFuture<Void> drained = new CompletableFuture<>();
-    private final Set<Thread> atWork = new HashSet<>(); // guarded by this, as the requests
+    private final Set<Thread> activeThreads = new HashSet<>(); // guarded by this, as the requests
     private final Set<CompletableFuture<?>> requests = new LinkedHashSet<>();
     private volatile boolean closed; // written under this
 
-    HolderRuntime(NodeRuntime runtime) {
+    CustodianRuntime(NodeRuntime runtime) {
         this.runtime = runtime;
         this.workers = newPool("workers");
     }
@@ -61,8 +61,8 @@ final class HolderRuntime {
         return whileOpen(runtime.serial("attachments-" + name));
     }
 
-    /** For tasks that only compute. */
-    Executor processors() {
+    /** Returns the executor for CPU-bound tasks. */
+    Executor cpuExecutor() {
         return whileOpen(runtime.parallel());
     }
 
@@ -86,14 +86,14 @@ final class HolderRuntime {
 
     private synchronized boolean enter() {
         if (!closed) {
-            atWork.add(Thread.currentThread());
+            activeThreads.add(Thread.currentThread());
         }
         return !closed;
     }
 
     private synchronized void leave() {
-        atWork.remove(Thread.currentThread());
-        if (closed && atWork.isEmpty()) {
+        activeThreads.remove(Thread.currentThread());
+        if (closed && activeThreads.isEmpty()) {
             drained.complete(null);
         }
     }
@@ -103,46 +103,46 @@ final class HolderRuntime {
         return runtime.schedule(delay, () -> runWhileOpen(task));
     }
 
-    /** The same for a task that can wait while the ledger is idle; see {@link NodeRuntime#scheduleRoutine}. */
+    /** Schedules a task that can be deferred while the ledger is idle; see {@link NodeRuntime#scheduleRoutine}. */
     NodeRuntime.Scheduled scheduleRoutine(Duration delay, Runnable task) {
         return runtime.scheduleRoutine(delay, () -> runWhileOpen(task));
     }
 
-    /** Completes on a worker after a time, or at once if the time is not positive. */
+    /** Completes on a worker after a delay, or immediately if the delay is not positive. */
     CompletableFuture<Void> delay(Duration time) {
         if (time.isNegative() || time.isZero()) {
-            return Steps.done();
+            return IoFutures.done();
         }
         CompletableFuture<Void> over = new CompletableFuture<>();
         schedule(time, () -> workers.execute(() -> over.complete(null)));
         return over;
     }
 
-    /** The outcome of a future that completes on another thread, brought to a worker. */
+    /** Transfers a future's completion to a worker thread. */
     <T> CompletableFuture<T> onWorker(CompletableFuture<T> elsewhere) {
         return elsewhere.whenCompleteAsync((value, failure) -> {}, workers);
     }
 
     /** Begins a request of the application on this thread. It fails with {@link LedgerClosedException} when this closes. */
-    <T> CompletableFuture<T> request(Steps.FirstStep<T> work) {
-        CompletableFuture<T> answer = new CompletableFuture<>();
+    <T> CompletableFuture<T> request(IoFutures.AsyncOperation<T> work) {
+        CompletableFuture<T> response = new CompletableFuture<>();
         synchronized (this) {
             if (closed) {
                 return CompletableFuture.failedFuture(new LedgerClosedException());
             }
-            requests.add(answer);
+            requests.add(response);
         }
-        Steps.start(work).whenComplete((value, failure) -> {
+        IoFutures.start(work).whenComplete((value, failure) -> {
             synchronized (this) {
-                requests.remove(answer);
+                requests.remove(response);
             }
-            Steps.settle(answer, value, failure);
+            IoFutures.settle(response, value, failure);
         });
-        return answer;
+        return response;
     }
 
     /** Begins a {@link #request} and waits for it. Only for threads of the application, in the blocking methods of the API. */
-    <T> T await(Steps.FirstStep<T> work) throws IOException {
+    <T> T await(IoFutures.AsyncOperation<T> work) throws IOException {
         try {
             return request(work).get();
         } catch (InterruptedException e) {
@@ -158,14 +158,14 @@ final class HolderRuntime {
         }
     }
 
-    /** Lets a long task end early. */
+    /** Cancellation point for long tasks. */
     void requireOpen() {
         if (closed) {
             throw new LedgerClosedException();
         }
     }
 
-    /** Waits for the tasks that have begun, so that no file is written later. Interrupts those that outlast the usual time. */
+    /** Waits for running tasks, so that no file is written afterwards. Interrupts them after a timeout. */
     void close() {
         List<CompletableFuture<?>> unanswered;
         synchronized (this) {
@@ -173,15 +173,15 @@ final class HolderRuntime {
             unanswered = List.copyOf(requests);
             leave(); // a listener of the host may close the node from one of these tasks
         }
-        unanswered.forEach(answer -> answer.completeExceptionally(new LedgerClosedException()));
+        unanswered.forEach(response -> response.completeExceptionally(new LedgerClosedException()));
         if (!drained.isDone()) {
-            runtime.schedule(SystemRuntime.DRAIN, this::interruptTasks);
-            runtime.schedule(SystemRuntime.DRAIN.plus(SystemRuntime.INTERRUPTED), () -> drained.complete(null));
+            runtime.schedule(SystemRuntime.DRAIN_TIMEOUT, this::interruptTasks);
+            runtime.schedule(SystemRuntime.DRAIN_TIMEOUT.plus(SystemRuntime.INTERRUPT_TIMEOUT), () -> drained.complete(null));
             drained.join();
         }
     }
 
     private synchronized void interruptTasks() {
-        atWork.forEach(Thread::interrupt);
+        activeThreads.forEach(Thread::interrupt);
     }
 }

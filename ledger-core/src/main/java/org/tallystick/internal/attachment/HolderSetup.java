@@ -5,7 +5,7 @@ import org.tallystick.spi.storage.AttachmentStore;
 import org.tallystick.spi.storage.KeyVault;
 
 /**
- * What a node is given to keep attachments.
+ * The dependencies that a node needs to store attachments.
  *
  * @param store keeps the files
  * @param vault keeps the root key
@@ -13,5 +13,5 @@ import org.tallystick.spi.storage.KeyVault;
  * @param salts {@link SaltSource#SECURE}, except in a simulation
  * @param options what the host has set
  */
-public record HolderSetup(
-        AttachmentStore store, KeyVault vault, Signer nodeKey, SaltSource salts, HolderOptions options) {}
+public record CustodianSetup(
+        AttachmentStore store, KeyVault vault, Signer nodeKey, SaltSource salts, CustodianOptions options) {}

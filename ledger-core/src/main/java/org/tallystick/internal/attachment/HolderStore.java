@@ -1,6 +1,6 @@
 package org.tallystick.internal.attachment;
 
-import static org.tallystick.internal.attachment.Steps.step;
+import static org.tallystick.internal.attachment.IoFutures.step;
 
 import java.io.IOException;
 import java.time.Instant;
@@ -20,29 +20,29 @@ import org.tallystick.model.Hash;
 import org.tallystick.spi.storage.AttachmentStore;
 
 /**
- * A node's files, keys and log, once they are known to be the ones that it last used. Three parts witness one another:
+ * A custodian's files, keys and access log, verified to be the ones that it last used. Three records cross-check each other:
  *
  * <ul>
- *   <li>The vault's root key names the index of the keys.
- *   <li>The index has the store's label.
- *   <li>The ledger has the last label that the node has signed.
+ * <li>The vault's root key identifies the key index.
+ * <li>The key index contains the store's label.
+ * <li>The ledger records the last label that the node signed.
  * </ul>
  *
- * <p>A {@link StoreWitness} covers what has happened since. Nothing is written while they disagree, unless the operator has
- * declared the loss. One check-in at a time.
+ * <p>A {@link VolumeMarker} covers later changes. Nothing is written while they disagree, unless the operator has declared the
+ * loss. Check-ins must not overlap.
  *
- * <p>The label has a mark: the store's random id, and a generation that only rises. A check-in is the call that records
- * the mark on the ledger. A store that is put back from an older copy has a lower generation, and so is noticed.
+ * <p>The label contains a mark: the store's random id and a monotonic generation. A check-in records the mark on-chain, so a
+ * store restored from an older copy is detected by its lower generation.
  */
-record HolderStore(
+record CustodianStore(
         SealedFiles files,
-        ReadingLog log,
-        DerivedPlaces derived,
+        AttachmentAccessLog log,
+        DerivedDataLocations derived,
         Hash owner,
         Set<String> declaredLosses,
         SaltSource salts) {
 
-    /** The register, as far as a store deals with it. */
+    /** The on-chain registry operations that a store needs. */
     interface Registry {
 
         /** Completes when the call is final; with false if it reverted because the ledger has recorded another store. */
@@ -56,13 +56,13 @@ record HolderStore(
      * Opens the store.
      *
      * @param owner identifies the chain and the node
-     * @param recorded what this node's copy of the ledger has; it may be behind, so {@link #checkIn} has the last word
+     * @param recorded what this node's copy of the ledger has; it may be behind, so {@link #checkIn} is authoritative
      * @param lacksALastCopy see {@link LastCopies#isAnyMissingFrom}; asked only if files are missing
-     * @throws StoreLoss if a part is absent or older, and its code is not among the declared ones
+     * @throws StoreLossException if a part is absent or older, and its code is not among the declared ones
      */
-    static HolderStore open(
-            HolderSetup setup,
-            WitnessNote note,
+    static CustodianStore open(
+            CustodianSetup setup,
+            VolumeMarkerRecord note,
             Hash owner,
             StoreMark recorded,
             Predicate<Set<Hash>> lacksALastCopy,
@@ -70,50 +70,50 @@ record HolderStore(
             throws IOException {
         AttachmentStore volume = setup.store();
         Set<String> declared = setup.options().declaredLosses();
-        Map<String, Long> found = volume.open();
-        StoreWitness witness = new StoreWitness(volume, found, note);
-        VolumeShares shares = new VolumeShares(volume);
-        ReadingLog log = new ReadingLog(volume, found, witness, shares, ReadingLog.MAX_LINES_A_DAY, clock);
+        Map<String, Long> existingFiles = volume.open();
+        VolumeMarker marker = new VolumeMarker(volume, existingFiles, note);
+        VolumeQuotas shares = new VolumeQuotas(volume);
+        AttachmentAccessLog log = new AttachmentAccessLog(volume, existingFiles, marker, shares, AttachmentAccessLog.MAX_LINES_PER_DAY, clock);
 
-        KeyRing ring = openKeyRing(setup, found, log, owner);
+        KeyRing ring = openKeyRing(setup, existingFiles, log, owner);
         requireOwner(ring.label(), owner);
 
-        Optional<StoreLoss> lostFiles = lossOfFiles(ring.label(), recorded, witness);
+        Optional<StoreLossException> lostFiles = lossOfFiles(ring.label(), recorded, marker);
         if (lostFiles.isPresent()) {
             lostFiles.get().throwUnlessIn(declared);
         } else if (!ring.label().isNone() && !ring.label().lossDeclared()) {
-            Optional<StoreLoss> lostCopies = lossOfLastCopies(found, ring.label(), witness, lacksALastCopy);
+            Optional<StoreLossException> lostCopies = lossOfLastCopies(existingFiles, ring.label(), marker, lacksALastCopy);
             if (lostCopies.isPresent()) {
                 lostCopies.get().throwUnlessIn(declared);
             }
         }
-        boolean isCopyLost = found.containsKey(AttachmentStore.COPY_LOST);
+        boolean isCopyLost = existingFiles.containsKey(AttachmentStore.COPY_LOST);
         if (lostFiles.isPresent() || (isCopyLost && !ring.label().isNone())) {
             log.restart();
             ring.relabel(StoreLabel.afterLoss(owner, setup.salts()));
         } else {
-            restartLogIfLost(log, ring.label(), witness, declared);
+            restartLogIfLost(log, ring.label(), marker, declared);
         }
 
         if (isCopyLost) {
             volume.delete(List.of(AttachmentStore.COPY_LOST));
         }
-        DerivedPlaces derived = new DerivedPlaces(volume, found, declared);
+        DerivedDataLocations derived = new DerivedDataLocations(volume, existingFiles, declared);
         requireStoredOrDeclaredLost(derived, ring.label(), declared);
-        SealedFiles files = new SealedFiles(volume, ring, witness, shares, found);
-        return new HolderStore(files, log, derived, owner, declared, setup.salts());
+        SealedFiles files = new SealedFiles(volume, ring, marker, shares, existingFiles);
+        return new CustodianStore(files, log, derived, owner, declared, setup.salts());
     }
 
     /** If the keys are lost and the operator has declared it, restarts the log and replaces the ring. */
-    private static KeyRing openKeyRing(HolderSetup setup, Map<String, Long> found, ReadingLog log, Hash owner)
+    private static KeyRing openKeyRing(CustodianSetup setup, Map<String, Long> existingFiles, AttachmentAccessLog log, Hash owner)
             throws IOException {
         try {
-            return new KeyRing(setup.store(), setup.vault(), found);
-        } catch (StoreLoss loss) {
+            return new KeyRing(setup.store(), setup.vault(), existingFiles);
+        } catch (StoreLossException loss) {
             loss.throwUnlessIn(setup.options().declaredLosses());
             log.restart();
             return KeyRing.replacingLost(
-                    setup.store(), setup.vault(), found, StoreLabel.afterLoss(owner, setup.salts()));
+                    setup.store(), setup.vault(), existingFiles, StoreLabel.afterLoss(owner, setup.salts()));
         }
     }
 
@@ -124,84 +124,87 @@ record HolderStore(
     }
 
     /** A store with another id than the recorded one may be its successor, which the node's chain does not have yet. */
-    private static Optional<StoreLoss> lossOfFiles(StoreLabel label, StoreMark recorded, StoreWitness witness) {
+    private static Optional<StoreLossException> lossOfFiles(StoreLabel label, StoreMark recorded, VolumeMarker marker) {
         boolean isComparable = label.isNone() || label.mark().id().equals(recorded.id());
         if (isComparable && !label.mark().continues(recorded)) {
-            return Optional.of(StoreLoss.of(recorded));
-        } else if (witness.missesFiles(label.mark().id())) {
-            return Optional.of(StoreLoss.olderCopyOf(label.mark()));
+            return Optional.of(StoreLossException.of(recorded));
+        } else if (marker.missesFiles(label.mark().id())) {
+            return Optional.of(StoreLossException.olderCopyOf(label.mark()));
         }
         return Optional.empty();
     }
 
     /**
-     * Opening destroys the key of each file that is absent. One of several holders fetches it again. The only one would
-     * lose it for good, although its file may merely not have been copied yet.
+     * Opening destroys the key of each missing file. One of several custodians can refetch it, but a sole custodian would lose
+     * it permanently, even if the file merely has not been copied yet.
      */
-    private static Optional<StoreLoss> lossOfLastCopies(
-            Map<String, Long> found, StoreLabel label, StoreWitness witness, Predicate<Set<Hash>> lacksALastCopy) {
-        Set<Hash> present = found.entrySet().stream()
+    private static Optional<StoreLossException> lossOfLastCopies(
+            Map<String, Long> existingFiles, StoreLabel label, VolumeMarker marker, Predicate<Set<Hash>> lacksALastCopy) {
+        Set<Hash> present = existingFiles.entrySet().stream()
                 .flatMap(file -> SealedFile.named(file.getKey(), file.getValue()).stream())
                 .map(SealedFile::commitment)
                 .collect(Collectors.toSet());
-        long missing = witness.held() - present.size();
+        long missing = marker.held() - present.size();
         if (missing <= 0 || !lacksALastCopy.test(present)) {
             return Optional.empty();
         }
-        String finding = missing + " of the " + witness.held()
-                + " files of attachments (data-*) are missing, and this node is the only holder of some";
-        return Optional.of(new StoreLoss(finding, missing + " files of " + label.mark()));
+        String finding = missing + " of the " + marker.held()
+                + " files of attachments (data-*) are missing, and this node is the only custodian of some";
+        return Optional.of(new StoreLossException(finding, missing + " files of " + label.mark()));
     }
 
-    /** Throws {@link StoreLoss} instead if the operator has not declared the loss. */
-    private static void restartLogIfLost(ReadingLog log, StoreLabel label, StoreWitness witness, Set<String> declared)
+    /** Throws {@link StoreLossException} instead if the operator has not declared the loss. */
+    private static void restartLogIfLost(AttachmentAccessLog log, StoreLabel label, VolumeMarker marker, Set<String> declared)
             throws IOException {
         if (!label.isNone()
-                && (!log.isIntact() || witness.missesReadings(label.mark().id(), log))) {
-            new StoreLoss("files of the log of readings (log-*) are missing or cut short", "log " + label.mark())
+                && (!log.isIntact() || marker.missesReadings(label.mark().id(), log))) {
+            new StoreLossException("files of the access log (log-*) are missing or truncated", "log " + label.mark())
                     .throwUnlessIn(declared);
             log.restart();
         }
     }
 
     /** A new store, or one that replaces a lost one, need not have the file yet. */
-    private static void requireStoredOrDeclaredLost(DerivedPlaces derived, StoreLabel label, Set<String> declared)
+    private static void requireStoredOrDeclaredLost(DerivedDataLocations derived, StoreLabel label, Set<String> declared)
             throws IOException {
         if (!derived.isStored() && !label.isNone() && !label.lossDeclared()) {
-            new StoreLoss("the file " + DerivedPlaces.FILE + " is missing or damaged", "derived " + label.mark())
+            new StoreLossException("the file " + DerivedDataLocations.FILE + " is missing or damaged", "derived " + label.mark())
                     .throwUnlessIn(declared);
         }
     }
 
     /**
      * Has the ledger accept this store and the node's consent. When this completes, the node has every earlier block. It fails
-     * with {@link StoreLoss} if the ledger has recorded another store, and that loss has not been declared.
+     * with {@link StoreLossException} if the ledger has recorded another store, and that loss has not been declared.
      */
     CompletableFuture<Void> checkIn(Registry registry, List<String> holdsFor) throws IOException {
         files.requirePresent();
         StoreLabel label = files.label();
         return registry.accepts(new CheckIn(label.mark(), label.lossDeclared(), holdsFor))
-                .thenCompose(step(accepted -> accepted ? Steps.done() : checkInAfterLoss(registry, holdsFor)));
+                .thenCompose(step(accepted -> accepted ? IoFutures.done() : checkInAfterLoss(registry, holdsFor)));
     }
 
     private CompletableFuture<Void> checkInAfterLoss(Registry registry, List<String> holdsFor) throws IOException {
-        StoreLoss.of(registry.recorded()).throwUnlessIn(declaredLosses);
+        StoreLossException.of(registry.recorded()).throwUnlessIn(declaredLosses);
         log.restart();
         files.relabel(StoreLabel.afterLoss(owner, salts));
         return checkIn(registry, holdsFor);
     }
 
-    /** Makes every copy of the store that exists now an older one. Only after {@link #checkIn}, or an old copy would catch up. */
+    /**
+     * Advances the generation, making all existing copies of the store stale. Call only after {@link #checkIn}, or a stale copy
+     * would catch up.
+     */
     CompletableFuture<Void> advance(Registry registry, List<String> holdsFor) throws IOException {
         files.requirePresent();
         log.begin();
-        derived.begin();
+        derived.initialize();
         files.relabel(files.label().next(owner, salts));
         return checkIn(registry, holdsFor);
     }
 
-    /** Logs a reading, on this store and no other, in an organisation's share of the log. */
-    void logReading(Registration entry, AccountId reader, String purpose, String payer) throws IOException {
+    /** Logs a read after verifying the store's identity, and charges it to an organisation's log quota. */
+    void logAccess(Registration entry, AccountId reader, String purpose, String payer) throws IOException {
         files.requireVolume();
         log.add(entry, reader, purpose, payer);
     }

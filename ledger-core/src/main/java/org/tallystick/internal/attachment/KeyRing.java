@@ -20,7 +20,7 @@ import org.tallystick.spi.storage.AttachmentStore;
 import org.tallystick.spi.storage.KeyVault;
 
 /**
- * The keys of attachments, in slots. For one thread at a time.
+ * Envelope encryption key hierarchy for attachments, with one key per slot. Not thread-safe.
  *
  * <ul>
  *   <li>A page has 256 keys under a key of its own. The index has the store's label and the keys of the pages, under the root key.
@@ -51,13 +51,13 @@ public final class KeyRing {
      *
      * @throws IOException also if the vault and the files do not belong together
      */
-    public KeyRing(AttachmentStore store, KeyVault vault, Map<String, Long> found) throws IOException {
+    public KeyRing(AttachmentStore store, KeyVault vault, Map<String, Long> existingFiles) throws IOException {
         this(store, vault);
-        note(found);
+        recordFiles(existingFiles);
         load();
-        if (root.isEmpty() && found.keySet().stream().anyMatch(name -> name.startsWith(SealedFile.PREFIX))) {
-            throw new StoreLoss(
-                    "there are attachments, but the vault has no root key", "files " + new TreeSet<>(found.keySet()));
+        if (root.isEmpty() && existingFiles.keySet().stream().anyMatch(name -> name.startsWith(SealedFile.PREFIX))) {
+            throw new StoreLossException(
+                    "there are attachments, but the vault has no root key", "files " + new TreeSet<>(existingFiles.keySet()));
         }
     }
 
@@ -67,18 +67,18 @@ public final class KeyRing {
     }
 
     /** Makes an empty ring, and destroys whatever keys the vault and the store had. */
-    static KeyRing replacingLost(AttachmentStore store, KeyVault vault, Map<String, Long> found, StoreLabel label)
+    static KeyRing replacingLost(AttachmentStore store, KeyVault vault, Map<String, Long> existingFiles, StoreLabel label)
             throws IOException {
         KeyRing ring = new KeyRing(store, vault);
-        ring.note(found);
+        ring.recordFiles(existingFiles);
         ring.commit(ring.write(label.encode()), label, new byte[0], List.of());
         return ring;
     }
 
-    private void note(Map<String, Long> found) {
-        found.keySet().stream()
+    private void recordFiles(Map<String, Long> existingFiles) {
+        existingFiles.keySet().stream()
                 .filter(name -> name.startsWith(PREFIX))
-                .forEach(name -> files.put(name, found.get(name)));
+                .forEach(name -> files.put(name, existingFiles.get(name)));
     }
 
     private void load() throws IOException {
@@ -95,7 +95,7 @@ public final class KeyRing {
             index = pageKeys;
             pages = all;
         } else if (root.isPresent()) {
-            throw new Vanished("vault");
+            throw new VolumeChangedException("vault");
         }
         inDoubt = false;
     }
@@ -107,13 +107,13 @@ public final class KeyRing {
     }
 
     /** The vault or the store has disappeared, or has been exchanged, since it was opened. */
-    static final class Vanished extends IOException {
+    static final class VolumeChangedException extends IOException {
         private static final long serialVersionUID = 1L;
 
-        Vanished(String part) {
+        VolumeChangedException(String part) {
             super("The " + part
-                    + " of the attachments is no longer the one that this node has opened. The node gives no"
-                    + " word for erasures meanwhile. Mount it again, or restart the node to declare its loss.");
+                    + " of the attachments is no longer the one that this node has opened. The node confirms no"
+ + " erasures meanwhile. Mount it again, or restart the node to declare its loss.");
         }
     }
 
@@ -124,7 +124,7 @@ public final class KeyRing {
             try {
                 store.read(name(root.get()), 0, 1);
             } catch (IOException e) {
-                throw (IOException) new Vanished("volume").initCause(e);
+                throw (IOException) new VolumeChangedException("volume").initCause(e);
             }
         }
     }
@@ -133,7 +133,7 @@ public final class KeyRing {
     void requirePresent() throws IOException {
         requireVolume();
         if (!MessageDigest.isEqual(vault.root().orElse(new byte[0]), root.orElse(new byte[0]))) {
-            throw new Vanished("vault");
+            throw new VolumeChangedException("vault");
         }
     }
 
@@ -144,7 +144,7 @@ public final class KeyRing {
 
     /** Replaces the label, and the root key with it. */
     void relabel(StoreLabel next) throws IOException {
-        renew(new BitSet(), next);
+        rotate(new BitSet(), next);
     }
 
     /** The number of slots. */
@@ -158,12 +158,12 @@ public final class KeyRing {
         return at(pages.get(slot / PAGE), slot % PAGE);
     }
 
-    /** Gives slots new keys, and destroys the old ones. The slot {@link #size()} adds a page. */
-    void renew(BitSet slots) throws IOException {
-        renew(slots, label());
+    /** Rotates the keys of slots, destroying the old ones. The slot {@link #size()} adds a page. */
+    void rotate(BitSet slots) throws IOException {
+        rotate(slots, label());
     }
 
-    private void renew(BitSet slots, StoreLabel nextLabel) throws IOException {
+    private void rotate(BitSet slots, StoreLabel nextLabel) throws IOException {
         requirePresent();
         List<byte[]> next = new ArrayList<>(pages);
         if (slots.length() > size()) {
@@ -189,7 +189,7 @@ public final class KeyRing {
         return keys;
     }
 
-    /** Makes the new files count, and deletes those that no longer do. */
+    /** Commits the new files and deletes the superseded ones. */
     private void commit(byte[] nextRoot, StoreLabel nextLabel, byte[] nextIndex, List<byte[]> nextPages)
             throws IOException {
         inDoubt = true;
@@ -219,7 +219,7 @@ public final class KeyRing {
 
     private byte[] read(byte[] key, byte[] underRoot) throws IOException {
         if (!files.containsKey(name(key))) {
-            throw new StoreLoss(
+            throw new StoreLossException(
                     "the vault has a root key, but the files that belong to it are missing; one of the two is absent, an older"
                             + " copy or another node's",
                     mismatch(underRoot));
@@ -227,10 +227,10 @@ public final class KeyRing {
         return new AesGcm(key)
                 .open(0, store.read(name(key), 0, files.get(name(key)).intValue()))
                 .filter(plain -> plain.length >= StoreLabel.SIZE)
-                .orElseThrow(() -> new StoreLoss("the file " + name(key) + " is damaged", mismatch(underRoot)));
+                .orElseThrow(() -> new StoreLossException("the file " + name(key) + " is damaged", mismatch(underRoot)));
     }
 
-    /** Names both sides, so that the same wrong vault beside a later store is another loss. */
+    /** Identifies both sides, so that the same wrong vault with a later store yields a different loss code. */
     private String mismatch(byte[] underRoot) {
         return "root " + name(underRoot) + " with " + new TreeSet<>(files.keySet());
     }

@@ -12,18 +12,18 @@ import org.tallystick.contract.attachments.AttachmentRecords.RulesOf;
 import org.tallystick.model.Hash;
 import org.tallystick.model.PublicKey;
 
-/** The attachments of which a node is the only holder, by its own copy of the register. */
+/** The attachments for which a node is the sole custodian, according to its copy of the registry. */
 record LastCopies(AttachmentLink link, PublicKey self) {
 
-    /** Whether one of them is not among some files. Reads the whole register. */
+    /** Whether any of them is missing from the given files. Scans the entire registry. */
     boolean isAnyMissingFrom(Set<Hash> files) {
         Map<DataClass, Boolean> heldAlone = new HashMap<>();
         long next = 0;
-        List<Registration> page = link.hasRegister() ? link.query(new EntriesFrom(next)) : List.of();
+        List<Registration> page = link.hasRegistry() ? link.query(new EntriesFrom(next)) : List.of();
         while (!page.isEmpty()) {
             for (Registration entry : page) {
                 boolean isMissing = entry.erasure().isEmpty() && !files.contains(entry.commitment());
-                if (isMissing && heldAlone.computeIfAbsent(entry.terms().dataClass(), this::isHeldAlone)) {
+                if (isMissing && heldAlone.computeIfAbsent(entry.terms().dataClass(), this::isSoleCustodian)) {
                     return true;
                 }
             }
@@ -33,7 +33,7 @@ record LastCopies(AttachmentLink link, PublicKey self) {
         return false;
     }
 
-    private boolean isHeldAlone(DataClass dataClass) {
+    private boolean isSoleCustodian(DataClass dataClass) {
         ClassRules rules = link.query(new RulesOf(dataClass));
         return rules.present().size() == 1 && rules.isHeldBy(self);
     }

@@ -1,6 +1,6 @@
 package org.tallystick.internal.attachment;
 
-import static org.tallystick.internal.attachment.Steps.step;
+import static org.tallystick.internal.attachment.IoFutures.step;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -14,37 +14,37 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
 
-/** Takes custody of what another holder offers: copies the attachment from that holder, and then signs for it. Thread-safe. */
+/** Accepts another custodian's offer: copies the attachment from it and signs for custody. Thread-safe. */
 final class OfferAcceptor {
 
-    /** By this much the clock of the offering node may be ahead. */
+    /** Maximum amount by which the offering node's clock may be ahead. */
     private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(5);
 
-    private final HolderParts parts;
+    private final CustodianContext parts;
     private final Signer nodeKey;
     private final ConsentWaiter consent;
     private final AttachmentCopier copier;
-    private final UnnamedDeposits unnamed;
+    private final UnreferencedDeposits unreferenced;
 
     OfferAcceptor(
-            HolderParts parts,
+            CustodianContext parts,
             Signer nodeKey,
             ConsentWaiter consent,
             AttachmentCopier copier,
-            UnnamedDeposits unnamed) {
+            UnreferencedDeposits unreferenced) {
         this.parts = parts;
         this.nodeKey = nodeKey;
         this.consent = consent;
         this.copier = copier;
-        this.unnamed = unnamed;
+        this.unreferenced = unreferenced;
     }
 
     /** Completes with this node's signature of custody, when its copy is durable. */
-    CompletableFuture<Bytes> accept(NodeId from, Deposit deposit, TransferLimiter.Pace pace) {
-        return consent.rulesOnce(deposit.terms().dataClass(), rules -> haveBothConsented(rules, from))
+    CompletableFuture<Bytes> accept(NodeId from, Deposit deposit, TransferLimiter.Throttle throttle) {
+        return consent.awaitRules(deposit.terms().dataClass(), rules -> haveBothConsented(rules, from))
                 .thenCompose(step(rules -> {
                     requireAcceptable(from, deposit.terms(), rules);
-                    return copy(from, deposit, pace);
+                    return copy(from, deposit, throttle);
                 }))
                 .thenApply(copied ->
                         nodeKey.sign(deposit.message(parts.link().chainId()).toArray()));
@@ -56,28 +56,28 @@ final class OfferAcceptor {
     }
 
     private void requireAcceptable(NodeId from, DepositTerms terms, ClassRules rules) throws IOException {
-        boolean areHolders = rules.isHeldBy(from.key()) && rules.isHeldBy(nodeKey.publicKey());
+        boolean areCustodians = rules.isHeldBy(from.key()) && rules.isHeldBy(nodeKey.publicKey());
         Duration timeLeft = Duration.between(parts.link().now(), terms.validUntil());
-        Duration longest = AttachmentsContract.DEPOSIT_TIME.plus(CLOCK_TOLERANCE);
-        if (!areHolders || timeLeft.isNegative() || timeLeft.compareTo(longest) > 0) {
-            throw new IOException("one of the two nodes is no holder of this class, or their clocks differ");
+        Duration longest = AttachmentsContract.DEPOSIT_TTL.plus(CLOCK_TOLERANCE);
+        if (!areCustodians || timeLeft.isNegative() || timeLeft.compareTo(longest) > 0) {
+            throw new IOException("one of the two nodes is not a custodian of this class, or their clocks differ");
         }
     }
 
-    private CompletableFuture<Void> copy(NodeId from, Deposit deposit, TransferLimiter.Pace pace) throws IOException {
+    private CompletableFuture<Void> copy(NodeId from, Deposit deposit, TransferLimiter.Throttle throttle) throws IOException {
         Hash commitment = deposit.commitment();
-        UnnamedDeposits.Origin origin =
-                new UnnamedDeposits.Origin(from, deposit.terms().depositor());
-        unnamed.requireQuota(origin);
-        // The offering node pays, or one holder of a class could use up the share of the class's organisation.
+        UnreferencedDeposits.Origin origin =
+                new UnreferencedDeposits.Origin(from, deposit.terms().depositor());
+        unreferenced.requireQuota(origin);
+        // Charge the offering node; otherwise one custodian could exhaust the quota of the class's organisation.
         String payer =
-                parts.register().organisationOf(from).orElseThrow(() -> new IOException("your node is no member"));
-        AttachmentCopier.Wanted wanted =
-                new AttachmentCopier.Wanted(commitment, payer, deposit.terms().validUntil());
-        return copier.copyOffered(from.key(), wanted, pace).thenRun(() -> {
-            unnamed.add(commitment, origin);
-            if (parts.register().entry(commitment).isPresent()) { // the scanner may have passed its entry already
-                unnamed.remove(commitment);
+                parts.registry().organisationOf(from).orElseThrow(() -> new IOException("your node is no member"));
+        AttachmentCopier.CopyRequest wanted =
+                new AttachmentCopier.CopyRequest(commitment, payer, deposit.terms().validUntil());
+        return copier.copyOffered(from.key(), wanted, throttle).thenRun(() -> {
+            unreferenced.add(commitment, origin);
+            if (parts.registry().entry(commitment).isPresent()) { // the scanner may have passed its entry already
+                unreferenced.remove(commitment);
             }
         });
     }

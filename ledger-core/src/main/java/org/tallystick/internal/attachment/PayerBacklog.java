@@ -23,27 +23,27 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.SafeText;
 
 /**
- * Attachments that wait for some work, in one queue for each organisation. Each queue has its own worker, so attachments that
- * do not exist, or holders that answer slowly, delay only the organisation that registered them. Thread-safe.
+ * Retry queue for attachment jobs, partitioned by organisation. Each partition has its own worker, so nonexistent attachments
+ * and slow custodians delay only the organisation that registered them. Thread-safe.
  */
 final class PayerBacklog {
     private static final Logger LOG = LoggerFactory.getLogger(PayerBacklog.class);
-    private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
-    /** Keeps a doubled pause within a long. */
+    private static final Duration INITIAL_BACKOFF = Duration.ofSeconds(1);
+    /** Prevents overflow of the exponential backoff. */
     private static final int MAX_DOUBLINGS = 20;
 
-    private static final Duration LATE = Duration.ofSeconds(5);
+    private static final Duration OVERDUE_THRESHOLD = Duration.ofSeconds(5);
 
     /** An attachment in a queue; {@code dueAt} is in nanoseconds. */
     record Job(String payer, Hash commitment, long dueAt, int failures) {}
 
     /** The work for one attachment. */
     interface Attempt {
-        /** Completes with whether the job is finished. Otherwise, also after a failure, it is tried again after a pause. */
+        /** Completes with whether the job is finished. Unfinished and failed jobs are retried with backoff. */
         CompletableFuture<Boolean> run(Job job) throws IOException;
     }
 
-    private static final class Lane {
+    private static final class Partition {
         final NavigableSet<Job> jobs =
                 new TreeSet<>(Comparator.comparingLong(Job::dueAt).thenComparing(Job::commitment));
         long failing;
@@ -51,40 +51,40 @@ final class PayerBacklog {
     }
 
     private final int capacity;
-    private final Duration longestPause;
+    private final Duration maxBackoff;
     private final LongSupplier nanoTime;
-    private final Map<String, Lane> lanes = new HashMap<>();
+    private final Map<String, Partition> partitions = new HashMap<>();
     private final Map<Hash, Job> jobs = new HashMap<>();
 
     /**
-     * Makes an empty backlog.
+     * Creates an empty backlog.
      *
-     * @param capacity beyond this number of jobs, only a payer with less than an equal share of it can add one
-     * @param longestPause pauses after failures double from one second to this
+     * @param capacity above this number of jobs, only payers below their fair share can add one
+     * @param maxBackoff the cap of the exponential backoff, which starts at one second
      */
-    PayerBacklog(int capacity, Duration longestPause, LongSupplier nanoTime) {
+    PayerBacklog(int capacity, Duration maxBackoff, LongSupplier nanoTime) {
         this.capacity = capacity;
-        this.longestPause = longestPause;
+        this.maxBackoff = maxBackoff;
         this.nanoTime = nanoTime;
     }
 
-    /** Adds a job, unless the attachment has one or the payer has no room. */
+    /** Adds a job, unless the attachment already has one or the payer has no capacity. */
     synchronized void add(String payer, Hash commitment, Duration delay) {
-        Lane lane = lanes.computeIfAbsent(payer, unused -> new Lane());
-        boolean hasRoom = jobs.size() < capacity || lane.jobs.size() < capacity / lanes.size();
-        if (hasRoom && !jobs.containsKey(commitment)) {
+        Partition partition = partitions.computeIfAbsent(payer, unused -> new Partition());
+        boolean hasCapacity = jobs.size() < capacity || partition.jobs.size() < capacity / partitions.size();
+        if (hasCapacity && !jobs.containsKey(commitment)) {
             insert(new Job(payer, commitment, nanoTime.getAsLong() + delay.toNanos(), 0));
         }
     }
 
     private void insert(Job job) {
-        Lane lane = lanes.get(job.payer());
+        Partition partition = partitions.get(job.payer());
         jobs.put(job.commitment(), job);
-        lane.jobs.add(job);
-        lane.failing += isFailing(job) ? 1 : 0;
+        partition.jobs.add(job);
+        partition.failing += isFailing(job) ? 1 : 0;
     }
 
-    /** One failure can be a transfer that was still under way. */
+    /** A single failure may only mean that a transfer was still in flight. */
     private static boolean isFailing(Job job) {
         return job.failures() > 1;
     }
@@ -93,9 +93,9 @@ final class PayerBacklog {
     synchronized boolean remove(Hash commitment) {
         Job job = jobs.remove(commitment);
         if (job != null) {
-            Lane lane = lanes.get(job.payer());
-            lane.jobs.remove(job);
-            lane.failing -= isFailing(job) ? 1 : 0;
+            Partition partition = partitions.get(job.payer());
+            partition.jobs.remove(job);
+            partition.failing -= isFailing(job) ? 1 : 0;
         }
         return job != null;
     }
@@ -109,12 +109,12 @@ final class PayerBacklog {
     }
 
     /** The sizes of the queues in which a job keeps failing, or has been due for five seconds. */
-    synchronized SortedMap<String, Integer> troubled() {
-        long lateBefore = nanoTime.getAsLong() - LATE.toNanos();
+    synchronized SortedMap<String, Integer> stalledQueues() {
+        long lateBefore = nanoTime.getAsLong() - OVERDUE_THRESHOLD.toNanos();
         SortedMap<String, Integer> sizes = new TreeMap<>();
-        lanes.forEach((payer, lane) -> {
-            if (lane.failing > 0 || (!lane.jobs.isEmpty() && lane.jobs.first().dueAt() <= lateBefore)) {
-                sizes.put(payer, lane.jobs.size());
+        partitions.forEach((payer, partition) -> {
+            if (partition.failing > 0 || (!partition.jobs.isEmpty() && partition.jobs.first().dueAt() <= lateBefore)) {
+                sizes.put(payer, partition.jobs.size());
             }
         });
         return sizes;
@@ -127,42 +127,42 @@ final class PayerBacklog {
      * @param mayWork asked before each job; false ends the worker
      */
     void dispatch(Executor threads, BooleanSupplier mayWork, Attempt attempt) {
-        for (Lane lane : claimDueLanes()) {
-            threads.execute(() -> work(lane, threads, mayWork, attempt));
+        for (Partition partition : claimDuePartitions()) {
+            threads.execute(() -> work(partition, threads, mayWork, attempt));
         }
     }
 
-    private synchronized List<Lane> claimDueLanes() {
-        List<Lane> claimed = lanes.values().stream()
-                .filter(lane -> !lane.hasWorker && due(lane).isPresent())
+    private synchronized List<Partition> claimDuePartitions() {
+        List<Partition> claimed = partitions.values().stream()
+                .filter(partition -> !partition.hasWorker && due(partition).isPresent())
                 .toList();
-        claimed.forEach(lane -> lane.hasWorker = true);
+        claimed.forEach(partition -> partition.hasWorker = true);
         return claimed;
     }
 
-    private synchronized void release(Lane lane) {
-        lane.hasWorker = false;
+    private synchronized void release(Partition partition) {
+        partition.hasWorker = false;
     }
 
     /** Does the next job of a queue, and then hands the one after it to a new task. */
-    private void work(Lane lane, Executor threads, BooleanSupplier mayWork, Attempt attempt) {
-        Steps.start(() -> doNextJob(lane, mayWork, attempt)).whenComplete((hasWorked, failure) -> {
+    private void work(Partition partition, Executor threads, BooleanSupplier mayWork, Attempt attempt) {
+        IoFutures.start(() -> doNextJob(partition, mayWork, attempt)).whenComplete((hasWorked, failure) -> {
             if (failure == null && hasWorked) {
-                threads.execute(() -> work(lane, threads, mayWork, attempt));
+                threads.execute(() -> work(partition, threads, mayWork, attempt));
             } else {
-                release(lane);
+                release(partition);
             }
         });
     }
 
     /** Completes with false if there is nothing to do now. */
-    private CompletableFuture<Boolean> doNextJob(Lane lane, BooleanSupplier mayWork, Attempt attempt) {
-        Optional<Job> next = due(lane);
+    private CompletableFuture<Boolean> doNextJob(Partition partition, BooleanSupplier mayWork, Attempt attempt) {
+        Optional<Job> next = due(partition);
         if (next.isEmpty() || !mayWork.getAsBoolean()) {
             return completedFuture(false);
         }
         Job job = next.get();
-        return Steps.start(() -> attempt.run(job)).handle((isFinished, failure) -> {
+        return IoFutures.start(() -> attempt.run(job)).handle((isFinished, failure) -> {
             if (failure != null) {
                 LOG.debug(
                         "the work for the attachment {} failed, and is tried again",
@@ -174,16 +174,16 @@ final class PayerBacklog {
         });
     }
 
-    private synchronized Optional<Job> due(Lane lane) {
-        return lane.jobs.isEmpty() || lane.jobs.first().dueAt() > nanoTime.getAsLong()
+    private synchronized Optional<Job> due(Partition partition) {
+        return partition.jobs.isEmpty() || partition.jobs.first().dueAt() > nanoTime.getAsLong()
                 ? Optional.empty()
-                : Optional.of(lane.jobs.first());
+                : Optional.of(partition.jobs.first());
     }
 
     private synchronized void settle(Job job, boolean finished) {
         if (remove(job.commitment()) && !finished) {
             long pause =
-                    Math.min(FIRST_PAUSE.toNanos() << Math.min(job.failures(), MAX_DOUBLINGS), longestPause.toNanos());
+                    Math.min(INITIAL_BACKOFF.toNanos() << Math.min(job.failures(), MAX_DOUBLINGS), maxBackoff.toNanos());
             insert(new Job(job.payer(), job.commitment(), nanoTime.getAsLong() + pause, job.failures() + 1));
         }
     }

@@ -11,23 +11,23 @@ import java.util.function.Predicate;
 import org.tallystick.model.NodeId;
 
 /**
- * The requests of other nodes, with a queue and a pace for each node that the ledger knows. So one that floods or dawdles delays
- * only itself. All other nodes count as one, since an open or hybrid network has any number of them. Thread-safe.
+ * Per-peer request queues and throttles, so that a flooding or slow peer delays only itself. Peers that the ledger does not
+ * list share one queue, because an open or hybrid network can have any number of them. Thread-safe.
  */
 final class PeerQueues {
 
-    static final int MAX_WAITING = 64;
+    static final int MAX_QUEUED = 64;
 
-    /** Beyond this number, a new queue drops those that are not needed. The ledger bounds the others by the nodes that it lists. */
-    private static final int KEPT_QUEUES = 256;
+    /** Above this count, adding a queue evicts unused ones. The rest are bounded by the nodes that the ledger lists. */
+    private static final int EVICTION_THRESHOLD = 256;
 
-    /** An offer waits for chunks, so offers have a queue of their own. The node is empty for strangers. */
+    /** Offers have a separate queue because they wait for chunks. The node is empty for unknown peers. */
     private record Source(Optional<NodeId> node, boolean offers) {}
 
     private final class PeerQueue {
-        final TransferLimiter.Pace pace = limiter.newPace();
+        final TransferLimiter.Throttle throttle = limiter.newThrottle();
         final AtomicInteger waiting = new AtomicInteger();
-        CompletableFuture<?> last = Steps.done();
+        CompletableFuture<?> last = IoFutures.done();
         volatile boolean isDropped;
     }
 
@@ -45,28 +45,28 @@ final class PeerQueues {
     /**
      * Queues a request without blocking.
      *
-     * @param request begins with the pace of its queue, when the request before it has ended in any way
-     * @return false when there is no room for it
+     * @param request started with its queue's throttle once the previous request has completed or failed
+     * @return false if the queue is full
      */
     synchronized boolean add(
-            NodeId from, boolean isOffer, Function<TransferLimiter.Pace, CompletableFuture<Void>> request) {
+            NodeId from, boolean isOffer, Function<TransferLimiter.Throttle, CompletableFuture<Void>> request) {
         Source source = new Source(Optional.of(from).filter(isKnown), isOffer);
-        if (!queues.containsKey(source) && queues.size() >= KEPT_QUEUES) {
-            dropNeedlessQueues();
+        if (!queues.containsKey(source) && queues.size() >= EVICTION_THRESHOLD) {
+            evictUnusedQueues();
         }
         PeerQueue queue = queues.computeIfAbsent(source, unused -> new PeerQueue());
-        if (queue.waiting.get() >= MAX_WAITING) {
+        if (queue.waiting.get() >= MAX_QUEUED) {
             return false;
         }
         queue.waiting.incrementAndGet();
         queue.last = queue.last
-                .thenComposeAsync(previous -> queue.isDropped ? Steps.done() : request.apply(queue.pace), threads)
+                .thenComposeAsync(previous -> queue.isDropped ? IoFutures.done() : request.apply(queue.throttle), threads)
                 .handle((served, failure) -> queue.waiting.decrementAndGet());
         return true;
     }
 
     /** Drops the empty queues, and with their requests those of nodes that the ledger no longer knows. */
-    private void dropNeedlessQueues() {
+    private void evictUnusedQueues() {
         queues.forEach((source, queue) -> queue.isDropped = queue.waiting.get() == 0
                 || source.node().filter(isKnown.negate()).isPresent());
         queues.values().removeIf(queue -> queue.isDropped);

@@ -4,18 +4,18 @@ import java.util.List;
 import org.tallystick.contract.Deposit;
 import org.tallystick.model.Hash;
 
-/** What one node asks of a holder. {@link PeerRequestCodec} has the bytes. */
+/** A request from a node to a custodian, encoded by {@link PeerRequestCodec}. */
 sealed interface PeerRequest {
 
-    /** Asks the holder to copy a new attachment from the sender. The answer is its signature of custody. */
+    /** Requests that the custodian copy a new attachment from the sender. The response is its custody signature. */
     record Offer(Deposit deposit) implements PeerRequest {}
 
-    /** Asks for a chunk on behalf of another holder. */
+    /** Requests a chunk for replication. */
     record CopyChunk(Hash commitment, int index) implements PeerRequest {}
 
-    /** Asks for a chunk on behalf of a reader. */
+    /** Requests a chunk on behalf of a reader. */
     record ReadChunk(Hash commitment, int index, ReadTicket ticket) implements PeerRequest {}
 
-    /** Asks who has read some attachments. The answer is that of {@link ReadingLog#about}. */
+    /** Requests the access log entries of attachments. The response is that of {@link AttachmentAccessLog#about}. */
     record Readings(List<Hash> commitments) implements PeerRequest {}
 }

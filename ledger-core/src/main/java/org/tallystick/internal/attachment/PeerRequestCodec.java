@@ -16,11 +16,11 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.TransactionSignature;
 
-/** The bytes of requests between holders, and of the chunks that answer them. Stateless. */
+/** Wire encoding of requests between custodians and of chunk responses. Stateless. */
 final class PeerRequestCodec {
 
     /** The first capacity of a buffer for a request, in bytes. */
-    static final int USUAL_SIZE = 256;
+    static final int INITIAL_BUFFER_SIZE = 256;
 
     private static final int OFFER = 1;
     private static final int COPY_CHUNK = 2;
@@ -32,13 +32,13 @@ final class PeerRequestCodec {
     /** Leaves room for the manifest beside the largest fields. */
     private static final int MAX_TOTAL_BYTES = 2 * LedgerAttachments.MAX_BYTES;
 
-    /** An offer travels as the register's own call, which has a deposit in it. */
+    /** An offer is encoded as the contract's registration call, which contains a deposit. */
     private static final ContractCodec REGISTER = new AttachmentsContract().codec();
 
     private PeerRequestCodec() {}
 
     static Bytes encode(PeerRequest request) {
-        CanonicalWriter out = new CanonicalWriter(USUAL_SIZE);
+        CanonicalWriter out = new CanonicalWriter(INITIAL_BUFFER_SIZE);
         if (request instanceof PeerRequest.Offer offer) {
             out.u8(OFFER).raw(REGISTER.encode(new Register(offer.deposit(), "", "")));
         } else if (request instanceof PeerRequest.CopyChunk copy) {
@@ -61,7 +61,7 @@ final class PeerRequestCodec {
         ticket.signatures().forEach(signed -> out.publicKey(signed.key()).raw(signed.signature()));
     }
 
-    /** Tells an offer from other requests without decoding it. */
+    /** Identifies an offer without decoding it. */
     static boolean isOffer(Bytes encoded) {
         return encoded.size() > 0 && encoded.get(0) == OFFER;
     }
@@ -112,8 +112,8 @@ final class PeerRequestCodec {
                 .toBytes();
     }
 
-    static Chunk decodeChunk(Bytes answer) throws IOException {
-        CanonicalReader in = CanonicalReader.of(answer);
+    static Chunk decodeChunk(Bytes response) throws IOException {
+        CanonicalReader in = CanonicalReader.of(response);
         try {
             return new Chunk(
                     in.u32("size", MAX_TOTAL_BYTES),

@@ -21,13 +21,13 @@ import org.tallystick.model.TransactionSignature;
  * @param reader the account
  * @param purpose that of a grant
  * @param until when the permission ends
- * @param signatures of the reader's keys; a node that holds the class needs none
+ * @param signatures of the reader's keys; a custodian of the class needs none
  */
 record ReadTicket(AccountId reader, String purpose, Instant until, List<TransactionSignature> signatures) {
 
     static final Duration LIFETIME = Duration.ofMinutes(10);
 
-    /** What a ticket is good for: the ledger, the node that may ask, and the attachment. */
+    /** A ticket's scope: the ledger, the requesting node, and the attachment. */
     record Scope(Hash chainId, NodeId through, Hash commitment) {}
 
     ReadTicket signedBy(List<Signer> keys, Scope scope) {
@@ -48,7 +48,7 @@ record ReadTicket(AccountId reader, String purpose, Instant until, List<Transact
     }
 
     private byte[] message(Scope scope) {
-        CanonicalWriter fields = new CanonicalWriter(PeerRequestCodec.USUAL_SIZE)
+        CanonicalWriter fields = new CanonicalWriter(PeerRequestCodec.INITIAL_BUFFER_SIZE)
                 .publicKey(scope.through().key())
                 .hash(scope.commitment())
                 .hash(reader.hash())

@@ -20,23 +20,22 @@ import org.tallystick.model.Hash;
 import org.tallystick.spi.storage.AttachmentStore;
 
 /**
- * What follows from the log of readings: where the last reading of each attachment stands, and how many lines each organisation
- * pays for. A summary on the volume spares a start from reading more than the last day; without it, the start reads all days. For
- * one thread at a time.
+ * Index over the access log: the position of each attachment's last entry, and the number of entries charged to each
+ * organisation. With the persisted summary, startup reads only the last day; without it, all days. Not thread-safe.
  */
-final class ReadingIndex {
+final class AccessLogIndex {
     static final String FILE = "log-summary";
 
-    /** The place of a line in the log. */
-    record Place(long day, long line) {
-        static final Place NONE = new Place(0, Integer.MAX_VALUE);
+    /** The position of an entry in the log. */
+    record LogPosition(long day, long line) {
+        static final LogPosition NONE = new LogPosition(0, Integer.MAX_VALUE);
 
         long encode() {
             return day << Integer.SIZE | line;
         }
 
-        static Place decode(long number) {
-            return new Place(number >>> Integer.SIZE, Integer.toUnsignedLong((int) number));
+        static LogPosition decode(long number) {
+            return new LogPosition(number >>> Integer.SIZE, Integer.toUnsignedLong((int) number));
         }
     }
 
@@ -44,9 +43,9 @@ final class ReadingIndex {
      * A line as it is stored.
      *
      * @param previous the reading of the same attachment before this one
-     * @param payer the {@linkplain VolumeShares#tagOf tag} of an organisation, as a number
+     * @param payer the {@linkplain VolumeQuotas#tagOf tag} of an organisation, as a number
      */
-    record StoredLine(Bytes line, Place previous, long payer) {
+    record StoredLine(Bytes line, LogPosition previous, long payer) {
         static final int SIZE = Reading.SIZE + 2 * Long.BYTES;
 
         /** The payer comes last, so a line that a crash has cut off has zeros there. */
@@ -54,7 +53,7 @@ final class ReadingIndex {
 
         static StoredLine decode(Bytes stored) {
             ByteBuffer rest = stored.slice(Reading.SIZE, SIZE - Reading.SIZE).toBuffer();
-            return new StoredLine(stored.slice(0, Reading.SIZE), Place.decode(rest.getLong()), rest.getLong());
+            return new StoredLine(stored.slice(0, Reading.SIZE), LogPosition.decode(rest.getLong()), rest.getLong());
         }
 
         byte[] encode() {
@@ -71,22 +70,22 @@ final class ReadingIndex {
     }
 
     private final AttachmentStore store;
-    private final VolumeShares shares;
-    private final Map<Hash, Place> lastReadings = new HashMap<>();
+    private final VolumeQuotas quotas;
+    private final Map<Hash, LogPosition> lastReadings = new HashMap<>();
     private final NavigableMap<Long, Map<Long, Long>> linesByPayer = new TreeMap<>(); // by day, then by payer
     private final Set<Long> unsavedDays = new HashSet<>();
 
     /**
-     * Takes over the summary, unless it is damaged or counts lines that the log lacks.
+     * Loads the summary, unless it is corrupt or counts entries that the log lacks.
      *
      * @param lines of each day, as the log's files have them
      */
-    ReadingIndex(AttachmentStore store, Map<String, Long> found, Map<Long, Long> lines, VolumeShares shares)
+    AccessLogIndex(AttachmentStore store, Map<String, Long> existingFiles, Map<Long, Long> lines, VolumeQuotas quotas)
             throws IOException {
         this.store = store;
-        this.shares = shares;
-        boolean fits = found.containsKey(FILE)
-                && load(Bytes.wrap(store.read(FILE, 0, found.get(FILE).intValue())))
+        this.quotas = quotas;
+        boolean fits = existingFiles.containsKey(FILE)
+                && load(Bytes.wrap(store.read(FILE, 0, existingFiles.get(FILE).intValue())))
                 && linesByPayer.keySet().stream().allMatch(day -> linesOf(day) <= lines.getOrDefault(day, 0L));
         if (!fits) {
             lastReadings.clear();
@@ -104,10 +103,10 @@ final class ReadingIndex {
             }
             in = CanonicalReader.of(content);
             for (long left = in.u64("attachments"); left > 0; left--) {
-                lastReadings.put(in.hash("commitment"), Place.decode(in.u64("place")));
+                lastReadings.put(in.hash("commitment"), LogPosition.decode(in.u64("place")));
             }
             while (in.remaining() > 0) {
-                Place count = Place.decode(in.u64("day and number of lines"));
+                LogPosition count = LogPosition.decode(in.u64("day and number of lines"));
                 linesByPayer
                         .computeIfAbsent(count.day(), unused -> new HashMap<>())
                         .put(in.raw("payer", Long.BYTES).toBuffer().getLong(), count.line());
@@ -121,7 +120,7 @@ final class ReadingIndex {
     void save() throws IOException {
         CanonicalWriter summary = new CanonicalWriter(Long.BYTES + lastReadings.size() * (Hash.SIZE + Long.BYTES))
                 .u64(lastReadings.size());
-        lastReadings.forEach((commitment, place) -> summary.hash(commitment).u64(place.encode()));
+        lastReadings.forEach((commitment, position) -> summary.hash(commitment).u64(position.encode()));
         linesByPayer.forEach((day, ofDay) -> ofDay.forEach((payer, lines) -> writeCount(summary, day, payer, lines)));
         byte[] content = summary.toArray();
         store.put(out -> {
@@ -134,7 +133,7 @@ final class ReadingIndex {
 
     private static void writeCount(CanonicalWriter summary, long day, long payer, long lines) {
         byte[] tag = ByteBuffer.allocate(Long.BYTES).putLong(payer).array();
-        summary.u64(new Place(day, lines).encode()).raw(Bytes.wrap(tag));
+        summary.u64(new LogPosition(day, lines).encode()).raw(Bytes.wrap(tag));
     }
 
     /** Before a line is written: the summary may lack lines of that day only. */
@@ -150,41 +149,41 @@ final class ReadingIndex {
                 .sum();
     }
 
-    Optional<Place> lastReadingOf(Hash commitment) {
+    Optional<LogPosition> lastReadingOf(Hash commitment) {
         return Optional.ofNullable(lastReadings.get(commitment));
     }
 
     /** Counts a line that is on the volume. */
-    void add(Place place, StoredLine stored) {
-        if (stored.payer() != StoredLine.NO_PAYER && isLatest(place, stored)) {
-            lastReadings.put(stored.commitment(), place);
+    void add(LogPosition position, StoredLine stored) {
+        if (stored.payer() != StoredLine.NO_PAYER && isLatest(position, stored)) {
+            lastReadings.put(stored.commitment(), position);
         }
-        linesByPayer.computeIfAbsent(place.day(), unused -> new HashMap<>()).merge(stored.payer(), 1L, Long::sum);
-        unsavedDays.add(place.day());
+        linesByPayer.computeIfAbsent(position.day(), unused -> new HashMap<>()).merge(stored.payer(), 1L, Long::sum);
+        unsavedDays.add(position.day());
         charge(stored.payer(), 1);
     }
 
     /** A line of an earlier day can be the latest if the clock has gone back; one from a backup that was put back is not. */
-    private boolean isLatest(Place place, StoredLine stored) {
+    private boolean isLatest(LogPosition position, StoredLine stored) {
         return lastReadingOf(stored.commitment())
-                .map(last -> last.equals(stored.previous()) || last.encode() < place.encode())
+                .map(last -> last.equals(stored.previous()) || last.encode() < position.encode())
                 .orElse(true);
     }
 
-    /** Gives back the room of days whose files have been deleted. */
+    /** Releases the quota of days whose files have been deleted. */
     void removeBefore(long day) throws IOException {
         Map<Long, Map<Long, Long>> old = linesByPayer.headMap(day);
         if (!old.isEmpty()) {
             old.values().forEach(ofDay -> ofDay.forEach((payer, count) -> charge(payer, -count)));
             old.clear();
-            lastReadings.values().removeIf(place -> place.day() < day);
+            lastReadings.values().removeIf(position -> position.day() < day);
             save();
         }
     }
 
     private void charge(long payer, long lines) {
         if (payer != StoredLine.NO_PAYER) {
-            shares.count(HexFormat.of().toHexDigits(payer), 0, lines * StoredLine.SIZE);
+            quotas.count(HexFormat.of().toHexDigits(payer), 0, lines * StoredLine.SIZE);
         }
     }
 }

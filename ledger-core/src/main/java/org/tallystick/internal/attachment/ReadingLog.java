@@ -32,8 +32,8 @@ import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.attachments.AttachmentRecords.LogRoot;
 import org.tallystick.contract.attachments.AttachmentRecords.Registration;
 import org.tallystick.contract.attachments.AttachmentsContract;
-import org.tallystick.internal.attachment.ReadingIndex.Place;
-import org.tallystick.internal.attachment.ReadingIndex.StoredLine;
+import org.tallystick.internal.attachment.AccessLogIndex.LogPosition;
+import org.tallystick.internal.attachment.AccessLogIndex.StoredLine;
 import org.tallystick.internal.crypto.MerkleTree;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
@@ -42,78 +42,78 @@ import org.tallystick.model.SafeText;
 import org.tallystick.spi.storage.AttachmentStore;
 
 /**
- * Who has read what at this node: a file for each day, with lines of one size. An index has the time since which the log is whole,
- * and the number of lines of each day, so that a file that is absent or cut short does not pass for a quiet day. Thread-safe.
+ * This node's attachment access log: one file per day, with fixed-size entries. An index records each day's entry count and the
+ * time since which the log is complete, so that missing or truncated files are detected. Thread-safe.
  *
- * <p>A line takes room in its payer's share of the volume. It points to the previous reading of the same attachment, so a question
- * about one person costs the same however much else has been read.
+ * <p>Each entry is charged to its payer's storage quota. It links to the previous entry for the same attachment, so the cost of
+ * a query about one person is independent of other reads.
  */
-final class ReadingLog {
-    static final int MAX_ANSWER = 400;
+final class AttachmentAccessLog {
+    static final int MAX_RESPONSE_LINES = 400;
 
-    static final int MAX_LINES_A_DAY = 1_000_000;
+    static final int MAX_LINES_PER_DAY = 1_000_000;
 
-    /** An organisation whose files have filled its share of the volume can still read this often a day. */
-    static final int ASSURED_LINES_A_DAY = 1_000;
+    /** Daily reads guaranteed to an organisation that has exhausted its storage quota. */
+    static final int GUARANTEED_LINES_PER_DAY = 1_000;
 
-    /** The lines for each person once those of an organisation have used most of their share of a day. */
-    private static final int LAST_LINES_OF_A_PERSON = 100;
+    /** Per-person limit once an organisation's data subjects have used most of their daily quota. */
+    private static final int RESERVE_LINES_PER_PERSON = 100;
 
     private static final String DAY_PREFIX = "log-";
     private static final Pattern DAY_FILE = Pattern.compile(DAY_PREFIX + "[0-9]{1,9}");
     private static final String INDEX = "log-index";
-    private static final int INDEX_DAYS = 1_024; // a day has the place of its remainder
-    private static final int PLACE = 2 * Integer.BYTES; // the day and its number of lines
-    private static final int INDEX_SIZE = Long.BYTES + INDEX_DAYS * PLACE;
-    private static final int DAYS_KEPT = 731;
+    private static final int INDEX_DAYS = 1_024; // ring buffer, indexed by day modulo this
+    private static final int SLOT_BYTES = 2 * Integer.BYTES; // the day and its number of lines
+    private static final int INDEX_SIZE = Long.BYTES + INDEX_DAYS * SLOT_BYTES;
+    private static final int RETENTION_DAYS = 731;
     private static final int MAX_RECENT = 4_096;
     private static final int MAX_PURPOSE_BYTES = 32;
 
-    /** Readings by one account for one purpose within this time are one line. */
-    private static final Duration SAME_READING = Duration.ofMinutes(1);
+    /** Reads by one account for one purpose within this window are logged once. */
+    private static final Duration DEDUPLICATION_WINDOW = Duration.ofMinutes(1);
 
     /** A day's root is taken when the day has been over for this long. */
     private static final Duration DAY_GRACE = Duration.ofMinutes(1);
 
-    /** What makes two readings the same. */
+    /** The deduplication key of a read. */
     private record Access(Hash commitment, AccountId reader, String purpose) {}
 
-    /** Persons who read their own data share apart from an organisation's staff. */
-    private record Share(String organisation, boolean ofSubjects) {}
+    /** Data subjects have a separate quota from an organisation's staff. */
+    private record QuotaKey(String organisation, boolean ofSubjects) {}
 
     private record Person(String organisation, AccountId account) {}
 
-    /** A reading of an attachment that has yet to be looked at. */
-    private record Link(Hash commitment, Place place) {}
+    /** A log entry that has yet to be visited. */
+    private record Link(Hash commitment, LogPosition position) {}
 
     private final AttachmentStore store;
-    private final VolumeShares shares;
-    private final ReadingIndex derived;
-    private final int maxLinesADay;
-    private final StoreWitness witness;
+    private final VolumeQuotas quotas;
+    private final AccessLogIndex derived;
+    private final int maxLinesPerDay;
+    private final VolumeMarker marker;
     private final Supplier<Instant> clock;
     private final NavigableMap<Long, Long> lines = new ConcurrentSkipListMap<>(); // by day
     private final Map<Access, Instant> recent = new LinkedHashMap<>();
-    private final Map<Share, Long> linesByShare = new HashMap<>(); // since the start, on one day
+    private final Map<QuotaKey, Long> linesByQuota = new HashMap<>(); // since the start, on one day
     private final Map<Person, Integer> lastLinesByPerson = new HashMap<>(); // the same
-    private long dayOfShares;
+    private long quotaDay;
     private volatile long since; // in Unix milliseconds
     private boolean begun;
     private boolean intact;
     private long closed; // the last day whose root has been taken
 
-    ReadingLog(
+    AttachmentAccessLog(
             AttachmentStore store,
             Map<String, Long> found,
-            StoreWitness witness,
-            VolumeShares shares,
-            int maxLinesADay,
+            VolumeMarker marker,
+            VolumeQuotas quotas,
+            int maxLinesPerDay,
             Supplier<Instant> clock)
             throws IOException {
         this.store = store;
-        this.witness = witness;
-        this.shares = shares;
-        this.maxLinesADay = maxLinesADay;
+        this.marker = marker;
+        this.quotas = quotas;
+        this.maxLinesPerDay = maxLinesPerDay;
         this.clock = clock;
         found.keySet().stream()
                 .filter(name -> DAY_FILE.matcher(name).matches())
@@ -130,9 +130,9 @@ final class ReadingLog {
         } else {
             since = clock.get().toEpochMilli();
         }
-        derived = new ReadingIndex(store, found, lines, shares);
+        derived = new AccessLogIndex(store, found, lines, quotas);
         for (long day : lines.keySet()) {
-            forEachFrom(new Place(day, derived.linesOf(day)), derived::add);
+            forEachFrom(new LogPosition(day, derived.linesOf(day)), derived::add);
         }
     }
 
@@ -153,21 +153,21 @@ final class ReadingLog {
         return lines.getOrDefault(day, 0L);
     }
 
-    private static int placeOf(long day) {
-        return Long.BYTES + (int) (day % INDEX_DAYS) * PLACE;
+    private static int slotOffset(long day) {
+        return Long.BYTES + (int) (day % INDEX_DAYS) * SLOT_BYTES;
     }
 
     private void count(long day, long count) throws IOException {
         store.write(
                 INDEX,
-                placeOf(day),
-                ByteBuffer.allocate(PLACE).putInt((int) day).putInt((int) count).array());
+                slotOffset(day),
+                ByteBuffer.allocate(SLOT_BYTES).putInt((int) day).putInt((int) count).array());
     }
 
     /**
-     * The line is on the disk before anything is read.
+     * Durably logs a read before any data is returned.
      *
-     * @param payer an organisation; it gets no more lines of a day than are still free, and than fit its share of the volume
+     * @param payer an organisation; it gets no more of a day's entries than remain free, within its storage quota
      */
     synchronized void add(Registration entry, AccountId reader, String stated, String payer) throws IOException {
         boolean isSubject = reader.equals(entry.terms().subject());
@@ -179,19 +179,19 @@ final class ReadingLog {
         }
         long day = Math.max(AttachmentsContract.dayOf(now), closed + 1);
         long count = linesOf(day);
-        Share share = new Share(payer, isSubject);
-        requireRoom(share, reader, day);
+        QuotaKey quotaKey = new QuotaKey(payer, isSubject);
+        requireQuota(quotaKey, reader, day);
         Hash salt = SaltSource.SECURE.next();
-        append(new Place(day, count), new Reading(entry.commitment(), reader, now, salt, purpose), payer);
-        linesByShare.merge(share, 1L, Long::sum);
+        append(new LogPosition(day, count), new Reading(entry.commitment(), reader, now, salt, purpose), payer);
+        linesByQuota.merge(quotaKey, 1L, Long::sum);
         count(day, count + 1);
-        witness.readingLogged(day, count + 1);
+        marker.readingLogged(day, count + 1);
         remember(access, now);
     }
 
     private boolean isRecent(Access access, Instant now) {
         Instant last = recent.get(access);
-        return last != null && Duration.between(last, now).abs().compareTo(SAME_READING) < 0;
+        return last != null && Duration.between(last, now).abs().compareTo(DEDUPLICATION_WINDOW) < 0;
     }
 
     private void remember(Access access, Instant now) {
@@ -202,49 +202,49 @@ final class ReadingLog {
         }
     }
 
-    private void requireRoom(Share share, AccountId reader, long day) throws IOException {
-        if (day != dayOfShares) {
-            linesByShare.clear();
+    private void requireQuota(QuotaKey quotaKey, AccountId reader, long day) throws IOException {
+        if (day != quotaDay) {
+            linesByQuota.clear();
             lastLinesByPerson.clear();
-            dayOfShares = day;
+            quotaDay = day;
         }
-        long used = linesByShare.getOrDefault(share, 0L);
-        long free = maxLinesADay - linesOf(day);
+        long used = linesByQuota.getOrDefault(quotaKey, 0L);
+        long free = maxLinesPerDay - linesOf(day);
         if (used >= free) {
-            throw new IOException(SafeText.line(share.organisation())
-                    + " has used up its share of this node's log of readings for today");
+            throw new IOException(SafeText.line(quotaKey.organisation())
+                    + " has used up its share of this node's access log for today");
         }
-        if (used >= ASSURED_LINES_A_DAY) {
-            shares.requireRoom(share.organisation(), 0, StoredLine.SIZE);
+        if (used >= GUARANTEED_LINES_PER_DAY) {
+            quotas.requireCapacity(quotaKey.organisation(), 0, StoredLine.SIZE);
         }
-        if (share.ofSubjects() && 2 * used >= free) {
-            takeOneOfTheLastLines(new Person(share.organisation(), reader));
+        if (quotaKey.ofSubjects() && 2 * used >= free) {
+            takeReserveLine(new Person(quotaKey.organisation(), reader));
         }
     }
 
     /** Any account that deposits is a subject, and could otherwise keep all other persons from reading their own data. */
-    private void takeOneOfTheLastLines(Person person) throws IOException {
-        if (lastLinesByPerson.getOrDefault(person, 0) >= LAST_LINES_OF_A_PERSON) {
-            throw new IOException("this reader has used up its share of this node's log of readings for today");
+    private void takeReserveLine(Person person) throws IOException {
+        if (lastLinesByPerson.getOrDefault(person, 0) >= RESERVE_LINES_PER_PERSON) {
+            throw new IOException("this reader has used up its share of this node's access log for today");
         }
         lastLinesByPerson.merge(person, 1, Integer::sum);
     }
 
-    private void append(Place place, Reading reading, String payer) throws IOException {
-        if (place.line() > 0) { // throws if the file has gone meanwhile; writing would fill the gap with zeros
-            read(new Place(place.day(), place.line() - 1), 1);
+    private void append(LogPosition position, Reading reading, String payer) throws IOException {
+        if (position.line() > 0) { // throws if the file has gone meanwhile; writing would fill the gap with zeros
+            read(new LogPosition(position.day(), position.line() - 1), 1);
         }
-        derived.prepareFor(place.day());
+        derived.prepareFor(position.day());
         StoredLine stored = new StoredLine(
                 reading.line(),
-                derived.lastReadingOf(reading.commitment()).orElse(Place.NONE),
-                HexFormat.fromHexDigitsToLong(VolumeShares.tagOf(payer)));
-        store.write(fileOf(place.day()), place.line() * StoredLine.SIZE, stored.encode());
-        lines.put(place.day(), place.line() + 1);
-        derived.add(place, stored);
+                derived.lastReadingOf(reading.commitment()).orElse(LogPosition.NONE),
+                HexFormat.fromHexDigitsToLong(VolumeQuotas.tagOf(payer)));
+        store.write(fileOf(position.day()), position.line() * StoredLine.SIZE, stored.encode());
+        lines.put(position.day(), position.line() + 1);
+        derived.add(position, stored);
     }
 
-    private List<StoredLine> read(Place from, int count) throws IOException {
+    private List<StoredLine> read(LogPosition from, int count) throws IOException {
         Bytes some = Bytes.wrap(store.read(fileOf(from.day()), from.line() * StoredLine.SIZE, count * StoredLine.SIZE));
         return IntStream.range(0, count)
                 .mapToObj(i -> StoredLine.decode(some.slice(i * StoredLine.SIZE, StoredLine.SIZE)))
@@ -252,24 +252,24 @@ final class ReadingLog {
     }
 
     void forEach(long day, Consumer<Bytes> visitor) throws IOException {
-        forEachFrom(new Place(day, 0), (place, stored) -> visitor.accept(stored.line()));
+        forEachFrom(new LogPosition(day, 0), (position, stored) -> visitor.accept(stored.line()));
     }
 
     /** Up to the end of that day. */
-    private void forEachFrom(Place first, BiConsumer<Place, StoredLine> visitor) throws IOException {
+    private void forEachFrom(LogPosition first, BiConsumer<LogPosition, StoredLine> visitor) throws IOException {
         long count = linesOf(first.day());
         long next = first.line();
         while (next < count) {
-            for (StoredLine stored : read(new Place(first.day(), next), (int) Math.min(MAX_ANSWER, count - next))) {
-                visitor.accept(new Place(first.day(), next++), stored);
+            for (StoredLine stored : read(new LogPosition(first.day(), next), (int) Math.min(MAX_RESPONSE_LINES, count - next))) {
+                visitor.accept(new LogPosition(first.day(), next++), stored);
             }
         }
     }
 
-    /** The lines in an answer of {@link #about}. */
-    static Stream<Bytes> split(Bytes answer) {
-        return IntStream.range(0, answer.size() / Reading.SIZE)
-                .mapToObj(line -> answer.slice(line * Reading.SIZE, Reading.SIZE));
+    /** Splits a response of {@link #about} into entries. */
+    static Stream<Bytes> split(Bytes response) {
+        return IntStream.range(0, response.size() / Reading.SIZE)
+                .mapToObj(line -> response.slice(line * Reading.SIZE, Reading.SIZE));
     }
 
     /** None for a line that a crash has torn. */
@@ -287,70 +287,70 @@ final class ReadingLog {
         }
     }
 
-    /** The lines about some attachments; the last {@link #MAX_ANSWER}, and then the time at which the log began. */
+    /** The lines about some attachments; the last {@link #MAX_RESPONSE_LINES}, and then the time at which the log began. */
     Bytes about(Set<Hash> commitments) throws IOException {
         Queue<Link> latestFirst = new PriorityQueue<>(
-                Comparator.comparingLong(link -> -link.place().encode()));
+                Comparator.comparingLong(link -> -link.position().encode()));
         synchronized (this) {
             for (Hash commitment : commitments) {
-                derived.lastReadingOf(commitment).ifPresent(place -> latestFirst.add(new Link(commitment, place)));
+                derived.lastReadingOf(commitment).ifPresent(position -> latestFirst.add(new Link(commitment, position)));
             }
         }
         Deque<Bytes> found = new ArrayDeque<>();
-        long wholeSince = since;
-        while (!latestFirst.isEmpty() && found.size() < MAX_ANSWER) {
+        long completeSince = since;
+        while (!latestFirst.isEmpty() && found.size() < MAX_RESPONSE_LINES) {
             Link link = latestFirst.remove();
-            if (link.place().line() >= linesOf(link.place().day())) {
+            if (link.position().line() >= linesOf(link.position().day())) {
                 continue; // there is no earlier reading, or it has expired, or its loss has been declared
             }
-            StoredLine stored = read(link.place(), 1).get(0);
+            StoredLine stored = read(link.position(), 1).get(0);
             if (stored.commitment().equals(link.commitment())) {
                 found.addFirst(stored.line());
                 latestFirst.add(new Link(link.commitment(), stored.previous()));
-            } else { // a damaged line hides the earlier ones
-                wholeSince = Long.MAX_VALUE;
+            } else { // a corrupt entry breaks the chain to earlier ones
+                completeSince = Long.MAX_VALUE;
             }
         }
         CanonicalWriter out = new CanonicalWriter(found.size() * Reading.SIZE + Long.BYTES);
         found.forEach(out::raw);
-        return out.u64(wholeSince).toBytes();
+        return out.u64(completeSince).toBytes();
     }
 
-    /** Whether an answer of {@link #about} has all readings since a time: it is not cut, and the log has not been lost. */
-    static boolean isWhole(Bytes answer, Instant from) {
-        boolean isWellFormed = answer.size() % Reading.SIZE == Long.BYTES;
-        boolean mayBeCut = answer.size() >= MAX_ANSWER * Reading.SIZE;
+    /** Whether a response of {@link #about} contains all reads since a time: it is not truncated, and the log has not been lost. */
+    static boolean isComplete(Bytes response, Instant from) {
+        boolean isWellFormed = response.size() % Reading.SIZE == Long.BYTES;
+        boolean mayBeCut = response.size() >= MAX_RESPONSE_LINES * Reading.SIZE;
         if (!isWellFormed || mayBeCut) {
             return false;
         }
-        long wholeSince =
-                answer.slice(answer.size() - Long.BYTES, Long.BYTES).toBuffer().getLong();
-        return wholeSince <= from.toEpochMilli();
+        long completeSince =
+                response.slice(response.size() - Long.BYTES, Long.BYTES).toBuffer().getLong();
+        return completeSince <= from.toEpochMilli();
     }
 
-    /** Records from when this log is whole, before the node serves anything. */
+    /** Records the time from which this log is complete, before the node serves anything. */
     synchronized void begin() throws IOException {
         if (!begun) {
             writeIndex(since);
         }
     }
 
-    /** After a loss: keeps the lines that are left, and claims to be whole only from now on. */
+    /** After a loss, retains the remaining entries and marks the log as complete only from now on. */
     synchronized void restart() throws IOException {
         derived.save();
         writeIndex(clock.get().toEpochMilli());
-        witness.forgetReadingsBefore(Long.MAX_VALUE);
+        marker.discardReadingsBefore(Long.MAX_VALUE);
     }
 
-    private void writeIndex(long wholeSince) throws IOException {
-        ByteBuffer index = ByteBuffer.allocate(INDEX_SIZE).putLong(wholeSince);
+    private void writeIndex(long completeSince) throws IOException {
+        ByteBuffer index = ByteBuffer.allocate(INDEX_SIZE).putLong(completeSince);
         lines.forEach((day, count) ->
-                index.position(placeOf(day)).putInt(day.intValue()).putInt(count.intValue()));
+                index.position(slotOffset(day)).putInt(day.intValue()).putInt(count.intValue()));
         store.put(out -> {
             out.write(index.array());
             return INDEX;
         });
-        since = wholeSince;
+        since = completeSince;
         intact = true;
         begun = true;
     }
@@ -361,7 +361,7 @@ final class ReadingLog {
                 .filter(next -> next < AttachmentsContract.dayOf(clock.get().minus(DAY_GRACE)));
     }
 
-    /** The day gets no further line. */
+    /** Closes a day to further entries and returns its Merkle root. */
     LogRoot root(long day) throws IOException {
         synchronized (this) {
             closed = Math.max(closed, day);
@@ -371,15 +371,15 @@ final class ReadingLog {
         return new LogRoot(leaves.size(), MerkleTree.root(leaves));
     }
 
-    /** By the time of a block, which one wrong clock cannot move. */
+    /** Uses block time, which a single wrong clock cannot move. */
     synchronized void removeOld(Instant lastBlock) throws IOException {
-        long firstKept = AttachmentsContract.dayOf(lastBlock) - DAYS_KEPT;
-        witness.forgetReadingsBefore(firstKept);
+        long firstKept = AttachmentsContract.dayOf(lastBlock) - RETENTION_DAYS;
+        marker.discardReadingsBefore(firstKept);
         Set<Long> old = lines.headMap(firstKept).keySet();
         for (long day : old) {
             count(day, 0);
         }
-        store.delete(old.stream().map(ReadingLog::fileOf).toList());
+        store.delete(old.stream().map(AttachmentAccessLog::fileOf).toList());
         old.clear();
         derived.removeBefore(firstKept);
     }

@@ -8,29 +8,29 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
 /**
- * One account's right to read one attachment for a purpose. An open attachment outlives the moment at which it was opened, so the
- * register is asked again after each block and each second. Thread-safe.
+ * An account's permission to read one attachment for a purpose. An attachment can stay open, so the permission is revalidated
+ * after each block and each second. Thread-safe.
  */
-final class ReadingRight {
+final class ReadPermission {
 
     private static final Duration VALID_FOR = Duration.ofSeconds(1);
 
     /** The head and the time, in nanoseconds, before the register last granted the right. */
     private record Granted(Hash head, long at) {}
 
-    private final HolderParts parts;
+    private final CustodianContext parts;
     private final Registration entry;
     private final AccountId reader;
     private final String purpose;
     private volatile Granted granted;
 
     /** Throws {@link RevertedException} unless the account has the right now. */
-    ReadingRight(HolderParts parts, Hash commitment, AccountId reader, String purpose) {
+    ReadPermission(CustodianContext parts, Hash commitment, AccountId reader, String purpose) {
         this.parts = parts;
         this.reader = reader;
         this.purpose = purpose;
         this.granted = now();
-        this.entry = parts.register().requireReader(commitment, reader, purpose);
+        this.entry = parts.registry().requireReader(commitment, reader, purpose);
     }
 
     private Granted now() {
@@ -51,9 +51,9 @@ final class ReadingRight {
     }
 
     /**
-     * Throws if the right has ended. Only for threads of the application.
+     * Throws if the permission has ended. For application threads only.
      *
-     * @param readsOwnCopy then the node must also be current, and this waits for that; another holder sees to that itself
+     * @param readsOwnCopy if true, also waits for this node to be current; a remote custodian checks that itself
      */
     void require(boolean readsOwnCopy) {
         Granted last = granted;
@@ -62,11 +62,11 @@ final class ReadingRight {
             return;
         }
         try {
-            parts.runtime().await(() -> readsOwnCopy ? parts.lease().whenCurrent() : Steps.done());
+            parts.runtime().await(() -> readsOwnCopy ? parts.lease().whenCurrent() : IoFutures.done());
         } catch (IOException e) {
             throw AttachmentService.unavailable(e);
         }
-        parts.register().requireReader(entry.commitment(), reader, purpose);
+        parts.registry().requireReader(entry.commitment(), reader, purpose);
         granted = present;
     }
 }

@@ -13,37 +13,37 @@ import org.tallystick.internal.runtime.NodeResumingException;
 import org.tallystick.model.SafeText;
 
 /**
- * Runs rounds of one duty, never two at once, each beginning on the duty's own thread. A round runs when the task is woken, and
- * after one that failed. Wake-ups during a round and its pause count as one. Thread-safe.
+ * Background task whose rounds never overlap and start on its own thread. A round runs when the task is woken, and after a
+ * failure. Wake-ups during a round or the following interval are coalesced. Thread-safe.
  */
 final class RecurringTask {
 
-    static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(1);
+    static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
-    /** One call expires whenever the ledger pauses or its time jumps. Only more in a row than these are this node's problem. */
+    /** A call expires whenever the ledger pauses or its time jumps, so this many consecutive lost calls are not reported. */
     static final int TOLERATED_LOST_CALLS = 2;
 
     private static final Logger LOG = LoggerFactory.getLogger(RecurringTask.class);
 
     private final String verb;
-    private final Duration pause;
-    private final HolderRuntime runtime;
+    private final Duration minInterval;
+    private final CustodianRuntime runtime;
     private final Executor thread;
-    private final Steps.FirstStep<Void> round;
+    private final IoFutures.AsyncOperation<Void> round;
     private volatile Optional<String> problem = Optional.empty();
     private boolean busy; // in a round or its pause; guarded by this, as what follows
-    private boolean wanted;
-    private int lostCalls; // rounds in a row that have ended so
+    private boolean requested;
+    private int lostCalls; // consecutive rounds that ended with a lost call
 
     /**
-     * Makes a task that rests until it is woken.
+     * Creates a task that is idle until woken.
      *
-     * @param verb what the duty does with attachments; names its thread and its problem
-     * @param pause the least time between two rounds
+     * @param verb what the task does with attachments; used in its thread name and error message
+     * @param minInterval the minimum interval between rounds
      */
-    RecurringTask(String verb, Duration pause, HolderRuntime runtime, Steps.FirstStep<Void> round) {
+    RecurringTask(String verb, Duration minInterval, CustodianRuntime runtime, IoFutures.AsyncOperation<Void> round) {
         this.verb = verb;
-        this.pause = pause;
+        this.minInterval = minInterval;
         this.runtime = runtime;
         this.thread = runtime.newThread(verb);
         this.round = round;
@@ -51,27 +51,27 @@ final class RecurringTask {
 
     /** Asks for a round. Never blocks. */
     synchronized void wake() {
-        wanted = busy;
+        requested = busy;
         if (!busy) {
             busy = true;
-            thread.execute(() -> Steps.start(round).whenComplete((nothing, failure) -> ended(failure)));
+            thread.execute(() -> IoFutures.start(round).whenComplete((nothing, failure) -> onRoundEnded(failure)));
         }
     }
 
-    private void ended(Throwable failure) {
+    private void onRoundEnded(Throwable failure) {
         int lostInARow = countLostCalls(failure);
         boolean isTolerated = lostInARow > 0 && lostInARow <= TOLERATED_LOST_CALLS;
-        if (isTolerated || (failure != null && NodeResumingException.isBehind(Steps.causeOf(failure)))) {
+        if (isTolerated || (failure != null && NodeResumingException.isCauseOf(IoFutures.causeOf(failure)))) {
             wake();
-            runtime.schedule(PAUSE_AFTER_FAILURE, this::rested);
+            runtime.schedule(RETRY_DELAY, this::onIntervalElapsed);
             return;
         }
-        runtime.schedule(failure == null ? pause : PAUSE_AFTER_FAILURE, this::rested);
+        runtime.schedule(failure == null ? minInterval : RETRY_DELAY, this::onIntervalElapsed);
         if (failure == null) {
             problem = Optional.empty();
             return;
         }
-        Throwable cause = Steps.causeOf(failure);
+        Throwable cause = IoFutures.causeOf(failure);
         boolean isNew = problem.isEmpty() && !(cause instanceof LedgerClosedException);
         problem = Optional.of(describe(cause));
         if (isNew) {
@@ -84,20 +84,20 @@ final class RecurringTask {
 
     private synchronized int countLostCalls(Throwable failure) {
         boolean isLost =
-                failure != null && Steps.causeOf(failure) instanceof SubmitException call && isLost(call.result());
+                failure != null && IoFutures.causeOf(failure) instanceof SubmitException call && isLost(call.result());
         lostCalls = isLost ? lostCalls + 1 : 0;
         return lostCalls;
     }
 
-    /** Whether a call has come too late or is not known to be final, rather than being refused for what it is. */
+    /** Whether a call expired or has an unknown outcome, as opposed to being rejected as invalid. */
     private static boolean isLost(SubmitResult result) {
         return !(result instanceof SubmitResult.Rejected rejected)
                 || rejected.rejection().reason() == Rejection.Reason.EXPIRED;
     }
 
-    private synchronized void rested() {
+    private synchronized void onIntervalElapsed() {
         busy = false;
-        if (wanted || problem.isPresent()) {
+        if (requested || problem.isPresent()) {
             wake();
         }
     }
@@ -108,9 +108,9 @@ final class RecurringTask {
     }
 
     private String describe(Throwable cause) {
-        if (cause instanceof StoreLoss loss) {
-            return "This node serves no attachments and gives no word for erasures: " + loss.advice() + ".";
-        } else if (cause instanceof KeyRing.Vanished || cause instanceof DerivedPlaces.OutOfReach) {
+        if (cause instanceof StoreLossException loss) {
+            return "This node serves no attachments and confirms no erasures: " + loss.advice() + ".";
+        } else if (cause instanceof KeyRing.VolumeChangedException || cause instanceof DerivedDataLocations.UnreachableLocationException) {
             return cause.getMessage();
         }
         return "This node cannot " + verb + " attachments; see the log.";

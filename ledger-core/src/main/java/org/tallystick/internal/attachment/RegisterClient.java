@@ -44,26 +44,29 @@ import org.tallystick.model.PublicKey;
 import org.tallystick.model.Validator;
 import org.tallystick.model.ValidatorSet;
 
-/** The register of attachments as this node sees it: queries on its last final state, and calls from its account. Thread-safe. */
-final class RegisterClient implements HolderStore.Registry {
+/**
+ * Client of the on-chain attachment registry: queries this node's last final state and submits calls from its account.
+ * Thread-safe.
+ */
+final class AttachmentRegistryClient implements CustodianStore.Registry {
 
     private static final Duration CALL_LIFETIME = Duration.ofSeconds(20);
     private static final Duties NO_DUTIES =
             new Duties(new Totals(0, 0, 0), Optional.empty(), StoreMark.NONE, List.of(), 0);
 
-    /** An attachment that this node should hold, with the rules of its class. */
-    record Duty(Registration entry, ClassRules rules) {}
+    /** An attachment that this node must store, with the rules of its class. */
+    record Assignment(Registration entry, ClassRules rules) {}
 
-    /** An answer that is at least as new as a block. */
+    /** A cached result that is at least as recent as a block. */
     private record DutiesAt(Hash block, Duties duties) {}
 
     private final AttachmentLink link;
     private final Signer nodeKey;
     private final AccountId account;
-    private final HolderRuntime runtime;
+    private final CustodianRuntime runtime;
     private volatile DutiesAt lastRead = new DutiesAt(Hash.ZERO, NO_DUTIES);
 
-    RegisterClient(AttachmentLink link, Signer nodeKey, HolderRuntime runtime) {
+    AttachmentRegistryClient(AttachmentLink link, Signer nodeKey, CustodianRuntime runtime) {
         this.link = link;
         this.nodeKey = nodeKey;
         this.account = AccountCodec.idOf(nodeKey.publicKey());
@@ -75,22 +78,22 @@ final class RegisterClient implements HolderStore.Registry {
         return nodeKey.publicKey();
     }
 
-    boolean isSelf(Custodian holder) {
-        return holder.node().equals(self());
+    boolean isSelf(Custodian custodian) {
+        return custodian.node().equals(self());
     }
 
-    /** What the register has of this node now. */
+    /** Returns this node's current status in the registry. */
     Duties duties() {
         Hash head = link.head().hash();
         DutiesAt known = lastRead;
         if (!known.block().equals(head)) {
-            known = new DutiesAt(head, link.hasRegister() ? link.query(new DutiesOf(account)) : NO_DUTIES);
+            known = new DutiesAt(head, link.hasRegistry() ? link.query(new DutiesOf(account)) : NO_DUTIES);
             lastRead = known;
         }
         return known.duties();
     }
 
-    /** The last answer of {@link #duties()}. Never blocks. */
+    /** Returns the last result of {@link #duties()}. Never blocks. */
     Duties lastDuties() {
         return lastRead.duties();
     }
@@ -124,15 +127,15 @@ final class RegisterClient implements HolderStore.Registry {
         return link.query(new RequireReader(commitment, reader, purpose, link.now()));
     }
 
-    /** Empty unless the attachment is registered, not erased, and of a class that this node holds. */
-    Optional<Duty> duty(Hash commitment) {
+    /** Empty unless the attachment is registered, not erased, and in a class for which this node is a custodian. */
+    Optional<Assignment> assignment(Hash commitment) {
         return entry(commitment)
                 .filter(entry -> entry.erasure().isEmpty())
-                .map(entry -> new Duty(entry, rules(entry)))
+                .map(entry -> new Assignment(entry, rules(entry)))
                 .filter(duty -> duty.rules().isHeldBy(self()));
     }
 
-    /** The order that came into force in a turn which this node's chain has. */
+    /** Returns the order with an activation sequence number that exists in this node's chain. */
     ErasureOrder order(long turn) {
         return link.query(new OrderInTurn(turn)).orElseThrow();
     }
@@ -150,22 +153,22 @@ final class RegisterClient implements HolderStore.Registry {
         return rules(entry.terms().dataClass());
     }
 
-    /** A node that has left the organisation for which the class named it counts as a former holder. */
+    /** A node that has left the organisation under which the class listed it counts as a former custodian. */
     ClassRules rules(DataClass dataClass) {
         ClassRules stored = link.query(new RulesOf(dataClass));
         Optional<Directory> members = members();
         ValidatorSet validators = link.validators();
-        List<Custodian> holders = stored.holders().stream()
-                .map(holder -> AttachmentsContract.isOfItsOrganisation(holder, members, validators)
-                        ? holder
-                        : asFormer(holder))
+        List<Custodian> custodians = stored.holders().stream()
+                .map(custodian -> AttachmentsContract.isOfItsOrganisation(custodian, members, validators)
+                        ? custodian
+                        : asFormer(custodian))
                 .toList();
-        return new ClassRules(stored.days(), stored.callOffHours(), holders, stored.invited(), stored.grants());
+        return new ClassRules(stored.days(), stored.callOffHours(), custodians, stored.invited(), stored.grants());
     }
 
-    private Custodian asFormer(Custodian holder) {
-        Instant until = holder.until().orElseGet(link::now);
-        return new Custodian(holder.node(), holder.organisation(), Optional.of(until));
+    private Custodian asFormer(Custodian custodian) {
+        Instant until = custodian.until().orElseGet(link::now);
+        return new Custodian(custodian.node(), custodian.organisation(), Optional.of(until));
     }
 
     private Optional<Directory> members() {
@@ -200,7 +203,7 @@ final class RegisterClient implements HolderStore.Registry {
     public CompletableFuture<Boolean> accepts(CheckIn checkIn) {
         return call(checkIn)
                 .thenApply(accepted -> true)
-                .exceptionallyCompose(Steps.catching(RevertedException.class, reverted -> {
+                .exceptionallyCompose(IoFutures.catching(RevertedException.class, reverted -> {
                     if (reverted.reason().equals(Optional.of(new StoreLost()))) {
                         return completedFuture(false);
                     }

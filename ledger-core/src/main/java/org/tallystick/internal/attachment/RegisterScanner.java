@@ -8,26 +8,26 @@ import org.tallystick.contract.attachments.AttachmentRecords.Duties;
 import org.tallystick.contract.attachments.AttachmentRecords.Registration;
 
 /**
- * Compares the register, the ledger's numbered list of attachments, with this node's files.
+ * Compares the on-chain attachment registry with this node's files.
  *
- * <p>An attachment with an entry leaves {@link UnnamedDeposits}. If this node holds its data class and it has no erasure
- * order, it goes to the {@link Replicator} when its file is missing or damaged, or else, in an audit, to the
- * {@link CustodyAuditor}.
+ * <p>A registered attachment is removed from {@link UnreferencedDeposits}. If this node is a custodian of its class and there
+ * is no erasure order, it is passed to the {@link Replicator} when its file is missing or corrupt, or else, during an audit, to
+ * the {@link CustodyAuditor}.
  *
- * <p>Each new entry is read once. A {@link Pass} reads the old entries again: for each audit, and when the node may have
- * become a holder of more of them. Each {@link HolderRound} calls {@link #scan}, which reads a bounded number of pages.
+ * <p>Each new entry is read once. A {@link Pass} rescans old entries for each audit, and when the node may have become a
+ * custodian of more of them. Each {@link CustodianReconciler} round calls {@link #scan}, which reads a bounded number of pages.
  * Not thread-safe; rounds do not overlap.
  */
-final class RegisterScanner {
+final class AttachmentRegistryScanner {
 
     /** Bounds a round, so that the next erasure need not wait for a whole pass. */
     private static final int MAX_PAGES_PER_READ = 50;
 
     /**
-     * After a pass, a change of holders starts the next one only after this many times its reading time. So an organisation that
-     * keeps changing its holders cannot keep the node reading.
+     * Cooldown before a custodian change triggers another pass, as a multiple of the last pass's read time. It stops an
+     * organisation from keeping the node busy with constant changes.
      */
-    private static final int REST_FACTOR = 9;
+    private static final int COOLDOWN_FACTOR = 9;
 
     /** A further pass over the entries that have been read. */
     private static final class Pass {
@@ -39,10 +39,10 @@ final class RegisterScanner {
         }
     }
 
-    private final HolderRuntime runtime;
-    private final RegisterClient register;
+    private final CustodianRuntime runtime;
+    private final AttachmentRegistryClient registry;
     private final SealedFiles files;
-    private final UnnamedDeposits unnamed;
+    private final UnreferencedDeposits unreferenced;
     private final Replicator replicator;
     private final CustodyAuditor auditor;
     private long entriesRead;
@@ -51,24 +51,24 @@ final class RegisterScanner {
     private long passNanos; // that the last pass has spent reading
     private long passReadAt;
 
-    RegisterScanner(HolderParts parts, UnnamedDeposits unnamed, Replicator replicator, CustodyAuditor auditor) {
+    AttachmentRegistryScanner(CustodianContext parts, UnreferencedDeposits unreferenced, Replicator replicator, CustodyAuditor auditor) {
         this.runtime = parts.runtime();
-        this.register = parts.register();
+        this.registry = parts.registry();
         this.files = parts.files();
-        this.unnamed = unnamed;
+        this.unreferenced = unreferenced;
         this.replicator = replicator;
         this.auditor = auditor;
         this.passReadAt = runtime.nanoTime();
     }
 
     /** Drops all that followed from the entries, as the node's chain has been replaced. */
-    void startOver() {
+    void reset() {
         entriesRead = 0;
         pass = Optional.empty();
         passNanos = 0;
-        unnamed.addAllFiles();
-        replicator.forgetAll();
-        auditor.forgetAll();
+        unreferenced.addAllFiles();
+        replicator.clear();
+        auditor.clear();
     }
 
     boolean hasReadAll(Duties duties) {
@@ -80,7 +80,7 @@ final class RegisterScanner {
         return isInvitedToHold(duties) && (pass.isPresent() || !hasReadAll(duties));
     }
 
-    /** Reads new entries, and continues the pass. Does nothing until a data class has listed this node as a holder. */
+    /** Reads new entries and continues the pass. Does nothing until a class has listed this node as a custodian. */
     void scan(Duties duties) {
         if (!isInvitedToHold(duties)) {
             return;
@@ -101,8 +101,8 @@ final class RegisterScanner {
             revisionsSeen = revisions;
             return;
         }
-        boolean isAudit = auditor.beginsAudit();
-        boolean hasRested = runtime.nanoTime() - passReadAt >= REST_FACTOR * passNanos;
+        boolean isAudit = auditor.tryStartAudit();
+        boolean hasRested = runtime.nanoTime() - passReadAt >= COOLDOWN_FACTOR * passNanos;
         if (isAudit || (hasRested && revisions != revisionsSeen)) {
             pass = Optional.of(new Pass(isAudit));
             revisionsSeen = revisions;
@@ -125,9 +125,9 @@ final class RegisterScanner {
         long next = first;
         Map<DataClass, Boolean> heldClasses = new HashMap<>();
         for (int page = 0; page < MAX_PAGES_PER_READ && next < end; page++) {
-            for (Registration entry : register.entriesFrom(next)) {
-                unnamed.remove(entry.commitment());
-                boolean isHeld = heldClasses.computeIfAbsent(entry.terms().dataClass(), this::holds);
+            for (Registration entry : registry.entriesFrom(next)) {
+                unreferenced.remove(entry.commitment());
+                boolean isHeld = heldClasses.computeIfAbsent(entry.terms().dataClass(), this::isCustodianOf);
                 if (isHeld && entry.erasure().isEmpty()) {
                     replicateOrAudit(entry, isAudit);
                 }
@@ -137,13 +137,13 @@ final class RegisterScanner {
         return next;
     }
 
-    private boolean holds(DataClass dataClass) {
-        return register.rules(dataClass).isHeldBy(register.self());
+    private boolean isCustodianOf(DataClass dataClass) {
+        return registry.rules(dataClass).isHeldBy(registry.self());
     }
 
     private void replicateOrAudit(Registration entry, boolean isAudit) {
-        if (!files.hasSound(entry.commitment())) {
-            replicator.lacks(entry);
+        if (!files.hasIntact(entry.commitment())) {
+            replicator.addMissing(entry);
         } else if (isAudit) {
             auditor.include(entry);
         }

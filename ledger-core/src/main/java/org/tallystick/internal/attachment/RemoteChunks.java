@@ -1,7 +1,7 @@
 package org.tallystick.internal.attachment;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
-import static org.tallystick.internal.attachment.Steps.compute;
+import static org.tallystick.internal.attachment.IoFutures.compute;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -16,94 +16,94 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.PublicKey;
 
 /**
- * One attachment at one other holder. Once the holder has answered, a chunk that is lost is asked for again, so a transfer
- * outlives a connection. Thread-safe.
+ * Reads one attachment from a remote custodian. After the first response, lost chunks are retried, so a transfer survives a
+ * reconnect. Thread-safe.
  */
 final class RemoteChunks {
 
     private static final int MAX_RETRIES = 20;
-    private static final Duration RETRY_PAUSE = Duration.ofMillis(500);
+    private static final Duration RETRY_DELAY = Duration.ofMillis(500);
 
-    private final HolderParts parts;
+    private final CustodianContext parts;
     private final Hash commitment;
-    private final IntFunction<CompletableFuture<Bytes>> askForChunk;
-    private final Map<Integer, Chunk> kept = new ConcurrentHashMap<>();
+    private final IntFunction<CompletableFuture<Bytes>> requestChunk;
+    private final Map<Integer, Chunk> cache = new ConcurrentHashMap<>();
     private final AtomicInteger retriesLeft = new AtomicInteger(MAX_RETRIES);
-    private volatile boolean hasAnswered;
+    private volatile boolean hasResponded;
 
-    private RemoteChunks(HolderParts parts, Hash commitment, IntFunction<CompletableFuture<Bytes>> askForChunk) {
+    private RemoteChunks(CustodianContext parts, Hash commitment, IntFunction<CompletableFuture<Bytes>> requestChunk) {
         this.parts = parts;
         this.commitment = commitment;
-        this.askForChunk = askForChunk;
+        this.requestChunk = requestChunk;
     }
 
-    /** Asks as a holder. */
-    static RemoteChunks forCopy(HolderParts parts, PublicKey holder, Hash commitment, HolderClient.Patience patience) {
+    /** Requests chunks as a custodian. */
+    static RemoteChunks forCopy(CustodianContext parts, PublicKey custodian, Hash commitment, CustodianClient.SlowPeerPolicy slowPeerPolicy) {
         return new RemoteChunks(
                 parts,
                 commitment,
-                index -> parts.peers().ask(holder, new PeerRequest.CopyChunk(commitment, index), patience));
+                index -> parts.peers().request(custodian, new PeerRequest.CopyChunk(commitment, index), slowPeerPolicy));
     }
 
-    /** Asks for a reader. */
+    /** Requests chunks on behalf of a reader. */
     static RemoteChunks forReader(
-            HolderParts parts, PublicKey holder, Hash commitment, ReadTicket ticket, HolderClient.Patience patience) {
+            CustodianContext parts, PublicKey custodian, Hash commitment, ReadTicket ticket, CustodianClient.SlowPeerPolicy slowPeerPolicy) {
         return new RemoteChunks(
                 parts,
                 commitment,
-                index -> parts.peers().ask(holder, new PeerRequest.ReadChunk(commitment, index, ticket), patience));
+                index -> parts.peers().request(custodian, new PeerRequest.ReadChunk(commitment, index, ticket), slowPeerPolicy));
     }
 
-    /** A chunk as the holder gives it; nothing has checked its bytes yet. */
+    /** Fetches a chunk without verifying it. */
     CompletableFuture<Chunk> fetch(int index) {
-        Chunk known = kept.get(index);
+        Chunk known = cache.get(index);
         if (known != null) {
             return completedFuture(known);
         }
-        return askForChunk
+        return requestChunk
                 .apply(index)
-                .exceptionallyCompose(Steps.catching(IOException.class, failure -> askAgain(index, failure)))
-                .thenApply(compute(answer -> {
-                    hasAnswered = true;
-                    return PeerRequestCodec.decodeChunk(answer);
+                .exceptionallyCompose(IoFutures.catching(IOException.class, failure -> retry(index, failure)))
+                .thenApply(compute(response -> {
+                    hasResponded = true;
+                    return PeerRequestCodec.decodeChunk(response);
                 }));
     }
 
-    private CompletableFuture<Bytes> askAgain(int index, IOException failure) throws IOException {
-        boolean isFinal = failure instanceof SealedChannel.Denied || failure instanceof HolderClient.TooSlow;
-        if (isFinal || !hasAnswered || retriesLeft.getAndDecrement() <= 0) {
+    private CompletableFuture<Bytes> retry(int index, IOException failure) throws IOException {
+        boolean isFinal = failure instanceof SealedChannel.Denied || failure instanceof CustodianClient.SlowPeerException;
+        if (isFinal || !hasResponded || retriesLeft.getAndDecrement() <= 0) {
             throw failure;
         }
-        parts.register().requireUnerased(commitment); // a holder that stalls must not delay this node's confirmation
+        parts.registry().requireUnerased(commitment); // a stalling custodian must not delay this node's confirmation
         return parts.runtime()
-                .delay(RETRY_PAUSE)
-                .thenCompose(paused -> askForChunk.apply(index))
-                .exceptionallyCompose(Steps.catching(IOException.class, next -> askAgain(index, next)));
+                .delay(RETRY_DELAY)
+                .thenCompose(paused -> requestChunk.apply(index))
+                .exceptionallyCompose(IoFutures.catching(IOException.class, next -> retry(index, next)));
     }
 
-    /** Fetches a chunk for {@link #keptChunks()}. */
-    CompletableFuture<Void> keep(int index) {
-        return fetch(index).thenAccept(chunk -> kept.put(index, chunk));
+    /** Fetches a chunk for {@link #cachedChunks()}. */
+    CompletableFuture<Void> prefetch(int index) {
+        return fetch(index).thenAccept(chunk -> cache.put(index, chunk));
     }
 
     /** Fetches and keeps the chunks that hold the manifest, and checks the manifest against the commitment. */
     CompletableFuture<AttachmentContent> manifest() {
         return fetch(Chunk.LAST)
                 .thenCompose(last -> {
-                    kept.put(Chunk.LAST, last);
-                    kept.put(last.lastIndex(), last);
+                    cache.put(Chunk.LAST, last);
+                    cache.put(last.lastIndex(), last);
                     boolean mayBeginEarlier = last.lastIndex() > 0 && last.bytes().length < AttachmentContent.MAX_TAIL;
-                    return mayBeginEarlier ? keep(last.lastIndex() - 1) : Steps.done();
+                    return mayBeginEarlier ? prefetch(last.lastIndex() - 1) : IoFutures.done();
                 })
-                .thenApply(compute(fetched -> AttachmentContent.open(keptChunks(), commitment)));
+                .thenApply(compute(fetched -> AttachmentContent.open(cachedChunks(), commitment)));
     }
 
-    /** Has only the chunks that have been kept, and never waits. */
-    ChunkSource keptChunks() {
-        return index -> Optional.ofNullable(kept.get(index)).orElseThrow(AttachmentContent::mismatch);
+    /** Returns a non-blocking source of the cached chunks only. */
+    ChunkSource cachedChunks() {
+        return index -> Optional.ofNullable(cache.get(index)).orElseThrow(AttachmentContent::mismatch);
     }
 
-    /** Has all chunks, and waits for each. Only for threads of the application. */
+    /** Returns a blocking source of all chunks. For application threads only. */
     ChunkSource blocking() {
         ChunkSource waiting = index -> parts.runtime().await(() -> fetch(index));
         return waiting.cached();

@@ -20,43 +20,43 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.SafeText;
 
-/** Fetches from other holders the attachments that this node should hold and lacks. Thread-safe. */
+/** Replica repair: fetches attachments that are missing on this node from other custodians. Thread-safe. */
 final class Replicator {
 
     private static final int MAX_MISSING = 1_000_000;
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
+    private static final Duration MAX_BACKOFF = Duration.ofSeconds(30);
 
-    /** The offer of a new attachment may still be under way. */
-    private static final Duration OFFER_TIME = Duration.ofSeconds(1);
+    /** The offer of a new attachment may still be in flight. */
+    private static final Duration OFFER_GRACE_PERIOD = Duration.ofSeconds(1);
 
-    /** Bounds the rate of requests for attachments that no holder has. */
-    private static final Duration PAUSE_AFTER_FAILURE = Duration.ofMillis(10);
+    /** Limits the request rate for attachments that no custodian has. */
+    private static final Duration FAILURE_DELAY = Duration.ofMillis(10);
 
-    /** What is kept for one organisation: its pace, and the holders that failed last, which are asked last. */
-    private record Sources(TransferLimiter.Pace pace, Set<PublicKey> failed) {}
+    /** Per-organisation state: its throttle, and the recently failed custodians, which are tried last. */
+    private record Sources(TransferLimiter.Throttle throttle, Set<PublicKey> failed) {}
 
-    private final HolderParts parts;
+    private final CustodianContext parts;
     private final AttachmentCopier copier;
     private final PayerBacklog missing;
     private final Executor threads;
     private final Map<String, Sources> sourcesByPayer = new ConcurrentHashMap<>();
 
-    Replicator(HolderParts parts, AttachmentCopier copier) {
+    Replicator(CustodianContext parts, AttachmentCopier copier) {
         this.parts = parts;
         this.copier = copier;
-        this.missing = new PayerBacklog(MAX_MISSING, LONGEST_PAUSE, parts.runtime()::nanoTime);
+        this.missing = new PayerBacklog(MAX_MISSING, MAX_BACKOFF, parts.runtime()::nanoTime);
         this.threads = parts.runtime().newPool("copies");
     }
 
-    void lacks(Registration entry) {
-        missing.add(entry.terms().dataClass().organisation(), entry.commitment(), OFFER_TIME);
+    void addMissing(Registration entry) {
+        missing.add(entry.terms().dataClass().organisation(), entry.commitment(), OFFER_GRACE_PERIOD);
     }
 
-    void forget(Hash commitment) {
+    void remove(Hash commitment) {
         missing.remove(commitment);
     }
 
-    void forgetAll() {
+    void clear() {
         missing.clear();
     }
 
@@ -67,32 +67,32 @@ final class Replicator {
 
     /** Starts the work that is due, and returns. */
     void dispatch() {
-        for (Hash commitment : parts.files().damaged()) {
-            parts.register().duty(commitment).ifPresent(duty -> lacks(duty.entry()));
+        for (Hash commitment : parts.files().corrupt()) {
+            parts.registry().assignment(commitment).ifPresent(assignment -> addMissing(assignment.entry()));
         }
         missing.dispatch(threads, parts.lease()::isCurrent, this::fetch);
     }
 
     private CompletableFuture<Boolean> fetch(PayerBacklog.Job job) {
-        if (parts.files().hasSound(job.commitment()) || parts.files().verify(job.commitment())) {
+        if (parts.files().hasIntact(job.commitment()) || parts.files().verify(job.commitment())) {
             return completedFuture(true);
         }
-        Optional<RegisterClient.Duty> duty = parts.register().duty(job.commitment());
-        if (duty.isEmpty()) {
+        Optional<AttachmentRegistryClient.Assignment> assignment = parts.registry().assignment(job.commitment());
+        if (assignment.isEmpty()) {
             return completedFuture(true);
         }
         Sources sources = sourcesByPayer.computeIfAbsent(
-                job.payer(), unused -> new Sources(parts.limiter().newPace(), ConcurrentHashMap.newKeySet()));
-        AttachmentCopier.Wanted wanted = new AttachmentCopier.Wanted(
-                job.commitment(), job.payer(), duty.get().entry().terms().validUntil());
-        return copyFromAny(bestFirst(duty.get().rules(), sources.failed()).iterator(), wanted, sources);
+                job.payer(), unused -> new Sources(parts.limiter().newThrottle(), ConcurrentHashMap.newKeySet()));
+        AttachmentCopier.CopyRequest wanted = new AttachmentCopier.CopyRequest(
+                job.commitment(), job.payer(), assignment.get().entry().terms().validUntil());
+        return copyFromAny(bestFirst(assignment.get().rules(), sources.failed()).iterator(), wanted, sources);
     }
 
-    /** All other holders, also former ones. */
+    /** Returns all other custodians, including former ones. */
     private List<PublicKey> bestFirst(ClassRules rules, Set<PublicKey> failed) {
-        Set<PublicKey> slow = parts.peers().slowHolders();
+        Set<PublicKey> slow = parts.peers().slowCustodians();
         return rules.holders().stream()
-                .filter(holder -> !parts.register().isSelf(holder))
+                .filter(custodian -> !parts.registry().isSelf(custodian))
                 .map(Custodian::node)
                 .sorted(Comparator.<PublicKey, Boolean>comparing(failed::contains)
                         .thenComparing(slow::contains))
@@ -100,28 +100,28 @@ final class Replicator {
     }
 
     private CompletableFuture<Boolean> copyFromAny(
-            Iterator<PublicKey> holders, AttachmentCopier.Wanted wanted, Sources sources) {
-        if (!holders.hasNext()) {
-            return parts.runtime().delay(PAUSE_AFTER_FAILURE).thenApply(paused -> false);
+            Iterator<PublicKey> custodians, AttachmentCopier.CopyRequest wanted, Sources sources) {
+        if (!custodians.hasNext()) {
+            return parts.runtime().delay(FAILURE_DELAY).thenApply(paused -> false);
         }
-        PublicKey holder = holders.next();
-        return copier.copy(holder, wanted, sources.pace())
+        PublicKey custodian = custodians.next();
+        return copier.copy(custodian, wanted, sources.throttle())
                 .thenApply(copied -> {
-                    sources.failed().remove(holder);
+                    sources.failed().remove(custodian);
                     return true;
                 })
-                .exceptionallyCompose(Steps.catching(IOException.class, failure -> {
-                    sources.failed().add(holder);
-                    return copyFromAny(holders, wanted, sources);
+                .exceptionallyCompose(IoFutures.catching(IOException.class, failure -> {
+                    sources.failed().add(custodian);
+                    return copyFromAny(custodians, wanted, sources);
                 }));
     }
 
     List<String> warnings() {
-        return missing.troubled().entrySet().stream()
-                .map(queue -> "This node lacks " + queue.getValue() + " of the attachments that it holds for "
+        return missing.stalledQueues().entrySet().stream()
+                .map(queue -> "This node lacks " + queue.getValue() + " of the attachments that it stores for "
                         + SafeText.line(queue.getKey())
-                        + ", and asks the other holders for them. If that lasts, check this"
-                        + " disk and their nodes.")
+                        + ", and is requesting them from the other custodians. If this persists, check this disk and"
+ + " their nodes.")
                 .toList();
     }
 }

@@ -4,17 +4,17 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /**
- * The time that an operator has to notice a restore from the wrong backup. It begins when a round first asks for it: until the
- * node is current it shows no warning, and a call to keep an attachment would not become final. Thread-safe.
+ * Grace period in which an operator can notice a restore from the wrong backup. It starts when a round first checks it, because
+ * until the node is current, no warning is shown and a call to retain an attachment could not become final. Thread-safe.
  */
-final class Reprieve {
+final class RestoreGracePeriod {
     private static final Duration LENGTH = Duration.ofHours(1);
 
     private final LongSupplier nanoTime;
     private boolean isAboutToBegin;
     private long endsAt; // in nanoseconds
 
-    Reprieve(LongSupplier nanoTime) {
+    RestoreGracePeriod(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
         this.endsAt = nanoTime.getAsLong();
     }
@@ -24,7 +24,7 @@ final class Reprieve {
     }
 
     /** Only while the node is current. */
-    synchronized boolean lasts() {
+    synchronized boolean isActive() {
         long now = nanoTime.getAsLong();
         if (isAboutToBegin) {
             isAboutToBegin = false;

@@ -6,17 +6,17 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** A bounded queue that serves its payers in turn. A payer gets no more places than are still free. Thread-safe. */
+/** Bounded fair queue that serves payers round-robin. A payer gets no more slots than remain free. Thread-safe. */
 final class RoundRobinQueue<P, T> {
     private final int capacity;
-    private final Map<P, Deque<T>> waiting = new LinkedHashMap<>(); // in the order of their turns
+    private final Map<P, Deque<T>> waiting = new LinkedHashMap<>(); // in round-robin order
     private int size;
 
     RoundRobinQueue(int capacity) {
         this.capacity = capacity;
     }
 
-    /** Returns false if the payer has no room. */
+    /** Returns false if the payer has no capacity. */
     synchronized boolean offer(P payer, T item) {
         int own = waiting.containsKey(payer) ? waiting.get(payer).size() : 0;
         if (own >= capacity - size) {
@@ -27,7 +27,7 @@ final class RoundRobinQueue<P, T> {
         return true;
     }
 
-    /** The oldest item of the payer whose turn it is. */
+    /** Removes the oldest item of the next payer. */
     synchronized Optional<T> poll() {
         if (size == 0) {
             return Optional.empty();

@@ -19,7 +19,7 @@ public interface SaltSource {
 
     Hash next();
 
-    /** The salts of one attachment's fields, in order. They are sound if either contribution is, and one tells nothing of another. */
+    /** Derives an attachment's field salts, in order. They are secure if either contribution is, and no salt reveals another. */
     static SaltSource derivedFrom(Hash ofDepositor, Hash ofNode) {
         AtomicInteger field = new AtomicInteger();
         return () -> Sha256.hash(new CanonicalWriter(96)

@@ -9,13 +9,13 @@ import org.tallystick.internal.crypto.AesGcm;
 import org.tallystick.model.Hash;
 
 /**
- * The file of one attachment. Its name has all that must be known of it, so a start reads no file.
+ * The encrypted file of one attachment. Its name encodes all metadata, so startup does not read the files.
  *
  * @param commitment the attachment
  * @param slot of its key in the {@link KeyRing}
  * @param validUntil that of its deposit, in Unix milliseconds
  * @param keyMark tells its key from a later one in the same slot
- * @param payer the {@linkplain VolumeShares#tagOf tag} of an organisation
+ * @param payer the {@linkplain VolumeQuotas#tagOf tag} of an organisation
  * @param size of the encrypted bytes
  */
 record SealedFile(Hash commitment, int slot, long validUntil, String keyMark, String payer, long size) {
@@ -28,7 +28,7 @@ record SealedFile(Hash commitment, int slot, long validUntil, String keyMark, St
     private static final int KEY_MARK_DIGITS = 16;
 
     /** Keeps a time that another node has chosen within the digits that a name has for it. */
-    private static final long LATEST_MILLIS = 1L << 50;
+    private static final long MAX_MILLIS = 1L << 50;
 
     private static final Pattern NAME = Pattern.compile(PREFIX
             + "(?<commitment>[0-9a-f]{64})-(?<slot>[0-9]{1,7})-(?<validUntil>[0-9]{1,18})"
@@ -54,7 +54,7 @@ record SealedFile(Hash commitment, int slot, long validUntil, String keyMark, St
     }
 
     static long millisOf(Instant validUntil) {
-        return Math.max(0, Math.min(validUntil.toEpochMilli(), LATEST_MILLIS));
+        return Math.max(0, Math.min(validUntil.toEpochMilli(), MAX_MILLIS));
     }
 
     String name() {
@@ -69,8 +69,8 @@ record SealedFile(Hash commitment, int slot, long validUntil, String keyMark, St
         return (int) size - chunks() * AesGcm.OVERHEAD;
     }
 
-    /** What it takes of its payer's share. */
-    long room() {
-        return VolumeShares.BLOCK + size;
+    /** Returns the bytes charged to the payer's quota. */
+    long chargedBytes() {
+        return VolumeQuotas.BLOCK + size;
     }
 }

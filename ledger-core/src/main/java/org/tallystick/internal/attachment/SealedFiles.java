@@ -20,9 +20,8 @@ import org.tallystick.spi.storage.AttachmentStore;
 import org.tallystick.spi.storage.KeyVault;
 
 /**
- * This node's attachments, each encrypted with the key of a slot in the {@link KeyRing}. A slot is free, in use, or
- * <em>spoiled</em>: no file has it any more, but its key may have encrypted something. Only {@link #erase} frees a spoiled slot,
- * by giving it a new key. Thread-safe.
+ * This node's attachments, each encrypted with the key of a {@link KeyRing} slot. A slot is free, in use, or <em>dirty</em>: no
+ * file uses it, but its key may have encrypted data. Only {@link #erase} frees a dirty slot, by rotating its key. Thread-safe.
  */
 public final class SealedFiles {
 
@@ -30,41 +29,41 @@ public final class SealedFiles {
 
     private final AttachmentStore store;
     private final KeyRing ring;
-    private final StoreWitness witness;
-    private final VolumeShares shares;
+    private final VolumeMarker marker;
+    private final VolumeQuotas quotas;
     private final Map<Hash, SealedFile> held = new ConcurrentHashMap<>();
-    private final Set<Hash> damaged = ConcurrentHashMap.newKeySet();
+    private final Set<Hash> corrupt = ConcurrentHashMap.newKeySet();
     private final AtomicLong bytes = new AtomicLong();
     private final AtomicLong written = new AtomicLong();
     private final AtomicLong spools = new AtomicLong();
-    private final BitSet taken = new BitSet(); // in use or spoiled; guarded by this, as what follows
-    private final BitSet spoiled = new BitSet();
-    private final Set<String> strays = new HashSet<>(); // files in spoiled slots
+    private final BitSet taken = new BitSet(); // in use or dirty; this and the following fields are guarded by this
+    private final BitSet dirty = new BitSet();
+    private final Set<String> orphans = new HashSet<>(); // files in dirty slots
 
     /** Writes the plain bytes of an attachment. */
     public interface PlainWriter {
         AttachmentContent writeTo(OutputStream out) throws IOException;
     }
 
-    /** Opens the files of a store that no node uses; {@code found} is what {@link AttachmentStore#open} gave. */
-    public SealedFiles(AttachmentStore store, KeyVault vault, Map<String, Long> found) throws IOException {
+    /** Opens the files of a store that no node is using, given the result of {@link AttachmentStore#open}. */
+    public SealedFiles(AttachmentStore store, KeyVault vault, Map<String, Long> existingFiles) throws IOException {
         this(
                 store,
-                new KeyRing(store, vault, found),
-                new StoreWitness(store, found, WitnessNote.NONE),
-                new VolumeShares(store),
-                found);
+                new KeyRing(store, vault, existingFiles),
+                new VolumeMarker(store, existingFiles, VolumeMarkerRecord.NONE),
+                new VolumeQuotas(store),
+                existingFiles);
     }
 
-    SealedFiles(AttachmentStore store, KeyRing ring, StoreWitness witness, VolumeShares shares, Map<String, Long> found)
+    SealedFiles(AttachmentStore store, KeyRing ring, VolumeMarker marker, VolumeQuotas quotas, Map<String, Long> existingFiles)
             throws IOException {
         this.store = store;
         this.ring = ring;
-        this.witness = witness;
-        this.shares = shares;
-        witness.follow(ring.label().mark().id());
-        for (String name : found.keySet()) {
-            Optional<SealedFile> file = SealedFile.named(name, found.get(name));
+        this.marker = marker;
+        this.quotas = quotas;
+        marker.follow(ring.label().mark().id());
+        for (String name : existingFiles.keySet()) {
+            Optional<SealedFile> file = SealedFile.named(name, existingFiles.get(name));
             if (file.isPresent()) {
                 adopt(file.get());
             } else if (name.startsWith(ChunkSpool.PREFIX)) {
@@ -72,10 +71,10 @@ public final class SealedFiles {
             }
         }
         // A crash may have cut a write short in any free slot.
-        IntStream.range(0, ring.size()).filter(slot -> !taken.get(slot)).forEach(this::spoil);
+        IntStream.range(0, ring.size()).filter(slot -> !taken.get(slot)).forEach(this::markDirty);
         erase(List.of());
-        if (witness.held() > held.size()) { // as when all keys were lost
-            witness.keepsOnly(held.size());
+        if (marker.held() > held.size()) { // as when all keys were lost
+            marker.keepsOnly(held.size());
         }
     }
 
@@ -83,7 +82,7 @@ public final class SealedFiles {
     private void adopt(SealedFile file) throws IOException {
         boolean hasKey = file.slot() < ring.size() && file.keyMark().equals(keyMark(file.slot()));
         if (hasKey && !hasVerifiedCopy(file.commitment())) {
-            shares.count(file.payer(), 1, file.room());
+            quotas.count(file.payer(), 1, file.chargedBytes());
             add(file);
         } else {
             store.delete(List.of(file.name()));
@@ -97,13 +96,13 @@ public final class SealedFiles {
     /** Throws unless the store is still the one that was opened. */
     synchronized void requireVolume() throws IOException {
         ring.requireVolume();
-        witness.requireVolume();
+        marker.requireVolume();
     }
 
     /** Throws unless the store and the vault are still the ones that were opened. */
     synchronized void requirePresent() throws IOException {
         ring.requirePresent();
-        witness.requireVolume();
+        marker.requireVolume();
     }
 
     synchronized StoreLabel label() throws IOException {
@@ -112,33 +111,33 @@ public final class SealedFiles {
 
     synchronized void relabel(StoreLabel next) throws IOException {
         ring.relabel(next);
-        witness.follow(next.mark().id());
+        marker.follow(next.mark().id());
     }
 
-    /** Reserves room for the organisations that this node holds for. */
-    void shareAmong(Collection<String> organisations) {
-        shares.shareAmong(organisations);
+    /** Reserves capacity for the organisations that this node stores for. */
+    void reserveFor(Collection<String> organisations) {
+        quotas.reserveFor(organisations);
     }
 
     List<String> warnings() {
-        return shares.warnings();
+        return quotas.warnings();
     }
 
-    /** Makes room for a transfer, on this store and no other. */
+    /** Creates a transfer buffer, after verifying the store's identity. */
     ChunkSpool newSpool(String payer) throws IOException {
         requireVolume();
-        return new ChunkSpool(store, shares, payer, spools.incrementAndGet());
+        return new ChunkSpool(store, quotas, payer, spools.incrementAndGet());
     }
 
     /**
      * Stores an attachment durably.
      *
-     * @param payer the organisation whose share of the room it takes
+     * @param payer the organisation whose storage quota is charged
      * @param beforeChunk may throw, which abandons the file
      */
     public AttachmentContent put(String payer, Instant validUntil, Runnable beforeChunk, PlainWriter plain)
             throws IOException {
-        shares.take(payer, 1, VolumeShares.BLOCK);
+        quotas.allocate(payer, 1, VolumeQuotas.BLOCK);
         NewFile draft = new NewFile(payer, validUntil, beforeChunk, plain);
         try {
             draft.slot = takeSlot();
@@ -149,13 +148,13 @@ public final class SealedFiles {
             throw e;
         }
         written.incrementAndGet();
-        shares.stored(payer);
+        quotas.stored(payer);
         return draft.content;
     }
 
     private synchronized void countAndAdd(SealedFile file) throws IOException {
         requireVolume();
-        witness.fileStored(held.size() + (held.containsKey(file.commitment()) ? 0L : 1L));
+        marker.fileStored(held.size() + (held.containsKey(file.commitment()) ? 0L : 1L));
         add(file);
     }
 
@@ -169,7 +168,7 @@ public final class SealedFiles {
         private final Runnable beforeChunk;
         private final PlainWriter plain;
         private int slot = NO_SLOT;
-        private long room = VolumeShares.BLOCK;
+        private long chargedBytes = VolumeQuotas.BLOCK;
         private AttachmentContent content; // null until all bytes have been written, as the file
         private SealedFile file;
 
@@ -190,25 +189,25 @@ public final class SealedFiles {
                     slot,
                     SealedFile.millisOf(validUntil),
                     keyMark(slot),
-                    VolumeShares.tagOf(payer),
+                    VolumeQuotas.tagOf(payer),
                     size);
             return file.name();
         }
 
         private void admit(int sealedSize) throws IOException {
             beforeChunk.run();
-            shares.take(payer, 0, sealedSize);
-            room += sealedSize;
+            quotas.allocate(payer, 0, sealedSize);
+            chargedBytes += sealedSize;
         }
     }
 
     private synchronized void abandon(NewFile draft) {
-        shares.count(VolumeShares.tagOf(draft.payer), -1, -draft.room);
+        quotas.count(VolumeQuotas.tagOf(draft.payer), -1, -draft.chargedBytes);
         if (draft.slot != NewFile.NO_SLOT) {
-            spoil(draft.slot);
+            markDirty(draft.slot);
         }
         if (draft.file != null) {
-            strays.add(draft.file.name());
+            orphans.add(draft.file.name());
         }
     }
 
@@ -220,7 +219,7 @@ public final class SealedFiles {
         } else if (slot >= ring.size()) {
             BitSet onNewPage = new BitSet();
             onNewPage.set(slot);
-            ring.renew(onNewPage);
+            ring.rotate(onNewPage);
         }
         taken.set(slot);
         return slot;
@@ -231,19 +230,19 @@ public final class SealedFiles {
         taken.set(file.slot());
         bytes.addAndGet(file.size());
         Optional.ofNullable(held.put(file.commitment(), file)).ifPresent(this::discard);
-        damaged.remove(file.commitment());
+        corrupt.remove(file.commitment());
     }
 
     private synchronized void discard(SealedFile file) {
-        spoil(file.slot());
-        strays.add(file.name());
+        markDirty(file.slot());
+        orphans.add(file.name());
         bytes.addAndGet(-file.size());
-        shares.count(file.payer(), -1, -file.room());
+        quotas.count(file.payer(), -1, -file.chargedBytes());
     }
 
-    private synchronized void spoil(int slot) {
+    private synchronized void markDirty(int slot) {
         taken.set(slot);
-        spoiled.set(slot);
+        dirty.set(slot);
     }
 
     private synchronized AesGcm cipher(int slot) throws IOException {
@@ -254,7 +253,7 @@ public final class SealedFiles {
         return SealedFile.markOf(ring.key(slot));
     }
 
-    /** The plain chunks of an attachment. A chunk that cannot be read marks the attachment as damaged. */
+    /** Returns an attachment's plaintext chunks. An unreadable chunk marks the attachment as corrupt. */
     public ChunkSource source(Hash commitment) throws IOException {
         SealedFile file = find(commitment).orElseThrow(() -> new IOException("this node does not hold it"));
         ChunkSource source =
@@ -279,22 +278,22 @@ public final class SealedFiles {
             return new Chunk(file.plainSize(), plain);
         } catch (IOException e) {
             if (file.equals(held.get(file.commitment()))) {
-                damaged.add(file.commitment());
+                corrupt.add(file.commitment());
             }
             throw e;
         }
     }
 
-    /** Reads a whole attachment, and notes whether it is sound. */
+    /** Reads an entire attachment and records whether it is intact. */
     boolean verify(Hash commitment) {
         try {
             AttachmentContent.verify(source(commitment), commitment);
-            damaged.remove(commitment);
+            corrupt.remove(commitment);
             return true;
         } catch (IOException e) {
             synchronized (this) {
                 if (held.containsKey(commitment)) {
-                    damaged.add(commitment);
+                    corrupt.add(commitment);
                 }
             }
             return false;
@@ -305,39 +304,39 @@ public final class SealedFiles {
     public synchronized void erase(Collection<Hash> commitments) throws IOException {
         for (Hash commitment : commitments) {
             Optional.ofNullable(held.remove(commitment)).ifPresent(this::discard);
-            damaged.remove(commitment);
+            corrupt.remove(commitment);
         }
-        if (spoiled.isEmpty()) {
+        if (dirty.isEmpty()) {
             return;
         }
-        witness.requireVolume();
+        marker.requireVolume();
         try {
-            witness.keepsOnly(held.size());
-            ring.renew(spoiled);
+            marker.keepsOnly(held.size());
+            ring.rotate(dirty);
         } finally {
-            store.delete(strays); // also on a full disk, where it makes room for the keys
+            store.delete(orphans); // on a full disk, this frees space for the keys
         }
-        strays.clear();
-        taken.andNot(spoiled);
-        spoiled.clear();
+        orphans.clear();
+        taken.andNot(dirty);
+        dirty.clear();
     }
 
     Optional<SealedFile> find(Hash commitment) {
         return Optional.ofNullable(held.get(commitment));
     }
 
-    /** A live view of the attachments that have a file, sound or not. */
+    /** Returns a live view of the attachments that have a file, intact or not. */
     public Set<Hash> all() {
         return Collections.unmodifiableSet(held.keySet());
     }
 
-    /** A live view of the attachments whose file has failed a reading. */
-    Set<Hash> damaged() {
-        return Collections.unmodifiableSet(damaged);
+    /** Returns a live view of the attachments whose file could not be read. */
+    Set<Hash> corrupt() {
+        return Collections.unmodifiableSet(corrupt);
     }
 
-    boolean hasSound(Hash commitment) {
-        return held.containsKey(commitment) && !damaged.contains(commitment);
+    boolean hasIntact(Hash commitment) {
+        return held.containsKey(commitment) && !corrupt.contains(commitment);
     }
 
     /** The size of all files together. */

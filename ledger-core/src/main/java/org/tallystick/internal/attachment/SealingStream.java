@@ -5,25 +5,25 @@ import java.io.IOException;
 import java.io.OutputStream;
 import org.tallystick.internal.crypto.AesGcm;
 
-/** Encrypts what is written to it in chunks, each with its number as associated data. For one thread. */
+/** Output stream that encrypts in chunks, with the chunk number as associated data. Not thread-safe. */
 final class SealingStream extends OutputStream {
 
     /** Lets a chunk with a number of encrypted bytes be written, or throws. */
-    interface Gate {
+    interface AdmissionCheck {
         void admit(int sealedSize) throws IOException;
     }
 
     private final ByteArrayOutputStream plain = new ByteArrayOutputStream();
     private final AesGcm cipher;
     private final OutputStream out;
-    private final Gate gate;
+    private final AdmissionCheck admission;
     private long chunks;
     private long sealedBytes;
 
-    SealingStream(AesGcm cipher, OutputStream out, Gate gate) {
+    SealingStream(AesGcm cipher, OutputStream out, AdmissionCheck admission) {
         this.cipher = cipher;
         this.out = out;
-        this.gate = gate;
+        this.admission = admission;
     }
 
     @Override
@@ -52,7 +52,7 @@ final class SealingStream extends OutputStream {
 
     private void sealChunk() throws IOException {
         int size = plain.size() + AesGcm.OVERHEAD;
-        gate.admit(size);
+        admission.admit(size);
         out.write(cipher.seal(chunks, plain.toByteArray()));
         chunks++;
         sealedBytes += size;

@@ -9,11 +9,12 @@ import java.util.stream.Collectors;
 import org.tallystick.model.PublicKey;
 
 /**
- * The holders that have lately kept this node waiting. A holder that answers just before each timeout never fails, and could hold a
- * thread for ever. So waiting counts as a debt that time repays, and a holder in debt is asked last or not at all. Thread-safe.
+ * Tracks slow custodians with a leaky bucket. A custodian that responds just before each timeout never fails and could occupy a
+ * thread indefinitely. Wait time therefore accrues as a debt that drains over time, and a custodian in debt is tried last or
+ * skipped. Thread-safe.
  */
-final class SlowHolders {
-    /** An answer within this time costs nothing. */
+final class SlowCustodianTracker {
+    /** Responses within this time accrue no debt. */
     private static final long FREE_NANOS = Duration.ofMillis(250).toNanos();
 
     private static final int DEBT_FACTOR = 4;
@@ -23,26 +24,26 @@ final class SlowHolders {
     private final LongSupplier nanoTime;
     private final Map<PublicKey, Long> repaidAt = new HashMap<>();
 
-    SlowHolders(LongSupplier nanoTime) {
+    SlowCustodianTracker(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
     }
 
-    /** A request that was sent at a time, in nanoseconds, has now been answered or has failed. */
-    synchronized void waitedFor(PublicKey holder, long sentAt) {
+    /** Records the completion or failure of a request sent at the given time, in nanoseconds. */
+    synchronized void recordLatency(PublicKey custodian, long sentAt) {
         long now = nanoTime.getAsLong();
         long excess = now - sentAt - FREE_NANOS;
         if (excess > 0) {
-            long debt = Math.max(0, repaidAt.getOrDefault(holder, now) - now) + DEBT_FACTOR * excess;
-            repaidAt.put(holder, now + Math.min(debt, MAX_DEBT_NANOS));
+            long debt = Math.max(0, repaidAt.getOrDefault(custodian, now) - now) + DEBT_FACTOR * excess;
+            repaidAt.put(custodian, now + Math.min(debt, MAX_DEBT_NANOS));
         }
     }
 
-    /** The holders that count as slow at this moment. */
-    synchronized Set<PublicKey> now() {
+    /** Returns the custodians that are currently considered slow. */
+    synchronized Set<PublicKey> currentlySlow() {
         long now = nanoTime.getAsLong();
         repaidAt.values().removeIf(at -> at - now <= 0);
         return repaidAt.keySet().stream()
-                .filter(holder -> repaidAt.get(holder) - now > TOLERATED_NANOS)
+                .filter(custodian -> repaidAt.get(custodian) - now > TOLERATED_NANOS)
                 .collect(Collectors.toSet());
     }
 }

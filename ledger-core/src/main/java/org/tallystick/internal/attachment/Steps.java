@@ -6,12 +6,12 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 
 /** Lets the steps of a {@link CompletableFuture} throw {@link IOException}: what a step throws fails the future. */
-final class Steps {
+final class IoFutures {
 
-    private Steps() {}
+    private IoFutures() {}
 
-    /** Work that begins at once and may end later. */
-    interface FirstStep<R> {
+    /** An operation that starts immediately and may complete asynchronously. */
+    interface AsyncOperation<R> {
         CompletableFuture<R> begin() throws IOException;
     }
 
@@ -25,7 +25,7 @@ final class Steps {
     }
 
     /** Begins work on this thread, and never throws. */
-    static <R> CompletableFuture<R> start(FirstStep<R> work) {
+    static <R> CompletableFuture<R> start(AsyncOperation<R> work) {
         try {
             return work.begin();
         } catch (IOException | RuntimeException | Error e) {

@@ -8,7 +8,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.PublicKey;
 
 /**
- * Says whose a store is and how old. It stands in the index of the keys, so it changes together with the root key.
+ * A store's owner and generation. It is stored in the key index, so it changes together with the root key.
  *
  * @param owner a hash of the chain and the node's key; zero in a store that has not been made yet
  * @param mark as the node tells it to the ledger

@@ -8,20 +8,21 @@ import org.tallystick.model.Hash;
 import org.tallystick.spi.storage.AttachmentStore;
 
 /**
- * Notes beside the node's blocks how far its attachments have come, after each new file and each reading. The ledger learns of new
- * files only once a minute, and of readings once a day; this shows a copy that lacks a single one. The volume is always written
- * first, so a crash never looks like a loss. Thread-safe.
+ * Detects a rolled-back attachment volume by recording a watermark in the block store after each new file and each read.
  *
- * <p>The volume also counts the attachments that it has now, which shows a copy that was broken off. That number rises after a file
- * is stored, and falls before one is removed.
+ * <p>The ledger records new files only once per minute and reads once per day; this marker detects a copy that lacks even one.
+ * The volume is always written first, so a crash never looks like a loss. Thread-safe.
+ *
+ * <p>The volume also counts its current attachments, which reveals an interrupted copy. The count is incremented after a file
+ * is stored and decremented before one is removed.
  */
-final class StoreWitness {
+final class VolumeMarker {
     private static final String COUNTER = "file-count";
     private static final int COUNTER_BYTES = 2 * Long.BYTES;
 
     /** Of the store with an id: the number of files ever stored, the day of the last reading, and that day's number of lines. */
-    private record Seen(Hash store, long files, long day, long lines) {
-        static final Seen NOTHING = new Seen(Hash.ZERO, 0, 0, 0);
+    private record Watermark(Hash store, long files, long day, long lines) {
+        static final Watermark NOTHING = new Watermark(Hash.ZERO, 0, 0, 0);
 
         byte[] encode() {
             return ByteBuffer.allocate(Hash.SIZE + 3 * Long.BYTES)
@@ -32,27 +33,27 @@ final class StoreWitness {
                     .array();
         }
 
-        static Seen decode(byte[] bytes) {
+        static Watermark decode(byte[] bytes) {
             ByteBuffer numbers = ByteBuffer.wrap(bytes).position(Hash.SIZE);
-            return new Seen(Hash.of(bytes, 0), numbers.getLong(), numbers.getLong(), numbers.getLong());
+            return new Watermark(Hash.of(bytes, 0), numbers.getLong(), numbers.getLong(), numbers.getLong());
         }
     }
 
     private final AttachmentStore volume;
-    private final WitnessNote note;
+    private final VolumeMarkerRecord markerRecord;
     private long files; // as the volume counts them; guarded by this, as what follows
     private long held;
-    private Seen seen;
+    private Watermark watermark;
 
-    StoreWitness(AttachmentStore volume, Map<String, Long> found, WitnessNote note) throws IOException {
+    VolumeMarker(AttachmentStore volume, Map<String, Long> existingFiles, VolumeMarkerRecord markerRecord) throws IOException {
         this.volume = volume;
-        this.note = note;
-        int size = (int) Math.min(found.getOrDefault(COUNTER, 0L), COUNTER_BYTES);
+        this.markerRecord = markerRecord;
+        int size = (int) Math.min(existingFiles.getOrDefault(COUNTER, 0L), COUNTER_BYTES);
         byte[] stored = size < Long.BYTES ? new byte[0] : volume.read(COUNTER, 0, size);
         ByteBuffer counts = ByteBuffer.wrap(Arrays.copyOf(stored, COUNTER_BYTES));
         this.files = counts.getLong();
         this.held = counts.getLong();
-        this.seen = note.read().map(Seen::decode).orElse(Seen.NOTHING);
+        this.watermark = markerRecord.read().map(Watermark::decode).orElse(Watermark.NOTHING);
     }
 
     private long readCounter() throws IOException {
@@ -61,31 +62,31 @@ final class StoreWitness {
 
     /** Whether the store with this id has had more files than the volume counts. */
     synchronized boolean missesFiles(Hash store) {
-        return seen.store().equals(store) && seen.files() > files;
+        return watermark.store().equals(store) && watermark.files() > files;
     }
 
     /** Whether the store with this id has had a reading that the log lacks. */
-    synchronized boolean missesReadings(Hash store, ReadingLog log) {
-        return seen.store().equals(store) && seen.lines() > log.linesOf(seen.day());
+    synchronized boolean missesReadings(Hash store, AttachmentAccessLog log) {
+        return watermark.store().equals(store) && watermark.lines() > log.linesOf(watermark.day());
     }
 
-    /** Names the store that later notes are about. */
+    /** Sets the store that subsequent watermarks refer to. */
     synchronized void follow(Hash store) {
-        if (!seen.store().equals(store)) {
-            seen = new Seen(store, files, 0, 0);
+        if (!watermark.store().equals(store)) {
+            watermark = new Watermark(store, files, 0, 0);
         }
     }
 
-    /** Throws if an older copy has taken the volume's place since it was opened. */
+    /** Throws if the volume has been replaced by an older copy since it was opened. */
     synchronized void requireVolume() throws IOException {
         boolean isOlder;
         try {
             isOlder = files > 0 && readCounter() < files;
         } catch (IOException e) {
-            throw (IOException) new KeyRing.Vanished("volume").initCause(e);
+            throw (IOException) new KeyRing.VolumeChangedException("volume").initCause(e);
         }
         if (isOlder) {
-            throw new KeyRing.Vanished("volume");
+            throw new KeyRing.VolumeChangedException("volume");
         }
     }
 
@@ -96,7 +97,7 @@ final class StoreWitness {
 
     synchronized void fileStored(long heldNow) throws IOException {
         count(files + 1, heldNow);
-        keep(new Seen(seen.store(), files, seen.day(), seen.lines()));
+        persist(new Watermark(watermark.store(), files, watermark.day(), watermark.lines()));
     }
 
     /** Before the files of all other attachments are removed. */
@@ -116,18 +117,18 @@ final class StoreWitness {
     }
 
     synchronized void readingLogged(long day, long lines) throws IOException {
-        keep(new Seen(seen.store(), seen.files(), day, lines));
+        persist(new Watermark(watermark.store(), watermark.files(), day, lines));
     }
 
     /** Readings before a day are about to be removed, or have been declared lost. */
-    synchronized void forgetReadingsBefore(long day) throws IOException {
-        if (seen.lines() > 0 && seen.day() < day) {
+    synchronized void discardReadingsBefore(long day) throws IOException {
+        if (watermark.lines() > 0 && watermark.day() < day) {
             readingLogged(0, 0);
         }
     }
 
-    private void keep(Seen next) throws IOException {
-        note.write(next.encode());
-        seen = next;
+    private void persist(Watermark next) throws IOException {
+        markerRecord.write(next.encode());
+        watermark = next;
     }
 }

@@ -22,81 +22,83 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.PublicKey;
 
 /**
- * Collects who has read the attachments about a person. Any controller can register entries about anyone, in any number of classes
- * with holders that stall. So all holders are asked at once, and none about a class that this node does not hold. For one request.
+ * Serves one subject access request by collecting the access log entries for a person's attachments.
+ *
+ * <p>Any controller can register entries about anyone, in any number of classes whose custodians stall. All custodians are
+ * therefore queried concurrently, and only for classes that this node stores.
  */
 final class SubjectAccess {
 
-    /** Each organisation has an answer of its own, so that its readings cannot push out those of another. */
-    private record Question(PublicKey holder, String organisation) {}
+    /** Each organisation is queried separately, so that its entries cannot crowd out those of another. */
+    private record LogRequest(PublicKey custodian, String organisation) {}
 
-    private final HolderParts parts;
+    private final CustodianContext parts;
     private final Map<DataClass, ClassRules> rules = new HashMap<>();
-    private final Map<Question, Bytes> answers = new ConcurrentHashMap<>();
+    private final Map<LogRequest, Bytes> responses = new ConcurrentHashMap<>();
 
-    SubjectAccess(HolderParts parts) {
+    SubjectAccess(CustodianContext parts) {
         this.parts = parts;
     }
 
     /** In the order of the entries. */
     CompletableFuture<List<Holding>> holdings(List<Registration> entries) throws IOException {
-        Map<Question, List<Hash>> wanted = new LinkedHashMap<>();
+        Map<LogRequest, List<Hash>> wanted = new LinkedHashMap<>();
         for (Registration entry : entries) {
-            for (Custodian holder : rulesOf(entry).holders()) {
-                question(entry, holder)
-                        .ifPresent(question -> wanted.computeIfAbsent(question, unused -> new ArrayList<>())
+            for (Custodian custodian : rulesOf(entry).holders()) {
+                requestFor(entry, custodian)
+                        .ifPresent(request -> wanted.computeIfAbsent(request, unused -> new ArrayList<>())
                                 .add(entry.commitment()));
             }
         }
         List<CompletableFuture<Void>> asked = new ArrayList<>();
-        for (Map.Entry<Question, List<Hash>> question : wanted.entrySet()) {
-            asked.add(ask(question.getKey(), question.getValue()));
+        for (Map.Entry<LogRequest, List<Hash>> request : wanted.entrySet()) {
+            asked.add(send(request.getKey(), request.getValue()));
         }
         return CompletableFuture.allOf(asked.toArray(CompletableFuture<?>[]::new))
                 .thenApply(answered -> entries.stream().map(this::holding).toList());
     }
 
     private ClassRules rulesOf(Registration entry) {
-        return rules.computeIfAbsent(entry.terms().dataClass(), parts.register()::rules);
+        return rules.computeIfAbsent(entry.terms().dataClass(), parts.registry()::rules);
     }
 
-    /** Empty if the holder would not answer: it tells its readings only to present holders. */
-    private Optional<Question> question(Registration entry, Custodian holder) {
-        boolean wouldAnswer = parts.register().isSelf(holder)
-                || rulesOf(entry).isHeldBy(parts.register().self());
-        Question question =
-                new Question(holder.node(), entry.terms().dataClass().organisation());
-        return wouldAnswer ? Optional.of(question) : Optional.empty();
+    /** Empty if the custodian would not respond: it discloses its log only to current custodians. */
+    private Optional<LogRequest> requestFor(Registration entry, Custodian custodian) {
+        boolean wouldRespond = parts.registry().isSelf(custodian)
+                || rulesOf(entry).isHeldBy(parts.registry().self());
+        LogRequest request =
+                new LogRequest(custodian.node(), entry.terms().dataClass().organisation());
+        return wouldRespond ? Optional.of(request) : Optional.empty();
     }
 
-    /** Completes also if the holder gives no answer. */
-    private CompletableFuture<Void> ask(Question question, List<Hash> commitments) throws IOException {
-        if (question.holder().equals(parts.register().self())) {
-            answers.put(question, parts.store().log().about(Set.copyOf(commitments)));
-            return Steps.done();
+    /** Completes even if the custodian does not respond. */
+    private CompletableFuture<Void> send(LogRequest request, List<Hash> commitments) throws IOException {
+        if (request.custodian().equals(parts.registry().self())) {
+            responses.put(request, parts.store().log().about(Set.copyOf(commitments)));
+            return IoFutures.done();
         }
         return parts.peers()
-                .ask(question.holder(), new PeerRequest.Readings(commitments), HolderClient.Patience.SKIP_SLOW)
-                .thenAccept(answer -> answers.put(question, answer))
+                .request(request.custodian(), new PeerRequest.Readings(commitments), CustodianClient.SlowPeerPolicy.SKIP_SLOW)
+                .thenAccept(response -> responses.put(request, response))
                 .exceptionally(unanswered -> null);
     }
 
     private Holding holding(Registration entry) {
-        List<Custodian> holders = rulesOf(entry).holders();
+        List<Custodian> custodians = rulesOf(entry).holders();
         List<Reading> readings = new ArrayList<>();
         List<Custodian> unanswered = new ArrayList<>();
-        for (Custodian holder : holders) {
-            Optional<Bytes> answer = question(entry, holder).map(answers::get);
-            answer.stream()
-                    .flatMap(ReadingLog::split)
-                    .flatMap(ReadingLog::parse)
+        for (Custodian custodian : custodians) {
+            Optional<Bytes> response = requestFor(entry, custodian).map(responses::get);
+            response.stream()
+                    .flatMap(AttachmentAccessLog::split)
+                    .flatMap(AttachmentAccessLog::parse)
                     .filter(reading -> reading.commitment().equals(entry.commitment()))
                     .forEach(readings::add);
-            if (answer.isEmpty() || !ReadingLog.isWhole(answer.get(), entry.since())) {
-                unanswered.add(holder);
+            if (response.isEmpty() || !AttachmentAccessLog.isComplete(response.get(), entry.since())) {
+                unanswered.add(custodian);
             }
         }
         readings.sort(Comparator.comparing(Reading::at));
-        return new Holding(entry, holders, List.copyOf(readings), List.copyOf(unanswered));
+        return new Holding(entry, custodians, List.copyOf(readings), List.copyOf(unanswered));
     }
 }

@@ -5,38 +5,38 @@ import java.util.Collections;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Slows attachments down while the ledger has other work: each {@link Pace} then allows 10 attachments and 2 MB a second, after a
- * burst of five seconds' worth. Thread-safe.
+ * Rate limiter for attachments while the ledger is busy. Each {@link Throttle} then allows 10 attachments and 2 MB per second,
+ * with a five-second burst. Thread-safe.
  */
 final class TransferLimiter {
 
-    /** The ledger is busy above this number of other transactions a second. */
-    static final int BUSY_ABOVE = 100;
+    /** The ledger is busy above this number of other transactions per second. */
+    static final int BUSY_THRESHOLD_TPS = 100;
 
     static final Duration BURST = Duration.ofSeconds(5);
     static final Duration ITEM_COST = Duration.ofMillis(100);
     static final Duration CHUNK_COST = Duration.ofMillis(32);
 
-    private final HolderRuntime runtime;
+    private final CustodianRuntime runtime;
     private volatile long transactionsBefore;
     private volatile boolean busy;
 
-    TransferLimiter(HolderRuntime runtime) {
+    TransferLimiter(CustodianRuntime runtime) {
         this.runtime = runtime;
     }
 
     /** To be called each second, with the number of all final transactions so far that registered no attachment. */
     void observe(long otherTransactions) {
-        busy = otherTransactions - transactionsBefore > BUSY_ABOVE;
+        busy = otherTransactions - transactionsBefore > BUSY_THRESHOLD_TPS;
         transactionsBefore = otherTransactions;
     }
 
-    Pace newPace() {
-        return new Pace();
+    Throttle newThrottle() {
+        return new Throttle();
     }
 
-    /** The allowance of one peer or organisation. Each method charges for work, and completes when the payer may go on. */
-    final class Pace {
+    /** Token bucket of one peer or organisation. Each method charges for work and completes when the payer may proceed. */
+    final class Throttle {
 
         private long paidUntil = runtime.nanoTime() - BURST.toNanos();
 
@@ -45,9 +45,9 @@ final class TransferLimiter {
             return charge(ITEM_COST);
         }
 
-        /** Charges for one chunk after another, so that other work at this pace gets its turns in between. */
+        /** Charges chunk by chunk, so that other work on this throttle can interleave. */
         CompletableFuture<Void> chunks(long count) {
-            return Steps.inSequence(Collections.nCopies(Math.toIntExact(count), CHUNK_COST), this::charge);
+            return IoFutures.inSequence(Collections.nCopies(Math.toIntExact(count), CHUNK_COST), this::charge);
         }
 
         /** A whole attachment of a size in bytes. */
@@ -57,7 +57,7 @@ final class TransferLimiter {
 
         private synchronized CompletableFuture<Void> charge(Duration cost) {
             if (!busy) {
-                return Steps.done();
+                return IoFutures.done();
             }
             long now = runtime.nanoTime();
             paidUntil = Math.max(paidUntil, now - BURST.toNanos()) + cost.toNanos();

@@ -19,17 +19,17 @@ import org.tallystick.model.NodeId;
  * The attachments that this node stores but has not yet seen in the register, and the quotas that bound them. Thread-safe.
  *
  * <p>A sender first deposits an attachment with its holders, and then sends a call that names it by its commitment (a hash).
- * Once that call is final, the register has an entry, and {@link RegisterScanner} removes the deposit from this set. If no
- * such call comes in time, or the sender withdraws the deposit, {@link LapsedDepositSweeper} erases the file.
+ * Once that call is final, the register has an entry, and {@link AttachmentRegistryScanner} removes the deposit from this set. If no
+ * such call comes in time, or the sender withdraws the deposit, {@link ExpiredDepositSweeper} erases the file.
  */
-final class UnnamedDeposits {
+final class UnreferencedDeposits {
 
-    static final int MAX_FILES_OF_ACCOUNT = 500;
+    static final int MAX_FILES_PER_ACCOUNT = 500;
 
-    private static final long MAX_BYTES_OF_ACCOUNT = 128L << 20;
+    private static final long MAX_BYTES_PER_ACCOUNT = 128L << 20;
 
     /** A node's quota is that of this many accounts. */
-    private static final int ACCOUNTS_A_NODE = 8;
+    private static final int ACCOUNT_QUOTAS_PER_NODE = 8;
 
     /** The account that made a deposit, and the node through which it did. */
     record Origin(NodeId node, AccountId sender) {}
@@ -39,12 +39,12 @@ final class UnnamedDeposits {
     /** By commitment. A file that {@link #addAllFiles} found has no known origin, and counts against no quota. */
     private final Map<Hash, Optional<Origin>> origins = new ConcurrentHashMap<>();
 
-    UnnamedDeposits(SealedFiles files) {
+    UnreferencedDeposits(SealedFiles files) {
         this.files = files;
         addAllFiles();
     }
 
-    /** Counts every stored file as unnamed, until the scanner has read its entry in the register. */
+    /** Treats every stored file as unreferenced until the scanner has read its registry entry. */
     void addAllFiles() {
         files.all().forEach(commitment -> origins.putIfAbsent(commitment, Optional.empty()));
     }
@@ -53,7 +53,7 @@ final class UnnamedDeposits {
         origins.putIfAbsent(commitment, Optional.of(origin));
     }
 
-    /** A final call has named the attachment, or its file has been erased. */
+    /** Removes an attachment that a final call has referenced, or whose file has been erased. */
     void remove(Hash commitment) {
         origins.remove(commitment);
     }
@@ -65,7 +65,7 @@ final class UnnamedDeposits {
 
     /** Throws {@link LedgerBusyException} if the account or its node has used up its quota. */
     void requireQuota(Origin origin) {
-        if (isUsedUp(origin::equals, 1) || isUsedUp(other -> other.node().equals(origin.node()), ACCOUNTS_A_NODE)) {
+        if (isUsedUp(origin::equals, 1) || isUsedUp(other -> other.node().equals(origin.node()), ACCOUNT_QUOTAS_PER_NODE)) {
             throw new LedgerBusyException(
                     "an account may have 500 attachments and 128 MiB that no final call names, and a node eight times as much");
         }
@@ -77,12 +77,12 @@ final class UnnamedDeposits {
                 .flatMap(deposit -> files.find(deposit.getKey()).stream())
                 .mapToLong(SealedFile::size)
                 .summaryStatistics();
-        return sizes.getCount() >= accounts * MAX_FILES_OF_ACCOUNT || sizes.getSum() >= accounts * MAX_BYTES_OF_ACCOUNT;
+        return sizes.getCount() >= accounts * MAX_FILES_PER_ACCOUNT || sizes.getSum() >= accounts * MAX_BYTES_PER_ACCOUNT;
     }
 
     /** How long the oldest deposit has waited for its call; zero if there is none. */
     Duration oldestAge(Instant now) {
-        long validUntilIfNew = now.plus(AttachmentsContract.DEPOSIT_TIME).toEpochMilli();
+        long validUntilIfNew = now.plus(AttachmentsContract.DEPOSIT_TTL).toEpochMilli();
         long earliestValidUntil = origins.keySet().stream()
                 .flatMap(commitment -> files.find(commitment).stream())
                 .mapToLong(SealedFile::validUntil)

@@ -3,11 +3,11 @@ package org.tallystick.internal.attachment;
 import java.io.IOException;
 import java.util.Optional;
 
-/** One record that a {@link StoreWitness} keeps apart from volume and vault. Thread-safe; both methods may block. */
-public interface WitnessNote {
+/** The record that a {@link VolumeMarker} stores outside the volume and vault. Thread-safe; both methods may block. */
+public interface VolumeMarkerRecord {
 
-    /** Keeps nothing; for a store that no node uses. */
-    WitnessNote NONE = new WitnessNote() {
+    /** No-op implementation for a store that no node is using. */
+    VolumeMarkerRecord NONE = new VolumeMarkerRecord() {
         @Override
         public Optional<byte[]> read() {
             return Optional.empty();

@@ -9,13 +9,13 @@ import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.ToIntFunction;
 import org.tallystick.codec.HeaderCodec;
-import org.tallystick.internal.block.BlockShares.Resources;
-import org.tallystick.internal.brake.BrakeLimits;
+import org.tallystick.internal.block.BlockSpaceScheduler.Resources;
+import org.tallystick.internal.brake.ExecutionLimits;
 import org.tallystick.internal.codec.BlockCodec;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.execution.AccountValidator.Violation;
 import org.tallystick.internal.execution.BlockState;
-import org.tallystick.internal.execution.CarriedContracts;
+import org.tallystick.internal.execution.ContractResolver;
 import org.tallystick.internal.execution.Execution;
 import org.tallystick.internal.mempool.Mempool;
 import org.tallystick.model.AccountId;
@@ -29,58 +29,58 @@ import org.tallystick.model.PublicKey;
 import org.tallystick.model.ValidatorSet;
 
 /**
- * Makes new blocks from the mempool. For one thread.
+ * Builds new blocks from the mempool. Not thread-safe.
  *
- * @param leaveOut receives transactions that this node cannot execute or that are not paid for, and the reason
- * @param keys the voting keys that it holds
+ * @param onExcluded receives transactions that this node cannot execute or that are unpaid, with the reason
+ * @param keys this node's voting keys
  * @param nanoTime the node's clock
- * @param intervalMillis the engine's fixed interval between blocks, or 0
+ * @param intervalMillis the engine's fixed block interval, or 0
  */
 public record BlockBuilder(
         Hash chainId,
-        CarriedContracts contracts,
+        ContractResolver contracts,
         Mempool mempool,
-        BiConsumer<Hash, Violation> leaveOut,
+        BiConsumer<Hash, Violation> onExcluded,
         NodeId self,
         Set<PublicKey> keys,
         LongSupplier nanoTime,
-        Probation probation,
+        SenderProbation probation,
         ToIntFunction<Parameters> intervalMillis) {
-    /** How many times a block's worth of transactions is looked at, as some stand in earlier blocks not yet final. */
+    /** Number of blocks' worth of candidates to consider, since some are already in non-final ancestors. */
     private static final int LOOK_AHEAD = 4;
 
-    private static final long MAX_TRIAL_MS = 20;
+    private static final long MAX_DRY_RUN_MS = 20;
 
     /**
-     * While payers compete, one may take a whole block more than the others once in this time. Without such a limit it
-     * would fill all the room that they leave, and each of their calls would wait for several full blocks.
+     * Under contention, a payer may use one full block more than the others per this interval. Without this limit it would fill
+     * all remaining block space, and each of their calls would wait for several full blocks.
      */
-    private static final double MS_FOR_A_BLOCK_OF_LEAD = 2_000;
+    private static final double MS_PER_BLOCK_OF_LEAD = 2_000;
 
     /** The time since the parent counts in full up to this many milliseconds, or up to the engine's fixed interval. */
     private static final long QUICK_BLOCK_MS = 60;
 
     /**
-     * What each further millisecond counts. With its full weight, on nodes that are short of processor time, a slow block
-     * would make the next one larger, and so slower still.
+     * Weight of each additional millisecond. At full weight, a slow block on CPU-starved nodes would make the next block larger
+     * and therefore even slower.
      */
     private static final double SLOW_WEIGHT = 1.0 / 32;
 
-    /** The least lead, as a part of a block, so that fast blocks stay worth their fixed cost. */
+    /** Minimum lead as a fraction of a block, so that fast blocks still amortise their fixed cost. */
     private static final double MIN_LEAD = 1.0 / 128;
 
-    private static final double ANY_LEAD = Double.POSITIVE_INFINITY;
+    private static final double UNLIMITED_LEAD = Double.POSITIVE_INFINITY;
 
     public BlockBuilder {
         keys = Set.copyOf(keys);
     }
 
     /**
-     * Makes a block on a parent.
+     * Builds a block on the given parent.
      *
-     * @param now the present in milliseconds; the timestamp, unless the parent's is as late
-     * @return empty when there is nothing to order and an empty block is not wanted, and when this node is no validator
-     *     of the parent's next block
+     * @param now current time in milliseconds; used as the timestamp if it is later than the parent's
+     * @return empty if there are no transactions and no empty block was requested, or if this node is not a validator for the
+     *     block
      */
     public Optional<BlockState> build(BlockState parent, long now, Bytes engineFields, boolean evenIfEmpty) {
         LedgerConfig config = parent.epochInfo().config();
@@ -94,12 +94,12 @@ public record BlockBuilder(
                 mempool.candidates(LOOK_AHEAD * config.parameters().maxBlockTransactions());
         double lead =
                 leadAfter(timestamp - parent.header().timestamp(), intervalMillis.applyAsInt(config.parameters()));
-        List<EncodedTransaction> picked = pick(
+        List<EncodedTransaction> picked = selectTransactions(
                 execution,
                 config.parameters(),
-                config.parameters().viewTimeoutMs() / 2, // others wait for a leader no longer, and execute this too
+                config.parameters().viewTimeoutMs() / 2, // must fit the view timeout, including re-execution
                 byPayer,
-                byPayer.size() > 1 || mempool.isContended() ? lead : ANY_LEAD);
+                byPayer.size() > 1 || mempool.isContended() ? lead : UNLIMITED_LEAD);
         if (picked.isEmpty() && !evenIfEmpty) {
             return Optional.empty();
         }
@@ -122,11 +122,11 @@ public record BlockBuilder(
                 parent, header, HeaderCodec.hash(header), BlockCodec.encodeBody(picked), picked, executed));
     }
 
-    /** The part of a block by which one payer may lead the others, some milliseconds after the parent's timestamp. */
+    /** Returns the fraction of a block by which one payer may exceed the others, given the time since the parent. */
     static double leadAfter(long millis, int intervalMillis) {
         long inFull = Math.max(QUICK_BLOCK_MS, intervalMillis);
         double counted = millis <= inFull ? millis : inFull + (millis - inFull) * SLOW_WEIGHT;
-        return Math.max(MIN_LEAD, counted / MS_FOR_A_BLOCK_OF_LEAD);
+        return Math.max(MIN_LEAD, counted / MS_PER_BLOCK_OF_LEAD);
     }
 
     private Optional<PublicKey> proposer(ValidatorSet validators) {
@@ -136,8 +136,8 @@ public record BlockBuilder(
                 : Optional.of(validators.get(index.getAsInt()).key()).filter(keys::contains);
     }
 
-    /** Executes some transactions only to exclude those that fail with an Error on this node; for a short time. */
-    public void tryOut(BlockState parent, long now, List<List<EncodedTransaction>> lanes) {
+    /** Dry-runs transactions for a short time, to exclude those that fail with an Error on this node. */
+    public void dryRun(BlockState parent, long now, List<List<EncodedTransaction>> lanes) {
         if (contracts.missingAfter(parent).isPresent()) {
             return;
         }
@@ -145,11 +145,11 @@ public record BlockBuilder(
                 contracts.executing(parent),
                 parent,
                 Math.max(now, parent.header().timestamp() + 1));
-        pick(execution, parent.epochInfo().config().parameters(), MAX_TRIAL_MS, lanes, ANY_LEAD);
+        selectTransactions(execution, parent.epochInfo().config().parameters(), MAX_DRY_RUN_MS, lanes, UNLIMITED_LEAD);
     }
 
-    /** Executes what fits, and leaves out what this node cannot execute; the first of all takes its time. */
-    private List<EncodedTransaction> pick(
+    /** Executes the transactions that fit and excludes those that this node cannot execute. The first has no time limit. */
+    private List<EncodedTransaction> selectTransactions(
             Execution execution,
             Parameters parameters,
             long millis,
@@ -161,7 +161,7 @@ public record BlockBuilder(
                 execution.unitLimit(),
                 execution.stepLimit(),
                 millis * 1_000_000);
-        BlockShares shares = new BlockShares(byPayer, limit, maxLead);
+        BlockSpaceScheduler shares = new BlockSpaceScheduler(byPayer, limit, maxLead);
         List<EncodedTransaction> picked = new ArrayList<>();
         long began = nanoTime.getAsLong();
         long now = began;
@@ -192,11 +192,11 @@ public record BlockBuilder(
                         now - before));
             } else if (violation instanceof Violation.BlockFull) {
                 break;
-            } else if (!(violation instanceof Violation.SequenceUsed)) { // that one stands in a block not yet final
+            } else if (!(violation instanceof Violation.SequenceUsed)) { // SequenceUsed: already in a non-final block
                 if (violation instanceof Violation.ContractError
                         || violation instanceof Violation.OverQuota
                         || violation instanceof Violation.Unpaid) {
-                    leaveOut.accept(transaction.id(), violation);
+                    onExcluded.accept(transaction.id(), violation);
                     begun = true;
                 }
                 shares.charge(new Resources(0, 0, 0, 0, now - before));
@@ -205,16 +205,16 @@ public record BlockBuilder(
         return picked;
     }
 
-    /** Executes a transaction, with low limits if the brake has stopped a call of its sender lately, or of its sponsor's. */
+    /** Executes a transaction, with reduced limits if the execution limiter recently aborted a call of its sender or sponsor. */
     private Optional<Violation> add(Execution execution, EncodedTransaction transaction, long now) {
-        AccountId payer = transaction.transaction().body().feePayer(); // sponsored senders cost nothing to make
-        boolean isOnProbation = probation.holds(payer, now);
+        AccountId payer = transaction.transaction().body().feePayer(); // sponsored senders are free to create
+        boolean isOnProbation = probation.isActive(payer, now);
         Optional<Violation> violation =
-                execution.add(transaction, isOnProbation ? BrakeLimits.PROBATION : BrakeLimits.LEADER);
-        if (!(violation.orElse(null) instanceof Violation.ContractError error) || !error.isStop()) {
+                execution.add(transaction, isOnProbation ? ExecutionLimits.PROBATION : ExecutionLimits.LEADER);
+        if (!(violation.orElse(null) instanceof Violation.ContractError error) || !error.isLimitExceeded()) {
             return violation;
         }
-        probation.begin(payer, now);
+        probation.start(payer, now);
         String hint = "; the limits are low for a minute after a call of the same sender or sponsor was stopped";
         return isOnProbation ? Optional.of(new Violation.ContractError(error.message() + hint, true)) : violation;
     }

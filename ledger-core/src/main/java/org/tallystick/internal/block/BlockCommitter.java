@@ -36,12 +36,12 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.spi.consensus.EngineEvent;
 
-/** Commits final blocks to disk, then informs all listeners. On the ledger thread, but for what says otherwise. */
+/** Commits final blocks to disk, then notifies all listeners. Runs on the ledger thread unless noted otherwise. */
 public final class BlockCommitter {
     private static final Logger LOG = LoggerFactory.getLogger(BlockCommitter.class);
 
-    /** The contracts, beside members, whose state decides on exemptions from admission. */
-    private static final Set<String> GRANT_EXEMPTIONS =
+    /** Contracts other than {@code members} whose state determines admission exemptions. */
+    private static final Set<String> EXEMPTING_CONTRACTS =
             Set.of(GovernanceContract.ID.name(), RegistryContract.ID.name(), AccountsContract.ID.name());
 
     /** Newly final blocks, oldest first, with the certificate of the last. */
@@ -59,7 +59,7 @@ public final class BlockCommitter {
     private final Consumer<EngineEvent> engine;
     private final DurationMeter commits;
     private final List<Consumer<Step>> listeners = new ArrayList<>();
-    private final List<Runnable> installed = new ArrayList<>();
+    private final List<Runnable> snapshotListeners = new ArrayList<>();
 
     public BlockCommitter(
             FinalChain chain,
@@ -78,19 +78,19 @@ public final class BlockCommitter {
         this.engine = engine;
     }
 
-    /** Adds a listener, called on the ledger thread once a step is on disk; before the node starts. */
-    public void listen(Consumer<Step> listener) {
+    /** Adds a listener that is called on the ledger thread after each commit. Must be called before the node starts. */
+    public void addListener(Consumer<Step> listener) {
         listeners.add(listener);
     }
 
     /** Adds an action that runs on the ledger thread after a snapshot was installed. */
     public void onInstalled(Runnable action) {
-        installed.add(action);
+        snapshotListeners.add(action);
     }
 
     /** Installs the snapshot of a later block; blocks built on an older one are discarded. */
-    void install(Snapshot snapshot, List<TriePrefix> places) {
-        BlockState head = chain.install(snapshot, places);
+    void install(Snapshot snapshot, List<TriePrefix> prefixes) {
+        BlockState head = chain.install(snapshot, prefixes);
         LOG.info("installed the snapshot of block {}, {}", head.height(), head.hash());
         mempool.skipTo(head)
                 .forEach(passed -> submissions.complete(
@@ -100,22 +100,22 @@ public final class BlockCommitter {
                                 "its sequence number was used in blocks that this node has skipped; a node that keeps"
                                         + " them can tell whether by this transaction")));
         mempool.dropExpired(head.header().timestamp()).forEach(this::drop);
-        admission.dropUnfit(); // epochs may have ended meanwhile
-        mempool.dropForeign(account -> true, head).forEach(this::drop);
+        admission.dropDisallowed(); // epochs may have ended meanwhile
+        mempool.dropUnauthorized(account -> true, head).forEach(this::drop);
         admission.dropOverQuota(List.of());
         admission.dropUnpayable(List.of());
-        tree.prune(head).forEach(given -> admission.takeBack(given.transactions()));
-        admission.tellWork();
+        tree.prune(head).forEach(given -> admission.requeue(given.transactions()));
+        admission.notifyEngine();
         engine.accept(new EngineEvent.Finalized(head.header(), head.hash(), snapshot.certificate(), head.epochInfo()));
-        installed.forEach(Runnable::run);
+        snapshotListeners.forEach(Runnable::run);
     }
 
-    /** Makes a checked block and its ancestors final. A block that is final already is left as it is. */
-    public void makeFinal(Hash hash, Bytes certificate) {
-        toWrite(hash).ifPresent(target -> tell(write(target, certificate)));
+    /** Finalizes a validated block and its ancestors. Idempotent. */
+    public void finalizeBlock(Hash hash, Bytes certificate) {
+        toWrite(hash).ifPresent(target -> notifyListeners(write(target, certificate)));
     }
 
-    /** A checked block, if it is held here and not final yet. */
+    /** Returns the validated block if it is in memory and not yet final. */
     Optional<BlockState> toWrite(Hash hash) {
         Optional<BlockState> target = tree.find(hash);
         if (target.isEmpty() && chain.reader().heightOf(hash).isEmpty()) {
@@ -124,28 +124,28 @@ public final class BlockCommitter {
         return target.filter(block -> block.height() > chain.head().height());
     }
 
-    /** Writes a block and its ancestors, on the ledger thread or while nothing but their descendants is executed there. */
+    /** Persists a block and its ancestors. Must run on the ledger thread, or while that thread executes only their descendants. */
     Step write(BlockState target, Bytes certificate) {
         return new Step(commits.time(() -> chain.extend(target, certificate)), certificate);
     }
 
-    /** Informs the listeners of what has been written; on the ledger thread. */
-    void tell(Step step) {
+    /** Notifies the listeners of a commit, on the ledger thread. */
+    void notifyListeners(Step step) {
         List<EncodedTransaction> included = step.blocks().stream()
                 .flatMap(block -> block.transactions().stream())
                 .toList();
         BlockHeader last = step.last().header();
-        mempool.becameFinal(included, last.timestamp()).forEach(this::drop);
-        admission.becameFinal(included.size());
+        mempool.onFinalized(included, last.timestamp()).forEach(this::drop);
+        admission.onFinalized(included.size());
         step.blocks().forEach(block -> block.receipts().forEach(submissions::complete));
-        tree.prune(step.last()).forEach(given -> admission.takeBack(given.transactions()));
-        dropForeign(step);
+        tree.prune(step.last()).forEach(given -> admission.requeue(given.transactions()));
+        dropUnauthorized(step);
         if (!last.configHash().equals(last.nextConfigHash())) { // an epoch has ended
-            admission.dropUnfit();
+            admission.dropDisallowed();
         }
         admission.dropOverQuota(included);
         admission.dropUnpayable(step.blocks());
-        admission.tellWork(); // first, or the engine would ask for a block of what is final
+        admission.notifyEngine(); // first, or the engine would request a block for transactions that are already final
         engine.accept(new EngineEvent.Finalized(
                 step.last().header(),
                 step.last().hash(),
@@ -155,10 +155,10 @@ public final class BlockCommitter {
     }
 
     /**
-     * Looks again at the senders that may have lost their right to write. Only the removal of an organisation makes it
-     * look at all: else a member could have the whole mempool checked with every block.
+     * Rechecks senders that may have lost write permission. Only the removal of an organisation rechecks all senders; otherwise
+     * a member could trigger a full mempool scan with every block.
      */
-    private void dropForeign(Step step) {
+    private void dropUnauthorized(Step step) {
         Set<AccountId> changed = new HashSet<>();
         boolean all = false;
         boolean exemptions = false;
@@ -174,11 +174,11 @@ public final class BlockCommitter {
                 }
                 boolean isProposal =
                         key.space().equals(GovernanceContract.ID.name()) && GovernanceState.isProposal(key.key());
-                exemptions |= ofMembers || (GRANT_EXEMPTIONS.contains(key.space()) && !isProposal);
+                exemptions |= ofMembers || (EXEMPTING_CONTRACTS.contains(key.space()) && !isProposal);
             }
         }
         if (all || exemptions || !changed.isEmpty()) {
-            mempool.dropForeign(all ? account -> true : changed::contains, step.last())
+            mempool.dropUnauthorized(all ? account -> true : changed::contains, step.last())
                     .forEach(this::drop);
         }
     }

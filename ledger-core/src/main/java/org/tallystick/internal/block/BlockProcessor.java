@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 import org.tallystick.api.Health;
 import org.tallystick.api.Health.Failure;
 import org.tallystick.api.Health.StallReport.DivergedResults;
-import org.tallystick.internal.block.BlockValidator.Form;
+import org.tallystick.internal.block.BlockValidator.Structure;
 import org.tallystick.internal.block.BlockValidator.Verdict;
 import org.tallystick.internal.chain.BlockTree;
 import org.tallystick.internal.codec.EncodedTransaction;
@@ -31,15 +31,15 @@ import org.tallystick.spi.consensus.HeaderRule;
 import org.tallystick.spi.consensus.ProposedBlock;
 
 /**
- * Makes and checks blocks. Everything that touches the block tree, and every execution, happens on the ledger thread, on
- * which blocks also become final, so that a state never changes under an execution; signatures are checked beside it.
+ * Builds and validates blocks. Block tree access, execution and commits all run on the ledger thread, so state never changes
+ * during an execution. Signatures are verified on other threads.
  */
 public final class BlockProcessor {
-    private static final long PATIENCE_MS = 1_000;
-    private static final long PATIENCE_UNDER_LOAD_MS = 5_000;
-    private static final int MAX_TRIED = 256;
+    private static final long DRY_RUN_DELAY_MS = 1_000;
+    private static final long DRY_RUN_DELAY_UNDER_LOAD_MS = 5_000;
+    private static final int MAX_DRY_RUNS = 256;
 
-    /** Bytes of blocks that are read ahead, the objects made of them not counted. */
+    /** Maximum encoded size of blocks that are decoded ahead; excludes the decoded objects. */
     private static final long MAX_PREPARED_BYTES = 6 << 20;
 
     private final LedgerClock clock;
@@ -47,15 +47,15 @@ public final class BlockProcessor {
     private final NodeLifecycle lifecycle;
     private final BlockTree tree;
     private final Mempool mempool;
-    private final BlockValidator checks;
-    private final TransactionValidator transactionChecks;
+    private final BlockValidator blockValidator;
+    private final TransactionValidator transactionValidator;
     private final ParallelSignatureVerifier signatures;
     private final BlockBuilder builder;
     private final DurationMeter executions;
     private final Function<Parameters, HeaderRule> rules;
     private final boolean judged;
-    private final PreparedBlocks prepared = new PreparedBlocks(MAX_PREPARED_BYTES);
-    private volatile Optional<Health.MissingVersion> needed = Optional.empty();
+    private final PreparedBlockCache prepared = new PreparedBlockCache(MAX_PREPARED_BYTES);
+    private volatile Optional<Health.MissingVersion> missingVersion = Optional.empty();
     private volatile Optional<DivergedResults> diverged = Optional.empty();
 
     public BlockProcessor(
@@ -64,8 +64,8 @@ public final class BlockProcessor {
             NodeLifecycle lifecycle,
             BlockTree tree,
             Mempool mempool,
-            BlockValidator checks,
-            TransactionValidator transactionChecks,
+            BlockValidator blockValidator,
+            TransactionValidator transactionValidator,
             ParallelSignatureVerifier signatures,
             BlockBuilder builder,
             Function<Parameters, HeaderRule> rules,
@@ -77,38 +77,38 @@ public final class BlockProcessor {
         this.lifecycle = lifecycle;
         this.tree = tree;
         this.mempool = mempool;
-        this.checks = checks;
-        this.transactionChecks = transactionChecks;
+        this.blockValidator = blockValidator;
+        this.transactionValidator = transactionValidator;
         this.signatures = signatures;
         this.builder = builder;
         this.rules = rules;
         this.judged = judged;
     }
 
-    /** The last proposed block whose result is another here, if there was one; it need not be of the present height. */
+    /** Returns the last proposed block whose local execution result differed, if any. It may be from an earlier height. */
     public Optional<DivergedResults> diverged() {
         return diverged;
     }
 
-    /** The last version for lack of which a block could not be built or checked; it need not be of the present height. */
-    public Optional<Health.MissingVersion> needed() {
-        return needed;
+    /** Returns the last missing version that prevented building or validating a block. It may be from an earlier height. */
+    public Optional<Health.MissingVersion> missingVersion() {
+        return missingVersion;
     }
 
     private boolean canFollow(BlockState parent) {
-        Optional<Health.MissingVersion> missing = checks.contracts().missingAfter(parent);
+        Optional<Health.MissingVersion> missing = blockValidator.contracts().missingAfter(parent);
         if (missing.isPresent()) {
-            needed = missing;
+            missingVersion = missing;
         }
         return missing.isEmpty();
     }
 
-    /** Runs something on the ledger thread; what it throws makes the node fail. */
+    /** Runs a task on the ledger thread. An exception fails the node. */
     public void onLedgerThread(Runnable task) {
         ledgerThread.execute(task);
     }
 
-    /** Makes a block; the result goes to {@code done} on the ledger thread. */
+    /** Builds a block and passes the result to {@code done} on the ledger thread. */
     public void build(Effect.Build wanted, Consumer<EngineEvent.Built> done) {
         onLedgerThread(() -> {
             tree.find(wanted.parent()).filter(parent -> parent.height() == 0).ifPresent(this::requireVersions);
@@ -125,60 +125,59 @@ public final class BlockProcessor {
     }
 
     /**
-     * Executes some transactions that have waited long, as proposers may have excluded them for an Error of the contract:
-     * then this node excludes them too, and informs their senders.
+     * Dry-runs long-pending transactions, which proposers may have excluded because the contract throws an Error. If so, this
+     * node also excludes them and notifies their senders.
      */
-    public void tryWaiting(Supplier<BlockState> head) {
-        long patience = tree.transactionsInBlocks() == 0 ? PATIENCE_MS : PATIENCE_UNDER_LOAD_MS;
-        List<List<EncodedTransaction>> late = mempool.overdue(clock.steady() - patience, MAX_TRIED);
+    public void dryRunPending(Supplier<BlockState> head) {
+        long delay = tree.transactionsInBlocks() == 0 ? DRY_RUN_DELAY_MS : DRY_RUN_DELAY_UNDER_LOAD_MS;
+        List<List<EncodedTransaction>> late = mempool.overdue(clock.monotonicMillis() - delay, MAX_DRY_RUNS);
         if (!late.isEmpty()) {
-            onLedgerThread(() -> builder.tryOut(head.get(), clock.host(), late));
+            onLedgerThread(() -> builder.dryRun(head.get(), clock.host(), late));
         }
     }
 
-    /** Discards a block that is not final; its transactions go to {@code taker} on the ledger thread. */
-    public void abandon(Hash block, Consumer<List<EncodedTransaction>> taker) {
-        onLedgerThread(() -> tree.remove(block).ifPresent(state -> taker.accept(state.transactions())));
+    /** Discards a non-final block and passes its transactions to the callback on the ledger thread. */
+    public void abandon(Hash block, Consumer<List<EncodedTransaction>> onDiscarded) {
+        onLedgerThread(() -> tree.remove(block).ifPresent(state -> onDiscarded.accept(state.transactions())));
     }
 
     /**
-     * Checks a block; the result goes to {@code done} on the ledger thread. A certified block that is executed to
-     * another outcome makes the node fail.
+     * Validates a block and passes the result to {@code done} on the ledger thread. The node fails if a certified block
+     * executes to a different result.
      */
     public void check(ProposedBlock block, boolean isCertified, Consumer<CheckResult> done) {
         check(block, isCertified && judged, ledgerThread::execute, done);
     }
 
     /**
-     * {@link #check} of a certified block, which does not wait until what is being written is: it must descend from that, or
-     * nothing must be being written.
+     * Like {@link #check} for a certified block, but does not wait for a write in progress. The block must descend from the
+     * blocks being written, if any.
      */
-    void checkBeside(ProposedBlock block, Consumer<CheckResult> done) {
+    void checkPipelined(ProposedBlock block, Consumer<CheckResult> done) {
         Optional<BlockState> parent = tree.find(block.header().parent());
-        if (parent.flatMap(checks.contracts()::missingAfter).isPresent()) {
-            onLedgerThread(() -> requireVersions(parent.get())); // once what is being written is stored
+        if (parent.flatMap(blockValidator.contracts()::missingAfter).isPresent()) {
+            onLedgerThread(() -> requireVersions(parent.get())); // after the write in progress completes
         } else {
-            check(block, judged, ledgerThread::executeBeside, done);
+            check(block, judged, ledgerThread::executePipelined, done);
         }
     }
 
-    /** Stops the node if it cannot execute what follows a final block. */
+    /** Stops the node if it lacks the versions needed to execute the successor of a final block. */
     public void requireVersions(BlockState block) {
-        checks.contracts()
+        blockValidator.contracts()
                 .missingAfter(block)
                 .ifPresent(missing -> lifecycle.fail(new Failure.VersionMissing(missing)));
     }
 
-    private void check(ProposedBlock block, boolean certified, Executor turn, Consumer<CheckResult> done) {
-        turn.execute(() -> {
+    private void check(ProposedBlock block, boolean certified, Executor executor, Consumer<CheckResult> done) {
+        executor.execute(() -> {
             Optional<BlockState> known = tree.find(block.hash());
             if (known.isPresent() && hasBody(known.get(), block)) {
-                done.accept(timely(known.get(), certified));
+                done.accept(checkTimestamp(known.get(), certified));
                 return;
             }
             Optional<BlockState> parent = tree.find(block.header().parent());
-            // A parent that asks for a version which is missing here may yet be discarded; the node stops once it is
-            // final.
+            // A parent that requires a missing version may still be discarded; the node stops once it is final.
             if (parent.isEmpty() || !canFollow(parent.get())) {
                 done.accept(new CheckResult.UnknownParent());
                 return;
@@ -190,74 +189,71 @@ public final class BlockProcessor {
                 done.accept(new CheckResult.Invalid(breach.get()));
                 return;
             }
-            Optional<PreparedBlocks.Prepared> ahead = prepared.take(block);
-            Form form = ahead.isPresent()
-                    ? checks.checkForm(block, parent.get(), ahead.get().transactions())
-                    : checks.checkForm(block, parent.get(), mempool::withLeaves);
-            if (form instanceof Form.Bad bad) {
+            Optional<PreparedBlockCache.Prepared> ahead = prepared.take(block);
+            Structure form = ahead.isPresent()
+                    ? blockValidator.checkStructure(block, parent.get(), ahead.get().transactions())
+                    : blockValidator.checkStructure(block, parent.get(), mempool::withLeaves);
+            if (form instanceof Structure.Invalid bad) {
                 done.accept(new CheckResult.Invalid(bad.reason()));
-            } else if (form instanceof Form.Read read) {
+            } else if (form instanceof Structure.Read read) {
                 if (ahead.isPresent()) {
-                    ahead.get().good().thenAccept(good -> signaturesChecked(block, certified, read, good, turn, done));
+                    ahead.get().signaturesValid().thenAccept(good -> signaturesChecked(block, certified, read, good, executor, done));
                 } else {
-                    checkSignatures(block, certified, read, turn, done);
+                    checkSignatures(block, certified, read, executor, done);
                 }
             }
         });
     }
 
-    /** The hash binds the header alone; a copy with another body is checked in full and rejected. */
+    /** The hash covers only the header; a copy with a different body is fully validated and rejected. */
     private static boolean hasBody(BlockState known, ProposedBlock copy) {
         return known.body().equals(copy.body());
     }
 
     private void checkSignatures(
-            ProposedBlock block, boolean certified, Form.Read read, Executor turn, Consumer<CheckResult> done) {
+            ProposedBlock block, boolean certified, Structure.Read read, Executor executor, Consumer<CheckResult> done) {
         if (read.fresh().isEmpty()) {
             execute(block, certified, read.transactions(), done);
             return;
         }
         signatures.checkAll(
                 read.fresh(),
-                transactionChecks::allSignaturesGood,
-                good -> signaturesChecked(block, certified, read, good, turn, done));
+                transactionValidator::allSignaturesValid,
+                good -> signaturesChecked(block, certified, read, good, executor, done));
     }
 
     private void signaturesChecked(
             ProposedBlock block,
             boolean certified,
-            Form.Read read,
+            Structure.Read read,
             boolean good,
-            Executor turn,
+            Executor executor,
             Consumer<CheckResult> done) {
-        turn.execute(() -> {
+        executor.execute(() -> {
             if (good) {
                 execute(block, certified, read.transactions(), done);
             } else {
-                wrong(block, certified, "a transaction has a bad signature", done);
+                rejectInvalid(block, certified, "a transaction has a bad signature", done);
             }
         });
     }
 
-    /**
-     * Reads a block that is to be checked soon, and has its signatures verified ahead. Errors are reported when it is
-     * checked.
-     */
+    /** Decodes an upcoming block and starts verifying its signatures. Errors are reported when the block is validated. */
     void prepare(ProposedBlock block) {
-        checks.transactionsOf(block).ifPresent(transactions -> {
-            PreparedBlocks.Prepared ahead = prepared.put(block, transactions);
+        blockValidator.transactionsOf(block).ifPresent(transactions -> {
+            PreparedBlockCache.Prepared ahead = prepared.put(block, transactions);
             signatures.checkAll(
                     transactions,
-                    transactionChecks::allSignaturesGood,
-                    good -> ahead.good().complete(good));
+                    transactionValidator::allSignaturesValid,
+                    good -> ahead.signaturesValid().complete(good));
         });
     }
 
     private void execute(
             ProposedBlock block, boolean certified, List<EncodedTransaction> transactions, Consumer<CheckResult> done) {
-        Optional<BlockState> known = tree.find(block.hash()); // two copies may have been on the way here
+        Optional<BlockState> known = tree.find(block.hash()); // two copies may have been in flight
         if (known.isPresent() && hasBody(known.get(), block)) {
-            done.accept(timely(known.get(), certified)); // one state a block: others may have been built on it
+            done.accept(checkTimestamp(known.get(), certified)); // one state per block: it may already have children
             return;
         }
         Optional<BlockState> parent = tree.find(block.header().parent()); // it may have been discarded meanwhile
@@ -265,11 +261,11 @@ public final class BlockProcessor {
             done.accept(new CheckResult.UnknownParent());
             return;
         }
-        Verdict verdict = executions.time(() -> checks.execute(block, parent.get(), transactions, certified));
-        if (verdict instanceof Verdict.Good good) {
+        Verdict verdict = executions.time(() -> blockValidator.execute(block, parent.get(), transactions, certified));
+        if (verdict instanceof Verdict.Valid good) {
             tree.add(good.state());
-            done.accept(timely(good.state(), certified));
-        } else if (verdict instanceof Verdict.OtherOutcome other) {
+            done.accept(checkTimestamp(good.state(), certified));
+        } else if (verdict instanceof Verdict.ResultMismatch other) {
             if (certified) {
                 lifecycle.fail(
                         new Failure.Diverged(block.header().height(), other.what(), other.stated(), other.computed()));
@@ -282,17 +278,17 @@ public final class BlockProcessor {
             done.accept(new CheckResult.Invalid(
                     other.what() + " is stated as " + other.stated() + ", computed as " + other.computed()));
         } else if (verdict instanceof Verdict.ContractError error) {
-            if (certified) { // else who made this block could stop every node with it
+            if (certified) { // otherwise the proposer could halt every node with this block
                 lifecycle.fail(new Failure.ContractError(error.reason()));
             }
             done.accept(new CheckResult.Invalid(error.reason()));
-        } else if (verdict instanceof Verdict.Bad bad) {
-            wrong(block, certified, bad.reason(), done);
+        } else if (verdict instanceof Verdict.Invalid bad) {
+            rejectInvalid(block, certified, bad.reason(), done);
         }
     }
 
-    /** The transactions are those of the header, so when a quorum accepted them this node differs from the others. */
-    private void wrong(ProposedBlock block, boolean certified, String reason, Consumer<CheckResult> done) {
+    /** The transactions match the header, so if a quorum accepted them, this node has diverged. */
+    private void rejectInvalid(ProposedBlock block, boolean certified, String reason, Consumer<CheckResult> done) {
         if (certified) {
             Hash here = tree.find(block.header().parent())
                     .map(parent -> parent.tree().root())
@@ -306,7 +302,7 @@ public final class BlockProcessor {
         done.accept(new CheckResult.Invalid(reason));
     }
 
-    private CheckResult timely(BlockState state, boolean certified) {
+    private CheckResult checkTimestamp(BlockState state, boolean certified) {
         long parentTime = tree.find(state.header().parent())
                 .map(parent -> parent.header().timestamp())
                 .orElse(0L);

@@ -7,12 +7,12 @@ import java.util.PriorityQueue;
 import org.tallystick.internal.codec.EncodedTransaction;
 
 /**
- * Divides one block among payers: the next transaction is always that of the payer which has used the least. Use is the
- * largest part that a payer has taken of any limit of the block (dominant resource fairness, Ghodsi et al., NSDI 2011).
- * For one thread.
+ * Fair scheduler for block space: the next transaction always comes from the payer with the lowest usage. Usage is the largest
+ * fraction that a payer has consumed of any block limit (dominant resource fairness, Ghodsi et al., NSDI 2011). Not
+ * thread-safe.
  */
-final class BlockShares {
-    /** Amounts of all that a block has a limit for. */
+final class BlockSpaceScheduler {
+    /** Amounts of each resource that is limited per block. */
     record Resources(long transactions, long bytes, long units, long steps, long nanos) {
         static final Resources NONE = new Resources(0, 0, 0, 0, 0);
 
@@ -25,10 +25,10 @@ final class BlockShares {
                     nanos + more.nanos);
         }
 
-        double largestPartOf(Resources limit) {
-            double ofRoom = Math.max((double) transactions / limit.transactions, (double) bytes / limit.bytes);
+        double dominantShareOf(Resources limit) {
+            double ofCapacity = Math.max((double) transactions / limit.transactions, (double) bytes / limit.bytes);
             double ofWork = Math.max((double) units / limit.units, (double) steps / limit.steps);
-            return Math.max(Math.max(ofRoom, ofWork), (double) nanos / limit.nanos);
+            return Math.max(Math.max(ofCapacity, ofWork), (double) nanos / limit.nanos);
         }
     }
 
@@ -44,7 +44,7 @@ final class BlockShares {
         }
     }
 
-    private final PriorityQueue<Share> turns = new PriorityQueue<>(
+    private final PriorityQueue<Share> queue = new PriorityQueue<>(
             Comparator.<Share>comparingDouble(share -> share.part).thenComparingInt(share -> share.position));
     private final Resources limit;
     private final double maxLead;
@@ -53,25 +53,25 @@ final class BlockShares {
     private boolean hasTransaction;
 
     /**
-     * @param byPayer the transactions of each payer in their order; of payers that have used the same the earlier goes first
-     * @param maxLead the part of the block that the last payer may take beyond what any other has taken
+     * @param byPayer each payer's transactions in order; ties in usage go to the earlier payer
+     * @param maxLead the fraction of the block by which the last remaining payer may exceed any other
      */
-    BlockShares(List<List<EncodedTransaction>> byPayer, Resources limit, double maxLead) {
+    BlockSpaceScheduler(List<List<EncodedTransaction>> byPayer, Resources limit, double maxLead) {
         this.limit = limit;
         this.maxLead = maxLead;
         for (List<EncodedTransaction> transactions : byPayer) {
-            turns.add(new Share(turns.size(), transactions.iterator()));
+            queue.add(new Share(queue.size(), transactions.iterator()));
         }
     }
 
     /** The transaction to try next; null when the block should end. */
     EncodedTransaction next() {
         if (current != null) {
-            turns.add(current);
+            queue.add(current);
         }
-        for (current = turns.poll(); current != null; current = turns.poll()) {
+        for (current = queue.poll(); current != null; current = queue.poll()) {
             if (current.waiting.hasNext()) {
-                boolean tooFarAhead = hasTransaction && turns.isEmpty() && current.part >= largestFinished + maxLead;
+                boolean tooFarAhead = hasTransaction && queue.isEmpty() && current.part >= largestFinished + maxLead;
                 return tooFarAhead ? null : current.waiting.next();
             }
             largestFinished = Math.max(largestFinished, current.part);
@@ -79,14 +79,14 @@ final class BlockShares {
         return null;
     }
 
-    /** Charges the payer of the last transaction that {@link #next} gave. */
+    /** Charges the payer of the transaction last returned by {@link #next}. */
     void charge(Resources used) {
         hasTransaction |= used.transactions() > 0;
         current.used = current.used.plus(used);
-        current.part = current.used.largestPartOf(limit);
+        current.part = current.used.dominantShareOf(limit);
     }
 
-    /** Gives the payer of the last transaction no further turn in this block. */
+    /** Excludes the payer of the last transaction from the rest of this block. */
     void skipPayer() {
         current = null;
     }

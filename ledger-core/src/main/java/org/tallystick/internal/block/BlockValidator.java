@@ -7,13 +7,13 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.tallystick.codec.HeaderCodec;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.internal.brake.BrakeLimits;
+import org.tallystick.internal.brake.ExecutionLimits;
 import org.tallystick.internal.chain.RecoveryBlock;
 import org.tallystick.internal.codec.BlockCodec;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.execution.AccountValidator;
 import org.tallystick.internal.execution.BlockState;
-import org.tallystick.internal.execution.CarriedContracts;
+import org.tallystick.internal.execution.ContractResolver;
 import org.tallystick.internal.execution.Execution;
 import org.tallystick.internal.mempool.TransactionValidator;
 import org.tallystick.model.BlockHeader;
@@ -22,44 +22,44 @@ import org.tallystick.model.Parameters;
 import org.tallystick.spi.consensus.ProposedBlock;
 
 /**
- * The rules for a block, in two steps, so that the signatures of its transactions can be checked beside the thread that
- * executes. Stateless, safe for use by several threads.
+ * Validates a block in two steps, so that transaction signatures can be verified off the execution thread. Stateless and
+ * thread-safe.
  */
-public record BlockValidator(Hash chainId, CarriedContracts contracts, TransactionValidator transactionChecks) {
-    /** The most bytes that a block's frame adds to its transactions. */
+public record BlockValidator(Hash chainId, ContractResolver contracts, TransactionValidator transactionValidator) {
+    /** Maximum framing overhead per transaction, in bytes. */
     private static final int FRAME_PER_TRANSACTION = 4;
 
-    /** The result of a check. */
+    /** The validation result. */
     public sealed interface Verdict {
-        /** It is right, and this is the state after it. */
-        record Good(BlockState state) implements Verdict {}
+        /** The block is valid; carries its post-state. */
+        record Valid(BlockState state) implements Verdict {}
 
-        /** It breaks a rule. */
-        record Bad(String reason) implements Verdict {}
+        /** The block violates a rule. */
+        record Invalid(String reason) implements Verdict {}
 
-        /** A contract ended with an Error on it, which other nodes need not meet. */
+        /** A contract threw an Error, which may not occur on other nodes. */
         record ContractError(String reason) implements Verdict {}
 
-        /** It is well-formed, but executing it gives something else than its header says. */
-        record OtherOutcome(String what, Hash stated, Hash computed) implements Verdict {}
+        /** The block is well-formed, but its execution result does not match its header. */
+        record ResultMismatch(String what, Hash stated, Hash computed) implements Verdict {}
     }
 
-    /** A block's transactions, or why they cannot be read. */
-    public sealed interface Form {
-        /** As read; {@code fresh} are those whose signatures are not known to be good. */
-        record Read(List<EncodedTransaction> transactions, List<EncodedTransaction> fresh) implements Form {}
+    /** A block's decoded transactions, or the reason why decoding failed. */
+    public sealed interface Structure {
+        /** The decoded transactions; {@code fresh} are those whose signatures are not yet verified. */
+        record Read(List<EncodedTransaction> transactions, List<EncodedTransaction> fresh) implements Structure {}
 
-        /** It breaks a rule. */
-        record Bad(String reason) implements Form {}
+        /** The block violates a rule. */
+        record Invalid(String reason) implements Structure {}
     }
 
-    /** Checks all but signatures and execution; {@code held} gives transactions that are held here, by leaf hash. */
-    public Form checkForm(
+    /** Validates everything except signatures and execution; {@code held} looks up local transactions by leaf hash. */
+    public Structure checkStructure(
             ProposedBlock block, BlockState parent, Function<List<Hash>, Map<Hash, EncodedTransaction>> held) {
         Parameters parameters = parent.epochInfo().config().parameters();
         Optional<String> bad = checkHeader(block, parent.header(), parameters);
         if (bad.isPresent()) {
-            return new Form.Bad(bad.get());
+            return new Structure.Invalid(bad.get());
         }
         try {
             Map<Hash, EncodedTransaction> known = new HashMap<>();
@@ -69,24 +69,24 @@ public record BlockValidator(Hash chainId, CarriedContracts contracts, Transacti
                         return known;
                     });
             return checkTransactions(block, parameters, transactions)
-                    .<Form>map(Form.Bad::new)
+                    .<Structure>map(Structure.Invalid::new)
                     .orElseGet(() -> {
                         List<EncodedTransaction> fresh = transactions.stream()
                                 .filter(transaction -> !known.containsKey(transaction.leaf()))
                                 .toList();
-                        return new Form.Read(transactions, fresh);
+                        return new Structure.Read(transactions, fresh);
                     });
         } catch (MalformedException e) {
-            return new Form.Bad("the body cannot be read: " + e.getMessage());
+            return new Structure.Invalid("the body cannot be read: " + e.getMessage());
         }
     }
 
-    /** The same for a block that was read ahead, with what {@link #transactionsOf} gave for this very body. */
-    public Form checkForm(ProposedBlock block, BlockState parent, List<EncodedTransaction> transactions) {
+    /** Validates a pre-decoded block, given the result of {@link #transactionsOf} for the same body. */
+    public Structure checkStructure(ProposedBlock block, BlockState parent, List<EncodedTransaction> transactions) {
         Parameters parameters = parent.epochInfo().config().parameters();
         Optional<String> bad = checkHeader(block, parent.header(), parameters)
                 .or(() -> checkTransactions(block, parameters, transactions));
-        return bad.<Form>map(Form.Bad::new).orElseGet(() -> new Form.Read(transactions, transactions));
+        return bad.<Structure>map(Structure.Invalid::new).orElseGet(() -> new Structure.Read(transactions, transactions));
     }
 
     private Optional<String> checkTransactions(
@@ -96,17 +96,17 @@ public record BlockValidator(Hash chainId, CarriedContracts contracts, Transacti
                     + transactions.size());
         }
         if (!BlockCodec.transactionRoot(transactions).equals(block.header().transactionRoot())) {
-            return Optional.of("the transactions are not those of the header");
+            return Optional.of("the transactions do not match the header");
         }
         for (EncodedTransaction transaction : transactions) {
-            if (!transactionChecks.fitsBlock(transaction, parameters)) {
+            if (!transactionValidator.fitsBlock(transaction, parameters)) {
                 return Optional.of("transaction " + transaction.id() + " is too large or for another chain");
             }
         }
         return Optional.empty();
     }
 
-    /** What a block's body holds, if it can be read and is no longer than its header says; nothing else is checked. */
+    /** Decodes a block's body; empty if it is malformed or longer than the header declares. Performs no other validation. */
     public Optional<List<EncodedTransaction>> transactionsOf(ProposedBlock block) {
         try {
             return Optional.of(BlockCodec.decodeBody(
@@ -114,7 +114,7 @@ public record BlockValidator(Hash chainId, CarriedContracts contracts, Transacti
                     block.header().transactionCount(),
                     block.body().size()));
         } catch (MalformedException e) {
-            return Optional.empty(); // told when it is checked
+            return Optional.empty(); // reported during validation
         }
     }
 
@@ -132,58 +132,58 @@ public record BlockValidator(Hash chainId, CarriedContracts contracts, Transacti
         if (header.timestamp() <= parent.timestamp()) {
             return Optional.of("timestamp " + header.timestamp() + " is not above the parent's, " + parent.timestamp());
         }
-        if (RecoveryBlock.is(header)) {
+        if (RecoveryBlock.isRecovery(header)) {
             return Optional.of("a recovery is not agreed on by validators; it comes with its governors' certificate");
         }
         if (!header.configHash().equals(parent.nextConfigHash())) {
-            return Optional.of("the header names other validators or parameters than those in force");
+            return Optional.of("the header does not match the active validators and parameters");
         }
-        long mostBytes = parameters.maxBlockBytes() + 4L + (long) FRAME_PER_TRANSACTION * header.transactionCount();
+        long maxBytes = parameters.maxBlockBytes() + 4L + (long) FRAME_PER_TRANSACTION * header.transactionCount();
         if (header.transactionCount() > parameters.maxBlockTransactions()
-                || block.body().size() > mostBytes) {
+                || block.body().size() > maxBytes) {
             return Optional.of("the block is larger than the parameters allow");
         }
         return Optional.empty();
     }
 
     /**
-     * Executes a block whose form and signatures are good, and compares the outcome with the header.
+     * Executes a block whose structure and signatures are valid, and compares the result with the header.
      *
-     * @param certified whether a quorum has executed it; then the brake has no limits, whatever this node would count
+     * @param certified whether a quorum has executed the block; if so, no execution limits apply
      */
     public Verdict execute(
             ProposedBlock block, BlockState parent, List<EncodedTransaction> transactions, boolean certified) {
         BlockHeader header = block.header();
         if (!parent.history().root().equals(header.historyRoot())) {
-            return new Verdict.Bad("the history root is not that of the parent's chain");
+            return new Verdict.Invalid("the history root is not that of the parent's chain");
         }
         Execution execution = new Execution(
                 contracts.executing(parent),
                 parent,
                 header.timestamp(),
-                certified ? BrakeLimits.NONE : BrakeLimits.VOTER);
+                certified ? ExecutionLimits.NONE : ExecutionLimits.VOTER);
         for (EncodedTransaction transaction : transactions) {
             Optional<AccountValidator.Violation> violation = execution.add(transaction);
             if (violation.isPresent() && violation.get() instanceof AccountValidator.Violation.ContractError error) {
                 return new Verdict.ContractError("transaction " + transaction.id() + ": " + error.message());
             } else if (violation.isPresent()) {
-                return new Verdict.Bad("transaction " + transaction.id() + " is not allowed in this block: "
+                return new Verdict.Invalid("transaction " + transaction.id() + " is not allowed in this block: "
                         + violation.get().message());
             }
         }
         BlockState.Executed executed = execution.finish();
         Hash receiptRoot = executed.receipts().root();
         if (!receiptRoot.equals(header.receiptRoot())) {
-            return new Verdict.OtherOutcome("receipt root", header.receiptRoot(), receiptRoot);
+            return new Verdict.ResultMismatch("receipt root", header.receiptRoot(), receiptRoot);
         }
         Hash stateRoot = executed.tree().root();
         if (!stateRoot.equals(header.stateRoot())) {
-            return new Verdict.OtherOutcome("state root", header.stateRoot(), stateRoot);
+            return new Verdict.ResultMismatch("state root", header.stateRoot(), stateRoot);
         }
         Hash nextConfig = parent.configHashOf(executed.epochInfo());
         if (!nextConfig.equals(header.nextConfigHash())) {
-            return new Verdict.OtherOutcome("next configuration", header.nextConfigHash(), nextConfig);
+            return new Verdict.ResultMismatch("next configuration", header.nextConfigHash(), nextConfig);
         }
-        return new Verdict.Good(new BlockState(parent, header, block.hash(), block.body(), transactions, executed));
+        return new Verdict.Valid(new BlockState(parent, header, block.hash(), block.body(), transactions, executed));
     }
 }

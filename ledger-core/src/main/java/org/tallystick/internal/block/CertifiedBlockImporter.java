@@ -20,77 +20,77 @@ import org.tallystick.spi.consensus.CheckResult;
 import org.tallystick.spi.consensus.ProposedBlock;
 
 /**
- * Executes certified blocks one after another and makes the last of them final. While they are written, those that follow
- * them are executed, if they have arrived by then.
+ * Executes certified blocks in order and finalizes the last one. Pipelined: while one range is written, the next is executed if
+ * it has arrived.
  */
 public final class CertifiedBlockImporter implements BlockImporter {
     private final FinalChain chain;
-    private final Consumer<Failure> forked;
-    private final BlockProcessor worker;
-    private final BlockCommitter finalizer;
+    private final Consumer<Failure> onFork;
+    private final BlockProcessor processor;
+    private final BlockCommitter committer;
     private final GovernanceRecovery recoverer;
     private final LedgerThread thread;
     private final Queue<Part> waiting = new ArrayDeque<>(); // on the ledger thread
-    private boolean executing; // on the ledger thread; whether a part is, or waits to be written
+    private boolean executing; // on the ledger thread; true while a part is executing or waiting to be written
     private Hash beingWritten = Hash.ZERO; // on the ledger thread
 
-    /** Blocks that one certificate makes final. */
+    /** Blocks finalized by one certificate. */
     private record Part(List<ProposedBlock> blocks, Bytes certificate, Consumer<Result> done) {
         ProposedBlock last() {
             return blocks.get(blocks.size() - 1);
         }
 
         boolean follows(Hash block) {
-            return blocks.get(0).header().parent().equals(block) && !RecoveryBlock.is(last().header());
+            return blocks.get(0).header().parent().equals(block) && !RecoveryBlock.isRecovery(last().header());
         }
     }
 
-    /** @param forked fails the node when a certified block contradicts a final one */
+    /** @param onFork fails the node when a certified block conflicts with a final one */
     public CertifiedBlockImporter(
             FinalChain chain,
-            Consumer<Failure> forked,
-            BlockProcessor worker,
+            Consumer<Failure> onFork,
+            BlockProcessor processor,
             LedgerThread thread,
-            BlockCommitter finalizer,
+            BlockCommitter committer,
             GovernanceRecovery recoverer) {
         this.thread = thread;
         this.chain = chain;
-        this.forked = forked;
-        this.worker = worker;
-        this.finalizer = finalizer;
+        this.onFork = onFork;
+        this.processor = processor;
+        this.committer = committer;
         this.recoverer = recoverer;
     }
 
     @Override
     public void importFinal(List<ProposedBlock> blocks, Bytes certificate, Consumer<Result> done) {
-        thread.executeBeside(() -> {
+        thread.executePipelined(() -> {
             waiting.add(new Part(blocks, certificate, done));
-            begin();
+            startNext();
         });
     }
 
     @Override
-    public void forked(Failure failure) {
-        worker.onLedgerThread(() -> forked.accept(failure));
+    public void onFork(Failure failure) {
+        processor.onLedgerThread(() -> onFork.accept(failure));
     }
 
     @Override
-    public void soon(ProposedBlock block) {
-        worker.prepare(block);
+    public void prepare(ProposedBlock block) {
+        processor.prepare(block);
     }
 
     @Override
-    public void install(Snapshot snapshot, List<TriePrefix> places, Consumer<Result> done) {
-        worker.onLedgerThread(() -> {
+    public void install(Snapshot snapshot, List<TriePrefix> prefixes, Consumer<Result> done) {
+        processor.onLedgerThread(() -> {
             if (snapshot.header().height() > chain.head().height()) { // else blocks were found meanwhile
-                finalizer.install(snapshot, places);
+                committer.install(snapshot, prefixes);
             }
             done.accept(new Result.Done());
         });
     }
 
-    /** Executes the next part, unless another is under way, or one is being written that it does not follow. */
-    private void begin() {
+    /** Executes the next part, unless another is executing or it does not extend the part being written. */
+    private void startNext() {
         if (executing
                 || waiting.isEmpty()
                 || (thread.isWriting() && !waiting.peek().follows(beingWritten))) {
@@ -100,20 +100,20 @@ public final class CertifiedBlockImporter implements BlockImporter {
         execute(waiting.remove(), 0);
     }
 
-    private void end(Part part, Result result) {
+    private void complete(Part part, Result result) {
         executing = false;
         part.done().accept(result);
-        begin();
+        startNext();
     }
 
-    /** Executes the blocks of a part from one on. */
+    /** Executes the blocks of a part, starting at the given index. */
     private void execute(Part part, int index) {
         if (index == part.blocks().size()) {
-            makeFinal(part);
+            finalizePart(part);
             return;
         }
         ProposedBlock block = part.blocks().get(index);
-        if (index == part.blocks().size() - 1 && RecoveryBlock.is(block.header())) {
+        if (index == part.blocks().size() - 1 && RecoveryBlock.isRecovery(block.header())) {
             recover(part);
             return;
         }
@@ -122,54 +122,54 @@ public final class CertifiedBlockImporter implements BlockImporter {
             execute(part, index + 1);
         } else if (block.header().height() == head.height() + 1
                 && !block.header().parent().equals(head.hash())) {
-            forked.accept(new Failure.Diverged(
+            onFork.accept(new Failure.Diverged(
                     head.height(), "final block", block.header().parent(), head.hash()));
-            end(part, new Result.Bad("another block is final here"));
+            complete(part, new Result.Invalid("another block is final here"));
         } else {
-            worker.checkBeside(block, result -> {
+            processor.checkPipelined(block, result -> {
                 if (result instanceof CheckResult.Valid) {
                     execute(part, index + 1);
                 } else if (result instanceof CheckResult.UnknownParent) {
-                    end(part, new Result.Done()); // consensus was faster; the syncer looks again
+                    complete(part, new Result.Done()); // consensus was faster; the synchronizer rechecks
                 } else {
-                    end(part, new Result.Bad(result.toString()));
+                    complete(part, new Result.Invalid(result.toString()));
                 }
             });
         }
     }
 
-    private void makeFinal(Part part) {
+    private void finalizePart(Part part) {
         if (thread.isWriting()) {
-            thread.execute(() -> makeFinal(part)); // after what waited before it
+            thread.execute(() -> finalizePart(part)); // after the tasks already queued
             return;
         }
-        Optional<BlockState> target = finalizer.toWrite(part.last().hash());
-        if (target.isEmpty() || waiting.isEmpty()) { // nothing to be done, or nothing else to do meanwhile
-            target.ifPresent(block -> finalizer.tell(finalizer.write(block, part.certificate())));
-            end(part, new Result.Done());
+        Optional<BlockState> target = committer.toWrite(part.last().hash());
+        if (target.isEmpty() || waiting.isEmpty()) { // nothing to write, or nothing to execute concurrently
+            target.ifPresent(block -> committer.notifyListeners(committer.write(block, part.certificate())));
+            complete(part, new Result.Done());
             return;
         }
         beingWritten = part.last().hash();
         AtomicReference<BlockCommitter.Step> step = new AtomicReference<>();
-        thread.write(() -> step.set(finalizer.write(target.get(), part.certificate())), () -> {
-            finalizer.tell(step.get());
+        thread.write(() -> step.set(committer.write(target.get(), part.certificate())), () -> {
+            committer.notifyListeners(step.get());
             part.done().accept(new Result.Done());
-            begin();
+            startNext();
         });
         executing = false;
-        begin();
+        startNext();
     }
 
-    /** The recovery certificate names the block below, which is final by it if not by the validators' certificate. */
+    /** The recovery certificate references the parent block, and finalizes it if the validators' certificate has not. */
     private void recover(Part part) {
         long height = part.last().header().height();
         if (chain.head().height() < height - 1) {
-            end(part, new Result.Bad("the block that the recovery continues from is not final here"));
+            complete(part, new Result.Invalid("the block that the recovery continues from is not final here"));
         } else if (chain.head().height() >= height) {
-            end(part, new Result.Done());
+            complete(part, new Result.Done());
         } else {
             Optional<String> objection = recoverer.apply(part.certificate());
-            end(part, objection.<Result>map(Result.Bad::new).orElseGet(Result.Done::new));
+            complete(part, objection.<Result>map(Result.Invalid::new).orElseGet(Result.Done::new));
         }
     }
 }

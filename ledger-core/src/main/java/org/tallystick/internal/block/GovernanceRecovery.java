@@ -21,17 +21,17 @@ import org.tallystick.proof.RecoveryNotice;
 import org.tallystick.spi.consensus.ConsensusEngine;
 
 /**
- * Applies recovery certificates, submitted on this node or received with the chain of a peer. A node follows one only from
- * the very block that is the last final one here: with a higher one it rejects, and so it does as long as it knows of a
- * higher one that it has not got yet. One of a peer needs the operator's consent; submitting one is such consent.
+ * Applies recovery certificates that are submitted locally or received from a peer during sync. A recovery must start from
+ * exactly the last final block: it is rejected if the node has, or knows of, a higher final block. A recovery from a peer
+ * requires the operator's consent; submitting one locally implies consent.
  */
 public record GovernanceRecovery(
         Genesis genesis,
         FinalChain chain,
         BlockTree tree,
         SignatureVerifier verifier,
-        BlockProcessor worker,
-        BlockCommitter finalizer,
+        BlockProcessor processor,
+        BlockCommitter committer,
         ConsensusEngine engine,
         LedgerClock clock,
         LongSupplier knownFinal,
@@ -40,7 +40,7 @@ public record GovernanceRecovery(
 
     public CompletableFuture<RecoveryResult> recover(RecoveryCertificate certificate) {
         CompletableFuture<RecoveryResult> done = new CompletableFuture<>();
-        worker.onLedgerThread(() -> {
+        processor.onLedgerThread(() -> {
             Optional<String> objection = certificate.statement().timestamp() > clock.now() + LedgerClock.MAX_AHEAD_MS
                     ? Optional.of("its time " + certificate.statement().timestamp()
                             + " is ahead of this node's clock; sign it again with the current time")
@@ -52,7 +52,7 @@ public record GovernanceRecovery(
         return done;
     }
 
-    /** On the ledger thread; why it was not done, if so. */
+    /** Runs on the ledger thread. Returns the rejection reason, if any. */
     Optional<String> apply(Bytes encoded) {
         Optional<RecoveryCertificate> certificate = RecoveryBlock.read(encoded);
         return certificate.isEmpty()
@@ -62,7 +62,7 @@ public record GovernanceRecovery(
 
     private Optional<String> apply(RecoveryCertificate certificate, Predicate<RecoveryNotice> isAccepted) {
         BlockState head = chain.head();
-        Optional<String> objection = RecoveryBlock.objection(
+        Optional<String> objection = RecoveryBlock.rejectionReason(
                 certificate,
                 head,
                 knownFinal.getAsLong(),
@@ -80,9 +80,9 @@ public record GovernanceRecovery(
             return Optional.of("the operator has not accepted recovery " + recovery.id());
         }
         LOG.warn("the ledger continues with the {}", recovery.describe());
-        BlockState block = RecoveryBlock.on(head, certificate.statement());
+        BlockState block = RecoveryBlock.buildOn(head, certificate.statement());
         tree.add(block);
-        finalizer.makeFinal(block.hash(), certificate.encode());
+        committer.finalizeBlock(block.hash(), certificate.encode());
         return Optional.empty();
     }
 }

@@ -9,13 +9,13 @@ import java.util.function.Predicate;
 
 /** Distributes signature checks over several threads, and reports the joint result once, on the last thread. */
 public record ParallelSignatureVerifier(Executor workers, int parallelism) {
-    /** Fewer are not worth a part of their own. */
+    /** Smaller batches are not worth a separate task. */
     private static final int MIN_SIZE = 8;
 
-    /** More in a part gain little. */
+    /** Larger batches gain little. */
     private static final int MAX_SIZE = 64;
 
-    /** Checks all items, part by part; once a part is not all good the rest may be left out. */
+    /** Verifies all items in batches. After a batch fails, the rest may be skipped. */
     public <T> void checkAll(List<T> items, Predicate<List<T>> allGood, Consumer<Boolean> result) {
         if (items.isEmpty()) {
             result.accept(true);

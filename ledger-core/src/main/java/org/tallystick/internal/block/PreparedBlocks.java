@@ -12,20 +12,20 @@ import org.tallystick.model.Hash;
 import org.tallystick.spi.consensus.ProposedBlock;
 
 /**
- * Blocks that are to be checked soon, with their transactions as they were read ahead, and the verdict on their
- * signatures, which may still be awaited. So a block waits for its own signatures alone, and not behind those of the blocks
- * after it. Beyond a bound the oldest is forgotten, and is then read again. Safe for use by several threads.
+ * Read-ahead cache of upcoming blocks, with their decoded transactions and the possibly pending result of signature
+ * verification. A block therefore waits only for its own signatures, not for those of later blocks. When the cache is full, the
+ * oldest entry is evicted and later decoded again. Thread-safe.
  */
-final class PreparedBlocks {
-    /** A block's transactions; {@code good} completes with whether all signatures are good, on any thread. */
-    record Prepared(Bytes body, List<EncodedTransaction> transactions, CompletableFuture<Boolean> good) {}
+final class PreparedBlockCache {
+    /** A block's transactions, and a future that completes on any thread with whether all signatures are valid. */
+    record Prepared(Bytes body, List<EncodedTransaction> transactions, CompletableFuture<Boolean> signaturesValid) {}
 
-    private final long mostBytes;
+    private final long maxBytes;
     private final Map<Hash, Prepared> blocks = new LinkedHashMap<>(); // guarded by this
     private long bytes; // guarded by this
 
-    PreparedBlocks(long mostBytes) {
-        this.mostBytes = mostBytes;
+    PreparedBlockCache(long maxBytes) {
+        this.maxBytes = maxBytes;
     }
 
     synchronized Prepared put(ProposedBlock block, List<EncodedTransaction> transactions) {
@@ -33,14 +33,14 @@ final class PreparedBlocks {
         Prepared old = blocks.put(block.hash(), prepared);
         bytes += prepared.body().size() - (old == null ? 0 : old.body().size());
         Iterator<Prepared> eldest = blocks.values().iterator();
-        while (bytes > mostBytes && eldest.hasNext()) {
+        while (bytes > maxBytes && eldest.hasNext()) {
             bytes -= eldest.next().body().size();
             eldest.remove();
         }
         return prepared;
     }
 
-    /** What was prepared of this very block; a copy with another body, which the hash does not bind, has nothing. */
+    /** Takes the entry for this block; empty for a copy with a different body, which the hash does not cover. */
     synchronized Optional<Prepared> take(ProposedBlock block) {
         Prepared prepared = blocks.get(block.hash());
         if (prepared == null || !prepared.body().equals(block.body())) {

@@ -5,67 +5,67 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Counts the steps, the depth and the allocation of loaded contracts, and stops them at a limit with a {@link BrakeError}.
- * Loaded code runs only inside {@link #run}, and throws anywhere else. Once stopped, every further step throws again.
+ * Meters the steps, call depth and allocation of loaded contracts, and aborts them with a {@link ExecutionLimitError} at a
+ * limit. Loaded code can run only inside {@link #run}, and throws elsewhere. After an abort, every further step throws again.
  *
- * <p>One brake serves one transaction or query, with all contracts that it reaches. For one thread. The methods from
- * {@link #enter} on are called by the instructions that the loader adds.
+ * <p>One limiter covers one transaction or query, including all contracts that it reaches. Not thread-safe. The methods from
+ * {@link #enter} onwards are called by instrumented bytecode.
  */
-public final class Brake {
+public final class ExecutionLimiter {
     /** Allocating, copying or comparing this many bytes is one step. */
-    private static final int BYTES_OF_A_STEP = 4;
+    private static final int BYTES_PER_STEP = 4;
 
-    /** Up to this many links of a chain, or levels of a value, fit between two methods at the full depth. */
-    private static final int LINKS_OF_A_FRAME = 8;
+    /** Chain length or value nesting that is allowed between two contract frames without reducing the maximum depth. */
+    private static final int LINKS_PER_FRAME = 8;
 
-    private static final int BYTES_OF_A_LINK = 64;
-    private static final int BYTES_OF_A_TRACED_FRAME = 128;
+    private static final int BYTES_PER_LINK = 64;
+    private static final int BYTES_PER_TRACED_FRAME = 128;
 
     /** Has a value only while {@link #run} runs. */
-    private static final ThreadLocal<Brake> CURRENT = new ThreadLocal<>();
+    private static final ThreadLocal<ExecutionLimiter> CURRENT = new ThreadLocal<>();
 
-    private final BrakeLimits limits;
+    private final ExecutionLimits limits;
     private long stepsLeft;
     private long bytesLeft;
     private int depth;
     private int maxDepth;
-    private IdentityHashMap<Object, Long> chains; // made at first use
-    private BrakeError stop;
+    private IdentityHashMap<Object, Long> chains; // created lazily
+    private ExecutionLimitError abortCause;
 
-    /** Work that may run the code of contracts. */
+    /** A task that may run contract code. */
     @FunctionalInterface
     public interface Work<T, E extends Exception> {
-        /** Does it. */
+        /** Runs the task. */
         T run() throws E;
     }
 
-    /** A brake of which nothing is used. */
-    public Brake(BrakeLimits limits) {
+    /** Creates a limiter with a full budget. */
+    public ExecutionLimiter(ExecutionLimits limits) {
         this.limits = limits;
         this.stepsLeft = limits.steps();
         this.bytesLeft = limits.bytes();
         this.maxDepth = limits.depth();
     }
 
-    /** A brake for a query, a preview, or other use of a contract outside a block. */
-    public static Brake forQuery() {
-        return new Brake(BrakeLimits.LEADER);
+    /** Creates a limiter for a query, a preview, or other contract execution outside a block. */
+    public static ExecutionLimiter forQuery() {
+        return new ExecutionLimiter(ExecutionLimits.LEADER);
     }
 
     /**
-     * Does work on this thread under this brake.
+     * Runs a task on this thread under this limiter.
      *
-     * @throws BrakeError when a limit was passed, whatever the work made of that
+     * @throws ExecutionLimitError if a limit was exceeded, even if the task swallowed the error
      */
     public <T, E extends Exception> T run(Work<T, E> work) throws E {
-        Brake outer = CURRENT.get();
+        ExecutionLimiter outer = CURRENT.get();
         CURRENT.set(this);
         try {
             T result = work.run();
-            requireNotStopped();
+            requireNotAborted();
             return result;
         } catch (Exception e) {
-            requireNotStopped();
+            requireNotAborted();
             throw e;
         } finally {
             if (outer == null) {
@@ -77,70 +77,70 @@ public final class Brake {
     }
 
     /**
-     * Charges the brake of this thread, if it has one, for what the core allocates. A contract can have it encode a list that
-     * holds the same large value thousands of times.
+     * Charges an allocation by the core to this thread's limiter, if any. A contract could otherwise make the core encode a
+     * list that repeats one large value thousands of times.
      */
-    public static void allocateIfEngaged(long bytes) {
-        Brake brake = CURRENT.get();
-        if (brake == null) {
+    public static void allocateIfActive(long bytes) {
+        ExecutionLimiter limiter = CURRENT.get();
+        if (limiter == null) {
             CURRENT.remove();
         } else {
-            brake.allocate(bytes);
+            limiter.allocate(bytes);
         }
     }
 
-    static Brake current() {
-        Brake brake = CURRENT.get();
-        if (brake == null) {
+    static ExecutionLimiter current() {
+        ExecutionLimiter limiter = CURRENT.get();
+        if (limiter == null) {
             CURRENT.remove();
-            throw BrakeError.here("the code of a contract was called outside a transaction or query");
+            throw ExecutionLimitError.atCurrentLine("the code of a contract was called outside a transaction or query");
         }
-        return brake;
+        return limiter;
     }
 
-    private void requireNotStopped() {
-        if (stop != null) {
-            throw stop;
+    private void requireNotAborted() {
+        if (abortCause != null) {
+            throw abortCause;
         }
     }
 
-    /** The steps taken so far; all that are allowed once it has stopped. */
+    /** Returns the steps used so far; the full budget after an abort. */
     public long steps() {
         return limits.steps() - Math.max(stepsLeft, 0);
     }
 
-    /** Why it has stopped, if it has. */
-    public Optional<BrakeError> stop() {
-        return Optional.ofNullable(stop);
+    /** Returns the error that aborted execution, if any. */
+    public Optional<ExecutionLimitError> abortCause() {
+        return Optional.ofNullable(abortCause);
     }
 
     /**
-     * Begins a method, and returns the thread's brake.
+     * Called on method entry; returns the thread's limiter.
      *
-     * @param steps the most that the method takes without jumping back
-     * @param frames what its frame counts for in the depth
+     * @param steps the maximum number of steps in the method without a backward jump
+     * @param frames the frame's weight in the call depth
      */
-    public static Brake enter(int steps, int frames) {
-        Brake brake = current();
-        brake.depth += frames;
-        if (brake.depth > brake.maxDepth) {
-            throw brake.tooDeep();
+    public static ExecutionLimiter enter(int steps, int frames) {
+        ExecutionLimiter limiter = current();
+        limiter.depth += frames;
+        if (limiter.depth > limiter.maxDepth) {
+            throw limiter.tooDeep();
         }
-        brake.step(steps);
-        return brake;
+        limiter.step(steps);
+        return limiter;
     }
 
-    /** The depth of the method that runs. */
+    /** Returns the current call depth. */
     public int depth() {
         return depth;
     }
 
-    /** Ends a method that ran at a depth. */
+    /** Called on method exit. */
     public void leave(int ownDepth, int frames) {
         depth = ownDepth - frames;
     }
 
-    /** Precedes a jump back over some steps. */
+    /** Called before a backward jump. */
     public void step(int steps) {
         stepsLeft -= steps;
         if (stepsLeft < 0) {
@@ -149,46 +149,49 @@ public final class Brake {
     }
 
     /**
-     * Precedes a handler of exceptions. No handler sees an Error, not even {@code finally}: it could turn what only this
-     * node meets into an outcome.
+     * Called before an exception handler. No handler sees an Error, not even {@code finally}, since it could turn a node-local
+     * failure into a transaction outcome.
      */
     public void caught(Object thrown, int ownDepth, int steps) {
         if (thrown instanceof Error error) {
             throw error;
         }
-        allocate((long) BYTES_OF_A_TRACED_FRAME * depth); // the depth at which it was thrown
+        allocate((long) BYTES_PER_TRACED_FRAME * depth); // the depth at which it was thrown
         depth = ownDepth;
         step(steps);
     }
 
-    /** Precedes work of the JDK or the core that reads some bytes. */
+    /** Charges for bytes that the JDK or the core is about to read. */
     public void scan(long bytes) {
-        stepsLeft -= Math.min(Math.max(bytes, 0) / BYTES_OF_A_STEP, Integer.MAX_VALUE);
+        stepsLeft -= Math.min(Math.max(bytes, 0) / BYTES_PER_STEP, Integer.MAX_VALUE);
         if (stepsLeft < 0) {
             throw tooManySteps();
         }
     }
 
-    /** Precedes the allocation of some bytes. A negative size is left to the JVM, which refuses it. */
+    /** Charges for an allocation in advance. A negative size is left for the JVM to reject. */
     public void allocate(long bytes) {
         bytesLeft -= Math.min(Math.max(bytes, 0), Integer.MAX_VALUE);
         if (bytesLeft < 0) {
-            throw stopped("allocates more than %,d bytes", limits.bytes());
+            throw abort("allocates more than %,d bytes", limits.bytes());
         }
         scan(bytes);
     }
 
-    /** The bytes of a value itself; see {@link Sizes}. */
+    /** Returns a value's shallow size in bytes; see {@link Sizes}. */
     public long shallowSize(Object value) {
         return Sizes.shallow(value);
     }
 
-    /** The bytes of a value with all that it holds. Measuring is work too, and counts as such. */
+    /** Returns a value's deep size in bytes. The traversal is charged too. */
     public long deepSize(Object value) {
         return Sizes.deep(value, this, 1, false);
     }
 
-    /** The same for an operand of {@code equals}. Stops at a part that is equal only to itself, as JDKs share such objects. */
+    /**
+     * Returns the deep size of an operand of {@code equals}. Aborts on a part with identity equality, since JDKs may share such
+     * objects.
+     */
     public long comparedSize(Object value) {
         return Sizes.deep(value, this, 1, true);
     }
@@ -198,9 +201,9 @@ public final class Brake {
         return chains == null ? 0 : chains.getOrDefault(chain, 0L);
     }
 
-    /** Follows a call that has added a link to some others. */
+    /** Records that a call has extended a chain by one link. */
     public void link(Object chain, long others) {
-        allocate(BYTES_OF_A_LINK);
+        allocate(BYTES_PER_LINK);
         if (chains == null) {
             chains = new IdentityHashMap<>();
         }
@@ -228,40 +231,40 @@ public final class Brake {
     }
 
     /**
-     * Notes that the JDK will go some levels deep in a chain or a value. It could do so between any two methods of the contract,
-     * so from now on fewer of these fit on the stack.
+     * Records that the JDK will recurse into a chain or value. It could do so between any two contract frames, so the maximum
+     * call depth is reduced from now on.
      */
     void nest(long levels) {
-        if (levels > LINKS_OF_A_FRAME) {
-            maxDepth = (int) Math.min(maxDepth, (long) limits.depth() * LINKS_OF_A_FRAME / levels);
+        if (levels > LINKS_PER_FRAME) {
+            maxDepth = (int) Math.min(maxDepth, (long) limits.depth() * LINKS_PER_FRAME / levels);
             if (depth > maxDepth || maxDepth == 0) {
                 throw tooDeep();
             }
         }
     }
 
-    BrakeError noValue(String kind) {
-        return stopped("uses equals on " + kind + ", which is no value");
+    ExecutionLimitError noValue(String kind) {
+        return abort("uses equals on " + kind + ", which is no value");
     }
 
-    private BrakeError tooDeep() {
+    private ExecutionLimitError tooDeep() {
         String counted = maxDepth < limits.depth() ? ", with those in chained streams, comparators or collections" : "";
-        return stopped("nests more than %,d calls" + counted, limits.depth());
+        return abort("nests more than %,d calls" + counted, limits.depth());
     }
 
-    private BrakeError tooManySteps() {
-        return stopped("takes more than %,d steps", limits.steps());
+    private ExecutionLimitError tooManySteps() {
+        return abort("takes more than %,d steps", limits.steps());
     }
 
-    private BrakeError stopped(String format, long limit) {
-        return stopped(String.format(Locale.ROOT, format, limit));
+    private ExecutionLimitError abort(String format, long limit) {
+        return abort(String.format(Locale.ROOT, format, limit));
     }
 
-    private BrakeError stopped(String reason) {
+    private ExecutionLimitError abort(String reason) {
         stepsLeft = -1;
-        if (stop == null) {
-            stop = BrakeError.here("a stop by the brake: the code " + reason);
+        if (abortCause == null) {
+            abortCause = ExecutionLimitError.atCurrentLine("an execution limit error: the code " + reason);
         }
-        return stop;
+        return abortCause;
     }
 }

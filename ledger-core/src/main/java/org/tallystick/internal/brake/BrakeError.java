@@ -1,29 +1,29 @@
 package org.tallystick.internal.brake;
 
 /**
- * Stops the code of a contract at a limit of the {@link Brake}. An Error, since another node may count differently: it is
- * never the outcome of a transaction. Its stack trace is text only, so it keeps no class loader alive.
+ * Aborts contract code that exceeds a limit of the {@link ExecutionLimiter}. It is an Error, and never a transaction outcome,
+ * because another node may count differently. Its stack trace is text only, so it does not retain a class loader.
  */
-public final class BrakeError extends Error {
-    /** How the name of a class loader of contracts begins. */
+public final class ExecutionLimitError extends Error {
+    /** Name prefix of contract class loaders. */
     public static final String LOADER_PREFIX = "contract-";
 
     private static final long serialVersionUID = 1L;
 
-    private BrakeError(String message, StackTraceElement[] trace) {
+    private ExecutionLimitError(String message, StackTraceElement[] trace) {
         super(message);
         setStackTrace(trace);
     }
 
-    /** Names the innermost line of a contract on this thread's stack. */
-    static BrakeError here(String reason) {
+    /** Creates an error that names the innermost contract line on this thread's stack. */
+    static ExecutionLimitError atCurrentLine(String reason) {
         StackTraceElement[] trace = new Throwable().getStackTrace();
         for (StackTraceElement frame : trace) {
             if (String.valueOf(frame.getClassLoaderName()).startsWith(LOADER_PREFIX)) {
-                return new BrakeError(reason + " (" + frame.getFileName() + ":" + frame.getLineNumber() + ")", trace);
+                return new ExecutionLimitError(reason + " (" + frame.getFileName() + ":" + frame.getLineNumber() + ")", trace);
             }
         }
-        return new BrakeError(reason, trace);
+        return new ExecutionLimitError(reason, trace);
     }
 
     @Override

@@ -5,23 +5,23 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The stable sort of contracts. It compares the same pairs in the same order on every JDK, so it gives one result also where a
- * comparator throws or is no order. The JDK's sort is free to change, and throws for some such comparators.
+ * Deterministic, stable sort for contracts. It compares the same pairs in the same order on every JDK, so the result is the
+ * same even if a comparator throws or is inconsistent. The JDK's sort may change, and throws for some such comparators.
  */
 final class MergeSort {
-    private static final int STEPS_OF_A_MOVE = 2;
+    private static final int STEPS_PER_MOVE = 2;
 
     private MergeSort() {}
 
-    /** A sorted copy, charged to the brake of this thread. */
+    /** Returns a sorted copy, charged to this thread's execution limiter. */
     static <T> List<T> sorted(List<T> items, Comparator<? super T> order) {
-        Brake brake = Brake.current();
-        brake.allocate(2 * Sizes.shallow(items));
+        ExecutionLimiter limiter = ExecutionLimiter.current();
+        limiter.allocate(2 * Sizes.shallow(items));
         List<T> runs = new ArrayList<>(items);
         List<T> merged = new ArrayList<>(items);
         int size = runs.size();
         for (int length = 1; length < size; length *= 2) {
-            brake.step(STEPS_OF_A_MOVE * size);
+            limiter.step(STEPS_PER_MOVE * size);
             for (int from = 0; from < size; from += 2 * length) {
                 merge(runs, merged, from, length, order);
             }

@@ -18,12 +18,12 @@ import java.util.stream.Stream;
 import org.tallystick.model.Bytes;
 
 /**
- * What loaded code calls in the place of those members of the allow list whose cost cannot be told from their operands. Each
- * method has the name and the meaning of the member that it replaces, takes the receiver first, and charges the {@link Brake}
- * as the work is done. Runs only under a brake.
+ * Metered replacements for allowed members whose cost cannot be derived from their operands. Each method has the name and
+ * semantics of the member that it replaces, takes the receiver as its first argument, and charges the {@link ExecutionLimiter}
+ * incrementally. Requires an active limiter.
  */
 public final class Replacements {
-    private static final int STEPS_OF_AN_ELEMENT = 2;
+    private static final int STEPS_PER_ELEMENT = 2;
     private static final Comparator<Object> NATURAL_ORDER = Replacements::compare;
 
     private Replacements() {}
@@ -36,7 +36,7 @@ public final class Replacements {
     /** Charges for comparing a value. A {@code compareTo} of the contract's own is counted when it runs. */
     private static <T> T compared(T value) {
         if (value instanceof CharSequence || value instanceof Bytes) {
-            Brake.current().scan(Sizes.shallow(value));
+            ExecutionLimiter.current().scan(Sizes.shallow(value));
         }
         return value;
     }
@@ -63,8 +63,8 @@ public final class Replacements {
     /** For {@link Comparator#thenComparing(Function)}. */
     public static <T, K extends Comparable<K>> Comparator<T> thenComparing(Comparator<T> first, Function<T, K> key) {
         Comparator<T> both = first.thenComparing(comparedResults(key));
-        Brake brake = Brake.current();
-        brake.link(both, brake.links(first));
+        ExecutionLimiter limiter = ExecutionLimiter.current();
+        limiter.link(both, limiter.links(first));
         return both;
     }
 
@@ -100,16 +100,16 @@ public final class Replacements {
         return sorted(stream, NATURAL_ORDER);
     }
 
-    /** For {@link Stream#sorted(Comparator)}. Runs the stages before it at once. */
+    /** For {@link Stream#sorted(Comparator)}. Evaluates the preceding stages eagerly. */
     public static <T> Stream<T> sorted(Stream<T> stream, Comparator<? super T> order) {
         return MergeSort.<T>sorted(stream.toList(), order).stream();
     }
 
     /** For {@link Collection#stream}. The collection may grow before the stream runs. */
     public static <T> Stream<T> stream(Collection<T> items) {
-        Brake brake = Brake.current();
-        brake.allocate(Sizes.shallow(items));
-        return items.stream().peek(item -> brake.step(STEPS_OF_AN_ELEMENT));
+        ExecutionLimiter limiter = ExecutionLimiter.current();
+        limiter.allocate(Sizes.shallow(items));
+        return items.stream().peek(item -> limiter.step(STEPS_PER_ELEMENT));
     }
 
     /** For {@link Stream#collect(Collector)}, which may fill a sorted set. */
@@ -130,8 +130,8 @@ public final class Replacements {
     }
 
     private static <T> Collector<T, ?, ?> linked(Collector<T, ?, ?> outer, Collector<?, ?, ?> inner) {
-        Brake brake = Brake.current();
-        brake.link(outer, brake.links(inner));
+        ExecutionLimiter limiter = ExecutionLimiter.current();
+        limiter.link(outer, limiter.links(inner));
         return outer;
     }
 
@@ -149,10 +149,10 @@ public final class Replacements {
     /** For {@link Collectors#joining(CharSequence)}. */
     public static Collector<CharSequence, ?, String> joining(CharSequence separator) {
         String between = separator.toString();
-        Brake.current().allocate(between.length());
+        ExecutionLimiter.current().allocate(between.length());
         return Collectors.mapping(
                 text -> {
-                    Brake.current().allocate(Sizes.shallow(text) + between.length());
+                    ExecutionLimiter.current().allocate(Sizes.shallow(text) + between.length());
                     return text;
                 },
                 Collectors.joining(between));
@@ -167,7 +167,7 @@ public final class Replacements {
 
     /** For {@link List#addAll(Collection)}, whose cost does not grow with the list. */
     public static <T> boolean addAll(List<T> list, Collection<T> items) {
-        Brake.current().allocate(Sizes.shallow(items));
+        ExecutionLimiter.current().allocate(Sizes.shallow(items));
         return list.addAll(items);
     }
 
@@ -185,21 +185,21 @@ public final class Replacements {
     }
 
     private static int counted(int size) {
-        Brake.current().scan((long) Sizes.ELEMENT * size);
+        ExecutionLimiter.current().scan((long) Sizes.ELEMENT * size);
         return size;
     }
 
     /** For {@link String#substring(int, int)}, whose cost is that of the part. */
     public static String substring(String text, int from, int to) {
         String part = text.substring(from, to);
-        Brake.current().allocate(part.length());
+        ExecutionLimiter.current().allocate(part.length());
         return part;
     }
 
     /** For {@link Bytes#slice}, likewise. */
     public static Bytes slice(Bytes bytes, int from, int count) {
         Bytes part = bytes.slice(from, count);
-        Brake.current().allocate(count);
+        ExecutionLimiter.current().allocate(count);
         return part;
     }
 }

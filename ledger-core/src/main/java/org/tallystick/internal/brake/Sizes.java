@@ -34,7 +34,7 @@ public final class Sizes {
     /** Comparing two elements of the group takes four products in the field, which is as much as reading this many bytes. */
     private static final int GROUP_ELEMENT = 256;
 
-    /** By name, as in the allow list: the brake lies below the contracts' API. */
+    /** Referenced by name, as in the allow list, because this package must not depend on the contract API. */
     private static final String GROUP_ELEMENT_CLASS = "org.tallystick.contract.group.Group$Element";
 
     /** The accessors of those fields of a record of the core that hold objects. */
@@ -68,44 +68,44 @@ public final class Sizes {
             return 2L * BOXED_ELEMENT * map.size();
         } else if (value instanceof byte[] bytes) {
             return bytes.length;
-        } else if (value instanceof Class<?> type && type.isEnum()) { // an EnumMap has a place for each constant
+        } else if (value instanceof Class<?> type && type.isEnum()) { // an EnumMap has a slot for each constant
             return (long) ELEMENT * type.getEnumConstants().length;
         }
         return value.getClass().isArray() ? (long) ELEMENT * Array.getLength(value) : 0;
     }
 
-    /** Takes a step for each part, so it ends for a list that holds itself, or another a billion times over. */
-    static long deep(Object value, Brake brake, int nesting, boolean isCompared) {
+    /** Charges one step per part, so it terminates even for cyclic or heavily shared structures. */
+    static long deep(Object value, ExecutionLimiter limiter, int nesting, boolean isCompared) {
         long size = shallow(value);
         if (value == null || value instanceof String || value instanceof Bytes || isSmall(value)) {
             return size;
         }
         if (isCompared) {
-            requireValue(value, brake);
+            requireValue(value, limiter);
         }
-        brake.nest(nesting);
+        limiter.nest(nesting);
         for (Object part : partsOf(value)) {
-            brake.step(2);
-            size += ELEMENT + deep(part, brake, nesting + 1, isCompared);
+            limiter.step(2);
+            size += ELEMENT + deep(part, limiter, nesting + 1, isCompared);
         }
         return size;
     }
 
-    private static void requireValue(Object value, Brake brake) {
+    private static void requireValue(Object value, ExecutionLimiter limiter) {
         if (value instanceof Enum<?> || value instanceof Record) {
             return;
         } else if (value instanceof Throwable) { // once code is hot, the JVM throws the same exception every time
-            throw brake.noValue("an exception");
+            throw limiter.noValue("an exception");
         } else if (value.getClass().isArray()) {
-            throw brake.noValue("an array");
+            throw limiter.noValue("an array");
         } else if (value.getClass().isHidden()
                 || value instanceof Comparator<?>
                 || value instanceof Collector<?, ?, ?>) {
-            throw brake.noValue("a function");
+            throw limiter.noValue("a function");
         } else if (value instanceof Iterator<?> || value instanceof BaseStream<?, ?>) {
-            throw brake.noValue("an iterator or a stream");
+            throw limiter.noValue("an iterator or a stream");
         } else if (value instanceof Collection<?> && !(value instanceof List<?> || value instanceof Set<?>)) {
-            throw brake.noValue("a collection other than a list or a set");
+            throw limiter.noValue("a collection other than a list or a set");
         }
     }
 

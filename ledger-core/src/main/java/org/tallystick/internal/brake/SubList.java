@@ -4,21 +4,24 @@ import java.util.AbstractList;
 import java.util.List;
 import java.util.RandomAccess;
 
-/** A part of an ArrayList. Adding to it or removing from it moves the rest of the list, which the brake is charged for. */
+/**
+ * Metered view of part of an ArrayList. Insertions and removals shift the rest of the list, which is charged to the execution
+ * limiter.
+ */
 final class SubList<T> extends AbstractList<T> implements RandomAccess {
-    private final List<T> whole;
+    private final List<T> backingList;
     private final List<T> part;
 
-    /** The parts between this one and the whole, each of which learns of a change. */
+    /** The number of views between this one and the backing list, each of which is updated on a change. */
     private final int parents;
 
     SubList(List<T> list, int from, int to) {
         if (list instanceof SubList<T> parent) {
-            whole = parent.whole;
+            backingList = parent.backingList;
             part = parent.part.subList(from, to);
             parents = parent.parents + 1;
         } else {
-            whole = list;
+            backingList = list;
             part = list.subList(from, to);
             parents = 0;
         }
@@ -58,7 +61,7 @@ final class SubList<T> extends AbstractList<T> implements RandomAccess {
     }
 
     private void beforeResizing() {
-        Brake.current().scan((long) Sizes.ELEMENT * (whole.size() + parents));
+        ExecutionLimiter.current().scan((long) Sizes.ELEMENT * (backingList.size() + parents));
         modCount++;
     }
 }

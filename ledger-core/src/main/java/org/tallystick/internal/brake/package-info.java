@@ -1,2 +1,2 @@
-/** The brake: what counts and stops the code of loaded contracts while it runs. */
+/** The execution limiter, which meters loaded contract code and aborts it at a limit. */
 package org.tallystick.internal.brake;

@@ -26,20 +26,20 @@ import org.tallystick.spi.storage.StorageException.Kind;
 import org.tallystick.spi.storage.WriteBatch;
 
 /**
- * A ledger's records in one file, written from a view of a store in use, and restored into any store. Votes are not in it:
- * a restored validator must not take old votes for its last. Bytes: {@code ledger-core/docs/reference/formats.md}. Blocks on the
- * disk.
+ * Writes a ledger's records to a single file from a snapshot of a live store, and restores them into any store. Votes are
+ * excluded, so that a restored validator cannot mistake stale votes for its latest. The format is specified in
+ * {@code ledger-core/docs/reference/formats.md}. Blocks on disk I/O.
  */
 public final class Backup {
-    /** A key of META that no restored store has. Its absence tells a holder of attachments that blocks may have been lost. */
-    public static final Bytes USED_BY_HOLDER = Bytes.utf8("used-by-holder");
+    /** A META key that is never restored. Its absence signals to an attachment custodian that blocks may have been lost. */
+    public static final Bytes USED_BY_CUSTODIAN = Bytes.utf8("used-by-holder");
 
     private static final byte[] MAGIC = Bytes.utf8("tallystick/saved").toArray();
     private static final int VERSION = 1;
     private static final int RECORD = 1;
     private static final int END = 0;
     private static final int BUFFER = 1 << 16;
-    private static final long BYTES_A_BATCH = 8 << 20;
+    private static final long BYTES_PER_BATCH = 8 << 20;
 
     private Backup() {}
 
@@ -52,16 +52,16 @@ public final class Backup {
         }
     }
 
-    /** The cause of the failure to open a store whose restore was broken off. */
+    /** Cause of the failure to open a store whose restore was interrupted. */
     private static final class Unfinished extends Exception {
         private static final long serialVersionUID = 1L;
 
         Unfinished() {
-            super("a restore was broken off");
+            super("a restore was interrupted");
         }
     }
 
-    /** Throws CORRUPT for a store whose restore has begun and not ended. */
+    /** Throws CORRUPT if a restore into this store was started but not completed. */
     static void requireFinished(LedgerStore store) {
         if (store.get(ColumnFamily.META, Columns.RESTORING) != null) {
             throw new StorageException(
@@ -71,12 +71,12 @@ public final class Backup {
         }
     }
 
-    /** Whether a store cannot be opened because of such a restore. An empty store must not take its place. */
+    /** Returns whether an interrupted restore caused the failure. Such a store must not be replaced by an empty one. */
     public static boolean isUnfinished(StorageException failure) {
         return failure.getCause() instanceof Unfinished;
     }
 
-    /** Writes a view. {@code cancelled} is asked for every record; true ends the writing with {@link Cancelled}. */
+    /** Writes a view. {@code cancelled} is polled for every record; true aborts the backup with {@link Cancelled}. */
     public static void write(ChainView view, int schema, OutputStream target, BooleanSupplier cancelled)
             throws IOException {
         MessageDigest digest = Sha256.digest();
@@ -119,28 +119,28 @@ public final class Backup {
     }
 
     /**
-     * Reads a backup into a place where no ledger is kept yet. Until all of it has been read and its checksum found right,
-     * the place cannot be opened as a ledger.
+     * Restores a backup into empty storage, which cannot be opened as a ledger until the restore is complete and the checksum
+     * verified.
      *
-     * @throws StorageException of kind CORRUPT when the file is damaged or no backup, WRONG_CHAIN when it is another
-     *     ledger's, WRONG_SCHEMA when it was written in a layout that this code does not know, LOCKED when a ledger is
-     *     there already, or as the storage states
+     * @throws StorageException of kind CORRUPT if the file is corrupt or not a backup, WRONG_CHAIN if it belongs to another
+     *     ledger, WRONG_SCHEMA if its layout is unknown, LOCKED if the storage already contains a ledger, or as thrown by the
+     *     storage
      */
     public static void restore(InputStream source, Storage storage, Hash chainId, int schema) throws IOException {
         MessageDigest digest = Sha256.digest();
         DataInputStream in =
                 new DataInputStream(new DigestInputStream(new BufferedInputStream(source, BUFFER), digest));
         try {
-            checkHead(in, chainId, schema);
+            checkHeader(in, chainId, schema);
             try (LedgerStore store = storage.open(chainId, schema)) {
                 read(in, digest, store);
             }
         } catch (EOFException | UTFDataFormatException e) {
-            throw new StorageException(Kind.CORRUPT, "the backup is truncated or damaged", e);
+            throw new StorageException(Kind.CORRUPT, "the backup is truncated or corrupt", e);
         }
     }
 
-    private static void checkHead(DataInputStream in, Hash chainId, int schema) throws IOException {
+    private static void checkHeader(DataInputStream in, Hash chainId, int schema) throws IOException {
         if (!Arrays.equals(in.readNBytes(MAGIC.length), MAGIC)) {
             throw new StorageException(Kind.CORRUPT, "it is not a ledger backup");
         }
@@ -168,7 +168,7 @@ public final class Backup {
         int tag = in.readUnsignedByte();
         while (tag == RECORD) {
             readRecord(in, batch);
-            if (batch.sizeInBytes() > BYTES_A_BATCH) {
+            if (batch.sizeInBytes() > BYTES_PER_BATCH) {
                 store.commit(batch);
                 batch = new WriteBatch();
             }
@@ -177,10 +177,10 @@ public final class Backup {
         store.commit(batch);
         byte[] computed = digest.digest();
         if (tag != END || !Arrays.equals(in.readNBytes(Hash.SIZE), computed) || in.read() >= 0) {
-            throw new StorageException(Kind.CORRUPT, "the backup is damaged: its checksum is wrong");
+            throw new StorageException(Kind.CORRUPT, "the backup is corrupt: checksum mismatch");
         }
         store.commit(new WriteBatch()
-                .delete(ColumnFamily.META, USED_BY_HOLDER.toArray())
+                .delete(ColumnFamily.META, USED_BY_CUSTODIAN.toArray())
                 .delete(ColumnFamily.META, Columns.RESTORING));
     }
 
@@ -190,7 +190,7 @@ public final class Backup {
         in.readFully(key);
         int length = in.readInt();
         if (length < 0 || length > WriteBatch.MAX_VALUE) {
-            throw new StorageException(Kind.CORRUPT, "the backup is damaged: a value of " + length + " bytes");
+            throw new StorageException(Kind.CORRUPT, "the backup is corrupt: a value of " + length + " bytes");
         }
         byte[] value = in.readNBytes(length);
         if (value.length < length) {
@@ -199,7 +199,7 @@ public final class Backup {
         try {
             batch.put(ColumnFamily.valueOf(name), key, value);
         } catch (IllegalArgumentException e) {
-            throw new StorageException(Kind.CORRUPT, "the backup is damaged: " + e.getMessage(), e);
+            throw new StorageException(Kind.CORRUPT, "the backup is corrupt: " + e.getMessage(), e);
         }
     }
 }

@@ -14,23 +14,23 @@ import org.tallystick.spi.storage.StorageException;
 import org.tallystick.spi.storage.StoreReader;
 
 /**
- * The hashes of old final blocks, for contracts that ask: all nodes must give the same, so each is read twice, from the
- * block's own header and from the one above. Where one of them is damaged the other serves; where they differ, the leaf in
- * the history tells which is right. Safe for use by several threads; blocks on the disk.
+ * Provides the hashes of old final blocks to contracts. The result must be identical on all nodes, so each hash is read from
+ * both the block's header and its child's. If one is corrupt the other is used; if they differ, the history tree leaf decides.
+ * Thread-safe; blocks on disk I/O.
  */
 final class BlockHashes {
     private final StoreReader store;
     private final ChainReader reader;
-    private volatile LongConsumer damaged = height -> {};
+    private volatile LongConsumer corruptionListener = height -> {};
 
     BlockHashes(StoreReader store) {
         this.store = store;
         this.reader = new ChainReader(store);
     }
 
-    /** Adds a listener for the height of a damaged header; on the thread that asks for a hash. */
-    void onDamaged(LongConsumer listener) {
-        damaged = listener;
+    /** Adds a listener for the height of a corrupt header. It runs on the thread that requests the hash. */
+    void onCorruption(LongConsumer listener) {
+        corruptionListener = listener;
     }
 
     /** The hash of a block below the last final one; throws CORRUPT when it is unknown. */
@@ -47,7 +47,7 @@ final class BlockHashes {
                         .orElse(hash -> own.isEmpty() || above.isEmpty()))
                 .findFirst()
                 .orElseThrow(() -> ChainReader.corrupt("header " + height, null));
-        damaged.accept(own.filter(right::equals).isPresent() ? height + 1 : height);
+        corruptionListener.accept(own.filter(right::equals).isPresent() ? height + 1 : height);
         return right;
     }
 

@@ -25,76 +25,77 @@ import org.tallystick.spi.storage.StoreReader;
 import org.tallystick.spi.storage.WriteBatch;
 
 /**
- * Checks the records of single final blocks against their hashes, and derives repairs. Everything follows from the block's
- * hash, which the header above has: the header by its hash, transactions and receipts by the roots in it, and what leads to
- * them from both. So what is put back may come from anybody. Safe for use by several threads; blocks on the disk.
+ * Verifies the records of individual final blocks against their hashes, and computes repairs. The block hash in the child
+ * header authenticates the header, whose roots authenticate the transactions and receipts; indexes are derived from these.
+ * Replacement data can therefore come from an untrusted source. Thread-safe; blocks on disk I/O.
  *
- * @param current what is in force after the last final block
+ * @param current the active configuration after the last final block
  */
-public record BlockRecords(StoreReader store, Genesis genesis, Supplier<LedgerConfig> current, Judge judge) {
+public record BlockRecordChecker(StoreReader store, Genesis genesis, Supplier<LedgerConfig> current, CertificateCheck certificateCheck) {
     private static final int MAX = Integer.MAX_VALUE;
     private static final String CONFIG = "the configuration of the next epoch";
 
     /** Verifies certificates. */
     @FunctionalInterface
-    public interface Judge {
-        /** Whether one proves that a block is final; empty when this node cannot decide. */
+    public interface CertificateCheck {
+        /** Returns whether the certificate proves the block final; empty if this node cannot decide. */
         Optional<Boolean> isFinal(BlockHeader header, Hash hash, Bytes certificate);
     }
 
     /**
      * The result of checking a block.
      *
-     * @param header if it is sound, or was given
-     * @param wrong what was damaged
-     * @param left damage that the changes do not repair
-     * @param certificateLeft whether the certificate is among that
-     * @param changes the repairs; the thread that extends the chain commits them
+     * @param header the header, if it is intact or was supplied
+     * @param corrupt the corruption found
+     * @param unrepaired corruption that the changes do not repair
+     * @param certificateUnrepaired whether the certificate remains corrupt
+     * @param changes the repairs, to be committed by the thread that extends the chain
      */
     public record Examined(
             long height,
             Optional<BlockHeader> header,
-            List<String> wrong,
-            List<String> left,
-            boolean certificateLeft,
+            List<String> corrupt,
+            List<String> unrepaired,
+            boolean certificateUnrepaired,
             WriteBatch changes) {
 
         /**
-         * Removes a damaged certificate that no peer can replace, which is valid for any but the last final block: a later
-         * block's proves this one too. Empty for the last block of an epoch, of which outsiders want its own.
+         * Removes a corrupt certificate that no peer can replace. This is safe for all but the last final block, because a
+         * later certificate also proves this block. Empty for the last block of an epoch, whose own certificate light clients
+         * need.
          */
         public Optional<WriteBatch> withoutCertificate() {
             boolean endsEpoch = header.isEmpty()
                     || !header.get().configHash().equals(header.get().nextConfigHash());
-            return !certificateLeft || endsEpoch
+            return !certificateUnrepaired || endsEpoch
                     ? Optional.empty()
                     : Optional.of(new WriteBatch().delete(ColumnFamily.CERTIFICATES, Columns.height(height)));
         }
     }
 
     /**
-     * Examines a block, and below the first that is kept as a whole its header and certificate, if they are there.
+     * Checks a block. For a pruned block, checks only the header and certificate, if present.
      *
-     * @param expected its hash; without it only a header that matches the index of hashes counts as sound
-     * @param whole whether transactions and receipts should be there
-     * @param given a copy of this block from elsewhere; its sound parts replace damaged ones
-     * @throws StorageException when the store fails otherwise than by damage
+     * @param expected the block hash; if absent, a header counts as intact only if it matches the hash index
+     * @param withBody whether transactions and receipts should be present
+     * @param replacement a copy of this block from another source; its intact parts replace corrupt ones
+     * @throws StorageException if the store fails for a reason other than corruption
      */
-    public Examined examine(long height, Optional<Hash> expected, boolean whole, Optional<StoredBlock> given) {
-        Optional<StoredBlock> other = height == 0 ? Optional.of(genesisBlock()) : given;
-        return new Examination(height, expected, other).run(whole);
+    public Examined examine(long height, Optional<Hash> expected, boolean withBody, Optional<StoredBlock> replacement) {
+        Optional<StoredBlock> other = height == 0 ? Optional.of(genesisBlock()) : replacement;
+        return new Examination(height, expected, other).run(withBody);
     }
 
     /** The header at a height, if it matches the index of hashes. */
-    public Optional<BlockHeader> vouchedFor(long height) {
+    public Optional<BlockHeader> indexedHeader(long height) {
         return new Examination(height, Optional.empty(), Optional.empty()).storedHeader();
     }
 
-    /** Whether all that should be there of a block can be read, whatever it is. */
-    public boolean isReadable(long height, boolean whole) {
+    /** Returns whether all expected records of a block are readable, without verifying their content. */
+    public boolean isReadable(long height, boolean withBody) {
         Examination look = new Examination(height, Optional.empty(), Optional.empty());
         return look.read(ColumnFamily.HEADERS, look.key).isPresent()
-                && (!whole
+                && (!withBody
                         || (look.read(ColumnFamily.BODIES, look.key).isPresent()
                                 && look.read(ColumnFamily.RECEIPTS, look.key).isPresent()));
     }
@@ -107,7 +108,7 @@ public record BlockRecords(StoreReader store, Genesis genesis, Supplier<LedgerCo
                 EncodedReceipts.NONE.bytes());
     }
 
-    /** The transactions of a body, if they are those of a header. */
+    /** Returns the transactions of a body if they match the header. */
     static Optional<List<EncodedTransaction>> transactions(BlockHeader header, Bytes body) {
         try {
             List<EncodedTransaction> transactions = BlockCodec.decodeBody(body, MAX, MAX);
@@ -133,93 +134,96 @@ public record BlockRecords(StoreReader store, Genesis genesis, Supplier<LedgerCo
         private final long height;
         private final byte[] key;
         private final Optional<Hash> expected;
-        private final Optional<StoredBlock> given;
-        private final List<String> wrong = new ArrayList<>();
-        private final List<String> left = new ArrayList<>();
+        private final Optional<StoredBlock> replacement;
+        private final List<String> corrupt = new ArrayList<>();
+        private final List<String> unrepaired = new ArrayList<>();
         private final WriteBatch changes = new WriteBatch();
-        private boolean certificateLeft;
+        private boolean certificateUnrepaired;
 
-        Examination(long height, Optional<Hash> expected, Optional<StoredBlock> given) {
+        Examination(long height, Optional<Hash> expected, Optional<StoredBlock> replacement) {
             this.height = height;
             this.key = Columns.height(height);
             this.expected = expected;
-            this.given = given;
+            this.replacement = replacement;
         }
 
-        Examined run(boolean whole) {
-            Optional<BlockHeader> header = header(whole);
-            header.ifPresent(sound -> besideHeader(sound, whole));
-            return new Examined(height, header, List.copyOf(wrong), List.copyOf(left), certificateLeft, changes);
+        Examined run(boolean withBody) {
+            Optional<BlockHeader> header = header(withBody);
+            header.ifPresent(intact -> checkDependentRecords(intact, withBody));
+            return new Examined(height, header, List.copyOf(corrupt), List.copyOf(unrepaired), certificateUnrepaired, changes);
         }
 
-        private void besideHeader(BlockHeader header, boolean whole) {
+        private void checkDependentRecords(BlockHeader header, boolean withBody) {
             Hash hash = HeaderCodec.hash(header);
             certificate(header, hash);
             index(ColumnFamily.BLOCK_HASHES, hash.toArray(), key, true, "the index of its hash");
             byte[] leaf = BlockState.historyLeaf(hash).toArray();
-            index(ColumnFamily.HISTORY, HistoryTree.leafKey(height), leaf, whole, "its leaf in the history");
-            if (whole) {
+            index(ColumnFamily.HISTORY, HistoryTree.leafKey(height), leaf, withBody, "its leaf in the history");
+            if (withBody) {
                 body(header);
                 receipts(header);
             }
             if (!header.configHash().equals(header.nextConfigHash())) {
-                nextConfig(header, whole);
+                nextConfig(header, withBody);
             }
         }
 
-        /** A node that began with a snapshot may have neither record of an older epoch; one that made it so has both. */
-        private void nextConfig(BlockHeader header, boolean whole) {
+        /**
+         * A node that started from a snapshot may lack both records of an older epoch; a node that executed the transition has
+         * both.
+         */
+        private void nextConfig(BlockHeader header, boolean withBody) {
             EpochRecords records = new EpochRecords(store, current.get(), header);
             Optional<LedgerConfig> next = records.find();
-            if (next.isEmpty() && (whole || records.damaged())) {
-                next = given.flatMap(other -> records.given(other.nextConfig()));
+            if (next.isEmpty() && (withBody || records.foundCorruption())) {
+                next = replacement.flatMap(other -> records.decodeIfExpected(other.nextConfig()));
                 if (next.isEmpty()) {
-                    wrong.add(CONFIG);
-                    left.add(CONFIG);
+                    corrupt.add(CONFIG);
+                    unrepaired.add(CONFIG);
                 }
             }
             next.ifPresent(config -> {
                 long epoch = config.epoch();
-                again(Columns.config(epoch), ConfigCodec.encode(config).toArray(), whole, CONFIG);
-                byte[] step = new EpochSteps.Change(height, config).encode();
-                again(EpochSteps.key(epoch), step, whole, "the transition to the next epoch");
+                rebuild(Columns.config(epoch), ConfigCodec.encode(config).toArray(), withBody, CONFIG);
+                byte[] step = new EpochTransitionStore.Change(height, config).encode();
+                rebuild(EpochTransitionStore.key(epoch), step, withBody, "the transition to the next epoch");
             });
         }
 
-        private void again(byte[] at, byte[] value, boolean required, String what) {
+        private void rebuild(byte[] at, byte[] value, boolean required, String what) {
             boolean same = read(ColumnFamily.META, at)
                     .filter(Bytes.wrap(value)::equals)
                     .isPresent();
             if (!same && (required || !isAbsent(ColumnFamily.META, at))) {
-                wrong.add(what + " is missing or damaged");
+                corrupt.add(what + " is missing or corrupt");
                 changes.put(ColumnFamily.META, at, value);
             }
         }
 
-        /** The record of a key; empty, too, when it cannot be read. */
+        /** Returns the record for a key; empty if it is missing or unreadable. */
         private Optional<Bytes> read(ColumnFamily column, byte[] wanted) {
             return StorageException.unlessCorrupt(
                     () -> Optional.ofNullable(store.get(column, wanted)).map(Bytes::wrap));
         }
 
-        private Optional<BlockHeader> header(boolean whole) {
+        private Optional<BlockHeader> header(boolean withBody) {
             Optional<Bytes> stored = read(ColumnFamily.HEADERS, key);
-            Optional<BlockHeader> sound = stored.flatMap(this::soundHeader);
-            if (sound.isPresent() || (stored.isEmpty() && !whole && isAbsent(ColumnFamily.HEADERS, key))) {
-                return sound;
+            Optional<BlockHeader> intact = stored.flatMap(this::verifiedHeader);
+            if (intact.isPresent() || (stored.isEmpty() && !withBody && isAbsent(ColumnFamily.HEADERS, key))) {
+                return intact;
             }
-            wrong.add("the header is missing, damaged, or not the one that follows from the blocks above");
-            Optional<Bytes> other = given.map(StoredBlock::header);
-            Optional<BlockHeader> restored = other.flatMap(this::soundHeader);
+            corrupt.add("the header is missing, corrupt, or inconsistent with later blocks");
+            Optional<Bytes> other = replacement.map(StoredBlock::header);
+            Optional<BlockHeader> restored = other.flatMap(this::verifiedHeader);
             if (restored.isPresent()) {
                 changes.put(ColumnFamily.HEADERS, key, other.get().toArray());
             } else {
-                left.addAll(wrong);
+                unrepaired.addAll(corrupt);
             }
             return restored;
         }
 
-        /** Nodes that began with a snapshot have not all the old headers; there is a difference to unreadable ones. */
+        /** Distinguishes absent records from unreadable ones: a node that started from a snapshot lacks some old headers. */
         private boolean isAbsent(ColumnFamily column, byte[] at) {
             try {
                 return store.get(column, at) == null;
@@ -229,62 +233,62 @@ public record BlockRecords(StoreReader store, Genesis genesis, Supplier<LedgerCo
         }
 
         Optional<BlockHeader> storedHeader() {
-            return read(ColumnFamily.HEADERS, key).flatMap(this::soundHeader);
+            return read(ColumnFamily.HEADERS, key).flatMap(this::verifiedHeader);
         }
 
-        private Optional<BlockHeader> soundHeader(Bytes encoded) {
+        private Optional<BlockHeader> verifiedHeader(Bytes encoded) {
             try {
                 BlockHeader header = HeaderCodec.decode(encoded);
                 Hash hash = HeaderCodec.hash(encoded);
-                boolean sound = expected.isPresent()
+                boolean intact = expected.isPresent()
                         ? hash.equals(expected.get())
                         : read(ColumnFamily.BLOCK_HASHES, hash.toArray())
                                 .filter(Bytes.wrap(key)::equals)
                                 .isPresent();
-                return sound && header.height() == height ? Optional.of(header) : Optional.empty();
+                return intact && header.height() == height ? Optional.of(header) : Optional.empty();
             } catch (MalformedException e) {
                 return Optional.empty();
             }
         }
 
         private void certificate(BlockHeader header, Hash hash) {
-            Optional<Bytes> other = given.map(StoredBlock::certificate)
+            Optional<Bytes> other = replacement.map(StoredBlock::certificate)
                     .filter(found -> found.size() > 0
-                            && judge.isFinal(header, hash, found).orElse(false));
-            boolean sound;
+                            && certificateCheck.isFinal(header, hash, found).orElse(false));
+            boolean intact;
             try {
                 byte[] stored = store.get(ColumnFamily.CERTIFICATES, key);
                 if (stored == null) { // not every block has one here
                     other.ifPresent(found -> changes.put(ColumnFamily.CERTIFICATES, key, found.toArray()));
                 }
-                sound = stored == null
-                        || judge.isFinal(header, hash, Bytes.wrap(stored)).orElse(true);
+                intact = stored == null
+                        || certificateCheck.isFinal(header, hash, Bytes.wrap(stored)).orElse(true);
             } catch (StorageException e) {
                 e.requireCorrupt();
-                sound = false;
+                intact = false;
             }
-            if (!sound) {
-                replace(ColumnFamily.CERTIFICATES, other, "the certificate is damaged");
-                certificateLeft = other.isEmpty();
+            if (!intact) {
+                replace(ColumnFamily.CERTIFICATES, other, "the certificate is corrupt");
+                certificateUnrepaired = other.isEmpty();
             }
         }
 
         private void body(BlockHeader header) {
             Optional<List<EncodedTransaction>> stored =
                     read(ColumnFamily.BODIES, key).flatMap(bytes -> transactions(header, bytes));
-            Optional<List<EncodedTransaction>> sound = stored;
+            Optional<List<EncodedTransaction>> intact = stored;
             if (stored.isEmpty()) {
-                sound = given.flatMap(other -> transactions(header, other.body()));
+                intact = replacement.flatMap(other -> transactions(header, other.body()));
                 replace(
                         ColumnFamily.BODIES,
-                        sound.map(found -> given.get().body()),
-                        "the transactions are missing, damaged, or not those of the header");
+                        intact.map(found -> replacement.get().body()),
+                        "the transactions are missing, corrupt, or do not match the header");
             }
-            List<EncodedTransaction> transactions = sound.orElse(List.of());
+            List<EncodedTransaction> transactions = intact.orElse(List.of());
             for (int i = 0; i < transactions.size(); i++) {
-                byte[] place = new Columns.Place(height, i).encode();
+                byte[] place = new Columns.Location(height, i).encode();
                 byte[] id = transactions.get(i).id().toArray();
-                index(ColumnFamily.TRANSACTIONS, id, place, true, "the place of transaction " + i);
+                index(ColumnFamily.TRANSACTIONS, id, place, true, "the location of transaction " + i);
             }
         }
 
@@ -294,26 +298,26 @@ public record BlockRecords(StoreReader store, Genesis genesis, Supplier<LedgerCo
                     .isEmpty()) {
                 replace(
                         ColumnFamily.RECEIPTS,
-                        given.map(StoredBlock::receipts).filter(bytes -> areReceipts(header, bytes)),
-                        "the receipts are missing, damaged, or not those of the header");
+                        replacement.map(StoredBlock::receipts).filter(bytes -> areReceipts(header, bytes)),
+                        "the receipts are missing, corrupt, or do not match the header");
             }
         }
 
-        private void replace(ColumnFamily column, Optional<Bytes> sound, String what) {
-            wrong.add(what);
-            if (sound.isPresent()) {
-                changes.put(column, key, sound.get().toArray());
+        private void replace(ColumnFamily column, Optional<Bytes> intact, String what) {
+            corrupt.add(what);
+            if (intact.isPresent()) {
+                changes.put(column, key, intact.get().toArray());
             } else {
-                left.add(what);
+                unrepaired.add(what);
             }
         }
 
-        /** What follows from the rest is made again. */
+        /** Rebuilds a derived index entry. */
         private void index(ColumnFamily column, byte[] from, byte[] to, boolean required, String what) {
             Optional<byte[]> stored = read(column, from).map(Bytes::toArray);
             boolean absent = stored.isEmpty() && !required;
             if (!absent && stored.filter(found -> Arrays.equals(found, to)).isEmpty()) {
-                wrong.add(what + " is missing or damaged");
+                corrupt.add(what + " is missing or corrupt");
                 changes.put(column, from, to);
             }
         }

@@ -11,14 +11,14 @@ import org.tallystick.internal.execution.BlockState;
 import org.tallystick.model.Hash;
 
 /**
- * The executed blocks above the last final one. Finality prunes them, and an engine that has many blocks checked discards
- * the rest itself. Safe for use by several threads.
+ * The tree of executed, non-final blocks. Finality prunes it; an engine that validates many blocks must discard the rest
+ * itself. Thread-safe.
  */
 public final class BlockTree {
     /** A block; {@code above} counts the transactions in it and in its ancestors that are not final. */
-    private record Held(BlockState state, int above) {}
+    private record TreeEntry(BlockState state, int above) {}
 
-    private final Map<Hash, Held> byHash = new ConcurrentHashMap<>();
+    private final Map<Hash, TreeEntry> byHash = new ConcurrentHashMap<>();
     private final FinalChain chain;
     private volatile int inBlocks;
 
@@ -31,28 +31,28 @@ public final class BlockTree {
         BlockState head = chain.head();
         return head.hash().equals(hash)
                 ? Optional.of(head)
-                : Optional.ofNullable(byHash.get(hash)).map(Held::state);
+                : Optional.ofNullable(byHash.get(hash)).map(TreeEntry::state);
     }
 
-    /** Keeps an executed block, unless one of its height is final. */
+    /** Adds an executed block, unless a block at its height is already final. */
     public void add(BlockState state) {
         if (state.height() > chain.head().height()) {
-            hold(state);
-            inBlocks = most();
+            insert(state);
+            inBlocks = maxBranchTransactions();
         }
     }
 
-    private void hold(BlockState state) {
-        Held parent = byHash.get(state.header().parent());
+    private void insert(BlockState state) {
+        TreeEntry parent = byHash.get(state.header().parent());
         int above = (parent == null ? 0 : parent.above()) + state.transactions().size();
-        byHash.put(state.hash(), new Held(state, above));
+        byHash.put(state.hash(), new TreeEntry(state, above));
     }
 
-    private int most() {
-        return byHash.values().stream().mapToInt(Held::above).max().orElse(0);
+    private int maxBranchTransactions() {
+        return byHash.values().stream().mapToInt(TreeEntry::above).max().orElse(0);
     }
 
-    /** How many transactions stand in a block that is not final and in those below it: of the block with the most. */
+    /** Returns the maximum number of transactions on any non-final branch. */
     public int transactionsInBlocks() {
         return inBlocks;
     }
@@ -63,13 +63,13 @@ public final class BlockTree {
         Set<Hash> kept = new HashSet<>();
         kept.add(head.hash());
         List<BlockState> ascending = byHash.values().stream()
-                .map(Held::state)
+                .map(TreeEntry::state)
                 .sorted(java.util.Comparator.comparingLong(BlockState::height).thenComparing(BlockState::hash))
                 .toList();
         for (BlockState state : ascending) {
             if (state.height() > head.height() && kept.contains(state.header().parent())) {
                 kept.add(state.hash());
-                hold(state); // after its parent, which has fewer below it now
+                insert(state); // after its parent, which has fewer below it now
             } else {
                 byHash.remove(state.hash());
                 if (state.parent() != null) { // else it is final itself
@@ -77,14 +77,14 @@ public final class BlockTree {
                 }
             }
         }
-        inBlocks = most();
+        inBlocks = maxBranchTransactions();
         return gone;
     }
 
     /** Removes a block; nothing may be built on it any more. */
     public Optional<BlockState> remove(Hash hash) {
-        Optional<BlockState> removed = Optional.ofNullable(byHash.remove(hash)).map(Held::state);
-        inBlocks = most();
+        Optional<BlockState> removed = Optional.ofNullable(byHash.remove(hash)).map(TreeEntry::state);
+        inBlocks = maxBranchTransactions();
         return removed;
     }
 

@@ -22,7 +22,7 @@ import org.tallystick.spi.storage.ColumnFamily;
 import org.tallystick.spi.storage.StorageException;
 import org.tallystick.spi.storage.StoreReader;
 
-/** Reads final blocks from the store. Stateless, safe for use by several threads; blocks on the disk. */
+/** Reads final blocks from the store. Stateless and thread-safe; blocks on disk I/O. */
 public record ChainReader(StoreReader store) {
     public Optional<StoredBlock> stored(long height) {
         byte[] key = Columns.height(height);
@@ -35,11 +35,11 @@ public record ChainReader(StoreReader store) {
     }
 
     /**
-     * The blocks from a height on with their receipts, for a peer whose own are damaged; it does not need them to end
-     * with a certificate. Of those that are not kept as a whole any more it gets the rest.
+     * Returns blocks with their receipts, for a peer that is repairing corruption. The range need not end with a certificate.
+     * For pruned blocks, the remaining records are returned.
      *
-     * @param maxBytes where to stop; at least one block is given
-     * @param limit the most bytes in all; a block that has more with its receipts is given without them
+     * @param maxBytes soft size limit; at least one block is returned
+     * @param limit hard limit on the total bytes; a block that exceeds it with its receipts is returned without them
      */
     public List<StoredBlock> withReceipts(long from, int maxBlocks, long maxBytes, long limit) {
         List<StoredBlock> found = new ArrayList<>();
@@ -47,7 +47,7 @@ public record ChainReader(StoreReader store) {
         for (long height = from; found.size() < maxBlocks; height++) {
             long at = height;
             Optional<StoredBlock> block =
-                    orDamaged(() -> storedWithReceipts(at).or(() -> storedHeader(at)), found.isEmpty());
+                    readUnlessCorrupt(() -> storedWithReceipts(at).or(() -> storedHeader(at)), found.isEmpty());
             if (block.isEmpty() || (!found.isEmpty() && bytes + block.get().size() > maxBytes)) {
                 break;
             }
@@ -61,7 +61,7 @@ public record ChainReader(StoreReader store) {
         return found;
     }
 
-    /** The block at a height with its receipts, if all of that is here. */
+    /** Returns the block at a height with its receipts, if both are stored. */
     public Optional<StoredBlock> storedWithReceipts(long height) {
         byte[] receipts = store.get(ColumnFamily.RECEIPTS, Columns.height(height));
         return stored(height)
@@ -74,7 +74,7 @@ public record ChainReader(StoreReader store) {
                         nextConfig(block.header())));
     }
 
-    /** What is here for good of the block at a height, of which transactions and receipts are not kept any more. */
+    /** Returns the permanently retained records of a block whose transactions and receipts were pruned. */
     private Optional<StoredBlock> storedHeader(long height) {
         return Optional.ofNullable(store.get(ColumnFamily.HEADERS, Columns.height(height)))
                 .map(Bytes::wrap)
@@ -84,7 +84,7 @@ public record ChainReader(StoreReader store) {
 
     private Bytes nextConfig(Bytes header) {
         try {
-            return EpochSteps.after(store, HeaderCodec.decode(header))
+            return EpochTransitionStore.after(store, HeaderCodec.decode(header))
                     .map(ConfigCodec::encode)
                     .orElse(Bytes.EMPTY);
         } catch (MalformedException e) {
@@ -92,23 +92,23 @@ public record ChainReader(StoreReader store) {
         }
     }
 
-    /** Damage is reported only when there is no block before it to return. */
-    private static Optional<StoredBlock> orDamaged(Supplier<Optional<StoredBlock>> read, boolean tell) {
-        return tell ? read.get() : StorageException.unlessCorrupt(read);
+    /** Reports corruption only if there is no earlier block to return. */
+    private static Optional<StoredBlock> readUnlessCorrupt(Supplier<Optional<StoredBlock>> read, boolean reportCorruption) {
+        return reportCorruption ? read.get() : StorageException.unlessCorrupt(read);
     }
 
-    /** The certificate of the very block at a height, or empty bytes. */
+    /** Returns the block's own certificate, or empty bytes. */
     public Bytes certificate(long height) {
         byte[] certificate = store.get(ColumnFamily.CERTIFICATES, Columns.height(height));
         return certificate == null ? Bytes.EMPTY : Bytes.wrap(certificate);
     }
 
-    /** The first height from this one on whose block has a certificate of its own. */
+    /** Returns the first height at or above the given one whose block has its own certificate. */
     public Optional<Long> firstCertified(long height) {
         return first(ColumnFamily.CERTIFICATES, height);
     }
 
-    /** The first height from this one on of which a column, whose keys are heights, has something. */
+    /** Returns the first height at or above the given one in a column that is keyed by height. */
     Optional<Long> first(ColumnFamily column, long height) {
         List<Long> found = new ArrayList<>(1);
         store.scan(column, Columns.height(height), null, (key, value) -> {
@@ -136,22 +136,22 @@ public record ChainReader(StoreReader store) {
     /** The header at a height, unless it came as a step in the proof of a snapshot and no block above it confirms it. */
     private Optional<BlockHeader> linkedHeader(long height) {
         Optional<BlockHeader> own = header(height);
-        Optional<BlockHeader> witness = own;
-        for (long at = height; witness.filter(this::mayBeOnlyAStep).isPresent(); at++) {
-            witness = header(at + 1);
+        Optional<BlockHeader> confirmingHeader = own;
+        for (long at = height; confirmingHeader.filter(this::mayBeUnconfirmedTransition).isPresent(); at++) {
+            confirmingHeader = header(at + 1);
         }
-        return witness.isPresent() ? own : Optional.empty();
+        return confirmingHeader.isPresent() ? own : Optional.empty();
     }
 
-    private boolean mayBeOnlyAStep(BlockHeader header) {
+    private boolean mayBeUnconfirmedTransition(BlockHeader header) {
         return !header.configHash().equals(header.nextConfigHash())
                 && store.get(ColumnFamily.HISTORY, HistoryTree.leafKey(header.height())) == null;
     }
 
-    /** Encoded headers right below a height, the highest first; fewer when some are not kept. */
-    public List<Bytes> headersBelow(long height, int most) {
+    /** Returns the encoded headers directly below a height, highest first; fewer if some are not stored. */
+    public List<Bytes> headersBelow(long height, int maxHeaders) {
         List<Bytes> headers = new ArrayList<>();
-        for (long at = height - 1; at >= 0 && headers.size() < most; at--) {
+        for (long at = height - 1; at >= 0 && headers.size() < maxHeaders; at--) {
             byte[] header = store.get(ColumnFamily.HEADERS, Columns.height(at));
             if (header == null) {
                 break;
@@ -162,17 +162,17 @@ public record ChainReader(StoreReader store) {
     }
 
     /**
-     * The configuration of an epoch after the first that has begun here. It is kept twice, also with what proofs need of
-     * the epoch, so damage to one of them does not matter.
+     * Returns the configuration of a started epoch other than the first. It is also stored in the epoch transition record, so
+     * corruption of one copy is tolerated.
      */
     public Optional<LedgerConfig> config(long epoch) {
         try {
             Optional<LedgerConfig> config = configRecord(epoch);
-            return config.isPresent() ? config : EpochSteps.read(store, epoch).map(EpochSteps.Change::next);
+            return config.isPresent() ? config : EpochTransitionStore.read(store, epoch).map(EpochTransitionStore.Change::next);
         } catch (StorageException e) {
             e.requireCorrupt();
             return Optional.of(
-                    EpochSteps.read(store, epoch).map(EpochSteps.Change::next).orElseThrow(() -> e));
+                    EpochTransitionStore.read(store, epoch).map(EpochTransitionStore.Change::next).orElseThrow(() -> e));
         }
     }
 
@@ -183,7 +183,8 @@ public record ChainReader(StoreReader store) {
     }
 
     public Optional<FinalBlock> block(long height) {
-        // Before the transactions: both are removed at once, so a reader that finds these finds the receipts of then.
+        // Read before the transactions: both are pruned atomically, so if the transactions are found, the receipts were
+        // too.
         List<Receipt> receipts = receipts(height);
         Optional<StoredBlock> stored = stored(height);
         if (stored.isEmpty()) {
@@ -219,41 +220,40 @@ public record ChainReader(StoreReader store) {
         return height == null ? Optional.empty() : Optional.of(Columns.toHeight(height));
     }
 
-    /** The receipt of a transaction in a final block; empty, too, when the block is removed meanwhile. */
+    /** Returns the receipt of a final transaction; also empty if the block is pruned concurrently. */
     public Optional<Receipt> receipt(Hash transactionId) {
-        return place(transactionId)
+        return location(transactionId)
                 .flatMap(place ->
                         receipts(place.height()).stream().skip(place.index()).findFirst());
     }
 
     public Optional<SignedTransaction> transaction(Hash transactionId) {
-        return place(transactionId)
+        return location(transactionId)
                 .flatMap(place -> transactions(place.height())
                         .map(all -> all.get(place.index()).transaction()));
     }
 
-    Optional<Columns.Place> place(Hash transactionId) {
-        Supplier<String> what = () -> "place of transaction " + transactionId;
-        return read(store, ColumnFamily.TRANSACTIONS, transactionId.toArray(), what, Columns.Place::decode);
+    Optional<Columns.Location> location(Hash transactionId) {
+        Supplier<String> what = () -> "location of transaction " + transactionId;
+        return read(store, ColumnFamily.TRANSACTIONS, transactionId.toArray(), what, Columns.Location::decode);
     }
 
     /**
-     * Final blocks in order, for a peer. Ends with a block that has a certificate of its own if there is one within
-     * reach.
+     * Returns final blocks in order, for a peer. The range ends with a block that has its own certificate, if the limits allow.
      *
      * @param from the first height
-     * @param maxBlocks how many at most, before looking for the certificate
-     * @param maxBytes where to stop, before looking for the certificate; at least one block is given
-     * @param maxBeyond how many blocks more to look for a certificate
-     * @param limit the most bytes in all, whatever is found; only the first block may be larger
+     * @param maxBlocks maximum number of blocks before searching for a certificate
+     * @param maxBytes soft size limit before searching for a certificate; at least one block is returned
+     * @param maxBeyond maximum number of additional blocks to search for a certificate
+     * @param limit hard limit on the total bytes; only the first block may exceed it
      */
     public List<StoredBlock> range(long from, int maxBlocks, long maxBytes, int maxBeyond, long limit) {
         List<StoredBlock> found = new ArrayList<>();
         long bytes = 0;
-        int most = maxBlocks;
-        for (long height = from; found.size() < most; height++) {
+        int maxHeaders = maxBlocks;
+        for (long height = from; found.size() < maxHeaders; height++) {
             long at = height;
-            Optional<StoredBlock> block = orDamaged(() -> stored(at), found.isEmpty());
+            Optional<StoredBlock> block = readUnlessCorrupt(() -> stored(at), found.isEmpty());
             if (block.isEmpty() || (!found.isEmpty() && bytes + block.get().size() > limit)) {
                 break;
             }
@@ -263,8 +263,8 @@ public record ChainReader(StoreReader store) {
             if (enough && block.get().certificate().size() > 0) {
                 break;
             }
-            if (enough && most == maxBlocks) {
-                most = found.size() + maxBeyond;
+            if (enough && maxHeaders == maxBlocks) {
+                maxHeaders = found.size() + maxBeyond;
             }
         }
         return found;
@@ -275,7 +275,7 @@ public record ChainReader(StoreReader store) {
         T decode(Bytes record) throws MalformedException;
     }
 
-    /** What a key has, decoded; {@code what} names it where it is damaged, which throws CORRUPT. */
+    /** Reads and decodes a record. Throws CORRUPT, describing the record with {@code what}, if it is corrupt. */
     static <T> Optional<T> read(
             StoreReader store, ColumnFamily column, byte[] key, Supplier<String> what, Decoder<T> decoder) {
         byte[] record = store.get(column, key);

@@ -11,11 +11,10 @@ import org.tallystick.model.KeyProof;
 import org.tallystick.spi.storage.LedgerStore;
 
 /**
- * A consistent view of the store together with the block it was taken after. Safe for use by several threads until it is
- * closed.
+ * A consistent snapshot of the store, with the block at which it was taken. Thread-safe until closed.
  *
  * @param head the last final block
- * @param lowest the lowest height the state after which can be read here
+ * @param lowest the lowest height whose post-state is readable
  */
 public record ChainView(LedgerStore.Snapshot snapshot, BlockState head, long lowest) implements AutoCloseable {
     /** Reads a state value as it is after the last final block. */
@@ -45,7 +44,7 @@ public record ChainView(LedgerStore.Snapshot snapshot, BlockState head, long low
                 .orElseThrow(() -> ChainReader.corrupt("header " + height, null));
     }
 
-    /** A proof of what {@link #state} gives for a key, against the head's state root. */
+    /** Returns a Merkle proof of the value that {@link #state} returns for a key, against the head's state root. */
     public KeyProof prove(HashedKey key) {
         return head.tree().prove(key.hash(), snapshot);
     }

@@ -24,9 +24,9 @@ import org.tallystick.spi.storage.StoreReader;
 import org.tallystick.spi.storage.WriteBatch;
 
 /**
- * Stores what the last blocks changed, in the batch of each block. A projection that a crash has left some blocks behind goes on
- * from these rows, instead of reading the whole state. They are never needed: rows that are damaged, or do not lead up to the head
- * hash by hash, are not used. For the thread that extends the chain.
+ * Persists the write sets of recent blocks, in each block's write batch. After a crash, a lagging projection resumes from these
+ * rows instead of reading the entire state. The log is only an optimisation: rows that are corrupt or not hash-linked to the
+ * head are ignored. Confined to the thread that extends the chain.
  */
 final class ChangeLog {
     static final int MAX_BYTES = 8 << 20;
@@ -37,37 +37,40 @@ final class ChangeLog {
     private record StoredRow(long height, int bytes) {}
 
     private final LedgerStore store;
-    private final boolean keeps;
+    private final boolean enabled;
     private final Deque<StoredRow> rows = new ArrayDeque<>(); // the oldest first
     private long bytes;
 
-    /** @param keeps false removes what is there, with the next block */
-    ChangeLog(LedgerStore store, boolean keeps) {
+    /** @param enabled if false, existing rows are removed with the next block */
+    ChangeLog(LedgerStore store, boolean enabled) {
         this.store = store;
-        this.keeps = keeps;
+        this.enabled = enabled;
         scan((key, value) -> {
-            note(new StoredRow(ByteBuffer.wrap(key).getLong(), value.length));
+            track(new StoredRow(ByteBuffer.wrap(key).getLong(), value.length));
             return true;
         });
     }
 
-    /** Adds to the batch of new blocks their rows, and the removal of the oldest. After a commit that fails, this log is discarded. */
+    /**
+     * Adds the rows of new blocks, and the deletion of the oldest rows, to the batch. This log is discarded after a failed
+     * commit.
+     */
     void extend(WriteBatch batch, Iterable<BlockState> blocks) {
-        for (BlockState block : keeps ? blocks : List.<BlockState>of()) {
+        for (BlockState block : enabled ? blocks : List.<BlockState>of()) {
             byte[] row = encode(block.contractChanges());
             if (row.length <= MAX_BYTES) {
                 batch.put(ColumnFamily.CHANGES, Columns.height(block.height()), row);
-                note(new StoredRow(block.height(), row.length));
+                track(new StoredRow(block.height(), row.length));
             }
         }
-        while (bytes > MAX_BYTES || rows.size() > (keeps ? MAX_BLOCKS : 0)) {
+        while (bytes > MAX_BYTES || rows.size() > (enabled ? MAX_BLOCKS : 0)) {
             StoredRow oldest = rows.removeFirst();
             bytes -= oldest.bytes();
             batch.delete(ColumnFamily.CHANGES, Columns.height(oldest.height()));
         }
     }
 
-    private void note(StoredRow row) {
+    private void track(StoredRow row) {
         rows.addLast(row);
         bytes += row.bytes();
     }
@@ -91,10 +94,10 @@ final class ChangeLog {
                     : Optional.of(decode(height, row))
                             .filter(changes -> changes.block().hash().equals(hash));
         } catch (MalformedException e) {
-            LOG.warn("the stored changes of block {} are damaged, and are not used", height, e);
+            LOG.warn("ignoring the corrupt change log entry of block {}", height, e);
         } catch (StorageException e) {
             e.requireCorrupt();
-            LOG.warn("the stored changes of block {} cannot be read, and are not used", height, e);
+            LOG.warn("ignoring the unreadable change log entry of block {}", height, e);
         }
         return Optional.empty();
     }

@@ -6,23 +6,23 @@ import org.tallystick.spi.storage.ColumnFamily;
 import org.tallystick.spi.storage.StoreReader;
 
 /**
- * Reads a column record by record, so that two can be read beside each other. Holds a page of it, of a
- * bounded number of records and bytes. Leaves out keys of another length than they should have. For one thread.
+ * Paged cursor over a column, so that two columns can be scanned in step. Each page is bounded in records and bytes. Skips keys
+ * of unexpected length. Not thread-safe.
  */
 final class ColumnCursor {
     private static final int PAGE = 4_096;
 
     /** A page ends with the record that reaches this size. */
-    private static final long BYTES_A_PAGE = 1 << 20;
+    private static final long BYTES_PER_PAGE = 1 << 20;
 
     private final StoreReader store;
     private final ColumnFamily column;
     private final int keyLength;
     private final Queue<Row> page = new ArrayDeque<>();
     private byte[] from = {};
-    private long misfits;
+    private long skippedKeys;
 
-    @SuppressWarnings("ArrayRecordComponent") // compared nowhere
+    @SuppressWarnings("ArrayRecordComponent") // never compared
     record Row(byte[] key, byte[] value) {}
 
     ColumnCursor(StoreReader store, ColumnFamily column, int keyLength) {
@@ -31,7 +31,7 @@ final class ColumnCursor {
         this.keyLength = keyLength;
     }
 
-    /** The next record, which stays the next one; null at the end. */
+    /** Returns the next record without advancing; null at the end. */
     Row peek() {
         while (page.isEmpty() && from != null) {
             readPage();
@@ -44,7 +44,7 @@ final class ColumnCursor {
         long[] bytes = new long[1];
         byte[][] goOn = new byte[1][];
         store.scan(column, from, null, (key, value) -> {
-            if (seen[0]++ == PAGE || bytes[0] >= BYTES_A_PAGE) {
+            if (seen[0]++ == PAGE || bytes[0] >= BYTES_PER_PAGE) {
                 goOn[0] = key;
                 return false;
             }
@@ -52,16 +52,16 @@ final class ColumnCursor {
             if (key.length == keyLength) {
                 page.add(new Row(key, value));
             } else {
-                misfits++;
+                skippedKeys++;
             }
             return true;
         });
         from = goOn[0];
     }
 
-    /** How many keys of another length were left out. */
-    long misfits() {
-        return misfits;
+    /** Returns the number of keys skipped because of their length. */
+    long skippedKeys() {
+        return skippedKeys;
     }
 
     /** The next record; null at the end. */

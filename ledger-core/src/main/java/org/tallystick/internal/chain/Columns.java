@@ -11,17 +11,17 @@ import org.tallystick.spi.storage.StoreReader;
 
 /** The layout of the chain's keys and small values in the store. */
 final class Columns {
-    /** META: the last final block's height and the history frontier up to and with it. */
+    /** META: the last final block's height, and the history frontier including that block. */
     static final byte[] HEAD = Bytes.utf8("head").toArray();
 
-    /** META: the snapshot whose state is being put in place of the present one. */
+    /** META: the snapshot that is being installed. */
     static final byte[] INSTALLING = Bytes.utf8("installing").toArray();
 
-    /** META: a backup is being read into this place, or its reading was cut short. */
+    /** META: a restore is in progress or was interrupted. */
     static final byte[] RESTORING = Bytes.utf8("restoring").toArray();
 
-    /** META: from which height on blocks are kept as a whole. */
-    static final byte[] KEPT = Bytes.utf8("kept").toArray();
+    /** META: the lowest unpruned height. */
+    static final byte[] RETAINED = Bytes.utf8("kept").toArray();
 
     private Columns() {}
 
@@ -38,16 +38,16 @@ final class Columns {
         return ByteBuffer.wrap(key).getLong();
     }
 
-    record Place(long height, int index) {
+    record Location(long height, int index) {
         byte[] encode() {
             return new CanonicalWriter(12).u64(height).u32(index).toArray();
         }
 
-        static Place decode(Bytes value) throws MalformedException {
+        static Location decode(Bytes value) throws MalformedException {
             return CanonicalReader.whole(
                     value,
                     "place of a transaction",
-                    in -> new Place(in.u64("height"), in.u32("index", Integer.MAX_VALUE)));
+                    in -> new Location(in.u64("height"), in.u32("index", Integer.MAX_VALUE)));
         }
     }
 
@@ -69,24 +69,24 @@ final class Columns {
     }
 
     /**
-     * Of which blocks transactions, receipts and index entries are kept.
+     * The pruning boundary for transactions, receipts and index entries.
      *
-     * @param from the lowest height of which they are
-     * @param removedBytes what the records removed below it had
+     * @param from the lowest height for which they are retained
+     * @param removedBytes the total size of the pruned records
      */
-    record Kept(long from, long removedBytes) {
+    record Retained(long from, long removedBytes) {
         byte[] encode() {
             return new CanonicalWriter(16).u64(from).u64(removedBytes).toArray();
         }
 
-        static Kept read(StoreReader store) {
-            return ChainReader.read(store, ColumnFamily.META, KEPT, () -> "lowest height kept", Kept::decode)
-                    .orElse(new Kept(0, 0));
+        static Retained read(StoreReader store) {
+            return ChainReader.read(store, ColumnFamily.META, RETAINED, () -> "lowest height kept", Retained::decode)
+                    .orElse(new Retained(0, 0));
         }
 
-        private static Kept decode(Bytes value) throws MalformedException {
+        private static Retained decode(Bytes value) throws MalformedException {
             return CanonicalReader.whole(
-                    value, "lowest height kept", in -> new Kept(in.u64("lowest height"), in.u64("removed bytes")));
+                    value, "lowest height kept", in -> new Retained(in.u64("lowest height"), in.u64("removed bytes")));
         }
     }
 }

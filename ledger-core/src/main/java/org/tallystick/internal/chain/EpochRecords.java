@@ -12,74 +12,74 @@ import org.tallystick.spi.storage.StorageException;
 import org.tallystick.spi.storage.StoreReader;
 
 /**
- * Finds what a store has of the configuration that follows the last block of an epoch. It is kept twice under the number
- * of the epoch, and the block's header states its hash, so one copy makes the other good. For one thread.
+ * Looks up the stored configuration that follows the last block of an epoch. It is stored twice under the epoch number, and the
+ * block's header contains its hash, so either copy can repair the other. Not thread-safe.
  */
 final class EpochRecords {
     private final StoreReader store;
     private final LedgerConfig current;
     private final BlockHeader last;
-    private final Hash wanted;
-    private boolean damaged;
+    private final Hash expectedHash;
+    private boolean corrupt;
 
-    /** @param current what is in force after the last final block */
+    /** @param current the active configuration after the last final block */
     EpochRecords(StoreReader store, LedgerConfig current, BlockHeader last) {
         this.store = store;
         this.current = current;
         this.last = last;
-        this.wanted = last.nextConfigHash();
+        this.expectedHash = last.nextConfigHash();
     }
 
     /** The configuration, if it is here. Reads those of later epochs, which are few. */
     Optional<LedgerConfig> find() {
-        if (isWanted(current)) {
+        if (isExpected(current)) {
             return Optional.of(current);
         }
         for (long epoch = current.epoch(); epoch > 0; epoch--) {
             long at = epoch;
-            Optional<EpochSteps.Change> step = sound(() -> EpochSteps.read(store, at));
+            Optional<EpochTransitionStore.Change> step = readIfIntact(() -> EpochTransitionStore.read(store, at));
             if (step.isPresent() && step.get().height() != last.height()) {
                 if (step.get().height() < last.height()) {
                     break;
                 }
                 continue;
             }
-            Optional<LedgerConfig> config = step.map(EpochSteps.Change::next)
-                    .filter(this::isWanted)
+            Optional<LedgerConfig> config = step.map(EpochTransitionStore.Change::next)
+                    .filter(this::isExpected)
                     .or(() ->
-                            sound(() -> new ChainReader(store).configRecord(at)).filter(this::isWanted));
+                            readIfIntact(() -> new ChainReader(store).configRecord(at)).filter(this::isExpected));
             if (config.isPresent()) {
                 return config;
             }
-            damaged |= step.isPresent(); // it is of this block, and says something else
+            corrupt |= step.isPresent(); // it belongs to this block but does not match
         }
         return Optional.empty();
     }
 
-    /** Whether something was damaged among what was looked at; then it may be what was looked for. */
-    boolean damaged() {
-        return damaged;
+    /** Returns whether the search met a corrupt record, which may have been the one sought. */
+    boolean foundCorruption() {
+        return corrupt;
     }
 
-    /** The configuration in the given bytes, if it is the right one. */
-    Optional<LedgerConfig> given(Bytes encoded) {
+    /** Decodes the configuration if it has the expected hash. */
+    Optional<LedgerConfig> decodeIfExpected(Bytes encoded) {
         try {
-            return Optional.of(ConfigCodec.decode(encoded)).filter(this::isWanted);
+            return Optional.of(ConfigCodec.decode(encoded)).filter(this::isExpected);
         } catch (MalformedException e) {
             return Optional.empty();
         }
     }
 
-    private boolean isWanted(LedgerConfig config) {
-        return ConfigCodec.hash(config).equals(wanted);
+    private boolean isExpected(LedgerConfig config) {
+        return ConfigCodec.hash(config).equals(expectedHash);
     }
 
-    private <T> Optional<T> sound(Supplier<Optional<T>> read) {
+    private <T> Optional<T> readIfIntact(Supplier<Optional<T>> read) {
         try {
             return read.get();
         } catch (StorageException e) {
             e.requireCorrupt();
-            damaged = true;
+            corrupt = true;
             return Optional.empty();
         }
     }

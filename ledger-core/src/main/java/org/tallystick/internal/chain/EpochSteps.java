@@ -20,11 +20,11 @@ import org.tallystick.spi.storage.StorageException;
 import org.tallystick.spi.storage.StoreReader;
 import org.tallystick.spi.storage.WriteBatch;
 
-/** The transitions between epochs, for clients that trust an older one: one small record an epoch, never removed. */
-final class EpochSteps {
+/** Stores epoch transitions for light clients that trust an older epoch: one small record per epoch, never pruned. */
+final class EpochTransitionStore {
     private static final byte[] PREFIX = Bytes.utf8("epoch").toArray();
 
-    /** The last block of an epoch, and what follows. */
+    /** The last block of an epoch, and the next configuration. */
     record Change(long height, LedgerConfig next) {
         byte[] encode() {
             CanonicalWriter out = new CanonicalWriter(1024).u64(height);
@@ -33,10 +33,10 @@ final class EpochSteps {
         }
     }
 
-    private EpochSteps() {}
+    private EpochTransitionStore() {}
 
-    /** Notes that a block is the last of its epoch. */
-    static void note(WriteBatch batch, BlockHeader last, LedgerConfig next) {
+    /** Records that a block is the last of its epoch. */
+    static void put(WriteBatch batch, BlockHeader last, LedgerConfig next) {
         batch.put(ColumnFamily.META, key(next.epoch()), new Change(last.height(), next).encode());
     }
 
@@ -98,30 +98,33 @@ final class EpochSteps {
                     return next;
                 }
             } catch (StorageException e) {
-                e.requireCorrupt(); // what is looked for may stand in another
+                e.requireCorrupt(); // the configuration may be in another record
             }
         }
         return Optional.empty();
     }
 
-    /** The epoch of a block, or an earlier one if records are damaged. Peers can ask for any block, so this skips most records. */
+    /**
+     * Returns the epoch of a block, or an earlier one if records are corrupt. Peers can request any block, so this avoids a
+     * full scan.
+     */
     private static long epochOf(StoreReader store, long height) {
         long epoch = 0;
         for (long stride = Long.highestOneBit(height); stride > 0; stride /= 2) {
-            if (hasBegun(store, epoch + stride, height)) {
+            if (hasStarted(store, epoch + stride, height)) {
                 epoch += stride;
             }
         }
         return epoch;
     }
 
-    private static boolean hasBegun(StoreReader store, long epoch, long height) {
+    private static boolean hasStarted(StoreReader store, long epoch, long height) {
         return StorageException.unlessCorrupt(() -> read(store, epoch))
                 .filter(change -> change.height() < height)
                 .isPresent();
     }
 
-    /** What is noted of the beginning of an epoch. */
+    /** Reads the transition into an epoch. */
     static Optional<Change> read(StoreReader store, long epoch) {
         CanonicalReader.Part<Change> part = in -> new Change(in.u64("height"), ConfigCodec.read(in));
         return ChainReader.read(

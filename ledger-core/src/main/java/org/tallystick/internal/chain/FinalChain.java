@@ -43,15 +43,12 @@ import org.tallystick.spi.storage.LedgerStore;
 import org.tallystick.spi.storage.StoreReader;
 import org.tallystick.spi.storage.WriteBatch;
 
-/**
- * The chain of final blocks on disk, and the state after the last of them. One thread extends it; any thread reads the
- * head.
- */
+/** The finalized blockchain on disk, and its latest state. A single thread extends it; any thread may read the head. */
 public final class FinalChain {
     /** The layout of the records in the store. */
     public static final int SCHEMA_VERSION = 3;
 
-    /** State values that were used lately take a sixteenth of the heap, as far as that is within these bounds. */
+    /** The state cache uses a sixteenth of the heap, clamped to these bounds. */
     private static final long MIN_CACHED_STATE_BYTES = 16L << 20; // some 100,000 values
 
     private static final long MAX_CACHED_STATE_BYTES = 64L << 20;
@@ -83,11 +80,11 @@ public final class FinalChain {
         load();
     }
 
-    /** Takes up what is stored. */
+    /** Loads the stored chain. */
     private void load() throws MalformedException {
         StateCache fresh = new StateCache(store, cachedStateBytes(), salt);
         BlockState last = readHead(fresh);
-        fresh.lacking(last.tree()::lacks);
+        fresh.setAbsenceFilter(last.tree()::lacks);
         pruner = new Pruner(store, retention);
         oldState = StateHistory.open(store, retention.oldState(), last.height());
         cache = fresh;
@@ -95,12 +92,12 @@ public final class FinalChain {
         head = last;
     }
 
-    /** {@link #open(LedgerStore, Genesis, Retention)}, keeping everything. */
+    /** Calls {@link #open(LedgerStore, Genesis, Retention)} with pruning disabled. */
     public static FinalChain open(LedgerStore store, Genesis genesis) {
         return open(store, genesis, Retention.ARCHIVE);
     }
 
-    /** Reads the chain from the store, or begins it with the genesis block; throws CORRUPT when parts do not fit. */
+    /** Loads the chain from the store, or initialises it with the genesis block. Throws CORRUPT if the records are inconsistent. */
     public static FinalChain open(LedgerStore store, Genesis genesis, Retention retention) {
         return open(store, genesis, retention, task -> {}, 0, /* logsChanges= */ false);
     }
@@ -116,16 +113,16 @@ public final class FinalChain {
             LedgerStore store, Genesis genesis, Retention retention, Executor helper, int salt, boolean logsChanges) {
         Backup.requireFinished(store);
         if (store.get(ColumnFamily.META, Columns.HEAD) == null) {
-            begin(store, genesis);
+            initialize(store, genesis);
         }
         try {
             byte[] installing = store.get(ColumnFamily.META, Columns.INSTALLING);
             if (installing != null) {
-                SnapshotInstall.resume(store, Snapshot.Plan.decode(installing));
+                SnapshotInstaller.resume(store, Snapshot.Plan.decode(installing));
             }
             FinalChain chain = new FinalChain(store, genesis, retention, helper, salt, logsChanges);
-            if (chain.head.height() > 0) { // else they are of use yet
-                new SnapshotStage(store).clear();
+            if (chain.head.height() > 0) { // otherwise they are still needed
+                new SnapshotStagingArea(store).clear();
             }
             return chain;
         } catch (MalformedException | IllegalArgumentException e) {
@@ -133,7 +130,7 @@ public final class FinalChain {
         }
     }
 
-    /** Limits each of the two caches of the state to some bytes, within their usual bounds. Returns what both hold now. */
+    /** Limits the size of each of the two state caches, within their usual bounds. Returns their combined current size in bytes. */
     public long limitCaches(long maxBytes) {
         StateCache values = cache;
         values.limit(Math.min(maxBytes, cachedStateBytes()));
@@ -169,14 +166,14 @@ public final class FinalChain {
     }
 
     /**
-     * Replaces the state by the downloaded one of a later block; when this returns it is on disk. Views wait meanwhile.
-     * After a crash, the next opening completes it.
+     * Replaces the state with a downloaded snapshot of a later block; durable on return. Views block during the installation.
+     * After a crash, it is completed at the next startup.
      */
-    public BlockState install(Snapshot snapshot, List<TriePrefix> places) {
+    public BlockState install(Snapshot snapshot, List<TriePrefix> prefixes) {
         headLock.writeLock().lock();
         try {
-            pruner.removeUpTo(head.height()); // blocks below a gap are of use to an archive at most
-            SnapshotInstall.run(store, snapshot, places);
+            pruner.removeUpTo(head.height()); // only an archive node needs blocks below a gap
+            SnapshotInstaller.run(store, snapshot, prefixes);
             load();
             return head;
         } catch (MalformedException | IllegalArgumentException e) {
@@ -186,7 +183,7 @@ public final class FinalChain {
         }
     }
 
-    private static void begin(LedgerStore store, Genesis genesis) {
+    private static void initialize(LedgerStore store, Genesis genesis) {
         BlockHeader header = GenesisState.header(genesis);
         WriteBatch batch = new WriteBatch();
         Map<HashedKey, Optional<Bytes>> state = GenesisState.changes(genesis);
@@ -205,7 +202,7 @@ public final class FinalChain {
     }
 
     /**
-     * Makes a block and all its ancestors down to the present head final: when this returns they are on disk.
+     * Finalizes a block and its ancestors above the current head. They are durable when this method returns.
      *
      * @param target executed, a descendant of the head
      * @param certificate proves that {@code target} is final
@@ -235,7 +232,7 @@ public final class FinalChain {
         batch.put(ColumnFamily.CERTIFICATES, Columns.height(target.height()), certificate.toArray());
         putHead(batch, target.height(), target.history());
         changeLog.extend(batch, path);
-        StateHistory.Step old = oldState.extend(batch, changes, cache, target.height(), keptFrom());
+        StateHistory.Step old = oldState.extend(batch, changes, cache, target.height(), retainedFrom());
         Runnable pruned = pruner.prune(batch, target.header(), old.removedBytes());
         headLock.writeLock().lock();
         try {
@@ -260,11 +257,11 @@ public final class FinalChain {
         batch.put(ColumnFamily.BLOCK_HASHES, hash.toArray(), key);
     }
 
-    /** The last block of an epoch brings the configuration of the next, which is kept for later queries. */
+    /** Stores the next configuration with the last block of an epoch, for later queries. */
     private static void putConfig(WriteBatch batch, BlockState block) {
         if (!block.header().configHash().equals(block.header().nextConfigHash())) {
             LedgerConfig next = block.epochInfo().config();
-            EpochSteps.note(batch, block.header(), next);
+            EpochTransitionStore.put(batch, block.header(), next);
             batch.put(
                     ColumnFamily.META,
                     Columns.config(next.epoch()),
@@ -272,26 +269,26 @@ public final class FinalChain {
         }
     }
 
-    /** Says where the transactions of blocks are, in the order of their ids, in which a store takes them in best. */
+    /** Indexes the transaction locations, sorted by id for efficient insertion. */
     private static void putTransactions(WriteBatch batch, Iterable<BlockState> blocks) {
-        record Placed(Hash id, Columns.Place place) {}
-        List<Placed> all = new ArrayList<>();
+        record Located(Hash id, Columns.Location location) {}
+        List<Located> all = new ArrayList<>();
         for (BlockState block : blocks) {
             int index = 0;
             for (EncodedTransaction transaction : block.transactions()) {
-                all.add(new Placed(transaction.id(), new Columns.Place(block.height(), index++)));
+                all.add(new Located(transaction.id(), new Columns.Location(block.height(), index++)));
             }
         }
-        all.sort(Comparator.comparing(Placed::id));
+        all.sort(Comparator.comparing(Located::id));
         all.forEach(placed -> batch.put(
-                ColumnFamily.TRANSACTIONS, placed.id().toArray(), placed.place().encode()));
+                ColumnFamily.TRANSACTIONS, placed.id().toArray(), placed.location().encode()));
     }
 
     static void putHead(WriteBatch batch, long height, MerkleFrontier history) {
         batch.put(ColumnFamily.META, Columns.HEAD, new Columns.Head(height, history).encode());
     }
 
-    /** What the last blocks up to the head have changed, as far as the store has that; the oldest first. */
+    /** Returns the stored write sets of the most recent blocks up to the head, oldest first. */
     public List<BlockChanges> loggedChanges() {
         return changeLog.upTo(head.ref());
     }
@@ -305,64 +302,64 @@ public final class FinalChain {
         return head;
     }
 
-    /** A view as of the last final block; to be closed. Waits while a block is being written. */
+    /** Returns a view as of the last final block, which the caller must close. Blocks while a block is being written. */
     public ChainView view() {
         headLock.readLock().lock();
         try {
-            return new ChainView(store.snapshot(), head, oldState.lowest(head.height(), keptFrom()));
+            return new ChainView(store.snapshot(), head, oldState.lowest(head.height(), retainedFrom()));
         } finally {
             headLock.readLock().unlock();
         }
     }
 
-    /** The lowest height of which transactions and receipts are kept. */
-    public long keptFrom() {
-        return pruner.kept().from();
+    /** Returns the lowest height whose transactions and receipts are retained. */
+    public long retainedFrom() {
+        return pruner.retained().from();
     }
 
-    /** How many bytes of records below that were removed from the store; it gives the space back little by little. */
+    /** Returns the number of bytes pruned. The store reclaims the disk space gradually. */
     public long removedBytes() {
-        return pruner.kept().removedBytes();
+        return pruner.retained().removedBytes();
     }
 
     /**
-     * Adds a listener for the height of a damaged header, when a contract asked for a block's hash; on the thread that
-     * executes, so it must not block.
+     * Adds a listener for the height of a corrupt header found when a contract requests a block hash. It runs on the execution
+     * thread and must not block.
      */
-    public void onDamaged(LongConsumer listener) {
-        hashes.onDamaged(listener);
+    public void onCorruption(LongConsumer listener) {
+        hashes.onCorruption(listener);
     }
 
-    public BlockRecords records(BlockRecords.Judge judge) {
-        return new BlockRecords(store, genesis, () -> head.epochInfo().config(), judge);
+    public BlockRecordChecker records(BlockRecordChecker.CertificateCheck certificateCheck) {
+        return new BlockRecordChecker(store, genesis, () -> head.epochInfo().config(), certificateCheck);
     }
 
     /**
-     * Puts back what was damaged of a final block; by the thread that extends the chain. When this returns it is on disk.
+     * Commits the repaired records of a final block; durable on return. Must be called by the thread that extends the chain.
      *
-     * @param whole whether the block was kept as a whole when it was examined
+     * @param withBody whether the block was unpruned when it was checked
      */
-    public void putBack(long height, boolean whole, WriteBatch changes) {
-        if (!whole || height >= keptFrom()) { // else it has been removed meanwhile
+    public void commitRepair(long height, boolean withBody, WriteBatch changes) {
+        if (!withBody || height >= retainedFrom()) { // otherwise it was pruned in the meantime
             store.commit(changes);
         }
     }
 
-    /** Whether the retention asks for a block as a whole; {@code above} is the header above it, if known. */
-    public boolean wants(long height, Optional<BlockHeader> above) {
-        return pruner.wants(height, above, head.header());
+    /** Returns whether the retention policy requires the full block; {@code above} is its child's header, if known. */
+    public boolean shouldRetain(long height, Optional<BlockHeader> above) {
+        return pruner.shouldRetain(height, above, head.header());
     }
 
     /**
-     * Adds whole blocks right below the lowest that is kept as a whole; by the thread that extends the chain. When this
-     * returns they are on disk.
+     * Backfills full blocks directly below the lowest unpruned block; durable on return. Must be called by the thread that
+     * extends the chain.
      *
-     * @param from the lowest of them
-     * @param below what is kept as a whole begins here
-     * @return false, with nothing changed, when it does not any more
+     * @param from the lowest height added
+     * @param below the expected lowest unpruned height
+     * @return false, without changes, if that height has moved
      */
-    public boolean putBelow(long from, long below, WriteBatch blocks) {
-        if (below != keptFrom()) {
+    public boolean backfill(long from, long below, WriteBatch blocks) {
+        if (below != retainedFrom()) {
             return false;
         }
         Runnable lowered = pruner.lower(blocks, from);

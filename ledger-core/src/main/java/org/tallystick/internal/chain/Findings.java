@@ -5,8 +5,8 @@ import java.util.List;
 import org.tallystick.api.StoreReport;
 import org.tallystick.model.Hash;
 
-/** Collects what a check of the store finds, up to a bound. For one thread. */
-public final class Findings {
+/** Collects a bounded number of findings from a store integrity check. Not thread-safe. */
+public final class StoreFindings {
     private final List<StoreReport.Finding> listed = new ArrayList<>();
     private long more;
 
@@ -43,7 +43,7 @@ public final class Findings {
         }
     }
 
-    /** What was found in a chain of a height. */
+    /** Returns the report for a chain of the given height. */
     public StoreReport report(long height) {
         return new StoreReport(height, blocks, keys, listed, more);
     }

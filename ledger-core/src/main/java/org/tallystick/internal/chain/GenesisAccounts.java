@@ -13,8 +13,8 @@ import org.tallystick.model.NodeId;
 import org.tallystick.model.PublicKey;
 
 /**
- * The rules for the accounts that a genesis gives keys. Without them its author could sign as the governors together, a contract
- * or an office, which have no first key; or confirm erasures for another's node.
+ * Validates the accounts to which a genesis assigns keys. Without these rules, its author could sign for a keyless account (the
+ * governors' joint account, a contract or an office), or confirm erasures for another member's node.
  */
 final class GenesisAccounts {
     private GenesisAccounts() {}

@@ -25,7 +25,7 @@ import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.execution.BuiltInContracts;
 import org.tallystick.internal.execution.Execution;
 import org.tallystick.internal.execution.FeeRules;
-import org.tallystick.internal.execution.FirstStakes;
+import org.tallystick.internal.execution.InitialStakes;
 import org.tallystick.internal.execution.TokenBalances;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.SchemaHistory;
@@ -44,7 +44,7 @@ import org.tallystick.model.Parameters;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.SignatureScheme;
 
-/** The genesis block and the first state, which follow from the genesis alone. */
+/** Derives the genesis block and the initial state from the genesis. */
 public final class GenesisState {
     private GenesisState() {}
 
@@ -53,7 +53,7 @@ public final class GenesisState {
         return listed.schema().size() > 0 ? listed.schema() : BuiltInContracts.schema(listed.id());
     }
 
-    /** The content of the first state. Throws if the genesis breaks a rule of {@link GenesisAccounts}. */
+    /** Returns the initial state. Throws if the genesis violates a rule of {@link GenesisAccounts}. */
     public static Map<HashedKey, Optional<Bytes>> changes(Genesis genesis) {
         GenesisAccounts.check(genesis);
         Map<HashedKey, Optional<Bytes>> changes = new HashMap<>();
@@ -91,10 +91,10 @@ public final class GenesisState {
                     .get()
                     .founders()
                     .forEach(founder -> balances.merge(StakingContract.ACCOUNT, founder.stake(), Amount::plus));
-            changes.putAll(FirstStakes.of(genesis));
+            changes.putAll(InitialStakes.of(genesis));
         }
-        put(changes, TokenContract.ID, TokenBalances.first(FeesContract.asset(economy), economy.symbol(), balances));
-        put(changes, FeesContract.ID, FeeRules.first(economy, genesis.timestamp()));
+        put(changes, TokenContract.ID, TokenBalances.initialState(FeesContract.asset(economy), economy.symbol(), balances));
+        put(changes, FeesContract.ID, FeeRules.initialState(economy, genesis.timestamp()));
     }
 
     static void put(Map<HashedKey, Optional<Bytes>> changes, ContractId contract, Map<Bytes, Bytes> values) {

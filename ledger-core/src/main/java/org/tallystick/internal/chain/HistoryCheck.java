@@ -13,23 +13,23 @@ import org.tallystick.spi.storage.StoreReader;
 import org.tallystick.spi.storage.WriteBatch;
 
 /**
- * Rebuilds the history tree from the headers, part by part, and reports damaged or missing records. A node that began with
- * a snapshot has not all headers; then there is nothing to compare. For one thread; blocks on the disk.
+ * Incrementally rebuilds the history tree from the headers, and reports corrupt or missing records. A node that started from a
+ * snapshot lacks some headers, so it has nothing to compare. Not thread-safe; blocks on disk I/O.
  */
 public final class HistoryCheck {
     private final StoreReader store;
     private final BlockHeader last;
     private MerkleFrontier tree = MerkleFrontier.EMPTY;
-    private boolean ended;
+    private boolean finished;
 
     HistoryCheck(StoreReader store, BlockHeader last) {
         this.store = store;
         this.last = last;
     }
 
-    /** Whether there is nothing more to look at: all is compared, or a header is missing. */
-    public boolean hasEnded() {
-        return ended;
+    /** Returns whether the check has finished, because all blocks are compared or a header is missing. */
+    public boolean isFinished() {
+        return finished;
     }
 
     public long height() {
@@ -39,14 +39,14 @@ public final class HistoryCheck {
     /** Checks some more blocks, and returns the changes that repair their part of the tree. */
     public WriteBatch next(int blocks) {
         WriteBatch changes = new WriteBatch();
-        for (int i = 0; i < blocks && !ended; i++) {
+        for (int i = 0; i < blocks && !finished; i++) {
             Optional<BlockHeader> header =
                     StorageException.unlessCorrupt(() -> new ChainReader(store).header(tree.size()));
-            // what the last one says of those below must come out, else what is compared here is not this chain
-            ended = header.isEmpty() || !header.get().historyRoot().equals(tree.root());
-            if (!ended) {
+            // the rebuilt root must match the header's history root, or the headers are not from this chain
+            finished = header.isEmpty() || !header.get().historyRoot().equals(tree.root());
+            if (!finished) {
                 compare(header.get(), changes);
-                ended = header.get().height() == last.height();
+                finished = header.get().height() == last.height();
             }
         }
         return changes;

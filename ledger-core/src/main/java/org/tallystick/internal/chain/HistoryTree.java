@@ -15,12 +15,12 @@ import org.tallystick.spi.storage.StoreReader;
 import org.tallystick.spi.storage.WriteBatch;
 
 /**
- * The RFC 6962 tree over the hashes of all final blocks, kept as the roots of its complete subtrees: two records a block
- * on average, and a proof about any block takes a few dozen reads, however long the chain. A node that began from a
- * snapshot lacks the older ones, but has what proofs about later blocks need.
+ * The RFC 6962 Merkle tree over all final block hashes, stored as the roots of its complete subtrees. It takes two records per
+ * block on average, and a few dozen reads per proof regardless of chain length. A node that started from a snapshot lacks older
+ * records, but can prove later blocks.
  */
 record HistoryTree(StoreReader store) {
-    /** Thrown when a part was never kept here. */
+    /** Thrown when a subtree was never stored on this node. */
     static final class Missing extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -29,7 +29,7 @@ record HistoryTree(StoreReader store) {
         }
     }
 
-    /** Notes a block: its own leaf, and every subtree that it completes. */
+    /** Stores a block's leaf, and every subtree that it completes. */
     static void append(WriteBatch batch, MerkleFrontier before, Hash leaf) {
         put(batch, 0, before.size(), leaf);
         List<Hash> peaks = before.peaks();
@@ -41,8 +41,8 @@ record HistoryTree(StoreReader store) {
         }
     }
 
-    /** Notes a tree whose leaves are not known: from here on it grows. */
-    static void begin(WriteBatch batch, MerkleFrontier frontier) {
+    /** Initialises the tree from a frontier whose leaves are unknown. */
+    static void initialize(WriteBatch batch, MerkleFrontier frontier) {
         long from = 0;
         for (Hash peak : frontier.peaks()) {
             int level = 63 - Long.numberOfLeadingZeros(frontier.size() - from);
@@ -66,12 +66,12 @@ record HistoryTree(StoreReader store) {
                 .array();
     }
 
-    /** Shows that the tree over the first {@code size} blocks has this one; empty when too little is kept here. */
+    /** Returns an inclusion proof in the tree over the first {@code size} blocks; empty if records are missing. */
     Optional<List<Hash>> inclusion(long index, long size) {
         return known(() -> MerkleProofs.inclusion(this::root, index, size));
     }
 
-    /** Shows that an older tree is the beginning of a newer; empty when too little is kept here. */
+    /** Returns a consistency proof between two tree sizes; empty if records are missing. */
     Optional<List<Hash>> consistency(long oldSize, long size) {
         return known(() -> MerkleProofs.consistency(this::root, oldSize, size));
     }
@@ -84,7 +84,7 @@ record HistoryTree(StoreReader store) {
         }
     }
 
-    /** The tree over the first blocks, to append to; empty when too little is kept here. */
+    /** Returns the frontier of the first {@code size} blocks; empty if records are missing. */
     Optional<Bytes> frontier(long size) {
         CanonicalWriter out = new CanonicalWriter(1024).u64(size);
         long from = 0;
@@ -101,12 +101,12 @@ record HistoryTree(StoreReader store) {
         return Optional.of(out.toBytes());
     }
 
-    /** The root over the first blocks, at least one; empty when too little is kept here. */
+    /** Returns the root of the first {@code size} blocks, at least one; empty if records are missing. */
     Optional<Hash> root(long size) {
         return known(() -> root(0, size));
     }
 
-    /** The root over a part that the tree joins: complete, or the right edge. */
+    /** Returns the root of a subtree that is complete or on the right edge. */
     private Hash root(long from, long to) {
         long size = to - from;
         int level = 63 - Long.numberOfLeadingZeros(size);

@@ -10,19 +10,19 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.api.ProofRequest;
-import org.tallystick.api.ProofRequest.What;
+import org.tallystick.api.ProofRequest.Subject;
 import org.tallystick.api.ProofResult;
 import org.tallystick.codec.RecoveryCertificate;
 import org.tallystick.codec.StateKeys;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.StateReader;
-import org.tallystick.internal.brake.Brake;
-import org.tallystick.internal.brake.BrakeError;
+import org.tallystick.internal.brake.ExecutionLimiter;
+import org.tallystick.internal.brake.ExecutionLimitError;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.codec.ReceiptCodec;
 import org.tallystick.internal.crypto.MerkleProofs;
-import org.tallystick.internal.execution.CarriedContracts;
+import org.tallystick.internal.execution.ContractResolver;
 import org.tallystick.internal.execution.ContractSet;
 import org.tallystick.internal.execution.ContractStateReader;
 import org.tallystick.internal.execution.ResourceMeter;
@@ -42,9 +42,9 @@ import org.tallystick.proof.Proof;
 import org.tallystick.proof.Proof.Ancestor;
 import org.tallystick.spi.storage.ColumnFamily;
 
-/** Makes proofs about the final chain, from one consistent view of the store. For one thread; blocks on the disk. */
-public final class ProofMaker {
-    private static final Logger LOG = LoggerFactory.getLogger(ProofMaker.class);
+/** Generates proofs about the final chain from a consistent view of the store. Not thread-safe; blocks on disk I/O. */
+public final class ProofGenerator {
+    private static final Logger LOG = LoggerFactory.getLogger(ProofGenerator.class);
     private static final long NONE = -1;
 
     private final ChainView view;
@@ -52,30 +52,30 @@ public final class ProofMaker {
     private final ChainReader reader;
     private final HistoryTree history;
 
-    private ProofMaker(ChainView view, ContractSet contracts) {
+    private ProofGenerator(ChainView view, ContractSet contracts) {
         this.view = view;
         this.contracts = contracts;
         this.reader = new ChainReader(view.snapshot());
         this.history = new HistoryTree(view.snapshot());
     }
 
-    /** With the contracts that can be asked. */
-    public static ProofResult make(FinalChain chain, CarriedContracts contracts, ProofRequest request) {
+    /** Generates a proof, using the given contracts for queries. */
+    public static ProofResult generate(FinalChain chain, ContractResolver contracts, ProofRequest request) {
         try (ChainView view = chain.view()) {
-            return make(view, contracts.reading(view.head()), request);
+            return generate(view, contracts.reading(view.head()), request);
         }
     }
 
-    public static ProofResult make(ChainView view, ContractSet contracts, ProofRequest request) {
-        return new ProofMaker(view, contracts).make(request);
+    public static ProofResult generate(ChainView view, ContractSet contracts, ProofRequest request) {
+        return new ProofGenerator(view, contracts).generate(request);
     }
 
-    /** The encoded tree over the hashes of all blocks below that of a view; empty when too little of it is kept here. */
+    /** Returns the encoded history tree of all blocks below the view's head; empty if records are missing. */
     public static Optional<Bytes> historyBelow(ChainView view) {
         return new HistoryTree(view.snapshot()).frontier(view.head().height());
     }
 
-    /** The path from a block to the root over the first blocks; empty above the head, or when too little is kept here. */
+    /** Returns a block's Merkle path in the history tree of the given size; empty above the head or if records are missing. */
     public static Optional<List<Hash>> historyPath(FinalChain chain, long height, long size) {
         try (ChainView view = chain.view()) {
             return size > view.head().height()
@@ -84,38 +84,38 @@ public final class ProofMaker {
         }
     }
 
-    private ProofResult make(ProofRequest request) {
+    private ProofResult generate(ProofRequest request) {
         long head = view.head().height();
         if (head == 0) {
             return new ProofResult.NotFinalYet(
-                    "no block above the genesis block is final here; ask again after a call is final");
+                    "no block above the genesis block is final here; retry after a call is final");
         }
-        What what = request.what();
-        if (what instanceof What.BlockAt block) {
-            return block.height() > head ? above(block.height()) : about(request, block.height(), List.of());
-        } else if (what instanceof What.TransactionWith transaction) {
+        Subject what = request.subject();
+        if (what instanceof Subject.BlockAt block) {
+            return block.height() > head ? notFinalYet(block.height()) : proveClaims(request, block.height(), List.of());
+        } else if (what instanceof Subject.TransactionWith transaction) {
             return transaction(request, transaction.id());
-        } else if (what instanceof What.ReceiptOf receipt) {
+        } else if (what instanceof Subject.ReceiptOf receipt) {
             return receipt(request, receipt.id());
-        } else if (what instanceof What.ValueOf value) {
+        } else if (what instanceof Subject.ValueOf value) {
             return values(request, List.of(HashedKey.of(new StateKey(value.space(), value.key()))));
-        } else if (what instanceof What.AnswerTo answer) {
-            return answer(request, answer);
-        } else if (what instanceof What.SchemasAt schemas) {
-            return schemas.height() > head ? above(schemas.height()) : values(request, keysOf(schemas));
-        } else if (what instanceof What.HistoryOf older) {
-            return older.height() > head ? above(older.height()) : history(request, older.height());
+        } else if (what instanceof Subject.AnswerTo answer) {
+            return queryProof(request, answer);
+        } else if (what instanceof Subject.SchemasAt schemas) {
+            return schemas.height() > head ? notFinalYet(schemas.height()) : values(request, keysOf(schemas));
+        } else if (what instanceof Subject.HistoryOf older) {
+            return older.height() > head ? notFinalYet(older.height()) : history(request, older.height());
         }
         throw new AssertionError(what);
     }
 
-    private ProofResult above(long height) {
+    private ProofResult notFinalYet(long height) {
         return new ProofResult.NotFinalYet("block " + height + " is not final here; the last is "
                 + view.head().height());
     }
 
     private ProofResult transaction(ProofRequest request, Hash id) {
-        Optional<Columns.Place> place = reader.place(id);
+        Optional<Columns.Location> place = reader.location(id);
         if (place.isEmpty()) {
             return new ProofResult.Unknown("no final block here contains transaction " + id);
         }
@@ -128,7 +128,7 @@ public final class ProofMaker {
         }
         List<Hash> leaves =
                 transactions.get().stream().map(EncodedTransaction::leaf).toList();
-        return about(
+        return proveClaims(
                 request,
                 height,
                 List.of(
@@ -136,11 +136,11 @@ public final class ProofMaker {
                                 index,
                                 transactions.get().get(index).transaction(),
                                 MerkleProofs.inclusion(leaves, index)),
-                        ended(receipts, index)));
+                        receiptClaim(receipts, index)));
     }
 
     private ProofResult receipt(ProofRequest request, Hash id) {
-        Optional<Columns.Place> place = reader.place(id);
+        Optional<Columns.Location> place = reader.location(id);
         if (place.isEmpty()) {
             return new ProofResult.Unknown("no final block here contains transaction " + id);
         }
@@ -148,28 +148,28 @@ public final class ProofMaker {
         List<Receipt> receipts = reader.receipts(height);
         return receipts.size() <= place.get().index()
                 ? new ProofResult.Pruned("block " + height + " with transaction " + id + " is no longer kept here")
-                : about(request, height, List.of(ended(receipts, place.get().index())));
+                : proveClaims(request, height, List.of(receiptClaim(receipts, place.get().index())));
     }
 
-    private static Claim ended(List<Receipt> receipts, int index) {
+    private static Claim receiptClaim(List<Receipt> receipts, int index) {
         List<Hash> leaves = receipts.stream().map(ReceiptCodec::leaf).toList();
         return new Claim.Ended(receipts.get(index), MerkleProofs.inclusion(leaves, index));
     }
 
     private ProofResult values(ProofRequest request, Collection<HashedKey> keys) {
         if (keys.size() > Proof.MAX_CLAIMS) {
-            return new ProofResult.Unknown("the answer follows from " + keys.size()
-                    + " values, and a proof has at most " + Proof.MAX_CLAIMS + "; ask for less at once");
+            return new ProofResult.Unknown("the query result depends on " + keys.size()
+                    + " values, and a proof has at most " + Proof.MAX_CLAIMS + "; narrow the query");
         }
         List<Claim> claims = new ArrayList<>();
         for (HashedKey key : keys) {
             Optional<Bytes> value = Optional.ofNullable(view.state(key));
             claims.add(new Claim.Held(key.key().space(), key.key().key(), value, view.prove(key)));
         }
-        return about(request, view.head().height(), claims);
+        return proveClaims(request, view.head().height(), claims);
     }
 
-    private Set<HashedKey> keysOf(What.SchemasAt wanted) {
+    private Set<HashedKey> keysOf(Subject.SchemasAt wanted) {
         Set<HashedKey> keys = new LinkedHashSet<>();
         for (ContractId contract : wanted.contracts()) {
             SchemaHistory.versions(view::state, contract).stream()
@@ -183,16 +183,16 @@ public final class ProofMaker {
         return keys;
     }
 
-    private ProofResult answer(ProofRequest request, What.AnswerTo wanted) {
+    private ProofResult queryProof(ProofRequest request, Subject.AnswerTo wanted) {
         try {
-            return values(request, read(wanted));
-        } catch (BrakeError e) { // no proof, as its reader would run the same query without a brake
+            return values(request, readSet(wanted));
+        } catch (ExecutionLimitError e) { // no proof: the verifier would run the same query without execution limits
             return new ProofResult.Unknown("the query ends with " + ContractSet.describe(e));
         }
     }
 
-    /** The keys that a contract reads for an answer, also for one that it cannot give. */
-    private Set<HashedKey> read(What.AnswerTo wanted) {
+    /** Returns the read set of a query, even if the query fails. */
+    private Set<HashedKey> readSet(Subject.AnswerTo wanted) {
         Set<HashedKey> keys = new LinkedHashSet<>();
         Contract<?> contract = contracts
                 .find(wanted.contract())
@@ -202,10 +202,10 @@ public final class ProofMaker {
             return view.state(key);
         });
         try {
-            Brake.forQuery().run(() -> contract.query(wanted.query(), state));
+            ExecutionLimiter.forQuery().run(() -> contract.query(wanted.query(), state));
         } catch (ContractRevert | ResourceMeter.Exhausted e) {
-            LOG.debug("a proof that contract {} cannot answer", contract.id(), SafeText.thrown(e));
-        } catch (LedgerException | BrakeError e) {
+            LOG.debug("generating a proof that a query of contract {} fails", contract.id(), SafeText.thrown(e));
+        } catch (LedgerException | ExecutionLimitError e) {
             throw e;
         } catch (Throwable e) {
             throw ContractSet.failedQuery(contract.id(), e);
@@ -220,36 +220,36 @@ public final class ProofMaker {
         if (older.isEmpty() || path.isEmpty()) {
             return new ProofResult.Pruned("the history up to block " + size + " is not kept here");
         }
-        return about(request, head, List.of(new Claim.Continues(size, older.get(), path.get())));
+        return proveClaims(request, head, List.of(new Claim.Continues(size, older.get(), path.get())));
     }
 
-    /** The first height from this one on whose block validators attest; a recovery's is attested by those above it. */
+    /** Returns the first height at or above the given one that validators attest. A recovery block is attested by its successors. */
     private long attestedFrom(long height) {
         Optional<Long> found = reader.first(ColumnFamily.CERTIFICATES, height);
         while (found.isPresent()
                 && reader.header(found.get())
-                        .filter(RecoveryCertificate::standsBeside)
+                        .filter(RecoveryCertificate::isRecoveryBlock)
                         .isPresent()) {
             found = reader.first(ColumnFamily.CERTIFICATES, found.get() + 1);
         }
         return found.orElse(NONE);
     }
 
-    /** Claims about a block that is final, attested by the first block from it on whose validators the reader trusts. */
-    private ProofResult about(ProofRequest request, long height, List<Claim> claims) {
+    /** Proves claims about a final block, attested by the first block at or above it whose validators the verifier trusts. */
+    private ProofResult proveClaims(ProofRequest request, long height, List<Claim> claims) {
         Optional<BlockHeader> subject = reader.header(height);
-        OptionalLong trustedFrom = EpochSteps.firstHeight(view.snapshot(), request.sinceEpoch());
+        OptionalLong trustedFrom = EpochTransitionStore.firstHeight(view.snapshot(), request.sinceEpoch());
         if (trustedFrom.isEmpty()) {
             return new ProofResult.NotFinalYet(
                     "epoch " + request.sinceEpoch() + " has not begun here, the present one is "
                             + view.head().epochInfo().config().epoch()
-                            + "; give the epoch of the reader's checkpoint, or ask a node that has caught up");
+                            + "; specify the epoch of the verifier's checkpoint, or query a node that has caught up");
         } else if (trustedFrom.getAsLong() > view.head().height()) {
             return new ProofResult.NotFinalYet("no block of epoch " + request.sinceEpoch()
-                    + " is final here; an idle ledger makes none, so ask again after the next call is final");
+                    + " is final here; an idle ledger produces no blocks, so retry after the next call is final");
         }
         long attested = attestedFrom(height == 0 ? view.head().height() : Math.max(height, trustedFrom.getAsLong()));
-        if (attested == NONE && RecoveryCertificate.standsBeside(view.head().header())) {
+        if (attested == NONE && RecoveryCertificate.isRecoveryBlock(view.head().header())) {
             return new ProofResult.NotFinalYet(
                     "the last final block is one of a recovery; the validators attest it with the next");
         }
@@ -265,12 +265,12 @@ public final class ProofMaker {
             }
             ancestor = Optional.of(new Ancestor(subject.get(), path.get()));
         }
-        Optional<List<EpochTransition>> steps = EpochSteps.between(view.snapshot(), request.sinceEpoch(), header.get());
+        Optional<List<EpochTransition>> steps = EpochTransitionStore.between(view.snapshot(), request.sinceEpoch(), header.get());
         if (steps.isEmpty()) {
             return new ProofResult.Pruned(
                     "the validator changes since epoch " + request.sinceEpoch() + " are not kept here");
         }
-        return new ProofResult.Made(
+        return new ProofResult.Created(
                 new Proof(steps.get(), header.get(), reader.certificate(attested), ancestor, claims));
     }
 }

@@ -16,13 +16,13 @@ import org.tallystick.spi.storage.StorageException;
 import org.tallystick.spi.storage.WriteBatch;
 
 /**
- * Removes the transactions, receipts and index entries of blocks that the retention no longer asks for, a few with each
- * new block and in the same batch, so that a crash leaves nothing half removed. For the thread that extends the chain.
+ * Prunes the transactions, receipts and index entries of blocks outside the retention window. A few blocks are pruned in the
+ * write batch of each new block, so pruning is atomic across crashes. Confined to the thread that extends the chain.
  */
 final class Pruner {
     private static final Logger LOG = LoggerFactory.getLogger(Pruner.class);
 
-    /** The most old blocks removed with each new one: a shorter retention takes effect gradually. */
+    /** Maximum number of blocks pruned per new block, so a shorter retention takes effect gradually. */
     static final int MAX_PER_BLOCK = 4;
 
     private static final int MAX_PER_BATCH = 16;
@@ -32,56 +32,56 @@ final class Pruner {
     private final LedgerStore store;
     private final ChainReader reader;
     private final Retention retention;
-    private volatile Columns.Kept kept;
+    private volatile Columns.Retained retained;
 
     Pruner(LedgerStore store, Retention retention) {
         this.store = store;
         this.reader = new ChainReader(store);
         this.retention = retention;
-        this.kept = Columns.Kept.read(store);
+        this.retained = Columns.Retained.read(store);
     }
 
-    /** The lowest height of which everything is kept, and how much was removed below it. */
-    Columns.Kept kept() {
-        return kept;
+    /** Returns the lowest unpruned height, and the bytes pruned below it. */
+    Columns.Retained retained() {
+        return retained;
     }
 
     /**
-     * Adds to the batch of a new last block what removes old ones.
+     * Adds the deletion of old blocks to the write batch of a new head.
      *
-     * @param alsoRemoved how many bytes of old state go with the same batch
-     * @return to be run once the batch has been committed
+     * @param alsoRemoved bytes of historical state that the same batch removes
+     * @return a callback to run after the batch is committed
      */
     Runnable prune(WriteBatch batch, BlockHeader head, long alsoRemoved) {
-        Columns.Kept next = new Columns.Kept(kept.from(), kept.removedBytes() + alsoRemoved);
-        for (int i = 0; i < MAX_PER_BLOCK && !wants(next.from(), Optional.empty(), head); i++) {
-            next = new Columns.Kept(next.from() + 1, next.removedBytes() + remove(batch, next.from()));
+        Columns.Retained next = new Columns.Retained(retained.from(), retained.removedBytes() + alsoRemoved);
+        for (int i = 0; i < MAX_PER_BLOCK && !shouldRetain(next.from(), Optional.empty(), head); i++) {
+            next = new Columns.Retained(next.from() + 1, next.removedBytes() + remove(batch, next.from()));
         }
-        Columns.Kept after = next;
-        if (!after.equals(kept)) {
-            batch.put(ColumnFamily.META, Columns.KEPT, after.encode());
+        Columns.Retained after = next;
+        if (!after.equals(retained)) {
+            batch.put(ColumnFamily.META, Columns.RETAINED, after.encode());
         }
-        return () -> kept = after;
+        return () -> retained = after;
     }
 
-    /** Removes what is kept of all blocks up to a height, in batches of its own, unless everything is to be kept. */
+    /** Prunes all blocks up to a height in separate batches, unless pruning is disabled. */
     void removeUpTo(long height) {
-        while (!retention.keepsAllBlocks() && kept.from() <= height) {
+        while (!retention.keepsAllBlocks() && retained.from() <= height) {
             WriteBatch batch = new WriteBatch();
-            Columns.Kept next = kept;
+            Columns.Retained next = retained;
             for (int i = 0; i < MAX_PER_BATCH && next.from() <= height; i++) {
-                next = new Columns.Kept(next.from() + 1, next.removedBytes() + remove(batch, next.from()));
+                next = new Columns.Retained(next.from() + 1, next.removedBytes() + remove(batch, next.from()));
             }
-            store.commit(batch.put(ColumnFamily.META, Columns.KEPT, next.encode()));
-            kept = next;
+            store.commit(batch.put(ColumnFamily.META, Columns.RETAINED, next.encode()));
+            retained = next;
         }
     }
 
     /**
-     * Whether a block is to be kept as a whole, also one that is not here yet; that is judged by the one above it, so the
-     * lowest that is wanted may be a little too old.
+     * Returns whether a full block should be retained, even if it is not stored yet. The decision uses its child's header, so
+     * the lowest retained block may be slightly too old.
      */
-    boolean wants(long height, Optional<BlockHeader> above, BlockHeader head) {
+    boolean shouldRetain(long height, Optional<BlockHeader> above, BlockHeader head) {
         if (retention.keepsAllBlocks()
                 || height > head.height() - retention.blocks().orElse(Retention.MIN_BLOCKS)) {
             return true;
@@ -93,16 +93,16 @@ final class Pruner {
         return head.timestamp() - header.timestamp() <= retention.age().get().toMillis();
     }
 
-    /** Lowers the height from which everything is kept, since older blocks were restored. */
+    /** Lowers the pruning boundary after older blocks were restored. */
     Runnable lower(WriteBatch batch, long from) {
-        Columns.Kept lower = new Columns.Kept(from, kept.removedBytes());
-        batch.put(ColumnFamily.META, Columns.KEPT, lower.encode());
-        return () -> kept = lower;
+        Columns.Retained lower = new Columns.Retained(from, retained.removedBytes());
+        batch.put(ColumnFamily.META, Columns.RETAINED, lower.encode());
+        return () -> retained = lower;
     }
 
     /**
-     * The header at a height, or if it is damaged or not here the next one above that is not: where that is too old, the
-     * block is.
+     * Returns the header at a height or, if it is corrupt or missing, the next intact one above. If that header is too old, so
+     * is the block.
      */
     private BlockHeader header(long height, BlockHeader head) {
         for (long at = height; at < head.height(); at++) {
@@ -123,7 +123,7 @@ final class Pruner {
         batch.delete(ColumnFamily.RECEIPTS, key);
         long bytes = 0;
         if (body.isPresent()) {
-            bytes += key.length + body.get().length + removePlaces(batch, body.get(), height);
+            bytes += key.length + body.get().length + removeLocations(batch, body.get(), height);
         }
         if (receipts.isPresent()) {
             bytes += key.length + receipts.get().length;
@@ -131,18 +131,18 @@ final class Pruner {
         return bytes;
     }
 
-    /** What is damaged goes, too; then entries in the index stay, which lead to nothing. */
+    /** Corrupt records are also pruned, which leaves dangling index entries. */
     private Optional<byte[]> read(ColumnFamily column, byte[] key) {
         try {
             return Optional.ofNullable(store.get(column, key));
         } catch (StorageException e) {
             e.requireCorrupt();
-            LOG.warn("pruned block {} was damaged", Columns.toHeight(key), e);
+            LOG.warn("pruned block {} was corrupt", Columns.toHeight(key), e);
             return Optional.empty();
         }
     }
 
-    private static long removePlaces(WriteBatch batch, byte[] body, long height) {
+    private static long removeLocations(WriteBatch batch, byte[] body, long height) {
         try {
             List<EncodedTransaction> transactions = BlockCodec.decodeBody(Bytes.wrap(body), MAX, MAX);
             int index = 0;
@@ -150,11 +150,11 @@ final class Pruner {
             for (EncodedTransaction transaction : transactions) {
                 byte[] id = transaction.id().toArray();
                 batch.delete(ColumnFamily.TRANSACTIONS, id);
-                bytes += id.length + new Columns.Place(height, index++).encode().length;
+                bytes += id.length + new Columns.Location(height, index++).encode().length;
             }
             return bytes;
         } catch (MalformedException e) {
-            LOG.warn("pruned block {} was damaged", height, e);
+            LOG.warn("pruned block {} was corrupt", height, e);
             return 0;
         }
     }

@@ -34,25 +34,25 @@ import org.tallystick.model.SignatureScheme;
 import org.tallystick.spi.consensus.EpochInfo;
 
 /**
- * The block of a governance recovery (see {@link RecoveryStatement}): empty, without proposer, marked in the engine fields,
- * and the last of its epoch. It follows from the statement and the block below, so every node makes the same. Stateless.
+ * The block of a governance recovery (see {@link RecoveryStatement}): empty, without a proposer, marked in the engine fields,
+ * and the last of its epoch. It is derived deterministically from the recovery statement and the parent block. Stateless.
  */
 public final class RecoveryBlock {
     private RecoveryBlock() {}
 
     /** Whether a header is that of such a block. */
-    public static boolean is(BlockHeader header) {
-        return RecoveryCertificate.standsBeside(header);
+    public static boolean isRecovery(BlockHeader header) {
+        return RecoveryCertificate.isRecoveryBlock(header);
     }
 
     /**
-     * Why a certificate does not lead on from a final block; empty when it does.
+     * Returns the reason why a certificate cannot extend a final block; empty if it can.
      *
      * @param head the last final block
-     * @param knownFinal the greatest height that is known to be final, stored here or not
-     * @param requirement throws {@link IllegalArgumentException} on what the engine cannot run with
+     * @param knownFinal the greatest height known to be final, whether or not it is stored locally
+     * @param requirement throws {@link IllegalArgumentException} for a configuration that the engine does not support
      */
-    public static Optional<String> objection(
+    public static Optional<String> rejectionReason(
             RecoveryCertificate certificate,
             BlockState head,
             long knownFinal,
@@ -107,14 +107,14 @@ public final class RecoveryBlock {
                     + SafeText.quote(confusable.get()) + "; give it exactly that name, or a different one");
         }
         boolean good =
-                certificate.isGood(head.header().chainId(), now.governance().get(), verifier);
+                certificate.isValid(head.header().chainId(), now.governance().get(), verifier);
         return good
                 ? Optional.empty()
                 : Optional.of("too few governors of epoch " + now.epoch() + " have signed it, or another key has");
     }
 
-    /** The block that a certificate makes which was found good. */
-    public static BlockState on(BlockState parent, RecoveryStatement statement) {
+    /** Builds the block for a verified recovery statement. */
+    public static BlockState buildOn(BlockState parent, RecoveryStatement statement) {
         ScheduledChange change = new ScheduledChange(parent.height() + 1, statement.config());
         Map<HashedKey, Optional<Bytes>> changes = new HashMap<>();
         GenesisState.put(
@@ -148,7 +148,7 @@ public final class RecoveryBlock {
                 parent, header, HeaderCodec.hash(header), BlockCodec.encodeBody(List.of()), List.of(), executed);
     }
 
-    /** Reads a certificate; empty when the bytes are none. */
+    /** Decodes a certificate; empty if it is malformed. */
     public static Optional<RecoveryCertificate> read(Bytes certificate) {
         try {
             return Optional.of(RecoveryCertificate.decode(certificate));

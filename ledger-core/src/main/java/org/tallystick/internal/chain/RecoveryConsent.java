@@ -11,9 +11,9 @@ import org.tallystick.model.Hash;
 import org.tallystick.proof.RecoveryNotice;
 
 /**
- * The recoveries that the operator has accepted. A node follows no other, whether it sees a quorum or not: it cannot tell a
- * lost quorum from a partition, nor, when it is new or was away, the present governors from former ones. Safe for use by
- * several threads.
+ * Allowlist of the recoveries that the operator has accepted. A node follows no other recovery, whether or not it sees a
+ * quorum: it cannot distinguish a lost quorum from a partition, and a new or long-offline node cannot distinguish current
+ * governors from former ones. Thread-safe.
  */
 public final class RecoveryConsent {
     private static final Logger LOG = LoggerFactory.getLogger(RecoveryConsent.class);
@@ -25,7 +25,7 @@ public final class RecoveryConsent {
         accepted.add(Objects.requireNonNull(id, "id"));
     }
 
-    /** Whether the node may follow a well-signed recovery that a peer offers; if not, the operator is told of it. */
+    /** Returns whether the node may follow a validly signed recovery from a peer. If not, notifies the operator. */
     public boolean allows(RecoveryNotice recovery) {
         if (accepted.contains(recovery.id())) {
             return true;
@@ -38,7 +38,7 @@ public final class RecoveryConsent {
         return false;
     }
 
-    /** The recovery that was offered last, unless it is accepted, or the chain has gone on without it. */
+    /** Returns the last offered recovery, unless it was accepted or the chain has advanced without it. */
     public Optional<RecoveryNotice> pending(BlockState head) {
         return Optional.ofNullable(offered)
                 .filter(recovery -> !accepted.contains(recovery.id()))

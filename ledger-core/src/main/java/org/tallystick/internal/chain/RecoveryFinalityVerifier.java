@@ -14,8 +14,8 @@ import org.tallystick.model.ValidatorSet;
 import org.tallystick.spi.consensus.FinalityVerifier;
 
 /**
- * Verifies recovery blocks by their governors' signatures, and all others as the engine does. The governors are those
- * of the block's epoch, so a false recovery is detected without the state below it. Stateless.
+ * Verifies recovery blocks by the governors' signatures, and delegates all others to the engine. It uses the governors of the
+ * block's epoch, so a forged recovery is detected without the parent state. Stateless.
  */
 public record RecoveryFinalityVerifier(FinalityVerifier engine, Optional<Governance> governance)
         implements FinalityVerifier {
@@ -27,7 +27,7 @@ public record RecoveryFinalityVerifier(FinalityVerifier engine, Optional<Governa
             Hash hash,
             Bytes certificate,
             SignatureVerifier signatures) {
-        if (!RecoveryBlock.is(header)) {
+        if (!RecoveryBlock.isRecovery(header)) {
             return engine.isFinal(chainId, validators, header, hash, certificate, signatures);
         }
         Optional<RecoveryCertificate> recovery = RecoveryBlock.read(certificate);
@@ -35,7 +35,7 @@ public record RecoveryFinalityVerifier(FinalityVerifier engine, Optional<Governa
                 && recovery.isPresent()
                 && header.chainId().equals(chainId)
                 && isOf(recovery.get().statement(), header, validators)
-                && recovery.get().isGood(chainId, governance.get(), signatures);
+                && recovery.get().isValid(chainId, governance.get(), signatures);
     }
 
     private static boolean isOf(RecoveryStatement statement, BlockHeader header, ValidatorSet validators) {

@@ -17,14 +17,13 @@ import org.tallystick.proof.EpochTransition;
 import org.tallystick.proof.Proof;
 
 /**
- * A final block from whose state a node may begin.
+ * A final block from whose state a node can start.
  *
- * @param header the block's
- * @param certificate proof that this very block is final
- * @param history the tree over the hashes of all blocks below it
- * @param below the headers right below it, the highest first, as many as there are up to {@link #HEADERS_BELOW}: what
- *     execution may look back to
- * @param steps how the validators changed until then, as far as it was proven
+ * @param header the block header
+ * @param certificate the block's own finality certificate
+ * @param history the Merkle tree over the hashes of all earlier blocks
+ * @param below the preceding headers that execution can access, highest first, up to {@link #HEADERS_BELOW}
+ * @param steps the proven epoch transitions up to the block
  */
 public record Snapshot(
         BlockHeader header,
@@ -61,7 +60,7 @@ public record Snapshot(
 
     /**
      * A proof does not show that its steps are ancestors of its block. No signature covers the roots of a recovery block, and
-     * former validators can sign another end of their epoch.
+     * former validators can sign an alternative last block for their epoch.
      */
     private static void requireOwnSteps(List<EpochTransition> steps, BlockHeader header, List<BlockHeader> below) {
         Map<Long, Hash> ancestors = new HashMap<>();
@@ -81,9 +80,9 @@ public record Snapshot(
     }
 
     /** The record of an installation in progress. */
-    record Plan(Snapshot snapshot, List<TriePrefix> places) {
+    record Plan(Snapshot snapshot, List<TriePrefix> prefixes) {
         byte[] encode() {
-            CanonicalWriter out = new CanonicalWriter(1024 + 40 * places.size())
+            CanonicalWriter out = new CanonicalWriter(1024 + 40 * prefixes.size())
                     .bytes16(HeaderCodec.encode(snapshot.header()))
                     .bytes32(snapshot.certificate())
                     .bytes16(snapshot.history().encode())
@@ -94,8 +93,8 @@ public record Snapshot(
                 out.bytes16(HeaderCodec.encode(step.last())).bytes32(step.certificate());
                 ConfigCodec.write(step.next(), out);
             }
-            out.u32(places.size());
-            places.forEach(place -> out.hash(place.prefix()).u16(place.depth()));
+            out.u32(prefixes.size());
+            prefixes.forEach(place -> out.hash(place.prefix()).u16(place.depth()));
             return out.toArray();
         }
 
@@ -114,10 +113,10 @@ public record Snapshot(
                                         HeaderCodec.decode(reader.bytes16("header", MAX_HEADER)),
                                         reader.bytes32("certificate", MAX_CERTIFICATE),
                                         ConfigCodec.read(reader))));
-                List<TriePrefix> places = in.list(
+                List<TriePrefix> prefixes = in.list(
                         in.u32("number of places", Integer.MAX_VALUE),
                         reader -> new TriePrefix(reader.hash("prefix"), reader.u16("depth")));
-                return new Plan(snapshot, places);
+                return new Plan(snapshot, prefixes);
             });
         }
     }

@@ -18,40 +18,40 @@ import org.tallystick.spi.storage.StorageException;
 import org.tallystick.spi.storage.WriteBatch;
 
 /**
- * Puts the fetched state of a snapshot in place of the present one, in steps of which each is atomic. What is intended is
- * written down first, so that after a crash the next opening does it over.
+ * Replaces the current state with a downloaded snapshot, in atomic steps. The plan is persisted first, so that the installation
+ * is redone at startup after a crash.
  */
-final class SnapshotInstall {
-    private static final int DELETES_A_BATCH = 10_000;
+final class SnapshotInstaller {
+    private static final int DELETES_PER_BATCH = 10_000;
 
     private final LedgerStore store;
     private final Snapshot.Plan plan;
-    private final StateRows rows; // of what is put in place
+    private final StateRows rows; // of the state being installed
     private StateTree tree;
 
-    private SnapshotInstall(LedgerStore store, Snapshot.Plan plan) {
+    private SnapshotInstaller(LedgerStore store, Snapshot.Plan plan) {
         this.store = store;
         this.plan = plan;
         this.rows = new StateRows(store);
         this.tree = BucketTrie.open(store, 0);
     }
 
-    /** Writes down what is intended, and does it. */
-    static void run(LedgerStore store, Snapshot snapshot, List<TriePrefix> places) {
-        Snapshot.Plan plan = new Snapshot.Plan(snapshot, List.copyOf(places));
+    /** Persists the plan, then executes it. */
+    static void run(LedgerStore store, Snapshot snapshot, List<TriePrefix> prefixes) {
+        Snapshot.Plan plan = new Snapshot.Plan(snapshot, List.copyOf(prefixes));
         store.commit(new WriteBatch().put(ColumnFamily.META, Columns.INSTALLING, plan.encode()));
-        new SnapshotInstall(store, plan).install();
+        new SnapshotInstaller(store, plan).install();
     }
 
-    /** Does what was written down before the node stopped. */
+    /** Executes a plan that was persisted before the node stopped. */
     static void resume(LedgerStore store, Snapshot.Plan plan) {
-        new SnapshotInstall(store, plan).install();
+        new SnapshotInstaller(store, plan).install();
     }
 
     private void install() {
         removeState();
-        SnapshotStage stage = new SnapshotStage(store);
-        for (TriePrefix place : plan.places()) {
+        SnapshotStagingArea stage = new SnapshotStagingArea(store);
+        for (TriePrefix place : plan.prefixes()) {
             add(stage.get(place));
         }
         Snapshot snapshot = plan.snapshot();
@@ -84,7 +84,7 @@ final class SnapshotInstall {
         List<Hash> keys = new ArrayList<>();
         store.scan(column, new byte[0], null, (key, value) -> {
             keys.add(Hash.of(key));
-            return keys.size() < DELETES_A_BATCH;
+            return keys.size() < DELETES_PER_BATCH;
         });
         return keys;
     }
@@ -117,7 +117,7 @@ final class SnapshotInstall {
         batch.put(ColumnFamily.BLOCK_HASHES, HeaderCodec.hash(header).toArray(), height);
     }
 
-    /** From here on the block is the last final one. */
+    /** Makes the snapshot's block the head of the chain. */
     private void finish(Snapshot snapshot) {
         Hash leaf = BlockState.historyLeaf(snapshot.hash());
         WriteBatch batch = new WriteBatch();
@@ -128,21 +128,21 @@ final class SnapshotInstall {
                     ColumnFamily.CERTIFICATES,
                     Columns.height(step.last().height()),
                     step.certificate().toArray());
-            EpochSteps.note(batch, step.last(), step.next());
+            EpochTransitionStore.put(batch, step.last(), step.next());
         }
         putHeader(batch, snapshot.header());
         batch.put(
                 ColumnFamily.CERTIFICATES,
                 Columns.height(snapshot.header().height()),
                 snapshot.certificate().toArray());
-        HistoryTree.begin(batch, snapshot.history());
+        HistoryTree.initialize(batch, snapshot.history());
         HistoryTree.append(batch, snapshot.history(), leaf);
         FinalChain.putHead(batch, snapshot.header().height(), snapshot.history().append(leaf));
-        long removed = Columns.Kept.read(store).removedBytes();
+        long removed = Columns.Retained.read(store).removedBytes();
         batch.put(
                 ColumnFamily.META,
-                Columns.KEPT,
-                new Columns.Kept(snapshot.header().height() + 1, removed).encode());
+                Columns.RETAINED,
+                new Columns.Retained(snapshot.header().height() + 1, removed).encode());
         batch.delete(ColumnFamily.META, Columns.INSTALLING);
         store.commit(batch);
     }

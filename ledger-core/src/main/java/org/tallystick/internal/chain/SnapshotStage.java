@@ -15,33 +15,33 @@ import org.tallystick.spi.storage.StorageException;
 import org.tallystick.spi.storage.WriteBatch;
 
 /**
- * Stores the parts of a snapshot until it is complete. Each is kept with the hash of its subtree, so what was fetched
- * before a restart, or for an older snapshot, is used again where it is still the same. Blocks on the disk.
+ * Staging area for snapshot chunks. Each chunk is stored with its subtree hash, so unchanged chunks are reused after a restart
+ * or a switch to a newer snapshot. Blocks on disk I/O.
  */
-public record SnapshotStage(LedgerStore store) {
-    private static final int DELETES_A_BATCH = 10_000;
+public record SnapshotStagingArea(LedgerStore store) {
+    private static final int DELETES_PER_BATCH = 10_000;
 
-    /** Keeps a part whose hash has been checked. */
-    public void put(TriePrefix place, Hash hash, StateChunk chunk) {
+    /** Stores a chunk whose hash has been verified. */
+    public void put(TriePrefix prefix, Hash hash, StateChunk chunk) {
         byte[] records = chunk.encode();
         byte[] value = Arrays.copyOf(hash.toArray(), Hash.SIZE + records.length);
         System.arraycopy(records, 0, value, Hash.SIZE, records.length);
-        store.commit(new WriteBatch().put(ColumnFamily.SNAPSHOT, key(place), value));
+        store.commit(new WriteBatch().put(ColumnFamily.SNAPSHOT, key(prefix), value));
     }
 
-    /** How many bytes are kept for a place, if it is the part with this hash. */
-    public Optional<Integer> has(TriePrefix place, Hash hash) {
-        byte[] value = store.get(ColumnFamily.SNAPSHOT, key(place));
+    /** Returns the size in bytes of the chunk stored for a prefix, if it has the given hash. */
+    public Optional<Integer> storedSize(TriePrefix prefix, Hash hash) {
+        byte[] value = store.get(ColumnFamily.SNAPSHOT, key(prefix));
         return value != null && Hash.of(value, 0).equals(hash) ? Optional.of(value.length) : Optional.empty();
     }
 
-    StateChunk get(TriePrefix place) {
-        byte[] value = store.get(ColumnFamily.SNAPSHOT, key(place));
+    StateChunk get(TriePrefix prefix) {
+        byte[] value = store.get(ColumnFamily.SNAPSHOT, key(prefix));
         try {
             if (value == null) {
                 throw new MalformedException("a part that was fetched is missing");
             }
-            return StateChunk.decode(place, Arrays.copyOfRange(value, Hash.SIZE, value.length));
+            return StateChunk.decode(prefix, Arrays.copyOfRange(value, Hash.SIZE, value.length));
         } catch (MalformedException e) {
             throw new StorageException(StorageException.Kind.CORRUPT, "the fetched state cannot be read", e);
         }
@@ -53,7 +53,7 @@ public record SnapshotStage(LedgerStore store) {
             keys.clear();
             store.scan(ColumnFamily.SNAPSHOT, new byte[0], null, (key, value) -> {
                 keys.add(key);
-                return keys.size() < DELETES_A_BATCH;
+                return keys.size() < DELETES_PER_BATCH;
             });
             WriteBatch batch = new WriteBatch();
             keys.forEach(key -> batch.delete(ColumnFamily.SNAPSHOT, key));
@@ -61,10 +61,10 @@ public record SnapshotStage(LedgerStore store) {
         } while (!keys.isEmpty());
     }
 
-    private static byte[] key(TriePrefix place) {
+    private static byte[] key(TriePrefix prefix) {
         return ByteBuffer.allocate(2 + Hash.SIZE)
-                .putShort((short) place.depth())
-                .put(place.first())
+                .putShort((short) prefix.depth())
+                .put(prefix.first())
                 .array();
     }
 }

@@ -14,17 +14,15 @@ import org.tallystick.model.Hash;
 import org.tallystick.spi.storage.StoreReader;
 
 /**
- * The state as it is stored, with what was read or written lately in memory: a transfer looks at some ten keys on its way,
- * most of them several times, and the way into the store and back costs more than all else that is done with a value.
- * Beyond its bound it forgets what was not used for a round of its hand, as a clock does (Corbató, 1968). Safe for use by
- * several threads.
+ * Read-through cache of recently read or written state, with CLOCK eviction (Corbató, 1968). A transfer reads about ten keys,
+ * most of them repeatedly, and a round trip to the store dominates the cost of using a value. Thread-safe.
  */
 final class StateCache implements StateReads {
-    /** What an entry costs besides its value: its key, and its place in the arrays, which have some room to spare. */
-    private static final int ENTRY = 64;
+    /** Memory overhead per entry: its key and its array slots, including spare capacity. */
+    private static final int ENTRY_OVERHEAD = 64;
 
-    /** What a value costs besides its bytes: the objects around it. */
-    private static final int VALUE = 48;
+    /** Memory overhead per value: its wrapper objects. */
+    private static final int VALUE_OVERHEAD = 48;
 
     private static final int MIN_SIZE = 64;
     private static final byte FREE = 0;
@@ -35,17 +33,17 @@ final class StateCache implements StateReads {
     private final int salt;
     private long bound; // all guarded by this
     private HashIndex index;
-    private Bytes[] values = new Bytes[MIN_SIZE]; // by place; null for none
-    private byte[] states = new byte[MIN_SIZE]; // by place
-    private int[] free = new int[MIN_SIZE]; // places that were released
-    private int places;
-    private int freePlaces;
+    private Bytes[] values = new Bytes[MIN_SIZE]; // by slot; null for none
+    private byte[] states = new byte[MIN_SIZE]; // by slot
+    private int[] free = new int[MIN_SIZE]; // released slots
+    private int slots;
+    private int freeSlots;
     private int hand;
     private long bytes;
     private long commits;
-    private Predicate<Hash> lacking = key -> false; // of what is stored; guarded by this
+    private Predicate<Hash> absenceFilter = key -> false; // for the committed state; guarded by this
 
-    /** Keeps at most {@code bound} bytes; the salt is that of {@link HashIndex}. */
+    /** Creates a cache of at most {@code bound} bytes. See {@link HashIndex} for the salt. */
     StateCache(StoreReader store, long bound, int salt) {
         this.store = store;
         this.salt = salt;
@@ -53,9 +51,9 @@ final class StateCache implements StateReads {
         this.index = new HashIndex(MIN_SIZE, salt);
     }
 
-    /** Says of which keys it is certain that they have no value in what is stored; the store is not asked for those. */
-    synchronized void lacking(Predicate<Hash> certain) {
-        lacking = certain;
+    /** Sets a filter for keys that are definitely absent from the store. Reads of these keys skip the store. */
+    synchronized void setAbsenceFilter(Predicate<Hash> certain) {
+        absenceFilter = certain;
     }
 
     @Override
@@ -63,61 +61,61 @@ final class StateCache implements StateReads {
         long before;
         Predicate<Hash> absent;
         synchronized (this) {
-            int place = index.find(key.hash());
-            if (place != HashIndex.ABSENT) {
-                states[place] = USED;
-                return values[place];
+            int slot = index.find(key.hash());
+            if (slot != HashIndex.ABSENT) {
+                states[slot] = USED;
+                return values[slot];
             }
             before = commits;
-            absent = lacking; // as of the same commit
+            absent = absenceFilter; // as of the same commit
         }
         Bytes read = absent.test(key.hash()) ? null : StateRows.read(store, key);
         synchronized (this) {
             if (commits == before) { // otherwise it may have changed since it was read
-                keep(key.hash(), read);
+                insert(key.hash(), read);
             }
         }
         return read;
     }
 
-    /** The changes of blocks, oldest first, are in the store now; {@code certain} is as in {@link #lacking}. */
+    /** Applies the changes of committed blocks, oldest first; {@code certain} is as in {@link #setAbsenceFilter}. */
     synchronized void committed(List<Map<HashedKey, Optional<Bytes>>> blocks, Predicate<Hash> certain) {
         commits++;
-        lacking = certain;
+        absenceFilter = certain;
         for (Map<HashedKey, Optional<Bytes>> changes : blocks) {
-            changes.forEach((key, value) -> keep(key.hash(), value.orElse(null)));
+            changes.forEach((key, value) -> insert(key.hash(), value.orElse(null)));
         }
     }
 
-    private void keep(Hash key, Bytes value) {
-        int place = index.find(key);
-        if (place == HashIndex.ABSENT) {
-            place = newPlace(key);
+    private void insert(Hash key, Bytes value) {
+        int slot = index.find(key);
+        if (slot == HashIndex.ABSENT) {
+            slot = allocateSlot(key);
         } else {
-            bytes -= cost(values[place]);
+            bytes -= cost(values[slot]);
         }
-        values[place] = value;
-        states[place] = USED;
+        values[slot] = value;
+        states[slot] = USED;
         bytes += cost(value);
         while (bytes > bound) {
-            turn();
+            advanceHand();
         }
     }
 
-    private int newPlace(Hash key) {
-        int place = freePlaces > 0 ? free[--freePlaces] : places++;
-        if (place == index.room()) {
-            int room = place + (place >> 1);
-            index.grow(room);
-            values = Arrays.copyOf(values, room);
-            states = Arrays.copyOf(states, room);
+    private int allocateSlot(Hash key) {
+        int slot = freeSlots > 0 ? free[--freeSlots] : slots++;
+        if (slot == index.capacity()) {
+            int capacity = slot + (slot >> 1);
+            index.grow(capacity);
+            values = Arrays.copyOf(values, capacity);
+            states = Arrays.copyOf(states, capacity);
         }
-        index.put(place, key);
-        return place;
+        index.put(slot, key);
+        return slot;
     }
 
-    /** Moves the hand on by one place. */
-    private void turn() {
+    /** Advances the clock hand by one slot. */
+    private void advanceHand() {
         if (states[hand] == USED) {
             states[hand] = HELD;
         } else if (states[hand] == HELD) {
@@ -125,31 +123,31 @@ final class StateCache implements StateReads {
             bytes -= cost(values[hand]);
             values[hand] = null;
             states[hand] = FREE;
-            free = freePlaces == free.length ? Arrays.copyOf(free, 2 * freePlaces) : free;
-            free[freePlaces++] = hand;
+            free = freeSlots == free.length ? Arrays.copyOf(free, 2 * freeSlots) : free;
+            free[freeSlots++] = hand;
         }
-        hand = (hand + 1) % places;
+        hand = (hand + 1) % slots;
     }
 
     private static int cost(Bytes value) {
-        return ENTRY + (value == null ? 0 : VALUE + value.size());
+        return ENTRY_OVERHEAD + (value == null ? 0 : VALUE_OVERHEAD + value.size());
     }
 
-    /** Changes the bound. Arrays that are far too large for it are given up, with all that they hold. */
+    /** Changes the size limit. Greatly oversized arrays are discarded with their entries. */
     synchronized void limit(long maxBytes) {
         bound = maxBytes;
-        if (index.room() > MIN_SIZE && (long) index.room() * ENTRY > 2 * maxBytes) {
+        if (index.capacity() > MIN_SIZE && (long) index.capacity() * ENTRY_OVERHEAD > 2 * maxBytes) {
             index = new HashIndex(MIN_SIZE, salt);
             values = new Bytes[MIN_SIZE];
             states = new byte[MIN_SIZE];
             free = new int[MIN_SIZE];
-            places = 0;
-            freePlaces = 0;
+            slots = 0;
+            freeSlots = 0;
             hand = 0;
             bytes = 0;
         }
         while (bytes > bound) {
-            turn();
+            advanceHand();
         }
     }
 

@@ -13,10 +13,7 @@ import org.tallystick.internal.state.StateRows;
 import org.tallystick.model.Bytes;
 import org.tallystick.spi.storage.WriteBatch;
 
-/**
- * What blocks changed in the state, in the order of the hashed keys, in which a store takes it in best, and for each key in
- * the order of the blocks.
- */
+/** The state changes of a sequence of blocks, sorted by hashed key for efficient insertion, and then by block. */
 final class StateChanges {
     private static final Comparator<Change> BY_KEY =
             (change, other) -> change.key().hash().compareTo(other.key().hash());
@@ -25,7 +22,7 @@ final class StateChanges {
 
     private record Change(HashedKey key, Optional<Bytes> value, long height) {}
 
-    /** Hears what a key had before a block changed it. */
+    /** Receives the value that a key had before a block changed it. */
     @FunctionalInterface
     interface Superseded {
         /** The value, or null for none. */
@@ -34,15 +31,15 @@ final class StateChanges {
 
     private StateChanges() {}
 
-    /** Of the blocks of a path, oldest first. */
+    /** Collects the changes of the given blocks, oldest first. */
     static StateChanges of(Iterable<BlockState> path) {
         StateChanges all = new StateChanges();
         path.forEach(block -> all.add(block.changes(), block.height()));
-        all.ascending.sort(BY_KEY); // leaves those of a key in the order of their blocks
+        all.ascending.sort(BY_KEY); // stable: preserves block order per key
         return all;
     }
 
-    /** Of the block at height 0. */
+    /** Collects the changes of the genesis block. */
     static StateChanges ofGenesis(Map<HashedKey, Optional<Bytes>> changes) {
         StateChanges all = new StateChanges();
         all.add(changes, 0);
@@ -58,7 +55,7 @@ final class StateChanges {
         return ascending.size();
     }
 
-    /** Sets what the keys have now: of several changes of a key the last counts. */
+    /** Writes the latest value of each key. */
     void put(WriteBatch batch, StateRows rows) {
         for (int i = 0; i < ascending.size(); i++) {
             Change change = ascending.get(i);
@@ -74,14 +71,14 @@ final class StateChanges {
     }
 
     /** Reports the values of keys before each block that changed them, given the state before the first of the blocks. */
-    void superseded(StateReads before, Superseded told) {
+    void superseded(StateReads before, Superseded listener) {
         HashedKey last = null;
         Bytes had = null;
         for (Change change : ascending) {
             had = change.key().equals(last) ? had : before.get(change.key());
             Bytes has = change.value().orElse(null);
             if (had == null ? has != null : !had.equals(has)) {
-                told.value(change.key(), change.height(), had);
+                listener.value(change.key(), change.height(), had);
             }
             last = change.key();
             had = has;

@@ -11,70 +11,68 @@ import org.tallystick.spi.storage.StorageException;
 import org.tallystick.spi.storage.WriteBatch;
 
 /**
- * Keeps the previous values of state keys that blocks changed, until the retention no longer requires them. Both happen in
- * the batch of the block. One thread extends it; any thread may ask from where on it reaches.
+ * Historical state: stores the previous values of changed keys, and prunes them when the retention policy no longer requires
+ * them. Both happen in the block's write batch. A single thread extends it; any thread may query its lowest height.
  *
- * <p>Rows are found by key, not by height, so what is too old is found by going through all of them: a few with each new
- * block, and a round begins only when as many heights are too old as half of those that are not. So the rows that are too
- * old are fewer than those that are not, and for each that is written some three are looked at. Damage among them stops
- * nothing: what lies around it stays, and a round continues behind it.
+ * <p>Rows are indexed by key, not by height, so pruning is an incremental full scan that advances with each new block. A scan
+ * starts only when the expired heights reach half the number of retained ones. Expired rows therefore stay fewer than live
+ * rows, and about three rows are scanned per row written. A scan skips corrupt rows and their neighbours.
  */
 final class StateHistory {
     private static final Logger LOG = LoggerFactory.getLogger(StateHistory.class);
-    private static final int LOOKED_AT_A_CHANGE = 4;
-    private static final int LOOKED_AT_A_BLOCK = 256;
+    private static final int ROWS_SCANNED_PER_CHANGE = 4;
+    private static final int ROWS_SCANNED_PER_BLOCK = 256;
 
     private final LedgerStore store;
-    private final boolean keeps;
+    private final boolean enabled;
     private volatile StateHistoryExtent extent;
 
-    /** What was added to a batch: how many bytes of rows go with it, and what to do once it has been committed. */
+    /** The result of extending a batch: the bytes that it prunes, and a callback to run after the commit. */
     record Step(long removedBytes, Runnable committed) {}
 
-    private StateHistory(LedgerStore store, boolean keeps, StateHistoryExtent extent) {
+    private StateHistory(LedgerStore store, boolean enabled, StateHistoryExtent extent) {
         this.store = store;
-        this.keeps = keeps;
+        this.enabled = enabled;
         this.extent = extent;
     }
 
     /**
-     * Continues from the store's last block, or begins with the state after it when blocks were written without keeping
-     * what they changed.
+     * Resumes from the store's last block, or restarts the history there if blocks were written without it.
      *
-     * @param keeps false removes little by little what is there
+     * @param enabled if false, existing rows are pruned gradually
      */
-    static StateHistory open(LedgerStore store, boolean keeps, long head) {
+    static StateHistory open(LedgerStore store, boolean enabled, long head) {
         StateHistoryExtent found = StateHistoryExtent.read(store);
-        return new StateHistory(store, keeps, keeps && found.upTo() != head ? found.beginningAt(head) : found);
+        return new StateHistory(store, enabled, enabled && found.upTo() != head ? found.restartAt(head) : found);
     }
 
-    /** The lowest height the state after which can be asked, given the last block and the lowest that is kept. */
+    /** Returns the lowest height whose post-state can be queried, given the head and the lowest retained block. */
     long lowest(long head, long blocksFrom) {
-        return keeps ? extent.lowest(blocksFrom) : head;
+        return enabled ? extent.lowest(blocksFrom) : head;
     }
 
     /**
-     * Adds to the batch of new blocks what they changed, and what removes some of what is too old.
+     * Adds the previous values for new blocks, and the deletion of some expired rows, to the batch.
      *
-     * @param before the state before the first of them
-     * @param head the last of them
-     * @param blocksFrom the lowest height of which blocks are kept
+     * @param before the state before the first new block
+     * @param head the height of the last new block
+     * @param blocksFrom the lowest height whose block is retained
      */
     Step extend(WriteBatch batch, StateChanges changes, StateReads before, long head, long blocksFrom) {
-        if (!keeps && extent.rows() == 0) {
+        if (!enabled && extent.rows() == 0) {
             return new Step(0, () -> {});
         }
         Draft draft = new Draft(batch, extent);
-        if (keeps) {
+        if (enabled) {
             changes.superseded(before, draft::add);
         }
-        draft.sweep(store, lowest(head, blocksFrom), head, LOOKED_AT_A_BLOCK + LOOKED_AT_A_CHANGE * changes.size());
-        StateHistoryExtent next = draft.next(keeps ? head : extent.upTo());
+        draft.sweep(store, lowest(head, blocksFrom), head, ROWS_SCANNED_PER_BLOCK + ROWS_SCANNED_PER_CHANGE * changes.size());
+        StateHistoryExtent next = draft.next(enabled ? head : extent.upTo());
         batch.put(ColumnFamily.META, StateHistoryExtent.KEY, next.encode());
         return new Step(draft.removedBytes, () -> extent = next);
     }
 
-    /** What the batch makes of the extent. */
+    /** The pending update of the extent in one batch. */
     private static final class Draft {
         private final WriteBatch batch;
         private final StateHistoryExtent now;
@@ -96,54 +94,54 @@ final class StateHistory {
             byte[] value = StateHistoryValues.value(before);
             batch.put(ColumnFamily.OLD_STATE, row, value);
             rows++;
-            sum += StateHistoryValues.check(row, value);
+            sum += StateHistoryValues.rowChecksum(row, value);
         }
 
         /**
-         * Continues the current round, or begins one if it is due.
+         * Continues the current scan, or starts one if it is due.
          *
-         * @param limit rows up to this height are too old
-         * @param most how many rows to look at
+         * @param limit rows up to this height are expired
+         * @param maxRows maximum number of rows to scan
          */
-        void sweep(LedgerStore store, long limit, long head, int most) {
+        void sweep(LedgerStore store, long limit, long head, int maxRows) {
             boolean due = now.rows() > 0 && limit - sweep.done() >= Math.max(1, (head - limit) / 2);
-            if (!sweep.isUnderWay() && due) {
-                sweep = sweep.begin(limit);
+            if (!sweep.isInProgress() && due) {
+                sweep = sweep.start(limit);
             }
-            if (!sweep.isUnderWay()) {
+            if (!sweep.isInProgress()) {
                 return;
             }
             byte[][] reached = {sweep.cursor()};
-            boolean damaged = false;
+            boolean corrupt = false;
             byte[] next;
             try {
-                next = remove(store, most, reached);
+                next = remove(store, maxRows, reached);
             } catch (StorageException e) {
                 e.requireCorrupt();
                 LOG.warn("historical state cannot be read and is not removed", e);
-                damaged = true;
-                next = StateHistoryExtent.Sweep.behind(reached[0]);
+                corrupt = true;
+                next = StateHistoryExtent.Sweep.skipPast(reached[0]);
             }
-            sweep = sweep.goingOnAt(next);
-            if (!damaged && sweep.done() == head) { // so none is left, whatever had become of some
+            sweep = sweep.resumeAt(next);
+            if (!corrupt && sweep.done() == head) { // no rows remain, even if some were lost
                 rows = 0;
                 sum = 0;
             }
         }
 
-        /** Removes what is too old among the next rows, notes its progress, and returns where to continue. */
-        private byte[] remove(LedgerStore store, int most, byte[][] reached) {
+        /** Removes the expired rows among the next ones, records its progress, and returns the cursor to resume from. */
+        private byte[] remove(LedgerStore store, int maxRows, byte[][] reached) {
             int[] seen = new int[1];
-            byte[][] next = {StateHistoryExtent.Sweep.NOWHERE};
+            byte[][] next = {StateHistoryExtent.Sweep.NO_CURSOR};
             store.scan(ColumnFamily.OLD_STATE, sweep.cursor(), null, (key, value) -> {
-                if (seen[0]++ == most) {
+                if (seen[0]++ == maxRows) {
                     next[0] = key;
                     return false;
                 }
                 if (StateHistoryValues.heightIn(key) <= sweep.limit()) {
                     batch.delete(ColumnFamily.OLD_STATE, key);
                     rows--;
-                    sum -= StateHistoryValues.check(key, value);
+                    sum -= StateHistoryValues.rowChecksum(key, value);
                     removedBytes += key.length + value.length;
                 }
                 reached[0] = key;

@@ -9,53 +9,53 @@ import org.tallystick.spi.storage.ColumnFamily;
 import org.tallystick.spi.storage.StoreReader;
 
 /**
- * Of which blocks it is kept what they changed; in the store's META.
+ * The range of blocks that have historical state; stored in META.
  *
- * @param from the height from which on there are rows of all blocks above it
- * @param upTo up to this height; what was written above it, by a node that keeps no old state, has none
- * @param sweep how far the rows that are too old were removed
- * @param rows how many there are
- * @param sum of what {@link StateHistoryValues#check} gives for each, modulo 2^63
+ * @param from rows exist for all blocks above this height
+ * @param upTo the last height covered; later blocks, written with historical state disabled, have no rows
+ * @param sweep the pruning progress
+ * @param rows the number of rows
+ * @param sum the sum of {@link StateHistoryValues#rowChecksum} over all rows, modulo 2^63
  */
 record StateHistoryExtent(long from, long upTo, Sweep sweep, long rows, long sum) {
     static final byte[] KEY = Bytes.utf8("old-state").toArray();
 
     /**
-     * The removal of rows.
+     * Pruning progress.
      *
-     * @param done none of heights up to this one are left
-     * @param limit rows of heights up to this one go in the round that is under way, or went in the last one
-     * @param cursor the row at which the round continues; no bytes when there is none
+     * @param done all rows up to this height are removed
+     * @param limit the current or last scan removes rows up to this height
+     * @param cursor the row at which the scan resumes; empty if no scan is in progress
      */
-    @SuppressWarnings("ArrayRecordComponent") // compared nowhere
+    @SuppressWarnings("ArrayRecordComponent") // never compared
     record Sweep(long done, long limit, byte[] cursor) {
-        static final byte[] NOWHERE = {};
+        static final byte[] NO_CURSOR = {};
         private static final byte[] FIRST = {0};
 
-        boolean isUnderWay() {
+        boolean isInProgress() {
             return cursor.length > 0;
         }
 
-        /** Where to continue when the rows after one cannot be read: behind all rows with the same first twelve bits. */
-        static byte[] behind(byte[] row) {
+        /** Returns where to resume after unreadable rows: after all rows with the same first twelve bits. */
+        static byte[] skipPast(byte[] row) {
             int next = ((row[0] & 0xFF) << 4 | (row.length > 1 ? (row[1] & 0xFF) >> 4 : 0)) + 1;
-            return next > 0xFFF ? NOWHERE : new byte[] {(byte) (next >> 4), (byte) (next << 4)};
+            return next > 0xFFF ? NO_CURSOR : new byte[] {(byte) (next >> 4), (byte) (next << 4)};
         }
 
-        Sweep begin(long newLimit) {
+        Sweep start(long newLimit) {
             return new Sweep(done, newLimit, FIRST);
         }
 
-        Sweep goingOnAt(byte[] next) {
+        Sweep resumeAt(byte[] next) {
             return new Sweep(next.length == 0 ? limit : done, limit, next);
         }
     }
 
-    /** As it is in a store; one without has no rows. */
+    /** Reads the extent. A store without one has no rows. */
     static StateHistoryExtent read(StoreReader store) {
         byte[] value = store.get(ColumnFamily.META, KEY);
         try {
-            return value == null ? new StateHistoryExtent(0, 0, new Sweep(0, 0, Sweep.NOWHERE), 0, 0) : decode(value);
+            return value == null ? new StateHistoryExtent(0, 0, new Sweep(0, 0, Sweep.NO_CURSOR), 0, 0) : decode(value);
         } catch (MalformedException e) {
             throw ChainReader.corrupt("extent of old state", e);
         }
@@ -73,17 +73,17 @@ record StateHistoryExtent(long from, long upTo, Sweep sweep, long rows, long sum
                 in.u64("number of rows"),
                 in.u64("sum of rows"));
         int check = in.position();
-        if (in.u64("checksum") != StateHistoryValues.check(Arrays.copyOf(value, check), Sweep.NOWHERE)) {
-            throw new MalformedException("the extent of old state has another checksum");
+        if (in.u64("checksum") != StateHistoryValues.rowChecksum(Arrays.copyOf(value, check), Sweep.NO_CURSOR)) {
+            throw new MalformedException("checksum mismatch in the extent of old state");
         }
         in.end("extent of old state");
         return extent;
     }
 
     /**
-     * The lowest height the state after which can be read. Blocks may come back that were removed; what they changed does not.
+     * Returns the lowest height whose post-state is readable. Pruned blocks can be restored, but their historical state cannot.
      *
-     * @param blocksFrom the lowest height of which blocks are kept
+     * @param blocksFrom the lowest height whose block is retained
      */
     long lowest(long blocksFrom) {
         return Math.max(Math.max(from, sweep.limit()), blocksFrom - 1);
@@ -98,11 +98,11 @@ record StateHistoryExtent(long from, long upTo, Sweep sweep, long rows, long sum
                 .bytes16(Bytes.wrap(sweep.cursor()))
                 .u64(rows)
                 .u64(sum);
-        return out.u64(StateHistoryValues.check(out.toArray(), Sweep.NOWHERE)).toArray();
+        return out.u64(StateHistoryValues.rowChecksum(out.toArray(), Sweep.NO_CURSOR)).toArray();
     }
 
     /** The extent when history starts again with the state after a block; existing rows are too old. */
-    StateHistoryExtent beginningAt(long height) {
+    StateHistoryExtent restartAt(long height) {
         return new StateHistoryExtent(height, height, sweep, rows, sum);
     }
 }

@@ -10,8 +10,8 @@ import org.tallystick.spi.storage.ColumnFamily;
 import org.tallystick.spi.storage.StoreReader;
 
 /**
- * The rows of {@link ColumnFamily#OLD_STATE}: under a key's hash and the height of a block that changed it stands what the key
- * had before. So what it had after a block is in its first row above that height, or if there is none, what it has now.
+ * Row format of {@link ColumnFamily#OLD_STATE}: maps a key hash and the height of a block that changed the key to its previous
+ * value. The value after a block is in the key's first row above that height or, if there is none, in the current state.
  */
 final class StateHistoryValues {
     static final int KEY = Hash.SIZE + Long.BYTES;
@@ -35,7 +35,7 @@ final class StateHistoryValues {
         return ByteBuffer.wrap(row).getLong(Hash.SIZE);
     }
 
-    /** What stands in a row: what the key had, or null for nothing. */
+    /** Encodes a previous value; null means absent. */
     static byte[] value(Bytes before) {
         if (before == null) {
             return new byte[] {NONE};
@@ -46,7 +46,7 @@ final class StateHistoryValues {
         return value;
     }
 
-    /** What the key had, as a row says. */
+    /** Decodes the previous value in a row. */
     static Optional<Bytes> valueIn(byte[] value) throws MalformedException {
         if (value.length == 1 && value[0] == NONE) {
             return Optional.empty();
@@ -57,15 +57,15 @@ final class StateHistoryValues {
         return Optional.of(Bytes.copyOf(value, 1, value.length - 1));
     }
 
-    /** What a row adds to the sum over all rows, from which it is seen that one is missing or another. */
-    static long check(byte[] key, byte[] value) {
+    /** Returns a row's checksum. The sum over all rows detects missing or modified rows. */
+    static long rowChecksum(byte[] key, byte[] value) {
         CRC32C crc = new CRC32C();
         crc.update(key);
         crc.update(value);
         return crc.getValue();
     }
 
-    /** What a key had after a block, if it was changed later; else empty, and it has that still. */
+    /** Returns a key's value after a block if it changed later; empty if the current value applies. */
     static Optional<Optional<Bytes>> after(StoreReader store, Hash key, long height) {
         byte[][] found = new byte[1][];
         store.scan(ColumnFamily.OLD_STATE, key(key, height + 1), key(key, Long.MAX_VALUE), (row, value) -> {

@@ -14,23 +14,22 @@ import org.tallystick.spi.storage.StorageException;
 import org.tallystick.spi.storage.StoreReader;
 
 /**
- * Checks what is kept of old state: that no row is missing, changed or without need, by the sum over all rows; and that the
- * oldest state that can be asked has the root that its block states. One walk through rows and present values, in the memory for two
- * pages of them.
+ * Verifies historical state. The checksum over all rows detects missing, modified and surplus rows, and the oldest queryable
+ * state must match its block's state root. Scans history rows and current values once, with two pages in memory.
  */
 final class StateHistoryVerifier {
     private final StoreReader store;
-    private final Findings findings;
+    private final StoreFindings findings;
     private final StateRoot state = new StateRoot();
     private long rows;
     private long sum;
 
-    StateHistoryVerifier(StoreReader store, Findings findings) {
+    StateHistoryVerifier(StoreReader store, StoreFindings findings) {
         this.store = store;
         this.findings = findings;
     }
 
-    /** Checks all of it; what is wrong with the present state is for others to say. */
+    /** Runs the full check. Does not report errors in the current state. */
     void run(long head, long blocksFrom) {
         try {
             StateHistoryExtent extent = StateHistoryExtent.read(store);
@@ -48,12 +47,12 @@ final class StateHistoryVerifier {
                         + ", but the block has " + header.get().stateRoot());
             }
         } catch (StorageException e) {
-            e.requireCorrupt(); // else the medium fails, which says nothing about what is on it
+            e.requireCorrupt(); // an I/O failure does not imply corrupt data
             findings.oldState("it cannot be read: " + e.getMessage());
         }
     }
 
-    /** Goes through the keys that have a value now or had one. */
+    /** Scans all keys that have a current or historical value. */
     private void walk(StateHistoryExtent extent, long lowest) {
         ColumnCursor present = new ColumnCursor(store, ColumnFamily.STATE, Hash.SIZE);
         ColumnCursor old = new ColumnCursor(store, ColumnFamily.OLD_STATE, StateHistoryValues.KEY);
@@ -76,12 +75,12 @@ final class StateHistoryVerifier {
                 state.add(Hash.of(key), valueHash);
             }
         }
-        rows += old.misfits();
+        rows += old.skippedKeys();
     }
 
     private Optional<Bytes> checked(ColumnCursor.Row row, StateHistoryExtent extent) {
         rows++;
-        sum += StateHistoryValues.check(row.key(), row.value());
+        sum += StateHistoryValues.rowChecksum(row.key(), row.value());
         long height = StateHistoryValues.heightIn(row.key());
         if (height <= extent.sweep().done() || height > extent.upTo()) {
             findings.oldState(

@@ -10,8 +10,8 @@ import org.tallystick.spi.storage.ColumnFamily;
 import org.tallystick.spi.storage.StorageException;
 import org.tallystick.spi.storage.StoreReader;
 
-/** Checks the stored state: that its trie has the root it should, and that trie and values say the same. */
-record StateVerifier(StoreReader store, Findings findings) {
+/** Verifies the stored state: the trie must have the expected root, and be consistent with the values. */
+record StateVerifier(StoreReader store, StoreFindings findings) {
     void run(Hash root, boolean full) {
         try {
             BucketTrie tree = BucketTrie.open(store, 0);
@@ -33,7 +33,7 @@ record StateVerifier(StoreReader store, Findings findings) {
 
     /** Compares each record's name with its key, and returns how many keys there are. */
     private long checkNames() {
-        long[] large = new long[2]; // by the rows of the keys, and in their own column
+        long[] large = new long[2]; // counted by key rows, and in the large-value column
         store.scan(ColumnFamily.STATE, new byte[0], null, (key, row) -> {
             findings.keys++;
             byte[] record = StateRows.record(store, key, row);

@@ -14,14 +14,14 @@ import org.tallystick.spi.storage.StorageException;
 import org.tallystick.spi.storage.StoreReader;
 
 /**
- * Checks that what a store holds fits together: the chain of blocks from the genesis on, receipts, indexes, and the
- * state with its trie. It does not check certificates, which is for the engine, nor execute anything again. Blocks on
- * the disk; for one thread, on a snapshot if the node runs.
+ * Integrity check of a store: the blocks from the genesis on, receipts, indexes, and the state with its trie. It does not
+ * verify certificates, which requires the engine, or re-execute blocks. Not thread-safe; blocks on disk I/O. Use a snapshot if
+ * the node is running.
  */
 public final class StoreVerifier {
 
     private final StoreReader store;
-    private final Findings findings = new Findings();
+    private final StoreFindings findings = new StoreFindings();
 
     private StoreVerifier(StoreReader store) {
         this.store = store;
@@ -35,20 +35,20 @@ public final class StoreVerifier {
         return new StoreVerifier(store).run(genesis, false);
     }
 
-    /** Checks every record. Takes memory for a few thousand of them. */
+    /** Checks every record, with a few thousand in memory at a time. */
     public static StoreReport full(StoreReader store, Genesis genesis) {
         return new StoreVerifier(store).run(genesis, true);
     }
 
-    /** Checks every record of the state; what is wrong is added to the findings. */
-    public static void state(StoreReader store, Hash root, Findings findings) {
+    /** Checks every state record, and adds errors to the findings. */
+    public static void state(StoreReader store, Hash root, StoreFindings findings) {
         new StateVerifier(store, findings).run(root, true);
     }
 
-    /** Checks every record of old state; what is wrong is added to the findings. */
-    public static void oldState(StoreReader store, long head, Findings findings) {
+    /** Checks every historical state record, and adds errors to the findings. */
+    public static void oldState(StoreReader store, long head, StoreFindings findings) {
         new StateHistoryVerifier(store, findings)
-                .run(head, Columns.Kept.read(store).from());
+                .run(head, Columns.Retained.read(store).from());
     }
 
     private StoreReport run(Genesis genesis, boolean full) {
@@ -95,11 +95,11 @@ public final class StoreVerifier {
     }
 
     /**
-     * Walks up all headers. Below what is kept as a whole some may be missing, when the node began with a snapshot; from
-     * there on the history cannot be made again.
+     * Scans all headers upwards. If the node started from a snapshot, headers below the pruning boundary may be missing; the
+     * history tree cannot be rebuilt after such a gap.
      */
     private void checkChain(Genesis genesis, Columns.Head head) {
-        long keptFrom = Columns.Kept.read(store).from();
+        long keptFrom = Columns.Retained.read(store).from();
         Optional<MerkleFrontier> history = Optional.of(MerkleFrontier.EMPTY);
         Optional<Hash> parent = Optional.of(Hash.ZERO);
         for (long height = 0; height <= head.height(); height++) {
@@ -114,19 +114,19 @@ public final class StoreVerifier {
             }
             Optional<BlockHeader> header = header(height);
             if (header.isEmpty()) {
-                return; // what follows cannot be tied to anything
+                return; // later blocks cannot be linked to the chain
             }
             Hash hash = HeaderCodec.hash(header.get());
             checkLinks(header.get(), height, parent, history);
             long at = height;
             BlockHeader here = header.get();
-            new BlockRecords(
+            new BlockRecordChecker(
                             store,
                             genesis,
-                            () -> EpochSteps.after(store, here).orElse(genesis.config()),
+                            () -> EpochTransitionStore.after(store, here).orElse(genesis.config()),
                             (of, its, certificate) -> Optional.empty())
                     .examine(height, Optional.of(hash), height >= keptFrom, Optional.empty())
-                    .wrong()
+                    .corrupt()
                     .forEach(what -> findings.block(at, what));
             history = history.map(tree -> tree.append(BlockState.historyLeaf(hash)));
             parent = Optional.of(hash);
@@ -142,10 +142,10 @@ public final class StoreVerifier {
 
     private void checkHistory(BlockHeader last) {
         HistoryCheck check = new HistoryCheck(store, last);
-        while (!check.hasEnded()) {
+        while (!check.isFinished()) {
             long height = check.height();
             if (!check.next(1).changes().isEmpty()) {
-                findings.block(height, "its part of the history is missing or damaged");
+                findings.block(height, "its part of the history is missing or corrupt");
             }
         }
     }
@@ -177,7 +177,7 @@ public final class StoreVerifier {
 
     private static String unreadable(String what, Exception cause) {
         if (cause instanceof StorageException e && e.kind() != StorageException.Kind.CORRUPT) {
-            throw e; // the medium fails, which says nothing about what is on it
+            throw e; // an I/O failure does not imply corrupt data
         }
         return what + " cannot be read: " + cause.getMessage();
     }

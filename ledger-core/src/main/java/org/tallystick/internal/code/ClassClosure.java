@@ -13,8 +13,8 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractCode;
 
 /**
- * Collects the class files that a contract needs: its class, what is declared in that and in its superclasses, and all that
- * these use. The result depends on the class files alone, not on where they lie.
+ * Computes the transitive closure of a contract's class files: its class, the classes nested in it and its superclasses, and
+ * their dependencies. The result depends only on the class files, not on their location.
  *
  * <p>A class that only encloses a needed one, as another contract encloses its query, is replaced by an empty stub. The JVM
  * needs it to tell the simple name of a nested class, and to let nestmates use each other's private members.
@@ -48,9 +48,9 @@ final class ClassClosure {
         addContractType(mainClass, mainClass, contractTypes);
         Deque<String> unread = new ArrayDeque<>(classFiles.keySet());
         while (!unread.isEmpty()) {
-            String user = unread.remove();
-            for (String name : references.get(user).used()) {
-                if (add(name, user)) {
+            String referrer = unread.remove();
+            for (String name : references.get(referrer).used()) {
+                if (add(name, referrer)) {
                     unread.add(name);
                 }
             }
@@ -58,46 +58,46 @@ final class ClassClosure {
     }
 
     /** Events and reasons are found by reflection, so what a contract's class declares is needed even if no code uses it. */
-    private void addContractType(String name, String user, Set<String> seen) {
+    private void addContractType(String name, String referrer, Set<String> seen) {
         if (ClassNames.isProvided(name) || !seen.add(name)) {
             return;
         }
-        add(name, user);
+        add(name, referrer);
         ClassReferences type = references.get(name);
         type.members().forEach(member -> add(member, name));
         type.parents().forEach(parent -> addContractType(parent, name, seen));
     }
 
-    private boolean add(String name, String user) {
+    private boolean add(String name, String referrer) {
         if (ClassNames.isProvided(name) || classFiles.containsKey(name)) {
             return false;
         }
-        Bytes classFile = read(name, user);
+        Bytes classFile = read(name, referrer);
         classFiles.put(name, classFile);
         bytes += classFile.size();
         if (bytes > ContractCode.MAX_BYTES) {
-            throw tooMuch(ContractCode.MAX_BYTES + " bytes", name, user);
+            throw limitExceeded(ContractCode.MAX_BYTES + " bytes", name, referrer);
         }
         return true;
     }
 
-    private Bytes read(String name, String user) {
+    private Bytes read(String name, String referrer) {
         if (references.size() == ContractCode.MAX_CLASSES) {
-            throw tooMuch(ContractCode.MAX_CLASSES + " classes", name, user);
+            throw limitExceeded(ContractCode.MAX_CLASSES + " classes", name, referrer);
         }
         Bytes classFile = source.find(name)
                 .orElseThrow(() -> new InvalidCodeException(
                         mainClass,
-                        "the class file of " + name + (name.equals(user) ? "" : ", which " + user + " needs,")
+                        "the class file of " + name + (name.equals(referrer) ? "" : ", which " + referrer + " needs,")
                                 + " is not found"));
         references.put(name, ClassReferences.of(name, classFile));
         return classFile;
     }
 
-    private InvalidCodeException tooMuch(String limit, String name, String user) {
+    private InvalidCodeException limitExceeded(String limit, String name, String referrer) {
         return new InvalidCodeException(
                 mainClass,
-                "with all that it uses it has more than " + limit + "; the last was " + name + ", which " + user
+                "with all that it uses it has more than " + limit + "; the last was " + name + ", which " + referrer
                         + " needs. A contract cannot use the application's classes or large libraries");
     }
 

@@ -16,27 +16,30 @@ import org.objectweb.asm.MethodTooLargeException;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
-import org.tallystick.internal.brake.Brake;
+import org.tallystick.internal.brake.ExecutionLimiter;
 import org.tallystick.internal.code.check.Charge;
-import org.tallystick.internal.code.check.Members;
+import org.tallystick.internal.code.check.MemberResolver;
 import org.tallystick.model.Bytes;
 
-/** Puts all methods of a class under the {@link Brake}. The result depends on the code alone, not on the JDK. */
+/**
+ * Instruments all methods of a class with calls to the {@link ExecutionLimiter}. The result depends only on the code, not on
+ * the JDK.
+ */
 final class ClassInstrumenter extends ClassVisitor {
-    /** The most variables and operands of a method. Each frame is written out in full, so this bounds that work. */
+    /** Maximum number of local variables and operands per method. Bounds the work of expanding stack map frames. */
     private static final int MAX_SLOTS = 1_000;
 
-    private final Members members;
+    private final MemberResolver members;
     private final Map<String, StepCounter> methods = new HashMap<>();
     private final List<Bridge> bridges = new ArrayList<>();
     private final String self;
     private final boolean isInterface;
     private int instanceFields;
 
-    /** A method that stands for a method reference, as the body of a lambda would. */
+    /** A synthetic method that wraps a method reference, like a lambda body. */
     private record Bridge(String name, String descriptor, Handle target, int line) {}
 
-    private ClassInstrumenter(ClassReader reader, ClassWriter out, Members members) {
+    private ClassInstrumenter(ClassReader reader, ClassWriter out, MemberResolver members) {
         super(Opcodes.ASM9, out);
         this.members = members;
         this.self = reader.getClassName();
@@ -44,12 +47,12 @@ final class ClassInstrumenter extends ClassVisitor {
     }
 
     /** The instrumented class file, or throws {@link InvalidCodeException}. */
-    static byte[] instrument(String name, Bytes classFile, Members members) {
+    static byte[] instrument(String name, Bytes classFile, MemberResolver members) {
         try {
             ClassReader reader = new ClassReader(classFile.toArray());
             ClassWriter out = new ClassWriter(0);
             ClassInstrumenter instrumenter = new ClassInstrumenter(reader, out, members);
-            reader.accept(instrumenter.new Survey(), ClassReader.SKIP_DEBUG);
+            reader.accept(instrumenter.new SizingPass(), ClassReader.SKIP_DEBUG);
             reader.accept(instrumenter, ClassReader.EXPAND_FRAMES);
             return out.toByteArray();
         } catch (MethodTooLargeException e) {
@@ -65,9 +68,9 @@ final class ClassInstrumenter extends ClassVisitor {
         }
     }
 
-    /** The first pass, which learns the size of each method. */
-    private final class Survey extends ClassVisitor {
-        Survey() {
+    /** The first pass, which measures each method. */
+    private final class SizingPass extends ClassVisitor {
+        SizingPass() {
             super(Opcodes.ASM9);
         }
 
@@ -118,8 +121,8 @@ final class ClassInstrumenter extends ClassVisitor {
     }
 
     /**
-     * What a lambda or method reference is to call. A method of the JDK or the core is called through a bridge in this
-     * class, so that it is counted when a stream calls it.
+     * Returns the target for a lambda or method reference. A JDK or core method is called through a bridge in this class, so
+     * that it is metered when a stream calls it.
      *
      * @param factory the descriptor of the instruction that makes the lambda from what it captures
      */

@@ -2,7 +2,7 @@ package org.tallystick.internal.code;
 
 import org.tallystick.internal.code.check.CodeCheck;
 
-/** Tells the classes that every node has from those that a contract must bring. Takes binary names. */
+/** Distinguishes classes provided by every node from those that a contract must bundle. Takes binary names. */
 final class ClassNames {
     private ClassNames() {}
 

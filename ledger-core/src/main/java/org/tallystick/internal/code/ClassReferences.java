@@ -21,8 +21,8 @@ import org.objectweb.asm.signature.SignatureVisitor;
 import org.tallystick.model.Bytes;
 
 /**
- * The classes that one class file names, by their binary names. Of annotations only the core's count: a node reads no
- * others, and the JVM skips those whose class is missing. So {@code @Component} does not put Spring on a ledger.
+ * Collects the binary names of the classes that a class file references. Only the core's annotations are included: nodes read
+ * no others, and the JVM skips annotations whose class is missing. So {@code @Component} does not pull Spring onto the ledger.
  */
 final class ClassReferences extends ClassVisitor {
     private final SortedSet<String> used = new TreeSet<>();

@@ -4,14 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.tallystick.internal.brake.Brake;
-import org.tallystick.internal.brake.BrakeError;
-import org.tallystick.internal.code.check.Members;
+import org.tallystick.internal.brake.ExecutionLimiter;
+import org.tallystick.internal.brake.ExecutionLimitError;
+import org.tallystick.internal.code.check.MemberResolver;
 import org.tallystick.model.ContractCode;
 
 /**
- * Defines the instrumented classes of one version of a contract. They see one another, the JDK and the core, and nothing else
- * of the host. It holds no resource: the JVM unloads it once nothing refers to the contract.
+ * Class loader for the instrumented classes of one contract version. They can access each other, the JDK and the core, but no
+ * other host classes. It holds no resources, and is unloaded once the contract is unreachable.
  */
 final class CodeLoader extends ClassLoader {
     private final ContractCode code;
@@ -19,14 +19,14 @@ final class CodeLoader extends ClassLoader {
 
     /** Instruments code that has passed the check, or throws {@link InvalidCodeException}. */
     CodeLoader(ContractCode code) {
-        super(BrakeError.LOADER_PREFIX + code.id() + "-v" + code.version(), CodeLoader.class.getClassLoader());
+        super(ExecutionLimitError.LOADER_PREFIX + code.id() + "-v" + code.version(), CodeLoader.class.getClassLoader());
         this.code = code;
-        Members members = new Members(code);
+        MemberResolver members = new MemberResolver(code);
         code.classes()
                 .forEach((name, classFile) ->
                         undefined.put(name, ClassInstrumenter.instrument(name, classFile, members)));
         clearAssertionStatus(); // -ea is a setting of one host
-        Brake.class.getModule().addExports(Brake.class.getPackageName(), getUnnamedModule());
+        ExecutionLimiter.class.getModule().addExports(ExecutionLimiter.class.getPackageName(), getUnnamedModule());
     }
 
     ContractCode code() {
@@ -45,7 +45,7 @@ final class CodeLoader extends ClassLoader {
         return classes;
     }
 
-    /** Also runs every static initialiser, so that no call is the first to do so. Needs a brake. */
+    /** Also runs every static initialiser, so that no call triggers initialisation. Requires an active execution limiter. */
     List<Class<?>> initialiseAll() throws ClassNotFoundException {
         List<Class<?>> classes = linkAll();
         for (Class<?> type : classes) {

@@ -9,22 +9,21 @@ import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import org.tallystick.contract.Contract;
-import org.tallystick.internal.brake.BrakeLimits;
+import org.tallystick.internal.brake.ExecutionLimits;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractCode;
 import org.tallystick.model.ContractId;
 
 /**
- * Makes the code that stands on a ledger from a contract's classes. The class files stay as the compiler wrote them, so the
- * same classes and settings give the same hash from a class path and from a jar. What it returns has been loaded once, as a
- * node would load it. Safe for use by several threads.
+ * Packages a contract's classes as on-chain code. Class files are not modified, so the same classes and settings give the same
+ * hash from a class path or a jar. The result is test-loaded once, as a node would load it. Thread-safe.
  */
 public final class CodePackager {
     private static final int MAX_CACHED_SETTINGS = 16;
     private static final ContractId UNKNOWN = new ContractId("contract");
 
-    /** By encoded settings. An entry holds bytes only, and ends with the contract's class. */
-    private static final ClassValue<Map<Bytes, ContractCode>> PACKAGED = new ClassValue<>() {
+    /** Cache keyed by encoded settings. Entries contain only bytes, and are collected with the contract's class. */
+    private static final ClassValue<Map<Bytes, ContractCode>> CACHE = new ClassValue<>() {
         @Override
         protected Map<Bytes, ContractCode> computeValue(Class<?> type) {
             return new ConcurrentHashMap<>();
@@ -34,16 +33,16 @@ public final class CodePackager {
     private CodePackager() {}
 
     /**
-     * Packages a contract from the class files that its class loader offers. Cheap from the second time on.
+     * Packages a contract from its class loader's class files. The result is cached.
      *
-     * @throws InvalidCodeException when no node would run it
+     * @throws InvalidCodeException if nodes would reject the code
      */
     public static ContractCode of(Contract<?> contract) {
         Optional<ContractCode> loadedFrom = LoadedCode.codeOf(contract);
         if (loadedFrom.isPresent()) {
             return loadedFrom.get();
         }
-        Map<Bytes, ContractCode> packaged = PACKAGED.get(contract.getClass());
+        Map<Bytes, ContractCode> packaged = CACHE.get(contract.getClass());
         Bytes settings = LoadedCode.encodedSettings(contract);
         ContractCode code = packaged.get(settings);
         if (code == null || !code.id().equals(contract.id()) || code.version() != contract.version()) {
@@ -74,7 +73,7 @@ public final class CodePackager {
         ContractCode draft = draft(type.getName(), ClassSource.of(type.getClassLoader()));
         ContractConstructors.of(type, draft.classes().get(type.getName())).requireSettingsKept(contract);
         ContractCode code = LoadedCode.describe(contract, draft);
-        LoadedCode.load(code, BrakeLimits.LEADER);
+        LoadedCode.load(code, ExecutionLimits.LEADER);
         return code;
     }
 
@@ -118,7 +117,7 @@ public final class CodePackager {
      */
     public static ContractCode ofJar(ContractJar jar, String name, Optional<String> settings) {
         ContractCode code = LoadedCode.complete(draft(jar.contract(name), jar::find), settings);
-        LoadedCode.load(code, BrakeLimits.LEADER);
+        LoadedCode.load(code, ExecutionLimits.LEADER);
         return code;
     }
 

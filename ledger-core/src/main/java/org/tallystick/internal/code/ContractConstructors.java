@@ -19,7 +19,7 @@ record ContractConstructors(Optional<Constructor<?>> plain, Optional<Constructor
     /** Finds them, or throws {@link InvalidCodeException} if the class has others. */
     static ContractConstructors of(Class<?> type, Bytes classFile) {
         if (!Contract.class.isAssignableFrom(type) || Modifier.isAbstract(type.getModifiers())) {
-            throw new InvalidCodeException(type.getName(), "it is abstract, or no contract; extend RecordContract");
+            throw new InvalidCodeException(type.getName(), "it is abstract or not a contract; extend RecordContract");
         }
         Constructor<?> plain = null;
         Constructor<?> withSettings = null;
@@ -51,7 +51,7 @@ record ContractConstructors(Optional<Constructor<?>> plain, Optional<Constructor
                 new ContractCodec.SettingsCodec(constructor.getParameterTypes()[0].asSubclass(Record.class)));
     }
 
-    /** Refuses a contract that takes settings, and does not tell which it was given. */
+    /** Rejects a contract that takes settings but does not expose them. */
     void requireSettingsKept(Contract<?> contract) {
         if (withSettings.isPresent() && contract.settings().isEmpty()) {
             throw settingsNotKept(withSettings.get());

@@ -26,17 +26,17 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractCode;
 
 /**
- * The class files of a jar, also of an application that Spring Boot has packaged. Reading it runs nothing, and is bounded by
- * what is really inflated, whatever the jar says of its sizes. For one thread.
+ * Reads the class files of a jar, including a Spring Boot executable jar. Runs no code. To resist zip bombs, limits apply to
+ * the bytes actually inflated, not to declared sizes. Not thread-safe.
  */
 public final class ContractJar {
-    /** The most bytes that one pass over a jar inflates. */
+    /** Maximum number of bytes inflated per pass. */
     static final long MAX_INFLATED_BYTES = 512L << 20;
 
-    /** The most bytes of class files that are kept. */
+    /** Maximum total size of retained class files, in bytes. */
     static final long MAX_CLASS_BYTES = 64L << 20;
 
-    /** The most entries in one pass. */
+    /** Maximum number of entries per pass. */
     static final int MAX_ENTRIES = 200_000;
 
     /** Each takes a pass over the nested libraries. */
@@ -71,7 +71,7 @@ public final class ContractJar {
         ContractJar read = new ContractJar(jar);
         read.new Pass(Optional.empty()).run();
         if (read.classes.isEmpty() && read.oversized.isEmpty()) {
-            throw invalid("it is no jar, or has no classes");
+            throw invalid("it is not a jar, or has no classes");
         }
         read.contracts = read.classes.keySet().stream().filter(read::isContract).toList();
         if (read.contracts.isEmpty()) {
@@ -169,12 +169,12 @@ public final class ContractJar {
         }
 
         void run() {
-            try (ZipInputStream zip = new Counted(new ByteArrayInputStream(jar.toArray()))) {
+            try (ZipInputStream zip = new CountingZipStream(new ByteArrayInputStream(jar.toArray()))) {
                 for (ZipEntry entry = next(zip); entry != null; entry = next(zip)) {
                     boolean isLibrary = LIBRARY_ENTRY.matcher(entry.getName()).matches();
                     hasLibraries |= isLibrary;
                     if (libraryPackage.isEmpty()) {
-                        keep(entry, zip, classes);
+                        collect(entry, zip, classes);
                     } else if (isLibrary) {
                         readLibrary(zip);
                     }
@@ -182,7 +182,7 @@ public final class ContractJar {
             } catch (InvalidCodeException e) {
                 throw e;
             } catch (IOException | IllegalArgumentException e) {
-                throw invalid("it is damaged: " + e.getMessage());
+                throw invalid("it is corrupt: " + e.getMessage());
             }
         }
 
@@ -191,9 +191,9 @@ public final class ContractJar {
                 @Override
                 public void close() {}
             };
-            try (ZipInputStream zip = new Counted(staysOpen)) {
+            try (ZipInputStream zip = new CountingZipStream(staysOpen)) {
                 for (ZipEntry entry = next(zip); entry != null; entry = next(zip)) {
-                    keep(entry, zip, libraryClasses);
+                    collect(entry, zip, libraryClasses);
                 }
             }
         }
@@ -205,7 +205,7 @@ public final class ContractJar {
             return zip.getNextEntry();
         }
 
-        private void keep(ZipEntry entry, InputStream content, Map<String, Bytes> kept) throws IOException {
+        private void collect(ZipEntry entry, InputStream content, Map<String, Bytes> kept) throws IOException {
             Matcher path = CLASS_ENTRY.matcher(entry.getName());
             if (entry.getName().length() > MAX_ENTRY_NAME || !path.matches()) {
                 return;
@@ -230,9 +230,9 @@ public final class ContractJar {
             }
         }
 
-        /** Counts all that is inflated, also while an entry is skipped. */
-        private final class Counted extends ZipInputStream {
-            Counted(InputStream in) {
+        /** Counts all inflated bytes, including those of skipped entries. */
+        private final class CountingZipStream extends ZipInputStream {
+            CountingZipStream(InputStream in) {
                 super(in);
             }
 

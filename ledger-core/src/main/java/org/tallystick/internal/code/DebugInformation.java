@@ -7,7 +7,10 @@ import org.objectweb.asm.ClassWriter;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractCode;
 
-/** Tells an edit of comments or layout from an edit of a contract. Both change its hash, as class files have line numbers. */
+/**
+ * Distinguishes changes to comments or formatting from changes to logic. Both change the code hash, as class files contain line
+ * numbers.
+ */
 public final class DebugInformation {
     private DebugInformation() {}
 

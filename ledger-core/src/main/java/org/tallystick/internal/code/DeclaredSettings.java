@@ -24,8 +24,11 @@ final class DeclaredSettings {
                 settings.asSubclass(Record.class), type -> constantNames(type, code), code.settings());
     }
 
-    /** Refuses a forged enum whose initialiser gives the settings another meaning than voters were shown. Runs code. */
-    static void requireTrue(ContractCode code, ContractConstructors constructors) throws MalformedException {
+    /**
+     * Rejects a forged enum whose initialiser gives the settings a different meaning from the one shown to voters. Runs
+     * contract code.
+     */
+    static void requireConsistent(ContractCode code, ContractConstructors constructors) throws MalformedException {
         if (constructors.withSettings().isPresent()
                 && !constructors
                         .settingsCodec()

@@ -3,7 +3,7 @@ package org.tallystick.internal.code;
 import java.util.List;
 import org.tallystick.model.SafeText;
 
-/** Says why classes cannot be packaged or loaded as a contract. Holds text only, so it keeps no class loader alive. */
+/** Thrown when classes cannot be packaged or loaded as a contract. Contains only text, so it does not retain a class loader. */
 public final class InvalidCodeException extends IllegalArgumentException {
     private static final long serialVersionUID = 1L;
     private static final int MAX_PROBLEM_LENGTH = 1_000;

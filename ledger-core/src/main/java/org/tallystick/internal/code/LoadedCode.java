@@ -12,37 +12,38 @@ import org.tallystick.contract.Contract;
 import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.RecordContract;
-import org.tallystick.internal.brake.Brake;
-import org.tallystick.internal.brake.BrakeError;
-import org.tallystick.internal.brake.BrakeLimits;
+import org.tallystick.internal.brake.ExecutionLimiter;
+import org.tallystick.internal.brake.ExecutionLimitError;
+import org.tallystick.internal.brake.ExecutionLimits;
 import org.tallystick.internal.code.check.CodeCheck;
-import org.tallystick.internal.code.check.FrozenCheck;
+import org.tallystick.internal.code.check.ImmutabilityCheck;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractCode;
 import org.tallystick.model.SafeText;
 import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.RecordValue;
 
-/** Turns the code of a version into a contract that runs in a class loader of its own. Safe for use by several threads. */
+/** Loads contract code into an isolated class loader. Thread-safe. */
 public final class LoadedCode {
     private LoadedCode() {}
 
     /**
-     * Checks the classes, runs their static initialisers and the constructor, and compares the contract with what the code
-     * declares. All that runs under one {@link Brake}, and the contract runs only under one. Each call makes a new class loader, which is freed when the contract is no longer reachable.
+     * Checks the classes, runs their static initialisers and the constructor under one {@link ExecutionLimiter}, and verifies
+     * the contract against its declared metadata. The contract itself can run only under a limiter. Each call creates a class
+     * loader, which is freed once the contract is unreachable.
      *
      * @return a {@link RecordContract} if the main class is one
      * @throws InvalidCodeException with all problems of the first step that finds any
      */
     public static Contract<?> load(ContractCode code) {
-        return load(code, BrakeLimits.VOTER);
+        return load(code, ExecutionLimits.VOTER);
     }
 
-    static Contract<?> load(ContractCode code, BrakeLimits limits) {
+    static Contract<?> load(ContractCode code, ExecutionLimits limits) {
         return open(code, limits, (constructors, classes) -> {
             Contract<?> contract = construct(constructors, code.settings(), classes);
             requireAsDeclared(code, describe(contract, code));
-            DeclaredSettings.requireTrue(code, constructors);
+            DeclaredSettings.requireConsistent(code, constructors);
             if (contract instanceof RecordContract records) {
                 requireNone(code.mainClass(), UndeclaredWrites.in(code, records));
             }
@@ -51,9 +52,9 @@ public final class LoadedCode {
     }
 
     /**
-     * What would keep a node from loading some code, as far as that can be told without running any of it: what {@link
-     * CodeCheck} finds, methods that are too large to be counted, classes that the JVM refuses, and wrong constructors. The
-     * JVM has a say in it, so the answer must not decide the outcome of a transaction.
+     * Returns the load problems that can be found without running the code: {@link CodeCheck} findings, methods too large to
+     * instrument, classes that the JVM rejects, and invalid constructors. The result depends on the JVM, so it must not affect
+     * a transaction's outcome.
      */
     public static List<String> problems(ContractCode code) {
         try {
@@ -62,16 +63,16 @@ public final class LoadedCode {
         } catch (InvalidCodeException e) {
             return e.problems();
         } catch (RuntimeException | LinkageError | AssertionError | AnnotationFormatError | StackOverflowError e) {
-            // One governor's bytes must not keep the others from listing and opposing its proposal.
+            // A malicious upload must not prevent other governors from listing and opposing its proposal.
             return new InvalidCodeException(code.mainClass(), "its classes cannot be read: " + e).problems();
         }
     }
 
     /**
-     * The settings of some code for people, such as {@code Settings[percent=3]}; empty if it has none. Runs none of the code.
-     * Settings that cannot be read are given in hexadecimal.
+     * Formats the settings for display, such as {@code Settings[percent=3]}; empty if there are none. Unreadable settings are
+     * shown in hexadecimal. Runs no contract code.
      */
-    public static Optional<String> settingsInWords(ContractCode code) {
+    public static Optional<String> describeSettings(ContractCode code) {
         if (code.settings().size() == 0) {
             return Optional.empty();
         }
@@ -84,11 +85,11 @@ public final class LoadedCode {
             return Optional.empty();
         }
         try {
-            return new Brake(new BrakeLimits(0, 0, 0))
+            return new ExecutionLimiter(new ExecutionLimits(0, 0, 0))
                     .run(() -> Optional.of(DeclaredSettings.of(code, constructorsOf(code))));
         } catch (MalformedException
                 | RuntimeException
-                | BrakeError
+                | ExecutionLimitError
                 | LinkageError
                 | AssertionError
                 | AnnotationFormatError
@@ -103,7 +104,7 @@ public final class LoadedCode {
             loader.linkAll();
             return constructorsIn(loader);
         } catch (ClassNotFoundException | LinkageError | StackOverflowError e) {
-            throw new InvalidCodeException(code.mainClass(), inWords(e));
+            throw new InvalidCodeException(code.mainClass(), describeFailure(e));
         }
     }
 
@@ -125,13 +126,13 @@ public final class LoadedCode {
     }
 
     /**
-     * Learns id, version, schema and settings by constructing the contract.
+     * Determines the id, version, schema and settings by constructing the contract.
      *
      * @param draft of which only the classes count
      * @param settings as JSON; if empty, the constructor without parameters chooses them
      */
     static ContractCode complete(ContractCode draft, Optional<String> settings) {
-        return open(draft, BrakeLimits.LEADER, (constructors, classes) -> {
+        return open(draft, ExecutionLimits.LEADER, (constructors, classes) -> {
             if (settings.isPresent()) {
                 Bytes encoded = constructors
                         .settingsCodec()
@@ -152,7 +153,7 @@ public final class LoadedCode {
         String simpleName = name.substring(Math.max(name.lastIndexOf('.'), name.lastIndexOf('$')) + 1);
         return new IllegalArgumentException("it needs settings, with the fields "
                 + constructors.settingsCodec().orElseThrow().fieldNames() + "; a command takes each as --set "
-                + simpleName + ".FIELD=VALUE, and a bench takes all in startFrom(jar, settings)");
+                + simpleName + ".FIELD=VALUE, and the test harness takes all in startFrom(jar, settings)");
     }
 
     /** The classes of some code, with the id, version, schema and settings of an instance. */
@@ -176,27 +177,27 @@ public final class LoadedCode {
                 throws ReflectiveOperationException, MalformedException;
     }
 
-    private static <T> T open(ContractCode code, BrakeLimits limits, Work<T> work) {
+    private static <T> T open(ContractCode code, ExecutionLimits limits, Work<T> work) {
         CodeLoader loader = checkedLoader(code);
         try {
-            return new Brake(limits).run(() -> {
+            return new ExecutionLimiter(limits).run(() -> {
                 List<Class<?>> classes = loader.initialiseAll();
                 return work.run(constructorsIn(loader), classes);
             });
         } catch (InvalidCodeException e) {
             throw e;
         } catch (Exception
-                | BrakeError
+                | ExecutionLimitError
                 | LinkageError
                 | AssertionError
                 | AnnotationFormatError
                 | StackOverflowError e) {
-            throw new InvalidCodeException(code.mainClass(), inWords(e));
+            throw new InvalidCodeException(code.mainClass(), describeFailure(e));
         }
     }
 
-    private static String inWords(Throwable thrown) {
-        if (thrown instanceof BrakeError) {
+    private static String describeFailure(Throwable thrown) {
+        if (thrown instanceof ExecutionLimitError) {
             return "constructing it ends with " + thrown;
         } else if (thrown instanceof InvocationTargetException) {
             return "its constructor throws " + thrown.getCause();
@@ -205,7 +206,7 @@ public final class LoadedCode {
         } else if (thrown instanceof MalformedException) {
             return "its settings do not fit: " + thrown.getMessage();
         } else if (thrown instanceof LinkageError) {
-            return "the JVM refuses a class: " + thrown;
+            return "the JVM rejects a class: " + thrown;
         }
         return thrown instanceof IllegalArgumentException ? thrown.getMessage() : thrown.toString();
     }
@@ -235,11 +236,11 @@ public final class LoadedCode {
         if (contract instanceof RecordContract records) {
             requireOwnRecords(records.codec()); // making the codec ends its construction
         }
-        requireNone(contract.getClass().getName(), FrozenCheck.problems(contract, classes));
+        requireNone(contract.getClass().getName(), ImmutabilityCheck.problems(contract, classes));
         return contract instanceof RecordContract ? contract : new LoadedRawContract<>(contract);
     }
 
-    /** Else a contract could answer in the place of a built-in one. */
+    /** Prevents a contract from impersonating a built-in one. */
     private static void requireOwnRecords(ContractCodec codec) {
         for (Class<?> type : codec.types()) {
             boolean isRequest = Call.class.isAssignableFrom(type) || Query.class.isAssignableFrom(type);
@@ -256,12 +257,12 @@ public final class LoadedCode {
         } else if (!declared.settings().equals(actual.settings())) {
             throw new IllegalArgumentException("it has other settings than are declared");
         } else if (!declared.schema().equals(actual.schema())
-                && !formOf(declared).equals(formOf(actual))) {
+                && !schemaOf(declared).equals(schemaOf(actual))) {
             throw new IllegalArgumentException("its classes have another schema than is declared");
         }
     }
 
-    private static Optional<ContractSchema> formOf(ContractCode code) {
+    private static Optional<ContractSchema> schemaOf(ContractCode code) {
         try {
             String json = new String(code.schema().toArray(), StandardCharsets.UTF_8);
             return json.isEmpty()

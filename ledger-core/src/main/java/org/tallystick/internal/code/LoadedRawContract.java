@@ -8,7 +8,7 @@ import org.tallystick.contract.StateReader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 
-/** A loaded contract without records. Asking for its id, version or settings runs none of its code. */
+/** A loaded contract without records. Reading its id, version or settings runs no contract code. */
 final class LoadedRawContract<C> implements Contract<C> {
     private final Contract<C> contract;
     private final ContractId id;

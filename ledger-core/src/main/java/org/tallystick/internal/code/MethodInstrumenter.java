@@ -11,76 +11,75 @@ import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
-import org.tallystick.internal.brake.Brake;
+import org.tallystick.internal.brake.ExecutionLimiter;
 import org.tallystick.internal.brake.Replacements;
 import org.tallystick.internal.brake.Sizes;
 import org.tallystick.internal.code.check.Charge;
 
 /**
- * Puts one method under the {@link Brake}. It needs expanded frames.
+ * Instruments one method with calls to the {@link ExecutionLimiter}. Requires expanded frames.
  *
- * <p>The method pays for all its instructions when it begins, at each jump back for those that it jumps over, and at each
- * handler for all again. No path can take more steps than that, and straight code runs without counting.
+ * <p>All of the method's instructions are charged on entry and again at each exception handler; each backward jump is charged
+ * for the instructions that it spans. This bounds every path, and straight-line code needs no counting.
  *
- * <p>Handlers are entered through a few instructions at the end of the method, which no handler covers. So what the brake
- * throws there leaves the method, also where a handler covers itself.
+ * <p>Handlers are entered through trampolines at the end of the method, which no handler covers. An error that the limiter
+ * throws there leaves the method, even if a handler covers itself.
  *
- * <p>The brake and the method's depth stand in two variables after the method's own. Line numbers and the names of
- * variables stay as they are.
+ * <p>The limiter and the call depth are stored in two extra local variables. Line numbers and variable names are preserved.
  */
 final class MethodInstrumenter extends StepCounter {
     /** The JVM takes about as long to throw and unwind. */
-    private static final int STEPS_OF_A_THROW = 500;
+    private static final int STEPS_PER_THROW = 500;
 
-    /** A frame counts once more in the depth for each time that it has this many variables and operands. */
-    private static final int SLOTS_OF_A_FRAME = 32;
+    /** Each multiple of this many variables and operands adds one to a frame's weight in the call depth. */
+    private static final int SLOTS_PER_FRAME = 32;
 
     /** The JVM needs much stack of its own to initialise a class. */
-    private static final int FRAMES_OF_AN_INITIALISER = 4;
+    private static final int FRAMES_PER_INITIALISER = 4;
 
     private static final int ADDED_STACK = 8;
     private static final String REPLACEMENTS = Type.getInternalName(Replacements.class);
 
     private final ClassInstrumenter owner;
-    private final StepCounter whole;
+    private final StepCounter totals;
     private final String name;
     private final String descriptor;
-    private final int brakeVariable;
+    private final int limiterVariable;
     private final int depthVariable;
     private final int frames;
     private final SizeCharges charges;
     private final Label prologue = new Label();
     private final Map<Label, Integer> stepsBefore = new HashMap<>();
-    private final Map<Label, Label> entriesOfHandlers = new LinkedHashMap<>();
-    private final Map<Label, Frame> framesOfHandlers = new HashMap<>();
+    private final Map<Label, Label> handlerEntries = new LinkedHashMap<>();
+    private final Map<Label, Frame> handlerFrames = new HashMap<>();
     private Label lastLabel;
     private int line;
 
     private record Frame(List<Object> locals, List<Object> stack) {}
 
-    /** @param whole has seen the whole method */
-    MethodInstrumenter(ClassInstrumenter owner, MethodVisitor out, StepCounter whole, String name, String descriptor) {
+    /** @param totals the totals from a previous pass over the method */
+    MethodInstrumenter(ClassInstrumenter owner, MethodVisitor out, StepCounter totals, String name, String descriptor) {
         super(out);
         this.owner = owner;
-        this.whole = whole;
+        this.totals = totals;
         this.name = name;
         this.descriptor = descriptor;
-        this.brakeVariable = whole.maxLocals();
-        this.depthVariable = brakeVariable + 1;
-        this.frames = (name.equals("<clinit>") ? FRAMES_OF_AN_INITIALISER : 1)
-                + (whole.maxLocals() + whole.maxStack()) / SLOTS_OF_A_FRAME;
-        this.charges = new SizeCharges(out, brakeVariable, depthVariable + 1);
+        this.limiterVariable = totals.maxLocals();
+        this.depthVariable = limiterVariable + 1;
+        this.frames = (name.equals("<clinit>") ? FRAMES_PER_INITIALISER : 1)
+                + (totals.maxLocals() + totals.maxStack()) / SLOTS_PER_FRAME;
+        this.charges = new SizeCharges(out, limiterVariable, depthVariable + 1);
     }
 
     @Override
     public void visitCode() {
         mv.visitCode();
         mv.visitLabel(prologue);
-        charges.push(whole.steps());
+        charges.push(totals.steps());
         charges.push(frames);
-        charges.callStatic("enter", "(II)L" + SizeCharges.BRAKE + ";");
+        charges.callStatic("enter", "(II)L" + SizeCharges.LIMITER + ";");
         mv.visitInsn(Opcodes.DUP);
-        mv.visitVarInsn(Opcodes.ASTORE, brakeVariable);
+        mv.visitVarInsn(Opcodes.ASTORE, limiterVariable);
         charges.call("depth", "()I");
         mv.visitVarInsn(Opcodes.ISTORE, depthVariable);
         if (name.equals("<init>")) {
@@ -90,7 +89,7 @@ final class MethodInstrumenter extends StepCounter {
 
     @Override
     public void visitTryCatchBlock(Label start, Label end, Label handler, String type) {
-        super.visitTryCatchBlock(start, end, entriesOfHandlers.computeIfAbsent(handler, first -> new Label()), type);
+        super.visitTryCatchBlock(start, end, handlerEntries.computeIfAbsent(handler, first -> new Label()), type);
     }
 
     @Override
@@ -107,7 +106,7 @@ final class MethodInstrumenter extends StepCounter {
         if (steps() == 0) {
             super.visitLineNumber(number, prologue);
         }
-        if (steps() > 0 || whole.beginsWithJumpTarget()) {
+        if (steps() > 0 || totals.beginsWithJumpTarget()) {
             super.visitLineNumber(number, start);
         }
     }
@@ -125,17 +124,17 @@ final class MethodInstrumenter extends StepCounter {
         for (Object local : all) {
             slots += Opcodes.LONG.equals(local) || Opcodes.DOUBLE.equals(local) ? 2 : 1;
         }
-        if (slots > brakeVariable) {
+        if (slots > limiterVariable) {
             throw new IllegalArgumentException("a frame has more variables than its method");
         }
-        for (; slots < brakeVariable; slots++) {
+        for (; slots < limiterVariable; slots++) {
             all.add(Opcodes.TOP);
         }
-        all.add(SizeCharges.BRAKE);
+        all.add(SizeCharges.LIMITER);
         all.add(Opcodes.INTEGER);
         Frame frame = new Frame(all, Arrays.asList(Arrays.copyOf(stack, stackCount)));
-        if (entriesOfHandlers.containsKey(lastLabel)) {
-            framesOfHandlers.putIfAbsent(lastLabel, frame);
+        if (handlerEntries.containsKey(lastLabel)) {
+            handlerFrames.putIfAbsent(lastLabel, frame);
         }
         write(frame);
     }
@@ -170,7 +169,7 @@ final class MethodInstrumenter extends StepCounter {
             earliest = Math.min(earliest, stepsBefore.getOrDefault(other, Integer.MAX_VALUE));
         }
         if (earliest != Integer.MAX_VALUE) {
-            charges.loadBrake();
+            charges.loadLimiter();
             charges.push(steps() - earliest + 1);
             charges.call("step", "(I)V");
         }
@@ -182,7 +181,7 @@ final class MethodInstrumenter extends StepCounter {
             charges.copyOfText(); // which the JDK makes when it prints a list of such objects
         }
         if (opcode >= Opcodes.IRETURN && opcode <= Opcodes.RETURN) {
-            charges.loadBrake();
+            charges.loadLimiter();
             mv.visitVarInsn(Opcodes.ILOAD, depthVariable);
             charges.push(frames);
             charges.call("leave", "(II)V");
@@ -249,17 +248,17 @@ final class MethodInstrumenter extends StepCounter {
 
     @Override
     public void visitMaxs(int stack, int locals) {
-        entriesOfHandlers.forEach((handler, entry) -> {
-            if (!framesOfHandlers.containsKey(handler)) {
+        handlerEntries.forEach((handler, entry) -> {
+            if (!handlerFrames.containsKey(handler)) {
                 throw new IllegalArgumentException("a handler has no stack map frame");
             }
             mv.visitLabel(entry);
-            write(framesOfHandlers.get(handler));
+            write(handlerFrames.get(handler));
             mv.visitInsn(Opcodes.DUP);
-            charges.loadBrake();
+            charges.loadLimiter();
             mv.visitInsn(Opcodes.SWAP);
             mv.visitVarInsn(Opcodes.ILOAD, depthVariable);
-            charges.push(STEPS_OF_A_THROW + whole.steps());
+            charges.push(STEPS_PER_THROW + totals.steps());
             charges.call("caught", "(Ljava/lang/Object;II)V");
             mv.visitJumpInsn(Opcodes.GOTO, handler);
         });

@@ -15,13 +15,13 @@ import org.tallystick.model.ContractCode;
 import org.tallystick.schema.ContractSchema;
 
 /**
- * Finds the names by which other contracts reach a version's queries: the binary names of their classes. A release must keep
- * those of its contract, and take none of another's. Runs nothing, and gives the same on every JDK.
+ * Finds the binary class names by which other contracts address a version's queries. A release must preserve its own query
+ * names, and must not reuse another contract's. Runs no code, and is independent of the JDK.
  */
 public final class QueryNames {
     private QueryNames() {}
 
-    /** The classes of some code that are queries of its schema. A class file that cannot be read is none. */
+    /** Returns the classes that are queries in the schema. Unreadable class files are ignored. */
     public static SortedSet<String> of(ContractCode code, ContractSchema schema) {
         Set<String> queries =
                 schema.queries().stream().map(query -> query.type().name()).collect(Collectors.toSet());

@@ -8,19 +8,19 @@ import org.objectweb.asm.Handle;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
-import org.tallystick.internal.brake.Brake;
+import org.tallystick.internal.brake.ExecutionLimiter;
 import org.tallystick.internal.brake.Sizes;
 import org.tallystick.internal.code.check.Charge;
 
 /**
- * Writes the instructions that charge the {@link Brake} for an operation whose cost depends on its operands, before it
- * happens. Each leaves the operand stack as it found it, and has no branch.
+ * Emits bytecode that charges the {@link ExecutionLimiter} in advance for operations whose cost depends on their operands. Each
+ * sequence is branch-free, and leaves the operand stack unchanged.
  */
 final class SizeCharges {
-    static final String BRAKE = Type.getInternalName(Brake.class);
+    static final String LIMITER = Type.getInternalName(ExecutionLimiter.class);
 
     private static final Type OBJECT = Type.getType(Object.class);
-    private static final int BYTES_OF_A_STACK_TRACE = 4 << 10;
+    private static final int BYTES_PER_STACK_TRACE = 4 << 10;
 
     /** Members that read or change their operands in place. They cost steps, and no memory. */
     private static final Set<String> IN_PLACE = Set.of(
@@ -65,11 +65,11 @@ final class SizeCharges {
             "retainAll");
 
     private final MethodVisitor out;
-    private final int brakeVariable;
+    private final int limiterVariable;
     private final int firstSpare;
     private int maxLocals;
 
-    /** An operand that stands in a spare variable meanwhile. */
+    /** An operand spilled to a spare local variable. */
     private record Operand(Type type, int variable) {
         boolean isObject() {
             return type.getSort() == Type.OBJECT || type.getSort() == Type.ARRAY;
@@ -77,9 +77,9 @@ final class SizeCharges {
     }
 
     /** @param firstSpare from this variable on, all are free */
-    SizeCharges(MethodVisitor out, int brakeVariable, int firstSpare) {
+    SizeCharges(MethodVisitor out, int limiterVariable, int firstSpare) {
         this.out = out;
-        this.brakeVariable = brakeVariable;
+        this.limiterVariable = limiterVariable;
         this.firstSpare = firstSpare;
         this.maxLocals = firstSpare;
     }
@@ -90,7 +90,7 @@ final class SizeCharges {
     }
 
     /**
-     * Around a call of a method or constructor.
+     * Charges for a method or constructor call.
      *
      * @param call writes the call itself
      */
@@ -112,7 +112,7 @@ final class SizeCharges {
         call.run();
         if (charge == Charge.LINK) {
             out.visitInsn(Opcodes.DUP);
-            loadBrake();
+            loadLimiter();
             out.visitInsn(Opcodes.SWAP);
             sum(operands, "links");
             call("link", "(Ljava/lang/Object;J)V");
@@ -121,7 +121,7 @@ final class SizeCharges {
 
     private void chargeOperands(Charge charge, String name, List<Operand> operands, List<Operand> arguments) {
         String deepSize = USES_EQUALS.contains(name) ? "comparedSize" : "deepSize";
-        loadBrake();
+        loadLimiter();
         switch (charge) {
             case SIZE -> sum(operands, "shallowSize");
             case DEEP -> sum(operands, deepSize);
@@ -144,14 +144,14 @@ final class SizeCharges {
         call(IN_PLACE.contains(name) ? "scan" : "allocate", "(J)V");
     }
 
-    /** Before texts are joined with {@code +}; the constants are those of the recipe. */
+    /** Charges for string concatenation; the constants are those of the recipe. */
     void concatenation(String descriptor, Object[] constants) {
         List<Operand> parts = store(Type.getArgumentTypes(descriptor));
         long fixed = (long) Sizes.BOXED_ELEMENT * parts.size();
         for (Object constant : constants) {
             fixed += constant.toString().length();
         }
-        loadBrake();
+        loadLimiter();
         sum(parts, "deepSize");
         out.visitLdcInsn(fixed);
         out.visitInsn(Opcodes.LADD);
@@ -159,14 +159,14 @@ final class SizeCharges {
         parts.forEach(this::load);
     }
 
-    /** Before the {@code equals}, {@code hashCode} or {@code toString} that the JVM makes for a record. */
+    /** Charges for a record's generated {@code equals}, {@code hashCode} or {@code toString}. */
     void recordMethod(String name, String descriptor, Object[] bootstrapArguments) {
         List<Operand> operands = store(Type.getArgumentTypes(descriptor));
-        loadBrake();
+        loadLimiter();
         out.visitLdcInsn((long) Sizes.ELEMENT * bootstrapArguments.length);
         for (Object argument : bootstrapArguments) {
             if (argument instanceof Handle field && field.getDesc().length() > 1) { // else it is a primitive
-                loadBrake();
+                loadLimiter();
                 load(operands.get(0));
                 out.visitFieldInsn(Opcodes.GETFIELD, field.getOwner(), field.getName(), field.getDesc());
                 call(name.equals("equals") ? "comparedSize" : "deepSize", "(Ljava/lang/Object;)J");
@@ -177,12 +177,12 @@ final class SizeCharges {
         operands.forEach(this::load);
     }
 
-    /** Before an array is made, with a length for each dimension on the stack. */
+    /** Charges for an array allocation, with one length per dimension on the stack. */
     void array(int dimensions, int elementBytes) {
         Type[] types = new Type[dimensions];
         Arrays.fill(types, Type.INT_TYPE);
         List<Operand> lengths = store(types);
-        loadBrake();
+        loadLimiter();
         out.visitLdcInsn((long) elementBytes);
         for (int i = dimensions - 1; i >= 0; i--) {
             load(lengths.get(i));
@@ -192,22 +192,22 @@ final class SizeCharges {
         lengths.forEach(this::load);
     }
 
-    /** For the text on top of the stack. */
+    /** Charges for copying the string on top of the stack. */
     void copyOfText() {
         out.visitInsn(Opcodes.DUP);
         Operand text = storeAfter(List.of());
-        loadBrake();
+        loadLimiter();
         sum(List.of(text), "shallowSize");
         call("allocate", "(J)V");
     }
 
-    /** Before an exception of the JDK is made. */
+    /** Charges for the stack trace of a new JDK exception. */
     void stackTrace() {
-        allocate(BYTES_OF_A_STACK_TRACE);
+        allocate(BYTES_PER_STACK_TRACE);
     }
 
     void allocate(int bytes) {
-        loadBrake();
+        loadLimiter();
         push(bytes);
         out.visitInsn(Opcodes.I2L);
         call("allocate", "(J)V");
@@ -234,7 +234,7 @@ final class SizeCharges {
     }
 
     private void measure(Operand operand, String measure) {
-        loadBrake();
+        loadLimiter();
         load(operand);
         call(measure, "(Ljava/lang/Object;)J");
     }
@@ -274,8 +274,8 @@ final class SizeCharges {
         }
     }
 
-    void loadBrake() {
-        out.visitVarInsn(Opcodes.ALOAD, brakeVariable);
+    void loadLimiter() {
+        out.visitVarInsn(Opcodes.ALOAD, limiterVariable);
     }
 
     void push(int value) {
@@ -288,12 +288,12 @@ final class SizeCharges {
         }
     }
 
-    /** Calls a method of the brake. */
+    /** Emits a call to the execution limiter. */
     void call(String name, String descriptor) {
-        out.visitMethodInsn(Opcodes.INVOKEVIRTUAL, BRAKE, name, descriptor, false);
+        out.visitMethodInsn(Opcodes.INVOKEVIRTUAL, LIMITER, name, descriptor, false);
     }
 
     void callStatic(String name, String descriptor) {
-        out.visitMethodInsn(Opcodes.INVOKESTATIC, BRAKE, name, descriptor, false);
+        out.visitMethodInsn(Opcodes.INVOKESTATIC, LIMITER, name, descriptor, false);
     }
 }

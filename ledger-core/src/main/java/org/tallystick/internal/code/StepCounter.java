@@ -6,11 +6,11 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 
 /**
- * Adds up the steps of the instructions that pass through it, and notes what the instrumenter must know of a method before
- * it begins. A call counts for more than other instructions: the JDK does work of a fixed size in it, such as making a box.
+ * Method visitor that sums the steps of all instructions, and collects what the instrumenter needs in advance. Calls cost more
+ * than other instructions, to cover constant-size JDK work such as boxing.
  */
 class StepCounter extends MethodVisitor {
-    private static final int STEPS_OF_A_CALL = 16;
+    private static final int STEPS_PER_CALL = 16;
 
     /** A method of at most this many steps calls nothing. */
     private static final int MAX_TRIVIAL_STEPS = 8;
@@ -69,7 +69,7 @@ class StepCounter extends MethodVisitor {
 
     @Override
     public void visitIntInsn(int opcode, int operand) {
-        steps += opcode == Opcodes.NEWARRAY ? STEPS_OF_A_CALL : 1;
+        steps += opcode == Opcodes.NEWARRAY ? STEPS_PER_CALL : 1;
         super.visitIntInsn(opcode, operand);
     }
 
@@ -93,7 +93,7 @@ class StepCounter extends MethodVisitor {
 
     @Override
     public void visitTypeInsn(int opcode, String type) {
-        steps += opcode == Opcodes.NEW || opcode == Opcodes.ANEWARRAY ? STEPS_OF_A_CALL : 1;
+        steps += opcode == Opcodes.NEW || opcode == Opcodes.ANEWARRAY ? STEPS_PER_CALL : 1;
         super.visitTypeInsn(opcode, type);
     }
 
@@ -105,13 +105,13 @@ class StepCounter extends MethodVisitor {
 
     @Override
     public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
-        steps += STEPS_OF_A_CALL;
+        steps += STEPS_PER_CALL;
         super.visitMethodInsn(opcode, owner, name, descriptor, isInterface);
     }
 
     @Override
     public void visitInvokeDynamicInsn(String name, String descriptor, Handle bootstrap, Object... arguments) {
-        steps += STEPS_OF_A_CALL;
+        steps += STEPS_PER_CALL;
         super.visitInvokeDynamicInsn(name, descriptor, bootstrap, arguments);
     }
 
@@ -144,7 +144,7 @@ class StepCounter extends MethodVisitor {
 
     @Override
     public void visitMultiANewArrayInsn(String descriptor, int dimensions) {
-        steps += STEPS_OF_A_CALL;
+        steps += STEPS_PER_CALL;
         super.visitMultiANewArrayInsn(descriptor, dimensions);
     }
 

@@ -32,7 +32,7 @@ final class UndeclaredWrites extends ClassVisitor {
         this.contract = contract;
     }
 
-    /** Each place with its file and line, in a contract that was loaded from the code. Runs none of it. */
+    /** Returns each violation with its file and line. Runs no contract code. */
     static List<String> in(ContractCode code, RecordContract contract) {
         UndeclaredWrites search = new UndeclaredWrites(contract);
         code.classes()
@@ -62,7 +62,7 @@ final class UndeclaredWrites extends ClassVisitor {
     /** The constructors and methods that one method calls or refers to. */
     private final class Uses extends MethodVisitor {
         private final boolean inConstructor;
-        private String place = file;
+        private String location = file;
 
         Uses(boolean inConstructor) {
             super(Opcodes.ASM9);
@@ -71,7 +71,7 @@ final class UndeclaredWrites extends ClassVisitor {
 
         @Override
         public void visitLineNumber(int line, Label start) {
-            place = file + ":" + line;
+            location = file + ":" + line;
         }
 
         @Override
@@ -96,7 +96,7 @@ final class UndeclaredWrites extends ClassVisitor {
                 }
             } else if (isRawWrite(name, descriptor) && CallContext.class.isAssignableFrom(load(owner))) {
                 String replacement = name.equals("emit") ? "emit a record that implements Event" : "use a table";
-                problems.add(place + ": CallContext." + name + " writes raw bytes, which the schema cannot describe; "
+                problems.add(location + ": CallContext." + name + " writes raw bytes, which the schema cannot describe; "
                         + replacement);
             }
         }
@@ -105,7 +105,7 @@ final class UndeclaredWrites extends ClassVisitor {
             boolean isEvent = Event.class.isAssignableFrom(type);
             if ((isEvent || Reason.class.isAssignableFrom(type))
                     && !contract.codec().types().contains(type)) {
-                problems.add(place + ": the " + (isEvent ? "event " : "reason ") + type.getName()
+                problems.add(location + ": the " + (isEvent ? "event " : "reason ") + type.getName()
                         + " is not in the schema; declare it as a record directly inside "
                         + contract.getClass().getSimpleName() + " or a class that it extends");
             }

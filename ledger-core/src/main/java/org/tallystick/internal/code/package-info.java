@@ -1,2 +1,2 @@
-/** The code of contracts on the ledger: packaging it, loading it, and the brake under which it runs. */
+/** Packaging, loading and instrumentation of on-chain contract code. */
 package org.tallystick.internal.code;

@@ -14,7 +14,7 @@ import org.tallystick.model.Hash;
 /** The canonical encoding of a block's transactions, and the root over them that its header carries. */
 public final class BlockCodec {
     /** No signed transaction has fewer bytes. */
-    private static final int SMALLEST_TRANSACTION = 128;
+    private static final int MIN_TRANSACTION_BYTES = 128;
 
     private BlockCodec() {}
 
@@ -32,9 +32,9 @@ public final class BlockCodec {
     /**
      * Decodes transactions.
      *
-     * @param maxTransactions the most transactions that are accepted
-     * @param maxTransactionBytes the most encoded bytes of one
-     * @throws MalformedException when the bytes are not the one encoding of a body, or exceed a limit
+     * @param maxTransactions the maximum number of transactions
+     * @param maxTransactionBytes the maximum encoded size of a transaction
+     * @throws MalformedException when the bytes are not the canonical encoding of a body, or exceed a limit
      */
     public static List<EncodedTransaction> decodeBody(Bytes body, int maxTransactions, int maxTransactionBytes)
             throws MalformedException {
@@ -55,22 +55,22 @@ public final class BlockCodec {
             throws MalformedException {
         CanonicalReader in = CanonicalReader.of(body);
         int count = in.u32("number of transactions", maxTransactions);
-        List<MerkleTree.Range> places = new ArrayList<>();
+        List<MerkleTree.Range> ranges = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             int length = in.u32("length of a transaction", maxTransactionBytes);
-            if (length < SMALLEST_TRANSACTION) { // else zeros alone would become millions of objects
+            if (length < MIN_TRANSACTION_BYTES) { // else zeros alone would become millions of objects
                 throw new MalformedException("a transaction of " + length + " bytes");
             }
-            places.add(new MerkleTree.Range(in.skip("transaction", length), length));
+            ranges.add(new MerkleTree.Range(in.skip("transaction", length), length));
         }
         in.end("block body");
-        List<Hash> leaves = MerkleTree.leafHashes(body, places);
+        List<Hash> leaves = MerkleTree.leafHashes(body, ranges);
         Map<Hash, EncodedTransaction> have = known.apply(leaves);
         TransactionDecoder decoder = new TransactionDecoder();
         List<EncodedTransaction> transactions = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
             EncodedTransaction had = have.get(leaves.get(i));
-            MerkleTree.Range place = places.get(i);
+            MerkleTree.Range place = ranges.get(i);
             transactions.add(
                     had != null ? had : decoder.decode(body.slice(place.from(), place.length()), leaves.get(i)));
         }

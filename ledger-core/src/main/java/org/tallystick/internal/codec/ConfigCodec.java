@@ -47,7 +47,7 @@ public final class ConfigCodec {
         return CanonicalReader.whole(encoded, "configuration", ConfigCodec::read);
     }
 
-    /** Writes a configuration into something larger. */
+    /** Writes a configuration as part of an enclosing encoding. */
     public static void write(LedgerConfig config, CanonicalWriter out) {
         write(config.validators(), out);
         write(config.parameters(), out);
@@ -55,7 +55,7 @@ public final class ConfigCodec {
         config.governance().ifPresent(governance -> GovernanceCodec.write(governance, out));
     }
 
-    /** Reads a configuration from something larger. */
+    /** Reads a configuration from an enclosing encoding. */
     public static LedgerConfig read(CanonicalReader in) throws MalformedException {
         ValidatorSet validators = readValidators(in);
         Parameters parameters = readParameters(in);
@@ -78,14 +78,14 @@ public final class ConfigCodec {
         }
     }
 
-    /** Writes a validator into something larger. */
+    /** Writes a validator as part of an enclosing encoding. */
     public static void write(Validator validator, CanonicalWriter out) {
         out.text(validator.name())
                 .publicKey(validator.key())
                 .publicKey(validator.node().key());
     }
 
-    /** Reads a validator from something larger. */
+    /** Reads a validator from an enclosing encoding. */
     public static Validator readValidator(CanonicalReader in) throws MalformedException {
         return in.part(
                 "validator",
@@ -95,7 +95,7 @@ public final class ConfigCodec {
                         new NodeId(reader.publicKey("validator's node"))));
     }
 
-    /** Writes parameters into something larger. */
+    /** Writes parameters as part of an enclosing encoding. */
     public static void write(Parameters parameters, CanonicalWriter out) {
         boolean isZoned = !parameters.timeZone().equals(PosixTimeZone.UTC);
         out.u8(isZoned ? ZONED : VERSION)
@@ -141,7 +141,7 @@ public final class ConfigCodec {
         return set;
     }
 
-    /** Reads parameters from something larger. */
+    /** Reads parameters from an enclosing encoding. */
     public static Parameters readParameters(CanonicalReader in) throws MalformedException {
         int version = in.u8("version of the parameters");
         if (version != ZONED) {

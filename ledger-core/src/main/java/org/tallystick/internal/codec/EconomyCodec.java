@@ -55,12 +55,12 @@ public final class EconomyCodec {
     private static Economy.Staking decodeStaking(Bytes encoded) throws MalformedException {
         CanonicalReader in = CanonicalReader.of(encoded);
         StakingTerms terms = new StakingTerms(
-                in.u32("most validators", StakingTerms.MAX_VALIDATORS),
+                in.u32("maximum validators", StakingTerms.MAX_VALIDATORS),
                 Amount.of(in.u64("minimum stake")),
                 Duration.ofMillis(in.u64("unbonding delay")),
                 Duration.ofMillis(in.u64("election interval")),
                 Duration.ofMillis(in.u64("time of a round")),
-                in.u32("most missed rounds", Integer.MAX_VALUE),
+                in.u32("maximum missed rounds", Integer.MAX_VALUE),
                 in.u8("percent slashed"));
         List<Economy.Founder> founders = in.list(
                 in.u32("number of founders", StakingTerms.MAX_VALIDATORS),
@@ -78,8 +78,8 @@ public final class EconomyCodec {
                 in.u32("number of first balances", Economy.MAX_BALANCES),
                 reader -> new FirstBalance(new AccountId(reader.hash("account")), Amount.of(reader.u64("balance"))));
         FeeTerms fees = new FeeTerms(
-                in.u64("least price"),
-                in.u64("highest price"),
+                in.u64("minimum price"),
+                in.u64("maximum price"),
                 in.u32("units per byte", Integer.MAX_VALUE),
                 in.u64("target"),
                 in.u64("doubling time"));

@@ -35,12 +35,12 @@ final class EconomyJson {
         FeeTerms fees = fees(in.get("fees"));
         Optional<Economy.Staking> staking =
                 in.containsKey("staking") ? Optional.of(StakingJson.read(in.get("staking"))) : Optional.empty();
-        return object.make(() -> new Economy(in.get("symbol").text(), balances, fees, staking));
+        return object.create(() -> new Economy(in.get("symbol").text(), balances, fees, staking));
     }
 
     private static FeeTerms fees(JsonNode object) throws MalformedException {
         Map<String, JsonNode> in = object.object(FEES);
-        return object.make(() -> new FeeTerms(
+        return object.create(() -> new FeeTerms(
                 positive(in.get("min_price")),
                 positive(in.get("max_price")),
                 in.get("units_per_byte").natural(),

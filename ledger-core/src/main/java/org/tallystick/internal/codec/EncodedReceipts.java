@@ -20,7 +20,7 @@ public record EncodedReceipts(List<Receipt> receipts, Bytes bytes, Hash root) {
 
     public static EncodedReceipts of(List<Receipt> receipts) {
         CanonicalWriter out =
-                new CanonicalWriter(4 + (4 + ReceiptCodec.EXPECTED) * receipts.size()).u32(receipts.size());
+                new CanonicalWriter(4 + (4 + ReceiptCodec.EXPECTED_BYTES) * receipts.size()).u32(receipts.size());
         int[] ends = new int[receipts.size()];
         for (int i = 0; i < ends.length; i++) {
             int begin = out.begin32();

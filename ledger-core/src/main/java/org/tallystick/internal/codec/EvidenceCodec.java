@@ -10,7 +10,7 @@ import org.tallystick.model.Hash;
 
 /** The canonical encoding of evidence, in which it is stored, passed on and exported; its hash is the evidence's id. */
 public final class EvidenceCodec {
-    /** The most bytes of encoded evidence. */
+    /** The maximum size of encoded evidence, in bytes. */
     public static final int MAX_BYTES = 2 * Evidence.MAX_MESSAGE + 512;
 
     private static final int VERSION = 1;
@@ -23,7 +23,7 @@ public final class EvidenceCodec {
         return id(encode(evidence));
     }
 
-    /** The same of encoded evidence. */
+    /** The id of already encoded evidence. */
     public static Hash id(Bytes encoded) {
         return Sha256.hash(new CanonicalWriter(16 + encoded.size())
                 .raw(ID_TAG)

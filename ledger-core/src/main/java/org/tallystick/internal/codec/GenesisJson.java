@@ -29,12 +29,12 @@ import org.tallystick.model.Validator;
 import org.tallystick.model.ValidatorSet;
 
 /**
- * The JSON form of a genesis, in which every setting is written out. Its layout is in {@code ledger-core/docs/reference/formats.md}.
+ * The JSON format of a genesis, in which every setting is written out. Its layout is in {@code ledger-core/docs/reference/formats.md}.
  * The text is not hashed, {@link GenesisCodec}'s encoding is; so white space and the order of names do not matter, nor does
  * the order of nodes, contracts, accounts, and an account's keys and delegates. The order of the validators does.
  */
 public final class GenesisJson {
-    /** The most bytes of UTF-8 in a genesis text. */
+    /** The maximum size of a genesis text, in UTF-8 bytes. */
     public static final int MAX_BYTES = StrictJson.MAX_BYTES;
 
     private static final int FORMAT = 1;
@@ -96,7 +96,7 @@ public final class GenesisJson {
     }
 
     /**
-     * Writes a genesis, always in the same way.
+     * Writes a genesis deterministically.
      *
      * @throws IllegalArgumentException when the text would exceed {@link #MAX_BYTES}, so that it could not be read again
      */
@@ -126,11 +126,11 @@ public final class GenesisJson {
         String network = in.get("network").text();
         long timestamp = in.get("timestamp_ms").number(0, Long.MAX_VALUE);
         String engine = in.get("engine").text();
-        boolean open = in.get("open_network").truth();
+        boolean open = in.get("open_network").booleanValue();
         Optional<Governance> governance = governed ? Optional.of(governance(in.get("governance"))) : Optional.empty();
         Optional<Economy> economy =
                 version == WITH_ECONOMY ? Optional.of(EconomyJson.read(in.get("economy"))) : Optional.empty();
-        return root.make(() -> new Genesis(
+        return root.create(() -> new Genesis(
                 network,
                 timestamp,
                 engine,
@@ -149,11 +149,11 @@ public final class GenesisJson {
         List<Governor> governors = new ArrayList<>();
         for (JsonNode item : in.get("governors").list(Governance.MAX_GOVERNORS)) {
             Map<String, JsonNode> fields = item.object(GOVERNOR);
-            governors.add(item.make(() -> new Governor(
+            governors.add(item.create(() -> new Governor(
                     fields.get("name").text(), account(fields.get("account")), key(fields.get("recovery_key")))));
         }
         governors.sort((a, b) -> a.account().compareTo(b.account()));
-        return object.make(() -> new Governance(
+        return object.create(() -> new Governance(
                 governors,
                 in.get("threshold").natural(),
                 in.get("recovery_threshold").natural(),
@@ -167,10 +167,10 @@ public final class GenesisJson {
             JsonNode power = item.members().get(POWER); // optional
             Map<String, JsonNode> in = item.object(power == null ? VALIDATOR : with(VALIDATOR, POWER));
             powers.add(power == null ? 1 : power.number(1, ValidatorSet.MAX_POWER));
-            validators.add(item.make(
+            validators.add(item.create(
                     () -> new Validator(in.get("name").text(), key(in.get("key")), new NodeId(key(in.get("node"))))));
         }
-        return list.make(() -> new ValidatorSet(0, validators, powers));
+        return list.create(() -> new ValidatorSet(0, validators, powers));
     }
 
     private static Parameters parameters(JsonNode object) throws MalformedException {
@@ -178,7 +178,7 @@ public final class GenesisJson {
         JsonNode zone = object.members().get(TIME_ZONE); // optional
         Set<String> names = settings == null ? PARAMETERS : with(PARAMETERS, SETTINGS);
         Map<String, JsonNode> in = object.object(zone == null ? names : with(names, TIME_ZONE));
-        Parameters parameters = object.make(() -> new Parameters(
+        Parameters parameters = object.create(() -> new Parameters(
                 in.get("protocol").natural(),
                 in.get("max_block_bytes").natural(),
                 in.get("max_block_transactions").natural(),
@@ -193,7 +193,7 @@ public final class GenesisJson {
                 zone == null ? Parameters.DEFAULT.timeZone() : zone.text()));
         return settings == null
                 ? parameters
-                : settings.make(() -> parameters.toBuilder()
+                : settings.create(() -> parameters.toBuilder()
                         .engineSettings(Bytes.fromHex(settings.text()))
                         .build());
     }
@@ -233,21 +233,21 @@ public final class GenesisJson {
         JsonNode schema = in.get("schema");
         JsonNode hash = in.get("code_hash");
         JsonNode code = in.get("code");
-        return item.make(() -> new ContractRef(
-                id.make(() -> new ContractId(id.text())),
+        return item.create(() -> new ContractRef(
+                id.create(() -> new ContractId(id.text())),
                 in.get("version").natural(),
                 schema == null ? Bytes.EMPTY : Bytes.utf8(JsonText.print(JsonText.valueOf(schema))),
-                hash == null ? Optional.empty() : Optional.of(hash.make(() -> Hash.fromHex(hash.text()))),
+                hash == null ? Optional.empty() : Optional.of(hash.create(() -> Hash.fromHex(hash.text()))),
                 code == null ? Optional.empty() : Optional.of(code(code))));
     }
 
     private static ContractCode code(JsonNode base64) throws MalformedException {
-        Bytes encoded = base64.make(() -> Bytes.wrap(Base64.getDecoder().decode(base64.text())));
+        Bytes encoded = base64.create(() -> Bytes.wrap(Base64.getDecoder().decode(base64.text())));
         try {
             return ContractCodeCodec.decode(encoded);
         } catch (MalformedException e) {
-            return base64.make(() -> {
-                throw new IllegalArgumentException(e.getMessage(), e); // so that the message names the place
+            return base64.create(() -> {
+                throw new IllegalArgumentException(e.getMessage(), e); // so that the message includes the position
             });
         }
     }
@@ -263,7 +263,7 @@ public final class GenesisJson {
             int threshold = in.get("threshold").natural();
             List<AccountId> delegates =
                     ascending(in.get("delegates"), AccountRecord.MAX_DELEGATES, GenesisJson::account);
-            accounts.add(item.make(() -> new GenesisAccount(id, new AccountRecord(keys, threshold, delegates))));
+            accounts.add(item.create(() -> new GenesisAccount(id, new AccountRecord(keys, threshold, delegates))));
         }
         accounts.sort((a, b) -> a.id().compareTo(b.id()));
         return accounts;

@@ -14,7 +14,7 @@ import org.tallystick.model.Parameters;
 import org.tallystick.model.Validator;
 import org.tallystick.model.ValidatorSet;
 
-/** Writes the JSON form of a genesis. */
+/** Writes a genesis as JSON. */
 final class GenesisPrinter {
     private GenesisPrinter() {}
 

@@ -15,9 +15,9 @@ import org.tallystick.internal.text.TextBounds;
 public record JsonNode(String source, int offset, JsonPath path, Object value) {
     private static final int MAX_QUOTE = 80;
 
-    /** Builds something out of values; an IllegalArgumentException says why they do not fit. */
-    public interface Maker<T> {
-        T make() throws MalformedException;
+    /** Builds an object from values; throws IllegalArgumentException if they are invalid. */
+    public interface ValueFactory<T> {
+        T create() throws MalformedException;
     }
 
     /** The members of an object that has exactly these names. */
@@ -56,7 +56,7 @@ public record JsonNode(String source, int offset, JsonPath path, Object value) {
         return (String) typed(String.class, "a text \"…\"");
     }
 
-    public boolean truth() throws MalformedException {
+    public boolean booleanValue() throws MalformedException {
         return (Boolean) typed(Boolean.class, "true or false");
     }
 
@@ -75,16 +75,16 @@ public record JsonNode(String source, int offset, JsonPath path, Object value) {
         return (int) number(0, Integer.MAX_VALUE);
     }
 
-    /** Runs a maker, and turns its {@link IllegalArgumentException} into an error with this value's position. */
-    public <T> T make(Maker<T> maker) throws MalformedException {
+    /** Runs a factory, and converts its {@link IllegalArgumentException} into an error with this value's position. */
+    public <T> T create(ValueFactory<T> factory) throws MalformedException {
         try {
-            return maker.make();
+            return factory.create();
         } catch (IllegalArgumentException e) {
             throw new MalformedException(where() + e.getMessage(), e);
         }
     }
 
-    /** An error at this place that says what was found and what would be right. */
+    /** An error at this position that states the expected and the actual value. */
     public MalformedException expected(String what) {
         return error("expected " + what + ", but found " + describe());
     }
@@ -115,7 +115,7 @@ public record JsonNode(String source, int offset, JsonPath path, Object value) {
         return TextBounds.quoted(text, MAX_QUOTE);
     }
 
-    /** A text cut to what a message can hold, without characters that upset a terminal. */
+    /** Truncates a text for a message, and makes it safe to print on a terminal. */
     static String shorten(String text) {
         StringBuilder out = new StringBuilder();
         text.codePoints().limit(MAX_QUOTE).forEach(c -> {

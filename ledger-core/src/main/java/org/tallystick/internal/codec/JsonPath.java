@@ -1,34 +1,34 @@
 package org.tallystick.internal.codec;
 
 /**
- * The path of a value in a JSON text, for messages. Put together only when one is written, as a path for each of a million
- * values would take far more room than the text.
+ * The path of a value in a JSON text, for error messages. Rendered lazily, since a string for each of a million values would
+ * take far more memory than the text.
  *
- * @param above the place of the object or list that it is in; null for the outermost
+ * @param parent the path of the enclosing object or list; null for the root
  * @param step the name of a member, or the index of an item
  */
-public record JsonPath(JsonPath above, Object step) {
+public record JsonPath(JsonPath parent, Object step) {
     static final JsonPath ROOT = new JsonPath(null, "$");
 
-    /** Of a member of the object that is here. */
+    /** The path of a member of this object. */
     JsonPath member(String name) {
         return new JsonPath(this, name);
     }
 
-    /** Of an item of the list that is here. */
+    /** The path of an item of this list. */
     JsonPath item(int index) {
         return new JsonPath(this, index);
     }
 
     @Override
     public String toString() {
-        if (above == null) {
+        if (parent == null) {
             return step.toString();
         }
         if (step instanceof Integer) {
-            return above + "[" + step + "]";
+            return parent + "[" + step + "]";
         }
         String name = step.toString();
-        return above + "." + (name.matches("[!-~]*") ? JsonNode.shorten(name) : JsonNode.quote(name));
+        return parent + "." + (name.matches("[!-~]*") ? JsonNode.shorten(name) : JsonNode.quote(name));
     }
 }

@@ -24,7 +24,7 @@ public final class JsonText {
     /**
      * Writes a value, and a line break after it.
      *
-     * @param value of maps with names as keys, lists, texts, whole numbers and truth values
+     * @param value of maps with names as keys, lists, strings, integers and booleans
      */
     public static String print(Object value) {
         return print(value, "\n") + "\n";
@@ -89,10 +89,10 @@ public final class JsonText {
         if (!isNested(value)) {
             return scalar(value);
         }
-        int room = (isFlatObject(value) ? WIDTH_OF_FLAT : WIDTH) - lineBreak.length();
-        if (mostRoomAfter(value, room) >= 0) {
+        int available = (isFlatObject(value) ? WIDTH_OF_FLAT : WIDTH) - lineBreak.length();
+        if (maxWidthAfter(value, available) >= 0) {
             String line = oneLine(value);
-            if (line.length() <= room) {
+            if (line.length() <= available) {
                 return line;
             }
         }
@@ -102,19 +102,19 @@ public final class JsonText {
     }
 
     /**
-     * An upper bound of the room that a value leaves on its line. It stops counting below zero, so that a large value is not
-     * written out once for each level of its nesting.
+     * An upper bound on the width that remains on a line after a value. Stops below zero, so that a large value is not rendered
+     * once per nesting level.
      */
-    private static int mostRoomAfter(Object value, int room) {
+    private static int maxWidthAfter(Object value, int available) {
         if (value instanceof Map.Entry<?, ?> member) {
-            return mostRoomAfter(member.getValue(), mostRoomAfter(member.getKey(), room));
+            return maxWidthAfter(member.getValue(), maxWidthAfter(member.getKey(), available));
         } else if (!isNested(value)) {
-            return room - value.toString().length();
+            return available - value.toString().length();
         }
         Iterator<?> parts = (value instanceof Map<?, ?> members ? members.entrySet() : (List<?>) value).iterator();
-        int left = room - "[]".length();
+        int left = available - "[]".length();
         while (left >= 0 && parts.hasNext()) {
-            left = mostRoomAfter(parts.next(), left);
+            left = maxWidthAfter(parts.next(), left);
         }
         return left;
     }
@@ -169,7 +169,7 @@ public final class JsonText {
         return '"' + SafeText.line(text.replace("\\", "\\\\").replace("\"", "\\\"")) + '"';
     }
 
-    /** Makes an object from alternating names and values, in their order. A name whose value is null is left out. */
+    /** Builds an object from alternating names and values, in order. Names with null values are omitted. */
     public static Map<String, Object> object(Object... namesAndValues) {
         Map<String, Object> object = new LinkedHashMap<>();
         for (int i = 0; i < namesAndValues.length; i += 2) {

@@ -14,7 +14,7 @@ import org.tallystick.model.KeyProof;
  * bitmap says which siblings follow; the others are {@link Hash#ZERO}.
  */
 public final class KeyProofCodec {
-    /** The most bytes of an encoded proof. */
+    /** The maximum size of an encoded proof, in bytes. */
     public static final int MAX_BYTES =
             1 + 2 + KeyProof.MAX_SIBLINGS / Byte.SIZE + (KeyProof.MAX_SIBLINGS + 2) * Hash.SIZE;
 
@@ -42,7 +42,7 @@ public final class KeyProofCodec {
         return CanonicalReader.whole(encoded, "key proof", KeyProofCodec::read);
     }
 
-    /** Reads a proof that other things follow. */
+    /** Reads a proof from an enclosing encoding. */
     public static KeyProof read(CanonicalReader in) throws MalformedException {
         int tag = in.u8("end of a key's path");
         KeyProof.End end = switch (tag) {

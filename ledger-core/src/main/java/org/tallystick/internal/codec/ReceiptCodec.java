@@ -19,29 +19,29 @@ import org.tallystick.model.Receipt;
 
 /** The canonical encoding of receipts, over which a header's receipt root is taken. */
 public final class ReceiptCodec {
-    /** The most bytes of an encoded receipt. */
+    /** The maximum size of an encoded receipt, in bytes. */
     public static final int MAX_BYTES = 512 << 10;
 
-    /** The most receipts in one list: as many as a block may have transactions. */
+    /** The maximum number of receipts in a list, equal to the maximum number of transactions in a block. */
     public static final int MAX_RECEIPTS = 100_000;
 
-    /** What a receipt of a transfer takes, about. */
-    static final int EXPECTED = 272;
+    /** The approximate size of a transfer's receipt. */
+    static final int EXPECTED_BYTES = 272;
 
     private static final int VERSION = 1;
     /** With the fee that was paid at the end. */
     private static final int WITH_FEE = 2;
 
     private static final int SUCCEEDED = 1;
-    private static final int REFUSED = 2;
+    private static final int REVERTED = 2;
     private static final int FAILED = 3;
-    private static final int REFUSED_IN_BATCH = 4;
+    private static final int REVERTED_IN_BATCH = 4;
     private static final int MAX_NAME = 64;
 
     private ReceiptCodec() {}
 
     public static Bytes encode(Receipt receipt) {
-        return new CanonicalWriter(EXPECTED).part(out -> write(receipt, out)).toBytes();
+        return new CanonicalWriter(EXPECTED_BYTES).part(out -> write(receipt, out)).toBytes();
     }
 
     static void write(Receipt receipt, CanonicalWriter out) {
@@ -90,7 +90,7 @@ public final class ReceiptCodec {
         if (outcome instanceof Outcome.Succeeded succeeded) {
             out.u8(SUCCEEDED).bytes16(succeeded.result());
         } else if (outcome instanceof Outcome.Reverted rejected) {
-            out.u8(rejected.call().isPresent() ? REFUSED_IN_BATCH : REFUSED)
+            out.u8(rejected.call().isPresent() ? REVERTED_IN_BATCH : REVERTED)
                     .text(rejected.contract().name())
                     .text(rejected.code())
                     .bytes16(rejected.values());
@@ -128,12 +128,12 @@ public final class ReceiptCodec {
         int tag = in.u8("outcome");
         return switch (tag) {
             case SUCCEEDED -> new Outcome.Succeeded(in.bytes16("result", Outcome.MAX_RESULT));
-            case REFUSED, REFUSED_IN_BATCH ->
+            case REVERTED, REVERTED_IN_BATCH ->
                 new Outcome.Reverted(
                         new ContractId(in.text("contract that reverted", MAX_NAME)),
                         in.text("revert code", Outcome.MAX_CODE),
                         in.bytes16("revert values", Outcome.MAX_VALUES),
-                        tag == REFUSED ? OptionalInt.empty() : OptionalInt.of(in.u8("call that reverted")));
+                        tag == REVERTED ? OptionalInt.empty() : OptionalInt.of(in.u8("call that reverted")));
             case FAILED -> new Outcome.Failed(cause(in.u8("cause of failure")));
             default -> throw new MalformedException("outcome " + tag + " is not known; 1 to 4 are");
         };

@@ -33,12 +33,12 @@ final class StakingJson {
         List<Economy.Founder> founders = new ArrayList<>();
         for (JsonNode item : in.get("founders").list(StakingTerms.MAX_VALIDATORS)) {
             Map<String, JsonNode> fields = item.object(FOUNDER);
-            founders.add(item.make(() -> new Economy.Founder(
+            founders.add(item.create(() -> new Economy.Founder(
                     GenesisJson.account(fields.get("operator")),
                     Amount.of(positive(fields.get("stake"))),
                     fields.get("commission_percent").natural())));
         }
-        StakingTerms terms = object.make(() -> new StakingTerms(
+        StakingTerms terms = object.create(() -> new StakingTerms(
                 in.get("max_validators").natural(),
                 Amount.of(positive(in.get("min_stake"))),
                 Duration.ofMillis(positive(in.get("unbonding_ms"))),
@@ -46,7 +46,7 @@ final class StakingJson {
                 Duration.ofMillis(positive(in.get("round_ms"))),
                 in.get("max_missed_rounds").natural(),
                 in.get("slash_percent").natural()));
-        return object.make(() -> new Economy.Staking(terms, founders));
+        return object.create(() -> new Economy.Staking(terms, founders));
     }
 
     private static long positive(JsonNode number) throws MalformedException {

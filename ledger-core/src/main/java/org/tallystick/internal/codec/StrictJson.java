@@ -14,11 +14,11 @@ import java.util.regex.Pattern;
 import org.tallystick.codec.MalformedException;
 
 /**
- * Reads a JSON text (RFC 8259), and less than that allows: no name twice in an object, whole numbers of 64 bits only, no
- * half of a surrogate pair, no deep nesting, nothing after the value. Every error names line, column and path.
+ * A strict parser for a subset of JSON (RFC 8259): no duplicate keys, only 64-bit integers, no unpaired surrogates, no deep
+ * nesting, no trailing content. Every error includes the line, column and path.
  */
 final class StrictJson {
-    /** The most bytes of UTF-8 in a text. */
+    /** The maximum size of a text, in UTF-8 bytes. */
     static final int MAX_BYTES = 4 << 20;
 
     /** The maximum nesting of objects and lists. */
@@ -107,7 +107,7 @@ final class StrictJson {
             case '{' -> object(path, depth);
             case '[' -> list(path, depth);
             case '"' -> string(path);
-            default -> next == '-' || isDigit(next) ? number(path) : word(path);
+            default -> next == '-' || isDigit(next) ? number(path) : literal(path);
         };
         return new JsonNode(source, start, path, value);
     }
@@ -252,7 +252,7 @@ final class StrictJson {
         }
     }
 
-    private Object word(JsonPath path) throws MalformedException {
+    private Object literal(JsonPath path) throws MalformedException {
         for (Object value : List.of(true, false, NULL)) {
             if (source.startsWith(value.toString(), position)) {
                 position += value.toString().length();

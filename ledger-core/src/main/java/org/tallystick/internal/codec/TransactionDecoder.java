@@ -21,9 +21,9 @@ import org.tallystick.model.Transaction;
 import org.tallystick.model.TransactionSignature;
 
 /**
- * Decodes transactions, one after another, by the rules of {@link TransactionCodec}. Its digest, and what neighbours mostly
- * have in common, are made once; the parts of a transaction are slices of its encoding. For one thread; to be created for
- * each block or batch.
+ * Decodes transactions sequentially, by the rules of {@link TransactionCodec}. Reuses its digest and the values that
+ * consecutive transactions usually share; a transaction's parts are slices of its encoding. Not thread-safe; create one per
+ * block or batch.
  */
 public final class TransactionDecoder {
     private static final int LEAF = 0x00;
@@ -53,7 +53,7 @@ public final class TransactionDecoder {
             Transaction body = readBody();
             int bodySize = in.position();
             SignedTransaction transaction = new SignedTransaction(
-                    body, readWitnesses(), body.sponsor().isPresent() ? readWitnesses() : List.of());
+                    body, readSignatures(), body.sponsor().isPresent() ? readSignatures() : List.of());
             in.end("transaction");
             return withHashes(transaction, encoded, bodySize, leaf);
         } catch (IllegalArgumentException e) {
@@ -86,7 +86,7 @@ public final class TransactionDecoder {
         try {
             digest.digest(hashed, 0, hashed.length);
         } catch (DigestException e) {
-            throw new IllegalStateException("SHA-256 gives 32 bytes, for which there is room", e);
+            throw new IllegalStateException("the buffer holds the 32 bytes of SHA-256", e);
         }
         return Hash.of(hashed, 0);
     }
@@ -138,12 +138,12 @@ public final class TransactionDecoder {
         return count == 0 ? List.of() : in.list(count, reader -> reader.hash("attachment"));
     }
 
-    private List<TransactionSignature> readWitnesses() throws MalformedException {
+    private List<TransactionSignature> readSignatures() throws MalformedException {
         int count = in.u8("number of signatures");
-        return count == 1 ? List.of(readWitness()) : in.list(count, reader -> readWitness()); // nearly all have one
+        return count == 1 ? List.of(readSignature()) : in.list(count, reader -> readSignature()); // nearly all have one
     }
 
-    private TransactionSignature readWitness() throws MalformedException {
+    private TransactionSignature readSignature() throws MalformedException {
         PublicKey key = in.publicKey("signing key");
         return new TransactionSignature(key, in.raw("signature", key.scheme().signatureSize()));
     }

@@ -9,14 +9,14 @@ import org.tallystick.model.SignedTransaction;
 import org.tallystick.model.Transaction;
 import org.tallystick.model.TransactionSignature;
 
-/** Writes what {@link TransactionDecoder} reads. Stateless; any thread may call it. */
+/** Writes what {@link TransactionDecoder} reads. Stateless and thread-safe. */
 public final class TransactionEncoder {
     static final int VERSION = 1;
 
     /** With a fee at the end of the body. */
     static final int WITH_FEE = 2;
 
-    /** Room for the fields of fixed size, a contract's name and one signature, so that the buffer seldom grows. */
+    /** Initial capacity for the fixed-size fields, a contract's name and one signature, so that the buffer seldom grows. */
     private static final int USUAL_OVERHEAD_BYTES = 320;
 
     private TransactionEncoder() {}
@@ -31,7 +31,7 @@ public final class TransactionEncoder {
         return TransactionDecoder.id(body(body));
     }
 
-    /** A writer that holds an encoded body, with room for the signature that follows it. */
+    /** Returns a writer with the encoded body, and spare capacity for the signature. */
     public static CanonicalWriter body(Transaction body) {
         int expectedBytes = USUAL_OVERHEAD_BYTES
                 + body.call().size()
@@ -59,9 +59,9 @@ public final class TransactionEncoder {
     static EncodedTransaction encode(SignedTransaction transaction) {
         CanonicalWriter out = body(transaction.body());
         int bodySize = out.size();
-        write(transaction.witnesses(), out);
+        write(transaction.signatures(), out);
         if (transaction.body().sponsor().isPresent()) {
-            write(transaction.sponsorWitnesses(), out);
+            write(transaction.sponsorSignatures(), out);
         }
         if (out.size() > TransactionCodec.MAX_BYTES) {
             throw new IllegalArgumentException(
@@ -70,10 +70,10 @@ public final class TransactionEncoder {
         return new TransactionDecoder().withHashes(transaction, out.toBytes(), bodySize, null);
     }
 
-    private static void write(List<TransactionSignature> witnesses, CanonicalWriter out) {
-        out.u8(witnesses.size());
-        for (TransactionSignature witness : witnesses) {
-            out.publicKey(witness.key()).raw(witness.signature());
+    private static void write(List<TransactionSignature> signatures, CanonicalWriter out) {
+        out.u8(signatures.size());
+        for (TransactionSignature signature : signatures) {
+            out.publicKey(signature.key()).raw(signature.signature());
         }
     }
 }

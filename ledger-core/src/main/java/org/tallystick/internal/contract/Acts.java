@@ -16,14 +16,17 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
 
-/** Keeps what {@link CallContext#noteAct} notes, in the library's table of the contract's own state. */
-public final class Acts {
-    /** For how long a statement that could undo a later act may still be valid when it arrives. */
+/**
+ * Tracks the last action per kind and subject ({@link CallContext#noteAct}), so that a stale order or proposal cannot undo it.
+ * Stored in the library's table of the contract's own state.
+ */
+public final class ActionTracker {
+    /** Maximum remaining validity of a signed statement that could undo a later action. */
     public static final Duration MAX_VALIDITY = Duration.ofMinutes(15);
 
     private static final int LIBRARY_TABLE = 0;
 
-    /** An index has its table's number here. Used statements have 0 too, and longer keys. */
+    /** An index has its table's number in this position. Used signed statements also have 0, but longer keys. */
     private static final int NO_INDEX = 0;
 
     private static final long NEVER = -1;
@@ -31,24 +34,24 @@ public final class Acts {
     private static final String SHORTENING = "shortening";
 
     /**
-     * The last act of a kind on a subject.
+     * The last action of a kind on a subject.
      *
      * @param by the id of its decision, or else of its transaction
-     * @param otherAt the time of the last act with another id, so that a decision hides none behind one of its own
+     * @param otherAt the time of the last action with a different id, so that a decision's own action cannot mask another
      */
-    private record LastAct(Hash by, long at, long otherAt) {
-        static final LastAct NONE = new LastAct(Hash.ZERO, NEVER, NEVER);
+    private record LastAction(Hash by, long at, long otherAt) {
+        static final LastAction NONE = new LastAction(Hash.ZERO, NEVER, NEVER);
 
-        static LastAct read(StateReader state, Bytes key) {
-            return state.get(key).map(LastAct::decode).orElse(NONE);
+        static LastAction read(StateReader state, Bytes key) {
+            return state.get(key).map(LastAction::decode).orElse(NONE);
         }
 
-        private static LastAct decode(Bytes value) {
+        private static LastAction decode(Bytes value) {
             try {
                 return CanonicalReader.whole(
                         value,
                         "an act",
-                        in -> new LastAct(in.hash("its id"), in.i64("its time"), in.i64("the time before")));
+                        in -> new LastAction(in.hash("its id"), in.i64("its time"), in.i64("the time before")));
             } catch (MalformedException e) {
                 throw new IllegalStateException("the contract has written into the library's table", e);
             }
@@ -62,30 +65,30 @@ public final class Acts {
                     .toBytes();
         }
 
-        long timeApartFrom(Hash decision) {
+        long timeExcluding(Hash decision) {
             return by.equals(decision) ? otherAt : at;
         }
     }
 
-    private Acts() {}
+    private ActionTracker() {}
 
     static void note(SystemContext context, String kind, Bytes subject) {
         Bytes key = keyOf(kind, subject);
         Hash by = context.decision().map(Decision::id).orElse(context.transactionId());
-        long otherAt = LastAct.read(context, key).timeApartFrom(by);
-        context.put(key, new LastAct(by, context.timestamp().toEpochMilli(), otherAt).encode());
+        long otherAt = LastAction.read(context, key).timeExcluding(by);
+        context.put(key, new LastAction(by, context.timestamp().toEpochMilli(), otherAt).encode());
     }
 
     static Instant lastTime(StateReader state, String kind, Bytes subject) {
-        return Instant.ofEpochMilli(LastAct.read(state, keyOf(kind, subject)).at());
+        return Instant.ofEpochMilli(LastAction.read(state, keyOf(kind, subject)).at());
     }
 
-    /** Notes for the metrics that an organisation has shortened a term or a call-off period of its attachments. */
-    public static void noteShortening(CallContext context, String organisation) {
+    /** Records, for metrics, that an organisation has shortened a retention or cancellation period of its attachments. */
+    public static void recordShortening(CallContext context, String organisation) {
         context.noteAct(SHORTENING, Bytes.utf8(organisation));
     }
 
-    /** When it last did, by the state of the contract {@code attachments}. */
+    /** Returns the time of the last such shortening, from the state of the {@code attachments} contract. */
     public static Optional<Instant> lastShortening(StateReader state, String organisation) {
         return Optional.of(lastTime(state, SHORTENING, Bytes.utf8(organisation)))
                 .filter(time -> time.toEpochMilli() != NEVER);
@@ -103,8 +106,8 @@ public final class Acts {
         if (waited.isEmpty()) {
             return false;
         }
-        long last = LastAct.read(acts, keyOf(kind, subject))
-                .timeApartFrom(waited.get().id());
+        long last = LastAction.read(acts, keyOf(kind, subject))
+                .timeExcluding(waited.get().id());
         return last >= waited.get().preparedAt().toEpochMilli();
     }
 
@@ -112,8 +115,8 @@ public final class Acts {
         return new ContractRevert("overtaken", "this would undo what was done after it was prepared; prepare it again");
     }
 
-    /** Notes an act for {@link #requireNotOverruled}. */
-    public static void noteWithRank(CallContext context, String kind, Bytes subject) {
+    /** Records an action for {@link #requireNotOverruled}. */
+    public static void recordWithRank(CallContext context, String kind, Bytes subject) {
         context.noteAct(kind, subject);
         if (context.sender().equals(GovernanceContract.ACCOUNT)) {
             context.noteAct(kind + BY_GOVERNORS, subject);
@@ -121,14 +124,14 @@ public final class Acts {
     }
 
     /**
-     * As {@link CallContext#requireNotOvertaken}, but only an act of the governors overtakes a proposal. Else one gatekeeper, admin
-     * or controller could veto it.
+     * Like {@link CallContext#requireNotOvertaken}, but only a governance action supersedes a proposal. Otherwise a single
+     * gatekeeper, admin or controller could veto it.
      */
     public static void requireNotOverruled(CallContext context, String kind, Bytes subject) throws ContractRevert {
         context.requireNotOvertaken(overruling(context, kind), subject);
     }
 
-    /** The same for an act that another contract has noted. */
+    /** Like {@link #requireNotOverruled}, for an action recorded by another contract. */
     public static void requireNotOverruledIn(ContractId other, CallContext context, String kind, Bytes subject)
             throws ContractRevert {
         if (isOvertaken(context, ((SystemContext) context).reader(other), overruling(context, kind), subject)) {
@@ -140,29 +143,32 @@ public final class Acts {
         return context.sender().equals(GovernanceContract.ACCOUNT) ? kind + BY_GOVERNORS : kind;
     }
 
-    /** For a call that replaces a value: {@link #requireNotOverruled}, and then {@link #noteWithRank}. */
+    /** For a call that replaces a value: {@link #requireNotOverruled}, and then {@link #recordWithRank}. */
     public static void replace(CallContext context, String kind, Bytes subject) throws ContractRevert {
         requireNotOverruled(context, kind, subject);
-        noteWithRank(context, kind, subject);
+        recordWithRank(context, kind, subject);
     }
 
-    /** A statement does not say when it was signed, and its relay can withhold it. This bounds for how long. */
+    /** Limits how long a relay can withhold a signed statement, which does not contain its signing time. */
     public static void requireShortLived(CallContext context, Statement statement) throws ContractRevert {
         if (statement.validUntil().isAfter(context.timestamp().plus(MAX_VALIDITY))) {
             throw new ContractRevert("valid-too-long", "this statement may be valid for 15 minutes at most");
         }
     }
 
-    /** For a statement that replaces a value: reverts if one that ends later has done so, and else notes the end of this one. */
+    /**
+     * For a signed statement that replaces a value: reverts if one with a later expiry already has, and otherwise records this
+     * expiry.
+     */
     public static void replaceByStatement(CallContext context, Statement statement, String kind, Bytes subject)
             throws ContractRevert {
         requireShortLived(context, statement);
         Bytes key = keyOf(kind, subject);
         long end = statement.validUntil().toEpochMilli();
-        if (end < LastAct.read(context, key).at()) {
+        if (end < LastAction.read(context, key).at()) {
             throw new ContractRevert("superseded", "its signer has made a statement that ends later; sign a new one");
         }
-        context.put(key, new LastAct(context.transactionId(), end, NEVER).encode());
+        context.put(key, new LastAction(context.transactionId(), end, NEVER).encode());
     }
 
     private static Bytes keyOf(String kind, Bytes subject) {

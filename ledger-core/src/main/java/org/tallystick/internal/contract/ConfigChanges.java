@@ -73,18 +73,19 @@ public final class ConfigChanges {
     }
 
     /**
-     * Rejects a configuration under which no proposal could be made, or in which the governors together have a seat.
+     * Rejects a configuration under which no proposal could be submitted, or in which the governors' joint account is a
+     * governor.
      *
      * @throws IllegalArgumentException with the reason
      */
     public static void requireGovernable(LedgerConfig config) {
-        Governance.requireRoom(config.parameters());
+        Governance.requireProposalCapacity(config.parameters());
         if (governance(config).find(GovernanceContract.ACCOUNT).isPresent()) {
             throw new IllegalArgumentException("the account of the governors together cannot be a governor");
         }
     }
 
-    /** On a ledger with stake, reverts a change of the validators, and parameters that do not fit the terms. */
+    /** On a ledger with staking, reverts on validator changes and on parameters that are incompatible with the staking terms. */
     public static void requireFitsStake(LedgerConfig before, LedgerConfig after, SystemContext context)
             throws ContractRevert {
         if (!context.hasCall(StakingContract.ID.name(), "")) {
@@ -140,8 +141,8 @@ public final class ConfigChanges {
         throw new IllegalArgumentException("no validator votes with key " + key);
     }
 
-    /** The validators that changes name as coming, whether they are there already or not. */
-    public static List<Validator> brought(List<Change> changes) {
+    /** Returns the validators that the changes add, whether or not they are already in the set. */
+    public static List<Validator> incomingValidators(List<Change> changes) {
         List<Validator> coming = new ArrayList<>();
         for (Change change : changes) {
             if (change instanceof AddValidator add) {
@@ -154,7 +155,7 @@ public final class ConfigChanges {
     }
 
     /** The validators of the second configuration that the first does not list with the same key and node. */
-    public static List<Validator> newcomers(LedgerConfig before, LedgerConfig after) {
+    public static List<Validator> newValidators(LedgerConfig before, LedgerConfig after) {
         Map<PublicKey, NodeId> nodes = new HashMap<>();
         before.validators().validators().forEach(old -> nodes.put(old.key(), old.node()));
         return after.validators().validators().stream()

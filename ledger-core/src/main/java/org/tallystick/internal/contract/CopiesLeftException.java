@@ -1,10 +1,10 @@
 package org.tallystick.internal.contract;
 
-/** The cause of a deposit's failure when another holder has stored it. That holder keeps its copy until the deposit lapses. */
+/** Cause of a failed deposit that another custodian has already stored. That custodian retains its copy until the deposit expires. */
 public final class CopiesLeftException extends Exception {
     /** Has no stack trace. */
     public CopiesLeftException() {
-        super("another holder has a copy", null, /* enableSuppression= */ false, /* writableStackTrace= */ false);
+        super("another custodian has a copy", null, /* enableSuppression= */ false, /* writableStackTrace= */ false);
     }
 
     /** Whether a failure has this among its causes. */

@@ -20,19 +20,19 @@ import org.tallystick.model.Hash;
 public record Decision(Hash id, Instant preparedAt, List<AccountId> approvers) {
     private static final String PROPOSAL = "proposal";
 
-    /** Keeps the time of the sender's new proposal in the state of the contract {@code governance}. */
-    public static void noteProposal(CallContext governance) {
+    /** Stores the time of the sender's new proposal in the state of the {@code governance} contract. */
+    public static void recordProposal(CallContext governance) {
         governance.noteAct(PROPOSAL, governance.sender().hash().toBytes());
     }
 
     /** The decision on an open proposal. */
     public static Decision on(OpenProposal open, List<AccountId> approvers, StateReader governance) {
         Instant proposedAt =
-                Acts.lastTime(governance, PROPOSAL, open.proposer().hash().toBytes());
+                ActionTracker.lastTime(governance, PROPOSAL, open.proposer().hash().toBytes());
         return new Decision(open.id(), proposedAt, approvers);
     }
 
-    /** For a preview: that on the equal open proposal, or else one that nothing has overtaken. */
+    /** Returns the decision for a preview: that of an identical open proposal, or else one that no action has superseded. */
     public static Decision inPreview(Proposal proposal, Instant now, StateReader governance) {
         List<OpenProposal> all =
                 GovernanceState.decided(governance).isPresent() ? GovernanceState.proposals(governance) : List.of();

@@ -14,16 +14,16 @@ import org.tallystick.schema.RecordValue;
 import org.tallystick.schema.SchemaDecoder;
 
 /**
- * The query by which a contract says which of its calls are due; needs only the schema. Safe for use by several threads.
+ * The query that lists a contract's due calls. Requires only the schema. Thread-safe.
  *
- * <p>It is named {@code Due}, has a time as its only field, and answers with calls of the same contract: a list, or
- * an optional one.
+ * <p>It is named {@code Due}, has a timestamp as its only field, and returns calls of the same contract, as a list or an
+ * optional.
  */
 public record DueQuery(SchemaDecoder decoder, RecordType type) {
-    /** What an author writes, for messages. */
+    /** An example declaration, for error messages. */
     public static final String EXAMPLE = "record Due(Instant now) implements Query<List<SomeCall>>";
 
-    /** Calls further down in an answer are due only when they have moved up. */
+    /** Only this many calls at the start of the result count as due. */
     private static final int MAX_CALLS = 256;
 
     /** Empty when the contract has no such query. */
@@ -56,12 +56,12 @@ public record DueQuery(SchemaDecoder decoder, RecordType type) {
                 .containsAll(items);
     }
 
-    /** The bytes of the query for a time. */
+    /** Encodes the query for the given time. */
     public Bytes request(Instant now) {
         return decoder.encode(at(now));
     }
 
-    /** The encoded calls in an answer. Throws for one that is too long for a keeper, so that its author hears of it. */
+    /** Returns the encoded calls in a result. Throws if a call is too large for a keeper, so that the contract's author notices. */
     public List<Bytes> calls(Bytes answer) throws MalformedException {
         Object value = decoder.answer(at(Instant.EPOCH), answer);
         List<?> listed = value instanceof Optional<?> maybe ? maybe.stream().toList() : (List<?>) value;

@@ -17,29 +17,29 @@ import org.tallystick.schema.RecordType;
 import org.tallystick.schema.ValueJson;
 
 /**
- * Makes the fields of an attachment from what a person has sent, and checks them against the schema. An exception names the field
- * and its type, and has neither the value nor a cause that could quote it.
+ * Parses user input into attachment fields and validates them against the schema. Exceptions name the field and its type, but
+ * never include the value or a cause that could quote it.
  */
 public final class PersonalParts {
     private static final Bytes ABSENT = Bytes.utf8("null");
 
     private PersonalParts() {}
 
-    /** A field from its JSON, which is kept byte for byte, so that the sender can compute the commitment. */
+    /** Parses a field from JSON, which is preserved byte for byte so that the sender can compute the commitment. */
     public static Part ofJson(RecordType.Field field, Bytes json) throws MalformedException {
         requireSmall(field, json);
         try {
-            requireFitting(field, JsonValueReader.read(field.type(), JsonText.parse(json.toArray())));
+            requireValid(field, JsonValueReader.read(field.type(), JsonText.parse(json.toArray())));
         } catch (MalformedException | IllegalArgumentException e) {
-            throw misfit(field);
+            throw typeMismatch(field);
         }
         return new Part(field.name(), false, Blob.of(json));
     }
 
-    /** A field as people type it: a value without parts stands without quotation marks, and any other is JSON. */
+    /** Parses a field from plain text: scalar values are unquoted, and composite values are JSON. */
     public static Part ofText(RecordType.Field field, Bytes utf8) throws MalformedException {
         FieldType type = field.type() instanceof FieldType.Maybe maybe ? maybe.of() : field.type();
-        if (hasParts(type)) {
+        if (isComposite(type)) {
             return ofJson(field, utf8);
         }
         requireSmall(field, utf8);
@@ -49,12 +49,12 @@ public final class PersonalParts {
                     StandardCharsets.UTF_8.newDecoder().decode(utf8.toBuffer()).toString();
             json = JsonText.compact(ValueJson.write(type, ValueJson.parse(type, text)));
         } catch (CharacterCodingException | IllegalArgumentException e) {
-            throw misfit(field);
+            throw typeMismatch(field);
         }
         return ofJson(field, Bytes.utf8(json));
     }
 
-    /** A field that was not sent, which only an optional one may be. */
+    /** Returns the part for an omitted field, which must be optional. */
     public static Part absent(RecordType.Field field) throws MalformedException {
         if (!(field.type() instanceof FieldType.Maybe)) {
             throw new MalformedException(field.name() + " is missing");
@@ -62,8 +62,8 @@ public final class PersonalParts {
         return ofJson(field, ABSENT);
     }
 
-    /** Whether values of a type are written as JSON even where a plain text would do for others. */
-    public static boolean hasParts(FieldType type) {
+    /** Returns whether a type is composite, and is therefore written as JSON even in plain-text input. */
+    public static boolean isComposite(FieldType type) {
         return type instanceof RecordType || type instanceof FieldType.Sequence || type instanceof FieldType.Variant;
     }
 
@@ -75,11 +75,11 @@ public final class PersonalParts {
 
     /** Lengths and the names of enums are checked by encoding. */
     @SuppressWarnings("unchecked")
-    private static void requireFitting(RecordType.Field field, Object value) {
+    private static void requireValid(RecordType.Field field, Object value) {
         ((ValueCodec<Object>) ValueCodec.of(field.type(), Binding.GENERIC, field.name())).encode(value);
     }
 
-    private static MalformedException misfit(RecordType.Field field) {
+    private static MalformedException typeMismatch(RecordType.Field field) {
         return new MalformedException(field.name() + ": expected " + expectation(field.type()));
     }
 

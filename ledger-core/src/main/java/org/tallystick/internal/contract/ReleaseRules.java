@@ -2,12 +2,12 @@ package org.tallystick.internal.contract;
 
 import java.util.List;
 
-/** The names and numbers that a release can have. The answers decide receipts, so they change only with the protocol. */
+/** Rules for release names and version numbers. They affect receipts, so they change only with the protocol version. */
 public final class ReleaseRules {
-    /** The most versions of one contract, so that their list fits a value of the state. */
+    /** Maximum number of versions per contract, so that their list fits in one state value. */
     public static final int MAX_VERSIONS = 1_000;
 
-    /** The built-in contracts that a ledger has from its genesis or never. */
+    /** Built-in contracts that can be enabled only in the genesis. */
     private static final List<String> FROM_GENESIS =
             List.of("batch", "fees", "governance", "members", "registry", "staking");
 
@@ -17,12 +17,12 @@ public final class ReleaseRules {
 
     private ReleaseRules() {}
 
-    /** Whether a name is that of a contract of the library, which no code can take. */
+    /** Returns whether a name is reserved for a built-in contract. */
     public static boolean isBuiltIn(String name) {
         return FROM_GENESIS.contains(name) || ADDED_ONCE.contains(name);
     }
 
-    /** Whether a release without code can bring this version into force. */
+    /** Returns whether a release without code can activate this version. */
     public static boolean canBeAdded(String name, int version) {
         return ADDED_ONCE.contains(name) && version == 1;
     }

@@ -14,37 +14,40 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.LedgerConfig;
 
-/** What the built-in contracts may do beyond a {@link CallContext}. Changes by any other contract fail its call. */
+/**
+ * Privileged extension of {@link CallContext} for built-in contracts. If any other contract uses it to change state, its call
+ * fails.
+ */
 public interface SystemContext extends CallContext {
     /** The validators and parameters of this block. */
     LedgerConfig config();
 
-    /** The validators and parameters that were decided last; those of {@link #config} unless a change is under way. */
+    /** Returns the most recently approved configuration; equal to {@link #config} unless a change is in progress. */
     LedgerConfig decidedConfig();
 
-    /** Uses resource units for work that nothing else meters; ends the call at its limit. */
+    /** Charges resource units for otherwise unmetered work. Aborts the call at its resource limit. */
     void charge(long units);
 
-    /** Whether a contract is in force and has a call of a name; the empty name stands for any. */
+    /** Returns whether a contract is active and has the named call. The empty name matches any call. */
     boolean hasCall(String contract, String call);
 
     /** Replaces the keys of an account; for {@code AccountsContract}. */
     void setAccount(AccountId account, AccountRecord keys);
 
     /**
-     * Makes calls with the governors as their sender; for the contract {@code governance}.
+     * Executes calls with the governors as sender; for the {@code governance} contract.
      *
-     * @throws ContractRevert when one reverts; none has an effect then
+     * @throws ContractRevert if any call reverts, in which case all are rolled back
      */
     void callAll(List<EncodedCall> calls, Decision decision) throws ContractRevert;
 
-    /** An account's balance of the ledger's own token; only with an economy. Metered. */
+    /** Returns an account's native token balance. Requires an economy. Metered. */
     Amount tokenBalance(AccountId account);
 
     /**
-     * Moves the ledger's own token; only with an economy. Metered, and announces nothing.
+     * Transfers native tokens without emitting an event. Requires an economy. Metered.
      *
-     * @throws Amount.OutOfRangeException when the giver has too little
+     * @throws Amount.OutOfRangeException if the source balance is insufficient
      */
     void moveTokens(AccountId from, AccountId to, Amount amount);
 
@@ -54,14 +57,18 @@ public interface SystemContext extends CallContext {
     /** This context on the state of another contract; for {@code staking}, which burns tokens and schedules epochs. */
     CallContext stateOf(ContractId other);
 
-    /** Whether the transaction makes this call itself, and not through another contract. */
+    /** Returns whether this is the transaction's top-level call. */
     boolean isOutermost();
 
-    /** Whether the ledger makes this call, for an attachment that a contract's call declares. No sender chooses its bytes then. */
-    boolean isMadeForAttachment();
+    /**
+     * Returns whether the ledger itself issued this call, for an attachment that a call declares. If so, no sender controls its
+     * bytes.
+     */
+    boolean isAttachmentCall();
 
     /**
-     * Makes a call and returns its answer; for {@code batch}, and within {@link #inOrder}. Adds its events, however many there are already.
+     * Executes a call and returns its result; for {@code batch}, and within {@link #inOrder}. Its events are appended
+     * regardless of the event count.
      *
      * @throws ContractRevert when it reverts. Its changes are not undone, so the caller must revert as well.
      */
@@ -69,18 +76,18 @@ public interface SystemContext extends CallContext {
 
     /** Calls of other contracts, made through a context. */
     interface Calls {
-        /** Makes them, and returns their answers. */
-        List<Bytes> make(SystemContext context) throws ContractRevert;
+        /** Executes the calls and returns their results. */
+        List<Bytes> execute(SystemContext context) throws ContractRevert;
     }
 
     /**
-     * Makes the calls of one step of an order; for the contract {@code approvals}.
+     * Executes the calls of one step of an order; for the {@code approvals} contract.
      *
-     * @throws ContractRevert when they do; they leave neither changes nor events then
+     * @throws ContractRevert if they revert, in which case their changes and events are rolled back
      */
     List<Bytes> inOrder(ApprovedOrder order, Instant preparedAt, Calls calls) throws ContractRevert;
 
-    /** How many events this call has, with those of the calls that it has made. */
+    /** Returns the number of events emitted by this call and its nested calls. */
     int eventCount();
 
     /** The encoded calls that a contract's {@link DueQuery} lists at the block's time; none without such a query. */
@@ -96,16 +103,16 @@ public interface SystemContext extends CallContext {
 
     @Override
     default void noteAct(String kind, Bytes subject) {
-        Acts.note(this, kind, subject);
+        ActionTracker.note(this, kind, subject);
     }
 
     @Override
     default void requireNotOvertaken(String kind, Bytes subject) throws ContractRevert {
-        if (Acts.isOvertaken(this, kind, subject)) {
-            throw Acts.overtaken();
+        if (ActionTracker.isOvertaken(this, kind, subject)) {
+            throw ActionTracker.overtaken();
         }
     }
 
-    /** The schema of each version that was ever in force, the oldest first; no bytes for one without records. Metered. */
-    List<Bytes> schemasEverInForce(ContractId contract);
+    /** Returns the schema of every version that was ever active, oldest first; empty bytes for a version without records. Metered. */
+    List<Bytes> schemaHistory(ContractId contract);
 }

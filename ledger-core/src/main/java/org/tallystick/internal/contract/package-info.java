@@ -1,2 +1,2 @@
-/** What only the built-in contracts and the node may do. */
+/** Privileged operations that are restricted to the built-in contracts and the node. */
 package org.tallystick.internal.contract;

@@ -8,7 +8,7 @@ import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
-/** AES-256-GCM (NIST SP 800-38D) with a random nonce before the ciphertext. For one thread at a time. */
+/** AES-256-GCM (NIST SP 800-38D) with a random nonce before the ciphertext. Not thread-safe. */
 public final class AesGcm {
     /** The bytes of a key. */
     public static final int KEY_SIZE = 32;
@@ -42,7 +42,7 @@ public final class AesGcm {
     public byte[] seal(long number, byte[] plain) {
         byte[] sealed = Arrays.copyOf(random(NONCE), plain.length + OVERHEAD);
         try {
-            begin(Cipher.ENCRYPT_MODE, number, sealed).doFinal(plain, 0, plain.length, sealed, NONCE);
+            initCipher(Cipher.ENCRYPT_MODE, number, sealed).doFinal(plain, 0, plain.length, sealed, NONCE);
             return sealed;
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException(e);
@@ -55,13 +55,13 @@ public final class AesGcm {
             return sealed.length < OVERHEAD
                     ? Optional.empty()
                     : Optional.of(
-                            begin(Cipher.DECRYPT_MODE, number, sealed).doFinal(sealed, NONCE, sealed.length - NONCE));
+                            initCipher(Cipher.DECRYPT_MODE, number, sealed).doFinal(sealed, NONCE, sealed.length - NONCE));
         } catch (GeneralSecurityException e) {
             return Optional.empty();
         }
     }
 
-    private Cipher begin(int mode, long number, byte[] sealed) throws GeneralSecurityException {
+    private Cipher initCipher(int mode, long number, byte[] sealed) throws GeneralSecurityException {
         cipher.init(mode, key, new GCMParameterSpec(128, sealed, 0, NONCE), JdkProvider.random());
         cipher.updateAAD(ByteBuffer.allocate(Long.BYTES).putLong(number).array());
         return cipher;

@@ -3,8 +3,8 @@ package org.tallystick.internal.crypto;
 import org.tallystick.model.Bytes;
 
 /**
- * The rules for a public key A and a signature (R, S) before the equation of Ed25519 is checked. Every provider's verdict
- * passes through here, so that providers that judge these edges differently cannot split the nodes.
+ * Validates a public key A and a signature (R, S) before the Ed25519 equation is checked. These rules apply to every provider,
+ * so that providers that differ on edge cases cannot cause a consensus split.
  *
  * <p>Points are encoded as 32 bytes, little-endian: the y coordinate in 255 bits and the sign of x in the last. The checks
  * read encodings only; whether one is a point of the curve is checked with the equation.
@@ -36,7 +36,7 @@ public final class Ed25519Rules {
 
     private Ed25519Rules() {}
 
-    /** Whether the equation decides: if not, the signature is bad whatever a provider says. */
+    /** Whether the inputs pass the pre-checks; if not, the signature is invalid regardless of the provider. */
     public static boolean admissible(Bytes key, Bytes signature) {
         return key.size() == KEY_SIZE
                 && signature.size() == SIGNATURE_SIZE

@@ -12,38 +12,38 @@ import org.tallystick.model.PublicKey;
 import org.tallystick.model.SignatureScheme;
 
 /**
- * The reference verifier, on every platform: Ed25519 with the cofactored equation of RFC 8032. A signature (R, S) of a
- * message under a key A is good exactly when
+ * The reference verifier on every platform: Ed25519 with the cofactored equation of RFC 8032. A signature (R, S) of a message
+ * under a key A is valid if and only if
  *
  * <ol>
- *   <li>S is below the order of the group;
- *   <li>A and R are canonical encodings of points of the curve;
- *   <li>A is not of small order (R may be);
- *   <li>8·S·B = 8·R + 8·k·A, with k the SHA-512 of R, A and the message.
+ * <li>S is below the order of the group;
+ * <li>A and R are canonical encodings of points of the curve;
+ * <li>A is not of small order (R may be);
+ * <li>8·S·B = 8·R + 8·k·A, with k the SHA-512 of R, A and the message.
  * </ol>
  *
- * <p>Costs some 45 µs of one core, 25 µs for a key that came before, and less in a batch; the figures stand in
- * {@code ledger-core/docs}. For up to {@link #CACHED_KEYS} keys that came before it keeps 4 KB each.
+ * <p>Takes about 45 µs of one core, 25 µs for a cached key, and less in a batch; see the benchmark results in
+ * {@code ledger-core/docs}. Caches up to {@link #CACHED_KEYS} keys, at 4 KB each.
  */
 public final class Ed25519Verifier implements SignatureVerifier {
-    /** For how many keys multiples are kept; at the bound, those that were not used for longest are forgotten. */
+    /** The capacity of the LRU cache of precomputed key multiples. */
     public static final int CACHED_KEYS = 2_048;
 
-    /** For how many keys that had a good signature the point is kept, at 72 bytes each. */
+    /** The capacity of the cache of decoded keys that had a valid signature, at 72 bytes each. */
     public static final int CACHED_POINTS = 1 << 17;
 
     private final Ed25519Equation equation;
 
-    /** Makes a verifier with factors of its own for batches; all verifiers give the same verdicts. */
+    /** Creates a verifier with its own random batch coefficients; all verifiers return the same results. */
     public Ed25519Verifier() {
         this(JdkProvider.random());
     }
 
     /**
-     * Makes a verifier.
+     * Creates a verifier.
      *
-     * @param random for the factors in the equation of a batch. Must be safe for use by several threads, and unpredictable:
-     *     an attacker who predicts it can forge signatures that pass together
+     * @param random generates the coefficients of the batch equation. Must be thread-safe and unpredictable: an attacker who
+     *     predicts it can forge signatures that pass as a batch
      */
     public Ed25519Verifier(RandomGenerator random) {
         equation = new Ed25519Equation(CACHED_KEYS, CACHED_POINTS, random);
@@ -77,7 +77,7 @@ public final class Ed25519Verifier implements SignatureVerifier {
         return verdicts;
     }
 
-    /** What the equation decides, or null when the signature is bad whatever it says. */
+    /** Returns the equation to check, or null if the signature fails the pre-checks. */
     private static SignatureEquation claim(PublicKey key, Bytes message, Bytes signature) {
         return key.scheme() == SignatureScheme.ED25519 && Ed25519Rules.admissible(key.encoded(), signature)
                 ? new SignatureEquation(key.encoded(), message, signature)

@@ -7,8 +7,8 @@ import java.security.Security;
 import org.tallystick.model.LedgerException;
 
 /**
- * The security providers of the JDK that the library uses. Each look-up of an algorithm names one of them, so that it does
- * not matter which providers the application adds, moves or removes later. Safe for use by several threads.
+ * The JDK security providers that the library uses. Every algorithm lookup names one explicitly, so it is unaffected by
+ * providers that the application later adds, reorders or removes. Thread-safe.
  */
 public enum JdkProvider {
     /** Hashes, certificates and random numbers. */

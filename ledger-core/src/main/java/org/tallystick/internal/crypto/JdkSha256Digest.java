@@ -5,7 +5,7 @@ import org.bouncycastle.crypto.ExtendedDigest;
 import org.bouncycastle.util.Memoable;
 import org.tallystick.crypto.Sha256;
 
-/** The JDK's SHA-256 where BouncyCastle asks for one of its own, which is several times slower. For one thread. */
+/** Adapts the JDK's SHA-256 to BouncyCastle, whose own implementation is several times slower. Not thread-safe. */
 public final class JdkSha256Digest implements ExtendedDigest, Memoable {
     private static final int BLOCK_BYTES = 64;
 

@@ -7,8 +7,8 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.KeyProof;
 
 /**
- * The hashes of the state trie, and what a {@link KeyProof} proves. The specification stands in {@code
- * ledger-core/docs/reference/formats.md}. All methods are pure and may be called from any thread.
+ * State trie hashing and {@link KeyProof} verification, as specified in {@code ledger-core/docs/reference/formats.md}. All
+ * methods are pure and thread-safe.
  */
 public final class KeyProofs {
     private KeyProofs() {}
@@ -68,7 +68,7 @@ public final class KeyProofs {
         return Hash.ZERO;
     }
 
-    /** How many bits two hashed keys have in common from the first on. */
+    /** The length of the common bit prefix of two hashed keys. */
     private static int commonBits(Hash first, Hash second) {
         int bits = 0;
         while (bits < KeyProof.MAX_SIBLINGS && first.bit(bits) == second.bit(bits)) {

@@ -5,7 +5,7 @@ import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
-/** Hashes leaves and nodes with one digest and one buffer. For one thread. */
+/** Hashes leaves and nodes with one digest and one buffer. Not thread-safe. */
 final class MerkleHasher {
     private static final byte LEAF = 0;
     private static final byte NODE = 1;

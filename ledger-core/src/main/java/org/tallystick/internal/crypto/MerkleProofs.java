@@ -7,15 +7,15 @@ import java.util.Objects;
 import org.tallystick.model.Hash;
 
 /**
- * Inclusion and consistency proofs for {@link MerkleTree}s (RFC 6962, sections 2.1.1 and 2.1.2). Verification follows RFC
- * 9162, sections 2.1.3.2 and 2.1.4.2. All methods are pure and may be called from any thread.
+ * Inclusion and consistency proofs for {@link MerkleTree}s (RFC 6962, sections 2.1.1 and 2.1.2). Verification follows RFC 9162,
+ * sections 2.1.3.2 and 2.1.4.2. All methods are pure and thread-safe.
  */
 public final class MerkleProofs {
     private MerkleProofs() {}
 
-    /** Provides the roots of parts of a tree, from which proofs are made. */
+    /** Provides the subtree roots from which proofs are built. */
     @FunctionalInterface
-    public interface Parts {
+    public interface SubtreeRoots {
         /**
          * The root over the leaves from {@code from} to {@code to}, exclusive. Asked only for parts that the tree itself
          * joins: {@code from} is a multiple of the part's size rounded up to a power of two.
@@ -38,7 +38,7 @@ public final class MerkleProofs {
      *
      * @throws IndexOutOfBoundsException when there is no such leaf
      */
-    public static List<Hash> inclusion(Parts tree, long index, long size) {
+    public static List<Hash> inclusion(SubtreeRoots tree, long index, long size) {
         Objects.checkIndex(index, size);
         List<Hash> proof = new ArrayList<>();
         long from = 0;
@@ -95,7 +95,7 @@ public final class MerkleProofs {
      * @throws IllegalArgumentException when {@code oldSize} is not from 1 to {@code size}; that the empty tree is a
      *     beginning needs no proof
      */
-    public static List<Hash> consistency(Parts tree, long oldSize, long size) {
+    public static List<Hash> consistency(SubtreeRoots tree, long oldSize, long size) {
         if (oldSize < 1 || oldSize > size) {
             throw new IllegalArgumentException("the older tree has from 1 to " + size + " leaves, not " + oldSize);
         }

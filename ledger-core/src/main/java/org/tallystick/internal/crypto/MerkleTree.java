@@ -11,10 +11,10 @@ import org.tallystick.model.Hash;
  * that neither can pass for the other. The root commits to the order of the leaves; it commits to their number only
  * together with the size, which is why every proof states both.
  *
- * <p>All methods are pure and may be called from any thread. At most {@link #MAX_LEAVES} leaves.
+ * <p>All methods are pure and thread-safe. At most {@link #MAX_LEAVES} leaves.
  */
 public final class MerkleTree {
-    /** The most leaves of a tree that is built at once; their hashes fill 1 GiB. */
+    /** The maximum number of leaves of a tree built in one pass; their hashes fill 1 GiB. */
     public static final int MAX_LEAVES = 1 << 25;
 
     /** The root of a tree without leaves: the hash of no bytes. */
@@ -74,7 +74,7 @@ public final class MerkleTree {
     public record Range(int from, int length) {}
 
     /**
-     * The hashes of leaves that stand in one string of bytes, without copying them.
+     * Hashes leaves that are ranges of one byte string, without copying them.
      *
      * @throws IndexOutOfBoundsException when one is not within the bytes
      */

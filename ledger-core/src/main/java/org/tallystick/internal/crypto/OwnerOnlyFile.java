@@ -23,9 +23,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.internal.files.DurableFile;
 
-/** Files and directories that only their owner may read or write, where the file system knows such a thing (POSIX). */
+/** Files and directories that only their owner may read or write, on file systems with POSIX permissions. */
 public final class OwnerOnlyFile {
-    /** The fault and its remedy, to follow the name of a file that {@link #isOpenToEveryUser}. */
+    /** The error text and remedy that follow the name of a file that {@link #isOpenToEveryUser}. */
     public static final String OPEN_TO_EVERY_USER =
             "is accessible to every user; restrict it with chmod 600, or mount it with mode 0440";
 
@@ -37,7 +37,7 @@ public final class OwnerOnlyFile {
     private OwnerOnlyFile() {}
 
     /**
-     * Makes a file that appears whole or not at all, and is on disk when this returns.
+     * Creates a file atomically and durably.
      *
      * @throws FileAlreadyExistsException when there is one, which stays as it is
      */
@@ -48,26 +48,26 @@ public final class OwnerOnlyFile {
         Path directory = file.toAbsolutePath().getParent();
         byte[] suffix = new byte[8];
         random.nextBytes(suffix);
-        Path draft = directory.resolve(
+        Path tempFile = directory.resolve(
                 "." + file.getFileName() + "." + HexFormat.of().formatHex(suffix) + ".tmp");
-        create(file, draft, out -> out.write(content));
+        create(file, tempFile, out -> out.write(content));
     }
 
     /**
-     * The same for content of any size; see {@link DurableFile#create}. A file or link in the draft's place is removed, never
-     * written to.
+     * Creates a file with content of any size; see {@link DurableFile#create}. An existing file or link at the temporary path
+     * is removed, never written to.
      */
-    public static void create(Path file, Path draft, DurableFile.Content content) throws IOException {
-        Files.deleteIfExists(draft);
-        if (isPosix(draft)) {
-            Files.createFile(draft, PosixFilePermissions.asFileAttribute(OWNER));
+    public static void create(Path file, Path tempFile, DurableFile.Content content) throws IOException {
+        Files.deleteIfExists(tempFile);
+        if (isPosix(tempFile)) {
+            Files.createFile(tempFile, PosixFilePermissions.asFileAttribute(OWNER));
         }
-        DurableFile.create(file, draft, content);
+        DurableFile.create(file, tempFile, content);
     }
 
     /**
-     * Makes a directory if it is missing, and closes it to other users. That protects all files in it, whatever permissions
-     * they get from the umask. Missing directories above it are made as usual.
+     * Creates a directory if it is missing, and restricts it to its owner. This protects all files in it, regardless of the
+     * umask. Missing parent directories get default permissions.
      *
      * @return the directory
      */
@@ -80,8 +80,8 @@ public final class OwnerOnlyFile {
     }
 
     /**
-     * Takes all permissions of a file or directory from the group and from others. Only logs a warning where that is not
-     * allowed, as on a volume that belongs to another user.
+     * Removes all group and other permissions from a file or directory. Only logs a warning if that is not permitted, as on a
+     * volume owned by another user.
      */
     public static void restrict(Path path) throws IOException {
         Set<PosixFilePermission> exposed = exposure(path);
@@ -97,11 +97,11 @@ public final class OwnerOnlyFile {
         }
     }
 
-    /** Reads a whole file, or nothing when it is longer than {@code most} bytes. */
-    public static Optional<byte[]> read(Path file, int most) throws IOException {
+    /** Reads an entire file; empty if it is longer than {@code maxBytes}. */
+    public static Optional<byte[]> read(Path file, int maxBytes) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
-            byte[] content = in.readNBytes(most + 1);
-            return content.length > most ? Optional.empty() : Optional.of(content);
+            byte[] content = in.readNBytes(maxBytes + 1);
+            return content.length > maxBytes ? Optional.empty() : Optional.of(content);
         }
     }
 
@@ -113,30 +113,30 @@ public final class OwnerOnlyFile {
      * @throws IOException with a message that continues "the file", and has neither its name nor its content
      */
     public static byte[] readSecret(Path file) throws IOException {
-        String fault;
+        String problem;
         try {
             if (!Files.readAttributes(file, BasicFileAttributes.class).isRegularFile()) {
-                fault = "must be a regular file, not a pipe, device or directory";
+                problem = "must be a regular file, not a pipe, device or directory";
             } else if (isOpenToEveryUser(file)) {
-                fault = OPEN_TO_EVERY_USER;
+                problem = OPEN_TO_EVERY_USER;
             } else {
                 Optional<byte[]> content = read(file, MAX_SECRET_BYTES);
                 if (content.isPresent()) {
                     return content.get();
                 }
-                fault = "has more than " + MAX_SECRET_BYTES + " bytes";
+                problem = "has more than " + MAX_SECRET_BYTES + " bytes";
             }
         } catch (NoSuchFileException e) {
-            fault = "cannot be read: it does not exist";
+            problem = "cannot be read: it does not exist";
         } catch (AccessDeniedException e) {
-            fault = "cannot be read by the user " + System.getProperty("user.name");
+            problem = "cannot be read by the user " + System.getProperty("user.name");
         } catch (IOException e) {
-            fault = "cannot be read"; // no cause: it names the file, and the secret itself may stand there by mistake
+            problem = "cannot be read"; // no cause: it includes the file name, which may be the secret itself by mistake
         }
-        throw refusal(fault);
+        throw invalidSecretFile(problem);
     }
 
-    /** As {@link #readSecret}, for UTF-8. Other bytes are refused, since replacing them would weaken a random passphrase. */
+    /** As {@link #readSecret}, for UTF-8. Invalid bytes are rejected, since replacing them would weaken a random passphrase. */
     public static String readSecretText(Path file) throws IOException {
         try {
             return StandardCharsets.UTF_8
@@ -144,13 +144,13 @@ public final class OwnerOnlyFile {
                     .decode(ByteBuffer.wrap(readSecret(file)))
                     .toString();
         } catch (CharacterCodingException e) {
-            throw refusal("is not text in UTF-8");
+            throw invalidSecretFile("is not text in UTF-8");
         }
     }
 
-    /** Not a plain {@link IOException}, which the program takes for a failing disk. */
-    private static IOException refusal(String fault) {
-        return new FileSystemException(null, null, fault);
+    /** Not a plain {@link IOException}, which the CLI reports as a disk failure. */
+    private static IOException invalidSecretFile(String problem) {
+        return new FileSystemException(null, null, problem);
     }
 
     /**
@@ -161,7 +161,7 @@ public final class OwnerOnlyFile {
         return exposure(file).stream().anyMatch(permission -> permission.name().startsWith("OTHERS_"));
     }
 
-    /** What the file system lets others than the owner do with a file; empty where it does not know. */
+    /** Returns the permissions that users other than the owner have on a file; empty without POSIX support. */
     public static Set<PosixFilePermission> exposure(Path file) throws IOException {
         Set<PosixFilePermission> permissions = EnumSet.noneOf(PosixFilePermission.class);
         if (isPosix(file)) {

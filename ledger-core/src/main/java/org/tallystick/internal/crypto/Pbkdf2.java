@@ -13,7 +13,7 @@ public final class Pbkdf2 {
 
     private Pbkdf2() {}
 
-    /** A key of 32 bytes from a passphrase in UTF-8, in which an unpaired surrogate is a question mark. For any thread. */
+    /** Derives a 32-byte key from a passphrase in UTF-8, with unpaired surrogates encoded as question marks. Thread-safe. */
     public static byte[] derive(char[] passphrase, byte[] salt, int iterations) {
         ByteBuffer encoded = StandardCharsets.UTF_8.encode(CharBuffer.wrap(passphrase));
         byte[] secret = new byte[encoded.remaining()];

@@ -30,9 +30,9 @@ import org.tallystick.model.PublicKey;
 import org.tallystick.model.SignatureScheme;
 
 /**
- * Self-signed X.509 certificates, which carry a node's Ed25519 key in TLS 1.3. The certificate says nothing beyond its key:
- * name, serial number and dates are fixed or derived from it, so one key always gives the same bytes, and nothing stops
- * because a date has passed. Trust comes from comparing {@link #publicKeyOf} with the key expected.
+ * Self-signed X.509 certificates that carry a node's Ed25519 key in TLS 1.3. Name, serial number and dates are fixed or derived
+ * from the key, so the certificate is deterministic and never expires. Trust comes from comparing {@link #publicKeyOf} with the
+ * expected key.
  */
 public final class SelfSignedCertificate {
     // SubjectPublicKeyInfo of an Ed25519 key (RFC 8410): this prefix and 32 bytes, and nothing else.
@@ -41,7 +41,7 @@ public final class SelfSignedCertificate {
     private static final AlgorithmIdentifier ED25519 = new AlgorithmIdentifier(EdECObjectIdentifiers.id_Ed25519);
     private static final Instant NOT_BEFORE = Instant.parse("2000-01-01T00:00:00Z");
 
-    // The date by which RFC 5280 says that a certificate has no end.
+    // The RFC 5280 date for a certificate without expiry.
     private static final Instant NOT_AFTER = Instant.parse("9999-12-31T23:59:59Z");
 
     private SelfSignedCertificate() {}
@@ -82,7 +82,7 @@ public final class SelfSignedCertificate {
         return new X509EncodedKeySpec(info);
     }
 
-    /** The key in the form that the JDK's TLS and providers want. It holds the secret seed: hand it to nothing else. */
+    /** Converts the key for the JDK's TLS and providers. It contains the secret seed: pass it to nothing else. */
     public static java.security.PrivateKey toJca(PrivateKey key) {
         byte[] seed = key.seed(SecretAccess.granted());
         try {
@@ -96,11 +96,10 @@ public final class SelfSignedCertificate {
     }
 
     /**
-     * The key that a certificate speaks for. Looks at the key only: that the peer holds the private half is for TLS to
-     * prove, and dates, names and the certificate's own signature mean nothing here.
+     * Extracts a certificate's key. TLS proves possession of the private key; dates, names and the certificate's signature are
+     * ignored.
      *
-     * @throws CertificateException when it is not an Ed25519 key in its one encoding, or one under which anyone can
-     *     sign
+     * @throws CertificateException if it is not a canonically encoded Ed25519 key, or is one under which anyone can sign
      */
     public static PublicKey publicKeyOf(X509Certificate certificate) throws CertificateException {
         byte[] info = certificate.getPublicKey().getEncoded();

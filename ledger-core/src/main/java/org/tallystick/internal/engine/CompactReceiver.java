@@ -20,10 +20,10 @@ import org.tallystick.model.NodeId;
 import org.tallystick.spi.transport.MessageKind;
 
 /**
- * Restores compact messages from the pool, and requests missing transactions from the sender. One message of a sender waits
- * at a time; a newer one takes its place, which is no worse than a lost message. Neither is that a sender's messages are
- * dropped which would together become more than {@link #BYTES_A_SECOND}: a short one may stand for thousands of times its
- * length. Safe for use by several threads.
+ * Reconstructs compact messages from the mempool, and requests missing transactions from the sender. Thread-safe.
+ *
+ * <p>At most one message per sender is pending; a newer one replaces it. A compact message can expand to thousands of times its
+ * size, so a sender's messages above {@link #MAX_BYTES_PER_SECOND} are dropped. Both cases are equivalent to message loss.
  */
 public final class CompactReceiver {
     /** A message that lacks transactions. */
@@ -33,29 +33,29 @@ public final class CompactReceiver {
     /** The bytes restored for a sender recently. */
     private record Spent(double bytes, long atNanos) {}
 
-    /** The long-term limit on restored messages of a sender, in bytes per second. */
-    static final long BYTES_A_SECOND = 64L << 20;
+    /** Sustained rate limit on a sender's reconstructed messages, in bytes per second. */
+    static final long MAX_BYTES_PER_SECOND = 64L << 20;
 
     /** The limit on a burst, in bytes: two of the largest messages. */
-    static final long BYTES_AT_ONCE = 2L * MessageKind.CONSENSUS.maxBytes();
+    static final long MAX_BURST_BYTES = 2L * MessageKind.CONSENSUS.maxBytes();
 
     private final Mempool mempool;
-    private final BiConsumer<NodeId, byte[]> ask;
+    private final BiConsumer<NodeId, byte[]> sendRequest;
     private final LongSupplier nanoTime;
     private final Map<NodeId, Waiting> waiting = new HashMap<>(); // guarded by itself
     private final Map<NodeId, Spent> spent = new HashMap<>(); // guarded by waiting
 
     /**
-     * @param ask sends a consensus message to a node
-     * @param nanoTime nanoseconds that only go forward
+     * @param sendRequest sends a consensus message to a node
+     * @param nanoTime a monotonic clock in nanoseconds
      */
-    public CompactReceiver(Mempool mempool, BiConsumer<NodeId, byte[]> ask, LongSupplier nanoTime) {
+    public CompactReceiver(Mempool mempool, BiConsumer<NodeId, byte[]> sendRequest, LongSupplier nanoTime) {
         this.mempool = mempool;
-        this.ask = ask;
+        this.sendRequest = sendRequest;
         this.nanoTime = nanoTime;
     }
 
-    /** A compact message came. Gives the whole message, or empty when something was asked for first. */
+    /** Handles a compact message. Returns the full message, or empty if transactions had to be requested. */
     public Optional<Bytes> received(NodeId from, byte[] payload) throws MalformedException {
         CompactWire.Compact compact = CompactWire.decodeCompact(payload);
         Map<Hash, EncodedTransaction> held = mempool.withLeaves(references(compact));
@@ -75,11 +75,11 @@ public final class CompactReceiver {
         synchronized (waiting) {
             waiting.put(from, new Waiting(compact, transactions, missing));
         }
-        ask.accept(from, CompactWire.encode(new CompactWire.Want(compact.number(), missing)));
+        sendRequest.accept(from, CompactWire.encode(new CompactWire.Want(compact.number(), missing)));
         return Optional.empty();
     }
 
-    /** No transaction stands in a block twice; so a short message cannot stand for more than is held. */
+    /** Rejects duplicate references, which no block has, so a message cannot expand beyond the mempool's content. */
     private static List<Hash> references(CompactWire.Compact compact) throws MalformedException {
         List<Hash> leaves = new ArrayList<>(compact.parts().size());
         Set<Hash> seen = new HashSet<>();
@@ -94,7 +94,7 @@ public final class CompactReceiver {
         return leaves;
     }
 
-    /** What was asked for came. Gives the whole message, or empty when nothing waits for this any more. */
+    /** Handles requested transactions. Returns the full message, or empty if no message is waiting for them. */
     public Optional<Bytes> filled(NodeId from, byte[] payload) throws MalformedException {
         Waiting open;
         synchronized (waiting) {
@@ -110,22 +110,22 @@ public final class CompactReceiver {
             }
         }
         if (fill.transactions().size() != open.missing.size()) {
-            throw new MalformedException(fill.transactions().size() + " transactions came, not the "
-                    + open.missing.size() + " that were asked for");
+            throw new MalformedException(fill.transactions().size() + " transactions received instead of the "
+                    + open.missing.size() + " requested");
         }
         for (int i = 0; i < open.missing.size(); i++) {
             int index = open.missing.get(i);
             Bytes transaction = fill.transactions().get(i);
             if (!MerkleTree.leafHash(transaction)
                     .equals(open.compact.parts().get(index).leaf())) {
-                throw new MalformedException("another transaction came than was asked for");
+                throw new MalformedException("received a transaction that was not requested");
             }
             open.transactions[index] = transaction;
         }
         return assemble(from, open.compact, open.transactions);
     }
 
-    /** A peer is gone; what it said is not waited for. */
+    /** Discards the pending message of a disconnected peer. */
     public void disconnected(NodeId peer) {
         synchronized (waiting) {
             waiting.remove(peer);
@@ -133,13 +133,13 @@ public final class CompactReceiver {
         }
     }
 
-    private boolean maySpend(NodeId from, long size) {
+    private boolean tryConsume(NodeId from, long size) {
         long now = nanoTime.getAsLong();
         synchronized (waiting) {
             Spent before = spent.getOrDefault(from, new Spent(0, now));
-            double paidBack = (now - before.atNanos) * (BYTES_A_SECOND / 1e9);
+            double paidBack = (now - before.atNanos) * (MAX_BYTES_PER_SECOND / 1e9);
             double bytes = Math.max(0, before.bytes - paidBack);
-            boolean may = bytes + size <= BYTES_AT_ONCE;
+            boolean may = bytes + size <= MAX_BURST_BYTES;
             spent.put(from, new Spent(may ? bytes + size : bytes, now));
             return may;
         }
@@ -154,16 +154,16 @@ public final class CompactReceiver {
         if (size > MessageKind.CONSENSUS.maxBytes()) {
             throw new MalformedException("the whole message would have " + size + " bytes");
         }
-        if (!maySpend(from, size)) {
+        if (!tryConsume(from, size)) {
             return Optional.empty();
         }
         CanonicalWriter out = new CanonicalWriter((int) size)
-                .raw(compact.rest().view(0, compact.place()))
+                .raw(compact.rest().view(0, compact.offset()))
                 .u32(transactions.length);
         for (Bytes transaction : transactions) {
             out.bytes32(transaction);
         }
-        int after = compact.place();
+        int after = compact.offset();
         return Optional.of(out.raw(compact.rest().view(after, compact.rest().size() - after))
                 .toBytes());
     }

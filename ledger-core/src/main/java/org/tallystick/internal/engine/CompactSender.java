@@ -18,50 +18,49 @@ import org.tallystick.model.NodeId;
 import org.tallystick.spi.consensus.Effect;
 
 /**
- * Sends blocks as references to transactions, in the manner of BIP 152. Referred to is what this node has held for a while,
- * as gossip has brought it to the others meanwhile; what is fresh goes along. How long a while is follows from experience:
- * it doubles each time that a peer has to request missing transactions, and otherwise slowly shrinks. Safe for use by
- * several threads.
+ * Sends compact blocks in the style of BIP 152. Transactions that have been in the mempool long enough to reach peers by gossip
+ * are sent as references; newer ones are sent inline. The age threshold is adaptive: it doubles whenever a peer has to request
+ * missing transactions, and otherwise decays slowly. Thread-safe.
  */
 public final class CompactSender {
     /** The kind of a consensus message between nodes; its first byte. */
     public enum Kind {
-        /** An engine's message as it is. */
+        /** A complete engine message. */
         WHOLE,
-        /** An engine's message with references in the place of transactions. */
+        /** An engine message with references instead of transactions. */
         COMPACT,
-        /** Asks for transactions that a compact message refers to. */
+        /** A request for transactions that a compact message references. */
         WANT,
-        /** Brings them. */
+        /** The response with those transactions. */
         FILL
     }
 
-    /** Smaller bodies go whole: there is nothing to gain. */
-    static final int WORTH = 1 << 10;
+    /** Smaller bodies are not worth compacting. */
+    static final int MIN_COMPACT_BYTES = 1 << 10;
 
-    /** Messages whose transactions can be asked for; each holds one block. */
-    static final int KEPT = 4;
+    /** Number of sent messages whose transactions can still be requested; each holds one block. */
+    static final int MAX_CACHED_MESSAGES = 4;
 
-    private static final long MAX_MS = 5_000;
-    private static final long MIN_MS = 4;
+    private static final long MAX_AGE_MS = 5_000;
+    private static final long MIN_AGE_MS = 4;
 
-    /** Long enough for gossip around the world: to have to ask costs a block more than bytes do. */
-    private static final long FIRST_MS = 1_000;
+    /** Long enough for worldwide gossip: an extra round trip delays a block more than extra bytes do. */
+    private static final long INITIAL_AGE_MS = 1_000;
 
     private static final int SCALE = 1 << 10;
 
-    private record Sent(List<EncodedTransaction> transactions, Set<NodeId> answered) {}
+    private record Sent(List<EncodedTransaction> transactions, Set<NodeId> served) {}
 
     private final Mempool mempool;
     private final Function<Hash, Optional<List<EncodedTransaction>>> blocks;
     private final LongSupplier clock;
     private final Map<Long, Sent> sent = new LinkedHashMap<>(); // guarded by this; oldest first
     private long last; // guarded by this
-    private long scaledAge = FIRST_MS * SCALE; // guarded by this
+    private long scaledAge = INITIAL_AGE_MS * SCALE; // guarded by this
 
     /**
-     * @param blocks the transactions of a block that was built or checked here
-     * @param clock milliseconds on the clock by which the pool counts how long it holds a transaction
+     * @param blocks returns the transactions of a block that was built or validated locally
+     * @param clock the mempool's clock for transaction age, in milliseconds
      */
     public CompactSender(
             Mempool mempool, Function<Hash, Optional<List<EncodedTransaction>>> blocks, LongSupplier clock) {
@@ -71,10 +70,10 @@ public final class CompactSender {
     }
 
     /** The message for a node that cannot resolve references. */
-    public static byte[] whole(Bytes message) {
+    public static byte[] encodeFull(Bytes message) {
         byte[] payload = new byte[1 + message.size()];
         message.copyTo(payload, 1);
-        return payload; // the first byte is zero: whole
+        return payload; // the first byte is zero: Kind.WHOLE
     }
 
     /** The kind of a payload; throws when it has none. */
@@ -90,14 +89,14 @@ public final class CompactSender {
         return Bytes.wrap(payload).view(1, payload.length - 1);
     }
 
-    /** The message with references in it; empty when that saves less than half of it. */
+    /** Returns the compact encoding of a message; empty if it saves less than half of the size. */
     public Optional<byte[]> compact(Effect.Broadcast broadcast) {
-        Optional<Effect.BlockPlace> place = broadcast.block().filter(known -> known.length() >= WORTH);
+        Optional<Effect.BlockBodyRange> place = broadcast.block().filter(known -> known.length() >= MIN_COMPACT_BYTES);
         return place.flatMap(known -> blocks.apply(known.block()))
                 .flatMap(transactions -> compact(broadcast.message(), place.get(), transactions));
     }
 
-    private Optional<byte[]> compact(Bytes message, Effect.BlockPlace place, List<EncodedTransaction> transactions) {
+    private Optional<byte[]> compact(Bytes message, Effect.BlockBodyRange place, List<EncodedTransaction> transactions) {
         Set<Hash> old = mempool.heldSince(clock.getAsLong() - age(), transactions);
         List<CompactWire.Part> parts = new ArrayList<>(transactions.size());
         long saved = 0;
@@ -117,31 +116,31 @@ public final class CompactSender {
         int after = place.from() + place.length();
         message.view(after, message.size() - after).copyTo(rest, place.from());
         return Optional.of(CompactWire.encode(
-                new CompactWire.Compact(remember(transactions), place.from(), parts, Bytes.wrap(rest))));
+                new CompactWire.Compact(cache(transactions), place.from(), parts, Bytes.wrap(rest))));
     }
 
     private synchronized long age() {
-        scaledAge = Math.max(MIN_MS * SCALE, scaledAge - scaledAge / 128);
+        scaledAge = Math.max(MIN_AGE_MS * SCALE, scaledAge - scaledAge / 128);
         return scaledAge / SCALE;
     }
 
-    private synchronized long remember(List<EncodedTransaction> transactions) {
+    private synchronized long cache(List<EncodedTransaction> transactions) {
         sent.put(++last, new Sent(transactions, new HashSet<>()));
-        if (sent.size() > KEPT) {
+        if (sent.size() > MAX_CACHED_MESSAGES) {
             sent.remove(sent.keySet().iterator().next());
         }
         return last;
     }
 
-    /** Answers a peer that lacks transactions of a message, once a message; empty when there is no answer. */
-    public synchronized Optional<byte[]> wanted(NodeId from, byte[] payload) throws MalformedException {
+    /** Responds to a peer's request for missing transactions, once per message; empty if there is no response. */
+    public synchronized Optional<byte[]> handleRequest(NodeId from, byte[] payload) throws MalformedException {
         CompactWire.Want want = CompactWire.decodeWant(payload);
         Sent known = sent.get(want.number());
-        if (known == null || !known.answered().add(from)) {
+        if (known == null || !known.served().add(from)) {
             return Optional.empty();
         }
-        if (known.answered().size() == 1) {
-            scaledAge = Math.min(MAX_MS * SCALE, 2 * scaledAge);
+        if (known.served().size() == 1) {
+            scaledAge = Math.min(MAX_AGE_MS * SCALE, 2 * scaledAge);
         }
         List<Bytes> transactions = new ArrayList<>(want.indices().size());
         for (int index : want.indices()) {

@@ -11,16 +11,16 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.Parameters;
 import org.tallystick.spi.transport.MessageKind;
 
-/** The encodings of what goes from node to node as a consensus message; the first byte is a {@link Kind}. */
+/** Wire format of consensus messages between nodes. The first byte is a {@link Kind}. */
 final class CompactWire {
     private static final int BY_HASH = 0;
     private static final int INLINE = 1;
     private static final int MAX_SIZE = MessageKind.CONSENSUS.maxBytes();
 
-    /** Of transactions; without it a message of empty ones would grow tenfold when it is read. */
+    /** Without this limit, a message of empty transactions would expand tenfold when decoded. */
     private static final int MAX_TRANSACTIONS = Parameters.MAX_BLOCK_TRANSACTIONS;
 
-    /** A transaction of a block: its bytes, or else the leaf hash of them. */
+    /** A transaction of a block, either inline or as its leaf hash. */
     record Part(Hash leaf, Bytes bytes) {
         boolean isReference() {
             return bytes == null;
@@ -28,19 +28,19 @@ final class CompactWire {
     }
 
     /**
-     * An engine's message in parts.
+     * A compact engine message.
      *
-     * @param number given by the sender, who knows the block by it
-     * @param place where in the message the body begins
+     * @param number the sender's id for the block
+     * @param offset the offset of the body in the message
      * @param parts the transactions of the body, in order
      * @param rest the message without the body
      */
-    record Compact(long number, int place, List<Part> parts, Bytes rest) {}
+    record Compact(long number, int offset, List<Part> parts, Bytes rest) {}
 
-    /** Asks for transactions by their indices in the block, ascending. */
+    /** Requests transactions by their indices in the block, ascending. */
     record Want(long number, List<Integer> indices) {}
 
-    /** The transactions that were asked for, in the order asked for. */
+    /** The requested transactions, in request order. */
     record Fill(long number, List<Bytes> transactions) {}
 
     private CompactWire() {}
@@ -53,7 +53,7 @@ final class CompactWire {
         CanonicalWriter out = new CanonicalWriter(size)
                 .u8(Kind.COMPACT.ordinal())
                 .u64(compact.number())
-                .u32(compact.place())
+                .u32(compact.offset())
                 .u32(compact.parts().size());
         for (Part part : compact.parts()) {
             if (part.isReference()) {
@@ -68,7 +68,7 @@ final class CompactWire {
     static Compact decodeCompact(byte[] payload) throws MalformedException {
         CanonicalReader in = open(payload);
         long number = in.u64("number of the message");
-        int place = in.u32("place of the body", MAX_SIZE);
+        int offset = in.u32("place of the body", MAX_SIZE);
         int count = in.u32("number of transactions", Math.min(MAX_TRANSACTIONS, payload.length / 5));
         List<Part> parts = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
@@ -83,10 +83,10 @@ final class CompactWire {
         }
         Bytes rest = in.bytes32("rest of the message", MAX_SIZE);
         in.end("compact message");
-        if (place > rest.size()) {
-            throw new MalformedException("the body begins at " + place + " of " + rest.size() + " bytes");
+        if (offset > rest.size()) {
+            throw new MalformedException("the body begins at " + offset + " of " + rest.size() + " bytes");
         }
-        return new Compact(number, place, parts, rest);
+        return new Compact(number, offset, parts, rest);
     }
 
     static byte[] encode(Want want) {
@@ -103,13 +103,13 @@ final class CompactWire {
         long number = in.u64("number of the message");
         int count = in.u32("number of transactions", Math.min(MAX_TRANSACTIONS, payload.length / 4));
         List<Integer> indices = new ArrayList<>(count);
-        int least = 0;
+        int minIndex = 0;
         for (int i = 0; i < count; i++) {
             int index = in.u32("index", MAX_SIZE);
-            if (index < least) {
-                throw new MalformedException("indices ascend, but " + index + " follows " + (least - 1));
+            if (index < minIndex) {
+                throw new MalformedException("indices ascend, but " + index + " follows " + (minIndex - 1));
             }
-            least = index + 1;
+            minIndex = index + 1;
             indices.add(index);
         }
         in.end("request for transactions");

@@ -22,16 +22,16 @@ import org.tallystick.spi.consensus.EngineStatus;
 import org.tallystick.spi.runtime.NodeRuntime;
 
 /**
- * Runs a consensus protocol on a single thread: delivers events, runs timers, and dispatches effects, those whose order
- * matters to the {@link DurableEffectQueue}, the others at once.
+ * Single-threaded event loop of a consensus protocol. Delivers events, runs timers and dispatches effects: ordered effects
+ * through the {@link DurableEffectQueue}, and all others immediately.
  */
 public final class ConsensusDriver {
     private static final Duration STATUS_LAG = Duration.ofMillis(100);
-    private static final int CALM = 4;
-    private static final long MAX_BYTES_OF_A_PEER = 72L << 20;
-    private static final long MAX_BYTES_OF_VALIDATORS = 4 * MAX_BYTES_OF_A_PEER;
-    private static final long MAX_BYTES_OF_OTHERS = MAX_BYTES_OF_A_PEER;
-    private static final int MAX_ANSWERS = 8;
+    private static final int LIGHT_LOAD_THRESHOLD = 4;
+    private static final long MAX_BYTES_PER_PEER = 72L << 20;
+    private static final long MAX_BYTES_OF_VALIDATORS = 4 * MAX_BYTES_PER_PEER;
+    private static final long MAX_BYTES_OF_OTHERS = MAX_BYTES_PER_PEER;
+    private static final int MAX_INLINE_RESULTS = 8;
 
     private final ConsensusProtocol protocol;
     private final NodeRuntime runtime;
@@ -39,17 +39,17 @@ public final class ConsensusDriver {
     private final NodeLifecycle lifecycle;
     private final Map<Integer, NodeRuntime.Scheduled> timers = new HashMap<>(); // on the thread
     private final Map<Integer, Long> timerSerial = new HashMap<>(); // on the thread
-    private final Queue<EngineEvent> answers = new ArrayDeque<>(); // on the thread
-    private int answered; // in this turn; on the thread
+    private final Queue<EngineEvent> inlineResults = new ArrayDeque<>(); // on the thread
+    private int inlineCount; // in the current task; on the thread
     private final AtomicBoolean statusDue = new AtomicBoolean();
     private final AtomicInteger waiting = new AtomicInteger();
-    private final PeerTaskQueue ofValidators =
-            new PeerTaskQueue(this::enqueue, MAX_BYTES_OF_A_PEER, MAX_BYTES_OF_VALIDATORS);
-    private final PeerTaskQueue ofOthers = new PeerTaskQueue(this::enqueue, MAX_BYTES_OF_A_PEER, MAX_BYTES_OF_OTHERS);
+    private final PeerTaskQueue validatorQueue =
+            new PeerTaskQueue(this::enqueue, MAX_BYTES_PER_PEER, MAX_BYTES_OF_VALIDATORS);
+    private final PeerTaskQueue nonValidatorQueue = new PeerTaskQueue(this::enqueue, MAX_BYTES_PER_PEER, MAX_BYTES_OF_OTHERS);
     private DurableEffectQueue outbox;
     private Consumer<Effect> immediate;
     private long serial; // on the thread
-    private volatile long began; // when the current event was taken up; 0 between events
+    private volatile long eventStartedAt; // when handling of the current event started; 0 between events
     private volatile EngineStatus status;
     private volatile boolean started;
 
@@ -67,26 +67,26 @@ public final class ConsensusDriver {
         immediate = others;
     }
 
-    /** Hands over an event. May be called from any thread. */
+    /** Enqueues an event. Thread-safe. */
     public void post(EngineEvent event) {
         post(() -> event);
     }
 
-    /** Hands over an event that is made on the engine's thread. */
+    /** Enqueues an event that is created on the engine's thread. */
     public void post(Supplier<EngineEvent> event) {
         enqueue(() -> handle(event.get()));
     }
 
-    /** Hands over a peer's message in that peer's turn, or drops it. Other nodes take no room of the validators. */
+    /** Enqueues a peer's message for round-robin delivery, or drops it. Non-validators cannot use the validators' capacity. */
     public void receive(EngineEvent.Received message, boolean isFromValidator) {
-        (isFromValidator ? ofValidators : ofOthers)
+        (isFromValidator ? validatorQueue : nonValidatorQueue)
                 .add(message.from(), message.message().size(), () -> handle(message));
     }
 
-    /** Drops the backlog of a peer that has gone. */
+    /** Drops the backlog of a disconnected peer. */
     public void disconnected(NodeId peer) {
-        ofValidators.disconnected(peer);
-        ofOthers.disconnected(peer);
+        validatorQueue.disconnected(peer);
+        nonValidatorQueue.disconnected(peer);
     }
 
     private void enqueue(Runnable task) {
@@ -99,36 +99,36 @@ public final class ConsensusDriver {
     }
 
     /**
-     * Hands over what an effect led to at once; from the engine's thread. A few in a row are handled before anything that
-     * waits, as nothing is gained by a turn of their own; then that has its turn, whatever the engine does with answers.
+     * Delivers the synchronous result of an effect; called on the engine's thread. A few consecutive results bypass the queue.
+     * Later ones are queued, so that they cannot starve other events.
      */
-    void answer(EngineEvent event) {
-        if (answered++ < MAX_ANSWERS) {
-            answers.add(event);
+    void postResult(EngineEvent event) {
+        if (inlineCount++ < MAX_INLINE_RESULTS) {
+            inlineResults.add(event);
         } else {
             post(event);
         }
     }
 
-    /** Lowers the bytes of one peer's messages that may wait for the engine, or raises them again. */
-    public void limitBytesOfAPeer(long bytes) {
-        ofValidators.limitBytesOfAPeer(bytes);
-        ofOthers.limitBytesOfAPeer(bytes);
+    /** Sets the limit on queued message bytes per peer. */
+    public void limitBytesPerPeer(long bytes) {
+        validatorQueue.limitBytesPerPeer(bytes);
+        nonValidatorQueue.limitBytesPerPeer(bytes);
     }
 
-    /** Whether hardly anything waits for the engine. */
-    boolean isCalm() {
-        return waiting.get() <= CALM;
+    /** Returns whether the engine's queue is nearly empty. */
+    boolean isLightlyLoaded() {
+        return waiting.get() <= LIGHT_LOAD_THRESHOLD;
     }
 
-    /** Whether nothing else waits for the engine; from its thread. */
+    /** Returns whether the engine's queue is empty. Called on the engine's thread. */
     public boolean isIdle() {
-        return waiting.get() == 0 && answers.isEmpty();
+        return waiting.get() == 0 && inlineResults.isEmpty();
     }
 
-    /** For how long the engine's thread has been at one event, in nanoseconds; long while it waits for a disk that hangs. */
+    /** Returns the nanoseconds spent on the current event, which grow while the thread waits for a hung disk. */
     public long busyFor() {
-        long since = began;
+        long since = eventStartedAt;
         return since == 0 ? 0 : Math.max(0, runtime.nanoTime() - since);
     }
 
@@ -137,7 +137,7 @@ public final class ConsensusDriver {
         return protocol.status().epoch();
     }
 
-    /** Whether the engine has handled an event; its status says nothing before. */
+    /** Returns whether the engine has handled an event. Its status is meaningless until then. */
     public boolean hasStarted() {
         return started;
     }
@@ -148,12 +148,12 @@ public final class ConsensusDriver {
     }
 
     private void handle(EngineEvent event) {
-        answered = 0;
-        began = runtime.nanoTime();
-        for (EngineEvent next = event; next != null; next = answers.poll()) {
+        inlineCount = 0;
+        eventStartedAt = runtime.nanoTime();
+        for (EngineEvent next = event; next != null; next = inlineResults.poll()) {
             handleOne(next);
         }
-        began = 0;
+        eventStartedAt = 0;
     }
 
     private void handleOne(EngineEvent event) {
@@ -168,7 +168,7 @@ public final class ConsensusDriver {
             return;
         }
         if (started && status.role() == EngineStatus.Role.CONFIRMING) {
-            status = protocol.status(); // at once, or health would deny a vote that has made a block final
+            status = protocol.status(); // immediately, or the health check would miss a vote that finalized a block
         }
         if (!ordered.isEmpty()) {
             outbox.submit(ordered);

@@ -11,8 +11,8 @@ import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.transport.MessageKind;
 
 /**
- * Delivers consensus messages to the engine in their original form, whether compact or relayed. References count only
- * between nodes of validators, and only from who wrote the message. Called from I/O threads.
+ * Unwraps compact and relayed consensus messages and delivers them to the engine. Compact messages are accepted only between
+ * validator nodes, and only directly from their author. Called from I/O threads.
  */
 public record ConsensusMessageReceiver(
         FinalChain chain,
@@ -25,12 +25,12 @@ public record ConsensusMessageReceiver(
         try {
             switch (CompactSender.kindOf(payload)) {
                 case WHOLE -> engine.accept(new EngineEvent.Received(from, CompactSender.messageIn(payload)));
-                case COMPACT -> hand(from, isValidator(from) ? receiver.received(from, payload) : Optional.empty());
-                case FILL -> hand(from, receiver.filled(from, payload));
+                case COMPACT -> deliver(from, isValidator(from) ? receiver.received(from, payload) : Optional.empty());
+                case FILL -> deliver(from, receiver.filled(from, payload));
                 case WANT -> {
                     if (isValidator(from)) {
-                        sender.wanted(from, payload)
-                                .ifPresent(answer -> peerNetwork.send(from, MessageKind.CONSENSUS, answer));
+                        sender.handleRequest(from, payload)
+                                .ifPresent(response -> peerNetwork.send(from, MessageKind.CONSENSUS, response));
                     }
                 }
             }
@@ -39,14 +39,17 @@ public record ConsensusMessageReceiver(
         }
     }
 
-    /** A relay is not responsible for the content, and cannot serve missing transactions; so only whole messages count. */
+    /**
+     * Handles a relayed message, which must be complete: a relay is not responsible for the content and cannot serve missing
+     * transactions.
+     */
     public void relayed(NodeId relay, byte[] payload) {
         try {
             if (CompactSender.kindOf(payload) == CompactSender.Kind.WHOLE) {
                 engine.accept(new EngineEvent.Received(relay, CompactSender.messageIn(payload), true));
             }
         } catch (MalformedException e) {
-            return; // dropped, as any other noise from afar
+            return; // dropped, like any other invalid relayed message
         }
     }
 
@@ -54,7 +57,7 @@ public record ConsensusMessageReceiver(
         receiver.disconnected(peer);
     }
 
-    private void hand(NodeId from, Optional<Bytes> message) {
+    private void deliver(NodeId from, Optional<Bytes> message) {
         message.ifPresent(whole -> engine.accept(new EngineEvent.Received(from, whole)));
     }
 

@@ -13,16 +13,16 @@ import org.tallystick.spi.consensus.Effect;
 import org.tallystick.spi.storage.VoteJournal;
 
 /**
- * Enforces "durable before visible": carries out an engine's ordered effects so that none of them happens before what the
- * engine persisted ahead of it is on disk. All that has piled up while the disk was busy is synced at once.
+ * Enforces "durable before visible": an engine's ordered effects run only after all records that it persisted before them are
+ * on disk. Uses group commit: records that accumulate while the disk is busy share one sync.
  */
 public final class DurableEffectQueue {
-    /** When a sync takes longer, in nanoseconds, the engine continues meanwhile, and its next records share a sync. */
-    private static final long QUICK = 2_000_000;
+    /** If a sync takes longer than this, the engine continues concurrently and its next records share a sync. */
+    private static final long MAX_INLINE_SYNC_NANOS = 2_000_000;
 
     private final VoteJournal journal;
     private final Executor thread;
-    private final BooleanSupplier isQuiet;
+    private final BooleanSupplier isEngineIdle;
     private final Consumer<Effect> visible;
     private final NodeLifecycle lifecycle;
     private final LongSupplier nanoTime;
@@ -31,21 +31,21 @@ public final class DurableEffectQueue {
     private volatile long lastSync; // in nanoseconds
 
     /**
-     * @param thread runs one task at a time, while nothing else waits for the engine's thread
-     * @param isQuiet whether the engine has nothing else to do, so that its own thread may as well wait for the disk, if
-     *     that is fast: to wake another takes about as long
-     * @param visible carries out everything but persisting
+     * @param thread runs one task at a time, without blocking the engine's thread
+     * @param isEngineIdle whether the engine is idle; if so, a fast sync runs on its own thread, since a hand-off takes about
+     *     as long
+     * @param visible executes all effects other than persisting
      */
     public DurableEffectQueue(
             VoteJournal journal,
             Executor thread,
-            BooleanSupplier isQuiet,
+            BooleanSupplier isEngineIdle,
             Consumer<Effect> visible,
             NodeLifecycle lifecycle,
             LongSupplier nanoTime) {
         this.journal = journal;
         this.thread = thread;
-        this.isQuiet = isQuiet;
+        this.isEngineIdle = isEngineIdle;
         this.visible = visible;
         this.lifecycle = lifecycle;
         this.nanoTime = nanoTime;
@@ -67,7 +67,7 @@ public final class DurableEffectQueue {
         }
         if (!persists) {
             effects.forEach(visible); // nothing to wait for
-        } else if (lastSync <= QUICK && isQuiet.getAsBoolean()) {
+        } else if (lastSync <= MAX_INLINE_SYNC_NANOS && isEngineIdle.getAsBoolean()) {
             drain();
         } else {
             thread.execute(this::drain);
@@ -87,7 +87,7 @@ public final class DurableEffectQueue {
                 }
             }
         } catch (RuntimeException e) {
-            lifecycle.fail(e); // what was not synced stays unsaid, as the outbox stays busy for ever
+            lifecycle.fail(e); // the queue stays busy permanently, so unsynced messages are never sent
         }
     }
 

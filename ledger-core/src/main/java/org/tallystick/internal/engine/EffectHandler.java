@@ -24,84 +24,84 @@ public record EffectHandler(
         PeerNetwork peerNetwork,
         CompactSender compactor,
         ConsensusDriver driver,
-        BlockProcessor worker,
-        BlockCommitter finalizer,
+        BlockProcessor processor,
+        BlockCommitter committer,
         ChainSynchronizer syncer,
         TransactionAdmission admission,
-        TransactionBroadcaster spreader,
+        TransactionBroadcaster broadcaster,
         ParallelSignatureVerifier signatures,
         EvidencePool evidence,
         Executor parallel) {
-    private static final int FEW = 4;
+    private static final int MAX_INLINE_SIGNATURES = 4;
 
-    /** Effects from the {@link DurableEffectQueue}, in order. */
+    /** Executes effects from the {@link DurableEffectQueue}, in order. */
     public void ordered(Effect effect) {
         if (effect instanceof Effect.Send send) {
-            peerNetwork.send(send.to(), MessageKind.CONSENSUS, CompactSender.whole(send.message()));
+            peerNetwork.send(send.to(), MessageKind.CONSENSUS, CompactSender.encodeFull(send.message()));
         } else if (effect instanceof Effect.Broadcast broadcast) {
             broadcast(broadcast);
         } else if (effect instanceof Effect.Finalize decided) {
-            worker.onLedgerThread(() -> finalizer.makeFinal(decided.block(), decided.certificate()));
+            processor.onLedgerThread(() -> committer.finalizeBlock(decided.block(), decided.certificate()));
         } else {
             throw new IllegalStateException("not an ordered effect: " + effect);
         }
     }
 
     /**
-     * While hardly anything waits for the engine, a few signatures are checked on its own thread, as to hand them to
-     * another and back costs about as much again. A flood of them is for the other thread, so that it holds up nothing.
+     * Under light load, verifies a few signatures inline, since a hand-off would roughly double the cost. Otherwise uses
+     * another thread, so that a flood cannot block the engine.
      */
     private void verify(Effect.Verify verify) {
-        if (verify.checks().size() <= FEW && driver.isCalm()) {
-            driver.answer(new EngineEvent.Verified(verify.request(), verifier.allGood(verify.checks())));
+        if (verify.checks().size() <= MAX_INLINE_SIGNATURES && driver.isLightlyLoaded()) {
+            driver.postResult(new EngineEvent.Verified(verify.request(), verifier.allValid(verify.checks())));
         } else {
             signatures.checkAll(
                     verify.checks(),
-                    verifier::allGood,
+                    verifier::allValid,
                     good -> driver.post(new EngineEvent.Verified(verify.request(), good)));
         }
     }
 
-    /** Nodes that are not connected get the whole message through a relay, which could not serve missing transactions. */
+    /** Nodes without a direct connection get the full message through a relay, which could not serve missing transactions. */
     private void broadcast(Effect.Broadcast broadcast) {
         Optional<byte[]> compact = compactor.compact(broadcast);
-        byte[] whole = CompactSender.whole(broadcast.message());
+        byte[] whole = CompactSender.encodeFull(broadcast.message());
         Set<NodeId> connected = compact.isEmpty()
                 ? Set.of()
                 : peerNetwork.peers().stream().map(PeerInfo::id).collect(Collectors.toSet());
-        for (NodeId node : spreader.otherValidators()) {
+        for (NodeId node : broadcaster.otherValidators()) {
             peerNetwork.send(node, MessageKind.CONSENSUS, connected.contains(node) ? compact.get() : whole);
         }
     }
 
-    /** Effects without an order. */
+    /** Executes unordered effects. */
     public void immediate(Effect effect) {
         if (effect instanceof Effect.Verify verify) {
             verify(verify);
         } else if (effect instanceof Effect.Check check) {
-            worker.check(
+            processor.check(
                     check.block(),
                     check.certified(),
                     result -> driver.post(new EngineEvent.Checked(check.block().hash(), result)));
         } else if (effect instanceof Effect.Build build) {
-            worker.build(build, driver::post);
+            processor.build(build, driver::post);
         } else if (effect instanceof Effect.DiscardBlock given) {
-            worker.abandon(given.block(), admission::takeBack);
+            processor.abandon(given.block(), admission::requeue);
         } else if (effect instanceof Effect.Compute compute) {
             parallel.execute(() -> driver.post(
                     new EngineEvent.Computed(compute.request(), compute.work().get())));
         } else if (effect instanceof Effect.CatchUp catchUp) {
             syncer.catchUp(catchUp.from(), catchUp.height());
         } else if (effect instanceof Effect.RebroadcastPending) {
-            admission.spreadHeld(spreader.otherValidators());
+            admission.pushPending(broadcaster.otherValidators());
         } else if (effect instanceof Effect.SetNextLeaders route) {
-            spreader.route(route.leaders());
+            broadcaster.setNextLeaders(route.leaders());
         } else if (effect instanceof Effect.ReportEquivocation accuse) {
-            evidence.accused(accuse, driver.epoch());
+            evidence.onEquivocation(accuse, driver.epoch());
         } else if (effect instanceof Effect.KeepCertificate keep) {
-            evidence.forks().keep(keep);
+            evidence.forks().retain(keep);
         } else {
-            throw new IllegalStateException("an effect that is not known: " + effect);
+            throw new IllegalStateException("unknown effect: " + effect);
         }
     }
 }

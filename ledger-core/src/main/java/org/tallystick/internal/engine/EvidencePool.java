@@ -38,51 +38,52 @@ import org.tallystick.spi.transport.PeerInfo;
 import org.tallystick.spi.transport.Topic;
 
 /**
- * Keeps evidence of equivocation from this node's engine and from peers, and passes it on: each is verified before it is
- * believed, kept before it is spread, and spread once. A validator is worth a few proofs an epoch, and the whole ledger a
- * bounded number. When there is no more room, the first proof against a validator replaces the oldest one of a validator
- * with several; so no validator can hide behind many proofs against others. If there is none, it replaces a proof
- * of the earliest epoch, if that is before its own; so the signers of a fork always fit. What comes beyond is dropped.
+ * Bounded pool of equivocation evidence from the local engine and from peers. Each item is verified, then persisted, then
+ * gossiped once. The pool is limited per validator and epoch, and in total.
  *
- * <p>With stake, a small validator can make proofs against itself in every epoch. So there a proof that would burn stake
- * replaces one that would not, whatever their epochs, and never the reverse. Such a proof is also spread again until it has
- * burned stake.
+ * <p>When it is full, the first item against a validator evicts the oldest item against a validator that has several, so no
+ * validator can hide behind evidence against others. Failing that, it evicts an item of the earliest epoch, if that precedes
+ * its own, so the signers of a fork always fit. Any other item is dropped.
+ *
+ * <p>With staking, a small validator can create evidence against itself in every epoch. Evidence that would slash stake
+ * therefore evicts evidence that would not, regardless of epoch, and never the reverse. It is also rebroadcast until the stake
+ * is slashed.
  */
 public final class EvidencePool {
-    /** Proofs kept against one validator in one epoch. */
-    static final int MAX_OF_ONE = 4;
+    /** Maximum number of items per validator and epoch. */
+    static final int MAX_PER_OFFENDER = 4;
 
-    /** Proofs kept in all. */
-    static final int MAX = 1_024;
+    /** Maximum number of items in total. */
+    static final int MAX_SIZE = 1_024;
 
     private static final Logger LOG = LoggerFactory.getLogger(EvidencePool.class);
-    /** Of gossip: room for the proofs against a whole validator set, which a fork brings at once. */
-    private static final int MAX_WAITING_KIB = 2 * MAX;
+    /** Gossip queue capacity: enough for evidence against an entire validator set, which a fork produces in one burst. */
+    private static final int MAX_WAITING_KIB = 2 * MAX_SIZE;
 
-    private static final int MAX_GREETING = 16;
+    private static final int MAX_SENT_ON_CONNECT = 16;
 
-    private record Guilt(long epoch, PublicKey validator) {}
+    private record Offender(long epoch, PublicKey validator) {}
 
     private final Genesis genesis;
     private final Hash chainId;
     private final FinalChain chain;
     private final LedgerStore store;
-    private final EvidenceVerifier judge;
+    private final EvidenceVerifier evidenceVerifier;
     private final SignatureVerifier signatures;
     private final PeerNetwork peerNetwork;
     private final NodeLifecycle lifecycle;
     private final Executor thread;
     private final EvidenceQueue waiting;
-    private final EvidenceReminder reminder;
+    private final EvidenceRebroadcaster rebroadcaster;
     private final ForkInquiry forks;
-    private final Map<Hash, Evidence> kept = new LinkedHashMap<>(); // guarded by itself; oldest first
-    private final Map<Guilt, Integer> guilt = new HashMap<>(); // guarded by kept; looked up, never iterated
+    private final Map<Hash, Evidence> evidenceById = new LinkedHashMap<>(); // guarded by itself; oldest first
+    private final Map<Offender, Integer> countByOffender = new HashMap<>(); // guarded by kept; looked up, never iterated
 
     public EvidencePool(
             Genesis genesis,
             FinalChain chain,
             LedgerStore store,
-            EvidenceVerifier judge,
+            EvidenceVerifier evidenceVerifier,
             SignatureVerifier signatures,
             PeerNetwork peerNetwork,
             NodeLifecycle lifecycle,
@@ -91,17 +92,17 @@ public final class EvidencePool {
         this.chainId = GenesisCodec.chainId(genesis);
         this.chain = chain;
         this.store = store;
-        this.judge = judge;
+        this.evidenceVerifier = evidenceVerifier;
         this.signatures = signatures;
         this.peerNetwork = peerNetwork;
         this.lifecycle = lifecycle;
         this.thread = runtime.serial("evidence");
         this.waiting = new EvidenceQueue(chain, MAX_WAITING_KIB, thread, thread);
-        this.reminder = new EvidenceReminder(runtime, thread, this::unpunished, this::pushToAll);
+        this.rebroadcaster = new EvidenceRebroadcaster(runtime, thread, this::slashable, this::pushToAll);
         this.forks = new ForkInquiry(
                 this,
                 chain,
-                judge,
+                evidenceVerifier,
                 peerNetwork,
                 runtime,
                 thread,
@@ -109,7 +110,7 @@ public final class EvidencePool {
         load();
     }
 
-    /** Finds the evidence of a fork for this pool. */
+    /** Returns the component that collects fork evidence for this pool. */
     public ForkInquiry forks() {
         return forks;
     }
@@ -117,7 +118,7 @@ public final class EvidencePool {
     private void load() {
         store.scan(ColumnFamily.EVIDENCE, new byte[0], null, (key, value) -> {
             try {
-                remember(Hash.of(key), EvidenceCodec.decode(Bytes.wrap(value)));
+                index(Hash.of(key), EvidenceCodec.decode(Bytes.wrap(value)));
             } catch (MalformedException e) {
                 LOG.warn("skipping stored evidence that cannot be read: {}", e.getMessage());
             }
@@ -125,35 +126,35 @@ public final class EvidencePool {
         });
     }
 
-    private void remember(Hash id, Evidence evidence) {
-        synchronized (kept) {
-            kept.put(id, evidence);
-            guilt.merge(guiltOf(evidence), 1, Integer::sum);
+    private void index(Hash id, Evidence evidence) {
+        synchronized (evidenceById) {
+            evidenceById.put(id, evidence);
+            countByOffender.merge(offenderOf(evidence), 1, Integer::sum);
         }
     }
 
-    /** Everything that is kept, oldest first. */
+    /** Returns all evidence, oldest first. */
     public List<Evidence> all() {
-        synchronized (kept) {
-            return List.copyOf(kept.values());
+        synchronized (evidenceById) {
+            return List.copyOf(evidenceById.values());
         }
     }
 
-    /** Whether a proof is worth asking for. */
+    /** Returns whether the evidence should be requested. */
     public boolean wants(Hash id) {
-        synchronized (kept) {
-            return !kept.containsKey(id);
+        synchronized (evidenceById) {
+            return !evidenceById.containsKey(id);
         }
     }
 
-    /** The engine reports an equivocation in an epoch. */
-    void accused(Effect.ReportEquivocation accuse, long epoch) {
+    /** Handles an equivocation reported by the engine. */
+    void onEquivocation(Effect.ReportEquivocation accuse, long epoch) {
         thread.execute(() -> {
             Optional<LedgerConfig> config = config(epoch);
             if (config.isPresent() && !accuse.first().equals(accuse.second())) {
                 Validator guilty = config.get().validators().get(accuse.validator());
                 LOG.warn("equivocation by validator {}: {}", guilty.name(), accuse.kind());
-                keep(Evidence.of(
+                persist(Evidence.of(
                         chainId,
                         genesis.engine(),
                         epoch,
@@ -165,12 +166,12 @@ public final class EvidencePool {
         });
     }
 
-    /** A peer shows a proof. Called from I/O threads. */
-    public void offered(NodeId from, Hash claimedId, byte[] payload) {
-        waiting.add(from, payload.length, () -> consider(from, claimedId, payload));
+    /** Handles evidence from a peer. Called from I/O threads. */
+    public void onReceived(NodeId from, Hash claimedId, byte[] payload) {
+        waiting.add(from, payload.length, () -> process(from, claimedId, payload));
     }
 
-    private void consider(NodeId from, Hash claimedId, byte[] payload) {
+    private void process(NodeId from, Hash claimedId, byte[] payload) {
         Evidence evidence;
         try {
             evidence = EvidenceCodec.decode(Bytes.wrap(payload));
@@ -186,66 +187,72 @@ public final class EvidencePool {
             return;
         }
         Optional<LedgerConfig> config = config(evidence.epoch());
-        if (config.isEmpty() || !wants(id) || !hasRoom(evidence)) {
-            return; // of an epoch that has not begun here, or nothing new
+        if (config.isEmpty() || !wants(id) || !hasCapacity(evidence)) {
+            return; // from a future epoch, or redundant
         }
-        if (isProof(evidence)) {
-            keep(evidence);
+        if (isValid(evidence)) {
+            persist(evidence);
         } else {
             peerNetwork.penalize(from, "invalid evidence");
         }
     }
 
-    /** Keeps unverified evidence if it is the first against its validator in its epoch. False if that is no proof. On the thread. */
-    boolean convict(Evidence evidence) {
-        synchronized (kept) {
-            if (guilt.containsKey(guiltOf(evidence))) {
+    /**
+     * Verifies and stores evidence if it is the first against its validator in its epoch. Returns false if it is invalid. Runs
+     * on the pool's thread.
+     */
+    boolean addForkEvidence(Evidence evidence) {
+        synchronized (evidenceById) {
+            if (countByOffender.containsKey(offenderOf(evidence))) {
                 return true;
             }
         }
-        boolean isProof = isProof(evidence);
+        boolean isProof = isValid(evidence);
         if (isProof) {
             LOG.warn("a fork in epoch {} convicts {}: {}", evidence.epoch(), evidence.validator(), evidence.kind());
-            keep(evidence);
+            persist(evidence);
         }
         return isProof;
     }
 
-    private boolean isProof(Evidence evidence) {
+    private boolean isValid(Evidence evidence) {
         return config(evidence.epoch())
-                .filter(config -> judge.proves(evidence, config.validators(), signatures))
+                .filter(config -> evidenceVerifier.proves(evidence, config.validators(), signatures))
                 .isPresent();
     }
 
-    private static Guilt guiltOf(Evidence evidence) {
-        return new Guilt(evidence.epoch(), evidence.validator());
+    private static Offender offenderOf(Evidence evidence) {
+        return new Offender(evidence.epoch(), evidence.validator());
     }
 
-    private boolean hasRoom(Evidence evidence) {
-        int proofs = proofsLike(evidence);
-        return isFull() ? proofs == 0 && superfluous(evidence).isPresent() : proofs < MAX_OF_ONE;
+    private boolean hasCapacity(Evidence evidence) {
+        int proofs = countForOffender(evidence);
+        return isFull() ? proofs == 0 && evictionCandidate(evidence).isPresent() : proofs < MAX_PER_OFFENDER;
     }
 
     private boolean isFull() {
-        synchronized (kept) {
-            return kept.size() >= MAX;
+        synchronized (evidenceById) {
+            return evidenceById.size() >= MAX_SIZE;
         }
     }
 
-    private int proofsLike(Evidence evidence) {
-        synchronized (kept) {
-            return guilt.getOrDefault(guiltOf(evidence), 0);
+    private int countForOffender(Evidence evidence) {
+        synchronized (evidenceById) {
+            return countByOffender.getOrDefault(offenderOf(evidence), 0);
         }
     }
 
-    /** The proof to be replaced by a new one; empty when there is room, or each is worth as much. On the thread. */
-    private Optional<Hash> superfluous(Evidence newer) {
+    /**
+     * Returns the item to evict for a new one; empty if there is capacity or no item has lower priority. Runs on the pool's
+     * thread.
+     */
+    private Optional<Hash> evictionCandidate(Evidence newer) {
         if (!isFull()) {
             return Optional.empty();
         }
         List<Evidence> all = all();
         Optional<Evidence> repeated =
-                all.stream().filter(proof -> proofsLike(proof) > 1).findFirst();
+                all.stream().filter(proof -> countForOffender(proof) > 1).findFirst();
         if (repeated.isPresent() || isSpent(newer)) {
             return repeated.map(EvidenceCodec::id);
         }
@@ -258,7 +265,10 @@ public final class EvidencePool {
                 .map(EvidenceCodec::id);
     }
 
-    /** Whether the ledger has stake, and evidence would burn none: it has done so, has expired, or is against no candidate. */
+    /**
+     * Returns whether the ledger has staking and the evidence would slash nothing: it was applied, has expired, or concerns no
+     * candidate.
+     */
     private boolean isSpent(Evidence evidence) {
         if (genesis.staking().isEmpty()) {
             return false;
@@ -268,14 +278,14 @@ public final class EvidencePool {
             Instant time = Instant.ofEpochMilli(view.head().header().timestamp());
             return config(evidence.epoch())
                     .filter(config -> BuiltInContracts.staking()
-                            .wouldConvict(state.of(Genesis.STAKING_CONTRACT), evidence, config.validators(), time))
+                            .wouldSlash(state.of(Genesis.STAKING_CONTRACT), evidence, config.validators(), time))
                     .isEmpty();
         }
     }
 
-    private void forget(Hash id) {
-        synchronized (kept) {
-            guilt.computeIfPresent(guiltOf(kept.remove(id)), (of, proofs) -> proofs > 1 ? proofs - 1 : null);
+    private void evict(Hash id) {
+        synchronized (evidenceById) {
+            countByOffender.computeIfPresent(offenderOf(evidenceById.remove(id)), (of, proofs) -> proofs > 1 ? proofs - 1 : null);
         }
     }
 
@@ -284,13 +294,13 @@ public final class EvidencePool {
         return epoch == 0 ? Optional.of(genesis.config()) : chain.reader().config(epoch);
     }
 
-    private void keep(Evidence evidence) {
+    private void persist(Evidence evidence) {
         Bytes encoded = EvidenceCodec.encode(evidence);
         Hash id = EvidenceCodec.id(encoded);
-        if (!lifecycle.isAlive() || !wants(id) || !hasRoom(evidence)) {
+        if (!lifecycle.isAlive() || !wants(id) || !hasCapacity(evidence)) {
             return;
         }
-        Optional<Hash> given = superfluous(evidence);
+        Optional<Hash> given = evictionCandidate(evidence);
         WriteBatch batch = new WriteBatch().put(ColumnFamily.EVIDENCE, id.toArray(), encoded.toArray());
         given.ifPresent(old -> batch.delete(ColumnFamily.EVIDENCE, old.toArray()));
         try {
@@ -299,37 +309,37 @@ public final class EvidencePool {
             lifecycle.fail(e);
             return;
         }
-        given.ifPresent(this::forget);
-        remember(id, evidence);
-        if (isProof(evidence)) { // else the engine has no judge, and peers would take it ill
+        given.ifPresent(this::evict);
+        index(id, evidence);
+        if (isValid(evidence)) { // otherwise the engine has no verifier, and peers would penalize this node
             peerNetwork.publish(Topic.EVIDENCE, id, encoded.toArray());
-            remindOfUnpunished();
+            scheduleRebroadcast();
         }
     }
 
-    /** A peer has connected; it may have missed what was spread before. */
-    public void greet(NodeId peer) {
+    /** Sends evidence to a newly connected peer, which may have missed earlier gossip. */
+    public void onConnected(NodeId peer) {
         List<Evidence> all = all();
-        if (judge == EvidenceVerifier.NONE || all.isEmpty()) {
+        if (evidenceVerifier == EvidenceVerifier.NONE || all.isEmpty()) {
             return;
         }
-        all.subList(Math.max(0, all.size() - MAX_GREETING), all.size()).forEach(proof -> push(proof, List.of(peer)));
-        remindOfUnpunished();
+        all.subList(Math.max(0, all.size() - MAX_SENT_ON_CONNECT), all.size()).forEach(proof -> push(proof, List.of(peer)));
+        scheduleRebroadcast();
     }
 
-    /** A peer has left. */
+    /** Handles a peer's disconnection. */
     public void disconnected(NodeId peer) {
         waiting.disconnected(peer);
         forks.disconnected(peer);
     }
 
-    private void remindOfUnpunished() {
+    private void scheduleRebroadcast() {
         if (genesis.staking().isPresent()) {
-            reminder.plan();
+            rebroadcaster.schedule();
         }
     }
 
-    private List<Evidence> unpunished() {
+    private List<Evidence> slashable() {
         return lifecycle.isAlive()
                 ? all().stream().filter(proof -> !isSpent(proof)).toList()
                 : List.of();

@@ -5,39 +5,39 @@ import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.model.NodeId;
 
 /**
- * Messages about offences that wait to be read. Peers take turns and share the room equally. Validators' nodes do so among
- * themselves, since other nodes can come under ever new keys. Safe for use by several threads.
+ * Inbound queue of evidence messages. Peers are served round-robin and share the capacity equally. Validator nodes have a
+ * separate queue, because other nodes can reconnect under new keys. Thread-safe.
  */
 final class EvidenceQueue {
-    /** The validators together, and the others together, have as much room as this many peers. */
-    private static final int PEERS_AT_ONCE = 4;
+    /** Total capacity of each of the two queues, as a multiple of the per-peer limit. */
+    private static final int CAPACITY_IN_PEERS = 4;
 
     private final FinalChain chain;
-    private final FairPeerQueue ofValidators;
-    private final FairPeerQueue ofOthers;
+    private final FairPeerQueue validatorQueue;
+    private final FairPeerQueue nonValidatorQueue;
 
     /**
-     * @param maxKib what one peer may have waiting
-     * @param threadForOthers leads to the same thread, and may make the messages of nodes that are no validators wait
+     * @param maxKib the per-peer limit
+     * @param threadForOthers runs on the same thread, but may delay the messages of non-validators
      */
     EvidenceQueue(FinalChain chain, int maxKib, Executor thread, Executor threadForOthers) {
         long maxOfPeer = maxKib * 1_024L;
         this.chain = chain;
-        this.ofValidators = new FairPeerQueue(thread, maxOfPeer, PEERS_AT_ONCE * maxOfPeer);
-        this.ofOthers = new FairPeerQueue(threadForOthers, maxOfPeer, PEERS_AT_ONCE * maxOfPeer);
+        this.validatorQueue = new FairPeerQueue(thread, maxOfPeer, CAPACITY_IN_PEERS * maxOfPeer);
+        this.nonValidatorQueue = new FairPeerQueue(threadForOthers, maxOfPeer, CAPACITY_IN_PEERS * maxOfPeer);
     }
 
     boolean isValidator(NodeId peer) {
         return chain.head().epochInfo().config().validators().indexOf(peer).isPresent();
     }
 
-    /** Has a message of a size in bytes read on the thread, or drops it. */
-    void add(NodeId peer, int bytes, Runnable reading) {
-        (isValidator(peer) ? ofValidators : ofOthers).add(peer, bytes, reading);
+    /** Enqueues a message of the given size in bytes, or drops it. */
+    void add(NodeId peer, int bytes, Runnable task) {
+        (isValidator(peer) ? validatorQueue : nonValidatorQueue).add(peer, bytes, task);
     }
 
-    /** A stranger that has left keeps no turn, so there are no more lines than places for peers. */
+    /** Removes a disconnected non-validator's queue, so the number of queues is bounded by the number of peer slots. */
     void disconnected(NodeId peer) {
-        ofOthers.forget(peer);
+        nonValidatorQueue.removePeer(peer);
     }
 }

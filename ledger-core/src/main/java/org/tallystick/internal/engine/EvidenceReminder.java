@@ -10,47 +10,47 @@ import org.tallystick.model.Evidence;
 import org.tallystick.spi.runtime.NodeRuntime;
 
 /**
- * Shows evidence to the peers again and again while it would burn stake. Gossip can be lost or crowded out, and an observer
- * cannot report by itself. It has no timer while there is no such evidence. Any thread may call this.
+ * Periodically rebroadcasts evidence that would slash stake. Gossip can be lost or dropped under load, and an observer cannot
+ * submit evidence itself. No timer runs while there is no such evidence. Thread-safe.
  */
-final class EvidenceReminder {
-    static final Duration PAUSE = Duration.ofSeconds(10);
+final class EvidenceRebroadcaster {
+    static final Duration INTERVAL = Duration.ofSeconds(10);
 
-    /** Few enough to be within this node's share of a peer's {@link EvidenceQueue}. */
-    static final int MAX_AT_ONCE = 16;
+    /** Small enough to fit this node's fair share of a peer's {@link EvidenceQueue}. */
+    static final int MAX_PER_ROUND = 16;
 
     private final NodeRuntime runtime;
     private final Executor thread;
-    private final Supplier<List<Evidence>> unpunished;
-    private final Consumer<Evidence> show;
-    private final AtomicBoolean isPlanned = new AtomicBoolean();
-    private int next; // on the thread; all proofs take turns
+    private final Supplier<List<Evidence>> slashable;
+    private final Consumer<Evidence> broadcast;
+    private final AtomicBoolean isScheduled = new AtomicBoolean();
+    private int next; // round-robin cursor; on the thread
 
     /** Both functions are called on the thread. */
-    EvidenceReminder(
-            NodeRuntime runtime, Executor thread, Supplier<List<Evidence>> unpunished, Consumer<Evidence> show) {
+    EvidenceRebroadcaster(
+            NodeRuntime runtime, Executor thread, Supplier<List<Evidence>> slashable, Consumer<Evidence> broadcast) {
         this.runtime = runtime;
         this.thread = thread;
-        this.unpunished = unpunished;
-        this.show = show;
+        this.slashable = slashable;
+        this.broadcast = broadcast;
     }
 
-    /** There may be evidence to show. */
-    void plan() {
-        if (isPlanned.compareAndSet(false, true)) {
-            runtime.schedule(PAUSE, () -> thread.execute(this::remind));
+    /** Schedules a rebroadcast, since there may be evidence to send. */
+    void schedule() {
+        if (isScheduled.compareAndSet(false, true)) {
+            runtime.schedule(INTERVAL, () -> thread.execute(this::rebroadcast));
         }
     }
 
-    private void remind() {
-        isPlanned.set(false);
-        List<Evidence> open = unpunished.get();
-        for (int shown = 0; shown < Math.min(open.size(), MAX_AT_ONCE); shown++) {
+    private void rebroadcast() {
+        isScheduled.set(false);
+        List<Evidence> open = slashable.get();
+        for (int shown = 0; shown < Math.min(open.size(), MAX_PER_ROUND); shown++) {
             next %= open.size();
-            show.accept(open.get(next++));
+            broadcast.accept(open.get(next++));
         }
         if (!open.isEmpty()) {
-            plan();
+            schedule();
         }
     }
 }

@@ -9,108 +9,108 @@ import java.util.concurrent.Executor;
 import org.tallystick.model.NodeId;
 
 /**
- * Messages of peers that wait to be read, one at a time. The peers take turns. When the room is full, the peer that has most
- * waiting loses its newest message; so a peer within an equal share of the room loses none. Safe for use by several threads.
+ * Fair queue of peer messages, processed one at a time in round-robin order. On overflow, the newest message of the peer with
+ * the largest backlog is dropped, so a peer within its fair share loses none. Thread-safe.
  */
 final class FairPeerQueue {
-    /** What a message counts for beside its bytes, so that very many small ones are bounded too. */
+    /** Fixed cost per message in addition to its size, which bounds the number of small messages. */
     static final int OVERHEAD = 1_024;
 
-    private record Message(long cost, Runnable reading) {}
+    private record Message(long cost, Runnable task) {}
 
-    /** What waits of one peer, the oldest first. Never empty. */
-    private static final class Line {
+    /** One peer's queued messages, oldest first. Never empty. */
+    private static final class PeerQueue {
         final Deque<Message> messages = new ArrayDeque<>();
         long cost;
     }
 
     private final Executor thread;
-    private final long maxOfPeer;
-    private final long maxOfAll;
-    private final Map<NodeId, Line> lines = new LinkedHashMap<>(); // guarded by this; the next to be read first
-    private long costOfAll; // guarded by this
-    private boolean isReading; // guarded by this
+    private final long maxBytesPerPeer;
+    private final long maxTotalBytes;
+    private final Map<NodeId, PeerQueue> queues = new LinkedHashMap<>(); // guarded by this; the next to be read first
+    private long totalCost; // guarded by this
+    private boolean isProcessing; // guarded by this
 
-    /** With bounds in bytes. The executor gets the next task only when the one before has ended. */
-    FairPeerQueue(Executor thread, long maxOfPeer, long maxOfAll) {
+    /** Creates a queue with limits in bytes. Each task is submitted to the executor only after the previous one has finished. */
+    FairPeerQueue(Executor thread, long maxBytesPerPeer, long maxTotalBytes) {
         this.thread = thread;
-        this.maxOfPeer = maxOfPeer;
-        this.maxOfAll = maxOfAll;
+        this.maxBytesPerPeer = maxBytesPerPeer;
+        this.maxTotalBytes = maxTotalBytes;
     }
 
-    /** Has a message of a size in bytes read in its peer's turn, or drops it. */
-    void add(NodeId peer, int bytes, Runnable reading) {
-        if (enqueue(peer, new Message((long) bytes + OVERHEAD, reading))) {
-            thread.execute(this::readNext);
+    /** Enqueues a message of the given size in bytes, or drops it. */
+    void add(NodeId peer, int bytes, Runnable task) {
+        if (enqueue(peer, new Message((long) bytes + OVERHEAD, task))) {
+            thread.execute(this::processNext);
         }
     }
 
-    /** Returns whether the reading must be started. */
+    /** Returns whether processing must be started. */
     private synchronized boolean enqueue(NodeId peer, Message message) {
-        Line known = lines.get(peer);
-        if ((known == null ? 0 : known.cost) + message.cost() > maxOfPeer) {
+        PeerQueue known = queues.get(peer);
+        if ((known == null ? 0 : known.cost) + message.cost() > maxBytesPerPeer) {
             return false;
         }
-        Line line = lines.computeIfAbsent(peer, none -> new Line());
-        line.messages.addLast(message);
-        count(line, message.cost());
-        while (costOfAll > maxOfAll) {
+        PeerQueue queue = queues.computeIfAbsent(peer, none -> new PeerQueue());
+        queue.messages.addLast(message);
+        count(queue, message.cost());
+        while (totalCost > maxTotalBytes) {
             shortenLongest();
         }
-        boolean wasIdle = !isReading;
-        isReading = true;
+        boolean wasIdle = !isProcessing;
+        isProcessing = true;
         return wasIdle;
     }
 
-    /** Of equal lines the last gives way, so that what has waited is not pushed out by its like. */
+    /** On a tie the last queue is trimmed, so a new message cannot displace an equivalent older one. */
     private void shortenLongest() {
-        Map.Entry<NodeId, Line> longest = lines.entrySet().stream()
+        Map.Entry<NodeId, PeerQueue> longest = queues.entrySet().stream()
                 .reduce((one, next) -> next.getValue().cost >= one.getValue().cost ? next : one)
                 .orElseThrow();
-        Line line = longest.getValue();
-        count(line, -line.messages.removeLast().cost());
-        if (line.messages.isEmpty()) {
-            lines.remove(longest.getKey());
+        PeerQueue queue = longest.getValue();
+        count(queue, -queue.messages.removeLast().cost());
+        if (queue.messages.isEmpty()) {
+            queues.remove(longest.getKey());
         }
     }
 
-    private void count(Line line, long change) {
-        line.cost += change;
-        costOfAll += change;
+    private void count(PeerQueue queue, long change) {
+        queue.cost += change;
+        totalCost += change;
     }
 
-    /** Drops what waits of a peer. */
-    synchronized void forget(NodeId peer) {
-        Line line = lines.remove(peer);
-        costOfAll -= line == null ? 0 : line.cost;
+    /** Drops a peer's queued messages. */
+    synchronized void removePeer(NodeId peer) {
+        PeerQueue queue = queues.remove(peer);
+        totalCost -= queue == null ? 0 : queue.cost;
     }
 
-    private void readNext() {
+    private void processNext() {
         try {
             takeNext().ifPresent(Runnable::run);
         } finally {
-            if (goesOn()) {
-                thread.execute(this::readNext);
+            if (shouldContinue()) {
+                thread.execute(this::processNext);
             }
         }
     }
 
     private synchronized Optional<Runnable> takeNext() {
-        if (lines.isEmpty()) {
+        if (queues.isEmpty()) {
             return Optional.empty();
         }
-        NodeId peer = lines.keySet().iterator().next();
-        Line line = lines.remove(peer);
-        Message message = line.messages.removeFirst();
-        count(line, -message.cost());
-        if (!line.messages.isEmpty()) {
-            lines.put(peer, line);
+        NodeId peer = queues.keySet().iterator().next();
+        PeerQueue queue = queues.remove(peer);
+        Message message = queue.messages.removeFirst();
+        count(queue, -message.cost());
+        if (!queue.messages.isEmpty()) {
+            queues.put(peer, queue);
         }
-        return Optional.of(message.reading());
+        return Optional.of(message.task());
     }
 
-    private synchronized boolean goesOn() {
-        isReading = !lines.isEmpty();
-        return isReading;
+    private synchronized boolean shouldContinue() {
+        isProcessing = !queues.isEmpty();
+        return isProcessing;
     }
 }

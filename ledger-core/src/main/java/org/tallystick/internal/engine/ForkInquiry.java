@@ -23,43 +23,44 @@ import org.tallystick.spi.storage.StorageException;
 import org.tallystick.spi.transport.MessageKind;
 
 /**
- * Finds the validators that caused a fork, on a ledger with stake or voting power. Two nodes on different branches show each other
- * the certificates of their last final round in each epoch. In the epoch of the fork, one of them has passed the other's last
- * round with a certificate that contradicts it. That node shows this one too, so both hold the evidence.
+ * Fork accountability: identifies the validators that caused a fork, on a ledger with stake or weighted voting power. Two nodes
+ * on different branches exchange the certificates of their last final round in each epoch. In the epoch of the fork, one node
+ * has passed the other's last round with a conflicting certificate. It sends that certificate too, so both hold the evidence.
  *
- * <p>Any peer can claim a fork. It then gets a few answers in ten seconds, and only signatures convict. Any thread may call this.
+ * <p>Any peer can claim a fork, so responses are rate-limited per ten seconds, and only signatures count as evidence.
+ * Thread-safe.
  */
 public final class ForkInquiry {
-    /** How long a node that has met the other branch stays connected before it fails. */
-    private static final Duration HEARING = Duration.ofSeconds(3);
+    /** How long a node that has detected a fork stays connected before it fails. */
+    private static final Duration GRACE_PERIOD = Duration.ofSeconds(3);
 
     private static final long WINDOW_NANOS = Duration.ofSeconds(10).toNanos();
 
-    /** The turns that a peer has in a window: enough for an exchange begun by each side. */
-    private static final int MAX_TURNS = 8;
+    /** Requests per peer and window: enough for one exchange started by each side. */
+    private static final int MAX_REQUESTS_PER_PEER = 8;
 
-    /** Those of all nodes together that are no validators. A new key costs nothing, and a turn thousands of reads. */
-    private static final int MAX_TURNS_OF_OTHERS = 64;
+    /** Combined limit for all non-validators. A new key is free, whereas a request costs thousands of reads. */
+    private static final int MAX_NON_VALIDATOR_REQUESTS = 64;
 
-    private static final int MAX_WAITING_KIB = 2 * ForkTestimony.MAX_BYTES / 1_024;
+    private static final int MAX_WAITING_KIB = 2 * ForkInquiryMessage.MAX_BYTES / 1_024;
 
     private final EvidencePool pool;
     private final FinalChain chain;
-    private final EvidenceVerifier judge;
+    private final EvidenceVerifier evidenceVerifier;
     private final PeerNetwork peers;
     private final NodeRuntime runtime;
     private final Executor thread;
     private final boolean hasStake;
-    private final KeptCertificates kept;
+    private final RoundCertificateIndex certificateIndex;
     private final EvidenceQueue waiting;
-    private final Map<NodeId, Integer> turns = new HashMap<>(); // on the thread; in this window
-    private int turnsOfOthers; // on the thread; in this window
+    private final Map<NodeId, Integer> requestCounts = new HashMap<>(); // on the thread; in this window
+    private int nonValidatorRequests; // on the thread; in this window
     private long windowStart; // on the thread
 
     ForkInquiry(
             EvidencePool pool,
             FinalChain chain,
-            EvidenceVerifier judge,
+            EvidenceVerifier evidenceVerifier,
             PeerNetwork peers,
             NodeRuntime runtime,
             Executor thread,
@@ -67,66 +68,69 @@ public final class ForkInquiry {
         this.hasStake = hasStake;
         this.pool = pool;
         this.chain = chain;
-        this.judge = judge;
+        this.evidenceVerifier = evidenceVerifier;
         this.peers = peers;
         this.runtime = runtime;
         this.thread = thread;
-        this.kept = new KeptCertificates(chain, judge);
-        this.waiting = new EvidenceQueue(chain, MAX_WAITING_KIB, thread, this::runWhenOthersHaveATurn);
+        this.certificateIndex = new RoundCertificateIndex(chain, evidenceVerifier);
+        this.waiting = new EvidenceQueue(chain, MAX_WAITING_KIB, thread, this::runRateLimited);
     }
 
     /** Whether a consensus message is one for {@link #received}. */
-    public static boolean isTestimony(byte[] payload) {
-        return payload.length > 0 && payload[0] == ForkTestimony.KIND;
+    public static boolean isInquiryMessage(byte[] payload) {
+        return payload.length > 0 && payload[0] == ForkInquiryMessage.KIND;
     }
 
-    void keep(Effect.KeepCertificate effect) {
+    void retain(Effect.KeepCertificate effect) {
         if (isActive()) {
-            kept.keep(effect);
+            certificateIndex.add(effect);
         }
     }
 
-    /** Equal stakes give the power 1 to all, so the powers alone do not tell. */
+    /** Equal stakes give every validator the power 1, so the powers alone are not conclusive. */
     private boolean isActive() {
         return hasStake || chain.head().epochInfo().config().validators().hasPowers();
     }
 
-    /** Begins an exchange with a peer whose last final block is not the one that is final here at that height. May block. */
+    /** Starts an exchange if the peer's last final block differs from the local block at that height. May block. */
     public void compare(NodeId peer, long height, Hash block) {
         if (isActive() && height <= chain.head().height()) {
             StorageException.unlessCorrupt(() -> chain.reader().hash(height))
                     .filter(own -> !own.equals(block))
-                    .ifPresent(own -> suspect(peer));
+                    .ifPresent(own -> startExchange(peer));
         }
     }
 
-    private void suspect(NodeId peer) {
+    private void startExchange(NodeId peer) {
         enqueue(peer, 0, () -> {
-            if (turnOf(peer) == 1) {
-                testify(peer, ForkTestimony.MAX_REPLIES, new LinkedHashSet<>());
+            if (countRequest(peer) == 1) {
+                sendCertificates(peer, ForkInquiryMessage.MAX_REPLIES, new LinkedHashSet<>());
             }
         });
     }
 
-    /** This node has met a certified block of another branch. It must fail, but its certificates may be the only proof. */
+    /**
+     * Called when this node has seen a certified block of another branch. It must fail, but its certificates may be the only
+     * evidence.
+     */
     public void beforeFailing(Runnable fail) {
         if (isActive()) {
-            peers.peers().forEach(peer -> suspect(peer.id()));
-            runtime.schedule(HEARING, fail);
+            peers.peers().forEach(peer -> startExchange(peer.id()));
+            runtime.schedule(GRACE_PERIOD, fail);
         } else {
             fail.run();
         }
     }
 
-    /** A peer shows certificates. */
+    /** Handles certificates from a peer. */
     public void received(NodeId peer, byte[] payload) {
         enqueue(peer, payload.length, () -> {
             try {
-                if (isActive() && turnOf(peer) <= MAX_TURNS) {
-                    examine(peer, ForkTestimony.decode(payload));
+                if (isActive() && countRequest(peer) <= MAX_REQUESTS_PER_PEER) {
+                    examine(peer, ForkInquiryMessage.decode(payload));
                 }
             } catch (MalformedException e) {
-                peers.penalize(peer, "malformed testimony: " + e.getMessage());
+                peers.penalize(peer, "malformed fork inquiry: " + e.getMessage());
             }
         });
     }
@@ -136,7 +140,7 @@ public final class ForkInquiry {
             try {
                 task.run();
             } catch (StorageException e) {
-                e.requireCorrupt(); // a peer must not stop this node by asking for a damaged record
+                e.requireCorrupt(); // a peer must not stop this node by requesting a corrupt record
             }
         });
     }
@@ -145,66 +149,66 @@ public final class ForkInquiry {
         waiting.disconnected(peer);
     }
 
-    /** Runs a task for a node that is no validator, in the next window if those nodes have had all their turns in this one. */
-    private void runWhenOthersHaveATurn(Runnable task) {
+    /** Runs a task for a non-validator, deferring it to the next window if their combined limit is reached. */
+    private void runRateLimited(Runnable task) {
         thread.execute(() -> {
             long rest = WINDOW_NANOS - (runtime.nanoTime() - windowStart);
-            if (turnsOfOthers < MAX_TURNS_OF_OTHERS || rest <= 0) {
+            if (nonValidatorRequests < MAX_NON_VALIDATOR_REQUESTS || rest <= 0) {
                 task.run();
             } else {
-                runtime.schedule(Duration.ofNanos(rest), () -> runWhenOthersHaveATurn(task));
+                runtime.schedule(Duration.ofNanos(rest), () -> runRateLimited(task));
             }
         });
     }
 
-    /** Counts a turn of a peer, and returns its number in the present window, from 1. */
-    private int turnOf(NodeId peer) {
-        if (turns.isEmpty() || runtime.nanoTime() - windowStart >= WINDOW_NANOS) {
+    /** Counts a peer's request, and returns its number in the current window, from 1. */
+    private int countRequest(NodeId peer) {
+        if (requestCounts.isEmpty() || runtime.nanoTime() - windowStart >= WINDOW_NANOS) {
             windowStart = runtime.nanoTime();
-            turns.clear();
-            turnsOfOthers = 0;
+            requestCounts.clear();
+            nonValidatorRequests = 0;
         }
-        if (!waiting.isValidator(peer) && turns.getOrDefault(peer, 0) < MAX_TURNS) {
-            turnsOfOthers++;
+        if (!waiting.isValidator(peer) && requestCounts.getOrDefault(peer, 0) < MAX_REQUESTS_PER_PEER) {
+            nonValidatorRequests++;
         }
-        return turns.merge(peer, 1, Integer::sum);
+        return requestCounts.merge(peer, 1, Integer::sum);
     }
 
-    private void examine(NodeId peer, ForkTestimony testimony) {
+    private void examine(NodeId peer, ForkInquiryMessage message) {
         Set<Bytes> reply = new LinkedHashSet<>();
         Set<Long> epochs = new LinkedHashSet<>();
-        for (Bytes theirs : testimony.certificates()) {
-            Optional<Round> round = judge.roundOf(theirs);
+        for (Bytes theirs : message.certificates()) {
+            Optional<Round> round = evidenceVerifier.roundOf(theirs);
             if (round.isPresent()) {
                 epochs.add(round.get().epoch());
-                kept.of(round.get()).stream()
-                        .filter(own -> convicts(round.get(), own, theirs))
+                certificateIndex.of(round.get()).stream()
+                        .filter(own -> extractEvidence(round.get(), own, theirs))
                         .forEach(reply::add);
             }
         }
-        if (testimony.replies() > 0) {
-            epochs.forEach(epoch -> reply.addAll(kept.lastOf(epoch)));
-            testify(peer, testimony.replies() - 1, reply);
+        if (message.replies() > 0) {
+            epochs.forEach(epoch -> reply.addAll(certificateIndex.lastOf(epoch)));
+            sendCertificates(peer, message.replies() - 1, reply);
         }
     }
 
-    /** Hands the evidence in two certificates to the pool. Stops at the first false signature. */
-    private boolean convicts(Round round, Bytes own, Bytes theirs) {
+    /** Adds the evidence from two certificates to the pool. Stops at the first invalid signature. */
+    private boolean extractEvidence(Round round, Bytes own, Bytes theirs) {
         List<Evidence> found = pool.config(round.epoch())
-                .map(config -> judge.conflicts(chain.head().header().chainId(), config.validators(), own, theirs))
+                .map(config -> evidenceVerifier.conflicts(chain.head().header().chainId(), config.validators(), own, theirs))
                 .orElse(List.of());
-        return !found.isEmpty() && found.stream().allMatch(pool::convict);
+        return !found.isEmpty() && found.stream().allMatch(pool::addForkEvidence);
     }
 
     /** Sends some certificates, and after them those of the last final round of each recent epoch. */
-    private void testify(NodeId peer, int replies, Set<Bytes> certificates) {
+    private void sendCertificates(NodeId peer, int replies, Set<Bytes> certificates) {
         long now = chain.head().epochInfo().config().epoch();
-        for (long epoch = now; epoch >= 0 && epoch > now - KeptCertificates.MAX_EPOCHS; epoch--) {
-            certificates.addAll(kept.lastOf(epoch));
+        for (long epoch = now; epoch >= 0 && epoch > now - RoundCertificateIndex.MAX_EPOCHS; epoch--) {
+            certificates.addAll(certificateIndex.lastOf(epoch));
         }
         peers.send(
                 peer,
                 MessageKind.CONSENSUS,
-                ForkTestimony.of(replies, certificates).encode());
+                ForkInquiryMessage.of(replies, certificates).encode());
     }
 }

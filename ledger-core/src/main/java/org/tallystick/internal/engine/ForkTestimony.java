@@ -14,7 +14,7 @@ import org.tallystick.model.Bytes;
  * @param replies how many more messages the exchange may have, from 0 to {@link #MAX_REPLIES}
  * @param certificates in the engine's encoding, unverified
  */
-record ForkTestimony(int replies, List<Bytes> certificates) {
+record ForkInquiryMessage(int replies, List<Bytes> certificates) {
     /** Its first byte among the consensus messages; beyond those of {@link CompactSender.Kind}. */
     static final int KIND = 16;
 
@@ -22,8 +22,8 @@ record ForkTestimony(int replies, List<Bytes> certificates) {
     static final int MAX_CERTIFICATES = 96;
     static final int MAX_BYTES = 2 << 20;
 
-    /** With the first certificates, as far as the bounds allow. */
-    static ForkTestimony of(int replies, Collection<Bytes> wanted) {
+    /** Creates a message with as many leading certificates as the limits allow. */
+    static ForkInquiryMessage of(int replies, Collection<Bytes> wanted) {
         List<Bytes> fitting = new ArrayList<>();
         long size = 3; // kind, replies, count
         for (Bytes certificate : wanted) {
@@ -32,7 +32,7 @@ record ForkTestimony(int replies, List<Bytes> certificates) {
                 fitting.add(certificate);
             }
         }
-        return new ForkTestimony(replies, fitting);
+        return new ForkInquiryMessage(replies, fitting);
     }
 
     byte[] encode() {
@@ -41,15 +41,15 @@ record ForkTestimony(int replies, List<Bytes> certificates) {
         return out.toArray();
     }
 
-    static ForkTestimony decode(byte[] payload) throws MalformedException {
+    static ForkInquiryMessage decode(byte[] payload) throws MalformedException {
         return CanonicalReader.whole(Bytes.wrap(payload), "testimony", in -> {
             in.version("testimony", KIND);
             int replies = in.u8("replies");
             int count = in.u8("number of certificates");
             if (replies > MAX_REPLIES || count > MAX_CERTIFICATES || payload.length > MAX_BYTES) {
-                throw new MalformedException("a testimony has at most 3 replies, 96 certificates and 2 MiB");
+                throw new MalformedException("a fork inquiry has at most 3 replies, 96 certificates and 2 MiB");
             }
-            return new ForkTestimony(replies, in.list(count, reader -> reader.bytes32("certificate", MAX_BYTES)));
+            return new ForkInquiryMessage(replies, in.list(count, reader -> reader.bytes32("certificate", MAX_BYTES)));
         });
     }
 }

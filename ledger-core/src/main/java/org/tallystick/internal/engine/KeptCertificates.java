@@ -13,32 +13,32 @@ import org.tallystick.spi.consensus.EvidenceVerifier;
 import org.tallystick.spi.consensus.EvidenceVerifier.Round;
 
 /**
- * This node's certificates by their round: those beside its final blocks, and those that the engine has handed over. The latter
- * are in memory, where the oldest make room. Safe for use by several threads; lookups block on the disk.
+ * Looks up this node's certificates by round: those stored with final blocks, and those supplied by the engine. The latter are
+ * cached in memory, and the oldest are evicted first. Thread-safe; lookups block on disk I/O.
  */
-final class KeptCertificates {
-    /** The bytes of certificates of rounds that made no block final. Such rounds are rare without faults. */
+final class RoundCertificateIndex {
+    /** Size limit for certificates of rounds that finalized no block. Such rounds are rare in the absence of faults. */
     static final int MAX_BYTES = 4 << 20;
 
-    /** Of how many epochs the certificate of the last final round is kept. */
+    /** Number of epochs for which the certificate of the last final round is cached. */
     static final int MAX_EPOCHS = 16;
 
-    private record Placed(long height, Round round, Bytes certificate) {}
+    private record StoredCertificate(long height, Round round, Bytes certificate) {}
 
     private final FinalChain chain;
-    private final EvidenceVerifier judge;
+    private final EvidenceVerifier evidenceVerifier;
     private final NavigableMap<Round, Bytes> unfinished = new TreeMap<>(); // guarded by this
     private final NavigableMap<Round, Bytes> lastFinal = new TreeMap<>(); // guarded by this; one for each epoch
     private long bytes; // guarded by this; of the unfinished
 
-    KeptCertificates(FinalChain chain, EvidenceVerifier judge) {
+    RoundCertificateIndex(FinalChain chain, EvidenceVerifier evidenceVerifier) {
         this.chain = chain;
-        this.judge = judge;
+        this.evidenceVerifier = evidenceVerifier;
     }
 
-    synchronized void keep(Effect.KeepCertificate effect) {
+    synchronized void add(Effect.KeepCertificate effect) {
         Bytes certificate = effect.certificate();
-        Optional<Round> round = judge.roundOf(certificate);
+        Optional<Round> round = evidenceVerifier.roundOf(certificate);
         if (round.isEmpty()) {
             return;
         }
@@ -63,14 +63,14 @@ final class KeptCertificates {
 
     /** All certificates of the last round of an epoch that made a block final here. */
     List<Bytes> lastOf(long epoch) {
-        Optional<Placed> last = lastStored(new Round(epoch, Long.MAX_VALUE))
+        Optional<StoredCertificate> last = lastStored(new Round(epoch, Long.MAX_VALUE))
                 .filter(stored -> stored.round().epoch() == epoch);
         return last.map(stored -> with(stored.round(), last)).orElse(List.of());
     }
 
-    private synchronized List<Bytes> with(Round round, Optional<Placed> stored) {
+    private synchronized List<Bytes> with(Round round, Optional<StoredCertificate> stored) {
         return Stream.of(
-                        stored.map(Placed::certificate),
+                        stored.map(StoredCertificate::certificate),
                         Optional.ofNullable(lastFinal.get(round)),
                         Optional.ofNullable(unfinished.get(round)))
                 .flatMap(Optional::stream)
@@ -78,13 +78,13 @@ final class KeptCertificates {
     }
 
     /** The last stored certificate that is not of a later round, by a binary search over the heights. */
-    private Optional<Placed> lastStored(Round limit) {
-        Optional<Placed> last = Optional.empty();
+    private Optional<StoredCertificate> lastStored(Round limit) {
+        Optional<StoredCertificate> last = Optional.empty();
         long low = 1;
         long high = chain.head().height();
         while (low <= high) {
             long middle = low + (high - low) / 2;
-            Optional<Placed> found =
+            Optional<StoredCertificate> found =
                     firstStored(middle).filter(stored -> stored.round().compareTo(limit) <= 0);
             if (found.isPresent()) {
                 last = found;
@@ -96,15 +96,15 @@ final class KeptCertificates {
         return last;
     }
 
-    /** Passes over the certificates of recoveries, which have no round. */
-    private Optional<Placed> firstStored(long from) {
+    /** Skips recovery certificates, which have no round. */
+    private Optional<StoredCertificate> firstStored(long from) {
         ChainReader reader = chain.reader();
         Optional<Long> height = reader.firstCertified(from);
         while (height.isPresent()) {
             Bytes certificate = reader.certificate(height.get());
-            Optional<Round> round = judge.roundOf(certificate);
+            Optional<Round> round = evidenceVerifier.roundOf(certificate);
             if (round.isPresent()) {
-                return Optional.of(new Placed(height.get(), round.get(), certificate));
+                return Optional.of(new StoredCertificate(height.get(), round.get(), certificate));
             }
             height = reader.firstCertified(height.get() + 1);
         }

@@ -10,13 +10,13 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.PublicKey;
 
 /**
- * A voting key that may be out of reach for a time, as one in a device of the host. The engine waits for it during three
- * attempts. Then the node stops as in a crash: nothing of the unfinished step is journaled or sent, so the node that takes
- * its place cannot equivocate.
+ * Retries signing with a voting key that may be temporarily unavailable, such as a key in an HSM. The engine blocks for up to
+ * three attempts. The node then stops as in a crash: nothing from the incomplete step is journaled or sent, so its replacement
+ * cannot equivocate.
  */
-public record PatientSigner(Signer key, NodeLifecycle lifecycle) implements Signer {
+public record RetryingSigner(Signer key, NodeLifecycle lifecycle) implements Signer {
     private static final int MAX_ATTEMPTS = 3;
-    private static final long PAUSE_MS = 500;
+    private static final long BACKOFF_MS = 500;
 
     @Override
     public PublicKey publicKey() {
@@ -33,14 +33,14 @@ public record PatientSigner(Signer key, NodeLifecycle lifecycle) implements Sign
                     lifecycle.fail(new Failure.KeyFailed(publicKey(), Objects.toString(e.getMessage(), e.toString())));
                     throw e;
                 }
-                pause(e);
+                backOff(e);
             }
         }
     }
 
-    private void pause(RuntimeException reason) {
+    private void backOff(RuntimeException reason) {
         try {
-            new CountDownLatch(1).await(PAUSE_MS, TimeUnit.MILLISECONDS);
+            new CountDownLatch(1).await(BACKOFF_MS, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             throw reason;
         }

@@ -1,2 +1,2 @@
-/** Hosts the consensus engine: hands it events on one thread, carries out its effects, and sends and receives its messages. */
+/** Hosts the consensus engine: delivers its events on a single thread, executes its effects, and sends and receives its messages. */
 package org.tallystick.internal.engine;

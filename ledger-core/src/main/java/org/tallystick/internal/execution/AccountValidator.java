@@ -20,16 +20,16 @@ import org.tallystick.model.Transaction;
 import org.tallystick.model.TransactionSignature;
 
 /**
- * Whether a transaction may stand at a place in the chain: its time, its lane, its sequence number, its signers. The
- * signatures themselves need no state and are checked elsewhere. Safe for use by several threads.
+ * Stateful transaction validation: checks the validity period, lane, sequence number and signers at a position in the chain.
+ * Signature verification is stateless and happens elsewhere. Thread-safe.
  */
 public final class AccountValidator {
-    /** Why a transaction may not be included, with the numbers that show it. */
+    /** The reason why a transaction cannot be included, with the relevant values. */
     public sealed interface Violation {
-        /** For people. */
+        /** Returns a human-readable description. */
         String message();
 
-        /** Its time is over. */
+        /** The transaction has expired. */
         record Expired(String message) implements Violation {}
 
         /** Its valid-until time is too far ahead. */
@@ -38,7 +38,7 @@ public final class AccountValidator {
         /** Its lane is beyond the limit. */
         record LaneTooHigh(String message) implements Violation {}
 
-        /** It asks for too many resources. */
+        /** Its resource limit exceeds the maximum. */
         record ResourceLimit(String message) implements Violation {}
 
         /** Its sequence number is used. */
@@ -47,15 +47,16 @@ public final class AccountValidator {
         /** Its sequence number is not next yet. */
         record SequenceGap(String message, long expected) implements Violation {}
 
-        /** The block has used all the resources it may. */
+        /** The block has reached its resource limit. */
         record BlockFull(String message) implements Violation {}
 
         /**
-         * It has no outcome here: it met an Error, which other nodes need not meet, or is valid only if it succeeds.
+         * It has no outcome on this node: it threw an Error, which may not occur on other nodes, or it is valid only if it
+         * succeeds.
          *
-         * @param isStop whether the Error is a stop by the brake
+         * @param isLimitExceeded whether the execution limiter aborted the call
          */
-        record ContractError(String message, boolean isStop) implements Violation {}
+        record ContractError(String message, boolean isLimitExceeded) implements Violation {}
 
         /** Its sender may not write. */
         record NotAdmitted(String message) implements Violation {}
@@ -66,7 +67,7 @@ public final class AccountValidator {
         /**
          * Its fee cannot be charged.
          *
-         * @param isUnfunded whether its payer has too little; else it offers too little
+         * @param isUnfunded true if the payer's balance is insufficient, false if the offer is too low
          */
         record Unpaid(String message, boolean isUnfunded) implements Violation {}
 
@@ -81,63 +82,64 @@ public final class AccountValidator {
     private final boolean membersOnly;
     private final PrivilegedSenders privileged = new PrivilegedSenders();
 
-    /** With fixed settings. */
+    /** Creates a validator with fixed parameters. */
     public AccountValidator(Parameters parameters) {
         this(() -> parameters, false);
     }
 
-    /** With the settings in force at the time of each check; {@code membersOnly} for a closed or hybrid network. */
+    /** Creates a validator that uses the parameters active at each check; {@code membersOnly} is for a closed or hybrid network. */
     public AccountValidator(Supplier<Parameters> settings, boolean membersOnly) {
         this.membersOnly = membersOnly;
         this.settings = settings;
     }
 
     /**
-     * Checks a transaction against a state. Of several violations the most lasting one is returned: a
-     * {@link Violation.SequenceGap} is found only in what is right otherwise.
+     * Validates a transaction against a state. If several rules are violated, returns the most permanent violation: a
+     * {@link Violation.SequenceGap} is reported only for an otherwise valid transaction.
      *
-     * @param time the block's timestamp, or the present for a block to come
-     * @return empty when it may be next
+     * @param time the block's timestamp, or the current time for a future block
+     * @return empty if the transaction can be executed next
      */
     public Optional<Violation> check(SignedTransaction transaction, StateReads state, long time) {
         Transaction body = transaction.body();
         return check(transaction, HashedKey.of(StateKey.lane(body.sender(), body.lane())), state, time);
     }
 
-    /** The same for a caller that has hashed the key of the transaction's lane. */
+    /** Overload for callers that have already hashed the lane's key. */
     Optional<Violation> check(SignedTransaction transaction, HashedKey lane, StateReads state, long time) {
         Transaction body = transaction.body();
-        Violation found = checkLimits(body, time);
-        if (found == null) {
-            found = checkSequence(body, nextSequence(state, lane));
+        Violation violation = checkLimits(body, time);
+        if (violation == null) {
+            violation = checkSequence(body, nextSequence(state, lane));
         }
-        if (found == null || found instanceof Violation.SequenceGap) {
-            // A gap may close, so a stranger's signature counts more: who has no right to a number must not hold it.
-            found = checkSender(transaction, state).orElse(found);
+        if (violation == null || violation instanceof Violation.SequenceGap) {
+            // A gap may close, so an unauthorized signer takes precedence: it must not be able to occupy a sequence
+            // number.
+            violation = checkSender(transaction, state).orElse(violation);
         }
-        if (found instanceof Violation.SequenceGap gap
+        if (violation instanceof Violation.SequenceGap gap
                 && body.sequence() > gap.expected() + 1
                 && mustSucceed(body, state)
                 && !AdmissionRules.isAdmitted(body.sender(), state)) {
-            found = new Violation.NotAdmitted(
+            violation = new Violation.NotAdmitted(
                     gap.message() + ", and an account that is not admitted cannot queue calls");
         }
-        return Optional.ofNullable(found);
+        return Optional.ofNullable(violation);
     }
 
     /** Checks that the sender and any sponsor have signed, and may write. */
     public Optional<Violation> checkSender(SignedTransaction transaction, StateReads state) {
         Transaction body = transaction.body();
-        Violation found = checkSigners(body.sender(), transaction.witnesses(), state);
-        if (found == null && body.sponsor().isPresent()) {
-            found = transaction.sponsorWitnesses().isEmpty()
+        Violation violation = checkSigners(body.sender(), transaction.signatures(), state);
+        if (violation == null && body.sponsor().isPresent()) {
+            violation = transaction.sponsorSignatures().isEmpty()
                     ? new Violation.WrongSigners("the sponsor " + body.feePayer() + " has not signed")
-                    : checkSigners(body.feePayer(), transaction.sponsorWitnesses(), state);
+                    : checkSigners(body.feePayer(), transaction.sponsorSignatures(), state);
         }
-        if (found == null && membersOnly) {
+        if (violation == null && membersOnly) {
             return AdmissionRules.denial(body, state, privileged).map(Violation.NotAdmitted::new);
         }
-        return Optional.ofNullable(found);
+        return Optional.ofNullable(violation);
     }
 
     /** Whether a transaction is valid only if it succeeds; see {@link AdmissionRules}. */
@@ -177,16 +179,16 @@ public final class AccountValidator {
         return null;
     }
 
-    private static Violation checkSigners(AccountId sender, List<TransactionSignature> witnesses, StateReads state) {
+    private static Violation checkSigners(AccountId sender, List<TransactionSignature> signatures, StateReads state) {
         Bytes stored = state.get(HashedKey.of(StateKey.account(sender)));
         if (stored == null) {
-            boolean own = witnesses.size() == 1
-                    && AccountCodec.idOf(witnesses.get(0).key()).equals(sender);
+            boolean own = signatures.size() == 1
+                    && AccountCodec.idOf(signatures.get(0).key()).equals(sender);
             return own ? null : new Violation.WrongSigners("account " + sender + " does not belong to the signing key");
         }
         AccountRecord account = decode(stored);
         List<PublicKey> signers =
-                witnesses.stream().map(TransactionSignature::key).toList();
+                signatures.stream().map(TransactionSignature::key).toList();
         if (!account.keys().containsAll(signers)) {
             return new Violation.WrongSigners("signed with a key that account " + sender + " does not have");
         }

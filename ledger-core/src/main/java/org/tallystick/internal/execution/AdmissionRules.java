@@ -12,7 +12,7 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Transaction;
 
 /**
- * Who may write in a closed or hybrid network: admitted accounts, and exemptions that no gatekeeper can take away.
+ * Write permissions in a closed or hybrid network: admitted accounts, plus exemptions that no gatekeeper can revoke.
  *
  * <ul>
  *   <li>A governor calls {@code governance} and uploads code, and the account of an admitted node calls {@code attachments}.
@@ -31,28 +31,28 @@ final class AdmissionRules {
 
     private AdmissionRules() {}
 
-    /** Why the sender may not write this transaction; empty if it may. */
+    /** Returns the reason why the sender may not submit this transaction; empty if it may. */
     static Optional<String> denial(Transaction body, StateReads state, PrivilegedSenders privileged) {
-        if (Payers.isUpload(body)) {
+        if (PayerResolver.isUpload(body)) {
             boolean isAllowed = privileged.isGovernor(body.sender(), state)
                     && body.attachments().isEmpty();
             return isAllowed ? Optional.empty() : Optional.of("only governors upload code, without attachments");
         }
         if (body.contract().equals(RegistryContract.ID)) {
-            return privileged.announcesNews(body, state) ? unfitForSingleUse(body) : Optional.of(NO_ANNOUNCEMENT);
+            return privileged.isNewAnnouncement(body, state) ? singleUseViolation(body) : Optional.of(NO_ANNOUNCEMENT);
         }
-        if (isAdmitted(body.sender(), state) || (body.attachments().isEmpty() && isDuty(body, state, privileged))) {
+        if (isAdmitted(body.sender(), state) || (body.attachments().isEmpty() && isOperationalCall(body, state, privileged))) {
             return Optional.empty();
         }
         if (isObjection(body, state)) {
-            return unfitForSingleUse(body);
+            return singleUseViolation(body);
         }
         return Optional.of("account " + body.sender() + " is not admitted to this ledger; ask a gatekeeper");
     }
 
     /** Whether a transaction is valid only if it succeeds. A governor's upload is an ordinary call. */
     static boolean isSingleUse(Transaction body, StateReads state) {
-        return (body.contract().equals(RegistryContract.ID) && !Payers.isUpload(body))
+        return (body.contract().equals(RegistryContract.ID) && !PayerResolver.isUpload(body))
                 || isExemptObjection(body, state);
     }
 
@@ -61,7 +61,7 @@ final class AdmissionRules {
      * pending call of an admitted account invalid.
      */
     static boolean isExemptObjection(Transaction body, StateReads state) {
-        return isObjection(body, state) && unfitForSingleUse(body).isEmpty();
+        return isObjection(body, state) && singleUseViolation(body).isEmpty();
     }
 
     private static boolean isObjection(Transaction body, StateReads state) {
@@ -75,7 +75,7 @@ final class AdmissionRules {
                 .isPresent();
     }
 
-    private static Optional<String> unfitForSingleUse(Transaction body) {
+    private static Optional<String> singleUseViolation(Transaction body) {
         if (body.resourceLimit() < MIN_SINGLE_USE_RESOURCES
                 || !body.attachments().isEmpty()) {
             return Optional.of(
@@ -84,7 +84,7 @@ final class AdmissionRules {
         return Optional.empty();
     }
 
-    private static boolean isDuty(Transaction body, StateReads state, PrivilegedSenders privileged) {
+    private static boolean isOperationalCall(Transaction body, StateReads state, PrivilegedSenders privileged) {
         if (body.contract().equals(GovernanceContract.ID)) {
             return privileged.isGovernor(body.sender(), state);
         }

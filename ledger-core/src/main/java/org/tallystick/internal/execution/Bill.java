@@ -18,29 +18,29 @@ import org.tallystick.model.SafeText;
 import org.tallystick.model.Transaction;
 
 /**
- * Who pays for a transaction, and the quotas that it must fit. A transaction is valid if they cover what is known before it
- * runs. The rest is charged afterwards, so one transaction may overdraw a quota; the refill pays that debt first.
+ * The payer of a transaction, and the quotas that apply. A transaction is valid if they cover the cost that is known before
+ * execution. The rest is charged afterwards, so one transaction may overdraw a quota; the refill repays that debt first.
  *
- * @param quotas refilled to the time of the transaction; none when it is free
+ * @param quotas refilled up to the transaction's time; empty if the transaction is free
  */
-public record Bill(Payer payer, List<QuotaUse> quotas) {
-    /** What every transaction is charged beyond its bytes and its receipt, for its entries in the indexes. */
+public record QuotaCharge(Payer payer, List<QuotaUse> quotas) {
+    /** Bytes charged per transaction for its index entries, in addition to its own size and its receipt. */
     public static final int OVERHEAD = 128;
 
     /** The state that the first transaction of a lane adds, whatever its outcome: a key of 35 bytes and a value of 8. */
-    public static final int LANE_BYTES = StateOverlay.COST_OF_A_CHANGE + 35 + 8;
+    public static final int LANE_BYTES = StateOverlay.CHANGE_OVERHEAD + 35 + 8;
 
     /**
-     * What the first transaction of a block pays for its header and certificate, and for the empty block that makes it final.
-     * Without it a payer that sends small calls one by one would write several times its quota.
+     * Returns the bytes charged to a block's first transaction for the header, the certificate, and the empty block that
+     * finalizes it. Without this, a payer that sends small calls one at a time would write several times its quota.
      */
     static long ofBlock(int validators) {
         return 2_048 + 80L * validators;
     }
 
     /**
-     * What a request for recovery pays in advance for the free objection that it allows: one with the most signatures, in a
-     * block of its own. Else an organisation could multiply its quota by objecting to its own requests.
+     * Returns the bytes that a recovery request prepays for the free objection that it allows, assuming the maximum number of
+     * signatures and a separate block. Otherwise an organisation could multiply its quota by objecting to its own requests.
      */
     static long ofObjection(int validators) {
         return 4_096 + ofBlock(validators);
@@ -51,7 +51,7 @@ public record Bill(Payer payer, List<QuotaUse> quotas) {
         return body.sequence() == 0 ? LANE_BYTES : 0;
     }
 
-    /** Why the quotas do not cover a transaction of an encoded size; empty when they do. */
+    /** Returns the reason why the quotas do not cover a transaction of the given encoded size; empty if they do. */
     public Optional<String> shortfall(Transaction body, int size) {
         for (int i = 0; i < quotas.size(); i++) {
             Optional<String> shortfall = shortfall(quotas.get(i), body, size, 0);
@@ -62,16 +62,16 @@ public record Bill(Payer payer, List<QuotaUse> quotas) {
         return Optional.empty();
     }
 
-    /** The same for one quota, of which pending transactions will take some bytes first. */
+    /** Checks a single quota, after deducting the bytes of pending transactions. */
     public static Optional<String> shortfall(QuotaUse use, Transaction body, int size, long pending) {
         long left = use.bytesLeft() - pending;
         if (left < size + OVERHEAD) {
             return Optional.of(owner(use.payer()) + " has " + Math.max(0, left) + " left of its quota of "
-                    + use.quota().bytesPerDay() + " bytes a day, and the transaction needs at least "
+                    + use.quota().bytesPerDay() + " bytes per day, and the transaction needs at least "
                     + (size + OVERHEAD) + "; wait for the refill" + remedy(use.payer()));
         }
-        if (use.minuteBytesLeft() < pending) { // whatever the size, so that no transaction is too large for ever
-            return Optional.of(tooFast(use));
+        if (use.minuteBytesLeft() < pending) { // regardless of size, so that no transaction is permanently too large
+            return Optional.of(rateLimitMessage(use));
         }
         if (body.sequence() == 0 && use.stateLeft() < LANE_BYTES) {
             return Optional.of(owner(use.payer()) + " has used its quota of "
@@ -81,10 +81,10 @@ public record Bill(Payer payer, List<QuotaUse> quotas) {
         return Optional.empty();
     }
 
-    /** Says that a payer has reached its limit of a minute, which it must have. */
-    public static String tooFast(QuotaUse use) {
+    /** Returns the message for a payer that has reached its per-minute limit. The quota must have such a limit. */
+    public static String rateLimitMessage(QuotaUse use) {
         return owner(use.payer()) + " sends faster than its quota of "
-                + use.quota().bytesPerMinute().orElseThrow() + " bytes a minute allows; slow down"
+                + use.quota().bytesPerMinute().orElseThrow() + " bytes per minute allows; slow down"
                 + remedy(use.payer());
     }
 
@@ -94,8 +94,8 @@ public record Bill(Payer payer, List<QuotaUse> quotas) {
                 .orElseGet(() -> "organisation " + SafeText.quote(payer.organisation()));
         return switch (payer.purpose()) {
             case CALLS -> party;
-            case OUTSIDERS -> "the room for accounts that are not admitted";
-            default -> "the room for " + payer.purpose().name().toLowerCase(Locale.ROOT) + " of " + party;
+            case OUTSIDERS -> "the reserved capacity for accounts that are not admitted";
+            default -> "the reserved capacity for " + payer.purpose().name().toLowerCase(Locale.ROOT) + " of " + party;
         };
     }
 

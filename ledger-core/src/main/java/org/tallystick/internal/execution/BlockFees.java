@@ -12,8 +12,8 @@ import org.tallystick.model.Fee;
 import org.tallystick.model.Transaction;
 
 /**
- * Charges the fees of one block, all at one base price. The most that a call can cost is taken from its payer before it runs,
- * so the call cannot spend it; the rest is returned afterwards. For one thread.
+ * Charges the fees of one block at a single base price. A call's maximum cost is debited from its payer before execution, so
+ * the call cannot spend it; the unused part is refunded afterwards. Not thread-safe.
  */
 final class BlockFees {
     private final FeeRules rules;
@@ -32,7 +32,7 @@ final class BlockFees {
         return rules.assess(transaction.transaction().body(), transaction.size(), prices, block);
     }
 
-    /** Takes the ceiling among the call's own changes, so that a call without an outcome leaves no trace. */
+    /** Debits the maximum cost in the call's own overlay, so that a call without an outcome leaves no trace. */
     void hold(Charge charge, StateOverlay ofCall) {
         if (charge instanceof Charge.Covered covered) {
             TokenBalances.debit(ofCall, covered.key(), covered.ceiling());
@@ -54,7 +54,7 @@ final class BlockFees {
             load = Fee.units(load, prices.units(meter.usedOfBlock(), transaction.size()));
             return Optional.of(new Fee.Paid(body.feePayer(), fee));
         }
-        if (charge instanceof Charge.Free free && !(succeeded && Payers.isStakingDuty(body))) {
+        if (charge instanceof Charge.Free free && !(succeeded && PayerResolver.isStakingMaintenance(body))) {
             long used = Fee.units(meter.used(), free.unitsUsed() + transaction.size());
             block.put(
                     free.allowance(),
@@ -63,7 +63,7 @@ final class BlockFees {
         return Optional.empty();
     }
 
-    /** Hands the fees to the collecting account, and adds the load. Free calls add none, or they could raise the price. */
+    /** Credits the fees to the collecting account, and adds the load. Free calls add no load, or they could raise the price. */
     void finish() {
         if (!collected.isZero()) {
             TokenBalances.credit(block, prices.balanceKey(FeesContract.ACCOUNT), collected);

@@ -25,8 +25,8 @@ import org.tallystick.model.Receipt;
 import org.tallystick.spi.consensus.EpochInfo;
 
 /**
- * An executed block and the state after it. States of blocks that are not final hold their changes and look further
- * down their parents; below the last final block the store answers. Safe for use by several threads.
+ * An executed block and its post-state. A non-final block holds its own changes; reads fall through to its ancestors, and then
+ * to the store. Thread-safe.
  */
 public final class BlockState implements StateReads {
     private final BlockHeader header;
@@ -97,14 +97,14 @@ public final class BlockState implements StateReads {
         this.finalHashes = finalHashes;
     }
 
-    /** The leaf that a block makes in the history tree (RFC 6962). */
+    /** Returns a block's leaf hash in the history tree (RFC 6962). */
     public static Hash historyLeaf(Hash blockHash) {
         return org.tallystick.internal.crypto.MerkleTree.leafHash(blockHash.toBytes());
     }
 
     @Override
     public Bytes get(HashedKey key) {
-        if (pendingKeys.mayHave(key.hash())) {
+        if (pendingKeys.mightContain(key.hash())) {
             for (BlockState state = this; state != null; state = state.parent) {
                 Optional<Bytes> change = state.changes.get(key);
                 if (change != null) {
@@ -134,7 +134,7 @@ public final class BlockState implements StateReads {
         return epochInfo;
     }
 
-    /** The contracts that execute the next block, and those to come; the same object until they change. */
+    /** Returns the active contract versions for the next block, and the pending ones; the same instance until they change. */
     public Versions versions() {
         return versions;
     }
@@ -144,7 +144,10 @@ public final class BlockState implements StateReads {
         return ReleaseActivation.changesVersions(changes);
     }
 
-    /** The hash of the configuration that follows a child of this block; mostly this block's own, then nothing is hashed. */
+    /**
+     * Returns the hash of the configuration that follows a child of this block. Avoids hashing in the usual case that it is
+     * unchanged.
+     */
     public Hash configHashOf(EpochInfo next) {
         boolean same = next.config().equals(epochInfo.config());
         return same ? header.nextConfigHash() : ConfigCodec.hash(next.config());
@@ -155,7 +158,7 @@ public final class BlockState implements StateReads {
         parent = null;
     }
 
-    /** The block's place in the chain, as the application knows it. */
+    /** Returns the block's position in the chain, as exposed to the application. */
     public BlockRef ref() {
         return new BlockRef(header.height(), hash, header.stateRoot(), Instant.ofEpochMilli(header.timestamp()));
     }
@@ -198,17 +201,17 @@ public final class BlockState implements StateReads {
         return tree;
     }
 
-    /** The tree over the hashes of all blocks up to and with this one: the history root of its children. */
+    /** Returns the Merkle tree over all block hashes up to and including this one: the history root of its children. */
     public MerkleFrontier history() {
         return history;
     }
 
-    /** The block below, or null when this one is final. */
+    /** Returns the parent, or null if this block is final. */
     public BlockState parent() {
         return parent;
     }
 
-    /** What this block has written in the state of contracts. */
+    /** Returns this block's writes to contract state. */
     public BlockChanges contractChanges() {
         List<StateEntry> entries = new ArrayList<>();
         changes().forEach((hashed, value) -> {

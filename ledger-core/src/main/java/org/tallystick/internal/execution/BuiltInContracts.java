@@ -31,8 +31,8 @@ import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.spi.consensus.EvidenceVerifier;
 
 /**
- * The contracts of the library. They have no state of their own, so all nodes of a JVM share them. Each is made when it is first
- * needed, since reading the records of all is the largest part of a start.
+ * The built-in contracts. The instances are stateless, so all nodes in a JVM share them. Each is created lazily, because
+ * introspecting all their records would dominate startup time.
  */
 public final class BuiltInContracts {
     public static final BatchContract BATCH = new BatchContract();
@@ -58,11 +58,11 @@ public final class BuiltInContracts {
     private static final Shared<GovernanceContract> GOVERNANCE =
             new Shared<>("governance", GovernanceContract.class, GovernanceContract::new);
 
-    /** Those that a ledger can list. */
+    /** The contracts that a ledger can list. */
     private static final List<Shared<?>> ALL = List.of(
             ACCESS, ACCOUNTS, ATTACHMENTS, BRIDGE, FEES, MEMBERS, REGISTRY, STAKING, TOKEN, APPROVALS, GOVERNANCE);
 
-    /** The two others call contracts that need the brake. */
+    /** Excludes the two that call other contracts, which need the execution limiter. */
     private static final List<Class<?>> WITH_ONLY_OWN_CODE = ALL.stream()
             .filter(shared -> shared != APPROVALS && shared != GOVERNANCE)
             .<Class<?>>map(shared -> shared.type)
@@ -73,25 +73,28 @@ public final class BuiltInContracts {
 
     private BuiltInContracts() {}
 
-    /** A contract that knows no engine. Its name is spelled out, since reading its {@code ID} would initialise its class. */
+    /**
+     * A lazily created, engine-independent contract. Its name is a literal, since reading its {@code ID} would initialise its
+     * class.
+     */
     private static final class Shared<C extends RecordContract> {
         private final String name;
         private final Class<C> type;
-        private final Supplier<C> maker;
-        private final AtomicReference<C> made = new AtomicReference<>();
+        private final Supplier<C> factory;
+        private final AtomicReference<C> instance = new AtomicReference<>();
 
-        Shared(String name, Class<C> type, Supplier<C> maker) {
+        Shared(String name, Class<C> type, Supplier<C> factory) {
             this.name = name;
             this.type = type;
-            this.maker = maker;
+            this.factory = factory;
         }
 
-        /** Takes no lock, as initialisers of classes call it. Threads that race get the same instance. */
+        /** Lock-free, because class initialisers call it. Racing threads get the same instance. */
         C get() {
-            if (made.get() == null) {
-                made.compareAndSet(null, maker.get());
+            if (instance.get() == null) {
+                instance.compareAndSet(null, factory.get());
             }
-            return made.get();
+            return instance.get();
         }
     }
 
@@ -119,7 +122,7 @@ public final class BuiltInContracts {
         return MEMBERS.get();
     }
 
-    /** Reads the state and encodes calls. A node executes with its own, which knows the engine. */
+    /** Returns an instance for reading state and encoding calls. A node executes with its own engine-specific instance. */
     public static StakingContract staking() {
         return STAKING.get();
     }
@@ -128,25 +131,25 @@ public final class BuiltInContracts {
         return TOKEN.get();
     }
 
-    /** Whether a contract is of the class of one that a ledger can list. */
+    /** Returns whether a contract is an instance of a built-in contract that a ledger can list. */
     public static boolean has(Contract<?> contract) {
         return ALL.stream().anyMatch(shared -> shared.type == contract.getClass());
     }
 
-    /** Whether a call of a contract runs only code of the library, and so needs no brake. */
+    /** Returns whether a contract runs only library code, and therefore needs no execution limiter. */
     public static boolean runsOnlyOwnCode(Contract<?> contract) {
         return WITH_ONLY_OWN_CODE.contains(contract.getClass());
     }
 
     /**
-     * The schema of a built-in contract as the state has it; empty for any other. It has no labels: a later version of the library
-     * may word them otherwise, and the state must stay the same.
+     * Returns a built-in contract's schema as stored in the state; empty for other contracts. It has no labels, because a later
+     * library version may reword them and the state must not change.
      */
     public static Bytes schema(ContractId id) {
         return ReleaseRules.isBuiltIn(id.name()) ? SCHEMAS.computeIfAbsent(id, BuiltInContracts::print) : Bytes.EMPTY;
     }
 
-    /** The one with a name, for its schema only: it knows no engine. */
+    /** Returns the named contract, for its schema only: it is not bound to an engine. */
     public static Optional<RecordContract> named(String name) {
         return ALL.stream()
                 .filter(shared -> shared.name.equals(name))
@@ -161,14 +164,17 @@ public final class BuiltInContracts {
                 .orElse(Bytes.EMPTY);
     }
 
-    /** The contract {@code staking} that takes the evidence of an engine. */
+    /** Returns a {@code staking} contract that accepts the given engine's evidence. */
     public static StakingContract stakingFor(ConsensusEngine engine) {
         EvidenceVerifier verifier = engine.evidenceVerifier();
         return new StakingContract((evidence, validators, signatures) ->
                 evidence.engine().equals(engine.name()) && verifier.proves(evidence, validators, signatures));
     }
 
-    /** The names of those that a ledger can ever run. Without a registry it keeps the contracts of its genesis. */
+    /**
+     * Returns the names of all built-in contracts that a ledger can ever run. Without a registry, these are the genesis
+     * contracts.
+     */
     public static List<String> namesFor(Genesis genesis) {
         return ALL.stream()
                 .map(shared -> shared.name)
@@ -176,12 +182,13 @@ public final class BuiltInContracts {
                 .toList();
     }
 
-    /** Those with which a node executes a ledger. */
+    /** Returns the built-in contracts with which a node executes a ledger. */
     public static List<RecordContract> of(Genesis genesis, ConsensusEngine engine) {
         if (genesis.lists(RegistryContract.ID)
                 || genesis.contracts().stream()
                         .anyMatch(listed -> listed.codeHash().isPresent())) {
-            // Code on the ledger reaches these whether they are listed or not. They must not be made under its brake.
+            // Deployed code can reach these even if they are not listed. They must not be initialised under its
+            // execution limiter.
             List.of(ACCESS, ATTACHMENTS, BRIDGE).forEach(Shared::get);
         }
         return namesFor(genesis).stream()
@@ -200,21 +207,21 @@ public final class BuiltInContracts {
         return named(name).orElseThrow();
     }
 
-    /** Those that a ledger can list, with the governance contract that knows its engine; so all but {@code batch}. */
+    /** Returns all built-in contracts except {@code batch}, using the given engine-specific governance contract. */
     public static List<RecordContract> with(GovernanceContract governance) {
         return ALL.stream()
                 .<RecordContract>map(shared -> shared == GOVERNANCE ? governance : shared.get())
                 .toList();
     }
 
-    /** The same with a bridge that can read the certificates of an engine. */
+    /** Overload with a bridge that can verify an engine's certificates. */
     public static List<RecordContract> with(GovernanceContract governance, BridgeContract bridge) {
         return with(governance).stream()
                 .map(contract -> contract instanceof BridgeContract ? bridge : contract)
                 .toList();
     }
 
-    /** The encoded call that enters an attachment, whose content is a personal record of a class, in the register. */
+    /** Returns the encoded call that registers an attachment containing a personal record of the given class. */
     static Bytes registration(Deposit deposit, Class<?> personal) {
         String retentionClass = personal.getAnnotation(Personal.class).value();
         return attachments()

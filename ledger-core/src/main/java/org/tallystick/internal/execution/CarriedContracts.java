@@ -22,10 +22,10 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.Parameters;
 
 /**
- * Which contracts execute after a block on this node: the built-in ones, and the code that the ledger has in force. Safe for use
- * by several threads. A method blocks while it loads code, which it need not if the code was {@linkplain #prepare prepared}.
+ * Resolves the contracts that execute after a block: the built-in contracts, and the ledger's active code. Thread-safe. Methods
+ * block while loading code, unless it was {@linkplain #prepare prepared}.
  */
-public final class CarriedContracts implements AutoCloseable {
+public final class ContractResolver implements AutoCloseable {
     private static final Optional<Duration> NOW = Optional.of(Duration.ZERO);
 
     private final List<Contract<?>> natives;
@@ -34,7 +34,7 @@ public final class CarriedContracts implements AutoCloseable {
     private final SignatureVerifier verifier;
     private volatile Selection last;
 
-    /** @param contracts with the version before in place of a missing one, for reads */
+    /** @param contracts for reads, a missing version is replaced by its predecessor */
     private record Selection(Versions of, ContractSet contracts, List<MissingVersion> missing) {}
 
     /**
@@ -42,7 +42,7 @@ public final class CarriedContracts implements AutoCloseable {
      *
      * @param natives what runs from the host's classes: the built-in contracts, and those of the library's own tests
      */
-    public CarriedContracts(
+    public ContractResolver(
             Genesis genesis, List<Contract<?>> natives, LoadedVersions loaded, SignatureVerifier verifier) {
         this.first = Versions.of(genesis);
         this.natives = List.copyOf(natives);
@@ -50,7 +50,7 @@ public final class CarriedContracts implements AutoCloseable {
         this.verifier = verifier;
     }
 
-    /** Throws {@link IllegalArgumentException}, with what to do, if a genesis lists a contract that the node can never run. */
+    /** Throws {@link IllegalArgumentException}, with a remedy, if a genesis lists a contract that the node can never run. */
     public static void requireRunnable(Genesis genesis, List<Contract<?>> natives) {
         for (ContractRef listed : genesis.contracts()) {
             String name = listed.id().name();
@@ -83,15 +83,15 @@ public final class CarriedContracts implements AutoCloseable {
                 : find(natives, name, version).map(Attempt::of).orElse(Attempt.NO_CONSENT);
     }
 
-    /** The code with a hash, from the genesis or a state. Runs nothing. */
+    /** Looks up code by hash in the genesis or a state, without executing it. */
     public Optional<ContractCode> code(Hash hash, StateReads state) {
         return loaded.code(hash, state);
     }
 
     /**
-     * Loads a coming version if the operator consents.
+     * Preloads a pending version if the operator consents.
      *
-     * @param state of a final block in which the release is coming
+     * @param state the state of a final block in which the release is pending
      * @return empty if this node will run it
      */
     public Optional<MissingVersion> prepare(Release release, StateReads state) {
@@ -118,7 +118,7 @@ public final class CarriedContracts implements AutoCloseable {
         if (!after(head).missing().isEmpty()) {
             versions.replaced().forEach(version -> version.code().ifPresent(needed::add));
         }
-        loaded.keepOnly(needed);
+        loaded.retainOnly(needed);
     }
 
     private Selection select(Versions versions, StateReads state) {
@@ -140,7 +140,7 @@ public final class CarriedContracts implements AutoCloseable {
         return selection;
     }
 
-    /** A version that has not executed a block yet has written nothing that the one before cannot read. */
+    /** Until a version has executed a block, its predecessor can still read all the state. */
     private Optional<Contract<?>> replacedBy(InForce version, Versions versions, StateReads state) {
         return versions.replaced().stream()
                 .filter(old -> old.name().equals(version.name()))
@@ -153,7 +153,7 @@ public final class CarriedContracts implements AutoCloseable {
         return block.versions().inForce().isEmpty() ? first : block.versions();
     }
 
-    @SuppressWarnings("ReferenceEquality") // asked for each transaction, and blocks hand the object on
+    @SuppressWarnings("ReferenceEquality") // called per transaction; blocks share the instance
     private Selection after(BlockState block) {
         Versions versions = versionsAfter(block);
         Selection known = last;
@@ -161,24 +161,24 @@ public final class CarriedContracts implements AutoCloseable {
     }
 
     /** The operator may have consented since a version was found missing. */
-    private Selection afresh(BlockState block) {
+    private Selection reselect(BlockState block) {
         Selection known = after(block);
         return known.missing().isEmpty() ? known : select(known.of(), block);
     }
 
-    /** What this node lacks to execute the block after one. */
+    /** Returns the version that this node lacks to execute the next block, if any. */
     public Optional<MissingVersion> missingAfter(BlockState block) {
         int protocol = block.epochInfo().config().parameters().protocol();
         if (protocol > Parameters.MAX_PROTOCOL) {
             return Optional.of(new MissingVersion(
                     Release.PROTOCOL, protocol, block.height() + 1, NOW, Optional.empty(), Optional.empty()));
         }
-        return afresh(block).missing().stream().findFirst();
+        return reselect(block).missing().stream().findFirst();
     }
 
-    /** The contracts that execute the block after one; only if none is {@link #missingAfter missing}. */
+    /** Returns the contracts that execute the next block. Requires that none is {@link #missingAfter missing}. */
     public ContractSet executing(BlockState parent) {
-        Selection selection = afresh(parent);
+        Selection selection = reselect(parent);
         if (!selection.missing().isEmpty()
                 || parent.epochInfo().config().parameters().protocol() > Parameters.MAX_PROTOCOL) {
             throw new IllegalStateException("this node lacks a version for the block after " + parent.height());
@@ -186,12 +186,15 @@ public final class CarriedContracts implements AutoCloseable {
         return selection.contracts();
     }
 
-    /** The contracts that read the state after a block. The version before stands in for one that has not written yet. */
+    /**
+     * Returns the contracts that read a block's post-state. A version that has not written yet may be replaced by its
+     * predecessor.
+     */
     public ContractSet reading(BlockState block) {
         return after(block).contracts();
     }
 
-    /** Drops all code, even if the application keeps the closed ledger. */
+    /** Unloads all code, even if the application retains a reference to the closed ledger. */
     @Override
     public void close() {
         loaded.close();

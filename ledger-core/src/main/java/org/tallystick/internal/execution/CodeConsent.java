@@ -4,7 +4,7 @@ import java.util.List;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
-/** Says which released code the operator lets this node run. Safe for use by several threads; may block. */
+/** Policy that decides which released code the operator allows this node to run. Thread-safe; may block. */
 @FunctionalInterface
 public interface CodeConsent {
     /**

@@ -50,7 +50,7 @@ import org.tallystick.model.PublicKey;
 import org.tallystick.model.Receipt;
 import org.tallystick.model.Transaction;
 
-/** The context of one call: metered access to the contract's own part of the state. For one thread and one call. */
+/** The context of one call, with metered access to the contract's own state. Single-use and not thread-safe. */
 final class ContractCallContext implements SystemContext {
     private final ContractSet contracts;
     private final Hash id;
@@ -64,11 +64,11 @@ final class ContractCallContext implements SystemContext {
     private final ResourceMeter meter;
     private final StateKeys.Hasher keys;
     private final List<ContractEvent> events;
-    private HashedKey last; // what a contract writes it has mostly just read
+    private HashedKey last; // a contract usually writes the key that it just read
     private Optional<Decision> decision = Optional.empty(); // present in the context that makes its calls
-    private boolean isMadeForAttachment;
+    private boolean isAttachmentCall;
     private Optional<ApprovedOrder> stepOf = Optional.empty(); // present in the context that makes a step's calls
-    private Throwable trouble; // which other nodes need not meet
+    private Throwable localFailure; // a failure that may not occur on other nodes
 
     ContractCallContext(
             ContractSet contracts,
@@ -93,7 +93,7 @@ final class ContractCallContext implements SystemContext {
         this.meter = meter;
     }
 
-    /** Of a call that the governors make; it shares all that counts with the one in which they make it. */
+    /** Creates the context of a nested governance call, which shares its caller's accounting. */
     private ContractCallContext(ContractCallContext caller, ContractId contract, StateOverlay state) {
         this(caller, contract, state, GovernanceContract.ACCOUNT, caller.events);
     }
@@ -124,7 +124,7 @@ final class ContractCallContext implements SystemContext {
     }
 
     @Override
-    public List<Bytes> schemasEverInForce(ContractId of) {
+    public List<Bytes> schemaHistory(ContractId of) {
         return SchemaHistory.texts(
                 key -> {
                     Bytes value = read(key);
@@ -150,7 +150,7 @@ final class ContractCallContext implements SystemContext {
                 ContractCallContext members = new ContractCallContext(this, MembersContract.ID, together);
                 LedgerConfig decided = members.decidedConfig();
                 MembersState.requireQuorum(members, decided.validators());
-                MembersState.requireClearNames(members, members.config(), decided);
+                MembersState.requireUnambiguousNames(members, members.config(), decided);
             }
         } catch (ContractRevert e) {
             events.subList(announced, events.size()).clear();
@@ -193,9 +193,9 @@ final class ContractCallContext implements SystemContext {
             throw new IllegalStateException("only a batch and the step of an order make calls for a sender");
         }
         ContractCallContext inner = new ContractCallContext(this, called, state, from, new ArrayList<>());
-        Bytes answer = inner.run(call);
+        Bytes result = inner.run(call);
         events.addAll(inner.events);
-        return answer;
+        return result;
     }
 
     @Override
@@ -207,10 +207,10 @@ final class ContractCallContext implements SystemContext {
         ContractCallContext step = new ContractCallContext(this, contract, together, sender, new ArrayList<>());
         step.stepOf = Optional.of(order);
         step.decision = Optional.of(new Decision(order.id(), preparedAt, List.of()));
-        List<Bytes> answers = calls.make(step);
+        List<Bytes> results = calls.execute(step);
         state.merge(together);
         events.addAll(step.events);
-        return answers;
+        return results;
     }
 
     @Override
@@ -235,16 +235,16 @@ final class ContractCallContext implements SystemContext {
         return reader(of).dueCalls(timestamp());
     }
 
-    /** Enters an attachment of this call in the register, which checks its custody. */
+    /** Registers an attachment of this call. The register verifies its custody. */
     void register(Deposit deposit, Class<?> personal) throws ContractRevert {
         ContractCallContext register = new ContractCallContext(this, AttachmentsContract.ID, state, sender, events);
-        register.isMadeForAttachment = true;
+        register.isAttachmentCall = true;
         register.run(BuiltInContracts.registration(deposit, personal));
     }
 
     @Override
-    public boolean isMadeForAttachment() {
-        return isMadeForAttachment;
+    public boolean isAttachmentCall() {
+        return isAttachmentCall;
     }
 
     private Bytes run(Bytes call) throws ContractRevert {
@@ -314,7 +314,7 @@ final class ContractCallContext implements SystemContext {
         return new ContractStateReader(contracts, of, this::read, meter, 0);
     }
 
-    /** Reverts a call that organisations have stopped. Costs the caller nothing. */
+    /** Reverts a call that is paused by an emergency stop. Not metered. */
     void requireRunning(Object call) throws ContractRevert {
         contracts.requireRunning(contract, call, timestamp(), this::read);
     }
@@ -330,7 +330,7 @@ final class ContractCallContext implements SystemContext {
         try {
             return state.get(key);
         } catch (RuntimeException | Error e) {
-            troubled(e);
+            recordLocalFailure(e);
             throw e;
         }
     }
@@ -397,7 +397,7 @@ final class ContractCallContext implements SystemContext {
     @Override
     public void emit(String name, Bytes data) {
         if (events.size() == Receipt.MAX_EVENTS) {
-            throw new IllegalStateException("a call announces at most 64 events");
+            throw new IllegalStateException("a call emits at most 64 events");
         }
         meter.event(data.size());
         events.add(new ContractEvent(contract, name, data));
@@ -446,34 +446,37 @@ final class ContractCallContext implements SystemContext {
         try {
             return within ? Optional.of(parent.hashAt(height)) : Optional.empty();
         } catch (RuntimeException | Error e) {
-            troubled(e);
+            recordLocalFailure(e);
             throw e;
         }
     }
 
-    /** Notes what other nodes need not meet: the call has no outcome then, whatever the contract makes of it. */
-    void troubled(Throwable e) {
-        trouble = trouble == null ? e : trouble;
-        caller.ifPresent(outer -> outer.troubled(e));
+    /** Records a failure that may not occur on other nodes. The call then has no outcome, even if the contract catches it. */
+    void recordLocalFailure(Throwable e) {
+        localFailure = localFailure == null ? e : localFailure;
+        caller.ifPresent(outer -> outer.recordLocalFailure(e));
     }
 
-    /** The Error that the call met, or null. Throws when the store or the verifier failed: the node must not guess. */
+    /**
+     * Returns the Error that occurred in the call, or null. Throws if the store or the verifier failed, since the result is
+     * then unknown.
+     */
     Throwable error() {
-        if (trouble instanceof RuntimeException own) {
+        if (localFailure instanceof RuntimeException own) {
             throw own;
         }
-        return trouble;
+        return localFailure;
     }
 
     @Override
     public boolean verify(PublicKey key, Bytes message, Bytes signature) {
-        Objects.requireNonNull(key, "key"); // the contract's own mistakes are the same everywhere
+        Objects.requireNonNull(key, "key"); // the contract's own errors are deterministic
         Objects.requireNonNull(signature, "signature");
         meter.verification(message.size());
         try {
             return contracts.verifier().verify(key, message.toArray(), signature);
         } catch (RuntimeException | Error e) {
-            troubled(e);
+            recordLocalFailure(e);
             throw e;
         }
     }

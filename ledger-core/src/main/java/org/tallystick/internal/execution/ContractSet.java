@@ -37,17 +37,17 @@ public record ContractSet(
         Map<Class<?>, RecordContract> byRecord,
         Map<String, List<RecordContract>> byQueryName,
         SignatureVerifier verifier) {
-    /** Without contracts. */
+    /** The empty set. */
     public static final ContractSet NONE =
             new ContractSet(Map.of(), Map.of(), Map.of(), (key, message, signature) -> false);
 
     private static final int MAX_TEXT = 200;
 
     /**
-     * One version of each contract, and the contract {@code batch}, which every ledger has.
+     * Creates a set with one version of each contract, plus {@code batch}, which every ledger has.
      *
-     * @param verifier checks signatures for contracts that ask
-     * @throws IllegalArgumentException when two have a record class in common
+     * @param verifier verifies signatures on behalf of contracts
+     * @throws IllegalArgumentException if two contracts share a record class
      */
     public static ContractSet of(List<? extends Contract<?>> contracts, SignatureVerifier verifier) {
         List<Contract<?>> all = withBatch(contracts);
@@ -58,7 +58,7 @@ public record ContractSet(
                 verifier);
     }
 
-    /** Some contracts and the built-in {@code batch}, whether or not it is among them. */
+    /** Returns the given contracts and the built-in {@code batch}, which may already be among them. */
     public static List<Contract<?>> withBatch(List<? extends Contract<?>> contracts) {
         List<Contract<?>> all = new ArrayList<>(contracts);
         all.removeIf(contract -> contract.asRecords().orElse(null) instanceof BatchContract);
@@ -84,7 +84,7 @@ public record ContractSet(
         return Stream.concat(first.stream(), second.stream()).toList();
     }
 
-    /** Of several versions with a record the last one counts. */
+    /** Indexes contracts by record class. If several versions have a record, the last one wins. */
     public static Map<Class<?>, RecordContract> byRecord(List<? extends Contract<?>> contracts) {
         Map<Class<?>, RecordContract> byRecord = new HashMap<>();
         for (Contract<?> contract : contracts) {
@@ -114,12 +114,12 @@ public record ContractSet(
         if (contract != null) {
             return contract;
         }
-        List<RecordContract> namesakes = byQueryName.getOrDefault(type.getName(), List.of());
-        if (namesakes.size() != 1) {
+        List<RecordContract> matches = byQueryName.getOrDefault(type.getName(), List.of());
+        if (matches.size() != 1) {
             throw new IllegalArgumentException("the ledger lists "
-                    + (namesakes.isEmpty() ? "no contract" : "several contracts") + " with " + type.getName());
+                    + (matches.isEmpty() ? "no contract" : "several contracts") + " with " + type.getName());
         }
-        return namesakes.get(0);
+        return matches.get(0);
     }
 
     /** The contract with an id, or empty when the ledger lists none. */
@@ -127,7 +127,7 @@ public record ContractSet(
         return Optional.ofNullable(byId.get(id));
     }
 
-    /** Whether there is a contract of a name with a call of a name; the empty name stands for any call. */
+    /** Returns whether the named contract exists and has the named call. The empty name matches any call. */
     boolean hasCall(String name, String call) {
         return byId.values().stream()
                 .filter(candidate -> candidate.id().name().equals(name))
@@ -148,7 +148,7 @@ public record ContractSet(
         return byId.containsKey(id);
     }
 
-    /** Reverts a call of a contract that is stopped at a time. */
+    /** Reverts a call to a contract that is paused at the given time. */
     void requireRunning(ContractId contract, Object call, Instant now, Function<HashedKey, Bytes> state)
             throws ContractRevert {
         if (has(AccessContract.ID) && (call == null || !call.getClass().isAnnotationPresent(AlwaysPossible.class))) {
@@ -160,7 +160,7 @@ public record ContractSet(
         }
     }
 
-    /** Describes what a contract threw. Short, as nodes remember it and a caller may decide on its text; never throws. */
+    /** Describes a contract's exception. The text is truncated, since nodes cache it and a caller may control it. Never throws. */
     public static String describe(Throwable thrown) {
         try {
             return SafeText.line(thrown.toString(), MAX_TEXT);
@@ -169,19 +169,19 @@ public record ContractSet(
         }
     }
 
-    /** What a query ends with when the contract throws, which is no fault of the node or of the reader. */
+    /** Returns the exception for a query that failed inside the contract, rather than in the node or the client. */
     public static LedgerException failedQuery(ContractId contract, Throwable thrown) {
         return new LedgerException(
                 "contract " + contract + " failed on the query: " + describe(thrown), SafeText.thrown(thrown));
     }
 
-    /** Decodes and executes a call with the type that the contract wants. */
+    /** Decodes a call to the contract's call type, and executes it. */
     static <C> Bytes run(Contract<C> contract, Bytes call, ContractCallContext context) throws ContractRevert {
         C decoded;
         try {
             decoded = contract.decode(call);
         } catch (ContractRevert rejection) {
-            // Submission reports what is wrong with the bytes; a receipt has the code alone.
+            // Decoding details are reported on submission; a receipt contains only the code.
             throw new ContractRevert(rejection.code(), "the call cannot be read");
         }
         context.requireRunning(decoded);

@@ -30,10 +30,10 @@ import org.tallystick.model.Hash;
 import org.tallystick.schema.SchemaDecoder;
 
 /**
- * What a contract reads of its own state, and asks other contracts. For one thread.
+ * A contract's read access to its own state and to other contracts' queries. Not thread-safe.
  *
- * @param depth how many contracts wait for this one's answer
- * @param reader who asks at a gateway
+ * @param depth the query nesting depth
+ * @param reader the account that queries through a gateway
  */
 public record ContractStateReader(
         ContractSet contracts,
@@ -46,10 +46,10 @@ public record ContractStateReader(
     /** The resource units of a query: about 150,000 reads of small values. */
     public static final long QUERY_LIMIT = 2_000_000;
 
-    /** The most contracts that ask one another in a row. */
+    /** Maximum nesting depth of cross-contract queries. */
     private static final int MAX_DEPTH = 8;
 
-    /** For a query of the application. */
+    /** Creates a reader for an application's query. */
     public ContractStateReader(ContractSet contracts, ContractId contract, Function<HashedKey, Bytes> state) {
         this(contracts, contract, state, new ResourceMeter(QUERY_LIMIT), 0);
     }
@@ -63,8 +63,8 @@ public record ContractStateReader(
         this(contracts, contract, state, meter, depth, Optional.empty());
     }
 
-    /** The same for the reader at a gateway, if any. */
-    public ContractStateReader askedBy(Optional<AccountId> account) {
+    /** Returns a copy that queries on behalf of the given gateway reader, if any. */
+    public ContractStateReader withReader(Optional<AccountId> account) {
         return new ContractStateReader(contracts, contract, state, meter, depth, account);
     }
 
@@ -129,12 +129,12 @@ public record ContractStateReader(
             return List.of();
         }
         meter.call(0);
-        Bytes answer = asked.orElseThrow().query(query.get().request(time), this);
-        meter.read(answer.size());
+        Bytes result = asked.orElseThrow().query(query.get().request(time), this);
+        meter.read(result.size());
         try {
-            return query.get().calls(answer);
+            return query.get().calls(result);
         } catch (MalformedException e) {
-            throw new IllegalStateException("the answer of " + contract + " does not fit its schema", e);
+            throw new IllegalStateException("the query result of " + contract + " does not fit its schema", e);
         }
     }
 }

@@ -13,8 +13,8 @@ import org.tallystick.model.LedgerConfig;
 import org.tallystick.spi.consensus.EpochInfo;
 
 /**
- * Determines the validators and parameters in force from the state: those of the genesis until the governance contract has
- * scheduled others, and these from the block after their boundary on. Stateless.
+ * Resolves the active validators and parameters from the state. The genesis configuration applies until governance schedules
+ * another, which takes effect in the block after its epoch boundary. Stateless.
  */
 public final class EpochConfigResolver {
     private static final HashedKey SCHEDULED =
@@ -22,7 +22,7 @@ public final class EpochConfigResolver {
 
     private EpochConfigResolver() {}
 
-    /** What follows the block at a height, given what followed its parent and the state after it. */
+    /** Returns the epoch information after a block, given that of its parent and the block's post-state. */
     static EpochInfo after(EpochInfo before, long height, StateOverlay state, boolean governed) {
         if (!governed || (!before.isEnding() && !state.changes().containsKey(SCHEDULED))) {
             return before;
@@ -36,12 +36,12 @@ public final class EpochConfigResolver {
                 : new EpochInfo(before.config(), scheduled.get().boundary());
     }
 
-    /** What follows the block at a height, by the state after it alone. */
+    /** Returns the epoch information after a block, from its post-state alone. */
     public static EpochInfo at(Genesis genesis, long height, StateReads state) {
         if (genesis.governance().isEmpty()) {
             return new EpochInfo(genesis.config(), 0);
         }
-        LedgerConfig config = GovernanceState.inForce(reader(state), height + 1);
+        LedgerConfig config = GovernanceState.activeConfig(reader(state), height + 1);
         long boundary = GovernanceState.scheduled(reader(state))
                 .map(ScheduledChange::boundary)
                 .orElse(0L);

@@ -20,8 +20,8 @@ import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.Proposal;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.crypto.Sha256;
-import org.tallystick.internal.brake.Brake;
-import org.tallystick.internal.brake.BrakeLimits;
+import org.tallystick.internal.brake.ExecutionLimiter;
+import org.tallystick.internal.brake.ExecutionLimits;
 import org.tallystick.internal.codec.EncodedReceipts;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.contract.Decision;
@@ -43,34 +43,34 @@ import org.tallystick.model.SignedTransaction;
 import org.tallystick.model.Transaction;
 
 /**
- * Executes the transactions of one block, one after another. The result depends on the parent's state, the header's
- * height and timestamp, and the transactions, and on nothing else. For one thread.
+ * Executes the transactions of one block sequentially. Deterministic: the result depends only on the parent's state, the
+ * header's height and timestamp, and the transactions. Not thread-safe.
  */
 public final class Execution {
     private static final Logger LOG = LoggerFactory.getLogger(Execution.class);
 
-    /** A block takes no further transaction once it has used this multiple of the limit of a transaction. */
+    /** A block is full once it has used this multiple of the per-transaction resource limit. */
     public static final int BLOCK_LIMIT_FACTOR = 4;
 
-    /** A block takes no further transaction once its receipts have this size: they are stored as one value. */
+    /** A block is full once its receipts reach this size, because they are stored as one value. */
     static final int MAX_RECEIPT_BYTES = 16 << 20;
 
     /**
-     * Nor once it has changed this multiple of {@code maxBlockBytes} in state, and at least {@link #MIN_CHANGED_BYTES}:
-     * what blocks change is held in memory, and stored together.
+     * A block is full once its state changes reach this multiple of {@code maxBlockBytes}, and at least
+     * {@link #MIN_CHANGED_BYTES}. Changes are held in memory and written in one batch.
      */
     private static final int CHANGED_BYTES_FACTOR = 4;
 
     static final int MIN_CHANGED_BYTES = 4 << 20;
 
-    /** The steps of contracts in a block are bounded by about this multiple of those of a transaction. */
+    /** A block's execution steps are limited to about this multiple of the per-transaction limit. */
     private static final int BLOCK_STEPS_FACTOR = 4;
 
-    private static final int COST_OF_A_RECEIPT = 128;
+    private static final int RECEIPT_OVERHEAD = 128;
 
     private final ContractSet contracts;
     private final AccountValidator rules;
-    private final Payers payers;
+    private final PayerResolver payers;
     private final BlockState parent;
     private final long height;
     private final long timestamp;
@@ -80,8 +80,8 @@ public final class Execution {
     private final Salts salts = new Salts();
     private StateKeys.Hasher keys = new StateKeys.Hasher();
     private final long blockLimit;
-    private final long mostChangedBytes;
-    private final BrakeLimits limits;
+    private final long maxChangedBytes;
+    private final ExecutionLimits limits;
     private final long stepLimit;
     private long steps;
     private Throwable lastThrown;
@@ -89,42 +89,42 @@ public final class Execution {
     private long receiptBytes;
     private long changedBytes;
 
-    /** For a block of this node's own. */
+    /** Creates the execution of a block that this node proposes. */
     public Execution(ContractSet contracts, BlockState parent, long timestamp) {
-        this(contracts, parent, timestamp, BrakeLimits.LEADER);
+        this(contracts, parent, timestamp, ExecutionLimits.LEADER);
     }
 
-    /** @param limits of each transaction; those of the block follow from them */
-    public Execution(ContractSet contracts, BlockState parent, long timestamp, BrakeLimits limits) {
+    /** @param limits the per-transaction limits, from which the block limits are derived */
+    public Execution(ContractSet contracts, BlockState parent, long timestamp, ExecutionLimits limits) {
         this.limits = limits;
         // The last transaction may still take all its steps.
-        this.stepLimit = limits.equals(BrakeLimits.NONE) ? Long.MAX_VALUE : (BLOCK_STEPS_FACTOR - 1) * limits.steps();
+        this.stepLimit = limits.equals(ExecutionLimits.NONE) ? Long.MAX_VALUE : (BLOCK_STEPS_FACTOR - 1) * limits.steps();
         Parameters parameters = parent.epochInfo().config().parameters();
         this.contracts = contracts;
         this.rules = new AccountValidator(() -> parameters, contracts.has(MembersContract.ID));
-        this.payers = new Payers(() -> contracts, contracts.has(MembersContract.ID), contracts.has(FeesContract.ID));
+        this.payers = new PayerResolver(() -> contracts, contracts.has(MembersContract.ID), contracts.has(FeesContract.ID));
         this.parent = parent;
         this.height = parent.height() + 1;
         long each = parameters.maxResourceLimit();
         this.blockLimit = each > Long.MAX_VALUE / BLOCK_LIMIT_FACTOR ? Long.MAX_VALUE : BLOCK_LIMIT_FACTOR * each;
-        this.mostChangedBytes = Math.max(MIN_CHANGED_BYTES, (long) CHANGED_BYTES_FACTOR * parameters.maxBlockBytes());
+        this.maxChangedBytes = Math.max(MIN_CHANGED_BYTES, (long) CHANGED_BYTES_FACTOR * parameters.maxBlockBytes());
         this.timestamp = timestamp;
         this.block = new StateOverlay(parent);
         this.fees = payers.fees().isPresent() ? new BlockFees(payers.fees().get(), block, timestamp) : null;
     }
 
     /**
-     * Executes the next transaction if it may stand here. One that may not leaves no trace, so that others can follow.
+     * Executes the next transaction if it is valid at this position. An invalid one has no effect, so others can follow.
      *
-     * @return empty when it was executed, whatever its outcome; otherwise why it may not be in this block at this place
-     * @throws org.tallystick.spi.storage.StorageException when the state cannot be read
+     * @return empty if it was executed, regardless of its outcome; otherwise the reason why it cannot be included here
+     * @throws org.tallystick.spi.storage.StorageException if the state cannot be read
      */
     public Optional<AccountValidator.Violation> add(EncodedTransaction transaction) {
         return add(transaction, limits);
     }
 
-    /** The same under lower limits than those of the block's other transactions. */
-    public Optional<AccountValidator.Violation> add(EncodedTransaction transaction, BrakeLimits own) {
+    /** Executes the next transaction with lower limits than the block's other transactions. */
+    public Optional<AccountValidator.Violation> add(EncodedTransaction transaction, ExecutionLimits own) {
         if (parent.epochInfo().isEnding()) {
             return Optional.of(new AccountValidator.Violation.BlockFull(
                     "the epoch ends with block " + parent.epochInfo().boundary() + "; until then blocks are empty"));
@@ -137,10 +137,10 @@ public final class Execution {
             return Optional.of(new AccountValidator.Violation.BlockFull(
                     "the contracts have taken " + steps + " steps in the block; it takes no more after " + stepLimit));
         }
-        if (receiptBytes >= MAX_RECEIPT_BYTES || changedBytes >= mostChangedBytes) {
+        if (receiptBytes >= MAX_RECEIPT_BYTES || changedBytes >= maxChangedBytes) {
             return Optional.of(new AccountValidator.Violation.BlockFull("the block has " + receiptBytes
                     + " bytes of receipts and has changed " + changedBytes + " bytes of state; it takes no more after "
-                    + MAX_RECEIPT_BYTES + " or " + mostChangedBytes));
+                    + MAX_RECEIPT_BYTES + " or " + maxChangedBytes));
         }
         Transaction body = transaction.transaction().body();
         HashedKey lane = HashedKey.of(StateKey.lane(body.sender(), body.lane()), keys);
@@ -149,20 +149,20 @@ public final class Execution {
             return violation;
         }
         Charge charge = fees == null ? null : fees.assess(transaction);
-        if (charge instanceof Charge.Refused refused) {
+        if (charge instanceof Charge.Rejected refused) {
             return Optional.of(refused.violation());
         } else if (fees == null && body.fee().isPresent()) {
             return Optional.of(FeeRules.needlessFee());
         }
-        Bill bill = payers.hasMembers() ? payers.bill(body, transaction.size(), block, timestamp) : Payers.FREE;
-        Optional<String> shortfall = bill.shortfall(body, transaction.size());
+        QuotaCharge quotaCharge = payers.hasMembers() ? payers.quotaCharge(body, transaction.size(), block, timestamp) : PayerResolver.FREE;
+        Optional<String> shortfall = quotaCharge.shortfall(body, transaction.size());
         return shortfall.isPresent()
                 ? Optional.of(new AccountValidator.Violation.OverQuota(shortfall.get()))
-                : execute(transaction, lane, bill, charge, own);
+                : execute(transaction, lane, quotaCharge, charge, own);
     }
 
     private Optional<AccountValidator.Violation> execute(
-            EncodedTransaction transaction, HashedKey lane, Bill bill, Charge charge, BrakeLimits brakeLimits) {
+            EncodedTransaction transaction, HashedKey lane, QuotaCharge quotaCharge, Charge charge, ExecutionLimits executionLimits) {
         Transaction body = transaction.transaction().body();
         ResourceMeter meter = new ResourceMeter(body.resourceLimit());
         StateOverlay own = new StateOverlay(block);
@@ -172,23 +172,23 @@ public final class Execution {
         ContractCallContext call =
                 new ContractCallContext(contracts, transaction.id(), body, parent, timestamp, own, meter, keys);
         Optional<Contract<?>> contract = contracts.find(body.contract());
-        boolean needsBrake = contract.isPresent() && !BuiltInContracts.runsOnlyOwnCode(contract.get());
-        Optional<Brake> brake = needsBrake ? Optional.of(new Brake(brakeLimits)) : Optional.empty();
+        boolean needsLimiter = contract.isPresent() && !BuiltInContracts.runsOnlyOwnCode(contract.get());
+        Optional<ExecutionLimiter> limiter = needsLimiter ? Optional.of(new ExecutionLimiter(executionLimits)) : Optional.empty();
         Outcome outcome = contract.isEmpty()
                 ? new Outcome.Failed(Outcome.Cause.UNKNOWN_CONTRACT)
-                : outcome(contract.get(), transaction.transaction(), call, meter, brake);
+                : outcome(contract.get(), transaction.transaction(), call, meter, limiter);
         Throwable error = call.error();
         if (error != null) {
-            keys = new StateKeys.Hasher(); // it may have come in the middle of a hash
+            keys = new StateKeys.Hasher(); // the Error may have interrupted a hash computation
             logFailure(body, transaction.id(), error);
             return Optional.of(new AccountValidator.Violation.ContractError(
                     "contract " + body.contract() + " ends with " + ContractSet.describe(error) + " on this node",
-                    brake.flatMap(Brake::stop).isPresent()));
+                    limiter.flatMap(ExecutionLimiter::abortCause).isPresent()));
         }
         long growth = 0;
-        if (outcome instanceof Outcome.Succeeded && !bill.quotas().isEmpty()) {
+        if (outcome instanceof Outcome.Succeeded && !quotaCharge.quotas().isEmpty()) {
             growth = own.growth();
-            outcome = bill.stateExceeded(body, growth).orElse(outcome);
+            outcome = quotaCharge.stateExceeded(body, growth).orElse(outcome);
         }
         if (!(outcome instanceof Outcome.Succeeded) && rules.mustSucceed(body, block)) {
             return Optional.of(new AccountValidator.Violation.ContractError(
@@ -201,7 +201,7 @@ public final class Execution {
             block.merge(own);
         }
         changedBytes += written;
-        steps += brake.isPresent() ? brake.get().steps() : 0;
+        steps += limiter.isPresent() ? limiter.get().steps() : 0;
         List<ContractEvent> events = succeeded ? call.events() : List.of();
         Optional<Fee.Paid> paid = fees == null ? Optional.empty() : fees.settle(charge, transaction, succeeded, meter);
         Receipt receipt = new Receipt(
@@ -216,32 +216,32 @@ public final class Execution {
         receipts.add(receipt);
         receiptBytes += sizeOf(receipt);
         used = Math.addExact(used, meter.usedOfBlock());
-        if (!bill.quotas().isEmpty()) {
-            chargeQuotas(bill, transaction, receipt, written, growth);
+        if (!quotaCharge.quotas().isEmpty()) {
+            chargeQuotas(quotaCharge, transaction, receipt, written, growth);
         }
         return Optional.empty();
     }
 
-    private void chargeQuotas(Bill bill, EncodedTransaction transaction, Receipt receipt, long written, long growth) {
+    private void chargeQuotas(QuotaCharge quotaCharge, EncodedTransaction transaction, Receipt receipt, long written, long growth) {
         Transaction body = transaction.transaction().body();
         boolean succeeded = receipt.succeeded();
         int validators = parent.epochInfo().config().validators().size();
-        long overhead = Bill.OVERHEAD + (receipt.index() == 0 ? Bill.ofBlock(validators) : 0);
+        long overhead = QuotaCharge.OVERHEAD + (receipt.index() == 0 ? QuotaCharge.ofBlock(validators) : 0);
         long bytes = transaction.size() + overhead + sizeOf(receipt) + written;
-        long prepaid = succeeded && Payers.allowsObjection(body) ? Bill.ofObjection(validators) : 0;
-        bill.charge(
+        long prepaid = succeeded && PayerResolver.allowsObjection(body) ? QuotaCharge.ofObjection(validators) : 0;
+        quotaCharge.charge(
                 block,
                 keys,
                 Math.max(bytes, receipt.resourcesUsed()) + prepaid,
-                Bill.laneGrowth(body) + (succeeded ? growth : 0));
+                QuotaCharge.laneGrowth(body) + (succeeded ? growth : 0));
     }
 
-    /** The steps that the contracts have taken in the block so far, as this node counts. */
+    /** Returns the execution steps used in the block so far, as counted by this node. */
     public long stepsUsed() {
         return steps;
     }
 
-    /** The steps after which the block takes no further transaction. */
+    /** Returns the number of steps at which the block is full. */
     public long stepLimit() {
         return stepLimit;
     }
@@ -251,21 +251,22 @@ public final class Execution {
         return used;
     }
 
-    /** The resource units after which the block takes no further transaction. */
+    /** Returns the number of resource units at which the block is full. */
     public long unitLimit() {
         return blockLimit;
     }
 
     /**
-     * What the governors' calls would change in the block after one. Throws what the contracts and the brake throw.
+     * Returns the state changes that governance calls would cause in the next block. Propagates exceptions from the contracts
+     * and the execution limiter.
      *
-     * @param state that after the block, which does not change meanwhile
+     * @param state the block's post-state, which must not change during the dry run
      */
     public static Map<HashedKey, Optional<Bytes>> dryRun(
             ContractSet contracts, BlockState block, StateReads state, Instant time, Proposal proposal)
             throws ContractRevert {
         Transaction body = Transaction.builder(block.header().chainId(), GovernanceContract.ACCOUNT)
-                .place(0, 0)
+                .laneAndSequence(0, 0)
                 .validUntil(time)
                 .call(GovernanceContract.ID, Bytes.EMPTY)
                 .build();
@@ -276,14 +277,14 @@ public final class Execution {
                 contracts, Hash.ZERO, body, block, time.toEpochMilli(), own, meter, new StateKeys.Hasher());
         Decision decision =
                 Decision.inPreview(proposal, time, new ContractStateReader(contracts, GovernanceContract.ID, own::get));
-        return Brake.forQuery().run(() -> {
+        return ExecutionLimiter.forQuery().run(() -> {
             context.callAll(proposal.calls(), decision);
             return own.changes();
         });
     }
 
     private static long sizeOf(Receipt receipt) {
-        long size = COST_OF_A_RECEIPT;
+        long size = RECEIPT_OVERHEAD;
         if (receipt.outcome() instanceof Outcome.Succeeded succeeded) {
             size += succeeded.result().size();
         } else if (receipt.outcome() instanceof Outcome.Reverted) {
@@ -300,21 +301,21 @@ public final class Execution {
             SignedTransaction signed,
             ContractCallContext call,
             ResourceMeter meter,
-            Optional<Brake> brake) {
+            Optional<ExecutionLimiter> limiter) {
         Transaction body = signed.body();
         lastThrown = null;
         Outcome outcome;
         try {
             meter.call(body.call().size());
             if (parent.epochInfo().config().parameters().protocol() >= 2) {
-                for (int i = 1; i < signed.witnesses().size(); i++) {
+                for (int i = 1; i < signed.signatures().size(); i++) {
                     meter.verification(0);
                 }
             }
             outcome = new Outcome.Succeeded(
-                    brake.isEmpty()
+                    limiter.isEmpty()
                             ? ContractSet.run(contract, body.call(), call)
-                            : brake.get().run(() -> ContractSet.run(contract, body.call(), call)));
+                            : limiter.get().run(() -> ContractSet.run(contract, body.call(), call)));
         } catch (ContractRevert rejection) {
             lastThrown = rejection;
             outcome = reverted(body.contract(), rejection);
@@ -327,7 +328,7 @@ public final class Execution {
             outcome = new Outcome.Failed(Outcome.Cause.EXCEPTION);
         } catch (Throwable e) {
             lastThrown = e;
-            call.troubled(e);
+            call.recordLocalFailure(e);
             return null;
         }
         return meter.exhausted() ? new Outcome.Failed(Outcome.Cause.OUT_OF_RESOURCES) : outcome;
@@ -349,7 +350,7 @@ public final class Execution {
         }
     }
 
-    /** What ended the last call that was executed, unless it has succeeded. For tests of contracts; no receipt has it. */
+    /** Returns the exception of the last executed call, unless it succeeded. For contract tests; not part of any receipt. */
     public Optional<Throwable> lastThrown() {
         return Optional.ofNullable(lastThrown);
     }
@@ -374,7 +375,7 @@ public final class Execution {
                 EpochConfigResolver.after(parent.epochInfo(), height, block, contracts.has(GovernanceContract.ID)));
     }
 
-    /** In the order of the hashed keys, in which the tree and the store take them; so that they are sorted once. */
+    /** Sorts the changes by hashed key once, for both the trie and the store. */
     private static Map<HashedKey, Optional<Bytes>> ascending(Map<HashedKey, Optional<Bytes>> changes) {
         List<Map.Entry<HashedKey, Optional<Bytes>>> sorted = new ArrayList<>(changes.entrySet());
         sorted.sort((change, other) ->

@@ -7,7 +7,7 @@ import org.tallystick.codec.TransactionCodec;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.fees.FeesContract;
-import org.tallystick.internal.brake.Brake;
+import org.tallystick.internal.brake.ExecutionLimiter;
 import org.tallystick.internal.execution.FeeRules.Charge;
 import org.tallystick.internal.execution.FeeRules.Prices;
 import org.tallystick.internal.state.StateReads;
@@ -18,19 +18,19 @@ import org.tallystick.model.Fee;
 import org.tallystick.model.Transaction;
 
 /**
- * Finds what a call should offer, by a trial that changes nothing. For one thread.
+ * Estimates a call's fee with a dry run. Not thread-safe.
  *
- * @param state that after the block {@code head}
- * @param time the present in milliseconds
+ * @param state the post-state of {@code head}
+ * @param time the current time in milliseconds
  */
 public record FeeQuoter(ContractSet contracts, BlockState head, StateReads state, long time) {
-    /** Added to twice the units of a trial, since the state may change before the call runs. */
+    /** Added to twice the units of the dry run, since the state may change before the call runs. */
     private static final long MARGIN = 1_000;
 
-    /** The least limit of a call that does not succeed now. It may when earlier calls of its sender are final. */
-    private static final long UNTRIED_LIMIT = 100_000;
+    /** Minimum resource limit for a call whose dry run fails. It may succeed once the sender's earlier calls are final. */
+    private static final long FALLBACK_LIMIT = 100_000;
 
-    /** More than the bytes of a transaction with one signature and a sponsor's name, without its call. */
+    /** Upper bound on the size of a transaction with one signature and a sponsor id, excluding its call. */
     private static final int ENVELOPE_BYTES = 320;
 
     private static final int SIGNATURE_BYTES = 100;
@@ -43,18 +43,18 @@ public record FeeQuoter(ContractSet contracts, BlockState head, StateReads state
         }
         long maxLimit = head.epochInfo().config().parameters().maxResourceLimit();
         Transaction body = Transaction.builder(head.header().chainId(), sender)
-                .place(0, 0)
+                .laneAndSequence(0, 0)
                 .validUntil(Instant.ofEpochMilli(time))
                 .call(contract, call)
                 .resourceLimit(maxLimit)
                 .build();
         Prices prices = Prices.of(state, time);
-        FeeRules rules = new Payers(() -> contracts, false, true).fees().orElseThrow();
+        FeeRules rules = new PayerResolver(() -> contracts, false, true).fees().orElseThrow();
         if (rules.assess(body, 0, prices, state) instanceof Charge.Free) {
             return Optional.empty();
         }
         ResourceMeter meter = new ResourceMeter(maxLimit);
-        long least = succeeds(body, meter) ? MARGIN : UNTRIED_LIMIT;
+        long least = succeeds(body, meter) ? MARGIN : FALLBACK_LIMIT;
         long limit = Fee.units(meter.used(), Fee.units(meter.used(), least));
         return Optional.of(new Fee.Quote(
                 prices.basePrice(),
@@ -76,7 +76,7 @@ public record FeeQuoter(ContractSet contracts, BlockState head, StateReads state
         try {
             Contract<?> contract = contracts.find(body.contract()).orElseThrow();
             meter.call(body.call().size());
-            Brake.forQuery().run(() -> ContractSet.run(contract, body.call(), context));
+            ExecutionLimiter.forQuery().run(() -> ContractSet.run(contract, body.call(), context));
             return true;
         } catch (ContractRevert | RuntimeException | Error e) { // of the contract, as in a block
             context.error(); // throws if the store has failed

@@ -22,29 +22,29 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.Transaction;
 
 /**
- * Whether a transaction pays enough on a ledger with an economy. One that offers no fee is valid only for a reserved
- * {@link Payer}, within that payer's allowance. Safe for use by several threads.
+ * Validates transaction fees on a ledger with an economy. A transaction without a fee is valid only for a reserved
+ * {@link Payer}, within that payer's allowance. Thread-safe.
  */
 public final class FeeRules {
     static final HashedKey TARIFF = HashedKey.of(
             StateKey.of(FeesContract.ID, BuiltInContracts.fees().tariff().stateKey()));
 
     /**
-     * What only the signing of rounds may use beyond the allowance. Others can make a validator's further duties fail by
-     * being first, and must not get it suspended that way.
+     * Extra allowance reserved for round attestations. Others can front-run a validator's remaining staking calls so that they
+     * fail, and must not be able to get it suspended that way.
      */
     private static final long UNITS_TO_ATTEST = AllowanceUse.UNITS_PER_DAY / 10;
 
-    /** The prices of one block, or of the present. */
+    /** The prices for one block, or for the current time. */
     public record Prices(Tariff tariff, Instant time, long basePrice) {
-        /** As of a state, in a block with a timestamp. */
+        /** Returns the prices in a state at the given block timestamp. */
         public static Prices of(StateReads state, long time) {
             Tariff tariff = FeeRules.tariff(state);
             Instant at = Instant.ofEpochMilli(time);
             return new Prices(tariff, at, tariff.priceAt(at));
         }
 
-        /** The units of a transaction of an encoded size whose call uses some resources. */
+        /** Returns the chargeable units for the given resource usage and encoded size. */
         public long units(long resources, int size) {
             return Fee.units(resources, (long) size * tariff.terms().unitsPerByte());
         }
@@ -55,26 +55,26 @@ public final class FeeRules {
         }
     }
 
-    /** The verdict on a transaction's fee. */
+    /** The result of validating a transaction's fee. */
     public sealed interface Charge {
-        /** It cannot be in a block now. */
-        record Refused(Violation violation) implements Charge {}
+        /** The transaction cannot currently be included. */
+        record Rejected(Violation violation) implements Charge {}
 
-        /** It is free, at the cost of the allowance under a state key. */
+        /** The transaction is free, and is charged to the allowance under a state key. */
         record Free(HashedKey allowance, long unitsUsed) implements Charge {}
 
-        /** Its payer's balance, under a state key, covers the most that it can cost now. */
+        /** The payer's balance, under a state key, covers the current maximum cost. */
         record Covered(HashedKey key, Amount balance, Amount ceiling) implements Charge {}
     }
 
-    private final Payers payers;
+    private final PayerResolver payers;
 
-    FeeRules(Payers payers) {
+    FeeRules(PayerResolver payers) {
         this.payers = payers;
     }
 
-    /** The first state of the contract {@code fees}. */
-    public static Map<Bytes, Bytes> first(Economy economy, long timestamp) {
+    /** Returns the initial state of the {@code fees} contract. */
+    public static Map<Bytes, Bytes> initialState(Economy economy, long timestamp) {
         Tariff first = new Tariff(FeesContract.asset(economy), economy.fees(), Instant.ofEpochMilli(timestamp), 0);
         return Map.of(TARIFF.key().key(), BuiltInContracts.fees().tariff().encode(first));
     }
@@ -91,7 +91,7 @@ public final class FeeRules {
         return new Violation.NeedlessFee("this ledger has no fees; send the transaction without one");
     }
 
-    /** Judges a transaction of an encoded size. Of the state it reads one balance if the transaction offers a fee. */
+    /** Validates the fee of a transaction of the given encoded size. Reads one balance if the transaction offers a fee. */
     public Charge assess(Transaction body, int size, Prices prices, StateReads state) {
         if (body.fee().isEmpty()) {
             return assessFree(body, prices.time(), state);
@@ -105,7 +105,7 @@ public final class FeeRules {
         HashedKey key = prices.balanceKey(body.feePayer());
         Amount balance = TokenBalances.get(state, key);
         if (balance.compareTo(ceiling) < 0) {
-            return new Charge.Refused(new Violation.Unpaid(
+            return new Charge.Rejected(new Violation.Unpaid(
                     "its payer has " + balance + ", but the fee can be " + ceiling
                             + "; get more of the ledger's token, or a sponsor",
                     true));
@@ -126,12 +126,12 @@ public final class FeeRules {
                 .get(state.of(FeesContract.ID), party)
                 .map(use -> use.unitsAt(time))
                 .orElse(0L);
-        return used < AllowanceUse.UNITS_PER_DAY + (Payers.isAttestation(body) ? UNITS_TO_ATTEST : 0)
+        return used < AllowanceUse.UNITS_PER_DAY + (PayerResolver.isAttestation(body) ? UNITS_TO_ATTEST : 0)
                 ? new Charge.Free(HashedKey.of(StateKey.of(FeesContract.ID, allowances.stateKey(party))), used)
                 : underpaid("its sender's allowance for free calls is used up; offer a fee, or wait for the refill");
     }
 
     private static Charge underpaid(String message) {
-        return new Charge.Refused(new Violation.Unpaid(message, false));
+        return new Charge.Rejected(new Violation.Unpaid(message, false));
     }
 }

@@ -11,22 +11,22 @@ import org.tallystick.model.Genesis;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Transaction;
 
-/** The first state of the contract {@code staking}. Its tables have indexes, so the contract writes it as in a call. */
-public final class FirstStakes {
-    private FirstStakes() {}
+/** Builds the initial state of the {@code staking} contract. Its tables have indexes, so the contract writes it as in a call. */
+public final class InitialStakes {
+    private InitialStakes() {}
 
     /** For a genesis with staking. */
     public static Map<HashedKey, Optional<Bytes>> of(Genesis genesis) {
         Transaction none = Transaction.builder(Hash.ZERO, StakingContract.ACCOUNT)
-                .place(0, 0)
+                .laneAndSequence(0, 0)
                 .validUntil(Instant.EPOCH)
                 .call(StakingContract.ID, Bytes.EMPTY)
                 .build();
         StateOverlay state = new StateOverlay(key -> null);
         ResourceMeter unlimited = new ResourceMeter(Long.MAX_VALUE);
-        BlockState noParent = null; // the contract asks only for its own state and the time
+        BlockState noParent = null; // the contract reads only its own state and the time
         BuiltInContracts.staking()
-                .found(
+                .initialize(
                         genesis,
                         new ContractCallContext(
                                 ContractSet.NONE,

@@ -19,8 +19,8 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.SafeText;
 
 /**
- * The code that a node has loaded, by hash. This is the only way from bytes on the ledger to running classes, and it passes the
- * operator's consent. Safe for use by several threads.
+ * Cache of loaded contract code, by hash. This is the only path from on-chain bytecode to running classes, and it enforces the
+ * operator's consent. Thread-safe.
  */
 public final class LoadedVersions {
     private final Map<Hash, ContractCode> ofGenesis = new HashMap<>();
@@ -30,9 +30,9 @@ public final class LoadedVersions {
     private volatile boolean closed;
 
     /**
-     * What came of a version. With neither part, the operator has not consented.
+     * The result of loading a version. If both components are empty, the operator has not consented.
      *
-     * @param problem why it cannot run here
+     * @param problem the reason why it cannot run on this node
      */
     record Attempt(Optional<Contract<?>> contract, Optional<String> problem) {
         static final Attempt NO_CONSENT = new Attempt(Optional.empty(), Optional.empty());
@@ -46,7 +46,7 @@ public final class LoadedVersions {
         }
     }
 
-    /** The lock under which a version is loaded once, so that loading one never delays the use of another. */
+    /** Per-version lock, so that a version is loaded once and never delays the use of another. */
     private static final class Slot {
         private volatile Attempt result;
     }
@@ -60,13 +60,13 @@ public final class LoadedVersions {
         }
     }
 
-    /** The code with a hash, from the genesis or a state. Runs nothing. */
+    /** Looks up code by hash in the genesis or a state, without executing it. */
     public Optional<ContractCode> code(Hash hash, StateReads state) {
         return Optional.ofNullable(ofGenesis.get(hash))
                 .or(() -> RegistryState.code(state.of(RegistryContract.ID), hash));
     }
 
-    /** A version that is decided in a state. Blocks while it is loaded, unless it was before. */
+    /** Returns a version that is approved in the given state. Blocks while it is first loaded. */
     Attempt obtain(String name, int version, Hash hash, StateReads state) {
         Slot known = slots.get(hash);
         if (known != null && known.result != null) {
@@ -99,7 +99,7 @@ public final class LoadedVersions {
         return slot.result;
     }
 
-    /** An error of the machine, such as a lack of memory, is no verdict on the code: it is thrown and not remembered. */
+    /** A JVM error, such as running out of memory, says nothing about the code, so it is propagated and not cached. */
     private Attempt load(ContractCode code) {
         try {
             return Attempt.of(loader.apply(code));
@@ -109,7 +109,7 @@ public final class LoadedVersions {
     }
 
     /** Drops all other versions, and with them their class loaders. */
-    void keepOnly(Set<Hash> needed) {
+    void retainOnly(Set<Hash> needed) {
         slots.keySet().retainAll(needed);
     }
 

@@ -34,31 +34,34 @@ import org.tallystick.model.NodeId;
 import org.tallystick.model.Transaction;
 
 /**
- * Decides who pays for a transaction. Reserved room needs both the kind of call and the standing to make it, so no account
- * can use up the room of a role that it lacks. Safe for use by several threads.
+ * Resolves the payer of a transaction. Reserved capacity requires both the matching kind of call and the authority for it, so
+ * no account can exhaust the capacity of a role that it lacks. Thread-safe.
  */
-public final class Payers {
+public final class PayerResolver {
     /** For a ledger without members, governors and roles. */
-    public static final Payers NONE = new Payers(() -> ContractSet.NONE, false);
+    public static final PayerResolver NONE = new PayerResolver(() -> ContractSet.NONE, false);
 
     private static final Payer EVERYONE = Payer.of("");
     private static final Payer OUTSIDERS = new Payer(Purpose.OUTSIDERS, "", Optional.empty());
-    static final Bill FREE = new Bill(EVERYONE, List.of());
+    static final QuotaCharge FREE = new QuotaCharge(EVERYONE, List.of());
 
-    /** An account without a key. It sets the room of legal holds apart, or a controller could use it up and see its order through. */
+    /**
+     * A keyless account that gives legal holds separate capacity. Otherwise a controller could exhaust it to force its erasure
+     * order through.
+     */
     private static final Optional<AccountId> LEGAL_HOLDS =
             Optional.of(new AccountId(Sha256.hash(Bytes.utf8("tallystick/legal-hold"))));
 
     private static final List<Bytes> STOP_CALLS = names(AccessContract.Stop.class, AccessContract.Resume.class);
 
-    /** What an organisation needs against one of its own accounts that has used up its quota. */
+    /** Calls that an organisation needs to act against an account of its own that has exhausted its quota. */
     private static final List<Bytes> GATEKEEPING_CALLS = names(
             MembersContract.RemoveAccount.class,
             MembersContract.RemoveNode.class,
             MembersContract.RemoveOrganisation.class,
             QuotaRecords.SetAccountQuota.class);
 
-    /** What a node sends to the contract {@code attachments} by itself. A batch refuses these, and a recovery request. */
+    /** Calls that a node sends to {@code attachments} automatically. A batch rejects these, and recovery requests. */
     private static final List<Bytes> NODE_CALLS = names(
             AttachmentRecords.CheckIn.class,
             AttachmentRecords.Confirm.class,
@@ -70,8 +73,8 @@ public final class Payers {
 
     private static final List<Bytes> RECOVERY_REQUEST = names(AccountsContract.Recover.class);
 
-    /** What a validator's node sends to the contract {@code staking}. None of them can succeed without end. */
-    private static final List<Bytes> STAKING_DUTIES = Stream.of("OpenRound", "Attest", "CloseRound", "Report")
+    /** Calls that a validator's node sends to {@code staking}. None can succeed repeatedly without limit. */
+    private static final List<Bytes> STAKING_MAINTENANCE_CALLS = Stream.of("OpenRound", "Attest", "CloseRound", "Report")
             .map(name -> Bytes.utf8(name + '\0'))
             .toList();
 
@@ -83,17 +86,17 @@ public final class Payers {
     private final PrivilegedSenders privileged = new PrivilegedSenders();
     private volatile Roster lastRoster = new Roster(1, Map.of(), Map.of());
 
-    /** With the contracts in force; {@code hasMembers} for a closed or hybrid network. */
-    public Payers(Supplier<ContractSet> contracts, boolean hasMembers) {
+    /** Creates a resolver for the active contracts; {@code hasMembers} is for a closed or hybrid network. */
+    public PayerResolver(Supplier<ContractSet> contracts, boolean hasMembers) {
         this(contracts, hasMembers, false);
     }
 
-    /** The same for the ledger of a genesis. */
-    public Payers(Supplier<ContractSet> contracts, Genesis genesis) {
+    /** Creates a resolver for the ledger of a genesis. */
+    public PayerResolver(Supplier<ContractSet> contracts, Genesis genesis) {
         this(contracts, genesis.lists(MembersContract.ID), genesis.economy().isPresent());
     }
 
-    Payers(Supplier<ContractSet> contracts, boolean hasMembers, boolean hasFees) {
+    PayerResolver(Supplier<ContractSet> contracts, boolean hasMembers, boolean hasFees) {
         this.contracts = contracts;
         this.hasMembers = hasMembers;
         this.fees = hasFees ? Optional.of(new FeeRules(this)) : Optional.empty();
@@ -122,9 +125,9 @@ public final class Payers {
         return body.contract().equals(RegistryContract.ID) && isOneOf(UPLOAD_CALLS, body.call());
     }
 
-    /** Whether a transaction is one of the calls by which validators keep the rounds of staking going. */
-    static boolean isStakingDuty(Transaction body) {
-        return body.contract().equals(Genesis.STAKING_CONTRACT) && isOneOf(STAKING_DUTIES, body.call());
+    /** Returns whether a transaction is one of the validator calls that advance the staking rounds. */
+    static boolean isStakingMaintenance(Transaction body) {
+        return body.contract().equals(Genesis.STAKING_CONTRACT) && isOneOf(STAKING_MAINTENANCE_CALLS, body.call());
     }
 
     /** Whether a transaction signs a round of staking. */
@@ -142,52 +145,55 @@ public final class Payers {
         return hasMembers;
     }
 
-    /** Among how many organisations room is shared; at least one. */
+    /** Returns the number of organisations that share the capacity; at least one. */
     public int organisations(StateReads state) {
         return roster(state).organisations();
     }
 
-    /** The organisation that runs a node, or null, by the state that was last asked about; so it never reads the store. */
+    /** Returns the organisation that runs a node, or null, as of the last queried state. Never reads the store. */
     public String lastKnownOrganisationOf(NodeId node) {
         return lastRoster.peers().get(node);
     }
 
-    /** The payer of a transaction while its reserved room lasts. Reads no state for ordinary calls without members. */
+    /**
+     * Returns the payer of a transaction, assuming that its reserved capacity is not exhausted. Reads no state for ordinary
+     * calls on a ledger without members.
+     */
     public Payer of(Transaction body, StateReads state, long time) {
         return reserved(body, state, time).orElseGet(() -> ordinary(body, state));
     }
 
     /**
-     * The payer of a transaction, and the quotas that it must fit.
+     * Returns the payer of a transaction, and the quotas that apply.
      *
-     * @param size of the encoded transaction in bytes
-     * @param time the block's timestamp, or the present for a block to come
+     * @param size the encoded size of the transaction in bytes
+     * @param time the block's timestamp, or the current time for a future block
      */
-    public Bill bill(Transaction body, int size, StateReads state, long time) {
+    public QuotaCharge quotaCharge(Transaction body, int size, StateReads state, long time) {
         Optional<Payer> reserved = reserved(body, state, time);
         if (!hasMembers) {
-            return reserved.isEmpty() ? FREE : new Bill(reserved.get(), List.of());
+            return reserved.isEmpty() ? FREE : new QuotaCharge(reserved.get(), List.of());
         }
         if (reserved.isEmpty()) {
-            return bill(ordinary(body, state), body.sender(), state, time);
+            return quotaCharge(ordinary(body, state), body.sender(), state, time);
         }
-        Bill first = bill(reserved.get(), body.sender(), state, time);
+        QuotaCharge first = quotaCharge(reserved.get(), body.sender(), state, time);
         if (first.shortfall(body, size).isEmpty()) {
             return first;
         }
         Payer next = ordinary(body, state);
-        return next.equals(OUTSIDERS) ? first : bill(next, body.sender(), state, time);
+        return next.equals(OUTSIDERS) ? first : quotaCharge(next, body.sender(), state, time);
     }
 
-    /** The quotas that a sender's transactions must fit when a payer pays for them. */
-    public Bill bill(Payer payer, AccountId sender, StateReads state, long time) {
+    /** Returns the quotas that apply to a sender's transactions under the given payer. */
+    public QuotaCharge quotaCharge(Payer payer, AccountId sender, StateReads state, long time) {
         List<QuotaUse> quotas = new ArrayList<>(2);
         if (hasMembers && payer.purpose() != Purpose.OBJECTION) {
             for (QuotaUse use : QuotaState.of(state.of(MembersContract.ID), payer, sender)) {
                 quotas.add(use.refilledAt(Instant.ofEpochMilli(time)));
             }
         }
-        return new Bill(payer, quotas);
+        return new QuotaCharge(payer, quotas);
     }
 
     private Payer ordinary(Transaction body, StateReads state) {
@@ -203,12 +209,12 @@ public final class Payers {
     private Optional<Payer> reserved(Transaction body, StateReads state, long time) {
         ContractId contract = body.contract();
         if (contract.equals(GovernanceContract.ID)) {
-            return isGovernor(body.sender(), state) ? alone(Purpose.GOVERNANCE, body) : Optional.empty();
+            return isGovernor(body.sender(), state) ? perAccount(Purpose.GOVERNANCE, body) : Optional.empty();
         } else if (contract.equals(RegistryContract.ID)) {
             if (isUpload(body)) {
-                return isGovernor(body.sender(), state) ? alone(Purpose.CODE, body) : Optional.empty();
+                return isGovernor(body.sender(), state) ? perAccount(Purpose.CODE, body) : Optional.empty();
             }
-            return privileged.isValidator(body.sender(), state) ? alone(Purpose.NODES, body) : Optional.empty();
+            return privileged.isValidator(body.sender(), state) ? perAccount(Purpose.NODES, body) : Optional.empty();
         } else if (contract.equals(AccessContract.ID) && isOneOf(STOP_CALLS, body.call())) {
             return hasMembers
                     ? byRole(Purpose.STOP, AccessContract.STOPPER, body, state, time)
@@ -224,13 +230,13 @@ public final class Payers {
         } else if (hasMembers && AdmissionRules.isExemptObjection(body, state)) {
             return Optional.of(
                     new Payer(Purpose.OBJECTION, ordinary(body, state).organisation(), Optional.empty()));
-        } else if (fees.isPresent() && isStakingDuty(body) && owesDuty(body, state)) {
-            return alone(Purpose.NODES, body);
+        } else if (fees.isPresent() && isStakingMaintenance(body) && maySendStakingMaintenance(body, state)) {
+            return perAccount(Purpose.NODES, body);
         }
         return Optional.empty();
     }
 
-    private static Optional<Payer> alone(Purpose purpose, Transaction body) {
+    private static Optional<Payer> perAccount(Purpose purpose, Transaction body) {
         return Optional.of(new Payer(purpose, "", Optional.of(body.sender())));
     }
 
@@ -238,13 +244,13 @@ public final class Payers {
         return contracts.get().has(GovernanceContract.ID) && privileged.isGovernor(sender, state);
     }
 
-    /** A candidate that a round has called attests too, before it has a seat; it has no other duty. */
-    private boolean owesDuty(Transaction body, StateReads state) {
+    /** A candidate that a round has called also attests before it has a seat; it sends no other maintenance calls. */
+    private boolean maySendStakingMaintenance(Transaction body, StateReads state) {
         return privileged.isValidator(body.sender(), state)
                 || (isAttestation(body) && privileged.isCalled(body.sender(), state));
     }
 
-    /** The room is the organisation's and not the holder's, as an admin can make any number of holders. */
+    /** The capacity belongs to the organisation, not the account, since an admin can grant the role to any number of accounts. */
     private Optional<Payer> byRole(Purpose purpose, String role, Transaction body, StateReads state, long time) {
         if (!hasMembers) {
             return Optional.empty();
@@ -254,7 +260,7 @@ public final class Payers {
                 .map(name -> new Payer(purpose, name, Optional.empty()));
     }
 
-    /** Without members only the call says for which organisation its sender speaks. */
+    /** Without members, only the call identifies the organisation that its sender represents. */
     private Optional<Payer> stopperWithoutMembers(Transaction body, StateReads state, long time) {
         Object call;
         try {
@@ -290,8 +296,9 @@ public final class Payers {
     }
 
     /**
-     * The organisation whose node sends a transaction as a node. A gatekeeper can admit any key, as a node or as an account.
-     * So the kind of call decides which admission counts, or an organisation could become another's payer and starve it.
+     * Returns the organisation whose node sends a transaction in its role as a node. A gatekeeper can admit any key, as a node
+     * or as an account, so the kind of call decides which admission applies. Otherwise an organisation could become another's
+     * payer and starve it.
      */
     private Optional<String> nodeOrganisation(Transaction body, StateReads state) {
         boolean asNode = body.contract().equals(AttachmentsContract.ID)

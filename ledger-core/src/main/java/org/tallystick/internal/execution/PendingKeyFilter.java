@@ -5,10 +5,9 @@ import org.tallystick.internal.state.HashedKey;
 import org.tallystick.model.Hash;
 
 /**
- * A Bloom filter (1970, with one hash function) of the keys that a block, or one below it that is not in the store yet, has
- * changed: keys that are not in it are unchanged. So most reads go to the store without a look into the changes of every
- * block on the way. Keys are hashes already, so some of their bits will do. Grows with the keys, eight to some thirty bits
- * for each; those of blocks that are in the store by now stay until it is rebuilt. Immutable.
+ * Bloom filter, with one hash function, of the keys changed by a block and its uncommitted ancestors. Most reads can therefore
+ * go directly to the store without searching each block's changes. Keys are already hashes, so their bits are used directly.
+ * The filter grows to eight to about thirty bits per key; keys of committed blocks remain until it is rebuilt. Immutable.
  */
 final class PendingKeyFilter {
     static final PendingKeyFilter NONE = new PendingKeyFilter(new long[1], 0);
@@ -23,12 +22,12 @@ final class PendingKeyFilter {
         this.keys = keys;
     }
 
-    /** Those of a block. */
+    /** Returns the filter for a block. */
     static PendingKeyFilter of(BlockState parent, Set<HashedKey> own) {
         PendingKeyFilter below = parent.pendingKeys();
-        long room = below.bits.length * (long) Long.SIZE;
+        long capacity = below.bits.length * (long) Long.SIZE;
         long keys = below.keys + (long) own.size();
-        if (keys * MIN_BITS_PER_KEY <= room) {
+        if (keys * MIN_BITS_PER_KEY <= capacity) {
             PendingKeyFilter all = new PendingKeyFilter(below.bits.clone(), (int) keys);
             all.add(own);
             return all;
@@ -58,7 +57,7 @@ final class PendingKeyFilter {
     }
 
     /** Whether one of the blocks may have changed a key. */
-    boolean mayHave(Hash key) {
+    boolean mightContain(Hash key) {
         int bit = bitOf(key);
         return (bits[bit >>> 6] >>> bit & 1) != 0;
     }

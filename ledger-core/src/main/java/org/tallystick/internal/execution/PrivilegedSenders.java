@@ -27,9 +27,9 @@ import org.tallystick.model.Transaction;
 import org.tallystick.model.Validator;
 
 /**
- * Knows the accounts that have an exemption or reserved room by standing in a list: governors, validators, called candidates and
- * admitted nodes. Any stranger can make a node ask, in any name, before a signature is checked. So each list is decoded only when
- * it has changed. Safe for use by several threads.
+ * Cache of the accounts that have an exemption or reserved capacity: governors, validators, called candidates and admitted
+ * nodes. An unauthenticated client can trigger a lookup for any account before signature verification, so each list is decoded
+ * only when it changes. Thread-safe.
  */
 final class PrivilegedSenders {
     /** The number of organisations, and the organisation of each node and of each node's account. */
@@ -40,17 +40,17 @@ final class PrivilegedSenders {
     private final StateMemo<Map<AccountId, PublicKey>> validators =
             new StateMemo<>(GovernanceContract.ID, PrivilegedSenders::validatorsIn);
     private final StateMemo<List<AccountId>> called = new StateMemo<>(
-            Genesis.STAKING_CONTRACT, state -> BuiltInContracts.staking().calledAccounts(state));
+            Genesis.STAKING_CONTRACT, state -> BuiltInContracts.staking().standbyAccounts(state));
     private final StateMemo<Roster> roster = new StateMemo<>(MembersContract.ID, PrivilegedSenders::rosterIn);
-    private final StateMemo<Map<Release, Progress>> coming =
-            new StateMemo<>(RegistryContract.ID, RegistryState::coming);
+    private final StateMemo<Map<Release, Progress>> pendingReleases =
+            new StateMemo<>(RegistryContract.ID, RegistryState::pendingReleases);
 
     /** Only for a ledger with governors. */
     boolean isGovernor(AccountId account, StateReads state) {
         return governors.in(state).contains(account);
     }
 
-    /** Whether an account is that of a voting key in the configuration that was decided last. False without governors. */
+    /** Returns whether an account belongs to a voting key in the most recently approved configuration. False without governors. */
     boolean isValidator(AccountId account, StateReads state) {
         return validators.in(state).containsKey(account);
     }
@@ -60,10 +60,10 @@ final class PrivilegedSenders {
         return called.in(state).contains(account);
     }
 
-    /** Whether a call of the registry is a validator's announcement that changes the progress of a coming version. */
-    boolean announcesNews(Transaction body, StateReads state) {
+    /** Returns whether a registry call is a validator's announcement that changes the progress of a pending version. */
+    boolean isNewAnnouncement(Transaction body, StateReads state) {
         return Optional.ofNullable(validators.in(state).get(body.sender()))
-                .filter(key -> RegistryState.isNews(coming.in(state), key, body.call()))
+                .filter(key -> RegistryState.changesProgress(pendingReleases.in(state), key, body.call()))
                 .isPresent();
     }
 

@@ -4,16 +4,16 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.tallystick.bridge.BridgeContract;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Proven;
-import org.tallystick.internal.schema.EventForm;
+import org.tallystick.internal.schema.EventFormat;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /** Turns a contract's {@code accept} of a proven event into a call of the contract {@code bridge}. */
 final class ProvenEvents {
-    /** By the class of an event. An entry refers to no class of a contract, and ends with its key. */
-    private static final ClassValue<AtomicReference<EventForm>> FORMS = new ClassValue<>() {
+    /** Cached per event class. An entry references no contract class, and is collected with its key. */
+    private static final ClassValue<AtomicReference<EventFormat>> FORMS = new ClassValue<>() {
         @Override
-        protected AtomicReference<EventForm> computeValue(Class<?> type) {
+        protected AtomicReference<EventFormat> computeValue(Class<?> type) {
             return new AtomicReference<>();
         }
     };
@@ -32,8 +32,8 @@ final class ProvenEvents {
             throw new ContractRevert(new BridgeContract.OtherOrigin()).from(BridgeContract.ID);
         }
         Bytes data = proven.eventData();
-        EventForm form = FORMS.get(proven.event().getClass())
-                .updateAndGet(known -> known == null ? new EventForm(proven.eventType()) : known);
+        EventFormat form = FORMS.get(proven.event().getClass())
+                .updateAndGet(known -> known == null ? new EventFormat(proven.eventType()) : known);
         if (!form.isFor(here, data)) {
             throw new ContractRevert(new BridgeContract.OtherDestination()).from(BridgeContract.ID);
         }

@@ -23,7 +23,7 @@ import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.ValidatorSet;
 
-/** The last step of a block: brings into force the releases that are due with the next one, and that a quorum carries. */
+/** The last step of a block: activates the releases that are due at the next block and that a quorum has announced. */
 final class ReleaseActivation {
     private static final HashedKey VERSIONS = key(RegistryContract.ID, RegistryState.VERSIONS);
 
@@ -48,8 +48,8 @@ final class ReleaseActivation {
         for (Release release : versions(parent, block.changes()).coming()) {
             long since = release.isProtocol() ? next + 1 : next; // an empty block ends the epoch first
             if (release.height() <= since
-                    && isCarried(release, config.validators(), block)
-                    && staysInForce(config, block)) {
+                    && hasQuorum(release, config.validators(), block)
+                    && remainsActive(config, block)) {
                 if (release.isProtocol()) {
                     schedule(block, config, release.version(), next);
                 } else {
@@ -72,7 +72,7 @@ final class ReleaseActivation {
     }
 
     /** A validator whose node was removed executes nothing, so it does not count. */
-    private static boolean isCarried(Release release, ValidatorSet validators, StateReads block) {
+    private static boolean hasQuorum(Release release, ValidatorSet validators, StateReads block) {
         RegistryContract.Progress progress = RegistryState.progress(block.of(RegistryContract.ID), release.name());
         List<NodeId> admitted =
                 MembersState.directory(block.of(MembersContract.ID)).nodes(); // none without members
@@ -82,8 +82,8 @@ final class ReleaseActivation {
         return carriers >= validators.quorum();
     }
 
-    /** A quorum of validators that are about to be replaced says nothing about those that will execute the version. */
-    private static boolean staysInForce(LedgerConfig config, StateReads block) {
+    /** Announcements by validators that are about to be replaced say nothing about those that will execute the version. */
+    private static boolean remainsActive(LedgerConfig config, StateReads block) {
         return GovernanceState.decided(block.of(GovernanceContract.ID))
                         .orElse(config)
                         .epoch()

@@ -1,9 +1,9 @@
 package org.tallystick.internal.execution;
 
 /**
- * Counts the resource units of one execution. The prices are part of the protocol: reading 10 and one per 32 bytes of
- * value; writing 20 and one per 16 bytes of key and value; an event 10 and one per 16 bytes; each call 100 and one per
- * 32 bytes of call. Once the limit is passed the outcome is fixed, even if the contract catches the exception.
+ * Meters the resource units (gas) of one execution. The prices are part of the protocol: a read costs 10 plus one per 32 bytes;
+ * a write 20 plus one per 16 bytes of key and value; an event 10 plus one per 16 bytes; a call 100 plus one per 32 bytes of
+ * call data. Once the limit is exceeded the outcome is fixed, even if the contract catches the exception.
  */
 public final class ResourceMeter {
     /** Thrown through the contract when the limit is passed. */
@@ -16,8 +16,8 @@ public final class ResourceMeter {
     }
 
     /**
-     * How many times the units of group operations count towards the limit of a block. Higher prices would keep a large proof
-     * out of one transaction; this keeps many of them out of one block.
+     * Weight of group operations towards the block limit. Higher prices would prevent a large proof from fitting in one
+     * transaction; the weight only limits how many fit in one block.
      */
     private static final int GROUP_WEIGHT = 4;
 

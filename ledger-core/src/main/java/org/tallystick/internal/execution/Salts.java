@@ -12,9 +12,9 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Receipt;
 
 /**
- * Keeps strangers from testing guesses against the hashes in headers and proofs. All of a receipt, and all rows of a small
- * contract, may be guessable; a signature is not. So salts are derived from signed transactions: every node gets the same, and
- * only a reader of the blocks knows them. For one thread.
+ * Derives salts that prevent third parties from brute-forcing the hashes in headers and proofs. A receipt, or all rows of a
+ * small contract, may be guessable, but a signature is not. Salts are therefore derived from signed transactions: they are
+ * deterministic, but known only to readers of the blocks. Not thread-safe.
  */
 final class Salts {
     private static final Bytes TAG = Bytes.utf8("tallystick/salt ");

@@ -10,8 +10,8 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 
 /**
- * A value that follows from a few rows of one contract. It is derived again only when one of those rows has changed, so asking
- * costs their reads and no decoding. Safe for use by several threads.
+ * Memoizes a value derived from a few rows of one contract. It is recomputed only when one of those rows changes, so a lookup
+ * costs their reads but no decoding. Thread-safe.
  */
 final class StateMemo<T> {
     private record Row(Bytes key, Optional<Bytes> value) {}
@@ -20,7 +20,7 @@ final class StateMemo<T> {
 
     private final ContractId contract;
     private final Function<StateReader, T> derive;
-    private volatile Derived<T> last; // null until it is asked
+    private volatile Derived<T> last; // null until the first lookup
 
     /** @param derive depends only on the rows that it reads by their keys */
     StateMemo(ContractId contract, Function<StateReader, T> derive) {
@@ -28,7 +28,7 @@ final class StateMemo<T> {
         this.derive = derive;
     }
 
-    /** The value as of a state, which may be older than the one asked about before. */
+    /** Returns the value in the given state, which may be older than that of the previous lookup. */
     T in(StateReads state) {
         StateReader reader = state.of(contract);
         Derived<T> known = last;

@@ -8,11 +8,11 @@ import org.tallystick.internal.state.StateReads;
 import org.tallystick.model.Bytes;
 
 /**
- * Changes on top of a state, not yet part of it. Reads see the changes. Kept in a hash map, so its order never reaches
- * anything that is hashed. For one thread.
+ * Uncommitted changes on top of a state; reads see the changes. They are held in a hash map, whose iteration order must never
+ * affect a hash. Not thread-safe.
  */
 final class StateOverlay implements StateReads {
-    static final int COST_OF_A_CHANGE = 100;
+    static final int CHANGE_OVERHEAD = 100;
 
     private final StateReads below;
     private final Map<HashedKey, Optional<Bytes>> changes = new HashMap<>();
@@ -40,17 +40,17 @@ final class StateOverlay implements StateReads {
         changes.putAll(above.changes);
     }
 
-    /** The bytes of all changes, roughly as a store has them. */
+    /** Returns the approximate stored size of all changes in bytes. */
     long sizeInBytes() {
         long size = 0;
         for (Map.Entry<HashedKey, Optional<Bytes>> change : changes.entrySet()) {
-            size += COST_OF_A_CHANGE + change.getKey().key().key().size();
+            size += CHANGE_OVERHEAD + change.getKey().key().key().size();
             size += change.getValue().isPresent() ? change.getValue().get().size() : 0;
         }
         return size;
     }
 
-    /** By how many bytes, counted in the same way, the changes grow the state below; negative when they shrink it. */
+    /** Returns the net growth of the underlying state in bytes, measured as in {@link #sizeInBytes}; negative if it shrinks. */
     long growth() {
         long growth = 0;
         for (Map.Entry<HashedKey, Optional<Bytes>> change : changes.entrySet()) {
@@ -61,7 +61,7 @@ final class StateOverlay implements StateReads {
     }
 
     private static long sizeOf(HashedKey key, Bytes value) {
-        return value == null ? 0 : COST_OF_A_CHANGE + key.key().key().size() + value.size();
+        return value == null ? 0 : CHANGE_OVERHEAD + key.key().key().size() + value.size();
     }
 
     Map<HashedKey, Optional<Bytes>> changes() {

@@ -15,8 +15,8 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /**
- * The balances of a ledger's own token, which the ledger reads and moves without a call of the contract {@code token}. They
- * add up to the supply, so no sum overflows.
+ * Direct access to native token balances, without calling the {@code token} contract. The balances add up to the supply, so no
+ * sum overflows.
  */
 public record TokenBalances(Hash asset) {
     /** For a state of a ledger that has an economy. */
@@ -24,8 +24,8 @@ public record TokenBalances(Hash asset) {
         return new TokenBalances(FeeRules.tariff(state).asset());
     }
 
-    /** The state of the contract {@code token} in which accounts hold the whole supply; each more than zero. */
-    public static Map<Bytes, Bytes> first(Hash asset, String symbol, Map<AccountId, Amount> balances) {
+    /** Returns the initial state of the {@code token} contract, in which the given positive balances are the entire supply. */
+    public static Map<Bytes, Bytes> initialState(Hash asset, String symbol, Map<AccountId, Amount> balances) {
         TokenContract token = BuiltInContracts.token();
         Map<Bytes, Bytes> rows = new HashMap<>();
         balances.forEach((account, amount) -> rows.put(
@@ -60,7 +60,7 @@ public record TokenBalances(Hash asset) {
         }
     }
 
-    /** The changes of a transfer. Throws {@link Amount.OutOfRangeException} when the giver has too little. */
+    /** Returns the changes of a transfer. Throws {@link Amount.OutOfRangeException} if the source balance is insufficient. */
     StateOverlay move(StateReads before, AccountId from, AccountId to, Amount amount) {
         StateOverlay state = new StateOverlay(before);
         debit(state, keyOf(from), amount);

@@ -17,37 +17,34 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Objects;
 
-/** Makes files that appear whole or not at all, for any thread, interrupted or not. Also opens those of users. */
+/** Atomic, durable file writes that are safe on interrupted threads. Also opens user-supplied files. */
 public final class DurableFile {
     private DurableFile() {}
 
     /** Writes the content of a file. */
     @FunctionalInterface
     public interface Content {
-        /** Writes all of it; the stream has no buffer, and is closed by the caller. */
+        /** Writes the complete content. The stream is unbuffered, and is closed by the caller. */
         void writeTo(OutputStream out) throws IOException;
     }
 
     /**
-     * Makes a file, which is on the disk when this returns.
+     * Atomically creates a file, which is durable when this method returns.
      *
-     * @param draft where the content is written first: in the same directory, replaced if it exists, removed afterwards
-     * @throws FileAlreadyExistsException when the file exists, which stays as it is; or when another writer has meanwhile put its own
-     *     draft in the place of this one
+     * @param tempFile the temporary file: in the same directory, replaced if it exists, and removed afterwards
+     * @throws FileAlreadyExistsException if the file exists, in which case it is unchanged; or if another writer has replaced
+     *     the temporary file concurrently
      */
-    public static void create(Path file, Path draft, Content content) throws IOException {
-        write(file, draft, content, false);
+    public static void create(Path file, Path tempFile, Content content) throws IOException {
+        write(file, tempFile, content, false);
     }
 
-    /** As {@link #create}, but takes the place of a file that exists. A crash leaves the old one or the new one. */
-    public static void replace(Path file, Path draft, Content content) throws IOException {
-        write(file, draft, content, true);
+    /** Like {@link #create}, but replaces an existing file. A crash leaves either the old file or the new one. */
+    public static void replace(Path file, Path tempFile, Content content) throws IOException {
+        write(file, tempFile, content, true);
     }
 
-    /**
-     * Adds a line to a file, or makes one with it. It is on the disk when this returns. A full disk leaves no part of it, but a crash
-     * can.
-     */
+    /** Appends a line to a file, creating it if necessary; durable on return. A full disk leaves no partial line, but a crash can. */
     public static void appendLine(Path file, String line) throws IOException {
         append(file, out -> out.write((line + "\n").getBytes(StandardCharsets.UTF_8)));
     }
@@ -63,7 +60,7 @@ public final class DurableFile {
             }
         }
         sync(file, StandardOpenOption.WRITE);
-        syncName(file);
+        syncDirectoryEntry(file);
     }
 
     private static void truncate(Path file, long size) throws IOException {
@@ -76,8 +73,8 @@ public final class DurableFile {
     }
 
     /**
-     * Opens what a user has named. The JDK's stream seeks to learn what is available, and on Java 21 also before it reads many
-     * bytes; that fails on a pipe.
+     * Opens a user-supplied path, which may be a pipe. The JDK's stream fails on pipes, because it seeks to determine the
+     * available bytes, and on Java 21 also before bulk reads.
      */
     public static InputStream openFileOrPipe(Path file) throws IOException {
         return new FilterInputStream(Files.newInputStream(file)) {
@@ -88,58 +85,59 @@ public final class DurableFile {
         };
     }
 
-    private static void write(Path file, Path draft, Content content, boolean replaces) throws IOException {
+    private static void write(Path file, Path tempFile, Content content, boolean replaces) throws IOException {
         boolean isTakenOver = false;
         try {
             // Unlike a channel, a stream stays open when its thread is interrupted.
             try (OutputStream out = Files.newOutputStream(
-                    draft,
+                    tempFile,
                     StandardOpenOption.CREATE,
                     StandardOpenOption.TRUNCATE_EXISTING,
                     LinkOption.NOFOLLOW_LINKS)) {
-                Object own = fileKeyOf(draft);
+                Object own = fileKeyOf(tempFile);
                 content.writeTo(out);
-                sync(draft, StandardOpenOption.WRITE);
-                isTakenOver = !Objects.equals(own, fileKeyOf(draft));
+                sync(tempFile, StandardOpenOption.WRITE);
+                isTakenOver = !Objects.equals(own, fileKeyOf(tempFile));
             }
             if (isTakenOver) {
                 throw new FileAlreadyExistsException(file.toString(), null, "another writer is making it");
             }
             if (replaces) {
-                Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+                Files.move(tempFile, file, StandardCopyOption.ATOMIC_MOVE);
             } else {
-                publish(draft, file);
+                publish(tempFile, file);
             }
         } finally {
             if (!isTakenOver) {
-                Files.deleteIfExists(draft);
+                Files.deleteIfExists(tempFile);
             }
         }
-        syncName(file);
+        syncDirectoryEntry(file);
     }
 
-    /** Tells a file from a later one of its name, as long as it is open. Null where the system has no such key. */
+    /** Returns a key that distinguishes an open file from a later file of the same name; null if the platform has none. */
     private static Object fileKeyOf(Path file) throws IOException {
         return Files.readAttributes(file, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS)
                 .fileKey();
     }
 
-    /** As {@link #replace}, for a draft that other code has written and closed. */
-    public static void replaceBy(Path file, Path draft) throws IOException {
-        sync(draft, StandardOpenOption.WRITE);
-        Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
-        syncName(file);
+    /** Like {@link #replace}, for a temporary file that the caller has already written and closed. */
+    public static void replaceBy(Path file, Path tempFile) throws IOException {
+        sync(tempFile, StandardOpenOption.WRITE);
+        Files.move(tempFile, file, StandardCopyOption.ATOMIC_MOVE);
+        syncDirectoryEntry(file);
     }
 
-    private static void syncName(Path file) throws IOException {
+    private static void syncDirectoryEntry(Path file) throws IOException {
         Path directory = file.toAbsolutePath().getParent();
         if (!directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
             return; // only POSIX systems let a directory be synced
         }
         try {
-            sync(directory, StandardOpenOption.READ); // the name, too, must survive a loss of power
+            sync(directory, StandardOpenOption.READ); // the directory entry must also survive a power loss
         } catch (AccessDeniedException e) {
-            // A drop box cannot be opened. File systems with a journal commit a file's name together with the file.
+            // A write-only directory cannot be opened. Journaling file systems commit the directory entry together with
+            // the file.
             sync(file, StandardOpenOption.WRITE);
         }
     }
@@ -153,10 +151,10 @@ public final class DurableFile {
         });
     }
 
-    private static void publish(Path draft, Path file) throws IOException {
+    private static void publish(Path tempFile, Path file) throws IOException {
         try {
-            // A second name for the draft: unlike a move, it cannot replace a file that has appeared meanwhile.
-            Files.createLink(file, draft);
+            // Unlike a move, a hard link cannot replace a file that was created concurrently.
+            Files.createLink(file, tempFile);
         } catch (FileAlreadyExistsException e) {
             throw e;
         } catch (UnsupportedOperationException | FileSystemException e) {
@@ -164,7 +162,7 @@ public final class DurableFile {
                 throw new FileAlreadyExistsException(file.toString());
             }
             // No hard links here. Only a file that appears between the check and the move could be replaced.
-            Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+            Files.move(tempFile, file, StandardCopyOption.ATOMIC_MOVE);
         }
     }
 }

@@ -3,8 +3,8 @@ package org.tallystick.internal.files;
 import java.nio.channels.ClosedByInterruptException;
 
 /**
- * Keeps interrupts of the host's threads away from files and native code. Java closes a file channel when a thread that
- * uses it is interrupted, or was before.
+ * Shields file I/O and native code from thread interrupts. Java closes a file channel if the thread that uses it is
+ * interrupted, or already has its interrupt flag set.
  */
 public final class Interrupts {
     private static final int MAX_ATTEMPTS = 1000;
@@ -14,7 +14,7 @@ public final class Interrupts {
     /** Work that opens its own channels, so that it can be repeated. */
     @FunctionalInterface
     public interface Work<T, E extends Exception> {
-        /** Does the work, from its beginning. */
+        /** Runs the work from the start. */
         T run() throws E;
     }
 

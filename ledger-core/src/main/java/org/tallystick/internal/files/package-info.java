@@ -1,2 +1,2 @@
-/** Files that are written whole and durably, also on a thread that is interrupted. */
+/** Atomic, durable and interrupt-safe file writes. */
 package org.tallystick.internal.files;

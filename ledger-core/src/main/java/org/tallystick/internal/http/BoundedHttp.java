@@ -15,8 +15,8 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.SafeText;
 
 /**
- * Asks a server that may be hostile: the whole exchange has a time limit, the answer has a size limit, and a redirect
- * is not followed. Messages name only the host, since the rest of an address often holds a password or an API key.
+ * HTTP client for untrusted servers, with an overall timeout, a response size limit and no redirects. Error messages contain
+ * only the host, since the rest of a URL often holds a password or an API key.
  *
  * <p>It uses {@link HttpURLConnection}, because the newer client cannot be closed on Java 17.
  */
@@ -24,42 +24,42 @@ public final class BoundedHttp {
     private static final String PROBLEM = "application/problem+json";
 
     private final String purpose;
-    private final int maxAnswerBytes;
+    private final int maxResponseBytes;
     private final int timeoutMillis;
 
     /** A response. Unless the status is 200, the body is empty or a problem document (RFC 9457). */
-    public record Answer(int status, Bytes body) {}
+    public record Response(int status, Bytes body) {}
 
     private record Content(String type, Bytes bytes) {}
 
     /** @param purpose names the threads */
-    public BoundedHttp(String purpose, int maxAnswerBytes, Duration timeout) {
+    public BoundedHttp(String purpose, int maxResponseBytes, Duration timeout) {
         this.purpose = purpose;
-        this.maxAnswerBytes = maxAnswerBytes;
+        this.maxResponseBytes = maxResponseBytes;
         this.timeoutMillis = Math.toIntExact(timeout.toMillis());
     }
 
     /** Whether an address has a host, and the scheme http or https. */
-    public static boolean canReach(URI address) {
+    public static boolean isSupported(URI address) {
         return address.getHost() != null && ("http".equals(address.getScheme()) || "https".equals(address.getScheme()));
     }
 
-    /** The part of an address that may stand in a message. */
+    /** Returns the part of a URL that is safe to include in messages. */
     public static String hostOf(URI address) {
         return address.getHost() + (address.getPort() < 0 ? "" : ":" + address.getPort());
     }
 
     /** Gets a resource. A user and password in the address are sent by basic authentication. */
-    public Answer get(URI address) throws IOException {
-        return ask(address, Optional.empty());
+    public Response get(URI address) throws IOException {
+        return execute(address, Optional.empty());
     }
 
     /** Posts once; otherwise as {@link #get}. */
-    public Answer post(URI address, String contentType, byte[] request) throws IOException {
-        return ask(address, Optional.of(new Content(contentType, Bytes.wrap(request))));
+    public Response post(URI address, String contentType, byte[] request) throws IOException {
+        return execute(address, Optional.of(new Content(contentType, Bytes.wrap(request))));
     }
 
-    private Answer ask(URI address, Optional<Content> request) throws IOException {
+    private Response execute(URI address, Optional<Content> request) throws IOException {
         Exchange exchange = new Exchange(address);
         String thread = "tallystick-" + purpose + "-" + address.getHost();
         try {
@@ -77,7 +77,7 @@ public final class BoundedHttp {
         return SafeText.line(isPlain ? String.valueOf(failure.getMessage()) : failure.toString(), 200);
     }
 
-    /** One request and its answer. */
+    /** One request and its response. */
     private final class Exchange {
         private final URI address;
         private final HttpURLConnection connection;
@@ -89,7 +89,7 @@ public final class BoundedHttp {
             this.timed = new TimedExchange(connection);
         }
 
-        Answer run(Optional<Content> request) throws IOException {
+        Response run(Optional<Content> request) throws IOException {
             try {
                 prepare();
                 if (request.isPresent()) {
@@ -97,10 +97,10 @@ public final class BoundedHttp {
                 }
                 int status = timed.status();
                 if (status == HttpURLConnection.HTTP_OK) {
-                    return new Answer(status, read(connection.getInputStream()));
+                    return new Response(status, read(connection.getInputStream()));
                 }
                 InputStream problem = PROBLEM.equals(connection.getContentType()) ? connection.getErrorStream() : null;
-                return new Answer(status, problem == null ? Bytes.EMPTY : read(problem));
+                return new Response(status, problem == null ? Bytes.EMPTY : read(problem));
             } finally {
                 connection.disconnect();
             }
@@ -123,16 +123,16 @@ public final class BoundedHttp {
         private void send(Content request) throws IOException {
             connection.setDoOutput(true);
             connection.setFixedLengthStreamingMode(
-                    request.bytes().size()); // else the JDK repeats a failed POST unasked
+                    request.bytes().size()); // otherwise the JDK silently retries a failed POST
             connection.setRequestProperty("Content-Type", request.type());
             try (OutputStream output = connection.getOutputStream()) {
-                timed.requireWanted();
+                timed.requireNotAbandoned();
                 output.write(request.bytes().toArray());
             }
         }
 
         private Bytes read(InputStream input) throws IOException {
-            return Bytes.wrap(timed.read(input, maxAnswerBytes));
+            return Bytes.wrap(timed.read(input, maxResponseBytes));
         }
     }
 }

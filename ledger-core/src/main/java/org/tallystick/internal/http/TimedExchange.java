@@ -14,33 +14,35 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Limits the time of one request and its answer. {@link HttpURLConnection} limits single reads only, so a server that sends a byte now
- * and then would hold the caller for good. The exchange therefore has a thread of its own, which the caller can leave behind.
+ * Enforces an overall timeout on one HTTP exchange. {@link HttpURLConnection} has only per-read timeouts, so a server that
+ * trickles bytes would block the caller indefinitely. The exchange therefore runs on a dedicated thread, which the caller can
+ * abandon.
  */
 public final class TimedExchange {
     private final HttpURLConnection connection;
-    private boolean isInRead; // guarded by this; meanwhile the steps leave the connection alone
+    private boolean isInRead; // guarded by this; while true, the steps do not touch the connection
     private volatile boolean readingBody;
     private volatile boolean abandoned;
 
-    /** Does no I/O. The connection needs a read timeout, or a silent server keeps a thread that was left behind. */
+    /** Performs no I/O. The connection needs a read timeout, or an unresponsive server would leak the abandoned thread. */
     public TimedExchange(HttpURLConnection connection) {
         this.connection = connection;
     }
 
     /**
-     * Takes the steps of the exchange on a new thread, once, and throws what they throw. They ask for {@link #status()} here.
+     * Runs the steps once on a new thread, and propagates their exceptions. They must read the status through
+     * {@link #status()}.
      *
-     * @throws SocketTimeoutException after the limit; the connection is then closed, and the caller must leave it alone
+     * @throws SocketTimeoutException on timeout; the connection is then closed and must not be used
      */
     public <T> T run(String threadName, Duration limit, Callable<T> steps) throws IOException {
-        FutureTask<T> answer = new FutureTask<>(() -> take(steps));
-        Thread thread = new Thread(answer, threadName);
+        FutureTask<T> response = new FutureTask<>(() -> runSteps(steps));
+        Thread thread = new Thread(response, threadName);
         thread.setDaemon(true);
         thread.start();
         try {
             TimeUnit.NANOSECONDS.timedJoin(thread, limit.toNanos());
-            return answer.get(0, TimeUnit.NANOSECONDS);
+            return response.get(0, TimeUnit.NANOSECONDS);
         } catch (ExecutionException e) {
             if (e.getCause() instanceof RuntimeException unchecked) {
                 throw unchecked;
@@ -57,7 +59,7 @@ public final class TimedExchange {
         }
     }
 
-    private <T> T take(Callable<T> steps) throws Exception {
+    private <T> T runSteps(Callable<T> steps) throws Exception {
         try {
             return steps.call();
         } finally {
@@ -67,42 +69,42 @@ public final class TimedExchange {
         }
     }
 
-    /** Between two reads of the body there is nothing to end, as the next one fails. */
+    /** Between two reads of the body there is nothing to abort, since the next read fails. */
     private synchronized void abandon() {
         abandoned = true;
         try {
             if (isInRead) {
-                breakOffRead();
+                abortRead();
             } else if (!readingBody) {
                 connection.disconnect();
             }
         } catch (RuntimeException closedMeanwhile) {
-            // The JDK's connection is not safe for two threads; the exchange has just closed it itself.
+            // The JDK's connection is not thread-safe; the exchange has just closed it.
         }
     }
 
-    /** Closes the socket. {@code disconnect} would wait for the read, which trailers without end never let return. */
-    private void breakOffRead() {
+    /** Closes the socket. {@code disconnect} would wait for the read, which never returns if the server sends endless trailers. */
+    private void abortRead() {
         try {
             connection.getOutputStream();
         } catch (IOException expected) {
-            // The JDK refuses output after input, and closes the socket for it.
+            // The JDK rejects output after input, and closes the socket as a side effect.
         }
     }
 
-    /** Waits for the headers of the answer. */
+    /** Waits for the response headers. */
     public int status() throws IOException {
-        requireWanted();
+        requireNotAbandoned();
         int status = connection.getResponseCode();
         readingBody = true;
         return status;
     }
 
-    /** Reads a body to its end; fails beyond a size. */
+    /** Reads the entire body; fails if it exceeds the size limit. */
     public byte[] read(InputStream input, int maxBytes) throws IOException {
         ByteArrayOutputStream body = new ByteArrayOutputStream();
         byte[] buffer = new byte[8192];
-        for (int count = readPiece(input, buffer); count >= 0; count = readPiece(input, buffer)) {
+        for (int count = readChunk(input, buffer); count >= 0; count = readChunk(input, buffer)) {
             body.write(buffer, 0, count);
             if (body.size() > maxBytes) {
                 throw new IOException("more than " + maxBytes + " bytes");
@@ -111,9 +113,9 @@ public final class TimedExchange {
         return body.toByteArray();
     }
 
-    private int readPiece(InputStream input, byte[] buffer) throws IOException {
+    private int readChunk(InputStream input, byte[] buffer) throws IOException {
         synchronized (this) {
-            requireWanted();
+            requireNotAbandoned();
             isInRead = true;
         }
         try {
@@ -126,7 +128,7 @@ public final class TimedExchange {
     }
 
     /** Fails once the caller has stopped waiting. */
-    public void requireWanted() throws IOException {
+    public void requireNotAbandoned() throws IOException {
         if (abandoned) {
             throw new IOException("abandoned");
         }

@@ -4,71 +4,69 @@ import java.util.Arrays;
 import org.tallystick.model.Hash;
 
 /**
- * At which place each of many hashes is; the caller gives the places, from 0 on, and keeps what belongs to them in arrays of
- * its own. Open addressing with linear probing, never more than half full (Knuth, The Art of Computer Programming, volume 3,
- * section 6.4, algorithms L and R). Not safe for use by several threads.
+ * Hash table that maps hashes to positions. The caller assigns the positions, starting at 0, and stores the associated values
+ * in its own arrays. Uses open addressing with linear probing and a load factor of at most one half (Knuth, The Art of Computer
+ * Programming, volume 3, section 6.4, algorithms L and R). Not thread-safe.
  *
- * <p>Who chooses what is hashed can also choose, by trying, where in a table it goes, and so have all of it in one place,
- * where every search is long. So places depend on a number that only this node knows (multiplication by an odd number, of
- * which the upper bits are taken: Dietzfelbinger et al., A Reliable Randomized Algorithm for the Closest-Pair Problem, 1997).
- * 64 bits of a hash count: of 32, many that are equal can be found by trying.
+ * <p>To resist hash flooding, table slots depend on a secret local salt (multiply-shift hashing: Dietzfelbinger et al., A
+ * Reliable Randomized Algorithm for the Closest-Pair Problem, 1997). It uses 64 bits of each hash, since many 32-bit collisions
+ * can be found by brute force.
  *
- * <p>The hashes are in one array and not in objects, which would take twice the room, and which the garbage collector would
- * look at again and again.
+ * <p>The hashes are stored in one flat array. Objects would double the memory use and add garbage collection work.
  */
 public final class HashIndex {
-    /** The place of a hash that is not there. */
+    /** The position returned for an absent hash. */
     public static final int ABSENT = -1;
 
-    /** Makes 64 odd bits of a salt of 32. */
+    /** Expands a 32-bit salt to an odd 64-bit multiplier. */
     private static final long SPREAD = 0x9E3779B97F4A7C15L;
 
     private final long multiplier;
-    private byte[] hashes; // by place
-    private int[] table; // of places, or ABSENT
-    private int room;
+    private byte[] hashes; // by position
+    private int[] table; // positions, or ABSENT
+    private int capacity;
 
-    /** With room for a number of hashes, one at least. The salt is a random number, which others must not know. */
-    public HashIndex(int room, int salt) {
+    /** Creates an index with the given capacity, at least one. The salt must be random and secret. */
+    public HashIndex(int capacity, int salt) {
         this.multiplier = (salt * SPREAD) | 1;
-        this.room = room;
-        this.hashes = new byte[Math.multiplyExact(room, Hash.SIZE)];
-        this.table = emptyTable(room);
+        this.capacity = capacity;
+        this.hashes = new byte[Math.multiplyExact(capacity, Hash.SIZE)];
+        this.table = emptyTable(capacity);
     }
 
-    /** How many places there is room for. */
-    public int room() {
-        return room;
+    /** Returns the number of positions. */
+    public int capacity() {
+        return capacity;
     }
 
-    /** Makes room for more; all that is there stays where it is. */
+    /** Increases the capacity. Existing entries retain their positions. */
     public void grow(int more) {
         hashes = Arrays.copyOf(hashes, Math.multiplyExact(more, Hash.SIZE));
         int[] before = table;
         table = emptyTable(more);
-        room = more;
-        for (int place : before) {
-            if (place != ABSENT) {
-                table[slotOf(at(place))] = place;
+        capacity = more;
+        for (int position : before) {
+            if (position != ABSENT) {
+                table[slotOf(at(position))] = position;
             }
         }
     }
 
-    /** The place of a hash, or {@link #ABSENT}. */
+    /** Returns the position of a hash, or {@link #ABSENT}. */
     public int find(Hash hash) {
         return table[slotOf(hash)];
     }
 
-    /** Gives a place, at which nothing is, to a hash that is nowhere. */
-    public void put(int place, Hash hash) {
-        hash.copyTo(hashes, place * Hash.SIZE);
-        table[slotOf(hash)] = place;
+    /** Assigns a free position to a hash that is not yet in the index. */
+    public void put(int position, Hash hash) {
+        hash.copyTo(hashes, position * Hash.SIZE);
+        table[slotOf(hash)] = position;
     }
 
-    /** Takes away the hash at a place, which is free then. */
-    public void remove(int place) {
-        int hole = slotOf(at(place));
-        for (int i = after(hole); table[i] != ABSENT; i = after(i)) { // those behind it must still be found
+    /** Removes the hash at a position, which becomes free. */
+    public void remove(int position) {
+        int hole = slotOf(at(position));
+        for (int i = nextSlot(hole); table[i] != ABSENT; i = nextSlot(i)) { // later entries must remain reachable
             int fromHome = (i - home(at(table[i]))) & (table.length - 1);
             int fromHole = (i - hole) & (table.length - 1);
             if (fromHome >= fromHole) {
@@ -79,31 +77,31 @@ public final class HashIndex {
         table[hole] = ABSENT;
     }
 
-    private static int[] emptyTable(int room) {
-        int[] table = new int[4 * Integer.highestOneBit(room)]; // more than twice as many
+    private static int[] emptyTable(int capacity) {
+        int[] table = new int[4 * Integer.highestOneBit(capacity)]; // more than twice as many
         Arrays.fill(table, ABSENT);
         return table;
     }
 
-    private Hash at(int place) {
-        return Hash.of(hashes, place * Hash.SIZE);
+    private Hash at(int position) {
+        return Hash.of(hashes, position * Hash.SIZE);
     }
 
-    /** Where a hash is in the table, or where it would go. */
+    /** Returns the slot that contains a hash, or in which it would be inserted. */
     private int slotOf(Hash hash) {
         int slot = home(hash);
         while (table[slot] != ABSENT && !at(table[slot]).equals(hash)) {
-            slot = after(slot);
+            slot = nextSlot(slot);
         }
         return slot;
     }
 
-    /** Where in the table a hash should be, from 0 to four times the room at most. */
+    /** Returns a hash's preferred slot, from 0 to at most four times the capacity. */
     int home(Hash hash) {
         return (int) (((hash.word(0) ^ hash.word(1)) * multiplier) >>> (Long.numberOfLeadingZeros(table.length) + 1));
     }
 
-    private int after(int slot) {
+    private int nextSlot(int slot) {
         return (slot + 1) & (table.length - 1);
     }
 }

@@ -1,2 +1,2 @@
-/** Look-up in flat arrays, for what is held by the ten thousands and would otherwise be objects that are copied about. */
+/** Flat-array indexes for tens of thousands of entries, which avoid the garbage collection cost of one object per entry. */
 package org.tallystick.internal.index;

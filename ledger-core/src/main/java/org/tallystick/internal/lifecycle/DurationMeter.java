@@ -9,7 +9,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.tallystick.api.Metrics;
 
-/** Counts how long a kind of work takes. Safe for use by several threads. */
+/** Latency histogram for one kind of operation. Thread-safe. */
 public final class DurationMeter {
     private final LongSupplier nanoTime;
     private final AtomicLongArray buckets = new AtomicLongArray(Metrics.Durations.BOUNDS.size() + 1);
@@ -19,16 +19,16 @@ public final class DurationMeter {
         this.nanoTime = nanoTime;
     }
 
-    /** Does the work, and counts it unless it throws. */
+    /** Runs the work, and records its duration unless it throws. */
     public <T> T time(Supplier<T> work) {
-        Runnable end = begin();
+        Runnable end = start();
         T result = work.get();
         end.run();
         return result;
     }
 
-    /** Begins a measurement, which counts when the result is run. */
-    public Runnable begin() {
+    /** Starts a measurement. Running the returned callback records it. */
+    public Runnable start() {
         long began = nanoTime.getAsLong();
         return () -> {
             long took = nanoTime.getAsLong() - began;

@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.model.LedgerException;
 
-/** Says in one sentence what the application's Java runtime or class path lacks, and how to add it. */
+/** Diagnoses missing Java runtime modules and class path dependencies, with a one-sentence remedy. */
 public final class HostEnvironment {
     private static final int MAX_CAUSES = 16;
     private static final List<Library> LIBRARIES = List.of(
@@ -18,7 +18,7 @@ public final class HostEnvironment {
             new Library("org/objectweb/asm/", "ClassReader", "ASM 9.1", "asm.version"),
             new Library("org/rocksdb/", "RocksDB", "RocksDB 11.8.1", "rocksdb.version"));
 
-    /** What BouncyCastle, protobuf, the projection and its drivers need of the JDK. */
+    /** The JDK modules required by BouncyCastle, protobuf, the projection and its drivers. */
     private static final Map<String, String> MODULES_BY_PACKAGE = Map.of(
             "java/util/logging/",
             "java.logging",
@@ -33,17 +33,17 @@ public final class HostEnvironment {
 
     private HostEnvironment() {}
 
-    private static String lackingModule(String module) {
+    private static String missingModuleMessage(String module) {
         return "the Java runtime lacks the module " + module + ": add it to the --add-modules of jlink, or of java";
     }
 
-    /** Opens something; throws {@link LedgerException} when the environment lacks something. */
+    /** Opens a component; throws {@link LedgerException} if a dependency is missing. */
     public static <T> T open(Supplier<T> opening) {
         List.of(JdkProvider.values()).forEach(JdkProvider::get);
         return explaining(opening);
     }
 
-    /** The same for something that needs no cryptography. */
+    /** Like {@link #open}, for a component that needs no cryptography. */
     public static <T> T explaining(Supplier<T> opening) {
         try {
             return opening.get();
@@ -56,9 +56,9 @@ public final class HostEnvironment {
         }
     }
 
-    /** Explains what is missing when a class or native code cannot be used; empty for other faults. */
-    public static Optional<String> explain(Throwable fault) {
-        Throwable cause = fault;
+    /** Explains what is missing when a class or native code cannot be used; empty for other errors. */
+    public static Optional<String> explain(Throwable error) {
+        Throwable cause = error;
         for (int i = 0; i < MAX_CAUSES && cause != null; i++) {
             if (cause instanceof IllegalCallerException) {
                 return Optional.of("the Java runtime denies native access, which the store needs: start java with"
@@ -67,28 +67,28 @@ public final class HostEnvironment {
             if (cause instanceof NoClassDefFoundError
                     || cause instanceof IncompatibleClassChangeError
                     || cause instanceof VerifyError) {
-                return Optional.of(lacking(cause.toString()));
+                return Optional.of(missingClassMessage(cause.toString()));
             }
             cause = cause.getCause();
         }
         return Optional.empty();
     }
 
-    private static String lacking(String fault) {
+    private static String missingClassMessage(String error) {
         for (Library library : LIBRARIES) {
-            if (fault.replace('.', '/').contains(library.packages)) {
+            if (error.replace('.', '/').contains(library.packages)) {
                 URL found =
                         HostEnvironment.class.getClassLoader().getResource(library.packages + library.probe + ".class");
                 return library.needed + " or later is needed, and the class path has " + found
-                        + ": set the Maven property " + library.property + " (" + fault + ")";
+                        + ": set the Maven property " + library.property + " (" + error + ")";
             }
         }
         for (Map.Entry<String, String> module : MODULES_BY_PACKAGE.entrySet()) {
-            if (fault.replace('.', '/').contains(module.getKey())) {
-                return lackingModule(module.getValue()) + " (" + fault + ")";
+            if (error.replace('.', '/').contains(module.getKey())) {
+                return missingModuleMessage(module.getValue()) + " (" + error + ")";
             }
         }
-        return "the class path or the Java runtime lacks a class: " + fault;
+        return "the class path or the Java runtime lacks a class: " + error;
     }
 
     /** A library that applications may bring in another version; the probe is a class that every version has. */

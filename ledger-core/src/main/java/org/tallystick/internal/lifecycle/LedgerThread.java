@@ -5,10 +5,10 @@ import java.util.Queue;
 import java.util.concurrent.Executor;
 
 /**
- * The thread on which blocks are executed and become final, so that a state never changes under an execution. There is one
- * exception: while blocks are written on another thread, blocks that descend from them may be executed here, as their
- * states look through the changes that are being written. Everything else waits meanwhile; it waits no longer than if the
- * writing were done here. What a task throws makes the node fail.
+ * The thread that executes and commits blocks, so that state never changes during an execution. The one exception is
+ * pipelining: while blocks are written on another thread, their descendants may be executed here, because they read through the
+ * changes being written. All other tasks wait, but no longer than for a write on this thread. An exception in a task fails the
+ * node.
  */
 public final class LedgerThread {
     private final Executor thread;
@@ -18,8 +18,8 @@ public final class LedgerThread {
     private boolean writing; // on the thread
 
     /**
-     * @param thread one after another, in order
-     * @param writer another such
+     * @param thread a serial executor
+     * @param writer a second serial executor
      */
     public LedgerThread(Executor thread, Executor writer, NodeLifecycle lifecycle) {
         this.thread = thread;
@@ -27,7 +27,7 @@ public final class LedgerThread {
         this.lifecycle = lifecycle;
     }
 
-    /** Runs a task while nothing is being written beside it. */
+    /** Runs a task when no write is in progress. */
     public void execute(Runnable task) {
         thread.execute(() -> {
             if (writing) {
@@ -38,20 +38,20 @@ public final class LedgerThread {
         });
     }
 
-    /** Runs a task that bears that ancestors of what it is about are being written. */
-    public void executeBeside(Runnable task) {
+    /** Runs a task that tolerates a concurrent write of its block's ancestors. */
+    public void executePipelined(Runnable task) {
         thread.execute(() -> guarded(task));
     }
 
-    /** Whether something is being written beside this thread; on the thread. */
+    /** Returns whether a write is in progress. Call only on the ledger thread. */
     public boolean isWriting() {
         return writing;
     }
 
     /**
-     * Writes on another thread; on the thread, and only while nothing is being written.
+     * Starts a write on the writer thread. Call only on the ledger thread, when no write is in progress.
      *
-     * @param then runs on the thread afterwards, before anything that waits; not at all when the writing fails
+     * @param then runs on the ledger thread afterwards, before any queued task; not run if the write fails
      */
     public void write(Runnable work, Runnable then) {
         if (writing) {

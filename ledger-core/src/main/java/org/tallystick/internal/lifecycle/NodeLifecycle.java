@@ -11,7 +11,7 @@ import org.tallystick.api.Health.Failure;
 import org.tallystick.model.SafeText;
 import org.tallystick.spi.storage.StorageException;
 
-/** Whether a node runs, has failed, or is closed. Never goes back to an earlier phase. Safe for use by several threads. */
+/** State machine for a node's life cycle: starting, running, failed or closed. Never returns to an earlier phase. Thread-safe. */
 public final class NodeLifecycle {
     private static final Logger LOG = LoggerFactory.getLogger(NodeLifecycle.class);
 
@@ -23,7 +23,7 @@ public final class NodeLifecycle {
         /** Running. */
         record Running() implements Phase {}
 
-        /** Stopped for good by a fault; still answers reads. */
+        /** Stopped permanently by a failure; still serves reads. */
         record Failed(Failure failure) implements Phase {}
 
         /** Closed. */
@@ -44,7 +44,7 @@ public final class NodeLifecycle {
 
     /** Whether the node is starting or running. */
     public boolean isAlive() {
-        Phase now = phase.get(); // once: between two looks it may have gone from the one to the other
+        Phase now = phase.get(); // read once: the phase may change between two reads
         return now instanceof Phase.Running || now instanceof Phase.Starting;
     }
 
@@ -56,12 +56,12 @@ public final class NodeLifecycle {
         }
     }
 
-    /** Adds something to be done when the node fails; it must not throw. */
+    /** Adds a failure listener, which must not throw. */
     public void onFailure(Consumer<Failure> action) {
         onFailure.add(action);
     }
 
-    /** Stops the node for a fault; the first one counts. */
+    /** Fails the node. Only the first failure is recorded. */
     public void fail(Failure failure) {
         Phase now = phase.get();
         while (now instanceof Phase.Running || now instanceof Phase.Starting) {
@@ -72,7 +72,7 @@ public final class NodeLifecycle {
                     } else {
                         LOG.error("{}", logLine(failure));
                     }
-                } finally { // logging needs memory, which may be what is short
+                } finally { // logging needs memory, which may be exhausted
                     onFailure.forEach(action -> action.accept(failure));
                 }
                 return;
@@ -81,7 +81,7 @@ public final class NodeLifecycle {
         }
     }
 
-    /** To withhold consent is an operator's choice, and no fault. */
+    /** Withholding consent is an operator's choice, not an error. */
     private static boolean awaitsConsent(Failure failure) {
         return failure instanceof Failure.VersionMissing stopped
                 && stopped.missing().awaitsConsent();
@@ -96,7 +96,7 @@ public final class NodeLifecycle {
         return "node " + name + what + SafeText.line(failure.suggestion());
     }
 
-    /** Stops the node for something that was thrown. */
+    /** Fails the node because of an exception. */
     public void fail(Throwable thrown) {
         if (failure().filter(Failure.KeyFailed.class::isInstance).isPresent()) {
             return; // the key's exception has only unwound the engine
@@ -122,12 +122,12 @@ public final class NodeLifecycle {
         }
     }
 
-    /** Ends the node; returns whether this call did it. */
+    /** Closes the node; returns whether this call changed the phase. */
     public boolean close() {
         return !(phase.getAndSet(new Phase.Closed()) instanceof Phase.Closed);
     }
 
-    /** The fault, if the node has failed. */
+    /** Returns the failure, if the node has failed. */
     public Optional<Failure> failure() {
         return phase.get() instanceof Phase.Failed failed ? Optional.of(failed.failure()) : Optional.empty();
     }

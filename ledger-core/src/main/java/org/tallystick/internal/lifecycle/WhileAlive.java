@@ -5,8 +5,8 @@ import org.tallystick.spi.storage.ColumnFamily;
 import org.tallystick.spi.storage.StorageException;
 import org.tallystick.spi.storage.StoreReader;
 
-/** A view of the store for one who reads all of it, and is to end soon when the node does: then it throws CLOSED. */
-public record WhileAlive(StoreReader reader, NodeLifecycle lifecycle) implements StoreReader {
+/** Store reader for long scans, which throws CLOSED as soon as the node stops. */
+public record LifecycleAwareReader(StoreReader reader, NodeLifecycle lifecycle) implements StoreReader {
     @Override
     public byte[] get(ColumnFamily column, byte[] key) {
         requireAlive();

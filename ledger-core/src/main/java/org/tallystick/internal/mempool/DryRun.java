@@ -9,9 +9,9 @@ import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.lifecycle.NodeLifecycle;
 import org.tallystick.model.SignedTransaction;
 
-/** Judges a transaction as admission would, without taking it. Safe for use by several threads. */
+/** Runs the admission checks on a transaction without adding it to the mempool. Thread-safe. */
 public record DryRun(NodeLifecycle lifecycle, TransactionAdmission admission, RejectionMeter rejections) {
-    /** A lasting rejection is counted here, since no submission follows it. */
+    /** A permanent rejection is counted here, since no submission follows it. */
     public Optional<Rejection> check(SignedTransaction signed) {
         if (!(lifecycle.phase() instanceof NodeLifecycle.Phase.Running)) {
             return Optional.of(new Rejection(Reason.NOT_RUNNING, "the node is not running: " + lifecycle.phase()));
@@ -19,9 +19,9 @@ public record DryRun(NodeLifecycle lifecycle, TransactionAdmission admission, Re
         EncodedTransaction transaction = EncodedTransaction.of(signed);
         Optional<Rejection> rejection = admission
                 .validator()
-                .checkForm(transaction)
-                .or(() -> checkSignatures(transaction)) // before the state, which a forger must not learn
-                .or(() -> admission.objection(transaction));
+                .checkStructure(transaction)
+                .or(() -> checkSignatures(transaction)) // before state checks, which must not leak to a forger
+                .or(() -> admission.precheck(transaction));
         if (rejection.isPresent() && !rejection.get().isTransient()) {
             rejections.count(rejection.get().reason());
             Payer payer = admission.payerOf(signed.body());
@@ -33,7 +33,7 @@ public record DryRun(NodeLifecycle lifecycle, TransactionAdmission admission, Re
     }
 
     private Optional<Rejection> checkSignatures(EncodedTransaction transaction) {
-        return admission.validator().allSignaturesGood(List.of(transaction))
+        return admission.validator().allSignaturesValid(List.of(transaction))
                 ? Optional.empty()
                 : Optional.of(new Rejection(Reason.BAD_SIGNATURE, "a signature does not verify"));
     }

@@ -18,7 +18,7 @@ import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.execution.FeeRules.Charge;
 import org.tallystick.internal.execution.FeeRules.Prices;
 import org.tallystick.internal.execution.TokenBalances;
-import org.tallystick.internal.mempool.MempoolShares.Held;
+import org.tallystick.internal.mempool.MempoolFairShares.MempoolEntry;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.StateReads;
 import org.tallystick.model.Amount;
@@ -26,49 +26,48 @@ import org.tallystick.model.Fee;
 import org.tallystick.model.Transaction;
 
 /**
- * The mempool's view of the transactions that offer a fee: who must cover them, and which gives way to which. Guarded by the
- * mempool.
+ * Tracks the funding, priority and eviction order of fee-paying transactions in the mempool. Guarded by the mempool.
  *
- * <p>Only a <em>firm</em> offer evicts others, and only firm ones enter while the node is under strain. An offer is firm if it
- * will almost surely be paid: it is ready, does not expire within seconds, outlasts a rise of the price by half, and is within
- * its payer's {@linkplain PayerCredit credit}. Those before it in its lane must last as well, and have the same payer.
- * Each condition answers a known way to empty a mempool free of charge.
+ * <p>Only a <em>firm</em> offer evicts others, and only firm offers are admitted under pressure. An offer is firm if it is
+ * almost certain to be paid: it is ready, does not expire within seconds, survives a 50% price rise, and is within its payer's
+ * {@linkplain PayerCredit credit}. Its predecessors in the lane must also meet the expiry and price conditions, and have the
+ * same payer. Each condition prevents a known attack that empties a mempool at no cost.
  */
 final class FeeMarket {
     static final int MAX_REPLACEMENTS = 8;
     static final long MIN_FIRM_LIFETIME_MS = 5_000;
 
-    /** A replacement raises the tip by more than this part of it. */
+    /** A replacement must raise the tip by more than the old tip divided by this value. */
     private static final int BUMP_DIVISOR = 10;
 
-    /** Behind this many a transaction would wait too long anyway. */
+    /** Counting stops here, since a transaction this far back would wait too long anyway. */
     private static final int MAX_COUNTED = 4_096;
 
-    /** The pending transactions that one account pays for, in order of arrival, and the sum of their highest fees. */
-    private static final class Purse {
+    /** One payer's pending transactions in arrival order, and the sum of their maximum fees. */
+    private static final class PayerBids {
         final Set<Bid> bids = new LinkedHashSet<>();
         long committed;
     }
 
-    /** A held transaction that offers a fee. */
+    /** A mempool transaction that offers a fee. */
     final class Bid {
-        private final Held held;
+        private final MempoolEntry held;
         private final PendingLane lane;
-        private final HashedKey purse;
+        private final HashedKey payer;
         private final long arrival = arrivals++;
         private final int replacements;
         private long rank; // while it is ready: the lowest tip of its lane up to it
 
-        private Bid(Held held, PendingLane lane, HashedKey purse, int replacements) {
+        private Bid(MempoolEntry held, PendingLane lane, HashedKey payer, int replacements) {
             this.held = held;
             this.lane = lane;
-            this.purse = purse;
+            this.payer = payer;
             this.replacements = replacements;
         }
 
         void setReady(boolean isReady) {
             if (held.payer().isReserved()) {
-                return; // it has room of its own, and is never evicted
+                return; // it has reserved capacity, and is never evicted
             }
             if (isReady) {
                 rank = rankOf(held.body(), lane);
@@ -83,16 +82,16 @@ final class FeeMarket {
 
     private final int maxPerPayer;
     private final PayerCredit credit = new PayerCredit();
-    private final Map<HashedKey, Purse> purses = new LinkedHashMap<>(); // by the state key of the balance
+    private final Map<HashedKey, PayerBids> bidsByPayer = new LinkedHashMap<>(); // by the state key of the balance
     private final Set<Bid> parked = new LinkedHashSet<>();
 
-    /** The cheapest first, and of equal ones the newest, which is the last of its lane. */
+    /** Cheapest first; on a tie the newest, which is the last of its lane. */
     private final NavigableSet<Bid> ready =
             new TreeSet<>(Comparator.<Bid>comparingLong(bid -> bid.rank).thenComparingLong(bid -> -bid.arrival));
 
     private long arrivals;
     private long coveredPrice = Long.MAX_VALUE; // every bid covers this base price
-    private int unitsPerByte; // as of the last look at all bids
+    private int unitsPerByte; // as of the last scan of all bids
 
     FeeMarket(int maxPerPayer) {
         this.maxPerPayer = maxPerPayer;
@@ -110,9 +109,9 @@ final class FeeMarket {
         return body.fee().isPresent() ? body.fee().get().tip() : 0;
     }
 
-    /** A transaction cannot be ordered before those ahead of it in its lane, so it counts for no more than they. */
+    /** A transaction cannot be ordered before its predecessors in the lane, so it never ranks above them. */
     private static long rankOf(Transaction body, PendingLane lane) {
-        Held before = lane.held.get(body.sequence() - 1);
+        MempoolEntry before = lane.held.get(body.sequence() - 1);
         boolean isRanked =
                 before != null && before.bid != null && !before.payer().isReserved();
         return isRanked ? Math.min(before.bid.rank, tipOf(body)) : tipOf(body);
@@ -124,20 +123,20 @@ final class FeeMarket {
         return feeOf(body).max().units() / prices.units(body.resourceLimit(), transaction.size()) - tipOf(body);
     }
 
-    /** Whether a transaction may take the place of a held one with its lane and sequence number. */
-    static boolean outbids(Transaction body, Held held) {
+    /** Replace-by-fee: returns whether a transaction may replace a pending one with the same lane and sequence number. */
+    static boolean outbids(Transaction body, MempoolEntry held) {
         long tip = tipOf(held.body());
         return held.bid != null
                 && held.bid.replacements < MAX_REPLACEMENTS
                 && tipOf(body) > tip + tip / BUMP_DIVISOR
-                && body.validUntil() >= held.body().validUntil(); // or it would cancel the other for nothing
+                && body.validUntil() >= held.body().validUntil(); // or it could cancel the other at no cost
     }
 
-    /** Why the payer cannot cover a transaction beside its other pending ones; {@code replaced} may be null. */
-    Optional<Rejection> checkCover(Transaction body, Charge.Covered charge, Held replaced) {
-        Purse purse = purses.getOrDefault(charge.key(), new Purse());
-        boolean frees = replaced != null && replaced.bid.purse.equals(charge.key());
-        long committed = purse.committed - (frees ? feeOf(replaced.body()).max().units() : 0);
+    /** Returns a rejection if the payer cannot fund a transaction in addition to its pending ones; {@code replaced} may be null. */
+    Optional<Rejection> checkFunding(Transaction body, Charge.Covered charge, MempoolEntry replaced) {
+        PayerBids payer = bidsByPayer.getOrDefault(charge.key(), new PayerBids());
+        boolean frees = replaced != null && replaced.bid.payer.equals(charge.key());
+        long committed = payer.committed - (frees ? feeOf(replaced.body()).max().units() : 0);
         Amount max = feeOf(body).max();
         if (max.compareTo(charge.balance()) > 0) {
             return Optional.of(new Rejection(
@@ -147,7 +146,7 @@ final class FeeMarket {
                     Reason.SENDER_LIMIT,
                     "its payer has " + charge.balance() + ", of which pending transactions may take " + committed
                             + "; retry later"));
-        } else if (!frees && purse.bids.size() >= maxPerPayer) {
+        } else if (!frees && payer.bids.size() >= maxPerPayer) {
             return Optional.of(new Rejection(
                     Reason.SENDER_LIMIT, "the node holds " + maxPerPayer + " transactions of this payer already"));
         }
@@ -156,30 +155,31 @@ final class FeeMarket {
 
     boolean isFirm(EncodedTransaction transaction, PendingLane lane, Charge.Covered charge, Prices prices) {
         Transaction body = transaction.transaction().body();
-        Purse purse = purses.get(charge.key());
+        PayerBids payer = bidsByPayer.get(charge.key());
         return body.sequence() <= lane.readyEnd()
-                && lasts(transaction, prices)
-                && (purse == null ? 0 : purse.bids.size()) < credit.of(body.feePayer())
+                && staysValid(transaction, prices)
+                && (payer == null ? 0 : payer.bids.size()) < credit.of(body.feePayer())
                 && lane.held.headMap(body.sequence()).values().stream()
                         .allMatch(before -> before.bid != null
-                                && before.bid.purse.equals(charge.key())
-                                && lasts(before.transaction, prices));
+                                && before.bid.payer.equals(charge.key())
+                                && staysValid(before.transaction, prices));
     }
 
-    /** Whether an offer neither expires within seconds, nor is priced out by a rise of the price by half. */
-    private static boolean lasts(EncodedTransaction transaction, Prices prices) {
+    /** Returns whether an offer neither expires within seconds nor becomes underpriced by a 50% price rise. */
+    private static boolean staysValid(EncodedTransaction transaction, Prices prices) {
         return transaction.transaction().body().validUntil() - prices.time().toEpochMilli() >= MIN_FIRM_LIFETIME_MS
                 && maxBasePrice(transaction, prices) >= prices.basePrice() + prices.basePrice() / 2;
     }
 
     /**
-     * What must go to free a place and some bytes for a firm offer: parked transactions first, then those that pay less.
+     * Selects the transactions to evict to free a slot and the given bytes for a firm offer: parked ones first, then cheaper
+     * ones.
      *
-     * @return none when those do not suffice
+     * @return an empty list if these do not suffice
      */
-    List<Held> victimsFor(Transaction body, PendingLane lane, long bytes) {
+    List<MempoolEntry> victimsFor(Transaction body, PendingLane lane, long bytes) {
         long rank = rankOf(body, lane);
-        List<Held> victims = new ArrayList<>();
+        List<MempoolEntry> victims = new ArrayList<>();
         long missing = bytes;
         for (Set<Bid> bids : List.of(parked, ready)) {
             for (Bid bid : bids) {
@@ -199,50 +199,50 @@ final class FeeMarket {
     }
 
     /** Counts a transaction before it enters its lane; {@code replaced} may be null. */
-    void add(Held held, PendingLane lane, Prices prices, Held replaced) {
+    void add(MempoolEntry held, PendingLane lane, Prices prices, MempoolEntry replaced) {
         HashedKey key = prices.balanceKey(held.body().feePayer());
         held.bid = new Bid(held, lane, key, replaced == null ? 0 : replaced.bid.replacements + 1);
         held.bid.setReady(false);
-        Purse purse = purses.computeIfAbsent(key, none -> new Purse());
-        purse.bids.add(held.bid);
-        purse.committed += feeOf(held.body()).max().units();
+        PayerBids payer = bidsByPayer.computeIfAbsent(key, none -> new PayerBids());
+        payer.bids.add(held.bid);
+        payer.committed += feeOf(held.body()).max().units();
         coveredPrice = Math.min(coveredPrice, maxBasePrice(held.transaction, prices));
     }
 
-    /** Forgets a transaction that is not ready any more. */
+    /** Removes a transaction that is no longer ready. */
     void remove(Bid bid) {
         parked.remove(bid);
-        Purse purse = purses.get(bid.purse);
-        purse.bids.remove(bid);
-        purse.committed -= feeOf(bid.held.body()).max().units();
-        if (purse.bids.isEmpty()) {
-            purses.remove(bid.purse);
+        PayerBids payer = bidsByPayer.get(bid.payer);
+        payer.bids.remove(bid);
+        payer.committed -= feeOf(bid.held.body()).max().units();
+        if (payer.bids.isEmpty()) {
+            bidsByPayer.remove(bid.payer);
         }
     }
 
     /**
-     * What the price has risen above, and the newest transactions of payers whose balance no longer covers all.
+     * Returns the underpriced transactions, and the newest transactions of payers whose balance no longer covers all of theirs.
      *
      * @param changed whether the value of a state key may have changed
      */
-    Set<Held> unpayable(Prices prices, StateReads state, Predicate<HashedKey> changed) {
+    Set<MempoolEntry> unpayable(Prices prices, StateReads state, Predicate<HashedKey> changed) {
         int perByte = prices.tariff().terms().unitsPerByte();
         boolean isDearer = prices.basePrice() > coveredPrice || perByte != unitsPerByte;
         unitsPerByte = perByte;
         coveredPrice = isDearer ? Long.MAX_VALUE : coveredPrice;
-        Set<Held> unpayable = new LinkedHashSet<>();
-        purses.forEach((key, purse) -> {
-            long left = changed.test(key) ? TokenBalances.get(state, key).units() : purse.committed;
-            if (isDearer || left < purse.committed) {
-                collectUnpayable(purse, left, prices, unpayable);
+        Set<MempoolEntry> unpayable = new LinkedHashSet<>();
+        bidsByPayer.forEach((key, payer) -> {
+            long left = changed.test(key) ? TokenBalances.get(state, key).units() : payer.committed;
+            if (isDearer || left < payer.committed) {
+                collectUnpayable(payer, left, prices, unpayable);
             }
         });
         return unpayable;
     }
 
-    private void collectUnpayable(Purse purse, long balance, Prices prices, Set<Held> unpayable) {
+    private void collectUnpayable(PayerBids payer, long balance, Prices prices, Set<MempoolEntry> unpayable) {
         long left = balance;
-        for (Bid bid : purse.bids) {
+        for (Bid bid : payer.bids) {
             long max = feeOf(bid.held.body()).max().units();
             long covered = maxBasePrice(bid.held.transaction, prices);
             if (max > left || covered < prices.basePrice()) {
@@ -255,18 +255,18 @@ final class FeeMarket {
     }
 
     /**
-     * How many ready transactions would be ordered before one.
+     * Returns the number of ready transactions that would be ordered before the given one.
      *
-     * @param inTurns how many would if all had its tip
+     * @param aheadAtEqualTip that number if all had the same tip
      */
-    int ahead(Transaction body, int inTurns) {
+    int ahead(Transaction body, int aheadAtEqualTip) {
         long tip = tipOf(body);
         int higher = 0;
-        int equal = tip == 0 ? inTurns : 0;
+        int equal = tip == 0 ? aheadAtEqualTip : 0;
         for (Bid bid : ready.descendingSet()) {
             if (bid.rank > tip && higher < MAX_COUNTED) {
                 higher++;
-            } else if (bid.rank == tip && equal < inTurns) {
+            } else if (bid.rank == tip && equal < aheadAtEqualTip) {
                 equal++;
             } else {
                 break;
@@ -275,7 +275,7 @@ final class FeeMarket {
         return higher == MAX_COUNTED ? ready.size() : higher + equal;
     }
 
-    /** Sorts by tip transactions that are in the order of their lanes. Lanes keep their order, and so do equal tips. */
+    /** Stably sorts transactions by tip. The input must be in lane order, which is preserved. */
     static List<EncodedTransaction> byTip(List<EncodedTransaction> transactions) {
         record Ranked(EncodedTransaction transaction, long rank) {}
         Map<PendingLane.Key, Long> lowest = new HashMap<>();

@@ -12,90 +12,90 @@ import org.tallystick.internal.execution.FeeRules;
 import org.tallystick.internal.execution.FeeRules.Charge;
 import org.tallystick.internal.execution.FeeRules.Prices;
 import org.tallystick.internal.lifecycle.LedgerClock;
-import org.tallystick.internal.mempool.PeerConduct.Treatment;
+import org.tallystick.internal.mempool.PeerSpamLimiter.Treatment;
 import org.tallystick.internal.peers.PeerNetwork;
 import org.tallystick.model.Genesis;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.Transaction;
 
 /**
- * The first and cheapest check on a ledger with fees. It turns away what cannot pay after a few reads of the state: without a
- * signature, a queue or the mempool's lock. Safe for use by several threads.
+ * The first and cheapest admission check on a ledger with fees. Rejects transactions that cannot pay after a few state reads,
+ * without signature verification, queueing or the mempool's lock. Thread-safe.
  */
-final class FeeScreen {
-    /** A node whose last block is older may be far behind, so that all new accounts look empty. It reports no peer then. */
-    private static final long CURRENT_MS = 5_000;
+final class FeeFilter {
+    /** A node whose last block is older than this may lag so far that all new accounts look empty, so it penalizes no peer. */
+    private static final long MAX_HEAD_AGE_MS = 5_000;
 
     private final FeeRules rules;
     private final FinalChain chain;
     private final LedgerClock clock;
     private final PeerNetwork peerNetwork;
-    private final PeerConduct conduct = new PeerConduct();
+    private final PeerSpamLimiter peerLimiter = new PeerSpamLimiter();
 
-    FeeScreen(FeeRules rules, FinalChain chain, LedgerClock clock, PeerNetwork peerNetwork) {
+    FeeFilter(FeeRules rules, FinalChain chain, LedgerClock clock, PeerNetwork peerNetwork) {
         this.rules = rules;
         this.chain = chain;
         this.clock = clock;
         this.peerNetwork = peerNetwork;
     }
 
-    /** Why a transaction cannot pay. Empty also if its sequence number is used: it may be final, and have paid. */
+    /** Returns a rejection if a transaction cannot pay. Empty if its sequence number is used, since it may be final and paid. */
     Optional<Rejection> check(Transaction body) {
         BlockState head = chain.head();
-        // Its call stands for its size, which only encoding would tell.
-        if (rules.assess(body, body.call().size(), Prices.of(head, clock.now()), head) instanceof Charge.Refused refused
+        // The call size approximates the transaction size, which would require encoding.
+        if (rules.assess(body, body.call().size(), Prices.of(head, clock.now()), head) instanceof Charge.Rejected refused
                 && AccountValidator.nextSequence(head, body.sender(), body.lane()) <= body.sequence()) {
             return Optional.of(new Rejection(
-                    MempoolGate.reasonOf(refused.violation()),
+                    MempoolPolicy.reasonOf(refused.violation()),
                     refused.violation().message()));
         }
         return Optional.empty();
     }
 
     /**
-     * Whether a peer's transaction is worth verifying. One that no block could hold counts against the peer; one that comes
-     * late or early, or finds no room, does not.
+     * Returns whether a peer's transaction is worth verifying. One that no block could include counts against the peer; one
+     * that is late, early or over capacity does not.
      *
-     * @param further the mempool's other checks, made only if it can pay
+     * @param further the remaining mempool checks, run only if the transaction can pay
      */
     boolean passes(NodeId from, EncodedTransaction transaction, Supplier<Optional<Rejection>> further) {
         BlockState head = chain.head();
         Transaction body = transaction.transaction().body();
-        if (!(rules.assess(body, transaction.size(), Prices.of(head, clock.now()), head) instanceof Charge.Refused)) {
-            Optional<Rejection> objection = further.get();
-            if (objection.isEmpty() || objection.get().isTransient() || isUntimely(objection.get())) {
-                return objection.isEmpty();
+        if (!(rules.assess(body, transaction.size(), Prices.of(head, clock.now()), head) instanceof Charge.Rejected)) {
+            Optional<Rejection> rejection = further.get();
+            if (rejection.isEmpty() || rejection.get().isTransient() || isUntimely(rejection.get())) {
+                return rejection.isEmpty();
             }
         }
-        if (!isValidator(from) && !isCandidate(from, head)) { // a race that an attacker stages must not cut these off
-            conduct.sentUnpaid(from, transaction.size(), clock.steady());
+        if (!isValidator(from) && !isCandidate(from, head)) { // a race staged by an attacker must not mute these
+            peerLimiter.recordUnpaid(from, transaction.size(), clock.monotonicMillis());
         }
         return false;
     }
 
-    /** Any sender can have an honest peer pass these on, and pay nothing. */
-    private static boolean isUntimely(Rejection objection) {
-        return switch (objection.reason()) {
+    /** Any sender can make an honest peer relay these at no cost. */
+    private static boolean isUntimely(Rejection rejection) {
+        return switch (rejection.reason()) {
             case SEQUENCE_USED, EXPIRED, VALID_TOO_LONG -> true;
             default -> false;
         };
     }
 
-    /** A candidate whose transactions are not read cannot sign a round, and is never elected. */
+    /** A muted candidate cannot sign a round, and would never be elected. */
     private static boolean isCandidate(NodeId peer, BlockState head) {
         return BuiltInContracts.staking().isElectable(head.of(Genesis.STAKING_CONTRACT), peer);
     }
 
-    void sentForged(NodeId from) {
-        conduct.sentForged(from, clock.steady());
+    void onInvalidSignature(NodeId from) {
+        peerLimiter.recordInvalidSignature(from, clock.monotonicMillis());
     }
 
-    /** Whether to read a peer's next transaction. Reports a peer that keeps sending while it is muted. Never blocks. */
-    boolean listensTo(NodeId peer, int size) {
-        Treatment treatment = conduct.treat(peer, size, clock.steady());
+    /** Returns whether to read a peer's next transaction. Penalizes a peer that continues to send while muted. Never blocks. */
+    boolean acceptsFrom(NodeId peer, int size) {
+        Treatment treatment = peerLimiter.decide(peer, size, clock.monotonicMillis());
         if (treatment == Treatment.REPORT
                 && !isValidator(peer)
-                && clock.now() - chain.head().header().timestamp() < CURRENT_MS) {
+                && clock.now() - chain.head().header().timestamp() < MAX_HEAD_AGE_MS) {
             peerNetwork.penalize(peer, "a flood of transactions that cannot pay");
         }
         return treatment == Treatment.READ;

@@ -1,36 +1,36 @@
 package org.tallystick.internal.mempool;
 
-/** Counts the transactions that the mempool holds of one party, and of all parties that it is part of. */
-final class Holdings {
-    /** What a transaction that waits takes of the heap beside its encoding: its decoded form, and its places in maps. */
+/** Hierarchical counters of one party's mempool usage. Updates propagate to the parent counters. */
+final class MempoolUsage {
+    /** Heap overhead of a pending transaction in addition to its encoding: its decoded objects and map entries. */
     static final int HEAP_OVERHEAD = 800;
 
-    private final Holdings whole;
+    private final MempoolUsage parent;
     private int count;
     private long bytes;
     private int ready;
     private long readyBytes;
 
-    /** @param whole what this is a part of, or null */
-    Holdings(Holdings whole) {
-        this.whole = whole;
+    /** @param parent the parent counters, or null */
+    MempoolUsage(MempoolUsage parent) {
+        this.parent = parent;
     }
 
     /** Adds ({@code +1}) or removes ({@code -1}) a transaction that is not ready. */
-    void hold(int change, int size) {
+    void adjust(int change, int size) {
         count += change;
         bytes += (long) change * size;
-        if (whole != null) {
-            whole.hold(change, size);
+        if (parent != null) {
+            parent.adjust(change, size);
         }
     }
 
     /** Counts a held transaction as ready ({@code +1}), or no longer ({@code -1}). */
-    void makeReady(int change, int size) {
+    void adjustReady(int change, int size) {
         ready += change;
         readyBytes += (long) change * size;
-        if (whole != null) {
-            whole.makeReady(change, size);
+        if (parent != null) {
+            parent.adjustReady(change, size);
         }
     }
 
@@ -42,7 +42,7 @@ final class Holdings {
         return bytes;
     }
 
-    /** How many could be ordered now. */
+    /** Returns the number of transactions that could be ordered now. */
     int ready() {
         return ready;
     }
@@ -51,7 +51,7 @@ final class Holdings {
         return readyBytes;
     }
 
-    /** How many wait behind a gap in their lane. */
+    /** Returns the number of transactions behind a sequence gap in their lane. */
     int parked() {
         return count - ready;
     }
@@ -60,7 +60,7 @@ final class Holdings {
         return bytes - readyBytes;
     }
 
-    /** About what the transactions take of the heap. */
+    /** Returns the approximate heap usage in bytes. */
     long heapBytes() {
         return bytes() + (long) count() * HEAP_OVERHEAD;
     }

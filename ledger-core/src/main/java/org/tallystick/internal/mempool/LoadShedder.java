@@ -4,30 +4,32 @@ import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * Detects overload of the ledger. Compares what waits for a block with how much has become final lately: when it would wait
- * longer than 0.15 s, and than three of the blocks of an engine that takes its time between them, an application does
- * better to hear so at once than to wait ever longer. How long a block then takes to become final is the engine's affair.
- * After a second in which no more than that was waiting, a burst is taken in, as what became final lately may be all that
- * was wanted. While nothing becomes final at all, no more than that waits either: a ledger that is overwhelmed would
- * otherwise take in the most when it can do the least, and delay all senders for as long as it takes to come through it.
- * Told by one thread, asked by any.
+ * Load shedder: applies backpressure by comparing the pending transactions with recent throughput. A new transaction is
+ * rejected immediately if its expected wait for a block exceeds 0.15 s plus three of the engine's block intervals. The time
+ * that a block then needs to become final is not counted.
+ *
+ * <p>After a second without overload a burst is admitted, since recent throughput may only reflect low demand. The limit also
+ * applies while nothing becomes final. Otherwise an overloaded ledger would admit the most when it can process the least, and
+ * delay all senders until it recovers.
+ *
+ * <p>Updated by a single thread; may be queried from any thread.
  */
 public final class LoadShedder {
-    /** This many may always wait, so that an idle ledger rejects nothing. */
-    static final int FEW = 256;
+    /** Queue size that is always allowed, so that an idle ledger rejects nothing. */
+    static final int MIN_QUEUE_SIZE = 256;
 
-    /** This many may wait in a burst, and while nothing becomes final. */
-    static final int BURST = 1_024;
+    /** Queue size allowed during a burst, and while nothing becomes final. */
+    static final int BURST_QUEUE_SIZE = 1_024;
 
-    private static final double LONGEST_WAIT_S = 0.15;
-    private static final int BLOCKS = 3;
-    private static final long LONGEST_BURST_NANOS = 500_000_000L;
-    private static final long CALM_NANOS = 1_000_000_000L;
-    private static final double MEMORY_S = 1;
+    private static final double MAX_WAIT_SECONDS = 0.15;
+    private static final int MAX_WAIT_BLOCKS = 3;
+    private static final long MAX_BURST_NANOS = 500_000_000L;
+    private static final long BURST_COOLDOWN_NANOS = 1_000_000_000L;
+    private static final double RATE_WINDOW_SECONDS = 1;
 
-    /** The rate at some moment; replaced as a whole, so that who asks sees numbers that belong together. */
+    /** A throughput sample. Replaced atomically, so that readers see consistent values. */
     private record Rate(long atNanos, double perSecond, double waitSeconds) {
-        double most() {
+        double maxQueueSize() {
             return perSecond * waitSeconds;
         }
     }
@@ -35,40 +37,40 @@ public final class LoadShedder {
     private final LongSupplier nanoTime;
     private final IntSupplier blockIntervalMillis;
     private volatile Rate rate;
-    private volatile long lastTooMuch; // these two are set by any caller; at worst a burst begins a moment late
-    private volatile long burstBegan;
+    private volatile long lastOverloadedAt; // both are written by any caller; at worst a burst starts slightly late
+    private volatile long burstStartedAt;
 
-    /** With the node's clock, and what {@link org.tallystick.spi.consensus.ConsensusEngine#blockIntervalMillis} says. */
+    /** Takes the node's clock and the engine's {@link org.tallystick.spi.consensus.ConsensusEngine#blockIntervalMillis}. */
     public LoadShedder(LongSupplier nanoTime, IntSupplier blockIntervalMillis) {
         this.nanoTime = nanoTime;
         this.blockIntervalMillis = blockIntervalMillis;
         long now = nanoTime.getAsLong();
-        this.rate = new Rate(now - (long) (2e9 * MEMORY_S), 0, 0); // nothing became final lately
-        this.lastTooMuch = now - 2 * CALM_NANOS;
-        this.burstBegan = lastTooMuch;
+        this.rate = new Rate(now - (long) (2e9 * RATE_WINDOW_SECONDS), 0, 0); // no recent throughput
+        this.lastOverloadedAt = now - 2 * BURST_COOLDOWN_NANOS;
+        this.burstStartedAt = lastOverloadedAt;
     }
 
-    void becameFinal(int transactions) {
+    void onFinalized(int transactions) {
         Rate before = rate;
         long now = nanoTime.getAsLong();
         double seconds = Math.max(1e-3, (now - before.atNanos) / 1e9);
-        double weight = Math.min(1, seconds / MEMORY_S);
+        double weight = Math.min(1, seconds / RATE_WINDOW_SECONDS);
         double perSecond = before.perSecond + weight * (transactions / seconds - before.perSecond);
-        rate = new Rate(now, perSecond, LONGEST_WAIT_S + BLOCKS * blockIntervalMillis.getAsInt() / 1e3);
+        rate = new Rate(now, perSecond, MAX_WAIT_SECONDS + MAX_WAIT_BLOCKS * blockIntervalMillis.getAsInt() / 1e3);
     }
 
     /** Whether a transaction behind this many others would wait too long. */
-    boolean isTooMuch(int waiting) {
+    boolean isOverloaded(int waiting) {
         Rate lately = rate;
-        if (waiting < FEW || waiting <= lately.most()) {
+        if (waiting < MIN_QUEUE_SIZE || waiting <= lately.maxQueueSize()) {
             return false;
         }
         long now = nanoTime.getAsLong();
-        if (now - lastTooMuch > CALM_NANOS) {
-            burstBegan = now;
+        if (now - lastOverloadedAt > BURST_COOLDOWN_NANOS) {
+            burstStartedAt = now;
         }
-        lastTooMuch = now;
-        boolean moving = (now - lately.atNanos) / 1e9 < MEMORY_S;
-        return waiting >= BURST || (moving && now - burstBegan > LONGEST_BURST_NANOS);
+        lastOverloadedAt = now;
+        boolean moving = (now - lately.atNanos) / 1e9 < RATE_WINDOW_SECONDS;
+        return waiting >= BURST_QUEUE_SIZE || (moving && now - burstStartedAt > MAX_BURST_NANOS);
     }
 }

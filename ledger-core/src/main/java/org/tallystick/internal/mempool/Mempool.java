@@ -21,9 +21,9 @@ import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.execution.AccountValidator;
 import org.tallystick.internal.execution.FeeRules.Prices;
-import org.tallystick.internal.execution.Payers;
-import org.tallystick.internal.mempool.MempoolGate.Verdict;
-import org.tallystick.internal.mempool.MempoolShares.Held;
+import org.tallystick.internal.execution.PayerResolver;
+import org.tallystick.internal.mempool.MempoolPolicy.Verdict;
+import org.tallystick.internal.mempool.MempoolFairShares.MempoolEntry;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.StateReads;
 import org.tallystick.model.AccountId;
@@ -32,66 +32,67 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.Transaction;
 
 /**
- * The transactions that have been accepted and are not final. They leave when they, or others with their sequence numbers,
- * are final, or when no block may include them. Bounded by {@link MempoolLimits} and shared by payer ({@link MempoolShares});
- * at a bound new ones are rejected, unless they outbid others in the {@link FeeMarket}. Safe for use by several threads.
+ * The mempool: accepted transactions that are not yet final. A transaction is removed when it, or another with its sequence
+ * number, is final, or when no block may include it. Bounded by {@link MempoolLimits} and shared fairly among payers
+ * ({@link MempoolFairShares}). At a limit, new transactions are rejected unless they outbid others in the {@link FeeMarket}.
+ * Thread-safe.
  */
 public final class Mempool {
     /** The result of offering a transaction. */
     public sealed interface Admission {
-        /** It is held now, in place of the {@code displaced}; {@code ready} when it could be ordered at once. */
+        /** The transaction was added, evicting the {@code displaced} ones; {@code ready} if it can be ordered immediately. */
         record Added(boolean ready, List<Dropped> displaced) implements Admission {
             public Added(boolean ready) {
                 this(ready, List.of());
             }
         }
 
-        /** It was held already. */
+        /** The transaction was already in the mempool. */
         record Known() implements Admission {}
 
-        /** It is not held. */
+        /** The transaction was rejected. */
         record Rejected(Rejection rejection) implements Admission {}
     }
 
     /**
-     * A transaction that was let go without having become final, and why.
+     * A transaction that was removed without becoming final, with the reason.
      *
-     * @param forGood false when it may become valid again, so that a node which still holds it may yet include it
+     * @param isPermanent false if it may become valid again, in which case another node may still include it
      */
-    public record Dropped(EncodedTransaction transaction, String reason, boolean forGood) {}
+    public record Dropped(EncodedTransaction transaction, String reason, boolean isPermanent) {}
 
-    private static final int MAX_LEFT_OUT = 10_000;
-    private static final long GIVE_AGAIN_MS = 10_000;
+    private static final int MAX_EXCLUDED = 10_000;
+    private static final long OVERDUE_RETRY_MS = 10_000;
     private static final String OVER_QUOTA =
             "its payer's quota was used up while it waited; send the same transaction again when the quota has refilled";
     private static final String UNPAYABLE =
             "the price rose above its offer, or its payer's balance fell, while it waited";
-    private static final String NO_ROOM_TO_PARK =
+    private static final String PARKING_LIMIT_EXCEEDED =
             "an earlier transaction of its lane was dropped, and too many wait for earlier ones; send both again";
 
     private final FeeMarket market;
-    private final MempoolGate gate;
+    private final MempoolPolicy policy;
     private final AccountValidator rules;
-    private final Payers payers;
-    private final MempoolShares shares;
-    private final Map<Hash, Held> byId = new HashMap<>();
-    private final Map<Hash, Held> byLeaf = new HashMap<>();
+    private final PayerResolver payers;
+    private final MempoolFairShares shares;
+    private final Map<Hash, MempoolEntry> byId = new HashMap<>();
+    private final Map<Hash, MempoolEntry> byLeaf = new HashMap<>();
     private final Map<PendingLane.Key, PendingLane> lanes = new LinkedHashMap<>(); // in order of arrival
-    private final Map<Hash, String> leftOut = new LinkedHashMap<>(); // why, by id; the oldest first
+    private final Map<Hash, String> excluded = new LinkedHashMap<>(); // exclusion reasons by id, oldest first
     private int organisations = 1; // as of the last transaction that was offered
     private long earliestExpiry = Long.MAX_VALUE; // a lower bound
 
     /** For a ledger on which all transactions have one payer. */
     public Mempool(MempoolLimits limits, AccountValidator rules) {
-        this(limits, rules, Payers.NONE);
+        this(limits, rules, PayerResolver.NONE);
     }
 
-    public Mempool(MempoolLimits limits, AccountValidator rules, Payers payers) {
+    public Mempool(MempoolLimits limits, AccountValidator rules, PayerResolver payers) {
         this.rules = rules;
         this.payers = payers;
-        this.shares = new MempoolShares(limits, payers.hasMembers());
+        this.shares = new MempoolFairShares(limits, payers.hasMembers());
         this.market = new FeeMarket(limits.maxPerSender());
-        this.gate = new MempoolGate(limits, rules, payers, shares, market, leftOut);
+        this.policy = new MempoolPolicy(limits, rules, payers, shares, market, excluded);
     }
 
     /** Offers a transaction that has come from a peer or a discarded block. */
@@ -100,13 +101,13 @@ public final class Mempool {
     }
 
     /**
-     * Offers a transaction whose signatures are good.
+     * Offers a transaction whose signatures are verified.
      *
      * @param isOwn whether it comes from this node's application or clients
-     * @param head gives the state after the last final block; asked while the pool is locked, so that no block can become
-     *     final unnoticed between the look at the state and the change of the pool
-     * @param now the present, or the last block's time if that is later
-     * @param since milliseconds on a clock that never jumps, for {@link #overdue} and {@link #heldSince}
+     * @param head supplies the last final state; called under the mempool's lock, so that no commit is missed between reading
+     *     the state and updating the mempool
+     * @param now the current time, or the last block's timestamp if that is later
+     * @param since monotonic milliseconds, for {@link #overdue} and {@link #heldSince}
      */
     public synchronized Admission add(
             EncodedTransaction transaction, boolean isOwn, Supplier<? extends StateReads> head, long now, long since) {
@@ -115,12 +116,12 @@ public final class Mempool {
             return new Admission.Known();
         }
         Transaction body = transaction.transaction().body();
-        Verdict offer = judge(transaction, isOwn, state, now, since);
+        Verdict offer = evaluate(transaction, isOwn, state, now, since);
         if (offer.rejection() != null) {
             return new Admission.Rejected(offer.rejection());
         }
         List<Dropped> displaced = offer.prices() == null ? List.of() : displace(offer);
-        Held held = shares.add(transaction, offer.payer(), since);
+        MempoolEntry held = shares.add(transaction, offer.payer(), since);
         if (offer.prices() != null) {
             market.add(held, offer.lane(), offer.prices(), offer.replaced());
         }
@@ -132,62 +133,62 @@ public final class Mempool {
         return new Admission.Added(body.sequence() < offer.lane().readyEnd(), displaced);
     }
 
-    /** Other nodes may still hold what is displaced here, so it may yet become final. */
+    /** Other nodes may still hold the evicted transactions, so they may still become final. */
     private List<Dropped> displace(Verdict verdict) {
         List<Dropped> dropped = new ArrayList<>();
-        for (Held outbid : verdict.evicted()) {
+        for (MempoolEntry outbid : verdict.evicted()) {
             dropped.add(new Dropped(
                     outbid.transaction, "the mempool was full, and another transaction offered more", false));
         }
-        dropped.addAll(remove(verdict.evicted(), this::forget)); // no fault of their payers
-        Held replaced = verdict.replaced();
+        dropped.addAll(remove(verdict.evicted(), this::discard)); // not counted against their payers
+        MempoolEntry replaced = verdict.replaced();
         if (replaced != null) {
             verdict.lane().remove(replaced.sequence());
-            forgetUnpaid(replaced);
+            discardUnpaid(replaced);
             dropped.add(new Dropped(replaced.transaction, "a transaction with a higher tip replaced it", false));
         }
         return dropped;
     }
 
-    /** Why {@link #add} would reject a transaction even if its signatures are good; empty also for one that is held. */
-    synchronized Optional<Rejection> objection(
+    /** Returns why {@link #add} would reject a transaction even with valid signatures; also empty if it is already present. */
+    synchronized Optional<Rejection> precheck(
             EncodedTransaction transaction, Supplier<? extends StateReads> head, long now, long since) {
         return byId.containsKey(transaction.id())
                 ? Optional.empty()
                 : Optional.ofNullable(
-                        judge(transaction, false, head.get(), now, since).rejection());
+                        evaluate(transaction, false, head.get(), now, since).rejection());
     }
 
-    /** Whether {@link #add} would take a transaction if its signatures are good; far cheaper than checking those. */
+    /** Returns whether {@link #add} would accept a transaction with valid signatures; far cheaper than verifying them. */
     synchronized boolean wouldAdd(
             EncodedTransaction transaction, Supplier<? extends StateReads> head, long now, long since) {
         return !byId.containsKey(transaction.id())
-                && judge(transaction, false, head.get(), now, since).rejection() == null;
+                && evaluate(transaction, false, head.get(), now, since).rejection() == null;
     }
 
-    /** Counts a transaction that {@link #wouldAdd} passed and {@link #add} rejected: a whole batch can race for one place. */
-    synchronized void verifiedInVain(Payer payer, AccountId sender) {
-        shares.leftUnpaid(payer, sender);
+    /** Records a transaction that {@link #wouldAdd} passed but {@link #add} rejected: an entire batch can race for one slot. */
+    synchronized void recordWastedVerification(Payer payer, AccountId sender) {
+        shares.recordUnpaid(payer, sender);
     }
 
-    /** The same with the credit of the account that would have paid its fee. */
-    synchronized void verifiedInVain(Payer payer, Transaction body) {
-        verifiedInVain(payer, body.sender());
+    /** Overload that also reduces the credit of the account that would have paid the fee. */
+    synchronized void recordWastedVerification(Payer payer, Transaction body) {
+        recordWastedVerification(payer, body.sender());
         if (body.fee().isPresent()) {
-            market.credit().leftUnpaid(body.feePayer());
+            market.credit().recordUnpaid(body.feePayer());
         }
     }
 
-    private Verdict judge(EncodedTransaction transaction, boolean isOwn, StateReads state, long now, long since) {
+    private Verdict evaluate(EncodedTransaction transaction, boolean isOwn, StateReads state, long now, long since) {
         organisations = payers.organisations(state);
         PendingLane lane = lanes.get(PendingLane.Key.of(transaction));
-        return gate.judge(transaction, lane, isOwn, state, organisations, now, since);
+        return policy.evaluate(transaction, lane, isOwn, state, organisations, now, since);
     }
 
     /**
-     * The transactions that could be ordered now: a list for each payer, reserved ones first, with at most {@code max}
-     * each. Within a list the accounts take turns; lanes are in order of arrival, and a lane in order of sequence.
-     * With fees, higher tips go before all that.
+     * Returns the ready transactions as one list per payer, reserved payers first, with at most {@code max} each. Within a
+     * list, accounts are interleaved round-robin, lanes are in arrival order, and each lane is in sequence order. With fees,
+     * higher tips take precedence.
      */
     public synchronized List<List<EncodedTransaction>> candidates(int max) {
         if (payers.fees().isEmpty()) {
@@ -198,30 +199,30 @@ public final class Mempool {
                 .toList();
     }
 
-    /** Whether several organisations have sent transactions lately, even if only one has some pending now. */
+    /** Returns whether several organisations have sent transactions recently, even if only one has any pending. */
     public synchronized boolean isContended() {
         return shares.isContended();
     }
 
-    /** See {@link MempoolShares#ahead}. */
+    /** See {@link MempoolFairShares#ahead}. */
     synchronized int ahead(Payer payer, AccountId sender, int unchecked) {
         return shares.ahead(payer, sender, unchecked);
     }
 
-    /** The same for a transaction, which with a fee goes before those with a lower tip. */
+    /** Overload that accounts for the transaction's tip, which puts it ahead of lower tips. */
     synchronized int ahead(Payer payer, Transaction body, int unchecked) {
-        int inTurns = ahead(payer, body.sender(), unchecked);
-        return body.fee().isPresent() ? market.ahead(body, inTurns) : inTurns;
+        int aheadAtEqualTip = ahead(payer, body.sender(), unchecked);
+        return body.fee().isPresent() ? market.ahead(body, aheadAtEqualTip) : aheadAtEqualTip;
     }
 
     /**
-     * Forgets what has become final, and what can no longer become so.
+     * Removes finalized transactions, and those that can no longer become final.
      *
-     * @param transactions those of newly final blocks, in order
+     * @param transactions the transactions of newly final blocks, in order
      * @param time the last block's timestamp
-     * @return what was dropped
+     * @return the dropped transactions
      */
-    public synchronized List<Dropped> becameFinal(Collection<EncodedTransaction> transactions, long time) {
+    public synchronized List<Dropped> onFinalized(Collection<EncodedTransaction> transactions, long time) {
         List<Dropped> dropped = new ArrayList<>();
         Set<PendingLane.Key> touched = new HashSet<>();
         for (EncodedTransaction transaction : transactions) {
@@ -229,15 +230,15 @@ public final class Mempool {
             PendingLane lane = lanes.get(key);
             if (lane != null) {
                 long sequence = transaction.transaction().body().sequence();
-                Held own = lane.held.get(sequence);
+                MempoolEntry own = lane.held.get(sequence);
                 if (own != null && !own.transaction.id().equals(transaction.id())) {
                     dropped.add(new Dropped(own.transaction, "another transaction took its sequence number", true));
-                    verifiedInVain(own.payer(), own.body());
+                    recordWastedVerification(own.payer(), own.body());
                 } else if (own != null && own.bid != null) {
-                    market.credit().paid(own.body().feePayer());
+                    market.credit().recordPaid(own.body().feePayer());
                 }
-                lane.passed(sequence);
-                forget(own);
+                lane.markUsed(sequence);
+                discard(own);
                 touched.add(key);
             }
         }
@@ -253,10 +254,10 @@ public final class Mempool {
     }
 
     /**
-     * Continues from a state that was not reached block by block. Sequence numbers that have been used by then may have
-     * been used by what is held here, or by others: this node cannot tell.
+     * Resumes from a state that was not reached block by block, such as a snapshot. This node cannot determine whether its own
+     * pending transactions or others consumed the used sequence numbers.
      *
-     * @return what had such a number, and is not held any more
+     * @return the removed transactions with used sequence numbers
      */
     public synchronized List<EncodedTransaction> skipTo(StateReads state) {
         List<EncodedTransaction> passed = new ArrayList<>();
@@ -268,12 +269,12 @@ public final class Mempool {
             long next = AccountValidator.nextSequence(
                     state, entry.getKey().account(), entry.getKey().lane());
             if (next > lane.expected()) {
-                for (Held held : List.copyOf(lane.held.headMap(next).values())) {
+                for (MempoolEntry held : List.copyOf(lane.held.headMap(next).values())) {
                     lane.remove(held.sequence());
-                    forget(held);
+                    discard(held);
                     passed.add(held.transaction);
                 }
-                lane.passed(next - 1);
+                lane.markUsed(next - 1);
             }
             if (lane.held.isEmpty()) {
                 all.remove();
@@ -282,13 +283,13 @@ public final class Mempool {
         return passed;
     }
 
-    /** Drops what may no longer be included at a time. */
+    /** Drops the transactions that have expired at the given time. */
     public synchronized List<Dropped> dropExpired(long time) {
         if (earliestExpiry >= time) {
             return List.of();
         }
         earliestExpiry = Long.MAX_VALUE;
-        return keepOnly("it expired before a block included it", true, held -> {
+        return retainOnly("it expired before a block included it", true, held -> {
             long validUntil = held.body().validUntil();
             earliestExpiry = validUntil < time ? earliestExpiry : Math.min(earliestExpiry, validUntil);
             return validUntil >= time;
@@ -296,11 +297,11 @@ public final class Mempool {
     }
 
     /**
-     * Drops what some accounts have signed with keys that they no longer have, or may no longer write. Calls that may rest
-     * on an exemption from admission are checked for every sender.
+     * Drops transactions of changed accounts that have replaced their keys or lost write permission. Calls that may rely on an
+     * admission exemption are checked for every sender.
      */
-    public synchronized List<Dropped> dropForeign(Predicate<AccountId> changed, StateReads state) {
-        return keepOnly(
+    public synchronized List<Dropped> dropUnauthorized(Predicate<AccountId> changed, StateReads state) {
+        return retainOnly(
                 "its account has other keys now, or is no longer admitted",
                 true,
                 held -> !(changed.test(held.body().sender())
@@ -310,29 +311,33 @@ public final class Mempool {
                                 .isEmpty());
     }
 
-    private static boolean mayBeExempt(Held held) {
+    private static boolean mayBeExempt(MempoolEntry held) {
         ContractId contract = held.body().contract();
         return held.payer().purpose() != Payer.Purpose.CALLS
                 || contract.equals(RegistryContract.ID)
                 || contract.equals(AttachmentsContract.ID);
     }
 
-    /** Drops what new parameters no longer allow, so that no sender waits for it. */
-    public synchronized List<Dropped> dropUnfit(Predicate<EncodedTransaction> fits) {
-        return keepOnly("the ledger's parameters no longer allow it", true, held -> fits.test(held.transaction));
+    /** Drops transactions that new parameters no longer allow, so that their senders stop waiting. */
+    public synchronized List<Dropped> dropDisallowed(Predicate<EncodedTransaction> fits) {
+        return retainOnly("the ledger's parameters no longer allow it", true, held -> fits.test(held.transaction));
     }
 
-    /** Drops what is valid beyond a time in milliseconds, and so too long for a block now. It may fit a later block. */
+    /**
+     * Drops transactions that are valid beyond the given time in milliseconds, and thus exceed the maximum lifetime. They may
+     * fit a later block.
+     */
     public synchronized List<Dropped> dropValidBeyond(long time) {
-        return keepOnly(
+        return retainOnly(
                 "it is valid for longer than the ledger's parameters now allow",
                 false,
                 held -> held.body().validUntil() <= time);
     }
 
     /**
-     * Drops what a quota no longer covers, so that no engine waits for a block that cannot come. What this misses, such as
-     * an account whose limit was lowered, is found when a block is built or the transaction is overdue.
+     * Drops transactions that a quota no longer covers, so that the engine does not wait for a block that cannot be built.
+     * Cases that this misses, such as a lowered account limit, are detected when a block is built or the transaction is
+     * overdue.
      *
      * @param included the transactions of the blocks that have just become final
      */
@@ -340,57 +345,57 @@ public final class Mempool {
         if (!payers.hasMembers() || byId.isEmpty()) {
             return List.of();
         }
-        return gate.withinQuota(included, state, now)
-                .map(fits -> keepOnly(OVER_QUOTA, false, fits))
+        return policy.withinQuota(included, state, now)
+                .map(fits -> retainOnly(OVER_QUOTA, false, fits))
                 .orElse(List.of());
     }
 
-    /** Drops what the price or a balance no longer allows; {@code changed} says which state keys may have changed. */
+    /** Drops underpriced and unfunded transactions; {@code changed} tests whether a state key may have changed. */
     public synchronized List<Dropped> dropUnpayable(
             Predicate<HashedKey> changed, StateReads state, long now, long steady) {
         market.credit().advanceTo(steady);
-        Set<Held> unpayable = market.unpayable(Prices.of(state, now), state, changed);
-        return unpayable.isEmpty() ? List.of() : keepOnly(UNPAYABLE, false, held -> !unpayable.contains(held));
+        Set<MempoolEntry> unpayable = market.unpayable(Prices.of(state, now), state, changed);
+        return unpayable.isEmpty() ? List.of() : retainOnly(UNPAYABLE, false, held -> !unpayable.contains(held));
     }
 
-    private List<Dropped> keepOnly(String reason, boolean forGood, Predicate<Held> fits) {
+    private List<Dropped> retainOnly(String reason, boolean isPermanent, Predicate<MempoolEntry> fits) {
         List<Dropped> dropped = new ArrayList<>();
-        List<Held> unfit = new ArrayList<>();
+        List<MempoolEntry> unfit = new ArrayList<>();
         for (PendingLane lane : lanes.values()) {
-            for (Held held : lane.held.values()) {
+            for (MempoolEntry held : lane.held.values()) {
                 if (!fits.test(held)) {
                     unfit.add(held);
-                    dropped.add(new Dropped(held.transaction, reason, forGood));
+                    dropped.add(new Dropped(held.transaction, reason, isPermanent));
                 }
             }
         }
-        dropped.addAll(remove(unfit, this::forgetUnpaid));
+        dropped.addAll(remove(unfit, this::discardUnpaid));
         return dropped;
     }
 
     /**
-     * Removes transactions that have not become final. That parks those after them, which stay as far as their payer has
-     * room for parked ones: else a sender could fill the pool with lanes whose first transaction expires at once.
+     * Removes non-final transactions. Their successors become parked, and stay only within their payer's parking capacity;
+     * otherwise a sender could fill the mempool with lanes whose first transaction expires immediately.
      *
-     * @return the later ones that found no room
+     * @return the successors that exceeded that capacity
      */
-    private List<Dropped> remove(List<Held> gone, Consumer<Held> forget) {
+    private List<Dropped> remove(List<MempoolEntry> removed, Consumer<MempoolEntry> onRemove) {
         Set<PendingLane.Key> broken = new LinkedHashSet<>();
-        for (Held held : gone) {
+        for (MempoolEntry held : removed) {
             PendingLane.Key key = PendingLane.Key.of(held.transaction);
             lanes.get(key).remove(held.sequence());
-            forget.accept(held);
+            onRemove.accept(held);
             broken.add(key);
         }
         List<Dropped> dropped = new ArrayList<>();
         for (PendingLane.Key key : broken) {
             PendingLane lane = lanes.get(key);
-            for (Held parked : List.copyOf(
+            for (MempoolEntry parked : List.copyOf(
                     lane.held.tailMap(lane.readyEnd(), true).descendingMap().values())) {
                 if (shares.isOverParked(parked, organisations)) {
                     lane.remove(parked.sequence());
-                    forgetUnpaid(parked);
-                    dropped.add(new Dropped(parked.transaction, NO_ROOM_TO_PARK, false));
+                    discardUnpaid(parked);
+                    dropped.add(new Dropped(parked.transaction, PARKING_LIMIT_EXCEEDED, false));
                 }
             }
             if (lane.held.isEmpty()) {
@@ -406,48 +411,48 @@ public final class Mempool {
      * @return the later ones of its lane that were dropped with it
      */
     public synchronized List<Dropped> evict(Hash id) {
-        Held gone = byId.get(id);
-        return gone == null ? List.of() : remove(List.of(gone), this::forgetUnpaid);
+        MempoolEntry removed = byId.get(id);
+        return removed == null ? List.of() : remove(List.of(removed), this::discardUnpaid);
     }
 
-    /** The same for one that cannot be executed here; it is taken no more as long as it is remembered. */
-    public synchronized List<Dropped> leaveOut(Hash id, String reason) {
-        leftOut.put(id, reason);
-        if (leftOut.size() > MAX_LEFT_OUT) {
-            leftOut.remove(leftOut.keySet().iterator().next());
+    /** Drops a transaction that this node cannot execute, and rejects it for as long as its id is cached. */
+    public synchronized List<Dropped> exclude(Hash id, String reason) {
+        excluded.put(id, reason);
+        if (excluded.size() > MAX_EXCLUDED) {
+            excluded.remove(excluded.keySet().iterator().next());
         }
         return evict(id);
     }
 
     /**
-     * The first of each lane, in a list of its own, if it could be ordered since before a time; up to a limit, and each
-     * only occasionally.
+     * Returns, as singleton lists, the first transaction of each lane that has been ready since before the given time. The
+     * result size is limited, and each lane is returned only occasionally.
      */
-    public synchronized List<List<EncodedTransaction>> overdue(long before, int most) {
+    public synchronized List<List<EncodedTransaction>> overdue(long before, int limit) {
         List<List<EncodedTransaction>> late = new ArrayList<>();
         for (PendingLane lane : lanes.values()) {
-            Held first = lane.held.firstEntry().getValue();
+            MempoolEntry first = lane.held.firstEntry().getValue();
             long since = Math.max(lane.notBefore, first.since);
-            if (lane.readyEnd() > lane.expected() && since < before && late.size() < most) {
-                lane.notBefore = before + GIVE_AGAIN_MS;
+            if (lane.readyEnd() > lane.expected() && since < before && late.size() < limit) {
+                lane.notBefore = before + OVERDUE_RETRY_MS;
                 late.add(List.of(first.transaction));
             }
         }
         return late;
     }
 
-    private void forgetUnpaid(Held gone) {
-        forget(gone);
-        verifiedInVain(gone.payer(), gone.body());
+    private void discardUnpaid(MempoolEntry removed) {
+        discard(removed);
+        recordWastedVerification(removed.payer(), removed.body());
     }
 
-    private void forget(Held gone) {
-        if (gone != null) {
-            byId.remove(gone.transaction.id());
-            byLeaf.remove(gone.transaction.leaf());
-            shares.remove(gone);
-            if (gone.bid != null) {
-                market.remove(gone.bid);
+    private void discard(MempoolEntry removed) {
+        if (removed != null) {
+            byId.remove(removed.transaction.id());
+            byLeaf.remove(removed.transaction.leaf());
+            shares.remove(removed);
+            if (removed.bid != null) {
+                market.remove(removed.bid);
             }
         }
     }
@@ -456,11 +461,11 @@ public final class Mempool {
         return Optional.ofNullable(byId.get(id)).map(held -> held.transaction);
     }
 
-    /** Those that are held of the transactions with some leaf hashes, by leaf hash; their signatures are good. */
+    /** Looks up transactions by leaf hash. The returned transactions have verified signatures. */
     public synchronized Map<Hash, EncodedTransaction> withLeaves(List<Hash> leaves) {
         Map<Hash, EncodedTransaction> held = new HashMap<>();
         for (Hash leaf : leaves) {
-            Held own = byLeaf.get(leaf);
+            MempoolEntry own = byLeaf.get(leaf);
             if (own != null) {
                 held.put(leaf, own.transaction);
             }
@@ -468,11 +473,14 @@ public final class Mempool {
         return held;
     }
 
-    /** The leaf hashes of those among some transactions that have been held since before a time, as {@link #add} counts it. */
+    /**
+     * Returns the leaf hashes of the given transactions that were added before the given time, on the clock passed to
+     * {@link #add}.
+     */
     public synchronized Set<Hash> heldSince(long before, List<EncodedTransaction> transactions) {
         Set<Hash> old = new HashSet<>();
         for (EncodedTransaction transaction : transactions) {
-            Held own = byLeaf.get(transaction.leaf());
+            MempoolEntry own = byLeaf.get(transaction.leaf());
             if (own != null && own.since < before) {
                 old.add(transaction.leaf());
             }
@@ -480,7 +488,7 @@ public final class Mempool {
         return old;
     }
 
-    /** How many could be ordered now, counted against the last final block. */
+    /** Returns the number of ready transactions, relative to the last final block. */
     public synchronized int ready() {
         return shares.ready();
     }
@@ -489,7 +497,7 @@ public final class Mempool {
         return byId.size();
     }
 
-    /** See {@link MempoolShares#limitMemory}. */
+    /** See {@link MempoolFairShares#limitMemory}. */
     public synchronized long limitMemory(long bytes, int largest) {
         return shares.limitMemory(bytes, largest);
     }

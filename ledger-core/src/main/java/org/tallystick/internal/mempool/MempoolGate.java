@@ -14,38 +14,38 @@ import org.tallystick.contract.members.QuotaRecords.QuotaUse;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.execution.AccountValidator;
 import org.tallystick.internal.execution.AccountValidator.Violation;
-import org.tallystick.internal.execution.Bill;
+import org.tallystick.internal.execution.QuotaCharge;
 import org.tallystick.internal.execution.FeeRules;
 import org.tallystick.internal.execution.FeeRules.Charge;
 import org.tallystick.internal.execution.FeeRules.Prices;
-import org.tallystick.internal.execution.Payers;
-import org.tallystick.internal.mempool.MempoolShares.Held;
+import org.tallystick.internal.execution.PayerResolver;
+import org.tallystick.internal.mempool.MempoolFairShares.MempoolEntry;
 import org.tallystick.internal.state.StateReads;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Transaction;
 
 /**
- * Decides what the mempool takes and keeps, and what must leave for it. Changes nothing that is held. Guarded by the
+ * Admission and eviction policy of the mempool. Only makes decisions; never modifies the mempool's content. Guarded by the
  * mempool.
  *
- * @param leftOut why this node cannot execute some transactions, by id
+ * @param excluded the reasons why this node cannot execute certain transactions, by id
  */
-record MempoolGate(
+record MempoolPolicy(
         MempoolLimits limits,
         AccountValidator rules,
-        Payers payers,
-        MempoolShares shares,
+        PayerResolver payers,
+        MempoolFairShares shares,
         FeeMarket market,
-        Map<Hash, String> leftOut) {
+        Map<Hash, String> excluded) {
     /**
-     * Either a rejection, or where a transaction goes; the other parts are null.
+     * Either a rejection or a placement; the unused components are null.
      *
      * @param prices null for a transaction without a fee
-     * @param replaced the one with its lane and sequence number, or null
+     * @param replaced the pending transaction with the same lane and sequence number, or null
      */
     record Verdict(
-            Rejection rejection, PendingLane lane, Payer payer, Prices prices, Held replaced, List<Held> evicted) {
+            Rejection rejection, PendingLane lane, Payer payer, Prices prices, MempoolEntry replaced, List<MempoolEntry> evicted) {
         static Verdict rejected(Rejection rejection) {
             return new Verdict(rejection, null, null, null, null, List.of());
         }
@@ -54,7 +54,7 @@ record MempoolGate(
             return rejected(new Rejection(reason, message));
         }
 
-        Verdict evicting(List<Held> victims) {
+        Verdict evicting(List<MempoolEntry> victims) {
             return new Verdict(null, lane, payer, prices, replaced, victims);
         }
     }
@@ -63,7 +63,7 @@ record MempoolGate(
      * @param known the transaction's lane; null if nothing of it is held
      * @param isOwn whether it comes from this node's application or clients
      */
-    Verdict judge(
+    Verdict evaluate(
             EncodedTransaction transaction,
             PendingLane known,
             boolean isOwn,
@@ -82,65 +82,65 @@ record MempoolGate(
             }
             expected = gap.expected();
         }
-        if (leftOut.containsKey(transaction.id())) {
-            return Verdict.rejected(Reason.BAD_CALL, leftOut.get(transaction.id()));
+        if (excluded.containsKey(transaction.id())) {
+            return Verdict.rejected(Reason.BAD_CALL, excluded.get(transaction.id()));
         }
         PendingLane lane = known == null ? new PendingLane(expected) : known;
-        Held rival = known == null ? null : lane.held.get(body.sequence());
+        MempoolEntry rival = known == null ? null : lane.held.get(body.sequence());
         if (rival != null && !FeeMarket.outbids(body, rival)) {
             return Verdict.rejected(
                     Reason.SEQUENCE_TAKEN,
                     "another transaction with sequence " + body.sequence() + " of lane " + body.lane() + " is pending");
         }
-        Bill bill = payers.bill(body, transaction.size(), state, now);
-        Optional<Rejection> noRoom =
+        QuotaCharge bill = payers.quotaCharge(body, transaction.size(), state, now);
+        Optional<Rejection> overCapacity =
                 shares.check(transaction, bill, body.sequence() > lane.readyEnd(), isOwn, organisations, steady);
         if (payers.fees().isEmpty() && body.fee().isPresent()) {
             return Verdict.rejected(Reason.MALFORMED, FeeRules.needlessFee().message());
         } else if (payers.fees().isEmpty()) {
-            return new Verdict(noRoom.orElse(null), lane, bill.payer(), null, null, List.of());
+            return new Verdict(overCapacity.orElse(null), lane, bill.payer(), null, null, List.of());
         }
         market.credit().advanceTo(steady);
-        return judgeFee(
+        return evaluateFee(
                 transaction,
                 new Verdict(null, lane, bill.payer(), Prices.of(state, now), rival, List.of()),
-                noRoom,
+                overCapacity,
                 state);
     }
 
-    private Verdict judgeFee(
-            EncodedTransaction transaction, Verdict place, Optional<Rejection> noRoom, StateReads state) {
+    private Verdict evaluateFee(
+            EncodedTransaction transaction, Verdict placement, Optional<Rejection> overCapacity, StateReads state) {
         Transaction body = transaction.transaction().body();
-        Charge charge = payers.fees().orElseThrow().assess(body, transaction.size(), place.prices(), state);
-        if (charge instanceof Charge.Refused refused) {
+        Charge charge = payers.fees().orElseThrow().assess(body, transaction.size(), placement.prices(), state);
+        if (charge instanceof Charge.Rejected refused) {
             return Verdict.rejected(
                     reasonOf(refused.violation()), refused.violation().message());
         }
         if (!(charge instanceof Charge.Covered covered)) {
-            return new Verdict(noRoom.orElse(null), place.lane(), place.payer(), null, null, List.of());
+            return new Verdict(overCapacity.orElse(null), placement.lane(), placement.payer(), null, null, List.of());
         }
-        Optional<Rejection> uncovered = market.checkCover(body, covered, place.replaced());
+        Optional<Rejection> uncovered = market.checkFunding(body, covered, placement.replaced());
         if (uncovered.isPresent()) {
             return Verdict.rejected(uncovered.get());
         }
         BooleanSupplier isFirm =
-                () -> market.isFirm(transaction, place.lane(), covered, place.prices()); // reads the lane
-        if (market.credit().isStrained() && !isFirm.getAsBoolean()) {
+                () -> market.isFirm(transaction, placement.lane(), covered, placement.prices()); // reads the lane
+        if (market.credit().isUnderPressure() && !isFirm.getAsBoolean()) {
             return Verdict.rejected(
                     Reason.POOL_FULL,
                     "many transactions have left this node unpaid lately, so it takes only firm offers; retry later");
         }
-        Held replaced = place.replaced();
-        int freed = replaced != null && replaced.payer().equals(place.payer()) ? replaced.transaction.size() : 0;
-        if (noRoom.isEmpty() || freed >= transaction.size()) {
-            return place;
+        MempoolEntry replaced = placement.replaced();
+        int freed = replaced != null && replaced.payer().equals(placement.payer()) ? replaced.transaction.size() : 0;
+        if (overCapacity.isEmpty() || freed >= transaction.size()) {
+            return placement;
         }
-        boolean mayEvict = noRoom.get().reason() == Reason.POOL_FULL
-                && !place.payer().isReserved()
-                && (freed > 0 || !shares.isAtSenderLimit(place.payer(), body.sender()))
+        boolean mayEvict = overCapacity.get().reason() == Reason.POOL_FULL
+                && !placement.payer().isReserved()
+                && (freed > 0 || !shares.isAtSenderLimit(placement.payer(), body.sender()))
                 && isFirm.getAsBoolean();
-        List<Held> victims = mayEvict ? market.victimsFor(body, place.lane(), transaction.size() - freed) : List.of();
-        return victims.isEmpty() ? Verdict.rejected(noRoom.get()) : place.evicting(victims);
+        List<MempoolEntry> victims = mayEvict ? market.victimsFor(body, placement.lane(), transaction.size() - freed) : List.of();
+        return victims.isEmpty() ? Verdict.rejected(overCapacity.get()) : placement.evicting(victims);
     }
 
     static Reason reasonOf(Violation violation) {
@@ -162,13 +162,13 @@ record MempoolGate(
         return violation instanceof Violation.NotAdmitted ? Reason.NOT_ADMITTED : Reason.WRONG_SIGNERS;
     }
 
-    /** Which held transactions their quotas still cover after some were charged; empty when all are covered. */
-    Optional<Predicate<Held>> withinQuota(List<EncodedTransaction> included, StateReads state, long now) {
+    /** Returns a filter for the transactions that their quotas still cover after the given charges; empty if all are covered. */
+    Optional<Predicate<MempoolEntry>> withinQuota(List<EncodedTransaction> included, StateReads state, long now) {
         Set<AccountId> charged = new HashSet<>();
         included.forEach(
                 transaction -> charged.add(transaction.transaction().body().sender()));
         Map<Payer, QuotaUse> low =
-                shares.runningShort((payer, sender) -> payers.bill(payer, sender, state, now), charged);
+                shares.lowQuotas((payer, sender) -> payers.quotaCharge(payer, sender, state, now), charged);
         if (low.isEmpty()) {
             return Optional.empty();
         }
@@ -178,7 +178,7 @@ record MempoolGate(
             if (payer.isReserved()) { // its organisation may pay instead
                 int size = held.transaction.size();
                 return !low.containsKey(payer)
-                        || payers.bill(body, size, state, now)
+                        || payers.quotaCharge(body, size, state, now)
                                 .shortfall(body, size)
                                 .isEmpty();
             }
@@ -187,9 +187,9 @@ record MempoolGate(
         });
     }
 
-    private static boolean covers(QuotaUse lowOrNull, Held held) {
+    private static boolean covers(QuotaUse lowOrNull, MempoolEntry held) {
         return lowOrNull == null
-                || Bill.shortfall(lowOrNull, held.body(), held.transaction.size(), 0)
+                || QuotaCharge.shortfall(lowOrNull, held.body(), held.transaction.size(), 0)
                         .isEmpty();
     }
 }

@@ -15,77 +15,76 @@ import org.tallystick.api.Rejection.Reason;
 import org.tallystick.contract.members.Payer;
 import org.tallystick.contract.members.QuotaRecords.QuotaUse;
 import org.tallystick.internal.codec.EncodedTransaction;
-import org.tallystick.internal.execution.Bill;
+import org.tallystick.internal.execution.QuotaCharge;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Transaction;
 
 /**
- * Divides the room of the mempool among payers. Half of it is open to all. The other half is divided equally among the
- * organisations, so each finds room whatever the others send, and nothing is evicted to make room. Reserved payers have as
- * much again, divided in the same way: half is open to them all, and the other half holds a guaranteed room for each of them.
- * Guarded by the mempool.
+ * Divides mempool capacity fairly among payers. Half is a shared pool. The other half is divided equally among the
+ * organisations, so each has capacity regardless of the others' load, without eviction. Reserved payers have additional
+ * capacity of the same size: half is shared, and the other half guarantees each of them a minimum. Guarded by the mempool.
  */
-final class MempoolShares {
-    /** The most that one reserved payer holds. */
-    private static final Room RESERVED = new Room(64, 512 << 10);
+final class MempoolFairShares {
+    /** Maximum capacity of one reserved payer. */
+    private static final Capacity RESERVED = new Capacity(64, 512 << 10);
 
     /**
-     * What a reserved payer finds whatever the others hold. A ledger has about 2,900 such payers at most: six for each of 400
-     * organisations, one for each of 400 validators, and two for each of 64 governors. These rooms fit half the default limits.
+     * Capacity guaranteed to each reserved payer. A ledger has at most about 2,900 of them: six for each of 400 organisations,
+     * one for each of 400 validators, and two for each of 64 governors. The guarantees fit in half of the default limits.
      */
-    private static final Room GUARANTEED = new Room(3, 8 << 10);
+    private static final Capacity GUARANTEED = new Capacity(3, 8 << 10);
 
-    /** The same for a governor, whose proposals can be large. */
-    private static final Room GUARANTEED_TO_GOVERNOR = new Room(8, 128 << 10);
+    /** Capacity guaranteed to a governor, whose proposals can be large. */
+    private static final Capacity GUARANTEED_TO_GOVERNOR = new Capacity(8, 128 << 10);
 
     /**
-     * For how long after its last transaction a payer is expected to send another. Blocks stay small meanwhile, so with a long
-     * time a rare call of one organisation would hold back a busy one without pause.
+     * How long a payer counts as active after its last transaction. Blocks stay small during that time, so with a long period
+     * one organisation's occasional calls would throttle a busy one continuously.
      */
     private static final long ACTIVE_MS = 100;
 
-    /** By how much the charge for a pending transaction is expected to exceed what is known before it runs. */
+    /** Factor by which a pending transaction's charge is expected to exceed the cost known before execution. */
     private static final int PENDING_WEIGHT = 4;
 
-    /** A bound on transactions and their bytes. */
-    private record Room(int count, long bytes) {
-        Room dividedBy(int parts) {
-            return new Room(count / parts, bytes / parts);
+    /** A limit on the number and total size of transactions. */
+    private record Capacity(int count, long bytes) {
+        Capacity dividedBy(int parts) {
+            return new Capacity(count / parts, bytes / parts);
         }
 
-        boolean holds(int transactions, long theirBytes) {
+        boolean fits(int transactions, long theirBytes) {
             return transactions <= count && theirBytes <= bytes;
         }
 
-        boolean takes(Holdings held, int size) {
-            return holds(held.count() + 1, held.bytes() + size);
+        boolean canAdd(MempoolUsage held, int size) {
+            return fits(held.count() + 1, held.bytes() + size);
         }
     }
 
-    /** What is held of one payer. */
-    private record Share(Payer payer, Holdings held, Map<AccountId, Sender> senders) {}
+    /** One payer's usage. */
+    private record Share(Payer payer, MempoolUsage held, Map<AccountId, Sender> senders) {}
 
-    /** What is held of one account within a share. */
+    /** One account's usage within its payer's share. */
     private static final class Sender {
         final Share share;
-        final Holdings held;
+        final MempoolUsage held;
         List<EncodedTransaction> collected; // only during candidates()
 
         Sender(Share share) {
             this.share = share;
-            this.held = new Holdings(share.held());
+            this.held = new MempoolUsage(share.held());
         }
     }
 
     /** A transaction in the mempool. */
-    static final class Held {
+    static final class MempoolEntry {
         final EncodedTransaction transaction;
         final long since;
         FeeMarket.Bid bid; // null unless it offers a fee
         private final Sender sender;
         private boolean ready;
 
-        private Held(EncodedTransaction transaction, long since, Sender sender) {
+        private MempoolEntry(EncodedTransaction transaction, long since, Sender sender) {
             this.transaction = transaction;
             this.since = since;
             this.sender = sender;
@@ -106,7 +105,7 @@ final class MempoolShares {
         void setReady(boolean now) {
             if (ready != now) {
                 ready = now;
-                sender.held.makeReady(now ? 1 : -1, transaction.size());
+                sender.held.adjustReady(now ? 1 : -1, transaction.size());
                 if (bid != null) {
                     bid.setReady(now);
                 }
@@ -114,69 +113,69 @@ final class MempoolShares {
         }
     }
 
-    /** Gives the quotas of a sender as they are now. */
-    interface Bills {
-        Bill of(Payer payer, AccountId sender);
+    /** Supplies a sender's current quotas. */
+    interface QuotaSource {
+        QuotaCharge of(Payer payer, AccountId sender);
     }
 
-    private final Room fullRoom;
-    private Room room; // less than that while the host is short of memory
+    private final Capacity maxCapacity;
+    private Capacity capacity; // reduced while the host is short of memory
     private final int maxPerSender;
     private final boolean hasMembers;
-    private final Holdings ordinary = new Holdings(null);
-    private final Holdings reserved = new Holdings(null);
+    private final MempoolUsage ordinary = new MempoolUsage(null);
+    private final MempoolUsage reserved = new MempoolUsage(null);
     private final Map<Payer, Share> shares = new HashMap<>();
-    private final UnpaidPlaces unpaid = new UnpaidPlaces();
+    private final UnpaidSlots unpaid = new UnpaidSlots();
     private Payer latest;
     private long latestAt;
     private long activeOtherUntil = Long.MIN_VALUE;
 
-    MempoolShares(MempoolLimits limits, boolean hasMembers) {
-        this.fullRoom = new Room(limits.maxTransactions(), limits.maxBytes());
-        this.room = fullRoom;
+    MempoolFairShares(MempoolLimits limits, boolean hasMembers) {
+        this.maxCapacity = new Capacity(limits.maxTransactions(), limits.maxBytes());
+        this.capacity = maxCapacity;
         this.maxPerSender = limits.maxPerSender();
         this.hasMembers = hasMembers;
     }
 
     /**
-     * Why a transaction finds no room; empty when it does.
+     * Returns a rejection if there is no capacity for a transaction.
      *
-     * @param parked whether it would wait behind a gap
+     * @param parked whether it would wait behind a sequence gap
      * @param isOwn whether it comes from this node's application or clients
-     * @param organisations how many the ledger has
-     * @param steady the present in milliseconds, on a clock that never jumps
+     * @param organisations the number of organisations on the ledger
+     * @param monotonicMillis the current time in monotonic milliseconds
      */
     Optional<Rejection> check(
-            EncodedTransaction transaction, Bill bill, boolean parked, boolean isOwn, int organisations, long steady) {
+            EncodedTransaction transaction, QuotaCharge bill, boolean parked, boolean isOwn, int organisations, long monotonicMillis) {
         Transaction body = transaction.transaction().body();
         Payer payer = bill.payer();
         Share share = shares.containsKey(payer) ? shares.get(payer) : newShare(payer);
         Sender sender = share.senders().get(body.sender());
-        Holdings ofSender = sender == null ? new Holdings(null) : sender.held;
+        MempoolUsage ofSender = sender == null ? new MempoolUsage(null) : sender.held;
         for (QuotaUse use : bill.quotas()) {
             long pending = payer.isReserved() ? 0 : cost(use.payer().equals(payer) ? share.held() : ofSender);
-            if (isTooFast(use, pending, isOwn)) {
-                return reject(Reason.BUSY, Bill.tooFast(use));
+            if (isRateLimited(use, pending, isOwn)) {
+                return reject(Reason.BUSY, QuotaCharge.rateLimitMessage(use));
             }
-            Optional<String> shortfall = Bill.shortfall(use, body, transaction.size(), pending);
+            Optional<String> shortfall = QuotaCharge.shortfall(use, body, transaction.size(), pending);
             if (shortfall.isPresent()) {
                 return reject(Reason.QUOTA_EXCEEDED, shortfall.get());
             }
         }
-        Holdings held = share.held();
+        MempoolUsage held = share.held();
         int size = transaction.size();
-        if (parked && !parkingRoom(payer, organisations).holds(held.parked() + 1, held.parkedBytes() + size)) {
+        if (parked && !parkingCapacity(payer, organisations).fits(held.parked() + 1, held.parkedBytes() + size)) {
             return reject(
                     Reason.POOL_FULL,
-                    "the node holds " + held.parked() + " transactions" + whose()
+                    "the node holds " + held.parked() + " transactions" + payerSuffix()
                             + " that wait for earlier ones; send the missing ones first");
         }
-        if (!(payer.isReserved() ? hasReservedRoom(share, size, parked) : hasRoom(share, size, organisations))) {
+        if (!(payer.isReserved() ? hasReservedCapacity(share, size, parked) : hasCapacity(share, size, organisations))) {
             return reject(
                     Reason.POOL_FULL,
-                    "the node holds " + held.count() + " transactions" + whose() + " already; retry later");
+                    "the node holds " + held.count() + " transactions" + payerSuffix() + " already; retry later");
         }
-        unpaid.advanceTo(steady);
+        unpaid.advanceTo(monotonicMillis);
         if (!unpaid.isEmpty() && isRestUnpaid(share, body.sender(), ofSender.count())) {
             return reject(
                     Reason.POOL_FULL,
@@ -189,39 +188,43 @@ final class MempoolShares {
     }
 
     /**
-     * Whether a payer's limit of a minute has no room. A submission must leave half of it, and pending transactions count several
-     * times, since their receipts and state are charged later. So peers and blocks take what this node has accepted.
+     * Returns whether a payer's per-minute rate limit is reached. A submission must leave half of it free, and pending
+     * transactions are weighted, since their receipts and state are charged later. This ensures that peers and blocks accept
+     * what this node has accepted.
      */
-    private static boolean isTooFast(QuotaUse use, long pending, boolean isOwn) {
+    private static boolean isRateLimited(QuotaUse use, long pending, boolean isOwn) {
         long perMinute = use.quota().bytesPerMinute().orElse(0L);
         return use.minuteBytesLeft() < (isOwn ? perMinute / 2 + PENDING_WEIGHT * pending : pending);
     }
 
-    /** Whether an account holds as many transactions of a payer as it may. */
+    /** Returns whether an account has reached its transaction limit under a payer. */
     boolean isAtSenderLimit(Payer payer, AccountId account) {
         Share share = shares.get(payer);
         Sender sender = share == null ? null : share.senders().get(account);
         return sender != null && sender.held.count() >= maxPerSender(payer);
     }
 
-    /** Whether unpaid places take what is left of the sender's or the payer's room. A blameless sender keeps one place. */
+    /**
+     * Returns whether unpaid slots occupy the sender's or payer's remaining capacity. A sender with a clean record retains one
+     * slot.
+     */
     private boolean isRestUnpaid(Share share, AccountId sender, int heldOfSender) {
         Payer payer = share.payer();
         long ofSender = unpaid.of(payer, sender);
         if (ofSender > 0 && heldOfSender + ofSender >= maxPerSender(payer)) {
             return true;
         }
-        if (heldOfSender == 0 && unpaid.isBlameless(payer, sender)) {
+        if (heldOfSender == 0 && unpaid.hasCleanRecord(payer, sender)) {
             return false;
         }
         long ofPayer = unpaid.of(payer);
-        int maxOfPayer = payer.isReserved() ? RESERVED.count() : room.count() / 2;
+        int maxOfPayer = payer.isReserved() ? RESERVED.count() : capacity.count() / 2;
         return ofPayer > 0 && share.held().count() + ofPayer >= maxOfPayer;
     }
 
-    /** Keeps the place of a verified transaction that will not become final; see {@link UnpaidPlaces}. */
-    void leftUnpaid(Payer payer, AccountId sender) {
-        if (hasMembers) { // else the sender would take a fresh account
+    /** Keeps the slot of a verified transaction occupied although it will not become final; see {@link UnpaidSlots}. */
+    void recordUnpaid(Payer payer, AccountId sender) {
+        if (hasMembers) { // otherwise the sender would just use a new account
             unpaid.add(payer, sender);
         }
     }
@@ -233,7 +236,7 @@ final class MempoolShares {
         return payer.isReserved() ? Math.min(maxPerSender, RESERVED.count() / 2) : maxPerSender;
     }
 
-    private String whose() {
+    private String payerSuffix() {
         return hasMembers ? " of this payer" : "";
     }
 
@@ -241,60 +244,60 @@ final class MempoolShares {
         return Optional.of(new Rejection(reason, message));
     }
 
-    /** The least that the ready transactions will be charged. Parked ones do not count, as they may never be. */
-    private static long cost(Holdings held) {
-        return held.readyBytes() + (long) held.ready() * Bill.OVERHEAD;
+    /** Returns the minimum charge for the ready transactions. Parked ones are excluded, since they may never be charged. */
+    private static long cost(MempoolUsage held) {
+        return held.readyBytes() + (long) held.ready() * QuotaCharge.OVERHEAD;
     }
 
-    /** Nothing is parked in a guaranteed room, or payers that have lost their standing could keep theirs. */
-    private boolean hasReservedRoom(Share share, int size, boolean parked) {
-        Holdings held = share.held();
-        Room guaranteed = share.payer().purpose() == Payer.Purpose.GOVERNANCE ? GUARANTEED_TO_GOVERNOR : GUARANTEED;
-        if (!parked && guaranteed.takes(held, size)) {
-            return fullRoom.takes(reserved, size);
+    /** Parked transactions cannot use guaranteed capacity; otherwise payers could retain it after losing their role. */
+    private boolean hasReservedCapacity(Share share, int size, boolean parked) {
+        MempoolUsage held = share.held();
+        Capacity guaranteed = share.payer().purpose() == Payer.Purpose.GOVERNANCE ? GUARANTEED_TO_GOVERNOR : GUARANTEED;
+        if (!parked && guaranteed.canAdd(held, size)) {
+            return maxCapacity.canAdd(reserved, size);
         }
-        return fullRoom.dividedBy(2).takes(reserved, size) && (held.count() == 0 || RESERVED.takes(held, size));
+        return maxCapacity.dividedBy(2).canAdd(reserved, size) && (held.count() == 0 || RESERVED.canAdd(held, size));
     }
 
-    private boolean hasRoom(Share share, int size, int organisations) {
-        Holdings held = share.held();
-        if (ownRoom(share.payer(), organisations).takes(held, size)) {
-            // Others may hold more than the whole room, from before it has shrunk. An organisation still finds its own.
-            return (hasMembers ? fullRoom : room).takes(ordinary, size);
+    private boolean hasCapacity(Share share, int size, int organisations) {
+        MempoolUsage held = share.held();
+        if (ownCapacity(share.payer(), organisations).canAdd(held, size)) {
+            // Others may exceed the total after it has shrunk. An organisation still gets its own share.
+            return (hasMembers ? maxCapacity : capacity).canAdd(ordinary, size);
         }
-        return room.takes(ordinary, size)
-                && (held.count() == 0 || room.dividedBy(2).takes(ordinary, size));
+        return capacity.canAdd(ordinary, size)
+                && (held.count() == 0 || capacity.dividedBy(2).canAdd(ordinary, size));
     }
 
-    private Room ownRoom(Payer payer, int organisations) {
+    private Capacity ownCapacity(Payer payer, int organisations) {
         if (payer.isReserved()) {
             return RESERVED;
         }
-        return hasMembers ? room.dividedBy(2 * organisations) : room;
+        return hasMembers ? capacity.dividedBy(2 * organisations) : capacity;
     }
 
-    /** Parked transactions cost their senders nothing and may stay for their whole lifetime, so they get half at most. */
-    private Room parkingRoom(Payer payer, int organisations) {
-        Room own = ownRoom(payer, organisations);
-        return own.dividedBy(payer.isReserved() ? 4 : 2); // one sender gets half of a reserved room
+    /** Parked transactions are free and may stay for their entire lifetime, so they get at most half of the capacity. */
+    private Capacity parkingCapacity(Payer payer, int organisations) {
+        Capacity own = ownCapacity(payer, organisations);
+        return own.dividedBy(payer.isReserved() ? 4 : 2); // one sender gets half of a reserved payer's capacity
     }
 
-    /** Whether the payer of a transaction has more parked than it may, since transactions before them have left. */
-    boolean isOverParked(Held transaction, int organisations) {
-        Holdings held = transaction.sender.share.held();
-        return !parkingRoom(transaction.payer(), organisations).holds(held.parked(), held.parkedBytes());
+    /** Returns whether a transaction's payer exceeds its parking capacity because predecessors were removed. */
+    boolean isOverParked(MempoolEntry transaction, int organisations) {
+        MempoolUsage held = transaction.sender.share.held();
+        return !parkingCapacity(transaction.payer(), organisations).fits(held.parked(), held.parkedBytes());
     }
 
     private Share newShare(Payer payer) {
-        return new Share(payer, new Holdings(payer.isReserved() ? reserved : ordinary), new HashMap<>());
+        return new Share(payer, new MempoolUsage(payer.isReserved() ? reserved : ordinary), new HashMap<>());
     }
 
     /** Counts a transaction, as not ready. */
-    Held add(EncodedTransaction transaction, Payer payer, long since) {
+    MempoolEntry add(EncodedTransaction transaction, Payer payer, long since) {
         Share share = shares.computeIfAbsent(payer, this::newShare);
         Sender sender =
                 share.senders().computeIfAbsent(transaction.transaction().body().sender(), none -> new Sender(share));
-        sender.held.hold(1, transaction.size());
+        sender.held.adjust(1, transaction.size());
         if (!payer.isReserved()) {
             if (latest != null && !latest.equals(payer)) {
                 activeOtherUntil = latestAt + ACTIVE_MS;
@@ -302,15 +305,15 @@ final class MempoolShares {
             latest = payer;
             latestAt = since;
         }
-        return new Held(transaction, since, sender);
+        return new MempoolEntry(transaction, since, sender);
     }
 
-    void remove(Held gone) {
-        gone.setReady(false);
-        gone.sender.held.hold(-1, gone.transaction.size());
-        Share share = gone.sender.share;
-        if (gone.sender.held.count() == 0) {
-            share.senders().remove(gone.body().sender());
+    void remove(MempoolEntry removed) {
+        removed.setReady(false);
+        removed.sender.held.adjust(-1, removed.transaction.size());
+        Share share = removed.sender.share;
+        if (removed.sender.held.count() == 0) {
+            share.senders().remove(removed.body().sender());
         }
         if (share.senders().isEmpty()) {
             shares.remove(share.payer());
@@ -318,15 +321,15 @@ final class MempoolShares {
     }
 
     /**
-     * Fits the room of ordinary payers into some bytes of heap, half for the encodings and half for the rest. Nothing is evicted.
+     * Limits the capacity of ordinary payers to the given heap bytes, half for encodings and half for overhead. Evicts nothing.
      *
-     * @param largest the bytes of the largest transaction, for which there is always room
-     * @return what all transactions take now
+     * @param largest the maximum transaction size, which always fits
+     * @return the current heap usage of all transactions
      */
     long limitMemory(long bytes, int largest) {
-        room = new Room(
-                (int) Math.min(fullRoom.count(), Math.max(LoadShedder.FEW, bytes / 2 / Holdings.HEAP_OVERHEAD)),
-                Math.min(fullRoom.bytes(), Math.max(2L * largest, bytes / 2)));
+        capacity = new Capacity(
+                (int) Math.min(maxCapacity.count(), Math.max(LoadShedder.MIN_QUEUE_SIZE, bytes / 2 / MempoolUsage.HEAP_OVERHEAD)),
+                Math.min(maxCapacity.bytes(), Math.max(2L * largest, bytes / 2)));
         return ordinary.heapBytes() + reserved.heapBytes();
     }
 
@@ -340,10 +343,10 @@ final class MempoolShares {
     }
 
     /**
-     * How many ready transactions would be ordered before a sender's next one, since payers take turns, and so do the
-     * accounts of a payer.
+     * Returns the number of ready transactions ahead of a sender's next one, given round-robin among payers and among each
+     * payer's accounts.
      *
-     * @param unchecked transactions of the payer that are on their way into the mempool
+     * @param unchecked the payer's transactions that are still being admitted
      */
     int ahead(Payer payer, AccountId account, int unchecked) {
         Share own = shares.get(payer);
@@ -361,21 +364,21 @@ final class MempoolShares {
     }
 
     /**
-     * The quotas that may no longer cover a transaction which is held, by their owner.
+     * Returns the quotas that may no longer cover a pending transaction, by owner.
      *
-     * @param charged the accounts that were charged lately. Only their own quotas are read, as a payer can have any number
-     *     of accounts waiting
+     * @param charged the recently charged accounts. Only their quotas are read, since a payer can have any number of accounts
+     *     with pending transactions
      */
-    Map<Payer, QuotaUse> runningShort(Bills bills, Set<AccountId> charged) {
+    Map<Payer, QuotaUse> lowQuotas(QuotaSource quotaSource, Set<AccountId> charged) {
         Map<Payer, QuotaUse> found = new HashMap<>();
         for (Share share : shares.values()) {
             Set<AccountId> senders = new HashSet<>(charged);
             senders.retainAll(share.senders().keySet());
             senders.add(share.senders().keySet().iterator().next()); // any gives the payer's own quota
             for (AccountId sender : senders) {
-                for (QuotaUse use : bills.of(share.payer(), sender).quotas()) {
+                for (QuotaUse use : quotaSource.of(share.payer(), sender).quotas()) {
                     boolean ofShare = use.payer().equals(share.payer());
-                    Holdings held = ofShare ? share.held() : share.senders().get(sender).held;
+                    MempoolUsage held = ofShare ? share.held() : share.senders().get(sender).held;
                     if ((ofShare || charged.contains(sender)) && !covers(use, held)) {
                         found.put(use.payer(), use);
                     }
@@ -385,17 +388,17 @@ final class MempoolShares {
         return found;
     }
 
-    private static boolean covers(QuotaUse use, Holdings held) {
-        return use.bytesLeft() >= held.bytes() + Bill.OVERHEAD
+    private static boolean covers(QuotaUse use, MempoolUsage held) {
+        return use.bytesLeft() >= held.bytes() + QuotaCharge.OVERHEAD
                 && use.minuteBytesLeft() >= 0
-                && use.stateLeft() >= Bill.LANE_BYTES;
+                && use.stateLeft() >= QuotaCharge.LANE_BYTES;
     }
 
     /** See {@link Mempool#candidates}. The order depends on that of the lanes alone. */
     List<List<EncodedTransaction>> candidates(Collection<PendingLane> lanes, int max) {
         Map<Payer, List<Sender>> byPayer = new LinkedHashMap<>();
         for (PendingLane lane : lanes) {
-            for (Held held : lane.ready()) {
+            for (MempoolEntry held : lane.ready()) {
                 Sender sender = held.sender;
                 if (sender.collected == null) {
                     sender.collected = new ArrayList<>(sender.held.ready());
@@ -407,11 +410,11 @@ final class MempoolShares {
         }
         return byPayer.entrySet().stream()
                 .sorted(Comparator.comparing(share -> !share.getKey().isReserved()))
-                .map(share -> inTurns(share.getValue(), max))
+                .map(share -> roundRobin(share.getValue(), max))
                 .toList();
     }
 
-    private static List<EncodedTransaction> inTurns(List<Sender> senders, int max) {
+    private static List<EncodedTransaction> roundRobin(List<Sender> senders, int max) {
         List<List<EncodedTransaction>> queues = new ArrayList<>(senders.size());
         for (Sender sender : senders) {
             queues.add(sender.collected);

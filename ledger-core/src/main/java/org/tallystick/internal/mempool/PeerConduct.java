@@ -5,27 +5,27 @@ import java.util.Map;
 import org.tallystick.model.NodeId;
 
 /**
- * Stops reading the transactions of peers that send what no block can hold, on a ledger where any node may connect. Safe for
- * use by several threads. Times are milliseconds on a clock that never jumps.
+ * Per-peer rate limiter for invalid transactions on a permissionless network: mutes peers that send transactions which no block
+ * can include. Thread-safe. Times are monotonic milliseconds.
  *
- * <p>An honest peer passes on some transactions that look unpaid here, since its last block is another. So each peer has a
- * budget for those. No honest peer passes on a false signature, so one of those uses up the budget for a minute.
+ * <p>An honest peer at a different height relays some transactions that look unpaid locally, so each peer has a budget for
+ * them. No honest peer relays an invalid signature, so a single one exhausts the budget for a minute.
  */
-final class PeerConduct {
-    /** What is done with a peer's next transaction. */
+final class PeerSpamLimiter {
+    /** How to handle a peer's next transaction. */
     enum Treatment {
         READ,
         IGNORE,
-        /** Ignore it, and report the peer, which has sent much since it was muted. */
+        /** Ignore it and penalize the peer, which has sent many transactions while muted. */
         REPORT
     }
 
-    /** The unpaid transactions of a burst: more than a node holds of one payer. */
+    /** Burst size for unpaid transactions; exceeds the mempool's per-payer limit. */
     static final int BURST = 2_048;
 
     /**
-     * Ten reports lead to a ban, and a ban to handshakes under a new key. Ignoring is cheaper than those until a peer has sent
-     * some twenty thousand.
+     * Ten penalties cause a ban, which invites handshakes under a new key. Ignoring is cheaper until a peer has sent about
+     * twenty thousand transactions.
      */
     static final int IGNORED_PER_REPORT = 2_048;
 
@@ -35,37 +35,37 @@ final class PeerConduct {
     private static final long FORGER_MUTED_MS = 60_000;
     private static final int MAX_PEERS = 1_024;
 
-    private static final class Conduct {
-        long spentUntil = Long.MIN_VALUE; // when the budget is whole again
+    private static final class PeerState {
+        long spentUntil = Long.MIN_VALUE; // when the budget is fully refilled
         long mutedUntil = Long.MIN_VALUE;
         int ignored;
     }
 
-    private final Map<NodeId, Conduct> byPeer = new LinkedHashMap<>(16, 0.75f, /* accessOrder= */ true);
+    private final Map<NodeId, PeerState> byPeer = new LinkedHashMap<>(16, 0.75f, /* accessOrder= */ true);
 
-    synchronized void sentUnpaid(NodeId peer, int size, long now) {
-        Conduct conduct = conductOf(peer);
-        conduct.spentUntil = Math.max(now, conduct.spentUntil) + MS_PER_UNPAID * weightOf(size);
-        if (conduct.spentUntil - now > BURST * MS_PER_UNPAID) {
-            conduct.mutedUntil = Math.max(conduct.mutedUntil, now + MUTED_MS);
+    synchronized void recordUnpaid(NodeId peer, int size, long now) {
+        PeerState state = stateOf(peer);
+        state.spentUntil = Math.max(now, state.spentUntil) + MS_PER_UNPAID * weightOf(size);
+        if (state.spentUntil - now > BURST * MS_PER_UNPAID) {
+            state.mutedUntil = Math.max(state.mutedUntil, now + MUTED_MS);
         }
     }
 
-    synchronized void sentForged(NodeId peer, long now) {
-        Conduct conduct = conductOf(peer);
-        conduct.mutedUntil = now + FORGER_MUTED_MS;
+    synchronized void recordInvalidSignature(NodeId peer, long now) {
+        PeerState state = stateOf(peer);
+        state.mutedUntil = now + FORGER_MUTED_MS;
     }
 
-    synchronized Treatment treat(NodeId peer, int size, long now) {
-        Conduct conduct = byPeer.get(peer);
-        if (conduct == null || now >= conduct.mutedUntil) {
+    synchronized Treatment decide(NodeId peer, int size, long now) {
+        PeerState state = byPeer.get(peer);
+        if (state == null || now >= state.mutedUntil) {
             return Treatment.READ;
         }
-        conduct.ignored += weightOf(size);
-        if (conduct.ignored < IGNORED_PER_REPORT) {
+        state.ignored += weightOf(size);
+        if (state.ignored < IGNORED_PER_REPORT) {
             return Treatment.IGNORE;
         }
-        conduct.ignored = 0;
+        state.ignored = 0;
         return Treatment.REPORT;
     }
 
@@ -74,11 +74,11 @@ final class PeerConduct {
         return 1 + size / BYTES_PER_UNPAID;
     }
 
-    private Conduct conductOf(NodeId peer) {
-        Conduct conduct = byPeer.computeIfAbsent(peer, none -> new Conduct());
+    private PeerState stateOf(NodeId peer) {
+        PeerState state = byPeer.computeIfAbsent(peer, none -> new PeerState());
         if (byPeer.size() > MAX_PEERS) {
             byPeer.remove(byPeer.keySet().iterator().next());
         }
-        return conduct;
+        return state;
     }
 }

@@ -3,14 +3,14 @@ package org.tallystick.internal.mempool;
 import java.util.Collection;
 import java.util.TreeMap;
 import org.tallystick.internal.codec.EncodedTransaction;
-import org.tallystick.internal.mempool.MempoolShares.Held;
+import org.tallystick.internal.mempool.MempoolFairShares.MempoolEntry;
 import org.tallystick.model.AccountId;
 
-/** The transactions held of one lane of an account, by sequence number. Marks those that are ready. Guarded by the mempool. */
+/** The pending transactions of one account lane, by sequence number. Tracks which are ready. Guarded by the mempool. */
 final class PendingLane {
-    /** Ordered, so that hash maps stay fast when a sender chooses lanes that give its keys one hash code. */
+    /** Comparable, so that hash maps stay fast when a sender chooses lanes with colliding hash codes. */
     record Key(AccountId account, int lane) implements Comparable<Key> {
-        // Written out: the compiler's version runs through method handles, which are slow until the JVM is warm.
+        // Hand-written: the generated version uses method handles, which are slow until the JVM has warmed up.
         @Override
         public boolean equals(Object other) {
             return other instanceof Key that && lane == that.lane && account.equals(that.account);
@@ -34,8 +34,8 @@ final class PendingLane {
         }
     }
 
-    final TreeMap<Long, Held> held = new TreeMap<>();
-    long notBefore = Long.MIN_VALUE; // its first is not overdue again until then
+    final TreeMap<Long, MempoolEntry> held = new TreeMap<>();
+    long notBefore = Long.MIN_VALUE; // not reported as overdue again before this time
     private long expected;
     private long readyEnd;
 
@@ -54,12 +54,12 @@ final class PendingLane {
         return readyEnd;
     }
 
-    /** Those that could be ordered now. */
-    Collection<Held> ready() {
+    /** Returns the transactions that could be ordered now. */
+    Collection<MempoolEntry> ready() {
         return held.subMap(expected, readyEnd).values();
     }
 
-    void put(Held transaction) {
+    void put(MempoolEntry transaction) {
         held.put(transaction.sequence(), transaction);
         extend();
     }
@@ -73,8 +73,8 @@ final class PendingLane {
         held.remove(sequence);
     }
 
-    /** A sequence number has been used in the final state, by the one held or by another. */
-    void passed(long sequence) {
+    /** Advances past a sequence number that was used in the final state, by the pending transaction or another. */
+    void markUsed(long sequence) {
         notBefore = Long.MIN_VALUE;
         if (sequence > expected) {
             held.subMap(expected, sequence).values().forEach(skipped -> skipped.setReady(false));
@@ -86,7 +86,7 @@ final class PendingLane {
     }
 
     private void extend() {
-        for (Held next = held.get(readyEnd); next != null; next = held.get(readyEnd)) {
+        for (MempoolEntry next = held.get(readyEnd); next != null; next = held.get(readyEnd)) {
             next.setReady(true);
             readyEnd++;
         }

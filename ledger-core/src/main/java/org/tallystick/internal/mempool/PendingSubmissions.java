@@ -11,38 +11,38 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.Receipt;
 
 /**
- * The submissions that wait for an outcome, and for a while the reasons of dropped ones. Bounded. Safe for use by several
- * threads.
+ * Bounded registry of the futures of submissions that await an outcome. Also caches the reasons for recently dropped
+ * transactions. Thread-safe.
  */
 public final class PendingSubmissions {
     private static final int MAX_WAITING = 100_000;
-    private static final int REMEMBERED = 20_000;
+    private static final int MAX_DROP_REASONS = 20_000;
 
-    /** Submissions of one transaction. Repeating a parked one costs nothing, and must not fill the memory. */
+    /** Maximum submissions per transaction. Resubmitting a parked transaction is free, and must not exhaust memory. */
     private static final int MAX_COPIES = 1_000;
 
-    /** The same while {@link #MAX_WAITING} submissions wait in all. */
-    private static final int FEW_COPIES = 4;
+    /** Maximum submissions per transaction once {@link #MAX_WAITING} is reached. */
+    private static final int MAX_COPIES_WHEN_FULL = 4;
 
-    /** What the node's own reserved calls have beyond each bound, since clients can reach those. */
-    private static final int SPARE = 256;
+    /** Headroom above each limit for the node's own reserved calls, since clients can reach the limits. */
+    private static final int RESERVED_HEADROOM = 256;
 
     private record Waiting(long validUntil, List<CompletableFuture<SubmitResult>> futures) {}
 
     private final Map<Hash, Waiting> waiting = new LinkedHashMap<>(); // guarded by this
-    private final Map<Hash, String> dropped = new LinkedHashMap<>(); // guarded by this; why, the oldest first
+    private final Map<Hash, String> dropped = new LinkedHashMap<>(); // guarded by this; reasons, oldest first
     private int waiters; // guarded by this
 
     /** Adds a waiter; false when there are too many. */
     synchronized boolean add(Hash id, long validUntil, CompletableFuture<SubmitResult> future, boolean isOwnReserved) {
-        int spare = isOwnReserved ? SPARE : 0;
+        int spare = isOwnReserved ? RESERVED_HEADROOM : 0;
         Waiting known = waiting.get(id);
         if (known == null && waiting.size() >= MAX_WAITING + spare) {
             return false;
         } else if (known == null) {
             known = new Waiting(validUntil, new ArrayList<>(1));
             waiting.put(id, known);
-        } else if (known.futures().size() >= (waiters < MAX_WAITING ? MAX_COPIES : FEW_COPIES) + spare) {
+        } else if (known.futures().size() >= (waiters < MAX_WAITING ? MAX_COPIES : MAX_COPIES_WHEN_FULL) + spare) {
             return false;
         }
         known.futures().add(future);
@@ -50,10 +50,10 @@ public final class PendingSubmissions {
         return true;
     }
 
-    /** Answers the submissions of a transaction that the mempool has let go. */
+    /** Completes the submissions of a transaction that the mempool has dropped. */
     public void drop(Mempool.Dropped gone) {
         Hash id = gone.transaction().id();
-        if (gone.forGood()) {
+        if (gone.isPermanent()) {
             drop(id, gone.reason());
         } else {
             complete(id, new SubmitResult.Indeterminate(id, gone.reason()));
@@ -64,11 +64,11 @@ public final class PendingSubmissions {
         complete(receipt.transactionId(), new SubmitResult.Final(receipt));
     }
 
-    /** A transaction can never become final. */
+    /** Completes the submissions of a transaction that can never become final. */
     public void drop(Hash id, String reason) {
         synchronized (this) {
             dropped.put(id, reason);
-            if (dropped.size() > REMEMBERED) {
+            if (dropped.size() > MAX_DROP_REASONS) {
                 dropped.remove(dropped.keySet().iterator().next());
             }
         }
@@ -87,12 +87,12 @@ public final class PendingSubmissions {
         }
     }
 
-    /** Answers one waiter only: what was wrong with its copy says nothing of a copy that was accepted before. */
+    /** Completes a single waiter: the rejection of its copy does not affect a previously accepted copy. */
     void reject(Hash id, CompletableFuture<SubmitResult> future, SubmitResult result) {
         synchronized (this) {
             Waiting all = waiting.get(id);
             if (all == null || !all.futures().removeIf(waiter -> waiter == future)) {
-                return; // it has its answer
+                return; // already completed
             }
             waiters--;
             if (all.futures().isEmpty()) {
@@ -102,7 +102,7 @@ public final class PendingSubmissions {
         future.complete(result);
     }
 
-    /** Answers those whose transaction's time has passed without a block to show for it. */
+    /** Completes the submissions whose transactions have expired without a final block that proves it. */
     public void expire(long now) {
         List<Hash> late;
         synchronized (this) {
@@ -119,8 +119,8 @@ public final class PendingSubmissions {
         }
     }
 
-    /** Why a transaction was dropped, if it was, not long ago. */
-    public synchronized Optional<String> droppedBecause(Hash id) {
+    /** Returns the reason if the transaction was dropped recently. */
+    public synchronized Optional<String> dropReason(Hash id) {
         return Optional.ofNullable(dropped.get(id));
     }
 

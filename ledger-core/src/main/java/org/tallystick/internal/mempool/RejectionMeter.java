@@ -13,8 +13,8 @@ import org.tallystick.contract.members.Payer;
 import org.tallystick.model.SafeText;
 
 /**
- * Counts the submissions that a node rejects, and remembers for whom it lacked room lately, so that health does not call a
- * node well that turns calls away. Safe for use by several threads.
+ * Counts rejected submissions, and tracks which organisations were recently rejected for lack of capacity, so that the health
+ * check reports it. Thread-safe.
  */
 public final class RejectionMeter {
     private static final long RECENT_NANOS = 10_000_000_000L;
@@ -22,7 +22,7 @@ public final class RejectionMeter {
 
     private final LongSupplier nanoTime;
     private final Map<Reason, Long> counts = new EnumMap<>(Reason.class);
-    private final Map<String, Long> overloaded = new TreeMap<>(); // when last, by organisation
+    private final Map<String, Long> overloaded = new TreeMap<>(); // time of the last rejection, by organisation
     private final Map<String, Long> overQuota = new TreeMap<>();
 
     public RejectionMeter(LongSupplier nanoTime) {
@@ -33,45 +33,48 @@ public final class RejectionMeter {
         counts.merge(reason, 1L, Long::sum);
     }
 
-    /** Puts a warning into health if the reason is a lack of room. */
+    /** Raises a health warning if the reason is a lack of capacity. */
     synchronized void warn(Reason reason, Payer payer) {
         switch (reason) {
-            case BUSY, POOL_FULL, SENDER_LIMIT -> note(overloaded, payer);
-            case QUOTA_EXCEEDED -> note(overQuota, payer);
-            default -> {} // the fault of the transaction
+            case BUSY, POOL_FULL, SENDER_LIMIT -> track(overloaded, payer);
+            case QUOTA_EXCEEDED -> track(overQuota, payer);
+            default -> {} // the transaction itself is invalid
         }
     }
 
-    private void note(Map<String, Long> recent, Payer payer) {
+    private void track(Map<String, Long> recent, Payer payer) {
         if (recent.size() < MAX_NAMED || recent.containsKey(payer.organisation())) {
             recent.put(payer.organisation(), nanoTime.getAsLong());
         }
     }
 
-    /** How many were rejected, by reason; reasons that never occurred are left out. */
+    /** Returns the rejection counts by reason, omitting zero counts. */
     public synchronized Map<Reason, Long> counts() {
         return Collections.unmodifiableMap(new EnumMap<>(counts));
     }
 
-    /** What was rejected for lack of room in the last ten seconds. Without figures, so that health changes seldom. */
+    /**
+     * Returns warnings about capacity rejections in the last ten seconds. They contain no numbers, so that the health status
+     * rarely changes.
+     */
     public synchronized List<String> warnings() {
         long now = nanoTime.getAsLong();
         overloaded.values().removeIf(last -> now - last > RECENT_NANOS);
         overQuota.values().removeIf(last -> now - last > RECENT_NANOS);
         List<String> warnings = new ArrayList<>();
         if (!overloaded.isEmpty()) {
-            warnings.add("This node rejects some calls" + whose(overloaded)
+            warnings.add("This node rejects some calls" + organisationSuffix(overloaded)
                     + ", since too many are pending or they come faster than a quota allows. Their senders must slow"
                     + " down, or send the calls that are missing in their lanes.");
         }
         if (!overQuota.isEmpty()) {
-            warnings.add("This node rejects calls" + whose(overQuota)
+            warnings.add("This node rejects calls" + organisationSuffix(overQuota)
                     + ", since a quota is used up. Wait for the refill, or raise the quota.");
         }
         return warnings;
     }
 
-    private static String whose(Map<String, Long> recent) {
+    private static String organisationSuffix(Map<String, Long> recent) {
         if (recent.size() == 1 && recent.containsKey("")) {
             return "";
         }

@@ -13,165 +13,164 @@ import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.codec.TransactionDecoder;
 
 /**
- * Queues transactions for threads that check their signatures in batches. A thread that is free takes its share of all that
- * wait and checks them together, which costs less; none ever waits for company. Further threads join only when each has
- * enough for a batch of its own, as signatures one by one cost twice as much. Between two batches other work of the threads
- * has its turn. Callers bound how much waits. The application and the peers take turns, and so do the sources within
- * each, so that one which floods holds up no other.
+ * Queues transactions for batch signature verification on worker threads. A free worker takes its share of the queue as one
+ * batch, and never waits for a batch to fill. More workers join only when each has enough for its own batch, since single
+ * verification costs twice as much. Workers yield to other tasks between batches. Callers bound the queue size. The application
+ * and the peers are served alternately, and the sources within each round-robin, so a flooding source cannot delay the others.
  */
 final class SignatureBatcher {
     private static final int MAX_CONCURRENT = 64;
 
-    /** Fewer are left to the threads that are at it already. */
-    private static final int ENOUGH_FOR_ANOTHER = 16;
+    /** Smaller backlogs are left to the active workers. */
+    private static final int MIN_BATCH_PER_WORKER = 16;
 
     private final Executor workers;
     private final int parallelism;
-    private final TransactionValidator checks;
-    private final Turns first = new Turns();
-    private final Turns own = new Turns();
-    private final Turns foreign = new Turns();
+    private final TransactionValidator validator;
+    private final RoundRobinQueue priorityQueue = new RoundRobinQueue();
+    private final RoundRobinQueue localQueue = new RoundRobinQueue();
+    private final RoundRobinQueue remoteQueue = new RoundRobinQueue();
     private final AtomicInteger waiting = new AtomicInteger();
-    private final AtomicInteger takers = new AtomicInteger();
+    private final AtomicInteger activeWorkers = new AtomicInteger();
 
-    /** A transaction that waits. Its methods are called once, in this order, on one of the threads. */
+    /** A queued transaction. Its methods are called once each, in this order, on a worker thread. */
     interface Entry {
-        /** Looks at everything that costs little; empty when that has decided. The decoder is for this call. */
+        /** Runs the cheap checks; empty if they settle the outcome. The decoder is valid only during this call. */
         Optional<EncodedTransaction> open(TransactionDecoder decoder);
 
-        /** Hears whether the signatures of what was opened are good. */
-        void judged(EncodedTransaction transaction, boolean good);
+        /** Receives the result of signature verification. */
+        void onVerified(EncodedTransaction transaction, boolean valid);
 
-        /** The end, whatever happened before. */
+        /** Always called last, regardless of the outcome. */
         void close();
     }
 
-    /** A queue for each source, served in turns. */
-    private static final class Turns {
-        private record Line(Object source, Queue<Entry> entries) {}
+    /** One queue per source, served round-robin. */
+    private static final class RoundRobinQueue {
+        private record SourceQueue(Object source, Queue<Entry> entries) {}
 
-        private final Map<Object, Line> bySource = new HashMap<>();
-        private final Queue<Line> order = new ArrayDeque<>();
+        private final Map<Object, SourceQueue> bySource = new HashMap<>();
+        private final Queue<SourceQueue> order = new ArrayDeque<>();
 
         synchronized void add(Object source, Entry entry) {
-            Line line = bySource.computeIfAbsent(source, none -> new Line(source, new ArrayDeque<>()));
-            if (line.entries().isEmpty()) {
-                order.add(line);
+            SourceQueue sourceQueue = bySource.computeIfAbsent(source, none -> new SourceQueue(source, new ArrayDeque<>()));
+            if (sourceQueue.entries().isEmpty()) {
+                order.add(sourceQueue);
             }
-            line.entries().add(entry);
+            sourceQueue.entries().add(entry);
         }
 
         synchronized Entry poll() {
-            Line line = order.poll();
-            if (line == null) {
+            SourceQueue sourceQueue = order.poll();
+            if (sourceQueue == null) {
                 return null;
             }
-            Entry entry = line.entries().remove();
-            if (line.entries().isEmpty()) {
-                bySource.remove(line.source());
+            Entry entry = sourceQueue.entries().remove();
+            if (sourceQueue.entries().isEmpty()) {
+                bySource.remove(sourceQueue.source());
             } else {
-                order.add(line);
+                order.add(sourceQueue);
             }
             return entry;
         }
     }
 
-    SignatureBatcher(Executor workers, int parallelism, TransactionValidator checks) {
+    SignatureBatcher(Executor workers, int parallelism, TransactionValidator validator) {
         this.workers = workers;
         this.parallelism = parallelism;
-        this.checks = checks;
+        this.validator = validator;
     }
 
-    /** Goes before all others. Only for what no stranger can send. */
+    /** Enqueues with top priority. Only for transactions that unauthenticated clients cannot send. */
     void addFirst(Object source, Entry entry) {
-        add(first, source, entry);
+        add(priorityQueue, source, entry);
     }
 
-    void addOwn(Object source, Entry entry) {
-        add(own, source, entry);
+    void addLocal(Object source, Entry entry) {
+        add(localQueue, source, entry);
     }
 
-    void addForeign(Object source, Entry entry) {
-        add(foreign, source, entry);
+    void addRemote(Object source, Entry entry) {
+        add(remoteQueue, source, entry);
     }
 
-    private void add(Turns turns, Object source, Entry entry) {
-        turns.add(source, entry);
+    private void add(RoundRobinQueue queue, Object source, Entry entry) {
+        queue.add(source, entry);
         waiting.incrementAndGet();
-        callTaker();
+        startWorkerIfNeeded();
     }
 
-    /** Returns only while other threads take entries, each of which looks again at its end; so no entry is left. */
-    private void callTaker() {
-        int busy = takers.get();
+    /** Returns only if a worker is active. Each worker rechecks the queue when it finishes, so no entry is stranded. */
+    private void startWorkerIfNeeded() {
+        int busy = activeWorkers.get();
         while (busy < usefulThreads(waiting.get())) {
-            if (takers.compareAndSet(busy, busy + 1)) {
-                workers.execute(this::take);
+            if (activeWorkers.compareAndSet(busy, busy + 1)) {
+                workers.execute(this::processBatch);
                 return;
             }
-            busy = takers.get();
+            busy = activeWorkers.get();
         }
     }
 
     private int usefulThreads(int transactions) {
-        return Math.min(parallelism, Math.max(1, transactions / ENOUGH_FOR_ANOTHER));
+        return Math.min(parallelism, Math.max(1, transactions / MIN_BATCH_PER_WORKER));
     }
 
-    private void take() {
+    private void processBatch() {
         try {
-            check(share());
+            check(nextBatch());
         } finally {
-            takers.decrementAndGet();
+            activeWorkers.decrementAndGet();
             if (waiting.get() > 0) { // checked after leaving, so that entries added meanwhile need not wait
-                callTaker();
+                startWorkerIfNeeded();
             }
         }
     }
 
-    private List<Entry> share() {
+    private List<Entry> nextBatch() {
         int all =
                 Math.max(0, waiting.get()); // below zero while one that was just added has been taken, but not counted
         int threads = usefulThreads(all);
         int most = Math.min(MAX_CONCURRENT, (all + threads - 1) / threads);
-        List<Entry> share = new ArrayList<>(most);
+        List<Entry> batch = new ArrayList<>(most);
         boolean mayBeFirst = true;
-        while (share.size() < most) {
-            Entry entry = mayBeFirst ? first.poll() : null;
+        while (batch.size() < most) {
+            Entry entry = mayBeFirst ? priorityQueue.poll() : null;
             if (entry == null) {
                 mayBeFirst = false;
-                entry = next(share.size() % 2 == 0);
+                entry = next(batch.size() % 2 == 0);
             }
             if (entry == null) {
                 break;
             }
             waiting.decrementAndGet();
-            share.add(entry);
+            batch.add(entry);
         }
-        return share;
+        return batch;
     }
 
-    private Entry next(boolean ownFirst) {
-        Entry entry = (ownFirst ? own : foreign).poll();
-        return entry != null ? entry : (ownFirst ? foreign : own).poll();
+    private Entry next(boolean localFirst) {
+        Entry entry = (localFirst ? localQueue : remoteQueue).poll();
+        return entry != null ? entry : (localFirst ? remoteQueue : localQueue).poll();
     }
 
-    private void check(List<Entry> share) {
+    private void check(List<Entry> batch) {
         try {
-            List<Entry> opened = new ArrayList<>(share.size());
-            List<EncodedTransaction> transactions = new ArrayList<>(share.size());
+            List<Entry> opened = new ArrayList<>(batch.size());
+            List<EncodedTransaction> transactions = new ArrayList<>(batch.size());
             TransactionDecoder decoder = new TransactionDecoder();
-            for (Entry entry : share) {
+            for (Entry entry : batch) {
                 entry.open(decoder).ifPresent(transaction -> {
                     opened.add(entry);
                     transactions.add(transaction);
                 });
             }
-            boolean[] good = checks.signaturesGood(transactions);
-            for (int i = 0; i < good.length; i++) {
-                opened.get(i).judged(transactions.get(i), good[i]);
+            boolean[] valid = validator.verifySignatures(transactions);
+            for (int i = 0; i < valid.length; i++) {
+                opened.get(i).onVerified(transactions.get(i), valid[i]);
             }
         } finally {
-            share.forEach(Entry::close);
+            batch.forEach(Entry::close);
         }
     }
 }

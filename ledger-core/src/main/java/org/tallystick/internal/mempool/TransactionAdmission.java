@@ -23,10 +23,10 @@ import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.codec.TransactionDecoder;
 import org.tallystick.internal.execution.AccountValidator.Violation;
 import org.tallystick.internal.execution.BlockState;
-import org.tallystick.internal.execution.Payers;
+import org.tallystick.internal.execution.PayerResolver;
 import org.tallystick.internal.lifecycle.LedgerClock;
 import org.tallystick.internal.lifecycle.NodeLifecycle;
-import org.tallystick.internal.mempool.Backlogs.Place;
+import org.tallystick.internal.mempool.VerificationBacklogs.Slot;
 import org.tallystick.internal.mempool.Mempool.Admission;
 import org.tallystick.internal.peers.PeerNetwork;
 import org.tallystick.internal.state.HashedKey;
@@ -44,14 +44,14 @@ import org.tallystick.spi.storage.StorageException;
 /** Admits transactions from the application and from peers, with the same checks for both. */
 public final class TransactionAdmission {
     private static final Logger LOG = LoggerFactory.getLogger(TransactionAdmission.class);
-    private static final int ROUNDS_TO_REMIND = 6;
+    private static final int REBROADCAST_ROUNDS = 6;
 
-    /** The one source of all nodes that are not admitted, of which a hybrid network has any number. */
-    private static final Object STRANGERS = new Object();
+    /** The single source shared by all non-member nodes, of which a hybrid network can have any number. */
+    private static final Object NON_MEMBERS = new Object();
 
     /**
-     * The source of transactions that the application relays. Their signatures are not checked yet, so they wait at the cost
-     * of the client that delivered them, and not of the sender that they name. A client's reserved calls have their own line.
+     * The source of relayed transactions. Their signatures are unverified, so they are charged to the delivering client rather
+     * than the claimed sender. A client's reserved calls have a separate queue.
      */
     private record Client(String name, boolean reserved) {}
 
@@ -62,21 +62,21 @@ public final class TransactionAdmission {
     private final FinalChain chain;
     private final BlockTree tree;
     private final Mempool mempool;
-    private final TransactionValidator checks;
+    private final TransactionValidator validator;
     private final PendingSubmissions submissions;
     private final Consumer<Supplier<EngineEvent>> engine;
     private final PeerNetwork peerNetwork;
-    private final TransactionBroadcaster spreader;
+    private final TransactionBroadcaster broadcaster;
     private final SignatureBatcher queue;
-    private final LoadShedder gate;
-    private final Payers payers;
+    private final LoadShedder loadShedder;
+    private final PayerResolver payers;
     private final RejectionMeter rejections;
-    private final FeeScreen screen; // null on a ledger without fees
-    private final Backlogs backlogs;
-    /** What is being checked, by the hash of all its bytes, so that of several copies that come at once one is checked. */
-    private final Map<Hash, CompletableFuture<Void>> underWay = new ConcurrentHashMap<>();
+    private final FeeFilter feeFilter; // null on a ledger without fees
+    private final VerificationBacklogs backlogs;
+    /** In-flight verifications by the hash of the signed bytes, so that concurrent copies are verified only once. */
+    private final Map<Hash, CompletableFuture<Void>> inFlight = new ConcurrentHashMap<>();
 
-    private final AtomicBoolean workTold = new AtomicBoolean();
+    private final AtomicBoolean notificationPending = new AtomicBoolean();
     private final AtomicInteger rounds = new AtomicInteger();
     private long lastWarning;
 
@@ -88,13 +88,13 @@ public final class TransactionAdmission {
             FinalChain chain,
             BlockTree tree,
             Mempool mempool,
-            TransactionValidator checks,
+            TransactionValidator validator,
             PendingSubmissions submissions,
             Consumer<Supplier<EngineEvent>> engine,
             PeerNetwork peerNetwork,
-            TransactionBroadcaster spreader,
-            LoadShedder gate,
-            Payers payers,
+            TransactionBroadcaster broadcaster,
+            LoadShedder loadShedder,
+            PayerResolver payers,
             RejectionMeter rejections) {
         this.self = self;
         this.runtime = runtime;
@@ -103,19 +103,19 @@ public final class TransactionAdmission {
         this.chain = chain;
         this.tree = tree;
         this.mempool = mempool;
-        this.checks = checks;
+        this.validator = validator;
         this.submissions = submissions;
         this.engine = engine;
         this.peerNetwork = peerNetwork;
-        this.spreader = spreader;
-        this.gate = gate;
+        this.broadcaster = broadcaster;
+        this.loadShedder = loadShedder;
         this.payers = payers;
         this.rejections = rejections;
-        this.screen = payers.fees()
-                .map(rules -> new FeeScreen(rules, chain, clock, peerNetwork))
+        this.feeFilter = payers.fees()
+                .map(rules -> new FeeFilter(rules, chain, clock, peerNetwork))
                 .orElse(null);
-        this.backlogs = new Backlogs(screen != null);
-        this.queue = new SignatureBatcher(runtime.parallel(), runtime.parallelism(), checks);
+        this.backlogs = new VerificationBacklogs(feeFilter != null);
+        this.queue = new SignatureBatcher(runtime.parallel(), runtime.parallelism(), validator);
         this.lastWarning = runtime.nanoTime() - 2_000_000_000;
     }
 
@@ -126,7 +126,7 @@ public final class TransactionAdmission {
         }
         Payer payer;
         try {
-            Optional<Rejection> unpaid = screen == null ? Optional.empty() : screen.check(signed.body());
+            Optional<Rejection> unpaid = feeFilter == null ? Optional.empty() : feeFilter.check(signed.body());
             if (unpaid.isPresent()) {
                 rejections.count(unpaid.get().reason());
                 return rejected(unpaid.get());
@@ -136,82 +136,83 @@ public final class TransactionAdmission {
             return rejected(new Rejection(Reason.NOT_RUNNING, "the node cannot read its store: " + e.getMessage()));
         }
         Object source = client.isPresent() ? new Client(client.get(), payer.isReserved()) : payer;
-        if (isTooMuch(payer, signed.body(), source)) { // first, as it costs least
-            if (source instanceof Client && isOwn(payer) && isTooMuch(payer, signed.body(), payer)) {
+        if (isOverloaded(payer, signed.body(), source)) { // first, since it is the cheapest check
+            if (source instanceof Client && isOwn(payer) && isOverloaded(payer, signed.body(), payer)) {
                 rejections.warn(Reason.BUSY, payer); // the payer is overloaded, whatever this client has sent
             }
             return busy(source, "the node is overloaded: too many pending transactions; retry later");
         }
         EncodedTransaction transaction = EncodedTransaction.of(signed);
-        Optional<Rejection> bad = checks.checkForm(transaction);
+        Optional<Rejection> bad = validator.checkStructure(transaction);
         if (bad.isPresent()) {
             rejections.count(bad.get().reason());
             return rejected(bad.get());
         }
         CompletableFuture<SubmitResult> future = new CompletableFuture<>();
-        Place place = backlogs.forApplication(source, transaction.size()).orElse(null);
-        if (place == null) {
+        Slot slot = backlogs.forApplication(source, transaction.size()).orElse(null);
+        if (slot == null) {
             return busy(source, "the node has too many transactions to check; retry later");
         }
-        boolean isOwnReserved = Backlogs.isOwnReserved(source);
+        boolean isOwnReserved = VerificationBacklogs.isOwnReserved(source);
         if (!submissions.add(transaction.id(), signed.body().validUntil(), future, isOwnReserved)) {
-            place.release();
+            slot.release();
             return busy(source, "too many submissions wait for their outcome; retry later");
         }
-        CompletableFuture<Void> first = underWay.putIfAbsent(transaction.leaf(), new CompletableFuture<>());
-        SignatureBatcher.Entry own = own(transaction, payer, place, future, first == null);
-        if (isOwnReserved && screen != null) { // with fees, any number of strangers may have a line
+        CompletableFuture<Void> first = inFlight.putIfAbsent(transaction.leaf(), new CompletableFuture<>());
+        SignatureBatcher.Entry own = localEntry(transaction, payer, slot, future, first == null);
+        if (isOwnReserved && feeFilter != null) { // with fees, any number of unauthenticated clients may have a queue
             queue.addFirst(source, own);
         } else if (first == null) {
-            queue.addOwn(source, own);
+            queue.addLocal(source, own);
         } else {
-            first.thenRun(() -> queue.addOwn(source, own)); // and then it is found among the checked
+            first.thenRun(() -> queue.addLocal(source, own)); // it then hits the signature cache
         }
         return future;
     }
 
-    /** Who would pay for a transaction now, if it is really its sender's. May read the store. */
+    /** Returns the current payer of a transaction, assuming that its signatures are valid. May read the store. */
     public Payer payerOf(Transaction body) {
         return payers.of(body, chain.head(), clock.now());
     }
 
     /**
-     * Whether a sender's next transaction would wait too long. What others have sent counts only as far as it would be
-     * ordered first, so a flood makes the node busy for the flooder alone. A sender within the node's share of the minimum
-     * queue is never rejected: else one busy application could leave nothing to those of other nodes.
+     * Returns whether a sender's next transaction would wait too long. Other senders' transactions count only if they would be
+     * ordered first, so a flood causes backpressure only for its source. A sender within the node's fair share of the minimum
+     * queue size is never rejected; otherwise one busy application could starve those on other nodes.
      */
-    private boolean isTooMuch(Payer payer, Transaction body, Object source) {
+    private boolean isOverloaded(Payer payer, Transaction body, Object source) {
         int validators = chain.head().epochInfo().config().validators().size();
-        if (payer.isReserved() || submissions.size() < LoadShedder.FEW / validators) {
+        if (payer.isReserved() || submissions.size() < LoadShedder.MIN_QUEUE_SIZE / validators) {
             return false;
         }
         int pending =
-                mempool.ready() + backlogs.ofApplication().count(); // unchecked ones of peers could block applications
+                // excludes peers' unverified transactions, which could block applications
+                mempool.ready() + backlogs.ofApplication().count();
         int waiting = pending - tree.transactionsInBlocks();
-        if (waiting < LoadShedder.FEW) {
+        if (waiting < LoadShedder.MIN_QUEUE_SIZE) {
             return false;
         }
         long ahead = Math.min(
                 pending, mempool.ahead(payer, body, backlogs.ofApplication().count(source)));
-        return gate.isTooMuch((int) (ahead * waiting / pending));
+        return loadShedder.isOverloaded((int) (ahead * waiting / pending));
     }
 
-    /** Bounds the heap for transactions that are not checked yet, in bytes. Returns what they take now. */
+    /** Limits the heap usage of unverified transactions in bytes, and returns the current usage. */
     public long limitMemory(long bytes) {
         return backlogs.limitMemory(bytes);
     }
 
     public TransactionValidator validator() {
-        return checks;
+        return validator;
     }
 
-    public void becameFinal(int transactions) {
-        gate.becameFinal(transactions);
+    public void onFinalized(int transactions) {
+        loadShedder.onFinalized(transactions);
     }
 
     /**
-     * Whether a payer is this node's organisation. Of relayed transactions, health warns only about those: else any member
-     * could keep a warning on the nodes of all others by sending more than its share.
+     * Returns whether a payer is this node's organisation. Relayed transactions raise health warnings only in that case;
+     * otherwise any member could cause a permanent warning on all other nodes by exceeding its fair share.
      */
     boolean isOwn(Payer payer) {
         return !payers.hasMembers() || payer.organisation().equals(payers.lastKnownOrganisationOf(self));
@@ -229,17 +230,17 @@ public final class TransactionAdmission {
         return CompletableFuture.completedFuture(new SubmitResult.Rejected(rejection));
     }
 
-    private void admitOwn(
+    private void admitLocal(
             EncodedTransaction transaction, Payer payer, Object source, CompletableFuture<SubmitResult> future) {
         Admission admission = admit(transaction, true);
         if (admission instanceof Admission.Rejected rejected) {
-            rejectOwn(transaction, payer, source, future, rejected.rejection());
+            rejectLocal(transaction, payer, source, future, rejected.rejection());
         } else if (admission instanceof Admission.Added) {
-            spreader.fresh(transaction);
+            broadcaster.broadcastLocal(transaction);
         }
     }
 
-    private void rejectOwn(
+    private void rejectLocal(
             EncodedTransaction transaction,
             Payer payer,
             Object source,
@@ -248,11 +249,11 @@ public final class TransactionAdmission {
         if (!(source instanceof Client) || isOwn(payer)) {
             rejections.warn(rejection.reason(), payer);
         }
-        answer(transaction, future, rejection);
+        completeRejected(transaction, future, rejection);
     }
 
-    /** A transaction that is rejected because it is final already has its outcome. */
-    private void answer(EncodedTransaction transaction, CompletableFuture<SubmitResult> future, Rejection rejection) {
+    /** Completes a rejected submission. If the transaction is already final, completes it with its receipt instead. */
+    private void completeRejected(EncodedTransaction transaction, CompletableFuture<SubmitResult> future, Rejection rejection) {
         Optional<Receipt> receipt = switch (rejection.reason()) {
             case SEQUENCE_USED, EXPIRED -> chain.reader().receipt(transaction.id());
             default -> Optional.empty();
@@ -265,16 +266,16 @@ public final class TransactionAdmission {
         }
     }
 
-    /** A transaction came from a peer. Called from I/O threads. */
-    public void offered(NodeId from, Hash claimedId, byte[] payload) {
-        if (lifecycle.isAlive() && listensTo(from, payload)) {
-            backlogs.forPeer(sourceOf(from), payload) // without a place, the sender repeats it if necessary
-                    .ifPresent(place -> queue.addForeign(place.source(), foreign(from, place, claimedId, payload)));
+    /** Handles a transaction from a peer. Called from I/O threads. */
+    public void onPeerTransaction(NodeId from, Hash claimedId, byte[] payload) {
+        if (lifecycle.isAlive() && acceptsFrom(from, payload)) {
+            backlogs.forPeer(sourceOf(from), payload) // dropped without a slot; the sender retries if necessary
+                    .ifPresent(slot -> queue.addRemote(slot.source(), remoteEntry(from, slot, claimedId, payload)));
         }
     }
 
-    private boolean listensTo(NodeId peer, byte[] payload) {
-        return screen == null || screen.listensTo(peer, payload.length);
+    private boolean acceptsFrom(NodeId peer, byte[] payload) {
+        return feeFilter == null || feeFilter.acceptsFrom(peer, payload.length);
     }
 
     /** The nodes of an organisation are one source, so that it gains nothing by running many. */
@@ -283,10 +284,10 @@ public final class TransactionAdmission {
             return peer;
         }
         String organisation = payers.lastKnownOrganisationOf(peer);
-        return organisation == null ? STRANGERS : organisation;
+        return organisation == null ? NON_MEMBERS : organisation;
     }
 
-    /** Reads a peer's transaction, and looks at all but its signatures; a payer without room costs no verification. */
+    /** Decodes a peer's transaction and checks everything but its signatures, so a payer without capacity causes no verification. */
     private Optional<EncodedTransaction> read(TransactionDecoder decoder, NodeId from, Hash claimedId, byte[] payload) {
         EncodedTransaction transaction;
         try {
@@ -304,78 +305,78 @@ public final class TransactionAdmission {
     }
 
     private boolean isWorthVerifying(NodeId from, EncodedTransaction transaction) {
-        if (screen != null) {
-            return screen.passes(
-                    from, transaction, () -> objection(transaction).or(() -> checks.checkForm(transaction)));
+        if (feeFilter != null) {
+            return feeFilter.passes(
+                    from, transaction, () -> precheck(transaction).or(() -> validator.checkStructure(transaction)));
         }
-        return (!payers.hasMembers() || mempool.wouldAdd(transaction, chain::head, clock.now(), clock.steady()))
-                && checks.checkForm(transaction).isEmpty();
+        return (!payers.hasMembers() || mempool.wouldAdd(transaction, chain::head, clock.now(), clock.monotonicMillis()))
+                && validator.checkStructure(transaction).isEmpty();
     }
 
-    Optional<Rejection> objection(EncodedTransaction transaction) {
-        return mempool.objection(transaction, chain::head, clock.now(), clock.steady());
+    Optional<Rejection> precheck(EncodedTransaction transaction) {
+        return mempool.precheck(transaction, chain::head, clock.now(), clock.monotonicMillis());
     }
 
-    /** From the application, which gets the outcome. */
-    private SignatureBatcher.Entry own(
+    /** Creates the queue entry for a local submission, whose caller receives the outcome. */
+    private SignatureBatcher.Entry localEntry(
             EncodedTransaction transaction,
             Payer payer,
-            Place place,
+            Slot slot,
             CompletableFuture<SubmitResult> future,
             boolean isFirst) {
-        Object source = place.source();
+        Object source = slot.source();
         return new SignatureBatcher.Entry() {
             @Override
             public Optional<EncodedTransaction> open(TransactionDecoder decoder) {
-                Optional<Rejection> objection = screen == null ? Optional.empty() : objection(transaction);
-                objection.ifPresent(rejection -> rejectOwn(transaction, payer, source, future, rejection));
+                Optional<Rejection> objection = feeFilter == null ? Optional.empty() : precheck(transaction);
+                objection.ifPresent(rejection -> rejectLocal(transaction, payer, source, future, rejection));
                 return objection.isEmpty() ? Optional.of(transaction) : Optional.empty();
             }
 
             @Override
-            public void judged(EncodedTransaction same, boolean good) {
-                if (good) {
-                    admitOwn(transaction, payer, source, future);
+            public void onVerified(EncodedTransaction same, boolean valid) {
+                if (valid) {
+                    admitLocal(transaction, payer, source, future);
                 } else {
-                    answer(transaction, future, new Rejection(Reason.BAD_SIGNATURE, "a signature does not verify"));
+                    completeRejected(transaction, future, new Rejection(Reason.BAD_SIGNATURE, "a signature does not verify"));
                 }
             }
 
             @Override
             public void close() {
-                if (isFirst) { // of the copies that came at once
-                    underWay.remove(transaction.leaf()).complete(null);
+                if (isFirst) { // of the concurrent copies
+                    inFlight.remove(transaction.leaf()).complete(null);
                 }
-                place.release();
+                slot.release();
             }
         };
     }
 
-    /** From a peer, who answers for it. */
-    private SignatureBatcher.Entry foreign(NodeId from, Place place, Hash claimedId, byte[] payload) {
+    /** Creates the queue entry for a transaction from a peer, which is penalized if it is invalid. */
+    private SignatureBatcher.Entry remoteEntry(NodeId from, Slot slot, Hash claimedId, byte[] payload) {
         return new SignatureBatcher.Entry() {
-            private Hash first; // its leaf, when it is the first of the copies that came at once; else null
+            private Hash first; // its leaf hash if it is the first of the concurrent copies; otherwise null
 
             @Override
             public Optional<EncodedTransaction> open(TransactionDecoder decoder) {
                 Optional<EncodedTransaction> transaction =
-                        listensTo(from, payload) ? read(decoder, from, claimedId, payload) : Optional.empty();
+                        acceptsFrom(from, payload) ? read(decoder, from, claimedId, payload) : Optional.empty();
                 if (transaction.isEmpty()
-                        || underWay.putIfAbsent(transaction.get().leaf(), new CompletableFuture<>()) != null) {
-                    return Optional.empty(); // of the same bytes the same will be found
+                        || inFlight.putIfAbsent(transaction.get().leaf(), new CompletableFuture<>()) != null) {
+                    return Optional.empty(); // identical bytes give the same result
                 }
                 first = transaction.get().leaf();
                 return transaction;
             }
 
             @Override
-            public void judged(EncodedTransaction transaction, boolean good) {
-                if (good) {
-                    admitForeign(from, transaction);
+            public void onVerified(EncodedTransaction transaction, boolean valid) {
+                if (valid) {
+                    admitRemote(from, transaction);
                 } else {
                     peerNetwork.penalize(from, "a transaction with a bad signature");
-                    if (screen != null) {
-                        screen.sentForged(from);
+                    if (feeFilter != null) {
+                        feeFilter.onInvalidSignature(from);
                     }
                 }
             }
@@ -383,42 +384,42 @@ public final class TransactionAdmission {
             @Override
             public void close() {
                 if (first != null) {
-                    underWay.remove(first).complete(null);
+                    inFlight.remove(first).complete(null);
                 }
-                place.release();
+                slot.release();
             }
         };
     }
 
-    private void admitForeign(NodeId from, EncodedTransaction transaction) {
+    private void admitRemote(NodeId from, EncodedTransaction transaction) {
         Admission admission = admit(transaction, false);
         if (admission instanceof Admission.Added) {
-            spreader.passOn(from, transaction);
+            broadcaster.relay(from, transaction);
         } else if (admission instanceof Admission.Rejected rejected
-                && rejected.rejection().reason() != Reason.SEQUENCE_USED) { // that one a block may have overtaken
+                && rejected.rejection().reason() != Reason.SEQUENCE_USED) { // that may just be a race with a block
             Transaction body = transaction.transaction().body();
-            mempool.verifiedInVain(payerOf(body), body);
+            mempool.recordWastedVerification(payerOf(body), body);
         }
     }
 
     private Admission admit(EncodedTransaction transaction, boolean isOwn) {
-        Admission admission = mempool.add(transaction, isOwn, chain::head, clock.now(), clock.steady());
+        Admission admission = mempool.add(transaction, isOwn, chain::head, clock.now(), clock.monotonicMillis());
         if (admission instanceof Admission.Added added) {
             if (!added.displaced().isEmpty()) {
                 added.displaced().forEach(submissions::drop);
             }
             if (added.ready()) {
-                tellWork();
+                notifyEngine();
             }
         }
         return admission;
     }
 
-    /** Drops what was accepted in an earlier epoch, and does not fit the present parameters. On the ledger thread. */
-    public void dropUnfit() {
-        mempool.dropUnfit(this::stillFits).forEach(submissions::drop);
+    /** Drops transactions from an earlier epoch that the current parameters do not allow. Runs on the ledger thread. */
+    public void dropDisallowed() {
+        mempool.dropDisallowed(this::stillFits).forEach(submissions::drop);
         long lifetime = chain.head().epochInfo().config().parameters().maxTransactionLifetimeMs();
-        mempool.dropValidBeyond(clock.common() + lifetime).forEach(submissions::drop);
+        mempool.dropValidBeyond(clock.networkTime() + lifetime).forEach(submissions::drop);
     }
 
     private boolean stillFits(EncodedTransaction transaction) {
@@ -429,70 +430,73 @@ public final class TransactionAdmission {
                 && body.resourceLimit() <= now.maxResourceLimit();
     }
 
-    /** Returns the transactions of a discarded block to the pool; their signatures are good. */
-    public void takeBack(List<EncodedTransaction> transactions) {
+    /** Returns the already verified transactions of a discarded block to the mempool. */
+    public void requeue(List<EncodedTransaction> transactions) {
         transactions.forEach(transaction -> admit(transaction, false));
     }
 
     /**
-     * Drops a transaction that this node cannot execute, or that its payer cannot pay for, and informs its sender. Other
-     * nodes may find otherwise, so it may still become final. On the ledger thread.
+     * Drops a transaction that this node cannot execute or whose payer cannot pay, and notifies its sender. Other nodes may
+     * decide differently, so it may still become final. Runs on the ledger thread.
      */
-    public void leaveOut(Hash id, Violation violation) {
+    public void exclude(Hash id, Violation violation) {
         String reason = violation.message();
         if (violation instanceof Violation.ContractError) {
             long now = runtime.nanoTime();
-            if (now - lastWarning > 1_000_000_000) { // anybody may send any number of them
+            if (now - lastWarning > 1_000_000_000) { // rate-limited, since any client can trigger this
                 lastWarning = now;
                 LOG.warn("transaction {} is excluded from blocks built by this node: {}", id, reason);
             }
-            mempool.leaveOut(id, reason).forEach(submissions::drop);
+            mempool.exclude(id, reason).forEach(submissions::drop);
         } else {
             mempool.evict(id).forEach(submissions::drop);
         }
         submissions.complete(id, new SubmitResult.Indeterminate(id, reason));
-        tellWork(); // fewer wait, and others may be tried again
+        notifyEngine(); // fewer wait, and others may be tried again
     }
 
-    /** Drops what the quotas no longer cover after a final block. On the ledger thread. */
+    /** Drops transactions that their quotas no longer cover after a final block. Runs on the ledger thread. */
     public void dropOverQuota(List<EncodedTransaction> included) {
         mempool.dropOverQuota(included, chain.head(), clock.now()).forEach(submissions::drop);
     }
 
-    /** Drops what cannot pay after some final blocks, or with none after a snapshot. On the ledger thread. */
+    /**
+     * Drops transactions that cannot pay after the given final blocks; the list is empty after a snapshot. Runs on the ledger
+     * thread.
+     */
     public void dropUnpayable(List<BlockState> blocks) {
-        if (screen != null) {
+        if (feeFilter != null) {
             Predicate<HashedKey> changed = key -> blocks.isEmpty()
                     || blocks.stream().anyMatch(block -> block.changes().containsKey(key));
-            mempool.dropUnpayable(changed, chain.head(), clock.now(), clock.steady())
+            mempool.dropUnpayable(changed, chain.head(), clock.now(), clock.monotonicMillis())
                     .forEach(submissions::drop);
         }
     }
 
-    /** Reports the number of pending transactions to the engine, once for all that arrive before it reads. */
-    public void tellWork() {
-        if (workTold.compareAndSet(false, true)) {
+    /** Notifies the engine of the number of pending transactions. Notifications are coalesced until the engine reads one. */
+    public void notifyEngine() {
+        if (notificationPending.compareAndSet(false, true)) {
             engine.accept(() -> {
-                workTold.set(false); // before reading, so that later arrivals are reported again
+                notificationPending.set(false); // before reading, so that later arrivals are reported again
                 return new EngineEvent.PendingTransactions(mempool.ready());
             });
         }
     }
 
     /**
-     * Called twice a second on an observer, which has no engine that would do it: now and then hands what is held to the
-     * validators again, as they may have lost it.
+     * Periodically resends pending transactions to the validators, which may have lost them. Called twice per second on an
+     * observer, which has no engine to trigger this.
      */
-    public void remind(List<NodeId> validators) {
+    public void rebroadcastIfDue(List<NodeId> validators) {
         if (mempool.size() == 0) {
             rounds.set(0);
-        } else if (rounds.incrementAndGet() % ROUNDS_TO_REMIND == 0) {
-            spreadHeld(validators);
+        } else if (rounds.incrementAndGet() % REBROADCAST_ROUNDS == 0) {
+            pushPending(validators);
         }
     }
 
-    /** Pushes what is held to some nodes, as far as a megabyte goes. */
-    public void spreadHeld(List<NodeId> to) {
-        spreader.pushInShares(mempool.candidates(2_000), to);
+    /** Pushes up to one megabyte of pending transactions to the given nodes. */
+    public void pushPending(List<NodeId> to) {
+        broadcaster.pushFairly(mempool.candidates(2_000), to);
     }
 }

@@ -17,57 +17,58 @@ import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.spi.transport.Topic;
 
 /**
- * Sends transactions to other nodes. A transaction goes to the next leaders at once, or to all validators while these are
- * few; to all others it is announced. Safe for use by several threads.
+ * Gossips transactions. A transaction is pushed immediately to the next leaders, or to all validators if the set is small, and
+ * announced to all other peers. Thread-safe.
  */
 public final class TransactionBroadcaster {
     private static final int SMALL_VALIDATOR_SET = 8;
-    private static final int MAX_BYTES_TO_SPREAD = 1 << 20;
+    private static final int MAX_PUSH_BYTES = 1 << 20;
 
     /**
-     * What was sent to all validators is nearly always final within this time, so that it need not be announced. One that
-     * has no connection to the sender waits so long.
+     * Announcement delay for transactions pushed to all validators. They are almost always final by then, and need no
+     * announcement. A validator without a connection to the sender waits this long.
      */
-    private static final Duration REQUEST_TIMEOUT = Duration.ofMillis(200);
+    private static final Duration ANNOUNCE_DELAY = Duration.ofMillis(200);
 
-    /** Those that are due within this time are announced together. */
-    private static final Duration TOGETHER = Duration.ofMillis(20);
+    /** Announcements due within this window are batched. */
+    private static final Duration BATCH_WINDOW = Duration.ofMillis(20);
 
     private final NodeId self;
     private final NodeRuntime runtime;
     private final FinalChain chain;
     private final PeerNetwork peerNetwork;
-    private final Predicate<Hash> isHeld;
-    private final Queue<Late> late = new ConcurrentLinkedQueue<>(); // no more than the pool takes in while they wait
-    private final AtomicBoolean planned = new AtomicBoolean();
-    private volatile Others others;
+    private final Predicate<Hash> isPending;
+    // bounded by what the mempool admits during the delay
+    private final Queue<DelayedAnnouncement> delayed = new ConcurrentLinkedQueue<>();
+    private final AtomicBoolean scheduled = new AtomicBoolean();
+    private volatile OtherValidators others;
     private volatile List<NodeId> leaders = List.of();
 
-    /** @param isHeld whether a transaction still waits to become final */
+    /** @param isPending whether a transaction is still pending */
     public TransactionBroadcaster(
-            NodeId self, NodeRuntime runtime, FinalChain chain, PeerNetwork peerNetwork, Predicate<Hash> isHeld) {
+            NodeId self, NodeRuntime runtime, FinalChain chain, PeerNetwork peerNetwork, Predicate<Hash> isPending) {
         this.self = self;
         this.runtime = runtime;
         this.chain = chain;
         this.peerNetwork = peerNetwork;
-        this.isHeld = isHeld;
+        this.isPending = isPending;
     }
 
-    /** A transaction that is to be announced at a moment, if it still waits then. */
-    private record Late(EncodedTransaction transaction, long due) {}
+    /** A transaction to announce at the given time if it is still pending. */
+    private record DelayedAnnouncement(EncodedTransaction transaction, long due) {}
 
-    /** The nodes of some validators, but this one. */
-    private record Others(ValidatorSet of, List<NodeId> nodes) {}
+    /** The nodes of a validator set, excluding this node. */
+    private record OtherValidators(ValidatorSet of, List<NodeId> nodes) {}
 
-    /** The nodes of the validators in force, but this one. */
-    @SuppressWarnings("ReferenceEquality") // an equal set that is another object is only read once more
+    /** Returns the nodes of the active validators, excluding this node. */
+    @SuppressWarnings("ReferenceEquality") // an equal but distinct set only causes a recomputation
     public List<NodeId> otherValidators() {
-        ValidatorSet inForce = chain.head().epochInfo().config().validators();
-        Others known = others;
-        if (known == null || known.of() != inForce) {
-            known = new Others(
-                    inForce,
-                    inForce.validators().stream()
+        ValidatorSet active = chain.head().epochInfo().config().validators();
+        OtherValidators known = others;
+        if (known == null || known.of() != active) {
+            known = new OtherValidators(
+                    active,
+                    active.validators().stream()
                             .map(Validator::node)
                             .filter(node -> !node.equals(self))
                             .toList());
@@ -77,15 +78,15 @@ public final class TransactionBroadcaster {
     }
 
     /** Sets the next leaders. */
-    public void route(List<NodeId> nextLeaders) {
+    public void setNextLeaders(List<NodeId> nextLeaders) {
         leaders = nextLeaders.stream()
                 .filter(node -> !node.equals(self))
                 .distinct()
                 .toList();
     }
 
-    /** Spreads a transaction that the application gave. */
-    void fresh(EncodedTransaction transaction) {
+    /** Gossips a locally submitted transaction. */
+    void broadcastLocal(EncodedTransaction transaction) {
         List<NodeId> validators = otherValidators();
         boolean few = validators.size() <= SMALL_VALIDATOR_SET;
         peerNetwork.push(
@@ -96,19 +97,19 @@ public final class TransactionBroadcaster {
         announce(transaction, few);
     }
 
-    /** Spreads a transaction that a peer gave. One that is no validator may have no other way to them. */
-    void passOn(NodeId from, EncodedTransaction transaction) {
+    /** Relays a peer's transaction. A non-validator may have no other route to the validators. */
+    void relay(NodeId from, EncodedTransaction transaction) {
         List<NodeId> validators = otherValidators();
         announce(transaction, validators.size() <= SMALL_VALIDATOR_SET && validators.contains(from));
     }
 
-    /** Pushes the transactions of some payers, up to a megabyte, of which each payer gets an equal part. */
-    void pushInShares(List<List<EncodedTransaction>> byPayer, List<NodeId> to) {
+    /** Pushes up to one megabyte of transactions, divided equally among the payers. */
+    void pushFairly(List<List<EncodedTransaction>> byPayer, List<NodeId> to) {
         for (List<EncodedTransaction> ofPayer : byPayer) {
-            int room = MAX_BYTES_TO_SPREAD / byPayer.size();
-            for (int i = 0; i < ofPayer.size() && room > 0; i++) {
+            int remainingBytes = MAX_PUSH_BYTES / byPayer.size();
+            for (int i = 0; i < ofPayer.size() && remainingBytes > 0; i++) {
                 EncodedTransaction transaction = ofPayer.get(i);
-                room -= transaction.size();
+                remainingBytes -= transaction.size();
                 peerNetwork.push(
                         to,
                         Topic.TRANSACTIONS,
@@ -120,41 +121,41 @@ public final class TransactionBroadcaster {
 
     private void announce(EncodedTransaction transaction, boolean isPushedToAll) {
         if (isPushedToAll) {
-            late.add(new Late(transaction, runtime.nanoTime() + REQUEST_TIMEOUT.toNanos()));
-            if (planned.compareAndSet(false, true)) {
-                plan(REQUEST_TIMEOUT);
+            delayed.add(new DelayedAnnouncement(transaction, runtime.nanoTime() + ANNOUNCE_DELAY.toNanos()));
+            if (scheduled.compareAndSet(false, true)) {
+                scheduleAnnouncement(ANNOUNCE_DELAY);
             }
         } else {
             publish(transaction);
         }
     }
 
-    private void plan(Duration wait) {
-        runtime.schedule(wait, () -> runtime.parallel().execute(this::announceLate));
+    private void scheduleAnnouncement(Duration wait) {
+        runtime.schedule(wait, () -> runtime.parallel().execute(this::announceDelayed));
     }
 
-    /** Never runs twice at once, as it is rescheduled at its end only. */
-    private void announceLate() {
+    /** Never runs concurrently with itself, since it is rescheduled only when it finishes. */
+    private void announceDelayed() {
         long now = runtime.nanoTime();
-        Late next = late.peek();
+        DelayedAnnouncement next = delayed.peek();
         while (next != null) {
-            if (isHeld.test(next.transaction().id())) {
+            if (isPending.test(next.transaction().id())) {
                 if (next.due() - now > 0) {
                     break;
                 }
                 publish(next.transaction());
             }
-            late.remove(); // one that is final already needs no timer
-            next = late.peek();
+            delayed.remove(); // one that is final already needs no timer
+            next = delayed.peek();
         }
         if (next == null) {
-            planned.set(false);
-            if (late.isEmpty() || !planned.compareAndSet(false, true)) {
+            scheduled.set(false);
+            if (delayed.isEmpty() || !scheduled.compareAndSet(false, true)) {
                 return; // the next addition schedules it
             }
         }
         long untilDue = next == null ? 0 : next.due() - now;
-        plan(Duration.ofNanos(Math.max(untilDue, TOGETHER.toNanos())));
+        scheduleAnnouncement(Duration.ofNanos(Math.max(untilDue, BATCH_WINDOW.toNanos())));
     }
 
     private void publish(EncodedTransaction transaction) {

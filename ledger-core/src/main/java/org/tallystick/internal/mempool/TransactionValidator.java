@@ -12,8 +12,8 @@ import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.crypto.SignatureCheck;
 import org.tallystick.crypto.SignatureVerifier;
-import org.tallystick.internal.brake.Brake;
-import org.tallystick.internal.brake.BrakeLimits;
+import org.tallystick.internal.brake.ExecutionLimiter;
+import org.tallystick.internal.brake.ExecutionLimits;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.execution.BuiltInContracts;
 import org.tallystick.internal.execution.ContractSet;
@@ -25,22 +25,22 @@ import org.tallystick.model.Transaction;
 import org.tallystick.model.TransactionSignature;
 
 /**
- * Validates what needs no state: chain, size, contract, call, signatures. Remembers a bounded number of transactions whose
- * signatures it found good, so that none is checked twice. Safe for use by several threads.
+ * Stateless transaction checks: chain id, size, contract, call and signatures. A bounded cache of verified transactions avoids
+ * verifying a signature twice. Thread-safe.
  */
 public final class TransactionValidator {
-    /** Room for what a full pool holds, and some that have left it. */
-    private static final int VERIFIED = 32_768;
+    /** Enough for a full mempool, plus some recently removed transactions. */
+    private static final int SIGNATURE_CACHE_SIZE = 32_768;
 
     private final Hash chainId;
     private final Supplier<Parameters> settings;
     private final Supplier<ContractSet> contracts;
     private final SignatureVerifier verifier;
-    private final VerifiedLeaves verified;
+    private final SignatureCache verified;
 
     /**
-     * @param settings those in force for the next block
-     * @param salt of {@link org.tallystick.internal.index.HashIndex}
+     * @param settings the active parameters for the next block
+     * @param salt see {@link org.tallystick.internal.index.HashIndex}
      */
     public TransactionValidator(
             Hash chainId,
@@ -52,33 +52,33 @@ public final class TransactionValidator {
         this.settings = settings;
         this.contracts = contracts;
         this.verifier = verifier;
-        this.verified = new VerifiedLeaves(VERIFIED, salt);
+        this.verified = new SignatureCache(SIGNATURE_CACHE_SIZE, salt);
     }
 
-    /** Everything but the signatures, cheapest first; empty when there is nothing to object to. */
-    public Optional<Rejection> checkForm(EncodedTransaction transaction) {
+    /** Checks everything except the signatures, cheapest first; empty if all checks pass. */
+    public Optional<Rejection> checkStructure(EncodedTransaction transaction) {
         Transaction body = transaction.transaction().body();
         if (!body.chainId().equals(chainId)) {
             return reject(
                     Reason.WRONG_CHAIN, "the transaction is for chain " + body.chainId() + ", this is " + chainId);
         }
-        int most = settings.get().maxTransactionBytes();
-        if (transaction.bytes().size() > most) {
+        int maxBytes = settings.get().maxTransactionBytes();
+        if (transaction.bytes().size() > maxBytes) {
             return reject(
                     Reason.TOO_LARGE,
-                    "the transaction has " + transaction.bytes().size() + " bytes, at most " + most);
+                    "the transaction has " + transaction.bytes().size() + " bytes, at most " + maxBytes);
         }
         Optional<Rejection> rejection = checkCall(body.contract(), body.call(), Optional.empty());
         return rejection.isEmpty() && body.contract().equals(BatchContract.ID) ? checkParts(body) : rejection;
     }
 
-    /** Checks the calls in a batch, all under one brake. */
+    /** Checks the calls in a batch under a shared execution limiter. */
     private Optional<Rejection> checkParts(Transaction batch) {
-        Optional<Brake> brake = Optional.of(brakeFor(batch.call()));
+        Optional<ExecutionLimiter> limiter = Optional.of(limiterFor(batch.call()));
         List<BatchContract.Part> parts = BatchContract.partsOf(batch);
         for (int i = 0; i < parts.size(); i++) {
             BatchContract.Part part = parts.get(i);
-            Optional<Rejection> rejection = checkCall(new ContractId(part.contract()), part.call(), brake);
+            Optional<Rejection> rejection = checkCall(new ContractId(part.contract()), part.call(), limiter);
             if (rejection.isPresent()) {
                 return reject(
                         rejection.get().reason(),
@@ -88,8 +88,8 @@ public final class TransactionValidator {
         return Optional.empty();
     }
 
-    /** @param common the brake of the batch; a call on its own gets one only if it needs one, which a transfer does not */
-    private Optional<Rejection> checkCall(ContractId id, Bytes call, Optional<Brake> common) {
+    /** @param common the batch's execution limiter; a single call gets one only if needed, which is not the case for a transfer */
+    private Optional<Rejection> checkCall(ContractId id, Bytes call, Optional<ExecutionLimiter> common) {
         Contract<?> contract = contracts.get().byId().get(id);
         if (contract == null) {
             return reject(Reason.UNKNOWN_CONTRACT, "the ledger lists no contract " + id);
@@ -98,33 +98,33 @@ public final class TransactionValidator {
             if (BuiltInContracts.runsOnlyOwnCode(contract)) {
                 contract.decode(call);
             } else {
-                common.orElseGet(() -> brakeFor(call)).run(() -> contract.decode(call));
+                common.orElseGet(() -> limiterFor(call)).run(() -> contract.decode(call));
             }
         } catch (ContractRevert e) {
             return reject(
                     Reason.BAD_CALL,
                     "version " + contract.version() + " of contract " + id + " cannot read the call: "
                             + e.getMessage());
-        } catch (Throwable e) { // an Error too, as anybody may send such a call
+        } catch (Throwable e) { // including an Error, since any client can send such a call
             return reject(Reason.BAD_CALL, "contract " + id + " failed to read the call: " + ContractSet.describe(e));
         }
         return Optional.empty();
     }
 
-    private static Brake brakeFor(Bytes call) {
-        return new Brake(BrakeLimits.toDecode(call.size()));
+    private static ExecutionLimiter limiterFor(Bytes call) {
+        return new ExecutionLimiter(ExecutionLimits.forDecoding(call.size()));
     }
 
-    /** Whether it is for this chain and small enough to stand in a block under some settings. */
+    /** Returns whether the transaction is for this chain and within the size limit of the given parameters. */
     public boolean fitsBlock(EncodedTransaction transaction, Parameters parameters) {
         return transaction.transaction().body().chainId().equals(chainId)
                 && transaction.bytes().size() <= parameters.maxTransactionBytes();
     }
 
-    /** Whether every signature of every one of several transactions verifies. */
-    public boolean allSignaturesGood(List<EncodedTransaction> transactions) {
-        for (boolean good : signaturesGood(transactions)) {
-            if (!good) {
+    /** Returns whether all signatures of all given transactions are valid. */
+    public boolean allSignaturesValid(List<EncodedTransaction> transactions) {
+        for (boolean valid : verifySignatures(transactions)) {
+            if (!valid) {
                 return false;
             }
         }
@@ -132,24 +132,24 @@ public final class TransactionValidator {
     }
 
     /**
-     * For each of several transactions, whether every signature of it verifies. Costs processor time, less for many
-     * together, and none for what was found good before.
+     * Returns, for each transaction, whether all its signatures are valid. CPU-intensive; cheaper in batches, and free for
+     * cached results.
      */
-    public boolean[] signaturesGood(List<EncodedTransaction> transactions) {
-        boolean[] good = new boolean[transactions.size()];
-        List<SignatureCheck> checks = new ArrayList<>(good.length);
-        int[] ends = new int[good.length]; // where each transaction's part of the checks ends
-        for (int i = 0; i < good.length; i++) {
+    public boolean[] verifySignatures(List<EncodedTransaction> transactions) {
+        boolean[] valid = new boolean[transactions.size()];
+        List<SignatureCheck> checks = new ArrayList<>(valid.length);
+        int[] ends = new int[valid.length]; // where each transaction's part of the checks ends
+        for (int i = 0; i < valid.length; i++) {
             EncodedTransaction transaction = transactions.get(i);
-            good[i] = true; // until a signature says otherwise
+            valid[i] = true; // until a signature fails
             if (!verified.contains(transaction.leaf())) {
                 Bytes message = Bytes.wrap(TransactionCodec.signingMessage(chainId, transaction.id()));
-                List<TransactionSignature> witnesses = transaction.transaction().witnesses();
-                for (int j = 0; j < witnesses.size(); j++) {
-                    TransactionSignature witness = witnesses.get(j);
-                    checks.add(new SignatureCheck(witness.key(), message, witness.signature()));
+                List<TransactionSignature> signatures = transaction.transaction().signatures();
+                for (int j = 0; j < signatures.size(); j++) {
+                    TransactionSignature signature = signatures.get(j);
+                    checks.add(new SignatureCheck(signature.key(), message, signature.signature()));
                 }
-                List<TransactionSignature> ofSponsor = transaction.transaction().sponsorWitnesses();
+                List<TransactionSignature> ofSponsor = transaction.transaction().sponsorSignatures();
                 for (int j = 0; j < ofSponsor.size(); j++) {
                     Bytes consent = Bytes.wrap(TransactionCodec.sponsorMessage(chainId, transaction.id()));
                     checks.add(new SignatureCheck(
@@ -160,24 +160,24 @@ public final class TransactionValidator {
         }
         boolean[] verdicts = verifier.verifyAll(checks);
         int next = 0;
-        for (int i = 0; i < good.length; i++) {
+        for (int i = 0; i < valid.length; i++) {
             boolean checked = next < ends[i];
             while (next < ends[i]) {
-                good[i] &= verdicts[next++];
+                valid[i] &= verdicts[next++];
             }
-            if (checked && good[i]) {
+            if (checked && valid[i]) {
                 verified.add(transactions.get(i).leaf());
             }
         }
-        return good;
+        return valid;
     }
 
     private static Optional<Rejection> reject(Reason reason, String message) {
         return Optional.of(new Rejection(reason, message));
     }
 
-    /** Forgets which signatures were found good. */
-    public void forgetVerified() {
+    /** Clears the signature cache. */
+    public void clearSignatureCache() {
         verified.clear();
     }
 }

@@ -4,23 +4,22 @@ import org.tallystick.internal.index.HashIndex;
 import org.tallystick.model.Hash;
 
 /**
- * A cache of transactions with good signatures, by the hash of all their bytes, signatures included; the id would not do,
- * as it leaves the signatures out. At the bound the oldest is forgotten, and would be checked again. Safe for use by
- * several threads.
+ * FIFO cache of transactions with verified signatures. It is keyed by the hash of the signed bytes, because the transaction id
+ * does not cover the signatures. An evicted transaction is verified again. Thread-safe.
  *
- * <p>Objects that live for seconds would be copied about by the garbage collector again and again; see {@link HashIndex}.
+ * <p>Uses a {@link HashIndex}, since the garbage collector would repeatedly copy entries that live for seconds.
  */
-final class VerifiedLeaves {
+final class SignatureCache {
     private static final int MIN_SIZE = 64;
 
     private final int bound;
     private final int salt;
-    private HashIndex index; // its places are a ring; guarded by this
+    private HashIndex index; // its positions form a ring buffer; guarded by this
     private int size; // guarded by this
     private int oldest; // where the next goes, once the ring is full; guarded by this
 
-    /** Keeps at most {@code bound}; the salt is that of {@link HashIndex}. */
-    VerifiedLeaves(int bound, int salt) {
+    /** Creates a cache of at most {@code bound} entries. See {@link HashIndex} for the salt. */
+    SignatureCache(int bound, int salt) {
         this.bound = bound;
         this.salt = salt;
         this.index = new HashIndex(Math.min(bound, MIN_SIZE), salt);
@@ -32,11 +31,11 @@ final class VerifiedLeaves {
 
     synchronized void add(Hash leaf) {
         if (!contains(leaf)) {
-            index.put(nextPlace(), leaf);
+            index.put(nextPosition(), leaf);
         }
     }
 
-    /** Forgets all, and gives the memory back. */
+    /** Removes all entries and releases the memory. */
     synchronized void clear() {
         if (size > 0) {
             index = new HashIndex(Math.min(bound, MIN_SIZE), salt);
@@ -45,9 +44,9 @@ final class VerifiedLeaves {
         }
     }
 
-    private int nextPlace() {
+    private int nextPosition() {
         if (size < bound) {
-            if (size == index.room()) {
+            if (size == index.capacity()) {
                 index.grow(Math.min(2 * size, bound));
             }
             return size++;

@@ -1,2 +1,2 @@
-/** Holds admitted transactions until they are final or have expired, within stated bounds. */
+/** The mempool: admission, bounded storage and gossip of transactions until they are final or expire. */
 package org.tallystick.internal.mempool;

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.api.BlockListener;
-import org.tallystick.api.BlocksNotKeptException;
+import org.tallystick.api.BlocksPrunedException;
 import org.tallystick.api.FinalBlock;
 import org.tallystick.api.FinalEvent.Position;
 import org.tallystick.api.HistoryMismatchException;
@@ -26,17 +26,17 @@ import org.tallystick.model.LedgerException;
 import org.tallystick.model.SafeText;
 import org.tallystick.spi.runtime.NodeRuntime;
 
-/** Delivers final blocks to subscriptions, each at its own pace, from the node that runs now. */
+/** Delivers final blocks from the current node to subscriptions, each of which progresses independently. */
 final class BlockSubscriptions {
     private static final Logger LOG = LoggerFactory.getLogger(BlockSubscriptions.class);
-    private static final Duration PAUSE = Duration.ofMillis(500);
+    private static final Duration RETRY_DELAY = Duration.ofMillis(500);
 
-    /** How often a healthy node tries to read a block. */
-    private static final int MAX_TRIES = 10;
+    /** Maximum attempts to read a block on a healthy node. */
+    private static final int MAX_ATTEMPTS = 10;
 
     private static final int MAX_WARNINGS = 8;
 
-    private final NodeSupervisor owner;
+    private final NodeSupervisor supervisor;
     private final NodeRuntime runtime;
     private final Executor callbacks;
     private final List<Feed> feeds = new CopyOnWriteArrayList<>();
@@ -44,30 +44,30 @@ final class BlockSubscriptions {
     /** The subscriptions that ended on a lost block and have not been closed, with that block's height. */
     private final Map<Feed, Long> mismatched = new ConcurrentHashMap<>();
 
-    BlockSubscriptions(NodeSupervisor owner, NodeRuntime runtime) {
-        this.owner = owner;
+    BlockSubscriptions(NodeSupervisor supervisor, NodeRuntime runtime) {
+        this.supervisor = supervisor;
         this.runtime = runtime;
-        this.callbacks = runtime.callbacks("subscriptions"); // so that slow listeners do not hold up answers at all
+        this.callbacks = runtime.callbacks("subscriptions"); // so that slow listeners never delay responses
     }
 
     Subscription add(Position from, BlockListener listener) {
         long fromHeight = from.nextHeight();
-        long firstKept = owner.node().chain().keptFrom();
+        long firstKept = supervisor.node().chain().retainedFrom();
         if (fromHeight < firstKept) {
-            throw new BlocksNotKeptException(fromHeight, firstKept);
+            throw new BlocksPrunedException(fromHeight, firstKept);
         }
         Feed feed = new Feed(from, listener);
         feeds.add(feed);
-        if (owner.isClosed()) {
-            feed.end(new LedgerClosedException());
+        if (supervisor.isClosed()) {
+            feed.terminate(new LedgerClosedException());
         }
         feed.wake();
         return feed;
     }
 
-    /** Names the subscribers that have seen blocks which this node lacks. */
+    /** Returns warnings about subscribers that have seen blocks which this node lacks. */
     List<String> warnings() {
-        long head = owner.node().chain().head().height();
+        long head = supervisor.node().chain().head().height();
         Stream<String> ahead = feeds.stream()
                 .map(feed -> feed.seen)
                 .filter(seen -> seen.block().isPresent() && seen.height() > head)
@@ -86,16 +86,16 @@ final class BlockSubscriptions {
     }
 
     void close() {
-        feeds.forEach(feed -> feed.end(new LedgerClosedException()));
+        feeds.forEach(feed -> feed.terminate(new LedgerClosedException()));
     }
 
     private final class Feed implements Subscription {
         private final BlockListener listener;
         private final CompletableFuture<Void> ended = new CompletableFuture<>();
         private final AtomicInteger woken = new AtomicInteger(); // 0 while it waits for a new block
-        private volatile boolean over;
-        private volatile Position seen; // written by one thread at a time, as what follows
-        private volatile int tries;
+        private volatile boolean terminated;
+        private volatile Position seen; // this and the next field are written by one thread at a time
+        private volatile int attempts;
 
         Feed(Position from, BlockListener listener) {
             this.seen = from;
@@ -104,85 +104,85 @@ final class BlockSubscriptions {
 
         void wake() {
             if (woken.getAndIncrement() == 0) {
-                goOn();
+                readNext();
             }
         }
 
         /** Reads the next block, or waits until there is one. */
-        private void goOn() {
+        private void readNext() {
             int wakeUps;
             do {
                 wakeUps = woken.get();
                 long next = seen.nextHeight();
-                NodeParts node = owner.node();
+                NodeParts node = supervisor.node();
                 FinalChain chain = node.chain();
                 BlockState head = chain.head();
-                if (over) {
+                if (terminated) {
                     return;
-                } else if (next < chain.keptFrom()) {
-                    end(new BlocksNotKeptException(next, chain.keptFrom()));
+                } else if (next < chain.retainedFrom()) {
+                    terminate(new BlocksPrunedException(next, chain.retainedFrom()));
                     return;
-                } else if (contradicts(head.height(), head.hash())) {
-                    endMismatched();
+                } else if (conflictsWith(head.height(), head.hash())) {
+                    failOnMismatch();
                     return;
                 } else if (next <= head.height()) {
-                    node.reads().ask(() -> node.block(next)).whenCompleteAsync(this::take, callbacks);
+                    node.reads().submit(() -> node.block(next)).whenCompleteAsync(this::deliver, callbacks);
                     return;
                 }
             } while (!woken.compareAndSet(wakeUps, 0));
         }
 
-        private boolean contradicts(long height, Hash hash) {
+        private boolean conflictsWith(long height, Hash hash) {
             return seen.height() == height && !seen.block().orElse(hash).equals(hash);
         }
 
-        private void endMismatched() {
+        private void failOnMismatch() {
             mismatched.put(this, seen.height());
-            if (over) { // closed meanwhile
+            if (terminated) { // closed meanwhile
                 mismatched.remove(this);
             }
-            end(new HistoryMismatchException(seen.height()));
+            terminate(new HistoryMismatchException(seen.height()));
         }
 
-        private void take(Optional<FinalBlock> block, Throwable fault) {
-            if (over) {
+        private void deliver(Optional<FinalBlock> block, Throwable error) {
+            if (terminated) {
                 return;
             }
-            if (fault != null || block.isEmpty()) {
-                tryLater(
-                        fault == null ? new LedgerException("block " + seen.nextHeight() + " cannot be found") : fault);
+            if (error != null || block.isEmpty()) {
+                retryLater(
+                        error == null ? new LedgerException("block " + seen.nextHeight() + " cannot be found") : error);
                 return;
             }
             FinalBlock found = block.get();
-            if (contradicts(found.height(), found.hash())
-                    || contradicts(found.height() - 1, found.block().header().parent())) {
-                endMismatched();
+            if (conflictsWith(found.height(), found.hash())
+                    || conflictsWith(found.height() - 1, found.block().header().parent())) {
+                failOnMismatch();
                 return;
             }
             try {
                 listener.onBlock(found);
-            } catch (RuntimeException | Error e) { // what an application's listener throws is no fault of the node
-                end(e);
+            } catch (RuntimeException | Error e) { // an application's listener must not fail the node
+                terminate(e);
                 return;
             }
             seen = Position.after(found.height(), found.hash());
-            tries = 0;
-            goOn();
+            attempts = 0;
+            readNext();
         }
 
         /** Retries later, as a node whose store fails may be restarted. */
-        private void tryLater(Throwable fault) {
-            int failed = owner.isWaiting() ? 0 : tries + 1;
-            tries = failed;
-            if (failed < MAX_TRIES) {
-                LOG.debug("block {} cannot be read for a subscription, and is tried again", seen.nextHeight(), fault);
-                runtime.schedule(PAUSE, this::goOn);
+        private void retryLater(Throwable error) {
+            int failed = supervisor.isRestartPending() ? 0 : attempts + 1;
+            attempts = failed;
+            if (failed < MAX_ATTEMPTS) {
+                LOG.debug("failed to read block {} for a subscription; retrying", seen.nextHeight(), error);
+                runtime.schedule(RETRY_DELAY, this::readNext);
             } else {
-                end(fault);
+                terminate(error);
             }
         }
 
-        private void end(Throwable reason) {
+        private void terminate(Throwable reason) {
             if (stop()) {
                 if (!(reason instanceof LedgerClosedException)) {
                     LOG.warn("a subscription has ended at block {}", seen.nextHeight(), SafeText.thrown(reason));
@@ -192,7 +192,7 @@ final class BlockSubscriptions {
         }
 
         private boolean stop() {
-            over = true;
+            terminated = true;
             return feeds.remove(this);
         }
 

@@ -1,18 +1,17 @@
 package org.tallystick.internal.node;
 
 /**
- * How recently a block became final, counted in the rounds of the {@link HealthMonitor}. Each question brings the present
- * height, so a block counts from the moment that it is the head, before any caller has its receipt. Safe for use by several
- * threads.
+ * Tracks how recently a block became final, in rounds of the {@link HealthMonitor}. Each query passes the current height, so a
+ * block counts as soon as it is the head, before any caller has its receipt. Thread-safe.
  */
 final class ChainProgress {
-    /** Longer than the news of a validator's first vote takes to reach all nodes. */
+    /** Longer than it takes for all nodes to learn of a validator's first vote. */
     private static final int RECENT_ROUNDS = 3;
 
     private long height;
     private int roundsWithoutBlock = RECENT_ROUNDS;
     private int roundsWaited;
-    private int roundsLeftOut;
+    private int roundsExcluded;
 
     ChainProgress(long height) {
         this.height = height;
@@ -24,9 +23,9 @@ final class ChainProgress {
      * @param waiting whether calls wait for a block
      * @param confirming whether this validator still waits for the others to confirm its vote journal
      */
-    synchronized void round(long presentHeight, boolean waiting, boolean confirming) {
-        boolean advanced = presentHeight != height;
-        height = presentHeight;
+    synchronized void round(long currentHeight, boolean waiting, boolean confirming) {
+        boolean advanced = currentHeight != height;
+        height = currentHeight;
         roundsWithoutBlock = advanced ? 0 : Math.min(roundsWithoutBlock + 1, RECENT_ROUNDS);
         if (advanced || !waiting) {
             roundsWaited = 0;
@@ -35,28 +34,28 @@ final class ChainProgress {
             roundsWaited++;
         }
         if (!confirming) {
-            roundsLeftOut = 0;
-        } else if (isRecent(presentHeight)) {
-            roundsLeftOut = Math.min(roundsLeftOut + 1, RECENT_ROUNDS);
+            roundsExcluded = 0;
+        } else if (isRecent(currentHeight)) {
+            roundsExcluded = Math.min(roundsExcluded + 1, RECENT_ROUNDS);
         }
     }
 
     /** Whether a block became final within about the last two seconds. */
-    synchronized boolean isRecent(long presentHeight) {
-        return presentHeight != height || roundsWithoutBlock < RECENT_ROUNDS;
+    synchronized boolean isRecent(long currentHeight) {
+        return currentHeight != height || roundsWithoutBlock < RECENT_ROUNDS;
     }
 
-    /** Whether the others have only just begun to make blocks final without this validator. */
-    synchronized boolean hasJustBegun(long presentHeight) {
-        return isRecent(presentHeight) && roundsLeftOut < RECENT_ROUNDS;
+    /** Returns whether the other validators have only just started to finalize blocks without this one. */
+    synchronized boolean hasJustStarted(long currentHeight) {
+        return isRecent(currentHeight) && roundsExcluded < RECENT_ROUNDS;
     }
 
     /** The number of rounds in which calls have waited and no block came. */
-    synchronized int roundsWaited(long presentHeight) {
-        return presentHeight == height ? roundsWaited : 0;
+    synchronized int roundsWaited(long currentHeight) {
+        return currentHeight == height ? roundsWaited : 0;
     }
 
-    /** Forgets those rounds. */
+    /** Resets the count of waited rounds. */
     synchronized void restartWaiting() {
         roundsWaited = 0;
     }

@@ -7,16 +7,17 @@ import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.consensus.EngineStatus;
 
 /**
- * Keeps a node out of consensus until it has reached its operator's checkpoint. Below it the engine works with validators that
- * the checkpoint may have withdrawn, so it is given neither their messages nor calls to order. For the engine's thread.
+ * Keeps a node out of consensus until it has reached its operator's checkpoint. Below it, the engine uses validators that the
+ * checkpoint may have superseded, so it receives neither their messages nor pending transactions. Confined to the engine's
+ * thread.
  */
-final class CheckpointGate implements ConsensusProtocol {
+final class CheckpointConsensusFilter implements ConsensusProtocol {
     private final ConsensusProtocol protocol;
     private final long checkpointHeight;
     private long finalHeight;
     private EngineEvent.PendingTransactions withheld;
 
-    CheckpointGate(ConsensusProtocol protocol, long checkpointHeight) {
+    CheckpointConsensusFilter(ConsensusProtocol protocol, long checkpointHeight) {
         this.protocol = protocol;
         this.checkpointHeight = checkpointHeight;
     }
@@ -36,7 +37,7 @@ final class CheckpointGate implements ConsensusProtocol {
             }
         } else if (event instanceof EngineEvent.PendingTransactions pending) {
             withheld = pending;
-        } else if (!(event instanceof EngineEvent.Received)) { // engines expect messages to get lost
+        } else if (!(event instanceof EngineEvent.Received)) { // engines tolerate message loss
             protocol.handle(event, effects);
         }
     }

@@ -20,11 +20,11 @@ import org.tallystick.proof.Checkpoint;
 import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.spi.storage.StorageException;
 
-/** Keeps a node from running on a chain that contradicts its operator's checkpoint. */
+/** Prevents a node from running on a chain that conflicts with its operator's checkpoint. */
 record CheckpointGuard(Checkpoint trusted, NodeLifecycle lifecycle) {
     /**
-     * Rejects a node that would take its next blocks from validators who may have unbonded: its last block and its checkpoint are
-     * both older than the trusting period. A node that holds a quorum alone relies on no other.
+     * Weak subjectivity check: rejects a node whose last block and checkpoint are both older than the trusting period, since
+     * their validators may have unbonded. A node that forms a quorum alone is exempt.
      */
     static void requireRecent(SyncLimits limits, BlockState head, NodeId self, long nowMs) {
         ValidatorSet validators = head.epochInfo().config().validators();
@@ -48,7 +48,7 @@ record CheckpointGuard(Checkpoint trusted, NodeLifecycle lifecycle) {
     }
 
     /** Checks the checkpoint against the ledger, and against the stored chain if that has reached its height. */
-    void requireFits(Genesis genesis, FinalChain chain, ConsensusEngine engine) {
+    void requireConsistent(Genesis genesis, FinalChain chain, ConsensusEngine engine) {
         Hash chainId = chain.head().header().chainId();
         if (!trusted.chainId().equals(chainId)) {
             throw new LedgerException("the checkpoint is of the ledger " + trusted.chainId() + ", not " + chainId);
@@ -71,9 +71,9 @@ record CheckpointGuard(Checkpoint trusted, NodeLifecycle lifecycle) {
     }
 
     /**
-     * Whether the stored chain leads through the checkpoint's configuration. A node that prunes, or began with a snapshot, lacks
-     * the checkpoint's block, but keeps all configurations. Former validators can end their branch with the real next
-     * configuration, so above the checkpoint a block must also have been made under it.
+     * Returns whether the stored chain passes through the checkpoint's configuration. A pruned or snapshot-synced node lacks
+     * the checkpoint's block, but retains all configurations. Former validators can end their branch with the real next
+     * configuration, so above the checkpoint a block must also have been produced under it.
      */
     private boolean hasTrustedEpoch(Genesis genesis, FinalChain chain) {
         LedgerConfig config = trusted.config();
@@ -87,7 +87,7 @@ record CheckpointGuard(Checkpoint trusted, NodeLifecycle lifecycle) {
         return chain.reader().config(config.epoch()).equals(Optional.of(config));
     }
 
-    /** Blocks have become final. An engine may finalize blocks from its journal, although it hears no peer. */
+    /** Checks newly final blocks. An engine may finalize blocks from its journal without receiving any peer message. */
     void finalized(List<BlockState> blocks) {
         for (BlockState block : blocks) {
             if (block.height() == trusted.height() && !block.hash().equals(trusted.block())) {

@@ -14,13 +14,14 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
 
 /**
- * What the host says about the ledger's code.
+ * The host application's policy for running contract code.
  *
- * @param hostCopies the application's own contracts: typed clients, and consent to exactly their code; they never run
- * @param governor whose approval is the operator's consent; if empty, the genesis names it
+ * @param hostCopies the application's own contracts, which serve as typed clients and imply consent to exactly their code;
+ *     never executed
+ * @param governor the governor whose approval counts as the operator's consent; if empty, taken from the genesis
  * @param accepted hashes of code to which the operator consents
- * @param acceptsAll whether the operator consents to all that the governors decide
- * @param loader checks and loads code; the simulator shares what it has loaded between nodes
+ * @param acceptsAll whether the operator consents to all code that governance approves
+ * @param loader validates and loads code; the simulator shares loaded code between nodes
  */
 public record CodePolicy(
         List<Contract<?>> hostCopies,
@@ -43,8 +44,8 @@ public record CodePolicy(
     }
 
     /**
-     * The account whose approval counts for a node. By default that of the governor that has the name of the node's validator in
-     * the genesis. Later names do not count: the other governors can change those.
+     * Returns the account whose approval counts for a node. The default is the governor with the same name as the node's
+     * validator in the genesis. Later names are ignored, because the other governors can change them.
      */
     Optional<AccountId> governorOf(NodeId node, Genesis genesis) {
         return governor.or(() -> genesis.validators().validators().stream()

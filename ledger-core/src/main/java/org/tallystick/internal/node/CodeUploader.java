@@ -15,7 +15,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractCode;
 import org.tallystick.model.Hash;
 
-/** Sends code to the registry, one part after the other, from where an earlier attempt of the same governor has ended. */
+/** Uploads code to the registry part by part, resuming an earlier upload by the same governor. */
 final class CodeUploader {
     private final Ledger ledger;
     private final AccountClient governor;
@@ -38,22 +38,22 @@ final class CodeUploader {
                         .orElseGet(() -> sendFrom(0)));
     }
 
-    /** The parts that are there may be other bytes than these; that shows only with the last one. */
-    private CompletableFuture<Void> resume(Upload begun) {
-        if (begun.size() != encoded.size()) {
-            return beginAgain();
+    /** The existing parts may differ from this code, which is detected only at the last part. */
+    private CompletableFuture<Void> resume(Upload existing) {
+        if (existing.size() != encoded.size()) {
+            return restart();
         }
-        return sendFrom(begun.received())
+        return sendFrom(existing.received())
                 .exceptionallyCompose(
-                        fault -> isWrongHash(fault) ? beginAgain() : CompletableFuture.failedFuture(fault));
+                        error -> isWrongHash(error) ? restart() : CompletableFuture.failedFuture(error));
     }
 
-    private static boolean isWrongHash(Throwable fault) {
-        return fault.getCause() instanceof RevertedException reverted
+    private static boolean isWrongHash(Throwable error) {
+        return error.getCause() instanceof RevertedException reverted
                 && reverted.reason().orElse(null) instanceof RegistryContract.WrongHash;
     }
 
-    private CompletableFuture<Void> beginAgain() {
+    private CompletableFuture<Void> restart() {
         return send(new RemoveUpload(governor.id(), hash)).thenCompose(removed -> sendFrom(0));
     }
 
@@ -61,8 +61,8 @@ final class CodeUploader {
         if (offset == encoded.size()) {
             return CompletableFuture.completedFuture(null);
         }
-        int room = UploadPart.roomIn(ledger.config().parameters());
-        int length = Math.min(room, encoded.size() - offset);
+        int maxPartBytes = UploadPart.maxBytesFor(ledger.config().parameters());
+        int length = Math.min(maxPartBytes, encoded.size() - offset);
         return send(new UploadPart(hash, encoded.size(), offset, encoded.slice(offset, length)))
                 .thenCompose(sent -> sendFrom(offset + length));
     }

@@ -8,30 +8,30 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.api.StoreDamage;
 
-/** Tells the application's listeners of damage in the store, one change after another. Safe for use by several threads. */
-final class DamageListeners implements Consumer<StoreDamage> {
-    private static final Logger LOG = LoggerFactory.getLogger(DamageListeners.class);
+/** Notifies the application's listeners of store corruption, one change at a time. Thread-safe. */
+final class CorruptionListeners implements Consumer<StoreDamage> {
+    private static final Logger LOG = LoggerFactory.getLogger(CorruptionListeners.class);
 
     private final List<Consumer<StoreDamage>> listeners;
     private final Executor callbacks;
-    private CompletableFuture<Void> told = CompletableFuture.completedFuture(null); // guarded by this
+    private CompletableFuture<Void> lastNotification = CompletableFuture.completedFuture(null); // guarded by this
 
-    DamageListeners(List<Consumer<StoreDamage>> listeners, Executor callbacks) {
+    CorruptionListeners(List<Consumer<StoreDamage>> listeners, Executor callbacks) {
         this.listeners = listeners;
         this.callbacks = callbacks;
     }
 
     @Override
     public synchronized void accept(StoreDamage damage) {
-        told = told.thenRunAsync(() -> tell(damage), callbacks);
+        lastNotification = lastNotification.thenRunAsync(() -> notifyListeners(damage), callbacks);
     }
 
-    private void tell(StoreDamage damage) {
+    private void notifyListeners(StoreDamage damage) {
         for (Consumer<StoreDamage> listener : listeners) {
             try {
                 listener.accept(damage);
-            } catch (RuntimeException | Error e) { // what an application's listener throws is no fault of the node
-                LOG.error("the store damage listener threw an exception", e);
+            } catch (RuntimeException | Error e) { // an application's listener must not fail the node
+                LOG.error("the store corruption listener threw an exception", e);
             }
         }
     }

@@ -36,23 +36,23 @@ import org.tallystick.model.SafeText;
 import org.tallystick.schema.SchemaDecoder;
 
 /**
- * The node's own keeper: makes the due calls of all contracts in force, and carries out delayed proposals. Thread-safe.
+ * The node's built-in keeper: submits the due calls of all active contracts, and executes delayed proposals. Thread-safe.
  *
- * <p>It knows contracts by their schemas only, and does not trust them. The account signs nothing but {@link RunDue}, which
- * lends the contract none of its authority, and the built-in {@link GovernanceContract.Execute}.
+ * <p>It knows contracts only by their schemas, and does not trust them. Its account signs only {@link RunDue}, which grants the
+ * contract none of its authority, and the built-in {@link GovernanceContract.Execute}.
  */
 public final class DueCallKeeper implements LedgerService {
-    private static final int MAX_CALLS_A_ROUND = 32;
+    private static final int MAX_CALLS_PER_ROUND = 32;
     private static final int MAX_PROBLEM_LENGTH = 300;
 
-    /** Short, since a round waits for its calls, and one that no block takes holds up the others for so long. */
+    /** Short, because a round waits for its calls, and a call that is never included blocks the others for this long. */
     private static final Duration VALIDITY = Duration.ofSeconds(20);
 
-    /** The keeper leaves one of this many parts of each quota to the organisation's own calls. */
-    private static final int RESERVED_PART = 4;
+    /** Each quota divided by this value is reserved for the organisation's own calls. */
+    private static final int RESERVED_QUOTA_DIVISOR = 4;
 
     private final Function<Ledger, AccountClient> accountOf;
-    private final Duration every;
+    private final Duration interval;
     private final Map<ContractId, String> problems = new ConcurrentSkipListMap<>();
     private final AtomicLong rounds = new AtomicLong();
     private final AtomicLong succeeded = new AtomicLong();
@@ -64,20 +64,20 @@ public final class DueCallKeeper implements LedgerService {
     private AccountClient account; // guarded by this
 
     /**
-     * Makes one for a node.
+     * Creates the keeper of a node.
      *
-     * @param accountOf asked when the first call is due, and again until it answers
-     * @param every the mean pause between two rounds
+     * @param accountOf called when the first call is due, and retried until it succeeds
+     * @param interval the mean interval between rounds
      */
-    public DueCallKeeper(Function<Ledger, AccountClient> accountOf, Duration every) {
+    public DueCallKeeper(Function<Ledger, AccountClient> accountOf, Duration interval) {
         this.accountOf = accountOf;
-        this.every = every;
+        this.interval = interval;
     }
 
     @Override
     public void start(Ledger node) {
         ledger = (LedgerNode) node;
-        polling = new PollingKeeper(this::send, MAX_CALLS_A_ROUND, every, this::dueCalls, this::count, ledger.pauses())
+        polling = new PollingKeeper(this::send, MAX_CALLS_PER_ROUND, interval, this::dueCalls, this::count, ledger.retryDelays())
                 .start();
     }
 
@@ -97,7 +97,7 @@ public final class DueCallKeeper implements LedgerService {
             return CompletableFuture.completedFuture(List.of());
         }
         Instant now = ledger.now();
-        List<CompletableFuture<List<Call<?>>>> asked = new ArrayList<>();
+        List<CompletableFuture<List<Call<?>>>> request = new ArrayList<>();
         List<ContractId> served = new ArrayList<>();
         for (SchemaDecoder decoder : ledger.state().schemas().values()) {
             ContractId contract = decoder.schema().contract();
@@ -106,13 +106,13 @@ public final class DueCallKeeper implements LedgerService {
                     : DueQuery.of(decoder).map(query -> dueOf(contract, query, now));
             if (calls.isPresent()) {
                 served.add(contract);
-                asked.add(noteProblem(contract, calls.get()));
+                request.add(warnOnFailure(contract, calls.get()));
             }
         }
         problems.keySet().retainAll(served);
-        return CompletableFuture.allOf(asked.toArray(CompletableFuture<?>[]::new))
+        return CompletableFuture.allOf(request.toArray(CompletableFuture<?>[]::new))
                 .thenApply(all ->
-                        inTurns(asked.stream().map(CompletableFuture::join).toList()));
+                        roundRobin(request.stream().map(CompletableFuture::join).toList()));
     }
 
     private Optional<CompletableFuture<List<Call<?>>>> delayedProposals(Instant now) {
@@ -127,23 +127,23 @@ public final class DueCallKeeper implements LedgerService {
     private CompletableFuture<List<Call<?>>> dueOf(ContractId contract, DueQuery query, Instant now) {
         return ledger.state()
                 .query(contract, query.request(now))
-                .thenApply(answer -> wrap(contract, query, answer.resultOrThrow()))
+                .thenApply(response -> wrap(contract, query, response.resultOrThrow()))
                 .thenCompose(calls -> calls.isEmpty()
                         ? CompletableFuture.completedFuture(calls)
                         : requireQuota(now).thenApply(enough -> calls));
     }
 
-    private static List<Call<?>> wrap(ContractId contract, DueQuery query, Bytes answer) {
+    private static List<Call<?>> wrap(ContractId contract, DueQuery query, Bytes response) {
         try {
-            return query.calls(answer).stream()
+            return query.calls(response).stream()
                     .<Call<?>>map(call -> new RunDue(contract.name(), call))
                     .toList();
         } catch (MalformedException e) {
-            throw new LedgerException("its answer to Due cannot be read: " + e.getMessage(), e);
+            throw new LedgerException("its result for Due cannot be read: " + e.getMessage(), e);
         }
     }
 
-    /** A contract that always has something due must not use up what the organisation needs for its own calls. */
+    /** A contract that always has due calls must not exhaust the quota that the organisation needs for its own calls. */
     private CompletableFuture<Void> requireQuota(Instant now) {
         if (!ledger.genesis().lists(MembersContract.ID)) {
             return CompletableFuture.completedFuture(null);
@@ -156,13 +156,13 @@ public final class DueCallKeeper implements LedgerService {
     }
 
     private static boolean isLow(QuotaUse use) {
-        return use.bytesLeft() < use.quota().bytesPerDay() / RESERVED_PART
-                || use.stateLeft() < use.quota().stateBytes() / RESERVED_PART;
+        return use.bytesLeft() < use.quota().bytesPerDay() / RESERVED_QUOTA_DIVISOR
+                || use.stateLeft() < use.quota().stateBytes() / RESERVED_QUOTA_DIVISOR;
     }
 
-    /** What goes wrong with one contract, or with the account, becomes a warning; the other contracts are served. */
-    private CompletableFuture<List<Call<?>>> noteProblem(ContractId contract, CompletableFuture<List<Call<?>>> asked) {
-        return asked.thenApply(calls -> {
+    /** Turns a failure of one contract, or of the account, into a warning. The other contracts are still served. */
+    private CompletableFuture<List<Call<?>>> warnOnFailure(ContractId contract, CompletableFuture<List<Call<?>>> request) {
+        return request.thenApply(calls -> {
                     if (calls.isEmpty()) {
                         problems.remove(contract);
                     } else {
@@ -171,17 +171,17 @@ public final class DueCallKeeper implements LedgerService {
                     return calls;
                 })
                 .exceptionally(fault -> {
-                    note(contract, fault instanceof CompletionException ? fault.getCause() : fault);
+                    recordProblem(contract, fault instanceof CompletionException ? fault.getCause() : fault);
                     return List.of();
                 });
     }
 
-    private void note(ContractId contract, Throwable problem) {
+    private void recordProblem(ContractId contract, Throwable problem) {
         problems.put(contract, SafeText.line(String.valueOf(problem.getMessage()), MAX_PROBLEM_LENGTH));
     }
 
-    /** The first call of each contract, then the second of each; each round begins with another contract. */
-    private List<Call<?>> inTurns(List<List<Call<?>>> byContract) {
+    /** Interleaves the contracts' calls round-robin. Each round starts with a different contract. */
+    private List<Call<?>> roundRobin(List<List<Call<?>>> byContract) {
         List<List<Call<?>>> queues = new ArrayList<>(byContract);
         queues.removeIf(List::isEmpty);
         Collections.rotate(queues, (int) rounds.getAndIncrement());
@@ -206,13 +206,14 @@ public final class DueCallKeeper implements LedgerService {
             succeeded.incrementAndGet();
             problems.remove(contract);
         } catch (LedgerException e) {
-            // An overtaken Execute has no reason of its own, and the proposal shows why it reverts otherwise.
+            // An Execute that lost a race has no specific revert reason; for other reverts, the proposal shows the
+            // cause.
             boolean isOvertaken = e instanceof RevertedException reverted
                     && (contract.equals(GovernanceContract.ID)
                             || reverted.reason().orElse(null) instanceof BatchContract.NotDue);
             (isOvertaken ? overtaken : failed).incrementAndGet();
             if (!isOvertaken) {
-                note(contract, e);
+                recordProblem(contract, e);
             }
         }
     }
@@ -221,7 +222,7 @@ public final class DueCallKeeper implements LedgerService {
     public List<String> warnings() {
         return problems.entrySet().stream()
                 .map(problem -> "The keeper cannot make the due calls of " + problem.getKey() + ": "
-                        + problem.getValue() + ". It tries again; mend the cause, or switch the keeper off.")
+                        + problem.getValue() + ". It will retry; fix the cause, or disable the keeper.")
                 .toList();
     }
 
@@ -231,7 +232,7 @@ public final class DueCallKeeper implements LedgerService {
                 new Metrics.Series(
                         "tallystick_keeper_due_calls",
                         Metrics.MetricType.GAUGE,
-                        "Calls that the keeper had to make in its last round",
+                        "Calls that were due in the keeper's last round",
                         "",
                         Map.of(),
                         due),

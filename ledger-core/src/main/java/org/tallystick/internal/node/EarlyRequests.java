@@ -7,27 +7,27 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.NodeId;
 
 /**
- * Keeps the requests about attachments that reach a node after it has connected, and before its attachments are open. If they were
- * dropped, a holder that offers an attachment would wait a minute for its answer. Safe for use by several threads.
+ * Buffers attachment requests that arrive after a node has connected but before its attachment store is open. If they were
+ * dropped, a custodian that offers an attachment would wait a minute for the response. Thread-safe.
  */
-final class EarlyRequests {
-    static final int MAX_KEPT = 256;
+final class EarlyRequestBuffer {
+    static final int MAX_BUFFERED = 256;
 
-    /** A request has no content of an attachment. */
+    /** Requests carry no attachment content. */
     static final int MAX_BYTES = 4_096;
 
     private record EarlyRequest(NodeId from, Bytes payload) {}
 
-    private final List<EarlyRequest> kept = new ArrayList<>(); // guarded by this
+    private final List<EarlyRequest> buffered = new ArrayList<>(); // guarded by this
     private BiConsumer<NodeId, byte[]> receiver; // guarded by this; null until it is open
 
-    /** Hands a message on, or keeps it. What exceeds the bounds is dropped, as a lost message. */
+    /** Forwards or buffers a message. Messages above the limits are dropped, as if lost. */
     void received(NodeId from, byte[] payload) {
         BiConsumer<NodeId, byte[]> open;
         synchronized (this) {
             open = receiver;
-            if (open == null && kept.size() < MAX_KEPT && payload.length <= MAX_BYTES) {
-                kept.add(new EarlyRequest(from, Bytes.copyOf(payload)));
+            if (open == null && buffered.size() < MAX_BUFFERED && payload.length <= MAX_BYTES) {
+                buffered.add(new EarlyRequest(from, Bytes.copyOf(payload)));
             }
         }
         if (open != null) {
@@ -35,13 +35,13 @@ final class EarlyRequests {
         }
     }
 
-    /** Hands on what is kept, and all later messages. */
+    /** Forwards the buffered messages and all later ones. */
     void open(BiConsumer<NodeId, byte[]> opened) {
         List<EarlyRequest> early;
         synchronized (this) {
             receiver = opened;
-            early = List.copyOf(kept);
-            kept.clear();
+            early = List.copyOf(buffered);
+            buffered.clear();
         }
         early.forEach(request -> opened.accept(request.from(), request.payload().toArray()));
     }

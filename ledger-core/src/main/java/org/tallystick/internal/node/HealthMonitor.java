@@ -20,7 +20,7 @@ import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.lifecycle.LedgerClock;
 import org.tallystick.internal.lifecycle.NodeLifecycle;
 import org.tallystick.internal.peers.PeerNetwork;
-import org.tallystick.internal.repair.StoreDamageTracker;
+import org.tallystick.internal.repair.StoreCorruptionTracker;
 import org.tallystick.internal.sync.ChainSynchronizer;
 import org.tallystick.internal.sync.SnapshotProgress;
 import org.tallystick.model.LedgerConfig;
@@ -34,11 +34,10 @@ import org.tallystick.spi.consensus.EngineStatus.Role;
 import org.tallystick.spi.transport.MessageKind;
 
 /**
- * Derives the health of a node from its parts, and sends its status to peers. Safe for use by several threads; never
- * blocks.
+ * Derives a node's health from its components, and sends its status to peers. Thread-safe; never blocks.
  *
- * @param stakeWarnings as {@link StakingDuties} found them last
- * @param told what peers were told last
+ * @param stakeWarnings the latest warnings from {@link StakingMaintenanceTask}
+ * @param lastSentStatus the last status sent to peers
  */
 record HealthMonitor(
         NodeLifecycle lifecycle,
@@ -47,21 +46,21 @@ record HealthMonitor(
         ConsensusDriver driver,
         FinalChain chain,
         ChainSynchronizer syncer,
-        BlockProcessor worker,
+        BlockProcessor processor,
         LedgerClock clock,
         PeerNetwork peerNetwork,
-        StoreDamageTracker damage,
+        StoreCorruptionTracker corruption,
         RecoveryConsent recoveries,
         ReleaseWatch releases,
         ChainProgress blocks,
         AtomicReference<List<Health.Warning>> stakeWarnings,
-        AtomicReference<byte[]> told) {
+        AtomicReference<byte[]> lastSentStatus) {
     private static final long ROUND_MS = 500;
 
-    /** A difference of clocks is rounded to this, so that jitter does not change the health. */
+    /** Clock skew is rounded to this step, so that jitter does not change the health status. */
     private static final Duration CLOCK_STEP = Duration.ofSeconds(10);
 
-    private static final long MIN_PATIENCE_MS = 3_000;
+    private static final long MIN_STALL_TIMEOUT_MS = 3_000;
     /** An engine with random block intervals may need many times its usual time for a block. */
     private static final int MAX_BLOCK_TIMES = 20;
 
@@ -69,8 +68,8 @@ record HealthMonitor(
     private static final int BLOCKS_BEHIND = 8;
 
     /**
-     * Called twice a second, and seldom while the ledger is idle. Peers hear what has changed, and every second that a validator
-     * is there. An idle one says so once, and is then silent.
+     * Called twice per second, and rarely while the ledger is idle. Sends status changes to peers, and a validator's heartbeat
+     * every second. An idle node reports that once, and then stops sending.
      */
     void round(boolean isIdle) {
         long round = syncer.presence().nextRound();
@@ -80,12 +79,12 @@ record HealthMonitor(
         byte[] status = syncer.presence().status(chain.head(), self, votes(), isIdle);
         boolean validates =
                 chain.head().epochInfo().config().validators().indexOf(self).isPresent();
-        if (!Arrays.equals(told.getAndSet(status), status) || (validates && !isIdle && round % 2 == 0)) {
+        if (!Arrays.equals(lastSentStatus.getAndSet(status), status) || (validates && !isIdle && round % 2 == 0)) {
             peerNetwork.peers().forEach(peer -> peerNetwork.send(peer.id(), MessageKind.STATUS, status));
         }
     }
 
-    /** Has the coming versions loaded and announced. */
+    /** Triggers the loading and announcement of pending versions. */
     void followReleases() {
         releases.round(() -> health().isRunning());
     }
@@ -110,12 +109,12 @@ record HealthMonitor(
         return syncer.target() > chain.head().height() + BLOCKS_BEHIND || syncer.isBelowCheckpoint();
     }
 
-    /** Whether the engine's thread is blocked, as by a disk that hangs; its status is outdated then. */
+    /** Returns whether the engine's thread is blocked, for example by a hung disk. Its status is then stale. */
     private boolean isStuck() {
         return driver.busyFor() > STUCK_NANOS;
     }
 
-    /** Whether this node would vote from the beginning of the next epoch, were it a validator then. */
+    /** Returns whether this node could vote from the start of the next epoch if it were a validator. */
     boolean votesNext() {
         return driver.status().votesNext();
     }
@@ -145,7 +144,10 @@ record HealthMonitor(
         return present.cardinality() >= needed(validators, present);
     }
 
-    /** How many validators progress needs; with voting powers, those present and the fewest that complete a quorum. */
+    /**
+     * Returns the number of validators needed for progress. With voting powers: those online, plus the minimum that completes a
+     * quorum.
+     */
     private int needed(ValidatorSet validators, BitSet present) {
         if (!validators.hasPowers()) {
             return engine.requiredOnline(validators);
@@ -181,10 +183,10 @@ record HealthMonitor(
         if (isBehind()) {
             return new Health.CatchingUp(height, syncer.target());
         }
-        return inStep(driver.status(), chain.head().epochInfo().config());
+        return healthWhenSynced(driver.status(), chain.head().epochInfo().config());
     }
 
-    private Health inStep(EngineStatus status, LedgerConfig config) {
+    private Health healthWhenSynced(EngineStatus status, LedgerConfig config) {
         ValidatorSet validators = config.validators();
         boolean alone = validators.powerOf(i -> validators.get(i).node().equals(self)) >= validators.quorum();
         if (peerNetwork.peers().isEmpty() && !alone) {
@@ -196,32 +198,32 @@ record HealthMonitor(
         boolean suspended = status.role() == Role.LOST_JOURNAL || status.role() == Role.CONFIRMING;
         boolean onlySelfMissing = suspended && missing.size() == 1;
         long height = chain.head().height();
-        if (status.role() == Role.CONFIRMING && blocks.hasJustBegun(height)) {
-            return new Health.Starting(); // the answers that have confirmed the others are on their way here too
+        if (status.role() == Role.CONFIRMING && blocks.hasJustStarted(height)) {
+            return new Health.Starting(); // the responses that confirmed the others are in flight to this node too
         }
         boolean tooFew = present.cardinality() < needed && !onlySelfMissing;
-        if ((tooFew || status.role() == Role.CONFIRMING) && foundersHaveJustMet(validators, height)) {
+        if ((tooFew || status.role() == Role.CONFIRMING) && isBootstrapping(validators, height)) {
             blocks.restartWaiting();
             return new Health.Starting();
         }
-        if (tooFew && blocks.isRecent(height) && !syncer.presence().hasLostPeerLately()) {
-            // The block proves a quorum, of which the validators' reports do not tell yet.
-            missing = names(validators, i -> isGone(validators.get(i).node()));
+        if (tooFew && blocks.isRecent(height) && !syncer.presence().hasLostPeerRecently()) {
+            // The block proves a quorum that the validators' status messages do not show yet.
+            missing = names(validators, i -> isOffline(validators.get(i).node()));
         } else if (tooFew) {
-            blocks.restartWaiting(); // for a block, which cannot come before there are enough
+            blocks.restartWaiting(); // no block is possible without a quorum
             List<String> gone = names(
-                    validators, i -> !present.get(i) && isGone(validators.get(i).node()));
+                    validators, i -> !present.get(i) && isOffline(validators.get(i).node()));
             return new Health.Stalled(
                     new StallReport.NoQuorum(present.cardinality(), needed, gone.isEmpty() ? missing : gone));
         }
         if (suspended) {
             return new Health.Stalled(new StallReport.VotingSuspended(status.detail()));
         }
-        if (blocks.roundsWaited(height) * ROUND_MS > patience(config.parameters())) {
-            return new Health.Stalled(worker.diverged()
+        if (blocks.roundsWaited(height) * ROUND_MS > stallTimeout(config.parameters())) {
+            return new Health.Stalled(processor.diverged()
                     .filter(other -> other.height() > chain.head().height())
                     .<StallReport>map(other -> other)
-                    .or(() -> worker.needed()
+                    .or(() -> processor.missingVersion()
                             .filter(version -> version.height() > chain.head().height())
                             .map(StallReport.VersionNeeded::new))
                     .orElseGet(() -> new StallReport.ConsensusDelayed(status.silent(), status.detail())));
@@ -235,31 +237,31 @@ record HealthMonitor(
         if (!offline.isEmpty()) {
             warnings.add(new Health.ValidatorsOffline(offline));
         }
-        StoreDamage knownDamage = damage.now();
+        StoreDamage knownDamage = corruption.now();
         if (!knownDamage.isNone()) {
             warnings.add(knownDamage);
         }
-        long steps = Math.round(clock.difference() / (double) CLOCK_STEP.toMillis());
+        long steps = Math.round(clock.skewMillis() / (double) CLOCK_STEP.toMillis());
         if (steps != 0) {
             warnings.add(new Health.ClockDifference(CLOCK_STEP.multipliedBy(steps)));
         }
-        warnings.addAll(releases.lacks());
+        warnings.addAll(releases.missingVersions());
         warnings.addAll(stakeWarnings.get());
         recoveries
                 .pending(chain.head())
                 .ifPresent(recovery -> warnings.add(new Health.Notice("A quorum works, but a peer has followed the "
-                        + recovery.describe() + ". This node does not follow. Tell the governors.")));
+                        + recovery.describe() + ". This node does not follow. Notify the governors.")));
         return warnings;
     }
 
     /** Before the first block, validators vote only once they have confirmed one another's empty journals. */
-    private boolean foundersHaveJustMet(ValidatorSet validators, long height) {
+    private boolean isBootstrapping(ValidatorSet validators, long height) {
         return height == 0
                 && validators.validators().stream().map(Validator::node).anyMatch(syncer.presence()::hasJustConnected)
-                && validators.validators().stream().noneMatch(validator -> isGone(validator.node()));
+                && validators.validators().stream().noneMatch(validator -> isOffline(validator.node()));
     }
 
-    private boolean isGone(NodeId validator) {
+    private boolean isOffline(NodeId validator) {
         return !validator.equals(self) && !syncer.presence().isAlive(validator);
     }
 
@@ -273,9 +275,9 @@ record HealthMonitor(
         return List.copyOf(names);
     }
 
-    private long patience(Parameters parameters) {
+    private long stallTimeout(Parameters parameters) {
         long ofBlocks = (long) MAX_BLOCK_TIMES * engine.blockIntervalMillis(parameters);
-        return Math.max(MIN_PATIENCE_MS, Math.max(ofBlocks, 3L * parameters.viewTimeoutMs()));
+        return Math.max(MIN_STALL_TIMEOUT_MS, Math.max(ofBlocks, 3L * parameters.viewTimeoutMs()));
     }
 
     BitSet present(ValidatorSet validators) {

@@ -14,38 +14,38 @@ import org.tallystick.model.LedgerException;
 import org.tallystick.model.SafeText;
 import org.tallystick.spi.runtime.NodeRuntime;
 
-/** Watches the health of a node for the application, until the runtime is closed. */
-record HealthWatch(NodeRuntime runtime, Executor callbacks, RetryDelays pauses, Supplier<Health> health) {
+/** Polls a node's health on behalf of the application, until the runtime is closed. */
+record HealthWatch(NodeRuntime runtime, Executor callbacks, RetryDelays retryDelays, Supplier<Health> health) {
     private static final Logger LOG = LoggerFactory.getLogger(HealthWatch.class);
-    private static final Duration PACE = Duration.ofMillis(250);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
-    /** Notifies a listener of changes, one after another. It may block. */
-    void tell(Consumer<Health> listener) {
-        callbacks.execute(() -> look(listener, null));
+    /** Notifies a listener of changes, one at a time. The listener may block. */
+    void subscribe(Consumer<Health> listener) {
+        callbacks.execute(() -> poll(listener, null));
     }
 
-    private void look(Consumer<Health> listener, Health told) {
-        Health now = told;
+    private void poll(Consumer<Health> listener, Health lastReported) {
+        Health now = lastReported;
         try {
             now = health.get();
-            if (!now.equals(told)) {
+            if (!now.equals(lastReported)) {
                 listener.accept(now);
             }
-        } catch (RuntimeException | Error e) { // what an application's listener throws is no fault of the node
+        } catch (RuntimeException | Error e) { // an application's listener must not fail the node
             LOG.error("the health listener threw an exception", SafeText.thrown(e));
         }
         Health seen = now;
-        runtime.scheduleRoutine(PACE, () -> callbacks.execute(() -> look(listener, seen)));
+        runtime.scheduleRoutine(POLL_INTERVAL, () -> callbacks.execute(() -> poll(listener, seen)));
     }
 
     /** See {@code Ledger.ready}; each caller gets a future of its own. */
     CompletableFuture<Void> ready() {
         CompletableFuture<Void> ready = new CompletableFuture<>();
-        settle(ready);
+        completeWhenReady(ready);
         return ready;
     }
 
-    private void settle(CompletableFuture<Void> ready) {
+    private void completeWhenReady(CompletableFuture<Void> ready) {
         Health now = health.get();
         if (now.isRunning()) {
             ready.complete(null);
@@ -54,7 +54,7 @@ record HealthWatch(NodeRuntime runtime, Executor callbacks, RetryDelays pauses, 
         } else if (now instanceof Health.Closed) {
             ready.completeExceptionally(new LedgerClosedException());
         } else if (!ready.isDone()) { // else the caller has cancelled it
-            pauses.afterRoutine(PACE).thenRun(() -> settle(ready));
+            retryDelays.afterRoutine(POLL_INTERVAL).thenRun(() -> completeWhenReady(ready));
         }
     }
 }

@@ -4,28 +4,28 @@ import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.sync.SyncLimits;
 
 /**
- * Spares a new node the consent to every version of the past. If it was opened with an empty store, and meets code that it does
- * not run and that came into force before then, it tries once to go on from a snapshot. Then only the versions in force need
- * consent, and no earlier code is run. Safe for use by several threads.
+ * Lets a new node avoid consenting to every historical contract version. If it started with an empty store and meets code that
+ * it does not run and that was activated before that start, it tries snapshot sync once. Only the active versions then need
+ * consent, and no earlier code runs. Thread-safe.
  */
-final class HistorySkip {
+final class SnapshotFallback {
     private final boolean allowsSnapshot;
     private boolean isFirstNode = true;
-    /** By the ledger's clock; the smallest value for a node that had blocks, or has had its try. */
+    /** In ledger time; the minimum value if the node had blocks or has already made its attempt. */
     private long openedEmptyAt = Long.MIN_VALUE;
 
     private boolean nextNodeSkips;
 
-    HistorySkip(SyncLimits limits) {
+    SnapshotFallback(SyncLimits limits) {
         this.allowsSnapshot = limits.snapshotGap() < Long.MAX_VALUE;
     }
 
     /**
-     * Whether a node that is being opened looks for a snapshot, instead of stopping for a version that it lacks.
+     * Returns whether a starting node should try snapshot sync instead of stopping for a missing version.
      *
-     * @param now by the ledger's clock
+     * @param now the current ledger time
      */
-    synchronized boolean opens(long height, boolean lacksVersion, long now) {
+    synchronized boolean shouldTryOnOpen(long height, boolean lacksVersion, long now) {
         if (isFirstNode && height == 0 && allowsSnapshot) {
             openedEmptyAt = now;
         }
@@ -35,8 +35,8 @@ final class HistorySkip {
         return skips;
     }
 
-    /** Whether a node that has stopped for lack of a version is to be replaced by one that looks for a snapshot. */
-    synchronized boolean begins(NodeParts stopped) {
+    /** Returns whether a node that stopped for a missing version should be replaced by one that tries snapshot sync. */
+    synchronized boolean shouldTryAfterStop(NodeParts stopped) {
         BlockState head = stopped.chain().head();
         if (head.header().timestamp() >= openedEmptyAt
                 || stopped.health().syncer().target() <= head.height()) {

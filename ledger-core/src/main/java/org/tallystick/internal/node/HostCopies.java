@@ -17,15 +17,15 @@ import org.tallystick.model.Genesis;
 import org.tallystick.model.LedgerException;
 
 /**
- * The application's own classes of contracts, which encode and decode for its typed client. A copy may be older or newer than
- * the ledger's code. Immutable.
+ * The application's own contract classes, which encode and decode for its typed client. A copy may be older or newer than the
+ * on-chain code. Immutable.
  */
-final class HostCopies {
+final class ClientCodecs {
     private final Map<Class<?>, ContractCodec> byRecord = new HashMap<>();
     private final Map<ContractId, ContractCodec> newest = new HashMap<>();
 
     /** @throws LedgerException when two contracts share a record, or one has the name of a built-in contract */
-    HostCopies(Genesis genesis, List<Contract<?>> natives, List<Contract<?>> copies) {
+    ClientCodecs(Genesis genesis, List<Contract<?>> natives, List<Contract<?>> copies) {
         List<Contract<?>> all = new ArrayList<>(natives);
         all.removeIf(contract -> !genesis.lists(RegistryContract.ID) && !genesis.lists(contract.id()));
         all = ContractSet.withBatch(all);
@@ -47,12 +47,12 @@ final class HostCopies {
         all.forEach(contract -> contract.asRecords().ifPresent(records -> newest.put(contract.id(), records.codec())));
     }
 
-    /** The records of the newest copy of a contract. */
+    /** Returns the codec of the newest copy of a contract. */
     Optional<ContractCodec> codec(ContractId contract) {
         return Optional.ofNullable(newest.get(contract));
     }
 
-    /** The records of the newest copy that has a class; throws {@link IllegalArgumentException} if none has. */
+    /** Returns the codec of the newest copy that has the record class; throws {@link IllegalArgumentException} if there is none. */
     ContractCodec codec(Class<?> type) {
         ContractCodec codec = byRecord.get(type);
         if (codec == null) {

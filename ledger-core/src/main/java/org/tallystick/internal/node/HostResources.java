@@ -29,8 +29,8 @@ import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.spi.runtime.NodeRuntime;
 
 /**
- * What the ledgers of a host share: a budget, the verifiers with their caches of public keys, and contracts, which are immutable.
- * Safe for use by several threads.
+ * Resources shared by a host's ledgers: the budget, the signature verifiers with their public key caches, and the immutable
+ * contracts. Thread-safe.
  */
 public final class HostResources implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HostResources.class);
@@ -47,12 +47,12 @@ public final class HostResources implements AutoCloseable {
         this.budget = budget;
     }
 
-    /** For any number of ledgers. Owns the budget. */
+    /** Creates resources for any number of ledgers, and takes ownership of the budget. */
     public static HostResources of(HostBudget budget) {
         return new HostResources(Optional.of(budget));
     }
 
-    /** For one ledger, whose runtimes have threads of their own. Needs no close. */
+    /** Creates resources for a single ledger with dedicated threads. They need not be closed. */
     public static HostResources unshared() {
         return new HostResources(Optional.empty());
     }
@@ -61,7 +61,7 @@ public final class HostResources implements AutoCloseable {
         return verifiers.computeIfAbsent(provider, SignatureProvider::verifier);
     }
 
-    /** What the built-in contracts depend on. An engine's verdicts decide outcomes, so all instances of one give the same. */
+    /** Cache key for the built-in contracts. An engine's verdicts determine outcomes, so all its instances give the same ones. */
     private record Rules(Class<?> engine, String name, boolean hasStaking, List<String> contracts) {}
 
     List<Contract<?>> builtInContracts(Genesis genesis, ConsensusEngine engine) {
@@ -71,8 +71,8 @@ public final class HostResources implements AutoCloseable {
     }
 
     /**
-     * Checks and loads code, unless another ledger has it loaded. The check makes sure that a contract keeps nothing outside the
-     * state, so nothing passes from one ledger to another through it. Each ledger asks its own operator's consent first.
+     * Validates and loads code, unless another ledger has already loaded it. Validation ensures that a contract stores nothing
+     * outside the state, so it cannot leak data between ledgers. Each ledger first checks its own operator's consent.
      */
     public Contract<?> load(ContractCode code) {
         Hash hash = code.hash();
@@ -95,7 +95,7 @@ public final class HostResources implements AutoCloseable {
      */
     public Ledger open(Clock clock, Function<NodeConfig.RuntimeFactory, Ledger> opener) {
         if (budget.isEmpty()) {
-            return opener.apply((name, uncaught) -> new SystemRuntime(name, uncaught, clock, SystemRuntime.DRAIN));
+            return opener.apply((name, uncaught) -> new SystemRuntime(name, uncaught, clock, SystemRuntime.DRAIN_TIMEOUT));
         }
         opening.readLock().lock();
         try {
@@ -113,7 +113,7 @@ public final class HostResources implements AutoCloseable {
         }
     }
 
-    /** A runtime with a share of its own, for a part that serves all ledgers. */
+    /** Creates a runtime with its own fair share, for a component that serves all ledgers. */
     public NodeRuntime newRuntime(String name) {
         opening.readLock().lock();
         try {
@@ -126,7 +126,7 @@ public final class HostResources implements AutoCloseable {
 
     private Tenant newTenant() {
         if (closed) {
-            throw new LedgerException("this host is closed; make another");
+            throw new LedgerException("this host is closed; create a new one");
         }
         Tenant tenant = budget.orElseThrow().newTenant();
         tenants.put(tenant, Optional.empty());
@@ -159,7 +159,7 @@ public final class HostResources implements AutoCloseable {
         }
     }
 
-    /** Waits for the ledgers that are being opened, closes all, and ends the threads. Idempotent. */
+    /** Waits for ledgers that are being opened, closes all ledgers, and stops the threads. Idempotent. */
     @Override
     public void close() {
         opening.writeLock().lock();

@@ -65,33 +65,33 @@ import org.tallystick.proof.Checkpoint;
 import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.spi.transport.PeerInfo;
 
-/** The ledger that the application sees; delegates to the node that runs now. */
+/** The application-facing {@code Ledger} implementation. Delegates to the currently running node. */
 final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations {
-    private static final int MAX_CALLS_OF_A_KEEPER = 256; // at once
+    private static final int MAX_CALLS_PER_KEEPER = 256; // concurrent
 
-    private final NodeSupervisor owner;
+    private final NodeSupervisor supervisor;
     private final AccountLanes lanes;
     private final NodeState state;
     private final NodeChain chain;
 
-    LedgerNode(NodeSupervisor owner) {
-        this.owner = owner;
-        this.state = new NodeState(owner, owner.node().genesis());
-        this.chain = new NodeChain(owner);
-        this.lanes = new AccountLanes(this, () -> node().clock(), owner.pauses());
+    LedgerNode(NodeSupervisor supervisor) {
+        this.supervisor = supervisor;
+        this.state = new NodeState(supervisor, supervisor.node().genesis());
+        this.chain = new NodeChain(supervisor);
+        this.lanes = new AccountLanes(this, () -> node().clock(), supervisor.retryDelays());
     }
 
     private NodeParts node() {
-        return owner.node();
+        return supervisor.node();
     }
 
-    RetryDelays pauses() {
-        return owner.pauses();
+    RetryDelays retryDelays() {
+        return supervisor.retryDelays();
     }
 
-    private <T> CompletableFuture<T> change(Function<NodeParts, CompletableFuture<T>> question) {
+    private <T> CompletableFuture<T> change(Function<NodeParts, CompletableFuture<T>> operation) {
         NodeParts now = node();
-        return now.changes().ask(() -> question.apply(now));
+        return now.changes().submit(() -> operation.apply(now));
     }
 
     @Override
@@ -114,7 +114,7 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations {
         return lanes.watch(transaction.body(), admit(transaction, Optional.empty()));
     }
 
-    /** The lanes do not watch it: the rejection of a forged copy would free the lane of a call that is pending. */
+    /** Not tracked by the lanes: rejecting a forged copy would release the lane of a pending call. */
     @Override
     public CompletableFuture<SubmitResult> relay(SignedTransaction transaction, String client) {
         return admit(transaction, Optional.of(client));
@@ -122,27 +122,27 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations {
 
     @Override
     public Optional<Rejection> check(SignedTransaction transaction) {
-        if (owner.isClosed()) {
+        if (supervisor.isClosed()) {
             throw new LedgerClosedException();
         }
         NodeParts now = node();
-        return new DryRun(now.lifecycle(), now.admission(), owner.meters().rejections).check(transaction);
+        return new DryRun(now.lifecycle(), now.admission(), supervisor.meters().rejections).check(transaction);
     }
 
     private CompletableFuture<SubmitResult> admit(SignedTransaction transaction, Optional<String> client) {
-        if (owner.isClosed()) {
+        if (supervisor.isClosed()) {
             return CompletableFuture.failedFuture(new LedgerClosedException());
         }
         NodeParts now = node();
         long headHeight = now.chain().head().ref().height();
-        Runnable countFinality = owner.meters().finality.begin();
+        Runnable countFinality = supervisor.meters().finality.start();
         CompletableFuture<SubmitResult> outcome = now.changes()
-                .give(
+                .wrap(
                         now.admission().submit(transaction, client),
-                        (answer, reason) -> answer.complete(new SubmitResult.Indeterminate(
+                        (response, reason) -> response.complete(new SubmitResult.Indeterminate(
                                 TransactionCodec.id(transaction.body()), reason.getMessage())));
         var unused = outcome.thenAccept(result -> {
-            // A transaction that was final before is answered at once, which says nothing of the ledger's speed.
+            // An already final transaction completes immediately, so it is no measure of the ledger's latency.
             if (result instanceof SubmitResult.Final done && done.receipt().height() > headHeight) {
                 countFinality.run();
             }
@@ -165,7 +165,7 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations {
         if (epoch < 0) {
             throw new IllegalArgumentException("epochs begin at 0: " + epoch);
         }
-        return owner.read(now -> now.queries().read(() -> now.evidence().config(epoch)));
+        return supervisor.read(now -> now.queries().read(() -> now.evidence().config(epoch)));
     }
 
     @Override
@@ -175,12 +175,12 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations {
 
     @Override
     public CompletableFuture<RecoveryResult> recover(RecoveryCertificate certificate) {
-        return change(now -> now.recoverer().recover(certificate));
+        return change(now -> now.recovery().recover(certificate));
     }
 
     @Override
     public void acceptRecovery(Hash id) {
-        owner.recoveries().accept(id);
+        supervisor.recoveries().accept(id);
     }
 
     @Override
@@ -207,7 +207,7 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations {
 
     @Override
     public CompletableFuture<Optional<GovernanceStatus>> status() {
-        return owner.read(now -> now.queries().governance());
+        return supervisor.read(now -> now.queries().governance());
     }
 
     @Override
@@ -238,7 +238,7 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations {
             throw new IllegalStateException("a ledger without governors keeps the contracts of its genesis");
         }
         List<ContractCode> together = List.copyOf(code);
-        return owner.read(now -> now.queries().review(together, reader));
+        return supervisor.read(now -> now.queries().review(together, reader));
     }
 
     private CompletableFuture<Void> requireReleasable(List<ContractCode> code) {
@@ -263,9 +263,9 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations {
         List<Release> releases = code.stream().map(Release::of).toList();
         Call<?>[] calls =
                 Stream.<Call<?>>concat(Stream.of(further), releases.stream()).toArray(Call<?>[]::new);
-        proposal(calls); // so that calls which do not fit are refused before anything is uploaded
+        proposal(calls); // rejects invalid calls before anything is uploaded
         CompletableFuture<Void> uploaded =
-                requireReleasable(code).thenCompose(checked -> requireNoneComing(releases, List.of(further)));
+                requireReleasable(code).thenCompose(checked -> requireNonePending(releases, List.of(further)));
         for (ContractCode next : code) {
             uploaded = uploaded.thenCompose(before -> new CodeUploader(this, governor, next).upload());
         }
@@ -274,7 +274,7 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations {
                         .thenApply(result -> new OpenedRelease(result.resultOrThrow(), proposal, releases)));
     }
 
-    private CompletableFuture<Void> requireNoneComing(List<Release> releases, List<Call<?>> further) {
+    private CompletableFuture<Void> requireNonePending(List<Release> releases, List<Call<?>> further) {
         return query(new RegistryContract.AllVersions())
                 .thenAccept(versions -> releases.stream()
                         .filter(release -> !further.contains(new RegistryContract.CancelRelease(release.name())))
@@ -282,29 +282,29 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations {
                         .findFirst()
                         .ifPresent(coming -> {
                             throw new IllegalArgumentException("version " + coming.version() + " of " + coming.name()
-                                    + " is coming; wait for it, or cancel it with a further call CancelRelease");
+                                    + " is pending; wait for it, or cancel it with a further call CancelRelease");
                         }));
     }
 
     @Override
     public CompletableFuture<Optional<ContractCode>> code(Hash hash) {
         Objects.requireNonNull(hash, "hash");
-        return owner.read(now -> now.queries().code(hash));
+        return supervisor.read(now -> now.queries().code(hash));
     }
 
     @Override
     public Optional<AccountId> ownGovernor() {
-        return owner.consent().governor();
+        return supervisor.consent().governor();
     }
 
     @Override
     public CompletableFuture<Void> acceptCode(Hash hash) {
-        return owner.acceptCode(Objects.requireNonNull(hash, "hash"));
+        return supervisor.acceptCode(Objects.requireNonNull(hash, "hash"));
     }
 
     @Override
     public CompletableFuture<Preview> preview(Proposal proposal, Locale reader) {
-        return owner.read(parts -> parts.queries().preview(proposal, now(), reader));
+        return supervisor.read(parts -> parts.queries().preview(proposal, now(), reader));
     }
 
     @Override
@@ -312,8 +312,8 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations {
         if (!seen.proposal().equals(open.proposal())) {
             throw new IllegalArgumentException("the preview is of another proposal than " + open.id());
         }
-        // At the same time as before, so that only changes of the state make a difference.
-        return owner.read(parts -> parts.queries().preview(open.proposal(), seen.time(), seen.language()))
+        // Uses the same timestamp as before, so that only state changes affect the result.
+        return supervisor.read(parts -> parts.queries().preview(open.proposal(), seen.time(), seen.language()))
                 .thenApply(present -> present.since(seen))
                 .thenCompose(difference -> difference.isEmpty()
                         ? governor.call(new GovernanceContract.Approve(open.proposer(), open.id()))
@@ -323,17 +323,17 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations {
     }
 
     @Override
-    public Keeper keeper(AccountClient account, Duration every, Keeper.Agenda agenda, Consumer<CallResult<?>> report) {
+    public Keeper keeper(AccountClient account, Duration every, Keeper.DueQueryFactory agenda, Consumer<CallResult<?>> report) {
         state.codec(agenda.dueAt(now()).getClass()); // so that an unknown query fails here, not in each round
         return new PollingKeeper(
                         account::call,
-                        MAX_CALLS_OF_A_KEEPER,
+                        MAX_CALLS_PER_KEEPER,
                         every,
                         () -> health().isRunning()
                                 ? query(agenda.dueAt(now())).thenApply(List::<Call<?>>copyOf)
                                 : CompletableFuture.completedFuture(List.of()),
                         report,
-                        owner.pauses())
+                        supervisor.retryDelays())
                 .start();
     }
 
@@ -341,12 +341,12 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations {
     public Optional<Readiness> readiness(Duration validFor) {
         NodeParts parts = node();
         BlockState head = parts.chain().head();
-        ValidatorSet inForce = head.epochInfo().config().validators();
+        ValidatorSet active = head.epochInfo().config().validators();
         if (!parts.health().votesNext()) {
             return Optional.empty();
         }
         return parts.signers().stream()
-                .filter(signer -> inForce.indexOf(signer.publicKey()).isEmpty())
+                .filter(signer -> active.indexOf(signer.publicKey()).isEmpty())
                 .findFirst()
                 .map(signer -> Readiness.sign(
                         head.header().chainId(),
@@ -369,25 +369,25 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations {
 
     @Override
     public <S extends LedgerService> Optional<S> service(Class<S> type) {
-        return owner.service(type);
+        return supervisor.service(type);
     }
 
     @Override
     public Metrics metrics() {
-        List<Metrics.Series> series = new ArrayList<>(owner.serviceMetrics());
-        owner.runtimes().tenant().map(TenantMemory::metrics).ifPresent(series::addAll);
-        return owner.meters().read(node(), this, List.copyOf(series));
+        List<Metrics.Series> series = new ArrayList<>(supervisor.serviceMetrics());
+        supervisor.runtimes().tenant().map(TenantMemory::metrics).ifPresent(series::addAll);
+        return supervisor.meters().read(node(), this, List.copyOf(series));
     }
 
     @Override
     public CompletableFuture<ProofResult> prove(ProofRequest request) {
         Objects.requireNonNull(request, "request");
-        return owner.read(now -> now.queries().prove(request));
+        return supervisor.read(now -> now.queries().prove(request));
     }
 
     @Override
     public CompletableFuture<BlockRef> backup(Path file) {
-        return owner.read(now -> now.backups().write(file));
+        return supervisor.read(now -> now.backups().write(file));
     }
 
     @Override
@@ -397,17 +397,17 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations {
 
     @Override
     public CompletableFuture<Void> ready() {
-        return owner.watch().ready();
+        return supervisor.watch().ready();
     }
 
     @Override
     public Health health() {
-        return owner.health();
+        return supervisor.health();
     }
 
     /** Whether the {@link #health} is running, without the cost of its warnings. */
     boolean isRunning() {
-        return owner.healthOfNode().isRunning();
+        return supervisor.healthOfNode().isRunning();
     }
 
     @Override
@@ -422,7 +422,7 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations {
 
     @Override
     public NodeRuntime newRuntime(String name, Duration drain) {
-        return owner.runtimes()
+        return supervisor.runtimes()
                 .forService(Objects.requireNonNull(name, "name"), Objects.requireNonNull(drain, "drain"));
     }
 
@@ -431,7 +431,7 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations {
         return new SigningAccountClient(
                 this,
                 lanes,
-                owner.pauses(),
+                supervisor.retryDelays(),
                 account,
                 signers,
                 genesis().economy().map(FeePolicy::of));
@@ -439,6 +439,6 @@ final class LedgerNode implements Ledger, LedgerGovernance, LedgerOperations {
 
     @Override
     public void close() {
-        owner.close();
+        supervisor.close();
     }
 }

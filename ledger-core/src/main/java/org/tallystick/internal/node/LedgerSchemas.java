@@ -28,8 +28,8 @@ import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.SchemaDecoder;
 
 /**
- * The schemas with which a node reads its ledger. They come from the state, so they are the same on every node, whatever
- * code it has loaded. The store is read only after a release. Safe for use by several threads.
+ * Cache of the schemas with which a node decodes its ledger. They come from the state, so they are identical on all nodes
+ * regardless of the loaded code. The store is read only after a release. Thread-safe.
  */
 final class LedgerSchemas {
     private final Genesis genesis;
@@ -38,15 +38,15 @@ final class LedgerSchemas {
     private final SchemaDecoder batch =
             new SchemaDecoder(BuiltInContracts.BATCH.codec().schema());
 
-    private volatile Reading last = reading(List.of(), Map.of());
+    private volatile SchemaSet last = schemaSet(List.of(), Map.of());
 
     /**
-     * The schemas while some versions are in force.
+     * The schemas for one set of active versions.
      *
-     * @param conflicts by the host's codecs that have been held against these schemas
+     * @param conflicts the results of comparing the host's codecs with these schemas
      */
-    private record Reading(
-            List<InForce> inForce,
+    private record SchemaSet(
+            List<InForce> activeVersions,
             SortedMap<String, SchemaDecoder> decoders,
             Map<ContractCodec, List<String>> conflicts) {}
 
@@ -57,12 +57,12 @@ final class LedgerSchemas {
 
     /** See {@link org.tallystick.api.LedgerState#schemas}. */
     SortedMap<String, SchemaDecoder> decoders(FinalChain chain) {
-        return reading(chain).decoders();
+        return schemaSet(chain).decoders();
     }
 
-    /** Why the host's records of a contract would misread the ledger's bytes, or be misread; empty if they agree. */
+    /** Returns the incompatibilities between the host's records of a contract and the ledger's encoding; empty if there are none. */
     List<String> conflicts(FinalChain chain, ContractCodec own) {
-        Reading reading = reading(chain);
+        SchemaSet reading = schemaSet(chain);
         SchemaDecoder ofLedger = reading.decoders().get(own.id().name());
         if (ofLedger == null) {
             return List.of();
@@ -72,7 +72,7 @@ final class LedgerSchemas {
     }
 
     /** Throws {@link LedgerException} if a codec has {@link #conflicts}. */
-    ContractCodec requireAgreement(FinalChain chain, ContractCodec own) {
+    ContractCodec requireCompatible(FinalChain chain, ContractCodec own) {
         List<String> conflicts = conflicts(chain, own);
         if (!conflicts.isEmpty()) {
             throw new LedgerException("this application's records of " + own.id() + " differ from the ledger's: "
@@ -81,45 +81,45 @@ final class LedgerSchemas {
         return own;
     }
 
-    private Reading reading(FinalChain chain) {
-        Reading known = last;
-        return known.inForce().equals(inForce(chain.head())) ? known : renew(chain);
+    private SchemaSet schemaSet(FinalChain chain) {
+        SchemaSet known = last;
+        return known.activeVersions().equals(activeVersionsAfter(chain.head())) ? known : reload(chain);
     }
 
-    private Reading reading(List<InForce> inForce, Map<String, SchemaDecoder> ofThose) {
+    private SchemaSet schemaSet(List<InForce> activeVersions, Map<String, SchemaDecoder> ofThose) {
         SortedMap<String, SchemaDecoder> all = new TreeMap<>(ofThose);
         all.put(BatchContract.ID.name(), batch);
-        return new Reading(inForce, Collections.unmodifiableSortedMap(all), new ConcurrentHashMap<>());
+        return new SchemaSet(activeVersions, Collections.unmodifiableSortedMap(all), new ConcurrentHashMap<>());
     }
 
-    private List<InForce> inForce(BlockState block) {
+    private List<InForce> activeVersionsAfter(BlockState block) {
         List<InForce> listed = block.versions().inForce();
         return listed.isEmpty() ? first.inForce() : listed; // a ledger without a registry keeps those of its genesis
     }
 
-    private synchronized Reading renew(FinalChain chain) {
-        List<InForce> inForce = inForce(chain.head());
-        if (!inForce.equals(last.inForce())) {
+    private synchronized SchemaSet reload(FinalChain chain) {
+        List<InForce> activeVersions = activeVersionsAfter(chain.head());
+        if (!activeVersions.equals(last.activeVersions())) {
             Map<String, SchemaDecoder> decoders = new HashMap<>();
-            for (InForce version : inForce) {
-                Optional<SchemaDecoder> decoder = last.inForce().contains(version)
+            for (InForce version : activeVersions) {
+                Optional<SchemaDecoder> decoder = last.activeVersions().contains(version)
                         ? Optional.ofNullable(last.decoders().get(version.name()))
                         : schema(version, chain).map(SchemaDecoder::new);
                 decoder.ifPresent(found -> decoders.put(version.name(), found));
             }
-            last = reading(inForce, decoders);
+            last = schemaSet(activeVersions, decoders);
         }
         return last;
     }
 
     private Optional<ContractSchema> schema(InForce version, FinalChain chain) {
-        Optional<Bytes> founded = genesis.contracts().stream()
+        Optional<Bytes> fromGenesis = genesis.contracts().stream()
                 .filter(listed -> InForce.of(listed).equals(version))
                 .map(ContractRef::schema)
                 .filter(json -> json.size() > 0)
                 .findFirst();
-        if (founded.isPresent()) {
-            return founded.map(SchemaHistory::parse);
+        if (fromGenesis.isPresent()) {
+            return fromGenesis.map(SchemaHistory::parse);
         }
         RecordContract known = BuiltInContracts.named(version.name()).orElse(null);
         if (known != null

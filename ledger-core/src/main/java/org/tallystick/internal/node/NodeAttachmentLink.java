@@ -16,7 +16,7 @@ import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.crypto.Signer;
 import org.tallystick.internal.attachment.AttachmentLink;
-import org.tallystick.internal.attachment.WitnessNote;
+import org.tallystick.internal.attachment.VolumeMarkerRecord;
 import org.tallystick.internal.chain.Backup;
 import org.tallystick.internal.peers.NodePermissioning;
 import org.tallystick.internal.query.QueryService;
@@ -31,17 +31,17 @@ import org.tallystick.spi.storage.StorageException;
 import org.tallystick.spi.storage.WriteBatch;
 import org.tallystick.spi.transport.MessageKind;
 
-/** Links the attachments to the node that a supervisor has open. They outlive a node that is reopened. */
-final class NodeAttachmentLink implements AttachmentLink, WitnessNote {
+/** Connects the attachment service to the supervisor's current node. The service survives a node restart. */
+final class NodeAttachmentLink implements AttachmentLink, VolumeMarkerRecord {
 
-    private static final Bytes NOTE_KEY = Bytes.utf8("attachments");
+    private static final Bytes MARKER_KEY = Bytes.utf8("attachments");
 
-    private final NodeSupervisor owner;
+    private final NodeSupervisor supervisor;
     private final Ledger ledger;
     private final Optional<Projection> projection;
 
-    NodeAttachmentLink(NodeSupervisor owner, Ledger ledger, Optional<Projection> projection) {
-        this.owner = owner;
+    NodeAttachmentLink(NodeSupervisor supervisor, Ledger ledger, Optional<Projection> projection) {
+        this.supervisor = supervisor;
         this.ledger = ledger;
         this.projection = projection;
     }
@@ -58,7 +58,7 @@ final class NodeAttachmentLink implements AttachmentLink, WitnessNote {
 
     @Override
     public boolean isRunning() {
-        return owner.healthOfNode().isRunning();
+        return supervisor.healthOfNode().isRunning();
     }
 
     @Override
@@ -68,13 +68,13 @@ final class NodeAttachmentLink implements AttachmentLink, WitnessNote {
 
     @Override
     public Optional<Hash> hashAt(long height) {
-        NodeParts node = owner.node();
-        return node.queries().readHere(() -> node.chain().reader().hash(height));
+        NodeParts node = supervisor.node();
+        return node.queries().readInline(() -> node.chain().reader().hash(height));
     }
 
     @Override
     public long finalTransactions() {
-        return owner.meters().transactions.get();
+        return supervisor.meters().transactions.get();
     }
 
     @Override
@@ -83,7 +83,7 @@ final class NodeAttachmentLink implements AttachmentLink, WitnessNote {
     }
 
     @Override
-    public boolean hasRegister() {
+    public boolean hasRegistry() {
         return ledger.state().schemas().containsKey(AttachmentsContract.ID.name());
     }
 
@@ -95,13 +95,13 @@ final class NodeAttachmentLink implements AttachmentLink, WitnessNote {
     @Override
     public <R> R query(Query<R> query) {
         ContractCodec codec = ledger.state().codec(query.getClass());
-        return owner.node().queries().queryHere(codec.id(), codec.encode(query)).answerTo(query, ledger.state());
+        return supervisor.node().queries().queryInline(codec.id(), codec.encode(query)).answerTo(query, ledger.state());
     }
 
     @Override
     public Optional<AccountRecord> keysOf(AccountId account) {
-        QueryService queries = owner.node().queries();
-        return queries.readHere(() -> queries.keysOf(account));
+        QueryService queries = supervisor.node().queries();
+        return queries.readInline(() -> queries.keysOf(account));
     }
 
     @Override
@@ -116,42 +116,42 @@ final class NodeAttachmentLink implements AttachmentLink, WitnessNote {
 
     @Override
     public boolean send(NodeId to, byte[] payload) {
-        return owner.node().peerNetwork().send(to, MessageKind.ATTACHMENT, payload);
+        return supervisor.node().peerNetwork().send(to, MessageKind.ATTACHMENT, payload);
     }
 
     @Override
     public boolean isKnownNode(NodeId peer) {
-        NodePermissioning permissioning = owner.node().permissioning();
+        NodePermissioning permissioning = supervisor.node().permissioning();
         return permissioning.isListed(peer) || permissioning.isOfValidator(peer);
     }
 
     @Override
-    public WitnessNote note() {
+    public VolumeMarkerRecord markerRecord() {
         return this;
     }
 
     @Override
     public Optional<byte[]> read() {
-        return Optional.ofNullable(owner.node().store().get(ColumnFamily.META, NOTE_KEY.toArray()));
+        return Optional.ofNullable(supervisor.node().store().get(ColumnFamily.META, MARKER_KEY.toArray()));
     }
 
     @Override
     public void write(byte[] value) throws IOException {
-        put(NOTE_KEY, value);
+        put(MARKER_KEY, value);
     }
 
     @Override
     public boolean markFirstUse() throws IOException {
-        boolean isFirst = owner.node().store().get(ColumnFamily.META, Backup.USED_BY_HOLDER.toArray()) == null;
+        boolean isFirst = supervisor.node().store().get(ColumnFamily.META, Backup.USED_BY_CUSTODIAN.toArray()) == null;
         if (isFirst) {
-            put(Backup.USED_BY_HOLDER, new byte[] {1});
+            put(Backup.USED_BY_CUSTODIAN, new byte[] {1});
         }
         return isFirst;
     }
 
     private void put(Bytes key, byte[] value) throws IOException {
         try {
-            owner.node().store().commit(new WriteBatch().put(ColumnFamily.META, key.toArray(), value));
+            supervisor.node().store().commit(new WriteBatch().put(ColumnFamily.META, key.toArray(), value));
         } catch (StorageException e) {
             throw new IOException("the node's store of blocks is unavailable", e);
         }

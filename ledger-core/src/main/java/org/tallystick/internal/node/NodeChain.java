@@ -10,32 +10,32 @@ import org.tallystick.api.LedgerChain;
 import org.tallystick.api.Subscription;
 import org.tallystick.api.TransactionStatus;
 import org.tallystick.internal.chain.ChainReader;
-import org.tallystick.internal.chain.ProofMaker;
+import org.tallystick.internal.chain.ProofGenerator;
 import org.tallystick.model.Hash;
 import org.tallystick.model.SignedTransaction;
 
-/** The final blocks of the node that a supervisor has open. */
+/** Provides the final blocks of the supervisor's current node. */
 final class NodeChain implements LedgerChain {
-    private final NodeSupervisor owner;
+    private final NodeSupervisor supervisor;
 
-    NodeChain(NodeSupervisor owner) {
-        this.owner = owner;
+    NodeChain(NodeSupervisor supervisor) {
+        this.supervisor = supervisor;
     }
 
     @Override
-    public long firstKept() {
-        return owner.node().chain().keptFrom();
+    public long firstRetained() {
+        return supervisor.node().chain().retainedFrom();
     }
 
     @Override
     public CompletableFuture<Optional<FinalBlock>> block(long height) {
         Heights.require(height);
-        return owner.read(node -> node.block(height));
+        return supervisor.read(node -> node.block(height));
     }
 
     @Override
     public CompletableFuture<Optional<FinalBlock>> block(Hash hash) {
-        return owner.read(node -> node.queries().read(() -> {
+        return supervisor.read(node -> node.queries().read(() -> {
             ChainReader reader = node.chain().reader();
             return reader.heightOf(hash).flatMap(reader::block);
         }));
@@ -44,7 +44,7 @@ final class NodeChain implements LedgerChain {
     @Override
     public CompletableFuture<Optional<Hash>> blockHash(long height) {
         Heights.require(height);
-        return owner.read(
+        return supervisor.read(
                 node -> node.queries().read(() -> node.chain().reader().hash(height)));
     }
 
@@ -54,22 +54,22 @@ final class NodeChain implements LedgerChain {
         if (size <= height) {
             throw new IllegalArgumentException("block " + height + " is not among the first " + size);
         }
-        return owner.read(node -> node.queries().read(() -> ProofMaker.historyPath(node.chain(), height, size)));
+        return supervisor.read(node -> node.queries().read(() -> ProofGenerator.historyPath(node.chain(), height, size)));
     }
 
     @Override
     public CompletableFuture<Optional<SignedTransaction>> transaction(Hash transactionId) {
-        return owner.read(
+        return supervisor.read(
                 node -> node.queries().read(() -> node.chain().reader().transaction(transactionId)));
     }
 
     @Override
     public CompletableFuture<TransactionStatus> status(Hash transactionId) {
-        return owner.read(node -> node.queries().status(transactionId));
+        return supervisor.read(node -> node.queries().status(transactionId));
     }
 
     @Override
     public Subscription subscribe(FinalEvent.Position from, BlockListener listener) {
-        return owner.subscriptions().add(from, listener);
+        return supervisor.subscriptions().add(from, listener);
     }
 }

@@ -10,7 +10,7 @@ import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.internal.code.CodePackager;
 import org.tallystick.internal.code.LoadedCode;
 import org.tallystick.internal.execution.BlockState;
-import org.tallystick.internal.execution.CarriedContracts;
+import org.tallystick.internal.execution.ContractResolver;
 import org.tallystick.internal.execution.LoadedVersions;
 import org.tallystick.model.ContractCode;
 import org.tallystick.model.Genesis;
@@ -18,35 +18,35 @@ import org.tallystick.model.LedgerException;
 import org.tallystick.model.NodeId;
 import org.tallystick.spi.storage.LedgerStore;
 
-/** What a supervisor keeps about contract code from one node to the next. Safe for use by several threads. */
+/** The supervisor's contract code state that survives node restarts. Thread-safe. */
 final class NodeCode {
     private static final Logger LOG = LoggerFactory.getLogger(NodeCode.class);
 
     private final NodeConfig config;
-    private final HostCopies hostCopies;
+    private final ClientCodecs clientCodecs;
     private final OperatorConsent consent;
-    private final HistorySkip historySkip;
+    private final SnapshotFallback snapshotFallback;
     private volatile Optional<MissingVersion> resumingFrom = Optional.empty();
 
     NodeCode(NodeConfig config) {
         this.config = config;
-        this.hostCopies = new HostCopies(
+        this.clientCodecs = new ClientCodecs(
                 config.genesis(), config.contracts(), config.code().hostCopies());
         this.consent = new OperatorConsent(
                 config.code(), config.genesis(), new NodeId(config.nodeKey().publicKey()));
-        this.historySkip = new HistorySkip(config.syncLimits());
+        this.snapshotFallback = new SnapshotFallback(config.syncLimits());
     }
 
     /**
-     * Loads the code in force for a node that is being opened.
+     * Loads the active code for a starting node.
      *
-     * @throws LedgerException when code fails to load on a ledger without governors, who could replace it
+     * @throws LedgerException if code fails to load and the ledger has no governors who could replace it
      */
-    CarriedContracts load(LedgerStore store, BlockState head) {
+    ContractResolver load(LedgerStore store, BlockState head) {
         Genesis genesis = config.genesis();
         LoadedVersions loaded =
                 new LoadedVersions(genesis, consent.with(store), config.code().loader());
-        CarriedContracts contracts = new CarriedContracts(genesis, config.contracts(), loaded, config.verifier());
+        ContractResolver contracts = new ContractResolver(genesis, config.contracts(), loaded, config.verifier());
         boolean hasRegistry = genesis.lists(RegistryContract.ID);
         Optional<MissingVersion> missing = contracts.missingAfter(head);
         if (missing.isPresent() && !hasRegistry) {
@@ -63,14 +63,14 @@ final class NodeCode {
         return contracts;
     }
 
-    /** A developer who edits a contract and starts again must hear that the edit does not run. */
-    private static void warnIfEdited(Contract<?> copy, ContractCode inForce) {
-        if (copy.version() == inForce.version() && CodePackager.isEdited(copy, inForce)) {
+    /** Warns a developer who has edited a contract and restarted that the edited code does not run. */
+    private static void warnIfEdited(Contract<?> copy, ContractCode activeCode) {
+        if (copy.version() == activeCode.version() && CodePackager.isEdited(copy, activeCode)) {
             LOG.warn(
                     "the application has other classes or settings for {} than the ledger, whose code {} runs;"
                             + " to change the rules, release the contract with a higher number",
-                    inForce,
-                    inForce.hash());
+                    activeCode,
+                    activeCode.hash());
         }
     }
 
@@ -80,12 +80,12 @@ final class NodeCode {
                 : Optional.empty();
     }
 
-    /** The version for whose acceptance a node has stopped. */
+    /** Returns the version for which a stopped node awaits consent. */
     Optional<MissingVersion> awaitedBy(NodeParts node) {
         return stoppedFor(node).or(() -> resumingFrom).filter(MissingVersion::awaitsConsent);
     }
 
-    /** Runs the replacement of a stopped node. Its health stays as it was meanwhile, and does not blame the disk. */
+    /** Replaces a stopped node. The health status is unchanged in the meantime, and does not report a disk failure. */
     void whileResuming(NodeParts stopped, Runnable replacement) {
         resumingFrom = stoppedFor(stopped);
         try {
@@ -96,24 +96,24 @@ final class NodeCode {
         }
     }
 
-    /** Whether a node has stopped for lack of a version, and another in its place would get further. */
+    /** Returns whether a node has stopped for a missing version, and a restarted node could make progress. */
     boolean shouldReplace(NodeParts node) {
         boolean isAccepted = awaitedBy(node)
                 .flatMap(MissingVersion::code)
                 .filter(consent::hasAccepted)
                 .isPresent();
-        return isAccepted || (stoppedFor(node).isPresent() && historySkip.begins(node));
+        return isAccepted || (stoppedFor(node).isPresent() && snapshotFallback.shouldTryAfterStop(node));
     }
 
-    HostCopies hostCopies() {
-        return hostCopies;
+    ClientCodecs clientCodecs() {
+        return clientCodecs;
     }
 
     OperatorConsent consent() {
         return consent;
     }
 
-    HistorySkip historySkip() {
-        return historySkip;
+    SnapshotFallback snapshotFallback() {
+        return snapshotFallback;
     }
 }

@@ -10,7 +10,7 @@ import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.SignatureProvider;
 import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.crypto.Signer;
-import org.tallystick.internal.execution.CarriedContracts;
+import org.tallystick.internal.execution.ContractResolver;
 import org.tallystick.internal.mempool.MempoolLimits;
 import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.internal.runtime.Tenant;
@@ -25,19 +25,20 @@ import org.tallystick.spi.storage.Storage;
 import org.tallystick.spi.transport.Transport;
 
 /**
- * Everything a node is made of. The public builder fills it in for production; the test kit puts in simulated parts.
+ * The configuration and components of a node. The public builder supplies production components; the test kit supplies
+ * simulated ones.
  *
  * @param genesis the genesis
  * @param nodeKey the node's transport key
- * @param validatorKeys the voting keys, if this node may vote; two while one replaces the other
- * @param storage where the ledger is kept
- * @param transport how peers are reached
- * @param engine must be the one that the genesis names
- * @param contracts what runs from the host's classes: the built-in contracts, and further ones only in tests
- * @param verifier the signature rule
- * @param limits of the mempool
- * @param syncLimits when it catches up in which way
- * @param runtime makes time and threads for the node
+ * @param validatorKeys the voting keys, if this node may vote; two during key rotation
+ * @param storage the storage backend
+ * @param transport the peer-to-peer transport
+ * @param engine the consensus engine; must match the genesis
+ * @param contracts contracts that run from the class path: the built-in ones, and others only in tests
+ * @param verifier the signature verifier
+ * @param limits the mempool limits
+ * @param syncLimits the settings for block and snapshot sync
+ * @param runtime provides the node's clock and threads
  * @param code the application's typed clients, and the operator's consent to code
  */
 public record NodeConfig(
@@ -58,7 +59,7 @@ public record NodeConfig(
         validatorKeys = List.copyOf(validatorKeys);
     }
 
-    /** A node for production: the operating system's threads, true signatures, the usual bounds. */
+    /** Creates a production configuration, with operating system threads, real signatures and default limits. */
     public static NodeConfig production(
             Genesis genesis,
             Identity identity,
@@ -87,7 +88,7 @@ public record NodeConfig(
                 code);
     }
 
-    /** Makes the runtime of one node. */
+    /** Creates the runtime of one node. */
     @FunctionalInterface
     public interface RuntimeFactory {
         /**
@@ -98,12 +99,12 @@ public record NodeConfig(
          */
         NodeRuntime create(String name, Thread.UncaughtExceptionHandler uncaught);
 
-        /** The ledger's part of a host that it shares with other ledgers. */
+        /** Returns the ledger's tenant on a multi-tenant host. */
         default Optional<Tenant> tenant() {
             return Optional.empty();
         }
 
-        /** The ledger has been closed. Idempotent. */
+        /** Called when the ledger has been closed. Idempotent. */
         default void release() {}
 
         /** See {@code LedgerOperations.newRuntime}. */
@@ -113,7 +114,7 @@ public record NodeConfig(
         }
     }
 
-    /** Checks that the parts fit the genesis. */
+    /** Checks that the components match the genesis. */
     void check(NodeId self) {
         if (!engine.name().equals(genesis.engine())) {
             throw new LedgerException("this ledger runs the consensus engine " + genesis.engine()
@@ -135,7 +136,7 @@ public record NodeConfig(
         }
         try {
             engine.require(genesis.validators(), genesis.parameters());
-            CarriedContracts.requireRunnable(genesis, contracts);
+            ContractResolver.requireRunnable(genesis, contracts);
         } catch (IllegalArgumentException e) {
             throw new LedgerException(e.getMessage(), e);
         }

@@ -20,21 +20,21 @@ import org.tallystick.internal.block.BlockValidator;
 import org.tallystick.internal.block.CertifiedBlockImporter;
 import org.tallystick.internal.block.GovernanceRecovery;
 import org.tallystick.internal.block.ParallelSignatureVerifier;
-import org.tallystick.internal.block.Probation;
+import org.tallystick.internal.block.SenderProbation;
 import org.tallystick.internal.chain.BlockTree;
 import org.tallystick.internal.chain.FinalChain;
-import org.tallystick.internal.chain.SnapshotStage;
+import org.tallystick.internal.chain.SnapshotStagingArea;
 import org.tallystick.internal.chain.StoreVerifier;
 import org.tallystick.internal.engine.CompactSender;
 import org.tallystick.internal.engine.ConsensusDriver;
 import org.tallystick.internal.engine.DurableEffectQueue;
 import org.tallystick.internal.engine.EffectHandler;
 import org.tallystick.internal.engine.EvidencePool;
-import org.tallystick.internal.engine.PatientSigner;
+import org.tallystick.internal.engine.RetryingSigner;
 import org.tallystick.internal.execution.AccountValidator;
 import org.tallystick.internal.execution.BlockState;
-import org.tallystick.internal.execution.CarriedContracts;
-import org.tallystick.internal.execution.Payers;
+import org.tallystick.internal.execution.ContractResolver;
+import org.tallystick.internal.execution.PayerResolver;
 import org.tallystick.internal.lifecycle.LedgerClock;
 import org.tallystick.internal.lifecycle.LedgerThread;
 import org.tallystick.internal.lifecycle.NodeLifecycle;
@@ -74,19 +74,19 @@ import org.tallystick.spi.transport.NetworkContext;
 
 /** Creates and starts a node. When that fails, everything opened is closed again. */
 public final class NodeFactory {
-    /** The version of the messages between nodes. */
+    /** The version of the peer-to-peer protocol. */
     public static final int PROTOCOL_VERSION = 2;
 
     private final NodeConfig config;
     private final Retention retention;
-    private final NodeSupervisor owner;
+    private final NodeSupervisor supervisor;
     private final Genesis genesis;
     private final Hash chainId;
     private final NodeId self;
     private final List<AutoCloseable> opened = new ArrayList<>();
 
-    // The parts, in the order in which they are made.
-    private CarriedContracts contracts;
+    // The components, in creation order.
+    private ContractResolver contracts;
     private boolean skipsHistory;
     private NodeLifecycle lifecycle;
     private NodeRuntime runtime;
@@ -115,27 +115,27 @@ public final class NodeFactory {
     private HealthMonitor health;
     private PeerMessageRouter router;
 
-    private NodeFactory(NodeConfig config, Retention retention, NodeSupervisor owner) {
+    private NodeFactory(NodeConfig config, Retention retention, NodeSupervisor supervisor) {
         this.config = config;
         this.retention = retention;
-        this.owner = owner;
+        this.supervisor = supervisor;
         this.genesis = config.genesis();
         this.chainId = GenesisCodec.chainId(genesis);
         this.self = new NodeId(config.nodeKey().publicKey());
     }
 
-    /** Opens a node of a ledger, which hears when it fails, also while it is being opened. */
-    static NodeParts open(NodeConfig config, Retention retention, NodeSupervisor owner) {
-        NodeFactory assembly = new NodeFactory(config, retention, owner);
+    /** Opens a node. The supervisor is notified of failures, including those during startup. */
+    static NodeParts open(NodeConfig config, Retention retention, NodeSupervisor supervisor) {
+        NodeFactory assembly = new NodeFactory(config, retention, supervisor);
         try {
             return assembly.assemble();
-        } catch (RuntimeException | Error e) { // errors too, such as of a native library that is missing
+        } catch (RuntimeException | Error e) { // including errors, such as a missing native library
             assembly.undo(e);
             throw e;
         }
     }
 
-    /** Opens a store, checks it in full or as opening a node does, and closes it. */
+    /** Opens a store, runs a full check or the quick startup check, and closes it. */
     public static StoreReport verify(Storage storage, Genesis genesis, boolean full) {
         try (LedgerStore store = storage.open(GenesisCodec.chainId(genesis), FinalChain.SCHEMA_VERSION)) {
             return full ? StoreVerifier.full(store, genesis) : StoreVerifier.quick(store, genesis);
@@ -150,7 +150,7 @@ public final class NodeFactory {
         openStore();
         admitTransactions();
         processBlocks();
-        guardTrust();
+        enforceCheckpoint();
         synchronize();
         repairStore();
         connectPeers();
@@ -172,26 +172,26 @@ public final class NodeFactory {
                 retention,
                 runtime.parallel(),
                 runtime.random().nextInt(),
-                owner.recent().isWanted());
-        contracts = owner.code().load(store, chain.head());
+                supervisor.recent().isEnabled());
+        contracts = supervisor.code().load(store, chain.head());
         opened.add(contracts);
         clock = new LedgerClock(runtime, () -> chain.head().header().timestamp());
         boolean lacksVersion = contracts.missingAfter(chain.head()).isPresent();
-        skipsHistory = owner.code().historySkip().opens(chain.head().height(), lacksVersion, clock.now());
+        skipsHistory = supervisor.code().snapshotFallback().shouldTryOnOpen(chain.head().height(), lacksVersion, clock.now());
         tree = new BlockTree(chain);
-        LedgerConfig inForce = chain.head().epochInfo().config();
+        LedgerConfig activeConfig = chain.head().epochInfo().config();
         List<Signer> keys = config.validatorKeys().stream()
-                .<Signer>map(key -> new PatientSigner(key, lifecycle))
+                .<Signer>map(key -> new RetryingSigner(key, lifecycle))
                 .toList();
-        EngineContext context = new EngineContext(chainId, inForce.validators(), inForce.parameters(), self, keys);
+        EngineContext context = new EngineContext(chainId, activeConfig.validators(), activeConfig.parameters(), self, keys);
         long height = syncLimits().checkpointHeight();
-        driver = new ConsensusDriver(new CheckpointGate(config.engine().create(context), height), runtime, lifecycle);
+        driver = new ConsensusDriver(new CheckpointConsensusFilter(config.engine().create(context), height), runtime, lifecycle);
     }
 
     private void admitTransactions() {
         Supplier<Parameters> settings = () -> chain.head().epochInfo().config().parameters();
         permissioning = new NodePermissioning(genesis, chain, clock::now);
-        Payers payers = new Payers(() -> contracts.reading(chain.head()), genesis);
+        PayerResolver payers = new PayerResolver(() -> contracts.reading(chain.head()), genesis);
         mempool = new Mempool(config.limits(), new AccountValidator(settings, payers.hasMembers()), payers);
         submissions = new PendingSubmissions();
         peers = new PeerNetwork();
@@ -199,7 +199,7 @@ public final class NodeFactory {
                 chainId,
                 settings,
                 () -> contracts.reading(chain.head()),
-                owner.meters().timed(config.verifier()),
+                supervisor.meters().timed(config.verifier()),
                 runtime.random().nextInt());
         broadcaster = new TransactionBroadcaster(
                 self, runtime, chain, peers, id -> mempool.find(id).isPresent());
@@ -218,7 +218,7 @@ public final class NodeFactory {
                 broadcaster,
                 new LoadShedder(runtime::nanoTime, () -> config.engine().blockIntervalMillis(settings.get())),
                 payers,
-                owner.meters().rejections);
+                supervisor.meters().rejections);
     }
 
     private void processBlocks() {
@@ -236,23 +236,23 @@ public final class NodeFactory {
                         chainId,
                         contracts,
                         mempool,
-                        admission::leaveOut,
+                        admission::exclude,
                         self,
                         config.validatorKeys().stream().map(Signer::publicKey).collect(Collectors.toSet()),
                         runtime::nanoTime,
-                        new Probation(),
+                        new SenderProbation(),
                         config.engine()::blockIntervalMillis),
                 config.engine()::headerRule,
                 config.engine().headerRule(genesis.parameters()).certificatesAttestExecution(),
-                owner.meters().execution);
-        committer = new BlockCommitter(chain, tree, mempool, submissions, admission, driver::post, owner.meters().sync);
+                supervisor.meters().execution);
+        committer = new BlockCommitter(chain, tree, mempool, submissions, admission, driver::post, supervisor.meters().sync);
     }
 
-    private void guardTrust() {
+    private void enforceCheckpoint() {
         config.syncLimits().checkpoint().ifPresent(checkpoint -> {
             CheckpointGuard guard = new CheckpointGuard(checkpoint, lifecycle);
-            guard.requireFits(genesis, chain, config.engine());
-            committer.listen(step -> guard.finalized(step.blocks()));
+            guard.requireConsistent(genesis, chain, config.engine());
+            committer.addListener(step -> guard.finalized(step.blocks()));
         });
         CheckpointGuard.requireRecent(config.syncLimits(), chain.head(), self, runtime.wallClockMillis());
     }
@@ -269,9 +269,9 @@ public final class NodeFactory {
                 config.engine(),
                 clock,
                 () -> Math.max(known.get(), driver.status().finalHeight()),
-                owner.recoveries());
+                supervisor.recoveries());
         Consumer<Failure> forked = failure -> evidence.forks().beforeFailing(() -> lifecycle.fail(failure));
-        synchronizer = new ChainSynchronizer(new ChainSynchronizer.Tools(
+        synchronizer = new ChainSynchronizer(new ChainSynchronizer.Dependencies(
                 runtime,
                 chain,
                 () -> chain.head().epochInfo().config(),
@@ -279,11 +279,11 @@ public final class NodeFactory {
                 config.verifier(),
                 new CertifiedBlockImporter(chain, forked, processor, ledgerThread, committer, recovery),
                 syncSender(),
-                new SnapshotStage(store),
+                new SnapshotStagingArea(store),
                 known,
-                clock::heard,
+                clock::observe,
                 syncLimits(),
-                owner.recoveries()));
+                supervisor.recoveries()));
     }
 
     private SyncLimits syncLimits() {
@@ -296,7 +296,7 @@ public final class NodeFactory {
         repairer = new StoreRepairer(
                 runtime,
                 lifecycle,
-                new BlockRepairTask.Tools(
+                new BlockRepairTask.Dependencies(
                         chain,
                         chain.records(new PastCertificateVerifier(
                                 genesis, chain, config.engine()::finalityVerifier, config.verifier())),
@@ -304,18 +304,18 @@ public final class NodeFactory {
                         thread,
                         processor::onLedgerThread),
                 () -> config.storage().openQuarantined(chainId, FinalChain.SCHEMA_VERSION),
-                owner.knownDamage(),
+                supervisor.knownCorruption(),
                 genesis.validators().size() < 2);
-        chain.onDamaged(repairer::mend);
+        chain.onCorruption(repairer::repairBlock);
     }
 
     private void connectPeers() {
         server = new BlockServer(
                 runtime,
                 chain,
-                (peer, answer) -> peers.send(peer, MessageKind.SYNC_RESPONSE, answer),
+                (peer, response) -> peers.send(peer, MessageKind.SYNC_RESPONSE, response),
                 peers::penalize,
-                repairer::metBy);
+                repairer::onCorruptPeerRead);
         evidence = new EvidencePool(
                 genesis,
                 chain,
@@ -325,7 +325,7 @@ public final class NodeFactory {
                 peers,
                 lifecycle,
                 runtime);
-        compactor = new CompactSender(mempool, block -> tree.find(block).map(BlockState::transactions), clock::steady);
+        compactor = new CompactSender(mempool, block -> tree.find(block).map(BlockState::transactions), clock::monotonicMillis);
         health = new HealthMonitor(
                 lifecycle,
                 self,
@@ -336,8 +336,8 @@ public final class NodeFactory {
                 processor,
                 clock,
                 peers,
-                owner.knownDamage(),
-                owner.recoveries(),
+                supervisor.knownCorruption(),
+                supervisor.recoveries(),
                 new ReleaseWatch(
                         contracts, chain, clock, config.validatorKeys(), admission, runtime.callbacks("releases")),
                 new ChainProgress(chain.head().height()),
@@ -357,27 +357,27 @@ public final class NodeFactory {
                 evidence,
                 health,
                 compactor,
-                owner.attachmentRequests()::received,
-                peer -> owner.attachments().ifPresent(service -> service.disconnected(peer)),
+                supervisor.attachmentRequests()::received,
+                peer -> supervisor.attachments().ifPresent(service -> service.disconnected(peer)),
                 runtime::nanoTime);
     }
 
     private void announceBlocks() {
         BlockAnnouncer announcer = new BlockAnnouncer(runtime, peers, broadcaster::otherValidators);
-        owner.recent().restart(chain);
+        supervisor.recent().restart(chain);
         committer.onInstalled(() -> {
-            owner.recent().restart(chain);
+            supervisor.recent().restart(chain);
             permissioning.refresh();
-            owner.onFinalBlocks();
+            supervisor.onFinalBlocks();
             repairer.addOldBlocks();
             processor.requireVersions(chain.head());
         });
-        committer.listen(step -> {
-            step.blocks().forEach(owner.recent()::add);
-            owner.meters().count(step, config.engine());
+        committer.addListener(step -> {
+            step.blocks().forEach(supervisor.recent()::add);
+            supervisor.meters().count(step, config.engine());
             permissioning.update(step.blocks());
             server.finalized(step.last().header());
-            owner.onFinalBlocks();
+            supervisor.onFinalBlocks();
             announcer.announce(step.blocks(), step.certificate());
             processor.requireVersions(step.last());
             if (step.blocks().stream().anyMatch(BlockState::changesVersions)) {
@@ -408,12 +408,12 @@ public final class NodeFactory {
     }
 
     private NodeParts start() {
-        CallbackDispatcher changes = new CallbackDispatcher(owner.callbacks());
-        lifecycle.onFailure(owner::failed);
+        CallbackDispatcher changes = new CallbackDispatcher(supervisor.callbacks());
+        lifecycle.onFailure(supervisor::onNodeFailed);
         lifecycle.onFailure(failure -> {
             LedgerException reason = new LedgerException("the node has failed: " + failure);
             repairer.close(reason);
-            changes.end(reason);
+            changes.shutDown(reason);
         });
         BlockState head = chain.head();
         driver.post(new EngineEvent.Start(
@@ -436,7 +436,7 @@ public final class NodeFactory {
                         router);
         opened.add(0, network); // as when a node closes: first the network
         peers.connect(network);
-        router.networkIsThere();
+        router.onNetworkOpen();
         lifecycle.started();
         repairer.addOldBlocks();
         NodeParts parts = new NodeParts(
@@ -453,7 +453,7 @@ public final class NodeFactory {
                 admission,
                 processor,
                 contracts,
-                new QueryService(runtime, chain, contracts, mempool, submissions, repairer::damaged),
+                new QueryService(runtime, chain, contracts, mempool, submissions, repairer::scheduleFullCheck),
                 new BackupService(runtime, lifecycle, chain, repairer::repair),
                 health,
                 peers,
@@ -461,10 +461,10 @@ public final class NodeFactory {
                 evidence,
                 recovery,
                 repairer,
-                new CallbackDispatcher(owner.callbacks()),
+                new CallbackDispatcher(supervisor.callbacks()),
                 changes);
-        parts.takeCare();
-        StakingDuties.start(parts);
+        parts.scheduleMaintenance();
+        StakingMaintenanceTask.start(parts);
         if (head.height() > 0 && !skipsHistory) {
             processor.requireVersions(head);
         }

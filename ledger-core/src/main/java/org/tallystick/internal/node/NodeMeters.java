@@ -31,7 +31,7 @@ import org.tallystick.spi.consensus.ConsensusEngine;
 import org.tallystick.spi.storage.LedgerStore;
 import org.tallystick.spi.storage.StorageException;
 
-/** What a node counts for its {@link Metrics}. Outlives a reopening of the store. Safe for use by several threads. */
+/** The meters behind a node's {@link Metrics}. They survive a reopening of the store. Thread-safe. */
 final class NodeMeters {
     final DurationMeter execution;
     final DurationMeter sync;
@@ -116,21 +116,21 @@ final class NodeMeters {
                 size(node.store()),
                 quotas,
                 rejections.counts(),
-                withWaitingActs(services, head, quotas, ledger),
+                withPendingActions(services, head, quotas, ledger),
                 ledger.service(Projection.class).map(Projection::lag),
                 ledger.service(LedgerAttachments.class).map(LedgerAttachments::usage));
     }
 
-    private static List<Metrics.Series> withWaitingActs(
+    private static List<Metrics.Series> withPendingActions(
             List<Metrics.Series> services, BlockState head, List<QuotaUse> quotas, Ledger ledger) {
         List<Metrics.Series> all = new ArrayList<>(services);
         try {
-            all.addAll(WaitingActs.decisions(head));
+            all.addAll(PendingActionMetrics.decisions(head));
             if (ledger.service(LedgerAttachments.class).isPresent()) {
-                all.addAll(WaitingActs.erasures(head, quotas));
+                all.addAll(PendingActionMetrics.erasures(head, quotas));
             }
         } catch (StorageException e) {
-            return services; // the health has the reason
+            return services; // the health check reports the cause
         }
         return List.copyOf(all);
     }
@@ -142,7 +142,7 @@ final class NodeMeters {
                     .map(use -> use.refilledAt(head.ref().timestamp()))
                     .toList();
         } catch (StorageException e) {
-            return List.of(); // the health has the reason
+            return List.of(); // the health check reports the cause
         }
     }
 
@@ -150,7 +150,7 @@ final class NodeMeters {
         try {
             return store.sizeInBytes();
         } catch (StorageException e) {
-            return 0; // the health has the reason
+            return 0; // the health check reports the cause
         }
     }
 }

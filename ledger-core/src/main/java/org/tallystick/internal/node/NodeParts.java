@@ -10,7 +10,7 @@ import org.tallystick.internal.block.BlockProcessor;
 import org.tallystick.internal.block.GovernanceRecovery;
 import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.engine.EvidencePool;
-import org.tallystick.internal.execution.CarriedContracts;
+import org.tallystick.internal.execution.ContractResolver;
 import org.tallystick.internal.lifecycle.LedgerClock;
 import org.tallystick.internal.lifecycle.NodeLifecycle;
 import org.tallystick.internal.mempool.Mempool;
@@ -29,7 +29,7 @@ import org.tallystick.model.ValidatorSet;
 import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.spi.storage.LedgerStore;
 
-/** The parts of a running node, with periodic tasks and an orderly close. */
+/** The components of a running node, with periodic maintenance and an orderly shutdown. */
 record NodeParts(
         Genesis genesis,
         NodeId self,
@@ -42,51 +42,51 @@ record NodeParts(
         Mempool mempool,
         PendingSubmissions submissions,
         TransactionAdmission admission,
-        BlockProcessor worker,
-        CarriedContracts contracts,
+        BlockProcessor processor,
+        ContractResolver contracts,
         QueryService queries,
         BackupService backups,
         HealthMonitor health,
         PeerNetwork peerNetwork,
         NodePermissioning permissioning,
         EvidencePool evidence,
-        GovernanceRecovery recoverer,
+        GovernanceRecovery recovery,
         StoreRepairer repairer,
         CallbackDispatcher reads,
         CallbackDispatcher changes) {
-    private static final Duration BETWEEN_CARE = Duration.ofMillis(500);
+    private static final Duration MAINTENANCE_INTERVAL = Duration.ofMillis(500);
 
-    /** The block at a height; one that is damaged is repaired first, if that can be. */
+    /** Returns the block at a height. A corrupt block is repaired first, if possible. */
     CompletableFuture<Optional<FinalBlock>> block(long height) {
-        return repairer.reading(height, () -> queries.read(() -> chain.reader().block(height)));
+        return repairer.readWithRepair(height, () -> queries.read(() -> chain.reader().block(height)));
     }
 
     /** Runs the periodic tasks, as long as the node is alive. */
-    void takeCare() {
-        runtime.schedule(BETWEEN_CARE, this::careAndGoOn);
+    void scheduleMaintenance() {
+        runtime.schedule(MAINTENANCE_INTERVAL, this::maintainAndReschedule);
     }
 
-    private void careAndGoOn() {
+    private void maintainAndReschedule() {
         if (!lifecycle.isAlive()) {
-            peerNetwork.close(); // so that peers see that it is missing; the timer may wait, as nothing else is due
+            peerNetwork.close(); // so that peers see it as offline; the timer may block, since nothing else is due
             return;
         }
         if (mempool.size() > 0 || !submissions.isEmpty() || health.isWaiting()) {
             runtime.markActive();
         }
-        boolean isIdle = runtime.isIdle(); // once: the rounds pause only after peers have heard that they do
-        careNow(isIdle);
+        boolean isIdle = runtime.isIdle(); // read once: the rounds pause only after peers have been notified
+        runMaintenance(isIdle);
         if (isIdle) {
-            runtime.scheduleRoutine(BETWEEN_CARE, this::careAndGoOn);
+            runtime.scheduleRoutine(MAINTENANCE_INTERVAL, this::maintainAndReschedule);
         } else {
-            takeCare();
+            scheduleMaintenance();
         }
     }
 
-    private void careNow(boolean isIdle) {
+    private void runMaintenance(boolean isIdle) {
         long now = clock.now();
         if (!mempool.dropExpired(now).isEmpty()) {
-            admission.tellWork();
+            admission.notifyEngine();
         }
         if (!submissions.isEmpty()) {
             submissions.expire(now);
@@ -94,25 +94,25 @@ record NodeParts(
         health.round(isIdle);
         ValidatorSet validators = chain.head().epochInfo().config().validators();
         if (mempool.size() == 0) {
-            admission.remind(List.of()); // nearly always so, and then not worth a look at who validates
+            admission.rebroadcastIfDue(List.of()); // the common case, which needs no validator lookup
             return;
         }
-        worker.tryWaiting(chain::head);
+        processor.dryRunPending(chain::head);
         if (validators.indexOf(self).isEmpty()) {
-            admission.remind(
+            admission.rebroadcastIfDue(
                     validators.validators().stream().map(Validator::node).toList());
         }
     }
 
-    /** Closes all parts in the order of their dependencies, then open requests. Idempotent. */
+    /** Closes all components in dependency order, then fails the pending requests. Idempotent. */
     void close(RuntimeException reason) {
         try {
             if (lifecycle.close()) {
                 release(reason);
             }
         } finally {
-            reads.end(reason);
-            changes.end(reason);
+            reads.shutDown(reason);
+            changes.shutDown(reason);
         }
     }
 

@@ -34,19 +34,19 @@ import org.tallystick.schema.SchemaDecoder;
 import org.tallystick.spi.storage.ColumnFamily;
 import org.tallystick.spi.storage.StorageException;
 
-/** The state of the node that a supervisor has open. */
+/** Provides the state of the supervisor's current node. */
 final class NodeState implements LedgerState {
-    private final NodeSupervisor owner;
+    private final NodeSupervisor supervisor;
     private final LedgerSchemas schemas;
 
-    NodeState(NodeSupervisor owner, Genesis genesis) {
-        this.owner = owner;
+    NodeState(NodeSupervisor supervisor, Genesis genesis) {
+        this.supervisor = supervisor;
         this.schemas = new LedgerSchemas(genesis);
     }
 
     @Override
     public SortedMap<String, SchemaDecoder> schemas() {
-        return schemas.decoders(owner.node().chain());
+        return schemas.decoders(supervisor.node().chain());
     }
 
     @Override
@@ -60,7 +60,7 @@ final class NodeState implements LedgerState {
     }
 
     private <T> CompletableFuture<T> read(Function<StateReads, T> reader) {
-        return owner.read(node -> node.queries().read(() -> {
+        return supervisor.read(node -> node.queries().read(() -> {
             try (ChainView view = node.chain().view()) {
                 return reader.apply(view::state);
             }
@@ -69,82 +69,82 @@ final class NodeState implements LedgerState {
 
     @Override
     public StateScan scan() {
-        return new ViewScan(owner.node().chain().view());
+        return new ViewScan(supervisor.node().chain().view());
     }
 
     @Override
     public Optional<List<BlockChanges>> changes(long from, int max) {
-        return owner.recent().from(from, max);
+        return supervisor.recent().from(from, max);
     }
 
     @Override
     public CompletableFuture<QueryResult> queryAs(AccountId reader, ContractId contract, Bytes request) {
-        return owner.read(node -> node.queries().query(Optional.of(reader), contract, request));
+        return supervisor.read(node -> node.queries().query(Optional.of(reader), contract, request));
     }
 
     @Override
     public CompletableFuture<Optional<AccountRecord>> keys(AccountId account) {
-        return owner.read(node -> node.queries().read(() -> node.queries().keysOf(account)));
+        return supervisor.read(node -> node.queries().read(() -> node.queries().keysOf(account)));
     }
 
     @Override
-    public Optional<AccountRecord> keysHere(AccountId account) {
-        NodeParts node = owner.node();
+    public Optional<AccountRecord> keysBlocking(AccountId account) {
+        NodeParts node = supervisor.node();
         return node.reads()
-                .askHere(() -> node.queries().readHere(() -> node.queries().keysOf(account)));
+                .callInline(() -> node.queries().readInline(() -> node.queries().keysOf(account)));
     }
 
     @Override
     public ContractCodec codec(Class<?> type) {
-        return schemas.requireAgreement(
-                owner.node().chain(), owner.code().hostCopies().codec(type));
+        return schemas.requireCompatible(
+                supervisor.node().chain(), supervisor.code().clientCodecs().codec(type));
     }
 
     @Override
     public Optional<ContractCodec> codec(ContractId contract) {
-        return owner.code()
-                .hostCopies()
+        return supervisor.code()
+                .clientCodecs()
                 .codec(contract)
-                .filter(own -> schemas.conflicts(owner.node().chain(), own).isEmpty());
+                .filter(own -> schemas.conflicts(supervisor.node().chain(), own).isEmpty());
     }
 
     @Override
     public CompletableFuture<QueryResult> query(ContractId contract, Bytes request) {
-        return owner.read(node -> node.queries().query(Optional.empty(), contract, request));
+        return supervisor.read(node -> node.queries().query(Optional.empty(), contract, request));
     }
 
     @Override
-    public QueryResult queryHere(ContractId contract, Bytes request) {
-        NodeParts node = owner.node();
-        return node.reads().askHere(() -> node.queries().queryHere(contract, request));
+    public QueryResult queryBlocking(ContractId contract, Bytes request) {
+        NodeParts node = supervisor.node();
+        return node.reads().callInline(() -> node.queries().queryInline(contract, request));
     }
 
     @Override
     public CompletableFuture<QueryResult> query(ContractId contract, Bytes request, long height) {
         Heights.require(height);
-        return owner.read(node -> node.queries().query(contract, request, height));
+        return supervisor.read(node -> node.queries().query(contract, request, height));
     }
 
     @Override
     public CompletableFuture<StateResult> value(String namespace, Bytes key, long height) {
         Heights.require(height);
-        return owner.read(node -> node.queries().value(new StateKey(namespace, key), height));
+        return supervisor.read(node -> node.queries().value(new StateKey(namespace, key), height));
     }
 
     @Override
     public CompletableFuture<Long> nextSequence(AccountId account, int lane) {
-        return owner.read(node -> node.queries().nextSequence(account, lane));
+        return supervisor.read(node -> node.queries().nextSequence(account, lane));
     }
 
     @Override
     public CompletableFuture<Optional<Fee.Quote>> quote(AccountId sender, ContractId contract, Bytes call) {
-        return owner.read(node ->
+        return supervisor.read(node ->
                 node.queries().quote(sender, contract, call, node.clock().now()));
     }
 
     @Override
     public Payer payerOf(Transaction body) {
-        return owner.node().admission().payerOf(body);
+        return supervisor.node().admission().payerOf(body);
     }
 
     private record ViewScan(ChainView view) implements StateScan {

@@ -26,12 +26,12 @@ import org.tallystick.api.StoreDamage;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.internal.attachment.AttachmentLink;
 import org.tallystick.internal.attachment.AttachmentService;
-import org.tallystick.internal.attachment.HolderSetup;
+import org.tallystick.internal.attachment.CustodianSetup;
 import org.tallystick.internal.chain.Backup;
 import org.tallystick.internal.chain.RecoveryConsent;
 import org.tallystick.internal.query.CallbackDispatcher;
 import org.tallystick.internal.query.RetryDelays;
-import org.tallystick.internal.repair.StoreDamageTracker;
+import org.tallystick.internal.repair.StoreCorruptionTracker;
 import org.tallystick.internal.runtime.NodeResumingException;
 import org.tallystick.internal.runtime.Tenant;
 import org.tallystick.model.Hash;
@@ -41,83 +41,84 @@ import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.spi.storage.StorageException;
 
 /**
- * Restarts a node after a temporary failure of its disk or its key, or a shortage of memory. What the failed step has left is not known,
- * so the failed node is not used again: from then on it neither sends nor votes, and only answers reads. When the storage
- * is writable again, it is closed and another is created from what the disk has, which is what a restart of the process
- * would do. What the application holds outlives the nodes: it has a {@link LedgerNode}, subscriptions, and threads for its
- * code, which no node waits for. Safe for use by several threads.
+ * Supervises a node, and restarts it after a transient disk, key or out-of-memory failure. The effects of the failed step are
+ * unknown, so the failed node is never reused: it stops sending and voting, and only serves reads. Once the storage is writable
+ * again, it is closed and a new node is created from disk, as in a process restart.
+ *
+ * <p>The application's {@link LedgerNode}, subscriptions and callback threads survive restarts, and no node waits for these
+ * threads. Thread-safe.
  */
 public final class NodeSupervisor {
     private static final Logger LOG = LoggerFactory.getLogger(NodeSupervisor.class);
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(500);
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(10);
-    /** A projection that has been behind for this long is named in the health. */
+    private static final Duration INITIAL_BACKOFF = Duration.ofMillis(500);
+    private static final Duration MAX_BACKOFF = Duration.ofSeconds(10);
+    /** The health check reports a projection that has lagged for this long. */
     private static final Duration TOLERATED_LAG = Duration.ofSeconds(5);
-    /** A node that fails again before this has not recovered: the pauses keep growing. */
-    private static final long WELL_NANOS = 60_000_000_000L;
+    /** If a node fails again within this time, the backoff continues to grow. */
+    private static final long BACKOFF_RESET_NANOS = 60_000_000_000L;
 
     private final NodeConfig config;
     private final Retention retention;
     private final NodeRuntime runtime;
-    private final Executor care;
+    private final Executor supervisorThread;
     private final Executor callbacks;
-    private final CallbackDispatcher pauses;
+    private final CallbackDispatcher delayDispatcher;
     private final BlockSubscriptions subscriptions;
-    private final StoreDamageTracker knownDamage;
+    private final StoreCorruptionTracker knownCorruption;
     private final RecoveryConsent recoveries = new RecoveryConsent();
     private final NodeCode code;
     private final HealthWatch watch;
-    private final boolean revives;
+    private final boolean autoRestart;
     private final NodeMeters meters;
     private final RecentChanges recent;
     private final Deque<LedgerService> services = new ConcurrentLinkedDeque<>();
     private final Object closing = new Object();
     private volatile NodeParts node;
-    private final EarlyRequests attachmentRequests = new EarlyRequests();
+    private final EarlyRequestBuffer attachmentRequests = new EarlyRequestBuffer();
     private volatile Optional<AttachmentService> attachments = Optional.empty();
     private volatile boolean awaitsAttachments; // the other services run already, and may need them
     private volatile boolean closed; // written under this
-    private volatile boolean away; // nothing is open here
-    private volatile Trouble trouble = new Trouble("");
-    private volatile Optional<Failure> end = Optional.empty();
-    private Duration pause = FIRST_PAUSE; // on the care thread
-    private volatile boolean cannotSetAside;
-    private boolean planned; // on the care thread
-    private long revivedAt; // on the care thread
+    private volatile boolean restarting; // no node is open
+    private volatile TransientFailure transientFailure = new TransientFailure("");
+    private volatile Optional<Failure> permanentFailure = Optional.empty();
+    private Duration backoff = INITIAL_BACKOFF; // on the supervisor thread
+    private volatile boolean quarantineFailed;
+    private boolean restartScheduled; // on the supervisor thread
+    private long restartedAt; // on the supervisor thread
 
     private NodeSupervisor(
             NodeConfig config,
             Retention retention,
             List<Consumer<StoreDamage>> onStoreDamage,
             boolean keepsChanges,
-            boolean revives) {
+            boolean autoRestart) {
         this.config = config;
         this.retention = retention;
         this.code = new NodeCode(config);
         String name = NodeFactory.threadPrefix(new NodeId(config.nodeKey().publicKey())) + "-care";
         this.runtime = config.runtime()
                 .create(name, (thread, thrown) -> LOG.error("uncaught exception on {}", thread.getName(), thrown));
-        this.care = runtime.serial("revival");
-        this.revivedAt = runtime.nanoTime() - WELL_NANOS;
-        this.revives = revives;
+        this.supervisorThread = runtime.serial("revival");
+        this.restartedAt = runtime.nanoTime() - BACKOFF_RESET_NANOS;
+        this.autoRestart = autoRestart;
         this.meters = new NodeMeters(runtime::nanoTime);
         this.recent = new RecentChanges(keepsChanges);
         this.callbacks = runtime.callbacks("callbacks");
-        this.pauses = new CallbackDispatcher(callbacks);
+        this.delayDispatcher = new CallbackDispatcher(callbacks);
         this.subscriptions = new BlockSubscriptions(this, runtime);
-        this.knownDamage = new StoreDamageTracker(new DamageListeners(onStoreDamage, callbacks));
-        this.watch = new HealthWatch(runtime, callbacks, pauses(), this::health);
+        this.knownCorruption = new StoreCorruptionTracker(new CorruptionListeners(onStoreDamage, callbacks));
+        this.watch = new HealthWatch(runtime, callbacks, retryDelays(), this::health);
     }
 
     /**
-     * Opens a node. Blocks until it can be reached; peers come later.
+     * Opens a node. Blocks until it is reachable, but not until peers connect.
      *
-     * @param onStoreDamage each receives known damage that cannot be repaired, whenever that changes
-     * @param onHealthChange each receives the health, whenever it changes
-     * @param holder what the node needs to keep attachments, if it does
-     * @param revives whether another takes the place of a node whose store fails or is damaged
-     * @throws LedgerException when the parts do not fit the genesis
-     * @throws RuntimeException as the storage and the transport state
+     * @param onStoreDamage listeners for changes to the known irreparable corruption
+     * @param onHealthChange listeners for health changes
+     * @param custodian the setup for storing attachments, if the node is a custodian
+     * @param autoRestart whether to restart a node whose store fails or is corrupt
+     * @throws LedgerException if the components do not match the genesis
+     * @throws RuntimeException as documented by the storage and the transport
      */
     public static Ledger open(
             NodeConfig config,
@@ -125,41 +126,41 @@ public final class NodeSupervisor {
             List<Consumer<StoreDamage>> onStoreDamage,
             List<Consumer<Health>> onHealthChange,
             List<LedgerService> services,
-            Optional<HolderSetup> holder,
-            boolean revives) {
-        boolean keepsChanges = !services.isEmpty() || holder.isPresent();
-        NodeSupervisor owner = new NodeSupervisor(config, retention, onStoreDamage, keepsChanges, revives);
-        owner.awaitsAttachments = holder.isPresent();
+            Optional<CustodianSetup> custodian,
+            boolean autoRestart) {
+        boolean keepsChanges = !services.isEmpty() || custodian.isPresent();
+        NodeSupervisor supervisor = new NodeSupervisor(config, retention, onStoreDamage, keepsChanges, autoRestart);
+        supervisor.awaitsAttachments = custodian.isPresent();
         try {
-            owner.node = owner.openNode();
-            owner.care.execute(owner::tryIfFailed); // it may have failed before it was here
-            onHealthChange.forEach(owner.watch::tell);
-            config.runtime().tenant().ifPresent(owner::fitMemory);
+            supervisor.node = supervisor.openNode();
+            supervisor.supervisorThread.execute(supervisor::restartIfFailed); // it may have failed before it was registered
+            onHealthChange.forEach(supervisor.watch::subscribe);
+            config.runtime().tenant().ifPresent(supervisor::limitMemory);
         } catch (RuntimeException | Error e) {
-            owner.closed = true;
-            owner.runtime.close();
+            supervisor.closed = true;
+            supervisor.runtime.close();
             throw e;
         }
-        Ledger ledger = new LedgerNode(owner);
+        Ledger ledger = new LedgerNode(supervisor);
         try {
             for (LedgerService service : services) {
                 service.start(ledger);
-                owner.services.add(service);
+                supervisor.services.add(service);
             }
-            holder.ifPresent(setup -> owner.startAttachments(setup, ledger));
+            custodian.ifPresent(setup -> supervisor.startAttachments(setup, ledger));
             return ledger;
         } catch (RuntimeException | Error e) {
-            owner.close();
+            supervisor.close();
             throw e;
         }
     }
 
-    private void fitMemory(Tenant tenant) {
-        new TenantMemory(tenant, runtime, this::node, recent).keepFitting();
+    private void limitMemory(Tenant tenant) {
+        new TenantMemory(tenant, runtime, this::node, recent).rebalancePeriodically();
     }
 
-    /** They start last and close first, so the projection is there for as long as they confirm erasures. */
-    private void startAttachments(HolderSetup setup, Ledger ledger) {
+    /** Attachments start last and close first, so the projection is available for as long as they confirm erasures. */
+    private void startAttachments(CustodianSetup setup, Ledger ledger) {
         AttachmentLink link = new NodeAttachmentLink(this, ledger, service(Projection.class));
         AttachmentService opened = AttachmentService.open(setup, link, runtime, config.verifier());
         attachments = Optional.of(opened);
@@ -169,8 +170,8 @@ public final class NodeSupervisor {
         attachmentRequests.open(opened::received);
     }
 
-    /** Takes the peers' messages about attachments. */
-    EarlyRequests attachmentRequests() {
+    /** Returns the receiver of attachment messages from peers. */
+    EarlyRequestBuffer attachmentRequests() {
         return attachmentRequests;
     }
 
@@ -178,7 +179,7 @@ public final class NodeSupervisor {
         return attachments;
     }
 
-    /** The node has new final blocks, or is a new node. Never blocks. */
+    /** Called after new final blocks, and after a restart. Never blocks. */
     void onFinalBlocks() {
         runtime.markActive();
         subscriptions.wake();
@@ -201,21 +202,21 @@ public final class NodeSupervisor {
         return recent;
     }
 
-    /** The node has stopped; on any of its threads. */
-    void failed(Failure failure) {
+    /** Called on any of the node's threads when it has failed. */
+    void onNodeFailed(Failure failure) {
         runtime.markActive();
-        Optional<Trouble> passing = Trouble.of(failure);
+        Optional<TransientFailure> passing = TransientFailure.of(failure);
         if (passing.isPresent()) {
-            trouble = passing.get();
-            if (node != null) { // else it is being opened, which looks for a failure at the end
-                care.execute(this::tryIfFailed);
+            transientFailure = passing.get();
+            if (node != null) { // otherwise it is starting, and startup checks for a failure at the end
+                supervisorThread.execute(this::restartIfFailed);
             }
-        } else if (failure instanceof Failure.StoreDamaged damaged && !isHopeless() && node != null) {
-            trouble = new Trouble(damaged.message());
-            away = true; // so that it is not taken for the end
-            care.execute(this::replaceDamaged);
+        } else if (failure instanceof Failure.StoreDamaged damaged && !isIrreplaceable() && node != null) {
+            transientFailure = new TransientFailure(damaged.message());
+            restarting = true; // so that the failure is not reported as permanent
+            supervisorThread.execute(this::replaceCorruptStore);
         } else if (failure instanceof Failure.VersionMissing && node != null) {
-            care.execute(this::resumeIfPossible);
+            supervisorThread.execute(this::resumeIfPossible);
         }
     }
 
@@ -223,28 +224,28 @@ public final class NodeSupervisor {
         return code.consent();
     }
 
-    /** Notes the operator's consent to code, and replaces a node that has stopped for lack of it. */
+    /** Records the operator's consent to code, and restarts a node that stopped for lack of it. */
     CompletableFuture<Void> acceptCode(Hash hash) {
-        return pauses.ask(() -> CompletableFuture.runAsync(() -> code.consent().accept(hash, node.store()), care)
-                .thenRunAsync(this::resumeIfPossible, care));
+        return delayDispatcher.submit(() -> CompletableFuture.runAsync(() -> code.consent().accept(hash, node.store()), supervisorThread)
+                .thenRunAsync(this::resumeIfPossible, supervisorThread));
     }
 
-    /** A node that lacks a version has stopped at a final block, so another goes on from the disk without any repair. */
+    /** A node that lacks a version has stopped at a final block, so its replacement resumes from disk without repair. */
     private synchronized void resumeIfPossible() {
-        if (!closed && !away && code.shouldReplace(node)) {
+        if (!closed && !restarting && code.shouldReplace(node)) {
             try {
                 code.whileResuming(node, () -> {
-                    away = true;
+                    restarting = true;
                     node.close(new NodeResumingException());
-                    take(openNode());
+                    activate(openNode());
                 });
             } catch (RuntimeException | Error e) {
-                cannotOpen(e);
+                onOpenFailure(e);
             }
         }
     }
 
-    /** Opens the store, or when that is damaged, a new one that is filled from peers. */
+    /** Opens the store or, if it is corrupt, a new one that is synced from peers. */
     private NodeParts openNode() {
         try {
             return NodeFactory.open(config, retention, this);
@@ -256,105 +257,105 @@ public final class NodeSupervisor {
         }
     }
 
-    /** Whether a damaged store cannot be replaced: a lone validator's chain is nowhere else. */
-    private boolean isHopeless() {
-        return !revives || cannotSetAside || config.genesis().validators().size() < 2;
+    /** Returns whether a corrupt store is irreplaceable, because a sole validator's chain has no other copy. */
+    private boolean isIrreplaceable() {
+        return !autoRestart || quarantineFailed || config.genesis().validators().size() < 2;
     }
 
     private boolean quarantine(String damage) {
         Optional<String> place =
-                isHopeless() ? Optional.empty() : config.storage().quarantine(GenesisCodec.chainId(config.genesis()));
-        cannotSetAside = place.isEmpty();
-        place.ifPresent(where -> knownDamage.forget());
+                isIrreplaceable() ? Optional.empty() : config.storage().quarantine(GenesisCodec.chainId(config.genesis()));
+        quarantineFailed = place.isEmpty();
+        place.ifPresent(where -> knownCorruption.reset());
         place.ifPresent(where -> LOG.error(
-                "the store is damaged: it was moved to {} and is being replaced from peers. Delete the old store"
-                        + " after inspection. Damage: {}",
+                "the store is corrupt: it was moved to {} and is being replaced from peers. Delete the old"
+ + " store after inspection. Cause: {}",
                 where,
                 damage));
         return place.isPresent();
     }
 
-    /** The node has found damage in its store. */
-    private synchronized void replaceDamaged() {
+    /** Replaces a store in which the node has found corruption. */
+    private synchronized void replaceCorruptStore() {
         if (closed) {
             return;
         }
         try {
-            leave();
-            quarantine(trouble.message());
-            take(openNode()); // if it could not be quarantined: for reads, until damage is found again
-        } catch (RuntimeException | Error e) { // an error may pass too, as when memory was short
-            cannotOpen(e);
+            closeForRestart();
+            quarantine(transientFailure.message());
+            activate(openNode()); // if quarantine failed: serves reads until corruption is found again
+        } catch (RuntimeException | Error e) { // an Error may also be transient, such as running out of memory
+            onOpenFailure(e);
         }
     }
 
     /** Closes the current node. */
-    private void leave() {
-        away = true;
-        node.close(new LedgerException("the node is being reopened: " + trouble.message()));
+    private void closeForRestart() {
+        restarting = true;
+        node.close(new LedgerException("the node is being reopened: " + transientFailure.message()));
     }
 
-    /** No node is open; retries unless the store is damaged. */
-    private void cannotOpen(Throwable why) {
+    /** Handles a failure to open a node. Retries unless the store is corrupt. */
+    private void onOpenFailure(Throwable why) {
         if (why instanceof StorageException storage && storage.kind() == StorageException.Kind.CORRUPT) {
-            trouble = new Trouble(why.getMessage());
-            LOG.error("the damaged store cannot be replaced", why);
-            end = Optional.of(new Failure.StoreDamaged(trouble.message()));
+            transientFailure = new TransientFailure(why.getMessage());
+            LOG.error("the corrupt store cannot be replaced", why);
+            permanentFailure = Optional.of(new Failure.StoreDamaged(transientFailure.message()));
         } else if (why instanceof StorageException) {
-            trouble = new Trouble(why.getMessage());
-            LOG.warn("storage is still unavailable: {}", trouble.message());
-            tryLater();
+            transientFailure = new TransientFailure(why.getMessage());
+            LOG.warn("storage is still unavailable: {}", transientFailure.message());
+            scheduleRestart();
         } else { // such as an address that is in use by now
-            trouble = new Trouble(why.toString());
+            transientFailure = new TransientFailure(why.toString());
             LOG.warn("reopening the node failed; it will be retried", why);
-            tryLater();
+            scheduleRestart();
         }
     }
 
-    private void tryIfFailed() {
-        if (!away && isWaiting()) {
-            pause = runtime.nanoTime() - revivedAt > WELL_NANOS ? FIRST_PAUSE : pause;
-            tryLater();
+    private void restartIfFailed() {
+        if (!restarting && isRestartPending()) {
+            backoff = runtime.nanoTime() - restartedAt > BACKOFF_RESET_NANOS ? INITIAL_BACKOFF : backoff;
+            scheduleRestart();
         }
     }
 
-    private void tryLater() {
-        if (planned) {
+    private void scheduleRestart() {
+        if (restartScheduled) {
             return;
         }
-        planned = true;
-        runtime.schedule(pause, () -> care.execute(this::tryToRevive));
-        pause = pause.multipliedBy(2).compareTo(LONGEST_PAUSE) < 0 ? pause.multipliedBy(2) : LONGEST_PAUSE;
+        restartScheduled = true;
+        runtime.schedule(backoff, () -> supervisorThread.execute(this::tryRestart));
+        backoff = backoff.multipliedBy(2).compareTo(MAX_BACKOFF) < 0 ? backoff.multipliedBy(2) : MAX_BACKOFF;
     }
 
-    private synchronized void tryToRevive() {
-        planned = false;
-        if (closed || !isWaiting()) {
+    private synchronized void tryRestart() {
+        restartScheduled = false;
+        if (closed || !isRestartPending()) {
             return;
         }
         try {
-            Optional<Trouble> ofKey = trouble.ofKeyNow(config.validatorKeys());
+            Optional<TransientFailure> ofKey = transientFailure.probeKey(config.validatorKeys());
             if (ofKey.isPresent()) {
-                trouble = ofKey.get();
-                tryLater();
+                transientFailure = ofKey.get();
+                scheduleRestart();
                 return;
             }
             config.storage().probe();
-            leave();
-            NodeParts revived = openNode();
+            closeForRestart();
+            NodeParts restarted = openNode();
             LOG.info(
                     "the node was reopened, and resumes from block {}",
-                    revived.chain().head().height());
-            take(revived);
-        } catch (RuntimeException | Error e) { // an error may pass too, as when memory was short
-            cannotOpen(e);
+                    restarted.chain().head().height());
+            activate(restarted);
+        } catch (RuntimeException | Error e) { // an Error may also be transient, such as running out of memory
+            onOpenFailure(e);
         }
     }
 
-    private void take(NodeParts revived) {
-        revivedAt = runtime.nanoTime();
-        node = revived;
-        away = false;
+    private void activate(NodeParts restarted) {
+        restartedAt = runtime.nanoTime();
+        node = restarted;
+        restarting = false;
         onFinalBlocks();
     }
 
@@ -366,28 +367,28 @@ public final class NodeSupervisor {
         return withServices(healthOfNode());
     }
 
-    /** The health without the warnings of services, which cost more than all else. */
+    /** Returns the health without the services' warnings, which are the most expensive part. */
     Health healthOfNode() {
         if (closed) {
             return new Health.Closed();
         }
-        if (end.isPresent()) {
-            return new Health.Failed(end.get());
+        if (permanentFailure.isPresent()) {
+            return new Health.Failed(permanentFailure.get());
         }
         Optional<MissingVersion> awaited = code.awaitedBy(node);
         if (awaited.isPresent()) {
             return new Health.Stalled(new StallReport.VersionNeeded(awaited.get()));
         }
-        if (isWaiting()) {
-            return new Health.Stalled(trouble.report(node.lifecycle().failure()));
+        if (isRestartPending()) {
+            return new Health.Stalled(transientFailure.report(node.lifecycle().failure()));
         }
         Health now = awaitsAttachments ? new Health.Starting() : node.health().health();
         boolean failedMeanwhile = now instanceof Health.Failed
-                && (isWaiting() || code.awaitedBy(node).isPresent());
+                && (isRestartPending() || code.awaitedBy(node).isPresent());
         return failedMeanwhile ? healthOfNode() : now;
     }
 
-    /** Adds the warnings of the parts that outlive a node. The notices, which have only a text, stay last. */
+    /** Adds the warnings of the components that survive restarts. Text-only notices stay last. */
     private Health withServices(Health health) {
         if (!(health instanceof Health.Running running)) {
             return health;
@@ -409,10 +410,10 @@ public final class NodeSupervisor {
         return texts.stream().map(Health.Notice::new).toList();
     }
 
-    /** Whether another node is to replace the current one. */
-    boolean isWaiting() {
-        return away
-                || (revives && node.lifecycle().failure().flatMap(Trouble::of).isPresent());
+    /** Returns whether a restart is pending. */
+    boolean isRestartPending() {
+        return restarting
+                || (autoRestart && node.lifecycle().failure().flatMap(TransientFailure::of).isPresent());
     }
 
     NodeConfig.RuntimeFactory runtimes() {
@@ -428,10 +429,10 @@ public final class NodeSupervisor {
         return node;
     }
 
-    /** Puts a question to the node that runs now; the answer fails if that node stops first. */
-    <T> CompletableFuture<T> read(Function<NodeParts, CompletableFuture<T>> question) {
+    /** Runs a request on the current node. The future fails if that node stops first. */
+    <T> CompletableFuture<T> read(Function<NodeParts, CompletableFuture<T>> request) {
         NodeParts running = node();
-        return running.reads().ask(() -> question.apply(running));
+        return running.reads().submit(() -> request.apply(running));
     }
 
     boolean isClosed() {
@@ -446,22 +447,22 @@ public final class NodeSupervisor {
         return recoveries;
     }
 
-    StoreDamageTracker knownDamage() {
-        return knownDamage;
+    StoreCorruptionTracker knownCorruption() {
+        return knownCorruption;
     }
 
     BlockSubscriptions subscriptions() {
         return subscriptions;
     }
 
-    RetryDelays pauses() {
-        return new RetryDelays(runtime, pauses);
+    RetryDelays retryDelays() {
+        return new RetryDelays(runtime, delayDispatcher);
     }
 
     /** Releases ports and files, and completes open futures. Does not wait for callbacks that block. */
     void close() {
         try {
-            config.runtime().tenant().ifPresent(Tenant::stopResting);
+            config.runtime().tenant().ifPresent(Tenant::disableThrottling);
             closeServices();
             closeNode();
         } finally {
@@ -491,7 +492,7 @@ public final class NodeSupervisor {
         try {
             node.close(new LedgerClosedException());
         } finally {
-            pauses.end(new LedgerClosedException());
+            delayDispatcher.shutDown(new LedgerClosedException());
             subscriptions.close();
         }
     }

@@ -21,12 +21,12 @@ import org.tallystick.spi.storage.LedgerStore;
 import org.tallystick.spi.storage.WriteBatch;
 
 /**
- * The operator's consent to released code. Consent that does not follow from the state is noted in the store when it is first
- * used, so a node that restarts with another build of the application, or without a setting, still runs what it ran.
+ * The operator's consent to released code. Consent that cannot be derived from the state is persisted on first use, so a node
+ * that restarts with another application build, or without a setting, still runs the same code.
  */
 final class OperatorConsent {
     private static final Logger LOG = LoggerFactory.getLogger(OperatorConsent.class);
-    private static final Bytes NOTE = Bytes.utf8("consent");
+    private static final Bytes KEY_PREFIX = Bytes.utf8("consent");
 
     private final CodePolicy policy;
     private final NodeId self;
@@ -50,16 +50,16 @@ final class OperatorConsent {
             }
             boolean consents = policy.acceptsAll() || accepted.contains(code) || isOfHost(name, version, code);
             if (consents) {
-                note(code, store);
+                persist(code, store);
             }
             return consents;
         };
     }
 
-    /** Blocks until the consent is on the disk. */
+    /** Blocks until the consent is persisted. */
     void accept(Hash code, LedgerStore store) {
-        note(code, store);
-        accepted.add(code); // also for a store that replaces a damaged one
+        persist(code, store);
+        accepted.add(code); // also applies to a store that replaces a corrupt one
     }
 
     Optional<AccountId> governor() {
@@ -70,14 +70,14 @@ final class OperatorConsent {
         return accepted.contains(code);
     }
 
-    private void note(Hash code, LedgerStore store) {
+    private void persist(Hash code, LedgerStore store) {
         store.commit(new WriteBatch().put(ColumnFamily.META, key(code), new byte[] {1}));
     }
 
-    /** It names the node, so that a copy of another operator's store brings no consent along. */
+    /** The key includes the node id, so that copying another operator's store does not copy its consent. */
     private byte[] key(Hash code) {
         return new CanonicalWriter(80)
-                .raw(NOTE)
+                .raw(KEY_PREFIX)
                 .publicKey(self.key())
                 .hash(code)
                 .toArray();

@@ -31,7 +31,7 @@ import org.tallystick.spi.transport.MessageKind;
 import org.tallystick.spi.transport.NetworkListener;
 import org.tallystick.spi.transport.Topic;
 
-/** Dispatches messages from peers to the parts of the node. */
+/** Dispatches peer messages to the node's components. */
 final class PeerMessageRouter implements NetworkListener {
     private static final Logger LOG = LoggerFactory.getLogger(PeerMessageRouter.class);
 
@@ -51,7 +51,7 @@ final class PeerMessageRouter implements NetworkListener {
     private final ConsensusMessageReceiver messages;
     private final Set<NodeId> connected = ConcurrentHashMap.newKeySet();
     private final List<NodeId> early = new ArrayList<>(); // guarded by itself
-    private boolean networkThere; // guarded by early
+    private boolean networkOpen; // guarded by early
 
     PeerMessageRouter(
             NodeLifecycle lifecycle,
@@ -94,37 +94,37 @@ final class PeerMessageRouter implements NetworkListener {
         syncer.connected(peer);
         fetcher.connected(peer);
         synchronized (early) {
-            if (!networkThere) {
+            if (!networkOpen) {
                 early.add(peer);
                 return;
             }
         }
-        greet(peer);
+        sendInitialMessages(peer);
     }
 
-    /** The network is open: peers can be sent messages, those that connected before included. */
-    void networkIsThere() {
+    /** Called once the network is open and messages can be sent, including to peers that connected earlier. */
+    void onNetworkOpen() {
         List<NodeId> waiting;
         synchronized (early) {
-            networkThere = true;
+            networkOpen = true;
             waiting = List.copyOf(early);
             early.clear();
         }
-        waiting.stream().filter(connected::contains).forEach(this::greet);
+        waiting.stream().filter(connected::contains).forEach(this::sendInitialMessages);
     }
 
-    private void greet(NodeId peer) {
+    private void sendInitialMessages(NodeId peer) {
         peerNetwork.send(peer, MessageKind.STATUS, health.status());
         driver.post(new EngineEvent.PeerConnected(peer));
-        evidence.greet(peer);
+        evidence.onConnected(peer);
         if (mempool.size() > 0) {
-            admission.spreadHeld(List.of(peer));
+            admission.pushPending(List.of(peer));
         }
     }
 
     @Override
     public void onDisconnected(NodeId peer, String reason) {
-        LOG.debug("lost peer {}: {}", peer.shortHex(), reason); // the transport logs it, within a limit
+        LOG.debug("lost peer {}: {}", peer.shortHex(), reason); // the transport logs it, rate-limited
         connected.remove(peer);
         driver.disconnected(peer);
         messages.disconnected(peer);
@@ -142,8 +142,8 @@ final class PeerMessageRouter implements NetworkListener {
         }
         switch (kind) {
             case CONSENSUS -> {
-                syncer.presence().heard(from);
-                if (ForkInquiry.isTestimony(payload)) {
+                syncer.presence().seen(from);
+                if (ForkInquiry.isInquiryMessage(payload)) {
                     evidence.forks().received(from, payload);
                 } else {
                     messages.received(from, payload);
@@ -183,9 +183,9 @@ final class PeerMessageRouter implements NetworkListener {
     public void onGossip(NodeId from, Topic topic, Hash claimedId, byte[] payload) {
         if (lifecycle.isAlive()) {
             switch (topic) {
-                case TRANSACTIONS -> admission.offered(from, claimedId, payload);
+                case TRANSACTIONS -> admission.onPeerTransaction(from, claimedId, payload);
                 case BLOCKS -> syncer.gossip(from, payload);
-                case EVIDENCE -> evidence.offered(from, claimedId, payload);
+                case EVIDENCE -> evidence.onReceived(from, claimedId, payload);
             }
         }
     }

@@ -11,43 +11,43 @@ import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.model.Bytes;
 
-/** What the last final blocks changed in the contracts' state. Safe for use by several threads. */
+/** In-memory buffer of the contract state changes of recent final blocks. Thread-safe. */
 final class RecentChanges {
     private static final long MAX_BYTES = 32L << 20;
-    private static final int OVERHEAD = 150; // of the objects around an entry, and twice that around a block
+    private static final int OVERHEAD = 150; // object overhead per entry; twice this per block
 
-    private final boolean wanted;
+    private final boolean enabled;
     private final NavigableMap<Long, BlockChanges> blocks = new TreeMap<>();
     private long last;
     private long bytes;
     private long bound = MAX_BYTES;
 
-    RecentChanges(boolean wanted) {
-        this.wanted = wanted;
+    RecentChanges(boolean enabled) {
+        this.enabled = enabled;
     }
 
-    boolean isWanted() {
-        return wanted;
+    boolean isEnabled() {
+        return enabled;
     }
 
-    /** Replaces the kept changes by those of the chain's log, after a store is opened or a snapshot installed. */
+    /** Reloads the buffer from the chain's change log, after a store is opened or a snapshot installed. */
     synchronized void restart(FinalChain chain) {
         blocks.clear();
         bytes = 0;
         last = chain.head().height();
-        if (wanted) {
-            chain.loggedChanges().forEach(this::keep);
+        if (enabled) {
+            chain.loggedChanges().forEach(this::append);
         }
     }
 
     synchronized void add(BlockState block) {
         last = block.height();
-        if (wanted) {
-            keep(block.contractChanges());
+        if (enabled) {
+            append(block.contractChanges());
         }
     }
 
-    /** Keeps at most this many bytes beside the last block, and never more than the usual bound. Returns what it keeps now. */
+    /** Limits the bytes retained in addition to the last block, up to the default maximum. Returns the current size. */
     synchronized long limit(long maxBytes) {
         bound = Math.min(MAX_BYTES, maxBytes);
         while (bytes > bound && blocks.size() > 1) {
@@ -56,7 +56,7 @@ final class RecentChanges {
         return bytes;
     }
 
-    private void keep(BlockChanges changes) {
+    private void append(BlockChanges changes) {
         while (bytes > bound) {
             bytes -= size(blocks.pollFirstEntry().getValue());
         }

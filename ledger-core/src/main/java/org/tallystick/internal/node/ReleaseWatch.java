@@ -24,7 +24,7 @@ import org.tallystick.crypto.Signer;
 import org.tallystick.internal.chain.ChainView;
 import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.execution.BlockState;
-import org.tallystick.internal.execution.CarriedContracts;
+import org.tallystick.internal.execution.ContractResolver;
 import org.tallystick.internal.lifecycle.LedgerClock;
 import org.tallystick.internal.mempool.TransactionAdmission;
 import org.tallystick.internal.state.StateReads;
@@ -33,15 +33,15 @@ import org.tallystick.model.Transaction;
 import org.tallystick.model.ValidatorSet;
 
 /**
- * Follows the coming versions beside the ledger thread: loads their code, says which this node will not run, and on a validator
- * announces the others. Also drops the code that is no longer needed.
+ * Background task for pending releases: preloads their code, reports those that this node will not run, and on a validator
+ * announces the others. Also unloads code that is no longer needed.
  */
 final class ReleaseWatch {
     private static final Logger LOG = LoggerFactory.getLogger(ReleaseWatch.class);
     private static final long SAMPLE_MS = 60_000;
     private static final long RETRY_MS = 2_000;
 
-    private final CarriedContracts contracts;
+    private final ContractResolver contracts;
     private final FinalChain chain;
     private final LedgerClock clock;
     private final List<Signer> keys;
@@ -51,15 +51,15 @@ final class ReleaseWatch {
     private volatile Sample newer;
     private volatile long nextTry = Long.MIN_VALUE;
     private volatile Versions seen = Versions.NONE;
-    private final AtomicBoolean looking = new AtomicBoolean();
-    /** For each coming release that was looked at, why this node will not run it; empty if it will. */
+    private final AtomicBoolean checking = new AtomicBoolean();
+    /** For each checked pending release, the reason why this node will not run it; empty if it will. */
     private volatile Map<Release, Optional<MissingVersion>> verdicts = Map.of();
 
     private record Sample(long height, long millis) {}
 
-    /** @param thread may block, as a key may */
+    /** @param thread may block, since signing may */
     ReleaseWatch(
-            CarriedContracts contracts,
+            ContractResolver contracts,
             FinalChain chain,
             LedgerClock clock,
             List<Signer> keys,
@@ -71,11 +71,11 @@ final class ReleaseWatch {
         this.keys = keys;
         this.admission = admission;
         this.thread = thread;
-        this.older = new Sample(chain.head().height(), clock.steady());
+        this.older = new Sample(chain.head().height(), clock.monotonicMillis());
         this.newer = older;
     }
 
-    List<MissingVersion> lacks() {
+    List<MissingVersion> missingVersions() {
         BlockState head = chain.head();
         Map<Release, Optional<MissingVersion>> known = verdicts;
         return head.versions().coming().stream()
@@ -90,13 +90,13 @@ final class ReleaseWatch {
                 .toList();
     }
 
-    /** With one digit of the largest unit, so that the health does not change with every block. */
+    /** Rounded to one digit of the largest unit, so that the health status does not change with every block. */
     private Optional<Duration> timeUntil(long height, long head) {
         Sample from = older;
         if (head <= from.height()) {
             return Optional.empty();
         }
-        double millis = (double) (clock.steady() - from.millis()) / (head - from.height()) * Math.max(0, height - head);
+        double millis = (double) (clock.monotonicMillis() - from.millis()) / (head - from.height()) * Math.max(0, height - head);
         long unit = millis >= 3_600_000 ? 3_600_000 : millis >= 60_000 ? 60_000 : 1_000;
         long count = BigDecimal.valueOf(Math.min(Math.ceil(millis / unit), 1e6))
                 .round(new MathContext(1))
@@ -104,36 +104,37 @@ final class ReleaseWatch {
         return Optional.of(Duration.ofMillis(count * unit));
     }
 
-    /** Called twice a second, and when the versions have changed; never blocks. */
-    void round(BooleanSupplier inStep) {
+    /** Called twice per second, and when the versions have changed. Never blocks. */
+    void round(BooleanSupplier isSynced) {
         BlockState head = chain.head();
-        long now = clock.steady();
+        long now = clock.monotonicMillis();
         if (now - newer.millis() > SAMPLE_MS) {
             older = newer;
             newer = new Sample(head.height(), now);
         }
         boolean hasWork =
                 !head.versions().coming().isEmpty() || !head.versions().equals(seen);
-        if (hasWork && looking.compareAndSet(false, true)) {
-            boolean mayAnnounce = now >= nextTry && inStep.getAsBoolean();
-            thread.execute(() -> look(mayAnnounce));
+        if (hasWork && checking.compareAndSet(false, true)) {
+            boolean mayAnnounce = now >= nextTry && isSynced.getAsBoolean();
+            thread.execute(() -> check(mayAnnounce));
         }
     }
 
-    private void look(boolean mayAnnounce) {
+    private void check(boolean mayAnnounce) {
         try {
-            loadComing();
+            loadPending();
             if (mayAnnounce && !verdicts.isEmpty()) {
                 announceOnce();
             }
-        } catch (RuntimeException | OutOfMemoryError e) { // the node is closing, or meets the same on its own threads
-            LOG.debug("the coming versions could not be loaded; it is tried again", e);
+        // the node is closing, or will hit the same error on its own threads
+        } catch (RuntimeException | OutOfMemoryError e) {
+            LOG.debug("failed to load the pending versions; retrying", e);
         } finally {
-            looking.set(false);
+            checking.set(false);
         }
     }
 
-    private void loadComing() {
+    private void loadPending() {
         try (ChainView view = chain.view()) {
             Map<Release, Optional<MissingVersion>> found = new HashMap<>();
             for (Release release : view.head().versions().coming()) {
@@ -153,15 +154,15 @@ final class ReleaseWatch {
         nextTry = Long.MAX_VALUE;
         CompletableFuture.supplyAsync(this::announce, thread)
                 .thenCompose(sent -> sent)
-                .whenComplete((sent, fault) -> {
-                    if (fault != null) {
-                        LOG.warn("a version could not be announced; it is tried again: {}", fault.getMessage());
+                .whenComplete((sent, error) -> {
+                    if (error != null) {
+                        LOG.warn("failed to announce a version; retrying: {}", error.getMessage());
                     }
-                    nextTry = clock.steady() + (fault == null ? 0 : RETRY_MS);
+                    nextTry = clock.monotonicMillis() + (error == null ? 0 : RETRY_MS);
                 });
     }
 
-    /** Corrects the first release about which the ledger says something else of this validator than is so. */
+    /** Sends an announcement for the first release whose on-chain readiness for this validator is out of date. */
     private CompletableFuture<Bytes> announce() {
         try (ChainView view = chain.view()) {
             StateReads state = view::state;

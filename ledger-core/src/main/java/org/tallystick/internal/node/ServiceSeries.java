@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import org.tallystick.api.LedgerService;
 import org.tallystick.api.Metrics.Series;
 
-/** Joins the metrics of a node's services. Monitoring systems take no series twice, and two gateways have the same ones. */
+/** Merges the metrics of a node's services. Monitoring systems reject duplicate series, which two gateways would produce. */
 final class ServiceSeries {
     private record SeriesName(String family, String suffix, Map<String, String> labels) {}
 

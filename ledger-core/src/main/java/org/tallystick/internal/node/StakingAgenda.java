@@ -28,20 +28,20 @@ import org.tallystick.model.ValidatorSet;
 import org.tallystick.spi.consensus.EngineStatus;
 import org.tallystick.spi.consensus.EngineStatus.Role;
 
-/** Decides which call of the contract {@code staking} a node owes, and what its operator must do. For one thread at a time. */
-final class StakingAgenda {
-    /** Evidence that convicts of nothing new is looked at again after this time, as a recovery may not be noted yet. */
+/** Determines which {@code staking} call a node should send next, and which operator actions are required. Not thread-safe. */
+final class StakingCallPlanner {
+    /** Evidence that proves no new offence is rechecked after this time, since a recovery may not be recorded yet. */
     static final long REVIEW_MS = 60_000;
 
     private static final StakingContract STAKING = BuiltInContracts.staking();
 
     /**
-     * What the node knows at one moment.
+     * A snapshot of the node's inputs.
      *
-     * @param config in force after the block of the state
-     * @param evidence all that the node holds
-     * @param now the ledger's time
-     * @param steadyMs the present on a clock that never jumps
+     * @param config the active configuration after the state's block
+     * @param evidence all evidence that the node holds
+     * @param now the ledger time
+     * @param monotonicMs the current monotonic time
      */
     record Situation(
             StateReads state,
@@ -49,7 +49,7 @@ final class StakingAgenda {
             EngineStatus engine,
             List<Evidence> evidence,
             Instant now,
-            long steadyMs) {
+            long monotonicMs) {
         StateReader staking() {
             return state.of(StakingContract.ID);
         }
@@ -57,31 +57,31 @@ final class StakingAgenda {
 
     private final NodeId self;
     private final LongFunction<Optional<LedgerConfig>> configOfEpoch;
-    private final Turns<Call<Void>> turns = new Turns<>();
+    private final DueTaskTracker<Call<Void>> dueTasks = new DueTaskTracker<>();
     private final Set<Evidence> settled = new HashSet<>();
     private long settledSince;
 
-    StakingAgenda(NodeId self, LongFunction<Optional<LedgerConfig>> configOfEpoch) {
+    StakingCallPlanner(NodeId self, LongFunction<Optional<LedgerConfig>> configOfEpoch) {
         this.self = self;
         this.configOfEpoch = configOfEpoch;
     }
 
-    /** The call to send next from the account of one of the node's voting keys. Signing a round goes before all else. */
+    /** Returns the next call to send from the account of one of the node's voting keys. Round attestations have priority. */
     Optional<Call<Void>> nextCall(Situation situation, PublicKey key) {
-        return attestation(situation, key).or(() -> sharedDuty(situation, key));
+        return attestation(situation, key).or(() -> sharedCall(situation, key));
     }
 
-    /** Why the candidate with a voting key cannot be elected, and what to do. */
+    /** Returns a warning, with a remedy, if the candidate with the given voting key cannot be elected. */
     static Optional<Health.Warning> warning(StateReads state, PublicKey key) {
         return STAKING.candidateWith(state.of(StakingContract.ID), key)
-                .flatMap(StakingAgenda::advice)
+                .flatMap(StakingCallPlanner::advice)
                 .map(Health.Notice::new);
     }
 
     private static Optional<String> advice(Candidate candidate) {
         String subject = "This node's validator " + candidate.validator().name();
         return switch (candidate.standing()) {
-            case GOOD, RETIRED -> Optional.empty(); // a retired one has taken its stake away itself
+            case GOOD, RETIRED -> Optional.empty(); // a retired candidate withdrew its stake voluntarily
             case SUSPENDED ->
                 Optional.of(
                         subject + " is suspended, since it has missed too many rounds of staking in a row. It is not"
@@ -97,10 +97,10 @@ final class StakingAgenda {
 
     /** A validator signs only while it votes, and a candidate only if it would vote from the start of the next epoch. */
     private Optional<Call<Void>> attestation(Situation situation, PublicKey key) {
-        ValidatorSet inForce = situation.config().validators();
-        return STAKING.attestation(situation.staking(), inForce, key)
-                .filter(due -> inForce.indexOf(key).isPresent()
-                        ? seatOf(key, inForce).isPresent() && situation.engine().role() == Role.VALIDATOR
+        ValidatorSet active = situation.config().validators();
+        return STAKING.attestation(situation.staking(), active, key)
+                .filter(due -> active.indexOf(key).isPresent()
+                        ? seatOf(key, active).isPresent() && situation.engine().role() == Role.VALIDATOR
                         : situation.engine().votesNext() && isRegisteredHere(situation, key))
                 .map(due -> due);
     }
@@ -111,13 +111,13 @@ final class StakingAgenda {
                 .isPresent();
     }
 
-    private OptionalInt seatOf(PublicKey key, ValidatorSet inForce) {
-        OptionalInt seat = inForce.indexOf(self);
-        return seat.equals(inForce.indexOf(key)) ? seat : OptionalInt.empty();
+    private OptionalInt seatOf(PublicKey key, ValidatorSet active) {
+        OptionalInt seat = active.indexOf(self);
+        return seat.equals(active.indexOf(key)) ? seat : OptionalInt.empty();
     }
 
-    /** A call that one validator makes for all: each waits a view timeout for every validator before it. */
-    private Optional<Call<Void>> sharedDuty(Situation situation, PublicKey key) {
+    /** Returns a call that only one validator needs to send. Senders are staggered by one view timeout per preceding validator. */
+    private Optional<Call<Void>> sharedCall(Situation situation, PublicKey key) {
         LedgerConfig config = situation.config();
         OptionalInt seat = seatOf(key, config.validators());
         if (seat.isEmpty()) {
@@ -130,13 +130,13 @@ final class StakingAgenda {
         STAKING.roundStep(situation.staking(), config.validators(), fees, situation.now())
                 .ifPresent(due::add);
         long waitMs = (long) seat.getAsInt() * config.parameters().viewTimeoutMs();
-        return turns.firstToHaveWaited(due, waitMs, situation.steadyMs());
+        return dueTasks.firstOverdue(due, waitMs, situation.monotonicMs());
     }
 
     private Optional<Call<Void>> report(Situation situation, PublicKey own) {
-        if (situation.steadyMs() - settledSince > REVIEW_MS) {
+        if (situation.monotonicMs() - settledSince > REVIEW_MS) {
             settled.clear();
-            settledSince = situation.steadyMs();
+            settledSince = situation.monotonicMs();
         }
         for (Evidence evidence : situation.evidence()) {
             if (!settled.contains(evidence) && !evidence.validator().equals(own)) {
@@ -153,7 +153,7 @@ final class StakingAgenda {
         return configOfEpoch
                 .apply(evidence.epoch())
                 .filter(config ->
-                        STAKING.wouldConvict(situation.staking(), evidence, config.validators(), situation.now()))
+                        STAKING.wouldSlash(situation.staking(), evidence, config.validators(), situation.now()))
                 .isPresent();
     }
 }

@@ -17,76 +17,79 @@ import org.tallystick.contract.staking.StakingContract;
 import org.tallystick.crypto.Signer;
 import org.tallystick.internal.chain.ChainView;
 import org.tallystick.internal.execution.BuiltInContracts;
-import org.tallystick.internal.node.StakingAgenda.Situation;
+import org.tallystick.internal.node.StakingCallPlanner.Situation;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Transaction;
 import org.tallystick.spi.runtime.NodeRuntime;
 
 /**
- * Makes the calls that a node's {@link StakingAgenda} names: it signs rounds, and on a validator opens and closes them and reports
- * the evidence that the node holds. One call is under way at a time, from a voting key's account.
+ * Background task that sends the calls chosen by {@link StakingCallPlanner}. It signs rounds and, on a validator, opens and
+ * closes them and reports the node's evidence. One call is in flight at a time, from a voting key's account.
  */
-final class StakingDuties {
-    static final Duration BETWEEN_LOOKS = Duration.ofMillis(250);
-    static final Duration AFTER_FAILURES = Duration.ofSeconds(1);
+final class StakingMaintenanceTask {
+    static final Duration POLL_INTERVAL = Duration.ofMillis(250);
+    static final Duration FAILURE_BACKOFF = Duration.ofSeconds(1);
 
-    private static final Logger LOG = LoggerFactory.getLogger(StakingDuties.class);
+    private static final Logger LOG = LoggerFactory.getLogger(StakingMaintenanceTask.class);
 
     private final NodeRuntime runtime;
     private final BooleanSupplier isAlive;
     private final Supplier<CompletableFuture<Bytes>> sendNext;
     private final Executor thread;
-    private boolean hasFailed; // used by one look at a time
+    private boolean hasFailed; // accessed by one poll at a time
 
-    /** @param sendNext sends the call that is due, if any; it may block, as a key may */
-    StakingDuties(NodeRuntime runtime, BooleanSupplier isAlive, Supplier<CompletableFuture<Bytes>> sendNext) {
+    /** @param sendNext sends the due call, if any; may block, since signing may */
+    StakingMaintenanceTask(NodeRuntime runtime, BooleanSupplier isAlive, Supplier<CompletableFuture<Bytes>> sendNext) {
         this.runtime = runtime;
         this.isAlive = isAlive;
         this.sendNext = sendNext;
         this.thread = runtime.callbacks("staking");
     }
 
-    /** Goes on while the node is alive. Does nothing without staking or a voting key. */
+    /** Starts the task, which runs while the node is alive. Does nothing without staking or a voting key. */
     static void start(NodeParts node) {
         if (node.genesis().staking().isPresent() && !node.signers().isEmpty()) {
-            StakingAgenda agenda = new StakingAgenda(node.self(), node.evidence()::config);
-            new StakingDuties(node.runtime(), node.lifecycle()::isAlive, () -> sendNext(node, agenda))
-                    .lookAfter(BETWEEN_LOOKS);
+            StakingCallPlanner planner = new StakingCallPlanner(node.self(), node.evidence()::config);
+            new StakingMaintenanceTask(node.runtime(), node.lifecycle()::isAlive, () -> sendNext(node, planner))
+                    .schedulePoll(POLL_INTERVAL);
         }
     }
 
-    void lookAfter(Duration pause) {
+    void schedulePoll(Duration delay) {
         if (isAlive.getAsBoolean()) {
-            runtime.scheduleRoutine(pause, this::look);
+            runtime.scheduleRoutine(delay, this::poll);
         }
     }
 
-    /** A call mostly fails because it came late. Then the next one is due already, so only a second failure earns a pause. */
-    private void look() {
+    /**
+     * A call usually fails because it was late, and the next one is already due. Backoff therefore starts only at the second
+     * failure.
+     */
+    private void poll() {
         CompletableFuture.supplyAsync(sendNext, thread)
                 .thenCompose(sent -> sent)
-                .whenComplete((result, fault) -> {
-                    boolean failsAgain = hasFailed && fault != null;
-                    hasFailed = fault != null;
+                .whenComplete((result, error) -> {
+                    boolean failsAgain = hasFailed && error != null;
+                    hasFailed = error != null;
                     if (hasFailed) {
-                        LOG.debug("a call of staking did not succeed; it is made again if it stays due", fault);
+                        LOG.debug("a staking call failed; it will be retried if it is still due", error);
                     }
-                    lookAfter(failsAgain ? AFTER_FAILURES : BETWEEN_LOOKS);
+                    schedulePoll(failsAgain ? FAILURE_BACKOFF : POLL_INTERVAL);
                 });
     }
 
     private record Unsigned(Transaction body, Signer key) {}
 
-    private static CompletableFuture<Bytes> sendNext(NodeParts node, StakingAgenda agenda) {
-        return review(node, agenda)
+    private static CompletableFuture<Bytes> sendNext(NodeParts node, StakingCallPlanner planner) {
+        return review(node, planner)
                 .map(due -> node.admission()
                         .submit(TransactionCodec.sign(due.body(), List.of(due.key())), Optional.empty())
                         .thenApply(SubmitResult::resultOrThrow))
                 .orElseGet(() -> CompletableFuture.completedFuture(Bytes.EMPTY));
     }
 
-    /** Brings the warnings of the health up to date, and returns the call that is due. */
-    private static Optional<Unsigned> review(NodeParts node, StakingAgenda agenda) {
+    /** Updates the health warnings, and returns the due call. */
+    private static Optional<Unsigned> review(NodeParts node, StakingCallPlanner planner) {
         try (ChainView view = node.chain().view()) {
             long now = node.clock().now();
             Situation situation = new Situation(
@@ -95,14 +98,14 @@ final class StakingDuties {
                     node.health().driver().status(),
                     node.evidence().all(),
                     Instant.ofEpochMilli(now),
-                    node.clock().steady());
+                    node.clock().monotonicMillis());
             node.health()
                     .stakeWarnings()
                     .set(node.signers().stream()
-                            .flatMap(key -> StakingAgenda.warning(situation.state(), key.publicKey()).stream())
+                            .flatMap(key -> StakingCallPlanner.warning(situation.state(), key.publicKey()).stream())
                             .toList());
             for (Signer key : node.signers()) {
-                Optional<Call<Void>> call = agenda.nextCall(situation, key.publicKey());
+                Optional<Call<Void>> call = planner.nextCall(situation, key.publicKey());
                 if (call.isPresent()) {
                     Bytes encoded = BuiltInContracts.staking().codec().encode(call.get());
                     Transaction body = ValidatorCalls.of(view, key.publicKey(), StakingContract.ID, encoded, now);

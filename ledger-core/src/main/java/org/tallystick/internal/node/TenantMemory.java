@@ -10,56 +10,56 @@ import org.tallystick.model.Parameters;
 import org.tallystick.spi.runtime.NodeRuntime;
 
 /**
- * Fits the pending transactions and the caches of a tenant into its part of the host's memory, which changes as other tenants
- * become active or idle. The limits of a single ledger still hold. An idle tenant empties its caches.
+ * Limits a tenant's pending transactions and caches to its fair share of the host's memory, which changes as other tenants
+ * become active or idle. The limits of a single ledger still apply. An idle tenant clears its caches.
  */
 record TenantMemory(Tenant tenant, NodeRuntime runtime, Supplier<NodeParts> node, RecentChanges recent) {
-    private static final Duration PACE = Duration.ofSeconds(1);
+    private static final Duration REBALANCE_INTERVAL = Duration.ofSeconds(1);
 
     /** The mempool gets two parts. Unchecked transactions, peers' messages, both caches and the recent changes get one each. */
     private static final int PARTS = 7;
 
-    /** However small the part, a peer's messages may be this many full blocks and {@link #VOTES_OF_A_PEER} bytes beside them. */
-    private static final int BLOCKS_OF_A_PEER = 2;
+    /** Minimum buffer per peer: this many full blocks plus {@link #VOTE_BYTES_PER_PEER} bytes. */
+    private static final int MIN_BLOCKS_PER_PEER = 2;
 
-    private static final int VOTES_OF_A_PEER = 256 << 10;
+    private static final int VOTE_BYTES_PER_PEER = 256 << 10;
 
-    /** What a projection may not have read yet when its ledger becomes idle. */
+    /** Retained for a projection that has not caught up when its ledger becomes idle. */
     private static final long RECENT_BYTES_WHILE_IDLE = 32 << 10;
 
-    /** Fits them now, and again until the runtime is closed. */
-    void keepFitting() {
-        fit();
-        runtime.scheduleRoutine(PACE, this::keepFitting);
+    /** Applies the limits now, and periodically until the runtime is closed. */
+    void rebalancePeriodically() {
+        rebalance();
+        runtime.scheduleRoutine(REBALANCE_INTERVAL, this::rebalancePeriodically);
     }
 
-    private void fit() {
+    private void rebalance() {
         NodeParts parts = node.get();
         long part = tenant.allowedBytes() / PARTS;
         boolean isIdle = runtime.isIdle();
         if (isIdle) {
-            parts.admission().validator().forgetVerified();
+            parts.admission().validator().clearSignatureCache();
         }
         Parameters parameters = parts.chain().head().epochInfo().config().parameters();
         int peers = Math.max(1, parts.peerNetwork().peers().size());
         long ofAPeer =
-                Math.max(BLOCKS_OF_A_PEER * (long) parameters.maxBlockBytes() + VOTES_OF_A_PEER, part / 2 / peers);
-        parts.health().driver().limitBytesOfAPeer(ofAPeer);
-        parts.health().syncer().limitBytesOfAPeer(ofAPeer);
+                Math.max(MIN_BLOCKS_PER_PEER * (long) parameters.maxBlockBytes() + VOTE_BYTES_PER_PEER, part / 2 / peers);
+        parts.health().driver().limitBytesPerPeer(ofAPeer);
+        parts.health().syncer().limitBytesPerPeer(ofAPeer);
         int largest = parameters.maxTransactionBytes();
         long pending = parts.mempool().limitMemory(2 * part, largest)
                 + parts.admission().limitMemory(part);
         long cached = parts.chain().limitCaches(isIdle ? 0 : part);
-        tenant.hold(pending + cached + recent.limit(isIdle ? RECENT_BYTES_WHILE_IDLE : part));
+        tenant.reportMemory(pending + cached + recent.limit(isIdle ? RECENT_BYTES_WHILE_IDLE : part));
     }
 
-    /** What a tenant uses of its host. */
+    /** Returns a tenant's resource usage metrics. */
     static List<Metrics.Series> metrics(Tenant tenant) {
         return List.of(
-                seconds("tallystick_tenant_processor_seconds_total", "Processor time used", tenant.processorNanos()),
-                seconds("tallystick_tenant_throttled_seconds_total", "Time over its share", tenant.throttledNanos()),
+                seconds("tallystick_tenant_processor_seconds_total", "CPU time used", tenant.cpuNanos()),
+                seconds("tallystick_tenant_throttled_seconds_total", "Time throttled for exceeding the fair share", tenant.throttledNanos()),
                 bytes("tallystick_tenant_memory_bytes", "Heap for pending transactions and caches", tenant.heldBytes()),
-                bytes("tallystick_tenant_memory_limit_bytes", "Its part of the host's memory", tenant.allowedBytes()));
+                bytes("tallystick_tenant_memory_limit_bytes", "The tenant's share of the host's memory", tenant.allowedBytes()));
     }
 
     private static Metrics.Series seconds(String name, String help, long nanos) {

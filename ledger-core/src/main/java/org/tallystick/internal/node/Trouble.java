@@ -10,60 +10,60 @@ import org.tallystick.crypto.Signer;
 import org.tallystick.model.PublicKey;
 
 /**
- * What keeps a node from running and may pass: its disk, its memory, or its voting key.
+ * A transient failure of a node's disk, memory or voting key.
  *
- * @param key present if the trouble is that this key does not sign
+ * @param key the voting key, if it fails to sign
  */
-record Trouble(String message, Optional<PublicKey> key) {
-    /** Begins with no signing domain of the ledger, so its signature authorises nothing. */
-    private static final String TRIAL = "a trial of a voting key";
+record TransientFailure(String message, Optional<PublicKey> key) {
+    /** Starts with none of the ledger's signing domains, so its signature authorises nothing. */
+    private static final String PROBE_MESSAGE = "a trial of a voting key";
 
-    Trouble(String message) {
+    TransientFailure(String message) {
         this(message, Optional.empty());
     }
 
     /**
-     * Empty for a failure that does not pass. Memory is short for all threads while one query or call of a contract takes the
-     * whole heap, and is free again when that has ended with its own error.
+     * Returns empty for a permanent failure. Running out of memory is transient: a query or contract call that fills the heap
+     * affects all threads, but releases the memory when it fails.
      */
-    static Optional<Trouble> of(Failure failure) {
+    static Optional<TransientFailure> of(Failure failure) {
         if (failure instanceof Failure.StorageFailed storage) {
-            return Optional.of(new Trouble(storage.message()));
+            return Optional.of(new TransientFailure(storage.message()));
         } else if (failure instanceof Failure.KeyFailed failed) {
-            return Optional.of(new Trouble(failed.message(), Optional.of(failed.key())));
+            return Optional.of(new TransientFailure(failed.message(), Optional.of(failed.key())));
         } else if (failure instanceof Failure.Internal internal) {
-            return Optional.of(new Trouble(internal.message())).filter(Trouble::isOfMemory);
+            return Optional.of(new TransientFailure(internal.message())).filter(TransientFailure::isOutOfMemory);
         } else if (failure instanceof Failure.ContractError error) {
-            return Optional.of(new Trouble(error.message())).filter(Trouble::isOfMemory);
+            return Optional.of(new TransientFailure(error.message())).filter(TransientFailure::isOutOfMemory);
         }
         return Optional.empty();
     }
 
-    private boolean isOfMemory() {
+    private boolean isOutOfMemory() {
         return message.contains(OutOfMemoryError.class.getName());
     }
 
-    /** Tries the key that has failed, if one has; returns its present trouble, or nothing if it signs. May block. */
-    Optional<Trouble> ofKeyNow(List<Signer> keys) {
+    /** Probes the failed key, if any. Returns its current failure, or empty if it signs. May block. */
+    Optional<TransientFailure> probeKey(List<Signer> keys) {
         try {
             keys.stream()
                     .filter(signer -> key.equals(Optional.of(signer.publicKey())))
-                    .forEach(signer -> signer.sign(TRIAL.getBytes(StandardCharsets.US_ASCII)));
+                    .forEach(signer -> signer.sign(PROBE_MESSAGE.getBytes(StandardCharsets.US_ASCII)));
             return Optional.empty();
         } catch (RuntimeException e) {
-            return Optional.of(new Trouble(Objects.toString(e.getMessage(), e.toString()), key));
+            return Optional.of(new TransientFailure(Objects.toString(e.getMessage(), e.toString()), key));
         }
     }
 
-    /** The report for the health. A node's failure is visible a moment before its trouble is noted, and then decides. */
+    /** Returns the health report. The node's own failure is visible slightly before it is recorded here, and takes precedence. */
     StallReport report(Optional<Failure> ofNode) {
-        Trouble latest = ofNode.flatMap(Trouble::of)
+        TransientFailure latest = ofNode.flatMap(TransientFailure::of)
                 .filter(newer -> !newer.key.equals(key))
                 .orElse(this);
         if (latest.key.isPresent()) {
             return new StallReport.KeyUnavailable(latest.message);
         }
-        return latest.isOfMemory()
+        return latest.isOutOfMemory()
                 ? new StallReport.OutOfMemory(latest.message)
                 : new StallReport.StorageUnavailable(latest.message);
     }

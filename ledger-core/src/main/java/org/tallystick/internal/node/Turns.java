@@ -5,16 +5,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Remembers since when tasks have been due, for a node that does them only if those before it have not. For one thread. */
-final class Turns<T> {
+/** Tracks how long tasks have been due, for a node that runs them only if the preceding nodes have not. Not thread-safe. */
+final class DueTaskTracker<T> {
     private final Map<T, Long> dueSince = new HashMap<>();
 
     /**
-     * The first of some tasks that has been due at every call for a time.
+     * Returns the first task that has been continuously due for the given time.
      *
-     * @param due all that are due now; others are forgotten
+     * @param due all currently due tasks; others are no longer tracked
      */
-    Optional<T> firstToHaveWaited(List<T> due, long waitMs, long nowMs) {
+    Optional<T> firstOverdue(List<T> due, long waitMs, long nowMs) {
         dueSince.keySet().retainAll(due);
         due.forEach(task -> dueSince.putIfAbsent(task, nowMs));
         return due.stream().filter(task -> nowMs - dueSince.get(task) >= waitMs).findFirst();

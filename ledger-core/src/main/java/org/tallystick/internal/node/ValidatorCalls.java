@@ -11,7 +11,7 @@ import org.tallystick.model.Parameters;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.Transaction;
 
-/** Makes the transactions that a node sends by itself from the account of a voting key. They offer no fee. */
+/** Builds the transactions that a node sends automatically from a voting key's account. They offer no fee. */
 final class ValidatorCalls {
     private static final long VALID_MS = 30_000;
 
@@ -22,7 +22,7 @@ final class ValidatorCalls {
         AccountId account = AccountCodec.idOf(key);
         Parameters limits = view.head().epochInfo().config().parameters();
         return Transaction.builder(view.head().header().chainId(), account)
-                .place(0, AccountValidator.nextSequence(view::state, account, 0))
+                .laneAndSequence(0, AccountValidator.nextSequence(view::state, account, 0))
                 .validUntil(Instant.ofEpochMilli(now + Math.min(VALID_MS, limits.maxTransactionLifetimeMs() / 2)))
                 .call(contract, call)
                 .resourceLimit(limits.maxResourceLimit())

@@ -10,17 +10,20 @@ import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.governance.GovernanceState;
 import org.tallystick.contract.members.QuotaRecords.QuotaUse;
-import org.tallystick.internal.contract.Acts;
+import org.tallystick.internal.contract.ActionTracker;
 import org.tallystick.internal.execution.BlockState;
 
-/** Metrics of decisions and erasure orders that can still be called off. A delay protects only if a person hears of it in time. */
-final class WaitingActs {
+/**
+ * Metrics for approved proposals and erasure orders that can still be cancelled. A delay protects only if an operator is
+ * alerted in time.
+ */
+final class PendingActionMetrics {
     /** Loaded only by a node that has attachments. */
     private static final class Register {
         static final AttachmentsContract TABLES = new AttachmentsContract();
     }
 
-    private WaitingActs() {}
+    private PendingActionMetrics() {}
 
     /** The approved proposals that have not run; nothing on a ledger without governors. */
     static List<Metrics.Series> decisions(BlockState head) {
@@ -30,7 +33,7 @@ final class WaitingActs {
         long epoch = head.epochInfo().config().epoch();
         long waiting = GovernanceState.proposals(head.of(GovernanceContract.ID)).stream()
                 .filter(open -> open.runsFrom().isPresent())
-                .filter(open -> open.proposal().isAlive(epoch, head.ref().timestamp()))
+                .filter(open -> open.proposal().isValidAt(epoch, head.ref().timestamp()))
                 .count();
         return List.of(gauge("decisions_waiting", "Approved proposals that have not run yet", Map.of(), waiting));
     }
@@ -42,15 +45,15 @@ final class WaitingActs {
         List<Metrics.Series> series = new ArrayList<>();
         counts.forEach((organisation, count) -> series.add(gauge(
                 "attachments_pending_orders",
-                "Erasure orders that can still be called off",
+                "Erasure orders that can still be cancelled",
                 Map.of("organisation", organisation),
                 count)));
         counts.keySet()
                 .forEach(organisation -> series.add(gauge(
                         "attachments_shortened_timestamp_seconds",
-                        "When a term or period was last shortened in a class with a call-off period; 0 for never",
+                        "When a term or period was last shortened in a class with a cancellation period; 0 for never",
                         Map.of("organisation", organisation),
-                        Acts.lastShortening(head.of(AttachmentsContract.ID), organisation)
+                        ActionTracker.lastShortening(head.of(AttachmentsContract.ID), organisation)
                                 .orElse(Instant.EPOCH)
                                 .getEpochSecond())));
         return series;

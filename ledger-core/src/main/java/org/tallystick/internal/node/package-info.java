@@ -1,2 +1,2 @@
-/** The life cycle of a node: wires the parts together, starts and stops them, and reports health with a reason. */
+/** The node life cycle: wires, starts and stops the components, and reports health. */
 package org.tallystick.internal.node;

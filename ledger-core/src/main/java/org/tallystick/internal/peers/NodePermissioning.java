@@ -20,9 +20,10 @@ import org.tallystick.model.NodeId;
 import org.tallystick.model.Validator;
 
 /**
- * Decides which nodes may connect. With the contract {@code members} they are those that it lists, and otherwise those that
- * the genesis admits, those of the validators in force, and those of new validators that the governors have approved, since
- * these must catch up first. An approval counts from the end of its delay until its proposal expires. Any thread asks, the ledger thread updates.
+ * Decides which nodes may connect. With the {@code members} contract, these are the nodes that it lists. Otherwise they are the
+ * nodes admitted by the genesis, those of active validators, and those of approved new validators, which must catch up first.
+ * An approval applies from the end of its delay until its proposal expires. Updated by the ledger thread; may be queried from
+ * any thread.
  */
 public final class NodePermissioning {
     private final Genesis genesis;
@@ -33,7 +34,7 @@ public final class NodePermissioning {
     private volatile Set<NodeId> scheduled = Set.of();
     private volatile List<Invitation> invitations = List.of();
 
-    /** The nodes that an approved proposal brings, and when it may run, in milliseconds since 1970-01-01T00:00Z. */
+    /** The nodes that an approved proposal adds, and its execution window in milliseconds since 1970-01-01T00:00Z. */
     private record Invitation(Set<NodeId> nodes, long from, long until) {
         boolean admits(NodeId node, LongSupplier clock) {
             if (!nodes.contains(node)) {
@@ -44,7 +45,7 @@ public final class NodePermissioning {
         }
     }
 
-    /** {@code now} is the ledger's clock, as an idle ledger has no block that shows a delay or a proposal to be over. */
+    /** {@code now} is the ledger clock, since an idle ledger produces no block that shows that a delay or proposal has expired. */
     public NodePermissioning(Genesis genesis, FinalChain chain, LongSupplier now) {
         this.genesis = genesis;
         this.chain = chain;
@@ -73,7 +74,7 @@ public final class NodePermissioning {
                 || chain.head().epochInfo().config().validators().indexOf(node).isPresent();
     }
 
-    /** Blocks have become final. */
+    /** Updates the permissions after new final blocks. */
     public void update(List<BlockState> blocks) {
         if (genesis.governance().isEmpty()) {
             return;
@@ -109,7 +110,7 @@ public final class NodePermissioning {
                 .filter(open ->
                         open.proposal().epoch() == epoch && open.runsFrom().isPresent())
                 .map(open -> new Invitation(
-                        nodesOf(ConfigChanges.brought(open.proposal().changes())),
+                        nodesOf(ConfigChanges.incomingValidators(open.proposal().changes())),
                         open.runsFrom().orElseThrow().toEpochMilli(),
                         open.proposal().validUntil().toEpochMilli()))
                 .toList();

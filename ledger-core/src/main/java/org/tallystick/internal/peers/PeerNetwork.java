@@ -10,7 +10,7 @@ import org.tallystick.spi.transport.Network;
 import org.tallystick.spi.transport.PeerInfo;
 import org.tallystick.spi.transport.Topic;
 
-/** The network, for parts that are created before it; until it is open, messages are dropped. */
+/** Late-bound facade of the network, for components that are created before it. Messages are dropped until it is open. */
 public final class PeerNetwork {
     private volatile Optional<Network> network = Optional.empty();
 

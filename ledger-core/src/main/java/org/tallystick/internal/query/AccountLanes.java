@@ -20,18 +20,18 @@ import org.tallystick.model.Fee;
 import org.tallystick.model.Transaction;
 
 /**
- * The lanes of all accounts that one ledger signs for. A lane carries one transaction, or one run of them, at a time:
- * until its outcome is known
- * here, the chain has used its sequence number, or its validity has passed. Calls that find no free lane wait in order.
+ * Nonce manager: allocates lanes and sequence numbers for all accounts that one ledger instance signs for. A lane carries one
+ * transaction, or one sequence of them, until its outcome is known, the chain has used its sequence number, or it has expired.
+ * Calls wait in FIFO order for a free lane.
  *
- * <p>Of several transactions with the same lane and sequence number at most one becomes final. So a lane that is reused too
- * early can delay a call, but never execute one twice. Safe for use by several threads.
+ * <p>At most one transaction per lane and sequence number becomes final. Reusing a lane too early can therefore delay a call,
+ * but never execute one twice. Thread-safe.
  */
 public final class AccountLanes {
-    private static final int MAX_WAITING = 10_000; // of one account
-    private static final Duration ROUND = Duration.ofMillis(500);
+    private static final int MAX_WAITING = 10_000; // per account
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
-    /** The place of a transaction. */
+    /** The lane and sequence number allocated to a transaction. */
     static final class Slot {
         private final CompletableFuture<Slot> taken = new CompletableFuture<>();
         private final AccountId account;
@@ -50,42 +50,42 @@ public final class AccountLanes {
 
     private final Ledger ledger;
     private final Supplier<LedgerClock> clock;
-    private final RetryDelays pauses;
+    private final RetryDelays retryDelays;
     private final Map<AccountId, Account> accounts = new HashMap<>(); // guarded by this; rounds run until it is empty
 
-    /** {@code clock} gives that of the node that runs now. */
-    public AccountLanes(Ledger ledger, Supplier<LedgerClock> clock, RetryDelays pauses) {
+    /** {@code clock} supplies the current node's clock. */
+    public AccountLanes(Ledger ledger, Supplier<LedgerClock> clock, RetryDelays retryDelays) {
         this.ledger = ledger;
         this.clock = clock;
-        this.pauses = pauses;
+        this.retryDelays = retryDelays;
     }
 
     long now() {
         return clock.get().now();
     }
 
-    /** Until when a call made now is valid; the longest leaves room for clocks that differ. */
+    /** Returns the expiry of a call made now. The maximum leaves a margin for clock skew. */
     long validUntil(Duration validFor) {
         Duration longest = Duration.ofMillis(ledger.config().parameters().maxTransactionLifetimeMs() / 8 * 7);
         Duration chosen = validFor.compareTo(longest) < 0 ? validFor : longest;
-        return Math.min(clock.get().common() + chosen.toMillis(), now() + longest.toMillis());
+        return Math.min(clock.get().networkTime() + chosen.toMillis(), now() + longest.toMillis());
     }
 
     /**
-     * A resource limit near the highest. Two processes that sign the same call with the same key at the same moment would
-     * else make one transaction of it, which is executed once and reported to both.
+     * Returns a randomised resource limit near the maximum. Otherwise two processes that sign the same call with the same key
+     * at the same time would create one transaction, which is executed once but reported to both.
      */
-    long oneOf(long highest) {
-        return highest - pauses.runtime().random().nextLong(highest / 16 + 1);
+    long randomLimitNear(long highest) {
+        return highest - retryDelays.runtime().random().nextLong(highest / 16 + 1);
     }
 
     /** A resource limit a little above a quoted one, for the same reason. */
-    long justAbove(long quoted) {
-        return Fee.units(quoted, pauses.runtime().random().nextLong(1_024));
+    long randomLimitAbove(long quoted) {
+        return Fee.units(quoted, retryDelays.runtime().random().nextLong(1_024));
     }
 
-    /** Takes a lane as soon as one is free; fails with {@link SubmitException} when none is in time. */
-    CompletableFuture<Slot> take(AccountId id, long validUntil) {
+    /** Acquires a lane as soon as one is free; fails with {@link SubmitException} on timeout. */
+    CompletableFuture<Slot> acquire(AccountId id, long validUntil) {
         Slot slot = new Slot(id, validUntil);
         boolean first;
         synchronized (this) {
@@ -99,7 +99,7 @@ public final class AccountLanes {
         }
         assign(id);
         if (first) {
-            pauses.after(ROUND).thenAccept(this::round);
+            retryDelays.after(POLL_INTERVAL).thenAccept(this::round);
         }
         return slot.taken;
     }
@@ -109,7 +109,7 @@ public final class AccountLanes {
                 new SubmitResult.Rejected(new Rejection(reason, "too many calls of this account wait for a lane")));
     }
 
-    /** Gives free lanes, the lowest first, to the calls that have waited longest. */
+    /** Assigns free lanes, lowest first, to the calls that have waited longest. */
     private void assign(AccountId id) {
         int maxLanes = ledger.config().parameters().maxLanes();
         List<Slot> begun = new ArrayList<>();
@@ -129,7 +129,7 @@ public final class AccountLanes {
         begun.forEach(this::read);
     }
 
-    /** Reads the sequence number that a lane expects; one that fails is repeated in the next round. */
+    /** Reads a lane's next sequence number. A failed read is retried in the next round. */
     private void read(Slot slot) {
         ledger.state().nextSequence(slot.account, slot.lane).thenAccept(next -> {
             if (!slot.taken.isDone()) {
@@ -152,7 +152,7 @@ public final class AccountLanes {
         assign(slot.account);
     }
 
-    /** Releases the lane of a transaction when its submission ends it, whichever part of the application submits it. */
+    /** Releases a transaction's lane when its submission settles it, regardless of which part of the application submitted it. */
     public CompletableFuture<SubmitResult> watch(Transaction body, CompletableFuture<SubmitResult> outcome) {
         Slot slot;
         synchronized (this) {
@@ -174,7 +174,7 @@ public final class AccountLanes {
         });
     }
 
-    /** Twice a second while lanes are in use: looks for transactions that expired, or became final without a word here. */
+    /** Runs twice per second while lanes are in use, to detect transactions that expired or became final unnoticed. */
     private void round(boolean open) {
         boolean closed = !open;
         long now = now();
@@ -196,7 +196,7 @@ public final class AccountLanes {
             busy = List.copyOf(accounts.keySet());
         }
         if (!busy.isEmpty()) {
-            pauses.after(ROUND).thenAccept(this::round);
+            retryDelays.after(POLL_INTERVAL).thenAccept(this::round);
         }
         unheard.forEach(this::read);
         busy.forEach(this::assign);

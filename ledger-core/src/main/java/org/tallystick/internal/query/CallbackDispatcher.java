@@ -8,13 +8,13 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /**
- * The application's open futures. All open futures come from here, so that the application's code runs on callback threads
- * only. They complete at the latest when the node is closed. Safe for use by several threads.
+ * Creates and tracks all pending futures returned to the application, so that its code runs only on callback threads. They
+ * complete no later than when the node is closed. Thread-safe.
  */
 public final class CallbackDispatcher {
     private final Executor callbacks;
     private final Map<CompletableFuture<?>, Runnable> open = new LinkedHashMap<>(); // guarded by itself
-    private volatile RuntimeException ended;
+    private volatile RuntimeException closeReason;
 
     /** Completes futures on threads that the application may block. */
     public CallbackDispatcher(Executor callbacks) {
@@ -22,18 +22,21 @@ public final class CallbackDispatcher {
     }
 
     /** Wraps a request in a future for the application, which fails when the node is closed. */
-    public <T> CompletableFuture<T> ask(Supplier<CompletableFuture<T>> question) {
-        RuntimeException reason = ended;
+    public <T> CompletableFuture<T> submit(Supplier<CompletableFuture<T>> request) {
+        RuntimeException reason = closeReason;
         return reason == null
-                ? give(question.get(), CompletableFuture::completeExceptionally)
+                ? wrap(request.get(), CompletableFuture::completeExceptionally)
                 : CompletableFuture.failedFuture(reason);
     }
 
-    /** Answers on the application's own thread. Once the node is closed it throws what the futures fail with, also for a read under way. */
-    public <T> T askHere(Supplier<T> question) {
+    /**
+     * Runs a request on the caller's thread. Once the node is closed, throws the same exception as the futures, even for a read
+     * in progress.
+     */
+    public <T> T callInline(Supplier<T> request) {
         requireOpen();
         try {
-            return question.get();
+            return request.get();
         } catch (RuntimeException e) {
             requireOpen();
             throw e;
@@ -41,50 +44,53 @@ public final class CallbackDispatcher {
     }
 
     private void requireOpen() {
-        RuntimeException reason = ended;
+        RuntimeException reason = closeReason;
         if (reason != null) {
             throw reason;
         }
     }
 
-    /** Gives the application what will be found. {@code unknown} completes its future if nothing can be any more. */
-    public <T> CompletableFuture<T> give(
+    /**
+     * Wraps a pending result in a future for the application. {@code unknown} completes it if the result can no longer be
+     * determined.
+     */
+    public <T> CompletableFuture<T> wrap(
             CompletableFuture<T> found, BiConsumer<CompletableFuture<T>, RuntimeException> unknown) {
         if (found.isDone()) {
             return found;
         }
-        CompletableFuture<T> answer = new CompletableFuture<>();
-        Runnable giveUp = () -> unknown.accept(answer, ended);
+        CompletableFuture<T> future = new CompletableFuture<>();
+        Runnable giveUp = () -> unknown.accept(future, closeReason);
         synchronized (open) {
-            open.put(answer, giveUp);
+            open.put(future, giveUp);
         }
-        if (ended != null && take(answer)) {
+        if (closeReason != null && untrack(future)) {
             giveUp.run(); // on this thread, as the application does not have it yet
-            return answer;
+            return future;
         }
         found.whenComplete((value, fault) -> {
-            if (take(answer)) {
+            if (untrack(future)) {
                 callbacks.execute(() -> {
                     if (fault == null) {
-                        answer.complete(value);
+                        future.complete(value);
                     } else {
-                        answer.completeExceptionally(fault);
+                        future.completeExceptionally(fault);
                     }
                 });
             }
         });
-        return answer;
+        return future;
     }
 
-    private boolean take(CompletableFuture<?> answer) {
+    private boolean untrack(CompletableFuture<?> future) {
         synchronized (open) {
-            return open.remove(answer) != null;
+            return open.remove(future) != null;
         }
     }
 
-    /** Fails open futures and all later ones. */
-    public void end(RuntimeException reason) {
-        ended = reason;
+    /** Fails all pending and subsequent futures. */
+    public void shutDown(RuntimeException reason) {
+        closeReason = reason;
         synchronized (open) {
             open.values().forEach(callbacks::execute);
             open.clear();

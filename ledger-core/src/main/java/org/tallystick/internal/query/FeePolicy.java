@@ -15,14 +15,14 @@ import org.tallystick.model.SignedTransaction;
 import org.tallystick.model.Transaction;
 
 /**
- * How a client pays.
+ * A client's fee settings.
  *
- * @param offer its {@code max} is the most that the client offers for one transaction
- * @param sponsorKeys none without a sponsor, and for one that signs elsewhere
+ * @param offer its {@code max} is the client's maximum fee per transaction
+ * @param sponsorKeys empty if there is no sponsor, or the sponsor signs externally
  */
 public record FeePolicy(Fee offer, List<Signer> sponsorKeys) {
-    /** The signatures that an offer leaves room for when the sponsor signs elsewhere. */
-    private static final int SIGNATURES_ELSEWHERE = 3;
+    /** Number of signatures that an offer allows for when the sponsor signs externally. */
+    private static final int EXTERNAL_SIGNATURES = 3;
 
     public FeePolicy {
         sponsorKeys = List.copyOf(sponsorKeys);
@@ -51,12 +51,12 @@ public record FeePolicy(Fee offer, List<Signer> sponsorKeys) {
      */
     SignedTransaction sign(Transaction.Builder body, Fee.Quote quote, long maxResourceLimit, List<Signer> signers) {
         int ofSponsor =
-                offer.sponsor().isPresent() && sponsorKeys.isEmpty() ? SIGNATURES_ELSEWHERE : sponsorKeys.size();
+                offer.sponsor().isPresent() && sponsorKeys.isEmpty() ? EXTERNAL_SIGNATURES : sponsorKeys.size();
         Fee.Quote sized = quote.forSigners(signers.size(), ofSponsor, maxResourceLimit);
         Fee fee = sized.offer(offer)
                 .orElseThrow(() -> new SubmitException(new SubmitResult.Rejected(new Rejection(
                         Rejection.Reason.FEE_TOO_LOW,
-                        "the call can cost " + sized.least(offer.tip()) + ", above this client's fee limit of "
+                        "the call can cost " + sized.minFee(offer.tip()) + ", above this client's fee limit of "
                                 + offer.max() + "; raise the limit, or wait for a lower price"))));
         body.resourceLimit(sized.resourceLimit()).fee(fee);
         SignedTransaction signed = TransactionCodec.sign(body.build(), signers);

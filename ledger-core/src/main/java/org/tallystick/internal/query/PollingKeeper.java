@@ -18,86 +18,86 @@ import org.tallystick.api.Keeper;
 import org.tallystick.contract.Call;
 import org.tallystick.model.SafeText;
 
-/** Asks what is due, makes these calls, and pauses. One round runs at a time, on the threads for the application's code. */
+/** Periodically queries the due calls and submits them. One round runs at a time, on the callback threads. */
 public final class PollingKeeper implements Keeper {
     private static final Logger LOG = LoggerFactory.getLogger(PollingKeeper.class);
 
     private final Function<Call<?>, CompletableFuture<? extends CallResult<?>>> send;
-    private final int maxAtOnce;
-    private final long everyMillis;
+    private final int maxConcurrent;
+    private final long intervalMillis;
     private final Supplier<CompletableFuture<List<Call<?>>>> due;
     private final Consumer<CallResult<?>> report;
-    private final RetryDelays pauses;
+    private final RetryDelays retryDelays;
     private final Map<Call<?>, Long> roundsDue = new ConcurrentHashMap<>();
     private volatile boolean closed;
 
     public PollingKeeper(
             Function<Call<?>, CompletableFuture<? extends CallResult<?>>> send,
-            int maxAtOnce,
+            int maxConcurrent,
             Duration every,
             Supplier<CompletableFuture<List<Call<?>>>> due,
             Consumer<CallResult<?>> report,
-            RetryDelays pauses) {
+            RetryDelays retryDelays) {
         if (every.toMillis() < 10) {
             throw new IllegalArgumentException("a keeper pauses for at least 10 ms, not " + every);
         }
         this.send = send;
-        this.maxAtOnce = maxAtOnce;
-        this.everyMillis = every.toMillis();
+        this.maxConcurrent = maxConcurrent;
+        this.intervalMillis = every.toMillis();
         this.due = due;
         this.report = Objects.requireNonNull(report, "report");
-        this.pauses = pauses;
+        this.retryDelays = retryDelays;
     }
 
     public Keeper start() {
-        pause();
+        scheduleNextRound();
         return this;
     }
 
-    /** Of random length, so that the keepers of several nodes seldom make the same call. */
-    private void pause() {
-        pauses.afterRoutine(Duration.ofMillis(
-                        everyMillis / 2 + pauses.runtime().random().nextLong(everyMillis)))
+    /** The interval is jittered, so that the keepers of several nodes rarely submit the same call. */
+    private void scheduleNextRound() {
+        retryDelays.afterRoutine(Duration.ofMillis(
+                        intervalMillis / 2 + retryDelays.runtime().random().nextLong(intervalMillis)))
                 .thenCompose(open -> {
                     if (!open) {
                         close();
                     }
                     return closed
                             ? CompletableFuture.completedFuture(null)
-                            : due.get().thenCompose(this::make);
+                            : due.get().thenCompose(this::submitAll);
                 })
-                .whenComplete((done, fault) -> {
-                    if (fault != null) {
-                        LOG.warn("a round of a keeper failed; it goes on", SafeText.thrown(fault));
+                .whenComplete((done, error) -> {
+                    if (error != null) {
+                        LOG.warn("a keeper round failed; continuing", SafeText.thrown(error));
                     }
                     if (!closed) {
-                        pause();
+                        scheduleNextRound();
                     }
                 });
     }
 
-    private CompletableFuture<Void> make(List<Call<?>> calls) {
+    private CompletableFuture<Void> submitAll(List<Call<?>> calls) {
         Set<Call<?>> distinct = new LinkedHashSet<>(calls);
         roundsDue.keySet().retainAll(distinct);
         CompletableFuture<Void> reported = CompletableFuture.completedFuture(null);
         int made = 0;
         for (Call<?> call : distinct) {
-            if (made < maxAtOnce && !closed && hasTurn(roundsDue.merge(call, 1L, Long::sum))) {
+            if (made < maxConcurrent && !closed && shouldAttempt(roundsDue.merge(call, 1L, Long::sum))) {
                 made++;
-                reported = reported.thenAcceptBoth(send.apply(call), (before, result) -> tell(result));
+                reported = reported.thenAcceptBoth(send.apply(call), (before, result) -> notifyListener(result));
             }
         }
         return reported;
     }
 
-    private boolean hasTurn(long round) {
-        return Long.bitCount(round) == 1 || round % Math.max(1, 3_600_000 / everyMillis) == 0;
+    private boolean shouldAttempt(long round) {
+        return Long.bitCount(round) == 1 || round % Math.max(1, 3_600_000 / intervalMillis) == 0;
     }
 
-    private void tell(CallResult<?> result) {
+    private void notifyListener(CallResult<?> result) {
         try {
             report.accept(result);
-        } catch (RuntimeException | Error e) { // what an application's listener throws is no fault of the node
+        } catch (RuntimeException | Error e) { // an application's listener must not fail the node
             LOG.error("the listener of a keeper threw an exception", SafeText.thrown(e));
         }
     }

@@ -21,7 +21,7 @@ import org.tallystick.contract.governance.Proposal;
 import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.registry.RegistryState;
 import org.tallystick.contract.registry.Release;
-import org.tallystick.internal.brake.Brake;
+import org.tallystick.internal.brake.ExecutionLimiter;
 import org.tallystick.internal.chain.ChainView;
 import org.tallystick.internal.code.LoadedCode;
 import org.tallystick.internal.execution.ContractSet;
@@ -38,28 +38,28 @@ import org.tallystick.schema.RecordValue;
 import org.tallystick.schema.SchemaDecoder;
 import org.tallystick.spi.storage.StorageException;
 
-/** Runs the calls of a proposal without effect, and describes them with the schemas of their contracts. May block. For one thread. */
-final class PreviewMaker {
+/** Dry-runs the calls of a proposal, and describes them using their contracts' schemas. May block. Not thread-safe. */
+final class PreviewGenerator {
     private final ContractSet contracts;
     private final ReleaseReview review;
     private final ChainView view;
     private final Locale reader;
     private final Map<String, Optional<ContractSchema>> schemas = new HashMap<>();
 
-    PreviewMaker(ContractSet contracts, ReleaseReview review, ChainView view, Locale reader) {
+    PreviewGenerator(ContractSet contracts, ReleaseReview review, ChainView view, Locale reader) {
         this.contracts = contracts;
         this.review = review;
         this.view = view;
         this.reader = reader;
     }
 
-    Preview make(Proposal proposal, Instant time) {
+    Preview generate(Proposal proposal, Instant time) {
         List<ValueChange> changes = new ArrayList<>();
         Optional<MembershipPreview> validators = Optional.empty();
         Optional<String> obstacle = Optional.empty();
         try {
             LedgerConfig config = view.head().epochInfo().config();
-            if (!proposal.isAlive(config.epoch(), time)) {
+            if (!proposal.isValidAt(config.epoch(), time)) {
                 throw new IllegalArgumentException("the proposal is for another epoch, or its time is over");
             }
             validators = Optional.of(proposal.changes())
@@ -70,10 +70,10 @@ final class PreviewMaker {
                 describe(change.getKey(), change.getValue(), changes);
             }
         } catch (ContractRevert e) {
-            obstacle = Optional.of(whyUnreadable(proposal, e).orElseGet(() -> describe(e)));
+            obstacle = Optional.of(decodingError(proposal, e).orElseGet(() -> describe(e)));
         } catch (StorageException e) {
             throw e;
-        } catch (Throwable e) { // what a contract throws is no fault of the node
+        } catch (Throwable e) { // a contract's exception must not fail the node
             obstacle = Optional.of(ContractSet.describe(e));
         }
         changes.sort(Comparator.comparing(ValueChange::path));
@@ -84,8 +84,8 @@ final class PreviewMaker {
         return new Preview(proposal, time, reader, sentences, obstacle, changes, validators, releases(proposal));
     }
 
-    /** Execution keeps only the code of a call that cannot be decoded. This decodes it again, for the message. */
-    private Optional<String> whyUnreadable(Proposal proposal, ContractRevert revert) {
+    /** Execution retains only the revert code of an undecodable call. This decodes it again to obtain the message. */
+    private Optional<String> decodingError(Proposal proposal, ContractRevert revert) {
         ContractId by = revert.contract().orElseThrow();
         for (int i = 0; i < proposal.calls().size(); i++) {
             EncodedCall call = proposal.calls().get(i);
@@ -102,7 +102,7 @@ final class PreviewMaker {
 
     private Optional<ContractRevert> rejectionOf(ContractId id, Bytes call) {
         try {
-            Brake.forQuery().run(() -> contracts.find(id).orElseThrow().decode(call));
+            ExecutionLimiter.forQuery().run(() -> contracts.find(id).orElseThrow().decode(call));
             return Optional.empty();
         } catch (ContractRevert e) {
             return Optional.of(e);
@@ -125,7 +125,7 @@ final class PreviewMaker {
                 name -> contracts
                         .find(new ContractId(name))
                         .flatMap(Contract::asRecords)
-                        .map(PreviewMaker::declaredSchema));
+                        .map(PreviewGenerator::declaredSchema));
     }
 
     /** The voters of a release saw the labels that it declares. Its classes may have others. */
@@ -165,8 +165,8 @@ final class PreviewMaker {
     private void describe(HashedKey hashed, Optional<Bytes> after, List<ValueChange> changes)
             throws MalformedException {
         StateKey key = hashed.key();
-        if (key.space().equals(RegistryContract.ID.name()) && RegistryState.holdsCode(key.key())) {
-            return; // the hash stands for the bytes, wherever they are kept
+        if (key.space().equals(RegistryContract.ID.name()) && RegistryState.isCodeKey(key.key())) {
+            return; // the hash represents the bytes, wherever they are stored
         }
         Optional<Bytes> before = Optional.ofNullable(view.state(hashed));
         Optional<SchemaDecoder> decoder = Optional.of(key.space())
@@ -195,7 +195,7 @@ final class PreviewMaker {
         return RecordValue.show(value, reader.getLanguage());
     }
 
-    /** Goes down to the fields and items that differ. */
+    /** Recursively collects the fields and items that differ. */
     private void compare(String path, Optional<?> before, Optional<?> after, List<ValueChange> changes) {
         Object old = before.orElse(null);
         Object now = after.orElse(null);

@@ -12,33 +12,34 @@ import org.tallystick.model.ContractCode;
 import org.tallystick.model.ContractId;
 
 /**
- * A contract finds another by the class name of a query, so exactly one must answer to that name. Versions come into force one by
- * one, also those of one proposal. So a version must fit both what the other contracts are and what they will be.
+ * Detects query name conflicts. Cross-contract queries are resolved by class name, so exactly one contract must handle each
+ * name. Versions are activated individually, even within one proposal, so a version must be compatible with both the active and
+ * the pending versions of the other contracts.
  *
- * @param coming the versions that are decided, and those that are under review together
+ * @param pending the approved versions, and those under review together
  */
-record QueryClashes(List<Party> inForce, List<Party> coming) {
-    /** A version of a contract, with the names of all its classes and of the queries that it answers. */
-    record Party(ContractId id, Set<String> classes, Set<String> answers) {
+record QueryConflicts(List<Party> active, List<Party> pending) {
+    /** A contract version, with the names of all its classes and of the queries that it handles. */
+    record Party(ContractId id, Set<String> classes, Set<String> handledQueries) {
         /** For code that has passed the check. */
         static Party of(ContractCode code) {
-            Set<String> answers =
+            Set<String> handledQueries =
                     code.schema().size() == 0 ? Set.of() : QueryNames.of(code, SchemaHistory.parse(code.schema()));
-            return new Party(code.id(), Set.copyOf(code.classes().keySet()), answers);
+            return new Party(code.id(), Set.copyOf(code.classes().keySet()), handledQueries);
         }
     }
 
-    /** The queries between contracts that a version would make fail, in words. */
+    /** Describes the cross-contract queries that a version would break. */
     List<String> causedBy(Party next) {
-        List<Party> before = new ArrayList<>(inForce);
-        coming.stream().filter(party -> !party.id().equals(next.id())).forEach(before::add);
+        List<Party> before = new ArrayList<>(active);
+        pending.stream().filter(party -> !party.id().equals(next.id())).forEach(before::add);
         List<Party> after = new ArrayList<>(before);
         after.removeIf(party -> party.id().equals(next.id()));
         after.add(next);
-        Map<String, Set<ContractId>> answering = answering(after);
+        Map<String, Set<ContractId>> answering = handlersByQuery(after);
 
         Set<String> problems = new LinkedHashSet<>();
-        answering(before).forEach((query, owners) -> {
+        handlersByQuery(before).forEach((query, owners) -> {
             Set<ContractId> now = answering.getOrDefault(query, Set.of());
             for (Party caller : after) {
                 if (!caller.classes().contains(query) || owners.contains(caller.id()) || now.contains(caller.id())) {
@@ -57,11 +58,11 @@ record QueryClashes(List<Party> inForce, List<Party> coming) {
         return List.copyOf(problems);
     }
 
-    /** The contracts that answer each query, by the name of its class. */
-    private static Map<String, Set<ContractId>> answering(List<Party> all) {
+    /** Returns the contracts that handle each query, by class name. */
+    private static Map<String, Set<ContractId>> handlersByQuery(List<Party> all) {
         Map<String, Set<ContractId>> byQuery = new TreeMap<>();
         for (Party party : all) {
-            for (String query : party.answers()) {
+            for (String query : party.handledQueries()) {
                 byQuery.computeIfAbsent(query, unused -> new LinkedHashSet<>()).add(party.id());
             }
         }

@@ -26,13 +26,13 @@ import org.tallystick.contract.accounts.AccountsContract;
 import org.tallystick.contract.governance.GovernanceState;
 import org.tallystick.contract.governance.GovernanceStatus;
 import org.tallystick.contract.governance.Proposal;
-import org.tallystick.internal.brake.Brake;
-import org.tallystick.internal.brake.BrakeError;
+import org.tallystick.internal.brake.ExecutionLimiter;
+import org.tallystick.internal.brake.ExecutionLimitError;
 import org.tallystick.internal.chain.ChainView;
 import org.tallystick.internal.chain.FinalChain;
-import org.tallystick.internal.chain.ProofMaker;
+import org.tallystick.internal.chain.ProofGenerator;
 import org.tallystick.internal.execution.AccountValidator;
-import org.tallystick.internal.execution.CarriedContracts;
+import org.tallystick.internal.execution.ContractResolver;
 import org.tallystick.internal.execution.ContractSet;
 import org.tallystick.internal.execution.ContractStateReader;
 import org.tallystick.internal.execution.EpochConfigResolver;
@@ -61,49 +61,49 @@ import org.tallystick.spi.storage.StorageException;
 public final class QueryService {
     private static final int MAX_WAITING = 10_000;
 
-    private final Line own;
-    private final Line ofContracts; // whose code may wait, also for another answer from here
+    private final ReadQueue nodeReads;
+    private final ReadQueue contractQueries; // contract code may block, even on another read from this service
     private final FinalChain chain;
-    private final CarriedContracts contracts;
+    private final ContractResolver contracts;
     private final Mempool mempool;
     private final PendingSubmissions submissions;
-    private final Runnable damaged;
+    private final Runnable onCorruption;
 
-    /** What runs reads, and how many of them have not begun. */
-    private record Line(Executor threads, AtomicInteger waiting) {}
+    /** An executor for reads, and the number of reads queued on it. */
+    private record ReadQueue(Executor threads, AtomicInteger waiting) {}
 
-    /** @param damaged is run when something that is asked for is damaged */
+    /** @param onCorruption runs when a read encounters corrupt data */
     public QueryService(
             NodeRuntime runtime,
             FinalChain chain,
-            CarriedContracts contracts,
+            ContractResolver contracts,
             Mempool mempool,
             PendingSubmissions submissions,
-            Runnable damaged) {
-        this.own = new Line(runtime.serial("queries"), new AtomicInteger());
-        this.ofContracts = new Line(runtime.callbacks("contract-queries"), new AtomicInteger());
+            Runnable onCorruption) {
+        this.nodeReads = new ReadQueue(runtime.serial("queries"), new AtomicInteger());
+        this.contractQueries = new ReadQueue(runtime.callbacks("contract-queries"), new AtomicInteger());
         this.chain = chain;
         this.contracts = contracts;
         this.mempool = mempool;
         this.submissions = submissions;
-        this.damaged = damaged;
+        this.onCorruption = onCorruption;
     }
 
     public <T> CompletableFuture<T> read(Supplier<T> read) {
-        return read(own, read);
+        return read(nodeReads, read);
     }
 
-    private <T> CompletableFuture<T> read(Line line, Supplier<T> read) {
-        AtomicInteger waiting = line.waiting();
+    private <T> CompletableFuture<T> read(ReadQueue queue, Supplier<T> read) {
+        AtomicInteger waiting = queue.waiting();
         if (waiting.incrementAndGet() > MAX_WAITING) {
             waiting.decrementAndGet();
             return CompletableFuture.failedFuture(new LedgerBusyException("more than " + MAX_WAITING + " reads wait"));
         }
         CompletableFuture<T> future = new CompletableFuture<>();
-        line.threads().execute(() -> {
+        queue.threads().execute(() -> {
             waiting.decrementAndGet();
             try {
-                future.complete(readHere(read));
+                future.complete(readInline(read));
             } catch (RuntimeException e) {
                 future.completeExceptionally(e);
             } catch (Error e) {
@@ -114,13 +114,13 @@ public final class QueryService {
         return future;
     }
 
-    /** Reads on the caller's thread, which must be one that may wait for the disk. */
-    public <T> T readHere(Supplier<T> read) {
+    /** Reads on the caller's thread, which must be allowed to block on disk I/O. */
+    public <T> T readInline(Supplier<T> read) {
         try {
             return read.get();
         } catch (RuntimeException e) {
             if (StorageException.isCorrupt(e)) {
-                damaged.run();
+                onCorruption.run();
             }
             throw e;
         }
@@ -135,9 +135,9 @@ public final class QueryService {
         });
     }
 
-    /** What a release of code would meet after the last final block. */
+    /** Reviews a release of the given code against the last final state. */
     public CompletableFuture<List<Preview.CodeReview>> review(List<ContractCode> code, Locale reader) {
-        return read(ofContracts, () -> {
+        return read(contractQueries, () -> {
             try (ChainView view = chain.view()) {
                 return new ReleaseReview(contracts, view.head().versions(), view::state).ofCode(code, reader);
             }
@@ -145,17 +145,17 @@ public final class QueryService {
     }
 
     public CompletableFuture<QueryResult> query(Optional<AccountId> reader, ContractId id, Bytes request) {
-        return read(ofContracts, () -> askHead(reader, id, request));
+        return read(contractQueries, () -> queryHead(reader, id, request));
     }
 
-    /** Answers a query on the caller's thread. A thread of the node may do that only for a built-in contract, whose code never waits. */
-    public QueryResult queryHere(ContractId id, Bytes request) {
-        return readHere(() -> askHead(Optional.empty(), id, request));
+    /** Runs a query on the caller's thread. Node threads may use this only for built-in contracts, which never block. */
+    public QueryResult queryInline(ContractId id, Bytes request) {
+        return readInline(() -> queryHead(Optional.empty(), id, request));
     }
 
-    private QueryResult askHead(Optional<AccountId> reader, ContractId id, Bytes request) {
+    private QueryResult queryHead(Optional<AccountId> reader, ContractId id, Bytes request) {
         try (ChainView view = chain.view()) {
-            return ask(
+            return runQuery(
                     contracts.reading(view.head()),
                     reader,
                     id,
@@ -172,30 +172,30 @@ public final class QueryService {
         }
     }
 
-    /** As the state was after the block at a height; the version in force now answers. */
+    /** Queries the state after the block at a height, using the currently active contract version. */
     public CompletableFuture<QueryResult> query(ContractId id, Bytes request, long height) {
         return read(
-                ofContracts,
+                contractQueries,
                 () -> asOf(
                         height,
-                        (state, at) -> ask(contracts.reading(chain.head()), Optional.empty(), id, request, state, at),
+                        (state, at) -> runQuery(contracts.reading(chain.head()), Optional.empty(), id, request, state, at),
                         QueryResult.NotFinalYet::new,
                         QueryResult.Pruned::new));
     }
 
-    /** What a proposal would do in a block of some time. */
+    /** Dry-runs a proposal in a block with the given timestamp. */
     public CompletableFuture<Preview> preview(Proposal proposal, Instant time, Locale reader) {
-        return read(ofContracts, () -> {
+        return read(contractQueries, () -> {
             try (ChainView view = chain.view()) {
                 ReleaseReview review = new ReleaseReview(contracts, view.head().versions(), view::state);
-                return new PreviewMaker(contracts.reading(view.head()), review, view, reader).make(proposal, time);
+                return new PreviewGenerator(contracts.reading(view.head()), review, view, reader).generate(proposal, time);
             }
         });
     }
 
-    /** What a call should offer at a time in milliseconds. */
+    /** Estimates a call's fee at the given time in milliseconds. */
     public CompletableFuture<Optional<Fee.Quote>> quote(AccountId sender, ContractId contract, Bytes call, long time) {
-        return read(ofContracts, () -> {
+        return read(contractQueries, () -> {
             try (ChainView view = chain.view()) {
                 return new FeeQuoter(contracts.reading(view.head()), view.head(), view::state, time)
                         .quote(sender, contract, call);
@@ -203,7 +203,7 @@ public final class QueryService {
         });
     }
 
-    /** What a key held after the block at a height. */
+    /** Returns a key's value after the block at a height. */
     public CompletableFuture<StateResult> value(StateKey key, long height) {
         HashedKey hashed = HashedKey.of(key);
         return read(() -> asOf(
@@ -213,26 +213,26 @@ public final class QueryService {
                 StateResult.Pruned::new));
     }
 
-    private static QueryResult ask(
+    private static QueryResult runQuery(
             ContractSet all, Optional<AccountId> reader, ContractId id, Bytes request, StateReads state, BlockRef at) {
         Contract<?> contract = all.find(id).orElse(null);
         if (contract == null) {
             return new QueryResult.Reverted(
                     "unknown-contract", "the ledger lists no contract " + id + ", or this node lacks its version");
         }
-        StateReader own = new ContractStateReader(all, id, state::get).askedBy(reader);
+        StateReader nodeReads = new ContractStateReader(all, id, state::get).withReader(reader);
         try {
-            return new QueryResult.Answer(Brake.forQuery().run(() -> contract.query(request, own)), at);
+            return new QueryResult.Answer(ExecutionLimiter.forQuery().run(() -> contract.query(request, nodeReads)), at);
         } catch (ContractRevert e) {
             return new QueryResult.Reverted(
                     e.code(), e.getMessage(), e.contract().map(by -> new Outcome.Reverted(by, e.code(), e.values())));
         } catch (ResourceMeter.Exhausted e) {
             return new QueryResult.Reverted(
                     "out-of-resources",
-                    "a query may use " + ContractStateReader.QUERY_LIMIT + " resource units; ask for less at once");
-        } catch (BrakeError e) {
+                    "a query may use " + ContractStateReader.QUERY_LIMIT + " resource units; narrow the query");
+        } catch (ExecutionLimitError e) {
             return new QueryResult.Reverted("out-of-resources", "the query ends with " + ContractSet.describe(e));
-        } catch (LedgerException e) { // the node's own, as of the store
+        } catch (LedgerException e) { // a node failure, such as a store error
             throw e;
         } catch (Throwable e) {
             throw ContractSet.failedQuery(contract.id(), e);
@@ -241,7 +241,7 @@ public final class QueryService {
 
     private <T> T asOf(
             long height,
-            BiFunction<StateReads, BlockRef, T> answer,
+            BiFunction<StateReads, BlockRef, T> readState,
             Function<String, T> notFinal,
             BiFunction<Long, String, T> notKept) {
         try (ChainView view = chain.view()) {
@@ -258,7 +258,7 @@ public final class QueryService {
             BlockHeader header = view.header(height);
             Instant time = Instant.ofEpochMilli(header.timestamp());
             BlockRef at = new BlockRef(height, HeaderCodec.hash(header), header.stateRoot(), time);
-            return answer.apply(view.stateAt(height), at);
+            return readState.apply(view.stateAt(height), at);
         }
     }
 
@@ -275,12 +275,13 @@ public final class QueryService {
 
     public CompletableFuture<TransactionStatus> status(Hash id) {
         return read(() -> {
-            boolean held = mempool.find(id).isPresent(); // before the look at the chain, so that it cannot slip between
+            // before reading the chain, so that a concurrent commit is not missed
+            boolean held = mempool.find(id).isPresent();
             Optional<Receipt> receipt = chain.reader().receipt(id);
             if (receipt.isPresent()) {
                 return new TransactionStatus.Final(receipt.get());
             }
-            Optional<String> dropped = submissions.droppedBecause(id);
+            Optional<String> dropped = submissions.dropReason(id);
             if (held) {
                 return new TransactionStatus.Pending();
             }
@@ -290,21 +291,21 @@ public final class QueryService {
     }
 
     public CompletableFuture<ProofResult> prove(ProofRequest request) {
-        Line line = request.what() instanceof ProofRequest.What.AnswerTo ? ofContracts : own;
-        return read(line, () -> {
-            boolean held = isPending(request.what()); // before the look at the chain, as in status
-            ProofResult result = ProofMaker.make(chain, contracts, request);
+        ReadQueue queue = request.subject() instanceof ProofRequest.Subject.AnswerTo ? contractQueries : nodeReads;
+        return read(queue, () -> {
+            boolean held = isPending(request.subject()); // before reading the chain, as in status
+            ProofResult result = ProofGenerator.generate(chain, contracts, request);
             return held && result instanceof ProofResult.Unknown
                     ? new ProofResult.NotFinalYet("the transaction is pending, but not in a final block yet")
                     : result;
         });
     }
 
-    private boolean isPending(ProofRequest.What what) {
-        if (what instanceof ProofRequest.What.ReceiptOf receipt) {
+    private boolean isPending(ProofRequest.Subject what) {
+        if (what instanceof ProofRequest.Subject.ReceiptOf receipt) {
             return mempool.find(receipt.id()).isPresent();
         }
-        return what instanceof ProofRequest.What.TransactionWith wanted
+        return what instanceof ProofRequest.Subject.TransactionWith wanted
                 && mempool.find(wanted.id()).isPresent();
     }
 

@@ -18,7 +18,7 @@ import org.tallystick.contract.registry.Release;
 import org.tallystick.contract.registry.Versions;
 import org.tallystick.internal.code.LoadedCode;
 import org.tallystick.internal.contract.ReleaseRules;
-import org.tallystick.internal.execution.CarriedContracts;
+import org.tallystick.internal.execution.ContractResolver;
 import org.tallystick.internal.schema.SchemaDifference;
 import org.tallystick.internal.schema.SchemaEvolution;
 import org.tallystick.internal.state.SchemaHistory;
@@ -28,17 +28,20 @@ import org.tallystick.model.ContractCode;
 import org.tallystick.model.Hash;
 import org.tallystick.schema.ContractSchema;
 
-/** Tells what speaks against code, and what it would change, from its bytes and a state. Runs none of it; may block. */
-record ReleaseReview(CarriedContracts contracts, Versions versions, StateReads state) {
-    /** Why no node would run code, or the registry would revert its release; empty if neither. */
+/**
+ * Static review of contract code against a state: reports problems and the changes that it would cause. Never runs the code;
+ * may block.
+ */
+record ReleaseReview(ContractResolver contracts, Versions versions, StateReads state) {
+    /** Returns the reasons why nodes would reject the code or the registry would revert its release; empty if there are none. */
     private List<String> problems(ContractCode code) {
         String name = code.id().name();
         List<String> problems = new ArrayList<>();
-        int inForce = versions.versionOf(name);
+        int activeVersion = versions.versionOf(name);
         if (ReleaseRules.isBuiltIn(name)) {
             problems.add(name + " is the name of a built-in contract; give yours another");
-        } else if (code.version() <= inForce) {
-            problems.add("version " + inForce + " is in force; give the contract the number " + (inForce + 1L));
+        } else if (code.version() <= activeVersion) {
+            problems.add("version " + activeVersion + " is active; give the contract the number " + (activeVersion + 1L));
         } else {
             problems.addAll(SchemaEvolution.problems(
                     SchemaHistory.texts(state, code.id()), code.id(), code.version(), code.schema()));
@@ -47,37 +50,37 @@ record ReleaseReview(CarriedContracts contracts, Versions versions, StateReads s
         return problems;
     }
 
-    /** For code that is released together, and need not be on the ledger; in the same order. */
+    /** Reviews code that is released together and need not be on-chain. Results are in input order. */
     List<Preview.CodeReview> ofCode(List<ContractCode> together, Locale reader) {
         List<List<String>> ownProblems = together.stream().map(this::problems).toList();
-        Map<Integer, QueryClashes.Party> sound = new TreeMap<>(); // only checked code is read further
+        Map<Integer, QueryConflicts.Party> validated = new TreeMap<>(); // only checked code is read further
         for (int i = 0; i < together.size(); i++) {
             if (ownProblems.get(i).isEmpty()) {
-                sound.put(i, QueryClashes.Party.of(together.get(i)));
+                validated.put(i, QueryConflicts.Party.of(together.get(i)));
             }
         }
-        List<QueryClashes.Party> coming = parties(versions.coming().stream().map(Release::code));
-        coming.addAll(sound.values());
-        QueryClashes clashes =
-                new QueryClashes(parties(versions.inForce().stream().map(Versions.InForce::code)), coming);
+        List<QueryConflicts.Party> coming = parties(versions.coming().stream().map(Release::code));
+        coming.addAll(validated.values());
+        QueryConflicts clashes =
+                new QueryConflicts(parties(versions.inForce().stream().map(Versions.InForce::code)), coming);
 
         List<Preview.CodeReview> reviews = new ArrayList<>();
         for (int i = 0; i < together.size(); i++) {
             ContractCode code = together.get(i);
-            List<String> problems = sound.containsKey(i) ? clashes.causedBy(sound.get(i)) : ownProblems.get(i);
+            List<String> problems = validated.containsKey(i) ? clashes.causedBy(validated.get(i)) : ownProblems.get(i);
             reviews.add(new Preview.CodeReview(Release.of(code), difference(code, reader), problems));
         }
         return reviews;
     }
 
-    private List<QueryClashes.Party> parties(Stream<Optional<Hash>> hashes) {
+    private List<QueryConflicts.Party> parties(Stream<Optional<Hash>> hashes) {
         return hashes.flatMap(Optional::stream)
                 .flatMap(hash -> contracts.code(hash, state).stream())
-                .map(QueryClashes.Party::of)
+                .map(QueryConflicts.Party::of)
                 .collect(Collectors.toCollection(ArrayList::new));
     }
 
-    /** For the releases of a proposal that name code; in the same order. Code that is repeated is checked once. */
+    /** Reviews the releases of a proposal that reference code, in order. Duplicate code is checked once. */
     List<Preview.CodeReview> ofReleases(List<Release> releases, Locale reader) {
         Map<Hash, Optional<ContractCode>> uploaded = new HashMap<>();
         Map<Hash, ContractCode> together = new LinkedHashMap<>();
@@ -109,7 +112,7 @@ record ReleaseReview(CarriedContracts contracts, Versions versions, StateReads s
     private List<String> difference(ContractCode code, Locale reader) {
         List<String> lines = new ArrayList<>(ofSchemas(code, reader));
         String settings = reader.getLanguage().equals("nl") ? "Instellingen: " : "Settings: ";
-        LoadedCode.settingsInWords(code).ifPresent(values -> lines.add(settings + values));
+        LoadedCode.describeSettings(code).ifPresent(values -> lines.add(settings + values));
         return lines;
     }
 

@@ -4,16 +4,16 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.tallystick.spi.runtime.NodeRuntime;
 
-/** Delays for retries, which end when the ledger is closed. */
-public record RetryDelays(NodeRuntime runtime, CallbackDispatcher answers) {
-    /** Completes with true after a while, or with false when the ledger is closed before. */
+/** Retry delays that are cancelled when the ledger is closed. */
+public record RetryDelays(NodeRuntime runtime, CallbackDispatcher dispatcher) {
+    /** Completes with true after the delay, or with false if the ledger is closed first. */
     public CompletableFuture<Boolean> after(Duration delay) {
         CompletableFuture<Boolean> pause = new CompletableFuture<>();
         runtime.schedule(delay, () -> pause.complete(true));
         return untilClosed(pause);
     }
 
-    /** The same between two rounds of a periodic task, which takes longer while the ledger is idle. */
+    /** Like {@link #after}, for the interval of a periodic task, which is extended while the ledger is idle. */
     public CompletableFuture<Boolean> afterRoutine(Duration delay) {
         CompletableFuture<Boolean> pause = new CompletableFuture<>();
         runtime.scheduleRoutine(delay, () -> pause.complete(true));
@@ -21,6 +21,6 @@ public record RetryDelays(NodeRuntime runtime, CallbackDispatcher answers) {
     }
 
     private CompletableFuture<Boolean> untilClosed(CompletableFuture<Boolean> pause) {
-        return answers.give(pause, (answer, reason) -> answer.complete(false));
+        return dispatcher.wrap(pause, (result, reason) -> result.complete(false));
     }
 }

@@ -34,22 +34,22 @@ import org.tallystick.model.SignedTransaction;
 import org.tallystick.model.Transaction;
 
 /**
- * Signs the calls of one account. Holds no state of its own: all clients of an account share its {@link AccountLanes}, so an
- * application may ask for one as often as it likes.
+ * Signs the calls of one account. Stateless: all clients of an account share its {@link AccountLanes}, so an application may
+ * create any number of them.
  *
  * @param fees empty on a ledger without an economy
  */
 public record SigningAccountClient(
         Ledger ledger,
         AccountLanes lanes,
-        RetryDelays pauses,
+        RetryDelays retryDelays,
         AccountId id,
         List<Signer> signers,
         Optional<FeePolicy> fees)
         implements AccountClient {
     private static final Duration VALID_FOR = Duration.ofSeconds(60);
-    private static final Duration RETRY = Duration.ofMillis(500);
-    private static final int MAX_UNDER_WAY = 128; // in one lane; well below what a mempool takes of one sender
+    private static final Duration RETRY_DELAY = Duration.ofMillis(500);
+    private static final int MAX_IN_FLIGHT = 128; // per lane; well below the mempool's per-sender limit
 
     public SigningAccountClient {
         signers = List.copyOf(signers);
@@ -60,8 +60,8 @@ public record SigningAccountClient(
 
     /** For a ledger without an economy. */
     public SigningAccountClient(
-            Ledger ledger, AccountLanes lanes, RetryDelays pauses, AccountId id, List<Signer> signers) {
-        this(ledger, lanes, pauses, id, signers, Optional.empty());
+            Ledger ledger, AccountLanes lanes, RetryDelays retryDelays, AccountId id, List<Signer> signers) {
+        this(ledger, lanes, retryDelays, id, signers, Optional.empty());
     }
 
     @Override
@@ -80,7 +80,7 @@ public record SigningAccountClient(
     }
 
     private AccountClient paying(UnaryOperator<FeePolicy> change) {
-        return new SigningAccountClient(ledger, lanes, pauses, id, signers, fees.map(change));
+        return new SigningAccountClient(ledger, lanes, retryDelays, id, signers, fees.map(change));
     }
 
     @Override
@@ -96,12 +96,12 @@ public record SigningAccountClient(
     }
 
     @Override
-    public CompletableFuture<CallResult<BatchContract.Answers>> callAll(Call<?>... calls) {
+    public CompletableFuture<CallResult<BatchContract.Results>> callAll(Call<?>... calls) {
         return callAll(List.of(calls), VALID_FOR);
     }
 
     @Override
-    public CompletableFuture<CallResult<BatchContract.Answers>> callAll(
+    public CompletableFuture<CallResult<BatchContract.Results>> callAll(
             List<? extends Call<?>> calls, Duration validFor) {
         List<Call<?>> all = List.copyOf(calls);
         Supplier<CompletableFuture<SubmitResult>> send = () -> call(
@@ -116,12 +116,12 @@ public record SigningAccountClient(
         return callInOrder(List.copyOf(calls), new ArrayList<>());
     }
 
-    /** Sends the next of the calls that have no result yet, and goes on while all succeed. */
+    /** Sends the next calls that have no result yet, and continues while all succeed. */
     private <R> CompletableFuture<List<CallResult<R>>> callInOrder(List<Call<R>> calls, List<CallResult<R>> results) {
         if (results.size() == calls.size()) {
             return CompletableFuture.completedFuture(List.copyOf(results));
         }
-        List<Call<R>> next = calls.subList(results.size(), Math.min(calls.size(), results.size() + MAX_UNDER_WAY));
+        List<Call<R>> next = calls.subList(results.size(), Math.min(calls.size(), results.size() + MAX_IN_FLIGHT));
         List<Call<?>> untyped = List.copyOf(next);
         return afterDeposits(untyped, () -> signInOneLane(untyped))
                 .thenCompose(signed -> submitInOrder(next, signed, results))
@@ -144,7 +144,7 @@ public record SigningAccountClient(
                         calls, quotes.stream().map(CompletableFuture::join).toList()));
     }
 
-    /** A trial cannot tell what a call needs after those before it, so each gets the highest limit of all. */
+    /** A dry run cannot predict a call's needs after its predecessors, so each gets the highest limit of all. */
     private CompletableFuture<List<SignedTransaction>> signInOneLane(
             List<Call<?>> calls, List<Optional<Fee.Quote>> quotes) {
         long limit = quotes.stream()
@@ -153,7 +153,7 @@ public record SigningAccountClient(
                 .max()
                 .orElse(0);
         long validUntil = lanes.validUntil(VALID_FOR);
-        return lanes.take(id, validUntil).thenApply(slot -> {
+        return lanes.acquire(id, validUntil).thenApply(slot -> {
             try {
                 long first = slot.sequence;
                 List<SignedTransaction> signed = new ArrayList<>();
@@ -163,7 +163,7 @@ public record SigningAccountClient(
                     signed.add(signAt(
                             slot.lane, first + signed.size(), codec.id(), codec.encode(call), validUntil, quote));
                 }
-                slot.sequence = first + calls.size() - 1; // the lane is taken until the last of them has ended
+                slot.sequence = first + calls.size() - 1; // the lane is held until the last call completes
                 return signed;
             } catch (RuntimeException | Error e) {
                 lanes.release(slot);
@@ -172,7 +172,7 @@ public record SigningAccountClient(
         });
     }
 
-    /** Submits all at once, and adds their results up to the first that is no success. Answers whether all have succeeded. */
+    /** Submits all concurrently, and collects their results up to the first failure. Completes with whether all succeeded. */
     private <R> CompletableFuture<Boolean> submitInOrder(
             List<Call<R>> calls, List<SignedTransaction> signed, List<CallResult<R>> results) {
         CompletableFuture<Boolean> soFar = CompletableFuture.completedFuture(true);
@@ -235,7 +235,7 @@ public record SigningAccountClient(
 
     private CompletableFuture<SignedTransaction> sign(
             ContractId contract, Bytes call, long validUntil, Optional<Fee.Quote> quote) {
-        return lanes.take(id, validUntil).thenApply(slot -> {
+        return lanes.acquire(id, validUntil).thenApply(slot -> {
             try {
                 return signAt(slot.lane, slot.sequence, contract, call, validUntil, quote);
             } catch (RuntimeException | Error e) {
@@ -247,9 +247,9 @@ public record SigningAccountClient(
 
     private SignedTransaction signAt(
             int lane, long sequence, ContractId contract, Bytes call, long validUntil, Optional<Fee.Quote> quote) {
-        long maxLimit = lanes.oneOf(ledger.config().parameters().maxResourceLimit());
+        long maxLimit = lanes.randomLimitNear(ledger.config().parameters().maxResourceLimit());
         Transaction.Builder body = Transaction.builder(ledger.chainId(), id)
-                .place(lane, sequence)
+                .laneAndSequence(lane, sequence)
                 .validUntil(Instant.ofEpochMilli(validUntil))
                 .call(contract, call)
                 .resourceLimit(maxLimit);
@@ -257,25 +257,25 @@ public record SigningAccountClient(
             return TransactionCodec.sign(body.build(), signers);
         }
         Fee.Quote varied =
-                quote.get().withResourceLimit(lanes.justAbove(quote.get().resourceLimit()));
+                quote.get().withResourceLimit(lanes.randomLimitAbove(quote.get().resourceLimit()));
         return fees.orElseThrow().sign(body, varied, maxLimit, signers);
     }
 
     private CompletableFuture<SubmitResult> call(ContractId contract, Bytes call, long validUntil) {
         return sign(contract, call, validUntil)
                 .thenCompose(signed -> submitUntilKnown(signed)
-                        .thenCompose(result -> needsAnother(signed.body(), result)
+                        .thenCompose(result -> needsResigning(signed.body(), result)
                                 .thenCompose(another -> another && lanes.now() <= validUntil
                                         ? call(contract, call, validUntil)
                                         : CompletableFuture.completedFuture(result))));
     }
 
     /**
-     * Whether a call is to be signed again, because another transaction has its sequence number or the limits or the price have changed.
-     * Only where the first one can never become final, or the call might be executed twice: it was rejected, so no node has
-     * ever accepted it, or it was dropped and its number is used without a receipt for it.
+     * Returns whether a call must be signed again, because another transaction took its sequence number or the limits or price
+     * changed. To prevent double execution, this applies only if the first transaction can never become final: it was rejected,
+     * so no node ever accepted it, or it was dropped and its number is used without a receipt for it.
      */
-    private CompletableFuture<Boolean> needsAnother(Transaction body, SubmitResult result) {
+    private CompletableFuture<Boolean> needsResigning(Transaction body, SubmitResult result) {
         if (result instanceof SubmitResult.Dropped dropped) {
             return ledger.state()
                     .nextSequence(id, body.lane())
@@ -286,7 +286,7 @@ public record SigningAccountClient(
         }
         if (result instanceof SubmitResult.Rejected rejected
                 && rejected.rejection().reason() == Rejection.Reason.FEE_TOO_LOW) {
-            return pauses.after(RETRY);
+            return retryDelays.after(RETRY_DELAY);
         }
         return CompletableFuture.completedFuture(result instanceof SubmitResult.Rejected rejected
                 && switch (rejected.rejection().reason()) {
@@ -305,14 +305,14 @@ public record SigningAccountClient(
                     && lanes.now() < transaction.body().validUntil()
                     && !hasFailed(rejected.rejection());
             return again
-                    ? pauses.after(RETRY)
+                    ? retryDelays.after(RETRY_DELAY)
                             .thenCompose(open ->
                                     open ? submitUntilKnown(transaction) : CompletableFuture.completedFuture(result))
                     : CompletableFuture.completedFuture(result);
         });
     }
 
-    /** A node that has failed never runs again, so its caller should turn to another at once. */
+    /** A failed node never recovers, so the caller should fail over immediately. */
     private boolean hasFailed(Rejection rejection) {
         return rejection.reason() == Rejection.Reason.NOT_RUNNING && ledger.health() instanceof Health.Failed;
     }

@@ -32,9 +32,9 @@ public final class BackupService {
     private final FinalChain chain;
     private final Runnable repair;
     private final AtomicBoolean busy = new AtomicBoolean();
-    private Executor thread; // guarded by this; made when it is needed first
+    private Executor thread; // guarded by this; created lazily
 
-    /** @param repair is run when a backup meets damage */
+    /** @param repair runs when a backup encounters corruption */
     public BackupService(NodeRuntime runtime, NodeLifecycle lifecycle, FinalChain chain, Runnable repair) {
         this.runtime = runtime;
         this.lifecycle = lifecycle;
@@ -42,7 +42,7 @@ public final class BackupService {
         this.repair = repair;
     }
 
-    /** Writes one; see {@code LedgerOperations.backup}. */
+    /** Writes a backup; see {@code LedgerOperations.backup}. */
     public CompletableFuture<BlockRef> write(Path file) {
         if (busy.getAndSet(true)) {
             return CompletableFuture.failedFuture(new LedgerBusyException("a backup is being written already"));
@@ -50,33 +50,33 @@ public final class BackupService {
         CompletableFuture<BlockRef> future = new CompletableFuture<>();
         thread().execute(() -> {
             BlockRef head = null;
-            Throwable fault = null;
+            Throwable error = null;
             try {
                 head = writeNow(file);
             } catch (Backup.Cancelled e) {
-                fault = new LedgerClosedException();
+                error = new LedgerClosedException();
             } catch (IOException e) {
-                fault = new LedgerException("the backup " + file + " cannot be written: " + e, e);
+                error = new LedgerException("the backup " + file + " cannot be written: " + e, e);
             } catch (RuntimeException e) {
-                fault = StorageException.isCorrupt(e) ? damaged(file, e) : e;
+                error = StorageException.isCorrupt(e) ? onCorruption(file, e) : e;
             }
             busy.set(false);
-            if (fault == null) {
+            if (error == null) {
                 future.complete(head);
             } else {
-                future.completeExceptionally(fault);
+                future.completeExceptionally(error);
             }
         });
         return future;
     }
 
-    /** A backup reads the whole store, so the whole store is repaired at once. */
-    private LedgerException damaged(Path file, RuntimeException met) {
+    /** A backup reads the entire store, so corruption triggers a full repair. */
+    private LedgerException onCorruption(Path file, RuntimeException cause) {
         repair.run();
         return new LedgerException(
-                "the backup " + file + " cannot be written: " + met.getMessage()
+                "the backup " + file + " cannot be written: " + cause.getMessage()
                         + "; the store is being repaired, retry afterwards",
-                met);
+                cause);
     }
 
     private synchronized Executor thread() {

@@ -9,9 +9,9 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.LongFunction;
 import org.tallystick.api.StoreReport;
-import org.tallystick.internal.chain.BlockRecords;
+import org.tallystick.internal.chain.BlockRecordChecker;
 import org.tallystick.internal.chain.FinalChain;
-import org.tallystick.internal.chain.Findings;
+import org.tallystick.internal.chain.StoreFindings;
 import org.tallystick.internal.chain.StoredBlock;
 import org.tallystick.internal.sync.BlockFetcher;
 import org.tallystick.model.BlockHeader;
@@ -20,147 +20,146 @@ import org.tallystick.model.NodeId;
 import org.tallystick.spi.storage.WriteBatch;
 
 /**
- * Walks down the chain from a block whose hash is known, so that each header determines the next, and repairs damage from
- * sound records, or else from a peer, each of whom is asked at most twice for a block, and no more once it has not answered
- * or has given nothing usable three times in a row. Blocks that no peer has are noted, and left. In the same way old blocks
- * are added that this node does not have. On the thread for repairs.
+ * Repairs corrupt blocks, and backfills missing old ones. Walks down the chain from a known block hash, so each header
+ * authenticates its parent. Data comes from intact local records, or else from peers. A block is requested from each peer at
+ * most twice, and a peer is skipped after a timeout or three consecutive useless responses. Blocks that no peer has are
+ * recorded and skipped. Runs on the repair thread.
  */
 public final class BlockRepairTask {
-    private static final int BLOCKS_A_TURN = 64;
-    private static final int BLOCKS_A_REQUEST = 32;
+    private static final int BLOCKS_PER_RUN = 64;
+    private static final int BLOCKS_PER_REQUEST = 32;
 
-    /** The number of useless answers in a row after which a peer is not asked again. */
-    private static final int FAILURES = 3;
+    /** Number of consecutive useless responses after which a peer is skipped. */
+    private static final int MAX_PEER_FAILURES = 3;
 
-    /** Many times the number of records of a block: after this many writes the store itself is at fault. */
+    /** Far above the number of records per block; exceeding it means that the store itself is faulty. */
     private static final int MAX_WRITES = 32;
 
-    private final Tools tools;
-    private final Way way;
+    private final Dependencies dependencies;
+    private final Plan plan;
     private final Runnable done;
-    private final Findings found = new Findings();
-    private final Findings left = new Findings();
-    private final Map<Long, StoredBlock> given = new HashMap<>(); // of the last answer
+    private final StoreFindings found = new StoreFindings();
+    private final StoreFindings unrepaired = new StoreFindings();
+    private final Map<Long, StoredBlock> received = new HashMap<>(); // from the last response
     private final Map<NodeId, Integer> failures = new HashMap<>();
     private final Set<NodeId> tried = new HashSet<>();
-    private Optional<NodeId> giver = Optional.empty();
+    private Optional<NodeId> sourcePeer = Optional.empty();
     private Optional<Hash> expected;
-    private Optional<BlockHeader> above = Optional.empty(); // where that was looked at
+    private Optional<BlockHeader> above = Optional.empty(); // if it was checked
     private long height;
-    private boolean seen; // whether what is wrong at this height has been noted
-    private boolean alone; // whether to ask for this height only
+    private boolean seen; // whether the corruption at this height has been recorded
+    private boolean requestSingleBlock; // whether to request only this height
     private int writes;
-    private WriteBatch added = new WriteBatch(); // whole blocks that are not written yet
+    private WriteBatch added = new WriteBatch(); // full blocks that are not written yet
     private int blocksAdded; // among them
 
-    /** Blocks that are added below the lowest one are written together, up to about this number, and a number of bytes. */
-    private static final int BLOCKS_A_BATCH = 256;
+    /** Approximate maximum number of backfilled blocks per write batch, which is also limited in bytes. */
+    private static final int BLOCKS_PER_BATCH = 256;
 
-    private static final long BYTES_A_BATCH = 1 << 20;
+    private static final long BYTES_PER_BATCH = 1 << 20;
 
     /** The dependencies of a walk. */
-    public record Tools(
-            FinalChain chain, BlockRecords records, BlockFetcher fetcher, Executor thread, Executor ledgerThread) {}
+    public record Dependencies(
+            FinalChain chain, BlockRecordChecker records, BlockFetcher fetcher, Executor thread, Executor ledgerThread) {}
 
     /**
      * The range and sources of a walk.
      *
-     * @param from the height to begin with
-     * @param expected the hash of the block there
-     * @param floor the height to end with
-     * @param store where blocks are looked for before peers are asked
-     * @param adds whether it adds blocks below the lowest that is kept as a whole; then it also ends where no peer has one,
-     *     or the retention asks for no more
+     * @param from the starting height
+     * @param expected the block hash at that height
+     * @param floor the final height
+     * @param store a local source that is tried before the peers
+     * @param backfills whether to backfill below the lowest unpruned block; the walk then also stops when no peer has a block,
+     *     or at the retention limit
      */
-    record Way(long from, Hash expected, long floor, LongFunction<Optional<StoredBlock>> store, boolean adds) {}
+    record Plan(long from, Hash expected, long floor, LongFunction<Optional<StoredBlock>> store, boolean backfills) {}
 
-    /** @param done is run when the walk has ended */
-    BlockRepairTask(Tools tools, Way way, Runnable done) {
-        this.tools = tools;
-        this.way = way;
-        this.height = way.from();
-        this.expected = Optional.of(way.expected());
+    /** @param done runs when the walk has finished */
+    BlockRepairTask(Dependencies dependencies, Plan plan, Runnable done) {
+        this.dependencies = dependencies;
+        this.plan = plan;
+        this.height = plan.from();
+        this.expected = Optional.of(plan.expected());
         this.done = done;
     }
 
-    /** The height that it began with. */
+    /** Returns the starting height. */
     long from() {
-        return way.from();
+        return plan.from();
     }
 
-    Findings found() {
+    StoreFindings found() {
         return found;
     }
 
-    StoreReport left() {
-        return left.report(tools.chain().head().height());
+    StoreReport unrepaired() {
+        return unrepaired.report(dependencies.chain().head().height());
     }
 
     /** Starts or continues. */
     void run() {
-        for (int i = 0; i < BLOCKS_A_TURN; i++) {
-            if (height < way.floor() || (way.adds() && !tools.chain().wants(height, above))) {
-                end();
+        for (int i = 0; i < BLOCKS_PER_RUN; i++) {
+            if (height < plan.floor() || (plan.backfills() && !dependencies.chain().shouldRetain(height, above))) {
+                finish();
                 return;
             }
-            if (!pass()) {
+            if (!processHeight()) {
                 return; // open requests continue
             }
         }
-        tools.thread().execute(this::run);
+        dependencies.thread().execute(this::run);
     }
 
-    /** Returns whether this height is behind. */
-    private boolean pass() {
-        boolean whole = way.adds() || height >= tools.chain().keptFrom();
-        Optional<StoredBlock> other = Optional.ofNullable(given.remove(height));
+    /** Returns whether the current height is done. */
+    private boolean processHeight() {
+        boolean withBody = plan.backfills() || height >= dependencies.chain().retainedFrom();
+        Optional<StoredBlock> other = Optional.ofNullable(received.remove(height));
         boolean isGiven = other.isPresent();
         if (other.isEmpty() && !seen) {
-            other = way.store().apply(height);
+            other = plan.store().apply(height);
         }
-        BlockRecords.Examined block = tools.records().examine(height, expected, whole, other);
+        BlockRecordChecker.Examined block = dependencies.records().examine(height, expected, withBody, other);
         if (!seen) {
             seen = true;
-            if (!way.adds()) { // else it is not here yet, which is no damage
-                block.wrong().forEach(what -> found.block(height, what));
+            if (!plan.backfills()) { // otherwise it is merely missing, not corrupt
+                block.corrupt().forEach(what -> found.block(height, what));
             }
         }
-        if (way.adds() && block.left().isEmpty()) {
-            giver.filter(unused -> isGiven).ifPresent(failures::remove);
+        if (plan.backfills() && block.unrepaired().isEmpty()) {
+            sourcePeer.filter(unused -> isGiven).ifPresent(failures::remove);
             return add(block);
         }
-        // A part of a block below those that are kept would stay for ever, as nothing removes what is not there as a
-        // whole.
-        boolean changes = !way.adds() && !block.changes().changes().isEmpty();
+        // A partial block below the retained range would remain permanently, since only complete blocks are pruned.
+        boolean changes = !plan.backfills() && !block.changes().changes().isEmpty();
         if (changes && writes < MAX_WRITES) {
-            other.flatMap(unused -> giver).ifPresent(failures::remove);
-            write(whole, block.changes());
+            other.flatMap(unused -> sourcePeer).ifPresent(failures::remove);
+            write(withBody, block.changes());
             return false;
-        } else if (!block.left().isEmpty() && ask(whole)) {
+        } else if (!block.unrepaired().isEmpty() && request(withBody)) {
             return false;
-        } else if (!way.adds()
+        } else if (!plan.backfills()
                 && writes < MAX_WRITES
-                && height < tools.chain().head().height()
+                && height < dependencies.chain().head().height()
                 && block.withoutCertificate().isPresent()) {
-            write(whole, block.withoutCertificate().get());
+            write(withBody, block.withoutCertificate().get());
             return false;
         }
-        (changes ? block.wrong() : block.left()).forEach(what -> left.block(height, what));
-        if (way.adds()) {
-            end();
+        (changes ? block.corrupt() : block.unrepaired()).forEach(what -> unrepaired.block(height, what));
+        if (plan.backfills()) {
+            finish();
             return false;
         }
         next(block.header());
         return true;
     }
 
-    /** A block is here as a whole, now that what is missing of it has come. */
-    private boolean add(BlockRecords.Examined block) {
+    /** Adds a block whose missing records have all arrived. */
+    private boolean add(BlockRecordChecker.Examined block) {
         for (WriteBatch.Change change : block.changes().changes()) {
             added.put(change.column(), change.key(), change.value());
         }
         next(block.header());
-        if (++blocksAdded < BLOCKS_A_BATCH && added.sizeInBytes() < BYTES_A_BATCH) {
+        if (++blocksAdded < BLOCKS_PER_BATCH && added.sizeInBytes() < BYTES_PER_BATCH) {
             return true;
         }
         flush(this::run);
@@ -173,13 +172,13 @@ public final class BlockRepairTask {
         long below = from + blocksAdded;
         added = new WriteBatch();
         blocksAdded = 0;
-        tools.ledgerThread().execute(() -> {
-            boolean goesOn = tools.chain().putBelow(from, below, blocks);
-            tools.thread().execute(goesOn ? then : done);
+        dependencies.ledgerThread().execute(() -> {
+            boolean goesOn = dependencies.chain().backfill(from, below, blocks);
+            dependencies.thread().execute(goesOn ? then : done);
         });
     }
 
-    private void end() {
+    private void finish() {
         if (blocksAdded > 0) {
             flush(done);
         } else {
@@ -193,64 +192,64 @@ public final class BlockRepairTask {
         above = header;
         height--;
         seen = false;
-        alone = false;
+        requestSingleBlock = false;
         writes = 0;
         tried.clear();
     }
 
-    private void write(boolean whole, WriteBatch changes) {
+    private void write(boolean withBody, WriteBatch changes) {
         writes++;
-        tools.ledgerThread().execute(() -> {
-            tools.chain().putBack(height, whole, changes);
-            tools.thread().execute(this::run);
+        dependencies.ledgerThread().execute(() -> {
+            dependencies.chain().commitRepair(height, withBody, changes);
+            dependencies.thread().execute(this::run);
         });
     }
 
     /** Requests this block from a peer, with those below it that cannot be read either. */
-    private boolean ask(boolean whole) {
+    private boolean request(boolean withBody) {
         Set<NodeId> except = new HashSet<>(tried);
         failures.forEach((peer, times) -> {
-            if (times >= FAILURES) {
+            if (times >= MAX_PEER_FAILURES) {
                 except.add(peer);
             }
         });
         int blocks = 1;
-        while (!alone && blocks < BLOCKS_A_REQUEST && isUnreadable(height - blocks, whole)) {
+        while (!requestSingleBlock && blocks < BLOCKS_PER_REQUEST && isUnreadable(height - blocks, withBody)) {
             blocks++;
         }
         long from = height - blocks + 1;
-        giver = tools.fetcher().fetch(from, blocks, except, answer -> {
-            if (answer.isEmpty()) {
-                giver.ifPresent(peer -> failures.put(peer, FAILURES)); // it hangs, or talks nonsense
+        sourcePeer = dependencies.fetcher().fetch(from, blocks, except, response -> {
+            if (response.isEmpty()) {
+                sourcePeer.ifPresent(peer -> failures.put(peer, MAX_PEER_FAILURES)); // timeout or malformed response
             }
-            take(from, answer.orElse(List.of()));
+            onResponse(from, response.orElse(List.of()));
             run();
         });
-        giver.ifPresent(peer -> {
+        sourcePeer.ifPresent(peer -> {
             tried.add(peer);
             failures.merge(peer, 1, Integer::sum);
         });
-        return giver.isPresent();
+        return sourcePeer.isPresent();
     }
 
-    private boolean isUnreadable(long below, boolean whole) {
-        return below >= way.floor()
-                && (way.adds()
-                        ? way.store().apply(below).isEmpty()
-                        : !tools.records()
+    private boolean isUnreadable(long below, boolean withBody) {
+        return below >= plan.floor()
+                && (plan.backfills()
+                        ? plan.store().apply(below).isEmpty()
+                        : !dependencies.records()
                                 .isReadable(
-                                        below, whole && below >= tools.chain().keptFrom()));
+                                        below, withBody && below >= dependencies.chain().retainedFrom()));
     }
 
-    private void take(long from, List<StoredBlock> answer) {
-        given.clear();
-        for (int i = 0; i < answer.size() && from + i <= height; i++) {
-            given.put(from + i, answer.get(i));
+    private void onResponse(long from, List<StoredBlock> response) {
+        received.clear();
+        for (int i = 0; i < response.size() && from + i <= height; i++) {
+            received.put(from + i, response.get(i));
         }
         if (from < height
-                && !given.containsKey(height)) { // too much for one answer, or the peer lacks the first of them
-            alone = true;
-            giver.ifPresent(tried::remove);
+                && !received.containsKey(height)) { // too large for one response, or the peer lacks the first block
+            requestSingleBlock = true;
+            sourcePeer.ifPresent(tried::remove);
         }
     }
 }

@@ -3,7 +3,7 @@ package org.tallystick.internal.repair;
 import java.util.Optional;
 import java.util.function.Function;
 import org.tallystick.crypto.SignatureVerifier;
-import org.tallystick.internal.chain.BlockRecords;
+import org.tallystick.internal.chain.BlockRecordChecker;
 import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.chain.RecoveryFinalityVerifier;
 import org.tallystick.internal.codec.ConfigCodec;
@@ -16,8 +16,8 @@ import org.tallystick.model.Parameters;
 import org.tallystick.spi.consensus.FinalityVerifier;
 import org.tallystick.spi.storage.StorageException;
 
-/** Verifies certificates of old blocks with the validators of their epochs, as far as these are known. For one thread. */
-public final class PastCertificateVerifier implements BlockRecords.Judge {
+/** Verifies the certificates of old blocks against the validators of their epochs, where these are known. Not thread-safe. */
+public final class PastCertificateVerifier implements BlockRecordChecker.CertificateCheck {
     private final Genesis genesis;
     private final FinalChain chain;
     private final Function<Parameters, FinalityVerifier> finality;
@@ -43,7 +43,7 @@ public final class PastCertificateVerifier implements BlockRecords.Judge {
                         .isFinal(header.chainId(), config.validators(), header, hash, certificate, signatures));
     }
 
-    /** Blocks are judged from the newest down, so the epoch is mostly the last one or that before it. */
+    /** Blocks are verified newest first, so the epoch is usually the last one used or its predecessor. */
     private Optional<LedgerConfig> config(Hash wanted) {
         if (ConfigCodec.hash(last).equals(wanted)) {
             return Optional.of(last);
@@ -58,7 +58,7 @@ public final class PastCertificateVerifier implements BlockRecords.Judge {
         return Optional.empty();
     }
 
-    /** One that is kept here but damaged is not known, which says nothing about the certificates of its epoch. */
+    /** A corrupt configuration is treated as unknown, which implies nothing about the certificates of its epoch. */
     private Optional<LedgerConfig> configOf(long epoch) {
         return epoch == 0
                 ? Optional.of(genesis.config())

@@ -10,15 +10,15 @@ import org.tallystick.api.StoreReport.BadBlock;
 import org.tallystick.api.StoreReport.Finding;
 
 /**
- * Known damage of a store that could not be repaired, until a later check finds it gone. Bounded like a report; beyond the
- * bound damage is only counted, until the next full check. Safe for use by several threads.
+ * Tracks unrepaired store corruption until a later check no longer finds it. The list is bounded like a report; further
+ * findings are only counted until the next full check. Thread-safe.
  */
-public final class StoreDamageTracker {
+public final class StoreCorruptionTracker {
     private final Consumer<StoreDamage> changed;
     private volatile StoreDamage now = StoreDamage.NONE; // written with this held
 
     /** @param changed receives each change, in order; must neither block nor throw */
-    public StoreDamageTracker(Consumer<StoreDamage> changed) {
+    public StoreCorruptionTracker(Consumer<StoreDamage> changed) {
         this.changed = changed;
     }
 
@@ -26,34 +26,34 @@ public final class StoreDamageTracker {
         return now;
     }
 
-    /** A full check has ended, with this damage left. */
-    synchronized boolean everything(List<Finding> left, long more) {
-        return set(left, more);
+    /** Records the corruption that remains after a full check. */
+    synchronized boolean onFullCheck(List<Finding> unrepaired, long more) {
+        return set(unrepaired, more);
     }
 
     /**
-     * The blocks at some heights were looked at, and this is what is left of their damage. Whether what finds no room in
-     * the list was counted before is unknown, so it is not counted twice.
+     * Records the corruption that remains after checking a range of heights. Findings that overflow the list may have been
+     * counted before, so they are not counted twice.
      */
-    synchronized boolean blocks(long from, long to, StoreReport left) {
+    synchronized boolean onRangeCheck(long from, long to, StoreReport unrepaired) {
         Predicate<Finding> lookedAt =
                 finding -> finding instanceof BadBlock block && block.height() >= from && block.height() <= to;
         List<Finding> all = new ArrayList<>(now.left());
         all.removeIf(lookedAt);
-        all.addAll(left.findings());
+        all.addAll(unrepaired.findings());
         long listed = Math.min(all.size(), StoreReport.MAX_FINDINGS);
-        return set(all.subList(0, (int) listed), Math.max(now.more(), left.more() + all.size() - listed));
+        return set(all.subList(0, (int) listed), Math.max(now.more(), unrepaired.more() + all.size() - listed));
     }
 
-    /** The store was replaced. */
-    public synchronized void forget() {
+    /** Clears all findings after the store was replaced. */
+    public synchronized void reset() {
         set(List.of(), 0);
     }
 
     /** Returns whether that changes anything. */
-    private boolean set(List<Finding> left, long more) {
-        int listed = Math.min(left.size(), StoreReport.MAX_FINDINGS);
-        StoreDamage next = new StoreDamage(left.subList(0, listed), more + left.size() - listed);
+    private boolean set(List<Finding> unrepaired, long more) {
+        int listed = Math.min(unrepaired.size(), StoreReport.MAX_FINDINGS);
+        StoreDamage next = new StoreDamage(unrepaired.subList(0, listed), more + unrepaired.size() - listed);
         boolean differs = !next.equals(now);
         now = next;
         if (differs) {

@@ -23,13 +23,13 @@ import org.tallystick.api.StoreReport;
 import org.tallystick.internal.chain.ChainReader;
 import org.tallystick.internal.chain.ChainView;
 import org.tallystick.internal.chain.FinalChain;
-import org.tallystick.internal.chain.Findings;
+import org.tallystick.internal.chain.StoreFindings;
 import org.tallystick.internal.chain.HistoryCheck;
 import org.tallystick.internal.chain.StoreVerifier;
 import org.tallystick.internal.chain.StoredBlock;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.lifecycle.NodeLifecycle;
-import org.tallystick.internal.lifecycle.WhileAlive;
+import org.tallystick.internal.lifecycle.LifecycleAwareReader;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Hash;
 import org.tallystick.spi.runtime.NodeRuntime;
@@ -39,161 +39,162 @@ import org.tallystick.spi.storage.StoreReader;
 import org.tallystick.spi.storage.WriteBatch;
 
 /**
- * Repairs damage in the store while the node runs, one job after another on a separate thread: single blocks that could not
- * be read, and the whole store on request. A block is checked at most once a minute, so that requests for a block that no
- * peer has cannot keep this node busy. Damage in the state cannot be repaired record by record: the node fails, and its
- * store is replaced. What the new one then lacks of old blocks is taken from the old one, and from peers where that is
- * damaged. Safe for use by several threads.
+ * Online repair of store corruption. Jobs run sequentially on a separate thread, for single unreadable blocks or, on request,
+ * the entire store. A block is checked at most once per minute, so requests for a block that no peer has cannot overload the
+ * node.
+ *
+ * <p>Corrupt state cannot be repaired record by record: the node fails and its store is replaced. Old blocks are then
+ * backfilled from the quarantined store, or from peers where that is corrupt. Thread-safe.
  */
 public final class StoreRepairer {
     private static final Logger LOG = LoggerFactory.getLogger(StoreRepairer.class);
-    private static final Duration REST = Duration.ofMinutes(1);
-    private static final Duration AGAIN = Duration.ofMinutes(10);
+    private static final Duration COOLDOWN = Duration.ofMinutes(1);
+    private static final Duration RETRY_DELAY = Duration.ofMinutes(10);
 
-    /** The delay after the first damaged block, and after a start. */
-    private static final Duration SOON = Duration.ofSeconds(1);
+    /** The delay after the first corrupt block, and after startup. */
+    private static final Duration INITIAL_DELAY = Duration.ofSeconds(1);
 
-    private static final Duration BETWEEN_CHECKS = Duration.ofHours(1);
+    private static final Duration FULL_CHECK_INTERVAL = Duration.ofHours(1);
     private static final int MAX_JOBS = 1_024;
-    private static final int BLOCKS_A_TURN = 512;
-    private static final long EVERYTHING = -1;
+    private static final int BLOCKS_PER_RUN = 512;
+    private static final long FULL_CHECK = -1;
     private static final long OLD_BLOCKS = -2;
 
     private final NodeRuntime runtime;
     private final NodeLifecycle lifecycle;
     private final Executor thread;
-    private final BlockRepairTask.Tools tools;
+    private final BlockRepairTask.Dependencies dependencies;
     private final FinalChain chain;
-    private final StoreDamageTracker known;
+    private final StoreCorruptionTracker known;
     private final boolean isAlone;
 
-    /** Jobs that wait, run, or ended within the last minute; the key is a height, or {@code EVERYTHING}. */
+    /** Jobs that are queued, running, or finished within the last minute, keyed by height or {@link #FULL_CHECK}. */
     private final Map<Long, CompletableFuture<RepairReport>> jobs = new LinkedHashMap<>(); // guarded by itself
 
     private boolean closed; // guarded by jobs
-    private boolean checkedLately; // guarded by jobs
+    private boolean checkedRecently; // guarded by jobs
     private final Supplier<Optional<LedgerStore.Snapshot>> quarantine;
     private volatile Optional<LedgerStore.Snapshot> reading = Optional.empty(); // written on the thread
     private boolean busy; // on the thread
-    private boolean lookingAgain; // on the thread
-    private boolean historyChecked; // on the thread; by the run that is under way
+    private boolean retryScheduled; // on the thread
+    private boolean historyChecked; // on the thread; by the run in progress
     private final Map<Long, Runnable> waiting = new LinkedHashMap<>(); // on the thread
 
     /**
-     * @param quarantine opens a store that was replaced by this node's
-     * @param known what of the store is damaged
+     * @param quarantine opens the quarantined store that this node's store replaced
+     * @param known tracks the known corruption
      * @param isAlone whether no other node has this chain
      */
     public StoreRepairer(
             NodeRuntime runtime,
             NodeLifecycle lifecycle,
-            BlockRepairTask.Tools tools,
+            BlockRepairTask.Dependencies dependencies,
             Supplier<Optional<LedgerStore.Snapshot>> quarantine,
-            StoreDamageTracker known,
+            StoreCorruptionTracker known,
             boolean isAlone) {
         this.runtime = runtime;
         this.lifecycle = lifecycle;
-        this.thread = tools.thread();
-        this.tools = tools;
-        this.chain = tools.chain();
+        this.thread = dependencies.thread();
+        this.dependencies = dependencies;
+        this.chain = dependencies.chain();
         this.quarantine = quarantine;
         this.known = known;
         this.isAlone = isAlone;
     }
 
-    /** Checks the whole store, and repairs damage. */
+    /** Checks the entire store, and repairs corruption. */
     public CompletableFuture<RepairReport> repair() {
-        return begin(EVERYTHING).copy();
+        return startJob(FULL_CHECK).copy();
     }
 
-    /** The node has started: missing old blocks may be in a quarantined store. */
+    /** Called at startup to backfill missing old blocks from a quarantined store. */
     public void addOldBlocks() {
         if (lacksOldBlocks()) {
-            runtime.schedule(SOON, () -> begin(OLD_BLOCKS)); // when peers are there
+            runtime.schedule(INITIAL_DELAY, () -> startJob(OLD_BLOCKS)); // once peers are connected
         }
     }
 
     private boolean lacksOldBlocks() {
-        return chain.keptFrom() > 0 && chain.wants(chain.keptFrom() - 1, Optional.empty());
+        return chain.retainedFrom() > 0 && chain.shouldRetain(chain.retainedFrom() - 1, Optional.empty());
     }
 
-    /** A block could not be read: repairs it. */
-    public CompletableFuture<RepairReport> mend(long height) {
-        CompletableFuture<RepairReport> future = begin(height).copy();
-        damaged();
+    /** Repairs a block that could not be read. */
+    public CompletableFuture<RepairReport> repairBlock(long height) {
+        CompletableFuture<RepairReport> future = startJob(height).copy();
+        scheduleFullCheck();
         return future;
     }
 
-    /** A peer has requested damaged data: a block, if it is known which. */
-    public void metBy(OptionalLong height) {
+    /** Called when a peer has requested corrupt data, with the block's height if it is known. */
+    public void onCorruptPeerRead(OptionalLong height) {
         if (height.isPresent()) {
-            mend(height.getAsLong());
+            repairBlock(height.getAsLong());
         } else {
-            damaged();
+            scheduleFullCheck();
         }
     }
 
-    /** Damage was found outside a block: the whole store is checked soon, as there may be more. */
-    public void damaged() {
+    /** Schedules a full check after corruption was found outside a block, since there may be more. */
+    public void scheduleFullCheck() {
         synchronized (jobs) {
-            if (checkedLately) {
+            if (checkedRecently) {
                 return;
             }
-            checkedLately = true;
+            checkedRecently = true;
         }
-        runtime.schedule(SOON, () -> begin(EVERYTHING));
-        runtime.schedule(BETWEEN_CHECKS, () -> {
+        runtime.schedule(INITIAL_DELAY, () -> startJob(FULL_CHECK));
+        runtime.schedule(FULL_CHECK_INTERVAL, () -> {
             synchronized (jobs) {
-                checkedLately = false;
+                checkedRecently = false;
             }
         });
     }
 
-    /** Reads data of a block; if it is damaged, reads it again after a repair. */
-    public <T> CompletableFuture<T> reading(long height, Supplier<CompletableFuture<T>> read) {
-        CompletableFuture<T> answer = new CompletableFuture<>();
+    /** Reads a block's data. If it is corrupt, repairs the block and retries. */
+    public <T> CompletableFuture<T> readWithRepair(long height, Supplier<CompletableFuture<T>> read) {
+        CompletableFuture<T> response = new CompletableFuture<>();
         BiConsumer<T, Throwable> end = (value, fault) -> {
             if (fault == null) {
-                answer.complete(value);
+                response.complete(value);
             } else {
-                answer.completeExceptionally(fault);
+                response.completeExceptionally(fault);
             }
         };
         read.get().whenComplete((value, fault) -> {
             if (StorageException.isCorrupt(fault)) {
-                mend(height).whenComplete((report, unused) -> read.get().whenComplete(end));
+                repairBlock(height).whenComplete((report, unused) -> read.get().whenComplete(end));
             } else {
                 end.accept(value, fault);
             }
         });
-        return answer;
+        return response;
     }
 
-    private CompletableFuture<RepairReport> begin(long what) {
+    private CompletableFuture<RepairReport> startJob(long jobKey) {
         CompletableFuture<RepairReport> future;
         synchronized (jobs) {
             if (closed) {
                 return CompletableFuture.failedFuture(new LedgerClosedException());
             }
-            CompletableFuture<RepairReport> same = jobs.get(what);
+            CompletableFuture<RepairReport> same = jobs.get(jobKey);
             if (same != null) {
                 return same;
             }
             if (jobs.size() >= MAX_JOBS) {
                 return CompletableFuture.failedFuture(
-                        new LedgerBusyException("more than " + MAX_JOBS + " damaged blocks are being checked"));
+                        new LedgerBusyException("more than " + MAX_JOBS + " corrupt blocks are being checked"));
             }
             future = new CompletableFuture<>();
-            jobs.put(what, future);
+            jobs.put(jobKey, future);
         }
         thread.execute(() -> {
-            waiting.put(what, () -> walk(what, future));
-            goOn();
+            waiting.put(jobKey, () -> walk(jobKey, future));
+            runNextJob();
         });
         return future;
     }
 
-    private void goOn() {
+    private void runNextJob() {
         if (!busy && !waiting.isEmpty()) {
             long next = waiting.keySet().iterator().next();
             busy = true;
@@ -201,21 +202,21 @@ public final class StoreRepairer {
         }
     }
 
-    private void walk(long what, CompletableFuture<RepairReport> future) {
-        if (what == OLD_BLOCKS) {
+    private void walk(long jobKey, CompletableFuture<RepairReport> future) {
+        if (jobKey == OLD_BLOCKS) {
             addOldBlocks(future);
             return;
         }
         BlockState head = chain.head();
-        long top = what == EVERYTHING ? head.height() : Math.min(what, head.height());
+        long top = jobKey == FULL_CHECK ? head.height() : Math.min(jobKey, head.height());
         Optional<Hash> expected = hashOf(top, head);
         while (expected.isEmpty()) {
             expected = hashOf(++top, head);
         }
-        BlockRepairTask.Way way =
-                new BlockRepairTask.Way(top, expected.get(), Math.max(what, 0), height -> Optional.empty(), false);
+        BlockRepairTask.Plan way =
+                new BlockRepairTask.Plan(top, expected.get(), Math.max(jobKey, 0), height -> Optional.empty(), false);
         BlockRepairTask[] walk = new BlockRepairTask[1];
-        walk[0] = new BlockRepairTask(tools, way, () -> walked(what, walk[0], future));
+        walk[0] = new BlockRepairTask(dependencies, way, () -> onWalkFinished(jobKey, walk[0], future));
         walk[0].run();
     }
 
@@ -223,37 +224,37 @@ public final class StoreRepairer {
     private Optional<Hash> hashOf(long height, BlockState head) {
         return height >= head.height()
                 ? Optional.of(head.hash())
-                : tools.records().vouchedFor(height + 1).map(BlockHeader::parent);
+                : dependencies.records().indexedHeader(height + 1).map(BlockHeader::parent);
     }
 
     /** After the store was replaced by a snapshot, the blocks below it are in the quarantined store. */
     private void addOldBlocks(CompletableFuture<RepairReport> future) {
-        long from = chain.keptFrom() - 1;
+        long from = chain.retainedFrom() - 1;
         Optional<Hash> expected = lacksOldBlocks() ? hashOf(from, chain.head()) : Optional.empty();
         Optional<LedgerStore.Snapshot> old = expected.isEmpty() ? Optional.empty() : openOld();
         if (old.isEmpty()) {
-            end(
+            completeJob(
                     OLD_BLOCKS,
                     future,
-                    new RepairReport(new Findings().report(chain.head().height()), List.of(), 0));
+                    new RepairReport(new StoreFindings().report(chain.head().height()), List.of(), 0));
             return;
         }
         reading = old;
         ChainReader reader = new ChainReader(old.get());
-        BlockRepairTask.Way way =
-                new BlockRepairTask.Way(from, expected.get(), 0, height -> readable(reader, height), true);
+        BlockRepairTask.Plan way =
+                new BlockRepairTask.Plan(from, expected.get(), 0, height -> readable(reader, height), true);
         BlockRepairTask[] walk = new BlockRepairTask[1];
-        walk[0] = new BlockRepairTask(tools, way, () -> {
+        walk[0] = new BlockRepairTask(dependencies, way, () -> {
             closeOld();
-            LOG.info("restored missing blocks below {}, down to block {}", from + 1, chain.keptFrom());
-            if (!walk[0].left().clean()) {
+            LOG.info("restored missing blocks below {}, down to block {}", from + 1, chain.retainedFrom());
+            if (!walk[0].unrepaired().clean()) {
                 LOG.warn(
-                        "no connected peer has the next one: {}", walk[0].left().findings());
+                        "no connected peer has the next one: {}", walk[0].unrepaired().findings());
             }
             if (lacksOldBlocks()) {
-                runtime.schedule(AGAIN, () -> begin(OLD_BLOCKS)); // other peers may be connected then
+                runtime.schedule(RETRY_DELAY, () -> startJob(OLD_BLOCKS)); // other peers may be connected then
             }
-            completeHistory(chain.historyCheck(), walk[0], () -> walked(OLD_BLOCKS, walk[0], future));
+            completeHistory(chain.historyCheck(), walk[0], () -> onWalkFinished(OLD_BLOCKS, walk[0], future));
         });
         walk[0].run();
     }
@@ -282,17 +283,17 @@ public final class StoreRepairer {
 
     /** Once all headers are present, repairs the history tree, some blocks at a time. */
     private void completeHistory(HistoryCheck check, BlockRepairTask walk, Runnable then) {
-        if (check.hasEnded()) {
+        if (check.isFinished()) {
             then.run();
             return;
         }
-        WriteBatch changes = check.next(BLOCKS_A_TURN);
+        WriteBatch changes = check.next(BLOCKS_PER_RUN);
         if (changes.changes().isEmpty()) {
             thread.execute(() -> completeHistory(check, walk, then));
         } else {
             walk.found().block(check.height() - 1, "the history of this block or of blocks directly below it");
-            tools.ledgerThread().execute(() -> {
-                chain.putBack(0, false, changes);
+            dependencies.ledgerThread().execute(() -> {
+                chain.commitRepair(0, false, changes);
                 thread.execute(() -> completeHistory(check, walk, then));
             });
         }
@@ -303,57 +304,57 @@ public final class StoreRepairer {
         reading = Optional.empty();
     }
 
-    private void walked(long what, BlockRepairTask walk, CompletableFuture<RepairReport> future) {
-        Findings found = walk.found();
-        if (what == EVERYTHING && !historyChecked) {
+    private void onWalkFinished(long jobKey, BlockRepairTask walk, CompletableFuture<RepairReport> future) {
+        StoreFindings found = walk.found();
+        if (jobKey == FULL_CHECK && !historyChecked) {
             historyChecked = true;
-            completeHistory(chain.historyCheck(), walk, () -> walked(what, walk, future));
+            completeHistory(chain.historyCheck(), walk, () -> onWalkFinished(jobKey, walk, future));
             return;
         }
         historyChecked = false;
         long ofBlocks = count(found.report(0));
         long ofState = 0;
-        if (what == EVERYTHING) {
+        if (jobKey == FULL_CHECK) {
             try (ChainView view = chain.view()) {
-                StoreReader reader = new WhileAlive(view.snapshot(), lifecycle);
+                StoreReader reader = new LifecycleAwareReader(view.snapshot(), lifecycle);
                 StoreVerifier.state(reader, view.head().header().stateRoot(), found);
                 ofState = count(found.report(0)) - ofBlocks;
                 StoreVerifier.oldState(reader, view.head().height(), found);
             }
         }
         StoreReport all = found.report(chain.head().height());
-        RepairReport report = report(all, walk.left(), ofBlocks);
-        if (what != OLD_BLOCKS) {
-            note(what, walk, report);
+        RepairReport report = report(all, walk.unrepaired(), ofBlocks);
+        if (jobKey != OLD_BLOCKS) {
+            recordResult(jobKey, walk, report);
         }
-        end(what, future, report);
+        completeJob(jobKey, future, report);
         if (ofState > 0 && !isAlone) {
             int first = (int) Math.min(ofBlocks, all.findings().size() - 1L);
             lifecycle.fail(new Failure.StoreDamaged(
-                    "the state is damaged: " + all.findings().get(first).what()));
+                    "the state is corrupt: " + all.findings().get(first).what()));
         }
     }
 
     /** Searches again later for blocks that no peer had, as other peers may be connected then. */
-    private void note(long what, BlockRepairTask walk, RepairReport report) {
-        boolean news = what == EVERYTHING
-                ? known.everything(report.left(), report.more())
-                : known.blocks(what, walk.from(), walk.left());
-        if (what == EVERYTHING || news || report.repaired() > 0) {
-            tell(report);
+    private void recordResult(long jobKey, BlockRepairTask walk, RepairReport report) {
+        boolean news = jobKey == FULL_CHECK
+                ? known.onFullCheck(report.left(), report.more())
+                : known.onRangeCheck(jobKey, walk.from(), walk.unrepaired());
+        if (jobKey == FULL_CHECK || news || report.repaired() > 0) {
+            logReport(report);
         }
-        if (!lookingAgain && !damagedBlocks().isEmpty()) {
-            lookingAgain = true;
+        if (!retryScheduled && !corruptBlocks().isEmpty()) {
+            retryScheduled = true;
             runtime.schedule(
-                    AGAIN,
+                    RETRY_DELAY,
                     () -> thread.execute(() -> {
-                        lookingAgain = false;
-                        damagedBlocks().forEach(this::begin);
+                        retryScheduled = false;
+                        corruptBlocks().forEach(this::startJob);
                     }));
         }
     }
 
-    private Set<Long> damagedBlocks() {
+    private Set<Long> corruptBlocks() {
         return known.now().left().stream()
                 .filter(StoreReport.BadBlock.class::isInstance)
                 .map(finding -> ((StoreReport.BadBlock) finding).height())
@@ -365,7 +366,7 @@ public final class StoreRepairer {
     }
 
     private static RepairReport report(StoreReport all, StoreReport left, long ofBlocks) {
-        Findings rest = new Findings();
+        StoreFindings rest = new StoreFindings();
         left.findings().forEach(rest::add);
         all.findings().stream().skip(ofBlocks).forEach(rest::add);
         StoreReport both = rest.report(all.height());
@@ -374,42 +375,42 @@ public final class StoreRepairer {
         return new RepairReport(all, both.findings(), both.more() + left.more() + unlisted);
     }
 
-    private static void tell(RepairReport report) {
+    private static void logReport(RepairReport report) {
         if (report.found().clean()) {
             LOG.info(
-                    "store check completed: {} blocks, no damage found",
+                    "store check completed: {} blocks, no corruption found",
                     report.found().blocks());
-        } else if (report.sound()) {
+        } else if (report.isClean()) {
             LOG.warn(
-                    "store check completed: {} damaged records repaired: {}",
+                    "store check completed: {} corrupt records repaired: {}",
                     report.repaired(),
                     report.found().findings());
         } else {
             LOG.error(
-                    "store check completed: {} damaged records repaired, still damaged: {}",
+                    "store check completed: {} corrupt records repaired, still corrupt: {}",
                     report.repaired(),
                     report.left());
         }
     }
 
-    private void end(long what, CompletableFuture<RepairReport> future, RepairReport report) {
-        if (what < 0) {
-            forget(what);
+    private void completeJob(long jobKey, CompletableFuture<RepairReport> future, RepairReport report) {
+        if (jobKey < 0) {
+            removeJob(jobKey);
         } else {
-            runtime.schedule(REST, () -> forget(what));
+            runtime.schedule(COOLDOWN, () -> removeJob(jobKey));
         }
         future.complete(report);
         busy = false;
-        goOn();
+        runNextJob();
     }
 
-    private void forget(long what) {
+    private void removeJob(long jobKey) {
         synchronized (jobs) {
-            jobs.remove(what);
+            jobs.remove(jobKey);
         }
     }
 
-    /** The node has failed, or its threads have ended; completes open jobs. */
+    /** Completes the pending jobs after the node has failed or its threads have stopped. */
     public void close(RuntimeException reason) {
         Map<Long, CompletableFuture<RepairReport>> left;
         synchronized (jobs) {

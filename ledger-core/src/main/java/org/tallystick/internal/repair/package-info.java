@@ -1,2 +1,2 @@
-/** Finding and repairing damage in the store, and backups. */
+/** Detection and repair of store corruption, and backups. */
 package org.tallystick.internal.repair;

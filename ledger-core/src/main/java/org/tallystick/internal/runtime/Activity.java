@@ -7,22 +7,22 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import org.tallystick.spi.runtime.NodeRuntime;
 
-/** Whether a tenant is idle, and the routine tasks that are put off meanwhile. Safe for use by several threads. */
-final class Activity {
-    /** A tenant is idle when nothing has happened for this long. Not longer: a peer's restart wakes all tenants at once. */
+/** Tracks whether a tenant is idle, and defers its periodic tasks while it is. Thread-safe. */
+final class ActivityTracker {
+    /** Inactivity after which a tenant is idle. Kept short, because a peer's restart wakes all tenants simultaneously. */
     static final Duration IDLE_AFTER = Duration.ofSeconds(2);
 
-    /** A routine task is put off for between half of this and all of it, so that those of many tenants do not come at once. */
-    static final Duration LONGEST_PAUSE = Duration.ofSeconds(20);
+    /** A periodic task is deferred by between half and all of this. The jitter spreads out the tasks of many tenants. */
+    static final Duration MAX_DEFERRAL = Duration.ofSeconds(20);
 
-    /** The time of the last activity is written no more often, as all threads of the tenant read it. */
+    /** Minimum interval between updates of the last activity time, which all of the tenant's threads read. */
     private static final long PRECISION_NANOS = 100_000_000;
 
     private final LongSupplier clock;
-    private final Set<Routine> putOff = ConcurrentHashMap.newKeySet();
+    private final Set<Routine> deferred = ConcurrentHashMap.newKeySet();
     private volatile long activeAt;
 
-    Activity(LongSupplier clock) {
+    ActivityTracker(LongSupplier clock) {
         this.clock = clock;
         this.activeAt = clock.getAsLong();
     }
@@ -35,25 +35,25 @@ final class Activity {
         long now = clock.getAsLong();
         if (now - activeAt >= PRECISION_NANOS) {
             activeAt = now;
-            List.copyOf(putOff).forEach(Routine::resume);
+            List.copyOf(deferred).forEach(Routine::resume);
         }
     }
 
     /** See {@link NodeRuntime#scheduleRoutine}. */
     NodeRuntime.Scheduled schedule(NodeRuntime runtime, Duration delay, Runnable task) {
-        long longest = LONGEST_PAUSE.toNanos();
+        long longest = MAX_DEFERRAL.toNanos();
         if (!isIdle() || delay.toNanos() >= longest / 2) {
             return runtime.schedule(delay, task);
         }
         Routine routine = new Routine(runtime, clock.getAsLong() + delay.toNanos(), task);
-        routine.putOffFor(Duration.ofNanos(runtime.random().nextLong(longest / 2, longest)));
-        if (!isIdle()) { // it has become active before it could see this one
+        routine.deferFor(Duration.ofNanos(runtime.random().nextLong(longest / 2, longest)));
+        if (!isIdle()) { // it became active before it could see this task
             routine.resume();
         }
         return routine;
     }
 
-    /** A task that was put off. The caller that removes it from {@link #putOff} decides what becomes of it. */
+    /** A deferred task. The caller that removes it from {@link #deferred} owns it. */
     private final class Routine implements NodeRuntime.Scheduled {
         private final NodeRuntime runtime;
         private final long due;
@@ -66,17 +66,17 @@ final class Activity {
             this.task = task;
         }
 
-        synchronized void putOffFor(Duration pause) {
-            putOff.add(this);
+        synchronized void deferFor(Duration pause) {
+            deferred.add(this);
             timer = runtime.schedule(pause, () -> {
-                if (putOff.remove(this)) {
+                if (deferred.remove(this)) {
                     task.run();
                 }
             });
         }
 
         synchronized void resume() {
-            if (putOff.remove(this)) {
+            if (deferred.remove(this)) {
                 timer.cancel();
                 timer = runtime.schedule(Duration.ofNanos(Math.max(0, due - clock.getAsLong())), task);
             }
@@ -84,7 +84,7 @@ final class Activity {
 
         @Override
         public synchronized void cancel() {
-            putOff.remove(this);
+            deferred.remove(this);
             timer.cancel();
         }
     }

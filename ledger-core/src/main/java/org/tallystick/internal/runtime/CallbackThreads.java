@@ -8,30 +8,30 @@ import java.util.Map;
 import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.tallystick.internal.runtime.TaskQueue.Seat;
+import org.tallystick.internal.runtime.TaskQueue.Worker;
 
 /**
- * Runs tasks that may block for ever, as code of the application may. One thread takes all tasks from the queue. When two looks
- * find it at the same task while others wait, another thread takes its place. So each task that blocks costs a thread of its
- * own, and tasks that do not block run one after another.
+ * Executor for application callbacks, which may block indefinitely. One thread drains the queue. If two consecutive watchdog
+ * checks find it in the same task while others are queued, a new thread replaces it. Each blocked task therefore costs one
+ * thread, and non-blocking tasks run sequentially.
  */
 final class CallbackThreads implements Executor {
     private static final Logger LOG = LoggerFactory.getLogger(CallbackThreads.class);
-    private static final long SHORTEST_LOOK_MS = 1;
-    private static final long FIRST_LOOK_MS = 8;
-    private static final long LONGEST_LOOK_MS = 32;
+    private static final long MIN_CHECK_INTERVAL_MS = 1;
+    private static final long INITIAL_CHECK_INTERVAL_MS = 8;
+    private static final long MAX_CHECK_INTERVAL_MS = 32;
     private static final long WARN_NANOS = 5_000_000_000L;
 
-    /** A close leaves the waiting tasks behind when all threads are busy and none of them begins for this long. */
+    /** Closing abandons the queued tasks if all threads are busy and no task starts for this long. */
     private static final long STALL_NANOS = 1_000_000_000L;
 
-    /** Of more tasks than this that block at the same time, the log has no trace. */
+    /** Maximum number of concurrently blocked tasks whose stack traces are logged. */
     private static final int MAX_WARNINGS = 10;
 
-    /** How long a close waits for tasks that are about to end. */
+    /** How long closing waits for tasks that are about to finish. */
     private static final long LAST_WAIT_NANOS = 100_000_000;
 
-    /** A task computes, and is not blocked, for {@link #COMPUTING_NANOS} after it has used this much time between two looks. */
+    /** A task that uses this much CPU time between two checks counts as CPU-bound, not blocked, for {@link #COMPUTING_NANOS}. */
     private static final long PROGRESS_NANOS = 200_000;
 
     private static final long COMPUTING_NANOS = 1_000_000_000L;
@@ -39,9 +39,9 @@ final class CallbackThreads implements Executor {
     private final Tenant tenant;
     private final TaskQueue queue;
     private final int maxThreads;
-    private Map<Seat, Sighting> sightings = Map.of(); // guarded by this
+    private Map<Worker, RunningTask> runningTasks = Map.of(); // guarded by this
     private volatile boolean watched; // written under this
-    private long pause; // guarded by this; between two looks, in milliseconds
+    private long checkInterval; // guarded by this; in milliseconds
     private boolean full; // guarded by this
 
     /** @param maxThreads when this many tasks block, those behind them wait until one returns */
@@ -51,14 +51,14 @@ final class CallbackThreads implements Executor {
         this.maxThreads = maxThreads;
     }
 
-    /** A task that a look has found running. */
-    private static final class Sighting {
+    /** A running task observed by the watchdog. */
+    private static final class RunningTask {
         final Runnable task;
         final long since;
         long computesUntil;
-        boolean told;
+        boolean warned;
 
-        Sighting(Runnable task, long since) {
+        RunningTask(Runnable task, long since) {
             this.task = task;
             this.since = since;
             this.computesUntil = since;
@@ -76,91 +76,91 @@ final class CallbackThreads implements Executor {
     private synchronized void watch() {
         if (!watched) {
             watched = true;
-            lookAfter(FIRST_LOOK_MS);
+            scheduleCheck(INITIAL_CHECK_INTERVAL_MS);
         }
     }
 
-    private void lookAfter(long millis) {
-        pause = millis;
-        var unused = tenant.threads().schedule(Duration.ofMillis(millis), this::lookAndGoOn);
+    private void scheduleCheck(long millis) {
+        checkInterval = millis;
+        var unused = tenant.threads().schedule(Duration.ofMillis(millis), this::checkAndReschedule);
     }
 
-    private synchronized void lookAndGoOn() {
+    private synchronized void checkAndReschedule() {
         boolean replaced = false;
         try {
-            replaced = look();
+            replaced = replaceBlockedThread();
         } finally {
-            watched = !sightings.isEmpty() || pause < LONGEST_LOOK_MS; // else the next task restarts it
-            watched |= queue.isInUse(); // by one that came before it could see that
+            watched = !runningTasks.isEmpty() || checkInterval < MAX_CHECK_INTERVAL_MS; // else the next task restarts it
+            watched |= queue.isInUse(); // by a task that arrived before it could see that
             if (watched) {
-                lookAfter(replaced ? SHORTEST_LOOK_MS : Math.min(2 * pause, LONGEST_LOOK_MS));
+                scheduleCheck(replaced ? MIN_CHECK_INTERVAL_MS : Math.min(2 * checkInterval, MAX_CHECK_INTERVAL_MS));
             }
         }
     }
 
-    /** Sees to it that tasks do not wait behind one that blocks; returns whether it has replaced a thread for that. */
-    private synchronized boolean look() {
+    /** Replaces a blocked thread if other tasks are queued behind it; returns whether it did. */
+    private synchronized boolean replaceBlockedThread() {
         long now = SystemRuntime.now();
-        Map<Seat, Sighting> found = new HashMap<>();
-        Seat blocked = null; // while others wait
-        for (Seat seat : queue.seats()) {
-            Runnable task = seat.task();
-            Sighting before = sightings.get(seat);
+        Map<Worker, RunningTask> found = new HashMap<>();
+        Worker blocked = null; // while others wait
+        for (Worker worker : queue.workers()) {
+            Runnable task = worker.task();
+            RunningTask before = runningTasks.get(worker);
             if (task != null && before != null && before.task == task) {
-                found.put(seat, before);
-                blocked = queue.holdsUp(seat) ? seat : blocked;
-                if (seat.meter.sample() >= PROGRESS_NANOS && seat.thread.getState() == Thread.State.RUNNABLE) {
+                found.put(worker, before);
+                blocked = queue.isBlockedBy(worker) ? worker : blocked;
+                if (worker.meter.sample() >= PROGRESS_NANOS && worker.thread.getState() == Thread.State.RUNNABLE) {
                     before.computesUntil = now + COMPUTING_NANOS;
                 }
             } else if (task != null) {
-                found.put(seat, new Sighting(task, now));
-                seat.meter.sample();
+                found.put(worker, new RunningTask(task, now));
+                worker.meter.sample();
             }
         }
-        sightings = found;
+        runningTasks = found;
         warn(now, WARN_NANOS);
         boolean wasFull = full;
-        boolean isHeldBack = blocked != null && computesEnough(now);
-        full = blocked != null && (isHeldBack || found.size() >= maxThreads || !queue.writeOff(blocked));
+        boolean isHeldBack = blocked != null && isCpuSaturated(now);
+        full = blocked != null && (isHeldBack || found.size() >= maxThreads || !queue.replaceBlocked(blocked));
         if (full && !wasFull && !isHeldBack) {
             LOG.error("{} application callbacks are blocked; all others wait until one returns", found.size());
         }
         return blocked != null && !full;
     }
 
-    /** Further threads for tasks that compute, such as long queries, would only take processors from other tenants. */
-    private boolean computesEnough(long now) {
-        long computing = sightings.values().stream()
+    /** More threads for CPU-bound tasks, such as long queries, would only take CPU time from other tenants. */
+    private boolean isCpuSaturated(long now) {
+        long computing = runningTasks.values().stream()
                 .filter(sighting -> sighting.computesUntil - now > 0)
                 .count();
         return computing >= Math.max(2, tenant.processors());
     }
 
-    private synchronized void warn(long now, long patience) {
-        List<Seat> overdue = new ArrayList<>();
-        sightings.forEach((seat, sighting) -> {
-            if (!sighting.told && now - sighting.since >= patience) {
-                overdue.add(seat);
+    private synchronized void warn(long now, long threshold) {
+        List<Worker> overdue = new ArrayList<>();
+        runningTasks.forEach((worker, sighting) -> {
+            if (!sighting.warned && now - sighting.since >= threshold) {
+                overdue.add(worker);
             }
         });
-        long told =
-                sightings.values().stream().filter(sighting -> sighting.told).count();
-        for (Seat seat : overdue.subList(0, (int) Math.min(overdue.size(), MAX_WARNINGS - told))) {
-            Sighting sighting = sightings.get(seat);
-            sighting.told = true;
+        long warned =
+                runningTasks.values().stream().filter(sighting -> sighting.warned).count();
+        for (Worker worker : overdue.subList(0, (int) Math.min(overdue.size(), MAX_WARNINGS - warned))) {
+            RunningTask sighting = runningTasks.get(worker);
+            sighting.warned = true;
             Exception where = new Exception("blocked here");
-            where.setStackTrace(seat.thread.getStackTrace());
+            where.setStackTrace(worker.thread.getStackTrace());
             LOG.warn(
                     "a callback of the application has not returned for {} ms, on thread {}",
                     (now - sighting.since) / 1_000_000,
-                    seat.thread.getName(),
+                    worker.thread.getName(),
                     where);
         }
     }
 
     /**
-     * Has all tasks begin, unless too many block, and does not wait for those that do. Later tasks run too, but may wait
-     * for one that blocks. Idempotent; a task may call it.
+     * Starts all queued tasks, unless too many block, without waiting for blocked ones. Later tasks still run, but may queue
+     * behind a blocked one. Idempotent; may be called from a task.
      */
     void close() {
         queue.stop();
@@ -169,22 +169,22 @@ final class CallbackThreads implements Executor {
             pauseBriefly();
             hopeless = isStuck() && !queueShrinks();
         }
-        if (!queue.awaitEnd(SystemRuntime.now() + LAST_WAIT_NANOS)) {
-            look();
+        if (!queue.awaitTermination(SystemRuntime.now() + LAST_WAIT_NANOS)) {
+            replaceBlockedThread();
             warn(SystemRuntime.now(), 0);
         }
     }
 
     private boolean hasThreadBetweenTasks() {
-        return queue.seats().stream().anyMatch(seat -> seat.task() == null);
+        return queue.workers().stream().anyMatch(worker -> worker.task() == null);
     }
 
     private synchronized boolean isStuck() {
-        look();
+        replaceBlockedThread();
         return full || queue.isStarved();
     }
 
-    /** Tells tasks that block from those that are slow, or that the machine has paused. One look cannot. */
+    /** Distinguishes blocked tasks from slow or descheduled ones, which a single check cannot. */
     private boolean queueShrinks() {
         int waiting = queue.waiting();
         long end = SystemRuntime.now() + STALL_NANOS;
@@ -198,7 +198,7 @@ final class CallbackThreads implements Executor {
     }
 
     private void pauseBriefly() {
-        queue.awaitEnd(SystemRuntime.now() + SHORTEST_LOOK_MS * 1_000_000);
+        queue.awaitTermination(SystemRuntime.now() + MIN_CHECK_INTERVAL_MS * 1_000_000);
     }
 
     TaskQueue queue() {

@@ -3,12 +3,15 @@ package org.tallystick.internal.runtime;
 import java.time.Duration;
 import java.time.Instant;
 
-/** A wait by a clock that may jump. */
-public record ClockPause(Instant since, Duration length) {
-    public static final ClockPause NONE = new ClockPause(Instant.EPOCH, Duration.ZERO);
+/** A delay measured on a wall clock, which may jump. */
+public record WallClockDelay(Instant since, Duration length) {
+    public static final WallClockDelay NONE = new WallClockDelay(Instant.EPOCH, Duration.ZERO);
 
-    /** A clock that was set back by more than the length ends the wait too, instead of prolonging it without bound. */
-    public boolean isOver(Instant now) {
+    /**
+     * Returns whether the delay has elapsed. Setting the clock back by more than its length also ends it, so the wait stays
+     * bounded.
+     */
+    public boolean hasElapsed(Instant now) {
         return Duration.between(since, now).abs().compareTo(length) >= 0;
     }
 }

@@ -12,11 +12,11 @@ import org.slf4j.LoggerFactory;
 import org.tallystick.model.SafeText;
 
 /**
- * Logs the faults of requests. A client that has found one, such as a query that throws or a database that is away, can repeat it a
- * hundred times a second. So each kind of fault is logged once a minute, and a flood of one kind hides no other. The repeats have
- * the level DEBUG. Thread-safe.
+ * Rate-limited log for request errors. A client can repeat an error, such as a failing query or an unavailable database, a
+ * hundred times per second. Each kind of error is therefore logged once per minute, so a flood of one kind hides no other.
+ * Repeats are logged at DEBUG. Thread-safe.
  */
-public final class FaultLog {
+public final class ThrottledErrorLog {
     static final Duration INTERVAL = Duration.ofMinutes(1);
 
     /** Further kinds count as one. */
@@ -24,10 +24,10 @@ public final class FaultLog {
 
     private static final String OTHER_KINDS = "";
 
-    /** The depth to which causes are followed; they can form a ring. */
+    /** Maximum depth of the cause chain, which can be cyclic. */
     private static final int MAX_CAUSES = 8;
 
-    /** The top frames that tell kinds apart. The first ones are often those of the JDK. */
+    /** Number of top stack frames that identify a kind. The first ones are often in the JDK. */
     private static final int FRAMES = 4;
 
     private final LongSupplier nanoTime;
@@ -37,47 +37,47 @@ public final class FaultLog {
 
     private static final class LastEntry {
         final long atNanos;
-        long leftOutSince;
+        long suppressedCount;
 
         LastEntry(long atNanos) {
             this.atNanos = atNanos;
         }
     }
 
-    FaultLog(LongSupplier nanoTime, BiConsumer<String, Throwable> warn, BiConsumer<String, Throwable> debug) {
+    ThrottledErrorLog(LongSupplier nanoTime, BiConsumer<String, Throwable> warn, BiConsumer<String, Throwable> debug) {
         this.nanoTime = nanoTime;
         this.warn = warn;
         this.debug = debug;
     }
 
-    /** Writes to the logger of a class, by the operating system's time. */
-    public static FaultLog of(Class<?> owner) {
+    /** Creates a log for a class's logger, using the system clock. */
+    public static ThrottledErrorLog of(Class<?> owner) {
         return of(owner, SystemRuntime::now);
     }
 
     /** Writes to the logger of a class. */
-    public static FaultLog of(Class<?> owner, LongSupplier nanoTime) {
+    public static ThrottledErrorLog of(Class<?> owner, LongSupplier nanoTime) {
         Logger log = LoggerFactory.getLogger(owner);
-        return new FaultLog(nanoTime, log::warn, log::debug);
+        return new ThrottledErrorLog(nanoTime, log::warn, log::debug);
     }
 
-    /** Logs a stack trace. Kinds differ by the event, which no client may choose, and by where the fault began. */
-    public void add(String event, Throwable fault) {
-        Throwable shown = SafeText.thrown(fault);
+    /** Logs a stack trace. The kind is determined by the event, which must not be client-controlled, and by the error's origin. */
+    public void add(String event, Throwable error) {
+        Throwable shown = SafeText.thrown(error);
         lineIfDue(event + kindOf(shown), event)
                 .ifPresentOrElse(line -> warn.accept(line, shown), () -> debug.accept(event, shown));
     }
 
-    /** Logs one line. Kinds differ by the event, which no client may choose; the detail may be any text. */
+    /** Logs one line. The kind is determined by the event, which must not be client-controlled; the detail may be any text. */
     public void add(String event, String detail) {
         String ending = ": " + SafeText.line(detail);
         lineIfDue(event, event)
                 .ifPresentOrElse(line -> warn.accept(line + ending, null), () -> debug.accept(event + ending, null));
     }
 
-    /** Where the first cause was thrown. Its message does not count, since a client may choose that. */
-    private static String kindOf(Throwable fault) {
-        Throwable first = fault;
+    /** Returns where the root cause was thrown. Its message is ignored, since a client may control it. */
+    private static String kindOf(Throwable error) {
+        Throwable first = error;
         for (int depth = 0; depth < MAX_CAUSES && first.getCause() != null; depth++) {
             first = first.getCause();
         }
@@ -90,11 +90,11 @@ public final class FaultLog {
         String counted = byKind.size() < MAX_KINDS || byKind.containsKey(kind) ? kind : OTHER_KINDS;
         LastEntry last = byKind.get(counted);
         if (last != null && now - last.atNanos < INTERVAL.toNanos()) {
-            last.leftOutSince++;
+            last.suppressedCount++;
             return Optional.empty();
         }
         byKind.put(counted, new LastEntry(now));
-        long leftOut = last == null ? 0 : last.leftOutSince;
-        return Optional.of(leftOut == 0 ? event : event + " (and " + leftOut + " times since the last such entry)");
+        long suppressed = last == null ? 0 : last.suppressedCount;
+        return Optional.of(suppressed == 0 ? event : event + " (and " + suppressed + " times since the last such entry)");
     }
 }

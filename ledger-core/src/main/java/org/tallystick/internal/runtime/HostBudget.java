@@ -11,26 +11,30 @@ import java.util.function.ToLongFunction;
 import org.tallystick.model.LedgerException;
 
 /**
- * The threads, processor time and memory of a host, which its {@link Tenant}s share. Safe for use by several threads.
+ * The threads, CPU time and memory that a host's {@link Tenant}s share. Thread-safe.
  *
- * <p>The threads are divided into four equal quotas, so that a full one cannot cause a deadlock. Services wait for callbacks, and
- * callbacks wait for the node, whose tasks wait for the disk only. The fourth quota is for callbacks that have blocked.
+ * <p>Threads are divided into four equal bulkheads, so that exhausting one cannot cause a deadlock. Services wait for
+ * callbacks, callbacks wait for the node, and the node's tasks wait only for the disk. The fourth quota is for blocked
+ * callbacks.
  */
 public final class HostBudget implements AutoCloseable {
     private static final int QUOTAS = 4;
 
-    /** Enough for the periodic tasks of some hundreds of idle tenants, which then start no thread. */
+    /** Enough to run the periodic tasks of a few hundred idle tenants without starting threads. */
     private static final int CORE_THREADS = 8;
 
-    /** Callbacks may block for ever, and all tenants may run the same application. So each gets a smaller part of these. */
-    private static final int PART_OF_BLOCKED = 4;
+    /**
+     * Callbacks may block indefinitely, and all tenants may run the same application, so each gets a smaller fraction of this
+     * quota.
+     */
+    private static final int BLOCKED_QUOTA_DIVISOR = 4;
 
-    final HostThreads threads;
-    final ThreadQuota ofNodes;
-    final ThreadQuota ofCallbacks;
-    final ThreadQuota ofServices;
-    final ThreadQuota ofBlocked;
-    final ProcessorShares shares;
+    final HostThreadPool threads;
+    final ThreadQuota nodeQuota;
+    final ThreadQuota callbackQuota;
+    final ThreadQuota serviceQuota;
+    final ThreadQuota blockedQuota;
+    final CpuFairShares shares;
     final LongSupplier clock;
     final int processors;
     final boolean isShared;
@@ -42,8 +46,8 @@ public final class HostBudget implements AutoCloseable {
     private final long memoryBytes;
 
     /**
-     * @param clock nanoseconds, by which tenants become idle and shares are settled
-     * @param threadClock the processor time of a thread; null for a budget with only one tenant
+     * @param clock nanosecond clock for idle detection and fair-share accounting
+     * @param threadClock returns a thread's CPU time; null for a single-tenant budget
      */
     HostBudget(
             String name,
@@ -52,29 +56,29 @@ public final class HostBudget implements AutoCloseable {
             long memoryBytes,
             LongSupplier clock,
             ToLongFunction<Thread> threadClock) {
-        this.threads = new HostThreads(name, threadClock == null ? 0 : CORE_THREADS);
-        this.ofNodes = new ThreadQuota(maxThreads / QUOTAS, 1);
-        this.ofCallbacks = new ThreadQuota(maxThreads / QUOTAS, 1);
-        this.ofServices = new ThreadQuota(maxThreads / QUOTAS, 1);
-        this.ofBlocked = new ThreadQuota(maxThreads / QUOTAS, PART_OF_BLOCKED);
-        this.shares = new ProcessorShares(processors, clock, threadClock);
+        this.threads = new HostThreadPool(name, threadClock == null ? 0 : CORE_THREADS);
+        this.nodeQuota = new ThreadQuota(maxThreads / QUOTAS, 1);
+        this.callbackQuota = new ThreadQuota(maxThreads / QUOTAS, 1);
+        this.serviceQuota = new ThreadQuota(maxThreads / QUOTAS, 1);
+        this.blockedQuota = new ThreadQuota(maxThreads / QUOTAS, BLOCKED_QUOTA_DIVISOR);
+        this.shares = new CpuFairShares(processors, clock, threadClock);
         this.clock = clock;
         this.processors = processors;
         this.isShared = threadClock != null;
         this.memoryBytes = memoryBytes;
     }
 
-    /** A budget for any number of tenants. Throws {@link LedgerException} if the JVM does not tell the time of threads. */
+    /** Creates a multi-tenant budget. Throws {@link LedgerException} if the JVM cannot measure thread CPU time. */
     public static HostBudget shared(int processors, int maxThreads, long memoryBytes) {
         return shared(processors, maxThreads, memoryBytes, SystemRuntime::now);
     }
 
-    /** The same with another clock for idleness and shares, in nanoseconds. */
+    /** Creates a multi-tenant budget with a custom nanosecond clock for idle detection and fair shares. */
     public static HostBudget shared(int processors, int maxThreads, long memoryBytes, LongSupplier clock) {
         return new HostBudget("tallystick-host", processors, maxThreads, memoryBytes, clock, threadClock());
     }
 
-    /** The budget of a runtime that shares with no other. It sets no limit and measures nothing. */
+    /** Creates the budget of a dedicated runtime, without limits or metering. */
     static HostBudget unshared(String name) {
         int processors = Runtime.getRuntime().availableProcessors();
         return new HostBudget(name, processors, Integer.MAX_VALUE, Long.MAX_VALUE, SystemRuntime::now, null);
@@ -83,15 +87,15 @@ public final class HostBudget implements AutoCloseable {
     private static ToLongFunction<Thread> threadClock() {
         ThreadMXBean bean = ManagementFactory.getThreadMXBean();
         if (!bean.isThreadCpuTimeSupported() || !bean.isThreadCpuTimeEnabled()) {
-            throw new LedgerException("a host divides processor time, and this JVM does not measure that of threads;"
-                    + " use another JVM, or open each ledger without a host");
+            throw new LedgerException("a shared host requires thread CPU time measurement, which this JVM does not support; use"
+ + " another JVM, or open each ledger without a host");
         }
         return thread -> thread.equals(Thread.currentThread())
                 ? bean.getCurrentThreadCpuTime()
                 : bean.getThreadCpuTime(thread.getId());
     }
 
-    /** Adds a tenant, until that is closed. */
+    /** Adds a tenant, which is removed when it is closed. */
     public Tenant newTenant() {
         Tenant tenant = new Tenant(this);
         tenants.add(tenant);
@@ -99,8 +103,9 @@ public final class HostBudget implements AutoCloseable {
     }
 
     /**
-     * The memory that a tenant may use, in bytes. The tenants that are not idle get equal parts. What others still hold beyond
-     * theirs, from a time when fewer were active, is not handed out again; but each gets half of a part of all tenants.
+     * Returns a tenant's memory limit in bytes. Active tenants get equal shares. Memory that others still hold above their
+     * share, from when fewer were active, is not reallocated; but each tenant gets at least half of an equal share among all
+     * tenants.
      */
     long memoryOf(Tenant tenant) {
         List<Tenant> active = new ArrayList<>();
@@ -123,15 +128,15 @@ public final class HostBudget implements AutoCloseable {
         return Math.max((memoryBytes - taken) / parts, memoryBytes / 2 / all);
     }
 
-    /** Notes a queue of a closed runtime, so that {@link #close} does not wait for tasks that it still runs. */
+    /** Marks a queue of a closed runtime as abandoned, so that {@link #close} does not wait for its tasks. */
     void abandon(TaskQueue queue) {
-        abandoned.removeIf(old -> old.seats().isEmpty());
-        if (!queue.seats().isEmpty()) {
+        abandoned.removeIf(old -> old.workers().isEmpty());
+        if (!queue.workers().isEmpty()) {
             abandoned.add(queue);
         }
     }
 
-    /** Ends the threads, after the runtimes have been closed. Idempotent. */
+    /** Stops the threads, after the runtimes have been closed. Idempotent. */
     @Override
     public void close() {
         threads.close(

@@ -12,33 +12,33 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.tallystick.internal.runtime.ThreadQuota.Holding;
+import org.tallystick.internal.runtime.ThreadQuota.Allocation;
 import org.tallystick.internal.runtime.ThreadQuota.Lease;
 import org.tallystick.model.SafeText;
 
 /**
- * The threads of a host, which it lends to {@link TaskQueue}s, and its timer. A thread starts when none is free, and ends when
- * it has been free for {@link #KEEP_ALIVE}; but a few stay, for the periodic tasks of idle tenants. Safe for use by several threads.
+ * A host's thread pool and timer. Threads are leased to {@link TaskQueue}s. A thread starts when none is idle, and terminates
+ * after being idle for {@link #KEEP_ALIVE}; a few core threads remain for the periodic tasks of idle tenants. Thread-safe.
  */
-final class HostThreads {
-    /** Not shorter: the caller that starts a thread, perhaps a shared I/O thread, waits until that has had a processor. */
+final class HostThreadPool {
+    /** Long, because starting a thread blocks the caller, possibly a shared I/O thread, until the new thread is scheduled. */
     private static final Duration KEEP_ALIVE = Duration.ofSeconds(8);
 
-    private static final Logger LOG = LoggerFactory.getLogger(HostThreads.class);
+    private static final Logger LOG = LoggerFactory.getLogger(HostThreadPool.class);
 
     private final String name;
     private final int coreSize;
     private final ScheduledThreadPoolExecutor timer;
     private final List<Thread> started = new ArrayList<>(); // guarded by this; some may have ended
-    private final Deque<Carrier> free = new ArrayDeque<>(); // guarded by this; the last came back last
+    private final Deque<Carrier> free = new ArrayDeque<>(); // guarded by this; most recently returned last
     private int carriers; // guarded by this
     private volatile boolean closed; // written under this
 
     /**
-     * @param name the first part of the names of the timer, and of threads that are not lent
-     * @param coreSize the first leases each start a thread until there are this many, and this many stay until the close
+     * @param name the name prefix of the timer and of idle threads
+     * @param coreSize the number of core threads, which the first leases start and which remain until the pool is closed
      */
-    HostThreads(String name, int coreSize) {
+    HostThreadPool(String name, int coreSize) {
         this.coreSize = coreSize;
         this.name = name;
         timer = new ScheduledThreadPoolExecutor(
@@ -47,7 +47,7 @@ final class HostThreads {
         timer.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
     }
 
-    /** Runs a task on the timer's thread, where it holds up the timers of all tenants. */
+    /** Schedules a task on the timer thread. While it runs, it delays the timers of all tenants. */
     Future<?> schedule(Duration delay, Runnable task) {
         return timer.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
     }
@@ -55,40 +55,40 @@ final class HostThreads {
     /** Runs the work of a lease as soon as its quota allows, also after {@link #close}. Throws if no thread can be started. */
     void lend(Lease lease) {
         synchronized (this) {
-            if (!lease.holding.takeOrWait(lease)) {
+            if (!lease.allocation.acquireOrQueue(lease)) {
                 return;
             }
         }
         boolean begun = false;
         try {
-            begin(lease);
+            startLease(lease);
             begun = true;
         } finally {
             if (!begun) {
-                release(lease).forEach(this::beginAdmitted);
+                release(lease).forEach(this::startAdmitted);
             }
         }
     }
 
-    /** Counts a lease that is running towards another holding; false if that has no room. */
-    boolean transfer(Lease lease, Holding to) {
+    /** Transfers a running lease to another allocation; false if that has no capacity. */
+    boolean transfer(Lease lease, Allocation to) {
         List<Lease> admitted;
         synchronized (this) {
-            if (!to.tryTake()) {
+            if (!to.tryAcquire()) {
                 return false;
             }
             admitted = release(lease);
-            lease.holding = to;
+            lease.allocation = to;
         }
-        admitted.forEach(this::beginAdmitted);
+        admitted.forEach(this::startAdmitted);
         return true;
     }
 
     private synchronized List<Lease> release(Lease lease) {
-        return lease.holding.release();
+        return lease.allocation.release();
     }
 
-    private void begin(Lease lease) {
+    private void startLease(Lease lease) {
         Carrier carrier;
         synchronized (this) {
             carrier = carriers < coreSize ? null : free.pollLast();
@@ -112,21 +112,21 @@ final class HostThreads {
         }
     }
 
-    /** The lease has waited, so there is no caller to tell of a failure. */
-    private void beginAdmitted(Lease lease) {
+    /** The lease was queued, so there is no caller to report a failure to. */
+    private void startAdmitted(Lease lease) {
         try {
-            begin(lease);
+            startLease(lease);
         } catch (OutOfMemoryError e) {
-            LOG.error("no thread can be started; it is tried again", e);
-            var unused = schedule(KEEP_ALIVE, () -> beginAdmitted(lease));
+            LOG.error("cannot start a thread; retrying", e);
+            var unused = schedule(KEEP_ALIVE, () -> startAdmitted(lease));
         }
     }
 
     private synchronized Thread newThread(String role, Runnable body) {
         Thread thread = new Thread(null, body, name + "/" + role, 0, /* inheritThreadLocals= */ false);
         thread.setDaemon(true);
-        thread.setContextClassLoader(HostThreads.class.getClassLoader());
-        thread.setUncaughtExceptionHandler(HostThreads::report);
+        thread.setContextClassLoader(HostThreadPool.class.getClassLoader());
+        thread.setUncaughtExceptionHandler(HostThreadPool::report);
         started.removeIf(old -> old.getState() == Thread.State.TERMINATED);
         started.add(thread);
         return thread;
@@ -136,7 +136,7 @@ final class HostThreads {
         LOG.error("uncaught exception on thread {}", thread.getName(), SafeText.thrown(thrown));
     }
 
-    /** One thread, which carries one lease after another. */
+    /** A pool thread, which runs leases sequentially. */
     private final class Carrier implements Runnable {
         private final Thread thread = newThread("free", this);
         private volatile Lease next;
@@ -148,11 +148,11 @@ final class HostThreads {
         @Override
         public void run() {
             do {
-                carry();
+                runLease();
             } while (awaitLease());
         }
 
-        private void carry() {
+        private void runLease() {
             Lease lease = next;
             next = null;
             try {
@@ -161,11 +161,11 @@ final class HostThreads {
                 report(thread, e);
             } finally {
                 List<Lease> admitted;
-                synchronized (HostThreads.this) {
+                synchronized (HostThreadPool.this) {
                     admitted = release(lease);
                     free.add(this);
                 }
-                admitted.forEach(HostThreads.this::beginAdmitted);
+                admitted.forEach(HostThreadPool.this::startAdmitted);
             }
         }
 
@@ -175,7 +175,7 @@ final class HostThreads {
                 if (next != null) {
                     return true;
                 }
-                synchronized (HostThreads.this) {
+                synchronized (HostThreadPool.this) {
                     if (next == null && (closed || carriers > coreSize)) {
                         free.remove(this);
                         carriers--;
@@ -197,9 +197,9 @@ final class HostThreads {
     }
 
     /**
-     * Drops what is scheduled, and waits for the end of the threads. Idempotent.
+     * Cancels scheduled tasks, and waits for the threads to terminate. Idempotent.
      *
-     * @param blocked threads whose tasks have not returned; these end later, as does the calling thread
+     * @param blocked threads whose tasks have not returned; these and the calling thread terminate later
      */
     void close(List<Thread> blocked) {
         timer.shutdown(); // outside the lock, which the timer takes to start its thread
@@ -211,6 +211,6 @@ final class HostThreads {
         }
         ending.removeAll(blocked);
         ending.remove(Thread.currentThread());
-        SystemRuntime.joinAll(ending, SystemRuntime.INTERRUPTED);
+        SystemRuntime.joinAll(ending, SystemRuntime.INTERRUPT_TIMEOUT);
     }
 }

@@ -2,16 +2,16 @@ package org.tallystick.internal.runtime;
 
 import org.tallystick.model.LedgerException;
 
-/** Ends what was asked of a node that had stopped for lack of code, and now goes on. Nothing has failed: ask again. */
+/** Fails requests to a node that had stopped for missing code and is now resuming. The request can be retried. */
 public final class NodeResumingException extends LedgerException {
     private static final long serialVersionUID = 1L;
 
     public NodeResumingException() {
-        super("the node resumes after it lacked code; ask again in a moment");
+        super("the node is resuming after missing code; retry shortly");
     }
 
-    /** Whether something thrown is this exception, or wraps it. */
-    public static boolean isBehind(Throwable thrown) {
+    /** Returns whether a throwable is, or wraps, this exception. */
+    public static boolean isCauseOf(Throwable thrown) {
         return thrown instanceof NodeResumingException || thrown.getCause() instanceof NodeResumingException;
     }
 }

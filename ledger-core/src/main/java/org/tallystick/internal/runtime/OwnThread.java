@@ -7,17 +7,17 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Runs blocking work that the host asks for on a thread that ends with it. An interrupt of the host's thread does not reach
- * it, and what native libraries keep for a thread does not stay on one of the host's, where it would hold them in memory.
+ * Runs blocking work for the host application on a short-lived dedicated thread. This shields the work from interrupts, and
+ * keeps the thread-local data of native libraries off the application's threads, where it would prevent unloading them.
  */
-public final class OwnThread {
-    private static final Duration ALWAYS = Duration.ofDays(36_500);
+public final class DedicatedThread {
+    private static final Duration NO_TIMEOUT = Duration.ofDays(36_500);
 
-    private OwnThread() {}
+    private DedicatedThread() {}
 
     /**
-     * Runs the work and waits for its end, however long that takes; the interrupt flag stays as it is. What the work throws is
-     * thrown here, with the caller's stack below its own.
+     * Runs the work and waits uninterruptibly, preserving the interrupt flag. Exceptions are rethrown with the caller's stack
+     * trace appended.
      */
     public static <T> T call(String name, Supplier<T> work) {
         CompletableFuture<T> result = new CompletableFuture<>();
@@ -32,7 +32,7 @@ public final class OwnThread {
                 "tallystick-" + name);
         thread.setDaemon(true);
         thread.start();
-        SystemRuntime.joinAll(List.of(thread), ALWAYS);
+        SystemRuntime.joinAll(List.of(thread), NO_TIMEOUT);
         Throwable thrown = result.handle((value, fault) -> fault).join();
         if (thrown == null) {
             return result.join();

@@ -8,51 +8,50 @@ import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
 
 /**
- * Divides processor time among the tenants of a host. Safe for use by several threads.
+ * Fair-share CPU throttling among a host's tenants. Thread-safe.
  *
- * <p>The operating system schedules the threads, and would give a tenant with more busy threads more time. So each tenant has an
- * allowance, and one that has overdrawn it rests between its tasks. The allowance is the larger of two rates:
+ * <p>The operating system would give more CPU time to a tenant with more busy threads. Each tenant therefore has an allowance,
+ * and is throttled between tasks when it exceeds it. The allowance is the larger of two rates:
  *
  * <ul>
- *   <li>its max-min fair share of what the busy tenants use together, with a quarter on top;
- *   <li>the processors for which no thread of another tenant is ready to run, unless the machine is saturated.
+ * <li>its max-min fair share of the busy tenants' total usage, plus 25%;
+ * <li>the CPUs for which no other tenant has a runnable thread, unless the machine is saturated.
  * </ul>
  *
- * <p>How long threads are ready to run follows from the <i>stretch</i>: the time that tasks which never block take, divided by the
- * processor time that they use. So the load of other processes counts, and a wait for the disk does not. Rates are in processors,
- * averaged over about a second.
+ * <p>Runnable time is estimated from the <i>stretch</i>: the elapsed time of non-blocking tasks divided by their CPU time. Load
+ * from other processes therefore counts, but disk waits do not. Rates are in CPUs, averaged over about a second.
  */
-final class ProcessorShares {
+final class CpuFairShares {
     private static final long PERIOD_NANOS = 50_000_000;
     private static final double AVERAGE_NANOS = 1e9;
 
-    /** A tenant may be this far ahead of its allowance, so that a single block or query is not slowed. */
+    /** Burst allowance, so that a single block or query is not throttled. */
     private static final long BURST_NANOS = 50_000_000;
 
     private static final long MAX_DEBT_NANOS = 1_000_000_000;
     private static final double MIN_ALLOWANCE = 0.002;
 
-    /** Without it, tenants with equal use would hold each other at whatever they use now. */
+    /** Without headroom, tenants with equal usage would cap each other at their current rate. */
     private static final double HEADROOM = 1.25;
 
-    /** A tenant is busy when it has a thread that is ready to run for this part of the time. */
+    /** A tenant is busy if it has a runnable thread for this fraction of the time. */
     private static final double BUSY = 0.01;
 
-    /** A tenant that waits for processors is taken to want at most this many times what it gets. */
+    /** The demand of a CPU-starved tenant is estimated as at most this multiple of its usage. */
     private static final double MAX_DEMAND = 4;
 
     /**
-     * At this stretch no processor counts as spare, and above half of it ever less. The other tenants may have few threads ready
-     * only because they wait for peers, which a flood slows down too.
+     * At this stretch no CPU counts as spare; spare capacity tapers off from half of it. Other tenants may have few runnable
+     * threads only because they wait for peers, which a flood also slows down.
      */
     private static final double SATURATED = 6;
 
     private static final long MAX_STRETCH = 64;
 
-    /** Draws the stretch towards 1 when there are few measurements. */
+    /** Biases the stretch towards 1 when there are few samples. */
     private static final double PRIOR_RATE = 1e-4;
 
-    /** Each queue may use one of this many parts of the allowance, whatever the tenant's other queues have used. */
+    /** Each queue is guaranteed the allowance divided by this value, regardless of the tenant's other queues. */
     private static final int QUEUE_PARTS = 8;
 
     private final int processors;
@@ -64,10 +63,10 @@ final class ProcessorShares {
     private final AtomicLong settledAt;
 
     /**
-     * @param clock nanoseconds that never go back
-     * @param threadClock the processor time of a thread in nanoseconds; null if nothing is measured, and no tenant ever rests
+     * @param clock a monotonic clock in nanoseconds
+     * @param threadClock returns a thread's CPU time in nanoseconds; null disables metering and throttling
      */
-    ProcessorShares(int processors, LongSupplier clock, ToLongFunction<Thread> threadClock) {
+    CpuFairShares(int processors, LongSupplier clock, ToLongFunction<Thread> threadClock) {
         this.processors = processors;
         this.clock = clock;
         this.threadClock = threadClock;
@@ -77,10 +76,10 @@ final class ProcessorShares {
     /** A sum of nanoseconds, and its moving average. */
     private static final class Rate {
         final AtomicLong total = new AtomicLong();
-        volatile long settled; // written under the lock of the shares, as the average
+        volatile long settled; // this and the average are written under the outer lock
         double average;
 
-        /** Ends a period, and returns what was added in it. */
+        /** Closes a period, and returns the amount added in it. */
         long settle(long period) {
             long now = total.get();
             long added = now - settled;
@@ -90,11 +89,11 @@ final class ProcessorShares {
         }
     }
 
-    /** The processor time of one tenant. */
+    /** One tenant's CPU time accounting. */
     final class Share implements AutoCloseable {
         private final Rate used = new Rate();
         private volatile long overdrawnNanos;
-        private volatile long debt; // written under the lock of the shares, as what follows
+        private volatile long debt; // this and the following fields are written under the outer lock
         private volatile long earned; // the sum of its allowances
         private volatile long credit; // the burst, and the allowance for the present period
         private volatile boolean limited; // whether other tenants are busy
@@ -107,7 +106,7 @@ final class ProcessorShares {
             return used.total.get();
         }
 
-        /** For how long the tenant has been beyond its allowance, in all. */
+        /** Returns the total time for which the tenant has exceeded its allowance. */
         long overdrawnNanos() {
             return overdrawnNanos;
         }
@@ -118,7 +117,7 @@ final class ProcessorShares {
 
         @Override
         public void close() {
-            synchronized (ProcessorShares.this) { // or a settlement under way would limit it again, for good
+            synchronized (CpuFairShares.this) { // or a concurrent settlement would limit it again permanently
                 shares.remove(this);
                 limited = false;
             }
@@ -126,8 +125,8 @@ final class ProcessorShares {
     }
 
     /**
-     * The part of a share that one queue uses. Of an overdrawn tenant, the queues that use much rest long, and those that use
-     * little, such as that of consensus, hardly rest.
+     * One queue's usage of a share. In an overdrawn tenant, heavy queues are throttled for long, and light ones, such as
+     * consensus, hardly at all.
      */
     final class Account {
         private final Share share;
@@ -157,14 +156,14 @@ final class ProcessorShares {
             paidAt.updateAndGet(before -> isOverdrawn ? Math.max(before, earned) + cost : earned);
         }
 
-        /** Notes that work which never blocks has used some processor time, and how long that took. */
-        void noteStretch(long usedNanos, long elapsedNanos) {
+        /** Records the CPU time and elapsed time of non-blocking work. */
+        void recordStretch(long usedNanos, long elapsedNanos) {
             computed.total.addAndGet(usedNanos);
             elapsed.total.addAndGet(Math.min(elapsedNanos, MAX_STRETCH * usedNanos));
         }
 
-        /** Whether the queue should begin no task now. */
-        boolean mustRest() {
+        /** Returns whether the queue must delay its next task. */
+        boolean isThrottled() {
             if (!share.isOverdrawn()) {
                 return false;
             }
@@ -179,7 +178,7 @@ final class ProcessorShares {
         return share;
     }
 
-    /** Those who use time or wait for it end the periods, so an idle host needs no timer. */
+    /** Periods are closed by the threads that use or wait for CPU time, so an idle host needs no timer. */
     private void settleIfDue() {
         long before = settledAt.get();
         long period = clock.getAsLong() - before;
@@ -220,12 +219,12 @@ final class ProcessorShares {
         }
     }
 
-    /** The processors that a busy tenant keeps from the others: its threads that are ready to run, but at most half of all. */
+    /** Returns the CPUs that a busy tenant withholds from the others: its runnable threads, up to half of all CPUs. */
     private double claim(double rate, double stretch) {
         return Math.min(processors / 2.0, rate * stretch);
     }
 
-    /** What each gets of the sum of some rates, given in ascending order, when those that want less have been served. */
+    /** Returns the max-min fair share of the sum of the given ascending rates. */
     private static double fairShare(double[] rates, double demand) {
         double left = 0;
         for (double rate : rates) {

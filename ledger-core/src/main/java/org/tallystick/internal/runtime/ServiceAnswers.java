@@ -8,35 +8,35 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.tallystick.model.LedgerException;
 
-/** Lets the thread of a service wait for its node. */
-public final class ServiceAnswers {
-    /** Longer than a call is valid. */
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+/** Blocking waits, with timeouts, on a node's futures from service threads. */
+public final class ServiceFutures {
+    /** Longer than a call's validity period. */
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-    private ServiceAnswers() {}
+    private ServiceFutures() {}
 
-    /** The answer. Throws {@link LedgerException} if it is a failure, or does not come. */
-    public static <T> T await(CompletableFuture<T> answer) throws InterruptedException {
+    /** Waits for the result. Throws {@link LedgerException} on failure or timeout. */
+    public static <T> T await(CompletableFuture<T> future) throws InterruptedException {
         try {
-            return answer.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+            return future.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         } catch (ExecutionException e) {
             throw new LedgerException(e.getCause().getMessage(), e.getCause());
         } catch (TimeoutException e) {
-            throw new LedgerException("the node has not answered in " + PATIENCE.toSeconds() + " s", e);
+            throw new LedgerException("the node has not responded in " + TIMEOUT.toSeconds() + " s", e);
         }
     }
 
     /**
-     * As {@code answer.orTimeout(limit).join()}, but without the JDK's shared timer. Its thread never ends, and keeps the class loader
-     * of its first caller. An interrupt ends the wait, and stays set.
+     * Like {@code future.orTimeout(limit).join()}, but avoids the JDK's shared timer, whose thread never terminates and retains
+     * its first caller's class loader. An interrupt ends the wait, and the flag stays set.
      */
-    public static <T> T join(CompletableFuture<T> answer, Duration limit) {
+    public static <T> T join(CompletableFuture<T> future, Duration limit) {
         try {
-            return answer.get(limit.toNanos(), TimeUnit.NANOSECONDS);
+            return future.get(limit.toNanos(), TimeUnit.NANOSECONDS);
         } catch (ExecutionException e) {
             throw new CompletionException(e.getCause());
         } catch (TimeoutException e) {
-            throw new CompletionException(new TimeoutException("no answer in " + limit.toMillis() + " ms"));
+            throw new CompletionException(new TimeoutException("no response in " + limit.toMillis() + " ms"));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new CompletionException(e);

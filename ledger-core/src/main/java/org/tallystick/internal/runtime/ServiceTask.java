@@ -11,18 +11,18 @@ import org.slf4j.LoggerFactory;
 import org.tallystick.model.SafeText;
 
 /**
- * Work of a service in steps, each of which can be repeated. One that fails is tried again after a pause that doubles, without end. One thread
- * takes the steps; any may call the other methods.
+ * A service's background task, made of idempotent steps. A failed step is retried indefinitely with exponential backoff. One
+ * thread runs the steps; the other methods may be called from any thread.
  */
 public abstract class ServiceTask {
-    public static final Duration MAX_RETRY = Duration.ofMinutes(1);
+    public static final Duration MAX_BACKOFF = Duration.ofMinutes(1);
 
     private static final Logger LOG = LoggerFactory.getLogger(ServiceTask.class);
-    private static final Duration FIRST_RETRY = Duration.ofSeconds(1);
-    private static final int MAX_PROBLEM = 300;
+    private static final Duration INITIAL_BACKOFF = Duration.ofSeconds(1);
+    private static final int MAX_PROBLEM_LENGTH = 300;
 
     private final InstantSource clock;
-    private volatile ClockPause retry = ClockPause.NONE;
+    private volatile WallClockDelay retry = WallClockDelay.NONE;
     private volatile Optional<String> problem = Optional.empty();
     private volatile long failures;
 
@@ -30,38 +30,38 @@ public abstract class ServiceTask {
         this.clock = clock;
     }
 
-    /** Takes one step, if there is one to take, and says whether it did. */
+    /** Runs one step if there is work, and returns whether it did. */
     protected abstract boolean step() throws IOException, InterruptedException;
 
-    /** The sentences for health about a step that has failed. */
+    /** Returns the health warning for a failed step. */
     protected abstract String describe(String problem);
 
-    /** Takes a step unless the last has failed too recently; says whether that changed anything. */
+    /** Runs a step unless backing off after a failure; returns whether it made progress. */
     public final boolean attempt() throws InterruptedException {
-        Instant began = clock.instant();
-        if (!retry.isOver(began)) {
+        Instant startedAt = clock.instant();
+        if (!retry.hasElapsed(startedAt)) {
             return false;
         }
         try {
             boolean hasMoved = step();
-            retry = ClockPause.NONE;
+            retry = WallClockDelay.NONE;
             problem = Optional.empty();
             return hasMoved;
         } catch (IOException | RuntimeException | LinkageError | AssertionError | StackOverflowError e) {
             if (Thread.interrupted()) {
                 throw new InterruptedException();
             }
-            fail(e, began);
+            fail(e, startedAt);
             return false;
         }
     }
 
-    /** Lets the next attempt come at once. */
-    public void hurry() {
-        retry = ClockPause.NONE;
+    /** Cancels the backoff, so that the next attempt runs immediately. */
+    public void skipBackoff() {
+        retry = WallClockDelay.NONE;
     }
 
-    /** What needs an operator's attention. */
+    /** Returns the warnings that need an operator's attention. */
     public List<String> warnings(Instant now) {
         return problem.map(this::describe).stream().toList();
     }
@@ -74,16 +74,16 @@ public abstract class ServiceTask {
         return failures;
     }
 
-    @SuppressWarnings("NonAtomicVolatileUpdate") // one thread counts
-    private void fail(Throwable cause, Instant began) {
+    @SuppressWarnings("NonAtomicVolatileUpdate") // single writer
+    private void fail(Throwable cause, Instant startedAt) {
         String message = cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
-        String shown = SafeText.line(message.substring(0, Math.min(message.length(), MAX_PROBLEM)));
+        String shown = SafeText.line(message.substring(0, Math.min(message.length(), MAX_PROBLEM_LENGTH)));
         if (problem.isEmpty()) {
             LOG.warn("{}", describe(shown));
         }
         Duration doubled =
-                retry.length().isZero() ? FIRST_RETRY : retry.length().multipliedBy(2);
-        retry = new ClockPause(began, doubled.compareTo(MAX_RETRY) < 0 ? doubled : MAX_RETRY);
+                retry.length().isZero() ? INITIAL_BACKOFF : retry.length().multipliedBy(2);
+        retry = new WallClockDelay(startedAt, doubled.compareTo(MAX_BACKOFF) < 0 ? doubled : MAX_BACKOFF);
         failures++;
         problem = Optional.of(shown);
     }

@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
 import org.tallystick.model.LedgerException;
 import org.tallystick.spi.runtime.NodeRuntime;
 
-/** Gives each task an executor, so that one that blocks holds up neither the node nor another task. For any thread. */
+/** Runs each background task on its own executor, so that a blocked task delays neither the node nor other tasks. Thread-safe. */
 public final class ServiceThreads implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ServiceThreads.class);
 
@@ -21,8 +21,8 @@ public final class ServiceThreads implements AutoCloseable {
     private volatile boolean closed;
 
     /**
-     * Starts nothing yet. Each task attempts a step after {@code poll}, or later on an idle ledger, and at once when any task has
-     * taken one.
+     * Creates the runners without starting them. Each task attempts a step every {@code poll}, less often on an idle ledger,
+     * and immediately after any task has made progress.
      *
      * @param runtimes the ledger's {@code LedgerOperations.newRuntime}
      */
@@ -42,7 +42,7 @@ public final class ServiceThreads implements AutoCloseable {
         wake();
     }
 
-    /** Has all tasks attempt a step. */
+    /** Triggers an attempt of every task. */
     public void wake() {
         runners.forEach(Runner::wake);
     }
@@ -74,7 +74,7 @@ public final class ServiceThreads implements AutoCloseable {
             } catch (InterruptedException e) {
                 LOG.debug("a task was interrupted; it ends if it is closed", e);
             } catch (LedgerException e) {
-                LOG.debug("the node does not tell its time now", e);
+                LOG.debug("the node's time is currently unavailable", e);
             } finally {
                 nextPoll = runtime.scheduleRoutine(poll, this::wake);
             }

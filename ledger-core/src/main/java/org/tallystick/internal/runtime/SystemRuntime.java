@@ -15,44 +15,43 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.internal.runtime.TaskQueue.Kind;
-import org.tallystick.internal.runtime.ThreadQuota.Holding;
+import org.tallystick.internal.runtime.ThreadQuota.Allocation;
 import org.tallystick.model.SafeText;
 import org.tallystick.spi.runtime.NodeRuntime;
 
 /**
- * The operating system's clock, threads and random numbers. The executors are {@link TaskQueue}s on the threads of a host. A
- * runtime that no {@link Tenant} has made has a host of its own, which ends with it.
+ * The production runtime: the operating system's clock, threads and randomness. Executors are {@link TaskQueue}s on a host's
+ * threads. A runtime that no {@link Tenant} created has a dedicated host, which closes with it.
  *
- * <p>All threads are daemons, and start when they are first needed, so a runtime that was never used has none. While a thread
- * serves a runtime, it has the runtime's name and the context class loader of the thread that made the runtime. A task that throws is
- * logged and reported to the handler given, and its thread continues with the next task.
- * The queues in front of the executors have no limit of their own: a task cannot be rejected halfway, so a caller that adds
- * work bounds what it has under way.
+ * <p>All threads are daemons and start lazily, so an unused runtime has none. While a thread serves a runtime, it has the
+ * runtime's name and the context class loader of the thread that created the runtime. A task's exception is logged and passed
+ * to the handler, and the thread continues with the next task. The queues are unbounded, because work cannot be rejected
+ * halfway; callers must limit their own in-flight work.
  *
- * <p>{@link #close()} drops what is scheduled and runs what has been handed over. Tasks that have not ended after
- * {@link #DRAIN} are interrupted; after {@link #INTERRUPTED} more it gives up, and logs which thread is stuck in what.
- * It may be called from one of the runtime's own tasks. It does not wait for a thread that has called {@code System.exit}.
+ * <p>{@link #close()} cancels scheduled tasks and drains the submitted ones. Tasks still running after {@link #DRAIN_TIMEOUT}
+ * are interrupted; after a further {@link #INTERRUPT_TIMEOUT}, it logs the stuck threads with their stack traces and returns.
+ * It may be called from one of the runtime's own tasks, and does not wait for a thread that has called {@code System.exit}.
  */
 public final class SystemRuntime implements NodeRuntime {
     /** The operating system's wall clock. */
     public static final Clock CLOCK = Clock.systemUTC();
 
-    /** How long a close lets accepted tasks run before it interrupts them. */
-    public static final Duration DRAIN = Duration.ofSeconds(10);
+    /** How long closing lets submitted tasks run before it interrupts them. */
+    public static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(10);
 
-    /** How long a close waits for interrupted threads to end. */
-    public static final Duration INTERRUPTED = Duration.ofSeconds(5);
+    /** How long closing waits for interrupted threads to terminate. */
+    public static final Duration INTERRUPT_TIMEOUT = Duration.ofSeconds(5);
 
-    /** How many tasks of one executor for callbacks may block at a time; those behind them wait until one returns. */
+    /** Maximum number of concurrently blocked tasks per callback executor. Further tasks wait until one returns. */
     public static final int MAX_BLOCKED = 1_000;
 
-    private static final Duration BETWEEN_EXIT_CHECKS = Duration.ofMillis(100);
-    private static final long OVERDRAFT_PAUSE_NANOS = 50_000_000;
+    private static final Duration EXIT_CHECK_INTERVAL = Duration.ofMillis(100);
+    private static final long THROTTLE_NANOS = 50_000_000;
     private static final Logger LOG = LoggerFactory.getLogger(SystemRuntime.class);
 
     private final Tenant tenant;
-    private final Holding ofTasks;
-    private final Holding ofCallbacks;
+    private final Allocation taskThreads;
+    private final Allocation callbackThreads;
     private final TaskQueue.Owner owner;
     private final Thread.UncaughtExceptionHandler uncaught;
     private final Clock clock;
@@ -61,42 +60,42 @@ public final class SystemRuntime implements NodeRuntime {
     private final Object lock = new Object();
     private final List<TaskQueue> queues = new ArrayList<>(); // guarded by lock; without those for callbacks
     private final List<CallbackThreads> callbacks = new ArrayList<>(); // guarded by lock
-    private final Set<Alarm> alarms = ConcurrentHashMap.newKeySet();
+    private final Set<TimerEntry> timerEntries = ConcurrentHashMap.newKeySet();
     private final TaskQueue parallel;
     private final TaskQueue timer;
     private volatile boolean closed; // written under lock
 
     /**
-     * Makes a runtime with a host of its own; no thread starts yet.
+     * Creates a runtime with a dedicated host, without starting any thread.
      *
      * @param node the first part of every thread's name
      * @param uncaught receives everything that a task throws, on the thread that ran it; must not throw
      */
     public SystemRuntime(String node, Thread.UncaughtExceptionHandler uncaught) {
-        this(node, uncaught, CLOCK, DRAIN);
+        this(node, uncaught, CLOCK, DRAIN_TIMEOUT);
     }
 
-    /** The same with another wall clock, and another limit than {@link #DRAIN}. */
+    /** Creates a runtime with a custom wall clock, and a custom timeout instead of {@link #DRAIN_TIMEOUT}. */
     public SystemRuntime(String node, Thread.UncaughtExceptionHandler uncaught, Clock clock, Duration drain) {
         this(HostBudget.unshared(node).newTenant(), node, uncaught, clock, drain);
     }
 
     private SystemRuntime(
             Tenant alone, String node, Thread.UncaughtExceptionHandler uncaught, Clock clock, Duration drain) {
-        this(alone, alone.ofNode(), alone.ofNode(), node, uncaught, clock, drain);
+        this(alone, alone.nodeThreads(), alone.nodeThreads(), node, uncaught, clock, drain);
     }
 
     SystemRuntime(
             Tenant tenant,
-            Holding ofTasks,
-            Holding ofCallbacks,
+            Allocation taskThreads,
+            Allocation callbackThreads,
             String node,
             Thread.UncaughtExceptionHandler uncaught,
             Clock clock,
             Duration drain) {
         this.tenant = tenant;
-        this.ofTasks = ofTasks;
-        this.ofCallbacks = ofCallbacks;
+        this.taskThreads = taskThreads;
+        this.callbackThreads = callbackThreads;
         this.owner = new TaskQueue.Owner(tenant, node, Thread.currentThread().getContextClassLoader(), this::run);
         this.uncaught = uncaught;
         this.clock = clock;
@@ -136,7 +135,7 @@ public final class SystemRuntime implements NodeRuntime {
     }
 
     private TaskQueue newQueue(String name, Kind kind) {
-        TaskQueue queue = new TaskQueue(owner, name, kind, ofTasks);
+        TaskQueue queue = new TaskQueue(owner, name, kind, taskThreads);
         synchronized (lock) {
             queues.add(queue);
             if (closed) {
@@ -148,7 +147,7 @@ public final class SystemRuntime implements NodeRuntime {
 
     @Override
     public Executor callbacks(String name) {
-        TaskQueue queue = new TaskQueue(owner, name, Kind.CALLBACKS, ofCallbacks);
+        TaskQueue queue = new TaskQueue(owner, name, Kind.CALLBACKS, callbackThreads);
         CallbackThreads made = new CallbackThreads(tenant, queue, MAX_BLOCKED);
         synchronized (lock) {
             callbacks.add(made);
@@ -171,45 +170,45 @@ public final class SystemRuntime implements NodeRuntime {
 
     @Override
     public Scheduled schedule(Duration delay, Runnable task) {
-        Alarm alarm = new Alarm(task);
-        alarms.add(alarm);
+        TimerEntry entry = new TimerEntry(task);
+        timerEntries.add(entry);
         if (!closed) {
-            alarm.ringing = tenant.threads().schedule(delay, alarm::ring);
+            entry.timerFuture = tenant.threads().schedule(delay, entry::fire);
         }
         if (closed) {
-            alarm.cancel();
+            entry.cancel();
         }
-        return alarm;
+        return entry;
     }
 
-    /** A task on the host's timer. It is pending while it is among the {@link #alarms}. */
-    private final class Alarm implements Scheduled {
+    /** A task on the host's timer. It is pending while it is among the {@link #timerEntries}. */
+    private final class TimerEntry implements Scheduled {
         private final Runnable task;
-        private volatile Future<?> ringing;
+        private volatile Future<?> timerFuture;
 
-        Alarm(Runnable task) {
+        TimerEntry(Runnable task) {
             this.task = task;
         }
 
-        /** A shared timer runs no code of a tenant, which might wait for a lock that a hanging disk holds. */
-        void ring() {
+        /** A shared timer runs no tenant code, which might wait for a lock held during a hung disk access. */
+        void fire() {
             if (tenant.isShared()) {
                 timer.execute(this::runIfPending);
             } else {
-                timer.runHere(this::runIfPending);
+                timer.runInline(this::runIfPending);
             }
         }
 
         private void runIfPending() {
-            if (alarms.remove(this)) {
+            if (timerEntries.remove(this)) {
                 task.run();
             }
         }
 
         @Override
         public void cancel() {
-            alarms.remove(this);
-            Future<?> future = ringing;
+            timerEntries.remove(this);
+            Future<?> future = timerFuture;
             if (future != null) {
                 future.cancel(false);
             }
@@ -235,12 +234,12 @@ public final class SystemRuntime implements NodeRuntime {
 
     @Override
     public void charge(long nanos) {
-        tenant.outside().charge(nanos);
+        tenant.externalAccount().charge(nanos);
     }
 
     @Override
-    public long overdraftNanos() {
-        return tenant.outside().mustRest() ? OVERDRAFT_PAUSE_NANOS : 0;
+    public long throttleDelayNanos() {
+        return tenant.externalAccount().isThrottled() ? THROTTLE_NANOS : 0;
     }
 
     @Override
@@ -253,13 +252,13 @@ public final class SystemRuntime implements NodeRuntime {
             stopping = new ArrayList<>(queues);
         }
         stopping.forEach(TaskQueue::stop);
-        alarms.forEach(Alarm::cancel);
+        timerEntries.forEach(TimerEntry::cancel);
         if (again && stopping.stream().anyMatch(TaskQueue::isServedByCaller)) {
-            return; // two of our own threads that close at once must not wait for each other
+            return; // two of our own threads that close concurrently must not deadlock
         }
-        if (!awaitEnd(stopping, drain)) {
+        if (!awaitTermination(stopping, drain)) {
             stopping.forEach(TaskQueue::interrupt);
-            if (!awaitEnd(stopping, INTERRUPTED)) {
+            if (!awaitTermination(stopping, INTERRUPT_TIMEOUT)) {
                 stopping.forEach(queue -> queue.others().forEach(this::reportStuck));
             }
         }
@@ -272,11 +271,11 @@ public final class SystemRuntime implements NodeRuntime {
         tenant.closed(this, stopping);
     }
 
-    private static boolean awaitEnd(List<TaskQueue> stopped, Duration patience) {
-        long deadline = now() + patience.toNanos();
+    private static boolean awaitTermination(List<TaskQueue> stopped, Duration timeout) {
+        long deadline = now() + timeout.toNanos();
         boolean ended = true;
         for (TaskQueue queue : stopped) {
-            ended &= queue.awaitEnd(deadline);
+            ended &= queue.awaitTermination(deadline);
         }
         return ended;
     }
@@ -287,22 +286,22 @@ public final class SystemRuntime implements NodeRuntime {
         } catch (Throwable e) {
             try {
                 LOG.error("a task failed on {}", Thread.currentThread().getName(), SafeText.thrown(e));
-            } finally { // logging needs memory, which may be what is short
+            } finally { // logging needs memory, which may be exhausted
                 uncaught.uncaughtException(Thread.currentThread(), e);
             }
         }
     }
 
-    public static boolean joinAll(List<Thread> threads, Duration patience) {
-        long deadline = System.nanoTime() + patience.toNanos();
+    public static boolean joinAll(List<Thread> threads, Duration timeout) {
+        long deadline = System.nanoTime() + timeout.toNanos();
         boolean interrupted = false;
         for (Thread thread : threads) {
             long left = deadline - System.nanoTime();
             while (thread.isAlive() && left > 0) {
                 try {
-                    TimeUnit.NANOSECONDS.timedJoin(thread, Math.min(left, BETWEEN_EXIT_CHECKS.toNanos()));
+                    TimeUnit.NANOSECONDS.timedJoin(thread, Math.min(left, EXIT_CHECK_INTERVAL.toNanos()));
                 } catch (InterruptedException e) {
-                    interrupted = true; // closing must finish what it began; the interrupt is passed on below
+                    interrupted = true; // closing must complete; the interrupt is restored below
                 }
                 left = isExiting(thread) ? 0 : deadline - System.nanoTime();
             }

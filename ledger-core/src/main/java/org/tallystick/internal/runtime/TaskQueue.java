@@ -10,15 +10,14 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
-import org.tallystick.internal.runtime.ThreadQuota.Holding;
+import org.tallystick.internal.runtime.ThreadQuota.Allocation;
 import org.tallystick.internal.runtime.ThreadQuota.Lease;
 
 /**
- * An executor that borrows its threads from the {@link HostThreads}. Tasks begin in the order given. Safe for use by several
- * threads.
+ * An executor that leases its threads from the {@link HostThreadPool}. Tasks start in submission order. Thread-safe.
  *
- * <p>A queue that runs empty gives its thread back, unless it is busy: then the thread lingers for the next task, and a hand-over
- * takes no lock of the host. Between two tasks a thread rests while the tenant is over its {@linkplain ProcessorShares share}.
+ * <p>An empty queue releases its thread, unless it is busy: then the thread lingers for the next task, so the hand-off needs no
+ * host lock. A thread is throttled between tasks while the tenant exceeds its {@linkplain CpuFairShares fair share}.
  */
 final class TaskQueue implements Executor {
     /** How long the thread of a busy queue waits for the next task. Without other tenants it waits until the queue stops. */
@@ -27,21 +26,21 @@ final class TaskQueue implements Executor {
     /** A queue is busy when it has been empty for less than {@link #LINGER_NANOS} this many times in a row. */
     private static final int SHORT_GAPS = 3;
 
-    private static final long REST_NANOS = 20_000_000;
+    private static final long THROTTLE_NANOS = 20_000_000;
     private static final long EXIT_CHECK_NANOS = 100_000_000;
 
-    /** What the tasks of a queue may do. */
+    /** The concurrency and blocking behaviour of a queue's tasks. */
     enum Kind {
         /** One at a time; they may block. */
         SERIAL,
-        /** One for each processor at a time; they only compute. */
+        /** One per CPU at a time; they never block. */
         PARALLEL,
-        /** One at a time, beside those that were {@linkplain #writeOff written off}. A stopped queue still takes them. */
+        /** One at a time, not counting {@linkplain #replaceBlocked replaced} workers. A stopped queue still accepts them. */
         CALLBACKS
     }
 
     /**
-     * What the queues of one runtime have in common.
+     * Settings shared by the queues of one runtime.
      *
      * @param name the first part of the threads' names
      * @param loader the context class loader of the tasks
@@ -52,44 +51,44 @@ final class TaskQueue implements Executor {
     private final Owner owner;
     private final String name;
     private final Kind kind;
-    private final int width;
-    private final Holding holding;
-    private final ProcessorShares.Account account;
-    private final Queue<Runnable> tasks = new ArrayDeque<>(1); // guarded by this, as all that follows
-    private final List<Seat> seats = new ArrayList<>();
-    private final Deque<Seat> lingering = new ArrayDeque<>(1);
-    private int takers; // threads that will look at the tasks without being called, with those that are on their way
-    private int onTheirWay;
+    private final int maxConcurrency;
+    private final Allocation allocation;
+    private final CpuFairShares.Account account;
+    private final Queue<Runnable> tasks = new ArrayDeque<>(1); // guarded by this, like all following fields
+    private final List<Worker> workers = new ArrayList<>();
+    private final Deque<Worker> lingering = new ArrayDeque<>(1);
+    private int activeWorkers; // threads that will poll the queue without being woken, including those still starting
+    private int startingWorkers;
     private int shortGaps;
     private long emptiedAt;
     private long calledAt;
     private boolean stopped;
 
-    TaskQueue(Owner owner, String name, Kind kind, Holding holding) {
+    TaskQueue(Owner owner, String name, Kind kind, Allocation allocation) {
         this.owner = owner;
         this.name = name;
         this.kind = kind;
-        this.width = kind == Kind.PARALLEL ? owner.tenant().processors() : 1;
-        this.holding = holding;
+        this.maxConcurrency = kind == Kind.PARALLEL ? owner.tenant().processors() : 1;
+        this.allocation = allocation;
         this.account = owner.tenant().share().newAccount();
     }
 
-    /** A thread while it serves this queue. The fields that change are guarded by the queue. */
-    static final class Seat {
+    /** A thread while it serves this queue. Mutable fields are guarded by the queue. */
+    static final class Worker {
         final Thread thread = Thread.currentThread();
         final ThreadMeter meter;
         private final Lease lease;
-        private volatile Runnable task; // null between two
-        private boolean takes = true; // it counts among the takers
-        private boolean writtenOff;
+        private volatile Runnable task; // null between tasks
+        private boolean isActive = true; // counted as an active worker
+        private boolean replaced;
         private boolean hasRun;
 
-        private Seat(Lease lease, ThreadMeter meter) {
+        private Worker(Lease lease, ThreadMeter meter) {
             this.lease = lease;
             this.meter = meter;
         }
 
-        /** The task that runs now; null between two. */
+        /** Returns the running task; null between tasks. */
         Runnable task() {
             return task;
         }
@@ -98,46 +97,46 @@ final class TaskQueue implements Executor {
     @Override
     public void execute(Runnable task) {
         Objects.requireNonNull(task, "task");
-        Seat called;
+        Worker called;
         synchronized (this) {
             if (stopped && kind != Kind.CALLBACKS) {
                 return;
             }
             tasks.add(task);
-            if (takers >= width) {
+            if (activeWorkers >= maxConcurrency) {
                 return;
             }
-            called = addTaker();
+            called = addActiveWorker();
         }
-        call(called);
+        wakeOrLease(called);
     }
 
-    /** Counts one more taker. Returns the lingering thread that becomes it, or null if the host must lend one. */
-    private Seat addTaker() {
-        takers++;
+    /** Counts one more active worker. Returns the lingering worker to wake, or null if a thread must be leased from the host. */
+    private Worker addActiveWorker() {
+        activeWorkers++;
         calledAt = SystemRuntime.now();
         shortGaps = calledAt - emptiedAt < LINGER_NANOS ? Math.min(SHORT_GAPS, shortGaps + 1) : 0;
-        Seat seat = lingering.pollLast();
-        if (seat == null) {
-            onTheirWay++;
+        Worker worker = lingering.pollLast();
+        if (worker == null) {
+            startingWorkers++;
         } else {
-            seat.takes = true;
-            seat.meter.wake(calledAt);
+            worker.isActive = true;
+            worker.meter.wake(calledAt);
         }
-        return seat;
+        return worker;
     }
 
-    private void call(Seat lingerer) {
+    private void wakeOrLease(Worker lingerer) {
         if (lingerer != null) {
             LockSupport.unpark(lingerer.thread);
             return;
         }
         try {
-            owner.tenant().threads().lend(new Lease(holding, this::serve));
+            owner.tenant().threads().lend(new Lease(allocation, this::serve));
         } catch (RuntimeException | Error e) { // the next task tries again
             synchronized (this) {
-                takers--;
-                onTheirWay--;
+                activeWorkers--;
+                startingWorkers--;
             }
             throw e;
         }
@@ -147,62 +146,62 @@ final class TaskQueue implements Executor {
         Thread thread = Thread.currentThread();
         String ownName = thread.getName();
         ClassLoader ownLoader = thread.getContextClassLoader();
-        Seat seat = new Seat(lease, ThreadMeter.of(account, kind == Kind.PARALLEL));
+        Worker worker = new Worker(lease, ThreadMeter.of(account, kind == Kind.PARALLEL));
         try {
-            int number = arrive(seat);
+            int number = register(worker);
             thread.setName(owner.name() + "/" + name + (kind == Kind.SERIAL ? "" : "-" + number));
             thread.setContextClassLoader(owner.loader());
-            while (awaitTask(seat)) {
-                owner.runner().accept(seat.task);
-                seat.task = null;
-                seat.meter.afterTask();
+            while (awaitTask(worker)) {
+                owner.runner().accept(worker.task);
+                worker.task = null;
+                worker.meter.afterTask();
             }
         } finally {
             try {
                 thread.setName(ownName);
                 thread.setContextClassLoader(ownLoader);
-                seat.meter.read();
+                worker.meter.read();
             } finally {
-                leave(seat);
+                unregister(worker);
             }
         }
     }
 
-    private synchronized int arrive(Seat seat) {
-        onTheirWay--;
-        seats.add(seat);
-        seat.meter.wake(calledAt);
-        return seats.size();
+    private synchronized int register(Worker worker) {
+        startingWorkers--;
+        workers.add(worker);
+        worker.meter.wake(calledAt);
+        return workers.size();
     }
 
-    /** Gives the seat its next task; false when its thread is to go back to the host. */
-    private boolean awaitTask(Seat seat) {
+    /** Assigns the worker its next task; false if its thread should be released. */
+    private boolean awaitTask(Worker worker) {
         long lingersUntil = 0;
         while (true) {
             long pause;
             synchronized (this) {
                 Thread.interrupted(); // an interrupt is meant for one task
-                if (seat.writtenOff) {
+                if (worker.replaced) {
                     return false;
-                } else if (seat.takes && !tasks.isEmpty()) {
-                    if (seat.hasRun && holding.isWanted()) {
+                } else if (worker.isActive && !tasks.isEmpty()) {
+                    if (worker.hasRun && allocation.shouldYield()) {
                         return false;
-                    } else if (stopped || !account.mustRest()) {
-                        seat.task = tasks.remove();
-                        seat.hasRun = true;
+                    } else if (stopped || !account.isThrottled()) {
+                        worker.task = tasks.remove();
+                        worker.hasRun = true;
                         return true;
                     }
-                    seat.meter.discard();
-                    pause = REST_NANOS;
+                    worker.meter.discard();
+                    pause = THROTTLE_NANOS;
                 } else {
                     long now = SystemRuntime.now();
-                    if (seat.takes) {
+                    if (worker.isActive) {
                         lingersUntil = now + (shortGaps == SHORT_GAPS ? LINGER_NANOS : 0);
-                        beginLingering(seat, now);
+                        startLingering(worker, now);
                     }
                     pause = owner.tenant().isShared() ? lingersUntil - now : Long.MAX_VALUE;
-                    if (stopped || pause <= 0 || holding.isWanted()) {
-                        lingering.remove(seat);
+                    if (stopped || pause <= 0 || allocation.shouldYield()) {
+                        lingering.remove(worker);
                         return false;
                     }
                 }
@@ -215,104 +214,104 @@ final class TaskQueue implements Executor {
         }
     }
 
-    private void beginLingering(Seat seat, long now) {
-        lingering.add(seat);
-        seat.takes = false;
-        seat.meter.sleep(now);
-        takers--;
+    private void startLingering(Worker worker, long now) {
+        lingering.add(worker);
+        worker.isActive = false;
+        worker.meter.sleep(now);
+        activeWorkers--;
         emptiedAt = now;
     }
 
-    private void leave(Seat seat) {
-        Seat called;
+    private void unregister(Worker worker) {
+        Worker called;
         synchronized (this) {
-            seats.remove(seat);
+            workers.remove(worker);
             Thread.interrupted(); // from here on this queue cannot interrupt the thread
-            if (seat.takes) {
-                takers--;
+            if (worker.isActive) {
+                activeWorkers--;
             }
             if (stopped) {
                 notifyAll();
             }
-            if (tasks.isEmpty() || takers >= width) {
+            if (tasks.isEmpty() || activeWorkers >= maxConcurrency) {
                 return;
             }
-            called = addTaker();
+            called = addActiveWorker();
         }
-        call(called);
+        wakeOrLease(called);
     }
 
-    /** Runs a task on the timer of an unshared host, which {@link #awaitEnd} then waits for as for any other thread. */
-    void runHere(Runnable task) {
-        Seat seat = new Seat(null, ThreadMeter.NONE);
-        seat.takes = false;
-        seat.task = task;
+    /** Runs a task on the timer of an unshared host, which {@link #awaitTermination} then waits for as for any other thread. */
+    void runInline(Runnable task) {
+        Worker worker = new Worker(null, ThreadMeter.NONE);
+        worker.isActive = false;
+        worker.task = task;
         synchronized (this) {
             if (stopped) {
                 return;
             }
-            seats.add(seat);
+            workers.add(worker);
         }
         try {
-            seat.thread.setContextClassLoader(owner.loader());
+            worker.thread.setContextClassLoader(owner.loader());
             owner.runner().accept(task);
         } finally {
-            leave(seat);
+            unregister(worker);
         }
     }
 
-    /** Whether the tasks that wait depend on the thread of this seat. */
-    synchronized boolean holdsUp(Seat seat) {
-        return seat.takes && !tasks.isEmpty();
+    /** Returns whether the queued tasks depend on this worker. */
+    synchronized boolean isBlockedBy(Worker worker) {
+        return worker.isActive && !tasks.isEmpty();
     }
 
     /**
-     * Gives the place of a thread that is blocked to another. The blocked one goes back to the host when its task returns.
+     * Replaces a blocked worker with another. The blocked thread is released when its task returns.
      *
-     * @return false if the tenant may have no more blocked threads
+     * @return false if the tenant has reached its limit of blocked threads
      */
-    boolean writeOff(Seat seat) {
-        Seat called;
+    boolean replaceBlocked(Worker worker) {
+        Worker called;
         synchronized (this) {
-            if (seat.task == null || !holdsUp(seat)) {
+            if (worker.task == null || !isBlockedBy(worker)) {
                 return true;
             } else if (!owner.tenant()
                     .threads()
-                    .transfer(seat.lease, owner.tenant().blocked())) {
+                    .transfer(worker.lease, owner.tenant().blocked())) {
                 return false;
             }
-            seat.writtenOff = true;
-            seat.takes = false;
-            takers--;
-            called = addTaker();
+            worker.replaced = true;
+            worker.isActive = false;
+            activeWorkers--;
+            called = addActiveWorker();
         }
-        call(called);
+        wakeOrLease(called);
         return true;
     }
 
-    synchronized List<Seat> seats() {
-        return List.copyOf(seats);
+    synchronized List<Worker> workers() {
+        return List.copyOf(workers);
     }
 
-    /** How many tasks have not begun. */
+    /** Returns the number of tasks that have not started. */
     synchronized int waiting() {
         return tasks.size();
     }
 
     /** Whether a task runs or waits. */
     synchronized boolean isInUse() {
-        return !tasks.isEmpty() || seats.stream().anyMatch(seat -> seat.task != null);
+        return !tasks.isEmpty() || workers.stream().anyMatch(worker -> worker.task != null);
     }
 
     /** Whether tasks wait because the host has no thread for this tenant, or could not start one. */
     synchronized boolean isStarved() {
-        return onTheirWay > 0 ? holding.isWanted() : takers == 0 && !tasks.isEmpty();
+        return startingWorkers > 0 ? allocation.shouldYield() : activeWorkers == 0 && !tasks.isEmpty();
     }
 
-    /** Takes no further tasks, and runs those that it has without a rest. */
+    /** Stops accepting tasks, and drains the queue without throttling. */
     synchronized void stop() {
         stopped = true;
-        seats.stream().filter(seat -> seat.task == null).forEach(seat -> LockSupport.unpark(seat.thread));
+        workers.stream().filter(worker -> worker.task == null).forEach(worker -> LockSupport.unpark(worker.thread));
     }
 
     /** Interrupts the tasks that run now, but not the caller's. */
@@ -321,37 +320,38 @@ final class TaskQueue implements Executor {
     }
 
     synchronized boolean isServedByCaller() {
-        return others().size() < seats.size();
+        return others().size() < workers.size();
     }
 
     /** The threads that serve this queue now, without the calling one. */
     synchronized List<Thread> others() {
-        return seats.stream()
-                .map(seat -> seat.thread)
+        return workers.stream()
+                .map(worker -> worker.thread)
                 .filter(thread -> !thread.equals(Thread.currentThread()))
                 .toList();
     }
 
     /**
-     * Waits until a stopped queue has no thread but the calling one, and those in {@code System.exit}. The interrupt flag stays.
+     * Waits until a stopped queue has no threads other than the caller and those in {@code System.exit}. Preserves the
+     * interrupt flag.
      *
-     * @param deadline as of {@link SystemRuntime#now}
-     * @return false if the deadline came first
+     * @param deadline on the clock of {@link SystemRuntime#now}
+     * @return false on timeout
      */
-    synchronized boolean awaitEnd(long deadline) {
+    synchronized boolean awaitTermination(long deadline) {
         boolean interrupted = false;
-        boolean ended = onTheirWay == 0 && others().isEmpty();
+        boolean ended = startingWorkers == 0 && others().isEmpty();
         long left = deadline - SystemRuntime.now();
         while (!ended && left > 0) {
             long began = SystemRuntime.now();
             try {
                 TimeUnit.NANOSECONDS.timedWait(this, Math.min(left, EXIT_CHECK_NANOS));
             } catch (InterruptedException e) {
-                interrupted = true; // closing must finish what it began
+                interrupted = true; // closing must complete
             }
             long now = SystemRuntime.now();
             boolean isLong = now - began >= EXIT_CHECK_NANOS;
-            ended = onTheirWay == 0 && others().stream().allMatch(other -> isLong && SystemRuntime.isExiting(other));
+            ended = startingWorkers == 0 && others().stream().allMatch(other -> isLong && SystemRuntime.isExiting(other));
             left = deadline - now;
         }
         if (interrupted) {

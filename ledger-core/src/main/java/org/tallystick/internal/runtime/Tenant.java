@@ -5,52 +5,52 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.tallystick.internal.runtime.ThreadQuota.Holding;
+import org.tallystick.internal.runtime.ThreadQuota.Allocation;
 import org.tallystick.spi.runtime.NodeRuntime;
 
-/** One ledger's part of a {@link HostBudget}, on which all its runtimes draw. Safe for use by several threads. */
+/** One ledger's share of a {@link HostBudget}, used by all its runtimes. Thread-safe. */
 public final class Tenant implements AutoCloseable {
     private final HostBudget budget;
-    private final Holding ofNode;
-    private final Holding ofCallbacks;
-    private final Holding ofServices;
-    private final Holding blocked;
-    private final ProcessorShares.Share share;
-    private final ProcessorShares.Account outside;
-    private final Activity activity;
+    private final Allocation nodeThreads;
+    private final Allocation callbackThreads;
+    private final Allocation serviceThreads;
+    private final Allocation blocked;
+    private final CpuFairShares.Share share;
+    private final CpuFairShares.Account externalAccount;
+    private final ActivityTracker activity;
     private final Set<SystemRuntime> runtimes = ConcurrentHashMap.newKeySet();
     private volatile long heldBytes;
     private volatile Runnable afterLastRuntime = () -> {};
 
     Tenant(HostBudget budget) {
         this.budget = budget;
-        this.ofNode = budget.ofNodes.newHolding();
-        this.ofCallbacks = budget.ofCallbacks.newHolding();
-        this.ofServices = budget.ofServices.newHolding();
-        this.blocked = budget.ofBlocked.newHolding();
+        this.nodeThreads = budget.nodeQuota.newAllocation();
+        this.callbackThreads = budget.callbackQuota.newAllocation();
+        this.serviceThreads = budget.serviceQuota.newAllocation();
+        this.blocked = budget.blockedQuota.newAllocation();
         this.share = budget.shares.newShare();
-        this.outside = share.newAccount();
-        this.activity = new Activity(budget.clock);
+        this.externalAccount = share.newAccount();
+        this.activity = new ActivityTracker(budget.clock);
     }
 
-    /** A runtime for the node. Its serial and parallel tasks must not wait for tasks that have not begun. */
+    /** Creates a runtime for the node. Its serial and parallel tasks must not wait for tasks that have not started. */
     public NodeRuntime nodeRuntime(String name, Thread.UncaughtExceptionHandler uncaught, Clock clock) {
-        return opened(new SystemRuntime(this, ofNode, ofCallbacks, name, uncaught, clock, SystemRuntime.DRAIN));
+        return opened(new SystemRuntime(this, nodeThreads, callbackThreads, name, uncaught, clock, SystemRuntime.DRAIN_TIMEOUT));
     }
 
-    /** A runtime for a service, whose tasks may wait for the node's answers. What they throw is logged. */
+    /** Creates a runtime for a service, whose tasks may wait for the node. Their exceptions are logged. */
     public NodeRuntime serviceRuntime(String name, Duration drain) {
         return opened(
-                new SystemRuntime(this, ofServices, ofServices, name, (thread, e) -> {}, SystemRuntime.CLOCK, drain));
+                new SystemRuntime(this, serviceThreads, serviceThreads, name, (thread, e) -> {}, SystemRuntime.CLOCK, drain));
     }
 
-    /** A runtime for a service, whose close also closes this tenant, and then runs an action. */
+    /** Creates a service runtime that, when closed, also closes this tenant and then runs an action. */
     public NodeRuntime soleRuntime(String name, Runnable onClose) {
         afterLastRuntime = () -> {
             close();
             onClose.run();
         };
-        return serviceRuntime(name, SystemRuntime.DRAIN);
+        return serviceRuntime(name, SystemRuntime.DRAIN_TIMEOUT);
     }
 
     private NodeRuntime opened(SystemRuntime runtime) {
@@ -69,12 +69,12 @@ public final class Tenant implements AutoCloseable {
         }
     }
 
-    /** The processor time that the tenant has used, in nanoseconds. */
-    public long processorNanos() {
+    /** Returns the tenant's CPU time in nanoseconds. */
+    public long cpuNanos() {
         return share.usedNanos();
     }
 
-    /** For how many nanoseconds the tenant has been slowed, because it had used more than its share. */
+    /** Returns the nanoseconds for which the tenant was throttled for exceeding its fair share. */
     public long throttledNanos() {
         return share.overdrawnNanos();
     }
@@ -84,13 +84,13 @@ public final class Tenant implements AutoCloseable {
         return budget.memoryOf(this);
     }
 
-    /** The bytes that the tenant has last said it uses. */
+    /** Returns the tenant's last reported memory usage in bytes. */
     public long heldBytes() {
         return heldBytes;
     }
 
-    /** Says how many bytes the tenant uses. */
-    public void hold(long bytes) {
+    /** Reports the tenant's memory usage in bytes. */
+    public void reportMemory(long bytes) {
         heldBytes = bytes;
     }
 
@@ -106,33 +106,33 @@ public final class Tenant implements AutoCloseable {
         return budget.processors;
     }
 
-    HostThreads threads() {
+    HostThreadPool threads() {
         return budget.threads;
     }
 
-    Holding ofNode() {
-        return ofNode;
+    Allocation nodeThreads() {
+        return nodeThreads;
     }
 
-    Holding blocked() {
+    Allocation blocked() {
         return blocked;
     }
 
-    ProcessorShares.Share share() {
+    CpuFairShares.Share share() {
         return share;
     }
 
-    /** For the work of threads that are not the host's. */
-    ProcessorShares.Account outside() {
-        return outside;
+    /** Returns the account for work on threads outside the host's pool. */
+    CpuFairShares.Account externalAccount() {
+        return externalAccount;
     }
 
-    Activity activity() {
+    ActivityTracker activity() {
         return activity;
     }
 
-    /** Lifts the limit on its processor time. A ledger that closes waits for its tasks, and would take a slow one for stuck. */
-    public void stopResting() {
+    /** Disables CPU throttling. A closing ledger waits for its tasks, and would mistake a throttled one for stuck. */
+    public void disableThrottling() {
         share.close();
     }
 

@@ -3,8 +3,8 @@ package org.tallystick.internal.runtime;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Charges the processor time of one thread to the queue that it serves. The thread's clock costs a system call, so it is read at
- * most once a millisecond. Only {@link #sample} is for other threads; the queue's lock orders the other calls.
+ * Charges one thread's CPU time to the queue that it serves. Reading the thread's clock is a system call, so it happens at most
+ * once per millisecond. Only {@link #sample} may be called from other threads; the queue's lock orders the other calls.
  */
 final class ThreadMeter {
     /** Measures nothing. */
@@ -12,38 +12,38 @@ final class ThreadMeter {
 
     private static final long INTERVAL_NANOS = 1_000_000;
 
-    private final ProcessorShares.Account account;
-    private final boolean onlyComputes;
+    private final CpuFairShares.Account account;
+    private final boolean isCpuBound;
     private final Thread thread;
     private final AtomicLong charged = new AtomicLong(); // the thread's clock as far as it was charged
     private long readAt;
     private long awakeSince;
-    private long awakeNanos; // since the last reading, without the present stretch
+    private long awakeNanos; // since the last reading, excluding the current interval
     private boolean isAwake;
-    private boolean hasRested;
+    private boolean wasThrottled;
 
-    private ThreadMeter(ProcessorShares.Account account, boolean onlyComputes) {
+    private ThreadMeter(CpuFairShares.Account account, boolean isCpuBound) {
         this.account = account;
-        this.onlyComputes = onlyComputes;
+        this.isCpuBound = isCpuBound;
         this.thread = account == null ? null : Thread.currentThread();
     }
 
     /**
-     * Begins to measure the calling thread.
+     * Starts metering the calling thread.
      *
-     * @param onlyComputes whether its tasks never block, so that the rest of their time is spent waiting for a processor
+     * @param isCpuBound whether its tasks never block, so that all non-CPU time is scheduling delay
      */
-    static ThreadMeter of(ProcessorShares.Account account, boolean onlyComputes) {
+    static ThreadMeter of(CpuFairShares.Account account, boolean isCpuBound) {
         if (!account.isMetered()) {
             return NONE;
         }
-        ThreadMeter meter = new ThreadMeter(account, onlyComputes);
+        ThreadMeter meter = new ThreadMeter(account, isCpuBound);
         meter.charged.set(account.timeOf(meter.thread));
         meter.readAt = SystemRuntime.now();
         return meter;
     }
 
-    /** The thread has had work since a time. */
+    /** Marks the thread as runnable since the given time. */
     void wake(long since) {
         if (account != null) {
             awakeSince = since;
@@ -51,7 +51,7 @@ final class ThreadMeter {
         }
     }
 
-    /** The thread has run out of work. */
+    /** Marks the thread as idle. */
     void sleep(long now) {
         if (account != null) {
             awakeNanos += now - awakeSince;
@@ -59,10 +59,10 @@ final class ThreadMeter {
         }
     }
 
-    /** The thread rests on purpose, so the next reading says nothing about the wait for a processor. */
+    /** Marks the thread as throttled, so the next reading is not used to measure scheduling delay. */
     void discard() {
         if (account != null) {
-            hasRested = true;
+            wasThrottled = true;
         }
     }
 
@@ -72,22 +72,22 @@ final class ThreadMeter {
         }
     }
 
-    /** Charges what the thread has used since the last reading. */
+    /** Charges the CPU time used since the last reading. */
     void read() {
         if (account == null) {
             return;
         }
         long used = sample();
         readAt = SystemRuntime.now();
-        if (onlyComputes && !hasRested) {
-            account.noteStretch(used, awakeNanos + (isAwake ? readAt - awakeSince : 0));
+        if (isCpuBound && !wasThrottled) {
+            account.recordStretch(used, awakeNanos + (isAwake ? readAt - awakeSince : 0));
         }
         awakeSince = readAt;
         awakeNanos = 0;
-        hasRested = false;
+        wasThrottled = false;
     }
 
-    /** Charges what the thread has used, also in the middle of a task; returns it, in nanoseconds. */
+    /** Charges the CPU time used so far, even during a task, and returns it in nanoseconds. */
     long sample() {
         if (account == null) {
             return 0;

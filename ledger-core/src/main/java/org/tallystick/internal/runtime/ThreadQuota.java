@@ -8,35 +8,35 @@ import java.util.Queue;
 import java.util.function.Consumer;
 
 /**
- * Divides a number of threads among tenants. A tenant gets a further thread only while it holds less than a part of those that are
- * free, so tenants whose tasks never return leave threads for the others. Guarded by the lock of the {@link HostThreads}.
+ * Bulkhead that divides threads among tenants. A tenant gets another thread only while it holds less than a fraction of the
+ * free ones, so tenants whose tasks never return cannot starve the others. Guarded by the lock of the {@link HostThreadPool}.
  */
 final class ThreadQuota {
-    private final int part;
+    private final int divisor;
     private final Queue<Lease> waiting = new ArrayDeque<>();
     private int free;
     private volatile boolean exhausted;
 
-    /** @param part a tenant may hold up to one of this many parts of the threads that are free */
-    ThreadQuota(int threads, int part) {
+    /** @param divisor a tenant may hold up to the number of free threads divided by this value */
+    ThreadQuota(int threads, int divisor) {
         this.free = threads;
-        this.part = part;
+        this.divisor = divisor;
     }
 
-    /** What one tenant holds of the quota. */
-    final class Holding {
+    /** One tenant's allocation from the quota. */
+    final class Allocation {
         private int held;
         private volatile boolean waits;
         private int waitingLeases;
 
-        /** Whether a thread of this holding should make way after its task. For any thread, without the lock. */
-        boolean isWanted() {
+        /** Returns whether a thread of this allocation should yield after its task. Thread-safe without the lock. */
+        boolean shouldYield() {
             return waits || exhausted;
         }
 
-        /** Takes a thread, if the tenant may have one. */
-        boolean tryTake() {
-            if ((long) held * part >= free) {
+        /** Acquires a thread if the tenant is below its limit. */
+        boolean tryAcquire() {
+            if ((long) held * divisor >= free) {
                 return false;
             }
             held++;
@@ -44,9 +44,9 @@ final class ThreadQuota {
             return true;
         }
 
-        /** Takes a thread for a lease; otherwise the lease waits, and a later {@link #release} returns it. */
-        boolean takeOrWait(Lease lease) {
-            if (tryTake()) {
+        /** Acquires a thread for a lease, or queues the lease until a later {@link #release} returns it. */
+        boolean acquireOrQueue(Lease lease) {
+            if (tryAcquire()) {
                 return true;
             }
             waiting.add(lease);
@@ -55,7 +55,7 @@ final class ThreadQuota {
             return false;
         }
 
-        /** Gives a thread back. Returns the waiting leases that have got a thread now, the oldest first. */
+        /** Releases a thread. Returns the queued leases that have now acquired one, oldest first. */
         List<Lease> release() {
             held--;
             free++;
@@ -71,25 +71,25 @@ final class ThreadQuota {
     /** The use of one thread, from the request until the work returns. */
     static final class Lease {
         final Consumer<Lease> work;
-        volatile Holding holding;
+        volatile Allocation allocation;
 
-        Lease(Holding holding, Consumer<Lease> work) {
-            this.holding = holding;
+        Lease(Allocation allocation, Consumer<Lease> work) {
+            this.allocation = allocation;
             this.work = work;
         }
     }
 
-    Holding newHolding() {
-        return new Holding();
+    Allocation newAllocation() {
+        return new Allocation();
     }
 
     private List<Lease> admitWaiting() {
         List<Lease> admitted = new ArrayList<>();
         for (Iterator<Lease> leases = waiting.iterator(); free > 0 && leases.hasNext(); ) {
             Lease lease = leases.next();
-            if (lease.holding.tryTake()) {
+            if (lease.allocation.tryAcquire()) {
                 leases.remove();
-                lease.holding.countWaiting(-1);
+                lease.allocation.countWaiting(-1);
                 admitted.add(lease);
             }
         }

@@ -13,7 +13,7 @@ public interface Binding {
     /** Holds every record as a {@link RecordValue}, and a value of an enum as its name. */
     Binding GENERIC = new GenericBinding();
 
-    /** Makes a record of the values of its fields, one parameter for each. */
+    /** Returns a handle that constructs a record, with one parameter per field. */
     MethodHandle constructor(RecordType type);
 
     /** Takes the value of a field from a record. */
@@ -23,17 +23,17 @@ public interface Binding {
     List<?> constants(FieldType.Choice type);
 
     /**
-     * The codec of a record's fields, which may have been made before for another contract of the same class: each costs
-     * memory that the JVM keeps for long.
+     * Returns the codec of a record's fields. It may be shared with another contract of the same class, since each codec takes
+     * long-lived JVM memory.
      *
      * @param what names the record in messages
-     * @param make makes it
+     * @param factory creates the codec on a cache miss
      */
-    ValueCodec<Object> codec(RecordType type, String what, Supplier<ValueCodec<Object>> make);
+    ValueCodec<Object> codec(RecordType type, String what, Supplier<ValueCodec<Object>> factory);
 
     /**
-     * Tells the name of a record's type, for one of some types. It refers to no other classes than theirs: a codec that is
-     * kept for a record of the library must not keep the contract alive that used it first.
+     * Returns a function that gives the type name of a record of one of these types. It references no other classes: a cached
+     * codec for a library record must not retain the contract that first used it.
      */
     Function<Object, String> namesOf(List<RecordType> types);
 }

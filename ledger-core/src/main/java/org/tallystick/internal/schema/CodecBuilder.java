@@ -13,7 +13,7 @@ import java.util.function.BiConsumer;
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.internal.brake.Brake;
+import org.tallystick.internal.brake.ExecutionLimiter;
 import org.tallystick.internal.brake.Sizes;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
@@ -31,7 +31,7 @@ import org.tallystick.schema.RecordType;
  */
 final class CodecBuilder {
     private static final int MAX_EXPECTED_BYTES = 128;
-    private static final int MIN_BRAKED_ITEMS = 64;
+    private static final int MIN_ITEMS_FOR_LIMITER = 64;
 
     private final Binding binding;
 
@@ -206,8 +206,8 @@ final class CodecBuilder {
                     if (value.size() > max) {
                         throw new IllegalArgumentException(what + " has " + value.size() + " items, at most " + max);
                     }
-                    if (value.size() >= MIN_BRAKED_ITEMS) { // empty records take time, and no bytes
-                        Brake.allocateIfEngaged((long) Sizes.ELEMENT * value.size());
+                    if (value.size() >= MIN_ITEMS_FOR_LIMITER) { // empty records take time, and no bytes
+                        ExecutionLimiter.allocateIfActive((long) Sizes.ELEMENT * value.size());
                     }
                     out.u16(value.size());
                     value.forEach(item -> of.write(item, out));

@@ -2,7 +2,7 @@ package org.tallystick.internal.schema;
 
 import java.util.Locale;
 
-/** The sentences of {@link SchemaDifference}, in English and Dutch. */
+/** The message templates of {@link SchemaDifference}, in English and Dutch. */
 enum DifferencePhrase {
     NEW_CONTRACT("New contract %s.", "Nieuw contract %s."),
     NOTHING(

@@ -10,8 +10,8 @@ import org.tallystick.schema.FieldType;
 import org.tallystick.schema.RecordType;
 import org.tallystick.schema.RecordValue;
 
-/** What two ledgers must agree on for an event to mean the same on both. Immutable. */
-public final class EventForm {
+/** The format of an event, on which two ledgers must agree for it to have the same meaning. Immutable. */
+public final class EventFormat {
     private static final Bytes TAG = Bytes.utf8("tallystick/form ");
     private static final String DESTINATION = "destination";
 
@@ -19,7 +19,7 @@ public final class EventForm {
     private final int destinationField; // -1 without one
     private final Optional<ValueCodec<?>> codec; // needed only to read a destination
 
-    public EventForm(RecordType type) {
+    public EventFormat(RecordType type) {
         this.type = type;
         this.destinationField = type.fields().stream()
                 .map(field -> field.type() == FieldType.Basic.HASH ? field.name() : "")
@@ -35,7 +35,7 @@ public final class EventForm {
         return type.name();
     }
 
-    /** False if an event names another ledger as its destination. Data that this form cannot read names none. */
+    /** False if an event names another ledger as its destination. Data that does not match this format names none. */
     public boolean isFor(Hash chainId, Bytes data) {
         try {
             return codec.isEmpty()
@@ -48,7 +48,7 @@ public final class EventForm {
         }
     }
 
-    /** The names, types, limits and units of a record and of all within it. Their SHA-256 identifies the form. */
+    /** Encodes the names, types, limits and units of a record, recursively. Their SHA-256 identifies the format. */
     public static Bytes encode(RecordType type) {
         CanonicalWriter out = new CanonicalWriter(256).raw(TAG);
         write(type, out);

@@ -11,7 +11,7 @@ import org.tallystick.schema.RecordType;
 import org.tallystick.schema.RecordValue;
 import org.tallystick.schema.ValueJson;
 
-/** Reads values from JSON in the form that {@link ValueJson} writes. */
+/** Reads values from JSON in the format that {@link ValueJson} writes. */
 public final class JsonValueReader {
     private JsonValueReader() {}
 
@@ -32,7 +32,7 @@ public final class JsonValueReader {
         }
         boolean isUnquoted =
                 type instanceof FieldType.Basic && (json.value() instanceof Long || json.value() instanceof Boolean);
-        return json.make(() -> ValueJson.parse(type, isUnquoted ? json.value().toString() : json.text()));
+        return json.create(() -> ValueJson.parse(type, isUnquoted ? json.value().toString() : json.text()));
     }
 
     /** The record that an object names. The name may be left out where only one record is possible. */

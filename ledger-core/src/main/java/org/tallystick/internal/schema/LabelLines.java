@@ -13,7 +13,7 @@ public final class LabelLines {
     /**
      * The texts by their paths. Empty lines are skipped.
      *
-     * @throws IllegalArgumentException for a line of another form, or a path that stands twice
+     * @throws IllegalArgumentException for a malformed line or a duplicate path
      */
     public static SortedMap<String, String> parse(String lines) {
         SortedMap<String, String> texts = new TreeMap<>();
@@ -21,7 +21,7 @@ public final class LabelLines {
                 lines.lines().map(String::strip).filter(text -> !text.isEmpty()).toList()) {
             int separator = line.indexOf(SEPARATOR);
             String path = line.substring(0, Math.max(0, separator)).strip();
-            if (!SchemaForm.LABEL_PATH.matcher(path).matches()) {
+            if (!SchemaValidator.LABEL_PATH.matcher(path).matches()) {
                 throw new IllegalArgumentException(
                         "a label is a line such as \"Pay.amount = price\", not " + SafeText.quote(line));
             }

@@ -12,9 +12,9 @@ import org.tallystick.codec.MalformedException;
 import org.tallystick.schema.RecordType;
 
 /**
- * Writes and reads the fields of a record one after another. The parts for single fields are joined to one method handle,
- * which the JVM compiles as if it had been written by hand, without boxes for numbers. They are joined at the first use:
- * that makes the JVM generate classes, and a node never meets most of the records that its contracts declare.
+ * Writes and reads a record's fields in order. The per-field parts are combined into one method handle, which the JVM compiles
+ * like handwritten code, without boxing. They are combined lazily, because that generates classes and a node never encounters
+ * most of the records that its contracts declare.
  */
 final class RecordCodec implements ValueCodec<Object> {
     private static final MethodHandle WRITE_VALUE;
@@ -52,7 +52,7 @@ final class RecordCodec implements ValueCodec<Object> {
     private volatile MethodHandle writer; // null until the first use; threads that race make equal ones
     private volatile MethodHandle reader; // likewise
 
-    /** Takes all that it needs from the binding, so that what is wrong comes up now, and the binding is not kept alive. */
+    /** Reads everything from the binding eagerly, to fail fast and to avoid retaining the binding. */
     private RecordCodec(CodecBuilder builder, Binding binding, RecordType type, String what) {
         this.what = what;
         constructor = binding.constructor(type);

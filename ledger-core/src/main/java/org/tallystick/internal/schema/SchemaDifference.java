@@ -18,8 +18,8 @@ import org.tallystick.schema.FieldType;
 import org.tallystick.schema.RecordType;
 
 /**
- * Tells voters what a release changes in a contract's schema. Nothing is left out or cut short, so a change cannot hide
- * behind many others. Labels count too: a label is what a person reads before signing.
+ * Describes for voters how a release changes a contract's schema. Nothing is omitted or truncated, so a change cannot hide
+ * among many others. Labels are included, because people read them before signing.
  */
 public final class SchemaDifference {
     private final ContractSchema before;
@@ -47,12 +47,12 @@ public final class SchemaDifference {
         return sentences.isEmpty() ? List.of(DifferencePhrase.NOTHING.in(language)) : sentences;
     }
 
-    /** The same for the first version of a contract: all that it has. */
+    /** Describes the complete first version of a contract. */
     public static List<String> inWords(ContractSchema first, String language) {
         ContractSchema none = new ContractSchema(
                 first.contract(), 0, List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), new TreeMap<>());
         SchemaDifference difference = new SchemaDifference(none, first, language);
-        difference.say(DifferencePhrase.NEW_CONTRACT, first.contract());
+        difference.addSentence(DifferencePhrase.NEW_CONTRACT, first.contract());
         return difference.describe();
     }
 
@@ -78,12 +78,12 @@ public final class SchemaDifference {
             if (was == null) {
                 String request = introduce(operation.type());
                 boolean answers = operation.answer() != FieldType.Basic.NOTHING;
-                say(added, answers ? DifferencePhrase.WITH_ANSWER.in(language, request, answer) : request);
+                addSentence(added, answers ? DifferencePhrase.WITH_ANSWER.in(language, request, answer) : request);
             } else if (!TypeNotation.of(was.answer()).equals(answer)) {
-                say(DifferencePhrase.CHANGED_ANSWER, was.type().name(), TypeNotation.of(was.answer()), answer);
+                addSentence(DifferencePhrase.CHANGED_ANSWER, was.type().name(), TypeNotation.of(was.answer()), answer);
             }
         }
-        old.keySet().forEach(name -> say(dropped, name));
+        old.keySet().forEach(name -> addSentence(dropped, name));
     }
 
     private void records(
@@ -91,10 +91,10 @@ public final class SchemaDifference {
         Map<String, RecordType> old = byName(part.apply(before), RecordType::name);
         for (RecordType record : part.apply(next)) {
             if (old.remove(record.name()) == null) {
-                say(added, introduce(record));
+                addSentence(added, introduce(record));
             }
         }
-        old.keySet().forEach(name -> say(dropped, name));
+        old.keySet().forEach(name -> addSentence(dropped, name));
     }
 
     private String introduce(RecordType record) {
@@ -107,12 +107,12 @@ public final class SchemaDifference {
         for (ContractSchema.Table table : next.tables()) {
             ContractSchema.Table was = old.remove(table.name());
             if (was == null) {
-                say(DifferencePhrase.NEW_TABLE, inWords(table));
+                addSentence(DifferencePhrase.NEW_TABLE, inWords(table));
             } else {
                 changedTable(was, table);
             }
         }
-        old.keySet().forEach(name -> say(DifferencePhrase.DROPPED_TABLE, name));
+        old.keySet().forEach(name -> addSentence(DifferencePhrase.DROPPED_TABLE, name));
     }
 
     private void changedTable(ContractSchema.Table was, ContractSchema.Table table) {
@@ -121,16 +121,16 @@ public final class SchemaDifference {
                 && TypeNotation.of(was.key()).equals(TypeNotation.of(table.key()))
                 && table.indexes().subList(0, kept).equals(was.indexes());
         if (!keepsItsKeys) {
-            say(DifferencePhrase.CHANGED_TABLE, inWords(was), inWords(table));
+            addSentence(DifferencePhrase.CHANGED_TABLE, inWords(was), inWords(table));
             return;
         }
         String oldValue = TypeNotation.of(was.value());
         String value = TypeNotation.of(table.value());
         if (!value.equals(oldValue)) {
-            say(DifferencePhrase.CHANGED_VALUES, table.name(), oldValue, value);
+            addSentence(DifferencePhrase.CHANGED_VALUES, table.name(), oldValue, value);
         }
         for (List<String> fields : table.indexes().subList(kept, table.indexes().size())) {
-            say(DifferencePhrase.NEW_INDEX, table.name(), String.join(", ", fields));
+            addSentence(DifferencePhrase.NEW_INDEX, table.name(), String.join(", ", fields));
         }
     }
 
@@ -153,12 +153,12 @@ public final class SchemaDifference {
             PersonalRecord was = old.remove(record.type().name());
             if (was == null) {
                 introduced.add(record.type().name());
-                say(DifferencePhrase.NEW_PERSONAL, inWords(record));
+                addSentence(DifferencePhrase.NEW_PERSONAL, inWords(record));
             } else if (!inWords(was).equals(inWords(record))) {
-                say(DifferencePhrase.CHANGED_PERSONAL, inWords(was), inWords(record));
+                addSentence(DifferencePhrase.CHANGED_PERSONAL, inWords(was), inWords(record));
             }
         }
-        old.keySet().forEach(name -> say(DifferencePhrase.DROPPED_PERSONAL, name));
+        old.keySet().forEach(name -> addSentence(DifferencePhrase.DROPPED_PERSONAL, name));
     }
 
     private String inWords(PersonalRecord record) {
@@ -174,7 +174,7 @@ public final class SchemaDifference {
                 changedType(was, type);
             } else if (!introduced.contains(name)) {
                 boolean isEnum = type instanceof FieldType.Choice;
-                say(isEnum ? DifferencePhrase.NEW_ENUM : DifferencePhrase.NEW_RECORD, TypeNotation.definition(type));
+                addSentence(isEnum ? DifferencePhrase.NEW_ENUM : DifferencePhrase.NEW_RECORD, TypeNotation.definition(type));
             }
         });
     }
@@ -188,9 +188,9 @@ public final class SchemaDifference {
                 && SchemaEvolution.isSameOrGrown(old, grown)) {
             List<String> added =
                     grown.values().subList(old.values().size(), grown.values().size());
-            say(DifferencePhrase.GROWN_ENUM, grown.name(), String.join(", ", added));
+            addSentence(DifferencePhrase.GROWN_ENUM, grown.name(), String.join(", ", added));
         } else {
-            say(DifferencePhrase.CHANGED_TYPE, TypeNotation.definition(was), TypeNotation.definition(type));
+            addSentence(DifferencePhrase.CHANGED_TYPE, TypeNotation.definition(was), TypeNotation.definition(type));
         }
     }
 
@@ -204,9 +204,9 @@ public final class SchemaDifference {
             next.labels().getOrDefault(of, new TreeMap<>()).forEach((path, text) -> {
                 String was = old.remove(path);
                 if (was == null) {
-                    say(DifferencePhrase.NEW_LABEL, shown(path), SafeText.quote(text), shown(of));
+                    addSentence(DifferencePhrase.NEW_LABEL, shown(path), SafeText.quote(text), shown(of));
                 } else if (!was.equals(text)) {
-                    say(
+                    addSentence(
                             DifferencePhrase.CHANGED_LABEL,
                             shown(path),
                             SafeText.quote(was),
@@ -217,7 +217,7 @@ public final class SchemaDifference {
             old.forEach((path, text) -> {
                 int dot = path.indexOf('.');
                 if (present.contains(dot < 0 ? path : path.substring(0, dot))) {
-                    say(DifferencePhrase.DROPPED_LABEL, shown(path), SafeText.quote(text), shown(of));
+                    addSentence(DifferencePhrase.DROPPED_LABEL, shown(path), SafeText.quote(text), shown(of));
                 }
             });
         }
@@ -234,7 +234,7 @@ public final class SchemaDifference {
         return byName;
     }
 
-    private void say(DifferencePhrase phrase, Object... parts) {
+    private void addSentence(DifferencePhrase phrase, Object... parts) {
         sentences.add(SafeText.line(phrase.in(language, parts)));
     }
 }

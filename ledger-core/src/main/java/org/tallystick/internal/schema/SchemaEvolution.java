@@ -20,12 +20,12 @@ import org.tallystick.schema.FieldType;
 import org.tallystick.schema.RecordType;
 
 /**
- * The rule between the versions of a contract: a name never changes its meaning in the contract's whole history.
+ * The schema compatibility rule: a name never changes its meaning in the contract's whole history.
  *
  * <ul>
  *   <li>A record keeps its fields with their order, types, limits and units. It may go out of use and come back.
  *   <li>An enum may get values at its end, and a sealed interface more records, wherever they are used.
- *   <li>Calls and queries stay, with their answers. Tables stay, with their numbers; so do their indexes.
+ *   <li>Calls and queries stay, with their result types. Tables stay, with their numbers; so do their indexes.
  *   <li>A personal record keeps its blobs and its retention class.
  * </ul>
  *
@@ -33,7 +33,7 @@ import org.tallystick.schema.RecordType;
  * is in proportion to their size, and no schema makes it throw.
  */
 public final class SchemaEvolution {
-    /** The most problems that are reported. */
+    /** The maximum number of reported problems. */
     public static final int MAX_PROBLEMS = 20;
 
     private static final int MAX_QUOTED = 400;
@@ -53,9 +53,9 @@ public final class SchemaEvolution {
      * As {@link #problems(List, ContractSchema)}, for schemas as the ledger holds them: JSON, or no bytes for a contract
      * without records. Also checks that the schema can be read, and names the contract and version that it comes with.
      */
-    public static List<String> problems(List<Bytes> everInForce, ContractId contract, int version, Bytes next) {
+    public static List<String> problems(List<Bytes> earlierSchemas, ContractId contract, int version, Bytes next) {
         boolean isRaw = next.size() == 0;
-        if (everInForce.stream().anyMatch(earlier -> (earlier.size() == 0) != isRaw)) {
+        if (earlierSchemas.stream().anyMatch(earlier -> (earlier.size() == 0) != isRaw)) {
             return List.of(contract + " cannot change between records and raw bytes; release it under another name");
         } else if (isRaw) {
             return List.of();
@@ -67,7 +67,7 @@ public final class SchemaEvolution {
                         + ", not of " + contract + " version " + version);
             }
             List<ContractSchema> earlier = new ArrayList<>();
-            for (Bytes json : everInForce) {
+            for (Bytes json : earlierSchemas) {
                 earlier.add(parse(json));
             }
             return problems(earlier, schema);
@@ -85,29 +85,29 @@ public final class SchemaEvolution {
     }
 
     /**
-     * Says why a schema cannot follow those that were in force, each problem in one line with what to do.
+     * Returns the incompatibilities of a schema with all previously active ones, one line each with a remedy.
      *
-     * @param everInForce all earlier schemas of the contract, oldest first; empty for its first version
+     * @param earlierSchemas all earlier schemas of the contract, oldest first; empty for its first version
      * @return at most {@link #MAX_PROBLEMS}; empty if the schema may be released
      */
-    public static List<String> problems(List<ContractSchema> everInForce, ContractSchema next) {
-        List<String> problems = SchemaForm.problems(next);
+    public static List<String> problems(List<ContractSchema> earlierSchemas, ContractSchema next) {
+        List<String> problems = SchemaValidator.problems(next);
         if (problems.isEmpty()) {
             SchemaEvolution evolution = new SchemaEvolution(next);
-            for (int i = everInForce.size() - 1; i >= 0; i--) {
-                evolution.compareWith(everInForce.get(i));
+            for (int i = earlierSchemas.size() - 1; i >= 0; i--) {
+                evolution.compareWith(earlierSchemas.get(i));
             }
             problems = List.copyOf(evolution.problems.values());
         }
         if (problems.isEmpty()) {
-            problems = SchemaForm.problemsOfSize(everInForce, next);
+            problems = SchemaValidator.problemsOfSize(earlierSchemas, next);
         }
         return problems.stream().limit(MAX_PROBLEMS).toList();
     }
 
     /** Throws {@link IllegalArgumentException} with all {@link #problems(List, ContractSchema)}, if there are any. */
-    public static void requireReadable(List<ContractSchema> everInForce, ContractSchema next) {
-        List<String> problems = problems(everInForce, next);
+    public static void requireReadable(List<ContractSchema> earlierSchemas, ContractSchema next) {
+        List<String> problems = problems(earlierSchemas, next);
         if (!problems.isEmpty()) {
             throw new IllegalArgumentException("version " + next.version() + " of " + next.contract()
                     + " cannot be released:\n- " + String.join("\n- ", problems));
@@ -115,8 +115,8 @@ public final class SchemaEvolution {
     }
 
     /**
-     * Says where the records of a client mean something else than the ledger's. The client's may be of an earlier or a
-     * later version, so either side may lack a name, or values at the end of an enum.
+     * Returns the conflicts between a client's records and the ledger's. The client may have an earlier or a later version, so
+     * either side may lack a name, or trailing enum values.
      */
     public static List<String> conflicts(ContractSchema ledger, ContractSchema client) {
         List<String> conflicts = new ArrayList<>();
@@ -127,14 +127,14 @@ public final class SchemaEvolution {
                 conflicts.add(definition(own) + " is " + definition(theirs) + " on the ledger");
             }
         });
-        conflicts.addAll(conflictingAnswers(ledger.calls(), client.calls()));
-        conflicts.addAll(conflictingAnswers(ledger.queries(), client.queries()));
+        conflicts.addAll(conflictingResultTypes(ledger.calls(), client.calls()));
+        conflicts.addAll(conflictingResultTypes(ledger.queries(), client.queries()));
         return conflicts.stream().limit(MAX_PROBLEMS).toList();
     }
 
-    private static List<String> conflictingAnswers(List<Operation> ledger, List<Operation> client) {
+    private static List<String> conflictingResultTypes(List<Operation> ledger, List<Operation> client) {
         List<String> conflicts = new ArrayList<>();
-        Map<String, FieldType> known = answers(ledger);
+        Map<String, FieldType> known = resultTypes(ledger);
         for (Operation own : client) {
             FieldType theirs = known.getOrDefault(own.type().name(), own.answer());
             if (!reads(theirs, own.answer()) && !reads(own.answer(), theirs)) {
@@ -145,7 +145,7 @@ public final class SchemaEvolution {
         return conflicts;
     }
 
-    private static Map<String, FieldType> answers(List<Operation> operations) {
+    private static Map<String, FieldType> resultTypes(List<Operation> operations) {
         Map<String, FieldType> answers = new HashMap<>();
         operations.forEach(operation -> answers.put(operation.type().name(), operation.answer()));
         return answers;
@@ -189,7 +189,7 @@ public final class SchemaEvolution {
     }
 
     private void compareOperations(String kind, List<Operation> before, List<Operation> now, String when, String why) {
-        Map<String, FieldType> answers = answers(now);
+        Map<String, FieldType> answers = resultTypes(now);
         for (Operation old : before) {
             String what = "the " + kind + " " + old.type().name();
             FieldType answer = answers.get(old.type().name());

@@ -15,8 +15,8 @@ import org.tallystick.schema.ContractSchema.PersonalRecord;
 import org.tallystick.schema.FieldType;
 import org.tallystick.schema.RecordType;
 
-/** What a schema must be in itself. One that is derived from Java records mostly is; one written by hand may not be. */
-final class SchemaForm {
+/** Checks that a schema is well-formed. One derived from Java records usually is; a handwritten one may not be. */
+final class SchemaValidator {
     private static final int MAX_TABLES = 255;
     private static final int MAX_LABEL = 500;
     private static final int MAX_QUOTED = 200;
@@ -25,24 +25,24 @@ final class SchemaForm {
 
     private final List<String> problems = new ArrayList<>();
 
-    private SchemaForm() {}
+    private SchemaValidator() {}
 
     static List<String> problems(ContractSchema schema) {
-        SchemaForm form = new SchemaForm();
+        SchemaValidator validator = new SchemaValidator();
         NamedTypes types = new NamedTypes(schema);
-        types.ambiguous().forEach(name -> form.problems.add("the name " + name + " stands for two types"));
-        types.byName().values().forEach(form::checkDefinition);
-        form.checkOperations("the calls", schema.calls());
-        form.checkOperations("the queries", schema.queries());
-        form.requireDistinct("the events", NamedTypes.names(schema.events()));
-        form.requireDistinct("the reasons", NamedTypes.names(schema.reasons()));
-        form.requireDistinct(
+        types.ambiguous().forEach(name -> validator.problems.add("the name " + name + " stands for two types"));
+        types.byName().values().forEach(validator::checkDefinition);
+        validator.checkOperations("the calls", schema.calls());
+        validator.checkOperations("the queries", schema.queries());
+        validator.requireDistinct("the events", NamedTypes.names(schema.events()));
+        validator.requireDistinct("the reasons", NamedTypes.names(schema.reasons()));
+        validator.requireDistinct(
                 "the personal records",
                 NamedTypes.names(
                         schema.personal().stream().map(PersonalRecord::type).toList()));
-        form.checkTables(schema.tables());
-        schema.labels().forEach(form::checkLabels);
-        return form.problems;
+        validator.checkTables(schema.tables());
+        schema.labels().forEach(validator::checkLabels);
+        return validator.problems;
     }
 
     /** Clients read a contract's whole history as one schema, so that must keep to the bounds of one. */
@@ -83,7 +83,7 @@ final class SchemaForm {
         }
     }
 
-    /** Every reader decodes by the schema and without a brake, so one byte must not become thousands of records. */
+    /** Clients decode by the schema without an execution limiter, so one byte must not expand to thousands of records. */
     private void checkField(String where, FieldType type) {
         if (type instanceof RecordType record && record.maxSize() == 0) {
             problems.add(where + " holds nothing, as " + record.name() + " takes no bytes; remove the field");

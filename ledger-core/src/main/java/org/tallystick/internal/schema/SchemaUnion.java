@@ -18,7 +18,7 @@ import org.tallystick.schema.RecordType;
  * SchemaEvolution}: the latest type of a name reads all values of its earlier types.
  */
 public final class SchemaUnion {
-    /** The most records, types and values of enums that a schema has when each name is replaced by what it stands for. */
+    /** The maximum number of records, types and enum values in a fully expanded schema. */
     public static final int MAX_PARTS = 100_000;
 
     private final List<ContractSchema> versions;

@@ -12,12 +12,12 @@ import org.tallystick.schema.FieldType;
 import org.tallystick.schema.RecordValue;
 
 /**
- * Fills in the labels of records; see {@link ContractSchema#describe(RecordValue, String)}.
+ * Renders the label templates of records; see {@link ContractSchema#describe(RecordValue, String)}.
  *
  * @param schema has the labels
  * @param language of the reader
  */
-public record Sentences(ContractSchema schema, String language) {
+public record LabelRenderer(ContractSchema schema, String language) {
     /** A path in braces, as group 2. Group 1 is the quotation mark that a label may have on both sides of it. */
     private static final Pattern PLACEHOLDER = Pattern.compile("(\"?)\\{([\\w.]+)}\\1");
 

@@ -23,7 +23,7 @@ public final class TimeFields {
     private static final Pattern DURATION_TEXT = Pattern.compile(DURATION);
     private static final int MIN_YEAR = 1;
     private static final int MAX_YEAR = 9_999;
-    private static final int NANOS_IN_A_MILLI = 1_000_000;
+    private static final int NANOS_PER_MILLI = 1_000_000;
     private static final YearMonth EPOCH_MONTH = YearMonth.from(LocalDate.EPOCH);
 
     private TimeFields() {}
@@ -42,7 +42,7 @@ public final class TimeFields {
 
     /** The whole milliseconds of a duration. */
     static long millis(Duration duration, String what) {
-        if (duration.toNanosPart() % NANOS_IN_A_MILLI != 0) {
+        if (duration.toNanosPart() % NANOS_PER_MILLI != 0) {
             throw new IllegalArgumentException(
                     what + " has a part of a millisecond: " + duration + "; use truncatedTo(ChronoUnit.MILLIS)");
         }
@@ -73,7 +73,7 @@ public final class TimeFields {
     public static LocalDate parseDate(String text) {
         LocalDate date = LocalDate.parse(text);
         requireYear(date.getYear(), "the date");
-        requireUsualText(date.toString(), text);
+        requireCanonicalText(date.toString(), text);
         return date;
     }
 
@@ -81,12 +81,12 @@ public final class TimeFields {
     public static YearMonth parseMonth(String text) {
         YearMonth month = YearMonth.parse(text);
         requireYear(month.getYear(), "the month");
-        requireUsualText(month.toString(), text);
+        requireCanonicalText(month.toString(), text);
         return month;
     }
 
-    /** The JDK also takes a year such as +02026, which other clients refuse. */
-    private static void requireUsualText(String usual, String text) {
+    /** The JDK also accepts a year such as +02026, which other clients reject. */
+    private static void requireCanonicalText(String usual, String text) {
         if (!usual.equals(text)) {
             throw new IllegalArgumentException("expected a year of four digits, as in " + usual);
         }

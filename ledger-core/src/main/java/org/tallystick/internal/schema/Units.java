@@ -16,7 +16,7 @@ import org.tallystick.schema.RecordValue;
 public final class Units {
     private static final Pattern FRACTION = Pattern.compile("(.+)/1(0{1,18})");
     private static final Pattern DEPENDENT = Pattern.compile("([\\w.]+): (\\w+=.+)");
-    private static final int LETTERS_OF_A_LANGUAGE = 2;
+    private static final int LANGUAGE_CODE_LENGTH = 2;
 
     private Units() {}
 
@@ -69,12 +69,12 @@ public final class Units {
         return number + " " + SafeText.line(translation.apply(name(unit)));
     }
 
-    /** The JDK keeps its data of each locale for good, and a client can name any. So it is asked only for those of labels. */
+    /** The JDK caches locale data permanently, and a client can name any locale, so only those of labels are looked up. */
     private static char decimalSeparator(String language) {
         if (language.equals("nl")) {
             return ','; // a reduced runtime knows only English
         }
-        Locale locale = language.length() == LETTERS_OF_A_LANGUAGE ? Locale.forLanguageTag(language) : Locale.ROOT;
+        Locale locale = language.length() == LANGUAGE_CODE_LENGTH ? Locale.forLanguageTag(language) : Locale.ROOT;
         return DecimalFormatSymbols.getInstance(locale).getDecimalSeparator();
     }
 }

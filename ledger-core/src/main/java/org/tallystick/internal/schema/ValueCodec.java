@@ -7,12 +7,12 @@ import org.tallystick.model.Bytes;
 import org.tallystick.schema.FieldType;
 
 /**
- * Encodes the values of one type, each in exactly one way. Immutable, safe for use by several threads.
+ * The canonical encoding of the values of one type. Immutable and thread-safe.
  *
  * @param <T> the Java type that the binding gives the values
  */
 public interface ValueCodec<T> {
-    /** Makes the codec of a type; {@code what} names it in messages. */
+    /** Creates the codec of a type; {@code what} names it in messages. */
     static ValueCodec<?> of(FieldType type, Binding binding, String what) {
         return new CodecBuilder(binding).codec(type, what);
     }
@@ -27,7 +27,7 @@ public interface ValueCodec<T> {
     /** The bytes that a value is likely to take, for the first size of a buffer. */
     int expectedSize();
 
-    /** Reads a value from where the reader stands. */
+    /** Reads a value at the reader's position. */
     T read(CanonicalReader in) throws MalformedException;
 
     /** The bytes of a value; throws as {@link #write}. */

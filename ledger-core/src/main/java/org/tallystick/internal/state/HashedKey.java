@@ -3,7 +3,7 @@ package org.tallystick.internal.state;
 import org.tallystick.codec.StateKeys;
 import org.tallystick.model.Hash;
 
-/** A state key whose hash has been computed, so that it is computed once. Equal when the hashes are. */
+/** A state key with its precomputed hash. Equality is based on the hash. */
 public record HashedKey(Hash hash, StateKey key) implements Comparable<HashedKey> {
     public static HashedKey of(StateKey key) {
         return new HashedKey(key.hash(), key);

@@ -17,8 +17,8 @@ import org.tallystick.model.Hash;
 import org.tallystick.schema.ContractSchema;
 
 /**
- * Every version of a contract that was ever in force, with its schema. All stand in the ledger's own part of the state, under
- * the keys of {@link StateKeys}, so each can be proven. Nothing is ever removed.
+ * Append-only history of every contract version that was ever active, with its schema. It is stored in the ledger's own
+ * namespace under the keys of {@link StateKeys}, so each entry can be proven.
  */
 public final class SchemaHistory {
     private static final int ROW_BYTES = Integer.BYTES + Long.BYTES + Hash.SIZE;
@@ -40,7 +40,7 @@ public final class SchemaHistory {
         return versions;
     }
 
-    /** The schema of a version as JSON; empty if it has no records, or was never in force. */
+    /** Returns a version's schema as JSON; empty if it has no records or was never active. */
     public static Optional<Bytes> schema(StateReads state, ContractId contract, int version) {
         return Optional.ofNullable(state.get(key(StateKeys.schema(contract, version))));
     }
@@ -71,7 +71,7 @@ public final class SchemaHistory {
     }
 
     /**
-     * The values that record a version's coming into force.
+     * Returns the state changes that record a version's activation.
      *
      * @param schema as JSON; empty for a contract without records
      */

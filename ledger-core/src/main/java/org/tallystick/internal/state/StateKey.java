@@ -7,9 +7,9 @@ import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
 
 /**
- * A key of the state with its name space. The ledger's own name space has the empty name, which no contract can have.
+ * A state key with its namespace. The ledger's own namespace has the empty name, which no contract can have.
  *
- * @param space the name space
+ * @param space the namespace
  * @param key the key within it
  */
 public record StateKey(String space, Bytes key) {

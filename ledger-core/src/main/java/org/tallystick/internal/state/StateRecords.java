@@ -5,7 +5,7 @@ import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.model.Bytes;
 
-/** The record of a state key, in the store and between peers: its name, for iteration, and its value. */
+/** Storage and wire encoding of a state entry: its unhashed key, for iteration, and its value. */
 public final class StateRecords {
     private StateRecords() {}
 
@@ -29,7 +29,7 @@ public final class StateRecords {
         return in.raw("state value", in.remaining());
     }
 
-    /** Where in a record the value begins, or -1 when it is no record. */
+    /** Returns the offset of the value in a record, or -1 if the record is malformed. */
     public static int valueAt(byte[] record) {
         int name = lengthAt(record, 0);
         int key = name < 0 ? -1 : lengthAt(record, 2 + name);

@@ -15,38 +15,38 @@ import org.tallystick.spi.storage.StoreReader;
 import org.tallystick.spi.storage.WriteBatch;
 
 /**
- * The layout of the state in the store. The row of a key is its record, {@link StateRecords}; but that of a value above
- * {@value #MAX_CONCURRENT} bytes is in {@link ColumnFamily#LARGE_VALUES}, and the row has only the hash of the value, so
- * that the neighbours of a large value, which are read with it, are read without it.
+ * Storage layout of the state. A key's row is its {@linkplain StateRecords record}. For a value above {@link #MAX_INLINE_BYTES}
+ * bytes, the record is in {@link ColumnFamily#LARGE_VALUES} and the row holds only the value's hash, so reading neighbouring
+ * keys does not load it.
  *
- * <p>A change of a small value need not know whether it was large before: for each beginning of a key within its subtree it is
- * kept in memory whether any large value has it, and if so the store is asked. Changes come from one thread, which commits them before it
- * brings others, and none has a key twice.
+ * <p>Writers need not know whether the previous value was large. An in-memory bitmap records, per key prefix within a subtree,
+ * whether any large value has that prefix; only then is the store read. Changes come from a single thread, which commits each
+ * batch before the next, and no batch contains a key twice.
  */
 public final class StateRows {
-    /** The most bytes of a value that stands in the row of its key. */
-    public static final int MAX_CONCURRENT = 1 << 10;
+    /** Maximum size of a value that is stored inline in its key's row. */
+    public static final int MAX_INLINE_BYTES = 1 << 10;
 
-    /** Only who is overtaken by a commit each time would need more. */
-    private static final int LOOKS = 8;
+    /** Exceeded only if every attempt races with a commit. */
+    private static final int MAX_READ_ATTEMPTS = 8;
 
-    private static final int BEGINNING_BITS = 12;
+    private static final int PREFIX_BITS = 12;
 
-    /** How many bits of the first word of a key follow its beginning. */
-    private static final int BITS_AFTER_BEGINNING = Long.SIZE - StateKeys.SUBTREE_BITS - BEGINNING_BITS;
+    /** Number of bits after the prefix in the first word of a key. */
+    private static final int BITS_AFTER_PREFIX = Long.SIZE - StateKeys.SUBTREE_BITS - PREFIX_BITS;
 
-    /** What no record begins with, as the name of a name space is not that long. */
-    private static final byte ELSEWHERE = (byte) 0xFF;
+    /** No record starts with this byte, since no namespace is that long. */
+    private static final byte LARGE_VALUE_MARKER = (byte) 0xFF;
 
     private final StoreReader store;
-    private final boolean[] large = new boolean[1 << BEGINNING_BITS];
+    private final boolean[] large = new boolean[1 << PREFIX_BITS];
 
-    /** Of a store that has no large values. */
+    /** Creates the layout for a store without large values. */
     public StateRows(StoreReader store) {
         this.store = store;
     }
 
-    /** Of a store as it is; looks for at most one large value for each beginning of a key in each subtree. */
+    /** Creates the layout for an existing store. Reads at most one large value per key prefix in each subtree. */
     public static StateRows of(StoreReader store) {
         StateRows rows = new StateRows(store);
         byte[] from = {};
@@ -60,33 +60,33 @@ public final class StateRows {
                 throw new StorageException(
                         StorageException.Kind.CORRUPT, "a large value has a key of " + found[0].length + " bytes");
             }
-            from = found[0] == null ? null : rows.note(Hash.of(found[0]));
+            from = found[0] == null ? null : rows.markLarge(Hash.of(found[0]));
         }
         return rows;
     }
 
-    /** Notes a large value; returns where the next beginning is, or null after the last. */
-    private byte[] note(Hash key) {
-        large[beginningOf(key)] = true;
-        long next = ((key.word(0) >>> BITS_AFTER_BEGINNING) + 1) << BITS_AFTER_BEGINNING;
+    /** Marks a large value's prefix; returns the start of the next prefix, or null after the last. */
+    private byte[] markLarge(Hash key) {
+        large[prefixOf(key)] = true;
+        long next = ((key.word(0) >>> BITS_AFTER_PREFIX) + 1) << BITS_AFTER_PREFIX;
         return next == 0 ? null : ByteBuffer.allocate(Long.BYTES).putLong(next).array();
     }
 
-    private static int beginningOf(Hash key) {
-        return (int) (key.word(0) >>> BITS_AFTER_BEGINNING) & ((1 << BEGINNING_BITS) - 1);
+    private static int prefixOf(Hash key) {
+        return (int) (key.word(0) >>> BITS_AFTER_PREFIX) & ((1 << PREFIX_BITS) - 1);
     }
 
-    /** Sets a key to a record of it, or removes it with null. */
+    /** Writes a key's record, or removes the key if the record is null. */
     public void put(WriteBatch batch, Hash key, byte[] record) {
         byte[] row = key.toArray();
-        boolean beside = record == null || record.length - StateRecords.valueAt(record) <= MAX_CONCURRENT;
+        boolean beside = record == null || record.length - StateRecords.valueAt(record) <= MAX_INLINE_BYTES;
         if (!beside) {
-            note(key);
+            markLarge(key);
             batch.put(ColumnFamily.LARGE_VALUES, row, record);
-            batch.put(ColumnFamily.STATE, row, elsewhere(record));
+            batch.put(ColumnFamily.STATE, row, referenceRow(record));
             return;
         }
-        if (large[beginningOf(key)] && store.get(ColumnFamily.LARGE_VALUES, row) != null) {
+        if (large[prefixOf(key)] && store.get(ColumnFamily.LARGE_VALUES, row) != null) {
             batch.delete(ColumnFamily.LARGE_VALUES, row);
         }
         if (record == null) {
@@ -96,43 +96,43 @@ public final class StateRows {
         }
     }
 
-    private static byte[] elsewhere(byte[] record) {
+    private static byte[] referenceRow(byte[] record) {
         byte[] row = new byte[2 + Hash.SIZE];
-        Arrays.fill(row, 0, 2, ELSEWHERE);
+        Arrays.fill(row, 0, 2, LARGE_VALUE_MARKER);
         int value = StateRecords.valueAt(record);
         Sha256.hash(Bytes.copyOf(record, value, record.length - value)).copyTo(row, 2);
         return row;
     }
 
-    public static boolean isElsewhere(byte[] row) {
-        return row.length == 2 + Hash.SIZE && row[0] == ELSEWHERE && row[1] == ELSEWHERE;
+    public static boolean isReference(byte[] row) {
+        return row.length == 2 + Hash.SIZE && row[0] == LARGE_VALUE_MARKER && row[1] == LARGE_VALUE_MARKER;
     }
 
-    /** The record that a key's row stands for; null when the row says that it is elsewhere, and it is not there. */
+    /** Resolves a row to its record; null if the row references a large value that is missing. */
     public static byte[] record(StoreReader store, byte[] key, byte[] row) {
-        return isElsewhere(row) ? store.get(ColumnFamily.LARGE_VALUES, key) : row;
+        return isReference(row) ? store.get(ColumnFamily.LARGE_VALUES, key) : row;
     }
 
     /**
-     * The stored value of a key, or null. When the key is changed meanwhile, it is what the key had before or has then: of a
-     * large value its row and its record are read one after the other, and read again when they do not belong together.
+     * Returns a key's stored value, or null. During a concurrent change, returns either the old or the new value: a large
+     * value's row and record are read separately, and reread if they do not match.
      */
     public static Bytes read(StoreReader store, HashedKey key) {
         byte[] hashed = key.hash().toArray();
-        for (int look = 0; look < LOOKS; look++) {
+        for (int look = 0; look < MAX_READ_ATTEMPTS; look++) {
             byte[] row = store.get(ColumnFamily.STATE, hashed);
             if (row == null) {
                 return null;
             }
             byte[] record = record(store, hashed, row);
-            if (record == row || (record != null && isOf(row, record))) {
+            if (record == row || (record != null && matches(row, record))) {
                 return value(key, record);
             }
         }
         throw corrupt(key, null);
     }
 
-    private static boolean isOf(byte[] row, byte[] record) {
+    private static boolean matches(byte[] row, byte[] record) {
         return Objects.equals(valueHash(record), valueHash(row));
     }
 
@@ -149,9 +149,9 @@ public final class StateRows {
                 StorageException.Kind.CORRUPT, "the stored state of key " + key.hash() + " cannot be read", cause);
     }
 
-    /** The hash of a row's value, or null when it is no row. */
+    /** Returns the hash of a row's value, or null if the row is malformed. */
     public static Hash valueHash(byte[] row) {
-        if (isElsewhere(row)) {
+        if (isReference(row)) {
             return Hash.of(row, 2);
         }
         int value = StateRecords.valueAt(row);

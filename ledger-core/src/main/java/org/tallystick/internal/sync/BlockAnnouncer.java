@@ -13,20 +13,20 @@ import org.tallystick.spi.transport.PeerInfo;
 import org.tallystick.spi.transport.Topic;
 
 /**
- * Announces final blocks to peers. Validators get them by consensus. The latest is announced to them only occasionally, so
- * that one with another block at its height detects the fork. Safe for use by several threads.
+ * Gossips final blocks to peers. Validators receive them through consensus, so only the latest is announced to them,
+ * periodically, for fork detection. Thread-safe.
  */
 public final class BlockAnnouncer {
-    private static final Duration PACE = Duration.ofMillis(200);
+    private static final Duration ANNOUNCE_INTERVAL = Duration.ofMillis(200);
 
     private final NodeRuntime runtime;
     private final PeerNetwork peers;
     private final Supplier<List<NodeId>> otherValidators;
-    private final AtomicReference<News> news = new AtomicReference<>();
+    private final AtomicReference<Announcement> pending = new AtomicReference<>();
 
-    private record News(List<BlockState> blocks, Bytes certificate) {}
+    private record Announcement(List<BlockState> blocks, Bytes certificate) {}
 
-    /** Announces to peers; the validators' nodes are those in force, but this one. */
+    /** Creates an announcer; {@code otherValidators} supplies the nodes of the active validators, excluding this node. */
     public BlockAnnouncer(NodeRuntime runtime, PeerNetwork peers, Supplier<List<NodeId>> otherValidators) {
         this.runtime = runtime;
         this.peers = peers;
@@ -35,17 +35,17 @@ public final class BlockAnnouncer {
 
     /** Announces blocks, oldest first, with the certificate of the last. */
     public void announce(List<BlockState> blocks, Bytes certificate) {
-        boolean first = news.getAndSet(new News(blocks, certificate)) == null;
+        boolean first = pending.getAndSet(new Announcement(blocks, certificate)) == null;
         List<NodeId> validators = otherValidators.get();
         if (peers.peers().stream().map(PeerInfo::id).anyMatch(peer -> !validators.contains(peer))) {
-            announceNews();
+            announcePending();
         } else if (first) {
-            runtime.schedule(PACE, () -> runtime.parallel().execute(this::announceNews));
+            runtime.schedule(ANNOUNCE_INTERVAL, () -> runtime.parallel().execute(this::announcePending));
         }
     }
 
-    private void announceNews() {
-        News latest = news.getAndSet(null);
+    private void announcePending() {
+        Announcement latest = pending.getAndSet(null);
         if (latest != null) {
             BlockState last = latest.blocks().get(latest.blocks().size() - 1);
             BlockServer.gossipOf(latest.blocks(), latest.certificate())

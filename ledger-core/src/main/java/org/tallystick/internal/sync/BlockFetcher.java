@@ -15,28 +15,28 @@ import org.tallystick.model.NodeId;
 import org.tallystick.spi.runtime.NodeRuntime;
 
 /**
- * Fetches blocks with their receipts from peers, to repair the store: one request at a time, of a few megabytes at most,
- * and none is waited for longer than {@code REQUEST_TIMEOUT}. Does not verify the blocks. On the thread it is given, but
- * for what says otherwise.
+ * Fetches blocks with their receipts from peers for store repair. One request of at most a few megabytes is in flight at a
+ * time, and times out after {@code REQUEST_TIMEOUT}. Does not verify the blocks. Confined to the given thread unless noted
+ * otherwise.
  */
 public final class BlockFetcher {
-    /** Twice what the syncer gives: an answer may have to wait for one of several megabytes that the syncer asked for. */
+    /** Twice the synchronizer's timeout, since a response may queue behind a multi-megabyte sync response. */
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(8);
 
-    /** Beyond what the syncer counts to, as its answers come from the same peers. */
+    /** Above the synchronizer's request ids, since its responses come from the same peers. */
     private static final long FIRST_ID = 1L << 62;
 
-    /** One for this, and one for the syncer, which may ask the same peer; who sends more is not answering. */
+    /** One for this fetcher and one for the synchronizer, which may query the same peer. Any more are unsolicited. */
     private static final int MAX_UNREAD = 2;
 
-    private record Open(long id, NodeId peer, Consumer<Optional<List<StoredBlock>>> done) {}
+    private record PendingRequest(long id, NodeId peer, Consumer<Optional<List<StoredBlock>>> done) {}
 
     private final NodeRuntime runtime;
     private final Executor thread;
     private final ChainSynchronizer.Sender sender;
     private final TreeSet<NodeId> peers = new TreeSet<>();
     private Optional<NodeId> last = Optional.empty();
-    private volatile Optional<Open> open = Optional.empty(); // written on the thread
+    private volatile Optional<PendingRequest> inFlight = Optional.empty(); // written on the thread
     private final AtomicInteger unread = new AtomicInteger();
     private long lastId = FIRST_ID;
 
@@ -47,30 +47,30 @@ public final class BlockFetcher {
         this.sender = sender;
     }
 
-    /** A peer connected. From any thread. */
+    /** Adds a connected peer. Thread-safe. */
     public void connected(NodeId peer) {
         thread.execute(() -> peers.add(peer));
     }
 
-    /** A peer is gone. From any thread. */
+    /** Removes a disconnected peer. Thread-safe. */
     public void disconnected(NodeId peer) {
         thread.execute(() -> {
             peers.remove(peer);
-            open.filter(request -> request.peer().equals(peer)).ifPresent(request -> end(request, Optional.empty()));
+            inFlight.filter(request -> request.peer().equals(peer)).ifPresent(request -> complete(request, Optional.empty()));
         });
     }
 
     /**
-     * Asks one of the peers, by turns.
+     * Sends a request to the next peer in round-robin order.
      *
-     * @param except those not to ask
-     * @param done is given what came, which may be fewer or other blocks; empty when nothing that can be read came in time
-     * @return the peer; empty when there is none, and then {@code done} is not called
-     * @throws IllegalStateException while a request is open
+     * @param except peers to skip
+     * @param done receives the response, which may have fewer or different blocks; empty on timeout or a malformed response
+     * @return the peer; empty if there is none, in which case {@code done} is not called
+     * @throws IllegalStateException if a request is in flight
      */
     public Optional<NodeId> fetch(
             long from, int blocks, Set<NodeId> except, Consumer<Optional<List<StoredBlock>>> done) {
-        if (open.isPresent()) {
+        if (inFlight.isPresent()) {
             throw new IllegalStateException("a request is open already");
         }
         Optional<NodeId> peer = next(except);
@@ -79,9 +79,9 @@ public final class BlockFetcher {
             long id = ++lastId;
             runtime.schedule(
                     REQUEST_TIMEOUT,
-                    () -> thread.execute(() -> open.filter(request -> request.id() == id)
-                            .ifPresent(request -> end(request, Optional.empty()))));
-            open = Optional.of(new Open(id, asked, done));
+                    () -> thread.execute(() -> inFlight.filter(request -> request.id() == id)
+                            .ifPresent(request -> complete(request, Optional.empty()))));
+            inFlight = Optional.of(new PendingRequest(id, asked, done));
             sender.request(asked, SyncCodec.request(id, from, blocks, true));
         });
         return peer;
@@ -95,32 +95,32 @@ public final class BlockFetcher {
                 .findFirst();
     }
 
-    private void end(Open request, Optional<List<StoredBlock>> blocks) {
-        open = Optional.empty();
+    private void complete(PendingRequest request, Optional<List<StoredBlock>> blocks) {
+        inFlight = Optional.empty();
         request.done().accept(blocks);
     }
 
-    /** A peer answered; {@code otherwise} is run when that was not asked for here. Called from I/O threads. */
+    /** Handles a response, or runs {@code otherwise} if this fetcher did not request it. Called from I/O threads. */
     public void response(NodeId peer, byte[] payload, Runnable otherwise) {
-        if (open.filter(request -> request.peer().equals(peer)).isEmpty() || unread.get() >= MAX_UNREAD) {
+        if (inFlight.filter(request -> request.peer().equals(peer)).isEmpty() || unread.get() >= MAX_UNREAD) {
             otherwise.run();
             return;
         }
         unread.incrementAndGet();
         thread.execute(() -> {
             unread.decrementAndGet();
-            Optional<Open> request = open.filter(asked -> asked.peer().equals(peer));
+            Optional<PendingRequest> request = inFlight.filter(asked -> asked.peer().equals(peer));
             try {
                 if (request.isPresent()
-                        && SyncCodec.readAnswer(payload) instanceof SyncCodec.BlocksMessage message
+                        && SyncCodec.readResponse(payload) instanceof SyncCodec.BlocksMessage message
                         && message.id() == request.get().id()) {
-                    end(request.get(), Optional.of(message.blocks()));
+                    complete(request.get(), Optional.of(message.blocks()));
                 } else {
                     otherwise.run();
                 }
             } catch (MalformedException e) {
                 sender.penalize(peer, e.getMessage());
-                end(request.get(), Optional.empty());
+                complete(request.get(), Optional.empty());
             }
         });
     }

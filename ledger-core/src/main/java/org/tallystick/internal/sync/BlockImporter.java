@@ -8,15 +8,15 @@ import org.tallystick.internal.trie.TriePrefix;
 import org.tallystick.model.Bytes;
 import org.tallystick.spi.consensus.ProposedBlock;
 
-/** Checks certified blocks and makes them final; what the syncer needs of the node. */
+/** The synchronizer's interface to the node: validates and finalizes certified blocks. */
 public interface BlockImporter {
     /** The result of an import. */
     sealed interface Result {
         /** The last block is final here. */
         record Done() implements Result {}
 
-        /** A block does not stand on this node's chain, or breaks a rule. */
-        record Bad(String reason) implements Result {}
+        /** A block does not extend this node's chain, or violates a rule. */
+        record Invalid(String reason) implements Result {}
     }
 
     /**
@@ -28,17 +28,17 @@ public interface BlockImporter {
      */
     void importFinal(List<ProposedBlock> blocks, Bytes certificate, Consumer<Result> done);
 
-    /** Stops the node, since a certified history contradicts its final blocks. */
-    void forked(Failure failure);
+    /** Stops the node because a certified history conflicts with its final blocks. */
+    void onFork(Failure failure);
 
-    /** A block will be imported soon: what can be checked beside the import of others may be, and remembered. */
-    default void soon(ProposedBlock block) {}
+    /** Hints that a block will be imported soon, so that checks can run ahead concurrently and be cached. */
+    default void prepare(ProposedBlock block) {}
 
     /**
      * Installs the state after a block that is proven final.
      *
-     * @param places the parts that were fetched, which together are that state
-     * @param done is called when it is in place, on an unspecified thread
+     * @param prefixes the trie prefixes of the downloaded chunks that form the state
+     * @param done called after the installation, on an unspecified thread
      */
-    void install(Snapshot snapshot, List<TriePrefix> places, Consumer<Result> done);
+    void install(Snapshot snapshot, List<TriePrefix> prefixes, Consumer<Result> done);
 }

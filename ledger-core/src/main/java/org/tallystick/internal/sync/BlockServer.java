@@ -26,110 +26,110 @@ import org.tallystick.spi.transport.MessageKind;
 import org.tallystick.spi.transport.Topic;
 
 /**
- * Serves final blocks and parts of snapshots to peers: at most two requests of a peer at a time, as it may catch up and
- * repair something beside it, and a few megabytes an answer. What a peer asks beyond that is dropped.
- * {@link ServingTurns} bounds the time that all answers take together.
+ * Serves final blocks and snapshot chunks to peers, up to a few megabytes per response. A peer may have two concurrent
+ * requests, since it may sync and repair at the same time; further requests are dropped. {@link SyncRequestScheduler} limits
+ * the total serving time.
  */
 public final class BlockServer {
     private static final Logger LOG = LoggerFactory.getLogger(BlockServer.class);
-    private static final long BYTES_AN_ANSWER = 4L << 20;
-    private static final int BEYOND = 64;
-    /** What the frame around blocks may take, and the certificate and header of a block of the largest size. */
+    private static final long BYTES_PER_RESPONSE = 4L << 20;
+    private static final int MAX_EXTRA_BLOCKS = 64;
+    /** Allowance for message framing, and for the certificate and header of a maximum-size block. */
     private static final int FRAME = 1 << 20;
 
     private static final long MAX_BYTES = (long) MessageKind.SYNC_RESPONSE.maxBytes() - FRAME;
-    private static final int BLOCKS_OF_NEWS = 16;
+    private static final int MAX_GOSSIP_BLOCKS = 16;
 
     private final FinalChain chain;
     private final SnapshotServer snapshots;
-    private final BiConsumer<NodeId, byte[]> answers;
+    private final BiConsumer<NodeId, byte[]> responder;
     private final BiConsumer<NodeId, String> penalties;
-    private final Consumer<OptionalLong> damaged;
-    private final ServingTurns requests;
+    private final Consumer<OptionalLong> onCorruption;
+    private final SyncRequestScheduler requests;
 
     /**
-     * @param answers sends an answer
-     * @param penalties reports a peer that broke the rules
-     * @param damaged receives what cannot be read: the height of a block, if it is known which
+     * @param responder sends a response
+     * @param penalties reports a misbehaving peer
+     * @param onCorruption notified of unreadable data, with the block's height if it is known
      */
     public BlockServer(
             NodeRuntime runtime,
             FinalChain chain,
-            BiConsumer<NodeId, byte[]> answers,
+            BiConsumer<NodeId, byte[]> responder,
             BiConsumer<NodeId, String> penalties,
-            Consumer<OptionalLong> damaged) {
+            Consumer<OptionalLong> onCorruption) {
         Executor thread = runtime.serial("serve");
-        this.requests = new ServingTurns(runtime, thread);
+        this.requests = new SyncRequestScheduler(runtime, thread);
         this.chain = chain;
-        this.snapshots = new SnapshotServer(runtime, chain, thread, SnapshotServer.BYTES_A_PART);
-        this.answers = answers;
+        this.snapshots = new SnapshotServer(runtime, chain, thread, SnapshotServer.BYTES_PER_PART);
+        this.responder = responder;
         this.penalties = penalties;
-        this.damaged = damaged;
+        this.onCorruption = onCorruption;
     }
 
-    /** A peer asks; {@code party} is equal for the nodes of one organisation. Called from I/O threads. */
+    /** Handles a peer's request; {@code party} is equal for the nodes of one organisation. Called from I/O threads. */
     public void request(NodeId peer, Object party, byte[] payload) {
         requests.add(peer, () -> {
             try {
-                answers.accept(peer, answer(party, SyncCodec.readRequest(payload)));
+                responder.accept(peer, respond(party, SyncCodec.readRequest(payload)));
             } catch (MalformedException e) {
                 penalties.accept(peer, e.getMessage());
             }
         });
     }
 
-    /** A peer has gone, and gets no answers any more. Called from I/O threads. */
+    /** Drops the pending requests of a disconnected peer. Called from I/O threads. */
     public void disconnected(NodeId peer) {
         requests.disconnected(peer);
     }
 
-    private byte[] answer(Object party, SyncCodec.Request request) {
+    private byte[] respond(Object party, SyncCodec.Request request) {
         if (request instanceof SyncCodec.SnapshotMessage snapshot) {
             OfferMessage none = OfferMessage.none(snapshot.id());
-            byte[] offer = SyncCodec.answer(orDamaged(
+            byte[] offer = SyncCodec.response(readOrDefault(
                     () -> snapshots.offer(party, snapshot.id(), snapshot.sinceEpoch(), snapshot.ownBlocks()),
                     OptionalLong.empty(),
                     none));
             // The peer chooses how many epochs the proof spans, and a transport throws on a message that is too large.
-            return offer.length <= MessageKind.SYNC_RESPONSE.maxBytes() ? offer : SyncCodec.answer(none);
+            return offer.length <= MessageKind.SYNC_RESPONSE.maxBytes() ? offer : SyncCodec.response(none);
         } else if (request instanceof SyncCodec.StateMessage state) {
-            return SyncCodec.answer(snapshots.part(party, state.id(), state.root(), state.place()));
+            return SyncCodec.response(snapshots.part(party, state.id(), state.root(), state.place()));
         }
         RequestMessage blocks = (RequestMessage) request;
-        return SyncCodec.blocksAnswer(
-                blocks.id(), orDamaged(() -> read(blocks), OptionalLong.of(blocks.from()), List.of()));
+        return SyncCodec.blocksResponse(
+                blocks.id(), readOrDefault(() -> read(blocks), OptionalLong.of(blocks.from()), List.of()));
     }
 
     private List<StoredBlock> read(RequestMessage wanted) {
         return wanted.receipts()
-                ? chain.reader().withReceipts(wanted.from(), wanted.maxBlocks(), BYTES_AN_ANSWER, MAX_BYTES)
-                : chain.reader().range(wanted.from(), wanted.maxBlocks(), BYTES_AN_ANSWER, BEYOND, MAX_BYTES);
+                ? chain.reader().withReceipts(wanted.from(), wanted.maxBlocks(), BYTES_PER_RESPONSE, MAX_BYTES)
+                : chain.reader().range(wanted.from(), wanted.maxBlocks(), BYTES_PER_RESPONSE, MAX_EXTRA_BLOCKS, MAX_BYTES);
     }
 
-    /** Damage in an old block is no reason to stop: the peer can ask others. */
-    private <T> T orDamaged(Supplier<T> read, OptionalLong height, T nothing) {
+    /** A corrupt old block does not stop the node: the peer can request it elsewhere. */
+    private <T> T readOrDefault(Supplier<T> read, OptionalLong height, T fallback) {
         try {
             return read.get();
         } catch (StorageException e) {
             e.requireCorrupt();
             LOG.warn("the data that a peer requested cannot be read", e);
-            damaged.accept(height);
-            return nothing;
+            onCorruption.accept(height);
+            return fallback;
         }
     }
 
-    /** A block has become the last final one; on the thread that made it so, before anything else does. */
+    /** Called for each new head, on the committing thread and before the next commit. */
     public void finalized(BlockHeader head) {
         snapshots.finalized(head);
     }
 
     /**
-     * Newly final blocks for gossip; the certificate is the last one's. Empty when they are many, since they were
-     * downloaded then, or exceed a message: peers that lack them request them.
+     * Encodes newly final blocks for gossip, with the last one's certificate. Empty if there are many, which means that they
+     * were downloaded, or if they exceed the message size; peers then request them.
      */
     public static Optional<byte[]> gossipOf(List<BlockState> blocks, Bytes certificate) {
         long bytes = blocks.stream().mapToLong(block -> block.body().size()).sum();
-        if (blocks.size() > BLOCKS_OF_NEWS || (blocks.size() > 1 && bytes > Topic.BLOCKS.maxBytes() - FRAME)) {
+        if (blocks.size() > MAX_GOSSIP_BLOCKS || (blocks.size() > 1 && bytes > Topic.BLOCKS.maxBytes() - FRAME)) {
             return Optional.empty();
         }
         List<StoredBlock> stored = new ArrayList<>();

@@ -21,7 +21,7 @@ import org.tallystick.internal.chain.RecoveryBlock;
 import org.tallystick.internal.chain.RecoveryConsent;
 import org.tallystick.internal.chain.RecoveryFinalityVerifier;
 import org.tallystick.internal.chain.Snapshot;
-import org.tallystick.internal.chain.SnapshotStage;
+import org.tallystick.internal.chain.SnapshotStagingArea;
 import org.tallystick.internal.chain.StoredBlock;
 import org.tallystick.internal.codec.ConfigCodec;
 import org.tallystick.internal.trie.TriePrefix;
@@ -37,58 +37,59 @@ import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.spi.transport.MessageKind;
 
 /**
- * Synchronizes a node with the final chain of its peers: tracks their heights, downloads missing ranges from several at
- * once, and trusts certificates only. An answer is judged when it comes, as far as the validators of its blocks are known,
- * and imported when its turn comes. All state is on one thread; a false claim about a height costs this node one request
- * that times out, after which that peer is passed over for a while. It is asked again, since on an idle ledger an honest
- * one that was only slow has nothing new to say.
+ * Block sync: tracks the peers' heights and downloads missing ranges from several peers concurrently, trusting only
+ * certificates. A response is verified on arrival, as far as its validators are known, and imported in order. All state is
+ * confined to one thread.
+ *
+ * <p>A false height claim costs one timed-out request, after which the peer is skipped for a backoff period. It is then
+ * retried, since on an idle ledger an honest but slow peer has no new height to announce.
  */
 public final class ChainSynchronizer {
     private static final Logger LOG = LoggerFactory.getLogger(ChainSynchronizer.class);
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(4);
-    /** After this time another peer is asked too, if the import waits for the answer. */
-    private static final Duration OVERDUE = Duration.ofSeconds(1);
+    /** If the import is blocked on a response for this long, a hedged request goes to another peer. */
+    private static final Duration HEDGE_DELAY = Duration.ofSeconds(1);
 
-    /** How long a node that takes part waits for consensus to bring a block before it asks for it. */
+    /** How long a participating node waits for consensus to deliver a block before requesting it. */
     private static final Duration GRACE = Duration.ofMillis(250);
 
     private static final int MAX_BLOCKS_PER_REQUEST = 256;
 
-    /** Bytes of messages that are not read yet; room for the largest and some small ones. */
+    /** Limit on unread message bytes; enough for the largest message and some small ones. */
     private static final long MAX_WAITING_PER_PEER = MessageKind.SYNC_RESPONSE.maxBytes() + (2L << 20);
 
     private static final long MAX_STATUSES_PER_PEER = 1 << 20;
-    private static final long MAX_NEWS = 2 * MAX_WAITING_PER_PEER;
-    private static final long MAX_ANSWERS = DownloadScheduler.MAX_REQUESTS * MAX_WAITING_PER_PEER;
+    private static final long MAX_GOSSIP_BYTES = 2 * MAX_WAITING_PER_PEER;
+    private static final long MAX_RESPONSE_BYTES = DownloadScheduler.MAX_REQUESTS * MAX_WAITING_PER_PEER;
 
     /** The delay before another search for a snapshot when no peer offered one. */
-    private static final Duration JOINING_PAUSE = Duration.ofMinutes(2);
+    private static final Duration SNAPSHOT_RETRY_DELAY = Duration.ofMinutes(2);
 
     /** Sends requests of the synchronizer. */
     public interface Sender {
         /** Sends a request for blocks. */
         void request(NodeId to, byte[] payload);
 
-        /** Reports a peer that broke the rules. */
+        /** Reports a misbehaving peer. */
         void penalize(NodeId peer, String reason);
     }
 
-    /** Hears of the last final block that a peer claims to have. */
+    /** Receives the last final block that a peer claims to have. */
     public interface HeadListener {
         void claimed(NodeId peer, long height, Hash block);
     }
 
     /**
-     * The parts of the node that a synchronizer uses.
+     * The synchronizer's dependencies.
      *
-     * @param config what is in force for the block above the last final one
-     * @param finality how certificates are read under the parameters of an epoch
-     * @param stage where parts of a snapshot wait
-     * @param known the greatest height that validators are known to have certified, stored here or not
-     * @param newest is told of blocks that have just become final
-     * @param consent the recoveries that a snapshot may lead over
+     * @param config the active configuration for the block after the head
+     * @param finality creates the certificate verifier for an epoch's parameters
+     * @param stage the staging area for snapshot chunks
+     * @param known the greatest height known to be certified, whether or not it is stored locally
+     * @param newest notified of blocks that have just become final
+     * @param consent the recoveries that a snapshot's proof may contain
      */
-    public record Tools(
+    public record Dependencies(
             NodeRuntime runtime,
             FinalChain chain,
             Supplier<LedgerConfig> config,
@@ -96,41 +97,43 @@ public final class ChainSynchronizer {
             SignatureVerifier signatures,
             BlockImporter importer,
             Sender sender,
-            SnapshotStage stage,
+            SnapshotStagingArea stage,
             LongAccumulator known,
             Consumer<BlockHeader> newest,
             SyncLimits limits,
             RecoveryConsent consent) {}
 
-    private final Tools tools;
+    private final Dependencies dependencies;
     private final SnapshotTrust trust;
     private final Executor thread;
-    private final ImportPipeline line; // on the thread
-    private final Presence presence = new Presence();
+    private final ImportPipeline pipeline; // on the thread
+    private final ValidatorLiveness presence = new ValidatorLiveness();
     private final PeerHeights claims = new PeerHeights(); // on the thread
-    private final DownloadScheduler plan = new DownloadScheduler(); // on the thread
-    private final Set<NodeId> asked = ConcurrentHashMap.newKeySet(); // others' answers are dropped unread
-    private final Map<NodeId, Integer> owed = new ConcurrentHashMap<>(); // the same for snapshots: how many answers
+    private final DownloadScheduler scheduler = new DownloadScheduler(); // on the thread
+    private final Set<NodeId> requestedPeers = ConcurrentHashMap.newKeySet(); // responses from other peers are dropped unread
+    // number of outstanding snapshot responses per peer
+    private final Map<NodeId, Integer> outstanding = new ConcurrentHashMap<>();
     private final PeerTaskQueue statuses;
-    private final PeerTaskQueue news; // what else peers send of their own accord
-    private final PeerTaskQueue answers; // separate, so that other messages cannot crowd these out
-    private int blocksARequest = MAX_BLOCKS_PER_REQUEST; // on the thread; fewer when the way is slow
-    private boolean graceRuns; // on the thread
+    private final PeerTaskQueue gossipQueue; // other unsolicited messages
+    private final PeerTaskQueue responses; // separate, so that other messages cannot crowd these out
+    private int blocksPerRequest = MAX_BLOCKS_PER_REQUEST; // on the thread; reduced on slow links
+    private boolean inGracePeriod; // on the thread
     private long lastId; // on the thread
     private volatile long credible;
-    private boolean mayJoin = true; // on the thread; whether a new node may begin with a snapshot
-    private boolean mayJoinAgain = true; // on the thread; whether one may be tried where blocks are gone
+    private boolean maySnapshotSync = true; // on the thread; whether a new node may start from a snapshot
+    private boolean maySnapshotResync = true; // on the thread; whether to try a snapshot when blocks are pruned
     private volatile boolean blocksRemoved;
-    private volatile SnapshotDownloader joiner;
+    private volatile SnapshotDownloader snapshotDownloader;
 
-    public ChainSynchronizer(Tools tools) {
-        this.tools = tools;
-        this.trust = new SnapshotTrust(tools);
-        this.thread = tools.runtime().serial("sync");
-        this.statuses = new PeerTaskQueue(thread, MAX_STATUSES_PER_PEER, Long.MAX_VALUE); // one may come once only
-        this.news = new PeerTaskQueue(thread, MAX_WAITING_PER_PEER, MAX_NEWS);
-        this.answers = new PeerTaskQueue(thread, MAX_WAITING_PER_PEER, MAX_ANSWERS);
-        this.line = new ImportPipeline(tools, thread, this::isFinal, plan, this::passOver, this::fetch);
+    public ChainSynchronizer(Dependencies dependencies) {
+        this.dependencies = dependencies;
+        this.trust = new SnapshotTrust(dependencies);
+        this.thread = dependencies.runtime().serial("sync");
+        // a status may be sent only once
+        this.statuses = new PeerTaskQueue(thread, MAX_STATUSES_PER_PEER, Long.MAX_VALUE);
+        this.gossipQueue = new PeerTaskQueue(thread, MAX_WAITING_PER_PEER, MAX_GOSSIP_BYTES);
+        this.responses = new PeerTaskQueue(thread, MAX_WAITING_PER_PEER, MAX_RESPONSE_BYTES);
+        this.pipeline = new ImportPipeline(dependencies, thread, this::isFinal, scheduler, this::backOff, this::fetch);
     }
 
     public void connected(NodeId peer) {
@@ -142,34 +145,34 @@ public final class ChainSynchronizer {
     }
 
     public void disconnected(NodeId peer) {
-        List.of(statuses, news, answers).forEach(queue -> queue.disconnected(peer));
+        List.of(statuses, gossipQueue, responses).forEach(queue -> queue.disconnected(peer));
         thread.execute(() -> {
             claims.disconnected(peer);
             presence.disconnected(peer);
-            tools.runtime().markActive();
-            if (joiner != null) {
-                joiner.disconnected(peer);
+            dependencies.runtime().markActive();
+            if (snapshotDownloader != null) {
+                snapshotDownloader.disconnected(peer);
             }
-            plan.of(peer).ifPresent(request -> giveUp(request, "it disconnected"));
+            scheduler.of(peer).ifPresent(request -> failRequest(request, "it disconnected"));
         });
     }
 
-    /** A peer reports its height; {@code heads} hears on the thread which block it names there. */
+    /** Handles a peer's status. {@code heads} receives its claimed head, on the sync thread. */
     public void status(NodeId peer, byte[] payload, HeadListener heads) {
         statuses.add(peer, payload.length, () -> {
             try {
                 SyncCodec.StatusMessage status = SyncCodec.readStatus(payload);
-                boolean isNews = claims.stands(peer, status.height());
-                credible = claims.credible(tools.config().get().validators()); // before anything looks well
+                boolean isNews = claims.reportHeight(peer, status.height());
+                credible = claims.credible(dependencies.config().get().validators()); // before the node can appear healthy
                 if (presence.reported(peer, status)) {
-                    tools.runtime().markActive();
+                    dependencies.runtime().markActive();
                 }
-                if (isNews && status.height() > tools.chain().head().height()) {
-                    afterGrace(); // what others claim has been looked at when they claimed it
+                if (isNews && status.height() > dependencies.chain().head().height()) {
+                    afterGrace(); // other peers' claims were handled on arrival
                 }
                 heads.claimed(peer, status.height(), status.head());
             } catch (MalformedException e) {
-                tools.sender().penalize(peer, e.getMessage());
+                dependencies.sender().penalize(peer, e.getMessage());
             }
         });
     }
@@ -177,23 +180,26 @@ public final class ChainSynchronizer {
     /** The engine has learned of a higher final block. */
     public void catchUp(NodeId peer, long height) {
         thread.execute(() -> {
-            claims.reaches(peer, height);
+            claims.raiseHeight(peer, height);
             fetch();
         });
     }
 
-    /** Limits the bytes of the blocks that a peer has sent unasked, and that wait to be read. */
-    public void limitBytesOfAPeer(long bytes) {
-        news.limitBytesOfAPeer(bytes);
+    /** Limits the queued bytes of unsolicited blocks per peer. */
+    public void limitBytesPerPeer(long bytes) {
+        gossipQueue.limitBytesPerPeer(bytes);
     }
 
-    public Presence presence() {
+    public ValidatorLiveness presence() {
         return presence;
     }
 
-    /** The height that this node catches up to, proven or claimed by more than may lie; when in step not above its head. */
+    /**
+     * Returns the sync target: a height that is proven, or claimed by more than the Byzantine threshold. At most the head when
+     * in sync.
+     */
     public long target() {
-        return Math.max(credible, tools.known().get());
+        return Math.max(credible, dependencies.known().get());
     }
 
     /** Whether the node has yet to reach its operator's checkpoint. */
@@ -201,74 +207,74 @@ public final class ChainSynchronizer {
         return trust.checkpointAhead().isPresent();
     }
 
-    /** Whether peers are far ahead, and none of them keeps the block that this node needs next. */
+    /** Returns whether peers are far ahead and have all pruned the next block that this node needs. */
     public boolean blocksRemoved() {
         return blocksRemoved;
     }
 
     /** Runs a task on the thread after a delay. */
     private void later(Duration delay, Runnable task) {
-        tools.runtime().schedule(delay, () -> thread.execute(task));
+        dependencies.runtime().schedule(delay, () -> thread.execute(task));
     }
 
     private void afterGrace() {
-        long own = tools.chain().head().height();
-        if (graceRuns || claims.greatest(own) <= own) {
+        long own = dependencies.chain().head().height();
+        if (inGracePeriod || claims.greatest(own) <= own) {
             return;
         }
-        graceRuns = true;
+        inGracePeriod = true;
         later(GRACE, () -> {
-            graceRuns = false;
+            inGracePeriod = false;
             fetch();
         });
     }
 
     private void fetch() {
-        long own = tools.chain().head().height();
-        long without = claims.standsWithout(own + 1, tools.config().get().validators());
-        credible = claims.credible(tools.config().get().validators());
+        long own = dependencies.chain().head().height();
+        long without = claims.heightIfPruned(own + 1, dependencies.config().get().validators());
+        credible = claims.credible(dependencies.config().get().validators());
         blocksRemoved = without > 0;
         long target = Math.max(without, claims.greatest(own));
-        if (joiner != null) {
+        if (snapshotDownloader != null) {
             return;
         }
-        boolean begins = mayJoin
-                && (own == 0 || tools.limits().skipsHistory())
-                && target > Math.max(own, tools.limits().snapshotGap());
+        boolean begins = maySnapshotSync
+                && (own == 0 || dependencies.limits().skipsHistory())
+                && target > Math.max(own, dependencies.limits().snapshotGap());
         boolean beginsAnew =
-                blocksRemoved && mayJoinAgain && line.isIdle() && tools.limits().snapshotGap() < Long.MAX_VALUE;
+                blocksRemoved && maySnapshotResync && pipeline.isIdle() && dependencies.limits().snapshotGap() < Long.MAX_VALUE;
         if ((begins || beginsAnew || trust.checkpointAhead().isPresent())
-                && tools.finality().apply(tools.config().get().parameters()).supportsLightClients()) {
-            join();
+                && dependencies.finality().apply(dependencies.config().get().parameters()).supportsLightClients()) {
+            startSnapshotSync();
             return;
         }
-        line.next();
-        plan.blocking(line.reach(), target, blocksARequest)
-                .ifPresent(first -> claims.senior(first.from(), plan.busy()).ifPresent(peer -> ask(peer, first)));
-        Optional<DownloadScheduler.Gap> gap = plan.gap(line.reach(), target, blocksARequest);
+        pipeline.next();
+        scheduler.blocking(pipeline.reach(), target, blocksPerRequest)
+                .ifPresent(first -> claims.mostReliable(first.from(), scheduler.busy()).ifPresent(peer -> sendRequest(peer, first)));
+        Optional<DownloadScheduler.Gap> gap = scheduler.gap(pipeline.reach(), target, blocksPerRequest);
         while (gap.isPresent()) {
-            Optional<NodeId> peer = claims.next(gap.get().from(), plan.busy());
+            Optional<NodeId> peer = claims.next(gap.get().from(), scheduler.busy());
             if (peer.isEmpty()) {
                 return;
             }
-            ask(peer.get(), gap.get());
-            gap = plan.gap(line.reach(), target, blocksARequest);
+            sendRequest(peer.get(), gap.get());
+            gap = scheduler.gap(pipeline.reach(), target, blocksPerRequest);
         }
     }
 
-    /** Starts or restarts from a snapshot; the blocks after it come as usual. */
-    private void join() {
-        mayJoin = false;
-        mayJoinAgain = false;
-        joiner = new SnapshotDownloader(trust.fromHead(), trust::accepts, tools.stage(), new JoinerPort());
-        joiner.run();
+    /** Starts or restarts snapshot sync. Later blocks are then synced normally. */
+    private void startSnapshotSync() {
+        maySnapshotSync = false;
+        maySnapshotResync = false;
+        snapshotDownloader = new SnapshotDownloader(trust.fromHead(), trust::accepts, dependencies.stage(), new DownloaderPort());
+        snapshotDownloader.run();
     }
 
-    private void endJoining() {
-        joiner = null;
-        owed.clear();
-        later(JOINING_PAUSE, () -> {
-            mayJoinAgain = true;
+    private void endSnapshotSync() {
+        snapshotDownloader = null;
+        outstanding.clear();
+        later(SNAPSHOT_RETRY_DELAY, () -> {
+            maySnapshotResync = true;
             fetch();
         });
         fetch();
@@ -276,27 +282,27 @@ public final class ChainSynchronizer {
 
     /** The progress of a snapshot download; empty when there is none. */
     public Optional<SnapshotProgress> snapshot() {
-        SnapshotDownloader now = joiner;
+        SnapshotDownloader now = snapshotDownloader;
         return now == null ? Optional.empty() : Optional.of(now.progress());
     }
 
-    private final class JoinerPort implements SnapshotDownloader.Port {
+    private final class DownloaderPort implements SnapshotDownloader.Port {
         @Override
         public void send(NodeId to, byte[] request) {
-            owed.merge(to, 1, Integer::sum);
-            tools.sender().request(to, request);
+            outstanding.merge(to, 1, Integer::sum);
+            dependencies.sender().request(to, request);
         }
 
         @Override
         public void penalize(NodeId peer, String reason) {
-            tools.sender().penalize(peer, reason);
+            dependencies.sender().penalize(peer, reason);
         }
 
         @Override
         public Set<NodeId> ahead() {
-            long own = tools.chain().head().height();
+            long own = dependencies.chain().head().height();
             long farEnough =
-                    blocksRemoved ? own + 1 : Math.max(own + 1, tools.limits().snapshotGap());
+                    blocksRemoved ? own + 1 : Math.max(own + 1, dependencies.limits().snapshotGap());
             return claims.atLeast(
                     trust.checkpointAhead().map(Checkpoint::height).orElse(farEnough));
         }
@@ -307,96 +313,96 @@ public final class ChainSynchronizer {
         }
 
         @Override
-        public void complete(Snapshot snapshot, List<TriePrefix> places) {
-            tools.importer().install(snapshot, places, result -> thread.execute(ChainSynchronizer.this::endJoining));
+        public void complete(Snapshot snapshot, List<TriePrefix> prefixes) {
+            dependencies.importer().install(snapshot, prefixes, result -> thread.execute(ChainSynchronizer.this::endSnapshotSync));
         }
 
         @Override
-        public void hopeless() {
+        public void onNoOffer() {
             LOG.info(
                     trust.checkpointAhead().isPresent()
-                            ? "no peer offers a snapshot that follows from the checkpoint; asking again"
+                            ? "no peer offers a snapshot that follows from the checkpoint; retrying"
                             : "no peer offers a snapshot; fetching all blocks");
-            endJoining();
+            endSnapshotSync();
         }
     }
 
-    private void ask(NodeId peer, DownloadScheduler.Gap gap) {
-        DownloadScheduler.Open request = new DownloadScheduler.Open(++lastId, peer, gap.from(), gap.to());
-        plan.asked(request);
-        asked.add(peer);
-        later(OVERDUE, () -> {
-            if (plan.markOverdue(request)) {
-                claims.disappointed(peer);
+    private void sendRequest(NodeId peer, DownloadScheduler.Gap gap) {
+        DownloadScheduler.PendingRequest request = new DownloadScheduler.PendingRequest(++lastId, peer, gap.from(), gap.to());
+        scheduler.onRequested(request);
+        requestedPeers.add(peer);
+        later(HEDGE_DELAY, () -> {
+            if (scheduler.markOverdue(request)) {
+                claims.recordFault(peer);
                 fetch();
             }
         });
         later(REQUEST_TIMEOUT, () -> {
-            if (plan.find(request.id()).isPresent()) {
-                blocksARequest = Math.max(1, blocksARequest / 4);
-                giveUp(request, "no answer in time");
+            if (scheduler.find(request.id()).isPresent()) {
+                blocksPerRequest = Math.max(1, blocksPerRequest / 4);
+                failRequest(request, "request timed out");
             }
         });
-        tools.sender().request(peer, SyncCodec.request(request.id(), gap.from(), (int) (gap.to() - gap.from() + 1)));
+        dependencies.sender().request(peer, SyncCodec.request(request.id(), gap.from(), (int) (gap.to() - gap.from() + 1)));
     }
 
-    private void end(DownloadScheduler.Open request) {
-        plan.ended(request);
-        asked.remove(request.peer());
+    private void completeRequest(DownloadScheduler.PendingRequest request) {
+        scheduler.onCompleted(request);
+        requestedPeers.remove(request.peer());
     }
 
     /** The peer failed to deliver blocks that it claims to have. */
-    private void giveUp(DownloadScheduler.Open request, String reason) {
-        end(request);
-        passOver(request.peer(), reason);
+    private void failRequest(DownloadScheduler.PendingRequest request, String reason) {
+        completeRequest(request);
+        backOff(request.peer(), reason);
         fetch();
     }
 
-    private void passOver(NodeId peer, String reason) {
+    private void backOff(NodeId peer, String reason) {
         LOG.debug("no usable blocks from {}: {}", peer, reason);
         claims.failed(peer)
                 .ifPresent(pause -> later(pause, () -> {
-                    claims.again(peer);
+                    claims.endBackoff(peer);
                     fetch();
                 }));
     }
 
     public void response(NodeId peer, byte[] payload) {
-        boolean isOwed = owed.containsKey(peer);
-        owed.computeIfPresent(peer, (by, answersLeft) -> answersLeft > 1 ? answersLeft - 1 : null);
-        if (!isOwed && !asked.contains(peer)) {
-            return; // late, or never asked for
+        boolean isOwed = outstanding.containsKey(peer);
+        outstanding.computeIfPresent(peer, (by, responsesLeft) -> responsesLeft > 1 ? responsesLeft - 1 : null);
+        if (!isOwed && !requestedPeers.contains(peer)) {
+            return; // late or unsolicited
         }
-        answers.add(peer, payload.length, () -> {
-            Optional<DownloadScheduler.Open> request = plan.of(peer);
+        responses.add(peer, payload.length, () -> {
+            Optional<DownloadScheduler.PendingRequest> request = scheduler.of(peer);
             try {
-                SyncCodec.Response answer = SyncCodec.readAnswer(payload);
-                if (answer instanceof SyncCodec.BlocksMessage message) {
+                SyncCodec.Response response = SyncCodec.readResponse(payload);
+                if (response instanceof SyncCodec.BlocksMessage message) {
                     if (request.isPresent() && message.id() == request.get().id()) {
                         accept(request.get(), message.blocks());
                     }
-                } else if (joiner != null && answer instanceof SyncCodec.OfferMessage offer) {
-                    joiner.offered(peer, offer);
-                } else if (joiner != null && answer instanceof SyncCodec.PartMessage part) {
-                    joiner.answered(peer, part);
+                } else if (snapshotDownloader != null && response instanceof SyncCodec.OfferMessage offer) {
+                    snapshotDownloader.onOffer(peer, offer);
+                } else if (snapshotDownloader != null && response instanceof SyncCodec.PartMessage part) {
+                    snapshotDownloader.onResponse(peer, part);
                 }
             } catch (MalformedException e) {
-                tools.sender().penalize(peer, e.getMessage());
-                request.ifPresent(open -> giveUp(open, e.getMessage()));
+                dependencies.sender().penalize(peer, e.getMessage());
+                request.ifPresent(open -> failRequest(open, e.getMessage()));
             }
         });
     }
 
-    private void accept(DownloadScheduler.Open request, List<StoredBlock> stored) throws MalformedException {
+    private void accept(DownloadScheduler.PendingRequest request, List<StoredBlock> stored) throws MalformedException {
         if (stored.isEmpty()) {
-            end(request);
-            claims.hasNothing(request.peer(), request.from());
+            completeRequest(request);
+            claims.recordMissing(request.peer(), request.from());
             fetch();
             return;
         }
         Optional<Range> read = Range.read(request.peer(), stored);
         if (read.isEmpty()) {
-            giveUp(request, "none of its blocks has a certificate of its own"); // no fault of the peer's
+            failRequest(request, "none of its blocks has a certificate of its own"); // not misbehaviour
             return;
         }
         Range range = read.get();
@@ -404,15 +410,15 @@ public final class ChainSynchronizer {
             throw new MalformedException("other blocks than were asked for");
         }
         firstPart(range);
-        end(request);
+        completeRequest(request);
         claims.delivered(request, range, target());
-        blocksARequest = Math.min(MAX_BLOCKS_PER_REQUEST, blocksARequest * 2);
-        plan.hold(range);
+        blocksPerRequest = Math.min(MAX_BLOCKS_PER_REQUEST, blocksPerRequest * 2);
+        scheduler.buffer(range);
         fetch();
     }
 
     public void gossip(NodeId peer, byte[] payload) {
-        news.add(peer, payload.length, () -> {
+        gossipQueue.add(peer, payload.length, () -> {
             try {
                 List<StoredBlock> stored = SyncCodec.readBlocks(payload).blocks();
                 if (isOld(stored) || trust.checkpointAhead().isPresent()) {
@@ -422,27 +428,28 @@ public final class ChainSynchronizer {
                         .orElseThrow(() -> new MalformedException("blocks without a certificate"));
                 Optional<Range.Part> part = firstPart(range);
                 part.map(judged -> judged.last().header())
-                        .filter(last -> last.height() >= target() && !RecoveryBlock.is(last))
-                        .ifPresent(tools.newest());
-                claims.reaches(peer, range.last());
-                if (part.isPresent() && line.isContinuedBy(range)) { // waits for no request: liars may hold them all
-                    plan.hold(range);
-                    line.next();
+                        .filter(last -> last.height() >= target() && !RecoveryBlock.isRecovery(last))
+                        .ifPresent(dependencies.newest());
+                claims.raiseHeight(peer, range.last());
+                // needs no request slot: Byzantine peers may occupy them all
+                if (part.isPresent() && pipeline.isContinuedBy(range)) {
+                    scheduler.buffer(range);
+                    pipeline.next();
                 } else {
                     afterGrace();
                 }
             } catch (MalformedException e) {
-                tools.sender().penalize(peer, e.getMessage());
+                dependencies.sender().penalize(peer, e.getMessage());
             }
         });
     }
 
-    /** What the validators in force can judge of some blocks, once that has been found good; empty when that is nothing. */
+    /** Verifies and returns the leading blocks that the active validators can attest; empty if there are none. */
     private Optional<Range.Part> firstPart(Range range) throws MalformedException {
-        LedgerConfig inForce = tools.config().get(); // once, as an epoch may end meanwhile
+        LedgerConfig activeConfig = dependencies.config().get(); // once, as an epoch may end meanwhile
         Optional<Range.Part> part = range.part(
-                range.first() - 1, ConfigCodec.hash(inForce), tools.limits().bytesAPart());
-        if (part.isPresent() && !isFinal(part.get(), inForce)) {
+                range.first() - 1, ConfigCodec.hash(activeConfig), dependencies.limits().batchBytes());
+        if (part.isPresent() && !isFinal(part.get(), activeConfig)) {
             throw new MalformedException("an invalid certificate");
         }
         return part;
@@ -451,21 +458,21 @@ public final class ChainSynchronizer {
     private boolean isOld(List<StoredBlock> stored) throws MalformedException {
         return !stored.isEmpty()
                 && HeaderCodec.decode(stored.get(stored.size() - 1).header()).height()
-                        <= tools.chain().head().height();
+                        <= dependencies.chain().head().height();
     }
 
-    private boolean isFinal(Range.Part part, LedgerConfig inForce) {
+    private boolean isFinal(Range.Part part, LedgerConfig activeConfig) {
         ProposedBlock last = part.last();
-        boolean good = new RecoveryFinalityVerifier(tools.finality().apply(inForce.parameters()), inForce.governance())
+        boolean good = new RecoveryFinalityVerifier(dependencies.finality().apply(activeConfig.parameters()), activeConfig.governance())
                 .isFinal(
-                        tools.chain().head().header().chainId(),
-                        inForce.validators(),
+                        dependencies.chain().head().header().chainId(),
+                        activeConfig.validators(),
                         last.header(),
                         last.hash(),
                         part.certificate(),
-                        tools.signatures());
-        if (good && !RecoveryBlock.is(last.header())) {
-            tools.known().accumulate(last.header().height());
+                        dependencies.signatures());
+        if (good && !RecoveryBlock.isRecovery(last.header())) {
+            dependencies.known().accumulate(last.header().height());
         }
         return good;
     }

@@ -8,11 +8,11 @@ import java.io.IOException;
 import org.tallystick.codec.MalformedException;
 
 /**
- * Rejects a message that would take many times its own size in memory once it is read: one of very many fields, each of
- * which becomes an object however short it is. Looks at the fields only, so it costs nearly nothing.
+ * Guards against memory amplification: rejects protobuf messages with very many fields, each of which would become an object
+ * however short it is. Only scans the fields, which is cheap.
  */
 final class FieldLimit {
-    /** More than the records of the largest part of a state, which have seven bytes at least each. */
+    /** More than the number of records in the largest state chunk, at seven or more bytes each. */
     static final int MAX_FIELDS = 1 << 17;
 
     private final CodedInputStream in;
@@ -22,7 +22,7 @@ final class FieldLimit {
         this.in = CodedInputStream.newInstance(payload);
     }
 
-    /** Throws when a payload, which is to be read as a message of a type, has too many fields or cannot be read. */
+    /** Throws if a payload of the given message type has too many fields or is malformed. */
     static void require(byte[] payload, Descriptor type) throws MalformedException {
         try {
             new FieldLimit(payload).count(type);

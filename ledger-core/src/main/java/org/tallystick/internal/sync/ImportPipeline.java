@@ -14,64 +14,64 @@ import org.tallystick.model.NodeId;
 import org.tallystick.spi.consensus.ProposedBlock;
 
 /**
- * Passes downloaded blocks to the importer, part by part. One part is executed while the one before it is written, so two
- * are under way at a time; at the end of an epoch the next waits, as who judges it is known only when the last block is
- * final. Signatures are checked ahead of that, up to a bound. All on the syncer's thread.
+ * Feeds downloaded blocks to the importer in parts. Two parts are in flight: one is executed while the previous one is written.
+ * The pipeline drains at an epoch boundary, since the next validators are known only once the epoch's last block is final. A
+ * bounded number of signatures is verified ahead. Confined to the sync thread.
  */
 final class ImportPipeline {
     private static final Logger LOG = LoggerFactory.getLogger(ImportPipeline.class);
     private static final int MAX_IN_FLIGHT = 2;
 
-    /** Of this many bytes of blocks signatures are checked ahead. */
+    /** Size of the blocks whose signatures are verified ahead. */
     private static final long BYTES_AHEAD = 3 << 20;
 
-    private final ChainSynchronizer.Tools tools;
+    private final ChainSynchronizer.Dependencies dependencies;
     private final Executor thread;
     private final BiPredicate<Range.Part, LedgerConfig> isFinal;
-    private final DownloadScheduler plan;
-    private final BiConsumer<NodeId, String> useless;
-    private final Runnable then;
+    private final DownloadScheduler scheduler;
+    private final BiConsumer<NodeId, String> onUnusablePeer;
+    private final Runnable onPartCompleted;
     private Range active; // what is being imported, part by part
-    private int underWay;
-    private long handed; // the last height of what is under way
-    private boolean waits; // until nothing is under way
-    private boolean broken; // what is under way leads nowhere
+    private int inFlight;
+    private long submittedHeight; // the last height in flight
+    private boolean draining; // until nothing is in flight
+    private boolean broken; // the parts in flight cannot be continued
     private long preparedTo;
 
     /**
-     * @param thread the syncer's
-     * @param useless receives a peer whose blocks are not usable, to be skipped for a while
-     * @param then is run when a part has ended
+     * @param thread the sync thread
+     * @param onUnusablePeer receives a peer whose blocks are unusable, for backoff
+     * @param onPartCompleted runs when a part has completed
      */
     ImportPipeline(
-            ChainSynchronizer.Tools tools,
+            ChainSynchronizer.Dependencies dependencies,
             Executor thread,
             BiPredicate<Range.Part, LedgerConfig> isFinal,
-            DownloadScheduler plan,
-            BiConsumer<NodeId, String> useless,
-            Runnable then) {
-        this.tools = tools;
+            DownloadScheduler scheduler,
+            BiConsumer<NodeId, String> onUnusablePeer,
+            Runnable onPartCompleted) {
+        this.dependencies = dependencies;
         this.thread = thread;
         this.isFinal = isFinal;
-        this.plan = plan;
-        this.useless = useless;
-        this.then = then;
+        this.scheduler = scheduler;
+        this.onUnusablePeer = onUnusablePeer;
+        this.onPartCompleted = onPartCompleted;
     }
 
     boolean isIdle() {
-        return underWay == 0;
+        return inFlight == 0;
     }
 
     /** Whether some blocks come next: after those in this pipeline, or after the last final one if it is empty. */
     boolean isContinuedBy(Range range) {
-        if (underWay > 0 || active != null) {
+        if (inFlight > 0 || active != null) {
             return range.first() == reach() + 1;
         }
         return range.blocks()
                 .get(0)
                 .header()
                 .parent()
-                .equals(tools.chain().head().hash());
+                .equals(dependencies.chain().head().hash());
     }
 
     /** Up to this height blocks are final or in this pipeline, without a gap. */
@@ -80,79 +80,79 @@ final class ImportPipeline {
     }
 
     private long reached() {
-        return Math.max(tools.chain().head().height(), handed);
+        return Math.max(dependencies.chain().head().height(), submittedHeight);
     }
 
-    /** Begins with what can be begun. */
+    /** Starts as many parts as possible. */
     void next() {
-        while (underWay < MAX_IN_FLIGHT && !broken && !waits && begin()) {
-            // and another
+        while (inFlight < MAX_IN_FLIGHT && !broken && !draining && startPart()) {
+            // start the next part
         }
     }
 
-    private boolean begin() {
+    private boolean startPart() {
         long from = reached();
         if (active == null || active.last() <= from) {
-            active = plan.take(from).orElse(null);
+            active = scheduler.take(from).orElse(null);
         }
         if (active == null) {
             return false;
         }
-        LedgerConfig inForce = tools.config().get();
+        LedgerConfig activeConfig = dependencies.config().get();
         Optional<Range.Part> part =
-                active.part(from, ConfigCodec.hash(inForce), tools.limits().bytesAPart());
+                active.part(from, ConfigCodec.hash(activeConfig), dependencies.limits().batchBytes());
         if (part.isEmpty()) {
             drop("blocks that this node cannot verify");
-        } else if (RecoveryBlock.is(part.get().last().header()) && underWay > 0) {
+        } else if (RecoveryBlock.isRecovery(part.get().last().header()) && inFlight > 0) {
             return false;
-        } else if (!isFinal.test(part.get(), inForce)) {
-            tools.sender().penalize(active.peer(), "an invalid certificate");
+        } else if (!isFinal.test(part.get(), activeConfig)) {
+            dependencies.sender().penalize(active.peer(), "an invalid certificate");
             drop("an invalid certificate");
         } else {
-            hand(part.get(), from);
+            submit(part.get(), from);
         }
         return true;
     }
 
-    private void hand(Range.Part part, long from) {
+    private void submit(Range.Part part, long from) {
         NodeId peer = active.peer();
         BlockHeader last = part.last().header();
-        underWay++;
-        handed = last.height();
-        waits = RecoveryBlock.is(last) || !last.configHash().equals(last.nextConfigHash());
+        inFlight++;
+        submittedHeight = last.height();
+        draining = RecoveryBlock.isRecovery(last) || !last.configHash().equals(last.nextConfigHash());
         prepareAhead(from);
-        tools.importer()
+        dependencies.importer()
                 .importFinal(
                         part.blocks(),
                         part.certificate(),
-                        result -> thread.execute(() -> ended(peer, last.height(), result)));
+                        result -> thread.execute(() -> onImported(peer, last.height(), result)));
     }
 
-    private void ended(NodeId peer, long height, BlockImporter.Result result) {
-        underWay--;
-        if (result instanceof BlockImporter.Result.Bad bad) {
+    private void onImported(NodeId peer, long height, BlockImporter.Result result) {
+        inFlight--;
+        if (result instanceof BlockImporter.Result.Invalid bad) {
             LOG.warn("certified blocks from {} could not be imported: {}", peer, bad.reason());
-            useless.accept(peer, bad.reason());
+            onUnusablePeer.accept(peer, bad.reason());
             broken = true;
-        } else if (tools.chain().head().height() < height) {
-            broken = true; // consensus was faster, or the node has stopped; look again
+        } else if (dependencies.chain().head().height() < height) {
+            broken = true; // consensus was faster, or the node has stopped; recheck
         }
-        if (underWay == 0) {
+        if (inFlight == 0) {
             active = broken ? null : active;
             preparedTo = broken ? 0 : preparedTo;
             broken = false;
-            waits = false;
-            handed = 0;
+            draining = false;
+            submittedHeight = 0;
         }
-        then.run();
+        onPartCompleted.run();
     }
 
     private void drop(String reason) {
-        useless.accept(active.peer(), reason);
+        onUnusablePeer.accept(active.peer(), reason);
         active = null;
     }
 
-    /** Has the signatures of what comes next checked while blocks before it are executed. */
+    /** Starts verifying the signatures of upcoming blocks while earlier ones are executed. */
     private void prepareAhead(long from) {
         long bytes = 0;
         Optional<Range> range = Optional.of(active);
@@ -164,11 +164,11 @@ final class ImportPipeline {
                     return;
                 }
                 if (height > Math.max(from, preparedTo)) {
-                    tools.importer().soon(block);
+                    dependencies.importer().prepare(block);
                     preparedTo = height;
                 }
             }
-            range = plan.heldAt(range.get().last() + 1);
+            range = scheduler.bufferedAt(range.get().last() + 1);
         }
     }
 }

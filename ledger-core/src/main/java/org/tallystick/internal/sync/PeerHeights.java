@@ -12,50 +12,50 @@ import org.tallystick.model.NodeId;
 import org.tallystick.model.ValidatorSet;
 
 /**
- * The heights that connected peers claim, and the next peer to ask. They take turns, whatever they claim, so that one that
- * claims much and delivers little, or slowly, does not keep this node from the others. Liars can be many, so the
- * blocks that all others wait for are asked of the peer that has gone longest without a fault. One thread uses it.
+ * Tracks the heights that connected peers claim, and selects the next peer to query. Selection is round-robin regardless of the
+ * claims, so a peer that overclaims or is slow cannot monopolise the node. Many peers may be Byzantine, so head-of-line blocks
+ * are requested from the peer that has gone longest without a fault. Not thread-safe.
  */
 final class PeerHeights {
-    private static final long FIRST_PAUSE_MS = 2_000;
+    private static final long INITIAL_BACKOFF_MS = 2_000;
     private static final int MAX_DOUBLINGS = 5;
-    private static final int FAILURES_IN_GOOD_FAITH = 3;
+    private static final int TOLERATED_FAILURES = 3;
     private static final long NONE = -1;
-    private static final long SMALL_ANSWER_BYTES = 1 << 20;
+    private static final long SMALL_RESPONSE_BYTES = 1 << 20;
 
     /** A peer this far above a requested block that does not have it has pruned it. */
-    private static final int FAR = 64;
+    private static final int PRUNED_DISTANCE = 64;
 
     private static final class Claim {
         private long height;
-        private long stands; // by its own word
-        private long removed = NONE; // blocks up to this height it had and has no more
+        private long reportedHeight; // self-reported
+        private long prunedUpTo = NONE; // it has pruned the blocks up to this height
         private int failures;
-        private boolean passedOver;
-        private long faultlessSince; // counted in connections and faults of all peers
+        private boolean inBackoff;
+        private long faultlessSince; // logical clock over the connections and faults of all peers
     }
 
-    private final TreeMap<NodeId, Claim> claims = new TreeMap<>(); // one entry a connected peer
-    private PowerByHeight standing; // of all claims, by the validators last asked about; null before that
+    private final TreeMap<NodeId, Claim> claims = new TreeMap<>(); // one entry per connected peer
+    private PowerByHeight powerByHeight; // of all claims, for the last queried validator set; initially null
     private NodeId last;
-    private long lastInLine;
+    private long faultClock;
 
     void connected(NodeId peer) {
         if (claims.putIfAbsent(peer, new Claim()) == null) {
-            disappointed(peer); // a new connection must not be better than a fault
-            if (standing != null) {
-                standing.add(peer, 0);
+            recordFault(peer); // reconnecting must not clear a fault
+            if (powerByHeight != null) {
+                powerByHeight.add(peer, 0);
             }
         }
     }
 
-    /** A peer was late, or has not sent what it claims to have. It goes behind all others for {@link #senior}. */
-    void disappointed(NodeId peer) {
-        Optional.ofNullable(claims.get(peer)).ifPresent(claim -> claim.faultlessSince = ++lastInLine);
+    /** Records that a peer was late or failed to deliver claimed blocks. It then ranks last in {@link #mostReliable}. */
+    void recordFault(NodeId peer) {
+        Optional.ofNullable(claims.get(peer)).ifPresent(claim -> claim.faultlessSince = ++faultClock);
     }
 
     /** Of the peers that have a height and are not busy, the one that has gone longest without a fault. */
-    Optional<NodeId> senior(long height, Set<NodeId> busy) {
+    Optional<NodeId> mostReliable(long height, Set<NodeId> busy) {
         return claims.entrySet().stream()
                 .filter(entry -> isUseful(entry.getValue(), height) && !busy.contains(entry.getKey()))
                 .min(Comparator.comparingLong(entry -> entry.getValue().faultlessSince))
@@ -64,37 +64,37 @@ final class PeerHeights {
 
     void disconnected(NodeId peer) {
         Claim claim = claims.remove(peer);
-        if (claim != null && standing != null) {
-            standing.remove(peer, claim.stands);
+        if (claim != null && powerByHeight != null) {
+            powerByHeight.remove(peer, claim.reportedHeight);
         }
     }
 
-    /** A peer says where it stands; false when it has said the same before, which is no reason to ask it again. */
-    boolean stands(NodeId peer, long height) {
+    /** Records a peer's reported height. Returns false if it is unchanged, which does not justify another request. */
+    boolean reportHeight(NodeId peer, long height) {
         Claim claim = claims.get(peer);
-        if (claim == null || claim.stands == height) {
+        if (claim == null || claim.reportedHeight == height) {
             return false;
         }
-        if (standing != null) {
-            standing.remove(peer, claim.stands);
-            standing.add(peer, height);
+        if (powerByHeight != null) {
+            powerByHeight.remove(peer, claim.reportedHeight);
+            powerByHeight.add(peer, height);
         }
         claim.height = height;
-        claim.stands = height;
-        claim.passedOver = false;
+        claim.reportedHeight = height;
+        claim.inBackoff = false;
         return true;
     }
 
-    /** A peer has shown that something is final. */
-    void reaches(NodeId peer, long height) {
+    /** Records that a peer has shown a height to be final. */
+    void raiseHeight(NodeId peer, long height) {
         Claim claim = claims.get(peer);
         if (claim != null) {
             claim.height = Math.max(claim.height, height);
-            claim.passedOver = false;
+            claim.inBackoff = false;
         }
     }
 
-    /** The peer to be asked next for what is at a height and above, of those that are not busy. */
+    /** Returns the next idle peer from which to request blocks at and above a height. */
     Optional<NodeId> next(long height, Set<NodeId> busy) {
         Set<NodeId> behind =
                 last == null ? Set.of() : claims.tailMap(last, false).keySet();
@@ -106,105 +106,102 @@ final class PeerHeights {
     }
 
     private static boolean isUseful(Claim claim, long height) {
-        return !claim.passedOver && claim.height >= height && claim.removed < height;
+        return !claim.inBackoff && claim.height >= height && claim.prunedUpTo < height;
     }
 
-    /** The peers that say they are at a height or above. */
+    /** Returns the peers that report at least the given height. */
     Set<NodeId> atLeast(long height) {
         Set<NodeId> found = new TreeSet<>(claims.keySet());
         found.removeIf(peer -> claims.get(peer).height < height);
         return found;
     }
 
-    /** The greatest height claimed by one that is not passed over, and may have the block above this one; 0 for none. */
+    /** Returns the greatest height claimed by a peer that is not in backoff and may have the next block; 0 if there is none. */
     long greatest(long own) {
         long greatest = 0;
         for (Claim claim : claims.values()) {
-            greatest = claim.passedOver || claim.removed > own ? greatest : Math.max(greatest, claim.height);
+            greatest = claim.inBackoff || claim.prunedUpTo > own ? greatest : Math.max(greatest, claim.height);
         }
         return greatest;
     }
 
-    /**
-     * A height that some of the validators say they have reached and that not all of them lie about; 0 when too few say
-     * anything.
-     */
+    /** Returns a height that enough validators claim for at least one to be honest; 0 if too few have reported. */
     long credible(ValidatorSet validators) {
-        if (standing == null || !standing.isOf(validators)) {
-            standing = new PowerByHeight(validators);
-            claims.forEach((peer, claim) -> standing.add(peer, claim.stands));
+        if (powerByHeight == null || !powerByHeight.isOf(validators)) {
+            powerByHeight = new PowerByHeight(validators);
+            claims.forEach((peer, claim) -> powerByHeight.add(peer, claim.reportedHeight));
         }
-        return standing.beyondLies();
+        return powerByHeight.credibleHeight();
     }
 
     /**
-     * A peer has answered. A small answer with less than half of what it could have sent is a fault.
+     * Records a response. A small response with less than half of the available blocks counts as a fault.
      *
-     * @param certain a height that is known to be final, so that a low claim is no excuse
+     * @param certain a height known to be final, so that a peer cannot avoid this by claiming a low height
      */
-    void delivered(DownloadScheduler.Open request, Range range, long certain) {
+    void delivered(DownloadScheduler.PendingRequest request, Range range, long certain) {
         Claim claim = claims.get(request.peer());
         if (claim == null) {
             return;
         }
         claim.failures = 0;
         long possible = Math.min(request.to(), Math.max(claim.height, certain)) - request.from() + 1;
-        if (range.bytes() < SMALL_ANSWER_BYTES && 2L * range.blocks().size() < possible) {
-            disappointed(request.peer());
+        if (range.bytes() < SMALL_RESPONSE_BYTES && 2L * range.blocks().size() < possible) {
+            recordFault(request.peer());
         }
     }
 
     /**
-     * The peer says itself that it has not the block at a height: it has nothing more, until it says something else; or it
-     * stands far above and has removed it, with all below, and then will not have it again.
+     * Records that a peer lacks the block at a height. Either it has no more blocks until it reports a new height, or it is far
+     * ahead and has permanently pruned this block and all below.
      */
-    void hasNothing(NodeId peer, long height) {
+    void recordMissing(NodeId peer, long height) {
         Claim claim = claims.get(peer);
         if (claim == null) {
             return;
         }
-        disappointed(peer);
-        if (claim.stands >= height + FAR) {
-            claim.removed = Math.max(claim.removed, height);
+        recordFault(peer);
+        if (claim.reportedHeight >= height + PRUNED_DISTANCE) {
+            claim.prunedUpTo = Math.max(claim.prunedUpTo, height);
         } else {
             claim.height = 0;
-            claim.passedOver = false;
+            claim.inBackoff = false;
         }
     }
 
     /**
-     * The height of peers when all of them have pruned the block at a height; 0 when a peer may have it, or when no more
-     * than a third of the voting power says that it has removed it, as that may be a lie.
+     * Returns the peers' height if all have pruned the given block. Returns 0 if a peer may have it, or if no more than a third
+     * of the voting power, which may be Byzantine, reports it as pruned.
      */
-    long standsWithout(long height, ValidatorSet validators) {
+    long heightIfPruned(long height, ValidatorSet validators) {
         PowerByHeight pruned = new PowerByHeight(validators);
         for (Map.Entry<NodeId, Claim> entry : claims.entrySet()) {
             Claim claim = entry.getValue();
-            boolean mayAnswer = !claim.passedOver || claim.failures < FAILURES_IN_GOOD_FAITH;
-            if (claim.height >= height && claim.removed < height && mayAnswer) {
+            boolean mayRespond = !claim.inBackoff || claim.failures < TOLERATED_FAILURES;
+            if (claim.height >= height && claim.prunedUpTo < height && mayRespond) {
                 return 0;
             }
-            if (claim.removed >= height) {
-                pruned.add(entry.getKey(), claim.stands);
+            if (claim.prunedUpTo >= height) {
+                pruned.add(entry.getKey(), claim.reportedHeight);
             }
         }
-        return pruned.beyondLies();
+        return pruned.credibleHeight();
     }
 
-    /** The peer is passed over for a while, or until it says something new; how long, if it is still connected. */
+    /** Puts a peer into backoff, which ends early on a new report. Returns the duration if the peer is still connected. */
     Optional<Duration> failed(NodeId peer) {
         Claim claim = claims.get(peer);
         if (claim == null) {
             return Optional.empty();
         }
-        disappointed(peer);
-        claim.passedOver = true;
+        recordFault(peer);
+        claim.inBackoff = true;
         int doublings = Math.min(claim.failures++, MAX_DOUBLINGS);
-        return Optional.of(Duration.ofMillis(FIRST_PAUSE_MS << doublings));
+        return Optional.of(Duration.ofMillis(INITIAL_BACKOFF_MS << doublings));
     }
 
-    /** The while is over. */
-    void again(NodeId peer) {
-        Optional.ofNullable(claims.get(peer)).ifPresent(claim -> claim.passedOver = false);
+    /** Ends a peer's backoff. */
+    void endBackoff(NodeId peer) {
+        Optional.ofNullable(claims.get(peer)).ifPresent(claim -> claim.inBackoff = false);
     }
 }

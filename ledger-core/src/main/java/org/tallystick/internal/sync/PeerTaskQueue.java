@@ -10,123 +10,126 @@ import java.util.concurrent.Executor;
 import org.tallystick.model.NodeId;
 
 /**
- * Messages of peers that wait to be read on one thread. Only a few of each peer stand in that thread's queue, so a flood holds up
- * neither other peers nor the thread's other tasks. When the room is full, the peer that has most waiting loses its newest message,
- * which is no worse than a message that was lost. Safe for use by several threads.
+ * Fair queue of peer messages for a single thread. Only a few messages per peer are submitted to that thread at a time, so a
+ * flood delays neither other peers nor the thread's other tasks. On overflow, the newest message of the peer with the largest
+ * backlog is dropped, which is equivalent to message loss. Thread-safe.
  *
  * <p>A peer's messages are read in order.
  */
 public final class PeerTaskQueue {
-    /** How many messages of a peer stand in the thread's queue at most. An honest peer seldom has more waiting. */
-    static final int MAX_TURNS = 8;
+    /** Maximum number of a peer's messages submitted to the thread. An honest peer rarely has more queued. */
+    static final int MAX_TASKS_PER_PEER = 8;
 
-    /** So that very many small messages are bounded too. */
-    private static final int COST_OF_A_MESSAGE = 1_024;
+    /** Fixed cost per message, which bounds the number of small messages. */
+    private static final int MESSAGE_OVERHEAD = 1_024;
 
-    private record Message(long cost, Runnable reading) {}
+    private record Message(long cost, Runnable task) {}
 
-    /** What waits of one peer, the oldest first. */
-    private static final class Line {
+    /** One peer's queued messages, oldest first. */
+    private static final class PeerQueue {
         final Deque<Message> messages = new ArrayDeque<>();
         long cost;
-        int turns; // tasks on the thread, each of which reads the oldest message
+        int submittedTasks; // tasks on the thread, each of which reads the oldest message
     }
 
-    /** Small messages fill the room cheaply, so a line that is longer than its turns gives way before a large block. */
-    private static final Comparator<Line> GREED = Comparator.<Line, Boolean>comparing(
-                    line -> line.messages.size() > MAX_TURNS)
-            .thenComparingLong(line -> line.cost);
+    /**
+     * Small messages fill the capacity cheaply, so a queue with more messages than submitted tasks is trimmed before a large
+     * block.
+     */
+    private static final Comparator<PeerQueue> EVICTION_ORDER = Comparator.<PeerQueue, Boolean>comparing(
+                    queue -> queue.messages.size() > MAX_TASKS_PER_PEER)
+            .thenComparingLong(queue -> queue.cost);
 
     private final Executor thread;
-    private final long mostOfAPeer;
-    private final long mostOfAll;
-    private final Map<NodeId, Line> lines = new LinkedHashMap<>(); // those with a turn; guarded by this
-    private long costOfAll; // guarded by this
-    private volatile long limitOfAPeer = Long.MAX_VALUE;
+    private final long maxBytesPerPeer;
+    private final long maxTotalBytes;
+    private final Map<NodeId, PeerQueue> queues = new LinkedHashMap<>(); // peers with a submitted task; guarded by this
+    private long totalCost; // guarded by this
+    private volatile long limitPerPeer = Long.MAX_VALUE;
 
     /**
      * An empty queue.
      *
-     * @param mostOfAPeer bytes; at least the largest message
-     * @param mostOfAll bytes
+     * @param maxBytesPerPeer bytes; at least the largest message
+     * @param maxTotalBytes bytes
      */
-    public PeerTaskQueue(Executor thread, long mostOfAPeer, long mostOfAll) {
+    public PeerTaskQueue(Executor thread, long maxBytesPerPeer, long maxTotalBytes) {
         this.thread = thread;
-        this.mostOfAPeer = mostOfAPeer;
-        this.mostOfAll = mostOfAll;
+        this.maxBytesPerPeer = maxBytesPerPeer;
+        this.maxTotalBytes = maxTotalBytes;
     }
 
-    /** Lowers the bytes of a peer, or raises them again; at least the largest message. */
-    public void limitBytesOfAPeer(long bytes) {
-        limitOfAPeer = bytes;
+    /** Sets the per-peer byte limit, which must be at least the largest message size. */
+    public void limitBytesPerPeer(long bytes) {
+        limitPerPeer = bytes;
     }
 
-    /** Has a message read when its turn comes, or drops it. */
-    public void add(NodeId peer, int bytes, Runnable reading) {
-        if (enqueue(peer, new Message(bytes + (long) COST_OF_A_MESSAGE, reading))) {
+    /** Enqueues a message, or drops it. */
+    public void add(NodeId peer, int bytes, Runnable task) {
+        if (enqueue(peer, new Message(bytes + (long) MESSAGE_OVERHEAD, task))) {
             thread.execute(() -> readNext(peer));
         }
     }
 
-    /** Drops the messages of a peer that have no turn yet, so that peers which have gone leave no backlog. */
+    /** Drops a disconnected peer's messages that have no submitted task yet, so that it leaves no backlog. */
     public synchronized void disconnected(NodeId peer) {
-        Line line = lines.get(peer);
-        while (line != null && line.messages.size() > line.turns) {
-            dropNewest(line);
+        PeerQueue queue = queues.get(peer);
+        while (queue != null && queue.messages.size() > queue.submittedTasks) {
+            dropNewest(queue);
         }
     }
 
-    /** Returns whether the peer gets another turn. */
+    /** Returns whether another task must be submitted for the peer. */
     private synchronized boolean enqueue(NodeId peer, Message message) {
-        Line known = lines.get(peer);
-        if ((known == null ? 0 : known.cost) + message.cost() > Math.min(mostOfAPeer, limitOfAPeer)) {
+        PeerQueue known = queues.get(peer);
+        if ((known == null ? 0 : known.cost) + message.cost() > Math.min(maxBytesPerPeer, limitPerPeer)) {
             return false;
         }
-        Line line = lines.computeIfAbsent(peer, none -> new Line());
-        line.messages.addLast(message);
-        count(line, message.cost());
-        while (costOfAll > mostOfAll) {
-            dropNewest(Collections.max(lines.values(), GREED));
+        PeerQueue queue = queues.computeIfAbsent(peer, none -> new PeerQueue());
+        queue.messages.addLast(message);
+        count(queue, message.cost());
+        while (totalCost > maxTotalBytes) {
+            dropNewest(Collections.max(queues.values(), EVICTION_ORDER));
         }
-        return addTurn(peer, line);
+        return reserveTask(peer, queue);
     }
 
-    /** Counts another turn if a message needs one and may have it. Forgets a line that has none. */
-    private boolean addTurn(NodeId peer, Line line) {
-        if (line.turns < Math.min(MAX_TURNS, line.messages.size())) {
-            line.turns++;
+    /** Counts another task if a message needs one and the limit allows it. Removes a queue without tasks. */
+    private boolean reserveTask(NodeId peer, PeerQueue queue) {
+        if (queue.submittedTasks < Math.min(MAX_TASKS_PER_PEER, queue.messages.size())) {
+            queue.submittedTasks++;
             return true;
         }
-        if (line.turns == 0) {
-            lines.remove(peer);
+        if (queue.submittedTasks == 0) {
+            queues.remove(peer);
         }
         return false;
     }
 
-    private void dropNewest(Line line) {
-        count(line, -line.messages.removeLast().cost());
+    private void dropNewest(PeerQueue queue) {
+        count(queue, -queue.messages.removeLast().cost());
     }
 
-    private void count(Line line, long change) {
-        line.cost += change;
-        costOfAll += change;
+    private void count(PeerQueue queue, long change) {
+        queue.cost += change;
+        totalCost += change;
     }
 
     private void readNext(NodeId peer) {
         Message message;
         boolean hasMore;
         synchronized (this) {
-            Line line = lines.get(peer);
-            message = line.messages.pollFirst(); // null if it has given way
-            count(line, message == null ? 0 : -message.cost());
-            line.turns--;
-            hasMore = addTurn(peer, line);
+            PeerQueue queue = queues.get(peer);
+            message = queue.messages.pollFirst(); // null if it was dropped
+            count(queue, message == null ? 0 : -message.cost());
+            queue.submittedTasks--;
+            hasMore = reserveTask(peer, queue);
         }
         if (hasMore) {
             thread.execute(() -> readNext(peer));
         }
         if (message != null) {
-            message.reading().run();
+            message.task().run();
         }
     }
 }

@@ -7,21 +7,21 @@ import org.tallystick.model.NodeId;
 import org.tallystick.model.ValidatorSet;
 
 /**
- * The voting power behind each height that peers claim. A node reads it after every status of every peer, so it is kept up
- * to date instead of computed from all claims. Peers that are no validators count for nothing. For one thread.
+ * The voting power behind each claimed height. It is read after every peer status, so it is maintained incrementally.
+ * Non-validators have no weight. Not thread-safe.
  */
 final class PowerByHeight {
     private final ValidatorSet validators;
-    private final long mayLie;
+    private final long maxByzantinePower;
     private final NavigableMap<Long, Long> powers = new TreeMap<>(); // at most one entry for each validator
 
     PowerByHeight(ValidatorSet validators) {
         this.validators = validators;
-        this.mayLie = validators.totalPower() / 3; // with more power than this, at least one is honest
+        this.maxByzantinePower = validators.totalPower() / 3; // with more power than this, at least one is honest
     }
 
-    /** Whether it weighs by these validators. */
-    @SuppressWarnings("ReferenceEquality") // an equal set that is another object is only weighed once more
+    /** Returns whether it uses the given validator set. */
+    @SuppressWarnings("ReferenceEquality") // an equal but distinct set only causes a recomputation
     boolean isOf(ValidatorSet others) {
         return validators == others;
     }
@@ -31,7 +31,7 @@ final class PowerByHeight {
         validators.indexOf(peer).ifPresent(index -> change(height, validators.power(index)));
     }
 
-    /** Takes back a claim that was added. */
+    /** Removes a previously added claim. */
     void remove(NodeId peer, long height) {
         validators.indexOf(peer).ifPresent(index -> change(height, -validators.power(index)));
     }
@@ -42,12 +42,12 @@ final class PowerByHeight {
         }
     }
 
-    /** The greatest height that more power claims to have reached than may lie; 0 when there is none. */
-    long beyondLies() {
+    /** Returns the greatest height claimed by more voting power than can be Byzantine; 0 if there is none. */
+    long credibleHeight() {
         long reached = 0;
         for (Map.Entry<Long, Long> claim : powers.descendingMap().entrySet()) {
             reached += claim.getValue();
-            if (reached > mayLie) {
+            if (reached > maxByzantinePower) {
                 return claim.getKey();
             }
         }

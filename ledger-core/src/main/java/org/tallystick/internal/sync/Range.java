@@ -14,26 +14,26 @@ import org.tallystick.model.NodeId;
 import org.tallystick.spi.consensus.ProposedBlock;
 
 /**
- * Blocks that follow one another, as a peer gave them, up to the last that has a certificate. Their headers are linked by
- * hash; certificates and bodies are verified later.
+ * Consecutive blocks received from a peer, up to the last with a certificate. The headers are hash-linked; certificates and
+ * bodies are verified later.
  *
- * @param peer who gave them
+ * @param peer the sender
  * @param blocks at least one
- * @param certificates one for each block; empty bytes for one without
- * @param bytes that they take
+ * @param certificates one per block; empty bytes for a block without one
+ * @param bytes the total size
  */
 record Range(NodeId peer, List<ProposedBlock> blocks, List<Bytes> certificates, long bytes) {
-    /** Small calls may change much state, and what a part changes is held in memory and stored together. */
+    /** Small calls can change a lot of state, and a part's changes are held in memory and written in one batch. */
     private static final int MAX_BLOCKS_PER_PART = 24;
 
-    /** Blocks that can be judged together, with the certificate of the last. */
+    /** Blocks that can be verified together, with the certificate of the last. */
     record Part(List<ProposedBlock> blocks, Bytes certificate) {
         ProposedBlock last() {
             return blocks.get(blocks.size() - 1);
         }
     }
 
-    /** Reads what a peer sent; empty when none of the blocks has a certificate. */
+    /** Decodes a peer's blocks; empty if none has a certificate. */
     static Optional<Range> read(NodeId peer, List<StoredBlock> stored) throws MalformedException {
         int end = stored.size();
         while (end > 0 && stored.get(end - 1).certificate().size() == 0) {
@@ -72,13 +72,12 @@ record Range(NodeId peer, List<ProposedBlock> blocks, List<Bytes> certificates, 
     }
 
     /**
-     * The blocks above a height that one configuration can judge: those that it is in force for, up to the last with a
-     * certificate, or the first with one beyond a size. The next validators are known only once the last block of the epoch
-     * is final here.
+     * Returns the blocks above a height for which the given configuration is active, up to the last with a certificate, or the
+     * first with one beyond the size limit. The next validators are known only once the epoch's last block is final locally.
      *
      * @return empty when there is none
      */
-    Optional<Part> part(long above, Hash config, long bytesAPart) {
+    Optional<Part> part(long above, Hash config, long bytesPerPart) {
         int from = 0;
         while (from < blocks.size() && blocks.get(from).header().height() <= above) {
             from++;
@@ -86,15 +85,15 @@ record Range(NodeId peer, List<ProposedBlock> blocks, List<Bytes> certificates, 
         int to = from;
         int certified = from;
         if (from < blocks.size()
-                && RecoveryBlock.is(blocks.get(from).header())
+                && RecoveryBlock.isRecovery(blocks.get(from).header())
                 && blocks.get(from).header().configHash().equals(config)) {
             return Optional.of(new Part(List.of(blocks.get(from)), certificates.get(from)));
         }
         long partBytes = 0;
         while (to < blocks.size()
-                && (certified == from || (partBytes < bytesAPart && to - from < MAX_BLOCKS_PER_PART))
+                && (certified == from || (partBytes < bytesPerPart && to - from < MAX_BLOCKS_PER_PART))
                 && blocks.get(to).header().configHash().equals(config)
-                && !RecoveryBlock.is(blocks.get(to).header())) {
+                && !RecoveryBlock.isRecovery(blocks.get(to).header())) {
             if (certificates.get(to).size() > 0) {
                 certified = to + 1;
             }

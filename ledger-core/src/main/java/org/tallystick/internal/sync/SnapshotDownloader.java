@@ -19,7 +19,7 @@ import org.tallystick.codec.HeaderCodec;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.codec.RecoveryCertificate;
 import org.tallystick.internal.chain.Snapshot;
-import org.tallystick.internal.chain.SnapshotStage;
+import org.tallystick.internal.chain.SnapshotStagingArea;
 import org.tallystick.internal.crypto.MerkleFrontier;
 import org.tallystick.internal.sync.SyncCodec.OfferMessage;
 import org.tallystick.internal.sync.SyncCodec.PartMessage;
@@ -39,35 +39,35 @@ import org.tallystick.proof.VerificationResult;
 import org.tallystick.proof.VerificationResult.Verified;
 
 /**
- * Downloads the state after a recent final block, for a node that is new or was offline for too long. The block is proven
- * as to any outsider; the state is fetched in parts from all peers that serve the same block, each part checked against the
- * hash that the part above it, and in the end the header, states for its place. A part that is wrong is known to be, so one
- * liar costs one answer, and one that hangs costs {@link #REQUEST_TIMEOUT}. What has come is kept over restarts. On one
+ * Snapshot sync: downloads the state at a recent final block, for a node that is new or was offline too long. The block is
+ * verified with a light client. The state is fetched in chunks from all peers that serve that block, and each chunk is verified
+ * against its hash in the parent chunk, or ultimately in the header. Invalid chunks are always detected, so a Byzantine peer
+ * wastes one response, and an unresponsive one {@link #REQUEST_TIMEOUT}. Downloaded chunks survive restarts. Confined to one
  * thread.
  */
 final class SnapshotDownloader {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotDownloader.class);
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(4);
     private static final Duration ROUND = Duration.ofSeconds(1);
-    private static final Duration FIRST_PAUSE = Duration.ofSeconds(2);
+    private static final Duration INITIAL_BACKOFF = Duration.ofSeconds(2);
     private static final int ROUNDS_WITHOUT_OFFER = 20;
     private static final int MAX_DOUBLINGS = 4;
-    /** Peers asked at a time: a bound on the memory that answers take, including the largest that attackers may send. */
-    private static final int MAX_ASKED = 4;
+    /** Maximum number of peers queried concurrently. Bounds the memory for responses, even maximum-size ones from attackers. */
+    private static final int MAX_CONCURRENT_PEERS = 4;
 
-    /** What is asked for: the subtree at a place, whose hash is known, and the share of the state that it counts for. */
-    private record Wanted(TriePrefix place, Hash hash, double share) {}
+    /** A subtree to download: its prefix, its known hash, and its estimated fraction of the state. */
+    private record ChunkRequest(TriePrefix prefix, Hash hash, double share) {}
 
     private static final class Server {
-        private Hash block; // whose state it serves; null when it has not said
-        private Wanted asked;
+        private Hash block; // whose state it serves; null until it has made an offer
+        private ChunkRequest inFlight;
         private long id;
         private int failures;
         private boolean paused;
         private boolean banned;
-        private final SnapshotYield sent = new SnapshotYield();
-        private int turn; // the round since which it stands in line; the earliest are asked
-        private boolean wasAsked; // when the last round began
+        private final SnapshotPeerStats sent = new SnapshotPeerStats();
+        private int queueRound; // the round in which it was queued; the earliest are queried
+        private boolean wasInFlight; // at the start of the last round
     }
 
     /** The environment of the downloader. */
@@ -76,37 +76,37 @@ final class SnapshotDownloader {
 
         void penalize(NodeId peer, String reason);
 
-        /** The peers that say they are far enough ahead. */
+        /** Returns the peers that report being far enough ahead. */
         Set<NodeId> ahead();
 
-        /** Runs a task on the thread after a while. */
+        /** Runs a task on the thread after a delay. */
         void later(Duration delay, Runnable task);
 
-        /** All parts are there. */
-        void complete(Snapshot snapshot, List<TriePrefix> places);
+        /** Called when all chunks are downloaded. */
+        void complete(Snapshot snapshot, List<TriePrefix> prefixes);
 
-        /** No peer offers a snapshot. */
-        void hopeless();
+        /** Called when no peer offers a snapshot. */
+        void onNoOffer();
     }
 
     private final LightClient trust;
     private final Predicate<Verified> isAcceptable;
-    private final SnapshotStage stage;
+    private final SnapshotStagingArea stage;
     private final Port port;
     private final Map<NodeId, Server> servers = new TreeMap<>();
     private final Map<Hash, Snapshot> offers = new HashMap<>();
-    private final Deque<Wanted> stack = new ArrayDeque<>();
+    private final Deque<ChunkRequest> stack = new ArrayDeque<>();
     private final List<TriePrefix> done = new ArrayList<>();
     private Snapshot chosen;
     private Checkpoint newest; // of all offers; null before the first
     private long lastId;
     private int rounds;
-    private int turn; // counts the rounds of all snapshots
+    private int queueRound; // counts the rounds of all snapshots
     private boolean ended;
     private volatile SnapshotProgress progress = new SnapshotProgress(0, 0, 0);
 
-    /** Offers must verify for {@code trust}, and {@code isAcceptable} has the last word, above all on their recoveries. */
-    SnapshotDownloader(LightClient trust, Predicate<Verified> isAcceptable, SnapshotStage stage, Port port) {
+    /** Offers must be verified by {@code trust} and pass {@code isAcceptable}, which in particular decides on their recoveries. */
+    SnapshotDownloader(LightClient trust, Predicate<Verified> isAcceptable, SnapshotStagingArea stage, Port port) {
         this.isAcceptable = isAcceptable;
         this.trust = trust;
         this.stage = stage;
@@ -117,18 +117,18 @@ final class SnapshotDownloader {
         return progress;
     }
 
-    /** Asks peers for their snapshots, and chooses one of those offered; then again each second, until the end. */
+    /** Requests snapshot offers and selects one; repeats every second until the download ends. */
     void run() {
         if (ended) {
             return;
         }
         rounds++;
-        turn++;
+        queueRound++;
         for (NodeId peer : port.ahead()) {
             Server server = servers.computeIfAbsent(peer, added -> newServer());
             boolean useless = chosen == null || !chosen.hash().equals(server.block);
             if (useless
-                    && server.asked == null
+                    && server.inFlight == null
                     && !server.banned
                     && !server.paused
                     && (chosen == null || rounds % 5 == 0)) {
@@ -146,10 +146,10 @@ final class SnapshotDownloader {
         }
         if (chosen == null && rounds > ROUNDS_WITHOUT_OFFER) {
             ended = true;
-            port.hopeless();
+            port.onNoOffer();
             return;
         }
-        if (chosen != null && (isHopeless() || isOutvoted())) {
+        if (chosen != null && (isUnavailable() || isOutvoted())) {
             LOG.info(
                     "too few peers serve the snapshot of block {}; looking for another",
                     chosen.header().height());
@@ -162,27 +162,27 @@ final class SnapshotDownloader {
 
     private Server newServer() {
         Server server = new Server();
-        server.turn = turn;
+        server.queueRound = queueRound;
         return server;
     }
 
-    /** While peers wait to be asked, the one that has sent least in a whole round goes to the end of the line. */
+    /** If peers are waiting, moves the peer that sent the least in a full round to the back of the queue. */
     private void replaceSlowest() {
         if (chosen != null && servers.values().stream().anyMatch(this::isFree)) {
             servers.values().stream()
-                    .filter(server -> server.wasAsked && server.asked != null)
+                    .filter(server -> server.wasInFlight && server.inFlight != null)
                     .min(Comparator.<Server>comparingLong(server -> server.sent.bytesInRound())
-                            .thenComparingInt(server -> server.turn))
-                    .ifPresent(slowest -> slowest.turn = turn);
+                            .thenComparingInt(server -> server.queueRound))
+                    .ifPresent(slowest -> slowest.queueRound = queueRound);
         }
         for (Server server : servers.values()) {
             server.sent.endRound();
-            server.wasAsked = server.asked != null;
+            server.wasInFlight = server.inFlight != null;
         }
     }
 
     private boolean isFree(Server server) {
-        return serves(server) && server.asked == null && !server.paused;
+        return serves(server) && server.inFlight == null && !server.paused;
     }
 
     private boolean serves(Server server) {
@@ -190,7 +190,7 @@ final class SnapshotDownloader {
     }
 
     /** Whether no peer serves the snapshot, or only unresponsive ones while another snapshot is available. */
-    private boolean isHopeless() {
+    private boolean isUnavailable() {
         boolean answered = servers.values().stream().anyMatch(server -> serves(server) && server.failures == 0);
         boolean served = servers.values().stream().anyMatch(this::serves);
         boolean another = servers.values().stream()
@@ -198,7 +198,10 @@ final class SnapshotDownloader {
         return !answered && (!served || another);
     }
 
-    /** Whether liars may be all who serve the snapshot, as slowly as they like, while another has an honest server for certain. */
+    /**
+     * Returns whether all servers of this snapshot may be Byzantine and arbitrarily slow, while another snapshot has an honest
+     * server.
+     */
     private boolean isOutvoted() {
         return !includesHonestValidator(this::serves)
                 && offers.values().stream().anyMatch(this::hasHonestServer);
@@ -242,36 +245,36 @@ final class SnapshotDownloader {
                 chosen.header().height(),
                 rank(chosen));
         progress = new SnapshotProgress(chosen.header().height(), 0, 0);
-        want(new Wanted(TriePrefix.TOP, chosen.header().stateRoot(), 1));
+        enqueue(new ChunkRequest(TriePrefix.TOP, chosen.header().stateRoot(), 1));
         checkComplete();
     }
 
-    /** How many serve it; such that hang count for nothing, unless there are no others. */
+    /** Ranks an offer by its number of servers. Unresponsive ones count only if there are no others. */
     private long rank(Snapshot offer) {
-        boolean anyAnswers = servers.values().stream()
+        boolean anyResponsive = servers.values().stream()
                 .anyMatch(server -> !server.banned && server.block != null && server.failures == 0);
         return servers.values().stream()
                 .filter(server -> !server.banned && offer.hash().equals(server.block))
-                .filter(server -> server.failures == 0 || !anyAnswers)
+                .filter(server -> server.failures == 0 || !anyResponsive)
                 .count();
     }
 
-    /** Puts something on the list, unless it is here from before. */
-    private void want(Wanted wanted) {
+    /** Queues a subtree unless it was already downloaded. */
+    private void enqueue(ChunkRequest wanted) {
         if (wanted.hash().equals(Hash.ZERO)) {
             arrived(wanted, 0);
             return;
         }
-        Optional<Integer> here = stage.has(wanted.place(), wanted.hash());
+        Optional<Integer> here = stage.storedSize(wanted.prefix(), wanted.hash());
         if (here.isPresent()) {
-            done.add(wanted.place());
+            done.add(wanted.prefix());
             arrived(wanted, here.get());
         } else {
             stack.push(wanted);
         }
     }
 
-    private void arrived(Wanted part, long bytes) {
+    private void arrived(ChunkRequest part, long bytes) {
         progress = new SnapshotProgress(
                 progress.height(), Math.min(1, progress.share() + part.share()), progress.bytes() + bytes);
     }
@@ -280,51 +283,51 @@ final class SnapshotDownloader {
         if (chosen == null) {
             return;
         }
-        long asked =
-                servers.values().stream().filter(server -> server.asked != null).count();
+        long inFlight =
+                servers.values().stream().filter(server -> server.inFlight != null).count();
         boolean isAnyThrifty = servers.values().stream()
                 .anyMatch(server -> serves(server) && server.failures == 0 && !server.sent.isWasteful());
         List<Map.Entry<NodeId, Server>> line = new ArrayList<>(servers.entrySet());
-        line.sort(Comparator.comparingInt(entry -> entry.getValue().turn));
+        line.sort(Comparator.comparingInt(entry -> entry.getValue().queueRound));
         for (Map.Entry<NodeId, Server> entry : line) {
             Server server = entry.getValue();
             boolean free = isFree(server) && !(isAnyThrifty && server.sent.isWasteful());
-            if (free && !stack.isEmpty() && asked < MAX_ASKED) {
-                ask(entry.getKey(), server, stack.pop());
-                asked++;
+            if (free && !stack.isEmpty() && inFlight < MAX_CONCURRENT_PEERS) {
+                requestChunk(entry.getKey(), server, stack.pop());
+                inFlight++;
             }
         }
     }
 
-    private void ask(NodeId peer, Server server, Wanted wanted) {
+    private void requestChunk(NodeId peer, Server server, ChunkRequest wanted) {
         long id = ++lastId;
         server.id = id;
-        server.asked = wanted;
+        server.inFlight = wanted;
         port.later(REQUEST_TIMEOUT, () -> {
-            if (server.asked != null && server.id == id) {
-                LOG.info("{} does not answer; requesting its part of the state from other peers", peer.shortHex());
+            if (server.inFlight != null && server.id == id) {
+                LOG.info("{} is not responding; requesting its part of the state from other peers", peer.shortHex());
                 release(server);
-                pause(server);
+                backOff(server);
                 assign();
             }
         });
-        port.send(peer, SyncCodec.stateRequest(id, chosen.header().stateRoot(), wanted.place()));
+        port.send(peer, SyncCodec.stateRequest(id, chosen.header().stateRoot(), wanted.prefix()));
     }
 
-    /** Requests the part of this peer from others. */
+    /** Reassigns this peer's chunk to other peers. */
     private void release(Server server) {
-        if (server.asked != null) {
+        if (server.inFlight != null) {
             if (chosen != null) {
-                stack.push(server.asked);
+                stack.push(server.inFlight);
             }
-            server.asked = null;
+            server.inFlight = null;
         }
     }
 
-    private void pause(Server server) {
+    private void backOff(Server server) {
         server.paused = true;
         int doublings = Math.min(server.failures++, MAX_DOUBLINGS);
-        port.later(FIRST_PAUSE.multipliedBy(1L << doublings), () -> {
+        port.later(INITIAL_BACKOFF.multipliedBy(1L << doublings), () -> {
             server.paused = false;
             assign();
         });
@@ -345,11 +348,11 @@ final class SnapshotDownloader {
         }
     }
 
-    void offered(NodeId peer, OfferMessage message) {
+    void onOffer(NodeId peer, OfferMessage message) {
         Server server = servers.get(peer);
         if (ended
                 || server == null
-                || server.asked != null
+                || server.inFlight != null
                 || server.id != message.id()
                 || message.proof().size() == 0) {
             return;
@@ -358,11 +361,11 @@ final class SnapshotDownloader {
             server.id = 0; // one offer for one request
             Verified verified = verify(message);
             if (!isAcceptable.test(verified)) {
-                return; // no fault of a peer whose operator trusts something else
+                return; // not misbehaviour: its operator may trust another checkpoint
             }
             Snapshot snapshot = read(verified, message);
             if (snapshot.header().height() <= trust.trusted().height()) {
-                return; // of no use, and no fault of a peer that is behind
+                return; // unusable, but a lagging peer is not misbehaving
             }
             if (newest == null || verified.checkpoint().height() > newest.height()) {
                 newest = verified.checkpoint();
@@ -376,12 +379,12 @@ final class SnapshotDownloader {
         }
     }
 
-    /** Takes every well-signed recovery for accepted, so that the caller can ask the operator about each. */
+    /** Treats every validly signed recovery as accepted, so that the caller can check the operator's consent to each. */
     private Verified verify(OfferMessage message) throws MalformedException {
         Proof proof = Proof.read(message.proof());
         List<Hash> recoveries = new ArrayList<>();
         for (EpochTransition step : proof.steps()) {
-            if (RecoveryCertificate.standsBeside(step.last())) {
+            if (RecoveryCertificate.isRecoveryBlock(step.last())) {
                 RecoveryCertificate certificate = RecoveryCertificate.decode(step.certificate());
                 recoveries.add(certificate.statement().id(trust.trusted().chainId()));
             }
@@ -406,12 +409,12 @@ final class SnapshotDownloader {
                 verified.proof().steps());
     }
 
-    void answered(NodeId peer, PartMessage message) {
+    void onResponse(NodeId peer, PartMessage message) {
         Server server = servers.get(peer);
-        if (ended || server == null || server.asked == null || server.id != message.id()) {
+        if (ended || server == null || server.inFlight == null || server.id != message.id()) {
             return;
         }
-        Wanted wanted = server.asked;
+        ChunkRequest wanted = server.inFlight;
         if (message.gone()) {
             server.block = null;
             release(server);
@@ -430,45 +433,45 @@ final class SnapshotDownloader {
             ban(peer, server, "an invalid part of the state: " + e.getMessage());
             return;
         }
-        server.asked = null;
+        server.inFlight = null;
         server.failures = 0;
         assign();
         checkComplete();
     }
 
-    private void outline(Wanted wanted, PartialSubtree outline) throws MalformedException {
+    private void outline(ChunkRequest wanted, PartialSubtree outline) throws MalformedException {
         if (!outline.hash().equals(wanted.hash()) || outline instanceof PartialSubtree.End) {
             throw new MalformedException("an outline of something else");
         }
-        wantEnds(outline, wanted.place(), wanted.share());
+        enqueueSubtrees(outline, wanted.prefix(), wanted.share());
     }
 
-    /** The halves of a branch count alike, unless one is empty. An outline tells no sizes, so this is an estimate. */
-    private void wantEnds(PartialSubtree outline, TriePrefix place, double share) {
+    /** Both halves of a branch get equal weight unless one is empty. An outline has no sizes, so this is an estimate. */
+    private void enqueueSubtrees(PartialSubtree outline, TriePrefix prefix, double share) {
         if (outline instanceof PartialSubtree.Fork fork) {
             double ofZeros = fork.zeros().isEmpty() ? 0 : fork.ones().isEmpty() ? share : share / 2;
-            wantEnds(fork.zeros(), place.half(0), ofZeros);
-            wantEnds(fork.ones(), place.half(1), share - ofZeros);
+            enqueueSubtrees(fork.zeros(), prefix.half(0), ofZeros);
+            enqueueSubtrees(fork.ones(), prefix.half(1), share - ofZeros);
         } else {
-            want(new Wanted(place, outline.hash(), share));
+            enqueue(new ChunkRequest(prefix, outline.hash(), share));
         }
     }
 
-    /** Keeps the records of a part, and returns their bytes. */
-    private long records(Wanted wanted, List<byte[]> records) throws MalformedException {
-        StateChunk chunk = StateChunk.of(wanted.place(), records);
-        if (!chunk.hash(wanted.place().depth()).equals(wanted.hash())) {
+    /** Stores a chunk's records, and returns their size in bytes. */
+    private long records(ChunkRequest wanted, List<byte[]> records) throws MalformedException {
+        StateChunk chunk = StateChunk.of(wanted.prefix(), records);
+        if (!chunk.hash(wanted.prefix().depth()).equals(wanted.hash())) {
             throw new MalformedException("records other than those of the state");
         }
-        stage.put(wanted.place(), wanted.hash(), chunk);
-        done.add(wanted.place());
+        stage.put(wanted.prefix(), wanted.hash(), chunk);
+        done.add(wanted.prefix());
         long bytes = records.stream().mapToLong(record -> record.length).sum();
         arrived(wanted, bytes);
         return bytes;
     }
 
     private void checkComplete() {
-        boolean open = !stack.isEmpty() || servers.values().stream().anyMatch(server -> server.asked != null);
+        boolean open = !stack.isEmpty() || servers.values().stream().anyMatch(server -> server.inFlight != null);
         if (chosen != null && !open && !ended) {
             ended = true;
             LOG.info(

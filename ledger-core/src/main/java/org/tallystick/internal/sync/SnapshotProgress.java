@@ -1,10 +1,10 @@
 package org.tallystick.internal.sync;
 
 /**
- * The progress of downloading a snapshot.
+ * The progress of a snapshot download.
  *
- * @param height of the block whose state is fetched; 0 while none has been chosen
- * @param share of the state that is here, 0 to 1; an estimate
- * @param bytes that are here
+ * @param height the height of the snapshot's block; 0 until one is selected
+ * @param share the estimated fraction downloaded, from 0 to 1
+ * @param bytes the number of bytes downloaded
  */
 public record SnapshotProgress(long height, double share, long bytes) {}

@@ -16,7 +16,7 @@ import org.tallystick.api.ProofResult;
 import org.tallystick.internal.chain.ChainReader;
 import org.tallystick.internal.chain.ChainView;
 import org.tallystick.internal.chain.FinalChain;
-import org.tallystick.internal.chain.ProofMaker;
+import org.tallystick.internal.chain.ProofGenerator;
 import org.tallystick.internal.chain.Snapshot;
 import org.tallystick.internal.execution.ContractSet;
 import org.tallystick.internal.state.StateRows;
@@ -32,55 +32,56 @@ import org.tallystick.spi.storage.ColumnFamily;
 import org.tallystick.spi.storage.StorageException;
 
 /**
- * Serves the state after a recent block to nodes that join. A view of the store is taken only on request: at once on an
- * idle chain, and otherwise after the first block of each slot of {@value #SLOT_MS} ms of block time, so that all nodes
- * that are asked have the same one. At most {@value #MAX_VIEWS} are kept, each for a bounded time.
- * A party, which is an organisation or else a peer, claims the one that it has asked for last. A claimed view gives way last.
+ * Serves state snapshots to joining nodes. A view of the store is opened only on request: immediately on an idle chain, and
+ * otherwise after the first block of each {@value #SLOT_MS} ms slot of block time, so that all queried nodes serve the same
+ * one. At most {@value #MAX_VIEWS} are retained, each for a bounded time.
+ *
+ * <p>Each party (an organisation, or else a peer) claims the view that it requested last. Claimed views are evicted last.
  */
 public final class SnapshotServer {
     private static final long SLOT_MS = 10_000;
     private static final int MAX_VIEWS = 3;
     private static final long WANTED_NANOS = 60_000_000_000L;
-    private static final long LONGEST_NANOS = 600_000_000_000L;
+    private static final long MAX_VIEW_AGE_NANOS = 600_000_000_000L;
     private static final long CLAIM_NANOS = 10_000_000_000L;
     private static final long IDLE_NANOS = 1_500_000_000L;
-    /** Records of a part, in bytes; beyond, the place is split. */
-    static final int BYTES_A_PART = 512 << 10;
+    /** The maximum size of a part's records, in bytes; a larger subtree is split. */
+    static final int BYTES_PER_PART = 512 << 10;
 
     private static final int LEVELS = 4;
 
-    private static final class Kept {
+    private static final class RetainedView {
         private final ChainView view;
         private final long taken;
         private long used;
 
-        Kept(ChainView view, long now) {
+        RetainedView(ChainView view, long now) {
             this.view = view;
             this.taken = now;
             this.used = now;
         }
     }
 
-    /** The view that a party has asked for last, and when. */
-    private record Claim(Kept view, long at) {}
+    /** The view that a party requested last, and when. */
+    private record Claim(RetainedView view, long at) {}
 
     private final NodeRuntime runtime;
     private final FinalChain chain;
     private final Executor thread;
-    private final int bytesAPart;
-    private final Deque<Kept> kept = new ArrayDeque<>(); // on the thread; newest first
+    private final int bytesPerPart;
+    private final Deque<RetainedView> retained = new ArrayDeque<>(); // on the thread; newest first
     private final Map<Object, Claim> claims = new HashMap<>(); // on the thread; by party
-    private boolean tidies; // on the thread; whether it is planned
+    private boolean cleanupScheduled; // on the thread; whether a cleanup is scheduled
     private volatile long wantedUntil;
     private volatile long lastBlock;
     private volatile long lastSlot;
 
     /** On the thread on which blocks are served. */
-    SnapshotServer(NodeRuntime runtime, FinalChain chain, Executor thread, int bytesAPart) {
+    SnapshotServer(NodeRuntime runtime, FinalChain chain, Executor thread, int bytesPerPart) {
         this.runtime = runtime;
         this.chain = chain;
         this.thread = thread;
-        this.bytesAPart = bytesAPart;
+        this.bytesPerPart = bytesPerPart;
         this.wantedUntil = runtime.nanoTime();
         this.lastBlock = runtime.nanoTime() - IDLE_NANOS;
         this.lastSlot = slot(chain.head().header());
@@ -90,7 +91,7 @@ public final class SnapshotServer {
         return header.timestamp() / SLOT_MS;
     }
 
-    /** A block has become the last final one; on the thread that made it so, before anything else does. */
+    /** Called first when a block becomes final, on the thread that finalized it. */
     void finalized(BlockHeader head) {
         long now = runtime.nanoTime();
         lastBlock = now;
@@ -98,80 +99,80 @@ public final class SnapshotServer {
         lastSlot = slot(head);
         if (next && now - wantedUntil < 0) {
             ChainView view = chain.view();
-            thread.execute(() -> keep(new Kept(view, now)));
+            thread.execute(() -> retain(new RetainedView(view, now)));
         }
     }
 
-    private void keep(Kept added) {
-        kept.addFirst(added);
-        tidy(added.taken);
-        if (kept.size() > MAX_VIEWS) {
-            Kept least = kept.stream()
+    private void retain(RetainedView added) {
+        retained.addFirst(added);
+        cleanUp(added.taken);
+        if (retained.size() > MAX_VIEWS) {
+            RetainedView least = retained.stream()
                     .filter(other -> other != added)
                     .min(Comparator.comparing(this::isClaimed).thenComparingLong(other -> other.used - added.taken))
                     .orElseThrow();
-            kept.remove(least);
+            retained.remove(least);
             least.view.close();
         }
-        tidyLater();
+        scheduleCleanup();
     }
 
-    private boolean isClaimed(Kept view) {
+    private boolean isClaimed(RetainedView view) {
         return claims.values().stream().anyMatch(claim -> claim.view() == view);
     }
 
-    private void use(Kept view, Object party, long now) {
+    private void use(RetainedView view, Object party, long now) {
         view.used = now;
         claims.put(party, new Claim(view, now));
     }
 
     /** A view keeps deleted data in the store, so it is also closed when requests end. */
-    private void tidyLater() {
-        if (tidies || kept.isEmpty()) {
+    private void scheduleCleanup() {
+        if (cleanupScheduled || retained.isEmpty()) {
             return;
         }
-        tidies = true;
+        cleanupScheduled = true;
         runtime.schedule(
                 Duration.ofNanos(WANTED_NANOS),
                 () -> thread.execute(() -> {
-                    tidies = false;
-                    tidy(runtime.nanoTime());
-                    tidyLater();
+                    cleanupScheduled = false;
+                    cleanUp(runtime.nanoTime());
+                    scheduleCleanup();
                 }));
     }
 
     /** Closes views that are unused, or in use for too long. */
-    private void tidy(long now) {
+    private void cleanUp(long now) {
         claims.values().removeIf(claim -> now - claim.at() >= CLAIM_NANOS);
-        for (Iterator<Kept> all = kept.iterator(); all.hasNext(); ) {
-            Kept candidate = all.next();
-            if (now - candidate.used >= WANTED_NANOS || now - candidate.taken >= LONGEST_NANOS) {
+        for (Iterator<RetainedView> all = retained.iterator(); all.hasNext(); ) {
+            RetainedView candidate = all.next();
+            if (now - candidate.used >= WANTED_NANOS || now - candidate.taken >= MAX_VIEW_AGE_NANOS) {
                 candidate.view.close();
                 all.remove();
             }
         }
     }
 
-    /** The newest snapshot there is; on the thread. */
+    /** Offers the newest snapshot; on the thread. */
     OfferMessage offer(Object party, long id, long sinceEpoch, long blocksOfPeer) {
         long now = runtime.nanoTime();
         wantedUntil = now + WANTED_NANOS;
-        tidy(now);
+        cleanUp(now);
         BlockHeader head = chain.head().header();
-        boolean newest = !kept.isEmpty() && kept.getFirst().view.head().header().equals(head);
+        boolean newest = !retained.isEmpty() && retained.getFirst().view.head().header().equals(head);
         if (!newest && head.height() > 0 && now - lastBlock >= IDLE_NANOS) {
-            keep(new Kept(chain.view(), now));
+            retain(new RetainedView(chain.view(), now));
         }
-        if (kept.isEmpty()) {
+        if (retained.isEmpty()) {
             return OfferMessage.none(id);
         }
-        Kept offered = kept.getFirst();
+        RetainedView offered = retained.getFirst();
         use(offered, party, now);
         ProofResult proof = prove(offered.view, sinceEpoch, blocksOfPeer);
-        Optional<Bytes> history = ProofMaker.historyBelow(offered.view);
+        Optional<Bytes> history = ProofGenerator.historyBelow(offered.view);
         List<Bytes> headers = new ChainReader(offered.view.snapshot())
                 .headersBelow(offered.view.head().height(), Snapshot.HEADERS_BELOW);
-        return proof instanceof ProofResult.Made made && history.isPresent()
+        return proof instanceof ProofResult.Created made && history.isPresent()
                 ? new OfferMessage(id, made.proof().toBytes(), history.get(), headers)
                 : OfferMessage.none(id);
     }
@@ -181,23 +182,23 @@ public final class SnapshotServer {
         if (blocksOfPeer > 1) {
             ProofRequest withHistory = ProofRequest.history(blocksOfPeer).since(sinceEpoch);
             Optional<ProofResult> made = StorageException.unlessCorrupt(
-                            () -> Optional.of(ProofMaker.make(view, ContractSet.NONE, withHistory)))
-                    .filter(ProofResult.Made.class::isInstance);
+                            () -> Optional.of(ProofGenerator.generate(view, ContractSet.NONE, withHistory)))
+                    .filter(ProofResult.Created.class::isInstance);
             if (made.isPresent()) {
                 return made.get();
             }
         }
-        return ProofMaker.make(
+        return ProofGenerator.generate(
                 view, ContractSet.NONE, ProofRequest.block(view.head().height()).since(sinceEpoch));
     }
 
-    /** The part of a snapshot at a place of the trie; on the thread. */
-    PartMessage part(Object party, long id, Hash root, TriePrefix place) {
-        for (Kept snapshot : kept) {
+    /** Returns the part of a snapshot under a trie prefix; on the thread. */
+    PartMessage part(Object party, long id, Hash root, TriePrefix prefix) {
+        for (RetainedView snapshot : retained) {
             if (snapshot.view.head().header().stateRoot().equals(root)) {
                 use(snapshot, party, runtime.nanoTime());
                 try {
-                    return part(id, snapshot.view, place);
+                    return part(id, snapshot.view, prefix);
                 } catch (StorageException e) {
                     if (e.kind() == StorageException.Kind.CLOSED) {
                         break;
@@ -209,12 +210,12 @@ public final class SnapshotServer {
         return PartMessage.gone(id);
     }
 
-    private PartMessage part(long id, ChainView view, TriePrefix place) {
+    private PartMessage part(long id, ChainView view, TriePrefix prefix) {
         List<byte[]> records = new ArrayList<>();
         long[] bytes = {0};
         boolean[] full = {false};
-        Optional<PartialSubtree> outline = view.head().tree().outline(place, LEVELS);
-        view.snapshot().scan(ColumnFamily.STATE, place.first(), place.beyond(), (key, row) -> {
+        Optional<PartialSubtree> outline = view.head().tree().outline(prefix, LEVELS);
+        view.snapshot().scan(ColumnFamily.STATE, prefix.first(), prefix.beyond(), (key, row) -> {
             byte[] record = StateRows.record(view.snapshot(), key, row);
             if (record == null) {
                 throw new StorageException(
@@ -222,7 +223,7 @@ public final class SnapshotServer {
             }
             records.add(record);
             bytes[0] += record.length;
-            full[0] = outline.isPresent() && bytes[0] > bytesAPart;
+            full[0] = outline.isPresent() && bytes[0] > bytesPerPart;
             return !full[0];
         });
         return full[0]

@@ -13,9 +13,9 @@ import org.tallystick.proof.RecoveryNotice;
 import org.tallystick.proof.VerificationResult;
 import org.tallystick.proof.VerificationResult.Verified;
 
-/** What a snapshot must follow from: the node's last block, the operator's checkpoint, and accepted recoveries. */
-record SnapshotTrust(ChainSynchronizer.Tools tools) {
-    /** The operator's checkpoint, until the node has reached it. So long, former validators could sign its next blocks. */
+/** The trust roots for snapshot sync: the node's last block, the operator's checkpoint, and accepted recoveries. */
+record SnapshotTrust(ChainSynchronizer.Dependencies tools) {
+    /** The operator's checkpoint, while the node is below it. Until then, former validators could forge its next blocks. */
     Optional<Checkpoint> checkpointAhead() {
         return tools.limits()
                 .checkpoint()
@@ -31,7 +31,7 @@ record SnapshotTrust(ChainSynchronizer.Tools tools) {
                 tools.config().get()));
     }
 
-    /** Whether the node may take an offer. Fails the node if a trusted one proves that its own blocks are of another branch. */
+    /** Whether the node may accept an offer. Fails the node if a trusted offer proves that its own blocks are on another branch. */
     boolean accepts(Verified offer) {
         if (!isTrusted(offer)) {
             return false;
@@ -42,7 +42,7 @@ record SnapshotTrust(ChainSynchronizer.Tools tools) {
             if (claim instanceof Claim.Continues history
                     && history.size() == head.history().size()
                     && !history.root().equals(own)) {
-                tools.importer().forked(new Failure.Diverged(head.height(), "history", history.root(), own));
+                tools.importer().onFork(new Failure.Diverged(head.height(), "history", history.root(), own));
                 return false;
             }
         }

@@ -2,13 +2,13 @@ package org.tallystick.internal.sync;
 
 import org.tallystick.internal.trie.PartialSubtree;
 
-/** What one peer has contributed to the download of a snapshot. A true answer can still be late, or only make work. For one thread. */
-final class SnapshotYield {
-    /** The parts that a peer may name before it has sent any records: enough for the way down a large trie. */
+/** Tracks one peer's contribution to a snapshot download, since a valid response can still be slow or wasteful. Not thread-safe. */
+final class SnapshotPeerStats {
+    /** The number of parts that a peer may list before sending any records: enough to descend a large trie. */
     private static final int FREE_PARTS = 256;
 
     /** An honest peer splits only what exceeds the size of a part, and then into 16. This allows four times as many. */
-    private static final int BYTES_FOR_A_PART = SnapshotServer.BYTES_A_PART / 64;
+    private static final int MIN_BYTES_PER_PART = SnapshotServer.BYTES_PER_PART / 64;
 
     private long bytes;
     private long partsNamed;
@@ -29,7 +29,7 @@ final class SnapshotYield {
 
     /** Whether it splits the state into far more parts than its records explain. */
     boolean isWasteful() {
-        return partsNamed > FREE_PARTS + bytes / BYTES_FOR_A_PART;
+        return partsNamed > FREE_PARTS + bytes / MIN_BYTES_PER_PART;
     }
 
     long bytesInRound() {

@@ -27,7 +27,7 @@ import org.tallystick.model.ValidatorSet;
 
 /** The messages of synchronization, as protobuf around canonical encodings. */
 final class SyncCodec {
-    /** Most blocks in one answer. */
+    /** The maximum number of blocks per response. */
     static final int MAX_BLOCKS = 1_024;
 
     record StatusMessage(long height, Hash head, BitSet takingPart, boolean isIdle) {}
@@ -46,7 +46,7 @@ final class SyncCodec {
 
     record BlocksMessage(long id, List<StoredBlock> blocks) implements Response {}
 
-    /** No proof means: none yet. */
+    /** An empty proof means that no snapshot is available yet. */
     record OfferMessage(long id, Bytes proof, Bytes history, List<Bytes> headers) implements Response {
         static OfferMessage none(long id) {
             return new OfferMessage(id, Bytes.EMPTY, Bytes.EMPTY, List.of());
@@ -61,7 +61,7 @@ final class SyncCodec {
 
     private SyncCodec() {}
 
-    /** Protobuf reads padded numbers, repeated fields and any order; a message here has only the form that it writes. */
+    /** Rejects non-canonical encodings, which protobuf accepts: padded numbers, repeated fields and fields out of order. */
     private static <T extends MessageLite> T canonical(T message, byte[] payload) throws MalformedException {
         if (!Arrays.equals(message.toByteArray(), payload)) {
             throw new MalformedException(
@@ -156,7 +156,7 @@ final class SyncCodec {
                             request.getSnapshot().getOwnBlocks());
                 }
                 case STATE -> readStateRequest(request.getState());
-                case WHAT_NOT_SET -> throw new MalformedException("a request for nothing");
+                case WHAT_NOT_SET -> throw new MalformedException("an empty request");
             };
         } catch (InvalidProtocolBufferException e) {
             throw new MalformedException("a request that cannot be read", e);
@@ -176,7 +176,7 @@ final class SyncCodec {
 
     private static StateMessage readStateRequest(StateRequest request) throws MalformedException {
         if (request.getRoot().size() != Hash.SIZE || request.getPrefix().size() != Hash.SIZE) {
-            throw new MalformedException("a request for state without root or place");
+            throw new MalformedException("a request for state without root or prefix");
         }
         try {
             Hash prefix = Hash.of(request.getPrefix().toByteArray());
@@ -189,11 +189,11 @@ final class SyncCodec {
         }
     }
 
-    static byte[] blocksAnswer(long id, List<StoredBlock> blocks) {
+    static byte[] blocksResponse(long id, List<StoredBlock> blocks) {
         return SyncResponse.newBuilder().setBlocks(toWire(id, blocks)).build().toByteArray();
     }
 
-    static byte[] answer(OfferMessage offer) {
+    static byte[] response(OfferMessage offer) {
         SnapshotOffer.Builder out = SnapshotOffer.newBuilder()
                 .setId(offer.id())
                 .setProof(wrap(offer.proof()))
@@ -202,7 +202,7 @@ final class SyncCodec {
         return SyncResponse.newBuilder().setSnapshot(out).build().toByteArray();
     }
 
-    static byte[] answer(PartMessage part) {
+    static byte[] response(PartMessage part) {
         StatePart.Builder out = StatePart.newBuilder()
                 .setId(part.id())
                 .setOutline(wrap(part.outline()))
@@ -211,7 +211,7 @@ final class SyncCodec {
         return SyncResponse.newBuilder().setState(out).build().toByteArray();
     }
 
-    static Response readAnswer(byte[] payload) throws MalformedException {
+    static Response readResponse(byte[] payload) throws MalformedException {
         FieldLimit.require(payload, SyncResponse.getDescriptor());
         try {
             SyncResponse response = canonical(SyncResponse.parseFrom(payload), payload);
@@ -237,10 +237,10 @@ final class SyncCodec {
                             Bytes.wrap(part.getOutline().toByteArray()),
                             part.getGone());
                 }
-                case WHAT_NOT_SET -> throw new MalformedException("an answer of nothing");
+                case WHAT_NOT_SET -> throw new MalformedException("an empty response");
             };
         } catch (InvalidProtocolBufferException e) {
-            throw new MalformedException("an answer that cannot be read", e);
+            throw new MalformedException("a response that cannot be read", e);
         }
     }
 

@@ -5,23 +5,22 @@ import java.util.Optional;
 import org.tallystick.proof.Checkpoint;
 
 /**
- * The limits that decide how a node catches up.
+ * The settings for block sync and snapshot sync.
  *
- * @param snapshotGap an empty node whose peers are above this height begins with a snapshot; {@link Long#MAX_VALUE} for
- *     never
- * @param bytesAPart fetched blocks are made final together up to the next certificate after this size in bytes: until a
- *     block is final, reads of the state search the changes of every one below it
+ * @param snapshotGap an empty node whose peers are above this height starts from a snapshot; {@link Long#MAX_VALUE} for never
+ * @param batchBytes the batch size in bytes: fetched blocks are finalized together, up to the first certificate beyond it.
+ *     Until a block is final, state reads search the changes of every block below it
  * @param checkpoint a node below it imports no blocks, only a snapshot that it proves
- * @param skipsHistory whether the node looks for a snapshot first although it has blocks, as it cannot execute the next one
+ * @param skipsHistory whether the node tries snapshot sync first although it has blocks, as it cannot execute the next one
  * @param trustingPeriod the node opens only if its last block or its checkpoint is more recent than this
  */
 public record SyncLimits(
         long snapshotGap,
-        long bytesAPart,
+        long batchBytes,
         Optional<Checkpoint> checkpoint,
         boolean skipsHistory,
         Optional<Duration> trustingPeriod) {
-    private static final long USUAL_PART = 1 << 20;
+    private static final long DEFAULT_BATCH_BYTES = 1 << 20;
 
     public SyncLimits {
         if (snapshotGap < 1) {
@@ -30,32 +29,32 @@ public record SyncLimits(
     }
 
     /** Without a checkpoint. */
-    public SyncLimits(long snapshotGap, long bytesAPart) {
-        this(snapshotGap, bytesAPart, Optional.empty(), false, Optional.empty());
+    public SyncLimits(long snapshotGap, long batchBytes) {
+        this(snapshotGap, batchBytes, Optional.empty(), false, Optional.empty());
     }
 
-    /** The same with a checkpoint, or without. */
+    /** Returns a copy with another checkpoint, or none. */
     public SyncLimits with(Optional<Checkpoint> trusted) {
-        return new SyncLimits(snapshotGap, bytesAPart, trusted, skipsHistory, trustingPeriod);
+        return new SyncLimits(snapshotGap, batchBytes, trusted, skipsHistory, trustingPeriod);
     }
 
-    /** The same with a trusting period, or without. It replaces that of the checkpoint. */
+    /** Returns a copy with another trusting period, or none. It overrides that of the checkpoint. */
     public SyncLimits trustingFor(Optional<Duration> period) {
         Optional<Checkpoint> trusted =
                 checkpoint.map(given -> period.isPresent() && given.trust().isPresent()
                         ? given.trustedFor(given.trust().get().since(), period.get())
                         : given);
-        return new SyncLimits(snapshotGap, bytesAPart, trusted, skipsHistory, period);
+        return new SyncLimits(snapshotGap, batchBytes, trusted, skipsHistory, period);
     }
 
-    /** The same for a node that takes any snapshot above its last block. */
+    /** Returns a copy that accepts any snapshot above the node's last block. */
     public SyncLimits skippingHistory() {
-        return new SyncLimits(1, bytesAPart, checkpoint, true, trustingPeriod);
+        return new SyncLimits(1, batchBytes, checkpoint, true, trustingPeriod);
     }
 
-    /** With parts of the usual size. */
+    /** With the default batch size. */
     public SyncLimits(long snapshotGap) {
-        this(snapshotGap, USUAL_PART);
+        this(snapshotGap, DEFAULT_BATCH_BYTES);
     }
 
     /** Below a thousand blocks, fetching them all is quicker than looking for a snapshot. */

@@ -8,7 +8,7 @@ import java.util.stream.IntStream;
 import org.tallystick.model.SafeText;
 
 /**
- * The rule for names by which people tell organisations, validators and governors apart.
+ * Validates the names of organisations, validators and governors, and detects confusable names.
  *
  * <p>A name has 1 to 64 bytes of UTF-8: Latin letters, digits, and single marks (space . _ - ') between them. It may begin
  * with an apostrophe, as {@code 's-Hertogenbosch} does. Two names look alike if they differ only in case, accents, marks,
@@ -18,7 +18,7 @@ public final class Names {
     private static final int MAX_BYTES = 64;
     private static final String MARKS = " ._-'";
 
-    /** Each character of this text looks like the one at its place in {@link #SHAPES}. */
+    /** Each character here is confusable with the one at the same index in {@link #SHAPES}. */
     private static final String VARIANTS = "àáâãäåçèéêëìíîïñòóôõöøùúûüýÿÀÁÂÃÄÅÇÈÉÊËÌÍÎÏÑÒÓÔÕÖØÙÚÛÜÝiI10";
 
     private static final String SHAPES = "aaaaaaceeeellllnoooooouuuuyyaaaaaaceeeellllnoooooouuuuylllo";
@@ -51,7 +51,7 @@ public final class Names {
         }
     }
 
-    /** Whether a reader could take one name for the other; true for equal names. */
+    /** Whether two names are confusable; true for equal names. */
     public static boolean lookAlike(String name, String other) {
         return skeleton(name).equals(skeleton(other));
     }

@@ -18,7 +18,7 @@ public final class PosixTimeZone {
     /** The rule of a ledger that states none. */
     public static final String UTC = "UTC0";
 
-    /** The most characters in a rule. */
+    /** The maximum length of a rule. */
     public static final int MAX_LENGTH = 64;
 
     static final int HOUR = 3_600;

@@ -20,7 +20,7 @@ import java.util.Locale;
 public final class PosixTimeZonePrinter {
     private static final int WEEK = 7;
 
-    /** The years in which a rule is compared with the tables: far enough ahead to have only lasting rules. */
+    /** The years in which a rule is compared with the tables: far enough ahead to have only recurring rules. */
     private static final Instant COMPARED_FROM = Instant.parse("2030-01-01T00:00:00Z");
 
     private static final Instant COMPARED_UNTIL = Instant.parse("2060-01-01T00:00:00Z");

@@ -5,7 +5,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import org.tallystick.model.SafeText;
 
-/** Bounds of the texts in records, so that each text has exactly one byte form. */
+/** Validates text fields of records, so that each text has exactly one encoding. */
 public final class TextBounds {
     private TextBounds() {}
 
@@ -38,7 +38,7 @@ public final class TextBounds {
         }
     }
 
-    /** The start of a rejected text, for a message. In quotes it cannot pass for the verdict of a program that prints it. */
+    /** Returns the start of a rejected text for an error message, quoted so that it cannot spoof program output. */
     public static String quoted(String text, int max) {
         boolean isCut = text.codePointCount(0, text.length()) > max;
         return SafeText.quote(isCut ? text.substring(0, text.offsetByCodePoints(0, max)) + "…" : text);

@@ -3,26 +3,26 @@ package org.tallystick.internal.trie;
 import java.util.Arrays;
 
 /**
- * Keeps the entries of stored buckets in memory up to a bound, beyond which one at random is dropped: the keys of a
- * trie are hashes, so which bucket is needed next is as good as random too. Safe for use by several threads.
+ * A size-bounded cache of stored buckets' entries, with random eviction: trie keys are hashes, so access is effectively random
+ * too. Thread-safe.
  */
 final class BucketCache {
-    /** What a bucket costs besides its entries: the array's header and its place here. */
+    /** The per-bucket overhead: the array header and the cache slot. */
     private static final int OVERHEAD = 24;
 
     private static final int MIN_SIZE = 16;
 
-    private long bound;
+    private long capacityBytes;
     private TrieNode.Bucket[] buckets = new TrieNode.Bucket[MIN_SIZE];
     private int size;
     private long bytes;
-    private long chance = 0x9E3779B97F4A7C15L;
+    private long randomState = 0x9E3779B97F4A7C15L;
 
-    BucketCache(long bound) {
-        this.bound = bound;
+    BucketCache(long capacityBytes) {
+        this.capacityBytes = capacityBytes;
     }
 
-    /** A bucket's entries are in the store from now on, so they may be dropped. */
+    /** Registers a bucket whose entries are now persisted, and may therefore be evicted. */
     synchronized void admit(TrieNode.Bucket bucket) {
         byte[] entries = bucket.entries;
         if (bucket.slot >= 0 || entries == null) {
@@ -39,7 +39,7 @@ final class BucketCache {
 
     /** Changes the bound. */
     synchronized void limit(long maxBytes) {
-        bound = maxBytes;
+        capacityBytes = maxBytes;
         shrink();
         if (size == 0 && buckets.length > MIN_SIZE) {
             buckets = new TrieNode.Bucket[MIN_SIZE];
@@ -47,12 +47,12 @@ final class BucketCache {
     }
 
     private void shrink() {
-        while (bytes > bound && size > 0) {
+        while (bytes > capacityBytes && size > 0) {
             drop(buckets[(int) Long.remainderUnsigned(random(), size)]);
         }
     }
 
-    /** Keeps the entries of a stored bucket that were read. */
+    /** Caches the entries that were read for a stored bucket. */
     synchronized void adopt(TrieNode.Bucket bucket, byte[] read) {
         if (bucket.entries == null) {
             bucket.entries = read;
@@ -60,7 +60,7 @@ final class BucketCache {
         }
     }
 
-    /** The bucket will hardly be needed any more. */
+    /** Evicts a bucket that is unlikely to be needed again. */
     synchronized void drop(TrieNode.Bucket bucket) {
         if (bucket.slot < 0) {
             return;
@@ -80,11 +80,11 @@ final class BucketCache {
         return bytes;
     }
 
-    /** Marsaglia's xorshift; only which memory is given back depends on it. */
+    /** Marsaglia's xorshift; affects only the eviction order. */
     private long random() {
-        chance ^= chance << 13;
-        chance ^= chance >>> 7;
-        chance ^= chance << 17;
-        return chance;
+        randomState ^= randomState << 13;
+        randomState ^= randomState >>> 7;
+        randomState ^= randomState << 17;
+        return randomState;
     }
 }

@@ -4,21 +4,20 @@ import java.util.Arrays;
 import org.tallystick.model.Hash;
 
 /**
- * A few keys of the trie packed into one array, in ascending order: each its hashed key and the hash of its value, and
- * beside them what {@link TrieHasher} notes, so that a change recomputes only the affected hashes: the hash of the key's
- * leaf, and that of the branch at which the key parts from the one before it. An array is not written to any more once its
- * hashes are noted.
+ * Packs a bucket's entries into one array, in ascending key order. Each has the hashed key, the value hash, and two hashes that
+ * {@link TrieHasher} caches so that a change recomputes only what it affects: the leaf's, and that of the branch where the key
+ * diverges from its predecessor. An array is immutable once its hashes are cached.
  */
 final class BucketEntries {
     /** Bytes of an entry's key and the hash of its value. */
-    static final int BARE = 2 * Hash.SIZE;
+    static final int KEY_VALUE_BYTES = 2 * Hash.SIZE;
 
-    static final int SIZE = BARE + 2 * Hash.SIZE;
+    static final int SIZE = KEY_VALUE_BYTES + 2 * Hash.SIZE;
 
-    /** Where in an entry the hash of its leaf is noted. */
-    private static final int LEAF = BARE;
+    /** The offset of the cached leaf hash in an entry. */
+    private static final int LEAF = KEY_VALUE_BYTES;
 
-    /** Where in an entry the hash of the branch is noted at which it parts from the one before. */
+    /** The offset of the cached hash of the branch where an entry diverges from its predecessor. */
     private static final int FORK = LEAF + Hash.SIZE;
 
     static final byte[] NONE = {};
@@ -41,7 +40,7 @@ final class BucketEntries {
         return Hash.of(entries, index * SIZE + LEAF);
     }
 
-    static void noteLeaf(byte[] entries, int index, Hash hash) {
+    static void setLeaf(byte[] entries, int index, Hash hash) {
         hash.copyTo(entries, index * SIZE + LEAF);
     }
 
@@ -49,11 +48,11 @@ final class BucketEntries {
         return Hash.of(entries, index * SIZE + FORK);
     }
 
-    static void noteFork(byte[] entries, int index, Hash hash) {
+    static void setFork(byte[] entries, int index, Hash hash) {
         hash.copyTo(entries, index * SIZE + FORK);
     }
 
-    /** How many bits the keys of two entries have in common from the first on. */
+    /** The length of the common bit prefix of two entries' keys. */
     static int commonBits(byte[] entries, int first, int second) {
         int at = first * SIZE;
         int to = second * SIZE;
@@ -100,7 +99,7 @@ final class BucketEntries {
         return both;
     }
 
-    /** The entries after the changes from {@code from} to {@code to}, which ascend; nothing is noted along their way yet. */
+    /** Applies the ascending changes from {@code from} to {@code to}; the hashes on their paths are not cached yet. */
     static byte[] with(byte[] entries, TrieChanges changes, int from, int to) {
         byte[] result = new byte[entries.length + growth(entries, changes, from, to)];
         int size = 0;

@@ -16,9 +16,9 @@ import org.tallystick.spi.storage.StoreReader;
 import org.tallystick.spi.storage.WriteBatch;
 
 /**
- * A binary Merkle trie of which the upper part is in memory, shared between versions, and the lower part, subtrees of up
- * to {@value #BUCKET} keys, is in the store, as the rows of the state's own values, from which the hashes inside are made
- * again. So an update reads one bucket, and writes the row of the value and a small one for its bucket.
+ * A binary Merkle trie. Its upper part is in memory and shared between versions. Its buckets, subtrees of up to
+ * {@value #BUCKET} keys, are stored as the state's own value rows, from which their inner hashes are recomputed. An update
+ * therefore reads one bucket, and writes the value's row and a small bucket row.
  *
  * <p>A subtree of one key is that key's leaf, so the tree over n random keys is about log₂ n deep; a subtree of none has
  * the hash of 32 zero bytes. Leaf: SHA-256(0x00 ‖ key ‖ value hash); branch: SHA-256(0x01 ‖ left ‖ right). The leaf
@@ -30,12 +30,12 @@ import org.tallystick.spi.storage.WriteBatch;
 public final class BucketTrie implements StateTree {
     static final int BUCKET = 16;
 
-    /** How many bytes of entries are kept in memory by default, to spare reading them. */
+    /** The default size of the bucket cache, in bytes. */
     public static final long DEFAULT_CACHE_BYTES = 64L << 20;
 
-    private static final Executor ALONE = task -> {};
+    private static final Executor NO_HELPER = task -> {};
 
-    /** The store has nothing that is asked for: everything is in memory. */
+    /** An empty store, for a trie that is entirely in memory. */
     private static final StoreReader NO_STORE = new StoreReader() {
         @Override
         public byte[] get(ColumnFamily column, byte[] key) {
@@ -54,7 +54,7 @@ public final class BucketTrie implements StateTree {
     private final Executor helper;
     private final Subtree top;
 
-    /** What this was made from, until it is stored. */
+    /** The version that this one was derived from, until it is stored. */
     private BucketTrie parent;
 
     private BucketTrie(
@@ -69,29 +69,29 @@ public final class BucketTrie implements StateTree {
 
     /** A tree of no keys that is never stored. */
     public static BucketTrie inMemory() {
-        return new BucketTrie(NO_STORE, new BucketCache(0), new TrieWork(), ALONE, Subtree.NONE, null);
+        return new BucketTrie(NO_STORE, new BucketCache(0), new TrieWork(), NO_HELPER, Subtree.NONE, null);
     }
 
-    /** The stored tree, with a limit on the entries in memory, in bytes; throws CORRUPT when parts do not fit. */
+    /** Opens the stored tree with a cache size in bytes; throws CORRUPT if its parts are inconsistent. */
     public static BucketTrie open(StoreReader store, long cacheBytes) {
-        return open(store, cacheBytes, ALONE);
+        return open(store, cacheBytes, NO_HELPER);
     }
 
     /**
-     * {@link #open(StoreReader, long)}, with a helper that may update one part of the trie while the caller updates
-     * another; what the helper has not begun by then the caller does, so it may be late or drop it.
+     * As {@link #open(StoreReader, long)}, with an executor that may update part of the trie in parallel. The caller runs any
+     * task that has not started by then, so the executor may delay or drop tasks.
      */
     public static BucketTrie open(StoreReader store, long cacheBytes, Executor helper) {
         Subtree top = TrieStore.load(store, new TrieHasher());
         return new BucketTrie(store, new BucketCache(cacheBytes), new TrieWork(), helper, top, null);
     }
 
-    /** What this tree and all others made from the same one have cost. */
+    /** The work counters shared by all versions of this tree. */
     public TrieWork work() {
         return work;
     }
 
-    /** Bytes of entries that are kept in memory to spare reading them. */
+    /** The current size of the bucket cache, in bytes. */
     public long cachedBytes() {
         return cache.bytes();
     }
@@ -119,14 +119,14 @@ public final class BucketTrie implements StateTree {
 
     @Override
     public BucketTrie with(List<Change> next) {
-        SharedTrieUpdate update = new SharedTrieUpdate(store, new TrieChanges(next), work, helper);
-        Subtree changed = helper == ALONE ? update.runAlone(top) : update.run(top);
-        update.touched().forEach(this::keep);
+        ParallelTrieUpdate update = new ParallelTrieUpdate(store, new TrieChanges(next), work, helper);
+        Subtree changed = helper == NO_HELPER ? update.runSequentially(top) : update.run(top);
+        update.touched().forEach(this::cacheBucket);
         return new BucketTrie(store, cache, work, helper, changed, this);
     }
 
-    /** Keeps what was read: the next block may have it changed again, or this one may be executed again. */
-    private void keep(TrieStore.Wanted touched) {
+    /** Caches a bucket that was read: the next block may change it again, or this block may be re-executed. */
+    private void cacheBucket(TrieStore.BucketRead touched) {
         cache.adopt(touched.bucket, touched.entries);
     }
 
@@ -144,8 +144,8 @@ public final class BucketTrie implements StateTree {
         TrieDiff diff = new TrieDiff(base.top, top, batch);
         return () -> {
             steps.forEach(step -> step.parent = null);
-            diff.gone().forEach(cache::drop);
-            diff.made().forEach(cache::admit);
+            diff.removed().forEach(cache::drop);
+            diff.added().forEach(cache::admit);
         };
     }
 
@@ -160,9 +160,9 @@ public final class BucketTrie implements StateTree {
         return tree == null ? null : path;
     }
 
-    /** Checks every stored bucket. Reports damage with its first key, and returns the number of keys. */
-    public long check(StoreReader reader, BiConsumer<Hash, String> bad) {
-        return new TrieCheck(reader, work, bad).run(top);
+    /** Verifies every stored bucket, reports corrupt ones by their first key, and returns the number of keys. */
+    public long check(StoreReader reader, BiConsumer<Hash, String> onCorruption) {
+        return new TrieCheck(reader, work, onCorruption).run(top);
     }
 
     @Override
@@ -197,7 +197,7 @@ public final class BucketTrie implements StateTree {
         KeyProof.End end = new KeyProof.Nothing();
         if (subtree.node() instanceof TrieNode.Bucket bucket) {
             TrieHasher hasher = new TrieHasher();
-            TrieStore.Wanted wanted = new TrieStore.Wanted(bucket, subtree.hash(), path, bucket.entries);
+            TrieStore.BucketRead wanted = new TrieStore.BucketRead(bucket, subtree.hash(), path, bucket.entries);
             TrieStore.read(reader, List.of(wanted), hasher, work);
             end = endInBucket(wanted.entries, key, path.depth(), siblings, hasher);
         }
@@ -214,7 +214,7 @@ public final class BucketTrie implements StateTree {
             int bit = key.bit(depth);
             int otherLow = bit == 0 ? split : low;
             int otherHigh = bit == 0 ? high : split;
-            siblings.add(hasher.noted(entries, otherLow, otherHigh, depth + 1));
+            siblings.add(hasher.cached(entries, otherLow, otherHigh, depth + 1));
             low = bit == 0 ? low : split;
             high = bit == 0 ? split : high;
         }

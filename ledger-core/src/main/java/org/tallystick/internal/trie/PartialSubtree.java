@@ -8,11 +8,11 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /**
- * The upper part of a subtree of the state trie: its branches, and where they end the hashes of what stands there. Since
- * a branch is hashed from its halves alone, an outline that gives the subtree's hash is that of the subtree.
+ * The upper levels (outline) of a state trie subtree: its branches, ending in the hashes of the subtrees below. A branch's hash
+ * depends only on its children, so an outline with the subtree's hash is authentic.
  */
 public sealed interface PartialSubtree {
-    /** The most levels of an outline that is read. */
+    /** The maximum number of levels in a decoded outline. */
     int MAX_LEVELS = 8;
 
     /** A branch. */

@@ -8,15 +8,15 @@ import java.util.concurrent.FutureTask;
 import org.tallystick.spi.storage.StoreReader;
 
 /**
- * Applies one batch of changes to a trie, and shares a large batch with a helper thread. The changes of a block lie in the
- * subtrees of a few contracts, so the work is divided at the highest branches that part them about evenly. For one thread.
+ * Applies a batch of changes to a trie, in parallel with a helper thread if it is large. A block's changes fall in the subtrees
+ * of a few contracts, so the work is split at the highest branches that divide them about evenly. Not thread-safe.
  */
-final class SharedTrieUpdate {
-    /** Fewer changes than this are not worth a hand-over. */
-    private static final int MIN_SHARED = 256;
+final class ParallelTrieUpdate {
+    /** The minimum number of changes worth parallelising. */
+    private static final int MIN_PARALLEL_CHANGES = 256;
 
     /** The work is divided at a branch whose smaller half has at least this share of the changes. */
-    private static final double MIN_SHARE = 0.4;
+    private static final double MIN_SPLIT_FRACTION = 0.4;
 
     private final StoreReader store;
     private final TrieChanges changes;
@@ -25,15 +25,15 @@ final class SharedTrieUpdate {
     private final TriePath path = new TriePath();
     private final List<TrieUpdate> parts = new ArrayList<>();
 
-    SharedTrieUpdate(StoreReader store, TrieChanges changes, TrieWork work, Executor helper) {
+    ParallelTrieUpdate(StoreReader store, TrieChanges changes, TrieWork work, Executor helper) {
         this.store = store;
         this.changes = changes;
         this.work = work;
         this.helper = helper;
     }
 
-    /** The trie after the changes, made without the helper. */
-    Subtree runAlone(Subtree top) {
+    /** Applies the changes on the calling thread alone. */
+    Subtree runSequentially(Subtree top) {
         return part(path).run(top, 0, changes.size());
     }
 
@@ -43,8 +43,8 @@ final class SharedTrieUpdate {
     }
 
     /** The buckets that were changed, with what was read of them. */
-    List<TrieStore.Wanted> touched() {
-        List<TrieStore.Wanted> touched = new ArrayList<>();
+    List<TrieStore.BucketRead> touched() {
+        List<TrieStore.BucketRead> touched = new ArrayList<>();
         parts.forEach(part -> touched.addAll(part.touched()));
         return touched;
     }
@@ -53,11 +53,11 @@ final class SharedTrieUpdate {
         if (from == to) {
             return subtree;
         }
-        if (to - from < MIN_SHARED || !(subtree.node() instanceof TrieNode.Branch branch)) {
+        if (to - from < MIN_PARALLEL_CHANGES || !(subtree.node() instanceof TrieNode.Branch branch)) {
             return part(path).run(subtree, from, to);
         }
         int split = changes.split(path.depth(), from, to);
-        if (Math.min(split - from, to - split) < MIN_SHARE * (to - from)) {
+        if (Math.min(split - from, to - split) < MIN_SPLIT_FRACTION * (to - from)) {
             Subtree zeros = runHalf(branch, 0, from, split);
             Subtree ones = runHalf(branch, 1, split, to);
             return part(path).join(zeros, ones);
@@ -77,8 +77,8 @@ final class SharedTrieUpdate {
         return changed;
     }
 
-    private TrieUpdate part(TriePath place) {
-        TrieUpdate part = new TrieUpdate(store, changes, place, work);
+    private TrieUpdate part(TriePath position) {
+        TrieUpdate part = new TrieUpdate(store, changes, position, work);
         parts.add(part);
         return part;
     }
@@ -90,7 +90,7 @@ final class SharedTrieUpdate {
                 try {
                     return task.get();
                 } catch (InterruptedException e) {
-                    interrupted = true; // it ends soon; who interrupts finds the flag set
+                    interrupted = true; // the task ends soon; the interrupt flag is restored
                 } catch (ExecutionException e) {
                     if (e.getCause() instanceof RuntimeException cause) {
                         throw cause;

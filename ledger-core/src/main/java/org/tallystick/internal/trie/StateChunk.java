@@ -10,7 +10,7 @@ import org.tallystick.internal.state.StateRecords;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
-/** All records of the state at one place of its trie, in the order of their hashed keys. */
+/** All state records under one trie prefix, ordered by hashed key. */
 public final class StateChunk {
     /** A record with the hash of its key and of its value. */
     @SuppressWarnings("ArrayRecordComponent") // compared nowhere
@@ -23,18 +23,18 @@ public final class StateChunk {
     }
 
     /**
-     * Reads records as they are stored and sent. Keys are hashed again from their names, so a record cannot claim to be at
-     * another place than it is.
+     * Parses records in their storage and wire format. Keys are rehashed from their names, so a record cannot forge its
+     * position.
      *
-     * @throws MalformedException when a record cannot be read, or the keys do not ascend within the place
+     * @throws MalformedException if a record is unreadable, or the keys do not ascend within the prefix
      */
-    public static StateChunk of(TriePrefix place, List<byte[]> records) throws MalformedException {
+    public static StateChunk of(TriePrefix prefix, List<byte[]> records) throws MalformedException {
         List<Entry> entries = new ArrayList<>(records.size());
         Hash last = null;
         for (byte[] record : records) {
             Hash key = StateRecords.keyIn(record).hash();
-            if (!place.contains(key) || (last != null && last.compareTo(key) >= 0)) {
-                throw new MalformedException("records of the state that do not ascend within their place");
+            if (!prefix.contains(key) || (last != null && last.compareTo(key) >= 0)) {
+                throw new MalformedException("state records that do not ascend within their prefix");
             }
             entries.add(new Entry(key, Sha256.hash(StateRecords.valueIn(record)), record));
             last = key;
@@ -70,9 +70,9 @@ public final class StateChunk {
     }
 
     /** Reads {@link #encode()}. */
-    public static StateChunk decode(TriePrefix place, byte[] encoded) throws MalformedException {
+    public static StateChunk decode(TriePrefix prefix, byte[] encoded) throws MalformedException {
         return of(
-                place,
+                prefix,
                 CanonicalReader.whole(
                         Bytes.wrap(encoded),
                         "records",

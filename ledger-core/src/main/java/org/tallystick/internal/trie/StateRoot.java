@@ -7,8 +7,8 @@ import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Hash;
 
 /**
- * Makes the root of a state from its leaves, given one after another in ascending order, without keeping them: what is kept
- * are the left halves of branches whose right halves are still to come, at most one a bit of a key. For one thread.
+ * Computes a state root from a stream of leaves in ascending order. It retains only the left children of incomplete branches,
+ * at most one per key bit. Not thread-safe.
  */
 public final class StateRoot {
     private static final byte[] LEAF = {0};

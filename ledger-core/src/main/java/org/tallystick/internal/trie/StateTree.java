@@ -8,9 +8,8 @@ import org.tallystick.spi.storage.StoreReader;
 import org.tallystick.spi.storage.WriteBatch;
 
 /**
- * An authenticated map from hashed keys to hashes of values, as of one block. Immutable, so the states after competing
- * blocks coexist, and discarding one costs nothing. Only this interface is known outside, so that another structure with
- * the same root can take its place.
+ * An authenticated map from hashed keys to value hashes, as of one block. Immutable, so the states of competing blocks coexist,
+ * and discarding one costs nothing. Other packages see only this interface, so any structure with the same root can replace it.
  */
 public interface StateTree {
     /** One change of a hashed key: SHA-256 of the new value, or null to remove the key. */
@@ -19,7 +18,7 @@ public interface StateTree {
     /** The root; {@link Hash#ZERO} when there are no keys. */
     Hash root();
 
-    /** Whether it is certain without a look into the store that a key has no value; never blocks. */
+    /** Whether a key is known to be absent without reading the store; never blocks. */
     boolean lacks(Hash key);
 
     /**
@@ -31,7 +30,7 @@ public interface StateTree {
     StateTree with(List<Change> changes);
 
     /**
-     * Limits the memory that spares reads of the store, for this tree and all made from the same one. For any thread.
+     * Limits the read cache shared by all versions of this tree. Thread-safe.
      *
      * @return the bytes in use now
      */
@@ -42,20 +41,20 @@ public interface StateTree {
     /** To be notified once the batch has been committed. */
     @FunctionalInterface
     interface Stored {
-        /** The batch is in the store: memory that only held what is now there may be given back. */
+        /** Signals that the batch is stored, so the memory that held its data may be released. */
         void committed();
     }
 
     /**
-     * Adds to a batch what makes the stored tree this one, but for the values themselves: their rows are the leaves, and
-     * the caller puts them into the same batch.
+     * Adds to a batch the writes that turn the stored tree into this one, except the value rows (the leaves), which the caller
+     * adds to the same batch.
      *
      * @param stored the tree in the store, from which this one was made in one or several steps
      */
     Stored store(StateTree stored, WriteBatch batch);
 
-    /** The upper levels of the subtree at a place, as far as they are in memory; empty when no branch is. */
-    Optional<PartialSubtree> outline(TriePrefix place, int levels);
+    /** The in-memory upper levels of the subtree at a prefix; empty if no branch is in memory. */
+    Optional<PartialSubtree> outline(TriePrefix prefix, int levels);
 
     /**
      * The proof that a key has the value it has in this tree, or that it has none. May block on the store.

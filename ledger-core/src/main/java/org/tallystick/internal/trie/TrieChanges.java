@@ -3,8 +3,8 @@ package org.tallystick.internal.trie;
 import java.util.List;
 
 /**
- * Changes in ascending order of their keys, with the first bits of the keys beside them in one array, in which it is found
- * without going through the objects where the changes part at a branch. Immutable.
+ * Changes in ascending key order, with the keys' leading bits in a parallel array, so that split points are found without
+ * dereferencing the objects. Immutable.
  */
 final class TrieChanges {
     private final List<StateTree.Change> changes;

@@ -7,22 +7,22 @@ import org.tallystick.model.Hash;
 import org.tallystick.spi.storage.StorageException;
 import org.tallystick.spi.storage.StoreReader;
 
-/** Reads all buckets of a trie, some hundreds at a time, and compares them with their hashes. For one thread. */
+/** Verifies all buckets of a trie against their hashes, reading a few hundred at a time. Not thread-safe. */
 final class TrieCheck {
     private static final int PAGE = 256;
 
     private final StoreReader reader;
     private final TrieWork work;
-    private final BiConsumer<Hash, String> bad;
+    private final BiConsumer<Hash, String> onCorruption;
     private final TrieHasher hasher = new TrieHasher();
     private final TriePath path = new TriePath();
-    private final List<TrieStore.Wanted> page = new ArrayList<>();
+    private final List<TrieStore.BucketRead> page = new ArrayList<>();
     private long keys;
 
-    TrieCheck(StoreReader reader, TrieWork work, BiConsumer<Hash, String> bad) {
+    TrieCheck(StoreReader reader, TrieWork work, BiConsumer<Hash, String> onCorruption) {
         this.reader = reader;
         this.work = work;
-        this.bad = bad;
+        this.onCorruption = onCorruption;
     }
 
     long run(Subtree top) {
@@ -34,7 +34,7 @@ final class TrieCheck {
     private void walk(TrieNode node, Hash hash) {
         if (node instanceof TrieNode.Bucket bucket) {
             keys += bucket.count;
-            page.add(new TrieStore.Wanted(bucket, hash, path, null));
+            page.add(new TrieStore.BucketRead(bucket, hash, path, null));
             if (page.size() == PAGE) {
                 readPage();
             }
@@ -58,13 +58,13 @@ final class TrieCheck {
         page.clear();
     }
 
-    private void readAlone(TrieStore.Wanted wanted) {
+    private void readAlone(TrieStore.BucketRead wanted) {
         try {
-            wanted.forget();
+            wanted.reset();
             TrieStore.read(reader, List.of(wanted), hasher, work);
         } catch (StorageException e) {
             e.requireCorrupt();
-            bad.accept(Hash.of(wanted.range.from()), e.getMessage());
+            onCorruption.accept(Hash.of(wanted.range.from()), e.getMessage());
         }
     }
 }

@@ -6,13 +6,13 @@ import org.tallystick.model.Hash;
 import org.tallystick.spi.storage.WriteBatch;
 
 /**
- * Finds which buckets differ between two versions of a trie, at the cost of what differs, as the rest is shared. For one
- * thread.
+ * Finds the buckets that differ between two versions of a trie. The cost is proportional to the difference, as the rest is
+ * shared. Not thread-safe.
  */
 final class TrieDiff {
     private final TriePath path = new TriePath();
-    private final List<TrieNode.Bucket> gone = new ArrayList<>();
-    private final List<TrieNode.Bucket> made = new ArrayList<>();
+    private final List<TrieNode.Bucket> removed = new ArrayList<>();
+    private final List<TrieNode.Bucket> added = new ArrayList<>();
     private final WriteBatch batch;
 
     /** Finds the differences, and adds to a batch what makes the stored buckets of one version those of the other. */
@@ -21,25 +21,25 @@ final class TrieDiff {
         if (before.node() != after.node()) {
             walk(before.node(), after.node());
             if (after.node() instanceof TrieNode.Bucket bucket) {
-                make(bucket, after.hash());
+                addBucket(bucket, after.hash());
             }
         }
     }
 
-    /** The buckets of the earlier version that the later one has not. */
-    List<TrieNode.Bucket> gone() {
-        return gone;
+    /** The buckets that only the earlier version has. */
+    List<TrieNode.Bucket> removed() {
+        return removed;
     }
 
-    /** The buckets of the later version that the earlier one has not. */
-    List<TrieNode.Bucket> made() {
-        return made;
+    /** The buckets that only the later version has. */
+    List<TrieNode.Bucket> added() {
+        return added;
     }
 
-    /** Finds what is gone at a place, and all that differs below it. */
+    /** Finds the removed bucket at a position, and all differences below it. */
     private void walk(TrieNode before, TrieNode after) {
         if (before instanceof TrieNode.Bucket bucket) {
-            gone.add(bucket);
+            removed.add(bucket);
             if (!(after instanceof TrieNode.Bucket)) {
                 TrieStore.removeBucket(batch, path);
             }
@@ -61,14 +61,14 @@ final class TrieDiff {
         path.down(bit);
         walk(halfBefore, halfAfter);
         if (halfAfter instanceof TrieNode.Bucket bucket) {
-            make(bucket, after.hash(bit));
+            addBucket(bucket, after.hash(bit));
         }
         path.up();
     }
 
     /** After what is removed below, as the first of those has the same row. */
-    private void make(TrieNode.Bucket bucket, Hash hash) {
-        made.add(bucket);
+    private void addBucket(TrieNode.Bucket bucket, Hash hash) {
+        added.add(bucket);
         TrieStore.putBucket(batch, path, bucket, hash);
     }
 }

@@ -6,16 +6,13 @@ import org.tallystick.internal.state.StateRecords;
 import org.tallystick.internal.state.StateRows;
 import org.tallystick.model.Hash;
 
-/**
- * Hashes subtrees of the state trie with one digest and one buffer, and notes beside the entries what may be of use again.
- * For one thread.
- */
+/** Hashes subtrees of the state trie with one digest and one buffer, and caches reusable hashes in the entries. Not thread-safe. */
 public final class TrieHasher {
     private static final int LEAF = 0;
     private static final int BRANCH = 1;
 
     private final MessageDigest digest = Sha256.digest();
-    private final byte[] input = new byte[1 + BucketEntries.BARE];
+    private final byte[] input = new byte[1 + BucketEntries.KEY_VALUE_BYTES];
     private final byte[] output = new byte[Hash.SIZE];
     private long hashes;
 
@@ -25,10 +22,7 @@ public final class TrieHasher {
         return finish(BRANCH);
     }
 
-    /**
-     * The hash of a subtree of at least one entry, all of which share the bits above a depth. Recomputes and notes all
-     * hashes inside it.
-     */
+    /** The hash of a non-empty subtree whose entries share the bits above a depth. Recomputes and caches all inner hashes. */
     Hash subtree(byte[] entries, int from, int to, int depth) {
         if (to - from == 1) {
             return leaf(entries, from);
@@ -40,14 +34,14 @@ public final class TrieHasher {
     }
 
     /**
-     * {@link #subtree} of entries that were noted before some changes were applied to them: recomputes only those hashes
-     * that a change leads to.
+     * As {@link #subtree}, for entries whose hashes were cached before some changes: recomputes only the hashes on the changed
+     * paths.
      *
      * @param first the first of the changes that lead here, {@code last} the first that does not any more
      */
     Hash changed(byte[] entries, int from, int to, int depth, TrieChanges changes, int first, int last) {
         if (first == last) {
-            return noted(entries, from, to, depth);
+            return cached(entries, from, to, depth);
         }
         if (to - from <= 1) {
             return from == to ? Hash.ZERO : leaf(entries, from);
@@ -59,8 +53,8 @@ public final class TrieHasher {
         return fork(entries, from, split, to, branch(zeros, ones));
     }
 
-    /** {@link #subtree} of entries of which all is noted; there may be none. */
-    Hash noted(byte[] entries, int from, int to, int depth) {
+    /** As {@link #subtree}, for zero or more entries whose hashes are all cached. */
+    Hash cached(byte[] entries, int from, int to, int depth) {
         if (to - from <= 1) {
             return from == to ? Hash.ZERO : BucketEntries.leaf(entries, from);
         }
@@ -75,7 +69,7 @@ public final class TrieHasher {
 
     /** Puts the hash of a row's value into an array; false when it is no row. */
     boolean value(byte[] row, byte[] target, int at) {
-        if (StateRows.isElsewhere(row)) {
+        if (StateRows.isReference(row)) {
             System.arraycopy(row, 2, target, at, Hash.SIZE);
             return true;
         }
@@ -89,21 +83,21 @@ public final class TrieHasher {
     }
 
     private Hash leaf(byte[] entries, int index) {
-        System.arraycopy(entries, index * BucketEntries.SIZE, input, 1, BucketEntries.BARE);
+        System.arraycopy(entries, index * BucketEntries.SIZE, input, 1, BucketEntries.KEY_VALUE_BYTES);
         Hash hash = finish(LEAF);
-        BucketEntries.noteLeaf(entries, index, hash);
+        BucketEntries.setLeaf(entries, index, hash);
         return hash;
     }
 
-    /** Notes the hash of a branch, if it is one where entries part. */
+    /** Caches the hash of a branch, if entries diverge there. */
     private static Hash fork(byte[] entries, int from, int split, int to, Hash hash) {
         if (split > from && split < to) {
-            BucketEntries.noteFork(entries, split, hash);
+            BucketEntries.setFork(entries, split, hash);
         }
         return hash;
     }
 
-    /** How many hashes were made since this was last asked. */
+    /** Returns and resets the number of hashes computed. */
     long takeCount() {
         long count = hashes;
         hashes = 0;

@@ -8,8 +8,8 @@ import org.tallystick.model.Hash;
 import org.tallystick.spi.storage.StorageException;
 
 /**
- * Makes the trie from its buckets as they are read in ascending order: a stack of the subtrees that still wait for
- * their neighbours to the right, the lowest on top. For one thread.
+ * Rebuilds the trie from its buckets in ascending order, using a stack of the subtrees that await their right siblings, deepest
+ * on top. Not thread-safe.
  */
 final class TrieLoader {
     @SuppressWarnings("ArrayRecordComponent") // compared nowhere
@@ -51,7 +51,7 @@ final class TrieLoader {
         return parts.pop().subtree();
     }
 
-    /** Joins the topmost parts upwards until the top one stands at a depth. */
+    /** Joins the topmost parts upwards until the top one is at the given depth. */
     private void closeTo(int depth) {
         while (parts.peek().depth() > depth) {
             Part part = parts.pop();

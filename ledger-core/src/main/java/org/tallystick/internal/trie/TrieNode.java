@@ -3,15 +3,14 @@ package org.tallystick.internal.trie;
 import org.tallystick.model.Hash;
 
 /**
- * A subtree with keys; one without is null. Immutable, but for what a bucket keeps in memory. Its hash is kept by the
- * branch above it, so that a branch can be rehashed when one half has changed without looking at the other, which is mostly
- * in no cache of the processor.
+ * A non-empty subtree; an empty one is null. Immutable, except for a bucket's cached entries. Its hash is stored in the parent
+ * branch, so rehashing after one child changes does not touch the other, which would usually miss the CPU cache.
  */
 abstract sealed class TrieNode {
 
     /**
-     * A subtree that is split at the next bit. The hashes of its halves are kept in words, as an object beside each of a
-     * million nodes would take as much memory again.
+     * A subtree that is split at the next bit. Child hashes are inlined as longs, since separate objects would double the
+     * memory per node.
      */
     static final class Branch extends TrieNode {
         final TrieNode zeros;
@@ -54,8 +53,8 @@ abstract sealed class TrieNode {
     }
 
     /**
-     * A subtree of so few keys that its inside is not kept, but made again from the entries when it is needed. The
-     * entries of a stored bucket may be dropped at any time, and then are in the store.
+     * A small subtree whose inner nodes are recomputed from its entries on demand. A stored bucket's entries may be evicted at
+     * any time.
      */
     static final class Bucket extends TrieNode {
         final short count;

@@ -3,7 +3,7 @@ package org.tallystick.internal.trie;
 import java.util.Arrays;
 import org.tallystick.model.Hash;
 
-/** The bits that lead to a subtree, for walking the trie down and up again. For one thread. */
+/** The mutable bit path to a subtree, for traversing the trie. Not thread-safe. */
 final class TriePath {
     private final byte[] bits = new byte[Hash.SIZE];
     private int depth;
@@ -19,7 +19,7 @@ final class TriePath {
         depth++;
     }
 
-    /** A path of its own that leads one bit further. */
+    /** A copy of this path, extended by one bit. */
     TriePath half(int bit) {
         TriePath half = new TriePath();
         System.arraycopy(bits, 0, half.bits, 0, bits.length);

@@ -3,13 +3,13 @@ package org.tallystick.internal.trie;
 import org.tallystick.model.Hash;
 
 /**
- * A place in the state trie: all hashed keys that begin with the same bits.
+ * A position in the state trie: all hashed keys with the same bit prefix.
  *
  * @param prefix the bits, followed by zeros
  * @param depth how many bits, 0 to 256
  */
 public record TriePrefix(Hash prefix, int depth) {
-    /** The place of all keys. */
+    /** The empty prefix, which covers all keys. */
     public static final TriePrefix TOP = new TriePrefix(Hash.ZERO, 0);
 
     private static final int BITS = 8 * Hash.SIZE;
@@ -17,11 +17,11 @@ public record TriePrefix(Hash prefix, int depth) {
     /** Checks the depth, and that zeros follow it. */
     public TriePrefix {
         if (depth < 0 || depth > BITS) {
-            throw new IllegalArgumentException("a place in the trie is 0 to 256 bits deep, not " + depth);
+            throw new IllegalArgumentException("a trie prefix is 0 to 256 bits deep, not " + depth);
         }
         for (int bit = depth; bit < BITS; bit++) {
             if (prefix.bit(bit) != 0) {
-                throw new IllegalArgumentException("a place in the trie has zeros after its bits");
+                throw new IllegalArgumentException("a trie prefix has zeros after its bits");
             }
         }
     }

@@ -10,9 +10,9 @@ import org.tallystick.spi.storage.StoreReader;
 import org.tallystick.spi.storage.WriteBatch;
 
 /**
- * The layout of the trie in the store. Its leaves are the rows of the state itself, {@link StateRows}: the hash of a value
- * is made again when its bucket is read, so a changed key costs one row. {@link ColumnFamily#BUCKETS} has a row for each
- * bucket, from which the trie above them is made again when the store is opened.
+ * The trie's storage layout. Its leaves are the state's own rows, {@link StateRows}: value hashes are recomputed when a bucket
+ * is read, so a changed key costs one row. {@link ColumnFamily#BUCKETS} has a row per bucket, from which the upper trie is
+ * rebuilt when the store is opened.
  */
 final class TrieStore {
     static final int ROW = 2 + Hash.SIZE;
@@ -20,7 +20,7 @@ final class TrieStore {
     private TrieStore() {}
 
     /** A bucket to be read, and what was read. */
-    static final class Wanted {
+    static final class BucketRead {
         final TrieNode.Bucket bucket;
         final Hash hash;
         final int depth;
@@ -29,7 +29,7 @@ final class TrieStore {
         private int filled;
 
         /** With what is in memory of it; null to read it from the store. */
-        Wanted(TrieNode.Bucket bucket, Hash hash, TriePath path, byte[] entries) {
+        BucketRead(TrieNode.Bucket bucket, Hash hash, TriePath path, byte[] entries) {
             this.bucket = bucket;
             this.hash = hash;
             this.depth = path.depth();
@@ -37,18 +37,18 @@ final class TrieStore {
             this.range = entries == null ? new StoreReader.Range(path.first(), path.beyond()) : null;
         }
 
-        /** As before it was read. */
-        void forget() {
+        /** Discards what was read. */
+        void reset() {
             entries = null;
             filled = 0;
         }
     }
 
-    /** Reads the buckets, ascending, that are not in memory; returns how many. Throws CORRUPT when one is damaged. */
-    static int read(StoreReader store, List<Wanted> wanted, TrieHasher hasher, TrieWork work) {
-        List<Wanted> missing = new ArrayList<>();
+    /** Reads the uncached buckets in ascending order, and returns their number. Throws CORRUPT for a corrupt one. */
+    static int read(StoreReader store, List<BucketRead> wanted, TrieHasher hasher, TrieWork work) {
+        List<BucketRead> missing = new ArrayList<>();
         List<StoreReader.Range> ranges = new ArrayList<>();
-        for (Wanted read : wanted) {
+        for (BucketRead read : wanted) {
             if (read.entries == null) {
                 read.entries = new byte[read.bucket.count * BucketEntries.SIZE];
                 missing.add(read);
@@ -59,7 +59,7 @@ final class TrieStore {
             return 0;
         }
         store.scanAll(ColumnFamily.STATE, ranges, (index, key, row) -> {
-            Wanted part = missing.get(index);
+            BucketRead part = missing.get(index);
             if (part.filled == part.entries.length
                     || key.length != Hash.SIZE
                     || !hasher.value(row, part.entries, part.filled + Hash.SIZE)) {
@@ -69,7 +69,7 @@ final class TrieStore {
             part.filled += BucketEntries.SIZE;
         });
         int leaves = 0;
-        for (Wanted read : missing) {
+        for (BucketRead read : missing) {
             leaves += read.bucket.count;
             if (read.filled != read.entries.length) {
                 throw corrupt("lacks values", read);
@@ -82,7 +82,7 @@ final class TrieStore {
         return missing.size();
     }
 
-    private static StorageException corrupt(String what, Wanted part) {
+    private static StorageException corrupt(String what, BucketRead part) {
         return new StorageException(
                 StorageException.Kind.CORRUPT,
                 "the state's part that begins at key " + Hash.of(part.range.from()) + " " + what);
@@ -100,7 +100,7 @@ final class TrieStore {
         batch.delete(ColumnFamily.BUCKETS, path.rowKey());
     }
 
-    /** Makes the trie above the stored buckets; throws CORRUPT when they do not fit together. */
+    /** Rebuilds the trie above the stored buckets; throws CORRUPT if they are inconsistent. */
     static Subtree load(StoreReader store, TrieHasher hasher) {
         TrieLoader spine = new TrieLoader(hasher);
         store.scan(ColumnFamily.BUCKETS, new byte[0], null, (key, row) -> {

@@ -7,22 +7,22 @@ import org.tallystick.model.Hash;
 import org.tallystick.spi.storage.StoreReader;
 
 /**
- * Applies one batch of changes to a subtree. First reads all affected buckets at once, then rebuilds the subtree along the
- * changes; skips the reading as long as everything is in memory. For one thread.
+ * Applies a batch of changes to a subtree: reads all affected buckets together, then rebuilds the changed paths. Skips the read
+ * while everything is in memory. Not thread-safe.
  */
 final class TrieUpdate {
-    /** Buckets whose neighbour has so few keys that they have no more than this together become one. */
-    private static final int MERGE = BucketTrie.BUCKET / 2;
+    /** Sibling buckets with at most this many keys in total are merged. */
+    private static final int MERGE_THRESHOLD = BucketTrie.BUCKET / 2;
 
     private final StoreReader store;
     private final TrieChanges changes;
     private final TrieWork work;
     private final TrieHasher hasher = new TrieHasher();
     private final TriePath path;
-    private final List<TrieStore.Wanted> touched = new ArrayList<>();
+    private final List<TrieStore.BucketRead> touched = new ArrayList<>();
     private int next;
-    private boolean collected; // whether the touched buckets have been
-    private boolean lacking; // whether one was met that is not in memory
+    private boolean collected; // whether the touched buckets have been collected
+    private boolean hasCacheMiss; // whether one was met that is not in memory
 
     TrieUpdate(StoreReader store, TrieChanges changes, TriePath path, TrieWork work) {
         this.store = store;
@@ -38,7 +38,7 @@ final class TrieUpdate {
         }
         boolean reading = work.hadToRead(); // once, as the other half may change it
         Subtree changed = reading ? subtree : apply(subtree.node(), from, to);
-        if (reading || lacking) {
+        if (reading || hasCacheMiss) {
             collect(subtree.node(), subtree.hash(), from, to);
             work.hadToRead(TrieStore.read(store, touched, hasher, work) > 0);
             collected = true;
@@ -56,7 +56,7 @@ final class TrieUpdate {
     }
 
     /** The buckets that were changed, with what was read of them. */
-    List<TrieStore.Wanted> touched() {
+    List<TrieStore.BucketRead> touched() {
         return touched;
     }
 
@@ -65,7 +65,7 @@ final class TrieUpdate {
             return;
         }
         if (node instanceof TrieNode.Bucket bucket) {
-            touched.add(new TrieStore.Wanted(bucket, hash, path, bucket.entries));
+            touched.add(new TrieStore.BucketRead(bucket, hash, path, bucket.entries));
         } else if (node instanceof TrieNode.Branch branch) {
             int split = changes.split(path.depth(), from, to);
             path.down(0);
@@ -77,20 +77,20 @@ final class TrieUpdate {
         }
     }
 
-    /** The subtree after at least one change; anything while something is lacking. */
+    /** The subtree after at least one change; undefined after a cache miss. */
     private Subtree apply(TrieNode node, int from, int to) {
-        if (lacking && !collected) {
+        if (hasCacheMiss && !collected) {
             return Subtree.NONE;
         }
         if (node instanceof TrieNode.Branch branch) {
             int split = changes.split(path.depth(), from, to);
             Subtree zeros = half(branch, 0, from, split);
             Subtree ones = half(branch, 1, split, to);
-            return lacking && !collected ? Subtree.NONE : join(zeros, ones, from == split ? 1 : 0);
+            return hasCacheMiss && !collected ? Subtree.NONE : join(zeros, ones, from == split ? 1 : 0);
         }
         byte[] before = node instanceof TrieNode.Bucket bucket ? entries(bucket) : BucketEntries.NONE;
         if (before == null) {
-            lacking = true;
+            hasCacheMiss = true;
             return Subtree.NONE;
         }
         byte[] after = BucketEntries.with(before, changes, from, to);
@@ -135,7 +135,7 @@ final class TrieUpdate {
     private Subtree join(Subtree zeros, Subtree ones, int changed) {
         TrieNode changedHalf = (changed == 0 ? zeros : ones).node();
         TrieNode otherHalf = (changed == 0 ? ones : zeros).node();
-        if (!isSmall(changedHalf) || !isSmall(otherHalf) || count(changedHalf) + count(otherHalf) > MERGE) {
+        if (!isSmall(changedHalf) || !isSmall(otherHalf) || count(changedHalf) + count(otherHalf) > MERGE_THRESHOLD) {
             return branch(zeros, ones);
         }
         byte[] both = BucketEntries.join(entries(zeros, 0), entries(ones, 1));
@@ -144,7 +144,7 @@ final class TrieUpdate {
     }
 
     private static boolean isSmall(TrieNode node) {
-        return !(node instanceof TrieNode.Branch) && count(node) <= MERGE;
+        return !(node instanceof TrieNode.Branch) && count(node) <= MERGE_THRESHOLD;
     }
 
     private Subtree branch(Subtree zeros, Subtree ones) {
@@ -165,7 +165,7 @@ final class TrieUpdate {
             return BucketEntries.NONE;
         }
         path.down(bit);
-        TrieStore.Wanted wanted = new TrieStore.Wanted(bucket, child.hash(), path, bucket.entries);
+        TrieStore.BucketRead wanted = new TrieStore.BucketRead(bucket, child.hash(), path, bucket.entries);
         path.up();
         TrieStore.read(store, List.of(wanted), hasher, work);
         return wanted.entries;

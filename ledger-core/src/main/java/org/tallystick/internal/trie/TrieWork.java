@@ -2,7 +2,7 @@ package org.tallystick.internal.trie;
 
 import java.util.concurrent.atomic.LongAdder;
 
-/** Counts what a trie has cost since it was opened. Safe for use by several threads. */
+/** Counts a trie's hashing and reads since it was opened. Thread-safe. */
 public final class TrieWork {
     private final LongAdder hashes = new LongAdder();
     private final LongAdder bucketsRead = new LongAdder();
@@ -17,7 +17,7 @@ public final class TrieWork {
         leavesRead.add(leaves);
     }
 
-    /** Notes whether an update found something that was not in memory, as the next then probably will. */
+    /** Records whether an update had a cache miss, which predicts one in the next. */
     void hadToRead(boolean value) {
         hadToRead = value;
     }

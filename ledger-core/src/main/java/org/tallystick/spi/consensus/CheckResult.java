@@ -5,7 +5,7 @@ public sealed interface CheckResult {
     /**
      * The block is well-formed, executing it gives the header's roots, and its time is right: it may be voted for.
      *
-     * @param epochInfo what follows it
+     * @param epochInfo the epoch information for its successors
      */
     record Valid(EpochInfo epochInfo) implements CheckResult {}
 
@@ -13,11 +13,11 @@ public sealed interface CheckResult {
      * As {@link Valid}, but its timestamp is too far ahead of this node's clock, so it must not be voted for now. Once
      * a block is certified the timestamp is waived.
      *
-     * @param waitMillis how long to wait until it is not
+     * @param waitMillis the time until the timestamp becomes acceptable
      */
     record Untimely(long waitMillis) implements CheckResult {}
 
-    /** The block is invalid, whenever it is checked. */
+    /** The block is permanently invalid. */
     record Invalid(String reason) implements CheckResult {}
 
     /** The parent was not checked or is invalid; check the block again once the parent is valid. */

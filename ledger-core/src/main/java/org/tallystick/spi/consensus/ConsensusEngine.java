@@ -4,19 +4,20 @@ import org.tallystick.model.Parameters;
 import org.tallystick.model.ValidatorSet;
 
 /**
- * A consensus engine, as a plug-in. Its constructor has no effect; one object may serve several nodes. See
+ * A pluggable consensus engine. Constructors must have no side effects; one instance may serve several nodes. See
  * {@code ledger-core/docs/extend/writing-an-engine.md}.
  */
 public interface ConsensusEngine {
-    /** The name that a genesis asks for, such as {@code bft}. */
+    /** Returns the name by which a genesis selects this engine, such as {@code bft}. */
     String name();
 
     /**
-     * Rejects validators and parameters that the engine cannot run with; by default none. Called before a node opens,
-     * and on a ledger with governors for everything that they propose, from any thread: there the answer is part of the
-     * ledger's outcomes, so it must depend on nothing but the arguments, and be the same in every version.
+     * Validates a validator set and parameters; accepts all by default.
      *
-     * @throws IllegalArgumentException says what is wrong and what would be right
+     * <p>Called from any thread, before a node opens and for governance proposals. The result then affects transaction
+     * outcomes, so it must depend only on the arguments and be the same in every version.
+     *
+     * @throws IllegalArgumentException describing the problem and the remedy
      */
     default void require(ValidatorSet validators, Parameters parameters) {}
 
@@ -39,7 +40,7 @@ public interface ConsensusEngine {
     /** Verifies certificates without a running protocol, for synchronization and light clients. Stateless. */
     FinalityVerifier finalityVerifier(Parameters parameters);
 
-    /** The engine's own rule for headers, beside the ledger's; by default none. Stateless. */
+    /** Returns the engine's header validation rule, applied in addition to the ledger's; none by default. Stateless. */
     default HeaderRule headerRule(Parameters parameters) {
         return HeaderRule.NONE;
     }

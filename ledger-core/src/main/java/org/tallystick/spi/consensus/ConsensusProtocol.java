@@ -3,14 +3,14 @@ package org.tallystick.spi.consensus;
 import java.util.function.Consumer;
 
 /**
- * A consensus protocol as a pure state machine: events in, effects out. It has no thread, socket, clock, file or source of
- * randomness, so the same code runs in production and under the simulator.
+ * A consensus protocol as a deterministic state machine: events in, effects out. It has no threads, sockets, clock, files or
+ * randomness, so the same code runs in production and in the simulator.
  *
- * <p>One thread calls it, one event at a time. The effects are carried out in the order emitted, with one rule that
- * makes votes durable before they are visible: <em>no {@link Effect.Send}, {@link Effect.Broadcast} or
- * {@link Effect.Finalize} is carried out before every {@link Effect.Persist} emitted ahead of it is on disk.</em> The
- * node may persist for several events together. Handling an event never blocks and must not throw on anything that came
- * from the network; what it throws makes the node FAILED.
+ * <p>One thread calls it with one event at a time. Effects are executed in order, with a write-ahead guarantee: <em>no
+ * {@link Effect.Send}, {@link Effect.Broadcast} or {@link Effect.Finalize} is executed until every earlier
+ * {@link Effect.Persist} is on disk.</em> The node may batch the writes of several events.
+ *
+ * <p>Handlers must not block, or throw on network input. An exception puts the node into the FAILED state.
  */
 public interface ConsensusProtocol {
     /** Handles one event. */

@@ -13,7 +13,7 @@ public sealed interface Effect {
     /**
      * Append a record to the vote journal.
      *
-     * @param position how old it is; see {@link org.tallystick.spi.storage.VoteJournal}
+     * @param position the record's logical position; see {@link org.tallystick.spi.storage.VoteJournal}
      */
     record Persist(long position, Bytes data) implements Effect {}
 
@@ -24,13 +24,13 @@ public sealed interface Effect {
     record Send(NodeId to, Bytes message) implements Effect {}
 
     /**
-     * Send a message to the nodes of all validators but this one. Unreliable.
+     * Broadcast a message to all other validators, best effort.
      *
-     * @param block where a block stands in the message, if one does: the node may let references to transactions travel in
-     *     its place, and the receiver's engine gets the message as it was; so say this only of what will be sent again whole
-     *     if it is lost
+     * @param block the position of a block body in the message, if any. The node may transmit it as a compact block of
+     *     transaction references, and the receiving engine gets the original message. Set this only if the message will be
+     *     retransmitted in full when lost
      */
-    record Broadcast(Bytes message, Optional<BlockPlace> block) implements Effect {
+    record Broadcast(Bytes message, Optional<BlockBodyRange> block) implements Effect {
         /** A message without a block. */
         public Broadcast(Bytes message) {
             this(message, Optional.empty());
@@ -44,25 +44,25 @@ public sealed interface Effect {
      * @param from the index of the body's first byte
      * @param length of the body in bytes
      */
-    record BlockPlace(Hash block, int from, int length) {}
+    record BlockBodyRange(Hash block, int from, int length) {}
 
-    /** Check signatures; answered by {@link EngineEvent.Verified}. */
+    /** Verify signatures; completes with {@link EngineEvent.Verified}. */
     record Verify(long request, List<SignatureCheck> checks) implements Effect {}
 
     /**
-     * Build a block on a parent that is final or has been checked; answered by {@link EngineEvent.Built}.
+     * Build a block on a final or checked parent; completes with {@link EngineEvent.Built}.
      *
-     * @param engineFields for the header
-     * @param evenIfEmpty whether to make one without transactions when there are none
+     * @param engineFields the engine-specific header fields
+     * @param evenIfEmpty whether to build an empty block if no transactions are pending
      */
     record Build(long request, Hash parent, Bytes engineFields, boolean evenIfEmpty) implements Effect {}
 
     /**
-     * Check a block: form, roots, time; answered by {@link EngineEvent.Checked}. A block that was found valid is kept until
-     * it or another of its height is final. Asking again about a kept block is cheap.
+     * Validate a block's format, roots and timestamp; completes with {@link EngineEvent.Checked}. A valid block is cached until
+     * a block at its height is final, so checking it again is cheap.
      *
-     * @param certified whether a quorum has voted for it: then the time is waived, and an execution that gives other
-     *     roots makes the node FAILED
+     * @param certified whether a quorum has voted for it; if so, the timestamp check is skipped, and a root mismatch puts the
+     *     node into the FAILED state
      */
     record Check(ProposedBlock block, boolean certified) implements Effect {}
 
@@ -73,39 +73,39 @@ public sealed interface Effect {
     record DiscardBlock(Hash block) implements Effect {}
 
     /**
-     * Run a computation outside the engine's thread; answered by {@link EngineEvent.Computed}. One piece should take
-     * milliseconds, since it shares the processors with everything else the node does, and closing the node waits for it.
+     * Run a computation off the engine thread; completes with {@link EngineEvent.Computed}. It should take only milliseconds,
+     * because it shares the node's CPUs and delays shutdown.
      *
-     * @param work a function of what it was made of: no clock, no randomness, no shared state; must not throw
+     * @param work a pure function of its captured inputs, without clock, randomness or shared state; must not throw
      */
     record Compute(long request, Supplier<Bytes> work) implements Effect {}
 
     /**
-     * A block that was checked, and all its ancestors, are final. Answered by {@link EngineEvent.Finalized}.
+     * Commit a checked block and its ancestors as final; completes with {@link EngineEvent.Finalized}.
      *
-     * @param certificate proves it, see {@link FinalityVerifier}
+     * @param certificate the finality certificate; see {@link FinalityVerifier}
      */
     record Finalize(Hash block, Bytes certificate) implements Effect {}
 
     /**
      * Fetch final blocks from peers, at least up to a height that is known to be final elsewhere.
      *
-     * @param from who showed it
+     * @param from the peer that reported the height
      */
     record CatchUp(NodeId from, long height) implements Effect {}
 
-    /** Send an event after a delay; setting a timer that runs replaces it. */
+    /** Schedule a timer event, replacing any running timer with the same id. */
     record SetTimer(int timer, long delayMillis) implements Effect {}
 
-    /** Cancel a timer; its event does not come any more. */
+    /** Cancel a timer, so that its event is not delivered. */
     record CancelTimer(int timer) implements Effect {}
 
-    /** Push the held transactions to the nodes of all validators again. */
+    /** Rebroadcast the mempool's transactions to all validators. */
     record RebroadcastPending() implements Effect {}
 
     /**
-     * From now on push fresh transactions to these nodes at once, as they are the next to order them. While validators are
-     * few, fresh transactions go to all of them.
+     * Set the upcoming leaders, to which new transactions are pushed immediately. With a small validator set, they are pushed
+     * to all validators.
      */
     record SetNextLeaders(List<NodeId> leaders) implements Effect {}
 
@@ -113,15 +113,15 @@ public sealed interface Effect {
      * Store evidence that a validator has equivocated.
      *
      * @param validator index in the validator set
-     * @param kind what it did, stable and for programs
+     * @param kind a stable, machine-readable offence type
      * @param first a signed message
-     * @param second a signed message that no honest validator signs beside the first
+     * @param second a signed message that conflicts with the first
      */
     record ReportEquivocation(int validator, String kind, Bytes first, Bytes second) implements Effect {}
 
     /**
-     * Keep a certificate that is not stored beside a block, to compare it with those of another branch after a fork. The node
-     * keeps it in memory, within a bound. See {@link EvidenceVerifier#conflicts}.
+     * Retain a certificate that is not stored with a block, for comparison with another branch after a fork. The node holds it
+     * in a bounded in-memory cache. See {@link EvidenceVerifier#conflicts}.
      *
      * @param ofLastFinal whether it is of the round of the last final block; it then replaces the last such one of its epoch
      */

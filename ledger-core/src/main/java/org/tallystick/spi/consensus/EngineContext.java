@@ -14,7 +14,7 @@ import org.tallystick.model.ValidatorSet;
  *
  * @param chainId the chain
  * @param validators the validators of the epoch that the node is in
- * @param parameters the settings in force
+ * @param parameters the active parameters
  * @param self this node on the network
  * @param signers the voting keys that this node holds: none for an observer, and more than one while a key is being
  *     replaced
@@ -31,7 +31,7 @@ public record EngineContext(
         this(chainId, validators, parameters, self, signer.stream().toList());
     }
 
-    /** The key with which this node votes in the epoch: one that it holds and that is listed for it; else it observes. */
+    /** Returns this node's voting key for the epoch, or empty if it holds no listed key and is an observer. */
     public Optional<Signer> signer() {
         return signers.stream()
                 .filter(held -> validators.indexOf(held.publicKey()).stream()
@@ -39,7 +39,7 @@ public record EngineContext(
                 .findFirst();
     }
 
-    /** The same node in another epoch. */
+    /** Returns this node's context for another epoch. */
     public EngineContext in(LedgerConfig config) {
         return new EngineContext(chainId, config.validators(), config.parameters(), self, signers);
     }

@@ -15,10 +15,10 @@ public sealed interface EngineEvent {
      *
      * @param head header of the last final block
      * @param headHash its hash
-     * @param certificate the certificate of that very block; empty for genesis, and when only a descendant's is known
+     * @param certificate the certificate of exactly that block; empty for genesis, and when only a descendant's is known
      * @param journal what this node persisted earlier, in order
      * @param readyTransactions as in {@link PendingTransactions}
-     * @param epochInfo what follows the head; its configuration is that of the {@link EngineContext}
+     * @param epochInfo the epoch information after the head; its configuration is that of the {@link EngineContext}
      */
     record Start(
             BlockHeader head,
@@ -37,35 +37,35 @@ public sealed interface EngineEvent {
      *     depends on the author must be ignored
      */
     record Received(NodeId from, Bytes message, boolean relayed) implements EngineEvent {
-        /** One that came over a connection of the deliverer's own accord. */
+        /** Creates an event for a message that was not relayed. */
         public Received(NodeId from, Bytes message) {
             this(from, message, false);
         }
     }
 
     /**
-     * Answers {@link Effect.Verify}.
+     * The result of {@link Effect.Verify}.
      *
-     * @param request the effect's number
+     * @param request the request id
      * @param allGood whether every signature of the request is good
      */
     record Verified(long request, boolean allGood) implements EngineEvent {}
 
     /**
-     * Answers {@link Effect.Build}.
+     * The result of {@link Effect.Build}.
      *
-     * @param request the effect's number
+     * @param request the request id
      * @param block the new block; empty when there was nothing to order and an empty block was not asked for, or when
      *     the parent is not known here. It counts as checked and valid. Empty says nothing of transactions that came
      *     after the effect: a {@link PendingTransactions} between the two asks for another try
-     * @param epochInfo what follows the block; there when the block is
+     * @param epochInfo the epoch information after the block; present if the block is
      */
     record Built(long request, Optional<ProposedBlock> block, Optional<EpochInfo> epochInfo) implements EngineEvent {}
 
-    /** Answers {@link Effect.Check}. */
+    /** The result of {@link Effect.Check}. */
     record Checked(Hash block, CheckResult result) implements EngineEvent {}
 
-    /** Answers {@link Effect.Compute}. */
+    /** The result of {@link Effect.Compute}. */
     record Computed(long request, Bytes result) implements EngineEvent {}
 
     /** A timer has expired that was not cancelled or replaced. */
@@ -81,8 +81,8 @@ public sealed interface EngineEvent {
      * A block has become final here and is on disk, through {@link Effect.Finalize} or by catching up. Heights may be
      * skipped: all blocks before it are final too. The last block of an epoch is never skipped.
      *
-     * @param certificate the certificate of that very block; empty when only a descendant's is known here
-     * @param epochInfo what follows it; where its epoch is another than before, a new epoch has begun
+     * @param certificate the certificate of exactly that block; empty when only a descendant's is known here
+     * @param epochInfo the epoch information after the block; a changed epoch number starts a new epoch
      */
     record Finalized(BlockHeader head, Hash hash, Bytes certificate, EpochInfo epochInfo) implements EngineEvent {}
 

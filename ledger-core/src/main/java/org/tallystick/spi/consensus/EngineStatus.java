@@ -8,9 +8,9 @@ import java.util.List;
  * @param epoch the epoch
  * @param view the view, round or attempt
  * @param role what this node does in consensus
- * @param waiting whether there is something to agree on that is not agreed yet
+ * @param waiting whether a consensus decision is pending
  * @param silent names of validators whose message is awaited
- * @param detail one sentence for people
+ * @param detail a one-sentence description
  * @param finalHeight the greatest height of which the protocol holds a proof that it is final, whether the node has the
  *     block or not; 0 when it knows of none
  * @param votesNext whether this node would vote from the beginning of the next epoch, were it a validator then

@@ -4,12 +4,12 @@ import java.util.Objects;
 import org.tallystick.model.LedgerConfig;
 
 /**
- * The configuration and epoch boundary that apply to the blocks above a given one. It follows from that block and its
- * ancestors alone, so it is the same on every node.
+ * The configuration and epoch boundary that apply after a given block. They depend only on that block and its ancestors, so all
+ * nodes agree on them.
  *
- * @param config the validators and parameters in force for the next block
- * @param boundary when a change has been decided and its height lies above the block: that height, whose block is the
- *     last of the epoch; otherwise 0. Until then all blocks are empty, and wanted although they are
+ * @param config the validators and parameters for the next block
+ * @param boundary the height of the epoch's last block if a change is approved and that height is still ahead, otherwise 0. The
+ *     engine must produce empty blocks up to that height
  */
 public record EpochInfo(LedgerConfig config, long boundary) {
     public EpochInfo {

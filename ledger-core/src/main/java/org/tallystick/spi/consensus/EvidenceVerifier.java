@@ -8,24 +8,22 @@ import org.tallystick.model.Evidence;
 import org.tallystick.model.Hash;
 import org.tallystick.model.ValidatorSet;
 
-/**
- * Verifies evidence of equivocation. Depends on its arguments alone, so it needs no node. May be called from any thread.
- */
+/** Verifies equivocation evidence without a node. Stateless and thread-safe. */
 @FunctionalInterface
 public interface EvidenceVerifier {
     /** Rejects all evidence; for engines without equivocation. */
     EvidenceVerifier NONE = (evidence, validators, signatures) -> false;
 
     /**
-     * Whether the validator that the evidence names signed both messages, and no honest validator signs both. Never
-     * throws on bad input. The caller has seen to it that the chain and the engine are the right ones.
+     * Returns whether the accused validator signed both messages and they conflict. Never throws on bad input. The caller has
+     * already checked the chain and engine.
      *
      * @param validators those of the epoch that the evidence names
      */
     boolean proves(Evidence evidence, ValidatorSet validators, SignatureVerifier signatures);
 
     /**
-     * The attempt at agreement that a certificate is about. Along a chain, the rounds of the blocks' certificates ascend.
+     * The consensus round of a certificate. Rounds increase along a chain.
      *
      * @param epoch from 0
      * @param number within the epoch, such as a view
@@ -38,16 +36,16 @@ public interface EvidenceVerifier {
     }
 
     /**
-     * The round that a block's certificate or one of {@link Effect.KeepCertificate} names, unverified. Empty for other bytes,
-     * and by default, for an engine that does not name those who caused a fork. Never throws on bad input.
+     * Returns the unverified round of a block certificate or an {@link Effect.KeepCertificate}. Returns empty for other bytes,
+     * and by default for engines without fork accountability. Never throws on bad input.
      */
     default Optional<Round> roundOf(Bytes certificate) {
         return Optional.empty();
     }
 
     /**
-     * The evidence that two certificates of one round give if their signatures are good; {@link #proves} tells that. Never
-     * throws on bad input.
+     * Extracts candidate evidence from two certificates of one round; verify it with {@link #proves}. Never throws on bad
+     * input.
      *
      * @param validators those of the round's epoch
      */

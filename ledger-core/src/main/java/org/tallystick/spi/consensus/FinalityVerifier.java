@@ -8,7 +8,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.ValidatorSet;
 
 /**
- * Decides whether a certificate proves that a block is final. Stateless; may be called from any thread.
+ * Verifies finality certificates. Stateless and thread-safe.
  *
  * <p>The contract {@code bridge} uses it for other ledgers, and charges for each signature that it checks. So its verdicts, and
  * the number of those checks, are part of receipts: they must be the same in every version of the engine.

@@ -5,7 +5,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /**
- * A block as engines handle it: the header to reason about, the transactions as bytes to pass on.
+ * A block as seen by a consensus engine: a decoded header and an opaque body.
  *
  * @param header the header
  * @param hash the header's hash

@@ -1,4 +1,2 @@
-/**
- * The port of consensus engines: events go in, effects come out. Engines own no thread, clock, socket or randomness.
- */
+/** The consensus engine SPI: events in, effects out. Engines have no threads, clock, sockets or randomness. */
 package org.tallystick.spi.consensus;

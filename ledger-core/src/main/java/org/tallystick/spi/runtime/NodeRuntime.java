@@ -14,38 +14,41 @@ public interface NodeRuntime extends AutoCloseable {
     /** Milliseconds since 1970-01-01T00:00Z. May jump; used only for timestamps and expiry. */
     long wallClockMillis();
 
-    /** How many ms the host has set the wall clock ahead on purpose. A node does not doubt a jump that this explains. */
+    /**
+     * Returns the deliberate forward offset of the wall clock in milliseconds. Jumps that it explains are not treated as clock
+     * errors.
+     */
     default long shiftMillis() {
         return 0;
     }
 
-    /** Nanoseconds from an arbitrary origin; never goes back. */
+    /** Returns monotonic nanoseconds from an arbitrary origin. */
     long nanoTime();
 
     /** Random numbers for jitter and sampling; not for secrets. May be called from any thread. */
     RandomGenerator random();
 
     /**
-     * A new executor that runs one task at a time, in the order given. Tasks may block. Each sees what the one before
-     * has written, but may run on another thread. A task handed over after {@link #close()} is dropped.
+     * Creates a serial FIFO executor. Tasks may block and may run on different threads; each happens-before the next. Tasks
+     * submitted after {@link #close()} are dropped.
      *
      * @param name names the thread
      */
     Executor serial(String name);
 
     /**
-     * A new executor for code of the application, which may block for ever. Tasks begin in the order given; one that
-     * blocks holds up the others for some milliseconds only, and then runs beside them. {@link #close()} runs all tasks
-     * that were handed over before it, and does not wait for those that block.
+     * Creates an executor for application callbacks, which may block indefinitely. Tasks start in submission order; a blocking
+     * task delays later ones by only a few milliseconds, after which they run concurrently. {@link #close()} runs all
+     * previously submitted tasks, but does not wait for blocked ones.
      *
      * @param name names the threads
      */
     Executor callbacks(String name);
 
-    /** The executor for processor-bound work, on as many threads as there are processors. Tasks must not block. */
+    /** Returns the executor for CPU-bound work, with one thread per CPU. Tasks must not block. */
     Executor parallel();
 
-    /** The number of tasks that {@link #parallel()} runs at once. */
+    /** Returns the number of tasks that {@link #parallel()} runs concurrently. */
     int parallelism();
 
     /**
@@ -55,14 +58,14 @@ public interface NodeRuntime extends AutoCloseable {
     Scheduled schedule(Duration delay, Runnable task);
 
     /**
-     * Like {@link #schedule}, for the next round of a periodic task. While the ledger {@linkplain #isIdle is idle}, the task is put
-     * off until the ledger is active again, but for at most 20 seconds.
+     * Like {@link #schedule}, for a periodic background task. While the ledger {@linkplain #isIdle is idle}, the task is
+     * deferred until there is activity, for at most 20 seconds.
      */
     default Scheduled scheduleRoutine(Duration delay, Runnable task) {
         return schedule(delay, task);
     }
 
-    /** Says that something has happened on the ledger, so that it is not idle. Cheap; for any thread; never blocks. */
+    /** Records ledger activity. Cheap, thread-safe and non-blocking. */
     default void markActive() {}
 
     /** Whether the ledger shares a host, and nothing has {@linkplain #markActive happened} on it for two seconds. */
@@ -71,29 +74,27 @@ public interface NodeRuntime extends AutoCloseable {
     }
 
     /**
-     * Counts work that a thread outside this runtime has done for its ledger, such as a shared I/O thread, towards the ledger's
-     * share of its host. For any thread; never blocks.
+     * Charges work done outside this runtime, such as on a shared I/O thread, to the ledger's fair share of its host.
+     * Thread-safe and non-blocking.
      */
     default void charge(long nanos) {}
 
     /**
-     * For how many nanoseconds a shared I/O thread should stop reading for this ledger, because it has used more than its share
-     * while other ledgers wait; at most 100 ms. Always 0 for the only ledger of a host. For any thread; never blocks.
+     * Returns the backpressure delay in nanoseconds: how long a shared I/O thread should stop reading for this ledger, because
+     * it has exceeded its fair share while others wait. At most 100 ms, and always 0 for a host's only ledger. Thread-safe and
+     * non-blocking.
      */
-    default long overdraftNanos() {
+    default long throttleDelayNanos() {
         return 0;
     }
 
     /** A task that was scheduled. */
     interface Scheduled {
-        /** Keeps the task from running if it has not begun; idempotent. */
+        /** Cancels the task if it has not started. Idempotent. */
         void cancel();
     }
 
-    /**
-     * Stops accepting tasks, lets running ones end, and returns when it has no thread but those that the application
-     * blocks. Idempotent.
-     */
+    /** Stops accepting tasks and waits for all threads to terminate, except those blocked in application code. Idempotent. */
     @Override
     void close();
 }

@@ -6,14 +6,15 @@ import java.util.Collection;
 import java.util.Map;
 
 /**
- * Named files for one node's attachments: their encrypted bytes, their encrypted keys, and the log of readings. Never part of a
- * backup. Called from several threads, never for two changes of one name at once; all methods may block. Names have at most 160
- * of a-z, 0-9 and -.
+ * A file store for one node's encrypted attachments, encrypted keys and access log. It is never included in a backup.
+ *
+ * <p>Methods may block and are called from several threads, but one file is never modified concurrently. Names have at most 160
+ * characters from a-z, 0-9 and -.
  */
 public interface AttachmentStore {
     /**
-     * A file of this name, made while the node is closed, declares that a copy of the store and its vault has gone astray. The node
-     * keeps its attachments, signs the loss on the ledger, and removes the file.
+     * The name of a marker file, created while the node is stopped, which declares that a copy of the store and its vault is
+     * unaccounted for. The node keeps its attachments, records the signed loss on the ledger, and deletes the marker.
      */
     String COPY_LOST = "copy-lost";
 
@@ -24,24 +25,24 @@ public interface AttachmentStore {
         String writeTo(OutputStream out) throws IOException;
     }
 
-    /** Called once, first. Removes what a crash has left half written, and gives all names with their sizes. */
+    /** Called once, before any other method. Removes partial files left by a crash, and returns all names and sizes. */
     Map<String, Long> open() throws IOException;
 
     /**
-     * The bytes that further attachments may take, roughly; 0 or more. Called before each chunk of 64 KiB is written, so it should be
-     * cheap. The node divides this room among the organisations that it holds for.
+     * Returns the approximate free space in bytes, at least 0. Called before each 64 KiB chunk is written, so it should be
+     * cheap. The node divides this capacity among the organisations for which it is a custodian.
      */
     long freeBytes() throws IOException;
 
-    /** Makes or replaces a file: whole and durable when this returns, and never visible in part. */
+    /** Creates or replaces a file atomically and durably. */
     void put(FileContent content) throws IOException;
 
-    /** Writes at a position of a file, which is made if it is missing; durable when this returns. A crash may leave a part. */
+    /** Durably writes at a position, creating the file if necessary. A crash may leave a partial write. */
     void write(String name, long position, byte[] bytes) throws IOException;
 
-    /** Exactly these bytes of a file; throws when it is missing or shorter. */
+    /** Reads exactly the given range; throws if the file is missing or too short. */
     byte[] read(String name, long position, int length) throws IOException;
 
-    /** Removes files, whether or not they are there; durable when this returns. */
+    /** Durably deletes files, ignoring any that do not exist. */
     void delete(Collection<String> names) throws IOException;
 }

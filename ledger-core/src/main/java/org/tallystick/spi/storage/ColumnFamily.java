@@ -1,11 +1,8 @@
 package org.tallystick.spi.storage;
 
-/**
- * The kinds of record a ledger keeps, each in a key space of its own. The names are part of the format on disk; a new
- * kind is added at the end.
- */
+/** The ledger's record types, each with its own key space. The names are part of the on-disk format; add new ones at the end. */
 public enum ColumnFamily {
-    /** Singletons: head, history frontier. Schema and chain are the store's own business and not here. */
+    /** Singletons: head and history frontier. The store manages the schema version and chain id separately. */
     META,
     /** Height → encoded header. */
     HEADERS,
@@ -29,9 +26,9 @@ public enum ColumnFamily {
     LARGE_VALUES,
     /** Where a bucket of the state trie begins → its depth, number of keys, and hash. */
     BUCKETS,
-    /** Place in the state trie → fetched part of a snapshot, until it is complete. */
+    /** State trie position → downloaded snapshot chunk, until the snapshot is complete. */
     SNAPSHOT,
-    /** Hashed state key and the height of a block that changed it → what it had before that block, or that it had nothing. */
+    /** Hashed state key and the height of a block that changed it → its previous value or absence. */
     OLD_STATE,
     /** Height → the entries that the block wrote; only of the last blocks, and only on a node with services. */
     CHANGES

@@ -4,16 +4,16 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * Keeps the one key under which all keys of a node's attachments are encrypted. Each erasure replaces it; erased data is
- * unreadable as far as the vault really forgets. Called by one thread at a time; may block.
+ * Stores the root key that encrypts all of a node's attachment keys. Each erasure rotates it (crypto-shredding), so erased data
+ * is unreadable only if the vault destroys the old key. Called by one thread at a time; may block.
  */
 public interface KeyVault {
     /**
-     * The root key of 32 bytes; empty before the first {@link #replace}. A vault that cannot be reached throws. A holder calls this
-     * each second, to notice a vault that has disappeared.
+     * Returns the 32-byte root key, or empty before the first {@link #replace}. Throws if the vault is unreachable. A custodian
+     * calls this every second to detect a missing vault.
      */
     Optional<byte[]> root() throws IOException;
 
-    /** Keeps this key durably, and forgets the one before. After a crash or an exception it has exactly one of the two. */
+    /** Durably stores the key and destroys the previous one. After a crash or exception, the vault holds exactly one of the two. */
     void replace(byte[] root) throws IOException;
 }

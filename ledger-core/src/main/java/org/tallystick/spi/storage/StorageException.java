@@ -6,14 +6,13 @@ import java.util.function.Supplier;
 import org.tallystick.model.LedgerException;
 
 /**
- * An operation of the store has failed. After one from a commit or an append the caller must assume nothing about what was
- * written except what {@link LedgerStore#commit} and {@link VoteJournal#append} say of it; the way on is to close the store
- * and to open it again.
+ * A storage operation failed. After a failed commit or append, only the guarantees of {@link LedgerStore#commit} and
+ * {@link VoteJournal#append} apply. To recover, close and reopen the store.
  */
 public final class StorageException extends LedgerException {
     private static final long serialVersionUID = 1L;
 
-    /** The kind of failure, for programs. */
+    /** The machine-readable failure category. */
     public enum Kind {
         /** Another process or instance has the storage open. Nothing was changed. */
         LOCKED,
@@ -36,13 +35,13 @@ public final class StorageException extends LedgerException {
 
     private final Kind kind;
 
-    /** With the kind and a message that says what would be right. */
+    /** Creates an exception with a cause. The message should state the remedy. */
     public StorageException(Kind kind, String message, Throwable cause) {
         super(message, cause);
         this.kind = kind;
     }
 
-    /** With the kind and a message that says what would be right. */
+    /** Creates an exception. The message should state the remedy. */
     public StorageException(Kind kind, String message) {
         this(kind, message, null);
     }
@@ -52,20 +51,20 @@ public final class StorageException extends LedgerException {
         return kind;
     }
 
-    /** Whether something was thrown because stored data is damaged; also when a future has wrapped it. */
+    /** Returns whether an exception, possibly wrapped by a future, indicates corrupt data. */
     public static boolean isCorrupt(Throwable thrown) {
         Throwable cause = thrown instanceof CompletionException ? thrown.getCause() : thrown;
         return cause instanceof StorageException e && e.kind() == Kind.CORRUPT;
     }
 
-    /** Throws this unless it is of kind CORRUPT: for readers that can continue without the damaged data. */
+    /** Rethrows this exception unless its kind is CORRUPT, for readers that can skip corrupt data. */
     public void requireCorrupt() {
         if (kind != Kind.CORRUPT) {
             throw this;
         }
     }
 
-    /** The result of a read, or empty when the data is damaged; other failures are thrown. */
+    /** Returns the result of a read, or empty if the data is corrupt. Other failures propagate. */
     public static <T> Optional<T> unlessCorrupt(Supplier<Optional<T>> read) {
         try {
             return read.get();

@@ -3,32 +3,31 @@ package org.tallystick.spi.storage;
 import java.util.List;
 
 /**
- * Reads a ledger store. May block; may be called from any thread. Arrays handed in are not kept, arrays handed out are
- * the caller's own.
+ * Read access to a ledger store. Thread-safe; methods may block. Argument arrays are not retained, and the caller owns returned
+ * arrays.
  */
 public interface StoreReader {
     /**
-     * The value of a key, or null when there is none. A value may have no bytes, which is not the same as none.
+     * Returns a key's value, or null if it is absent. An empty value is distinct from an absent one.
      *
      * @throws StorageException of kind IO, CORRUPT or CLOSED
      */
     byte[] get(ColumnFamily column, byte[] key);
 
     /**
-     * Visits the keys from {@code from} (inclusive; empty means from the first) to {@code to} (exclusive; null means to
-     * the last) in ascending order of unsigned bytes, a key before those that it is a prefix of, until the visitor
-     * returns false. Shows one consistent view, the one at the time of the call, even when the visitor itself commits
-     * to the store. What the visitor throws ends the scan and reaches the caller.
+     * Visits keys in unsigned lexicographic order until the visitor returns false, from {@code from} (inclusive; empty for the
+     * first key) to {@code to} (exclusive; null for no upper bound). Uses a snapshot taken at the call, even if the visitor
+     * commits to the store. An exception from the visitor aborts the scan and propagates.
      *
      * @throws StorageException of kind IO, CORRUPT or CLOSED
      */
     void scan(ColumnFamily column, byte[] from, byte[] to, Visitor visitor);
 
     /**
-     * Part of a column's keys.
+     * A key range.
      *
-     * @param from the first key
-     * @param to the first key that does not belong to it, or null when all from the first on do
+     * @param from the inclusive lower bound
+     * @param to the exclusive upper bound, or null for none
      */
     @SuppressWarnings("ArrayRecordComponent") // compared nowhere
     record Range(byte[] from, byte[] to) {}
@@ -53,14 +52,14 @@ public interface StoreReader {
     /** Receives what a scan of several ranges finds. */
     @FunctionalInterface
     interface RangeVisitor {
-        /** Is given a key of the range with an index. The arrays are the visitor's own. On the thread that scans. */
+        /** Receives an entry and the index of its range, on the scanning thread. The visitor owns the arrays. */
         void visit(int range, byte[] key, byte[] value);
     }
 
     /** Receives what a scan finds. */
     @FunctionalInterface
     interface Visitor {
-        /** Returns whether to continue. The arrays are the visitor's own. Called on the thread that scans. */
+        /** Receives an entry on the scanning thread, and returns whether to continue. The visitor owns the arrays. */
         boolean visit(byte[] key, byte[] value);
     }
 }

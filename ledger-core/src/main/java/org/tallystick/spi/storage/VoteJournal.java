@@ -3,16 +3,17 @@ package org.tallystick.spi.storage;
 import java.util.List;
 
 /**
- * The durable journal of a validator's own votes. It is separate, so that writing a block never delays a vote. The methods
- * are called by one thread at a time, and may block; only closing the store may happen beside them.
+ * The write-ahead log of a validator's own votes. It is separate from the block store, so that block writes never delay a vote.
+ *
+ * <p>Methods may block and are called by one thread at a time. Only closing the store may happen concurrently.
  */
 public interface VoteJournal {
     /**
-     * One record.
+     * A journal record.
      *
-     * @param position says how old the record is, for {@link #discardBelow}. Positions grow in the long run; they need
-     *     not grow from one record to the next
-     * @param data the record, 1 byte to {@link #MAX_RECORD} bytes; not to be written to afterwards
+     * @param position the record's logical position, for {@link #discardBelow}; increases over time, but not necessarily
+     *     between consecutive records
+     * @param data the payload, 1 to {@link #MAX_RECORD} bytes; must not be modified afterwards
      */
     @SuppressWarnings("ArrayRecordComponent") // compared nowhere
     record Entry(long position, byte[] data) {
@@ -25,24 +26,22 @@ public interface VoteJournal {
         }
     }
 
-    /** The most bytes in one record. */
+    /** The maximum record size in bytes. */
     int MAX_RECORD = 40 << 20;
 
     /**
-     * Every record that was appended and not discarded, in the order of appending. A record that was being written when
-     * the machine stopped, and so was never reported durable, is dropped together with all that follows it; what this
-     * returns is durable. Records that were discarded shortly before a crash may be there again. The arrays are the
-     * caller's own.
+     * Returns all retained records in append order. All returned records are durable, and the caller owns their arrays.
      *
-     * @throws StorageException of kind CORRUPT when a record that must have been durable is damaged or missing, or of
-     *     kind IO or CLOSED
+     * <p>A torn write that was never reported durable is dropped, with everything after it. Records discarded shortly before a
+     * crash may reappear.
+     *
+     * @throws StorageException of kind CORRUPT if a durable record is corrupt or missing, or of kind IO or CLOSED
      */
     List<Entry> replay();
 
     /**
-     * Appends records in order; none does nothing. When this returns they survive a crash of the process and of the
-     * machine. When it throws, {@link #replay} after opening again shows the first few of them, perhaps none or all,
-     * and never one without those before it.
+     * Appends records in order; an empty list is a no-op. On return, the records survive a process or machine crash. After an
+     * exception, {@link #replay} on the reopened store returns a prefix of them, which may be empty or complete.
      *
      * @throws StorageException of kind IO, CORRUPT or CLOSED; after IO or CORRUPT the journal rejects everything with
      *     kind IO until the store is opened again
@@ -50,9 +49,9 @@ public interface VoteJournal {
     void append(List<Entry> entries);
 
     /**
-     * Allows the journal to forget records whose position is below {@code position}. It forgets from the oldest on,
-     * stops at the first that is not below, and may keep more, to forget them at a later call. The last record appended
-     * is never forgotten, so a journal that was once written to is never empty again.
+     * Allows records below {@code position} to be discarded. The journal discards from the oldest record and stops at the first
+     * that is not below the position; it may defer some until a later call. The last record is always retained, so a used
+     * journal is never empty.
      *
      * @throws StorageException as {@link #append} does
      */

@@ -6,24 +6,24 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Changes that become visible and durable together or not at all. Collects references: the arrays must not be written
- * to until the batch has been committed. May be committed more than once. Not safe for use by several threads at once.
+ * A batch of changes that become visible and durable atomically. Arrays are not copied and must not be modified until the batch
+ * is committed. A batch may be committed more than once. Not thread-safe.
  */
 public final class WriteBatch {
-    /** The most bytes in a key; the fewest is one. */
+    /** The maximum key size in bytes. Keys must not be empty. */
     public static final int MAX_KEY = 1 << 10;
 
-    /** The most bytes in a value; the fewest is none. */
+    /** The maximum value size in bytes. Values may be empty. */
     public static final int MAX_VALUE = 64 << 20;
 
-    /** The most bytes in all keys and values of a batch. */
+    /** The maximum total size of a batch's keys and values, in bytes. */
     public static final int MAX_BATCH = 512 << 20;
 
     /**
-     * One change.
+     * A put or delete.
      *
-     * @param column where
-     * @param key what
+     * @param column the column family
+     * @param key the key
      * @param value the new value, or null to delete the key
      */
     @SuppressWarnings("ArrayRecordComponent") // compared nowhere; kept free of copies on the commit path
@@ -68,7 +68,7 @@ public final class WriteBatch {
         return this;
     }
 
-    /** The changes, in order; a live view that cannot be written to. */
+    /** Returns an unmodifiable live view of the changes, in order. */
     public List<Change> changes() {
         return Collections.unmodifiableList(changes);
     }

@@ -1,2 +1,2 @@
-/** The port through which a node keeps blocks, state and votes. Stores implement it and state what is durable when. */
+/** The storage SPI for blocks, state and votes, with its durability guarantees. */
 package org.tallystick.spi.storage;

@@ -2,15 +2,15 @@ package org.tallystick.spi.transport;
 
 /** The kinds of direct messages between nodes, each with a maximum size. */
 public enum MessageKind {
-    /** Engine messages: proposals, votes, certificates. Goes before all else. */
+    /** Consensus messages: proposals, votes and certificates. Highest priority. */
     CONSENSUS(33 << 20),
-    /** Small statements about a node's own state, such as its height. */
+    /** Small status updates, such as a node's height. */
     STATUS(4 << 10),
     /** A request for blocks or other stored data. */
     SYNC_REQUEST(4 << 10),
-    /** The answer to one. */
+    /** The response to a sync request. */
     SYNC_RESPONSE(34 << 20),
-    /** A request about an attachment, or a sealed answer. Goes after consensus. */
+    /** An attachment request or encrypted response. Lower priority than consensus. */
     ATTACHMENT(68 << 10);
 
     private final int maxBytes;
@@ -19,7 +19,7 @@ public enum MessageKind {
         this.maxBytes = maxBytes;
     }
 
-    /** The most bytes in a payload of this kind. A peer that sends more is cut off. */
+    /** Returns the maximum payload size in bytes. A peer that exceeds it is disconnected. */
     public int maxBytes() {
         return maxBytes;
     }

@@ -6,11 +6,13 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
 
 /**
- * A running transport. All methods but {@link #close()} may be called from any thread and never block: what cannot be
- * written now is queued within bounds, and what exceeds the bounds is dropped, so nothing here is reliable. Messages of one
- * kind to one peer arrive in order or not at all; a consensus message may overtake those of other kinds. Payload arrays
- * must not be written to afterwards. After {@link #close()} nothing is sent and no peer is connected; no method throws for
- * that reason.
+ * A running peer-to-peer transport with best-effort delivery.
+ *
+ * <p>All methods except {@link #close()} are thread-safe and non-blocking. Messages wait in bounded queues and are dropped on
+ * overflow. Messages of one kind to one peer arrive in order or not at all; consensus messages may overtake other kinds.
+ * Payload arrays must not be modified after a call.
+ *
+ * <p>After {@link #close()}, nothing is sent and no peer is connected, but methods do not throw for that reason.
  */
 public interface Network extends AutoCloseable {
     /**
@@ -23,17 +25,16 @@ public interface Network extends AutoCloseable {
     boolean send(NodeId to, MessageKind kind, byte[] payload);
 
     /**
-     * Offers an item to the peers connected now, except those that are known to have it: it is announced, and delivered
-     * to those that ask while it is still kept, which is for a bounded number of later items. An item already published
-     * lately is not announced again.
+     * Gossips an item: announces it to connected peers that are not known to have it, and serves their requests until newer
+     * items evict it from a bounded cache. A recently published item is not announced again.
      *
      * @throws IllegalArgumentException when the payload is larger than an item of the topic may be
      */
     void publish(Topic topic, Hash id, byte[] payload);
 
     /**
-     * Hands an item whole to some peers without waiting to be asked, even if it went to them before; those that are not
-     * connected are left out. It is not announced to others.
+     * Pushes an item's payload to the given peers, even if it was sent before. Skips disconnected peers, and does not announce
+     * it to others.
      *
      * @throws IllegalArgumentException when the payload is larger than an item of the topic may be
      */
@@ -43,11 +44,11 @@ public interface Network extends AutoCloseable {
      * Reports a protocol violation by a peer. After several within a short time, the peer is disconnected and banned for a
      * time, with the last reason. Reports on nodes that are not connected count as well.
      *
-     * @param reason for people; sent to the peer
+     * @param reason a human-readable reason, which is sent to the peer
      */
     void penalize(NodeId peer, String reason);
 
-    /** The peers connected now; a copy. */
+    /** Returns a snapshot of the connected peers. */
     Collection<PeerInfo> peers();
 
     /**
@@ -62,9 +63,9 @@ public interface Network extends AutoCloseable {
     String listenAddress();
 
     /**
-     * Closes all connections and stops all threads; returns when they are gone, the address is free, and the listener has
-     * been told the end of each connection. After that it is not called again. Idempotent. Must not be called by the
-     * listener from within a call to it, which it would wait for.
+     * Closes all connections and stops all threads. Blocks until they have terminated, the address is released, and the
+     * listener has been notified of each disconnect; no callbacks follow. Idempotent. Calling this from a listener callback
+     * would deadlock.
      */
     @Override
     void close();

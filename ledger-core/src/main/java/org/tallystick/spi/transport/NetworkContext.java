@@ -7,18 +7,16 @@ import org.tallystick.model.NodeId;
 import org.tallystick.spi.runtime.NodeRuntime;
 
 /**
- * The identity and rules of the node that a transport serves.
+ * The node identity and connection policy for a transport. The predicates are cheap and thread-safe, and their results may
+ * change over time.
  *
- * @param chainId the chain; peers of another are rejected with the reason
- * @param protocolVersion of the messages; peers with another are rejected with the reason
- * @param nodeKey the node's transport key, which it proves to every peer
- * @param admission whether the ledger lets a node connect; cheap, may be called from any thread, may change its answer.
- *     The nodes of a ledger must agree on whether it admits keys that it has never seen
- * @param essential whether the ledger cannot do without a node, such as a validator's; of a transport that has no place
- *     for more, it takes that of another; cheap, may be called from any thread, may change its answer
- * @param member whether the ledger lists a node; of a transport that has no place for more, it takes that of a node that is
- *     neither listed nor essential; cheap, may be called from any thread, may change its answer
- * @param runtime time, randomness and the schedule; a transport may have I/O threads of its own besides
+ * @param chainId the chain id; peers of another chain are rejected with the reason
+ * @param protocolVersion the message protocol version; peers with another version are rejected with the reason
+ * @param nodeKey the transport key with which the node authenticates to peers
+ * @param admission whether a node may connect; all nodes of a ledger must agree on whether unknown keys are admitted
+ * @param essential whether a node is essential, such as a validator; it evicts another peer if all slots are taken
+ * @param member whether the ledger lists a node; it evicts a peer that is neither listed nor essential if all slots are taken
+ * @param runtime the clock, randomness and scheduler; a transport may also have its own I/O threads
  */
 public record NetworkContext(
         Hash chainId,
@@ -28,7 +26,7 @@ public record NetworkContext(
         Predicate<NodeId> essential,
         Predicate<NodeId> member,
         NodeRuntime runtime) {
-    /** For a ledger to which all nodes are alike. */
+    /** Creates a context in which no peer has priority. */
     public NetworkContext(
             Hash chainId, int protocolVersion, PrivateKey nodeKey, Predicate<NodeId> admission, NodeRuntime runtime) {
         this(chainId, protocolVersion, nodeKey, admission, node -> false, node -> false, runtime);

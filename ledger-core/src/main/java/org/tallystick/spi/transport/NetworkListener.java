@@ -6,43 +6,44 @@ import org.tallystick.model.NodeId;
 /**
  * Receives the events and messages of a transport. Called from I/O threads, for one peer in order, between
  * {@link #onConnected} and {@link #onDisconnected}; possibly before {@link Transport#open} has returned. Implementations
- * return quickly, never block and never throw. Payloads are the listener's own.
+ * return quickly, never block and never throw. The listener owns the payload arrays.
  */
 public interface NetworkListener {
-    /** A peer has proven its id, is admitted, and is on the same chain. There is at most one connection to a node. */
+    /** Called when an authenticated, admitted peer on the same chain connects. There is at most one connection per node. */
     void onConnected(NodeId peer);
 
     /**
-     * The connection to a peer has ended, here, there or in between; it may come back.
+     * Called when a connection closes for any reason. The peer may reconnect.
      *
-     * @param reason for people; may contain the peer's text
+     * @param reason a human-readable reason, which may contain text from the peer
      */
     void onDisconnected(NodeId peer, String reason);
 
-    /** A message for this node, within its kind's cap. Its content is not to be trusted. */
+    /** Called for a direct message within its kind's size limit. The payload is untrusted. */
     void onMessage(NodeId from, MessageKind kind, byte[] payload);
 
     /**
-     * A consensus message that a peer passed on for another node, because that one has no connection to this. The
-     * relaying peer cannot judge the content, so a bad one is no reason to {@link Network#penalize} it; the transport
-     * limits the rate of these messages instead. By default treated as the relay's own.
+     * Called for a consensus message relayed from a node without a direct connection. The relay cannot validate the content, so
+     * do not {@link Network#penalize} it for an invalid message; the transport rate-limits relayed messages instead. By
+     * default, the message is treated as coming from the relay.
      */
     default void onRelayed(NodeId relay, byte[] payload) {
         onMessage(relay, MessageKind.CONSENSUS, payload);
     }
 
     /**
-     * Whether an item that a peer has announced should be asked for. Not asked about items that this node has published
-     * or pushed lately, and not again about one that is on its way or has just come. Asked again, though, about one that
-     * came and was not published by the time that another peer announced it, since what came may not have been the item.
-     * Also asked when an item that this node has published or pushed arrives whole, since the listener may have dropped it.
+     * Returns whether to request an announced item.
+     *
+     * <p>Not called for announcements of items that this node recently published or pushed, or that are in flight or just
+     * received. Called again if another peer announces an item that was received but not yet published, because the payload may
+     * not have matched the id. Also called when the payload of an item that this node published or pushed arrives, because the
+     * listener may have evicted it.
      */
     boolean wants(Topic topic, Hash id);
 
     /**
-     * An item within its topic's cap arrived, asked for or pushed; normally once. Its content is not to be trusted, nor that it has the claimed id. A
-     * listener that finds it good spreads it further with {@link Network#publish}, one that finds it bad says so with
-     * {@link Network#penalize}.
+     * Called, normally once, for a requested or pushed item within its topic's size limit. The payload and the claimed id are
+     * untrusted. Gossip a valid item with {@link Network#publish}, and report an invalid one with {@link Network#penalize}.
      */
     void onGossip(NodeId from, Topic topic, Hash claimedId, byte[] payload);
 }

@@ -5,8 +5,8 @@ import org.tallystick.model.NodeId;
 /**
  * Address and traffic of a connected peer.
  *
- * @param id who
- * @param address where
+ * @param id the node id
+ * @param address the remote address
  * @param inbound whether the peer opened the connection
  * @param bytesSent since connecting
  * @param bytesReceived since connecting

@@ -1,6 +1,6 @@
 package org.tallystick.spi.transport;
 
-/** The topics of gossip, each with a maximum size of an item. */
+/** The gossip topics, each with a maximum item size. */
 public enum Topic {
     /** Signed transactions, named by their transaction id. */
     TRANSACTIONS(1 << 20),
@@ -15,7 +15,7 @@ public enum Topic {
         this.maxBytes = maxBytes;
     }
 
-    /** The most bytes in one item. */
+    /** Returns the maximum item size in bytes. */
     public int maxBytes() {
         return maxBytes;
     }

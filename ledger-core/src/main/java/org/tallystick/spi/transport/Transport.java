@@ -1,12 +1,12 @@
 package org.tallystick.spi.transport;
 
-/** The network between nodes, as a plug-in. Its constructor does no I/O. */
+/** A pluggable peer-to-peer transport. Constructors must not perform I/O. */
 public interface Transport {
     /**
-     * Starts listening and connecting. Returns when the node can be reached; peers come later. May block. May be called
-     * several times, for several nodes.
+     * Starts listening and dialling. May block until the node is reachable; peers connect asynchronously. May be called once
+     * for each of several nodes.
      *
-     * @throws TransportException when the address cannot be listened on, naming it; nothing is left behind then
+     * @throws TransportException naming the address if it cannot be bound; all resources are then released
      */
     Network open(NetworkContext context, NetworkListener listener);
 }

@@ -6,7 +6,7 @@ import org.tallystick.model.LedgerException;
 public final class TransportException extends LedgerException {
     private static final long serialVersionUID = 1L;
 
-    /** With the reason. */
+    /** Creates an exception with a message and a cause. */
     public TransportException(String message, Throwable cause) {
         super(message, cause);
     }

@@ -1,4 +1,2 @@
-/**
- * The port through which a node talks to its peers. Transports implement it; see the contract tests in the test kit.
- */
+/** The peer-to-peer transport SPI. The test kit has conformance tests for implementations. */
 package org.tallystick.spi.transport;

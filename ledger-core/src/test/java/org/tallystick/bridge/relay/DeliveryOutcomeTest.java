@@ -46,7 +46,7 @@ class DeliveryOutcomeTest {
         assertThat(kindOf(new SubmitResult.Rejected(new Rejection(Rejection.Reason.QUOTA_EXCEEDED, ""))))
                 .isEqualTo(Kind.BLOCKED);
         assertThat(kindOf(new SubmitResult.Rejected(new Rejection(Rejection.Reason.BAD_CALL, ""))))
-                .isEqualTo(Kind.REFUSED);
-        assertThat(kindOf(new Outcome.Failed(Outcome.Cause.EXCEPTION))).isEqualTo(Kind.REFUSED);
+                .isEqualTo(Kind.REJECTED);
+        assertThat(kindOf(new Outcome.Failed(Outcome.Cause.EXCEPTION))).isEqualTo(Kind.REJECTED);
     }
 }

@@ -12,7 +12,7 @@ import org.tallystick.contract.approvals.ApprovalsContract.Step;
 import org.tallystick.contract.batch.BatchContract.Part;
 import org.tallystick.model.Bytes;
 
-class OrderFormsTest {
+class OrderValidationTest {
     @ParameterizedTest
     @ValueSource(strings = {"accounts", "approvals", "batch", "governance", "registry"})
     void anOfficeNeitherGetsKeysNorNestsCalls(String contract) {
@@ -31,13 +31,13 @@ class OrderFormsTest {
                 .isThrownBy(() -> new Step(List.of(new Part("till", Bytes.utf8("x".repeat(65_536))))));
         assertThatIllegalArgumentException().isThrownBy(() -> ApprovalsContract.hashOf(List.of()));
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> OrderForms.requireStepCount(ApprovalsContract.MAX_STEPS + 1));
+                .isThrownBy(() -> OrderValidation.requireStepCount(ApprovalsContract.MAX_STEPS + 1));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "for Mrs Jansen", "<b>", "café"})
     void aKindIsNoProse(String kind) {
-        assertThatIllegalArgumentException().isThrownBy(() -> OrderForms.requireKind(kind));
+        assertThatIllegalArgumentException().isThrownBy(() -> OrderValidation.requireKind(kind));
     }
 
     @Test

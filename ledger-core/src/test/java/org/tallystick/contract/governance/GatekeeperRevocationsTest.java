@@ -41,7 +41,7 @@ class GatekeeperRevocationsTest {
     }
 
     @Test
-    void onlyRevocationsMayStandBesideThatOfAGatekeeperForAll() {
+    void revokingAGlobalGatekeeperCombinesOnlyWithOtherRevocations() {
         EncodedCall other = revoke("payer", "delft");
 
         assertThat(mayBeProposed(DISMISSAL)).isTrue();

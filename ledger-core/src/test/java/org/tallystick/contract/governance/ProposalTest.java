@@ -18,9 +18,9 @@ class ProposalTest {
 
     @Test
     void aProposalIsAliveInItsEpochUpToItsLastMoment() {
-        assertThat(PROPOSAL.isAlive(3, END)).isTrue();
-        assertThat(PROPOSAL.isAlive(3, END.plusMillis(1))).isFalse();
-        assertThat(PROPOSAL.isAlive(4, END)).isFalse();
+        assertThat(PROPOSAL.isValidAt(3, END)).isTrue();
+        assertThat(PROPOSAL.isValidAt(3, END.plusMillis(1))).isFalse();
+        assertThat(PROPOSAL.isValidAt(4, END)).isFalse();
     }
 
     @Test

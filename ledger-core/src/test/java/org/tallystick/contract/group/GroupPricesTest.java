@@ -113,8 +113,8 @@ class GroupPricesTest {
     }
 
     /**
-     * So the units of a block bound its time on every machine, whichever operation they pay for. The two are
-     * measured in turns, by processor time. One may be compiled before the other, so sampling goes on until the bound holds.
+     * Ensures that a block's resource units bound its execution time on every machine, for any operation. The two are measured
+     * alternately in CPU time. One may be JIT-compiled first, so sampling continues until the bound holds.
      */
     @ParameterizedTest
     @MethodSource("operations")

@@ -92,7 +92,7 @@ class QuotaRecordsTest {
     }
 
     @Test
-    void ordinaryCallsAndOutsidersHaveNoReservedRoom() {
+    void ordinaryCallsAndNonMembersHaveNoReservedCapacity() {
         assertThat(Payer.Purpose.values())
                 .filteredOn(purpose -> !new Payer(purpose, "delft", Optional.empty()).isReserved())
                 .containsExactly(Payer.Purpose.CALLS, Payer.Purpose.OUTSIDERS);

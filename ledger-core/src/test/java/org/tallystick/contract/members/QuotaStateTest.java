@@ -69,16 +69,16 @@ class QuotaStateTest {
     }
 
     @Test
-    void eachRoomIsCountedApartAndNoLimitTouchesAReservedOne() {
+    void eachAllowanceIsCountedSeparatelyAndLimitsDoNotAffectReservedCapacity() {
         limit(ASSEN, new Limits(Optional.of(SMALL), Optional.of(SMALL)));
         QuotaState.of(state, ASSEN, SENDER).forEach(use -> charge(use, 1_000, 1_000));
         Quota reserved = new Quota(QuotaRecords.RESERVED_BYTES_PER_DAY, Quota.MAX);
 
         for (Purpose purpose : List.of(Purpose.STOP, Purpose.ERASURE, Purpose.GATEKEEPING, Purpose.NODES)) {
-            Payer room = new Payer(purpose, "assen", Optional.empty());
-            assertThat(QuotaState.of(state, room, SENDER))
-                    .containsExactly(new QuotaUse(room, reserved, 0, 0, 0, Instant.EPOCH));
-            charge(useOf(room), 1, 1);
+            Payer allowance = new Payer(purpose, "assen", Optional.empty());
+            assertThat(QuotaState.of(state, allowance, SENDER))
+                    .containsExactly(new QuotaUse(allowance, reserved, 0, 0, 0, Instant.EPOCH));
+            charge(useOf(allowance), 1, 1);
         }
     }
 

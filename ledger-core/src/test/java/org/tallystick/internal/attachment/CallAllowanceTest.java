@@ -6,13 +6,13 @@ import java.time.Duration;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-class CallAllowanceTest {
+class CustodianCallRateLimiterTest {
     private long nanoTime = -7;
-    private final CallAllowance allowance = new CallAllowance(5, Duration.ofMinutes(1), () -> nanoTime);
+    private final CustodianCallRateLimiter allowance = new CustodianCallRateLimiter(5, Duration.ofMinutes(1), () -> nanoTime);
 
     private long allowedAfter(Duration pause) {
         nanoTime += pause.toNanos();
-        return IntStream.range(0, 100).filter(attempt -> allowance.tryTake()).count();
+        return IntStream.range(0, 100).filter(attempt -> allowance.tryAcquire()).count();
     }
 
     @Test

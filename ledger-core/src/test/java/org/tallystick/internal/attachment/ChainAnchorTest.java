@@ -12,11 +12,11 @@ import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
-class ChainAnchorTest {
+class ChainRollbackDetectorTest {
     /** One letter for each block. */
     private String history = "abc";
 
-    private final ChainAnchor anchor = new ChainAnchor(this::head, this::hashAt);
+    private final ChainRollbackDetector anchor = new ChainRollbackDetector(this::head, this::hashAt);
 
     private BlockRef head() {
         int height = history.length() - 1;
@@ -31,17 +31,17 @@ class ChainAnchorTest {
 
     @Test
     void itHoldsWhileTheChainGrows() {
-        assertThat(anchor.holds()).isTrue();
+        assertThat(anchor.isIntact()).isTrue();
         history = "abcdef";
-        assertThat(anchor.holds()).isTrue();
+        assertThat(anchor.isIntact()).isTrue();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"ab", "abx", "abxyz"})
     void aShorterOrAnotherHistoryBreaksItForGood(String other) {
         history = other;
-        assertThat(anchor.holds()).isFalse();
+        assertThat(anchor.isIntact()).isFalse();
         history = "abcdef";
-        assertThat(anchor.holds()).isFalse();
+        assertThat(anchor.isIntact()).isFalse();
     }
 }

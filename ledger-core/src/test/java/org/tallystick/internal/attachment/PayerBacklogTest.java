@@ -61,11 +61,11 @@ class PayerBacklogTest {
                 attempts.add(at);
                 throw new IOException("no holder has it");
             });
-            assertThat(backlog.troubled()).hasSize(second == 0 ? 0 : 1);
+            assertThat(backlog.stalledQueues()).hasSize(second == 0 ? 0 : 1);
         }
         assertThat(attempts).containsExactly(0, 1, 3, 7, 11);
         backlog.clear();
-        assertThat(backlog.troubled()).isEmpty();
+        assertThat(backlog.stalledQueues()).isEmpty();
     }
 
     @Test
@@ -73,7 +73,7 @@ class PayerBacklogTest {
         add("town", 2);
         backlog.dispatch(Runnable::run, () -> false, job -> completedFuture(true));
         pass(5);
-        assertThat(backlog.troubled()).containsExactly(entry("town", 2));
+        assertThat(backlog.stalledQueues()).containsExactly(entry("town", 2));
         backlog.dispatch(Runnable::run, () -> true, job -> completedFuture(!backlog.remove(job.commitment())));
         assertThat(backlog.size()).isZero();
     }

@@ -8,38 +8,38 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The clock of nanoseconds may begin anywhere, also just before it overflows. */
-class ReprieveTest {
+class RestoreGracePeriodTest {
     private static final long HOUR = Duration.ofHours(1).toNanos();
 
     @ParameterizedTest
     @ValueSource(longs = {Long.MIN_VALUE, -1, 0, Long.MAX_VALUE})
     void noneLastsUntilItIsGrantedAndThenItLastsExactlyAnHour(long origin) {
         AtomicLong clock = new AtomicLong(origin);
-        Reprieve reprieve = new Reprieve(clock::get);
-        assertThat(reprieve.lasts()).isFalse();
+        RestoreGracePeriod reprieve = new RestoreGracePeriod(clock::get);
+        assertThat(reprieve.isActive()).isFalse();
 
         reprieve.grant();
-        assertThat(reprieve.lasts()).isTrue();
+        assertThat(reprieve.isActive()).isTrue();
         clock.addAndGet(HOUR - 1);
-        assertThat(reprieve.lasts()).isTrue();
+        assertThat(reprieve.isActive()).isTrue();
         clock.incrementAndGet();
-        assertThat(reprieve.lasts()).isFalse();
+        assertThat(reprieve.isActive()).isFalse();
     }
 
     @ParameterizedTest
     @ValueSource(longs = {0, 59, 61})
     void aSecondGrantBeginsAnotherHourAndAddsNothingToIt(long minutesLater) {
         AtomicLong clock = new AtomicLong();
-        Reprieve reprieve = new Reprieve(clock::get);
+        RestoreGracePeriod reprieve = new RestoreGracePeriod(clock::get);
         reprieve.grant();
-        assertThat(reprieve.lasts()).isTrue();
+        assertThat(reprieve.isActive()).isTrue();
 
         clock.addAndGet(Duration.ofMinutes(minutesLater).toNanos());
         reprieve.grant();
-        assertThat(reprieve.lasts()).isTrue();
+        assertThat(reprieve.isActive()).isTrue();
         clock.addAndGet(HOUR - 1);
-        assertThat(reprieve.lasts()).isTrue();
+        assertThat(reprieve.isActive()).isTrue();
         clock.incrementAndGet();
-        assertThat(reprieve.lasts()).isFalse();
+        assertThat(reprieve.isActive()).isFalse();
     }
 }

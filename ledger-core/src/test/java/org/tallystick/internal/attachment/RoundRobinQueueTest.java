@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class RoundRobinQueueTest {
     @Test
-    void onePayerTakesHalfTheRoomAtMostAndPayersTakeTurns() {
+    void onePayerTakesHalfTheCapacityAtMostAndPayersAlternate() {
         RoundRobinQueue<String, String> queue = new RoundRobinQueue<>(8);
         assertThat(IntStream.range(0, 100).filter(i -> queue.offer("a", "a" + i)))
                 .hasSize(4);

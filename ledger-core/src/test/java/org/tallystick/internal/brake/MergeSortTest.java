@@ -14,7 +14,7 @@ class MergeSortTest {
     private final Random random = new Random(1);
 
     private static List<Integer> sorted(List<Integer> numbers, Comparator<Integer> order) throws Exception {
-        return Brake.forQuery().run(() -> MergeSort.sorted(numbers, order));
+        return ExecutionLimiter.forQuery().run(() -> MergeSort.sorted(numbers, order));
     }
 
     @Test

@@ -60,7 +60,7 @@ class StateCacheTest {
 
     @Test
     void storeIsNotAskedForWhatIsKnownToBeAbsent() {
-        cache.lacking(hash -> hash.equals(key(1).hash()));
+        cache.setAbsenceFilter(hash -> hash.equals(key(1).hash()));
         assertThat(cache.get(key(1))).isNull();
         assertThat(reads).isZero();
         assertThat(cache.get(key(2))).isNull();
@@ -69,7 +69,7 @@ class StateCacheTest {
 
     @Test
     void whatWasAbsentBeforeACommitIsNotRememberedAsAbsentAfterIt() {
-        cache.lacking(hash -> {
+        cache.setAbsenceFilter(hash -> {
             write(key(1), Bytes.utf8("new"));
             cache.committed(fillers(), absent -> false); // drives it out again
             return true;
@@ -103,7 +103,7 @@ class StateCacheTest {
         assertThat(reads).isBetween(1, 19_000);
     }
 
-    /** Whoever asks after a block became final never gets a value from before it, whatever else goes on. */
+    /** A read after a block became final never returns a stale value, even under concurrency. */
     @Test
     void nobodyGetsAValueThatWasReplacedBeforeHeAsked() throws Exception {
         int keys = 40;
@@ -181,7 +181,7 @@ class StateCacheTest {
     }
 
     @Test
-    void aValueLargerThanAllTheRoomIsNotKept() {
+    void aValueLargerThanTheCacheIsNotCached() {
         Bytes large = Bytes.wrap(new byte[20_000]);
         write(key(1), large);
         assertThat(cache.get(key(1))).isEqualTo(large);

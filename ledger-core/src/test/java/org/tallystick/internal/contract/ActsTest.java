@@ -23,7 +23,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /** Times are in milliseconds. Each call has a transaction of its own. */
-class ActsTest {
+class ActionTrackerTest {
     private static final String BLOCK = "block";
     private static final Bytes CARD = Bytes.utf8("card");
     private static final AccountId OFFICE = new AccountId(id("office"));
@@ -69,7 +69,7 @@ class ActsTest {
     }
 
     private boolean isOvertaken(Decision order) {
-        return Acts.isOvertaken(step(OFFICE, order, 1_000), BLOCK, CARD);
+        return ActionTracker.isOvertaken(step(OFFICE, order, 1_000), BLOCK, CARD);
     }
 
     private static void assertReverts(String code, ThrowingCallable call) {
@@ -95,8 +95,8 @@ class ActsTest {
         direct(10).noteAct(BLOCK, CARD);
         Decision atOnce = prepared("proposal", 10);
 
-        assertThat(Acts.isOvertaken(direct(10), BLOCK, CARD)).isFalse();
-        assertThat(Acts.isOvertaken(context(GOVERNORS, atOnce.id(), Optional.of(atOnce), 10), BLOCK, CARD))
+        assertThat(ActionTracker.isOvertaken(direct(10), BLOCK, CARD)).isFalse();
+        assertThat(ActionTracker.isOvertaken(context(GOVERNORS, atOnce.id(), Optional.of(atOnce), 10), BLOCK, CARD))
                 .isFalse();
     }
 
@@ -135,40 +135,40 @@ class ActsTest {
 
     @Test
     void theGovernorsOverruleAnOrderButNoOfficeOverrulesThem() throws ContractRevert {
-        Acts.replace(direct(20), BLOCK, CARD);
-        assertReverts("overtaken", () -> Acts.replace(step(OFFICE, prepared("order", 10), 30), BLOCK, CARD));
+        ActionTracker.replace(direct(20), BLOCK, CARD);
+        assertReverts("overtaken", () -> ActionTracker.replace(step(OFFICE, prepared("order", 10), 30), BLOCK, CARD));
 
-        Acts.replace(step(GOVERNORS, prepared("proposal", 10), 40), BLOCK, CARD);
+        ActionTracker.replace(step(GOVERNORS, prepared("proposal", 10), 40), BLOCK, CARD);
 
-        assertReverts("overtaken", () -> Acts.replace(step(OFFICE, prepared("next order", 35), 50), BLOCK, CARD));
+        assertReverts("overtaken", () -> ActionTracker.replace(step(OFFICE, prepared("next order", 35), 50), BLOCK, CARD));
     }
 
     @Test
     void noOfficeHidesAnActOfTheGovernorsBehindItsOwn() throws ContractRevert {
-        Acts.replace(step(GOVERNORS, prepared("newer", 15), 20), BLOCK, CARD);
-        Acts.replace(direct(30), BLOCK, CARD);
-        Acts.replace(direct(40), BLOCK, CARD);
+        ActionTracker.replace(step(GOVERNORS, prepared("newer", 15), 20), BLOCK, CARD);
+        ActionTracker.replace(direct(30), BLOCK, CARD);
+        ActionTracker.replace(direct(40), BLOCK, CARD);
 
-        assertReverts("overtaken", () -> Acts.replace(step(GOVERNORS, prepared("older", 10), 50), BLOCK, CARD));
+        assertReverts("overtaken", () -> ActionTracker.replace(step(GOVERNORS, prepared("older", 10), 50), BLOCK, CARD));
     }
 
     @Test
     void aStatementIsValidForFifteenMinutesAtMost() throws ContractRevert {
-        long latest = 10 + Acts.MAX_VALIDITY.toMillis();
+        long latest = 10 + ActionTracker.MAX_VALIDITY.toMillis();
         Statement endless = new Choice(0, Instant.MAX, Optional.empty());
 
-        assertReverts("valid-too-long", () -> Acts.replaceByStatement(direct(10), endless, BLOCK, CARD));
-        assertReverts("valid-too-long", () -> Acts.replaceByStatement(direct(10), endingAt(latest + 1), BLOCK, CARD));
-        Acts.replaceByStatement(direct(10), endingAt(latest), BLOCK, CARD);
+        assertReverts("valid-too-long", () -> ActionTracker.replaceByStatement(direct(10), endless, BLOCK, CARD));
+        assertReverts("valid-too-long", () -> ActionTracker.replaceByStatement(direct(10), endingAt(latest + 1), BLOCK, CARD));
+        ActionTracker.replaceByStatement(direct(10), endingAt(latest), BLOCK, CARD);
     }
 
     @Test
     void statementsRankByTheirEndsAndNotByTheirArrival() throws ContractRevert {
-        Acts.replaceByStatement(direct(10), endingAt(500), BLOCK, CARD);
+        ActionTracker.replaceByStatement(direct(10), endingAt(500), BLOCK, CARD);
 
-        assertReverts("superseded", () -> Acts.replaceByStatement(direct(20), endingAt(499), BLOCK, CARD));
-        Acts.replaceByStatement(direct(20), endingAt(499), BLOCK, Bytes.utf8("other card"));
-        Acts.replaceByStatement(direct(30), endingAt(500), BLOCK, CARD);
+        assertReverts("superseded", () -> ActionTracker.replaceByStatement(direct(20), endingAt(499), BLOCK, CARD));
+        ActionTracker.replaceByStatement(direct(20), endingAt(499), BLOCK, Bytes.utf8("other card"));
+        ActionTracker.replaceByStatement(direct(30), endingAt(500), BLOCK, CARD);
     }
 
     @Test

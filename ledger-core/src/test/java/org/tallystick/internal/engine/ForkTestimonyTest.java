@@ -9,19 +9,19 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.model.Bytes;
 
-class ForkTestimonyTest {
+class ForkInquiryMessageTest {
     @Test
     void whatIsSentStaysWithinWhatIsRead() throws MalformedException {
         for (int size : new int[] {10, 100_000}) {
-            ForkTestimony sent = ForkTestimony.of(1, Collections.nCopies(200, Bytes.wrap(new byte[size])));
-            assertThat(sent.certificates()).hasSizeBetween(20, ForkTestimony.MAX_CERTIFICATES);
-            assertThat(ForkTestimony.decode(sent.encode())).isEqualTo(sent);
+            ForkInquiryMessage sent = ForkInquiryMessage.of(1, Collections.nCopies(200, Bytes.wrap(new byte[size])));
+            assertThat(sent.certificates()).hasSizeBetween(20, ForkInquiryMessage.MAX_CERTIFICATES);
+            assertThat(ForkInquiryMessage.decode(sent.encode())).isEqualTo(sent);
         }
     }
 
     @Test
     void anExchangeCannotBeMadeLonger() {
-        byte[] endless = new ForkTestimony(ForkTestimony.MAX_REPLIES + 1, List.of()).encode();
-        assertThatThrownBy(() -> ForkTestimony.decode(endless)).isInstanceOf(MalformedException.class);
+        byte[] endless = new ForkInquiryMessage(ForkInquiryMessage.MAX_REPLIES + 1, List.of()).encode();
+        assertThatThrownBy(() -> ForkInquiryMessage.decode(endless)).isInstanceOf(MalformedException.class);
     }
 }

@@ -20,7 +20,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.Outcome;
 import org.tallystick.model.Transaction;
 
-class BillTest {
+class QuotaChargeTest {
     private static final int SIZE = 200;
     private static final long LIMIT = 10_000;
     private static final Quota QUOTA = new Quota(LIMIT, LIMIT, Optional.of(LIMIT));
@@ -32,7 +32,7 @@ class BillTest {
 
     private static Transaction call(long sequence) {
         return Transaction.builder(Hash.ZERO, SENDER)
-                .place(0, sequence)
+                .laneAndSequence(0, sequence)
                 .validUntil(Instant.EPOCH)
                 .call(new ContractId("any"), Bytes.EMPTY)
                 .build();
@@ -42,8 +42,8 @@ class BillTest {
         return new QuotaUse(payer, QUOTA, LIMIT - bytes, LIMIT - state, LIMIT - ofMinute, Instant.EPOCH);
     }
 
-    private static Bill withStateLeft(long ofOrganisation, long ofAccount) {
-        return new Bill(ASSEN, List.of(left(ASSEN, LIMIT, ofOrganisation, LIMIT), left(OWN, LIMIT, ofAccount, LIMIT)));
+    private static QuotaCharge withStateLeft(long ofOrganisation, long ofAccount) {
+        return new QuotaCharge(ASSEN, List.of(left(ASSEN, LIMIT, ofOrganisation, LIMIT), left(OWN, LIMIT, ofAccount, LIMIT)));
     }
 
     private static Outcome exceeded(Payer payer, long needed, long left) {
@@ -52,19 +52,19 @@ class BillTest {
 
     @Test
     void theLastByteOfADayCanBeUsedAfterWhatIsPending() {
-        QuotaUse use = left(ASSEN, SIZE + Bill.OVERHEAD + 50, LIMIT, LIMIT);
+        QuotaUse use = left(ASSEN, SIZE + QuotaCharge.OVERHEAD + 50, LIMIT, LIMIT);
 
-        assertThat(Bill.shortfall(use, LATER, SIZE, 50)).isEmpty();
-        assertThat(Bill.shortfall(use, LATER, SIZE, 51).orElseThrow()).contains("has 327 left", "at least 328");
-        assertThat(Bill.shortfall(use, LATER, SIZE, LIMIT).orElseThrow()).contains("has 0 left");
+        assertThat(QuotaCharge.shortfall(use, LATER, SIZE, 50)).isEmpty();
+        assertThat(QuotaCharge.shortfall(use, LATER, SIZE, 51).orElseThrow()).contains("has 327 left", "at least 328");
+        assertThat(QuotaCharge.shortfall(use, LATER, SIZE, LIMIT).orElseThrow()).contains("has 0 left");
     }
 
     @Test
     void onlyADebtOfTheMinuteHoldsATransactionBack() {
-        assertThat(Bill.shortfall(left(ASSEN, LIMIT, LIMIT, 0), LATER, 9_000, 0))
+        assertThat(QuotaCharge.shortfall(left(ASSEN, LIMIT, LIMIT, 0), LATER, 9_000, 0))
                 .isEmpty();
-        assertThat(Bill.shortfall(left(ASSEN, LIMIT, LIMIT, 0), LATER, SIZE, 1)).isPresent();
-        assertThat(Bill.shortfall(left(ASSEN, LIMIT, LIMIT, -1), LATER, SIZE, 0))
+        assertThat(QuotaCharge.shortfall(left(ASSEN, LIMIT, LIMIT, 0), LATER, SIZE, 1)).isPresent();
+        assertThat(QuotaCharge.shortfall(left(ASSEN, LIMIT, LIMIT, -1), LATER, SIZE, 0))
                 .isPresent();
     }
 
@@ -73,13 +73,13 @@ class BillTest {
         StateOverlay block = new StateOverlay(key -> null);
         block.put(HashedKey.of(StateKey.lane(SENDER, 0)), AccountValidator.encodeSequence(1));
 
-        assertThat(block.growth()).isEqualTo(Bill.laneGrowth(FIRST_OF_LANE));
-        assertThat(Bill.laneGrowth(LATER)).isZero();
+        assertThat(block.growth()).isEqualTo(QuotaCharge.laneGrowth(FIRST_OF_LANE));
+        assertThat(QuotaCharge.laneGrowth(LATER)).isZero();
     }
 
     @Test
-    void aNewLaneMustFitEachQuotaOfStateAndTheFirstThatLacksRoomIsNamed() {
-        int lane = Bill.LANE_BYTES;
+    void aNewLaneMustFitEachStateQuotaAndTheFirstExceededIsReported() {
+        int lane = QuotaCharge.LANE_BYTES;
 
         assertThat(withStateLeft(lane, lane).shortfall(FIRST_OF_LANE, SIZE)).isEmpty();
         assertThat(withStateLeft(lane, lane - 1).shortfall(FIRST_OF_LANE, SIZE).orElseThrow())
@@ -93,17 +93,17 @@ class BillTest {
 
     @Test
     void aCallAndItsLaneMayFillTheStateToTheLastByte() {
-        long room = Bill.LANE_BYTES + 10;
-        Bill bill = withStateLeft(LIMIT, room);
+        long capacity = QuotaCharge.LANE_BYTES + 10;
+        QuotaCharge bill = withStateLeft(LIMIT, capacity);
 
         assertThat(bill.stateExceeded(FIRST_OF_LANE, 10)).isEmpty();
-        assertThat(bill.stateExceeded(FIRST_OF_LANE, 11)).contains(exceeded(OWN, room + 1, room));
-        assertThat(bill.stateExceeded(LATER, room)).isEmpty();
+        assertThat(bill.stateExceeded(FIRST_OF_LANE, 11)).contains(exceeded(OWN, capacity + 1, capacity));
+        assertThat(bill.stateExceeded(LATER, capacity)).isEmpty();
     }
 
     @Test
     void belowALoweredQuotaOnlyGrowthReverts() {
-        Bill bill = withStateLeft(-500, LIMIT);
+        QuotaCharge bill = withStateLeft(-500, LIMIT);
 
         assertThat(bill.stateExceeded(LATER, -1)).isEmpty();
         assertThat(bill.stateExceeded(LATER, 0)).isEmpty();

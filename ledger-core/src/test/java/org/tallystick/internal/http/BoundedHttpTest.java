@@ -11,10 +11,10 @@ import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.tallystick.internal.http.BoundedHttp.Answer;
+import org.tallystick.internal.http.BoundedHttp.Response;
 import org.tallystick.model.Bytes;
 
-/** What an answer consists of. The tests of the anchors' witnesses have servers that stall. */
+/** The content of responses. Stalling servers are covered by the tests of the anchor witnesses. */
 class BoundedHttpTest {
     private static final Bytes BODY = Bytes.utf8("four");
 
@@ -34,27 +34,27 @@ class BoundedHttpTest {
 
     @Test
     void onlySuccessesAndProblemsHaveABody() throws IOException {
-        assertThat(http.get(answering(200, "text/plain", BODY))).isEqualTo(new Answer(200, BODY));
-        assertThat(http.post(answering(422, "application/problem+json", BODY), "text/plain", BODY.toArray()))
-                .isEqualTo(new Answer(422, BODY));
-        assertThat(http.get(answering(502, "text/html", BODY))).isEqualTo(new Answer(502, Bytes.EMPTY));
+        assertThat(http.get(responding(200, "text/plain", BODY))).isEqualTo(new Response(200, BODY));
+        assertThat(http.post(responding(422, "application/problem+json", BODY), "text/plain", BODY.toArray()))
+                .isEqualTo(new Response(422, BODY));
+        assertThat(http.get(responding(502, "text/html", BODY))).isEqualTo(new Response(502, Bytes.EMPTY));
     }
 
     @Test
     void aRedirectIsNotFollowed() throws IOException {
-        assertThat(http.get(answering(302, "text/plain", BODY)).status()).isEqualTo(302);
+        assertThat(http.get(responding(302, "text/plain", BODY)).status()).isEqualTo(302);
     }
 
     @Test
     void aProblemIsBoundedTooAndNoMessageHasThePath() {
-        URI address = answering(400, "application/problem+json", Bytes.utf8("large"));
+        URI address = responding(400, "application/problem+json", Bytes.utf8("large"));
         assertThatIOException()
                 .isThrownBy(() -> http.get(address))
                 .withMessageContaining("more than 4 bytes")
                 .withMessageNotContaining("secret");
     }
 
-    private URI answering(int status, String type, Bytes body) {
+    private URI responding(int status, String type, Bytes body) {
         String path = "/secret" + status;
         server.createContext(path, exchange -> {
             exchange.getRequestBody().readAllBytes();

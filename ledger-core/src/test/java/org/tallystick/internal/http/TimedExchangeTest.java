@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Servers that never end their answer. */
+/** Servers that never finish their response. */
 @Timeout(20)
 class TimedExchangeTest {
     private static final Duration SHORT = Duration.ofMillis(200);
@@ -52,7 +52,7 @@ class TimedExchangeTest {
         server.close();
     }
 
-    /** Answers with a beginning, and then repeats a piece until the client hangs up. */
+    /** Responds with a prefix, then repeats a chunk until the client disconnects. */
     private void serve(String beginning, String piece) {
         Thread thread = new Thread(() -> {
             try (Socket client = server.accept()) {
@@ -63,7 +63,7 @@ class TimedExchangeTest {
                     LockSupport.parkNanos(Duration.ofMillis(5).toNanos());
                 }
             } catch (IOException hungUp) {
-                // That ends every answer here.
+                // Every response here ends this way.
             }
         });
         thread.setDaemon(true);
@@ -88,7 +88,7 @@ class TimedExchangeTest {
                 CHUNKED + "|1\r\nx\r\n",
                 CHUNKED + "0\r\n|Trailer: x\r\n"
             })
-    void anAnswerWithoutEndHoldsNeitherTheCallerNorAThread(String beginningAndPiece) throws InterruptedException {
+    void anEndlessResponseBlocksNeitherTheCallerNorAThread(String beginningAndPiece) throws InterruptedException {
         String[] parts = beginningAndPiece.split("\\|", -1);
         serve(parts[0], parts[1]);
 

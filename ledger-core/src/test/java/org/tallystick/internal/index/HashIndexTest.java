@@ -42,29 +42,29 @@ class HashIndexTest {
 
     @ParameterizedTest
     @CsvSource({"1, 1", "2, 1", "3, 1", "7, 1", "64, 1", "1, 7", "3, 1640531527", "64, 1640531527"})
-    void findsWhatIsThereAndNothingElse(int room, int salt) {
-        HashIndex index = new HashIndex(room, salt);
-        SplittableRandom random = new SplittableRandom(room);
-        Map<Integer, Integer> places = new HashMap<>(); // by number; a model
+    void findsWhatIsThereAndNothingElse(int capacity, int salt) {
+        HashIndex index = new HashIndex(capacity, salt);
+        SplittableRandom random = new SplittableRandom(capacity);
+        Map<Integer, Integer> slots = new HashMap<>(); // by number; a model
         Map<Integer, Integer> numbers = new HashMap<>(); // by place
         for (int step = 0; step < 3_000; step++) {
-            int place = random.nextInt(index.room());
-            int number = random.nextInt(3 * index.room());
+            int place = random.nextInt(index.capacity());
+            int number = random.nextInt(3 * index.capacity());
             if (numbers.containsKey(place)) {
                 index.remove(place);
-                places.remove(numbers.remove(place));
-            } else if (!places.containsKey(number)) {
+                slots.remove(numbers.remove(place));
+            } else if (!slots.containsKey(number)) {
                 index.put(place, hash(number));
-                places.put(number, place);
+                slots.put(number, place);
                 numbers.put(place, number);
             }
             if (step % 500 == 499) {
-                index.grow(index.room() + random.nextInt(1, 20));
+                index.grow(index.capacity() + random.nextInt(1, 20));
             }
-            for (int any = 0; any < 3 * index.room(); any++) {
+            for (int any = 0; any < 3 * index.capacity(); any++) {
                 assertThat(index.find(hash(any)))
                         .as("%d in step %d", any, step)
-                        .isEqualTo(places.getOrDefault(any, -1));
+                        .isEqualTo(slots.getOrDefault(any, -1));
             }
         }
     }

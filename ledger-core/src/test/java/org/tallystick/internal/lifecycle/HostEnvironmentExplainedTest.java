@@ -9,7 +9,7 @@ import org.tallystick.model.LedgerException;
 
 class HostEnvironmentExplainedTest {
     @Test
-    void aMissingClassIsAnsweredWithTheVersionFoundAndThePropertyToSet() {
+    void aMissingClassIsReportedWithTheVersionFoundAndThePropertyToSet() {
         Error missing = new NoClassDefFoundError("org/bouncycastle/Newer");
         missing.initCause(new ClassNotFoundException("org.bouncycastle.Newer"));
         assertThatThrownBy(() -> HostEnvironment.open(() -> {

@@ -27,10 +27,10 @@ class LedgerThreadTest {
     }
 
     @Test
-    void whileSomethingIsWrittenOnlyWhatStandsBesideItRuns() {
-        thread.executeBeside(() -> thread.write(noting("written"), noting("told")));
+    void onlyIndependentTasksRunDuringAWrite() {
+        thread.executePipelined(() -> thread.write(noting("written"), noting("told")));
         thread.execute(noting("waits"));
-        thread.executeBeside(noting("stands beside"));
+        thread.executePipelined(noting("stands beside"));
         runAll(here);
         assertThat(done).containsExactly("stands beside");
         assertThat(thread.isWriting()).isTrue();
@@ -43,7 +43,7 @@ class LedgerThreadTest {
 
     @Test
     void whatWaitedHasItsTurnBeforeTheNextIsWritten() {
-        thread.executeBeside(() -> thread.write(noting("first"), noting("first told")));
+        thread.executePipelined(() -> thread.write(noting("first"), noting("first told")));
         thread.execute(noting("waited"));
         thread.execute(() -> thread.write(noting("second"), noting("second told")));
         thread.execute(noting("waits for the second"));
@@ -59,7 +59,7 @@ class LedgerThreadTest {
     @Test
     void writingThatFailsFailsTheNodeAndNothingRunsAnyMore() {
         RuntimeException fault = new IllegalStateException("the disk is full");
-        thread.executeBeside(() -> thread.write(
+        thread.executePipelined(() -> thread.write(
                 () -> {
                     throw fault;
                 },
@@ -67,7 +67,7 @@ class LedgerThreadTest {
         runAll(here);
         runAll(beside);
         thread.execute(noting("waits"));
-        thread.executeBeside(noting("stands beside"));
+        thread.executePipelined(noting("stands beside"));
         runAll(here);
         assertThat(done).isEmpty();
         assertThat(lifecycle.isAlive()).isFalse();
@@ -75,7 +75,7 @@ class LedgerThreadTest {
 
     @Test
     void twoThingsAreNotWrittenAtATime() {
-        thread.executeBeside(() -> {
+        thread.executePipelined(() -> {
             thread.write(noting("first"), noting("told"));
             assertThatThrownBy(() -> thread.write(noting("second"), noting("told")))
                     .isInstanceOf(IllegalStateException.class);

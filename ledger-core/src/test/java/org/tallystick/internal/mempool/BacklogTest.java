@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** A source that floods the queue of signature checks leaves room for the others. */
-class BacklogTest {
-    private final Backlog backlog = new Backlog(100, 10_000);
+/** A source that floods the signature verification queue leaves capacity for the others. */
+class VerificationBacklogTest {
+    private final VerificationBacklog backlog = new VerificationBacklog(100, 10_000);
 
     private int fill(String source, int size) {
         int taken = 0;
@@ -17,7 +17,7 @@ class BacklogTest {
     }
 
     @Test
-    void eachSourceGetsHalfOfThePlacesThatAreLeft() {
+    void eachSourceGetsHalfOfTheRemainingSlots() {
         assertThat(fill("hostile", 1)).isEqualTo(50);
         assertThat(fill("honest", 1)).isEqualTo(25);
         backlog.release("hostile", 1);
@@ -33,10 +33,10 @@ class BacklogTest {
 
     @Test
     void aSourceGetsHalfOfTheMemoryThatAHostAllows() {
-        Backlog large = new Backlog(16_384, 128 << 20);
+        VerificationBacklog large = new VerificationBacklog(16_384, 128 << 20);
         large.limitMemory(1 << 20);
         int taken = 0;
-        while (large.reserve("hostile", 1_024 - Holdings.HEAP_OVERHEAD)) {
+        while (large.reserve("hostile", 1_024 - MempoolUsage.HEAP_OVERHEAD)) {
             taken++;
         }
         assertThat(taken).isEqualTo(512);

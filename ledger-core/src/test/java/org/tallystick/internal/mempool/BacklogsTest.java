@@ -6,26 +6,26 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.tallystick.contract.members.Payer;
-import org.tallystick.internal.mempool.Backlogs.Place;
+import org.tallystick.internal.mempool.VerificationBacklogs.Slot;
 
-/** Many strangers together leave room for the calls that keep a validator in its seat. */
-class BacklogsTest {
+/** A flood from many unknown senders leaves capacity for the calls that a validator needs to keep its seat. */
+class VerificationBacklogsTest {
     private static final byte[] FREE = {1};
     private static final byte[] OFFER = {2};
 
-    private final Backlogs backlogs = new Backlogs(true);
+    private final VerificationBacklogs backlogs = new VerificationBacklogs(true);
 
-    private static void flood(Function<Object, Optional<Place>> send) {
-        for (int stranger = 0; stranger < 64; stranger++) {
+    private static void flood(Function<Object, Optional<Slot>> send) {
+        for (int unknownPeer = 0; unknownPeer < 64; unknownPeer++) {
             boolean isTaken = true;
             while (isTaken) {
-                isTaken = send.apply(stranger).isPresent();
+                isTaken = send.apply(unknownPeer).isPresent();
             }
         }
     }
 
     @Test
-    void onlyOwnReservedCallsFindRoomWhenClientsHaveTakenAll() {
+    void onlyOwnReservedCallsAreAdmittedWhenClientsFillTheBacklog() {
         flood(client -> backlogs.forApplication(client, 100));
 
         assertThat(backlogs.forApplication(Payer.of(""), 100)).isEmpty();
@@ -34,14 +34,14 @@ class BacklogsTest {
     }
 
     @Test
-    void eachPeerKeepsAFewPlacesForSmallCallsWithoutAFee() {
+    void eachPeerHasReservedSlotsForSmallFeeExemptCalls() {
         flood(peer -> backlogs.forPeer(peer, FREE));
 
         assertThat(backlogs.forPeer("validator", OFFER)).isEmpty();
-        assertThat(backlogs.forPeer("validator", new byte[Backlogs.MAX_FREE_BYTES + 1]))
+        assertThat(backlogs.forPeer("validator", new byte[VerificationBacklogs.MAX_FREE_BYTES + 1]))
                 .isEmpty();
-        Place first = backlogs.forPeer("validator", FREE).orElseThrow();
-        for (int i = 1; i < Backlogs.FREE_OF_A_PEER; i++) {
+        Slot first = backlogs.forPeer("validator", FREE).orElseThrow();
+        for (int i = 1; i < VerificationBacklogs.FREE_CALLS_PER_PEER; i++) {
             assertThat(backlogs.forPeer("validator", FREE)).isPresent();
         }
         assertThat(backlogs.forPeer("validator", FREE)).isEmpty();
@@ -52,7 +52,7 @@ class BacklogsTest {
     @Test
     void callsWithoutAFeeHaveALineOfTheirOwnOnlyOnALedgerWithFees() {
         assertThat(backlogs.forPeer("peer", FREE).orElseThrow().source()).isNotEqualTo("peer");
-        assertThat(new Backlogs(false).forPeer("peer", FREE).orElseThrow().source())
+        assertThat(new VerificationBacklogs(false).forPeer("peer", FREE).orElseThrow().source())
                 .isEqualTo("peer");
     }
 }

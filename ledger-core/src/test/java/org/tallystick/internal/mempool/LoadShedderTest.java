@@ -14,7 +14,7 @@ class LoadShedderTest {
     private void run(int seconds, int perSecond) {
         for (int i = 0; i < seconds * 20; i++) {
             now += 50 * MS;
-            gate.becameFinal(perSecond / 20);
+            gate.onFinalized(perSecond / 20);
         }
     }
 
@@ -23,8 +23,8 @@ class LoadShedderTest {
         int rejected = 0;
         for (int i = 0; i < seconds * 20; i++) {
             now += 50 * MS;
-            gate.becameFinal(perSecond / 20);
-            rejected += gate.isTooMuch(waiting) ? 1 : 0;
+            gate.onFinalized(perSecond / 20);
+            rejected += gate.isOverloaded(waiting) ? 1 : 0;
         }
         return rejected;
     }
@@ -41,17 +41,17 @@ class LoadShedderTest {
     @Test
     void takesInABurstButNotForLong() {
         run(5, 1_000);
-        assertThat(rejections(1, 1_000, LoadShedder.BURST))
+        assertThat(rejections(1, 1_000, LoadShedder.BURST_QUEUE_SIZE))
                 .as("larger than a burst")
                 .isEqualTo(20);
         run(2, 1_000);
-        assertThat(rejections(1, 1_000, LoadShedder.BURST - 1)).isEqualTo(9);
-        assertThat(rejections(5, 1_000, LoadShedder.BURST - 1))
+        assertThat(rejections(1, 1_000, LoadShedder.BURST_QUEUE_SIZE - 1)).isEqualTo(9);
+        assertThat(rejections(5, 1_000, LoadShedder.BURST_QUEUE_SIZE - 1))
                 .as("without a pause")
                 .isEqualTo(100);
         assertThat(rejections(1, 1_000, 190)).isZero();
         now += 50 * MS;
-        assertThat(rejections(1, 1_000, LoadShedder.BURST - 1))
+        assertThat(rejections(1, 1_000, LoadShedder.BURST_QUEUE_SIZE - 1))
                 .as("after a pause")
                 .isEqualTo(9);
     }
@@ -59,44 +59,44 @@ class LoadShedderTest {
     @Test
     void refusesNothingWhenLittleIsWanted() {
         run(5, 40);
-        assertThat(rejections(5, 40, LoadShedder.FEW - 1)).isZero();
-        assertThat(rejections(5, 40, LoadShedder.FEW)).isEqualTo(89);
+        assertThat(rejections(5, 40, LoadShedder.MIN_QUEUE_SIZE - 1)).isZero();
+        assertThat(rejections(5, 40, LoadShedder.MIN_QUEUE_SIZE)).isEqualTo(89);
     }
 
     @Test
     void takesInNoMoreThanABurstWhileNothingBecomesFinal() {
-        assertThat(gate.isTooMuch(LoadShedder.BURST - 1)).isFalse();
-        assertThat(gate.isTooMuch(LoadShedder.BURST))
+        assertThat(gate.isOverloaded(LoadShedder.BURST_QUEUE_SIZE - 1)).isFalse();
+        assertThat(gate.isOverloaded(LoadShedder.BURST_QUEUE_SIZE))
                 .as("nothing is known of its speed")
                 .isTrue();
         now += 10_000 * MS;
-        assertThat(gate.isTooMuch(LoadShedder.BURST - 1))
+        assertThat(gate.isOverloaded(LoadShedder.BURST_QUEUE_SIZE - 1))
                 .as("however long it lasts")
                 .isFalse();
-        assertThat(gate.isTooMuch(LoadShedder.BURST)).isTrue();
+        assertThat(gate.isOverloaded(LoadShedder.BURST_QUEUE_SIZE)).isTrue();
         run(5, 10_000);
         now += 10_000 * MS;
-        assertThat(gate.isTooMuch(1_450)).as("as before").isFalse();
-        assertThat(gate.isTooMuch(1_550)).isTrue();
+        assertThat(gate.isOverloaded(1_450)).as("as before").isFalse();
+        assertThat(gate.isOverloaded(1_550)).isTrue();
     }
 
     @Test
     void waitsForSeveralBlocksOfAnEngineThatTakesItsTime() {
         pace = 1_000;
         run(5, 1_000);
-        assertThat(gate.isTooMuch(3_100)).isFalse();
-        assertThat(gate.isTooMuch(3_300)).isTrue();
+        assertThat(gate.isOverloaded(3_100)).isFalse();
+        assertThat(gate.isOverloaded(3_300)).isTrue();
         pace = 0;
         run(1, 1_000);
-        assertThat(gate.isTooMuch(3_100)).as("the parameters have changed").isTrue();
+        assertThat(gate.isOverloaded(3_100)).as("the parameters have changed").isTrue();
     }
 
     @Test
     void blocksThatFollowEachOtherAtOnceDoNotSpoilTheRate() {
         run(5, 10_000);
-        gate.becameFinal(100);
-        gate.becameFinal(100);
-        assertThat(gate.isTooMuch(1_300)).isFalse();
-        assertThat(gate.isTooMuch(1_900)).isTrue();
+        gate.onFinalized(100);
+        gate.onFinalized(100);
+        assertThat(gate.isOverloaded(1_300)).isFalse();
+        assertThat(gate.isOverloaded(1_900)).isTrue();
     }
 }

@@ -14,24 +14,24 @@ class PayerCreditTest {
 
     @Test
     void payingEarnsCreditAndTimeOnlyRestoresTheFirst() {
-        IntStream.range(0, 100).forEach(paid -> credit.paid(PAYER));
-        assertThat(credit.of(PAYER)).isEqualTo(PayerCredit.FIRST_CREDIT + 100);
+        IntStream.range(0, 100).forEach(paid -> credit.recordPaid(PAYER));
+        assertThat(credit.of(PAYER)).isEqualTo(PayerCredit.INITIAL_CREDIT + 100);
 
-        IntStream.range(0, 500).forEach(unpaid -> credit.leftUnpaid(PAYER));
+        IntStream.range(0, 500).forEach(unpaid -> credit.recordUnpaid(PAYER));
         assertThat(credit.of(PAYER)).isZero();
 
         credit.advanceTo(8_000);
         assertThat(credit.of(PAYER)).isEqualTo(2);
         credit.advanceTo(1_000_000);
-        assertThat(credit.of(PAYER)).isEqualTo(PayerCredit.FIRST_CREDIT);
+        assertThat(credit.of(PAYER)).isEqualTo(PayerCredit.INITIAL_CREDIT);
     }
 
     @Test
     void strainEndsWithinAMinute() {
-        IntStream.range(0, 100_000).forEach(unpaid -> credit.leftUnpaid(PAYER));
-        assertThat(credit.isStrained()).isTrue();
+        IntStream.range(0, 100_000).forEach(unpaid -> credit.recordUnpaid(PAYER));
+        assertThat(credit.isUnderPressure()).isTrue();
 
         credit.advanceTo(60_000);
-        assertThat(credit.isStrained()).isFalse();
+        assertThat(credit.isUnderPressure()).isFalse();
     }
 }

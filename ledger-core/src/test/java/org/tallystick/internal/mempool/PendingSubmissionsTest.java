@@ -33,7 +33,7 @@ class PendingSubmissionsTest {
     }
 
     @Test
-    void clientsThatReachABoundLeaveRoomForTheNodesOwnCalls() {
+    void clientsAtTheLimitLeaveCapacityForTheNodesOwnCalls() {
         PendingSubmissions submissions = new PendingSubmissions();
         int copies = 0;
         while (submissions.add(ID, 1, future, false)) {

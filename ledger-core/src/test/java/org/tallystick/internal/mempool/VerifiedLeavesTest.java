@@ -9,7 +9,7 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.tallystick.model.Hash;
 
-class VerifiedLeavesTest {
+class SignatureCacheTest {
     /** Hashes of which many want the same slot, some of those at the end of the table. */
     private static Hash hash(int number) {
         byte[] bytes = new byte[Hash.SIZE];
@@ -22,7 +22,7 @@ class VerifiedLeavesTest {
     @Test
     void remembersTheLastOnesAndNoOthers() {
         for (int bound : new int[] {1, 2, 3, 5, 8, 13, 100}) {
-            VerifiedLeaves leaves = new VerifiedLeaves(bound, 1);
+            SignatureCache leaves = new SignatureCache(bound, 1);
             Set<Integer> model = new LinkedHashSet<>();
             SplittableRandom random = new SplittableRandom(bound);
             int numbers = 3 * bound + 2;

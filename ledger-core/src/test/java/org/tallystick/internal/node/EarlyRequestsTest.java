@@ -8,11 +8,11 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.model.NodeId;
 
-class EarlyRequestsTest {
+class EarlyRequestBufferTest {
     private static final NodeId PEER =
             new NodeId(PrivateKey.fromSeed(new byte[32]).publicKey());
 
-    private final EarlyRequests requests = new EarlyRequests();
+    private final EarlyRequestBuffer requests = new EarlyRequestBuffer();
     private final List<Integer> sizes = new ArrayList<>();
 
     private void open() {
@@ -24,19 +24,19 @@ class EarlyRequestsTest {
         requests.received(PEER, new byte[1]);
         requests.received(PEER, new byte[2]);
         open();
-        requests.received(PEER, new byte[EarlyRequests.MAX_BYTES + 1]);
+        requests.received(PEER, new byte[EarlyRequestBuffer.MAX_BYTES + 1]);
 
-        assertThat(sizes).containsExactly(1, 2, EarlyRequests.MAX_BYTES + 1);
+        assertThat(sizes).containsExactly(1, 2, EarlyRequestBuffer.MAX_BYTES + 1);
     }
 
     @Test
     void onlyFewAndSmallOnesAreKept() {
-        requests.received(PEER, new byte[EarlyRequests.MAX_BYTES + 1]);
-        for (int i = 0; i <= EarlyRequests.MAX_KEPT; i++) {
+        requests.received(PEER, new byte[EarlyRequestBuffer.MAX_BYTES + 1]);
+        for (int i = 0; i <= EarlyRequestBuffer.MAX_BUFFERED; i++) {
             requests.received(PEER, new byte[1]);
         }
         open();
 
-        assertThat(sizes).hasSize(EarlyRequests.MAX_KEPT).containsOnly(1);
+        assertThat(sizes).hasSize(EarlyRequestBuffer.MAX_BUFFERED).containsOnly(1);
     }
 }

@@ -30,7 +30,7 @@ class HealthWatchTest {
 
     private final SystemRuntime runtime = new SystemRuntime("watched", (thread, thrown) -> {});
     private final Executor callbacks = runtime.callbacks("callbacks");
-    private final CallbackDispatcher answers = new CallbackDispatcher(callbacks);
+    private final CallbackDispatcher dispatcher = new CallbackDispatcher(callbacks);
     private final List<Health> heard = new CopyOnWriteArrayList<>();
     private volatile Health health = STALLED;
 
@@ -40,8 +40,8 @@ class HealthWatchTest {
     }
 
     private HealthWatch watch(Consumer<Health> listener) {
-        HealthWatch watch = new HealthWatch(runtime, callbacks, new RetryDelays(runtime, answers), () -> health);
-        watch.tell(listener);
+        HealthWatch watch = new HealthWatch(runtime, callbacks, new RetryDelays(runtime, dispatcher), () -> health);
+        watch.subscribe(listener);
         return watch;
     }
 
@@ -106,7 +106,7 @@ class HealthWatchTest {
         CompletableFuture<Void> last = watch.ready();
         health = new Health.Closed();
         runtime.close();
-        answers.end(new LedgerClosedException());
+        dispatcher.shutDown(new LedgerClosedException());
         assertThatThrownBy(last::join).hasCauseInstanceOf(LedgerClosedException.class);
         assertThatThrownBy(() -> watch.ready().join()).hasCauseInstanceOf(LedgerClosedException.class);
     }

@@ -5,21 +5,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class TurnsTest {
-    private final Turns<String> turns = new Turns<>();
+class DueTaskTrackerTest {
+    private final DueTaskTracker<String> turns = new DueTaskTracker<>();
 
     @Test
     void eachTaskWaitsFromWhenItBecameDue() {
-        assertThat(turns.firstToHaveWaited(List.of("close"), 10, 100)).isEmpty();
-        assertThat(turns.firstToHaveWaited(List.of("report", "close"), 10, 110)).contains("close");
-        assertThat(turns.firstToHaveWaited(List.of("report", "close"), 10, 120)).contains("report");
+        assertThat(turns.firstOverdue(List.of("close"), 10, 100)).isEmpty();
+        assertThat(turns.firstOverdue(List.of("report", "close"), 10, 110)).contains("close");
+        assertThat(turns.firstOverdue(List.of("report", "close"), 10, 120)).contains("report");
     }
 
     @Test
     void aTaskThatAnotherHasDoneWaitsAgainWhenItReturns() {
-        turns.firstToHaveWaited(List.of("open"), 10, 100);
-        turns.firstToHaveWaited(List.of(), 10, 105);
+        turns.firstOverdue(List.of("open"), 10, 100);
+        turns.firstOverdue(List.of(), 10, 105);
 
-        assertThat(turns.firstToHaveWaited(List.of("open"), 10, 110)).isEmpty();
+        assertThat(turns.firstOverdue(List.of("open"), 10, 110)).isEmpty();
     }
 }

@@ -11,20 +11,20 @@ import org.tallystick.api.StoreReport;
 import org.tallystick.api.StoreReport.BadBlock;
 import org.tallystick.api.StoreReport.Finding;
 
-class StoreDamageTrackerTest {
+class StoreCorruptionTrackerTest {
     private final List<StoreDamage> told = new ArrayList<>();
-    private final StoreDamageTracker known = new StoreDamageTracker(told::add);
+    private final StoreCorruptionTracker known = new StoreCorruptionTracker(told::add);
 
     /** It was counted anew with every look, and told of each time. */
     @Test
-    void whatFindsNoRoomInTheListIsCountedOnce() {
-        known.everything(
+    void overflowEntriesAreCountedOnce() {
+        known.onFullCheck(
                 LongStream.range(0, StoreReport.MAX_FINDINGS)
                         .<Finding>mapToObj(height -> new BadBlock(height, "lost"))
                         .toList(),
                 0);
         for (int look = 0; look < 3; look++) {
-            known.blocks(5_000, 5_000, new StoreReport(9_000, 1, 0, List.of(new BadBlock(5_000, "lost")), 0));
+            known.onRangeCheck(5_000, 5_000, new StoreReport(9_000, 1, 0, List.of(new BadBlock(5_000, "lost")), 0));
         }
         assertThat(known.now().count()).isEqualTo(StoreReport.MAX_FINDINGS + 1);
         assertThat(told).hasSize(2);

@@ -38,7 +38,7 @@ class CallbackThreadsTest {
             task.run();
         });
         return new CallbackThreads(
-                tenant, new TaskQueue(owner, "callbacks", TaskQueue.Kind.CALLBACKS, tenant.ofNode()), MAX_SIZE);
+                tenant, new TaskQueue(owner, "callbacks", TaskQueue.Kind.CALLBACKS, tenant.nodeThreads()), MAX_SIZE);
     }
 
     @AfterEach
@@ -174,7 +174,7 @@ class CallbackThreadsTest {
         callbacks.execute(callbacks::close);
         quick(0, 100);
         await().until(() -> begun.size() == 100);
-        await().until(() -> callbacks.queue().seats().isEmpty());
+        await().until(() -> callbacks.queue().workers().isEmpty());
     }
 
     @Test

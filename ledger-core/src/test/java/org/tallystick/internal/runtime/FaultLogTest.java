@@ -6,10 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class FaultLogTest {
+class ThrottledErrorLogTest {
     private final List<String> lines = new ArrayList<>();
     private long nowNanos;
-    private final FaultLog log = new FaultLog(
+    private final ThrottledErrorLog log = new ThrottledErrorLog(
             () -> nowNanos,
             (line, fault) -> lines.add(fault == null ? line : line + ": " + fault.getMessage()),
             (line, fault) -> {});
@@ -27,7 +27,7 @@ class FaultLogTest {
             log.add("a request failed", thrownAt(1, "no entry " + i));
         }
         log.add("a request failed", thrownAt(2, "another"));
-        nowNanos += FaultLog.INTERVAL.toNanos();
+        nowNanos += ThrottledErrorLog.INTERVAL.toNanos();
         log.add("a request failed", thrownAt(1, "again"));
 
         assertThat(lines)
@@ -49,10 +49,10 @@ class FaultLogTest {
 
     @Test
     void kindsBeyondTheLimitCountAsOne() {
-        for (int line = 1; line < 2 * FaultLog.MAX_KINDS; line++) {
+        for (int line = 1; line < 2 * ThrottledErrorLog.MAX_KINDS; line++) {
             log.add("a request failed", thrownAt(line, ""));
         }
 
-        assertThat(lines).hasSize(FaultLog.MAX_KINDS + 1);
+        assertThat(lines).hasSize(ThrottledErrorLog.MAX_KINDS + 1);
     }
 }

@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
-class OwnThreadTest {
+class DedicatedThreadTest {
     @Test
     void interruptStaysWithTheCaller() {
         AtomicReference<Thread> used = new AtomicReference<>();
         Thread.currentThread().interrupt();
-        boolean seen = OwnThread.call("test", () -> {
+        boolean seen = DedicatedThread.call("test", () -> {
             used.set(Thread.currentThread());
             return Thread.currentThread().isInterrupted();
         });
@@ -23,7 +23,7 @@ class OwnThreadTest {
     @Test
     void whatIsThrownNamesTheCaller() {
         assertThatIllegalStateException()
-                .isThrownBy(() -> OwnThread.call("test", () -> {
+                .isThrownBy(() -> DedicatedThread.call("test", () -> {
                     throw new IllegalStateException("broken");
                 }))
                 .withMessage("broken")

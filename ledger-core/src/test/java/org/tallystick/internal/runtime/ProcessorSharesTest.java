@@ -8,26 +8,26 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Plays an operating system with two processors, which gives each thread that is ready an equal part of them. */
-class ProcessorSharesTest {
+class CpuFairSharesTest {
     private static final int PROCESSORS = 2;
     private static final long TICK = 5_000_000;
     private static final int TICKS = 4_000;
 
     private long now;
-    private final ProcessorShares shares = new ProcessorShares(PROCESSORS, () -> now, thread -> 0);
+    private final CpuFairShares shares = new CpuFairShares(PROCESSORS, () -> now, thread -> 0);
     private final List<Worker> workers = new ArrayList<>();
     private int foreignThreads;
 
     /** A thread that wants some part of a processor, and charges it after tasks of some length. */
     private static final class Worker {
-        final ProcessorShares.Account account;
+        final CpuFairShares.Account account;
         final double wanted;
         final long taskNanos;
         double backlog;
         long uncharged;
         long measured;
 
-        Worker(ProcessorShares.Share share, double wanted, long taskNanos) {
+        Worker(CpuFairShares.Share share, double wanted, long taskNanos) {
             this.account = share.newAccount();
             this.wanted = wanted;
             this.taskNanos = taskNanos;
@@ -35,12 +35,12 @@ class ProcessorSharesTest {
 
         boolean isReady() {
             backlog += wanted * TICK;
-            return uncharged > 0 || !account.mustRest();
+            return uncharged > 0 || !account.isThrottled();
         }
     }
 
     private List<Worker> tenant(int threads, double wanted, long taskNanos) {
-        ProcessorShares.Share share = shares.newShare();
+        CpuFairShares.Share share = shares.newShare();
         List<Worker> made = IntStream.range(0, threads)
                 .mapToObj(number -> new Worker(share, wanted, taskNanos))
                 .toList();
@@ -68,7 +68,7 @@ class ProcessorSharesTest {
                 long used = (long) (Math.min(worker.backlog, TICK) / stretch);
                 worker.backlog -= used;
                 worker.measured += tick < TICKS ? 0 : used;
-                worker.account.noteStretch(used, (long) (used * stretch));
+                worker.account.recordStretch(used, (long) (used * stretch));
                 worker.uncharged += used;
                 if (worker.uncharged >= worker.taskNanos) {
                     worker.account.charge(worker.uncharged);
@@ -144,8 +144,8 @@ class ProcessorSharesTest {
         assertThat(processorsOf(List.of(consensus))).isGreaterThan(0.0048);
     }
 
-    private ProcessorShares.Share floodingShare() {
-        ProcessorShares.Share share = shares.newShare();
+    private CpuFairShares.Share floodingShare() {
+        CpuFairShares.Share share = shares.newShare();
         IntStream.range(0, 4).forEach(number -> workers.add(new Worker(share, 1, 100_000_000)));
         return share;
     }

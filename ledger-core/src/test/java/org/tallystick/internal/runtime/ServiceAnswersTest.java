@@ -9,31 +9,31 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
 
-class ServiceAnswersTest {
+class ServiceFuturesTest {
     private static final Duration LONG = Duration.ofHours(1);
 
-    private final CompletableFuture<String> answer = new CompletableFuture<>();
+    private final CompletableFuture<String> response = new CompletableFuture<>();
 
     @Test
     void aTimeoutLeavesTheFutureToItsOtherReaders() {
-        assertThatThrownBy(() -> ServiceAnswers.join(answer, Duration.ofMillis(1)))
+        assertThatThrownBy(() -> ServiceFutures.join(response, Duration.ofMillis(1)))
                 .isInstanceOf(CompletionException.class)
                 .hasCauseInstanceOf(TimeoutException.class);
-        answer.complete("late");
-        assertThat(ServiceAnswers.join(answer, LONG)).isEqualTo("late");
+        response.complete("late");
+        assertThat(ServiceFutures.join(response, LONG)).isEqualTo("late");
     }
 
     @Test
     void aFailureIsTheCause() {
         IllegalStateException failure = new IllegalStateException("stopped");
-        answer.completeExceptionally(failure);
-        assertThatThrownBy(() -> ServiceAnswers.join(answer, LONG)).cause().isSameAs(failure);
+        response.completeExceptionally(failure);
+        assertThatThrownBy(() -> ServiceFutures.join(response, LONG)).cause().isSameAs(failure);
     }
 
     @Test
     void anInterruptEndsTheWaitAndStaysSet() {
         Thread.currentThread().interrupt();
-        assertThatThrownBy(() -> ServiceAnswers.join(answer, LONG)).hasCauseInstanceOf(InterruptedException.class);
+        assertThatThrownBy(() -> ServiceFutures.join(response, LONG)).hasCauseInstanceOf(InterruptedException.class);
         assertThat(Thread.interrupted()).isTrue();
     }
 }

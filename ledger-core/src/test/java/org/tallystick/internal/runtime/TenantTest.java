@@ -27,7 +27,7 @@ import org.tallystick.spi.runtime.NodeRuntime;
 /** Tenants on the smallest budget of threads, which has 16 in each quota. */
 @Timeout(120)
 class TenantTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final long MEMORY = 1_200;
 
     private final AtomicLong now = new AtomicLong();
@@ -40,7 +40,7 @@ class TenantTest {
         released.complete(null);
         List.copyOf(budget.tenants).forEach(Tenant::close);
         budget.close();
-        await().atMost(PATIENCE).until(() -> threads.stream().noneMatch(Thread::isAlive));
+        await().atMost(TIMEOUT).until(() -> threads.stream().noneMatch(Thread::isAlive));
     }
 
     private NodeRuntime node(Tenant tenant, String name) {
@@ -68,9 +68,9 @@ class TenantTest {
     private void assertWorks(NodeRuntime runtime) {
         CompletableFuture<Void> timed = new CompletableFuture<>();
         runtime.schedule(Duration.ofMillis(1), () -> timed.complete(null));
-        assertThat(timed).succeedsWithin(PATIENCE);
+        assertThat(timed).succeedsWithin(TIMEOUT);
         for (Executor executor : List.of(runtime.serial("s"), runtime.parallel(), runtime.callbacks("c"))) {
-            assertThat(runOn(executor)).succeedsWithin(PATIENCE);
+            assertThat(runOn(executor)).succeedsWithin(TIMEOUT);
         }
     }
 
@@ -86,7 +86,7 @@ class TenantTest {
             int number = task;
             queues.get(task % 40).execute(() -> seen.get(number % 40).add(number));
         }
-        queues.forEach(queue -> assertThat(runOn(queue)).succeedsWithin(PATIENCE));
+        queues.forEach(queue -> assertThat(runOn(queue)).succeedsWithin(TIMEOUT));
         assertThat(seen).allSatisfy(list -> assertThat(list).hasSize(200).isSorted());
     }
 
@@ -94,9 +94,9 @@ class TenantTest {
     void aTenantWhoseDiskAndTimersHangLeavesThreadsToTheOthers() {
         NodeRuntime hanging = node("hanging");
         hanging.schedule(Duration.ZERO, this::block);
-        await().atMost(PATIENCE).until(() -> threads.size() == 1);
+        await().atMost(TIMEOUT).until(() -> threads.size() == 1);
         IntStream.range(0, 100).forEach(number -> hanging.serial("s" + number).execute(this::block));
-        await().atMost(PATIENCE).until(() -> threads.size() == 8);
+        await().atMost(TIMEOUT).until(() -> threads.size() == 8);
 
         assertWorks(node("other"));
     }
@@ -107,7 +107,7 @@ class TenantTest {
             Executor callbacks = node("blocking" + tenant).callbacks("c");
             IntStream.range(0, 100).forEach(number -> callbacks.execute(this::block));
         }
-        await().atMost(PATIENCE).until(() -> threads.size() >= 12);
+        await().atMost(TIMEOUT).until(() -> threads.size() >= 12);
 
         assertWorks(node("other"));
         assertThat(threads).hasSizeLessThan(32);
@@ -115,19 +115,19 @@ class TenantTest {
 
     @Test
     void servicesThatWaitForTheirNodesCauseNoDeadlockAtAFullPool() {
-        List<CompletableFuture<Thread>> answers = new ArrayList<>();
+        List<CompletableFuture<Thread>> responses = new ArrayList<>();
         for (int number = 0; number < 100; number++) {
             Tenant tenant = budget.newTenant();
             NodeRuntime node = node(tenant, "n" + number);
             Executor queries = node.serial("queries");
             Executor callbacks = node.callbacks("callbacks");
-            answers.add(CompletableFuture.supplyAsync(
+            responses.add(CompletableFuture.supplyAsync(
                     () -> released.thenApplyAsync(none -> runOn(queries).join(), callbacks)
                             .join(),
-                    tenant.serviceRuntime("service", SystemRuntime.DRAIN).serial("s")));
+                    tenant.serviceRuntime("service", SystemRuntime.DRAIN_TIMEOUT).serial("s")));
         }
         released.complete(null);
-        answers.forEach(answer -> assertThat(answer).succeedsWithin(PATIENCE));
+        responses.forEach(response -> assertThat(response).succeedsWithin(TIMEOUT));
     }
 
     @Test
@@ -143,20 +143,20 @@ class TenantTest {
         }
         assertThat(threads).singleElement().satisfies(thread -> {
             assertThat(thread.getName()).isEqualTo("tallystick-host/free");
-            assertThat(thread.getContextClassLoader()).isSameAs(HostThreads.class.getClassLoader());
+            assertThat(thread.getContextClassLoader()).isSameAs(HostThreadPool.class.getClassLoader());
         });
 
         CompletableFuture<List<Object>> seen = CompletableFuture.supplyAsync(
                 () -> List.of(noteThread().getName(), noteThread().getContextClassLoader(), Thread.interrupted()),
                 node("second").serial("s"));
-        assertThat(seen).succeedsWithin(PATIENCE).isEqualTo(List.of("second/s", usual, false));
+        assertThat(seen).succeedsWithin(TIMEOUT).isEqualTo(List.of("second/s", usual, false));
     }
 
     @Test
     void aQueueWithoutTasksGivesItsThreadBack() {
         Executor queue = node("busy").serial("s");
         IntStream.range(0, 20).forEach(number -> runOn(queue).join());
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .until(() ->
                         threads.stream().noneMatch(thread -> thread.getName().startsWith("busy")));
     }
@@ -169,15 +169,15 @@ class TenantTest {
         CompletableFuture<Boolean> own = waitForInterrupt(impatient);
         NodeRuntime other = node("other");
         CompletableFuture<Boolean> foreign = waitForInterrupt(other);
-        await().atMost(PATIENCE).until(() -> threads.size() == 2);
+        await().atMost(TIMEOUT).until(() -> threads.size() == 2);
 
         closing.close();
         impatient.schedule(Duration.ZERO, () -> ranLate.set(true));
 
-        assertThat(own).succeedsWithin(PATIENCE).isEqualTo(true);
+        assertThat(own).succeedsWithin(TIMEOUT).isEqualTo(true);
         assertWorks(other);
         released.complete(null);
-        assertThat(foreign).succeedsWithin(PATIENCE).isEqualTo(false);
+        assertThat(foreign).succeedsWithin(TIMEOUT).isEqualTo(false);
         assertThat(ranLate).isFalse();
     }
 
@@ -199,8 +199,8 @@ class TenantTest {
         AtomicInteger done = taskThatRests(flooding);
 
         now.addAndGet(Duration.ofMinutes(1).toNanos());
-        await().atMost(PATIENCE).until(() -> done.get() == 1);
-        assertThat(flooding.overdraftNanos()).isZero();
+        await().atMost(TIMEOUT).until(() -> done.get() == 1);
+        assertThat(flooding.throttleDelayNanos()).isZero();
     }
 
     @Test
@@ -208,28 +208,28 @@ class TenantTest {
         Tenant tenant = budget.newTenant();
         AtomicInteger done = taskThatRests(node(tenant, "flooding"));
 
-        tenant.stopResting();
-        await().atMost(PATIENCE).until(() -> done.get() == 1);
+        tenant.disableThrottling();
+        await().atMost(TIMEOUT).until(() -> done.get() == 1);
     }
 
     /** Overdraws a tenant, and gives it a task that waits. The task adds one to the result when it runs. */
     private AtomicInteger taskThatRests(NodeRuntime flooding) {
         NodeRuntime other = node("other");
-        assertThat(flooding.overdraftNanos()).isZero();
+        assertThat(flooding.throttleDelayNanos()).isZero();
         for (int period = 0; period < 20; period++) {
             now.addAndGet(100_000_000);
             other.charge(50_000_000);
             flooding.charge(400_000_000);
         }
-        assertThat(flooding.overdraftNanos()).isPositive();
-        assertThat(other.overdraftNanos()).isZero();
+        assertThat(flooding.throttleDelayNanos()).isPositive();
+        assertThat(other.throttleDelayNanos()).isZero();
 
         Executor queue = flooding.serial("s");
         AtomicInteger done = new AtomicInteger();
         queue.execute(() -> compute(Duration.ofMillis(5)));
         queue.execute(done::incrementAndGet);
         assertWorks(other);
-        await().during(Duration.ofMillis(200)).atMost(PATIENCE).until(() -> done.get() == 0);
+        await().during(Duration.ofMillis(200)).atMost(TIMEOUT).until(() -> done.get() == 0);
         return done;
     }
 
@@ -248,12 +248,12 @@ class TenantTest {
         Tenant third = budget.newTenant();
         assertThat(first.allowedBytes()).isEqualTo(MEMORY / 3);
 
-        now.addAndGet(Activity.IDLE_AFTER.toNanos());
+        now.addAndGet(ActivityTracker.IDLE_AFTER.toNanos());
         first.activity().markActive();
         assertThat(first.allowedBytes()).isEqualTo(MEMORY);
         assertThat(second.allowedBytes()).as("when it becomes active").isEqualTo(MEMORY / 2);
 
-        first.hold(MEMORY);
+        first.reportMemory(MEMORY);
         assertThat(second.allowedBytes()).as("while the first has too much").isEqualTo(MEMORY / 4);
         third.close();
         first.close();

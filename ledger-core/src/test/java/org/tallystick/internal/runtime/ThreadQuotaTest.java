@@ -3,13 +3,13 @@ package org.tallystick.internal.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
-import org.tallystick.internal.runtime.ThreadQuota.Holding;
+import org.tallystick.internal.runtime.ThreadQuota.Allocation;
 import org.tallystick.internal.runtime.ThreadQuota.Lease;
 
 class ThreadQuotaTest {
-    private static int takeAll(Holding holding) {
+    private static int takeAll(Allocation holding) {
         int taken = 0;
-        while (holding.tryTake()) {
+        while (holding.tryAcquire()) {
             taken++;
         }
         return taken;
@@ -18,39 +18,39 @@ class ThreadQuotaTest {
     @Test
     void aTenantGetsHalfOfWhatIsFree() {
         ThreadQuota quota = new ThreadQuota(16, 1);
-        assertThat(takeAll(quota.newHolding())).isEqualTo(8);
-        assertThat(takeAll(quota.newHolding())).isEqualTo(4);
-        assertThat(takeAll(new ThreadQuota(100, 4).newHolding())).isEqualTo(20);
+        assertThat(takeAll(quota.newAllocation())).isEqualTo(8);
+        assertThat(takeAll(quota.newAllocation())).isEqualTo(4);
+        assertThat(takeAll(new ThreadQuota(100, 4).newAllocation())).isEqualTo(20);
     }
 
     @Test
     void aTenantAtItsBoundWaitsWithoutDisturbingOthers() {
         ThreadQuota quota = new ThreadQuota(16, 1);
-        Holding greedy = quota.newHolding();
-        Holding other = quota.newHolding();
+        Allocation greedy = quota.newAllocation();
+        Allocation other = quota.newAllocation();
         takeAll(greedy);
         Lease lease = new Lease(greedy, unused -> {});
 
-        assertThat(greedy.takeOrWait(lease)).isFalse();
-        assertThat(greedy.isWanted()).isTrue();
-        assertThat(other.isWanted()).isFalse();
+        assertThat(greedy.acquireOrQueue(lease)).isFalse();
+        assertThat(greedy.shouldYield()).isTrue();
+        assertThat(other.shouldYield()).isFalse();
         assertThat(greedy.release()).containsExactly(lease);
-        assertThat(greedy.isWanted()).isFalse();
+        assertThat(greedy.shouldYield()).isFalse();
     }
 
     @Test
     void whenNoneIsFreeAllMakeWayAndTheOldestRequestIsServed() {
         ThreadQuota quota = new ThreadQuota(1, 1);
-        Holding holder = quota.newHolding();
+        Allocation holder = quota.newAllocation();
         takeAll(holder);
-        Lease first = new Lease(quota.newHolding(), unused -> {});
-        Lease second = new Lease(quota.newHolding(), unused -> {});
-        first.holding.takeOrWait(first);
-        second.holding.takeOrWait(second);
+        Lease first = new Lease(quota.newAllocation(), unused -> {});
+        Lease second = new Lease(quota.newAllocation(), unused -> {});
+        first.allocation.acquireOrQueue(first);
+        second.allocation.acquireOrQueue(second);
 
-        assertThat(holder.isWanted()).isTrue();
+        assertThat(holder.shouldYield()).isTrue();
         assertThat(holder.release()).containsExactly(first);
-        assertThat(first.holding.release()).containsExactly(second);
-        assertThat(second.holding.isWanted()).isFalse();
+        assertThat(first.allocation.release()).containsExactly(second);
+        assertThat(second.allocation.shouldYield()).isFalse();
     }
 }

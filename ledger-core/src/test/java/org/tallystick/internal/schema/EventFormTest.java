@@ -13,7 +13,7 @@ import org.tallystick.schema.FieldType;
 import org.tallystick.schema.FieldType.Basic;
 import org.tallystick.schema.RecordType;
 
-class EventFormTest {
+class EventFormatTest {
     private static RecordType event(String field, FieldType type, Optional<String> unit) {
         return new RecordType("E", List.of(new RecordType.Field(field, type, false, unit)));
     }
@@ -26,7 +26,7 @@ class EventFormTest {
     void theBytesAreThoseOfTheSpecification() {
         String expected = "tallystick/form \0\6record\0\1E\0\0\0\1\0\1a\0\2km\0\4list\0\0\0\3\0\4long";
 
-        assertThat(EventForm.encode(event("a", new FieldType.Sequence(Basic.LONG, 3), Optional.of("km"))))
+        assertThat(EventFormat.encode(event("a", new FieldType.Sequence(Basic.LONG, 3), Optional.of("km"))))
                 .isEqualTo(Bytes.utf8(expected));
     }
 
@@ -47,17 +47,17 @@ class EventFormTest {
                 event(event(Basic.LONG)),
                 event(new FieldType.Variant(List.of(event(Basic.LONG)))));
 
-        assertThat(events.map(EventForm::encode)).doesNotHaveDuplicates();
+        assertThat(events.map(EventFormat::encode)).doesNotHaveDuplicates();
     }
 
     @Test
     void onlyAHashNamedDestinationNamesOne() {
         Hash here = Sha256.hash(Bytes.utf8("here"));
-        EventForm addressed = new EventForm(event("destination", Basic.HASH, Optional.empty()));
+        EventFormat addressed = new EventFormat(event("destination", Basic.HASH, Optional.empty()));
 
         assertThat(addressed.isFor(here, here.toBytes())).isTrue();
         assertThat(addressed.isFor(here, Hash.ZERO.toBytes())).isFalse();
-        assertThat(new EventForm(event(Basic.HASH)).isFor(here, Hash.ZERO.toBytes()))
+        assertThat(new EventFormat(event(Basic.HASH)).isFor(here, Hash.ZERO.toBytes()))
                 .isTrue();
     }
 }

@@ -41,7 +41,7 @@ class SchemaEvolutionTest {
     private static final FieldType THREE_SIZES = choice("Size", "SMALL", "LARGE", "HUGE");
 
     /** Every place where a schema can have a type. */
-    private static final Map<String, Function<FieldType, SchemaDraft>> PLACES = Map.ofEntries(
+    private static final Map<String, Function<FieldType, SchemaDraft>> USAGES = Map.ofEntries(
             Map.entry("call", type -> schema().call(holding(type), NOTHING)),
             Map.entry("answer of a call", type -> schema().call(PAY, type)),
             Map.entry("query", type -> schema().query(holding(type), LONG)),
@@ -65,7 +65,7 @@ class SchemaEvolutionTest {
     }
 
     static Stream<String> places() {
-        return PLACES.keySet().stream().sorted();
+        return USAGES.keySet().stream().sorted();
     }
 
     private static List<String> problems(SchemaDraft before, SchemaDraft next) {
@@ -73,7 +73,7 @@ class SchemaEvolutionTest {
     }
 
     private static List<String> problems(String place, FieldType before, FieldType next) {
-        return problems(PLACES.get(place).apply(before), PLACES.get(place).apply(next));
+        return problems(USAGES.get(place).apply(before), USAGES.get(place).apply(next));
     }
 
     @ParameterizedTest
@@ -277,7 +277,7 @@ class SchemaEvolutionTest {
     record Hollow(Empty nothing) {}
 
     @Test
-    void noLedgerIsFoundedWithSuchAField() {
+    void noLedgerIsCreatedWithSuchAField() {
         assertThatThrownBy(() -> new RecordContract("hollow", 1) {
                     {
                         value("hollow", Hollow.class);

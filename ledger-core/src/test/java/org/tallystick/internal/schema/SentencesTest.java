@@ -14,7 +14,7 @@ import org.tallystick.schema.FieldType;
 import org.tallystick.schema.RecordType;
 import org.tallystick.schema.RecordValue;
 
-class SentencesTest {
+class LabelRendererTest {
     private static final RecordType PRICE = new RecordType(
             "Price",
             List.of(
@@ -80,6 +80,6 @@ class SentencesTest {
                 List.of(),
                 List.of(),
                 new TreeMap<>(Map.of("nl", LabelLines.parse(labels))));
-        return new Sentences(schema, "nl").of(record);
+        return new LabelRenderer(schema, "nl").of(record);
     }
 }

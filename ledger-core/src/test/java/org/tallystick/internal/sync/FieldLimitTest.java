@@ -48,18 +48,18 @@ class FieldLimitTest {
         assertThatThrownBy(() -> SyncCodec.readBlocks(repeated(1, 0x12, 2, 0x30, 0)))
                 .isInstanceOf(MalformedException.class)
                 .hasMessageContaining("FinalBlockData");
-        assertThatThrownBy(() -> SyncCodec.readAnswer(repeated(1, 0x78, 1))).isInstanceOf(MalformedException.class);
+        assertThatThrownBy(() -> SyncCodec.readResponse(repeated(1, 0x78, 1))).isInstanceOf(MalformedException.class);
     }
 
     @Test
     void aPartOfTheStateMayHaveAllItsRecords() throws Exception {
-        int records = SnapshotServer.BYTES_A_PART / 7;
+        int records = SnapshotServer.BYTES_PER_PART / 7;
         SyncResponse largest = SyncResponse.newBuilder()
                 .setState(StatePart.newBuilder()
                         .setId(1)
                         .addAllRecords(Collections.nCopies(records, ByteString.copyFrom(new byte[7]))))
                 .build();
-        assertThat(SyncCodec.readAnswer(largest.toByteArray()))
+        assertThat(SyncCodec.readResponse(largest.toByteArray()))
                 .isInstanceOfSatisfying(
                         SyncCodec.PartMessage.class,
                         part -> assertThat(part.records()).hasSize(records));
@@ -74,7 +74,7 @@ class FieldLimitTest {
         assertThatThrownBy(() -> SyncCodec.readBlocks(repeated(1, 0x0A, 0))).hasMessageContaining("another type");
         assertThatThrownBy(() -> SyncCodec.readRequest(repeated(1, 0x12, 0x80, 0)))
                 .hasMessageContaining("shortest form");
-        assertThatThrownBy(() -> SyncCodec.readAnswer(repeated(1, 0x12, 0, 0x0A, 0)))
+        assertThatThrownBy(() -> SyncCodec.readResponse(repeated(1, 0x12, 0, 0x0A, 0)))
                 .hasMessageContaining("shortest form");
         byte[] padded = Status.newBuilder()
                 .setHead(ByteString.copyFrom(new byte[32]))

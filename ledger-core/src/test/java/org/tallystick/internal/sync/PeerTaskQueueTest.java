@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.model.NodeId;
 
-/** What peers send while nobody reads it takes a bounded room. */
+/** Unread peer messages use bounded memory. */
 class PeerTaskQueueTest {
     private static final int PART = 100_000;
 
@@ -48,7 +48,7 @@ class PeerTaskQueueTest {
     }
 
     @Test
-    void inAFullRoomThePeersWithMostGiveWay() {
+    void aFullQueueEvictsFromTheLargestPeers() {
         send(1, 10, PART);
         send(2, 10, PART);
         send(3, 2, PART);
@@ -69,7 +69,7 @@ class PeerTaskQueueTest {
     }
 
     @Test
-    void hasRoomAgainForWhatWasRead() {
+    void readingFreesCapacity() {
         send(1, 10, PART);
         thread.remove().run();
         send(1, 10, PART);
@@ -79,7 +79,7 @@ class PeerTaskQueueTest {
     }
 
     @Test
-    void aMessageThatCannotBeReadTakesNoRoomForGood() {
+    void anUnreadableMessageLeaksNoCapacity() {
         backlog.add(peer(1), 300_000, () -> {
             throw new IllegalStateException("made for the test");
         });
@@ -96,19 +96,19 @@ class PeerTaskQueueTest {
     }
 
     @Test
-    void aFloodHasOnlyAFewTurnsBeforeAnotherPeer() {
+    void aFloodDelaysAnotherPeerByOnlyAFewTasks() {
         send(1, 100, 0);
         send(2, 1, 0);
 
         assertThat(readAll()).hasSize(101);
-        assertThat(read.indexOf(2)).isEqualTo(PeerTaskQueue.MAX_TURNS);
+        assertThat(read.indexOf(2)).isEqualTo(PeerTaskQueue.MAX_TASKS_PER_PEER);
     }
 
     @Test
-    void aPeerThatHasGoneKeepsOnlyItsTurns() {
+    void aDisconnectedPeerKeepsOnlyItsScheduledTasks() {
         send(1, 100, 0);
         backlog.disconnected(peer(1));
 
-        assertThat(readAll()).hasSize(PeerTaskQueue.MAX_TURNS);
+        assertThat(readAll()).hasSize(PeerTaskQueue.MAX_TASKS_PER_PEER);
     }
 }

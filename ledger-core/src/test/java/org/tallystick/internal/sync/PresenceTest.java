@@ -11,11 +11,11 @@ import org.tallystick.crypto.PrivateKey;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
 
-class PresenceTest {
+class ValidatorLivenessTest {
     private static final NodeId PEER =
             new NodeId(PrivateKey.fromSeed(new byte[PrivateKey.SEED_SIZE]).publicKey());
 
-    private final Presence presence = new Presence();
+    private final ValidatorLiveness presence = new ValidatorLiveness();
 
     @BeforeEach
     void connect() {

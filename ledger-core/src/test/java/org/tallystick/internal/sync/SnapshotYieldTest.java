@@ -7,8 +7,8 @@ import org.tallystick.crypto.Sha256;
 import org.tallystick.internal.trie.PartialSubtree;
 import org.tallystick.model.Bytes;
 
-class SnapshotYieldTest {
-    private final SnapshotYield peer = new SnapshotYield();
+class SnapshotPeerStatsTest {
+    private final SnapshotPeerStats peer = new SnapshotPeerStats();
 
     private static PartialSubtree outline(int levels) {
         return levels == 0
@@ -21,7 +21,7 @@ class SnapshotYieldTest {
         for (int i = 0; i < 1_000; i++) {
             peer.sentOutline(outline(4));
             assertThat(peer.isWasteful()).isFalse();
-            peer.sentRecords(SnapshotServer.BYTES_A_PART / 4); // other peers send the rest
+            peer.sentRecords(SnapshotServer.BYTES_PER_PART / 4); // other peers send the rest
         }
     }
 

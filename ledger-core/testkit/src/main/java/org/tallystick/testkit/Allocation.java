@@ -2,7 +2,7 @@ package org.tallystick.testkit;
 
 import java.lang.management.ManagementFactory;
 
-/** Measures how much memory a piece of code asks for. */
+/** Measures the memory that a piece of code allocates. */
 public final class Allocation {
     private Allocation() {}
 

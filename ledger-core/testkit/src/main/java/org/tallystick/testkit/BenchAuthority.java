@@ -28,20 +28,20 @@ import org.tallystick.model.Governance;
 import org.tallystick.model.Governor;
 import org.tallystick.model.Hash;
 
-/** Makes the calls of a {@link ContractBench} whose sender has no keys: the governors, and offices. For one thread. */
-final class BenchAuthority {
+/** Executes {@link ContractTestHarness} calls for senders without keys: the governors, and offices. Not thread-safe. */
+final class HarnessAuthority {
     private static final Duration PROPOSAL_LIFETIME = Duration.ofMinutes(10);
     private static final Duration ORDER_LIFETIME = Duration.ofMinutes(10);
 
-    private final ContractBench bench;
-    private final BenchChain chain;
-    private final BenchContracts contracts;
-    private final BenchMembers members;
+    private final ContractTestHarness harness;
+    private final HarnessChain chain;
+    private final HarnessContracts contracts;
+    private final HarnessMembers members;
     private final Set<Office> staffed = new HashSet<>();
     private long statements;
 
-    BenchAuthority(ContractBench bench, BenchChain chain, BenchContracts contracts, BenchMembers members) {
-        this.bench = bench;
+    HarnessAuthority(ContractTestHarness harness, HarnessChain chain, HarnessContracts contracts, HarnessMembers members) {
+        this.harness = harness;
         this.chain = chain;
         this.contracts = contracts;
         this.members = members;
@@ -58,16 +58,16 @@ final class BenchAuthority {
         }
         Duration delay = Duration.ofMillis(governance.delayMs());
         Proposal proposal =
-                Proposal.of(chain.config().epoch(), bench.now().plus(delay).plus(PROPOSAL_LIFETIME), encoded);
+                Proposal.of(chain.config().epoch(), harness.now().plus(delay).plus(PROPOSAL_LIFETIME), encoded);
         AccountId proposer = governance.governors().get(0).account();
-        Hash id = bench.call(proposer, new GovernanceContract.Propose(proposal));
+        Hash id = harness.call(proposer, new GovernanceContract.Propose(proposal));
         for (Governor governor : governance.governors().subList(1, governance.threshold())) {
-            bench.call(governor.account(), new GovernanceContract.Approve(proposer, id));
+            harness.call(governor.account(), new GovernanceContract.Approve(proposer, id));
         }
-        if (!bench.events().contains(new GovernanceContract.Executed(id))) {
+        if (!harness.events().contains(new GovernanceContract.Executed(id))) {
             // A proposal whose call reverts is only postponed; Execute passes the reason on.
-            bench.advance(delay);
-            bench.call(proposer, new GovernanceContract.Execute(proposer, id));
+            harness.advance(delay);
+            harness.call(proposer, new GovernanceContract.Execute(proposer, id));
         }
     }
 
@@ -76,9 +76,9 @@ final class BenchAuthority {
         List<Step> steps = List.of(Step.of(calls, contracts::codecOf));
         Hash hash = ApprovalsContract.hashOf(steps);
         AccountId relay = members.keeper();
-        AccountId preparer = bench.account("the bench's preparer in " + office.scope());
-        AccountId approver = bench.account("the bench's approver in " + office.scope());
-        Instant end = bench.now().plus(ORDER_LIFETIME);
+        AccountId preparer = harness.account("the bench's preparer in " + office.scope());
+        AccountId approver = harness.account("the bench's approver in " + office.scope());
+        Instant end = harness.now().plus(ORDER_LIFETIME);
         long number = statements++;
         PrepareOrder prepared = new PrepareOrder(office, "bench", hash, 1, end, number, end, Optional.empty());
         Hash id = prepared.id(chain.chainId(), preparer);
@@ -86,9 +86,9 @@ final class BenchAuthority {
             chain.prepare(() -> appoint(office, preparer, approver));
         }
         chain.prepare(() -> {
-            bench.call(relay, new Prepare(bench.sign(preparer, prepared)));
+            harness.call(relay, new Prepare(harness.sign(preparer, prepared)));
             ApproveOrder approval = new ApproveOrder(office, id, hash, number, end, Optional.empty());
-            bench.call(relay, new Approve(bench.sign(approver, approval)));
+            harness.call(relay, new Approve(harness.sign(approver, approval)));
         });
         return ApprovalsContract.runsOf(id, steps).get(0);
     }
@@ -96,16 +96,16 @@ final class BenchAuthority {
     /** The governors are the registrar, so no account of the test gains a role. */
     private void appoint(Office office, AccountId preparer, AccountId approver) throws ContractRevert {
         decide(List.of(
-                guest(ApprovalsContract.REGISTRAR, GovernanceContract.ACCOUNT, office),
-                guest(office.role(), preparer, office),
-                guest(office.approverRole(), approver, office),
+                nonMemberGrant(ApprovalsContract.REGISTRAR, GovernanceContract.ACCOUNT, office),
+                nonMemberGrant(office.role(), preparer, office),
+                nonMemberGrant(office.approverRole(), approver, office),
                 new Enrol(office.scope(), preparer, preparer.hash()),
                 new Enrol(office.scope(), approver, approver.hash()),
                 new AppointDevice(office.scope(), preparer),
                 new AppointDevice(office.scope(), approver)));
     }
 
-    private static AccessContract.GrantToGuest guest(String role, AccountId account, Office office) {
+    private static AccessContract.GrantToGuest nonMemberGrant(String role, AccountId account, Office office) {
         return new AccessContract.GrantToGuest(
                 new AccessContract.Holder(role, account, office.scope()), AccessContract.Terms.UNLIMITED);
     }

@@ -12,8 +12,8 @@ import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.registry.Versions;
-import org.tallystick.internal.brake.Brake;
-import org.tallystick.internal.brake.BrakeError;
+import org.tallystick.internal.brake.ExecutionLimiter;
+import org.tallystick.internal.brake.ExecutionLimitError;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.crypto.MerkleFrontier;
 import org.tallystick.internal.execution.AccountValidator;
@@ -41,8 +41,8 @@ import org.tallystick.model.SignedTransaction;
 import org.tallystick.model.Transaction;
 import org.tallystick.spi.consensus.EpochInfo;
 
-/** The state, clock and keys of a {@link ContractBench}, and the execution of bytes on them. For one thread. */
-final class BenchChain {
+/** The state, clock and keys of a {@link ContractTestHarness}, and the execution of encoded calls. Not thread-safe. */
+final class HarnessChain {
     private static final MockSigner DEFAULT_SIGNER = MockSigner.numbered(1);
     private static final Bytes DEFAULT_ACCOUNT =
             AccountCodec.encode(new AccountRecord(List.of(DEFAULT_SIGNER.publicKey()), 1, List.of()));
@@ -52,7 +52,7 @@ final class BenchChain {
     private static final byte ACCOUNT_KEY_TAG = 'a'; // the first byte of StateKey.account
 
     private final Hash chainId;
-    private final BenchContracts contracts;
+    private final HarnessContracts contracts;
     private final boolean everyAccountExists;
     private final Map<StateKey, MockSigner> signersByAccount = new HashMap<>();
     private final Map<HashedKey, Bytes> state = new HashMap<>();
@@ -61,13 +61,13 @@ final class BenchChain {
     private long height;
     private Instant lastBlockTime = START;
 
-    /** Calls that set the scene for a test. */
+    /** Setup calls for a test. */
     interface Preparation {
         void run() throws ContractRevert;
     }
 
     /** @param everyAccountExists whether an account without a signer of its own belongs to the default signer */
-    BenchChain(Hash chainId, LedgerConfig config, BenchContracts contracts, boolean everyAccountExists) {
+    HarnessChain(Hash chainId, LedgerConfig config, HarnessContracts contracts, boolean everyAccountExists) {
         this.chainId = chainId;
         this.config = config;
         this.contracts = contracts;
@@ -86,7 +86,7 @@ final class BenchChain {
         config = next;
     }
 
-    /** The account of a key, for which the bench signs from now on. */
+    /** Returns a key's account, for which the harness signs from now on. */
     AccountId accountOf(MockSigner signer) {
         AccountId account = AccountCodec.idOf(signer.publicKey());
         signersByAccount.put(StateKey.account(account), signer);
@@ -111,7 +111,7 @@ final class BenchChain {
 
     void advanceTo(Instant time) {
         if (time.isBefore(now())) {
-            throw new IllegalArgumentException("the bench is at " + now() + ", and cannot go back to " + time);
+            throw new IllegalArgumentException("the test harness is at " + now() + ", and cannot go back to " + time);
         }
         advance(Duration.between(now(), time));
     }
@@ -121,7 +121,7 @@ final class BenchChain {
         advance(BLOCK_INTERVAL.multipliedBy(blocks));
     }
 
-    /** Makes calls that take neither time nor a height, so that what the test has computed from those still holds. */
+    /** Runs setup calls without advancing time or height, so that values the test derived from them stay valid. */
     void prepare(Preparation calls) throws ContractRevert {
         long heightBefore = height;
         Instant timeBefore = lastBlockTime;
@@ -136,7 +136,7 @@ final class BenchChain {
     /** The next transaction of an account, with a fee where one is needed. */
     SignedTransaction sign(AccountId sender, ContractId contract, Bytes call) {
         Transaction.Builder body = Transaction.builder(chainId, sender)
-                .place(0, AccountValidator.nextSequence(state::get, sender, 0))
+                .laneAndSequence(0, AccountValidator.nextSequence(state::get, sender, 0))
                 .validUntil(now().plus(VALIDITY))
                 .call(contract, call);
         new FeeQuoter(contracts.running(), parent(), this::stored, now().toEpochMilli())
@@ -151,22 +151,22 @@ final class BenchChain {
      *
      * @throws IllegalStateException when the ledger rejects it, or leaves it out
      */
-    BenchRun execute(SignedTransaction transaction) {
+    HarnessRun execute(SignedTransaction transaction) {
         EncodedTransaction encoded = EncodedTransaction.of(transaction);
         TransactionValidator rules =
                 new TransactionValidator(chainId, () -> Parameters.DEFAULT, contracts::running, new MockVerifier(), 0);
-        rules.checkForm(encoded).ifPresent(rejection -> {
+        rules.checkStructure(encoded).ifPresent(rejection -> {
             throw new IllegalStateException("the ledger rejects the call: " + rejection);
         });
-        if (!rules.signaturesGood(List.of(encoded))[0]) {
+        if (!rules.verifySignatures(List.of(encoded))[0]) {
             throw new IllegalStateException("the ledger rejects the call: a signature is wrong");
         }
-        BenchRun run = run(contracts.running(), encoded);
+        HarnessRun run = run(contracts.running(), encoded);
         run.violation().ifPresent(violation -> {
             throw new IllegalStateException(
                     "the ledger leaves the call out: " + violation, run.thrown().orElse(null));
         });
-        // The test's own classes have no brake, so they get only what has ended under one.
+        // The test's own classes have no execution limiter, so they run only calls that terminated under it.
         contracts.twins().ifPresent(twins -> run.requireSame(run(twins, encoded)));
         skip(1);
         tree = run.executed().tree();
@@ -174,10 +174,10 @@ final class BenchChain {
         return run;
     }
 
-    /** Executes a transaction on a made-up parent. Changes nothing here. */
-    private BenchRun run(ContractSet executing, EncodedTransaction transaction) {
+    /** Executes a transaction on a synthetic parent block, without changing the state. */
+    private HarnessRun run(ContractSet executing, EncodedTransaction transaction) {
         Execution execution = new Execution(executing, parent(), now().toEpochMilli());
-        return new BenchRun(execution.add(transaction), execution.finish(), execution.lastThrown());
+        return new HarnessRun(execution.add(transaction), execution.finish(), execution.lastThrown());
     }
 
     private BlockState parent() {
@@ -198,28 +198,28 @@ final class BenchChain {
                 Bytes.EMPTY);
         return new BlockState(
                 header,
-                ContractBench.hashOf(height),
+                ContractTestHarness.hashOf(height),
                 tree,
                 MerkleFrontier.EMPTY,
                 this::stored,
                 new EpochInfo(config, 0),
                 Versions.NONE,
-                ContractBench::hashOf);
+                ContractTestHarness::hashOf);
     }
 
     /** Reverts as the contract does if it cannot read a call, which a node would reject on submission. */
     void requireReadable(ContractId contract, Bytes call) throws ContractRevert {
-        braked(() -> contracts.running().find(contract).orElseThrow().decode(call));
+        withExecutionLimit(() -> contracts.running().find(contract).orElseThrow().decode(call));
     }
 
     Bytes query(ContractId contract, Bytes request) throws ContractRevert {
         Optional<ContractSet> twins = contracts.twins();
         try {
-            Bytes answer = query(contracts.running(), contract, request);
-            if (twins.isPresent() && !answer.equals(query(twins.get(), contract, request))) {
-                throw new AssertionError("the query has another answer at each execution");
+            Bytes response = query(contracts.running(), contract, request);
+            if (twins.isPresent() && !response.equals(query(twins.get(), contract, request))) {
+                throw new AssertionError("the query is non-deterministic: two executions return different results");
             }
-            return answer;
+            return response;
         } catch (ContractRevert revert) {
             if (twins.isPresent()) {
                 query(twins.get(), contract, request); // reverts too
@@ -231,13 +231,13 @@ final class BenchChain {
 
     private Bytes query(ContractSet answering, ContractId contract, Bytes request) throws ContractRevert {
         ContractStateReader reader = new ContractStateReader(answering, contract, state::get);
-        return braked(() -> answering.find(contract).orElseThrow().query(request, reader));
+        return withExecutionLimit(() -> answering.find(contract).orElseThrow().query(request, reader));
     }
 
-    private static <T> T braked(Brake.Work<T, ContractRevert> work) throws ContractRevert {
+    private static <T> T withExecutionLimit(ExecutionLimiter.Work<T, ContractRevert> work) throws ContractRevert {
         try {
-            return Brake.forQuery().run(work);
-        } catch (BrakeError stop) {
+            return ExecutionLimiter.forQuery().run(work);
+        } catch (ExecutionLimitError stop) {
             throw new IllegalStateException("on the ledger this ends with " + stop.getMessage(), stop);
         }
     }
@@ -245,8 +245,8 @@ final class BenchChain {
     /** The value of a key, or null. */
     private Bytes stored(HashedKey key) {
         Bytes value = state.get(key);
-        boolean isMadeUp = value == null && everyAccountExists && isAccount(key.key());
-        return isMadeUp && !signersByAccount.containsKey(key.key()) ? DEFAULT_ACCOUNT : value;
+        boolean isSynthetic = value == null && everyAccountExists && isAccount(key.key());
+        return isSynthetic && !signersByAccount.containsKey(key.key()) ? DEFAULT_ACCOUNT : value;
     }
 
     private static boolean isAccount(StateKey key) {

@@ -31,10 +31,10 @@ import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
 
 /**
- * The contracts of a {@link ContractBench}: what runs of each, and the test's own instance, which encodes and decodes. For one
- * thread.
+ * The contracts of a {@link ContractTestHarness}: for each, the loaded code that runs and the test's own instance, which
+ * encodes and decodes. Not thread-safe.
  */
-final class BenchContracts {
+final class HarnessContracts {
     private static final List<RecordContract> BUILT_IN =
             BuiltInContracts.with(new GovernanceContract(), new BridgeContract(parameters -> MockFinality.VERIFIER));
     private static final RecordContract BATCH = new BatchContract();
@@ -44,7 +44,10 @@ final class BenchContracts {
     private static final boolean IS_DEBUGGED = ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
             .anyMatch(argument -> argument.contains("jdwp"));
 
-    /** Loaded contracts are immutable, so all benches share them. An entry ends with the class of the test's own instance. */
+    /**
+     * Loaded contracts are immutable, so all harnesses share this cache. An entry lives as long as the class of the test's own
+     * instance.
+     */
     private static final ClassValue<Map<Hash, Contract<?>>> LOADED = new ClassValue<>() {
         @Override
         protected Map<Hash, Contract<?>> computeValue(Class<?> type) {
@@ -53,14 +56,14 @@ final class BenchContracts {
     };
 
     /**
-     * A contract in force.
+     * An active contract version.
      *
      * @param running what a node would execute
      * @param twin the same from the test's own classes, if the test has that very code; else {@code running}
      * @param code empty for a contract that is built in
      */
     private record Version(Contract<?> running, Contract<?> twin, Optional<ContractCode> code) {
-        static Version asItIs(Contract<?> contract) {
+        static Version direct(Contract<?> contract) {
             return new Version(contract, contract, Optional.empty());
         }
 
@@ -78,15 +81,15 @@ final class BenchContracts {
     }
 
     private final boolean loadsCode;
-    private final Map<ContractId, Version> inForce = new LinkedHashMap<>();
+    private final Map<ContractId, Version> active = new LinkedHashMap<>();
     private final Map<ContractId, List<Version>> replaced = new HashMap<>(); // oldest first
     private final Map<ContractId, Contract<?>> clients = new HashMap<>();
     private final Map<Class<?>, ContractCodec> codecsByRecord = new HashMap<>();
-    private ContractSet running; // null after a change, as the next
+    private ContractSet running; // null after a change, as is the next field
     private ContractSet twins;
 
-    /** @param loadsCode false only for tests of the core, whose contracts stand in packages that no node accepts */
-    BenchContracts(List<Contract<?>> own, boolean loadsCode) {
+    /** @param loadsCode false only for core tests, whose contracts are in packages that nodes reject */
+    HarnessContracts(List<Contract<?>> own, boolean loadsCode) {
         this.loadsCode = loadsCode;
         addClient(BATCH);
         for (Contract<?> contract : own) {
@@ -102,7 +105,7 @@ final class BenchContracts {
         boolean isBuiltIn = Stream.concat(BUILT_IN.stream(), Stream.of(BATCH))
                 .anyMatch(builtIn -> builtIn.getClass() == own.getClass());
         if (isBuiltIn || !loadsCode) {
-            return Version.asItIs(own);
+            return Version.direct(own);
         }
         if (builtIn(own.id()).isPresent()) {
             throw new IllegalArgumentException(own.id() + " is the id of a built-in contract; give yours another");
@@ -120,7 +123,7 @@ final class BenchContracts {
     }
 
     private void put(Version version) {
-        inForce.put(version.running().id(), version);
+        active.put(version.running().id(), version);
         running = null;
         twins = null;
     }
@@ -133,7 +136,7 @@ final class BenchContracts {
     }
 
     boolean has(ContractId id) {
-        return inForce.containsKey(id);
+        return active.containsKey(id);
     }
 
     /** The code that a jar has of the classes that the test has given, with settings as JSON by the name of a class. */
@@ -142,7 +145,7 @@ final class BenchContracts {
         List<String> known = jar.contracts().stream().filter(this::hasClass).toList();
         if (known.isEmpty()) {
             throw new IllegalArgumentException(
-                    file + " has the contracts " + jar.contracts() + ", and this bench was given none of them");
+                    file + " has the contracts " + jar.contracts() + ", and this test harness was given none of them");
         }
         return CodePackager.ofJar(jar, known, settings);
     }
@@ -153,10 +156,10 @@ final class BenchContracts {
                 .anyMatch(own -> own.getClass().getName().equals(name));
     }
 
-    /** Adds the built-in contract of an id, if there is one and the bench lacks it. */
+    /** Adds the built-in contract with an id, if it exists and the harness lacks it. */
     void addBuiltIn(ContractId id) {
         builtIn(id).filter(contract -> !has(id)).ifPresent(contract -> {
-            put(Version.asItIs(contract));
+            put(Version.direct(contract));
             addClient(contract);
         });
     }
@@ -166,8 +169,8 @@ final class BenchContracts {
      *
      * @throws IllegalArgumentException when the test's classes would misread its records
      */
-    void begin(ContractCode code) {
-        if (has(code.id()) && inForce.get(code.id()).code().equals(Optional.of(code))) {
+    void startFrom(ContractCode code) {
+        if (has(code.id()) && active.get(code.id()).code().equals(Optional.of(code))) {
             return;
         }
         Version kept = Version.of(code);
@@ -204,7 +207,7 @@ final class BenchContracts {
     private List<Version> history(ContractId id) {
         List<Version> all = new ArrayList<>(replaced.getOrDefault(id, List.of()));
         if (has(id)) {
-            all.add(inForce.get(id));
+            all.add(active.get(id));
         }
         return all;
     }
@@ -213,13 +216,13 @@ final class BenchContracts {
         ContractId id = next.running().id();
         int number = next.running().version();
         List<String> problems = new ArrayList<>();
-        if (has(id) && number <= inForce.get(id).running().version()) {
-            problems.add("its number is not above " + inForce.get(id).running().version() + ", which is in force");
+        if (has(id) && number <= active.get(id).running().version()) {
+            problems.add("its number is not above " + active.get(id).running().version() + ", which is active");
         } else {
             List<Bytes> schemas = history(id).stream().map(Version::schema).toList();
             problems.addAll(SchemaEvolution.problems(schemas, id, number, next.schema()));
         }
-        requireNone("a ledger refuses version " + number + " of " + id, problems);
+        requireNone("a ledger would reject version " + number + " of " + id, problems);
     }
 
     private void replaceBy(Version next) {
@@ -236,14 +239,14 @@ final class BenchContracts {
 
     /** The contract that was given first. */
     ContractId first() {
-        return inForce.keySet().iterator().next();
+        return active.keySet().iterator().next();
     }
 
-    /** What a node would execute. */
+    /** The contracts as a node would execute them. */
     ContractSet running() {
         if (running == null) {
             running = ContractSet.of(
-                    inForce.values().stream().<Contract<?>>map(Version::running).toList(), new MockVerifier());
+                    active.values().stream().<Contract<?>>map(Version::running).toList(), new MockVerifier());
         }
         return running;
     }
@@ -251,11 +254,11 @@ final class BenchContracts {
     /** The same code in the test's own classes, which coverage tools know; empty if there is no reason to run them. */
     Optional<ContractSet> twins() {
         if (IS_DEBUGGED
-                || inForce.values().stream().allMatch(version -> version.twin().equals(version.running()))) {
+                || active.values().stream().allMatch(version -> version.twin().equals(version.running()))) {
             return Optional.empty();
         } else if (twins == null) {
             twins = ContractSet.of(
-                    inForce.values().stream().<Contract<?>>map(Version::twin).toList(), new MockVerifier());
+                    active.values().stream().<Contract<?>>map(Version::twin).toList(), new MockVerifier());
         }
         return Optional.of(twins);
     }
@@ -264,7 +267,7 @@ final class BenchContracts {
     ContractCodec codecOf(Class<?> record) {
         ContractCodec codec = codecsByRecord.get(record);
         if (codec == null) {
-            throw new IllegalArgumentException("the bench has no contract with " + record.getName());
+            throw new IllegalArgumentException("the test harness has no contract with " + record.getName());
         }
         return codec;
     }

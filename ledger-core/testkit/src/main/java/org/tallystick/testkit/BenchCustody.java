@@ -40,16 +40,19 @@ import org.tallystick.model.PublicKey;
 import org.tallystick.model.TransactionSignature;
 import org.tallystick.proof.Disclosure;
 
-/** Plays the holders of a {@link ContractBench}: keeps attachments in memory, and signs for them. For one thread. */
-final class BenchCustody {
-    private static final int DAYS_OF_A_NEW_CLASS = 3_650;
+/**
+ * Simulates the attachment custodians of a {@link ContractTestHarness}: stores attachments in memory, and signs for them. Not
+ * thread-safe.
+ */
+final class HarnessCustody {
+    private static final int DEFAULT_RETENTION_DAYS = 3_650;
 
-    private final ContractBench bench;
-    private final BenchChain chain;
-    private final BenchMembers members;
-    private final Map<Hash, Kept> kept = new HashMap<>();
+    private final ContractTestHarness harness;
+    private final HarnessChain chain;
+    private final HarnessMembers members;
+    private final Map<Hash, Stored> stored = new HashMap<>();
 
-    private record Kept(AttachmentContent content, List<Part> parts) {}
+    private record Stored(AttachmentContent content, List<Part> parts) {}
 
     private record Opened(Registration entry, List<Part> parts, AttachmentContent content) implements OpenAttachment {
         @Override
@@ -58,8 +61,8 @@ final class BenchCustody {
         }
     }
 
-    BenchCustody(ContractBench bench, BenchChain chain, BenchMembers members) {
-        this.bench = bench;
+    HarnessCustody(ContractTestHarness harness, HarnessChain chain, HarnessMembers members) {
+        this.harness = harness;
         this.chain = chain;
         this.members = members;
     }
@@ -75,7 +78,7 @@ final class BenchCustody {
                 draft.organisation().isPresent() ? draft.organisation().get() : members.organisationOf(sender);
         DataClass dataClass =
                 new DataClass(responsible, type.getAnnotation(Personal.class).value());
-        chain.prepare(() -> arrangeHolders(dataClass));
+        chain.prepare(() -> setUpCustodians(dataClass));
 
         DepositTerms terms = new DepositTerms(
                 type.getSimpleName(),
@@ -83,11 +86,11 @@ final class BenchCustody {
                 draft.subject().orElse(sender),
                 sender,
                 draft.replaces(),
-                chain.now().plus(AttachmentsContract.DEPOSIT_TIME));
-        Hash root = keep(terms, draft.value()).root();
+                chain.now().plus(AttachmentsContract.DEPOSIT_TTL));
+        Hash root = store(terms, draft.value()).root();
         byte[] message =
                 new Deposit(terms, root, List.of()).message(chain.chainId()).toArray();
-        List<TransactionSignature> custody = bench.query(new RulesOf(dataClass)).present().stream()
+        List<TransactionSignature> custody = harness.query(new RulesOf(dataClass)).present().stream()
                 .map(Custodian::node)
                 .map(node -> new TransactionSignature(node, MockSigner.of(node).sign(message)))
                 .toList();
@@ -95,16 +98,16 @@ final class BenchCustody {
     }
 
     /** The salts follow from the number of deposits, so a test gets the same commitments at each run. */
-    private AttachmentContent keep(DepositTerms terms, Record value) {
+    private AttachmentContent store(DepositTerms terms, Record value) {
         try {
             List<Part> parts = new ArrayList<>();
             for (Part part : PersonalCodec.of(value.getClass()).parts(value)) {
                 parts.add(new Part(part.name(), part.isBlob(), Blob.of(Bytes.wrap(part.bytes()))));
             }
-            SaltSource salts = SaltSource.derivedFrom(Hash.ZERO, Sha256.hash(Bytes.utf8("deposit " + kept.size())));
+            SaltSource salts = SaltSource.derivedFrom(Hash.ZERO, Sha256.hash(Bytes.utf8("deposit " + stored.size())));
             AttachmentContent content =
                     AttachmentContent.write(terms.hash(), parts, salts, OutputStream.nullOutputStream());
-            kept.put(content.commitment(), new Kept(content, parts));
+            stored.put(content.commitment(), new Stored(content, parts));
             return content;
         } catch (MalformedException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
@@ -113,14 +116,14 @@ final class BenchCustody {
         }
     }
 
-    /** Makes a class that the test has not made, and lets its nodes consent unless the test plays them. */
-    private void arrangeHolders(DataClass dataClass) throws ContractRevert {
+    /** Creates a retention class if the test has not, and has its nodes consent unless the test simulates them. */
+    private void setUpCustodians(DataClass dataClass) throws ContractRevert {
         ClassRules rules;
         try {
-            rules = bench.query(new RulesOf(dataClass));
+            rules = harness.query(new RulesOf(dataClass));
         } catch (ContractRevert unknownClass) {
-            bench.decide(new SetClass(dataClass, DAYS_OF_A_NEW_CLASS, 0, members.holders(dataClass.organisation())));
-            rules = bench.query(new RulesOf(dataClass));
+            harness.decide(new SetClass(dataClass, DEFAULT_RETENTION_DAYS, 0, members.custodians(dataClass.organisation())));
+            rules = harness.query(new RulesOf(dataClass));
         }
         for (Custodian invited : rules.invited()) {
             checkIn(invited.node());
@@ -129,16 +132,16 @@ final class BenchCustody {
 
     private void checkIn(PublicKey node) throws ContractRevert {
         AccountId account = chain.accountOf(MockSigner.of(node));
-        if (bench.query(new DutiesOf(account)).store().equals(StoreMark.NONE)) {
+        if (harness.query(new DutiesOf(account)).store().equals(StoreMark.NONE)) {
             StoreMark store = new StoreMark(account.hash(), 1);
-            bench.call(account, new CheckIn(store, false, List.of(AttachmentRecords.EVERY_ORGANISATION)));
+            harness.call(account, new CheckIn(store, false, List.of(AttachmentRecords.EVERY_ORGANISATION)));
         }
     }
 
     OpenAttachment read(Hash commitment, AccountId reader, String purpose) throws ContractRevert {
-        Registration entry = bench.query(new RequireReader(commitment, reader, purpose, chain.now()));
-        Kept held = Optional.ofNullable(kept.get(commitment))
-                .orElseThrow(() -> new IllegalArgumentException("this bench has not deposited " + commitment));
+        Registration entry = harness.query(new RequireReader(commitment, reader, purpose, chain.now()));
+        Stored held = Optional.ofNullable(stored.get(commitment))
+                .orElseThrow(() -> new IllegalArgumentException("this test harness has not deposited " + commitment));
         return new Opened(entry, held.parts(), held.content());
     }
 }

@@ -21,21 +21,21 @@ import org.tallystick.model.PublicKey;
 import org.tallystick.model.Validator;
 import org.tallystick.model.ValidatorSet;
 
-/** The organisations and nodes of a {@link ContractBench}, made up as a test needs them. For one thread. */
-final class BenchMembers {
-    /** The only governor of {@link #FOUNDERS}. */
+/** The fake organisations and nodes of a {@link ContractTestHarness}, created on demand. Not thread-safe. */
+final class HarnessMembers {
+    /** The only governor of {@link #DEFAULT_GENESIS}. */
     static final MockSigner GOVERNOR = keyOf("governor");
 
-    /** For a bench without a genesis. */
-    static final Genesis FOUNDERS = founders();
+    /** For a harness that is given no genesis. */
+    static final Genesis DEFAULT_GENESIS = defaultGenesis();
 
-    private final ContractBench bench;
-    private final BenchChain chain;
-    private final BenchContracts contracts;
+    private final ContractTestHarness harness;
+    private final HarnessChain chain;
+    private final HarnessContracts contracts;
     private final Genesis genesis;
 
-    BenchMembers(ContractBench bench, BenchChain chain, BenchContracts contracts, Genesis genesis) {
-        this.bench = bench;
+    HarnessMembers(ContractTestHarness harness, HarnessChain chain, HarnessContracts contracts, Genesis genesis) {
+        this.harness = harness;
         this.chain = chain;
         this.contracts = contracts;
         this.genesis = genesis;
@@ -54,13 +54,13 @@ final class BenchMembers {
         return new NodeId(keyOf("node of " + organisation).publicKey());
     }
 
-    private static Genesis founders() {
+    private static Genesis defaultGenesis() {
         Genesis.Builder builder = Genesis.builder("bench", "none", Instant.EPOCH);
-        Stream.of(ContractBench.ORGANISATION, "second founder", "third founder", "fourth founder")
-                .map(BenchMembers::validator)
+        Stream.of(ContractTestHarness.ORGANISATION, "second founder", "third founder", "fourth founder")
+                .map(HarnessMembers::validator)
                 .forEach(builder::validator);
         Governor governor = new Governor(
-                ContractBench.ORGANISATION,
+                ContractTestHarness.ORGANISATION,
                 AccountCodec.idOf(GOVERNOR.publicKey()),
                 keyOf("recovery").publicKey());
         return builder.governance(new Governance(List.of(governor), 1, 1)).build();
@@ -70,7 +70,7 @@ final class BenchMembers {
         return contracts.has(MembersContract.ID);
     }
 
-    /** Makes the founders members. From then on only admitted accounts can send. */
+    /** Enables membership, starting with the founding members. From then on only admitted accounts can send. */
     void close() {
         contracts.addBuiltIn(MembersContract.ID);
         chain.write(MembersContract.ID, MembersState.of(genesis));
@@ -93,32 +93,32 @@ final class BenchMembers {
 
     private void decideFor(String organisation, Call<?> call) throws ContractRevert {
         if (directory().find(organisation).isPresent()) {
-            bench.decide(call);
+            harness.decide(call);
         } else {
-            bench.decide(new MembersContract.AdmitOrganisation(organisation), call);
+            harness.decide(new MembersContract.AdmitOrganisation(organisation), call);
         }
     }
 
     private Directory directory() throws ContractRevert {
-        return bench.query(new MembersContract.AllMembers());
+        return harness.query(new MembersContract.AllMembers());
     }
 
-    /** An account that can sign for a keeper. With members that is a governor's, as in the program, since it must be admitted. */
+    /** An account that can sign for a keeper. With membership it must be admitted, so it is a governor's, as on a standalone node. */
     AccountId keeper() {
         return isClosed()
                 ? chain.config().governance().orElseThrow().governors().get(0).account()
-                : bench.account("keeper");
+                : harness.account("keeper");
     }
 
     /** The organisation through whose node an account would send: its own, or else that of the first validator. */
     String organisationOf(AccountId account) throws ContractRevert {
-        Optional<String> own = isClosed() ? bench.query(new MembersContract.OrganisationOf(account)) : Optional.empty();
+        Optional<String> own = isClosed() ? harness.query(new MembersContract.OrganisationOf(account)) : Optional.empty();
         return own.filter(name -> !name.isEmpty())
                 .orElse(genesis.validators().get(0).name());
     }
 
     /** A node of an organisation, which gets one if it has none, and another node if the ledger has one. */
-    List<PublicKey> holders(String organisation) throws ContractRevert {
+    List<PublicKey> custodians(String organisation) throws ContractRevert {
         NodeId own = isClosed() ? memberNode(organisation) : validatorNode(organisation);
         Stream<NodeId> others =
                 chain.config().validators().validators().stream().map(Validator::node);

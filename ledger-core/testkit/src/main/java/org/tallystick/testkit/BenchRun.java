@@ -13,20 +13,20 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Receipt;
 
 /**
- * The result of one execution of a transaction on a {@link ContractBench}.
+ * The result of one execution of a transaction on a {@link ContractTestHarness}.
  *
  * @param violation why the ledger would leave the transaction out of a block, if it would
  * @param executed the receipt and the changes of the state
  * @param thrown why the call did not succeed, with the stack trace of the contract
  */
-record BenchRun(Optional<Violation> violation, BlockState.Executed executed, Optional<Throwable> thrown) {
+record HarnessRun(Optional<Violation> violation, BlockState.Executed executed, Optional<Throwable> thrown) {
     /** Only without a violation. */
     Receipt receipt() {
         return executed.receipts().receipts().get(0);
     }
 
-    /** All that must be the same on every node, by name. */
-    private Map<String, Object> facts() {
+    /** The named results that must be identical on every node. */
+    private Map<String, Object> consensusResults() {
         Map<String, Object> facts = new TreeMap<>();
         facts.put("whether there is an outcome", violation);
         for (Receipt receipt : executed.receipts().receipts()) {
@@ -46,10 +46,10 @@ record BenchRun(Optional<Violation> violation, BlockState.Executed executed, Opt
         return text.chars().allMatch(c -> c >= ' ' && c <= '~') ? '"' + text + '"' : key.toHex();
     }
 
-    /** Throws an {@link AssertionError} that names what another node would find. */
-    void requireSame(BenchRun other) {
-        Map<String, Object> here = facts();
-        Map<String, Object> elsewhere = other.facts();
+    /** Throws an {@link AssertionError} that lists the differences between two executions, if any. */
+    void requireSame(HarnessRun other) {
+        Map<String, Object> here = consensusResults();
+        Map<String, Object> elsewhere = other.consensusResults();
         if (here.equals(elsewhere)) {
             return;
         }

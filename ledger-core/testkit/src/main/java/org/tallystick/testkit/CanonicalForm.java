@@ -9,60 +9,59 @@ import org.tallystick.codec.MalformedException;
 import org.tallystick.model.Bytes;
 
 /**
- * Checks that an encoding is canonical: every value has one form, and whatever the decoder accepts is the form of
- * something.
+ * Checks that an encoding is canonical: every value has one encoding, and the decoder accepts nothing else.
  *
- * @param <T> what is encoded
- * @param encoder makes the form
- * @param decoder reads it; may throw nothing but {@link MalformedException}
+ * @param <T> the encoded type
+ * @param encoder encodes a value
+ * @param decoder decodes it; may throw only {@link MalformedException}
  */
 public record CanonicalForm<T>(Function<T, Bytes> encoder, Decoder<T> decoder) {
-    /** How many bytes may be decoded for one check; every place of a form of up to a thousand bytes is tried. */
-    private static final int THOROUGH = 1_000_000;
+    /** The decoding budget of one check, in bytes. Encodings of up to a thousand bytes are tested at every offset. */
+    private static final int DECODE_BUDGET = 1_000_000;
 
-    private static final int[] SPOILT_LENGTHS = {Integer.MAX_VALUE, -1, 0x00FF_FFFF, 0xFFFF_0000, 0x0001_0000};
+    private static final int[] CORRUPT_LENGTHS = {Integer.MAX_VALUE, -1, 0x00FF_FFFF, 0xFFFF_0000, 0x0001_0000};
 
-    /** Reads a form. */
+    /** Decodes a value. */
     public interface Decoder<T> {
-        /** Reads bytes that a form must fill exactly. */
+        /** Decodes input that must be exactly one encoded value. */
         T decode(Bytes bytes) throws MalformedException;
     }
 
     /** Checks everything below for one value. */
     public void check(T value, Random random) throws MalformedException {
-        Bytes form = checkRoundTrip(value);
-        checkTruncations(form);
-        checkSpoiltLengths(form);
-        checkMutations(form, Math.min(200, 10 + THOROUGH / (form.size() + 1)), random);
+        Bytes encoding = checkRoundTrip(value);
+        checkTruncations(encoding);
+        checkCorruptLengths(encoding);
+        checkMutations(encoding, Math.min(200, 10 + DECODE_BUDGET / (encoding.size() + 1)), random);
     }
 
-    /** The value comes back from its form, which is the same each time. */
+    /** Checks that the value survives a round trip, and that encoding is deterministic. */
     public Bytes checkRoundTrip(T value) throws MalformedException {
-        Bytes form = encoder.apply(value);
-        T read = decoder.decode(form);
+        Bytes encoding = encoder.apply(value);
+        T read = decoder.decode(encoding);
         assertThat(read).isEqualTo(value);
-        assertThat(encoder.apply(read)).isEqualTo(form);
-        return form;
+        assertThat(encoder.apply(read)).isEqualTo(encoding);
+        return encoding;
     }
 
-    /** Nothing that is shorter or longer is accepted. */
-    public void checkTruncations(Bytes form) {
-        byte[] whole = form.toArray();
-        for (int length = 0; length < whole.length; length += step(form)) {
-            assertRefused(Bytes.copyOf(whole, 0, length), "the first " + length + " of " + whole.length + " bytes");
+    /** Checks that truncated and extended encodings are rejected. */
+    public void checkTruncations(Bytes encoding) {
+        byte[] whole = encoding.toArray();
+        for (int length = 0; length < whole.length; length += step(encoding)) {
+            assertRejected(Bytes.copyOf(whole, 0, length), "the first " + length + " of " + whole.length + " bytes");
         }
         for (int next : new int[] {0, 1, 0xFF}) {
             byte[] longer = Arrays.copyOf(whole, whole.length + 1);
             longer[whole.length] = (byte) next;
-            assertRefused(Bytes.wrap(longer), "a byte " + next + " after the end");
+            assertRejected(Bytes.wrap(longer), "a byte " + next + " after the end");
         }
     }
 
-    /** Whatever stands where a length may stand, what is accepted is a form. */
-    public void checkSpoiltLengths(Bytes form) {
-        for (int at = 0; at + 4 <= form.size(); at += step(form)) {
-            for (int length : SPOILT_LENGTHS) {
-                byte[] spoilt = form.toArray();
+    /** Writes corrupt lengths at each offset, and checks that any accepted input is canonical. */
+    public void checkCorruptLengths(Bytes encoding) {
+        for (int at = 0; at + 4 <= encoding.size(); at += step(encoding)) {
+            for (int length : CORRUPT_LENGTHS) {
+                byte[] spoilt = encoding.toArray();
                 for (int i = 0; i < 4; i++) {
                     spoilt[at + i] = (byte) (length >>> (24 - 8 * i));
                 }
@@ -71,16 +70,16 @@ public record CanonicalForm<T>(Function<T, Bytes> encoder, Decoder<T> decoder) {
         }
     }
 
-    /** Bytes changed, added, removed and swapped: what is accepted is a form. */
-    public void checkMutations(Bytes form, int times, Random random) {
+    /** Changes, adds, removes and swaps bytes, and checks that any accepted input is canonical. */
+    public void checkMutations(Bytes encoding, int times, Random random) {
         for (int i = 0; i < times; i++) {
-            checkAccepted(mutate(form, random));
+            checkAccepted(mutate(encoding, random));
         }
     }
 
     /** One to three random changes. */
-    public static Bytes mutate(Bytes form, Random random) {
-        byte[] bytes = form.toArray();
+    public static Bytes mutate(Bytes encoding, Random random) {
+        byte[] bytes = encoding.toArray();
         for (int changes = 1 + random.nextInt(3); changes > 0 && bytes.length > 0; changes--) {
             int at = random.nextInt(bytes.length);
             switch (random.nextInt(4)) {
@@ -104,8 +103,8 @@ public record CanonicalForm<T>(Function<T, Bytes> encoder, Decoder<T> decoder) {
         return Bytes.wrap(bytes);
     }
 
-    private static int step(Bytes form) {
-        return 1 + (int) ((long) form.size() * form.size() / (THOROUGH + 1));
+    private static int step(Bytes encoding) {
+        return 1 + (int) ((long) encoding.size() * encoding.size() / (DECODE_BUDGET + 1));
     }
 
     private void checkAccepted(Bytes bytes) {
@@ -115,13 +114,13 @@ public record CanonicalForm<T>(Function<T, Bytes> encoder, Decoder<T> decoder) {
         } catch (MalformedException e) {
             return;
         }
-        Bytes form = encoder.apply(value);
-        if (!form.equals(bytes)) {
-            throw new AssertionError(bytes.toHex() + " was read as " + value + ", whose form is " + form.toHex());
+        Bytes encoding = encoder.apply(value);
+        if (!encoding.equals(bytes)) {
+            throw new AssertionError(bytes.toHex() + " was read as " + value + ", whose form is " + encoding.toHex());
         }
     }
 
-    private void assertRefused(Bytes bytes, String what) {
+    private void assertRejected(Bytes bytes, String what) {
         T value;
         try {
             value = decoder.decode(bytes);

@@ -1,6 +1,6 @@
 package org.tallystick.testkit;
 
-import static org.tallystick.testkit.BenchContracts.decoded;
+import static org.tallystick.testkit.HarnessContracts.decoded;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -51,21 +51,23 @@ import org.tallystick.model.Receipt;
 import org.tallystick.model.SignedTransaction;
 
 /**
- * Tries contracts on a state in memory, as a node runs them: checked, loaded from their class files, under the brake, and with
- * the ledger's own execution and limits. Values cross as bytes, so a test uses its own record classes. Each call is a transaction
- * and a block of its own, one second after the one before. For one thread.
+ * A unit test harness for smart contracts. It runs them on in-memory state as a node does: checked, loaded from their class
+ * files, under the execution limiter, and with the ledger's own execution rules and limits. Values are passed as bytes, so a
+ * test uses its own record classes. Each call is one transaction in its own block, one second after the previous block. Not
+ * thread-safe.
  *
- * <p>What has ended under the brake is executed once more with the instances that the test has given, and must end alike. So
- * coverage tools see the author's classes. Under a debugger that is left out, and a breakpoint stops once.
+ * <p>A call that terminates under the limiter is executed again with the test's own instances, and must give the same result.
+ * This lets coverage tools see the author's classes. Under a debugger the second execution is skipped, so a breakpoint is hit
+ * once.
  */
-public final class ContractBench {
-    /** The chain's id, unless it has a genesis. */
+public final class ContractTestHarness {
+    /** The chain id used when no genesis is given. */
     public static final Hash CHAIN = Sha256.hash(Bytes.utf8("chain"));
 
     /** Without a genesis, the organisation that is responsible for the attachments of accounts that have none. */
     public static final String ORGANISATION = "bench";
 
-    private static final List<ContractId> ALWAYS_THERE = List.of(
+    private static final List<ContractId> DEFAULT_CONTRACTS = List.of(
             AccessContract.ID,
             AccountsContract.ID,
             ApprovalsContract.ID,
@@ -74,50 +76,50 @@ public final class ContractBench {
             GovernanceContract.ID,
             TokenContract.ID);
 
-    private final BenchContracts contracts;
-    private final BenchChain chain;
-    private final BenchMembers members;
-    private final BenchCustody custody;
-    private final BenchAuthority authority;
+    private final HarnessContracts contracts;
+    private final HarnessChain chain;
+    private final HarnessMembers members;
+    private final HarnessCustody custody;
+    private final HarnessAuthority authority;
     private Optional<Receipt> lastReceipt = Optional.empty();
 
     /**
-     * With four validators, one governor, and the built-in contracts {@code access}, {@code accounts}, {@code approvals},
-     * {@code attachments}, {@code bridge}, {@code governance} and {@code token}. Every account exists and can send, until {@link #admit} is used or a
-     * {@link MembersContract} is given.
+     * Creates a harness with four validators, one governor, and the built-in contracts {@code access}, {@code accounts},
+     * {@code approvals}, {@code attachments}, {@code bridge}, {@code governance} and {@code token}. Every account exists and
+     * can send, until {@link #admit} is used or a {@link MembersContract} is given.
      *
-     * @throws IllegalArgumentException with all findings, if a node would refuse the code of a contract
+     * @throws IllegalArgumentException with all findings, if a node would reject a contract's code
      */
-    public ContractBench(Contract<?>... contracts) {
-        this(Optional.empty(), new BenchContracts(List.of(contracts), true));
+    public ContractTestHarness(Contract<?>... contracts) {
+        this(Optional.empty(), new HarnessContracts(List.of(contracts), true));
     }
 
     /**
-     * With the state that a ledger begins with, and all contracts that its genesis lists. Where the genesis has a contract's code,
-     * that runs. The bench can sign only for accounts of {@link #account}. With an economy they pay fees; see {@link #receipt}.
+     * Creates a harness with the initial state and all contracts of a genesis. Contract code in the genesis takes precedence.
+     * The harness can sign only for accounts from {@link #account}. With an economy they pay fees; see {@link #receipt}.
      *
      * @throws IllegalArgumentException as the other constructor, or if a contract's records do not fit the genesis
      */
-    public ContractBench(Genesis genesis, Contract<?>... contracts) {
-        this(Optional.of(genesis), new BenchContracts(List.of(contracts), true));
+    public ContractTestHarness(Genesis genesis, Contract<?>... contracts) {
+        this(Optional.of(genesis), new HarnessContracts(List.of(contracts), true));
     }
 
-    ContractBench(Optional<Genesis> given, BenchContracts contracts) {
-        Genesis genesis = given.orElse(BenchMembers.FOUNDERS);
+    ContractTestHarness(Optional<Genesis> given, HarnessContracts contracts) {
+        Genesis genesis = given.orElse(HarnessMembers.DEFAULT_GENESIS);
         Hash chainId = given.map(own -> GenesisState.header(own).chainId()).orElse(CHAIN);
         this.contracts = contracts;
-        this.chain = new BenchChain(chainId, genesis.config(), contracts, given.isEmpty());
-        this.members = new BenchMembers(this, chain, contracts, genesis);
-        this.custody = new BenchCustody(this, chain, members);
-        this.authority = new BenchAuthority(this, chain, contracts, members);
+        this.chain = new HarnessChain(chainId, genesis.config(), contracts, given.isEmpty());
+        this.members = new HarnessMembers(this, chain, contracts, genesis);
+        this.custody = new HarnessCustody(this, chain, members);
+        this.authority = new HarnessAuthority(this, chain, contracts, members);
         if (given.isPresent()) {
             chain.write(GenesisState.changes(genesis));
             for (ContractRef listed : genesis.contracts()) {
-                listed.code().ifPresentOrElse(contracts::begin, () -> contracts.addBuiltIn(listed.id()));
+                listed.code().ifPresentOrElse(contracts::startFrom, () -> contracts.addBuiltIn(listed.id()));
             }
         } else {
-            ALWAYS_THERE.forEach(contracts::addBuiltIn);
-            chain.accountOf(BenchMembers.GOVERNOR);
+            DEFAULT_CONTRACTS.forEach(contracts::addBuiltIn);
+            chain.accountOf(HarnessMembers.GOVERNOR);
             chain.write(GovernanceContract.ID, GovernanceState.of(genesis.config()));
             if (contracts.has(MembersContract.ID)) {
                 members.close();
@@ -127,22 +129,22 @@ public final class ContractBench {
 
     // Accounts
 
-    /** The account of a name; the same name gives the same one. */
+    /** Returns the test account with a name; the same name always gives the same account. */
     public AccountId account(String name) {
         return chain.accountOf(MockSigner.numbered(name.hashCode()));
     }
 
-    /** The key with which an account signs here, unless a call changes it. */
+    /** Returns the key that signs for an account, unless a call changes it. */
     public Signer signer(AccountId account) {
         return chain.signer(account);
     }
 
     /**
-     * Has the governors admit an account to an organisation, and that too if it is new. From the first use on the ledger is a
-     * closed one: only admitted accounts can send, and get a role. Takes no time.
+     * Admits an account to an organisation through governance, creating the organisation if needed. The first use makes the
+     * ledger closed: only admitted accounts can send or receive roles. Does not advance the clock.
      *
      * @return the account
-     * @throws IllegalStateException when the governors cannot
+     * @throws IllegalStateException if the governance call fails
      */
     public AccountId admit(AccountId account, String organisation) {
         prepare(() -> members.admit(organisation, account));
@@ -150,11 +152,12 @@ public final class ContractBench {
     }
 
     /**
-     * Has the governors grant a role without a limit of time or amount; for others, {@link #decide} on a {@code Grant}. Takes no time.
+     * Grants a role through governance, without expiry or amount limit; for other grants, pass a {@code Grant} to
+     * {@link #decide}. Does not advance the clock.
      *
-     * @param scope empty for everywhere
+     * @param scope empty for all scopes
      * @return the account
-     * @throws IllegalStateException when the governors cannot
+     * @throws IllegalStateException if the governance call fails
      */
     public AccountId grant(AccountId account, String role, String scope) {
         AccessContract.Holder holder = new AccessContract.Holder(role, account, scope);
@@ -162,7 +165,7 @@ public final class ContractBench {
         return account;
     }
 
-    private void prepare(BenchChain.Preparation calls) {
+    private void prepare(HarnessChain.Preparation calls) {
         try {
             chain.prepare(calls);
         } catch (ContractRevert e) {
@@ -187,7 +190,7 @@ public final class ContractBench {
         chain.advanceTo(time);
     }
 
-    /** Lets empty blocks pass, each of one second. */
+    /** Advances by a number of empty blocks, one second each. */
     public void skip(long blocks) {
         chain.skip(blocks);
     }
@@ -211,46 +214,46 @@ public final class ContractBench {
     // Versions
 
     /**
-     * Runs the contracts of a released jar in place of those of the same ids that this bench was given. The given ones still
-     * encode and decode, until {@link #upgrade(Contract)} brings them into force. A contract gets its default settings.
+     * Runs the contracts of a released jar instead of the given contracts with the same ids. The given ones still encode and
+     * decode, until {@link #upgrade(Contract)} activates them. Contracts get their default settings.
      *
-     * @return this bench
-     * @throws IllegalArgumentException when the jar has no class of such a contract; and as {@link #startFrom(ContractCode)}
+     * @return this harness
+     * @throws IllegalArgumentException if the jar has no class of such a contract; and as {@link #startFrom(ContractCode)}
      */
-    public ContractBench startFrom(Path releasedJar) throws IOException {
+    public ContractTestHarness startFrom(Path releasedJar) throws IOException {
         return startFrom(releasedJar, Map.of());
     }
 
-    /** The same with the settings that were released: a JSON object for the simple name of each class that gets some. */
-    public ContractBench startFrom(Path releasedJar, Map<String, String> settings) throws IOException {
+    /** Starts from a released jar with its released settings: JSON objects, keyed by simple class name. */
+    public ContractTestHarness startFrom(Path releasedJar, Map<String, String> settings) throws IOException {
         contracts.codeIn(releasedJar, settings).forEach(this::startFrom);
         return this;
     }
 
     /**
-     * The same for the code of one version, as a ledger has it.
+     * Starts from the code of one version, as stored on a ledger.
      *
-     * @throws IllegalArgumentException when a node would refuse it, or the given contract's records have another meaning in it
+     * @throws IllegalArgumentException if a node would reject it, or the given contract's records are incompatible with it
      * @throws IllegalStateException after the first call
      */
-    public ContractBench startFrom(ContractCode released) {
+    public ContractTestHarness startFrom(ContractCode released) {
         if (chain.nextHeight() > 1) {
-            throw new IllegalStateException("a bench starts from a version before its first call; use upgrade");
+            throw new IllegalStateException("startFrom must be called before the first call; use upgrade");
         }
-        contracts.begin(released);
+        contracts.startFrom(released);
         return this;
     }
 
     /**
-     * Brings a contract's next version into force, or a new contract; the state stays.
+     * Activates a contract's next version, or a new contract. The state is preserved.
      *
-     * @throws IllegalArgumentException with all findings, if a ledger that has had the earlier versions would refuse the release
+     * @throws IllegalArgumentException with all findings, if a ledger with the earlier versions would reject the release
      */
     public void upgrade(Contract<?> next) {
         contracts.upgrade(next);
     }
 
-    /** The same for a version in between, of which the test has only the code. */
+    /** Activates an intermediate version, of which the test has only the code. */
     public void upgrade(ContractCode next) {
         contracts.upgrade(next);
     }
@@ -258,35 +261,35 @@ public final class ContractBench {
     // Calls and queries
 
     /**
-     * Executes a call; its changes stay when it succeeds. Its attachments are deposited first, and a retention class that is
-     * missing is made: for ten years, without a call-off period.
+     * Executes a call, and commits its changes if it succeeds. Its attachments are deposited first. A missing retention class
+     * is created with ten years' retention and no cancellation period.
      *
-     * @throws ContractRevert when a contract reverts it; {@link ContractRevert#reason()} has the record
-     * @throws IllegalStateException when it fails on the ledger, is rejected, or is stopped by the brake. It says why, and has what
-     *     the contract threw as its cause
+     * @throws ContractRevert if a contract reverts it; {@link ContractRevert#reason()} has the record
+     * @throws IllegalStateException if it fails on the ledger, is rejected, or exceeds an execution limit. The message gives
+     *     the reason, and the cause is the contract's exception
      */
     public <R> R call(AccountId sender, Call<R> call) throws ContractRevert {
         ContractCodec codec = contracts.codecOf(call.getClass());
         deposit(sender, call);
-        Bytes answer = call(sender, codec.id(), codec.encode(call));
-        return decoded(() -> codec.answer(call, answer));
+        Bytes response = call(sender, codec.id(), codec.encode(call));
+        return decoded(() -> codec.decodeResult(call, response));
     }
 
     /**
-     * Executes several calls in one transaction, all or none; see {@link #call(AccountId, Call)}.
+     * Executes several calls atomically in one transaction; see {@link #call(AccountId, Call)}.
      *
-     * @throws ContractRevert whose {@link ContractRevert#call()} is the place of the call that reverts
+     * @throws ContractRevert whose {@link ContractRevert#call()} is the index of the reverting call
      */
-    public BatchContract.Answers callAll(AccountId sender, Call<?>... calls) throws ContractRevert {
+    public BatchContract.Results callAll(AccountId sender, Call<?>... calls) throws ContractRevert {
         List<Call<?>> all = List.of(calls);
         for (Call<?> call : all) {
             deposit(sender, call);
         }
-        Bytes answers = call(
+        Bytes responses = call(
                 sender,
                 BatchContract.ID,
                 BatchContract.Batch.of(all, contracts::codecOf).encode());
-        return decoded(() -> new BatchContract.Answers(all, contracts::codecOf, answers));
+        return decoded(() -> new BatchContract.Results(all, contracts::codecOf, responses));
     }
 
     /** As {@link #runDue(AccountId)}, signed by an account without rights; on a ledger with members, by the first governor. */
@@ -295,12 +298,12 @@ public final class ContractBench {
     }
 
     /**
-     * Does one round of a node's keeper: makes the calls that the contracts' queries {@code Due} list now, each in a block.
+     * Runs one keeper round: executes the calls that the contracts' {@code Due} queries currently return, one per block.
      *
      * @param signer must be able to write; the sender of the calls is {@link BatchContract#KEEPER}
-     * @return how many it has made
-     * @throws ContractRevert when one reverts
-     * @throws IllegalStateException when no contract has such a query
+     * @return the number of calls executed
+     * @throws ContractRevert if a call reverts
+     * @throws IllegalStateException if no contract has such a query
      */
     public int runDue(AccountId signer) throws ContractRevert {
         int made = 0;
@@ -323,7 +326,7 @@ public final class ContractBench {
     }
 
     /**
-     * Makes calls as the governors, all or none: they propose and approve them, and wait for their delay if they have one.
+     * Executes calls atomically as a governance proposal: proposes and approves it, and advances past any timelock.
      *
      * @throws ContractRevert with the reason of the call that reverts
      */
@@ -332,8 +335,8 @@ public final class ContractBench {
     }
 
     /**
-     * Makes a call as an office, in an order that two made-up persons sign. Only its step takes time. Give roles to
-     * {@code office.account()} with {@link #grant}; on a ledger with members, {@link #admit} it first.
+     * Executes a call as an office, in an order with four-eyes approval by two fake officers. Only its step advances the clock.
+     * Give roles to {@code office.account()} with {@link #grant}; on a ledger with members, {@link #admit} it first.
      *
      * @throws ContractRevert with the reason for which the step fails
      */
@@ -341,24 +344,27 @@ public final class ContractBench {
         return orderAll(office, call).of(call);
     }
 
-    /** The same for several calls in one step, all or none. */
-    public BatchContract.Answers orderAll(ApprovalsContract.Office office, Call<?>... calls) throws ContractRevert {
+    /** Executes several calls as an office, atomically in one step. */
+    public BatchContract.Results orderAll(ApprovalsContract.Office office, Call<?>... calls) throws ContractRevert {
         ApprovalsContract.StepResult result = call(members.keeper(), approve(office, calls));
         if (result.failure().isPresent()) {
             ApprovalsContract.StepFailure failure = result.failure().get();
             throw typed(failure.reverted(), failure.code()).inCall(failure.call());
         }
-        return decoded(() -> new BatchContract.Answers(List.of(calls), contracts::codecOf, result.answers()));
+        return decoded(() -> new BatchContract.Results(List.of(calls), contracts::codecOf, result.answers()));
     }
 
-    /** Prepares and approves such an order, and lets it wait. Any account can send the answer within ten minutes. Takes no time. */
+    /**
+     * Prepares and approves an order without running it. Any account can send the returned call within ten minutes. Does not
+     * advance the clock.
+     */
     public ApprovalsContract.Run approve(ApprovalsContract.Office office, Call<?>... calls) throws ContractRevert {
         return authority.approve(office, List.of(calls));
     }
 
     private Bytes call(AccountId sender, ContractId contract, Bytes call) throws ContractRevert {
         chain.requireReadable(contract, call);
-        BenchRun run = run(chain.sign(sender, contract, call));
+        HarnessRun run = run(chain.sign(sender, contract, call));
         Outcome outcome = run.receipt().outcome();
         if (outcome instanceof Outcome.Reverted reverted) {
             throw typed(reverted, run.thrown().map(Throwable::getMessage).orElse(reverted.code()));
@@ -380,24 +386,24 @@ public final class ContractBench {
         return run(transaction).receipt();
     }
 
-    private BenchRun run(SignedTransaction transaction) {
-        BenchRun run = chain.execute(transaction);
+    private HarnessRun run(SignedTransaction transaction) {
+        HarnessRun run = chain.execute(transaction);
         lastReceipt = Optional.of(run.receipt());
         return run;
     }
 
     /**
-     * Answers a query. What the contract throws reaches the test.
+     * Executes a query. Exceptions from the contract propagate to the test.
      *
-     * @throws IllegalStateException when the brake stops it
+     * @throws IllegalStateException if it exceeds an execution limit
      */
     public <R> R query(Query<R> query) throws ContractRevert {
         ContractCodec codec = contracts.codecOf(query.getClass());
-        Bytes answer = query(codec.id(), codec.encode(query));
-        return decoded(() -> codec.answer(query, answer));
+        Bytes response = query(codec.id(), codec.encode(query));
+        return decoded(() -> codec.decodeResult(query, response));
     }
 
-    /** Answers a query of the first contract in its own encoding. */
+    /** Executes a query of the first contract in its own encoding. */
     public Bytes query(Bytes request) throws ContractRevert {
         return query(contracts.first(), request);
     }
@@ -413,14 +419,14 @@ public final class ContractBench {
     /** The exception for a revert, with its reason in the test's own classes if they have it. */
     private ContractRevert typed(Outcome.Reverted reverted, String message) {
         Optional<ContractCodec> codec =
-                contracts.codecOf(reverted.contract()).filter(own -> own.knows(reverted.code()));
+                contracts.codecOf(reverted.contract()).filter(own -> own.defines(reverted.code()));
         ContractRevert revert = codec.isPresent()
                 ? new ContractRevert(decoded(() -> codec.get().reason(reverted)))
                 : new ContractRevert(reverted.code(), message);
         return reverted.call().isPresent() ? revert.inCall(reverted.call().getAsInt()) : revert;
     }
 
-    /** Signs a statement for a contract that takes it. */
+    /** Creates a signed statement for a contract that accepts it. */
     public <T extends Statement> Signed<T> sign(AccountId account, T statement) {
         return contracts.codecOf(statement.getClass()).sign(chain.chainId(), statement, account, signer(account));
     }
@@ -435,31 +441,31 @@ public final class ContractBench {
     }
 
     /**
-     * Opens an attachment that a call on this bench has named.
+     * Opens an attachment that a call on this harness has referenced.
      *
-     * @param purpose that of a grant; the person that it is about needs none
-     * @throws ContractRevert when it is erased, or the reader may not read it
+     * @param purpose the purpose of a grant; the data subject needs none
+     * @throws ContractRevert if it is erased, or the reader has no access
      */
     public OpenAttachment read(Hash commitment, AccountId reader, String purpose) throws ContractRevert {
         return custody.read(commitment, reader, purpose);
     }
 
-    /** The keys of nodes that can hold an organisation's attachments, for a test that makes a {@code SetClass} itself. */
-    public List<PublicKey> holders(String organisation) {
+    /** Returns the keys of nodes that can store an organisation's attachments, for a test that sends its own {@code SetClass}. */
+    public List<PublicKey> custodians(String organisation) {
         List<PublicKey> nodes = new ArrayList<>();
-        prepare(() -> nodes.addAll(members.holders(organisation)));
+        prepare(() -> nodes.addAll(members.custodians(organisation)));
         return List.copyOf(nodes);
     }
 
-    // What has happened
+    // Results
 
-    /** What the last call announced, as far as the test's classes have those events; nothing if it did not succeed. */
+    /** Returns the last call's events that the test's classes can decode; empty if the call did not succeed. */
     public List<Event> events() {
         List<Event> events = new ArrayList<>();
         for (ContractEvent event : receipt().events()) {
             contracts
                     .codecOf(event.contract())
-                    .filter(codec -> codec.knows(event.name()))
+                    .filter(codec -> codec.defines(event.name()))
                     .ifPresent(codec -> events.add(decoded(() -> codec.event(event))));
         }
         return events;
@@ -470,7 +476,7 @@ public final class ContractBench {
         return lastReceipt.orElseThrow(() -> new IllegalStateException("nothing was executed yet"));
     }
 
-    /** The root of the state, as headers have it. */
+    /** Returns the state root, as in a block header. */
     public Hash stateRoot() {
         return chain.stateRoot();
     }
@@ -480,7 +486,7 @@ public final class ContractBench {
         return state(contracts.first());
     }
 
-    /** A copy of any contract's state; empty if the bench lacks the contract. */
+    /** Returns a copy of a contract's state; empty if the harness lacks the contract. */
     public SortedMap<Bytes, Bytes> state(ContractId contract) {
         return Collections.unmodifiableSortedMap(chain.stateOf(contract));
     }

@@ -13,12 +13,12 @@ import org.tallystick.internal.execution.ContractSet;
 import org.tallystick.model.Bytes;
 import org.tallystick.schema.SchemaDecoder;
 
-/** Finds what a node's keeper would send to the contracts of a {@link ContractBench}. */
+/** Finds the calls that a node's keeper would send to the contracts of a {@link ContractTestHarness}. */
 final class DueCalls {
     private DueCalls() {}
 
     /** In the order of the contracts' ids. Throws {@link IllegalStateException} when none has a query for it. */
-    static List<RunDue> of(ContractSet contracts, BenchChain chain) throws ContractRevert {
+    static List<RunDue> of(ContractSet contracts, HarnessChain chain) throws ContractRevert {
         List<RunDue> due = new ArrayList<>();
         boolean anyHasQuery = false;
         for (Contract<?> contract : new TreeMap<>(contracts.byId()).values()) {
@@ -27,10 +27,10 @@ final class DueCalls {
                             DueQuery.of(new SchemaDecoder(records.codec().schema())));
             if (query.isPresent()) {
                 anyHasQuery = true;
-                Bytes answer = chain.query(contract.id(), query.get().request(chain.now()));
+                Bytes response = chain.query(contract.id(), query.get().request(chain.now()));
                 try {
                     query.get()
-                            .calls(answer)
+                            .calls(response)
                             .forEach(call -> due.add(new RunDue(contract.id().name(), call)));
                 } catch (MalformedException e) {
                     throw new IllegalStateException("no keeper can serve " + contract.id() + ": " + e.getMessage(), e);

@@ -13,15 +13,15 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 
 /**
- * Another contract, with faults that a call or query can ask for.
+ * A fault-injecting wrapper around a contract.
  *
- * @param contract answers everything else
- * @param isFaulty whether a fault happens when one is asked for, or the call does nothing
+ * @param contract handles all other calls and queries
+ * @param isFaulty whether a requested fault is triggered; otherwise the call does nothing
  */
 public record FaultyContract(Contract<?> contract, Predicate<Fault> isFaulty) implements Contract<Bytes> {
     private static final String DECODE = "decode ";
 
-    /** What application code may end with. */
+    /** The ways in which application code can fail. */
     public enum Fault {
         ASSERTION,
         MISSING_CLASS,
@@ -34,23 +34,23 @@ public record FaultyContract(Contract<?> contract, Predicate<Fault> isFaulty) im
         /** A checked exception, which is as much an outcome as an unchecked one. */
         CHECKED;
 
-        /** The call or query that ends with it. */
+        /** Returns the call or query that triggers this fault. */
         public Bytes whenExecuted() {
             return Bytes.utf8(name().toLowerCase(Locale.ROOT));
         }
 
-        /** The call that ends with it as soon as it is decoded. */
+        /** Returns the call that triggers this fault during decoding. */
         public Bytes whenDecoded() {
             return Bytes.utf8(DECODE + name().toLowerCase(Locale.ROOT));
         }
 
-        private void happen(StateReader state) {
+        private void trigger(StateReader state) {
             switch (this) {
                 case ASSERTION -> throw new AssertionError("made for the test");
                 case MISSING_CLASS -> throw new NoClassDefFoundError("made/for/the/Test");
                 case MEMORY -> throw new OutOfMemoryError("made for the test");
                 case STACK -> recurse(state, 0);
-                case THROWABLE -> sneak(new Throwable("made for the test"));
+                case THROWABLE -> sneakyThrow(new Throwable("made for the test"));
                 case MUTE ->
                     throw new Error() {
                         private static final long serialVersionUID = 1L;
@@ -60,7 +60,7 @@ public record FaultyContract(Contract<?> contract, Predicate<Fault> isFaulty) im
                             throw new IllegalStateException("made for the test");
                         }
                     };
-                case CHECKED -> sneak(new IOException("made for the test"));
+                case CHECKED -> sneakyThrow(new IOException("made for the test"));
             }
         }
 
@@ -70,7 +70,7 @@ public record FaultyContract(Contract<?> contract, Predicate<Fault> isFaulty) im
         }
 
         @SuppressWarnings("unchecked")
-        private static <T extends Throwable> void sneak(Throwable thrown) throws T {
+        private static <T extends Throwable> void sneakyThrow(Throwable thrown) throws T {
             throw (T) thrown;
         }
     }
@@ -101,7 +101,7 @@ public record FaultyContract(Contract<?> contract, Predicate<Fault> isFaulty) im
 
     @Override
     public Bytes decode(Bytes call) throws ContractRevert {
-        fault(DECODE, call).filter(isFaulty).ifPresent(fault -> fault.happen(key -> Optional.empty()));
+        fault(DECODE, call).filter(isFaulty).ifPresent(fault -> fault.trigger(key -> Optional.empty()));
         if (fault(DECODE, call).or(() -> fault("", call)).isEmpty()) {
             contract.decode(call);
         }
@@ -115,7 +115,7 @@ public record FaultyContract(Contract<?> contract, Predicate<Fault> isFaulty) im
             return execute(contract, call, context);
         }
         context.put(Bytes.utf8("touched"), call);
-        fault.filter(isFaulty).ifPresent(asked -> asked.happen(context));
+        fault.filter(isFaulty).ifPresent(asked -> asked.trigger(context));
         return Bytes.EMPTY;
     }
 
@@ -125,7 +125,7 @@ public record FaultyContract(Contract<?> contract, Predicate<Fault> isFaulty) im
 
     @Override
     public Bytes query(Bytes request, StateReader state) throws ContractRevert {
-        fault("", request).filter(isFaulty).ifPresent(fault -> fault.happen(state));
+        fault("", request).filter(isFaulty).ifPresent(fault -> fault.trigger(state));
         return contract.query(request, state);
     }
 }

@@ -28,13 +28,13 @@ import org.tallystick.proof.Claim;
 import org.tallystick.proof.EpochTransition;
 import org.tallystick.proof.Proof;
 
-/** The headers and epochs of a {@link ForeignLedger}. For one thread. */
+/** The headers and epochs of a {@link ForeignLedger}. Not thread-safe. */
 final class ForeignChain {
     private static final int VALIDATORS = 4;
     private static final MockSigner RECOVERY_KEY = MockSigner.numbered(-1);
 
     private final Hash chainId;
-    private final String branch; // tells the keys and blocks of a fork from the others
+    private final String branch; // distinguishes a fork's keys and blocks
     private final List<BlockHeader> headers = new ArrayList<>();
     private final List<EpochTransition> steps = new ArrayList<>();
     private LedgerConfig config;
@@ -48,7 +48,7 @@ final class ForeignChain {
         add(time, Hash.ZERO, Hash.ZERO);
     }
 
-    /** A copy that goes its own way. */
+    /** Creates a fork of a chain. */
     ForeignChain(ForeignChain original) {
         this.chainId = original.chainId;
         this.branch = original.branch + " forked at " + original.nextHeight();

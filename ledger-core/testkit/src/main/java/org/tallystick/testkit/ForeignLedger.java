@@ -26,22 +26,22 @@ import org.tallystick.proof.Claim;
 import org.tallystick.proof.Proof;
 
 /**
- * Plays another ledger for a {@link ContractBench}: it emits the events that a test asks for, and proves them. The bench
- * verifies the proofs as a node does. Its blocks have the bench's time, and its contracts do not run. For one thread.
+ * Simulates another ledger for a {@link ContractTestHarness}: it emits events on request, and proves them. The harness verifies
+ * the proofs as a node does. Its blocks use the harness's clock, and its contracts do not run. Not thread-safe.
  */
 public final class ForeignLedger {
-    /** For how long the bench trusts it after a block. */
+    /** How long the harness trusts this ledger after a block. */
     public static final Duration TRUSTING_PERIOD = Duration.ofDays(30);
 
-    private final ContractBench bench;
+    private final ContractTestHarness harness;
     private final AccountId relay;
     private final String name;
     private final List<RecordContract> contracts;
     private final ForeignChain chain;
 
     private ForeignLedger(
-            ContractBench bench, AccountId relay, String name, List<RecordContract> contracts, ForeignChain chain) {
-        this.bench = bench;
+            ContractTestHarness harness, AccountId relay, String name, List<RecordContract> contracts, ForeignChain chain) {
+        this.harness = harness;
         this.relay = relay;
         this.name = name;
         this.contracts = contracts;
@@ -49,26 +49,29 @@ public final class ForeignLedger {
     }
 
     /**
-     * Makes a ledger with four validators, and {@linkplain #register registers} it.
+     * Creates a ledger with four validators, and {@linkplain #register registers} it.
      *
-     * @param relay an account that can send on the bench
-     * @param contracts those whose events it can emit
+     * @param relay an account that can send on the harness
+     * @param contracts the contracts whose events it can emit
      */
-    public static ForeignLedger of(ContractBench bench, AccountId relay, String name, RecordContract... contracts)
+    public static ForeignLedger of(ContractTestHarness harness, AccountId relay, String name, RecordContract... contracts)
             throws ContractRevert {
         ForeignLedger ledger =
-                new ForeignLedger(bench, relay, name, List.of(contracts), new ForeignChain(name, bench.now()));
+                new ForeignLedger(harness, relay, name, List.of(contracts), new ForeignChain(name, harness.now()));
         ledger.register();
         return ledger;
     }
 
-    /** Has the bench's governors register its present checkpoint, and proves the schemas. Each of these calls takes a second. */
+    /**
+     * Registers the current checkpoint through the harness's governance, and proves the schemas. Each of these calls takes a
+     * second.
+     */
     public void register() throws ContractRevert {
-        Hash id = bench.call(
+        Hash id = harness.call(
                 relay, new BridgeContract.OfferCheckpoint(checkpoint().toBytes()));
-        bench.decide(new BridgeContract.Register(name, id, bench.now(), TRUSTING_PERIOD));
+        harness.decide(new BridgeContract.Register(name, id, harness.now(), TRUSTING_PERIOD));
         for (RecordContract contract : contracts) {
-            bench.call(relay, proveSchema(contract));
+            harness.call(relay, proveSchema(contract));
         }
     }
 
@@ -76,7 +79,7 @@ public final class ForeignLedger {
     public BridgeContract.ProveSchema proveSchema(RecordContract contract) throws ContractRevert {
         Bytes key = StateKeys.schema(contract.id(), contract.version());
         Bytes schema = Bytes.utf8(contract.codec().schema().toJson());
-        chain.add(bench.now(), Hash.ZERO, KeyProofs.leaf(StateKeys.hash(StateKeys.LEDGER, key), Sha256.hash(schema)));
+        chain.add(harness.now(), Hash.ZERO, KeyProofs.leaf(StateKeys.hash(StateKeys.LEDGER, key), Sha256.hash(schema)));
         Claim held = new Claim.Held(
                 StateKeys.LEDGER, key, Optional.of(schema), new KeyProof(new KeyProof.Found(), List.of()));
         return BridgeContract.ProveSchema.of(
@@ -93,13 +96,13 @@ public final class ForeignLedger {
         return chain.checkpoint();
     }
 
-    /** Emits an event in a new block, and proves it to the bench as that is now. */
+    /** Emits an event in a new block, with a proof for the harness's current state. */
     public <E extends Event> Proven<E> emit(E event) throws ContractRevert {
         return emitTogether(List.of(event)).get(0);
     }
 
     /**
-     * The same for several events of one transaction.
+     * Emits and proves several events of one transaction.
      *
      * @throws IllegalArgumentException when none of its contracts has such an event
      */
@@ -113,7 +116,7 @@ public final class ForeignLedger {
                 0,
                 events.stream().map(this::encode).toList(),
                 Bytes.wrap(new byte[Receipt.SALT_SIZE]));
-        chain.add(bench.now(), ReceiptCodec.leaf(receipt), Hash.ZERO);
+        chain.add(harness.now(), ReceiptCodec.leaf(receipt), Hash.ZERO);
         Bytes proof = prove(height, List.of(new Claim.Ended(receipt, List.of())));
         List<Proven<E>> proven = new ArrayList<>();
         for (E event : events) {
@@ -141,17 +144,17 @@ public final class ForeignLedger {
 
     /** Adds an empty block. */
     public void addBlock() {
-        chain.add(bench.now(), Hash.ZERO, Hash.ZERO);
+        chain.add(harness.now(), Hash.ZERO, Hash.ZERO);
     }
 
-    /** Ends the epoch with a block, and replaces all validators. The bench learns of it from later proofs. */
+    /** Ends the epoch with a block, and replaces all validators. The harness learns of the change from later proofs. */
     public void changeValidators() {
-        chain.endEpoch(bench.now());
+        chain.endEpoch(harness.now());
     }
 
-    /** Has its governor replace all validators by a recovery, which the bench follows only after {@link #register}. */
+    /** Replaces all validators by a recovery, which the harness follows only after {@link #register}. */
     public void recover() {
-        chain.recover(bench.now());
+        chain.recover(harness.now());
     }
 
     /** The proof file of its last block, for a client in an epoch. */
@@ -159,14 +162,14 @@ public final class ForeignLedger {
         return chain.prove(chain.nextHeight() - 1, List.of(), sinceEpoch).toBytes();
     }
 
-    /** A ledger with the same past, whose present validators sign other blocks from now on. */
+    /** Returns a fork with the same history, whose current validators sign different blocks from now on. */
     public ForeignLedger fork() {
-        return new ForeignLedger(bench, relay, name, contracts, new ForeignChain(chain));
+        return new ForeignLedger(harness, relay, name, contracts, new ForeignChain(chain));
     }
 
     private Bytes prove(long height, List<Claim> claims) throws ContractRevert {
         long epoch =
-                bench.query(new BridgeContract.ClientOf(name)).orElseThrow().epoch();
+                harness.query(new BridgeContract.ClientOf(name)).orElseThrow().epoch();
         return chain.prove(height, claims, epoch).toBytes();
     }
 }

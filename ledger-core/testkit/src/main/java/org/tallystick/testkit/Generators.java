@@ -38,8 +38,8 @@ import org.tallystick.model.Validator;
 import org.tallystick.model.ValidatorSet;
 
 /**
- * Makes valid values of the model out of a seed, the edges of their ranges more often than chance would. The same seed
- * and the same calls give the same values. Public keys and signatures are random bytes unless a method says otherwise.
+ * Generates valid model values for property-based tests, biased towards boundary values. The same seed and calls give the same
+ * values. Public keys and signatures are random bytes unless a method says otherwise.
  */
 public final class Generators {
     private static final String LOWER = "abcdefghijklmnopqrstuvwxyz";
@@ -49,12 +49,12 @@ public final class Generators {
 
     private final Random random;
 
-    /** With everything that follows decided by a seed. */
+    /** Creates deterministic generators from a seed. */
     public Generators(long seed) {
         this.random = new Random(seed);
     }
 
-    /** The source of chance, for choices of a test's own. */
+    /** Returns the random source, for a test's own choices. */
     public Random random() {
         return random;
     }
@@ -142,7 +142,7 @@ public final class Generators {
         return PrivateKey.fromSeed(bytes(PrivateKey.SEED_SIZE).toArray());
     }
 
-    /** A public key that nobody has the private key of. */
+    /** A public key with no known private key. */
     public PublicKey publicKey() {
         return new PublicKey(SignatureScheme.ED25519, bytes(SignatureScheme.ED25519.keySize()));
     }
@@ -164,7 +164,7 @@ public final class Generators {
     /** A transaction with signatures that do not verify. */
     public SignedTransaction signedTransaction() {
         TreeSet<PublicKey> keys = new TreeSet<>();
-        for (int i = between(1, SignedTransaction.MAX_WITNESSES); i > 0; i--) {
+        for (int i = between(1, SignedTransaction.MAX_SIGNATURES); i > 0; i--) {
             keys.add(publicKey());
         }
         return new SignedTransaction(
@@ -176,13 +176,13 @@ public final class Generators {
     }
 
     /** A transaction with signatures that verify. */
-    public SignedTransaction trulySignedTransaction() {
+    public SignedTransaction validlySignedTransaction() {
         List<PrivateKey> keys = new ArrayList<>(List.of(privateKey()));
         keys.addAll(list(2, this::privateKey));
         return TransactionCodec.sign(transaction(), keys);
     }
 
-    /** How an execution ended. */
+    /** An execution outcome. */
     public Outcome outcome() {
         return switch (random.nextInt(3)) {
             case 0 -> new Outcome.Succeeded(bytes(between(0, random.nextInt(8) == 0 ? Outcome.MAX_RESULT : 64)));
@@ -196,7 +196,7 @@ public final class Generators {
         };
     }
 
-    /** Something a contract announced. */
+    /** A contract event. */
     public ContractEvent event() {
         int max = random.nextInt(16) == 0 ? ContractEvent.MAX_DATA : 64;
         return new ContractEvent(contract(), word(ContractEvent.MAX_NAME), bytes(between(0, max)));

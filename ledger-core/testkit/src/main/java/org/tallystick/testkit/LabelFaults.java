@@ -9,27 +9,27 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.tallystick.internal.schema.FieldPath;
-import org.tallystick.internal.schema.Sentences;
+import org.tallystick.internal.schema.LabelRenderer;
 import org.tallystick.internal.schema.Units;
 import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.FieldType;
 import org.tallystick.schema.RecordType;
 
-/** Finds the labels of one language that are missing, or that name what does not exist. */
-final class LabelFaults {
+/** Finds missing and orphaned labels in one language. */
+final class LabelChecker {
     /** Currencies and symbols such as {@code km} are the same in every language; longer words are not. */
     private static final Pattern UNIT_IN_WORDS = Pattern.compile("[a-z]{4,}");
 
-    private static final Pattern OF_LIBRARY =
+    private static final Pattern LIBRARY_NAMES =
             Pattern.compile("AmountBelowZero|AmountTooLarge|StatementRejected|Proven\\..*|Cause\\..*");
 
     private final SchemaParts parts;
     private final String language;
     private final Map<String, String> labels;
     private final Set<String> knownPaths = new HashSet<>();
-    private final List<String> faults = new ArrayList<>();
+    private final List<String> problems = new ArrayList<>();
 
-    LabelFaults(ContractSchema schema, SchemaParts parts, String language) {
+    LabelChecker(ContractSchema schema, SchemaParts parts, String language) {
         this.parts = parts;
         this.language = language;
         this.labels = schema.labels().getOrDefault(language, new TreeMap<>());
@@ -39,35 +39,35 @@ final class LabelFaults {
         parts.needSentence.stream()
                 .filter(name -> !labels.containsKey(name))
                 .forEach(name -> add(name + " needs a sentence"));
-        parts.needTitle.forEach(name -> requireWord(wordOf(name)));
+        parts.needTitle.forEach(name -> requireLabel(labelOf(name)));
         parts.queries.forEach(this::checkQuery);
         parts.records.forEach(this::checkRecord);
         for (FieldType.Choice choice : parts.enums) {
-            choice.values().forEach(value -> requireWord(choice.name() + "." + value));
+            choice.values().forEach(value -> requireLabel(choice.name() + "." + value));
         }
         labels.keySet().stream()
                 .filter(path ->
-                        !knownPaths.contains(path) && !OF_LIBRARY.matcher(path).matches())
+                        !knownPaths.contains(path) && !LIBRARY_NAMES.matcher(path).matches())
                 .forEach(path -> add(path + " has a label, but names nothing in the contract"));
-        return faults;
+        return problems;
     }
 
     private void checkQuery(String name) {
-        if (!labels.containsKey(name) && !labels.containsKey(wordOf(name))) {
+        if (!labels.containsKey(name) && !labels.containsKey(labelOf(name))) {
             add(name + " needs a label");
         }
     }
 
     private void checkRecord(RecordType record) {
         String name = SchemaParts.labelled(record);
-        knownPaths.addAll(List.of(name, wordOf(name)));
-        for (String path : Sentences.placeholders(labels.getOrDefault(name, ""))) {
+        knownPaths.addAll(List.of(name, labelOf(name)));
+        for (String path : LabelRenderer.placeholders(labels.getOrDefault(name, ""))) {
             if (!path.equals("sender") && FieldPath.field(record, path).isEmpty()) {
                 add(name + " has no field for {" + path + "}");
             }
         }
         for (RecordType.Field field : record.fields()) {
-            requireWord(field.name(), name + "." + field.name());
+            requireLabel(field.name(), name + "." + field.name());
             field.unit().ifPresent(this::checkUnit);
             if (field.type() == FieldType.Basic.BOOLEAN) {
                 knownPaths.addAll(List.of(field.name() + ".true", field.name() + ".false"));
@@ -81,24 +81,24 @@ final class LabelFaults {
         for (String name : units.stream().map(Units::name).toList()) {
             knownPaths.add(name);
             if (UNIT_IN_WORDS.matcher(name).matches()) {
-                requireWord(name);
+                requireLabel(name);
             }
         }
     }
 
     /** One of the paths must have a label. */
-    private void requireWord(String... paths) {
+    private void requireLabel(String... paths) {
         knownPaths.addAll(List.of(paths));
         if (!language.equals("en") && List.of(paths).stream().noneMatch(labels::containsKey)) {
             add(paths[0] + " needs a word");
         }
     }
 
-    private static String wordOf(String name) {
+    private static String labelOf(String name) {
         return Character.toLowerCase(name.charAt(0)) + name.substring(1);
     }
 
-    private void add(String fault) {
-        faults.add(language + ": " + fault);
+    private void add(String problem) {
+        problems.add(language + ": " + problem);
     }
 }

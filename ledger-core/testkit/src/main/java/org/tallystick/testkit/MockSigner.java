@@ -10,9 +10,8 @@ import org.tallystick.model.PublicKey;
 import org.tallystick.model.SignatureScheme;
 
 /**
- * Signs about a hundred times faster than Ed25519, and not at all securely: anyone can make these signatures. For
- * simulations of thousands of clusters, where signatures only have to tell senders and messages apart. Goes with
- * {@link MockVerifier}; for any thread.
+ * An insecure signer, about a hundred times faster than Ed25519; anyone can forge its signatures. For simulations of thousands
+ * of clusters, where signatures only have to distinguish senders and messages. Use with {@link MockVerifier}. Thread-safe.
  */
 public final class MockSigner implements Signer {
     private static final ThreadLocal<MessageDigest> DIGEST = ThreadLocal.withInitial(Sha256::digest);
@@ -23,12 +22,12 @@ public final class MockSigner implements Signer {
         this.publicKey = publicKey;
     }
 
-    /** Signs for a key at hand, whoever owns it. */
+    /** Returns a signer for any public key. */
     public static MockSigner of(PublicKey publicKey) {
         return new MockSigner(publicKey);
     }
 
-    /** Signs for a key that is derived from a number: one number, one key. */
+    /** Returns a signer whose key is derived deterministically from a number. */
     public static MockSigner numbered(long number) {
         byte[] encoded = Sha256.hash(Bytes.utf8("mock key " + number)).toArray();
         return new MockSigner(new PublicKey(SignatureScheme.ED25519, Bytes.wrap(encoded)));

@@ -7,40 +7,39 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.PublicKey;
 
 /**
- * Accepts what {@link MockSigner} makes, and nothing else. Insecure, as that one is. Each thread remembers what it has
- * lately found good, as all nodes of a simulated cluster ask about the same signatures; what is not remembered, to the
- * last byte of key, message and signature, is worked out.
+ * An insecure verifier that accepts only {@link MockSigner} signatures. Each thread caches recent valid signatures, since all
+ * nodes of a simulated cluster verify the same ones. A cache hit requires identical key, message and signature.
  */
 public final class MockVerifier implements SignatureVerifier {
-    private static final int REMEMBERED = 1 << 10;
+    private static final int CACHE_SIZE = 1 << 10;
 
-    private static final ThreadLocal<SignatureCheck[]> GOOD =
-            ThreadLocal.withInitial(() -> new SignatureCheck[REMEMBERED]);
+    private static final ThreadLocal<SignatureCheck[]> VERIFIED_CACHE =
+            ThreadLocal.withInitial(() -> new SignatureCheck[CACHE_SIZE]);
 
-    /** Makes a verifier; all are alike. */
+    /** Creates a verifier; all instances are equivalent. */
     public MockVerifier() {}
 
     @Override
     public boolean verify(PublicKey key, byte[] message, Bytes signature) {
-        return isGood(new SignatureCheck(key, Bytes.wrap(message), signature));
+        return isValid(new SignatureCheck(key, Bytes.wrap(message), signature));
     }
 
     @Override
     public boolean[] verifyAll(List<SignatureCheck> checks) {
         boolean[] verdicts = new boolean[checks.size()];
         for (int i = 0; i < verdicts.length; i++) {
-            verdicts[i] = isGood(checks.get(i));
+            verdicts[i] = isValid(checks.get(i));
         }
         return verdicts;
     }
 
-    private static boolean isGood(SignatureCheck check) {
+    private static boolean isValid(SignatureCheck check) {
         if (check.signature().size() != check.key().scheme().signatureSize()) {
             return false;
         }
-        SignatureCheck[] good = GOOD.get();
+        SignatureCheck[] good = VERIFIED_CACHE.get();
         int place = (check.signature().get(0) & 0xFF) << 8 | (check.signature().get(1) & 0xFF);
-        SignatureCheck known = good[place % REMEMBERED];
+        SignatureCheck known = good[place % CACHE_SIZE];
         if (known != null
                 && known.signature().equals(check.signature())
                 && known.message().equals(check.message())
@@ -50,7 +49,7 @@ public final class MockVerifier implements SignatureVerifier {
         byte[] right = MockSigner.signature(check.key(), check.message().toArray());
         boolean isRight = check.signature().equals(Bytes.wrap(right));
         if (isRight) {
-            good[place % REMEMBERED] = check;
+            good[place % CACHE_SIZE] = check;
         }
         return isRight;
     }

@@ -8,7 +8,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 
 /**
- * A contract that takes any bytes as a call, and answers no queries.
+ * A contract that accepts any bytes as a call, and supports no queries.
  *
  * @param execution gives the result of a call
  */

@@ -15,9 +15,9 @@ import org.tallystick.internal.schema.SchemaEvolution;
 import org.tallystick.schema.ContractSchema;
 
 /**
- * Keeps the schema of each version of a contract as a file beside the tests, such as {@code guestbook-1.json}, and compares.
- * Labels may change at any time. For everything else a change needs a new version, in which records that exist stay as they
- * are, but for values that an enum gets at its end and records that a sealed interface gets.
+ * Checks schema compatibility against a golden file for each contract version, such as {@code guestbook-1.json}. Labels may
+ * change at any time. Any other change needs a new version, in which existing records are unchanged, except for values appended
+ * to an enum and records added to a sealed interface.
  */
 public final class ReleasedSchemas {
     private ReleasedSchemas() {}

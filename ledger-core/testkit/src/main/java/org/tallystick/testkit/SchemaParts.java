@@ -8,9 +8,9 @@ import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.FieldType;
 import org.tallystick.schema.RecordType;
 
-/** What a contract declares, without the records that the library adds to it and has its own words for. */
+/** A contract's declarations, excluding the records that the library adds and labels itself. */
 final class SchemaParts {
-    private static final Set<String> OF_LIBRARY =
+    private static final Set<String> LIBRARY_NAMES =
             Set.of("AmountBelowZero", "AmountTooLarge", "StatementRejected", "Attachment", "TransactionSignature");
 
     final Set<RecordType> records = new LinkedHashSet<>();
@@ -19,7 +19,7 @@ final class SchemaParts {
     final Set<String> needTitle = new HashSet<>();
     final Set<String> queries = new HashSet<>();
 
-    /** The tables, calls and queries whose value or answer is an amount outside a record. */
+    /** The tables, calls and queries whose value or result is an amount outside a record. */
     final Set<String> bareAmounts = new HashSet<>();
 
     SchemaParts(ContractSchema schema) {
@@ -63,7 +63,7 @@ final class SchemaParts {
     }
 
     private void visit(RecordType record, Set<String> need) {
-        if (!OF_LIBRARY.contains(labelled(record))) {
+        if (!LIBRARY_NAMES.contains(labelled(record))) {
             need.add(labelled(record));
             visit(record);
         }
@@ -90,7 +90,7 @@ final class SchemaParts {
                     statements.options().forEach(statement -> visit(statement, needSentence));
                 }
             }
-        } else if (!OF_LIBRARY.contains(labelled(record)) && records.add(record)) {
+        } else if (!LIBRARY_NAMES.contains(labelled(record)) && records.add(record)) {
             record.fields().forEach(field -> visit(field.type()));
         }
     }

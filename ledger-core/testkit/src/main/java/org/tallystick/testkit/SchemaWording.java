@@ -8,14 +8,14 @@ import org.tallystick.contract.RecordContract;
 import org.tallystick.schema.ContractSchema;
 
 /**
- * Checks that people can read all of a contract in their language: {@code SchemaWording.check(new Voucher(), "en", "nl")}.
+ * Checks that a contract is fully localised: {@code SchemaWording.check(new Voucher(), "en", "nl")}.
  *
  * <ul>
  *   <li>Every call, event, reason and statement has a sentence, and every query a label.
  *   <li>Every call, event, table, field, value of an enum, record of a sealed interface, personal record and unit has a
- *       word. In English its name counts as one.
+ *       label. In English its name counts as one.
  *   <li>Every placeholder names a field, and every label something that the contract has.
- *   <li>Every amount has a unit. An amount that is no field, such as an answer, takes the unit that all fields share.
+ *   <li>Every amount has a unit. An amount that is not a field, such as a result, takes the unit that all fields share.
  * </ul>
  */
 public final class SchemaWording {
@@ -25,7 +25,7 @@ public final class SchemaWording {
      * Checks a contract.
      *
      * @param languages two letters each
-     * @throws AssertionError with a line for each fault
+     * @throws AssertionError with one line per problem
      */
     public static void check(RecordContract contract, String... languages) {
         check(contract, Set.of(), languages);
@@ -39,9 +39,9 @@ public final class SchemaWording {
     public static void check(RecordContract contract, Set<String> withoutUnit, String... languages) {
         ContractSchema schema = contract.codec().schema();
         SchemaParts parts = new SchemaParts(schema);
-        SortedSet<String> faults = new TreeSet<>(new UnitFaults(parts, withoutUnit).find());
+        SortedSet<String> faults = new TreeSet<>(new UnitChecker(parts, withoutUnit).find());
         for (String language : List.of(languages)) {
-            faults.addAll(new LabelFaults(schema, parts, language).find());
+            faults.addAll(new LabelChecker(schema, parts, language).find());
         }
         if (!faults.isEmpty()) {
             throw new AssertionError("people cannot read all of " + contract.id() + ":\n" + String.join("\n", faults));

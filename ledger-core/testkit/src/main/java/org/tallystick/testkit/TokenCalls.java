@@ -7,7 +7,7 @@ import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
-/** The call bytes of token transactions, for those who build transactions themselves. */
+/** Encodes token calls, for tests that build their own transactions. */
 public final class TokenCalls {
     private static final ContractCodec RECORDS = new TokenContract().codec();
 

@@ -11,32 +11,32 @@ import org.tallystick.schema.FieldType;
 import org.tallystick.schema.RecordType;
 
 /** Finds the amounts that a reader would see without a unit. */
-record UnitFaults(SchemaParts parts, Set<String> excused) {
+record UnitChecker(SchemaParts parts, Set<String> exempt) {
     List<String> find() {
-        List<String> faults = new ArrayList<>();
+        List<String> problems = new ArrayList<>();
         Set<String> unitsOfAmounts = new HashSet<>();
         for (RecordType record : parts.records) {
             for (RecordType.Field field : record.fields()) {
                 String path = SchemaParts.labelled(record) + "." + field.name();
                 if (SchemaParts.content(field.type()) == FieldType.Basic.AMOUNT) {
                     field.unit().ifPresent(unitsOfAmounts::add);
-                    if (field.unit().isEmpty() && !excused.contains(path)) {
-                        faults.add(path + " needs a @Unit");
+                    if (field.unit().isEmpty() && !exempt.contains(path)) {
+                        problems.add(path + " needs a @Unit");
                     }
                 }
                 field.unit()
                         .flatMap(Units::dependent)
                         .filter(unit -> !fits(unit, record))
-                        .ifPresent(unit -> faults.add(
+                        .ifPresent(unit -> problems.add(
                                 "the unit of " + path + " must name each value of an enum at " + unit.path()));
             }
         }
         boolean haveOneUnit = unitsOfAmounts.size() == 1
                 && Units.dependent(unitsOfAmounts.iterator().next()).isEmpty();
         parts.bareAmounts.stream()
-                .filter(name -> !haveOneUnit && !excused.contains(name))
-                .forEach(name -> faults.add(name + " has an amount without a unit; put it into a record"));
-        return faults;
+                .filter(name -> !haveOneUnit && !exempt.contains(name))
+                .forEach(name -> problems.add(name + " has an amount without a unit; put it into a record"));
+        return problems;
     }
 
     private static boolean fits(Units.Dependent unit, RecordType record) {

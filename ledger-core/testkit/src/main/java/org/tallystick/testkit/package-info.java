@@ -1,2 +1,2 @@
-/** What tests of this project and of its plug-ins share; each package below holds one kind of helper. */
+/** Test support for this project and its plug-ins. Each subpackage holds one kind of utility. */
 package org.tallystick.testkit;

@@ -22,26 +22,26 @@ import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
-/** Several calls in one transaction, and calls that are due, on the bench. */
-class BenchBatchTest {
-    private final ContractBench bench = new ContractBench(new TokenContract());
-    private final AccountId alice = bench.account("alice");
+/** Tests batches and scheduled calls in the test harness. */
+class HarnessBatchTest {
+    private final ContractTestHarness harness = new ContractTestHarness(new TokenContract());
+    private final AccountId alice = harness.account("alice");
 
     @Test
-    void severalCallsHaveTypedAnswersAndARevertHasItsPlace() throws ContractRevert {
+    void aBatchHasTypedResultsAndARevertHasItsIndex() throws ContractRevert {
         Issue euros = new Issue("EUR", alice, Amount.of(5));
-        Hash asset = bench.callAll(alice, new Issue("USD", alice, Amount.of(1)), euros)
+        Hash asset = harness.callAll(alice, new Issue("USD", alice, Amount.of(1)), euros)
                 .of(euros);
-        Transfer three = new Transfer(asset, bench.account("bob"), Amount.of(3), Bytes.EMPTY);
+        Transfer three = new Transfer(asset, harness.account("bob"), Amount.of(3), Bytes.EMPTY);
 
-        ContractRevert revert = catchThrowableOfType(ContractRevert.class, () -> bench.callAll(alice, three, three));
+        ContractRevert revert = catchThrowableOfType(ContractRevert.class, () -> harness.callAll(alice, three, three));
 
         assertThat(revert.call()).hasValue(1);
         assertThat(revert.reason()).containsInstanceOf(AmountBelowZero.class);
-        assertThat(bench.query(new BalanceOf(asset, alice))).isEqualTo(Amount.of(5));
+        assertThat(harness.query(new BalanceOf(asset, alice))).isEqualTo(Amount.of(5));
     }
 
-    /** Rings once, years after the bench begins. */
+    /** Rings once, years after the harness's start time. */
     public static final class Alarm extends RecordContract {
         static final Instant TIME = Instant.ofEpochSecond(2_000_000_000);
 
@@ -65,7 +65,7 @@ class BenchBatchTest {
 
     @Test
     void dueCallsAreMadeOnALedgerWithMembersToo() throws ContractRevert {
-        ContractBench closed = new ContractBench(new Alarm());
+        ContractTestHarness closed = new ContractTestHarness(new Alarm());
         closed.admit(closed.account("alice"), "town");
         closed.advanceTo(Alarm.TIME.minusMillis(1));
         assertThat(closed.runDue()).isZero();
@@ -78,12 +78,12 @@ class BenchBatchTest {
 
     @Test
     void theTimeBeginsWhereTheGuideSaysAndDoesNotGoBack() {
-        assertThat(bench.now()).isEqualTo("2023-11-14T22:13:21Z");
-        assertThatThrownBy(() -> bench.advanceTo(Instant.EPOCH)).hasMessageContaining("cannot go back");
+        assertThat(harness.now()).isEqualTo("2023-11-14T22:13:21Z");
+        assertThatThrownBy(() -> harness.advanceTo(Instant.EPOCH)).hasMessageContaining("cannot go back");
     }
 
     @Test
-    void withoutAQueryForKeepersTheBenchSaysWhatToDeclare() {
-        assertThatThrownBy(bench::runDue).hasMessageContaining("record Due(Instant now)");
+    void withoutADueQueryTheHarnessReportsWhatToDeclare() {
+        assertThatThrownBy(harness::runDue).hasMessageContaining("record Due(Instant now)");
     }
 }

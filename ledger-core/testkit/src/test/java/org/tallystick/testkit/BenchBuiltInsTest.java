@@ -31,15 +31,15 @@ import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
-/** Roles, organisations, governors and attachments on the bench. */
-class BenchBuiltInsTest {
+/** Tests roles, organisations, governors and attachments in the test harness. */
+class HarnessBuiltInsTest {
     public static final class Desk extends RecordContract {
         @Personal("benefits")
         public record Bill(String child, Blob scan) {}
 
         public record Claim(Attachment<Bill> bill) implements Call<Hash> {}
 
-        /** Answers with the sender's organisation. */
+        /** Returns the sender's organisation. */
         public record Assess(boolean isComplete) implements Call<String> {}
 
         public record Assessed() implements Event {}
@@ -58,9 +58,9 @@ class BenchBuiltInsTest {
         }
     }
 
-    private final ContractBench bench = new ContractBench(new Desk());
-    private final AccountId alice = bench.account("alice");
-    private final AccountId bob = bench.account("bob");
+    private final ContractTestHarness harness = new ContractTestHarness(new Desk());
+    private final AccountId alice = harness.account("alice");
+    private final AccountId bob = harness.account("bob");
 
     private static Attachment<Desk.Bill> bill() {
         return Attachment.of(new Desk.Bill("Saartje", Blob.of(Bytes.utf8("scan"))));
@@ -72,22 +72,22 @@ class BenchBuiltInsTest {
 
     @Test
     void anAccountGetsARoleAndAnOrganisationInNoTime() throws ContractRevert {
-        assertThat(revertOf(() -> bench.call(alice, new Desk.Assess(true))).reason())
+        assertThat(revertOf(() -> harness.call(alice, new Desk.Assess(true))).reason())
                 .containsInstanceOf(MissingRole.class);
-        Instant before = bench.now();
-        bench.grant(bench.admit(alice, "town"), "clerk", "town");
+        Instant before = harness.now();
+        harness.grant(harness.admit(alice, "town"), "clerk", "town");
 
-        assertThat(bench.now()).isEqualTo(before);
-        assertThat(bench.call(alice, new Desk.Assess(true))).isEqualTo("town");
-        assertThat(bench.events()).containsExactly(new Desk.Assessed());
+        assertThat(harness.now()).isEqualTo(before);
+        assertThat(harness.call(alice, new Desk.Assess(true))).isEqualTo("town");
+        assertThat(harness.events()).containsExactly(new Desk.Assessed());
         assertThatIllegalStateException()
-                .isThrownBy(() -> bench.call(bob, new Desk.Assess(true)))
+                .isThrownBy(() -> harness.call(bob, new Desk.Assess(true)))
                 .withMessageContaining("NotAdmitted");
     }
 
     @Test
     void theMembersContractRunsWithItsGatekeepersAndTheGovernors() throws ContractRevert {
-        ContractBench closed = new ContractBench(new MembersContract());
+        ContractTestHarness closed = new ContractTestHarness(new MembersContract());
         AccountId gatekeeper = closed.grant(closed.admit(closed.account("keeper"), "town"), "gatekeeper", "town");
         closed.call(gatekeeper, new MembersContract.AdmitAccount("town", bob));
         assertThat(closed.query(new MembersContract.OrganisationOf(bob))).contains("town");
@@ -101,43 +101,43 @@ class BenchBuiltInsTest {
 
     @Test
     void severalCallsSucceedOrRevertTogether() throws ContractRevert {
-        bench.grant(alice, "clerk", "town");
-        assertThat(bench.callAll(alice, new Desk.Claim(bill()), new Desk.Assess(true))
+        harness.grant(alice, "clerk", "town");
+        assertThat(harness.callAll(alice, new Desk.Claim(bill()), new Desk.Assess(true))
                         .get(1))
                 .isEqualTo("none");
 
-        ContractRevert revert = revertOf(() -> bench.callAll(alice, new Desk.Assess(true), new Desk.Assess(false)));
+        ContractRevert revert = revertOf(() -> harness.callAll(alice, new Desk.Assess(true), new Desk.Assess(false)));
         assertThat(revert.reason()).contains(new Desk.Incomplete());
         assertThat(revert.call()).hasValue(1);
     }
 
     @Test
     void anAttachmentIsReadByThoseWhoMayUntilItIsErased() throws ContractRevert {
-        Hash id = bench.call(alice, new Desk.Claim(bill()));
-        assertThat(bench.nextHeight()).isEqualTo(2);
-        assertThat(bench.read(id, alice, "").as(Desk.Bill.class).child()).isEqualTo("Saartje");
-        assertThat(revertOf(() -> bench.read(id, bob, "audit")).reason()).contains(new MayNotRead("audit"));
+        Hash id = harness.call(alice, new Desk.Claim(bill()));
+        assertThat(harness.nextHeight()).isEqualTo(2);
+        assertThat(harness.read(id, alice, "").as(Desk.Bill.class).child()).isEqualTo("Saartje");
+        assertThat(revertOf(() -> harness.read(id, bob, "audit")).reason()).contains(new MayNotRead("audit"));
 
-        bench.grant(bob, "auditor", ContractBench.ORGANISATION);
-        ReadGrant grant = new ReadGrant("auditor", "audit", bench.now().plusSeconds(60));
-        bench.decide(new AllowReading(new DataClass(ContractBench.ORGANISATION, "benefits"), grant));
-        assertThat(bench.read(id, bob, "audit").disclose("child").isOf(id)).isTrue();
+        harness.grant(bob, "auditor", ContractTestHarness.ORGANISATION);
+        ReadGrant grant = new ReadGrant("auditor", "audit", harness.now().plusSeconds(60));
+        harness.decide(new AllowReading(new DataClass(ContractTestHarness.ORGANISATION, "benefits"), grant));
+        assertThat(harness.read(id, bob, "audit").disclose("child").isOf(id)).isTrue();
 
-        bench.decide(new Erase(List.of(id)));
-        assertThat(revertOf(() -> bench.read(id, alice, "")).reason()).contains(new AlreadyErased(1));
+        harness.decide(new Erase(List.of(id)));
+        assertThat(revertOf(() -> harness.read(id, alice, "")).reason()).contains(new AlreadyErased(1));
     }
 
     @Test
     void anyOrganisationCanBeResponsibleBeforeAndAfterTheLedgerIsClosed() throws ContractRevert {
-        bench.decide(new SetClass(new DataClass("school", "benefits"), 1, 0, bench.holders("school")));
-        Hash first = bench.call(alice, new Desk.Claim(bill().keptFor("school")));
-        bench.admit(alice, "town");
-        bench.call(alice, new Desk.Claim(bill().keptFor("school").replacing(first)));
-        Hash own = bench.call(alice, new Desk.Claim(bill()));
+        harness.decide(new SetClass(new DataClass("school", "benefits"), 1, 0, harness.custodians("school")));
+        Hash first = harness.call(alice, new Desk.Claim(bill().keptFor("school")));
+        harness.admit(alice, "town");
+        harness.call(alice, new Desk.Claim(bill().keptFor("school").replacing(first)));
+        Hash own = harness.call(alice, new Desk.Claim(bill()));
 
-        bench.advance(Duration.ofDays(2));
-        assertThat(revertOf(() -> bench.read(first, alice, "")).reason()).containsInstanceOf(MayNotRead.class);
-        assertThat(bench.read(own, alice, "").entry().terms().dataClass().organisation())
+        harness.advance(Duration.ofDays(2));
+        assertThat(revertOf(() -> harness.read(first, alice, "")).reason()).containsInstanceOf(MayNotRead.class);
+        assertThat(harness.read(own, alice, "").entry().terms().dataClass().organisation())
                 .isEqualTo("town");
     }
 }

@@ -20,11 +20,11 @@ import org.tallystick.model.MaxBytes;
 import org.tallystick.model.Outcome;
 
 /** Checked and loaded code can use the group, and cannot use it without paying. */
-class BenchGroupTest {
+class HarnessGroupTest {
     private static final Group GROUP = Group.unmetered();
 
-    private final ContractBench bench = new ContractBench(new Schnorr());
-    private final AccountId sender = bench.account("sender");
+    private final ContractTestHarness harness = new ContractTestHarness(new Schnorr());
+    private final AccountId sender = harness.account("sender");
 
     /** Verifies proofs of knowledge of a discrete logarithm. */
     public static final class Schnorr extends RecordContract {
@@ -107,8 +107,8 @@ class BenchGroupTest {
     }
 
     @Test
-    void theBrakeCountsTheWorkOfAComparison() {
-        ContractBench comparing = new ContractBench(new Comparer());
+    void theExecutionLimiterMetersComparisons() {
+        ContractTestHarness comparing = new ContractTestHarness(new Comparer());
         for (int way = 0; way < 3; way++) {
             Comparer.Compare compare = new Comparer.Compare(way);
             assertThatThrownBy(() -> comparing.call(comparing.account("way " + compare.way()), compare))
@@ -124,32 +124,32 @@ class BenchGroupTest {
         Scalar challenge = Schnorr.challengeOf(GROUP, key, GROUP.multiply(GROUP.generator(), nonce));
         Scalar response = GROUP.subtract(nonce, GROUP.multiply(secret, challenge));
 
-        assertThat(bench.call(sender, new Schnorr.Prove(GROUP.encode(key), challenge.toBytes(), response.toBytes())))
+        assertThat(harness.call(sender, new Schnorr.Prove(GROUP.encode(key), challenge.toBytes(), response.toBytes())))
                 .isTrue();
-        assertThat(bench.call(sender, new Schnorr.Prove(GROUP.encode(key), challenge.toBytes(), nonce.toBytes())))
+        assertThat(harness.call(sender, new Schnorr.Prove(GROUP.encode(key), challenge.toBytes(), nonce.toBytes())))
                 .isFalse();
     }
 
     @Test
     void theReceiptHasThePrices() throws ContractRevert {
-        bench.call(sender, new Schnorr.Inspect(Bytes.EMPTY, 0));
-        long without = bench.receipt().resourcesUsed();
-        bench.call(sender, new Schnorr.Inspect(Bytes.EMPTY, 7));
+        harness.call(sender, new Schnorr.Inspect(Bytes.EMPTY, 0));
+        long without = harness.receipt().resourcesUsed();
+        harness.call(sender, new Schnorr.Inspect(Bytes.EMPTY, 7));
 
-        assertThat(bench.receipt().resourcesUsed() - without).isEqualTo(7L * Group.DECODE_UNITS);
+        assertThat(harness.receipt().resourcesUsed() - without).isEqualTo(7L * Group.DECODE_UNITS);
     }
 
     @Test
     void theLimitEndsACallThatCatchesIt() {
-        assertThatThrownBy(() -> bench.call(sender, new Schnorr.Inspect(Bytes.EMPTY, Integer.MAX_VALUE)));
+        assertThatThrownBy(() -> harness.call(sender, new Schnorr.Inspect(Bytes.EMPTY, Integer.MAX_VALUE)));
 
-        assertThat(bench.receipt().outcome()).isEqualTo(new Outcome.Failed(Outcome.Cause.OUT_OF_RESOURCES));
+        assertThat(harness.receipt().outcome()).isEqualTo(new Outcome.Failed(Outcome.Cause.OUT_OF_RESOURCES));
     }
 
     @Test
     void codeThatWouldComputeWithoutPayingIsRefused() {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> new ContractBench(new FreeRider()))
+                .isThrownBy(() -> new ContractTestHarness(new FreeRider()))
                 .withMessageContainingAll("unmetered", ".metered", "context.group()", "Element", "Scalar", "hashCode");
     }
 }

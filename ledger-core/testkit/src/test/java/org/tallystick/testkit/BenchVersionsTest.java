@@ -23,8 +23,8 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractCode;
 import org.tallystick.model.Hash;
 
-/** One version after another on the bench. */
-class BenchVersionsTest {
+/** Tests contract upgrades in the test harness. */
+class HarnessVersionsTest {
     private static final AccountId SENDER = new AccountId(Hash.ZERO);
 
     /** Its settings stand for an edit of the class: each version counts in steps of its number. */
@@ -94,14 +94,14 @@ class BenchVersionsTest {
     @Test
     void aReleasedJarRunsWithTheSettingsThatTheTestNames(@TempDir Path directory) throws IOException, ContractRevert {
         Path jar = releasedJar(directory);
-        ContractBench bench = new ContractBench(version(100));
+        ContractTestHarness harness = new ContractTestHarness(version(100));
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> bench.startFrom(jar, Map.of("Conter", "{}")))
+                .isThrownBy(() -> harness.startFrom(jar, Map.of("Conter", "{}")))
                 .withMessageContaining("settings for [Conter]");
 
-        bench.startFrom(jar, Map.of("Counter", "{\"version\": 7}"));
+        harness.startFrom(jar, Map.of("Counter", "{\"version\": 7}"));
 
-        assertThat(bench.call(SENDER, new Counter.Count())).isEqualTo(7);
+        assertThat(harness.call(SENDER, new Counter.Count())).isEqualTo(7);
     }
 
     @Test
@@ -109,28 +109,28 @@ class BenchVersionsTest {
             throws IOException, ContractRevert {
         Path jar = releasedJar(directory);
         ContractCode second = CodePackager.of(version(10));
-        ContractBench bench = new ContractBench(version(100)).startFrom(jar);
-        assertThat(bench.call(SENDER, new Counter.Count())).isEqualTo(1);
-        bench.upgrade(second);
-        assertThat(bench.call(SENDER, new Counter.Count())).isEqualTo(11);
-        bench.upgrade(version(100));
-        assertThat(bench.call(SENDER, new Counter.Count())).isEqualTo(111);
+        ContractTestHarness harness = new ContractTestHarness(version(100)).startFrom(jar);
+        assertThat(harness.call(SENDER, new Counter.Count())).isEqualTo(1);
+        harness.upgrade(second);
+        assertThat(harness.call(SENDER, new Counter.Count())).isEqualTo(11);
+        harness.upgrade(version(100));
+        assertThat(harness.call(SENDER, new Counter.Count())).isEqualTo(111);
 
-        assertThatIllegalStateException().isThrownBy(() -> bench.startFrom(second));
+        assertThatIllegalStateException().isThrownBy(() -> harness.startFrom(second));
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> bench.upgrade(version(100)))
+                .isThrownBy(() -> harness.upgrade(version(100)))
                 .withMessageContaining("not above 100");
     }
 
     @Test
     void aVersionIsHeldAgainstAllEarlierOnes() {
-        ContractBench bench = new ContractBench(version(1));
-        bench.upgrade(new Silent());
+        ContractTestHarness harness = new ContractTestHarness(version(1));
+        harness.upgrade(new Silent());
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> bench.upgrade(new Swapped()))
+                .isThrownBy(() -> harness.upgrade(new Swapped()))
                 .withMessageContaining("Counted");
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> new ContractBench(new Swapped()).startFrom(CodePackager.of(version(1))))
+                .isThrownBy(() -> new ContractTestHarness(new Swapped()).startFrom(CodePackager.of(version(1))))
                 .withMessageContaining("Counted");
     }
 }

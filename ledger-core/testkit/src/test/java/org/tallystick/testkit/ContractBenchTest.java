@@ -21,8 +21,8 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
 
-/** What fails on the ledger fails on the bench. */
-class ContractBenchTest {
+/** Code that fails on a ledger also fails in the test harness. */
+class ContractTestHarnessTest {
     private static final AccountId SENDER = new AccountId(Hash.ZERO);
 
     /** Does what its call names. */
@@ -99,7 +99,7 @@ class ContractBenchTest {
         }
     }
 
-    private final ContractBench bench = new ContractBench(new Careless());
+    private final ContractTestHarness harness = new ContractTestHarness(new Careless());
 
     @ParameterizedTest
     @CsvSource(
@@ -110,49 +110,49 @@ class ContractBenchTest {
                 "bad reason|EXCEPTION",
                 "many events|at most 64 events",
                 "many writes|OUT_OF_RESOURCES",
-                "loop|steps (ContractBenchTest.java:",
-                "recursion|calls (ContractBenchTest.java:",
-                "memory|bytes (ContractBenchTest.java:"
+                "loop|steps (ContractTestHarnessTest.java:",
+                "recursion|calls (ContractTestHarnessTest.java:",
+                "memory|bytes (ContractTestHarnessTest.java:"
             })
     void whatTheLedgerDoesNotBearFailsWithItsReason(String call, String reason) {
         assertThatIllegalStateException()
-                .isThrownBy(() -> bench.call(SENDER, Bytes.utf8(call)))
+                .isThrownBy(() -> harness.call(SENDER, Bytes.utf8(call)))
                 .withMessageContaining(reason);
-        assertThat(bench.state()).isEmpty();
+        assertThat(harness.state()).isEmpty();
     }
 
     @Test
     void aQueryThatLoopsIsStopped() {
         assertThatIllegalStateException()
-                .isThrownBy(() -> bench.query(Bytes.EMPTY))
-                .withMessageContaining("steps (ContractBenchTest.java:");
+                .isThrownBy(() -> harness.query(Bytes.EMPTY))
+                .withMessageContaining("steps (ContractTestHarnessTest.java:");
     }
 
     @Test
     void anExceptionOfTheContractComesWithItsStackTrace() {
         assertThatIllegalStateException()
-                .isThrownBy(() -> bench.call(SENDER, Bytes.EMPTY))
+                .isThrownBy(() -> harness.call(SENDER, Bytes.EMPTY))
                 .havingCause()
                 .isInstanceOf(ArithmeticException.class)
                 .satisfies(cause ->
-                        assertThat(cause.getStackTrace()[0].toString()).contains("divide(ContractBenchTest.java:"));
+                        assertThat(cause.getStackTrace()[0].toString()).contains("divide(ContractTestHarnessTest.java:"));
     }
 
     @Test
     void codeThatANodeWouldRefuseIsRefusedWithItsLine() {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> new ContractBench(new Timed()))
-                .withMessageContainingAll("ContractBenchTest.java:", "nanoTime");
+                .isThrownBy(() -> new ContractTestHarness(new Timed()))
+                .withMessageContainingAll("ContractTestHarnessTest.java:", "nanoTime");
     }
 
     @Test
     void codeIsLoadedOnceAndItsOwnClassesRunBesideIt() {
         Careless own = new Careless();
-        BenchContracts contracts = new BenchContracts(List.of(own), true);
+        HarnessContracts contracts = new HarnessContracts(List.of(own), true);
         Optional<Contract<?>> loaded = contracts.running().find(own.id());
 
         assertThat(loaded.flatMap(LoadedCode::codeOf)).isPresent();
-        assertThat(new BenchContracts(List.of(new Careless()), true).running().find(own.id()))
+        assertThat(new HarnessContracts(List.of(new Careless()), true).running().find(own.id()))
                 .containsSame(loaded.orElseThrow());
         assertThat(contracts.twins().flatMap(twins -> twins.find(own.id()))).containsSame(own);
     }

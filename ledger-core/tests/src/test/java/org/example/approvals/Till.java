@@ -19,7 +19,7 @@ import org.tallystick.model.MaxBytes;
 
 /** A contract that only an office may pay from, and that tells who has ordered it. */
 public final class Till extends RecordContract {
-    /** Answers with the total. Reverts for a negative amount, after it has written and announced. */
+    /** Returns the total. Reverts for a negative amount, after writing state and emitting an event. */
     public record Pay(long cents) implements Call<Long> {}
 
     /** Needs neither role nor approval. */

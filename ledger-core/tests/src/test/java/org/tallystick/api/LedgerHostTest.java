@@ -23,7 +23,7 @@ import org.tallystick.testkit.node.SequencerEngine;
 import org.tallystick.testkit.store.InMemoryStorage;
 
 class LedgerHostTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final long MEMORY = 64 << 20;
     private static final Identity IDENTITY = Identity.of(key(1), Optional.of(key(2)));
 
@@ -57,10 +57,10 @@ class LedgerHostTest {
         AccountClient account = ledger.account(key(3));
         assertThat(account.call(new TokenContract.Issue("EUR", account.id(), Amount.of(1)))
                         .thenAccept(CallResult::resultOrThrow))
-                .succeedsWithin(PATIENCE);
+                .succeedsWithin(TIMEOUT);
     }
 
-    private static double figure(Ledger ledger, String name) {
+    private static double metric(Ledger ledger, String name) {
         return ledger.operations().metrics().series().stream()
                 .filter(series -> series.family().equals("tallystick_tenant_" + name))
                 .findFirst()
@@ -78,8 +78,8 @@ class LedgerHostTest {
         first.close();
 
         assertWorks(second);
-        assertThat(figure(second, "memory_limit_bytes")).isEqualTo(MEMORY);
-        await().atMost(PATIENCE).until(() -> figure(second, "processor_seconds_total") > 0);
+        assertThat(metric(second, "memory_limit_bytes")).isEqualTo(MEMORY);
+        await().atMost(TIMEOUT).until(() -> metric(second, "processor_seconds_total") > 0);
     }
 
     @Test
@@ -96,7 +96,7 @@ class LedgerHostTest {
         };
         assertThatThrownBy(tenant("failing").service(failing)::open).hasMessage("made for the test");
 
-        assertThat(figure(other, "memory_limit_bytes")).isEqualTo(MEMORY);
+        assertThat(metric(other, "memory_limit_bytes")).isEqualTo(MEMORY);
         assertWorks(other);
     }
 

@@ -25,11 +25,11 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.Receipt;
 import org.tallystick.proof.Claim;
 import org.tallystick.proof.Proof;
-import org.tallystick.testkit.ContractBench;
+import org.tallystick.testkit.ContractTestHarness;
 import org.tallystick.testkit.ForeignLedger;
 import org.tallystick.testkit.SchemaWording;
 
-class AcceptanceRulesTest extends BridgeBench {
+class AcceptanceRulesTest extends BridgeFixture {
     /** Another contract with the outbox's event. */
     static final class Imitation extends RecordContract {
         record Sent(Hash destination, long number) implements Event {}
@@ -49,8 +49,8 @@ class AcceptanceRulesTest extends BridgeBench {
     }
 
     private long keep(Proven<?> letter, long number, String emitter) throws ContractRevert {
-        Archive.Copy.Sent copy = new Archive.Copy.Sent(ContractBench.CHAIN, number);
-        return bench.call(
+        Archive.Copy.Sent copy = new Archive.Copy.Sent(ContractTestHarness.CHAIN, number);
+        return harness.call(
                 relay, new Archive.Keep(new Proven<>(letter.ledger(), copy, letter.index(), letter.proof()), emitter));
     }
 
@@ -59,13 +59,13 @@ class AcceptanceRulesTest extends BridgeBench {
         Proven<Outbox.Sent> letter = delft.emit(letter(7));
 
         receive(letter);
-        assertThat(bench.receipt().events()).extracting(ContractEvent::name).containsExactly("Received");
+        assertThat(harness.receipt().events()).extracting(ContractEvent::name).containsExactly("Received");
         assertThat(keep(letter, 7, "outbox")).isEqualTo(7);
 
         assertReverts(new AlreadyAccepted(), () -> receive(letter));
         assertReverts(new AlreadyAccepted(), () -> keep(letter, 7, "outbox"));
-        assertThat(bench.query(new Letterbox.CountOf(7))).isOne();
-        assertThat(bench.query(new Letterbox.Sender())).contains(delft.chainId());
+        assertThat(harness.query(new Letterbox.CountOf(7))).isOne();
+        assertThat(harness.query(new Letterbox.Sender())).contains(delft.chainId());
     }
 
     @Test
@@ -91,7 +91,7 @@ class AcceptanceRulesTest extends BridgeBench {
                     new Proven<>("delft", letter(7), index, letters.get(0).proof());
             assertRejected(Fault.OTHER_CLAIM, () -> receive(outside));
         }
-        assertThat(bench.query(new Letterbox.CountOf(7))).isEqualTo(2);
+        assertThat(harness.query(new Letterbox.CountOf(7))).isEqualTo(2);
     }
 
     @Test
@@ -99,18 +99,18 @@ class AcceptanceRulesTest extends BridgeBench {
         Proven<Outbox.Sent> letter = delft.emit(letter(-1));
         assertReverts(new Letterbox.Unwelcome(), () -> receive(letter));
         Hash form = BridgeContract.formOf(letter.eventType());
-        bench.call(relay, new BridgeContract.Accept("delft", "outbox", form, letter.eventData(), 0, letter.proof()));
+        harness.call(relay, new BridgeContract.Accept("delft", "outbox", form, letter.eventData(), 0, letter.proof()));
 
-        bench.call(relay, new Letterbox.Relent());
+        harness.call(relay, new Letterbox.Relent());
         receive(letter);
 
-        assertThat(bench.query(new Letterbox.CountOf(-1))).isOne();
+        assertThat(harness.query(new Letterbox.CountOf(-1))).isOne();
     }
 
     @Test
     void theEventMustBeTheReceiptsOwn() throws Exception {
         Bytes ofSeven = delft.emit(letter(7)).proof();
-        Bytes ofDraft = delft.emit(new Outbox.Drafted(ContractBench.CHAIN, 8)).proof();
+        Bytes ofDraft = delft.emit(new Outbox.Drafted(ContractTestHarness.CHAIN, 8)).proof();
 
         assertRejected(Fault.OTHER_CLAIM, () -> receive(new Proven<>("delft", letter(8), 0, ofSeven)));
         assertRejected(Fault.OTHER_CLAIM, () -> receive(new Proven<>("delft", letter(8), 0, ofDraft)));
@@ -118,9 +118,9 @@ class AcceptanceRulesTest extends BridgeBench {
 
     @Test
     void theEventOfAnotherContractOrLedgerDoesNotCount() throws Exception {
-        ForeignLedger gouda = ForeignLedger.of(bench, relay, "gouda", new Outbox(), new Imitation());
+        ForeignLedger gouda = ForeignLedger.of(harness, relay, "gouda", new Outbox(), new Imitation());
         Proven<Outbox.Sent> ofGouda = gouda.emit(letter(7));
-        Proven<?> imitated = gouda.emit(new Imitation.Sent(ContractBench.CHAIN, 7));
+        Proven<?> imitated = gouda.emit(new Imitation.Sent(ContractTestHarness.CHAIN, 7));
 
         assertReverts(new BridgeContract.OtherOrigin(), () -> receive(ofGouda));
         assertRejected(Fault.OTHER_LEDGER, () -> receive(new Proven<>("delft", letter(7), 0, ofGouda.proof())));
@@ -140,8 +140,8 @@ class AcceptanceRulesTest extends BridgeBench {
 
     @Test
     void theSameBytesInAnotherFormDoNotCount() throws Exception {
-        ForeignLedger gouda = ForeignLedger.of(bench, relay, "gouda", new OtherOutbox());
-        Proven<?> refund = gouda.emit(new OtherOutbox.Sent(ContractBench.CHAIN, 7));
+        ForeignLedger gouda = ForeignLedger.of(harness, relay, "gouda", new OtherOutbox());
+        Proven<?> refund = gouda.emit(new OtherOutbox.Sent(ContractTestHarness.CHAIN, 7));
 
         assertReverts(new UnknownForm("gouda", "outbox"), () -> keep(refund, 7, "outbox"));
     }
@@ -150,18 +150,18 @@ class AcceptanceRulesTest extends BridgeBench {
     void aSchemaCountsOnlyForItsOwnContractVersionAndRegistration() throws Exception {
         ProveSchema schema = delft.fork().proveSchema(new Imitation());
         assertRejected(
-                Fault.OTHER_CLAIM, () -> bench.call(relay, new ProveSchema("delft", "outbox", 2, schema.parts())));
+                Fault.OTHER_CLAIM, () -> harness.call(relay, new ProveSchema("delft", "outbox", 2, schema.parts())));
         assertRejected(
-                Fault.OTHER_CLAIM, () -> bench.call(relay, new ProveSchema("delft", "imitation", 2, schema.parts())));
-        assertRejected(Fault.OTHER_CLAIM, () -> bench.call(relay, new ProveSchema("delft", "No", -1, schema.parts())));
+                Fault.OTHER_CLAIM, () -> harness.call(relay, new ProveSchema("delft", "imitation", 2, schema.parts())));
+        assertRejected(Fault.OTHER_CLAIM, () -> harness.call(relay, new ProveSchema("delft", "No", -1, schema.parts())));
         Hash form =
                 BridgeContract.formOf(new Imitation().codec().schema().events().get(0));
         BridgeContract.HasForm hasForm = new BridgeContract.HasForm("delft", "imitation", form);
 
-        bench.call(relay, schema);
-        assertThat(bench.query(hasForm)).isTrue();
+        harness.call(relay, schema);
+        assertThat(harness.query(hasForm)).isTrue();
         delft.register();
-        assertThat(bench.query(hasForm)).isFalse();
+        assertThat(harness.query(hasForm)).isFalse();
     }
 
     @Test
@@ -185,7 +185,7 @@ class AcceptanceRulesTest extends BridgeBench {
         Proof schema = Proof.read(delft.proveSchema(new Imitation()).parts().get(0));
         Bytes forged = file(schema, unsigned, schema.claims().get(0));
         assertRejected(
-                Fault.INVALID, () -> bench.call(relay, ProveSchema.of("delft", new Imitation().id(), 1, forged)));
+                Fault.INVALID, () -> harness.call(relay, ProveSchema.of("delft", new Imitation().id(), 1, forged)));
     }
 
     @Test
@@ -206,24 +206,24 @@ class AcceptanceRulesTest extends BridgeBench {
     @Test
     void everySignatureIsCharged() throws Exception {
         receive(delft.emit(letter(1)));
-        long withOneCertificate = bench.receipt().resourcesUsed();
+        long withOneCertificate = harness.receipt().resourcesUsed();
         delft.changeValidators();
         receive(delft.emit(letter(2)));
 
         assertThat(withOneCertificate).isBetween(4 * 500L, 3_000L);
-        assertThat(bench.receipt().resourcesUsed()).isGreaterThan(withOneCertificate + 4 * 500);
+        assertThat(harness.receipt().resourcesUsed()).isGreaterThan(withOneCertificate + 4 * 500);
     }
 
     @Test
     void theStopButtonOfTheBridgeStopsEveryContractsAccept() throws Exception {
         Proven<Outbox.Sent> letter = delft.emit(letter(7));
         AccessContract.Veto veto = new AccessContract.Veto("bridge", "");
-        bench.decide(new AccessContract.Stop(
-                veto, new AccessContract.Halt("", "fork", bench.now().plus(Duration.ofDays(1)))));
+        harness.decide(new AccessContract.Stop(
+                veto, new AccessContract.Halt("", "fork", harness.now().plus(Duration.ofDays(1)))));
 
         assertThatThrownBy(() -> receive(letter)).hasFieldOrPropertyWithValue("code", "Stopped");
         assertThatThrownBy(() -> update(delft)).hasFieldOrPropertyWithValue("code", "Stopped");
-        bench.decide(new AccessContract.Resume(veto));
+        harness.decide(new AccessContract.Resume(veto));
         receive(letter);
     }
 

@@ -15,22 +15,22 @@ import org.tallystick.contract.Proven;
 import org.tallystick.contract.Reason;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
-import org.tallystick.testkit.ContractBench;
+import org.tallystick.testkit.ContractTestHarness;
 import org.tallystick.testkit.ForeignLedger;
 
 /** A ledger with an inbox, loaded from its class files, that follows the ledger {@code delft}. */
-abstract class BridgeBench {
-    final ContractBench bench = new ContractBench(new Letterbox(), new Archive());
-    final AccountId relay = bench.account("relay");
+abstract class BridgeFixture {
+    final ContractTestHarness harness = new ContractTestHarness(new Letterbox(), new Archive());
+    final AccountId relay = harness.account("relay");
     ForeignLedger delft;
 
     @BeforeEach
     void registerDelft() throws ContractRevert {
-        delft = ForeignLedger.of(bench, relay, "delft", new Outbox());
+        delft = ForeignLedger.of(harness, relay, "delft", new Outbox());
     }
 
     static Outbox.Sent letter(long number) {
-        return new Outbox.Sent(ContractBench.CHAIN, number);
+        return new Outbox.Sent(ContractTestHarness.CHAIN, number);
     }
 
     static Proven<Outbox.Sent> withProof(Proven<Outbox.Sent> letter, Bytes proof) {
@@ -38,15 +38,15 @@ abstract class BridgeBench {
     }
 
     void receive(Proven<Outbox.Sent> letter) throws ContractRevert {
-        bench.call(relay, new Letterbox.Receive(letter));
+        harness.call(relay, new Letterbox.Receive(letter));
     }
 
     void update(ForeignLedger from) throws ContractRevert {
-        bench.call(relay, new BridgeContract.Update("delft", from.proveLastBlock(client().epoch())));
+        harness.call(relay, new BridgeContract.Update("delft", from.proveLastBlock(client().epoch())));
     }
 
     Client client() throws ContractRevert {
-        return bench.query(new BridgeContract.ClientOf("delft")).orElseThrow();
+        return harness.query(new BridgeContract.ClientOf("delft")).orElseThrow();
     }
 
     static void assertReverts(Reason reason, ThrowingCallable call) {

@@ -24,14 +24,14 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.proof.Proof;
-import org.tallystick.testkit.ContractBench;
+import org.tallystick.testkit.ContractTestHarness;
 import org.tallystick.testkit.ForeignLedger;
 
-class ClientRulesTest extends BridgeBench {
+class ClientRulesTest extends BridgeFixture {
     private static final Duration MOST_OF_THE_PERIOD = ForeignLedger.TRUSTING_PERIOD.minusDays(1);
 
     private void report(long epoch, Bytes... proofs) throws ContractRevert {
-        bench.call(relay, new ReportFork("delft", epoch, List.of(proofs)));
+        harness.call(relay, new ReportFork("delft", epoch, List.of(proofs)));
     }
 
     @Test
@@ -43,7 +43,7 @@ class ClientRulesTest extends BridgeBench {
         delft.addBlock();
         update(delft);
 
-        assertThat(bench.events()).containsExactly(new BridgeContract.Updated("delft", 2));
+        assertThat(harness.events()).containsExactly(new BridgeContract.Updated("delft", 2));
         assertRejected(Fault.OTHER_EPOCH, () -> receive(retired.emit(letter(2))));
         assertRejected(Fault.OTHER_EPOCH, () -> receive(old));
         receive(delft.proveAgain(old));
@@ -54,7 +54,7 @@ class ClientRulesTest extends BridgeBench {
         Proven<Outbox.Sent> old = delft.emit(letter(1));
         ForeignLedger retired = delft.fork();
         Proven<Outbox.Sent> backdated = retired.emit(letter(2));
-        bench.skip(1);
+        harness.skip(1);
         delft.addBlock();
         delft.changeValidators();
         update(delft);
@@ -67,12 +67,12 @@ class ClientRulesTest extends BridgeBench {
 
     @Test
     void everyProofRenewsTheTrustFromItsBlocksTime() throws Exception {
-        bench.advance(MOST_OF_THE_PERIOD);
-        Instant emitted = bench.now();
+        harness.advance(MOST_OF_THE_PERIOD);
+        Instant emitted = harness.now();
         Proven<Outbox.Sent> older = delft.emit(letter(1));
-        bench.skip(60);
+        harness.skip(60);
         Proven<Outbox.Sent> newer = delft.emit(letter(2));
-        bench.skip(60);
+        harness.skip(60);
 
         receive(newer);
         receive(older);
@@ -83,7 +83,7 @@ class ClientRulesTest extends BridgeBench {
     @Test
     void anExpiredClientAcceptsNothingUntilTheGovernorsRegisterAgain() throws Exception {
         Instant end = client().trustedUntil();
-        bench.advanceTo(end);
+        harness.advanceTo(end);
         Proven<Outbox.Sent> letter = delft.emit(letter(1));
 
         assertReverts(new BridgeContract.ClientExpired("delft", end), () -> receive(letter));
@@ -105,7 +105,7 @@ class ClientRulesTest extends BridgeBench {
 
     @Test
     void aBlockFromTheFutureIsRejected() throws Exception {
-        ContractBench ahead = new ContractBench();
+        ContractTestHarness ahead = new ContractTestHarness();
         ahead.advance(Duration.ofHours(1));
         ForeignLedger sameKeys = ForeignLedger.of(ahead, ahead.account("relay"), "delft");
         sameKeys.addBlock();
@@ -121,7 +121,7 @@ class ClientRulesTest extends BridgeBench {
 
         report(0, real.proof(), forged.proof());
 
-        assertThat(bench.events()).containsExactly(new BridgeContract.Frozen("delft", true));
+        assertThat(harness.events()).containsExactly(new BridgeContract.Frozen("delft", true));
         assertReverts(new ClientFrozen("delft"), () -> receive(real));
         assertReverts(new ClientFrozen("delft"), () -> update(delft));
     }
@@ -154,27 +154,27 @@ class ClientRulesTest extends BridgeBench {
 
     @Test
     void aRegistrationThatWasProposedBeforeAForkDoesNotEndTheFreeze() throws Exception {
-        Hash checkpoint = bench.call(
+        Hash checkpoint = harness.call(
                 relay, new BridgeContract.OfferCheckpoint(delft.checkpoint().toBytes()));
         BridgeContract.Register register =
-                new BridgeContract.Register("delft", checkpoint, bench.now(), Duration.ofDays(1));
-        AccountId governor = bench.query(new GovernanceContract.Status())
+                new BridgeContract.Register("delft", checkpoint, harness.now(), Duration.ofDays(1));
+        AccountId governor = harness.query(new GovernanceContract.Status())
                 .governance()
                 .governors()
                 .get(0)
                 .account();
         List<EncodedCall> calls = List.of(EncodedCall.of(new BridgeContract().codec(), register));
-        Proposal waiting = Proposal.of(0, bench.now().plusSeconds(600), calls).from(bench.nextHeight() + 1);
-        Hash id = bench.call(governor, new GovernanceContract.Propose(waiting));
+        Proposal waiting = Proposal.of(0, harness.now().plusSeconds(600), calls).from(harness.nextHeight() + 1);
+        Hash id = harness.call(governor, new GovernanceContract.Propose(waiting));
         ForeignLedger fork = delft.fork();
         report(0, delft.emit(letter(1)).proof(), fork.emit(letter(2)).proof());
 
-        assertThatThrownBy(() -> bench.call(relay, new GovernanceContract.Execute(governor, id)))
+        assertThatThrownBy(() -> harness.call(relay, new GovernanceContract.Execute(governor, id)))
                 .isInstanceOfSatisfying(
                         ContractRevert.class,
                         revert -> assertThat(revert.code()).isEqualTo("overtaken"));
 
-        bench.decide(register);
+        harness.decide(register);
         assertThat(client().frozen()).isFalse();
     }
 
@@ -202,15 +202,15 @@ class ClientRulesTest extends BridgeBench {
         for (int i = 0; i < 3; i++) {
             delft.addBlock();
             update(delft);
-            bench.advance(MOST_OF_THE_PERIOD);
+            harness.advance(MOST_OF_THE_PERIOD);
         }
 
         assertRejected(Fault.OTHER_EPOCH, () -> report(0, retired.proveLastBlock(0)));
         delft.changeValidators();
         delft.addBlock();
         update(delft);
-        assertThat(bench.query(new EpochOf("delft", 0))).isEmpty();
-        assertThat(bench.query(new EpochOf("delft", 1))).isPresent();
+        assertThat(harness.query(new EpochOf("delft", 0))).isEmpty();
+        assertThat(harness.query(new EpochOf("delft", 1))).isPresent();
     }
 
     @Test

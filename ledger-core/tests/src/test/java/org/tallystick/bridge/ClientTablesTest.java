@@ -1,7 +1,7 @@
 package org.tallystick.bridge;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.tallystick.bridge.BridgeBench.assertReverts;
+import static org.tallystick.bridge.BridgeFixture.assertReverts;
 
 import java.lang.reflect.Proxy;
 import java.time.Duration;

@@ -27,8 +27,8 @@ import org.tallystick.schema.FieldType;
 import org.tallystick.schema.RecordType;
 import org.tallystick.testkit.MockSigner;
 
-/** The validators of a source can prove any schema. A short one can stand for much, since its types use one another. */
-class HostileSchemaTest extends BridgeBench {
+/** A source's validators can prove any schema. A short one can expand enormously, since its types reference one another. */
+class HostileSchemaTest extends BridgeFixture {
     private static final ContractId BOMB = new ContractId("bomb");
 
     @Test
@@ -36,16 +36,16 @@ class HostileSchemaTest extends BridgeBench {
         RecordType leaf = record("Leaf", 1, FieldType.Basic.HASH, Optional.of("x".repeat(50_000)));
         ProveSchema call = proven(record("Root", 32, record("Branch", 32, leaf)));
 
-        assertThatThrownBy(() -> bench.call(relay, call)).hasMessageContaining("RESOURCE");
+        assertThatThrownBy(() -> harness.call(relay, call)).hasMessageContaining("RESOURCE");
     }
 
     @Test
     void aTypeIsPaidForWhereverItIsUsed() throws Exception {
         RecordType leaf = record("Leaf", 20, FieldType.Basic.HASH);
 
-        bench.call(relay, proven(record("Root", 20, record("Branch", 20, leaf))));
+        harness.call(relay, proven(record("Root", 20, record("Branch", 20, leaf))));
 
-        assertThat(bench.receipt().resourcesUsed()).isGreaterThan(20 * 8_000);
+        assertThat(harness.receipt().resourcesUsed()).isGreaterThan(20 * 8_000);
     }
 
     private static RecordType record(String name, int fields, FieldType type) {

@@ -23,7 +23,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.proof.Proof;
 
 /** What a relay can put into the files that it hands to the bridge. */
-class ProofChecksTest extends BridgeBench {
+class ProofChecksTest extends BridgeFixture {
     private static final Hash CONFIG = Hash.fromHex("11".repeat(32));
 
     private static BlockMark mark(long height, int variant, long seconds, boolean endsEpoch) {
@@ -62,7 +62,7 @@ class ProofChecksTest extends BridgeBench {
             Bytes shorter = file.slice(0, index);
             assertRejected(Fault.UNREADABLE, () -> ProofChecks.read(shorter));
             Update update = new Update("delft", flipped(file, index));
-            assertThatThrownBy(() -> bench.call(relay, update))
+            assertThatThrownBy(() -> harness.call(relay, update))
                     .as("byte %d", index)
                     .isInstanceOf(ContractRevert.class);
         }

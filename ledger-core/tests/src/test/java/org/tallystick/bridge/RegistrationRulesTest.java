@@ -14,24 +14,24 @@ import org.tallystick.contract.ContractRevert;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.proof.Checkpoint;
-import org.tallystick.testkit.ContractBench;
+import org.tallystick.testkit.ContractTestHarness;
 
-class RegistrationRulesTest extends BridgeBench {
+class RegistrationRulesTest extends BridgeFixture {
     private static final Duration DAY = Duration.ofDays(1);
 
     private Hash offer(Checkpoint checkpoint) throws ContractRevert {
-        return bench.call(relay, new OfferCheckpoint(checkpoint.toBytes()));
+        return harness.call(relay, new OfferCheckpoint(checkpoint.toBytes()));
     }
 
     @Test
     void onlyTheGovernorsBeginAndEndTrust() throws Exception {
-        Register register = new Register("delft", offer(delft.checkpoint()), bench.now(), DAY);
-        assertReverts(new BridgeContract.NotGovernors(), () -> bench.call(relay, register));
-        assertReverts(new BridgeContract.NotGovernors(), () -> bench.call(relay, new Freeze("delft")));
+        Register register = new Register("delft", offer(delft.checkpoint()), harness.now(), DAY);
+        assertReverts(new BridgeContract.NotGovernors(), () -> harness.call(relay, register));
+        assertReverts(new BridgeContract.NotGovernors(), () -> harness.call(relay, new Freeze("delft")));
 
-        bench.decide(new Freeze("delft"));
+        harness.decide(new Freeze("delft"));
         assertReverts(new BridgeContract.ClientFrozen("delft"), () -> receive(delft.emit(letter(1))));
-        bench.decide(register);
+        harness.decide(register);
 
         assertThat(client().frozen()).isFalse();
         assertThat(client().trustedUntil()).isEqualTo(register.asOf().plus(DAY));
@@ -43,22 +43,22 @@ class RegistrationRulesTest extends BridgeBench {
 
         assertReverts(
                 new BridgeContract.RegisteredAs("delft"),
-                () -> bench.decide(new Register("alias", id, bench.now(), DAY)));
+                () -> harness.decide(new Register("alias", id, harness.now(), DAY)));
     }
 
     @Test
     void aCheckpointMustBeOfferedReadableAndOfAnotherLedger() {
         Checkpoint own = new Checkpoint(
-                ContractBench.CHAIN, 0, Hash.ZERO, delft.checkpoint().config());
+                ContractTestHarness.CHAIN, 0, Hash.ZERO, delft.checkpoint().config());
 
         assertReverts(new BadCheckpoint(), () -> offer(own));
-        assertReverts(new BadCheckpoint(), () -> bench.call(relay, new OfferCheckpoint(Bytes.utf8("trust me"))));
-        assertReverts(new BadCheckpoint(), () -> bench.decide(new Register("delft", Hash.ZERO, bench.now(), DAY)));
+        assertReverts(new BadCheckpoint(), () -> harness.call(relay, new OfferCheckpoint(Bytes.utf8("trust me"))));
+        assertReverts(new BadCheckpoint(), () -> harness.decide(new Register("delft", Hash.ZERO, harness.now(), DAY)));
     }
 
     @Test
     void anEngineWithoutLightClientsFollowsNoLedger() {
-        ContractBench plain = new ContractBench(new BridgeContract());
+        ContractTestHarness plain = new ContractTestHarness(new BridgeContract());
 
         assertReverts(
                 new BadCheckpoint(),
@@ -68,7 +68,7 @@ class RegistrationRulesTest extends BridgeBench {
     @Test
     void theTrustingPeriodIsRunningAndBounded() throws Exception {
         Hash id = offer(delft.checkpoint());
-        Instant now = bench.now();
+        Instant now = harness.now();
 
         assertBadPeriod(new Register("delft", id, now, Duration.ZERO));
         assertBadPeriod(new Register("delft", id, now, Duration.ofDays(367)));
@@ -78,17 +78,17 @@ class RegistrationRulesTest extends BridgeBench {
 
     @Test
     void theGovernorsCannotExtendThePeriodOfALedgerWithStake() throws Exception {
-        Instant since = bench.now().minusSeconds(3_600);
+        Instant since = harness.now().minusSeconds(3_600);
         Hash id = offer(delft.checkpoint().trustedFor(since, DAY));
         Hash expired = offer(delft.checkpoint().trustedFor(since.minus(DAY), DAY));
 
-        assertBadPeriod(new Register("delft", id, bench.now(), DAY.plus(DAY)));
-        assertBadPeriod(new Register("delft", expired, bench.now(), DAY));
-        bench.decide(new Register("delft", id, bench.now(), DAY));
+        assertBadPeriod(new Register("delft", id, harness.now(), DAY.plus(DAY)));
+        assertBadPeriod(new Register("delft", expired, harness.now(), DAY));
+        harness.decide(new Register("delft", id, harness.now(), DAY));
         assertThat(client().trustedUntil()).isEqualTo(since.plus(DAY));
     }
 
     private void assertBadPeriod(Register register) {
-        assertReverts(new BadTrustingPeriod(), () -> bench.decide(register));
+        assertReverts(new BadTrustingPeriod(), () -> harness.decide(register));
     }
 }

@@ -53,7 +53,7 @@ import org.tallystick.model.ValidatorSet;
 import org.tallystick.schema.FieldType;
 import org.tallystick.schema.RecordType;
 import org.tallystick.schema.RecordValue;
-import org.tallystick.testkit.ContractBench;
+import org.tallystick.testkit.ContractTestHarness;
 import org.tallystick.testkit.TokenCalls;
 
 /**
@@ -110,18 +110,18 @@ class GoldenFormatsTest {
                 "token.query.balance",
                 new TokenContract().codec().encode(new TokenContract.BalanceOf(asset, accountB)));
 
-        ContractBench bench = new ContractBench(new TokenContract());
-        bench.call(accountA, TokenCalls.issue("EUR", accountB, 1000));
-        ContractEvent issued = bench.receipt().events().get(0);
-        List<Bytes> keys = List.copyOf(bench.state().keySet());
-        bench.call(accountB, TokenCalls.transfer(asset, accountA, 250));
-        ContractEvent moved = bench.receipt().events().get(0);
+        ContractTestHarness harness = new ContractTestHarness(new TokenContract());
+        harness.call(accountA, TokenCalls.issue("EUR", accountB, 1000));
+        ContractEvent issued = harness.receipt().events().get(0);
+        List<Bytes> keys = List.copyOf(harness.state().keySet());
+        harness.call(accountB, TokenCalls.transfer(asset, accountA, 250));
+        ContractEvent moved = harness.receipt().events().get(0);
         actual.put("token.event." + issued.name(), issued.data());
         actual.put("token.event." + moved.name(), moved.data());
         actual.put("token.state.balance.key", keys.get(0));
-        actual.put("token.state.balance.value", bench.state().get(keys.get(0)));
+        actual.put("token.state.balance.value", harness.state().get(keys.get(0)));
         actual.put("token.state.asset.key", keys.get(1));
-        actual.put("token.state.asset.value", bench.state().get(keys.get(1)));
+        actual.put("token.state.asset.value", harness.state().get(keys.get(1)));
     }
 
     private void transaction() {

@@ -76,12 +76,12 @@ class TransactionCodecTest {
         }
         SignedTransaction signed = TransactionCodec.sign(body, keys);
         byte[] message = TransactionCodec.signingMessage(body.chainId(), TransactionCodec.id(body));
-        assertThat(signed.witnesses())
+        assertThat(signed.signatures())
                 .hasSize(5)
                 .allSatisfy(
-                        witness -> assertThat(new Ed25519Verifier().verify(witness.key(), message, witness.signature()))
+                        txSignature -> assertThat(new Ed25519Verifier().verify(txSignature.key(), message, txSignature.signature()))
                                 .isTrue());
-        assertThat(signed.witnesses().stream().map(TransactionSignature::key)).isSorted();
+        assertThat(signed.signatures().stream().map(TransactionSignature::key)).isSorted();
     }
 
     @Test
@@ -104,7 +104,7 @@ class TransactionCodecTest {
         assertRefused(with(bytes, CONTRACT_AT, 'A'), "a contract id is a lower-case letter");
         assertRefused(with(bytes, CONTRACT_AT, 0xFF), "contract is not UTF-8");
         assertRefused(with(bytes, bytes.length - 97, 9), "unknown signature scheme 9");
-        assertRefused(swapWitnesses(bytes), "signatures must ascend by key");
+        assertRefused(swapSignatures(bytes), "signatures must ascend by key");
         assertRefused(Arrays.copyOf(bytes, bytes.length + 2), "followed by 2 bytes that do not belong to it");
         assertRefused(Arrays.copyOf(bytes, bytes.length - 1), "needs 64 bytes, but only 63 are left");
         assertRefused(new byte[0], "transaction version needs 1 bytes");
@@ -116,7 +116,7 @@ class TransactionCodecTest {
                 TransactionCodec::encode,
                 bytes -> EncodedTransaction.decode(bytes).transaction());
         Transaction.Builder body = Transaction.builder(make.hash(), make.account())
-                .place(1, 2)
+                .laneAndSequence(1, 2)
                 .validUntil(Instant.ofEpochMilli(3))
                 .call(make.contract(), make.bytes(4));
         List<PrivateKey> keys = List.of(make.privateKey());
@@ -156,7 +156,7 @@ class TransactionCodecTest {
         return copy;
     }
 
-    private static byte[] swapWitnesses(byte[] bytes) {
+    private static byte[] swapSignatures(byte[] bytes) {
         byte[] copy = bytes.clone();
         System.arraycopy(bytes, bytes.length - 97, copy, bytes.length - 194, 97);
         System.arraycopy(bytes, bytes.length - 194, copy, bytes.length - 97, 97);

@@ -16,24 +16,24 @@ import org.tallystick.model.Governor;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.Validator;
-import org.tallystick.testkit.ContractBench;
+import org.tallystick.testkit.ContractTestHarness;
 import org.tallystick.testkit.MockSigner;
 
 /**
- * The base of tests of built-in contracts: a {@link ContractBench} with one governor, whose proposals run at once.
+ * The base of tests of built-in contracts: a {@link ContractTestHarness} with one governor, whose proposals run at once.
  * Keys and accounts are derived from names, so a test can name the same one anywhere.
  */
-public abstract class GovernedBench {
+public abstract class GovernedHarnessFixture {
     private static final String GOVERNOR = "council";
 
-    protected final ContractBench bench;
+    protected final ContractTestHarness harness;
     protected final Genesis genesis;
 
     /** Runs the governance contract and some others on a genesis. */
-    protected GovernedBench(Genesis.Builder founding, RecordContract... others) {
+    protected GovernedHarnessFixture(Genesis.Builder founding, RecordContract... others) {
         this.genesis = founding.build();
-        this.bench = new ContractBench(genesis, others);
-        bench.account(GOVERNOR); // so that the bench signs for it
+        this.harness = new ContractTestHarness(genesis, others);
+        harness.account(GOVERNOR); // so that the harness signs for it
     }
 
     /** Begins a genesis. A validator's node key has its name, and its voting key that name followed by " votes". */
@@ -56,7 +56,7 @@ public abstract class GovernedBench {
     }
 
     protected final AccountId account(String name) {
-        return bench.account(name);
+        return harness.account(name);
     }
 
     /**
@@ -65,7 +65,7 @@ public abstract class GovernedBench {
      * @throws ContractRevert with the reason of the call that reverts
      */
     protected final void decide(Call<?>... calls) throws ContractRevert {
-        bench.decide(calls);
+        harness.decide(calls);
     }
 
     /** The call that grants a role without a limit of time or amount. */
@@ -75,7 +75,7 @@ public abstract class GovernedBench {
 
     /** Sends the step of an order that has waited, and expects it to fail because of a later act. */
     protected final void assertOvertaken(AccountId runner, ApprovalsContract.Run step) throws ContractRevert {
-        assertThat(bench.call(runner, step).failure().map(ApprovalsContract.StepFailure::code))
+        assertThat(harness.call(runner, step).failure().map(ApprovalsContract.StepFailure::code))
                 .contains("overtaken");
     }
 
@@ -88,11 +88,11 @@ public abstract class GovernedBench {
     }
 
     protected final void assertReverts(Reason expected, AccountId sender, Call<?> call) {
-        assertReverts(expected, () -> bench.call(sender, call));
+        assertReverts(expected, () -> harness.call(sender, call));
     }
 
     protected final void assertReverts(Class<? extends Reason> expected, AccountId sender, Call<?> call) {
-        assertReverts(expected, () -> bench.call(sender, call));
+        assertReverts(expected, () -> harness.call(sender, call));
     }
 
     private static Reason reasonOf(ThrowingCallable call) {

@@ -29,7 +29,7 @@ class Ed25519BatchTest {
     }
 
     @Test
-    void oneBadSignatureIsFoundAtEveryPlace() {
+    void oneBadSignatureIsDetectedAtEveryIndex() {
         for (int size : new int[] {1, 2, 3, 4, 5, 7, 8, 16, 33, 64, 65}) {
             List<SignatureCheck> checks = checks(size, size);
             Ed25519Verifier verifier = new Ed25519Verifier(random);

@@ -185,7 +185,7 @@ class KeyFileTest {
     }
 
     @Test
-    void whoeverCreatesItFirstDecidesTheKey() throws Exception {
+    void theFirstCreatorDeterminesTheKey() throws Exception {
         Path file = directory.resolve("account.p12");
         ExecutorService executor = Executors.newFixedThreadPool(4);
         try {

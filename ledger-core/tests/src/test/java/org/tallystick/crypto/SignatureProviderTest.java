@@ -77,7 +77,7 @@ class SignatureProviderTest {
         PrivateKey neighbour = IntStream.range(1, 100_000)
                 .mapToObj(seed ->
                         PrivateKey.fromSeed(ByteBuffer.allocate(32).putInt(seed).array()))
-                .filter(key -> NativeVerifier.placeOf(key.publicKey()) == NativeVerifier.placeOf(signer.publicKey()))
+                .filter(key -> NativeVerifier.slotOf(key.publicKey()) == NativeVerifier.slotOf(signer.publicKey()))
                 .findFirst()
                 .orElseThrow();
 

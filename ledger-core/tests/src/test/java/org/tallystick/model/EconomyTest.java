@@ -18,7 +18,7 @@ import org.tallystick.internal.codec.GenesisJson;
 import org.tallystick.model.Economy.FeeTerms;
 import org.tallystick.model.Economy.FirstBalance;
 import org.tallystick.testkit.CanonicalForm;
-import org.tallystick.testkit.ContractBench;
+import org.tallystick.testkit.ContractTestHarness;
 import org.tallystick.testkit.MockSigner;
 
 class EconomyTest {
@@ -63,7 +63,7 @@ class EconomyTest {
     }
 
     @Test
-    void theSupplyFitsAnAmountAndNoAccountStandsTwice() {
+    void theSupplyFitsAnAmountAndNoAccountAppearsTwice() {
         assertThatThrownBy(() -> Economy.of("TLY", Map.of(A, Amount.UNLIMITED, B, Amount.of(1))))
                 .hasMessageContaining("add up to more");
         FirstBalance balance = new FirstBalance(A, Amount.of(1));
@@ -85,11 +85,11 @@ class EconomyTest {
 
     @Test
     void theFirstStateHoldsTheBalancesAndTheSupply() throws ContractRevert {
-        ContractBench bench = new ContractBench(founding().economy(ECONOMY).build());
+        ContractTestHarness harness = new ContractTestHarness(founding().economy(ECONOMY).build());
         Hash asset = FeesContract.asset(ECONOMY);
 
-        assertThat(bench.query(new TokenContract.BalanceOf(asset, B))).isEqualTo(Amount.of(7));
-        assertThat(bench.query(new TokenContract.AssetOf(asset)))
+        assertThat(harness.query(new TokenContract.BalanceOf(asset, B))).isEqualTo(Amount.of(7));
+        assertThat(harness.query(new TokenContract.AssetOf(asset)))
                 .contains(new TokenContract.Asset(FeesContract.ACCOUNT, "TLY", Amount.UNLIMITED));
     }
 }

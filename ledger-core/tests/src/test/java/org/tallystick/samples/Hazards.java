@@ -15,7 +15,7 @@ import org.tallystick.contract.StateMap;
 import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
 
-/** A contract that passes the check, and would never end or fill the host's memory without the brake. */
+/** A contract that passes verification, but would loop forever or exhaust memory without the execution limiter. */
 @SuppressWarnings({"Finally", "finally", "InfiniteRecursion", "ModifiedButNotUsed", "CollectionIncompatibleType"})
 public final class Hazards extends RecordContract {
     /** What goes wrong. */

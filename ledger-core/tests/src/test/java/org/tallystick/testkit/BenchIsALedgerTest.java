@@ -23,13 +23,13 @@ import org.tallystick.model.SignedTransaction;
 import org.tallystick.model.Transaction;
 import org.tallystick.testkit.node.SoloLedger;
 
-/** The bench and a real node with one validator come to the same receipts and states, and reject the same transactions. */
-class BenchIsALedgerTest {
+/** The test harness and a real single-validator node produce the same receipts and states, and reject the same transactions. */
+class HarnessParityTest {
     private static final int CALLS = 400;
 
     private final Notes notes = new Notes();
     private final SoloLedger solo = new SoloLedger().contract(notes);
-    private final ContractBench bench = NativeBench.of(solo.genesis(), new TokenContract(), notes);
+    private final ContractTestHarness harness = NativeHarness.of(solo.genesis(), new TokenContract(), notes);
     private final Random random = new Random(16);
     private final long[] sequences = new long[3];
     private Hash chainId;
@@ -38,18 +38,18 @@ class BenchIsALedgerTest {
     void anyCallsEndAlike() throws Exception {
         try (Ledger ledger = solo.open()) {
             chainId = ledger.chainId();
-            bench.advance(Duration.between(bench.now(), Instant.now()));
+            harness.advance(Duration.between(harness.now(), Instant.now()));
             int rejected = 0;
             for (int i = 0; i < CALLS; i++) {
                 int account = random.nextInt(sequences.length);
                 SignedTransaction transaction = transaction(account);
                 SubmitResult result = ledger.submit(transaction).get(20, TimeUnit.SECONDS);
                 if (result instanceof SubmitResult.Final ended) {
-                    assertThat(bench.execute(transaction)).isEqualTo(ended.receipt());
-                    assertThat(bench.stateRoot()).isEqualTo(ledger.head().stateRoot());
+                    assertThat(harness.execute(transaction)).isEqualTo(ended.receipt());
+                    assertThat(harness.stateRoot()).isEqualTo(ledger.head().stateRoot());
                     sequences[account]++;
                 } else {
-                    assertThatIllegalStateException().as("%s", result).isThrownBy(() -> bench.execute(transaction));
+                    assertThatIllegalStateException().as("%s", result).isThrownBy(() -> harness.execute(transaction));
                     rejected++;
                 }
             }
@@ -65,7 +65,7 @@ class BenchIsALedgerTest {
         boolean token = random.nextBoolean();
         int fault = random.nextInt(40);
         Transaction body = Transaction.builder(fault == 0 ? Hash.ZERO : chainId, id(account))
-                .place(0, fault == 1 ? 0 : sequences[account])
+                .laneAndSequence(0, fault == 1 ? 0 : sequences[account])
                 .validUntil(Instant.now().plus(fault == 2 ? Duration.ofDays(30) : Duration.ofMinutes(30)))
                 .call(
                         fault == 3 ? new ContractId("none") : token ? TokenContract.ID : notes.id(),

@@ -9,9 +9,9 @@ import java.util.stream.Stream;
 import org.tallystick.contract.approvals.DeviceRecords.IsConfirmed;
 import org.tallystick.model.AccountId;
 
-/** Who may call an operation. Others are refused with {@code NotAllowed}. Immutable. */
+/** Access control rule and rate limits of an operation. Other callers are denied with {@code NotAllowed}. Immutable. */
 public final class Access {
-    /** Every key: as {@link #anyone} with 1,200 calls a minute. */
+    /** Allows any key: {@link #anyone} with 1,200 calls per minute. */
     public static final Access ANYONE = anyone(1_200);
 
     private final BiPredicate<Kit, AccountId> rule;
@@ -19,11 +19,11 @@ public final class Access {
 
     private final int perMinute;
     private final int perCaller;
-    private final int atOnce;
-    private final boolean takesTurns;
+    private final int maxConcurrent;
+    private final boolean isSequential;
 
     private Access(BiPredicate<Kit, AccountId> rule, Set<String> staffRoles, int perMinute) {
-        this(rule, staffRoles, perMinute, 0, 0, /* takesTurns= */ false);
+        this(rule, staffRoles, perMinute, 0, 0, /* isSequential= */ false);
     }
 
     private Access(
@@ -31,10 +31,10 @@ public final class Access {
             Set<String> staffRoles,
             int perMinute,
             int perCaller,
-            int atOnce,
-            boolean takesTurns) {
-        this.takesTurns = takesTurns;
-        this.atOnce = atOnce;
+            int maxConcurrent,
+            boolean isSequential) {
+        this.isSequential = isSequential;
+        this.maxConcurrent = maxConcurrent;
         this.perCaller = perCaller;
         this.rule = rule;
         this.staffRoles = staffRoles;
@@ -42,19 +42,19 @@ public final class Access {
     }
 
     /**
-     * Every key, also one that was made a moment ago. So the operation has a rate limit, beyond which callers are told to try
-     * again. One key gets a tenth of it, and one address half.
+     * Allows any key, including a newly generated one, subject to a rate limit above which callers must retry. One key gets a
+     * tenth of the limit, and one address half.
      *
-     * @param perMinute calls of all keys together, from 10
+     * @param perMinute total calls per minute for all keys; at least 10
      */
     public static Access anyone(int perMinute) {
         if (perMinute < 10) {
-            throw new IllegalArgumentException("a rate limit is at least 10 calls a minute, not " + perMinute);
+            throw new IllegalArgumentException("the rate limit must be at least 10 calls per minute, not " + perMinute);
         }
         return new Access((kit, caller) -> false, Set.of(), perMinute);
     }
 
-    /** Enrolled keys that have one of some roles now, in the scope of this node's organisation. */
+    /** Allows enrolled keys that currently have one of the roles in the scope of this node's organisation. */
     public static Access staff(String... roles) {
         List<String> any = List.of(roles);
         return new Access(
@@ -65,8 +65,8 @@ public final class Access {
     }
 
     /**
-     * As {@link #staff}, on a confirmed device: a key that the sign-in key or the provider cannot make alone. Other keys of the staff
-     * are refused with {@code NotConfirmed}, unless a rule before this one in an {@link #or} accepts them.
+     * Like {@link #staff}, but requires a confirmed device, which neither the sign-in key nor the identity provider can create
+     * alone. Other staff keys are denied with {@code NotConfirmed}, unless an earlier rule in an {@link #or} accepts them.
      */
     public static Access confirmedStaff(String... roles) {
         Access staff = staff(roles);
@@ -81,71 +81,71 @@ public final class Access {
                 0);
     }
 
-    /** The callers that a rule of the application accepts. It runs on the handler's thread, and may block. */
+    /** Allows callers that match a predicate. The predicate runs on the handler's thread and may block. */
     public static Access of(Predicate<AccountId> rule) {
         return new Access((kit, caller) -> rule.test(caller), Set.of(), 0);
     }
 
-    /** The callers of both. Those that a rule accepts do not count towards a rate limit. */
+    /** Allows the callers of either rule. Callers that a rule accepts do not count towards the public rate limit. */
     public Access or(Access other) {
         return new Access(
                 rule.or(other.rule),
                 Stream.concat(staffRoles.stream(), other.staffRoles.stream()).collect(Collectors.toUnmodifiableSet()),
                 Math.max(perMinute, other.perMinute),
                 Math.max(perCaller, other.perCaller),
-                Math.max(atOnce, other.atOnce),
-                takesTurns || other.takesTurns);
+                Math.max(maxConcurrent, other.maxConcurrent),
+                isSequential || other.isSequential);
     }
 
     /**
-     * The same, and each key that a rule accepts is told to try again beyond some calls a minute. For writes that the service pays.
+     * Returns a copy with a per-key rate limit for callers that a rule accepts. Use it for writes that the service pays for.
      *
-     * @param calls from 1
+     * @param calls calls per minute; at least 1
      */
-    public Access eachAtMost(int calls) {
+    public Access rateLimitPerKey(int calls) {
         if (calls < 1) {
-            throw new IllegalArgumentException("a key needs at least 1 call a minute, not " + calls);
+            throw new IllegalArgumentException("the limit per key must be at least 1 call per minute, not " + calls);
         }
-        return new Access(rule, staffRoles, perMinute, calls, atOnce, takesTurns);
+        return new Access(rule, staffRoles, perMinute, calls, maxConcurrent, isSequential);
     }
 
     /**
-     * The same, and only some calls of the operation run at once, of which one address gets half. Further callers are told to try
-     * again. For a handler that waits for another system.
+     * Returns a copy with a concurrency limit (a bulkhead), of which one address gets half. Further callers must retry. Use it
+     * for handlers that wait for another system.
      *
-     * @param calls from 2
+     * @param calls maximum concurrent calls; at least 2
      */
-    public Access atOnce(int calls) {
+    public Access maxConcurrent(int calls) {
         if (calls < 2) {
-            throw new IllegalArgumentException("callers need at least 2 places to share, not " + calls);
+            throw new IllegalArgumentException("the concurrency limit must be at least 2, not " + calls);
         }
-        return new Access(rule, staffRoles, perMinute, perCaller, calls, takesTurns);
+        return new Access(rule, staffRoles, perMinute, perCaller, calls, isSequential);
     }
 
     /**
-     * The same, for a handler that needs much memory, such as one that reads an uploaded list. Of all such operations together, one call
-     * of staff runs at a time, and one of other callers. Further calls wait in order of arrival.
+     * Returns a copy whose calls run sequentially, for memory-intensive handlers such as spreadsheet imports. Across all such
+     * operations, one staff call and one non-staff call run at a time. Further calls queue in FIFO order.
      */
-    public Access inTurns() {
-        return new Access(rule, staffRoles, perMinute, perCaller, atOnce, /* takesTurns= */ true);
+    public Access sequential() {
+        return new Access(rule, staffRoles, perMinute, perCaller, maxConcurrent, /* isSequential= */ true);
     }
 
-    /** The roles that its rules for staff name. A key is staff only while it has one that some operation names. */
+    /** Returns the roles in this instance's staff rules. A key is staff only while it has a role that some operation lists. */
     public Set<String> staffRoles() {
         return staffRoles;
     }
 
-    /** Whether the handler runs {@linkplain #inTurns() in turns}. */
-    public boolean takesTurns() {
-        return takesTurns;
+    /** Returns whether the handler runs {@linkplain #sequential() sequentially}. */
+    public boolean isSequential() {
+        return isSequential;
     }
 
-    /** The calls that may run at once; 0 if only the workers bound them. */
-    public int atOnce() {
-        return atOnce;
+    /** Returns the concurrency limit; 0 if only the worker pool limits it. */
+    public int maxConcurrent() {
+        return maxConcurrent;
     }
 
-    /** The calls a minute of one key that a rule accepts; 0 without a limit. */
+    /** Returns the calls per minute allowed for each key that a rule accepts; 0 if unlimited. */
     public int perCaller() {
         return perCaller;
     }
@@ -155,7 +155,7 @@ public final class Access {
         return rule.test(kit, caller);
     }
 
-    /** The calls a minute that are open to all other callers together; 0 if they are refused. */
+    /** Returns the total calls per minute allowed for all other callers; 0 if they are denied. */
     public int perMinute() {
         return perMinute;
     }

@@ -19,8 +19,8 @@ import org.tallystick.gateway.WebApplication.Document;
 import org.tallystick.node.NodeApplication;
 
 /**
- * An application on the kit: contracts, operations and pages. Extend it, and name the class in
- * {@code META-INF/services/org.tallystick.node.NodeApplication}. {@code ledger-core/docs/reference/application-kit.md} explains it.
+ * Base class of an application: smart contracts, operations and a web UI. Register the subclass in
+ * {@code META-INF/services/org.tallystick.node.NodeApplication}. See {@code ledger-core/docs/reference/application-kit.md}.
  *
  * <p>Its node needs a gateway and a projection. The kit opens the gateway's scope {@code client} to every key.
  */
@@ -31,35 +31,36 @@ public abstract class Application implements NodeApplication {
     /** The option that names another organisation, whose dossiers, orders and journal the node shows. */
     public static final String AUDITS = "audits";
 
-    /** The option that names the organisation whose node holds the second copy of all dossiers. */
-    public static final String SECOND_HOLDER = "second-holder";
+    /** The option that names the second custodian: the organisation whose node stores a replica of all dossiers. */
+    public static final String SECOND_CUSTODIAN = "second-holder";
 
     /** The signer of the service's account. */
     public static final String SERVICE = "service";
 
-    /** The option that names the service's first key once another has replaced it, so that {@link Kit#secret} stays the same. */
+    /** The option that names the original service key after a key rotation, so that {@link Kit#secret} stays stable. */
     public static final String FIRST_SERVICE_KEY = "first-service-key";
 
     /**
-     * Collects the parts of an application, on the thread that starts the node. Its methods throw as those of {@link Operations}.
+     * Registers an application's components, on the thread that starts the node. Methods throw the same exceptions as
+     * {@link Operations}.
      */
     public interface Definition extends Operations {
-        /** For handlers to keep. */
+        /** Returns the kit's services. Handlers may retain the reference. */
         Kit kit();
 
         /** The node, with the application's settings and keys. */
         Setup setup();
 
-        /** Keeps a kind of dossier. */
+        /** Registers a kind of dossier. */
         void keep(Kind<?> kind);
 
-        /** Prepares and carries out a kind of order. The holders of its roles see all orders. */
+        /** Registers a kind of order to prepare and execute. Staff with its roles see all orders. */
         void order(Orders.OrderKind kind);
 
         /**
-         * Adds an index to a table of the projection. It is made before the first list is read.
+         * Adds an index to a projection table. The index is created before the first query.
          *
-         * @param columns in lower case, each perhaps followed by {@code " desc"}
+         * @param columns in lower case, each optionally followed by {@code " desc"}
          */
         void index(String table, String... columns);
 
@@ -67,97 +68,100 @@ public abstract class Application implements NodeApplication {
         void oversight(String... roles);
 
         /**
-         * Defines a part that only the staff with some roles oversee. Other staff do not see the orders of those roles' offices,
-         * nor the journal's entries for the part's operations, nor before and after of its dossiers. A role counts only if it has
-         * {@link #oversight}, or for orders if it signs any.
+         * Defines a department that only staff with the given roles oversee. Other staff cannot see the orders of those roles'
+         * offices, the journal entries of its operations, or the changes to its dossiers. A role applies only if it has
+         * {@link #oversight} or, for orders, if it signs any.
          *
-         * @param part registers the kinds and operations; it defines no further department
+         * @param part registers the kinds and operations; must not define a nested department
          */
         default void department(List<String> roles, Runnable part) {
             part.run();
         }
 
-        /** Keeps handlers that strangers cannot take for the callers that a rule accepts. It is asked only under load. */
-        void keepRoomFor(Access callers);
+        /** Reserves worker slots for callers that the rule accepts. The rule is evaluated only under load. */
+        void reserveCapacityFor(Access callers);
 
         /** Adds public files to those of the kit, such as {@link Pages#beside}. */
         void files(Map<String, URL> files);
 
         /**
-         * Answers {@code GET /app/public/FOLDER/PATH} for every client and every site, without sign-in. At most four documents are made
-         * at once, so keep one that is costly.
+         * Serves {@code GET /app/public/FOLDER/PATH} to any client and origin, without authentication. At most four documents
+         * are generated concurrently, so cache expensive ones.
          *
          * @param folder lower-case letters and hyphens
-         * @param source gets the unchecked path below the folder, and may block; an empty answer is status 404
+         * @param source receives the unvalidated path below the folder, and may block; an empty result is status 404
          */
         void publish(String folder, Function<String, Optional<Document>> source);
 
         /**
-         * Repeats a task on a thread of the kit while the node is in step, with a pause before each run. It may throw. A run that
-         * fails with {@code Overtaken} is repeated once without a pause.
+         * Schedules a background task with a fixed delay before each run. It runs on a kit thread while the node is in sync,
+         * and may throw. A run that fails with {@code Overtaken} is retried once immediately.
          */
-        void every(Duration pause, Consumer<Clerk> task);
+        void every(Duration delay, Consumer<Clerk> task);
 
-        /** Adds English sentences, each with its remedy, to the node's health. Asked often and on any thread; must not block. */
+        /**
+         * Adds a source of health warnings, in English and each with its remedy. Called frequently from any thread; must not
+         * block.
+         */
         void warnings(Supplier<List<String>> source);
 
-        /** Closes something when the node closes, after all handlers have ended. */
+        /** Registers a resource to close on node shutdown, after all handlers have finished. */
         void onClose(AutoCloseable resource);
     }
 
-    /** For the constructor of a subclass. */
+    /** Constructor for subclasses. */
     protected Application() {}
 
     /** Registers operations, kinds and pages. Called once, before the node starts. */
     protected abstract void define(Definition application);
 
     /**
-     * The roles of the staff. With any, the kit adds the settings, the key and the operations of {@link StaffSignIn}, and that key's
-     * rights to the mandate. Leave it empty to install a sign-in yourself.
+     * Returns the staff roles. If there are any, the kit adds the settings, key and operations of {@link StaffSignIn}, and adds
+     * that key's permissions to the mandate. Leave it empty to install sign-in yourself.
      */
     protected List<String> staffRoles() {
         return List.of();
     }
 
-    /** Adds to the mandate what the kit cannot know: above all an {@linkplain Mandate#office office}, without which no order runs. */
+    /** Adds application-specific grants to the mandate, in particular an {@linkplain Mandate#office office}, which orders require. */
     protected void amendMandate(Mandate mandate) {}
 
-    /** The application's contracts, beside that of the kit. */
+    /** Returns the application's contracts, in addition to the kit's. */
     protected List<Contract<?>> ownContracts() {
         return List.of();
     }
 
-    /** The application's settings, beside those of the kit. */
+    /** Returns the application's settings, in addition to the kit's. */
     protected List<Option> ownOptions() {
         return List.of();
     }
 
-    /** The names of the application's keys, beside {@link #SERVICE}. */
+    /** Returns the names of the application's keys, in addition to {@link #SERVICE}. */
     protected List<String> ownSigners() {
         return List.of();
     }
 
     @Override
     public final List<Contract<?>> contracts() {
-        return joined(List.of(new DossierContract()), ownContracts());
+        return concat(List.of(new DossierContract()), ownContracts());
     }
 
     @Override
     public final List<Option> options() {
-        List<Option> ofKit = List.of(
+        List<Option> kitOptions = List.of(
                 new Option(ORGANISATION, "", "The name on the ledger of the organisation that runs this node"),
                 new Option(AUDITS, "", "The organisation whose orders and journal this node shows, if not its own"),
-                new Option(SECOND_HOLDER, "", "The organisation whose node holds the second copy of all dossiers"),
+                new Option(SECOND_CUSTODIAN, "", "The organisation whose node stores the second copy of all dossiers"),
                 new Option(
                         FIRST_SERVICE_KEY,
                         "",
-                        "The file or device with the service's first key, if it has another now"));
-        return joined(hasStaff() ? joined(ofKit, StaffSignIn.OPTIONS) : ofKit, ownOptions());
+                        "The file or HSM with the original service key, if the key has been rotated"));
+        return concat(hasStaff() ? concat(kitOptions, StaffSignIn.OPTIONS) : kitOptions, ownOptions());
     }
 
     @Override
     public final List<String> signers() {
-        return joined(hasStaff() ? List.of(SERVICE, StaffSignIn.SIGNER) : List.of(SERVICE), ownSigners());
+        return concat(hasStaff() ? List.of(SERVICE, StaffSignIn.SIGNER) : List.of(SERVICE), ownSigners());
     }
 
     @Override
@@ -185,7 +189,7 @@ public abstract class Application implements NodeApplication {
         return !staffRoles().isEmpty();
     }
 
-    private static <T> List<T> joined(List<T> first, List<T> second) {
+    private static <T> List<T> concat(List<T> first, List<T> second) {
         return Stream.concat(first.stream(), second.stream()).toList();
     }
 }

@@ -34,18 +34,19 @@ import org.tallystick.contract.approvals.ApprovalsContract.ApproveOrder;
 import org.tallystick.contract.approvals.ApprovalsContract.PrepareOrder;
 import org.tallystick.contract.approvals.ApprovalsContract.RejectOrder;
 import org.tallystick.crypto.Signer;
-import org.tallystick.gateway.ReaderStatement;
+import org.tallystick.gateway.AccessToken;
 import org.tallystick.gateway.WebApplication.OperationRejectedException;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 
 /**
- * Does over HTTP what a page does with one key. Safe for use by several threads; methods block, and leave nothing to close.
+ * HTTP client that calls an application's operations with one key. Thread-safe; methods block, and there is nothing to close.
  *
- * <p>A request is repeated while the service is busy or away, for about three minutes; a write still acts once. Methods throw
- * {@link OperationRejectedException} for a refusal, {@link IllegalArgumentException} for a malformed request,
- * {@link LedgerBusyException} if no answer came, which leaves the outcome unknown, and {@link LedgerException} for all else.
+ * <p>Requests are retried for about three minutes while the service is busy or unreachable; a write still takes effect only
+ * once. Methods throw {@link OperationRejectedException} for a rejection, {@link IllegalArgumentException} for a malformed
+ * request, {@link LedgerBusyException} if there was no response and the outcome is unknown, and {@link LedgerException}
+ * otherwise.
  */
 public final class ApplicationClient {
     private static final Duration VALIDITY = Duration.ofMinutes(5);
@@ -61,7 +62,7 @@ public final class ApplicationClient {
     private volatile String organisation;
 
     /**
-     * Makes no connection yet.
+     * Creates a client without connecting.
      *
      * @param gateway its address, such as {@code https://town.example.org}
      * @param clock within minutes of the node's
@@ -72,7 +73,7 @@ public final class ApplicationClient {
         this.account = AccountCodec.idOf(key.publicKey());
         this.clock = clock;
         this.sender = new OperationSender(
-                gateway, clock, until -> ReaderStatement.sign(chainId, gateway, account, until, key));
+                gateway, clock, until -> AccessToken.sign(chainId, gateway, account, until, key));
         this.transactions = new TransactionSender(sender, chainId, key);
     }
 
@@ -89,12 +90,12 @@ public final class ApplicationClient {
     }
 
     /**
-     * Makes a call in a transaction of the key's own account, and returns when that is final. Two clients of one key must not do
-     * this at the same time. On a ledger with fees the account pays, at most the default limit of the genesis for each call.
+     * Submits a call in a transaction from the key's own account, and waits for finality. Two clients with the same key must
+     * not do this concurrently. On a ledger with fees the account pays, up to the default limit in the genesis for each call.
      *
-     * @return the call's answer as plain JSON: a map, list, text, number or boolean; empty if it has none
+     * @return the result as plain JSON: a map, list, string, number or boolean; empty if there is none
      * @throws OperationRejectedException also for a revert, with its code and fields
-     * @throws LedgerBusyException also if a repetition is rejected, since another node may have taken an earlier attempt
+     * @throws LedgerBusyException also if a retry is rejected, since another node may have accepted an earlier attempt
      */
     public Optional<Object> transact(ContractCodec contract, Call<?> call) {
         return transactions.send(contract, call);
@@ -105,7 +106,7 @@ public final class ApplicationClient {
         if (organisation == null) {
             organisation = call(new AboutKit()).organisation();
         }
-        SignedWrite bare = new SignedWrite(TypedJson.write(write), Secrets.random(), number(), end(), List.of());
+        SignedWrite bare = new SignedWrite(TypedJson.write(write), Secrets.random(), number(), expiry(), List.of());
         Intent intent = bare.intent(organisation, write.getClass().getSimpleName());
         return new SignedWrite(
                 bare.body(),
@@ -116,17 +117,17 @@ public final class ApplicationClient {
     }
 
     /**
-     * Signs a statement of a contract, for a field of a write. The service relays it.
+     * Creates a signed statement for a contract, to use as a field of a write. The service relays it.
      *
-     * @param statement makes the record from a random number and an end in five minutes
+     * @param statement builds the record from a random number and an expiry five minutes ahead
      * @throws IllegalArgumentException if no call of the contract takes such a statement
      */
     public <S extends Statement> Signed<S> signStatement(
             ContractCodec contract, BiFunction<Long, Instant, S> statement) {
-        return contract.sign(chainId, statement.apply(number(), end()), account, key);
+        return contract.sign(chainId, statement.apply(number(), expiry()), account, key);
     }
 
-    /** Sends what {@link #sign} has made of a write; harmless to repeat. */
+    /** Sends a write signed with {@link #sign}. Idempotent. */
     public <R> R send(Operation.Write<R> write, SignedWrite signed) {
         return exchange(write, signed);
     }
@@ -135,20 +136,20 @@ public final class ApplicationClient {
     private <R> R exchange(Operation<R> operation, Object body) {
         String name = operation.getClass().getSimpleName();
         try {
-            return (R) TypedJson.readAnswer(operation.getClass(), sender.post(name, TypedJson.write(body)));
+            return (R) TypedJson.readResponse(operation.getClass(), sender.post(name, TypedJson.write(body)));
         } catch (MalformedException e) {
-            throw new LedgerException("the answer to " + name + " cannot be read: " + e.getMessage(), e);
+            throw new LedgerException("the response to " + name + " cannot be read: " + e.getMessage(), e);
         }
     }
 
-    /** Makes a write that drafts an order, and signs that. Returns the order's id. */
+    /** Sends a write that drafts an order, and signs the draft. Returns the order id. */
     public Hash prepare(Operation.Write<Orders.Draft> write) {
         return submit(call(write));
     }
 
     /** Signs a draft as its preparer, after checking its hash against its calls. Returns the order's id. */
     public Hash submit(Orders.Draft draft) {
-        OrderView view = checked(draft.draftOrder());
+        OrderView view = fetchVerified(draft.draftOrder());
         Orders.Summary order = view.summary();
         PrepareOrder statement = new PrepareOrder(
                 order.office(),
@@ -156,8 +157,8 @@ public final class ApplicationClient {
                 order.hash(),
                 order.steps(),
                 order.expiresAt(),
-                view.number().orElseThrow(() -> Operation.refusal("NoDraft")),
-                end(),
+                view.number().orElseThrow(() -> Operation.rejection("NoDraft")),
+                expiry(),
                 Optional.empty());
         call(new SubmitOrder(APPROVALS.sign(chainId, statement, account, key)));
         return draft.draftOrder();
@@ -165,7 +166,7 @@ public final class ApplicationClient {
 
     /** Approves an order after checking its hash against its calls, and returns when it has ended. Steps may have failed. */
     public Orders.Summary approve(Hash order) {
-        Orders.Summary summary = checked(order).summary();
+        Orders.Summary summary = fetchVerified(order).summary();
         call(new SubmitApproval(signStatement(
                 APPROVALS,
                 (number, end) ->
@@ -179,7 +180,7 @@ public final class ApplicationClient {
                 signStatement(APPROVALS, (number, end) -> new RejectOrder(order, number, end, Optional.empty()))));
     }
 
-    /** Returns when an order has ended, or gives up after about three minutes. Its {@code onEnded} may still be running. */
+    /** Waits until an order has finished, with a timeout of about three minutes. Its {@code onEnded} may still be running. */
     public Orders.Summary awaitEnd(Hash order) {
         return OperationSender.until(
                 "the end of the order " + order,
@@ -187,7 +188,7 @@ public final class ApplicationClient {
                         .filter(summary -> summary.state().hasEnded()));
     }
 
-    private OrderView checked(Hash order) {
+    private OrderView fetchVerified(Hash order) {
         OrderView view = call(new ShowOrder(order));
         List<ApprovalsContract.Step> steps = new ArrayList<>();
         while (steps.size() < view.summary().steps()) {
@@ -208,7 +209,7 @@ public final class ApplicationClient {
         return Secrets.random().word(0) & Long.MAX_VALUE;
     }
 
-    private Instant end() {
+    private Instant expiry() {
         return clock.instant().plus(VALIDITY).truncatedTo(ChronoUnit.MILLIS);
     }
 }

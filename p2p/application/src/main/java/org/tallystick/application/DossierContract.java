@@ -22,11 +22,12 @@ import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
 
 /**
- * The kit's contract: which version of each dossier counts, the journal, and the orders that a service follows. All is kept by
- * organisation, and has only opaque ids. Applications use it through {@link Dossiers} and {@link Clerk}.
+ * The application kit's smart contract. It tracks the current version of each dossier, the journal, and a service's open
+ * orders. State is partitioned by organisation and contains only opaque ids. Applications use it through {@link Dossiers} and
+ * {@link Clerk}.
  *
- * <p>Calls need the role {@link #CLERK} in the organisation's scope, unless they say otherwise. {@code DossierRules} and
- * {@code JournalRules} have the rules. An instance keeps no state, and is safe for use by several threads.
+ * <p>Unless stated otherwise, calls require the {@link #CLERK} role in the organisation's scope. The logic is in
+ * {@code DossierRules} and {@code JournalRules}. Stateless and thread-safe.
  */
 public final class DossierContract extends RecordContract {
     /** The role of an organisation's service. */
@@ -35,23 +36,23 @@ public final class DossierContract extends RecordContract {
     /** The role of another organisation's service that reads the listed dossiers. */
     public static final String INSPECTOR = "inspector";
 
-    /** The purpose that the holders' logs of readings show. */
+    /** The purpose recorded in the custodians' access logs. */
     public static final String PURPOSE = "administration";
 
-    /** The most dossiers in a call, and the most items in an answer. */
+    /** The maximum number of dossiers in a call, and of items in a result. */
     public static final int MAX_BATCH = 100;
 
-    /** Who reads a dossier, and whether its versions need an order. Each shelf is a retention class. */
+    /** A dossier's access category: who can read it, and whether new versions need an order. Each shelf is a retention class. */
     public enum Shelf {
-        /** Read by the organisation; a version counts at once. */
+        /** Readable by the organisation; a new version is current immediately. */
         PRIVATE("private-dossiers"),
         /** Read by the organisation; a version is a draft. */
         PRIVATE_GUARDED("private-guarded"),
-        /** Read by inspectors too; a version counts at once. */
+        /** Also readable by inspectors; a new version is current immediately. */
         LISTED("listed-dossiers"),
         /** Read by inspectors too; a version is a draft. */
         LISTED_GUARDED("listed-guarded"),
-        /** Each version is read by the organisation and by the one that it is addressed to; it counts at once. */
+        /** Each version is readable by the organisation and its receiver, and is current immediately. */
         SHARED("shared-dossiers");
 
         private final String className;
@@ -125,7 +126,7 @@ public final class DossierContract extends RecordContract {
     /** For {@link Shelf#SHARED}. The subject is the addressee of the receiving organisation. */
     public record AsShared(Attachment<SharedSheet> sheet, Hash dossier) implements Shelved {}
 
-    /** Something that an organisation keeps under an id: a dossier, an order, or the token of a request. */
+    /** An organisation-scoped id of a dossier, an order or a request token. */
     public record DossierId(@MaxBytes(64) String organisation, Hash id) {}
 
     /** A version of a dossier, from 1. */
@@ -137,12 +138,12 @@ public final class DossierContract extends RecordContract {
     /** An entry of the journal, or a change of a dossier, from 1. */
     public record Numbered(@MaxBytes(64) String organisation, long number) {}
 
-    /** A dossier: how many versions were filed, and which one counts; 0 for none. */
+    /** A dossier's number of filed versions, and its current version (0 for none). */
     public record DossierHead(Shelf shelf, int filed, int current) {}
 
-    /** What has been decided about a version. */
+    /** The approval status of a version. */
     public enum Verdict {
-        /** Nothing yet. */
+        /** Undecided. */
         OPEN,
         /** It has been made current. */
         ACCEPTED,
@@ -175,9 +176,9 @@ public final class DossierContract extends RecordContract {
     public record Counters(long changes, long entries, Hash writer, long lastFiling, long lastOtherFiling) {}
 
     /**
-     * What a key signs for a write.
+     * The statement that a key signs to authorise a write.
      *
-     * @param organisation whose service is asked
+     * @param organisation the organisation whose service receives the request
      * @param request SHA-256 of 32 random bytes and the operation's JSON
      */
     public record Intent(
@@ -192,7 +193,7 @@ public final class DossierContract extends RecordContract {
     /** The signer and the number of an {@link Intent}. */
     public record IntentId(AccountId key, long number) {}
 
-    /** An entry of the journal. A reading has no {@code request}. */
+    /** A journal entry. For a read, {@code request} is empty. */
     public record JournalEntry(
             Instant at,
             AccountId key,
@@ -209,9 +210,9 @@ public final class DossierContract extends RecordContract {
     public record Touched(int version) {}
 
     /**
-     * Files a version, and answers with its number.
+     * Files a version, and returns its number.
      *
-     * @param base must be the current version; 0 if there is none, or it is erased or past its term
+     * @param base must be the current version; 0 if there is none, or it is erased or expired
      * @param session random for each process of the service
      * @param seen if given, no other session may have filed after this change: the service has checked unique values up to it
      * @param entered the request for which the journal gets this version
@@ -222,7 +223,7 @@ public final class DossierContract extends RecordContract {
     /** Makes a draft current. Only for an office that is the organisation's controller, and for the governors. */
     public record Adopt(VersionId version, Hash commitment) implements Call<Void> {}
 
-    /** Ends a draft. */
+    /** Discards a draft. */
     public record Discard(VersionId version) implements Call<Void> {}
 
     /** Reverts unless a version is current. For any account. */
@@ -231,11 +232,11 @@ public final class DossierContract extends RecordContract {
     /** Reverts unless a version is the last that was filed. For any account. */
     public record WhileLast(VersionId version) implements Call<Void> {}
 
-    /** Enters a signed write in the journal, once, with the dossiers that were seen for it. */
+    /** Records a signed write in the journal, at most once, with the dossiers that it read. */
     public record EnterWrite(
             Signed<Intent> intent, @MaxItems(MAX_BATCH) List<Hash> seen) implements Call<Void> {}
 
-    /** Enters in the journal that a key was shown dossiers. */
+    /** Records in the journal that a key viewed dossiers. */
     public record EnterReading(
             @MaxBytes(64) String organisation,
             AccountId key,
@@ -243,13 +244,13 @@ public final class DossierContract extends RecordContract {
             @MaxItems(MAX_BATCH) List<Hash> seen)
             implements Call<Void> {}
 
-    /** Marks a write of a caller that is not staff as received, once. Both hashes are keyed, so they tell nothing of it. */
+    /** Marks a non-staff write as received, at most once. Both hashes are keyed, so they reveal nothing about the write. */
     public record MarkReceived(DossierId token, Hash request) implements Call<Void> {}
 
-    /** Names the order that an entered write is about, and has the service follow it. */
+    /** Links a journalled write to an order, and starts tracking that order for the service. */
     public record FollowOrder(DossierId order, IntentId entered) implements Call<Void> {}
 
-    /** The service has done all that follows from an order. */
+    /** Stops tracking an order once the service has completed its follow-up work. */
     public record CloseOrder(DossierId order) implements Call<Void> {}
 
     /** The head of a dossier. */
@@ -261,7 +262,7 @@ public final class DossierContract extends RecordContract {
     /** A version; the current one for the number 0. */
     public record StatusOf(VersionId version) implements Query<Optional<VersionStatus>> {}
 
-    /** The versions that the changes after a number are about, as they are now. */
+    /** Returns the current status of the versions affected by the changes after the given one. */
     public record ChangesAfter(Numbered change) implements Query<List<VersionStatus>> {}
 
     /** The version that one change is about. */
@@ -279,22 +280,22 @@ public final class DossierContract extends RecordContract {
     /** The hash of the request that has used a token. */
     public record ReceivedAs(DossierId token) implements Query<Optional<Hash>> {}
 
-    /** The orders that an organisation's service follows, after an id. */
+    /** Returns the orders that an organisation's service is tracking, after the given id. */
     public record FollowedAfter(DossierId order) implements Query<List<Hash>> {}
 
-    /** A version was filed, and counts unless it is a draft. */
+    /** A version was filed; it is current unless it is a draft. */
     public record VersionFiled(VersionId version, boolean isDraft) implements Event {}
 
     /** A draft has become current. */
     public record DraftAdopted(VersionId version) implements Event {}
 
-    /** Another version came first. */
+    /** Optimistic concurrency conflict: another version was filed first. */
     public record Overtaken() implements Reason {}
 
-    /** The dossier's erasure is ordered. It gets no version unless that is called off. */
+    /** The dossier's erasure is pending. No version can be filed unless the erasure is cancelled. */
     public record AwaitsErasure() implements Reason {}
 
-    /** The dossier stands on another shelf. */
+    /** The dossier belongs to another shelf. */
     public record WrongShelf() implements Reason {}
 
     /** There is no such draft, or it is adopted, discarded or erased. */

@@ -1,6 +1,6 @@
 package org.tallystick.application;
 
-/** What people read of {@link DossierContract}. */
+/** Display labels of {@link DossierContract}. */
 final class DossierLabels {
     static final String ENGLISH = """
             FileVersion = File a version of a dossier.

@@ -45,7 +45,7 @@ import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
-/** The rules of {@link DossierContract} for versions. A dossier keeps its shelf for good, so a guarded one never loses its guard. */
+/** The versioning logic of {@link DossierContract}. A dossier's shelf never changes, so a guarded dossier stays guarded. */
 record DossierRules(
         JournalRules journal,
         StateMap<DossierId, DossierHead> heads,
@@ -92,7 +92,7 @@ record DossierRules(
         Optional<Registration> current = liveEntry(context, new VersionId(dossier, head.current()));
         Optional<Registration> last =
                 head.filed() == head.current() ? current : liveEntry(context, new VersionId(dossier, head.filed()));
-        boolean isKept = current.map(DossierRules::endOfTerm)
+        boolean isKept = current.map(DossierRules::retentionEnd)
                 .filter(context.timestamp()::isBefore)
                 .isPresent();
         require(base == (isKept ? head.current() : 0), new Overtaken());
@@ -142,7 +142,7 @@ record DossierRules(
                 shelved instanceof AsPrivateDraft || shelved instanceof AsListedDraft);
     }
 
-    /** One process keeps its own filings apart. This fences off a second one, such as an old server after a takeover. */
+    /** A process serialises its own filings. This fences off a second process, such as the old server after a failover. */
     private long countFiling(FileVersion call, String organisation, CallContext context) throws ContractRevert {
         Counters old = journal.countersOf(context, organisation);
         long lastOther = old.writer().equals(call.session()) ? old.lastOtherFiling() : old.lastFiling();
@@ -159,7 +159,8 @@ record DossierRules(
     void adopt(Adopt call, CallContext context) throws ContractRevert {
         VersionId id = call.version();
         context.requireApproval();
-        if (context.order().isPresent()) { // else the governors; any two persons can found an office without a role
+        // otherwise the governors; any two persons can create an office without a role
+        if (context.order().isPresent()) {
             context.requireRole(AttachmentsContract.CONTROLLER, id.dossier().organisation(), Amount.ZERO);
         }
         VersionStatus draft = openVersion(context, id);
@@ -225,11 +226,11 @@ record DossierRules(
         if (stored.isEmpty()) {
             return Optional.empty();
         }
-        Optional<Instant> keptUntil = liveEntry(state, stored.get()).map(DossierRules::endOfTerm);
+        Optional<Instant> keptUntil = liveEntry(state, stored.get()).map(DossierRules::retentionEnd);
         return Optional.of(new VersionStatus(id, head.get(), stored.get(), keptUntil));
     }
 
-    private static Instant endOfTerm(Registration entry) {
+    private static Instant retentionEnd(Registration entry) {
         return entry.holds().isEmpty() ? entry.until() : Instant.ofEpochMilli(Long.MAX_VALUE);
     }
 
@@ -252,8 +253,8 @@ record DossierRules(
         return version.isEmpty() ? Optional.empty() : status(state, version.get());
     }
 
-    private static void require(boolean holds, Reason otherwise) throws ContractRevert {
-        if (!holds) {
+    private static void require(boolean condition, Reason otherwise) throws ContractRevert {
+        if (!condition) {
             throw new ContractRevert(otherwise);
         }
     }

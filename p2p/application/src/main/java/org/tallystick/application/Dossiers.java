@@ -13,30 +13,30 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /**
- * An organisation's personal data: records with an id and versions, in attachments. {@link Clerk} files them.
+ * Repository of an organisation's personal data: versioned records stored off-chain as attachments. {@link Clerk} writes them.
  *
- * <p>Safe for use by several threads; methods block. A version that is erased, or past its term, is absent. One that cannot be read
- * now is never absent: the method throws {@link LedgerBusyException}. A {@code Class} argument may be an interface of several kinds.
+ * <p>Thread-safe; methods block. Erased and expired versions are absent. A temporarily unreadable version is never reported as
+ * absent: the method throws {@link LedgerBusyException}. A {@code Class} argument may be an interface of several kinds.
  *
- * <p>Lookups, pages and searches read no snapshot. A dossier that is revised during a call is in its answer once, in the old or the new
- * version. One that is revised between two pages moves to the place of the newest.
+ * <p>Lookups, pages and searches have no snapshot isolation. A dossier that is revised during a call appears once in the
+ * result, in the old or new version. A dossier that is revised between two pages moves to the newest position.
  */
 public interface Dossiers {
-    /** The most versions in an answer. */
+    /** The maximum number of versions in a result. */
     int MAX_PAGE = 1_000;
 
-    /** The most bytes of a version's file. */
+    /** The maximum size of a version's file, in bytes. */
     int MAX_FILE_BYTES = 16 << 20;
 
-    /** Where a version stands. */
+    /** The lifecycle stage of a version. */
     enum Stage {
         /** An order can adopt it. */
         DRAFT,
-        /** It counts. */
+        /** The current version. */
         CURRENT,
-        /** It has counted. */
+        /** Formerly current. */
         REPLACED,
-        /** It has never counted, and never will. */
+        /** Never was current, and never will be. */
         DISCARDED
     }
 
@@ -55,7 +55,7 @@ public interface Dossiers {
             return new Edit<>(id, number, next, Bytes.EMPTY, Optional.empty());
         }
 
-        /** Without the value, which must not reach a log. */
+        /** Omits the value, which must not be logged. */
         @Override
         public String toString() {
             return "version " + number + " of " + id.shortHex();
@@ -76,25 +76,25 @@ public interface Dossiers {
             return create(Secrets.random(), value);
         }
 
-        /** The first version of a dossier. Its id stays on the ledger, so it must not follow from personal data. */
+        /** Creates the first version of a dossier. The id stays on-chain, so it must not be derived from personal data. */
         public static <T extends Record> Edit<T> create(Hash id, T value) {
             return new Edit<>(id, 0, value, Bytes.EMPTY, Optional.empty());
         }
 
-        /** The same with a file of at most {@link #MAX_FILE_BYTES}. */
+        /** Returns a copy with a file of at most {@link #MAX_FILE_BYTES}. */
         public Edit<T> withFile(Bytes content) {
             return new Edit<>(id, base, value, content, receiver);
         }
 
         /**
-         * The same, and one other organisation's service reads this version too, through {@link Kit#dossiersOf}. Only for a
-         * {@linkplain Kind#shared() shared} kind. The ledger shows who shares with whom.
+         * Returns a copy that one other organisation's service can also read, through {@link Kit#dossiersOf}. Requires a
+         * {@linkplain Kind#shared() shared} kind. Sender and receiver are visible on the ledger.
          */
         public Edit<T> sharedWith(String organisation) {
             return new Edit<>(id, base, value, file, Optional.of(organisation));
         }
 
-        /** Without the value, which must not reach a log. */
+        /** Omits the value, which must not be logged. */
         @Override
         public String toString() {
             return "edit of " + id.shortHex();
@@ -102,11 +102,11 @@ public interface Dossiers {
     }
 
     /**
-     * Finds dossiers by exact values, which are compared by their JSON. The database has only keyed hashes of them.
+     * An index for exact-match lookups. Values are compared by their JSON; the database stores only keyed hashes.
      *
-     * @param name unique in its kind. Give it another when {@code values} changes, so that the index is built again
-     * @param isUnique whether only one dossier may have a value
-     * @param values depends on nothing but its argument
+     * @param name unique within the kind. Rename it when {@code values} changes, to rebuild the index
+     * @param isUnique whether only one dossier may have a given value
+     * @param values extracts the indexed values; must be a pure function
      */
     record Index<T>(Class<T> type, String name, boolean isUnique, Function<T, Collection<?>> values) {
         /** An index in which dossiers may share a value. */
@@ -114,14 +114,15 @@ public interface Dossiers {
             return new Index<>(type, name, false, values);
         }
 
-        /** An index in which they may not. */
+        /** An index with a unique constraint. */
         public static <T> Index<T> unique(Class<T> type, String name, Function<T, Collection<?>> values) {
             return new Index<>(type, name, true, values);
         }
     }
 
     /**
-     * How an application keeps one record. Old versions stay readable if it gains only {@code Optional} fields and keeps its name.
+     * Storage options for one record type. Old versions stay readable if the type keeps its name and gains only
+     * {@code Optional} fields.
      *
      * @param isListed whether the auditor's organisation reads it too
      * @param isGuarded whether only an order makes a version current
@@ -150,55 +151,55 @@ public interface Dossiers {
             return new Kind<>(type, false, false, false, false, List.of(), value -> List.of());
         }
 
-        /** The same, and the auditor's organisation reads it too. Reading it is not entered in the journal. */
+        /** Returns a copy that the auditor's organisation can also read. Reads are not recorded in the journal. */
         public Kind<T> listed() {
             return new Kind<>(type, true, isGuarded, isSelfRegistered, isShared, indexes, searchable);
         }
 
-        /** The same, and a filed version is a draft until an order adopts it. */
+        /** Returns a copy whose new versions are drafts until an order adopts them. */
         public Kind<T> guarded() {
             return new Kind<>(type, isListed, true, isSelfRegistered, isShared, indexes, searchable);
         }
 
-        /** The same, guarded, and callers that are not staff may cause a draft: a shop that registers. */
+        /** Returns a guarded copy for which non-staff callers may submit drafts, such as a shop that registers itself. */
         public Kind<T> selfRegistered() {
             return new Kind<>(type, isListed, true, true, isShared, indexes, searchable);
         }
 
         /**
-         * The same, and a version can be {@linkplain Edit#sharedWith shared with} one other organisation. A version without a
-         * receiver, such as the receiver's own copy, is private.
+         * Returns a copy whose versions can be {@linkplain Edit#sharedWith shared with} one other organisation. A version
+         * without a receiver, such as the receiver's own copy, is private.
          */
         public Kind<T> shared() {
             return new Kind<>(type, isListed, isGuarded, isSelfRegistered, true, indexes, searchable);
         }
 
-        /** The same with a further index. */
+        /** Returns a copy with an additional index. */
         public Kind<T> with(Index<T> index) {
             List<Index<T>> all =
                     Stream.concat(indexes.stream(), Stream.of(index)).toList();
             return new Kind<>(type, isListed, isGuarded, isSelfRegistered, isShared, all, searchable);
         }
 
-        /** The same, found by the words of some texts. The first is the title that an approver sees above a change. */
+        /** Returns a copy with keyword search over the given texts. The first is the title that an approver sees above a change. */
         public Kind<T> searchedBy(Function<T, List<String>> texts) {
             return new Kind<>(type, isListed, isGuarded, isSelfRegistered, isShared, indexes, texts);
         }
     }
 
     /**
-     * Some versions, in the order in which they were filed.
+     * A page of versions, in filing order.
      *
-     * @param next where to continue; empty at the end
+     * @param next the cursor for the next page; empty on the last page
      */
     record Page<T>(List<Version<T>> versions, Optional<Long> next) {}
 
     /** The current version; empty if there is none, or if it is of another kind. Needs no database. */
     <T> Optional<Version<T>> find(Hash id, Class<T> kind);
 
-    /** As {@link #find}, but refuses the operation with {@code NotFound}. */
+    /** Like {@link #find}, but rejects the operation with {@code NotFound} if absent. */
     default <T> Version<T> get(Hash id, Class<T> kind) {
-        return find(id, kind).orElseThrow(() -> Operation.refusal("NotFound"));
+        return find(id, kind).orElseThrow(() -> Operation.rejection("NotFound"));
     }
 
     /** A version by its number, from 1, in any stage. */
@@ -207,10 +208,10 @@ public interface Dossiers {
     /** The last version that was filed, if it is a draft. */
     <T> Optional<Version<T>> draftOf(Hash id, Class<T> kind);
 
-    /** The versions that count or have counted, the newest first; at most {@link #MAX_PAGE}, however many drafts lie between. */
+    /** Returns the current and replaced versions, newest first; at most {@link #MAX_PAGE}, not counting drafts. */
     <T> List<Version<T>> history(Hash id, Class<T> kind);
 
-    /** The file of a version; refuses the operation with {@code NotFound} if that has been erased. */
+    /** Returns a version's file; rejects the operation with {@code NotFound} if it has been erased. */
     Bytes file(Version<?> version);
 
     /**
@@ -221,10 +222,10 @@ public interface Dossiers {
     <T> List<Version<T>> lookup(Index<T> index, Object value);
 
     /**
-     * The current versions that have any of some values, each once and in no order. For many values it is far faster than asking
-     * for each.
+     * Returns the current versions that match any of the values, unordered and without duplicates. Much faster than individual
+     * lookups for many values.
      *
-     * @throws IllegalArgumentException unless the index is unique, which bounds the answer
+     * @throws IllegalArgumentException unless the index is unique, which bounds the result
      */
     <T> List<Version<T>> lookupAll(Index<T> index, Collection<?> values);
 
@@ -234,24 +235,31 @@ public interface Dossiers {
     /** A page of all current versions of one kind, after a position; the first is 0. */
     <T extends Record> Page<T> all(Class<T> kind, long after, int max);
 
-    /** The same, the newest first, before a position; 0 begins with the newest. */
+    /** Returns a page of current versions before a position, newest first; 0 starts with the newest. */
     <T extends Record> Page<T> newest(Class<T> kind, long before, int max);
 
     /** A page of the drafts of one kind, after a position; the first is 0. */
     <T extends Record> Page<T> drafts(Class<T> kind, long after, int max);
 
     /**
-     * Current versions in which each word of a text begins a word; accents and capitals do not count. Whole words come first. A
-     * text of one or two letters finds only whole words, and an empty one the first dossiers. Examines at most {@link #MAX_PAGE}.
+     * Searches current versions by word prefix, ignoring case and accents. Every word of the text must match; whole-word
+     * matches come first. A text of one or two letters matches only whole words, and an empty text returns the first dossiers.
+     * Scans at most {@link #MAX_PAGE}.
      */
     <T extends Record> List<Version<T>> search(Class<T> kind, String text, int max);
 
-    /** The step that makes a draft current and gives it its full term. It reverts if another version became current meanwhile. */
+    /**
+     * Returns the step that makes a draft current, with the full retention period. It reverts if another version became current
+     * meanwhile.
+     */
     Step adoption(Version<?> draft);
 
     /** A call that reverts unless a version is current. Put it into a step that relies on the version, such as on its IBAN. */
     Call<?> whileCurrent(Version<?> version);
 
-    /** The steps that erase all versions of some dossiers. A step reverts if one of its dossiers has got a version meanwhile. */
+    /**
+     * Returns the steps that erase all versions of the dossiers. A step reverts if one of its dossiers gets a new version
+     * meanwhile.
+     */
     List<Step> erasure(List<Hash> ids);
 }

@@ -30,7 +30,7 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
-/** The rules of {@link DossierContract} for the journal, for requests that must act once, and for followed orders. */
+/** The logic of {@link DossierContract} for the journal, request deduplication and order tracking. */
 record JournalRules(
         StateMap<Keeping, Counters> counters,
         StateMap<Numbered, JournalEntry> entries,
@@ -87,7 +87,7 @@ record JournalRules(
         return entry;
     }
 
-    /** An entry keeps the first version that it has named of a dossier, so a clerk cannot rewrite it. */
+    /** An entry retains the first version recorded for a dossier, so a clerk cannot rewrite it. */
     void noteVersion(CallContext context, IntentId intent, VersionId version) throws ContractRevert {
         Touch touch = new Touch(
                 version.dossier().id(),

@@ -13,8 +13,9 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
 /**
- * What an application reads. Nothing here signs for the service. Safe for use by several threads; methods may block. All but
- * {@link #organisation}, {@link #responsible} and {@link #service} throw {@link LedgerBusyException} until the node has started.
+ * Read-only services available to an application; none of them signs as the service. Thread-safe; methods may block. All except
+ * {@link #organisation}, {@link #responsible} and {@link #service} throw {@link LedgerBusyException} until the node has
+ * started.
  */
 public interface Kit {
     /** The organisation that runs this node: the scope of its staff's roles, and the owner of all that its service files. */
@@ -32,7 +33,7 @@ public interface Kit {
     /** The node. */
     Ledger ledger();
 
-    /** The answer to a query; throws {@link RevertedException} if the contract gives none. */
+    /** Returns a query's result; throws {@link RevertedException} if the query reverts. */
     <R> R query(Query<R> query);
 
     /** The node's time, in whole milliseconds. */
@@ -45,8 +46,8 @@ public interface Kit {
     Optional<Hash> personOf(AccountId key);
 
     /**
-     * Whether a statement bears its signer's signatures, for this ledger and the contract of a call. For a check before anything is
-     * stored; it says nothing of the statement's number or end.
+     * Verifies the signatures of a signed statement for this ledger and the call's contract. Use it before storing anything; it
+     * does not check the statement's number or expiry.
      */
     boolean isSigned(Signed<?> signed, Class<? extends Call<?>> call);
 
@@ -57,8 +58,9 @@ public interface Kit {
     Dossiers dossiers();
 
     /**
-     * The dossiers of any organisation, as far as this service may read them: listed ones for its inspector, and versions that it has
-     * shared with this one. Only those of the two above can be searched. A shared version that does not fit its kind is absent.
+     * Returns the dossiers of an organisation that this service may read: listed ones if it is that organisation's inspector,
+     * and versions shared with it. Only this node's own and audited organisations can be searched. A shared version that does
+     * not match its kind is absent.
      */
     Dossiers dossiersOf(String organisation);
 
@@ -66,5 +68,5 @@ public interface Kit {
     Orders orders();
 
     /** The tables of the projection. */
-    Lists lists();
+    SqlTables lists();
 }

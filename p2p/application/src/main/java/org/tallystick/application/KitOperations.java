@@ -21,11 +21,11 @@ import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
 import org.tallystick.model.TransactionSignature;
 
-/** The operations that every application has, with their answers. Lists have the newest first, and 50 items a page. */
+/** Built-in operations of every application, and their responses. Lists are sorted newest first, with 50 items per page. */
 public final class KitOperations {
     private KitOperations() {}
 
-    /** What a client needs to sign a write. For anyone. */
+    /** Requests the parameters that a client needs to sign a write. Open to any key. */
     public record AboutKit() implements Read<KitFacts> {}
 
     /**
@@ -42,7 +42,7 @@ public final class KitOperations {
             List<String> writes,
             Optional<Staff> staff) {}
 
-    /** The names of staff keys, and the titles of listed dossiers whose id is an account. For the ledger's page. */
+    /** Requests the names of staff keys, and the titles of listed dossiers whose id is an account. Used by the block explorer. */
     public record AccountNames(@MaxItems(100) List<AccountId> accounts) implements Read<List<AccountName>> {}
 
     /** An account that has a name. */
@@ -71,7 +71,7 @@ public final class KitOperations {
             return new Intent(organisation, operation, Sha256.hash(salted), number, validUntil, Optional.empty());
         }
 
-        /** Without the body, which must not reach a log. */
+        /** Omits the body, which must not be logged. */
         @Override
         public String toString() {
             return "write " + number;
@@ -79,14 +79,14 @@ public final class KitOperations {
     }
 
     /**
-     * Signed orders. All given filters must hold.
+     * Lists the signed orders that match all given filters.
      *
-     * @param open only those that have not ended, or only those that have
-     * @param person has prepared, approved or rejected it
-     * @param dossier has got a version by it
-     * @param from it was prepared at this time or later
-     * @param until it was prepared before this time
-     * @param before the {@code next} of the page before
+     * @param open true for open orders, false for finished ones
+     * @param person the preparer, approver or rejecter
+     * @param dossier a dossier of which the order adopted a version
+     * @param from the earliest preparation time, inclusive
+     * @param until the latest preparation time, exclusive
+     * @param before the {@code next} cursor of the previous page
      */
     public record ListOrders(
             Optional<Boolean> open,
@@ -111,17 +111,17 @@ public final class KitOperations {
         }
     }
 
-    /** Some orders, and where to continue. */
+    /** A page of orders, with the cursor for the next page. */
     public record OrderPage(List<Summary> orders, Optional<Hash> next) {}
 
-    /** How far an order or a draft is. Cheap enough to ask while it runs. */
+    /** Requests the status of an order or draft. Cheap enough to poll during execution. */
     public record OrderStanding(Hash order) implements Read<Summary> {}
 
-    /** An order or a draft, summed up. */
+    /** Requests an overview of an order or draft. */
     public record ShowOrder(Hash order) implements Read<OrderView> {}
 
     /**
-     * All that follows from an order's calls.
+     * An overview derived from an order's calls.
      *
      * @param hasCalls false if the service does not have them; then all lists are empty, and nobody should approve it
      * @param number what its preparer signs as the statement's number; only for a draft
@@ -161,7 +161,7 @@ public final class KitOperations {
         }
     }
 
-    /** Some steps, and the index from which to continue. */
+    /** A page of steps, with the start index of the next page. */
     public record StepPage(List<StepView> steps, Optional<Integer> next) {}
 
     /** A step. It has taken effect if it has run and has no failure. */
@@ -177,26 +177,26 @@ public final class KitOperations {
     public record CallView(
             String contract, Bytes call, String name, Optional<Object> value, Optional<VersionChange> change) {}
 
-    /** Why a step has reverted: the place of the call, and the contract's reason, with its sentence by language. */
+    /** Why a step reverted: the index of the call, and the contract's reason with its message by language. */
     public record FailureView(int call, String reason, Map<String, String> text) {}
 
     /** The bytes of an order's steps from an index, for a client that computes their hash. A page has about 1 MiB of them. */
     public record OrderCalls(Hash order, int from) implements Read<CallPage> {}
 
-    /** Some steps, and the index from which to continue. */
+    /** A page of encoded steps, with the start index of the next page. */
     public record CallPage(List<ApprovalsContract.Step> steps, Optional<Integer> next) {}
 
     /** Relays the preparer's signature of a draft. */
     public record SubmitOrder(Signed<ApprovalsContract.PrepareOrder> signed) implements Write<Void> {}
 
-    /** Relays an approval. The service then carries the order out. */
+    /** Relays an approval. The service then executes the order. */
     public record SubmitApproval(Signed<ApprovalsContract.ApproveOrder> signed) implements Write<Void> {}
 
     /** Relays a rejection. */
     public record SubmitRejection(Signed<ApprovalsContract.RejectOrder> signed) implements Write<Void> {}
 
     /**
-     * The journal. All given filters must hold.
+     * Lists the journal entries that match all given filters.
      *
      * @param from at this time or later
      * @param until before this time
@@ -217,13 +217,13 @@ public final class KitOperations {
         }
     }
 
-    /** Some entries, and where to continue. */
+    /** A page of entries, with the cursor for the next page. */
     public record JournalPage(List<EntryView> entries, Optional<Long> next) {}
 
     /**
      * An entry of the journal.
      *
-     * @param isWrite whether the key has signed it; a reading stands on the service's word
+     * @param isWrite whether the key has signed it; reads are self-reported by the service
      * @param transaction has the entry, and the first calls that the service made for it
      * @param order that it has drafted, signed or rejected
      * @param dossiers the first 20 of {@code dossierCount}, or the one that was asked for
@@ -243,7 +243,7 @@ public final class KitOperations {
     /** A dossier that was given a version, or only seen if that is 0. */
     public record TouchView(Hash id, int version) {}
 
-    /** Before and after of a version. */
+    /** Requests the diff between a version and its predecessor. */
     public record ShowChange(Hash dossier, int version) implements Read<VersionChange> {}
 
     /** Whether a version's content can be shown. */
@@ -252,7 +252,7 @@ public final class KitOperations {
         SHOWN,
         /** This node may not read it. */
         PRIVATE,
-        /** It is erased, or past its term. */
+        /** It is erased or expired. */
         ERASED
     }
 

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.tallystick.api.Ledger;
 import org.tallystick.application.DossierContract.Shelf;
-import org.tallystick.application.internal.signin.MadeUpDevice;
+import org.tallystick.application.internal.signin.DemoDevice;
 import org.tallystick.application.internal.signin.SignInOptions;
 import org.tallystick.application.internal.signin.StaffRoles;
 import org.tallystick.application.signin.StaffSignIn;
@@ -34,59 +34,60 @@ import org.tallystick.model.PublicKey;
 import org.tallystick.node.NodeApplication.Values;
 import org.tallystick.schema.ValueJson;
 
-/** The calls with which the governors of a ledger let one organisation run an application. For one thread. */
+/** Builds the calls of the governance proposal that authorises an organisation to run an application. Not thread-safe. */
 public final class Mandate {
-    /** For how long a draft is kept unless an order adopts it: twice the longest life of an order. */
+    /** The retention period of a draft that no order adopts: twice the maximum lifetime of an order. */
     public static final int DRAFT_DAYS = 60;
 
     private static final int SEVEN_YEARS_IN_DAYS = 2_557;
 
     private final String organisation;
     private final AccountId service;
-    private final List<PublicKey> holders;
+    private final List<PublicKey> custodians;
     private final boolean hasMembers;
-    private final List<Call<?>> rights = new ArrayList<>();
-    private List<PublicKey> listedHolders;
+    private final List<Call<?>> grants = new ArrayList<>();
+    private List<PublicKey> listedCustodians;
     private int days = SEVEN_YEARS_IN_DAYS;
-    private int callOffHours;
+    private int cancellationHours;
 
     /**
-     * For a ledger with members. Begins with the service's account, which is admitted, becomes clerk, and may read all dossiers.
+     * Creates a mandate for a ledger with members. The service account is admitted, becomes clerk, and may read all dossiers.
      *
-     * @param holders the nodes that hold the dossiers: the organisation's own, and another unless the ledger has only one
+     * @param custodians the nodes that store the dossiers: the organisation's own, and another unless the ledger has only one
      */
-    public Mandate(String organisation, AccountId service, List<PublicKey> holders) {
-        this(organisation, service, holders, true);
+    public Mandate(String organisation, AccountId service, List<PublicKey> custodians) {
+        this(organisation, service, custodians, true);
     }
 
-    private Mandate(String organisation, AccountId service, List<PublicKey> holders, boolean hasMembers) {
+    private Mandate(String organisation, AccountId service, List<PublicKey> custodians, boolean hasMembers) {
         this.hasMembers = hasMembers;
         this.organisation = organisation;
         this.service = service;
-        this.holders = List.copyOf(holders);
-        this.listedHolders = this.holders;
+        this.custodians = List.copyOf(custodians);
+        this.listedCustodians = this.custodians;
         account(service, DossierContract.CLERK);
     }
 
     /**
-     * Begins the mandate that the kit's settings describe. The holders are the {@linkplain #nodeOf nodes} of the organisation and of
-     * {@link Application#SECOND_HOLDER}, which a ledger with one validator does not need. The service of a node that
-     * {@linkplain Application#AUDITS audits} becomes inspector there. On a ledger without members no account is admitted. May block.
+     * Creates a mandate from the kit's settings. The custodians are the {@linkplain #nodeOf nodes} of the organisation and of
+     * {@link Application#SECOND_CUSTODIAN}, which a single-validator ledger does not need. If the node
+     * {@linkplain Application#AUDITS audits} an organisation, its service becomes inspector there. On a ledger without members
+     * no account is admitted. May block.
      *
      * @throws org.tallystick.node.SettingException if a setting names no organisation with a node
      */
     public static Mandate of(Values values, Ledger ledger) {
-        List<PublicKey> holders = new ArrayList<>(List.of(nodeOf(Application.ORGANISATION, values, ledger)));
+        List<PublicKey> custodians = new ArrayList<>(List.of(nodeOf(Application.ORGANISATION, values, ledger)));
         if (ledger.config().validators().validators().size() > 1
-                || !values.text(Application.SECOND_HOLDER).isEmpty()) {
-            holders.add(nodeOf(Application.SECOND_HOLDER, values, ledger));
+                || !values.text(Application.SECOND_CUSTODIAN).isEmpty()) {
+            custodians.add(nodeOf(Application.SECOND_CUSTODIAN, values, ledger));
         }
         AccountId service = AccountCodec.idOf(values.signer(Application.SERVICE).publicKey());
         boolean hasMembers = ledger.genesis().lists(MembersContract.ID);
-        Mandate mandate = new Mandate(values.text(Application.ORGANISATION), service, holders, hasMembers);
+        Mandate mandate = new Mandate(values.text(Application.ORGANISATION), service, custodians, hasMembers);
         String audited = values.text(Application.AUDITS);
         if (!audited.isEmpty()) {
-            mandate.rights.add(new Grant(new Holder(DossierContract.INSPECTOR, service, audited), Terms.UNLIMITED));
+            mandate.grants.add(new Grant(new Holder(DossierContract.INSPECTOR, service, audited), Terms.UNLIMITED));
         }
         return mandate;
     }
@@ -113,21 +114,21 @@ public final class Mandate {
         return node.key();
     }
 
-    /** Keeps each version for another time than seven years. */
-    public Mandate keepFor(int termInDays) {
-        days = termInDays;
+    /** Sets the retention period of each version; seven years by default. */
+    public Mandate retainFor(int retentionDays) {
+        days = retentionDays;
         return this;
     }
 
-    /** Lets the erasure of a private dossier wait for some hours, in which it can be called off. By default it does not wait. */
-    public Mandate callOffWithin(int hours) {
-        callOffHours = hours;
+    /** Sets the period, in hours, during which the erasure of a private dossier can be cancelled. By default there is none. */
+    public Mandate cancellableWithin(int hours) {
+        cancellationHours = hours;
         return this;
     }
 
-    /** Has listed dossiers held by other nodes than the private ones, such as also by the auditor's. */
-    public Mandate listedHolders(List<PublicKey> nodes) {
-        listedHolders = List.copyOf(nodes);
+    /** Sets separate custodians for listed dossiers, for example to include the auditor's node. */
+    public Mandate listedCustodians(List<PublicKey> nodes) {
+        listedCustodians = List.copyOf(nodes);
         return this;
     }
 
@@ -136,7 +137,7 @@ public final class Mandate {
         return office(new ApprovalsContract.Office(staffRole, organisation), roles);
     }
 
-    /** The same for any office. */
+    /** Admits any office, and grants it {@code controller} and the given roles. */
     public Mandate office(ApprovalsContract.Office office, String... roles) {
         return account(
                 office.account(),
@@ -146,76 +147,79 @@ public final class Mandate {
     }
 
     /**
-     * Admits the key that signs staff in. It becomes registrar, and administers the staff's roles by their names with
-     * {@code -admin}, all in the organisation's scope only. The clerk may mark a person as shut out.
+     * Admits the sign-in key. It becomes registrar and gets each staff role's {@code -admin} role, all in the organisation's
+     * scope only. The clerk may lock users out.
      */
     public Mandate signIn(AccountId key, String... staffRoles) {
         account(key, ApprovalsContract.REGISTRAR);
         for (String role : staffRoles) {
-            rights.add(new AccessContract.SetAdminRole(role, role + "-admin"));
+            grants.add(new AccessContract.SetAdminRole(role, role + "-admin"));
             grant(key, role + "-admin");
         }
-        rights.add(new AccessContract.SetAdminRole(StaffRoles.SHUT_OUT, DossierContract.CLERK));
+        grants.add(new AccessContract.SetAdminRole(StaffRoles.LOCKOUT_ROLE, DossierContract.CLERK));
         return this;
     }
 
-    /** The same for the sign-in of {@link StaffSignIn#fromSettings}, with its {@linkplain #madeUpStaff made-up persons} if it has any. */
+    /** Admits the sign-in key of {@link StaffSignIn#fromSettings}, and confirms its {@linkplain #demoStaff demo users}, if any. */
     public Mandate signIn(Values values, String... staffRoles) {
         AccountId key = AccountCodec.idOf(values.signer(StaffSignIn.SIGNER).publicKey());
         return signIn(key, staffRoles)
-                .madeUpStaff(key, new SignInOptions(values).madeUpNames().toArray(String[]::new));
+                .demoStaff(key, new SignInOptions(values).demoUserNames().toArray(String[]::new));
     }
 
-    /** Confirms the devices of persons of the made-up provider. Their keys are no secret, so this is for trials only. */
-    public Mandate madeUpStaff(AccountId signInKey, String... names) {
+    /** Confirms the devices of the demo provider's users. Their keys are not secret, so use this for tests and demos only. */
+    public Mandate demoStaff(AccountId signInKey, String... names) {
         Stream.of(names)
-                .forEach(name -> rights.add(new AppointDevice(
-                        organisation, MadeUpDevice.of(signInKey, name).account())));
+                .forEach(name -> grants.add(new AppointDevice(
+                        organisation, DemoDevice.of(signInKey, name).account())));
         return this;
     }
 
-    /** Lets the service of another organisation read the listed dossiers. Its own mandate must have been decided before. */
+    /** Lets another organisation's service read the listed dossiers. That organisation's mandate must already be approved. */
     public Mandate auditor(AccountId otherService) {
         grant(otherService, DossierContract.INSPECTOR);
         return this;
     }
 
-    /** Gives the service a further role in the organisation's scope, up to an amount. It must be one that is safe in one hand. */
+    /**
+     * Grants the service an additional role in the organisation's scope, up to an amount. The role must be safe without
+     * four-eyes approval.
+     */
     public Mandate serviceRole(String role, Amount upTo) {
-        rights.add(new Grant(new Holder(role, service, organisation), new Terms(Optional.empty(), upTo)));
+        grants.add(new Grant(new Holder(role, service, organisation), new Terms(Optional.empty(), upTo)));
         return this;
     }
 
     /** Gives the {@linkplain #office(String, String...) office} of a staff role a further role, up to an amount. */
     public Mandate officeRole(String staffRole, String role, Amount upTo) {
         AccountId office = new ApprovalsContract.Office(staffRole, organisation).account();
-        rights.add(new Grant(new Holder(role, office, organisation), new Terms(Optional.empty(), upTo)));
+        grants.add(new Grant(new Holder(role, office, organisation), new Terms(Optional.empty(), upTo)));
         return this;
     }
 
     /** Admits a further account of the organisation, and gives it some roles in the organisation's scope. */
     public Mandate account(AccountId account, String... roles) {
         if (hasMembers) {
-            rights.add(new AdmitAccount(organisation, account));
+            grants.add(new AdmitAccount(organisation, account));
         }
         Stream.of(roles).forEach(role -> grant(account, role));
         return this;
     }
 
     private void grant(AccountId account, String role) {
-        rights.add(new Grant(new Holder(role, account, organisation), Terms.UNLIMITED));
+        grants.add(new Grant(new Holder(role, account, organisation), Terms.UNLIMITED));
     }
 
     /** The calls, in the order in which they must be made. */
     public List<Call<?>> calls() {
-        List<Call<?>> calls = new ArrayList<>(rights);
+        List<Call<?>> calls = new ArrayList<>(grants);
         for (Shelf shelf : Shelf.values()) {
             Deposit.DataClass dataClass = shelf.dataClass(organisation);
             calls.add(new SetClass(
                     dataClass,
                     shelf.isGuarded() ? DRAFT_DAYS : days,
-                    shelf.isListed() ? 0 : callOffHours,
-                    shelf.isListed() ? listedHolders : holders));
+                    shelf.isListed() ? 0 : cancellationHours,
+                    shelf.isListed() ? listedCustodians : custodians));
             calls.add(reading(dataClass, DossierContract.CLERK));
             if (shelf.isListed()) {
                 calls.add(reading(dataClass, DossierContract.INSPECTOR));
@@ -224,7 +228,7 @@ public final class Mandate {
         return List.copyOf(calls);
     }
 
-    /** The grant has no end of its own, since the role can be revoked. */
+    /** The grant does not expire, since the role can be revoked. */
     private static AllowReading reading(Deposit.DataClass dataClass, String role) {
         return new AllowReading(dataClass, new ReadGrant(role, DossierContract.PURPOSE, ValueJson.MAX_DATE));
     }

@@ -8,35 +8,35 @@ import org.tallystick.gateway.WebApplication.OperationRejectedException;
 import org.tallystick.internal.codec.JsonText;
 
 /**
- * What a page or a program asks of an application: a record, sent as JSON to {@code POST /app/NAME}. NAME is its simple name.
+ * A request to an application: a record, sent as JSON to {@code POST /app/NAME}, where NAME is its simple name.
  *
- * <p>Fields and answers have the types of contracts, or are a {@code Map} with text keys, or a {@link Blob} for a file. Only an
- * {@code Optional} may be missing. {@code @MaxBytes} and {@code @MaxItems} on a field are checked before the handler runs.
+ * <p>Fields and responses use the contract types, a {@code Map} with string keys, or a {@link Blob} for a file. Only an
+ * {@code Optional} may be missing. {@code @MaxBytes} and {@code @MaxItems} on a field are validated before the handler runs.
  *
- * @param <R> the answer; {@link Void} for none
+ * @param <R> the response type; {@link Void} for none
  */
 public sealed interface Operation<R> {
-    /** Changes nothing. A reader's token authorises it. */
+    /** A read-only operation, authorised by an access token. */
     non-sealed interface Read<R> extends Operation<R> {}
 
-    /** May change something. The caller's key signs each one, and it takes effect at most once. */
+    /** A state-changing operation. The caller's key signs each request, which takes effect at most once. */
     non-sealed interface Write<R> extends Operation<R> {}
 
     /**
-     * Refuses the operation unless a condition holds.
+     * Rejects the operation unless a condition holds.
      *
-     * @param reason a constant such as {@code WrongPin}, for which the pages have words
-     * @param namesAndValues in turn; the caller gets them, and no log does
+     * @param reason a constant such as {@code WrongPin}, which the web UI translates
+     * @param namesAndValues alternating names and values; returned to the caller and never logged
      * @throws OperationRejectedException if the condition does not hold
      */
-    static void require(boolean holds, String reason, Object... namesAndValues) {
-        if (!holds) {
-            throw refusal(reason, namesAndValues);
+    static void require(boolean condition, String reason, Object... namesAndValues) {
+        if (!condition) {
+            throw rejection(reason, namesAndValues);
         }
     }
 
-    /** Makes, and does not throw, the exception of {@link #require}. */
-    static OperationRejectedException refusal(String reason, Object... namesAndValues) {
+    /** Creates the exception of {@link #require} without throwing it. */
+    static OperationRejectedException rejection(String reason, Object... namesAndValues) {
         Map<String, Object> values = new LinkedHashMap<>();
         JsonText.object(namesAndValues).forEach((name, value) -> values.put(name, TypedJson.plain(value)));
         return new OperationRejectedException(reason, values);

@@ -4,25 +4,25 @@ import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Registers the handlers of operations. Handlers run on threads of the kit, up to 64 at once, and may block. Each method throws
- * {@link IllegalArgumentException} for a name that is taken, and {@link IllegalStateException} once the node has started.
+ * Registry of operation handlers. Handlers run concurrently on the kit's worker threads, and may block. Each method throws
+ * {@link IllegalArgumentException} for a duplicate name, and {@link IllegalStateException} once the node has started.
  */
 public interface Operations {
-    /** Answers an operation. What it throws, other than a refusal or a fault of the ledger, is logged without its message. */
+    /** Handles an operation. Exceptions other than rejections and ledger errors are logged without their message. */
     @FunctionalInterface
     interface Handler<O, Q extends Request, R> {
-        /** The answer; null only if its type is {@link Void}. */
+        /** Returns the response; null only if its type is {@link Void}. */
         R handle(O operation, Q request) throws IOException;
     }
 
-    /** Carries out a write that answers nothing. */
+    /** Handles a write that has no result. */
     @FunctionalInterface
     interface Effect<O> {
         /** As {@link Handler#handle}. */
         void handle(O operation, WriteRequest request) throws IOException;
     }
 
-    /** Registers a read. Its handler gets nothing with which it could write. */
+    /** Registers a read. Its handler has no write access. */
     <R, O extends Operation.Read<R>> void read(Class<O> type, Access access, Handler<O, Request, R> handler);
 
     /**
@@ -35,7 +35,7 @@ public interface Operations {
     /** Registers a write. */
     <R, O extends Operation.Write<R>> void write(Class<O> type, Access access, Handler<O, WriteRequest, R> handler);
 
-    /** Registers a write that answers nothing. */
+    /** Registers a write that has no result. */
     default <O extends Operation.Write<Void>> void act(Class<O> type, Access access, Effect<O> effect) {
         write(type, access, (operation, request) -> {
             effect.handle(operation, request);

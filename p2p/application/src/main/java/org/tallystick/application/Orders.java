@@ -15,26 +15,26 @@ import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.Hash;
 
 /**
- * An organisation's orders: calls that one person prepares and another approves. {@link WriteRequest#prepare} drafts one, and the
- * service carries it out once it is approved. Safe for use by several threads; methods block.
+ * An organisation's orders: calls that need four-eyes approval. {@link WriteRequest#prepare} drafts an order, and the service
+ * executes it once it is approved. Thread-safe; methods block.
  */
 public interface Orders {
-    /** The most steps of an order. All their calls together have at most {@link Dossiers#MAX_FILE_BYTES}. */
+    /** The maximum number of steps in an order. Their calls total at most {@link Dossiers#MAX_FILE_BYTES}. */
     int MAX_STEPS = 50_000;
 
-    /** 1 to 32 calls that take effect together. If a step reverts, the order goes on with the next. */
+    /** 1 to 32 calls that execute atomically. If a step reverts, the order continues with the next. */
     record Step(List<Call<?>> calls) {
         /** Copies the list. */
         public Step {
             calls = List.copyOf(calls);
         }
 
-        /** A step of some calls. */
+        /** Creates a step from the given calls. */
         public static Step of(Call<?>... calls) {
             return new Step(List.of(calls));
         }
 
-        /** The same with further calls. */
+        /** Returns a copy with the calls appended. */
         public Step and(Call<?>... more) {
             return and(of(more));
         }
@@ -48,19 +48,19 @@ public interface Orders {
     /** The id of an order that its preparer has yet to sign. */
     record Draft(Hash draftOrder) {}
 
-    /** How far an order is. */
+    /** The status of an order. */
     enum Standing {
         /** Its preparer has not signed. */
         DRAFT,
         /** It waits for a second person. */
         PREPARED,
-        /** The service carries it out. */
+        /** The service is executing it. */
         APPROVED,
         /** All steps have run; some may have failed. */
         DONE,
-        /** A person has ended it, possibly half-way. */
+        /** Rejected by a person, possibly after partial execution. */
         REJECTED,
-        /** Its time has run out, possibly half-way. */
+        /** Expired, possibly after partial execution. */
         EXPIRED;
 
         /** Whether no step will run any more. */
@@ -73,7 +73,7 @@ public interface Orders {
     record SignedBy(Staff staff, Instant at) {}
 
     /**
-     * What the ledger says of an order.
+     * The on-chain state of an order.
      *
      * @param hash of its steps
      * @param done the steps that have taken effect
@@ -93,14 +93,14 @@ public interface Orders {
             int done,
             int failed) {}
 
-    /** A sentence of the application about an order. The pages have its words under the key. */
+    /** An application message about an order. The web UI looks up its text by key. */
     record Note(String key, Map<String, Object> values, boolean isWarning) {
-        /** A sentence, with names and values in turn. */
+        /** Creates an informational note from alternating names and values. */
         public static Note of(String key, Object... namesAndValues) {
             return new Note(key, JsonText.object(namesAndValues), false);
         }
 
-        /** A sentence that the approver must not miss. */
+        /** Creates a warning for the approver. */
         public static Note warning(String key, Object... namesAndValues) {
             return new Note(key, JsonText.object(namesAndValues), true);
         }
@@ -117,8 +117,8 @@ public interface Orders {
         /** The calls of one type, in order. */
         <C extends Call<?>> List<C> calls(Class<C> type);
 
-        /** Those of them that have taken effect. */
-        <C extends Call<?>> List<C> carriedOut(Class<C> type);
+        /** Returns the calls of one type that have taken effect. */
+        <C extends Call<?>> List<C> executedCalls(Class<C> type);
 
         /** The drafts of one kind that it adopts; without those that are erased, or that this node may not read. */
         <T> List<Adoption<T>> adoptions(Class<T> kind);
@@ -132,9 +132,9 @@ public interface Orders {
      *
      * @param name for lists, such as {@code close-period}: at most 48 letters, digits and {@code ._-}
      * @param openFor from the draft until the last step; at most 30 days
-     * @param notes derives sentences from the calls, each time that the order is shown; also at an auditor's node
+     * @param notes derives messages from the calls, each time that the order is shown; also at an auditor's node
      * @param onEnded runs at least once after the order {@linkplain Standing#hasEnded() has ended}, and again until it returns
-     *     normally. So it must be harmless to repeat.
+     *     normally. So it must be idempotent.
      */
     record OrderKind(
             String name,
@@ -143,27 +143,27 @@ public interface Orders {
             Duration openFor,
             Function<Content, List<Note>> notes,
             BiConsumer<Content, Clerk> onEnded) {
-        /** A kind that any two holders of a role sign within 14 days. */
+        /** Creates a kind that any two persons with the role can sign within 14 days. */
         public static OrderKind of(String name, String role) {
             return new OrderKind(name, role, role, Duration.ofDays(14), order -> List.of(), (order, clerk) -> {});
         }
 
-        /** The same with another role for the approver. */
+        /** Returns a copy with a different approver role. */
         public OrderKind approvedBy(String other) {
             return new OrderKind(name, role, other, openFor, notes, onEnded);
         }
 
-        /** The same with another time. */
+        /** Returns a copy with a different validity period. */
         public OrderKind openFor(Duration time) {
             return new OrderKind(name, role, approverRole, time, notes, onEnded);
         }
 
-        /** The same with the application's sentences and warnings. */
+        /** Returns a copy with the application's notes and warnings. */
         public OrderKind notes(Function<Content, List<Note>> describer) {
             return new OrderKind(name, role, approverRole, openFor, describer, onEnded);
         }
 
-        /** The same with work that follows an order. */
+        /** Returns a copy with a completion callback. */
         public OrderKind onEnded(BiConsumer<Content, Clerk> hook) {
             return new OrderKind(name, role, approverRole, openFor, notes, hook);
         }
@@ -172,7 +172,7 @@ public interface Orders {
     /** An order; empty if the service has not filed its calls, or they are erased. Needs no database. */
     Optional<Content> find(Hash order);
 
-    /** What the ledger says of an order or a draft, also if its calls are unknown. Needs no database. */
+    /** Returns the on-chain state of an order or draft, even if its calls are unknown. Needs no database. */
     Optional<Summary> summary(Hash order);
 
     /** The orders of a kind that are signed and have not ended. Needs no database. */

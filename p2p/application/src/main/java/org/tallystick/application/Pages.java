@@ -15,21 +15,21 @@ import java.util.jar.JarFile;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Finds the files of an application's pages, in a jar or in a directory, so that no list of them has to be kept. */
+/** Discovers the static files of an application's web UI in a jar or directory. */
 public final class Pages {
-    /** Only what a gateway serves, under plain names: no class, key, setting or hidden file. */
+    /** Matches only servable files with plain names: no classes, keys, settings or hidden files. */
     private static final Pattern SERVED = Pattern.compile("([\\w-]+/)*\\w[\\w.-]*\\.(html|css|js|svg|csv)");
 
     private Pages() {}
 
     /** The kit's own files by their paths under {@code /app/}: {@code kit/}, and a plain {@code index.html} and {@code app.css}. */
     public static Map<String, URL> ofKit() {
-        return Map.copyOf(filesBeside(Pages.class.getResource("pages/index.html")));
+        return Map.copyOf(filesNextTo(Pages.class.getResource("pages/index.html")));
     }
 
     /**
      * The kit's files, and all html, css, js, svg and csv files in and below the folder of one file. All of them become public.
-     * A file of the application takes the place of the kit's with the same path.
+     * A file of the application overrides the kit's file with the same path.
      *
      * @param file such as {@code Library.class.getResource("pages/app.js")}
      * @throws IllegalArgumentException if the file is null, as it is for a resource that is missing
@@ -37,7 +37,7 @@ public final class Pages {
      */
     public static Map<String, URL> beside(URL file) {
         Map<String, URL> files = new HashMap<>(ofKit());
-        files.putAll(filesBeside(file));
+        files.putAll(filesNextTo(file));
         return Map.copyOf(files);
     }
 
@@ -48,11 +48,11 @@ public final class Pages {
      */
     public static Map<String, URL> under(String folder, URL file) {
         Map<String, URL> files = new HashMap<>();
-        filesBeside(file).forEach((name, address) -> files.put(folder + "/" + name, address));
+        filesNextTo(file).forEach((name, address) -> files.put(folder + "/" + name, address));
         return Map.copyOf(files);
     }
 
-    private static Map<String, URL> filesBeside(URL file) {
+    private static Map<String, URL> filesNextTo(URL file) {
         if (file == null) {
             throw new IllegalArgumentException("the application's page file is not among its resources");
         }
@@ -68,9 +68,9 @@ public final class Pages {
             }
             return files;
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot list the pages beside " + file, e);
+            throw new UncheckedIOException("cannot list the pages next to " + file, e);
         } catch (URISyntaxException e) {
-            throw new IllegalArgumentException("cannot list the pages beside " + file, e);
+            throw new IllegalArgumentException("cannot list the pages next to " + file, e);
         }
     }
 

@@ -10,8 +10,9 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /**
- * A secret that a person can copy from paper: 20 characters of Crockford's base 32. One is the kind, 18 hold 90 random bits, and
- * the last notices any one wrong character and any two that have changed places. It names no host, so it outlives an operator.
+ * A secret that a person can copy from paper: 20 characters of Crockford's base 32. One is the kind, 18 encode 90 random bits,
+ * and the check character detects any single error or transposition. It contains no host name, so it survives a change of
+ * operator.
  *
  * <p>The pages' {@code kit/codes.js} reads the same codes and derives the same keys. Immutable.
  */
@@ -37,7 +38,7 @@ public final class PrintedCode {
     }
 
     /**
-     * The code that a secret stands for, so that it can be printed again without being stored.
+     * Derives a code from a secret, so that it can be reprinted without being stored.
      *
      * @param kind what the application uses it for: a digit, or a capital other than I, L, O and U
      * @throws IllegalArgumentException for another kind
@@ -54,7 +55,7 @@ public final class PrintedCode {
         return new PrintedCode(characters.toString() + checkCharacter(characters.toString()));
     }
 
-    /** Reads what a person typed, forgiving small letters, spaces, hyphens, O for 0, and I or L for 1. Empty if it is mistyped. */
+    /** Parses user input, tolerating lower case, spaces, hyphens, O for 0, and I or L for 1. Empty if it is mistyped. */
     public static Optional<PrintedCode> parse(String typed) {
         String text = typed.toUpperCase(Locale.ROOT)
                 .replaceAll("[-\\h\\v]", "")
@@ -86,7 +87,7 @@ public final class PrintedCode {
         return text;
     }
 
-    /** The key that the code stands for. It differs for each purpose, so the ledger does not link the uses of one code. */
+    /** Derives the code's key. Each purpose has a different key, so the uses of one code cannot be linked on the ledger. */
     public PrivateKey key(String purpose) {
         return PrivateKey.fromSeed(
                 Sha256.hash(Bytes.utf8("printed code " + text + " " + purpose)).toArray());

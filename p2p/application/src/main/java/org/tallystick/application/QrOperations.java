@@ -8,8 +8,8 @@ import org.tallystick.contract.Blob;
 import org.tallystick.model.MaxItems;
 
 /**
- * The operations behind {@code qrCodes} and {@code scanWithCamera} of the pages. The server sees the text of each code, and keeps
- * nothing of it. Both cost milliseconds of processor time, so an application says who may call them.
+ * The operations behind {@code qrCodes} and {@code scanWithCamera} in the web UI. The server sees the text of each code but
+ * does not store it. Both cost milliseconds of CPU time, so the application controls who may call them.
  */
 public final class QrOperations {
     /** All texts of one request have at most this many characters together. */

@@ -4,20 +4,21 @@ import java.util.List;
 import java.util.Optional;
 import org.tallystick.model.AccountId;
 
-/** Who asks. Valid only on the handler's thread, and while the handler runs. */
+/** The caller context of an operation. Valid only on the handler's thread, while the handler runs. */
 public interface Request {
     /** The account that has signed in. */
     AccountId caller();
 
     /**
-     * Where the caller comes from: its networks and its address, or its organisation and its account; at least one name. Anyone can
-     * make more keys, so divide by these what strangers share. An address is personal data: do not store it, and do not log it.
+     * Returns the caller's networks and address, or its organisation and account; at least one element. Keys are free to
+     * generate, so use these to rate-limit unknown callers. An address is personal data: do not store or log it.
      */
     List<String> origin();
 
     /**
-     * The person behind the caller's key, if this organisation has enrolled it. That says nothing of present roles; {@link Access}
-     * does. The journal gets the writes of such a key, and each private dossier that its handlers read on their own thread.
+     * Returns the person who owns the caller's key, if this organisation has enrolled it. This does not imply any current role;
+     * use {@link Access} for that. The journal records such a key's writes, and each private dossier that its handlers read on
+     * their own thread.
      */
     Optional<Staff> staff();
 }

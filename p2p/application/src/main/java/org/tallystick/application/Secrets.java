@@ -9,8 +9,8 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /**
- * Secrets that follow from one signature of a key, so that none is stored and the key can live in a device. Ed25519 is
- * deterministic: a successor with the same key gets the same secrets. Immutable, safe for use by several threads.
+ * Derives secrets from one signature, so that no secret is stored and the key can stay in an HSM. Ed25519 is deterministic, so
+ * another process with the same key derives the same secrets. Immutable and thread-safe.
  */
 public final class Secrets {
     private static final int BLOCK_BYTES = 64;
@@ -42,7 +42,7 @@ public final class Secrets {
         return Hash.of(AesGcm.random(Hash.SIZE));
     }
 
-    /** HMAC-SHA256 (RFC 2104) of a text. Begin it with a word for its purpose; those that begin with {@code kit } are taken. */
+    /** Returns the HMAC-SHA256 (RFC 2104) of a text. Prefix the text with its purpose; the prefix {@code kit } is reserved. */
     public Hash derive(String use) {
         return padded(OUTER_PAD, padded(INNER_PAD, Bytes.utf8(use)).toBytes());
     }

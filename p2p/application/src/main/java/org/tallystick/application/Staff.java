@@ -12,7 +12,7 @@ public record Staff(Hash person, String name) {
     /** The listed dossier that has the name. Its id is the pseudonym. Every application keeps this kind; sign-in files it. */
     public record StaffName(String name) {}
 
-    /** Without the name, which must not reach a log. */
+    /** Omits the name, which must not be logged. */
     @Override
     public String toString() {
         return "staff " + person.shortHex();

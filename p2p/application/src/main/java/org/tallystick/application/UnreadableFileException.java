@@ -1,20 +1,20 @@
 package org.tallystick.application;
 
-/** An uploaded file was refused as a whole. It names the reason and the place, and never quotes the file's data. */
+/** Thrown when an uploaded file is rejected entirely. It reports the reason and location, and never includes the file's data. */
 public final class UnreadableFileException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    /** Why a file was refused. A page has one sentence for each. */
+    /** Why a file was rejected. The web UI has a message for each. */
     public enum Problem {
         /** The file has no content. */
         EMPTY,
-        /** The file exceeds a bound, packed or unpacked. */
+        /** The file exceeds a size limit, compressed or uncompressed. */
         TOO_LARGE,
-        /** The archive or workbook is cut off or damaged, or needs a password. */
+        /** The archive or workbook is truncated, corrupt or password-protected. */
         DAMAGED,
         /** The file is not well-formed XML, or declares a document type. */
         BAD_XML,
-        /** The file holds no statement, notification or report of the kind that was asked for. */
+        /** The file contains no bank statement, notification or report of the expected type. */
         OTHER_MESSAGE,
         /** An element that the message must have is absent. */
         MISSING_ELEMENT,
@@ -33,22 +33,22 @@ public final class UnreadableFileException extends Exception {
     }
 
     private final Problem problem;
-    private final String place;
+    private final String location;
 
-    /** The place may be empty if the problem concerns the whole file. */
-    public UnreadableFileException(Problem problem, String place) {
-        super(place.isEmpty() ? problem.name() : problem + " at " + place);
+    /** Creates the exception. The location may be empty if the problem concerns the entire file. */
+    public UnreadableFileException(Problem problem, String location) {
+        super(location.isEmpty() ? problem.name() : problem + " at " + location);
         this.problem = problem;
-        this.place = place;
+        this.location = location;
     }
 
-    /** The reason for the refusal. */
+    /** Returns the reason for the rejection. */
     public Problem problem() {
         return problem;
     }
 
-    /** Such as {@code march.xml:12 Ntry/Amt}: the member of an archive, the line and the element, as far as known. */
-    public String place() {
-        return place;
+    /** Returns the archive entry, line and element, as far as known, such as {@code march.xml:12 Ntry/Amt}. */
+    public String location() {
+        return location;
     }
 }

@@ -1,2 +1,2 @@
-/** What every application with pages needs. */
+/** The application kit: building blocks for web applications on the ledger. */
 package org.tallystick.application;

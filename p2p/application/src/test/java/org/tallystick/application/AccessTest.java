@@ -10,7 +10,7 @@ class AccessTest {
     private final Access known = Access.of(caller -> true);
 
     private static List<Integer> limitsOf(Access access) {
-        return List.of(access.perMinute(), access.perCaller(), access.atOnce());
+        return List.of(access.perMinute(), access.perCaller(), access.maxConcurrent());
     }
 
     @Test
@@ -18,30 +18,30 @@ class AccessTest {
         Access open = Access.anyone(100);
 
         assertThat(limitsOf(known)).containsExactly(0, 0, 0);
-        assertThat(limitsOf(open.atOnce(4).eachAtMost(7))).containsExactly(100, 7, 4);
-        assertThat(limitsOf(open.eachAtMost(7).atOnce(4))).containsExactly(100, 7, 4);
-        assertThat(limitsOf(known.atOnce(4).or(open))).containsExactly(100, 0, 4);
-        assertThat(limitsOf(open.or(known.atOnce(4)))).containsExactly(100, 0, 4);
+        assertThat(limitsOf(open.maxConcurrent(4).rateLimitPerKey(7))).containsExactly(100, 7, 4);
+        assertThat(limitsOf(open.rateLimitPerKey(7).maxConcurrent(4))).containsExactly(100, 7, 4);
+        assertThat(limitsOf(known.maxConcurrent(4).or(open))).containsExactly(100, 0, 4);
+        assertThat(limitsOf(open.or(known.maxConcurrent(4)))).containsExactly(100, 0, 4);
     }
 
     @Test
     void noRoleOfTheStaffIsLost() {
         Access joined = Access.staff("auditor").or(known).or(Access.confirmedStaff("officer"));
 
-        assertThat(joined.atOnce(4).eachAtMost(7).inTurns().staffRoles()).containsOnly("auditor", "officer");
+        assertThat(joined.maxConcurrent(4).rateLimitPerKey(7).sequential().staffRoles()).containsOnly("auditor", "officer");
     }
 
     @Test
     void limitsThatCannotBeSharedAreRejected() {
-        assertThatIllegalArgumentException().isThrownBy(() -> known.atOnce(1));
-        assertThatIllegalArgumentException().isThrownBy(() -> known.eachAtMost(0));
+        assertThatIllegalArgumentException().isThrownBy(() -> known.maxConcurrent(1));
+        assertThatIllegalArgumentException().isThrownBy(() -> known.rateLimitPerKey(0));
         assertThatIllegalArgumentException().isThrownBy(() -> Access.anyone(9));
     }
 
     @Test
-    void takingTurnsSurvivesEveryOtherLimit() {
-        assertThat(known.takesTurns()).isFalse();
-        assertThat(known.or(known.inTurns()).or(known).atOnce(4).eachAtMost(7).takesTurns())
+    void sequentialExecutionSurvivesEveryOtherLimit() {
+        assertThat(known.isSequential()).isFalse();
+        assertThat(known.or(known.sequential()).or(known).maxConcurrent(4).rateLimitPerKey(7).isSequential())
                 .isTrue();
     }
 }

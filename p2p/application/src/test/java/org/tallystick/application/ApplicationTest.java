@@ -126,7 +126,7 @@ class ApplicationTest {
     }
 
     @Test
-    void onlyTheMadeUpProviderHasItsDevicesInTheMandate() {
+    void onlyTheDemoProviderHasItsDevicesInTheMandate() {
         options.put("sign-in.made-up-persons", "Anna=officer; Bram=officer; Bram=manager");
         options.put("sign-in.provider", "https://login.example");
         assertThat(all(mandateOn(genesis("town")), AppointDevice.class)).isEmpty();
@@ -138,18 +138,18 @@ class ApplicationTest {
     }
 
     @Test
-    void severalValidatorsNeedASecondHolderAndAWrongNameListsThem() {
+    void severalValidatorsNeedASecondCustodianAndAWrongNameListsThem() {
         Genesis.Builder genesis = genesis("town", "other", "neighbour");
         assertThatThrownBy(() -> mandateOn(genesis)).hasMessageContainingAll("second-holder", "neighbour");
 
-        options.put(Application.SECOND_HOLDER, "neighbour");
+        options.put(Application.SECOND_CUSTODIAN, "neighbour");
         assertThat(all(mandateOn(genesis), SetClass.class).map(SetClass::nodes))
                 .containsOnly(List.of(key("town").publicKey(), key("neighbour").publicKey()));
     }
 
     @Test
-    void aMemberThatDoesNotValidateCanBeTheSecondHolder() {
-        options.put(Application.SECOND_HOLDER, "observer");
+    void aMemberThatDoesNotValidateCanBeTheSecondCustodian() {
+        options.put(Application.SECOND_CUSTODIAN, "observer");
         assertThat(all(mandateOn(genesis("town").closedNetwork()), SetClass.class)
                         .map(SetClass::nodes))
                 .containsOnly(List.of(key("town").publicKey(), key("observer").publicKey()));

@@ -48,7 +48,7 @@ import org.tallystick.crypto.Sha256;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
-import org.tallystick.testkit.ContractBench;
+import org.tallystick.testkit.ContractTestHarness;
 import org.tallystick.testkit.SchemaWording;
 
 /** The contract against callers that send whatever its schema allows. */
@@ -59,15 +59,15 @@ class DossierContractTest {
     private static final DossierId DOSSIER = new DossierId(TOWN, ID);
     private static final Office OFFICE = new Office("officer", TOWN);
 
-    private final ContractBench bench = new ContractBench(new DossierContract());
-    private final AccountId clerk = bench.grant(bench.account("clerk"), DossierContract.CLERK, TOWN);
-    private final AccountId neighbour = bench.grant(bench.account("neighbour"), DossierContract.CLERK, "village");
+    private final ContractTestHarness harness = new ContractTestHarness(new DossierContract());
+    private final AccountId clerk = harness.grant(harness.account("clerk"), DossierContract.CLERK, TOWN);
+    private final AccountId neighbour = harness.grant(harness.account("neighbour"), DossierContract.CLERK, "village");
 
     @BeforeEach
     void setClasses() throws ContractRevert {
-        bench.grant(OFFICE.account(), AttachmentsContract.CONTROLLER, TOWN);
+        harness.grant(OFFICE.account(), AttachmentsContract.CONTROLLER, TOWN);
         for (Shelf shelf : List.of(Shelf.PRIVATE, Shelf.PRIVATE_GUARDED)) {
-            bench.decide(new AttachmentRecords.SetClass(shelf.dataClass(TOWN), 60, 0, bench.holders(TOWN)));
+            harness.decide(new AttachmentRecords.SetClass(shelf.dataClass(TOWN), 60, 0, harness.custodians(TOWN)));
         }
     }
 
@@ -89,12 +89,12 @@ class DossierContractTest {
 
     private Adopt draft(int base) throws ContractRevert {
         Shelved sheet = guarded();
-        int number = bench.call(clerk, filing(sheet, base));
+        int number = harness.call(clerk, filing(sheet, base));
         return new Adopt(new VersionId(DOSSIER, number), sheet.sheet().commitment());
     }
 
     private int current() throws ContractRevert {
-        return bench.query(new HeadOf(DOSSIER)).orElseThrow().current();
+        return harness.query(new HeadOf(DOSSIER)).orElseThrow().current();
     }
 
     private static void assertReverts(String code, ThrowingCallable call) {
@@ -109,90 +109,90 @@ class DossierContractTest {
         Attachment<SharedSheet> sheet = about(new SharedSheet("Kind", "{}", false, Blob.of(Bytes.EMPTY)))
                 .about(AttachmentsContract.addressee("village"));
 
-        bench.call(clerk, filing(new AsShared(sheet, ID), 0));
+        harness.call(clerk, filing(new AsShared(sheet, ID), 0));
 
         assertThat(current()).isEqualTo(1);
-        assertThat(bench.query(new DossierOf(sheet.commitment()))).contains(ID);
-        assertThat(bench.query(new DossierOf(SESSION))).isEmpty();
-        assertReverts("Overtaken", () -> bench.call(clerk, filing(new AsShared(sheet, SESSION), 0)));
-        assertReverts("WrongShelf", () -> bench.call(clerk, filing(unguarded(), 1)));
+        assertThat(harness.query(new DossierOf(sheet.commitment()))).contains(ID);
+        assertThat(harness.query(new DossierOf(SESSION))).isEmpty();
+        assertReverts("Overtaken", () -> harness.call(clerk, filing(new AsShared(sheet, SESSION), 0)));
+        assertReverts("WrongShelf", () -> harness.call(clerk, filing(unguarded(), 1)));
     }
 
     @Test
     void onlyAnOfficeWithTheRoleMakesADraftCount() throws ContractRevert {
         Adopt adopt = draft(0);
-        AccountId controller = bench.grant(bench.account("alone"), AttachmentsContract.CONTROLLER, TOWN);
+        AccountId controller = harness.grant(harness.account("alone"), AttachmentsContract.CONTROLLER, TOWN);
 
-        assertReverts("NeedsApproval", () -> bench.call(clerk, adopt));
-        assertReverts("NeedsApproval", () -> bench.call(controller, adopt));
-        assertReverts("MissingRole", () -> bench.order(new Office("officer", "village"), adopt));
-        assertReverts("NoDraft", () -> bench.order(OFFICE, new Adopt(adopt.version(), ID)));
+        assertReverts("NeedsApproval", () -> harness.call(clerk, adopt));
+        assertReverts("NeedsApproval", () -> harness.call(controller, adopt));
+        assertReverts("MissingRole", () -> harness.order(new Office("officer", "village"), adopt));
+        assertReverts("NoDraft", () -> harness.order(OFFICE, new Adopt(adopt.version(), ID)));
         assertThat(current()).isZero();
 
-        bench.order(OFFICE, adopt);
+        harness.order(OFFICE, adopt);
         assertThat(current()).isEqualTo(1);
-        assertReverts("NoDraft", () -> bench.order(OFFICE, adopt));
-        assertReverts("NoDraft", () -> bench.call(clerk, new Discard(adopt.version())));
+        assertReverts("NoDraft", () -> harness.order(OFFICE, adopt));
+        assertReverts("NoDraft", () -> harness.call(clerk, new Discard(adopt.version())));
     }
 
     @Test
     void aDraftThatIsOvertakenDiscardedOrPastItsTermIsNotAdopted() throws ContractRevert {
         Adopt overtaken = draft(0);
-        bench.order(OFFICE, draft(0));
+        harness.order(OFFICE, draft(0));
         Adopt discarded = draft(2);
         Adopt old = draft(2);
-        bench.call(clerk, new Discard(discarded.version()));
+        harness.call(clerk, new Discard(discarded.version()));
 
-        assertReverts("Overtaken", () -> bench.order(OFFICE, overtaken));
-        assertReverts("NoDraft", () -> bench.order(OFFICE, discarded));
-        assertReverts("MissingRole", () -> bench.call(neighbour, new Discard(old.version())));
-        bench.advance(Duration.ofDays(61));
-        assertReverts("NoDraft", () -> bench.order(OFFICE, old));
+        assertReverts("Overtaken", () -> harness.order(OFFICE, overtaken));
+        assertReverts("NoDraft", () -> harness.order(OFFICE, discarded));
+        assertReverts("MissingRole", () -> harness.call(neighbour, new Discard(old.version())));
+        harness.advance(Duration.ofDays(61));
+        assertReverts("NoDraft", () -> harness.order(OFFICE, old));
     }
 
     @Test
     void aClerkCannotFileAroundTheGuardOrForAnotherOrganisation() throws ContractRevert {
-        bench.order(OFFICE, draft(0));
+        harness.order(OFFICE, draft(0));
 
-        assertReverts("WrongShelf", () -> bench.call(clerk, filing(unguarded(), 1)));
-        assertReverts("MissingRole", () -> bench.call(neighbour, filing(guarded(), 1)));
-        assertReverts("Overtaken", () -> bench.call(clerk, filing(guarded(), 0)));
+        assertReverts("WrongShelf", () -> harness.call(clerk, filing(unguarded(), 1)));
+        assertReverts("MissingRole", () -> harness.call(neighbour, filing(guarded(), 1)));
+        assertReverts("Overtaken", () -> harness.call(clerk, filing(guarded(), 0)));
     }
 
     @Test
     void guardsFollowTheCurrentAndTheLastVersion() throws ContractRevert {
-        bench.order(OFFICE, draft(0));
+        harness.order(OFFICE, draft(0));
         draft(1);
 
-        bench.call(neighbour, new WhileCurrent(new VersionId(DOSSIER, 1)));
-        bench.call(neighbour, new WhileLast(new VersionId(DOSSIER, 2)));
-        assertReverts("Overtaken", () -> bench.call(clerk, new WhileCurrent(new VersionId(DOSSIER, 2))));
-        assertReverts("Overtaken", () -> bench.call(clerk, new WhileLast(new VersionId(DOSSIER, 1))));
-        assertThat(bench.query(new ChangesAfter(new Numbered(TOWN, 1))))
+        harness.call(neighbour, new WhileCurrent(new VersionId(DOSSIER, 1)));
+        harness.call(neighbour, new WhileLast(new VersionId(DOSSIER, 2)));
+        assertReverts("Overtaken", () -> harness.call(clerk, new WhileCurrent(new VersionId(DOSSIER, 2))));
+        assertReverts("Overtaken", () -> harness.call(clerk, new WhileLast(new VersionId(DOSSIER, 1))));
+        assertThat(harness.query(new ChangesAfter(new Numbered(TOWN, 1))))
                 .extracting(status -> status.id().number())
                 .containsExactly(1, 2);
     }
 
     @Test
     void noVersionIsFiledWhileAnErasureWaits() throws ContractRevert {
-        bench.decide(
-                new AttachmentRecords.SetClass(Shelf.PRIVATE_GUARDED.dataClass(TOWN), 60, 72, bench.holders(TOWN)));
+        harness.decide(
+                new AttachmentRecords.SetClass(Shelf.PRIVATE_GUARDED.dataClass(TOWN), 60, 72, harness.custodians(TOWN)));
         Adopt only = draft(0);
-        long order = bench.order(OFFICE, new AttachmentRecords.Erase(List.of(only.commitment())));
+        long order = harness.order(OFFICE, new AttachmentRecords.Erase(List.of(only.commitment())));
 
         assertReverts("AwaitsErasure", () -> draft(0));
-        bench.order(OFFICE, new AttachmentRecords.CallOff(order));
+        harness.order(OFFICE, new AttachmentRecords.CallOff(order));
         draft(0);
     }
 
     @Test
     void anErasedVersionIsNotRevisedButItsIdCanBeUsedAgain() throws ContractRevert {
         Shelved first = unguarded();
-        bench.call(clerk, filing(first, 0));
-        bench.order(OFFICE, new AttachmentRecords.Erase(List.of(first.sheet().commitment())));
+        harness.call(clerk, filing(first, 0));
+        harness.order(OFFICE, new AttachmentRecords.Erase(List.of(first.sheet().commitment())));
 
-        assertReverts("Overtaken", () -> bench.call(clerk, filing(unguarded(), 1)));
-        bench.call(clerk, filing(unguarded(), 0));
+        assertReverts("Overtaken", () -> harness.call(clerk, filing(unguarded(), 1)));
+        harness.call(clerk, filing(unguarded(), 0));
         assertThat(current()).isEqualTo(2);
     }
 
@@ -202,44 +202,44 @@ class DossierContractTest {
                 seen -> new FileVersion(guarded(), 0, ID, Optional.of(seen), Optional.empty());
         draft(0);
 
-        assertReverts("IndexBehind", () -> bench.call(clerk, ofOther.apply(0L)));
-        bench.call(clerk, ofOther.apply(1L));
-        bench.call(clerk, ofOther.apply(1L)); // its own filings do not count
-        assertReverts("IndexBehind", () -> bench.call(clerk, ofOther.apply(0L)));
+        assertReverts("IndexBehind", () -> harness.call(clerk, ofOther.apply(0L)));
+        harness.call(clerk, ofOther.apply(1L));
+        harness.call(clerk, ofOther.apply(1L)); // its own filings do not count
+        assertReverts("IndexBehind", () -> harness.call(clerk, ofOther.apply(0L)));
     }
 
     @Test
     void aWriteIsEnteredOnceAndOnlyAtItsOrganisation() throws ContractRevert {
-        AccountId key = bench.account("officer");
-        Intent intent = new Intent(TOWN, "Answer", ID, 7, bench.now().plusSeconds(600), Optional.empty());
-        EnterWrite write = new EnterWrite(bench.sign(key, intent), List.of(ID));
+        AccountId key = harness.account("officer");
+        Intent intent = new Intent(TOWN, "Answer", ID, 7, harness.now().plusSeconds(600), Optional.empty());
+        EnterWrite write = new EnterWrite(harness.sign(key, intent), List.of(ID));
         IntentId id = new IntentId(key, 7);
 
-        assertReverts("MissingRole", () -> bench.call(neighbour, write));
-        assertReverts("NotEntered", () -> bench.call(clerk, new FollowOrder(DOSSIER, id)));
-        bench.call(clerk, write);
-        assertReverts("StatementRejected", () -> bench.call(clerk, write));
-        assertReverts("NotEntered", () -> bench.call(neighbour, new FollowOrder(new DossierId("village", ID), id)));
-        assertReverts("MissingRole", () -> bench.call(neighbour, new EnterReading(TOWN, key, "Look", List.of(ID))));
+        assertReverts("MissingRole", () -> harness.call(neighbour, write));
+        assertReverts("NotEntered", () -> harness.call(clerk, new FollowOrder(DOSSIER, id)));
+        harness.call(clerk, write);
+        assertReverts("StatementRejected", () -> harness.call(clerk, write));
+        assertReverts("NotEntered", () -> harness.call(neighbour, new FollowOrder(new DossierId("village", ID), id)));
+        assertReverts("MissingRole", () -> harness.call(neighbour, new EnterReading(TOWN, key, "Look", List.of(ID))));
 
-        bench.call(clerk, new FollowOrder(DOSSIER, id));
-        bench.call(clerk, new FollowOrder(new DossierId(TOWN, SESSION), id));
-        assertThat(bench.query(new JournalEntryOf(new Numbered(TOWN, 1)))
+        harness.call(clerk, new FollowOrder(DOSSIER, id));
+        harness.call(clerk, new FollowOrder(new DossierId(TOWN, SESSION), id));
+        assertThat(harness.query(new JournalEntryOf(new Numbered(TOWN, 1)))
                         .orElseThrow()
                         .order())
                 .as("an entry is not rewritten")
                 .contains(ID);
-        assertReverts("MissingRole", () -> bench.call(neighbour, new CloseOrder(DOSSIER)));
-        bench.call(clerk, new CloseOrder(DOSSIER));
-        assertThat(bench.query(new FollowedAfter(new DossierId(TOWN, Hash.ZERO))))
+        assertReverts("MissingRole", () -> harness.call(neighbour, new CloseOrder(DOSSIER)));
+        harness.call(clerk, new CloseOrder(DOSSIER));
+        assertThat(harness.query(new FollowedAfter(new DossierId(TOWN, Hash.ZERO))))
                 .containsExactly(SESSION);
     }
 
     @Test
     void aTokenIsTakenOnce() throws ContractRevert {
-        assertReverts("MissingRole", () -> bench.call(neighbour, new MarkReceived(DOSSIER, ID)));
-        bench.call(clerk, new MarkReceived(DOSSIER, ID));
-        assertReverts("AlreadyReceived", () -> bench.call(clerk, new MarkReceived(DOSSIER, SESSION)));
+        assertReverts("MissingRole", () -> harness.call(neighbour, new MarkReceived(DOSSIER, ID)));
+        harness.call(clerk, new MarkReceived(DOSSIER, ID));
+        assertReverts("AlreadyReceived", () -> harness.call(clerk, new MarkReceived(DOSSIER, SESSION)));
     }
 
     @Test

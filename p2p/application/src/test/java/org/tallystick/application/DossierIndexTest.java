@@ -49,7 +49,7 @@ class DossierIndexTest {
             fixture.open(UnaryOperator.identity());
             ApplicationClient anna = fixture.staff(0, "anna", "officer");
             ApplicationClient bram = fixture.staff(0, "bram", "officer");
-            fixture.stranger(0).call(new RegisterVendor("Bakker"));
+            fixture.nonMember(0).call(new RegisterVendor("Bakker"));
             Hash order = anna.prepare(new AcceptVendors());
             Path backup = directory.resolve("backup");
             copy(fixture.stop(0), backup);
@@ -78,7 +78,7 @@ class DossierIndexTest {
     void termsThatACrashOfTheDatabaseHasLostAreFoundAgain(@TempDir Path directory) throws IOException, SQLException {
         try (KitFixture fixture = new KitFixture(directory.resolve("club"), this::newClub, "club")) {
             fixture.open(UnaryOperator.identity());
-            fixture.stranger(0).call(new RegisterVendor("Bakker"));
+            fixture.nonMember(0).call(new RegisterVendor("Bakker"));
             club.asTask((kit, clerk) -> assertThat(drafts(kit)).hasSize(1));
             Path database = fixture.stop(0).resolveSibling("sql-0");
             try (Connection lists =
@@ -94,13 +94,13 @@ class DossierIndexTest {
     }
 
     @Test
-    void aVersionThatNoHolderHasIsNamedAndStopsOnlyItsShelfUntilItIsErased(@TempDir Path directory) throws IOException {
+    void aVersionThatNoCustodianHasIsReportedAndBlocksOnlyItsShelfUntilItIsErased(@TempDir Path directory) throws IOException {
         try (KitFixture fixture = new KitFixture(directory.resolve("club"), this::newClub, "club")) {
             fixture.open(UnaryOperator.identity());
-            fixture.stranger(0).call(new RegisterVendor("Bakker"));
+            fixture.nonMember(0).call(new RegisterVendor("Bakker"));
             Path file =
                     onlyAttachmentIn(directory.resolve("club").resolve("club").resolve("attachments"));
-            fixture.stranger(0).call(new RegisterVendor("Slager"));
+            fixture.nonMember(0).call(new RegisterVendor("Slager"));
             List<Version<Vendor>> filed = new ArrayList<>();
             club.asTask((kit, clerk) -> {
                 filed.addAll(drafts(kit));
@@ -154,7 +154,7 @@ class DossierIndexTest {
     @Test
     void aVersionWhoseTermIsExtendedAfterARestoreIsFoundAgain(@TempDir Path directory) throws IOException {
         try (KitFixture fixture = new KitFixture(directory.resolve("club"), this::newClub, "club")) {
-            fixture.open(mandate -> mandate.keepFor(1));
+            fixture.open(mandate -> mandate.retainFor(1));
             List<Hash> filed = new ArrayList<>();
             club.asTask(
                     (kit, clerk) -> filed.add(clerk.file(Edit.create(LOCKER)).commitment()));

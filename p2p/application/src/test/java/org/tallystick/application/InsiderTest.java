@@ -72,7 +72,7 @@ class InsiderTest {
 
     @Test
     void aDismissedOfficerTakesNoValueFromAnothersDraft() {
-        fixture.stranger(0).call(new RegisterVendor("Bakery"));
+        fixture.nonMember(0).call(new RegisterVendor("Bakery"));
         ApplicationClient carla = dismissed("carla");
 
         assertRefused("AlreadyInUse", () -> carla.call(new RegisterVendor("Bakery")));
@@ -80,7 +80,7 @@ class InsiderTest {
     }
 
     @Test
-    void aDismissedOfficerCausesNoTransactionThatAStrangerCannot() {
+    void aDismissedOfficerCausesNoTransactionThatANonMemberCannot() {
         ApplicationClient dirk = dismissed("dirk");
 
         dirk.call(new Knock());

@@ -72,10 +72,10 @@ public final class KitFixture implements AutoCloseable {
     private final AtomicInteger keys = new AtomicInteger();
     private final Map<Integer, SqlProjection> projections = new HashMap<>();
     private long snapshotAbove = 1_000;
-    private int holderCount = Integer.MAX_VALUE;
+    private int custodianCount = Integer.MAX_VALUE;
     private Function<Path, SqlProjection> database = SqlProjection::embedded;
 
-    /** Founds the ledger. Each start of a node asks for a new application. */
+    /** Creates the network. Each node start gets a new application instance. */
     public KitFixture(Path directory, Supplier<? extends Application> applications, String... organisations) {
         this.applications = applications;
         LocalCluster.Builder builder = LocalCluster.in(directory)
@@ -108,8 +108,8 @@ public final class KitFixture implements AutoCloseable {
     }
 
     /** Has only the first two nodes hold the dossiers of the first organisation. By default all nodes hold everything. */
-    public KitFixture withTwoHolders() {
-        holderCount = 2;
+    public KitFixture withTwoCustodians() {
+        custodianCount = 2;
         return this;
     }
 
@@ -122,12 +122,12 @@ public final class KitFixture implements AutoCloseable {
                     new MembersContract.AdmitNode(
                             cluster.name(node), cluster.identity(node).nodeId())));
         }
-        List<PublicKey> holders = IntStream.range(0, cluster.size())
+        List<PublicKey> custodians = IntStream.range(0, cluster.size())
                 .mapToObj(node -> cluster.identity(node).nodeId().key())
                 .toList();
         for (int node = cluster.size() - 1; node >= 0; node--) {
-            List<PublicKey> own = holders.stream()
-                    .limit(node == 0 ? holderCount : holders.size())
+            List<PublicKey> own = custodians.stream()
+                    .limit(node == 0 ? custodianCount : custodians.size())
                     .toList();
             Mandate mandate = new Mandate(cluster.name(node), account(node, Application.SERVICE), own)
                     .signIn(account(node, "sign-in"), STAFF_ROLES.toArray(String[]::new))
@@ -264,7 +264,7 @@ public final class KitFixture implements AutoCloseable {
     }
 
     /** A client with a key that nobody knows. */
-    public ApplicationClient stranger(int node) {
+    public ApplicationClient nonMember(int node) {
         return client(node, cluster.accountKey("visitor " + keys.incrementAndGet()));
     }
 
@@ -280,7 +280,7 @@ public final class KitFixture implements AutoCloseable {
 
     /** A new key of a person, enrolled, confirmed and with a role at a node's organisation. The name is not filed. */
     public ApplicationClient staff(int node, String name, String role) {
-        ApplicationClient client = stranger(node);
+        ApplicationClient client = nonMember(node);
         String scope = cluster.name(node);
         ledger(node)
                 .account(key(node, "sign-in"))

@@ -42,16 +42,16 @@ import org.tallystick.projection.SqlProjection;
 /** What one person, or one tenant's application, can take of the workers and of a database that others use too. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class KitSharesTest {
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final int WORKERS = 88;
     private static final int WORKERS_FOR_A_PERSON = 16;
-    private static final int SEATS_OF_GUESTS_AT_AN_ADDRESS = 12;
+    private static final int PUBLIC_SLOTS_PER_ADDRESS = 12;
     private static final int CONNECTIONS_FOR_LISTS = 4;
 
     private static final int FAILED_FILINGS_OF_A_KEY = 20;
 
-    /** If the holder is slow to erase: until it holds an eighth of what is free of the 160 places of guests. */
-    private static final int UNNAMED_DEPOSITS_OF_A_GUEST = 18;
+    /** If the custodian is slow to erase: until the key uses an eighth of the free part of the 160 slots for unknown keys. */
+    private static final int UNREFERENCED_DEPOSITS_PER_KEY = 18;
 
     record Linger() implements Operation.Read<String> {}
 
@@ -67,7 +67,7 @@ class KitSharesTest {
 
     record FileSlip() implements Operation.Write<Boolean> {}
 
-    /** Has filings revert until the service takes no more, and answers their number. */
+    /** Makes filings revert until the service rejects further ones, and returns their number. */
     record FileInVain() implements Operation.Write<Integer> {}
 
     /** Has the service send a large call that reverts. */
@@ -119,7 +119,7 @@ class KitSharesTest {
         try {
             clerk.file(Edit.create(new Slip("a bill")), with);
             return true;
-        } catch (LedgerBusyException noRoom) {
+        } catch (LedgerBusyException noCapacity) {
             return false;
         }
     }
@@ -196,7 +196,7 @@ class KitSharesTest {
         KitFixture.await("the flood", () -> inHandler.arrived.get() >= WORKERS_FOR_A_PERSON);
 
         assertThat(callers.submit(() -> colleague.call(new Greet())))
-                .succeedsWithin(PATIENCE)
+                .succeedsWithin(TIMEOUT)
                 .isEqualTo("hello");
         assertThat(inHandler.arrived).hasValue(WORKERS_FOR_A_PERSON);
         inHandler.opened.complete("done");
@@ -207,20 +207,20 @@ class KitSharesTest {
 
     @Test
     void admittedShopsLeaveWorkersToGuests() throws Exception {
-        List<ApplicationClient> shops = List.of(fixture.stranger(0), fixture.stranger(0));
+        List<ApplicationClient> shops = List.of(fixture.nonMember(0), fixture.nonMember(0));
         fixture.decide(shops.stream()
                 .<Call<?>>map(shop -> new AdmitAccount("town", shop.account()))
                 .toList());
         List<Future<String>> flood = new ArrayList<>();
         for (ApplicationClient shop : shops) {
-            for (int call = 0; call < SEATS_OF_GUESTS_AT_AN_ADDRESS / shops.size() + 1; call++) {
+            for (int call = 0; call < PUBLIC_SLOTS_PER_ADDRESS / shops.size() + 1; call++) {
                 flood.add(callers.submit(() -> shop.call(new LingerAtTill())));
             }
         }
         KitFixture.await("the shops", () -> atTill.arrived.get() == flood.size());
 
-        assertThat(callers.submit(() -> fixture.stranger(0).call(new Browse())))
-                .succeedsWithin(PATIENCE)
+        assertThat(callers.submit(() -> fixture.nonMember(0).call(new Browse())))
+                .succeedsWithin(TIMEOUT)
                 .isEqualTo("welcome");
         atTill.opened.complete("done");
         for (Future<String> call : flood) {
@@ -229,13 +229,13 @@ class KitSharesTest {
     }
 
     @Test
-    void aGuestWhoseFilingsRevertLeavesRoomForThoseOfOthers() {
-        int reverts = fixture.stranger(0).call(new FileInVain());
+    void aNonMemberWhoseFilingsRevertLeavesCapacityForOthers() {
+        int reverts = fixture.nonMember(0).call(new FileInVain());
 
-        assertThat(fixture.stranger(0).call(new FileSlip()))
+        assertThat(fixture.nonMember(0).call(new FileSlip()))
                 .as("after %d reverts", reverts)
                 .isTrue();
-        assertThat(reverts).isBetween(UNNAMED_DEPOSITS_OF_A_GUEST, FAILED_FILINGS_OF_A_KEY);
+        assertThat(reverts).isBetween(UNREFERENCED_DEPOSITS_PER_KEY, FAILED_FILINGS_OF_A_KEY);
         KitFixture.await(
                 "the holder to have all its room again",
                 () -> fixture.ledger(0).attachments().usage().unnamed() == 0);
@@ -243,7 +243,7 @@ class KitSharesTest {
 
     @Test
     void aKeyWhoseCallsRevertLeavesTheOrganisationItsQuota() {
-        ApplicationClient hostile = fixture.stranger(0);
+        ApplicationClient hostile = fixture.nonMember(0);
         long used = fixture.ledger(0)
                 .query(new QuotaOf(fixture.account(0, Application.SERVICE)))
                 .join()
@@ -252,7 +252,7 @@ class KitSharesTest {
         fixture.decide(List.of(new SetQuota("town", Optional.of(new Quota(used + (2 << 20), Quota.MAX)))));
         try {
             assertThat(refusalsOf(() -> hostile)).hasSizeGreaterThan(1).endsWith("TooMuchToday");
-            assertThat(refusalsOf(() -> fixture.stranger(0))).as("new keys").endsWith("TooMuchToday");
+            assertThat(refusalsOf(() -> fixture.nonMember(0))).as("new keys").endsWith("TooMuchToday");
             assertThat(hostile.call(new FileSlip())).as("another operation").isTrue();
         } finally {
             fixture.decide(List.of(new SetQuota("town", Optional.empty())));

@@ -45,7 +45,7 @@ class LongPollTest {
                     AwaitRefusal.class,
                     Access.ANYONE,
                     (read, request) -> bell.thenApply(rung -> {
-                        throw Operation.refusal("Cracked");
+                        throw Operation.rejection("Cracked");
                     }));
             String sql = "select index_name from information_schema.indexes where lower(index_name) like 'kit_index_%'";
             belfry.read(
@@ -59,17 +59,17 @@ class LongPollTest {
     void readsThatWaitHoldNoThreadAndAListMakesTheIndexes(@TempDir Path directory) throws Exception {
         ExecutorService callers = Executors.newCachedThreadPool();
         try (KitFixture fixture = new KitFixture(directory, Belfry::new, "belfry").open(mandate -> mandate)) {
-            ApplicationClient client = fixture.stranger(0);
-            List<Future<String>> answers = IntStream.range(0, WAITERS)
+            ApplicationClient client = fixture.nonMember(0);
+            List<Future<String>> responses = IntStream.range(0, WAITERS)
                     .mapToObj(index -> callers.submit(() -> client.call(new AwaitBell())))
                     .toList();
             KitFixture.await("all to wait", () -> waiting.get() >= WAITERS);
 
             assertThat(client.call(new CountIndexes())).hasSize(1);
-            assertThat(answers).noneMatch(Future::isDone);
+            assertThat(responses).noneMatch(Future::isDone);
             bell.complete("ding");
-            for (Future<String> answer : answers) {
-                assertThat(answer.get()).isEqualTo("ding");
+            for (Future<String> response : responses) {
+                assertThat(response.get()).isEqualTo("ding");
             }
             assertRefused("Cracked", () -> client.call(new AwaitRefusal()));
         } finally {

@@ -19,8 +19,8 @@ class MandateTest {
     private static final AccountId SERVICE = new AccountId(Hash.ZERO);
 
     private final List<Call<?>> calls = new Mandate("town", SERVICE, List.of())
-            .keepFor(400)
-            .callOffWithin(72)
+            .retainFor(400)
+            .cancellableWithin(72)
             .office("officer", "payer")
             .calls();
 

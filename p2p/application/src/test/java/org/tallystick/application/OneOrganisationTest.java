@@ -207,10 +207,10 @@ class OneOrganisationTest {
     }
 
     @Test
-    void ofStrangersWhoRegisterOneNameAtOnceOneWinsAndIsADraft() throws Exception {
+    void ofConcurrentRegistrationsOfOneNameOneWinsAndIsADraft() throws Exception {
         ExecutorService threads = Executors.newFixedThreadPool(6);
         List<CompletableFuture<Boolean>> attempts = IntStream.range(0, 6)
-                .mapToObj(unused -> fixture.stranger(0))
+                .mapToObj(unused -> fixture.nonMember(0))
                 .map(vendor -> CompletableFuture.runAsync(() -> vendor.call(new RegisterVendor("Bakker")), threads)
                         .handle((done, refusal) -> refusal == null))
                 .toList();
@@ -223,7 +223,7 @@ class OneOrganisationTest {
 
     @Test
     void aWriteActsOnceAlsoAcrossARestartAndHooksAreRepeated() {
-        ApplicationClient visitor = fixture.stranger(0);
+        ApplicationClient visitor = fixture.nonMember(0);
         LeaveRemark remark = new LeaveRemark("once", Optional.empty());
         SignedWrite signed = visitor.sign(remark);
         assertThat(visitor.send(remark, signed)).isEqualTo(visitor.send(remark, signed));
@@ -248,7 +248,7 @@ class OneOrganisationTest {
 
     @Test
     void aReadersTokenAuthorisesNoWrite() {
-        ApplicationClient visitor = fixture.stranger(0);
+        ApplicationClient visitor = fixture.nonMember(0);
         LeaveRemark remark = new LeaveRemark("mine", Optional.empty());
         SignedWrite signed = visitor.sign(remark);
         SignedWrite unsigned = new SignedWrite(signed.body(), signed.salt(), 1, signed.validUntil(), List.of());
@@ -257,7 +257,7 @@ class OneOrganisationTest {
 
         assertRefused("WrongSignature", () -> visitor.send(remark, unsigned));
         assertRefused("WrongSignature", () -> visitor.send(remark, altered));
-        assertRefused("WrongSignature", () -> fixture.stranger(0).send(remark, signed));
+        assertRefused("WrongSignature", () -> fixture.nonMember(0).send(remark, signed));
         assertRefused("WrongSignature", () -> visitor.send(new RegisterVendor("mine"), signed));
         assertRefused("NotAllowed", () -> visitor.call(new FindFellows("")));
         assertRefused("NotAllowed", () -> visitor.call(ListJournal.first(Optional.empty())));
@@ -266,7 +266,7 @@ class OneOrganisationTest {
 
     @Test
     void errorsQuoteNoInput() {
-        ApplicationClient visitor = fixture.stranger(0);
+        ApplicationClient visitor = fixture.nonMember(0);
         assertThatThrownBy(() -> visitor.call(new LeaveRemark("x".repeat(41), Optional.empty())))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("LeaveRemark.text has at most 40 bytes");
@@ -305,7 +305,7 @@ class OneOrganisationTest {
     @Test
     void aFileTravelsWithItsVersion() throws IOException {
         Bytes photo = Bytes.wrap(new byte[200_000]);
-        Hash id = fixture.stranger(0).call(new LeaveRemark("bill", Optional.of(Blob.of(photo))));
+        Hash id = fixture.nonMember(0).call(new LeaveRemark("bill", Optional.of(Blob.of(photo))));
         assertThat(Club.bytesOf(anna.call(new PhotoOf(id)))).isEqualTo(photo);
     }
 
@@ -415,7 +415,7 @@ class OneOrganisationTest {
 
         assertThat(anna.awaitEnd(order).done()).isEqualTo(2);
         club.asTask((kit, clerk) -> assertThat(
-                        kit.orders().find(order).orElseThrow().carriedOut(DossierContract.Adopt.class))
+                        kit.orders().find(order).orElseThrow().executedCalls(DossierContract.Adopt.class))
                 .hasSize(2));
     }
 

@@ -116,12 +116,12 @@ class OversightTest {
                 .resultOrThrow();
     }
 
-    private ApplicationClient madeUpOfficer() {
-        ApplicationClient madeUp = fixture.stranger(0);
+    private ApplicationClient forgedOfficer() {
+        ApplicationClient forged = fixture.nonMember(0);
         asSignInKey(
-                new ApprovalsContract.Enrol("clinic", madeUp.account(), KitFixture.person("ghost")),
-                grant("officer", madeUp));
-        return madeUp;
+                new ApprovalsContract.Enrol("clinic", forged.account(), KitFixture.person("ghost")),
+                grant("officer", forged));
+        return forged;
     }
 
     @Test
@@ -142,22 +142,22 @@ class OversightTest {
     void aPersonWhomTheSignInKeyMakesUpReadsNoPrivateDossier() {
         ApplicationClient officer = fixture.staff(0, "bram", "officer");
         Hash expense = officer.call(new FileExpense());
-        ApplicationClient madeUp = madeUpOfficer();
+        ApplicationClient forged = forgedOfficer();
 
-        assertRefused("NotConfirmed", () -> madeUp.call(new ShowChange(expense, 1)));
+        assertRefused("NotConfirmed", () -> forged.call(new ShowChange(expense, 1)));
         assertThat(officer.call(new ShowChange(expense, 1)).visibility()).isEqualTo(Visibility.SHOWN);
     }
 
     @Test
-    void anOrderShowsNoPrivateDossierToAMadeUpPerson() {
+    void anOrderShowsNoPrivateDossierToAForgedUser() {
         ApplicationClient officer = fixture.staff(0, "carla", "officer");
         Hash order = officer.call(new DraftPayslip()).draftOrder();
-        ApplicationClient madeUp = madeUpOfficer();
+        ApplicationClient forged = forgedOfficer();
 
-        assertThat(madeUp.call(ShowSteps.of(order, 0)).toString())
+        assertThat(forged.call(ShowSteps.of(order, 0)).toString())
                 .contains("PRIVATE")
                 .doesNotContain("Jansen");
-        assertThat(madeUp.call(new ShowOrder(order)).notes()).containsExactly(Note.warning("NotesWithheld"));
+        assertThat(forged.call(new ShowOrder(order)).notes()).containsExactly(Note.warning("NotesWithheld"));
         assertThat(officer.call(ShowSteps.of(order, 0)).toString()).contains("Jansen");
         assertThat(officer.call(new ShowOrder(order)).notes()).containsExactly(Note.of("pays", "name", "Jansen"));
     }

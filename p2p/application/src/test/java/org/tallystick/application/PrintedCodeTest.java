@@ -15,7 +15,7 @@ class PrintedCodeTest {
     private final PrintedCode code = PrintedCode.parse(CODE).orElseThrow();
 
     @Test
-    void aCodeStandsForTheSameKeyAsInThePages() {
+    void aCodeDerivesTheSameKeyAsInTheWebUi() {
         assertThat(code.key("sport").publicKey()).hasToString(KEY);
         assertThat(code.key("culture").publicKey())
                 .isNotEqualTo(code.key("sport").publicKey());

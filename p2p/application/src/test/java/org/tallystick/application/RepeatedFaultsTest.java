@@ -62,7 +62,7 @@ class RepeatedFaultsTest {
             application.read(Grant.class, Access.ANYONE, (read, request) -> {
                 throw new RevertedException("MissingRole", "");
             });
-            Lists lists = application.kit().lists();
+            SqlTables lists = application.kit().lists();
             application.read(
                     Browse.class,
                     Access.ANYONE,
@@ -75,19 +75,19 @@ class RepeatedFaultsTest {
         ByteArrayOutputStream log = new ByteArrayOutputStream();
         PrintStream standardError = System.err;
         try (KitFixture fixture = new KitFixture(directory, Unlucky::new, "town")) {
-            ApplicationClient stranger = fixture.open(UnaryOperator.identity()).stranger(0);
+            ApplicationClient nonMember = fixture.open(UnaryOperator.identity()).nonMember(0);
             System.setErr(new PrintStream(log, true, StandardCharsets.UTF_8));
 
-            assertThat(stranger.call(new Pay())).isEqualTo("paid"); // the client tries again by itself
+            assertThat(nonMember.call(new Pay())).isEqualTo("paid"); // the client tries again by itself
             for (int i = 0; i < REPEATS; i++) {
-                assertThatException().isThrownBy(() -> stranger.call(new Grant()));
-                assertThatException().isThrownBy(() -> stranger.call(new Browse()));
+                assertThatException().isThrownBy(() -> nonMember.call(new Grant()));
+                assertThatException().isThrownBy(() -> nonMember.call(new Browse()));
             }
         } finally {
             System.setErr(standardError);
         }
 
-        assertThat(List.of("cannot serve", "was refused", "an index cannot be made", "a query is wrong"))
+        assertThat(List.of("cannot serve", "was rejected", "cannot create an index", "a query is wrong"))
                 .allSatisfy(entry ->
                         assertThat(log.toString(StandardCharsets.UTF_8)).containsOnlyOnce(entry));
     }

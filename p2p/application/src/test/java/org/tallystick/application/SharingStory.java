@@ -32,11 +32,12 @@ import org.tallystick.model.Hash;
 import org.tallystick.schema.ValueJson;
 
 /**
- * A club shares dossiers with a rival whose node is no holder. The club's auditor, whose node is one, reads none.
+ * A club shares dossiers with a rival whose node is not a custodian. The club's auditor, whose node is a custodian, cannot read
+ * them.
  *
  * @param clubs the running application of each node
  */
-record SharingStory(KitFixture fixture, List<Club> clubs) {
+record SharingScenario(KitFixture fixture, List<Club> clubs) {
     private static final int SENDER = 0;
     private static final int THIRD = 1;
     private static final int RECEIVER = 2;
@@ -44,9 +45,9 @@ record SharingStory(KitFixture fixture, List<Club> clubs) {
 
     private <R> R at(int node, BiFunction<Kit, Clerk, R> task) {
         fixture.awaitAllNodes();
-        AtomicReference<R> answer = new AtomicReference<>();
-        clubs.get(node).asTask((kit, clerk) -> answer.set(task.apply(kit, clerk)));
-        return answer.get();
+        AtomicReference<R> result = new AtomicReference<>();
+        clubs.get(node).asTask((kit, clerk) -> result.set(task.apply(kit, clerk)));
+        return result.get();
     }
 
     private Version<Challenge> send() {

@@ -12,7 +12,7 @@ import org.tallystick.projection.SqlProjection;
 
 /** An application at a node that does not have all blocks. */
 class SkippedEventsTest {
-    private static final String WARNING = "lists lack the events";
+    private static final String WARNING = "tables lack the events";
 
     @Test
     void anAuditorThatBeginsWithASnapshotIsWarned(@TempDir Path directory) throws IOException {

@@ -29,7 +29,7 @@ import org.tallystick.application.KitOperations.Visibility;
 import org.tallystick.model.Hash;
 import org.tallystick.projection.SqlProjection;
 
-/** A club and its auditor, each with a node and a service of its own. A third node is for the {@link SharingStory}. */
+/** A club and its auditor, each with a node and a service of its own. A third node is for the {@link SharingScenario}. */
 class TwoOrganisationsTest {
     private final List<Club> started = new ArrayList<>();
 
@@ -46,11 +46,11 @@ class TwoOrganisationsTest {
     void theAuditorSeesWhoDidWhatAndTheClubSurvivesAnEmptyDatabase() {
         try (KitFixture fixture = new KitFixture(directory, this::newClub, "club", "audit", "rival")) {
             started.clear(); // the fixture has only asked for the contracts
-            fixture.withTwoHolders().open(mandate -> mandate);
+            fixture.withTwoCustodians().open(mandate -> mandate);
             ApplicationClient anna = fixture.staff(0, "anna", "officer");
             ApplicationClient bram = fixture.staff(0, "bram", "officer");
             anna.call(new TellName("Anna Aal"));
-            ApplicationClient vendor = fixture.stranger(0);
+            ApplicationClient vendor = fixture.nonMember(0);
             vendor.call(new RegisterVendor("Fietsen van Dam"));
             Hash ofVendor = anna.prepare(new AcceptVendors());
             Hash ofFellow = anna.prepare(new DraftFellows(List.of(new Fellow("1", "Zoë", "NL01"))));
@@ -72,7 +72,7 @@ class TwoOrganisationsTest {
             assertThat(anna.call(new FindFellows("zoe"))).hasSize(1);
             assertThat(anna.call(ListOrders.first(false)).orders()).hasSize(3);
 
-            new SharingStory(fixture, started).play(anna, bram);
+            new SharingScenario(fixture, started).play(anna, bram);
             assertOnlyTheDraftIsErasedInTime(fixture, anna, dropped);
         }
     }

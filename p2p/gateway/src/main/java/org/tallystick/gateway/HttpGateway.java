@@ -29,16 +29,17 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 
 /**
- * HTTP, JSON, event streams and a web page for a node. Configure it on one thread, then pass it to {@link LedgerBuilder#service}.
+ * Serves a node's HTTP/JSON API, event streams and block explorer. Configure it on one thread, then pass it to
+ * {@link LedgerBuilder#service}.
  *
- * <p>Only health and the files of the page are public. All else is for governors, for the accounts named with {@link #reader},
- * and for those with the role {@link #ROLE} or a {@link #readerRole}. Lists come from the node's {@link Projection}. If the
- * node has the service {@code Relay}, the polls are public too, under {@code /relay/}.
+ * <p>Only health and the explorer's static files are public. Everything else is restricted to governors, accounts added with
+ * {@link #reader}, and accounts with the role {@link #ROLE} or a {@link #readerRole}. List endpoints use the node's
+ * {@link Projection}. If the node runs the {@code Relay} service, polls are public too, under {@code /relay/}.
  *
- * <p>It has a port of its own, or is {@linkplain #on one of many on a shared port}.
+ * <p>A gateway has a dedicated port, or {@linkplain #on shares a port} with other gateways.
  *
- * <p>A gateway can be started once. After that the methods that configure it throw {@link IllegalStateException}, and the others
- * may be called on any thread.
+ * <p>It can be started once. After that, configuration methods throw {@link IllegalStateException}, and the other methods are
+ * thread-safe.
  */
 public final class HttpGateway implements LedgerService {
     /** The role of readers in the contract {@code access}. Its scope is as in {@link #publicScope}. */
@@ -67,9 +68,9 @@ public final class HttpGateway implements LedgerService {
     }
 
     /**
-     * A gateway on an address of this machine. Any but a loopback address needs {@link #tls} and {@link #address}.
+     * Creates a gateway that listens on a local address. A non-loopback address requires {@link #tls} and {@link #address}.
      *
-     * @param port 0 for any that is free
+     * @param port 0 for an ephemeral port
      */
     public static HttpGateway listen(String host, int port) {
         return new HttpGateway(Optional.of(HttpPort.listen(host, port)), Optional.empty(), "");
@@ -80,10 +81,10 @@ public final class HttpGateway implements LedgerService {
      * are those of the port; the methods that set them here throw {@link IllegalStateException}.
      *
      * <p>The ledger is <i>hidden</i> unless it is {@linkplain #announce announced}, or has a public scope, an application or a
-     * relay. Only its members and readers can then tell that it is there. Its health is not public, so they need its chain id in
+     * relay. Only its members and readers can then detect that it is there. Its health is not public, so they need its chain id in
      * order to sign in; see {@link #link}.
      *
-     * @param name 1 to 63 small letters, digits and inner hyphens. The start fails while another gateway on the port has it
+     * @param name 1 to 63 lower-case letters, digits and inner hyphens. The start fails while another gateway on the port has it
      * @throws IllegalArgumentException for any other name
      */
     public static HttpGateway on(HttpPort port, String name) {
@@ -96,9 +97,9 @@ public final class HttpGateway implements LedgerService {
     }
 
     /**
-     * Serves HTTPS with the key and certificate of a PKCS #12 file, which is read now and again each second. New connections
-     * get a renewed certificate; a file that cannot be used leaves the previous one in place. The node's health warns of that,
-     * and of an expiry from 14 days or a fifth of the lifetime before, whichever is shorter.
+     * Serves HTTPS with the key and certificate in a PKCS #12 file, which is read now and then every second. New connections
+     * use a renewed certificate; if the file is invalid, the previous certificate stays in use. The health check warns about an
+     * invalid file, and about expiry 14 days or a fifth of the lifetime in advance, whichever is shorter.
      *
      * @param password is copied
      * @throws LedgerException when it cannot be opened now
@@ -108,9 +109,9 @@ public final class HttpGateway implements LedgerService {
     }
 
     /**
-     * The same as {@link #tls(Path, char[])} for a password that can change with the file.
+     * Like {@link #tls(Path, char[])}, for a password that can change with the file.
      *
-     * @param password is asked now, and on a thread of the gateway when the file has changed; it may throw
+     * @param password called now, and on a gateway thread when the file changes; may throw
      */
     public HttpGateway tls(Path keyStore, Supplier<char[]> password) {
         return configurePort(port -> port.tls(keyStore, password));
@@ -132,7 +133,7 @@ public final class HttpGateway implements LedgerService {
         });
     }
 
-    /** Lets the pages of another site call the gateway (CORS). */
+    /** Allows cross-origin requests (CORS) from a site. */
     public HttpGateway allowOrigin(URI site) {
         if (!WebOrigins.normalize(site).getPath().isEmpty()) {
             throw new IllegalArgumentException("an origin is https://HOST[:PORT] without a path, not " + site);
@@ -141,8 +142,8 @@ public final class HttpGateway implements LedgerService {
     }
 
     /**
-     * Trusts a reverse proxy to name its clients in {@code X-Forwarded-For}, so that each of them has its own share of the
-     * gateway. The proxy must set that header or append to it. From all other addresses the header is ignored.
+     * Trusts a reverse proxy's {@code X-Forwarded-For} header, so that each of its clients gets its own fair share. The proxy
+     * must set the header or append to it. The header is ignored from all other addresses.
      *
      * @param range an IP address such as {@code 127.0.0.1}, or a range such as {@code 10.1.0.0/16}; not a host name
      * @throws IllegalArgumentException for any other text, and for the range of all addresses
@@ -151,16 +152,16 @@ public final class HttpGateway implements LedgerService {
         return configurePort(port -> port.trustedProxy(range));
     }
 
-    /** Lets an account read everything here, whatever its roles. */
+    /** Grants an account full read access at this gateway, regardless of its roles. */
     public HttpGateway reader(AccountId account) {
         return configure(() -> readers.add(Objects.requireNonNull(account, "account")));
     }
 
     /**
-     * Lets the holders of a role read everything here, such as the staff of this node's organisation. Unlike {@link #ROLE}, it
-     * opens no other gateway.
+     * Grants full read access to accounts with a role, such as the staff of this node's organisation. Unlike {@link #ROLE}, it
+     * applies to this gateway only.
      *
-     * @throws IllegalArgumentException for what is no role or no scope of the contract {@code access}
+     * @throws IllegalArgumentException if the role or scope is invalid for the {@code access} contract
      */
     public HttpGateway readerRole(String role, String scope) {
         AccessContract.Holder checked = new AccessContract.Holder(role, new AccountId(Hash.ZERO), scope);
@@ -168,7 +169,7 @@ public final class HttpGateway implements LedgerService {
     }
 
     /**
-     * Opens a part to clients that have not signed in.
+     * Opens a scope to unauthenticated clients.
      *
      * @param scope {@code ""} for all; {@code metrics}; {@code personal} for attachments, which still need a signed-in reader;
      *     {@code client} for genesis, schemas and submitting; {@code contracts},
@@ -180,7 +181,7 @@ public final class HttpGateway implements LedgerService {
         return configure(() -> publicScopes.add(parsed));
     }
 
-    /** Makes health, with the chain id, public on a shared port, as it always is on a port of the gateway's own. */
+    /** Makes health, including the chain id, public on a shared port, as it always is on a dedicated port. */
     public HttpGateway announce() {
         return configure(() -> isAnnounced = true);
     }
@@ -211,13 +212,13 @@ public final class HttpGateway implements LedgerService {
 
     private void requireNotStarted() {
         if (started.isPresent()) {
-            throw new IllegalStateException("this gateway has been started; make another");
+            throw new IllegalStateException("this gateway has been started; create a new one");
         }
     }
 
     /**
-     * The address of the page: the first that was given with {@link #address}. Otherwise it is the loopback address with its port,
-     * or on a shared port the ledger's subdomain if the port was given any, and else its path.
+     * Returns the block explorer's URL: the first one added with {@link #address}. Otherwise it is the loopback address and
+     * port or, on a shared port, the ledger's subdomain if the port has subdomains, and else its path.
      *
      * @throws IllegalStateException before the node is open
      */
@@ -226,8 +227,8 @@ public final class HttpGateway implements LedgerService {
     }
 
     /**
-     * The address of the page with the chain id in its fragment, which browsers do not send. A reader needs it for the first visit
-     * to a hidden ledger. It grants nothing.
+     * Returns the block explorer's URL with the chain id in its fragment, which browsers do not send. A reader needs it for the
+     * first visit to a hidden ledger. It grants no access.
      *
      * @throws IllegalStateException before the node is open
      */
@@ -262,8 +263,8 @@ public final class HttpGateway implements LedgerService {
     }
 
     /**
-     * Says when the connections, streams or memory of the gateway have been full in the last minute, when it has stopped, and
-     * when its certificate needs attention. A shared port has {@linkplain HttpPort#warnings these itself}.
+     * Reports exhausted connections, streams or memory in the last minute, a stopped gateway, and certificate problems. A
+     * shared port reports {@linkplain HttpPort#warnings its own warnings}.
      */
     @Override
     public List<String> warnings() {
@@ -271,15 +272,15 @@ public final class HttpGateway implements LedgerService {
     }
 
     /**
-     * The places in use and the refusals by tier, and the certificate's end; {@code ledger-core/docs/run/monitor.md} names them.
-     * A shared port has {@linkplain HttpPort#metrics these itself}.
+     * Returns usage and rejections by tier, and the certificate's expiry; see {@code ledger-core/docs/run/monitor.md}. A shared
+     * port reports {@linkplain HttpPort#metrics its own metrics}.
      */
     @Override
     public List<Metrics.Series> metrics() {
         return started.map(present -> present.server().metrics()).orElse(List.of());
     }
 
-    /** Ends its requests and streams, and closes a port of its own. A transaction that was submitted may still become final. */
+    /** Terminates requests and streams, and closes a dedicated port. Submitted transactions may still be finalised. */
     @Override
     public synchronized void close() {
         started.ifPresent(present -> present.server().close());

@@ -19,12 +19,12 @@ import org.tallystick.gateway.internal.http.LedgerAddresses;
 import org.tallystick.gateway.internal.http.PortSettings;
 import org.tallystick.gateway.internal.http.SharedPort;
 import org.tallystick.gateway.internal.http.TrustedProxies;
-import org.tallystick.internal.runtime.OwnThread;
+import org.tallystick.internal.runtime.DedicatedThread;
 import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.LedgerException;
 
 /**
- * One HTTP port for the gateways of many ledgers, which come and go while it is open. Thread-safe.
+ * One HTTP port for the gateways of many ledgers, which can be added and removed while it is open. Thread-safe.
  *
  * <pre>{@code
  * try (HttpPort port = HttpPort.listen("127.0.0.1", 8640).open();
@@ -34,8 +34,8 @@ import org.tallystick.model.LedgerException;
  * }</pre>
  *
  * <p>A ledger is at {@code /ledgers/NAME/} below each address of the port, and at its {@linkplain Builder#subdomains subdomain}.
- * Unless its gateway has made something public, a client that is not one of its readers gets the same answers as for a name that
- * no ledger has. The port itself answers {@code /health/live}, {@code /health/ready} and, for the operator, {@code /metrics}.
+ * Unless its gateway has made something public, a client that is not one of its readers gets the same responses as for a name that
+ * no ledger has. The port itself serves {@code /health/live}, {@code /health/ready} and, for the operator, {@code /metrics}.
  */
 public final class HttpPort implements AutoCloseable {
     private final SharedPort shared;
@@ -47,15 +47,15 @@ public final class HttpPort implements AutoCloseable {
     }
 
     /**
-     * Begins a port on an address of this machine. Any but a loopback address needs TLS, and an address or subdomains.
+     * Returns a builder for a port on a local address. A non-loopback address requires TLS, and an address or subdomains.
      *
-     * @param port 0 for any that is free
+     * @param port 0 for an ephemeral port
      */
     public static Builder listen(String host, int port) {
         return new Builder(host, port);
     }
 
-    /** The address below which the ledgers are: the first that was given, or else the loopback address, or else the domain. */
+    /** Returns the base URL of the ledgers: the first configured address, or else the loopback address, or else the domain. */
     public URI uri() {
         return shared.uri();
     }
@@ -66,14 +66,14 @@ public final class HttpPort implements AutoCloseable {
     }
 
     /**
-     * Says when the connections, streams or memory of the port have been full in the last minute, when it has stopped, and when
-     * its certificate needs attention. These are in no ledger's health, as they tell of the other ledgers.
+     * Reports exhausted connections, streams or memory in the last minute, a stopped port, and certificate problems. These are
+     * not part of any ledger's health, as they reveal information about other ledgers.
      */
     public List<String> warnings() {
         return shared.warnings();
     }
 
-    /** The port's own figures, without those of its ledgers; {@code ledger-core/docs/run/monitor.md} names them. */
+    /** Returns the port's own metrics, excluding those of its ledgers; see {@code ledger-core/docs/run/monitor.md}. */
     public List<Metrics.Series> metrics() {
         return shared.metrics();
     }
@@ -164,15 +164,18 @@ public final class HttpPort implements AutoCloseable {
             return this;
         }
 
-        /** Replaces {@link GatewayLimits#DEFAULT}. All ledgers share the connections; a client has its work at each of them. */
+        /**
+         * Replaces {@link GatewayLimits#DEFAULT}. All ledgers share the connections; a client has a separate work budget at
+         * each ledger.
+         */
         public Builder limits(GatewayLimits value) {
             limits = Objects.requireNonNull(value, "limits");
             return this;
         }
 
         /**
-         * Opens {@code /metrics} to a client that sends this secret as {@code Authorization: Bearer}. It gets the figures of the
-         * port, and those of every ledger with the label {@code ledger}. Without a token that path is closed.
+         * Opens {@code /metrics} to clients that send this secret as {@code Authorization: Bearer}. The endpoint returns the
+         * metrics of the port, and of every ledger with the label {@code ledger}. Without a token it is disabled.
          *
          * @throws IllegalArgumentException unless it has at least 16 characters, all printable ASCII without spaces
          */
@@ -182,8 +185,8 @@ public final class HttpPort implements AutoCloseable {
         }
 
         /**
-         * The same with a token that can be replaced. The source is asked when the port opens, and then each second on a thread of the
-         * port; it may block. While it throws or gives an unfit token, the path is closed and the log says why.
+         * Sets a rotatable operator token. The source is called when the port opens and then every second on a port thread; it
+         * may block. While it throws or returns an invalid token, the endpoint is disabled and the cause is logged.
          */
         public Builder operatorToken(Supplier<String> source) {
             Objects.requireNonNull(source, "source");
@@ -199,25 +202,28 @@ public final class HttpPort implements AutoCloseable {
             return token;
         }
 
-        /** Decides {@code /health/ready}, which otherwise says only that the port is open. Asked on any thread; must not block. */
+        /**
+         * Sets the readiness check for {@code /health/ready}, which by default only reports that the port is open. Called on
+         * any thread; must not block.
+         */
         public Builder readyWhen(BooleanSupplier condition) {
             isReady = Objects.requireNonNull(condition, "condition");
             return this;
         }
 
-        /** Adds the host's own figures to {@code /metrics}. Asked on a thread of the port. */
-        public Builder metrics(Supplier<List<Metrics.Series>> figures) {
-            hostMetrics = Objects.requireNonNull(figures, "figures");
+        /** Adds the host's own metrics to {@code /metrics}. The supplier is called on a port thread. */
+        public Builder metrics(Supplier<List<Metrics.Series>> supplier) {
+            hostMetrics = Objects.requireNonNull(supplier, "figures");
             return this;
         }
 
         /**
-         * Lets clients ask this port for ledgers that other processes have. A request that no ledger here takes is forwarded,
-         * at most once. All those ports need the same addresses, subdomains and kind of certificate, and must trust each other
-         * as proxies; see {@code ledger-core/docs/run/proxy.md}.
+         * Enables forwarding to ledgers in other processes. A request that no local ledger accepts is forwarded, at most once.
+         * All these ports need the same addresses, subdomains and kind of certificate, and must trust each other as proxies;
+         * see {@code ledger-core/docs/run/proxy.md}.
          *
          * @param processOf gives the HTTP port of the process that a name belongs to, which may be unresolved; empty for this
-         *     process. Asked for each request on any thread; must not block. It should depend on the name alone, also for a name
+         *     process. Called for each request on any thread; must not block. It should depend on the name alone, also for a name
          *     that no ledger has: an exception for one ledger can show that it exists
          */
         public Builder placement(Function<String, Optional<InetSocketAddress>> processOf) {
@@ -234,9 +240,8 @@ public final class HttpPort implements AutoCloseable {
         public HttpPort open() {
             SharedPort.SharingSettings sharing =
                     new SharedPort.SharingSettings(domains, operatorToken, isReady, hostMetrics, placement);
-            // Netty keeps values for each thread that uses it. On the caller's thread they would outlive a
-            // redeployment.
-            return new HttpPort(OwnThread.call("open", () -> SharedPort.open(settings(), sharing)), isLocal());
+            // Netty creates thread-locals, which on the caller's thread would outlive a redeployment.
+            return new HttpPort(DedicatedThread.call("open", () -> SharedPort.open(settings(), sharing)), isLocal());
         }
 
         boolean isLocal() {

@@ -7,45 +7,48 @@ import java.util.List;
 import java.util.StringJoiner;
 import java.util.stream.Stream;
 import org.tallystick.crypto.Signer;
-import org.tallystick.gateway.internal.access.StatementCodec;
+import org.tallystick.gateway.internal.access.AccessTokenCodec;
 import org.tallystick.gateway.internal.access.WebOrigins;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 import org.tallystick.model.TransactionSignature;
 
 /**
- * A signed statement with which an account signs in at one gateway until a time. It travels as {@code Authorization: Bearer}
- * and its {@link #token()}. Keep it secret while it is valid: it can be shown more than once. Immutable.
+ * A self-signed, expiring bearer token that authenticates an account at one gateway. Send its {@link #token()} as
+ * {@code Authorization: Bearer}. Keep it secret while it is valid, since it can be replayed. Immutable.
  *
  * @param account the reader
- * @param until at most {@link #MAX_VALIDITY} ahead of the node's time; counts in whole milliseconds
- * @param signatures as many as the account needs, each by another of its keys
+ * @param until the expiry, in whole milliseconds; at most {@link #MAX_VALIDITY} ahead of the node's time
+ * @param signatures as many as the account requires, each from a different key
  */
-public record ReaderStatement(AccountId account, Instant until, List<TransactionSignature> signatures) {
-    /** How far ahead the end of a statement may be. */
+public record AccessToken(AccountId account, Instant until, List<TransactionSignature> signatures) {
+    /** The maximum time until a token expires. */
     public static final Duration MAX_VALIDITY = Duration.ofMinutes(10);
 
     /** Copies the list. */
-    public ReaderStatement {
+    public AccessToken {
         signatures = List.copyOf(signatures);
     }
 
     /**
-     * Signs a statement for the gateway at an address such as {@code https://ledger.example.org}. Only the origin of the
+     * Signs a token for the gateway at an address such as {@code https://ledger.example.org}. Only the origin of the
      * address is signed, not its path.
      *
      * @throws IllegalArgumentException when no gateway can have that address
      */
-    public static ReaderStatement sign(Hash chainId, URI gateway, AccountId account, Instant until, Signer... signers) {
+    public static AccessToken sign(Hash chainId, URI gateway, AccountId account, Instant until, Signer... signers) {
         String origin = WebOrigins.origin(WebOrigins.normalize(gateway));
-        byte[] message = StatementCodec.message(chainId, origin, account, until);
+        byte[] message = AccessTokenCodec.message(chainId, origin, account, until);
         List<TransactionSignature> signatures = Stream.of(signers)
                 .map(signer -> new TransactionSignature(signer.publicKey(), signer.sign(message)))
                 .toList();
-        return new ReaderStatement(account, until, signatures);
+        return new AccessToken(account, until, signatures);
     }
 
-    /** Account, Unix milliseconds, and each key and signature in hexadecimal, with points between them. */
+    /**
+     * Returns the encoded token: the account, the expiry in Unix milliseconds, and each key and signature in hexadecimal,
+     * separated by dots.
+     */
     public String token() {
         StringJoiner token = new StringJoiner(".");
         token.add(account.toString()).add(Long.toString(until.toEpochMilli()));
@@ -55,7 +58,7 @@ public record ReaderStatement(AccountId account, Instant until, List<Transaction
         return token.toString();
     }
 
-    /** Without the signatures. */
+    /** Omits the signatures. */
     @Override
     public String toString() {
         return "reader " + account + " until " + until;

@@ -13,16 +13,19 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 
 /**
- * A host's own pages and operations, which a gateway serves under {@code /app/} with its sign-in, limits and content policy.
- * The pages can import {@code ../tallystick.js} and {@code ../parts.js}, and use {@code ../page.css}. Relative links
- * keep working under a path prefix.
+ * A host application's web pages and operations, served under {@code /app/} with the gateway's authentication, limits and
+ * content security policy. Pages can import {@code ../tallystick.js} and {@code ../parts.js}, and use {@code ../page.css}.
+ * Relative links keep working under a path prefix.
  */
 public interface WebApplication {
-    /** The public files by name, each ending in html, css, js, svg or csv; {@code /app/} shows {@code index.html}. Asked once. */
+    /**
+     * Returns the public files by name, each ending in html, css, js, svg or csv; {@code /app/} serves {@code index.html}.
+     * Called once.
+     */
     Map<String, URL> files();
 
     /**
-     * Answers {@code POST /app/OPERATION} with JSON, within the gateway's timeout. Called on several threads; must not block.
+     * Handles {@code POST /app/OPERATION} and returns JSON, within the gateway's timeout. Called concurrently; must not block.
      *
      * <p>The future may fail with {@link OperationRejectedException} or {@link RevertedException} (status 422),
      * {@link IllegalArgumentException} (400), or {@link LedgerBusyException} (503).
@@ -33,11 +36,12 @@ public interface WebApplication {
     CompletableFuture<Bytes> call(String operation, SignedInCaller caller, Bytes json);
 
     /**
-     * Who calls an operation. Anyone can make more keys, so divide what strangers share by {@code origin}, as the gateway does.
+     * The caller of an operation. Keys are free to generate, so rate-limit unknown callers by {@code origin}, as the gateway
+     * does.
      *
-     * @param account has signed in
-     * @param origin the names of its groups from the widest on, and last its own; at least one. They stand for networks and an
-     *     address, or for an organisation and an account. An address is personal data: do not keep it, and do not log it
+     * @param account the authenticated account
+     * @param origin the caller's groups from widest to narrowest, then its own name; at least one element. These are networks
+     *     and an address, or an organisation and an account. An address is personal data: do not store or log it
      */
     record SignedInCaller(AccountId account, List<String> origin) {
         /** Copies the names, and rejects a list without any. */
@@ -50,8 +54,8 @@ public interface WebApplication {
     }
 
     /**
-     * Answers {@code GET /app/public/PATH}, which every client and every site may ask without signing in. Called on several threads;
-     * must not block. An empty answer is status 404, and the future may fail with {@link LedgerBusyException} (503).
+     * Handles {@code GET /app/public/PATH}, which is open to any client and origin without authentication. Called concurrently;
+     * must not block. An empty result is status 404, and the future may fail with {@link LedgerBusyException} (503).
      *
      * @param path unchecked, such as {@code status/3}
      */
@@ -60,28 +64,31 @@ public interface WebApplication {
     }
 
     /**
-     * A public document that changes, so that it cannot be one of the {@link #files()}. No cache keeps it.
+     * A dynamic public document, as opposed to the static {@link #files()}. It is never cached.
      *
      * @param mediaType such as {@code application/json}
      */
     record Document(String mediaType, Bytes content) {}
 
-    /** The application refuses an operation. The message is a constant, which the client gets as {@code reason}. */
+    /** Thrown when the application rejects an operation. The message is a constant, which the client receives as {@code reason}. */
     final class OperationRejectedException extends RuntimeException {
         private final transient Map<String, Object> values;
 
-        /** With a reason such as {@code WrongPin}. */
+        /** Creates a rejection with a reason such as {@code WrongPin}. */
         public OperationRejectedException(String reason) {
             this(reason, Map.of());
         }
 
-        /** Also with values of plain JSON: maps, lists, texts, whole numbers and booleans. They are no part of the message. */
+        /**
+         * Creates a rejection with plain JSON values: maps, lists, strings, integers and booleans. They are not part of the
+         * message.
+         */
         public OperationRejectedException(String reason, Map<String, Object> values) {
             super(reason);
             this.values = Collections.unmodifiableMap(new LinkedHashMap<>(values));
         }
 
-        /** What the client gets as {@code values}. */
+        /** Returns the details that the client receives as {@code values}. */
         public Map<String, Object> values() {
             return values == null ? Map.of() : values;
         }

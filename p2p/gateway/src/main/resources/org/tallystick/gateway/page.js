@@ -1,4 +1,4 @@
-// The start of the page: connects to the gateway, and keeps what is shown up to date.
+// The block explorer's entry point: connects to the gateway and keeps the display up to date.
 import { forgetNames, nameAccountsOnScreen } from './js/page/account-names.js';
 import { refresh } from './js/page/actions.js';
 import { PAYMENT } from './js/page/fee-dialog.js';
@@ -25,7 +25,7 @@ const TICK_MILLIS = 1_000;
 /** Health changes without blocks, so the page also refreshes when none come. */
 const TICKS_BETWEEN_IDLE_REFRESHES = 5;
 
-/** The lists follow a moment after a block, so one refresh would come too early. */
+/** The SQL projection lags slightly behind each block, so a single refresh would be too early. */
 const REFRESHES_AFTER_A_BLOCK = 2;
 
 const BEHIND_PATIENCE_MILLIS = 10_000;
@@ -90,7 +90,7 @@ async function keepUpToDate(client, signal) {
 }
 
 /**
- * A hidden ledger does not tell its id, which every statement needs.
+ * A hidden ledger does not reveal its id, which access tokens need.
  * @param {Key} [key]
  */
 function connectWith(key) {

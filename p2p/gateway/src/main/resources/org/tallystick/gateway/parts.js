@@ -1,4 +1,4 @@
-// The building blocks of the gateway's page that the pages of applications can use too. page.css styles them.
+// The block explorer's UI components that applications can reuse. page.css styles them.
 
 export { actionButton, download, live, output, problem, refresh } from './js/page/actions.js';
 export { barChart, lineChart, svg } from './js/page/charts.js';

@@ -1,4 +1,4 @@
-// The reader's language, for the gateway's page and for the pages of applications.
+// The user's language, for the block explorer and application pages.
 
 const browserLanguage = navigator.language.startsWith('nl') ? 'nl' : 'en';
 

@@ -51,12 +51,12 @@ class GatewayAccessTest extends GatewayFixture {
     void onlyHealthIsPublic() {
         open();
         JsonNode paths = json(get("/v1/openapi.json")).get("paths");
-        String stranger = statement(gateway.uri(), Town.id(FAMILY), 300, FAMILY);
+        String nonMember = statement(gateway.uri(), Town.id(FAMILY), 300, FAMILY);
         assertThat(paths.size()).isGreaterThan(50);
         paths.properties()
                 .forEach(path -> path.getValue().propertyNames().forEach(method -> {
                     String address = path.getKey().replaceAll("\\{\\w+}", "1");
-                    for (String shown : Arrays.asList(null, stranger)) {
+                    for (String shown : Arrays.asList(null, nonMember)) {
                         token = shown;
                         assertThat(outcome(method.equals("get") ? get(address) : post(address, "{}")))
                                 .as(address)

@@ -28,7 +28,7 @@ import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.Ledger;
 import org.tallystick.crypto.PrivateKey;
-import org.tallystick.gateway.internal.routes.PageFiles;
+import org.tallystick.gateway.internal.routes.StaticFiles;
 import org.tallystick.model.Bytes;
 import org.tallystick.projection.Grants;
 import org.tallystick.projection.SqlProjection;
@@ -39,7 +39,7 @@ import tools.jackson.databind.node.ObjectNode;
 class GatewayApiTest extends GatewayFixture {
     private JsonNode api;
 
-    /** The answer, which must be as the OpenAPI document describes it. */
+    /** Returns the response body, which must match the OpenAPI document. */
     private JsonNode described(HttpResponse<String> response) {
         api = api == null ? json(get("/v1/openapi.json")) : api;
         JsonNode operation = api.get("paths").properties().stream()
@@ -80,7 +80,7 @@ class GatewayApiTest extends GatewayFixture {
     }
 
     @Test
-    void severalCallsAreOneTransactionWhoseDocumentHasEachWithItsAnswer() {
+    void severalCallsAreOneTransactionWhoseDocumentHasEachWithItsResult() {
         open();
         Object fields = Map.of("symbol", "EUR", "to", Town.id(FAMILY).toString(), "amount", "unlimited");
         Object issue = Map.of("contract", "token", "name", "Issue", "value", fields);
@@ -238,7 +238,7 @@ class GatewayApiTest extends GatewayFixture {
     void thePageIsSmallAndLoadsNothingFromElsewhere() {
         open();
         token = null;
-        assertThat(PageFiles.PATHS.stream()
+        assertThat(StaticFiles.PATHS.stream()
                         .mapToLong(path -> send(request(path).header("accept-encoding", "gzip"))
                                 .headers()
                                 .firstValueAsLong("content-length")

@@ -7,7 +7,7 @@ import org.tallystick.contract.Query;
 import org.tallystick.contract.RecordContract;
 
 /** A reader cannot keep a thread or fill the heap by the arguments of a query. */
-class GatewayBrakeTest extends GatewayFixture {
+class GatewayExecutionLimitTest extends GatewayFixture {
     public static final class Greedy extends RecordContract {
         public record Sum(long rounds, int cells) implements Query<Long> {}
 
@@ -38,10 +38,10 @@ class GatewayBrakeTest extends GatewayFixture {
     void anExceptionOfAQueryIsNeitherShownToTheClientNorBlamedOnIt() {
         open(new Careless());
 
-        var answer = post("/v1/contracts/careless/queries/Salary", "{}");
+        var response = post("/v1/contracts/careless/queries/Salary", "{}");
 
-        assertThat(answer.statusCode()).isEqualTo(500);
-        assertThat(answer.body()).doesNotContain("Saartje");
+        assertThat(response.statusCode()).isEqualTo(500);
+        assertThat(response.body()).doesNotContain("Saartje");
     }
 
     private String sum(long rounds, int cells) {
@@ -50,10 +50,10 @@ class GatewayBrakeTest extends GatewayFixture {
     }
 
     @Test
-    void aQueryThatLoopsOrAllocatesIsAnsweredWithTheLimitAndTheLine() {
+    void aQueryThatLoopsOrAllocatesReportsTheLimitAndTheLine() {
         open(new Greedy());
 
-        assertThat(sum(Long.MAX_VALUE, 0)).contains("out-of-resources", "20,000,000 steps", "GatewayBrakeTest.java:");
+        assertThat(sum(Long.MAX_VALUE, 0)).contains("out-of-resources", "20,000,000 steps", "GatewayExecutionLimitTest.java:");
         assertThat(sum(0, Integer.MAX_VALUE)).contains("out-of-resources", "allocates more than");
         assertThat(sum(100, 0)).contains("4950");
     }

@@ -28,7 +28,7 @@ class GatewayDepositTest extends GatewayFixture {
     private static final String BILL = part("name", "Saartje") + part("scan", "scanned");
 
     @BeforeEach
-    void openAHolder() {
+    void openACustodian() {
         InMemoryAttachments attachments = new InMemoryAttachments();
         gateway.publicScope("client");
         open(Town.node(directory).attachments(attachments, attachments));
@@ -105,9 +105,9 @@ class GatewayDepositTest extends GatewayFixture {
                                 scan + jsonPart("name", "{\"Saartje\":1}"),
                                 scan + part("name", "Saartje".repeat(10_000)))
                         .map(parts -> deposit(PATH, parts)))
-                .allSatisfy(answer -> {
-                    assertThat(outcome(answer)).isEqualTo("400 MALFORMED");
-                    assertThat(answer.body()).doesNotContain("Saartje");
+                .allSatisfy(response -> {
+                    assertThat(outcome(response)).isEqualTo("400 MALFORMED");
+                    assertThat(response.body()).doesNotContain("Saartje");
                 });
         assertThat(outcome(deposit(PATH + "?keptFor=Elsewhere", BILL))).isEqualTo("422 UnknownClass");
         assertThat(outcome(deposit(PATH + "?keptFor=" + "x".repeat(65), BILL))).isEqualTo("400 MALFORMED");

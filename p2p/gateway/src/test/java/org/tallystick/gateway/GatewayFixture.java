@@ -64,7 +64,7 @@ abstract class GatewayFixture {
     }
 
     String statement(URI audience, AccountId account, long seconds, Signer... keys) {
-        return ReaderStatement.sign(
+        return AccessToken.sign(
                         ledger.chainId(), audience, account, Instant.now().plusSeconds(seconds), keys)
                 .token();
     }
@@ -107,7 +107,7 @@ abstract class GatewayFixture {
                 .body();
     }
 
-    /** Connects and sends a text in which HOST stands for the gateway's. */
+    /** Connects and sends a text, replacing HOST with the gateway's host. */
     Socket raw(String text) throws IOException {
         Socket socket = new Socket();
         socket.setReceiveBufferSize(4_096);

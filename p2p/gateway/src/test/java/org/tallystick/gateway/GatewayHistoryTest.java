@@ -23,7 +23,7 @@ import org.tallystick.projection.SqlProjection;
 import org.tallystick.projection.Town;
 import tools.jackson.databind.JsonNode;
 
-/** Two nodes with one genesis and different blocks take turns behind a gateway, as before and after a restore. */
+/** Two nodes with the same genesis and different blocks alternate behind a gateway, as before and after a restore. */
 class GatewayHistoryTest extends GatewayFixture {
     private static final String LIST = "/v1/contracts/grants/rows/Given?limit=1";
 

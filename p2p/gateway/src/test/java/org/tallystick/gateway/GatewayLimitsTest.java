@@ -73,7 +73,7 @@ class GatewayLimitsTest extends GatewayFixture {
                             slow.getInputStream()
                                     .readNBytes(slow.getInputStream().available()),
                             StandardCharsets.UTF_8))
-                    .contains("408", "pieces of at least");
+                    .contains("408", "fragments of at least");
         }
         assertThat(status(half)).isEqualTo("408");
     }
@@ -187,12 +187,12 @@ class GatewayLimitsTest extends GatewayFixture {
         gateway.publicScope("client");
         open();
         Transaction early = Transaction.builder(ledger.chainId(), Town.id(FAMILY))
-                .place(0, 1)
+                .laneAndSequence(0, 1)
                 .validUntil(ledger.now().plusSeconds(100))
                 .call(new ContractId("grants"), new Grants().codec().encode(new Grants.Withdraw(1)))
                 .build();
         Object signature = ValueJson.scalar(
-                TransactionCodec.sign(early, List.of(FAMILY)).witnesses().get(0));
+                TransactionCodec.sign(early, List.of(FAMILY)).signatures().get(0));
         String body = JsonText.compact(
                 Map.of("body", TransactionCodec.encodeBody(early).toHex(), "signatures", List.of(signature)));
         String ask = "POST /v1/transactions HTTP/1.1\nHost: HOST\nContent-Type: application/json\nContent-Length: "
@@ -201,7 +201,7 @@ class GatewayLimitsTest extends GatewayFixture {
         await().until(() -> ledger.operations().metrics().pending() == 1);
         assertThat(status(raw(ask))).isEqualTo("202");
         Transaction before = Transaction.builder(ledger.chainId(), early.sender())
-                .place(0, 0)
+                .laneAndSequence(0, 0)
                 .validUntil(ledger.now().plusSeconds(100))
                 .call(early.contract(), early.call())
                 .build();

@@ -44,8 +44,8 @@ class GatewayProxyTest extends GatewayFixture {
         }
     }
 
-    /** The first lines of the answer to a request: its head, and lines of the body. */
-    private List<String> ask(int bodyLines, String... request) throws IOException {
+    /** Returns the first lines of the response to a request: its head, and lines of the body. */
+    private List<String> sendRaw(int bodyLines, String... request) throws IOException {
         try (Socket socket = new Socket(InetAddress.getByName("127.0.0.1"), port)) {
             socket.setSoTimeout(60_000);
             socket.getOutputStream()
@@ -58,7 +58,7 @@ class GatewayProxyTest extends GatewayFixture {
     }
 
     private String statusOf(String... request) throws IOException {
-        return ask(0, request).get(0).split(" ")[1];
+        return sendRaw(0, request).get(0).split(" ")[1];
     }
 
     private String signedIn() {
@@ -77,11 +77,11 @@ class GatewayProxyTest extends GatewayFixture {
                         .isEqualTo("200");
             }
         }
-        assertThat(ask(0, "GET /ledger HTTP/1.1", "Host: example.org")).contains("location: ledger/");
-        assertThat(ask(0, "GET /ledger/app?x HTTP/1.1", "Host: example.org")).contains("location: app/?x");
+        assertThat(sendRaw(0, "GET /ledger HTTP/1.1", "Host: example.org")).contains("location: ledger/");
+        assertThat(sendRaw(0, "GET /ledger/app?x HTTP/1.1", "Host: example.org")).contains("location: app/?x");
         assertThat(statusOf("GET /ledgers/v1/genesis HTTP/1.1", "Host: example.org"))
                 .isEqualTo("404");
-        assertThat(ask(1, "GET /v1/openapi.json HTTP/1.0", "Host: example.org").toString())
+        assertThat(sendRaw(1, "GET /v1/openapi.json HTTP/1.0", "Host: example.org").toString())
                 .contains("\"url\":\"https://example.org:8443/ledger\"");
     }
 
@@ -103,12 +103,12 @@ class GatewayProxyTest extends GatewayFixture {
     @Test
     void aStreamOverHttp10HasNoChunksAndForbidsBuffering() throws IOException {
         openAs("https://example.org");
-        List<String> answer = ask(1, "GET /v1/streams/blocks HTTP/1.0", "Host: example.org", signedIn());
-        assertThat(answer)
+        List<String> response = sendRaw(1, "GET /v1/streams/blocks HTTP/1.0", "Host: example.org", signedIn());
+        assertThat(response)
                 .contains("x-accel-buffering: no", "cache-control: no-store, no-transform")
                 .noneMatch(line -> line.contains("chunked"))
                 .endsWith("id: " + ChainPosition.after(ledger.head()));
-        assertThat(ask(0, "GET /health/live HTTP/1.0", "Connection: keep-alive"))
+        assertThat(sendRaw(0, "GET /health/live HTTP/1.0", "Connection: keep-alive"))
                 .contains("connection: keep-alive", "keep-alive: timeout=40");
     }
 
@@ -133,11 +133,11 @@ class GatewayProxyTest extends GatewayFixture {
         openAs("https://example.org");
         String host = "Host: example.org";
         String wanted = "Access-Control-Request-Headers: authorization,traceparent,x-requested-with";
-        assertThat(ask(0, "OPTIONS /v1/transactions HTTP/1.1", host, "Origin: https://friend.example", wanted))
+        assertThat(sendRaw(0, "OPTIONS /v1/transactions HTTP/1.1", host, "Origin: https://friend.example", wanted))
                 .contains("access-control-allow-headers: authorization,traceparent,x-requested-with");
-        assertThat(ask(0, "OPTIONS /v1/transactions HTTP/1.1", host, "Origin: https://evil.example", wanted))
+        assertThat(sendRaw(0, "OPTIONS /v1/transactions HTTP/1.1", host, "Origin: https://evil.example", wanted))
                 .noneMatch(line -> line.startsWith("access-control"));
-        assertThat(ask(0, "GET /v1/status HTTP/1.1", host, "Origin: https://friend.example"))
+        assertThat(sendRaw(0, "GET /v1/status HTTP/1.1", host, "Origin: https://friend.example"))
                 .contains("HTTP/1.1 401 Unauthorized", "access-control-allow-origin: https://friend.example");
         assertThat(statusOf("GET /?from=mail HTTP/1.1", host, "Sec-Fetch-Site: cross-site"))
                 .isEqualTo("200");
@@ -154,9 +154,9 @@ class GatewayProxyTest extends GatewayFixture {
         assertThat(statusOf("POST /v1/transactions HTTP/1.1", host, "Content-Type: Application/JSON"))
                 .as("its empty body is read")
                 .isEqualTo("400");
-        assertThat(ask(0, "GET /page.css HTTP/1.1", host, "Accept-Encoding: br, GZIP; q=0.5"))
+        assertThat(sendRaw(0, "GET /page.css HTTP/1.1", host, "Accept-Encoding: br, GZIP; q=0.5"))
                 .contains("content-encoding: gzip");
-        assertThat(ask(0, "GET /page.css HTTP/1.1", host, "Accept-Encoding: gzip; q=0.0, identity"))
+        assertThat(sendRaw(0, "GET /page.css HTTP/1.1", host, "Accept-Encoding: gzip; q=0.0, identity"))
                 .doesNotContain("content-encoding: gzip");
         assertThat(statusOf("GET /v1/blocks?" + "limit=1&".repeat(64) + "from=x HTTP/1.1", host, signedIn()))
                 .as("no parameter is dropped")

@@ -191,7 +191,7 @@ class GatewayRelayIT {
     @Test
     void theOpenApiDocumentDescribesABallotAsBytesThatNeedNoSignIn() {
         Ledger ledger = node.ledger;
-        String token = ReaderStatement.sign(
+        String token = AccessToken.sign(
                         ledger.chainId(),
                         node.gateway.uri(),
                         Town.id(Town.FAMILY),
@@ -224,24 +224,24 @@ class GatewayRelayIT {
         HttpRequest flood = HttpRequest.newBuilder(node.frugal.uri().resolve(ballotsOf(shared.id())))
                 .POST(BodyPublishers.ofByteArray(forged))
                 .build();
-        List<CompletableFuture<HttpResponse<String>>> answers = Stream.generate(
+        List<CompletableFuture<HttpResponse<String>>> responses = Stream.generate(
                         () -> http.sendAsync(flood, BodyHandlers.ofString()))
                 .limit(120)
                 .toList();
         await().pollInterval(Duration.ofMillis(20))
                 .atMost(Duration.ofMinutes(1))
-                .until(() -> answered("false_signature") >= answers.size());
+                .until(() -> answered("false_signature") >= responses.size());
         int before = node.head(shared).turnout();
 
         assertThat(voter(node.frugal.uri()).vote(shared.id(), code, YES).number())
                 .isEqualTo(before + 1);
 
-        assertThat(answers.stream().map(answer -> outcome(answer.join()))).containsOnly("422 FALSE_SIGNATURE");
+        assertThat(responses.stream().map(answer -> outcome(answer.join()))).containsOnly("422 FALSE_SIGNATURE");
     }
 
     @Test
     void aRelayThatDropsABallotGetsNoBeliefAndTheNextOneIsTried() throws Exception {
-        URI dropping = liar(path -> path);
+        URI dropping = maliciousRelay(path -> path);
         Bytes ballot = RelayVoter.seal(proven, nextCode(), YES);
         int before = node.head(shared).turnout();
 
@@ -260,13 +260,13 @@ class GatewayRelayIT {
         String credential =
                 Registrar.of(shared.id(), List.of(code)).credentials().get(0).toHex();
         String otherPoll = node.propose(2).id();
-        RelayVoter deceived = voter(liar(path -> path.replaceFirst("/voters/\\w+", "/voters/" + credential)
+        RelayVoter deceived = voter(maliciousRelay(path -> path.replaceFirst("/voters/\\w+", "/voters/" + credential)
                 .replace(shared.id() + "/record", otherPoll + "/record")));
 
         assertThatThrownBy(() -> deceived.cast(proven, RelayVoter.seal(proven, nextCode(), YES)))
                 .hasMessageContaining("the proof of other rows");
         assertThatThrownBy(() -> deceived.prove(shared.id())).hasMessageContaining("the proof of other rows");
-        assertThatThrownBy(() -> voter(liar(path -> "/relay/others")).prove(shared.id()))
+        assertThatThrownBy(() -> voter(maliciousRelay(path -> "/relay/others")).prove(shared.id()))
                 .hasMessageContaining("a false proof");
         assertThatThrownBy(() -> RelayVoter.genesis(List.of(node.gateway.uri()), Hash.ZERO))
                 .hasMessageContaining("another ledger");
@@ -287,8 +287,11 @@ class GatewayRelayIT {
         assertThat(node.head(proposed).listed()).isEqualTo(Poll.BATCH_SIZE + 1);
     }
 
-    /** A relay that says yes to every ballot and drops it, and answers other requests as the real one does for another path. */
-    private URI liar(UnaryOperator<String> insteadOf) throws IOException {
+    /**
+     * A malicious relay that acknowledges and drops every ballot, and serves other requests with the real relay's response for
+     * another path.
+     */
+    private URI maliciousRelay(UnaryOperator<String> insteadOf) throws IOException {
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", exchange -> {
             exchange.getRequestBody().readAllBytes();

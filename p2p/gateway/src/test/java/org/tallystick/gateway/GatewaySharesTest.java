@@ -45,7 +45,7 @@ import org.tallystick.projection.Grants;
 import org.tallystick.projection.Town;
 import org.tallystick.schema.ValueJson;
 
-/** No client can take the room of the others, and all room comes back. */
+/** No client can starve the others, and all capacity is released. */
 class GatewaySharesTest extends GatewayFixture {
     private static final Duration NEVER = Duration.ofMinutes(10);
     private static final String HOSTILE = "127.6.6.6";
@@ -99,7 +99,7 @@ class GatewaySharesTest extends GatewayFixture {
     private Transaction bodyOf(AccountId sender, int lane, long sequence, Call<?> call) {
         ContractCodec records = ledger.state().codec(call.getClass());
         return Transaction.builder(ledger.chainId(), sender)
-                .place(lane, sequence)
+                .laneAndSequence(lane, sequence)
                 .validUntil(ledger.now().plusSeconds(600))
                 .call(records.id(), records.encode(call))
                 .build();
@@ -107,13 +107,13 @@ class GatewaySharesTest extends GatewayFixture {
 
     private static String signed(Transaction body, PrivateKey key) {
         Object signature = ValueJson.scalar(
-                TransactionCodec.sign(body, List.of(key)).witnesses().get(0));
+                TransactionCodec.sign(body, List.of(key)).signatures().get(0));
         return JsonText.compact(
                 Map.of("body", TransactionCodec.encodeBody(body).toHex(), "signatures", List.of(signature)));
     }
 
-    /** The sum of the gateway's figures that have a name and some labels. */
-    private long figure(String name, String... labels) {
+    /** Returns the sum of the gateway's metrics with a name and labels. */
+    private long metric(String name, String... labels) {
         return (long) ledger.operations().metrics().series().stream()
                 .filter(series -> series.family().equals("tallystick_gateway_" + name))
                 .filter(series -> series.labels().values().containsAll(List.of(labels)))
@@ -127,9 +127,9 @@ class GatewaySharesTest extends GatewayFixture {
                 .until(condition);
     }
 
-    private void assertAllRoomComesBack() throws IOException {
+    private void assertAllCapacityIsReleased() throws IOException {
         hangUp();
-        eventually(() -> figure("places", "anonymous") == 0);
+        eventually(() -> metric("places", "anonymous") == 0);
     }
 
     /** Uses up the budget of the hostile address, which must be small. */
@@ -152,7 +152,7 @@ class GatewaySharesTest extends GatewayFixture {
             }
             int parked = 15 * (round + 1);
             eventually(() -> ledger.operations().metrics().pending() == parked);
-            assertAllRoomComesBack();
+            assertAllCapacityIsReleased();
         }
         String next = signed(Town.id(MUNICIPALITY), MUNICIPALITY, 0, 0, Town.grant(1, 1, ""));
         assertThat(status(from(HOSTILE, submission(next)))).isEqualTo("200");
@@ -165,7 +165,7 @@ class GatewaySharesTest extends GatewayFixture {
         String early = submission(signed(Town.id(FAMILY), FAMILY, 0, 1, new Grants.Withdraw(1)));
         from(HOSTILE, early);
         eventually(() -> ledger.operations().metrics().pending() == 1);
-        assertAllRoomComesBack();
+        assertAllCapacityIsReleased();
         Socket again = from(HOSTILE, early);
         post("/v1/transactions", signed(Town.id(FAMILY), FAMILY, 0, 0, new Grants.Withdraw(1)));
         assertThat(status(again)).isEqualTo("200");
@@ -211,12 +211,12 @@ class GatewaySharesTest extends GatewayFixture {
         }
         Socket toAFile = from(HOSTILE, postOf("/tallystick.js", "", 290_000, "x".repeat(200_000)));
         assertThat(statusLeftOpen(toAFile)).isEqualTo("405");
-        assertThat(figure("places", "bytes")).isZero();
+        assertThat(metric("places", "bytes")).isZero();
         assertThat(status(from(HOSTILE, postOf("/v1/transactions", "Expect: 100-continue\n", 290_000, ""))))
                 .isEqualTo("401");
         assertThat(status(from(HOSTILE, "GET /tallystick.js HTTP/1.1\nHost: HOST\n\n")))
                 .isEqualTo("200");
-        assertAllRoomComesBack();
+        assertAllCapacityIsReleased();
     }
 
     @Test
@@ -226,14 +226,14 @@ class GatewaySharesTest extends GatewayFixture {
         for (int i = 0; i < 170; i++) {
             from("127.6." + i + ".1", postOf("/v1/transactions", "", 290_000, "x".repeat(200_000)));
         }
-        eventually(() -> figure("displaced_total", "bytes") + figure("refusals_total", "BUSY") > 0);
+        eventually(() -> metric("displaced_total", "bytes") + metric("refusals_total", "BUSY") > 0);
         assertThat(status(from(HOSTILE, "GET /tallystick.js HTTP/1.1\nHost: HOST\n\n")))
                 .isEqualTo("200");
         assertThat(outcome(post("/v1/transactions", " ".repeat(290_000)))).isEqualTo("400 MALFORMED");
-        assertThat(figure("places", "bytes")).isLessThanOrEqualTo(figure("capacity", "bytes"));
+        assertThat(metric("places", "bytes")).isLessThanOrEqualTo(metric("capacity", "bytes"));
         assertThat(ledger.health().describe()).contains("bytes of the gateway were in use");
         assertThat(get("/metrics").body()).contains("tallystick_gateway_places{resource=\"bytes\",tier=\"anonymous\"}");
-        assertAllRoomComesBack();
+        assertAllCapacityIsReleased();
     }
 
     @Test
@@ -243,12 +243,12 @@ class GatewaySharesTest extends GatewayFixture {
         String head = STREAM.replace("GET", "HEAD");
         for (String request : List.of(head, head + STREAM, head + head, STREAM + STREAM, STREAM + "GET /", STREAM)) {
             assertThat(status(from(HOSTILE, request))).as(request).isEqualTo("200");
-            assertAllRoomComesBack();
+            assertAllCapacityIsReleased();
         }
         assertThat(statusLeftOpen(from(HOSTILE, head))).isEqualTo("200");
-        assertThat(figure("places", "streams")).isZero();
+        assertThat(metric("places", "streams")).isZero();
         from(HOSTILE, STREAM + "x".repeat(2_000_000));
-        assertAllRoomComesBack();
+        assertAllCapacityIsReleased();
     }
 
     @Test
@@ -262,8 +262,8 @@ class GatewaySharesTest extends GatewayFixture {
         assertThat(statusLeftOpen(from("127.7.0.1", STREAM))).isEqualTo("200");
         assertThat(statusLeftOpen(from(HOSTILE, STREAM.replace("\n\n", "\nAuthorization: Bearer " + token + "\n\n"))))
                 .isEqualTo("200");
-        assertThat(figure("displaced_total", "streams", "anonymous")).isEqualTo(2);
-        assertThat(figure("places", "streams", "reserved")).isEqualTo(1);
+        assertThat(metric("displaced_total", "streams", "anonymous")).isEqualTo(2);
+        assertThat(metric("places", "streams", "reserved")).isEqualTo(1);
     }
 
     @Test
@@ -305,7 +305,7 @@ class GatewaySharesTest extends GatewayFixture {
     }
 
     @Test
-    void theAccountsOfAnOrganisationHaveOneShareAndItsStopperHasReservedRoom() throws Exception {
+    void theAccountsOfAnOrganisationHaveOneShareAndItsStopperHasReservedCapacity() throws Exception {
         gateway.limits(new GatewayLimits(10, 100_000, NEVER)).publicScope("");
         open(Town.node(directory, Genesis.Builder::closedNetwork));
         List<Call<?>> calls = new ArrayList<>(List.of(new MembersContract.AdmitOrganisation("delft")));
@@ -326,7 +326,7 @@ class GatewaySharesTest extends GatewayFixture {
                 .as("another organisation, the stopper, and an account that is not admitted")
                 .allSatisfy(key ->
                         assertThat(statusLeftOpen(from(HOSTILE, streamOf(key)))).isEqualTo("200"));
-        assertThat(Stream.of("member", "reserved", "anonymous").map(tier -> figure("places", "streams", tier)))
+        assertThat(Stream.of("member", "reserved", "anonymous").map(tier -> metric("places", "streams", tier)))
                 .containsExactly(3L, 1L, 1L);
     }
 
@@ -344,7 +344,7 @@ class GatewaySharesTest extends GatewayFixture {
     }
 
     @Test
-    void withoutMembersAStopperGetsNoFurtherRoomByNamingSubScopes() {
+    void withoutMembersAStopperGainsNoCapacityFromSubScopes() {
         open();
         AccountId stopper = Town.id(FAMILY);
         AccessContract.Holder role = new AccessContract.Holder(AccessContract.STOPPER, stopper, "delft");
@@ -354,7 +354,7 @@ class GatewaySharesTest extends GatewayFixture {
         assertThat(List.of("delft", "delft/1", "delft/2"))
                 .map(name -> new AccessContract.Resume(new AccessContract.Veto("grants", name)))
                 .map(call -> Transaction.builder(ledger.chainId(), stopper)
-                        .place(0, 0)
+                        .laneAndSequence(0, 0)
                         .validUntil(ledger.now())
                         .call(access.id(), access.encode(call))
                         .build())
@@ -413,7 +413,7 @@ class GatewaySharesTest extends GatewayFixture {
     }
 
     @Test
-    void aHolderThatStallsOneNetworksRequestDelaysNoOtherReaderOfPersonalData() throws Exception {
+    void aCustodianThatStallsOneNetworksRequestDelaysNoOtherReaderOfPersonalData() throws Exception {
         CompletableFuture<Void> asked = new CompletableFuture<>();
         CompletableFuture<Void> answered = new CompletableFuture<>();
         InvocationHandler stallsForTheFamily = (proxy, method, arguments) -> {
@@ -444,7 +444,7 @@ class GatewaySharesTest extends GatewayFixture {
     }
 
     @Test
-    void slowReadersOfFilesAndCallsThatAnApplicationKeepsLeaveRoom() throws Exception {
+    void slowFileReadersAndPendingApplicationCallsLeaveCapacity() throws Exception {
         URL large = Files.writeString(directory.resolve("large"), "x".repeat(2 << 20))
                 .toUri()
                 .toURL();
@@ -470,13 +470,13 @@ class GatewaySharesTest extends GatewayFixture {
         Socket reading = from(HOSTILE, "GET /app/large.csv HTTP/1.1\nHost: HOST\nConnection: close\n\n");
         assertThat(reading.getInputStream().readAllBytes().length).isGreaterThan(2 << 20);
 
-        String stranger = "Authorization: Bearer " + statement(gateway.uri(), Town.id(FAMILY), 300, FAMILY) + "\n";
-        String slow = postOf("/app/slow", stranger, 3 << 20, "1".repeat(3 << 20));
+        String nonMember = "Authorization: Bearer " + statement(gateway.uri(), Town.id(FAMILY), 300, FAMILY) + "\n";
+        String slow = postOf("/app/slow", nonMember, 3 << 20, "1".repeat(3 << 20));
         for (int i = 0; i < 5; i++) {
             from(HOSTILE, slow);
         }
-        eventually(() -> figure("refusals_total", "BUSY") == 1);
-        assertAllRoomComesBack();
+        eventually(() -> metric("refusals_total", "BUSY") == 1);
+        assertAllCapacityIsReleased();
         assertThat(status(from(HOSTILE, slow))).as("hanging up frees nothing").isEqualTo("503");
         assertThat(status(from("127.7.0.1", slow.replace("slow", "fast")))).isEqualTo("200");
         finished.complete(Bytes.EMPTY);

@@ -6,7 +6,7 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryMXBean;
 import org.junit.jupiter.api.Test;
 
-/** What one more gateway costs a shared port. It prints the figures. */
+/** Measures and prints the cost of each additional gateway on a shared port. */
 class HttpPortCostIT extends SharedPortFixture {
     private static final int GATEWAYS = 342;
 
@@ -26,7 +26,7 @@ class HttpPortCostIT extends SharedPortFixture {
     void anIdleGatewayHasNoThreadAndLessThan100Kilobytes() {
         HttpPort port = open(loopback());
         start(HttpGateway.on(port, "first").application(new EchoApplication()), delft);
-        ask(port, "GET /ledgers/first/page.js");
+        sendRaw(port, "GET /ledgers/first/page.js");
         long threadsBefore = threadsOfGateways();
         long heapBefore = usedHeap();
 
@@ -36,7 +36,7 @@ class HttpPortCostIT extends SharedPortFixture {
         }
         long micros = (System.nanoTime() - began) / 1_000 / GATEWAYS;
         for (int i = 0; i < GATEWAYS; i += 10) {
-            assertThat(outcome(ask(port, "GET /ledgers/town-" + i + "/page.js")))
+            assertThat(outcome(sendRaw(port, "GET /ledgers/town-" + i + "/page.js")))
                     .isEqualTo("200");
         }
         long bytes = (usedHeap() - heapBefore) / GATEWAYS;

@@ -40,7 +40,7 @@ class HttpPortTest extends SharedPortFixture {
     private static final String NO_END = "a text that never comes";
 
     @Test
-    void eachLedgerAnswersUnderItsPathItsSubdomainAndItsOwnHost() {
+    void eachLedgerIsServedUnderItsPathItsSubdomainAndItsOwnHost() {
         HttpPort port = open(loopback().subdomains(SHARED));
         URI own = URI.create("https://assen.example/ledger");
         HttpGateway ofDelft = start(HttpGateway.on(port, "delft"), delft);
@@ -50,13 +50,13 @@ class HttpPortTest extends SharedPortFixture {
         assertThat(ofDelft.link())
                 .hasToString(subdomain + "/#/overview?ledger=" + delft.chainId().toHex());
         assertThat(ofAssen.uri()).hasToString(own + "/");
-        assertThat(ask(port, "GET /ledgers/delft/v1/openapi.json", governorOf(delft, port.uri())))
+        assertThat(sendRaw(port, "GET /ledgers/delft/v1/openapi.json", governorOf(delft, port.uri())))
                 .contains("\"url\":\"" + port.uri() + "/ledgers/delft");
-        assertThat(ask(port, "GET /health/live", "Host: delft.ledgers.example", governorOf(delft, subdomain)))
+        assertThat(sendRaw(port, "GET /health/live", "Host: delft.ledgers.example", governorOf(delft, subdomain)))
                 .contains(delft.chainId().toHex());
-        assertThat(ask(port, "GET /ledger/v1/genesis", "Host: assen.example", governorOf(assen, own)))
+        assertThat(sendRaw(port, "GET /ledger/v1/genesis", "Host: assen.example", governorOf(assen, own)))
                 .contains(assen.chainId().toHex());
-        assertThat(ask(port, "GET /ledgers/assen/metrics", governorOf(assen, port.uri())))
+        assertThat(sendRaw(port, "GET /ledgers/assen/metrics", governorOf(assen, port.uri())))
                 .contains("tallystick_block_height ")
                 .as("the load of the port tells of the other ledgers")
                 .doesNotContain("tallystick_gateway_places");
@@ -69,17 +69,17 @@ class HttpPortTest extends SharedPortFixture {
         start(HttpGateway.on(port, "assen").announce(), assen);
         String governor = governorOf(delft, port.uri());
 
-        assertThat(outcome(ask(port, "GET /ledgers/delft/v1/status", governor))).isEqualTo("200");
-        assertThat(outcome(ask(port, "GET /ledgers/assen/v1/status", governor))).isEqualTo("401 BAD_SIGNATURE");
-        assertThat(outcome(ask(port, "GET /v1/status", "Host: delft.ledgers.example", governor)))
+        assertThat(outcome(sendRaw(port, "GET /ledgers/delft/v1/status", governor))).isEqualTo("200");
+        assertThat(outcome(sendRaw(port, "GET /ledgers/assen/v1/status", governor))).isEqualTo("401 BAD_SIGNATURE");
+        assertThat(outcome(sendRaw(port, "GET /v1/status", "Host: delft.ledgers.example", governor)))
                 .isEqualTo("401 UNKNOWN_READER");
-        assertThat(outcome(ask(port, "GET /ledgers/assen/health/live", "Host: delft.ledgers.example")))
+        assertThat(outcome(sendRaw(port, "GET /ledgers/assen/health/live", "Host: delft.ledgers.example")))
                 .as("no other ledger shares the origin of a subdomain")
                 .isEqualTo("401 NO_STATEMENT");
     }
 
     @Test
-    void aStrangerGetsTheSameBytesFromAHiddenLedgerAsFromAnAbsentOne() {
+    void aNonMemberGetsTheSameBytesFromAHiddenLedgerAsFromAnAbsentOne() {
         HttpPort port = open(loopback());
         start(HttpGateway.on(port, "delft").allowOrigin(URI.create("https://shop.example")), delft);
         List<String> requests = List.of(
@@ -137,10 +137,10 @@ class HttpPortTest extends SharedPortFixture {
     /** Without the name that the client has sent itself, and the time, whose text varies in length. */
     private static String comparable(Socket socket) {
         try (socket) {
-            String answer = answerOn(socket).replaceAll("location: (delft|gouda)", "location: NAME");
-            return answer.contains("EXPIRED")
-                    ? answer.replaceAll("\\d{4}-[\\d:.T-]+Z|content-length: \\d+", "")
-                    : answer;
+            String response = responseOn(socket).replaceAll("location: (delft|gouda)", "location: NAME");
+            return response.contains("EXPIRED")
+                    ? response.replaceAll("\\d{4}-[\\d:.T-]+Z|content-length: \\d+", "")
+                    : response;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -152,12 +152,12 @@ class HttpPortTest extends SharedPortFixture {
         start(HttpGateway.on(port, "delft").reader(Town.id(FAMILY)).allowOrigin(SHARED), delft);
         String reader = "Authorization: " + bearer(delft, port.uri(), FAMILY, 300);
 
-        assertThat(outcome(ask(port, "GET /ledgers/delft/nothing", reader))).isEqualTo("404 NOT_FOUND");
-        assertThat(outcome(ask(port, "GET /ledgers/delft/v1/status", reader, "Origin: https://other.example")))
+        assertThat(outcome(sendRaw(port, "GET /ledgers/delft/nothing", reader))).isEqualTo("404 NOT_FOUND");
+        assertThat(outcome(sendRaw(port, "GET /ledgers/delft/v1/status", reader, "Origin: https://other.example")))
                 .isEqualTo("403 FOREIGN_ORIGIN");
-        assertThat(ask(port, "GET /ledgers/delft/v1/status", reader, "Origin: " + SHARED))
+        assertThat(sendRaw(port, "GET /ledgers/delft/v1/status", reader, "Origin: " + SHARED))
                 .contains("access-control-allow-origin: " + SHARED);
-        assertThat(outcome(ask(port, "POST /ledgers/delft/v1/transactions", reader, "Content-Length: 4190000")))
+        assertThat(outcome(sendRaw(port, "POST /ledgers/delft/v1/transactions", reader, "Content-Length: 4190000")))
                 .isEqualTo("413 TOO_LARGE");
     }
 
@@ -169,7 +169,7 @@ class HttpPortTest extends SharedPortFixture {
         AccessContract.Holder role = new AccessContract.Holder(HttpGateway.ROLE, Town.id(leaver), "");
         Town.decide(delft, new AccessContract.Grant(role, AccessContract.Terms.UNLIMITED));
         String reader = "Authorization: " + bearer(delft, port.uri(), leaver, 300);
-        Callable<String> health = () -> outcome(ask(port, "GET /ledgers/delft/health/live", reader));
+        Callable<String> health = () -> outcome(sendRaw(port, "GET /ledgers/delft/health/live", reader));
         await().atMost(Duration.ofMinutes(1)).until(health, "200"::equals);
 
         Town.decide(delft, new AccessContract.Revoke(role));
@@ -202,12 +202,12 @@ class HttpPortTest extends SharedPortFixture {
         start(HttpGateway.on(port, "delft").application(new EchoApplication()), delft);
         start(HttpGateway.on(port, "assen"), assen);
 
-        assertThat(outcome(ask(port, "GET /ledgers/delft/app/"))).isEqualTo("200");
-        assertThat(outcome(ask(port, "GET /ledgers/delft/page.js"))).isEqualTo("200");
-        assertThat(outcome(ask(port, "GET /ledgers/delft/health/live", "Host: 10.0.0.7")))
+        assertThat(outcome(sendRaw(port, "GET /ledgers/delft/app/"))).isEqualTo("200");
+        assertThat(outcome(sendRaw(port, "GET /ledgers/delft/page.js"))).isEqualTo("200");
+        assertThat(outcome(sendRaw(port, "GET /ledgers/delft/health/live", "Host: 10.0.0.7")))
                 .isEqualTo("200");
-        assertThat(outcome(ask(port, "GET /ledgers/assen/app/"))).isEqualTo("401 NO_STATEMENT");
-        assertThat(outcome(ask(port, "GET /ledgers/"))).isEqualTo("404 NOT_FOUND");
+        assertThat(outcome(sendRaw(port, "GET /ledgers/assen/app/"))).isEqualTo("401 NO_STATEMENT");
+        assertThat(outcome(sendRaw(port, "GET /ledgers/"))).isEqualTo("404 NOT_FOUND");
     }
 
     @Test
@@ -227,11 +227,11 @@ class HttpPortTest extends SharedPortFixture {
         Town.call(delft, Town.grant(1, 1, "still here"));
 
         assertThat(readUntil(atDelft, "still here")).endsWith("still here");
-        assertThat(outcome(ask(port, "GET /ledgers/assen/v1/status", governorOf(assen, port.uri()))))
+        assertThat(outcome(sendRaw(port, "GET /ledgers/assen/v1/status", governorOf(assen, port.uri()))))
                 .isEqualTo("401 UNKNOWN_READER");
         start(HttpGateway.on(port, "assen"), assen);
         ofAssen.close(); // the name is no longer its own
-        assertThat(outcome(ask(port, "GET /ledgers/assen/v1/status", governorOf(assen, port.uri()))))
+        assertThat(outcome(sendRaw(port, "GET /ledgers/assen/v1/status", governorOf(assen, port.uri()))))
                 .isEqualTo("200");
     }
 
@@ -244,12 +244,12 @@ class HttpPortTest extends SharedPortFixture {
         many.forEach(key -> hostile.reader(Town.id(key)));
         start(hostile, assen);
         for (int i = 0; i < 4; i++) {
-            ask(port, "GET /ledgers/delft/v1/status", governorOf(delft, port.uri()));
+            sendRaw(port, "GET /ledgers/delft/v1/status", governorOf(delft, port.uri()));
         }
 
         for (PrivateKey key : many) { // in the tier of the governor, and in another
-            ask(port, "GET /ledgers/assen/v1/status", "Authorization: " + bearer(assen, port.uri(), key, 300));
-            ask(port, "GET /ledgers/assen/v1/status", governorOf(assen, port.uri()));
+            sendRaw(port, "GET /ledgers/assen/v1/status", "Authorization: " + bearer(assen, port.uri(), key, 300));
+            sendRaw(port, "GET /ledgers/assen/v1/status", governorOf(assen, port.uri()));
         }
 
         assertThat(port.warnings()).singleElement().asString().contains("connections");
@@ -266,13 +266,13 @@ class HttpPortTest extends SharedPortFixture {
         start(HttpGateway.on(port, "delft"), delft);
         start(HttpGateway.on(port, "assen"), assen);
 
-        assertThat(ask(port, "GET /health/live", "Host: 10.0.0.7:8640")).endsWith("{\"live\":true}");
-        assertThat(outcome(ask(port, "GET /health/ready"))).isEqualTo("503");
+        assertThat(sendRaw(port, "GET /health/live", "Host: 10.0.0.7:8640")).endsWith("{\"live\":true}");
+        assertThat(outcome(sendRaw(port, "GET /health/ready"))).isEqualTo("503");
         isReady.set(true);
-        assertThat(outcome(ask(port, "GET /health/ready"))).isEqualTo("200");
-        assertThat(outcome(ask(port, "GET /metrics", governorOf(delft, port.uri()))))
+        assertThat(outcome(sendRaw(port, "GET /health/ready"))).isEqualTo("200");
+        assertThat(outcome(sendRaw(port, "GET /metrics", governorOf(delft, port.uri()))))
                 .isEqualTo("401 NOT_OPERATOR");
-        assertThat(ask(port, "GET /metrics", "Authorization: Bearer " + TOKEN))
+        assertThat(sendRaw(port, "GET /metrics", "Authorization: Bearer " + TOKEN))
                 .contains("tallystick_gateway_ledgers 2", "tallystick_block_height{ledger=\"assen\"}")
                 .contains("tallystick_block_height{ledger=\"delft\"}")
                 .containsOnlyOnce("# TYPE tallystick_block_height ");
@@ -306,7 +306,7 @@ class HttpPortTest extends SharedPortFixture {
         return open(process().placement(name -> Optional.of(byName)));
     }
 
-    private static double placesAt(HttpPort port, String resource) {
+    private static double usageAt(HttpPort port, String resource) {
         return port.metrics().stream()
                 .filter(series -> series.family().equals("tallystick_gateway_places"))
                 .filter(series -> series.labels().containsValue(resource))
@@ -315,23 +315,23 @@ class HttpPortTest extends SharedPortFixture {
     }
 
     @Test
-    void anotherProcessForwardsBodiesAndAnswersOverOneConnection() throws IOException {
+    void anotherProcessForwardsBodiesAndResponsesOverOneConnection() throws IOException {
         HttpPort owner = open(process());
         HttpPort front = forwardingTo(owner);
         start(HttpGateway.on(owner, "delft").application(new EchoApplication()), delft);
         String large = "\"" + "x".repeat(1 << 20) + "\"";
 
         Socket client = post(front, "/ledgers/delft/app/echo", large, governorOf(delft, SHARED));
-        assertThat(answerOn(client)).startsWith("HTTP/1.1 200").endsWith(large);
+        assertThat(responseOn(client)).startsWith("HTTP/1.1 200").endsWith(large);
         for (String method : List.of("HEAD", "GET")) {
             String request = method + " /ledgers/delft/health/live HTTP/1.1\r\nHost: ledgers.example\r\n\r\n";
             client.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
-            String answer = method.equals("HEAD") ? readUntil(client, "\r\n\r\n") : answerOn(client);
-            assertThat(answer).startsWith("HTTP/1.1 200");
+            String response = method.equals("HEAD") ? readUntil(client, "\r\n\r\n") : responseOn(client);
+            assertThat(response).startsWith("HTTP/1.1 200");
         }
 
-        assertThat(placesAt(owner, "connections")).isEqualTo(1);
-        assertThat(ask(front, "GET /ledgers/gouda/v1/status")).isEqualTo(ask(owner, "GET /ledgers/gouda/v1/status"));
+        assertThat(usageAt(owner, "connections")).isEqualTo(1);
+        assertThat(sendRaw(front, "GET /ledgers/gouda/v1/status")).isEqualTo(sendRaw(owner, "GET /ledgers/gouda/v1/status"));
     }
 
     @Test
@@ -346,11 +346,11 @@ class HttpPortTest extends SharedPortFixture {
         assertThat(readUntil(stream, "from afar")).endsWith("from afar");
 
         stream.close();
-        await().atMost(Duration.ofMinutes(1)).until(() -> placesAt(owner, "streams") == 0);
+        await().atMost(Duration.ofMinutes(1)).until(() -> usageAt(owner, "streams") == 0);
     }
 
     @Test
-    void aCallWhoseProcessDiesGetsNoAnswerAndALaterOneIsRefused() throws InterruptedException {
+    void aCallWhoseProcessDiesGetsNoResponseAndALaterOneIsRejected() throws InterruptedException {
         HttpPort owner = open(process());
         HttpPort front = forwardingTo(owner);
         EchoApplication application = new EchoApplication();
@@ -362,7 +362,7 @@ class HttpPortTest extends SharedPortFixture {
 
         assertThat(readUntil(call, NO_END)).as("it may have taken effect").isEmpty();
         HttpPort lost = open(process().placement(name -> Optional.of(new InetSocketAddress("127.0.0.1", 1))));
-        assertThat(outcome(answerOn(post(lost, "/ledgers/delft/app/pay", "{}"))))
+        assertThat(outcome(responseOn(post(lost, "/ledgers/delft/app/pay", "{}"))))
                 .isEqualTo("503 BUSY");
     }
 
@@ -374,14 +374,14 @@ class HttpPortTest extends SharedPortFixture {
         second.set(forwardingTo(first));
         start(HttpGateway.on(first, "delft"), delft);
 
-        assertThat(outcome(ask(first, "GET /ledgers/delft/v1/status", governorOf(delft, SHARED))))
+        assertThat(outcome(sendRaw(first, "GET /ledgers/delft/v1/status", governorOf(delft, SHARED))))
                 .isEqualTo("200");
-        assertThat(ask(first, "GET /ledgers/delft/v1/status"))
+        assertThat(sendRaw(first, "GET /ledgers/delft/v1/status"))
                 .contains("do not agree")
-                .isEqualTo(ask(first, "GET /ledgers/gouda/v1/status"));
+                .isEqualTo(sendRaw(first, "GET /ledgers/gouda/v1/status"));
     }
 
-    /** The budget is 50 requests. The refusal is counted at once, and its answer is a second late. */
+    /** The budget is 50 requests. The rejection is counted immediately, and its response is delayed by a second. */
     @ParameterizedTest
     @CsvSource({"GET, Ledger-Forwarded: 1", "PUT, Accept: */*", "POST, Content-Length: 9000000"})
     void whatAProcessRefusesInsteadOfForwardingCostsBudget(String method, String header) {
@@ -389,7 +389,7 @@ class HttpPortTest extends SharedPortFixture {
                 .limits(new GatewayLimits(1_000, 1, Duration.ofMinutes(1)))
                 .placement(name -> Optional.of(new InetSocketAddress("127.0.0.1", 1))));
         for (int i = 0; i < 49; i++) {
-            ask(front, method + " /ledgers/delft/v1/status", header);
+            sendRaw(front, method + " /ledgers/delft/v1/status", header);
         }
 
         for (int i = 0; i < 9; i++) { // alone, their connections would fit the budget

@@ -13,13 +13,13 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.projection.Town;
 
-class ReaderStatementTest {
+class AccessTokenTest {
     private static final Hash CHAIN = Hash.fromHex("11".repeat(Hash.SIZE));
     private static final Instant UNTIL = Instant.ofEpochMilli(1_800_000_000_123L);
     private static final AccountId READER = Town.id(Town.FAMILY);
 
-    private static ReaderStatement signFor(String gateway, Signer... signers) {
-        return ReaderStatement.sign(CHAIN, URI.create(gateway), READER, UNTIL, signers);
+    private static AccessToken signFor(String gateway, Signer... signers) {
+        return AccessToken.sign(CHAIN, URI.create(gateway), READER, UNTIL, signers);
     }
 
     @Test
@@ -40,7 +40,7 @@ class ReaderStatementTest {
 
     @Test
     void onlyTheOriginOfTheGatewayIsSigned() {
-        ReaderStatement statement = signFor("https://ledger.example", Town.FAMILY);
+        AccessToken statement = signFor("https://ledger.example", Town.FAMILY);
 
         assertThat(signFor("https://Ledger.Example:443/prefix/", Town.FAMILY)).isEqualTo(statement);
         assertThat(signFor("https://ledger.example:8443", Town.FAMILY)).isNotEqualTo(statement);
@@ -50,7 +50,7 @@ class ReaderStatementTest {
 
     @Test
     void itsTextForLogsHasNoSignature() {
-        ReaderStatement statement = signFor("https://ledger.example", Town.FAMILY);
+        AccessToken statement = signFor("https://ledger.example", Town.FAMILY);
 
         assertThat(statement.toString())
                 .contains(READER.toString())

@@ -82,7 +82,7 @@ abstract class SharedPortFixture {
     static String bearer(Ledger ledger, URI address, PrivateKey key, long seconds) {
         Instant until = Instant.now().plusSeconds(seconds);
         return "Bearer "
-                + ReaderStatement.sign(ledger.chainId(), address, Town.id(key), until, key)
+                + AccessToken.sign(ledger.chainId(), address, Town.id(key), until, key)
                         .token();
     }
 
@@ -110,13 +110,13 @@ abstract class SharedPortFixture {
         }
     }
 
-    /** The whole answer to a request without a body. */
-    String ask(HttpPort port, String methodAndTarget, String... headers) {
-        return answerOn(send(port, methodAndTarget, "", headers));
+    /** Returns the complete response to a request without a body. */
+    String sendRaw(HttpPort port, String methodAndTarget, String... headers) {
+        return responseOn(send(port, methodAndTarget, "", headers));
     }
 
     /** Reads a head, and as many bytes as it announces. */
-    static String answerOn(Socket socket) {
+    static String responseOn(Socket socket) {
         String head = readUntil(socket, "\r\n\r\n");
         Matcher length = Pattern.compile("content-length: (\\d+)").matcher(head);
         try {
@@ -147,9 +147,9 @@ abstract class SharedPortFixture {
     }
 
     /** The status, and the reason of a problem. */
-    static String outcome(String answer) {
-        Matcher reason = Pattern.compile("\"reason\":\"(\\w+)\"").matcher(answer);
-        String status = answer.substring("HTTP/1.1 ".length(), "HTTP/1.1 200".length());
+    static String outcome(String response) {
+        Matcher reason = Pattern.compile("\"reason\":\"(\\w+)\"").matcher(response);
+        String status = response.substring("HTTP/1.1 ".length(), "HTTP/1.1 200".length());
         return status + (!status.startsWith("2") && reason.find() ? " " + reason.group(1) : "");
     }
 

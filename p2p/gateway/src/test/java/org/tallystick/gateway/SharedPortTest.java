@@ -35,10 +35,10 @@ class SharedPortTest extends SharedPortFixture {
                 "/ledgers/assen/../delft/health/live");
 
         for (String host : List.of("assen.example", "ASSEN.example:443", "assen.ledgers.example")) {
-            assertThat(ask(port, "GET /health/live", "Host: " + host))
+            assertThat(sendRaw(port, "GET /health/live", "Host: " + host))
                     .contains(assen.chainId().toHex());
             assertThat(paths)
-                    .map(path -> outcome(ask(port, "GET " + path, "Host: " + host)))
+                    .map(path -> outcome(sendRaw(port, "GET " + path, "Host: " + host)))
                     .containsOnly("404 NOT_FOUND");
         }
     }
@@ -55,9 +55,9 @@ class SharedPortTest extends SharedPortFixture {
                 "assen.example:443:443");
 
         assertThat(hosts)
-                .map(host -> outcome(ask(port, "GET /health/live", "Host: " + host)))
+                .map(host -> outcome(sendRaw(port, "GET /health/live", "Host: " + host)))
                 .containsOnly("421 FOREIGN_HOST");
-        assertThat(outcome(ask(port, "GET /health/live", "Host: assen.example", "Host: delft.ledgers.example")))
+        assertThat(outcome(sendRaw(port, "GET /health/live", "Host: assen.example", "Host: delft.ledgers.example")))
                 .isEqualTo("400 MALFORMED");
     }
 
@@ -81,9 +81,9 @@ class SharedPortTest extends SharedPortFixture {
         former.close();
 
         assertThat(List.of(
-                        ask(port, "GET /ledgers/town/health/live"),
-                        ask(port, "GET /health/live", "Host: assen.example")))
-                .allMatch(answer -> answer.contains(assen.chainId().toHex()));
+                        sendRaw(port, "GET /ledgers/town/health/live"),
+                        sendRaw(port, "GET /health/live", "Host: assen.example")))
+                .allMatch(response -> response.contains(assen.chainId().toHex()));
     }
 
     @Test
@@ -95,7 +95,7 @@ class SharedPortTest extends SharedPortFixture {
         }));
 
         for (String name : List.of("..", "%2e%2e", "Delft", "a.b", "-a", "a".repeat(64), "", "gouda")) {
-            ask(port, "GET /ledgers/" + name + "/v1/status");
+            sendRaw(port, "GET /ledgers/" + name + "/v1/status");
         }
 
         assertThat(asked).containsExactly("gouda");
@@ -106,10 +106,10 @@ class SharedPortTest extends SharedPortFixture {
         AtomicReference<String> token = new AtomicReference<>("a-token-of-the-operator");
         HttpPort port = open(loopback().operatorToken(token::get));
         String header = "Authorization: Bearer " + token.get();
-        assertThat(outcome(ask(port, "GET /metrics", header))).isEqualTo("200");
+        assertThat(outcome(sendRaw(port, "GET /metrics", header))).isEqualTo("200");
 
         token.set(null);
 
-        await().until(() -> outcome(ask(port, "GET /metrics", header)).equals("401 NOT_OPERATOR"));
+        await().until(() -> outcome(sendRaw(port, "GET /metrics", header)).equals("401 NOT_OPERATOR"));
     }
 }

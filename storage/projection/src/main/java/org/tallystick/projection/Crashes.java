@@ -1,9 +1,9 @@
 package org.tallystick.projection;
 
-/** What a writer must know and do about a database that a crash can damage. Safe for use by several threads. */
-interface Crashes {
-    /** Of a database that keeps its transactions whole. */
-    Crashes NONE = new Crashes() {
+/** Crash detection and checkpointing for a database that a crash can corrupt. Thread-safe. */
+interface CrashTracker {
+    /** No-op implementation for a crash-safe database. */
+    CrashTracker NONE = new CrashTracker() {
         @Override
         public long count() {
             return 0;
@@ -13,9 +13,9 @@ interface Crashes {
         public void checkpoint() {}
     };
 
-    /** How often a crash may have damaged the database. */
+    /** Returns the number of crashes that may have corrupted the database. */
     long count();
 
-    /** Tries to leave the database in a state that a crash does not damage. Call it often, between transactions. Does not fail. */
+    /** Tries to bring the database into a crash-safe state. Call it frequently, between transactions. Never fails. */
     void checkpoint();
 }

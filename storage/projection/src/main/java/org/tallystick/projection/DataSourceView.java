@@ -6,7 +6,7 @@ import java.sql.SQLFeatureNotSupportedException;
 import java.util.logging.Logger;
 import javax.sql.DataSource;
 
-/** A data source that has the settings of another, and makes its connections in its own way. */
+/** Base class for a data source that delegates its settings to another and customises how connections are obtained. */
 abstract class DataSourceView implements DataSource {
     final DataSource database;
 

@@ -10,15 +10,16 @@ import java.util.function.LongConsumer;
 import org.tallystick.projection.SqlPosition.Mark;
 
 /**
- * Deletes the rows of the host's tables that were derived from erased attachments, so that none can come later. It takes three
- * steps: the commitments go into the table that the {@link ErasureGuard} reads; the transactions that may have passed the guard
- * before that end; the rows are deleted. For one thread and one connection.
+ * Deletes application rows derived from erased attachments, and prevents new ones.
+ *
+ * <p>It adds the commitments to the table that the {@link ErasureGuard} reads, waits for transactions that may already have
+ * passed the guard, and then deletes the rows. Not thread-safe; bound to one connection.
  */
 final class DerivedRows {
     /** The id of the table that says which attachments are erased. */
     static final String ATTACHMENTS = "attachments/entries";
 
-    /** In place of a height: below all blocks. */
+    /** Sentinel height below all blocks. */
     private static final long NO_HEIGHT = -1;
 
     /** A sweep repeats all erasures, and so repairs what was done to the host's tables or their guards meanwhile. */
@@ -36,7 +37,7 @@ final class DerivedRows {
     private long awaitedFor =
             NO_HEIGHT; // the height of the last erasure that the guard had when those writers were found
     private Mark done = Mark.NONE; // the erasures up to here have been carried out
-    private Set<String> places = Set.of();
+    private Set<String> locations = Set.of();
     private int runsUntilSweep;
 
     /** A column of the host's that has commitments in hexadecimal. */
@@ -84,13 +85,13 @@ final class DerivedRows {
     }
 
     /** The tables in which the last successful {@link #eraseUpTo} has deleted. */
-    Set<String> places() {
-        return places;
+    Set<String> locations() {
+        return locations;
     }
 
     /**
-     * Returns only when no row is left, or can still be committed, of an attachment that was erased up to a block. Has
-     * transactions of its own, so a failure here holds back the node's confirmation of an erasure, but no list.
+     * Returns only when no row derived from an attachment erased up to a block remains or can still be committed. Uses separate
+     * transactions, so a failure delays the node's erasure confirmation but not the projection.
      *
      * @param mark a block that the database has committed
      * @param rejected the number of rejected rows by table
@@ -149,7 +150,7 @@ final class DerivedRows {
      */
     private void erase(SqlTable entries, long after, long newest) throws SQLException {
         Set<String> guarded = install(sql, references);
-        tellGuards(entries, after);
+        updateGuards(entries, after);
         commit(newest);
         if (newest != NO_HEIGHT) {
             awaitWriters(newest);
@@ -159,18 +160,18 @@ final class DerivedRows {
         for (Reference reference : references) {
             delete(reference, commitments);
         }
-        places = guarded;
+        locations = guarded;
     }
 
     /** Adds the commitments that were erased after a height to the table that the guards read. */
-    private void tellGuards(SqlTable entries, long after) throws SQLException {
+    private void updateGuards(SqlTable entries, long after) throws SQLException {
         String commitment = commitmentIn(entries);
         String ofErased = erasedAfter(entries, after);
         String barred = sql.prefixed(ErasureGuard.TABLE);
         sql.execute("insert into " + barred + " select " + commitment + ofErased + " and not exists (select 1 from "
                 + barred + " b where b.commitment = " + commitment + ")");
         if (after == NO_HEIGHT) {
-            // What only an order of a lost history has erased is allowed again.
+            // Unblock commitments that were erased only in a lost history.
             sql.execute("delete from " + barred + " b where not exists (select 1" + ofErased + " and " + commitment
                     + " = b.commitment)");
         }
@@ -185,8 +186,8 @@ final class DerivedRows {
     }
 
     /**
-     * Returns when the transactions have ended that were writing when the guards learnt of some erasures. The first call for
-     * these erasures waits briefly. A later one only looks, and ignores transactions that have begun since.
+     * Returns once the transactions that were writing when the guards were updated have ended. The first call for these
+     * erasures waits briefly. Later calls only check, and ignore newer transactions.
      */
     private void awaitWriters(long newest) throws SQLException {
         int pollsLeft = 0;

@@ -26,21 +26,22 @@ import org.tallystick.model.LedgerException;
 import org.tallystick.model.SafeText;
 
 /**
- * The H2 database in a node's directory. A class of its own, so that a host with another database can leave H2 out.
+ * The embedded H2 database in a node's directory, with crash recovery. A separate class, so that H2 remains optional.
+ * Thread-safe.
  *
- * <p>H2 saves its tables, indexes and undo logs one after the other while transactions go on (its issue 2080). So the file that a
- * crash leaves can have a part of a transaction, rows that stay locked for ever, or an index that differs from its table. Unless it
- * ends with an {@link H2Checkpoint}, it is copied row by row into a new one, which removes the locks and builds the indexes. That crash
- * is counted, so that each writer knows that it must write its rows again.
+ * <p>H2 saves tables, indexes and undo logs sequentially while transactions continue (H2 issue 2080). After a crash, the file
+ * can contain a partial transaction, permanently locked rows, or an inconsistent index. Unless it ends with an
+ * {@link H2Checkpoint}, it is copied row by row into a new file, which clears the locks and rebuilds the indexes. The crash is
+ * counted, so that each writer knows to rewrite its rows.
  *
- * <p>H2 leaves the same file when it closes itself after a failed write, as on a full disk. So the file is looked at whenever it is
- * opened. One that is not mended gives no connection, since its next close would hide the crash. Safe for use by several threads.
+ * <p>H2 leaves the same state when it closes itself after a failed write, for example on a full disk, so the file is checked
+ * whenever it is opened. An unrepaired file yields no connection, because its next close would mask the crash.
  */
-final class EmbeddedDatabase extends DataSourceView implements Crashes {
+final class EmbeddedDatabase extends DataSourceView implements CrashTracker {
     private static final Logger LOG = LoggerFactory.getLogger(SqlProjection.class);
     private static final String NAME = "lists";
     private static final String COPY = "copy";
-    private static final String ENDING = ".mv.db";
+    private static final String FILE_SUFFIX = ".mv.db";
     private static final String SCRIPT = "copy.sql";
     private static final String CHECKPOINT = "checkpoint";
 
@@ -48,12 +49,12 @@ final class EmbeddedDatabase extends DataSourceView implements Crashes {
     private static final String CRASHES = "crashes";
 
     /** H2's file begins with a line of text, which has this from a close until the next write. */
-    private static final String MARK_OF_CLOSE = ",clean:1,";
+    private static final String CLEAN_CLOSE_MARKER = ",clean:1,";
 
     private static final int HEADER_BYTES = 512;
 
-    /** The free room that a copy may take, as a multiple of the file's size. */
-    private static final int ROOM_OF_COPY = 3;
+    /** The free space that a copy may need, as a multiple of the file size. */
+    private static final int COPY_SPACE_FACTOR = 3;
 
     private static final int MAX_FAILED_COPIES = 5;
 
@@ -70,7 +71,7 @@ final class EmbeddedDatabase extends DataSourceView implements Crashes {
         this.checkpoint = new H2Checkpoint(directory.resolve(CHECKPOINT));
     }
 
-    /** Makes the subdirectory if it is missing, and mends a database that a crash has left there. */
+    /** Creates the subdirectory if it is missing, and repairs a crashed database. */
     static EmbeddedDatabase in(Path parent) {
         Path own = parent.toAbsolutePath().resolve(NAME);
         if (own.toString().contains(";")) {
@@ -83,9 +84,9 @@ final class EmbeddedDatabase extends DataSourceView implements Crashes {
         }
         EmbeddedDatabase database = new EmbeddedDatabase(own);
         try {
-            database.mendUnlessOpen();
-        } catch (IOException | SQLException e) { // the ledger does not depend on its lists
-            LOG.warn("the lists in {} were not closed, and cannot be mended", own, SafeText.thrown(e));
+            database.repairUnlessOpen();
+        } catch (IOException | SQLException e) { // the ledger does not depend on its projection
+            LOG.warn("the embedded database in {} was not closed, and cannot be repaired", own, SafeText.thrown(e));
         }
         return database;
     }
@@ -101,7 +102,7 @@ final class EmbeddedDatabase extends DataSourceView implements Crashes {
         if (joined.isPresent()) {
             return checkpoint.follow(joined.get());
         }
-        mendBeforeOpening();
+        repairBeforeOpening();
         return checkpoint.follow(database.getConnection(user, password));
     }
 
@@ -117,22 +118,22 @@ final class EmbeddedDatabase extends DataSourceView implements Crashes {
         }
     }
 
-    private void mendUnlessOpen() throws IOException, SQLException {
+    private void repairUnlessOpen() throws IOException, SQLException {
         Optional<Connection> joined = join("", "");
         if (joined.isPresent()) {
             joined.get().close();
         } else {
-            Interrupts.shield(() -> mendIfCrashed(/* isStart= */ true));
+            Interrupts.shield(() -> repairIfCrashed(/* isStart= */ true));
         }
     }
 
-    private void mendBeforeOpening() throws SQLException {
+    private void repairBeforeOpening() throws SQLException {
         try {
-            Interrupts.shield(() -> mendIfCrashed(/* isStart= */ false));
+            Interrupts.shield(() -> repairIfCrashed(/* isStart= */ false));
         } catch (IOException e) {
             throw new SQLException(
-                    "the embedded database was not closed, as on a full disk, and cannot be mended yet; make room for three"
-                            + " times its size, or stop the node and delete the directory lists",
+                    "the embedded database was not closed, as on a full disk, and cannot be repaired yet; free"
+ + " up three times its size, or stop the node and delete the directory lists",
                     SqlSession.MISMATCH,
                     e);
         }
@@ -158,13 +159,13 @@ final class EmbeddedDatabase extends DataSourceView implements Crashes {
     }
 
     private Path file() {
-        return directory.resolve(NAME + ENDING);
+        return directory.resolve(NAME + FILE_SUFFIX);
     }
 
-    private synchronized Void mendIfCrashed(boolean isStart) throws IOException {
+    private synchronized Void repairIfCrashed(boolean isStart) throws IOException {
         if (Files.notExists(file()) || wasClosed()) {
-            checkpoint.forget();
-            removeDrafts(); // a copying may have been killed after its last step
+            checkpoint.clear();
+            removeTemporaryFiles(); // a copying may have been killed after its last step
         } else if (mayBeTorn()) {
             if (!isStart) {
                 requireAnotherAttempt();
@@ -173,7 +174,7 @@ final class EmbeddedDatabase extends DataSourceView implements Crashes {
                     directory.resolve(CRASHES), StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
                 crashes.lock(); // another process may be starting too
                 if (mayBeTorn()) {
-                    checkpoint.forget();
+                    checkpoint.clear();
                     crashes.write(ByteBuffer.wrap(new byte[] {'\n'}));
                     crashes.force(/* metaData= */ true);
                     failedCopies++; // until it has succeeded
@@ -189,14 +190,14 @@ final class EmbeddedDatabase extends DataSourceView implements Crashes {
     private void requireAnotherAttempt() throws IOException {
         if (failedCopies >= MAX_FAILED_COPIES) {
             throw new IOException(failedCopies + " copies have failed; the next start tries again");
-        } else if (directory.toFile().getUsableSpace() < ROOM_OF_COPY * Files.size(file())) {
-            throw new IOException("the disk has too little room for a copy");
+        } else if (directory.toFile().getUsableSpace() < COPY_SPACE_FACTOR * Files.size(file())) {
+            throw new IOException("the disk has too little space for a copy");
         }
     }
 
     private boolean wasClosed() throws IOException {
         try (FileChannel channel = FileChannel.open(file())) {
-            return hasMarkOfClose(channel);
+            return hasCleanCloseMarker(channel);
         }
     }
 
@@ -208,32 +209,32 @@ final class EmbeddedDatabase extends DataSourceView implements Crashes {
     private boolean wasLeftOpen() throws IOException {
         try (FileChannel channel = FileChannel.open(file(), StandardOpenOption.READ, StandardOpenOption.WRITE)) {
             boolean isBeingMade = channel.size() == 0;
-            return !isBeingMade && !hasMarkOfClose(channel) && channel.tryLock() != null && !hasMarkOfClose(channel);
+            return !isBeingMade && !hasCleanCloseMarker(channel) && channel.tryLock() != null && !hasCleanCloseMarker(channel);
         } catch (OverlappingFileLockException inUseByThisProcess) {
             return false;
         }
     }
 
-    private static boolean hasMarkOfClose(FileChannel channel) throws IOException {
+    private static boolean hasCleanCloseMarker(FileChannel channel) throws IOException {
         ByteBuffer header = ByteBuffer.allocate(HEADER_BYTES);
         channel.read(header, 0);
-        return new String(header.array(), StandardCharsets.ISO_8859_1).contains(MARK_OF_CLOSE);
+        return new String(header.array(), StandardCharsets.ISO_8859_1).contains(CLEAN_CLOSE_MARKER);
     }
 
-    /** Until its last step the old file stays, without the mark. So the next start repeats a copying that was broken off. */
+    /** The old file remains, without the marker, until the last step, so the next start repeats an interrupted copy. */
     private void replaceByCopy() throws IOException {
         LOG.info(
-                "the lists in {} may have a part of a transaction; they are copied, and written again from the ledger",
+                "the embedded database in {} may contain a partial transaction; it is copied and rebuilt from the ledger",
                 directory);
-        removeDrafts();
+        removeTemporaryFiles();
         try {
             writeScript();
             runScript();
-            DurableFile.replaceBy(file(), directory.resolve(COPY + ENDING));
+            DurableFile.replaceBy(file(), directory.resolve(COPY + FILE_SUFFIX));
         } catch (SQLException e) {
             throw new IOException("the database cannot be copied", e);
         } finally {
-            removeDrafts();
+            removeTemporaryFiles();
         }
     }
 
@@ -265,7 +266,7 @@ final class EmbeddedDatabase extends DataSourceView implements Crashes {
     }
 
     /** They have derived rows, which no erasure would reach. */
-    private void removeDrafts() throws IOException {
+    private void removeTemporaryFiles() throws IOException {
         try (DirectoryStream<Path> drafts = Files.newDirectoryStream(directory, COPY + ".*")) {
             for (Path draft : drafts) {
                 Files.deleteIfExists(draft);

@@ -7,9 +7,9 @@ import org.tallystick.model.Bytes;
 import org.tallystick.projection.DerivedRows.Reference;
 
 /**
- * A trigger on a table of the host that rejects the commitments in the table {@link #TABLE}. A transaction with an older snapshot
- * cannot read a new row of that table, but it collides with its primary key; so there the trigger tries an insert, and undoes it.
- * For one thread.
+ * A trigger on an application table that rejects the commitments listed in {@link #TABLE}. A transaction with an older snapshot
+ * cannot see a new row of that table but does collide with its primary key, so in that case the trigger attempts an insert and
+ * undoes it. Not thread-safe.
  */
 interface ErasureGuard {
     /** The table of erased commitments, without the prefix. */
@@ -29,7 +29,7 @@ interface ErasureGuard {
         return sql.isPostgres() ? new PostgresErasureGuard(sql) : new H2ErasureGuard(sql);
     }
 
-    /** A random part for the name of a new trigger. It tells a table from one with the same name in another database. */
+    /** Returns a random suffix for a trigger name, which distinguishes tables of the same name in different databases. */
     static String newId() {
         return Bytes.wrap(AesGcm.random(ID_BYTES)).toHex();
     }

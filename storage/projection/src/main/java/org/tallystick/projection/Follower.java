@@ -21,42 +21,42 @@ import org.tallystick.projection.ProjectionTracker.Status;
 import org.tallystick.spi.runtime.NodeRuntime;
 
 /**
- * Keeps a database in step with a node, in turns that each have one thread and one connection.
+ * Synchronises a database with a node, in time slices that each use one thread and one connection.
  *
- * <p>A turn ends with a failure, or when others have waited for one; a {@link TurnWatch} breaks off a step that keeps them waiting.
- * The turn of a tenant also ends when there is nothing to write. It then rests, without a thread, a timer or a connection, until a
- * block or a reader wakes it. Safe for use by several threads.
+ * <p>A slice ends on failure or when other workers are waiting; a {@link WriterWatchdog} preempts a step that blocks them. A
+ * tenant's slice also ends when there is nothing to write. The worker is then parked, without a thread, timer or connection,
+ * until a block or a reader wakes it. Thread-safe.
  */
-final class Follower {
+final class ProjectionWorker {
     private static final Logger LOG = LoggerFactory.getLogger(SqlProjection.class);
-    private static final long PAUSE_MS = 200;
-    private static final int PAUSES_WHEN_IDLE = 5;
-    private static final Duration RETRY = Duration.ofSeconds(1);
-    private static final Duration RETRY_OF_TENANT = Duration.ofSeconds(5);
-    private static final long TURN_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long POLL_MS = 200;
+    private static final int POLLS_PER_IDLE_STEP = 5;
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
+    private static final Duration TENANT_RETRY_DELAY = Duration.ofSeconds(5);
+    private static final long TIME_SLICE_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(3);
-    private static final String BROKEN_OFF =
+    private static final String PREEMPTED_MESSAGE =
             "its writer was blocked or slow, and had to make way for other tenants; look for a lock in its schema";
 
     /**
-     * What a follower writes to.
+     * The database that a worker writes to.
      *
-     * @param creations run at the start of the first turn, and after each failure
+     * @param creations run at the start of the first time slice, and after each failure
      */
     record Target(
             DataSource source,
-            Crashes crashes,
+            CrashTracker crashes,
             String prefix,
             List<DerivedRows.Reference> derived,
             List<Callable<?>> creations,
-            WriterTurns turns) {
+            WriterScheduler scheduler) {
         boolean isTenant() {
             return source instanceof TenantSchema;
         }
     }
 
-    /** Why a turn has ended. */
-    private enum TurnEnd {
+    /** The reason that a time slice ended. */
+    private enum SliceEnd {
         IDLE,
         YIELDED,
         FAILED,
@@ -67,29 +67,29 @@ final class Follower {
     private final Target target;
     private final NodeRuntime runtime;
     private final Runnable writer;
-    private final Executor braking;
+    private final Executor preemptionExecutor;
     private final SchemaSize size;
     private final CountDownLatch closing = new CountDownLatch(1); // asks the writer to finish
     private final CountDownLatch ended = new CountDownLatch(1);
-    private final AtomicBoolean resting = new AtomicBoolean(true);
-    private boolean created; // only within turns
-    private volatile boolean inTurn;
-    private volatile Subscription alarm; // the next block, for a follower that rests
+    private final AtomicBoolean parked = new AtomicBoolean(true);
+    private boolean created; // accessed only within a time slice
+    private volatile boolean inSlice;
+    private volatile Subscription wakeup; // wakes a parked worker at the next block
     private volatile Connection writing; // the writer's, so that close can abort it
-    private volatile boolean cancelled; // the time to finish is over
-    private volatile boolean tablesMissing; // a list has noticed it, and the writer has not yet looked
+    private volatile boolean cancelled; // the close timeout has expired
+    private volatile boolean tablesMissing; // detected by a query, not yet checked by the writer
     private volatile Status status = Status.UNKNOWN;
     private volatile long caughtUpAt; // nanoseconds; the database has all blocks that were final then
 
-    /** Rests until the first {@link #wake}. */
-    Follower(Ledger ledger, Target target) {
+    /** Creates a worker that is parked until the first {@link #wake}. */
+    ProjectionWorker(Ledger ledger, Target target) {
         this.ledger = ledger;
         this.target = target;
         this.runtime =
                 ledger.operations().newRuntime("tallystick-" + ledger.nodeId().shortHex(), CLOSE_TIMEOUT);
         Executor thread = runtime.serial("projection");
-        this.writer = () -> thread.execute(this::takeTurn);
-        this.braking = runtime.serial("projection-brake");
+        this.writer = () -> thread.execute(this::runSlice);
+        this.preemptionExecutor = runtime.serial("projection-brake");
         this.size = new SchemaSize(runtime::nanoTime);
     }
 
@@ -101,7 +101,7 @@ final class Follower {
         return cancelled;
     }
 
-    /** How long ago the database last had all final blocks. Only for one that lacks some; ends a rest. */
+    /** Returns the time since the database last had all final blocks. Only for a lagging database; wakes the worker. */
     Duration behindFor() {
         wake();
         return Duration.ofNanos(runtime.nanoTime() - caughtUpAt);
@@ -121,52 +121,52 @@ final class Follower {
         wake();
     }
 
-    /** Ends a rest. Does not block. */
+    /** Wakes a parked worker. Does not block. */
     void wake() {
-        if (!isClosing() && resting.get()) {
+        if (!isClosing() && parked.get()) {
             caughtUpAt = runtime.nanoTime();
-            if (resting.compareAndSet(true, false)) {
-                requestTurn(false);
+            if (parked.compareAndSet(true, false)) {
+                requestSlice(false);
             }
         }
     }
 
     /** Under the lock, so that no request follows the one that {@link #close} withdraws. */
-    private synchronized void requestTurn(boolean hasFailed) {
+    private synchronized void requestSlice(boolean hasFailed) {
         if (!isClosing()) {
-            target.turns().request(writer, hasFailed);
+            target.scheduler().request(writer, hasFailed);
         }
     }
 
-    private void takeTurn() {
-        inTurn = true;
-        TurnEnd end = TurnEnd.FAILED;
-        TurnWatch watch = newWatch();
-        try (watch) {
-            cancelAlarm();
-            if (target.isTenant()) { // any other shares its turns with none
-                watch.start();
+    private void runSlice() {
+        inSlice = true;
+        SliceEnd end = SliceEnd.FAILED;
+        WriterWatchdog watchdog = newWatchdog();
+        try (watchdog) {
+            cancelWakeup();
+            if (target.isTenant()) { // only tenants share a scheduler
+                watchdog.start();
             }
-            end = isClosing() ? TurnEnd.CLOSED : connectAndFollow(watch);
-            if (end == TurnEnd.IDLE) {
-                alarm = ledger.chain().subscribe(status.verified().events() + 1, block -> wake());
+            end = isClosing() ? SliceEnd.CLOSED : connectAndFollow(watchdog);
+            if (end == SliceEnd.IDLE) {
+                wakeup = ledger.chain().subscribe(status.verified().events() + 1, block -> wake());
             }
         } catch (Exception | OutOfMemoryError | LinkageError e) {
-            end = TurnEnd.FAILED;
+            end = SliceEnd.FAILED;
             created = false;
-            report(e, watch.isBrokenOff());
+            report(e, watchdog.isPreempted());
         } finally {
-            target.turns().leave(writer);
-            inTurn = false;
+            target.scheduler().release(writer);
+            inSlice = false;
         }
-        prepareNextTurn(isClosing() ? TurnEnd.CLOSED : end);
+        prepareNextSlice(isClosing() ? SliceEnd.CLOSED : end);
     }
 
-    /** For a turn on the calling thread. */
-    private TurnWatch newWatch() {
+    /** Creates the watchdog for a time slice on the calling thread. */
+    private WriterWatchdog newWatchdog() {
         Thread thread = Thread.currentThread();
-        TurnWatch.Brakes brakes = new TurnWatch.Brakes(() -> cancelStatementOf(thread), this::abortConnection);
-        return new TurnWatch(runtime, braking, () -> target.turns().mustMakeWay(writer), brakes);
+        WriterWatchdog.PreemptionActions actions = new WriterWatchdog.PreemptionActions(() -> cancelStatementOf(thread), this::abortConnection);
+        return new WriterWatchdog(runtime, preemptionExecutor, () -> target.scheduler().mustYield(writer), actions);
     }
 
     private void cancelStatementOf(Thread thread) {
@@ -190,29 +190,29 @@ final class Follower {
         }
     }
 
-    private void prepareNextTurn(TurnEnd end) {
+    private void prepareNextSlice(SliceEnd end) {
         switch (end) {
             case CLOSED -> ended.countDown();
-            case YIELDED -> requestTurn(false);
-            case FAILED -> runtime.schedule(target.isTenant() ? RETRY_OF_TENANT : RETRY, () -> requestTurn(true));
+            case YIELDED -> requestSlice(false);
+            case FAILED -> runtime.schedule(target.isTenant() ? TENANT_RETRY_DELAY : RETRY_DELAY, () -> requestSlice(true));
             case IDLE -> {
-                resting.set(true);
-                alarm.ended().whenComplete((done, failure) -> wake()); // such as after a snapshot
+                parked.set(true);
+                wakeup.ended().whenComplete((done, failure) -> wake()); // such as after a snapshot
                 if (tablesMissing || ledger.head().height() > status.verified().events()) {
-                    wake(); // the alarm came before the rest
+                    wake(); // the wake-up arrived before parking
                 }
             }
         }
     }
 
-    private void cancelAlarm() {
-        Subscription set = alarm;
+    private void cancelWakeup() {
+        Subscription set = wakeup;
         if (set != null) {
             set.close();
         }
     }
 
-    private TurnEnd connectAndFollow(TurnWatch watch) throws Exception {
+    private SliceEnd connectAndFollow(WriterWatchdog watchdog) throws Exception {
         if (!created) {
             for (Callable<?> creation : target.creations()) {
                 creation.call();
@@ -222,7 +222,7 @@ final class Follower {
         try (Connection connection = target.source().getConnection()) {
             writing = connection;
             try (SqlSession sql = new SqlSession(connection, target.prefix(), SqlSession.WRITER_TIMEOUT_MS)) {
-                BooleanSupplier mustStop = () -> cancelled || watch.isBrokenOff();
+                BooleanSupplier mustStop = () -> cancelled || watchdog.isPreempted();
                 return follow(
                         new ProjectionTracker(
                                 ledger,
@@ -233,21 +233,21 @@ final class Follower {
                                 runtime::nanoTime,
                                 this::pause),
                         sql,
-                        watch);
+                        watchdog);
             } finally {
                 writing = null;
             }
         }
     }
 
-    /** Takes steps until the turn ends, without a pause as long as the database is behind and moves. */
-    private TurnEnd follow(ProjectionTracker tracker, SqlSession sql, TurnWatch watch) throws SQLException {
+    /** Runs steps until the time slice ends, without pausing while the database is behind and making progress. */
+    private SliceEnd follow(ProjectionTracker tracker, SqlSession sql, WriterWatchdog watchdog) throws SQLException {
         long turnBegan = runtime.nanoTime();
         boolean isLastRound = false;
         int idleRounds = 0;
         for (long round = 0; !cancelled; round++) {
-            watch.beginStep();
-            size.renewIfWanted(
+            watchdog.beginStep();
+            size.refreshIfRequested(
                     () -> SchemaSize.measure(sql)); // first, as a step can fail while the ledger is at its quota
             long began = runtime.nanoTime();
             long head = ledger.head().height();
@@ -256,11 +256,11 @@ final class Follower {
                 tracker.checkTables();
             }
             boolean isBehind = head > status.verified().events();
-            if (isBehind || round % PAUSES_WHEN_IDLE == 0) { // also when idle, to notice a restored database
+            if (isBehind || round % POLLS_PER_IDLE_STEP == 0) { // also when idle, to notice a restored database
                 status = tracker.step();
             }
-            if (watch.isBrokenOff()) { // a step goes on after the failure of an erasure
-                return TurnEnd.FAILED;
+            if (watchdog.isPreempted()) { // a step continues after a failed erasure
+                return SliceEnd.FAILED;
             }
             target.crashes().checkpoint(); // also when idle, since the host writes too
             boolean caughtUp = status.verified().events() >= head;
@@ -269,29 +269,29 @@ final class Follower {
                 caughtUpAt = began;
             }
             idleRounds = isBehind ? 0 : idleRounds + 1;
-            boolean othersWait = target.turns().isWanted(writer);
+            boolean othersWait = target.scheduler().isContended(writer);
             boolean mayRest = target.isTenant() && isSound && status.rejected().isEmpty() && !isClosing();
-            if (mayRest && (othersWait || idleRounds > PAUSES_WHEN_IDLE)) {
-                return TurnEnd.IDLE;
-            } else if (othersWait && began - turnBegan > TURN_NANOS) {
-                return TurnEnd.YIELDED;
+            if (mayRest && (othersWait || idleRounds > POLLS_PER_IDLE_STEP)) {
+                return SliceEnd.IDLE;
+            } else if (othersWait && began - turnBegan > TIME_SLICE_NANOS) {
+                return SliceEnd.YIELDED;
             } else if (caughtUp || !status.moved()) {
                 if (isLastRound) {
                     break;
                 }
-                // After the call of close, one more round spares the next start a reading of the whole state.
-                isLastRound = pause(PAUSE_MS);
+                // After close, one more round saves the next start from reading the entire state.
+                isLastRound = pause(POLL_MS);
             }
         }
-        return TurnEnd.CLOSED;
+        return SliceEnd.CLOSED;
     }
 
     /** Puts a failure into the status, and into the log unless it is the same as the last. */
-    private void report(Throwable failure, boolean wasBrokenOff) {
-        if (NodeResumingException.isBehind(failure)) {
+    private void report(Throwable failure, boolean wasPreempted) {
+        if (NodeResumingException.isCauseOf(failure)) {
             return;
         }
-        Status next = status.failing(wasBrokenOff ? BROKEN_OFF : SqlFaults.describe(failure));
+        Status next = status.failing(wasPreempted ? PREEMPTED_MESSAGE : SqlErrors.describe(failure));
         if (!next.problem().equals(status.problem()) && !cancelled) {
             LOG.warn("the projection waits for its database", SafeText.thrown(failure));
         }
@@ -316,18 +316,18 @@ final class Follower {
         }
     }
 
-    /** Lets a turn write what is left for up to three seconds, then breaks off. */
+    /** Allows up to three seconds for remaining writes, then aborts. */
     void close() {
         closing.countDown();
-        if (inTurn) {
+        if (inSlice) {
             await(ended, CLOSE_TIMEOUT.toMillis());
         }
         cancelled = true;
         abortConnection();
         runtime.close();
-        cancelAlarm();
+        cancelWakeup();
         synchronized (this) {
-            target.turns().leave(writer);
+            target.scheduler().release(writer);
         }
     }
 }

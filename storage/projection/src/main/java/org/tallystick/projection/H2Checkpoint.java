@@ -20,27 +20,27 @@ import org.slf4j.LoggerFactory;
 import org.tallystick.model.SafeText;
 
 /**
- * Tells a whole file of H2 from one that may be torn, without reading its rows.
+ * Distinguishes a consistent H2 file from a possibly torn one, without reading its rows. Thread-safe.
  *
- * <p>H2 numbers the versions that it saves. One is whole if nothing has changed since it was saved, and no transaction is half done:
- * it is then what a close would have left. A checkpoint saves until that is so, and notes the number in a file of its own. After a crash
- * the database is whole if its last version has that number. A note that is old, lost or torn only causes a needless copy, so it is not
- * forced to the disk. Safe for use by several threads.
+ * <p>H2 numbers the versions that it saves. A version is consistent, as after a clean close, if nothing has changed since it
+ * was saved and no transaction is partly done. A checkpoint saves until that holds, and records the number in a marker file.
+ * After a crash, the database is consistent if its last version has that number. A stale, lost or torn marker only causes an
+ * unnecessary copy, so it is not synced.
  */
 final class H2Checkpoint {
     private static final Logger LOG = LoggerFactory.getLogger(SqlProjection.class);
     private static final int MAX_ROUNDS = 5;
     private static final long NO_VERSION = -1;
 
-    /** H2 saves by itself, in the middle of any transaction, when nothing else has for this long. Its default is 500. */
+    /** H2 saves automatically, even mid-transaction, after this long without a save. Its default is 500. */
     private static final int WRITE_DELAY_MS = 2_000;
 
-    private final Path note;
+    private final Path markerFile;
     private volatile Store store; // of the last connection; null before the first
-    private volatile long noted = NO_VERSION;
+    private volatile long recordedVersion = NO_VERSION;
 
-    H2Checkpoint(Path note) {
-        this.note = note;
+    H2Checkpoint(Path markerFile) {
+        this.markerFile = markerFile;
     }
 
     /** Makes checkpoints go to the database of a connection. */
@@ -70,22 +70,22 @@ final class H2Checkpoint {
             if (open.getMvStore().getAutoCommitDelay() != WRITE_DELAY_MS) { // the host has set another
                 configure(open.getMvStore());
             }
-            saveUntilWhole(open);
+            saveUntilConsistent(open);
         } catch (IOException | MVStoreException e) { // if H2 has failed, the next statement reports it
-            LOG.debug("the lists get no checkpoint", SafeText.thrown(e));
+            LOG.debug("cannot checkpoint the embedded database", SafeText.thrown(e));
         }
     }
 
-    private void saveUntilWhole(Store open) throws IOException {
+    private void saveUntilConsistent(Store open) throws IOException {
         MVStore maps = open.getMvStore();
         for (int round = 0; round < MAX_ROUNDS && !isBeingWritten(open); round++) {
             long version = maps.getCurrentVersion();
             maps.commit(); // saves only if there are changes, and waits for another thread that is saving this version
-            if (maps.getCurrentVersion() == noted) {
+            if (maps.getCurrentVersion() == recordedVersion) {
                 return;
             } else if (!hasSavedUndoLog(maps) && !maps.hasUnsavedChanges() && maps.getCurrentVersion() == version) {
-                Files.write(note, bytesOf(version), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-                noted = version;
+                Files.write(markerFile, bytesOf(version), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+                recordedVersion = version;
                 return;
             }
         }
@@ -105,21 +105,21 @@ final class H2Checkpoint {
     /** Whether a file that no process has open ends with the noted version. Does not change it. */
     boolean isLastVersionOf(Path file) {
         try {
-            byte[] version = Files.readAllBytes(note);
+            byte[] version = Files.readAllBytes(markerFile);
             try (MVStore maps =
                     new MVStore.Builder().fileName(file.toString()).readOnly().open()) {
                 return Arrays.equals(version, bytesOf(maps.getCurrentVersion()));
             }
-        } catch (IOException | RuntimeException | StackOverflowError e) { // H2 can recurse in a damaged file
-            LOG.debug("the lists have no usable checkpoint", SafeText.thrown(e));
+        } catch (IOException | RuntimeException | StackOverflowError e) { // H2 can recurse on a corrupt file
+            LOG.debug("the embedded database has no usable checkpoint", SafeText.thrown(e));
             return false;
         }
     }
 
     /** Call it before the file is replaced, since another one counts its versions from the start. */
-    void forget() throws IOException {
-        noted = NO_VERSION;
-        Files.deleteIfExists(note);
+    void clear() throws IOException {
+        recordedVersion = NO_VERSION;
+        Files.deleteIfExists(markerFile);
     }
 
     private static byte[] bytesOf(long version) {

@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 import org.tallystick.model.SafeText;
 
 /**
- * Makes the writes of H2 reach the disk in their order, so that a loss of power leaves a file that a kill could have left.
+ * Enforces H2's write order on disk, so that a power failure is no worse than a killed process.
  *
  * <p>H2 saves a version as a chunk, and soon overwrites the chunks that this has made obsolete, without a sync in between. The system
  * writes its cache in another order. If the power fails meanwhile, H2 goes back to the last version that is still whole. That can be
@@ -26,7 +26,7 @@ final class H2WriteOrder {
     private static final Logger LOG = LoggerFactory.getLogger(SqlProjection.class);
     private static final String SCHEME = "tallystick-ordered";
 
-    /** A chunk is a number of such blocks. H2 takes it for whole if the first and the last belong together. */
+    /** A chunk consists of blocks of this size. H2 considers it complete if the first and last blocks match. */
     private static final int BLOCK_BYTES = 4 << 10;
 
     static {

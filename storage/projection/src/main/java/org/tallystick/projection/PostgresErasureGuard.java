@@ -49,9 +49,9 @@ final class PostgresErasureGuard implements ErasureGuard {
         requireEnabled(reference, name);
         // A copy of the database has the same trigger, but another name or other object ids.
         // A standby has the same of all three, and so counts as the same place.
-        String place = first("select current_database() || ', object ' || ?::regclass::oid", reference.table())
+        String location = first("select current_database() || ', object ' || ?::regclass::oid", reference.table())
                 .orElseThrow();
-        return place + ", id " + name.substring(stem.length());
+        return location + ", id " + name.substring(stem.length());
     }
 
     /** The trigger's function. It runs with its owner's rights, so other users of the table need none on ours. */

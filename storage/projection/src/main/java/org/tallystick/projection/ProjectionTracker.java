@@ -16,14 +16,14 @@ import org.tallystick.model.SafeText;
 import org.tallystick.projection.SqlPosition.Mark;
 
 /**
- * Runs the writer, and works out what the node may rely on. The node confirms an erasure on the strength of that, so a block
- * counts only once the node has a block with the same hash, and the rows derived from attachments erased until then are gone.
- * For one thread and one connection.
+ * Runs the writer and tracks the verified position on which the node bases erasure confirmations. A block counts only once the
+ * node has a block with the same hash and all rows derived from attachments erased up to it are deleted. Not thread-safe; bound
+ * to one connection.
  */
 final class ProjectionTracker {
     private static final Logger LOG = LoggerFactory.getLogger(ProjectionTracker.class);
 
-    /** A faster node that shares the database is this far ahead without a fault. */
+    /** How far ahead a faster node that shares the database may be before it is reported. */
     private static final long AHEAD_GRACE_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     private final Ledger ledger;
@@ -41,22 +41,22 @@ final class ProjectionTracker {
      * The outcome of a step.
      *
      * @param verified the last position that the node may rely on
-     * @param places the host's tables in which derived rows have been deleted up to that position
+     * @param locations the host's tables in which derived rows have been deleted up to that position
      * @param moved whether the database has moved, so that another step may follow at once
      * @param rejected the number of rejected rows by table
      */
     record Status(
             Mark verified,
-            Set<String> places,
+            Set<String> locations,
             boolean moved,
             Optional<String> problem,
             Map<String, SqlTable> tables,
             Map<String, Long> rejected) {
         static final Status UNKNOWN = new Status(Mark.NONE, Set.of(), false, Optional.empty(), Map.of(), Map.of());
 
-        /** The same after a step that has failed. */
+        /** Returns a copy that records a failed step. */
         Status failing(String description) {
-            return new Status(verified, places, false, Optional.of(description), tables, rejected);
+            return new Status(verified, locations, false, Optional.of(description), tables, rejected);
         }
     }
 
@@ -99,7 +99,7 @@ final class ProjectionTracker {
         }
         return new Status(
                 verified,
-                derived.places(),
+                derived.locations(),
                 step.moved(),
                 problem.or(() -> erasureProblem),
                 writer.tables(),
@@ -142,7 +142,7 @@ final class ProjectionTracker {
                 LOG.warn("rows derived from erased attachments cannot be deleted", SafeText.thrown(e));
             }
             erasureProblem = Optional.of(
-                    "derived rows cannot be deleted, so this node confirms no erasure: " + SqlFaults.describe(e));
+                    "derived rows cannot be deleted, so this node confirms no erasure: " + SqlErrors.describe(e));
         }
     }
 }

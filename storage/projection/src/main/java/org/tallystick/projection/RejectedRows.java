@@ -13,8 +13,8 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /**
- * The quarantine of changes that the database has rejected, because of a constraint, index or trigger of the host. It has the
- * latest change of each such row, with all that another attempt needs.
+ * Dead-letter table for changes rejected by an application constraint, index or trigger. It stores the latest change of each
+ * such row, with everything needed to retry it.
  */
 final class RejectedRows {
     static final String TABLE = "rejected";
@@ -27,7 +27,7 @@ final class RejectedRows {
     private final SqlSession sql;
     private final String name;
 
-    // The next attempts go on after this table and key.
+    // Retries resume after this table and key.
     private String lastTable = "";
     private Bytes lastKey = Bytes.EMPTY;
 
@@ -89,7 +89,7 @@ final class RejectedRows {
         sql.execute("delete from " + name + " where table_name = ? and row_key >= ?", table.name(), key.toArray());
     }
 
-    /** Some changes to try again; successive calls go round all of them. */
+    /** Returns the next changes to retry; successive calls cycle through all of them. */
     List<Change> next() throws SQLException {
         List<Change> changes = sql.query(
                 "select table_name, row_key, contract, record_name, row_value, block_height, transaction_id,"

@@ -49,7 +49,7 @@ final class RowWriter {
     /** A row that a table has; it is quarantined if a change of it has been rejected. */
     private record StoredRow(Bytes key, long height, boolean quarantined) {}
 
-    /** What is done with one page of a table's rows. */
+    /** Callback for one page of a table's rows. */
     @FunctionalInterface
     private interface PageWork {
         void run(List<StoredRow> page) throws SQLException;
@@ -151,7 +151,7 @@ final class RowWriter {
         for (Change change : rejected.next()) {
             SqlTable table = tablesByName.get(change.table());
             try {
-                if (table == null) { // dropped, and of no version in force
+                if (table == null) { // dropped, and not part of any active version
                     rejected.dropReplacedBy(List.of(change));
                 } else if (change.put().isEmpty()) {
                     remove(table, change.key());
@@ -190,7 +190,7 @@ final class RowWriter {
         batchesByTable.clear();
     }
 
-    /** Halves a batch that fails until it has the rows that cause it. */
+    /** Bisects a failing batch to isolate the rejected rows. */
     private void writeOrQuarantine(SqlTable table, List<Pending> batch) throws SQLException {
         Optional<SQLException> rejection = attempt(table, batch);
         if (rejection.isEmpty()) {
@@ -203,7 +203,7 @@ final class RowWriter {
         }
         if (withRejections.add(table.name())) {
             LOG.warn(
-                    "the database rejects a row of {}; the other rows go on",
+                    "the database rejects a row of {}; other rows are still written",
                     table.name(),
                     SafeText.thrown(rejection.get()));
         }
@@ -223,8 +223,8 @@ final class RowWriter {
                 sql.batch("delete from " + table.name() + " where row_key = ?", values);
             }
         } catch (SQLException e) {
-            boolean isInDoubt = SqlFaults.canBeOfAStatementOrARow(e);
-            if (!isInDoubt && !SqlFaults.canBeOfOneRow(e)) {
+            boolean isInDoubt = SqlErrors.mayBeStatementOrRowError(e);
+            if (!isInDoubt && !SqlErrors.mayBeRowError(e)) {
                 throw e;
             }
             sql.connection().rollback(before);

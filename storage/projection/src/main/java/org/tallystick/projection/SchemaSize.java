@@ -7,10 +7,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.model.SafeText;
 
-/** The room that a tenant's schema takes in PostgreSQL. Any thread asks; the writer measures, and only when asked. */
+/** Cached size of a tenant's PostgreSQL schema. Any thread can request a refresh, which the writer performs. */
 final class SchemaSize {
-    /** A measurement is repeated no sooner. */
-    static final Duration VALIDITY = Duration.ofSeconds(5);
+    /** Minimum interval between measurements. */
+    static final Duration CACHE_TTL = Duration.ofSeconds(5);
 
     private static final Logger LOG = LoggerFactory.getLogger(SchemaSize.class);
 
@@ -19,7 +19,7 @@ final class SchemaSize {
             + " where refclassid = 'pg_namespace'::regclass and classid = 'pg_class'::regclass"
             + " and refobjid = (select oid from pg_namespace where nspname = current_schema())";
 
-    /** One look at the database. */
+    /** Queries the size. */
     @FunctionalInterface
     interface Measurement {
         long take() throws SQLException;
@@ -28,7 +28,7 @@ final class SchemaSize {
     private final LongSupplier nanoTime;
     private volatile long bytes;
     private volatile long validUntil;
-    private volatile boolean isWanted;
+    private volatile boolean isRequested;
 
     SchemaSize(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
@@ -53,18 +53,18 @@ final class SchemaSize {
         return bytes;
     }
 
-    /** Asks for a measurement if the last is too old, and returns whether it has. */
+    /** Requests a measurement if the last one is stale, and returns whether it did. */
     boolean requestIfOld() {
         boolean isOld = nanoTime.getAsLong() - validUntil >= 0;
         if (isOld) {
-            isWanted = true;
+            isRequested = true;
         }
         return isOld;
     }
 
-    /** If the measurement fails, as at a locked table, the last one stands for another while. */
-    void renewIfWanted(Measurement measurement) {
-        if (!isWanted) {
+    /** If the measurement fails, for example on a locked table, the previous value is used for another interval. */
+    void refreshIfRequested(Measurement measurement) {
+        if (!isRequested) {
             return;
         }
         try {
@@ -72,7 +72,7 @@ final class SchemaSize {
         } catch (SQLException e) {
             LOG.debug("the schema cannot be measured", SafeText.thrown(e));
         }
-        validUntil = nanoTime.getAsLong() + VALIDITY.toNanos();
-        isWanted = false;
+        validUntil = nanoTime.getAsLong() + CACHE_TTL.toNanos();
+        isRequested = false;
     }
 }

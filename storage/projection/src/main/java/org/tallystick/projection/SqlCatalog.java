@@ -69,7 +69,7 @@ final class SqlCatalog {
     /**
      * Creates what is missing, and commits.
      *
-     * @param history every schema in the order in which it came into force. Where two fields want one name, the older gets
+     * @param history every schema in the order in which it took effect. Where two fields want one name, the older gets
      *     it, so a database that is built later has the names of one that followed every release.
      * @param schemas with which rows are read
      * @return all tables of the projection by {@link SqlTable.Source#id()}, also those that these schemas lack
@@ -106,7 +106,10 @@ final class SqlCatalog {
         createOwn(NAMES, NAMES_COLUMNS);
     }
 
-    /** Without the names its tables would count as the host's: they would stand still, and new ones be filled beside them. */
+    /**
+     * Without the name catalogue, existing tables would be mistaken for the application's: they would go stale while new ones
+     * were filled.
+     */
     private void requireNames() throws SQLException {
         if (!sql.exists(sql.prefixed(NAMES)) && sql.finds("select 1 from " + sql.prefixed(SqlPosition.TABLE))) {
             throw new SQLException(
@@ -118,7 +121,7 @@ final class SqlCatalog {
     private void createOwn(String table, String columns) throws SQLException {
         if (!sql.exists(sql.prefixed(table))) {
             if (!table.equals(SqlPosition.TABLE)) {
-                SqlPosition.forget(sql, true); // in a database that is not new, its contents have been lost
+                SqlPosition.invalidate(sql, true); // in a database that is not new, its contents have been lost
             }
             sql.execute("create table " + sql.prefixed(table) + " (" + columns + ")");
         }
@@ -191,7 +194,7 @@ final class SqlCatalog {
         Set<String> present = sql.exists(table) ? sql.columnsOf(table) : Set.of();
         if (hasLostAColumn(table, fields, present)) {
             LOG.warn("the table {} or one of its columns has been dropped, and is written again", table);
-            SqlPosition.forget(sql, SqlTable.isLog(id));
+            SqlPosition.invalidate(sql, SqlTable.isLog(id));
         }
         Map<String, SqlColumn> missing = nameMissingColumns(table, fields, present);
         boolean isNew = present.isEmpty();
@@ -256,13 +259,13 @@ final class SqlCatalog {
         }
     }
 
-    /** Indexed text is ordered by its bytes, as lists are; such an index also survives an upgrade of the system's locales. */
+    /** Indexed text uses byte order, as queries do. Such an index also survives an upgrade of the system's locales. */
     private String definition(String name, SqlColumn field) {
         boolean byBytes = field.sqlType().equals("varchar(64)") || (field.isText() && field.isIndexed());
         return name + " " + field.sqlType() + (sql.isPostgres() && byBytes ? " collate \"C\"" : "");
     }
 
-    /** Tables of a version that is not in force can have rows of a lost history, which a rebuild must remove. */
+    /** Tables of an inactive version can contain rows from a lost history, which a rebuild must remove. */
     private void addUnused() throws SQLException {
         for (Map.Entry<String, String> known : namesIn(TABLES).entrySet()) {
             String id = known.getKey();

@@ -142,7 +142,7 @@ record SqlColumn(String path, FieldType type, boolean inMillis) {
         return inMillis ? millis((Instant) value) : jdbc(value);
     }
 
-    /** A misspelt name would match no row, or every row, and look like an answer. */
+    /** A misspelt name would silently match no row or every row. */
     private static void requireOneOf(List<String> names, String name) {
         if (!names.contains(name)) {
             throw new IllegalArgumentException("expected one of " + names);
@@ -235,7 +235,7 @@ record SqlColumn(String path, FieldType type, boolean inMillis) {
         return sqlType().equals("varchar");
     }
 
-    /** The most bytes of a value, as the ledger encodes it. */
+    /** Returns the maximum encoded size of a value, in bytes. */
     long maxSize() {
         return type instanceof FieldType.Variant ? RecordType.MAX_NAME : type.maxSize();
     }

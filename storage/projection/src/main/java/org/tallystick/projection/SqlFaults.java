@@ -6,53 +6,56 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Describes failures for health, which is public. A driver's message can quote rows and addresses; it stands in the log. */
-final class SqlFaults {
+/**
+ * Classifies SQL errors and describes them for the public health status. Driver messages can contain row data and addresses, so
+ * they are only logged.
+ */
+final class SqlErrors {
     /**
      * The states of connection, transaction, rights, syntax, resources, locks, operator and storage. Those that begin with 9 or
      * HY are H2's own. A failure without a state counts as one of these.
      */
-    private static final Pattern OF_THE_DATABASE =
+    private static final Pattern DATABASE_LEVEL_STATES =
             Pattern.compile("(08|0A|25|26|28|3[BDF]|40|42|53|55|57|58|72|F0|9.|HY).*|XX00[12]|");
 
     /** H2's states for a value that a function does not take, a trigger's exception, and a subquery with several rows. */
-    private static final Pattern OF_A_ROW_IN_H2 = Pattern.compile("900(03|04|08|14|44|53|56)|90105");
+    private static final Pattern H2_ROW_LEVEL_STATES = Pattern.compile("900(03|04|08|14|44|53|56)|90105");
 
     /** Unsupported features, rights, names and syntax. A trigger that parses a value, or guards a row, raises these too. */
-    private static final Pattern OF_A_STATEMENT = Pattern.compile("(?!42P05)(0A|28|3[DF]|42).*|55000");
+    private static final Pattern STATEMENT_LEVEL_STATES = Pattern.compile("(?!42P05)(0A|28|3[DF]|42).*|55000");
 
     /** An undefined table and an undefined column in PostgreSQL, and either in H2. */
     private static final Pattern MISSING_OBJECT = Pattern.compile("42P01|42703|42S.*");
 
     private static final int MAX_CAUSES = 20;
 
-    private SqlFaults() {}
+    private SqlErrors() {}
 
     /** Whether the values of one row can cause a failure. A trigger or function of the host can raise any state. */
-    static boolean canBeOfOneRow(SQLException fault) {
-        String state = stateOf(fault);
-        return !OF_THE_DATABASE.matcher(state).matches()
-                || OF_A_ROW_IN_H2.matcher(state).matches()
-                || hasOverflowedStack(fault);
+    static boolean mayBeRowError(SQLException error) {
+        String state = stateOf(error);
+        return !DATABASE_LEVEL_STATES.matcher(state).matches()
+                || H2_ROW_LEVEL_STATES.matcher(state).matches()
+                || hasOverflowedStack(error);
     }
 
     /** H2 has only its general state for a regular expression that recurses through a long text. */
-    private static boolean hasOverflowedStack(SQLException fault) {
-        SQLException ofStatement = Objects.requireNonNullElse(fault.getNextException(), fault); // of a batch
+    private static boolean hasOverflowedStack(SQLException error) {
+        SQLException ofStatement = Objects.requireNonNullElse(error.getNextException(), error); // of a batch
         return ofStatement.getCause() instanceof StackOverflowError;
     }
 
     /** Whether a failure is that of one row if the same statement succeeds without rows. */
-    static boolean canBeOfAStatementOrARow(SQLException fault) {
-        return OF_A_STATEMENT.matcher(stateOf(fault)).matches();
+    static boolean mayBeStatementOrRowError(SQLException error) {
+        return STATEMENT_LEVEL_STATES.matcher(stateOf(error)).matches();
     }
 
     /** A text that quotes no value and no address. */
-    static String describe(Throwable fault) {
-        if (!(fault instanceof SQLException sql)) {
-            return fault.getCause() instanceof SQLException cause
+    static String describe(Throwable error) {
+        if (!(error instanceof SQLException sql)) {
+            return error.getCause() instanceof SQLException cause
                     ? describe(cause)
-                    : fault.getClass().getSimpleName() + "; see the log";
+                    : error.getClass().getSimpleName() + "; see the log";
         }
         String state = Objects.requireNonNullElse(sql.getSQLState(), "unknown");
         if (state.equals(SqlSession.MISMATCH)) {
@@ -63,24 +66,24 @@ final class SqlFaults {
                 + "); see the log";
     }
 
-    private static boolean isCausedByIo(Throwable fault) {
-        return Stream.iterate(fault, Objects::nonNull, Throwable::getCause)
+    private static boolean isCausedByIo(Throwable error) {
+        return Stream.iterate(error, Objects::nonNull, Throwable::getCause)
                 .limit(MAX_CAUSES)
                 .anyMatch(IOException.class::isInstance);
     }
 
     /** Whether a table or column that a statement names is missing. */
-    static boolean isMissingObject(SQLException fault) {
-        return MISSING_OBJECT.matcher(stateOf(fault)).matches();
+    static boolean isMissingObject(SQLException error) {
+        return MISSING_OBJECT.matcher(stateOf(error)).matches();
     }
 
     /** Whether PostgreSQL has ended a wait for a lock, at its time limit or in a deadlock. */
-    static boolean isLockConflict(SQLException fault) {
-        return stateOf(fault).matches("55P03|40P01");
+    static boolean isLockConflict(SQLException error) {
+        return stateOf(error).matches("55P03|40P01");
     }
 
-    private static String stateOf(SQLException fault) {
-        return Objects.requireNonNullElse(fault.getSQLState(), "");
+    private static String stateOf(SQLException error) {
+        return Objects.requireNonNullElse(error.getSQLState(), "");
     }
 
     private static String meaning(String state) {

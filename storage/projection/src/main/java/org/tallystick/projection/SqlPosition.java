@@ -10,8 +10,8 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.ValidatorSet;
 
 /**
- * Where a database stands, and whether that is on this node's chain. Beside the position the database has the hash of each block
- * whose events it has, so the block at which two histories part can be found, and older events are kept.
+ * The projection's stored position, and fork detection against this node's chain. The database also stores the hash of each
+ * block whose events it has, so the fork point can be found and older events retained.
  */
 final class SqlPosition {
     static final String TABLE = "position";
@@ -59,7 +59,7 @@ final class SqlPosition {
     /** A block whose events the database has. */
     record LoggedBlock(long height, Hash hash) {}
 
-    /** Blocks in a row whose events the database lacks; both ends count. */
+    /** An inclusive range of blocks whose events the database lacks. */
     record Gap(long first, long last) {}
 
     SqlPosition(SqlSession sql, Ledger ledger) {
@@ -68,7 +68,7 @@ final class SqlPosition {
     }
 
     /** Makes the next writer fill the tables again, and the logs too if asked. */
-    static void forget(SqlSession sql, boolean events) throws SQLException {
+    static void invalidate(SqlSession sql, boolean events) throws SQLException {
         sql.execute("update " + sql.prefixed(TABLE) + " set block_height = -1"
                 + (events ? ", events_height = 0, skipped_blocks = 0, events_before_crash = 0" : ""));
     }
@@ -123,7 +123,7 @@ final class SqlPosition {
     }
 
     /** Stores {@link SqlProjection#crashes()}, and returns whether the rows were written with another number. */
-    boolean noteCrashes(long crashes) throws SQLException {
+    boolean recordCrashes(long crashes) throws SQLException {
         boolean isNew = sql.finds("select 1 from " + sql.prefixed(TABLE) + " where crashes <> ?", crashes);
         if (isNew) {
             sql.execute(
@@ -204,9 +204,9 @@ final class SqlPosition {
         if (last.isPresent() && isLost(last.get())) {
             return OptionalLong.of(lastCommonBelow(last.get().height()));
         }
-        if (last.isEmpty() && isForgottenAndUnknown(mark)) {
+        if (last.isEmpty() && isInvalidatedAndUnknown(mark)) {
             // No hash vouches for any event, so all that this node can write again are replaced.
-            return OptionalLong.of(ledger.chain().firstKept() - 1);
+            return OptionalLong.of(ledger.chain().firstRetained() - 1);
         }
         if (mark.furthest() > head) {
             boolean cannotCatchUp = mark.soleValidator() && isSoleValidator();
@@ -216,8 +216,8 @@ final class SqlPosition {
         return lost ? OptionalLong.of(head) : OptionalLong.empty();
     }
 
-    /** Whether {@link #forget} has left only the hash of a mark, and this node has no such block. */
-    private boolean isForgottenAndUnknown(Mark mark) throws SQLException {
+    /** Whether {@link #invalidate} has left only the hash of a mark, and this node has no such block. */
+    private boolean isInvalidatedAndUnknown(Mark mark) throws SQLException {
         return !mark.hasState()
                 && !mark.hash().equals(Hash.ZERO)
                 && loggedUpTo(Long.MAX_VALUE).isEmpty()

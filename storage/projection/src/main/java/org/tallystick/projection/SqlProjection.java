@@ -36,7 +36,7 @@ import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.token.TokenContract;
-import org.tallystick.internal.runtime.FaultLog;
+import org.tallystick.internal.runtime.ThrottledErrorLog;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 import org.tallystick.projection.ProjectionTracker.Status;
@@ -44,42 +44,42 @@ import org.tallystick.projection.SqlPosition.Mark;
 import org.tallystick.schema.SchemaDecoder;
 
 /**
- * Writes every table and event of the contracts into PostgreSQL or H2. Pass it to {@link LedgerBuilder#service}.
+ * Projects all contract tables and events into PostgreSQL or H2. Register it with {@link LedgerBuilder#service}.
  *
- * <p>It works on a thread of its own with one connection, and takes another for each {@link #list}. A database that is slow,
- * full or absent delays no block: {@link #lag()} and the node's health report it, and it is tried again each second. A
- * database with blocks that the ledger has lost is rebuilt.
- * {@code ledger-core/docs/start/sql.md} has the names and types of the columns.
+ * <p>It writes on its own thread over one connection, and uses another connection for each {@link #list}. A slow, full or
+ * unavailable database never delays blocks: {@link #lag()} and the node's health report it, and the projection retries every
+ * second. A database that contains blocks which the ledger has lost is rebuilt. See {@code ledger-core/docs/start/sql.md} for
+ * column names and types.
  */
 public final class SqlProjection implements Projection {
     private static final String DEFAULT_PREFIX = "ledger_";
     private static final int LIST_TIMEOUT_MS = 10_000;
     private static final long AHEAD_POLL_MS = 20;
     private static final int MAX_AHEAD_POLLS = 100;
-    private static final int MAX_ATTEMPTS_AT_LOCKS = 50;
+    private static final int MAX_LOCK_ATTEMPTS = 50;
 
     private final DataSource source;
-    private final Crashes crashes;
+    private final CrashTracker crashes;
     private final String prefix;
     private volatile List<DerivedRows.Reference> derived; // fixed from the start on
     private final List<Callable<?>> creations = new CopyOnWriteArrayList<>(); // of tables with derived rows
-    private final SharedTurns turns; // shared by the tenants that are made from one projection
-    private final FaultLog faults = FaultLog.of(SqlProjection.class);
+    private final SharedLimits sharedLimits; // shared by all tenants derived from one projection
+    private final ThrottledErrorLog errorLog = ThrottledErrorLog.of(SqlProjection.class);
     private volatile Ledger ledger;
-    private volatile Follower follower;
+    private volatile ProjectionWorker follower;
 
-    /** The connections of all tenants together stay well below the 100 that PostgreSQL allows by default. */
-    private static final class SharedTurns {
-        private static final int MAX_LISTS = 32;
+    /** Limits that keep all tenants' connections well below PostgreSQL's default maximum of 100. */
+    private static final class SharedLimits {
+        private static final int MAX_CONCURRENT_QUERIES = 32;
 
-        final WriterTurns writers = new WriterTurns();
-        final Semaphore lists = new Semaphore(MAX_LISTS, /* fair= */ true);
+        final WriterScheduler writers = new WriterScheduler();
+        final Semaphore lists = new Semaphore(MAX_CONCURRENT_QUERIES, /* fair= */ true);
     }
 
     private SqlProjection(
-            DataSource source, Crashes crashes, String prefix, List<DerivedRows.Reference> derived, SharedTurns turns) {
+            DataSource source, CrashTracker crashes, String prefix, List<DerivedRows.Reference> derived, SharedLimits sharedLimits) {
         this.crashes = crashes;
-        this.turns = turns;
+        this.sharedLimits = sharedLimits;
         this.derived = derived;
         this.source = Objects.requireNonNull(source, "source");
         this.prefix = prefix;
@@ -87,23 +87,23 @@ public final class SqlProjection implements Projection {
 
     /** A projection into the host's database, whose user must be allowed to create tables. Their names begin with {@code ledger_}. */
     public static SqlProjection into(DataSource source) {
-        return new SqlProjection(source, Crashes.NONE, DEFAULT_PREFIX, List.of(), new SharedTurns());
+        return new SqlProjection(source, CrashTracker.NONE, DEFAULT_PREFIX, List.of(), new SharedLimits());
     }
 
     /**
-     * A projection into an H2 database in the subdirectory {@code lists} of a directory. That is made now if it is missing, and closed to
-     * other users of the machine. The host reads the database through {@link #dataSource()}.
+     * Creates a projection into an embedded H2 database in the subdirectory {@code lists}, which is created if missing and made
+     * owner-only. The host reads the database through {@link #dataSource()}.
      *
-     * <p>After a crash that may have torn the database this copies it, which blocks for a time that grows with its size.
-     * See {@link #crashes()}.
+     * <p>After a crash that may have left the database inconsistent, this method copies it, blocking for a time that grows with
+     * its size. See {@link #crashes()}.
      *
-     * @throws LedgerException when the optional dependency {@code com.h2database:h2} is missing, or the subdirectory cannot be
-     *     made
+     * @throws LedgerException if the optional dependency {@code com.h2database:h2} is missing, or the subdirectory cannot be
+     *     created
      */
     public static SqlProjection embedded(Path directory) {
         requireH2();
         EmbeddedDatabase database = EmbeddedDatabase.in(directory);
-        return new SqlProjection(database, database, DEFAULT_PREFIX, List.of(), new SharedTurns());
+        return new SqlProjection(database, database, DEFAULT_PREFIX, List.of(), new SharedLimits());
     }
 
     /** Without this check the host would get a {@code NoClassDefFoundError} that names no dependency. */
@@ -127,31 +127,30 @@ public final class SqlProjection implements Projection {
         if (!value.matches("[a-z][a-z0-9_]{0,15}")) {
             throw new IllegalArgumentException("a prefix is a-z, then at most 15 of a-z, 0-9 and _, not " + value);
         }
-        return new SqlProjection(source, crashes, value, derived, turns);
+        return new SqlProjection(source, crashes, value, derived, sharedLimits);
     }
 
     /**
-     * Returns the projection for one ledger of a host. Its tables stand in a schema of their own, which it creates if that is
-     * missing. The schema's name is the prefix followed by the tenant's name, with _ for -.
+     * Returns the projection for one tenant. Its tables are in a separate schema, which is created if missing and named after
+     * the prefix and the tenant, with _ replacing -.
      *
-     * <p>The tenants that are made from one projection take turns to write, over at most eight connections. One that is
-     * blocked makes way for the others. One whose ledger is idle has neither a thread nor a connection, and notices a restored
-     * database only at its next block or {@link #list}.
+     * <p>Tenants derived from one projection share at most eight writer connections, and a blocked writer is preempted. An idle
+     * tenant holds no thread or connection, and detects a restored database only at its next block or {@link #list}.
      *
-     * @param name 1 to 47 of a-z, 0-9 and -
+     * @param name 1 to 47 characters from a-z, 0-9 and -
      */
     public SqlProjection tenant(String name) {
         if (!name.matches("[a-z0-9-]{1,47}")) {
             throw new IllegalArgumentException("a tenant's name has 1 to 47 of a-z, 0-9 and -, not " + name);
         }
         return new SqlProjection(
-                new TenantSchema(source, prefix + name.replace('-', '_')), crashes, prefix, derived, turns);
+                new TenantSchema(source, prefix + name.replace('-', '_')), crashes, prefix, derived, sharedLimits);
     }
 
     /**
-     * Drops the schema of a {@link #tenant} with all that is in it, for good. Blocks while the database works; may be repeated.
+     * Drops the schema of a {@link #tenant} and its contents permanently. Blocking and idempotent.
      *
-     * @param chainId of the tenant's ledger. A schema that has the lists of another ledger of the same name is left alone
+     * @param chainId of the tenant's ledger. A schema that has the tables of another ledger of the same name is left alone
      * @throws IllegalStateException when this is not a tenant's projection, or while it runs
      * @throws LedgerException when the database fails
      */
@@ -162,7 +161,7 @@ public final class SqlProjection implements Projection {
         try {
             schema.drop(prefix, chainId);
         } catch (SQLException e) {
-            throw new LedgerException("the schema of the tenant cannot be dropped: " + SqlFaults.describe(e), e);
+            throw new LedgerException("the schema of the tenant cannot be dropped: " + SqlErrors.describe(e), e);
         }
     }
 
@@ -183,15 +182,15 @@ public final class SqlProjection implements Projection {
                 prefix,
                 Stream.concat(derived.stream(), Stream.of(new DerivedRows.Reference(table, column)))
                         .toList(),
-                turns);
+                sharedLimits);
     }
 
     /**
-     * As {@link #erasing}, but changes this projection, for a service that is handed it by its host.
+     * Like {@link #erasing}, but mutates this projection, for a service that receives it from the host.
      *
-     * @param creation makes the table if it is missing. The projection runs it on its own thread whenever it connects, before it
-     *     looks for the table. A failure counts as one of the database.
-     * @throws IllegalStateException once it has started
+     * @param creation creates the table if it is missing. Runs on the projection's thread on every connect, before the table is
+     *     looked up; a failure counts as a database error
+     * @throws IllegalStateException if the projection has started
      */
     public synchronized void alsoErase(String table, String column, Callable<?> creation) {
         if (ledger != null) {
@@ -201,7 +200,7 @@ public final class SqlProjection implements Projection {
         creations.add(creation);
     }
 
-    /** The beginning of the names of its tables. */
+    /** Returns the table name prefix. */
     public String prefix() {
         return prefix;
     }
@@ -209,7 +208,7 @@ public final class SqlProjection implements Projection {
     /**
      * Creates the tables of contracts now, without a node, so that a migration can add indexes, views and foreign keys to them.
      * Otherwise the projection creates them once it runs. Also adds the triggers of {@link #erasing} to the tables that exist.
-     * Blocks while the database works; may be repeated.
+     * Blocking and idempotent.
      *
      * @param contracts the host's own, each version, in any order; the built-in ones are included, except
      *     {@code bridge}, {@code fees} and {@code staking}, which few ledgers have: add those that the genesis lists
@@ -238,7 +237,7 @@ public final class SqlProjection implements Projection {
                 prepareDespiteLocks(sql, schemas);
             }
         } catch (SQLException e) {
-            throw new LedgerException("the tables of the projection cannot be created: " + SqlFaults.describe(e), e);
+            throw new LedgerException("the tables of the projection cannot be created: " + SqlErrors.describe(e), e);
         }
     }
 
@@ -250,7 +249,7 @@ public final class SqlProjection implements Projection {
                 DerivedRows.prepare(sql, derived);
                 return;
             } catch (SQLException e) {
-                if (attempt == MAX_ATTEMPTS_AT_LOCKS || !SqlFaults.isLockConflict(e)) {
+                if (attempt == MAX_LOCK_ATTEMPTS || !SqlErrors.isLockConflict(e)) {
                     throw e;
                 }
             }
@@ -267,7 +266,7 @@ public final class SqlProjection implements Projection {
     /** Returns a projection with the same settings for another data source, such as that of the user who runs migrations. */
     public SqlProjection dataSource(DataSource other) {
         return new SqlProjection(
-                source instanceof TenantSchema schema ? schema.in(other) : other, crashes, prefix, derived, turns);
+                source instanceof TenantSchema schema ? schema.in(other) : other, crashes, prefix, derived, sharedLimits);
     }
 
     /** The database, through which the host can read the tables; of a tenant, with its schema selected. */
@@ -290,17 +289,17 @@ public final class SqlProjection implements Projection {
             throw new IllegalStateException("a projection serves one node once; make another");
         }
         creations.add(0, this::createSchema);
-        // Only tenants share turns: any other projection keeps its own for as long as it runs.
-        WriterTurns shared = source instanceof TenantSchema ? turns.writers : new WriterTurns();
-        follower = new Follower(node, new Follower.Target(source, crashes, prefix, derived, creations, shared));
+        // Only tenants share a scheduler; a standalone projection holds its lease while it runs.
+        WriterScheduler shared = source instanceof TenantSchema ? sharedLimits.writers : new WriterScheduler();
+        follower = new ProjectionWorker(node, new ProjectionWorker.Target(source, crashes, prefix, derived, creations, shared));
         ledger = node;
         follower.wake();
     }
 
     /**
-     * The bytes that the schema of a {@link #tenant} takes in PostgreSQL, with its indexes, as last measured. A call has it measured
-     * again in the background, at most every five seconds. It is 0 before the first measurement, in H2, and for a projection that is no
-     * tenant's. Does not block.
+     * Returns the last measured size in bytes of a {@link #tenant} schema in PostgreSQL, including indexes. Triggers a
+     * background refresh at most every five seconds, and does not block. Returns 0 before the first measurement, on H2, and for
+     * non-tenant projections.
      */
     public long schemaBytes() {
         return follower != null && source instanceof TenantSchema ? follower.schemaBytes() : 0;
@@ -318,7 +317,7 @@ public final class SqlProjection implements Projection {
         Status now = status();
         Mark mark = now.verified();
         BlockRef head = ledger.head();
-        // A node that replaces its damaged store goes back, and need not return to the same blocks.
+        // A node that replaces a corrupt store rolls back, and may not return to the same blocks.
         boolean wentBack = head.height() < mark.height()
                 || (head.height() == mark.height() && !head.hash().equals(mark.hash()));
         long blocks = head.height() - (wentBack ? Mark.NONE : mark).events();
@@ -330,10 +329,10 @@ public final class SqlProjection implements Projection {
     public Erased erased() {
         Status now = status();
         Mark mark = now.verified(); // it can outlast its history while the database fails
-        Set<String> places = new HashSet<>(now.places());
-        derived.forEach(reference -> places.add(reference.describe())); // also if it is never reached
+        Set<String> locations = new HashSet<>(now.locations());
+        derived.forEach(reference -> locations.add(reference.describe())); // also if it is never reached
         boolean isOfPresentHistory = ledger != null && SqlPosition.isOnChain(mark, ledger);
-        return new Erased((isOfPresentHistory ? mark : Mark.NONE).events(), places);
+        return new Erased((isOfPresentHistory ? mark : Mark.NONE).events(), locations);
     }
 
     @Override
@@ -360,18 +359,18 @@ public final class SqlProjection implements Projection {
         if (!(source instanceof TenantSchema)) {
             return read(table, selection);
         }
-        awaitTurnOfList();
+        acquireQueryPermit();
         try {
             return read(table, selection);
         } finally {
-            turns.lists.release();
+            sharedLimits.lists.release();
         }
     }
 
-    private void awaitTurnOfList() {
+    private void acquireQueryPermit() {
         try {
-            if (!turns.lists.tryAcquire(LIST_TIMEOUT_MS, TimeUnit.MILLISECONDS)) {
-                throw new LedgerBusyException("too many lists of this host are being read");
+            if (!sharedLimits.lists.tryAcquire(LIST_TIMEOUT_MS, TimeUnit.MILLISECONDS)) {
+                throw new LedgerBusyException("too many concurrent SQL queries on this host");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -395,20 +394,23 @@ public final class SqlProjection implements Projection {
             }
             return new SqlSelect(sql, table, selection).read(height, block);
         } catch (SQLException e) {
-            faults.add("a list cannot be read (SQL state " + e.getSQLState() + ")", e.toString());
-            if (SqlFaults.isMissingObject(e)) {
+            errorLog.add("a list cannot be read (SQL state " + e.getSQLState() + ")", e.toString());
+            if (SqlErrors.isMissingObject(e)) {
                 follower.checkTables();
             }
-            throw new LedgerBusyException("its database reports " + SqlFaults.describe(e));
+            throw new LedgerBusyException("its database reports " + SqlErrors.describe(e));
         } catch (LedgerBusyException e) {
-            follower.wake(); // the database may have been restored during a rest
+            follower.wake(); // the database may have been restored while idle
             throw e;
         } catch (CompletionException e) {
             throw e.getCause() instanceof LedgerException cause ? cause : e;
         }
     }
 
-    /** No list shows rows of blocks that this node lacks. It waits briefly for those that a faster node has written. */
+    /**
+     * Ensures that no query returns rows from blocks that this node lacks. Waits briefly for blocks that a faster node has
+     * written.
+     */
     private Mark markOnChain(SqlPosition position) throws SQLException {
         Mark mark = position.read()
                 .filter(Mark::hasState)
@@ -423,7 +425,7 @@ public final class SqlProjection implements Projection {
         return mark;
     }
 
-    /** Writes what is left for up to three seconds, then breaks off. Does not close the host's data source. */
+    /** Flushes pending writes for up to three seconds, then aborts. Does not close the host's data source. */
     @Override
     public synchronized void close() {
         if (follower != null && !follower.isClosed()) {

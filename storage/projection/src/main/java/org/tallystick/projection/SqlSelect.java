@@ -25,13 +25,13 @@ import org.tallystick.model.Hash;
 import org.tallystick.schema.FieldType;
 
 /**
- * Reads one page. It continues after the last row's values, so rows that come or go meanwhile shift nothing. Text is compared by
- * its bytes in UTF-8, so every database gives the same answer, whatever its collation.
+ * Reads one page with keyset pagination, so concurrent inserts and deletes do not shift it. Text is compared by its UTF-8
+ * bytes, so results do not depend on the database's collation.
  */
 final class SqlSelect {
     private static final int MAX_PAGE_BYTES = 1 << 20;
     private static final int MAX_QUERY_SECONDS = 5;
-    private static final int MAX_ORDERED_BYTES = 1_100; // the value becomes part of an address
+    private static final int MAX_ORDERED_BYTES = 1_100; // the value becomes part of a URL
 
     /** The position of the ordering field in a result. It can be one of the other columns again, so no name finds it. */
     private static final int ORDER_COLUMN = 4;
@@ -41,7 +41,7 @@ final class SqlSelect {
 
     private final SqlSession sql;
     private final SqlTable table;
-    private final Selection wanted;
+    private final Selection selection;
     private final Optional<SqlColumn> order;
     private final List<Object> parameters = new ArrayList<>();
 
@@ -51,11 +51,11 @@ final class SqlSelect {
     /** A comparison with one field. A filter holds if that with any field of its path does. */
     private record Condition(SqlColumn field, Comparison comparison, Object value) {}
 
-    SqlSelect(SqlSession sql, SqlTable table, Selection wanted) {
+    SqlSelect(SqlSession sql, SqlTable table, Selection selection) {
         this.sql = sql;
         this.table = table;
-        this.wanted = wanted;
-        this.order = wanted.order().map(this::orderedField);
+        this.selection = selection;
+        this.order = selection.order().map(this::orderedField);
     }
 
     private SqlColumn orderedField(String path) {
@@ -77,15 +77,15 @@ final class SqlSelect {
             select.setQueryTimeout(MAX_QUERY_SECONDS);
             select.setFetchSize(0); // all at once: the driver of PostgreSQL times only the first fetch
             SqlSession.bind(select, parameters);
-            try (ResultSet found = select.executeQuery()) {
-                return page(found, height, block);
+            try (ResultSet resultSet = select.executeQuery()) {
+                return page(resultSet, height, block);
             } finally {
                 select.setQueryTimeout(0); // H2 keeps it for the connection, which may be the host's next
             }
         }
     }
 
-    /** It asks for one row more than a page examines, which tells whether another page follows. */
+    /** Selects one extra row, to detect whether another page follows. */
     private String statement(long height) {
         String rows =
                 table.name() + " where " + where(height) + " order by " + orderBy() + " limit " + (maxExamined() + 1);
@@ -112,11 +112,11 @@ final class SqlSelect {
                 + ") s order by " + orderBy();
     }
 
-    /** Adds its parameters, and sets the filters aside that the database cannot apply. */
+    /** Builds the WHERE clause and its parameters, and collects the filters that must be applied in memory. */
     private String where(long height) {
         StringJoiner all = new StringJoiner(" and ");
         all.add(table.log() ? "block_height <= " + height : "true");
-        for (Projection.Filter filter : wanted.where()) {
+        for (Projection.Filter filter : selection.where()) {
             List<Condition> alternatives = conditions(filter);
             if (alternatives.stream().allMatch(this::hasColumn)) {
                 StringJoiner any = new StringJoiner(" or ", "(", ")");
@@ -126,7 +126,7 @@ final class SqlSelect {
                 withoutColumn.add(alternatives);
             }
         }
-        wanted.after().ifPresent(cursor -> all.add(after(cursor)));
+        selection.after().ifPresent(cursor -> all.add(after(cursor)));
         return all.toString();
     }
 
@@ -136,13 +136,13 @@ final class SqlSelect {
 
     /** The key decides between equal values. Absent values count as the greatest, as in the indexes of PostgreSQL. */
     private String orderBy() {
-        String byKey = wanted.descending() ? "row_key desc" : "row_key";
-        String direction = wanted.descending() ? " desc nulls first" : " nulls last";
+        String byKey = selection.descending() ? "row_key desc" : "row_key";
+        String direction = selection.descending() ? " desc nulls first" : " nulls last";
         return order.map(field -> bytewise(field) + direction + ", " + byKey).orElse(byKey);
     }
 
     private int maxExamined() {
-        return withoutColumn.isEmpty() ? wanted.limit() : Projection.MAX_ROWS;
+        return withoutColumn.isEmpty() ? selection.limit() : Projection.MAX_ROWS;
     }
 
     /** One condition for each field of the filter's path whose type fits the value; throws if none does. */
@@ -203,7 +203,7 @@ final class SqlSelect {
     private String after(String cursor) {
         String[] keyAndValue = cursor.split(CURSOR_SEPARATOR, 2);
         parameters.add(Bytes.fromHex(keyAndValue[0]).toArray());
-        String laterKey = wanted.descending() ? "row_key < ?" : "row_key > ?";
+        String laterKey = selection.descending() ? "row_key < ?" : "row_key > ?";
         if (order.isEmpty()) {
             return laterKey;
         }
@@ -215,13 +215,13 @@ final class SqlSelect {
 
     /** The other rows without a value follow, and in descending order then all rows with one. */
     private String afterAbsent(SqlColumn field, String laterKey) {
-        String orPresent = wanted.descending() ? " or " + column(field) + " is not null" : "";
+        String orPresent = selection.descending() ? " or " + column(field) + " is not null" : "";
         return "(" + laterKey + " and " + column(field) + " is null" + orPresent + ")";
     }
 
     /** Rows with a later value follow, or with the same value and a later key, and in ascending order those without one. */
     private String afterValue(SqlColumn field, Object last, String laterKey) {
-        boolean descending = wanted.descending();
+        boolean descending = selection.descending();
         String laterValue = expression(new Condition(field, descending ? Comparison.LT : Comparison.GT, last));
         String noEarlierValue = expression(new Condition(field, descending ? Comparison.LE : Comparison.GE, last));
         boolean absentFollow = !descending && !field.equals(SqlColumn.TIME); // every event has a time
@@ -229,17 +229,17 @@ final class SqlSelect {
         return "((" + laterKey + " or " + laterValue + ") and " + noEarlierValue + orAbsent + ")";
     }
 
-    private RowPage page(ResultSet found, long height, Hash block) throws SQLException {
+    private RowPage page(ResultSet resultSet, long height, Hash block) throws SQLException {
         List<Row> rows = new ArrayList<>();
         String cursor = "";
         int bytes = 0;
-        for (int examined = 0; found.next(); examined++) {
-            boolean isFull = rows.size() == wanted.limit() || examined == maxExamined() || bytes > MAX_PAGE_BYTES;
+        for (int examined = 0; resultSet.next(); examined++) {
+            boolean isFull = rows.size() == selection.limit() || examined == maxExamined() || bytes > MAX_PAGE_BYTES;
             if (isFull) {
                 return new RowPage(rows, height, block, Optional.of(cursor));
             }
-            Row row = row(found);
-            cursor = cursorAfter(row, found);
+            Row row = row(resultSet);
+            cursor = cursorAfter(row, resultSet);
             bytes += row.value().size();
             if (withoutColumn.isEmpty() || passesRemainingFilters(row)) {
                 rows.add(row);
@@ -248,15 +248,15 @@ final class SqlSelect {
         return new RowPage(rows, height, block, Optional.empty());
     }
 
-    private String cursorAfter(Row row, ResultSet found) throws SQLException {
-        String value = order.isPresent() ? order.get().toCursor(found, ORDER_COLUMN) : null;
+    private String cursorAfter(Row row, ResultSet resultSet) throws SQLException {
+        String value = order.isPresent() ? order.get().toCursor(resultSet, ORDER_COLUMN) : null;
         return value == null ? row.key().toHex() : row.key().toHex() + CURSOR_SEPARATOR + value;
     }
 
-    private Row row(ResultSet found) throws SQLException {
-        Bytes key = Bytes.wrap(found.getBytes("row_key"));
-        Bytes value = Bytes.wrap(found.getBytes("row_value"));
-        long height = found.getLong("block_height");
+    private Row row(ResultSet resultSet) throws SQLException {
+        Bytes key = Bytes.wrap(resultSet.getBytes("row_key"));
+        Bytes value = Bytes.wrap(resultSet.getBytes("row_value"));
+        long height = resultSet.getLong("block_height");
         if (!table.log()) {
             return new Row(key, value, height, Optional.empty(), Optional.empty(), Optional.empty());
         }
@@ -264,15 +264,15 @@ final class SqlSelect {
                 key,
                 value,
                 height,
-                Optional.of(Hash.fromHex(found.getString("transaction_id"))),
-                Optional.of(found.getObject("block_time", OffsetDateTime.class).toInstant()),
-                Optional.of(AccountId.fromHex(found.getString("transaction_sender"))));
+                Optional.of(Hash.fromHex(resultSet.getString("transaction_id"))),
+                Optional.of(resultSet.getObject("block_time", OffsetDateTime.class).toInstant()),
+                Optional.of(AccountId.fromHex(resultSet.getString("transaction_sender"))));
     }
 
     private boolean passesRemainingFilters(Row row) throws SQLException {
         try {
             Map<String, Object> values =
-                    table.decode(new SqlTable.Source(wanted.contract().name(), wanted.name()), row);
+                    table.decode(new SqlTable.Source(selection.contract().name(), selection.name()), row);
             return withoutColumn.stream().allMatch(alternatives -> anyHolds(alternatives, values));
         } catch (MalformedException e) {
             throw new SQLException("a row of " + table.name() + " does not fit its schema", SqlSession.MISMATCH, e);

@@ -17,22 +17,22 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * One connection to PostgreSQL or H2, and what differs between the two. It keeps no state on the server beyond a transaction,
- * so a pooler may move it between transactions. For one thread.
+ * A connection to PostgreSQL or H2 that hides their dialect differences. It keeps no server state beyond a transaction, so it
+ * works with transaction pooling. Not thread-safe.
  */
 final class SqlSession implements AutoCloseable {
     /** The SQL state of a database that does not fit this node. The message is ours, and may be shown in health. */
     static final String MISMATCH = "TS001";
 
-    /** How long a writer waits for the database to answer. */
+    /** A writer's network timeout. */
     static final int WRITER_TIMEOUT_MS = 120_000;
 
     private static final int ROWS_PER_STATEMENT = 32;
     private static final int FIRST_POSTGRES_WITH_TRANSACTION_TIMEOUT = 17;
 
     /**
-     * Limits that suit a host's requests would end the copying of a large state again and again. With row security a delete
-     * would skip rows in silence; turned off, it fails instead. A deferred constraint would fail a commit instead of a row.
+     * Overrides host settings. Short timeouts would repeatedly abort the copy of a large state. Row security would make deletes
+     * skip rows silently; with it off, they fail. Deferred constraints would fail the commit instead of one row.
      */
     private static final String WRITER_SETTINGS = "set transaction isolation level read committed;"
             + " set local statement_timeout = '110s'; set local idle_in_transaction_session_timeout = '110s';"
@@ -138,7 +138,7 @@ final class SqlSession implements AutoCloseable {
         }
     }
 
-    /** Begins a transaction that fails rather than waits long for the host's locks; H2 does so by itself. */
+    /** Begins a transaction with a short lock timeout, which H2 has by default. */
     void beginBrief() throws SQLException {
         begin();
         if (postgres) {
@@ -289,7 +289,7 @@ final class SqlSession implements AutoCloseable {
      * @param rows with different keys
      */
     void upsert(String table, List<String> columns, List<List<Object>> rows) throws SQLException {
-        // Statements have two sizes only, so the database plans two. The rows that fill no large one go singly.
+        // Only two statement sizes are used, to limit query planning. Leftover rows are written individually.
         int grouped = rows.size() - rows.size() % ROWS_PER_STATEMENT;
         List<List<Object>> groups = new ArrayList<>();
         for (int from = 0; from < grouped; from += ROWS_PER_STATEMENT) {

@@ -18,9 +18,9 @@ import org.tallystick.schema.SchemaDecoder;
  *
  * @param name in the database
  * @param log whether it has events
- * @param decoder empty for the log of other events, and for a table that no schema in force has
- * @param fields of the schema in force; those beyond the limit of columns have none
- * @param columns the names of all its columns by {@link SqlColumn#id()}, also of those that the schema in force lacks
+ * @param decoder empty for the log of other events, and for a table that no active schema has
+ * @param fields of the active schema; those beyond the limit of columns have none
+ * @param columns the names of all its columns by {@link SqlColumn#id()}, also of those that the active schema lacks
  */
 record SqlTable(
         String name,

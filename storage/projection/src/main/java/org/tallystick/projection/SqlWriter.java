@@ -38,9 +38,9 @@ import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.SchemaDecoder;
 
 /**
- * Brings a database nearer to the node, one transaction at a time. Each begins by locking the position that the database itself
- * holds and ends by moving it, so rows are written once, whichever side fails or is restored, and with several writers. For one
- * thread and one connection; after an exception it is discarded.
+ * Advances the database towards the node's head, one transaction at a time. Each transaction locks the position stored in the
+ * database and updates it, so rows are written exactly once despite failures, restores and concurrent writers. Not thread-safe;
+ * bound to one connection, and discarded after an exception.
  */
 final class SqlWriter {
     private static final Logger LOG = LoggerFactory.getLogger(SqlWriter.class);
@@ -57,7 +57,7 @@ final class SqlWriter {
     private SortedMap<String, SchemaDecoder>
             schemas; // for which the tables were prepared; null if they must be checked
     private Map<String, SqlTable> tables = Map.of();
-    private RowWriter rows; // of the transaction under way
+    private RowWriter rows; // for the current transaction
     private long rejectedBefore;
     private int stepsUntilRetry;
     private long noGapFrom; // the logs had every block from here on, while they lacked skippedThen blocks
@@ -66,7 +66,7 @@ final class SqlWriter {
     private boolean warnedOfUnknownEntries;
 
     /**
-     * Where the database stands after a step.
+     * The database position after a step.
      *
      * @param mark need not be on this node's chain
      * @param moved whether this step has moved it
@@ -125,17 +125,17 @@ final class SqlWriter {
     }
 
     private void prepareTables() throws SQLException {
-        SortedMap<String, SchemaDecoder> inForce = ledger.state().schemas();
-        if (!inForce.equals(schemas)) {
+        SortedMap<String, SchemaDecoder> activeSchemas = ledger.state().schemas();
+        if (!activeSchemas.equals(schemas)) {
             if (sql.exists(sql.prefixed(SqlPosition.TABLE))) {
                 position.read(); // throws for another ledger's database, before anything is added to it
             }
-            tables = SqlCatalog.prepare(sql, history(inForce.keySet()), inForce.values());
-            schemas = inForce;
+            tables = SqlCatalog.prepare(sql, history(activeSchemas.keySet()), activeSchemas.values());
+            schemas = activeSchemas;
         }
     }
 
-    /** The schemas of all versions of some contracts, in the order in which they came into force. */
+    /** Returns all schema versions of the contracts, in activation order. */
     private List<ContractSchema> history(Set<String> contracts) {
         List<InForce> versions = new ArrayList<>();
         contracts.forEach(name ->
@@ -163,7 +163,7 @@ final class SqlWriter {
         if (from.furthest() > head) {
             return from;
         }
-        if (crashes > 0 && position.noteCrashes(crashes)) {
+        if (crashes > 0 && position.recordCrashes(crashes)) {
             return writeEvents(rewind(from), head);
         }
         if (stepsUntilRetry > 0) {
@@ -177,7 +177,7 @@ final class SqlWriter {
 
     /** A node can get old blocks back, from a backup or from the damaged store that it has replaced. */
     private Mark writeSkipped(Mark mark) throws SQLException {
-        long firstKept = Math.max(1, ledger.chain().firstKept());
+        long firstKept = Math.max(1, ledger.chain().firstRetained());
         if (mark.skipped() == 0 || (firstKept >= noGapFrom && mark.skipped() == skippedThen)) {
             return mark;
         }
@@ -199,7 +199,7 @@ final class SqlWriter {
 
     /** Any row may be missing after a crash of H2. Reads the state again, and goes back to the first block that the node keeps. */
     private Mark rewind(Mark from) throws SQLException {
-        long lastPruned = Math.max(0, ledger.chain().firstKept() - 1);
+        long lastPruned = Math.max(0, ledger.chain().firstRetained() - 1);
         // No hash vouches for the events of half a transaction, and a restore may have lost their blocks.
         removeEventsAbove(Math.max(Math.max(from.events(), position.lastLogged()), lastPruned));
         long events = Math.min(from.events(), lastPruned);
@@ -311,7 +311,7 @@ final class SqlWriter {
         }
     }
 
-    /** Brings the logs nearer to the tables, and never beyond them or the head. */
+    /** Advances the event logs, but never beyond the state tables or the head. */
     private Mark writeEvents(Mark mark, long head) throws SQLException {
         long last = Math.min(mark.height(), head);
         long done = mark.events();
@@ -326,7 +326,7 @@ final class SqlWriter {
                 done++;
                 logged.add(new LoggedBlock(done, block.get().hash()));
             } else {
-                long pruned = Math.min(ledger.chain().firstKept() - 1, last) - done;
+                long pruned = Math.min(ledger.chain().firstRetained() - 1, last) - done;
                 if (pruned <= 0) {
                     throw new LedgerException("block " + (done + 1) + " cannot be read");
                 }

@@ -14,7 +14,7 @@ import javax.sql.DataSource;
 import org.tallystick.model.Hash;
 
 /**
- * A view of a database in which names without a schema are those of one tenant.
+ * A data source view that resolves unqualified names in one tenant's schema.
  *
  * <p>In PostgreSQL each transaction sets the search path for itself, so a pooler may move a connection between transactions.
  * Otherwise the session's setting is changed, and is restored before the connection goes back to its pool.
@@ -63,7 +63,7 @@ final class TenantSchema extends DataSourceView {
         }
     }
 
-    /** Makes the statement fail that a thread runs through this view now, if there is one. May block. */
+    /** Cancels the SQL statement that a thread is running through this view, if any. May block. */
     void cancelStatementOf(Thread thread) throws SQLException {
         Statement statement = running.get(thread);
         if (statement != null) {

@@ -5,10 +5,10 @@ import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import org.tallystick.spi.runtime.NodeRuntime;
 
-/** Breaks one turn of a writer off when a step of it is overdue, and it must make way. Safe for use by several threads. */
-final class TurnWatch implements AutoCloseable {
+/** A watchdog that preempts a writer whose step is overdue and that must yield its slot. Thread-safe. */
+final class WriterWatchdog implements AutoCloseable {
     /** A step that has lasted this long is overdue. */
-    static final Duration PATIENCE = Duration.ofSeconds(3);
+    static final Duration STEP_TIMEOUT = Duration.ofSeconds(3);
 
     private static final Duration INTERVAL = Duration.ofSeconds(1);
 
@@ -16,72 +16,72 @@ final class TurnWatch implements AutoCloseable {
     private static final int CANCELLATIONS = 3;
 
     /**
-     * How a turn is broken off. Both may block.
+     * The preemption actions. Both may block.
      *
-     * @param cancel ends the running statement in the database. After an abort alone, PostgreSQL would keep the session for as long
-     *     as the statement waits
-     * @param abort closes the connection, for a database that does not answer
+     * @param cancel cancels the running SQL statement; after an abort alone, PostgreSQL would keep the session while the
+     *     statement waits
+     * @param abort closes the connection, for an unresponsive database
      */
-    record Brakes(Runnable cancel, Runnable abort) {}
+    record PreemptionActions(Runnable cancel, Runnable abort) {}
 
     private final NodeRuntime runtime;
-    private final Executor braking;
-    private final BooleanSupplier mustMakeWay;
-    private final Brakes brakes;
+    private final Executor preemptionExecutor;
+    private final BooleanSupplier mustYield;
+    private final PreemptionActions actions;
     private volatile long stepBegan;
-    private volatile int attempts; // to break off; written by one look at a time
+    private volatile int attempts; // preemption attempts; written by one check at a time
     private volatile boolean closed;
     private volatile NodeRuntime.Scheduled timer;
 
-    /** {@code mustMakeWay} is asked about once a second while a step is overdue. */
-    TurnWatch(NodeRuntime runtime, Executor braking, BooleanSupplier mustMakeWay, Brakes brakes) {
+    /** The supplier is polled about once per second while a step is overdue. */
+    WriterWatchdog(NodeRuntime runtime, Executor preemptionExecutor, BooleanSupplier mustYield, PreemptionActions actions) {
         this.runtime = runtime;
-        this.braking = braking;
-        this.mustMakeWay = mustMakeWay;
-        this.brakes = brakes;
+        this.preemptionExecutor = preemptionExecutor;
+        this.mustYield = mustYield;
+        this.actions = actions;
     }
 
-    /** Begins to watch, with the first step. */
+    /** Starts watching the first step. */
     void start() {
         beginStep();
-        lookIn(PATIENCE);
+        scheduleCheck(STEP_TIMEOUT);
     }
 
     void beginStep() {
         stepBegan = runtime.nanoTime();
     }
 
-    /** Whether the writer should end its turn at once. */
-    boolean isBrokenOff() {
+    /** Whether the writer should release its slot immediately. */
+    boolean isPreempted() {
         return attempts > 0;
     }
 
-    private void lookIn(Duration delay) {
-        timer = runtime.schedule(delay, this::look);
+    private void scheduleCheck(Duration delay) {
+        timer = runtime.schedule(delay, this::check);
     }
 
-    private void look() {
+    private void check() {
         if (closed) {
             return;
         }
-        boolean isOverdue = runtime.nanoTime() - stepBegan >= PATIENCE.toNanos();
-        if (isBrokenOff() || (isOverdue && mustMakeWay.getAsBoolean())) {
-            braking.execute(this::breakOff);
+        boolean isOverdue = runtime.nanoTime() - stepBegan >= STEP_TIMEOUT.toNanos();
+        if (isPreempted() || (isOverdue && mustYield.getAsBoolean())) {
+            preemptionExecutor.execute(this::preempt);
         } else {
-            lookIn(INTERVAL);
+            scheduleCheck(INTERVAL);
         }
     }
 
-    private void breakOff() {
+    private void preempt() {
         if (!closed) {
             int attempt = attempts + 1;
             attempts = attempt;
-            (attempt <= CANCELLATIONS ? brakes.cancel() : brakes.abort()).run();
-            lookIn(INTERVAL);
+            (attempt <= CANCELLATIONS ? actions.cancel() : actions.abort()).run();
+            scheduleCheck(INTERVAL);
         }
     }
 
-    /** Ends the watch. Does not block. */
+    /** Stops the watchdog without blocking. */
     @Override
     public void close() {
         closed = true;

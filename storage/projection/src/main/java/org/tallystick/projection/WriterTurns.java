@@ -6,83 +6,82 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Lets a few of the projections into one database write at a time, in the order in which they ask. So hundreds of tenants need
- * few connections, and a database that hangs holds few threads. Safe for use by several threads.
+ * A FIFO scheduler that limits concurrent projection writers on one database, so that hundreds of tenants need few connections
+ * and a hung database ties up few threads. Thread-safe.
  *
- * <p>Blocked writers cannot keep the places. A writer whose step is overdue must make way for those that wait, and writers whose
- * last turn has failed get only half of the places. A blocked step looks like the copying of a large state, so two overdue writers
- * may go on.
+ * <p>A writer with an overdue step must yield to waiting writers, and writers whose last attempt failed get only half of the
+ * slots. A blocked step is indistinguishable from copying a large state, so two overdue writers may continue.
  */
-final class WriterTurns {
-    /** The most writers at a time. */
-    static final int PLACES = 8;
+final class WriterScheduler {
+    /** The maximum number of concurrent writers. */
+    static final int MAX_WRITERS = 8;
 
-    /** A writer whose last turn has failed waits while this many failed or overdue ones write. */
-    static final int PLACES_AFTER_FAILURE = 4;
+    /** A writer whose last attempt failed waits while this many failed or overdue writers are active. */
+    static final int MAX_DEGRADED_WRITERS = 4;
 
-    /** The most overdue writers that need not make way. */
-    static final int LONG_TURNS = 2;
+    /** The maximum number of overdue writers that need not yield. */
+    static final int MAX_LONG_RUNNING = 2;
 
-    private final Set<Runnable> writing = new HashSet<>(); // guarded by this, as what follows
+    private final Set<Runnable> writing = new HashSet<>(); // guarded by this, as are the fields below
     private final Set<Runnable> waiting = new LinkedHashSet<>();
-    private final Set<Runnable> troubled = new HashSet<>(); // those of both that have failed or are overdue
-    private final Set<Runnable> inLongTurn = new HashSet<>();
+    private final Set<Runnable> degraded = new HashSet<>(); // active or waiting writers that have failed or are overdue
+    private final Set<Runnable> longRunning = new HashSet<>();
 
     /**
-     * Asks for a turn, which lasts until {@link #leave}.
+     * Requests a slot, which is held until {@link #release}.
      *
-     * @param writer stands for the writer, and is run when its turn begins; it must only hand work to another thread
-     * @param hasFailed whether its last turn has failed, or was broken off
+     * @param writer identifies the writer and runs when the slot is granted; must only hand work to another thread
+     * @param hasFailed whether its last attempt failed or was preempted
      */
     void request(Runnable writer, boolean hasFailed) {
         synchronized (this) {
             waiting.add(writer);
             if (hasFailed) {
-                troubled.add(writer);
+                degraded.add(writer);
             }
         }
         startNext();
     }
 
-    /** Ends a writer's turn, or withdraws its request. Idempotent. */
-    void leave(Runnable writer) {
+    /** Releases a writer's slot or cancels its request. Idempotent. */
+    void release(Runnable writer) {
         synchronized (this) {
             waiting.remove(writer);
             writing.remove(writer);
-            troubled.remove(writer);
-            inLongTurn.remove(writer);
+            degraded.remove(writer);
+            longRunning.remove(writer);
         }
         startNext();
     }
 
-    /** Whether a writer waits that could have the place of this one. */
-    synchronized boolean isWanted(Runnable writer) {
-        return troubled.contains(writer) ? !waiting.isEmpty() : next().isPresent();
+    /** Whether a waiting writer could use this writer's slot. */
+    synchronized boolean isContended(Runnable writer) {
+        return degraded.contains(writer) ? !waiting.isEmpty() : next().isPresent();
     }
 
-    /** Notes that a writer's step is overdue, and returns whether it must be broken off. May be repeated. */
-    synchronized boolean mustMakeWay(Runnable overdue) {
+    /** Marks a writer as overdue, and returns whether it must be preempted. May be called repeatedly. */
+    synchronized boolean mustYield(Runnable overdue) {
         if (!writing.contains(overdue)) {
             return false;
         }
-        troubled.add(overdue);
-        if (inLongTurn.size() < LONG_TURNS) {
-            inLongTurn.add(overdue);
+        degraded.add(overdue);
+        if (longRunning.size() < MAX_LONG_RUNNING) {
+            longRunning.add(overdue);
         }
-        return !inLongTurn.contains(overdue) && !waiting.isEmpty();
+        return !longRunning.contains(overdue) && !waiting.isEmpty();
     }
 
     private Optional<Runnable> next() {
-        boolean admitsFailed = writing.stream().filter(troubled::contains).count() < PLACES_AFTER_FAILURE;
+        boolean admitsFailed = writing.stream().filter(degraded::contains).count() < MAX_DEGRADED_WRITERS;
         return waiting.stream()
-                .filter(writer -> admitsFailed || !troubled.contains(writer))
+                .filter(writer -> admitsFailed || !degraded.contains(writer))
                 .findFirst();
     }
 
     private void startNext() {
         Optional<Runnable> next;
         synchronized (this) {
-            next = writing.size() < PLACES ? next() : Optional.empty();
+            next = writing.size() < MAX_WRITERS ? next() : Optional.empty();
             next.ifPresent(waiting::remove);
             next.ifPresent(writing::add);
         }

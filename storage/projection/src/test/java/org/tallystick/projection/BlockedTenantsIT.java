@@ -27,7 +27,7 @@ import org.tallystick.api.Ledger;
 @EnabledIf(value = "isInstalled", disabledReason = "needs the programs of PostgreSQL")
 class BlockedTenantsIT {
     /** Less than the time after which a blocked statement fails by itself. */
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     @TempDir
     private static Path directory;
@@ -68,7 +68,7 @@ class BlockedTenantsIT {
     }
 
     private static void until(Callable<Boolean> condition) {
-        await().atMost(PATIENCE).pollInterval(Duration.ofMillis(200)).until(condition);
+        await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(200)).until(condition);
     }
 
     private static void awaitInStep(SqlProjection tenant) {
@@ -95,9 +95,9 @@ class BlockedTenantsIT {
     }
 
     @Test
-    void blockedWritersInAllPlacesHoldUpNoOtherTenantAndCatchUpAfterwards() throws SQLException {
+    void blockedWritersInAllSlotsHoldUpNoOtherTenantAndCatchUpAfterwards() throws SQLException {
         List<String> names =
-                IntStream.range(0, WriterTurns.PLACES).mapToObj(i -> "t" + i).toList();
+                IntStream.range(0, WriterScheduler.MAX_WRITERS).mapToObj(i -> "t" + i).toList();
         List<SqlProjection> blocked = names.stream().map(this::tenant).toList();
         blocked.forEach(BlockedTenantsIT::awaitInStep);
 
@@ -105,7 +105,7 @@ class BlockedTenantsIT {
                 .map(name -> "ledger_" + name + ".ledger_grants_given")
                 .toList())) {
             makeBlock();
-            until(() -> blockedSessions() == WriterTurns.PLACES);
+            until(() -> blockedSessions() == WriterScheduler.MAX_WRITERS);
 
             SqlProjection neighbour = tenant("neighbour");
             awaitInStep(neighbour);
@@ -114,7 +114,7 @@ class BlockedTenantsIT {
 
             until(() -> blocked.stream()
                     .anyMatch(tenant -> tenant.lag().problem().orElse("").contains("look for a lock")));
-            until(() -> blockedSessions() < WriterTurns.PLACES); // a writer that has made way leaves no session behind
+            until(() -> blockedSessions() < WriterScheduler.MAX_WRITERS); // a writer that has made way leaves no session behind
             locks.rollback();
         }
 

@@ -3,7 +3,7 @@ package org.tallystick.projection;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
-import static org.tallystick.projection.ProjectionContract.PATIENCE;
+import static org.tallystick.projection.ProjectionContract.TIMEOUT;
 import static org.tallystick.projection.ProjectionContract.awaitHealth;
 import static org.tallystick.projection.ProjectionContract.deposit;
 import static org.tallystick.projection.ProjectionContract.inStep;
@@ -61,7 +61,7 @@ interface DerivedRowsContract {
             awaitHealth(ledger, "is still open");
             assertThat(isConfirmed(ledger)).isFalse();
             early.commit();
-            await().atMost(PATIENCE).until(() -> isConfirmed(ledger));
+            await().atMost(TIMEOUT).until(() -> isConfirmed(ledger));
             assertThatThrownBy(() -> run(stale, insert)).hasMessageContaining("has been erased");
             stale.rollback();
             String upper = bill.toHex().toUpperCase(Locale.ROOT);

@@ -75,12 +75,12 @@ class EmbeddedDatabaseTest {
         crashDuring(
                 "update notes set note = 'torn'; insert into notes values (2, 'torn')", "undoLog", Integer.MAX_VALUE);
 
-        DataSource mended = source();
-        try (Connection first = mended.getConnection();
+        DataSource repaired = source();
+        try (Connection first = repaired.getConnection();
                 Statement statement = first.createStatement()) {
             first.setAutoCommit(false);
             statement.execute("insert into notes values (3, 'open')"); // its transaction has the number of the torn one
-            Town.sql(mended, "merge into notes key (id) values (1, 'new'), (2, 'new')");
+            Town.sql(repaired, "merge into notes key (id) values (1, 'new'), (2, 'new')");
         }
 
         assertThat(sql("select id from notes where note = 'new'")).containsExactlyInAnyOrder("1", "2");
@@ -207,7 +207,7 @@ class EmbeddedDatabaseTest {
     }
 
     @Test
-    void aDatabaseThatHasClosedItselfIsMendedBeforeItIsOpenedAgain() throws SQLException {
+    void aDatabaseThatHasClosedItselfIsRepairedBeforeItIsOpenedAgain() throws SQLException {
         SqlProjection running = SqlProjection.embedded(directory);
         Town.sql(running.dataSource(), CREATE_NOTES);
         crashDuring("insert into notes values (2, 'later'); commit", "index.", 1);
@@ -218,7 +218,7 @@ class EmbeddedDatabaseTest {
     }
 
     @Test
-    void aFileWhoseCopyingHasFailedIsNotUsedUntilItIsMended() throws SQLException, IOException {
+    void aFileWhoseCopyingHasFailedIsNotUsedUntilItIsRepaired() throws SQLException, IOException {
         sql(CREATE_NOTES);
         crashDuring("insert into notes values (2, 'later'); commit", "index.", 1);
         Path obstacle = Files.createDirectories(directory.resolve("lists/copy.sql/obstacle"));

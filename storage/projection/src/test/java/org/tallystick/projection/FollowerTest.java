@@ -20,14 +20,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.api.Ledger;
 import org.tallystick.testkit.store.InMemoryStorage;
 
-/** Its turns and its failures. {@link ProjectionContract} has what it writes. */
+/** Tests scheduling and failures. {@link ProjectionContract} covers the written data. */
 @Timeout(240)
-class FollowerTest {
+class ProjectionWorkerTest {
     private static Ledger ledger;
 
-    private final WriterTurns turns = new WriterTurns();
+    private final WriterScheduler scheduler = new WriterScheduler();
     private final AtomicInteger creations = new AtomicInteger();
-    private Follower follower;
+    private ProjectionWorker follower;
 
     @BeforeAll
     static void openLedger(@TempDir Path directory) {
@@ -50,22 +50,22 @@ class FollowerTest {
             creations.incrementAndGet();
             throw new SQLException("refused", "08001");
         };
-        follower = new Follower(
+        follower = new ProjectionWorker(
                 ledger,
-                new Follower.Target(InMemoryH2.of(test), Crashes.NONE, "ledger_", List.of(), List.of(creation), turns));
+                new ProjectionWorker.Target(InMemoryH2.of(test), CrashTracker.NONE, "ledger_", List.of(), List.of(creation), scheduler));
         follower.wake();
     }
 
-    private List<Runnable> takePlaces(int count, AtomicInteger begun) {
+    private List<Runnable> takeSlots(int count, AtomicInteger begun) {
         List<Runnable> others = Stream.<Runnable>generate(() -> begun::incrementAndGet)
                 .limit(count)
                 .toList();
-        others.forEach(other -> turns.request(other, /* hasFailed= */ false));
+        others.forEach(other -> scheduler.request(other, /* hasFailed= */ false));
         return others;
     }
 
     private static void until(Callable<Boolean> condition) {
-        await().atMost(ProjectionContract.PATIENCE)
+        await().atMost(ProjectionContract.TIMEOUT)
                 .pollInterval(Duration.ofMillis(10))
                 .until(condition);
     }
@@ -79,25 +79,25 @@ class FollowerTest {
 
     @Test
     void itTouchesNoDatabaseBeforeItsTurn(TestInfo test) {
-        List<Runnable> others = takePlaces(WriterTurns.PLACES, new AtomicInteger());
+        List<Runnable> others = takeSlots(WriterScheduler.MAX_WRITERS, new AtomicInteger());
         follow(test);
-        assertThat(turns.isWanted(others.get(0))).isTrue();
+        assertThat(scheduler.isContended(others.get(0))).isTrue();
         assertThat(creations).hasValue(0);
 
-        turns.leave(others.get(0));
+        scheduler.release(others.get(0));
         until(() -> creations.get() > 0);
     }
 
     @Test
     void closingWithdrawsItsRequestForGood(TestInfo test) {
         AtomicInteger begun = new AtomicInteger();
-        List<Runnable> others = takePlaces(WriterTurns.PLACES, begun);
+        List<Runnable> others = takeSlots(WriterScheduler.MAX_WRITERS, begun);
         follow(test);
         follower.close();
         follower.checkTables();
 
-        turns.leave(others.get(0));
-        takePlaces(1, begun);
-        assertThat(begun).hasValue(WriterTurns.PLACES + 1);
+        scheduler.release(others.get(0));
+        takeSlots(1, begun);
+        assertThat(begun).hasValue(WriterScheduler.MAX_WRITERS + 1);
     }
 }

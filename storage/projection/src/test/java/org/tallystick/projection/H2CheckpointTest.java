@@ -67,7 +67,7 @@ class H2CheckpointTest {
         checkpoint.take();
         assertThat(note).doesNotExist();
 
-        checkpoint.forget();
+        checkpoint.clear();
         checkpoint.take();
         assertThat(note).exists();
     }

@@ -47,7 +47,7 @@ class H2ProjectionTest extends ProjectionContract {
         try (Ledger ledger =
                 Town.node(directory).retention(Retention.ofBlocks(256)).open()) {
             genesis = ledger.genesis();
-            while (ledger.chain().firstKept() < 4 && calls < 2_000) {
+            while (ledger.chain().firstRetained() < 4 && calls < 2_000) {
                 Town.call(ledger, Town.grant(calls++, 1, ""));
                 if (calls == 10) {
                     ledger.operations().backup(backup).join();
@@ -56,7 +56,7 @@ class H2ProjectionTest extends ProjectionContract {
         }
         try (Ledger ledger = open()) {
             long skipped = inStep(ledger).lag().skippedBlocks();
-            assertThat(skipped).isPositive().isEqualTo(ledger.chain().firstKept() - 1);
+            assertThat(skipped).isPositive().isEqualTo(ledger.chain().firstRetained() - 1);
             assertThat(sql("select 1 from ledger_grants_given")).hasSize((int) calls);
             assertThat(sql("select min(block_height) from ledger_grants_given_events"))
                     .containsExactly("" + (skipped + 1));
@@ -64,7 +64,7 @@ class H2ProjectionTest extends ProjectionContract {
         SqlProjection lists = SqlProjection.into(source());
         try (Ledger ledger = Town.node(restore(backup, genesis)).service(lists).open()) {
             inStep(ledger);
-            await().atMost(PATIENCE).until(() -> lists.lag().skippedBlocks() == 0);
+            await().atMost(TIMEOUT).until(() -> lists.lag().skippedBlocks() == 0);
             assertThat(sql("select 1 from ledger_grants_given_events")).hasSize(10);
         }
     }
@@ -150,57 +150,57 @@ class H2ProjectionTest extends ProjectionContract {
             IntStream.range(0, 6).forEach(order -> Town.call(present, Town.grant(order, 1, "present")));
             AtomicReference<Ledger> history = new AtomicReference<>(lost);
             lists.start(following(history));
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .until(() -> lists.erased().height() == lost.head().height());
 
             sql("alter table children rename to hidden");
             history.set(present);
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .until(() -> sql("select 1 from ledger_grants_given").size() == 6);
             assertThat(lists.erased().height()).isEqualTo(-1);
 
             sql("alter table hidden rename to children");
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .until(() -> lists.erased().height() == present.head().height());
         }
     }
 
     @Test
-    void aHolderThatLacksAnEarlierPlaceOfDerivedDataSignsOnlyAfterItsOperatorsWord() throws Exception {
+    void aCustodianThatLacksAnEarlierPlaceOfDerivedDataSignsOnlyAfterItsOperatorsWord() throws Exception {
         InMemoryAttachments files = new InMemoryAttachments();
-        Supplier<LedgerBuilder> holder = () -> Town.node(directory).attachments(files, files);
+        Supplier<LedgerBuilder> custodian = () -> Town.node(directory).attachments(files, files);
         SqlProjection other = SqlProjection.embedded(directory.resolve("other")).erasing("children", "bill");
         sql("create table children (bill varchar)");
         Town.sql(other.dataSource(), "create table children (bill varchar)");
         Hash bill;
-        try (Ledger ledger = holder.get()
+        try (Ledger ledger = custodian.get()
                 .onErased(order -> {})
                 .service(SqlProjection.into(source()).erasing("children", "bill"))
                 .open()) {
             bill = deposit(ledger);
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .until(() -> new String(files.files.get("derived"), UTF_8).contains("in the database"));
         }
-        try (Ledger ledger = holder.get().open()) {
+        try (Ledger ledger = custodian.get().open()) {
             Town.decide(ledger, new Erase(List.of(bill)));
             awaitHealth(ledger, "through listener 1 of onErased and the table children (column bill) and");
             assertThat(isConfirmed(ledger)).isFalse();
         }
         String code;
-        try (Ledger ledger = holder.get().onErased(order -> {}).service(other).open()) {
+        try (Ledger ledger = custodian.get().onErased(order -> {}).service(other).open()) {
             awaitHealth(ledger, "through the table children (column bill) in the database");
             assertThat(isConfirmed(ledger)).isFalse();
             code = ledger.health().describe().replaceAll("(?s).*declare-loss=(\\S+).*", "$1");
         }
-        try (Ledger ledger = holder.get()
+        try (Ledger ledger = custodian.get()
                 .onErased(order -> {})
                 .service(other.dataSource(other.dataSource()))
                 .declareLoss(code)
                 .open()) {
-            await().atMost(PATIENCE).until(() -> isConfirmed(ledger));
+            await().atMost(TIMEOUT).until(() -> isConfirmed(ledger));
         }
         files.files.remove("derived");
-        assertThatThrownBy(() -> holder.get().open()).hasMessageContaining("the file derived is missing");
+        assertThatThrownBy(() -> custodian.get().open()).hasMessageContaining("the file derived is missing");
     }
 
     @Test
@@ -251,7 +251,7 @@ class H2ProjectionTest extends ProjectionContract {
 
             Town.decide(ledger, new Erase(List.of(bill)));
 
-            await().atMost(PATIENCE).until(() -> isConfirmed(ledger));
+            await().atMost(TIMEOUT).until(() -> isConfirmed(ledger));
             assertThatThrownBy(() -> Town.sql(exact, "insert into Children values ('" + bill + "')"))
                     .hasMessageContaining("has been erased");
         }
@@ -305,7 +305,7 @@ class H2ProjectionTest extends ProjectionContract {
             Town.sql(lazy, "insert into children (bill) values ('" + bill + "'); checkpoint");
 
             Town.decide(ledger, new Erase(List.of(bill)));
-            await().atMost(PATIENCE).until(() -> isConfirmed(ledger));
+            await().atMost(TIMEOUT).until(() -> isConfirmed(ledger));
             Files.copy(directory.resolve("lazy.mv.db"), directory.resolve("crashed.mv.db"));
         }
 

@@ -226,7 +226,7 @@ class PostgresProjectionIT extends ProjectionContract {
             awaitHealth(ledger, "stay in children");
             assertThat(isConfirmed(ledger)).isFalse();
             sql("drop trigger keep on children");
-            await().atMost(PATIENCE).until(() -> isConfirmed(ledger));
+            await().atMost(TIMEOUT).until(() -> isConfirmed(ledger));
             assertThat(sql("select 1 from children")).isEmpty();
         }
     }
@@ -248,7 +248,7 @@ class PostgresProjectionIT extends ProjectionContract {
             sql("insert into children (bill) values ('" + bill + "')");
 
             Town.decide(ledger, new Erase(List.of(bill)));
-            await().atMost(PATIENCE).until(() -> isConfirmed(ledger));
+            await().atMost(TIMEOUT).until(() -> isConfirmed(ledger));
             postgres.kill();
         } finally {
             postgres.start();
@@ -306,7 +306,7 @@ class PostgresProjectionIT extends ProjectionContract {
             statement.execute("select * from ledger_pets_all");
             CompletableFuture<Void> release = CompletableFuture.runAsync(
                     () -> lists.createTables(List.of(new MorePets())), task -> new Thread(task).start());
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .until(() ->
                             !sql("select 1 from pg_locks where not granted").isEmpty());
 
@@ -347,7 +347,7 @@ class PostgresProjectionIT extends ProjectionContract {
             }
 
             inStep(ledger);
-            await().atMost(PATIENCE).until(() -> second.lag().blocks() == 0);
+            await().atMost(TIMEOUT).until(() -> second.lag().blocks() == 0);
             assertThat(sql("select 1 from ledger_grants_given_events")).hasSize(20);
             assertThat(sql("select sql_name from ledger_names where table_name = ''"))
                     .noneMatch(table -> table.endsWith("_2"));
@@ -369,7 +369,7 @@ class PostgresProjectionIT extends ProjectionContract {
             inStep(ledger);
             assertThat(sql("select 1 from ledger_grants_given_events")).hasSize(2);
             empty();
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .ignoreExceptions()
                     .until(() -> sql("select 1 from ledger_grants_given_events").size() == 2);
             assertThat(sql("select indexdef from pg_indexes where tablename = 'ledger_grants_given'")

@@ -50,7 +50,7 @@ import org.tallystick.testkit.store.InMemoryAttachments;
 /** What holds in every database. */
 @Timeout(240)
 abstract class ProjectionContract implements DerivedRowsContract, TenantsContract {
-    static final Duration PATIENCE = Duration.ofSeconds(60);
+    static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @TempDir
     Path directory;
@@ -70,14 +70,14 @@ abstract class ProjectionContract implements DerivedRowsContract, TenantsContrac
 
     static Projection inStep(Ledger ledger) {
         Projection projection = ledger.service(Projection.class).orElseThrow();
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(projection.lag())
                         .matches(lag -> lag.blocks() == 0 && lag.problem().isEmpty()));
         return projection;
     }
 
     static void awaitHealth(Ledger ledger, String text) {
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(ledger.health().describe()).contains(text));
     }
 
@@ -187,7 +187,7 @@ abstract class ProjectionContract implements DerivedRowsContract, TenantsContrac
 
         try (Ledger ledger = open()) {
             Projection lists = inStep(ledger);
-            await().atMost(PATIENCE).until(() -> lists.lag().skippedBlocks() == 0);
+            await().atMost(TIMEOUT).until(() -> lists.lag().skippedBlocks() == 0);
         }
 
         assertThat(sql("select block_height from ledger_grants_given_events order by row_key"))
@@ -196,7 +196,7 @@ abstract class ProjectionContract implements DerivedRowsContract, TenantsContrac
         sql("update ledger_position set skipped_blocks = 1"); // a count without a gap among the hashes
         try (Ledger ledger = open()) {
             Projection lists = inStep(ledger);
-            await().atMost(PATIENCE).until(() -> lists.lag().skippedBlocks() == 0);
+            await().atMost(TIMEOUT).until(() -> lists.lag().skippedBlocks() == 0);
         }
         assertThat(sql("select 1 from ledger_grants_given_events")).hasSize(6);
     }
@@ -245,7 +245,7 @@ abstract class ProjectionContract implements DerivedRowsContract, TenantsContrac
             sql("alter table ledger_grants_given drop constraint small");
             sql("alter table ledger_grants_given_events drop constraint tiny");
             sql("drop table remarks");
-            await().atMost(PATIENCE).until(() -> !ledger.health().describe().contains("rejects"));
+            await().atMost(TIMEOUT).until(() -> !ledger.health().describe().contains("rejects"));
             assertThat(sql("select id, amount from ledger_grants_given order by id"))
                     .containsExactly("2 9", "3 1", "4 2");
             assertThat(sql("select amount from ledger_grants_given_events order by row_key"))
@@ -263,7 +263,7 @@ abstract class ProjectionContract implements DerivedRowsContract, TenantsContrac
             sql("drop table ledger_grants_given");
             sql("alter table ledger_grants_given_events drop column amount");
 
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .ignoreExceptionsInstanceOf(LedgerBusyException.class)
                     .until(() -> lists.list(given(null, false, Optional.empty()))
                                     .rows()
@@ -346,7 +346,7 @@ abstract class ProjectionContract implements DerivedRowsContract, TenantsContrac
             sql("alter table children rename to hidden");
             Town.decide(ledger, new Erase(List.of(bill)), grant(1, 1, "new"));
             awaitHealth(ledger, "confirms no erasure");
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .until(() -> second.list(given(null, false, Optional.empty()))
                                     .rows()
                                     .size()
@@ -355,7 +355,7 @@ abstract class ProjectionContract implements DerivedRowsContract, TenantsContrac
             assertThat(isConfirmed(ledger)).isFalse();
 
             sql("alter table hidden rename to children");
-            await().atMost(PATIENCE).until(() -> isConfirmed(ledger));
+            await().atMost(TIMEOUT).until(() -> isConfirmed(ledger));
             assertThat(sql("select bill from children")).containsExactly("other");
         }
     }

@@ -72,7 +72,7 @@ class ProjectionTrackerTest {
     void connect(TestInfo test) throws SQLException {
         sql = new SqlSession(InMemoryH2.of(test).getConnection(), "ledger_", InMemoryH2.TIMEOUT_MS);
         headOfSlowNode = nextBlock();
-        healthOfSlowNode = await().atMost(ProjectionContract.PATIENCE)
+        healthOfSlowNode = await().atMost(ProjectionContract.TIMEOUT)
                 .pollDelay(Duration.ZERO)
                 .until(ledger::health, Health::isRunning);
     }
@@ -109,7 +109,7 @@ class ProjectionTrackerTest {
             return method.invoke(ledger.state(), arguments);
         });
         LedgerChain chain = proxy(LedgerChain.class, (proxy, method, arguments) -> {
-            if (hasPruned.get() && method.getName().equals("firstKept")) {
+            if (hasPruned.get() && method.getName().equals("firstRetained")) {
                 return height + 1;
             } else if (hasPruned.get() && method.getName().equals("block") && (long) arguments[0] <= height) {
                 return CompletableFuture.completedFuture(Optional.empty());
@@ -291,12 +291,12 @@ class ProjectionTrackerTest {
         Status missing = tracker.step();
         assertThat(missing.verified()).isEqualTo(Mark.NONE);
         assertThat(missing.problem().orElseThrow()).contains("confirms no erasure");
-        assertThat(missing.places()).isEmpty();
+        assertThat(missing.locations()).isEmpty();
 
         commit("create table children (bill varchar)");
         Status found = tracker.step();
         assertVerified(found, ledger.head());
-        assertThat(found.places()).singleElement().asString().startsWith(CHILDREN.describe());
+        assertThat(found.locations()).singleElement().asString().startsWith(CHILDREN.describe());
     }
 
     @Test

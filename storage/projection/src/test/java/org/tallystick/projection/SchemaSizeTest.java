@@ -11,27 +11,27 @@ class SchemaSizeTest {
 
     @Test
     void itIsMeasuredOnlyWhenAskedAndNotTooOften() {
-        size.renewIfWanted(() -> 1);
+        size.refreshIfRequested(() -> 1);
         assertThat(size.bytes()).isZero();
 
         assertThat(size.requestIfOld()).isTrue();
-        size.renewIfWanted(() -> 2);
+        size.refreshIfRequested(() -> 2);
         assertThat(size.requestIfOld()).isFalse();
-        size.renewIfWanted(() -> 3);
+        size.refreshIfRequested(() -> 3);
         assertThat(size.bytes()).isEqualTo(2);
 
-        now += SchemaSize.VALIDITY.toNanos();
+        now += SchemaSize.CACHE_TTL.toNanos();
         assertThat(size.requestIfOld()).isTrue();
     }
 
     @Test
     void aFailureLeavesTheLastMeasurement() {
         size.requestIfOld();
-        size.renewIfWanted(() -> 2);
-        now += SchemaSize.VALIDITY.toNanos();
+        size.refreshIfRequested(() -> 2);
+        now += SchemaSize.CACHE_TTL.toNanos();
         size.requestIfOld();
 
-        size.renewIfWanted(() -> {
+        size.refreshIfRequested(() -> {
             throw new SQLException("a table is locked", "55P03");
         });
 

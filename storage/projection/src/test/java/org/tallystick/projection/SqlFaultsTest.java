@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class SqlFaultsTest {
+class SqlErrorsTest {
     private static SQLException fault(String state) {
         return new SQLException("a driver's text that quotes a secret", state);
     }
@@ -26,7 +26,7 @@ class SqlFaultsTest {
         "23505, a statement failed"
     })
     void healthGetsTheMeaningAndTheStateButNotTheDriversText(String state, String meaning) {
-        assertThat(SqlFaults.describe(fault(state)))
+        assertThat(SqlErrors.describe(fault(state)))
                 .startsWith(meaning)
                 .contains(state)
                 .doesNotContain("secret");
@@ -34,32 +34,32 @@ class SqlFaultsTest {
 
     @Test
     void onlyTheProjectionsOwnMessagesAreShown() {
-        assertThat(SqlFaults.describe(new SQLException("use another prefix", SqlSession.MISMATCH)))
+        assertThat(SqlErrors.describe(new SQLException("use another prefix", SqlSession.MISMATCH)))
                 .isEqualTo("use another prefix");
-        assertThat(SqlFaults.describe(new IllegalStateException("secret")))
+        assertThat(SqlErrors.describe(new IllegalStateException("secret")))
                 .isEqualTo("IllegalStateException; see the log");
-        assertThat(SqlFaults.describe(new IllegalStateException("secret", fault("08006"))))
+        assertThat(SqlErrors.describe(new IllegalStateException("secret", fault("08006"))))
                 .startsWith("no connection");
     }
 
     @ParameterizedTest
     @CsvSource({"23514, true", "22003, true", "P0001, true", "90044, true", "08006, false", "90098, false", ", false"})
     void constraintsValuesAndTriggersConcernOneRowAndAFaultWithoutAStateDoesNot(String state, boolean ofOneRow) {
-        assertThat(SqlFaults.canBeOfOneRow(fault(state))).isEqualTo(ofOneRow);
+        assertThat(SqlErrors.mayBeRowError(fault(state))).isEqualTo(ofOneRow);
     }
 
     @ParameterizedTest
     @CsvSource({"42P01, true", "42703, true", "42S02, true", "42501, false", ", false"})
     void aMissingTableOrColumnIsRecognisedInBothDatabases(String state, boolean missing) {
-        assertThat(SqlFaults.isMissingObject(fault(state))).isEqualTo(missing);
+        assertThat(SqlErrors.isMissingObject(fault(state))).isEqualTo(missing);
     }
 
     @Test
     void aFailureOfTheFilesOfH2PointsToTheDisk() {
         Throwable cause = new IllegalStateException(new IOException("No space left on device"));
 
-        assertThat(SqlFaults.describe(new SQLException("general", "HY000", cause)))
+        assertThat(SqlErrors.describe(new SQLException("general", "HY000", cause)))
                 .contains("full disk");
-        assertThat(SqlFaults.describe(new SQLException("general", "HY000"))).doesNotContain("disk");
+        assertThat(SqlErrors.describe(new SQLException("general", "HY000"))).doesNotContain("disk");
     }
 }

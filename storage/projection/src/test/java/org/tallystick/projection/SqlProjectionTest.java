@@ -56,7 +56,7 @@ class SqlProjectionTest {
 
     /** The attachments start after the projection, and so after every service. */
     @Test
-    void aHolderIsNotRunningWhileItsServicesLackTheAttachments() {
+    void aCustodianIsNotRunningWhileItsServicesLackTheAttachments() {
         AtomicReference<Health> whileStarting = new AtomicReference<>();
         LedgerService early = new LedgerService() {
             @Override

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.awaitility.Awaitility.await;
-import static org.tallystick.projection.ProjectionContract.PATIENCE;
+import static org.tallystick.projection.ProjectionContract.TIMEOUT;
 import static org.tallystick.projection.ProjectionContract.inStep;
 import static org.tallystick.projection.Town.call;
 import static org.tallystick.projection.Town.grant;
@@ -53,12 +53,12 @@ interface TenantsContract {
             call(denHaag, grant(1, 100, "of Den Haag"));
             inStep(denHaag);
             inStep(delft);
-            await().atMost(PATIENCE).until(() -> areClosed(connections));
+            await().atMost(TIMEOUT).until(() -> areClosed(connections));
 
             call(delft, grant(1, 100, "of Delft"));
 
             // The database is asked directly, since asking the projection would wake it too.
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .untilAsserted(
                             () -> assertThat(Town.sql(database, "select note from ledger_delft.ledger_grants_given"))
                                     .containsExactly("of Delft"));
@@ -102,7 +102,7 @@ interface TenantsContract {
             chain = ledger.chainId();
             call(ledger, grant(1, 100, "a grant"));
             tenants.forEach(tenant -> tenant.start(ledger));
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .until(() -> assen.lag().blocks() == 0 && breda.lag().blocks() == 0);
             for (int i = 0; i < 50; i++) {
                 SqlProjection tenant = tenants.get(i % 2);
@@ -110,7 +110,7 @@ interface TenantsContract {
             }
             readers.forEach(Thread::start);
 
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .until(() -> connecting.get() >= 32
                             && readers.stream().noneMatch(reader -> reader.getState() == Thread.State.RUNNABLE));
             assertThat(connecting).hasValue(32);

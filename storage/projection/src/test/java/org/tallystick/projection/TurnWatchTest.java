@@ -10,13 +10,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.tallystick.spi.runtime.NodeRuntime;
 
-class TurnWatchTest {
-    private final List<String> braked = new ArrayList<>();
+class WriterWatchdogTest {
+    private final List<String> preemptions = new ArrayList<>();
     private long now;
     private long dueAt;
     private Runnable due = () -> {};
     private boolean othersWait = true;
-    private TurnWatch watch;
+    private WriterWatchdog watch;
 
     @BeforeEach
     void start() {
@@ -26,8 +26,8 @@ class TurnWatchTest {
                 (self, method, arguments) -> method.getName().equals("nanoTime")
                         ? (Object) now
                         : schedule((Duration) arguments[0], (Runnable) arguments[1]));
-        TurnWatch.Brakes brakes = new TurnWatch.Brakes(() -> braked.add("cancel"), () -> braked.add("abort"));
-        watch = new TurnWatch(runtime, Runnable::run, () -> othersWait, brakes);
+        WriterWatchdog.PreemptionActions actions = new WriterWatchdog.PreemptionActions(() -> preemptions.add("cancel"), () -> preemptions.add("abort"));
+        watch = new WriterWatchdog(runtime, Runnable::run, () -> othersWait, actions);
         watch.start();
     }
 
@@ -50,35 +50,35 @@ class TurnWatchTest {
     @Test
     void aLongTurnOfShortStepsIsLeftAlone() {
         for (int step = 0; step < 10; step++) {
-            passSeconds(TurnWatch.PATIENCE.toSeconds() - 1);
+            passSeconds(WriterWatchdog.STEP_TIMEOUT.toSeconds() - 1);
             watch.beginStep();
         }
 
-        assertThat(watch.isBrokenOff()).isFalse();
-        assertThat(braked).isEmpty();
+        assertThat(watch.isPreempted()).isFalse();
+        assertThat(preemptions).isEmpty();
     }
 
     @Test
     void anOverdueStepGoesOnUntilItMustMakeWayAndIsAbortedIfCancellingFails() {
         othersWait = false;
         passSeconds(60);
-        assertThat(braked).isEmpty();
+        assertThat(preemptions).isEmpty();
 
         othersWait = true;
         passSeconds(1);
         othersWait = false;
         passSeconds(3);
 
-        assertThat(watch.isBrokenOff()).isTrue();
-        assertThat(braked).containsExactly("cancel", "cancel", "cancel", "abort");
+        assertThat(watch.isPreempted()).isTrue();
+        assertThat(preemptions).containsExactly("cancel", "cancel", "cancel", "abort");
     }
 
     @Test
     void aTurnThatHasEndedIsNotBrokenOff() {
-        passSeconds(TurnWatch.PATIENCE.toSeconds());
+        passSeconds(WriterWatchdog.STEP_TIMEOUT.toSeconds());
         watch.close();
         passSeconds(60);
 
-        assertThat(braked).containsExactly("cancel");
+        assertThat(preemptions).containsExactly("cancel");
     }
 }

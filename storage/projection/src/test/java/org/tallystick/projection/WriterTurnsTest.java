@@ -7,73 +7,73 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-class WriterTurnsTest {
-    private final WriterTurns turns = new WriterTurns();
+class WriterSchedulerTest {
+    private final WriterScheduler scheduler = new WriterScheduler();
     private final List<Integer> started = new ArrayList<>();
-    private final List<Runnable> writers = IntStream.range(0, WriterTurns.PLACES + 3)
+    private final List<Runnable> writers = IntStream.range(0, WriterScheduler.MAX_WRITERS + 3)
             .<Runnable>mapToObj(number -> () -> started.add(number))
             .toList();
 
     @Test
-    void writersBeyondThePlacesWaitInTheirOrder() {
-        writers.forEach(writer -> turns.request(writer, false));
-        assertThat(started).hasSize(WriterTurns.PLACES);
-        assertThat(turns.isWanted(writers.get(0))).isTrue();
+    void writersBeyondTheSlotsWaitInTheirOrder() {
+        writers.forEach(writer -> scheduler.request(writer, false));
+        assertThat(started).hasSize(WriterScheduler.MAX_WRITERS);
+        assertThat(scheduler.isContended(writers.get(0))).isTrue();
 
-        turns.leave(writers.get(0));
-        turns.request(writers.get(0), false);
-        turns.leave(writers.get(1));
+        scheduler.release(writers.get(0));
+        scheduler.request(writers.get(0), false);
+        scheduler.release(writers.get(1));
 
-        assertThat(started).endsWith(WriterTurns.PLACES, WriterTurns.PLACES + 1);
+        assertThat(started).endsWith(WriterScheduler.MAX_WRITERS, WriterScheduler.MAX_WRITERS + 1);
     }
 
     @Test
     void aWriterThatLeavesTwiceOrWithoutATurnFreesNoOtherPlace() {
-        writers.forEach(writer -> turns.request(writer, false));
+        writers.forEach(writer -> scheduler.request(writer, false));
 
-        turns.leave(writers.get(WriterTurns.PLACES));
-        turns.leave(writers.get(0));
-        turns.leave(writers.get(0));
+        scheduler.release(writers.get(WriterScheduler.MAX_WRITERS));
+        scheduler.release(writers.get(0));
+        scheduler.release(writers.get(0));
 
-        assertThat(started).hasSize(WriterTurns.PLACES + 1).endsWith(WriterTurns.PLACES + 1);
+        assertThat(started).hasSize(WriterScheduler.MAX_WRITERS + 1).endsWith(WriterScheduler.MAX_WRITERS + 1);
     }
 
     @Test
     void overdueWritersMakeWayOnlyWhileAnotherWaitsAndTwoMayGoOn() {
-        List<Runnable> blocked = writers.subList(0, WriterTurns.PLACES);
-        blocked.forEach(writer -> turns.request(writer, false));
-        assertThat(blocked).noneMatch(turns::mustMakeWay);
+        List<Runnable> blocked = writers.subList(0, WriterScheduler.MAX_WRITERS);
+        blocked.forEach(writer -> scheduler.request(writer, false));
+        assertThat(blocked).noneMatch(scheduler::mustYield);
 
-        turns.request(writers.get(WriterTurns.PLACES), false);
+        scheduler.request(writers.get(WriterScheduler.MAX_WRITERS), false);
 
-        assertThat(blocked.stream().filter(writer -> !turns.mustMakeWay(writer)))
-                .containsExactlyElementsOf(blocked.subList(0, WriterTurns.LONG_TURNS));
+        assertThat(blocked.stream().filter(writer -> !scheduler.mustYield(writer)))
+                .containsExactlyElementsOf(blocked.subList(0, WriterScheduler.MAX_LONG_RUNNING));
     }
 
     @Test
     void aLongTurnPassesOnWhenItEndsAndNeverToAWriterWithoutAPlace() {
-        writers.forEach(writer -> turns.request(writer, false));
-        writers.subList(0, WriterTurns.LONG_TURNS).forEach(turns::mustMakeWay);
+        writers.forEach(writer -> scheduler.request(writer, false));
+        writers.subList(0, WriterScheduler.MAX_LONG_RUNNING).forEach(scheduler::mustYield);
 
-        turns.leave(writers.get(0));
+        scheduler.release(writers.get(0));
 
-        assertThat(turns.mustMakeWay(writers.get(0))).isFalse();
-        assertThat(turns.mustMakeWay(writers.get(WriterTurns.LONG_TURNS))).isFalse();
-        assertThat(turns.mustMakeWay(writers.get(WriterTurns.LONG_TURNS + 1))).isTrue();
+        assertThat(scheduler.mustYield(writers.get(0))).isFalse();
+        assertThat(scheduler.mustYield(writers.get(WriterScheduler.MAX_LONG_RUNNING))).isFalse();
+        assertThat(scheduler.mustYield(writers.get(WriterScheduler.MAX_LONG_RUNNING + 1))).isTrue();
     }
 
     @Test
-    void writersThatHaveFailedLeaveHalfOfThePlacesAndTakeTurnsInTheRest() {
+    void writersThatHaveFailedLeaveHalfOfTheSlotsAndAlternateInTheRest() {
         int last = writers.size() - 1;
-        writers.subList(0, last).forEach(writer -> turns.request(writer, true));
-        assertThat(started).hasSize(WriterTurns.PLACES_AFTER_FAILURE);
+        writers.subList(0, last).forEach(writer -> scheduler.request(writer, true));
+        assertThat(started).hasSize(WriterScheduler.MAX_DEGRADED_WRITERS);
 
-        turns.request(writers.get(last), false);
+        scheduler.request(writers.get(last), false);
 
         assertThat(started).endsWith(last);
-        assertThat(turns.isWanted(writers.get(last))).isFalse();
-        assertThat(turns.isWanted(writers.get(0))).isTrue();
-        turns.leave(writers.get(0));
-        assertThat(started).endsWith(last, WriterTurns.PLACES_AFTER_FAILURE);
+        assertThat(scheduler.isContended(writers.get(last))).isFalse();
+        assertThat(scheduler.isContended(writers.get(0))).isTrue();
+        scheduler.release(writers.get(0));
+        assertThat(started).endsWith(last, WriterScheduler.MAX_DEGRADED_WRITERS);
     }
 }

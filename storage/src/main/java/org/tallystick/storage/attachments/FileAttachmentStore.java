@@ -22,22 +22,22 @@ import org.tallystick.internal.files.Interrupts;
 import org.tallystick.spi.storage.AttachmentStore;
 
 /**
- * Attachments as files in one directory. Leave it out of backups and snapshots. Safe for use by several threads.
+ * Stores attachments as files in one directory. Exclude it from backups and snapshots. Thread-safe.
  *
- * <p>The directory is made when it is first needed. If it disappears later, as when a volume is unmounted, calls fail:
- * a new, empty directory would let an erasure pass while the files still exist elsewhere.
+ * <p>The directory is created on first use. If it disappears later, as when a volume is unmounted, calls fail: a new, empty
+ * directory would let an erasure succeed while the files still exist elsewhere.
  */
 public final class FileAttachmentStore implements AttachmentStore {
-    /** Ends the name of a file that is still being written. No name of the node has a dot. */
+    /** The suffix of a file that is still being written. The node's file names contain no dot. */
     private static final String DRAFT_SUFFIX = ".draft";
 
-    /** Begins the names of the attachments' own bytes. Keys and logs have others, and may use the reserve. */
+    /** The prefix of attachment content files. Keys and logs have other prefixes, and may use the reserve. */
     private static final String DATA_PREFIX = "data-";
 
-    /** Begins the names of attachments that are being received. */
+    /** The prefix of attachments that are being received. */
     private static final String SPOOL_PREFIX = "spool-";
 
-    /** A file system gives room in whole blocks, commonly of this size. */
+    /** The typical file system allocation unit. */
     private static final long BLOCK_BYTES = 4 << 10;
 
     /** The part of the disk that stays free for the ledger's blocks, and for the files that an erasure rewrites. */
@@ -54,22 +54,22 @@ public final class FileAttachmentStore implements AttachmentStore {
         this.directory = directory.toAbsolutePath();
     }
 
-    /** A store in a directory of this node alone. Opening it closes the directory to other users of the machine. */
+    /** Creates a store in a directory dedicated to this node. Opening it restricts the directory to its owner. */
     public static FileAttachmentStore at(Path directory) {
         return at(directory, () -> Long.MAX_VALUE);
     }
 
     /**
-     * The same with a bound on {@link #sizeInBytes()}, beyond which further attachments are refused. Keys and logs are still written, so
-     * an erasure works there too.
+     * Creates a store that rejects further attachments once {@link #sizeInBytes()} reaches a limit. Keys and logs are still
+     * written, so erasure keeps working.
      *
-     * @param limit gives the bound in bytes, which may change. It is asked often and on any thread, so it should be quick
+     * @param limit supplies the limit in bytes, which may change. It is called often and from any thread, so it should be fast
      */
     public static FileAttachmentStore at(Path directory, LongSupplier limit) {
         return new FileAttachmentStore(directory, limit);
     }
 
-    /** The room that its files take, in whole blocks of 4 KiB; 0 until it is opened. Does not block. */
+    /** Returns the disk space that the files use, in 4 KiB blocks; 0 until opened. Does not block. */
     public long sizeInBytes() {
         return size.get();
     }
@@ -78,14 +78,14 @@ public final class FileAttachmentStore implements AttachmentStore {
         return (bytes + BLOCK_BYTES - 1) / BLOCK_BYTES * BLOCK_BYTES;
     }
 
-    /** The room that a file takes; 0 if it is missing. */
-    private static long roomOf(Path file) {
+    /** The disk space that a file uses; 0 if it is missing. */
+    private static long diskUsageOf(Path file) {
         return inBlocks(file.toFile().length());
     }
 
     private void requireWithinLimit(long further) throws IOException {
         if (size.get() + further > limit.getAsLong()) {
-            throw new IOException("the disk quota has no more room for attachments; erase some, or raise the quota");
+            throw new IOException("the disk quota has no space left for attachments; erase some, or raise the quota");
         }
     }
 
@@ -97,7 +97,7 @@ public final class FileAttachmentStore implements AttachmentStore {
         if (!hasExisted) {
             return sizes;
         }
-        // It may be a mount point with wide permissions, and the log of readings is not encrypted.
+        // It may be a mount point with wide permissions, and the access log is not encrypted.
         OwnerOnlyFile.restrict(directory);
         try (Stream<Path> files = Files.list(directory)) {
             for (Path file : files.toList()) {
@@ -125,7 +125,7 @@ public final class FileAttachmentStore implements AttachmentStore {
         CountedFile out = new CountedFile(draft);
         try {
             Path target = directory.resolve(writeDraft(out, content));
-            long replaced = roomOf(target);
+            long replaced = diskUsageOf(target);
             Files.move(draft, target, StandardCopyOption.ATOMIC_MOVE);
             size.addAndGet(-replaced);
         } catch (IOException | RuntimeException e) {
@@ -156,12 +156,12 @@ public final class FileAttachmentStore implements AttachmentStore {
         if (name.startsWith(SPOOL_PREFIX)) {
             requireWithinLimit(bytes.length);
         }
-        long before = roomOf(target);
+        long before = diskUsageOf(target);
         try (RandomAccessFile file = new RandomAccessFile(target.toFile(), "rwd")) { // "d": each write is durable
             file.seek(position);
             file.write(bytes);
         } finally {
-            size.addAndGet(roomOf(target) - before);
+            size.addAndGet(diskUsageOf(target) - before);
         }
         if (position == 0) { // the file may be new, and its name must be durable too
             sync(directory);
@@ -182,9 +182,9 @@ public final class FileAttachmentStore implements AttachmentStore {
     @Override
     public void delete(Collection<String> names) throws IOException {
         for (String name : names) {
-            long room = roomOf(directory.resolve(name));
+            long space = diskUsageOf(directory.resolve(name));
             if (Files.deleteIfExists(directory.resolve(name))) {
-                size.addAndGet(-room);
+                size.addAndGet(-space);
             }
         }
         if (!names.isEmpty()) {
@@ -192,7 +192,7 @@ public final class FileAttachmentStore implements AttachmentStore {
         }
     }
 
-    /** Makes the directory if it has never existed, and throws if it has disappeared. */
+    /** Creates the directory if it has never existed, and throws if it has disappeared. */
     private Path requireDirectory() throws IOException {
         if (!Files.isDirectory(directory)) {
             if (hasExisted) {

@@ -33,23 +33,24 @@ public final class FileKeyVault implements KeyVault {
 
     private final Path file;
     private final Derivation keys;
-    private AesGcm cipher; // null until it is known; kept, since deriving it is slow and the node asks each second
+    // null until derived; cached, since derivation is slow and the node reads the key every second
+    private AesGcm cipher;
 
     private FileKeyVault(Path file, Derivation keys) {
         this.file = file.toAbsolutePath();
         this.keys = keys;
     }
 
-    /** A vault in a file, which is made when the node becomes a holder. Copies the passphrase. */
+    /** Creates a vault in a file, which is written when the node becomes a custodian. Copies the passphrase. */
     public static FileKeyVault at(Path file, char[] passphrase) {
         return new FileKeyVault(file, new Derivation(passphrase, AesGcm.random(SALT_SIZE)));
     }
 
     /**
-     * Gives the vaults of many ledgers, by their files. Those that it makes share a salt, so the slow derivation from the passphrase
-     * is done once for all of them. Each has a root key of its own, and {@link #at} opens it too. Safe for use by several threads.
+     * Returns a factory for the vaults of many ledgers. New vaults share a salt, so the slow key derivation runs once for all
+     * of them. Each has its own root key, and {@link #at} can open it too. Thread-safe.
      *
-     * @param owner gives the salt; the same at each start, and no other organisation's, such as the node's id
+     * @param owner the source of the salt; stable across restarts and unique to the organisation, such as the node's id
      */
     public static Function<Path, KeyVault> sharing(char[] passphrase, Bytes owner) {
         Derivation keys =
@@ -62,11 +63,11 @@ public final class FileKeyVault implements KeyVault {
         if (Files.notExists(file)) { // a file that cannot be looked at is not absent
             return Optional.empty();
         }
-        byte[] content = Arrays.copyOf(Files.readAllBytes(file), FILE_SIZE); // a short file then fails as a damaged one
+        byte[] content = Arrays.copyOf(Files.readAllBytes(file), FILE_SIZE); // a truncated file then fails as corrupt
         AesGcm candidate = cipher == null ? keys.cipher(Arrays.copyOf(content, SALT_SIZE)) : cipher;
         byte[] root = candidate
                 .open(RECORD_NUMBER, Arrays.copyOfRange(content, SALT_SIZE, FILE_SIZE))
-                .orElseThrow(() -> new IOException("wrong passphrase for " + file + ", or it is damaged"));
+                .orElseThrow(() -> new IOException("wrong passphrase for " + file + ", or the file is corrupt"));
         cipher = candidate;
         return Optional.of(root);
     }

@@ -24,12 +24,12 @@ import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.spi.storage.StorageException;
 
 /**
- * Keeps a directory for one owner at a time, among all processes of a machine. Ends with the process that holds it.
+ * An exclusive inter-process lock on a directory, released when its process exits.
  *
- * <p>A file lock alone does not: POSIX drops it when any code of the process closes the file, even after only reading it.
- * So the owner also listens on a Unix domain socket in the directory, which answers exactly as long as the process lives.
- * The file lock decides between processes that start at the same time. Each owner creates a new socket file, so it also
- * shows whether the directory still belongs to this owner. Safe for use by several threads.
+ * <p>A file lock alone is not enough: POSIX drops it when any code in the process closes the file, even after only reading it.
+ * The owner therefore also listens on a Unix domain socket in the directory, which is reachable exactly as long as the process
+ * lives. The file lock arbitrates between processes that start simultaneously. Each owner creates a new socket file, which also
+ * shows whether it still owns the directory. Thread-safe.
  */
 public final class DirectoryLock implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DirectoryLock.class);
@@ -53,7 +53,7 @@ public final class DirectoryLock implements AutoCloseable {
     }
 
     /**
-     * Takes a directory that is there.
+     * Locks an existing directory.
      *
      * @throws StorageException of kind LOCKED when it has an owner, in this process or another
      */
@@ -71,13 +71,13 @@ public final class DirectoryLock implements AutoCloseable {
         }
     }
 
-    /** Takes a directory; the address leads to the file of the socket in it. */
+    /** Locks a directory; the address is a path to its socket file. */
     private static DirectoryLock acquire(Path directory, Path address) throws IOException {
         FileChannel file =
                 FileChannel.open(directory.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         try {
             OwnerOnlyFile.restrict(directory.resolve("lock")); // a user who can read it can lock it
-            if (!tryLock(file) || answers(address)) {
+            if (!tryLock(file) || isListening(address)) {
                 throw new StorageException(
                         StorageException.Kind.LOCKED,
                         directory + " is open in another store or another process: close that first");
@@ -98,8 +98,8 @@ public final class DirectoryLock implements AutoCloseable {
         }
     }
 
-    /** Whether a process listens. One that is stopped or has a full queue does too, so only a rejection says no. */
-    private static boolean answers(Path address) throws IOException {
+    /** Whether a process is listening. A stopped or overloaded one counts, so only a refused connection means no. */
+    private static boolean isListening(Path address) throws IOException {
         if (Files.notExists(address) || Files.isRegularFile(address)) {
             return false;
         }

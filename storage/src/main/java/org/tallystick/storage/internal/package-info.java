@@ -1,2 +1,2 @@
-/** What the storage shares with other modules of Tallystick. Nothing here is promised to stay. */
+/** Storage internals shared with other Tallystick modules. Not a stable API. */
 package org.tallystick.storage.internal;

@@ -22,8 +22,8 @@ import org.tallystick.spi.storage.ColumnFamily;
 import org.tallystick.spi.storage.StorageException;
 
 /**
- * An open RocksDB with a column family for each {@link ColumnFamily}, and everything native that belongs to it. Not guarded:
- * using it during or after {@link #close} would crash the process, which {@link RocksDbStore} prevents.
+ * An open RocksDB with a column family for each {@link ColumnFamily}, and its native resources. Not synchronized: use during or
+ * after {@link #close} would crash the process, which {@link RocksDbStore} prevents.
  */
 final class Database implements AutoCloseable {
     private static final String DEFAULT_COLUMN_FAMILY = "default";
@@ -47,15 +47,15 @@ final class Database implements AutoCloseable {
         this.cache = memory.acquire();
     }
 
-    /** Opens or makes the database and rejects one that is not what is expected. */
+    /** Opens or creates the database, and rejects one with an unexpected format. */
     static Database open(Path directory, RocksDbOptions options, RocksDbMemory memory, Format expected) {
         return open(directory, options, memory, database -> database.open(expected));
     }
 
     /** Opens a database read-only, with as little memory as possible. */
-    static Database openToRead(Path directory, RocksDbOptions options, Format expected) {
+    static Database openReadOnly(Path directory, RocksDbOptions options, Format expected) {
         RocksDbOptions small = new RocksDbOptions(options.writeBufferBytes(), MIN_CACHE, MIN_FILES, 1);
-        return open(directory, small, RocksDbMemory.ofOneStore(MIN_CACHE), database -> database.openToRead(expected));
+        return open(directory, small, RocksDbMemory.ofOneStore(MIN_CACHE), database -> database.openReadOnly(expected));
     }
 
     /** Opens a database. */
@@ -79,9 +79,9 @@ final class Database implements AutoCloseable {
         }
     }
 
-    private void openToRead(Format expected) throws RocksDBException {
+    private void openReadOnly(Format expected) throws RocksDBException {
         Map<String, ColumnFamilyHandle> found =
-                openExisting(new Tuning(options, cache, natives), RocksDB::openReadOnly);
+                openExisting(new RocksDbTuning(options, cache, natives), RocksDB::openReadOnly);
         byte[] record = rocks.get(found.get(DEFAULT_COLUMN_FAMILY), Format.key());
         if (record == null) {
             throw new StorageException(StorageException.Kind.CORRUPT, directory + " has lost its format record");
@@ -96,7 +96,7 @@ final class Database implements AutoCloseable {
     }
 
     private void open(Format expected) throws RocksDBException {
-        Tuning tuning = new Tuning(options, cache, natives);
+        RocksDbTuning tuning = new RocksDbTuning(options, cache, natives);
         Map<String, ColumnFamilyHandle> found = openExisting(tuning, RocksDB::open);
         ColumnFamilyHandle ours = found.get(DEFAULT_COLUMN_FAMILY);
         byte[] record = rocks.get(ours, Format.key());
@@ -119,8 +119,8 @@ final class Database implements AutoCloseable {
         }
     }
 
-    /** Takes our columns out of those that were found, and makes those that are missing. */
-    private void takeColumns(Map<String, ColumnFamilyHandle> found, Tuning tuning) throws RocksDBException {
+    /** Claims the known column families, and creates any that are missing. */
+    private void takeColumns(Map<String, ColumnFamilyHandle> found, RocksDbTuning tuning) throws RocksDBException {
         List<ColumnFamily> missing = new ArrayList<>();
         List<ColumnFamilyDescriptor> descriptors = new ArrayList<>();
         for (ColumnFamily column : ColumnFamily.values()) {
@@ -150,7 +150,7 @@ final class Database implements AutoCloseable {
     }
 
     /** Opens the database with just the column families that it has; a new one has the default one. */
-    private Map<String, ColumnFamilyHandle> openExisting(Tuning tuning, Opener opener) throws RocksDBException {
+    private Map<String, ColumnFamilyHandle> openExisting(RocksDbTuning tuning, Opener opener) throws RocksDBException {
         List<ColumnFamilyDescriptor> descriptors = new ArrayList<>();
         for (String name : columnFamilyNames()) {
             descriptors.add(new ColumnFamilyDescriptor(name.getBytes(UTF_8), optionsFor(name, tuning)));
@@ -180,7 +180,7 @@ final class Database implements AutoCloseable {
             if (!names.contains(DEFAULT_COLUMN_FAMILY)) {
                 throw new StorageException(
                         StorageException.Kind.CORRUPT,
-                        directory + " names a manifest in CURRENT that is missing or damaged");
+                        directory + " names a manifest in CURRENT that is missing or corrupt");
             }
         } else {
             names.add(DEFAULT_COLUMN_FAMILY);
@@ -188,7 +188,7 @@ final class Database implements AutoCloseable {
         return names;
     }
 
-    private static org.rocksdb.ColumnFamilyOptions optionsFor(String name, Tuning tuning) {
+    private static org.rocksdb.ColumnFamilyOptions optionsFor(String name, RocksDbTuning tuning) {
         for (ColumnFamily column : ColumnFamily.values()) {
             if (column.name().equals(name)) {
                 return tuning.column(column);
@@ -197,7 +197,7 @@ final class Database implements AutoCloseable {
         return tuning.plain();
     }
 
-    /** A database that was being made when the process died has no format record and nothing else. */
+    /** A database whose creation was interrupted has no format record and no data. */
     private void requireEmpty(Map<String, ColumnFamilyHandle> found) throws RocksDBException {
         for (Map.Entry<String, ColumnFamilyHandle> entry : found.entrySet()) {
             try (org.rocksdb.RocksIterator iterator = rocks.newIterator(entry.getValue())) {
@@ -213,7 +213,7 @@ final class Database implements AutoCloseable {
         }
     }
 
-    /** Whether it has no ledger: each has a record in META. Damage is left for its readers to find. */
+    /** Whether it holds no ledger, which always has a record in META. Corruption is left for readers to detect. */
     boolean isEmpty() {
         try (org.rocksdb.RocksIterator iterator = rocks.newIterator(column(ColumnFamily.META))) {
             iterator.seekToFirst();

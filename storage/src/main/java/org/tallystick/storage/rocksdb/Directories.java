@@ -19,19 +19,19 @@ import org.tallystick.spi.storage.StorageException;
 /** Operations on directories. */
 final class Directories {
     private static final boolean CAN_SYNC = File.separatorChar == '/';
-    /** With less, an operation that failed is taken to have failed for want of space. */
+    /** Below this much free space, a failure is attributed to a full disk. */
     private static final long MIN_FREE = 32L << 20;
 
     private Directories() {}
 
-    /** Makes a directory and those above it, so that they are there after a crash of the machine. */
-    static void makeDurably(Path directory) throws IOException {
+    /** Creates a directory and its parents durably. */
+    static void createDurably(Path directory) throws IOException {
         if (Files.isDirectory(directory)) {
             return;
         }
         Path parent = directory.getParent();
         if (parent != null) {
-            makeDurably(parent);
+            createDurably(parent);
         }
         Files.createDirectory(directory);
         if (parent != null) {
@@ -96,8 +96,8 @@ final class Directories {
     }
 
     /**
-     * Rejects a directory in which RocksDB would make a new database among files that it might take for its own. A
-     * database is there when {@code CURRENT} is; what the making of one leaves behind when it is cut short is harmless.
+     * Rejects a directory in which RocksDB would create a database among files that it might mistake for its own. A database
+     * exists if {@code CURRENT} does; leftovers of an interrupted creation are harmless.
      */
     static void requireDatabaseOrNothing(Path directory) throws IOException {
         if (Files.exists(directory.resolve("CURRENT"))) {
@@ -117,7 +117,7 @@ final class Directories {
             throw new StorageException(
                     StorageException.Kind.CORRUPT,
                     directory + " has no file CURRENT but other files, such as " + foreign
-                            + ": it is not a ledger, or a damaged one. Choose an empty directory or restore this one");
+                            + ": it is not a ledger, or is corrupt. Choose an empty directory or restore this one");
         }
     }
 

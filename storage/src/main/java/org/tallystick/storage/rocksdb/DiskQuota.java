@@ -6,27 +6,27 @@ import java.util.function.LongSupplier;
 import org.tallystick.spi.storage.StorageException;
 
 /**
- * Bounds the files of one ledger: its store, and those beside it. The store is measured only when what was committed since could
- * have filled the rest.
+ * Enforces one ledger's disk quota over its store and its other files. The store is measured only when commits since the last
+ * measurement could have filled the quota.
  */
 final class DiskQuota {
     /**
      * A quota.
      *
-     * @param bytes that all files may have
-     * @param otherBytes the present size of the files beside the store
+     * @param bytes the maximum total size of all files
+     * @param otherBytes the current size of the files outside the store
      */
     record Limit(long bytes, LongSupplier otherBytes) {
         /** That of a store without a quota. */
         static final Limit NONE = new Limit(Long.MAX_VALUE, () -> 0);
     }
 
-    /** A committed byte can stand in the vote journal, the write-ahead log, a sorted file and the result of a compaction. */
+    /** A committed byte can exist in the vote journal, the write-ahead log, an SST file and a compaction's output. */
     private static final int COPIES = 4;
 
     private final Path directory;
     private final Limit limit;
-    private long estimate; // guarded by this; the most that the store can have
+    private long estimate; // guarded by this; an upper bound on the store's size
 
     /** For the store in a directory. */
     DiskQuota(Path directory, Limit limit) {
@@ -35,16 +35,16 @@ final class DiskQuota {
         this.estimate = limit.bytes(); // so the first commit measures
     }
 
-    /** Counts a batch that is about to be committed; throws as {@link #requireRoom} does. */
+    /** Counts a batch that is about to be committed; throws as {@link #requireSpace} does. */
     synchronized void charge(long bytes) {
         if (estimate >= limit.bytes() - limit.otherBytes().getAsLong()) {
-            requireRoom();
+            requireSpace();
         }
         estimate += COPIES * bytes;
     }
 
     /** Throws a {@link StorageException} of kind IO if the files have reached the quota. */
-    synchronized void requireRoom() {
+    synchronized void requireSpace() {
         estimate = limit.equals(Limit.NONE) ? 0 : usedBytes();
         long others = limit.otherBytes().getAsLong();
         if (estimate >= limit.bytes() - others) {

@@ -41,7 +41,7 @@ final class Failures {
         }
         return switch (status.getCode()) {
             case Corruption, InvalidArgument, NotSupported, NotFound -> StorageException.Kind.CORRUPT;
-            // A file that the database counts on is not there: that is no passing trouble of the medium.
+            // A required database file is missing, which is not a transient I/O error.
             case IOError -> message.contains("No such file") ? StorageException.Kind.CORRUPT : StorageException.Kind.IO;
             default -> StorageException.Kind.IO;
         };

@@ -8,8 +8,8 @@ import org.tallystick.model.Hash;
 import org.tallystick.spi.storage.StorageException;
 
 /**
- * The one record in RocksDB's own column family: whose database this is. It is written last when a database is made, so
- * a database without it holds nothing.
+ * The record in RocksDB's default column family that identifies the database. It is written last during creation, so a database
+ * without it holds no data.
  *
  * @param layout how this module lays a ledger out
  * @param schema how the ledger lays its records out

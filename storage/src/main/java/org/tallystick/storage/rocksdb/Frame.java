@@ -7,7 +7,7 @@ import java.util.zip.CRC32C;
 import org.tallystick.spi.storage.VoteJournal;
 
 /**
- * The form of one append in a journal segment: it is there as a whole or not at all. Integers are big-endian.
+ * The format of one atomic append in a journal segment. Integers are big-endian.
  *
  * <pre>
  *  0   4  length of the payload
@@ -19,8 +19,8 @@ import org.tallystick.spi.storage.VoteJournal;
  * </pre>
  *
  * <p>The file held zeros where a frame is written. The last byte of a header and of a frame are never zero, and neither
- * a header nor the end of a frame straddles a disk sector, so a frame that was cut short can be told from one that was
- * written whole and damaged later; see {@link SegmentScan}.
+ * a header nor the end of a frame straddles a disk sector, so a torn frame can be distinguished from one that was
+ * written completely and corrupted later; see {@link SegmentScan}.
  */
 final class Frame {
     static final int HEADER = 16;
@@ -49,7 +49,7 @@ final class Frame {
         return (int) crc.getValue();
     }
 
-    /** The length of the payload when there is a sound header at an offset of a segment's bytes, or else -1. */
+    /** Returns the payload length if there is a valid header at an offset of a segment, or else -1. */
     static int payloadLength(ByteBuffer file, int offset, long sequence) {
         if (offset + HEADER > file.limit() || file.getInt(offset + 12) != MARKER) {
             return -1;
@@ -61,8 +61,8 @@ final class Frame {
         return sound ? length : -1;
     }
 
-    /** Whether the payload and padding that belong to a sound header are there and sound. */
-    static boolean hasSoundPayload(ByteBuffer file, int offset, int length) {
+    /** Whether the payload and padding after a valid header are present and valid. */
+    static boolean hasValidPayload(ByteBuffer file, int offset, int length) {
         int end = offset + size(length);
         if (end > file.limit()) {
             return false;
@@ -77,7 +77,7 @@ final class Frame {
         return (int) crc.getValue() == file.getInt(offset + 4);
     }
 
-    /** The records in a sound payload, or null when it does not consist of records, which no writer makes. */
+    /** Parses the records in a valid payload; null if it is malformed, which no writer produces. */
     static List<VoteJournal.Entry> records(ByteBuffer file, int offset, int length) {
         List<VoteJournal.Entry> records = new ArrayList<>();
         ByteBuffer payload = file.slice(offset + HEADER, length);

@@ -4,7 +4,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import org.rocksdb.AbstractNativeReference;
 
-/** Native objects that are freed together, the youngest first. Not safe for use by several threads at once. */
+/** Native objects that are freed together, in reverse order of creation. Not thread-safe. */
 final class Natives implements AutoCloseable {
     private final Deque<AbstractNativeReference> owned = new ArrayDeque<>();
 

@@ -5,12 +5,12 @@ import org.rocksdb.Cache;
 import org.rocksdb.LRUCache;
 
 /**
- * One budget of memory outside the heap for the stores of many ledgers; see {@link RocksDbStorage#sharing}.
+ * An off-heap memory budget shared by the stores of many ledgers; see {@link RocksDbStorage#sharing}.
  *
- * <p>Half of it is a block cache that all stores use. The other half is for write buffers: when these exceed it together, the store
- * that holds the most writes its buffers to disk. Each open store needs about 1.2 MB beside the budget.
+ * <p>Half is a shared block cache. The other half is for write buffers: when their total exceeds it, the largest store flushes.
+ * Each open store needs about 1.2 MB in addition to the budget.
  *
- * <p>The memory is taken when the first store opens, and freed when the last one closes. Safe for use by several threads.
+ * <p>The memory is allocated when the first store opens, and freed when the last one closes. Thread-safe.
  */
 public final class RocksDbMemory {
     private static final long MIN_BYTES = 16L << 20;

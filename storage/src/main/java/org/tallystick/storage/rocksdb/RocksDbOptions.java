@@ -1,15 +1,15 @@
 package org.tallystick.storage.rocksdb;
 
 /**
- * The memory, files and threads that a {@link RocksDbStorage} may use. There is nothing to set about durability: a commit
- * is synced before it returns, always.
+ * The memory, files and threads that a {@link RocksDbStorage} may use. Durability is not configurable: every commit is synced
+ * before it returns.
  *
- * @param writeBufferBytes memory for what was committed and is not in sorted files yet, over all columns; 4 MiB to 64
- *     MiB. The write-ahead log is kept below about twice this
- * @param blockCacheBytes memory for blocks, indexes and filters of sorted files that were read; 1 MiB to 64 GiB
- * @param maxOpenFiles sorted files kept open at once; 32 to 65,536
- * @param backgroundJobs flushes and compactions at once; 1 to 16. They run on threads that RocksDB shares among all
- *     databases of the process, as many as the largest such number asked for, and that it never ends
+ * @param writeBufferBytes memtable memory for all column families; 4 MiB to 64 MiB. The write-ahead log is kept below about
+ *     twice this
+ * @param blockCacheBytes the cache for blocks, indexes and filters of SST files; 1 MiB to 64 GiB
+ * @param maxOpenFiles the maximum number of open SST files; 32 to 65,536
+ * @param backgroundJobs concurrent flushes and compactions; 1 to 16. They run on a process-wide RocksDB thread pool, which is
+ *     sized to the largest requested value and never stops
  */
 public record RocksDbOptions(long writeBufferBytes, long blockCacheBytes, int maxOpenFiles, int backgroundJobs) {
     private static final long MIB = 1L << 20;
@@ -27,19 +27,19 @@ public record RocksDbOptions(long writeBufferBytes, long blockCacheBytes, int ma
         return new RocksDbOptions(16 * MIB, 32 * MIB, 256, 2);
     }
 
-    /** The same with another size of the block cache. */
+    /** Returns a copy with another block cache size. */
     public RocksDbOptions withBlockCacheBytes(long bytes) {
         return new RocksDbOptions(writeBufferBytes, bytes, maxOpenFiles, backgroundJobs);
     }
 
-    /** The same with another size of the write buffers. */
+    /** Returns a copy with another write buffer size. */
     public RocksDbOptions withWriteBufferBytes(long bytes) {
         return new RocksDbOptions(bytes, blockCacheBytes, maxOpenFiles, backgroundJobs);
     }
 
-    private static void require(String name, long value, long least, long most) {
-        if (value < least || value > most) {
-            throw new IllegalArgumentException(name + " must be from " + least + " to " + most + ", not " + value);
+    private static void require(String name, long value, long min, long max) {
+        if (value < min || value > max) {
+            throw new IllegalArgumentException(name + " must be from " + min + " to " + max + ", not " + value);
         }
     }
 }

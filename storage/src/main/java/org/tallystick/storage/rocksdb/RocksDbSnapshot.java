@@ -9,10 +9,7 @@ import org.rocksdb.Snapshot;
 import org.tallystick.spi.storage.ColumnFamily;
 import org.tallystick.spi.storage.LedgerStore;
 
-/**
- * A snapshot of a {@link RocksDbStore}. What it holds is native, so it counts who uses it, and the last to leave after
- * closing frees it; closing itself does not wait.
- */
+/** A reference-counted snapshot of a {@link RocksDbStore}. Closing does not block; the last user frees the native resources. */
 final class RocksDbSnapshot implements LedgerStore.Snapshot {
     private final RocksDbStore store;
     private final RocksDB rocks;
@@ -21,7 +18,7 @@ final class RocksDbSnapshot implements LedgerStore.Snapshot {
     private final AtomicBoolean closed = new AtomicBoolean();
     private final AtomicBoolean freed = new AtomicBoolean();
 
-    /** Calls under way, and one for not being closed. Never rises from zero. */
+    /** In-flight calls, plus one while open. Never rises from zero. */
     private final AtomicInteger users = new AtomicInteger(1);
 
     /** Called inside the store's {@code enter}. */
@@ -70,12 +67,12 @@ final class RocksDbSnapshot implements LedgerStore.Snapshot {
         }
     }
 
-    /** Frees what is native, once. Called when it is not in use: by the last user, or with the store's write lock. */
+    /** Frees the native resources, once. Called when not in use: by the last user, or under the store's write lock. */
     void free() {
         if (freed.compareAndSet(false, true)) {
             options.close();
             rocks.releaseSnapshot(view);
-            store.forget(this);
+            store.unregister(this);
         }
     }
 

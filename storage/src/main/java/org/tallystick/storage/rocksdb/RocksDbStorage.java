@@ -18,9 +18,9 @@ import org.tallystick.spi.storage.StorageException;
 import org.tallystick.storage.internal.DirectoryLock;
 
 /**
- * Keeps a ledger in a directory: the ledger itself in a RocksDB under {@code db}, the vote journal in files under
- * {@code votes}. Other files in the directory are left alone, but for {@code probe.tmp}
- * and, after damage, {@code db.damaged}. Opening closes {@code db} and {@code votes} to other users of the machine.
+ * RocksDB storage backend. Stores the ledger under {@code db} and the vote journal under {@code votes} in one directory. It
+ * touches no other files there, except {@code probe.tmp} and, after corruption, {@code db.damaged}. Opening restricts
+ * {@code db} and {@code votes} to their owner.
  *
  * <p>One store at a time may have the directory open, in this process or another. The file system must be a local one
  * that honours a sync. Opening the first store of a process loads RocksDB's native library, which stays loaded, with
@@ -31,7 +31,7 @@ public final class RocksDbStorage implements Storage {
 
     private final Path directory;
     private final RocksDbOptions options;
-    private final Optional<StoreWitness> witness;
+    private final Optional<StoreMarker> marker;
     private final RocksDbMemory memory;
     private final DiskQuota.Limit quota;
     private volatile boolean opened;
@@ -39,22 +39,22 @@ public final class RocksDbStorage implements Storage {
     private RocksDbStorage(
             Path directory,
             RocksDbOptions options,
-            Optional<StoreWitness> witness,
+            Optional<StoreMarker> marker,
             RocksDbMemory memory,
             DiskQuota.Limit quota) {
         this.memory = memory;
         this.quota = quota;
-        this.witness = witness;
+        this.marker = marker;
         this.directory = directory.toAbsolutePath().normalize();
         this.options = Objects.requireNonNull(options, "options");
     }
 
-    /** Keeps the ledger in a directory, which is made when it is opened if it is not there. */
+    /** Creates a storage in a directory, which is created on opening if it does not exist. */
     public static RocksDbStorage at(Path directory) {
         return at(directory, RocksDbOptions.defaults());
     }
 
-    /** Keeps the ledger in a directory, with the given limits. */
+    /** Creates a storage in a directory, with the given options. */
     public static RocksDbStorage at(Path directory, RocksDbOptions options) {
         return new RocksDbStorage(
                 directory,
@@ -65,28 +65,28 @@ public final class RocksDbStorage implements Storage {
     }
 
     /**
-     * The same storage, which does not take a directory that has disappeared for a new one. The first opening writes a small file.
-     * While that file exists and the database does not, opening fails as {@link StorageException.Kind#LOST}. So it does for a copy of
-     * the database from before its last opening, and for an empty one, but not for a restored backup.
+     * Returns a copy that detects a lost database with a store marker, a small file written on first opening. If the marker
+     * exists and the database is missing, empty, or a copy from before its last opening, opening fails with
+     * {@link StorageException.Kind#LOST}. A restored backup is accepted.
      *
-     * @param file outside the directory and its volume, such as beside the node's keys
-     * @param declaredLosses codes from the message of that failure; with the right one an empty store is made, or the copy is
-     *     opened, once
+     * @param file the marker, outside the directory and its volume, such as next to the node's keys
+     * @param declaredLosses codes from that failure's message; the matching code permits, once, creating an empty store or
+     *     opening the stale copy
      */
-    public RocksDbStorage witnessedBy(Path file, Set<String> declaredLosses) {
-        StoreWitness noted = new StoreWitness(file.toAbsolutePath(), Set.copyOf(declaredLosses));
-        return new RocksDbStorage(directory, options, Optional.of(noted), memory, quota);
+    public RocksDbStorage withMarker(Path file, Set<String> declaredLosses) {
+        StoreMarker storeMarker = new StoreMarker(file.toAbsolutePath(), Set.copyOf(declaredLosses));
+        return new RocksDbStorage(directory, options, Optional.of(storeMarker), memory, quota);
     }
 
-    /** The same storage with memory that other stores use too. The size of the block cache in its options is then ignored. */
+    /** Returns a copy that shares memory with other stores. The block cache size in its options is then ignored. */
     public RocksDbStorage sharing(RocksDbMemory shared) {
-        return new RocksDbStorage(directory, options, witness, Objects.requireNonNull(shared, "shared"), quota);
+        return new RocksDbStorage(directory, options, marker, Objects.requireNonNull(shared, "shared"), quota);
     }
 
     /**
-     * The same storage with a bound on the size of its files, so that one ledger cannot fill the disk of others. At the bound the
-     * node acts as on a full disk: it answers reads, stops voting, and names the quota in its health. The last block and a
-     * compaction can exceed the bound.
+     * Returns a copy with a disk quota, so that one ledger cannot fill a shared disk. At the limit, the node behaves as on a
+     * full disk: it serves reads, stops voting, and reports the quota in its health. The last block and a compaction can exceed
+     * the quota.
      *
      * @param bytes at least 4 MiB; the logs of a busy ledger alone can take 100 MiB
      */
@@ -95,10 +95,10 @@ public final class RocksDbStorage implements Storage {
     }
 
     /**
-     * As {@link #quota(long)}, for the store and the ledger's other files together.
+     * Like {@link #quota(long)}, for the store and the ledger's other files together.
      *
-     * @param otherBytes gives the size of those, such as attachments and lists. It is asked before each commit, on any thread, so it
-     *     should be quick
+     * @param otherBytes supplies the size of those files, such as attachments and the projection. Called before each commit, on
+     *     any thread, so it should be fast
      */
     public RocksDbStorage quota(long bytes, LongSupplier otherBytes) {
         if (bytes < MIN_QUOTA) {
@@ -107,12 +107,12 @@ public final class RocksDbStorage implements Storage {
         return new RocksDbStorage(
                 directory,
                 options,
-                witness,
+                marker,
                 memory,
                 new DiskQuota.Limit(bytes, Objects.requireNonNull(otherBytes, "otherBytes")));
     }
 
-    /** Whether the directory has a ledger now, also a quarantined one. Changes nothing, whereas {@link #open} would make one. */
+    /** Returns whether the directory contains a ledger, even a quarantined one. Unlike {@link #open}, it creates nothing. */
     public boolean hasDatabase() {
         return !Files.notExists(directory.resolve("db").resolve("CURRENT"))
                 || Files.exists(directory.resolve("db.damaged"));
@@ -128,10 +128,10 @@ public final class RocksDbStorage implements Storage {
         Format expected = new Format(Format.LAYOUT, schemaVersion, chainId);
         try {
             DirectoryLock lock = Interrupts.shield(() -> {
-                if (witness.isPresent() && !hasDatabase()) {
-                    witness.get().requireNoneOrDeclared(directory);
+                if (marker.isPresent() && !hasDatabase()) {
+                    marker.get().requireNoneOrDeclared(directory);
                 }
-                makeDirectories();
+                createStoreDirectories();
                 return DirectoryLock.acquire(directory);
             });
             try {
@@ -145,14 +145,14 @@ public final class RocksDbStorage implements Storage {
         }
     }
 
-    /** RocksDB makes its files by the process's umask, which a library cannot set; so the directories protect them. */
-    private void makeDirectories() throws IOException {
+    /** RocksDB creates files with the process umask, which a library cannot set, so directory permissions protect them. */
+    private void createStoreDirectories() throws IOException {
         if (!Files.isDirectory(directory)) { // one that the host made may have other uses
-            Directories.makeDurably(directory);
+            Directories.createDurably(directory);
             OwnerOnlyFile.restrict(directory);
         }
         for (String name : List.of("db", "votes")) {
-            Directories.makeDurably(directory.resolve(name));
+            Directories.createDurably(directory.resolve(name));
             OwnerOnlyFile.restrict(directory.resolve(name));
         }
     }
@@ -160,16 +160,16 @@ public final class RocksDbStorage implements Storage {
     private LedgerStore open(Format expected, DirectoryLock lock) throws IOException {
         Path databaseDirectory = directory.resolve("db");
         Directories.requireDatabaseOrNothing(databaseDirectory);
-        if (witness.isPresent()) {
+        if (marker.isPresent()) {
             Interrupts.shield(() -> {
-                witness.get().requireLatestOrDeclared(databaseDirectory);
+                marker.get().requireLatestOrDeclared(databaseDirectory);
                 return null;
             });
         }
         Database database = Database.open(databaseDirectory, options, memory, expected);
         try {
-            if (witness.isPresent()) {
-                tell(witness.get(), database, databaseDirectory);
+            if (marker.isPresent()) {
+                recordOpening(marker.get(), database, databaseDirectory);
             }
             SegmentedJournal journal = SegmentedJournal.open(
                     directory.resolve("votes"), expected.chainId(), SegmentedJournal.Sizes.DEFAULT, lock::requireHeld);
@@ -181,17 +181,17 @@ public final class RocksDbStorage implements Storage {
         }
     }
 
-    /** Records an opening. Only a database that replaces a quarantined one may be empty without the operator's word. */
-    private void tell(StoreWitness noted, Database database, Path databaseDirectory) throws IOException {
+    /** Records an opening in the marker. Only a database that replaces a quarantined one may be empty without a declared loss. */
+    private void recordOpening(StoreMarker storeMarker, Database database, Path databaseDirectory) throws IOException {
         if (database.isEmpty()) {
             Interrupts.shield(() -> {
-                if (!noted.awaitsReplacement(directory.resolve("db.damaged"))) {
-                    noted.requireOwnOrDeclared(databaseDirectory);
+                if (!storeMarker.awaitsReplacement(directory.resolve("db.damaged"))) {
+                    storeMarker.requireOwnOrDeclared(databaseDirectory);
                 }
                 return null;
             });
         }
-        noted.record(databaseDirectory);
+        storeMarker.record(databaseDirectory);
     }
 
     @Override
@@ -202,7 +202,7 @@ public final class RocksDbStorage implements Storage {
                     "the ledger in " + directory + " has disappeared; mount its volume again");
         }
         if (opened) {
-            new DiskQuota(directory, quota).requireRoom();
+            new DiskQuota(directory, quota).requireSpace();
         }
         try {
             Interrupts.shield(() -> {
@@ -222,7 +222,7 @@ public final class RocksDbStorage implements Storage {
             return Optional.empty();
         }
         try (DirectoryLock lock = Interrupts.shield(() -> DirectoryLock.acquire(directory))) {
-            if (!SegmentedJournal.isSound(directory.resolve("votes"), chainId)) {
+            if (!SegmentedJournal.isIntact(directory.resolve("votes"), chainId)) {
                 return Optional.empty();
             }
             lock.requireHeld();
@@ -242,12 +242,12 @@ public final class RocksDbStorage implements Storage {
         }
         try {
             Format expected = new Format(Format.LAYOUT, schemaVersion, chainId);
-            return Optional.of(new QuarantinedDatabase(aside, Database.openToRead(aside, options, expected)));
+            return Optional.of(new QuarantinedDatabase(aside, Database.openReadOnly(aside, options, expected)));
         } catch (StorageException e) {
             if (e.kind() == StorageException.Kind.IO) {
                 throw e;
             }
-            return Optional.empty(); // damaged as a whole, or something else
+            return Optional.empty(); // entirely corrupt, or not a ledger database
         }
     }
 

@@ -13,7 +13,7 @@ import org.rocksdb.RocksIterator;
 import org.rocksdb.WriteOptions;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.tallystick.internal.runtime.OwnThread;
+import org.tallystick.internal.runtime.DedicatedThread;
 import org.tallystick.spi.storage.ColumnFamily;
 import org.tallystick.spi.storage.LedgerStore;
 import org.tallystick.spi.storage.StorageException;
@@ -22,13 +22,13 @@ import org.tallystick.spi.storage.WriteBatch;
 import org.tallystick.storage.internal.DirectoryLock;
 
 /**
- * A ledger in an open {@link Database}. Every call into native code holds the read lock, and closing takes the write
- * lock, because native code does not notice that what it works on has been freed.
+ * Ledger store backed by an open {@link Database}. Every native call holds the read lock, and closing takes the write lock, to
+ * prevent use after free.
  */
 final class RocksDbStore implements LedgerStore {
     private static final Logger LOG = LoggerFactory.getLogger(RocksDbStore.class);
 
-    /** What a write buffer needs for a change, beside its bytes. */
+    /** Write buffer overhead per change, in bytes. */
     private static final int BUFFER_BYTES_PER_CHANGE = 32;
 
     private final Path directory;
@@ -99,7 +99,7 @@ final class RocksDbStore implements LedgerStore {
         }
     }
 
-    /** Nothing may be built on a batch whose fate is unknown, even when the medium recovers. */
+    /** After a commit with an unknown outcome, further commits are unsafe even if the disk recovers. */
     private void requireNoFailedCommit() {
         StorageException earlier = failedCommit;
         if (earlier != null) {
@@ -168,7 +168,7 @@ final class RocksDbStore implements LedgerStore {
         }
     }
 
-    /** With one iterator for all ranges, as making one costs about as much as finding a key. */
+    /** Uses one iterator for all ranges, as creating one costs about as much as a seek. */
     void scanAll(ColumnFamily column, List<Range> ranges, RangeVisitor visitor, ReadOptions options) {
         enter();
         try (RocksIterator iterator = database.rocks().newIterator(database.column(column), options)) {
@@ -203,7 +203,7 @@ final class RocksDbStore implements LedgerStore {
         }
     }
 
-    void forget(RocksDbSnapshot snapshot) {
+    void unregister(RocksDbSnapshot snapshot) {
         snapshots.remove(snapshot);
     }
 
@@ -229,7 +229,7 @@ final class RocksDbStore implements LedgerStore {
         try {
             writeBuffers.close();
             journal.close();
-            OwnThread.call("close", () -> {
+            DedicatedThread.call("close", () -> {
                 snapshots.forEach(RocksDbSnapshot::free);
                 natives.close();
                 database.close();

@@ -17,8 +17,8 @@ final class Segment {
         this.header = header;
     }
 
-    /** Takes over what reading it has shown. */
-    void found(SegmentScan scan) {
+    /** Initialises the state from a scan. */
+    void applyScan(SegmentScan scan) {
         frames = scan.frames();
         end = scan.end();
         notePositions(scan.records());
@@ -45,7 +45,7 @@ final class Segment {
         return header;
     }
 
-    /** Where the next frame goes. */
+    /** Returns the offset of the next frame. */
     int end() {
         return end;
     }

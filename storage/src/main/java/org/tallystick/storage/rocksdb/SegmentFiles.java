@@ -14,10 +14,10 @@ import java.util.stream.Stream;
 import org.tallystick.model.Hash;
 import org.tallystick.spi.storage.StorageException;
 
-/** The directory of a journal: finds, makes and removes segments, durably. */
+/** Lists, creates and deletes the segment files of a journal, durably. */
 final class SegmentFiles {
     private static final String SUFFIX = ".votes";
-    private static final String UNFINISHED = "new.tmp";
+    private static final String TEMP_FILE = "new.tmp";
     private static final int BLOCK = 64 << 10;
 
     private final Path directory;
@@ -32,9 +32,9 @@ final class SegmentFiles {
         return directory;
     }
 
-    /** The segments that are there, in order, with headers checked and nothing else read. */
+    /** Lists the segments in order, reading and validating only their headers. */
     List<Segment> list() throws IOException {
-        Files.deleteIfExists(directory.resolve(UNFINISHED));
+        Files.deleteIfExists(directory.resolve(TEMP_FILE));
         List<Path> files;
         try (Stream<Path> all = Files.list(directory)) {
             files = all.filter(file -> String.valueOf(file.getFileName()).matches("[0-9a-f]{16}\\" + SUFFIX))
@@ -74,23 +74,23 @@ final class SegmentFiles {
     }
 
     /** All bytes of a segment. */
-    byte[] read(Segment segment, long most) throws IOException {
+    byte[] read(Segment segment, long maxBytes) throws IOException {
         long size = Files.size(segment.file());
-        if (size > most) {
+        if (size > maxBytes) {
             throw new StorageException(
                     StorageException.Kind.CORRUPT,
-                    segment.file() + " has " + size + " bytes, and a segment has at most " + most);
+                    segment.file() + " has " + size + " bytes, and a segment has at most " + maxBytes);
         }
         return Files.readAllBytes(segment.file());
     }
 
     /**
-     * Makes a segment with a header, filled with zeros. It gets its name only when its contents are durable, so a
-     * segment with a name always has a header. Doing it again does the same.
+     * Creates a zero-filled segment with a header. It is renamed into place only once durable, so every named segment has a
+     * header. Idempotent.
      */
     Segment create(long sequence, long framesBefore, int size) throws IOException {
         SegmentHeader header = new SegmentHeader(sequence, framesBefore, chainId);
-        Path unfinished = directory.resolve(UNFINISHED);
+        Path unfinished = directory.resolve(TEMP_FILE);
         ByteBuffer contents = ByteBuffer.allocate(SegmentScan.FIRST_FRAME);
         contents.put(header.encode()).rewind();
         try (FileChannel channel = FileChannel.open(
@@ -112,7 +112,7 @@ final class SegmentFiles {
         return new Segment(path(sequence), header);
     }
 
-    /** Removes a segment for good. */
+    /** Deletes a segment durably. */
     void delete(Segment segment) throws IOException {
         Files.deleteIfExists(segment.file());
         Directories.sync(directory);

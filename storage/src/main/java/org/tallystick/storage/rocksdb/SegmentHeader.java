@@ -47,7 +47,7 @@ record SegmentHeader(long sequence, long framesBefore, Hash chainId) {
     }
 
     /**
-     * Reads a header and checks everything in it but the chain and the place in the row of segments.
+     * Decodes and validates a header, except for its chain id and its position in the segment sequence.
      *
      * @throws StorageException of kind CORRUPT, or WRONG_SCHEMA for a version that is not known
      */
@@ -57,7 +57,7 @@ record SegmentHeader(long sequence, long framesBefore, Hash chainId) {
         }
         ByteBuffer in = ByteBuffer.wrap(bytes);
         if (in.getInt(CRC_OFFSET) != crc(bytes)) {
-            throw new StorageException(StorageException.Kind.CORRUPT, "the header of " + file + " is damaged");
+            throw new StorageException(StorageException.Kind.CORRUPT, "the header of " + file + " is corrupt");
         }
         int version = in.getInt(MAGIC.length);
         if (version != VERSION) {

@@ -8,24 +8,23 @@ import org.tallystick.spi.storage.StorageException;
 import org.tallystick.spi.storage.VoteJournal;
 
 /**
- * Reads the frames of a segment, and distinguishes the end of the journal from damage.
+ * Reads a segment's frames, and distinguishes a torn write from corruption.
  *
- * <p>An append is written over zeros and synced before the next one begins. So when the machine stops, at most the last
- * frame is unsound, and what is unsound about it is that some of it is still zero: everything from some byte on, or
- * whole sectors. Such a frame was never reported durable, and ends the journal. An unsound frame with a sound one after
- * it, or without any such zeros, was durable once and has been damaged since.
+ * <p>Each append overwrites zeros and is synced before the next one starts. After a crash, only the last frame can be invalid,
+ * and only because a suffix or whole sectors of it are still zero. Such a torn frame was never reported durable, and ends the
+ * journal. An invalid frame that is followed by a valid one, or has no such zeros, was once durable and is corrupt.
  *
- * @param records of all sound frames, in order
- * @param frames how many
- * @param end the offset after the last sound frame
- * @param lastFrame the offset of the last sound frame, or {@code end} when there is none
- * @param dirtyEnd the offset after the last byte of the file that is not zero, at least {@code end}
+ * @param records the records of all valid frames, in order
+ * @param frames the number of valid frames
+ * @param end the offset after the last valid frame
+ * @param lastFrame the offset of the last valid frame, or {@code end} if there is none
+ * @param dirtyEnd the offset after the file's last non-zero byte, at least {@code end}
  */
 record SegmentScan(List<VoteJournal.Entry> records, long frames, int end, int lastFrame, int dirtyEnd) {
-    /** Where the first frame stands: on a page of its own, so that the header is never written to again. */
+    /** Offset of the first frame. It starts a new page, so that the header is never rewritten. */
     static final int FIRST_FRAME = 4096;
 
-    /** The least that a disk writes as a whole. */
+    /** The smallest unit that a disk writes atomically. */
     private static final int SECTOR = 512;
 
     /** Reads the bytes of a segment's file. */
@@ -37,13 +36,13 @@ record SegmentScan(List<VoteJournal.Entry> records, long frames, int end, int la
         int lastFrame = offset;
         while (true) {
             int length = Frame.payloadLength(in, offset, header.sequence());
-            if (length < 0 || !Frame.hasSoundPayload(in, offset, length)) {
+            if (length < 0 || !Frame.hasValidPayload(in, offset, length)) {
                 requireTorn(in, offset, length, header, file);
                 return new SegmentScan(records, frames, offset, lastFrame, dirtyEnd(bytes, offset));
             }
             List<VoteJournal.Entry> found = Frame.records(in, offset, length);
             if (found == null) {
-                throw damaged(file, offset, "it does not consist of records");
+                throw corrupt(file, offset, "it does not consist of records");
             }
             records.addAll(found);
             frames++;
@@ -53,20 +52,20 @@ record SegmentScan(List<VoteJournal.Entry> records, long frames, int end, int la
     }
 
     private static void requireTorn(ByteBuffer in, int offset, int length, SegmentHeader header, Path file) {
-        boolean torn = length < 0 ? isZero(in, offset + Frame.HEADER - 1, 1) : isCutShort(in, offset, length);
+        boolean torn = length < 0 ? isZero(in, offset + Frame.HEADER - 1, 1) : isTruncated(in, offset, length);
         if (!torn) {
-            throw damaged(file, offset, "it was written whole, and its checksum does not match");
+            throw corrupt(file, offset, "it was written completely, and its checksum does not match");
         }
         int from = length < 0 ? offset + Frame.HEADER : offset + Frame.size(length);
         for (int later = from; later + Frame.HEADER <= in.limit(); later += Frame.ALIGNMENT) {
             int laterLength = Frame.payloadLength(in, later, header.sequence());
-            if (laterLength >= 0 && Frame.hasSoundPayload(in, later, laterLength)) {
-                throw damaged(file, offset, "a sound one follows at offset " + later);
+            if (laterLength >= 0 && Frame.hasValidPayload(in, later, laterLength)) {
+                throw corrupt(file, offset, "a valid frame follows at offset " + later);
             }
         }
     }
 
-    private static boolean isCutShort(ByteBuffer in, int offset, int length) {
+    private static boolean isTruncated(ByteBuffer in, int offset, int length) {
         int end = offset + Frame.size(length);
         if (isZero(in, end - 1, 1)) {
             return true;
@@ -98,10 +97,10 @@ record SegmentScan(List<VoteJournal.Entry> records, long frames, int end, int la
         return Math.max(dirty, end);
     }
 
-    private static StorageException damaged(Path file, int offset, String how) {
+    private static StorageException corrupt(Path file, int offset, String how) {
         return new StorageException(
                 StorageException.Kind.CORRUPT,
-                "the vote journal is damaged: frame at offset " + offset + " of " + file + ": " + how
+                "the vote journal is corrupt: frame at offset " + offset + " of " + file + ": " + how
                         + ". Move the ledger's directory away, and start with an empty one or a backup. Never restore"
                         + " an old copy of the journal: with it this validator could equivocate");
     }

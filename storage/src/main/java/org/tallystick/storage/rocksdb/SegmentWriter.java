@@ -15,7 +15,7 @@ import org.tallystick.spi.storage.VoteJournal;
  */
 final class SegmentWriter implements AutoCloseable {
     /** Writing zeros ahead of a frame of this size costs more than the metadata that it saves. */
-    private static final int LARGE = 256 << 10;
+    private static final int LARGE_FRAME_BYTES = 256 << 10;
 
     private final Path file;
     private final long sequence;
@@ -26,10 +26,10 @@ final class SegmentWriter implements AutoCloseable {
     private long allocated;
 
     /**
-     * Makes no file and opens none.
+     * Creates a writer without opening the file.
      *
      * @param chunk the file doubles up to this size, and then grows by multiples of it
-     * @param buffer what goes to the file goes through here; shared with earlier and later writers
+     * @param buffer the write buffer, shared with earlier and later writers
      */
     SegmentWriter(Segment segment, int chunk, ByteBuffer buffer) {
         this.file = segment.file();
@@ -46,12 +46,12 @@ final class SegmentWriter implements AutoCloseable {
         return channel;
     }
 
-    /** Writes a frame and makes it durable; returns the offset after it. Doing it again does the same. */
+    /** Writes and syncs a frame, and returns the offset after it. Idempotent. */
     int append(int offset, List<VoteJournal.Entry> records) throws IOException {
         int length = payloadCrc(records);
         int end = offset + Frame.size(length);
         FileChannel out = channel();
-        if (end - offset < LARGE) {
+        if (end - offset < LARGE_FRAME_BYTES) {
             allocate(end);
         }
         buffer.clear();
@@ -62,16 +62,16 @@ final class SegmentWriter implements AutoCloseable {
                 .putInt(Frame.MARKER);
         long written = offset;
         for (VoteJournal.Entry entry : records) {
-            written = room(Frame.RECORD_HEADER, written);
+            written = ensureSpace(Frame.RECORD_HEADER, written);
             buffer.putLong(entry.position()).putInt(entry.data().length);
             for (int from = 0; from < entry.data().length; ) {
-                written = room(1, written);
+                written = ensureSpace(1, written);
                 int count = Math.min(buffer.remaining(), entry.data().length - from);
                 buffer.put(entry.data(), from, count);
                 from += count;
             }
         }
-        written = room(Frame.ALIGNMENT, written);
+        written = ensureSpace(Frame.ALIGNMENT, written);
         for (long at = written + buffer.position(); at < end; at++) {
             buffer.put(Frame.PADDING);
         }
@@ -94,8 +94,8 @@ final class SegmentWriter implements AutoCloseable {
         return length;
     }
 
-    /** Sees to it that the buffer has room, and returns where its first byte goes. */
-    private long room(int bytes, long written) throws IOException {
+    /** Ensures that the buffer has space, and returns the file offset of its first byte. */
+    private long ensureSpace(int bytes, long written) throws IOException {
         return buffer.remaining() >= bytes ? written : flush(written);
     }
 

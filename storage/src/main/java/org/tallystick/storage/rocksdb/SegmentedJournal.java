@@ -13,13 +13,13 @@ import org.tallystick.spi.storage.StorageException;
 import org.tallystick.spi.storage.VoteJournal;
 
 /**
- * The vote journal: append-only segment files in a directory of their own. Each append is one {@link Frame}, one write
- * and one sync. Before and after each operation it checks that its directory still belongs to this store: a vote counts
- * as durable only if another process that takes the directory would read it.
+ * The vote journal: a write-ahead log of append-only segment files in a dedicated directory. Each append is one {@link Frame},
+ * one write and one sync. Before and after each operation, it checks that this store still owns the directory: a vote is
+ * durable only if the directory's next owner would read it.
  *
- * <p>After a failed write or sync the content of the disk is unknown, and asking again may give a false answer, because the
- * operating system forgets a failed page. So the journal then rejects everything until it is opened again, and opening
- * rewrites the last frame before trusting it.
+ * <p>After a failed write or sync, the disk's content is unknown, and a retry may falsely succeed because the operating system
+ * discards the failed page. The journal then rejects all operations until it is reopened, which rewrites the last frame before
+ * trusting it.
  */
 final class SegmentedJournal implements VoteJournal, AutoCloseable {
     /**
@@ -36,7 +36,7 @@ final class SegmentedJournal implements VoteJournal, AutoCloseable {
     private static final int BUFFER = 64 << 10;
 
     /** A ledger that is seldom used keeps a small journal, which is read at each start. */
-    private static final int FIRST_SIZE = 64 << 10;
+    private static final int INITIAL_SIZE = 64 << 10;
 
     private final SegmentFiles files;
     private final Sizes sizes;
@@ -55,7 +55,7 @@ final class SegmentedJournal implements VoteJournal, AutoCloseable {
         this.segments = segments;
     }
 
-    /** Opens or makes the journal in a directory that is there. Reads headers only; the first use reads the rest. */
+    /** Opens or creates the journal in an existing directory. Reads only the headers; frames are read on first use. */
     static SegmentedJournal open(Path directory, Hash chainId, Sizes sizes, Runnable requireOwned) {
         SegmentFiles files = new SegmentFiles(directory, chainId);
         try {
@@ -66,7 +66,7 @@ final class SegmentedJournal implements VoteJournal, AutoCloseable {
     }
 
     /** Whether all of the journal in a directory can be read. The caller holds the directory's lock. */
-    static boolean isSound(Path directory, Hash chainId) {
+    static boolean isIntact(Path directory, Hash chainId) {
         try (SegmentedJournal journal = open(directory, chainId, Sizes.DEFAULT, () -> {})) {
             journal.replay();
             return true;
@@ -161,7 +161,7 @@ final class SegmentedJournal implements VoteJournal, AutoCloseable {
     private Segment beginSegment(Segment last) throws IOException {
         long sequence = last == null ? 0 : last.header().sequence() + 1;
         long framesBefore = last == null ? 0 : last.framesThrough();
-        int size = last == null ? Math.min(FIRST_SIZE, sizes.chunk()) : sizes.chunk();
+        int size = last == null ? Math.min(INITIAL_SIZE, sizes.chunk()) : sizes.chunk();
         Segment next = Interrupts.shield(() -> files.create(sequence, framesBefore, size));
         closeWriter();
         segments.add(next);
@@ -175,7 +175,7 @@ final class SegmentedJournal implements VoteJournal, AutoCloseable {
         }
     }
 
-    /** Reads everything, and makes the last segment fit to be written to. */
+    /** Reads all segments, and prepares the last one for appending. */
     private List<Entry> recover() throws IOException {
         List<Entry> records = new ArrayList<>();
         Segment previous = null;
@@ -183,11 +183,11 @@ final class SegmentedJournal implements VoteJournal, AutoCloseable {
             if (previous != null && previous.framesThrough() != segment.header().framesBefore()) {
                 throw new StorageException(
                         StorageException.Kind.CORRUPT,
-                        "the vote journal is damaged: frames are missing at the end of " + previous.file());
+                        "the vote journal is corrupt: frames are missing at the end of " + previous.file());
             }
             byte[] bytes = read(segment);
             SegmentScan scan = SegmentScan.of(bytes, segment.header(), segment.file());
-            segment.found(scan);
+            segment.applyScan(scan);
             records.addAll(scan.records());
             previous = segment;
             if (segment == segments.get(segments.size() - 1)) {
@@ -215,7 +215,7 @@ final class SegmentedJournal implements VoteJournal, AutoCloseable {
         return segments.get(last).isEmpty() && segment == segments.get(last - 1);
     }
 
-    private <T> T guarded(String doing, Interrupts.Work<T, IOException> work) {
+    private <T> T guarded(String operation, Interrupts.Work<T, IOException> work) {
         if (closed) {
             throw Failures.closed("the vote journal in " + files.directory());
         }
@@ -231,7 +231,7 @@ final class SegmentedJournal implements VoteJournal, AutoCloseable {
             requireOwned.run();
             return result;
         } catch (IOException e) {
-            failure = Failures.of("cannot " + doing + " the vote journal in", files.directory(), e);
+            failure = Failures.of("cannot " + operation + " the vote journal in", files.directory(), e);
         } catch (StorageException e) {
             failure = e;
         }

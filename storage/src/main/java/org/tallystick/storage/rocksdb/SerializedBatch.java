@@ -7,8 +7,8 @@ import org.tallystick.spi.storage.ColumnFamily;
 import org.tallystick.spi.storage.WriteBatch;
 
 /**
- * A batch in the form in which RocksDB itself keeps one (write_batch.cc, stable since 3.0: it is what stands in its
- * write-ahead log), so that it is handed over in one call instead of one for each change, most of whose cost is the call.
+ * Serialises a batch in RocksDB's native format (write_batch.cc; used in its write-ahead log, and stable since 3.0). The batch
+ * then takes one JNI call instead of one per change, where call overhead would dominate.
  *
  * <p>Eight bytes for the sequence number and four for the number of changes, little-endian; then for each change its
  * kind, its column family, its key, and for a put its value, the last two with their lengths before them. Numbers after
@@ -51,7 +51,7 @@ final class SerializedBatch {
         return Math.toIntExact(size);
     }
 
-    /** One byte for each seven bits that count, and for zero. */
+    /** One byte per seven significant bits, and one for zero. */
     private static int varintSize(int number) {
         return (38 - Integer.numberOfLeadingZeros(number | 1)) / 7;
     }

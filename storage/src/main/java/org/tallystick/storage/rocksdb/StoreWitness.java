@@ -20,14 +20,15 @@ import org.tallystick.internal.files.Interrupts;
 import org.tallystick.spi.storage.StorageException;
 
 /**
- * A file that says that a store exists, and how often it has been opened. Its content gives the code for the loss of that one store.
+ * Marker file that detects a lost or stale database. It records that a store exists and how often it has been opened; the
+ * store's loss code is derived from its content.
  *
- * <p>The database has the same mark in a file of its own. That one is written first, so a crash never looks like a loss. A database
- * without it has just been restored or made.
+ * <p>The database directory has a copy of the mark, which is written first, so that a crash never looks like a loss. A database
+ * without it has just been restored or created.
  */
-record StoreWitness(Path file, Set<String> declaredLosses) {
-    private static final Logger LOG = LoggerFactory.getLogger(StoreWitness.class);
-    private static final String MARK_OF_DATABASE = "openings";
+record StoreMarker(Path file, Set<String> declaredLosses) {
+    private static final Logger LOG = LoggerFactory.getLogger(StoreMarker.class);
+    private static final String DATABASE_MARK_FILE = "openings";
 
     /** The random id of a store, and the number of its openings. As text it has a fixed length. */
     private record Mark(String id, long openings) {
@@ -37,7 +38,7 @@ record StoreWitness(Path file, Set<String> declaredLosses) {
             return new Mark(HexFormat.of().formatHex(AesGcm.random(16)), 0);
         }
 
-        /** Empty if the file is absent or damaged. */
+        /** Reads a mark; empty if the file is absent or corrupt. */
         static Optional<Mark> read(Path file) throws IOException {
             if (Files.notExists(file)) {
                 return Optional.empty();
@@ -59,7 +60,7 @@ record StoreWitness(Path file, Set<String> declaredLosses) {
             return (id + " " + HexFormat.of().toHexDigits(openings)).getBytes(StandardCharsets.US_ASCII);
         }
 
-        /** In place, which keeps the file's owner and needs no new room. */
+        /** Overwrites the file in place, which preserves its owner and needs no additional disk space. */
         void writeTo(Path file) throws IOException {
             byte[] content = toBytes();
             try (RandomAccessFile out = new RandomAccessFile(file.toFile(), "rwd")) { // "d": each write is durable
@@ -69,7 +70,7 @@ record StoreWitness(Path file, Set<String> declaredLosses) {
         }
     }
 
-    /** Before an empty store is made. */
+    /** Checks, before an empty store is created, that no store existed or that its loss was declared. */
     void requireNoneOrDeclared(Path store) throws IOException {
         if (!Files.notExists(file)) {
             requireDeclared("this node has kept its ledger in " + store
@@ -77,27 +78,27 @@ record StoreWitness(Path file, Set<String> declaredLosses) {
         }
     }
 
-    /** Before a database is opened. A copy that was left beneath a mount point lacks later blocks and votes. */
+    /** Checks, before opening, that the database is not stale. A copy left beneath a mount point lacks later blocks and votes. */
     void requireLatestOrDeclared(Path database) throws IOException {
         if (isSuperseded(database)) {
             requireDeclared("the ledger in " + database.getParent()
-                    + " is an older copy, or not the one that this node last used. Mount its volume, or restore a backup."
-                    + " To go on with this one");
+                    + " is an older copy, or not the one that this node last used. Mount its volume, or restore a"
+ + " backup. To continue with this one");
         }
     }
 
-    /** For a database without a record. Unless this node has made it, it hides that the node's own is absent. */
+    /** Checks that an empty database was created by this node; otherwise it could mask the loss of the real one. */
     void requireOwnOrDeclared(Path emptyDatabase) throws IOException {
-        if (!Files.notExists(file) && Files.notExists(emptyDatabase.resolve(MARK_OF_DATABASE))) {
+        if (!Files.notExists(file) && Files.notExists(emptyDatabase.resolve(DATABASE_MARK_FILE))) {
             requireDeclared("the ledger in " + emptyDatabase.getParent()
-                    + " is empty, as after a restore that was broken off. Mount its volume, or move it away and restore"
-                    + " a backup. To begin with an empty store");
+                    + " is empty, as after an interrupted restore. Mount its volume, or move it away and restore"
+ + " a backup. To begin with an empty store");
         }
     }
 
     /**
-     * Whether a quarantined database exists that no other has replaced yet. One whose mark cannot be read gets the benefit of the
-     * doubt, since it is known to be damaged.
+     * Returns whether a quarantined database has not been replaced yet. An unreadable mark counts as not replaced, since that
+     * database is known to be corrupt.
      */
     boolean awaitsReplacement(Path quarantined) {
         try {
@@ -109,7 +110,7 @@ record StoreWitness(Path file, Set<String> declaredLosses) {
 
     private boolean isSuperseded(Path database) throws IOException {
         Optional<Mark> noted = Mark.read(file);
-        Optional<Mark> found = Mark.read(database.resolve(MARK_OF_DATABASE));
+        Optional<Mark> found = Mark.read(database.resolve(DATABASE_MARK_FILE));
         return noted.isPresent() && found.isPresent() && !found.get().continues(noted.get());
     }
 
@@ -120,15 +121,15 @@ record StoreWitness(Path file, Set<String> declaredLosses) {
             throw new StorageException(
                     StorageException.Kind.LOST,
                     finding + ", start it with the setting declare-loss=" + code
-                            + " (in Java: RocksDbStorage.witnessedBy)");
+                            + " (in Java: RocksDbStorage.withMarker)");
         }
         Files.delete(file);
     }
 
-    /** Once the database is open. Makes every copy of it that exists now an older one. */
+    /** Records an opening, which makes all existing copies of the database stale. */
     void record(Path database) throws IOException {
         Interrupts.shield(() -> {
-            Path ofDatabase = database.resolve(MARK_OF_DATABASE);
+            Path ofDatabase = database.resolve(DATABASE_MARK_FILE);
             if (Files.notExists(file)) {
                 Mark first = Mark.random();
                 first.writeTo(ofDatabase);

@@ -13,15 +13,15 @@ import org.rocksdb.InfoLogLevel;
 import org.rocksdb.WALRecoveryMode;
 import org.tallystick.spi.storage.ColumnFamily;
 
-/** The settings of RocksDB for a node that is embedded in another process. */
-final class Tuning {
+/** RocksDB options tuned for an embedded node. */
+final class RocksDbTuning {
     private static final long MIB = 1L << 20;
     private static final double BLOOM_BITS_PER_KEY = 10;
     private static final int FILES_TO_MERGE = 16;
 
     /**
      * By default the release of a snapshot makes RocksDB rewrite the bottommost files. So a read rewrites old blocks, and one
-     * damaged block among them stops all writes, also those of its repair. This delay, the longest possible, leaves the files to
+     * corrupt block among them stops all writes, also those of its repair. This delay, the longest possible, leaves the files to
      * ordinary compactions. A shorter one does not hold for files that were written at opening, whose age is unknown.
      */
     private static final long NEVER_SECONDS = 0xFFFF_FFFFL;
@@ -32,7 +32,7 @@ final class Tuning {
     private final BloomFilter bloom;
     private final ColumnFamilyOptions parsed; // the options that have no setter; parsing takes longer than copying
 
-    Tuning(RocksDbOptions options, Cache cache, Natives natives) {
+    RocksDbTuning(RocksDbOptions options, Cache cache, Natives natives) {
         this.options = options;
         this.natives = natives;
         this.cache = cache;
@@ -46,11 +46,10 @@ final class Tuning {
         return natives.own(new DBOptions())
                 .setCreateIfMissing(true)
                 .setParanoidChecks(true)
-                // A log whose tail was being written when the machine stopped is read up to there: what was being
-                // written was never reported durable. Damage further up also ends it there; the node fetches the
-                // blocks that are then missing from its peers.
+                // Replay the WAL up to a torn tail, which was never reported durable. Earlier corruption also ends the
+                // replay; the node then fetches the missing blocks from its peers.
                 .setWalRecoveryMode(WALRecoveryMode.PointInTimeRecovery)
-                // Writing over an old log spares the file system a new size, and so a second write, at each sync.
+                // Recycling a WAL file avoids a size change, and thus a metadata write, on each sync.
                 .setRecycleLogFileNum(RECYCLED_LOGS)
                 .setMaxTotalWalSize(2 * options.writeBufferBytes())
                 .setDbWriteBufferSize(options.writeBufferBytes())
@@ -59,7 +58,7 @@ final class Tuning {
                 .setMaxFileOpeningThreads(2)
                 .setMaxManifestFileSize(8 * MIB)
                 .setManifestPreallocationSize(64 << 10)
-                // Nothing runs by the clock: an idle node writes nothing.
+                // No periodic tasks: an idle node writes nothing.
                 .setStatsDumpPeriodSec(0)
                 .setStatsPersistPeriodSec(0)
                 .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
@@ -67,7 +66,7 @@ final class Tuning {
                 .setKeepLogFileNum(2);
     }
 
-    /** The number of write-ahead logs kept to be written over. */
+    /** The number of write-ahead logs retained for recycling. */
     private static final int RECYCLED_LOGS = 1;
 
     ColumnFamilyOptions column(ColumnFamily column) {
@@ -81,15 +80,15 @@ final class Tuning {
         if (isReadAtRandom(column)) {
             table.setDataBlockIndexType(DataBlockIndexType.kDataBlockBinaryAndHash);
         }
-        if (isLookedUpInVain(column)) {
+        if (hasMostlyMisses(column)) {
             table.setFilterPolicy(bloom);
         }
         ColumnFamilyOptions family = plain().setTableFormatConfig(table)
                 .setCompressionType(
-                        isRandom(column) ? CompressionType.NO_COMPRESSION : CompressionType.LZ4_COMPRESSION);
+                        isIncompressible(column) ? CompressionType.NO_COMPRESSION : CompressionType.LZ4_COMPRESSION);
         if (column == ColumnFamily.TRANSACTIONS) {
-            // Its keys come in no order, so whatever is merged into the next level is merged with all of that. It is
-            // seldom read, and then by a filter for each file, so more files can wait for it.
+            // Keys are random, so each compaction overlaps the entire next level. The column is rarely read, and has a
+            // Bloom filter per file, so more level-0 files can accumulate.
             family.setLevel0FileNumCompactionTrigger(FILES_TO_MERGE)
                     .setLevel0SlowdownWritesTrigger(2 * FILES_TO_MERGE)
                     .setLevel0StopWritesTrigger(3 * FILES_TO_MERGE);
@@ -107,7 +106,7 @@ final class Tuning {
                 .setTargetFileSizeBase(16 * MIB);
     }
 
-    /** Columns of which single keys are read all the time, anywhere. */
+    /** Returns whether a column has frequent random point reads. */
     private static boolean isReadAtRandom(ColumnFamily column) {
         return switch (column) {
             case STATE -> true;
@@ -128,16 +127,16 @@ final class Tuning {
         };
     }
 
-    /** Columns of which keys are asked for that are mostly not there. */
-    private static boolean isLookedUpInVain(ColumnFamily column) {
+    /** Returns whether most lookups in a column are misses. */
+    private static boolean hasMostlyMisses(ColumnFamily column) {
         return switch (column) {
             case TRANSACTIONS, BLOCK_HASHES, STATE, LARGE_VALUES, EVIDENCE -> true;
             case META, HEADERS, BODIES, CERTIFICATES, RECEIPTS, HISTORY, BUCKETS, SNAPSHOT, OLD_STATE, CHANGES -> false;
         };
     }
 
-    /** Columns that hold hashes and little else, so that compressing them is work for nothing. */
-    private static boolean isRandom(ColumnFamily column) {
+    /** Returns whether a column contains mostly hashes, which do not compress. */
+    private static boolean isIncompressible(ColumnFamily column) {
         return switch (column) {
             case TRANSACTIONS, BLOCK_HASHES, HISTORY, BUCKETS -> true;
             case META,

@@ -17,7 +17,7 @@ final class UniqueSymbols {
     private static final int ORDER_AT = 5;
     private static final int ORDER_LITTLE_ENDIAN = 1;
 
-    // The places of fields in a 64-bit file: in its header, in that of a section, and in a symbol.
+    // Field offsets in a 64-bit ELF header, section header and symbol.
     private static final int SECTIONS_AT = 0x28;
     private static final int SECTION_COUNT_AT = 0x3C;
     private static final int SECTION_TYPE_AT = 4;

@@ -6,17 +6,17 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Bounds the write buffers of several stores together, by flushing the largest.
+ * Shared write buffer limit for several stores, enforced by flushing the largest.
  *
- * <p>RocksDB's own {@code WriteBufferManager} flushes the database that happens to write. The buffers of ledgers that have become
- * idle would then fill the budget for good, and the busy ones would write a file for each block. Safe for use by several threads.
+ * <p>RocksDB's {@code WriteBufferManager} flushes whichever database is writing. Idle ledgers' buffers would then occupy the
+ * budget permanently, and busy ledgers would write one file per block. Thread-safe.
  */
 final class WriteBufferBudget {
     private final long limit;
     private final Set<Share> shares = ConcurrentHashMap.newKeySet();
     private final AtomicLong total = new AtomicLong();
 
-    /** With the bytes that all buffers may have together. */
+    /** Creates a budget with a total limit in bytes. */
     WriteBufferBudget(long limit) {
         this.limit = limit;
     }
@@ -24,7 +24,7 @@ final class WriteBufferBudget {
     /**
      * Adds a store.
      *
-     * @param ownLimit the bytes above which the store flushes by itself
+     * @param ownLimit the bytes above which the store flushes automatically
      * @param flush starts to write all its buffers to disk; called on the thread of any store, and must neither wait nor throw
      */
     Share join(long ownLimit, Runnable flush) {
@@ -42,7 +42,7 @@ final class WriteBufferBudget {
     final class Share implements AutoCloseable {
         private final long ownLimit;
         private final Runnable flush;
-        private volatile long held; // written under the lock of this
+        private volatile long bufferedBytes; // written under the lock of this
 
         private Share(long ownLimit, Runnable flush) {
             this.ownLimit = ownLimit;
@@ -54,22 +54,22 @@ final class WriteBufferBudget {
             add(bytes);
             if (total.get() > limit) {
                 shares.stream()
-                        .max(Comparator.comparingLong(share -> share.held))
+                        .max(Comparator.comparingLong(share -> share.bufferedBytes))
                         .filter(Share::clear)
                         .ifPresent(largest -> largest.flush.run());
             }
         }
 
         private synchronized void add(long bytes) {
-            long added = Math.min(bytes, ownLimit - held);
-            held += added;
+            long added = Math.min(bytes, ownLimit - bufferedBytes);
+            bufferedBytes += added;
             total.addAndGet(added);
         }
 
         /** Returns whether anything was held, so that of two threads only one flushes. */
         private synchronized boolean clear() {
-            long before = held;
-            held = 0;
+            long before = bufferedBytes;
+            bufferedBytes = 0;
             total.addAndGet(-before);
             return before > 0;
         }

@@ -1,4 +1,2 @@
-/**
- * A store on RocksDB: one database a ledger, one column family a kind, one write batch a block.
- */
+/** RocksDB storage: one database per ledger, one column family per kind of data, one write batch per block. */
 package org.tallystick.storage.rocksdb;

@@ -47,9 +47,9 @@ class FileKeyVaultTest extends AbstractKeyVaultContractTest {
     void another_passphrase_neither_reads_nor_replaces_the_key() throws IOException {
         newVault().replace(ROOT);
         String stored = Files.readString(file(), StandardCharsets.ISO_8859_1);
-        KeyVault stranger = FileKeyVault.at(file(), "guess".toCharArray());
+        KeyVault otherVault = FileKeyVault.at(file(), "guess".toCharArray());
 
-        assertThatThrownBy(() -> stranger.replace(new byte[ROOT.length])).hasMessageContaining("wrong passphrase");
+        assertThatThrownBy(() -> otherVault.replace(new byte[ROOT.length])).hasMessageContaining("wrong passphrase");
 
         assertThat(stored).doesNotContain(ROOT_TEXT).isEqualTo(Files.readString(file(), StandardCharsets.ISO_8859_1));
     }
@@ -60,7 +60,7 @@ class FileKeyVaultTest extends AbstractKeyVaultContractTest {
         vault.replace(ROOT);
 
         Files.write(file(), new byte[0]);
-        assertThatThrownBy(vault::root).isInstanceOf(IOException.class).hasMessageContaining("damaged");
+        assertThatThrownBy(vault::root).isInstanceOf(IOException.class).hasMessageContaining("corrupt");
 
         Files.delete(file());
         assertThat(vault.root()).isEmpty();

@@ -177,7 +177,7 @@ class DirectoryLockIT {
     void a_node_whose_lock_was_removed_stops_and_goes_on_with_a_new_one() throws Exception {
         Path socket = directory.resolve("lock.socket");
         try (Ledger ledger =
-                new SoloLedger().storage(RocksDbStorage.at(directory)).openReviving()) {
+                new SoloLedger().storage(RocksDbStorage.at(directory)).openWithAutoRecovery()) {
             AccountClient account = ledger.account(MockSigner.numbered(1));
             assertThat(issue(account, "A")).isInstanceOf(SubmitResult.Final.class);
             Files.delete(socket);

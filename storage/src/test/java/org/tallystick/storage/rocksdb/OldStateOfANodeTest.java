@@ -76,11 +76,11 @@ class OldStateOfANodeTest {
         QueryResult.Answer answer =
                 (QueryResult.Answer) ask(ledger, heads.get(index).height());
         assertThat(answer.at()).isEqualTo(heads.get(index));
-        assertThat(TOKEN.answer(BALANCE, answer.value())).isEqualTo(Amount.of(Math.max(0, index - 1)));
+        assertThat(TOKEN.decodeResult(BALANCE, answer.value())).isEqualTo(Amount.of(Math.max(0, index - 1)));
     }
 
     @Test
-    void archiveAnswersAsOfAnyBlockAlsoAfterARestart() throws Exception {
+    void archiveServesAnyBlockEvenAfterARestart() throws Exception {
         try (Ledger ledger = open(Retention.ARCHIVE)) {
             payUntil(ledger, 20);
         }
@@ -100,7 +100,7 @@ class OldStateOfANodeTest {
     }
 
     @Test
-    void keysOfTheLedgerItselfAreAnsweredToo() throws Exception {
+    void ledgerLevelKeysAreServedToo() throws Exception {
         try (Ledger ledger = open(Retention.ARCHIVE)) {
             payUntil(ledger, 5);
             Bytes lane = StateKeys.lane(ALICE_ID, 0);
@@ -118,7 +118,7 @@ class OldStateOfANodeTest {
     }
 
     @Test
-    void prunedNodeRefusesWhatItNoLongerKeepsAndAnswersTheRest() throws Exception {
+    void prunedNodeServesOnlyRetainedState() throws Exception {
         try (Ledger ledger = open(Retention.ofBlocks(Retention.MIN_BLOCKS))) {
             payUntil(ledger, 330);
             long head = ledger.head().height();
@@ -136,7 +136,7 @@ class OldStateOfANodeTest {
     }
 
     @Test
-    void nodeThatKeepsNoOldStateAnswersAsOfItsLastBlockOnly() throws Exception {
+    void nodeWithoutHistoricalStateServesOnlyItsHead() throws Exception {
         try (Ledger ledger = open(Retention.ALL_BLOCKS)) {
             payUntil(ledger, 5);
             long head = ledger.head().height();

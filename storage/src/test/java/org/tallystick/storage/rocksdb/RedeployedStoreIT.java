@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
-import org.tallystick.internal.runtime.OwnThread;
+import org.tallystick.internal.runtime.DedicatedThread;
 import org.tallystick.model.Hash;
 import org.tallystick.spi.storage.ColumnFamily;
 import org.tallystick.spi.storage.LedgerStore;
@@ -58,7 +58,7 @@ class RedeployedStoreIT {
 
         @Override
         public void accept(Path directory, Boolean isFirst) {
-            OwnThread.call("application", () -> {
+            DedicatedThread.call("application", () -> {
                 NativeLibrary.load();
                 for (int i = 0; i < 2 && !isFirst; i++) {
                     try (LedgerStore store = RocksDbStorage.at(directory).open(Hash.ZERO, 1)) {

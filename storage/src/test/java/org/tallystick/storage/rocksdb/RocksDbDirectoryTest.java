@@ -26,7 +26,7 @@ import org.tallystick.spi.storage.StorageException;
 import org.tallystick.spi.storage.VoteJournal;
 import org.tallystick.spi.storage.WriteBatch;
 
-/** What a directory may be found to be, and what becomes of it. */
+/** Tests opening a directory in each possible initial state. */
 class RocksDbDirectoryTest {
     private static final Hash CHAIN = Hash.fromHex("c1".repeat(32));
     private static final byte[] KEY = {1};

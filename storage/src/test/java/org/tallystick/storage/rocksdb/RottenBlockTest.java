@@ -24,7 +24,7 @@ import org.tallystick.spi.storage.WriteBatch;
  * What RocksDB does about a block of a sorted file that has rotted: repairs of single records rely on the first, and the
  * second is where they end.
  */
-class RottenBlockTest {
+class CorruptBlockTest {
     private static final Hash CHAIN = Hash.ZERO;
     private static final int ROWS = 2_000;
     private static final int ROTTEN = 1_000;
@@ -86,7 +86,7 @@ class RottenBlockTest {
     }
 
     @Test
-    void recordThatIsWrittenAgainHidesTheRottenOneFromWhoeverAsksForItButNotFromAScan() {
+    void aRewrittenRecordHidesTheCorruptOneFromLookupsButNotFromScans() {
         try (LedgerStore store = open()) {
             assertCorrupt(() -> store.get(ColumnFamily.BODIES, key(ROTTEN)));
             assertThat(store.get(ColumnFamily.BODIES, key(ROTTEN - 100))).isNotNull();

@@ -32,7 +32,7 @@ import org.tallystick.testkit.TokenCalls;
 import org.tallystick.testkit.node.SoloLedger;
 
 /**
- * A node on a file system that runs full under it, and gets room again. Needs an empty directory on a file system of some
+ * A node on a file system that fills up and later has free space again. Needs an empty directory on a file system of some
  * 100 MiB, such as {@code mount -t tmpfs -o size=100m tmpfs DIR}: {@code -Dtallystick.small.disk=DIR}. In a usual build
  * {@code RevivingNodeTest} does it with a store in memory.
  */
@@ -57,7 +57,7 @@ class SmallDiskTest {
         return result instanceof SubmitResult.Final;
     }
 
-    /** Takes all room but some. */
+    /** Fills the disk, leaving a little free space. */
     private static void fill(Path file, int leave) throws IOException {
         try (OutputStream out = Files.newOutputStream(file)) {
             byte[] part = new byte[64 << 10];
@@ -93,12 +93,12 @@ class SmallDiskTest {
     }
 
     @Test
-    void nodeWhoseDiskIsFullSaysSoAndGoesOnWhenThereIsRoom() throws Exception {
+    void nodeReportsAFullDiskAndResumesWhenSpaceIsFreed() throws Exception {
         Path filler = small.resolve("filler");
         Random random = new Random(1);
         RocksDbStorage storage = RocksDbStorage.at(small.resolve("ledger"));
         SoloLedger solo = new SoloLedger().storage(storage);
-        try (Ledger ledger = solo.openReviving()) {
+        try (Ledger ledger = solo.openWithAutoRecovery()) {
             AccountClient account = ledger.account(MockSigner.numbered(1));
             ledger.chain().subscribe(0, block -> heard.add(block.height()));
             for (int round = 0; round < ROUNDS; round++) {
@@ -107,7 +107,7 @@ class SmallDiskTest {
                         .isTrue();
                 fill(filler, random.nextInt(2 << 20));
                 while (issue(account)) {
-                    // there is room yet
+                    // there is still space
                 }
                 await().until(() -> ledger.health() instanceof Health.Stalled stalled
                         && stalled.report() instanceof Health.StallReport.StorageUnavailable);

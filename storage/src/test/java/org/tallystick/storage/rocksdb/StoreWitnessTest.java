@@ -18,12 +18,12 @@ import org.tallystick.spi.storage.LedgerStore;
 import org.tallystick.spi.storage.StorageException;
 import org.tallystick.spi.storage.WriteBatch;
 
-class StoreWitnessTest {
+class StoreMarkerTest {
     @TempDir
     private Path home;
 
     private RocksDbStorage storage(String... declared) {
-        return RocksDbStorage.at(home.resolve("store")).witnessedBy(home.resolve("witness"), Set.of(declared));
+        return RocksDbStorage.at(home.resolve("store")).withMarker(home.resolve("witness"), Set.of(declared));
     }
 
     private void unmount(String to) throws IOException {
@@ -86,7 +86,7 @@ class StoreWitnessTest {
     }
 
     @Test
-    void aRestoredStoreAndACrashBeforeTheWitnessIsWrittenAreNoLoss() throws IOException {
+    void aRestoredStoreAndACrashBeforeTheMarkerIsWrittenAreNoLoss() throws IOException {
         storage().open(Hash.ZERO, 1).close();
         try (LedgerStore restored = RocksDbStorage.at(home.resolve("restored")).open(Hash.ZERO, 1)) {
             restored.commit(new WriteBatch().put(ColumnFamily.META, new byte[] {1}, new byte[] {1}));
@@ -144,7 +144,7 @@ class StoreWitnessTest {
     }
 
     @Test
-    void alsoWithoutAWitnessARunningNodeDoesNotResumeOnAnEmptyMountPoint() throws IOException {
+    void evenWithoutAMarkerARunningNodeDoesNotResumeOnAnEmptyMountPoint() throws IOException {
         RocksDbStorage storage = RocksDbStorage.at(home.resolve("store"));
         storage.open(Hash.ZERO, 1).close();
         storage.probe();

@@ -33,7 +33,7 @@ class WriteBufferBudgetTest {
     }
 
     @Test
-    void aClosedStoreLeavesItsRoomToTheOthers() {
+    void aClosedStoreReleasesItsCapacity() {
         idle.written(70);
         idle.close();
         busy.written(80);

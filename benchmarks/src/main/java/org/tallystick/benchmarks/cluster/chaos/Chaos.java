@@ -14,22 +14,20 @@ import org.tallystick.benchmarks.cluster.node.ClusterException;
 import org.tallystick.benchmarks.cluster.node.NodeHandle;
 
 /**
- * Kills nodes with SIGKILL and starts them again, for a time. Most rounds take one node; every fourth takes one more than
- * the ledger can do without, so that nothing can become final until the first of them is back. Times count from the moment
- * a process is started, so they include the start of its JVM.
+ * Fault injector that kills nodes with SIGKILL and restarts them. Most rounds kill one node; every fourth kills enough to lose
+ * quorum, which halts finality until one is back. Recovery times include JVM startup.
  */
 public final class Chaos {
-    private static final long IN_STEP_LIMIT = TimeUnit.SECONDS.toNanos(60);
+    private static final long SYNC_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(60);
     private static final int ROUNDS = 20;
 
     /**
-     * What was done and how long the cluster took to recover.
+     * The injected faults and recovery times.
      *
-     * @param kills processes killed
-     * @param quorumLosses moments at which fewer nodes than a quorum were left
-     * @param resumeMillis for each such moment, from the start of the process that made up a quorum to the next
-     *     acknowledgement
-     * @param rejoinMillis for each kill, from the start of the process to being in step
+     * @param kills the number of processes killed
+     * @param quorumLosses how often quorum was lost
+     * @param resumeMillis for each loss, the time from starting the process that restored quorum to the next acknowledgement
+     * @param rejoinMillis for each kill, the time from restart until the node was in sync
      */
     public record Result(int kills, int quorumLosses, List<Long> resumeMillis, List<Long> rejoinMillis) {
         public long resumeMax() {
@@ -58,7 +56,7 @@ public final class Chaos {
         this.log = log;
     }
 
-    /** Goes on for about as long as told, and returns when all nodes are in step again. */
+    /** Runs for about the given duration, and returns when all nodes are in sync again. */
     public Result run(Duration duration) throws InterruptedException, IOException, ClusterException {
         long start = System.nanoTime();
         long end = start + duration.toNanos();
@@ -90,7 +88,7 @@ public final class Chaos {
             }
         }
         for (NodeHandle victim : victims) {
-            awaitInStep(victim);
+            awaitInSync(victim);
         }
     }
 
@@ -110,7 +108,7 @@ public final class Chaos {
     private void awaitResume(NodeHandle node) throws InterruptedException, ClusterException {
         long from = node.startedNanos();
         while (meter.lastFinalNanos() - from <= 0) {
-            if (System.nanoTime() - from > IN_STEP_LIMIT) {
+            if (System.nanoTime() - from > SYNC_TIMEOUT_NANOS) {
                 throw new ClusterException(
                         "no transfer became final within 60 s of a quorum's return; " + cluster.describe());
             }
@@ -121,8 +119,8 @@ public final class Chaos {
         log.accept("transfers become final again, " + millis + " ms after the start of " + node.name());
     }
 
-    /** A node is in step when it says so, and has the block that was the others' last a moment before. */
-    private void awaitInStep(NodeHandle node) throws InterruptedException, ClusterException {
+    /** A node is in sync when it reports so and has reached the other nodes' recent height. */
+    private void awaitInSync(NodeHandle node) throws InterruptedException, ClusterException {
         long target = Long.MAX_VALUE;
         while (true) {
             NodeReport report = node.report();
@@ -130,10 +128,10 @@ public final class Chaos {
                 break;
             }
             if (node.state() == NodeHandle.State.DIED) {
-                throw new ClusterException(node.name() + " ended by itself after its restart: " + node.lastWords());
+                throw new ClusterException(node.name() + " exited unexpectedly after its restart: " + node.lastErrorLine());
             }
-            if (System.nanoTime() - node.startedNanos() > IN_STEP_LIMIT) {
-                throw new ClusterException(node.name() + " was not in step within 60 s; " + cluster.describe());
+            if (System.nanoTime() - node.startedNanos() > SYNC_TIMEOUT_NANOS) {
+                throw new ClusterException(node.name() + " was not in sync within 60 s; " + cluster.describe());
             }
             TimeUnit.MILLISECONDS.sleep(20);
             target = othersHeight(node);
@@ -141,7 +139,7 @@ public final class Chaos {
         }
         long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - node.startedNanos());
         rejoinMillis.add(millis);
-        log.accept(node.name() + " is back in step, " + millis + " ms after its start");
+        log.accept(node.name() + " is back in sync, " + millis + " ms after its start");
     }
 
     private long othersHeight(NodeHandle node) {

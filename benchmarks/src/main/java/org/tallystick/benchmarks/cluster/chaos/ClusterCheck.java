@@ -7,30 +7,29 @@ import java.util.Deque;
 import java.util.List;
 import org.tallystick.benchmarks.cluster.control.BlockSummary;
 import org.tallystick.benchmarks.cluster.load.IdSet;
-import org.tallystick.benchmarks.cluster.load.RequestBook;
-import org.tallystick.benchmarks.cluster.load.RequestBook.AnsweredRead;
+import org.tallystick.benchmarks.cluster.load.RequestHistory;
+import org.tallystick.benchmarks.cluster.load.RequestHistory.CompletedRead;
 import org.tallystick.benchmarks.cluster.node.ClusterException;
 import org.tallystick.benchmarks.cluster.node.NodeView;
 import org.tallystick.model.Hash;
 
 /**
- * Holds every node to what the clients were told. It walks all blocks of this run on every node, and compares them with those
- * of the first and with the clients' book. The first node's blocks also drive a {@link Replay}, with which the reads and the
- * state of every node must agree.
+ * The consistency check after a run. Compares each node's blocks with the first node's and with the clients' request history.
+ * The first node's blocks also drive a {@link Replay}, which all reads and every node's state must match.
  */
 public final class ClusterCheck {
     private static final int MAX_PROBLEMS = 20;
-    private static final int BLOCKS_AT_ONCE = 500;
+    private static final int BLOCK_BATCH_SIZE = 500;
 
     private final List<NodeView> nodes;
-    private final RequestBook book;
+    private final RequestHistory history;
     private final Replay replay;
     private final long startHeight;
 
     private final List<String> problems = new ArrayList<>();
     private final List<Hash> hashes = new ArrayList<>();
     private final List<Hash> roots = new ArrayList<>();
-    private final Deque<AnsweredRead> reads = new ArrayDeque<>();
+    private final Deque<CompletedRead> reads = new ArrayDeque<>();
     private boolean rootsEqual = true;
     private boolean stateAsModelled = true;
     private long lost;
@@ -39,24 +38,24 @@ public final class ClusterCheck {
     private long transactions;
     private long readsChecked;
 
-    /** The check begins with the block after {@code startHeight}, at which the book and the replay began. */
-    public ClusterCheck(List<NodeView> nodes, RequestBook book, Replay replay, long startHeight) {
+    /** Creates a check of the blocks after {@code startHeight}, the height at which the history and the replay start. */
+    public ClusterCheck(List<NodeView> nodes, RequestHistory history, Replay replay, long startHeight) {
         this.nodes = List.copyOf(nodes);
-        this.book = book;
+        this.history = history;
         this.replay = replay;
         this.startHeight = startHeight;
     }
 
     /**
-     * Checks; nothing may be on its way any more.
+     * Runs the check. No requests may be in flight.
      *
      * @param height the last block that any node has
      * @param earlier problems that were found before
      */
     public Verdict run(long height, List<String> earlier) throws InterruptedException {
         problems.addAll(earlier);
-        book.reads().stream()
-                .sorted(Comparator.comparingLong(AnsweredRead::height))
+        history.reads().stream()
+                .sorted(Comparator.comparingLong(CompletedRead::height))
                 .forEach(reads::add);
         for (NodeView node : nodes) {
             try {
@@ -92,7 +91,7 @@ public final class ClusterCheck {
     private void checkHead(NodeView node, long height) {
         node.whyNotAt(height).ifPresent(why -> {
             rootsEqual = false;
-            problem(node.name() + " is not in step: " + why);
+            problem(node.name() + " is not in sync: " + why);
         });
     }
 
@@ -103,14 +102,14 @@ public final class ClusterCheck {
         long count = 0;
         long next = startHeight;
         while (next <= height) {
-            List<BlockSummary> blocks = node.blocks(next, (int) Math.min(BLOCKS_AT_ONCE, height + 1 - next), first);
+            List<BlockSummary> blocks = node.blocks(next, (int) Math.min(BLOCK_BATCH_SIZE, height + 1 - next), first);
             if (blocks.isEmpty()) {
                 rootsEqual = false;
                 problem(node.name() + " has no block " + next);
                 break;
             }
             for (BlockSummary block : blocks) {
-                checkPlace(node, block, next, parent, first);
+                checkChainPosition(node, block, next, parent, first);
                 parent = block.hash();
                 if (next > startHeight) {
                     count += block.entries().size();
@@ -122,7 +121,7 @@ public final class ClusterCheck {
                 next++;
             }
         }
-        int missing = seen.missing(book.finalIds());
+        int missing = seen.missing(history.finalIds());
         if (missing > 0) {
             problem(node.name() + " lacks " + missing + " acknowledged transactions");
         }
@@ -130,10 +129,10 @@ public final class ClusterCheck {
         transactions = first ? count : transactions;
     }
 
-    private void checkPlace(NodeView node, BlockSummary block, long height, Hash parent, boolean first) {
+    private void checkChainPosition(NodeView node, BlockSummary block, long height, Hash parent, boolean first) {
         if (block.height() != height || (parent != null && !block.parent().equals(parent))) {
             rootsEqual = false;
-            problem(node.name() + ": block " + block.height() + " does not stand upon block " + (height - 1));
+            problem(node.name() + ": block " + block.height() + " does not extend block " + (height - 1));
         }
         if (first) {
             hashes.add(block.hash());
@@ -156,12 +155,12 @@ public final class ClusterCheck {
                 duplicated++;
                 problem(node.name() + " has transaction " + entry.id() + " twice");
             }
-            if (book.rejectedIds().contains(entry.id())) {
+            if (history.rejectedIds().contains(entry.id())) {
                 rejectedButFinal++;
                 problem(node.name() + " has transaction " + entry.id() + ", which was reported as rejected");
             }
             if (first) {
-                replay.execute(entry, book, this::stateProblem);
+                replay.execute(entry, history, this::stateProblem);
             }
         }
     }

@@ -3,7 +3,7 @@ package org.tallystick.benchmarks.cluster.chaos;
 import java.util.List;
 
 /**
- * What the check at the end found.
+ * The result of the final consistency check.
  *
  * @param height the last block, the same on every node
  * @param transactions final transactions of this run
@@ -14,7 +14,7 @@ import java.util.List;
  * @param stateAsModelled whether the outcomes, and the state of every node, are those that follow from the load's final
  *     calls, and all money is accounted for
  * @param readsChecked reads whose answers were compared with the state at their height
- * @param problems what was wrong, for people
+ * @param problems descriptions of the violations
  */
 public record Verdict(
         long height,
@@ -31,8 +31,8 @@ public record Verdict(
         problems = List.copyOf(problems);
     }
 
-    /** Whether nothing was wrong. */
-    public boolean good() {
+    /** Whether the check passed. */
+    public boolean passed() {
         return rootsEqual
                 && lost == 0
                 && duplicated == 0

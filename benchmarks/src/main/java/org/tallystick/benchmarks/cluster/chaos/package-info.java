@@ -1,2 +1,2 @@
-/** Kills nodes under load, and checks at the end what every node holds against what clients were told. */
+/** Fault injection under load, and the consistency check of nodes against client-observed results. */
 package org.tallystick.benchmarks.cluster.chaos;

@@ -3,33 +3,33 @@ package org.tallystick.benchmarks.cluster.control;
 import org.tallystick.api.Rejection;
 import org.tallystick.model.Bytes;
 
-/** What a node says about a transaction or a query, over its control connection. */
-public sealed interface Answer {
+/** A node's response to a transaction or query on its control connection. */
+public sealed interface ControlResponse {
     /**
-     * It is in a final block on the node's disk.
+     * The transaction is in a final, persisted block.
      *
-     * @param succeeded whether the contract did what was asked
-     * @param height the block
-     * @param detail how it ended, for people; empty when it succeeded
+     * @param succeeded whether the call succeeded
+     * @param height the block height
+     * @param detail the failure description; empty on success
      */
-    record Final(boolean succeeded, long height, String detail) implements Answer {}
+    record Final(boolean succeeded, long height, String detail) implements ControlResponse {}
 
     /**
-     * The answer to a query.
+     * A query result.
      *
-     * @param height the final block after which it holds
-     * @param encoded in the contract's encoding
+     * @param height the final height at which the query ran
+     * @param encoded the result in the contract's encoding
      */
-    record Value(long height, Bytes encoded) implements Answer {}
+    record Value(long height, Bytes encoded) implements ControlResponse {}
 
     /**
-     * The node does not take it.
+     * The node rejected the request.
      *
-     * @param reason why
-     * @param message the same for people
+     * @param reason the reason code
+     * @param message the human-readable reason
      */
-    record Rejected(Rejection.Reason reason, String message) implements Answer {
-        /** Whether the node has no room for it now. */
+    record Rejected(Rejection.Reason reason, String message) implements ControlResponse {
+        /** Whether the node is currently at capacity. */
         public boolean isBusy() {
             return reason == Rejection.Reason.BUSY
                     || reason == Rejection.Reason.POOL_FULL
@@ -41,19 +41,19 @@ public sealed interface Answer {
         }
     }
 
-    /** The node cannot say. */
-    record Indeterminate(String reason) implements Answer {}
+    /** The outcome is unknown. */
+    record Indeterminate(String reason) implements ControlResponse {}
 
-    /** The node holds it. */
-    record Pending() implements Answer {}
+    /** The transaction is in the mempool. */
+    record Pending() implements ControlResponse {}
 
-    /** It can never become final. */
-    record Dropped(String reason) implements Answer {}
+    /** The transaction can never become final. */
+    record Dropped(String reason) implements ControlResponse {}
 
     /**
-     * The node does not know it.
+     * The node does not know the transaction.
      *
      * @param headTimestamp the timestamp of the node's last final block; nothing with an earlier valid-until follows
      */
-    record Unknown(long headTimestamp) implements Answer {}
+    record Unknown(long headTimestamp) implements ControlResponse {}
 }

@@ -7,7 +7,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /**
- * What the final check needs of a block.
+ * The block data that the consistency check needs.
  *
  * @param height its height
  * @param hash its hash

@@ -16,7 +16,7 @@ import org.tallystick.model.Hash;
 
 /** The payloads of control frames. Both ends are of the same build, so there are no versions. */
 public final class ControlCodec {
-    /** The most lanes or blocks in one request, so that neither it nor its answer outgrows a frame. */
+    /** The maximum number of lanes or blocks per request, so that request and response each fit a frame. */
     public static final int MAX_LIST = 10_000;
 
     private static final int MAX_TEXT = 4096;
@@ -27,45 +27,45 @@ public final class ControlCodec {
     public record Lane(AccountId account, int lane) {}
 
     /** A query in the encoding of the contract that it is for. */
-    record Question(ContractId contract, Bytes query) {}
+    record QueryRequest(ContractId contract, Bytes query) {}
 
-    /** A question for a run of blocks. */
+    /** A request for a range of blocks. */
     public record Range(long from, int count) {}
 
-    public static byte[] encode(Answer answer) {
+    public static byte[] encode(ControlResponse response) {
         CanonicalWriter out = new CanonicalWriter(64);
-        if (answer instanceof Answer.Final done) {
-            out.u8(0).u8(done.succeeded() ? 1 : 0).u64(done.height()).text(cut(done.detail()));
-        } else if (answer instanceof Answer.Rejected refused) {
-            out.u8(1).text(refused.reason().name()).text(cut(refused.message()));
-        } else if (answer instanceof Answer.Indeterminate unclear) {
-            out.u8(2).text(cut(unclear.reason()));
-        } else if (answer instanceof Answer.Pending) {
+        if (response instanceof ControlResponse.Final done) {
+            out.u8(0).u8(done.succeeded() ? 1 : 0).u64(done.height()).text(truncate(done.detail()));
+        } else if (response instanceof ControlResponse.Rejected refused) {
+            out.u8(1).text(refused.reason().name()).text(truncate(refused.message()));
+        } else if (response instanceof ControlResponse.Indeterminate unclear) {
+            out.u8(2).text(truncate(unclear.reason()));
+        } else if (response instanceof ControlResponse.Pending) {
             out.u8(3);
-        } else if (answer instanceof Answer.Dropped dropped) {
-            out.u8(4).text(cut(dropped.reason()));
-        } else if (answer instanceof Answer.Unknown unknown) {
+        } else if (response instanceof ControlResponse.Dropped dropped) {
+            out.u8(4).text(truncate(dropped.reason()));
+        } else if (response instanceof ControlResponse.Unknown unknown) {
             out.u8(5).u64(unknown.headTimestamp());
-        } else if (answer instanceof Answer.Value value) {
+        } else if (response instanceof ControlResponse.Value value) {
             out.u8(6).u64(value.height()).bytes32(value.encoded());
         }
         return out.toArray();
     }
 
-    public static Answer answer(byte[] payload) throws MalformedException {
+    public static ControlResponse response(byte[] payload) throws MalformedException {
         CanonicalReader in = new CanonicalReader(payload);
-        int tag = in.u8("kind of answer");
+        int tag = in.u8("response kind");
         return switch (tag) {
-            case 0 -> new Answer.Final(in.u8("success") == 1, in.u64("height"), in.text("detail", MAX_TEXT));
+            case 0 -> new ControlResponse.Final(in.u8("success") == 1, in.u64("height"), in.text("detail", MAX_TEXT));
             case 1 ->
-                new Answer.Rejected(
+                new ControlResponse.Rejected(
                         Rejection.Reason.valueOf(in.text("reason", MAX_TEXT)), in.text("message", MAX_TEXT));
-            case 2 -> new Answer.Indeterminate(in.text("reason", MAX_TEXT));
-            case 3 -> new Answer.Pending();
-            case 4 -> new Answer.Dropped(in.text("reason", MAX_TEXT));
-            case 5 -> new Answer.Unknown(in.u64("timestamp"));
-            case 6 -> new Answer.Value(in.u64("height"), in.bytes32("value", payload.length));
-            default -> throw new MalformedException("no answer has the tag " + tag);
+            case 2 -> new ControlResponse.Indeterminate(in.text("reason", MAX_TEXT));
+            case 3 -> new ControlResponse.Pending();
+            case 4 -> new ControlResponse.Dropped(in.text("reason", MAX_TEXT));
+            case 5 -> new ControlResponse.Unknown(in.u64("timestamp"));
+            case 6 -> new ControlResponse.Value(in.u64("height"), in.bytes32("value", payload.length));
+            default -> throw new MalformedException("unknown response tag " + tag);
         };
     }
 
@@ -73,7 +73,7 @@ public final class ControlCodec {
         return new CanonicalWriter(256)
                 .u8(report.running() ? 1 : 0)
                 .u8(report.failed() ? 1 : 0)
-                .text(cut(report.health()))
+                .text(truncate(report.health()))
                 .u64(report.height())
                 .hash(report.hash())
                 .hash(report.stateRoot())
@@ -153,9 +153,9 @@ public final class ControlCodec {
                 .toArray();
     }
 
-    static Question question(byte[] payload) throws MalformedException {
+    static QueryRequest queryRequest(byte[] payload) throws MalformedException {
         CanonicalReader in = new CanonicalReader(payload);
-        return new Question(new ContractId(in.text("contract", MAX_TEXT)), in.bytes32("query", payload.length));
+        return new QueryRequest(new ContractId(in.text("contract", MAX_TEXT)), in.bytes32("query", payload.length));
     }
 
     public static byte[] encodeLanes(List<Lane> lanes) {
@@ -191,14 +191,14 @@ public final class ControlCodec {
     }
 
     static byte[] encodeText(String text) {
-        return Bytes.utf8(cut(text)).toArray();
+        return Bytes.utf8(truncate(text)).toArray();
     }
 
     static String text(byte[] payload) {
         return Bytes.copyOf(payload).toUtf8();
     }
 
-    private static String cut(String text) {
+    private static String truncate(String text) {
         return text.length() <= 1000 ? text : text.substring(0, 1000) + "…";
     }
 }

@@ -8,8 +8,8 @@ import java.io.IOException;
  * One message between the load generator and a node: four bytes of length, one of kind, eight of number, then the payload, all
  * big-endian.
  *
- * @param kind what it is about
- * @param number chosen by the load generator, repeated in the answer
+ * @param kind the message type
+ * @param number the correlation id, echoed in the response
  * @param payload in {@link ControlCodec}'s form; owned by the receiver
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared, and handed on without a copy
@@ -17,10 +17,10 @@ record ControlFrame(ControlKind kind, long number, byte[] payload) {
     /** Bytes before the payload. */
     static final int HEADER = 13;
 
-    /** The most bytes of payload; a frame that claims more ends the stream. */
+    /** The maximum payload size in bytes; a larger declared length terminates the stream. */
     static final int MAX_PAYLOAD = 8 << 20;
 
-    /** Reads one frame, waiting for it; null at an orderly end. */
+    /** Blocks until a frame is read; returns null at a clean end of stream. */
     static ControlFrame read(DataInputStream in) throws IOException {
         int first = in.read();
         if (first < 0) {

@@ -33,20 +33,20 @@ import org.tallystick.model.Outcome;
 import org.tallystick.model.Receipt;
 import org.tallystick.model.Transaction;
 
-/** Answers the load generator out of the node's ledger. */
+/** Handles the load generator's control requests on a node. */
 public final class ControlHandler {
     private static final Logger LOG = LoggerFactory.getLogger(ControlHandler.class);
 
-    /** An answer with blocks stops growing at this size; the asker goes on from there. */
+    /** The size at which a block response is cut off; the client requests the remainder. */
     private static final int BLOCKS_TARGET = 1 << 20;
 
-    /** The most bytes of answers that wait for the load generator to read them. */
-    private static final int MAX_WAITING = 64 << 20;
+    /** The maximum number of buffered response bytes. */
+    private static final int MAX_BUFFERED_BYTES = 64 << 20;
 
     private final Ledger ledger;
     private final Path directory;
 
-    private final FrameBuffer answers = new FrameBuffer(MAX_WAITING);
+    private final FrameBuffer responses = new FrameBuffer(MAX_BUFFERED_BYTES);
 
     /** With the directory of the node, for {@link SyncProbe} and {@link NodeUsage}. */
     public ControlHandler(Ledger ledger, Path directory) {
@@ -54,7 +54,7 @@ public final class ControlHandler {
         this.directory = directory;
     }
 
-    /** Answers requests until they end; none waits for the answer to another. */
+    /** Serves requests concurrently until the input closes. */
     public void serve(DataInputStream requests, OutputStream out) throws IOException {
         Thread writer = new Thread(() -> write(out), "control-write");
         writer.setDaemon(true);
@@ -66,8 +66,8 @@ public final class ControlHandler {
 
     private void write(OutputStream out) {
         try {
-            while (answers.awaitContent()) {
-                answers.writeTo(out);
+            while (responses.awaitContent()) {
+                responses.writeTo(out);
             }
         } catch (IOException e) {
             LOG.debug("the load generator has closed its end: {}", e.toString());
@@ -79,21 +79,21 @@ public final class ControlHandler {
     private void handle(ControlFrame frame) {
         CompletableFuture<byte[]> answer;
         try {
-            answer = answer(frame);
+            answer = respond(frame);
         } catch (MalformedException | RuntimeException e) {
             answer = CompletableFuture.failedFuture(e);
         }
         answer.whenComplete((payload, error) -> {
             if (error == null) {
-                answers.add(frame.kind(), frame.number(), payload);
+                responses.add(frame.kind(), frame.number(), payload);
             } else {
                 LOG.debug("a control request of kind {} failed", frame.kind(), error);
-                answers.add(ControlKind.ERROR, frame.number(), ControlCodec.encodeText(error.toString()));
+                responses.add(ControlKind.ERROR, frame.number(), ControlCodec.encodeText(error.toString()));
             }
         });
     }
 
-    private CompletableFuture<byte[]> answer(ControlFrame frame) throws MalformedException {
+    private CompletableFuture<byte[]> respond(ControlFrame frame) throws MalformedException {
         return switch (frame.kind()) {
             case SUBMIT -> submit(frame.payload());
             case STATUS -> status(Hash.of(frame.payload()));
@@ -103,7 +103,7 @@ public final class ControlHandler {
                 yield CompletableFuture.supplyAsync(
                         () -> blocks(range, frame.kind() == ControlKind.BLOCKS_WITH_CONTENT));
             }
-            case QUERY -> query(ControlCodec.question(frame.payload()));
+            case QUERY -> query(ControlCodec.queryRequest(frame.payload()));
             case SEQUENCES -> sequences(ControlCodec.lanes(frame.payload()));
             case SYNCS -> {
                 long nanos = ControlCodec.range(frame.payload()).from();
@@ -112,31 +112,31 @@ public final class ControlHandler {
             case USAGE ->
                 CompletableFuture.supplyAsync(
                         () -> NodeUsage.measure(directory.resolve("store")).encode());
-            case ERROR -> throw new MalformedException("an error is no request");
+            case ERROR -> throw new MalformedException("ERROR is not a request kind");
         };
     }
 
     private CompletableFuture<byte[]> submit(byte[] payload) throws MalformedException {
         return ledger.submit(EncodedTransaction.decode(Bytes.wrap(payload)).transaction())
-                .thenApply(result -> ControlCodec.encode(toAnswer(result)));
+                .thenApply(result -> ControlCodec.encode(toResponse(result)));
     }
 
-    private static Answer toAnswer(SubmitResult result) {
+    private static ControlResponse toResponse(SubmitResult result) {
         if (result instanceof SubmitResult.Final done) {
-            return toAnswer(done.receipt());
+            return toResponse(done.receipt());
         }
         if (result instanceof SubmitResult.Rejected refused) {
-            return new Answer.Rejected(
+            return new ControlResponse.Rejected(
                     refused.rejection().reason(), refused.rejection().message());
         }
         if (result instanceof SubmitResult.Dropped dropped) {
-            return new Answer.Dropped(dropped.reason());
+            return new ControlResponse.Dropped(dropped.reason());
         }
-        return new Answer.Indeterminate(((SubmitResult.Indeterminate) result).reason());
+        return new ControlResponse.Indeterminate(((SubmitResult.Indeterminate) result).reason());
     }
 
-    private static Answer toAnswer(Receipt receipt) {
-        return new Answer.Final(receipt.succeeded(), receipt.height(), describe(receipt.outcome()));
+    private static ControlResponse toResponse(Receipt receipt) {
+        return new ControlResponse.Final(receipt.succeeded(), receipt.height(), describe(receipt.outcome()));
     }
 
     private static String describe(Outcome outcome) {
@@ -147,23 +147,23 @@ public final class ControlHandler {
     }
 
     private CompletableFuture<byte[]> status(Hash id) {
-        return ledger.chain().status(id).thenApply(status -> ControlCodec.encode(toAnswer(status)));
+        return ledger.chain().status(id).thenApply(status -> ControlCodec.encode(toResponse(status)));
     }
 
-    private Answer toAnswer(TransactionStatus status) {
+    private ControlResponse toResponse(TransactionStatus status) {
         if (status instanceof TransactionStatus.Final done) {
-            return toAnswer(done.receipt());
+            return toResponse(done.receipt());
         }
         if (status instanceof TransactionStatus.Pending) {
-            return new Answer.Pending();
+            return new ControlResponse.Pending();
         }
         if (status instanceof TransactionStatus.Dropped dropped) {
-            return new Answer.Dropped(dropped.reason());
+            return new ControlResponse.Dropped(dropped.reason());
         }
-        return new Answer.Unknown(ledger.head().timestamp().toEpochMilli());
+        return new ControlResponse.Unknown(ledger.head().timestamp().toEpochMilli());
     }
 
-    /** How the node is doing. */
+    /** Returns the node's status. */
     private NodeReport report() {
         Health health = ledger.health();
         BlockRef head = ledger.head();
@@ -199,7 +199,7 @@ public final class ControlHandler {
     private byte[] blocks(ControlCodec.Range range, boolean withContent) {
         CanonicalWriter out = new CanonicalWriter(64 << 10);
         for (long height = range.from(); height < range.from() + range.count(); height++) {
-            // One after another, so that neither memory nor the node's other readers suffer.
+            // Read sequentially, to limit memory use and the impact on other readers.
             Optional<FinalBlock> block = ledger.chain().block(height).join();
             if (block.isEmpty() || out.size() > BLOCKS_TARGET) {
                 break;
@@ -209,7 +209,7 @@ public final class ControlHandler {
         return out.toArray();
     }
 
-    /** What the final check needs of a block, with ids computed from the transactions themselves. */
+    /** Summarises a block, recomputing the transaction ids. */
     private static BlockSummary summary(FinalBlock block, boolean withContent) {
         List<BlockSummary.Entry> entries = new ArrayList<>();
         for (int i = 0; i < block.receipts().size(); i++) {
@@ -229,23 +229,23 @@ public final class ControlHandler {
                 entries);
     }
 
-    private CompletableFuture<byte[]> query(ControlCodec.Question question) {
+    private CompletableFuture<byte[]> query(ControlCodec.QueryRequest request) {
         return ledger.state()
-                .query(question.contract(), question.query())
-                .handle((result, error) -> ControlCodec.encode(error == null ? toAnswer(result) : toAnswer(error)));
+                .query(request.contract(), request.query())
+                .handle((result, error) -> ControlCodec.encode(error == null ? toResponse(result) : toResponse(error)));
     }
 
-    private static Answer toAnswer(QueryResult result) {
+    private static ControlResponse toResponse(QueryResult result) {
         return result instanceof QueryResult.Answer answer
-                ? new Answer.Value(answer.at().height(), answer.value())
-                : new Answer.Rejected(Rejection.Reason.BAD_CALL, result.toString());
+                ? new ControlResponse.Value(answer.at().height(), answer.value())
+                : new ControlResponse.Rejected(Rejection.Reason.BAD_CALL, result.toString());
     }
 
-    private static Answer toAnswer(Throwable error) {
+    private static ControlResponse toResponse(Throwable error) {
         Throwable cause = error instanceof CompletionException ? error.getCause() : error;
         return cause instanceof LedgerBusyException
-                ? new Answer.Rejected(Rejection.Reason.BUSY, cause.getMessage())
-                : new Answer.Indeterminate(cause.toString());
+                ? new ControlResponse.Rejected(Rejection.Reason.BUSY, cause.getMessage())
+                : new ControlResponse.Indeterminate(cause.toString());
     }
 
     private CompletableFuture<byte[]> sequences(List<ControlCodec.Lane> lanes) {

@@ -4,14 +4,11 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Arrays;
 
-/**
- * Frames that wait to be written, as one run of bytes, so that many small answers cost one system call. Safe for use by
- * several threads.
- */
+/** A write buffer that coalesces small frames into one system call. Thread-safe. */
 final class FrameBuffer {
-    private final Object writing = new Object();
+    private final Object writeLock = new Object();
     private final int limit;
-    private byte[] waiting = new byte[16 << 10];
+    private byte[] pending = new byte[16 << 10];
     private byte[] spare = new byte[16 << 10];
     private int size;
     private boolean closed;
@@ -31,14 +28,14 @@ final class FrameBuffer {
         if (closed || needed > limit) {
             return false;
         }
-        if (needed > waiting.length) {
-            waiting = Arrays.copyOf(waiting, Math.max(needed, 2 * waiting.length));
+        if (needed > pending.length) {
+            pending = Arrays.copyOf(pending, Math.max(needed, 2 * pending.length));
         }
         putInt(ControlFrame.HEADER - 4 + payload.length);
-        waiting[size++] = (byte) kind.tag();
+        pending[size++] = (byte) kind.tag();
         putInt((int) (number >>> 32));
         putInt((int) number);
-        System.arraycopy(payload, 0, waiting, size, payload.length);
+        System.arraycopy(payload, 0, pending, size, payload.length);
         size += payload.length;
         notifyAll();
         return true;
@@ -52,15 +49,15 @@ final class FrameBuffer {
         return !closed;
     }
 
-    /** Writes what is there. Threads that write at the same time wait for each other. */
+    /** Flushes the buffer. Concurrent calls are serialised. */
     void writeTo(OutputStream out) throws IOException {
-        synchronized (writing) {
+        synchronized (writeLock) {
             byte[] content;
             int length;
             synchronized (this) {
-                content = waiting;
+                content = pending;
                 length = size;
-                waiting = spare;
+                pending = spare;
                 size = 0;
                 spare = content;
             }
@@ -71,7 +68,7 @@ final class FrameBuffer {
         }
     }
 
-    /** Drops what waits; nothing can be added any more. */
+    /** Discards buffered frames and rejects new ones. */
     synchronized void close() {
         closed = true;
         size = 0;
@@ -79,9 +76,9 @@ final class FrameBuffer {
     }
 
     private void putInt(int value) {
-        waiting[size++] = (byte) (value >>> 24);
-        waiting[size++] = (byte) (value >>> 16);
-        waiting[size++] = (byte) (value >>> 8);
-        waiting[size++] = (byte) value;
+        pending[size++] = (byte) (value >>> 24);
+        pending[size++] = (byte) (value >>> 16);
+        pending[size++] = (byte) (value >>> 8);
+        pending[size++] = (byte) value;
     }
 }

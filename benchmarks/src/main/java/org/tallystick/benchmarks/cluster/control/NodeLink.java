@@ -17,53 +17,53 @@ import org.slf4j.LoggerFactory;
 import org.tallystick.codec.MalformedException;
 
 /**
- * Talks to one node over the standard input and output of its process, so that nothing else on the machine can. The streams
- * belong to the process and end with it. Safe for use by several threads.
+ * The control connection to one node. It uses the process's standard input and output, so no other process can connect, and
+ * closes when the process exits. Thread-safe.
  */
 public final class NodeLink implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeLink.class);
-    private static final int MAX_WAITING = 64 << 20;
+    private static final int MAX_BUFFERED_BYTES = 64 << 20;
 
-    /** Numbers of questions start here; those of the load stay below. */
-    private static final long FIRST_QUESTION = 1L << 62;
+    /** The first correlation id for control requests; workload requests use lower ids. */
+    private static final long FIRST_CONTROL_ID = 1L << 62;
 
-    /** Hears what a node says about the requests of the load. All calls of one link come from its reading thread. */
+    /** Receives responses to workload requests. All callbacks run on the link's reader thread. */
     public interface Listener {
-        /** An answer to a request has come. */
-        void onAnswer(NodeLink link, long number, Answer answer);
+        /** Called for each response. */
+        void onResponse(NodeLink link, long number, ControlResponse response);
 
-        /** No more answers are there to be read for now: the moment to write what they led to. */
-        void onPause(NodeLink link);
+        /** Called when no more input is available, so that follow-up requests can be flushed. */
+        void onReadComplete(NodeLink link);
 
-        /** The link has ended; nothing more comes from it. */
+        /** Called last, when the link has closed. */
         void onClosed(NodeLink link);
     }
 
-    /** What comes in, and whether there is more without waiting for it. */
+    /** Buffered input with a non-blocking availability check. */
     private static final class Incoming extends BufferedInputStream {
         Incoming(InputStream in) {
             super(in, 64 << 10);
         }
 
-        /** Asks the system only when nothing is left of what was read. */
+        /** Makes a system call only if the buffer is empty. */
         boolean hasMore() throws IOException {
             return count - pos >= ControlFrame.HEADER || available() >= ControlFrame.HEADER;
         }
     }
 
     private final int node;
-    private final InputStream answers;
+    private final InputStream responses;
     private final OutputStream out;
     private final Listener listener;
-    private final FrameBuffer requests = new FrameBuffer(MAX_WAITING);
-    private final Map<Long, CompletableFuture<byte[]>> questions = new ConcurrentHashMap<>();
-    private final AtomicLong questionNumbers = new AtomicLong(FIRST_QUESTION);
+    private final FrameBuffer requests = new FrameBuffer(MAX_BUFFERED_BYTES);
+    private final Map<Long, CompletableFuture<byte[]>> pendingRequests = new ConcurrentHashMap<>();
+    private final AtomicLong nextControlId = new AtomicLong(FIRST_CONTROL_ID);
     private final AtomicBoolean closed = new AtomicBoolean();
 
     /** Starts to read what the process prints. */
     public NodeLink(int node, Process process, Listener listener) {
         this.node = node;
-        this.answers = process.getInputStream();
+        this.responses = process.getInputStream();
         this.out = process.getOutputStream();
         this.listener = listener;
         Thread reader = new Thread(this::read, "link-" + node);
@@ -76,7 +76,7 @@ public final class NodeLink implements AutoCloseable {
         return node;
     }
 
-    /** Adds a request of the load to what the next {@link #flush} sends; false when the link has ended. */
+    /** Buffers a workload request for the next {@link #flush}; returns false if the link is closed. */
     public boolean send(ControlKind kind, long number, byte[] payload) {
         return requests.add(kind, number, payload);
     }
@@ -90,36 +90,36 @@ public final class NodeLink implements AutoCloseable {
         }
     }
 
-    /** Asks something else; the future fails when the node cannot answer or the link ends. */
-    public CompletableFuture<byte[]> ask(ControlKind kind, byte[] payload) {
-        return askAll(kind, List.of(payload)).get(0);
+    /** Sends a control request. The future fails on an error response or when the link closes. */
+    public CompletableFuture<byte[]> request(ControlKind kind, byte[] payload) {
+        return requestAll(kind, List.of(payload)).get(0);
     }
 
-    /** Asks several questions with one write; the futures stand in their order. */
-    public List<CompletableFuture<byte[]>> askAll(ControlKind kind, List<byte[]> payloads) {
+    /** Sends several control requests in one write, and returns their futures in order. */
+    public List<CompletableFuture<byte[]>> requestAll(ControlKind kind, List<byte[]> payloads) {
         List<CompletableFuture<byte[]>> futures = new ArrayList<>(payloads.size());
         for (byte[] payload : payloads) {
-            CompletableFuture<byte[]> answer = new CompletableFuture<>();
-            long number = questionNumbers.incrementAndGet();
-            questions.put(number, answer);
+            CompletableFuture<byte[]> response = new CompletableFuture<>();
+            long number = nextControlId.incrementAndGet();
+            pendingRequests.put(number, response);
             requests.add(kind, number, payload);
-            futures.add(answer);
+            futures.add(response);
         }
         flush();
         if (closed.get()) {
-            failQuestions();
+            failPendingRequests();
         }
         return futures;
     }
 
     private void read() {
         try {
-            Incoming incoming = new Incoming(answers);
+            Incoming incoming = new Incoming(responses);
             DataInputStream in = new DataInputStream(incoming);
             for (ControlFrame frame = ControlFrame.read(in); frame != null && isOpen(); frame = ControlFrame.read(in)) {
                 dispatch(frame);
                 if (!incoming.hasMore()) {
-                    listener.onPause(this);
+                    listener.onReadComplete(this);
                 }
             }
         } catch (IOException | MalformedException e) {
@@ -131,28 +131,28 @@ public final class NodeLink implements AutoCloseable {
     }
 
     private void dispatch(ControlFrame frame) throws MalformedException {
-        if (frame.number() >= FIRST_QUESTION) {
-            CompletableFuture<byte[]> question = questions.remove(frame.number());
-            if (question == null) {
+        if (frame.number() >= FIRST_CONTROL_ID) {
+            CompletableFuture<byte[]> pending = pendingRequests.remove(frame.number());
+            if (pending == null) {
                 return;
             }
             if (frame.kind() == ControlKind.ERROR) {
-                question.completeExceptionally(new IOException("node: " + ControlCodec.text(frame.payload())));
+                pending.completeExceptionally(new IOException("node: " + ControlCodec.text(frame.payload())));
             } else {
-                question.complete(frame.payload());
+                pending.complete(frame.payload());
             }
         } else if (frame.kind() == ControlKind.ERROR) {
-            listener.onAnswer(this, frame.number(), new Answer.Indeterminate(ControlCodec.text(frame.payload())));
+            listener.onResponse(this, frame.number(), new ControlResponse.Indeterminate(ControlCodec.text(frame.payload())));
         } else {
-            listener.onAnswer(this, frame.number(), ControlCodec.answer(frame.payload()));
+            listener.onResponse(this, frame.number(), ControlCodec.response(frame.payload()));
         }
     }
 
-    private void failQuestions() {
-        for (Long number : List.copyOf(questions.keySet())) {
-            CompletableFuture<byte[]> question = questions.remove(number);
-            if (question != null) {
-                question.completeExceptionally(new IOException("the link to the node has ended"));
+    private void failPendingRequests() {
+        for (Long number : List.copyOf(pendingRequests.keySet())) {
+            CompletableFuture<byte[]> pending = pendingRequests.remove(number);
+            if (pending != null) {
+                pending.completeExceptionally(new IOException("the link to the node is closed"));
             }
         }
     }
@@ -161,12 +161,12 @@ public final class NodeLink implements AutoCloseable {
         return !closed.get();
     }
 
-    /** Believes nothing that comes from now on: a process that is being killed may leave half a frame. */
+    /** Ignores all further input, because a killed process may leave a partial frame. */
     @Override
     public void close() {
         if (closed.compareAndSet(false, true)) {
             requests.close();
-            failQuestions();
+            failPendingRequests();
         }
     }
 }

@@ -3,11 +3,11 @@ package org.tallystick.benchmarks.cluster.control;
 import org.tallystick.model.Hash;
 
 /**
- * How a node says it is doing.
+ * A node's self-reported status.
  *
- * @param running whether it takes part and is in step
- * @param failed whether it has stopped for good
- * @param health the same for people, with the reason when it is not well
+ * @param running whether it participates and is in sync
+ * @param failed whether it has failed permanently
+ * @param health a description, with the reason if unhealthy
  * @param height its last final block
  * @param hash that block's hash
  * @param stateRoot the state after it

@@ -9,11 +9,11 @@ import org.tallystick.benchmarks.fixture.ProcessUsage;
 import org.tallystick.codec.MalformedException;
 
 /**
- * What a node uses of its machine.
+ * A node's resource usage.
  *
- * @param cpu processor time since the start of its process
- * @param residentKibibytes its memory; 0 if the system does not tell
- * @param diskBytes the size of its store
+ * @param cpu CPU time since process start
+ * @param residentKibibytes resident memory; 0 if unavailable
+ * @param diskBytes the store size
  */
 public record NodeUsage(Duration cpu, long residentKibibytes, long diskBytes) {
     /** Measures this process. */
@@ -33,7 +33,7 @@ public record NodeUsage(Duration cpu, long residentKibibytes, long diskBytes) {
         return ControlCodec.encodeNumbers(List.of(cpu.toNanos(), residentKibibytes, diskBytes));
     }
 
-    /** Reads the answer to {@link ControlKind#USAGE}. */
+    /** Decodes the response to {@link ControlKind#USAGE}. */
     public static NodeUsage decode(byte[] payload) throws MalformedException {
         List<Long> numbers = ControlCodec.numbers(payload);
         if (numbers.size() != 3) {

@@ -9,7 +9,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 
-/** How long it takes until 256 bytes are on disk: a write into a file that has its size, and an fdatasync. */
+/** Measures the latency of a 256-byte write to a preallocated file, followed by fdatasync. */
 final class SyncProbe {
     private static final int SIZE = 256;
     private static final int FILE = 1 << 20;
@@ -17,7 +17,7 @@ final class SyncProbe {
 
     private SyncProbe() {}
 
-    /** Times in nanoseconds, one after another for some time, in a file below a directory that is removed again. */
+    /** Returns the latencies in nanoseconds of sequential writes to a temporary file in the directory. */
     static List<Long> measure(Path directory, long nanos) throws IOException {
         Path path = directory.resolve("sync-probe.tmp");
         List<Long> times = new ArrayList<>();

@@ -1,2 +1,2 @@
-/** How the load generator talks to a node: frames over the standard input and output of the node's process. */
+/** The control protocol between load generator and node: frames over the node's standard input and output. */
 package org.tallystick.benchmarks.cluster.control;

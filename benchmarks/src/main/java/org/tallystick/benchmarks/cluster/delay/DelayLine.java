@@ -6,8 +6,8 @@ import java.util.PriorityQueue;
 import org.tallystick.testkit.sim.SimProfile;
 
 /**
- * Holds each packet for the delay between its two nodes. A packet is an Ethernet frame in VXLAN (RFC 7348), and the last byte of
- * a MAC address is the number of a node, from 1. Packets between two nodes keep their order. Not safe for use by several threads.
+ * A queue that delays each packet by the latency between its two nodes, preserving order per pair. A packet is an Ethernet
+ * frame in VXLAN (RFC 7348); the last byte of a MAC address is the node number, from 1. Not thread-safe.
  */
 final class DelayLine {
     /** About 100 MB. Further packets are dropped, as by a router with full buffers. */
@@ -40,7 +40,7 @@ final class DelayLine {
         return String.format("%02x:00:00:00:00:%02x", MAC_PREFIX, node + 1);
     }
 
-    /** Takes a packet. One that is not from a node to a node is ignored. */
+    /** Enqueues a packet; ignores any that is not between two nodes. */
     void add(byte[] bytes, long nowNanos) {
         int from = nodeAt(bytes, SOURCE);
         int to = nodeAt(bytes, DESTINATION);
@@ -72,7 +72,7 @@ final class DelayLine {
         return nanosToNext(nowNanos) <= 0 ? Optional.of(waiting.remove()) : Optional.empty();
     }
 
-    /** How many packets found the line full. */
+    /** The number of packets dropped because the queue was full. */
     long dropped() {
         return dropped;
     }

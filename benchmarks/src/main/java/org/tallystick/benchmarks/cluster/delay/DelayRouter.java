@@ -20,11 +20,11 @@ import org.HdrHistogram.Histogram;
 import org.tallystick.testkit.sim.ScenarioText;
 
 /**
- * The program through which all packets between {@link Namespaces} pass. It delays packets, not bytes of a connection, so TCP
- * sees the round trip too: in its handshake, its slow start and its acknowledgements.
+ * The router process between {@link Namespaces}. It delays IP packets, so the latency also affects TCP's handshake, slow start
+ * and acknowledgements.
  *
- * <p>It answers each line of its input with what it has done since the last: packets forwarded, packets lost, and the median
- * and 99th percentile of the microseconds by which they were late. It ends with its input.
+ * <p>For each input line it prints statistics since the previous one: packets forwarded, packets lost, and the p50 and p99
+ * excess delay in microseconds. It exits when its input closes.
  */
 final class DelayRouter {
     /** The port of VXLAN, at the router and at every node. */
@@ -53,8 +53,8 @@ final class DelayRouter {
     }
 
     /** Takes the name of a simulated network, and the number of nodes. */
-    public static void main(String[] words) throws IOException {
-        DelayRouter router = new DelayRouter(words[0], Integer.parseInt(words[1]));
+    public static void main(String[] args) throws IOException {
+        DelayRouter router = new DelayRouter(args[0], Integer.parseInt(args[1]));
         router.sender.start();
         thread("receive", router::receive).start();
         BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
@@ -121,11 +121,11 @@ final class DelayRouter {
         long lostInKernel = lostInKernel();
         synchronized (line) {
             long lost = lostInKernel + line.dropped();
-            String answer = lateMicros.getTotalCount() + " " + (lost - lostEarlier) + " "
+            String response = lateMicros.getTotalCount() + " " + (lost - lostEarlier) + " "
                     + lateMicros.getValueAtPercentile(50) + " " + lateMicros.getValueAtPercentile(99);
             lostEarlier = lost;
             lateMicros.reset();
-            return answer;
+            return response;
         }
     }
 

@@ -27,14 +27,14 @@ public final class Namespaces implements AutoCloseable {
     /** A node's number is one byte of its addresses. */
     private static final int MAX_NODES = 254;
 
-    private static final String NEEDS =
+    private static final String PREREQUISITES =
             "network namespaces need Linux with veth and vxlan, the programs ip, unshare and"
                     + " nsenter, and root or the right to make user namespaces; ";
 
     /** Only root has the directories of system programs on its path. */
     private static final String FIND_IP = "PATH=$PATH:/usr/sbin:/sbin";
 
-    private final List<HostShell> holders = new ArrayList<>();
+    private final List<HostShell> namespaceShells = new ArrayList<>();
     private final List<Host> hosts = new ArrayList<>();
     private final Redirect errors;
     private final boolean isRoot;
@@ -45,15 +45,15 @@ public final class Namespaces implements AutoCloseable {
         errors = Redirect.appendTo(
                 Files.createDirectories(directory).resolve("router.log").toFile());
         isRoot = Files.getAttribute(Path.of("/proc/self"), "unix:uid").equals(0);
-        hub = hold(isRoot ? "unshare --net" : "unshare --user --map-root-user --net");
+        hub = openNamespace(isRoot ? "unshare --net" : "unshare --user --map-root-user --net");
     }
 
     /**
-     * Makes the namespaces, and blocks until the router runs.
+     * Creates the namespaces and blocks until the router is running.
      *
-     * @param network the simulator's name of the delays, such as {@code wan}
-     * @param directory for the router's log, and as the scratch space of all hosts
-     * @throws IOException with what is needed, if this machine or user cannot make them
+     * @param network the simulator's latency profile, such as {@code wan}
+     * @param directory holds the router's log and the hosts' scratch files
+     * @throws IOException listing the prerequisites, if namespaces cannot be created
      */
     public static Namespaces open(String network, int nodes, Path directory) throws IOException {
         Namespaces namespaces = wire(nodes, directory);
@@ -66,8 +66,8 @@ public final class Namespaces implements AutoCloseable {
         }
     }
 
-    /** Why this machine or user cannot make namespaces; empty if it can. Writes a log into the directory. */
-    public static Optional<String> obstacle(Path directory) {
+    /** Returns why namespaces cannot be created, or empty if they can. Writes a log to the directory. */
+    public static Optional<String> unavailableReason(Path directory) {
         try {
             wire(1, directory).close();
             return Optional.empty();
@@ -91,28 +91,28 @@ public final class Namespaces implements AutoCloseable {
             if (namespaces != null) {
                 namespaces.close();
             }
-            throw new IOException(NEEDS + e.getMessage(), e);
+            throw new IOException(PREREQUISITES + e.getMessage(), e);
         }
     }
 
-    private HostShell hold(String command) throws IOException {
-        HostShell holder = HostShell.open(command, errors);
-        holders.add(holder);
-        holder.run(FIND_IP);
-        return holder;
+    private HostShell openNamespace(String command) throws IOException {
+        HostShell namespaceShell = HostShell.open(command, errors);
+        namespaceShells.add(namespaceShell);
+        namespaceShell.run(FIND_IP);
+        return namespaceShell;
     }
 
-    private String enter(HostShell holder) {
-        return "nsenter --target " + holder.pid() + (isRoot ? "" : " --user --preserve-credentials") + " --net";
+    private String enter(HostShell namespaceShell) {
+        return "nsenter --target " + namespaceShell.pid() + (isRoot ? "" : " --user --preserve-credentials") + " --net";
     }
 
     private void add(int node, int nodes, Path directory) throws IOException {
-        HostShell holder = hold(enter(hub) + " unshare --net");
+        HostShell namespaceShell = openNamespace(enter(hub) + " unshare --net");
         String wire = "wire" + node;
         ip(
                 hub,
                 List.of(
-                        "link add " + wire + " mtu 1600 type veth peer name wire mtu 1600 netns " + holder.pid(),
+                        "link add " + wire + " mtu 1600 type veth peer name wire mtu 1600 netns " + namespaceShell.pid(),
                         "address add " + wireEndOfRouter(node) + "/30 dev " + wire,
                         "link set " + wire + " up"));
         // No network card takes part, so nothing would cut a large segment into packets or fill in the checksum of TCP.
@@ -130,16 +130,16 @@ public final class Namespaces implements AutoCloseable {
         for (int peer = 0; peer < nodes; peer++) {
             commands.add("neighbour add " + addressOf(peer) + " lladdr " + DelayLine.macOf(peer) + " dev wan");
         }
-        ip(holder, commands);
+        ip(namespaceShell, commands);
         List<String> variables = List.of(
                 "JAVA_HOME=" + System.getProperty("java.home"), "TALLYSTICK_SCRATCH=" + directory.toAbsolutePath());
         hosts.add(new Host(
                 InetSocketAddress.createUnresolved(addressOf(node), Host.DEFAULT_PORT),
-                enter(holder) + " env " + HostShell.quote(variables)));
+                enter(namespaceShell) + " env " + HostShell.quote(variables)));
     }
 
-    private static void ip(HostShell holder, List<String> commands) throws IOException {
-        holder.run("printf '%s\\n' " + HostShell.quote(commands) + " | ip -batch -");
+    private static void ip(HostShell namespaceShell, List<String> commands) throws IOException {
+        namespaceShell.run("printf '%s\\n' " + HostShell.quote(commands) + " | ip -batch -");
     }
 
     private static String addressOf(int node) {
@@ -157,7 +157,7 @@ public final class Namespaces implements AutoCloseable {
     private void startRouter(String network, int nodes) throws IOException {
         // A router that waits for a processor makes packets late. Only root may give it priority.
         String priority = isRoot ? "nice -n -15 " : "";
-        router = hub.become(priority
+        router = hub.exec(priority
                 + HostShell.quote(List.of(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-Xmx256m",
@@ -179,16 +179,16 @@ public final class Namespaces implements AutoCloseable {
         return List.copyOf(hosts);
     }
 
-    /** What the router has done since the last call, as named fields: how true the delays were. */
+    /** Returns the router's accuracy statistics since the last call. */
     public synchronized Map<String, Object> takeStatistics() throws IOException {
         BufferedWriter input = router.outputWriter(StandardCharsets.UTF_8);
         input.write("\n");
         input.flush();
-        String answer = router.inputReader(StandardCharsets.UTF_8).readLine();
-        if (answer == null) {
+        String response = router.inputReader(StandardCharsets.UTF_8).readLine();
+        if (response == null) {
             throw new IOException("the router has ended: " + hub.lastError());
         }
-        List<Long> numbers = Stream.of(answer.split(" ", -1)).map(Long::valueOf).toList();
+        List<Long> numbers = Stream.of(response.split(" ", -1)).map(Long::valueOf).toList();
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("packets", numbers.get(0));
         fields.put("lost", numbers.get(1));
@@ -197,9 +197,9 @@ public final class Namespaces implements AutoCloseable {
         return fields;
     }
 
-    /** Ends the router and the holders. A namespace is gone once the programs that were started in it have ended too. */
+    /** Stops the router and the shells that own the namespaces. A namespace disappears when its last process exits. */
     @Override
     public void close() {
-        holders.forEach(HostShell::close);
+        namespaceShells.forEach(HostShell::close);
     }
 }

@@ -1,2 +1,2 @@
-/** Network namespaces on one machine, between which every packet takes the time that the simulator gives it. */
+/** Latency emulation with Linux network namespaces, using the simulator's network profiles. */
 package org.tallystick.benchmarks.cluster.delay;

@@ -9,13 +9,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The machine of one node.
+ * The machine that runs one node.
  *
- * @param address at which the other nodes reach this one; a name is looked up by them, not here
- * @param command runs the words that follow it on that machine, such as {@code ssh bench@10.0.0.1}; a line for {@code sh}
+ * @param address the peer address; host names are resolved by the peers
+ * @param command an {@code sh} command prefix that runs its arguments on that machine, such as {@code ssh bench@10.0.0.1}
  */
 public record Host(InetSocketAddress address, String command) {
-    /** The port of an address that names none. */
+    /** The default peer port. */
     public static final int DEFAULT_PORT = 30_303;
 
     private static final int MAX_PORT = 65_535;
@@ -64,7 +64,7 @@ public record Host(InetSocketAddress address, String command) {
     public static InetSocketAddress parseAddress(String text) {
         Matcher parts = ADDRESS.matcher(text);
         if (!parts.matches()) {
-            throw new IllegalArgumentException(text + " is no address; write name, 10.0.0.1:30304 or [fd00::1]");
+            throw new IllegalArgumentException(text + " is not an address; write name, 10.0.0.1:30304 or [fd00::1]");
         }
         int port = parts.group(3) == null ? DEFAULT_PORT : Integer.parseInt(parts.group(3));
         if (port < 1 || port > MAX_PORT) {

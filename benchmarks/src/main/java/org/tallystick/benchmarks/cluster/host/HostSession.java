@@ -8,11 +8,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * One run's use of a host: a copy of this program, and a directory that only the user can read.
+ * A session on a remote host: the uploaded jars and an owner-only run directory.
  *
- * <p>Both lie in {@code tallystick-bench}, below {@code $TALLYSTICK_SCRATCH} or else {@code ~/.cache}. The jars stay for later
- * runs, until none has used them for 30 days. A shell on the host removes the directory when its input ends, so also when this
- * JVM is killed. Safe for use by several threads.
+ * <p>Both are in {@code tallystick-bench}, under {@code $TALLYSTICK_SCRATCH} or else {@code ~/.cache}. Jars are cached until
+ * unused for 30 days. A remote shell deletes the run directory when its input closes, even if this JVM is killed. Thread-safe.
  */
 public final class HostSession implements AutoCloseable {
     private static final String JAVA = "\"${JAVA_HOME:+$JAVA_HOME/bin/}java\"";
@@ -103,14 +102,14 @@ public final class HostSession implements AutoCloseable {
         shell.upload(path, content);
     }
 
-    /** Starts Java in the run's directory, through a command of its own. The program must end with its input. */
+    /** Starts Java in the run directory over a separate connection. The process must exit when its input closes. */
     public Program startJava(List<String> arguments) throws IOException {
-        HostShell own = HostShell.open(command, errors);
+        HostShell processShell = HostShell.open(command, errors);
         try {
-            own.run("umask 077 && cd " + HostShell.quote(directory));
-            return new Program(own, own.become(JAVA + " " + HostShell.quote(arguments)));
+            processShell.run("umask 077 && cd " + HostShell.quote(directory));
+            return new Program(processShell, processShell.exec(JAVA + " " + HostShell.quote(arguments)));
         } catch (IOException | RuntimeException e) {
-            own.close();
+            processShell.close();
             throw e;
         }
     }
@@ -123,11 +122,11 @@ public final class HostSession implements AutoCloseable {
 
     /** A program on the host. */
     public final class Program implements AutoCloseable {
-        private final HostShell own;
+        private final HostShell processShell;
         private final Process process;
 
-        private Program(HostShell own, Process process) {
-            this.own = own;
+        private Program(HostShell processShell, Process process) {
+            this.processShell = processShell;
             this.process = process;
         }
 
@@ -138,24 +137,24 @@ public final class HostSession implements AutoCloseable {
 
         /** See {@link HostShell#lastError}. */
         public String lastError() {
-            return own.lastError();
+            return processShell.lastError();
         }
 
         /** Sends SIGKILL on the host, since killing {@code ssh} would leave the program time to close its files. */
         public void kill() throws IOException {
             try {
                 if (process.isAlive()) {
-                    shell.run("kill -9 " + own.pid());
+                    shell.run("kill -9 " + processShell.pid());
                 }
             } finally {
-                own.close();
+                processShell.close();
             }
         }
 
-        /** Ends the program's input, and blocks until it is gone. */
+        /** Closes the process's input and waits for it to exit. */
         @Override
         public void close() {
-            own.close();
+            processShell.close();
         }
     }
 }

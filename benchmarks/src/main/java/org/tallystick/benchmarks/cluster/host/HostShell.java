@@ -16,24 +16,24 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * A POSIX shell that a command has started, on this machine or another. It ends with its input, so it never outlives this JVM.
+ * A local or remote POSIX shell. It exits when its input closes, so it never outlives this JVM.
  *
- * <p>The command gets one more word, {@code sh}, and all else travels on standard input. So it does not matter that {@code ssh}
- * splits its arguments again and {@code kubectl exec} does not. A shell reads ahead, so nothing is sent before it has answered
- * what was sent earlier. Safe for use by several threads.
+ * <p>Only the argument {@code sh} is appended to the command; everything else goes over standard input, because {@code ssh}
+ * splits its arguments again and {@code kubectl exec} does not. Shells read ahead, so each request waits for the previous
+ * response. Thread-safe.
  */
 public final class HostShell implements AutoCloseable {
-    private static final Duration ANSWER_LIMIT = Duration.ofMinutes(2);
-    private static final Duration END_LIMIT = Duration.ofSeconds(15);
-    private static final long SLOWEST_UPLOAD_BYTES_PER_SECOND = 100_000;
-    private static final int MAX_ANSWER_BYTES = 1 << 20;
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(15);
+    private static final long MIN_UPLOAD_BYTES_PER_SECOND = 100_000;
+    private static final int MAX_RESPONSE_BYTES = 1 << 20;
 
     private final String command;
     private final Process process;
     private final Redirect errors;
 
-    /** Ends each answer. It is random, so that no greeting of a login and no output contains it. */
-    private final String mark = UUID.randomUUID().toString();
+    /** The response delimiter. It is random, so that it occurs in no login banner or output. */
+    private final String delimiter = UUID.randomUUID().toString();
 
     private long pid;
 
@@ -48,7 +48,7 @@ public final class HostShell implements AutoCloseable {
     /**
      * Starts a shell, and blocks until it answers.
      *
-     * @param errors where the standard error of the command goes, and later that of {@link #become}
+     * @param errors where the standard error of the command goes, and later that of {@link #exec}
      * @throws IOException with the last error of the command, if it ends or does not answer within two minutes
      */
     public static HostShell open(String command, Redirect errors) throws IOException {
@@ -63,17 +63,17 @@ public final class HostShell implements AutoCloseable {
         }
     }
 
-    /** A word as a shell reads it back unchanged. */
+    /** Quotes one shell argument. */
     public static String quote(String word) {
         return "'" + word.replace("'", "'\\''") + "'";
     }
 
-    /** Words as a shell reads them back unchanged. */
+    /** Quotes and joins shell arguments. */
     public static String quote(List<String> words) {
         return words.stream().map(HostShell::quote).collect(Collectors.joining(" "));
     }
 
-    /** The id of the shell's process on its own machine. {@link #become} keeps it. */
+    /** The id of the shell's process on its own machine. {@link #exec} keeps it. */
     public long pid() {
         return pid;
     }
@@ -85,24 +85,24 @@ public final class HostShell implements AutoCloseable {
      * @throws IOException with that output, if its status is not 0
      */
     public synchronized String run(String script) throws IOException {
-        return exchange(line("{ " + script + "\n} </dev/null 2>&1; " + answer()), ANSWER_LIMIT);
+        return exchange(line("{ " + script + "\n} </dev/null 2>&1; " + printStatusCommand()), RESPONSE_TIMEOUT);
     }
 
-    /** Writes a file, whose directory exists. It appears whole or not at all. A failure ends the shell. */
+    /** Writes a file atomically into an existing directory. A failure terminates the shell. */
     public synchronized void upload(String path, byte[] content) throws IOException {
-        String draft = quote(path + "." + mark);
-        // After a failure the shell must not read on: it would take the rest of the file for commands.
+        String draft = quote(path + "." + delimiter);
+        // The shell must exit on failure, or it would execute the rest of the file as commands.
         String script = String.join(
                 " ",
                 "true;",
-                answer() + ";",
+                printStatusCommand() + ";",
                 "head -c " + content.length + " >" + draft,
                 "&& [ $(wc -c <" + draft + ") -eq " + content.length + " ]",
                 "&& mv -f " + draft + " " + quote(path),
                 "|| { rm -f " + draft + "; exit 1; };",
-                answer());
-        exchange(line(script), ANSWER_LIMIT);
-        exchange(content, ANSWER_LIMIT.plusSeconds(content.length / SLOWEST_UPLOAD_BYTES_PER_SECOND));
+                printStatusCommand());
+        exchange(line(script), RESPONSE_TIMEOUT);
+        exchange(content, RESPONSE_TIMEOUT.plusSeconds(content.length / MIN_UPLOAD_BYTES_PER_SECOND));
     }
 
     /**
@@ -111,13 +111,13 @@ public final class HostShell implements AutoCloseable {
      * @param program a line for the shell
      * @return the local process whose streams lead to the program
      */
-    public synchronized Process become(String program) throws IOException {
-        exchange(line("true; " + answer() + "; exec " + program), ANSWER_LIMIT);
+    public synchronized Process exec(String program) throws IOException {
+        exchange(line("true; " + printStatusCommand() + "; exec " + program), RESPONSE_TIMEOUT);
         return process;
     }
 
-    private String answer() {
-        return "printf '\\n" + mark + " %s\\n' $?";
+    private String printStatusCommand() {
+        return "printf '\\n" + delimiter + " %s\\n' $?";
     }
 
     private static byte[] line(String script) {
@@ -125,8 +125,8 @@ public final class HostShell implements AutoCloseable {
     }
 
     private String exchange(byte[] request, Duration limit) throws IOException {
-        CompletableFuture<Void> answered = new CompletableFuture<Void>().orTimeout(limit.toSeconds(), TimeUnit.SECONDS);
-        answered.whenComplete((unused, timeout) -> {
+        CompletableFuture<Void> responded = new CompletableFuture<Void>().orTimeout(limit.toSeconds(), TimeUnit.SECONDS);
+        responded.whenComplete((unused, timeout) -> {
             if (timeout != null) {
                 kill();
             }
@@ -137,37 +137,37 @@ public final class HostShell implements AutoCloseable {
             OutputStream input = process.getOutputStream();
             input.write(request);
             input.flush();
-            for (line = readLine(); !line.startsWith(mark); line = readLine()) {
-                output.append(output.length() < MAX_ANSWER_BYTES ? line + "\n" : "");
+            for (line = readLine(); !line.startsWith(delimiter); line = readLine()) {
+                output.append(output.length() < MAX_RESPONSE_BYTES ? line + "\n" : "");
             }
         } catch (IOException e) {
             close();
-            String what = answered.isDone() ? " has not answered for " + limit.toSeconds() + " s" : " has ended";
+            String what = responded.isDone() ? " has not answered for " + limit.toSeconds() + " s" : " has ended";
             throw new IOException("the shell of `" + command + "`" + what + ": " + lastError(), e);
         } finally {
-            answered.complete(null);
+            responded.complete(null);
         }
-        if (!line.equals(mark + " 0")) {
+        if (!line.equals(delimiter + " 0")) {
             throw new IOException(
                     "through `" + command + "`: " + output.toString().strip());
         }
         return output.toString().strip();
     }
 
-    /** Takes no byte beyond the line, since the next may belong to the program that the shell becomes. */
+    /** Does not read past the line, because the next byte may come from the process that replaces the shell. */
     private String readLine() throws IOException {
         InputStream output = process.getInputStream();
         ByteArrayOutputStream line = new ByteArrayOutputStream();
         for (int next = output.read(); next != '\n'; next = output.read()) {
-            if (next < 0 || line.size() > MAX_ANSWER_BYTES) {
-                throw new IOException("no whole line");
+            if (next < 0 || line.size() > MAX_RESPONSE_BYTES) {
+                throw new IOException("incomplete line");
             }
             line.write(next);
         }
         return line.toString(StandardCharsets.UTF_8);
     }
 
-    /** The last line of the error output that is no frame of a stack trace, if that output goes to a file. */
+    /** Returns the last error line that is not a stack frame, if standard error is redirected to a file. */
     public String lastError() {
         File log = errors.file();
         if (log == null) {
@@ -191,7 +191,7 @@ public final class HostShell implements AutoCloseable {
         Thread closer = new Thread(this::closeInput, "close-shell");
         closer.setDaemon(true);
         closer.start();
-        ended.completeOnTimeout(process, END_LIMIT.toSeconds(), TimeUnit.SECONDS)
+        ended.completeOnTimeout(process, EXIT_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
                 .join();
         kill();
         process.onExit().join();

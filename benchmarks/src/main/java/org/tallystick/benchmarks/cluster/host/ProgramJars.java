@@ -16,9 +16,9 @@ import java.util.zip.ZipOutputStream;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Bytes;
 
-/** A class path as jars that are named after their content, so that a host gets only those that it lacks. */
+/** A class path as content-addressed jars, so that only missing ones are uploaded to a host. */
 public final class ProgramJars {
-    /** The time of every entry, so that the same classes give the same jar. */
+    /** A fixed entry timestamp, for reproducible jars. */
     private static final LocalDateTime ENTRY_TIME = LocalDateTime.of(2000, 1, 1, 0, 0);
 
     private final Map<String, Path> sources = new LinkedHashMap<>();

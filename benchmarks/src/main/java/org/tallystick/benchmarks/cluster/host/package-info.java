@@ -1,2 +1,2 @@
-/** Other machines, each reached by a command that starts a shell there: files travel to them, and programs run on them. */
+/** File upload and process execution on remote hosts, through a shell. */
 package org.tallystick.benchmarks.cluster.host;

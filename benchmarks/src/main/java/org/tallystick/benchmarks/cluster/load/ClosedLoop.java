@@ -8,20 +8,20 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * A number of clients, each of which waits until its request has ended before it submits the next. Each has accounts and a
- * node of its own. It signs its next request while the present one is on its way, as a client does that has work waiting.
+ * Closed-loop load generator: each client waits for a response before submitting its next request. Each has its own accounts,
+ * is pinned to a node, and signs its next request while the current one is in flight.
  */
-public final class ClosedLoop implements Load, RequestDesk.EndListener {
-    private final RequestDesk desk;
+public final class ClosedLoop implements Load, RequestDispatcher.CompletionListener {
+    private final RequestDispatcher dispatcher;
     private final RequestFactory factory;
     private final List<Client> clients = new ArrayList<>();
     private final Map<Slot, Client> owners = new ConcurrentHashMap<>();
     private final ThreadLocal<Deque<Client>> waiting = ThreadLocal.withInitial(ArrayDeque::new);
     private volatile boolean running;
 
-    /** With one slot for each account; they are shared out among the clients. */
-    public ClosedLoop(int clientCount, int nodeCount, List<Slot> slots, RequestDesk desk, RequestFactory factory) {
-        this.desk = desk;
+    /** Distributes the slots, one per account, among the clients. */
+    public ClosedLoop(int clientCount, int nodeCount, List<Slot> slots, RequestDispatcher dispatcher, RequestFactory factory) {
+        this.dispatcher = dispatcher;
         this.factory = factory;
         for (int i = 0; i < clientCount; i++) {
             clients.add(new Client(i % nodeCount));
@@ -36,11 +36,11 @@ public final class ClosedLoop implements Load, RequestDesk.EndListener {
     @Override
     public void start() {
         running = true;
-        desk.listener(this);
+        dispatcher.listener(this);
         for (Client client : clients) {
             client.submitNext();
         }
-        desk.flush();
+        dispatcher.flush();
         clients.forEach(Client::prepare);
     }
 
@@ -50,21 +50,21 @@ public final class ClosedLoop implements Load, RequestDesk.EndListener {
     }
 
     @Override
-    public void onEnd(LoadRequest request, boolean usedSequence) {
+    public void onComplete(LoadRequest request, boolean usedSequence) {
         Client client = owners.get(request.slot());
-        client.ended(request, usedSequence);
+        client.onCompleted(request, usedSequence);
         if (running) {
             client.submitNext();
             waiting.get().add(client);
         }
     }
 
-    /** All that became possible has been submitted: send it, and then sign what comes next. */
+    /** Flushes the submitted requests, then signs the next ones. */
     @Override
-    public void onPause() {
+    public void onBatchComplete() {
         Deque<Client> toPrepare = waiting.get();
         if (!toPrepare.isEmpty()) {
-            desk.flush();
+            dispatcher.flush();
             for (Client client = toPrepare.poll(); client != null; client = toPrepare.poll()) {
                 client.prepare();
             }
@@ -75,7 +75,7 @@ public final class ClosedLoop implements Load, RequestDesk.EndListener {
     private final class Client {
         private final int node;
         private final List<Slot> slots = new ArrayList<>();
-        private int turn;
+        private int slotIndex;
         private LoadRequest prepared;
 
         Client(int node) {
@@ -85,25 +85,25 @@ public final class ClosedLoop implements Load, RequestDesk.EndListener {
         synchronized void submitNext() {
             LoadRequest next = prepared == null ? draw() : prepared;
             prepared = null;
-            desk.submit(next, node, System.nanoTime());
+            dispatcher.submit(next, node, System.nanoTime());
         }
 
-        /** Signs the next request, unless it is of the very account whose request is on its way. */
+        /** Signs the next request, unless its account has a request in flight. */
         synchronized void prepare() {
             if (prepared == null && slots.size() > 1) {
                 prepared = draw();
             }
         }
 
-        synchronized void ended(LoadRequest request, boolean usedSequence) {
+        synchronized void onCompleted(LoadRequest request, boolean usedSequence) {
             if (usedSequence) {
                 request.slot().used();
             }
         }
 
         private LoadRequest draw() {
-            Slot slot = slots.get(turn);
-            turn = (turn + 1) % slots.size();
+            Slot slot = slots.get(slotIndex);
+            slotIndex = (slotIndex + 1) % slots.size();
             return factory.next(slot);
         }
     }

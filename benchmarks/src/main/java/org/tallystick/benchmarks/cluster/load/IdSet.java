@@ -4,8 +4,8 @@ import java.nio.ByteBuffer;
 import org.tallystick.model.Hash;
 
 /**
- * A set of transaction ids that takes about 40 bytes for each, so that a run of many millions can be checked. It keeps the
- * first 16 bytes of an id, which are as good as unique. Not safe for use by several threads.
+ * A compact set of transaction ids, at about 40 bytes each, for runs with millions of transactions. Stores the first 16 bytes
+ * of each id, which are unique in practice. Not thread-safe.
  */
 public final class IdSet {
     private long[] table = new long[2 << 10];
@@ -70,7 +70,7 @@ public final class IdSet {
         return true;
     }
 
-    /** Where an id is, or the free place for it. An id of 16 zero bytes marks a free place; no hash is like that. */
+    /** Returns the slot of an id, or the free slot for it. Sixteen zero bytes mark a free slot. */
     private static int find(long[] table, long high, long low) {
         int mask = table.length / 2 - 1;
         int place = (int) high & mask;

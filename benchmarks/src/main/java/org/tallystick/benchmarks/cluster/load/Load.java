@@ -1,15 +1,15 @@
 package org.tallystick.benchmarks.cluster.load;
 
-/** Something that submits requests. */
+/** A load generator. */
 public interface Load {
-    /** Begins; returns at once. */
+    /** Starts the load without blocking. */
     void start();
 
-    /** How many requests were wanted by now and have not been submitted, for want of an earlier one's end. */
+    /** Returns the number of due requests that are still waiting for an earlier one to complete. */
     default long overdue() {
         return 0;
     }
 
-    /** Submits nothing new once it has returned; what is on its way goes on. */
+    /** Stops submitting requests. In-flight requests continue. */
     void stop() throws InterruptedException;
 }

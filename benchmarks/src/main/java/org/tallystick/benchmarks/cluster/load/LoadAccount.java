@@ -21,7 +21,7 @@ import org.tallystick.model.Bytes;
 public record LoadAccount(int index, AccountId id, Signer key) {
     public static final int TREASURY = -1;
 
-    /** The account with a number; the same secret gives the same accounts again, so that a cluster can be resumed. */
+    /** Derives an account deterministically from the secret, so that a cluster can be resumed. */
     public static LoadAccount derive(byte[] secret, int index, SignatureProvider crypto) {
         PrivateKey key = key(secret, index);
         return new LoadAccount(index, AccountCodec.idOf(key.publicKey()), crypto.signer(key));

@@ -4,7 +4,7 @@ import java.util.Optional;
 import org.tallystick.contract.Query;
 import org.tallystick.model.Hash;
 
-/** A signed transaction or a query on its way. What changes is guarded by its monitor. */
+/** An in-flight transaction or query. Mutable state is guarded by its monitor. */
 final class LoadRequest {
     private final long number;
     private final Hash id;
@@ -33,7 +33,7 @@ final class LoadRequest {
         return new LoadRequest(number, id, Optional.empty(), encoded, slot, validUntil);
     }
 
-    /** It occupies the slot while it is on its way, and uses no sequence number. */
+    /** Creates a read, which occupies the slot while in flight but consumes no sequence number. */
     static LoadRequest read(long number, Query<?> query, byte[] encoded, Slot slot) {
         return new LoadRequest(number, Hash.ZERO, Optional.of(query), encoded, slot, 0);
     }
@@ -42,12 +42,12 @@ final class LoadRequest {
         return query.isPresent();
     }
 
-    /** What a read asks. */
+    /** The query of a read. */
     Query<?> query() {
         return query.orElseThrow();
     }
 
-    /** Names it between coordinator and nodes. */
+    /** The correlation id. */
     long number() {
         return number;
     }
@@ -65,12 +65,12 @@ final class LoadRequest {
         return slot;
     }
 
-    /** Of a write, in milliseconds since 1970-01-01T00:00Z. */
+    /** The expiry of a write, in epoch milliseconds. */
     long validUntil() {
         return validUntil;
     }
 
-    /** The client wants it from this moment on; it counts for the result if {@code inWindow}. */
+    /** Records the intended start time. The request is measured if {@code inWindow}. */
     synchronized void begin(long nanos, boolean inWindow) {
         startNanos = nanos;
         counted = inWindow;
@@ -84,7 +84,7 @@ final class LoadRequest {
         return counted;
     }
 
-    /** It goes to a node now. */
+    /** Records a send attempt. */
     synchronized void sentTo(int newNode, long nanos) {
         node = newNode;
         sentNanos = nanos;
@@ -99,16 +99,16 @@ final class LoadRequest {
         return sentNanos;
     }
 
-    /** A node took it and then gave no answer, so that a later rejection does not mean that it is not in a block. */
+    /** Records that a node did not respond, so the transaction may be in a block even if it is later rejected. */
     synchronized void markAmbiguous() {
-        ambiguous = !isRead(); // a read leaves nothing behind
+        ambiguous = !isRead(); // a read has no side effects
     }
 
     synchronized boolean ambiguous() {
         return ambiguous;
     }
 
-    /** Ends it; true for the first caller only. */
+    /** Marks the request complete; returns true for the first caller only. */
     synchronized boolean finish() {
         boolean first = !done;
         done = true;

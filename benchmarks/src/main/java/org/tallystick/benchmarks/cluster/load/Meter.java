@@ -6,23 +6,24 @@ import org.HdrHistogram.Histogram;
 import org.HdrHistogram.Recorder;
 
 /**
- * Counts what clients see, writes and reads apart. A request counts for the result when its client wanted it inside the measured window; it then
- * counts with its outcome, whenever that comes. Throughput is what was acknowledged inside the window. Windows follow one
- * another; nothing of one may be on its way when the next opens. Safe for use by several threads.
+ * Records client-side throughput and latency, separately for writes and reads.
+ *
+ * <p>A request is measured if its intended start is in the window, whenever it completes. Throughput counts acknowledgements in
+ * the window. All requests of one window must complete before the next opens. Thread-safe.
  */
 public final class Meter {
     /**
-     * What came of a window.
+     * The statistics of one window.
      *
-     * @param submitted requests that count
-     * @param acknowledged those of them that succeeded: writes that are final, reads that were answered
-     * @param acknowledgedInWindow such acknowledgements that came inside the window, whenever the request was wanted
-     * @param reverted writes that count, and are final without effect
-     * @param revertedInWindow such outcomes that came inside the window
-     * @param rejected those that no node will take
-     * @param refused those that a node was too busy for
-     * @param indeterminate those with an unknown outcome
-     * @param latency times of the acknowledged and the reverted ones, in microseconds
+     * @param submitted measured requests
+     * @param acknowledged measured requests that succeeded
+     * @param acknowledgedInWindow successes that arrived in the window, regardless of start time
+     * @param reverted measured writes that reverted
+     * @param revertedInWindow reverts that arrived in the window
+     * @param rejected requests rejected permanently
+     * @param refused requests shed by a busy node
+     * @param indeterminate requests with an unknown outcome
+     * @param latency latencies of acknowledged and reverted requests, in microseconds
      */
     public record Counts(
             long submitted,
@@ -37,7 +38,7 @@ public final class Meter {
 
     /** The counters of one kind of request. */
     private static final class Tally {
-        final Recorder latency = new Recorder(HIGHEST, 3);
+        final Recorder latency = new Recorder(MAX_LATENCY_MICROS, 3);
         final LongAdder submitted = new LongAdder();
         final LongAdder acknowledged = new LongAdder();
         final LongAdder acknowledgedInWindow = new LongAdder();
@@ -62,11 +63,11 @@ public final class Meter {
     }
 
     /** Three digits of precision up to ten minutes, in microseconds. */
-    private static final long HIGHEST = 600_000_000L;
+    private static final long MAX_LATENCY_MICROS = 600_000_000L;
 
     private final Tally writes = new Tally();
     private final Tally reads = new Tally();
-    private final Recorder live = new Recorder(HIGHEST, 3);
+    private final Recorder live = new Recorder(MAX_LATENCY_MICROS, 3);
     private final LongAdder allCompleted = new LongAdder();
     private final AtomicLong lastFinalNanos = new AtomicLong();
     private volatile long windowStart;
@@ -74,21 +75,21 @@ public final class Meter {
     private volatile boolean windowOpen;
     private volatile boolean windowClosed;
 
-    /** What is wanted from now on counts. */
+    /** Opens the measurement window. */
     public void openWindow() {
         windowStart = System.nanoTime();
         windowClosed = false;
         windowOpen = true;
     }
 
-    /** What is wanted from now on does not count; what was wanted before still does, however late it begins. */
+    /** Closes the window. Requests that were due in it are still measured, however late they are sent. */
     public void closeWindow() {
         windowEnd = System.nanoTime();
         windowClosed = true;
         windowOpen = false;
     }
 
-    /** A client wants a request, from the given moment on, which may be past. */
+    /** Records a request's intended start time, which may be in the past. */
     void begin(LoadRequest request, long nanos) {
         boolean begun = windowOpen || windowClosed;
         boolean counted = begun && nanos - windowStart >= 0 && !(windowClosed && nanos - windowEnd >= 0);
@@ -98,7 +99,7 @@ public final class Meter {
         }
     }
 
-    /** The client has its answer: a read was answered, or a write is final, with success or reverted. */
+    /** Records a completed read, or a final write that succeeded or reverted. */
     void completed(LoadRequest request, boolean succeeded) {
         long now = System.nanoTime();
         Tally tally = tallyOf(request);
@@ -106,7 +107,7 @@ public final class Meter {
         if (!request.isRead()) {
             lastFinalNanos.set(now);
         }
-        long micros = Math.min(HIGHEST, Math.max(1, (now - request.startNanos()) / 1000));
+        long micros = Math.min(MAX_LATENCY_MICROS, Math.max(1, (now - request.startNanos()) / 1000));
         live.recordValue(micros);
         if (windowOpen) {
             (succeeded ? tally.acknowledgedInWindow : tally.revertedInWindow).increment();
@@ -140,7 +141,7 @@ public final class Meter {
         }
     }
 
-    /** What came of the last window's writes; to be asked for once, when all that counts has ended. */
+    /** Returns the last window's write statistics. Call once, after all measured requests have completed. */
     public Counts writes() {
         return writes.takeCounts();
     }

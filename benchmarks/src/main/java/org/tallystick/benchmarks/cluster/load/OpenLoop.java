@@ -8,31 +8,31 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Requests that are wanted at fixed moments, whether or not earlier ones have ended. The time counts from the
- * moment a request was wanted, even when it had to wait for a free slot, so a slow cluster cannot hide behind the load. One
- * that a node is too busy for is over; the bytes of such a write serve again for one that is wanted later, which spares signing.
+ * Open-loop load generator: issues requests on a fixed schedule. Latency is measured from the scheduled time, including any
+ * wait for a slot, to avoid coordinated omission. Requests shed by a busy node are not retried, but their signed bytes are
+ * reused for a later write.
  */
-public final class OpenLoop implements Load, RequestDesk.EndListener {
-    /** The longest that a request waits for others to go out with it, in nanoseconds; it counts as part of its time. */
-    private static final long MAX_TOGETHER = 5_000_000;
+public final class OpenLoop implements Load, RequestDispatcher.CompletionListener {
+    /** The maximum batching delay in nanoseconds; it is included in the latency. */
+    private static final long MAX_BATCH_DELAY_NANOS = 5_000_000;
 
     private final double perSecond;
     private final int nodeCount;
     private final BlockingQueue<Slot> free;
     private final Map<Slot, LoadRequest> signed = new ConcurrentHashMap<>();
-    private final RequestDesk desk;
+    private final RequestDispatcher dispatcher;
     private final RequestFactory factory;
     private final Thread thread = new Thread(this::run, "open-loop");
     private volatile boolean running;
     private volatile long startNanos;
-    private volatile long begun;
+    private volatile long issued;
 
-    /** With as many requests on their way at once as there are slots. */
-    public OpenLoop(double perSecond, int nodeCount, List<Slot> slots, RequestDesk desk, RequestFactory factory) {
+    /** Allows one in-flight request per slot. */
+    public OpenLoop(double perSecond, int nodeCount, List<Slot> slots, RequestDispatcher dispatcher, RequestFactory factory) {
         this.perSecond = perSecond;
         this.nodeCount = nodeCount;
         this.free = new ArrayBlockingQueue<>(slots.size(), false, slots);
-        this.desk = desk;
+        this.dispatcher = dispatcher;
         this.factory = factory;
         thread.setDaemon(true);
     }
@@ -41,33 +41,33 @@ public final class OpenLoop implements Load, RequestDesk.EndListener {
     public void start() {
         running = true;
         startNanos = System.nanoTime();
-        desk.listener(this);
+        dispatcher.listener(this);
         thread.start();
     }
 
     private void run() {
-        // At thousands a second, sending and answering each by itself would take more of the machine than the cluster.
-        long together = Math.min(MAX_TOGETHER, (long) (perSecond * 500));
+        // At thousands of requests per second, unbatched I/O would use more CPU than the cluster.
+        long batchDelay = Math.min(MAX_BATCH_DELAY_NANOS, (long) (perSecond * 500));
         long woken = startNanos;
         try {
             for (long i = 0; running; i++) {
-                // Signed before it is due, so that signing is no part of its time.
+                // Sign in advance, so that the latency excludes signing.
                 LoadRequest request = next();
                 long due = startNanos + (long) (i * 1e9 / perSecond);
                 if (due - System.nanoTime() > 0) {
-                    desk.flush();
-                    awaitMoment(Math.max(due, woken + together));
+                    dispatcher.flush();
+                    sleepUntil(Math.max(due, woken + batchDelay));
                     woken = System.nanoTime();
                 }
                 if (running) {
-                    desk.submit(request, (int) (i % nodeCount), due);
-                    begun = i + 1;
+                    dispatcher.submit(request, (int) (i % nodeCount), due);
+                    issued = i + 1;
                 }
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
-            desk.flush();
+            dispatcher.flush();
         }
     }
 
@@ -75,17 +75,17 @@ public final class OpenLoop implements Load, RequestDesk.EndListener {
     private LoadRequest next() throws InterruptedException {
         Slot slot = free.poll();
         if (slot == null) {
-            desk.flush();
+            dispatcher.flush();
             slot = free.take();
         }
         if (factory.drawsRead()) { // drawn first, so that refused writes do not change the mix
             return factory.read(slot);
         }
         LoadRequest before = signed.remove(slot);
-        return before != null && factory.isFresh(before) ? factory.again(before) : factory.write(slot);
+        return before != null && factory.isFresh(before) ? factory.reuse(before) : factory.write(slot);
     }
 
-    private void awaitMoment(long nanos) {
+    private void sleepUntil(long nanos) {
         for (long left = nanos - System.nanoTime(); left > 0 && running; left = nanos - System.nanoTime()) {
             LockSupport.parkNanos(this, Math.min(left, 100_000_000));
         }
@@ -93,7 +93,7 @@ public final class OpenLoop implements Load, RequestDesk.EndListener {
 
     @Override
     public long overdue() {
-        return Math.max(0, (long) ((System.nanoTime() - startNanos) / 1e9 * perSecond) - begun);
+        return Math.max(0, (long) ((System.nanoTime() - startNanos) / 1e9 * perSecond) - issued);
     }
 
     @Override
@@ -104,7 +104,7 @@ public final class OpenLoop implements Load, RequestDesk.EndListener {
     }
 
     @Override
-    public void onEnd(LoadRequest request, boolean usedSequence) {
+    public void onComplete(LoadRequest request, boolean usedSequence) {
         if (usedSequence) {
             request.slot().used();
         }
@@ -112,7 +112,7 @@ public final class OpenLoop implements Load, RequestDesk.EndListener {
     }
 
     @Override
-    public boolean takesBusy() {
+    public boolean handlesBusy() {
         return true;
     }
 
@@ -125,7 +125,7 @@ public final class OpenLoop implements Load, RequestDesk.EndListener {
     }
 
     @Override
-    public void onPause() {
-        // Nothing was put off.
+    public void onBatchComplete() {
+        // There is no deferred work.
     }
 }

@@ -7,40 +7,40 @@ import java.util.concurrent.TimeUnit;
 import org.tallystick.benchmarks.cluster.node.ClusterException;
 import org.tallystick.contract.Call;
 
-/** Makes the calls that come before the load, such as those that fund accounts, over many lanes at once. */
-public final class Preparation implements RequestDesk.EndListener {
+/** Submits a workload's setup calls, such as funding accounts, concurrently over many lanes. */
+public final class WorkloadInitializer implements RequestDispatcher.CompletionListener {
     /** Lanes of the treasury. */
     public static final int LANES = 128;
 
-    private final RequestDesk desk;
+    private final RequestDispatcher dispatcher;
     private final RequestFactory factory;
     private final Iterator<Call<?>> waiting;
 
-    // Guarded by this, as is what waits.
-    private int begun;
-    private int ended;
+    // Guarded by this, as are the pending calls.
+    private int submitted;
+    private int completed;
     private int failed;
 
-    private Preparation(RequestDesk desk, RequestFactory factory, Iterator<Call<?>> calls) {
-        this.desk = desk;
+    private WorkloadInitializer(RequestDispatcher dispatcher, RequestFactory factory, Iterator<Call<?>> calls) {
+        this.dispatcher = dispatcher;
         this.factory = factory;
         this.waiting = calls;
     }
 
     /**
-     * Makes calls from some slots, and returns when all of them are final.
+     * Submits the calls and waits until all are final.
      *
-     * @param patience the longest time in which no call ends
-     * @throws ClusterException after that time, or if a call is rejected
+     * @param timeout the maximum time without a completed call
+     * @throws ClusterException on timeout, or if a call is rejected
      */
     public static void run(
-            RequestDesk desk, RequestFactory factory, List<Slot> slots, Iterator<Call<?>> calls, Duration patience)
+            RequestDispatcher dispatcher, RequestFactory factory, List<Slot> slots, Iterator<Call<?>> calls, Duration timeout)
             throws InterruptedException, ClusterException {
-        Preparation preparation = new Preparation(desk, factory, calls);
-        desk.listener(preparation);
+        WorkloadInitializer preparation = new WorkloadInitializer(dispatcher, factory, calls);
+        dispatcher.listener(preparation);
         slots.forEach(preparation::next);
-        desk.flush();
-        preparation.await(patience);
+        dispatcher.flush();
+        preparation.await(timeout);
     }
 
     private void next(Slot slot) {
@@ -51,44 +51,44 @@ public final class Preparation implements RequestDesk.EndListener {
                 return;
             }
             call = waiting.next();
-            number = begun++;
+            number = submitted++;
         }
-        desk.submit(factory.sign(slot, call), number, System.nanoTime());
+        dispatcher.submit(factory.sign(slot, call), number, System.nanoTime());
     }
 
-    private synchronized void await(Duration patience) throws InterruptedException, ClusterException {
-        while (ended < begun || waiting.hasNext()) {
-            int before = ended;
-            long end = System.nanoTime() + patience.toNanos();
-            while (ended == before) {
+    private synchronized void await(Duration timeout) throws InterruptedException, ClusterException {
+        while (completed < submitted || waiting.hasNext()) {
+            int before = completed;
+            long end = System.nanoTime() + timeout.toNanos();
+            while (completed == before) {
                 long left = end - System.nanoTime();
                 if (left <= 0) {
-                    throw new ClusterException("waited " + patience.toSeconds() + " s for " + (begun - ended)
+                    throw new ClusterException("waited " + timeout.toSeconds() + " s for " + (submitted - completed)
                             + " calls that prepare the load");
                 }
                 TimeUnit.NANOSECONDS.timedWait(this, left);
             }
         }
         if (failed > 0) {
-            throw new ClusterException(failed + " calls that prepare the load were rejected: " + desk.notes());
+            throw new ClusterException(failed + " calls that prepare the load were rejected: " + dispatcher.notes());
         }
     }
 
     @Override
-    public void onEnd(LoadRequest request, boolean usedSequence) {
+    public void onComplete(LoadRequest request, boolean usedSequence) {
         if (usedSequence) {
             request.slot().used();
         }
         next(request.slot());
         synchronized (this) {
-            ended++;
+            completed++;
             failed += usedSequence ? 0 : 1;
             notifyAll();
         }
     }
 
     @Override
-    public void onPause() {
-        desk.flush();
+    public void onBatchComplete() {
+        dispatcher.flush();
     }
 }

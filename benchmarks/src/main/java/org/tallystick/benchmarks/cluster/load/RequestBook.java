@@ -5,40 +5,40 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
-import org.tallystick.benchmarks.cluster.control.Answer;
+import org.tallystick.benchmarks.cluster.control.ControlResponse;
 import org.tallystick.contract.Query;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /**
- * What clients were told, to hold the nodes to it at the end: the outcome of every write, and the answers to a sample of the
- * reads. Safe for use by several threads; the sets of ids may be read only when the load has ended.
+ * The client-observed history for the consistency check: every write's outcome, and a sample of read results. Thread-safe, but
+ * the id sets may be read only after the load has stopped.
  */
-public final class RequestBook {
-    /** The most reads that are kept, about 1 KB each for {@code kv}; of more, each is equally likely to be among them. */
+public final class RequestHistory {
+    /** The size of the reservoir sample of reads; each takes about 1 KB for {@code kv}. */
     static final int MAX_READS = 20_000;
 
     private static final int MAX_NOTES = 100;
 
     /**
-     * A read with its answer.
+     * A completed read.
      *
-     * @param query what was asked
-     * @param height the block after which the node says that the answer holds
-     * @param answer the encoded answer
+     * @param query the query
+     * @param height the height that the node reported
+     * @param result the encoded result
      */
-    public record AnsweredRead(Query<?> query, long height, Bytes answer) {}
+    public record CompletedRead(Query<?> query, long height, Bytes result) {}
 
     private final IdSet finalIds = new IdSet();
     private final IdSet reverted = new IdSet();
     private final IdSet rejected = new IdSet();
-    private final IdSet unclear = new IdSet();
-    private final List<AnsweredRead> reads = new ArrayList<>();
+    private final IdSet indeterminate = new IdSet();
+    private final List<CompletedRead> reads = new ArrayList<>();
     private final SplittableRandom sampling = new SplittableRandom(0);
     private final Map<String, Long> reasons = new LinkedHashMap<>();
     private long readCount;
 
-    /** A write is final; {@code succeeded} tells whether the contract did it. */
+    /** Records a final write and whether it succeeded. */
     public synchronized void settled(Hash id, boolean succeeded) {
         finalIds.add(id);
         if (!succeeded) {
@@ -46,19 +46,19 @@ public final class RequestBook {
         }
     }
 
-    /** A node was asked to take a write and never will. */
+    /** Records a permanently rejected write. */
     public synchronized void rejected(Hash id) {
         rejected.add(id);
     }
 
     /** The outcome of a write is unknown. */
     public synchronized void indeterminate(Hash id) {
-        unclear.add(id);
+        indeterminate.add(id);
     }
 
-    /** A node has answered a read. */
-    public synchronized void answered(Query<?> query, Answer.Value value) {
-        AnsweredRead read = new AnsweredRead(query, value.height(), value.encoded());
+    /** Records a read result. */
+    public synchronized void recordRead(Query<?> query, ControlResponse.Value value) {
+        CompletedRead read = new CompletedRead(query, value.height(), value.encoded());
         readCount++;
         if (reads.size() < MAX_READS) {
             reads.add(read);
@@ -70,7 +70,7 @@ public final class RequestBook {
         }
     }
 
-    /** Counts something out of the ordinary, for the report. */
+    /** Counts an anomaly for the report. */
     synchronized void note(String what) {
         if (reasons.size() < MAX_NOTES || reasons.containsKey(what)) {
             reasons.merge(what, 1L, Long::sum);
@@ -93,16 +93,16 @@ public final class RequestBook {
     }
 
     /** The ids of all writes with an unknown outcome. */
-    public synchronized IdSet unclearIds() {
-        return unclear;
+    public synchronized IdSet indeterminateIds() {
+        return indeterminate;
     }
 
     /** The sample of the reads, in no particular order. */
-    public synchronized List<AnsweredRead> reads() {
+    public synchronized List<CompletedRead> reads() {
         return List.copyOf(reads);
     }
 
-    /** What was out of the ordinary, with how often. */
+    /** Returns the anomalies and their counts. */
     public synchronized Map<String, Long> notes() {
         return new LinkedHashMap<>(reasons);
     }

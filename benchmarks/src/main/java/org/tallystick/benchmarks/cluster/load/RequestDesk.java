@@ -8,7 +8,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.tallystick.benchmarks.cluster.control.Answer;
+import org.tallystick.benchmarks.cluster.control.ControlResponse;
 import org.tallystick.benchmarks.cluster.control.ControlCodec;
 import org.tallystick.benchmarks.cluster.control.ControlKind;
 import org.tallystick.benchmarks.cluster.control.NodeLink;
@@ -17,69 +17,71 @@ import org.tallystick.benchmarks.cluster.node.NodeHandle;
 import org.tallystick.codec.MalformedException;
 
 /**
- * Sees every request through to its outcome. While that is unknown, the same signed transaction goes to another node: when
- * the link to a node breaks, when a node cannot take it for the time being or cannot say, and when no answer comes. A
- * rejection after such a moment proves nothing, so the status is asked then. A read moves in the same way. Safe for use by several threads.
+ * Dispatches requests with retry and failover until their outcome is known.
+ *
+ * <p>The same signed transaction is resent to another node after a broken link, a transient rejection, an indeterminate
+ * response or a timeout. A later rejection is then inconclusive, so the status is queried. Reads fail over in the same way.
+ * Thread-safe.
  */
-public final class RequestDesk implements NodeLink.Listener, AutoCloseable {
-    /** Hears that a request has ended. Called on the thread on which it did. */
-    interface EndListener {
-        /** A request has ended; {@code usedSequence} tells whether its sequence number is spent. */
-        void onEnd(LoadRequest request, boolean usedSequence);
+public final class RequestDispatcher implements NodeLink.Listener, AutoCloseable {
+    /** Notified when a request completes, on the completing thread. */
+    interface CompletionListener {
+        /** Called on completion; {@code usedSequence} is true if the sequence number was consumed. */
+        void onComplete(LoadRequest request, boolean usedSequence);
 
-        /** Whether a request that a node is too busy for ends there; otherwise it is sent again. */
-        default boolean takesBusy() {
+        /** Whether a busy rejection completes the request instead of causing a retry. */
+        default boolean handlesBusy() {
             return false;
         }
 
-        /** A request has ended because a node was too busy; none holds it, and its sequence number is free. */
+        /** Called after a busy rejection. No node has the request, and its sequence number is free. */
         default void onBusy(LoadRequest request) {
-            throw new IllegalStateException("such a request is sent again");
+            throw new IllegalStateException("busy rejections should have been retried");
         }
 
         /** After a batch of calls, from the same thread. */
-        void onPause();
+        void onBatchComplete();
     }
 
-    private static final Logger LOG = LoggerFactory.getLogger(RequestDesk.class);
+    private static final Logger LOG = LoggerFactory.getLogger(RequestDispatcher.class);
     private static final long REQUEST_TIMEOUT = TimeUnit.SECONDS.toNanos(8);
     private static final long RETRY_MILLIS = 50;
 
     private final Meter meter;
-    private final RequestBook book;
-    private final Map<Long, LoadRequest> open = new ConcurrentHashMap<>();
-    private final ScheduledExecutorService later = Executors.newSingleThreadScheduledExecutor(task -> {
+    private final RequestHistory history;
+    private final Map<Long, LoadRequest> inFlight = new ConcurrentHashMap<>();
+    private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor(task -> {
         Thread thread = new Thread(task, "request-retry");
         thread.setDaemon(true);
         return thread;
     });
     private volatile Cluster cluster;
-    private volatile EndListener ends;
+    private volatile CompletionListener completionListener;
 
-    public RequestDesk(Meter meter, RequestBook book) {
-        this.book = book;
+    public RequestDispatcher(Meter meter, RequestHistory history) {
+        this.history = history;
         this.meter = meter;
     }
 
     /** Must be called before anything is submitted. */
     public void open(Cluster newCluster) {
         cluster = newCluster;
-        later.scheduleWithFixedDelay(this::sweep, 1, 1, TimeUnit.SECONDS);
+        scheduler.scheduleWithFixedDelay(this::sweep, 1, 1, TimeUnit.SECONDS);
     }
 
-    /** Who hears of ends from now on; nothing may be on its way. */
-    void listener(EndListener listener) {
-        ends = listener;
+    /** Sets the listener. No requests may be in flight. */
+    void listener(CompletionListener listener) {
+        completionListener = listener;
     }
 
     /**
-     * Submits a request, preferably to a given node. It may stay with the coordinator until {@link #flush}.
+     * Submits a request, preferably to the given node. It may be buffered until {@link #flush}.
      *
-     * @param wantedNanos the moment from which its time to finality counts
+     * @param scheduledNanos the moment from which its time to finality counts
      */
-    void submit(LoadRequest request, int preferredNode, long wantedNanos) {
-        meter.begin(request, wantedNanos);
-        open.put(request.number(), request);
+    void submit(LoadRequest request, int preferredNode, long scheduledNanos) {
+        meter.begin(request, scheduledNanos);
+        inFlight.put(request.number(), request);
         send(request, preferredNode);
     }
 
@@ -93,14 +95,14 @@ public final class RequestDesk implements NodeLink.Listener, AutoCloseable {
         }
     }
 
-    /** Requests on their way. */
-    public int openCount() {
-        return open.size();
+    /** Returns the number of in-flight requests. */
+    public int inFlightCount() {
+        return inFlight.size();
     }
 
-    /** What was out of the ordinary so far. */
+    /** Returns the anomalies so far. */
     Map<String, Long> notes() {
-        return book.notes();
+        return history.notes();
     }
 
     private void send(LoadRequest request, int preferredNode) {
@@ -117,10 +119,10 @@ public final class RequestDesk implements NodeLink.Listener, AutoCloseable {
     }
 
     private void retry(LoadRequest request, int preferredNode) {
-        if (later.isShutdown()) {
-            return; // the load has ended; a link that breaks now moves nothing
+        if (scheduler.isShutdown()) {
+            return; // no failover after the load has stopped
         }
-        later.schedule(
+        scheduler.schedule(
                 () -> {
                     if (!request.finished()) {
                         send(request, preferredNode);
@@ -133,9 +135,9 @@ public final class RequestDesk implements NodeLink.Listener, AutoCloseable {
 
     private void sweep() {
         long now = System.nanoTime();
-        for (LoadRequest request : open.values()) {
+        for (LoadRequest request : inFlight.values()) {
             if (now - request.sentNanos() > REQUEST_TIMEOUT && request.node() >= 0) {
-                book.note("no answer in 8 s, sent to another node");
+                history.note("timed out after 8 s, sent to another node");
                 request.markAmbiguous();
                 send(request, request.node() + 1);
             }
@@ -144,29 +146,29 @@ public final class RequestDesk implements NodeLink.Listener, AutoCloseable {
     }
 
     @Override
-    public void onAnswer(NodeLink link, long number, Answer answer) {
-        LoadRequest request = open.get(number);
+    public void onResponse(NodeLink link, long number, ControlResponse response) {
+        LoadRequest request = inFlight.get(number);
         if (request != null) {
-            onAnswer(link, request, answer);
+            onResponse(link, request, response);
         }
     }
 
-    private void onAnswer(NodeLink link, LoadRequest request, Answer answer) {
-        if (answer instanceof Answer.Final done) {
-            end(request, done);
-        } else if (answer instanceof Answer.Value value) {
-            end(request, value);
-        } else if (answer instanceof Answer.Rejected refused) {
+    private void onResponse(NodeLink link, LoadRequest request, ControlResponse response) {
+        if (response instanceof ControlResponse.Final done) {
+            complete(request, done);
+        } else if (response instanceof ControlResponse.Value value) {
+            complete(request, value);
+        } else if (response instanceof ControlResponse.Rejected refused) {
             onRefused(link, request, refused);
-        } else if (answer instanceof Answer.Indeterminate) {
-            book.note("a node could not tell, sent to another node");
+        } else if (response instanceof ControlResponse.Indeterminate) {
+            history.note("indeterminate, sent to another node");
             request.markAmbiguous();
             retry(request, link.node() + 1);
-        } else if (answer instanceof Answer.Dropped dropped) {
+        } else if (response instanceof ControlResponse.Dropped dropped) {
             reject(request, dropped.reason());
-        } else if (answer instanceof Answer.Pending) {
+        } else if (response instanceof ControlResponse.Pending) {
             retry(request, link.node());
-        } else if (answer instanceof Answer.Unknown unknown) {
+        } else if (response instanceof ControlResponse.Unknown unknown) {
             if (unknown.headTimestamp() > request.validUntil()) {
                 reject(request, "expired");
             } else {
@@ -175,16 +177,16 @@ public final class RequestDesk implements NodeLink.Listener, AutoCloseable {
         }
     }
 
-    private void onRefused(NodeLink link, LoadRequest request, Answer.Rejected refused) {
-        if (refused.isBusy() && !request.ambiguous() && ends.takesBusy()) {
+    private void onRefused(NodeLink link, LoadRequest request, ControlResponse.Rejected refused) {
+        if (refused.isBusy() && !request.ambiguous() && completionListener.handlesBusy()) {
             release(request, refused.reason() + ": " + refused.message());
         } else if (refused.isTransient()) {
-            book.note("not taken for now, sent again: " + refused.reason());
+            history.note("retried after a transient rejection: " + refused.reason());
             retry(request, link.node() + 1);
         } else if (request.ambiguous()) {
-            link.ask(ControlKind.STATUS, request.id().toArray()).whenComplete((payload, error) -> {
+            link.request(ControlKind.STATUS, request.id().toArray()).whenComplete((payload, error) -> {
                 try {
-                    onAnswer(link, request, error == null ? ControlCodec.answer(payload) : new Answer.Pending());
+                    onResponse(link, request, error == null ? ControlCodec.response(payload) : new ControlResponse.Pending());
                 } catch (MalformedException e) {
                     LOG.error("a status cannot be read", e);
                 }
@@ -194,57 +196,57 @@ public final class RequestDesk implements NodeLink.Listener, AutoCloseable {
         }
     }
 
-    private void end(LoadRequest request, Answer.Final done) {
+    private void complete(LoadRequest request, ControlResponse.Final done) {
         if (!request.finish()) {
             return;
         }
-        open.remove(request.number());
-        book.settled(request.id(), done.succeeded());
+        inFlight.remove(request.number());
+        history.settled(request.id(), done.succeeded());
         meter.completed(request, done.succeeded());
         if (!done.succeeded()) {
-            book.note("final, but the contract refused: " + done.detail());
+            history.note("reverted: " + done.detail());
         }
-        ends.onEnd(request, true);
+        completionListener.onComplete(request, true);
     }
 
-    private void end(LoadRequest read, Answer.Value value) {
+    private void complete(LoadRequest read, ControlResponse.Value value) {
         if (read.finish()) {
-            open.remove(read.number());
+            inFlight.remove(read.number());
             meter.completed(read, true);
-            book.answered(read.query(), value);
-            ends.onEnd(read, false);
+            history.recordRead(read.query(), value);
+            completionListener.onComplete(read, false);
         }
     }
 
     private void reject(LoadRequest request, String reason) {
         if (request.finish()) {
-            open.remove(request.number());
+            inFlight.remove(request.number());
             if (!request.isRead()) {
-                book.rejected(request.id());
+                history.rejected(request.id());
             }
-            book.note("rejected: " + reason);
+            history.note("rejected: " + reason);
             meter.rejected(request);
-            ends.onEnd(request, false);
+            completionListener.onComplete(request, false);
         }
     }
 
-    /** Lets a request go that no node holds. */
+    /** Completes a request that no node has accepted. */
     private void release(LoadRequest request, String reason) {
         if (request.finish()) {
-            open.remove(request.number());
-            book.note("refused: " + reason);
+            inFlight.remove(request.number());
+            history.note("refused: " + reason);
             meter.refused(request);
-            ends.onBusy(request);
+            completionListener.onBusy(request);
         }
     }
 
-    /** Gives up on what is still on its way: its outcome is indeterminate. */
+    /** Marks all in-flight requests as indeterminate. */
     public void abandon() {
-        for (LoadRequest request : List.copyOf(open.values())) {
+        for (LoadRequest request : List.copyOf(inFlight.values())) {
             if (request.finish()) {
-                open.remove(request.number());
+                inFlight.remove(request.number());
                 if (!request.isRead()) {
-                    book.indeterminate(request.id());
+                    history.indeterminate(request.id());
                 }
                 meter.indeterminate(request);
             }
@@ -252,28 +254,28 @@ public final class RequestDesk implements NodeLink.Listener, AutoCloseable {
     }
 
     @Override
-    public void onPause(NodeLink link) {
-        EndListener current = ends;
+    public void onReadComplete(NodeLink link) {
+        CompletionListener current = completionListener;
         if (current != null) {
-            current.onPause();
+            current.onBatchComplete();
         }
     }
 
     @Override
     public void onClosed(NodeLink link) {
         int moved = 0;
-        for (LoadRequest request : open.values()) {
+        for (LoadRequest request : inFlight.values()) {
             if (request.node() == link.node()) {
                 request.markAmbiguous();
                 retry(request, link.node() + 1);
                 moved++;
             }
         }
-        LOG.debug("{} requests move away from node {}", moved, link.node());
+        LOG.debug("{} requests fail over from node {}", moved, link.node());
     }
 
     @Override
     public void close() {
-        later.shutdownNow();
+        scheduler.shutdownNow();
     }
 }

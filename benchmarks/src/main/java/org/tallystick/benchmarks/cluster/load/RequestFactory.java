@@ -15,7 +15,7 @@ import org.tallystick.model.Fee;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Transaction;
 
-/** Draws the requests of a workload, and signs its writes. Safe for use by several threads. */
+/** Generates a workload's requests and signs its writes. Thread-safe. */
 public final class RequestFactory {
     private static final long RESOURCE_LIMIT = 100_000;
     private static final long LIFETIME_MILLIS = 600_000;
@@ -24,17 +24,17 @@ public final class RequestFactory {
     private final Optional<Fee> fee;
     private final Workload workload;
     private final ContractCodec codec;
-    private final double readShare;
+    private final double readFraction;
     private final Random random;
     private final AtomicLong numbers = new AtomicLong();
 
     /** With the share of requests that are reads, from 0 to 1. */
-    public RequestFactory(Hash chainId, Optional<Fee> fee, Workload workload, double readShare, Random random) {
+    public RequestFactory(Hash chainId, Optional<Fee> fee, Workload workload, double readFraction, Random random) {
         this.chainId = chainId;
         this.fee = fee;
         this.workload = workload;
         this.codec = workload.codec();
-        this.readShare = readShare;
+        this.readFraction = readFraction;
         this.random = random;
     }
 
@@ -45,7 +45,7 @@ public final class RequestFactory {
 
     /** Draws whether the next request is a read. */
     boolean drawsRead() {
-        return readShare > 0 && random.nextDouble() < readShare;
+        return readFraction > 0 && random.nextDouble() < readFraction;
     }
 
     LoadRequest read(Slot slot) {
@@ -57,13 +57,13 @@ public final class RequestFactory {
         return sign(slot, workload.write(slot.account().index(), random));
     }
 
-    /** A write that was refused for the time being and whose sequence number is still free, to be sent again. */
-    LoadRequest again(LoadRequest refused) {
+    /** Reuses a transiently rejected write whose sequence number is still free. */
+    LoadRequest reuse(LoadRequest refused) {
         return LoadRequest.write(
                 numbers.incrementAndGet(), refused.id(), refused.encoded(), refused.slot(), refused.validUntil());
     }
 
-    /** Whether a write may be sent again: not when its time is half over. */
+    /** Whether a write is in the first half of its lifetime, and may be resent. */
     boolean isFresh(LoadRequest write) {
         return write.validUntil() - System.currentTimeMillis() > LIFETIME_MILLIS / 2;
     }

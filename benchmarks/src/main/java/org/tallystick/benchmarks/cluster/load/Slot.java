@@ -1,9 +1,6 @@
 package org.tallystick.benchmarks.cluster.load;
 
-/**
- * A lane of an account. At most one request of a slot is on its way, so that none ever waits for another that was lost.
- * Used by one thread at a time.
- */
+/** An account lane with at most one request in flight, so that no request waits behind a lost one. Not thread-safe. */
 public final class Slot {
     private final LoadAccount account;
     private final int lane;

@@ -1,2 +1,2 @@
-/** The requests of a workload, in open and closed loops, and what their clients see. */
+/** Open-loop and closed-loop load generators, and client-side metrics. */
 package org.tallystick.benchmarks.cluster.load;

@@ -17,7 +17,7 @@ import org.tallystick.benchmarks.fixture.ProcessUsage;
 import org.tallystick.crypto.SignatureProvider;
 import org.tallystick.node.cluster.LocalCluster;
 
-/** The load generator's view of a {@link LocalCluster} whose nodes are processes: their links, reports and processor time. */
+/** The load generator's view of a {@link LocalCluster} whose nodes are processes: their links, reports and CPU time. */
 public final class Cluster implements AutoCloseable {
     private final LocalCluster local;
     private final List<NodeHandle> nodes;
@@ -25,7 +25,7 @@ public final class Cluster implements AutoCloseable {
     /** Empty if the nodes are children of this process. */
     private final Optional<HostedCluster> hosted;
 
-    /** Prepares the hosts, if there are any, and starts no node yet. The listener hears the answers of all nodes. */
+    /** Prepares any remote hosts without starting nodes. The listener receives all nodes' responses. */
     public Cluster(ClusterSetup setup, SignatureProvider crypto, Placement placement, NodeLink.Listener listener)
             throws IOException {
         this.local = setup.cluster();
@@ -48,7 +48,7 @@ public final class Cluster implements AutoCloseable {
                 : new LocalSite(local, index, setup.command(index, crypto, setup.directory()));
     }
 
-    /** Where the nodes are, and how true any delays were since the last call, as named fields. Empty on loopback. */
+    /** Returns report fields for the node placement and the accuracy of emulated latency since the last call. Empty on loopback. */
     public Map<String, Object> observePlacement() throws IOException {
         if (hosted.isEmpty()) {
             return Map.of();
@@ -75,9 +75,9 @@ public final class Cluster implements AutoCloseable {
         }
     }
 
-    /** Waits until all nodes are in step. */
-    public void awaitRunning(Duration limit) throws InterruptedException, ClusterException {
-        await(limit, "all nodes to be in step", () -> {
+    /** Waits until all nodes are in sync. */
+    public void awaitRunning(Duration timeout) throws InterruptedException, ClusterException {
+        await(timeout, "all nodes to be in sync", () -> {
             refresh();
             for (NodeHandle node : nodes) {
                 if (node.state() == NodeHandle.State.DIED) {
@@ -88,14 +88,14 @@ public final class Cluster implements AutoCloseable {
         });
         for (NodeHandle node : nodes) {
             if (node.state() == NodeHandle.State.DIED) {
-                throw new ClusterException(node.name() + " could not start: " + node.lastWords());
+                throw new ClusterException(node.name() + " could not start: " + node.lastErrorLine());
             }
         }
     }
 
     /** Waits until all nodes have the same last block. */
-    public void awaitSameHead(Duration limit) throws InterruptedException, ClusterException {
-        await(limit, "all nodes to have the same last block", () -> {
+    public void awaitSameHead(Duration timeout) throws InterruptedException, ClusterException {
+        await(timeout, "all nodes to have the same last block", () -> {
             refresh();
             return nodes.stream().allMatch(NodeHandle::running)
                     && nodes.stream()
@@ -108,12 +108,12 @@ public final class Cluster implements AutoCloseable {
         });
     }
 
-    private void await(Duration limit, String what, BooleanSupplier condition)
+    private void await(Duration timeout, String what, BooleanSupplier condition)
             throws InterruptedException, ClusterException {
-        long end = System.nanoTime() + limit.toNanos();
+        long end = System.nanoTime() + timeout.toNanos();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() > end) {
-                throw new ClusterException("waited " + limit.toSeconds() + " s for " + what + "; " + describe());
+                throw new ClusterException("waited " + timeout.toSeconds() + " s for " + what + "; " + describe());
             }
             TimeUnit.MILLISECONDS.sleep(20);
         }
@@ -130,11 +130,11 @@ public final class Cluster implements AutoCloseable {
         return text.toString();
     }
 
-    /** Asks all nodes how they are doing, and waits at most a second for the answers. */
+    /** Polls the status of all nodes, with a timeout of one second. */
     public void refresh() {
-        CompletableFuture<?>[] answers = nodes.stream().map(NodeHandle::refresh).toArray(CompletableFuture[]::new);
+        CompletableFuture<?>[] responses = nodes.stream().map(NodeHandle::refresh).toArray(CompletableFuture[]::new);
         try {
-            CompletableFuture.allOf(answers).get(1, TimeUnit.SECONDS);
+            CompletableFuture.allOf(responses).get(1, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (TimeoutException | ExecutionException e) {
@@ -143,7 +143,7 @@ public final class Cluster implements AutoCloseable {
         }
     }
 
-    /** A link to a node that is in step, preferably a given one; else to any that is open; else null. */
+    /** Returns a link to a synced node, preferably the given one; otherwise any open link, or null. */
     public NodeLink route(int preferred) {
         NodeLink any = null;
         for (int i = 0; i < nodes.size(); i++) {
@@ -170,7 +170,7 @@ public final class Cluster implements AutoCloseable {
         return nodes.stream().mapToInt(NodeHandle::restarts).sum();
     }
 
-    /** Processor time of all node processes there have been, and of this one. */
+    /** Returns the CPU time of this process and all past and present node processes. */
     public Duration cpu() {
         Duration sum = ProcessUsage.cpu(ProcessHandle.current());
         for (NodeHandle node : nodes) {
@@ -179,7 +179,7 @@ public final class Cluster implements AutoCloseable {
         return sum;
     }
 
-    /** Stops all nodes in good order and returns when they are gone. */
+    /** Stops all nodes gracefully and waits for them to exit. */
     @Override
     public void close() {
         nodes.forEach(NodeHandle::retire);

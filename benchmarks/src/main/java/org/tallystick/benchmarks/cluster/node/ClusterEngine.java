@@ -9,13 +9,13 @@ import org.tallystick.consensus.pow.PowSettings;
 import org.tallystick.model.Parameters;
 import org.tallystick.spi.consensus.ConsensusEngine;
 
-/** The consensus engines that a cluster can run, each with what suits a cluster whose nodes stand on one machine. */
+/** The consensus engines of a cluster, with settings for nodes that share one machine. */
 public enum ClusterEngine {
-    /** Final at once, f of 3f + 1 may be faulty in any way. */
+    /** Immediate finality; tolerates f Byzantine validators out of 3f + 1. */
     BFT,
-    /** Authorities in turn. A backup waits longer than the machine may be busy otherwise. */
+    /** Round-robin proof of authority. The backup delay is long enough for a busy machine. */
     POA,
-    /** Work, mined gently: final under six blocks of about half a second each. */
+    /** Throttled proof of work: final after six confirmations of about half a second each. */
     POW;
 
     private static final PoaSettings POA_SETTINGS = new PoaSettings(10, 500);
@@ -31,12 +31,12 @@ public enum ClusterEngine {
         throw new IllegalArgumentException("--engine must be one of bft, poa and pow, not " + name);
     }
 
-    /** As a genesis writes it. */
+    /** The engine's name in the genesis. */
     public String id() {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** A new one. */
+    /** Creates the engine. */
     ConsensusEngine create() {
         return switch (this) {
             case BFT -> new BftEngine();
@@ -45,12 +45,12 @@ public enum ClusterEngine {
         };
     }
 
-    /** The usual parameters, with settings for the engine. */
-    Parameters adjust(Parameters usual) {
+    /** Adds the engine's settings to the default parameters. */
+    Parameters adjust(Parameters defaults) {
         return switch (this) {
-            case BFT -> usual;
-            case POA -> usual.toBuilder().engineSettings(POA_SETTINGS.encode()).build();
-            case POW -> usual.toBuilder().engineSettings(POW_SETTINGS.encode()).build();
+            case BFT -> defaults;
+            case POA -> defaults.toBuilder().engineSettings(POA_SETTINGS.encode()).build();
+            case POW -> defaults.toBuilder().engineSettings(POW_SETTINGS.encode()).build();
         };
     }
 }

@@ -1,6 +1,6 @@
 package org.tallystick.benchmarks.cluster.node;
 
-/** The cluster cannot do what was asked; the message says why, for the person who asked. */
+/** A cluster operation failed. The message is intended for the user. */
 public final class ClusterException extends Exception {
     private static final long serialVersionUID = 1L;
 

@@ -18,41 +18,41 @@ import org.tallystick.node.cluster.LocalCluster;
 import org.tallystick.projection.SqlProjection;
 
 /**
- * One node of the cluster, in a process of its own. Requests come on its standard input, and their answers go to its standard
- * output. When the input ends, so does the node: nodes never outlive the load generator.
+ * The entry point of a node process. Reads requests from standard input and writes responses to standard output. Exits when the
+ * input closes, so that it never outlives the load generator.
  */
 public final class ClusterNode {
-    /** In the place of the page's port, for a node that opens only the port for its peers. */
-    static final int NO_PAGE = 0;
+    /** The port value that disables the block explorer. */
+    static final int NO_EXPLORER = 0;
 
     private static final Logger LOG = LoggerFactory.getLogger(ClusterNode.class);
     private static final int INPUT_BUFFER_BYTES = 64 << 10;
 
     /** All validators are the cluster's own, so it may be resumed long after its unbonding delay. */
-    private static final Duration TRUSTED_FOR = Duration.ofDays(3_650);
+    private static final Duration TRUSTING_PERIOD = Duration.ofDays(3_650);
 
     private ClusterNode() {}
 
     /**
      * Runs a node until its standard input ends; exits with 0 then, and with 1 when it cannot be opened.
      *
-     * @param words the cluster's directory, the node's index, the signature provider, and the port of the page
+     * @param args the cluster's directory, the node's index, the signature provider, and the block explorer's port
      */
-    public static void main(String[] words) {
-        FileOutputStream answers = new FileOutputStream(FileDescriptor.out);
-        System.setOut(System.err); // nothing else may get between the answers
+    public static void main(String[] args) {
+        FileOutputStream responses = new FileOutputStream(FileDescriptor.out);
+        System.setOut(System.err); // reserve standard output for responses
         int code = 0;
         try {
             if (isHosted()) {
-                HostedNode.prepare(Path.of(words[0]));
+                HostedNode.prepare(Path.of(args[0]));
             }
-            LocalCluster cluster = LocalCluster.attach(Path.of(words[0]));
-            int index = Integer.parseInt(words[1]);
-            Ledger ledger = open(cluster, index, SignatureProvider.valueOf(words[2]), Integer.parseInt(words[3]));
-            // Also when a terminal sends Ctrl-C to all processes in front.
+            LocalCluster cluster = LocalCluster.attach(Path.of(args[0]));
+            int index = Integer.parseInt(args[1]);
+            Ledger ledger = open(cluster, index, SignatureProvider.valueOf(args[2]), Integer.parseInt(args[3]));
+            // Also covers Ctrl-C, which a terminal sends to the whole foreground process group.
             Runtime.getRuntime().addShutdownHook(new Thread(ledger::close));
             DataInputStream requests = new DataInputStream(new BufferedInputStream(System.in, INPUT_BUFFER_BYTES));
-            new ControlHandler(ledger, cluster.directory(index)).serve(requests, answers);
+            new ControlHandler(ledger, cluster.directory(index)).serve(requests, responses);
         } catch (Exception e) {
             LOG.error("the node cannot run", e);
             System.err.println(e.getMessage() == null ? e.toString() : e.getMessage());
@@ -65,7 +65,7 @@ public final class ClusterNode {
         return System.getProperty(HostedNode.ADDRESSES) != null;
     }
 
-    private static Ledger open(LocalCluster cluster, int index, SignatureProvider crypto, int pagePort) {
+    private static Ledger open(LocalCluster cluster, int index, SignatureProvider crypto, int explorerPort) {
         Identity identity =
                 Identity.openOrCreate(ClusterSetup.keyFile(cluster, index), ClusterSetup.passphrase(cluster));
         LedgerBuilder builder = cluster.builder(index).identity(identity).signatures(crypto);
@@ -73,11 +73,11 @@ public final class ClusterNode {
             builder.transport(HostedNode.transport(index));
         }
         if (cluster.genesis().staking().isPresent()) {
-            builder.trustingPeriod(TRUSTED_FOR);
+            builder.trustingPeriod(TRUSTING_PERIOD);
         }
-        if (pagePort != NO_PAGE) {
+        if (explorerPort != NO_EXPLORER) {
             builder.service(SqlProjection.embedded(cluster.directory(index)))
-                    .service(HttpGateway.listen("127.0.0.1", pagePort).publicScope(""));
+                    .service(HttpGateway.listen("127.0.0.1", explorerPort).publicScope(""));
         }
         return builder.open();
     }

@@ -24,15 +24,15 @@ import org.tallystick.node.cluster.ChildJvm;
 import org.tallystick.node.cluster.LocalCluster;
 
 /**
- * The {@link LocalCluster} of a measurement, with what the measurement adds to its directory: a key file for each node, the
- * governors' keys in the form that a browser loads, and the number of the load's accounts.
+ * A benchmark's {@link LocalCluster} and its additional files: node key files, governor keys for import into a browser, and the
+ * account count.
  */
 public final class ClusterSetup {
     private static final String ACCOUNTS_FILE = "accounts";
-    private static final int USUAL_PAGE_PORT = 8640;
+    private static final int DEFAULT_EXPLORER_PORT = 8640;
     private static final int GOVERNORS = 3;
 
-    /** The cap on view timeouts is lower than usual, as all nodes stand on one machine. */
+    /** The maximum view timeout is lowered, because all nodes share one machine. */
     private static final Parameters PARAMETERS = Parameters.DEFAULT.toBuilder()
             .viewTimeout(Duration.ofSeconds(1), Duration.ofSeconds(3))
             .build();
@@ -40,22 +40,22 @@ public final class ClusterSetup {
     private final Path directory;
     private final LocalCluster cluster;
     private final int accounts;
-    private final int pagePort;
+    private final int explorerPort;
     private final Optional<OpenNetwork> open;
 
-    private ClusterSetup(Path directory, LocalCluster cluster, int accounts, int pagePort, Optional<OpenNetwork> open) {
+    private ClusterSetup(Path directory, LocalCluster cluster, int accounts, int explorerPort, Optional<OpenNetwork> open) {
         this.open = open;
         this.directory = directory;
         this.cluster = cluster;
         this.accounts = accounts;
-        this.pagePort = pagePort;
+        this.explorerPort = explorerPort;
     }
 
     /**
-     * Resumes the cluster in a directory, or founds one there if the directory is missing or empty. The caller closes {@link
+     * Resumes the cluster in a directory, or creates one if the directory is missing or empty. The caller closes {@link
      * #cluster()}.
      *
-     * @param withPage whether the first node serves the page; a new ledger then gets governors, if its engine allows them
+     * @param withExplorer whether the first node serves the block explorer; a new ledger then gets governors, if its engine allows them
      * @param isOpen whether it is a network with fees and stake
      * @param contract the workload's, unless it is built in; a new ledger gets its code in the genesis
      */
@@ -64,7 +64,7 @@ public final class ClusterSetup {
             ClusterEngine engine,
             int nodes,
             int accounts,
-            boolean withPage,
+            boolean withExplorer,
             boolean isOpen,
             Optional<Contract<?>> contract)
             throws IOException, ClusterException {
@@ -80,18 +80,18 @@ public final class ClusterSetup {
                     isNew && isOpen ? Optional.of(OpenNetwork.create(directory)) : OpenNetwork.in(directory);
             UnpackedLibraries.unpack(libraries(directory));
             int allAccounts = raiseAccountCount(directory, accounts);
-            boolean governed = isOpen || (withPage && engine == ClusterEngine.BFT);
-            LocalCluster cluster = found(
+            boolean governed = isOpen || (withExplorer && engine == ClusterEngine.BFT);
+            LocalCluster cluster = createCluster(
                     directory,
                     engine,
                     nodes,
                     governed,
                     contract,
-                    builder -> open.ifPresent(network -> builder.validators(OpenNetwork.founders(nodes))
-                            .outsiders(nodes - OpenNetwork.founders(nodes))
+                    builder -> open.ifPresent(network -> builder.validators(OpenNetwork.genesisValidators(nodes))
+                            .nonMembers(nodes - OpenNetwork.genesisValidators(nodes))
                             .genesis(genesis -> network.amend(genesis, nodes, allAccounts))));
-            int pagePort = withPage ? cluster.reservePort(USUAL_PAGE_PORT) : ClusterNode.NO_PAGE;
-            ClusterSetup setup = new ClusterSetup(directory, cluster, allAccounts, pagePort, open);
+            int explorerPort = withExplorer ? cluster.reservePort(DEFAULT_EXPLORER_PORT) : ClusterNode.NO_EXPLORER;
+            ClusterSetup setup = new ClusterSetup(directory, cluster, allAccounts, explorerPort, open);
             if (isNew) {
                 setup.exportKeys(governed);
             }
@@ -122,8 +122,7 @@ public final class ClusterSetup {
                         "the cluster in " + directory + " runs the engine " + runs + "; give --engine " + runs);
             }
             if (contract.isPresent() && !earlier.genesis().lists(contract.get().id())) {
-                throw new ClusterException("the cluster in " + directory + " was founded for another workload, and"
-                        + " lacks the contract " + contract.get().id().name() + "; give an empty directory");
+                throw new ClusterException("the cluster in " + directory + " was created for another workload, and lacks the contract " + contract.get().id().name() + "; give an empty directory");
             }
         }
     }
@@ -152,7 +151,7 @@ public final class ClusterSetup {
         return count;
     }
 
-    private static LocalCluster found(
+    private static LocalCluster createCluster(
             Path directory,
             ClusterEngine engine,
             int nodes,
@@ -233,11 +232,11 @@ public final class ClusterSetup {
     /** How the process of a node is started; {@code home} is the cluster's directory as the node sees it. */
     ChildJvm.Command command(int node, SignatureProvider crypto, Path home) {
         return NodeCommand.of(libraries(home))
-                .arguments(crypto.name(), node == 0 ? pagePort : ClusterNode.NO_PAGE)
+                .arguments(crypto.name(), node == 0 ? explorerPort : ClusterNode.NO_EXPLORER)
                 .errorsTo(log(node));
     }
 
-    /** The key file of a governor, from 0; only a cluster that was made with a page has them. */
+    /** The key file of a governor, from 0; exists only if the cluster was created with the block explorer. */
     public Path governorKey(int index) {
         return directory.resolve("governor" + (index + 1) + ".pem");
     }
@@ -252,12 +251,12 @@ public final class ClusterSetup {
         return open;
     }
 
-    /** The address of the page. */
-    public String page() {
-        return "http://127.0.0.1:" + pagePort;
+    /** The block explorer's URL. */
+    public String explorerUrl() {
+        return "http://127.0.0.1:" + explorerPort;
     }
 
-    /** The keys of the load's accounts follow from it. */
+    /** The secret from which the load accounts' keys are derived. */
     public byte[] accountSecret() {
         return open.map(network -> network.secret().toArray()).orElseGet(() -> secret(cluster, "load"));
     }

@@ -19,7 +19,7 @@ import org.tallystick.benchmarks.cluster.host.HostSession;
 import org.tallystick.benchmarks.cluster.host.ProgramJars;
 import org.tallystick.crypto.SignatureProvider;
 
-/** The nodes of a cluster on hosts, with all that they need there. Namespaces are hosts like any other. */
+/** Deploys a cluster's nodes to remote hosts or network namespaces. */
 final class HostedCluster implements AutoCloseable {
     private final List<HostSession> sessions = new ArrayList<>();
     private final List<HostedSite> sites = new ArrayList<>();
@@ -31,7 +31,7 @@ final class HostedCluster implements AutoCloseable {
         this.placement = placement;
     }
 
-    /** Sends the program and the cluster's files to each host; starts no node. Leaves nothing behind if it fails. */
+    /** Uploads the jars and cluster files to each host without starting nodes. Cleans up on failure. */
     static HostedCluster open(Placement placement, ClusterSetup setup, SignatureProvider crypto) throws IOException {
         HostedCluster hosted = new HostedCluster(placement);
         try {

@@ -8,9 +8,9 @@ import java.util.List;
 import org.tallystick.benchmarks.cluster.host.Host;
 import org.tallystick.p2p.NettyTransport;
 
-/** What a {@link ClusterNode} does otherwise on a host of its own. */
+/** The setup that a {@link ClusterNode} needs on a remote host. */
 final class HostedNode {
-    /** The system property with the addresses of all nodes, between commas. Only a node on a host has it. */
+    /** The system property with the comma-separated addresses of all nodes. Set only on remote hosts. */
     static final String ADDRESSES = "tallystick.node.addresses";
 
     private HostedNode() {}
@@ -20,7 +20,7 @@ final class HostedNode {
         UnpackedLibraries.unpack(ClusterSetup.libraries(directory));
     }
 
-    /** Listens on all interfaces, since a machine in a cloud has none with the address at which others reach it. */
+    /** Listens on all interfaces, because a cloud machine's public address is not assigned to any of them. */
     static NettyTransport transport(int index) {
         List<InetSocketAddress> peers = new ArrayList<>();
         for (String address : System.getProperty(ADDRESSES).split(",", -1)) {

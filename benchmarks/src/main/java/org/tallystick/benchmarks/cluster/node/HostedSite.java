@@ -15,10 +15,10 @@ import org.tallystick.benchmarks.cluster.control.NodeUsage;
 import org.tallystick.benchmarks.cluster.host.HostSession;
 import org.tallystick.codec.MalformedException;
 
-/** A node on another host. It measures itself; while it does not answer, its last answer counts. */
+/** A node on a remote host. It reports its own resource usage; the last report is used while it is unresponsive. */
 final class HostedSite implements NodeSite {
     private static final Logger LOG = LoggerFactory.getLogger(HostedSite.class);
-    private static final int ANSWER_LIMIT_SECONDS = 30;
+    private static final int RESPONSE_TIMEOUT_SECONDS = 30;
 
     private final HostSession session;
     private final List<String> javaArguments;
@@ -43,42 +43,42 @@ final class HostedSite implements NodeSite {
         program.orElseThrow().kill();
     }
 
-    /** Stops the node in good order, and blocks until it is gone. */
+    /** Stops the node gracefully and waits for it to exit. */
     void stop() {
         program.ifPresent(HostSession.Program::close);
     }
 
     @Override
     public Duration cpu(NodeLink link) {
-        return ask(link).cpu();
+        return requestUsage(link).cpu();
     }
 
     @Override
     public long residentKibibytes(NodeLink link) {
-        return ask(link).residentKibibytes();
+        return requestUsage(link).residentKibibytes();
     }
 
     @Override
     public long diskBytes(NodeLink link) {
-        return ask(link).diskBytes();
+        return requestUsage(link).diskBytes();
     }
 
-    private NodeUsage ask(NodeLink link) {
+    private NodeUsage requestUsage(NodeLink link) {
         try {
             if (link != null) {
                 usage = NodeUsage.decode(
-                        link.ask(ControlKind.USAGE, new byte[0]).get(ANSWER_LIMIT_SECONDS, TimeUnit.SECONDS));
+                        link.request(ControlKind.USAGE, new byte[0]).get(RESPONSE_TIMEOUT_SECONDS, TimeUnit.SECONDS));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException | MalformedException e) {
-            LOG.warn("node{} has not said what it uses: {}", link.node() + 1, e.toString());
+            LOG.warn("node{} did not report its resource usage: {}", link.node() + 1, e.toString());
         }
         return usage;
     }
 
     @Override
-    public String lastWords() {
+    public String lastErrorLine() {
         return program.map(HostSession.Program::lastError).orElse("");
     }
 }

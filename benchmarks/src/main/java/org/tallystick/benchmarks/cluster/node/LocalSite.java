@@ -56,7 +56,7 @@ final class LocalSite implements NodeSite {
     }
 
     @Override
-    public String lastWords() {
+    public String lastErrorLine() {
         return child == null ? "" : child.lastError();
     }
 }

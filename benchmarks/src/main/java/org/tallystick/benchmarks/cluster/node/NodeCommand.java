@@ -10,16 +10,16 @@ final class NodeCommand {
 
     /** The command without its arguments; {@code libraries} holds what {@link UnpackedLibraries} unpacked. */
     static ChildJvm.Command of(Path libraries) {
-        ChildJvm.Command command = ChildJvm.command(ClusterNode.class).endsWithItsInput();
+        ChildJvm.Command command = ChildJvm.command(ClusterNode.class).exitsOnEndOfInput();
         // Small and quick to start: several of these share a machine that may have two cores. The young generation has
         // a fixed size: when it is full, most of what a transfer left is garbage, and need not be copied. By default it
         // would be a third of a heap that starts small.
         command.jvmOptions("-Xms192m", "-Xmn128m", "-Xmx320m", "-XX:+UseSerialGC");
         if (System.getProperty("os.name").equals("Linux")) {
-            // Lookups are spread over more small pages than a processor keeps track of.
+            // Huge pages reduce TLB misses.
             command.jvmOptions("-XX:+UseTransparentHugePages");
         }
-        // Standard output is for answers, so the JVM's own messages go elsewhere.
+        // Standard output carries responses, so JVM messages go to standard error.
         command.jvmOptions("-XX:+DisplayVMOutputToStderr", "-Xlog:disable", "-Xlog:all=warning:stderr");
         command.jvmOptions(
                 "-Xshare:auto",

@@ -17,17 +17,17 @@ public final class NodeHandle {
     private static final Logger LOG = LoggerFactory.getLogger(NodeHandle.class);
     private static final int ROUND_TRIPS = 3;
 
-    /** Where a node stands. */
+    /** The lifecycle state of a node. */
     public enum State {
-        /** Not started, or ended in good order. */
+        /** Not started, or stopped gracefully. */
         STOPPED,
         /** Started, and not yet open. */
         STARTING,
-        /** Open; its report says how it is doing. */
+        /** Open; see its report for health. */
         UP,
         /** Killed on purpose. */
         KILLED,
-        /** Its process has ended by itself, which it should not. */
+        /** Exited unexpectedly. */
         DIED
     }
 
@@ -37,7 +37,7 @@ public final class NodeHandle {
     private final NodeLink.Listener listener;
 
     /** Held while a process starts. That can take a login on another host, which the load must not wait for. */
-    private final Object starting = new Object();
+    private final Object startLock = new Object();
 
     private Process process;
     private State state = State.STOPPED;
@@ -66,7 +66,7 @@ public final class NodeHandle {
 
     /** Starts the process, and does not wait until the node is open. After {@link #retire} it does nothing. */
     public void start() throws IOException {
-        synchronized (starting) {
+        synchronized (startLock) {
             if (!retired) {
                 long began = System.nanoTime();
                 started(site.start(), began);
@@ -80,9 +80,9 @@ public final class NodeHandle {
         state = State.STARTING;
         report = null;
         starts++;
-        started.onExit().thenRun(() -> ended(started));
+        started.onExit().thenRun(() -> onExit(started));
         link = new NodeLink(index, started, listener);
-        link.ask(ControlKind.REPORT, new byte[0]).thenRun(() -> opened(started));
+        link.request(ControlKind.REPORT, new byte[0]).thenRun(() -> opened(started));
     }
 
     private synchronized void opened(Process which) {
@@ -91,14 +91,14 @@ public final class NodeHandle {
         }
     }
 
-    private synchronized void ended(Process which) {
+    private synchronized void onExit(Process which) {
         if (process == which && (state == State.STARTING || state == State.UP)) {
-            LOG.error("{} ended by itself with {}", name(), which.exitValue());
+            LOG.error("{} exited unexpectedly with {}", name(), which.exitValue());
             state = State.DIED;
         }
     }
 
-    /** Ends the process with SIGKILL, and returns when it is gone. */
+    /** Sends SIGKILL and waits for the process to exit. */
     public void kill() throws IOException {
         Duration used = site.cpu(link());
         synchronized (this) {
@@ -112,7 +112,7 @@ public final class NodeHandle {
 
     /** Announces that the cluster closes: the end of the process is expected, and no other is started. */
     void retire() {
-        synchronized (starting) {
+        synchronized (startLock) {
             retired = true;
         }
         synchronized (this) {
@@ -122,13 +122,13 @@ public final class NodeHandle {
         }
     }
 
-    /** Asks the node how it is doing; the answer appears in {@link #report}. */
+    /** Requests the node's status and updates {@link #report}. */
     public CompletableFuture<Void> refresh() {
         NodeLink current = link();
         if (current == null) {
             return CompletableFuture.completedFuture(null);
         }
-        return current.ask(ControlKind.REPORT, new byte[0]).handle((payload, error) -> {
+        return current.request(ControlKind.REPORT, new byte[0]).handle((payload, error) -> {
             if (error == null) {
                 accept(current, payload);
             }
@@ -163,7 +163,7 @@ public final class NodeHandle {
         return state;
     }
 
-    /** Whether it takes part and is in step, by its latest report. */
+    /** Whether the node participates and is in sync, according to its latest report. */
     public boolean running() {
         NodeReport latest = report();
         return latest != null && latest.running();
@@ -173,12 +173,12 @@ public final class NodeHandle {
         return startedNanos;
     }
 
-    /** How often it was started again. */
+    /** The number of restarts. */
     synchronized int restarts() {
         return Math.max(0, starts - 1);
     }
 
-    /** Processor time of all its processes so far. */
+    /** The total CPU time of the node's processes. */
     public Duration cpu() {
         Duration present = site.cpu(link());
         synchronized (this) {
@@ -190,7 +190,7 @@ public final class NodeHandle {
         return site.residentKibibytes(link()) >> 10;
     }
 
-    /** The shortest of some round trips over the link, in ms; every time that a client sees includes one. */
+    /** The minimum round-trip time of the link in ms, which every client latency includes. */
     double linkRoundTripMillis() {
         long shortest = Long.MAX_VALUE;
         for (int attempt = 0; attempt < ROUND_TRIPS; attempt++) {
@@ -202,7 +202,7 @@ public final class NodeHandle {
     }
 
     /** The last line that the process wrote to its error output, or nothing. */
-    public String lastWords() {
-        return site.lastWords();
+    public String lastErrorLine() {
+        return site.lastErrorLine();
     }
 }

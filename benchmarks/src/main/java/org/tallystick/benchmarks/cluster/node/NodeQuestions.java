@@ -7,7 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import org.tallystick.benchmarks.cluster.control.Answer;
+import org.tallystick.benchmarks.cluster.control.ControlResponse;
 import org.tallystick.benchmarks.cluster.control.BlockSummary;
 import org.tallystick.benchmarks.cluster.control.ControlCodec;
 import org.tallystick.benchmarks.cluster.control.ControlKind;
@@ -22,17 +22,17 @@ import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.execution.BuiltInContracts;
 import org.tallystick.model.SignedTransaction;
 
-/** Asks a node something and waits for the answer. */
-public final class NodeQuestions {
-    private NodeQuestions() {}
+/** Blocking control requests to a node. */
+public final class ControlRequests {
+    private ControlRequests() {}
 
-    /** Reads an answer. */
+    /** Decodes a response. */
     @FunctionalInterface
     private interface Decoder<T> {
         T read(byte[] payload) throws MalformedException;
     }
 
-    /** The node as the check at the end sees it. */
+    /** Returns a view of the node for the consistency check. */
     public static NodeView viewOf(NodeHandle node) {
         return new LinkedView(node);
     }
@@ -57,35 +57,35 @@ public final class NodeQuestions {
                 throws ClusterException, InterruptedException {
             ControlKind kind = withContent ? ControlKind.BLOCKS_WITH_CONTENT : ControlKind.BLOCKS;
             byte[] range = ControlCodec.encode(new ControlCodec.Range(from, count));
-            return await(node, begin(node, kind, range), ControlCodec::blocks);
+            return await(node, send(node, kind, range), ControlCodec::blocks);
         }
 
         @Override
-        public List<Answer.Value> query(ContractCodec codec, List<Query<?>> queries)
+        public List<ControlResponse.Value> query(ContractCodec codec, List<Query<?>> queries)
                 throws ClusterException, InterruptedException {
             List<byte[]> requests = queries.stream()
                     .map(query -> ControlCodec.encode(codec, query))
                     .toList();
-            List<Answer.Value> values = new ArrayList<>(queries.size());
-            for (CompletableFuture<byte[]> answer : linkOf(node).askAll(ControlKind.QUERY, requests)) {
-                values.add(await(node, answer, NodeQuestions::value));
+            List<ControlResponse.Value> values = new ArrayList<>(queries.size());
+            for (CompletableFuture<byte[]> response : linkOf(node).requestAll(ControlKind.QUERY, requests)) {
+                values.add(await(node, response, ControlRequests::value));
             }
             return values;
         }
     }
 
-    private static Answer.Value value(byte[] payload) throws MalformedException {
-        Answer answer = ControlCodec.answer(payload);
-        if (answer instanceof Answer.Value value) {
+    private static ControlResponse.Value value(byte[] payload) throws MalformedException {
+        ControlResponse response = ControlCodec.response(payload);
+        if (response instanceof ControlResponse.Value value) {
             return value;
         }
-        throw new MalformedException("a query was answered with " + answer);
+        throw new MalformedException("unexpected query response: " + response);
     }
 
     /** The sequence numbers that a node expects next. */
     public static List<Long> sequences(NodeHandle node, List<ControlCodec.Lane> lanes)
             throws ClusterException, InterruptedException {
-        return numbers(node, begin(node, ControlKind.SEQUENCES, ControlCodec.encodeLanes(lanes)));
+        return numbers(node, send(node, ControlKind.SEQUENCES, ControlCodec.encodeLanes(lanes)));
     }
 
     /** The state of the staking, as a node has it. */
@@ -94,47 +94,47 @@ public final class NodeQuestions {
         Overview query = new Overview();
         return await(
                 node,
-                begin(node, ControlKind.QUERY, ControlCodec.encode(codec, query)),
-                answer -> codec.answer(query, value(answer).encoded()));
+                send(node, ControlKind.QUERY, ControlCodec.encode(codec, query)),
+                response -> codec.decodeResult(query, value(response).encoded()));
     }
 
     /** Submits a transaction that is no part of the load. */
-    public static Answer submit(NodeHandle node, SignedTransaction transaction)
+    public static ControlResponse submit(NodeHandle node, SignedTransaction transaction)
             throws ClusterException, InterruptedException {
         byte[] encoded = EncodedTransaction.of(transaction).bytes().toArray();
-        return await(node, begin(node, ControlKind.SUBMIT, encoded), ControlCodec::answer);
+        return await(node, send(node, ControlKind.SUBMIT, encoded), ControlCodec::response);
     }
 
-    /** Has a node sync its disk for some time; {@link #numbers} gives the times that it took. */
+    /** Starts an fsync probe on a node; {@link #numbers} returns the latencies. */
     public static CompletableFuture<byte[]> syncs(NodeHandle node, long nanos) throws ClusterException {
-        return begin(node, ControlKind.SYNCS, ControlCodec.encode(new ControlCodec.Range(nanos, 0)));
+        return send(node, ControlKind.SYNCS, ControlCodec.encode(new ControlCodec.Range(nanos, 0)));
     }
 
-    /** The numbers that a node answers with. */
-    public static List<Long> numbers(NodeHandle node, CompletableFuture<byte[]> answer)
+    /** Waits for a response that is a list of numbers. */
+    public static List<Long> numbers(NodeHandle node, CompletableFuture<byte[]> response)
             throws ClusterException, InterruptedException {
-        return await(node, answer, ControlCodec::numbers);
+        return await(node, response, ControlCodec::numbers);
     }
 
-    private static CompletableFuture<byte[]> begin(NodeHandle node, ControlKind kind, byte[] payload)
+    private static CompletableFuture<byte[]> send(NodeHandle node, ControlKind kind, byte[] payload)
             throws ClusterException {
-        return linkOf(node).ask(kind, payload);
+        return linkOf(node).request(kind, payload);
     }
 
     private static NodeLink linkOf(NodeHandle node) throws ClusterException {
         NodeLink link = node.link();
         if (link == null) {
-            throw new ClusterException(node.name() + " cannot be asked: it is " + node.state());
+            throw new ClusterException(node.name() + " is unavailable: it is " + node.state());
         }
         return link;
     }
 
-    private static <T> T await(NodeHandle node, CompletableFuture<byte[]> answer, Decoder<T> decoder)
+    private static <T> T await(NodeHandle node, CompletableFuture<byte[]> response, Decoder<T> decoder)
             throws ClusterException, InterruptedException {
         try {
-            return decoder.read(answer.get(60, TimeUnit.SECONDS));
+            return decoder.read(response.get(60, TimeUnit.SECONDS));
         } catch (ExecutionException | TimeoutException | MalformedException e) {
-            throw new ClusterException(node.name() + " did not answer as it should: " + e, e);
+            throw new ClusterException(node.name() + " did not return a valid response: " + e, e);
         }
     }
 }

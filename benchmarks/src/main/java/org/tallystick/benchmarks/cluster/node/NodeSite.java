@@ -12,10 +12,10 @@ interface NodeSite {
     /** Starts a process whose standard input and output lead to a {@link ClusterNode}; does not wait until that is open. */
     Process start() throws IOException;
 
-    /** Ends the node with SIGKILL, and blocks until it is gone. */
+    /** Sends SIGKILL and waits for the node to exit. */
     void kill() throws IOException;
 
-    /** Processor time of the present process; zero if there is none. */
+    /** CPU time of the current process; zero if there is none. */
     Duration cpu(NodeLink link);
 
     /** Resident memory of the present process; zero if there is none. */
@@ -25,5 +25,5 @@ interface NodeSite {
     long diskBytes(NodeLink link) throws IOException;
 
     /** The last line that the latest process wrote to its error output, or nothing. */
-    String lastWords();
+    String lastErrorLine();
 }

@@ -2,17 +2,17 @@ package org.tallystick.benchmarks.cluster.node;
 
 import java.util.List;
 import java.util.Optional;
-import org.tallystick.benchmarks.cluster.control.Answer;
+import org.tallystick.benchmarks.cluster.control.ControlResponse;
 import org.tallystick.benchmarks.cluster.control.BlockSummary;
 import org.tallystick.contract.ContractCodec;
 import org.tallystick.contract.Query;
 
-/** What the check at the end sees of a node. Methods wait for the node's answer. */
+/** A read-only view of a node for the consistency check. Methods block until the node responds. */
 public interface NodeView {
-    /** The node's name, for people. */
+    /** The node's display name. */
     String name();
 
-    /** What is wrong with the node, unless it runs and has its last block at this height. */
+    /** Returns a problem description, or empty if the node is running and its head is at this height. */
     Optional<String> whyNotAt(long height);
 
     /**
@@ -22,6 +22,6 @@ public interface NodeView {
      */
     List<BlockSummary> blocks(long from, int count, boolean withContent) throws ClusterException, InterruptedException;
 
-    /** The answers to queries of one contract, in their order. */
-    List<Answer.Value> query(ContractCodec codec, List<Query<?>> queries) throws ClusterException, InterruptedException;
+    /** Returns the results of queries to one contract, in order. */
+    List<ControlResponse.Value> query(ContractCodec codec, List<Query<?>> queries) throws ClusterException, InterruptedException;
 }

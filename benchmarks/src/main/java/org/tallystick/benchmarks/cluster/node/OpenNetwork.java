@@ -30,19 +30,19 @@ import org.tallystick.model.StakingTerms;
 import org.tallystick.node.cluster.LocalCluster;
 
 /**
- * What a cluster with fees and stake adds to its genesis. All nodes but the last are founders; that one registers while the
- * cluster runs. The stakes are such that any one of four nodes can fail.
+ * The genesis additions for a cluster with fees and staking. All nodes but the last are genesis validators; the last registers
+ * at runtime. The stakes allow any one of four nodes to fail.
  *
- * @param secret from which the keys of the load, the operators and the delegator follow
+ * @param secret the secret from which load, operator and delegator keys are derived
  */
 public record OpenNetwork(Bytes secret) {
-    /** The most accounts of the load, as each has a balance in the genesis. */
+    /** The maximum number of load accounts, as each has a balance in the genesis. */
     public static final int MAX_ACCOUNTS = 5_000;
 
-    /** What the newcomer bonds. */
+    /** The stake of the joining validator. */
     public static final Amount NEWCOMER_STAKE = Amount.of(3_000_000_000L);
 
-    /** What the delegator bonds to the first node. */
+    /** The stake delegated to the first node. */
     public static final Amount DELEGATION = Amount.of(1_000_000_000);
 
     /** Ample for any call of a run, since the price has a low ceiling. */
@@ -50,7 +50,7 @@ public record OpenNetwork(Bytes secret) {
 
     static final String FILE = "open-network";
 
-    private static final Amount FOUNDER_STAKE = Amount.of(4_000_000_000L);
+    private static final Amount GENESIS_STAKE = Amount.of(4_000_000_000L);
     private static final Amount BALANCE = Amount.of(1_000_000_000_000L);
     private static final int COMMISSION = 10;
     private static final int DELEGATOR = LoadAccount.TREASURY - 1;
@@ -62,7 +62,7 @@ public record OpenNetwork(Bytes secret) {
     private static final StakingTerms TERMS = new StakingTerms(
             31, Amount.of(1_000_000_000), Duration.ofHours(8), Duration.ofMinutes(1), Duration.ofSeconds(2), 100, 10);
 
-    /** That of the cluster in a directory, if it is one with stake. */
+    /** Loads the settings from a cluster directory; empty for a closed network. */
     static Optional<OpenNetwork> in(Path directory) throws IOException {
         Path file = directory.resolve(FILE);
         return Files.exists(file)
@@ -79,22 +79,22 @@ public record OpenNetwork(Bytes secret) {
     }
 
     /** How many of the nodes the genesis names as validators. */
-    static int founders(int nodes) {
+    static int genesisValidators(int nodes) {
         return Math.max(1, nodes - 1);
     }
 
-    /** Adds the economy. The ledger is dated back, so that the first election need not wait. */
+    /** Adds the economy, and backdates the genesis so that the first election is due immediately. */
     void amend(Genesis.Builder genesis, int nodes, int accounts) {
         Map<AccountId, Amount> balances = new HashMap<>();
-        holders(nodes, accounts).forEach(account -> balances.put(account, BALANCE));
-        List<Economy.Founder> founders = IntStream.range(0, founders(nodes))
-                .mapToObj(node -> new Economy.Founder(idOf(operator(node)), FOUNDER_STAKE, COMMISSION))
+        fundedAccounts(nodes, accounts).forEach(account -> balances.put(account, BALANCE));
+        List<Economy.Founder> founders = IntStream.range(0, genesisValidators(nodes))
+                .mapToObj(node -> new Economy.Founder(idOf(operator(node)), GENESIS_STAKE, COMMISSION))
                 .toList();
         genesis.economy(Economy.of("TALLY", balances).withFees(FEES).withStaking(TERMS, founders))
                 .timestamp(Instant.now().minus(TERMS.electionInterval()));
     }
 
-    private List<AccountId> holders(int nodes, int accounts) {
+    private List<AccountId> fundedAccounts(int nodes, int accounts) {
         return IntStream.range(DELEGATOR - nodes, accounts)
                 .mapToObj(number -> idOf(key(number)))
                 .toList();

@@ -5,16 +5,16 @@ import java.util.Iterator;
 import java.util.stream.IntStream;
 import org.tallystick.contract.Call;
 
-/** Creates numbered records with one call for many. */
+/** Creates numbered records in batches. */
 final class Batches {
     private Batches() {}
 
-    /** Makes the call that creates the records from {@code first} up to, and without, {@code end}. */
+    /** Builds the call that creates the records from {@code first} (inclusive) to {@code end} (exclusive). */
     interface Creator {
         Call<?> create(int first, int end);
     }
 
-    /** A call for each batch in which a record does not exist; each is made only when it is asked for. */
+    /** Lazily returns one call for each batch with a missing record. */
     static Iterator<Call<?>> missing(BitSet existing, int records, int batch, Creator creator) {
         return IntStream.iterate(0, first -> first < records, first -> first + batch)
                 .filter(first ->

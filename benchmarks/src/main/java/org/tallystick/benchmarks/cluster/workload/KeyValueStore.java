@@ -19,7 +19,7 @@ public final class KeyValueStore extends RecordContract {
     static final int FIELDS = 10;
     static final int FIELD_BYTES = 100;
 
-    /** The most records that one call inserts. */
+    /** The maximum number of records inserted per call. */
     static final int MAX_INSERTED = 16;
 
     /** The fields of a record. */
@@ -40,7 +40,7 @@ public final class KeyValueStore extends RecordContract {
 
     private final StateMap<Integer, Row> rows = lookup("usertable", Integer.class, Row.class);
 
-    /** The rule for each call and query. */
+    /** Registers the call and query handlers. */
     public KeyValueStore() {
         super("kv", 1);
         act(Insert.class, this::insert);

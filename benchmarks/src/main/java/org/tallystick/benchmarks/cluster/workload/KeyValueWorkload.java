@@ -71,25 +71,25 @@ final class KeyValueWorkload implements Workload {
         return field.toBuffer().getLong();
     }
 
-    /** A record whose seeds follow from the places of its fields in the whole table. */
+    /** Builds a record whose seeds are determined by its fields' positions in the table. */
     private static Row row(int key, IntToLongFunction seedAt) {
         return new Row(IntStream.range(key * FIELDS, (key + 1) * FIELDS)
                 .mapToObj(place -> field(seedAt.applyAsLong(place)))
                 .toList());
     }
 
-    /** The census reads every record. */
+    /** The state scan reads every record. */
     private final class TableModel implements Model {
         private final BitSet inserted = new BitSet();
         private final long[] seeds = new long[records * FIELDS];
 
         @Override
-        public int censusSize() {
+        public int scanSize() {
             return records;
         }
 
         @Override
-        public Query<?> census(int index) {
+        public Query<?> scanQuery(int index) {
             return new Read(index);
         }
 
@@ -134,7 +134,7 @@ final class KeyValueWorkload implements Workload {
         }
 
         @Override
-        public Object answer(Query<?> query) {
+        public Object expectedResult(Query<?> query) {
             int key = ((Read) query).key();
             return inserted.get(key) ? Optional.of(row(key, place -> seeds[place])) : Optional.empty();
         }

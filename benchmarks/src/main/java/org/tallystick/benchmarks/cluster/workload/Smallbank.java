@@ -17,10 +17,10 @@ import org.tallystick.model.MaxItems;
  * cents. As in the benchmark, any sender may act for any customer, so this is no contract for real money.
  */
 public final class Smallbank extends RecordContract {
-    /** The most customers that one call opens. */
+    /** The maximum number of customers created per call. */
     static final int MAX_OPENED = 250;
 
-    /** What a check costs that the customer's funds do not cover. */
+    /** The overdraft penalty. */
     static final long PENALTY = 100;
 
     /** The two balances of a customer; checking is negative after an overdraft. */
@@ -63,7 +63,7 @@ public final class Smallbank extends RecordContract {
     private final StateMap<Integer, Long> savings = lookup("savings", Integer.class, Long.class);
     private final StateMap<Integer, Long> checking = lookup("checking", Integer.class, Long.class);
 
-    /** The rule for each call and query. */
+    /** Registers the call and query handlers. */
     public Smallbank() {
         super("smallbank", 1);
         act(Open.class, this::open);

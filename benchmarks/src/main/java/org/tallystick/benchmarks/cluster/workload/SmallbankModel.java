@@ -18,7 +18,7 @@ import org.tallystick.contract.Call;
 import org.tallystick.contract.Query;
 import org.tallystick.model.AccountId;
 
-/** What {@link Smallbank} must do with the calls of its workload, which have positive amounts and name open customers. */
+/** The reference model of {@link Smallbank}. Assumes positive amounts and existing customers. */
 final class SmallbankModel implements Workload.Model {
     private static final long MIN_OPENING_CENTS = 1_000_000;
     private static final long MAX_OPENING_CENTS = 5_000_000;
@@ -34,12 +34,12 @@ final class SmallbankModel implements Workload.Model {
     }
 
     @Override
-    public int censusSize() {
+    public int scanSize() {
         return savings.length;
     }
 
     @Override
-    public Query<?> census(int index) {
+    public Query<?> scanQuery(int index) {
         return new FundsOf(index);
     }
 
@@ -117,7 +117,7 @@ final class SmallbankModel implements Workload.Model {
     }
 
     @Override
-    public Object answer(Query<?> query) {
+    public Object expectedResult(Query<?> query) {
         if (query instanceof Balance balance) {
             return opened.get(balance.customer()) ? Optional.of(total(balance.customer())) : Optional.empty();
         }

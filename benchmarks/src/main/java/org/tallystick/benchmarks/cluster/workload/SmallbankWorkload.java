@@ -48,11 +48,11 @@ final class SmallbankWorkload implements Workload {
     public Call<?> write(int sender, RandomGenerator random) {
         int customer = popularity.next(random);
         return switch (random.nextInt(OTHER_WRITES * OTHER_WEIGHT + PAYMENT_WEIGHT) / OTHER_WEIGHT) {
-            case 0 -> new Amalgamate(customer, popularity.nextBut(customer, random));
+            case 0 -> new Amalgamate(customer, popularity.nextExcept(customer, random));
             case 1 -> new DepositChecking(customer, DEPOSIT_CENTS);
             case 2 -> new TransactSavings(customer, SAVING_CENTS);
             case 3 -> new WriteCheck(customer, CHECK_CENTS);
-            default -> new SendPayment(customer, popularity.nextBut(customer, random), PAYMENT_CENTS);
+            default -> new SendPayment(customer, popularity.nextExcept(customer, random), PAYMENT_CENTS);
         };
     }
 

@@ -60,7 +60,7 @@ final class TransferWorkload implements Workload {
 
     @Override
     public Call<?> write(int sender, RandomGenerator random) {
-        return new Transfer(asset, accounts.get(popularity.nextBut(sender, random)), ONE, memo);
+        return new Transfer(asset, accounts.get(popularity.nextExcept(sender, random)), ONE, memo);
     }
 
     @Override
@@ -73,18 +73,18 @@ final class TransferWorkload implements Workload {
         return new TokenModel();
     }
 
-    /** The census is the balance of each account, and then the asset with its supply. */
+    /** The state scan reads each account's balance, then the asset and its supply. */
     private final class TokenModel implements Model {
         private final Map<AccountId, Long> balances = new HashMap<>();
         private long supply;
 
         @Override
-        public int censusSize() {
+        public int scanSize() {
             return accounts.size() + 1;
         }
 
         @Override
-        public Query<?> census(int index) {
+        public Query<?> scanQuery(int index) {
             return index < accounts.size() ? new BalanceOf(asset, accounts.get(index)) : new AssetOf(asset);
         }
 
@@ -122,7 +122,7 @@ final class TransferWorkload implements Workload {
         }
 
         @Override
-        public Object answer(Query<?> query) {
+        public Object expectedResult(Query<?> query) {
             if (query instanceof BalanceOf balanceOf) {
                 return Amount.of(balance(balanceOf.account()));
             }

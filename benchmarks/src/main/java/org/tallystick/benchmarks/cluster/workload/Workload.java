@@ -8,8 +8,8 @@ import org.tallystick.contract.Query;
 import org.tallystick.model.AccountId;
 
 /**
- * The calls and queries that clients send to one contract. Loops, retries, timing and the check at the end are the same for
- * all workloads. Safe for use by several threads, if the source of randomness is.
+ * Generates calls and queries for one contract. Load generation, retries, timing and the consistency check are shared by all
+ * workloads. Thread-safe if the random generator is.
  */
 public interface Workload {
     /** The encoding of the contract's records. */
@@ -32,18 +32,18 @@ public interface Workload {
     Model model();
 
     /**
-     * The contract's rules, written a second time on plain arrays. It executes the final calls in their order, and the nodes
-     * must then answer as it does. For one thread.
+     * An independent reference implementation of the contract. It executes final calls in order, and the nodes' query results
+     * must match its own. Not thread-safe.
      */
     interface Model {
-        /** How many queries it takes to see all state that the workload uses. */
-        int censusSize();
+        /** Returns the number of queries in a full scan of the workload's state. */
+        int scanSize();
 
-        /** One of those queries, from 0. */
-        Query<?> census(int index);
+        /** Returns one query of the scan, indexed from 0. */
+        Query<?> scanQuery(int index);
 
-        /** Takes over what a ledger has answered to a query of the census, before the run. */
-        void restore(int index, Object answer);
+        /** Initialises the model from a scan result, before the run. */
+        void restore(int index, Object result);
 
         /** The calls of the treasury that create what the state lacks, in any order. They do not change the model. */
         Iterator<Call<?>> missing();
@@ -51,16 +51,16 @@ public interface Workload {
         /** Executes a call of the workload; false if the contract must revert it. */
         boolean execute(AccountId sender, Call<?> call);
 
-        /** What the contract must answer to a read, or to a query of the census. */
-        Object answer(Query<?> query);
+        /** Returns the expected result of a read or scan query. */
+        Object expectedResult(Query<?> query);
 
-        /** The money that was there at the start, plus what came in, less what went out; kept apart from the balances. */
+        /** Returns the expected total of all balances, tracked independently from inflows and outflows. */
         default long money() {
             return 0;
         }
 
-        /** The money that an answer of the census shows. */
-        default long moneyIn(Object answer) {
+        /** Returns the total balance in a scan result. */
+        default long moneyIn(Object result) {
             return 0;
         }
     }

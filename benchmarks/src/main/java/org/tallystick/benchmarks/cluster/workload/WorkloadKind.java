@@ -13,12 +13,12 @@ public enum WorkloadKind {
     /** The core workload A of YCSB; B and C differ only in their share of reads. */
     KV(0.99, 0.5);
 
-    private final double usualSkew;
-    private final double usualReads;
+    private final double defaultSkew;
+    private final double defaultReads;
 
-    WorkloadKind(double usualSkew, double usualReads) {
-        this.usualSkew = usualSkew;
-        this.usualReads = usualReads;
+    WorkloadKind(double defaultSkew, double defaultReads) {
+        this.defaultSkew = defaultSkew;
+        this.defaultReads = defaultReads;
     }
 
     /** Its name on the command line and in results. */
@@ -27,13 +27,13 @@ public enum WorkloadKind {
     }
 
     /** The skew when none is given. */
-    public double usualSkew() {
-        return usualSkew;
+    public double defaultSkew() {
+        return defaultSkew;
     }
 
     /** The share of reads when none is given. */
-    public double usualReads() {
-        return usualReads;
+    public double defaultReads() {
+        return defaultReads;
     }
 
     /** The contract whose code the genesis must have; empty if it is built in. */

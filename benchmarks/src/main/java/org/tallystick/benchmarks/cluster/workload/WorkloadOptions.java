@@ -34,7 +34,7 @@ public final class WorkloadOptions {
     @Option(
             names = "--payload",
             paramLabel = "BYTES",
-            description = "Call data of a transfer; a memo fills what it does not need itself. Default: 256.")
+            description = "Call data size of a transfer, padded with a memo. Default: 256.")
     private Integer payload;
 
     /**
@@ -46,20 +46,20 @@ public final class WorkloadOptions {
         return new WorkloadSpec(
                 kind,
                 size(),
-                Objects.requireNonNullElse(skew, kind.usualSkew()),
-                Objects.requireNonNullElse(reads, kind.usualReads()));
+                Objects.requireNonNullElse(skew, kind.defaultSkew()),
+                Objects.requireNonNullElse(reads, kind.defaultReads()));
     }
 
     private int size() {
         if (kind == WorkloadKind.TRANSFER) {
             if (records != null) {
-                throw new IllegalArgumentException("--records goes with smallbank or kv; transfers have --accounts");
+                throw new IllegalArgumentException("--records requires smallbank or kv; for transfers use --accounts");
             }
-            return Objects.requireNonNullElse(payload, WorkloadSpec.USUAL_PAYLOAD);
+            return Objects.requireNonNullElse(payload, WorkloadSpec.DEFAULT_PAYLOAD);
         }
         if (payload != null) {
-            throw new IllegalArgumentException("--payload goes with --workload transfer");
+            throw new IllegalArgumentException("--payload requires --workload transfer");
         }
-        return Objects.requireNonNullElse(records, WorkloadSpec.USUAL_RECORDS);
+        return Objects.requireNonNullElse(records, WorkloadSpec.DEFAULT_RECORDS);
     }
 }

@@ -12,18 +12,18 @@ import org.tallystick.model.AccountId;
  * A workload with its parameters.
  *
  * @param kind which workload
- * @param size of {@code transfer}, the least bytes of call data; of the others, the number of customers or records
+ * @param size of {@code transfer}, the minimum call data size in bytes; of the others, the number of customers or records
  * @param skew the exponent of the Zipf distribution from which records or receivers are drawn, from 0 for uniform to 2
  * @param reads the share of requests that are queries, from 0 to 1
  */
 public record WorkloadSpec(WorkloadKind kind, int size, double skew, double reads) {
     /** Bytes of call data in a transfer when none are given. */
-    public static final int USUAL_PAYLOAD = 256;
+    public static final int DEFAULT_PAYLOAD = 256;
 
     /** Customers or records when no number is given. */
-    public static final int USUAL_RECORDS = 10_000;
+    public static final int DEFAULT_RECORDS = 10_000;
 
-    /** Checks the bounds; a message is for the person at the command line. */
+    /** Validates the parameters, with user-facing error messages. */
     public WorkloadSpec {
         if (kind == WorkloadKind.TRANSFER) {
             require(size >= 0 && size <= 1_024, "--payload must be from 0 to 1024");
@@ -54,7 +54,7 @@ public record WorkloadSpec(WorkloadKind kind, int size, double skew, double read
         return kind == WorkloadKind.TRANSFER && skew == 0 && reads == 0;
     }
 
-    /** What one request is called, for people. */
+    /** The display name of one request. */
     public String noun() {
         return isPlain() ? "transfer" : "request";
     }
@@ -78,12 +78,12 @@ public record WorkloadSpec(WorkloadKind kind, int size, double skew, double read
         return words;
     }
 
-    /** For files. */
+    /** A name for use in file names. */
     public String name() {
         return kind.id() + size + "-s" + plain(skew) + "-r" + plain(reads);
     }
 
-    /** For people. */
+    /** A human-readable description. */
     public String text() {
         String amount =
                 kind == WorkloadKind.TRANSFER ? size + " bytes" : String.format(Locale.ROOT, "%,d records", size);

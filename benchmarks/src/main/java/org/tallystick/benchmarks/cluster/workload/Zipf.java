@@ -4,8 +4,8 @@ import java.util.Arrays;
 import java.util.random.RandomGenerator;
 
 /**
- * Draws items so that item i, counted from 0, has a chance in proportion to 1 / (i + 1)<sup>skew</sup>. It looks the item up
- * in the cumulative distribution, so it is exact for every skew, and takes 8 bytes for each item. Immutable.
+ * A Zipf sampler: item i, counted from 0, has a probability proportional to 1 / (i + 1)<sup>skew</sup>. It searches the
+ * cumulative distribution, so it is exact for every skew and uses 8 bytes per item. Immutable.
  */
 final class Zipf {
     private final int items;
@@ -33,7 +33,7 @@ final class Zipf {
     }
 
     /** Draws among all items but one. */
-    int nextBut(int other, RandomGenerator random) {
+    int nextExcept(int other, RandomGenerator random) {
         int item = next(random);
         while (item == other) {
             item = next(random);

@@ -1,2 +1,2 @@
-/** What clients call and ask: transfers, Smallbank and a key-value mix, each with a model of the state that must follow. */
+/** The transfer, Smallbank and key-value workloads, each with a reference model. */
 package org.tallystick.benchmarks.cluster.workload;

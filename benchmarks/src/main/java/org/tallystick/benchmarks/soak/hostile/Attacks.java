@@ -31,11 +31,11 @@ import org.tallystick.model.SignedTransaction;
 import org.tallystick.projection.Grants;
 
 /**
- * All attacks at once. Each has a fixed rate and waits for no answer, so no defence can slow it down, and it takes little of the
- * processors that the nodes run on.
+ * Runs all attacks concurrently. Each has a fixed rate and does not wait for responses, so defences cannot slow it down and it
+ * uses little of the shared CPU.
  */
 final class Attacks implements AutoCloseable {
-    /** The urgent callers have this address too. */
+    /** The address that attackers share with priority callers. */
     static final String SHARED_ADDRESS = "127.66.0.1";
 
     private static final String SUBMIT = "POST /v1/transactions";
@@ -61,17 +61,17 @@ final class Attacks implements AutoCloseable {
     private static final int BOTNET_SUBNETS = 5;
     private static final int BOTNET_HOSTS = 10;
 
-    final Crew crew = new Crew();
+    final SoakWorkers threads = new SoakWorkers();
     final List<Attack> all = new ArrayList<>();
 
     private final Consortium consortium;
     private final double strength;
     private final Participant hostile;
     private final URI gateway;
-    private final List<String> statements;
+    private final List<String> accessTokens;
 
-    /** @param made how often it was carried out */
-    record Attack(String name, double perSecond, AtomicLong made) {}
+    /** @param executed how often it was carried out */
+    record Attack(String name, double perSecond, AtomicLong executed) {}
 
     private interface Step {
         void take(long number) throws IOException, InterruptedException;
@@ -83,7 +83,7 @@ final class Attacks implements AutoCloseable {
         this.consortium = consortium;
         this.hostile = consortium.hostile;
         this.gateway = consortium.gateway(consortium.victim);
-        this.statements = hostile.staff().stream()
+        this.accessTokens = hostile.staff().stream()
                 .map(key -> consortium.signIn(consortium.victim, accountOf(key), key))
                 .toList();
     }
@@ -110,7 +110,7 @@ final class Attacks implements AutoCloseable {
                 perSecond(20),
                 fromShared(number -> pipelined).holding(2));
         flood("idle connections", perSecond(100), fromBotnet(number -> "").holding(1_200));
-        flood("half a head", perSecond(20), fromShared(number -> halfHead).holding(200));
+        flood("partial headers", perSecond(20), fromShared(number -> halfHead).holding(200));
         flood(
                 "unread streams",
                 perSecond(10),
@@ -132,16 +132,16 @@ final class Attacks implements AutoCloseable {
 
     private void startForgeries() {
         flood(
-                "statements in a governor's name, forged X-Forwarded-For",
+                "access tokens in a governor's name, forged X-Forwarded-For",
                 perSecond(20),
-                fromShared(this::forgedStatement).holding(40));
+                fromShared(this::forgedToken).holding(40));
         flood(
                 "stops in an honest stopper's name",
                 perSecond(20),
                 fromShared(this::forgedStop).holding(40));
     }
 
-    private String forgedStatement(long number) {
+    private String forgedToken(long number) {
         AccountId governor = accountOf(consortium.victim.governor());
         String forgedSource = "X-Forwarded-For: " + botnetAddress(number) + "\r\n";
         String statement = consortium.signIn(consortium.victim, governor, hostile.staff(number));
@@ -181,7 +181,7 @@ final class Attacks implements AutoCloseable {
                 fromBotnet(number -> request(STREAM, asGovernor, "")).holding(200));
     }
 
-    /** Its own node is bound by no gateway, and passes all that it accepts on to the others. */
+    /** The attacker's own node bypasses gateway limits and gossips everything that it accepts. */
     private void startAsMemberAtItsOwnNode() {
         Ledger node = consortium.node(hostile);
         floodFromStaff(
@@ -206,7 +206,7 @@ final class Attacks implements AutoCloseable {
                 number -> node.account(hostile.stopper()).call(stop(hostile)));
     }
 
-    /** What has not become final is sent again, since signing another would only cost the attacker's own processor time. */
+    /** Resends transactions that are not yet final, because signing new ones would only waste the attacker's CPU time. */
     private void floodFromStaff(String name, double perSecond, int lane, LongFunction<Call<?>> calls) {
         Ledger node = consortium.node(hostile);
         Queue<SignedTransaction> notFinal = new ConcurrentLinkedQueue<>();
@@ -254,7 +254,7 @@ final class Attacks implements AutoCloseable {
     }
 
     private String signedIn(long number) {
-        return statements.get((int) (number % statements.size()));
+        return accessTokens.get((int) (number % accessTokens.size()));
     }
 
     private String request(String target, String headers, String json) {
@@ -297,14 +297,14 @@ final class Attacks implements AutoCloseable {
 
     private void repeat(String name, double perSecond, Step step) {
         Attack attack = register(name, perSecond);
-        crew.start(name, () -> pace(attack, step));
+        threads.start(name, () -> runAtRate(attack, step));
     }
 
     private void flood(String name, double perSecond, HttpFlood flood) {
         Attack attack = register(name, perSecond);
-        crew.start(name, () -> {
+        threads.start(name, () -> {
             try (flood) {
-                pace(attack, flood::send);
+                runAtRate(attack, flood::send);
             }
         });
     }
@@ -316,17 +316,17 @@ final class Attacks implements AutoCloseable {
     }
 
     /** An attack that has fallen behind catches up. */
-    private void pace(Attack attack, Step step) throws IOException, InterruptedException {
+    private void runAtRate(Attack attack, Step step) throws IOException, InterruptedException {
         long began = System.nanoTime();
-        while (crew.isOn()) {
-            step.take(attack.made().get());
-            double nextDueSeconds = attack.made().incrementAndGet() / attack.perSecond();
-            crew.pauseUntil(began + (long) (nextDueSeconds * 1e9));
+        while (threads.isRunning()) {
+            step.take(attack.executed().get());
+            double nextDueSeconds = attack.executed().incrementAndGet() / attack.perSecond();
+            threads.pauseUntil(began + (long) (nextDueSeconds * 1e9));
         }
     }
 
     @Override
     public void close() {
-        crew.close();
+        threads.close();
     }
 }

@@ -25,7 +25,7 @@ import org.tallystick.contract.members.QuotaRecords.Quota;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.Signer;
 import org.tallystick.gateway.HttpGateway;
-import org.tallystick.gateway.ReaderStatement;
+import org.tallystick.gateway.AccessToken;
 import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Genesis;
@@ -44,10 +44,10 @@ import org.tallystick.storage.rocksdb.RocksDbStorage;
 final class Consortium implements AutoCloseable {
     static final Quota HOSTILE_QUOTA = new Quota(32 << 20, 4 << 20);
 
-    /** The least that RocksDB accepts, so that its logs blur the size of the store little. */
+    /** RocksDB's minimum, so that write-ahead logs barely distort the store size. */
     private static final long WRITE_BUFFER = 4 << 20;
 
-    private static final int CALLS_A_PROPOSAL = 13;
+    private static final int CALLS_PER_PROPOSAL = 13;
 
     private static final List<String> NAMES = List.of("assen", "breda", "cuijk", "delft");
 
@@ -59,7 +59,7 @@ final class Consortium implements AutoCloseable {
 
     private final LocalCluster cluster;
 
-    /** Founds the ledger. The hostile organisation comes last, so the other three decide without it. */
+    /** Creates the network. The hostile organisation is last, so the other three approve proposals without it. */
     Consortium(Path directory) {
         cluster = LocalCluster.in(directory)
                 .network("hostile")
@@ -100,8 +100,8 @@ final class Consortium implements AutoCloseable {
                     AccessContract.Terms.UNLIMITED));
         }
         calls.add(new QuotaRecords.SetQuota(hostile.name(), Optional.of(HOSTILE_QUOTA)));
-        for (int from = 0; from < calls.size(); from += CALLS_A_PROPOSAL) {
-            List<Call<?>> part = calls.subList(from, Math.min(calls.size(), from + CALLS_A_PROPOSAL));
+        for (int from = 0; from < calls.size(); from += CALLS_PER_PROPOSAL) {
+            List<Call<?>> part = calls.subList(from, Math.min(calls.size(), from + CALLS_PER_PROPOSAL));
             cluster.decide(part.toArray(Call<?>[]::new));
         }
     }
@@ -119,7 +119,7 @@ final class Consortium implements AutoCloseable {
         Ledger node = node(at);
         Instant until = node.now().plusSeconds(500);
         return "Authorization: Bearer "
-                + ReaderStatement.sign(node.chainId(), gateway(at), account, until, key)
+                + AccessToken.sign(node.chainId(), gateway(at), account, until, key)
                         .token() + "\r\n";
     }
 
@@ -128,7 +128,7 @@ final class Consortium implements AutoCloseable {
         Ledger node = node(victim);
         ContractCodec codec = node.state().codec(call.getClass());
         Transaction body = Transaction.builder(node.chainId(), sender)
-                .place(lane, sequence)
+                .laneAndSequence(lane, sequence)
                 .validUntil(node.now().plusSeconds(3_000))
                 .call(codec.id(), codec.encode(call))
                 .build();
@@ -140,11 +140,11 @@ final class Consortium implements AutoCloseable {
                 "body",
                 TransactionCodec.encodeBody(signed.body()).toHex(),
                 "signatures",
-                signed.witnesses().stream().map(ValueJson::scalar).toList()));
+                signed.signatures().stream().map(ValueJson::scalar).toList()));
     }
 
-    /** The sum of those figures of the attacked gateway that have a name and some labels. */
-    long gatewayFigure(String name, String... labels) {
+    /** Sums the attacked gateway's metrics with the given name and labels. */
+    long gatewayMetric(String name, String... labels) {
         return (long) node(victim).operations().metrics().series().stream()
                 .filter(series -> series.family().equals("tallystick_gateway_" + name))
                 .filter(series -> series.labels().values().containsAll(List.of(labels)))

@@ -8,11 +8,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** Threads that work until they are closed. A fault in one fails the soak, so that no attack or check can drop out unnoticed. */
-final class Crew implements AutoCloseable {
+/**
+ * Worker threads that run until closed. An exception in any of them fails the soak test, so that no attack or check stops
+ * unnoticed.
+ */
+final class SoakWorkers implements AutoCloseable {
     private final List<Thread> threads = new ArrayList<>();
     private final CountDownLatch closed = new CountDownLatch(1);
-    private final AtomicReference<Throwable> fault = new AtomicReference<>();
+    private final AtomicReference<Throwable> firstFailure = new AtomicReference<>();
     private final AtomicLong cpuNanos = new AtomicLong();
 
     interface Work {
@@ -22,7 +25,7 @@ final class Crew implements AutoCloseable {
     void start(String name, Work work) {
         Thread thread = new Thread(() -> run(work), name);
         thread.setDaemon(true);
-        thread.setUncaughtExceptionHandler((failed, thrown) -> fault.compareAndSet(null, thrown));
+        thread.setUncaughtExceptionHandler((failed, thrown) -> firstFailure.compareAndSet(null, thrown));
         threads.add(thread);
         thread.start();
     }
@@ -31,21 +34,21 @@ final class Crew implements AutoCloseable {
         try {
             work.run();
         } catch (Exception e) {
-            fault.compareAndSet(null, e);
+            firstFailure.compareAndSet(null, e);
         }
         cpuNanos.addAndGet(ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime());
     }
 
-    boolean isOn() {
+    boolean isRunning() {
         return closed.getCount() > 0;
     }
 
-    /** Waits until a time of {@link System#nanoTime}, or until the crew is closed. */
+    /** Sleeps until a {@link System#nanoTime} deadline, or until closed. */
     void pauseUntil(long nanoTime) throws InterruptedException {
         closed.await(nanoTime - System.nanoTime(), TimeUnit.NANOSECONDS);
     }
 
-    /** The processor time of the threads that have ended. */
+    /** The CPU time of the threads that have terminated. */
     double cpuSeconds() {
         return cpuNanos.get() / 1e9;
     }
@@ -60,7 +63,7 @@ final class Crew implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        Throwable first = fault.getAndSet(null);
+        Throwable first = firstFailure.getAndSet(null);
         if (first != null) {
             throw new IllegalStateException("a thread of the soak failed: " + first, first);
         }

@@ -15,10 +15,10 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Receipt;
 import org.tallystick.model.SignedTransaction;
 
-/** Compares what the attacked node has stored since a moment with what the quotas allow. */
-final class DiskAccount {
-    /** Of the hostile organisation's governor and of its stopper. */
-    private static final int RESERVED_ROOMS = 2;
+/** Compares the attacked node's disk growth with what the quotas allow. */
+final class DiskQuotaCheck {
+    /** Reserved capacity allowances: one for the hostile governor and one for its emergency-stop account. */
+    private static final int RESERVED_ALLOWANCES = 2;
 
     private final Consortium consortium;
     private final Ledger node;
@@ -32,15 +32,15 @@ final class DiskAccount {
      * @param grown the files of the node
      * @param allowed {@code hostileAllowed}, and what the honest organisations were charged
      * @param hostileStored the hostile organisation's transactions and events, counted in the blocks and not by the ledger
-     * @param hostileAllowed its quota and reserved rooms
+     * @param hostileAllowed its quota and reserved capacity
      */
     record Balance(long grown, long allowed, long hostileStored, long hostileAllowed) {
-        boolean holds() {
+        boolean isWithinQuota() {
             return grown <= allowed && hostileStored <= hostileAllowed;
         }
     }
 
-    DiskAccount(Consortium consortium) throws IOException {
+    DiskQuotaCheck(Consortium consortium) throws IOException {
         this.consortium = consortium;
         this.node = consortium.node(consortium.victim);
         this.firstHeight = node.head().height() + 1;
@@ -67,7 +67,7 @@ final class DiskAccount {
             long refilled = (long) (days * after.get(i).quota().bytesPerDay());
             honestCharged += after.get(i).bytesUsed() - before.get(i).bytesUsed() + refilled;
         }
-        long perDay = Consortium.HOSTILE_QUOTA.bytesPerDay() + RESERVED_ROOMS * QuotaRecords.RESERVED_BYTES_PER_DAY;
+        long perDay = Consortium.HOSTILE_QUOTA.bytesPerDay() + RESERVED_ALLOWANCES * QuotaRecords.RESERVED_BYTES_PER_DAY;
         long hostileAllowed = (long) (perDay * (1 + days));
         return new Balance(grown, honestCharged + hostileAllowed, hostileStored(), hostileAllowed);
     }

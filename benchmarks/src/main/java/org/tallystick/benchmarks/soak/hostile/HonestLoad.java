@@ -19,29 +19,29 @@ import org.tallystick.model.Amount;
 import org.tallystick.projection.Grants;
 
 /**
- * The staff of the honest organisations, each at its own organisation's gateway. A client has one call under way, and does not
- * make up for time that it has lost. So delays, refusals and broken connections all lower the rate.
+ * The honest organisations' clients, each using its own organisation's gateway. A client has one call in flight and does not
+ * catch up on missed calls, so delays, rejections and disconnects all lower the rate.
  */
 final class HonestLoad implements AutoCloseable {
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final Consortium consortium;
-    private final Crew crew = new Crew();
+    private final SoakWorkers workers = new SoakWorkers();
     private final AtomicLong finals = new AtomicLong();
     private final AtomicLong finalsOfVictim = new AtomicLong();
     private final Recorder latencyMicros = new Recorder(2);
-    private final Map<String, Long> setbacks = new ConcurrentHashMap<>();
+    private final Map<String, Long> retries = new ConcurrentHashMap<>();
     private int clients;
     private volatile long periodNanos;
 
     /**
-     * What became final in a span of time.
+     * The results of one measurement window.
      *
-     * @param rate calls a second
-     * @param rateOfVictim those of them that went through the attacked gateway
-     * @param setbacks how often each refusal or fault made a client try again
+     * @param rate final calls per second
+     * @param rateOfVictim the part of that rate at the attacked gateway
+     * @param retries retry counts by cause
      */
-    record Window(double rate, double rateOfVictim, double p50Millis, double p99Millis, Map<String, Long> setbacks) {}
+    record Window(double rate, double rateOfVictim, double p50Millis, double p99Millis, Map<String, Long> retries) {}
 
     HonestLoad(Consortium consortium) {
         this.consortium = consortium;
@@ -51,19 +51,19 @@ final class HonestLoad implements AutoCloseable {
         for (Participant member : consortium.honest) {
             for (Signer key : member.staff()) {
                 Client client = new Client(member, key, clients++);
-                crew.start("honest " + member.name(), client::run);
+                workers.start("honest " + member.name(), client::run);
             }
         }
     }
 
-    /** Sets the calls a second of all clients together; infinite for as many as they can make. */
+    /** Sets the total calls per second; infinity disables throttling. */
     void offer(double rate) {
         periodNanos = (long) (1e9 * clients / rate);
     }
 
     Window measure(double seconds) throws InterruptedException {
         latencyMicros.reset();
-        setbacks.clear();
+        retries.clear();
         long began = System.nanoTime();
         long before = finals.get();
         long beforeOfVictim = finalsOfVictim.get();
@@ -75,7 +75,7 @@ final class HonestLoad implements AutoCloseable {
                 (finalsOfVictim.get() - beforeOfVictim) / elapsed,
                 latencies.getValueAtPercentile(50) / 1e3,
                 latencies.getValueAtPercentile(99) / 1e3,
-                new TreeMap<>(setbacks));
+                new TreeMap<>(retries));
     }
 
     private final class Client {
@@ -83,7 +83,7 @@ final class HonestLoad implements AutoCloseable {
         private final Signer key;
         private final AccountId account;
         private final Call<?> call;
-        private final String signedIn;
+        private final String authHeader;
         private long sequence;
         private String transaction; // until it is final
 
@@ -93,17 +93,17 @@ final class HonestLoad implements AutoCloseable {
             this.account = accountOf(key);
             this.call = new Grants.Give(
                     number, account, Amount.of(100), Grants.Purpose.SPORT, "", Optional.empty(), List.of());
-            this.signedIn = consortium.signIn(member, account, key);
+            this.authHeader = consortium.signIn(member, account, key);
         }
 
         void run() throws InterruptedException {
-            while (crew.isOn()) {
+            while (workers.isRunning()) {
                 try (HttpLink link = new HttpLink(consortium.gateway(member), "127.0.0.1")) {
-                    while (crew.isOn()) {
+                    while (workers.isRunning()) {
                         callOnce(link);
                     }
                 } catch (IOException e) {
-                    setBack(e.getClass().getSimpleName());
+                    backOff(e.getClass().getSimpleName());
                 }
             }
         }
@@ -113,28 +113,28 @@ final class HonestLoad implements AutoCloseable {
             if (transaction == null) {
                 transaction = Consortium.json(consortium.sign(account, key, 0, sequence++, call));
             }
-            HttpLink.Reply reply = link.ask("POST /v1/transactions", signedIn, transaction);
+            HttpLink.Reply reply = link.exchange("POST /v1/transactions", authHeader, transaction);
             if (!reply.body().contains("\"SUCCEEDED\"")) {
-                setBack("status " + reply.status());
+                backOff("status " + reply.status());
                 return;
             }
             transaction = null;
             finals.incrementAndGet();
             finalsOfVictim.addAndGet(member.equals(consortium.victim) ? 1 : 0);
             latencyMicros.recordValue((System.nanoTime() - began) / 1_000);
-            double jitter = ThreadLocalRandom.current().nextDouble(0.9, 1.1); // or all would call in step
-            crew.pauseUntil(began + (long) (jitter * periodNanos));
+            double jitter = ThreadLocalRandom.current().nextDouble(0.9, 1.1); // desynchronises the clients
+            workers.pauseUntil(began + (long) (jitter * periodNanos));
         }
 
-        /** Waits as long as the gateway's Retry-After asks. */
-        private void setBack(String cause) throws InterruptedException {
-            setbacks.merge(cause, 1L, Long::sum);
-            crew.pauseUntil(System.nanoTime() + RETRY_NANOS);
+        /** Backs off for the gateway's Retry-After period. */
+        private void backOff(String cause) throws InterruptedException {
+            retries.merge(cause, 1L, Long::sum);
+            workers.pauseUntil(System.nanoTime() + RETRY_NANOS);
         }
     }
 
     @Override
     public void close() {
-        crew.close();
+        workers.close();
     }
 }

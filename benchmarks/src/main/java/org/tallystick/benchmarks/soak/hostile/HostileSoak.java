@@ -14,24 +14,24 @@ import org.tallystick.benchmarks.fixture.TemporaryDirectory;
 import org.tallystick.benchmarks.soak.hostile.HonestLoad.Window;
 import picocli.CommandLine;
 
-/** Attacks a ledger of four organisations from within and without; {@code ledger-core/docs/reference/trials.md} has the method. */
+/** Tests a ledger of four organisations under insider and external attacks; see {@code ledger-core/docs/reference/trials.md}. */
 @CommandLine.Command(
         name = "hostile",
         sortOptions = false,
         description = {
-            "Attacks a ledger from within and without.",
-            "One of four member organisations attacks, and so do clients without keys. Honest calls"
-                    + " must go on. Takes about four minutes, and needs Linux."
+            "Tests a ledger under insider and external attacks.",
+            "One of four member organisations attacks, along with unauthenticated clients. Honest calls"
+ + " must continue. Takes about four minutes, and needs Linux."
         })
 public final class HostileSoak implements Callable<Integer> {
     private static final int MAX_SECONDS = 295;
     private static final int FULL_SECONDS = 220;
     private static final double MIN_RATE_KEPT = 0.8;
     private static final double MAX_STOP_SECONDS = 2;
-    /** An attack that made fewer of its steps was starved of processor time, and then the run proves nothing. */
-    private static final double MIN_ATTACK_MADE = 0.9;
+    /** An attack that completes a smaller fraction of its steps was starved of CPU time, which invalidates the run. */
+    private static final double MIN_ATTACK_COMPLETION = 0.9;
 
-    private static final double UNPACED = Double.POSITIVE_INFINITY;
+    private static final double UNTHROTTLED = Double.POSITIVE_INFINITY;
     private static final double MIB = 1 << 20;
 
     @CommandLine.Option(
@@ -59,10 +59,10 @@ public final class HostileSoak implements Callable<Integer> {
     @CommandLine.Spec
     private CommandLine.Model.CommandSpec spec;
 
-    private final List<String> broken = new ArrayList<>();
+    private final List<String> failedCriteria = new ArrayList<>();
 
-    /** The windows at the honest rate and at the peak, and what the urgent callers saw. */
-    private record Siege(Window paced, Window peak, List<Double> stopSeconds, int urgentFailures) {}
+    /** The throttled and peak windows under attack, and the priority callers' results. */
+    private record AttackResult(Window paced, Window peak, List<Double> stopSeconds, int urgentFailures) {}
 
     @Override
     public Integer call() throws InterruptedException {
@@ -77,15 +77,15 @@ public final class HostileSoak implements Callable<Integer> {
         thread.setDaemon(true);
         thread.start();
         try {
-            String figures = run.get(MAX_SECONDS, TimeUnit.SECONDS);
-            say("%s: %s", broken.isEmpty() ? "HELD" : "BROKEN (" + String.join(", ", broken) + ")", figures);
-            return broken.isEmpty() ? 0 : 1;
+            String summary = run.get(MAX_SECONDS, TimeUnit.SECONDS);
+            printLine("%s: %s", failedCriteria.isEmpty() ? "HELD" : "BROKEN (" + String.join(", ", failedCriteria) + ")", summary);
+            return failedCriteria.isEmpty() ? 0 : 1;
         } catch (TimeoutException e) {
-            say("BROKEN: the soak did not end within %d s", MAX_SECONDS);
+            printLine("BROKEN: the soak did not end within %d s", MAX_SECONDS);
         } catch (ExecutionException e) {
             e.getCause().printStackTrace(spec.commandLine().getErr());
             spec.commandLine().getErr().flush();
-            say("BROKEN: %s", e.getCause());
+            printLine("BROKEN: %s", e.getCause());
         }
         return 1;
     }
@@ -96,23 +96,23 @@ public final class HostileSoak implements Callable<Integer> {
                 HonestLoad honest = new HonestLoad(consortium)) {
             consortium.start();
             honest.start();
-            phase(honest, "warming up", UNPACED, 50);
-            double rate = load * phase(honest, "peak", UNPACED, 10).rate();
+            phase(honest, "warming up", UNTHROTTLED, 50);
+            double rate = load * phase(honest, "peak", UNTHROTTLED, 10).rate();
             Window before = phase(honest, "before the attack", rate, 15);
-            DiskAccount disk = new DiskAccount(consortium);
-            Siege siege = besiege(consortium, honest, rate);
+            DiskQuotaCheck disk = new DiskQuotaCheck(consortium);
+            AttackResult underAttack = runAttacks(consortium, honest, rate);
             phase(honest, "settling", rate, 5);
             Window after = phase(honest, "after the attack", rate, 15);
-            Window peakAfter = phase(honest, "peak after the attack", UNPACED, 15);
+            Window peakAfter = phase(honest, "peak after the attack", UNTHROTTLED, 15);
             honest.close();
-            long placesLost = placesLost(consortium);
-            return judge(List.of(before, after), siege, peakAfter, disk.balance(), placesLost);
+            long leakedSlots = leakedSlots(consortium);
+            return evaluate(List.of(before, after), underAttack, peakAfter, disk.balance(), leakedSlots);
         }
     }
 
-    private Siege besiege(Consortium consortium, HonestLoad honest, double rate) throws InterruptedException {
+    private AttackResult runAttacks(Consortium consortium, HonestLoad honest, double rate) throws InterruptedException {
         Attacks attacks = new Attacks(consortium, strength);
-        UrgentCallers urgent = new UrgentCallers(consortium);
+        PriorityCallers urgent = new PriorityCallers(consortium);
         long began = System.nanoTime();
         Window paced;
         Window peak;
@@ -122,57 +122,57 @@ public final class HostileSoak implements Callable<Integer> {
             attacks.start();
             urgent.start();
             paced = phase(honest, "under attack", rate, 95);
-            peak = phase(honest, "peak under attack", UNPACED, 15);
+            peak = phase(honest, "peak under attack", UNTHROTTLED, 15);
             elapsed = (System.nanoTime() - began) / 1e9;
         }
         for (Attacks.Attack attack : attacks.all) {
-            say("  %,7d times  %s", attack.made().get(), attack.name());
-            require(attack.made().get() >= MIN_ATTACK_MADE * attack.perSecond() * elapsed, "attack too weak");
+            printLine("  %,7d times  %s", attack.executed().get(), attack.name());
+            require(attack.executed().get() >= MIN_ATTACK_COMPLETION * attack.perSecond() * elapsed, "attack too weak");
         }
-        say(
+        printLine(
                 "  The attackers' threads took %.2f of a processor. The gateway refused %,d requests, and closed %,d"
                         + " connections to make room.",
-                attacks.crew.cpuSeconds() / elapsed,
-                consortium.gatewayFigure("refusals_total"),
-                consortium.gatewayFigure("displaced_total"));
-        urgent.failures.stream().limit(10).forEach(failure -> say("  failed: %s", failure));
-        return new Siege(paced, peak, urgent.stopSeconds, urgent.failures.size());
+                attacks.threads.cpuSeconds() / elapsed,
+                consortium.gatewayMetric("refusals_total"),
+                consortium.gatewayMetric("displaced_total"));
+        urgent.failures.stream().limit(10).forEach(failure -> printLine("  failed: %s", failure));
+        return new AttackResult(paced, peak, urgent.stopSeconds, urgent.failures.size());
     }
 
     /** @param fullSeconds its length in a full run */
     private Window phase(HonestLoad honest, String name, double rate, int fullSeconds) throws InterruptedException {
         honest.offer(rate);
         Window window = honest.measure((double) fullSeconds * seconds / FULL_SECONDS);
-        say(
+        printLine(
                 "%-22s %,6.0f calls/s; p50 %.0f ms, p99 %.0f ms%s",
                 name,
                 window.rate(),
                 window.p50Millis(),
                 window.p99Millis(),
-                window.setbacks().isEmpty() ? "" : "; tried again after " + window.setbacks());
+                window.retries().isEmpty() ? "" : "; tried again after " + window.retries());
         return window;
     }
 
-    /** The connections, streams and bytes that are still in use some seconds after all clients have hung up. */
-    private static long placesLost(Consortium consortium) throws InterruptedException {
+    /** Counts the connections, streams and bytes still in use a few seconds after all clients have disconnected. */
+    private static long leakedSlots(Consortium consortium) throws InterruptedException {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(5);
-        while (consortium.gatewayFigure("places") > 0 && System.nanoTime() - deadline < 0) {
+        while (consortium.gatewayMetric("places") > 0 && System.nanoTime() - deadline < 0) {
             TimeUnit.MILLISECONDS.sleep(50);
         }
-        return consortium.gatewayFigure("places");
+        return consortium.gatewayMetric("places");
     }
 
-    private String judge(List<Window> calm, Siege siege, Window peakAfter, DiskAccount.Balance disk, long placesLost) {
-        double calmRate = calm.stream().mapToDouble(Window::rate).max().orElseThrow();
-        double kept = siege.paced().rate() / calmRate;
-        double keptByVictim = siege.paced().rateOfVictim()
-                / calm.stream().mapToDouble(Window::rateOfVictim).max().orElseThrow();
-        double slowestStop = Collections.max(siege.stopSeconds());
+    private String evaluate(List<Window> baselines, AttackResult underAttack, Window peakAfter, DiskQuotaCheck.Balance disk, long leakedSlots) {
+        double calmRate = baselines.stream().mapToDouble(Window::rate).max().orElseThrow();
+        double kept = underAttack.paced().rate() / calmRate;
+        double keptByVictim = underAttack.paced().rateOfVictim()
+                / baselines.stream().mapToDouble(Window::rateOfVictim).max().orElseThrow();
+        double slowestStop = Collections.max(underAttack.stopSeconds());
         require(calmRate > 0 && kept >= MIN_RATE_KEPT && keptByVictim >= MIN_RATE_KEPT, "rate");
         require(slowestStop <= MAX_STOP_SECONDS, "stop");
-        require(siege.urgentFailures() == 0, "urgent requests");
-        require(disk.holds(), "disk");
-        require(placesLost == 0, "places");
+        require(underAttack.urgentFailures() == 0, "urgent requests");
+        require(disk.isWithinQuota(), "disk");
+        require(leakedSlots == 0, "places");
         return String.format(
                 Locale.ROOT,
                 "at strength %s honest calls kept %.2f of %.0f/s, %.2f at the attacked gateway (at least %.1f; of the peak %.2f, not judged);"
@@ -183,25 +183,25 @@ public final class HostileSoak implements Callable<Integer> {
                 calmRate,
                 keptByVictim,
                 MIN_RATE_KEPT,
-                siege.peak().rate() / peakAfter.rate(),
-                siege.stopSeconds().size(),
+                underAttack.peak().rate() / peakAfter.rate(),
+                underAttack.stopSeconds().size(),
                 slowestStop,
                 MAX_STOP_SECONDS,
-                siege.urgentFailures(),
+                underAttack.urgentFailures(),
                 disk.grown() / MIB,
                 disk.allowed() / MIB,
                 disk.hostileStored() / MIB,
                 disk.hostileAllowed() / MIB,
-                placesLost);
+                leakedSlots);
     }
 
     private void require(boolean holds, String name) {
-        if (!holds && !broken.contains(name)) {
-            broken.add(name);
+        if (!holds && !failedCriteria.contains(name)) {
+            failedCriteria.add(name);
         }
     }
 
-    private void say(String format, Object... values) {
+    private void printLine(String format, Object... values) {
         spec.commandLine().getOut().println(String.format(Locale.ROOT, format, values));
         spec.commandLine().getOut().flush();
     }

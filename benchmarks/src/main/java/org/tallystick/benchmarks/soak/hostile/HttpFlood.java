@@ -14,9 +14,9 @@ import java.util.Deque;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
 
-/** Sends each request of an attack on a new connection, and never reads an answer. Not thread-safe. */
+/** Sends each attack request on a new connection and never reads the response. Not thread-safe. */
 final class HttpFlood implements Closeable {
-    /** Small, so that an unread answer soon backs up into the server. */
+    /** Small, so that an unread response quickly causes backpressure on the server. */
     private static final int RECEIVE_BUFFER_BYTES = 4 << 10;
 
     private static final int SEND_BUFFER_BYTES = 256 << 10;

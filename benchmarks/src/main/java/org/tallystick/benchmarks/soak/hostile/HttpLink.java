@@ -10,9 +10,9 @@ import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 
-/** An honest client's connection to a gateway. It costs little beside the node, and can come from any loopback address. */
+/** A low-overhead HTTP connection for honest clients, from any loopback address. */
 final class HttpLink implements AutoCloseable {
-    private static final int PATIENCE_MILLIS = 10_000;
+    private static final int TIMEOUT_MILLIS = 10_000;
     private static final String LENGTH = "content-length: ";
 
     private final Socket socket = new Socket();
@@ -25,9 +25,9 @@ final class HttpLink implements AutoCloseable {
         this.gateway = gateway;
         try {
             socket.setTcpNoDelay(true);
-            socket.setSoTimeout(PATIENCE_MILLIS);
+            socket.setSoTimeout(TIMEOUT_MILLIS);
             socket.bind(new InetSocketAddress(InetAddress.getByName(from), 0));
-            socket.connect(addressOf(gateway), PATIENCE_MILLIS);
+            socket.connect(addressOf(gateway), TIMEOUT_MILLIS);
             in = new BufferedInputStream(socket.getInputStream());
         } catch (IOException e) {
             socket.close();
@@ -50,7 +50,7 @@ final class HttpLink implements AutoCloseable {
                 + "Content-Type: application/json\r\nContent-Length: " + json.length() + "\r\n\r\n" + json;
     }
 
-    Reply ask(String target, String headers, String json) throws IOException {
+    Reply exchange(String target, String headers, String json) throws IOException {
         socket.getOutputStream().write(request(gateway, target, headers, json).getBytes(StandardCharsets.UTF_8));
         int status = Integer.parseInt(readLine().split(" ")[1]);
         int length = 0;
@@ -61,7 +61,7 @@ final class HttpLink implements AutoCloseable {
         }
         byte[] body = in.readNBytes(length);
         if (body.length < length) {
-            throw new EOFException("the answer was cut off");
+            throw new EOFException("truncated response");
         }
         return new Reply(status, new String(body, StandardCharsets.UTF_8));
     }

@@ -15,38 +15,38 @@ import org.tallystick.crypto.Signer;
 import org.tallystick.model.AccountId;
 
 /**
- * What must always get through the attacked gateway. Every request has a new connection and a new statement, comes from an address
- * that attackers use too, and is not repeated.
+ * Sends the priority requests that the attacked gateway must always serve. Each uses a new connection and access token, comes
+ * from an address shared with attackers, and is not retried.
  */
-final class UrgentCallers implements AutoCloseable {
-    /** Of each stop, from before the connection until the receipt. */
+final class PriorityCallers implements AutoCloseable {
+    /** The latency of each emergency stop, from before connecting until the receipt. */
     final List<Double> stopSeconds = new CopyOnWriteArrayList<>();
 
     final List<String> failures = new CopyOnWriteArrayList<>();
 
     private final Consortium consortium;
-    private final Crew crew = new Crew();
+    private final SoakWorkers workers = new SoakWorkers();
 
-    UrgentCallers(Consortium consortium) {
+    PriorityCallers(Consortium consortium) {
         this.consortium = consortium;
     }
 
     void start() {
         for (Participant member : consortium.honest.subList(0, 2)) {
-            crew.start("stopper of " + member.name(), () -> stopAndResume(member));
+            workers.start("stopper of " + member.name(), () -> stopAndResume(member));
         }
-        crew.start("governor", this::look);
+        workers.start("governor", this::probe);
     }
 
     private void stopAndResume(Participant member) throws InterruptedException {
         AccessContract.Veto veto = new AccessContract.Veto(TokenContract.ID.name(), member.name());
-        for (int lane = 0; crew.isOn(); lane += 2) {
+        for (int lane = 0; workers.isRunning(); lane += 2) {
             long began = System.nanoTime();
             Instant end = Instant.now().truncatedTo(ChronoUnit.SECONDS).plusSeconds(3_600);
             submit(member.stopper(), lane, new AccessContract.Stop(veto, new AccessContract.Halt("", "drill", end)));
             stopSeconds.add((System.nanoTime() - began) / 1e9);
             submit(member.stopper(), lane + 1, new AccessContract.Resume(veto));
-            crew.pauseUntil(began + TimeUnit.SECONDS.toNanos(2));
+            workers.pauseUntil(began + TimeUnit.SECONDS.toNanos(2));
         }
     }
 
@@ -56,19 +56,19 @@ final class UrgentCallers implements AutoCloseable {
         expect("\"SUCCEEDED\"", "POST /v1/transactions", consortium.signIn(consortium.victim, account, key), json);
     }
 
-    private void look() throws InterruptedException {
+    private void probe() throws InterruptedException {
         Signer governor = consortium.victim.governor();
-        while (crew.isOn()) {
+        while (workers.isRunning()) {
             expect("", "GET /health/ready", "", "");
             expect("", "GET /tallystick.js", "", "");
             expect("", "GET /v1/status", consortium.signIn(consortium.victim, accountOf(governor), governor), "");
-            crew.pauseUntil(System.nanoTime() + TimeUnit.SECONDS.toNanos(1));
+            workers.pauseUntil(System.nanoTime() + TimeUnit.SECONDS.toNanos(1));
         }
     }
 
     private void expect(String text, String target, String headers, String json) {
         try (HttpLink link = new HttpLink(consortium.gateway(consortium.victim), Attacks.SHARED_ADDRESS)) {
-            HttpLink.Reply reply = link.ask(target, headers, json);
+            HttpLink.Reply reply = link.exchange(target, headers, json);
             if (reply.status() != 200 || !reply.body().contains(text)) {
                 failures.add(target + ": " + reply);
             }
@@ -79,6 +79,6 @@ final class UrgentCallers implements AutoCloseable {
 
     @Override
     public void close() {
-        crew.close();
+        workers.close();
     }
 }

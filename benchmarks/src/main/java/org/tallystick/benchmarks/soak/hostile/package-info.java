@@ -1,2 +1,2 @@
-/** The soak in which one member organisation and clients without keys attack a ledger of four. */
+/** A soak test in which one of four member organisations and unauthenticated clients attack a ledger. */
 package org.tallystick.benchmarks.soak.hostile;

@@ -3,7 +3,7 @@ package org.tallystick.benchmarks.cluster.chaos;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.tallystick.benchmarks.cluster.control.Answer;
+import org.tallystick.benchmarks.cluster.control.ControlResponse;
 import org.tallystick.benchmarks.cluster.control.BlockSummary;
 import org.tallystick.benchmarks.cluster.node.NodeView;
 import org.tallystick.codec.CanonicalWriter;
@@ -15,16 +15,16 @@ import org.tallystick.contract.Query;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
-import org.tallystick.testkit.ContractBench;
+import org.tallystick.testkit.ContractTestHarness;
 
-/** A node that runs a contract's real code on a bench, one call a block, and that a test can make misbehave. */
-final class BenchNode implements NodeView {
-    private final ContractBench bench;
+/** A fake node that runs real contract code in the test harness, one call per block, with fault injection. */
+final class FakeNodeView implements NodeView {
+    private final ContractTestHarness harness;
     private final ContractCodec codec;
     private final List<BlockSummary> blocks = new ArrayList<>();
 
-    BenchNode(Contract<?> contract) {
-        bench = new ContractBench(contract);
+    FakeNodeView(Contract<?> contract) {
+        harness = new ContractTestHarness(contract);
         codec = contract.asRecords().orElseThrow().codec();
         append(List.of());
     }
@@ -45,7 +45,7 @@ final class BenchNode implements NodeView {
     /** Changes the state and leaves no trace in the chain; false if the call reverts. */
     boolean executeOutsideBlocks(AccountId sender, Call<?> call) {
         try {
-            bench.call(sender, codec.encode(call));
+            harness.call(sender, codec.encode(call));
             return true;
         } catch (ContractRevert e) {
             return false;
@@ -56,7 +56,7 @@ final class BenchNode implements NodeView {
     void append(List<BlockSummary.Entry> entries) {
         long height = blocks.size();
         blocks.add(new BlockSummary(
-                height, hashOf("block", height), hashOf("block", height - 1), bench.stateRoot(), entries));
+                height, hashOf("block", height), hashOf("block", height - 1), harness.stateRoot(), entries));
     }
 
     static Hash hashOf(String kind, long number) {
@@ -79,13 +79,13 @@ final class BenchNode implements NodeView {
     }
 
     @Override
-    public List<Answer.Value> query(ContractCodec asked, List<Query<?>> queries) {
+    public List<ControlResponse.Value> query(ContractCodec asked, List<Query<?>> queries) {
         return queries.stream().map(this::query).toList();
     }
 
-    Answer.Value query(Query<?> query) {
+    ControlResponse.Value query(Query<?> query) {
         try {
-            return new Answer.Value(height(), bench.query(codec.encode(query)));
+            return new ControlResponse.Value(height(), harness.query(codec.encode(query)));
         } catch (ContractRevert e) {
             throw new AssertionError(e);
         }

@@ -11,9 +11,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.tallystick.benchmarks.cluster.control.Answer;
+import org.tallystick.benchmarks.cluster.control.ControlResponse;
 import org.tallystick.benchmarks.cluster.control.BlockSummary;
-import org.tallystick.benchmarks.cluster.load.RequestBook;
+import org.tallystick.benchmarks.cluster.load.RequestHistory;
 import org.tallystick.benchmarks.cluster.node.NodeView;
 import org.tallystick.benchmarks.cluster.workload.Workload;
 import org.tallystick.benchmarks.cluster.workload.WorkloadKind;
@@ -27,20 +27,20 @@ import org.tallystick.model.AccountId;
 @ParameterizedClass
 @EnumSource(WorkloadKind.class)
 class ClusterCheckTest {
-    private static final AccountId TREASURY = new AccountId(BenchNode.hashOf("treasury", 0));
+    private static final AccountId TREASURY = new AccountId(FakeNodeView.hashOf("treasury", 0));
     private static final List<AccountId> ACCOUNTS = IntStream.range(0, 3)
-            .mapToObj(index -> new AccountId(BenchNode.hashOf("account", index)))
+            .mapToObj(index -> new AccountId(FakeNodeView.hashOf("account", index)))
             .toList();
     private static final AccountId SENDER = ACCOUNTS.get(0);
 
     private final Random random = new Random(1);
-    private final RequestBook book = new RequestBook();
+    private final RequestHistory book = new RequestHistory();
 
     @Parameter
     private WorkloadKind kind;
 
     private Workload workload;
-    private BenchNode node;
+    private FakeNodeView node;
     private Replay replay;
 
     @BeforeEach
@@ -61,37 +61,37 @@ class ClusterCheckTest {
                     ? 0
                     : 1;
             Query<?> read = workload.read(random);
-            book.answered(read, node.query(read));
+            book.recordRead(read, node.query(read));
         }
         Verdict verdict = check(node);
         assertThat(verdict.problems()).isEmpty();
-        assertThat(verdict.good()).isTrue();
+        assertThat(verdict.passed()).isTrue();
         assertThat(verdict.readsChecked()).isEqualTo(100);
         assertThat(reverted > 0).as("some writes revert").isEqualTo(kind == WorkloadKind.SMALLBANK);
 
         Replay resumed = Replay.startingFrom(node, workload);
         assertThat(resumed.missing()).isExhausted();
-        ClusterCheck second = new ClusterCheck(List.of(node), new RequestBook(), resumed, node.height());
+        ClusterCheck second = new ClusterCheck(List.of(node), new RequestHistory(), resumed, node.height());
         assertThat(second.run(node.height(), List.of()).problems()).isEmpty();
     }
 
     @Test
-    void aWriteWithoutAnAnswerCountsIfTheChainHasIt() throws Exception {
+    void aWriteWithoutAResponseCountsIfTheChainHasIt() throws Exception {
         book.indeterminate(node.commit(SENDER, workload.firstWrite()).id());
-        book.indeterminate(BenchNode.hashOf("never final", 0));
+        book.indeterminate(FakeNodeView.hashOf("never final", 0));
 
         assertThat(check(node).problems()).isEmpty();
     }
 
     @Test
     void aLostAndADuplicatedWriteAreFound() throws Exception {
-        book.settled(BenchNode.hashOf("lost", 0), true);
+        book.settled(FakeNodeView.hashOf("lost", 0), true);
         node.append(List.of(acknowledge(SENDER, workload.firstWrite())));
 
         Verdict verdict = check(node);
         assertThat(verdict.lost()).isEqualTo(1);
         assertThat(verdict.duplicated()).isEqualTo(1);
-        assertThat(verdict.good()).isFalse();
+        assertThat(verdict.passed()).isFalse();
     }
 
     @Test
@@ -120,7 +120,7 @@ class ClusterCheckTest {
     void aRevertWithoutCauseIsFound() throws Exception {
         BlockSummary.Content call =
                 new BlockSummary.Content(SENDER, workload.codec().encode(workload.firstWrite()));
-        BlockSummary.Entry entry = new BlockSummary.Entry(BenchNode.hashOf("reverted", 0), false, Optional.of(call));
+        BlockSummary.Entry entry = new BlockSummary.Entry(FakeNodeView.hashOf("reverted", 0), false, Optional.of(call));
         node.append(List.of(entry));
         book.settled(entry.id(), false);
 
@@ -129,11 +129,11 @@ class ClusterCheckTest {
 
     @Test
     void aStaleReadAndOneFromTheFutureAreFound() throws Exception {
-        Query<?> written = workload.model().census(0);
-        Answer.Value before = node.query(written);
+        Query<?> written = workload.model().scanQuery(0);
+        ControlResponse.Value before = node.query(written);
         acknowledge(SENDER, workload.firstWrite());
-        book.answered(written, new Answer.Value(node.height(), before.encoded()));
-        book.answered(written, new Answer.Value(node.height() + 1, before.encoded()));
+        book.recordRead(written, new ControlResponse.Value(node.height(), before.encoded()));
+        book.recordRead(written, new ControlResponse.Value(node.height() + 1, before.encoded()));
 
         assertThat(check(node).problems())
                 .satisfiesExactly(
@@ -143,7 +143,7 @@ class ClusterCheckTest {
 
     @Test
     void aNodeThatDisagreesWithTheFirstIsFound() throws Exception {
-        BenchNode other = newNode();
+        FakeNodeView other = newNode();
         Replay.startingFrom(other, workload).missing().forEachRemaining(call -> other.commit(TREASURY, call));
         other.append(List.of(acknowledge(SENDER, workload.firstWrite())));
 
@@ -152,8 +152,8 @@ class ClusterCheckTest {
         assertThat(verdict.stateAsModelled()).isFalse();
     }
 
-    private BenchNode newNode() {
-        return new BenchNode(kind.contract().orElseGet(TokenContract::new));
+    private FakeNodeView newNode() {
+        return new FakeNodeView(kind.contract().orElseGet(TokenContract::new));
     }
 
     private BlockSummary.Entry acknowledge(AccountId sender, Call<?> call) {

@@ -24,22 +24,22 @@ class ControlCodecTest {
     private static final Hash TWO = Sha256.hash(Bytes.utf8("two"));
 
     @Test
-    void everyAnswerSurvivesTheJourney() throws Exception {
-        for (Answer answer : List.of(
-                new Answer.Final(true, 7, ""),
-                new Answer.Final(false, 8, "insufficient-balance: the sender has 0"),
-                new Answer.Rejected(Rejection.Reason.POOL_FULL, "full"),
-                new Answer.Indeterminate("closed"),
-                new Answer.Value(9, Bytes.utf8("answer")),
-                new Answer.Pending(),
-                new Answer.Dropped("expired"),
-                new Answer.Unknown(99))) {
-            assertThat(ControlCodec.answer(ControlCodec.encode(answer))).isEqualTo(answer);
+    void everyResponseRoundTrips() throws Exception {
+        for (ControlResponse response : List.of(
+                new ControlResponse.Final(true, 7, ""),
+                new ControlResponse.Final(false, 8, "insufficient-balance: the sender has 0"),
+                new ControlResponse.Rejected(Rejection.Reason.POOL_FULL, "full"),
+                new ControlResponse.Indeterminate("closed"),
+                new ControlResponse.Value(9, Bytes.utf8("answer")),
+                new ControlResponse.Pending(),
+                new ControlResponse.Dropped("expired"),
+                new ControlResponse.Unknown(99))) {
+            assertThat(ControlCodec.response(ControlCodec.encode(response))).isEqualTo(response);
         }
     }
 
     @Test
-    void requestsAndTheirAnswersSurviveTheJourney() throws Exception {
+    void requestsAndResponsesRoundTrip() throws Exception {
         NodeReport report = new NodeReport(true, false, "validator", 3, ONE, TWO, 44, 2);
         assertThat(ControlCodec.report(ControlCodec.encode(report))).isEqualTo(report);
 
@@ -55,8 +55,8 @@ class ControlCodecTest {
 
         ContractCodec codec = new TokenContract().codec();
         TokenContract.AssetOf query = new TokenContract.AssetOf(ONE);
-        assertThat(ControlCodec.question(ControlCodec.encode(codec, query)))
-                .isEqualTo(new ControlCodec.Question(TokenContract.ID, codec.encode(query)));
+        assertThat(ControlCodec.queryRequest(ControlCodec.encode(codec, query)))
+                .isEqualTo(new ControlCodec.QueryRequest(TokenContract.ID, codec.encode(query)));
 
         List<ControlCodec.Lane> lanes = List.of(new ControlCodec.Lane(new AccountId(TWO), 65_535));
         assertThat(ControlCodec.lanes(ControlCodec.encodeLanes(lanes))).isEqualTo(lanes);

@@ -31,7 +31,7 @@ class NamespacesIT {
 
     @BeforeEach
     void requireNamespaces() {
-        assumeThat(Namespaces.obstacle(directory)).isEmpty();
+        assumeThat(Namespaces.unavailableReason(directory)).isEmpty();
     }
 
     /** The load runs through {@code --load-on}, so that this is tested without another cluster. */
@@ -72,17 +72,17 @@ class NamespacesIT {
 
     @Test
     void nothingHoldsANamespaceAfterItsMakerWasKilled() throws Exception {
-        List<ProcessHandle> holders;
+        List<ProcessHandle> namespaceShells;
         try (ChildJvm maker = ChildJvm.command(Maker.class)
                 .jvmOptions("-XX:TieredStopAtLevel=1")
                 .arguments(directory)
                 .start()) {
             assertThat(maker.process().inputReader(StandardCharsets.UTF_8).readLine())
                     .isEqualTo("open");
-            holders = maker.process().descendants().toList();
-            assertThat(holders).as("the router and two shells").hasSize(3).allMatch(NamespacesIT::hasNamespace);
+            namespaceShells = maker.process().descendants().toList();
+            assertThat(namespaceShells).as("the router and two shells").hasSize(3).allMatch(NamespacesIT::hasNamespace);
         }
-        await().atMost(Duration.ofMinutes(2)).until(() -> holders.stream().noneMatch(NamespacesIT::hasNamespace));
+        await().atMost(Duration.ofMinutes(2)).until(() -> namespaceShells.stream().noneMatch(NamespacesIT::hasNamespace));
     }
 
     /** A process that has ended has none, even if no parent has collected it. */

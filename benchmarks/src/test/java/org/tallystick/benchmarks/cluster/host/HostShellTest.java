@@ -61,20 +61,20 @@ class HostShellTest {
 
     @Test
     void aFileThatCannotBeWrittenIsNotTakenForCommands() throws Exception {
-        Path witness = directory.resolve("witness");
-        byte[] content = ("touch " + witness + "\n").getBytes(StandardCharsets.UTF_8);
+        Path marker = directory.resolve("witness");
+        byte[] content = ("touch " + marker + "\n").getBytes(StandardCharsets.UTF_8);
         try (HostShell shell = open("env")) {
             assertThatIOException()
                     .isThrownBy(() -> shell.upload(directory + "/missing/file", content))
                     .withMessageContaining("missing/file");
         }
-        assertThat(witness).doesNotExist();
+        assertThat(marker).doesNotExist();
     }
 
     @Test
-    void theProgramThatItBecomesGetsTheStreamsAndTheProcessId() throws Exception {
+    void execKeepsTheStreamsAndTheProcessId() throws Exception {
         try (HostShell shell = open("env")) {
-            Process program = shell.become("sh -c 'echo $$; exec cat'");
+            Process program = shell.exec("sh -c 'echo $$; exec cat'");
             program.getOutputStream().write("hello".getBytes(StandardCharsets.UTF_8));
             program.getOutputStream().close();
             assertThat(program.getInputStream()).hasContent(shell.pid() + "\nhello");

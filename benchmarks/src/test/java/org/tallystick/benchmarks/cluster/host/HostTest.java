@@ -29,7 +29,7 @@ class HostTest {
     void aWrongLineIsNamed() {
         assertRejected("a env\nb", "line 2 of the hosts: write an address and a command");
         assertRejected("a env\n\na:30303 env", "line 3 of the hosts: an earlier line has a:30303");
-        assertRejected("user@a ssh a", "user@a is no address");
+        assertRejected("user@a ssh a", "user@a is not an address");
         assertRejected("a:70000 ssh a", "a port must be from 1 to 65535");
     }
 

@@ -48,7 +48,7 @@ class PodScriptIT {
     @Test
     @Timeout(600)
     void theLoadFindsItsHostsAndMeasuresThemWithoutSharingFilesOrProcesses() throws Exception {
-        assumeThat(Namespaces.obstacle(directory)).isEmpty();
+        assumeThat(Namespaces.unavailableReason(directory)).isEmpty();
         Files.writeString(directory.resolve("passwd"), "bench:*:10001:10001::" + scratch() + ":/bin/sh\n");
         try (Namespaces network = Namespaces.open("lan", VALIDATORS + 1, directory)) {
             StringBuilder names = new StringBuilder("127.0.0.1 localhost\n");

@@ -3,22 +3,22 @@ package org.tallystick.benchmarks.cluster.load;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
-import org.tallystick.benchmarks.cluster.control.Answer;
+import org.tallystick.benchmarks.cluster.control.ControlResponse;
 import org.tallystick.benchmarks.cluster.workload.Smallbank;
 import org.tallystick.model.Bytes;
 
-class RequestBookTest {
+class RequestHistoryTest {
     @Test
     void theSampleOfReadsIsBoundedAndCoversTheWholeRun() {
-        RequestBook book = new RequestBook();
-        int reads = 4 * RequestBook.MAX_READS;
+        RequestHistory book = new RequestHistory();
+        int reads = 4 * RequestHistory.MAX_READS;
         for (int height = 0; height < reads; height++) {
-            book.answered(new Smallbank.Balance(0), new Answer.Value(height, Bytes.EMPTY));
+            book.recordRead(new Smallbank.Balance(0), new ControlResponse.Value(height, Bytes.EMPTY));
         }
 
-        assertThat(book.reads()).hasSize(RequestBook.MAX_READS);
+        assertThat(book.reads()).hasSize(RequestHistory.MAX_READS);
         long late =
                 book.reads().stream().filter(read -> read.height() >= reads / 2).count();
-        assertThat(late / (double) RequestBook.MAX_READS).isBetween(0.48, 0.52);
+        assertThat(late / (double) RequestHistory.MAX_READS).isBetween(0.48, 0.52);
     }
 }

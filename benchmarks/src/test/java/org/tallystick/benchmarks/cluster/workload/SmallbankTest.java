@@ -27,39 +27,39 @@ import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Reason;
 import org.tallystick.model.AccountId;
-import org.tallystick.testkit.ContractBench;
+import org.tallystick.testkit.ContractTestHarness;
 
 /** The published definition, with figures worked out by hand. */
 class SmallbankTest {
-    private final ContractBench bench = new ContractBench(new Smallbank());
-    private final AccountId teller = bench.account("teller");
+    private final ContractTestHarness harness = new ContractTestHarness(new Smallbank());
+    private final AccountId teller = harness.account("teller");
 
     @BeforeEach
     void open() throws ContractRevert {
-        bench.call(teller, new Open(0, List.of(new Funds(1_000, 200), new Funds(30, 4))));
+        harness.call(teller, new Open(0, List.of(new Funds(1_000, 200), new Funds(30, 4))));
     }
 
     @Test
     void theProceduresMoveWhatTheDefinitionSays() throws ContractRevert {
-        bench.call(teller, new DepositChecking(0, 50));
-        bench.call(teller, new TransactSavings(0, -100));
-        bench.call(teller, new SendPayment(0, 1, 250));
-        assertThat(bench.query(new FundsOf(0))).contains(new Funds(900, 0));
-        assertThat(bench.query(new Balance(1))).contains(284L);
+        harness.call(teller, new DepositChecking(0, 50));
+        harness.call(teller, new TransactSavings(0, -100));
+        harness.call(teller, new SendPayment(0, 1, 250));
+        assertThat(harness.query(new FundsOf(0))).contains(new Funds(900, 0));
+        assertThat(harness.query(new Balance(1))).contains(284L);
 
-        bench.call(teller, new Amalgamate(1, 0));
-        bench.call(teller, new Open(1, List.of(new Funds(5, 5))));
-        assertThat(bench.query(new FundsOf(0))).contains(new Funds(900, 284));
-        assertThat(bench.query(new FundsOf(1))).contains(new Funds(0, 0));
+        harness.call(teller, new Amalgamate(1, 0));
+        harness.call(teller, new Open(1, List.of(new Funds(5, 5))));
+        assertThat(harness.query(new FundsOf(0))).contains(new Funds(900, 284));
+        assertThat(harness.query(new FundsOf(1))).contains(new Funds(0, 0));
     }
 
     @Test
     void onlyACheckBeyondBothBalancesCostsThePenalty() throws ContractRevert {
-        bench.call(teller, new WriteCheck(0, 1_200));
-        bench.call(teller, new WriteCheck(1, 35));
+        harness.call(teller, new WriteCheck(0, 1_200));
+        harness.call(teller, new WriteCheck(1, 35));
 
-        assertThat(bench.query(new FundsOf(0))).contains(new Funds(1_000, -1_000));
-        assertThat(bench.query(new FundsOf(1))).contains(new Funds(30, -131));
+        assertThat(harness.query(new FundsOf(0))).contains(new Funds(1_000, -1_000));
+        assertThat(harness.query(new FundsOf(1))).contains(new Funds(30, -131));
     }
 
     @Test
@@ -68,7 +68,7 @@ class SmallbankTest {
         assertReverts(new TransactSavings(1, -31), new InsufficientFunds(30));
         assertReverts(new DepositChecking(0, -1), new NegativeAmount(-1));
         assertReverts(new Amalgamate(0, 2), new UnknownCustomer(2));
-        assertThat(bench.query(new Balance(2))).isEmpty();
+        assertThat(harness.query(new Balance(2))).isEmpty();
     }
 
     @Test
@@ -87,7 +87,7 @@ class SmallbankTest {
 
     private void assertReverts(Call<?> call, Reason reason) {
         assertThatExceptionOfType(ContractRevert.class)
-                .isThrownBy(() -> bench.call(teller, call))
+                .isThrownBy(() -> harness.call(teller, call))
                 .satisfies(revert -> assertThat(revert.reason()).contains(reason));
     }
 }

@@ -35,6 +35,6 @@ class ZipfTest {
     @Test
     void theSecondItemIsNeverTheFirst() {
         Zipf zipf = new Zipf(2, 2);
-        assertThat(IntStream.range(0, 100).map(i -> zipf.nextBut(0, random))).containsOnly(1);
+        assertThat(IntStream.range(0, 100).map(i -> zipf.nextExcept(0, random))).containsOnly(1);
     }
 }

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.tallystick.consensus.internal.forkchoice.ForkMessage.Head.Ask;
+import org.tallystick.consensus.internal.forkchoice.ForkMessage.Head.ReplyMode;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
 import org.tallystick.spi.consensus.Effect;
@@ -13,36 +13,36 @@ import org.tallystick.spi.consensus.Effect;
  * Exchanges heads and blocks with peers: requests missing blocks, and serves those that it has. While a block is not final
  * it repeats its head, so that lost messages are requested again.
  */
-final class Exchange {
+final class ForkBlockExchange {
     private final ForkTree tree;
     private final ForkEffects out;
-    private final OwnBlocks own;
+    private final ForkJournal own;
     private final MissingBlocks wants = new MissingBlocks();
-    private final Map<NodeId, Integer> answers = new HashMap<>();
+    private final Map<NodeId, Integer> responseCounts = new HashMap<>();
     private NodeId ahead; // a node whose last final block is above ours
     private long aheadHeight;
     private boolean fetching;
     private long fetchDelay = ForkTimers.FETCH_FIRST;
     private boolean resending;
-    private boolean asking;
-    private int silentRounds; // of repeating ourselves, since anything changed
+    private boolean querying;
+    private int silentRounds; // retransmissions since the last change
     private long resendDelay = ForkTimers.RESEND_FIRST;
-    private Hash toldHead = Hash.ZERO;
-    private Hash toldRoot = Hash.ZERO;
+    private Hash announcedHead = Hash.ZERO;
+    private Hash announcedRoot = Hash.ZERO;
 
-    Exchange(ForkTree tree, ForkEffects out, OwnBlocks own) {
+    ForkBlockExchange(ForkTree tree, ForkEffects out, ForkJournal own) {
         this.tree = tree;
         this.out = out;
         this.own = own;
     }
 
-    /** Compares what should run with what does. */
-    void update(boolean unfinished, boolean askAll) {
-        asking = askAll;
-        boolean progress = !toldHead.equals(tree.headHash()) || !toldRoot.equals(tree.rootHash());
+    /** Starts and cancels timers to match the state. */
+    void update(boolean unfinished, boolean queryAll) {
+        querying = queryAll;
+        boolean progress = !announcedHead.equals(tree.headHash()) || !announcedRoot.equals(tree.rootHash());
         if (progress) {
-            toldHead = tree.headHash();
-            toldRoot = tree.rootHash();
+            announcedHead = tree.headHash();
+            announcedRoot = tree.rootHash();
             resendDelay = ForkTimers.RESEND_FIRST;
             silentRounds = 0;
             wants.prune(tree.rootHeight());
@@ -50,7 +50,7 @@ final class Exchange {
         if (aheadHeight <= tree.rootHeight()) {
             ahead = null;
         }
-        boolean talk = unfinished || asking;
+        boolean talk = unfinished || querying;
         if (talk && (!resending || progress)) {
             resending = true;
             out.timer(ForkTimers.RESEND, resendDelay);
@@ -71,15 +71,15 @@ final class Exchange {
         }
     }
 
-    /** Says again where we stand; now and then, ever more rarely, also hands out what is to be ordered. */
+    /** Re-announces the head, and rebroadcasts pending transactions at increasing intervals. */
     void resendFired(boolean pending) {
         silentRounds++;
-        if (pending && silentRounds >= ForkTimers.ROUNDS_TO_SPREAD && Integer.bitCount(silentRounds) == 1) {
+        if (pending && silentRounds >= ForkTimers.ROUNDS_BEFORE_REBROADCAST && Integer.bitCount(silentRounds) == 1) {
             out.emit(new Effect.RebroadcastPending()); // perhaps we alone hold it
         }
         resending = false;
         resendDelay = Math.min(ForkTimers.RESEND_MAX, 2 * resendDelay);
-        out.broadcast(head(asking ? Ask.ALL : Ask.OTHERS));
+        out.broadcast(head(querying ? ReplyMode.ALL : ReplyMode.OTHERS));
     }
 
     void fetchFired() {
@@ -87,32 +87,32 @@ final class Exchange {
         fetchDelay = Math.min(ForkTimers.FETCH_MAX, 2 * fetchDelay);
         if (ahead != null) {
             out.emit(new Effect.CatchUp(ahead, aheadHeight));
-            ahead = null; // until it, or another, says so again
+            ahead = null; // until a peer reports a higher final block again
         }
-        for (MissingBlocks.Question question : wants.ask()) {
+        for (MissingBlocks.FetchRequest question : wants.nextRequests()) {
             out.send(question.peer(), new ForkMessage.Request(question.block(), tree.rootHeight()));
         }
     }
 
-    void answerFired() {
-        answers.clear();
+    void resetResponseLimit() {
+        responseCounts.clear();
     }
 
-    private ForkMessage.Head head(Ask ask) {
+    private ForkMessage.Head head(ReplyMode ask) {
         return new ForkMessage.Head(ask, tree.headHash(), tree.headHeight(), tree.rootHeight());
     }
 
     /** A peer connected, which may lack anything. */
-    void greet(NodeId peer) {
-        out.send(peer, head(asking ? Ask.ALL : Ask.OTHERS));
+    void onPeerConnected(NodeId peer) {
+        out.send(peer, head(querying ? ReplyMode.ALL : ReplyMode.OTHERS));
         sendBlocks(peer, own.unfinal());
     }
 
-    private boolean mayAnswer(NodeId peer) {
-        if (answers.isEmpty()) {
-            out.timer(ForkTimers.ANSWER, ForkTimers.ANSWER_WINDOW);
+    private boolean mayRespond(NodeId peer) {
+        if (responseCounts.isEmpty()) {
+            out.timer(ForkTimers.RESPONSE, ForkTimers.RESPONSE_WINDOW);
         }
-        return answers.size() < ForkLimits.MAX_DELIVERERS && answers.merge(peer, 1, Integer::sum) <= ForkLimits.ANSWERS;
+        return responseCounts.size() < ForkLimits.MAX_SENDERS && responseCounts.merge(peer, 1, Integer::sum) <= ForkLimits.MAX_RESPONSES;
     }
 
     /** A peer reports its height. */
@@ -122,18 +122,18 @@ final class Exchange {
             aheadHeight = head.finalHeight();
         }
         boolean known = tree.knows(head.hash());
-        if (!known && tree.isInReach(head.height())) {
+        if (!known && tree.isWithinWindow(head.height())) {
             want(head.hash(), head.height(), from);
         }
         boolean behind = head.height() < tree.headHeight()
                 || head.finalHeight() < tree.rootHeight()
                 || (known && !head.hash().equals(tree.headHash()));
-        if ((head.ask() == Ask.ALL || (head.ask() == Ask.OTHERS && (behind || !known))) && mayAnswer(from)) {
-            out.send(from, head(Ask.NOBODY));
+        if ((head.replyMode() == ReplyMode.ALL || (head.replyMode() == ReplyMode.OTHERS && (behind || !known))) && mayRespond(from)) {
+            out.send(from, head(ReplyMode.NONE));
         }
     }
 
-    /** A block is named that is not here. */
+    /** Records a referenced block that is missing locally. */
     void want(Hash block, long height, NodeId from) {
         if (height > tree.rootHeight() && wants.add(block, height, from) && fetchDelay > ForkTimers.FETCH_FIRST) {
             fetchDelay = ForkTimers.FETCH_FIRST;
@@ -145,14 +145,14 @@ final class Exchange {
         wants.found(block);
     }
 
-    /** A peer asks for blocks. */
+    /** Serves a peer's block request. */
     void request(ForkMessage.Request request, NodeId from) {
-        if (!mayAnswer(from)) {
+        if (!mayRespond(from)) {
             return;
         }
         List<SealedBlock> path = tree.path(request.hash(), request.above());
         if (path.isEmpty()) {
-            out.send(from, head(Ask.NOBODY)); // perhaps it is final here
+            out.send(from, head(ReplyMode.NONE)); // perhaps it is final here
         } else {
             sendBlocks(from, path);
         }
@@ -162,9 +162,9 @@ final class Exchange {
         List<SealedBlock> part = new ArrayList<>();
         long bytes = 0;
         for (SealedBlock block : blocks) {
-            boolean room = part.size() < ForkLimits.MAX_BLOCKS_A_MESSAGE
-                    && (part.isEmpty() || bytes + block.size() <= ForkLimits.ENOUGH_BYTES);
-            if (!room) {
+            boolean hasSpace = part.size() < ForkLimits.MAX_BLOCKS_PER_MESSAGE
+                    && (part.isEmpty() || bytes + block.size() <= ForkLimits.SOFT_MESSAGE_LIMIT);
+            if (!hasSpace) {
                 break;
             }
             part.add(block);
@@ -175,7 +175,7 @@ final class Exchange {
         }
     }
 
-    /** Sends a block of this node to all. */
+    /** Broadcasts a locally produced block. */
     void publish(SealedBlock block) {
         out.broadcast(new ForkMessage.Blocks(List.of(block)));
     }

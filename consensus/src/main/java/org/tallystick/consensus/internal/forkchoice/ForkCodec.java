@@ -29,14 +29,14 @@ public final class ForkCodec {
         this.epoch = epoch;
     }
 
-    /** A message to all. For a single block it states the position, since nodes that lack it will request it. */
+    /** Encodes a broadcast. For a single block it includes the offset, since nodes that lack it will request it. */
     Effect.Broadcast broadcast(ForkMessage message) {
         Bytes encoded = encode(message);
-        Optional<Effect.BlockPlace> place = Optional.empty();
+        Optional<Effect.BlockBodyRange> place = Optional.empty();
         if (message instanceof ForkMessage.Blocks sent && sent.blocks().size() == 1) {
             ProposedBlock block = sent.blocks().get(0).block();
             int length = block.body().size();
-            place = Optional.of(new Effect.BlockPlace(block.hash(), encoded.size() - length, length));
+            place = Optional.of(new Effect.BlockBodyRange(block.hash(), encoded.size() - length, length));
         }
         return new Effect.Broadcast(encoded, place);
     }
@@ -48,7 +48,7 @@ public final class ForkCodec {
             sent.blocks().forEach(block -> write(block, out));
         } else if (message instanceof ForkMessage.Head head) {
             out.u8(HEAD)
-                    .u8(head.ask().ordinal())
+                    .u8(head.replyMode().ordinal())
                     .hash(head.hash())
                     .u64(head.height())
                     .u64(head.finalHeight());
@@ -75,18 +75,18 @@ public final class ForkCodec {
                 case BLOCKS -> {
                     int count = in.u8("number of blocks");
                     List<SealedBlock> blocks = new ArrayList<>();
-                    for (int i = 0; i < Math.min(count, ForkLimits.MAX_BLOCKS_A_MESSAGE + 1); i++) {
+                    for (int i = 0; i < Math.min(count, ForkLimits.MAX_BLOCKS_PER_MESSAGE + 1); i++) {
                         blocks.add(readBlock(in));
                     }
                     return new ForkMessage.Blocks(blocks);
                 }
                 case HEAD -> {
                     int ask = in.u8("ask");
-                    if (ask >= ForkMessage.Head.Ask.values().length) {
+                    if (ask >= ForkMessage.Head.ReplyMode.values().length) {
                         throw new MalformedException("ask is 0, 1 or 2, not " + ask);
                     }
                     return new ForkMessage.Head(
-                            ForkMessage.Head.Ask.values()[ask],
+                            ForkMessage.Head.ReplyMode.values()[ask],
                             in.hash("head"),
                             in.u64("height"),
                             in.u64("final height"));

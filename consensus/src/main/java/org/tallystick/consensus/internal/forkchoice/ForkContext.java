@@ -4,7 +4,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.ValidatorSet;
 import org.tallystick.spi.consensus.EngineContext;
 
-/** The shared state of a protocol instance. One thread uses it. */
+/** The shared state of a protocol instance. Not thread-safe. */
 public final class ForkContext {
     private final EngineContext context;
     private final ForkRules rules;
@@ -12,8 +12,8 @@ public final class ForkContext {
     private final ForkCodec codec;
     private final ForkEffects out;
     private final ForkTree tree;
-    private final OwnBlocks own;
-    private final Exchange exchange;
+    private final ForkJournal own;
+    private final ForkBlockExchange exchange;
     private int readyTransactions;
 
     /** For one node with an engine's rules. */
@@ -26,8 +26,8 @@ public final class ForkContext {
         codec = new ForkCodec(context.chainId(), context.validators().epoch());
         out = new ForkEffects(codec, self >= 0 && context.validators().size() > 1);
         tree = new ForkTree(rules, out);
-        own = new OwnBlocks(context.validators().epoch(), out);
-        exchange = new Exchange(tree, out, own);
+        own = new ForkJournal(context.validators().epoch(), out);
+        exchange = new ForkBlockExchange(tree, out, own);
     }
 
     /** The inputs from the node. */
@@ -65,8 +65,8 @@ public final class ForkContext {
         return tree;
     }
 
-    /** The memory of this node's own blocks. */
-    public OwnBlocks own() {
+    /** The journal of locally produced blocks. */
+    public ForkJournal own() {
         return own;
     }
 
@@ -75,13 +75,13 @@ public final class ForkContext {
         return readyTransactions;
     }
 
-    /** Records a block of this node and sends it to all; durable before visible. */
+    /** Persists a locally produced block, then broadcasts it. */
     public void publish(SealedBlock block) {
         own.add(block);
         exchange.publish(block);
     }
 
-    /** Puts a block of this node's making into the tree, to be checked like any other. */
+    /** Adds a locally produced block to the tree, to be validated like any other. */
     public void offer(SealedBlock block) {
         tree.offer(block, null);
     }
@@ -90,7 +90,7 @@ public final class ForkContext {
         return codec;
     }
 
-    Exchange exchange() {
+    ForkBlockExchange exchange() {
         return exchange;
     }
 

@@ -7,14 +7,14 @@ import org.tallystick.spi.consensus.Effect;
 /** Collects the effects of an event. */
 public final class ForkEffects {
     private final ForkCodec codec;
-    private final boolean speaks;
+    private final boolean isValidator;
     private Consumer<Effect> sink = effect -> {
         throw new IllegalStateException("no event is being handled");
     };
 
-    ForkEffects(ForkCodec codec, boolean speaks) {
+    ForkEffects(ForkCodec codec, boolean isValidator) {
         this.codec = codec;
-        this.speaks = speaks;
+        this.isValidator = isValidator;
     }
 
     void open(Consumer<Effect> effects) {
@@ -38,7 +38,7 @@ public final class ForkEffects {
 
     /** Sends to all other validators; observers send nothing. */
     void broadcast(ForkMessage message) {
-        if (speaks) {
+        if (isValidator) {
             sink.accept(codec.broadcast(message));
         }
     }

@@ -14,27 +14,27 @@ import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.consensus.EngineStatus;
 
 /**
- * One node's part in an engine that chooses the heaviest chain. Events change what is known; then the tree, finality, the
- * producer and the exchange look at what is to be done. One thread calls it.
+ * The protocol state machine of a heaviest-chain engine. Each event updates the state, then advances the block tree, finality,
+ * the producer and the block exchange. Not thread-safe.
  */
 public final class ForkProtocol implements ConsensusProtocol {
     private final ForkContext core;
     private final ForkTree tree;
     private final ForkEffects out;
-    private final Exchange exchange;
-    private final SealVerifier desk;
-    private final Orphans orphans = new Orphans();
+    private final ForkBlockExchange exchange;
+    private final SealVerifier sealVerifier;
+    private final OrphanPool orphans = new OrphanPool();
     private final Producer producer;
     private Hash head = Hash.ZERO;
-    private Hash askedFinal = Hash.ZERO;
+    private Hash requestedFinal = Hash.ZERO;
 
-    /** A protocol that makes blocks by a producer over the same context. */
+    /** Creates the protocol with a block producer that shares its context. */
     public ForkProtocol(ForkContext core, Producer producer) {
         this.core = core;
         this.tree = core.tree();
         this.out = core.out();
         this.exchange = core.exchange();
-        this.desk = new SealVerifier(core.rules(), out);
+        this.sealVerifier = new SealVerifier(core.rules(), out);
         this.producer = producer;
     }
 
@@ -42,14 +42,14 @@ public final class ForkProtocol implements ConsensusProtocol {
     public void handle(EngineEvent event, Consumer<Effect> effects) {
         out.open(effects);
         apply(event);
-        settle();
+        runRules();
     }
 
     private void apply(EngineEvent event) {
         if (event instanceof EngineEvent.Received received) {
             received(received);
         } else if (event instanceof EngineEvent.Verified verified) {
-            desk.answered(verified.request(), verified.allGood());
+            sealVerifier.onResult(verified.request(), verified.allGood());
         } else if (event instanceof EngineEvent.Checked checked) {
             tree.checked(checked.block(), checked.result());
         } else if (event instanceof EngineEvent.Built built) {
@@ -57,14 +57,14 @@ public final class ForkProtocol implements ConsensusProtocol {
         } else if (event instanceof EngineEvent.Computed computed) {
             producer.computed(computed.request(), computed.result());
         } else if (event instanceof EngineEvent.TimerFired fired) {
-            fired(fired.timer());
+            onTimer(fired.timer());
         } else if (event instanceof EngineEvent.PendingTransactions work) {
             core.setReadyTransactions(work.readyTransactions());
             producer.workChanged();
         } else if (event instanceof EngineEvent.Finalized finalized) {
             finalized(finalized.head(), finalized.hash());
         } else if (event instanceof EngineEvent.PeerConnected connected) {
-            exchange.greet(connected.peer());
+            exchange.onPeerConnected(connected.peer());
             producer.connected(connected.peer());
         } else if (event instanceof EngineEvent.Start start) {
             start(start);
@@ -83,36 +83,36 @@ public final class ForkProtocol implements ConsensusProtocol {
         producer.started();
     }
 
-    private void settle() {
+    private void runRules() {
         tree.advance();
         if (!head.equals(tree.headHash())) {
             boolean extended = tree.headDescendsFrom(head);
             head = tree.headHash();
             if (core.self() >= 0) {
-                tree.path(head, tree.rootHeight()).forEach(core.own()::keep);
+                tree.path(head, tree.rootHeight()).forEach(core.own()::adopt);
             }
             producer.headChanged(extended);
         }
         List<SealedBlock> path = tree.finalPath();
-        if (!path.isEmpty() && !path.get(0).hash().equals(askedFinal)) {
-            askedFinal = path.get(0).hash();
-            out.emit(new Effect.Finalize(askedFinal, HeaderPath.of(path).encode()));
+        if (!path.isEmpty() && !path.get(0).hash().equals(requestedFinal)) {
+            requestedFinal = path.get(0).hash();
+            out.emit(new Effect.Finalize(requestedFinal, HeaderPath.of(path).encode()));
         }
         producer.update();
-        exchange.update(isUnfinished(), producer.isAsking());
+        exchange.update(isUnfinished(), producer.isQuerying());
     }
 
     private boolean isUnfinished() {
         return core.readyTransactions() > 0 || tree.hasUnfinalWork();
     }
 
-    /** Nothing that comes from the network throws; what cannot be read is ignored. */
+    /** Never throws on network input; undecodable messages are ignored. */
     private void received(EngineEvent.Received received) {
         ForkMessage decoded;
         try {
             decoded = core.codec().decode(received.message());
         } catch (MalformedException e) {
-            return; // not a message of this chain and epoch; the transport's peer scoring sees to senders of noise
+            return; // wrong chain or epoch; the transport's peer scoring handles spam
         }
         // The origin of a relayed message is unknown: blocks are proven by their seals, nothing else is.
         NodeId from = received.relayed() ? core.node().self() : received.from();
@@ -121,7 +121,7 @@ public final class ForkProtocol implements ConsensusProtocol {
         } else if (received.relayed()) {
             return;
         } else if (decoded instanceof ForkMessage.Head told) {
-            producer.heard(from, told.hash(), told.height());
+            producer.onPeerHead(from, told.hash(), told.height());
             exchange.head(told, from);
         } else if (decoded instanceof ForkMessage.Request request) {
             exchange.request(request, from);
@@ -130,10 +130,10 @@ public final class ForkProtocol implements ConsensusProtocol {
 
     private void offered(SealedBlock block, NodeId from) {
         boolean known = tree.knows(block.hash()) || orphans.holds(block.hash());
-        if (known || !tree.isInReach(block.height()) || tree.wasRefused(block.hash(), from)) {
+        if (known || !tree.isWithinWindow(block.height()) || tree.wasRejected(block.hash(), from)) {
             return;
         }
-        desk.check(block, from, good -> {
+        sealVerifier.check(block, from, good -> {
             if (good) {
                 producer.sealSeen(block);
                 insert(block, from);
@@ -141,12 +141,12 @@ public final class ForkProtocol implements ConsensusProtocol {
         });
     }
 
-    /** Puts a block with a good seal into the tree, and all that waited for it. */
+    /** Inserts a block with a valid seal, and any orphans that descend from it. */
     private void insert(SealedBlock first, NodeId from) {
-        Deque<Orphans.Orphan> waiting = new ArrayDeque<>();
-        waiting.add(new Orphans.Orphan(first, from));
+        Deque<OrphanPool.Orphan> waiting = new ArrayDeque<>();
+        waiting.add(new OrphanPool.Orphan(first, from));
         while (!waiting.isEmpty()) {
-            Orphans.Orphan next = waiting.poll();
+            OrphanPool.Orphan next = waiting.poll();
             SealedBlock block = next.block();
             switch (tree.offer(block, next.from())) {
                 case ADDED -> {
@@ -163,18 +163,18 @@ public final class ForkProtocol implements ConsensusProtocol {
                         exchange.want(parent, block.height() - 1, next.from());
                     }
                 }
-                case BREACH -> {
+                case VIOLATION -> {
                     exchange.found(block.hash());
-                    producer.breach(block);
+                    producer.onViolation(block);
                 }
                 case OLD -> exchange.found(block.hash());
             }
         }
     }
 
-    private void fired(int timer) {
-        if (timer >= ForkTimers.FIRST_OF_ENGINE) {
-            producer.fired(timer);
+    private void onTimer(int timer) {
+        if (timer >= ForkTimers.FIRST_ENGINE_TIMER) {
+            producer.onTimer(timer);
             return;
         }
         switch (timer) {
@@ -183,13 +183,13 @@ public final class ForkProtocol implements ConsensusProtocol {
                 exchange.resendFired(core.readyTransactions() > 0);
             }
             case ForkTimers.FETCH -> exchange.fetchFired();
-            case ForkTimers.ANSWER -> exchange.answerFired();
+            case ForkTimers.RESPONSE -> exchange.resetResponseLimit();
             case ForkTimers.RECHECK -> tree.unpark();
             default -> throw new IllegalArgumentException("timer " + timer + " was never set");
         }
     }
 
-    /** A block is final and on disk: whatever does not descend from it is over. */
+    /** A block is final and on disk; discards all blocks that do not descend from it. */
     private void finalized(BlockHeader header, Hash hash) {
         if (header.height() <= tree.rootHeight()) {
             return;
@@ -197,7 +197,7 @@ public final class ForkProtocol implements ConsensusProtocol {
         tree.setRoot(header, hash);
         core.own().prune(header.height());
         orphans.prune(header.height());
-        for (Orphans.Orphan orphan : orphans.childrenOf(hash)) {
+        for (OrphanPool.Orphan orphan : orphans.childrenOf(hash)) {
             insert(orphan.block(), orphan.from());
         }
         tree.unpark();

@@ -7,7 +7,7 @@ import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
-/** The rules of one engine on one chain. Stateless; functions of their arguments, which never throw on bad input. */
+/** The consensus rules of one engine on one chain. Methods are pure functions and never throw on invalid input. */
 public interface ForkRules {
     /** The reason why a block may not follow its parent, or empty. */
     Optional<String> violation(BlockHeader parent, BlockHeader header, Hash hash);
@@ -15,13 +15,13 @@ public interface ForkRules {
     /** Whether to keep a block before its parent is known: it was costly to make, or only a known validator can make it. */
     boolean isPlausible(BlockHeader header, Hash hash, Bytes seal);
 
-    /** The signature that the seal is, after {@link #isPlausible}; empty where the header proves itself. */
+    /** Returns the signature check for a seal that passed {@link #isPlausible}; empty if the header is self-authenticating. */
     Optional<SignatureCheck> sealCheck(BlockHeader header, Hash hash, Bytes seal);
 
     /** What a block adds to the weight of its chain; positive. */
     BigInteger weight(BlockHeader header);
 
-    /** Whether of two equally heavy chains that with the lower hash wins, rather than the one known first. */
+    /** Whether ties between equally heavy chains go to the lower hash, rather than to the chain seen first. */
     boolean lowestHashWins();
 
     /** The number of blocks on top of a block that make it final. */

@@ -1,23 +1,23 @@
 package org.tallystick.consensus.internal.forkchoice;
 
-/** The timers, and how long they run, in milliseconds. Engines have numbers from {@link #FIRST_OF_ENGINE} on. */
+/** Timer ids, and durations in milliseconds. Engine-specific ids start at {@link #FIRST_ENGINE_TIMER}. */
 public final class ForkTimers {
     /** Timers from this number on are the engine's own. */
-    public static final int FIRST_OF_ENGINE = 100;
+    public static final int FIRST_ENGINE_TIMER = 100;
 
     static final int RESEND = 1;
     static final int FETCH = 2;
-    static final int ANSWER = 3;
+    static final int RESPONSE = 3;
     static final int RECHECK = 4;
 
     static final long RESEND_FIRST = 250;
     static final long RESEND_MAX = 2_000;
-    /** Rounds of repeating itself without progress after which a node hands out its transactions; a power of two. */
-    static final int ROUNDS_TO_SPREAD = 4;
+    /** Retransmissions without progress after which a node rebroadcasts its transactions; a power of two. */
+    static final int ROUNDS_BEFORE_REBROADCAST = 4;
 
     static final long FETCH_FIRST = 30;
     static final long FETCH_MAX = 2_000;
-    static final long ANSWER_WINDOW = 100;
+    static final long RESPONSE_WINDOW = 100;
     static final long RECHECK_MAX = 10_000;
 
     private ForkTimers() {}

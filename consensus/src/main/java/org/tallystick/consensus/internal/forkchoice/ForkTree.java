@@ -18,20 +18,20 @@ import org.tallystick.spi.consensus.CheckResult;
 import org.tallystick.spi.consensus.Effect;
 
 /**
- * The blocks above the last final one, and which chain of them is the heaviest. A block is executed only once its chain
- * would be the heaviest, so that light forks cost memory alone, and that is bounded.
+ * The tree of non-final blocks, with heaviest-chain fork choice. A block is executed only once its chain would be the heaviest,
+ * so lighter forks cost only bounded memory.
  */
 public final class ForkTree {
     /** The result of offering a block. */
     enum Offer {
-        /** It stands in the tree. */
+        /** It was added to the tree. */
         ADDED,
         /** It is there already, or no longer of interest. */
         OLD,
         /** Its parent is not known. */
         ORPHAN,
         /** It may not follow its parent. */
-        BREACH
+        VIOLATION
     }
 
     private final ForkRules rules;
@@ -80,7 +80,7 @@ public final class ForkTree {
         return headHeader().height();
     }
 
-    /** Whether a block is the last final one or stands above it. */
+    /** Whether a block is the last final block or is in the tree. */
     public boolean knows(Hash hash) {
         return hash.equals(rootHash) || blocks.containsKey(hash);
     }
@@ -96,7 +96,7 @@ public final class ForkTree {
     }
 
     /** Whether a block of a height may be kept. */
-    boolean isInReach(long height) {
+    boolean isWithinWindow(long height) {
         return height > rootHeight() && height <= rootHeight() + rules.depth() + ForkLimits.MAX_ABOVE;
     }
 
@@ -112,7 +112,7 @@ public final class ForkTree {
         return at != null;
     }
 
-    /** Whether a block with transactions stands above the last final one, on the chain of the head. */
+    /** Whether the head's chain has a non-final block with transactions. */
     public boolean hasUnfinalWork() {
         for (TreeBlock at = best; at != null && at.sealed().height() > rootHeight(); at = at.parent()) {
             if (at.sealed().header().transactionCount() > 0) {
@@ -122,8 +122,8 @@ public final class ForkTree {
         return false;
     }
 
-    /** Whether a deliverer's copy of a block was rejected before. */
-    boolean wasRefused(Hash hash, NodeId from) {
+    /** Whether this sender's copy of a block was rejected before. */
+    boolean wasRejected(Hash hash, NodeId from) {
         return rejected.getOrDefault(hash, Set.of()).contains(from);
     }
 
@@ -132,7 +132,7 @@ public final class ForkTree {
         rootTotal = known == null ? BigInteger.ZERO : known.total();
         rootHeader = header;
         rootHash = hash;
-        Set<Hash> kept = new HashSet<>(); // asked only
+        Set<Hash> kept = new HashSet<>(); // never iterated
         kept.add(hash);
         List<TreeBlock> ascending = new ArrayList<>(blocks.values());
         ascending.sort((a, b) -> Long.compare(a.sealed().height(), b.sealed().height()));
@@ -141,7 +141,7 @@ public final class ForkTree {
                     && kept.contains(block.sealed().header().parent())) {
                 kept.add(block.sealed().hash());
                 if (block.sealed().header().parent().equals(hash)) {
-                    block.standsOnRoot();
+                    block.detachParent();
                 }
             } else {
                 drop(block);
@@ -157,9 +157,9 @@ public final class ForkTree {
         bytes -= block.sealed().size();
     }
 
-    /** Takes a block whose seal is good. */
+    /** Adds a block with a valid seal. */
     Offer offer(SealedBlock sealed, NodeId from) {
-        if (blocks.containsKey(sealed.hash()) || !isInReach(sealed.height())) {
+        if (blocks.containsKey(sealed.hash()) || !isWithinWindow(sealed.height())) {
             return Offer.OLD;
         }
         Hash parentHash = sealed.header().parent();
@@ -170,7 +170,7 @@ public final class ForkTree {
         BlockHeader below = parent == null ? rootHeader : parent.sealed().header();
         if (sealed.height() != below.height() + 1
                 || rules.violation(below, sealed.header(), sealed.hash()).isPresent()) {
-            return Offer.BREACH;
+            return Offer.VIOLATION;
         }
         BigInteger total = (parent == null ? rootTotal : parent.total()).add(rules.weight(sealed.header()));
         TreeBlock block = new TreeBlock(sealed, parent, total, from);
@@ -185,7 +185,7 @@ public final class ForkTree {
         return Offer.ADDED;
     }
 
-    /** Takes a block that the node built, so that it counts as checked. */
+    /** Adds a locally built block, which needs no validation. */
     public void offerBuilt(SealedBlock sealed) {
         if (offer(sealed, null) == Offer.ADDED && blocks.containsKey(sealed.hash())) {
             TreeBlock block = blocks.get(sealed.hash());
@@ -194,9 +194,9 @@ public final class ForkTree {
         }
     }
 
-    /** The tip with the least weight that is not the head, nor being checked. */
+    /** Evicts the lightest tip that is neither the head nor being validated. */
     private boolean dropLightestTip() {
-        Set<Hash> inner = new HashSet<>(); // asked only
+        Set<Hash> inner = new HashSet<>(); // never iterated
         blocks.values().forEach(block -> inner.add(block.sealed().header().parent()));
         TreeBlock lightest = null;
         for (TreeBlock block : blocks.values()) {
@@ -238,7 +238,7 @@ public final class ForkTree {
         }
     }
 
-    /** Has the next block of the chain that would be the heaviest checked, if there is one heavier than the head's. */
+    /** Requests validation of the next block of the heaviest chain, if that is heavier than the head's. */
     void advance() {
         while (changed) {
             changed = false;
@@ -275,7 +275,7 @@ public final class ForkTree {
         }
     }
 
-    /** Takes the outcome of a check. */
+    /** Handles a validation result. */
     void checked(Hash hash, CheckResult result) {
         TreeBlock block = blocks.get(hash);
         if (block == null || block.status() != Status.CHECKING) {
@@ -296,16 +296,16 @@ public final class ForkTree {
         }
     }
 
-    /** A header binds its body, but a copy may have another one: the next deliverer's is looked at again. */
+    /** Rejects one copy of a block. Its body may not match the header, so another sender's copy is validated again. */
     private void reject(TreeBlock block) {
         if (block.from() != null) {
             rejected.computeIfAbsent(block.sealed().hash(), hash -> new HashSet<>())
                     .add(block.from());
-            if (rejected.size() > ForkLimits.MAX_REFUSED) {
+            if (rejected.size() > ForkLimits.MAX_REJECTED) {
                 rejected.remove(rejected.keySet().iterator().next());
             }
         }
-        Set<Hash> gone = new HashSet<>(); // asked only
+        Set<Hash> gone = new HashSet<>(); // never iterated
         gone.add(block.sealed().hash());
         List<TreeBlock> ascending = new ArrayList<>(blocks.values());
         ascending.sort((a, b) -> Long.compare(a.sealed().height(), b.sealed().height()));
@@ -317,7 +317,7 @@ public final class ForkTree {
         }
     }
 
-    /** Blocks that could not be judged may be now. */
+    /** Retries blocks whose validation was deferred. */
     void unpark() {
         for (TreeBlock block : blocks.values()) {
             if (block.status() == Status.PARKED) {

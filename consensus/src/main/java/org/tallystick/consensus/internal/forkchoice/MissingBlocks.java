@@ -8,25 +8,25 @@ import java.util.Map;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
 
-/** Missing blocks that peers have named; each is requested a bounded number of times. */
+/** Tracks missing blocks that peers have announced; each is requested a bounded number of times. */
 final class MissingBlocks {
-    /** As many as a node has peers, so that those which name a block first cannot keep the others from being asked. */
+    /** Equal to the peer limit, so that early announcers cannot crowd out other sources. */
     private static final int MAX_SOURCES = 64;
 
     private static final class Want {
-        private final NodeId namedBy;
+        private final NodeId announcedBy;
         private final List<NodeId> sources = new ArrayList<>();
         private final long height;
         private int attempts;
 
-        Want(NodeId namedBy, long height) {
-            this.namedBy = namedBy;
+        Want(NodeId announcedBy, long height) {
+            this.announcedBy = announcedBy;
             this.height = height;
         }
     }
 
-    /** Whom to ask for what. */
-    record Question(Hash block, NodeId peer) {}
+    /** A block to request from a peer. */
+    record FetchRequest(Hash block, NodeId peer) {}
 
     private final Map<Hash, Want> wants = new LinkedHashMap<>();
 
@@ -36,9 +36,9 @@ final class MissingBlocks {
         boolean fresh = want == null;
         if (fresh) {
             long mine = wants.values().stream()
-                    .filter(other -> other.namedBy.equals(source))
+                    .filter(other -> other.announcedBy.equals(source))
                     .count();
-            if (wants.size() >= ForkLimits.MAX_WANTS || mine >= ForkLimits.MAX_WANTS_OF_PEER) {
+            if (wants.size() >= ForkLimits.MAX_WANTS || mine >= ForkLimits.MAX_WANTS_PER_PEER) {
                 return false;
             }
             want = new Want(source, height);
@@ -58,14 +58,14 @@ final class MissingBlocks {
         return wants.isEmpty();
     }
 
-    /** Forgets those up to a height. */
+    /** Discards entries up to a height. */
     void prune(long height) {
         wants.values().removeIf(want -> want.height <= height);
     }
 
-    /** A question for each block that is wanted; those that were requested too often are dropped. */
-    List<Question> ask() {
-        List<Question> questions = new ArrayList<>();
+    /** Returns a request for each missing block, dropping blocks that have exhausted their attempts. */
+    List<FetchRequest> nextRequests() {
+        List<FetchRequest> questions = new ArrayList<>();
         for (Iterator<Map.Entry<Hash, Want>> all = wants.entrySet().iterator(); all.hasNext(); ) {
             Map.Entry<Hash, Want> entry = all.next();
             Want want = entry.getValue();
@@ -73,7 +73,7 @@ final class MissingBlocks {
                 all.remove();
             } else {
                 NodeId peer = want.sources.get(want.attempts++ % want.sources.size());
-                questions.add(new Question(entry.getKey(), peer));
+                questions.add(new FetchRequest(entry.getKey(), peer));
             }
         }
         return questions;

@@ -8,9 +8,9 @@ import java.util.Map;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
 
-/** Blocks with good seals whose parents are not known yet; bounded in all and for each deliverer, the oldest going first. */
-final class Orphans {
-    /** A block and who delivered it; null when it was made here. */
+/** A pool of validly sealed blocks whose parents are unknown. Bounded in total and per sender; the oldest is evicted first. */
+final class OrphanPool {
+    /** A block and its sender, which is null for a locally produced block. */
     record Orphan(SealedBlock block, NodeId from) {}
 
     private final Map<Hash, Orphan> orphans = new LinkedHashMap<>();
@@ -24,7 +24,7 @@ final class Orphans {
                 && orphans.values().stream()
                                 .filter(orphan -> from.equals(orphan.from()))
                                 .count()
-                        >= ForkLimits.MAX_ORPHANS_OF_PEER) {
+                        >= ForkLimits.MAX_ORPHANS_PER_PEER) {
             return;
         }
         orphans.put(block.hash(), new Orphan(block, from));
@@ -40,7 +40,7 @@ final class Orphans {
         return orphans.containsKey(hash);
     }
 
-    /** Takes out those whose parent a block is. */
+    /** Removes and returns the children of a block. */
     List<Orphan> childrenOf(Hash parent) {
         List<Orphan> children = new ArrayList<>();
         for (Iterator<Orphan> all = orphans.values().iterator(); all.hasNext(); ) {
@@ -54,7 +54,7 @@ final class Orphans {
         return children;
     }
 
-    /** Forgets those up to a height. */
+    /** Discards blocks up to a height. */
     void prune(long height) {
         orphans.values().removeIf(orphan -> {
             boolean old = orphan.block().height() <= height;

@@ -13,16 +13,17 @@ import org.tallystick.spi.consensus.Effect;
 import org.tallystick.spi.storage.VoteJournal;
 
 /**
- * The journal of the blocks that this node made. Each is on disk before it is sent, so that after a restart it can be sent
- * again, and no other is ever made at its height. The blocks of others that it builds on are there too, so that no stop of
- * all nodes at once takes away what one of them holds final because of them. Every record carries the greatest such height,
- * and the last record is never forgotten.
+ * The write-ahead log of locally produced blocks. Each is on disk before it is sent, so that it can be resent after a restart
+ * and no other block is ever produced at its height.
+ *
+ * <p>Other nodes' blocks that this node builds on are logged too, so that a simultaneous crash of all nodes cannot lose blocks
+ * on which some node's finality rests. Every record carries the highest produced height, and the last record is never pruned.
  */
-public final class OwnBlocks {
+public final class ForkJournal {
     private static final int CONFIRMED = 1;
     private static final int BLOCK = 2;
-    private static final int KEPT = 3;
-    private static final int KEPT_UNCONFIRMED = 4;
+    private static final int ADOPTED = 3;
+    private static final int ADOPTED_UNCONFIRMED = 4;
 
     private final long epoch;
     private final ForkEffects out;
@@ -32,7 +33,7 @@ public final class OwnBlocks {
     private boolean empty = true;
     private long highest;
 
-    OwnBlocks(long epoch, ForkEffects out) {
+    ForkJournal(long epoch, ForkEffects out) {
         this.epoch = epoch;
         this.out = out;
     }
@@ -42,7 +43,8 @@ public final class OwnBlocks {
             try {
                 read(CanonicalReader.of(Bytes.wrap(entry.data())));
             } catch (MalformedException e) {
-                // The storage has excluded damage, so this is another program's journal: nothing of it can be trusted.
+                // Storage has ruled out corruption, so another program wrote this journal and none of it can be
+                // trusted.
                 throw new IllegalStateException("a journal record cannot be read: " + e.getMessage(), e);
             }
         }
@@ -52,7 +54,7 @@ public final class OwnBlocks {
         int kind = in.u8("kind");
         long of = in.u64("epoch");
         long upTo = in.u64("highest");
-        if (kind < CONFIRMED || kind > KEPT_UNCONFIRMED) {
+        if (kind < CONFIRMED || kind > ADOPTED_UNCONFIRMED) {
             throw new MalformedException("no record has kind " + kind);
         }
         SealedBlock block = kind == CONFIRMED ? null : ForkCodec.readBlock(in);
@@ -60,7 +62,7 @@ public final class OwnBlocks {
         if (of != epoch) {
             return;
         }
-        empty &= kind == KEPT_UNCONFIRMED;
+        empty &= kind == ADOPTED_UNCONFIRMED;
         highest = Math.max(highest, upTo);
         if (block != null) {
             replayed.add(block);
@@ -71,24 +73,24 @@ public final class OwnBlocks {
         }
     }
 
-    /** Takes out what was read back, in the order of writing. */
+    /** Removes and returns the replayed blocks, in write order. */
     List<SealedBlock> takeReplayed() {
         List<SealedBlock> all = List.copyOf(replayed);
         replayed.clear();
         return all;
     }
 
-    /** Whether it is not known to be complete: nothing but others' blocks was ever written in this epoch. */
+    /** Whether the journal is unconfirmed: it has recorded only other nodes' blocks in this epoch. */
     public boolean isEmpty() {
         return empty;
     }
 
-    /** The greatest height at which a block was made here, or may have been. */
+    /** The highest height at which this node produced a block, or may have. */
     public long highest() {
         return highest;
     }
 
-    /** A block of this node's making, up to a height, is known elsewhere. */
+    /** Records that peers know a block produced by this node at up to this height. */
     public void raise(long height) {
         highest = Math.max(highest, height);
     }
@@ -98,7 +100,7 @@ public final class OwnBlocks {
         return unfinal;
     }
 
-    /** From now on the memory is complete. */
+    /** Marks the journal as complete. */
     public void confirm() {
         empty = false;
         write(CONFIRMED, highest, null);
@@ -114,9 +116,9 @@ public final class OwnBlocks {
     }
 
     /** Records a block that this node builds on, of any proposer; blocks on top of it are sent later. */
-    void keep(SealedBlock block) {
+    void adopt(SealedBlock block) {
         if (recorded.putIfAbsent(block.hash(), block.height()) == null) {
-            write(empty ? KEPT_UNCONFIRMED : KEPT, block.height(), block);
+            write(empty ? ADOPTED_UNCONFIRMED : ADOPTED, block.height(), block);
         }
     }
 

@@ -45,10 +45,10 @@ public final class PathVerifier implements FinalityVerifier {
         try {
             path = HeaderPath.decode(certificate, rules.depth());
         } catch (MalformedException e) {
-            return false; // the caller learns it from the verdict
+            return false; // reported through the result
         }
         List<SignatureCheck> seals = new ArrayList<>();
-        if (!header.chainId().equals(chainId) || !takeSeal(rules, header, hash, path.seal(), seals)) {
+        if (!header.chainId().equals(chainId) || !addSealCheck(rules, header, hash, path.seal(), seals)) {
             return false;
         }
         BlockHeader below = header;
@@ -56,16 +56,16 @@ public final class PathVerifier implements FinalityVerifier {
         for (HeaderPath.Step step : path.above()) {
             if (!follows(chainId, step.header(), below, belowHash)
                     || rules.violation(below, step.header(), step.hash()).isPresent()
-                    || !takeSeal(rules, step.header(), step.hash(), step.seal(), seals)) {
+                    || !addSealCheck(rules, step.header(), step.hash(), step.seal(), seals)) {
                 return false;
             }
             below = step.header();
             belowHash = step.hash();
         }
-        return signatures.allGood(seals);
+        return signatures.allValid(seals);
     }
 
-    /** What the ledger asks of every header, as far as it can be seen without executing anything. */
+    /** Checks the ledger's header rules that need no execution. */
     private static boolean follows(Hash chainId, BlockHeader header, BlockHeader below, Hash belowHash) {
         return header.chainId().equals(chainId)
                 && header.parent().equals(belowHash)
@@ -74,8 +74,8 @@ public final class PathVerifier implements FinalityVerifier {
                 && header.configHash().equals(below.nextConfigHash());
     }
 
-    /** Adds what has to be checked for a seal; whether it can be one. */
-    private static boolean takeSeal(
+    /** Adds the signature check for a seal; returns whether the seal is plausible. */
+    private static boolean addSealCheck(
             ForkRules rules, BlockHeader header, Hash hash, Bytes seal, List<SignatureCheck> seals) {
         if (!rules.isPlausible(header, hash, seal)) {
             return false;

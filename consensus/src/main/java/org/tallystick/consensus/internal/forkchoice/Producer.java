@@ -6,9 +6,9 @@ import org.tallystick.model.NodeId;
 import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.consensus.EngineStatus;
 
-/** The part of an engine that makes blocks, and handles its own events. Called on the engine's thread. */
+/** The block-producing part of an engine, which also handles engine-specific events. Called on the engine's thread. */
 public interface Producer {
-    /** The node has started; what was remembered has been read. */
+    /** The node has started and the journal has been replayed. */
     void started();
 
     /** Starts what is due. Called after every event. */
@@ -17,38 +17,38 @@ public interface Producer {
     /** Transactions came, or all are ordered. */
     void workChanged();
 
-    /** Answers a request to build. */
+    /** Handles the result of a build request. */
     void built(EngineEvent.Built built);
 
-    /** Answers a request to compute. */
+    /** Handles the result of a compute request. */
     default void computed(long request, Bytes result) {}
 
-    /** A timer of the engine's own has run down. */
-    void fired(int timer);
+    /** An engine-specific timer has fired. */
+    void onTimer(int timer);
 
     /** A node has connected. */
     default void connected(NodeId peer) {}
 
     /** A node reports its height, unverified. */
-    default void heard(NodeId peer, Hash head, long height) {}
+    default void onPeerHead(NodeId peer, Hash head, long height) {}
 
-    /** A block with a good seal came, known or not, valid or not. */
+    /** A validly sealed block was received; it may be known or invalid. */
     default void sealSeen(SealedBlock block) {}
 
-    /** A block with a good seal may not follow its parent, which is known. */
-    default void breach(SealedBlock block) {}
+    /** A validly sealed block violates the rules for following its known parent. */
+    default void onViolation(SealedBlock block) {}
 
-    /** The head is another one. {@code extended} tells whether it descends from the one before. */
+    /** The head has changed. {@code extended} is true if it descends from the previous head. */
     void headChanged(boolean extended);
 
-    /** Whether it waits for something that only others can tell it. */
-    default boolean isAsking() {
+    /** Whether the producer is waiting for information from peers. */
+    default boolean isQuerying() {
         return false;
     }
 
     /** The role of the node in consensus. */
     EngineStatus.Role role();
 
-    /** A few words for people. */
+    /** A short human-readable status. */
     String detail();
 }

@@ -20,7 +20,7 @@ final class SealVerifier {
     private final ForkEffects out;
     private final Map<Long, Open> open = new HashMap<>();
     private final Map<NodeId, Integer> running = new HashMap<>();
-    private final Set<List<Object>> under = new HashSet<>(); // block and seal being checked; asked only
+    private final Set<List<Object>> inFlight = new HashSet<>(); // block and seal being checked; never iterated
     private long nextRequest = 1;
 
     SealVerifier(ForkRules rules, ForkEffects out) {
@@ -28,7 +28,7 @@ final class SealVerifier {
         this.out = out;
     }
 
-    /** Whether the seal is good goes to {@code done}, now or later, or never when there is too much to check. */
+    /** Reports the seal's validity to {@code done}, possibly asynchronously. Drops the block silently under overload. */
     void check(SealedBlock block, NodeId from, Consumer<Boolean> done) {
         Hash hash = block.hash();
         if (!rules.isPlausible(block.header(), hash, block.seal())) {
@@ -40,9 +40,9 @@ final class SealVerifier {
             return;
         }
         int mine = running.getOrDefault(from, 0);
-        if (mine >= ForkLimits.MAX_CHECKS_OF_PEER
-                || running.size() >= ForkLimits.MAX_DELIVERERS
-                || !under.add(List.of(hash, block.seal(), from))) {
+        if (mine >= ForkLimits.MAX_CHECKS_PER_PEER
+                || running.size() >= ForkLimits.MAX_SENDERS
+                || !inFlight.add(List.of(hash, block.seal(), from))) {
             return;
         }
         running.put(from, mine + 1);
@@ -51,12 +51,12 @@ final class SealVerifier {
         out.emit(new Effect.Verify(request, List.of(seal.get())));
     }
 
-    void answered(long request, boolean good) {
+    void onResult(long request, boolean valid) {
         Open answered = open.remove(request);
         if (answered != null) {
-            under.remove(List.of(answered.block().hash(), answered.block().seal(), answered.from()));
+            inFlight.remove(List.of(answered.block().hash(), answered.block().seal(), answered.from()));
             running.computeIfPresent(answered.from(), (node, count) -> count == 1 ? null : count - 1);
-            answered.done().accept(good);
+            answered.done().accept(valid);
         }
     }
 }

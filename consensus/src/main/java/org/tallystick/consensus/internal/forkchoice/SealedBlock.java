@@ -9,7 +9,7 @@ import org.tallystick.spi.consensus.ProposedBlock;
  * A block with its seal.
  *
  * @param block the block
- * @param seal stands beside the block, outside its hash; empty where the header proves itself
+ * @param seal not covered by the block hash; empty if the header is self-authenticating
  */
 public record SealedBlock(ProposedBlock block, Bytes seal) {
     /** The header. */
@@ -17,7 +17,7 @@ public record SealedBlock(ProposedBlock block, Bytes seal) {
         return block.header();
     }
 
-    /** The block's name. */
+    /** The block hash. */
     public Hash hash() {
         return block.hash();
     }

@@ -3,17 +3,17 @@ package org.tallystick.consensus.internal.forkchoice;
 import java.math.BigInteger;
 import org.tallystick.model.NodeId;
 
-/** A block in the tree, and how far the checking of it has come. Used by one thread. */
+/** A block in the tree, with its validation status. Not thread-safe. */
 final class TreeBlock {
     /** The phase of a check. */
     enum Status {
         /** Not executed yet; it is when its chain would be the heaviest. */
         WAITING,
-        /** The node is at it. */
+        /** Validation is in progress. */
         CHECKING,
-        /** Fit to be built on. */
+        /** May be built on. */
         VALID,
-        /** Not now: its time is too far ahead of the clock, or the node does not know its parent yet. */
+        /** Deferred: its timestamp is too far ahead of the clock, or the node does not know its parent yet. */
         PARKED
     }
 
@@ -47,7 +47,7 @@ final class TreeBlock {
     }
 
     /** The block below is final now; drops the references to it and all below. */
-    void standsOnRoot() {
+    void detachParent() {
         parent = null;
     }
 

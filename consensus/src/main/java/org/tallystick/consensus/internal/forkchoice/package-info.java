@@ -1,6 +1,5 @@
 /**
- * The common parts of fork-choice engines: the block tree, exchange of blocks, a journal of own blocks, and finality by
- * depth. {@code poa} and {@code pow} put their rules and their way of making blocks into it. Not for use from outside this
- * module; an engine of your own may copy the idea.
+ * Shared parts of the fork-choice engines: block tree, block exchange, block journal, and finality by depth. {@code poa} and
+ * {@code pow} plug in their rules and block producers. Internal to this module; a custom engine may follow the same design.
  */
 package org.tallystick.consensus.internal.forkchoice;

@@ -10,16 +10,16 @@ import org.tallystick.testkit.LongRun;
 import org.tallystick.testkit.RunLength;
 import org.tallystick.testkit.sim.AttachmentRun;
 
-/** Attachments under all faults of the simulator. {@code bench.sh lab attachments} plays thousands of these runs. */
+/** Attachments under all faults of the simulator. {@code bench.sh lab attachments} runs thousands of these scenarios. */
 class AttachmentSimulationTest {
 
     private static AttachmentRun.Result play(long seed) {
-        return AttachmentRun.play(seed, new BftSimEngine());
+        return AttachmentRun.run(seed, new BftSimEngine());
     }
 
     @Test
     @LongRun
-    void nothingErasedIsServedNoHolderConfirmsEarlyAndNothingIsLost() {
+    void nothingErasedIsServedNoCustodianConfirmsEarlyAndNothingIsLost() {
         List<AttachmentRun.Result> results = new ArrayList<>();
         for (long seed = 1; seed <= RunLength.of(1, 12); seed++) {
             AttachmentRun.Result result = play(seed);

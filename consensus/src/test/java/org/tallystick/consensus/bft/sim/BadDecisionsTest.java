@@ -46,7 +46,7 @@ class BadDecisionsTest {
             17,
             3);
     private final SimCaller caller = new SimCaller(cluster);
-    private final SplittableRandom chance = new SplittableRandom(17);
+    private final SplittableRandom random = new SplittableRandom(17);
     private final Signer alice = SimCrypto.MOCK.account(0);
     private final Signer bob = SimCrypto.MOCK.account(1);
 
@@ -61,8 +61,8 @@ class BadDecisionsTest {
     private List<Receipt> amidFaults(Signer key, Call<?>... calls) {
         cluster.startAll();
         cluster.run(3 * SECOND);
-        int victim = chance.nextInt(4);
-        cluster.crashDuring(victim, SimDisk.Target.values()[chance.nextInt(2)], 0);
+        int victim = random.nextInt(4);
+        cluster.crashDuring(victim, SimDisk.Target.values()[random.nextInt(2)], 0);
         cluster.network().breakConnection((victim + 1) % 4, (victim + 2) % 4);
         cluster.scheduler().after(4 * SECOND, cluster::startAll);
         return caller.call(key, calls);

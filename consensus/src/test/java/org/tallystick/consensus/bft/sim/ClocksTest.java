@@ -130,7 +130,7 @@ class ClocksTest {
     }
 
     @Test
-    void aJumpOfAllClocksIsNotBelievedAtOnce() {
+    void aJumpOfAllClocksIsNotTrustedImmediately() {
         make(Parameters.DEFAULT);
         start();
         call(0);

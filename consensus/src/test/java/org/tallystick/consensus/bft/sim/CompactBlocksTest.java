@@ -37,7 +37,7 @@ class CompactBlocksTest {
         }
 
         @Override
-        public void grown(SimCluster cluster) {
+        public void workloadFinished(SimCluster cluster) {
             engines = cluster.network().consensusBytes();
         }
     }
@@ -51,7 +51,7 @@ class CompactBlocksTest {
         SimLatency slow = new SimLatency(50_000_000, 10_000_000);
         Scenario scenario = new Scenario(5, shape, slow, 16, 16, 1_000, false, HEIGHTS, 0, faults);
         Sent sent = new Sent();
-        SimRun.Result result = SimRun.play(scenario, SimCrypto.MOCK, SimRuns.nodes(), null, sent);
+        SimRun.Result result = SimRun.run(scenario, SimCrypto.MOCK, SimRuns.nodes(), null, sent);
         assertThat(result.violations()).isEmpty();
         assertThat(sent.engines).isPositive();
         return sent;
@@ -63,14 +63,14 @@ class CompactBlocksTest {
         assertThat(sent.engines).as("with all votes and certificates").isLessThan(sent.blocks * 9 / 10);
     }
 
-    /** A node that was down has an empty pool, and asks; some of its questions, and of the answers, are lost. */
+    /** A restarted node has an empty mempool and requests the transactions; some requests and responses are lost. */
     @Test
     void whoLacksThemAndLosesMessagesGoesOn() {
         List<SimFault> faults = new ArrayList<>();
         for (FaultType type : FaultCatalogue.types()) {
             if (List.of("crash", "loss", "duplication", "reordering").contains(type.name())) {
                 for (int height = 30; height < HEIGHTS; height += 30) {
-                    faults.add(new SimFault(type.usualOne(), height, 0, 2 * SECOND, height / 30 % 4, height));
+                    faults.add(new SimFault(type.createDefault(), height, 0, 2 * SECOND, height / 30 % 4, height));
                 }
             }
         }

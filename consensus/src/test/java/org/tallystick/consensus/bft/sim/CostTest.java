@@ -53,7 +53,7 @@ class CostTest {
         }
 
         @Override
-        public void grown(SimCluster cluster) {
+        public void workloadFinished(SimCluster cluster) {
             for (int node = 0; node < NODES; node++) {
                 messages += cluster.network().consensusMessages(node);
             }
@@ -71,7 +71,7 @@ class CostTest {
         SimCluster.Shape shape = new SimCluster.Shape(NODES, 0, 0, List.of(), Parameters.DEFAULT, "bft");
         SimLatency network = new SimLatency(1_000_000, 1_000_000);
         Scenario scenario = new Scenario(11, shape, network, 16, 16, 20_000_000, false, heights, 0, List.of());
-        SimRun.Result result = SimRun.play(scenario, crypto, SimRuns.nodes(), null, counter);
+        SimRun.Result result = SimRun.run(scenario, crypto, SimRuns.nodes(), null, counter);
         assertThat(result.violations()).isEmpty();
 
         long transactions = result.transactions();

@@ -33,7 +33,7 @@ class FaultsTest {
         List<FaultType> types = List.copyOf(FaultCatalogue.types());
         for (int i = 0; i < types.size(); i += RunLength.of(3, 1)) {
             FaultType type = types.get(i);
-            SimFault fault = new SimFault(type.usualOne(), 3, 0, SECOND / 2, 3, 7);
+            SimFault fault = new SimFault(type.createDefault(), 3, 0, SECOND / 2, 3, 7);
             assertGood(scenario(List.of(), 0, List.of(fault)), type.name());
         }
     }
@@ -89,7 +89,7 @@ class FaultsTest {
     }
 
     private static void assertGood(Scenario scenario, String what) {
-        SimRun.Result result = SimRun.play(scenario, SimCrypto.MOCK, SimRuns.nodes());
+        SimRun.Result result = SimRun.run(scenario, SimCrypto.MOCK, SimRuns.nodes());
         assertThat(result.violations()).as(what).isEmpty();
     }
 }

@@ -94,7 +94,7 @@ class HealthTest {
     @Test
     void failedValidatorsAreNamedWhileTheirProcessesLive() {
         open(1);
-        workload.begin();
+        workload.start();
         cluster.machine(1).disk().setFailing(true);
         cluster.machine(2).disk().setFailing(true);
         awaitHealth(Health.Failed.class::isInstance, 5 * SECOND, 1, 2);
@@ -110,7 +110,7 @@ class HealthTest {
         SimCluster.Shape shape = new SimCluster.Shape(4, 1, 0, List.of(), Parameters.DEFAULT, "bft");
         cluster = new SimCluster(shape, SimCrypto.MOCK, SimRuns.nodes(), seed);
         cluster.startAll();
-        new SimWorkload(cluster, 1, 1, SECOND / 10, 8).begin();
+        new SimWorkload(cluster, 1, 1, SECOND / 10, 8).start();
         IntPredicate hasBlock =
                 machine -> cluster.machine(machine).ledger().head().height() > 0;
         Supplier<List<Health>> stalled = () -> IntStream.of(everyone())
@@ -172,7 +172,7 @@ class HealthTest {
     @Test
     void aQuorumThatLeavesRightAfterABlockIsMissedAtOnce() {
         open(0);
-        workload.begin();
+        workload.start();
         cluster.run(SECOND);
         cluster.crash(2);
         cluster.crash(3);
@@ -216,7 +216,7 @@ class HealthTest {
     void aStallByDifferentResultsIsCalledDiverged() {
         make(new LedgerNodes(new BftSimEngine(), machine -> machine < 2 ? new TokenContract() : new OtherToken()), 0);
         cluster.startAll();
-        workload.begin();
+        workload.start();
         awaitHealth(
                 health -> health instanceof Health.Stalled stalled
                         && stalled.report() instanceof StallReport.DivergedResults report
@@ -234,7 +234,7 @@ class HealthTest {
                 cluster.network().link(a, b).addDelay(SECOND, 1);
             }
         }
-        workload.begin();
+        workload.start();
         awaitHealth(
                 health -> health instanceof Health.Stalled stalled
                         && stalled.report() instanceof StallReport.ConsensusDelayed,

@@ -122,25 +122,25 @@ class HostileMemberTest {
 
     @Test
     void honestCallsKeepTheirRateAndTheirSpeedDuringAFlood() {
-        honest.forEach(member -> member.begin(30, SECOND));
+        honest.forEach(member -> member.start(30, SECOND));
         cluster.run(2 * SECOND);
         long undisturbed = honest.get(0).quantile(0.5);
 
-        hostile.begin(2_000, 3 * SECOND); // twice what the blocks can hold
+        hostile.start(2_000, 3 * SECOND); // twice what the blocks can hold
         cluster.run(SECOND);
-        honest.forEach(member -> member.begin(30, SECOND));
+        honest.forEach(member -> member.start(30, SECOND));
         cluster.run(2 * SECOND);
 
         assertThat(hostile.rejected()).containsOnlyKeys(Reason.BUSY);
         for (SimFlood member : honest) {
-            assertThat(member.finals()).isEqualTo(member.wanted());
+            assertThat(member.finals()).isEqualTo(member.submitted());
             assertThat(member.quantile(0.5) * 8 / 10).isLessThan(undisturbed);
         }
     }
 
     @Test
     void aDecisionToLimitTheFlooderIsFinalWithinTwoSecondsAndEndsTheFlood() {
-        hostile.begin(1_500, 3 * SECOND);
+        hostile.start(1_500, 3 * SECOND);
         cluster.run(SECOND);
 
         long began = cluster.scheduler().now();
@@ -161,11 +161,11 @@ class HostileMemberTest {
         decide(new SetQuota("v0", Optional.of(new Quota(1L << 30, 1L << 30, Optional.of(perMinute)))));
         cluster.run(SECOND);
 
-        hostile.begin(300, 6 * SECOND); // at all four nodes, each of which decides alone
+        hostile.start(300, 6 * SECOND); // at all four nodes, each of which decides alone
         cluster.run(8 * SECOND);
 
         assertThat(hostile.rejected()).containsOnlyKeys(Reason.BUSY);
-        assertThat(hostile.finals() + hostile.rejected().get(Reason.BUSY)).isEqualTo(hostile.wanted());
+        assertThat(hostile.finals() + hostile.rejected().get(Reason.BUSY)).isEqualTo(hostile.submitted());
         assertThat(metrics().quotas())
                 .filteredOn(use -> use.organisation().equals("v0"))
                 .singleElement()
@@ -176,19 +176,19 @@ class HostileMemberTest {
     @Test
     void aRareCallOfAnotherOrganisationDoesNotHoldBackABusyOne() {
         SimFlood busy = honest.get(0);
-        hostile.begin(1, 3 * SECOND);
+        hostile.start(1, 3 * SECOND);
         cluster.run(SECOND);
 
-        busy.begin(100, SECOND + SECOND / 2);
+        busy.start(100, SECOND + SECOND / 2);
         cluster.run(2 * SECOND);
 
-        assertThat(busy.finals()).isEqualTo(busy.wanted());
+        assertThat(busy.finals()).isEqualTo(busy.submitted());
         assertThat(busy.quantile(0.5)).isLessThan(SECOND / 4);
     }
 
     @Test
     void aStopOfTheFloodersOwnOfficerIsFinalWithinTwoSeconds() {
-        hostile.begin(2_000, 2 * SECOND);
+        hostile.start(2_000, 2 * SECOND);
         cluster.run(SECOND);
 
         long began = cluster.scheduler().now();
@@ -208,7 +208,7 @@ class HostileMemberTest {
     private SignedTransaction issue(int account, int lane, long sequence, Duration validFor) {
         AccountId sender = id(account(account));
         Transaction body = Transaction.builder(cluster.machine(1).ledger().chainId(), sender)
-                .place(lane, sequence)
+                .laneAndSequence(lane, sequence)
                 .validUntil(caller.now().plus(validFor))
                 .call(TokenContract.ID, TokenCalls.issue("COIN", sender, 1))
                 .build();
@@ -216,11 +216,11 @@ class HostileMemberTest {
     }
 
     private static SignedTransaction forge(SignedTransaction genuine) {
-        TransactionSignature witness = genuine.witnesses().get(0);
-        byte[] spoilt = witness.signature().toArray();
+        TransactionSignature signature = genuine.signatures().get(0);
+        byte[] spoilt = signature.signature().toArray();
         spoilt[0] ^= 1;
         return new SignedTransaction(
-                genuine.body(), List.of(new TransactionSignature(witness.key(), Bytes.wrap(spoilt))));
+                genuine.body(), List.of(new TransactionSignature(signature.key(), Bytes.wrap(spoilt))));
     }
 
     @Test
@@ -263,7 +263,7 @@ class HostileMemberTest {
         decide(new SetQuota("v0", Optional.of(new Quota(quota, 1 << 20))));
         long before = metrics().storeBytes();
 
-        hostile.begin(5, 20 * SECOND);
+        hostile.start(5, 20 * SECOND);
         cluster.run(21 * SECOND);
 
         assertThat(hostile.rejected()).containsOnlyKeys(Reason.QUOTA_EXCEEDED);

@@ -50,12 +50,12 @@ class MembershipTest {
     private void open(int validators, int observers, long seed) {
         SimCluster.Shape shape =
                 new SimCluster.Shape(validators, observers, 0, List.of(), parameters(500, 2_000), "bft");
-        SplittableRandom chance = new SplittableRandom(seed);
-        cluster = new SimCluster(shape, SimCrypto.MOCK, SimRuns.nodes(), chance.nextLong());
-        workload = new SimWorkload(cluster, 2, 2, SECOND / 20, chance.nextLong());
-        governors = new SimGovernors(cluster, chance.nextLong());
+        SplittableRandom random = new SplittableRandom(seed);
+        cluster = new SimCluster(shape, SimCrypto.MOCK, SimRuns.nodes(), random.nextLong());
+        workload = new SimWorkload(cluster, 2, 2, SECOND / 20, random.nextLong());
+        governors = new SimGovernors(cluster, random.nextLong());
         cluster.startAll();
-        workload.begin();
+        workload.start();
     }
 
     private static Parameters parameters(int timeout, int most) {
@@ -141,7 +141,7 @@ class MembershipTest {
         MockSigner key = MockSigner.numbered(4_711);
         EncodedCall call = SimContracts.encode(new GovernanceContract.Withdraw());
         Transaction early = Transaction.builder(machine.ledger().chainId(), AccountCodec.idOf(key.publicKey()))
-                .place(0, 1)
+                .laneAndSequence(0, 1)
                 .validUntil(new SimCaller(cluster).now().plus(Duration.ofMinutes(50)))
                 .call(GovernanceContract.ID, call.call())
                 .build();
@@ -176,11 +176,11 @@ class MembershipTest {
                 .allSatisfy(machine -> assertThat(
                                 machine.ledger().config().validators().size())
                         .isEqualTo(4));
-        outsidersFollow();
+        lightClientsFollow();
     }
 
-    /** Whoever has the genesis, or a checkpoint of an earlier epoch, is led to the present validators by a proof. */
-    private void outsidersFollow() {
+    /** A proof leads a light client from the genesis, or an earlier checkpoint, to the current validators. */
+    private void lightClientsFollow() {
         LightClient client = LightClient.of(cluster.genesis(), new BftEngine()::finalityVerifier)
                 .with(cluster.crypto().verifier());
         for (SimMachine machine : cluster.running()) {
@@ -335,18 +335,18 @@ class MembershipTest {
     void changesGoThroughWhileNodesCrashAndLinksBreak() {
         for (long seed = 1; seed <= Integer.getInteger("sim.membership", RunLength.of(1, 6)); seed++) {
             open(4, 2, 100 + seed);
-            SplittableRandom chance = new SplittableRandom(seed);
+            SplittableRandom random = new SplittableRandom(seed);
             governors.decide(add(4));
             governors.decide(add(5));
             governors.decide(remove(0));
             governors.decide(new Change.SetParameters(parameters(200, 50)));
             governors.decide(remove(1));
             for (int round = 0; round < 40; round++) {
-                trouble(chance);
-                cluster.run(chance.nextLong(2 * SECOND));
+                trouble(random);
+                cluster.run(random.nextLong(2 * SECOND));
                 cluster.healNetwork();
                 cluster.startAll();
-                cluster.run(chance.nextLong(SECOND));
+                cluster.run(random.nextLong(SECOND));
             }
             runUntilDecided(300);
             runOn(10);
@@ -359,18 +359,18 @@ class MembershipTest {
         }
     }
 
-    private void trouble(SplittableRandom chance) {
+    private void trouble(SplittableRandom random) {
         List<SimMachine> machines = cluster.machines();
-        switch (chance.nextInt(4)) {
-            case 0 -> cluster.crash(chance.nextInt(machines.size()));
+        switch (random.nextInt(4)) {
+            case 0 -> cluster.crash(random.nextInt(machines.size()));
             case 1 ->
                 machines.forEach(machine -> {
-                    if (chance.nextInt(3) == 0) {
+                    if (random.nextInt(3) == 0) {
                         cluster.crash(machine.number());
                     }
                 });
-            case 2 -> cluster.partition(chance.nextBoolean(), new int[] {0, 2, 4}, new int[] {1, 3, 5});
-            default -> cluster.partition(chance.nextBoolean(), new int[] {0, 1, 2, 3, 4}, new int[] {5});
+            case 2 -> cluster.partition(random.nextBoolean(), new int[] {0, 2, 4}, new int[] {1, 3, 5});
+            default -> cluster.partition(random.nextBoolean(), new int[] {0, 1, 2, 3, 4}, new int[] {5});
         }
     }
 }

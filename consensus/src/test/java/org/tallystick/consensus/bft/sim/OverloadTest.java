@@ -27,17 +27,17 @@ class OverloadTest {
         SimFlood flood = new SimFlood(cluster, 0, ACCOUNTS);
         cluster.run(SECOND);
 
-        flood.begin(6_000, 3 * SECOND); // more than the blocks can hold
+        flood.start(6_000, 3 * SECOND); // more than the blocks can hold
         cluster.run(3 * SECOND);
         int peak = flood.finals() / 3;
 
-        flood.begin(2 * peak, 4 * SECOND);
+        flood.start(2 * peak, 4 * SECOND);
         cluster.run(4 * SECOND);
 
         assertThat(cluster.checks().violations()).isEmpty();
         assertThat(flood.finals() / 4).as("of a peak of %d", peak).isGreaterThan(peak * 8 / 10);
         assertThat(flood.quantile(0.99)).isLessThan(SECOND);
-        assertThat(flood.mostUnderWay()).isLessThan(2 * peak);
+        assertThat(flood.maxInFlight()).isLessThan(2 * peak);
         assertThat(flood.rejected()).containsOnlyKeys(Rejection.Reason.BUSY);
         assertThat(flood.other()).isZero();
     }
@@ -50,15 +50,15 @@ class OverloadTest {
         SimFlood modest = new SimFlood(cluster, ACCOUNTS, 4).at(2);
         cluster.run(SECOND);
 
-        greedy.begin(12_000, 5 * SECOND);
+        greedy.start(12_000, 5 * SECOND);
         cluster.run(2 * SECOND);
-        modest.begin(100, 2 * SECOND);
+        modest.start(100, 2 * SECOND);
         cluster.run(4 * SECOND);
 
         assertThat(cluster.checks().violations()).isEmpty();
         assertThat(greedy.rejected()).containsOnlyKeys(Rejection.Reason.BUSY);
         assertThat(modest.rejected()).isEmpty();
-        assertThat(modest.finals()).isEqualTo(modest.wanted());
+        assertThat(modest.finals()).isEqualTo(modest.submitted());
         assertThat(modest.quantile(0.99)).isLessThan(SECOND);
     }
 
@@ -67,12 +67,12 @@ class OverloadTest {
     void anEngineThatTakesItsTimeRefusesHardlyAnythingThatItCanDo() {
         SimCluster cluster = cluster(new PowSimEngine(), 2_000, 1);
         SimFlood flood = new SimFlood(cluster, 0, ACCOUNTS);
-        flood.begin(800, 7 * SECOND);
+        flood.start(800, 7 * SECOND);
         cluster.run(14 * SECOND);
 
         assertThat(cluster.checks().violations()).isEmpty();
-        assertThat(flood.mostUnderWay()).isGreaterThan(1_500);
-        assertThat(flood.finals()).as("rejected: %s", flood.rejected()).isGreaterThan(flood.wanted() * 9 / 10);
+        assertThat(flood.maxInFlight()).isGreaterThan(1_500);
+        assertThat(flood.finals()).as("rejected: %s", flood.rejected()).isGreaterThan(flood.submitted() * 9 / 10);
     }
 
     private static SimCluster cluster(SimEngine engine, int blockTransactions, long seed) {

@@ -10,7 +10,7 @@ import org.tallystick.testkit.sim.SimCrypto;
 import org.tallystick.testkit.sim.SimEngine;
 import org.tallystick.testkit.sim.SimRun;
 
-/** Plays random scenarios for the tests of this package. {@code bench.sh lab explore} plays them by the thousand. */
+/** Runs random scenarios for the tests of this package. {@code bench.sh lab explore} runs thousands of them. */
 final class SimRuns {
     private static final List<SimEngine> ENGINES = List.of(new BftSimEngine(), new PoaSimEngine(), new PowSimEngine());
 
@@ -22,7 +22,7 @@ final class SimRuns {
     }
 
     static SimRun.Result play(long seed, SimEngine engine) {
-        return SimRun.play(Scenario.random(seed, engine), SimCrypto.MOCK, new LedgerNodes(engine));
+        return SimRun.run(Scenario.random(seed, engine), SimCrypto.MOCK, new LedgerNodes(engine));
     }
 
     static LedgerNodes nodes() {
@@ -43,7 +43,7 @@ final class SimRuns {
         int runs = Integer.parseInt(arguments[1]);
         for (long seed = 1; seed <= runs; seed++) {
             SimRun.Result result = play(seed, engine);
-            if (!result.isGood()) {
+            if (!result.passed()) {
                 throw new AssertionError("seed " + seed + ": " + result.violations());
             }
             System.out.println("seed " + seed + " " + result.trace());

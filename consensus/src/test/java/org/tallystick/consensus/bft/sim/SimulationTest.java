@@ -177,14 +177,14 @@ class SimulationTest {
                 VERSION_MISSING_ABOVE_A_BLOCK_THAT_IS_NOT_FINAL,
                 REPAIRED_WHILE_IT_RUNS);
         for (String past : scenarios.subList(0, RunLength.of(3, scenarios.size()))) {
-            SimRun.Result result = SimRun.play(ScenarioText.parse(past), SimCrypto.MOCK, SimRuns.nodes());
+            SimRun.Result result = SimRun.run(ScenarioText.parse(past), SimCrypto.MOCK, SimRuns.nodes());
             assertThat(result.violations()).as(past).isEmpty();
         }
     }
 
     @Test
     void itWorksWithRealSignaturesToo() {
-        SimRun.Result result = SimRun.play(Scenario.random(2, new BftSimEngine()), SimCrypto.ED25519, SimRuns.nodes());
+        SimRun.Result result = SimRun.run(Scenario.random(2, new BftSimEngine()), SimCrypto.ED25519, SimRuns.nodes());
         assertThat(result.violations()).isEmpty();
     }
 
@@ -272,7 +272,7 @@ class SimulationTest {
         int forks = 0;
         for (long seed = 1; seed <= Integer.getInteger("sim.beyond", RunLength.of(15, 40)); seed++) {
             BftSimEngine engine = new BftSimEngine();
-            Scenario scenario = Scenario.beyond(seed, engine);
+            Scenario scenario = Scenario.beyondThreshold(seed, engine);
             SimRun.Blame blame = SimRun.blame(scenario, SimCrypto.MOCK, SimRuns.nodes(), engine);
             assertThat(blame.violations()).as("seed %d", seed).isEmpty();
             assertThat(blame.culprits())
@@ -286,7 +286,7 @@ class SimulationTest {
     @Test
     void replaysOfReplaysComeToAnEnd() {
         BftSimEngine engine = new BftSimEngine();
-        assertThat(SimRun.blame(Scenario.beyond(302_773, engine), SimCrypto.MOCK, SimRuns.nodes(), engine)
+        assertThat(SimRun.blame(Scenario.beyondThreshold(302_773, engine), SimCrypto.MOCK, SimRuns.nodes(), engine)
                         .violations())
                 .isEmpty();
     }
@@ -303,7 +303,7 @@ class SimulationTest {
                     .with(usual.faults().stream()
                             .filter(fault -> fault.machine() < 4)
                             .toList());
-            SimRun.play(scenario, SimCrypto.MOCK, SimRuns.nodes()).violations().stream()
+            SimRun.run(scenario, SimCrypto.MOCK, SimRuns.nodes()).violations().stream()
                     .filter(violation -> violation.contains("SAFETY"))
                     .forEach(found::add);
         }

@@ -16,7 +16,7 @@ import org.tallystick.testkit.sim.StakeScenario;
 import org.tallystick.testkit.sim.StakeScenario.Kind;
 import org.tallystick.testkit.sim.StakeScenario.Move;
 
-/** Uneven and changing stake. {@code bench.sh lab explore --stake} plays such runs by the thousand. */
+/** Uneven and changing stake. {@code bench.sh lab explore --stake} runs thousands of such scenarios. */
 class StakeSimulationTest {
     private static final SimEngine BFT = new BftSimEngine();
 
@@ -26,7 +26,7 @@ class StakeSimulationTest {
     @LongRun
     void belowAThirdOfTheStakeThereIsNoViolationAndNoStall() {
         for (long seed = 1; seed <= RunLength.of(2, 300); seed++) {
-            StakeRun.Ending ending = StakeRun.play(StakeScenario.random(seed, BFT), nodes);
+            StakeRun.StakeResult ending = StakeRun.run(StakeScenario.random(seed, BFT), nodes);
             assertThat(ending.run().violations()).as("seed %s", seed).isEmpty();
             assertThat(ending.epochs()).hasSizeGreaterThan(2);
         }
@@ -56,7 +56,7 @@ class StakeSimulationTest {
             StakeScenario scenario = StakeScenario.random(seed, BFT);
             assertThat(machinesOf(scenario.moves(), Kind.DELEGATE))
                     .containsAnyElementsOf(machinesOf(scenario.moves(), Kind.LEAVE));
-            assertThat(StakeRun.play(scenario, nodes).run().violations())
+            assertThat(StakeRun.run(scenario, nodes).run().violations())
                     .as("seed %s", seed)
                     .isEmpty();
         }
@@ -67,7 +67,7 @@ class StakeSimulationTest {
     void aboveAThirdForksOfEachKindConvictAThirdOfTheStakeAndNoHonestValidator() {
         Set<String> wanted = new TreeSet<>(Set.of("two-finalize-votes", "finalize-and-nullify", "earlier epoch"));
         for (long seed = 1; seed <= 100 && (!wanted.isEmpty() || RunLength.isFull()); seed++) {
-            StakeRun.Ending ending = StakeRun.fork(StakeScenario.forking(seed, BFT), nodes);
+            StakeRun.StakeResult ending = StakeRun.fork(StakeScenario.forking(seed, BFT), nodes);
             assertThat(ending.run().violations()).as("seed %s", seed).isEmpty();
             ending.evidence().forEach(proof -> {
                 wanted.remove(proof.kind());

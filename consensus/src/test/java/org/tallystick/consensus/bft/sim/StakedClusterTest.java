@@ -139,7 +139,7 @@ class StakedClusterTest {
         for (int i = 0; i < 4_500; i++) {
             Transaction body = Transaction.builder(
                             GenesisCodec.chainId(cluster.genesis()), AccountCodec.idOf(drained.publicKey()))
-                    .place(0, i)
+                    .laneAndSequence(0, i)
                     .validUntil(caller.now().plusSeconds(30))
                     .call(TokenContract.ID, Bytes.EMPTY)
                     .fee(Fee.upTo(Amount.UNLIMITED))
@@ -155,23 +155,23 @@ class StakedClusterTest {
     }
 
     /** A call without a fee in the name of the first validator's voting key. */
-    private Transaction duty(long sequence) {
+    private Transaction nodeTransaction(long sequence) {
         return Transaction.builder(
                         GenesisCodec.chainId(cluster.genesis()),
                         AccountCodec.idOf(CRYPTO.validator(0).publicKey()))
-                .place(1, sequence)
+                .laneAndSequence(1, sequence)
                 .validUntil(caller.now().plusSeconds(30))
                 .call(StakingContract.ID, STAKING.codec().encode(new OpenRound(99)))
                 .build();
     }
 
     @Test
-    void clientsThatFillTheBacklogWithForgeriesDoNotKeepOutANodesOwnDuty() {
+    void aBacklogOfForgeriesDoesNotBlockANodesOwnTransaction() {
         start(0);
         List<TransactionSignature> forged =
                 List.of(new TransactionSignature(CRYPTO.validator(0).publicKey(), Bytes.wrap(new byte[64])));
         List<SignedTransaction> forgeries = LongStream.rangeClosed(1, 64)
-                .mapToObj(sequence -> new SignedTransaction(duty(sequence), forged))
+                .mapToObj(sequence -> new SignedTransaction(nodeTransaction(sequence), forged))
                 .toList();
         List<SubmitResult> own = new ArrayList<>();
 
@@ -185,7 +185,7 @@ class StakedClusterTest {
                 }
             }
             assertThat(sent).isGreaterThan(16_384);
-            var unused = ledger.submit(TransactionCodec.sign(duty(0), List.of(CRYPTO.validator(0))))
+            var unused = ledger.submit(TransactionCodec.sign(nodeTransaction(0), List.of(CRYPTO.validator(0))))
                     .thenAccept(own::add);
         });
 
@@ -280,10 +280,10 @@ class StakedClusterTest {
     @Test
     void anEquivocatorIsReportedByTheNodesAndLosesStakeAndSeat() {
         start(0, "equivocating");
-        for (int i = 0; i < 100 && cluster.checks().convictions() == 0; i++) {
+        for (int i = 0; i < 100 && cluster.checks().evidenceCount() == 0; i++) {
             payAFee();
         }
-        assertThat(cluster.checks().convictions()).isPositive();
+        assertThat(cluster.checks().evidenceCount()).isPositive();
 
         await(() -> powerOf(0) == 0);
 

@@ -80,7 +80,7 @@ class UnpaidFloodTest {
                 .mapToLong(account -> caller.query(new TokenContract.BalanceOf(FeesContract.asset(economy), account))
                         .units())
                 .sum();
-        assertThat(sum).isEqualTo(FUNDED * SimFees.FIRST_BALANCE.units());
+        assertThat(sum).isEqualTo(FUNDED * SimFees.INITIAL_BALANCE.units());
     }
 
     /** Has the observer push transactions of an account to a validator, 4,000 a second. */
@@ -89,7 +89,7 @@ class UnpaidFloodTest {
         AccountId sender = AccountCodec.idOf(key.publicKey());
         for (int i = 0; i < count; i++) {
             Transaction body = Transaction.builder(GenesisCodec.chainId(cluster.genesis()), sender)
-                    .place(0, 0)
+                    .laneAndSequence(0, 0)
                     .validUntil(new SimCaller(cluster).now().plusSeconds(30))
                     .call(TokenContract.ID, TokenCalls.issue("FLOOD", sender, 1 + i))
                     .fee(Fee.upTo(economy.defaultFeeLimit()))
@@ -108,19 +108,19 @@ class UnpaidFloodTest {
 
     @Test
     void aFloodWithoutFundsCostsNoVerificationAndDelaysNoPayingCall() {
-        paying.begin(100, SECOND);
+        paying.start(100, SECOND);
         cluster.run(2 * SECOND);
         long calmMedian = paying.quantile(0.5);
 
         SimFlood clients = new SimFlood(cluster, UNFUNDED, 4);
-        clients.begin(2_000, SECOND);
+        clients.start(2_000, SECOND);
         floodFromPeer(UNFUNDED, 4_500, UnaryOperator.identity());
-        paying.begin(100, SECOND);
+        paying.start(100, SECOND);
         cluster.run(2 * SECOND);
 
-        assertThat(paying.finals()).isEqualTo(paying.wanted());
+        assertThat(paying.finals()).isEqualTo(paying.submitted());
         assertThat(paying.quantile(0.5)).isLessThan(calmMedian + calmMedian / 10);
-        assertThat(clients.rejected()).isEqualTo(Map.of(Reason.INSUFFICIENT_FUNDS, clients.wanted()));
+        assertThat(clients.rejected()).isEqualTo(Map.of(Reason.INSUFFICIENT_FUNDS, clients.submitted()));
         assertThat(IntStream.range(UNFUNDED, UNFUNDED + 4).map(this::verificationsOf))
                 .containsOnly(0);
         assertThat(cluster.network().penalties()).isNotEmpty().allMatch(penalty -> penalty.startsWith("n1 about n4"));
@@ -133,21 +133,21 @@ class UnpaidFloodTest {
                 1_000,
                 good -> new SignedTransaction(
                         good.body(),
-                        List.of(new TransactionSignature(good.witnesses().get(0).key(), Bytes.wrap(new byte[64])))));
-        paying.begin(100, SECOND);
+                        List.of(new TransactionSignature(good.signatures().get(0).key(), Bytes.wrap(new byte[64])))));
+        paying.start(100, SECOND);
         cluster.run(2 * SECOND);
 
-        assertThat(paying.finals()).isEqualTo(paying.wanted());
+        assertThat(paying.finals()).isEqualTo(paying.submitted());
         assertThat(verificationsOf(1)).as("one batch").isBetween(1, 64);
     }
 
     @Test
     void anObserverIsNotBlamedForOffersThatExpireOnTheirWay() {
-        paying.begin(100, SECOND);
+        paying.start(100, SECOND);
         floodFromPeer(1, 4_500, good -> {
             Transaction body = good.body();
             Transaction late = Transaction.builder(body.chainId(), body.sender())
-                    .place(0, 0)
+                    .laneAndSequence(0, 0)
                     .validUntil(new SimCaller(cluster).now().minusSeconds(1))
                     .call(body.contract(), body.call())
                     .fee(body.fee().orElseThrow())
@@ -163,15 +163,15 @@ class UnpaidFloodTest {
     @Test
     void underAPaidFloodThePriceRisesAndAHigherTipIsNeverBusy() {
         SimFlood crowd = new SimFlood(cluster, 1, FUNDED - 1).at(1);
-        crowd.begin(2_000, 2 * SECOND);
-        paying.withTip(1).begin(50, 2 * SECOND);
+        crowd.start(2_000, 2 * SECOND);
+        paying.withTip(1).start(50, 2 * SECOND);
         cluster.run(2 * SECOND);
         SimCaller caller = new SimCaller(cluster);
         long price = caller.query(new FeesContract.BasePrice(caller.now()));
         cluster.run(10 * SECOND);
 
         assertThat(crowd.rejected()).containsKey(Reason.BUSY);
-        assertThat(paying.finals()).isEqualTo(paying.wanted());
+        assertThat(paying.finals()).isEqualTo(paying.submitted());
         assertThat(paying.quantile(0.99)).isLessThan(crowd.quantile(0.5));
         assertThat(price).isGreaterThan(1);
         assertThat(caller.query(new FeesContract.BasePrice(caller.now()))).isOne();

@@ -34,7 +34,10 @@ import org.tallystick.spi.storage.VoteJournal;
 import org.tallystick.testkit.MockSigner;
 import org.tallystick.testkit.MockVerifier;
 
-/** One node's engine with nothing around it: events by hand, effects collected, the node's answers given at once. */
+/**
+ * Test driver for an isolated engine: events are injected, effects are recorded, and the node's responses are simulated
+ * immediately.
+ */
 public final class ForkProbe {
     public static final Hash CHAIN = Sha256.hash(Bytes.utf8("fork probe"));
     public static final long BEGIN = 1_000_000;
@@ -53,7 +56,7 @@ public final class ForkProbe {
     private final ConsensusEngine engine;
     private final int self;
     private final Parameters parameters;
-    private final Deque<EngineEvent> answers = new ArrayDeque<>();
+    private final Deque<EngineEvent> responses = new ArrayDeque<>();
     private final TreeMap<Hash, BlockHeader> headers = new TreeMap<>();
     private BlockHeader head = genesis();
     private ConsensusProtocol protocol;
@@ -121,9 +124,9 @@ public final class ForkProbe {
     }
 
     public void handle(EngineEvent event) {
-        answers.add(event);
-        while (!answers.isEmpty()) {
-            protocol.handle(answers.poll(), this::take);
+        responses.add(event);
+        while (!responses.isEmpty()) {
+            protocol.handle(responses.poll(), this::take);
         }
     }
 
@@ -134,30 +137,30 @@ public final class ForkProbe {
             boolean good = verify.checks().stream()
                     .allMatch(check ->
                             verifier.verify(check.key(), check.message().toArray(), check.signature()));
-            answers.add(new EngineEvent.Verified(verify.request(), good));
+            responses.add(new EngineEvent.Verified(verify.request(), good));
         } else if (effect instanceof Effect.Check check) {
             headers.put(check.block().hash(), check.block().header());
             CheckResult result = checks.apply(check);
             if (result != null) {
-                answers.add(new EngineEvent.Checked(check.block().hash(), result));
+                responses.add(new EngineEvent.Checked(check.block().hash(), result));
             }
         } else if (effect instanceof Effect.Persist persist) {
             journal.add(new VoteJournal.Entry(persist.position(), persist.data().toArray()));
         } else if (effect instanceof Effect.Finalize done && finalizes) {
             head = headers.get(done.block());
-            answers.add(new EngineEvent.Finalized(head, done.block(), done.certificate(), EPOCH_INFO));
+            responses.add(new EngineEvent.Finalized(head, done.block(), done.certificate(), EPOCH_INFO));
         } else if (effect instanceof Effect.SetTimer timer) {
             timers.put(timer.timer(), timer.delayMillis());
         } else if (effect instanceof Effect.CancelTimer timer) {
             timers.remove(timer.timer());
         } else if (effect instanceof Effect.Compute compute) {
-            answers.add(
+            responses.add(
                     new EngineEvent.Computed(compute.request(), compute.work().get()));
         } else if (effect instanceof Effect.Build build) {
             Optional<ProposedBlock> built = build(build);
-            Optional.ofNullable(meanwhile).ifPresent(answers::add);
+            Optional.ofNullable(meanwhile).ifPresent(responses::add);
             meanwhile = null;
-            answers.add(new EngineEvent.Built(build.request(), built, built.map(block -> EPOCH_INFO)));
+            responses.add(new EngineEvent.Built(build.request(), built, built.map(block -> EPOCH_INFO)));
         }
     }
 
@@ -177,20 +180,20 @@ public final class ForkProbe {
     }
 
     public void tellHead(int from, Hash hash, long height, long finalHeight) {
-        send(from, new ForkMessage.Head(ForkMessage.Head.Ask.NOBODY, hash, height, finalHeight));
+        send(from, new ForkMessage.Head(ForkMessage.Head.ReplyMode.NONE, hash, height, finalHeight));
     }
 
     private void send(int from, ForkMessage message) {
         handle(new EngineEvent.Received(node(from), new ForkCodec(CHAIN, 0).encode(message)));
     }
 
-    /** A peer passes on what somebody else says of where it stands. */
+    /** Simulates a peer relaying another node's head announcement. */
     public void relayHead(int by, Hash hash, long height) {
-        ForkMessage told = new ForkMessage.Head(ForkMessage.Head.Ask.ALL, hash, height, 0);
+        ForkMessage told = new ForkMessage.Head(ForkMessage.Head.ReplyMode.ALL, hash, height, 0);
         handle(new EngineEvent.Received(node(by), new ForkCodec(CHAIN, 0).encode(told), true));
     }
 
-    /** A peer passes on blocks that somebody else sent. */
+    /** Simulates a peer relaying another node's blocks. */
     public void relay(int by, SealedBlock... blocks) {
         ForkMessage passed = new ForkMessage.Blocks(Arrays.asList(blocks));
         handle(new EngineEvent.Received(node(by), new ForkCodec(CHAIN, 0).encode(passed), true));

@@ -28,7 +28,7 @@ class ForkSimulationTest {
     }
 
     private static SimRun.Result play(long seed, SimEngine engine) {
-        return SimRun.play(Scenario.random(seed, engine), SimCrypto.MOCK, new LedgerNodes(engine));
+        return SimRun.run(Scenario.random(seed, engine), SimCrypto.MOCK, new LedgerNodes(engine));
     }
 
     @ParameterizedTest
@@ -52,7 +52,7 @@ class ForkSimulationTest {
         }
     }
 
-    /** It found a valid block invalid once, as what it could not read became the outcome of a call, and mined on alone. */
+    /** Regression: a read error became a call's outcome, so the node rejected a valid block and mined on a fork. */
     @Test
     void aMinerWithADamagedDiskStops() {
         assertThat(play(200_443, new PowSimEngine()).violations()).isEmpty();

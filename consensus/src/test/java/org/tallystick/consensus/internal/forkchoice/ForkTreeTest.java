@@ -134,8 +134,8 @@ class ForkTreeTest {
         asked();
         tree.checked(block.hash(), new CheckResult.Invalid("another body"));
         assertThat(tree.knows(block.hash())).isFalse();
-        assertThat(tree.wasRefused(block.hash(), PEER)).isTrue();
-        assertThat(tree.wasRefused(block.hash(), OTHER)).isFalse();
+        assertThat(tree.wasRejected(block.hash(), PEER)).isTrue();
+        assertThat(tree.wasRejected(block.hash(), OTHER)).isFalse();
         assertThat(tree.offer(block, OTHER)).isEqualTo(Offer.ADDED);
     }
 
@@ -192,7 +192,7 @@ class ForkTreeTest {
     }
 
     @Test
-    void statesOfValidBlocksThatMakeRoomAreGivenUp() {
+    void statesOfEvictedValidBlocksAreReleased() {
         List<SealedBlock> first = chain(genesis, 1, 1);
         allValid(first);
         List<SealedBlock> second = chain(genesis, 2, 2);
@@ -211,13 +211,13 @@ class ForkTreeTest {
 
     @Test
     void orphansAreBoundedInAllAndForEachDeliverer() {
-        Orphans orphans = new Orphans();
+        OrphanPool orphans = new OrphanPool();
         for (int peer = 0; peer < 10; peer++) {
             for (int i = 0; i < 100; i++) {
                 orphans.add(on(on(genesis, 1_000 * peer + i).header(), 1), ForkProbe.node(peer));
             }
             assertThat(orphans.size())
-                    .isLessThanOrEqualTo(Math.min(ForkLimits.MAX_ORPHANS, (peer + 1) * ForkLimits.MAX_ORPHANS_OF_PEER));
+                    .isLessThanOrEqualTo(Math.min(ForkLimits.MAX_ORPHANS, (peer + 1) * ForkLimits.MAX_ORPHANS_PER_PEER));
         }
         orphans.prune(2);
         assertThat(orphans.size()).isZero();

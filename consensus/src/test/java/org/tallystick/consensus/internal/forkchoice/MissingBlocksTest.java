@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.tallystick.consensus.internal.forkchoice.MissingBlocks.Question;
+import org.tallystick.consensus.internal.forkchoice.MissingBlocks.FetchRequest;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
 import org.tallystick.testkit.MockSigner;
@@ -22,19 +22,19 @@ class MissingBlocksTest {
         return new NodeId(MockSigner.numbered(number).publicKey());
     }
 
-    private void nameMadeUpBlocks() {
-        for (int i = 0; i < LIARS * ForkLimits.MAX_WANTS_OF_PEER; i++) {
-            missing.add(Hash.ofWords(2, 0, 0, i), 1, peer(i / ForkLimits.MAX_WANTS_OF_PEER));
+    private void announceForgedBlocks() {
+        for (int i = 0; i < LIARS * ForkLimits.MAX_WANTS_PER_PEER; i++) {
+            missing.add(Hash.ofWords(2, 0, 0, i), 1, peer(i / ForkLimits.MAX_WANTS_PER_PEER));
         }
     }
 
     @Test
-    void madeUpBlocksKeepOutNoBlockOfAnotherPeer() {
-        nameMadeUpBlocks();
+    void forgedBlocksDoNotCrowdOutAnotherPeersBlocks() {
+        announceForgedBlocks();
         missing.add(BLOCK, 1, HONEST);
-        nameMadeUpBlocks();
+        announceForgedBlocks();
 
-        assertThat(missing.ask()).contains(new Question(BLOCK, HONEST));
+        assertThat(missing.nextRequests()).contains(new FetchRequest(BLOCK, HONEST));
     }
 
     @Test
@@ -43,11 +43,11 @@ class MissingBlocksTest {
             missing.add(BLOCK, 1, peer(i));
         }
 
-        List<Question> questions = new ArrayList<>();
+        List<FetchRequest> questions = new ArrayList<>();
         while (!missing.isEmpty()) {
-            questions.addAll(missing.ask());
+            questions.addAll(missing.nextRequests());
         }
 
-        assertThat(questions).contains(new Question(BLOCK, HONEST));
+        assertThat(questions).contains(new FetchRequest(BLOCK, HONEST));
     }
 }

@@ -9,7 +9,7 @@ import java.util.Locale;
  * @param postcode such as {@code 1234 AB}
  */
 public record Address(String street, String number, String postcode, String place) {
-    /** The same for all ways to write one house, whatever its addition. */
+    /** Returns a normalised key for the house, ignoring spelling variants and the number's addition. */
     public String house() {
         return postcode.replace(" ", "").toUpperCase(Locale.ROOT) + " " + number.replaceFirst("\\D.*", "");
     }

@@ -6,7 +6,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /**
- * Where a shop or a household is paid.
+ * The bank account of a shop or household.
  *
  * @param holder the name on the account
  * @param iban checked, in capitals and without spaces
@@ -18,12 +18,12 @@ public record BankAccount(String holder, String iban, Hash salt) {
         return new BankAccount(holder, iban, Secrets.random());
     }
 
-    /** The payee's next account. The salt stays, so the commitment changes exactly when the account does. */
+    /** Returns the payee's new account. The salt is retained, so the commitment changes exactly when the account does. */
     public BankAccount changedTo(String nextHolder, String nextIban) {
         return new BankAccount(nextHolder, nextIban, salt);
     }
 
-    /** What a payout names on the ledger. A payment file is made only from an account that matches it. */
+    /** Returns the salted hash that a payout records on-chain. Payment files use only accounts that match it. */
     public Hash commitment() {
         return Sha256.hash(Bytes.utf8("bank account " + salt.toHex() + " " + iban + " " + holder));
     }

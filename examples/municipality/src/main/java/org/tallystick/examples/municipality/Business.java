@@ -7,11 +7,11 @@ import org.tallystick.application.Dossiers.Kind;
 import org.tallystick.model.AccountId;
 
 /**
- * The dossier of a shop, pool or school. Its id is the hash of the shop's account. The auditor reads it, and it counts only once an
+ * The dossier of a shop, pool or school. Its id is the hash of the shop's account. The auditor reads it, and it takes effect only once an
  * order has adopted it.
  *
  * @param chamberNumber the eight digits of the chamber of commerce; branches of one firm share them
- * @param successor the account under which the shop goes on after its code was lost; this one is then only paid what it has earned
+ * @param successor the account under which the shop continues after its code was lost; this one is then only paid what it has earned
  */
 public record Business(
         String name,
@@ -46,7 +46,7 @@ public record Business(
         this(name, address, chamberNumber, account, trade, Optional.empty());
     }
 
-    /** The same shop, which goes on under another account. */
+    /** Returns a copy with the given successor account. */
     public Business succeededBy(AccountId next) {
         return new Business(name, address, chamberNumber, account, trade, Optional.of(next));
     }

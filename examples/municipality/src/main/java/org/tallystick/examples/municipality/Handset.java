@@ -11,12 +11,12 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.MaxBytes;
 
 /**
- * What has become of one letter: the phone that has used it, and whether it is reported lost. A letter without this dossier is unused.
- * A phone is known by the key with which it signs in, which follows from its recovery code and never reaches the ledger.
+ * Activation state of a letter: the phone that used it, and whether it is reported lost. A letter without this dossier is
+ * unused. A phone is identified by its sign-in key, which is derived from its recovery code and never goes on-chain.
  *
- * @param letter its id
- * @param phones those that have had the letter, the present one last
- * @param sealedLetter the letter's code, which only the present phone can read; it opens the rights that are granted later
+ * @param letter the letter's id
+ * @param phones the phones activated with the letter, the current one last
+ * @param sealedLetter the letter's code, encrypted for the current phone; activates entitlements granted later
  */
 public record Handset(
         Hash household,
@@ -45,10 +45,10 @@ public record Handset(
     public record Tenure(AccountId key, Instant since) {}
 
     /**
-     * A recovery code that only a passkey opens.
+     * A recovery code encrypted with a passkey.
      *
-     * @param key the account that follows from the passkey's secret
-     * @param sealedCode encrypted in the browser with a key that follows from the same secret
+     * @param key the account derived from the passkey's secret
+     * @param sealedCode encrypted in the browser with a key derived from the same secret
      */
     public record Passkey(AccountId key, @MaxBytes(128) Bytes sealedCode) {}
 
@@ -57,8 +57,8 @@ public record Handset(
         return new Handset(household, letter, List.of(), Optional.empty(), Optional.empty(), false);
     }
 
-    /** Whether a key is that of the phone that works now. */
-    public boolean isAt(AccountId key) {
+    /** Returns whether the key belongs to the currently active phone. */
+    public boolean isActiveOn(AccountId key) {
         return !isBlocked
                 && !phones.isEmpty()
                 && phones.get(phones.size() - 1).key().equals(key);
@@ -69,19 +69,19 @@ public record Handset(
         return phones.stream().findFirst().map(Tenure::since);
     }
 
-    /** The same on a further phone, which the old passkey does not open. */
+    /** Returns a copy activated on a new phone, without the old passkey. */
     public Handset on(AccountId key, Bytes sealed, Instant now) {
         List<Tenure> all =
                 Stream.concat(phones.stream(), Stream.of(new Tenure(key, now))).toList();
         return new Handset(household, letter, all, Optional.of(sealed), Optional.empty(), isBlocked);
     }
 
-    /** The same with another passkey, or none. */
+    /** Returns a copy with the passkey replaced or removed. */
     public Handset with(Optional<Passkey> next) {
         return new Handset(household, letter, phones, sealedLetter, next, isBlocked);
     }
 
-    /** The same, blocked for good. */
+    /** Returns a permanently blocked copy. */
     public Handset blocked() {
         return new Handset(household, letter, phones, sealedLetter, passkey, true);
     }

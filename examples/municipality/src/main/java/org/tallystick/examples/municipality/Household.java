@@ -16,13 +16,14 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /**
- * The dossier of a household. Its id is random. The auditor cannot read it, and a version counts only once an order has adopted it.
+ * The dossier of a household. Its id is random. The auditor cannot read it, and a version takes effect only once an order
+ * adopts it.
  *
- * @param clientNumber the office's own
- * @param account where bills are paid back
+ * @param clientNumber assigned by the office
+ * @param account receives reimbursements
  * @param income in percent of the social assistance norm
- * @param parents the one or two people who get a letter, in the order of {@link Parent}
- * @param members the children and adults who have or had rights
+ * @param parents the one or two letter recipients, in the order of {@link Parent}
+ * @param members the children and adults who have or had entitlements
  */
 public record Household(
         String clientNumber,
@@ -69,7 +70,7 @@ public record Household(
             .searchedBy(Household::searchTerms);
 
     /**
-     * A person who gets a letter: a parent, or an adult holder.
+     * A letter recipient: a parent or an adult beneficiary.
      *
      * @param address where the letter goes, if not to that of the household
      * @param letter the random id of the present letter, which gets one code when it is first printed
@@ -82,12 +83,12 @@ public record Household(
     }
 
     /**
-     * A child or an adult. A member that moves takes this record along, and so its rights.
+     * A child or adult in a household. The record, and with it the entitlements, moves with the member.
      *
-     * @param self which of the household's parents this member is; that letter alone then opens the member's rights
-     * @param salt alone links the member's rights to the member and to one another, so erasing the dossier unlinks them
-     * @param schemes those in which the member has a right. The order that adopts a new entry also issues the right; where that
-     *     step has failed, the ledger has no such right.
+     * @param self which of the household's parents this member is; only that parent's letter then activates the entitlements
+     * @param salt the only link between the member and the entitlements, so erasing the dossier unlinks them
+     * @param schemes the schemes in which the member has an entitlement. The order that adopts a new entry also issues the
+     *     entitlement; if that step failed, it does not exist on the ledger.
      */
     public record Member(
             String bsn, String name, LocalDate born, Optional<Parent> self, Hash salt, List<Scheme> schemes) {
@@ -96,7 +97,7 @@ public record Household(
             return new Member(bsn, name, born, self, Secrets.random(), List.of());
         }
 
-        /** The id of the member's right in a scheme, whether or not that has been issued. */
+        /** Returns the id of the member's entitlement in a scheme, whether or not it has been issued. */
         public AccountId rightIn(Scheme scheme) {
             return new AccountId(Sha256.hash(Bytes.utf8("right " + salt.toHex() + " " + scheme.name())));
         }
@@ -106,7 +107,7 @@ public record Household(
             return schemes.stream().map(this::rightIn).toList();
         }
 
-        /** The same member with a right in a scheme. */
+        /** Returns a copy that also has an entitlement in the scheme. */
         public Member in(Scheme scheme) {
             List<Scheme> all = Stream.concat(schemes.stream(), Stream.of(scheme))
                     .distinct()
@@ -115,7 +116,7 @@ public record Household(
         }
     }
 
-    /** The name under which the office knows the household: that of its first parent. */
+    /** Returns the household's display name: that of its first parent. */
     public String name() {
         return parents.get(0).name();
     }
@@ -125,12 +126,12 @@ public record Household(
         return parents.stream().skip(parent.ordinal()).findFirst();
     }
 
-    /** The parents whose letters open a member's rights. */
+    /** Returns the parents whose letters activate a member's entitlements. */
     public List<Parent> parentsOf(Member member) {
         return member.self().map(List::of).orElse(List.of(Parent.values()).subList(0, parents.size()));
     }
 
-    /** The members whose rights a parent's letter opens. */
+    /** Returns the members whose entitlements a parent's letter activates. */
     public List<Member> membersOf(Parent parent) {
         return members.stream()
                 .filter(member -> parentsOf(member).contains(parent))

@@ -21,9 +21,9 @@ import org.tallystick.examples.municipality.Household.Member;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
-/** Finds the current versions of households. Safe for use by several threads; methods block. */
+/** Looks up the current versions of households. Thread-safe; methods block. */
 public final class Households {
-    /** Whose a right is. */
+    /** The beneficiary of an entitlement. */
     public record Beneficiary(Version<Household> household, Member member, Scheme scheme) {}
 
     /** One of the parents of a household. */
@@ -62,7 +62,7 @@ public final class Households {
         return first(Household.BY_BSN, bsn);
     }
 
-    /** Whose a right is; empty once the household is erased. */
+    /** Returns an entitlement's beneficiary; empty once the household is erased. */
     public Optional<Beneficiary> byRight(AccountId right) {
         return first(Household.BY_RIGHT, right)
                 .flatMap(household -> household.value().members().stream()
@@ -72,7 +72,7 @@ public final class Households {
                         .findFirst());
     }
 
-    /** Whose present letter has this id, whether or not it has been used. */
+    /** Returns the parent whose current letter has this id, whether or not it has been used. */
     public Optional<Addressee> byLetter(AccountId letter) {
         return first(Household.BY_LETTER, letter)
                 .flatMap(household -> addressees(household)
@@ -80,15 +80,15 @@ public final class Households {
                         .findFirst());
     }
 
-    /** Whose phone has this key: the one with which it signs in, or that of any right while it is active. */
+    /** Returns the parent whose phone has this key, as its sign-in key or as an active entitlement key. */
     public Optional<Addressee> byPhone(AccountId key) {
         return byPhoneCard(key).or(() -> byHandset(key));
     }
 
-    /** Whose phone signs in with this key, unless that is blocked, has moved, or its letter was replaced. */
+    /** Returns the parent whose phone signs in with this key, unless the phone is blocked or replaced, or its letter was replaced. */
     public Optional<Addressee> byHandset(AccountId key) {
         return kit.dossiers().lookup(Handset.BY_PHONE, key).stream()
-                .filter(handset -> handset.value().isAt(key))
+                .filter(handset -> handset.value().isActiveOn(key))
                 .flatMap(handset -> byLetter(handset.value().letter()).stream())
                 .findFirst();
     }
@@ -103,33 +103,36 @@ public final class Households {
                                 .findFirst()));
     }
 
-    /** The active card of this town that a key of a phone is. Reads no dossier. */
+    /** Returns this town's active card for a phone key. Reads no dossier. */
     public Optional<Card> phoneCard(AccountId key) {
         return kit.query(new CardOf(key))
                 .filter(card -> card.isActive() && card.medium() == Medium.PHONE && isOwn(card.right()));
     }
 
-    /** Other towns issue rights in the same contract, and this town cannot end their cards. */
+    /** Other towns issue entitlements in the same contract, and this town cannot revoke their cards. */
     private boolean isOwn(AccountId right) {
         return kit.query(new RightOf(right))
                 .filter(found -> found.scheme().town().name().equals(kit.responsible()))
                 .isPresent();
     }
 
-    /** The number of the order to erase a household, while that can still be called off. */
+    /** Returns the number of a household's erasure order while it can still be cancelled. */
     public Optional<Long> pendingErasure(Version<Household> household) {
         return kit.query(new EntryOf(household.commitment())).stream()
                 .flatMap(entry -> entry.pendingOrders().stream())
                 .findFirst();
     }
 
-    /** Whether an erasure waits. Nothing new may be filed about the household then, since it would stay behind. */
+    /** Returns whether an erasure is pending. Nothing new may then be filed about the household, as it would survive the erasure. */
     public boolean isBeingErased(Version<Household> household) {
         return pendingErasure(household).isPresent();
     }
 
-    /** The current version, for a change. Refuses the operation with {@code NotFound}, or {@code BeingErased} while an erasure waits. */
-    public Version<Household> changeable(Hash id) {
+    /**
+     * Returns the current version for an update. Rejects the operation with {@code NotFound}, or {@code BeingErased} while an
+     * erasure is pending.
+     */
+    public Version<Household> getForUpdate(Hash id) {
         Version<Household> version = kit.dossiers().get(id, Household.class);
         Operation.require(!isBeingErased(version), "BeingErased");
         return version;

@@ -20,14 +20,14 @@ import org.tallystick.examples.municipality.Household.Member;
 import org.tallystick.model.AccountId;
 
 /**
- * The keys of parents' letters. A code is made in the browser that prints it, and the town knows only its account. Safe for use by
- * several threads.
+ * Keys of activation letters. The browser that prints a letter generates its code; the town knows only the code's account.
+ * Thread-safe.
  */
 public final class LetterKeys {
     /** The first character of a letter's code. */
     public static final char KIND = 'A';
 
-    /** An SQL condition: the {@code LetterIssued} event {@code e} is not of the first letters that its right has got. */
+    /** SQL condition: the {@code LetterIssued} event {@code e} is not for one of its entitlement's first letters. */
     public static final String IS_FURTHER_LETTER = """
             (exists (select 1 from ledger_entitlement_letter_issued_events f
                 where f.right_ = e.right_ and f.row_key < e.row_key and f.transaction_id <> e.transaction_id)
@@ -43,7 +43,7 @@ public final class LetterKeys {
         this.codes = codes;
     }
 
-    /** The key with which the reader of a letter signs in, and activates rights; in the pages {@code keyOfCode(code)}. */
+    /** Returns the key with which a letter's recipient signs in and activates entitlements; {@code keyOfCode(code)} in the web UI. */
     public static PrivateKey signInKey(PrintedCode code) {
         return code.key("");
     }
@@ -58,7 +58,10 @@ public final class LetterKeys {
         return codes.apply(guardian.letter());
     }
 
-    /** The one or two calls that grant a member a right, for the letters that are printed. Printing adds the others. */
+    /**
+     * Returns the one or two calls that grant an entitlement, for the letters already printed. Other letters are added when
+     * printed.
+     */
     public List<Call<?>> issue(Household household, Member member, Scheme scheme, Quantity amount) {
         AccountId right = member.rightIn(scheme);
         Map<Parent, AccountId> letters = new EnumMap<>(Parent.class);

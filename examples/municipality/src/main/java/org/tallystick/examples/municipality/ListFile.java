@@ -17,14 +17,14 @@ import org.tallystick.application.lists.ListSheet;
 import org.tallystick.application.lists.ListSheet.Line;
 import org.tallystick.contract.Blob;
 
-/** An uploaded CSV file or workbook, and the fields that a screen wants from it. */
+/** An uploaded CSV file or workbook, and the fields to import from it. */
 public record ListFile(List<ListSheet> sheets, List<ListField> fields) {
     /** Enough for the titles above the headings, and some data. */
-    private static final int SHOWN_LINES = 35;
+    private static final int PREVIEW_ROWS = 35;
 
     private static final int MAX_SOURCES = 8;
 
-    /** {@link ListSheet} refuses a larger file. */
+    /** {@link ListSheet} rejects a larger file. */
     private static final int MAX_UNPACKED_BYTES = 32 << 20;
 
     private static final byte[] GZIP = {0x1f, (byte) 0x8b};
@@ -43,20 +43,20 @@ public record ListFile(List<ListSheet> sheets, List<ListField> fields) {
     public record MappedLines(List<Line> lines, ColumnMapping mapping) {}
 
     /**
-     * Refuses the operation with {@code List} and the problem, such as {@code ListPDF}, if the file cannot be read.
+     * Parses an upload. If it is unreadable, rejects the operation with {@code List} plus the problem, such as {@code ListPDF}.
      *
-     * @param file may be packed with gzip, as the pages send a list that would not fit a request
+     * @param file may be gzipped; the web UI compresses lists that would exceed the request limit
      */
     public static ListFile read(Blob file, List<ListField> fields) throws IOException {
         return read(file, fields, MAX_UNPACKED_BYTES);
     }
 
-    /** The same with a lower bound for the unpacked file. */
+    /** Parses an upload with a smaller limit on the uncompressed size. */
     public static ListFile read(Blob file, List<ListField> fields, int maxBytes) throws IOException {
         try (InputStream content = file.open()) {
             return new ListFile(ListSheet.read(unpacked(content.readAllBytes(), maxBytes), maxBytes), fields);
         } catch (UnreadableFileException e) {
-            throw Operation.refusal("List" + e.problem());
+            throw Operation.rejection("List" + e.problem());
         }
     }
 
@@ -67,7 +67,7 @@ public record ListFile(List<ListSheet> sheets, List<ListField> fields) {
         try (InputStream content = new GZIPInputStream(new ByteArrayInputStream(file))) {
             return content.readNBytes(maxBytes + 1);
         } catch (IOException e) {
-            throw Operation.refusal("ListDAMAGED");
+            throw Operation.rejection("ListDAMAGED");
         }
     }
 
@@ -82,7 +82,7 @@ public record ListFile(List<ListSheet> sheets, List<ListField> fields) {
         return new ListLayout(
                 sheets.stream().map(ListSheet::name).toList(),
                 index,
-                sheet.lines().stream().limit(SHOWN_LINES).toList(),
+                sheet.lines().stream().limit(PREVIEW_ROWS).toList(),
                 ColumnMapping.suggest(sheet, fields),
                 fields.stream().filter(ListField::required).map(ListField::key).toList());
     }
@@ -94,7 +94,8 @@ public record ListFile(List<ListSheet> sheets, List<ListField> fields) {
     }
 
     /**
-     * Refuses the operation with {@code MissingColumn} and the first field without a column, or with {@code ListTooLong}.
+     * Returns the data rows. Rejects the operation with {@code MissingColumn} and the first unmapped field, or with
+     * {@code ListTooLong}.
      *
      * @param sheet by default the one whose headings fit best
      * @param columns by default the suggested ones
@@ -103,7 +104,7 @@ public record ListFile(List<ListSheet> sheets, List<ListField> fields) {
         ListLayout layout = layout(sheet);
         ColumnMapping mapping = columns.orElse(layout.mapping());
         mapping.missing(fields).stream().findFirst().ifPresent(field -> {
-            throw Operation.refusal("MissingColumn", "field", field);
+            throw Operation.rejection("MissingColumn", "field", field);
         });
         Operation.require(
                 mapping.sources().values().stream().allMatch(sources -> sources.size() <= MAX_SOURCES), "TooLarge");

@@ -10,7 +10,7 @@ import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
 
 /**
- * Who gets what for which purpose. It never changes, so each grant keeps its rules.
+ * The eligibility rules, amounts and purpose of a scheme. Immutable, so each grant keeps its rules.
  *
  * @param amount for a person under 12
  * @param olderAmount from 12
@@ -30,11 +30,11 @@ public record Offer(
         @MaxItems(16) List<Trade> trades) {
     private static final int OLDER_FROM = 12;
 
-    /** How a right is used. */
+    /** How an entitlement is redeemed. */
     public enum Form {
-        /** Cents, spent at a till. */
+        /** Cents, spent at a point of sale. */
         BUDGET,
-        /** Visits, written off at a till. */
+        /** Visits, redeemed at a point of sale. */
         USES,
         /** Cents, paid back against a bill. */
         BILLS,
@@ -48,7 +48,8 @@ public record Offer(
     }
 
     /**
-     * What a person gets; empty if nothing. A person counts from the lowest age to the end of the quarter of outgrowing the highest.
+     * Returns a person's grant, or empty if ineligible. Eligibility runs from the minimum age to the end of the quarter in
+     * which the maximum is exceeded.
      *
      * @param day on which the age counts
      */

@@ -11,7 +11,7 @@ import org.tallystick.contracts.entitlement.Entitlement;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.model.Amount;
 
-/** The contract that keeps each scheme's {@link Offer}, beside its money in {@link Entitlement}. */
+/** Smart contract that stores each scheme's {@link Offer}. The scheme's money is in {@link Entitlement}. */
 public final class Offers extends RecordContract {
     private static final String ENGLISH = """
             Describe = Give {scheme.name} its rules, as “{offer.title}”.

@@ -21,11 +21,11 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
 /**
- * What the parts for agreements, care, papers and polls share: the organisation that runs this node. It holds no state. Safe for use by several
- * threads; methods may block.
+ * The organisation that runs this node: shared context for agreements, care, certificates and polls. Stateless and thread-safe;
+ * methods may block.
  */
 public final class Organisation {
-    /** The role that signs terms, by orders of two. Terms can give it a mandate for statements of work. */
+    /** The role that signs terms, with four-eyes approval. Terms can give it a mandate for work statements. */
     public static final String BUDGET_HOLDER = Agreement.BUDGET_HOLDER;
 
     /** The second role to which terms can give a mandate for statements of work. */
@@ -51,10 +51,10 @@ public final class Organisation {
     private final URI publicUrl;
 
     /**
-     * For the organisation of a kit.
+     * Creates the context for the application kit's organisation.
      *
-     * @param name as people read it
-     * @param publicUrl the address of its pages, which ends with {@code /app/}
+     * @param name the display name
+     * @param publicUrl the URL of its web UI, ending with {@code /app/}
      */
     public Organisation(Kit kit, String name, URI publicUrl) {
         this.kit = kit;
@@ -67,7 +67,7 @@ public final class Organisation {
         return OrderKind.of(name, BUDGET_HOLDER);
     }
 
-    /** The ledger, its lists, orders and time. */
+    /** Returns the application kit: ledger, SQL projection, orders and clock. */
     public Kit kit() {
         return kit;
     }
@@ -87,12 +87,15 @@ public final class Organisation {
         return new Party(id());
     }
 
-    /** The outside supplier of this organisation whose present key this is, also while it is suspended. */
+    /** Returns the outside supplier of this organisation with this current key, even if it is suspended. */
     public Optional<Party> supplierWith(AccountId key) {
         return kit.query(new SupplierWithKey(party(), key));
     }
 
-    /** For which party a caller acts: this one for its staff, or an outside supplier. Refuses others with {@code NotAllowed}. */
+    /**
+     * Returns the party that the caller acts for: this organisation for its staff, or an outside supplier. Rejects others with
+     * {@code NotAllowed}.
+     */
     public Party partyOf(Request request) {
         AccountId caller = request.caller();
         if (kit.personOf(caller).isPresent()) {
@@ -100,10 +103,13 @@ public final class Organisation {
             Operation.require(supplierWith(caller).isEmpty() || STAFF.accepts(kit, caller), "NotAllowed");
             return party();
         }
-        return supplierWith(caller).orElseThrow(() -> Operation.refusal("NotAllowed"));
+        return supplierWith(caller).orElseThrow(() -> Operation.rejection("NotAllowed"));
     }
 
-    /** Refuses with {@code SupplierSuspended}. The contract would too, but this organisation pays for a call that reverts. */
+    /**
+     * Rejects a suspended supplier with {@code SupplierSuspended}. The contract would too, but this organisation pays for a
+     * call that reverts.
+     */
     public void requireNotSuspended(Party party) {
         Operation.require(
                 kit.query(new PartyOf(party)).flatMap(PartyRow::suspended).isEmpty(), "SupplierSuspended");
@@ -126,17 +132,17 @@ public final class Organisation {
         return new Staff(person, known.map(version -> version.value().name()).orElse(""));
     }
 
-    /** Its name as the pages show it. Invoices take that of its particulars instead. */
+    /** Returns the display name for the web UI. Invoices use the name in the particulars instead. */
     public String name() {
         return name;
     }
 
-    /** The address of its pages, which ends with {@code /app/}. */
+    /** Returns the URL of the web UI, ending with {@code /app/}. */
     public URI publicUrl() {
         return publicUrl;
     }
 
-    /** The node's day, in {@link Town#ZONE}. */
+    /** Returns the node's current date in {@link Town#ZONE}. */
     public LocalDate today() {
         return Town.day(kit.now());
     }

@@ -11,7 +11,7 @@ import org.tallystick.contracts.entitlement.SchemeRecords.PlanOf;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.contracts.entitlement.SchemeRecords.State;
 
-/** Finds the town's schemes. Safe for use by several threads; methods block. */
+/** Looks up the town's schemes. Thread-safe; methods block. */
 public final class Schemes {
     /**
      * A scheme as it is now.
@@ -36,12 +36,12 @@ public final class Schemes {
                 .flatMap(offer -> kit.query(new PlanOf(scheme)).map(plan -> view(scheme, offer, plan)));
     }
 
-    /** As {@link #find}, but refuses the operation with {@code NotFound}. */
+    /** Like {@link #find}, but rejects the operation with {@code NotFound}. */
     public SchemeView get(Scheme scheme) {
-        return find(scheme).orElseThrow(() -> Operation.refusal("NotFound"));
+        return find(scheme).orElseThrow(() -> Operation.rejection("NotFound"));
     }
 
-    /** For a sentence: the title of a scheme, or its name if it has no offer. */
+    /** Returns a scheme's title for display, or its name if it has no offer. */
     public String titleOf(Scheme scheme) {
         return kit.query(new Offers.OfferOf(scheme)).map(Offer::title).orElse(scheme.name());
     }

@@ -19,9 +19,9 @@ import org.tallystick.examples.municipality.Households.Addressee;
 import org.tallystick.examples.municipality.letters.Printings;
 import org.tallystick.model.AccountId;
 
-/** What all parts of the application share. It holds no state. Safe for use by several threads; methods may block. */
+/** Shared context for all parts of the application. Stateless and thread-safe; methods may block. */
 public final class Town {
-    /** The zone of the town's days. */
+    /** The town's time zone. */
     public static final ZoneId ZONE = ZoneId.of("Europe/Amsterdam");
 
     /** The role of the town's staff. Their office is issuer, payer, controller and gatekeeper. */
@@ -54,17 +54,17 @@ public final class Town {
         return OrderKind.of(name, OFFICER);
     }
 
-    /** The town's day at a moment. */
+    /** Returns the date of an instant in the town's time zone. */
     public static LocalDate day(Instant time) {
         return LocalDate.ofInstant(time, ZONE);
     }
 
-    /** When a day of the town begins. */
+    /** Returns the start of a day in the town's time zone. */
     public static Instant startOf(LocalDate day) {
         return day.atStartOfDay(ZONE).toInstant();
     }
 
-    /** The ledger, its lists, orders and time. */
+    /** Returns the application kit: ledger, SQL projection, orders and clock. */
     public Kit kit() {
         return kit;
     }
@@ -74,7 +74,7 @@ public final class Town {
         return kit.dossiers();
     }
 
-    /** What the town calls itself, its address and its bank account. */
+    /** Returns the town's name, address and bank account. */
     public TownSettings settings() {
         return settings;
     }
@@ -89,14 +89,14 @@ public final class Town {
         return kit.organisation().equals(kit.responsible());
     }
 
-    /** Refuses if the logs lack the events of some blocks, as at a node that began with a snapshot. */
+    /** Rejects the operation if the event logs have gaps, as on a node that started from a snapshot. */
     public void requireAllEvents() {
         String gaps = "select skipped_blocks from ledger_position where skipped_blocks > 0";
         Operation.require(kit.lists().select(gaps, row -> row.getLong(1)).isEmpty(), "EventsMissing");
     }
 
     /**
-     * The key that co-signs the payments of PIN cards, and from which PINs follow. It has no role.
+     * Returns the key that co-signs PIN card payments and from which PINs are derived. It has no role.
      *
      * @throws IllegalStateException at the auditor's node
      */
@@ -104,7 +104,7 @@ public final class Town {
         return pinKey.orElseThrow(() -> new IllegalStateException("only the town's own node has the PIN key"));
     }
 
-    /** The node's day. */
+    /** Returns the node's current date. */
     public LocalDate today() {
         return day(kit.now());
     }
@@ -124,9 +124,9 @@ public final class Town {
         return new LetterKeys(new Printings(this)::codeOf);
     }
 
-    /** A right; refuses the operation with {@code NoRight} if there is none. */
+    /** Returns an entitlement, or rejects the operation with {@code NoRight}. */
     public Right right(AccountId id) {
-        return kit.query(new RightOf(id)).orElseThrow(() -> Operation.refusal("NoRight"));
+        return kit.query(new RightOf(id)).orElseThrow(() -> Operation.rejection("NoRight"));
     }
 
     /** The shop with an account, once an order has adopted its dossier. It may be suspended, or in no scheme. */
@@ -134,7 +134,10 @@ public final class Town {
         return dossiers().find(account.hash(), Business.class);
     }
 
-    /** The {@link #shop} for which a key speaks: none once it has a successor, also if a parent names that key as a phone. */
+    /**
+     * Returns the {@link #shop} that a key acts for. Empty once the shop has a successor, even if a parent registers that key
+     * as a phone.
+     */
     public Optional<Version<Business>> shopInBusiness(AccountId key) {
         return shop(key).filter(shop -> shop.value().successor().isEmpty());
     }
@@ -145,13 +148,13 @@ public final class Town {
     }
 
     /** Callers that are an active key of a phone. */
-    public Access holders() {
+    public Access beneficiaries() {
         return Access.of(caller -> households().phoneCard(caller).isPresent()
                 || households().byHandset(caller).isPresent());
     }
 
-    /** The parent whose phone asks; refuses the operation with {@code NotAllowed} for other callers. */
-    public Addressee holder(Request request) {
-        return households().byPhone(request.caller()).orElseThrow(() -> Operation.refusal("NotAllowed"));
+    /** Returns the parent whose phone sent the request; rejects other callers with {@code NotAllowed}. */
+    public Addressee beneficiary(Request request) {
+        return households().byPhone(request.caller()).orElseThrow(() -> Operation.rejection("NotAllowed"));
     }
 }

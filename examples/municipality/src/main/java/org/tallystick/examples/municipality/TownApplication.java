@@ -32,7 +32,7 @@ import org.tallystick.examples.municipality.certificates.CertificatesPart;
 import org.tallystick.examples.municipality.check.CheckPart;
 import org.tallystick.examples.municipality.families.FamiliesPart;
 import org.tallystick.examples.municipality.figures.FiguresPart;
-import org.tallystick.examples.municipality.holder.HolderPart;
+import org.tallystick.examples.municipality.holder.BeneficiaryPart;
 import org.tallystick.examples.municipality.invoices.InvoicesPart;
 import org.tallystick.examples.municipality.letters.LettersPart;
 import org.tallystick.examples.municipality.notary.NotaryPart;
@@ -64,12 +64,12 @@ public final class TownApplication extends Application {
 
     private static final String PIN_SIGNER = "pin";
 
-    /** Each registers what one package adds. */
+    /** Installers for the benefits packages. */
     private static final List<BiConsumer<Town, Definition>> PARTS = List.of(
             SchemesPart::install,
             FamiliesPart::install,
             LettersPart::install,
-            HolderPart::install,
+            BeneficiaryPart::install,
             RequestsPart::install,
             TillPart::install,
             ShopsPart::install,
@@ -78,7 +78,7 @@ public final class TownApplication extends Application {
             AuditPart::install,
             FiguresPart::install);
 
-    /** The same for agreements. */
+    /** Installers for agreements. */
     private static final List<BiConsumer<Organisation, Definition>> AGREEMENT_PARTS = List.of(
             PartiesPart::install,
             AgreementsPart::install,
@@ -88,15 +88,15 @@ public final class TownApplication extends Application {
             OverviewPart::install,
             SuppliersPart::install);
 
-    /** The same for papers. */
-    private static final List<BiConsumer<Organisation, Definition>> PAPER_PARTS =
+    /** Installers for certificates and the notary. */
+    private static final List<BiConsumer<Organisation, Definition>> DOCUMENT_PARTS =
             List.of(CertificatesPart::install, CheckPart::install, NotaryPart::install);
 
-    /** The same for polls. */
+    /** Installers for polls. */
     private static final List<BiConsumer<Organisation, Definition>> POLL_PARTS =
             List.of(PollsPart::install, VotePart::install, ResultsPart::install);
 
-    /** Asks what every page shows of the town. */
+    /** Returns the town details shown on every page. */
     public record AboutTown() implements Operation.Read<TownFacts> {}
 
     /**
@@ -104,8 +104,8 @@ public final class TownApplication extends Application {
      *
      * @param organisation the name on the ledger of the organisation that runs this node
      * @param isOperator whether this is the town's node, and not the auditor's
-     * @param isTrial whether its staff are made up
-     * @param region the organisations among which a visitor of a trial can change
+     * @param isTrial whether it uses demo staff
+     * @param region the organisations that a demo user can switch between
      * @param height of its last block
      */
     public record TownFacts(
@@ -197,19 +197,19 @@ public final class TownApplication extends Application {
                 isOperator ? Optional.of(pinKey(application.setup().values(), kit)) : Optional.empty();
         Town town = new Town(kit, settings, pinKey);
         application.oversight(isOperator ? Town.OFFICER : Town.AUDITOR);
-        // The pages draw every QR code themselves, since each holds a secret.
+        // The web UI renders all QR codes locally, because they contain secrets.
         QrOperations.install(application, Access.of(caller -> false), town.shops());
         application.department(List.of(Town.OFFICER, Town.AUDITOR), () -> installParts(town, application));
     }
 
-    /** Registers the dossiers, orders and operations of the benefits. These need nothing of the node but the kit. */
+    /** Registers the dossiers, orders and operations for benefits. They depend only on the application kit. */
     static void installParts(Town town, Definition application) {
         application.keep(Household.KIND);
         application.keep(Business.KIND);
         PARTS.forEach(part -> part.accept(town, application));
     }
 
-    /** The same for agreements, care, papers and polls, as far as they are among some subjects. */
+    /** Registers the parts for agreements, care, certificates and polls, if the given subjects include them. */
     static void installParts(Organisation organisation, Set<TownSubject> subjects, Definition application) {
         if (subjects.contains(TownSubject.AGREEMENTS)) {
             application.oversight(Organisation.BUDGET_HOLDER, Organisation.MANAGER);
@@ -223,7 +223,7 @@ public final class TownApplication extends Application {
         if (subjects.contains(TownSubject.PAPERS)) {
             application.oversight(Town.OFFICER);
             application.department(
-                    List.of(Town.OFFICER), () -> PAPER_PARTS.forEach(part -> part.accept(organisation, application)));
+                    List.of(Town.OFFICER), () -> DOCUMENT_PARTS.forEach(part -> part.accept(organisation, application)));
         }
         if (subjects.contains(TownSubject.POLLS)) {
             application.oversight(Town.OFFICER);

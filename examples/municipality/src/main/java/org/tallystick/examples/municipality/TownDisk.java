@@ -8,13 +8,13 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import org.tallystick.model.Bytes;
 
-/** Writes so that a loss of power loses nothing. For any thread. */
+/** Durable file writes that survive a power failure. Thread-safe. */
 public final class TownDisk {
     private TownDisk() {}
 
     /**
-     * Makes or replaces a file that only its owner can read, and its folder if need be. Content and name are on the disk when this
-     * returns. A failure leaves no copy of the secret under another name.
+     * Creates or replaces an owner-only file, creating its folder if needed. The content and directory entry are synced on
+     * return. A failure leaves no temporary copy of the secret.
      */
     public static void writeSecret(Path file, Bytes secret) throws IOException {
         Path folder = file.toAbsolutePath().getParent();
@@ -25,15 +25,16 @@ public final class TownDisk {
         } finally {
             Files.deleteIfExists(draft);
         }
-        syncNames(folder);
+        syncDirectory(folder);
         if (folder.getParent() != null && Files.isReadable(folder.getParent())) { // the folder itself may be new
-            syncNames(folder.getParent());
+            syncDirectory(folder.getParent());
         }
     }
 
-    /** Returns when the names in a directory are on the disk, as after a move. */
-    public static void syncNames(Path directory) throws IOException {
-        if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) { // Windows opens no directory
+    /** Syncs a directory's entries to disk, for example after a move. */
+    public static void syncDirectory(Path directory) throws IOException {
+        // Windows cannot open directories
+        if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
             try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
                 channel.force(true);
             }

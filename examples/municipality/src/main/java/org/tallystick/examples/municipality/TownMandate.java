@@ -17,24 +17,24 @@ import org.tallystick.model.PublicKey;
 import org.tallystick.node.NodeApplication.Option;
 import org.tallystick.node.NodeApplication.Values;
 
-/** What the governors give an organisation before the application can work. {@code docs/who-can-do-what.md} says why. */
+/** The permissions that governance must grant an organisation before the application can run. See {@code docs/who-can-do-what.md}. */
 final class TownMandate {
     private static final Option AUDITOR =
-            new Option("auditor", "", "The organisation that audits the town, and holds its listed dossiers");
+            new Option("auditor", "", "The organisation that audits the town and stores its listed dossiers");
 
     static final List<Option> OPTIONS = List.of(AUDITOR);
 
-    /** Seven years after the end of the last right. */
+    /** Seven years after the last entitlement ends. */
     static final int RETENTION_DAYS = 9 * 366;
 
     /** Long enough for a weekend. */
-    static final int CALL_OFF_HOURS = 72;
+    static final int CANCELLATION_HOURS = 72;
 
     private TownMandate() {}
 
     /** The calls for the organisation whose settings these are. */
     static List<Call<?>> calls(Values values, Ledger ledger) {
-        Mandate mandate = Mandate.of(values, ledger).keepFor(RETENTION_DAYS).callOffWithin(CALL_OFF_HOURS);
+        Mandate mandate = Mandate.of(values, ledger).retainFor(RETENTION_DAYS).cancellableWithin(CANCELLATION_HOURS);
         if (!values.text(Application.AUDITS).isEmpty()) {
             return mandate.signIn(values, Town.AUDITOR).calls();
         }
@@ -42,7 +42,7 @@ final class TownMandate {
         mandate.signIn(values, staffRolesOf(subjects).toArray(String[]::new));
         if (subjects.contains(TownSubject.BENEFITS)) {
             mandate.office(Town.OFFICER, Entitlement.ISSUER, Entitlement.PAYER, MembersContract.GATEKEEPER)
-                    .listedHolders(listedHolders(values, ledger));
+                    .listedCustodians(listedCustodians(values, ledger));
         }
         if (subjects.contains(TownSubject.AGREEMENTS)) {
             addAgreements(mandate);
@@ -60,7 +60,7 @@ final class TownMandate {
         return mandate.calls().stream().distinct().toList();
     }
 
-    /** Adds what an organisation needs for agreements, beside its service and its sign-in. */
+    /** Adds the permissions for agreements, in addition to those for the service and sign-in. */
     static Mandate addAgreements(Mandate mandate) {
         return mandate.office(Organisation.BUDGET_HOLDER, Agreement.SIGNATORY);
     }
@@ -76,8 +76,8 @@ final class TownMandate {
                 .toList();
     }
 
-    private static List<PublicKey> listedHolders(Values values, Ledger ledger) {
-        return Stream.of(Application.ORGANISATION, Application.SECOND_HOLDER, AUDITOR.key())
+    private static List<PublicKey> listedCustodians(Values values, Ledger ledger) {
+        return Stream.of(Application.ORGANISATION, Application.SECOND_CUSTODIAN, AUDITOR.key())
                 .map(option -> Mandate.nodeOf(option, values, ledger))
                 .distinct()
                 .toList();

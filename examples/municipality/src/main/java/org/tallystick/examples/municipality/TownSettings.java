@@ -12,16 +12,16 @@ import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
 
 /**
- * What a town says of itself. At the auditor's node all but the name and the address of the pages can be empty.
+ * The town's configured details. On the auditor's node all but the name and the URL can be empty.
  *
- * @param name as people read it, such as {@code Gemeente Kerfstede}
- * @param address the sender of its letters, on one line
- * @param help where people reach a person
- * @param objections where people object to a decision
- * @param regulation on which decisions rest, as letters name it; can be empty
+ * @param name the display name, such as {@code Gemeente Kerfstede}
+ * @param address the sender address of its letters, on one line
+ * @param help help desk contact details
+ * @param objections where to object to a decision
+ * @param regulation the legal basis cited in letters; can be empty
  * @param iban the account from which it pays
- * @param bic of that account's bank, if the bank asks for it
- * @param publicUrl the address of the pages, which ends with {@code /app/}
+ * @param bic of that account's bank, if the bank requires it
+ * @param publicUrl the URL of the web UI, ending with {@code /app/}
  */
 public record TownSettings(
         String name,
@@ -33,14 +33,14 @@ public record TownSettings(
         Optional<String> bic,
         URI publicUrl) {
     private static final Option OWN_NAME =
-            new Option("name", "", "Without benefits: the organisation's name as its pages show it");
-    private static final Option NAME = new Option("town.name", "", "The town's name as people read it");
+            new Option("name", "", "Without benefits: the organisation's display name");
+    private static final Option NAME = new Option("town.name", "", "The town's display name");
     private static final Option ADDRESS = new Option("town.address", "", "The sender of letters, on one line");
-    private static final Option HELP = new Option("town.help", "", "Where people reach a person: telephone and desk");
+    private static final Option HELP = new Option("town.help", "", "Help desk contact details: telephone and counter");
     private static final Option OBJECTIONS =
             new Option("town.objections", "", "Where people object to a decision; the address if empty");
     private static final Option REGULATION =
-            new Option("town.regulation", "", "The regulation on which decisions rest, as letters name it");
+            new Option("town.regulation", "", "The regulation cited in letters as the legal basis for decisions");
     private static final Option IBAN = new Option("town.iban", "", "The account from which the town pays");
     private static final Option BIC = new Option("town.bic", "", "The BIC of that account, if the bank asks for it");
 

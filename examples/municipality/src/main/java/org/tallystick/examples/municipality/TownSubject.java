@@ -9,7 +9,7 @@ import org.tallystick.application.Application;
 import org.tallystick.node.NodeApplication.Option;
 import org.tallystick.node.NodeApplication.Values;
 
-/** What an organisation does with the application. The setting {@code application.subjects} lists these, in lower case. */
+/** A feature set that an organisation can enable. The setting {@code application.subjects} lists these in lower case. */
 public enum TownSubject {
     /** Kindpakket, Stadjerspas and school costs. */
     BENEFITS,
@@ -23,7 +23,7 @@ public enum TownSubject {
     POLLS;
 
     static final Option OPTION = new Option(
-            "subjects", "benefits", "Any of benefits, agreements, care, papers and polls, with commas between them");
+            "subjects", "benefits", "Comma-separated list of benefits, agreements, care, papers and polls");
 
     /** The subjects that a node's settings name; an error says what is wrong with them. */
     static Set<TownSubject> read(Values values) {
@@ -38,7 +38,7 @@ public enum TownSubject {
         Set<TownSubject> subjects = EnumSet.noneOf(TownSubject.class);
         for (String word : list.split("[,\\s]+", -1)) {
             subjects.add(Stream.of(values())
-                    .filter(subject -> subject.word().equals(word))
+                    .filter(subject -> subject.settingName().equals(word))
                     .findFirst()
                     .orElseThrow(() -> new IllegalArgumentException(
                             "expected benefits, agreements, care, papers or polls, not \"" + word + "\"")));
@@ -49,8 +49,8 @@ public enum TownSubject {
         return Collections.unmodifiableSet(subjects);
     }
 
-    /** As the setting has it. */
-    public String word() {
+    /** Returns the name used in the setting. */
+    public String settingName() {
         return name().toLowerCase(Locale.ROOT);
     }
 }

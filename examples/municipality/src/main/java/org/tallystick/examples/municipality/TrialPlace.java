@@ -5,13 +5,13 @@ import java.util.stream.Stream;
 import org.tallystick.node.NodeApplication.Option;
 
 /**
- * An organisation of a trial, to whose made-up staff the pages have a link.
+ * A demo organisation that the web UI links to.
  *
  * @param gateway its address, without a path
  */
 public record TrialPlace(String name, String gateway) {
     static final Option OPTION = new Option(
-            "trial-region", "", "With made-up staff: the organisations that the pages link to, as NAME=URL; NAME=URL");
+            "trial-region", "", "With demo staff: the organisations that the web UI links to, as NAME=URL; NAME=URL");
 
     static List<TrialPlace> parse(String setting) {
         return setting.isEmpty()

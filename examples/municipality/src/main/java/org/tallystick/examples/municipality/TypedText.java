@@ -2,11 +2,11 @@ package org.tallystick.examples.municipality;
 
 import org.tallystick.application.Operation;
 
-/** Cleans what people have typed. */
+/** Sanitises user input. */
 public final class TypedText {
     private TypedText() {}
 
-    /** The {@linkplain #clean clean} text; refuses the operation with {@code BadText} if that is empty or too long. */
+    /** Returns the {@linkplain #clean cleaned} text; rejects the operation with {@code BadText} if it is empty or too long. */
     public static String required(String typed, int maxLength) {
         String text = clean(typed);
         Operation.require(!text.isEmpty() && text.length() <= maxLength, "BadText", "max", maxLength);

@@ -21,12 +21,12 @@ import org.tallystick.application.Orders.Content;
 import org.tallystick.application.Orders.SignedBy;
 import org.tallystick.application.Orders.Summary;
 
-/** What several parts ask about the versions of dossiers, and do with them. Methods block. */
+/** Utilities for dossier versions. Methods block. */
 public final class Versions {
     private Versions() {}
 
-    /** The versions on all pages of a list, given the page after each position. Of a dossier that is revised meanwhile, the later. */
-    public static <T> List<Version<T>> onEveryPage(LongFunction<Page<T>> pageAfter) {
+    /** Collects all pages of a paginated list. If a dossier is revised meanwhile, returns its later version. */
+    public static <T> List<Version<T>> collectPages(LongFunction<Page<T>> pageAfter) {
         Map<List<Object>, Version<T>> found = new LinkedHashMap<>();
         Optional<Long> next = Optional.of(0L);
         while (next.isPresent()) {
@@ -48,18 +48,18 @@ public final class Versions {
                 .flatMap(town.kit().orders()::summary);
     }
 
-    /** When the order that made a version current was approved, which can be weeks after its filing. Without one, its filing. */
-    public static Instant countsSince(Town town, Version<?> version) {
+    /** Returns when the adopting order was approved, which can be weeks after filing; without an order, the filing time. */
+    public static Instant effectiveSince(Town town, Version<?> version) {
         return adoptedBy(town, version)
                 .flatMap(Summary::approver)
                 .map(SignedBy::at)
                 .orElse(version.at());
     }
 
-    /** Ends the drafts that an order which has ended did not adopt, so that they neither show as waiting nor hold unique values. */
+    /** Discards the drafts that a finished order did not adopt, so that they neither appear pending nor reserve unique values. */
     public static void discardUnadopted(Content order, Clerk clerk) {
         if (order.summary().done() < order.summary().steps()) {
-            Set<Adopt> adopted = Set.copyOf(order.carriedOut(Adopt.class));
+            Set<Adopt> adopted = Set.copyOf(order.executedCalls(Adopt.class));
             List<Discard> discards = order.calls(Adopt.class).stream()
                     .filter(call -> !adopted.contains(call))
                     .map(call -> new Discard(call.version()))

@@ -14,73 +14,73 @@ import org.tallystick.application.Request;
 import org.tallystick.model.Hash;
 
 /**
- * Divides a waiting list of drafts among the {@linkplain Request#origin origins} of strangers, however many keys each has. An origin
- * gets a part of what is free, so later ones find room: one address gets at most a fifth of the list. Origins are kept only in memory,
- * so after a restart each gets its part of the rest. Safe for use by several threads.
+ * Fair-share limiter for pending drafts from unauthenticated clients, keyed by {@linkplain Request#origin origin} rather than
+ * by key. Each origin gets a fraction of the free slots, which leaves capacity for later ones: one address gets at most a
+ * fifth. Origins are tracked only in memory, so after a restart each gets its share of the remainder. Thread-safe.
  */
-public final class WaitingPlaces {
-    /** An origin gets a place while it has fewer than what is free, divided by this. */
-    private static final int PARTS = 4;
+public final class PendingDraftLimiter {
+    /** An origin gets a slot while it has fewer than the number of free slots divided by this. */
+    private static final int FAIR_SHARE_DIVISOR = 4;
 
-    private record TakenPlace(Hash dossier, List<String> origin) {}
+    private record Slot(Hash dossier, List<String> origin) {}
 
-    private final int places;
-    private final String refusal;
+    private final int capacity;
+    private final String rejectionReason;
 
     // Guarded by this.
-    private final List<TakenPlace> underWay = new ArrayList<>();
-    private final Set<TakenPlace> drafted = new HashSet<>();
+    private final List<Slot> inFlight = new ArrayList<>();
+    private final Set<Slot> drafted = new HashSet<>();
 
-    /** A caller for whom no place is left gets {@code refusal} as the reason. */
-    public WaitingPlaces(int places, String refusal) {
-        this.places = places;
-        this.refusal = refusal;
+    /** Creates a limiter that rejects with the given reason when no slot is available. */
+    public PendingDraftLimiter(int capacity, String rejectionReason) {
+        this.capacity = capacity;
+        this.rejectionReason = rejectionReason;
     }
 
     /**
-     * Runs {@code drafting}, which makes the dossier's draft, if a place is left for the caller. The place stays taken for as long as
-     * {@code waiting} lists the draft.
+     * Runs {@code drafting}, which creates the dossier's draft, if a slot is available to the caller. The slot stays occupied
+     * while {@code waiting} lists the draft.
      */
     public void take(Hash dossier, Request request, Supplier<List<? extends Version<?>>> waiting, Runnable drafting) {
-        TakenPlace place = new TakenPlace(dossier, request.origin());
-        Set<TakenPlace> ended = draftedSoFar(); // before the list is read, which may lack later ones
+        Slot slot = new Slot(dossier, request.origin());
+        Set<Slot> ended = draftedSoFar(); // before the list is read, which may lack later ones
         Set<Hash> listed = waiting.get().stream().map(Version::id).collect(Collectors.toSet());
         ended.removeIf(earlier -> listed.contains(earlier.dossier()));
-        begin(place, listed, ended);
+        begin(slot, listed, ended);
         boolean isDrafted = false;
         try {
             drafting.run();
             isDrafted = true;
         } finally {
-            end(place, isDrafted);
+            end(slot, isDrafted);
         }
     }
 
-    private synchronized Set<TakenPlace> draftedSoFar() {
+    private synchronized Set<Slot> draftedSoFar() {
         return new HashSet<>(drafted);
     }
 
-    private synchronized void begin(TakenPlace place, Set<Hash> listed, Set<TakenPlace> ended) {
+    private synchronized void begin(Slot slot, Set<Hash> listed, Set<Slot> ended) {
         drafted.removeAll(ended);
-        List<TakenPlace> known =
-                Stream.concat(drafted.stream(), underWay.stream()).toList();
-        long taken = Stream.concat(listed.stream(), known.stream().map(TakenPlace::dossier))
+        List<Slot> known =
+                Stream.concat(drafted.stream(), inFlight.stream()).toList();
+        long taken = Stream.concat(listed.stream(), known.stream().map(Slot::dossier))
                 .distinct()
                 .count();
         List<String> names =
                 known.stream().flatMap(other -> other.origin().stream()).toList();
-        double ofOrigin = place.origin().stream()
+        double ofOrigin = slot.origin().stream()
                 .mapToInt(name -> Collections.frequency(names, name))
                 .average()
                 .orElseThrow();
-        Operation.require(PARTS * ofOrigin < places - taken, refusal);
-        underWay.add(place);
+        Operation.require(FAIR_SHARE_DIVISOR * ofOrigin < capacity - taken, rejectionReason);
+        inFlight.add(slot);
     }
 
-    private synchronized void end(TakenPlace place, boolean isDrafted) {
-        underWay.remove(place);
+    private synchronized void end(Slot slot, boolean isDrafted) {
+        inFlight.remove(slot);
         if (isDrafted) {
-            drafted.add(place);
+            drafted.add(slot);
         }
     }
 }

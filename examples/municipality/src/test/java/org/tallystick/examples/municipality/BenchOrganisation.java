@@ -21,31 +21,31 @@ import org.tallystick.contract.Call;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.access.AccessContract.Holder;
 import org.tallystick.contract.approvals.ApprovalsContract.Office;
-import org.tallystick.examples.municipality.bench.BenchKit;
-import org.tallystick.examples.municipality.bench.BenchLedger;
-import org.tallystick.examples.municipality.bench.BenchService;
+import org.tallystick.examples.municipality.bench.HarnessKit;
+import org.tallystick.examples.municipality.bench.TownHarnessLedger;
+import org.tallystick.examples.municipality.bench.HarnessService;
 import org.tallystick.examples.municipality.care.CarePart;
 import org.tallystick.model.AccountId;
 
-/** One organisation of a {@link BenchRegion}, with its service, its dossiers and all parts for agreements and care. For one thread. */
-public final class BenchOrganisation {
-    private final BenchLedger ledger;
-    private final BenchService service;
+/** One organisation of a {@link HarnessRegion}, with its service, its dossiers and all parts for agreements and care. For one thread. */
+public final class HarnessOrganisation {
+    private final TownHarnessLedger ledger;
+    private final HarnessService service;
     private final Organisation organisation;
     private final Set<AccountId> appointed = new HashSet<>();
 
-    BenchOrganisation(BenchLedger ledger, String id, Map<String, String> options) {
+    HarnessOrganisation(TownHarnessLedger ledger, String id, Map<String, String> options) {
         this.ledger = ledger;
-        BenchKit kit = new BenchKit(ledger, id);
-        Mandate mandate = new Mandate(id, kit.service(), ledger.bench().holders(id))
-                .keepFor(TownMandate.RETENTION_DAYS)
-                .callOffWithin(TownMandate.CALL_OFF_HOURS);
+        HarnessKit kit = new HarnessKit(ledger, id);
+        Mandate mandate = new Mandate(id, kit.service(), ledger.harness().custodians(id))
+                .retainFor(TownMandate.RETENTION_DAYS)
+                .cancellableWithin(TownMandate.CANCELLATION_HOURS);
         ledger.decide(TownMandate.addAgreements(mandate).office(CarePart.OFFICE).calls());
 
         Map<String, String> settings = new HashMap<>();
         new TownApplication().options().forEach(option -> settings.put(option.key(), option.preset()));
         settings.putAll(options);
-        this.service = new BenchService(kit, settings);
+        this.service = new HarnessService(kit, settings);
         service.keep(Kind.of(StaffName.class).listed());
         this.organisation = new Organisation(kit, id, URI.create("http://127.0.0.1/app/"));
         TownApplication.installParts(organisation, EnumSet.of(TownSubject.AGREEMENTS, TownSubject.CARE), service);
@@ -63,7 +63,7 @@ public final class BenchOrganisation {
 
     /** One of the persons with a role, counted from 0, on a confirmed device. The person is appointed at the first call. */
     public AccountId staff(String role, int index) {
-        AccountId person = ledger.bench().account(role + " " + index + " of " + id());
+        AccountId person = ledger.harness().account(role + " " + index + " of " + id());
         if (appointed.add(person)) {
             ledger.appoint(id(), role, person);
         }
@@ -102,7 +102,7 @@ public final class BenchOrganisation {
 
     /** Asserts that an operation is refused for a reason. Returns the values of the refusal. */
     public Map<String, Object> refuses(String reason, AccountId caller, Operation<?> operation) {
-        return BenchTown.assertRefused(reason, () -> call(caller, operation));
+        return HarnessTown.assertRefused(reason, () -> call(caller, operation));
     }
 
     /** The second budget holder approves an order. Returns the reasons of the steps that have failed. */
@@ -163,7 +163,7 @@ public final class BenchOrganisation {
 
     /** While it is away, the region leaves out its tasks, and others cannot read what it has shared. */
     public void setAway(boolean isAway) {
-        ledger.setAway(id(), isAway);
+        ledger.setUnreachable(id(), isAway);
     }
 
     boolean isAway() {

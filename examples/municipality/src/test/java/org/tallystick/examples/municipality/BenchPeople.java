@@ -20,7 +20,7 @@ import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.examples.municipality.Household.Member;
 import org.tallystick.examples.municipality.Households.Addressee;
-import org.tallystick.examples.municipality.demo.Desk;
+import org.tallystick.examples.municipality.demo.FamiliesDesk;
 import org.tallystick.examples.municipality.demo.SchemeDesk;
 import org.tallystick.examples.municipality.demo.Shopkeepers;
 import org.tallystick.examples.municipality.families.FamilyOperations.EditFamily;
@@ -29,8 +29,8 @@ import org.tallystick.examples.municipality.families.FamilyOperations.MemberForm
 import org.tallystick.examples.municipality.families.FamilyOperations.NewFamily;
 import org.tallystick.examples.municipality.families.FamilyOperations.ParentForm;
 import org.tallystick.examples.municipality.families.FamilyOperations.PreparedFamily;
-import org.tallystick.examples.municipality.holder.HolderOperations.LinkRights;
-import org.tallystick.examples.municipality.holder.HolderOperations.UseLetter;
+import org.tallystick.examples.municipality.holder.BeneficiaryOperations.LinkRights;
+import org.tallystick.examples.municipality.holder.BeneficiaryOperations.UseLetter;
 import org.tallystick.examples.municipality.letters.LetterOperations.LetterWish;
 import org.tallystick.examples.municipality.letters.LetterOperations.PrepareLetters;
 import org.tallystick.examples.municipality.letters.Printings;
@@ -44,15 +44,15 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
-/** Makes up schemes, families and shops in a {@link BenchTown}, by the town's own operations. */
-public record BenchPeople(BenchTown town) {
+/** Makes up schemes, families and shops in a {@link HarnessTown}, by the town's own operations. */
+public record HarnessPeople(HarnessTown town) {
     /** That of every family. */
     public static final String IBAN = "NL91ABNA0417164300";
 
     /** The same. */
     public static final String ADDRESS = "Dorpsstraat 1, 9999 AB Kerfstede";
 
-    /** A family as it was founded, with one parent and one child. */
+    /** A newly created family with one parent and one child. */
     public record Family(Hash id, Household household) {
         /** The child. */
         public Member child() {
@@ -87,7 +87,7 @@ public record BenchPeople(BenchTown town) {
     /** The form of the family of "P. name", whose child "Sam name" is 8. The name is also the client number. */
     public FamilyForm form(String name) {
         MemberForm child = new MemberForm(
-                Optional.empty(), Desk.randomBsn(), "Sam " + name, town.today().minusYears(8), Optional.empty());
+                Optional.empty(), FamiliesDesk.randomBsn(), "Sam " + name, town.today().minusYears(8), Optional.empty());
         return new FamilyForm(name, ADDRESS, 100, List.of(new ParentForm("P. " + name, "", false)), List.of(child));
     }
 
@@ -185,7 +185,7 @@ public record BenchPeople(BenchTown town) {
 
     /** The proof that a key is meant for a right. That of paper outlasts its order. */
     public Signed<Possession> possession(AccountId key, AccountId right, Medium medium) {
-        Duration term = medium == Medium.PHONE ? Duration.ofMinutes(5) : PaperOperations.ORDER_TERM.plusDays(1);
+        Duration term = medium == Medium.PHONE ? Duration.ofMinutes(5) : PaperOperations.ORDER_LIFETIME.plusDays(1);
         return town.sign(key, new Possession(right, medium, -1, town.now().plus(term)));
     }
 

@@ -12,21 +12,21 @@ import org.tallystick.contract.Call;
 import org.tallystick.contract.Query;
 import org.tallystick.contract.Signed;
 import org.tallystick.contract.Statement;
-import org.tallystick.examples.municipality.bench.BenchLedger;
-import org.tallystick.examples.municipality.bench.BenchRace;
+import org.tallystick.examples.municipality.bench.TownHarnessLedger;
+import org.tallystick.examples.municipality.bench.HarnessRace;
 import org.tallystick.model.AccountId;
-import org.tallystick.testkit.ContractBench;
+import org.tallystick.testkit.ContractTestHarness;
 
 /**
  * Organisations with agreements and care on one new, empty ledger, for one unit test. It begins on 1 March 2027, and its clock moves
- * a second with each transaction. {@link BenchTown#assertRefused} checks refusals. For one thread.
+ * a second with each transaction. {@link HarnessTown#assertRefused} checks refusals. For one thread.
  */
-public final class BenchRegion {
+public final class HarnessRegion {
     private static final LocalDate FIRST_DAY = LocalDate.of(2027, 3, 1);
     private static final LocalTime MORNING = LocalTime.of(10, 0);
 
-    private final BenchLedger ledger = new BenchLedger();
-    private final Map<String, BenchOrganisation> organisations = new LinkedHashMap<>();
+    private final TownHarnessLedger ledger = new TownHarnessLedger();
+    private final Map<String, HarnessOrganisation> organisations = new LinkedHashMap<>();
 
     /** Makes a statement from what makes it fresh. */
     public interface Fresh<S extends Statement> {
@@ -35,35 +35,35 @@ public final class BenchRegion {
     }
 
     /** Has no organisation yet. */
-    public BenchRegion() {
-        ledger.bench().timeZone(Town.ZONE);
+    public HarnessRegion() {
+        ledger.harness().timeZone(Town.ZONE);
         advanceTo(FIRST_DAY);
     }
 
-    /** The organisation with a name on the ledger. It is founded at the first call. */
-    public BenchOrganisation organisation(String id) {
-        return organisations.containsKey(id) ? organisations.get(id) : found(id, Map.of());
+    /** Returns the organisation with a ledger name, creating it on first use. */
+    public HarnessOrganisation organisation(String id) {
+        return organisations.containsKey(id) ? organisations.get(id) : create(id, Map.of());
     }
 
-    /** Founds an organisation with some of the application's options; the others have their presets. */
-    public BenchOrganisation found(String id, Map<String, String> options) {
-        BenchOrganisation founded = new BenchOrganisation(ledger, id, options);
-        organisations.put(id, founded);
-        return founded;
+    /** Creates an organisation with the given application options; the others keep their defaults. */
+    public HarnessOrganisation create(String id, Map<String, String> options) {
+        HarnessOrganisation created = new HarnessOrganisation(ledger, id, options);
+        organisations.put(id, created);
+        return created;
     }
 
     /** For what this class lacks. */
-    public ContractBench bench() {
-        return ledger.bench();
+    public ContractTestHarness harness() {
+        return ledger.harness();
     }
 
     /** The account of a name, such as that of an outside supplier or a mother. It has no role. */
     public AccountId account(String name) {
-        return ledger.bench().account(name);
+        return ledger.harness().account(name);
     }
 
     /** Lets a rival act between the steps of a request. */
-    public BenchRace race() {
+    public HarnessRace race() {
         return ledger.race();
     }
 
@@ -85,12 +85,12 @@ public final class BenchRegion {
     /** A fresh statement of an account. */
     public <S extends Statement> Signed<S> sign(AccountId signer, Fresh<S> statement) {
         Instant end = now().plus(Duration.ofMinutes(5));
-        return ledger.bench().sign(signer, statement.of(ledger.nextNumber(), end, Optional.empty()));
+        return ledger.harness().sign(signer, statement.of(ledger.nextNumber(), end, Optional.empty()));
     }
 
     /** The time of the next transaction. */
     public Instant now() {
-        return ledger.bench().now();
+        return ledger.harness().now();
     }
 
     /** The region's day. */
@@ -100,17 +100,17 @@ public final class BenchRegion {
 
     /** Moves the clock on, and nothing else. */
     public void advance(Duration by) {
-        ledger.bench().advance(by);
+        ledger.harness().advance(by);
     }
 
     /** Moves the clock on to the morning of a later day, and nothing else. */
     public void advanceTo(LocalDate day) {
-        ledger.bench().advanceTo(day.atTime(MORNING).atZone(Town.ZONE).toInstant());
+        ledger.harness().advanceTo(day.atTime(MORNING).atZone(Town.ZONE).toInstant());
     }
 
     /** Runs each repeated task once, at each organisation that is not away, in the order of their founding. */
     public void runTasks() {
-        organisations.values().stream().filter(each -> !each.isAway()).forEach(BenchOrganisation::runTasks);
+        organisations.values().stream().filter(each -> !each.isAway()).forEach(HarnessOrganisation::runTasks);
     }
 
     /**
@@ -120,9 +120,9 @@ public final class BenchRegion {
      */
     public void settle() {
         for (int round = 0; round < 50; round++) {
-            long before = ledger.bench().nextHeight();
+            long before = ledger.harness().nextHeight();
             runTasks();
-            if (ledger.bench().nextHeight() == before) {
+            if (ledger.harness().nextHeight() == before) {
                 return;
             }
         }

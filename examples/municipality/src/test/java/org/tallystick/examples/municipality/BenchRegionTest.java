@@ -6,11 +6,11 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.application.Kit;
 import org.tallystick.model.AccountId;
 
-/** The bench on which the tests of agreements and care stand. */
+/** Tests the harness used by the agreement and care tests. */
 class BenchRegionTest {
-    private final BenchRegion region = new BenchRegion();
-    private final BenchOrganisation town = region.organisation("town");
-    private final BenchOrganisation village = region.organisation("village");
+    private final HarnessRegion region = new HarnessRegion();
+    private final HarnessOrganisation town = region.organisation("town");
+    private final HarnessOrganisation village = region.organisation("village");
 
     @Test
     void staffCountOnlyAtTheirOwnOrganisationAndUntilTheyLeave() {

@@ -12,9 +12,9 @@ import org.tallystick.contracts.entitlement.PayoutRecords.Settlement;
 import org.tallystick.contracts.entitlement.SchemeRecords.Payee;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
-import org.tallystick.examples.municipality.BenchPeople.Family;
-import org.tallystick.examples.municipality.demo.MadeUpBank;
-import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.examples.municipality.HarnessPeople.Family;
+import org.tallystick.examples.municipality.demo.FakeBank;
+import org.tallystick.examples.municipality.demo.DemoTown;
 import org.tallystick.examples.municipality.demo.Shopkeepers;
 import org.tallystick.examples.municipality.demo.Treasury;
 import org.tallystick.examples.municipality.payouts.BankOperations.SettleByHand;
@@ -29,24 +29,24 @@ import org.tallystick.examples.municipality.shops.ShopOperations.ShopDetails;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 
-/** A {@link BenchTown} with one scheme, one family whose phone pays, the toy shop De Tol, and a bank. */
-public record BenchStreet(
-        BenchTown town, Scheme scheme, Family family, AccountId key, AccountId shop, MadeUpBank bank) {
+/** A {@link HarnessTown} with one scheme, one family whose phone pays, the toy shop De Tol, and a bank. */
+public record HarnessStreet(
+        HarnessTown town, Scheme scheme, Family family, AccountId key, AccountId shop, FakeBank bank) {
     /** The details of the shop. */
     public static final ShopDetails SHOP = Shopkeepers.details("De Tol", Trade.TOYS);
 
     /** Fills a town. */
-    public static BenchStreet in(BenchTown town) {
-        BenchPeople people = new BenchPeople(town);
+    public static HarnessStreet in(HarnessTown town) {
+        HarnessPeople people = new HarnessPeople(town);
         Scheme scheme = people.scheme("Kindpakket");
         Family family = people.family("Aal", scheme);
-        return new BenchStreet(
+        return new HarnessStreet(
                 town,
                 scheme,
                 family,
                 people.key(family, scheme),
                 people.shop(SHOP.name(), scheme),
-                new MadeUpBank(MadeUpTown.IBAN, MadeUpBank.OPENING_CENTS));
+                new FakeBank(DemoTown.IBAN, FakeBank.OPENING_CENTS));
     }
 
     /** The shop in the scheme. */
@@ -56,7 +56,7 @@ public record BenchStreet(
 
     /** The family pays at the shop. */
     public PaymentId sell(long cents) {
-        return new BenchPeople(town).pay(key, shop, cents);
+        return new HarnessPeople(town).pay(key, shop, cents);
     }
 
     /** The shop gives some cents back. */

@@ -25,20 +25,20 @@ import org.tallystick.contract.Statement;
 import org.tallystick.contract.attachments.AttachmentRecords.Expire;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contracts.entitlement.Entitlement;
-import org.tallystick.examples.municipality.bench.BenchKit;
-import org.tallystick.examples.municipality.bench.BenchLedger;
-import org.tallystick.examples.municipality.bench.BenchRace;
-import org.tallystick.examples.municipality.bench.BenchService;
-import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.examples.municipality.bench.HarnessKit;
+import org.tallystick.examples.municipality.bench.TownHarnessLedger;
+import org.tallystick.examples.municipality.bench.HarnessRace;
+import org.tallystick.examples.municipality.bench.HarnessService;
+import org.tallystick.examples.municipality.demo.DemoTown;
 import org.tallystick.gateway.WebApplication.OperationRejectedException;
 import org.tallystick.model.AccountId;
-import org.tallystick.testkit.ContractBench;
+import org.tallystick.testkit.ContractTestHarness;
 
 /**
  * A new, empty town for one unit test, with two officers and an auditor. It begins on 1 March 2027, and its clock moves a second with
- * each transaction. {@link BenchPeople} fills it. For one thread.
+ * each transaction. {@link HarnessPeople} fills it. For one thread.
  */
-public final class BenchTown {
+public final class HarnessTown {
     private static final Instant START = Instant.parse("2027-03-01T09:00:00Z");
     private static final TownSettings SETTINGS = new TownSettings(
             "Kerfstede",
@@ -46,38 +46,38 @@ public final class BenchTown {
             "tel. 14 0000",
             "Postbus 1, 9999 ZZ Kerfstede",
             "",
-            MadeUpTown.IBAN,
+            DemoTown.IBAN,
             Optional.empty(),
             URI.create("http://127.0.0.1/app/"));
 
-    private final BenchLedger ledger = new BenchLedger();
-    private final BenchKit kit = new BenchKit(ledger);
-    private final BenchService service = new BenchService(kit);
+    private final TownHarnessLedger ledger = new TownHarnessLedger();
+    private final HarnessKit kit = new HarnessKit(ledger);
+    private final HarnessService service = new HarnessService(kit);
     private final Town town;
     private final AccountId preparer = account("first officer");
     private final AccountId approver = account("second officer");
-    private BenchService auditorsService;
+    private HarnessService auditorsService;
 
-    /** Founds it. */
-    public BenchTown() {
-        ContractBench bench = ledger.bench();
-        bench.advanceTo(START);
-        bench.timeZone(Town.ZONE);
-        ledger.decide(new Mandate(BenchKit.TOWN, kit.service(), bench.holders(BenchKit.TOWN))
-                .keepFor(TownMandate.RETENTION_DAYS)
-                .callOffWithin(TownMandate.CALL_OFF_HOURS)
+    /** Creates the town. */
+    public HarnessTown() {
+        ContractTestHarness harness = ledger.harness();
+        harness.advanceTo(START);
+        harness.timeZone(Town.ZONE);
+        ledger.decide(new Mandate(HarnessKit.TOWN, kit.service(), harness.custodians(HarnessKit.TOWN))
+                .retainFor(TownMandate.RETENTION_DAYS)
+                .cancellableWithin(TownMandate.CANCELLATION_HOURS)
                 .office(Town.OFFICER, Entitlement.ISSUER, Entitlement.PAYER, MembersContract.GATEKEEPER)
                 .calls());
-        ledger.appoint(BenchKit.TOWN, Town.OFFICER, preparer, approver);
-        town = new Town(kit, SETTINGS, Optional.of(bench.signer(account("pin key"))));
+        ledger.appoint(HarnessKit.TOWN, Town.OFFICER, preparer, approver);
+        town = new Town(kit, SETTINGS, Optional.of(harness.signer(account("pin key"))));
         TownApplication.installParts(town, service);
     }
 
-    private BenchService auditorsService() {
+    private HarnessService auditorsService() {
         if (auditorsService == null) {
-            ledger.appoint(MadeUpTown.AUDITOR, Town.AUDITOR, account("auditor"));
-            BenchKit own = kit.auditedBy(MadeUpTown.AUDITOR);
-            auditorsService = new BenchService(own);
+            ledger.appoint(DemoTown.AUDITOR, Town.AUDITOR, account("auditor"));
+            HarnessKit own = kit.auditedBy(DemoTown.AUDITOR);
+            auditorsService = new HarnessService(own);
             TownApplication.installParts(new Town(own, SETTINGS, Optional.empty()), auditorsService);
         }
         return auditorsService;
@@ -109,7 +109,7 @@ public final class BenchTown {
 
     /** The account of a name. */
     public AccountId account(String name) {
-        return ledger.bench().account(name);
+        return ledger.harness().account(name);
     }
 
     /** An operation of any caller. */
@@ -179,12 +179,12 @@ public final class BenchTown {
     }
 
     /** Lets a rival act between the steps of a request. */
-    public BenchRace race() {
+    public HarnessRace race() {
         return ledger.race();
     }
 
     /** For what other organisations do. */
-    public BenchLedger ledger() {
+    public TownHarnessLedger ledger() {
         return ledger;
     }
 
@@ -200,7 +200,7 @@ public final class BenchTown {
 
     /** A statement of an account. */
     public <S extends Statement> Signed<S> sign(AccountId signer, S statement) {
-        return ledger.bench().sign(signer, statement);
+        return ledger.harness().sign(signer, statement);
     }
 
     /** A number that no statement has had. */
@@ -210,7 +210,7 @@ public final class BenchTown {
 
     /** The height of the last block. */
     public long height() {
-        return ledger.bench().nextHeight() - 1;
+        return ledger.harness().nextHeight() - 1;
     }
 
     /** The time of the next transaction. */
@@ -225,12 +225,12 @@ public final class BenchTown {
 
     /** Moves the clock on, and nothing else. */
     public void advance(Duration by) {
-        ledger.bench().advance(by);
+        ledger.harness().advance(by);
     }
 
-    /** Puts the first erasure whose period has passed into force, as a holder's node does. */
+    /** Applies the first erasure whose cancellation period has passed, as a custodian's node does. */
     public void enforceErasure() {
-        send(kit.service(), new Expire(BenchKit.TOWN));
+        send(kit.service(), new Expire(HarnessKit.TOWN));
     }
 
     /** The service goes on with a new key, and without the old one. */

@@ -21,10 +21,10 @@ class HandsetTest {
         Handset moved =
                 unused.on(first, Bytes.utf8("sealed"), Instant.EPOCH).on(second, Bytes.utf8("sealed"), Instant.MAX);
         assertThat(List.of(
-                        unused.isAt(first),
-                        moved.isAt(first),
-                        moved.isAt(second),
-                        moved.blocked().isAt(second)))
+                        unused.isActiveOn(first),
+                        moved.isActiveOn(first),
+                        moved.isActiveOn(second),
+                        moved.blocked().isActiveOn(second)))
                 .containsExactly(false, false, true, false);
         assertThat(moved.activated()).contains(Instant.EPOCH);
     }

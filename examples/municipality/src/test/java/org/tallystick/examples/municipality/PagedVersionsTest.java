@@ -15,7 +15,7 @@ class PagedVersionsTest {
 
     /** Two versions of one dossier, each on a page of its own. */
     private static List<Version<String>> onTwoPages(Stage stage) {
-        return Versions.onEveryPage(after -> new Page<>(
+        return Versions.collectPages(after -> new Page<>(
                 List.of(new Version<>(Hash.ZERO, (int) after + 1, Hash.ZERO, Instant.EPOCH, stage, false, "")),
                 after == 0 ? Optional.of(1L) : Optional.empty()));
     }

@@ -14,7 +14,7 @@ import org.tallystick.contract.Call;
 import org.tallystick.model.AccountId;
 
 /** A kit whose ledger and dossiers are empty, and requests whose drafts are only counted. For handlers that take registrations. */
-public final class PlayedDesk {
+public final class SimulatedDesk {
     /** The kit's time. */
     public static final Instant NOW = Instant.parse("2027-03-08T10:00:00Z");
 

@@ -20,7 +20,7 @@ public final class RefusingClerk {
         Clerk refusing = (Clerk) Proxy.newProxyInstance(
                 RefusingClerk.class.getClassLoader(), new Class<?>[] {Clerk.class}, (self, method, arguments) -> {
                     attempts.incrementAndGet();
-                    throw Operation.refusal(REASON);
+                    throw Operation.rejection(REASON);
                 });
         assertThatThrownBy(() -> task.accept(refusing)).hasMessage(REASON);
         return attempts.get();

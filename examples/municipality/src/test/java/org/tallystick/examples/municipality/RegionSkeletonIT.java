@@ -10,25 +10,25 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.application.ApplicationClient;
 import org.tallystick.application.KitOperations.AboutKit;
 import org.tallystick.examples.municipality.TownApplication.AboutTown;
-import org.tallystick.examples.municipality.demo.Cast;
-import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.examples.municipality.demo.DemoTopology;
+import org.tallystick.examples.municipality.demo.DemoTown;
 
 /** Has a region of its own: no other test of this module needs the shared one, whose idle nodes would slow them. */
 class RegionSkeletonIT {
     @Test
     void eachOrganisationHasItsOwnStaffAndSubjects(@TempDir Path directory) throws IOException {
-        try (MadeUpTown region = new MadeUpTown(directory, Cast.SMALL_REGION, Set.of())) {
+        try (DemoTown region = new DemoTown(directory, DemoTopology.SMALL_REGION, Set.of())) {
             region.open(step -> {});
 
-            for (String id : region.cast().ids()) {
+            for (String id : region.topology().ids()) {
                 ApplicationClient teamLead = region.organisation(id).teamLead();
                 assertThat(teamLead.call(new AboutKit()).organisation()).isEqualTo(id);
             }
             ApplicationClient manager =
-                    region.organisation(MadeUpTown.FOUNDATION).manager();
+                    region.organisation(DemoTown.FOUNDATION).manager();
             assertThat(manager.call(new AboutTown()).subjects())
                     .containsExactly(TownSubject.AGREEMENTS, TownSubject.CARE);
-            ApplicationClient visitor = region.organisation(Cast.INSURER).client(region.key("visitor"));
+            ApplicationClient visitor = region.organisation(DemoTopology.INSURER).client(region.key("visitor"));
             assertThat(visitor.call(new AboutTown()).subjects()).doesNotContain(TownSubject.BENEFITS);
         }
     }

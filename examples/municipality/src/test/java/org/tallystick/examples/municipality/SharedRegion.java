@@ -1,40 +1,40 @@
 package org.tallystick.examples.municipality;
 
-import org.tallystick.examples.municipality.demo.Cast;
-import org.tallystick.examples.municipality.demo.MadeUpOrganisation;
-import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.examples.municipality.demo.DemoTopology;
+import org.tallystick.examples.municipality.demo.DemoOrganisation;
+import org.tallystick.examples.municipality.demo.DemoTown;
 
 /** The one region of all integration tests of agreements and care in a JVM. Tests make their own agreements in it. */
 public final class SharedRegion {
-    private static MadeUpTown region;
+    private static DemoTown region;
 
     private SharedRegion() {}
 
     /** Starts it on the first call. It ends, and its directory goes, with the JVM. */
-    public static synchronized MadeUpTown get() {
+    public static synchronized DemoTown get() {
         if (region == null) {
-            region = MadeUpTown.startTemporary(Cast.SMALL_REGION);
+            region = DemoTown.startTemporary(DemoTopology.SMALL_REGION);
         }
         return region;
     }
 
     /** The first municipality. */
-    public static MadeUpOrganisation town() {
-        return get().organisation(MadeUpTown.TOWN);
+    public static DemoOrganisation town() {
+        return get().organisation(DemoTown.TOWN);
     }
 
     /** The second municipality. */
-    public static MadeUpOrganisation neighbour() {
-        return get().organisation(MadeUpTown.NEIGHBOUR);
+    public static DemoOrganisation neighbour() {
+        return get().organisation(DemoTown.NEIGHBOUR);
     }
 
     /** The care organisation. */
-    public static MadeUpOrganisation careOrganisation() {
-        return get().organisation(MadeUpTown.FOUNDATION);
+    public static DemoOrganisation careOrganisation() {
+        return get().organisation(DemoTown.FOUNDATION);
     }
 
     /** The insurer. */
-    public static MadeUpOrganisation insurer() {
-        return get().organisation(Cast.INSURER);
+    public static DemoOrganisation insurer() {
+        return get().organisation(DemoTopology.INSURER);
     }
 }

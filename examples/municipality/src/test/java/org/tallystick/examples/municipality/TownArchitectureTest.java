@@ -39,12 +39,12 @@ class TownArchitectureTest {
     }
 
     @Test
-    void theServiceNeedsNothingThatIsMadeUp() throws IOException {
+    void theServiceDoesNotDependOnDemoCode() throws IOException {
         assertThat(sourcesOfTheService())
                 .isNotEmpty()
                 .allSatisfy(source -> assertThat(source)
                         .content(StandardCharsets.UTF_8)
-                        .doesNotContain("municipality.demo", "node.cluster", "MadeUpProvider"));
+                        .doesNotContain("municipality.demo", "node.cluster", "DemoIdentityProvider"));
     }
 
     @Test

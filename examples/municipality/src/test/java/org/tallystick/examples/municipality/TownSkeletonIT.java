@@ -10,7 +10,7 @@ import org.tallystick.contracts.entitlement.RightRecords.CardOf;
 import org.tallystick.contracts.entitlement.SchemeRecords.AdmissionOf;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.crypto.PrivateKey;
-import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.examples.municipality.demo.DemoTown;
 import org.tallystick.examples.municipality.demo.Residents;
 import org.tallystick.examples.municipality.demo.SchemeDesk;
 import org.tallystick.examples.municipality.demo.Shopkeepers;
@@ -18,7 +18,7 @@ import org.tallystick.examples.municipality.schemes.SchemesPart.CreateScheme;
 
 @Timeout(300)
 class TownSkeletonIT {
-    private final MadeUpTown town = SharedTown.get();
+    private final DemoTown town = SharedTown.get();
 
     @Test
     void aKnownShopIsAdmittedToANewSchemeInWhichAPhoneIsActivated() {

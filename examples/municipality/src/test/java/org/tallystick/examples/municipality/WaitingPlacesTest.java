@@ -18,11 +18,11 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
-class WaitingPlacesTest {
-    private static final int PLACES = 100;
+class PendingDraftLimiterTest {
+    private static final int SLOTS = 100;
     private static final String FULL = "ListFull";
 
-    private record Stranger(List<String> origin) implements Request {
+    private record AnonymousRequest(List<String> origin) implements Request {
         @Override
         public AccountId caller() {
             return new AccountId(Hash.ZERO);
@@ -35,7 +35,7 @@ class WaitingPlacesTest {
     }
 
     private final List<Version<String>> waiting = new ArrayList<>();
-    private WaitingPlaces places = new WaitingPlaces(PLACES, FULL);
+    private PendingDraftLimiter limiter = new PendingDraftLimiter(SLOTS, FULL);
     private int dossiers;
 
     private Hash newDossier() {
@@ -43,12 +43,12 @@ class WaitingPlacesTest {
     }
 
     private void take(Hash dossier, String address, Runnable drafting) {
-        places.take(dossier, new Stranger(List.of(address)), () -> waiting, drafting);
+        limiter.take(dossier, new AnonymousRequest(List.of(address)), () -> waiting, drafting);
     }
 
     /** Makes drafts until one is refused, and counts them. */
     private int draftAll(String address) {
-        for (int made = 0; made <= PLACES; made++) {
+        for (int made = 0; made <= SLOTS; made++) {
             Hash dossier = newDossier();
             Version<String> draft = new Version<>(dossier, 1, Hash.ZERO, Instant.EPOCH, Stage.DRAFT, false, "");
             try {
@@ -69,11 +69,11 @@ class WaitingPlacesTest {
 
     @Test
     void allAddressesTogetherFillTheListAndNoMore() {
-        for (int number = 0; number < PLACES; number++) {
+        for (int number = 0; number < SLOTS; number++) {
             draftAll("address " + number);
         }
 
-        assertThat(waiting).hasSize(PLACES);
+        assertThat(waiting).hasSize(SLOTS);
     }
 
     @Test
@@ -87,14 +87,14 @@ class WaitingPlacesTest {
     @Test
     void afterARestartAnAddressGetsItsPartOfTheRest() {
         draftAll("first");
-        places = new WaitingPlaces(PLACES, FULL);
+        limiter = new PendingDraftLimiter(SLOTS, FULL);
 
         assertThat(draftAll("first")).isEqualTo(16);
     }
 
     @Test
     void aDraftHoldsItsPlaceWhileItIsMadeAndGivesItBackIfThatFails() {
-        places = new WaitingPlaces(1, FULL);
+        limiter = new PendingDraftLimiter(1, FULL);
 
         assertThatIllegalStateException()
                 .isThrownBy(() -> take(newDossier(), "first", () -> {

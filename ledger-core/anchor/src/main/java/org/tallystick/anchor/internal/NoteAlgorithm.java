@@ -12,7 +12,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.SignatureScheme;
 
-/** The types of signature in a note that are known here. */
+/** The supported signature algorithms of a signed note. */
 public enum NoteAlgorithm {
     /** Over the text itself (c2sp.org/signed-note). */
     ED25519(0x01, SignatureScheme.ED25519.keySize()) {

@@ -1,2 +1,2 @@
-/** The parts behind the API of anchors. Nothing in here is promised to stay. */
+/** Internal implementation of anchoring. No compatibility guarantees. */
 package org.tallystick.anchor.internal;

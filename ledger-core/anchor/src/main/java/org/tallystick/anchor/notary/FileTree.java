@@ -14,13 +14,13 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
 /**
- * An RFC 6962 tree over salted files, in which any subtree can be replaced by its hash. So the owner's whole proof and the
- * proof for one file have the same form, and neither states the number of files.
+ * An RFC 6962 Merkle tree over salted files, in which any subtree can be replaced by its hash. The owner's full proof and a
+ * single-file proof thus share one format, and neither states the number of files.
  *
- * <p>Each leaf also has the signer. A root that is copied from the mempool and signed by another account thus opens to no file.
+ * <p>Each leaf includes the signer, so a root that another account copies from the mempool and signs matches no file.
  */
 sealed interface FileTree {
-    /** The most branches above a leaf. */
+    /** The maximum number of branches above a leaf. */
     int MAX_DEPTH = 16;
 
     /** The first byte of each kind of node in a proof. */
@@ -39,7 +39,7 @@ sealed interface FileTree {
 
     record Hidden(Hash hash) implements FileTree {}
 
-    /** The tree over at least one file. Leaves stand in the order of their salts, so a place tells nothing. */
+    /** Builds the tree over at least one file. Leaves are sorted by salt, so their position reveals nothing. */
     static FileTree of(List<NotarizedFile> files, Supplier<Hash> salts) {
         return over(files.stream()
                 .map(file -> new Leaf(salts.get(), file))

@@ -13,17 +13,17 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /**
- * What a notary's proof says of one file. None of it reaches the ledger.
+ * The metadata of one file in a notary proof. None of it is stored on the ledger.
  *
  * @param name as its owner gave it, 1 to {@link #MAX_NAME_BYTES} bytes of UTF-8; untrusted text, and never a path to open
  * @param size in bytes, below 2⁵³
  * @param digest the SHA-256 of its content
  */
 public record NotarizedFile(String name, long size, Hash digest) {
-    /** The most bytes in a name. */
+    /** The maximum length of a name, in bytes. */
     public static final int MAX_NAME_BYTES = 1_024;
 
-    /** What JavaScript can count. */
+    /** The largest safe integer in JavaScript. */
     private static final long MAX_SIZE = (1L << 53) - 1;
 
     /** Throws {@link IllegalArgumentException} for a name or size out of bounds. */

@@ -29,25 +29,26 @@ import org.tallystick.proof.VerificationResult;
 import org.tallystick.proof.VerificationResult.Reason;
 
 /**
- * The one file that proves when some files existed: their names, sizes, hashes and salts, and the ledger's proof of their root.
- * Immutable, safe for use by several threads.
+ * A self-contained proof of existence for a set of files: their names, sizes, hashes and salts, and the ledger's proof of their
+ * Merkle root. Immutable and thread-safe.
  *
  * <ol>
- *   <li>{@link #prepare} draws the salts. Store the result first: without them, an entry on the ledger proves nothing.
- *   <li>Send {@link Notary.Notarize} with the {@link #root}, or {@link Notary.NotarizeSigned} with the {@link #ownership}.
- *   <li>Have a node prove the {@link #request}, and put that in with {@link #withLedgerProof}.
+ * <li>{@link #prepare} generates the salts. Store the result first: without them, an entry on the ledger proves nothing.
+ * <li>Submit {@link Notary.Notarize} with the {@link #root}, or {@link Notary.NotarizeSigned} with the {@link #ownership}.
+ * <li>Have a node prove the {@link #request}, and add the result with {@link #withLedgerProof}.
  * </ol>
  *
- * <p>A reader calls {@link #read} and {@link #verify}, and needs no node. {@code docs/reference/notary.md} has the format.
+ * <p>A verifier calls {@link #read} and {@link #verify}, and needs no node. See {@code docs/reference/notary.md} for the
+ * format.
  */
 public final class NotaryProof {
-    /** The most files under one root. */
+    /** The maximum number of files under one root. */
     public static final int MAX_FILES = 50_000;
 
-    /** The most bytes in a file that is read. */
+    /** The maximum size of a parsed proof, in bytes. */
     public static final int MAX_BYTES = 64 << 20;
 
-    private static final Bytes MARK = Bytes.utf8("tallystick/notar");
+    private static final Bytes MAGIC = Bytes.utf8("tallystick/notar");
     private static final int VERSION = 1;
     private static final Notary CONTRACT = new Notary();
 
@@ -84,15 +85,15 @@ public final class NotaryProof {
         return new NotaryProof(new SignedRoot(tree.root(signer), signer), tree, Bytes.EMPTY);
     }
 
-    /** Whether bytes begin as a notary's proof does, and not as a proof of the ledger. */
-    public static boolean isOne(Bytes file) {
-        return CanonicalReader.sharing(file).take(MARK);
+    /** Returns whether the bytes start like a notary proof rather than a ledger proof. */
+    public static boolean isNotaryProof(Bytes file) {
+        return CanonicalReader.sharing(file).take(MAGIC);
     }
 
-    /** Reads a file, and verifies nothing. */
+    /** Parses a file without verifying it. */
     public static NotaryProof read(Bytes file) throws MalformedException {
         CanonicalReader in = CanonicalReader.of(file);
-        if (file.size() > MAX_BYTES || !in.take(MARK)) {
+        if (file.size() > MAX_BYTES || !in.take(MAGIC)) {
             throw new MalformedException("it is not a notary's proof of at most 64 MiB");
         }
         in.version("a notary's proof", VERSION);
@@ -104,10 +105,10 @@ public final class NotaryProof {
         return new NotaryProof(new SignedRoot(tree.root(signer), signer), tree, ledgerProof);
     }
 
-    /** The file. Its reader learns the names and sizes, and can test guesses of the contents. */
+    /** Returns the encoded proof. It reveals the file names and sizes, and allows guesses of the contents to be tested. */
     public Bytes toBytes() {
         return new CanonicalWriter(ledgerProof.size())
-                .raw(MARK)
+                .raw(MAGIC)
                 .u8(VERSION)
                 .hash(key.signer().map(AccountId::hash).orElse(Hash.ZERO))
                 .part(tree::write)
@@ -115,7 +116,7 @@ public final class NotaryProof {
                 .toBytes();
     }
 
-    /** The root over all files, also those that were cut away. */
+    /** Returns the Merkle root over all files, including hidden ones. */
     public Hash root() {
         return key.root();
     }
@@ -125,13 +126,13 @@ public final class NotaryProof {
         return key;
     }
 
-    /** The files that it shows, in a random order. */
+    /** Returns the disclosed files, in random order. */
     public List<NotarizedFile> files() {
         return List.copyOf(tree.files());
     }
 
     /**
-     * The statement that the signer of a root signs. Its number follows from the root, so no counter is needed.
+     * Returns the payload of the signed statement for a root. Its number is derived from the root, so no counter is needed.
      *
      * @param follows the root of the earlier version, which the same account has signed
      */
@@ -139,28 +140,28 @@ public final class NotaryProof {
         return new Ownership(root, follows, root.word(0) >>> 1, validUntil, Optional.empty());
     }
 
-    /** What a node must prove. Any node can, at any later time: the entry is part of the state. */
+    /** Returns the proof request. Any node can serve it at any later time, because the entry is part of the state. */
     public ProofRequest request() {
         return requestFor(key);
     }
 
-    /** The same for a service, which sees only the root and the signer. */
+    /** Returns the proof request for a service that knows only the root and the signer. */
     public static ProofRequest requestFor(SignedRoot key) {
         return ProofRequest.answer(CONTRACT.id(), CONTRACT.codec().encode(new NotarizationOf(key)));
     }
 
-    /** The proof file of the ledger in it, with or without an anchor; empty if it has only been prepared. */
+    /** Returns the embedded ledger proof, with or without an anchor; empty if this proof has only been prepared. */
     public Bytes ledgerProof() {
         return ledgerProof;
     }
 
-    /** The same files with this proof file of the ledger, which is not checked here. */
+    /** Returns a copy with this ledger proof, which is not verified here. */
     public NotaryProof withLedgerProof(Bytes proof) {
         return new NotaryProof(key, tree, proof);
     }
 
     /**
-     * The same with the earliest anchor that covers it, or with the renewals of the one that it has. Blocks on the node's disk.
+     * Returns a copy with the earliest covering anchor, or with the renewals of its existing anchor. Blocks on disk I/O.
      *
      * @throws LedgerException when the node has no such anchor, or not yet; {@link AnchoredProof#findAnchor} tells these apart
      * @throws MalformedException when the ledger's proof is missing or cannot be read
@@ -172,7 +173,7 @@ public final class NotaryProof {
     }
 
     /**
-     * A proof for some of the files. Of the others it has only salted hashes, whose number suggests how many there are.
+     * Returns a proof that discloses only some files. The others appear as salted hashes, whose count hints at their number.
      *
      * @throws IllegalArgumentException unless these are one or more of {@link #files}
      */

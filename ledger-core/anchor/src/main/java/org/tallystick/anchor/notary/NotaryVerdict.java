@@ -9,11 +9,11 @@ import org.tallystick.contracts.notary.Notary.SignedRoot;
 import org.tallystick.model.SafeText;
 import org.tallystick.proof.VerificationResult;
 
-/** What a {@link NotaryProof} proves. */
+/** The result of verifying a {@link NotaryProof}. */
 public sealed interface NotaryVerdict {
     /**
-     * Files with these hashes existed at the entry's time, provided that enough of the attesting validators are honest. This says
-     * nothing of a file in the reader's hands until {@link #find} has found it.
+     * Files with these hashes existed at the entry's time, provided that enough of the attesting validators are honest. Use
+     * {@link #find} to check whether a particular file is among them.
      *
      * @param key the root, and the account that has signed it
      * @param entry the time, and the earlier version

@@ -44,7 +44,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 class CeremonyRulesTest {
-    private final PollBench poll = new PollBench();
+    private final PollFixture poll = new PollFixture();
 
     @BeforeEach
     void allConsent() throws Exception {
@@ -96,9 +96,9 @@ class CeremonyRulesTest {
         Bytes rogue =
                 poll.trustee(4).commitments(poll.certificates(), poll.trustee(1).points());
 
-        assertReverts(new BrokenPromise(), () -> poll.send(4, new Deal(poll.id, 1, 4, rogue, PollBench.shares(4))));
+        assertReverts(new BrokenPromise(), () -> poll.send(4, new Deal(poll.id, 1, 4, rogue, PollFixture.shares(4))));
         for (int count : List.of(3, 5)) {
-            Deal deal = new Deal(poll.id, 1, 4, poll.commitments(4), PollBench.shares(count));
+            Deal deal = new Deal(poll.id, 1, 4, poll.commitments(4), PollFixture.shares(count));
             assertReverts(PollFault.MALFORMED, () -> poll.send(4, deal));
         }
     }
@@ -120,7 +120,7 @@ class CeremonyRulesTest {
         }
 
         for (int trustee : List.of(1, 2, 3, 4)) {
-            Deal deal = new Deal(poll.id, 1, trustee, spoiled.get(trustee - 1), PollBench.shares(4));
+            Deal deal = new Deal(poll.id, 1, trustee, spoiled.get(trustee - 1), PollFixture.shares(4));
             assertReverts(PollFault.TRUSTEES, () -> poll.send(trustee, deal));
         }
     }
@@ -152,7 +152,7 @@ class CeremonyRulesTest {
 
         poll.send(1, complaint);
 
-        assertThat(poll.bench.events()).containsExactly(new AttemptEnded(poll.id, 1, Optional.of(1), List.of(2)));
+        assertThat(poll.harness.events()).containsExactly(new AttemptEnded(poll.id, 1, Optional.of(1), List.of(2)));
         assertReverts(new OtherAttempt(2), () -> poll.send(1, complaint));
         assertReverts(new OtherAttempt(2), () -> poll.send(1, old));
         assertThat(poll.reach(Phase.OPEN).vote(0, 1)).isEqualTo(1);
@@ -164,17 +164,17 @@ class CeremonyRulesTest {
         assertThat(poll.deadline()).isEqualTo(poll.terms.closes());
         poll.take(2, Step.CERTIFICATE);
         poll.take(3, Step.CERTIFICATE);
-        Instant end = poll.bench.now().plus(Duration.ofHours(1));
+        Instant end = poll.harness.now().plus(Duration.ofHours(1));
         poll.take(4, Step.CERTIFICATE);
         poll.take(2, Step.PROMISE);
         poll.take(3, Step.PROMISE);
         assertReverts(new TooEarly(end), () -> poll.send(new Close(poll.id)));
-        poll.bench.advanceTo(end);
+        poll.harness.advanceTo(end);
         assertReverts(new TooLate(end), () -> poll.take(1, Step.PROMISE));
 
         poll.send(new Close(poll.id));
 
-        assertThat(poll.bench.events()).containsExactly(new AttemptEnded(poll.id, 1, Optional.empty(), List.of(1, 4)));
+        assertThat(poll.harness.events()).containsExactly(new AttemptEnded(poll.id, 1, Optional.empty(), List.of(1, 4)));
         assertThat(poll.head().attempt()).isEqualTo(2);
     }
 
@@ -198,12 +198,12 @@ class CeremonyRulesTest {
         poll.take(4, Step.ENDORSEMENT);
         poll.take(2, Step.ENDORSEMENT);
         assertReverts(new AlreadySent(Step.ENDORSEMENT), () -> poll.take(2, Step.ENDORSEMENT));
-        assertThat(poll.bench.query(new ElectionOf(poll.id))).isEmpty();
+        assertThat(poll.harness.query(new ElectionOf(poll.id))).isEmpty();
 
         poll.take(1, Step.ENDORSEMENT);
 
         assertThat(poll.head().phase()).isEqualTo(Phase.OPEN);
-        assertThat(poll.bench
+        assertThat(poll.harness
                         .query(new OverviewOf(poll.id))
                         .election()
                         .orElseThrow()
@@ -215,10 +215,10 @@ class CeremonyRulesTest {
     @Test
     void aPollThatHasNotOpenedByItsEndFails() throws Exception {
         poll.reach(Phase.KEYED).list();
-        poll.bench.advanceTo(poll.terms.closes());
+        poll.harness.advanceTo(poll.terms.closes());
 
         assertReverts(new TooLate(poll.terms.closes()), () -> poll.take(1, Step.ENDORSEMENT));
-        assertThat(poll.bench.runDue()).isEqualTo(1);
+        assertThat(poll.harness.runDue()).isEqualTo(1);
         assertThat(poll.head().phase()).isEqualTo(Phase.FAILED);
     }
 }

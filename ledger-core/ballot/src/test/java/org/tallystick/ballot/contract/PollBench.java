@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
-import org.tallystick.ballot.internal.record.BallotMaker;
+import org.tallystick.ballot.internal.record.BallotEncryptor;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.approvals.ApprovalsContract.Office;
@@ -43,13 +43,13 @@ import org.tallystick.contracts.poll.internal.Election;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
-import org.tallystick.testkit.ContractBench;
+import org.tallystick.testkit.ContractTestHarness;
 
-/** One poll on a {@link ContractBench}, which honest parties bring to any phase. Trustees count from 1, voters from 0. */
-public final class PollBench {
+/** One poll on a {@link ContractTestHarness}, which honest parties bring to any phase. Trustees count from 1, voters from 0. */
+public final class PollFixture {
     public static final Office ORGANISER = new Office("officer", "town-1");
 
-    public final ContractBench bench;
+    public final ContractTestHarness harness;
     public final PollDraft draft;
     public final String id;
     public final Terms terms;
@@ -61,28 +61,28 @@ public final class PollBench {
     private List<PlainTrustee> trustees = List.of();
     private final Map<Integer, Bytes> commitments = new HashMap<>();
     private int attemptOfTrustees;
-    private long mostUnits;
+    private long maxUnits;
 
-    /** A referendum that is not proposed yet, on a bench of its own. */
-    public PollBench() {
+    /** A referendum that is not proposed yet, on its own test harness. */
+    public PollFixture() {
         this(new PollDraft());
     }
 
-    public PollBench(PollDraft draft) {
-        this(new ContractBench(new Poll()), draft);
-        bench.grant(ORGANISER.account(), Poll.ORGANISER, ORGANISER.scope());
+    public PollFixture(PollDraft draft) {
+        this(new ContractTestHarness(new Poll()), draft);
+        harness.grant(ORGANISER.account(), Poll.ORGANISER, ORGANISER.scope());
         for (int trustee = 1; trustee <= draft.trustees; trustee++) {
-            bench.grant(office(trustee).account(), Poll.TRUSTEE, PollDraft.organisation(trustee));
+            harness.grant(office(trustee).account(), Poll.TRUSTEE, PollDraft.organisation(trustee));
         }
     }
 
-    /** Another poll on a bench that has the roles. */
-    public PollBench(ContractBench bench, PollDraft draft) {
-        this.bench = bench;
+    /** Another poll on a test harness that has the roles. */
+    public PollFixture(ContractTestHarness harness, PollDraft draft) {
+        this.harness = harness;
         this.draft = draft;
         this.id = draft.id;
-        this.terms = draft.terms(bench.now());
-        this.relay = bench.account("relay");
+        this.terms = draft.terms(harness.now());
+        this.relay = harness.account("relay");
     }
 
     public static Office office(int trustee) {
@@ -90,17 +90,17 @@ public final class PollBench {
     }
 
     public AccountId service(int trustee) {
-        return bench.account("service of " + trustee);
+        return harness.account("service of " + trustee);
     }
 
     public Head head() throws ContractRevert {
-        return bench.query(new HeadOf(id)).orElseThrow();
+        return harness.query(new HeadOf(id)).orElseThrow();
     }
 
     /** Takes the honest steps from the present phase to one up to {@code OPEN}. */
-    public PollBench reach(Phase phase) throws ContractRevert {
-        if (bench.query(new HeadOf(id)).isEmpty()) {
-            bench.order(ORGANISER, new Propose(terms));
+    public PollFixture reach(Phase phase) throws ContractRevert {
+        if (harness.query(new HeadOf(id)).isEmpty()) {
+            harness.order(ORGANISER, new Propose(terms));
         }
         while (head().phase().compareTo(phase) < 0) {
             switch (head().phase()) {
@@ -115,7 +115,7 @@ public final class PollBench {
 
     private void consentAll() throws ContractRevert {
         for (int trustee = 1; trustee <= draft.trustees; trustee++) {
-            bench.order(office(trustee), consent(trustee));
+            harness.order(office(trustee), consent(trustee));
         }
     }
 
@@ -199,17 +199,17 @@ public final class PollBench {
     }
 
     public Election election() throws ContractRevert {
-        FixedElection fixed = bench.query(new ElectionOf(id)).orElseThrow();
-        return new Election(id, Sha256.hash(fixed.json()), fixed.key(), terms.asked());
+        FixedElection fixed = harness.query(new ElectionOf(id)).orElseThrow();
+        return new Election(id, Sha256.hash(fixed.json()), fixed.key(), terms.protocolQuestions());
     }
 
-    public BallotMaker maker() throws ContractRevert {
-        return new BallotMaker(election(), random);
+    public BallotEncryptor maker() throws ContractRevert {
+        return new BallotEncryptor(election(), random);
     }
 
     /** A ballot that selects these options in every question. */
     public Bytes ballot(int voter, Integer... options) throws ContractRevert {
-        return maker().make(
+        return maker().createBallot(
                         PollDraft.code(voter),
                         Collections.nCopies(terms.questions().size(), List.of(options)));
     }
@@ -223,19 +223,19 @@ public final class PollBench {
     }
 
     public Instant deadline() throws ContractRevert {
-        return bench.query(new DeadlineOf(id, bench.now()));
+        return harness.query(new DeadlineOf(id, harness.now()));
     }
 
     /** Waits for the deadline, and ends the phase. */
     public void close() throws ContractRevert {
-        if (bench.now().isBefore(deadline())) {
-            bench.advanceTo(deadline());
+        if (harness.now().isBefore(deadline())) {
+            harness.advanceTo(deadline());
         }
         send(new Close(id));
     }
 
     public Bytes tally() throws ContractRevert {
-        return bench.query(new TallyOf(id)).orElseThrow();
+        return harness.query(new TallyOf(id)).orElseThrow();
     }
 
     /** See {@link PlainTrustee#decrypt}. */
@@ -260,21 +260,21 @@ public final class PollBench {
 
     /** Sends a call from the relay. */
     public <R> R send(Call<R> call) throws ContractRevert {
-        return measured(bench.call(relay, call));
+        return measured(harness.call(relay, call));
     }
 
     /** Sends a call from a trustee's service. */
     public <R> R send(int trustee, Call<R> call) throws ContractRevert {
-        return measured(bench.call(service(trustee), call));
+        return measured(harness.call(service(trustee), call));
     }
 
     /** The resource units of the most expensive call so far. */
-    public long mostUnits() {
-        return mostUnits;
+    public long maxUnits() {
+        return maxUnits;
     }
 
     private <R> R measured(R answer) {
-        mostUnits = Math.max(mostUnits, bench.receipt().resourcesUsed());
+        maxUnits = Math.max(maxUnits, harness.receipt().resourcesUsed());
         return answer;
     }
 }

@@ -18,9 +18,12 @@ import org.tallystick.contracts.poll.PollRecords.Result;
 import org.tallystick.contracts.poll.PollRecords.TermsFlaw;
 import org.tallystick.contracts.poll.internal.Election;
 import org.tallystick.model.Parameters;
-import org.tallystick.testkit.ContractBench;
+import org.tallystick.testkit.ContractTestHarness;
 
-/** Whole polls of extreme shapes, under the brake and the default limits. Each shape has another most expensive call. */
+/**
+ * Complete polls of extreme shapes, under the execution limiter and the default limits. Each shape has a different most
+ * expensive call.
+ */
 class PollCostsTest {
     @ParameterizedTest
     @CsvSource({
@@ -40,7 +43,7 @@ class PollCostsTest {
         draft.threshold = threshold;
         draft.voters = voters;
         draft.minTurnout = 1;
-        PollBench poll = new PollBench(draft).reach(Phase.OPEN);
+        PollFixture poll = new PollFixture(draft).reach(Phase.OPEN);
         poll.vote(0, 0);
         poll.close();
         Result result = poll.count(IntStream.rangeClosed(1, threshold).boxed().toList());
@@ -49,10 +52,10 @@ class PollCostsTest {
                 .allMatch(question -> question.winners().equals(List.of(0)));
 
         draft.id = "Again234567891";
-        limit(poll.bench, Parameters.DEFAULT.toBuilder().maxResourceLimit(poll.mostUnits() - 1));
+        limit(poll.harness, Parameters.DEFAULT.toBuilder().maxResourceLimit(poll.maxUnits() - 1));
 
         assertReverts(
-                new FlawedTerms(TermsFlaw.TOO_LARGE), () -> new PollBench(poll.bench, draft).reach(Phase.PROPOSED));
+                new FlawedTerms(TermsFlaw.TOO_LARGE), () -> new PollFixture(poll.harness, draft).reach(Phase.PROPOSED));
     }
 
     @Test
@@ -61,7 +64,7 @@ class PollCostsTest {
         draft.trustees = 10;
         draft.threshold = 9;
 
-        assertReverts(new FlawedTerms(TermsFlaw.TOO_LARGE), () -> new PollBench(draft).reach(Phase.PROPOSED));
+        assertReverts(new FlawedTerms(TermsFlaw.TOO_LARGE), () -> new PollFixture(draft).reach(Phase.PROPOSED));
     }
 
     @Test
@@ -70,12 +73,12 @@ class PollCostsTest {
         draft.trustees = 7;
         draft.threshold = 5;
 
-        PollBench poll = new PollBench(draft).reach(Phase.PROPOSED);
+        PollFixture poll = new PollFixture(draft).reach(Phase.PROPOSED);
 
-        assertThat(Election.ballotSize(poll.terms.asked())).isLessThanOrEqualTo(Poll.MAX_BALLOT);
+        assertThat(Election.ballotSize(poll.terms.protocolQuestions())).isLessThanOrEqualTo(Poll.MAX_BALLOT);
     }
 
-    private static void limit(ContractBench bench, Parameters.Builder limits) throws ContractRevert {
-        bench.decide(new Change.SetParameters(limits.build()));
+    private static void limit(ContractTestHarness harness, Parameters.Builder limits) throws ContractRevert {
+        harness.decide(new Change.SetParameters(limits.build()));
     }
 }

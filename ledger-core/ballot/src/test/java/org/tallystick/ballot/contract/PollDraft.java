@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
-import org.tallystick.ballot.internal.record.BallotMaker;
+import org.tallystick.ballot.internal.record.BallotEncryptor;
 import org.tallystick.contracts.poll.PollRecords.Batch;
 import org.tallystick.contracts.poll.PollRecords.CredentialList;
 import org.tallystick.contracts.poll.PollRecords.Option;
@@ -20,7 +20,7 @@ import org.tallystick.model.Bytes;
 /** Terms that a test can change before it proposes them. At first a referendum with five codes, for three of four trustees. */
 public final class PollDraft {
     public String id = "Referendum2345";
-    public String organiser = PollBench.ORGANISER.scope();
+    public String organiser = PollFixture.ORGANISER.scope();
     public List<QuestionTerms> questions = List.of(new QuestionTerms("A bridge?", 1, 1, true, Optional.empty()));
     public List<Option> options = List.of(new Option(0, "Yes", Amount.ZERO), new Option(0, "No", Amount.ZERO));
     public String description = "About the \"bridge\" in Fryslân";
@@ -55,7 +55,7 @@ public final class PollDraft {
     }
 
     public Bytes credential(int voter) {
-        return BallotMaker.credentialOf(id, code(voter));
+        return BallotEncryptor.credentialOf(id, code(voter));
     }
 
     public List<Bytes> credentials() {

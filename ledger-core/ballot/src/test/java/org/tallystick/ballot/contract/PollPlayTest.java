@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.ballot.internal.record.ArchiveEntry;
-import org.tallystick.ballot.internal.record.BenchQueries;
+import org.tallystick.ballot.internal.record.HarnessPollQueries;
 import org.tallystick.ballot.internal.record.LedgerRecord;
 import org.tallystick.ballot.internal.record.PollQueries;
 import org.tallystick.ballot.internal.record.RecordAudit;
@@ -44,7 +44,7 @@ class PollPlayTest {
     private final Map<Integer, Integer> firstChoices = new TreeMap<>();
     private final List<Call<?>> sent = new ArrayList<>();
     private Random random;
-    private PollBench poll;
+    private PollFixture poll;
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2})
@@ -52,7 +52,7 @@ class PollPlayTest {
         random = new Random(seed);
         PollDraft draft = new PollDraft();
         draft.voters = VOTERS;
-        poll = new PollBench(draft).reach(Phase.CEREMONY);
+        poll = new PollFixture(draft).reach(Phase.CEREMONY);
         while (poll.head().phase() == Phase.CEREMONY) {
             makeKey();
         }
@@ -89,7 +89,7 @@ class PollPlayTest {
             return;
         }
         for (Step step : List.of(Step.CERTIFICATE, Step.PROMISE, Step.POLYNOMIAL, Step.VERIFICATION_KEY)) {
-            if (poll.bench.query(new MessagesOf(poll.id, attempt, step)).stream()
+            if (poll.harness.query(new MessagesOf(poll.id, attempt, step)).stream()
                     .noneMatch(message -> message.trustee() == trustee)) {
                 attempt(trustee, poll.message(trustee, step));
                 return;
@@ -112,18 +112,18 @@ class PollPlayTest {
 
     /** Nothing of this may change the state. */
     private void disturb() throws ContractRevert {
-        Map<Bytes, Bytes> before = poll.bench.state();
+        Map<Bytes, Bytes> before = poll.harness.state();
         int trustee = 1 + random.nextInt(poll.draft.trustees);
         switch (random.nextInt(6)) {
             case 0 -> attempt(trustee, new Close(poll.id));
             case 1 -> attempt(trustee, new Announce(poll.id, List.of(1, 2, 3), List.of(0, firstChoices.size(), 0)));
             case 2 -> {
-                PollReverts.stop(poll.bench, Duration.ofDays(9));
-                poll.bench.advance(Duration.ofDays(9));
+                PollReverts.stop(poll.harness, Duration.ofDays(9));
+                poll.harness.advance(Duration.ofDays(9));
             }
             default -> attempt(trustee, sent.get(random.nextInt(sent.size())));
         }
-        assertThat(poll.bench.state()).isEqualTo(before);
+        assertThat(poll.harness.state()).isEqualTo(before);
     }
 
     private boolean attempt(int trustee, Call<?> call) {
@@ -137,9 +137,9 @@ class PollPlayTest {
     }
 
     private RecordAudit audit() throws Exception {
-        PollQueries queries = new BenchQueries(poll.bench);
+        PollQueries queries = new HarnessPollQueries(poll.harness);
         Head head = poll.head();
-        LedgerRecord record = new LedgerRecord(queries, queries.ask(new OverviewOf(poll.id)));
+        LedgerRecord record = new LedgerRecord(queries, queries.query(new OverviewOf(poll.id)));
         RecordAudit audit = RecordAudit.ofFirstBallots();
         for (ArchiveEntry entry : record.electionAndTrustees(head)) {
             audit.accept(entry);

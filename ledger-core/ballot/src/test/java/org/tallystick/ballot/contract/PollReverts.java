@@ -15,7 +15,7 @@ import org.tallystick.contracts.poll.PollFault;
 import org.tallystick.contracts.poll.PollRecords.Invalid;
 import org.tallystick.contracts.poll.internal.Words;
 import org.tallystick.model.Bytes;
-import org.tallystick.testkit.ContractBench;
+import org.tallystick.testkit.ContractTestHarness;
 
 /** What the tests of the contract's rules have in common. */
 public final class PollReverts {
@@ -52,9 +52,9 @@ public final class PollReverts {
         return Words.join(words);
     }
 
-    static void stop(ContractBench bench, Duration time) throws ContractRevert {
-        bench.decide(new AccessContract.Stop(
+    static void stop(ContractTestHarness harness, Duration time) throws ContractRevert {
+        harness.decide(new AccessContract.Stop(
                 new AccessContract.Veto("poll", ""),
-                new AccessContract.Halt("", "leak", bench.now().plus(time))));
+                new AccessContract.Halt("", "leak", harness.now().plus(time))));
     }
 }

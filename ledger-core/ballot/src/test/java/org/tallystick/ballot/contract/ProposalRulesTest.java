@@ -60,67 +60,67 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Governor;
 import org.tallystick.model.Hash;
 import org.tallystick.model.PublicKey;
-import org.tallystick.testkit.ContractBench;
+import org.tallystick.testkit.ContractTestHarness;
 
 class ProposalRulesTest {
-    private final PollBench poll = new PollBench();
-    private final ContractBench bench = poll.bench;
+    private final PollFixture poll = new PollFixture();
+    private final ContractTestHarness harness = poll.harness;
 
-    private PollBench another(String id, Consumer<PollDraft> change) {
+    private PollFixture another(String id, Consumer<PollDraft> change) {
         PollDraft draft = new PollDraft();
         draft.id = id;
         change.accept(draft);
-        return new PollBench(bench, draft);
+        return new PollFixture(harness, draft);
     }
 
     @Test
     void onlyAnOrderOfTheOrganiserProposesAndWithdraws() throws Exception {
-        AccountId alone = bench.grant(bench.account("one officer"), Poll.ORGANISER, "town-1");
-        bench.grant(PollBench.office(2).account(), Poll.ORGANISER, "town-2");
+        AccountId alone = harness.grant(harness.account("one officer"), Poll.ORGANISER, "town-1");
+        harness.grant(PollFixture.office(2).account(), Poll.ORGANISER, "town-2");
         Propose propose = new Propose(poll.terms);
-        assertThat(revertOf(() -> bench.call(alone, propose)).code()).isEqualTo("NeedsApproval");
-        assertThat(revertOf(() -> bench.order(PollBench.office(2), propose)).code())
+        assertThat(revertOf(() -> harness.call(alone, propose)).code()).isEqualTo("NeedsApproval");
+        assertThat(revertOf(() -> harness.order(PollFixture.office(2), propose)).code())
                 .isEqualTo("MissingRole");
 
-        assertThat(bench.order(PollBench.ORGANISER, propose)).isEqualTo(new Poll().hashOf(poll.terms));
+        assertThat(harness.order(PollFixture.ORGANISER, propose)).isEqualTo(new Poll().hashOf(poll.terms));
 
         Withdraw withdraw = new Withdraw(poll.id);
-        assertThat(revertOf(() -> bench.call(alone, withdraw)).code()).isEqualTo("NeedsApproval");
-        assertThat(revertOf(() -> bench.order(PollBench.office(2), withdraw)).code())
+        assertThat(revertOf(() -> harness.call(alone, withdraw)).code()).isEqualTo("NeedsApproval");
+        assertThat(revertOf(() -> harness.order(PollFixture.office(2), withdraw)).code())
                 .isEqualTo("MissingRole");
-        bench.order(PollBench.ORGANISER, withdraw);
-        assertThat(bench.query(new Unfinished(""))).isEmpty();
-        assertReverts(new KnownPoll(), () -> bench.order(PollBench.ORGANISER, propose));
-        assertReverts(new WrongPhase(Phase.WITHDRAWN), () -> bench.order(PollBench.office(1), poll.consent(1)));
+        harness.order(PollFixture.ORGANISER, withdraw);
+        assertThat(harness.query(new Unfinished(""))).isEmpty();
+        assertReverts(new KnownPoll(), () -> harness.order(PollFixture.ORGANISER, propose));
+        assertReverts(new WrongPhase(Phase.WITHDRAWN), () -> harness.order(PollFixture.office(1), poll.consent(1)));
         assertReverts(new WrongPhase(Phase.WITHDRAWN), poll::list);
     }
 
     @Test
     void theRolesAmountBoundsTheNumberOfPolls() throws Exception {
         AccessContract.Holder holder =
-                new AccessContract.Holder(Poll.ORGANISER, PollBench.ORGANISER.account(), "town-1");
-        bench.decide(new AccessContract.Grant(holder, new AccessContract.Terms(Optional.empty(), Amount.of(1))));
+                new AccessContract.Holder(Poll.ORGANISER, PollFixture.ORGANISER.account(), "town-1");
+        harness.decide(new AccessContract.Grant(holder, new AccessContract.Terms(Optional.empty(), Amount.of(1))));
         poll.reach(Phase.PROPOSED);
 
         revertOf(() -> another("Another2345678", draft -> {}).reach(Phase.PROPOSED));
-        bench.order(PollBench.ORGANISER, new Withdraw(poll.id));
-        assertThat(bench.query(new AllPolls(""))).extracting(Head::poll).containsExactly(poll.id);
+        harness.order(PollFixture.ORGANISER, new Withdraw(poll.id));
+        assertThat(harness.query(new AllPolls(""))).extracting(Head::poll).containsExactly(poll.id);
     }
 
     @Test
     void aFixedPollCanBeWithdrawnOnlyBeforeItsFirstDay() throws Exception {
-        PollBench later = another("Tomorrow234567", draft -> draft.opensAfter = Duration.ofDays(1))
+        PollFixture later = another("Tomorrow234567", draft -> draft.opensAfter = Duration.ofDays(1))
                 .reach(Phase.OPEN);
         assertReverts(new TooEarly(later.terms.opens()), () -> later.vote(0, 0));
-        stop(bench, Duration.ofMinutes(1));
-        bench.order(PollBench.ORGANISER, new Withdraw(later.id));
-        bench.advance(Duration.ofMinutes(1));
+        stop(harness, Duration.ofMinutes(1));
+        harness.order(PollFixture.ORGANISER, new Withdraw(later.id));
+        harness.advance(Duration.ofMinutes(1));
         assertReverts(new WrongPhase(Phase.WITHDRAWN), () -> later.vote(0, 0));
 
         poll.reach(Phase.OPEN);
         WrongPhase open = new WrongPhase(Phase.OPEN);
-        assertReverts(open, () -> bench.order(PollBench.ORGANISER, new Withdraw(poll.id)));
-        assertReverts(open, () -> bench.order(PollBench.office(1), poll.consent(1)));
+        assertReverts(open, () -> harness.order(PollFixture.ORGANISER, new Withdraw(poll.id)));
+        assertReverts(open, () -> harness.order(PollFixture.office(1), poll.consent(1)));
         assertReverts(open, () -> poll.send(new ListCredentials(poll.id, new Batch(List.of(), Hash.ZERO))));
         assertReverts(open, () -> poll.send(1, new Complain(poll.id, 1, 1, 1)));
     }
@@ -129,26 +129,26 @@ class ProposalRulesTest {
     void onlyAnOrganisationItselfConsentsAndOnlyToTheseTerms() throws Exception {
         poll.reach(Phase.PROPOSED);
         Consent consent = poll.consent(1);
-        AccountId alone = bench.grant(bench.account("one officer"), Poll.TRUSTEE, "town-1");
-        assertReverts(new NotATrustee(), () -> bench.decide(consent));
-        assertThat(revertOf(() -> bench.order(PollBench.office(2), consent)).code())
+        AccountId alone = harness.grant(harness.account("one officer"), Poll.TRUSTEE, "town-1");
+        assertReverts(new NotATrustee(), () -> harness.decide(consent));
+        assertThat(revertOf(() -> harness.order(PollFixture.office(2), consent)).code())
                 .isEqualTo("MissingRole");
-        AccountId ownGovernor = bench.account("governor");
-        PublicKey recovery = bench.signer(bench.account("recovery")).publicKey();
-        bench.decide(new Change.AddGovernor(new Governor("town-1", ownGovernor, recovery)));
+        AccountId ownGovernor = harness.account("governor");
+        PublicKey recovery = harness.signer(harness.account("recovery")).publicKey();
+        harness.decide(new Change.AddGovernor(new Governor("town-1", ownGovernor, recovery)));
 
-        assertReverts(new NotATrustee(), () -> bench.call(alone, consent));
-        assertReverts(new NotATrustee(), () -> bench.call(ownGovernor, poll.consent(2)));
+        assertReverts(new NotATrustee(), () -> harness.call(alone, consent));
+        assertReverts(new NotATrustee(), () -> harness.call(ownGovernor, poll.consent(2)));
         assertReverts(
                 new NotATrustee(),
-                () -> bench.call(ownGovernor, new Consent(poll.id, consent.terms(), "town-9", alone)));
+                () -> harness.call(ownGovernor, new Consent(poll.id, consent.terms(), "town-9", alone)));
         assertReverts(
-                new OtherTerms(), () -> bench.call(ownGovernor, new Consent(poll.id, Hash.ZERO, "town-1", alone)));
+                new OtherTerms(), () -> harness.call(ownGovernor, new Consent(poll.id, Hash.ZERO, "town-1", alone)));
 
         for (int times = 0; times < 4; times++) {
-            bench.call(ownGovernor, consent);
+            harness.call(ownGovernor, consent);
         }
-        assertThat(bench.query(new SeatsOf(poll.id)))
+        assertThat(harness.query(new SeatsOf(poll.id)))
                 .containsExactly(new Seat(1, "town-1", ownGovernor, poll.service(1)));
         assertThat(poll.head().phase()).isEqualTo(Phase.PROPOSED);
     }
@@ -156,15 +156,15 @@ class ProposalRulesTest {
     @Test
     void anOfficeOfAnotherMemberCannotConsentEvenWithTheRole() throws Exception {
         poll.reach(Phase.PROPOSED);
-        bench.grant(bench.admit(PollBench.office(2).account(), "town-2"), Poll.TRUSTEE, "town-1");
+        harness.grant(harness.admit(PollFixture.office(2).account(), "town-2"), Poll.TRUSTEE, "town-1");
 
-        assertReverts(new NotATrustee(), () -> bench.order(PollBench.office(2), poll.consent(1)));
+        assertReverts(new NotATrustee(), () -> harness.order(PollFixture.office(2), poll.consent(1)));
     }
 
     @Test
     void aLaterConsentReplacesTheServiceAndKeepsTheAttempt() throws Exception {
         poll.reach(Phase.CEREMONY);
-        bench.order(PollBench.office(1), new Consent(poll.id, poll.head().terms(), "town-1", poll.relay));
+        harness.order(PollFixture.office(1), new Consent(poll.id, poll.head().terms(), "town-1", poll.relay));
 
         assertReverts(new NotATrustee(), () -> poll.take(1, Step.CERTIFICATE));
         poll.send(poll.message(1, Step.CERTIFICATE));
@@ -174,10 +174,10 @@ class ProposalRulesTest {
     @Test
     void anOldOrderBringsNoReplacedServiceBack() throws Exception {
         poll.reach(Phase.CEREMONY);
-        Run waiting = bench.approve(PollBench.office(1), poll.consent(1));
-        bench.order(PollBench.office(1), new Consent(poll.id, poll.head().terms(), "town-1", poll.relay));
+        Run waiting = harness.approve(PollFixture.office(1), poll.consent(1));
+        harness.order(PollFixture.office(1), new Consent(poll.id, poll.head().terms(), "town-1", poll.relay));
 
-        assertThat(bench.call(poll.relay, waiting).failure().map(StepFailure::code))
+        assertThat(harness.call(poll.relay, waiting).failure().map(StepFailure::code))
                 .contains("overtaken");
 
         assertReverts(new NotATrustee(), () -> poll.take(1, Step.CERTIFICATE));
@@ -186,17 +186,17 @@ class ProposalRulesTest {
     @Test
     void noOtherOrganisationRevivesAServiceThatItsOwnHasRemoved() throws Exception {
         poll.reach(Phase.CEREMONY);
-        bench.admit(poll.service(1), "town-1");
+        harness.admit(poll.service(1), "town-1");
         poll.take(1, Step.CERTIFICATE);
-        bench.decide(new RemoveAccount("town-1", poll.service(1)));
-        bench.admit(poll.service(1), "town-2");
+        harness.decide(new RemoveAccount("town-1", poll.service(1)));
+        harness.admit(poll.service(1), "town-2");
 
         assertReverts(new NotATrustee(), () -> poll.send(1, new Complain(poll.id, 1, 1, 1)));
     }
 
     @Test
     void onlyTheNextBatchOfTheApprovedListIsTaken() throws Exception {
-        PollBench large = another("Large234567891", draft -> draft.voters = Poll.BATCH_SIZE + 1)
+        PollFixture large = another("Large234567891", draft -> draft.voters = Poll.BATCH_SIZE + 1)
                 .reach(Phase.PROPOSED);
         List<Batch> batches = Batch.chain(large.draft.credentials());
         Batch stuffed = new Batch(List.of(large.draft.credential(999)), Hash.ZERO);
@@ -208,10 +208,10 @@ class ProposalRulesTest {
         large.send(new ListCredentials(large.id, batches.get(1)));
         assertReverts(new WrongBatch(201), () -> large.send(new ListCredentials(large.id, batches.get(1))));
 
-        assertThat(bench.query(new BatchOf(large.id, 2))).contains(batches.get(1));
-        assertThat(bench.query(new VoterOf(large.id, large.draft.credential(7))))
+        assertThat(harness.query(new BatchOf(large.id, 2))).contains(batches.get(1));
+        assertThat(harness.query(new VoterOf(large.id, large.draft.credential(7))))
                 .contains(new Voter(Optional.empty()));
-        assertThat(bench.query(new VoterOf(large.id, large.draft.credential(999))))
+        assertThat(harness.query(new VoterOf(large.id, large.draft.credential(999))))
                 .isEmpty();
     }
 
@@ -227,7 +227,7 @@ class ProposalRulesTest {
                 keys -> List.of(keys.get(1), keys.get(0)),
                 keys -> List.of(keys.get(0), keys.get(0)));
         for (UnaryOperator<List<Bytes>> fault : faults) {
-            PollBench spoiled = another("Spoi1ed234567" + (faults.indexOf(fault) + 1), draft -> draft.listing = fault);
+            PollFixture spoiled = another("Spoi1ed234567" + (faults.indexOf(fault) + 1), draft -> draft.listing = fault);
 
             assertReverts(PollFault.CREDENTIAL_LIST, spoiled.reach(Phase.PROPOSED)::list);
         }
@@ -235,7 +235,7 @@ class ProposalRulesTest {
 
     @Test
     void aCredentialCannotEndOneBatchAndBeginTheNext() throws Exception {
-        PollBench twice = another("Twice234567891", draft -> {
+        PollFixture twice = another("Twice234567891", draft -> {
             draft.voters = Poll.BATCH_SIZE;
             draft.listing = keys -> Stream.concat(keys.stream(), Stream.of(keys.get(keys.size() - 1)))
                     .toList();
@@ -252,7 +252,7 @@ class ProposalRulesTest {
                 new TermsOf(id),
                 new OverviewOf(id),
                 new ElectionOf(id),
-                new DeadlineOf(id, bench.now()),
+                new DeadlineOf(id, harness.now()),
                 new BatchOf(id, 1),
                 new VoterOf(id, Bytes.EMPTY),
                 new BallotOf(id, 1),
@@ -261,7 +261,7 @@ class ProposalRulesTest {
                 new SeatsOf(id),
                 new MessagesOf(id, 1, Step.PROMISE));
 
-        queries.forEach(query -> assertReverts(new UnknownPoll(), () -> bench.query(query)));
-        assertThat(bench.query(new HeadOf(id))).isEmpty();
+        queries.forEach(query -> assertReverts(new UnknownPoll(), () -> harness.query(query)));
+        assertThat(harness.query(new HeadOf(id))).isEmpty();
     }
 }

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.tallystick.ballot.internal.record.BallotMaker;
+import org.tallystick.ballot.internal.record.BallotEncryptor;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.group.Group;
 import org.tallystick.contract.group.Group.Element;
@@ -48,7 +48,7 @@ import org.tallystick.contracts.poll.internal.SigmaProof;
 import org.tallystick.contracts.poll.internal.Words;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
-import org.tallystick.testkit.ContractBench;
+import org.tallystick.testkit.ContractTestHarness;
 
 class VotingRulesTest {
     private static final BigInteger ORDER =
@@ -57,8 +57,8 @@ class VotingRulesTest {
     private static final int YES = 0;
     private static final int NO = 1;
 
-    private final PollBench poll = new PollBench();
-    private final ContractBench bench = poll.bench;
+    private final PollFixture poll = new PollFixture();
+    private final ContractTestHarness harness = poll.harness;
 
     @BeforeEach
     void open() throws Exception {
@@ -81,19 +81,19 @@ class VotingRulesTest {
         poll.vote(1, NO);
         Bytes first = poll.ballot(0, YES);
         Vote vote = new Vote(
-                2, poll.election().write(Group.unmetered(), first).orElseThrow().tracker(), bench.now());
+                2, poll.election().write(Group.unmetered(), first).orElseThrow().tracker(), harness.now());
         poll.cast(first);
-        Map<Bytes, Bytes> state = bench.state();
+        Map<Bytes, Bytes> state = harness.state();
 
-        assertThat(bench.call(bench.account("another relay"), new Cast(poll.id, first)))
+        assertThat(harness.call(harness.account("another relay"), new Cast(poll.id, first)))
                 .isEqualTo(2);
         assertReverts(new AlreadyUsed(), () -> poll.vote(0, NO));
         assertReverts(new AlreadyUsed(), () -> poll.cast(poll.maker().sign(CODE, first)));
 
-        assertThat(bench.state()).isEqualTo(state);
-        assertThat(bench.query(new VoterOf(poll.id, poll.draft.credential(0)))).contains(new Voter(Optional.of(vote)));
-        assertThat(bench.query(new BallotsOf(poll.id, 1))).containsExactly(first);
-        assertThat(bench.query(new BallotsOf(poll.id, Integer.MAX_VALUE))).isEmpty();
+        assertThat(harness.state()).isEqualTo(state);
+        assertThat(harness.query(new VoterOf(poll.id, poll.draft.credential(0)))).contains(new Voter(Optional.of(vote)));
+        assertThat(harness.query(new BallotsOf(poll.id, 1))).containsExactly(first);
+        assertThat(harness.query(new BallotsOf(poll.id, Integer.MAX_VALUE))).isEmpty();
         poll.close();
         assertThat(poll.cast(first)).isEqualTo(2);
     }
@@ -117,7 +117,7 @@ class VotingRulesTest {
         Bytes copied = withWord(poll.ballot(1, YES), 0, credential -> poll.draft.credential(0));
         Election own = poll.election();
         Election other = new Election(own.uuid(), Hash.ZERO, own.key(), own.questions());
-        Bytes foreign = new BallotMaker(other, new Random(2)).make(CODE, List.of(List.of(YES)));
+        Bytes foreign = new BallotEncryptor(other, new Random(2)).createBallot(CODE, List.of(List.of(YES)));
 
         for (Bytes ballot : List.of(copied, foreign)) {
             assertReverts(PollFault.SIGNATURE, () -> poll.cast(ballot));
@@ -156,31 +156,31 @@ class VotingRulesTest {
     @Test
     void votingEndsAtTheDeadlineAlsoBeforeTheClose() throws Exception {
         Instant closes = poll.terms.closes();
-        bench.advanceTo(closes.minusMillis(2_001));
-        assertThat(bench.runDue()).isZero();
+        harness.advanceTo(closes.minusMillis(2_001));
+        assertThat(harness.runDue()).isZero();
         poll.vote(0, YES);
         assertReverts(new TooEarly(closes), () -> poll.send(new Close(poll.id)));
         poll.vote(1, YES);
 
         assertReverts(new TooLate(closes), () -> poll.vote(2, YES));
-        assertThat(bench.runDue()).isEqualTo(1);
+        assertThat(harness.runDue()).isEqualTo(1);
         assertReverts(new WrongPhase(Phase.CLOSED), () -> poll.vote(2, YES));
     }
 
     @Test
     void aStopMovesTheEndAndNeverReopens() throws Exception {
-        Instant before = bench.now();
-        stop(bench, Duration.ofDays(2));
+        Instant before = harness.now();
+        stop(harness, Duration.ofDays(2));
         assertThat(revertOf(() -> poll.vote(0, YES)).code()).isEqualTo("Stopped");
-        bench.advanceTo(poll.terms.closes());
+        harness.advanceTo(poll.terms.closes());
         poll.vote(0, YES);
         Instant moved = poll.head().deadline().at();
         assertThat(moved).isBetween(poll.terms.closes().plus(Duration.ofHours(47)), before.plus(Duration.ofDays(9)));
         assertThat(poll.deadline()).isEqualTo(moved);
 
-        bench.advanceTo(moved);
-        stop(bench, Duration.ofDays(1));
-        bench.advance(Duration.ofDays(1));
+        harness.advanceTo(moved);
+        stop(harness, Duration.ofDays(1));
+        harness.advance(Duration.ofDays(1));
 
         assertThat(revertOf(() -> poll.vote(1, YES)).code()).isEqualTo("TooLate");
     }
@@ -202,7 +202,7 @@ class VotingRulesTest {
         voteAndClose();
         Bytes right = poll.decryption(1, 0);
         Bytes oneBallot = Words.join(poll.election()
-                .ciphertexts(bench.query(new BallotOf(poll.id, 1)).orElseThrow()));
+                .ciphertexts(harness.query(new BallotOf(poll.id, 1)).orElseThrow()));
         List<Bytes> decryptions = List.of(
                 poll.decryption(2, 0),
                 poll.trustee(1).decrypt(poll.share(1), poll.election(), oneBallot, 0),

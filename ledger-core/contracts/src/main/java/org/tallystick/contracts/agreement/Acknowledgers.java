@@ -14,15 +14,15 @@ import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
 /**
- * Which member has acknowledged a statement. One that is removed cannot object, so its silence means nothing. A member that comes
- * back has another number. For one call or query, in which it reads the members at most once.
+ * Tracks which member acknowledged a work statement. A removed member cannot object, so tacit acceptance does not apply to it;
+ * a readmitted member has a new number. Scoped to one call or query, in which it reads the members at most once.
  */
 final class Acknowledgers {
-    /** Noted for a name that no member has. No removal ends silence then. */
+    /** Recorded for a name that is not a member's. Removals then do not affect tacit acceptance. */
     private static final long NO_MEMBER = 0;
 
-    /** Noted for a client that was removed before the acknowledgement. */
-    private static final long GONE = -1;
+    /** Recorded for a client that was removed before the acknowledgement. */
+    private static final long REMOVED = -1;
 
     private final AgreementTables tables;
     private Optional<Directory> members = Optional.empty();
@@ -31,20 +31,23 @@ final class Acknowledgers {
         this.tables = tables;
     }
 
-    /** Notes that a party which signs terms is a member. That tells it later from one for which another member has always acted. */
-    void noteSigner(CallContext context, Party party) throws ContractRevert {
+    /**
+     * Records that a party signing terms is a member, to distinguish it later from one that another member has always
+     * represented.
+     */
+    void recordSigner(CallContext context, Party party) throws ContractRevert {
         Hash signed = AgreementHashes.signedAsMember(party);
         boolean isFirst = context.organisation().isPresent() && tables.count(context, signed) == 0;
-        if (isFirst && noteOf(context, party.host()) != NO_MEMBER) {
+        if (isFirst && memberCodeOf(context, party.host()) != NO_MEMBER) {
             tables.add(context, signed, 1);
         }
     }
 
     /**
-     * Notes the organisation of the client's clerk, who is the sender, and the client's own if that is another. Notes nothing on a
-     * ledger without members.
+     * Records the organisation of the sender (the client's clerk), and the client's own if it differs. Does nothing on a ledger
+     * without members.
      */
-    void note(CallContext context, Hash work, Party client) throws ContractRevert {
+    void recordAcknowledger(CallContext context, Hash work, Party client) throws ContractRevert {
         if (context.organisation().isEmpty()) {
             return;
         }
@@ -53,17 +56,17 @@ final class Acknowledgers {
         AccountId member = context.query(new SponsorOf(role)).orElse(context.sender());
         Optional<String> ofClerk = context.membership(member).organisation();
         if (ofClerk.isPresent()) {
-            tables.add(context, AgreementHashes.acknowledger(work), noteOf(context, ofClerk.get()));
+            tables.add(context, AgreementHashes.acknowledger(work), memberCodeOf(context, ofClerk.get()));
         }
         if (!ofClerk.equals(Optional.of(client.host()))) {
-            long ofClient = noteOf(context, client.host());
+            long ofClient = memberCodeOf(context, client.host());
             boolean isGone = ofClient == NO_MEMBER && tables.count(context, AgreementHashes.signedAsMember(client)) > 0;
-            tables.add(context, AgreementHashes.representedClient(work), isGone ? GONE : ofClient);
+            tables.add(context, AgreementHashes.representedClient(work), isGone ? REMOVED : ofClient);
         }
     }
 
     /** The number of the member with a name, plus one. */
-    private long noteOf(StateReader state, String name) throws ContractRevert {
+    private long memberCodeOf(StateReader state, String name) throws ContractRevert {
         return members(state).organisations().stream()
                 .filter(organisation -> organisation.name().equals(name))
                 .map(organisation -> organisation.number() + 1)

@@ -5,14 +5,14 @@ import org.tallystick.contract.StateMap;
 import org.tallystick.model.Hash;
 
 /**
- * Agreements that bill themselves. Two parties sign terms, both sign each statement of work, and the contract makes the invoices.
- * It has figures and commitments, and no words about people.
+ * A smart contract for agreements with automatic invoicing. Two parties sign the terms and each work statement, and the
+ * contract generates the invoices. It stores numbers and commitments, and no text about people.
  *
- * <p>The records stand in {@link TermsRecords}, {@link WorkRecords}, {@link InvoiceRecords} and {@link CareRecords}. This class
- * inherits them all: write {@code Agreement.ProposeTerms}, or import that statically.
+ * <p>The records are defined in {@link TermsRecords}, {@link WorkRecords}, {@link InvoiceRecords} and {@link CareRecords}. This
+ * class inherits them all: write {@code Agreement.ProposeTerms}, or import that statically.
  *
- * <p>A member's name is the scope of all its roles. The ledger needs the contracts {@code access} and {@code approvals}.
- * Stateless, and safe for use by several threads.
+ * <p>A member's name is the scope of all its roles. Requires the contracts {@code access} and {@code approvals}. Stateless and
+ * thread-safe.
  */
 public final class Agreement extends CareRecords {
     /** The role of the office that binds a member. It counts only in an order; its amount bounds a maximum or a budget. */
@@ -21,13 +21,13 @@ public final class Agreement extends CareRecords {
     /** The role of a service's key. It relays, acknowledges and suspends, and can never create or redirect a debt. */
     public static final String CLERK = "clerk";
 
-    /** A function of staff that prepares statements, and signs them up to its mandate in the terms. */
+    /** A staff role that prepares work statements, and signs them up to its mandate in the terms. */
     public static final String BUDGET_HOLDER = "budget-holder";
 
-    /** A second function with a mandate of its own. */
+    /** A second staff role, with a separate mandate. */
     public static final String MANAGER = "manager";
 
-    /** A function of staff that only prepares and withdraws statements. */
+    /** A staff role that only prepares and withdraws work statements. */
     public static final String TEAM_LEAD = "team-lead";
 
     /** Version 1. */
@@ -35,26 +35,26 @@ public final class Agreement extends CareRecords {
         super("agreement", 1);
         labels("en", AgreementEnglish.LABELS);
         labels("nl", AgreementDutch.LABELS);
-        AgreementTables tables = makeTables();
+        AgreementTables tables = createTables();
         Signatories signatories = new Signatories(tables);
-        CareRules care = makeCareRules(tables);
-        BookTables bookTables = makeBookTables(tables);
+        CareRules care = createCareRules(tables);
+        BookTables bookTables = createBookTables(tables);
         BookRules books = new BookRules(bookTables);
-        WorkBook works = new WorkBook(tables);
+        WorkStatementStore works = new WorkStatementStore(tables);
         InvoiceRules invoices = new InvoiceRules(tables, works, books);
-        SilenceRules silence = new SilenceRules(tables, works);
+        TacitAcceptanceRules silence = new TacitAcceptanceRules(tables, works);
         registerParties(new PartyRules(tables));
         registerTerms(new TermsRules(tables, signatories, new AmendmentCheck(tables), works));
         registerWork(new WorkRules(tables, signatories, works, invoices, care), silence);
         act(IssueInvoice.class, invoices::issue);
         query(InvoiceEvidence.class, invoices::evidence);
-        query(ErrandsOf.class, new Errands(tables, silence)::due);
+        query(ErrandsOf.class, new DueCallFinder(tables, silence)::due);
         registerLookups(tables);
         registerBooks(bookTables, books, new SettlementRules(bookTables));
     }
 
     /** The order of the tables is part of the encoding. */
-    private AgreementTables makeTables() {
+    private AgreementTables createTables() {
         StateMap<Hash, WorkRow> works = table("works", Hash.class, WorkRow.class);
         return new AgreementTables(
                 works,
@@ -71,7 +71,7 @@ public final class Agreement extends CareRecords {
                 lookup("counters", Hash.class, Long.class));
     }
 
-    private BookTables makeBookTables(AgreementTables tables) {
+    private BookTables createBookTables(AgreementTables tables) {
         return new BookTables(
                 tables,
                 lookup("dues", InvoiceId.class, InvoiceDues.class),
@@ -116,7 +116,7 @@ public final class Agreement extends CareRecords {
         act(RelaySupplier.class, terms::asOutsideSupplier);
     }
 
-    private void registerWork(WorkRules work, SilenceRules silence) {
+    private void registerWork(WorkRules work, TacitAcceptanceRules silence) {
         act(PrepareWork.class, work::prepare);
         act(DecideWork.class, work::decide);
         act(AcknowledgeWork.class, silence::acknowledge);
@@ -126,14 +126,14 @@ public final class Agreement extends CareRecords {
         act(PostponeSilence.class, silence::postpone);
     }
 
-    private CareRules makeCareRules(AgreementTables tables) {
+    private CareRules createCareRules(AgreementTables tables) {
         CareRules care = new CareRules(
                 tables,
                 lookup("cases", CareKey.class, CaseRow.class),
                 lookup("words", CareKey.class, Hash.class),
                 lookup("notices", CareKey.class, Instant.class));
         act(FileConsents.class, care::fileConsents);
-        act(FileWord.class, care::fileWord);
+        act(FileWord.class, care::fileAttestation);
         act(FileNotice.class, care::fileNotice);
         query(CaseOf.class, care::standingOf);
         query(MidwifeOf.class, (of, state) -> care.words().get(state, of.word()));
@@ -150,7 +150,7 @@ public final class Agreement extends CareRecords {
         query(WorkOf.class, (of, state) -> tables.works().get(state, of.work()));
         query(
                 WorkInPlaceOf.class,
-                (of, state) -> tables.place(state, of.entry()).map(place -> place.work()));
+                (of, state) -> tables.slot(state, of.entry()).map(place -> place.work()));
         query(TimeStopped.class, (of, state) -> state.stoppedFor(of.now()));
         query(InvoiceOf.class, (of, state) -> tables.invoices().get(state, of.invoice()));
     }

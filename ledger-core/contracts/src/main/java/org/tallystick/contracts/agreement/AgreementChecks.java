@@ -12,8 +12,8 @@ import org.tallystick.model.Amount;
 final class AgreementChecks {
     private AgreementChecks() {}
 
-    static void require(boolean holds, Reason otherwise) throws ContractRevert {
-        if (!holds) {
+    static void require(boolean condition, Reason otherwise) throws ContractRevert {
+        if (!condition) {
             throw new ContractRevert(otherwise);
         }
     }
@@ -28,7 +28,7 @@ final class AgreementChecks {
         return amount.compareTo(limit) <= 0;
     }
 
-    /** A time on the running clock, which stands still while the contract is stopped. */
+    /** Converts a time to the running clock, which does not advance while the contract is paused. */
     static Instant running(StateReader state, Instant now) {
         return now.minus(state.stoppedFor(now));
     }

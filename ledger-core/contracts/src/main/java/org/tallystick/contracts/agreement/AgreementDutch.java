@@ -1,6 +1,6 @@
 package org.tallystick.contracts.agreement;
 
-/** The Dutch sentences of {@link Agreement}, in the order of the English ones, and then its words. */
+/** The Dutch labels of {@link Agreement}: sentence templates in the English order, then individual terms. */
 final class AgreementDutch {
     static final String LABELS = """
             PublishParticulars = Publiceer versie {version} van de gegevens van {party.name}: {particulars}

@@ -1,6 +1,6 @@
 package org.tallystick.contracts.agreement;
 
-/** The English sentences of {@link Agreement}: calls, statements, events, reasons, queries, then values. */
+/** The English labels of {@link Agreement}: calls, signed statements, events, reasons, queries, then values. */
 final class AgreementEnglish {
     static final String LABELS = """
             PublishParticulars = Publish version {version} of the particulars of {party.name}: {particulars}

@@ -11,7 +11,7 @@ import org.tallystick.crypto.Sha256;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
-/** The ids and commitments of {@link Agreement}, and the keys of its counters. Each begins with a text of its own. */
+/** The ids, commitments and counter keys of {@link Agreement}. Each has its own domain separator. */
 final class AgreementHashes {
     private AgreementHashes() {}
 
@@ -72,27 +72,27 @@ final class AgreementHashes {
         return finish(out);
     }
 
-    /** What has one statement at a time: a subject in a period, a milestone, or the credit on a statement. */
-    static Hash placeOf(WorkEntry entry) {
+    /** The slot that holds one work statement at a time: a subject in a period, a milestone, or the credit on a work statement. */
+    static Hash slotOf(WorkEntry entry) {
         if (entry.isCredit()) {
             return finish(begin("credit").hash(entry.credits().orElseThrow()));
         } else if (!entry.items().isEmpty() && entry.items().get(0).kind() == ItemKind.MILESTONE) {
-            return placeOfMilestone(entry.agreement(), entry.items().get(0).index());
+            return slotOfMilestone(entry.agreement(), entry.items().get(0).index());
         }
         return finish(ofPeriod("subject", entry).hash(entry.subject()));
     }
 
-    static Hash placeOfMilestone(Hash agreement, int index) {
+    static Hash slotOfMilestone(Hash agreement, int index) {
         return finish(begin("milestone").hash(agreement).i32(index));
     }
 
-    /** Under this key stands the member that has published an OIN or a KvK number; their lengths differ. */
-    static Hash holderOf(Particulars particulars) {
+    /** The key of the member that has published an OIN or a KvK number; their lengths differ. */
+    static Hash ownerKeyOf(Particulars particulars) {
         return finish(begin("number").text(particulars.number()));
     }
 
-    /** Under this key stands the outside supplier of a host that has, or had, a key. */
-    static Hash holderOf(String host, AccountId key) {
+    /** The key of a host's external supplier that has, or had, an account. */
+    static Hash ownerKeyOf(String host, AccountId key) {
         return finish(begin("key").text(host).hash(key.hash()));
     }
 
@@ -113,7 +113,7 @@ final class AgreementHashes {
         return finish(begin("unbilled").hash(entry.agreement()));
     }
 
-    /** Counts the cents of a period that silence has accepted, or will unless the client answers. */
+    /** Counts the cents of a period that were accepted tacitly, or will be unless the client responds. */
     static Hash silentCents(WorkEntry entry) {
         return finish(ofPeriod("silence", entry));
     }

@@ -32,8 +32,8 @@ import org.tallystick.model.Hash;
  *
  * @param works every statement and credit, by the hash of its content
  * @param worksByAgreement by agreement, state, period and version
- * @param worksByDue those with an errand, by host, state and its time
- * @param parties members with particulars, and outside suppliers
+ * @param worksByDue those with a scheduled task, by host, state and its time
+ * @param parties members with published details, and external suppliers
  * @param profiles every version of their particulars
  * @param holders who has an OIN, a KvK number or a key, under the keys of {@link AgreementHashes}
  * @param budgets of each client and year
@@ -57,7 +57,7 @@ record AgreementTables(
         StateMap<InvoiceId, InvoiceRow> invoices,
         StateMap<Hash, Long> counters) {
 
-    /** The newest statement in a place, and the most that was approved there for its period: a correction may be that late. */
+    /** The newest work statement in a slot, and the maximum approved there for its period, which caps a late correction. */
     record WorkPlace(Hash work, @Unit(TermsRecords.CENTS) Amount approved) {}
 
     PartyRow party(StateReader state, Party party) throws ContractRevert {
@@ -97,8 +97,8 @@ record AgreementTables(
         return works.get(state, id).orElseThrow(() -> new ContractRevert(new NoWork()));
     }
 
-    Optional<WorkPlace> place(StateReader state, WorkEntry entry) {
-        return places.get(state, AgreementHashes.placeOf(entry));
+    Optional<WorkPlace> slot(StateReader state, WorkEntry entry) {
+        return places.get(state, AgreementHashes.slotOf(entry));
     }
 
     long count(StateReader state, Hash counter) {

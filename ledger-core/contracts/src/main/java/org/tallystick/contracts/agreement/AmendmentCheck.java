@@ -19,7 +19,7 @@ import org.tallystick.contracts.agreement.WorkRecords.WorkState;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
-/** What a later version must keep of an agreement. Checked at the proposal and at each signature, since work goes on meanwhile. */
+/** Validates what an amendment must preserve. Runs at the proposal and at each signature, since work continues meanwhile. */
 record AmendmentCheck(AgreementTables tables) {
     /** Checks the next terms, and returns the party that they replace. */
     Optional<Party> check(StateReader state, Hash id, AgreementRow row, AgreementTerms next) throws ContractRevert {
@@ -30,14 +30,14 @@ record AmendmentCheck(AgreementTables tables) {
         require((hasClient || hasSupplier) && isSameKind, new WrongAmendment());
         Amount spent = row.totals().spent();
         require(isAtMost(spent, next.maximum()), new BelowAccepted(spent));
-        require(keepsPeriods(state, id, next) && keepsMilestones(state, id, old, next), new WrongAmendment());
+        require(preservesPeriods(state, id, next) && preservesMilestones(state, id, old, next), new WrongAmendment());
         if (hasClient && hasSupplier) {
             return Optional.empty();
         }
         return Optional.of(hasClient ? old.supplier() : old.client());
     }
 
-    private boolean keepsPeriods(StateReader state, Hash id, AgreementTerms next) {
+    private boolean preservesPeriods(StateReader state, Hash id, AgreementTerms next) {
         List<StateMap.Entry<Hash, WorkRow>> outermost = new ArrayList<>();
         for (WorkState accepted : List.of(WorkState.ACCEPTED, WorkState.BILLED)) {
             StateMap.Index<Hash, WorkRow>.Range works =
@@ -52,22 +52,22 @@ record AmendmentCheck(AgreementTables tables) {
     }
 
     /** A milestone is known by its position, so an accepted one keeps that and its amount. */
-    private boolean keepsMilestones(StateReader state, Hash id, AgreementTerms old, AgreementTerms next) {
+    private boolean preservesMilestones(StateReader state, Hash id, AgreementTerms old, AgreementTerms next) {
         for (int i = 0; i < old.milestones().size(); i++) {
             boolean isKept = i < next.milestones().size()
                     && next.milestones().get(i).equals(old.milestones().get(i));
-            if (!isKept && isAccepted(state, AgreementHashes.placeOfMilestone(id, i))) {
+            if (!isKept && isAccepted(state, AgreementHashes.slotOfMilestone(id, i))) {
                 return false;
             }
         }
         return true;
     }
 
-    private boolean isAccepted(StateReader state, Hash place) {
+    private boolean isAccepted(StateReader state, Hash slot) {
         return tables.places()
-                .get(state, place)
+                .get(state, slot)
                 .map(taken -> tables.works().get(state, taken.work()).orElseThrow())
-                .filter(WorkBook::isOwed)
+                .filter(WorkStatementStore::isOwed)
                 .isPresent();
     }
 }

@@ -34,14 +34,14 @@ import org.tallystick.contracts.agreement.WorkRecords.WorkState;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
-/** Numbers what each member must book, accrues at the cut-off, and keeps what members say of their books. */
+/** Bookkeeping rules: numbers each member's postings, accrues at the cut-off, and stores the booking status that members report. */
 record BookRules(BookTables tables) {
     private static final List<WorkState> UNBILLED =
             List.of(WorkState.APPROVED, WorkState.ACKNOWLEDGED, WorkState.NOTICED, WorkState.ACCEPTED);
 
     private static final int PAGE = 50;
 
-    /** An invoice or a credit note has been made. After the cut-off it counts in its own year, so the accrual comes first. */
+    /** Handles a new invoice or credit note. After the cut-off it counts in its own year, so the accrual comes first. */
     void issued(CallContext context, InvoiceId id, InvoiceRow invoice) throws ContractRevert {
         int workYear = invoice.period().getYear();
         boolean isLate = context.today().isAfter(cutOff(context, invoice.agreement(), workYear));
@@ -163,16 +163,16 @@ record BookRules(BookTables tables) {
         Signatories.requireClerk(context, call.party());
         for (InvoiceId id : call.invoices()) {
             InvoiceDues row = tables.duesOf(context, call.party(), id);
-            tables.setWord(
+            tables.setReportedStatus(
                     context,
                     id,
                     row,
                     call.party(),
-                    new BookWord(true, row.wordOf(call.party()).paid()));
+                    new BookWord(true, row.reportedBy(call.party()).paid()));
         }
     }
 
-    /** A note never moves back, so two servers, or a note that arrives late, do no harm. */
+    /** Progress is monotonic, so two servers or a delayed call are harmless. */
     void noteDelivery(NoteDelivery call, CallContext context) throws ContractRevert {
         Signatories.requireClerk(context, call.party());
         BookProgress progress = tables.progress(context, call.party());

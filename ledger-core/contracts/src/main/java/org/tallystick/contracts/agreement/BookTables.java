@@ -20,9 +20,9 @@ import org.tallystick.contracts.agreement.WorkRecords.InvoiceId;
 import org.tallystick.model.Hash;
 
 /**
- * The state of {@link Agreement} for the books of its members.
+ * The bookkeeping state of {@link Agreement}.
  *
- * @param aside the entries that a financial system does not have, though later ones went on
+ * @param aside the quarantined entries, which a financial system lacks although later ones were delivered
  * @param payments by the hash of member and mark
  */
 record BookTables(
@@ -51,7 +51,7 @@ record BookTables(
         return books.get(state, party).orElse(new BookProgress(0, 0, 0));
     }
 
-    /** Gives a party its next entry. An outside supplier keeps its own books. */
+    /** Appends a party's next posting. An external supplier does its own bookkeeping. */
     void post(CallContext context, Party party, BookPosting posting) {
         if (!party.isOutside()) {
             BookProgress progress = progress(context, party);
@@ -66,7 +66,7 @@ record BookTables(
         return shared.count(state, openCreditsKey(invoice));
     }
 
-    void setWord(CallContext context, InvoiceId id, InvoiceDues row, Party party, BookWord word) {
+    void setReportedStatus(CallContext context, InvoiceId id, InvoiceDues row, Party party, BookWord word) {
         boolean isClient = party.equals(row.client());
         change(
                 context,

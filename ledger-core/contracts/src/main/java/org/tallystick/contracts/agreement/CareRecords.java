@@ -15,28 +15,29 @@ import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
 
 /**
- * The records of {@link Agreement} for care. A statement under terms with {@code minCases} bills one total for several cases. The
- * ledger has their random ids, the mothers' consents and salted hashes; hours, names and days stay with the two parties.
+ * The records of {@link Agreement} for care. A work statement under terms with {@code minCases} bills one total for several
+ * cases. The ledger stores their random ids, the mothers' consents and salted hashes; hours, names and dates stay off-chain
+ * with the two parties.
  */
 public abstract class CareRecords extends InvoiceRecords {
-    /** The least {@code minCases} of care: with two, one mother could work out the other's hours. */
+    /** The minimum {@code minCases} for care: with two, one mother could infer the other's hours. */
     public static final int MIN_CASES = 3;
 
-    /** The most cases in one statement. */
+    /** The maximum number of cases in one work statement. */
     public static final int MAX_CASES = 50;
 
-    /** The function of staff that gives extra hours. */
+    /** The staff role that grants extra hours. */
     public static final String MIDWIFE = "midwife";
 
     CareRecords(String id, int version) {
         super(id, version);
     }
 
-    /** A case, a word or a notice of one care organisation. */
+    /** Identifies a case, a midwife's attestation or a notice of one care organisation. */
     public record CareKey(@MaxBytes(84) String supplier, Hash id) {}
 
     /**
-     * What a mother signs: that her case may go to an organisation, and that her answers are these.
+     * A mother's signed statement that her case may be shared with an organisation, and that these are her answers.
      *
      * @param log a salted commitment to her answers and their total
      */
@@ -50,51 +51,51 @@ public abstract class CareRecords extends InvoiceRecords {
             Optional<AccountId> submitter)
             implements Statement {}
 
-    /** What a midwife signs: a salted commitment to a case and its extra hours. */
+    /** A midwife's signed attestation: a salted commitment to a case and its extra hours. */
     public record MidwifeWord(CareKey word, long number, Instant validUntil, Optional<AccountId> submitter)
             implements Statement {}
 
-    /** A statement that names a case, and the log that the mother had signed by then. */
+    /** A work statement that includes a case, and the log that the mother had signed by then. */
     public record CaseBilling(Hash work, Hash log) {}
 
-    /** A row of {@code cases}: the last consent, and the statements that still stood when the last was prepared, with that one. */
+    /** A row of {@code cases}: the latest consent, the latest work statement, and those still in effect when it was prepared. */
     public record CaseRow(@MaxBytes(84) String recipient, AccountId mother, Hash log, List<CaseBilling> billings) {}
 
     /**
-     * How far a case is billed.
+     * The billing status of a case.
      *
-     * @param last the last statement that has named it, whatever has become of that
+     * @param last the latest work statement that included it, in any state
      * @param standing those that are open, or accepted and not credited
      */
     public record CaseStanding(Optional<Hash> last, List<CaseBilling> standing) {}
 
-    /** The supplier's clerk files consents, all at once before a statement, so that none has a time of its own. Harmless to repeat. */
+    /** The supplier's clerk files consents in one batch before a work statement, so that none has its own timestamp. Idempotent. */
     public record FileConsents(@MaxItems(MAX_CASES) List<Signed<CareConsent>> consents) implements Call<Void> {}
 
-    /** The supplier's clerk relays the word of a person who is its midwife now, on a confirmed device. */
+    /** The supplier's clerk relays the attestation of a current midwife, signed on a confirmed device. */
     public record FileWord(Signed<MidwifeWord> signed) implements Call<Void> {}
 
-    /** The supplier's clerk starts the term of a notice to a mother. Only the first call counts. */
+    /** The supplier's clerk starts the response period of a notice to a mother. Only the first call counts. */
     public record FileNotice(CareKey notice) implements Call<Void> {}
 
-    /** How far a case is billed; an unknown one is not at all. */
+    /** Returns the billing status of a case; an unknown case is unbilled. */
     public record CaseOf(CareKey careCase) implements Query<CaseStanding> {}
 
-    /** The pseudonym of the midwife who has signed a word. */
+    /** Returns the pseudonym of the midwife who signed an attestation. */
     public record MidwifeOf(CareKey word) implements Query<Optional<Hash>> {}
 
-    /** For how long a notice has stood, without the time of stops; zero if there is none. */
+    /** Returns the age of a notice, excluding emergency stops; zero if there is none. */
     public record NoticeAge(CareKey notice, Instant now) implements Query<Duration> {}
 
-    /** The statement has fewer cases than the terms ask that no statement has named before. */
+    /** The work statement has fewer previously unbilled cases than the terms require. */
     public record TooFewCases(int minimum) implements Reason {}
 
     /** No consent of the mother to this client has been filed. */
     public record NoMothersConsent() implements Reason {}
 
-    /** A case is named twice, or has a statement that is open or that rests on the same log. */
+    /** A case is listed twice, or has a work statement that is open or based on the same log. */
     public record CaseBilled() implements Reason {}
 
-    /** A part of a statement of care could be one mother's hours. */
+    /** Care can be credited only in full, because a partial credit could reveal one mother's hours. */
     public record CreditCareWhole() implements Reason {}
 }

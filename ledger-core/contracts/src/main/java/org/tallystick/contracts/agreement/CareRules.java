@@ -45,7 +45,7 @@ import org.tallystick.model.Hash;
  * The only exception repeats a failed statement with exactly its cases. For the same reason a credit takes a whole statement; a
  * correction is set off in a later one, once the mother has signed another log.
  *
- * @param words the midwife of each word
+ * @param words the midwife of each attestation
  * @param notices when each was filed, on the running clock
  */
 record CareRules(
@@ -70,7 +70,7 @@ record CareRules(
         }
     }
 
-    void fileWord(FileWord call, CallContext context) throws ContractRevert {
+    void fileAttestation(FileWord call, CallContext context) throws ContractRevert {
         CareKey word = context.accept(call.signed()).word();
         requireClerk(context, word);
         Signoff midwife = Signatories.confirmedPerson(
@@ -100,11 +100,11 @@ record CareRules(
         return new CaseStanding(
                 billings.stream().map(CaseBilling::work).reduce((earlier, later) -> later),
                 billings.stream()
-                        .filter(billing -> WorkBook.holdsPlace(workOf(state, billing.work())))
+                        .filter(billing -> WorkStatementStore.occupiesSlot(workOf(state, billing.work())))
                         .toList());
     }
 
-    /** A statement that is no credit is being prepared. */
+    /** Claims the cases of a work statement (not a credit) that is being prepared. */
     void claim(CallContext context, Hash work, WorkEntry entry, AgreementTerms terms) throws ContractRevert {
         if (terms.minCases() == 0) {
             require(entry.cases().isEmpty(), new WrongItems());
@@ -142,11 +142,11 @@ record CareRules(
             return false;
         }
         WorkRow failed = workOf(state, earlier.get(0).orElseThrow());
-        return !WorkBook.holdsPlace(failed) && failed.entry().cases().size() == earlier.size();
+        return !WorkStatementStore.occupiesSlot(failed) && failed.entry().cases().size() == earlier.size();
     }
 
-    /** A credit on a statement is being prepared. */
-    static void requireWhole(WorkEntry credit, WorkEntry original) throws ContractRevert {
+    /** Requires a credit that is being prepared to cover the full work statement. */
+    static void requireFullCredit(WorkEntry credit, WorkEntry original) throws ContractRevert {
         require(original.cases().isEmpty() || credit.items().equals(original.items()), new CreditCareWhole());
     }
 

@@ -20,54 +20,54 @@ import org.tallystick.contracts.agreement.WorkRecords.WorkRow;
 import org.tallystick.contracts.agreement.WorkRecords.WorkState;
 import org.tallystick.model.Hash;
 
-/** Finds the calls that are due for the work of one host. Each succeeds, unless the state changes first. */
-record Errands(AgreementTables tables, SilenceRules silence) {
-    /** How many due statements of one state an answer examines for silence. It has room for those that are not postponed yet. */
+/** Finds the scheduled calls that are due for one host's work. Each succeeds unless the state changes first. */
+record DueCallFinder(AgreementTables tables, TacitAcceptanceRules silence) {
+    /** The number of due work statements per state that a query examines for tacit acceptance. Allows for those not yet postponed. */
     private static final int MAX_FOR_SILENCE = 2 * WorkRecords.MAX_WORKS;
 
     private static final int MAX_FOR_INVOICES = 1_000;
 
-    /** Each read is this many times as long as the last. So the usual answer, in which nothing is due, is cheap. */
+    /** The growth factor between successive reads, which keeps the common case (nothing due) cheap. */
     private static final int GROWTH = 10;
 
     List<Errand> due(ErrandsOf query, StateReader state) throws ContractRevert {
         String host = query.host().host();
-        List<Errand> errands = new ArrayList<>();
-        List<Hash> hindered = new ArrayList<>();
+        List<Errand> dueCalls = new ArrayList<>();
+        List<Hash> blocked = new ArrayList<>();
         List<Hash> toAnnounce =
-                toAnnounce(state, forSilence(state, host, WorkState.ACKNOWLEDGED, query.now(), hindered));
+                toAnnounce(state, forSilence(state, host, WorkState.ACKNOWLEDGED, query.now(), blocked));
         if (!toAnnounce.isEmpty()) {
-            errands.add(new AnnounceSilence(toAnnounce));
+            dueCalls.add(new AnnounceSilence(toAnnounce));
         }
-        List<Hash> silent = forSilence(state, host, WorkState.NOTICED, running(state, query.now()), hindered).stream()
+        List<Hash> silent = forSilence(state, host, WorkState.NOTICED, running(state, query.now()), blocked).stream()
                 .limit(WorkRecords.MAX_WORKS)
                 .map(work -> work.key())
                 .toList();
         if (!silent.isEmpty()) {
-            errands.add(new AcceptBySilence(silent));
+            dueCalls.add(new AcceptBySilence(silent));
         }
-        if (hindered.size() >= WorkRecords.MAX_WORKS) { // fewer hide nothing, and are not worth a call
-            errands.add(new PostponeSilence(List.copyOf(hindered.subList(0, WorkRecords.MAX_WORKS))));
+        if (blocked.size() >= WorkRecords.MAX_WORKS) { // fewer block nothing, and are not worth a call
+            dueCalls.add(new PostponeSilence(List.copyOf(blocked.subList(0, WorkRecords.MAX_WORKS))));
         }
         for (StateMap.Entry<Hash, WorkRow> work :
                 dueIn(state, host, WorkState.ACCEPTED, query.now(), MAX_FOR_INVOICES)) {
             WorkEntry entry = work.value().entry();
             Errand issue = new IssueInvoice(entry.agreement(), entry.version(), entry.period());
-            if (errands.size() < WorkRecords.MAX_WORKS && !errands.contains(issue)) {
-                errands.add(issue);
+            if (dueCalls.size() < WorkRecords.MAX_WORKS && !dueCalls.contains(issue)) {
+                dueCalls.add(issue);
             }
         }
-        return errands;
+        return dueCalls;
     }
 
-    /** Returns those that silence can take, and adds the others to {@code hindered}. */
+    /** Returns those eligible for tacit acceptance, and adds the others to {@code blocked}. */
     private List<StateMap.Entry<Hash, WorkRow>> forSilence(
-            StateReader state, String host, WorkState of, Instant now, List<Hash> hindered) throws ContractRevert {
+            StateReader state, String host, WorkState of, Instant now, List<Hash> blocked) throws ContractRevert {
         Acknowledgers acknowledgers = new Acknowledgers(tables);
         List<StateMap.Entry<Hash, WorkRow>> kept = new ArrayList<>();
         for (StateMap.Entry<Hash, WorkRow> work : dueIn(state, host, of, now, MAX_FOR_SILENCE)) {
-            if (silence.isHindered(state, acknowledgers, work.key(), work.value())) {
-                hindered.add(work.key());
+            if (silence.isBlocked(state, acknowledgers, work.key(), work.value())) {
+                blocked.add(work.key());
             } else {
                 kept.add(work);
             }
@@ -75,7 +75,7 @@ record Errands(AgreementTables tables, SilenceRules silence) {
         return kept;
     }
 
-    /** Those that together stay within what silence accepts of their periods. */
+    /** Selects those that together stay within the tacit acceptance limit of their periods. */
     private List<Hash> toAnnounce(StateReader state, List<StateMap.Entry<Hash, WorkRow>> acknowledged) {
         TreeMap<Hash, Long> planned = new TreeMap<>();
         List<Hash> ids = new ArrayList<>();
@@ -83,7 +83,7 @@ record Errands(AgreementTables tables, SilenceRules silence) {
             WorkRow work = acknowledged.get(i).value();
             Hash period = AgreementHashes.silentCents(work.entry());
             long taken = planned.containsKey(period) ? planned.get(period) : tables.count(state, period);
-            if (SilenceRules.allows(tables.termsOf(state, work).silence(), work, taken)) {
+            if (TacitAcceptanceRules.allows(tables.termsOf(state, work).silence(), work, taken)) {
                 planned.put(period, taken + work.amount().units());
                 ids.add(acknowledged.get(i).key());
             }

@@ -16,14 +16,14 @@ import org.tallystick.model.MaxItems;
 
 /** The records of {@link Agreement} for invoices and credit notes, and for booking and paying them. */
 public abstract class InvoiceRecords extends WorkRecords {
-    /** The most invoices and credit notes of one settlement. */
+    /** The maximum number of invoices and credit notes in one settlement. */
     public static final int MAX_SETTLED = 100;
 
     InvoiceRecords(String id, int version) {
         super(id, version);
     }
 
-    /** One statement on an invoice, with all who have signed it, and the commitment to its lines. */
+    /** A work statement on an invoice, with its signers and the commitment to its line items. */
     public record BilledWork(Hash work, Hash lines, List<PricedItem> priced, WorkTrail trail) {}
 
     /**
@@ -67,25 +67,26 @@ public abstract class InvoiceRecords extends WorkRecords {
     public record InvoiceOf(InvoiceId invoice) implements Query<Optional<InvoiceRow>> {}
 
     /**
-     * Whether an invoice exists. The answer also reads its terms and both parties' particulars, so one proof of it shows who has
+     * Returns whether an invoice exists. The query also reads its terms and both parties' details, so a single proof shows who
      * agreed to what.
      */
     public record InvoiceEvidence(InvoiceId invoice) implements Query<Boolean> {}
 
-    /** An invoice or a credit note was made. */
+    /** An invoice or a credit note was issued. */
     public record InvoiceIssued(InvoiceId invoice, Party client) implements Event {}
 
     /** No accepted statement of this period and version waits for an invoice. */
     public record NothingToBill() implements Reason {}
 
-    /** What one side says of an invoice: whether it is in its books, and how much it has paid or received. */
+    /** An invoice's status as reported by one party: whether it is booked, and how much was paid or received. */
     public record BookWord(boolean booked, @Unit(CENTS) Amount paid) {}
 
     /**
-     * A row of the table {@code dues}: what has become of an invoice or a credit note.
+     * A row of the table {@code dues}: the status of an invoice or a credit note.
      *
-     * @param settlement the one that it is part of, for good; 0 for none. A side's word has it paid when all of that is
-     * @param supplierWord an outside supplier gives none
+     * @param settlement the settlement that it permanently belongs to; 0 for none. A party reports it as paid once the entire
+     *     settlement is
+     * @param supplierWord the supplier's reported status; an external supplier reports none
      */
     public record InvoiceDues(
             Party client,
@@ -97,12 +98,12 @@ public abstract class InvoiceRecords extends WorkRecords {
             long settlement,
             BookWord clientWord,
             BookWord supplierWord) {
-        /** The word of one of its two parties. */
-        public BookWord wordOf(Party party) {
+        /** Returns the status reported by one of its two parties. */
+        public BookWord reportedBy(Party party) {
             return party.equals(client) ? clientWord : supplierWord;
         }
 
-        /** What it brings one of its two parties, in cents; negative if that party owes it. */
+        /** Returns its value to one of its two parties, in cents; negative if that party owes it. */
         public long centsFor(Party party) {
             return party.equals(client) == credits.isPresent() ? gross.units() : -gross.units();
         }
@@ -116,7 +117,7 @@ public abstract class InvoiceRecords extends WorkRecords {
         public boolean isOpenFor(Party party) {
             BookWord ofCreditor = credits.isPresent() ? clientWord : supplierWord;
             return settlement == 0
-                    && wordOf(party).paid().isZero()
+                    && reportedBy(party).paid().isZero()
                     && ofCreditor.paid().isZero();
         }
     }
@@ -152,8 +153,8 @@ public abstract class InvoiceRecords extends WorkRecords {
      * @param by the party that has ordered or proposed it
      * @param order the one that has last asked for its transfer. All of a payer with the same order make one payment file
      * @param attempt counts those orders from 1
-     * @param paid by the payer's word
-     * @param received by the payee's word
+     * @param paid as reported by the payer
+     * @param received as reported by the payee
      */
     public record SettlementRow(
             SettlementPlan plan,
@@ -164,13 +165,13 @@ public abstract class InvoiceRecords extends WorkRecords {
             Instant at,
             @Unit(CENTS) Amount paid,
             @Unit(CENTS) Amount received) {
-        /** What one of its parties says has moved. */
-        public Amount wordOf(Party party) {
+        /** Returns the amount that one of its parties reports as transferred. */
+        public Amount reportedBy(Party party) {
             return party.equals(plan.payer()) ? paid : received;
         }
     }
 
-    /** What an entry for the books is about. */
+    /** The type of an accounting entry. */
     public enum PostingKind {
         INVOICE,
         ACCRUAL,
@@ -199,15 +200,18 @@ public abstract class InvoiceRecords extends WorkRecords {
             LocalDate day,
             int year) {}
 
-    /** A row of the table {@code books}: a member's last entry, the last that is delivered or set aside, and how many are set aside. */
+    /**
+     * A row of the table {@code books}: a member's last entry, the last delivered or quarantined entry, and the number
+     * quarantined.
+     */
     public record BookProgress(long last, long handled, long aside) {}
 
-    /** A member's clerk notes that invoices or credit notes are in its books. Harmless to repeat. */
+    /** A member's clerk records that invoices or credit notes are booked. Idempotent. */
     public record NoteBooked(
             Party party, @MaxItems(MAX_SETTLED) List<InvoiceId> invoices) implements Call<Void> {}
 
     /**
-     * A member's clerk notes money that it has paid or received. It is also a row of the table {@code payments}.
+     * A member's clerk records a payment made or received. Also a row of the table {@code payments}.
      *
      * @param invoice that is paid; for a settlement any of its invoices
      * @param settlement of that invoice; 0 for none
@@ -225,8 +229,8 @@ public abstract class InvoiceRecords extends WorkRecords {
             implements Call<Void> {}
 
     /**
-     * A member's order takes back all that it has noted as paid or received. For the payer of a settlement it also orders the
-     * transfer again, which is refused while the payee says that it has received any of it.
+     * A member's order reverses everything that it recorded as paid or received. For the payer of a settlement it also reorders
+     * the transfer, which reverts while the payee reports having received any of it.
      *
      * @param amount exactly what was noted; zero for a transfer that never left
      * @param attempt of the settlement so far; else 0
@@ -244,16 +248,16 @@ public abstract class InvoiceRecords extends WorkRecords {
      */
     public record SettleInvoices(Party by, long settlement, SettlementPlan plan) implements Call<Void> {}
 
-    /** The clerk or an order of either party ends a proposed netting. */
+    /** The clerk or an order of either party cancels a proposed netting. */
     public record DeclineNetting(Party by, long settlement) implements Call<Void> {}
 
-    /** After a year's cut-off, any account has its approved and unbilled work accrued. Harmless to repeat. */
+    /** Accrues a year's approved but unbilled work after the cut-off. Any account may call it. Idempotent. */
     public record AccrueYear(Hash agreement, int year) implements Call<Void> {}
 
-    /** A member's clerk notes that all its entries up to one are handled, and whether that one is set aside. */
+    /** A member's clerk records that its entries up to a number are handled, and whether that entry is quarantined. */
     public record NoteDelivery(Party party, long number, boolean aside) implements Call<Void> {}
 
-    /** What has become of an invoice or a credit note. */
+    /** Returns the status of an invoice or a credit note. */
     public record DuesOf(InvoiceId invoice) implements Query<Optional<InvoiceDues>> {}
 
     /** A settlement. */
@@ -262,10 +266,10 @@ public abstract class InvoiceRecords extends WorkRecords {
     /** An entry. */
     public record PostingOf(Party party, long number) implements Query<Optional<BookPosting>> {}
 
-    /** How far a member's entries are. */
+    /** Returns the delivery progress of a member's entries. */
     public record BooksOf(Party party) implements Query<BookProgress> {}
 
-    /** The payment that a member has noted under a mark. */
+    /** Returns the payment that a member recorded under a reference (mark). */
     public record MarkedPayment(Party party, Hash mark) implements Query<Optional<NotePayment>> {}
 
     /** An invoice is in a settlement or has a payment, a mark was used, or the payee has received a transfer. */

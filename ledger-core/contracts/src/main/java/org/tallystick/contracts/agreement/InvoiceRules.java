@@ -33,8 +33,8 @@ import org.tallystick.contracts.agreement.WorkRecords.WorkState;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
-/** Makes invoices and credit notes. Nothing that a party does after a statement is accepted can keep it from being billed. */
-record InvoiceRules(AgreementTables tables, WorkBook works, BookRules books) {
+/** Issues invoices and credit notes. Once a work statement is accepted, no party can prevent its billing. */
+record InvoiceRules(AgreementTables tables, WorkStatementStore works, BookRules books) {
     void issue(IssueInvoice call, CallContext context) throws ContractRevert {
         List<StateMap.Entry<Hash, WorkRow>> accepted = tables.worksByAgreement()
                 .entries(context)

@@ -12,8 +12,8 @@ import org.tallystick.contracts.agreement.TermsRecords.WrongOin;
 import org.tallystick.contracts.agreement.TermsRecords.WrongVatNumber;
 import org.tallystick.model.Bytes;
 
-/** The form of a party's name and particulars. What passes here makes a valid invoice. */
-final class ParticularsForm {
+/** Validates a party's name and company details. Details that pass yield a valid invoice. */
+final class ParticularsValidator {
     private static final int MAX_HOST_BYTES = 64;
     private static final int MAX_SUPPLIER_DIGITS = 19;
     private static final int OIN_DIGITS = 20;
@@ -24,9 +24,9 @@ final class ParticularsForm {
             + " GB22 GI23 GR27 HR21 HU28 IE22 IS26 IT27 LI21 LT20 LU20 LV21 MC27 MD24 ME22 MK19 MT31 NL18 NO15 PL28"
             + " PT25 RO24 RS22 SE24 SI19 SK24 SM27 VA22 ";
 
-    private ParticularsForm() {}
+    private ParticularsValidator() {}
 
-    /** Throws {@link IllegalArgumentException} for what is no name of a party. */
+    /** Throws {@link IllegalArgumentException} for an invalid party name. */
     static void requireParty(String name) {
         int slash = name.indexOf('/');
         String host = slash < 0 ? name : name.substring(0, slash);
@@ -37,11 +37,11 @@ final class ParticularsForm {
         }
     }
 
-    static Optional<Reason> faultOf(Particulars particulars) {
+    static Optional<Reason> validate(Particulars particulars) {
         String number = particulars.number();
         List<String> words =
                 List.of(particulars.name(), particulars.street(), particulars.postcode(), particulars.city());
-        if (!words.stream().allMatch(ParticularsForm::isReadable)) {
+        if (!words.stream().allMatch(ParticularsValidator::isReadable)) {
             return Optional.of(new WrongAddress());
         } else if (particulars.kind() == NumberKind.OIN && !(number.length() == OIN_DIGITS && isDigits(number))) {
             return Optional.of(new WrongOin());
@@ -53,7 +53,7 @@ final class ParticularsForm {
         return isIban(particulars.iban()) ? Optional.empty() : Optional.of(new WrongIban());
     }
 
-    /** Whether a text shows something, and has nothing that XML forbids, that is invisible, or that turns the text round. */
+    /** Whether a text is non-blank, and has no characters that are illegal in XML, invisible, or bidirectional controls. */
     private static boolean isReadable(String text) {
         boolean showsSomething = false;
         for (int i = 0; i < text.length(); i++) {

@@ -34,7 +34,7 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
-/** The calls of {@link Agreement} for particulars, budgets and outside suppliers. */
+/** The calls of {@link Agreement} for company details, budgets and external suppliers. */
 record PartyRules(AgreementTables tables) {
     private static final String BUDGET = "budget";
 
@@ -57,12 +57,12 @@ record PartyRules(AgreementTables tables) {
 
     /** A member holds one number at a time, so it can keep at most one from its rightful owner. */
     private void takeNumber(CallContext context, Party party, Particulars particulars) throws ContractRevert {
-        Hash number = AgreementHashes.holderOf(particulars);
-        Party holder = tables.holders().get(context, number).orElse(party);
-        require(holder.equals(party), new NumberTaken(holder));
+        Hash number = AgreementHashes.ownerKeyOf(particulars);
+        Party owner = tables.holders().get(context, number).orElse(party);
+        require(owner.equals(party), new NumberTaken(owner));
         if (tables.parties().get(context, party).isPresent()) {
             Particulars old = tables.profile(context, party).particulars().orElseThrow();
-            tables.holders().remove(context, AgreementHashes.holderOf(old));
+            tables.holders().remove(context, AgreementHashes.ownerKeyOf(old));
         }
         tables.holders().put(context, number, party);
     }
@@ -83,10 +83,10 @@ record PartyRules(AgreementTables tables) {
     void setBudget(SetYearBudget call, CallContext context) throws ContractRevert {
         Signatories.requireOffice(context, call.party().host(), call.maximum());
         require(!call.party().isOutside(), new WrongParties());
-        require(TermsForm.isYear(call.year()), new WrongDates());
-        require(isAtMost(call.maximum(), TermsForm.MAX_TOTAL), new WrongPrices());
+        require(AgreementTermsValidator.isYear(call.year()), new WrongDates());
+        require(isAtMost(call.maximum(), AgreementTermsValidator.MAX_TOTAL), new WrongPrices());
         BudgetYear year = new BudgetYear(call.party(), call.year());
-        YearBudget old = tables.budgets().get(context, year).orElse(WorkBook.NO_BUDGET);
+        YearBudget old = tables.budgets().get(context, year).orElse(WorkStatementStore.NO_BUDGET);
         context.requireNotOvertaken(BUDGET, tables.budgets().stateKey(year));
         context.noteAct(BUDGET, tables.budgets().stateKey(year));
         Amount taken = old.reserved().plus(old.spent());
@@ -99,7 +99,7 @@ record PartyRules(AgreementTables tables) {
         Signatories.requireOffice(context, party.host(), Amount.ZERO);
         require(party.isOutside(), new WrongParties());
         Signatories.requireNoStaff(context, party, call.key());
-        Hash key = AgreementHashes.holderOf(party.host(), call.key());
+        Hash key = AgreementHashes.ownerKeyOf(party.host(), call.key());
         require(tables.holders().get(context, key).orElse(party).equals(party), new KeyTaken());
         tables.holders().put(context, key, party);
         ProfileRow profile =
@@ -124,7 +124,7 @@ record PartyRules(AgreementTables tables) {
 
     Optional<Party> supplierWithKey(SupplierWithKey query, StateReader state) {
         return tables.holders()
-                .get(state, AgreementHashes.holderOf(query.host().name(), query.key()))
+                .get(state, AgreementHashes.ownerKeyOf(query.host().name(), query.key()))
                 .filter(party ->
                         tables.parties().get(state, party).orElseThrow().key().equals(Optional.of(query.key())));
     }

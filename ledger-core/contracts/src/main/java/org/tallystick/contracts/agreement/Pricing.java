@@ -19,7 +19,7 @@ import org.tallystick.contracts.agreement.WorkRecords.WrongItems;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Decimal;
 
-/** What work and credits are worth. Every rounding is to whole cents, half away from zero. */
+/** Prices work and credits. Rounds to whole cents, half away from zero. */
 final class Pricing {
     private static final long MAX_HUNDREDTHS = 100_000_000;
     private static final long WHOLE = 100;
@@ -50,7 +50,7 @@ final class Pricing {
             }
             priced.add(new PricedItem(item, price, item.at(price)));
         }
-        return worthSomething(priced);
+        return requirePositiveTotal(priced);
     }
 
     /** Rounds all that is credited of an item, and takes off the earlier credits. So credits never add up to more than it. */
@@ -64,7 +64,7 @@ final class Pricing {
             require(all.hundredths() <= line.item().hundredths(), new AboveBilled());
             priced.add(new PricedItem(item, line.price(), all.at(line.price()).minus(before.amount())));
         }
-        return worthSomething(priced);
+        return requirePositiveTotal(priced);
     }
 
     /** What is credited of each item of a statement after one more credit. */
@@ -96,7 +96,7 @@ final class Pricing {
         }
     }
 
-    private static List<PricedItem> worthSomething(List<PricedItem> items) throws ContractRevert {
+    private static List<PricedItem> requirePositiveTotal(List<PricedItem> items) throws ContractRevert {
         require(!total(items).isZero(), new WrongItems());
         return List.copyOf(items);
     }

@@ -34,8 +34,8 @@ import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
 /**
- * Payments and nettings. An invoice joins at most one settlement and never leaves it, so none is paid twice. A clerk can only note
- * that money has moved; what makes money payable, for the first time or again, takes an order.
+ * Rules for payments and nettings. An invoice joins at most one settlement and never leaves it, so none is paid twice. A clerk
+ * can only record transfers; making an amount payable, initially or again, requires an order.
  */
 record SettlementRules(BookTables tables) {
     void settle(SettleInvoices call, CallContext context) throws ContractRevert {
@@ -101,7 +101,7 @@ record SettlementRules(BookTables tables) {
     private void bind(CallContext context, long number, SettlementPlan plan) throws ContractRevert {
         for (InvoiceId id : plan.invoices()) {
             InvoiceDues row = tables.dues().get(context, id).orElseThrow();
-            require(row.settlement() == 0, new PaidAlready()); // it stands twice in the list
+            require(row.settlement() == 0, new PaidAlready()); // duplicate in the list
             tables.setSettlement(context, id, row, number);
         }
         for (InvoiceId id : plan.invoices()) {
@@ -206,8 +206,8 @@ record SettlementRules(BookTables tables) {
     private Amount paidBy(CallContext context, Party party, InvoiceDues row) {
         return tables.settlements()
                 .get(context, row.settlement())
-                .map(settlement -> settlement.wordOf(party))
-                .orElse(row.wordOf(party).paid());
+                .map(settlement -> settlement.reportedBy(party))
+                .orElse(row.reportedBy(party).paid());
     }
 
     /** Sets that amount. Returns the change in the party's bank account. */
@@ -216,8 +216,8 @@ record SettlementRules(BookTables tables) {
         long change = total.units() - paidBy(context, party, row).units();
         if (row.settlement() == 0) {
             require(isAtMost(total, row.gross()), new WrongSum());
-            tables.setWord(
-                    context, id, row, party, new BookWord(row.wordOf(party).booked(), total));
+            tables.setReportedStatus(
+                    context, id, row, party, new BookWord(row.reportedBy(party).booked(), total));
             return row.centsFor(party) < 0 ? -change : change;
         }
         SettlementRow old = tables.settlements().get(context, row.settlement()).orElseThrow();
@@ -237,8 +237,8 @@ record SettlementRules(BookTables tables) {
     private void setPaid(CallContext context, SettlementPlan plan, Party party, boolean isPaid) {
         for (InvoiceId id : plan.invoices()) {
             InvoiceDues row = tables.dues().get(context, id).orElseThrow();
-            BookWord word = new BookWord(row.wordOf(party).booked(), isPaid ? row.gross() : Amount.ZERO);
-            tables.setWord(context, id, row, party, word);
+            BookWord word = new BookWord(row.reportedBy(party).booked(), isPaid ? row.gross() : Amount.ZERO);
+            tables.setReportedStatus(context, id, row, party, word);
         }
     }
 

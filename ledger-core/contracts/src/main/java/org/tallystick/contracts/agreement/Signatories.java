@@ -25,12 +25,12 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
-/** Who acts for a party: its office, its clerk, a person of its staff, or the key of an outside supplier. */
+/** Authorisation checks for acting on behalf of a party: as its office, its clerk, a staff member, or an external supplier's key. */
 record Signatories(AgreementTables tables) {
-    /** The functions that prepare and withdraw statements. */
+    /** The roles that prepare and withdraw work statements. */
     static final List<String> PREPARERS = List.of(Agreement.TEAM_LEAD, Agreement.BUDGET_HOLDER, Agreement.MANAGER);
 
-    /** The functions that can have a mandate. */
+    /** The roles that can have a mandate. */
     static final List<String> DECIDERS = List.of(Agreement.BUDGET_HOLDER, Agreement.MANAGER);
 
     /** Checks for an order of a member's office, whose role covers an amount. */
@@ -45,7 +45,7 @@ record Signatories(AgreementTables tables) {
     }
 
     static boolean isClerk(CallContext context, Party party) {
-        return holds(context, context.sender(), Agreement.CLERK, party);
+        return hasRole(context, context.sender(), Agreement.CLERK, party);
     }
 
     static void requireClerkOrOffice(CallContext context, Party party) throws ContractRevert {
@@ -67,31 +67,31 @@ record Signatories(AgreementTables tables) {
         require(state.query(new PersonOf(outside.host(), key)).isEmpty(), new BothSides());
     }
 
-    /** Checks for an enrolled person who has one of some functions now. That is enough for what gains nothing. */
-    static Signoff person(CallContext context, Party member, AccountId key, List<String> functions)
+    /** Requires an enrolled person who currently has one of the roles. Sufficient for actions that gain nothing. */
+    static Signoff person(CallContext context, Party member, AccountId key, List<String> roles)
             throws ContractRevert {
-        boolean hasFunction = functions.stream().anyMatch(role -> holds(context, key, role, member));
+        boolean hasFunction = roles.stream().anyMatch(role -> hasRole(context, key, role, member));
         Optional<Hash> person = context.query(new PersonOf(member.host(), key));
         require(hasFunction && person.isPresent(), new NotInFunction(member));
         return new Signoff(key, person.orElseThrow(), context.timestamp());
     }
 
-    /** The same on a confirmed device, so that a registrar cannot have made the person up. */
-    static Signoff confirmedPerson(CallContext context, Party member, AccountId key, List<String> functions)
+    /** Also requires a confirmed device, so that a registrar cannot have forged the person. */
+    static Signoff confirmedPerson(CallContext context, Party member, AccountId key, List<String> roles)
             throws ContractRevert {
-        Signoff person = person(context, member, key, functions);
+        Signoff person = person(context, member, key, roles);
         require(context.query(new IsConfirmed(member.host(), key)), new UnconfirmedDevice());
         return person;
     }
 
-    /** Checks for a confirmed person with a function whose mandate in the terms covers a statement. */
+    /** Requires a confirmed person with a role whose mandate in the terms covers the amount. */
     static Signoff mandated(CallContext context, Party member, AccountId key, SigningLimits limits, Amount amount)
             throws ContractRevert {
         Signoff person = confirmedPerson(context, member, key, DECIDERS);
         Amount highest = Amount.ZERO;
         for (String role : DECIDERS) {
             Amount limit = role.equals(Agreement.MANAGER) ? limits.manager() : limits.budgetHolder();
-            if (isAtMost(highest, limit) && holds(context, key, role, member)) {
+            if (isAtMost(highest, limit) && hasRole(context, key, role, member)) {
                 highest = limit;
             }
         }
@@ -99,7 +99,7 @@ record Signatories(AgreementTables tables) {
         return person;
     }
 
-    private static boolean holds(CallContext context, AccountId key, String role, Party party) {
+    private static boolean hasRole(CallContext context, AccountId key, String role, Party party) {
         try {
             context.query(new RequireRole(key, role, party.host(), Amount.ZERO, context.timestamp()));
             return true;

@@ -26,10 +26,10 @@ import org.tallystick.contracts.agreement.WorkRecords.WorkState;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
-/** The calls of {@link Agreement} by which a client's node answers for the lines, and silence accepts what no person answers. */
-record SilenceRules(AgreementTables tables, WorkBook works) {
-    /** How long after the acknowledgement a keeper is asked to give notice. */
-    private static final Duration UNTIL_NOTICE = Duration.ofDays(1);
+/** The calls of {@link Agreement} for acknowledging line items, and for tacit acceptance of work that gets no response. */
+record TacitAcceptanceRules(AgreementTables tables, WorkStatementStore works) {
+    /** The delay between the acknowledgement and the notice. */
+    private static final Duration NOTICE_DELAY = Duration.ofDays(1);
 
     private static final Duration POSTPONEMENT = Duration.ofDays(1);
 
@@ -40,8 +40,8 @@ record SilenceRules(AgreementTables tables, WorkBook works) {
             WorkRow work = approvedForClerk(context, id);
             WorkChange change = new WorkChange(work, WorkState.ACKNOWLEDGED).acknowledgedAt(now);
             if (allows(tables.termsOf(context, work).silence(), work, 0)) {
-                change.dueAt(now.plus(UNTIL_NOTICE));
-                acknowledgers.note(context, id, work.client());
+                change.dueAt(now.plus(NOTICE_DELAY));
+                acknowledgers.recordAcknowledger(context, id, work.client());
             }
             works.write(context, id, change);
         }
@@ -108,14 +108,14 @@ record SilenceRules(AgreementTables tables, WorkBook works) {
             works.requireState(context, work, isNoticed || work.state() == WorkState.ACKNOWLEDGED);
             Instant now = isNoticed ? running(context, context.timestamp()) : context.timestamp();
             boolean isDue = work.due().filter(due -> !due.isAfter(now)).isPresent();
-            if (isDue && isHindered(context, acknowledgers, id, work)) {
+            if (isDue && isBlocked(context, acknowledgers, id, work)) {
                 works.write(context, id, new WorkChange(work, work.state()).dueAt(now.plus(POSTPONEMENT)));
             }
         }
     }
 
-    /** Whether silence cannot take the next step with a statement that is acknowledged or noticed, even if it is due. */
-    boolean isHindered(StateReader state, Acknowledgers acknowledgers, Hash id, WorkRow work) throws ContractRevert {
+    /** Whether tacit acceptance of an acknowledged or noticed work statement is blocked, even if it is due. */
+    boolean isBlocked(StateReader state, Acknowledgers acknowledgers, Hash id, WorkRow work) throws ContractRevert {
         if (tables.isSuspended(state, work.supplier()) || !acknowledgers.canObject(state, id)) {
             return true;
         }
@@ -124,7 +124,7 @@ record SilenceRules(AgreementTables tables, WorkBook works) {
                 && !allows(tables.termsOf(state, work).silence(), work, taken);
     }
 
-    /** Whether silence can accept a statement, when it has already taken some cents of that period. */
+    /** Whether a work statement can be accepted tacitly, given the cents already so accepted in its period. */
     static boolean allows(Silence silence, WorkRow work, long taken) {
         return silence.days() > 0
                 && !work.entry().isCredit()

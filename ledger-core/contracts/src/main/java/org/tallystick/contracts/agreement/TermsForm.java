@@ -20,8 +20,8 @@ import org.tallystick.contracts.agreement.TermsRecords.WrongVat;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Decimal;
 
-/** The bounds of terms. Within them no date leaves the calendar, and no sum of a statement or an invoice overflows. */
-final class TermsForm {
+/** Validates terms. Within these bounds, no date and no sum of a work statement or invoice overflows. */
+final class AgreementTermsValidator {
     /** The largest maximum of an agreement, and the largest budget. */
     static final Amount MAX_TOTAL = Amount.of(1_000_000_000_000L);
 
@@ -33,9 +33,9 @@ final class TermsForm {
     private static final int MAX_INDEXING_PERCENT = 25;
     private static final int MAX_VAT_PERCENT = 100;
 
-    private TermsForm() {}
+    private AgreementTermsValidator() {}
 
-    static Optional<Reason> faultOf(AgreementTerms terms) {
+    static Optional<Reason> validate(AgreementTerms terms) {
         if (!hasParties(terms)) {
             return Optional.of(new WrongParties());
         } else if (!hasDates(terms)) {
@@ -97,7 +97,7 @@ final class TermsForm {
                 && (indexing.percent().signum() == 0 || terms.lastDay().getYear() - indexing.baseYear() <= MAX_YEARS);
     }
 
-    /** Rule BR-CO-17 of EN 16931 refuses the VAT of a rate that rounds to 0, such as 0.21. */
+    /** Rule BR-CO-17 of EN 16931 rejects the VAT of a rate that rounds to 0, such as 0.21. */
     private static boolean isPossible(Vat vat) {
         boolean fitsCategory = vat.category() == VatCategory.S
                 ? vat.percent().compareTo(Decimal.of(1)) >= 0

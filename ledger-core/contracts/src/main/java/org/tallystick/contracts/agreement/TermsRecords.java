@@ -36,7 +36,7 @@ public abstract class TermsRecords extends RecordContract {
     public record Party(@MaxBytes(84) String name) {
         /** Rejects all but a name of 1 to 64 bytes, which '/' and 1 to 19 digits may follow. */
         public Party {
-            ParticularsForm.requireParty(name);
+            ParticularsValidator.requireParty(name);
         }
 
         /** The outside supplier with a number, at least 0, that its client chooses. */
@@ -61,7 +61,10 @@ public abstract class TermsRecords extends RecordContract {
         KVK
     }
 
-    /** What an invoice says of a party in the Netherlands. The VAT number may be empty; no number has spaces or small letters. */
+    /**
+     * The company details of a Dutch party, as shown on an invoice. The VAT number may be empty; numbers have no spaces or
+     * lower-case letters.
+     */
     public record Particulars(
             @Published @MaxBytes(100) String name,
             @Published @MaxBytes(100) String street,
@@ -71,9 +74,12 @@ public abstract class TermsRecords extends RecordContract {
             @MaxBytes(32) String number,
             @MaxBytes(32) String vatNumber,
             @MaxBytes(40) String iban) {
-        /** Why the contract refuses them. A host asks this too, before it commits to those of an outside supplier. */
+        /**
+         * Returns why the contract would reject these details. A host also checks this before committing to an external
+         * supplier's details.
+         */
         public Optional<Reason> fault() {
-            return ParticularsForm.faultOf(this);
+            return ParticularsValidator.validate(this);
         }
 
         /** Their hash under a random salt. */
@@ -94,12 +100,12 @@ public abstract class TermsRecords extends RecordContract {
     /** The key of the table {@code budgets}. */
     public record BudgetYear(Party party, int year) {}
 
-    /** What a client may spend on all work of a year, what approved statements hold, and what is accepted less credited. */
+    /** A client's budget for a year: the maximum, the amount reserved by approved work statements, and accepted minus credited. */
     public record YearBudget(
             @Unit(CENTS) Amount maximum,
             @Unit(CENTS) Amount reserved,
             @Unit(CENTS) Amount spent) {
-        /** What further statements can take. */
+        /** Returns the amount available for further work statements. */
         public Amount left() {
             return maximum.minus(reserved).minus(spent);
         }
@@ -150,18 +156,18 @@ public abstract class TermsRecords extends RecordContract {
         public static final Indexing NONE = new Indexing(Decimal.ZERO, 2000);
     }
 
-    /** Up to which amount of one statement each function of a side signs; zero for no mandate. */
+    /** The maximum amount per work statement that each role of a party may sign; zero for no mandate. */
     public record SigningLimits(
             @Unit(CENTS) Amount budgetHolder, @Unit(CENTS) Amount manager) {}
 
-    /** The days from a notice until silence accepts, 0 for never; and the most that it accepts of all work of one period. */
+    /** Tacit acceptance terms: the days from notice to acceptance (0 for never), and the maximum so accepted per period. */
     public record Silence(int days, @Unit(CENTS) Amount maximum) {
-        /** Only a person accepts. */
+        /** Disables tacit acceptance. */
         public static final Silence NEVER = new Silence(0, Amount.ZERO);
     }
 
     /**
-     * What all parties sign. Every number of days is from 0 to 366.
+     * The terms that all parties sign. Every number of days is from 0 to 366.
      *
      * @param lastDay less than 20 years after the first; both in the years 2000 to 2199
      * @param rates euros for one unit in the base year: whole cents, above 0, at most ten million
@@ -170,8 +176,8 @@ public abstract class TermsRecords extends RecordContract {
      * @param supplierMandates ignored for an outside supplier
      * @param cutOffDays how long after 31 December the supplier can still approve work of that year
      * @param billAtOnce false to bill after the period
-     * @param minCases 0, or for care the least number of new cases in one statement: 3 to 50
-     * @param wording a salted commitment to all words, which the parties keep beside the ledger
+     * @param minCases 0, or for care the minimum number of new cases per work statement: 3 to 50
+     * @param wording a salted commitment to the full text, which the parties store off-chain
      */
     public record AgreementTerms(
             Party client,
@@ -199,14 +205,14 @@ public abstract class TermsRecords extends RecordContract {
             milestones = List.copyOf(milestones);
         }
 
-        /** What a party signs. That of the first version is the id of the agreement. */
+        /** Returns the hash that a party signs. The first version's hash is the agreement's id. */
         public Hash hash() {
             return AgreementHashes.of(this);
         }
 
-        /** Why the contract refuses them whatever its state. The methods below are for terms without a fault. */
+        /** Returns why the contract would reject these terms in any state. The methods below require valid terms. */
         public Optional<Reason> fault() {
-            return TermsForm.faultOf(this);
+            return AgreementTermsValidator.validate(this);
         }
 
         /** The price of a rate, by its position from 0, for work of a year. Each year's rise is rounded to whole cents. */
@@ -214,20 +220,23 @@ public abstract class TermsRecords extends RecordContract {
             return Pricing.indexed(rates.get(rate), indexing, year);
         }
 
-        /** The last day on which the supplier can approve work of a year, if the contract has never been stopped. */
+        /** Returns the last day on which the supplier can approve a year's work, if the contract has never been paused. */
         public LocalDate cutOff(int year) {
             return LocalDate.of(year, 12, 31).plusDays(cutOffDays);
         }
     }
 
-    /** Where a version is. One that a later version has replaced stays {@code SIGNED}. */
+    /** The state of a version. A superseded version stays {@code SIGNED}. */
     public enum TermsState {
         PROPOSED,
         SIGNED,
         DECLINED
     }
 
-    /** A party's signature: an order of {@code approvals}; for an outside supplier, the transaction that relayed its word. */
+    /**
+     * A party's signature: an order of {@code approvals} or, for an external supplier, the transaction that relayed its signed
+     * statement.
+     */
     public record TermsConsent(Party party, Hash order, Instant at) {}
 
     /** The key of a version of an agreement. Versions count from 1; the next proposal takes the number of a declined one. */
@@ -255,7 +264,10 @@ public abstract class TermsRecords extends RecordContract {
         }
     }
 
-    /** What statements hold until the client answers; all that was ever accepted and credited; invoices less credit notes. */
+    /**
+     * An agreement's totals: reserved pending the client's response; cumulative accepted and credited; invoices minus credit
+     * notes.
+     */
     public record WorkTotals(
             @Unit(CENTS) Amount reserved,
             @Unit(CENTS) Amount accepted,
@@ -278,7 +290,7 @@ public abstract class TermsRecords extends RecordContract {
     /** A party has given notice. No amendment undoes that. */
     public record Termination(Party by, LocalDate lastDay, Instant at) {}
 
-    /** Where an agreement is on a day. A credit or a higher maximum ends {@code EXHAUSTED}. */
+    /** The phase of an agreement on a given day. A credit or a higher maximum ends {@code EXHAUSTED}. */
     public enum AgreementPhase {
         PROPOSED,
         DECLINED,
@@ -289,12 +301,12 @@ public abstract class TermsRecords extends RecordContract {
     }
 
     /**
-     * A row of the table {@code agreements}, with the parties and bounds of the version in force, or else of the first.
+     * A row of the table {@code agreements}, with the parties and limits of the active version, or else of the first.
      *
-     * @param state that of the first version
-     * @param version in force; 0 until the first is signed
+     * @param state the state of the first version
+     * @param version the active version; 0 until the first is signed
      * @param lastDay by the terms or by notice, whichever is earlier
-     * @param stopped for how long the contract had been stopped when the first version was proposed
+     * @param stopped the contract's total paused time when the first version was proposed
      */
     public record AgreementRow(
             Party client,
@@ -307,12 +319,12 @@ public abstract class TermsRecords extends RecordContract {
             @Unit(CENTS) Amount maximum,
             WorkTotals totals,
             Duration stopped) {
-        /** What further statements can take. */
+        /** Returns the amount available for further work statements. */
         public Amount left() {
             return maximum.minus(totals.spent()).minus(totals.reserved());
         }
 
-        /** Where it is on a day. */
+        /** Returns the phase on a given day. */
         public AgreementPhase phase(LocalDate today) {
             if (state != TermsState.SIGNED) {
                 return state == TermsState.PROPOSED ? AgreementPhase.PROPOSED : AgreementPhase.DECLINED;
@@ -341,7 +353,7 @@ public abstract class TermsRecords extends RecordContract {
     public record AdmitSupplier(Party party, int version, AccountId key, Hash commitment, boolean hasVatNumber)
             implements Call<Void> {}
 
-    /** The host's clerk or order suspends an outside supplier: its key signs nothing, and silence accepts nothing of it. */
+    /** The host's clerk or order suspends an external supplier: its key cannot sign, and its work is not accepted tacitly. */
     @AlwaysPossible
     public record SuspendSupplier(Party party) implements Call<Void> {}
 
@@ -356,13 +368,16 @@ public abstract class TermsRecords extends RecordContract {
         }
     }
 
-    /** What a member does by an order, and an outside supplier by a {@link SupplierWord}. */
+    /** An action that a member takes by an order, and an external supplier by a {@link SupplierWord}. */
     public sealed interface PartyAct permits SignTerms, DeclineTerms, EndAgreement {
         /** The party that acts. */
         Party by();
     }
 
-    /** Signs the proposal with exactly this hash. The last signature brings it into force, and outdates all open statements. */
+    /**
+     * Signs the proposal with exactly this hash. With the last signature it takes effect, and all open work statements become
+     * outdated.
+     */
     public record SignTerms(Party by, Hash agreement, int version, Hash hash) implements Call<Void>, PartyAct {}
 
     /** Declines a proposal, or withdraws one's own. A member's clerk may do this alone. */
@@ -371,11 +386,11 @@ public abstract class TermsRecords extends RecordContract {
     /** Gives notice: the agreement ends on this day or, if that is later, after its days of notice. */
     public record EndAgreement(Party by, Hash agreement, LocalDate lastDay) implements Call<Void>, PartyAct {}
 
-    /** What an outside supplier signs with its key. */
+    /** An external supplier's signed statement. */
     public record SupplierWord(PartyAct act, long number, Instant validUntil, Optional<AccountId> submitter)
             implements Statement {}
 
-    /** Any account relays the word of an outside supplier. */
+    /** Relays an external supplier's signed statement. Any account may call it. */
     public record RelaySupplier(Signed<SupplierWord> signed) implements Call<Void> {}
 
     /** A party. */
@@ -390,25 +405,25 @@ public abstract class TermsRecords extends RecordContract {
     /** A client's budget. */
     public record YearBudgetOf(Party party, int year) implements Query<Optional<YearBudget>> {}
 
-    /** An agreement. A pending amendment is the version after the one in force. */
+    /** Returns an agreement. A pending amendment is the version after the active one. */
     public record AgreementOf(Hash agreement) implements Query<Optional<AgreementRow>> {}
 
     /** A version of an agreement. */
     public record TermsOf(Hash agreement, int version) implements Query<Optional<TermsVersion>> {}
 
-    /** A version has come into force. */
+    /** A version has taken effect. */
     public record TermsSigned(Hash agreement, int version) implements Event {}
 
     /** A name or a part of an address is blank, or has a control character. */
     public record WrongAddress() implements Reason {}
 
-    /** The OIN has not exactly 20 digits. */
+    /** The OIN does not have exactly 20 digits. */
     public record WrongOin() implements Reason {}
 
-    /** The number of the chamber of commerce has not exactly 8 digits. */
+    /** The chamber of commerce number does not have exactly 8 digits. */
     public record WrongKvk() implements Reason {}
 
-    /** The VAT number has not the form {@code NL123456789B01}. */
+    /** The VAT number does not match the format {@code NL123456789B01}. */
     public record WrongVatNumber() implements Reason {}
 
     /** The IBAN is mistyped, or outside SEPA. */
@@ -441,19 +456,19 @@ public abstract class TermsRecords extends RecordContract {
     /** A rate, milestone, maximum or the indexing is out of bounds. */
     public record WrongPrices() implements Reason {}
 
-    /** A rate is no whole number of cents. */
+    /** A rate is not a whole number of cents. */
     public record FractionOfCent() implements Reason {}
 
     /** The percentage does not fit the VAT category. */
     public record WrongVat() implements Reason {}
 
-    /** A side has no function with a mandate. */
+    /** A party has no role with a mandate. */
     public record NoMandates() implements Reason {}
 
-    /** The signer is no party to this. */
+    /** The signer is not one of the parties. */
     public record NotAParty() implements Reason {}
 
-    /** No such agreement is in force. */
+    /** No such agreement is in effect. */
     public record NoAgreement() implements Reason {}
 
     /** No proposal with this version and hash waits for this party. */

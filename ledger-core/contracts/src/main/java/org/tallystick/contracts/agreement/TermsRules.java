@@ -41,9 +41,9 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
-/** The calls of {@link Agreement} that propose, sign, decline and end terms. */
-record TermsRules(AgreementTables tables, Signatories signatories, AmendmentCheck amendments, WorkBook works) {
-    /** The most open proposals of one party to another. */
+/** The calls of {@link Agreement} that propose, sign, decline and terminate terms. */
+record TermsRules(AgreementTables tables, Signatories signatories, AmendmentCheck amendments, WorkStatementStore works) {
+    /** The maximum number of open proposals from one party to another. */
     static final int MAX_PROPOSALS = 64;
 
     private static final String DECLINE = "decline";
@@ -55,7 +55,7 @@ record TermsRules(AgreementTables tables, Signatories signatories, AmendmentChec
         TermsId id = new TermsId(call.agreement(), call.version());
         Optional<Party> leaving = Optional.empty();
         if (call.version() == 1) {
-            begin(context, call.agreement(), terms);
+            createAgreement(context, call.agreement(), terms);
         } else {
             AgreementRow row = tables.agreement(context, call.agreement());
             require(call.version() == row.version() + 1, new OutOfDate());
@@ -71,7 +71,7 @@ record TermsRules(AgreementTables tables, Signatories signatories, AmendmentChec
         tables.versions().put(context, id, proposal);
     }
 
-    private void begin(CallContext context, Hash id, AgreementTerms terms) throws ContractRevert {
+    private void createAgreement(CallContext context, Hash id, AgreementTerms terms) throws ContractRevert {
         require(id.equals(terms.hash()) && tables.agreements().get(context, id).isEmpty(), new OutOfDate());
         AgreementRow row = new AgreementRow(
                 terms.client(),
@@ -113,22 +113,22 @@ record TermsRules(AgreementTables tables, Signatories signatories, AmendmentChec
             Signatories.requireOffice(context, act.by().host(), Amount.ZERO);
         }
         require(!act.by().isOutside(), new NotAParty());
-        carryOut(context, act);
+        execute(context, act);
     }
 
     void asOutsideSupplier(RelaySupplier call, CallContext context) throws ContractRevert {
         PartyAct act = context.accept(call.signed()).act();
         signatories.outsideSupplier(context, act.by(), call.signed().signer());
-        carryOut(context, act);
+        execute(context, act);
     }
 
-    private void carryOut(CallContext context, PartyAct act) throws ContractRevert {
+    private void execute(CallContext context, PartyAct act) throws ContractRevert {
         if (act instanceof SignTerms sign) {
             sign(context, sign);
         } else if (act instanceof DeclineTerms decline) {
             decline(context, decline);
         } else if (act instanceof EndAgreement notice) {
-            end(context, notice);
+            terminate(context, notice);
         }
     }
 
@@ -190,7 +190,7 @@ record TermsRules(AgreementTables tables, Signatories signatories, AmendmentChec
         }
     }
 
-    private void end(CallContext context, EndAgreement call) throws ContractRevert {
+    private void terminate(CallContext context, EndAgreement call) throws ContractRevert {
         AgreementRow row = tables.agreement(context, call.agreement());
         require(isParty(row, call.by()), new NotAParty());
         AgreementTerms terms = tables.terms(context, call.agreement(), row.version());
@@ -244,7 +244,7 @@ record TermsRules(AgreementTables tables, Signatories signatories, AmendmentChec
 
     private TermsConsent consent(CallContext context, Party party) throws ContractRevert {
         if (!party.isOutside()) {
-            new Acknowledgers(tables).noteSigner(context, party);
+            new Acknowledgers(tables).recordSigner(context, party);
         }
         return new TermsConsent(
                 party, party.isOutside() ? context.transactionId() : orderOf(context), context.timestamp());

@@ -29,14 +29,17 @@ import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
 /**
- * The only writer of statements. Each row has a share in the totals of its agreement and its year, and in three counters. A change
- * replaces the old share by the new one, so these always equal the sums over the rows.
+ * The only writer of work statements. Each row contributes to the totals of its agreement and year, and to three counters. An
+ * update replaces the old contribution with the new one, so the aggregates always equal the sums over the rows.
  */
-record WorkBook(AgreementTables tables) {
-    /** The most open statements and credits of one supplier under one agreement. An amendment must outdate them in one call. */
+record WorkStatementStore(AgreementTables tables) {
+    /**
+     * The maximum number of open work statements and credits per supplier and agreement. An amendment must outdate them in one
+     * call.
+     */
     static final int MAX_OPEN = 200;
 
-    /** From this many accepted statements without an invoice on, an agreement takes no more. An accrual reads them in one call. */
+    /** The number of accepted but unbilled work statements at which an agreement rejects more. An accrual reads them in one call. */
     static final int MAX_UNBILLED = 500;
 
     static final YearBudget NO_BUDGET = new YearBudget(Amount.ZERO, Amount.ZERO, Amount.ZERO);
@@ -47,8 +50,8 @@ record WorkBook(AgreementTables tables) {
         return isAccepted && !work.entry().isCredit() && !work.uncredited().isZero();
     }
 
-    /** Whether a statement keeps others from its subject, milestone or cases. */
-    static boolean holdsPlace(WorkRow work) {
+    /** Whether a work statement excludes others from its subject, milestone or cases. */
+    static boolean occupiesSlot(WorkRow work) {
         return work.state().isOpen() || isOwed(work);
     }
 
@@ -61,8 +64,8 @@ record WorkBook(AgreementTables tables) {
         require(isRight, new WrongWorkState(work.state()));
     }
 
-    /** Checks that the agreement and the client's year have room for a statement that holds none yet. */
-    void requireRoom(StateReader state, WorkRow work) throws ContractRevert {
+    /** Requires enough of the agreement's maximum and the client's yearly budget for a work statement that has no reservation yet. */
+    void requireBudget(StateReader state, WorkRow work) throws ContractRevert {
         Amount left = tables.agreement(state, work.entry().agreement()).left();
         require(isAtMost(work.amount(), left), new AboveAgreed(left));
         BudgetYear year = yearOf(work);
@@ -82,7 +85,7 @@ record WorkBook(AgreementTables tables) {
         WorkRow before = change.before();
         WorkRow after = change.after();
         tables.works().put(context, id, after);
-        replaceShare(context, after, shareOf(before), shareOf(after));
+        replaceContribution(context, after, contributionOf(before), contributionOf(after));
         if (before.state().isOpen() && !after.state().isOpen()) {
             tables.add(context, AgreementHashes.openWorks(after), -1);
         }
@@ -96,7 +99,7 @@ record WorkBook(AgreementTables tables) {
         return after;
     }
 
-    /** Accepts a statement that is no credit, by a person or by silence, and sets the time of its invoice. */
+    /** Accepts a work statement (not a credit), explicitly or tacitly, and schedules its invoice. */
     void accept(CallContext context, Hash id, WorkRow work, Optional<Signoff> person) throws ContractRevert {
         AgreementTerms terms = tables.termsOf(context, work);
         LocalDate agreedEnd =
@@ -110,7 +113,7 @@ record WorkBook(AgreementTables tables) {
                 new WorkChange(work, WorkState.ACCEPTED).decided(person, now).dueAt(due));
     }
 
-    /** Ends all open statements and credits of an agreement, whose terms are about to change. */
+    /** Marks all open work statements and credits as outdated before the terms change. */
     void outdate(CallContext context, Hash agreement) throws ContractRevert {
         for (WorkState state : WorkState.values()) {
             if (state.isOpen()) {
@@ -132,8 +135,8 @@ record WorkBook(AgreementTables tables) {
         } while (page.size() == MAX_OPEN);
     }
 
-    /** A credit has no share: it shows in the statement that it lowers. */
-    private static WorkTotals shareOf(WorkRow work) {
+    /** A credit contributes nothing: it is reflected in the work statement that it reduces. */
+    private static WorkTotals contributionOf(WorkRow work) {
         Amount none = Amount.ZERO;
         if (work.entry().isCredit()) {
             return WorkTotals.NONE;
@@ -154,7 +157,7 @@ record WorkBook(AgreementTables tables) {
         return isSilent ? work.uncredited().units() : 0;
     }
 
-    private void replaceShare(CallContext context, WorkRow work, WorkTotals old, WorkTotals next)
+    private void replaceContribution(CallContext context, WorkRow work, WorkTotals old, WorkTotals next)
             throws ContractRevert {
         if (old.equals(next)) {
             return;

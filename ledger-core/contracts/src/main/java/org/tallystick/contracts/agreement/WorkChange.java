@@ -11,7 +11,7 @@ import org.tallystick.contracts.agreement.WorkRecords.WorkRow;
 import org.tallystick.contracts.agreement.WorkRecords.WorkState;
 import org.tallystick.contracts.agreement.WorkRecords.WorkTrail;
 
-/** The next row of a statement, put together within one call. {@link WorkBook} writes it. */
+/** Builds the updated row of a work statement within one call. {@link WorkStatementStore} writes it. */
 final class WorkChange {
     private final WorkRow before;
     private final WorkState state;
@@ -25,7 +25,7 @@ final class WorkChange {
     private Optional<InvoiceId> invoice;
     private List<PricedItem> credited;
 
-    /** Begins with the same row in another state, and without an errand. */
+    /** Starts from the same row in another state, with no scheduled task. */
     WorkChange(WorkRow before, WorkState state) {
         this.before = before;
         this.state = state;

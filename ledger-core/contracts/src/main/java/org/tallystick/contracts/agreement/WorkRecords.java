@@ -20,9 +20,9 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
 
-/** The records of {@link Agreement} for statements of work and for credits. */
+/** The records of {@link Agreement} for work statements and credits. */
 public abstract class WorkRecords extends TermsRecords {
-    /** The most statements in one call, and on one invoice. */
+    /** The maximum number of work statements per call and per invoice. */
     public static final int MAX_WORKS = 50;
 
     WorkRecords(String id, int version) {
@@ -70,9 +70,9 @@ public abstract class WorkRecords extends TermsRecords {
             @Unit(CENTS) Amount amount) {}
 
     /**
-     * The content of a statement or a credit. Its hash is its id, so a signature over the id binds all of it.
+     * The content of a work statement or a credit. Its hash is its id, so a signature over the id covers all of it.
      *
-     * @param version of the terms: the one in force; for a credit that of the statement
+     * @param version of the terms: the active one; for a credit that of the statement
      * @param period its first month; for a credit that of the statement
      * @param subject a keyed hash of the worker, of whom a period has one statement. Ignored for a milestone and a credit
      * @param items rates in ascending order, or one milestone
@@ -113,7 +113,7 @@ public abstract class WorkRecords extends TermsRecords {
         }
     }
 
-    /** Where a statement or a credit is. */
+    /** The state of a work statement or a credit. */
     public enum WorkState {
         /** It waits for a second person of the supplier. */
         PREPARED,
@@ -121,22 +121,22 @@ public abstract class WorkRecords extends TermsRecords {
         APPROVED,
         /** The client's node has checked and copied the lines. */
         ACKNOWLEDGED,
-        /** The term of silence runs. */
+        /** The tacit acceptance period is running. */
         NOTICED,
         /** It waits for its invoice. */
         ACCEPTED,
-        /** It stands on an invoice or a credit note. */
+        /** It is on an invoice or a credit note. */
         BILLED,
         /** The client objects. The supplier corrects or withdraws it. */
         DISPUTED,
-        /** It was disputed or outdated, and another statement has taken its place. */
+        /** It was disputed or outdated, and another work statement has replaced it. */
         CORRECTED,
-        /** The supplier has taken it back. */
+        /** The supplier has withdrawn it. */
         WITHDRAWN,
         /** The terms were amended before the client accepted it. */
         OUTDATED;
 
-        /** Whether the supplier has signed, and the client has not answered. */
+        /** Whether the supplier has signed, and the client has not responded. */
         public boolean awaitsClient() {
             return this == APPROVED || this == ACKNOWLEDGED || this == NOTICED;
         }
@@ -160,17 +160,17 @@ public abstract class WorkRecords extends TermsRecords {
         LINES_DIFFER
     }
 
-    /** A dispute: its ground, and the id of a dossier with the client's words. */
+    /** A dispute: its ground, and the id of a dossier with the client's explanation. */
     public record Objection(DisputeGround ground, Optional<Hash> note) {}
 
     /** Who signed: the key, and the person's pseudonym in the organisation. That of an outside supplier is its key's hash. */
     public record Signoff(AccountId key, Hash person, Instant at) {}
 
     /**
-     * Who has done what with a statement.
+     * The audit trail of a work statement.
      *
      * @param approver of the supplier; an outside supplier is its own
-     * @param decider the client's person who accepted or disputed it; empty if silence or the client's node did
+     * @param decider the client's person who accepted or disputed it; empty if decided tacitly or by the client's node
      * @param decided when it was accepted or disputed
      */
     public record WorkTrail(
@@ -183,7 +183,7 @@ public abstract class WorkRecords extends TermsRecords {
 
     /** The series of a supplier has one year, and numbers invoices and credit notes from 1 without gaps. */
     public record InvoiceId(Party supplier, int year, int number) {
-        /** The number as it stands on the invoice, such as {@code 2027-00012}. */
+        /** Returns the number as printed on the invoice, such as {@code 2027-00012}. */
         public String printed() {
             String digits = Integer.toString(number);
             return year + "-" + "00000".substring(Math.min(digits.length(), 5)) + digits;
@@ -191,12 +191,13 @@ public abstract class WorkRecords extends TermsRecords {
     }
 
     /**
-     * A row of the table {@code works}: a statement or, with a positive amount too, a credit.
+     * A row of the table {@code works}: a work statement or a credit. Both have positive amounts.
      *
      * @param host the member whose node acts for the supplier
-     * @param corrects the statement of the same subject whose place it has taken
-     * @param due when the next errand is. For {@code NOTICED} it is the end of silence less {@link TimeStopped}
-     * @param credited what credit notes have taken of each item; empty until one has
+     * @param corrects the work statement of the same subject that it replaced
+     * @param due when the next scheduled call is due. For {@code NOTICED}, the tacit acceptance deadline minus
+     *     {@link TimeStopped}
+     * @param credited the credited part of each item; empty before the first credit note
      */
     public record WorkRow(
             WorkEntry entry,
@@ -223,7 +224,7 @@ public abstract class WorkRecords extends TermsRecords {
         }
     }
 
-    /** What a person of the supplier signs to prepare statements or credits. */
+    /** The signed statement with which a person at the supplier prepares work statements or credits. */
     public record WorkList(
             @MaxItems(MAX_WORKS) List<WorkEntry> entries,
             long number,
@@ -240,7 +241,7 @@ public abstract class WorkRecords extends TermsRecords {
     }
 
     /**
-     * What a person signs about statements or credits.
+     * A person's signed decision on work statements or credits.
      *
      * @param total the sum of their amounts
      * @param objection for a dispute, and for nothing else
@@ -256,8 +257,9 @@ public abstract class WorkRecords extends TermsRecords {
             implements Statement {}
 
     /**
-     * The clerk of the supplier's host relays new statements, all or none. Those of an outside supplier are approved at once.
-     * A statement corrects the earlier one of its subject, if that is disputed, withdrawn, outdated or wholly credited.
+     * The clerk of the supplier's host relays new work statements, atomically. Those of an external supplier are approved
+     * immediately. A work statement corrects the previous one for its subject, if that is disputed, withdrawn, outdated or
+     * fully credited.
      */
     public record PrepareWork(Signed<WorkList> signed) implements Call<Void> {}
 
@@ -273,19 +275,19 @@ public abstract class WorkRecords extends TermsRecords {
     /** The client's clerk disputes approved statements whose lines are missing, or else differ from what was signed. */
     public record RejectLines(@MaxItems(MAX_WORKS) List<Hash> works, boolean missing) implements Call<Void> {}
 
-    /** A call that a service makes by itself once it is due. */
+    /** A scheduled call that a service submits automatically when it is due. */
     public sealed interface Errand extends Call<Void>
             permits AnnounceSilence, AcceptBySilence, PostponeSilence, InvoiceRecords.IssueInvoice {}
 
-    /** The clerk of either side gives notice that silence will accept acknowledged statements. */
+    /** The clerk of either party gives notice that acknowledged work statements will be accepted tacitly. */
     public record AnnounceSilence(@MaxItems(MAX_WORKS) List<Hash> works) implements Call<Void>, Errand {}
 
-    /** Any account accepts statements whose term of silence is over. */
+    /** Accepts work statements whose tacit acceptance period has expired. Any account may call it. */
     public record AcceptBySilence(@MaxItems(MAX_WORKS) List<Hash> works) implements Call<Void>, Errand {}
 
     /**
-     * The supplier's clerk moves on by a day the errands of statements that are due, but that silence cannot take now. So they hide
-     * no others from {@link ErrandsOf}. Other statements stay as they are.
+     * The supplier's clerk defers by a day the due work statements that cannot currently be accepted tacitly, so that they do
+     * not block others in {@link ErrandsOf}. Other work statements are unchanged.
      */
     public record PostponeSilence(@MaxItems(MAX_WORKS) List<Hash> works) implements Call<Void>, Errand {}
 
@@ -296,24 +298,24 @@ public abstract class WorkRecords extends TermsRecords {
     public record WorkInPlaceOf(WorkEntry entry) implements Query<Optional<Hash>> {}
 
     /**
-     * For a keeper: what is due for the work that a member and its outside suppliers have done. It has a notice from a day
-     * after the acknowledgement. Ask again after making these calls.
+     * Returns, for a keeper, the calls that are due for the work of a member and its external suppliers. A notice is due a day
+     * after the acknowledgement. Query again after submitting the calls.
      */
     public record ErrandsOf(Party host, Instant now) implements Query<List<Errand>> {}
 
-    /** For how long in all the contract has been stopped. */
+    /** Returns the total time for which the contract has been paused. */
     public record TimeStopped(Instant now) implements Query<Duration> {}
 
-    /** There is no such statement. */
+    /** There is no such work statement. */
     public record NoWork() implements Reason {}
 
-    /** The statement has gone another way. */
+    /** The work statement is not in the required state. */
     public record WrongWorkState(WorkState state) implements Reason {}
 
     /** This subject or milestone has a statement already, or this statement an open credit. */
     public record StatedTwice() implements Reason {}
 
-    /** The statement is not made under the version in force. */
+    /** The work statement does not refer to the active version. */
     public record TermsAmended(int version) implements Reason {}
 
     /** The month begins no period of the agreement, or that period has not begun. */
@@ -325,22 +327,22 @@ public abstract class WorkRecords extends TermsRecords {
     /** The items are empty, out of order, out of bounds, worth nothing, or not in the terms. */
     public record WrongItems() implements Reason {}
 
-    /** The agreement has less room left. */
+    /** The amount exceeds what remains of the agreement's maximum. */
     public record AboveAgreed(@Unit(CENTS) Amount left) implements Reason {}
 
-    /** The client's budget for the year has less room left; one that is not set has none. */
+    /** The amount exceeds the client's remaining budget for the year; an unset budget is zero. */
     public record AboveYearBudget(int year, @Unit(CENTS) Amount left) implements Reason {}
 
     /** The supplier has 200 open statements under this agreement, or 500 accepted ones wait for an invoice. */
     public record TooManyOpen() implements Reason {}
 
-    /** The signer has no fitting function at the party now: has left, or never had one. */
+    /** The signer does not currently have a suitable role at the party. */
     public record NotInFunction(Party party) implements Reason {}
 
-    /** No confirmed device stands behind the signer. */
+    /** The signer has no confirmed device. */
     public record UnconfirmedDevice() implements Reason {}
 
-    /** The amount is above what the signer's functions may sign. */
+    /** The amount exceeds the mandates of the signer's roles. */
     public record BeyondMandate(@Unit(CENTS) Amount maximum) implements Reason {}
 
     /** The person who has prepared a statement cannot approve it. */
@@ -349,10 +351,10 @@ public abstract class WorkRecords extends TermsRecords {
     /** The list is empty, its total is another, or the objection does not fit the decision. */
     public record WrongVerdict() implements Reason {}
 
-    /** Silence accepts no credit, and no more of a period than the terms say. */
+    /** Tacit acceptance does not apply to credits, or beyond the per-period limit in the terms. */
     public record BeyondSilence() implements Reason {}
 
-    /** The term of silence, or the period, is not over. */
+    /** The tacit acceptance period, or the billing period, has not ended. */
     public record NotYetDue(Instant due) implements Reason {}
 
     /** A credit must name a billed statement, with its agreement, version and period. */

@@ -43,9 +43,9 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
-/** The calls of {@link Agreement} in which persons sign statements and credits. */
+/** The calls of {@link Agreement} in which people sign work statements and credits. */
 record WorkRules(
-        AgreementTables tables, Signatories signatories, WorkBook works, InvoiceRules invoices, CareRules care) {
+        AgreementTables tables, Signatories signatories, WorkStatementStore works, InvoiceRules invoices, CareRules care) {
 
     void prepare(PrepareWork call, CallContext context) throws ContractRevert {
         List<WorkEntry> entries = context.accept(call.signed()).entries();
@@ -71,9 +71,9 @@ record WorkRules(
         List<PricedItem> priced = credited.isPresent() ? credited.get().credit(entry.items()) : entry.priced(terms);
         Hash id = entry.id();
         require(tables.works().get(context, id).isEmpty(), new StatedTwice());
-        WorkRow work = prepared(entry, terms, priced, takePlace(context, id, entry), preparer);
+        WorkRow work = prepared(entry, terms, priced, occupySlot(context, id, entry), preparer);
         if (!entry.isCredit()) {
-            requireInTimeAndRoom(context, work);
+            requireDeadlineAndBudget(context, work);
             care.claim(context, id, entry, terms);
         }
         works.add(context, id, work);
@@ -114,7 +114,7 @@ record WorkRules(
                 && original.period().equals(entry.period());
         require(billed.state() == WorkState.BILLED && !original.isCredit() && isSame, new NotBilled());
         require(entry.cases().isEmpty(), new WrongItems());
-        CareRules.requireWhole(entry, original);
+        CareRules.requireFullCredit(entry, original);
         return Optional.of(billed);
     }
 
@@ -128,15 +128,15 @@ record WorkRules(
         require(!firstDay.isAfter(context.today()), new NoSuchPeriod());
     }
 
-    /** Makes a statement the newest of its place, and returns the one that it corrects. */
-    private Optional<Hash> takePlace(CallContext context, Hash id, WorkEntry entry) throws ContractRevert {
-        Optional<WorkPlace> place = tables.place(context, entry);
+    /** Makes a work statement the newest in its slot, and returns the one that it corrects. */
+    private Optional<Hash> occupySlot(CallContext context, Hash id, WorkEntry entry) throws ContractRevert {
+        Optional<WorkPlace> place = tables.slot(context, entry);
         Amount approved = Amount.ZERO;
         Optional<Hash> corrects = Optional.empty();
         if (place.isPresent()) {
             Hash earlierId = place.get().work();
             WorkRow earlier = tables.work(context, earlierId);
-            require(!WorkBook.holdsPlace(earlier), new StatedTwice());
+            require(!WorkStatementStore.occupiesSlot(earlier), new StatedTwice());
             if (isCorrectable(earlier)) {
                 works.write(context, earlierId, new WorkChange(earlier, WorkState.CORRECTED));
             }
@@ -146,7 +146,7 @@ record WorkRules(
             boolean isFurtherCredit = entry.isCredit() && earlier.state() == WorkState.BILLED;
             corrects = isFurtherCredit ? Optional.empty() : Optional.of(earlierId);
         }
-        tables.places().put(context, AgreementHashes.placeOf(entry), new WorkPlace(id, approved));
+        tables.places().put(context, AgreementHashes.slotOf(entry), new WorkPlace(id, approved));
         return corrects;
     }
 
@@ -154,23 +154,26 @@ record WorkRules(
         return work.state() == WorkState.DISPUTED || work.state() == WorkState.OUTDATED;
     }
 
-    /** For a year after the cut-off a place takes what was approved there in time. So a late dispute does not end a claim. */
-    private void requireInTimeAndRoom(CallContext context, WorkRow work) throws ContractRevert {
+    /**
+     * For a year after the cut-off, a slot accepts up to the amount approved in time, so a late dispute does not extinguish a
+     * claim.
+     */
+    private void requireDeadlineAndBudget(CallContext context, WorkRow work) throws ContractRevert {
         WorkEntry entry = work.entry();
         Duration stopped = tables.agreement(context, entry.agreement()).stopped();
         LocalDate today = context.dateOf(running(context, context.timestamp()).plus(stopped));
         LocalDate cutOff = tables.termsOf(context, work).cutOff(entry.period().getYear());
-        Amount approved = tables.place(context, entry).orElseThrow().approved();
+        Amount approved = tables.slot(context, entry).orElseThrow().approved();
         LocalDate lastDay = isAtMost(work.amount(), approved) ? cutOff.plusYears(1) : cutOff;
         require(!today.isAfter(lastDay), new AfterCutOff(lastDay));
-        works.requireRoom(context, work);
+        works.requireBudget(context, work);
     }
 
     private void reserve(CallContext context, Hash id, WorkRow work, Signoff approver) throws ContractRevert {
         works.write(context, id, new WorkChange(work, WorkState.APPROVED).approvedBy(approver));
         if (!isAtMost(
-                work.amount(), tables.place(context, work.entry()).orElseThrow().approved())) {
-            tables.places().put(context, AgreementHashes.placeOf(work.entry()), new WorkPlace(id, work.amount()));
+                work.amount(), tables.slot(context, work.entry()).orElseThrow().approved())) {
+            tables.places().put(context, AgreementHashes.slotOf(work.entry()), new WorkPlace(id, work.amount()));
         }
     }
 
@@ -206,7 +209,7 @@ record WorkRules(
         if (!work.entry().isCredit()) {
             AgreementRow row = tables.agreement(context, work.entry().agreement());
             requirePeriod(context, work.entry().period(), row, tables.termsOf(context, work));
-            requireInTimeAndRoom(context, work);
+            requireDeadlineAndBudget(context, work);
         }
         reserve(context, id, work, approver);
     }
@@ -238,7 +241,7 @@ record WorkRules(
         }
     }
 
-    /** Needs no mandate, no confirmed device and no clerk: nothing that another can withhold stands between a client and a no. */
+    /** Needs no mandate, confirmed device or clerk, so nobody else can prevent a client from disputing. */
     private void dispute(CallContext context, Hash id, WorkRow work, AccountId key, Objection objection)
             throws ContractRevert {
         Signoff person = Signatories.person(context, work.client(), key, Signatories.DECIDERS);
@@ -249,7 +252,7 @@ record WorkRules(
         works.write(context, id, disputed);
     }
 
-    /** The terms in force; for a credit between parties of which one has left, those of the statement. */
+    /** The active terms; for a credit between parties of which one has left, the terms of the work statement. */
     private AgreementTerms mandatesFor(StateReader state, WorkRow work) throws ContractRevert {
         AgreementRow row = tables.agreement(state, work.entry().agreement());
         boolean hasSameParties =

@@ -1,2 +1,2 @@
-/** Agreements between organisations that bill themselves: terms, statements of work, invoices and credit notes. */
+/** Agreements between organisations with automatic invoicing: terms, work statements, invoices and credit notes. */
 package org.tallystick.contracts.agreement;

@@ -1,6 +1,6 @@
 package org.tallystick.contracts.anchors;
 
-/** The sentences and words of {@link Anchors}. */
+/** The localised labels of {@link Anchors}. */
 final class AnchorLabels {
     static final String ENGLISH = """
             Cut = {sender} begins an anchor over all earlier blocks.

@@ -15,8 +15,8 @@ import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 
 /**
- * The calls of {@link Anchors}. An anchor belongs to the account that began it, so one anchorer can neither spoil the note of
- * another nor take the places of its receipts.
+ * The calls of {@link Anchors}. An anchor belongs to the account that created it, so an anchorer can neither corrupt another's
+ * note nor use up its receipt slots.
  */
 record AnchorRules(
         StampLog log,
@@ -24,7 +24,7 @@ record AnchorRules(
         StateMap<AccountId, Long> lastAnchors,
         StateMap<Engagement, Standing> standings,
         StateMap<AccountId, DayUsage> usage) {
-    private static final long SECONDS_A_DAY = 86_400;
+    private static final long SECONDS_PER_DAY = 86_400;
 
     /** The calls that an account has made on a day, counted from 1970. */
     public record DayUsage(long day, long calls) {}
@@ -53,7 +53,7 @@ record AnchorRules(
         Anchor anchor = ownAnchor(context, receipt.size());
         long size = anchor.size();
         Engagement engagement = new Engagement(context.sender(), stamp.witness());
-        Standing standing = standing(context, engagement);
+        Standing standing = progressOf(context, engagement);
         require(anchor.note().size() > 0, new Anchors.NotPublished(size));
         require(size > standing.anchored(), new Anchors.AlreadyStamped());
         require(anchor.receipts() < Anchors.MAX_RECEIPTS, new Anchors.TooManyReceipts(size));
@@ -70,7 +70,7 @@ record AnchorRules(
         Stamp stamp = complete(renew.stamp());
         long count = renew.count();
         Engagement engagement = new Engagement(context.sender(), stamp.witness());
-        Standing standing = standing(context, engagement);
+        Standing standing = progressOf(context, engagement);
         require(count >= 1 && count <= log.size(context), new Anchors.OutsideLog(log.size(context)));
         require(count > standing.renewed(), new Anchors.AlreadyStamped());
 
@@ -84,12 +84,12 @@ record AnchorRules(
         return lastAnchors.get(state, by).flatMap(size -> anchors.get(state, size));
     }
 
-    Standing standing(StateReader state, Engagement engagement) {
+    Standing progressOf(StateReader state, Engagement engagement) {
         return standings.get(state, engagement).orElse(new Standing(0, 0));
     }
 
     private void useMandate(CallContext context) throws ContractRevert {
-        long today = context.timestamp().getEpochSecond() / SECONDS_A_DAY;
+        long today = context.timestamp().getEpochSecond() / SECONDS_PER_DAY;
         long earlierCalls = usage.get(context, context.sender())
                 .filter(used -> used.day() == today)
                 .map(DayUsage::calls)
@@ -131,8 +131,8 @@ record AnchorRules(
         return new Anchor(anchor.size(), anchor.root(), anchor.at(), anchor.by(), note, receipts);
     }
 
-    private static void require(boolean holds, Reason otherwise) throws ContractRevert {
-        if (!holds) {
+    private static void require(boolean condition, Reason otherwise) throws ContractRevert {
+        if (!condition) {
             throw new ContractRevert(otherwise);
         }
     }

@@ -15,41 +15,41 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.MaxBytes;
 
 /**
- * Keeps anchors: checkpoints of the ledger's history, with the stamps that witnesses outside the ledger have put on them.
+ * A smart contract that stores anchors: checkpoints of the ledger's history, with time stamps from external witnesses.
  *
- * <p>An anchor is made in three calls: {@link Cut}, {@link Publish}, and {@link AddReceipt} for each witness. All stamps stand
- * in one log, which is an RFC 6962 tree over their evidence. A stamp over a root of that tree {@linkplain Renew renews} all
- * stamps under it, as in RFC 4998.
+ * <p>An anchor is created by three calls: {@link Cut}, {@link Publish}, and {@link AddReceipt} for each witness. All time
+ * stamps are in one log, an RFC 6962 Merkle tree over their evidence. A time stamp over a root of that tree
+ * {@linkplain Renew renews} all those under it, as in RFC 4998.
  *
- * <p>The contract vouches for the size and the root of an anchor. It checks no signature of a note and no stamp: a verifier
- * does, with keys of its own choice. Stateless, and safe for use by several threads.
+ * <p>The contract guarantees an anchor's size and root. It verifies neither note signatures nor time stamps: verifiers do that,
+ * with keys of their choice. Stateless and thread-safe.
  */
 public final class Anchors extends RecordContract {
-    /** The role that makes all calls, without a scope. Its amount is the most calls of its holder in a day (UTC). */
+    /** The unscoped role required for all calls. Its amount is the account's maximum number of calls per day (UTC). */
     public static final String ANCHORER = "anchorer";
 
-    /** The most bytes in a signed note. */
+    /** The maximum size of a signed note, in bytes. */
     public static final int MAX_NOTE = 8 << 10;
 
-    /** The most bytes in the evidence of a stamp. */
+    /** The maximum size of a time stamp's evidence, in bytes. */
     public static final int MAX_EVIDENCE = 16 << 10;
 
-    /** The most bytes in the kind and in the name of a witness. */
+    /** The maximum length of a witness's kind and of its name, in bytes. */
     public static final int MAX_NAME = 64;
 
-    /** The most receipts of one anchor. */
+    /** The maximum number of receipts per anchor. */
     public static final int MAX_RECEIPTS = 8;
 
-    /** The most numbers in an answer. */
+    /** The page size of list queries. */
     public static final int MAX_NUMBERS = 64;
 
     /**
-     * What a witness has given for a digest. Only the evidence proves anything; the other fields are the sender's word.
+     * A witness's time stamp for a digest. Only the evidence proves anything; the other fields are unverified.
      *
-     * @param kind the form of the evidence, such as {@code rfc3161} or {@code ethereum}
+     * @param kind the evidence format, such as {@code rfc3161} or {@code ethereum}
      * @param witness the sender's name for the witness
-     * @param time at which the digest existed
-     * @param expires when the first certificate in the evidence ends; empty if it rests on none
+     * @param time when the digest existed
+     * @param expires the earliest expiry of a certificate in the evidence; empty if there is none
      */
     public record Stamp(
             @Published @MaxBytes(MAX_NAME) String kind,
@@ -64,7 +64,7 @@ public final class Anchors extends RecordContract {
      * @param size it covers the blocks below this height, and is known by it
      * @param root the history root of the block at that height
      * @param at the time of that block
-     * @param note the signed C2SP checkpoint, whose SHA-256 the witnesses fix; no bytes until it is published
+     * @param note the signed C2SP checkpoint, whose SHA-256 the witnesses time-stamp; no bytes until it is published
      * @param receipts how many it has
      */
     public record Anchor(long size, Hash root, Instant at, AccountId by, Bytes note, int receipts) {}
@@ -72,7 +72,7 @@ public final class Anchors extends RecordContract {
     /**
      * A stamp in the log.
      *
-     * @param number its place, from 0
+     * @param number its index, from 0
      * @param anchor the size of the anchor of which it is a receipt; empty for a renewal
      * @param renews for a renewal the number of leaves under the stamped root, else 0
      */
@@ -81,37 +81,43 @@ public final class Anchors extends RecordContract {
     /** The root over the first entries of the log, and the RFC 6962 inclusion of one entry in it. */
     public record LogPath(Hash root, List<Hash> path) {}
 
-    /** A witness, as one account uses it. */
+    /** Identifies a witness as used by one account. */
     public record Engagement(
             AccountId by, @MaxBytes(MAX_NAME) String witness) {}
 
     /**
-     * How far an account has come with a witness.
+     * An account's progress with a witness.
      *
      * @param anchored the size of the last anchor with a receipt; 0 without one
      * @param renewed how many entries its last renewal covers; 0 without one
      */
     public record Standing(long anchored, long renewed) {}
 
-    /** Begins an anchor over all blocks before the one with this call; answers with its size. */
+    /** Creates an anchor over all blocks before the current one, and returns its size. */
     public record Cut() implements Call<Long> {}
 
     /** Adds the signed checkpoint to the sender's anchor, once. Its text must be exactly that of the anchor. */
     public record Publish(long size, @MaxBytes(MAX_NOTE) Bytes note) implements Call<Void> {}
 
-    /** Adds a stamp over the note of the sender's anchor, later than the last for that witness; answers with its number. */
+    /**
+     * Adds a time stamp over the note of the sender's anchor, which must be later than that witness's last. Returns the entry
+     * number.
+     */
     public record AddReceipt(long size, Stamp stamp) implements Call<Long> {}
 
-    /** Adds a stamp over the root of the first entries, more than the last for that witness; answers with its number. */
+    /**
+     * Adds a time stamp over the root of the first entries, covering more than that witness's last renewal. Returns the entry
+     * number.
+     */
     public record Renew(long count, Stamp stamp) implements Call<Long> {}
 
     /** The anchor of a size. */
     public record AnchorOf(long size) implements Query<Optional<Anchor>> {}
 
-    /** The last anchor that an account has begun. */
+    /** The latest anchor that an account has created. */
     public record LastAnchorOf(AccountId by) implements Query<Optional<Anchor>> {}
 
-    /** How far an account has come with a witness. */
+    /** An account's progress with a witness. */
     public record StandingOf(Engagement engagement) implements Query<Standing> {}
 
     /** The number of entries in the log. */
@@ -123,7 +129,7 @@ public final class Anchors extends RecordContract {
     /**
      * The numbers of the first {@link #MAX_NUMBERS} receipts that cover the block at a height, the earliest anchor's first.
      *
-     * @param after the last number of an earlier answer, to continue it
+     * @param after the last number of the previous page
      */
     public record Covering(long height, Optional<Long> after) implements Query<List<Long>> {}
 
@@ -139,7 +145,7 @@ public final class Anchors extends RecordContract {
     /** The path from an entry to the root over the first {@code count} entries. */
     public record PathOf(long number, long count) implements Query<LogPath> {}
 
-    /** A witness has fixed an anchor. */
+    /** A witness has time-stamped an anchor. */
     public record Witnessed(
             long size, long number, @MaxBytes(MAX_NAME) String witness, Instant time) implements Event {}
 
@@ -150,7 +156,7 @@ public final class Anchors extends RecordContract {
     /** The block has an anchor already. */
     public record AlreadyCut(long size) implements Reason {}
 
-    /** The sender has begun no anchor of that size. */
+    /** The sender has not created an anchor of that size. */
     public record NotOwnAnchor(long size) implements Reason {}
 
     /** The anchor has a note already. */
@@ -199,7 +205,7 @@ public final class Anchors extends RecordContract {
         call(Renew.class, rules::renew);
         query(AnchorOf.class, (of, state) -> rules.anchors().get(state, of.size()));
         query(LastAnchorOf.class, (of, state) -> rules.lastAnchor(state, of.by()));
-        query(StandingOf.class, (of, state) -> rules.standing(state, of.engagement()));
+        query(StandingOf.class, (of, state) -> rules.progressOf(state, of.engagement()));
         query(EntryCount.class, (of, state) -> log.size(state));
         query(EntryOf.class, (of, state) -> log.entries().get(state, of.number()));
         query(Covering.class, log::covering);

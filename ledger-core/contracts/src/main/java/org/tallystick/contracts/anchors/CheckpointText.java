@@ -6,7 +6,7 @@ import org.tallystick.model.Hash;
 final class CheckpointText {
     private static final String BASE64 = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
     private static final int BITS = Hash.SIZE * Byte.SIZE;
-    private static final int BITS_A_DIGIT = 6;
+    private static final int BITS_PER_DIGIT = 6;
 
     private CheckpointText() {}
 
@@ -16,9 +16,9 @@ final class CheckpointText {
 
     private static String base64(Hash hash) {
         StringBuilder text = new StringBuilder();
-        for (int first = 0; first < BITS; first += BITS_A_DIGIT) {
+        for (int first = 0; first < BITS; first += BITS_PER_DIGIT) {
             int digit = 0;
-            for (int bit = first; bit < first + BITS_A_DIGIT; bit++) {
+            for (int bit = first; bit < first + BITS_PER_DIGIT; bit++) {
                 digit = 2 * digit + (bit < BITS ? hash.bit(bit) : 0);
             }
             text.append(BASE64.charAt(digit));

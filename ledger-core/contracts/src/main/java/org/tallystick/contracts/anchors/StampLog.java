@@ -17,8 +17,8 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /**
- * All stamps in the order of their arrival, as an RFC 6962 tree over their evidence. The state has the root of every complete
- * subtree, so each node can give any path, whatever blocks it keeps.
+ * The append-only log of time stamps, as an RFC 6962 Merkle tree over their evidence. The state stores the root of every
+ * complete subtree, so any node can serve any path, regardless of pruning.
  */
 record StampLog(
         StateValue<Long> count,

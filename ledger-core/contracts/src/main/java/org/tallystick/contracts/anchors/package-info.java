@@ -1,2 +1,2 @@
-/** Checkpoints of the ledger's history, and the receipts of the witnesses outside the ledger that have fixed them in time. */
+/** Checkpoints of the ledger's history, and their time stamps from external witnesses. */
 package org.tallystick.contracts.anchors;

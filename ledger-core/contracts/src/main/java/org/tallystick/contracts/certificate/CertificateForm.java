@@ -15,8 +15,8 @@ import org.tallystick.contracts.certificate.CertificateRecords.ValueType;
 import org.tallystick.contracts.certificate.CertificateRecords.Wording;
 import org.tallystick.model.Bytes;
 
-/** Checks that a definition, or the terms of a key, can be used in both forms of a certificate. */
-final class CertificateForm {
+/** Validates that a definition, or a key's terms, can be used in both certificate formats. */
+final class CertificateTermsValidator {
     private static final String LETTERS = "abcdefghijklmnopqrstuvwxyz";
     private static final String DIGITS = "0123456789";
     private static final String IN_ADDRESS = LETTERS + DIGITS + "ABCDEFGHIJKLMNOPQRSTUVWXYZ-._:/";
@@ -30,7 +30,7 @@ final class CertificateForm {
     private static final int POINT_BYTES = 33;
     private static final long END_OF_9999 = 253_402_300_799L;
 
-    private CertificateForm() {}
+    private CertificateTermsValidator() {}
 
     static void check(Definition definition) throws ContractRevert {
         require(!definition.issuer().isEmpty(), Flaw.ISSUER);
@@ -46,7 +46,7 @@ final class CertificateForm {
             require(isName(field.name()) && !taken.contains(field.name()), Flaw.NAME);
             taken.add(field.name());
             require(isReadable(field.label()), Flaw.WORDING);
-            require(field.age().isEmpty() || isAnswer(field, definition.fields()), Flaw.AGE);
+            require(field.age().isEmpty() || isDerivedField(field, definition.fields()), Flaw.AGE);
         }
     }
 
@@ -60,7 +60,7 @@ final class CertificateForm {
         require(isAddress(terms.address()), Flaw.ADDRESS);
     }
 
-    private static boolean isAnswer(Field answer, List<Field> fields) {
+    private static boolean isDerivedField(Field answer, List<Field> fields) {
         Age age = answer.age().orElseThrow();
         boolean hasDate = false;
         for (Field field : fields) {
@@ -97,7 +97,7 @@ final class CertificateForm {
         return isLine(wording.nl()) && isLine(wording.en());
     }
 
-    /** A checker's sentence has these words, so they can neither break its line nor turn its direction. */
+    /** Verifiers display this text, so it must not contain line breaks or bidirectional controls. */
     private static boolean isLine(String text) {
         boolean hasWord = false;
         for (int i = 0; i < text.length(); i++) {

@@ -1,6 +1,6 @@
 package org.tallystick.contracts.certificate;
 
-/** The sentences and words of {@link Certificates}. */
+/** The localised labels of {@link Certificates}. */
 final class CertificateLabels {
     static final String ENGLISH = """
             Define = Define the certificate {definition.name} of {definition.issuer}.

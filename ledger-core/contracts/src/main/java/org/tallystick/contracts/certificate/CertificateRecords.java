@@ -18,25 +18,25 @@ import org.tallystick.model.MaxItems;
 
 /** The records of {@link Certificates}, which inherits them: write {@code Certificates.Revoke}. */
 public abstract class CertificateRecords extends RecordContract {
-    /** The entries of a key's status list, and so the most certificates that one key can sign. */
+    /** The size of a key's status list, and thus the maximum number of certificates per key. */
     public static final int LIST_SIZE = 131_072;
 
-    /** The most fields of a kind. */
+    /** The maximum number of fields in a kind. */
     public static final int MAX_FIELDS = 16;
 
-    /** The most fingerprints in one {@link Vouch}. */
+    /** The maximum number of fingerprints in one {@link Vouch}. */
     public static final int MAX_VOUCHED = 250;
 
     CertificateRecords(String id, int version) {
         super(id, version);
     }
 
-    /** A name for people, in Dutch and in English. */
+    /** A display name in Dutch and English. */
     public record Wording(
             @Published @MaxBytes(80) String nl,
             @Published @MaxBytes(80) String en) {}
 
-    /** What the value of a field looks like. */
+    /** The type of a field's value. */
     public enum ValueType {
         /** One line of at most 255 bytes. */
         TEXT,
@@ -48,17 +48,17 @@ public abstract class CertificateRecords extends RecordContract {
         YES_NO
     }
 
-    /** The question whether the date in another field is at least 1 to 150 years ago on the day of issue. */
+    /** An age predicate: whether the date in another field is at least this many years (1 to 150) before the day of issue. */
     public record Age(@Published @MaxBytes(32) String field, int years) {}
 
     /**
-     * A field of a kind. The holder can show or hide each by itself.
+     * A field of a kind. The certificate holder can disclose or hide each field individually.
      *
-     * @param name lower-case letters, digits and '_', beginning with a letter; no claim that JWT has reserved
-     * @param label what people read
-     * @param type of its value
-     * @param identifies whether it is one of the fields that a checker compares with an identity card
-     * @param age present for an answer that is derived at issue; the type is then {@link ValueType#YES_NO}
+     * @param name lower-case letters, digits and '_', starting with a letter; not a reserved JWT claim
+     * @param label the display name
+     * @param type the type of its value
+     * @param identifies whether a verifier compares it with an identity card
+     * @param age present for a claim derived at issuance; the type is then {@link ValueType#YES_NO}
      */
     public record Field(
             @Published @MaxBytes(32) String name,
@@ -76,14 +76,14 @@ public abstract class CertificateRecords extends RecordContract {
             return new Field(name, label, type, true, Optional.empty());
         }
 
-        /** An answer such as "18 or older", which lets the holder hide the date. */
+        /** A derived claim such as "18 or older", which lets the holder hide the date. */
         public static Field atLeast(String name, Wording label, String dateField, int years) {
             return new Field(name, label, ValueType.YES_NO, false, Optional.of(new Age(dateField, years)));
         }
     }
 
     /**
-     * What the certificates of a kind say.
+     * The schema of a certificate kind.
      *
      * @param issuer the organisation, as the scope of its roles
      * @param name the same in all versions; spelled as the name of a field
@@ -138,7 +138,7 @@ public abstract class CertificateRecords extends RecordContract {
      */
     public record IssuerKey(
             int number, KeyTerms terms, Instant signsUntil, Optional<Instant> stolen, int revoked, int vouched) {
-        /** Whether it may sign at a moment, in whole seconds as certificates have them. A theft is not looked at. */
+        /** Whether the key may sign at a time, compared in whole seconds. Ignores theft reports. */
         public boolean signsAt(Instant moment) {
             long second = moment.getEpochSecond();
             return terms.from().getEpochSecond() <= second && second <= signsUntil.getEpochSecond();
@@ -151,7 +151,7 @@ public abstract class CertificateRecords extends RecordContract {
     /** A page of a key's status list or vouchers, from 0. */
     public record PageId(int key, int page) {}
 
-    /** Fingerprints of certificates that stay good although their key was stolen. */
+    /** Fingerprints of certificates that remain valid although their key was stolen. */
     public record Vouchers(List<Hash> fingerprints) {}
 
     /** The name that the versions of a kind share. */
@@ -191,7 +191,7 @@ public abstract class CertificateRecords extends RecordContract {
         }
     }
 
-    /** All that a checker needs: the kinds and the keys, each in the order of their numbers. */
+    /** The trust registry that a verifier needs: the kinds and the keys, each ordered by number. */
     public record Catalogue(List<Kind> kinds, List<KeyStatus> keys) {
         /** The kind with a number. */
         public Optional<Kind> kind(int number) {
@@ -204,28 +204,31 @@ public abstract class CertificateRecords extends RecordContract {
         }
     }
 
-    /** An order defines a kind, or its next version; answers with the number. Earlier certificates stay as they are. */
+    /** An order defines a kind or its next version, and returns its number. Existing certificates are unaffected. */
     public record Define(Definition definition) implements Call<Integer> {}
 
-    /** An order admits a key that was never admitted before; answers with its number. */
+    /** An order registers a key that was never registered before, and returns its number. */
     public record AdmitKey(KeyTerms terms) implements Call<Integer> {}
 
     /** The key signs nothing from now on. What it has signed stays valid. */
     public record RetireKey(int key) implements Call<Void> {}
 
-    /** Voids all that a key has signed, whatever the date on it, for good. See {@link Vouch}. */
+    /** Permanently invalidates everything that a key has signed, regardless of date. See {@link Vouch}. */
     public record ReportStolen(int key) implements Call<Void> {}
 
-    /** An order keeps certificates of a stolen key good. Take the fingerprints from the issuer's own files only. */
+    /** An order keeps certificates of a stolen key valid. Take the fingerprints from the issuer's own records only. */
     public record Vouch(int key, @MaxItems(MAX_VOUCHED) List<Hash> fingerprints) implements Call<Void> {}
 
-    /** Revokes a certificate for good. A second time changes nothing. */
+    /** Permanently revokes a certificate. Idempotent. */
     public record Revoke(int key, int index) implements Call<Void> {}
 
-    /** Any account makes a block, so that knowledge of an idle ledger has a recent time, and loses expired lists. */
+    /**
+     * Triggers a block, so that an idle ledger's registry snapshot has a recent time and omits expired lists. Any account may
+     * call it.
+     */
     public record Refresh() implements Call<Void> {}
 
-    /** The catalogue. The proof of this query is a checker's knowledge. */
+    /** Returns the catalogue. The proof of this query is a verifier's registry snapshot. */
     public record Everything() implements Query<Catalogue> {}
 
     /** The kind with a number. */
@@ -269,15 +272,15 @@ public abstract class CertificateRecords extends RecordContract {
         WORDING,
         /** There are fewer than two fields. */
         FIELDS,
-        /** An answer has no date field, a wrong number of years or type, or is said to identify. */
+        /** A derived claim has no date field, an invalid number of years or type, or is marked as identifying. */
         AGE,
         /** The longest validity is out of bounds. */
         VALIDITY,
-        /** The public key is no compressed point. */
+        /** The public key is not a compressed point. */
         PUBLIC_KEY,
         /** The times are out of order, over, or after the year 9999. */
         TIMES,
-        /** The address is no plain HTTPS URL. */
+        /** The address is not a plain HTTPS URL. */
         ADDRESS
     }
 
@@ -299,6 +302,6 @@ public abstract class CertificateRecords extends RecordContract {
     /** The index is outside the status list. */
     public record NoIndex(int index) implements Reason {}
 
-    /** The catalogue would no longer fit in one proof. Keys that expire make room. */
+    /** The catalogue would no longer fit in one proof. Expiring keys free capacity. */
     public record CatalogueFull() implements Reason {}
 }

@@ -1,7 +1,7 @@
 package org.tallystick.contracts.certificate;
 
 import static org.tallystick.contracts.certificate.CertificateTables.PAGE_BITS;
-import static org.tallystick.contracts.certificate.CertificateTables.VOUCHERS_A_PAGE;
+import static org.tallystick.contracts.certificate.CertificateTables.VOUCHERS_PER_PAGE;
 
 import java.time.Instant;
 import java.util.ArrayList;
@@ -41,7 +41,10 @@ import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
-/** The calls of {@link Certificates}. What can make a certificate valid needs two persons; what ends one needs only one. */
+/**
+ * The calls of {@link Certificates}. Calls that can validate a certificate need four-eyes approval; those that invalidate one
+ * do not.
+ */
 record CertificateRules(CertificateTables tables) {
     private static final String DEFINITION = "definition";
     private static final String THEFT = "theft";
@@ -49,7 +52,7 @@ record CertificateRules(CertificateTables tables) {
     int define(Define call, CallContext context) throws ContractRevert {
         Definition definition = call.definition();
         requireOrder(context, definition.issuer(), 1);
-        CertificateForm.check(definition);
+        CertificateTermsValidator.check(definition);
         KindName name = new KindName(definition.issuer(), definition.name());
         context.requireNotOvertaken(DEFINITION, tables.latest().stateKey(name));
         context.noteAct(DEFINITION, tables.latest().stateKey(name));
@@ -65,8 +68,8 @@ record CertificateRules(CertificateTables tables) {
     int admit(AdmitKey call, CallContext context) throws ContractRevert {
         KeyTerms terms = call.terms();
         requireOrder(context, terms.issuer(), 1);
-        CertificateForm.check(terms, context.timestamp());
-        context.requireNotOvertaken(THEFT, Bytes.utf8(terms.issuer())); // it may have lain beside the stolen key
+        CertificateTermsValidator.check(terms, context.timestamp());
+        context.requireNotOvertaken(THEFT, Bytes.utf8(terms.issuer())); // it may have been stored with the stolen key
         Point point = new Point(terms.publicKey());
         Optional<Integer> known = tables.numbers().get(context, point);
         if (known.isPresent()) { // or a stolen key could come back under a new number
@@ -121,12 +124,12 @@ record CertificateRules(CertificateTables tables) {
     private void append(CallContext context, IssuerKey key, List<Hash> fingerprints) {
         int done = 0;
         while (done < fingerprints.size()) {
-            PageId id = new PageId(key.number(), (key.vouched() + done) / VOUCHERS_A_PAGE);
+            PageId id = new PageId(key.number(), (key.vouched() + done) / VOUCHERS_PER_PAGE);
             List<Hash> page = new ArrayList<>(tables.vouchers()
                     .get(context, id)
                     .map(Vouchers::fingerprints)
                     .orElse(List.of()));
-            while (done < fingerprints.size() && page.size() < VOUCHERS_A_PAGE) {
+            while (done < fingerprints.size() && page.size() < VOUCHERS_PER_PAGE) {
                 page.add(fingerprints.get(done));
                 done++;
             }

@@ -44,11 +44,11 @@ record CertificateTables(
     static final int PAGE_BYTES = 4_096;
     static final int PAGE_BITS = PAGE_BYTES * 8;
     static final int STATUS_PAGES = CertificateRecords.LIST_SIZE / PAGE_BITS;
-    static final int VOUCHERS_A_PAGE = 1_000;
+    static final int VOUCHERS_PER_PAGE = 1_000;
 
     /**
-     * The room of the catalogue, in KiB, and what its parts take at most. So it stays within what a node lets one query allocate.
-     * Since no value counts for less than 4, it also stays within the 1,000 claims of one proof.
+     * The catalogue's capacity and the maximum sizes of its parts, in KiB. This keeps it within a query's allocation limit and,
+     * since no value counts for less than 4, within the 1,000 claims of one proof.
      */
     private static final int MAX_SIZE = 4_000;
 
@@ -76,7 +76,7 @@ record CertificateTables(
     }
 
     static int voucherPages(int vouched) {
-        return (vouched + VOUCHERS_A_PAGE - 1) / VOUCHERS_A_PAGE;
+        return (vouched + VOUCHERS_PER_PAGE - 1) / VOUCHERS_PER_PAGE;
     }
 
     Catalogue catalogue(StateReader state) {
@@ -105,7 +105,7 @@ record CertificateTables(
         return new KeyStatus(key, list, pages);
     }
 
-    /** Whether one proof can hold what {@link #catalogue} reads. Status pages count from the start: revoking needs no room. */
+    /** Whether one proof can hold what {@link #catalogue} reads. Status pages are counted up front, so revoking needs no capacity. */
     boolean fitsOneProof(StateReader state) {
         Head counts = counts(state);
         int size = counts.kinds() * KIND_SIZE + counts.keys() * KEY_SIZE;

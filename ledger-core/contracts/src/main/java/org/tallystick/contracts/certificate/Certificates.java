@@ -5,16 +5,18 @@ import org.tallystick.contract.ContractRevert;
 import org.tallystick.model.Bytes;
 
 /**
- * What a stranger needs to check a certificate: its kind, the issuer's key with the times in which it signs, and a list of
- * revoked indexes. Issuing is no transaction, so the ledger does not know which certificates exist, or for whom.
+ * A smart contract that acts as the trust registry for certificates. It stores what a third party needs for verification: the
+ * kinds, the issuers' keys with their signing periods, and revocation lists. Issuing needs no transaction, so the ledger does
+ * not know which certificates exist, or for whom.
  *
- * <p>The records stand in {@link CertificateRecords}. The name of the issuing organisation is the scope of two roles, whose
- * amounts bound all that one account ever does with them. Stateless, and safe for use by several threads.
+ * <p>The records are defined in {@link CertificateRecords}. The issuing organisation's name is the scope of two roles, whose
+ * amounts are cumulative limits per account. Stateless and thread-safe.
  */
 public final class Certificates extends CertificateRecords {
     /**
-     * The role that can make certificates valid: it defines kinds, admits keys and vouches. It counts only in an order that two
-     * have approved. Each kind, key and page of vouchers uses 1 of its amount. It can do all that a revoker can, without bound.
+     * The role that can make certificates valid: it defines kinds, registers keys and vouches. Effective only in an order with
+     * four-eyes approval. Each kind, key and page of vouchers uses 1 of its amount. It includes a revoker's permissions,
+     * without limit.
      */
     public static final String CERTIFIER = "certifier";
 
@@ -50,13 +52,13 @@ public final class Certificates extends CertificateRecords {
         query(NumberOf.class, (of, state) -> tables.numbers().get(state, of.point()));
     }
 
-    /** Throws the {@link Flawed} that {@link Define} would, so that a service can ask before two persons sign. */
+    /** Throws the {@link Flawed} that {@link Define} would, so that a service can validate before requesting approval. */
     public static void checkForm(Definition definition) throws ContractRevert {
-        CertificateForm.check(definition);
+        CertificateTermsValidator.check(definition);
     }
 
     /** The same for {@link AdmitKey}. */
     public static void checkForm(KeyTerms terms, Instant now) throws ContractRevert {
-        CertificateForm.check(terms, now);
+        CertificateTermsValidator.check(terms, now);
     }
 }

@@ -1,2 +1,2 @@
-/** The public side of certificates: their kinds, the issuers' keys, and what is revoked. Nothing about a person. */
+/** The trust registry for certificates: kinds, issuer keys and revocations. Contains no personal data. */
 package org.tallystick.contracts.certificate;

@@ -8,8 +8,8 @@ import org.tallystick.contracts.entitlement.SchemeRecords.Sum;
 import org.tallystick.model.Amount;
 
 /**
- * Checks the role of a call's sender, and keeps the total of what it has done with that role. Each method takes the cents that
- * the call puts within a holder's reach; they count for good, since giving room back would let one amount be used again.
+ * Checks the sender's role, and tracks its cumulative use of the role's amount. Each method takes the cents that the call makes
+ * available to a beneficiary. They count permanently, since releasing them would let the same amount be used again.
  */
 record Authority(StateMap<Mandate, Sum> mandates) {
     /** Checks for an issuer's order. */
@@ -46,7 +46,7 @@ record Authority(StateMap<Mandate, Sum> mandates) {
         }
     }
 
-    /** What moves no value stays possible when the amount is used up or has been lowered. */
+    /** Calls that move no value remain possible when the amount is exhausted or has been lowered. */
     private void use(CallContext context, String role, String scope, Amount cents) throws ContractRevert {
         context.requireRole(role, scope, Amount.ZERO);
         if (!cents.isZero()) {

@@ -39,8 +39,8 @@ import org.tallystick.contracts.entitlement.SchemeRecords.Sum;
 import org.tallystick.model.Amount;
 
 /**
- * The life of a payment in {@link Entitlement}. {@link #open} takes its amount from the right. Unless the payee earns it at
- * once it is reserved, and {@link #move} takes it on until it is paid or cancelled.
+ * The payment lifecycle in {@link Entitlement}. {@link #open} deducts the amount from the right. Unless the payee earns it
+ * immediately, it is reserved, and {@link #move} advances it until it is paid or cancelled.
  */
 record BookingRules(EntitlementTables tables, Authority authority, RefundRules refunds) {
     private static final int MAX_DUE = 100;
@@ -83,7 +83,7 @@ record BookingRules(EntitlementTables tables, Authority authority, RefundRules r
             tables.changeBudget(context, sale.right(), BudgetChange.payReserved(sale.amount()));
         } else if (next == Booking.CANCELLED) {
             tables.changeBudget(context, sale.right(), BudgetChange.cancelReserved(sale.amount()));
-            tables.giveBack(context, id, sale, sale.amount());
+            tables.restoreLimits(context, id, sale, sale.amount());
         }
         put(context, id, sale, next);
     }
@@ -114,7 +114,7 @@ record BookingRules(EntitlementTables tables, Authority authority, RefundRules r
         moveIfTakingPart(context, call.payment(), sale, awaitsDelivery ? Booking.RESERVED : Booking.PAID);
     }
 
-    /** The holder, whose signature the caller has checked, has the goods. */
+    /** The beneficiary, whose signature the caller has verified, confirms receipt of the goods. */
     void collect(CallContext context, PaymentId id, Payment payment) throws ContractRevert {
         require(payment.booking() == Booking.RESERVED, new WrongBooking(payment.booking()));
         require(!tables.right(context, payment.sale().right()).blocked(), new Blocked());
@@ -133,7 +133,8 @@ record BookingRules(EntitlementTables tables, Authority authority, RefundRules r
         requireUnfinished(payment);
         boolean isFromShop = !sale.isBill() && context.sender().equals(sale.payee());
         if (!isFromShop) {
-            Amount atStake = sale.isBill() ? Amount.ZERO : sale.amount(); // at a shop the holder may have the goods
+            // at a shop the beneficiary may have the goods
+            Amount atStake = sale.isBill() ? Amount.ZERO : sale.amount();
             if (payment.booking() == Booking.RESERVED) {
                 authority.issuer(context, sale.scheme().name(), atStake);
             } else {
@@ -143,7 +144,7 @@ record BookingRules(EntitlementTables tables, Authority authority, RefundRules r
         move(context, call.payment(), sale, Booking.CANCELLED);
     }
 
-    /** The holder, whose signature the caller has checked, takes back that for which no shop has given anything yet. */
+    /** The beneficiary, whose signature the caller has verified, withdraws a payment for which no shop has delivered yet. */
     void withdraw(CallContext context, PaymentId id, Payment payment) throws ContractRevert {
         Sale sale = payment.sale();
         requireUnfinished(payment);
@@ -163,17 +164,17 @@ record BookingRules(EntitlementTables tables, Authority authority, RefundRules r
 
     List<Chore> due(Due query, StateReader state) {
         Instant now = running(state, query.now());
-        List<Chore> chores = new ArrayList<>();
+        List<Chore> dueCalls = new ArrayList<>();
         for (StateMap.Entry<Deadline, Boolean> deadline :
                 tables.deadlines().entries(state).first(MAX_DUE)) {
             if (!now.isBefore(deadline.key().at())) {
-                chores.add(new Confirm(deadline.key().payment()));
+                dueCalls.add(new Confirm(deadline.key().payment()));
             }
         }
         for (StateMap.Entry<Payee, Boolean> payee :
                 tables.offsets().entries(state).first(MAX_DUE)) {
-            chores.add(new Offset(payee.key()));
+            dueCalls.add(new Offset(payee.key()));
         }
-        return chores;
+        return dueCalls;
     }
 }

@@ -15,7 +15,7 @@ record BudgetChange(long granted, long reserved, long paid, long refunded) {
         return new BudgetChange(0, cents.units(), 0, 0);
     }
 
-    /** The payee earns at once. */
+    /** The payee earns the amount immediately. */
     static BudgetChange pay(Amount cents) {
         return new BudgetChange(0, 0, cents.units(), 0);
     }
@@ -25,12 +25,12 @@ record BudgetChange(long granted, long reserved, long paid, long refunded) {
         return new BudgetChange(0, -cents.units(), cents.units(), 0);
     }
 
-    /** The holder gets back what was reserved. */
+    /** A reserved amount returns to the beneficiary. */
     static BudgetChange cancelReserved(Amount cents) {
         return new BudgetChange(0, -cents.units(), 0, 0);
     }
 
-    /** The holder gets back what was paid. */
+    /** A paid amount returns to the beneficiary. */
     static BudgetChange refund(Amount cents) {
         return new BudgetChange(0, 0, 0, cents.units());
     }

@@ -43,17 +43,17 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
-/** How keys become cards in {@link Entitlement}, and how they end. Every new card proves that its key agrees. */
+/** The card lifecycle in {@link Entitlement}. Every new card needs a proof of possession of its key. */
 record CardRules(EntitlementTables tables, Authority authority) {
     void issueCoupon(IssueCoupon call, CallContext context) throws ContractRevert {
-        Amount cents = setAside(context, call.key().statement().right(), call.value());
+        Amount cents = earmark(context, call.key().statement().right(), call.value());
         add(context, call.key(), Medium.COUPON, orderOf(context), Optional.empty());
         load(context, call.key().signer(), cents, call.value());
     }
 
     void issueCard(IssueCard call, CallContext context) throws ContractRevert {
         AccountId right = call.key().statement().right();
-        Amount cents = setAside(context, right, call.value());
+        Amount cents = earmark(context, right, call.value());
         require(!call.pinKey().equals(call.key().signer()), new WrongMedium());
         Amount daily =
                 spendableCents(tables.plan(context, tables.right(context, right).scheme()), call.daily());
@@ -64,13 +64,13 @@ record CardRules(EntitlementTables tables, Authority authority) {
 
     void topUp(TopUp call, CallContext context) throws ContractRevert {
         Card card = tables.activeCard(context, call.card());
-        Amount cents = setAside(context, card.right(), call.amount());
+        Amount cents = earmark(context, card.right(), call.amount());
         require(card.medium() == Medium.CARD, new WrongMedium());
         load(context, call.card(), cents, call.amount());
     }
 
     /** Checks that the sender may put an amount of a right on paper, and returns it in cents. */
-    private Amount setAside(CallContext context, AccountId id, Quantity amount) throws ContractRevert {
+    private Amount earmark(CallContext context, AccountId id, Quantity amount) throws ContractRevert {
         Right right = tables.right(context, id);
         Plan plan = tables.plan(context, right.scheme());
         Amount cents = spendableCents(plan, amount);
@@ -100,8 +100,8 @@ record CardRules(EntitlementTables tables, Authority authority) {
     }
 
     /**
-     * Hands an unused letter over to a phone. The caller has checked the signature of the letter's key. A clerk must send it, so that
-     * neither the person who has printed a code nor the service opens a right alone.
+     * Activates a phone with an unused letter, whose signature the caller has verified. A clerk must be the sender, so that
+     * neither the person who printed the code nor the service can activate a right alone.
      */
     void activate(CallContext context, AccountId letterKey, Signed<Possession> phone) throws ContractRevert {
         AccountId right = phone.statement().right();
@@ -113,7 +113,7 @@ record CardRules(EntitlementTables tables, Authority authority) {
                 .orElseThrow(() -> new ContractRevert(new WrongLetter()));
         Scheme scheme = tables.right(context, right).scheme();
         authority.clerk(context, scheme.name(), Amount.ZERO);
-        handOver(context, new LetterId(right, parent), phone);
+        bindPhone(context, new LetterId(right, parent), phone);
         context.emit(new Activated(scheme, right, parent, phone.signer()));
     }
 
@@ -122,12 +122,12 @@ record CardRules(EntitlementTables tables, Authority authority) {
         AccountId right = phone.statement().right();
         Parent parent = parentWith(context, right, letter -> letter.phone().equals(Optional.of(old)))
                 .orElseThrow(() -> new ContractRevert(new NoRight()));
-        handOver(context, new LetterId(right, parent), phone);
-        end(context, old, CardState.MOVED);
+        bindPhone(context, new LetterId(right, parent), phone);
+        deactivate(context, old, CardState.MOVED);
     }
 
     /** The letter keeps track of its one phone, so that revoking it reaches a phone that has moved. */
-    private void handOver(CallContext context, LetterId id, Signed<Possession> phone) throws ContractRevert {
+    private void bindPhone(CallContext context, LetterId id, Signed<Possession> phone) throws ContractRevert {
         Letter letter = tables.letters().get(context, id).orElseThrow();
         // Every reader of the letter knows its key, so that key must never pay.
         require(!phone.signer().equals(letter.key()), new AccountInUse(phone.signer()));
@@ -153,11 +153,11 @@ record CardRules(EntitlementTables tables, Authority authority) {
     void block(BlockCard call, CallContext context) throws ContractRevert {
         Right right = tables.right(context, tables.card(context, call.card()).right());
         authority.clerkOrIssuer(context, right.scheme().name(), Amount.ZERO);
-        end(context, call.card(), CardState.BLOCKED);
+        deactivate(context, call.card(), CardState.BLOCKED);
     }
 
-    /** Ends a card, unless it has ended already. */
-    void end(CallContext context, AccountId account, CardState state) throws ContractRevert {
+    /** Deactivates a card, unless it is already inactive. */
+    void deactivate(CallContext context, AccountId account, CardState state) throws ContractRevert {
         Card card = tables.card(context, account);
         if (card.isActive()) {
             tables.putCard(context, account, card.with(state, Amount.ZERO));

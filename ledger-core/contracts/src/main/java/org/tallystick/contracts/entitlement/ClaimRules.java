@@ -30,9 +30,9 @@ import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.model.AccountId;
 
-/** How {@link Entitlement} pays bills back. The right takes the place of the shop, and is paid out like one. */
+/** Reimbursement of bills in {@link Entitlement}. The right acts as the payee, and is paid out like a shop. */
 record ClaimRules(EntitlementTables tables, Authority authority, BookingRules bookings) {
-    /** A withdrawn claim costs its holder nothing, so their number has a bound. An issuer can still enter bills. */
+    /** A withdrawn claim costs the beneficiary nothing, so claims are capped. An issuer can still enter bills. */
     private static final long MAX_CLAIMS = 100;
 
     /** Books the claim of a phone whose signature the caller has checked. */

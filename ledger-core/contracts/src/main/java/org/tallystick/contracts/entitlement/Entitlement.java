@@ -3,30 +3,30 @@ package org.tallystick.contracts.entitlement;
 import org.tallystick.model.AccountId;
 
 /**
- * Schemes in which a town grants people a budget in euros, or a number of uses, for a purpose. They spend it at admitted shops,
- * which the town pays later.
+ * A smart contract for benefit schemes, in which a town grants an earmarked budget in euros or a number of uses. Beneficiaries
+ * spend it at admitted shops, which the town reimburses later.
  *
- * <p>The records stand in {@link SchemeRecords}, {@link RightRecords}, {@link PaymentRecords}, {@link PayoutRecords} and {@link
- * HolderRecords}. This class inherits them all: write {@code Entitlement.Pay}, or import that statically.
+ * <p>The records are defined in {@link SchemeRecords}, {@link RightRecords}, {@link PaymentRecords}, {@link PayoutRecords} and
+ * {@link HolderRecords}. This class inherits them all: write {@code Entitlement.Pay}, or import that statically.
  *
- * <p>The name of a scheme is the scope of three roles. The amount of a role, in cents, bounds the sum of all that its holder
- * ever does with it. Stateless, and safe for use by several threads.
+ * <p>A scheme's name is the scope of three roles. A role's amount, in cents, is a cumulative limit per account. Stateless and
+ * thread-safe.
  */
 public final class Entitlement extends HolderRecords {
-    /** The role that runs a scheme: its terms, shops, rights and cards. It counts only in an order that two have approved. */
+    /** The role that runs a scheme: its terms, shops, rights and cards. Effective only in an order with four-eyes approval. */
     public static final String ISSUER = "issuer";
 
-    /** The role that pays out, and books what the bank has done. It counts only in an order that two have approved. */
+    /** The role that pays out and records bank transactions. Effective only in an order with four-eyes approval. */
     public static final String PAYER = "payer";
 
-    /** The role of a service's key. It stops things, decides on what holders have signed, and notes debits. */
+    /** The role of a service's key. It pauses and blocks, decides on what beneficiaries have signed, and records debits. */
     public static final String CLERK = "clerk";
 
     private static final int DEFAULT_LATE_DAYS = 7;
     private static final int MAX_LATE_DAYS = 366;
 
     /**
-     * What a release of the contract chooses.
+     * The settings of a contract release.
      *
      * @param version from 1
      * @param lateDays the days that a shop has to enter a sale that it made offline or on paper, from 1 to 366
@@ -50,7 +50,7 @@ public final class Entitlement extends HolderRecords {
         }
         labels("en", EntitlementEnglish.LABELS);
         labels("nl", EntitlementDutch.LABELS);
-        EntitlementTables tables = makeTables();
+        EntitlementTables tables = createTables();
         Authority authority = new Authority(tables.mandates());
         RefundRules refunds = new RefundRules(tables, authority);
         BookingRules bookings = new BookingRules(tables, authority, refunds);
@@ -58,14 +58,14 @@ public final class Entitlement extends HolderRecords {
         ClaimRules claims = new ClaimRules(tables, authority, bookings);
         registerSchemes(new SchemeRules(tables, authority), new ShopRules(tables, authority));
         registerRights(new RightRules(tables, authority, cards), cards);
-        registerPayments(new TillRules(tables, bookings, settings.lateDays()), bookings, claims);
+        registerPayments(new PointOfSaleRules(tables, bookings, settings.lateDays()), bookings, claims);
         registerCash(refunds, new PayoutRules(tables, authority, refunds));
-        act(Relay.class, new HolderRules(tables, cards, bookings, claims)::relay);
+        act(Relay.class, new BeneficiaryRules(tables, cards, bookings, claims)::relay);
         registerLookups(tables);
     }
 
     /** The order of the tables is part of the encoding. */
-    private EntitlementTables makeTables() {
+    private EntitlementTables createTables() {
         return new EntitlementTables(
                 table("plans", Scheme.class, Plan.class),
                 lookup("days", SchemeDay.class, Turnover.class),
@@ -117,9 +117,9 @@ public final class Entitlement extends HolderRecords {
         act(BlockCard.class, cards::block);
     }
 
-    private void registerPayments(TillRules till, BookingRules bookings, ClaimRules claims) {
-        call(Pay.class, till::pay);
-        query(ScanOf.class, till::scan);
+    private void registerPayments(PointOfSaleRules pointOfSale, BookingRules bookings, ClaimRules claims) {
+        call(Pay.class, pointOfSale::pay);
+        query(ScanOf.class, pointOfSale::scan);
         act(Confirm.class, bookings::confirm);
         act(Cancel.class, bookings::cancel);
         query(Due.class, bookings::due);

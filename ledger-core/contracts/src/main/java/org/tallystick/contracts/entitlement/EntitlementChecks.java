@@ -22,8 +22,8 @@ import org.tallystick.model.Hash;
 final class EntitlementChecks {
     private EntitlementChecks() {}
 
-    static void require(boolean holds, Reason otherwise) throws ContractRevert {
-        if (!holds) {
+    static void require(boolean condition, Reason otherwise) throws ContractRevert {
+        if (!condition) {
             throw new ContractRevert(otherwise);
         }
     }
@@ -32,7 +32,7 @@ final class EntitlementChecks {
         require(amount.compareTo(limit) <= 0, otherwise);
     }
 
-    /** Checks that an amount is something, and no more than is open. */
+    /** Requires a positive amount that does not exceed the open amount. */
     static void requirePartOf(Amount amount, Amount open) throws ContractRevert {
         require(!amount.isZero() && amount.compareTo(open) <= 0, new NotOpen(open));
     }
@@ -72,12 +72,12 @@ final class EntitlementChecks {
         require(!soldAt.isBefore(from) && soldAt.isBefore(end), new OutsideTerm(from, end));
     }
 
-    /** The end of a scheme, which every stop of the contract has moved. */
+    /** The end of a scheme, extended by every emergency stop of the contract. */
     private static Instant endOf(StateReader state, Plan plan, Instant now) {
         return plan.end().plus(state.stoppedFor(now));
     }
 
-    /** A time on the running clock, which stands still while the contract is stopped. Ends and deadlines are kept by it. */
+    /** Converts a time to the running clock, which does not advance while the contract is paused. Deadlines are stored on it. */
     static Instant running(StateReader state, Instant now) {
         return now.minus(state.stoppedFor(now));
     }
@@ -91,7 +91,7 @@ final class EntitlementChecks {
         return first.compareTo(second) <= 0 ? first : second;
     }
 
-    /** For a call that replaces a value: an old order does not replace what a later act has set. */
+    /** For a call that replaces a value: prevents a stale order from overwriting a later change. */
     static void replace(CallContext context, String kind, Bytes subject) throws ContractRevert {
         context.requireNotOvertaken(kind, subject);
         context.noteAct(kind, subject);

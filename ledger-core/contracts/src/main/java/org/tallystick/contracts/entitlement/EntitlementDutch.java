@@ -1,6 +1,6 @@
 package org.tallystick.contracts.entitlement;
 
-/** The Dutch sentences of {@link Entitlement}, in the order of the English ones, and then its words. */
+/** The Dutch labels of {@link Entitlement}: sentence templates in the English order, then individual terms. */
 final class EntitlementDutch {
     static final String LABELS = """
             SetScheme = Stel {scheme} in: {terms}

@@ -1,6 +1,6 @@
 package org.tallystick.contracts.entitlement;
 
-/** The English sentences of {@link Entitlement}: calls, statements, events, reasons, queries, then values. */
+/** The English labels of {@link Entitlement}: calls, signed statements, events, reasons, queries, then values. */
 final class EntitlementEnglish {
     static final String LABELS = """
             SetScheme = Set {scheme}: {terms}

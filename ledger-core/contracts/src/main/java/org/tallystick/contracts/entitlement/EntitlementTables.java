@@ -54,13 +54,13 @@ import org.tallystick.model.Amount;
  * @param plans the terms and totals of each scheme
  * @param days the turnover of each scheme on each day
  * @param mandates what each account has used of each role's amount
- * @param accounts what each known account is, for good
+ * @param accounts the permanent usage of each known account
  * @param shops each shop's suspension and last sale in a town
  * @param admissions each shop's wish and admission in a scheme
  * @param limits of a product, under the key without a right
  * @param sold of a limited product: in all under the key without a right, and to each right
  * @param rights by their ids
- * @param letters the letter that counts for each parent of a right
+ * @param letters the current letter of each parent of a right
  * @param cards by their accounts, also those that have ended
  * @param payments every payment, also one that was cancelled
  * @param bills the payment of each claim
@@ -188,7 +188,7 @@ record EntitlementTables(
     }
 
     /** Undoes part of a sale for its product's limits, and for a PIN card that still works. A coupon stays spent. */
-    void giveBack(CallContext context, PaymentId id, Sale sale, Amount cents) throws ContractRevert {
+    void restoreLimits(CallContext context, PaymentId id, Sale sale, Amount cents) throws ContractRevert {
         if (sale.basis() == Basis.CARD_AND_PIN) {
             Card card = card(context, id.source());
             if (card.isActive()) {

@@ -24,8 +24,8 @@ import org.tallystick.contracts.entitlement.RightRecords.NoRight;
 import org.tallystick.contracts.entitlement.RightRecords.WrongMedium;
 import org.tallystick.model.AccountId;
 
-/** Carries out what holders have signed in {@link Entitlement}. The sender cannot change it. */
-record HolderRules(EntitlementTables tables, CardRules cards, BookingRules bookings, ClaimRules claims) {
+/** Executes beneficiaries' signed instructions in {@link Entitlement}. The sender cannot modify them. */
+record BeneficiaryRules(EntitlementTables tables, CardRules cards, BookingRules bookings, ClaimRules claims) {
     void relay(Relay call, CallContext context) throws ContractRevert {
         Instruction instruction = context.accept(call.instruction());
         AccountId signer = call.instruction().signer();
@@ -42,7 +42,7 @@ record HolderRules(EntitlementTables tables, CardRules cards, BookingRules booki
             Card card = tables.card(context, lost.card());
             require(card.right().equals(phone.right()), new NoRight());
             require(card.medium() != Medium.PHONE || lost.card().equals(signer), new WrongMedium());
-            cards.end(context, lost.card(), CardState.BLOCKED);
+            cards.deactivate(context, lost.card(), CardState.BLOCKED);
         } else if (deed instanceof Collect collect) {
             bookings.collect(context, collect.payment(), paymentOf(context, phone, collect.payment()));
         } else if (deed instanceof Withdraw withdraw) {

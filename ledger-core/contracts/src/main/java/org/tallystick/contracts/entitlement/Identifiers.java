@@ -1,6 +1,6 @@
 package org.tallystick.contracts.entitlement;
 
-/** The form of the names of towns, schemes and products. Each check throws {@link IllegalArgumentException}. */
+/** Validates the names of towns, schemes and products. Each check throws {@link IllegalArgumentException}. */
 final class Identifiers {
     private Identifiers() {}
 

@@ -42,7 +42,7 @@ public abstract class PaymentRecords extends RightRecords {
             Mode mode, Optional<AccountId> submitter, Product product, Quantity amount, long number, Instant validUntil)
             implements Statement {}
 
-    /** The PIN key's word that the right PIN was typed for this pass of this card. Its number is the PIN key's own. */
+    /** The PIN key's attestation that the correct PIN was entered for this pass of this card. The number belongs to the PIN key. */
     public record PinCheck(AccountId card, Pass pass, long number) implements Statement {
         @Override
         public Instant validUntil() {
@@ -58,42 +58,42 @@ public abstract class PaymentRecords extends RightRecords {
     /** The card that paid and the number of its pass; for a bill, the right and the number of its claim. */
     public record PaymentId(AccountId source, long number) {}
 
-    /** By what a payment was consented to. The contract sets it, never the caller. */
+    /** How a payment was authorised. Set by the contract, never by the caller. */
     public enum Basis {
-        /** The holder's phone signed the amount and the shop. */
+        /** The beneficiary's phone signed the amount and the shop. */
         PHONE,
-        /** The holder's phone signed a highest amount; the shop chose the amount. */
+        /** The beneficiary's phone signed a maximum; the shop chose the amount. */
         PHONE_OFFLINE,
-        /** A printed card was shown, and the PIN key signed. No holder signed. */
+        /** A printed card was presented, and the PIN key signed. No beneficiary signed. */
         CARD_AND_PIN,
-        /** A coupon was shown. No holder signed. */
+        /** A coupon was presented. No beneficiary signed. */
         COUPON,
-        /** The holder's phone signed a claim. */
+        /** The beneficiary's phone signed a claim. */
         CLAIM,
-        /** An issuer entered a bill. No holder signed. */
+        /** An issuer entered a bill. No beneficiary signed. */
         ORDER
     }
 
-    /** What has become of a payment. */
+    /** The status of a payment. */
     public enum Booking {
         /** Reserved for the shop until it delivers. */
         RESERVED,
         /** Reserved until the town has reviewed it. */
         HELD,
-        /** Reserved until the town has decided on the holder's bill. */
+        /** Reserved until the town has decided on the beneficiary's bill. */
         CLAIMED,
         /** The payee has earned it. */
         PAID,
-        /** The holder has it back. */
+        /** The amount has returned to the beneficiary. */
         CANCELLED
     }
 
     /**
-     * What never changes of a payment.
+     * The immutable part of a payment.
      *
      * @param payee the shop; for a bill the right
      * @param serial from 1 without gaps: of the shop's sales in the town, or of the right's claims
-     * @param at the time of the sale, which with {@link Mode#UP_TO} is the shop's word
+     * @param at the time of the sale, which with {@link Mode#UP_TO} is reported by the shop
      * @param day the date of that time in the ledger's time zone
      * @param due for a reservation: when anybody can confirm it, on a clock that stops with the contract
      * @param limited whether it counts towards the {@link Limits} of its product
@@ -124,7 +124,7 @@ public abstract class PaymentRecords extends RightRecords {
      * A payment.
      *
      * @param refunded what the payee has given back, or must
-     * @param uncovered the part of that for which the holder still waits: the counter-claim
+     * @param uncovered the part of that for which the beneficiary still waits: the counter-claim
      */
     public record Payment(
             Sale sale,
@@ -142,7 +142,7 @@ public abstract class PaymentRecords extends RightRecords {
      */
     public record Bill(AccountId right, Hash request) {}
 
-    /** A call that any account may make once it is due. */
+    /** A maintenance call that any account may submit once it is due. */
     public sealed interface Chore extends Call<Void> permits Confirm, PayoutRecords.Offset {}
 
     /**
@@ -191,10 +191,10 @@ public abstract class PaymentRecords extends RightRecords {
     /** The payment of a claim. */
     public record ClaimOf(Bill bill) implements Query<Optional<PaymentId>> {}
 
-    /** All that a till learns of a card: no balance, and for a coupon the value that is printed on it. */
+    /** The card data that a point of sale may see: no balance, and for a coupon its printed value. */
     public record AtTill(Scheme scheme, Medium medium, Optional<Quantity> value) {}
 
-    /** Whether a shop can ask a card to pay. Reverts as {@link Pay} would, but for all that depends on the amount. */
+    /** Checks whether a shop can charge a card. Reverts as {@link Pay} would, except for checks that depend on the amount. */
     public record ScanOf(AccountId card, AccountId shop, Instant now) implements Query<AtTill> {}
 
     /** For a keeper: at most 100 reservations whose 14 days are over, and 100 payees with counter-claims to offset. */
@@ -231,12 +231,12 @@ public abstract class PaymentRecords extends RightRecords {
     /** There is no such payment or claim. */
     public record NoPayment() implements Reason {}
 
-    /** The payment has gone another way. */
+    /** The payment is not in the required status. */
     public record WrongBooking(Booking booking) implements Reason {}
 
-    /** The same sale or claim was booked before; a till that has sent it twice knows its own by the time. */
+    /** The same sale or claim was already booked; a point of sale recognises its own retry by the time. */
     public record AlreadyBooked(Booking booking, Instant at) implements Reason {}
 
-    /** The scheme pays no bills back, or the holder has made 100 claims. */
+    /** The scheme does not reimburse bills, or the beneficiary has made 100 claims. */
     public record NoClaims() implements Reason {}
 }

@@ -33,12 +33,12 @@ public abstract class PayoutRecords extends PaymentRecords {
             @Unit(CENTS) Amount repaid) {
         static final Balance NONE = new Balance(Amount.ZERO, Amount.ZERO, Amount.ZERO, Amount.ZERO);
 
-        /** The most that a payout can be. */
+        /** Returns the maximum payout. */
         public Amount payable() {
             return EntitlementChecks.remaining(owed, debt);
         }
 
-        /** The most that a repayment can be. */
+        /** Returns the maximum repayment. */
         public Amount repayable() {
             return EntitlementChecks.remaining(debt, owed);
         }
@@ -62,9 +62,9 @@ public abstract class PayoutRecords extends PaymentRecords {
     /** The key of a payout. A payee has at most one in a period. */
     public record PayoutId(long period, Payee payee) {}
 
-    /** What the bank has done with a payout. */
+    /** The bank status of a payout. */
     public enum Settlement {
-        /** No statement has it yet. */
+        /** It is not on a bank statement yet. */
         ORDERED,
         /** It has left the town's account. */
         DEBITED,
@@ -88,8 +88,8 @@ public abstract class PayoutRecords extends PaymentRecords {
     public record EntryId(Town town, Hash entry) {}
 
     /**
-     * The shop, unless it is suspended, or an issuer gives back part of a payment. The holder gets what the payee's unpaid
-     * earnings cover. The rest is a counter-claim, which is credited as earnings or a repayment cover it.
+     * The shop (unless suspended) or an issuer refunds part of a payment. The beneficiary gets what the payee's unpaid earnings
+     * cover. The rest is a counter-claim, which is credited as earnings or a repayment cover it.
      */
     @AlwaysPossible
     public record Refund(PaymentId payment, Quantity amount) implements Call<Void> {}
@@ -100,10 +100,10 @@ public abstract class PayoutRecords extends PaymentRecords {
     /** A payer books money that a payee has transferred for its counter-claims. */
     public record Repay(Payee payee, @Unit(CENTS) Amount amount, Hash entry) implements Call<Void> {}
 
-    /** An issuer gives up part of a counter-claim. The holder is credited from the budget of the scheme. */
+    /** An issuer writes off part of a counter-claim. The beneficiary is credited from the scheme's budget. */
     public record WriteOff(PaymentId payment, @Unit(CENTS) Amount amount) implements Call<Void> {}
 
-    /** A payer puts an amount into the open period. Refused for a suspended shop and a blocked right. */
+    /** A payer adds a payout to the open period. Reverts for a suspended shop or a blocked right. */
     public record PayOut(PayoutId payout, @Unit(CENTS) Amount amount, Hash bankAccount) implements Call<Void> {}
 
     /** A payer of the whole town closes the open period, unless its payouts sum to more than was approved. */
@@ -131,17 +131,17 @@ public abstract class PayoutRecords extends PaymentRecords {
     /** A payout. */
     public record PayoutOf(PayoutId payout) implements Query<Optional<Payout>> {}
 
-    /** A payee gives something back. {@code uncovered} is the part that has become a counter-claim. */
+    /** A payee has issued a refund. {@code uncovered} is the part that became a counter-claim. */
     public record Refunded(
             PaymentId payment,
             AccountId payee,
             Quantity amount,
             @Unit(CENTS) Amount uncovered) implements Event {}
 
-    /** A holder has got part of a counter-claim from the payee. */
+    /** A beneficiary has received part of a counter-claim from the payee. */
     public record Credited(PaymentId payment, @Unit(CENTS) Amount amount) implements Event {}
 
-    /** A holder has got part of a counter-claim from the budget. */
+    /** A beneficiary has received part of a counter-claim from the budget. */
     public record WrittenOff(
             PaymentId payment, Payee payee, @Unit(CENTS) Amount amount) implements Event {}
 
@@ -158,7 +158,7 @@ public abstract class PayoutRecords extends PaymentRecords {
             long payouts,
             @Unit(CENTS) Amount total) implements Event {}
 
-    /** The refund, repayment, write-off or payout is nothing, or more than is open. */
+    /** The refund, repayment, write-off or payout is zero, or exceeds the open amount. */
     public record NotOpen(@Unit(CENTS) Amount open) implements Reason {}
 
     /** The period is not the open one, or for a settlement not a closed one. */
@@ -170,7 +170,7 @@ public abstract class PayoutRecords extends PaymentRecords {
     /** There is no such payout. */
     public record NoPayout() implements Reason {}
 
-    /** The payout exists already, or cannot be settled in this way from where it is. */
+    /** The payout already exists, or its status does not allow this transition. */
     public record WrongSettlement(Settlement settlement) implements Reason {}
 
     /** The bank's entry has settled something already. */

@@ -38,7 +38,7 @@ import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
 /**
- * The calls of {@link Entitlement} that follow money through the bank.
+ * The calls of {@link Entitlement} for payouts and bank reconciliation.
  *
  * <p>A payer collects payouts in the town's open period, closes it, and sends them to the bank. Whatever makes an amount owed
  * again needs a payer's order, and an entry of the bank that has settled nothing else.

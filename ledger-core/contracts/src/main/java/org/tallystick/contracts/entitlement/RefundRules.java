@@ -29,11 +29,11 @@ import org.tallystick.contracts.entitlement.SchemeRecords.Suspended;
 import org.tallystick.model.Amount;
 
 /**
- * Refunds and counter-claims in {@link Entitlement}. A holder is credited only with cents that the town still has: from the
- * payee's unpaid earnings, or from the budget. Otherwise paying, paying out and refunding would make money from nothing.
+ * Refunds and counter-claims in {@link Entitlement}. A beneficiary is credited only with money that the town still has: the
+ * payee's unpaid earnings, or the budget. Otherwise paying, paying out and refunding would create money.
  */
 record RefundRules(EntitlementTables tables, Authority authority) {
-    /** The most counter-claims that one call covers, which keeps a payment cheap. A keeper does the rest. */
+    /** The maximum number of counter-claims covered per call, which keeps payments cheap. A keeper does the rest. */
     private static final int MAX_COVERED = 4;
 
     void refund(Refund call, CallContext context) throws ContractRevert {
@@ -83,7 +83,7 @@ record RefundRules(EntitlementTables tables, Authority authority) {
         Balance balance = tables.balance(context, sale.earner());
         requirePartOf(cents, lesser(payment.uncovered(), balance.repayable()));
         Plan plan = tables.plan(context, sale.scheme());
-        requireAtMost(cents, plan.room(), new OverBudget(plan.room()));
+        requireAtMost(cents, plan.remainingBudget(), new OverBudget(plan.remainingBudget()));
         Plan poorer = new Plan(
                 plan.state(),
                 plan.terms(),
@@ -147,6 +147,6 @@ record RefundRules(EntitlementTables tables, Authority authority) {
 
     private void credit(CallContext context, PaymentId id, Sale sale, Amount cents) throws ContractRevert {
         tables.changeBudget(context, sale.right(), BudgetChange.refund(cents));
-        tables.giveBack(context, id, sale, cents);
+        tables.restoreLimits(context, id, sale, cents);
     }
 }

@@ -79,7 +79,7 @@ public abstract class RightRecords extends SchemeRecords {
     public record LetterId(AccountId right, Parent parent) {}
 
     /**
-     * The letter that counts for a parent.
+     * A parent's current letter.
      *
      * @param key the account of the key that follows from its code
      * @param order the id of the order that issued it
@@ -90,7 +90,7 @@ public abstract class RightRecords extends SchemeRecords {
 
     /** Where the key of a card is. */
     public enum Medium {
-        /** In a holder's phone. */
+        /** In a beneficiary's phone. */
         PHONE,
         /** Printed on a card, which pays only with a {@link PaymentRecords.PinCheck}. */
         CARD,
@@ -111,10 +111,10 @@ public abstract class RightRecords extends SchemeRecords {
     }
 
     /**
-     * What guards a PIN card.
+     * The PIN key and daily limit of a PIN card.
      *
      * @param key the account that signs after it has checked the PIN
-     * @param daily the most that the card pays on one day
+     * @param daily the card's daily limit
      * @param day the last day on which it paid, or that of its issue
      * @param spent what it paid on that day
      */
@@ -165,7 +165,7 @@ public abstract class RightRecords extends SchemeRecords {
         }
     }
 
-    /** Why a grant has its amount. The list is fixed, since a ground stays on the ledger for good. */
+    /** The reason for a grant's amount. The list is fixed, since a ground stays on the ledger permanently. */
     public enum Ground {
         /** The decision that granted it. */
         DECISION,
@@ -173,12 +173,12 @@ public abstract class RightRecords extends SchemeRecords {
         MISTAKE,
         /** The circumstances have changed. */
         REVIEW,
-        /** The holder has objected. */
+        /** The beneficiary has objected. */
         OBJECTION
     }
 
     /**
-     * An issuer grants a right. A second one with the same id is refused.
+     * An issuer grants a right. Reverts if the id already exists.
      *
      * @param letters the keys of the first and the second parent's letter; none for a person without a phone
      */
@@ -201,13 +201,14 @@ public abstract class RightRecords extends SchemeRecords {
     /** An issuer gives a parent a new letter. That parent's earlier letter and phone stop working. */
     public record IssueLetter(AccountId right, Parent parent, AccountId key) implements Call<Void> {}
 
-    /** A clerk or issuer ends a parent's letter and phone, to whatever key that has moved. */
+    /** A clerk or issuer revokes a parent's letter and phone, even if the phone has moved to another key. */
     @AlwaysPossible
     public record RevokeLetter(AccountId right, Parent parent) implements Call<Void> {}
 
     /**
-     * An issuer ends both letters and phones of a right, so that it can pass to another family. Reverts with {@link MoneyUnderWay}
-     * while anything is on paper, reserved or owed, or if a bill was claimed since the issuer looked.
+     * An issuer revokes both letters and phones of a right, so that it can pass to another family. Reverts with
+     * {@link MoneyUnderWay} while any amount is on paper, reserved or owed, or if a bill was claimed since the issuer read the
+     * right.
      *
      * @param claims {@link Right#claims} at that time
      */
@@ -219,7 +220,7 @@ public abstract class RightRecords extends SchemeRecords {
     /**
      * An issuer puts part of a right on a PIN card.
      *
-     * @param daily the most that it pays on one day
+     * @param daily its daily limit
      * @param pinKey the account that signs after it has checked the PIN; not the card's own
      */
     public record IssueCard(Signed<Possession> key, Quantity value, Quantity daily, AccountId pinKey)
@@ -228,17 +229,17 @@ public abstract class RightRecords extends SchemeRecords {
     /** An issuer puts more of its right on a PIN card. */
     public record TopUp(AccountId card, Quantity amount) implements Call<Void> {}
 
-    /** A clerk or issuer blocks a card for good. What it holds goes back to the right. */
+    /** A clerk or issuer permanently blocks a card. Its balance returns to the right. */
     @AlwaysPossible
     public record BlockCard(AccountId card) implements Call<Void> {}
 
-    /** A right. It tells what a person has, so a gateway must not offer it to shops. */
+    /** Returns a right. It reveals a person's balance, so a gateway must not expose it to shops. */
     public record RightOf(AccountId right) implements Query<Optional<Right>> {}
 
-    /** A card. It tells what paper holds, so a gateway must not offer it to shops. */
+    /** Returns a card. It reveals the card's balance, so a gateway must not expose it to shops. */
     public record CardOf(AccountId card) implements Query<Optional<Card>> {}
 
-    /** The letter that counts for a parent. */
+    /** Returns a parent's current letter. */
     public record LetterOf(AccountId right, Parent parent) implements Query<Optional<Letter>> {}
 
     /** A right was issued or corrected. */
@@ -251,10 +252,10 @@ public abstract class RightRecords extends SchemeRecords {
     /** A parent has got a letter after the issue of the right. */
     public record LetterIssued(AccountId right, Parent parent) implements Event {}
 
-    /** A parent's letter has ended. */
+    /** A parent's letter was revoked. */
     public record LetterRevoked(AccountId right, Parent parent) implements Event {}
 
-    /** A letter has handed over to a phone. */
+    /** A letter has activated a phone. */
     public record Activated(Scheme scheme, AccountId right, Parent parent, AccountId card) implements Event {}
 
     /** A coupon or PIN card was issued, or holds more. */
@@ -287,7 +288,7 @@ public abstract class RightRecords extends SchemeRecords {
     /** One right would be worth more than the terms allow. */
     public record AboveMaximum(Quantity each) implements Reason {}
 
-    /** The right or the card has less left. It does not say how much, since a shop reads it. */
+    /** The right or card has insufficient funds. The balance is omitted, since a shop reads this. */
     public record NotEnoughLeft() implements Reason {}
 
     /** The amount is below the smallest one. */

@@ -88,7 +88,7 @@ record RightRules(EntitlementTables tables, Authority authority, CardRules cards
                 after,
                 plan.terms().each(),
                 new AboveMaximum(rules.quantity(plan.terms().each())));
-        requireAtMost(remaining(after, before), plan.room(), new OverBudget(plan.room()));
+        requireAtMost(remaining(after, before), plan.remainingBudget(), new OverBudget(plan.remainingBudget()));
         tables.changeBudget(context, id, BudgetChange.grant(before, after));
         context.emit(new Granted(right.scheme(), id, rules.quantity(before), rules.quantity(after), ground));
     }
@@ -121,21 +121,21 @@ record RightRules(EntitlementTables tables, Authority authority, CardRules cards
         requireSameFamily(context, call.right());
         LetterId id = new LetterId(call.right(), call.parent());
         Optional<Letter> old = tables.letters().get(context, id);
-        context.requireNotOvertaken(endOf(call.key()), tables.rights().stateKey(call.right()));
+        context.requireNotOvertaken(revocationKindOf(call.key()), tables.rights().stateKey(call.right()));
         putLetter(context, id, call.key());
         if (old.isPresent()) {
             context.requireNotOvertaken(LETTER, tables.letters().stateKey(id));
-            end(context, id, old.get());
+            deactivate(context, id, old.get());
         }
         context.noteAct(LETTER, tables.letters().stateKey(id));
         context.emit(new LetterIssued(call.right(), call.parent()));
     }
 
-    /** Refuses the key of a letter that counts: it would activate a second time. */
+    /** Rejects the key of a current letter, which could otherwise activate twice. */
     private void putLetter(CallContext context, LetterId id, AccountId key) throws ContractRevert {
-        Optional<Parent> holder =
+        Optional<Parent> owner =
                 cards.parentWith(context, id.right(), letter -> letter.key().equals(key));
-        require(holder.isEmpty(), new WrongLetter());
+        require(owner.isEmpty(), new WrongLetter());
         tables.letters().put(context, id, new Letter(key, orderOf(context), Optional.empty(), Optional.empty()));
     }
 
@@ -169,19 +169,19 @@ record RightRules(EntitlementTables tables, Authority authority, CardRules cards
         Optional<Letter> letter = tables.letters().get(context, id);
         if (letter.isPresent()) {
             tables.letters().remove(context, id);
-            end(context, id, letter.get());
+            deactivate(context, id, letter.get());
             context.emit(new LetterRevoked(id.right(), id.parent()));
         }
     }
 
-    private static String endOf(AccountId letterKey) {
+    private static String revocationKindOf(AccountId letterKey) {
         return "end of the letter " + letterKey.hash().toHex();
     }
 
-    private void end(CallContext context, LetterId id, Letter letter) throws ContractRevert {
-        context.noteAct(endOf(letter.key()), tables.rights().stateKey(id.right()));
+    private void deactivate(CallContext context, LetterId id, Letter letter) throws ContractRevert {
+        context.noteAct(revocationKindOf(letter.key()), tables.rights().stateKey(id.right()));
         if (letter.phone().isPresent()) {
-            cards.end(context, letter.phone().get(), CardState.BLOCKED);
+            cards.deactivate(context, letter.phone().get(), CardState.BLOCKED);
         }
     }
 }

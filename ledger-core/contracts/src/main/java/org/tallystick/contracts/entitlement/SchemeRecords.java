@@ -26,7 +26,7 @@ public abstract class SchemeRecords extends RecordContract {
         super(id, version, settings);
     }
 
-    /** What the holders of a scheme count in. */
+    /** The unit in which a scheme's beneficiaries see amounts. */
     public enum Measure {
         /** Cents. */
         MONEY,
@@ -34,7 +34,7 @@ public abstract class SchemeRecords extends RecordContract {
         USES
     }
 
-    /** An amount as a holder sees it. The state keeps what it is worth in cents. */
+    /** An amount as a beneficiary sees it. The state stores its value in cents. */
     public record Quantity(
             Measure measure,
             @Unit("measure: MONEY=EUR/100, USES=uses") Amount units) {
@@ -49,7 +49,10 @@ public abstract class SchemeRecords extends RecordContract {
         }
     }
 
-    /** The first name of a scheme, such as {@code delft}. Suspensions, periods and bank entries hold for all its schemes. */
+    /**
+     * The first segment of a scheme's name, such as {@code delft}. Suspensions, periods and bank entries apply to all its
+     * schemes.
+     */
     public record Town(@MaxBytes(64) String name) {
         /** Rejects all but ASCII letters, digits, '-' and '_'. */
         public Town {
@@ -87,10 +90,10 @@ public abstract class SchemeRecords extends RecordContract {
     /**
      * How people pay in a scheme. It is fixed once something is granted.
      *
-     * @param measure what holders count in
+     * @param measure the unit that beneficiaries see
      * @param price what a shop gets for one use; 1 where the measure is money
      * @param smallest the smallest payment, at least 1
-     * @param claims whether bills are paid back to holders
+     * @param claims whether bills are reimbursed to beneficiaries
      * @param pause an exact payment that follows the last one of its right sooner than this reverts; at most an hour
      * @param review one that follows sooner than this is held for review; at most an hour
      */
@@ -101,17 +104,17 @@ public abstract class SchemeRecords extends RecordContract {
             boolean claims,
             Duration pause,
             Duration review) {
-        private static final Duration USUAL_PAUSE = Duration.ofSeconds(5);
-        private static final Duration USUAL_REVIEW = Duration.ofSeconds(15);
+        private static final Duration DEFAULT_PAUSE = Duration.ofSeconds(5);
+        private static final Duration DEFAULT_REVIEW = Duration.ofSeconds(15);
 
         /** Money, from 2 cents, without claims. A second payment reverts within 5 s, and is held within 15 s. */
         public static Rules money() {
-            return new Rules(Measure.MONEY, Amount.of(1), Amount.of(2), false, USUAL_PAUSE, USUAL_REVIEW);
+            return new Rules(Measure.MONEY, Amount.of(1), Amount.of(2), false, DEFAULT_PAUSE, DEFAULT_REVIEW);
         }
 
         /** The same for uses at a price in cents. */
         public static Rules uses(long price) {
-            return new Rules(Measure.USES, Amount.of(price), Amount.of(price), false, USUAL_PAUSE, USUAL_REVIEW);
+            return new Rules(Measure.USES, Amount.of(price), Amount.of(price), false, DEFAULT_PAUSE, DEFAULT_REVIEW);
         }
 
         /** These rules, and bills are paid back. */
@@ -124,7 +127,7 @@ public abstract class SchemeRecords extends RecordContract {
             return new Rules(measure, price, smallest, claims, pause, review);
         }
 
-        /** What cents are to a holder; a part of a use counts as none. */
+        /** Converts cents to the beneficiary's unit, rounding down to whole uses. */
         public Quantity quantity(Amount cents) {
             return new Quantity(measure, Amount.of(cents.units() / price.units()));
         }
@@ -134,7 +137,7 @@ public abstract class SchemeRecords extends RecordContract {
      * The terms of a scheme.
      *
      * @param from the first moment at which people can pay, in 1970 or later
-     * @param until from when on they no longer can, and what is left lapses; before 2200
+     * @param until from when on they no longer can, and the remainder expires; before 2200
      * @param budget what can be granted and written off in all; at most ten thousand million euros
      * @param each what one right can be worth
      */
@@ -153,14 +156,14 @@ public abstract class SchemeRecords extends RecordContract {
         ACTIVE,
         /** Payments are suspended. */
         PAUSED,
-        /** Nothing is issued or paid any more; refunds and payouts go on. */
+        /** Nothing is issued or paid any more; refunds and payouts continue. */
         CLOSED
     }
 
     /**
      * The cents of one right, or of a whole scheme. Always granted = left + reserved + paid − refunded.
      *
-     * @param refunded what holders have got back, without open counter-claims
+     * @param refunded the refunds that beneficiaries have received, without open counter-claims
      */
     public record Budget(
             @Unit(CENTS) Amount granted,
@@ -176,7 +179,7 @@ public abstract class SchemeRecords extends RecordContract {
     }
 
     /**
-     * What the state holds of a scheme.
+     * The stored state of a scheme.
      *
      * @param end that of its terms, on a clock that stops with the contract
      * @param totals the sums over its rights
@@ -188,8 +191,8 @@ public abstract class SchemeRecords extends RecordContract {
             Instant end,
             Budget totals,
             @Unit(CENTS) Amount writtenOff) {
-        /** What the budget still allows. */
-        public Amount room() {
+        /** Returns the remaining budget. */
+        public Amount remainingBudget() {
             return terms.budget().minus(totals.granted()).minus(writtenOff);
         }
     }
@@ -197,7 +200,7 @@ public abstract class SchemeRecords extends RecordContract {
     /** The key of a scheme's day, in the ledger's time zone. */
     public record SchemeDay(Scheme scheme, LocalDate day) {}
 
-    /** The payments that became final on a day, and what holders got back on it. */
+    /** The payments that became final on a day, and that day's refunds to beneficiaries. */
     public record Turnover(
             long payments,
             @Unit(CENTS) Amount paid,
@@ -205,7 +208,7 @@ public abstract class SchemeRecords extends RecordContract {
         static final Turnover NONE = new Turnover(0, Amount.ZERO, Amount.ZERO);
     }
 
-    /** For how much people can buy a product, together and each. */
+    /** The spending limits for a product, in total and per person. */
     public record Limits(
             @Unit(CENTS) Amount all, @Unit(CENTS) Amount each) {}
 
@@ -226,7 +229,7 @@ public abstract class SchemeRecords extends RecordContract {
     /** Who earns in a scheme: a shop's account, or for bills the id of a right. */
     public record Payee(Scheme scheme, AccountId account) {}
 
-    /** What a shop has last said about a scheme. */
+    /** A shop's latest participation request for a scheme. */
     public enum Wish {
         /** Nothing. */
         NONE,
@@ -245,7 +248,7 @@ public abstract class SchemeRecords extends RecordContract {
             Wish wish, boolean admitted, @MaxItems(16) List<Product> products) {
         static final Admission NONE = new Admission(Wish.NONE, false, List.of());
 
-        /** Whether town and shop both want it. A suspension stands in {@link Shop}. */
+        /** Whether both the town and the shop agree to participation. Suspension is stored in {@link Shop}. */
         public boolean takesPart() {
             return admitted && wish != Wish.LEAVE;
         }
@@ -255,8 +258,8 @@ public abstract class SchemeRecords extends RecordContract {
     public record Mandate(AccountId account, @MaxBytes(32) String role) {}
 
     /**
-     * An issuer begins a scheme, which then waits, or changes its terms. Once something is granted, the end and the most for
-     * one right can only grow, the budget cannot fall below what is used, and all else stays.
+     * An issuer creates a scheme in the waiting state, or changes its terms. After the first grant, the end and the maximum per
+     * right can only increase, the budget cannot fall below the amount used, and everything else is immutable.
      */
     public record SetScheme(Scheme scheme, Terms terms) implements Call<Void> {}
 
@@ -299,7 +302,7 @@ public abstract class SchemeRecords extends RecordContract {
     /** State, terms and totals of a scheme. */
     public record PlanOf(Scheme scheme) implements Query<Optional<Plan>> {}
 
-    /** What the holders of a scheme can still spend together; what has lapsed does not count. */
+    /** Returns the total that a scheme's beneficiaries can still spend, excluding expired amounts. */
     public record Spendable(Scheme scheme, Instant now) implements Query<Sum> {}
 
     /** A shop in a town. */
@@ -311,7 +314,7 @@ public abstract class SchemeRecords extends RecordContract {
     /** What an account has used of a role's amount, in all scopes and years. */
     public record UsedOf(Mandate mandate) implements Query<Sum> {}
 
-    /** A scheme has begun, or has other terms or another state. */
+    /** A scheme was created, or its terms or state changed. */
     public record SchemeSet(Scheme scheme, State state, Terms terms) implements Event {}
 
     /** A shop's wish or admission has changed. */
@@ -335,7 +338,7 @@ public abstract class SchemeRecords extends RecordContract {
     /** It is too early or too late. */
     public record OutsideTerm(Instant from, Instant until) implements Reason {}
 
-    /** The scheme counts in something else. */
+    /** The scheme uses another unit. */
     public record WrongMeasure(Measure measure) implements Reason {}
 
     /** The budget of the scheme would be exceeded. */

@@ -43,7 +43,7 @@ record SchemeRules(EntitlementTables tables, Authority authority) {
     void setScheme(SetScheme call, CallContext context) throws ContractRevert {
         authority.issuer(context, call.scheme().name(), Amount.ZERO);
         Terms terms = call.terms();
-        require(isPossible(terms) && isPossible(terms.rules()), new ImpossibleTerms());
+        require(isValid(terms) && isValid(terms.rules()), new ImpossibleTerms());
         Instant end = terms.until().minus(context.stoppedFor(context.timestamp()));
         Plan old = tables.plans()
                 .get(context, call.scheme())
@@ -52,30 +52,31 @@ record SchemeRules(EntitlementTables tables, Authority authority) {
         replace(context, TERMS, tables.plans().stateKey(call.scheme()));
         boolean isInUse = old.state() != State.WAITING || !old.totals().equals(Budget.NONE);
         if (isInUse) {
-            require(takesNothingAway(old, terms), new TermsFixed());
-            end = old.end().plus(Duration.between(old.terms().until(), terms.until())); // keeps what stops have added
+            require(preservesGrantedRights(old, terms), new TermsFixed());
+            // preserves extensions from emergency stops
+            end = old.end().plus(Duration.between(old.terms().until(), terms.until()));
         }
         put(context, call.scheme(), new Plan(old.state(), terms, end, old.totals(), old.writtenOff()));
     }
 
-    private static boolean isPossible(Terms terms) {
+    private static boolean isValid(Terms terms) {
         return !terms.from().isBefore(Instant.EPOCH)
                 && terms.from().isBefore(terms.until())
                 && terms.until().isBefore(LATEST_END)
                 && terms.budget().compareTo(MAX_BUDGET) <= 0;
     }
 
-    private static boolean isPossible(Rules rules) {
+    private static boolean isValid(Rules rules) {
         long price = rules.price().units();
         boolean hasPrice = rules.measure() == Measure.MONEY ? price == 1 : price >= 1;
-        return hasPrice && !rules.smallest().isZero() && isPossible(rules.pause()) && isPossible(rules.review());
+        return hasPrice && !rules.smallest().isZero() && isValid(rules.pause()) && isValid(rules.review());
     }
 
-    private static boolean isPossible(Duration pause) {
+    private static boolean isValid(Duration pause) {
         return !pause.isNegative() && pause.compareTo(MAX_PAUSE) <= 0;
     }
 
-    private static boolean takesNothingAway(Plan old, Terms next) {
+    private static boolean preservesGrantedRights(Plan old, Terms next) {
         Terms terms = old.terms();
         Amount used = old.totals().granted().plus(old.writtenOff());
         return next.rules().equals(terms.rules())

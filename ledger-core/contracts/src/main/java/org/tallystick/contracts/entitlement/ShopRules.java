@@ -24,7 +24,7 @@ import org.tallystick.contracts.entitlement.SchemeRecords.Wish;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 
-/** The calls of {@link Entitlement} that decide where people can pay. No call writes both a shop's wish and the town's will. */
+/** The calls of {@link Entitlement} that control shop participation. No call writes both a shop's request and the town's decision. */
 record ShopRules(EntitlementTables tables, Authority authority) {
     private static final String ADMISSION = "admission";
     private static final String SUSPENSION = "suspension";

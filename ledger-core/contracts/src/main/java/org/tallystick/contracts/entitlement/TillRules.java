@@ -54,12 +54,12 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 
 /**
- * Decides whether a shop's sale counts in {@link Entitlement}. The consent is checked before all that depends on what the
- * holder has, so a shop cannot find that out by trying amounts that the holder has not signed.
+ * Validates a shop's sale in {@link Entitlement}. Consent is checked before anything that depends on the beneficiary's balance,
+ * so a shop cannot probe the balance with unsigned amounts.
  */
-record TillRules(EntitlementTables tables, BookingRules bookings, int lateDays) {
-    /** How long a pass may still be valid, and how far the clock of a till may be ahead of the ledger's. */
-    private static final Duration SHORT_WHILE = Duration.ofMinutes(15);
+record PointOfSaleRules(EntitlementTables tables, BookingRules bookings, int lateDays) {
+    /** The maximum remaining validity of a pass, and the maximum lead of a point of sale's clock over the ledger's. */
+    private static final Duration TIME_WINDOW = Duration.ofMinutes(15);
 
     /** After this time any account can confirm a reservation for the shop. */
     private static final Duration RESERVATION_TERM = Duration.ofDays(14);
@@ -94,9 +94,9 @@ record TillRules(EntitlementTables tables, BookingRules bookings, int lateDays) 
         requireSelling(context, plan, context.timestamp(), at.isAfter(context.timestamp()) ? context.timestamp() : at);
         require(!right.blocked(), new Blocked());
         Amount cents = spendableCents(plan, call.amount());
-        // A sale that is entered later says nothing by the time of its entry.
+        // The submission time of a deferred sale says nothing about when it took place.
         boolean isHeld = pass.mode() != Mode.UP_TO
-                && notePace(context, card.right(), right, plan.terms().rules());
+                && checkVelocity(context, card.right(), right, plan.terms().rules());
         takeFromPaper(context, call.pass().signer(), card, cents);
 
         boolean isReservation = pass.mode() == Mode.RESERVATION;
@@ -119,7 +119,7 @@ record TillRules(EntitlementTables tables, BookingRules bookings, int lateDays) 
         return bookings.open(context, call.id(), sale, isHeld ? Booking.HELD : unlessHeld);
     }
 
-    /** A till that sends the same sale again learns what has become of it. */
+    /** A point of sale that retries a sale learns its status. */
     private void requireNew(Pay call, CallContext context) throws ContractRevert {
         Optional<Payment> earlier = tables.payments().get(context, call.id());
         if (earlier.isPresent()) {
@@ -158,7 +158,7 @@ record TillRules(EntitlementTables tables, BookingRules bookings, int lateDays) 
             require(call.amount().equals(pass.amount()), new OtherAmount(pass.amount()));
             require(pass.submitter().isPresent() && call.soldAt().isEmpty(), new WrongPass());
         }
-        Duration life = basis == Basis.PHONE_OFFLINE ? SHORT_WHILE.plus(Duration.ofDays(lateDays)) : SHORT_WHILE;
+        Duration life = basis == Basis.PHONE_OFFLINE ? TIME_WINDOW.plus(Duration.ofDays(lateDays)) : TIME_WINDOW;
         boolean endsInTime = !pass.validUntil().isAfter(context.timestamp().plus(life));
         require(endsInTime || basis == Basis.COUPON, new WrongPass());
     }
@@ -179,13 +179,13 @@ record TillRules(EntitlementTables tables, BookingRules bookings, int lateDays) 
     private Instant timeOfSale(Pay call, CallContext context) throws ContractRevert {
         Instant now = context.timestamp();
         Instant at = call.soldAt().orElse(now);
-        boolean isRecent = at.isAfter(now.minus(Duration.ofDays(lateDays))) && at.isBefore(now.plus(SHORT_WHILE));
+        boolean isRecent = at.isAfter(now.minus(Duration.ofDays(lateDays))) && at.isBefore(now.plus(TIME_WINDOW));
         require(isRecent, new TooLate(lateDays));
         return at;
     }
 
-    /** Notes the time of a payment, and returns whether it follows the last one so closely that it needs a review. */
-    private boolean notePace(CallContext context, AccountId id, Right right, Rules rules) throws ContractRevert {
+    /** Records the time of a payment, and returns whether it follows the previous one so closely that it needs a review. */
+    private boolean checkVelocity(CallContext context, AccountId id, Right right, Rules rules) throws ContractRevert {
         Duration pause = Duration.between(right.lastPayment(), context.timestamp());
         require(pause.compareTo(rules.pause()) >= 0, new TooSoon());
         tables.rights().put(context, id, right.withPaymentAt(context.timestamp()));

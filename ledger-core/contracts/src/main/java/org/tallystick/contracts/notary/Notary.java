@@ -19,28 +19,29 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
 /**
- * Records when the ledger first saw a root over salted hashes of files. Names, sizes and salts stay with the owner.
+ * A smart contract for proof of existence: records when the ledger first saw a Merkle root over salted file hashes. Names,
+ * sizes and salts stay with the owner.
  *
  * <ul>
- *   <li>An entry never changes and is never removed, so a node can prove it again after its block was pruned.
- *   <li>An entry is found by root and signer together. A stranger who sends a root first blocks nothing.
- *   <li>Only the signer of an entry can name it as the earlier version.
+ * <li>Entries are immutable and never removed, so a node can prove one again after its block was pruned.
+ * <li>Entries are keyed by root and signer, so front-running a root blocks nothing.
+ * <li>Only the signer of an entry can name it as the earlier version.
  * </ul>
  *
- * <p>Every account that may send transactions may notarize; its quota bounds the state that it fills.
+ * <p>Any account that may send transactions may notarize; its quota limits its use of state.
  */
 public final class Notary extends RecordContract {
-    /** The most roots in an answer to {@link LaterVersions}. */
+    /** The maximum number of roots that {@link LaterVersions} returns. */
     public static final int MAX_LISTED = 100;
 
-    /** Records a root without a signer. A repetition changes nothing, and answers with the first entry. */
+    /** Records a root without a signer. Idempotent: a repeated call returns the first entry. */
     public record Notarize(Hash root) implements Call<Notarization> {}
 
-    /** The same with a signer, who need not be the sender. */
+    /** Records a root with a signer, who need not be the sender. */
     public record NotarizeSigned(Signed<Ownership> signed) implements Call<Notarization> {}
 
     /**
-     * What an owner signs.
+     * An owner's signed statement.
      *
      * @param follows the root of the earlier version, which the same account has signed
      */
@@ -123,14 +124,14 @@ public final class Notary extends RecordContract {
     private final StateMap<SignedRoot, Notarization> entries = lookup("entries", SignedRoot.class, Notarization.class);
     private final StateMap<Succession, Instant> successions = table("successions", Succession.class, Instant.class);
 
-    /** The rule for each call and query. */
+    /** Registers the handler of each call and query. */
     public Notary() {
         super("notary", 1);
         labels("en", ENGLISH);
         labels("nl", DUTCH);
         call(Notarize.class, this::notarize);
         call(NotarizeSigned.class, this::notarizeSigned);
-        query(NotarizationOf.class, (asked, state) -> entries.get(state, asked.entry()));
+        query(NotarizationOf.class, (request, state) -> entries.get(state, request.entry()));
         query(LaterVersions.class, this::laterVersions);
     }
 
@@ -144,7 +145,7 @@ public final class Notary extends RecordContract {
         Ownership ownership = call.signed().statement();
         AccountId signer = call.signed().signer();
         SignedRoot key = new SignedRoot(ownership.root(), Optional.of(signer));
-        // Before the statement is used up: a stranger who relays it first must not make the owner's own call fail.
+        // Checked before the signed statement is consumed: a front-runner must not make the owner's call fail.
         Optional<Notarization> known = entries.get(context, key);
         if (known.isPresent()) {
             require(known.get().follows().equals(ownership.follows()), new RecordedOtherwise());
@@ -168,11 +169,11 @@ public final class Notary extends RecordContract {
         return entry;
     }
 
-    private List<Hash> laterVersions(LaterVersions asked, StateReader state) {
-        var links = successions.entries(state).under(asked.signer(), asked.root());
-        if (asked.after().isPresent()) {
+    private List<Hash> laterVersions(LaterVersions request, StateReader state) {
+        var links = successions.entries(state).under(request.signer(), request.root());
+        if (request.after().isPresent()) {
             links = links.after(
-                    new Succession(asked.signer(), asked.root(), asked.after().get()));
+                    new Succession(request.signer(), request.root(), request.after().get()));
         }
         return links.first(MAX_LISTED).stream().map(link -> link.key().later()).toList();
     }

@@ -39,30 +39,30 @@ import org.tallystick.contracts.poll.internal.RecordJson;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Bytes;
 
-/** How the trustees make the key, step by step and all of them, and how a threshold of them then fixes the election. */
+/** Rules for distributed key generation, which needs all trustees, and for the threshold endorsement that finalizes the election. */
 record CeremonyRules(PollTables tables) {
     /** From the last certificate on. Before it nothing is at stake, so an absent trustee uses up no attempt. */
-    private static final int MINUTES_OF_AN_ATTEMPT = 60;
+    private static final int ATTEMPT_TIMEOUT_MINUTES = 60;
 
     void certify(Certify call, CallContext context) throws ContractRevert {
-        Head head = turn(context, call.poll(), call.attempt(), call.trustee());
+        Head head = requireActiveAttempt(context, call.poll(), call.attempt(), call.trustee());
         Terms terms = tables.termsOf(context, call.poll());
         post(context, head, Step.CERTIFICATE, call.trustee(), call.certificate());
         require(ceremony(context, terms).isCertificate(call.trustee(), call.certificate()), PollFault.TRUSTEES);
         if (missing(context, head, terms, Step.CERTIFICATE).isEmpty()) {
-            Instant end = context.timestamp().plus(Duration.ofMinutes(MINUTES_OF_AN_ATTEMPT));
+            Instant end = context.timestamp().plus(Duration.ofMinutes(ATTEMPT_TIMEOUT_MINUTES));
             tables.put(context, head.in(Phase.CEREMONY, PollClock.until(context, end)));
         }
     }
 
     void commit(Commit call, CallContext context) throws ContractRevert {
-        Head head = turn(context, call.poll(), call.attempt(), call.trustee());
+        Head head = requireActiveAttempt(context, call.poll(), call.attempt(), call.trustee());
         ofAll(context, head, tables.termsOf(context, call.poll()), Step.CERTIFICATE);
         post(context, head, Step.PROMISE, call.trustee(), call.promise().toBytes());
     }
 
     void deal(Deal call, CallContext context) throws ContractRevert {
-        Head head = turn(context, call.poll(), call.attempt(), call.trustee());
+        Head head = requireActiveAttempt(context, call.poll(), call.attempt(), call.trustee());
         Terms terms = tables.termsOf(context, call.poll());
         Bytes promise = ofAll(context, head, terms, Step.PROMISE).get(call.trustee() - 1);
         tables.post(context, head, Step.POLYNOMIAL, new Message(call.trustee(), call.commitments(), call.shares()));
@@ -75,7 +75,7 @@ record CeremonyRules(PollTables tables) {
     }
 
     void confirm(Confirm call, CallContext context) throws ContractRevert {
-        Head head = turn(context, call.poll(), call.attempt(), call.trustee());
+        Head head = requireActiveAttempt(context, call.poll(), call.attempt(), call.trustee());
         Terms terms = tables.termsOf(context, call.poll());
         List<Bytes> commitments = ofAll(context, head, terms, Step.POLYNOMIAL);
         post(context, head, Step.VERIFICATION_KEY, call.trustee(), call.verificationKey());
@@ -91,9 +91,9 @@ record CeremonyRules(PollTables tables) {
         }
     }
 
-    /** The contract cannot read a share, so it does not judge. The event names both trustees, for people to see. */
+    /** The contract cannot decrypt a share, so it assigns no blame. The event identifies both trustees for manual review. */
     void complain(Complain call, CallContext context) throws ContractRevert {
-        Head head = turn(context, call.poll(), call.attempt(), call.trustee());
+        Head head = requireActiveAttempt(context, call.poll(), call.attempt(), call.trustee());
         Step cause = call.against() == call.trustee() ? Step.CERTIFICATE : Step.POLYNOMIAL;
         require(tables.body(context, head, cause, call.against()).isPresent(), new Awaiting(cause));
         endAttempt(context, head, Optional.of(call.trustee()), List.of(call.against()));
@@ -138,14 +138,14 @@ record CeremonyRules(PollTables tables) {
         List<Bytes> commitments = tables.bodies(context, head, Step.POLYNOMIAL);
         Bytes key = context.group().encode(ceremony.publicKey(commitments));
         Bytes election =
-                Bytes.utf8(RecordJson.election(terms.poll(), terms.name(), terms.description(), key, terms.asked()));
+                Bytes.utf8(RecordJson.election(terms.poll(), terms.name(), terms.description(), key, terms.protocolQuestions()));
         String trustees = ceremony.json(
                 tables.bodies(context, head, Step.CERTIFICATE),
                 commitments,
                 tables.bodies(context, head, Step.VERIFICATION_KEY));
         PollId id = new PollId(head.poll());
         tables.elections().put(context, id, new FixedElection(RecordJson.VERSION, election, key, context.timestamp()));
-        tables.tallies().put(context, id, EncryptedTally.empty(context.group(), terms.asked()));
+        tables.tallies().put(context, id, EncryptedTally.empty(context.group(), terms.protocolQuestions()));
         EventChain chain = EventChain.setup(
                         Sha256.hash(election),
                         RecordJson.hash(trustees),
@@ -155,7 +155,7 @@ record CeremonyRules(PollTables tables) {
     }
 
     /** The head, if the sender may act for a trustee in this attempt now. */
-    private Head turn(CallContext context, String poll, int attempt, int trustee) throws ContractRevert {
+    private Head requireActiveAttempt(CallContext context, String poll, int attempt, int trustee) throws ContractRevert {
         Head head = tables.head(context, poll, Phase.CEREMONY);
         requireOwnService(context, poll, trustee);
         require(attempt == head.attempt(), new OtherAttempt(head.attempt()));
@@ -163,8 +163,8 @@ record CeremonyRules(PollTables tables) {
     }
 
     /**
-     * Any organisation can admit a service that its own has removed, and would then make that trustee's part of the key too. Only
-     * the governors and a gatekeeper for everywhere admit to the organisation without a name.
+     * Any organisation can admit a service account that its original one removed, and would then control that trustee's key
+     * share too. Only the governors and an unscoped gatekeeper can admit to the unnamed organisation.
      */
     private void requireOwnService(CallContext context, String poll, int trustee) throws ContractRevert {
         String organisation = requireService(context, poll, trustee).organisation();
@@ -176,7 +176,7 @@ record CeremonyRules(PollTables tables) {
                 new NotATrustee());
     }
 
-    /** Enough for a decryption, which its proof makes right or wrong. */
+    /** Sufficient for a decryption, whose proof establishes its validity. */
     Seat requireService(CallContext context, String poll, int trustee) throws ContractRevert {
         Optional<Seat> seat = tables.seats().get(context, new Numbered(poll, trustee));
         require(seat.map(Seat::service).equals(Optional.of(context.sender())), new NotATrustee());

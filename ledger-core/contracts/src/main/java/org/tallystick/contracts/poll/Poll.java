@@ -9,15 +9,15 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.Parameters;
 
 /**
- * Secret ballots: the bulletin board of Belenios, protocol version 1. The state is the whole public record of each poll, and has
- * passed every public check of the protocol.
+ * A smart contract for secret ballots: the bulletin board of Belenios, protocol version 1. The state is the complete public
+ * record of each poll, and has passed every public check of the protocol.
  *
- * <p>The records stand in {@link PollRecords} and {@link TrusteeRecords}. Stateless, and safe for use by several threads.
+ * <p>The records are defined in {@link PollRecords} and {@link TrusteeRecords}. Stateless and thread-safe.
  */
 public final class Poll extends PollRecords {
     /**
-     * The role that proposes and withdraws polls, with {@link Terms#organiser} as its scope. It counts only in an order that two have
-     * approved. Each poll uses 1 of its amount.
+     * The role that proposes and withdraws polls, scoped to {@link Terms#organiser}. Effective only in an order with four-eyes
+     * approval. Each poll uses 1 of its amount.
      */
     public static final String ORGANISER = "organiser";
 
@@ -98,9 +98,12 @@ public final class Poll extends PollRecords {
         return tables.hashOf(terms);
     }
 
-    /** Throws the {@link FlawedTerms} that {@link Propose} would for their form, so that a service can ask before two persons sign. */
+    /**
+     * Throws the {@link FlawedTerms} that {@link Propose} would for malformed terms, so that a service can validate before
+     * requesting approval.
+     */
     public static void checkForm(Terms terms, Instant now) throws ContractRevert {
-        PollForm.check(terms, now);
+        PollTermsValidator.check(terms, now);
     }
 
     /** Whether every call of a poll stays within these limits for a transaction, as {@link Propose} demands. */

@@ -4,7 +4,7 @@ import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Reason;
 import org.tallystick.contracts.poll.PollRecords.Invalid;
 
-/** How the rules of {@link Poll} revert. */
+/** Precondition checks that revert calls of {@link Poll}. */
 final class PollChecks {
     private PollChecks() {}
 

@@ -11,8 +11,8 @@ import org.tallystick.contracts.poll.PollRecords.Head;
 import org.tallystick.contracts.poll.PollRecords.TooLate;
 
 /**
- * The deadlines of a poll. A stop moves one by as long as it lasts, and so exactly as far as the time goes on meanwhile: a deadline
- * that has passed stays passed.
+ * Computes a poll's deadlines. An emergency stop extends a deadline by exactly the time that elapses during it, so an expired
+ * deadline stays expired.
  */
 final class PollClock {
     private PollClock() {}

@@ -16,24 +16,24 @@ import org.tallystick.model.Parameters;
 /** Upper bounds on what the calls of a poll take, so that no poll opens whose ballots or count the ledger cannot execute. */
 record PollCosts(Terms terms) {
     /** For the rows that a call reads and writes, and the few group operations that every call has. */
-    private static final int UNITS_OF_A_CALL = 30_000;
+    private static final int UNITS_PER_CALL = 30_000;
 
     /** For the signatures and the other fields of a transaction. */
-    private static final int BYTES_OF_A_TRANSACTION = 2_048;
+    private static final int TRANSACTION_OVERHEAD_BYTES = 2_048;
 
-    private static final int UNITS_OF_A_VOTER_ROW = 60;
-    private static final int BYTES_OF_A_LENGTH = 4;
+    private static final int UNITS_PER_VOTER_ROW = 60;
+    private static final int LENGTH_PREFIX_BYTES = 4;
 
     boolean fit(Parameters limits) {
         long ofCount = Math.max(decryptionUnits(), announcementUnits());
         long units = Math.max(Math.max(ballotUnits(), ofCount), Math.max(batchUnits(), ceremonyUnits()));
-        return UNITS_OF_A_CALL + units <= limits.maxResourceLimit()
-                && BYTES_OF_A_TRANSACTION + largestMessage() <= limits.maxTransactionBytes();
+        return UNITS_PER_CALL + units <= limits.maxResourceLimit()
+                && TRANSACTION_OVERHEAD_BYTES + largestMessage() <= limits.maxTransactionBytes();
     }
 
     /** Each choice is decoded and added to the tally; each branch of a proof has two commitments; each question has a sum. */
     private long ballotUnits() {
-        long branches = (Election.ballotSize(terms.asked()) / Words.SIZE - 2 * choices()) / 2;
+        long branches = (Election.ballotSize(terms.protocolQuestions()) / Words.SIZE - 2 * choices()) / 2;
         return choices() * 2 * (DECODE_UNITS + ENCODE_UNITS + 2 * ADD_UNITS)
                 + branches * (2 * COMBINE_UNITS + 5 * TERM_UNITS + 2 * ADD_UNITS + 12 * SCALAR_UNITS)
                 + terms.questions().size() * (2L * DECODE_UNITS + 2 * ENCODE_UNITS + 6 * COMPUTED_TERM_UNITS);
@@ -51,7 +51,7 @@ record PollCosts(Terms terms) {
     }
 
     private long batchUnits() {
-        return batchSize() * (DECODE_UNITS + UNITS_OF_A_VOTER_ROW);
+        return batchSize() * (DECODE_UNITS + UNITS_PER_VOTER_ROW);
     }
 
     /** The last verification key: it decodes every commitment, and the first of each trustee once more. */
@@ -61,13 +61,13 @@ record PollCosts(Terms terms) {
 
     /** A decryption is shorter than a ballot, and the commitments are no longer than a share. */
     private long largestMessage() {
-        long deal = (terms.trustees().size() + 1L) * (Poll.MAX_SHARE + BYTES_OF_A_LENGTH);
+        long deal = (terms.trustees().size() + 1L) * (Poll.MAX_SHARE + LENGTH_PREFIX_BYTES);
         return Math.max(
-                Election.ballotSize(terms.asked()), Math.max(deal, batchSize() * (Words.SIZE + BYTES_OF_A_LENGTH)));
+                Election.ballotSize(terms.protocolQuestions()), Math.max(deal, batchSize() * (Words.SIZE + LENGTH_PREFIX_BYTES)));
     }
 
     private long choices() {
-        return Election.choices(terms.asked());
+        return Election.choices(terms.protocolQuestions());
     }
 
     private long batchSize() {

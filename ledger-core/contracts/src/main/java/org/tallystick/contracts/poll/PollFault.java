@@ -6,15 +6,15 @@ public enum PollFault {
     UNSUPPORTED,
     /** More than the verifier's bounds allow. The record may be right, but cannot be checked here. */
     TOO_LARGE,
-    /** The archive is damaged, a file is not named after its hash, or data is missing or belongs to no event. */
+    /** The archive is corrupt, a file is not named after its hash, or data is missing or belongs to no event. */
     ARCHIVE,
-    /** A message has another form or length than the poll demands, or is not written in the one canonical way. */
+    /** A message has the wrong format or length for the poll, or its encoding is not canonical. */
     MALFORMED,
     /** An event does not name its predecessor and its height. */
     CHAIN,
-    /** An event stands where the protocol has none of its type, such as a ballot after the end. */
+    /** An event is out of protocol order, such as a ballot after closing. */
     ORDER,
-    /** A point is no element of the group of prime order. */
+    /** A point is not in the prime-order subgroup. */
     POINT,
     /** A number is not below the order of the group. */
     SCALAR,
@@ -36,11 +36,11 @@ public enum PollFault {
     BLANK_PROOF,
     /** A ballot does not prove that it selects an allowed number of options. */
     OVERALL_PROOF,
-    /** A ballot stands twice in the record, or a credential votes again where the first ballot is final. */
+    /** A ballot appears twice in the record, or a credential votes again where the first ballot is final. */
     REPLAY,
     /** The encrypted tally is not the sum of the ballots that count. */
     TALLY,
-    /** A partial decryption is of no trustee, is a trustee's second, or has a false proof. */
+    /** A partial decryption is from an unknown trustee, is a duplicate, or has an invalid proof. */
     DECRYPTION,
     /** The result has fewer partial decryptions than the threshold. */
     TOO_FEW_DECRYPTIONS,

@@ -13,15 +13,15 @@ import org.tallystick.contracts.poll.PollRecords.Terms;
 import org.tallystick.contracts.poll.PollRecords.TermsFlaw;
 import org.tallystick.model.Amount;
 
-/** The checks of a poll's terms that need no state. */
-final class PollForm {
+/** Stateless validation of a poll's terms. */
+final class PollTermsValidator {
     private static final String BASE58 = "123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz";
     private static final String SPACES =
             " \u00a0\u1680\u2000\u2001\u2002\u2003\u2004\u2005\u2006\u2007\u2008\u2009\u200a\u202f\u205f\u3000";
     private static final int MIN_ID = 14;
     private static final int MAX_DAYS = 366;
 
-    private PollForm() {}
+    private PollTermsValidator() {}
 
     static void check(Terms terms, Instant now) throws ContractRevert {
         require(isId(terms.poll()), TermsFlaw.ID);
@@ -53,7 +53,7 @@ final class PollForm {
 
     private static void checkQuestion(QuestionTerms question, List<Option> options) throws ContractRevert {
         List<String> texts = options.stream().map(Option::text).toList();
-        require(isText(question.text()) && texts.stream().allMatch(PollForm::isText), TermsFlaw.TEXT);
+        require(isText(question.text()) && texts.stream().allMatch(PollTermsValidator::isText), TermsFlaw.TEXT);
         require(!texts.isEmpty() && areDistinct(texts), TermsFlaw.OPTIONS);
         require(question.min() >= 0 && question.min() <= question.max(), TermsFlaw.LIMITS);
         require(question.max() >= 1 && question.max() <= options.size(), TermsFlaw.LIMITS);
@@ -65,7 +65,7 @@ final class PollForm {
     /** A minority must not decrypt, and no single trustee must be needed for it. */
     private static void checkTrustees(List<String> trustees, int threshold) throws ContractRevert {
         require(trustees.size() <= Poll.MAX_TRUSTEES && areDistinct(trustees), TermsFlaw.TRUSTEES);
-        require(trustees.stream().allMatch(PollForm::isOrganisation), TermsFlaw.TRUSTEES);
+        require(trustees.stream().allMatch(PollTermsValidator::isOrganisation), TermsFlaw.TRUSTEES);
         require(threshold > trustees.size() / 2 && threshold < trustees.size(), TermsFlaw.TRUSTEES);
     }
 

@@ -1,6 +1,6 @@
 package org.tallystick.contracts.poll;
 
-/** The sentences and words of {@link Poll}. */
+/** The localised labels of {@link Poll}. */
 final class PollLabels {
     static final String ENGLISH = """
             Propose = Propose the poll {terms.name}, from {terms.opens} until {terms.closes}.

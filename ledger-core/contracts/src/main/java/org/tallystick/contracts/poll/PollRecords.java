@@ -25,16 +25,16 @@ public abstract class PollRecords extends TrusteeRecords {
     /** The minimum turnout that an organiser should be offered. */
     public static final int DEFAULT_MIN_TURNOUT = 20;
 
-    /** The most credentials of a poll. */
+    /** The maximum number of credentials in a poll. */
     public static final int MAX_CREDENTIALS = 100_000;
 
     /** The credentials in each batch of a list but the last. */
     public static final int BATCH_SIZE = 200;
 
-    /** The most bytes of a ballot. */
+    /** The maximum size of a ballot, in bytes. */
     public static final int MAX_BALLOT = 36 << 10;
 
-    /** The most entries in the answer to a query. */
+    /** The page size of list queries. */
     public static final int MAX_PAGE = 50;
 
     static final String CENTS = "EUR/100";
@@ -44,13 +44,13 @@ public abstract class PollRecords extends TrusteeRecords {
     }
 
     /**
-     * A question, whose options stand in {@link Terms#options}.
+     * A question, whose options are in {@link Terms#options}.
      *
-     * @param text what is asked
-     * @param min the fewest options that a voter chooses
-     * @param max the most
+     * @param text the question's text
+     * @param min the minimum number of options to choose
+     * @param max the maximum number of options to choose
      * @param blank whether a voter may vote blank
-     * @param budget present if the result is to name the options that win within it
+     * @param budget if present, the result lists the options that win within it
      */
     public record QuestionTerms(
             @Published @MaxBytes(300) String text,
@@ -59,14 +59,14 @@ public abstract class PollRecords extends TrusteeRecords {
             boolean blank,
             @Unit(CENTS) Optional<Amount> budget) {}
 
-    /** An option of the question at a place, from 0. Its cost is zero unless that question has a budget. */
+    /** An option of the question with a zero-based index. Its cost is zero unless that question has a budget. */
     public record Option(
             int question,
             @Published @MaxBytes(200) String text,
             @Unit(CENTS) Amount cost) {}
 
     /**
-     * Fixes who may vote, before the list is on the ledger.
+     * A commitment to the eligible voters, made before the list is uploaded.
      *
      * @param size the number of credentials
      * @param hash of the list as Belenios writes it; the trustees check this
@@ -76,7 +76,7 @@ public abstract class PollRecords extends TrusteeRecords {
 
     /** Public credentials of 32 bytes, ascending, and the link of the next batch: all zeros after the last. */
     public record Batch(@MaxItems(BATCH_SIZE) List<@MaxBytes(32) Bytes> credentials, Hash next) {
-        /** Cuts a sorted list into batches, each of which fixes all later ones. */
+        /** Splits a sorted list into hash-linked batches, each of which commits to all later ones. */
         public static List<Batch> chain(List<Bytes> sorted) {
             List<Batch> batches = new ArrayList<>();
             Hash next = Hash.ZERO;
@@ -101,7 +101,7 @@ public abstract class PollRecords extends TrusteeRecords {
     }
 
     /**
-     * All that is decided about a poll. Texts are single lines without control characters.
+     * The complete definition of a poll. Texts are single lines without control characters.
      *
      * @param poll its id, the {@code uuid} of Belenios: 14 to 32 random characters of Base58
      * @param organiser the scope of the role {@link Poll#ORGANISER}
@@ -130,7 +130,7 @@ public abstract class PollRecords extends TrusteeRecords {
             int threshold,
             CredentialList credentials) {
         /** The questions as the protocol has them. */
-        public List<Question> asked() {
+        public List<Question> protocolQuestions() {
             List<Question> asked = new ArrayList<>();
             for (QuestionTerms question : questions) {
                 List<String> texts =
@@ -145,7 +145,7 @@ public abstract class PollRecords extends TrusteeRecords {
             return QuestionResults.of(this, counts);
         }
 
-        /** The options of the question at a place, from 0. */
+        /** Returns the options of the question with a zero-based index. */
         public List<Option> optionsOf(int question) {
             return options.stream()
                     .filter(option -> option.question() == question)
@@ -153,17 +153,17 @@ public abstract class PollRecords extends TrusteeRecords {
         }
     }
 
-    /** Proposes a poll; an order of an office with the role {@link Poll#ORGANISER}. Answers with the hash of the terms. */
+    /** Proposes a poll, by an order of an office with the role {@link Poll#ORGANISER}. Returns the hash of the terms. */
     public record Propose(Terms terms) implements Call<Hash> {}
 
-    /** Ends a poll in which no ballot can have been cast yet; an order like {@link Propose}. */
+    /** Cancels a poll before voting starts; requires an order like {@link Propose}. */
     @AlwaysPossible
     public record Withdraw(@MaxBytes(MAX_ID) String poll) implements Call<Void> {}
 
-    /** Adds the next batch to the list. The terms fix every batch, so any account may send it. */
+    /** Adds the next batch to the list. The terms commit to every batch, so any account may send it. */
     public record ListCredentials(@MaxBytes(MAX_ID) String poll, Batch batch) implements Call<Void> {}
 
-    /** Casts a binary ballot; any account may send it. Answers with its number, from 1, also when it was cast before. */
+    /** Casts a binary ballot, and returns its number, from 1. Idempotent; any account may send it. */
     public record Cast(
             @MaxBytes(MAX_ID) String poll,
             @MaxBytes(MAX_BALLOT) Bytes ballot) implements Call<Integer> {}
@@ -177,16 +177,16 @@ public abstract class PollRecords extends TrusteeRecords {
     /** The terms of a poll. Like all queries below that name a poll, it reverts with {@link UnknownPoll}. */
     public record TermsOf(@MaxBytes(MAX_ID) String poll) implements Query<Terms> {}
 
-    /** The election; empty until it is fixed. */
+    /** Returns the election; empty until it is finalized. */
     public record ElectionOf(@MaxBytes(MAX_ID) String poll) implements Query<Optional<FixedElection>> {}
 
     /** Head, terms and election together: one proof has all three rows. */
     public record OverviewOf(@MaxBytes(MAX_ID) String poll) implements Query<Overview> {}
 
-    /** The answer to {@link OverviewOf}. */
+    /** The result of {@link OverviewOf}. */
     public record Overview(Head head, Terms terms, Optional<FixedElection> election) {}
 
-    /** The deadline of the present phase, moved by all stops until a time that is not before the last block's. */
+    /** Returns the current phase's deadline, extended by all emergency stops up to a time not before the last block's. */
     public record DeadlineOf(@MaxBytes(MAX_ID) String poll, Instant now) implements Query<Instant> {}
 
     /** The batch of the list with a number, from 1; empty until it is sent. */
@@ -202,7 +202,7 @@ public abstract class PollRecords extends TrusteeRecords {
     /** Up to {@link #MAX_PAGE} ballots, in their order, that follow the first {@code after}. */
     public record BallotsOf(@MaxBytes(MAX_ID) String poll, int after) implements Query<List<Bytes>> {}
 
-    /** The sum of the ballots so far, as alpha and beta of each choice; empty until the election is fixed. */
+    /** Returns the encrypted tally so far, as alpha and beta of each choice; empty until the election is finalized. */
     public record TallyOf(@MaxBytes(MAX_ID) String poll) implements Query<Optional<Bytes>> {}
 
     /** Up to {@link #MAX_PAGE} heads in the order of their ids, after an id; the empty id begins. */
@@ -214,15 +214,15 @@ public abstract class PollRecords extends TrusteeRecords {
     /** For a keeper: the polls whose deadline has passed. */
     public record Due(Instant now) implements Query<List<Close>> {}
 
-    /** Where a poll stands. It never returns to an earlier phase. */
+    /** The phase of a poll. A poll never returns to an earlier phase. */
     public enum Phase {
         /** The trustees' organisations are asked to consent. */
         PROPOSED,
-        /** The trustees make the key. */
+        /** The trustees generate the key. */
         CEREMONY,
-        /** The key is made; the list is to be completed and endorsed. */
+        /** The key is generated; the credential list has yet to be completed and endorsed. */
         KEYED,
-        /** The election is fixed. Ballots count from {@link Terms#opens} until the deadline. */
+        /** The election is finalized. Ballots count from {@link Terms#opens} until the deadline. */
         OPEN,
         /** The trustees decrypt the tally. */
         CLOSED,
@@ -235,33 +235,33 @@ public abstract class PollRecords extends TrusteeRecords {
         /** It did not open in time, had no key after all attempts, or had no result 30 days after the close. */
         FAILED;
 
-        /** Whether the election is still to be fixed. */
+        /** Whether the election has yet to be finalized. */
         public boolean isPreparing() {
             return this == PROPOSED || this == CEREMONY || this == KEYED;
         }
 
-        /** Whether nothing follows. */
+        /** Whether this is a terminal phase. */
         public boolean isOver() {
             return !isPreparing() && this != OPEN && this != CLOSED;
         }
     }
 
     /**
-     * The end of the present phase.
+     * The end of the current phase.
      *
-     * @param at as of the last change of the head; a later stop moves it
-     * @param stoppedMs for how long the contract had been stopped by then
+     * @param at as of the head's last change; a later emergency stop extends it
+     * @param stoppedMs the contract's total paused time at that change
      */
     public record Deadline(Instant at, long stoppedMs) {}
 
     /** The last event of the Belenios record: its height, from 0, and its hash. */
     public record LastEvent(int height, Hash hash) {}
 
-    /** The blank votes of a question, the votes of each option, and the places of those that win within its budget, best first. */
+    /** A question's blank votes, the votes per option, and the indexes of the winners within its budget, best first. */
     public record QuestionResult(int blank, List<Integer> votes, List<Integer> winners) {}
 
     /**
-     * What a poll has decided.
+     * The result of a poll.
      *
      * @param questions the result of each
      * @param trustees those whose decryptions give it
@@ -270,17 +270,17 @@ public abstract class PollRecords extends TrusteeRecords {
     public record Result(List<QuestionResult> questions, List<Integer> trustees, List<Bytes> proofs) {}
 
     /**
-     * All that changes about a poll, in one small row.
+     * The mutable state of a poll, in one small row.
      *
      * @param poll its id
      * @param terms SHA-256 of the row of its terms
-     * @param phase where it stands
+     * @param phase its current phase
      * @param deadline when {@link Close} becomes possible
-     * @param attempt the latest attempt at the key; 0 before all have consented
-     * @param listed the credentials on the ledger
-     * @param turnout the ballots
-     * @param lastEvent present once the election is fixed
-     * @param result present once it is counted
+     * @param attempt the latest key generation attempt; 0 before all trustees have consented
+     * @param listed the number of uploaded credentials
+     * @param turnout the number of ballots
+     * @param lastEvent present once the election is finalized
+     * @param result present once the poll is counted
      */
     public record Head(
             String poll,
@@ -324,7 +324,7 @@ public abstract class PollRecords extends TrusteeRecords {
     }
 
     /**
-     * What a voter encrypts for. It never changes.
+     * The finalized election that ballots are encrypted for. Immutable.
      *
      * @param version of the Belenios protocol
      * @param json the election; its hash is that of these bytes

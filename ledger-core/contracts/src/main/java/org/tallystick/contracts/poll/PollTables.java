@@ -158,7 +158,7 @@ record PollTables(
                 .map(Message::body);
     }
 
-    /** Keeps a trustee's message for a step, which it can take only once. */
+    /** Stores a trustee's message for a step; each step can be taken only once. */
     void post(CallContext context, Head head, Step step, Message message) throws ContractRevert {
         MessageId id = new MessageId(head.poll(), head.attempt(), step, message.trustee());
         require(messages.get(context, id).isEmpty(), new AlreadySent(step));

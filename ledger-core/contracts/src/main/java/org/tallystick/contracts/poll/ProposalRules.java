@@ -39,13 +39,13 @@ import org.tallystick.model.Governor;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Parameters;
 
-/** What people decide about a poll: its terms, their consent, its withdrawal; and the list that the terms fix. */
+/** Rules for proposing, consenting to and withdrawing a poll, and for uploading its credential list. */
 record ProposalRules(PollTables tables) {
     private static final String CONSENT = "consent";
 
     Hash propose(Propose call, CallContext context) throws ContractRevert {
         Terms terms = call.terms();
-        PollForm.check(terms, context.timestamp());
+        PollTermsValidator.check(terms, context.timestamp());
         long proposed = tables.mandates().get(context, context.sender()).orElse(0L) + 1;
         requireOrder(context, terms, Amount.of(proposed));
         require(tables.heads().get(context, new PollId(terms.poll())).isEmpty(), new KnownPoll());
@@ -77,13 +77,13 @@ record ProposalRules(PollTables tables) {
         requireDecision(context, call.organisation());
         require(call.terms().equals(head.terms()), new OtherTerms());
         Seat seat = new Seat(trustee, call.organisation(), context.sender(), call.service());
-        Numbered place = new Numbered(call.poll(), trustee);
-        if (!tables.seats().get(context, place).equals(Optional.of(seat))) {
+        Numbered seatKey = new Numbered(call.poll(), trustee);
+        if (!tables.seats().get(context, seatKey).equals(Optional.of(seat))) {
             context.requireNotOvertaken(
-                    CONSENT, tables.seats().stateKey(place)); // or a replaced service would come back
-            context.noteAct(CONSENT, tables.seats().stateKey(place));
+                    CONSENT, tables.seats().stateKey(seatKey)); // or a replaced service would come back
+            context.noteAct(CONSENT, tables.seats().stateKey(seatKey));
         }
-        tables.seats().put(context, place, seat);
+        tables.seats().put(context, seatKey, seat);
         context.emit(new Consented(call.poll(), call.organisation()));
         if (head.phase() == Phase.PROPOSED
                 && tables.seatsOf(context, call.poll()).size()

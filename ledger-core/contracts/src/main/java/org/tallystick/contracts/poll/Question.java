@@ -7,8 +7,8 @@ import java.util.List;
  *
  * @param text what is asked
  * @param options what can be selected
- * @param min the fewest options that a vote which is not blank selects
- * @param max the most options that a vote selects
+ * @param min the minimum number of options in a non-blank vote
+ * @param max the maximum number of options in a vote
  * @param blank whether a voter may vote blank. Ballots and counts then have that choice first, before the options
  */
 public record Question(String text, List<String> options, int min, int max, boolean blank) {

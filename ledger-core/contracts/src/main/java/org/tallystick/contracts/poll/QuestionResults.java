@@ -32,8 +32,8 @@ final class QuestionResults {
     }
 
     /**
-     * Takes the options by their votes, and passes over each that costs more than is left. With equal votes the cheaper one goes
-     * first, and then the earlier one. An option without votes never wins.
+     * Selects options in descending order of votes, skipping those that exceed the remaining budget. Ties go to the cheaper
+     * option, then to the earlier one. An option without votes never wins.
      */
     private static List<Integer> winners(List<Option> options, List<Integer> votes, Amount budget) {
         List<Integer> ranking = new ArrayList<>();

@@ -18,22 +18,22 @@ import org.tallystick.model.MaxItems;
  * 1 in the order of the terms, and so are the attempts at a key.
  */
 public abstract class TrusteeRecords extends RecordContract {
-    /** The most bytes of a poll's id. */
+    /** The maximum length of a poll id, in bytes. */
     public static final int MAX_ID = 32;
 
-    /** The most trustees of a poll. */
+    /** The maximum number of trustees of a poll. */
     public static final int MAX_TRUSTEES = 10;
 
-    /** The most questions of a poll. */
+    /** The maximum number of questions in a poll. */
     public static final int MAX_QUESTIONS = 20;
 
-    /** The most options of a poll, in all its questions together. */
+    /** The maximum number of options in a poll, across all questions. */
     public static final int MAX_OPTIONS = 100;
 
-    /** A poll fails when this number of attempts at its key have ended without one. */
+    /** The number of failed key generation attempts after which a poll fails. */
     public static final int MAX_ATTEMPTS = 5;
 
-    /** The most bytes of one encrypted share. */
+    /** The maximum size of an encrypted share, in bytes. */
     public static final int MAX_SHARE = 512;
 
     private static final int MAX_CHOICES = MAX_OPTIONS + MAX_QUESTIONS; // each question can have a blank
@@ -78,20 +78,20 @@ public abstract class TrusteeRecords extends RecordContract {
             @MaxItems(MAX_TRUSTEES) List<@MaxBytes(MAX_SHARE) Bytes> shares)
             implements Call<Void> {}
 
-    /** Fourth step, after all polynomials: the trustee has found its shares right, and shows its verification key. */
+    /** Fourth step, after all polynomials: the trustee has verified its shares, and publishes its verification key. */
     public record Confirm(
             @MaxBytes(MAX_ID) String poll,
             int attempt,
             int trustee,
             @MaxBytes(MAX_KEY_MESSAGE) Bytes verificationKey) implements Call<Void> {}
 
-    /** Ends an attempt, since the share of the trustee {@code against} is false; one that has lost its seed names itself. */
+    /** Aborts an attempt because the share from trustee {@code against} is invalid. A trustee that has lost its seed names itself. */
     public record Complain(@MaxBytes(MAX_ID) String poll, int attempt, int trustee, int against)
             implements Call<Void> {}
 
     /**
-     * A trustee has found that the whole list of credentials on the ledger has this hash, that of the terms. The endorsement that
-     * reaches the threshold fixes the election.
+     * A trustee confirms that the complete on-chain credential list has the hash in the terms. The endorsement that reaches the
+     * threshold finalizes the election.
      */
     public record Endorse(@MaxBytes(MAX_ID) String poll, int trustee, Hash credentials) implements Call<Void> {}
 
@@ -149,7 +149,7 @@ public abstract class TrusteeRecords extends RecordContract {
     public record Consented(
             @MaxBytes(MAX_ID) String poll, @MaxBytes(64) String organisation) implements Event {}
 
-    /** An attempt has ended without a key, because of the accused trustees; without a complainant they were silent. */
+    /** An attempt has failed because of the accused trustees; without a complainant, they timed out. */
     public record AttemptEnded(
             @MaxBytes(MAX_ID) String poll,
             int attempt,

@@ -40,7 +40,7 @@ import org.tallystick.contracts.poll.internal.RecordJson;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Bytes;
 
-/** From the first ballot to the result. Any account may send these calls, except a decryption. */
+/** Rules from the first ballot to the result. Any account may send these calls, except a decryption. */
 record VotingRules(PollTables tables, CeremonyRules ceremony) {
     /** Afterwards the poll fails, so that trustees need not keep their seeds for ever. */
     private static final int DAYS_TO_COUNT = 30;
@@ -48,7 +48,7 @@ record VotingRules(PollTables tables, CeremonyRules ceremony) {
     int cast(Cast call, CallContext context) throws ContractRevert {
         Head head = tables.head(context, call.poll());
         Terms terms = tables.termsOf(context, call.poll());
-        require(call.ballot().size() == Election.ballotSize(terms.asked()), PollFault.MALFORMED);
+        require(call.ballot().size() == Election.ballotSize(terms.protocolQuestions()), PollFault.MALFORMED);
         VoterId id = new VoterId(call.poll(), Election.credential(call.ballot()));
         Optional<Voter> voter = tables.voters().get(context, id);
         Optional<Integer> earlier = voter.flatMap(Voter::vote).map(Vote::number);
@@ -93,7 +93,7 @@ record VotingRules(PollTables tables, CeremonyRules ceremony) {
 
     private void endVoting(CallContext context, Head head) throws ContractRevert {
         Terms terms = tables.termsOf(context, head.poll());
-        String tally = RecordJson.tally(terms.asked(), tally(context, head));
+        String tally = RecordJson.tally(terms.protocolQuestions(), tally(context, head));
         Head closed = head.after(head.chain()
                 .endBallots()
                 .chain()
@@ -114,7 +114,7 @@ record VotingRules(PollTables tables, CeremonyRules ceremony) {
                 .orElseThrow();
         tables.post(context, head, Step.DECRYPTION, new Message(call.trustee(), call.decryption(), List.of()));
         Decryptions decryptions = decryptions(context, head, tables.termsOf(context, call.poll()));
-        require(decryptions.isRight(key, call.decryption()), PollFault.DECRYPTION);
+        require(decryptions.isSound(key, call.decryption()), PollFault.DECRYPTION);
     }
 
     void announce(Announce call, CallContext context) throws ContractRevert {
@@ -124,13 +124,13 @@ record VotingRules(PollTables tables, CeremonyRules ceremony) {
         require(call.counts().stream().allMatch(count -> count >= 0 && count <= head.turnout()), PollFault.RESULT);
         List<Long> counts = call.counts().stream().map(count -> (long) count).toList();
         Decryptions decryptions = decryptions(context, head, terms);
-        require(decryptions.give(decryptions.interpolate(call.trustees(), parts), counts), PollFault.RESULT);
+        require(decryptions.yieldCounts(decryptions.interpolate(call.trustees(), parts), counts), PollFault.RESULT);
         EventChain chain = head.chain();
         for (int place = 0; place < parts.size(); place++) {
             chain = chain.decryption(call.trustees().get(place), decryptions.json(parts.get(place)))
                     .chain();
         }
-        chain = chain.result(RecordJson.result(terms.asked(), counts)).chain();
+        chain = chain.result(RecordJson.result(terms.protocolQuestions(), counts)).chain();
         List<Bytes> proofs = parts.stream().map(Decryptions::proofOfClaim).toList();
         Result result = new Result(QuestionResults.of(terms, call.counts()), call.trustees(), proofs);
         tables.finish(context, head.after(chain).withResult(result), Phase.COUNTED);
@@ -155,7 +155,7 @@ record VotingRules(PollTables tables, CeremonyRules ceremony) {
     private Election election(CallContext context, Terms terms) {
         FixedElection fixed =
                 tables.elections().get(context, new PollId(terms.poll())).orElseThrow();
-        return new Election(terms.poll(), Sha256.hash(fixed.json()), fixed.key(), terms.asked());
+        return new Election(terms.poll(), Sha256.hash(fixed.json()), fixed.key(), terms.protocolQuestions());
     }
 
     private Bytes tally(CallContext context, Head head) {

@@ -20,8 +20,8 @@ import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
 /** Whose removal ends silence, when the clerk of the client Delft is not simply an account of Delft. */
-class AcknowledgersTest extends WorkBench {
-    private final AccountId service = bench.account("shared service");
+class AcknowledgersTest extends WorkFixture {
+    private final AccountId service = harness.account("shared service");
     private final GrantToGuest asGuest =
             new GrantToGuest(new Holder(Agreement.CLERK, service, "delft"), Terms.UNLIMITED);
     private Hash work;
@@ -29,14 +29,14 @@ class AcknowledgersTest extends WorkBench {
     @BeforeEach
     void approveWork() throws ContractRevert {
         work = approved(hours("Anna"));
-        bench.admit(supplier.clerk, "gouda");
-        bench.admit(client.clerk, "delft");
-        bench.admit(service, "leiden");
+        harness.admit(supplier.clerk, "gouda");
+        harness.admit(client.clerk, "delft");
+        harness.admit(service, "leiden");
     }
 
     private void acknowledgeAndRemove(AccountId clerk, String organisation) throws ContractRevert {
-        bench.call(clerk, new AcknowledgeWork(List.of(work)));
-        bench.decide(new RemoveOrganisation(organisation));
+        harness.call(clerk, new AcknowledgeWork(List.of(work)));
+        harness.decide(new RemoveOrganisation(organisation));
     }
 
     private void assertSilenceEnded() {
@@ -50,14 +50,14 @@ class AcknowledgersTest extends WorkBench {
 
     @Test
     void aRemovedClientIsNotBoundThroughAClerkOfAnotherMember() throws ContractRevert {
-        acknowledgeAndRemove(bench.grant(service, Agreement.CLERK, "delft"), "delft");
+        acknowledgeAndRemove(harness.grant(service, Agreement.CLERK, "delft"), "delft");
 
         assertSilenceEnded();
     }
 
     @Test
     void aRemovedClientIsNotBoundThroughAGuestOfTheGovernors() throws ContractRevert {
-        bench.decide(asGuest);
+        harness.decide(asGuest);
         acknowledgeAndRemove(service, "delft");
 
         assertSilenceEnded();
@@ -65,34 +65,34 @@ class AcknowledgersTest extends WorkBench {
 
     @Test
     void aClerkThatAcknowledgesAfterTheRemovalBindsTheClientNoMore() throws ContractRevert {
-        bench.admit(client.office.account(), "delft");
-        bench.admit(supplier.office.account(), "gouda");
+        harness.admit(client.office.account(), "delft");
+        harness.admit(supplier.office.account(), "gouda");
         begin(draft -> draft.maximum = draft.maximum.plus(Amount.of(1))); // signed by Delft as a member
         work = approved(hours("Anna"));
-        bench.decide(asGuest, new RemoveOrganisation("delft"));
-        bench.call(service, new AcknowledgeWork(List.of(work)));
+        harness.decide(asGuest, new RemoveOrganisation("delft"));
+        harness.call(service, new AcknowledgeWork(List.of(work)));
 
         assertSilenceEnded();
     }
 
     @Test
     void aClientThatNeverSignedAsAMemberIsBoundThroughItsClerk() throws ContractRevert {
-        bench.decide(asGuest, new RemoveOrganisation("delft"));
-        bench.call(service, new AcknowledgeWork(List.of(work)));
+        harness.decide(asGuest, new RemoveOrganisation("delft"));
+        harness.call(service, new AcknowledgeWork(List.of(work)));
 
         assertSilenceGoesOn();
     }
 
     @Test
     void silenceEndsAlsoWithTheMemberThatActsForTheClient() throws ContractRevert {
-        acknowledgeAndRemove(bench.grant(service, Agreement.CLERK, "delft"), "leiden");
+        acknowledgeAndRemove(harness.grant(service, Agreement.CLERK, "delft"), "leiden");
 
         assertSilenceEnded();
     }
 
     @Test
     void aGuestCountsForItsSponsorAndNotForTheMemberThatHasAdmittedIt() throws ContractRevert {
-        bench.call(bench.grant(client.clerk, AccessContract.ROOT, "delft"), asGuest);
+        harness.call(harness.grant(client.clerk, AccessContract.ROOT, "delft"), asGuest);
         acknowledgeAndRemove(service, "leiden");
 
         assertSilenceGoesOn();

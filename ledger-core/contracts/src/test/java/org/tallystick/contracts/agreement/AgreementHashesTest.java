@@ -53,12 +53,12 @@ class AgreementHashesTest {
 
     @Test
     void theCommitmentToParticularsBindsEveryFieldAndTheSalt() throws ReflectiveOperationException {
-        Particulars particulars = PartiesBench.particulars(PartiesBench.oin(1), "");
+        Particulars particulars = PartiesFixture.particulars(PartiesFixture.oin(1), "");
 
         assertThat(variantsOf(particulars).stream().map(other -> ((Particulars) other).commitment(Hash.ZERO)))
                 .doesNotHaveDuplicates()
                 .doesNotContain(particulars.commitment(Hash.ZERO));
-        assertThat(particulars.commitment(PartiesBench.hash("salt"))).isNotEqualTo(particulars.commitment(Hash.ZERO));
+        assertThat(particulars.commitment(PartiesFixture.hash("salt"))).isNotEqualTo(particulars.commitment(Hash.ZERO));
     }
 
     /** Values that differ from one in a single place. */

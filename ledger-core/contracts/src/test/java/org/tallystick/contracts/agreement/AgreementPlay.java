@@ -55,7 +55,7 @@ import org.tallystick.model.Decimal;
 import org.tallystick.model.Hash;
 
 /** Random calls by every role, from one seed. About one in eight has a wrong sender, signer, state or value. */
-final class AgreementPlay extends WorkBench {
+final class AgreementSimulation extends WorkFixture {
     private static final List<String> FUNCTIONS =
             List.of(Agreement.TEAM_LEAD, Agreement.BUDGET_HOLDER, Agreement.MANAGER);
     private static final int MAX_DEALS = 8;
@@ -64,9 +64,9 @@ final class AgreementPlay extends WorkBench {
     final Set<String> reached = new TreeSet<>();
 
     private final Random random;
-    private final PlayedBooks books = new PlayedBooks(outsideKey);
-    private final PlayedAudit audit = new PlayedAudit(bench, books);
-    private final List<MemberOnBench> members;
+    private final AgreementModel books = new AgreementModel(outsideKey);
+    private final AgreementModelAudit audit = new AgreementModelAudit(harness, books);
+    private final List<MemberFixture> members;
     private final List<Party> parties;
     private final List<Move> moves = new ArrayList<>();
     private Duration stopped = Duration.ZERO;
@@ -75,13 +75,13 @@ final class AgreementPlay extends WorkBench {
         void make() throws ContractRevert;
     }
 
-    AgreementPlay(long seed) throws ContractRevert {
+    AgreementSimulation(long seed) throws ContractRevert {
         random = new Random(seed);
-        found();
+        setUpParties();
         admitOutside();
         members = List.of(client, supplier, third);
         parties = List.of(client.party, supplier.party, third.party, outside);
-        for (MemberOnBench member : members) {
+        for (MemberFixture member : members) {
             FUNCTIONS.forEach(role -> books.staff.put(keyOf(member, role), Map.entry(role, member.party)));
             List.of(2027, 2028).forEach(year -> books.budgets.put(new BudgetYear(member.party, year), YEAR_BUDGET));
         }
@@ -92,12 +92,12 @@ final class AgreementPlay extends WorkBench {
         often(2, () -> decide(WorkDecision.DISPUTE, WorkState::awaitsClient));
         often(2, () -> decide(WorkDecision.WITHDRAW, state -> true));
         often(12, this::checkLines);
-        often(3, this::tryAnErrand);
-        often(8, () -> runErrands(any(members)));
+        often(3, this::tryAScheduledCall);
+        often(8, () -> runDueCalls(any(members)));
         often(2, this::proposeAny);
         often(2, this::setBudget);
-        often(6, this::answerProposal);
-        often(8, () -> bench.advance(Duration.ofHours(random.nextInt(300))));
+        often(6, this::respondToProposal);
+        often(8, () -> harness.advance(Duration.ofHours(random.nextInt(300))));
         List.<Move>of(this::giveNotice, this::changeStaff, this::suspendOrReinstate, this::stop)
                 .forEach(move -> often(1, move));
     }
@@ -106,23 +106,23 @@ final class AgreementPlay extends WorkBench {
         moves.addAll(Collections.nCopies(times, move));
     }
 
-    /** Makes one move. A revert is an answer; any other exception is a fault. */
+    /** Performs one step. A revert is a valid outcome; any other exception is a failure. */
     void move() throws ContractRevert {
         try {
             boolean hasAgreements = running().size() >= 3 || books.deals.size() >= MAX_DEALS;
-            (hasAgreements ? any(moves) : any(List.<Move>of(this::proposeAny, this::answerProposal))).make();
+            (hasAgreements ? any(moves) : any(List.<Move>of(this::proposeAny, this::respondToProposal))).make();
         } catch (ContractRevert refused) {
             reached.add(refused.reason().orElseThrow().getClass().getSimpleName());
         }
         audit.checkTotals();
     }
 
-    /** Lets all terms pass, bills what waits, and answers with the number of invoices. */
+    /** Lets all deadlines pass, bills pending work, and returns the number of invoices. */
     int finish() throws ContractRevert {
-        bench.advance(Duration.ofDays(100));
-        for (MemberOnBench member : members) {
-            while (!bench.query(new ErrandsOf(member.party, bench.now())).isEmpty()) {
-                runErrands(member);
+        harness.advance(Duration.ofDays(100));
+        for (MemberFixture member : members) {
+            while (!harness.query(new ErrandsOf(member.party, harness.now())).isEmpty()) {
+                runDueCalls(member);
             }
         }
         audit.checkTotals();
@@ -136,7 +136,7 @@ final class AgreementPlay extends WorkBench {
             Party buyer = seller.isOutside() ? client.party : any(members).party;
             call = ProposeTerms.first(buyer, anyTerms(buyer, seller));
         } else {
-            PlayedDeal deal = anyDeal();
+            DealModel deal = anyDeal();
             Party buyer =
                     random.nextInt(5) == 0 ? any(members).party : deal.terms().client();
             Party seller = random.nextInt(5) == 0 ? any(parties) : deal.terms().supplier();
@@ -167,14 +167,14 @@ final class AgreementPlay extends WorkBench {
                 .terms();
     }
 
-    private void answerProposal() throws ContractRevert {
-        List<PlayedDeal> open = books.deals.values().stream()
+    private void respondToProposal() throws ContractRevert {
+        List<DealModel> open = books.deals.values().stream()
                 .filter(deal -> deal.proposal.isPresent())
                 .toList();
         if (open.isEmpty()) {
             return;
         }
-        PlayedDeal deal = any(open);
+        DealModel deal = any(open);
         Party by = mostly(any(deal.awaited));
         Hash hash = deal.proposal.orElseThrow().hash();
         if (random.nextInt(5) == 0) {
@@ -188,7 +188,7 @@ final class AgreementPlay extends WorkBench {
     }
 
     private void giveNotice() throws ContractRevert {
-        PlayedDeal deal = anyDeal();
+        DealModel deal = anyDeal();
         EndAgreement notice =
                 new EndAgreement(mostly(deal.terms().supplier()), deal.id, today().plusDays(random.nextInt(200)));
         LocalDate today = today();
@@ -204,7 +204,7 @@ final class AgreementPlay extends WorkBench {
     }
 
     private void prepare() throws ContractRevert {
-        PlayedDeal deal = isWrong() || running().isEmpty() ? anyDeal() : any(running());
+        DealModel deal = isWrong() || running().isEmpty() ? anyDeal() : any(running());
         agreement = deal.id;
         YearMonth period = YearMonth.from(today()).minusMonths(isWrong() ? random.nextInt(14) - 1 : random.nextInt(2));
         WorkItem[] items = random.nextInt(12) == 0
@@ -222,7 +222,7 @@ final class AgreementPlay extends WorkBench {
     }
 
     private void prepareCredit() throws ContractRevert {
-        Optional<PlayedWork> found = anyWork(state -> state == WorkState.BILLED);
+        Optional<WorkStatementModel> found = anyWork(state -> state == WorkState.BILLED);
         if (found.isPresent()) {
             boolean isWhole = random.nextInt(3) == 0;
             WorkItem[] items = found.get().entry.items().stream()
@@ -241,9 +241,9 @@ final class AgreementPlay extends WorkBench {
     }
 
     private void decide(WorkDecision decision, Predicate<WorkState> fits) throws ContractRevert {
-        Optional<PlayedWork> found = anyWork(fits);
+        Optional<WorkStatementModel> found = anyWork(fits);
         if (found.isPresent()) {
-            PlayedWork work = found.get();
+            WorkStatementModel work = found.get();
             boolean isSuppliers = decision == WorkDecision.APPROVE || decision == WorkDecision.WITHDRAW;
             Party side = isSuppliers ? work.terms.supplier() : work.terms.client();
             AccountId key = anyKey(side, FUNCTIONS.subList(1, 3));
@@ -254,52 +254,52 @@ final class AgreementPlay extends WorkBench {
     }
 
     private void checkLines() throws ContractRevert {
-        Optional<PlayedWork> found = anyWork(state -> state == WorkState.APPROVED);
+        Optional<WorkStatementModel> found = anyWork(state -> state == WorkState.APPROVED);
         if (found.isPresent()) {
             List<Hash> ids = List.of(found.get().entry.id());
             boolean isRight = random.nextInt(8) > 0;
             Party buyer = found.get().terms.client();
             assertThat(sendFor(buyer, isRight ? new AcknowledgeWork(ids) : new RejectLines(ids, true)))
                     .isEqualTo(buyer);
-            PlayedBooks.move(found.get(), WorkState.APPROVED, isRight ? WorkState.ACKNOWLEDGED : WorkState.DISPUTED);
+            AgreementModel.move(found.get(), WorkState.APPROVED, isRight ? WorkState.ACKNOWLEDGED : WorkState.DISPUTED);
         }
     }
 
     /** One that need not be due. */
-    private void tryAnErrand() throws ContractRevert {
-        Optional<PlayedWork> found = anyWork(state -> state.awaitsClient() || state == WorkState.ACCEPTED);
+    private void tryAScheduledCall() throws ContractRevert {
+        Optional<WorkStatementModel> found = anyWork(state -> state.awaitsClient() || state == WorkState.ACCEPTED);
         if (found.isPresent()) {
             WorkEntry entry = found.get().entry;
-            Errand errand = switch (found.get().state) {
+            Errand dueCall = switch (found.get().state) {
                 case ACKNOWLEDGED -> new AnnounceSilence(List.of(entry.id()));
                 case ACCEPTED -> new IssueInvoice(entry.agreement(), entry.version(), entry.period());
                 default -> new AcceptBySilence(List.of(entry.id()));
             };
-            Instant running = bench.now().minus(stopped);
-            sendFor(found.get().terms.supplier(), errand);
-            books.ran(errand, running);
+            Instant running = harness.now().minus(stopped);
+            sendFor(found.get().terms.supplier(), dueCall);
+            books.ran(dueCall, running);
         }
     }
 
-    private void runErrands(MemberOnBench member) throws ContractRevert {
-        for (Errand errand : bench.query(new ErrandsOf(member.party, bench.now()))) {
-            Instant running = bench.now().minus(stopped);
-            assertThatNoException().as("an errand that is due").isThrownBy(() -> member.send(errand));
-            reached.add(errand.getClass().getSimpleName());
-            books.ran(errand, running);
+    private void runDueCalls(MemberFixture member) throws ContractRevert {
+        for (Errand dueCall : harness.query(new ErrandsOf(member.party, harness.now()))) {
+            Instant running = harness.now().minus(stopped);
+            assertThatNoException().as("an errand that is due").isThrownBy(() -> member.send(dueCall));
+            reached.add(dueCall.getClass().getSimpleName());
+            books.ran(dueCall, running);
         }
     }
 
     /** All who had left come back, and one leaves. */
     private void changeStaff() throws ContractRevert {
-        for (MemberOnBench member : members) {
+        for (MemberFixture member : members) {
             for (String role : FUNCTIONS) {
                 if (books.staff.put(keyOf(member, role), Map.entry(role, member.party)) == null) {
-                    bench.grant(keyOf(member, role), role, member.party.name());
+                    harness.grant(keyOf(member, role), role, member.party.name());
                 }
             }
         }
-        MemberOnBench member = any(members);
+        MemberFixture member = any(members);
         String role = any(FUNCTIONS);
         member.dismiss(keyOf(member, role), role);
         books.staff.remove(keyOf(member, role));
@@ -307,7 +307,7 @@ final class AgreementPlay extends WorkBench {
 
     private void suspendOrReinstate() throws ContractRevert {
         Optional<Instant> suspended =
-                bench.query(new PartyOf(outside)).orElseThrow().suspended();
+                harness.query(new PartyOf(outside)).orElseThrow().suspended();
         if (suspended.isPresent()) {
             orderFor(outside, new ReinstateSupplier(outside, suspended.get()));
         } else {
@@ -319,8 +319,8 @@ final class AgreementPlay extends WorkBench {
     /** How long a stop has lasted is the word of the contract {@code access}. */
     private void stop() throws ContractRevert {
         stopFor(Duration.ofDays(3));
-        bench.advance(Duration.ofDays(4));
-        stopped = bench.query(new TimeStopped(bench.now()));
+        harness.advance(Duration.ofDays(4));
+        stopped = harness.query(new TimeStopped(harness.now()));
     }
 
     private <A extends PartyAct & Call<Void>> void act(A act) throws ContractRevert {
@@ -335,15 +335,15 @@ final class AgreementPlay extends WorkBench {
     }
 
     private void orderFor(Party party, Call<Void> call) throws ContractRevert {
-        MemberOnBench sender = hostOf(mostly(party));
+        MemberFixture sender = hostOf(mostly(party));
         sender.order(call);
         assertThat(sender).as("the office that acts for a party").isEqualTo(hostOf(party));
         reached.add(call.getClass().getSimpleName());
     }
 
-    /** Answers with the member whose clerk has sent it. */
+    /** Returns the member whose clerk sent the call. */
     private Party sendFor(Party party, Call<Void> call) throws ContractRevert {
-        MemberOnBench sender = hostOf(mostly(party));
+        MemberFixture sender = hostOf(mostly(party));
         sender.send(call);
         reached.add(call.getClass().getSimpleName());
         return sender.party;
@@ -351,42 +351,42 @@ final class AgreementPlay extends WorkBench {
 
     private AccountId anyKey(Party party, List<String> functions) {
         if (isWrong()) {
-            MemberOnBench member = any(members);
+            MemberFixture member = any(members);
             return any(List.of(keyOf(member, any(FUNCTIONS)), member.teamLead, member.clerk, outsideKey));
         }
         return party.isOutside() ? outsideKey : keyOf(hostOf(party), any(functions));
     }
 
-    private static AccountId keyOf(MemberOnBench member, String role) {
+    private static AccountId keyOf(MemberFixture member, String role) {
         return List.of(member.teamLead, member.budgetHolder, member.manager).get(FUNCTIONS.indexOf(role));
     }
 
-    private MemberOnBench hostOf(Party party) {
+    private MemberFixture hostOf(Party party) {
         return members.get(parties.indexOf(new Party(party.host())));
     }
 
-    private Optional<PlayedWork> anyWork(Predicate<WorkState> fits) {
+    private Optional<WorkStatementModel> anyWork(Predicate<WorkState> fits) {
         Predicate<WorkState> wanted = isWrong() ? state -> true : fits;
-        List<PlayedWork> works = books.works.values().stream()
+        List<WorkStatementModel> works = books.works.values().stream()
                 .filter(work -> wanted.test(work.state))
                 .toList();
         return works.isEmpty() ? Optional.empty() : Optional.of(any(works));
     }
 
-    private PlayedDeal anyDeal() {
+    private DealModel anyDeal() {
         return any(books.deals.values().stream()
                 .filter(deal -> !deal.versions.isEmpty())
                 .toList());
     }
 
-    private List<PlayedDeal> running() {
+    private List<DealModel> running() {
         return books.deals.values().stream()
                 .filter(deal -> !deal.versions.isEmpty() && !deal.lastDay().isBefore(today()))
                 .toList();
     }
 
     private LocalDate today() {
-        return LocalDate.ofInstant(bench.now(), ZoneOffset.UTC);
+        return LocalDate.ofInstant(harness.now(), ZoneOffset.UTC);
     }
 
     private Party mostly(Party right) {

@@ -50,7 +50,7 @@ class AgreementPlayTest {
     void billedIsAcceptedLessCreditedAndWithinEveryBoundWhateverIsSent() throws ContractRevert {
         Set<String> reached = new TreeSet<>();
         for (int seed = FIRST_SEED; seed < FIRST_SEED + RunLength.of(1, 4); seed++) {
-            AgreementPlay play = new AgreementPlay(seed);
+            AgreementSimulation play = new AgreementSimulation(seed);
             for (int move = 0; move < MOVES; move++) {
                 try {
                     play.move();

@@ -31,7 +31,7 @@ import org.tallystick.model.Amount;
 import org.tallystick.model.Decimal;
 import org.tallystick.model.Hash;
 
-class AmendmentCheckTest extends WorkBench {
+class AmendmentCheckTest extends WorkFixture {
     private void assertRefused(Reason reason, Consumer<DraftTerms> change) {
         assertReverts(reason, () -> amend(agreement, draft().with(change)));
     }

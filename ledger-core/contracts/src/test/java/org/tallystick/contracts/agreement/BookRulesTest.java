@@ -26,7 +26,7 @@ import org.tallystick.contracts.agreement.WorkRecords.NotYetDue;
 import org.tallystick.contracts.agreement.WorkRecords.WorkEntry;
 import org.tallystick.model.Hash;
 
-class BookRulesTest extends BooksBench {
+class BookRulesTest extends BooksFixture {
     private static final YearMonth DECEMBER = YearMonth.of(2027, 12);
 
     @Test
@@ -57,9 +57,9 @@ class BookRulesTest extends BooksBench {
             client.send(new NoteDelivery(client.party, 1, true));
             client.send(new NoteDelivery(client.party, 2, false));
         }
-        assertThat(bench.query(new BooksOf(client.party))).isEqualTo(new BookProgress(2, 2, 1));
+        assertThat(harness.query(new BooksOf(client.party))).isEqualTo(new BookProgress(2, 2, 1));
         client.send(new NoteDelivery(client.party, 1, false));
-        assertThat(bench.query(new BooksOf(client.party))).isEqualTo(new BookProgress(2, 2, 0));
+        assertThat(harness.query(new BooksOf(client.party))).isEqualTo(new BookProgress(2, 2, 0));
     }
 
     @ParameterizedTest
@@ -74,15 +74,15 @@ class BookRulesTest extends BooksBench {
         dispute(approved(hours(DECEMBER, "disputed", 10)));
         approved(hours(YearMonth.of(2028, 1), "next year", 10));
         AccrueYear accrue = new AccrueYear(agreement, 2027);
-        assertThat(reasonOf(() -> bench.call(stranger, accrue))).isInstanceOf(NotYetDue.class);
+        assertThat(reasonOf(() -> harness.call(thirdParty, accrue))).isInstanceOf(NotYetDue.class);
 
         goTo(terms.terms().cutOff(2027).plusDays(1).toString());
         if (isCalledFirst) {
-            bench.call(stranger, accrue);
+            harness.call(thirdParty, accrue);
         }
         accept(late.id());
         issue(late);
-        bench.call(stranger, accrue);
+        harness.call(thirdParty, accrue);
 
         long gross = invoiceOf(late.id()).gross().units();
         assertThat(postings(supplier))
@@ -104,7 +104,7 @@ class BookRulesTest extends BooksBench {
             supplier.send(deciding(supplier.budgetHolder, WorkRecords.WorkDecision.APPROVE, ids));
         }
         goTo("2028-12-01");
-        bench.call(stranger, new AccrueYear(agreement, 2027));
+        harness.call(thirdParty, new AccrueYear(agreement, 2027));
         assertThat(postings(supplier)).map(BookPosting::cents).containsExactly(20 * TEN_HOURS);
     }
 }

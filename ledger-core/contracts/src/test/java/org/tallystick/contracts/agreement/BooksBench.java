@@ -16,14 +16,14 @@ import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
 /** Invoices to book and to pay. */
-abstract class BooksBench extends WorkBench {
+abstract class BooksFixture extends WorkFixture {
     /** An invoice for ten hours. */
     InvoiceId invoice() throws ContractRevert {
         return work(billed(hours("worker " + nextNumber()))).invoice().orElseThrow();
     }
 
     InvoiceId creditNote(InvoiceId invoice, long hours) throws ContractRevert {
-        Hash billed = bench.query(new InvoiceRecords.InvoiceOf(invoice))
+        Hash billed = harness.query(new InvoiceRecords.InvoiceOf(invoice))
                 .orElseThrow()
                 .works()
                 .get(0)
@@ -34,27 +34,27 @@ abstract class BooksBench extends WorkBench {
     }
 
     InvoiceDues dues(InvoiceId id) throws ContractRevert {
-        return bench.query(new DuesOf(id)).orElseThrow();
+        return harness.query(new DuesOf(id)).orElseThrow();
     }
 
     long gross(InvoiceId id) throws ContractRevert {
         return dues(id).gross().units();
     }
 
-    NotePayment payment(MemberOnBench member, InvoiceId id, long cents) throws ContractRevert {
+    NotePayment payment(MemberFixture member, InvoiceId id, long cents) throws ContractRevert {
         Hash mark = hash("entry " + nextNumber());
         LocalDate day = LocalDate.of(2027, 3, 9);
         return new NotePayment(member.party, id, dues(id).settlement(), Amount.of(cents), day, mark, false);
     }
 
-    void pay(MemberOnBench member, InvoiceId id, long cents) throws ContractRevert {
+    void pay(MemberFixture member, InvoiceId id, long cents) throws ContractRevert {
         member.send(payment(member, id, cents));
     }
 
-    List<BookPosting> postings(MemberOnBench member) throws ContractRevert {
+    List<BookPosting> postings(MemberFixture member) throws ContractRevert {
         List<BookPosting> all = new ArrayList<>();
-        for (long number = 1; number <= bench.query(new BooksOf(member.party)).last(); number++) {
-            all.add(bench.query(new PostingOf(member.party, number)).orElseThrow());
+        for (long number = 1; number <= harness.query(new BooksOf(member.party)).last(); number++) {
+            all.add(harness.query(new PostingOf(member.party, number)).orElseThrow());
         }
         return all;
     }

@@ -39,7 +39,7 @@ import org.tallystick.contracts.agreement.WorkRecords.WrongItems;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
-class CareRulesTest extends WorkBench {
+class CareRulesTest extends WorkFixture {
     private static final Instant FAR = Instant.parse("2200-01-01T00:00:00Z");
 
     @BeforeEach
@@ -49,8 +49,8 @@ class CareRulesTest extends WorkBench {
     }
 
     private Signed<CareConsent> consent(String mother, String log, Party recipient) {
-        return bench.sign(
-                bench.account("mother " + mother),
+        return harness.sign(
+                harness.account("mother " + mother),
                 new CareConsent(
                         hash(mother), "gouda", recipient.name(), hash(log), nextNumber(), FAR, Optional.empty()));
     }
@@ -63,7 +63,7 @@ class CareRulesTest extends WorkBench {
 
     private WorkEntry bill(String... mothers) throws ContractRevert {
         WorkEntry plain = hours(String.join(" ", mothers) + nextNumber());
-        List<Hash> cases = Stream.of(mothers).map(PartiesBench::hash).toList();
+        List<Hash> cases = Stream.of(mothers).map(PartiesFixture::hash).toList();
         return new WorkEntry(
                 agreement,
                 plain.version(),
@@ -144,7 +144,7 @@ class CareRulesTest extends WorkBench {
         assertReverts(new TooFewCases(3), () -> prepared(bill("a", "b", "c")));
         assertReverts(new TooFewCases(3), () -> prepared(bill("a", "b", "d")));
         Hash second = prepared(bill("a", "d", "e", "f"));
-        assertThat(bench.query(new CaseOf(new CareKey("gouda", hash("a")))).standing())
+        assertThat(harness.query(new CaseOf(new CareKey("gouda", hash("a")))).standing())
                 .containsExactly(new CaseBilling(first, hash("first log")), new CaseBilling(second, hash("corrected")));
     }
 
@@ -163,7 +163,7 @@ class CareRulesTest extends WorkBench {
         Hash billed = billed(bill("a", "b", "c"));
         assertReverts(new CreditCareWhole(), () -> prepared(credit(billed, WorkItem.rate(0, 300))));
         accepted(credit(billed, WorkItem.rate(0, 1_000)));
-        assertThat(bench.query(new CaseOf(new CareKey("gouda", hash("a")))))
+        assertThat(harness.query(new CaseOf(new CareKey("gouda", hash("a")))))
                 .isEqualTo(new CaseStanding(Optional.of(billed), List.of()));
         accepted(bill("a", "b", "c"));
     }
@@ -181,24 +181,24 @@ class CareRulesTest extends WorkBench {
     void aWordNeedsAMidwifeOnAConfirmedDevice() throws ContractRevert {
         CareKey word = new CareKey("gouda", hash("word"));
         Function<AccountId, FileWord> by =
-                key -> new FileWord(bench.sign(key, new MidwifeWord(word, nextNumber(), soon(), Optional.empty())));
-        AccountId madeUp = supplier.enrol(bench.account("made up"), Agreement.MIDWIFE, hash("made up"));
+                key -> new FileWord(harness.sign(key, new MidwifeWord(word, nextNumber(), soon(), Optional.empty())));
+        AccountId fakePerson = supplier.enrol(harness.account("made up"), Agreement.MIDWIFE, hash("made up"));
         assertReverts(new NotInFunction(supplier.party), () -> supplier.send(by.apply(supplier.manager)));
-        assertReverts(new UnconfirmedDevice(), () -> supplier.send(by.apply(madeUp)));
-        assertThat(bench.query(new MidwifeOf(word))).isEmpty();
+        assertReverts(new UnconfirmedDevice(), () -> supplier.send(by.apply(fakePerson)));
+        assertThat(harness.query(new MidwifeOf(word))).isEmpty();
 
-        supplier.send(by.apply(supplier.hire(bench.account("vera"), Agreement.MIDWIFE, hash("vera"))));
-        assertThat(bench.query(new MidwifeOf(word))).contains(hash("vera"));
+        supplier.send(by.apply(supplier.hire(harness.account("vera"), Agreement.MIDWIFE, hash("vera"))));
+        assertThat(harness.query(new MidwifeOf(word))).contains(hash("vera"));
     }
 
     @Test
     void aNoticeAgesFromItsFirstFilingAndNotDuringAStop() throws ContractRevert {
         CareKey notice = new CareKey("gouda", hash("notice"));
-        assertThat(bench.query(new NoticeAge(notice, bench.now()))).isZero();
+        assertThat(harness.query(new NoticeAge(notice, harness.now()))).isZero();
         supplier.send(new FileNotice(notice));
         stopFor(Duration.ofDays(3));
-        bench.advance(Duration.ofDays(5));
+        harness.advance(Duration.ofDays(5));
         supplier.send(new FileNotice(notice));
-        assertThat(bench.query(new NoticeAge(notice, bench.now())).toDays()).isEqualTo(2);
+        assertThat(harness.query(new NoticeAge(notice, harness.now())).toDays()).isEqualTo(2);
     }
 }

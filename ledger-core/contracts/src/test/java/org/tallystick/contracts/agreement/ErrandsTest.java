@@ -25,14 +25,14 @@ import org.tallystick.contracts.agreement.WorkRecords.WorkState;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
-class ErrandsTest extends WorkBench {
+class DueCallFinderTest extends WorkFixture {
     private List<Errand> due() throws ContractRevert {
-        return bench.query(new ErrandsOf(supplier.party, bench.now()));
+        return harness.query(new ErrandsOf(supplier.party, harness.now()));
     }
 
     private void runAll() throws ContractRevert {
-        for (Errand errand : due()) {
-            supplier.send(errand);
+        for (Errand dueCall : due()) {
+            supplier.send(dueCall);
         }
     }
 
@@ -43,7 +43,7 @@ class ErrandsTest extends WorkBench {
 
         goTo("2027-03-12");
         assertThat(due()).containsExactly(new AnnounceSilence(List.of(work)));
-        assertThat(bench.query(new ErrandsOf(client.party, bench.now()))).isEmpty();
+        assertThat(harness.query(new ErrandsOf(client.party, harness.now()))).isEmpty();
         runAll();
         assertThat(due()).isEmpty();
 
@@ -72,7 +72,7 @@ class ErrandsTest extends WorkBench {
     @Test
     void statementsThatSilenceCannotTakeHideNoOthers() throws ContractRevert {
         begin(draft -> draft.silence = new Silence(14, Amount.of(TEN_HOURS / 10)));
-        for (int worker = 0; worker < 110; worker++) { // more than an answer examines; only one fits the limit
+        for (int worker = 0; worker < 110; worker++) { // more than a query examines; only one fits the limit
             acknowledged(hours(JANUARY, "worker " + worker, 1));
         }
         goTo("2027-03-12");
@@ -104,7 +104,7 @@ class ErrandsTest extends WorkBench {
         supplier.send(both);
 
         assertThat(work(announced)).isEqualTo(unhindered);
-        assertThat(work(aboveTheLimit).due().orElseThrow()).isAfter(bench.now());
+        assertThat(work(aboveTheLimit).due().orElseThrow()).isAfter(harness.now());
     }
 
     @Test
@@ -113,19 +113,19 @@ class ErrandsTest extends WorkBench {
         begin(draft -> draft.supplier = outside);
         WorkEntry entry = hours("Anna");
         List<Hash> works = List.of(entry.id());
-        bench.callAll(
+        harness.callAll(
                 client.clerk, preparing(outsideKey, entry), new AcknowledgeWork(works), new AnnounceSilence(works));
         client.send(new SuspendSupplier(outside));
         stopFor(Duration.ofDays(3));
         goTo("2027-04-01");
 
         client.send(new PostponeSilence(works));
-        PartyRow suspended = bench.query(new PartyOf(outside)).orElseThrow();
+        PartyRow suspended = harness.query(new PartyOf(outside)).orElseThrow();
         client.order(new ReinstateSupplier(outside, suspended.suspended().orElseThrow()));
 
-        assertThat(bench.query(new ErrandsOf(client.party, bench.now()))).isEmpty();
+        assertThat(harness.query(new ErrandsOf(client.party, harness.now()))).isEmpty();
         goTo("2027-04-03");
-        assertThat(bench.query(new ErrandsOf(client.party, bench.now()))).containsExactly(new AcceptBySilence(works));
+        assertThat(harness.query(new ErrandsOf(client.party, harness.now()))).containsExactly(new AcceptBySilence(works));
     }
 
     @Test

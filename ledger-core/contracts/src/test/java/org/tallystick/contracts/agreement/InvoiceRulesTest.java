@@ -32,7 +32,7 @@ import org.tallystick.model.Amount;
 import org.tallystick.model.Decimal;
 import org.tallystick.model.Hash;
 
-class InvoiceRulesTest extends WorkBench {
+class InvoiceRulesTest extends WorkFixture {
     @Test
     void acceptedWorkBecomesAnInvoiceThatNamesAllWhoSigned() throws ContractRevert {
         Hash anna = accepted(entry(JANUARY, "Anna", WorkItem.rate(0, 750), WorkItem.rate(1, 1_250)));
@@ -41,8 +41,8 @@ class InvoiceRulesTest extends WorkBench {
         issue(work(anna).entry());
 
         InvoiceId id = new InvoiceId(supplier.party, 2027, 1);
-        assertThat(bench.events()).containsExactly(new InvoiceIssued(id, client.party));
-        InvoiceRow invoice = bench.query(new InvoiceOf(id)).orElseThrow();
+        assertThat(harness.events()).containsExactly(new InvoiceIssued(id, client.party));
+        InvoiceRow invoice = harness.query(new InvoiceOf(id)).orElseThrow();
         assertThat(invoice.net()).isEqualTo(Amount.of(64_163 + 288 + TEN_HOURS));
         assertThat(invoice.tax()).isEqualTo(Amount.of(31_500));
         assertThat(invoice.gross()).isEqualTo(Amount.of(181_501));
@@ -72,14 +72,14 @@ class InvoiceRulesTest extends WorkBench {
 
     @Test
     void billingAfterThePeriodWaitsForItsEndInTheLedgersTimeZone() throws ContractRevert {
-        bench.timeZone(ZoneId.of("Europe/Amsterdam"));
+        harness.timeZone(ZoneId.of("Europe/Amsterdam"));
         begin(draft -> draft.billAtOnce = false);
         WorkEntry entry = hours(MARCH, "Anna", 1);
         accepted(entry);
         Instant midnight = Instant.parse("2027-03-31T22:00:00Z");
 
         assertReverts(new NotYetDue(midnight), () -> issue(entry));
-        bench.advanceTo(midnight);
+        harness.advanceTo(midnight);
         issue(entry);
 
         assertThat(invoiceOf(entry.id()).issued()).isEqualTo("2027-04-01");

@@ -10,10 +10,10 @@ import org.tallystick.contract.approvals.DeviceRecords.AppointDevice;
 import org.tallystick.contracts.agreement.TermsRecords.Party;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
-import org.tallystick.testkit.ContractBench;
+import org.tallystick.testkit.ContractTestHarness;
 
 /** A member with an office, a clerk, and one person of each function. */
-final class MemberOnBench {
+final class MemberFixture {
     final Party party;
     final Office office;
     final AccountId clerk;
@@ -21,46 +21,46 @@ final class MemberOnBench {
     final AccountId teamLead;
     final AccountId budgetHolder;
     final AccountId manager;
-    private final ContractBench bench;
+    private final ContractTestHarness harness;
 
-    MemberOnBench(ContractBench bench, String name) throws ContractRevert {
-        this.bench = bench;
+    MemberFixture(ContractTestHarness harness, String name) throws ContractRevert {
+        this.harness = harness;
         this.party = new Party(name);
         this.office = new Office(Agreement.BUDGET_HOLDER, name);
-        this.clerk = bench.grant(bench.account(name + " service"), Agreement.CLERK, name);
-        this.registrar = bench.grant(bench.account(name + " sign-in"), ApprovalsContract.REGISTRAR, name);
-        bench.grant(office.account(), Agreement.SIGNATORY, name);
+        this.clerk = harness.grant(harness.account(name + " service"), Agreement.CLERK, name);
+        this.registrar = harness.grant(harness.account(name + " sign-in"), ApprovalsContract.REGISTRAR, name);
+        harness.grant(office.account(), Agreement.SIGNATORY, name);
         this.teamLead = hire(Agreement.TEAM_LEAD);
         this.budgetHolder = hire(Agreement.BUDGET_HOLDER);
         this.manager = hire(Agreement.MANAGER);
     }
 
     private AccountId hire(String role) throws ContractRevert {
-        AccountId key = bench.account(party.name() + " " + role);
+        AccountId key = harness.account(party.name() + " " + role);
         return hire(key, role, key.hash());
     }
 
     /** Gives a key a function on a confirmed device. */
     AccountId hire(AccountId key, String role, Hash person) throws ContractRevert {
-        bench.decide(new AppointDevice(party.name(), enrol(key, role, person)));
+        harness.decide(new AppointDevice(party.name(), enrol(key, role, person)));
         return key;
     }
 
     /** What the registrar can do alone. */
     AccountId enrol(AccountId key, String role, Hash person) throws ContractRevert {
-        bench.call(registrar, new Enrol(party.name(), key, person));
-        return bench.grant(key, role, party.name());
+        harness.call(registrar, new Enrol(party.name(), key, person));
+        return harness.grant(key, role, party.name());
     }
 
     void dismiss(AccountId key, String role) throws ContractRevert {
-        bench.decide(new AccessContract.Revoke(new AccessContract.Holder(role, key, party.name())));
+        harness.decide(new AccessContract.Revoke(new AccessContract.Holder(role, key, party.name())));
     }
 
     void order(Call<Void> call) throws ContractRevert {
-        bench.order(office, call);
+        harness.order(office, call);
     }
 
     void send(Call<Void> call) throws ContractRevert {
-        bench.call(clerk, call);
+        harness.call(clerk, call);
     }
 }

@@ -17,7 +17,7 @@ import org.tallystick.contracts.agreement.TermsRecords.WrongKvk;
 import org.tallystick.contracts.agreement.TermsRecords.WrongOin;
 import org.tallystick.contracts.agreement.TermsRecords.WrongVatNumber;
 
-class ParticularsFormTest {
+class ParticularsValidatorTest {
     private static final String OIN = "00000001001234567000";
 
     private static Optional<Reason> faultOf(String name, NumberKind kind, String number, String vat, String iban) {
@@ -36,14 +36,14 @@ class ParticularsFormTest {
                 "0000000100123456700٣"
             })
     void anOinHasExactlyTwentyDigits(String number) {
-        assertThat(faultOf("Delft", NumberKind.OIN, number, "", PartiesBench.IBAN))
+        assertThat(faultOf("Delft", NumberKind.OIN, number, "", PartiesFixture.IBAN))
                 .contains(new WrongOin());
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "1234567", "123456789", "1234567X", OIN})
     void aKvkNumberHasExactlyEight(String number) {
-        assertThat(faultOf("Delft", NumberKind.KVK, number, "", PartiesBench.IBAN))
+        assertThat(faultOf("Delft", NumberKind.KVK, number, "", PartiesFixture.IBAN))
                 .contains(new WrongKvk());
     }
 
@@ -60,7 +60,7 @@ class ParticularsFormTest {
                 "BE001234567B01"
             })
     void aVatNumberIsDutch(String vat) {
-        assertThat(faultOf("Delft", NumberKind.OIN, OIN, vat, PartiesBench.IBAN))
+        assertThat(faultOf("Delft", NumberKind.OIN, OIN, vat, PartiesFixture.IBAN))
                 .contains(new WrongVatNumber());
     }
 
@@ -88,21 +88,21 @@ class ParticularsFormTest {
     void rightParticularsPass(String iban) {
         assertThat(faultOf("Súdwest-Fryslân & <Co>", NumberKind.OIN, OIN, "", iban))
                 .isEmpty();
-        assertThat(faultOf("'s-Hertogenbosch", NumberKind.KVK, "01234567", PartiesBench.VAT_NUMBER, iban))
+        assertThat(faultOf("'s-Hertogenbosch", NumberKind.KVK, "01234567", PartiesFixture.VAT_NUMBER, iban))
                 .isEmpty();
     }
 
     @ParameterizedTest
     @ValueSource(ints = {0, '\n', 0x1b, 0x85, 0x200b, 0x202e, 0x2066, 0xfeff, 0xffff})
     void noTextHasACharacterThatBreaksOrDisguisesAnInvoice(int character) {
-        assertThat(faultOf("Del" + (char) character + "ft", NumberKind.OIN, OIN, "", PartiesBench.IBAN))
+        assertThat(faultOf("Del" + (char) character + "ft", NumberKind.OIN, OIN, "", PartiesFixture.IBAN))
                 .contains(new WrongAddress());
     }
 
     @ParameterizedTest
     @ValueSource(ints = {' ', 0xa0, 0x2003, 0x3000})
     void aNameIsNotBlank(int space) {
-        assertThat(faultOf(Character.toString(space), NumberKind.OIN, OIN, "", PartiesBench.IBAN))
+        assertThat(faultOf(Character.toString(space), NumberKind.OIN, OIN, "", PartiesFixture.IBAN))
                 .contains(new WrongAddress());
     }
 

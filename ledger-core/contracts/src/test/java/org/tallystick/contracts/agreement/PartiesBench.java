@@ -34,10 +34,10 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
-import org.tallystick.testkit.ContractBench;
+import org.tallystick.testkit.ContractTestHarness;
 
 /** Three members with particulars and budgets, on 10 March 2027. */
-abstract class PartiesBench {
+abstract class PartiesFixture {
     static final YearMonth JANUARY = YearMonth.of(2027, 1);
     static final YearMonth FEBRUARY = YearMonth.of(2027, 2);
     static final YearMonth MARCH = YearMonth.of(2027, 3);
@@ -45,26 +45,26 @@ abstract class PartiesBench {
     static final String VAT_NUMBER = "NL001234567B01";
     static final String IBAN = "NL91ABNA0417164300";
 
-    final ContractBench bench = new ContractBench(new Agreement());
-    final AccountId stranger = bench.account("stranger");
-    final AccountId outsideKey = bench.account("outside supplier");
+    final ContractTestHarness harness = new ContractTestHarness(new Agreement());
+    final AccountId thirdParty = harness.account("stranger");
+    final AccountId outsideKey = harness.account("outside supplier");
     final Party outside = Party.outside("delft", 17);
-    MemberOnBench client;
-    MemberOnBench supplier;
-    MemberOnBench third;
+    MemberFixture client;
+    MemberFixture supplier;
+    MemberFixture third;
     private long lastNumber;
 
     @BeforeEach
-    void found() throws ContractRevert {
+    void setUpParties() throws ContractRevert {
         goTo("2027-03-10");
         client = member("delft", 1);
         supplier = member("gouda", 2);
         third = member("leiden", 3);
     }
 
-    private MemberOnBench member(String name, int number) throws ContractRevert {
-        MemberOnBench member = new MemberOnBench(bench, name);
-        bench.orderAll(
+    private MemberFixture member(String name, int number) throws ContractRevert {
+        MemberFixture member = new MemberFixture(harness, name);
+        harness.orderAll(
                 member.office,
                 new PublishParticulars(member.party, 1, particulars(oin(number), VAT_NUMBER)),
                 new SetYearBudget(member.party, 2027, Amount.of(YEAR_BUDGET)),
@@ -108,14 +108,14 @@ abstract class PartiesBench {
     }
 
     void goTo(String day) {
-        bench.advanceTo(startOf(day));
+        harness.advanceTo(startOf(day));
     }
 
     /** The governors stop the contract from now on. */
     void stopFor(Duration time) throws ContractRevert {
-        bench.decide(new AccessContract.Stop(
+        harness.decide(new AccessContract.Stop(
                 new AccessContract.Veto("agreement", ""),
-                new AccessContract.Halt("", "leak", bench.now().plus(time))));
+                new AccessContract.Halt("", "leak", harness.now().plus(time))));
     }
 
     long nextNumber() {
@@ -123,7 +123,7 @@ abstract class PartiesBench {
     }
 
     Instant soon() {
-        return bench.now().plus(Duration.ofMinutes(10));
+        return harness.now().plus(Duration.ofMinutes(10));
     }
 
     /** Terms between the client and the supplier that no other draft has. */
@@ -132,7 +132,7 @@ abstract class PartiesBench {
                 .with(draft -> draft.wording = hash("wording " + nextNumber()));
     }
 
-    /** The client proposes; answers with the id. */
+    /** The client proposes; returns the id. */
     Hash propose(DraftTerms draft) throws ContractRevert {
         client.order(ProposeTerms.first(client.party, draft.terms()));
         return draft.terms().hash();
@@ -151,10 +151,10 @@ abstract class PartiesBench {
     }
 
     /** The client proposes the next version, and some members sign it. */
-    void amend(Hash id, DraftTerms draft, MemberOnBench... signers) throws ContractRevert {
+    void amend(Hash id, DraftTerms draft, MemberFixture... signers) throws ContractRevert {
         int version = agreement(id).version() + 1;
         client.order(new ProposeTerms(client.party, id, version, draft.terms()));
-        for (MemberOnBench signer : signers) {
+        for (MemberFixture signer : signers) {
             signer.order(new SignTerms(signer.party, id, version, draft.terms().hash()));
         }
     }
@@ -165,14 +165,14 @@ abstract class PartiesBench {
 
     void asOutside(AccountId key, PartyAct act) throws ContractRevert {
         SupplierWord word = new SupplierWord(act, nextNumber(), soon(), Optional.empty());
-        bench.call(stranger, new RelaySupplier(bench.sign(key, word)));
+        harness.call(thirdParty, new RelaySupplier(harness.sign(key, word)));
     }
 
     AgreementRow agreement(Hash id) throws ContractRevert {
-        return bench.query(new AgreementOf(id)).orElseThrow();
+        return harness.query(new AgreementOf(id)).orElseThrow();
     }
 
-    YearBudget budget(MemberOnBench member, int year) throws ContractRevert {
-        return bench.query(new YearBudgetOf(member.party, year)).orElseThrow();
+    YearBudget budget(MemberFixture member, int year) throws ContractRevert {
+        return harness.query(new YearBudgetOf(member.party, year)).orElseThrow();
     }
 }

@@ -33,22 +33,22 @@ import org.tallystick.contracts.agreement.TermsRecords.WrongPrices;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
-class PartyRulesTest extends WorkBench {
-    private PublishParticulars publishing(MemberOnBench member, int version, String oin) {
+class PartyRulesTest extends WorkFixture {
+    private PublishParticulars publishing(MemberFixture member, int version, String oin) {
         return new PublishParticulars(member.party, version, particulars(oin, VAT_NUMBER));
     }
 
     private PartyRow outsideRow() throws ContractRevert {
-        return bench.query(new PartyOf(outside)).orElseThrow();
+        return harness.query(new PartyOf(outside)).orElseThrow();
     }
 
     @Test
     void particularsHaveVersionsThatStay() throws ContractRevert {
         client.order(publishing(client, 2, oin(7)));
 
-        assertThat(bench.query(new ProfileOf(client.party, 1)).orElseThrow().particulars())
+        assertThat(harness.query(new ProfileOf(client.party, 1)).orElseThrow().particulars())
                 .contains(particulars(oin(1), VAT_NUMBER));
-        assertThat(bench.query(new PartyOf(client.party)).orElseThrow().version())
+        assertThat(harness.query(new PartyOf(client.party)).orElseThrow().version())
                 .isEqualTo(2);
         assertReverts(new OutOfDate(), () -> client.order(publishing(client, 2, oin(1))));
         assertReverts(new OutOfDate(), () -> client.order(publishing(client, 4, oin(1))));
@@ -64,19 +64,19 @@ class PartyRulesTest extends WorkBench {
         PublishParticulars call = publishing(supplier, 2, oin(2));
 
         assertNeedsRole(Agreement.SIGNATORY, () -> supplier.send(call));
-        assertNeedsRole(Agreement.SIGNATORY, () -> bench.call(supplier.budgetHolder, call));
+        assertNeedsRole(Agreement.SIGNATORY, () -> harness.call(supplier.budgetHolder, call));
         assertNeedsRole(Agreement.SIGNATORY, () -> client.order(call));
-        bench.grant(stranger, Agreement.SIGNATORY, "gouda");
-        assertThat(reasonOf(() -> bench.call(stranger, call))).isInstanceOf(ApprovalsContract.NeedsApproval.class);
+        harness.grant(thirdParty, Agreement.SIGNATORY, "gouda");
+        assertThat(reasonOf(() -> harness.call(thirdParty, call))).isInstanceOf(ApprovalsContract.NeedsApproval.class);
     }
 
     @Test
-    void aNumberHasOneHolderAndTheGovernorsTakeItFromASquatter() throws ContractRevert {
+    void aNumberHasOneOwnerAndTheGovernorsTakeItFromASquatter() throws ContractRevert {
         assertReverts(new NumberTaken(client.party), () -> third.order(publishing(third, 2, oin(1))));
         third.order(publishing(third, 2, oin(8)));
         assertReverts(new NumberTaken(third.party), () -> client.order(publishing(client, 2, oin(8))));
 
-        bench.decide(publishing(third, 3, oin(3)), publishing(client, 2, oin(8)));
+        harness.decide(publishing(third, 3, oin(3)), publishing(client, 2, oin(8)));
 
         assertReverts(new NumberTaken(client.party), () -> third.order(publishing(third, 4, oin(8))));
     }
@@ -122,10 +122,10 @@ class PartyRulesTest extends WorkBench {
 
         client.order(admit);
 
-        assertThat(bench.query(new ProfileOf(outside, 1)).orElseThrow().particulars())
+        assertThat(harness.query(new ProfileOf(outside, 1)).orElseThrow().particulars())
                 .isEmpty();
-        assertThat(bench.query(new SupplierWithKey(client.party, outsideKey))).contains(outside);
-        assertThat(bench.query(new SupplierWithKey(supplier.party, outsideKey))).isEmpty();
+        assertThat(harness.query(new SupplierWithKey(client.party, outsideKey))).contains(outside);
+        assertThat(harness.query(new SupplierWithKey(supplier.party, outsideKey))).isEmpty();
         assertReverts(new OutOfDate(), () -> client.order(admit));
     }
 
@@ -145,11 +145,11 @@ class PartyRulesTest extends WorkBench {
         admitOutside();
         begin(draft -> draft.supplier = outside);
 
-        client.order(new AdmitSupplier(outside, 2, stranger, hash("particulars"), true));
+        client.order(new AdmitSupplier(outside, 2, thirdParty, hash("particulars"), true));
 
-        assertThat(bench.query(new SupplierWithKey(client.party, outsideKey))).isEmpty();
+        assertThat(harness.query(new SupplierWithKey(client.party, outsideKey))).isEmpty();
         assertReverts(new NotAParty(), () -> client.send(preparing(outsideKey, hours("Anna"))));
-        client.send(preparing(stranger, hours("Anna")));
+        client.send(preparing(thirdParty, hours("Anna")));
     }
 
     @Test
@@ -186,10 +186,10 @@ class PartyRulesTest extends WorkBench {
 
     @Test
     void anOldOrderReplacesNoLaterBudget() throws Exception {
-        Run waiting = bench.approve(client.office, new SetYearBudget(client.party, 2027, Amount.of(900)));
+        Run waiting = harness.approve(client.office, new SetYearBudget(client.party, 2027, Amount.of(900)));
         client.order(new SetYearBudget(client.party, 2027, Amount.of(100)));
 
-        assertThat(bench.call(stranger, waiting).failure().map(StepFailure::code))
+        assertThat(harness.call(thirdParty, waiting).failure().map(StepFailure::code))
                 .contains("overtaken");
     }
 }

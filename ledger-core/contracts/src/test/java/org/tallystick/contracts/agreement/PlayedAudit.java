@@ -23,14 +23,14 @@ import org.tallystick.contracts.agreement.WorkRecords.WorkOf;
 import org.tallystick.contracts.agreement.WorkRecords.WorkState;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
-import org.tallystick.testkit.ContractBench;
+import org.tallystick.testkit.ContractTestHarness;
 
-/** Compares the contract with the second books of {@link AgreementPlay}. */
-record PlayedAudit(ContractBench bench, PlayedBooks books) {
+/** Compares the contract with the second books of {@link AgreementSimulation}. */
+record AgreementModelAudit(ContractTestHarness harness, AgreementModel books) {
     /** After every move: the totals are the same, and within each maximum and budget. */
     void checkTotals() throws ContractRevert {
-        for (PlayedDeal deal : books.deals.values()) {
-            AgreementRow row = bench.query(new AgreementOf(deal.id)).orElseThrow();
+        for (DealModel deal : books.deals.values()) {
+            AgreementRow row = harness.query(new AgreementOf(deal.id)).orElseThrow();
             assertThat(row.version()).isEqualTo(deal.versions.size());
             if (!deal.versions.isEmpty()) {
                 checkTotals(deal, row);
@@ -38,26 +38,26 @@ record PlayedAudit(ContractBench bench, PlayedBooks books) {
         }
         for (Map.Entry<BudgetYear, Long> budget : books.budgets.entrySet()) {
             BudgetYear year = budget.getKey();
-            List<PlayedWork> works = books.works.values().stream()
+            List<WorkStatementModel> works = books.works.values().stream()
                     .filter(work -> year.equals(new BudgetYear(
                             work.terms.client(), work.entry.period().getYear())))
                     .toList();
-            long reserved = sum(works, PlayedWork::reserved);
-            long spent = sum(works, PlayedWork::spent);
-            assertThat(bench.query(new YearBudgetOf(year.party(), year.year())))
+            long reserved = sum(works, WorkStatementModel::reserved);
+            long spent = sum(works, WorkStatementModel::spent);
+            assertThat(harness.query(new YearBudgetOf(year.party(), year.year())))
                     .contains(new YearBudget(Amount.of(budget.getValue()), Amount.of(reserved), Amount.of(spent)));
             assertThat(reserved + spent).isLessThanOrEqualTo(budget.getValue());
         }
     }
 
-    private void checkTotals(PlayedDeal deal, AgreementRow row) {
-        List<PlayedWork> works = books.worksOf(deal.id).toList();
-        long reserved = sum(works, PlayedWork::reserved);
+    private void checkTotals(DealModel deal, AgreementRow row) {
+        List<WorkStatementModel> works = books.worksOf(deal.id).toList();
+        long reserved = sum(works, WorkStatementModel::reserved);
         long accepted = sum(works, work -> work.isAccepted() ? work.cents : 0);
         long credited = sum(works, work -> work.creditedCents);
         long waiting = sum(works, work -> work.state == WorkState.ACCEPTED ? work.cents : 0);
         assertThat(row.totals())
-                .isEqualTo(WorkBench.totals(reserved, accepted, credited, accepted - credited - waiting));
+                .isEqualTo(WorkFixture.totals(reserved, accepted, credited, accepted - credited - waiting));
         assertThat(reserved + accepted - credited)
                 .isLessThanOrEqualTo(deal.terms().maximum().units());
         assertThat(row.lastDay()).isEqualTo(deal.lastDay());
@@ -77,9 +77,9 @@ record PlayedAudit(ContractBench bench, PlayedBooks books) {
             }
         }
         List<Hash> billed = new ArrayList<>();
-        for (Map.Entry<Hash, PlayedWork> work : books.works.entrySet()) {
+        for (Map.Entry<Hash, WorkStatementModel> work : books.works.entrySet()) {
             WorkState state = work.getValue().state;
-            assertThat(bench.query(new WorkOf(work.getKey())).orElseThrow().state())
+            assertThat(harness.query(new WorkOf(work.getKey())).orElseThrow().state())
                     .isEqualTo(state)
                     .isNotEqualTo(WorkState.ACCEPTED);
             if (state == WorkState.BILLED) {
@@ -95,7 +95,7 @@ record PlayedAudit(ContractBench bench, PlayedBooks books) {
                     .filter(invoice -> invoice.agreement().equals(id))
                     .mapToLong(invoice -> invoice.net().units() * (invoice.isCreditNote() ? -1 : 1))
                     .sum();
-            assertThat(net).isEqualTo(sum(books.worksOf(id).toList(), PlayedWork::spent));
+            assertThat(net).isEqualTo(sum(books.worksOf(id).toList(), WorkStatementModel::spent));
         }
         return invoices.size();
     }
@@ -103,7 +103,7 @@ record PlayedAudit(ContractBench bench, PlayedBooks books) {
     private List<InvoiceRow> series(Party supplier, int year) throws ContractRevert {
         List<InvoiceRow> series = new ArrayList<>();
         while (true) {
-            Optional<InvoiceRow> next = bench.query(new InvoiceOf(new InvoiceId(supplier, year, series.size() + 1)));
+            Optional<InvoiceRow> next = harness.query(new InvoiceOf(new InvoiceId(supplier, year, series.size() + 1)));
             if (next.isEmpty()) {
                 return series;
             }
@@ -113,12 +113,12 @@ record PlayedAudit(ContractBench bench, PlayedBooks books) {
     }
 
     private void checkSums(Party supplier, InvoiceRow invoice) {
-        List<PlayedWork> works = invoice.works().stream()
+        List<WorkStatementModel> works = invoice.works().stream()
                 .map(line -> books.works.get(line.work()))
                 .toList();
         AgreementTerms terms = works.get(0).terms;
         long net = sum(works, work -> work.cents);
-        long tax = PlayedWork.part(net, terms.vat().percent().toBigDecimal());
+        long tax = WorkStatementModel.part(net, terms.vat().percent().toBigDecimal());
         assertThat(List.of(invoice.net(), invoice.tax(), invoice.gross()))
                 .containsExactly(Amount.of(net), Amount.of(tax), Amount.of(net + tax));
         assertThat(List.of(invoice.client(), supplier)).containsExactly(terms.client(), terms.supplier());
@@ -126,7 +126,7 @@ record PlayedAudit(ContractBench bench, PlayedBooks books) {
                 .allMatch(work -> work.terms.equals(terms) && work.lowers.isPresent() == invoice.isCreditNote());
     }
 
-    private static long sum(List<PlayedWork> works, ToLongFunction<PlayedWork> cents) {
+    private static long sum(List<WorkStatementModel> works, ToLongFunction<WorkStatementModel> cents) {
         return works.stream().mapToLong(cents).sum();
     }
 }

@@ -32,12 +32,12 @@ import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
 /**
- * The second books of {@link AgreementPlay}. They learn only which calls have succeeded and who signed them, and fail when that
+ * The second books of {@link AgreementSimulation}. They learn only which calls have succeeded and who signed them, and fail when that
  * should not have been possible. They read nothing of the contract.
  */
-final class PlayedBooks {
-    final Map<Hash, PlayedDeal> deals = new LinkedHashMap<>();
-    final Map<Hash, PlayedWork> works = new LinkedHashMap<>();
+final class AgreementModel {
+    final Map<Hash, DealModel> deals = new LinkedHashMap<>();
+    final Map<Hash, WorkStatementModel> works = new LinkedHashMap<>();
     final Map<BudgetYear, Long> budgets = new LinkedHashMap<>();
     /** The function of each key of staff who have not left, and its party. */
     final Map<AccountId, Map.Entry<String, Party>> staff = new LinkedHashMap<>();
@@ -45,12 +45,12 @@ final class PlayedBooks {
     boolean isOutsideSuspended;
     private final AccountId outsideKey;
 
-    PlayedBooks(AccountId outsideKey) {
+    AgreementModel(AccountId outsideKey) {
         this.outsideKey = outsideKey;
     }
 
     void proposed(ProposeTerms call) {
-        PlayedDeal deal = deals.computeIfAbsent(call.agreement(), PlayedDeal::new);
+        DealModel deal = deals.computeIfAbsent(call.agreement(), DealModel::new);
         assertThat(deal.proposal).isEmpty();
         deal.proposal = Optional.of(call.terms());
         Set<Party> parties =
@@ -64,7 +64,7 @@ final class PlayedBooks {
     }
 
     void signed(SignTerms call) {
-        PlayedDeal deal = deals.get(call.agreement());
+        DealModel deal = deals.get(call.agreement());
         assertThat(deal.awaited.remove(call.by())).as("the signer is awaited").isTrue();
         if (deal.awaited.isEmpty()) {
             deal.versions.add(deal.proposal.orElseThrow());
@@ -74,15 +74,15 @@ final class PlayedBooks {
     }
 
     void ended(EndAgreement call, LocalDate today) {
-        PlayedDeal deal = deals.get(call.agreement());
+        DealModel deal = deals.get(call.agreement());
         assertThat(call.by()).isIn(deal.terms().client(), deal.terms().supplier());
         deal.noticeEnd = Collections.max(
                 List.of(call.lastDay(), today.plusDays(deal.terms().noticeDays())));
     }
 
     void prepared(WorkEntry entry, AccountId key, LocalDate today) {
-        PlayedDeal deal = deals.get(entry.agreement());
-        PlayedWork work = new PlayedWork(
+        DealModel deal = deals.get(entry.agreement());
+        WorkStatementModel work = new WorkStatementModel(
                 entry, deal.versions.get(entry.version() - 1), entry.credits().map(works::get));
         if (entry.isCredit()) {
             assertThat(work.lowers.orElseThrow().state).isEqualTo(WorkState.BILLED);
@@ -90,7 +90,7 @@ final class PlayedBooks {
             assertThat(entry.version()).isEqualTo(deal.versions.size());
             assertThat(entry.period().atDay(1)).isBeforeOrEqualTo(today).isBeforeOrEqualTo(deal.lastDay());
         }
-        for (PlayedWork rival : worksOf(deal.id)
+        for (WorkStatementModel rival : worksOf(deal.id)
                 .filter(other -> other.place().equals(work.place()))
                 .toList()) {
             assertThat(rival.state.isOpen() || rival.spent() > 0)
@@ -106,7 +106,7 @@ final class PlayedBooks {
         works.put(entry.id(), work);
     }
 
-    void decided(PlayedWork work, WorkDecision decision, AccountId key) {
+    void decided(WorkStatementModel work, WorkDecision decision, AccountId key) {
         boolean isSuppliers = decision == WorkDecision.APPROVE || decision == WorkDecision.WITHDRAW;
         requireOf(isSuppliers ? work.terms.supplier() : work.terms.client(), key);
         assertThat(isSuppliers || work.state.awaitsClient()).isTrue();
@@ -128,16 +128,16 @@ final class PlayedBooks {
         }
     }
 
-    /** Follows an errand; the time is that of a clock which stands still during stops. */
-    void ran(Errand errand, Instant running) {
-        if (errand instanceof AnnounceSilence notice) {
+    /** Applies a scheduled call; the time is on the clock that excludes emergency stops. */
+    void ran(Errand dueCall, Instant running) {
+        if (dueCall instanceof AnnounceSilence notice) {
             notice.works().stream().map(works::get).forEach(work -> noticed(work, running));
-        } else if (errand instanceof AcceptBySilence silence) {
-            for (PlayedWork work : silence.works().stream().map(works::get).toList()) {
+        } else if (dueCall instanceof AcceptBySilence silence) {
+            for (WorkStatementModel work : silence.works().stream().map(works::get).toList()) {
                 assertThat(running).isAfterOrEqualTo(work.silenceEnds);
                 move(work, WorkState.NOTICED, WorkState.ACCEPTED);
             }
-        } else if (errand instanceof IssueInvoice issue) {
+        } else if (dueCall instanceof IssueInvoice issue) {
             worksOf(issue.agreement())
                     .filter(work -> work.state == WorkState.ACCEPTED && work.entry.version() == issue.version())
                     .filter(work -> work.entry.period().equals(issue.period()))
@@ -145,7 +145,7 @@ final class PlayedBooks {
         }
     }
 
-    private void noticed(PlayedWork work, Instant running) {
+    private void noticed(WorkStatementModel work, Instant running) {
         move(work, WorkState.ACKNOWLEDGED, WorkState.NOTICED);
         work.isSilent = true;
         work.silenceEnds = running.plus(Duration.ofDays(work.terms.silence().days()));
@@ -157,12 +157,12 @@ final class PlayedBooks {
         assertThat(work.lowers).isEmpty();
     }
 
-    static void move(PlayedWork work, WorkState from, WorkState to) {
+    static void move(WorkStatementModel work, WorkState from, WorkState to) {
         assertThat(work.state).isEqualTo(from);
         work.state = to;
     }
 
-    Stream<PlayedWork> worksOf(Hash agreement) {
+    Stream<WorkStatementModel> worksOf(Hash agreement) {
         return works.values().stream().filter(work -> work.entry.agreement().equals(agreement));
     }
 
@@ -179,14 +179,14 @@ final class PlayedBooks {
         }
     }
 
-    private AgreementTerms mandatesFor(PlayedWork work) {
+    private AgreementTerms mandatesFor(WorkStatementModel work) {
         AgreementTerms now = deals.get(work.entry.agreement()).terms();
         return now.client().equals(work.terms.client()) && now.supplier().equals(work.terms.supplier())
                 ? now
                 : work.terms;
     }
 
-    private void requireMandate(PlayedWork work, AccountId key, SigningLimits limits) {
+    private void requireMandate(WorkStatementModel work, AccountId key, SigningLimits limits) {
         Map<String, Amount> mandates =
                 Map.of(Agreement.BUDGET_HOLDER, limits.budgetHolder(), Agreement.MANAGER, limits.manager());
         assertThat(work.cents)

@@ -9,8 +9,8 @@ import org.tallystick.contracts.agreement.TermsRecords.AgreementTerms;
 import org.tallystick.contracts.agreement.TermsRecords.Party;
 import org.tallystick.model.Hash;
 
-/** An agreement as the second books of {@link AgreementPlay} have it. */
-final class PlayedDeal {
+/** An agreement as the second books of {@link AgreementSimulation} have it. */
+final class DealModel {
     final Hash id;
     /** The signed versions, from the first. */
     final List<AgreementTerms> versions = new ArrayList<>();
@@ -21,7 +21,7 @@ final class PlayedDeal {
 
     LocalDate noticeEnd = LocalDate.MAX;
 
-    PlayedDeal(Hash id) {
+    DealModel(Hash id) {
         this.id = id;
     }
 

@@ -17,11 +17,11 @@ import org.tallystick.contracts.agreement.WorkRecords.WorkItem;
 import org.tallystick.contracts.agreement.WorkRecords.WorkState;
 import org.tallystick.model.AccountId;
 
-/** A statement or credit as the second books of {@link AgreementPlay} have it. It computes without the contract's functions. */
-final class PlayedWork {
+/** A statement or credit as the second books of {@link AgreementSimulation} have it. It computes without the contract's functions. */
+final class WorkStatementModel {
     final WorkEntry entry;
     final AgreementTerms terms;
-    final Optional<PlayedWork> lowers;
+    final Optional<WorkStatementModel> lowers;
     /** The keys that have signed it. */
     final List<AccountId> signers = new ArrayList<>();
 
@@ -32,7 +32,7 @@ final class PlayedWork {
     long creditedCents;
     private final Map<Integer, Long> creditedHundredths = new TreeMap<>();
 
-    PlayedWork(WorkEntry entry, AgreementTerms terms, Optional<PlayedWork> lowers) {
+    WorkStatementModel(WorkEntry entry, AgreementTerms terms, Optional<WorkStatementModel> lowers) {
         this.entry = entry;
         this.terms = terms;
         this.lowers = lowers;
@@ -67,7 +67,7 @@ final class PlayedWork {
         return price;
     }
 
-    void takeCredit(PlayedWork credit) {
+    void takeCredit(WorkStatementModel credit) {
         credit.entry.items().forEach(item -> creditedHundredths.merge(item.index(), item.hundredths(), Long::sum));
         creditedCents += credit.cents;
         assertThat(creditedCents).as("the credits on a statement").isLessThanOrEqualTo(cents);

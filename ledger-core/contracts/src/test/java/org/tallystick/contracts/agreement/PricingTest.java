@@ -95,7 +95,7 @@ class PricingTest {
                 List.of(new WorkItem(ItemKind.MILESTONE, 0, 200)));
 
         for (List<WorkItem> items : wrong) {
-            PartiesBench.assertReverts(new WrongItems(), () -> priced(2027, items.toArray(WorkItem[]::new)));
+            PartiesFixture.assertReverts(new WrongItems(), () -> priced(2027, items.toArray(WorkItem[]::new)));
         }
     }
 }

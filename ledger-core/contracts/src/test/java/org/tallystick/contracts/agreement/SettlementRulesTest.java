@@ -26,7 +26,7 @@ import org.tallystick.contracts.agreement.TermsRecords.PublishParticulars;
 import org.tallystick.contracts.agreement.WorkRecords.InvoiceId;
 import org.tallystick.model.Amount;
 
-class SettlementRulesTest extends BooksBench {
+class SettlementRulesTest extends BooksFixture {
     private InvoiceId first;
     private long gross;
 
@@ -45,7 +45,7 @@ class SettlementRulesTest extends BooksBench {
     }
 
     private void swapSides() throws ContractRevert {
-        MemberOnBench other = client;
+        MemberFixture other = client;
         client = supplier;
         supplier = other;
         begin(draft -> {});
@@ -59,7 +59,7 @@ class SettlementRulesTest extends BooksBench {
         client.order(new SettleInvoices(client.party, 0, plan(false, cents, ids)));
     }
 
-    private static void sign(MemberOnBench by, long settlement, SettlementPlan plan) throws ContractRevert {
+    private static void sign(MemberFixture by, long settlement, SettlementPlan plan) throws ContractRevert {
         by.order(new SettleInvoices(by.party, settlement, plan));
     }
 
@@ -78,8 +78,8 @@ class SettlementRulesTest extends BooksBench {
         SettlementPlan plan = plan(true, gross, first);
         Call<?>[] proposals = Collections.nCopies(32, new SettleInvoices(client.party, 0, plan))
                 .toArray(Call<?>[]::new);
-        bench.orderAll(client.office, proposals);
-        bench.orderAll(client.office, proposals);
+        harness.orderAll(client.office, proposals);
+        harness.orderAll(client.office, proposals);
         assertReverts(new ProposalsOpen(), () -> sign(client, 0, plan));
 
         supplier.send(new DeclineNetting(supplier.party, 1));
@@ -209,7 +209,7 @@ class SettlementRulesTest extends BooksBench {
         UndoPayment undo = new UndoPayment(client.party, first, Amount.of(gross), 1, 1);
         assertNeedsRole(Agreement.SIGNATORY, () -> client.send(undo));
         client.order(undo);
-        assertThat(bench.query(new SettlementOf(1)).orElseThrow().attempt()).isEqualTo(2);
+        assertThat(harness.query(new SettlementOf(1)).orElseThrow().attempt()).isEqualTo(2);
         assertThat(postings(client)).map(BookPosting::cents).endsWith(-gross, gross);
         assertReverts(new PaidAlready(), () -> payPlainly(gross, first));
 

@@ -22,7 +22,7 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
-class SignatoriesTest extends WorkBench {
+class SignatoriesTest extends WorkFixture {
     private void approveBy(AccountId key, Hash work) throws ContractRevert {
         supplier.send(deciding(key, WorkDecision.APPROVE, work));
     }
@@ -35,7 +35,7 @@ class SignatoriesTest extends WorkBench {
     void thePreparerDoesNotApproveNotEvenInASecondBrowser() throws ContractRevert {
         WorkEntry entry = hours("Anna");
         supplier.send(preparing(supplier.manager, entry));
-        AccountId second = supplier.hire(stranger, Agreement.MANAGER, supplier.manager.hash());
+        AccountId second = supplier.hire(thirdParty, Agreement.MANAGER, supplier.manager.hash());
 
         assertReverts(new PreparerApproves(), () -> approveBy(supplier.manager, entry.id()));
         assertReverts(new PreparerApproves(), () -> approveBy(second, entry.id()));
@@ -64,7 +64,7 @@ class SignatoriesTest extends WorkBench {
     @Test
     void aFunctionNeedsNoAmountOfItsOwnSinceSignInGivesNone() throws ContractRevert {
         Hash work = approved(hours("Anna"));
-        bench.decide(new AccessContract.Grant(
+        harness.decide(new AccessContract.Grant(
                 new AccessContract.Holder(Agreement.MANAGER, client.manager, "delft"),
                 new AccessContract.Terms(Optional.empty(), Amount.ZERO)));
 
@@ -103,25 +103,25 @@ class SignatoriesTest extends WorkBench {
     @Test
     void aRegistrarCannotMakeUpAPersonWhoSigns() throws ContractRevert {
         Hash work = prepared(hours("Anna"));
-        supplier.enrol(stranger, Agreement.MANAGER, hash("made up"));
-        client.enrol(stranger, Agreement.MANAGER, hash("made up too"));
+        supplier.enrol(thirdParty, Agreement.MANAGER, hash("made up"));
+        client.enrol(thirdParty, Agreement.MANAGER, hash("made up too"));
 
-        assertReverts(new UnconfirmedDevice(), () -> supplier.send(preparing(stranger, hours("Bram"))));
-        assertReverts(new UnconfirmedDevice(), () -> approveBy(stranger, work));
+        assertReverts(new UnconfirmedDevice(), () -> supplier.send(preparing(thirdParty, hours("Bram"))));
+        assertReverts(new UnconfirmedDevice(), () -> approveBy(thirdParty, work));
         approve(work);
-        assertReverts(new UnconfirmedDevice(), () -> acceptBy(stranger, work));
+        assertReverts(new UnconfirmedDevice(), () -> acceptBy(thirdParty, work));
     }
 
     @Test
     void aClerksKeyAndTheStaffOfOthersSignNothing() throws ContractRevert {
         Hash work = approved(hours("Anna"));
 
-        for (AccountId key : List.of(supplier.clerk, client.manager, third.manager, stranger)) {
+        for (AccountId key : List.of(supplier.clerk, client.manager, third.manager, thirdParty)) {
             assertReverts(new NotInFunction(supplier.party), () -> supplier.send(preparing(key, hours("Bram"))));
             assertReverts(
                     new NotInFunction(supplier.party), () -> supplier.send(deciding(key, WorkDecision.WITHDRAW, work)));
         }
-        for (AccountId key : List.of(client.clerk, supplier.manager, third.manager, stranger)) {
+        for (AccountId key : List.of(client.clerk, supplier.manager, third.manager, thirdParty)) {
             assertReverts(new NotInFunction(client.party), () -> acceptBy(key, work));
         }
     }
@@ -134,8 +134,8 @@ class SignatoriesTest extends WorkBench {
         approve(work);
         assertNeedsRole(Agreement.CLERK, () -> supplier.send(deciding(client.manager, WorkDecision.ACCEPT, work)));
 
-        bench.call(stranger, deciding(client.manager, WorkDecision.DISPUTE, work));
-        bench.call(stranger, deciding(supplier.teamLead, WorkDecision.WITHDRAW, work));
+        harness.call(thirdParty, deciding(client.manager, WorkDecision.DISPUTE, work));
+        harness.call(thirdParty, deciding(supplier.teamLead, WorkDecision.WITHDRAW, work));
 
         assertThat(work(work).state()).isEqualTo(WorkState.WITHDRAWN);
     }
@@ -144,7 +144,7 @@ class SignatoriesTest extends WorkBench {
     void oneKeyOrPersonDoesNotSignForBothSidesButCanAlwaysDispute() throws ContractRevert {
         Hash work = approved(hours("Anna"));
         AccountId approver = client.hire(supplier.manager, Agreement.MANAGER, hash("another pseudonym"));
-        AccountId preparer = client.hire(stranger, Agreement.MANAGER, supplier.teamLead.hash());
+        AccountId preparer = client.hire(thirdParty, Agreement.MANAGER, supplier.teamLead.hash());
 
         assertReverts(new BothSides(), () -> acceptBy(approver, work));
         assertReverts(new BothSides(), () -> acceptBy(preparer, work));

@@ -33,7 +33,7 @@ import org.tallystick.contracts.agreement.WorkRecords.WrongWorkState;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
-class SilenceRulesTest extends WorkBench {
+class TacitAcceptanceRulesTest extends WorkFixture {
     private static final Duration TERM = Duration.ofDays(14);
 
     private void announce(Hash work) throws ContractRevert {
@@ -41,7 +41,7 @@ class SilenceRulesTest extends WorkBench {
     }
 
     private void acceptBySilence(Hash work) throws ContractRevert {
-        bench.call(stranger, new AcceptBySilence(List.of(work)));
+        harness.call(thirdParty, new AcceptBySilence(List.of(work)));
     }
 
     private Instant endOf(Hash work) throws ContractRevert {
@@ -53,9 +53,9 @@ class SilenceRulesTest extends WorkBench {
         Hash work = noticed(hours("Anna"));
         Instant end = endOf(work);
 
-        bench.advanceTo(end.minusSeconds(1));
+        harness.advanceTo(end.minusSeconds(1));
         assertReverts(new NotYetDue(end), () -> acceptBySilence(work));
-        bench.advanceTo(end);
+        harness.advanceTo(end);
         acceptBySilence(work);
         issue(work(work).entry());
 
@@ -97,28 +97,28 @@ class SilenceRulesTest extends WorkBench {
     }
 
     @Test
-    void theTermStandsStillDuringAStopAndAnEarlierStopAddsNothing() throws ContractRevert {
+    void theDeadlineIsSuspendedDuringAPauseAndAnEarlierPauseAddsNothing() throws ContractRevert {
         stopFor(Duration.ofDays(2));
         goTo("2027-03-15");
         Hash work = noticed(hours("Anna"));
-        Duration earlier = bench.query(new TimeStopped(bench.now()));
+        Duration earlier = harness.query(new TimeStopped(harness.now()));
         goTo("2027-03-25");
         stopFor(Duration.ofDays(10));
 
         goTo("2027-04-01");
         assertThat(reasonOf(() -> acceptBySilence(work))).isInstanceOf(AccessContract.Stopped.class);
         goTo("2027-04-05");
-        Instant end = endOf(work).plus(bench.query(new TimeStopped(bench.now())).minus(earlier));
+        Instant end = endOf(work).plus(harness.query(new TimeStopped(harness.now())).minus(earlier));
         assertThat(end).isBetween(startOf("2027-04-07"), startOf("2027-04-09"));
         assertReverts(new NotYetDue(end), () -> acceptBySilence(work));
-        bench.advanceTo(end);
+        harness.advanceTo(end);
         acceptBySilence(work);
     }
 
     @Test
     void stoppingOnlyTheDisputesDoesNotLetTheTermRun() throws ContractRevert {
         Hash work = noticed(hours("Anna"));
-        bench.decide(new AccessContract.Stop(
+        harness.decide(new AccessContract.Stop(
                 new AccessContract.Veto("agreement", ""),
                 new AccessContract.Halt("DecideWork", "leak", startOf("2027-04-05"))));
 
@@ -165,22 +165,22 @@ class SilenceRulesTest extends WorkBench {
     void silenceBindsNoClientThatWasRemovedSinceItAcknowledged() throws ContractRevert {
         Hash announced = approved(hours("Anna"));
         Hash unannounced = approved(hours("Bram"));
-        bench.admit(client.clerk, "delft");
-        bench.admit(supplier.clerk, "gouda");
-        bench.admit(stranger, "leiden");
+        harness.admit(client.clerk, "delft");
+        harness.admit(supplier.clerk, "gouda");
+        harness.admit(thirdParty, "leiden");
         client.send(new AcknowledgeWork(List.of(announced, unannounced)));
         announce(announced);
         goTo("2027-04-01");
-        bench.decide(new RemoveAccount("delft", client.clerk)); // a replaced key ends nothing
-        assertThat(bench.query(new ErrandsOf(supplier.party, bench.now())))
+        harness.decide(new RemoveAccount("delft", client.clerk)); // a replaced key ends nothing
+        assertThat(harness.query(new ErrandsOf(supplier.party, harness.now())))
                 .containsExactly(new AnnounceSilence(List.of(unannounced)), new AcceptBySilence(List.of(announced)));
 
         for (Call<Void> change : List.of(new RemoveOrganisation("delft"), new AdmitOrganisation("delft"))) {
-            bench.decide(change);
+            harness.decide(change);
 
             assertReverts(new BeyondSilence(), () -> acceptBySilence(announced));
             assertReverts(new BeyondSilence(), () -> announce(unannounced));
-            assertThat(bench.query(new ErrandsOf(supplier.party, bench.now()))).isEmpty();
+            assertThat(harness.query(new ErrandsOf(supplier.party, harness.now()))).isEmpty();
         }
     }
 
@@ -190,13 +190,13 @@ class SilenceRulesTest extends WorkBench {
         begin(draft -> draft.supplier = outside);
         WorkEntry entry = hours("Anna");
         List<Hash> works = List.of(entry.id());
-        bench.callAll(
+        harness.callAll(
                 client.clerk, preparing(outsideKey, entry), new AcknowledgeWork(works), new AnnounceSilence(works));
 
         client.send(new SuspendSupplier(outside));
         goTo("2027-04-01");
 
         assertReverts(new SupplierSuspended(), () -> acceptBySilence(entry.id()));
-        assertThat(bench.query(new ErrandsOf(client.party, bench.now()))).isEmpty();
+        assertThat(harness.query(new ErrandsOf(client.party, harness.now()))).isEmpty();
     }
 }

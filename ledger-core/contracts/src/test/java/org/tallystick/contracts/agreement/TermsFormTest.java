@@ -27,7 +27,7 @@ import org.tallystick.contracts.agreement.TermsRecords.WrongVat;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Decimal;
 
-class TermsFormTest {
+class AgreementTermsValidatorTest {
     private static DraftTerms draft() {
         return new DraftTerms(new Party("delft"), new Party("gouda"));
     }

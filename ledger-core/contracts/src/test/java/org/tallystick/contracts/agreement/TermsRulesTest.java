@@ -39,26 +39,26 @@ import org.tallystick.model.Amount;
 import org.tallystick.model.Decimal;
 import org.tallystick.model.Hash;
 
-class TermsRulesTest extends PartiesBench {
+class TermsRulesTest extends PartiesFixture {
     private AgreementPhase phase(Hash id, String day) throws ContractRevert {
         return agreement(id).phase(LocalDate.parse(day));
     }
 
     @Test
-    void anAgreementIsInForceOnceBothHaveSignedTheSameHash() throws ContractRevert {
+    void anAgreementTakesEffectOnceBothHaveSignedTheSameHash() throws ContractRevert {
         Hash id = propose(draft());
         assertThat(phase(id, "2027-03-10")).isEqualTo(AgreementPhase.PROPOSED);
-        assertThat(bench.query(new TermsOf(id, 1)).orElseThrow().awaits(supplier.party))
+        assertThat(harness.query(new TermsOf(id, 1)).orElseThrow().awaits(supplier.party))
                 .isTrue();
         assertReverts(new NoSuchProposal(), () -> supplier.order(new SignTerms(supplier.party, id, 1, hash("other"))));
         assertReverts(new NoSuchProposal(), () -> supplier.order(new SignTerms(supplier.party, id, 2, id)));
 
         supplier.order(new SignTerms(supplier.party, id, 1, id));
 
-        assertThat(bench.events()).contains(new TermsSigned(id, 1));
+        assertThat(harness.events()).contains(new TermsSigned(id, 1));
         assertThat(List.of(phase(id, "2026-12-31"), phase(id, "2027-12-31"), phase(id, "2028-01-01")))
                 .containsExactly(AgreementPhase.SIGNED, AgreementPhase.RUNNING, AgreementPhase.ENDED);
-        assertThat(bench.query(new TermsOf(id, 1)).orElseThrow().consents())
+        assertThat(harness.query(new TermsOf(id, 1)).orElseThrow().consents())
                 .extracting(TermsConsent::party)
                 .containsExactly(client.party, supplier.party);
     }
@@ -80,7 +80,7 @@ class TermsRulesTest extends PartiesBench {
     @Test
     void thePersonsWhoSignedForOneSideCannotSignForTheOther() throws ContractRevert {
         Hash id = propose(draft());
-        bench.grant(client.office.account(), Agreement.SIGNATORY, "gouda");
+        harness.grant(client.office.account(), Agreement.SIGNATORY, "gouda");
 
         assertReverts(new BothSides(), () -> client.order(new SignTerms(supplier.party, id, 1, id)));
     }
@@ -88,7 +88,7 @@ class TermsRulesTest extends PartiesBench {
     @Test
     void theAmountOfAnOfficesRoleBoundsTheMaximumThatItSigns() throws ContractRevert {
         Hash id = propose(draft());
-        bench.decide(new AccessContract.Grant(
+        harness.decide(new AccessContract.Grant(
                 new AccessContract.Holder(Agreement.SIGNATORY, supplier.office.account(), "gouda"),
                 new AccessContract.Terms(Optional.empty(), Amount.of(4_999_999))));
 
@@ -126,7 +126,7 @@ class TermsRulesTest extends PartiesBench {
 
     @Test
     void theCategoryOfVatNeedsTheNumbersThatItsInvoicesMustShow() throws ContractRevert {
-        MemberOnBench without = new MemberOnBench(bench, "breda");
+        MemberFixture without = new MemberFixture(harness, "breda");
         without.order(new PublishParticulars(without.party, 1, particulars(oin(4), "")));
 
         for (VatCategory category : VatCategory.values()) {
@@ -148,7 +148,7 @@ class TermsRulesTest extends PartiesBench {
 
     @Test
     void eitherSidesClerkEndsAProposalForGood() throws ContractRevert {
-        for (MemberOnBench side : List.of(client, supplier)) {
+        for (MemberFixture side : List.of(client, supplier)) {
             Hash id = propose(draft());
             assertReverts(new NotAParty(), () -> third.send(new DeclineTerms(third.party, id, 1, id)));
 
@@ -165,7 +165,7 @@ class TermsRulesTest extends PartiesBench {
     void aMemberCannotBuryAnotherInProposalsOrBlockThoseOfOthers() throws ContractRevert {
         Hash first = propose(draft());
         for (int order = 0; order < 3; order++) {
-            bench.orderAll(
+            harness.orderAll(
                     client.office,
                     IntStream.range(0, 21)
                             .mapToObj(unused -> ProposeTerms.first(client.party, draft().terms()))
@@ -185,7 +185,7 @@ class TermsRulesTest extends PartiesBench {
         Hash id = propose(draft().with(draft -> draft.supplier = outside));
         SignTerms sign = new SignTerms(outside, id, 1, id);
         assertReverts(new NotAParty(), () -> client.order(sign));
-        assertReverts(new NotAParty(), () -> asOutside(stranger, sign));
+        assertReverts(new NotAParty(), () -> asOutside(thirdParty, sign));
         assertReverts(
                 new NotAParty(),
                 () -> client.order(ProposeTerms.first(
@@ -231,11 +231,11 @@ class TermsRulesTest extends PartiesBench {
         Hash amended = draft.terms().hash();
         amend(id, draft);
         SignTerms sign = new SignTerms(supplier.party, id, 2, amended);
-        Run waiting = bench.approve(supplier.office, sign);
+        Run waiting = harness.approve(supplier.office, sign);
         supplier.send(new DeclineTerms(supplier.party, id, 2, amended));
         amend(id, draft);
 
-        assertThat(bench.call(stranger, waiting).failure().map(StepFailure::code))
+        assertThat(harness.call(thirdParty, waiting).failure().map(StepFailure::code))
                 .contains("overtaken");
 
         supplier.order(sign);

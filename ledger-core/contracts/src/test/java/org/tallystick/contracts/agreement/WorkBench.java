@@ -27,8 +27,8 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
-/** An agreement in force between the client and the supplier, and the steps of a statement under it. */
-abstract class WorkBench extends PartiesBench {
+/** An active agreement between the client and the supplier, and the steps of a work statement under it. */
+abstract class WorkFixture extends PartiesFixture {
     /** What ten hours cost. */
     static final long TEN_HOURS = 85_550;
 
@@ -56,7 +56,7 @@ abstract class WorkBench extends PartiesBench {
         return agreement(agreement).totals();
     }
 
-    /** A statement under the version in force, with lines of its own. */
+    /** A work statement under the active version, with unique line items. */
     WorkEntry entry(YearMonth period, String worker, WorkItem... items) throws ContractRevert {
         Hash lines = hash("lines " + nextNumber());
         int version = agreement(agreement).version();
@@ -89,7 +89,7 @@ abstract class WorkBench extends PartiesBench {
     }
 
     PrepareWork preparing(AccountId key, WorkEntry... entries) {
-        return new PrepareWork(bench.sign(key, new WorkList(List.of(entries), nextNumber(), soon(), Optional.empty())));
+        return new PrepareWork(harness.sign(key, new WorkList(List.of(entries), nextNumber(), soon(), Optional.empty())));
     }
 
     DecideWork deciding(AccountId key, WorkDecision decision, Hash... works) throws ContractRevert {
@@ -98,7 +98,7 @@ abstract class WorkBench extends PartiesBench {
             total = total.plus(work(id).amount());
         }
         Optional<Objection> objection = Optional.of(TOO_MANY).filter(unused -> decision == WorkDecision.DISPUTE);
-        return new DecideWork(bench.sign(
+        return new DecideWork(harness.sign(
                 key,
                 new WorkVerdict(decision, List.of(works), total, objection, nextNumber(), soon(), Optional.empty())));
     }
@@ -143,7 +143,7 @@ abstract class WorkBench extends PartiesBench {
     }
 
     void issue(WorkEntry like) throws ContractRevert {
-        bench.call(stranger, new IssueInvoice(like.agreement(), like.version(), like.period()));
+        harness.call(thirdParty, new IssueInvoice(like.agreement(), like.version(), like.period()));
     }
 
     void dispute(Hash work) throws ContractRevert {
@@ -151,10 +151,10 @@ abstract class WorkBench extends PartiesBench {
     }
 
     WorkRow work(Hash id) throws ContractRevert {
-        return bench.query(new WorkOf(id)).orElseThrow();
+        return harness.query(new WorkOf(id)).orElseThrow();
     }
 
     InvoiceRow invoiceOf(Hash work) throws ContractRevert {
-        return bench.query(new InvoiceOf(work(work).invoice().orElseThrow())).orElseThrow();
+        return harness.query(new InvoiceOf(work(work).invoice().orElseThrow())).orElseThrow();
     }
 }

@@ -23,7 +23,7 @@ import org.tallystick.model.Amount;
 import org.tallystick.model.Decimal;
 import org.tallystick.model.Hash;
 
-class WorkBookTest extends WorkBench {
+class WorkStatementStoreTest extends WorkFixture {
     @Test
     void twoStatementsThatFitAloneDoNotPassTheMaximumTogether() throws ContractRevert {
         begin(draft -> draft.maximum = Amount.of(2 * TEN_HOURS - 1));
@@ -52,7 +52,7 @@ class WorkBookTest extends WorkBench {
     }
 
     @Test
-    void anExhaustedAgreementTakesNothingUntilACreditGivesRoomBack() throws ContractRevert {
+    void anExhaustedAgreementAcceptsNothingUntilACreditFreesCapacity() throws ContractRevert {
         begin(draft -> draft.maximum = Amount.of(2 * TEN_HOURS));
         Hash all = billed(hours(JANUARY, "Anna", 20));
         LocalDate today = LocalDate.parse("2027-03-10");
@@ -71,7 +71,7 @@ class WorkBookTest extends WorkBench {
     @Test
     void openStatementsAreBoundedSoThatOneCallCanOutdateThemAll() throws ContractRevert {
         begin(draft -> draft.rates = Collections.nCopies(16, Decimal.ONE));
-        for (int call = 0; call < WorkBook.MAX_OPEN / Agreement.MAX_WORKS; call++) {
+        for (int call = 0; call < WorkStatementStore.MAX_OPEN / Agreement.MAX_WORKS; call++) {
             approvedAtLargest(call);
         }
         assertReverts(new TooManyOpen(), () -> prepared(hours("Anna")));
@@ -85,7 +85,7 @@ class WorkBookTest extends WorkBench {
     @Test
     void unbilledStatementsAreBoundedSoThatNothingBlocksAnInvoiceNotEvenAfterTheCutOff() throws ContractRevert {
         begin(draft -> draft.rates = Collections.nCopies(16, Decimal.ONE));
-        for (int call = 0; call < WorkBook.MAX_UNBILLED / Agreement.MAX_WORKS; call++) {
+        for (int call = 0; call < WorkStatementStore.MAX_UNBILLED / Agreement.MAX_WORKS; call++) {
             client.send(deciding(client.manager, WorkDecision.ACCEPT, approvedAtLargest(call)));
         }
         assertReverts(new TooManyOpen(), () -> prepared(hours("Anna")));
@@ -96,7 +96,7 @@ class WorkBookTest extends WorkBench {
         issue(hours("Anna"));
 
         InvoiceId second = new InvoiceId(supplier.party, 2028, 1);
-        assertThat(bench.query(new InvoiceOf(second)).orElseThrow().works()).hasSize(Agreement.MAX_WORKS);
+        assertThat(harness.query(new InvoiceOf(second)).orElseThrow().works()).hasSize(Agreement.MAX_WORKS);
         assertThat(totals().billed()).isEqualTo(Amount.of(2L * Agreement.MAX_WORKS * 1_600));
     }
 

@@ -36,7 +36,7 @@ import org.tallystick.model.Amount;
 import org.tallystick.model.Decimal;
 import org.tallystick.model.Hash;
 
-class WorkRulesTest extends WorkBench {
+class WorkRulesTest extends WorkFixture {
     private void withdraw(Hash work) throws ContractRevert {
         supplier.send(deciding(supplier.teamLead, WorkDecision.WITHDRAW, work));
     }
@@ -45,7 +45,7 @@ class WorkRulesTest extends WorkBench {
             throws ContractRevert {
         WorkVerdict verdict =
                 new WorkVerdict(decision, works, Amount.of(total), objection, nextNumber(), soon(), Optional.empty());
-        client.send(new DecideWork(bench.sign(client.manager, verdict)));
+        client.send(new DecideWork(harness.sign(client.manager, verdict)));
     }
 
     @Test
@@ -61,7 +61,7 @@ class WorkRulesTest extends WorkBench {
             prepared(hours(FEBRUARY, worker, 1));
         }
         assertReverts(new StatedTwice(), () -> supplier.send(preparing(supplier.teamLead, hours("Fem"), hours("Fem"))));
-        assertThat(bench.query(new WorkInPlaceOf(hours("Fem")))).isEmpty();
+        assertThat(harness.query(new WorkInPlaceOf(hours("Fem")))).isEmpty();
     }
 
     @Test

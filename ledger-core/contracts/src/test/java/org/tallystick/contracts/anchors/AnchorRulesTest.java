@@ -23,33 +23,33 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
-import org.tallystick.testkit.ContractBench;
+import org.tallystick.testkit.ContractTestHarness;
 
 /** The calls, and through them the {@link StampLog}. */
 class AnchorRulesTest {
     private static final String SIGNATURE = "— key AAAAAAA=\n";
 
-    private final ContractBench bench = new ContractBench(new Anchors());
-    private final AccountId delft = bench.grant(bench.account("delft"), Anchors.ANCHORER, "");
-    private final AccountId gouda = bench.grant(bench.account("gouda"), Anchors.ANCHORER, "");
+    private final ContractTestHarness harness = new ContractTestHarness(new Anchors());
+    private final AccountId delft = harness.grant(harness.account("delft"), Anchors.ANCHORER, "");
+    private final AccountId gouda = harness.grant(harness.account("gouda"), Anchors.ANCHORER, "");
 
     private static Stamp stamp(String witness, String evidence) {
         return new Stamp("rfc3161", witness, Instant.EPOCH, Optional.empty(), Bytes.utf8(evidence));
     }
 
     private String text(long size) throws ContractRevert {
-        Hash root = bench.query(new Anchors.AnchorOf(size)).orElseThrow().root();
-        return Anchors.checkpointText(ContractBench.CHAIN, size, root);
+        Hash root = harness.query(new Anchors.AnchorOf(size)).orElseThrow().root();
+        return Anchors.checkpointText(ContractTestHarness.CHAIN, size, root);
     }
 
     private long published(AccountId by) throws ContractRevert {
-        long size = bench.call(by, new Cut());
-        bench.call(by, new Publish(size, Bytes.utf8(text(size) + "\n" + SIGNATURE)));
+        long size = harness.call(by, new Cut());
+        harness.call(by, new Publish(size, Bytes.utf8(text(size) + "\n" + SIGNATURE)));
         return size;
     }
 
     private void assertReverts(AccountId sender, Call<?> call, Class<?> reason) {
-        assertThatThrownBy(() -> bench.call(sender, call))
+        assertThatThrownBy(() -> harness.call(sender, call))
                 .isInstanceOfSatisfying(
                         ContractRevert.class,
                         revert -> assertThat(revert.reason()).containsInstanceOf(reason));
@@ -57,56 +57,56 @@ class AnchorRulesTest {
 
     @Test
     void anAnchorCoversTheBlocksBeforeItsOwnAndAnnouncesItsReceipts() throws ContractRevert {
-        long height = bench.nextHeight();
+        long height = harness.nextHeight();
         long size = published(delft);
-        long number = bench.call(delft, new AddReceipt(size, stamp("one", "token")));
+        long number = harness.call(delft, new AddReceipt(size, stamp("one", "token")));
 
         assertThat(size).isEqualTo(height);
-        assertThat(bench.events()).containsExactly(new Anchors.Witnessed(size, 0, "one", Instant.EPOCH));
-        assertThat(bench.query(new Anchors.LastAnchorOf(delft)).orElseThrow().receipts())
+        assertThat(harness.events()).containsExactly(new Anchors.Witnessed(size, 0, "one", Instant.EPOCH));
+        assertThat(harness.query(new Anchors.LastAnchorOf(delft)).orElseThrow().receipts())
                 .isOne();
-        assertThat(bench.query(new Anchors.EntryOf(number)))
+        assertThat(harness.query(new Anchors.EntryOf(number)))
                 .contains(new Anchors.Entry(0, Optional.of(size), 0, stamp("one", "token"), delft));
-        assertThat(bench.query(new Anchors.Covering(size - 1, Optional.empty())))
+        assertThat(harness.query(new Anchors.Covering(size - 1, Optional.empty())))
                 .containsExactly(number);
-        assertThat(bench.query(new Anchors.Covering(size, Optional.empty()))).isEmpty();
+        assertThat(harness.query(new Anchors.Covering(size, Optional.empty()))).isEmpty();
     }
 
     @Test
     void everyCallNeedsTheRole() throws ContractRevert {
         long size = published(delft);
-        AccountId stranger = bench.account("stranger");
+        AccountId thirdParty = harness.account("stranger");
 
         for (Call<?> call : List.of(
                 new Cut(),
                 new Publish(size, Bytes.EMPTY),
                 new AddReceipt(size, stamp("one", "token")),
                 new Renew(1, stamp("one", "token")))) {
-            assertReverts(stranger, call, AccessContract.MissingRole.class);
+            assertReverts(thirdParty, call, AccessContract.MissingRole.class);
         }
     }
 
     @Test
     void theAmountOfTheRoleBoundsTheCallsOfADay() throws ContractRevert {
-        AccountId bounded = bench.account("bounded");
-        bench.decide(new AccessContract.Grant(
+        AccountId bounded = harness.account("bounded");
+        harness.decide(new AccessContract.Grant(
                 new AccessContract.Holder(Anchors.ANCHORER, bounded, ""),
                 new AccessContract.Terms(Optional.empty(), Amount.of(2))));
         published(bounded);
 
         assertReverts(bounded, new Cut(), AccessContract.MissingRole.class);
-        bench.advance(Duration.ofDays(1));
+        harness.advance(Duration.ofDays(1));
         published(bounded);
     }
 
     @Test
     void aBlockHasOneAnchor() {
-        assertThatThrownBy(() -> bench.callAll(delft, new Cut(), new Cut())).hasMessageContaining("AlreadyCut");
+        assertThatThrownBy(() -> harness.callAll(delft, new Cut(), new Cut())).hasMessageContaining("AlreadyCut");
     }
 
     @Test
     void aNoteHasExactlyTheTextOfItsAnchor() throws ContractRevert {
-        long size = bench.call(delft, new Cut());
+        long size = harness.call(delft, new Cut());
         String text = text(size);
 
         for (String note : List.of(
@@ -117,16 +117,16 @@ class AnchorRulesTest {
                 text + "\n— key AAAAAAA=",
                 text + "extension\n\n" + SIGNATURE,
                 text + "\n" + SIGNATURE + "\n" + SIGNATURE,
-                Anchors.checkpointText(ContractBench.CHAIN, size, Hash.ZERO) + "\n" + SIGNATURE,
+                Anchors.checkpointText(ContractTestHarness.CHAIN, size, Hash.ZERO) + "\n" + SIGNATURE,
                 text.replace("\n" + size + "\n", "\n" + (size + 1) + "\n") + "\n" + SIGNATURE,
-                text.replace(ContractBench.CHAIN.toHex(), Hash.ZERO.toHex()) + "\n" + SIGNATURE)) {
+                text.replace(ContractTestHarness.CHAIN.toHex(), Hash.ZERO.toHex()) + "\n" + SIGNATURE)) {
             assertReverts(delft, new Publish(size, Bytes.utf8(note)), Anchors.WrongNote.class);
         }
         assertReverts(delft, new AddReceipt(size, stamp("one", "token")), Anchors.NotPublished.class);
 
         Publish publish = new Publish(size, Bytes.utf8(text + "\n" + SIGNATURE + SIGNATURE));
         assertReverts(gouda, publish, Anchors.NotOwnAnchor.class);
-        bench.call(delft, publish);
+        harness.call(delft, publish);
         assertReverts(delft, publish, Anchors.AlreadyPublished.class);
     }
 
@@ -138,7 +138,7 @@ class AnchorRulesTest {
         assertReverts(gouda, new AddReceipt(size, stamp("0", "token")), Anchors.NotOwnAnchor.class);
         assertReverts(delft, new AddReceipt(-1, stamp("0", "token")), Anchors.NotOwnAnchor.class);
         for (int i = 0; i < Anchors.MAX_RECEIPTS; i++) {
-            bench.call(delft, new AddReceipt(size, stamp("" + i, "token")));
+            harness.call(delft, new AddReceipt(size, stamp("" + i, "token")));
         }
         assertReverts(delft, new AddReceipt(size, stamp("0", "other")), Anchors.AlreadyStamped.class);
         assertReverts(delft, new AddReceipt(earlier, stamp("0", "other")), Anchors.AlreadyStamped.class);
@@ -162,43 +162,43 @@ class AnchorRulesTest {
 
     @Test
     void theLargestNoteAndStampFit() throws ContractRevert {
-        long size = bench.call(delft, new Cut());
+        long size = harness.call(delft, new Cut());
         String beginning = text(size) + "\n— ";
         String note =
                 beginning + "A".repeat(Anchors.MAX_NOTE - Bytes.utf8(beginning).size() - 1) + "\n";
 
-        bench.call(delft, new Publish(size, Bytes.utf8(note)));
-        bench.call(delft, new AddReceipt(size, stamp("w".repeat(Anchors.MAX_NAME), "e".repeat(Anchors.MAX_EVIDENCE))));
+        harness.call(delft, new Publish(size, Bytes.utf8(note)));
+        harness.call(delft, new AddReceipt(size, stamp("w".repeat(Anchors.MAX_NAME), "e".repeat(Anchors.MAX_EVIDENCE))));
     }
 
     @Test
     void aLateReceiptOfAnEarlierAnchorIsListedFirstAndAListCanBeContinued() throws ContractRevert {
         long first = published(delft);
         long second = published(gouda);
-        long quick = bench.call(gouda, new AddReceipt(second, stamp("quick", "token")));
-        long slow = bench.call(delft, new AddReceipt(first, stamp("slow", "token")));
+        long quick = harness.call(gouda, new AddReceipt(second, stamp("quick", "token")));
+        long slow = harness.call(delft, new AddReceipt(first, stamp("slow", "token")));
 
-        assertThat(bench.query(new Anchors.Covering(0, Optional.empty()))).containsExactly(slow, quick);
-        assertThat(bench.query(new Anchors.Covering(0, Optional.of(slow)))).containsExactly(quick);
-        assertThatThrownBy(() -> bench.query(new Anchors.Covering(first, Optional.of(slow))))
+        assertThat(harness.query(new Anchors.Covering(0, Optional.empty()))).containsExactly(slow, quick);
+        assertThat(harness.query(new Anchors.Covering(0, Optional.of(slow)))).containsExactly(quick);
+        assertThatThrownBy(() -> harness.query(new Anchors.Covering(first, Optional.of(slow))))
                 .hasMessageContaining("OutsideLog");
     }
 
     @Test
     void aRenewalCoversEntriesThatExistAndMoreThanTheLast() throws ContractRevert {
         assertReverts(delft, new Renew(1, stamp("one", "renewal")), Anchors.OutsideLog.class);
-        bench.call(gouda, new AddReceipt(published(gouda), stamp("one", "token")));
+        harness.call(gouda, new AddReceipt(published(gouda), stamp("one", "token")));
         assertReverts(delft, new Renew(0, stamp("one", "renewal")), Anchors.OutsideLog.class);
 
-        long number = bench.call(delft, new Renew(1, stamp("one", "renewal")));
+        long number = harness.call(delft, new Renew(1, stamp("one", "renewal")));
 
-        assertThat(bench.events()).containsExactly(new Anchors.Renewed(1, number, "one", Instant.EPOCH));
+        assertThat(harness.events()).containsExactly(new Anchors.Renewed(1, number, "one", Instant.EPOCH));
         assertReverts(delft, new Renew(1, stamp("one", "again")), Anchors.AlreadyStamped.class);
-        assertThat(bench.query(new Anchors.RenewalsAfter(delft, 0))).containsExactly(number);
-        assertThat(bench.query(new Anchors.RenewalsAfter(gouda, 0))).isEmpty();
-        assertThat(bench.query(new Anchors.Renewers())).containsExactly(delft);
-        assertThat(bench.query(new Anchors.RenewalsAfter(delft, number))).isEmpty();
-        assertThat(bench.query(new Anchors.StandingOf(new Anchors.Engagement(gouda, "one")))
+        assertThat(harness.query(new Anchors.RenewalsAfter(delft, 0))).containsExactly(number);
+        assertThat(harness.query(new Anchors.RenewalsAfter(gouda, 0))).isEmpty();
+        assertThat(harness.query(new Anchors.Renewers())).containsExactly(delft);
+        assertThat(harness.query(new Anchors.RenewalsAfter(delft, number))).isEmpty();
+        assertThat(harness.query(new Anchors.StandingOf(new Anchors.Engagement(gouda, "one")))
                         .renewed())
                 .isZero();
     }
@@ -206,22 +206,22 @@ class AnchorRulesTest {
     @Test
     void everyPathOfTheLogIsThatOfRfc6962() throws ContractRevert {
         List<Hash> leaves = new ArrayList<>(List.of(MerkleTree.leafHash(Bytes.utf8("stamp 0"))));
-        bench.call(delft, new AddReceipt(published(delft), stamp("one", "stamp 0")));
+        harness.call(delft, new AddReceipt(published(delft), stamp("one", "stamp 0")));
         while (leaves.size() < 19) {
-            bench.call(delft, new Renew(leaves.size(), stamp("one", "stamp " + leaves.size())));
+            harness.call(delft, new Renew(leaves.size(), stamp("one", "stamp " + leaves.size())));
             leaves.add(MerkleTree.leafHash(Bytes.utf8("stamp " + leaves.size())));
         }
 
         for (int count = 1; count <= leaves.size(); count++) {
             List<Hash> first = leaves.subList(0, count);
             for (int number = 0; number < count; number++) {
-                assertThat(bench.query(new Anchors.PathOf(number, count)))
+                assertThat(harness.query(new Anchors.PathOf(number, count)))
                         .isEqualTo(new Anchors.LogPath(MerkleTree.root(first), MerkleProofs.inclusion(first, number)));
             }
         }
         for (Anchors.PathOf outside :
                 List.of(new Anchors.PathOf(-1, 1), new Anchors.PathOf(3, 3), new Anchors.PathOf(0, 20))) {
-            assertThatThrownBy(() -> bench.query(outside)).hasMessageContaining("OutsideLog");
+            assertThatThrownBy(() -> harness.query(outside)).hasMessageContaining("OutsideLog");
         }
     }
 }

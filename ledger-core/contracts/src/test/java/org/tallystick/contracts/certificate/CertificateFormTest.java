@@ -17,10 +17,10 @@ import org.tallystick.contracts.certificate.CertificateRecords.ValueType;
 import org.tallystick.contracts.certificate.CertificateRecords.Wording;
 import org.tallystick.model.Bytes;
 
-class CertificateFormTest {
-    private static final Wording WORDS = CertifiersBench.WORDS;
-    private static final Field NAME = CertifiersBench.NAME;
-    private static final Field BORN = CertifiersBench.BORN;
+class CertificateTermsValidatorTest {
+    private static final Wording WORDS = CertifiersFixture.WORDS;
+    private static final Field NAME = CertifiersFixture.NAME;
+    private static final Field BORN = CertifiersFixture.BORN;
     private static final Instant NOW = Instant.parse("2027-01-01T00:00:00Z");
     private static final Instant LATER = NOW.plusSeconds(1);
     private static final Instant LAST = NOW.plusSeconds(2);
@@ -47,8 +47,8 @@ class CertificateFormTest {
     }
 
     @Test
-    void anAnswerIsAYesOrNoAboutADate() throws Exception {
-        CertificateForm.check(CertifiersBench.extract("delft", Field.atLeast("adult", WORDS, "birth_date", 18), BORN));
+    void aDerivedClaimIsAYesOrNoAboutADate() throws Exception {
+        CertificateTermsValidator.check(CertifiersFixture.extract("delft", Field.atLeast("adult", WORDS, "birth_date", 18), BORN));
 
         assertFlaw(Flaw.AGE, NAME, Field.atLeast("adult", WORDS, "name", 18));
         assertFlaw(Flaw.AGE, NAME, Field.atLeast("adult", WORDS, "birth_date", 18));
@@ -63,7 +63,7 @@ class CertificateFormTest {
 
     @Test
     void aKindHasAnIssuerTwoFieldsAndAnEnd() {
-        assertFlaw(Flaw.ISSUER, CertifiersBench.extract("", NAME, BORN));
+        assertFlaw(Flaw.ISSUER, CertifiersFixture.extract("", NAME, BORN));
         assertFlaw(Flaw.FIELDS, NAME);
         for (Duration longest : List.of(Duration.ofSeconds(59), Duration.ofDays(-1), Duration.ofDays(36_601))) {
             assertFlaw(Flaw.VALIDITY, new Definition("delft", "a", WORDS, WORDS, List.of(NAME, BORN), longest));
@@ -85,7 +85,7 @@ class CertificateFormTest {
     void anAddressIsPlainHttpsOrOnThisMachine() throws Exception {
         for (String good :
                 List.of("https://delft.example:8443/app/public", "http://127.0.0.1:80/a", "http://localhost:8")) {
-            CertificateForm.check(terms(POINT, NOW, LATER, LAST, good), NOW);
+            CertificateTermsValidator.check(terms(POINT, NOW, LATER, LAST, good), NOW);
         }
         List<String> bad = List.of(
                 "",
@@ -107,16 +107,16 @@ class CertificateFormTest {
     }
 
     private static void assertFlaw(Flaw flaw, Field... fields) {
-        assertFlaw(flaw, CertifiersBench.extract("delft", fields));
+        assertFlaw(flaw, CertifiersFixture.extract("delft", fields));
     }
 
     private static void assertFlaw(Flaw flaw, Definition definition) {
-        assertThat(CertifiersBench.reasonOf(() -> CertificateForm.check(definition)))
+        assertThat(CertifiersFixture.reasonOf(() -> CertificateTermsValidator.check(definition)))
                 .isEqualTo(new Flawed(flaw));
     }
 
     private static void assertFlaw(Flaw flaw, KeyTerms terms) {
-        assertThat(CertifiersBench.reasonOf(() -> CertificateForm.check(terms, NOW)))
+        assertThat(CertifiersFixture.reasonOf(() -> CertificateTermsValidator.check(terms, NOW)))
                 .isEqualTo(new Flawed(flaw));
     }
 }

@@ -37,29 +37,29 @@ import org.tallystick.contracts.certificate.CertificateRecords.Vouch;
 import org.tallystick.contracts.certificate.CertificateRecords.Vouchers;
 import org.tallystick.model.AccountId;
 
-class CertificateRulesTest extends CertifiersBench {
+class CertificateRulesTest extends CertifiersFixture {
     @Test
     void aNewVersionGetsANewNumberAndLeavesTheOldOne() throws Exception {
         int first = order(new Define(extract("delft", NAME, BORN)));
         int second = order(new Define(extract("delft", BORN, NAME)));
 
-        assertThat(bench.query(new KindOf(first))).contains(new Kind(1, 1, extract("delft", NAME, BORN)));
-        assertThat(bench.query(new LatestOf(new KindName("delft", "extract"))))
+        assertThat(harness.query(new KindOf(first))).contains(new Kind(1, 1, extract("delft", NAME, BORN)));
+        assertThat(harness.query(new LatestOf(new KindName("delft", "extract"))))
                 .contains(new Kind(second, 2, extract("delft", BORN, NAME)));
-        assertThat(bench.query(new LatestOf(new KindName("gouda", "extract")))).isEmpty();
+        assertThat(harness.query(new LatestOf(new KindName("gouda", "extract")))).isEmpty();
     }
 
     @Test
     void whatMakesCertificatesValidNeedsTheRoleAndTwoPersons() throws Exception {
         int key = admit();
-        bench.call(service, new ReportStolen(key));
-        AccountId alone = bench.grant(bench.account("alone"), Certificates.CERTIFIER, "delft");
+        harness.call(service, new ReportStolen(key));
+        AccountId alone = harness.grant(harness.account("alone"), Certificates.CERTIFIER, "delft");
         List<Call<?>> calls = List.of(
                 new Define(extract("delft", NAME, BORN)), new AdmitKey(terms("delft")), new Vouch(key, hashes(0, 1)));
 
         for (Call<?> call : calls) {
-            assertThat(reasonOf(() -> bench.call(service, call))).isInstanceOf(AccessContract.MissingRole.class);
-            assertThat(reasonOf(() -> bench.call(alone, call))).isNotInstanceOf(AccessContract.MissingRole.class);
+            assertThat(reasonOf(() -> harness.call(service, call))).isInstanceOf(AccessContract.MissingRole.class);
+            assertThat(reasonOf(() -> harness.call(alone, call))).isNotInstanceOf(AccessContract.MissingRole.class);
             order(call);
         }
     }
@@ -68,8 +68,8 @@ class CertificateRulesTest extends CertifiersBench {
     void anOrganisationCanDoNothingForAnother() throws Exception {
         int key = admit();
         ApprovalsContract.Office gouda = new ApprovalsContract.Office("officer", "gouda");
-        bench.grant(gouda.account(), Certificates.CERTIFIER, "gouda");
-        AccountId itsService = bench.grant(bench.account("other service"), Certificates.REVOKER, "gouda");
+        harness.grant(gouda.account(), Certificates.CERTIFIER, "gouda");
+        AccountId itsService = harness.grant(harness.account("other service"), Certificates.REVOKER, "gouda");
         List<Call<?>> calls = List.of(
                 new Define(extract("delft", NAME, BORN)),
                 new AdmitKey(terms("delft")),
@@ -79,8 +79,8 @@ class CertificateRulesTest extends CertifiersBench {
                 new ReportStolen(key));
 
         for (Call<?> call : calls) {
-            assertThat(reasonOf(() -> bench.order(gouda, call))).isInstanceOf(AccessContract.MissingRole.class);
-            assertThat(reasonOf(() -> bench.call(itsService, call))).isInstanceOf(AccessContract.MissingRole.class);
+            assertThat(reasonOf(() -> harness.order(gouda, call))).isInstanceOf(AccessContract.MissingRole.class);
+            assertThat(reasonOf(() -> harness.call(itsService, call))).isInstanceOf(AccessContract.MissingRole.class);
         }
     }
 
@@ -88,53 +88,53 @@ class CertificateRulesTest extends CertifiersBench {
     void aStolenKeyDoesNotComeBackUnderANewNumber() throws Exception {
         KeyTerms terms = terms("delft");
         int key = order(new AdmitKey(terms));
-        bench.call(service, new ReportStolen(key));
+        harness.call(service, new ReportStolen(key));
 
         assertThat(reasonOf(() -> order(new AdmitKey(terms)))).isEqualTo(new KnownKey(key));
-        assertThat(bench.query(new NumberOf(new Point(terms.publicKey())))).contains(key);
+        assertThat(harness.query(new NumberOf(new Point(terms.publicKey())))).contains(key);
     }
 
     /** The thief of one key has the next one too, if it lay beside it. */
     @Test
     void anOrderFromBeforeATheftAdmitsNoKey() throws Exception {
         int key = admit();
-        ApprovalsContract.Run waiting = bench.approve(OFFICE, new AdmitKey(terms("delft")));
-        bench.call(service, new ReportStolen(key));
+        ApprovalsContract.Run waiting = harness.approve(OFFICE, new AdmitKey(terms("delft")));
+        harness.call(service, new ReportStolen(key));
         assertOvertaken(waiting);
 
-        ApprovalsContract.Run later = bench.approve(OFFICE, new AdmitKey(terms("delft")));
-        bench.call(service, new ReportStolen(key));
-        assertThat(bench.call(service, later).failure()).isEmpty();
+        ApprovalsContract.Run later = harness.approve(OFFICE, new AdmitKey(terms("delft")));
+        harness.call(service, new ReportStolen(key));
+        assertThat(harness.call(service, later).failure()).isEmpty();
     }
 
     @Test
     void anOldOrderReplacesNoLaterDefinition() throws Exception {
-        ApprovalsContract.Run waiting = bench.approve(OFFICE, new Define(extract("delft", NAME, BORN)));
+        ApprovalsContract.Run waiting = harness.approve(OFFICE, new Define(extract("delft", NAME, BORN)));
         order(new Define(extract("delft", BORN, NAME)));
 
         assertOvertaken(waiting);
     }
 
     private void assertOvertaken(ApprovalsContract.Run step) throws ContractRevert {
-        assertThat(bench.call(service, step).failure().map(ApprovalsContract.StepFailure::code))
+        assertThat(harness.call(service, step).failure().map(ApprovalsContract.StepFailure::code))
                 .contains("overtaken");
     }
 
     @Test
     void retiringEndsTheSigningOnceAndATheftCanStillBeReported() throws Exception {
         int key = admit();
-        Instant retired = bench.now();
-        bench.call(service, new RetireKey(key));
-        assertThat(bench.events()).containsExactly(new KeyRetired(key));
-        bench.call(service, new RetireKey(key));
-        assertThat(bench.events()).isEmpty();
-        Instant reported = bench.now();
-        bench.call(service, new ReportStolen(key));
-        assertThat(bench.events()).containsExactly(new KeyStolen(key));
-        bench.call(service, new ReportStolen(key));
-        bench.call(service, new RetireKey(key));
+        Instant retired = harness.now();
+        harness.call(service, new RetireKey(key));
+        assertThat(harness.events()).containsExactly(new KeyRetired(key));
+        harness.call(service, new RetireKey(key));
+        assertThat(harness.events()).isEmpty();
+        Instant reported = harness.now();
+        harness.call(service, new ReportStolen(key));
+        assertThat(harness.events()).containsExactly(new KeyStolen(key));
+        harness.call(service, new ReportStolen(key));
+        harness.call(service, new RetireKey(key));
 
-        IssuerKey after = bench.query(new KeyOf(key)).orElseThrow();
+        IssuerKey after = harness.query(new KeyOf(key)).orElseThrow();
         assertThat(after.signsUntil()).isEqualTo(retired);
         assertThat(after.stolen()).contains(reported);
         assertThat(after.signsAt(retired)).isTrue();
@@ -147,8 +147,8 @@ class CertificateRulesTest extends CertifiersBench {
         int other = admit();
         List<Integer> indexes = List.of(0, 7, 8, 32_767, 32_768, Certificates.LIST_SIZE - 1);
         for (int index : indexes) {
-            bench.call(service, new Revoke(key, index));
-            assertThat(bench.events()).containsExactly(new Revoked(key, index));
+            harness.call(service, new Revoke(key, index));
+            assertThat(harness.events()).containsExactly(new Revoked(key, index));
         }
 
         assertThat(IntStream.range(0, Certificates.LIST_SIZE).filter(status(key)::isRevoked))
@@ -163,27 +163,27 @@ class CertificateRulesTest extends CertifiersBench {
     void aRevocationNeedsAKeyThatCountsAndAnIndexInItsList() throws Exception {
         int key = admit();
 
-        assertThat(reasonOf(() -> bench.call(service, new Revoke(key + 1, 0)))).isEqualTo(new NoKey(key + 1));
+        assertThat(reasonOf(() -> harness.call(service, new Revoke(key + 1, 0)))).isEqualTo(new NoKey(key + 1));
         for (int index : List.of(-1, Certificates.LIST_SIZE, Integer.MIN_VALUE)) {
-            assertThat(reasonOf(() -> bench.call(service, new Revoke(key, index))))
+            assertThat(reasonOf(() -> harness.call(service, new Revoke(key, index))))
                     .isEqualTo(new NoIndex(index));
         }
-        bench.advance(YEAR.multipliedBy(2));
-        assertThat(reasonOf(() -> bench.call(service, new Revoke(key, 0)))).isEqualTo(new KeyExpired(key));
+        harness.advance(YEAR.multipliedBy(2));
+        assertThat(reasonOf(() -> harness.call(service, new Revoke(key, 0)))).isEqualTo(new KeyExpired(key));
     }
 
     @Test
     void aRevokerWhoseAmountIsUsedUpCanStillReportATheftAndAnOrderCanStillRevoke() throws Exception {
         int key = admit();
         limit(service, Certificates.REVOKER, 2);
-        bench.call(service, new Revoke(key, 1));
-        bench.call(service, new Revoke(key, 1));
-        assertThat(bench.events()).isEmpty();
-        bench.call(service, new Revoke(key, 2));
+        harness.call(service, new Revoke(key, 1));
+        harness.call(service, new Revoke(key, 1));
+        assertThat(harness.events()).isEmpty();
+        harness.call(service, new Revoke(key, 2));
 
-        assertThatExceptionOfType(ContractRevert.class).isThrownBy(() -> bench.call(service, new Revoke(key, 3)));
+        assertThatExceptionOfType(ContractRevert.class).isThrownBy(() -> harness.call(service, new Revoke(key, 3)));
         order(new Revoke(key, 3));
-        bench.call(service, new ReportStolen(key));
+        harness.call(service, new ReportStolen(key));
         assertThat(status(key).key().revoked()).isEqualTo(3);
     }
 
@@ -191,9 +191,9 @@ class CertificateRulesTest extends CertifiersBench {
     void anOfficeCanBeAMereRevoker() throws Exception {
         int key = admit();
         ApprovalsContract.Office desk = new ApprovalsContract.Office("desk", "delft");
-        bench.grant(desk.account(), Certificates.REVOKER, "delft");
+        harness.grant(desk.account(), Certificates.REVOKER, "delft");
 
-        bench.order(desk, new Revoke(key, 5));
+        harness.order(desk, new Revoke(key, 5));
 
         assertThat(status(key).isRevoked(5)).isTrue();
     }
@@ -214,7 +214,7 @@ class CertificateRulesTest extends CertifiersBench {
     void vouchersAreForAStolenKeyOnlyAndFillPageAfterPage() throws Exception {
         int key = admit();
         assertThat(reasonOf(() -> order(new Vouch(key, hashes(0, 1))))).isEqualTo(new NotStolen(key));
-        bench.call(service, new ReportStolen(key));
+        harness.call(service, new ReportStolen(key));
 
         for (int from = 0; from < 1_200; from += 240) {
             order(new Vouch(key, hashes(from, from + 240)));

@@ -13,27 +13,27 @@ import org.tallystick.contracts.certificate.CertificateRecords.Everything;
 import org.tallystick.contracts.certificate.CertificateRecords.Refresh;
 import org.tallystick.contracts.certificate.CertificateRecords.Revoke;
 
-class CertificateTablesTest extends CertifiersBench {
+class CertificateTablesTest extends CertifiersFixture {
     @Test
     void aNewLedgerHasAnEmptyCatalogue() throws Exception {
-        assertThat(bench.query(new Everything())).isEqualTo(new Catalogue(List.of(), List.of()));
+        assertThat(harness.query(new Everything())).isEqualTo(new Catalogue(List.of(), List.of()));
     }
 
     @Test
     void anExpiredKeyStaysInTheCatalogueWithoutItsLists() throws Exception {
         int key = admit();
-        bench.advance(YEAR.multipliedBy(2));
+        harness.advance(YEAR.multipliedBy(2));
         assertThat(status(key).statusPages()).hasSize(4);
 
-        bench.call(bench.account("stranger"), new Refresh());
+        harness.call(harness.account("stranger"), new Refresh());
 
         assertThat(status(key).statusPages()).isEmpty();
     }
 
     @Test
-    void aFullCatalogueStillTakesRevocationsAndExpiryMakesRoom() throws Exception {
+    void aFullCatalogueStillAcceptsRevocationsAndExpiryFreesCapacity() throws Exception {
         for (int step = 0; step < 11; step++) { // with the last one, 166 keys of 24 KiB
-            bench.orderAll(
+            harness.orderAll(
                     OFFICE,
                     Stream.generate(() -> new AdmitKey(terms("delft")))
                             .limit(15)
@@ -42,9 +42,9 @@ class CertificateTablesTest extends CertifiersBench {
         int last = admit();
 
         assertThat(reasonOf(this::admit)).isEqualTo(new CatalogueFull());
-        bench.call(service, new Revoke(last, 1));
+        harness.call(service, new Revoke(last, 1));
         assertThat(status(last).isRevoked(1)).isTrue();
-        bench.advance(YEAR.multipliedBy(2));
+        harness.advance(YEAR.multipliedBy(2));
         assertThat(admit()).isEqualTo(last + 1);
     }
 }

@@ -26,22 +26,22 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
-import org.tallystick.testkit.ContractBench;
+import org.tallystick.testkit.ContractTestHarness;
 
-/** A town on a bench, with an office that certifies and a service that revokes. */
-abstract class CertifiersBench {
+/** A town on a test harness, with an office that certifies and a service that revokes. */
+abstract class CertifiersFixture {
     static final ApprovalsContract.Office OFFICE = new ApprovalsContract.Office("officer", "delft");
     static final Wording WORDS = new Wording("Uittreksel", "Extract");
     static final Field NAME = Field.identifying("name", WORDS, ValueType.TEXT);
     static final Field BORN = Field.identifying("birth_date", WORDS, ValueType.DATE);
     static final Duration YEAR = Duration.ofDays(365);
 
-    final ContractBench bench = new ContractBench(new Certificates());
-    final AccountId service = bench.grant(bench.account("service"), Certificates.REVOKER, "delft");
+    final ContractTestHarness harness = new ContractTestHarness(new Certificates());
+    final AccountId service = harness.grant(harness.account("service"), Certificates.REVOKER, "delft");
     private int keys;
 
-    CertifiersBench() {
-        bench.grant(OFFICE.account(), Certificates.CERTIFIER, "delft");
+    CertifiersFixture() {
+        harness.grant(OFFICE.account(), Certificates.CERTIFIER, "delft");
     }
 
     static Definition extract(String issuer, Field... fields) {
@@ -53,12 +53,12 @@ abstract class CertifiersBench {
     }
 
     static List<Hash> hashes(int from, int to) {
-        return IntStream.range(from, to).mapToObj(CertifiersBench::hash).toList();
+        return IntStream.range(from, to).mapToObj(CertifiersFixture::hash).toList();
     }
 
     /** A new key that signs for a year, and expires after two. */
     KeyTerms terms(String issuer) {
-        Instant now = bench.now();
+        Instant now = harness.now();
         keys++;
         Bytes point = Bytes.fromHex("02" + hash(keys).toHex());
         return new KeyTerms(
@@ -66,7 +66,7 @@ abstract class CertifiersBench {
     }
 
     <R> R order(Call<R> call) throws ContractRevert {
-        return bench.order(OFFICE, call);
+        return harness.order(OFFICE, call);
     }
 
     int admit() throws ContractRevert {
@@ -74,12 +74,12 @@ abstract class CertifiersBench {
     }
 
     KeyStatus status(int key) throws ContractRevert {
-        return bench.query(new Everything()).key(key).orElseThrow();
+        return harness.query(new Everything()).key(key).orElseThrow();
     }
 
     void limit(AccountId account, String role, long amount) throws ContractRevert {
         AccessContract.Terms upTo = new AccessContract.Terms(Optional.empty(), Amount.of(amount));
-        bench.decide(new AccessContract.Grant(new AccessContract.Holder(role, account, "delft"), upTo));
+        harness.decide(new AccessContract.Grant(new AccessContract.Holder(role, account, "delft"), upTo));
     }
 
     static Reason reasonOf(ThrowingCallable call) {

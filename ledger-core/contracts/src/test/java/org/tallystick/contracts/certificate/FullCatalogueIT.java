@@ -8,14 +8,14 @@ import org.tallystick.contracts.certificate.CertificateRecords.ReportStolen;
 import org.tallystick.contracts.certificate.CertificateRecords.Vouch;
 
 /** Vouchers are what a query needs most memory for. If it failed, no checker could learn of a revocation any more. */
-class FullCatalogueIT extends CertifiersBench {
+class FullCatalogueIT extends CertifiersFixture {
     @Test
-    void aNodeStillAnswersWhenVouchersFillAllRoom() throws Exception {
+    void aNodeStillRespondsWhenVouchersFillTheCatalogue() throws Exception {
         int key = admit();
-        bench.call(service, new ReportStolen(key));
+        harness.call(service, new ReportStolen(key));
         Vouch quarter = new Vouch(key, hashes(0, Certificates.MAX_VOUCHED));
         for (int page = 0; page < 124; page++) {
-            bench.orderAll(OFFICE, quarter, quarter, quarter, quarter);
+            harness.orderAll(OFFICE, quarter, quarter, quarter, quarter);
         }
 
         assertThat(reasonOf(() -> order(quarter))).isEqualTo(new CatalogueFull());

@@ -50,7 +50,7 @@ import org.tallystick.contracts.entitlement.SchemeRecords.UsedOf;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 
-class AuthorityTest extends TownBench {
+class AuthorityTest extends EntitlementFixture {
     private static final ApprovalsContract.Office JUNIORS = new ApprovalsContract.Office("junior", "delft");
 
     /** Each of these would let its sender, or a friend, spend or receive money. */
@@ -61,15 +61,15 @@ class AuthorityTest extends TownBench {
                 new SetScheme(SCHEME, terms),
                 new SetState(SCHEME, State.ACTIVE),
                 new SetLimits(SCHEME, BICYCLE, new Limits(Amount.ZERO, Amount.ZERO)),
-                new Admit(SCHEME, stranger, List.of()),
+                new Admit(SCHEME, thirdParty, List.of()),
                 new Dismiss(SCHEME, shop),
                 new Reinstate(DELFT, shop),
-                new Issue(SCHEME, bench.account("made up"), cents(100), List.of(stranger)),
+                new Issue(SCHEME, harness.account("made up"), cents(100), List.of(thirdParty)),
                 new Correct(child, cents(20_000), Ground.MISTAKE),
                 new UnblockRight(child),
-                new IssueLetter(child, Parent.SECOND, stranger),
-                new IssueCoupon(possession(stranger, child, Medium.COUPON), cents(100)),
-                new IssueCard(possession(stranger, child, Medium.CARD), cents(100), cents(100), pinKey),
+                new IssueLetter(child, Parent.SECOND, thirdParty),
+                new IssueCoupon(possession(thirdParty, child, Medium.COUPON), cents(100)),
+                new IssueCard(possession(thirdParty, child, Medium.CARD), cents(100), cents(100), pinKey),
                 new TopUp(pinCard(100, 100), cents(100)),
                 new EnterBill(new Bill(child, hash("bill")), Product.ANY, cents(100)),
                 new Confirm(reserve(100)),
@@ -84,25 +84,25 @@ class AuthorityTest extends TownBench {
 
     @Test
     void neitherOneOfficerWithAllRolesNorTheServiceNorAnotherTownHasAnyPower() throws Exception {
-        AccountId officer = bench.account("officer");
-        bench.grant(officer, Entitlement.ISSUER, "delft");
-        bench.grant(officer, Entitlement.PAYER, "delft");
+        AccountId officer = harness.account("officer");
+        harness.grant(officer, Entitlement.ISSUER, "delft");
+        harness.grant(officer, Entitlement.PAYER, "delft");
         ApprovalsContract.Office leiden = new ApprovalsContract.Office("officer", "leiden");
-        bench.grant(leiden.account(), Entitlement.ISSUER, "leiden");
-        bench.grant(leiden.account(), Entitlement.PAYER, "leiden");
+        harness.grant(leiden.account(), Entitlement.ISSUER, "leiden");
+        harness.grant(leiden.account(), Entitlement.PAYER, "leiden");
         for (Call<?> power : powers()) {
-            assertThat(reasonOf(() -> bench.call(officer, power))).isInstanceOf(ApprovalsContract.NeedsApproval.class);
-            assertThat(reasonOf(() -> bench.call(clerk, power))).isInstanceOf(AccessContract.MissingRole.class);
-            assertThat(reasonOf(() -> bench.order(leiden, power))).isInstanceOf(AccessContract.MissingRole.class);
+            assertThat(reasonOf(() -> harness.call(officer, power))).isInstanceOf(ApprovalsContract.NeedsApproval.class);
+            assertThat(reasonOf(() -> harness.call(clerk, power))).isInstanceOf(AccessContract.MissingRole.class);
+            assertThat(reasonOf(() -> harness.order(leiden, power))).isInstanceOf(AccessContract.MissingRole.class);
         }
     }
 
     @Test
     void theGovernorsCanActAsAnOfficeOnAClosedLedger() throws Exception {
-        bench.admit(shop, "delft");
+        harness.admit(shop, "delft");
         AccessContract.Holder governors =
                 new AccessContract.Holder(Entitlement.ISSUER, GovernanceContract.ACCOUNT, "delft");
-        bench.decide(
+        harness.decide(
                 new AccessContract.GrantToGuest(governors, AccessContract.Terms.UNLIMITED),
                 new Correct(child, cents(100), Ground.REVIEW));
         assertThat(budget()).isEqualTo(budget(100, 0, 0, 0));
@@ -110,28 +110,28 @@ class AuthorityTest extends TownBench {
 
     @Test
     void anIssuerLimitedToOneRightMovesOnlyOneToItself() throws Exception {
-        holder("second", SCHEME, cents(30_000));
-        AccountId second = bench.account("second");
+        beneficiary("second", SCHEME, cents(30_000));
+        AccountId second = harness.account("second");
         PaymentId paid = pay(100);
         limit(JUNIORS.account(), Entitlement.ISSUER, 30_000);
-        bench.order(JUNIORS, new IssueLetter(child, Parent.SECOND, stranger));
+        harness.order(JUNIORS, new IssueLetter(child, Parent.SECOND, thirdParty));
 
         Scheme next = new Scheme("delft/next");
-        bench.order(JUNIORS, new SetScheme(next, terms));
-        bench.order(JUNIORS, new Correct(second, cents(20_000), Ground.MISTAKE));
+        harness.order(JUNIORS, new SetScheme(next, terms));
+        harness.order(JUNIORS, new Correct(second, cents(20_000), Ground.MISTAKE));
         for (Call<?> more : List.<Call<?>>of(
-                new IssueLetter(second, Parent.SECOND, stranger),
-                new Issue(next, bench.account("made up"), cents(2), List.of()),
+                new IssueLetter(second, Parent.SECOND, thirdParty),
+                new Issue(next, harness.account("made up"), cents(2), List.of()),
                 new Correct(second, cents(20_001), Ground.MISTAKE),
-                new IssueCoupon(possession(stranger, second, Medium.COUPON), cents(2)),
-                new IssueCard(possession(stranger, second, Medium.CARD), cents(2), cents(2), pinKey),
+                new IssueCoupon(possession(thirdParty, second, Medium.COUPON), cents(2)),
+                new IssueCard(possession(thirdParty, second, Medium.CARD), cents(2), cents(2), pinKey),
                 new EnterBill(new Bill(second, hash("bill")), Product.ANY, cents(2)),
                 new Confirm(reserve(2)),
                 new Refund(paid, cents(1)))) {
-            assertNeedsRole(Entitlement.ISSUER, () -> bench.order(JUNIORS, more));
+            assertNeedsRole(Entitlement.ISSUER, () -> harness.order(JUNIORS, more));
         }
-        bench.order(JUNIORS, new BlockRight(second));
-        assertThat(bench.query(new UsedOf(new Mandate(JUNIORS.account(), Entitlement.ISSUER)))
+        harness.order(JUNIORS, new BlockRight(second));
+        assertThat(harness.query(new UsedOf(new Mandate(JUNIORS.account(), Entitlement.ISSUER)))
                         .cents())
                 .isEqualTo(Amount.of(30_000));
     }
@@ -140,7 +140,7 @@ class AuthorityTest extends TownBench {
     void aPayersAmountCoversAllPeriodsAndWhatIsPaidAgain() throws Exception {
         limit(PAYERS.account(), Entitlement.PAYER, 25_000);
         pay(20_000);
-        bench.order(PAYERS, new Settle(payOut(payee, 20_000), Settlement.REJECTED, hash("rejection")));
+        harness.order(PAYERS, new Settle(payOut(payee, 20_000), Settlement.REJECTED, hash("rejection")));
         assertNeedsRole(Entitlement.PAYER, () -> payOut(payee, 5_001));
         payOut(payee, 5_000);
     }
@@ -150,9 +150,9 @@ class AuthorityTest extends TownBench {
         limit(clerk, Entitlement.CLERK, 1_000);
         instruct(phone, new Claim(hash("first"), Product.ANY, cents(600)));
         instruct(phone, new Claim(hash("second"), Product.ANY, cents(600)));
-        bench.call(clerk, new ApproveClaim(new Bill(child, hash("first")), cents(600)));
+        harness.call(clerk, new ApproveClaim(new Bill(child, hash("first")), cents(600)));
         assertNeedsRole(
                 Entitlement.CLERK,
-                () -> bench.call(clerk, new ApproveClaim(new Bill(child, hash("second")), cents(600))));
+                () -> harness.call(clerk, new ApproveClaim(new Bill(child, hash("second")), cents(600))));
     }
 }

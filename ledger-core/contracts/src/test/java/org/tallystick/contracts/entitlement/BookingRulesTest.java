@@ -29,17 +29,17 @@ import org.tallystick.contracts.entitlement.SchemeRecords.Suspend;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 
-class BookingRulesTest extends TownBench {
+class BookingRulesTest extends EntitlementFixture {
     @Test
-    void aShopEarnsAReservationEarlyOnlyWithTheHoldersSignature() throws Exception {
+    void aShopEarnsAReservationEarlyOnlyWithTheBeneficiarysSignature() throws Exception {
         PaymentId reserved = reserve(100);
-        assertNeedsRole(Entitlement.ISSUER, () -> bench.call(shop, new Confirm(reserved)));
+        assertNeedsRole(Entitlement.ISSUER, () -> harness.call(shop, new Confirm(reserved)));
         assertReverts(new NoRight(), () -> instruct(shop, new Collect(reserved)));
         instruct(phone, new Collect(reserved));
         assertThat(balance()).isEqualTo(balance(100, 0, 0, 0));
         assertReverts(new WrongBooking(Booking.PAID), () -> instruct(phone, new Withdraw(reserved)));
-        bench.advance(Duration.ofDays(14));
-        assertThat(bench.query(new Due(bench.now()))).isEmpty();
+        harness.advance(Duration.ofDays(14));
+        assertThat(harness.query(new Due(harness.now()))).isEmpty();
     }
 
     @Test
@@ -47,15 +47,15 @@ class BookingRulesTest extends TownBench {
         List<PaymentId> reserved = List.of(reserve(100), reserve(200), reserve(400), reserve(800), reserve(1_600));
         assertThat(budget()).isEqualTo(budget(30_000, 3_100, 0, 0));
         instruct(phone, new Withdraw(reserved.get(0)));
-        assertNeedsRole(Entitlement.ISSUER, () -> bench.call(stranger, new Cancel(reserved.get(1))));
-        bench.call(shop, new Cancel(reserved.get(1)));
-        bench.advance(Duration.ofDays(14));
+        assertNeedsRole(Entitlement.ISSUER, () -> harness.call(thirdParty, new Cancel(reserved.get(1))));
+        harness.call(shop, new Cancel(reserved.get(1)));
+        harness.advance(Duration.ofDays(14));
         assertReverts(new WrongBooking(Booking.RESERVED), () -> instruct(phone, new Withdraw(reserved.get(2))));
-        assertThat(confirm(stranger, reserved.get(2))).isEqualTo(Booking.PAID);
-        bench.call(shop, new Leave(SCHEME));
-        assertThat(confirm(stranger, reserved.get(3))).isEqualTo(Booking.CANCELLED);
-        bench.call(shop, new Join(SCHEME));
-        bench.call(clerk, new Suspend(DELFT, shop));
+        assertThat(confirm(thirdParty, reserved.get(2))).isEqualTo(Booking.PAID);
+        harness.call(shop, new Leave(SCHEME));
+        assertThat(confirm(thirdParty, reserved.get(3))).isEqualTo(Booking.CANCELLED);
+        harness.call(shop, new Join(SCHEME));
+        harness.call(clerk, new Suspend(DELFT, shop));
         assertThat(confirm(shop, reserved.get(4))).isEqualTo(Booking.CANCELLED);
         assertThat(budget()).isEqualTo(budget(30_000, 0, 400, 0));
     }
@@ -63,24 +63,24 @@ class BookingRulesTest extends TownBench {
     @Test
     void aHeldReservationStillWaitsForDeliveryAfterItsReview() throws Exception {
         pay(100);
-        bench.advance(Duration.ofSeconds(8));
+        harness.advance(Duration.ofSeconds(8));
         Pay held = Pay.of(pass(phone, Mode.RESERVATION, cents(100)));
-        assertThat(bench.call(shop, held)).isEqualTo(Booking.HELD);
+        assertThat(harness.call(shop, held)).isEqualTo(Booking.HELD);
         assertThat(confirm(clerk, held.id())).isEqualTo(Booking.RESERVED);
     }
 
     @Test
     void productsHaveLimitsInAllAndPerPerson() throws Exception {
-        AccountId other = holder("other", SCHEME, cents(30_000));
+        AccountId other = beneficiary("other", SCHEME, cents(30_000));
         PaymentId beforeTheLimit = pay(phone, shop, Mode.EXACT, BICYCLE, 1_000);
         order(new SetLimits(SCHEME, BICYCLE, new Limits(Amount.of(500), Amount.of(300))));
         PaymentId first = pay(phone, shop, Mode.EXACT, BICYCLE, 300);
-        bench.call(shop, new Refund(beforeTheLimit, cents(1_000)));
+        harness.call(shop, new Refund(beforeTheLimit, cents(1_000)));
         assertReverts(new LimitReached(), () -> pay(phone, shop, Mode.EXACT, BICYCLE, 100));
         pay(other, shop, Mode.EXACT, BICYCLE, 150);
         assertReverts(new SoldOut(), () -> pay(other, shop, Mode.EXACT, BICYCLE, 51));
-        bench.call(shop, new Refund(first, cents(300)));
-        bench.call(shop, new Cancel(reserve(300)));
+        harness.call(shop, new Refund(first, cents(300)));
+        harness.call(shop, new Cancel(reserve(300)));
         pay(phone, shop, Mode.EXACT, BICYCLE, 300);
         order(new Admit(SCHEME, shop, List.of(BICYCLE)));
         assertReverts(new NotAdmitted(), () -> pay(5));

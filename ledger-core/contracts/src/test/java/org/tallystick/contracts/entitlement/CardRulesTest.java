@@ -29,7 +29,7 @@ import org.tallystick.contracts.entitlement.SchemeRecords.Product;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 
-class CardRulesTest extends TownBench {
+class CardRulesTest extends EntitlementFixture {
     @Test
     void paperNeverHoldsMoreThanIsLeft() throws Exception {
         AccountId coupon = coupon("first", 20_000);
@@ -39,17 +39,17 @@ class CardRulesTest extends TownBench {
         assertReverts(new NotEnoughLeft(), () -> pay(1_001));
         order(new TopUp(card, cents(1_000)));
         assertThat(right().free()).isEqualTo(Amount.ZERO);
-        bench.call(clerk, new BlockCard(coupon));
+        harness.call(clerk, new BlockCard(coupon));
         pay(20_000);
         assertReverts(new CardUnusable(CardState.BLOCKED), () -> order(new TopUp(coupon, cents(2))));
     }
 
     @Test
-    void aCouponNamesItsOrderAndItsPaymentNeverSaysThatTheHolderSigned() throws Exception {
+    void aCouponNamesItsOrderAndItsPaymentNeverSaysThatTheBeneficiarySigned() throws Exception {
         AccountId coupon = coupon("coupon", 5_000);
-        Card card = bench.query(new CardOf(coupon)).orElseThrow();
+        Card card = harness.query(new CardOf(coupon)).orElseThrow();
         assertThat(card.medium()).isEqualTo(Medium.COUPON);
-        assertThat(bench.query(new ApprovalsContract.OrderOf(card.order()))).isPresent();
+        assertThat(harness.query(new ApprovalsContract.OrderOf(card.order()))).isPresent();
         assertReverts(new WrongPass(), () -> pay(coupon, shop, Mode.EXACT, Product.ANY, 3_000));
         assertThat(payment(pay(coupon, shop, Mode.UP_TO, Product.ANY, 3_000))
                         .sale()
@@ -62,29 +62,29 @@ class CardRulesTest extends TownBench {
         AccountId coupon = coupon("coupon", 5_000);
         assertReverts(new WrongMedium(), () -> order(new TopUp(coupon, cents(2))));
         assertReverts(new NotEnoughLeft(), () -> pay(coupon, shop, Mode.UP_TO, Product.ANY, 5_001));
-        bench.call(shop, new Refund(pay(coupon, shop, Mode.UP_TO, Product.ANY, 3_000), cents(1_000)));
+        harness.call(shop, new Refund(pay(coupon, shop, Mode.UP_TO, Product.ANY, 3_000), cents(1_000)));
         assertThat(right().free()).isEqualTo(Amount.of(28_000));
         assertReverts(new CardUnusable(CardState.SPENT), () -> pay(coupon, shop, Mode.UP_TO, Product.ANY, 2));
         assertReverts(new AccountInUse(coupon), () -> coupon("coupon", 5_000));
     }
 
     @Test
-    void aStrangersAccountNeverBecomesACard() throws Exception {
+    void aThirdPartyAccountNeverBecomesACard() throws Exception {
         Signed<Possession> own = possession(phone, child, Medium.PHONE);
         Signed<Possession> forged =
-                new Signed<>(own.ledger(), own.contract(), own.statement(), stranger, own.signatures());
+                new Signed<>(own.ledger(), own.contract(), own.statement(), thirdParty, own.signatures());
         StatementRejected foreign = new StatementRejected(StatementRejected.Cause.FOREIGN_KEY);
         assertReverts(foreign, () -> instruct(phone, new Move(forged)));
         assertReverts(foreign, () -> order(new IssueCoupon(forged, cents(100))));
 
-        AccountId neighbour = holder("neighbour", SCHEME, cents(100));
+        AccountId neighbour = beneficiary("neighbour", SCHEME, cents(100));
         for (AccountId willing : List.of(shop, neighbour, letter)) {
             assertReverts(
                     new AccountInUse(willing),
                     () -> instruct(phone, new Move(possession(willing, child, Medium.PHONE))));
         }
         assertReverts(
-                new WrongMedium(), () -> order(new IssueCoupon(possession(stranger, child, Medium.PHONE), cents(100))));
+                new WrongMedium(), () -> order(new IssueCoupon(possession(thirdParty, child, Medium.PHONE), cents(100))));
     }
 
     @Test

@@ -31,7 +31,7 @@ import org.tallystick.contracts.entitlement.SchemeRecords.Rules;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.model.AccountId;
 
-class ClaimRulesTest extends TownBench {
+class ClaimRulesTest extends EntitlementFixture {
     private final Bill bill = new Bill(child, hash("salt, trip, date, amount, photo"));
     private final Claim claim = new Claim(bill.request(), Product.ANY, cents(12_498));
     private final PaymentId first = new PaymentId(child, 1);
@@ -39,31 +39,31 @@ class ClaimRulesTest extends TownBench {
 
     @Test
     void aBillIsPaidBackOnceAndOnlyWhenTheTownApproves() throws Exception {
-        Instant at = bench.now();
+        Instant at = harness.now();
         instruct(phone, claim);
-        assertThat(bench.query(new ClaimOf(bill))).contains(first);
-        bench.advance(Duration.ofDays(20));
+        assertThat(harness.query(new ClaimOf(bill))).contains(first);
+        harness.advance(Duration.ofDays(20));
         assertReverts(new AlreadyBooked(Booking.CLAIMED, at), () -> instruct(phone, claim));
         assertReverts(
                 new AlreadyBooked(Booking.CLAIMED, at), () -> order(new EnterBill(bill, Product.ANY, cents(100))));
-        assertReverts(new WrongBooking(Booking.CLAIMED), () -> bench.call(phone, new Confirm(first)));
-        assertNeedsRole(Entitlement.ISSUER, () -> bench.call(phone, new ApproveClaim(bill, claim.amount())));
-        bench.call(clerk, new ApproveClaim(bill, claim.amount()));
-        assertReverts(new WrongBooking(Booking.PAID), () -> bench.call(clerk, new ApproveClaim(bill, claim.amount())));
+        assertReverts(new WrongBooking(Booking.CLAIMED), () -> harness.call(phone, new Confirm(first)));
+        assertNeedsRole(Entitlement.ISSUER, () -> harness.call(phone, new ApproveClaim(bill, claim.amount())));
+        harness.call(clerk, new ApproveClaim(bill, claim.amount()));
+        assertReverts(new WrongBooking(Booking.PAID), () -> harness.call(clerk, new ApproveClaim(bill, claim.amount())));
         payOut(family, 12_498);
-        assertNeedsRole(Entitlement.ISSUER, () -> bench.call(child, new Refund(first, claim.amount())));
+        assertNeedsRole(Entitlement.ISSUER, () -> harness.call(child, new Refund(first, claim.amount())));
     }
 
     @Test
     void anApprovalFitsNoOtherSchemeRequestOrAmount() throws Exception {
         Scheme next = new Scheme("delft/next");
         start(next, terms);
-        AccountId other = holder("same child", next, cents(30_000));
+        AccountId other = beneficiary("same child", next, cents(30_000));
         instruct(other, claim);
         instruct(phone, new Claim(hash("three bytes"), Product.ANY, claim.amount()));
-        assertReverts(new NoPayment(), () -> bench.call(clerk, new ApproveClaim(bill, claim.amount())));
+        assertReverts(new NoPayment(), () -> harness.call(clerk, new ApproveClaim(bill, claim.amount())));
         instruct(phone, claim);
-        assertReverts(new OtherAmount(claim.amount()), () -> bench.call(clerk, new ApproveClaim(bill, cents(100))));
+        assertReverts(new OtherAmount(claim.amount()), () -> harness.call(clerk, new ApproveClaim(bill, cents(100))));
     }
 
     @Test
@@ -71,21 +71,21 @@ class ClaimRulesTest extends TownBench {
         instruct(phone, claim);
         instruct(phone, new Claim(hash("second"), Product.ANY, cents(100)));
         assertThat(budget()).isEqualTo(budget(30_000, 12_598, 0, 0));
-        bench.call(clerk, new Cancel(first));
+        harness.call(clerk, new Cancel(first));
         instruct(phone, new Withdraw(new PaymentId(child, 2)));
         assertThat(budget()).isEqualTo(budget(30_000, 0, 0, 0));
     }
 
     @Test
-    void aSchemeForShopsPaysNoCashToHolders() throws Exception {
+    void aSchemeForShopsPaysNoCashToBeneficiaries() throws Exception {
         Scheme shopsOnly = new Scheme("delft/shops");
         start(shopsOnly, termsWith(Rules.money()));
-        AccountId other = holder("other", shopsOnly, cents(30_000));
+        AccountId other = beneficiary("other", shopsOnly, cents(30_000));
         assertReverts(new NoClaims(), () -> instruct(other, claim));
     }
 
     @Test
-    void aHolderMakesAHundredClaimsAtMost() throws Exception {
+    void aBeneficiaryMakesAHundredClaimsAtMost() throws Exception {
         for (int i = 0; i < 100; i++) {
             instruct(phone, new Claim(hash("bill " + i), Product.ANY, cents(2)));
         }
@@ -96,7 +96,7 @@ class ClaimRulesTest extends TownBench {
     void anOrderEntersABillAndABlockHoldsItsPayout() throws Exception {
         order(new EnterBill(bill, Product.ANY, cents(700)));
         assertThat(payment(first).sale().basis()).isEqualTo(Basis.ORDER);
-        bench.call(clerk, new BlockRight(child));
+        harness.call(clerk, new BlockRight(child));
         assertReverts(new Blocked(), () -> payOut(family, 700));
         order(new UnblockRight(child));
         payOut(family, 700);

@@ -64,10 +64,10 @@ import org.tallystick.contracts.entitlement.SchemeRecords.Terms;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
-import org.tallystick.testkit.ContractBench;
+import org.tallystick.testkit.ContractTestHarness;
 
 /** One seeded play in which everybody sends whatever the schema allows. The books are audited after each call that succeeds. */
-final class EntitlementPlay {
+final class EntitlementSimulation {
     /** Calls that stop something are made less often than others, so that the town stays alive. */
     private static final List<Class<?>> RARE = List.of(
             Pause.class,
@@ -85,7 +85,7 @@ final class EntitlementPlay {
 
     private static final List<Class<?>> FREQUENT =
             List.of(Refund.class, Confirm.class, PayOut.class, Settle.class, Activate.class, Claim.class, Offset.class);
-    private static final int FIRST_HOLDERS = 6;
+    private static final int INITIAL_BENEFICIARIES = 6;
     private static final List<Class<?>> OF_CLERK = List.of(
             Pause.class,
             Suspend.class,
@@ -100,21 +100,21 @@ final class EntitlementPlay {
     private static final List<Class<?>> OF_SHOP =
             List.of(Join.class, Leave.class, Pay.class, Refund.class, Confirm.class, Cancel.class);
 
-    /** The names of the calls and deeds that have succeeded by chance, and of the bases, bookings and settlements. */
+    /** The names of the random calls and actions that have succeeded, and of the bases, bookings and settlements. */
     final Set<String> reached = new TreeSet<>();
 
     private final Entitlement contract = new Entitlement();
-    private final ContractBench bench = new ContractBench(contract);
-    private final PlayCast cast = new PlayCast(bench);
-    private final PlayBank bank = new PlayBank();
+    private final ContractTestHarness harness = new ContractTestHarness(contract);
+    private final EntitlementActors cast = new EntitlementActors(harness);
+    private final EntitlementBankModel bank = new EntitlementBankModel();
     private final List<Signed<?>> overheard = new ArrayList<>();
     private final List<Class<?>> aims = new ArrayList<>();
     private final SplittableRandom random;
-    private PlayBooks books;
+    private EntitlementBooks books;
     private long issuedByJuniors;
     private long paidByJuniors;
 
-    EntitlementPlay(long seed) throws ContractRevert {
+    EntitlementSimulation(long seed) throws ContractRevert {
         random = new SplittableRandom(seed);
         Stream.concat(
                         contract.codec().types().stream().filter(Call.class::isAssignableFrom),
@@ -122,19 +122,19 @@ final class EntitlementPlay {
                 .filter(type -> type != Relay.class)
                 .sorted(Comparator.comparing(Class::getSimpleName))
                 .forEach(type -> aims.addAll(Collections.nCopies(weightOf(type), type)));
-        books = PlayBooks.read(contract, bench.state(), cast);
-        for (Scheme scheme : PlayCast.SCHEMES) {
-            Instant end = bench.now().plus(Duration.ofDays(3_000));
+        books = EntitlementBooks.read(contract, harness.state(), cast);
+        for (Scheme scheme : EntitlementActors.SCHEMES) {
+            Instant end = harness.now().plus(Duration.ofDays(3_000));
             order(new SetScheme(
                     scheme,
-                    new Terms(Instant.EPOCH, end, Amount.of(400_000), Amount.of(30_000), PlayScene.rulesOf(scheme))));
+                    new Terms(Instant.EPOCH, end, Amount.of(400_000), Amount.of(30_000), RelatedCallValues.rulesOf(scheme))));
             order(new SetState(scheme, State.ACTIVE));
             for (AccountId shop : cast.shops) {
                 order(new Admit(scheme, shop, List.of()));
             }
         }
-        for (int i = 0; i < FIRST_HOLDERS; i++) {
-            newHolder(PlayCast.SCHEMES.get(i % PlayCast.SCHEMES.size()));
+        for (int i = 0; i < INITIAL_BENEFICIARIES; i++) {
+            newBeneficiary(EntitlementActors.SCHEMES.get(i % EntitlementActors.SCHEMES.size()));
         }
         leaveCounterClaimsToOffset();
         reached.clear();
@@ -148,35 +148,35 @@ final class EntitlementPlay {
     }
 
     /** Issues and activates a right, and returns its phone. */
-    private AccountId newHolder(Scheme scheme) throws ContractRevert {
+    private AccountId newBeneficiary(Scheme scheme) throws ContractRevert {
         AccountId right = cast.newAccount();
         AccountId letter = cast.newAccount();
         AccountId phone = cast.newAccount();
-        Instant soon = bench.now().plusSeconds(600);
-        order(new Issue(scheme, right, PlayScene.rulesOf(scheme).quantity(Amount.of(30_000)), List.of(letter)));
-        Signed<Possession> key = bench.sign(phone, new Possession(right, Medium.PHONE, -1, soon));
-        Signed<Instruction> activation = bench.sign(letter, new Instruction(new Activate(key), 0, soon));
+        Instant soon = harness.now().plusSeconds(600);
+        order(new Issue(scheme, right, RelatedCallValues.rulesOf(scheme).quantity(Amount.of(30_000)), List.of(letter)));
+        Signed<Possession> key = harness.sign(phone, new Possession(right, Medium.PHONE, -1, soon));
+        Signed<Instruction> activation = harness.sign(letter, new Instruction(new Activate(key), 0, soon));
         send(cast.clerk, new Relay(activation), List.of(key, activation));
         return phone;
     }
 
     /** More counter-claims than one payment covers are too rare to wait for. */
     private void leaveCounterClaimsToOffset() throws ContractRevert {
-        AccountId phone = newHolder(PlayCast.MONEY);
+        AccountId phone = newBeneficiary(EntitlementActors.MONEY);
         AccountId shop = cast.shops.get(0);
-        Instant soon = bench.now().plusSeconds(600);
+        Instant soon = harness.now().plusSeconds(600);
         int sales = 14;
         for (int number = 0; number <= sales; number++) {
             if (number == sales) {
                 order(new PayOut(
-                        new PayoutId(1, new Payee(PlayCast.MONEY, shop)), Amount.of(1_000L * sales), Hash.ZERO));
+                        new PayoutId(1, new Payee(EntitlementActors.MONEY, shop)), Amount.of(1_000L * sales), Hash.ZERO));
                 for (PaymentId paid : List.copyOf(cast.payments)) {
                     send(shop, new Refund(paid, Quantity.cents(1_000)), List.of());
                 }
             }
             Quantity amount = Quantity.cents(number == sales ? 6_000 : 1_000);
             Signed<Pass> pass =
-                    bench.sign(phone, new Pass(Mode.UP_TO, Optional.empty(), Product.ANY, amount, number, soon));
+                    harness.sign(phone, new Pass(Mode.UP_TO, Optional.empty(), Product.ANY, amount, number, soon));
             send(shop, Pay.of(pass), List.of(pass));
         }
     }
@@ -186,10 +186,10 @@ final class EntitlementPlay {
     }
 
     void move() throws ContractRevert {
-        bench.advance(random.nextInt(200) == 0 ? Duration.ofDays(random.nextInt(16)) : Duration.ZERO);
+        harness.advance(random.nextInt(200) == 0 ? Duration.ofDays(random.nextInt(16)) : Duration.ZERO);
         Class<?> aim = pick(aims);
-        PlayScene scene = new PlayScene(aim, cast, books, random);
-        PlayCalls calls = new PlayCalls(bench, cast, books, scene, aim, random, overheard);
+        RelatedCallValues scene = new RelatedCallValues(aim, cast, books, random);
+        EntitlementCallGenerator calls = new EntitlementCallGenerator(harness, cast, books, scene, aim, random, overheard);
         Call<?> call = calls.make();
         try {
             send(senderFor(aim, scene), call, calls.signed);
@@ -198,7 +198,7 @@ final class EntitlementPlay {
         }
     }
 
-    private AccountId senderFor(Class<?> aim, PlayScene scene) {
+    private AccountId senderFor(Class<?> aim, RelatedCallValues scene) {
         List<AccountId> entitled = new ArrayList<>();
         if (OF_CLERK.contains(aim)) {
             entitled.add(cast.clerk);
@@ -208,7 +208,7 @@ final class EntitlementPlay {
         }
         if (entitled.isEmpty()) {
             entitled.addAll(
-                    List.of(PlayCast.SENIORS.account(), PlayCast.SENIORS.account(), PlayCast.JUNIORS.account()));
+                    List.of(EntitlementActors.SENIORS.account(), EntitlementActors.SENIORS.account(), EntitlementActors.JUNIORS.account()));
         }
         List<AccountId> others = List.of(
                 cast.clerk,
@@ -217,27 +217,27 @@ final class EntitlementPlay {
                 scene.card,
                 scene.right,
                 pick(cast.accounts),
-                PlayCast.SENIORS.account(),
-                PlayCast.JUNIORS.account());
+                EntitlementActors.SENIORS.account(),
+                EntitlementActors.JUNIORS.account());
         return pick(random.nextInt(4) == 0 ? others : entitled);
     }
 
     private void order(Call<?> call) throws ContractRevert {
-        send(PlayCast.SENIORS.account(), call, List.of());
+        send(EntitlementActors.SENIORS.account(), call, List.of());
     }
 
     private void send(AccountId sender, Call<?> call, List<Signed<?>> signed) throws ContractRevert {
-        Instant now = bench.now();
-        boolean isJunior = sender.equals(PlayCast.JUNIORS.account());
-        boolean isOrder = isJunior || sender.equals(PlayCast.SENIORS.account());
+        Instant now = harness.now();
+        boolean isJunior = sender.equals(EntitlementActors.JUNIORS.account());
+        boolean isOrder = isJunior || sender.equals(EntitlementActors.SENIORS.account());
         if (isOrder) {
-            bench.order(isJunior ? PlayCast.JUNIORS : PlayCast.SENIORS, call);
+            harness.order(isJunior ? EntitlementActors.JUNIORS : EntitlementActors.SENIORS, call);
         } else {
-            bench.call(sender, call);
+            harness.call(sender, call);
         }
-        note(call, bench.events());
-        PlayBooks after = PlayBooks.read(contract, bench.state(), cast);
-        PlayAudit audit = new PlayAudit(cast, sender, signed, now, books, after);
+        note(call, harness.events());
+        EntitlementBooks after = EntitlementBooks.read(contract, harness.state(), cast);
+        EntitlementAudit audit = new EntitlementAudit(cast, sender, signed, now, books, after);
         bank.follow(call, books);
         after.assertBalanced(bank);
         if (!isOrder) {
@@ -247,9 +247,9 @@ final class EntitlementPlay {
             paidByJuniors += call instanceof PayOut payOut ? payOut.amount().units() : 0;
             assertThat(Math.max(issuedByJuniors, paidByJuniors))
                     .as("a role's total")
-                    .isLessThanOrEqualTo(PlayCast.JUNIOR_CENTS);
-            assertThat(after.plans().get(PlayCast.ELSEWHERE).terms())
-                    .isEqualTo(books.plans().get(PlayCast.ELSEWHERE).terms());
+                    .isLessThanOrEqualTo(EntitlementActors.JUNIOR_CENTS);
+            assertThat(after.plans().get(EntitlementActors.ELSEWHERE).terms())
+                    .isEqualTo(books.plans().get(EntitlementActors.ELSEWHERE).terms());
         }
         books = after;
     }

@@ -23,7 +23,7 @@ class EntitlementPlayTest {
     void theBooksAgreeWithTheBankAndNobodyGainsAloneWhateverIsSent() throws Exception {
         Set<String> reached = new TreeSet<>();
         for (int seed = 1; seed <= RunLength.of(1, 8); seed++) {
-            EntitlementPlay play = new EntitlementPlay(seed);
+            EntitlementSimulation play = new EntitlementSimulation(seed);
             for (int move = 0; move < MOVES; move++) {
                 try {
                     play.move();

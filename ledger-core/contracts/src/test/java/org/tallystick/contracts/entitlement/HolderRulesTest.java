@@ -32,36 +32,36 @@ import org.tallystick.contracts.entitlement.SchemeRecords.Product;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 
-class HolderRulesTest extends TownBench {
+class BeneficiaryRulesTest extends EntitlementFixture {
     @Test
     void aLetterActivatesOnceAndNeverPays() throws Exception {
-        assertThat(bench.events()).containsExactly(new Activated(SCHEME, child, Parent.FIRST, phone));
+        assertThat(harness.events()).containsExactly(new Activated(SCHEME, child, Parent.FIRST, phone));
         assertReverts(
-                new WrongLetter(), () -> instruct(letter, new Activate(possession(stranger, child, Medium.PHONE))));
+                new WrongLetter(), () -> instruct(letter, new Activate(possession(thirdParty, child, Medium.PHONE))));
         assertReverts(new NoRight(), () -> pay(letter, shop, Mode.EXACT, Product.ANY, 100));
     }
 
     @Test
     void theServiceActivatesNothingWithItsOwnKey() throws Exception {
-        AccountId other = bench.account("other");
-        order(new Issue(SCHEME, other, cents(100), List.of(bench.account("other letter"))));
+        AccountId other = harness.account("other");
+        order(new Issue(SCHEME, other, cents(100), List.of(harness.account("other letter"))));
         assertReverts(
-                new WrongLetter(), () -> instruct(clerk, new Activate(possession(stranger, other, Medium.PHONE))));
+                new WrongLetter(), () -> instruct(clerk, new Activate(possession(thirdParty, other, Medium.PHONE))));
     }
 
     @Test
     void aCodeActivatesNothingWithoutTheService() throws Exception {
-        AccountId other = bench.account("other");
+        AccountId other = harness.account("other");
         order(new Issue(SCHEME, other, cents(100), List.of(letter)));
-        Activate activate = new Activate(possession(stranger, other, Medium.PHONE));
-        Relay relay = new Relay(bench.sign(letter, new Instruction(activate, nextNumber(), soon())));
-        assertNeedsRole(Entitlement.CLERK, () -> bench.call(shop, relay));
-        bench.call(clerk, relay);
+        Activate activate = new Activate(possession(thirdParty, other, Medium.PHONE));
+        Relay relay = new Relay(harness.sign(letter, new Instruction(activate, nextNumber(), soon())));
+        assertNeedsRole(Entitlement.CLERK, () -> harness.call(shop, relay));
+        harness.call(clerk, relay);
     }
 
     @Test
     void aPhoneThatHasMovedStopsWorking() throws Exception {
-        AccountId next = bench.account("next phone");
+        AccountId next = harness.account("next phone");
         instruct(phone, new Move(possession(next, child, Medium.PHONE)));
         assertReverts(new CardUnusable(CardState.MOVED), () -> pay(100));
         assertReverts(new CardUnusable(CardState.MOVED), () -> instruct(phone, new ReportLost(next)));
@@ -70,10 +70,10 @@ class HolderRulesTest extends TownBench {
 
     @Test
     void aPhoneActsOnlyOnItsOwnRight() throws Exception {
-        AccountId neighbour = holder("neighbour", SCHEME, cents(100));
+        AccountId neighbour = beneficiary("neighbour", SCHEME, cents(100));
         AccountId coupon = coupon("coupon", 100);
         PaymentId reserved = reserve(100);
-        assertReverts(new NoRight(), () -> instruct(neighbour, new Move(possession(stranger, child, Medium.PHONE))));
+        assertReverts(new NoRight(), () -> instruct(neighbour, new Move(possession(thirdParty, child, Medium.PHONE))));
         assertReverts(new NoRight(), () -> instruct(neighbour, new ReportLost(coupon)));
         assertReverts(new NoPayment(), () -> instruct(neighbour, new Collect(reserved)));
         assertReverts(new NoPayment(), () -> instruct(neighbour, new Withdraw(reserved)));
@@ -83,10 +83,10 @@ class HolderRulesTest extends TownBench {
 
     @Test
     void aParentCannotEndTheOtherParentsPhoneWhoeverRelays() throws Exception {
-        AccountId right = bench.account("child of two");
-        List<AccountId> letters = List.of(bench.account("mother's letter"), bench.account("father's letter"));
-        AccountId mother = bench.account("mother");
-        AccountId father = bench.account("father");
+        AccountId right = harness.account("child of two");
+        List<AccountId> letters = List.of(harness.account("mother's letter"), harness.account("father's letter"));
+        AccountId mother = harness.account("mother");
+        AccountId father = harness.account("father");
         order(new Issue(SCHEME, right, cents(100), letters));
         instruct(letters.get(0), new Activate(possession(mother, right, Medium.PHONE)));
         instruct(letters.get(1), new Activate(possession(father, right, Medium.PHONE)));
@@ -109,9 +109,9 @@ class HolderRulesTest extends TownBench {
     void theParentDeclinesEightyEurosAndTheShopCannotTypeFifty() throws Exception {
         Signed<Pass> shown = pass(phone, Mode.UP_TO, cents(8_000));
         Instruction decline = new Instruction(new Decline(), shown.statement().number(), soon());
-        bench.call(clerk, new Relay(bench.sign(phone, decline)));
+        harness.call(clerk, new Relay(harness.sign(phone, decline)));
         assertReverts(
                 new StatementRejected(StatementRejected.Cause.ALREADY_USED),
-                () -> bench.call(shop, sale(shown, 5_000)));
+                () -> harness.call(shop, sale(shown, 5_000)));
     }
 }

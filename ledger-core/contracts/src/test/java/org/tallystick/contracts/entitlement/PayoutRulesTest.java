@@ -24,9 +24,9 @@ import org.tallystick.contracts.entitlement.PayoutRecords.WrongPeriod;
 import org.tallystick.contracts.entitlement.PayoutRecords.WrongSettlement;
 import org.tallystick.model.Amount;
 
-class PayoutRulesTest extends TownBench {
+class PayoutRulesTest extends EntitlementFixture {
     private void settle(PayoutId id, Settlement settlement, String entry) throws ContractRevert {
-        bench.order(PAYERS, new Settle(id, settlement, hash(entry)));
+        harness.order(PAYERS, new Settle(id, settlement, hash(entry)));
     }
 
     @Test
@@ -34,16 +34,16 @@ class PayoutRulesTest extends TownBench {
         pay(20_000);
         assertReverts(new NotOpen(Amount.of(20_000)), () -> payOut(payee, 20_001));
         PayoutId id = new PayoutId(1, payee);
-        bench.order(PAYERS, new PayOut(id, Amount.of(15_000), BANK_ACCOUNT));
+        harness.order(PAYERS, new PayOut(id, Amount.of(15_000), BANK_ACCOUNT));
         PayOut diverted = new PayOut(id, Amount.of(5_000), hash("another account"));
-        assertReverts(new WrongSettlement(Settlement.ORDERED), () -> bench.order(PAYERS, diverted));
-        bench.order(PAYERS, new ClosePeriod(DELFT, 1, Amount.of(15_000)));
-        assertReverts(new WrongPeriod(2), () -> bench.order(PAYERS, diverted));
-        bench.call(clerk, new NoteDebit(id, hash("debit")));
+        assertReverts(new WrongSettlement(Settlement.ORDERED), () -> harness.order(PAYERS, diverted));
+        harness.order(PAYERS, new ClosePeriod(DELFT, 1, Amount.of(15_000)));
+        assertReverts(new WrongPeriod(2), () -> harness.order(PAYERS, diverted));
+        harness.call(clerk, new NoteDebit(id, hash("debit")));
 
-        Payout payout = bench.query(new PayoutOf(id)).orElseThrow();
+        Payout payout = harness.query(new PayoutOf(id)).orElseThrow();
         assertThat(payout.bankAccount()).isEqualTo(BANK_ACCOUNT);
-        assertThat(bench.query(new ApprovalsContract.OrderOf(payout.order()))).isPresent();
+        assertThat(harness.query(new ApprovalsContract.OrderOf(payout.order()))).isPresent();
         assertThat(balance()).isEqualTo(balance(5_000, 0, 15_000, 0));
     }
 
@@ -51,15 +51,15 @@ class PayoutRulesTest extends TownBench {
     void aPeriodClosesOnceAndWithinItsTotal() throws Exception {
         pay(1_000);
         PayoutId id = new PayoutId(1, payee);
-        assertReverts(new NoPayout(), () -> bench.order(PAYERS, new ClosePeriod(DELFT, 1, Amount.ZERO)));
-        bench.order(PAYERS, new PayOut(id, Amount.of(1_000), BANK_ACCOUNT));
-        assertReverts(new WrongPeriod(1), () -> bench.call(clerk, new NoteDebit(id, hash("debit"))));
+        assertReverts(new NoPayout(), () -> harness.order(PAYERS, new ClosePeriod(DELFT, 1, Amount.ZERO)));
+        harness.order(PAYERS, new PayOut(id, Amount.of(1_000), BANK_ACCOUNT));
+        assertReverts(new WrongPeriod(1), () -> harness.call(clerk, new NoteDebit(id, hash("debit"))));
         assertReverts(
-                new AboveTotal(Amount.of(1_000)), () -> bench.order(PAYERS, new ClosePeriod(DELFT, 1, Amount.of(999))));
+                new AboveTotal(Amount.of(1_000)), () -> harness.order(PAYERS, new ClosePeriod(DELFT, 1, Amount.of(999))));
         ClosePeriod close = new ClosePeriod(DELFT, 1, Amount.of(1_000));
-        bench.order(PAYERS, close);
-        assertThat(bench.events()).contains(new PeriodClosed(DELFT, 1, 1, Amount.of(1_000)));
-        assertReverts(new WrongPeriod(2), () -> bench.order(PAYERS, close));
+        harness.order(PAYERS, close);
+        assertThat(harness.events()).contains(new PeriodClosed(DELFT, 1, 1, Amount.of(1_000)));
+        assertReverts(new WrongPeriod(2), () -> harness.order(PAYERS, close));
     }
 
     @Test
@@ -67,9 +67,9 @@ class PayoutRulesTest extends TownBench {
         pay(25_090);
         PayoutId id = payOut(payee, 25_090);
         assertReverts(new WrongSettlement(Settlement.ORDERED), () -> settle(id, Settlement.RETURNED, "return"));
-        bench.call(clerk, new NoteDebit(id, hash("debit")));
+        harness.call(clerk, new NoteDebit(id, hash("debit")));
         assertNeedsRole(
-                Entitlement.PAYER, () -> bench.call(clerk, new Settle(id, Settlement.RETURNED, hash("return"))));
+                Entitlement.PAYER, () -> harness.call(clerk, new Settle(id, Settlement.RETURNED, hash("return"))));
         assertReverts(new WrongSettlement(Settlement.DEBITED), () -> settle(id, Settlement.REJECTED, "return"));
         assertReverts(new EntryUsed(), () -> settle(id, Settlement.RETURNED, "debit"));
         settle(id, Settlement.RETURNED, "return");
@@ -85,10 +85,10 @@ class PayoutRulesTest extends TownBench {
     void whatTheBankRejectsCoversCounterClaimsAndJoinsANewPeriod() throws Exception {
         PaymentId paid = pay(1_000);
         PayoutId id = payOut(payee, 1_000);
-        bench.call(shop, new Refund(paid, cents(300)));
+        harness.call(shop, new Refund(paid, cents(300)));
         settle(id, Settlement.REJECTED, "rejection");
         assertReverts(
-                new WrongSettlement(Settlement.REJECTED), () -> bench.call(clerk, new NoteDebit(id, hash("debit"))));
+                new WrongSettlement(Settlement.REJECTED), () -> harness.call(clerk, new NoteDebit(id, hash("debit"))));
         assertThat(budget()).isEqualTo(budget(30_000, 0, 1_000, 300));
         assertThat(payOut(payee, 700).period()).isEqualTo(2);
     }

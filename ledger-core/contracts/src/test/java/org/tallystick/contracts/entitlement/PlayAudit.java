@@ -39,14 +39,14 @@ import org.tallystick.model.AccountId;
  * @param sender a key; or the account of an office, for which two people have signed
  * @param signed the statements in the call that their signers have really signed
  */
-record PlayAudit(
-        PlayCast cast, AccountId sender, List<Signed<?>> signed, Instant now, PlayBooks before, PlayBooks after) {
+record EntitlementAudit(
+        EntitlementActors cast, AccountId sender, List<Signed<?>> signed, Instant now, EntitlementBooks before, EntitlementBooks after) {
     private static final Duration RESERVATION_TERM = Duration.ofDays(14);
 
     /** For a move that is no order. */
     void assertOnlyWhatOneMayDo() {
         assertNoNewPower();
-        after.cards().forEach(this::assertCardIsFromItsHolder);
+        after.cards().forEach(this::assertCardIsFromItsBeneficiary);
         after.payments().forEach((id, payment) -> {
             Payment old = before.payments().get(id);
             if (old == null) {
@@ -91,7 +91,7 @@ record PlayAudit(
         });
     }
 
-    private void assertCardIsFromItsHolder(AccountId account, Card card) {
+    private void assertCardIsFromItsBeneficiary(AccountId account, Card card) {
         Card old = before.cards().get(account);
         if (old != null) {
             assertThat(card.right()).isEqualTo(old.right());
@@ -157,7 +157,7 @@ record PlayAudit(
                 || (isConfirmed && (!isReserved || !before.sells(sale.earner())));
     }
 
-    /** The cents that an issuer's order has brought within a holder's reach: grants, letters and paper. */
+    /** The cents that an issuer's order has made available to a beneficiary: grants, letters and paper. */
     long issued(Call<?> call) {
         long cents = 0;
         for (Map.Entry<AccountId, Right> entry : after.rights().entrySet()) {

@@ -19,7 +19,7 @@ import org.tallystick.contracts.entitlement.SchemeRecords.Payee;
 import org.tallystick.model.Hash;
 
 /** The town's money in a random play. It follows the calls that succeed, and never reads the contract's state. */
-final class PlayBank {
+final class EntitlementBankModel {
     private final Map<PayoutId, Long> transfers = new HashMap<>();
     private final Set<PayoutId> debited = new HashSet<>();
     private final Set<PayoutId> undone = new HashSet<>();
@@ -36,7 +36,7 @@ final class PlayBank {
         return forgiven.getOrDefault(payee, 0L);
     }
 
-    void follow(Call<?> call, PlayBooks before) {
+    void follow(Call<?> call, EntitlementBooks before) {
         if (call instanceof PayOut payOut) {
             assertThat(before.isSuspended(payOut.payout().payee()))
                     .as("a suspended shop is paid")

@@ -43,7 +43,7 @@ import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 
 /** The state after one move of a random play, for every id that the play has used. */
-record PlayBooks(
+record EntitlementBooks(
         Map<Scheme, Plan> plans,
         Map<AccountId, Right> rights,
         Map<LetterId, Letter> letters,
@@ -54,10 +54,10 @@ record PlayBooks(
         Map<ShopId, Shop> shops,
         Map<Town, Long> openPeriods) {
 
-    /** Asks the contract's queries on a copy of the state, which is much faster than asking the bench. */
-    static PlayBooks read(Entitlement contract, Map<Bytes, Bytes> rows, PlayCast cast) throws ContractRevert {
+    /** Runs the contract's queries on a copy of the state, which is much faster than using the test harness. */
+    static EntitlementBooks read(Entitlement contract, Map<Bytes, Bytes> rows, EntitlementActors cast) throws ContractRevert {
         StateReader state = key -> Optional.ofNullable(rows.get(key));
-        PlayBooks books = new PlayBooks(
+        EntitlementBooks books = new EntitlementBooks(
                 new LinkedHashMap<>(),
                 new LinkedHashMap<>(),
                 new LinkedHashMap<>(),
@@ -67,7 +67,7 @@ record PlayBooks(
                 new LinkedHashMap<>(),
                 new LinkedHashMap<>(),
                 new LinkedHashMap<>());
-        for (Scheme scheme : PlayCast.SCHEMES) {
+        for (Scheme scheme : EntitlementActors.SCHEMES) {
             contract.answer(new PlanOf(scheme), state).ifPresent(plan -> books.plans.put(scheme, plan));
             books.openPeriods.put(scheme.town(), contract.answer(new OpenPeriodOf(scheme.town()), state));
         }
@@ -112,14 +112,14 @@ record PlayBooks(
                 && card.right().equals(right);
     }
 
-    /** Checks all sums, with the bank's own figures for cash. A negative amount throws when it is computed. */
-    void assertBalanced(PlayBank bank) {
+    /** Checks all sums, with the bank's own totals for cash. A negative amount throws when it is computed. */
+    void assertBalanced(EntitlementBankModel bank) {
         plans.forEach((scheme, plan) -> assertSchemeBalanced(scheme, plan, bank));
         rights.forEach(this::assertRightBalanced);
         balances.forEach((payee, balance) -> {
             Predicate<Payment> own = payment -> payment.sale().earner().equals(payee);
             long earned = sum(
-                    own.and(PlayBooks::isPaid),
+                    own.and(EntitlementBooks::isPaid),
                     payment -> payment.sale().amount().minus(payment.refunded()));
             long worth = balance.owed().units() - balance.debt().units() + bank.cash(payee);
             assertThat(worth).as("what a payee has").isEqualTo(earned + bank.forgiven(payee));
@@ -141,13 +141,13 @@ record PlayBooks(
                 .isFalse());
     }
 
-    private void assertSchemeBalanced(Scheme scheme, Plan plan, PlayBank bank) {
+    private void assertSchemeBalanced(Scheme scheme, Plan plan, EntitlementBankModel bank) {
         long granted = 0;
-        long withHolders = 0;
+        long withBeneficiaries = 0;
         for (Right right : rights.values()) {
             if (right.scheme().equals(scheme)) {
                 granted += right.budget().granted().units();
-                withHolders +=
+                withBeneficiaries +=
                         right.budget().left().plus(right.budget().reserved()).units();
             }
         }
@@ -159,12 +159,12 @@ record PlayBooks(
                 writtenOff += bank.forgiven(payee);
             }
         }
-        assertThat(withHolders + withPayees)
+        assertThat(withBeneficiaries + withPayees)
                 .as("left + reserved + owed + cash = granted + written off")
                 .isEqualTo(granted + writtenOff)
                 .isLessThanOrEqualTo(plan.terms().budget().units());
         assertThat(plan.totals().granted().units()).isEqualTo(granted);
-        assertThat(plan.totals().left().plus(plan.totals().reserved()).units()).isEqualTo(withHolders);
+        assertThat(plan.totals().left().plus(plan.totals().reserved()).units()).isEqualTo(withBeneficiaries);
     }
 
     private void assertRightBalanced(AccountId id, Right right) {
@@ -172,11 +172,11 @@ record PlayBooks(
         Predicate<Payment> isOpen = payment -> !isPaid(payment) && payment.booking() != Booking.CANCELLED;
         assertThat(right.budget())
                 .as("a right and its payments")
-                .isEqualTo(TownBench.budget(
+                .isEqualTo(EntitlementFixture.budget(
                         right.budget().granted().units(),
                         sum(own.and(isOpen), payment -> payment.sale().amount()),
                         sum(
-                                own.and(PlayBooks::isPaid),
+                                own.and(EntitlementBooks::isPaid),
                                 payment -> payment.sale().amount()),
                         sum(own, payment -> payment.refunded().minus(payment.uncovered()))));
         List<Card> active = cards.values().stream()

@@ -30,40 +30,40 @@ import org.tallystick.contracts.entitlement.SchemeRecords.State;
 import org.tallystick.contracts.entitlement.SchemeRecords.Terms;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
-import org.tallystick.testkit.ContractBench;
+import org.tallystick.testkit.ContractTestHarness;
 
 /**
  * Makes one call of a random play from the fields of its record, so a new call or field is played without a change here. Most
  * values fit a scene. Each can be replaced by anything of its type, and each signature can be forged or an old one.
  */
-final class PlayCalls {
+final class EntitlementCallGenerator {
     private static final int ONE_WILD_IN = 40;
     private static final List<Long> EDGES = List.of(0L, 1L, 2L, 3L, 450L, 1_000L, 30_000L, 1L << 62, Long.MAX_VALUE);
 
-    private static final List<Product> PRODUCTS = List.of(Product.ANY, TownBench.BICYCLE);
+    private static final List<Product> PRODUCTS = List.of(Product.ANY, EntitlementFixture.BICYCLE);
 
     /** The statements in the call that their signers have really signed. */
     final List<Signed<?>> signed = new ArrayList<>();
 
-    private final ContractBench bench;
-    private final PlayCast cast;
-    private final PlayBooks books;
-    private final PlayScene scene;
+    private final ContractTestHarness harness;
+    private final EntitlementActors cast;
+    private final EntitlementBooks books;
+    private final RelatedCallValues scene;
     private final Class<?> aim;
     private final SplittableRandom random;
     private final List<Signed<?>> overheard;
     private Pass pass;
 
     /** @param overheard all statements that were ever really signed; this adds to them */
-    PlayCalls(
-            ContractBench bench,
-            PlayCast cast,
-            PlayBooks books,
-            PlayScene scene,
+    EntitlementCallGenerator(
+            ContractTestHarness harness,
+            EntitlementActors cast,
+            EntitlementBooks books,
+            RelatedCallValues scene,
             Class<?> aim,
             SplittableRandom random,
             List<Signed<?>> overheard) {
-        this.bench = bench;
+        this.harness = harness;
         this.cast = cast;
         this.books = books;
         this.scene = scene;
@@ -129,7 +129,7 @@ final class PlayCalls {
                 default -> cast.newAccount();
             };
         } else if (type == Instant.class) {
-            return bench.now().plusSeconds(name.equals("soldAt") ? -60 : 600);
+            return harness.now().plusSeconds(name.equals("soldAt") ? -60 : 600);
         } else if (name.equals("claims") && type == long.class) {
             return books.rights().containsKey(scene.right)
                     ? books.rights().get(scene.right).claims()
@@ -154,8 +154,8 @@ final class PlayCalls {
                 scene.amount,
                 State.ACTIVE,
                 scene.settlement,
-                TownBench.BICYCLE,
-                TownBench.hash("new " + random.nextLong()),
+                EntitlementFixture.BICYCLE,
+                EntitlementFixture.hash("new " + random.nextLong()),
                 new Limits(Amount.of(200_000), Amount.of(10_000)),
                 pass);
         return values.filter(type::isInstance).findFirst().orElse(null);
@@ -185,10 +185,10 @@ final class PlayCalls {
                 pick(cast.accounts),
                 random.nextBoolean()
                         ? Instant.ofEpochMilli(signedEdge)
-                        : bench.now().plusSeconds(signedEdge % 10_000_000),
-                TownBench.hash("old " + random.nextInt(2)),
-                pick(PlayCast.SCHEMES),
-                pick(PlayCast.SCHEMES).town(),
+                        : harness.now().plusSeconds(signedEdge % 10_000_000),
+                EntitlementFixture.hash("old " + random.nextInt(2)),
+                pick(EntitlementActors.SCHEMES),
+                pick(EntitlementActors.SCHEMES).town(),
                 pick(PRODUCTS),
                 cast.payments.isEmpty() ? scene.payment : pick(List.copyOf(cast.payments)));
         Class<?> boxed = type == long.class ? Long.class : type == boolean.class ? Boolean.class : type;
@@ -215,10 +215,10 @@ final class PlayCalls {
         }
         AccountId signer = trick == 1 ? pick(cast.accounts) : signerOf(statement);
         if (trick == 2) {
-            Signed<Statement> own = bench.sign(cast.outsider, statement);
+            Signed<Statement> own = harness.sign(cast.outsider, statement);
             return new Signed<>(own.ledger(), own.contract(), statement, signer, own.signatures());
         }
-        Signed<Statement> real = bench.sign(signer, statement);
+        Signed<Statement> real = harness.sign(signer, statement);
         signed.add(real);
         overheard.add(real);
         return real;

@@ -26,10 +26,10 @@ import org.tallystick.contracts.entitlement.SchemeRecords.Payee;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
-import org.tallystick.testkit.ContractBench;
+import org.tallystick.testkit.ContractTestHarness;
 
 /** Who takes part in a random play, and the ids that it has met. */
-final class PlayCast {
+final class EntitlementActors {
     static final Scheme MONEY = new Scheme("delft/money");
     static final Scheme USES = new Scheme("delft/uses");
     static final Scheme ELSEWHERE = new Scheme("leiden/money");
@@ -57,26 +57,26 @@ final class PlayCast {
     final Map<PayoutId, Settlement> payouts = new LinkedHashMap<>();
     final Map<PaymentId, Bill> bills = new HashMap<>();
 
-    private final ContractBench bench;
+    private final ContractTestHarness harness;
 
-    PlayCast(ContractBench bench) throws ContractRevert {
-        this.bench = bench;
+    EntitlementActors(ContractTestHarness harness) throws ContractRevert {
+        this.harness = harness;
         shops = List.of(newAccount(), newAccount(), newAccount());
-        clerk = bench.grant(newAccount(), Entitlement.CLERK, "");
+        clerk = harness.grant(newAccount(), Entitlement.CLERK, "");
         pinKey = newAccount();
         outsider = newAccount();
         officer = newAccount();
         AccessContract.Terms limited = new AccessContract.Terms(Optional.empty(), Amount.of(JUNIOR_CENTS));
         for (String role : List.of(Entitlement.ISSUER, Entitlement.PAYER)) {
-            bench.grant(officer, role, "");
-            bench.grant(SENIORS.account(), role, "");
-            bench.decide(
+            harness.grant(officer, role, "");
+            harness.grant(SENIORS.account(), role, "");
+            harness.decide(
                     new AccessContract.Grant(new AccessContract.Holder(role, JUNIORS.account(), "delft"), limited));
         }
     }
 
     AccountId newAccount() {
-        AccountId account = bench.account("player " + accounts.size());
+        AccountId account = harness.account("player " + accounts.size());
         accounts.add(account);
         return account;
     }

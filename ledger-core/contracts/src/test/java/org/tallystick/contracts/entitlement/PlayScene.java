@@ -53,10 +53,10 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 
 /**
- * Values that belong together in a random play: a right with one of its cards, a shop, a payment and so on. A call whose fields
- * all come from one scene has a fair chance to succeed.
+ * Related values for a random call: a right with one of its cards, a shop, a payment and so on. A call whose fields all come
+ * from one such set is reasonably likely to succeed.
  */
-final class PlayScene {
+final class RelatedCallValues {
     private static final long PRICE = 450;
 
     final Scheme scheme;
@@ -77,7 +77,7 @@ final class PlayScene {
     private final SplittableRandom random;
 
     /** @param aim the call or deed that is to be made */
-    PlayScene(Class<?> aim, PlayCast cast, PlayBooks books, SplittableRandom random) {
+    RelatedCallValues(Class<?> aim, EntitlementActors cast, EntitlementBooks books, SplittableRandom random) {
         this.random = random;
         payment = pick(books.payments(), (id, found) -> suits(aim, found)).orElse(new PaymentId(cast.outsider, 0));
         Optional<Sale> sale = Optional.ofNullable(books.payments().get(payment))
@@ -104,7 +104,7 @@ final class PlayScene {
                 pick(books.admissions(), (id, found) -> reopens(aim, id, books) && cast.shops.contains(id.account()));
         scheme = stopped.map(Payee::scheme)
                 .orElseGet(() -> isAnyScheme
-                        ? pick(PlayCast.SCHEMES)
+                        ? pick(EntitlementActors.SCHEMES)
                         : books.rights().get(right).scheme());
         shop = sale.map(Sale::payee).or(() -> stopped.map(Payee::account)).orElse(pick(cast.shops));
         payee = pick(books.balances(), (id, found) -> stopped.isEmpty() && suits(aim, found))
@@ -116,7 +116,7 @@ final class PlayScene {
                 : pick(List.of(Settlement.REJECTED, Settlement.REJECTED, Settlement.DEBITED));
         bill = aim == ApproveClaim.class && cast.bills.containsKey(payment)
                 ? cast.bills.get(payment)
-                : new Bill(right, TownBench.hash("bill " + random.nextLong()));
+                : new Bill(right, EntitlementFixture.hash("bill " + random.nextLong()));
         medium = aim == IssueCoupon.class ? Medium.COUPON : aim == IssueCard.class ? Medium.CARD : Medium.PHONE;
         mode = modeOf(known.map(Card::medium).orElse(Medium.PHONE));
         quantity = quantityFor(aim, sale);
@@ -127,10 +127,10 @@ final class PlayScene {
     }
 
     static Rules rulesOf(Scheme scheme) {
-        return scheme.equals(PlayCast.USES) ? Rules.uses(PRICE) : Rules.money().withClaims();
+        return scheme.equals(EntitlementActors.USES) ? Rules.uses(PRICE) : Rules.money().withClaims();
     }
 
-    private PayoutId payoutFor(Class<?> aim, PlayCast cast, PlayBooks books) {
+    private PayoutId payoutFor(Class<?> aim, EntitlementActors cast, EntitlementBooks books) {
         boolean isNew = aim == PayOut.class || aim == ClosePeriod.class;
         Settlement from = aim == Settle.class && random.nextBoolean() ? Settlement.DEBITED : Settlement.ORDERED;
         return pick(
@@ -163,7 +163,7 @@ final class PlayScene {
     }
 
     /** Whether the call would let a shop sell again. */
-    private static boolean reopens(Class<?> aim, Payee shop, PlayBooks books) {
+    private static boolean reopens(Class<?> aim, Payee shop, EntitlementBooks books) {
         Admission admission = books.admissions().get(shop);
         return (aim == Reinstate.class && books.isSuspended(shop))
                 || (aim == Admit.class

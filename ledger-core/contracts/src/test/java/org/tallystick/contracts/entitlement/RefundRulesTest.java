@@ -23,12 +23,12 @@ import org.tallystick.contracts.entitlement.SchemeRecords.State;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 
-class RefundRulesTest extends TownBench {
+class RefundRulesTest extends EntitlementFixture {
     /** A payment that is paid out and then refunded. */
     private PaymentId counterClaim(long cents) throws ContractRevert {
         PaymentId paid = pay(cents);
         payOut(payee, cents);
-        bench.call(shop, new Refund(paid, cents(cents)));
+        harness.call(shop, new Refund(paid, cents(cents)));
         return paid;
     }
 
@@ -41,12 +41,12 @@ class RefundRulesTest extends TownBench {
     }
 
     @Test
-    void theHolderGetsAtOnceWhatUnpaidEarningsCoverAndTheRestFromLaterOnes() throws Exception {
-        AccountId other = holder("other", SCHEME, cents(30_000));
+    void theBeneficiaryImmediatelyGetsWhatUnpaidEarningsCoverAndTheRestFromLaterOnes() throws Exception {
+        AccountId other = beneficiary("other", SCHEME, cents(30_000));
         PaymentId paid = pay(20_000);
         payOut(payee, 16_000);
-        bench.call(shop, new Refund(paid, cents(15_000)));
-        assertThat(bench.events()).containsExactly(new Refunded(paid, shop, cents(15_000), Amount.of(11_000)));
+        harness.call(shop, new Refund(paid, cents(15_000)));
+        assertThat(harness.events()).containsExactly(new Refunded(paid, shop, cents(15_000), Amount.of(11_000)));
         assertThat(budget()).isEqualTo(budget(30_000, 0, 20_000, 4_000));
         assertReverts(new NotOpen(Amount.of(5_000)), () -> order(new Refund(paid, cents(5_001))));
         assertReverts(new NotOpen(Amount.ZERO), () -> payOut(payee, 1));
@@ -60,45 +60,45 @@ class RefundRulesTest extends TownBench {
         List<PaymentId> paid = List.of(pay(100), pay(100), pay(100), pay(100), pay(100), pay(100));
         payOut(payee, 600);
         for (PaymentId id : paid) {
-            bench.call(shop, new Refund(id, cents(100)));
+            harness.call(shop, new Refund(id, cents(100)));
         }
         pay(1_000);
         assertThat(balance()).isEqualTo(balance(600, 200, 600, 0));
         assertThat(payment(paid.get(4)).uncovered()).isEqualTo(Amount.of(100));
         assertReverts(new NotOpen(Amount.of(400)), () -> payOut(payee, 401));
-        assertThat(bench.runDue()).isOne();
+        assertThat(harness.runDue()).isOne();
         assertThat(balance()).isEqualTo(balance(400, 0, 600, 0));
-        assertThat(bench.query(new Due(bench.now()))).isEmpty();
+        assertThat(harness.query(new Due(harness.now()))).isEmpty();
     }
 
     @Test
     void aRepaymentCoversACounterClaimOnce() throws Exception {
         counterClaim(1_000);
-        bench.order(PAYERS, new Repay(payee, Amount.of(400), hash("credit")));
-        assertReverts(new EntryUsed(), () -> bench.order(PAYERS, new Repay(payee, Amount.of(400), hash("credit"))));
+        harness.order(PAYERS, new Repay(payee, Amount.of(400), hash("credit")));
+        assertReverts(new EntryUsed(), () -> harness.order(PAYERS, new Repay(payee, Amount.of(400), hash("credit"))));
         assertReverts(
-                new NotOpen(Amount.of(600)), () -> bench.order(PAYERS, new Repay(payee, Amount.of(601), hash("more"))));
+                new NotOpen(Amount.of(600)), () -> harness.order(PAYERS, new Repay(payee, Amount.of(601), hash("more"))));
         assertThat(budget()).isEqualTo(budget(30_000, 0, 1_000, 400));
         assertThat(balance()).isEqualTo(balance(0, 600, 1_000, 400));
     }
 
     @Test
     void aWriteOffIsBorneByTheBudget() throws Exception {
-        holder("second", SCHEME, cents(30_000));
-        holder("third", SCHEME, cents(30_000));
+        beneficiary("second", SCHEME, cents(30_000));
+        beneficiary("third", SCHEME, cents(30_000));
         PaymentId paid = counterClaim(20_000);
         assertReverts(new OverBudget(Amount.of(10_000)), () -> order(new WriteOff(paid, Amount.of(10_001))));
         order(new WriteOff(paid, Amount.of(10_000)));
         assertThat(budget().left()).isEqualTo(Amount.of(20_000));
-        assertReverts(new OverBudget(Amount.ZERO), () -> holder("fourth", SCHEME, cents(2)));
+        assertReverts(new OverBudget(Amount.ZERO), () -> beneficiary("fourth", SCHEME, cents(2)));
     }
 
     @Test
     void refundsGoOnAfterTheShopHasLeftAndTheSchemeHasClosed() throws Exception {
         PaymentId paid = pay(200);
-        bench.call(shop, new Leave(SCHEME));
+        harness.call(shop, new Leave(SCHEME));
         order(new SetState(SCHEME, State.CLOSED));
-        bench.call(shop, new Refund(paid, cents(100)));
+        harness.call(shop, new Refund(paid, cents(100)));
         order(new Refund(paid, cents(100)));
         assertThat(budget()).isEqualTo(budget(30_000, 0, 200, 200));
     }

@@ -42,23 +42,23 @@ import org.tallystick.contracts.entitlement.SchemeRecords.WrongMeasure;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 
-class RightRulesTest extends TownBench {
+class RightRulesTest extends EntitlementFixture {
     @Test
     void nothingIsIssuedTwiceOrBeyondTheTerms() throws Exception {
         assertReverts(new AlreadyIssued(child), () -> order(new Issue(SCHEME, child, cents(100), List.of())));
-        assertReverts(new AboveMaximum(cents(30_000)), () -> holder("second", SCHEME, cents(30_001)));
-        assertReverts(new TooSmall(cents(2)), () -> holder("second", SCHEME, cents(0)));
-        assertReverts(new WrongMeasure(Measure.MONEY), () -> holder("second", SCHEME, Quantity.uses(3)));
-        holder("second", SCHEME, cents(30_000));
-        holder("third", SCHEME, cents(30_000));
-        assertReverts(new OverBudget(Amount.of(10_000)), () -> holder("fourth", SCHEME, cents(10_001)));
+        assertReverts(new AboveMaximum(cents(30_000)), () -> beneficiary("second", SCHEME, cents(30_001)));
+        assertReverts(new TooSmall(cents(2)), () -> beneficiary("second", SCHEME, cents(0)));
+        assertReverts(new WrongMeasure(Measure.MONEY), () -> beneficiary("second", SCHEME, Quantity.uses(3)));
+        beneficiary("second", SCHEME, cents(30_000));
+        beneficiary("third", SCHEME, cents(30_000));
+        assertReverts(new OverBudget(Amount.of(10_000)), () -> beneficiary("fourth", SCHEME, cents(10_001)));
     }
 
     @Test
     void aGrantCannotWrapRound() throws Exception {
         Scheme pool = new Scheme("delft/pool");
         start(pool, termsWith(Rules.uses(4)));
-        assertThat(reasonOf(() -> holder("swimmer", pool, Quantity.uses((1L << 62) + 1))))
+        assertThat(reasonOf(() -> beneficiary("swimmer", pool, Quantity.uses((1L << 62) + 1))))
                 .isInstanceOf(AmountTooLarge.class);
     }
 
@@ -69,14 +69,14 @@ class RightRulesTest extends TownBench {
         coupon("coupon", 2_000);
         assertReverts(new NotEnoughLeft(), () -> order(new Correct(child, cents(22_999), Ground.REVIEW)));
         order(new Correct(child, cents(23_000), Ground.REVIEW));
-        assertThat(bench.events()).contains(new Granted(SCHEME, child, cents(30_000), cents(23_000), Ground.REVIEW));
+        assertThat(harness.events()).contains(new Granted(SCHEME, child, cents(30_000), cents(23_000), Ground.REVIEW));
         assertThat(budget()).isEqualTo(budget(23_000, 1_000, 20_000, 0));
     }
 
     @Test
-    void aBlockOutlastsAllThatTheHolderDoesAndACorrection() throws Exception {
-        bench.call(clerk, new BlockRight(child));
-        AccountId next = bench.account("next phone");
+    void aBlockSurvivesAllBeneficiaryActionsAndACorrection() throws Exception {
+        harness.call(clerk, new BlockRight(child));
+        AccountId next = harness.account("next phone");
         instruct(phone, new Move(possession(next, child, Medium.PHONE)));
         order(new Correct(child, cents(25_000), Ground.MISTAKE));
         assertReverts(new Blocked(), () -> pay(next, shop, Mode.EXACT, Product.ANY, 100));
@@ -87,30 +87,30 @@ class RightRulesTest extends TownBench {
 
     @Test
     void aNewLetterEndsOnlyThatParentsPhone() throws Exception {
-        AccountId second = bench.account("second letter");
-        AccountId secondPhone = bench.account("second phone");
+        AccountId second = harness.account("second letter");
+        AccountId secondPhone = harness.account("second phone");
         order(new IssueLetter(child, Parent.SECOND, second));
         instruct(second, new Activate(possession(secondPhone, child, Medium.PHONE)));
         pay(100);
         assertReverts(new WrongLetter(), () -> order(new IssueLetter(child, Parent.FIRST, letter)));
         assertReverts(new WrongLetter(), () -> order(new IssueLetter(child, Parent.FIRST, second)));
-        order(new IssueLetter(child, Parent.FIRST, bench.account("new letter")));
+        order(new IssueLetter(child, Parent.FIRST, harness.account("new letter")));
         assertReverts(new CardUnusable(CardState.BLOCKED), () -> pay(100));
         pay(secondPhone, shop, Mode.EXACT, Product.ANY, 29_900);
     }
 
     @Test
     void revokingALetterReachesAThiefWhoHasMovedToAnotherKey() throws Exception {
-        instruct(phone, new Move(possession(stranger, child, Medium.PHONE)));
-        bench.call(clerk, new RevokeLetter(child, Parent.FIRST));
-        assertReverts(new CardUnusable(CardState.BLOCKED), () -> pay(stranger, shop, Mode.EXACT, Product.ANY, 100));
+        instruct(phone, new Move(possession(thirdParty, child, Medium.PHONE)));
+        harness.call(clerk, new RevokeLetter(child, Parent.FIRST));
+        assertReverts(new CardUnusable(CardState.BLOCKED), () -> pay(thirdParty, shop, Mode.EXACT, Product.ANY, 100));
         assertReverts(new WrongLetter(), () -> instruct(letter, new Activate(possession(pinKey, child, Medium.PHONE))));
     }
 
     @Test
     void aRightIsReleasedOnlyWithoutPaperOrReservations() throws Exception {
         ReleaseRight release = new ReleaseRight(child, 0);
-        assertNeedsRole(Entitlement.ISSUER, () -> bench.call(clerk, release));
+        assertNeedsRole(Entitlement.ISSUER, () -> harness.call(clerk, release));
         AccountId coupon = coupon("coupon", 100);
         assertReverts(new MoneyUnderWay(), () -> order(release));
         order(new BlockCard(coupon));

@@ -32,7 +32,7 @@ import org.tallystick.contracts.entitlement.SchemeRecords.TermsFixed;
 import org.tallystick.contracts.entitlement.SchemeRecords.WrongState;
 import org.tallystick.model.Amount;
 
-class SchemeRulesTest extends TownBench {
+class SchemeRulesTest extends EntitlementFixture {
     private SetScheme changed(Instant until, long budget, long each) {
         return new SetScheme(SCHEME, new Terms(terms.from(), until, Amount.of(budget), Amount.of(each), terms.rules()));
     }
@@ -40,12 +40,12 @@ class SchemeRulesTest extends TownBench {
     @Test
     void nothingIsPaidOutsideTheTermOrWhileTheSchemeIsPaused() throws Exception {
         assertReverts(new TooSmall(cents(2)), () -> pay(1));
-        bench.call(clerk, new Pause(SCHEME));
+        harness.call(clerk, new Pause(SCHEME));
         order(changed(terms.until(), 200_000, 30_000)); // an order that was prepared earlier does not end the pause
         assertReverts(new WrongState(State.PAUSED), () -> pay(5));
         order(new SetState(SCHEME, State.ACTIVE));
         pay(5);
-        bench.advance(Duration.ofDays(300));
+        harness.advance(Duration.ofDays(300));
         assertReverts(new OutsideTerm(terms.from(), terms.until()), () -> pay(5));
     }
 
@@ -53,11 +53,11 @@ class SchemeRulesTest extends TownBench {
     void aClosedSchemeStaysClosedAndIssuesNothing() throws Exception {
         order(new SetState(SCHEME, State.CLOSED));
         WrongState closed = new WrongState(State.CLOSED);
-        assertReverts(closed, () -> holder("late", SCHEME, cents(100)));
+        assertReverts(closed, () -> beneficiary("late", SCHEME, cents(100)));
         assertReverts(closed, () -> coupon("late", 100));
         assertReverts(closed, () -> order(new SetState(SCHEME, State.ACTIVE)));
         assertReverts(closed, () -> order(new SetScheme(SCHEME, terms)));
-        assertReverts(closed, () -> bench.call(clerk, new Pause(SCHEME)));
+        assertReverts(closed, () -> harness.call(clerk, new Pause(SCHEME)));
     }
 
     @Test
@@ -68,7 +68,7 @@ class SchemeRulesTest extends TownBench {
         assertReverts(new TermsFixed(), () -> order(changed(later, 39_999, 40_000)));
         assertReverts(new TermsFixed(), () -> order(changed(later, 40_000, 39_999)));
         assertReverts(new TermsFixed(), () -> order(changed(terms.until(), 40_000, 40_000)));
-        bench.advance(Duration.ofDays(329));
+        harness.advance(Duration.ofDays(329));
         pay(40_000);
     }
 
@@ -77,7 +77,7 @@ class SchemeRulesTest extends TownBench {
         Scheme pool = new Scheme("delft/pool");
         order(new SetScheme(pool, termsWith(Rules.uses(400))));
         order(new SetScheme(pool, termsWith(Rules.uses(450))));
-        holder("swimmer", pool, Quantity.uses(3));
+        beneficiary("swimmer", pool, Quantity.uses(3));
         assertReverts(new TermsFixed(), () -> order(new SetScheme(pool, termsWith(Rules.uses(1_000)))));
     }
 
@@ -95,28 +95,28 @@ class SchemeRulesTest extends TownBench {
     }
 
     @Test
-    void termsStandStillDuringAStopAndWhatHasLapsedIsNotCounted() throws Exception {
+    void deadlinesAreSuspendedDuringAPauseAndExpiredAmountsAreNotCounted() throws Exception {
         PaymentId paid = pay(200);
         PaymentId reserved = reserve(100);
         AccessContract.Halt halt =
-                new AccessContract.Halt("", "fraud", bench.now().plus(Duration.ofDays(10)));
-        bench.call(
+                new AccessContract.Halt("", "fraud", harness.now().plus(Duration.ofDays(10)));
+        harness.call(
                 GovernanceContract.ACCOUNT, new AccessContract.Stop(new AccessContract.Veto("entitlement", ""), halt));
         assertThat(reasonOf(() -> pay(100))).isInstanceOf(AccessContract.Stopped.class);
-        bench.call(shop, new Refund(paid, cents(200)));
-        bench.call(clerk, new RevokeLetter(child, Parent.SECOND));
-        bench.advance(Duration.ofDays(23));
-        assertThat(bench.query(new Due(bench.now()))).isEmpty();
-        bench.advance(Duration.ofDays(1));
-        assertThat(bench.query(new Due(bench.now()))).containsExactly(new Confirm(reserved));
-        assertThat(bench.runDue()).isOne();
-        assertThat(bench.query(new Due(bench.now()))).isEmpty();
+        harness.call(shop, new Refund(paid, cents(200)));
+        harness.call(clerk, new RevokeLetter(child, Parent.SECOND));
+        harness.advance(Duration.ofDays(23));
+        assertThat(harness.query(new Due(harness.now()))).isEmpty();
+        harness.advance(Duration.ofDays(1));
+        assertThat(harness.query(new Due(harness.now()))).containsExactly(new Confirm(reserved));
+        assertThat(harness.runDue()).isOne();
+        assertThat(harness.query(new Due(harness.now()))).isEmpty();
 
         order(changed(terms.until().plus(Duration.ofDays(1)), 100_000, 30_000));
-        bench.advance(Duration.ofDays(286));
+        harness.advance(Duration.ofDays(286));
         pay(900);
-        assertThat(bench.query(new Spendable(SCHEME, bench.now())).cents()).isEqualTo(Amount.of(29_000));
-        bench.advance(Duration.ofDays(1));
-        assertThat(bench.query(new Spendable(SCHEME, bench.now())).cents()).isEqualTo(Amount.ZERO);
+        assertThat(harness.query(new Spendable(SCHEME, harness.now())).cents()).isEqualTo(Amount.of(29_000));
+        harness.advance(Duration.ofDays(1));
+        assertThat(harness.query(new Spendable(SCHEME, harness.now())).cents()).isEqualTo(Amount.ZERO);
     }
 }

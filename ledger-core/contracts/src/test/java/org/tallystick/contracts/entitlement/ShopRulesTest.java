@@ -20,16 +20,16 @@ import org.tallystick.contracts.entitlement.SchemeRecords.Suspend;
 import org.tallystick.contracts.entitlement.SchemeRecords.Suspended;
 import org.tallystick.model.AccountId;
 
-class ShopRulesTest extends TownBench {
+class ShopRulesTest extends EntitlementFixture {
     @Test
     void aSuspendedShopIsNotPaidWhateverItSends() throws Exception {
         PaymentId paid = pay(20_000);
-        bench.call(clerk, new Suspend(DELFT, shop));
+        harness.call(clerk, new Suspend(DELFT, shop));
         for (Call<?> trick : List.<Call<?>>of(new Leave(SCHEME), new Join(SCHEME))) {
-            bench.call(shop, trick);
+            harness.call(shop, trick);
             assertReverts(new Suspended(), () -> payOut(payee, 20_000));
             assertReverts(new Suspended(), () -> pay(100));
-            assertReverts(new Suspended(), () -> bench.call(shop, new Refund(paid, cents(100))));
+            assertReverts(new Suspended(), () -> harness.call(shop, new Refund(paid, cents(100))));
         }
         order(new Reinstate(DELFT, shop));
         payOut(payee, 20_000);
@@ -37,23 +37,23 @@ class ShopRulesTest extends TownBench {
 
     @Test
     void aSuspensionHoldsInASchemeThatAdmitsTheShopLater() throws Exception {
-        bench.call(clerk, new Suspend(DELFT, shop));
+        harness.call(clerk, new Suspend(DELFT, shop));
         Scheme next = new Scheme("delft/next");
         start(next, terms);
-        AccountId other = holder("other", next, cents(100));
+        AccountId other = beneficiary("other", next, cents(100));
         assertReverts(new Suspended(), () -> pay(other, shop, Mode.EXACT, Product.ANY, 100));
     }
 
     @Test
     void aShopTakesPartOnlyWhileBothWantIt() throws Exception {
         pay(100);
-        bench.call(stranger, new Join(SCHEME));
-        assertReverts(new NotAdmitted(), () -> pay(phone, stranger, Mode.EXACT, Product.ANY, 100));
-        bench.call(shop, new Leave(SCHEME));
+        harness.call(thirdParty, new Join(SCHEME));
+        assertReverts(new NotAdmitted(), () -> pay(phone, thirdParty, Mode.EXACT, Product.ANY, 100));
+        harness.call(shop, new Leave(SCHEME));
         order(new Admit(SCHEME, shop, List.of()));
         assertReverts(new NotAdmitted(), () -> pay(100));
         order(new Dismiss(SCHEME, shop));
-        bench.call(shop, new Join(SCHEME));
+        harness.call(shop, new Join(SCHEME));
         assertReverts(new NotAdmitted(), () -> pay(100));
         payOut(payee, 100);
     }
@@ -61,9 +61,9 @@ class ShopRulesTest extends TownBench {
     @Test
     void aCardOrARightIsNeverAShop() {
         assertReverts(new AccountInUse(phone), () -> order(new Admit(SCHEME, phone, List.of())));
-        assertReverts(new AccountInUse(phone), () -> bench.call(phone, new Join(SCHEME)));
+        assertReverts(new AccountInUse(phone), () -> harness.call(phone, new Join(SCHEME)));
         assertReverts(new AccountInUse(child), () -> order(new Admit(SCHEME, child, List.of())));
         assertReverts(new AccountInUse(shop), () -> order(new Issue(SCHEME, shop, cents(100), List.of())));
-        assertReverts(new NotAdmitted(), () -> bench.call(clerk, new Suspend(DELFT, child)));
+        assertReverts(new NotAdmitted(), () -> harness.call(clerk, new Suspend(DELFT, child)));
     }
 }

@@ -39,27 +39,27 @@ import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
 /** An approved order waits while others act, and then runs. */
-class StaleOrdersTest extends TownBench {
+class StaleOrdersTest extends EntitlementFixture {
     /** Approves an order, lets something happen, and expects the order to fail. */
     private void assertOvertaken(ThrowingCallable meanwhile, Call<?>... order) throws ContractRevert {
-        Run waiting = bench.approve(ISSUERS, order);
+        Run waiting = harness.approve(ISSUERS, order);
         assertThatCode(meanwhile).doesNotThrowAnyException();
-        assertThat(bench.call(stranger, waiting).failure().map(StepFailure::code))
+        assertThat(harness.call(thirdParty, waiting).failure().map(StepFailure::code))
                 .contains("overtaken");
     }
 
     @Test
     void anOrderLiftsNoBlockThatIsYoungerThanItself() throws Exception {
-        bench.call(clerk, new BlockRight(child));
-        assertOvertaken(() -> bench.call(clerk, new BlockRight(child)), new UnblockRight(child));
+        harness.call(clerk, new BlockRight(child));
+        assertOvertaken(() -> harness.call(clerk, new BlockRight(child)), new UnblockRight(child));
         order(new UnblockRight(child));
         pay(100);
     }
 
     @Test
     void norAYoungerSuspension() throws Exception {
-        bench.call(clerk, new Suspend(DELFT, shop));
-        assertOvertaken(() -> bench.call(clerk, new Suspend(DELFT, shop)), new Reinstate(DELFT, shop));
+        harness.call(clerk, new Suspend(DELFT, shop));
+        assertOvertaken(() -> harness.call(clerk, new Suspend(DELFT, shop)), new Reinstate(DELFT, shop));
         order(new Reinstate(DELFT, shop));
         pay(100);
     }
@@ -67,8 +67,8 @@ class StaleOrdersTest extends TownBench {
     @Test
     void norAYoungerPause() throws Exception {
         SetState resume = new SetState(SCHEME, State.ACTIVE);
-        bench.call(clerk, new Pause(SCHEME));
-        assertOvertaken(() -> bench.call(clerk, new Pause(SCHEME)), resume);
+        harness.call(clerk, new Pause(SCHEME));
+        assertOvertaken(() -> harness.call(clerk, new Pause(SCHEME)), resume);
         assertOvertaken(() -> order(new SetState(SCHEME, State.PAUSED)), resume);
         order(resume);
         pay(100);
@@ -85,8 +85,8 @@ class StaleOrdersTest extends TownBench {
 
     @Test
     void itsOwnActsDoNotCountAndHideNoOther() throws Exception {
-        bench.orderAll(ISSUERS, new BlockRight(child), new UnblockRight(child));
-        assertOvertaken(() -> bench.call(clerk, new BlockRight(child)), new BlockRight(child), new UnblockRight(child));
+        harness.orderAll(ISSUERS, new BlockRight(child), new UnblockRight(child));
+        assertOvertaken(() -> harness.call(clerk, new BlockRight(child)), new BlockRight(child), new UnblockRight(child));
     }
 
     @Test
@@ -104,7 +104,7 @@ class StaleOrdersTest extends TownBench {
     @Test
     void itClosesNoSchemeThatWasResumedOrChangedSince() throws Exception {
         SetState close = new SetState(SCHEME, State.CLOSED);
-        bench.call(clerk, new Pause(SCHEME));
+        harness.call(clerk, new Pause(SCHEME));
         assertOvertaken(() -> order(new SetState(SCHEME, State.ACTIVE)), close);
         assertOvertaken(() -> order(new SetScheme(SCHEME, terms)), close);
         order(close);
@@ -112,27 +112,27 @@ class StaleOrdersTest extends TownBench {
 
     @Test
     void itNeitherRevivesARevokedLetterNorReplacesAYoungerOne() throws Exception {
-        IssueLetter lost = new IssueLetter(child, Parent.SECOND, bench.account("lost letter"));
+        IssueLetter lost = new IssueLetter(child, Parent.SECOND, harness.account("lost letter"));
         assertOvertaken(
                 () -> {
                     order(lost);
-                    bench.call(clerk, new RevokeLetter(child, Parent.SECOND));
+                    harness.call(clerk, new RevokeLetter(child, Parent.SECOND));
                 },
                 lost);
-        assertOvertaken(() -> order(new IssueLetter(child, Parent.SECOND, bench.account("new letter"))), lost);
+        assertOvertaken(() -> order(new IssueLetter(child, Parent.SECOND, harness.account("new letter"))), lost);
     }
 
     /** The former family has the paper and the letter already, and they would open the right of the next one. */
     @Test
     void itGivesNoFormerFamilyAWayToARightThatWasReleasedSince() throws Exception {
         ThrowingCallable release = () -> order(new ReleaseRight(child, 0));
-        AccountId paper = bench.account("paper");
+        AccountId paper = harness.account("paper");
         assertOvertaken(release, new IssueCoupon(possession(paper, child, Medium.COUPON), cents(100)));
         assertOvertaken(release, new IssueCard(possession(paper, child, Medium.CARD), cents(100), cents(100), pinKey));
         assertOvertaken(release, new IssueLetter(child, Parent.SECOND, paper));
         assertOvertaken(release, new EnterBill(new Bill(child, Hash.ZERO), BICYCLE, cents(100)));
 
-        bench.orderAll(ISSUERS, new ReleaseRight(child, 0), new IssueLetter(child, Parent.FIRST, paper));
+        harness.orderAll(ISSUERS, new ReleaseRight(child, 0), new IssueLetter(child, Parent.FIRST, paper));
         coupon("coupon of the next family", 100);
     }
 }

@@ -45,27 +45,27 @@ import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 
-class TillRulesTest extends TownBench {
+class PointOfSaleRulesTest extends EntitlementFixture {
     private Pay late(Signed<Pass> pass, Duration ago) {
         return new Pay(
                 pass,
                 Optional.empty(),
                 Product.ANY,
                 cents(100),
-                Optional.of(bench.now().minus(ago)));
+                Optional.of(harness.now().minus(ago)));
     }
 
     @Test
-    void noShopTakesMoneyWithoutTheHoldersConsent() throws Exception {
+    void noShopTakesMoneyWithoutTheBeneficiarysConsent() throws Exception {
         AccountId other = admitted("other shop");
         assertReverts(new NoRight(), () -> pay(shop, shop, Mode.EXACT, Product.ANY, 100));
         Signed<Pass> pass = pass(phone, Mode.EXACT, cents(8_000));
         assertReverts(
-                new StatementRejected(StatementRejected.Cause.OTHER_SUBMITTER), () -> bench.call(other, Pay.of(pass)));
-        assertReverts(new OtherAmount(cents(8_000)), () -> bench.call(shop, sale(pass, 5_000)));
-        assertReverts(new OtherAmount(cents(8_000)), () -> bench.call(shop, sale(pass, 8_001)));
-        assertThat(bench.call(shop, Pay.of(pass))).isEqualTo(Booking.PAID);
-        assertThat(bench.events())
+                new StatementRejected(StatementRejected.Cause.OTHER_SUBMITTER), () -> harness.call(other, Pay.of(pass)));
+        assertReverts(new OtherAmount(cents(8_000)), () -> harness.call(shop, sale(pass, 5_000)));
+        assertReverts(new OtherAmount(cents(8_000)), () -> harness.call(shop, sale(pass, 8_001)));
+        assertThat(harness.call(shop, Pay.of(pass))).isEqualTo(Booking.PAID);
+        assertThat(harness.events())
                 .containsExactly(new Booked(Pay.of(pass).id(), shop, cents(8_000), Basis.PHONE, Booking.PAID));
     }
 
@@ -81,29 +81,29 @@ class TillRulesTest extends TownBench {
                         Product.ANY,
                         cents(100),
                         103,
-                        bench.now().plus(Duration.ofMinutes(16))),
+                        harness.now().plus(Duration.ofMinutes(16))),
                 new Pass(
                         Mode.UP_TO,
                         here,
                         Product.ANY,
                         cents(100),
                         104,
-                        bench.now().plus(Duration.ofDays(8))))) {
-            assertReverts(new WrongPass(), () -> bench.call(shop, sale(bench.sign(phone, wrong), 100)));
+                        harness.now().plus(Duration.ofDays(8))))) {
+            assertReverts(new WrongPass(), () -> harness.call(shop, sale(harness.sign(phone, wrong), 100)));
         }
         assertReverts(
-                new WrongPass(), () -> bench.call(shop, late(pass(phone, Mode.EXACT, cents(100)), Duration.ZERO)));
+                new WrongPass(), () -> harness.call(shop, late(pass(phone, Mode.EXACT, cents(100)), Duration.ZERO)));
     }
 
     @Test
     void aSaleThatIsSentAgainPaysOnce() throws Exception {
         Signed<Pass> pass = pass(phone, Mode.UP_TO, cents(600));
-        assertReverts(new OtherAmount(cents(600)), () -> bench.call(shop, sale(pass, 601)));
-        Instant first = bench.now();
-        bench.call(shop, sale(pass, 500));
-        assertReverts(new AlreadyBooked(Booking.PAID, first), () -> bench.call(shop, sale(pass, 500)));
+        assertReverts(new OtherAmount(cents(600)), () -> harness.call(shop, sale(pass, 601)));
+        Instant first = harness.now();
+        harness.call(shop, sale(pass, 500));
+        assertReverts(new AlreadyBooked(Booking.PAID, first), () -> harness.call(shop, sale(pass, 500)));
         assertReverts(
-                new StatementRejected(StatementRejected.Cause.ALREADY_USED), () -> bench.call(shop, sale(pass, 100)));
+                new StatementRejected(StatementRejected.Cause.ALREADY_USED), () -> harness.call(shop, sale(pass, 100)));
         assertThat(budget()).isEqualTo(budget(30_000, 0, 500, 0));
         assertThat(payment(Pay.of(pass).id()).sale().basis()).isEqualTo(Basis.PHONE_OFFLINE);
     }
@@ -111,71 +111,71 @@ class TillRulesTest extends TownBench {
     @Test
     void aSecondPaymentAtOnceIsRefusedAndOneSoonAfterWaitsForTheTown() throws Exception {
         pay(100);
-        assertReverts(new TooSoon(), () -> bench.call(shop, Pay.of(pass(phone, Mode.EXACT, cents(100)))));
-        bench.advance(Duration.ofSeconds(8));
+        assertReverts(new TooSoon(), () -> harness.call(shop, Pay.of(pass(phone, Mode.EXACT, cents(100)))));
+        harness.advance(Duration.ofSeconds(8));
         Pay held = Pay.of(pass(phone, Mode.EXACT, cents(100)));
-        assertThat(bench.call(shop, held)).isEqualTo(Booking.HELD);
-        assertNeedsRole(Entitlement.ISSUER, () -> bench.call(shop, new Confirm(held.id())));
+        assertThat(harness.call(shop, held)).isEqualTo(Booking.HELD);
+        assertNeedsRole(Entitlement.ISSUER, () -> harness.call(shop, new Confirm(held.id())));
         assertReverts(new WrongBooking(Booking.HELD), () -> instruct(phone, new Withdraw(held.id())));
         assertThat(confirm(clerk, held.id())).isEqualTo(Booking.PAID);
-        assertReverts(new WrongBooking(Booking.PAID), () -> bench.call(clerk, new Cancel(held.id())));
-        bench.advance(Duration.ofSeconds(15));
-        assertThat(bench.call(shop, Pay.of(pass(phone, Mode.EXACT, cents(100)))))
+        assertReverts(new WrongBooking(Booking.PAID), () -> harness.call(clerk, new Cancel(held.id())));
+        harness.advance(Duration.ofSeconds(15));
+        assertThat(harness.call(shop, Pay.of(pass(phone, Mode.EXACT, cents(100)))))
                 .isEqualTo(Booking.PAID);
     }
 
     @Test
     void aPaperListIsEnteredWithinItsDaysAlsoAfterTheEnd() throws Exception {
         AccountId coupon = coupon("coupon", 100);
-        bench.advance(Duration.ofDays(302));
+        harness.advance(Duration.ofDays(302));
         Signed<Pass> pass = pass(coupon, Mode.UP_TO, cents(100));
         assertReverts(
-                new OutsideTerm(terms.from(), terms.until()), () -> bench.call(shop, late(pass, Duration.ofDays(1))));
-        assertReverts(new TooLate(7), () -> bench.call(shop, late(pass, Duration.ofHours(-1))));
-        assertReverts(new TooLate(7), () -> bench.call(shop, late(pass, Duration.ofDays(7))));
-        bench.upgrade(new Entitlement(new Entitlement.Settings(2, 31)));
-        assertThat(bench.call(shop, late(pass, Duration.ofDays(21)))).isEqualTo(Booking.PAID);
+                new OutsideTerm(terms.from(), terms.until()), () -> harness.call(shop, late(pass, Duration.ofDays(1))));
+        assertReverts(new TooLate(7), () -> harness.call(shop, late(pass, Duration.ofHours(-1))));
+        assertReverts(new TooLate(7), () -> harness.call(shop, late(pass, Duration.ofDays(7))));
+        harness.upgrade(new Entitlement(new Entitlement.Settings(2, 31)));
+        assertThat(harness.call(shop, late(pass, Duration.ofDays(21)))).isEqualTo(Booking.PAID);
     }
 
     @Test
     void aShopThatHasSeenACardNeedsThePinKeyForEachPass() throws Exception {
         AccountId card = pinCard(5_000, 5_000);
         Signed<Pass> pass = pass(card, Mode.EXACT, cents(100));
-        Signed<PinCheck> check = bench.sign(pinKey, new PinCheck(card, pass.statement(), 1));
+        Signed<PinCheck> check = harness.sign(pinKey, new PinCheck(card, pass.statement(), 1));
         for (Pay wrong : List.of(
                 Pay.of(pass),
-                withPin(pass, bench.sign(clerk, check.statement())),
-                withPin(pass, bench.sign(pinKey, new PinCheck(phone, pass.statement(), 2))),
+                withPin(pass, harness.sign(clerk, check.statement())),
+                withPin(pass, harness.sign(pinKey, new PinCheck(phone, pass.statement(), 2))),
                 withPin(pass(card, Mode.EXACT, cents(5_000)), check))) {
-            assertReverts(new PinNeeded(), () -> bench.call(shop, wrong));
+            assertReverts(new PinNeeded(), () -> harness.call(shop, wrong));
         }
-        bench.call(shop, withPin(pass, check));
+        harness.call(shop, withPin(pass, check));
         assertThat(payment(Pay.of(pass).id()).sale().basis()).isEqualTo(Basis.CARD_AND_PIN);
     }
 
     @Test
     void aPinCardHasALimitInAllAndForADay() throws Exception {
         AccountId card = pinCard(1_000, 600);
-        bench.call(shop, new Refund(payWithPin(card, 500), cents(100)));
+        harness.call(shop, new Refund(payWithPin(card, 500), cents(100)));
         assertReverts(new DailyLimit(), () -> payWithPin(card, 101));
         payWithPin(card, 100);
-        bench.advance(Duration.ofDays(1));
+        harness.advance(Duration.ofDays(1));
         assertReverts(new NotEnoughLeft(), () -> payWithPin(card, 501));
         payWithPin(card, 500);
     }
 
     @Test
     void aShopLearnsNothingOfWhatACustomerWasGrantedOrHasLeft() throws Exception {
-        AccountId poorer = holder("poorer", SCHEME, cents(15_000));
+        AccountId poorer = beneficiary("poorer", SCHEME, cents(15_000));
         for (AccountId card : List.of(phone, poorer)) {
-            assertThat(bench.query(new ScanOf(card, shop, bench.now())))
+            assertThat(harness.query(new ScanOf(card, shop, harness.now())))
                     .isEqualTo(new AtTill(SCHEME, Medium.PHONE, Optional.empty()));
             assertReverts(new NotEnoughLeft(), () -> pay(card, shop, Mode.EXACT, Product.ANY, 30_001));
             assertReverts(
-                    new OtherAmount(cents(2)), () -> bench.call(shop, sale(pass(card, Mode.UP_TO, cents(2)), 20_000)));
+                    new OtherAmount(cents(2)), () -> harness.call(shop, sale(pass(card, Mode.UP_TO, cents(2)), 20_000)));
         }
-        assertReverts(new NotAdmitted(), () -> bench.query(new ScanOf(phone, stranger, bench.now())));
-        assertThat(bench.query(new ScanOf(coupon("coupon", 500), shop, bench.now()))
+        assertReverts(new NotAdmitted(), () -> harness.query(new ScanOf(phone, thirdParty, harness.now())));
+        assertThat(harness.query(new ScanOf(coupon("coupon", 500), shop, harness.now()))
                         .value())
                 .contains(cents(500));
     }
@@ -184,21 +184,21 @@ class TillRulesTest extends TownBench {
     void aShopsSalesAreNumberedWithoutGapsOverAllSchemes() throws Exception {
         Scheme pool = new Scheme("delft/pool");
         start(pool, termsWith(Rules.uses(450)));
-        Pay swim = Pay.of(pass(holder("swimmer", pool, Quantity.uses(3)), Mode.EXACT, Quantity.uses(2)));
+        Pay swim = Pay.of(pass(beneficiary("swimmer", pool, Quantity.uses(3)), Mode.EXACT, Quantity.uses(2)));
         assertThat(payment(pay(100)).sale().serial()).isEqualTo(1);
         assertReverts(new NotEnoughLeft(), () -> pay(30_000));
         pay(phone, admitted("other shop"), Mode.EXACT, Product.ANY, 100);
-        bench.call(shop, swim);
+        harness.call(shop, swim);
         assertThat(payment(swim.id()).sale().serial()).isEqualTo(2);
-        assertThat(bench.query(new BalanceOf(new Payee(pool, shop)))).isEqualTo(balance(900, 0, 0, 0));
+        assertThat(harness.query(new BalanceOf(new Payee(pool, shop)))).isEqualTo(balance(900, 0, 0, 0));
     }
 
     @Test
     void aPaymentWritesSixRowsAndItsUsedNumber() throws Exception {
         pay(100);
-        Map<Bytes, Bytes> before = bench.state();
+        Map<Bytes, Bytes> before = harness.state();
         pay(100);
-        assertThat(bench.state().entrySet())
+        assertThat(harness.state().entrySet())
                 .filteredOn(row -> !row.getValue().equals(before.get(row.getKey())))
                 .hasSize(7);
     }

@@ -58,10 +58,10 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
-import org.tallystick.testkit.ContractBench;
+import org.tallystick.testkit.ContractTestHarness;
 
-/** A town on a bench: a running scheme of euros, one shop, and a child with 300 euros on a phone. */
-abstract class TownBench {
+/** A town on a test harness: a running scheme in euros, one shop, and a child with 300 euros on a phone. */
+abstract class EntitlementFixture {
     static final Town DELFT = new Town("delft");
     static final Scheme SCHEME = new Scheme("delft/kindpakket/2026");
     static final Product BICYCLE = new Product("bicycle");
@@ -69,18 +69,18 @@ abstract class TownBench {
     static final ApprovalsContract.Office ISSUERS = new ApprovalsContract.Office("officer", "delft");
     static final ApprovalsContract.Office PAYERS = new ApprovalsContract.Office("treasurer", "delft");
 
-    final ContractBench bench = new ContractBench(new Entitlement());
-    final AccountId clerk = bench.grant(bench.account("service"), Entitlement.CLERK, "delft");
-    final AccountId stranger = bench.account("stranger");
-    final AccountId shop = bench.account("shop");
-    final AccountId child = bench.account("child");
-    final AccountId letter = bench.account("letter");
-    final AccountId phone = bench.account("phone");
-    final AccountId pinKey = bench.account("PIN key");
+    final ContractTestHarness harness = new ContractTestHarness(new Entitlement());
+    final AccountId clerk = harness.grant(harness.account("service"), Entitlement.CLERK, "delft");
+    final AccountId thirdParty = harness.account("stranger");
+    final AccountId shop = harness.account("shop");
+    final AccountId child = harness.account("child");
+    final AccountId letter = harness.account("letter");
+    final AccountId phone = harness.account("phone");
+    final AccountId pinKey = harness.account("PIN key");
     final Payee payee = new Payee(SCHEME, shop);
     final Terms terms = new Terms(
-            bench.now(),
-            bench.now().plus(Duration.ofDays(300)),
+            harness.now(),
+            harness.now().plus(Duration.ofDays(300)),
             Amount.of(100_000),
             Amount.of(30_000),
             Rules.money().withClaims());
@@ -88,8 +88,8 @@ abstract class TownBench {
 
     @BeforeEach
     void begin() throws ContractRevert {
-        bench.grant(ISSUERS.account(), Entitlement.ISSUER, "delft");
-        bench.grant(PAYERS.account(), Entitlement.PAYER, "delft");
+        harness.grant(ISSUERS.account(), Entitlement.ISSUER, "delft");
+        harness.grant(PAYERS.account(), Entitlement.PAYER, "delft");
         start(SCHEME, terms);
         order(new Issue(SCHEME, child, cents(30_000), List.of(letter)));
         instruct(letter, new Activate(possession(phone, child, Medium.PHONE)));
@@ -132,18 +132,18 @@ abstract class TownBench {
 
     /** Makes a call in an order of the issuers. */
     <R> R order(Call<R> call) throws ContractRevert {
-        return bench.order(ISSUERS, call);
+        return harness.order(ISSUERS, call);
     }
 
     /** Gives an account a role in the town for a total in cents. */
     void limit(AccountId account, String role, long cents) throws ContractRevert {
         AccessContract.Terms upTo = new AccessContract.Terms(Optional.empty(), Amount.of(cents));
-        bench.decide(new AccessContract.Grant(new AccessContract.Holder(role, account, "delft"), upTo));
+        harness.decide(new AccessContract.Grant(new AccessContract.Holder(role, account, "delft"), upTo));
     }
 
     /** Starts a scheme in which the shop takes part. */
     void start(Scheme scheme, Terms itsTerms) throws ContractRevert {
-        bench.orderAll(
+        harness.orderAll(
                 ISSUERS,
                 new SetScheme(scheme, itsTerms),
                 new SetState(scheme, State.ACTIVE),
@@ -155,18 +155,18 @@ abstract class TownBench {
     }
 
     /** Issues the right with the account of a name, and returns its phone. */
-    AccountId holder(String name, Scheme scheme, Quantity amount) throws ContractRevert {
-        AccountId right = bench.account(name);
-        AccountId itsLetter = bench.account("letter of " + name);
-        AccountId itsPhone = bench.account("phone of " + name);
+    AccountId beneficiary(String name, Scheme scheme, Quantity amount) throws ContractRevert {
+        AccountId right = harness.account(name);
+        AccountId itsLetter = harness.account("letter of " + name);
+        AccountId itsPhone = harness.account("phone of " + name);
         order(new Issue(scheme, right, amount, List.of(itsLetter)));
         instruct(itsLetter, new Activate(possession(itsPhone, right, Medium.PHONE)));
         return itsPhone;
     }
 
     AccountId admitted(String name) throws ContractRevert {
-        order(new Admit(SCHEME, bench.account(name), List.of()));
-        return bench.account(name);
+        order(new Admit(SCHEME, harness.account(name), List.of()));
+        return harness.account(name);
     }
 
     long nextNumber() {
@@ -174,33 +174,33 @@ abstract class TownBench {
     }
 
     Instant soon() {
-        return bench.now().plus(Duration.ofMinutes(10));
+        return harness.now().plus(Duration.ofMinutes(10));
     }
 
     Signed<Possession> possession(AccountId key, AccountId right, Medium medium) {
-        return bench.sign(key, new Possession(right, medium, nextNumber(), soon()));
+        return harness.sign(key, new Possession(right, medium, nextNumber(), soon()));
     }
 
-    /** A stranger relays what a key has signed; the service, if it is an activation. */
+    /** A third party relays what a key has signed; the service relays activations. */
     void instruct(AccountId key, Deed deed) throws ContractRevert {
-        AccountId sender = deed instanceof Activate ? clerk : stranger;
-        bench.call(sender, new Relay(bench.sign(key, new Instruction(deed, nextNumber(), soon()))));
+        AccountId sender = deed instanceof Activate ? clerk : thirdParty;
+        harness.call(sender, new Relay(harness.sign(key, new Instruction(deed, nextNumber(), soon()))));
     }
 
     AccountId coupon(String name, long cents) throws ContractRevert {
-        order(new IssueCoupon(possession(bench.account(name), child, Medium.COUPON), cents(cents)));
-        return bench.account(name);
+        order(new IssueCoupon(possession(harness.account(name), child, Medium.COUPON), cents(cents)));
+        return harness.account(name);
     }
 
     AccountId pinCard(long cents, long daily) throws ContractRevert {
-        AccountId card = bench.account("card");
+        AccountId card = harness.account("card");
         order(new IssueCard(possession(card, child, Medium.CARD), cents(cents), cents(daily), pinKey));
         return card;
     }
 
     /** A pass for the shop. */
     Signed<Pass> pass(AccountId card, Mode mode, Quantity amount) {
-        return bench.sign(card, new Pass(mode, Optional.of(shop), Product.ANY, amount, nextNumber(), soon()));
+        return harness.sign(card, new Pass(mode, Optional.of(shop), Product.ANY, amount, nextNumber(), soon()));
     }
 
     static Pay sale(Signed<Pass> pass, long cents) {
@@ -217,18 +217,18 @@ abstract class TownBench {
     }
 
     PaymentId pay(AccountId card, AccountId at, Mode mode, Product product, long cents) throws ContractRevert {
-        bench.advance(Duration.ofMinutes(1));
+        harness.advance(Duration.ofMinutes(1));
         Pay pay =
-                Pay.of(bench.sign(card, new Pass(mode, Optional.of(at), product, cents(cents), nextNumber(), soon())));
-        bench.call(at, pay);
+                Pay.of(harness.sign(card, new Pass(mode, Optional.of(at), product, cents(cents), nextNumber(), soon())));
+        harness.call(at, pay);
         return pay.id();
     }
 
     PaymentId payWithPin(AccountId card, long cents) throws ContractRevert {
-        bench.advance(Duration.ofMinutes(1));
+        harness.advance(Duration.ofMinutes(1));
         Signed<Pass> pass = pass(card, Mode.EXACT, cents(cents));
-        Pay pay = withPin(pass, bench.sign(pinKey, new PinCheck(card, pass.statement(), nextNumber())));
-        bench.call(shop, pay);
+        Pay pay = withPin(pass, harness.sign(pinKey, new PinCheck(card, pass.statement(), nextNumber())));
+        harness.call(shop, pay);
         return pay.id();
     }
 
@@ -238,8 +238,8 @@ abstract class TownBench {
 
     /** Pays an amount out in a period of its own. */
     PayoutId payOut(Payee to, long cents) throws ContractRevert {
-        PayoutId id = new PayoutId(bench.query(new OpenPeriodOf(DELFT)), to);
-        bench.orderAll(
+        PayoutId id = new PayoutId(harness.query(new OpenPeriodOf(DELFT)), to);
+        harness.orderAll(
                 PAYERS,
                 new PayOut(id, Amount.of(cents), BANK_ACCOUNT),
                 new ClosePeriod(DELFT, id.period(), Amount.of(cents)));
@@ -247,12 +247,12 @@ abstract class TownBench {
     }
 
     Booking confirm(AccountId sender, PaymentId id) throws ContractRevert {
-        bench.call(sender, new Confirm(id));
+        harness.call(sender, new Confirm(id));
         return payment(id).booking();
     }
 
     Right right() throws ContractRevert {
-        return bench.query(new RightOf(child)).orElseThrow();
+        return harness.query(new RightOf(child)).orElseThrow();
     }
 
     Budget budget() throws ContractRevert {
@@ -260,10 +260,10 @@ abstract class TownBench {
     }
 
     Balance balance() throws ContractRevert {
-        return bench.query(new BalanceOf(payee));
+        return harness.query(new BalanceOf(payee));
     }
 
     Payment payment(PaymentId id) throws ContractRevert {
-        return bench.query(new PaymentOf(id)).orElseThrow();
+        return harness.query(new PaymentOf(id)).orElseThrow();
     }
 }

@@ -25,7 +25,7 @@ import org.tallystick.contracts.notary.Notary.RecordedOtherwise;
 import org.tallystick.contracts.notary.Notary.SignedRoot;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
-import org.tallystick.testkit.ContractBench;
+import org.tallystick.testkit.ContractTestHarness;
 import org.tallystick.testkit.ReleasedSchemas;
 import org.tallystick.testkit.SchemaWording;
 
@@ -34,9 +34,9 @@ class NotaryTest {
     private static final Hash SECOND = root(2);
     private static final Hash THIRD = root(3);
 
-    private final ContractBench bench = new ContractBench(new Notary());
-    private final AccountId owner = bench.account("owner");
-    private final AccountId stranger = bench.account("stranger");
+    private final ContractTestHarness harness = new ContractTestHarness(new Notary());
+    private final AccountId owner = harness.account("owner");
+    private final AccountId attacker = harness.account("stranger");
     private long number;
 
     private static Hash root(long value) {
@@ -48,80 +48,80 @@ class NotaryTest {
                 root,
                 List.of(follows).stream().findFirst(),
                 ++number,
-                bench.now().plusSeconds(600),
+                harness.now().plusSeconds(600),
                 Optional.empty());
-        return new NotarizeSigned(bench.sign(signer, ownership));
+        return new NotarizeSigned(harness.sign(signer, ownership));
     }
 
     private void assertReverts(NotarizeSigned call, Reason reason) {
         assertThatExceptionOfType(ContractRevert.class)
-                .isThrownBy(() -> bench.call(stranger, call))
+                .isThrownBy(() -> harness.call(attacker, call))
                 .satisfies(revert -> assertThat(revert.reason()).contains(reason));
     }
 
     @Test
     void aRootKeepsTheTimeAtWhichItWasFirstSeen() throws Exception {
-        long height = bench.nextHeight();
-        Instant time = bench.now();
-        Notarization first = bench.call(owner, new Notarize(FIRST));
+        long height = harness.nextHeight();
+        Instant time = harness.now();
+        Notarization first = harness.call(owner, new Notarize(FIRST));
         assertThat(first).isEqualTo(new Notarization(time, height, 1, Optional.empty()));
-        assertThat(bench.events()).containsExactly(new Notarized(FIRST, Optional.empty(), Optional.empty()));
+        assertThat(harness.events()).containsExactly(new Notarized(FIRST, Optional.empty(), Optional.empty()));
 
-        bench.advance(Duration.ofDays(1));
+        harness.advance(Duration.ofDays(1));
 
-        assertThat(bench.call(stranger, new Notarize(FIRST))).isEqualTo(first);
-        assertThat(bench.events()).isEmpty();
-        assertThat(bench.query(new NotarizationOf(new SignedRoot(FIRST, Optional.empty()))))
+        assertThat(harness.call(attacker, new Notarize(FIRST))).isEqualTo(first);
+        assertThat(harness.events()).isEmpty();
+        assertThat(harness.query(new NotarizationOf(new SignedRoot(FIRST, Optional.empty()))))
                 .contains(first);
-        assertThat(bench.query(new NotarizationOf(new SignedRoot(FIRST, Optional.of(owner)))))
+        assertThat(harness.query(new NotarizationOf(new SignedRoot(FIRST, Optional.of(owner)))))
                 .isEmpty();
     }
 
     @Test
-    void aStrangerWhoSendsTheRootOrTheStatementFirstBlocksNothing() throws Exception {
+    void frontRunningTheRootOrTheStatementBlocksNothing() throws Exception {
         NotarizeSigned own = signed(owner, FIRST);
-        bench.call(stranger, new Notarize(FIRST));
-        bench.call(stranger, signed(stranger, FIRST));
-        Notarization relayed = bench.call(stranger, own);
+        harness.call(attacker, new Notarize(FIRST));
+        harness.call(attacker, signed(attacker, FIRST));
+        Notarization relayed = harness.call(attacker, own);
 
-        assertThat(bench.call(owner, own)).isEqualTo(relayed);
-        assertThat(bench.query(new NotarizationOf(new SignedRoot(FIRST, Optional.of(owner)))))
+        assertThat(harness.call(owner, own)).isEqualTo(relayed);
+        assertThat(harness.query(new NotarizationOf(new SignedRoot(FIRST, Optional.of(owner)))))
                 .contains(relayed);
     }
 
     @Test
     void versionsAreCountedAndListed() throws Exception {
-        bench.call(stranger, signed(owner, FIRST));
-        bench.call(stranger, signed(owner, SECOND, FIRST));
-        bench.call(stranger, signed(owner, root(4), FIRST));
+        harness.call(attacker, signed(owner, FIRST));
+        harness.call(attacker, signed(owner, SECOND, FIRST));
+        harness.call(attacker, signed(owner, root(4), FIRST));
 
-        Notarization third = bench.call(stranger, signed(owner, THIRD, SECOND));
+        Notarization third = harness.call(attacker, signed(owner, THIRD, SECOND));
 
         assertThat(third.version()).isEqualTo(3);
         assertThat(third.follows()).contains(SECOND);
-        assertThat(bench.query(new LaterVersions(FIRST, owner, Optional.empty())))
+        assertThat(harness.query(new LaterVersions(FIRST, owner, Optional.empty())))
                 .containsExactly(SECOND, root(4));
-        assertThat(bench.query(new LaterVersions(FIRST, owner, Optional.of(SECOND))))
+        assertThat(harness.query(new LaterVersions(FIRST, owner, Optional.of(SECOND))))
                 .containsExactly(root(4));
-        assertThat(bench.query(new LaterVersions(THIRD, owner, Optional.empty())))
+        assertThat(harness.query(new LaterVersions(THIRD, owner, Optional.empty())))
                 .isEmpty();
     }
 
     @Test
-    void aStrangerCannotPoseAsTheNextVersion() throws Exception {
-        bench.call(owner, signed(owner, FIRST));
-        assertReverts(signed(stranger, SECOND, FIRST), new NoEarlierVersion());
+    void anAttackerCannotPoseAsTheNextVersion() throws Exception {
+        harness.call(owner, signed(owner, FIRST));
+        assertReverts(signed(attacker, SECOND, FIRST), new NoEarlierVersion());
 
-        bench.call(stranger, signed(stranger, FIRST));
-        bench.call(stranger, signed(stranger, SECOND, FIRST));
+        harness.call(attacker, signed(attacker, FIRST));
+        harness.call(attacker, signed(attacker, SECOND, FIRST));
 
-        assertThat(bench.query(new LaterVersions(FIRST, owner, Optional.empty())))
+        assertThat(harness.query(new LaterVersions(FIRST, owner, Optional.empty())))
                 .isEmpty();
     }
 
     @Test
     void anUnsignedOrUnknownRootHasNoLaterVersionAndNoRootFollowsItself() throws Exception {
-        bench.call(owner, new Notarize(FIRST));
+        harness.call(owner, new Notarize(FIRST));
 
         assertReverts(signed(owner, SECOND, FIRST), new NoEarlierVersion());
         assertReverts(signed(owner, SECOND, THIRD), new NoEarlierVersion());
@@ -130,8 +130,8 @@ class NotaryTest {
 
     @Test
     void theSignerCannotChangeTheHistoryOfAnEntry() throws Exception {
-        bench.call(owner, signed(owner, FIRST));
-        bench.call(owner, signed(owner, SECOND, FIRST));
+        harness.call(owner, signed(owner, FIRST));
+        harness.call(owner, signed(owner, SECOND, FIRST));
 
         assertReverts(signed(owner, FIRST, SECOND), new RecordedOtherwise());
         assertReverts(signed(owner, SECOND), new RecordedOtherwise());
@@ -139,7 +139,7 @@ class NotaryTest {
 
     @Test
     void aStatementCountsOnlyWithTheSignatureOfItsSigner() {
-        Signed<Ownership> own = signed(stranger, FIRST).signed();
+        Signed<Ownership> own = signed(attacker, FIRST).signed();
         Signed<Ownership> posing = new Signed<>(own.ledger(), own.contract(), own.statement(), owner, own.signatures());
 
         assertReverts(new NotarizeSigned(posing), new StatementRejected(StatementRejected.Cause.FOREIGN_KEY));

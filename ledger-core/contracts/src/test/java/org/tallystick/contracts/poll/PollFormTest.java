@@ -20,7 +20,7 @@ import org.tallystick.contracts.poll.PollRecords.TermsFlaw;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
-class PollFormTest {
+class PollTermsValidatorTest {
     private static final Instant NOW = Instant.parse("2030-01-01T00:00:00Z");
 
     /** Terms without a flaw, to be changed. */

@@ -39,18 +39,18 @@ import org.tallystick.contracts.poll.TrusteeRecords.Step;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
-import org.tallystick.testkit.ContractBench;
+import org.tallystick.testkit.ContractTestHarness;
 
 class PollTablesTest {
     private static final Office OFFICE = new Office("officer", "delft");
     private static final String LETTERS = "ABCDEFGH";
 
-    private final ContractBench bench = new ContractBench(new Poll());
-    private final Instant start = bench.now();
+    private final ContractTestHarness harness = new ContractTestHarness(new Poll());
+    private final Instant start = harness.now();
 
     @BeforeEach
     void grant() {
-        bench.grant(OFFICE.account(), Poll.ORGANISER, OFFICE.scope());
+        harness.grant(OFFICE.account(), Poll.ORGANISER, OFFICE.scope());
     }
 
     @Test
@@ -69,15 +69,15 @@ class PollTablesTest {
                 new MessagesOf(poll, 1, Step.CERTIFICATE));
         for (Query<?> query : queries) {
             assertThatExceptionOfType(ContractRevert.class)
-                    .isThrownBy(() -> bench.query(query))
+                    .isThrownBy(() -> harness.query(query))
                     .satisfies(revert -> assertThat(revert.reason()).contains(new UnknownPoll()));
         }
-        assertThat(bench.query(new HeadOf(poll))).isEmpty();
+        assertThat(harness.query(new HeadOf(poll))).isEmpty();
 
         propose(0);
 
         for (Query<?> query : queries.subList(2, queries.size())) {
-            assertThat((Object) bench.query(query)).isIn(Optional.empty(), List.of());
+            assertThat((Object) harness.query(query)).isIn(Optional.empty(), List.of());
         }
     }
 
@@ -86,18 +86,18 @@ class PollTablesTest {
         for (int number = 0; number <= Poll.MAX_PAGE; number++) {
             propose(number);
         }
-        bench.order(OFFICE, new Withdraw(id(0)));
+        harness.order(OFFICE, new Withdraw(id(0)));
 
-        assertThat(bench.query(new AllPolls(""))).hasSize(Poll.MAX_PAGE);
-        assertThat(bench.query(new AllPolls(id(Poll.MAX_PAGE - 1))))
+        assertThat(harness.query(new AllPolls(""))).hasSize(Poll.MAX_PAGE);
+        assertThat(harness.query(new AllPolls(id(Poll.MAX_PAGE - 1))))
                 .map(Head::poll)
                 .containsExactly(id(Poll.MAX_PAGE));
-        assertThat(bench.query(new Unfinished("")))
+        assertThat(harness.query(new Unfinished("")))
                 .map(Head::poll)
                 .startsWith(id(1))
                 .endsWith(id(Poll.MAX_PAGE));
-        assertThat(bench.query(new Due(closes(2).minusMillis(1)))).containsExactly(new Close(id(1)));
-        assertThat(bench.query(new Due(closes(2)))).containsExactly(new Close(id(1)), new Close(id(2)));
+        assertThat(harness.query(new Due(closes(2).minusMillis(1)))).containsExactly(new Close(id(1)));
+        assertThat(harness.query(new Due(closes(2)))).containsExactly(new Close(id(1)), new Close(id(2)));
     }
 
     /** Ascending with the number. */
@@ -123,6 +123,6 @@ class PollTablesTest {
                 List.of("a", "b", "c"),
                 2,
                 new CredentialList(1, Hash.ZERO, Hash.ZERO));
-        bench.order(OFFICE, new Propose(terms));
+        harness.order(OFFICE, new Propose(terms));
     }
 }

@@ -23,33 +23,33 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The commands that bring a kept file together with the ledger's anchors. The file may be a notary's proof too. */
+/** Commands that anchor a saved proof file or check it against the ledger's history. Notary proofs are supported too. */
 final class AnchorCommands {
     private static final int MAX_FILE_BYTES = 72 << 20;
 
     private AnchorCommands() {}
 
-    @Command(name = "add-anchor", description = "Add its anchor to a proof file, or the renewals of the one it has.")
+    @Command(name = "add-anchor", description = "Add an anchor to a proof file, or add the renewals of its existing anchor.")
     static final class AddAnchor implements Remote {
-        @Parameters(paramLabel = "FILE", description = "The proof, however old.")
+        @Parameters(paramLabel = "FILE", description = "The proof file, of any age.")
         private Path file;
 
         @Option(
                 names = "--above",
                 paramLabel = "SIZE",
-                description = "Take an anchor of more blocks than this, in place of the earliest.")
+                description = "Use an anchor that covers more blocks than this, instead of the earliest.")
         private long above;
 
         @Override
         public Reply run(RunningNode node) throws IOException, MalformedException {
             Bytes kept = read(file);
             AnchoredProof proof = proofIn(kept);
-            AnchorEvidence evidence = found(proof.findAnchor(node.ledger(), above));
+            AnchorEvidence evidence = requireEvidence(proof.findAnchor(node.ledger(), above));
             Bytes anchored = proof.with(evidence).toBytes();
-            Bytes whole = NotaryProof.isOne(kept)
+            Bytes whole = NotaryProof.isNotaryProof(kept)
                     ? NotaryProof.read(kept).withLedgerProof(anchored).toBytes()
                     : anchored;
-            WholeFile.write(file, whole.toArray());
+            AtomicFileWriter.write(file, whole.toArray());
             long size = evidence.history().size();
             return Reply.ok(file + " has the anchor of the first " + size + " blocks; receipts: "
                             + evidence.receipts().size() + ", renewals: "
@@ -59,7 +59,7 @@ final class AnchorCommands {
         }
     }
 
-    @Command(name = "check-history", description = "Tell whether this node's history still extends an older anchor.")
+    @Command(name = "check-history", description = "Check whether this node's history still extends an older anchor.")
     static final class CheckHistory implements Remote {
         @Parameters(paramLabel = "FILE", description = "A proof with its anchor, or a signed checkpoint.")
         private Path file;
@@ -77,17 +77,17 @@ final class AnchorCommands {
                         + " or the history was cut back.";
                 return Reply.of(Exit.ATTENTION, text).with("history", "SHORTER");
             }
-            if (!(result instanceof ProofResult.Made made)) {
+            if (!(result instanceof ProofResult.Created made)) {
                 throw Exit.REJECTED.because("this node cannot tell: " + ProveCommand.reason(result));
             }
             Continuity continuity = AnchorVerifier.compare(older, made.proof());
             Exit exit = continuity == Continuity.EXTENDED ? Exit.OK : Exit.ATTENTION;
-            return Reply.of(exit, sentence(continuity, older, made.proof())).with("history", continuity);
+            return Reply.of(exit, describeContinuity(continuity, older, made.proof())).with("history", continuity);
         }
     }
 
-    /** What a comparison has shown, for people. */
-    static String sentence(Continuity continuity, HistoryHead older, Proof present) {
+    /** Returns a human-readable description of the comparison result. */
+    static String describeContinuity(Continuity continuity, HistoryHead older, Proof present) {
         String anchored = "the " + older.size() + " blocks of the older anchor";
         return switch (continuity) {
             case EXTENDED ->
@@ -99,8 +99,8 @@ final class AnchorCommands {
         };
     }
 
-    /** The evidence; ends the command when there is none. */
-    static AnchorEvidence found(Lookup lookup) {
+    /** Returns the evidence, or fails the command if there is none. */
+    static AnchorEvidence requireEvidence(Lookup lookup) {
         if (lookup instanceof Lookup.NotYet early) {
             throw Exit.NOT_READY.because(early.message()
                     + "; try again after the next anchor. At a node that anchors, tallystick anchors --now makes one");
@@ -125,7 +125,7 @@ final class AnchorCommands {
 
     private static AnchoredProof proofIn(Bytes kept) throws MalformedException {
         return AnchoredProof.read(
-                NotaryProof.isOne(kept) ? NotaryProof.read(kept).ledgerProof() : kept);
+                NotaryProof.isNotaryProof(kept) ? NotaryProof.read(kept).ledgerProof() : kept);
     }
 
     private static Bytes read(Path file) throws IOException {

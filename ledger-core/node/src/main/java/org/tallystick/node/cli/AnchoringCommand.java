@@ -26,10 +26,10 @@ import org.tallystick.node.cli.Tallystick.Reply;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Shows how a node anchors, and knows what the governors must decide for that. */
+/** Shows a node's anchoring status, and builds the governance calls that enable anchoring. */
 @Command(name = "anchors", description = "Show this node's keys for checkpoints, and its last anchor.")
 final class AnchoringCommand implements Remote {
-    @Option(names = "--now", description = "Ask for an anchor at once, also on an idle ledger.")
+    @Option(names = "--now", description = "Request an anchor immediately, even on an idle ledger.")
     private boolean now;
 
     @Option(
@@ -44,9 +44,9 @@ final class AnchoringCommand implements Remote {
         AnchorService service = serviceOf(node);
         if (now) {
             service.anchorNow();
-            return Reply.ok("The anchor is asked for. tallystick anchors shows its receipts when they have come.");
+            return Reply.ok("Anchor requested. tallystick anchors shows its receipts once they arrive.");
         }
-        Optional<Anchor> last = isInForce(node)
+        Optional<Anchor> last = isContractActive(node)
                 ? ledger.query(new Anchors.LastAnchorOf(service.account())).join()
                 : Optional.empty();
         List<Entry> receipts = last.map(anchor -> receiptsOf(anchor, ledger)).orElse(List.of());
@@ -83,9 +83,9 @@ final class AnchoringCommand implements Remote {
                 .with("warnings", warnings);
     }
 
-    /** The code of the contract, unless a version of it is in force. */
+    /** Returns the contract's code, unless a version is already active. */
     static Optional<ContractCode> missingCode(RunningNode node) {
-        return isInForce(node) ? Optional.empty() : Optional.of(CodePackager.of(new Anchors()));
+        return isContractActive(node) ? Optional.empty() : Optional.of(CodePackager.of(new Anchors()));
     }
 
     /** The calls that admit the service's account to the organisation of the node's own, and grant its role. */
@@ -115,7 +115,7 @@ final class AnchoringCommand implements Remote {
                         "this node does not anchor; set anchor.authorities or anchor.ethereum, and restart it"));
     }
 
-    private static boolean isInForce(RunningNode node) {
+    private static boolean isContractActive(RunningNode node) {
         return node.ledger().state().schemas().containsKey(new Anchors().id().name());
     }
 
@@ -133,11 +133,11 @@ final class AnchoringCommand implements Remote {
         Anchor anchor = last.orElseThrow();
         Files.createDirectories(export);
         List<String> names = new ArrayList<>(List.of(anchor.size() + ".checkpoint"));
-        WholeFile.write(export.resolve(names.get(0)), anchor.note().toArray());
+        AtomicFileWriter.write(export.resolve(names.get(0)), anchor.note().toArray());
         for (Entry receipt : receipts) {
             boolean isToken = receipt.stamp().kind().equals(WitnessTrust.RFC_3161);
             String name = anchor.size() + "-" + receipt.number() + (isToken ? ".tst" : ".receipt");
-            WholeFile.write(export.resolve(name), receipt.stamp().evidence().toArray());
+            AtomicFileWriter.write(export.resolve(name), receipt.stamp().evidence().toArray());
             names.add(name);
         }
         return names;

@@ -3,8 +3,8 @@ package org.tallystick.node.cli;
 import java.util.Locale;
 
 /**
- * Rejects text that was damaged on its way into the process. Java decodes arguments, the environment and file names by the
- * locale, and silently replaces the bytes that do not fit; a call would then sign what was never typed.
+ * Rejects incorrectly decoded input. Java decodes arguments, environment variables and file names by the locale and silently
+ * replaces invalid bytes, so a call could otherwise sign text that the user never entered.
  */
 final class Arguments {
     private static final char REPLACEMENT = 0xFFFD;

@@ -10,7 +10,7 @@ import java.util.Map;
 import org.tallystick.model.ContractCode;
 
 /**
- * The files that a command line names, as the process in which it was typed sees them.
+ * The files on a command line, as seen by the calling process.
  *
  * <p>The node opens these files, and a name can mean another file there: {@code /dev/stdin}, {@code /dev/fd/63}, a private
  * {@code /tmp} under systemd, any path in another container. The node would then sign another card, or report a backup that
@@ -30,8 +30,8 @@ record CallerFiles(Path workingDirectory, Map<String, String> identities, List<C
         return new CallerFiles(workingDirectory, identities, packaged);
     }
 
-    /** Records what a word would name as a file. */
-    void note(String word) {
+    /** Records the identity of the file that an argument would refer to. */
+    void recordIdentity(String word) {
         identities.computeIfAbsent(word, name -> identify(workingDirectory.resolve(name)));
     }
 
@@ -39,10 +39,10 @@ record CallerFiles(Path workingDirectory, Map<String, String> identities, List<C
     Path resolve(String name) {
         if (name.isEmpty()) { // as from a variable that is not set; it would mean the working directory
             throw Exit.USAGE.because("the name of a file or directory is empty");
-        } else if (name.equals("-")) { // else a pipe would get the command's sentence in place of a backup
+        } else if (name.equals("-")) { // otherwise a pipe would receive the status message instead of a backup
             throw Exit.USAGE.because("- stands for no stream here; nothing was done. Name a file");
         }
-        note(name);
+        recordIdentity(name);
         Path file = workingDirectory.resolve(name);
         if (!identities.get(name).equals(identify(file))) {
             throw Exit.USAGE.because(name + " is another file for the node than for this command, as pipes and private"

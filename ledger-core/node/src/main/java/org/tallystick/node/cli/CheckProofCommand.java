@@ -38,18 +38,18 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Checks a proof file offline. It needs no node and no directory, and has exit codes of its own. */
+/** Verifies a proof file offline. Needs no node or directory, and has its own exit codes. */
 @Command(
         name = CheckProofCommand.NAME,
         description = {
             "Check a proof file offline.",
-            "It asks no node, and trusts only the genesis or a checkpoint. It says what is proven, who attested it, and when."
+            "Contacts no node, and trusts only the genesis or a checkpoint. Reports what is proven, who attested it, and when."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0:everything that the file says is proven, and it shows no failure",
+            "0:all claims in the file are proven, and none shows a failure",
             "1:the file is rejected, with the reason, or a document is not in it",
-            "2:the command line is wrong",
+            "2:invalid command line",
             "3:a file cannot be read, or the ledger's engine is not known here",
             "4:the proof is valid, but does not show that its call succeeded or its erasure is complete, or no document was named",
             "5:the proof is valid, but none of the witnesses that you named confirms it",
@@ -83,26 +83,26 @@ final class CheckProofCommand {
     @Option(
             names = "--checkpoint",
             paramLabel = "FILE",
-            description = "A later block to trust, so that keys of earlier epochs no longer count.")
+            description = "A later trusted block, so that keys from earlier epochs are no longer trusted.")
     private Path checkpointFile;
 
     @Option(
             names = "--save-checkpoint",
             paramLabel = "FILE",
-            description = "Where to write the checkpoint for next time, if the proof holds.")
+            description = "Where to save the next checkpoint, if the proof is valid.")
     private Path nextCheckpointFile;
 
     @Option(
             names = "--trusting-days",
             paramLabel = "DAYS",
             description =
-                    "Refuse a genesis or checkpoint that is older. Default: with staking 2/3 of the unbonding delay.")
+                    "Trusting period: reject an older genesis or checkpoint. Default with staking: 2/3 of the unbonding delay.")
     private Integer trustingDays;
 
     @Option(
             names = "--accept-recovery",
             paramLabel = "ID",
-            description = "Follow the recovery with this id, which the present governors have confirmed.")
+            description = "Follow the recovery with this id, as confirmed by the current governors.")
     private List<Hash> recoveries = new ArrayList<>();
 
     @Option(
@@ -115,8 +115,8 @@ final class CheckProofCommand {
     private WitnessOptions witnesses;
 
     /**
-     * Help exits with 0, as a valid proof does. The sender chooses the name of a proof, so a name such as {@code -h.proof} must
-     * not pass for a request for help.
+     * Help exits with 0, like a valid proof. The sender chooses the proof's file name, so a name such as {@code -h.proof} must
+     * not be parsed as a help option.
      */
     static void requireHelpAlone(String command, List<String> words) {
         List<String> arguments = words.subList(words.indexOf(command) + 1, words.size());
@@ -150,11 +150,11 @@ final class CheckProofCommand {
         }
         Bytes content = read(file);
         try {
-            return NotaryProof.isOne(content) || !documents.isEmpty()
+            return NotaryProof.isNotaryProof(content) || !documents.isEmpty()
                     ? checkNotarized(program, genesis, client, content)
-                    : checkOfLedger(program, genesis, client, content);
-        } catch (ProvesNothing refusal) {
-            return refuse(program, refusal.reason, refusal.getMessage());
+                    : checkLedgerProof(program, genesis, client, content);
+        } catch (ProofRejectedException refusal) {
+            return reject(program, refusal.reason, refusal.getMessage());
         }
     }
 
@@ -171,13 +171,13 @@ final class CheckProofCommand {
         return trusted.trustedFor(since, Duration.ofDays(trustingDays));
     }
 
-    private int checkOfLedger(Tallystick program, Genesis genesis, LightClient client, Bytes content)
-            throws IOException, ProvesNothing {
+    private int checkLedgerProof(Tallystick program, Genesis genesis, LightClient client, Bytes content)
+            throws IOException, ProofRejectedException {
         AnchoredProof parts;
         try {
             parts = AnchoredProof.read(content);
         } catch (MalformedException e) {
-            throw new ProvesNothing(BAD_ANCHOR, e.getMessage());
+            throw new ProofRejectedException(BAD_ANCHOR, e.getMessage());
         }
         VerificationResult result = client.verify(parts.proof());
         if (result instanceof VerificationResult.Rejected rejected) {
@@ -186,26 +186,26 @@ final class CheckProofCommand {
                     ? "; if it is older than the checkpoint, ask for a new one that is made with prove --since "
                             + client.trusted().config().epoch()
                     : "";
-            throw new ProvesNothing(rejected.reason().name(), rejected.message() + advice);
+            throw new ProofRejectedException(rejected.reason().name(), rejected.message() + advice);
         }
         VerificationResult.Verified verified = (VerificationResult.Verified) result;
         Optional<AnchorVerdict> anchor = verifyAnchor(verified, parts.evidence());
 
         ProofSchemas schemas = new ProofSchemas(genesis);
-        Optional<String> warning = addSchemasBeside(client, schemas);
+        Optional<String> warning = addSidecarSchemas(client, schemas);
         List<String> report = new ArrayList<>(new ProofReport(genesis, client.trusted(), verified, schemas).lines());
         warning.ifPresent(report::add);
         return conclude(program, verified, ProofVerdict.of(verified), anchor, report);
     }
 
-    /** With documents the file must be a notary's: a valid proof of something else must not pass for theirs. */
+    /** If documents are given, the file must be a notary proof, so that an unrelated valid proof cannot appear to cover them. */
     private int checkNotarized(Tallystick program, Genesis genesis, LightClient client, Bytes content)
-            throws IOException, ProvesNothing {
+            throws IOException, ProofRejectedException {
         NotaryVerdict verdict = NotaryProof.verify(content, client);
         if (verdict instanceof NotaryVerdict.Unproven unproven) {
             boolean isTooOld = unproven.reason() == VerificationResult.Reason.NOT_FROM_HERE;
             String advice = isTooOld ? "; its owner gets a newer one with notary-proof --prove-again" : "";
-            throw new ProvesNothing(unproven.reason().name(), unproven.message() + advice);
+            throw new ProofRejectedException(unproven.reason().name(), unproven.message() + advice);
         }
         NotaryVerdict.Proven proven = (NotaryVerdict.Proven) verdict;
         Optional<AnchorVerdict> anchor = verifyAnchor(proven.ledger(), proven.anchor());
@@ -218,21 +218,21 @@ final class CheckProofCommand {
     }
 
     private Optional<AnchorVerdict> verifyAnchor(
-            VerificationResult.Verified verified, Optional<AnchorEvidence> evidence) throws IOException, ProvesNothing {
+            VerificationResult.Verified verified, Optional<AnchorEvidence> evidence) throws IOException, ProofRejectedException {
         Optional<AnchorVerdict> anchor = witnesses.verify(verified, evidence);
         if (anchor.orElse(null) instanceof AnchorVerdict.Rejected rejected) {
-            throw new ProvesNothing(BAD_ANCHOR, rejected.message());
+            throw new ProofRejectedException(BAD_ANCHOR, rejected.message());
         }
         return anchor;
     }
 
-    /** Ends the check of a file that proves nothing. */
-    private static final class ProvesNothing extends Exception {
+    /** Aborts verification of an invalid proof. */
+    private static final class ProofRejectedException extends Exception {
         private static final long serialVersionUID = 1L;
 
         private final String reason;
 
-        ProvesNothing(String reason, String message) {
+        ProofRejectedException(String reason, String message) {
             super(message);
             this.reason = reason;
         }
@@ -255,11 +255,11 @@ final class CheckProofCommand {
         if (olderAnchorFile != null) {
             HistoryHead older = AnchorCommands.historyIn(olderAnchorFile);
             Continuity continuity = AnchorVerifier.compare(older, verified.proof());
-            report.add(AnchorCommands.sentence(continuity, older, verified.proof()));
+            report.add(AnchorCommands.describeContinuity(continuity, older, verified.proof()));
             isOfSameHistory = continuity == Continuity.EXTENDED;
         }
         if (nextCheckpointFile != null && isOfSameHistory) {
-            WholeFile.write(nextCheckpointFile, verified.checkpoint().toBytes().toArray());
+            AtomicFileWriter.write(nextCheckpointFile, verified.checkpoint().toBytes().toArray());
         }
         verdict = verdict.provided(isOfSameHistory, ProofVerdict.NOT_EXTENDED);
 
@@ -270,15 +270,15 @@ final class CheckProofCommand {
         return verdict.exitCode;
     }
 
-    private int refuse(Tallystick program, String reason, String message) {
+    private int reject(Tallystick program, String reason, String message) {
         program.printFailure(
                 "REFUSED", SafeText.line("Refused. " + file + " proves nothing (" + reason + "): " + message + "."));
         return REFUSED;
     }
 
-    /** Adds the schemas that {@code prove} has written beside the proof; returns a warning if they are not proven. */
-    private Optional<String> addSchemasBeside(LightClient client, ProofSchemas schemas) throws IOException {
-        Path beside = ProofSchemas.fileBeside(file);
+    /** Adds the schemas from the sidecar file that {@code prove} writes; returns a warning if they are not proven. */
+    private Optional<String> addSidecarSchemas(LightClient client, ProofSchemas schemas) throws IOException {
+        Path beside = ProofSchemas.sidecarFile(file);
         if (!Files.isRegularFile(beside)) {
             return Optional.empty();
         }
@@ -296,11 +296,11 @@ final class CheckProofCommand {
                 .orElseThrow(() -> new LedgerException("The ledger " + SafeText.quote(genesis.network())
                         + " runs the engine " + genesis.engine() + ", whose certificates this program cannot read."));
         Checkpoint trusted =
-                checkpointFile.isPresent() ? laterThan(genesis, checkpointFile.get()) : Checkpoint.of(genesis);
+                checkpointFile.isPresent() ? loadCheckpoint(genesis, checkpointFile.get()) : Checkpoint.of(genesis);
         return LightClient.at(trusted, engine::finalityVerifier).acceptingRecoveries(recoveries);
     }
 
-    private static Checkpoint laterThan(Genesis genesis, Path checkpointFile) throws IOException {
+    private static Checkpoint loadCheckpoint(Genesis genesis, Path checkpointFile) throws IOException {
         Checkpoint first = Checkpoint.of(genesis);
         try {
             Checkpoint later = Checkpoint.read(read(checkpointFile));

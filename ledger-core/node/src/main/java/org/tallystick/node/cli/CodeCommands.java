@@ -29,18 +29,18 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The commands with which people check, review and accept the code of contracts. */
+/** Commands to check, review and accept smart contract code. */
 final class CodeCommands {
     private static final String HASH = "[0-9a-f]{64}";
 
     private CodeCommands() {}
 
-    /** Name, number and hash of a version, for people. */
+    /** Formats a version's name, number and hash as text. */
     static String line(ContractCode code) {
         return code.id().name() + " " + code.version() + ", code " + code.hash();
     }
 
-    /** The same for programs. */
+    /** Formats a version's name, number and hash as JSON. */
     static Map<String, Object> json(ContractCode code) {
         return object("name", code.id().name(), "version", code.version(), "code", code.hash());
     }
@@ -50,7 +50,7 @@ final class CodeCommands {
         @CommandLine.Mixin
         private JarOptions jarOptions;
 
-        @Parameters(arity = "1..*", paramLabel = "JAR", description = "Needs no node.")
+        @Parameters(arity = "1..*", paramLabel = "JAR", description = "The jars to check. No node is needed.")
         private List<Path> jars;
 
         @Override
@@ -63,13 +63,13 @@ final class CodeCommands {
 
     @Command(name = "export-jar", description = "Write a contract's classes from the ledger into a new jar.")
     static final class ExportJar implements Remote {
-        /** The same code gives the same jar. */
+        /** Fixed timestamp, for reproducible jars. */
         private static final LocalDateTime ENTRY_TIME = LocalDateTime.of(2000, 1, 1, 0, 0);
 
         @Parameters(
                 index = "0",
                 paramLabel = "CODE",
-                description = "A hash, or a contract's name for its version in force.")
+                description = "A code hash, or a contract name for its active version.")
         private String hashOrName;
 
         @Parameters(index = "1", paramLabel = "FILE", description = "The jar.")
@@ -77,7 +77,7 @@ final class CodeCommands {
 
         @Override
         public Reply run(RunningNode node) throws IOException {
-            Hash hash = hashOrName.matches(HASH) ? Hash.fromHex(hashOrName) : codeInForce(node);
+            Hash hash = hashOrName.matches(HASH) ? Hash.fromHex(hashOrName) : activeCode(node);
             ContractCode code = node.ledger()
                     .governance()
                     .code(hash)
@@ -86,7 +86,7 @@ final class CodeCommands {
                             "the ledger has no code " + hash + "; tallystick vote and tallystick status show hashes"));
             OwnerOnlyFile.create(file, jarOf(code), JdkProvider.random());
             String text = file + " has the classes of " + line(code) + ".";
-            text += LoadedCode.settingsInWords(code)
+            text += LoadedCode.describeSettings(code)
                     .map(settings -> "\nThe hash also covers these settings: " + SafeText.line(settings))
                     .orElse("");
             return new Reply(Exit.OK, text, json(code))
@@ -94,7 +94,7 @@ final class CodeCommands {
                     .with("settings", code.settings().toHex());
         }
 
-        private Hash codeInForce(RunningNode node) {
+        private Hash activeCode(RunningNode node) {
             List<Versions.InForce> withCode = node.versions().inForce().stream()
                     .filter(version -> version.code().isPresent())
                     .toList();
@@ -122,11 +122,11 @@ final class CodeCommands {
 
     @Command(name = "accept", description = "Let this node run a contract's code, or follow a recovery.")
     static final class Accept implements Remote {
-        @Parameters(paramLabel = "HASH", description = "Of the code, or the id of the recovery.")
+        @Parameters(paramLabel = "HASH", description = "The code hash or recovery id.")
         private String id;
 
-        /** Never guessed from the hash: a liar could pass the id of a recovery off as that of code, or the reverse. */
-        @Option(names = "--recovery", description = "It is the id of a recovery.")
+        /** Never inferred from the hash: an attacker could present a recovery id as a code hash, or vice versa. */
+        @Option(names = "--recovery", description = "Treat HASH as a recovery id.")
         private boolean isRecovery;
 
         @Override

@@ -39,36 +39,36 @@ import picocli.CommandLine.Parameters;
 
 /** The commands {@code call} and {@code query}, which read their arguments by the contract's schema on the ledger. */
 final class ContractCommands {
-    private static final String WORDS = "CONTRACT NAME FIELD=VALUE...";
+    private static final String PARAM_LABEL = "CONTRACT NAME FIELD=VALUE...";
     private static final String HELP =
-            "Nested fields as a.b=1, lists as JSON, no limit as unlimited. Leave the end out to see what is possible.";
+            "Nested fields as a.b=1, lists as JSON, no limit as unlimited. Omit trailing arguments to list the choices.";
 
-    /** As a whole answer, or as a whole value in JSON. */
-    private static final Pattern GREATEST_NUMBER = Pattern.compile("(?<=^|\")" + Long.MAX_VALUE + "(?=$|\")");
+    /** Matches an entire result or an entire JSON value. */
+    private static final Pattern MAX_LONG_PATTERN = Pattern.compile("(?<=^|\")" + Long.MAX_VALUE + "(?=$|\")");
 
     private ContractCommands() {}
 
-    /** A call or query as it was typed. */
-    record Typed(SchemaDecoder decoder, ContractSchema.Operation operation, RecordValue value) {
+    /** A call or query parsed from the command line. */
+    record ParsedOperation(SchemaDecoder decoder, ContractSchema.Operation operation, RecordValue value) {
         /**
-         * Parses {@code CONTRACT NAME FIELD=VALUE...}. A failure says what would be possible.
+         * Parses {@code CONTRACT NAME FIELD=VALUE...}. Error messages list the valid choices.
          *
          * @param kind selects the calls or the queries of a schema
          */
-        static Typed of(
-                RunningNode node, List<String> words, Function<ContractSchema, List<ContractSchema.Operation>> kind)
+        static ParsedOperation of(
+                RunningNode node, List<String> args, Function<ContractSchema, List<ContractSchema.Operation>> kind)
                 throws MalformedException {
-            SchemaDecoder decoder = node.decoder(words.isEmpty() ? "" : words.get(0));
-            String name = words.size() > 1 ? words.get(1) : "";
+            SchemaDecoder decoder = node.decoder(args.isEmpty() ? "" : args.get(0));
+            String name = args.size() > 1 ? args.get(1) : "";
             ContractSchema.Operation operation = operationNamed(name, decoder.schema(), kind.apply(decoder.schema()));
-            Map<String, String> given = fieldsByPath(words.subList(2, words.size()));
+            Map<String, String> given = fieldsByPath(args.subList(2, args.size()));
             try {
                 RecordValue value = (RecordValue) take("", operation.type(), given);
                 if (!given.isEmpty()) {
                     throw new IllegalArgumentException(
                             "there is no field " + fieldName(Collections.min(given.keySet())));
                 }
-                return new Typed(decoder, operation, value);
+                return new ParsedOperation(decoder, operation, value);
             } catch (IllegalArgumentException e) {
                 throw Exit.USAGE.because(e.getMessage() + "; write " + usage(decoder.schema(), operation));
             }
@@ -82,23 +82,23 @@ final class ContractCommands {
             return decoder.encode(value);
         }
 
-        Object answer(Bytes bytes) throws MalformedException {
+        Object decodeResult(Bytes bytes) throws MalformedException {
             return ValueJson.write(operation.answer(), decoder.answer(value, bytes));
         }
     }
 
-    /** The words of each of several calls or changes, between which a {@code +} stands as a word of its own. */
-    static List<List<String>> splitAtPlus(List<String> words) {
+    /** Splits the arguments into calls or changes at each standalone {@code +}. */
+    static List<List<String>> splitAtPlus(List<String> args) {
         List<List<String>> parts = new ArrayList<>();
         int start = 0;
-        for (int end = 0; end <= words.size(); end++) {
-            if (end == words.size() || words.get(end).equals("+")) {
-                parts.add(words.subList(start, end));
+        for (int end = 0; end <= args.size(); end++) {
+            if (end == args.size() || args.get(end).equals("+")) {
+                parts.add(args.subList(start, end));
                 start = end + 1;
             }
         }
         if (parts.size() > 1 && parts.contains(List.of())) {
-            throw Exit.USAGE.because("a + stands between two calls or changes, not before or after them");
+            throw Exit.USAGE.because("a + must be between two calls or changes, not before or after them");
         }
         return parts;
     }
@@ -128,7 +128,7 @@ final class ContractCommands {
         return given;
     }
 
-    /** A path as people type it: without the first dot. */
+    /** Returns a path without its leading dot, as users write it. */
     private static String fieldName(String path) {
         return path.substring(1);
     }
@@ -150,7 +150,7 @@ final class ContractCommands {
             throw new IllegalArgumentException(fieldName(path) + " is missing");
         }
         try {
-            return PersonalParts.hasParts(type)
+            return PersonalParts.isComposite(type)
                     ? JsonValueReader.read(type, JsonText.parse(text))
                     : ValueJson.parse(type, text);
         } catch (IllegalArgumentException e) {
@@ -166,7 +166,7 @@ final class ContractCommands {
     private static String usage(ContractSchema schema, String path, FieldType type) {
         if (type instanceof RecordType record
                 && schema.personalRecord(record.name()).isPresent()) {
-            return PersonalWords.usage(
+            return AttachmentArguments.usage(
                     fieldName(path), schema.personalRecord(record.name()).get());
         } else if (type instanceof RecordType record) {
             return record.fields().stream()
@@ -188,15 +188,15 @@ final class ContractCommands {
                 case DURATION -> "PnDTnHnMnS";
                 default -> basic.name();
             };
-        } else if (PersonalParts.hasParts(type)) {
+        } else if (PersonalParts.isComposite(type)) {
             return "JSON";
         }
         return type instanceof FieldType.Data ? "HEX" : "TEXT";
     }
 
-    /** An answer for people; a list has a line for each item. */
-    private static String shown(Object answer) {
-        return GREATEST_NUMBER.matcher(asText(answer)).replaceAll(ValueJson.UNLIMITED);
+    /** Formats a result as text, with one line per list item. */
+    private static String formatResult(Object answer) {
+        return MAX_LONG_PATTERN.matcher(asText(answer)).replaceAll(ValueJson.UNLIMITED);
     }
 
     private static String asText(Object answer) {
@@ -211,58 +211,59 @@ final class ContractCommands {
     @Command(
             name = "call",
             description = "Sign a call, and wait until it is final.",
-            footer = "%nSeveral calls with + between them are one transaction: all or none.")
-    static final class MakeCall implements Remote {
+            footer = "%nCalls joined by + form one atomic transaction.")
+    static final class CallCommand implements Remote {
         @CommandLine.Mixin
-        private RunningNode.Signing signing;
+        private RunningNode.SigningOptions signing;
 
         @CommandLine.ParentCommand
         private Tallystick program;
 
         @Parameters(
-                paramLabel = WORDS,
+                paramLabel = PARAM_LABEL,
                 hideParamSyntax = true,
                 description = {
                     HELP,
-                    "@FILE stands for its lines FIELD=VALUE, and @- for those of the standard input. Give personal data that way."
+                    "@FILE reads FIELD=VALUE lines from a file, and @- from standard input. Pass personal data this way."
                 })
-        private List<String> words = new ArrayList<>();
+        private List<String> args = new ArrayList<>();
 
         @Override
         public Reply run(RunningNode node) throws MalformedException {
-            for (List<String> ofCall : splitAtPlus(words)) {
-                typed(node, ofCall, draft -> PersonalWords.PLACEHOLDER); // nothing is deposited unless all fit
+            for (List<String> callArgs : splitAtPlus(args)) {
+                // validate all calls before depositing anything
+                parseCall(node, callArgs, draft -> AttachmentArguments.PLACEHOLDER);
             }
-            List<Typed> calls = new ArrayList<>();
-            for (List<String> ofCall : splitAtPlus(words)) {
-                calls.add(typed(node, ofCall, draft -> deposit(node, draft)));
+            List<ParsedOperation> calls = new ArrayList<>();
+            for (List<String> callArgs : splitAtPlus(args)) {
+                calls.add(parseCall(node, callArgs, draft -> deposit(node, draft)));
             }
             return calls.size() == 1 ? callOne(node, calls.get(0)) : callAll(node, calls);
         }
 
-        private Reply callOne(RunningNode node, Typed call) throws MalformedException {
+        private Reply callOne(RunningNode node, ParsedOperation call) throws MalformedException {
             SubmitResult result = succeeded(node, call.contract(), call.encoded());
-            Object answer = call.answer(result.resultOrThrow());
-            return reply(result, answer == null ? "" : " Answer:\n" + shown(answer), answer);
+            Object answer = call.decodeResult(result.resultOrThrow());
+            return reply(result, answer == null ? "" : " Answer:\n" + formatResult(answer), answer);
         }
 
-        private Reply callAll(RunningNode node, List<Typed> calls) throws MalformedException {
+        private Reply callAll(RunningNode node, List<ParsedOperation> calls) throws MalformedException {
             BatchContract.Batch batch = batchOf(calls);
             SubmitResult result = succeeded(node, BatchContract.ID, batch.encode());
-            List<Bytes> encoded = batch.answers(result.resultOrThrow());
+            List<Bytes> encoded = batch.results(result.resultOrThrow());
             List<Object> answers = new ArrayList<>();
             StringBuilder text = new StringBuilder();
             for (int i = 0; i < calls.size(); i++) {
-                Object answer = calls.get(i).answer(encoded.get(i));
+                Object answer = calls.get(i).decodeResult(encoded.get(i));
                 answers.add(answer);
                 if (answer != null) {
-                    text.append("\nAnswer to call ").append(i + 1).append(":\n").append(shown(answer));
+                    text.append("\nAnswer to call ").append(i + 1).append(":\n").append(formatResult(answer));
                 }
             }
             return reply(result, text.toString(), answers);
         }
 
-        private static BatchContract.Batch batchOf(List<Typed> calls) {
+        private static BatchContract.Batch batchOf(List<ParsedOperation> calls) {
             try {
                 return new BatchContract.Batch(calls.stream()
                         .map(call -> new BatchContract.Part(call.contract().name(), call.encoded()))
@@ -295,10 +296,10 @@ final class ContractCommands {
         }
 
         /** Parses a call; its personal records go to the depositor. */
-        private Typed typed(RunningNode node, List<String> ofCall, Function<DepositDraft, Deposit> depositor)
+        private ParsedOperation parseCall(RunningNode node, List<String> callArgs, Function<DepositDraft, Deposit> depositor)
                 throws MalformedException {
-            return Typed.of(
-                    node, PersonalWords.deposited(node, ofCall, program::file, depositor), ContractSchema::calls);
+            return ParsedOperation.of(
+                    node, AttachmentArguments.deposited(node, callArgs, program::file, depositor), ContractSchema::calls);
         }
 
         private Deposit deposit(RunningNode node, DepositDraft draft) {
@@ -310,19 +311,19 @@ final class ContractCommands {
         }
 
         @Override
-        public List<String> wordsForNode(List<String> typed, CallerFiles files) throws IOException {
-            return FieldFiles.expand(typed, words, files, System.in);
+        public List<String> argsForNode(List<String> typed, CallerFiles files) throws IOException {
+            return FieldFiles.expand(typed, args, files, System.in);
         }
     }
 
-    @Command(name = "query", description = "Ask a contract.")
-    static final class AskQuery implements Remote {
-        @Parameters(paramLabel = WORDS, hideParamSyntax = true, description = HELP)
-        private List<String> words = new ArrayList<>();
+    @Command(name = "query", description = "Query a smart contract.")
+    static final class QueryCommand implements Remote {
+        @Parameters(paramLabel = PARAM_LABEL, hideParamSyntax = true, description = HELP)
+        private List<String> args = new ArrayList<>();
 
         @Override
         public Reply run(RunningNode node) throws MalformedException {
-            Typed query = Typed.of(node, words, ContractSchema::queries);
+            ParsedOperation query = ParsedOperation.of(node, args, ContractSchema::queries);
             QueryResult result = node.ledger()
                     .state()
                     .query(query.contract(), query.encoded())
@@ -331,9 +332,9 @@ final class ContractCommands {
                     && reverted.reason().isPresent()) {
                 throw node.reverted(reverted.reason().get());
             }
-            Object answer = query.answer(result.resultOrThrow());
+            Object answer = query.decodeResult(result.resultOrThrow());
             long height = ((QueryResult.Answer) result).at().height();
-            return Reply.ok(shown(answer)).with("height", Long.toString(height)).with("value", answer);
+            return Reply.ok(formatResult(answer)).with("height", Long.toString(height)).with("value", answer);
         }
     }
 }

@@ -46,28 +46,30 @@ import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
 
 /**
- * Carries command lines to a running node, through a socket file that only the node's user can reach. The node greets with one
- * byte when it has room, and only then is the command sent: so a caller that gives up on a frozen node knows that nothing was
- * done. While the command runs, the node sends a space as a heartbeat: so a caller can tell a long command from a frozen node.
+ * Unix domain socket that forwards CLI commands to a running node. Only the node's user can access it.
  *
- * <p>Request and answer are each one JSON list, after which the sender shuts its output down. Before the request stands the {@linkplain
- * CallerFiles#code() packaged code}: the number of contracts, and each one's length and encoding.
+ * <p>The node sends a one-byte greeting when it has capacity, and the client sends the command only after that. A client that
+ * times out waiting for the greeting therefore knows that nothing was executed. While a command runs, the node sends spaces as
+ * heartbeats, so the client can distinguish a slow command from a hung node.
+ *
+ * <p>Request and response are each one JSON list, after which the sender shuts down its output. The request is preceded by the
+ * {@linkplain CallerFiles#code() packaged code}: the number of contracts, then each contract's length and encoding.
  *
  * <ul>
- *   <li>request: the caller's working directory, the pairs of {@link CallerFiles#identities()}, and the command's words;
- *   <li>answer: the exit code, the standard output, and the standard error.
+ * <li>request: the caller's working directory, the pairs of {@link CallerFiles#identities()}, and the arguments;
+ * <li>response: the exit code, standard output, and standard error.
  * </ul>
  */
 final class ControlSocket {
     private static final Logger LOG = LoggerFactory.getLogger(ControlSocket.class);
-    /** Of one ledger. */
+    /** Maximum concurrent commands per ledger. */
     static final int MAX_COMMANDS = 16;
 
     /** The option that tells the node how much of a command's timeout is used up. */
     static final String WAITED = "--waited";
 
-    /** Of all tenants together, with those that wait for their {@link TenantTurns turn}. */
-    private static final int MAX_COMMANDS_OF_HOST = 256;
+    /** Maximum across all tenants, including commands waiting for a {@link TenantCommandBulkhead permit}. */
+    private static final int MAX_COMMANDS_PER_HOST = 256;
 
     private static final int MAX_REQUEST_BYTES = 4 << 20;
     private static final int MAX_CONTRACTS = 64;
@@ -76,9 +78,9 @@ final class ControlSocket {
     private static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(2);
     private static final int READ_BYTES = 64 << 10;
     private static final long RETRY_MS = 100;
-    private static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(1);
-    private static final int MAX_PATH_BYTES = 100; // operating systems allow a socket little more
-    private static final int PARTS_OF_MESSAGE = 3;
+    private static final Duration ACCEPT_BACKOFF = Duration.ofSeconds(1);
+    private static final int MAX_PATH_BYTES = 100; // close to the operating system's limit for socket paths
+    private static final int MESSAGE_PARTS = 3;
 
     private ControlSocket() {}
 
@@ -99,29 +101,29 @@ final class ControlSocket {
         return ServerSocketChannel.open(StandardProtocolFamily.UNIX).bind(address(settings));
     }
 
-    /** Answers commands until the socket is closed. */
-    static void serve(ServerSocketChannel server, Running node) throws InterruptedException {
-        Semaphore freeSlots = new Semaphore(node instanceof RunningHost ? MAX_COMMANDS_OF_HOST : MAX_COMMANDS);
+    /** Serves commands until the socket is closed. */
+    static void serve(ServerSocketChannel server, CommandTarget node) throws InterruptedException {
+        Semaphore freeSlots = new Semaphore(node instanceof RunningHost ? MAX_COMMANDS_PER_HOST : MAX_COMMANDS);
         while (server.isOpen()) {
             try {
                 if (!freeSlots.tryAcquire(RETRY_MS, TimeUnit.MILLISECONDS)) {
                     continue;
                 }
-                answerInBackground(server.accept(), node, freeSlots);
+                handleAsync(server.accept(), node, freeSlots);
             } catch (ClosedChannelException e) {
                 return;
-            } catch (IOException | OutOfMemoryError e) { // file descriptors or memory are short; the node goes on
+            } catch (IOException | OutOfMemoryError e) { // out of file descriptors or memory; the node keeps running
                 freeSlots.release();
-                LOG.warn("no command can be accepted: {}", e.toString());
-                TimeUnit.MILLISECONDS.sleep(PAUSE_AFTER_FAILURE.toMillis());
+                LOG.warn("cannot accept commands: {}", e.toString());
+                TimeUnit.MILLISECONDS.sleep(ACCEPT_BACKOFF.toMillis());
             }
         }
     }
 
-    private static void answerInBackground(SocketChannel client, Running node, Semaphore freeSlots) {
+    private static void handleAsync(SocketChannel client, CommandTarget node, Semaphore freeSlots) {
         Runnable task = () -> {
             try {
-                answer(client, node);
+                handle(client, node);
             } finally {
                 freeSlots.release();
             }
@@ -131,24 +133,24 @@ final class ControlSocket {
         thread.start();
     }
 
-    private static void answer(SocketChannel client, Running node) {
+    private static void handle(SocketChannel client, CommandTarget node) {
         try (client) {
             client.write(ByteBuffer.allocate(1)); // the greeting
             DataInputStream input = new DataInputStream(Channels.newInputStream(client));
             List<ContractCode> packaged = readCode(input);
             byte[] json = input.readNBytes(MAX_REQUEST_BYTES);
-            List<JsonNode> request = JsonText.parse(json).list(PARTS_OF_MESSAGE);
+            List<JsonNode> request = JsonText.parse(json).list(MESSAGE_PARTS);
             Map<String, String> identities = identitiesIn(request.get(1));
             CallerFiles files = new CallerFiles(Path.of(request.get(0).text()), identities, packaged);
-            String[] words = ((List<?>) JsonText.valueOf(request.get(2))).toArray(String[]::new);
+            String[] args = ((List<?>) JsonText.valueOf(request.get(2))).toArray(String[]::new);
             StringWriter out = new StringWriter();
             StringWriter err = new StringWriter();
             Tallystick program = new Tallystick(files, Map.of(), out, err, Optional.of(node));
-            int code = withHeartbeat(client, HEARTBEAT_INTERVAL, () -> program.execute(words));
+            int code = withHeartbeat(client, HEARTBEAT_INTERVAL, () -> program.execute(args));
             Channels.newOutputStream(client).write(encode(List.of(code, out, err)));
             client.shutdownOutput();
         } catch (IOException | MalformedException | InterruptedException e) {
-            LOG.debug("a command was broken off", e);
+            LOG.debug("a command was aborted", e);
         }
     }
 
@@ -161,7 +163,7 @@ final class ControlSocket {
                     client.write(ByteBuffer.wrap(new byte[] {' '}));
                 }
             } catch (IOException | InterruptedException e) {
-                LOG.debug("the caller of a command has gone", e);
+                LOG.debug("the CLI client has disconnected", e);
             }
         };
         Thread thread = new Thread(beat, "tallystick-heartbeat");
@@ -218,13 +220,13 @@ final class ControlSocket {
         return JsonText.compact(message).getBytes(StandardCharsets.UTF_8);
     }
 
-    private static SocketChannel connect(NodeSettings settings, Duration patience) throws InterruptedException {
+    private static SocketChannel connect(NodeSettings settings, Duration startupTimeout) throws InterruptedException {
         long began = System.nanoTime();
         while (true) {
             try {
                 return awaitGreeting(address(settings), GREETING_TIMEOUT);
             } catch (IOException e) {
-                if (System.nanoTime() - began >= patience.toNanos()) {
+                if (System.nanoTime() - began >= startupTimeout.toNanos()) {
                     throw Exit.NOT_READY.because("no node of this user runs in " + settings.path(Setting.DIRECTORY)
                             + "; start it with tallystick run, or name its directory with -d");
                 }
@@ -233,7 +235,7 @@ final class ControlSocket {
         }
     }
 
-    /** The time covers connecting too. That blocks once earlier commands have filled the queue of a frozen node. */
+    /** The timeout includes connecting, which blocks once earlier commands have filled a hung node's backlog. */
     static SocketChannel awaitGreeting(UnixDomainSocketAddress address, Duration timeout)
             throws IOException, InterruptedException {
         SocketChannel node = SocketChannel.open(StandardProtocolFamily.UNIX);
@@ -255,12 +257,12 @@ final class ControlSocket {
             throw Exit.NOT_READY.because("the node is frozen, or busy with too many other commands; nothing was sent");
         } finally {
             if (!isGreeted) {
-                node.close(); // which ends the thread
+                node.close(); // unblocks the thread
             }
         }
     }
 
-    /** Sends a request, and returns the answer. Gives up when the node neither takes nor sends a byte within the timeout. */
+    /** Sends a request and returns the response. Fails if the node neither reads nor writes a byte within the timeout. */
     static byte[] exchange(SocketChannel node, ByteBuffer request, Duration timeout)
             throws IOException, InterruptedException {
         try (Selector selector = Selector.open()) {
@@ -284,7 +286,7 @@ final class ControlSocket {
 
     private static void awaitNode(Selector selector, Duration timeout) throws IOException, InterruptedException {
         selector.selectedKeys().clear();
-        // The second look is for a caller that was itself suspended for that long, as by Ctrl-Z.
+        // Select again in case this process was itself suspended, for example by Ctrl-Z.
         boolean isReady = selector.select(timeout.toMillis()) > 0 || selector.selectNow() > 0;
         if (Thread.interrupted()) {
             throw new InterruptedException();
@@ -293,31 +295,32 @@ final class ControlSocket {
         }
     }
 
-    /** Has the node run a command line; writes its output here, and returns its exit code. */
+    /** Runs a command on the node, prints its output locally, and returns its exit code. */
     static int send(
-            NodeSettings settings, Duration patience, CallerFiles files, List<String> words, Writer out, Writer err)
+            NodeSettings settings, Duration startupTimeout, CallerFiles files, List<String> args, Writer out, Writer err)
             throws InterruptedException {
         if (files.code().size() > MAX_CONTRACTS) {
             throw Exit.USAGE.because("a command takes at most " + MAX_CONTRACTS + " contracts; choose with --only");
         }
-        // Only the node knows which words name files, so every word and every value after = that could is identified.
-        words.stream()
+        // Only the node knows which arguments are files, so identify every argument and every value after = that could
+        // be one.
+        args.stream()
                 .flatMap(word -> Stream.of(
                         word, word.substring(word.indexOf('=') + 1), word.substring(word.lastIndexOf('=') + 1)))
                 .filter(word -> word.length() <= MAX_FILE_NAME && word.indexOf(0) < 0)
-                .forEach(files::note);
+                .forEach(files::recordIdentity);
         List<List<String>> identities = files.identities().entrySet().stream()
                 .map(file -> List.of(file.getKey(), file.getValue()))
                 .toList();
         long began = System.nanoTime();
-        try (SocketChannel node = connect(settings, patience)) {
-            List<String> sent = new ArrayList<>(words);
-            if (!patience.isZero()) {
+        try (SocketChannel node = connect(settings, startupTimeout)) {
+            List<String> sent = new ArrayList<>(args);
+            if (!startupTimeout.isZero()) {
                 sent.add(0, WAITED + "=" + Duration.ofNanos(System.nanoTime() - began));
             }
             ByteBuffer request = request(files.code(), List.of(files.workingDirectory(), identities, sent));
             List<JsonNode> answer =
-                    JsonText.parse(exchange(node, request, GREETING_TIMEOUT)).list(PARTS_OF_MESSAGE);
+                    JsonText.parse(exchange(node, request, GREETING_TIMEOUT)).list(MESSAGE_PARTS);
             out.write(answer.get(1).text());
             err.write(answer.get(2).text());
             return answer.get(0).natural();

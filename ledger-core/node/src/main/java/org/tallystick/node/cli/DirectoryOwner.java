@@ -8,11 +8,11 @@ import java.util.stream.Stream;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
 
-/** Keeps root from writing into the directory of another user's node. */
+/** Prevents root from writing to the directory of another user's node. */
 final class DirectoryOwner {
     private DirectoryOwner() {}
 
-    /** Returns the settings, unless this process would make files that the node cannot use. */
+    /** Returns the settings, or throws if this process would create files that the node cannot access. */
     static NodeSettings require(NodeSettings settings) throws IOException {
         if (System.getProperty("user.name").equals("root")) {
             for (Path path : pathsOfOwner(settings)) {
@@ -26,7 +26,7 @@ final class DirectoryOwner {
         return settings;
     }
 
-    /** What shows the node's user: its keys and its store, or else the directory that was prepared for it. */
+    /** Returns the paths whose owner identifies the node's user: the keys and store, or else the directory. */
     private static List<Path> pathsOfOwner(NodeSettings settings) {
         List<Path> used = Stream.of(
                         settings.path(Setting.KEYS), settings.storage().directory())

@@ -12,49 +12,49 @@ import org.tallystick.model.StakingTerms;
 import org.tallystick.node.internal.MemberCard;
 import picocli.CommandLine.Option;
 
-/** The options of {@code found} for an open network with fees, and with validators that stake elects. */
+/** Options of {@code found} for an open network with fees and proof of stake. */
 final class EconomyOptions {
     private static final long DEFAULT_BALANCE = 1_000_000_000_000L;
     private static final int DEFAULT_COMMISSION = 10;
     private static final StakingTerms DEFAULT = StakingTerms.DEFAULT;
 
-    @Option(names = "--token", paramLabel = "SYMBOL", description = "Found an open network, with fees in this token.")
+    @Option(names = "--token", paramLabel = "SYMBOL", description = "Create an open network with fees in this token.")
     private String symbol;
 
-    @Option(names = "--balance", paramLabel = "AMOUNT", description = "Of each founder's account. Default: 10^12.")
+    @Option(names = "--balance", paramLabel = "AMOUNT", description = "Initial balance per founding member. Default: 10^12.")
     private Long balance;
 
     @Option(
             names = "--stake",
             paramLabel = "AMOUNT",
-            description = "Let stake elect the validators; each founder has this much bonded.")
+            description = "Enable proof of stake, with this amount bonded per founding member.")
     private Long stake;
 
-    @Option(names = "--commission", paramLabel = "PERCENT", description = "Of each founder. Default: 10.")
+    @Option(names = "--commission", paramLabel = "PERCENT", description = "Commission of each founding member. Default: 10.")
     private Integer commission;
 
-    @Option(names = "--min-stake", paramLabel = "AMOUNT", description = "Of an operator itself. Default: 10^9.")
+    @Option(names = "--min-stake", paramLabel = "AMOUNT", description = "Minimum self-stake. Default: 10^9.")
     private Long minStake;
 
-    @Option(names = "--max-validators", paramLabel = "N", description = "Elected at most. Default: 31.")
+    @Option(names = "--max-validators", paramLabel = "N", description = "Maximum validator set size. Default: 31.")
     private Integer maxValidators;
 
-    @Option(names = "--unbonding", paramLabel = "TIME", description = "Until stake is released. Default: 336h.")
+    @Option(names = "--unbonding", paramLabel = "TIME", description = "Unbonding period. Default: 336h.")
     private String unbonding;
 
-    @Option(names = "--election-interval", paramLabel = "TIME", description = "At least, between epochs. Default: 1h.")
+    @Option(names = "--election-interval", paramLabel = "TIME", description = "Minimum time between epochs. Default: 1h.")
     private String electionInterval;
 
-    @Option(names = "--round", paramLabel = "TIME", description = "In which a validator must sign. Default: 1m.")
+    @Option(names = "--round", paramLabel = "TIME", description = "Window in which a validator must sign. Default: 1m.")
     private String round;
 
-    @Option(names = "--missed-rounds", paramLabel = "N", description = "In a row, that suspend. Default: 60.")
+    @Option(names = "--missed-rounds", paramLabel = "N", description = "Consecutive missed rounds before suspension. Default: 60.")
     private Integer missedRounds;
 
-    @Option(names = "--slash", paramLabel = "PERCENT", description = "Burned for equivocation. Default: 10.")
+    @Option(names = "--slash", paramLabel = "PERCENT", description = "Stake burned for equivocation. Default: 10.")
     private Integer slashPercent;
 
-    /** The economy of some founders; empty without {@code --token}. Throws for options that do not fit together. */
+    /** Builds the economy for the founding members; empty without {@code --token}. Throws for incompatible options. */
     Optional<Economy> of(List<MemberCard> founders) {
         boolean hasTerms = Stream.of(
                         commission,
@@ -111,7 +111,7 @@ final class EconomyOptions {
                 Objects.requireNonNullElse(slashPercent, DEFAULT.slashPercent()));
     }
 
-    /** What a founder or newcomer should check of an economy; each line ends with a line break. */
+    /** Summarises an economy for review by a joining member. Each line ends with a line break. */
     static String summary(Economy economy) {
         String token = "Token:      " + economy.symbol() + "; first balances "
                 + economy.balances().stream()

@@ -30,23 +30,23 @@ import org.tallystick.signers.DeviceException;
 import org.tallystick.spi.storage.StorageException;
 import org.tallystick.spi.transport.TransportException;
 
-/** The exit codes, in order from 0. Code 1 says nothing about the ledger, as Java itself ends with it when it fails. */
+/** The exit codes, in order from 0. Code 1 implies nothing about the ledger, because the JVM also uses it for its own failures. */
 enum Exit {
     OK("done"),
-    FAILED("Java, the program or its node failed; a restart may help"),
-    USAGE("a wrong command, setting or file"),
-    KEYS("a key file cannot be opened, as with a wrong passphrase"),
-    OTHER_LEDGER("a genesis, store or backup of another ledger"),
+    FAILED("the JVM, the CLI or the node failed; a restart may help"),
+    USAGE("invalid command, setting or file"),
+    KEYS("a key file cannot be opened, e.g. because of a wrong passphrase"),
+    OTHER_LEDGER("the genesis, store or backup belongs to another ledger"),
     IN_USE("the store or a port is in use"),
     CONTRACTS("a jar or a contract's code cannot be used, or differs"),
-    DAMAGED("a store or backup is damaged, or the disk fails"),
-    NOT_READY("the node does not run, a key's device or another host is away, or calls cannot become final"),
+    DAMAGED("a store or backup is corrupt, or a disk error occurred"),
+    NOT_READY("the node, an HSM, Vault or another host is unavailable, or calls cannot become final"),
     ATTENTION("the ledger works, but something needs attention"),
-    UNKNOWN("the outcome is not known; look before you repeat it"),
-    REJECTED("the ledger rejected or reverted it"),
+    UNKNOWN("the outcome is unknown; check before you retry"),
+    REJECTED("the transaction or request was rejected or reverted"),
     OUTPUT_LOST("done, but the output could not be written");
 
-    private static final Set<String> FAULTS_OF_DISK =
+    private static final Set<String> DISK_ERROR_MESSAGES =
             Set.of("No space left on device", "Disk quota exceeded", "Input/output error");
 
     final String meaning;
@@ -55,113 +55,113 @@ enum Exit {
         this.meaning = meaning;
     }
 
-    /** Ends a command with one sentence. */
+    /** Aborts a command with an exit code and a message. */
     static final class CommandFailure extends RuntimeException {
         final Exit exit;
 
-        private CommandFailure(Exit exit, String sentence) {
-            super(sentence);
+        private CommandFailure(Exit exit, String message) {
+            super(message);
             this.exit = exit;
         }
     }
 
-    /** A failure of one line, whatever file names or texts of others the sentence repeats. */
-    CommandFailure because(String sentence) {
-        return because(sentence, List.of());
+    /** Creates a failure with a single-line message, even if it contains untrusted text. */
+    CommandFailure because(String message) {
+        return because(message, List.of());
     }
 
-    /** The same, followed by an indented line for each item. */
-    CommandFailure because(String sentence, List<String> items) {
+    /** Creates a failure whose message is followed by one indented line per item. */
+    CommandFailure because(String message, List<String> items) {
         return new CommandFailure(
                 this,
-                Stream.concat(Stream.of(sentence), items.stream())
+                Stream.concat(Stream.of(message), items.stream())
                         .map(SafeText::line)
                         .collect(Collectors.joining("\n  ")));
     }
 
-    /** The exit code and the sentence for whatever a command has thrown. */
-    static CommandFailure of(Throwable fault) {
-        if (fault instanceof CommandFailure failure) {
+    /** Maps an exception thrown by a command to an exit code and message. */
+    static CommandFailure of(Throwable error) {
+        if (error instanceof CommandFailure failure) {
             return failure;
-        } else if (fault instanceof CompletionException || fault instanceof ExecutionException) {
-            return of(fault.getCause());
-        } else if (fault instanceof FileSystemException file) {
+        } else if (error instanceof CompletionException || error instanceof ExecutionException) {
+            return of(error.getCause());
+        } else if (error instanceof FileSystemException file) {
             return codeFor(file).because(file.getFile() + " " + problemOf(file));
-        } else if (fault instanceof NoClassDefFoundError) {
-            return FAILED.because(HostEnvironment.explain(fault).orElseThrow());
-        } else if (codeFor(fault) == FAILED) {
-            return FAILED.because(SafeText.line(fault.toString()));
+        } else if (error instanceof NoClassDefFoundError) {
+            return FAILED.because(HostEnvironment.explain(error).orElseThrow());
+        } else if (codeFor(error) == FAILED) {
+            return FAILED.because(SafeText.line(error.toString()));
         }
-        return codeFor(fault).because(SafeText.line(Objects.requireNonNullElse(fault.getMessage(), fault.toString())));
+        return codeFor(error).because(SafeText.line(Objects.requireNonNullElse(error.getMessage(), error.toString())));
     }
 
-    private static String problemOf(FileSystemException fault) {
-        if (fault instanceof NoSuchFileException) {
+    private static String problemOf(FileSystemException error) {
+        if (error instanceof NoSuchFileException) {
             return "does not exist";
-        } else if (fault instanceof FileAlreadyExistsException) {
+        } else if (error instanceof FileAlreadyExistsException) {
             return "exists already";
-        } else if (fault instanceof AccessDeniedException) {
+        } else if (error instanceof AccessDeniedException) {
             return "cannot be used: permission denied";
         }
-        return fault.getReason() == null ? "cannot be used" : "cannot be used: " + fault.getReason();
+        return error.getReason() == null ? "cannot be used" : "cannot be used: " + error.getReason();
     }
 
-    private static Exit codeFor(Throwable fault) {
-        if (fault instanceof StorageException storage) {
+    private static Exit codeFor(Throwable error) {
+        if (error instanceof StorageException storage) {
             return switch (storage.kind()) {
                 case LOCKED -> IN_USE;
                 case WRONG_CHAIN -> OTHER_LEDGER;
                 default -> DAMAGED;
             };
-        } else if (fault instanceof SubmitException submit) {
+        } else if (error instanceof SubmitException submit) {
             return submit.result() instanceof SubmitResult.Indeterminate ? UNKNOWN : REJECTED;
-        } else if (fault instanceof LedgerClosedException || fault instanceof LedgerBusyException) {
+        } else if (error instanceof LedgerClosedException || error instanceof LedgerBusyException) {
             return NOT_READY;
-        } else if (fault instanceof RevertedException) {
+        } else if (error instanceof RevertedException) {
             return REJECTED;
-        } else if (fault instanceof KeyFileException) {
-            return isFailingDisk(fault.getCause()) ? DAMAGED : KEYS;
-        } else if (fault instanceof DeviceException) { // not KEYS, after which a service manager gives up
+        } else if (error instanceof KeyFileException) {
+            return isFailingDisk(error.getCause()) ? DAMAGED : KEYS;
+        } else if (error instanceof DeviceException) { // not KEYS, after which a service manager gives up
             return NOT_READY;
-        } else if (fault instanceof TransportException) {
+        } else if (error instanceof TransportException) {
             return IN_USE;
-        } else if (isOfLostConnection(fault)) {
+        } else if (isConnectionLoss(error)) {
             return NOT_READY;
-        } else if (isFailingDisk(fault) || isFailingDisk(fault.getCause())) {
+        } else if (isFailingDisk(error) || isFailingDisk(error.getCause())) {
             return DAMAGED;
         }
-        boolean isCausedByInput = fault instanceof LedgerException
-                || fault instanceof MalformedException
-                || fault instanceof IOException
-                || fault instanceof IllegalArgumentException;
+        boolean isCausedByInput = error instanceof LedgerException
+                || error instanceof MalformedException
+                || error instanceof IOException
+                || error instanceof IllegalArgumentException;
         return isCausedByInput ? USAGE : FAILED;
     }
 
     /**
-     * The JDK reports a failed read or write by a plain {@link IOException}. If a file cannot be made or opened, only the system's
-     * words tell the disk from a wrong name; the launcher's locale keeps them English.
+     * The JDK reports a failed read or write as a plain {@link IOException}. When a file cannot be created or opened, only the
+     * system's message distinguishes a disk error from a bad path. The launcher's locale keeps that message in English.
      */
-    private static boolean isFailingDisk(Throwable fault) {
-        if (fault instanceof FileSystemException file) {
-            return file.getReason() != null && FAULTS_OF_DISK.contains(file.getReason());
+    private static boolean isFailingDisk(Throwable error) {
+        if (error instanceof FileSystemException file) {
+            return file.getReason() != null && DISK_ERROR_MESSAGES.contains(file.getReason());
         }
-        return isPlain(fault)
-                && (fault.getCause() == null
-                        ? !"Is a directory".equals(fault.getMessage())
-                        : isFailingDisk(fault.getCause()));
+        return isPlain(error)
+                && (error.getCause() == null
+                        ? !"Is a directory".equals(error.getMessage())
+                        : isFailingDisk(error.getCause()));
     }
 
-    private static boolean isPlain(Throwable fault) {
-        return fault != null && fault.getClass() == IOException.class;
+    private static boolean isPlain(Throwable error) {
+        return error != null && error.getClass() == IOException.class;
     }
 
-    /** Links between hosts wrap their faults in a plain {@link IOException}. Elsewhere an early end is that of a file. */
-    private static boolean isOfLostConnection(Throwable fault) {
-        Throwable cause = fault.getCause();
+    /** Host-to-host links wrap their errors in a plain {@link IOException}. Elsewhere, an unexpected EOF comes from a file. */
+    private static boolean isConnectionLoss(Throwable error) {
+        Throwable cause = error.getCause();
         return cause instanceof SocketException
                 || cause instanceof SocketTimeoutException
                 || cause instanceof UnknownHostException
-                || (cause instanceof EOFException && isPlain(fault))
-                || (isPlain(cause) && isOfLostConnection(cause));
+                || (cause instanceof EOFException && isPlain(error))
+                || (isPlain(cause) && isConnectionLoss(cause));
     }
 }

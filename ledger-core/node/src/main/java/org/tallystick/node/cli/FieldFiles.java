@@ -8,20 +8,20 @@ import java.util.List;
 import org.tallystick.internal.files.DurableFile;
 
 /**
- * Replaces a word {@code @FILE} of a call by that file's lines, and {@code @-} by those of the standard input. So personal data
- * need not stand in the list of processes or the shell's history. It happens where the command was typed, so pipes work.
+ * Expands the call arguments {@code @FILE} and {@code @-} to the lines of a file or of standard input. This keeps personal data
+ * out of the process list and shell history. Expansion runs in the CLI process, so pipes work.
  */
 final class FieldFiles {
     private static final int MAX_BYTES = 1 << 20;
 
     private FieldFiles() {}
 
-    /** @param ofCall those words of the command line that are no options */
-    static List<String> expand(List<String> words, List<String> ofCall, CallerFiles files, InputStream standardInput)
+    /** @param callArgs the positional arguments */
+    static List<String> expand(List<String> args, List<String> callArgs, CallerFiles files, InputStream standardInput)
             throws IOException {
         List<String> expanded = new ArrayList<>();
-        for (String word : words) {
-            if (!word.startsWith("@") || !ofCall.contains(word)) {
+        for (String word : args) {
+            if (!word.startsWith("@") || !callArgs.contains(word)) {
                 expanded.add(word);
             } else if (word.equals("@-")) {
                 expanded.addAll(fieldsIn(standardInput, word));
@@ -41,13 +41,14 @@ final class FieldFiles {
             throw Exit.USAGE.because(source + " has more than 1 MiB");
         }
         String withoutByteOrderMark = new String(content, StandardCharsets.UTF_8).replaceFirst("^\\uFEFF", "");
-        // As for the shell's tools, a lone carriage return ends no line. Otherwise a value could set a further field.
+        // As in Unix tools, a lone carriage return is not a line terminator. Otherwise a value could inject another
+        // field.
         List<String> lines = List.of(withoutByteOrderMark.split("\r?\n", -1));
         for (int i = 0; i < lines.size(); i++) {
-            String place = "line " + (i + 1) + " of " + source;
-            Arguments.requireIntact(place, lines.get(i), "UTF-8");
+            String location = "line " + (i + 1) + " of " + source;
+            Arguments.requireIntact(location, lines.get(i), "UTF-8");
             if (!lines.get(i).matches("|[A-Za-z][\\w.]*=[^\r]*")) {
-                throw Exit.USAGE.because(place + " is not FIELD=VALUE");
+                throw Exit.USAGE.because(location + " is not FIELD=VALUE");
             }
         }
         List<String> fields = lines.stream().filter(line -> !line.isEmpty()).toList();

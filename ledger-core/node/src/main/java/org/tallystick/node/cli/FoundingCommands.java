@@ -49,31 +49,31 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The commands that make keys and a genesis. None replaces a file with keys or a genesis. */
-final class FoundingCommands {
-    /** People mean east of Greenwich by {@code UTC+1}; as a rule it means west. */
+/** Commands that generate keys and a genesis. They never overwrite a key file or genesis. */
+final class NetworkSetupCommands {
+    /** Users expect {@code UTC+1} to be east of Greenwich, but as a POSIX rule it is west. */
     private static final Pattern OFFSET_FROM_UTC = Pattern.compile("(?i)(UTC|GMT)[+-]?[0:]*[1-9][0-9:]*");
 
-    private FoundingCommands() {}
+    private NetworkSetupCommands() {}
 
     private static void writeText(Path file, String text) throws IOException {
-        WholeFile.write(file, Bytes.utf8(text).toArray());
+        AtomicFileWriter.write(file, Bytes.utf8(text).toArray());
     }
 
-    /** Checks the addresses in an option as a node would check the setting, by making a transport that is never opened. */
+    /** Validates an option's addresses as a node would, by building a transport without opening it. */
     private static void requireAddresses(Setting setting, String value) {
         new NodeSettings("--", Map.of(setting, value)).transport();
     }
 
-    @Command(name = "init", description = "Make a node's directory, its keys, and a card with the public ones.")
+    @Command(name = "init", description = "Create a node's directory, its keys, and a member card with the public keys.")
     static final class Init implements Local {
-        @Parameters(paramLabel = "NAME", description = "Of the organisation.")
+        @Parameters(paramLabel = "NAME", description = "The organisation's name.")
         private String name;
 
         @Option(
                 names = "--listen",
                 paramLabel = "HOST:PORT",
-                description = "For other nodes. Default: 127.0.0.1:30303.")
+                description = "Peer-to-peer address. Default: 127.0.0.1:30303.")
         private String listen = Setting.LISTEN.preset();
 
         @Override
@@ -102,8 +102,8 @@ final class FoundingCommands {
         }
     }
 
-    @Command(name = "found", description = "Write a genesis from the founders' cards.")
-    static final class Found implements Local {
+    @Command(name = "found", description = "Create a network's genesis from the founding members' cards.")
+    static final class CreateNetwork implements Local {
         @Parameters(index = "0", paramLabel = "NETWORK", description = "The ledger's name.")
         private String network;
 
@@ -117,7 +117,7 @@ final class FoundingCommands {
         @Option(
                 names = "--threshold",
                 paramLabel = "N",
-                description = "Governors that decide. Default: more than half.")
+                description = "Governor approvals required per proposal. Default: a majority.")
         private Integer threshold;
 
         @Option(
@@ -126,7 +126,7 @@ final class FoundingCommands {
                 description = "For dates: Europe/Amsterdam, or a POSIX TZ rule. Default: UTC.")
         private String timeZone = "UTC";
 
-        @Option(names = "--jar", paramLabel = "JAR", description = "Its contracts begin with the ledger. Repeatable.")
+        @Option(names = "--jar", paramLabel = "JAR", description = "Include this jar's contracts in the genesis. Repeatable.")
         private List<Path> jars = new ArrayList<>();
 
         @CommandLine.Mixin
@@ -147,7 +147,7 @@ final class FoundingCommands {
 
         @Override
         public Reply run(Tallystick program) throws IOException {
-            Genesis.Builder builder = program.settings().foundingWithApplication(network, List.of());
+            Genesis.Builder builder = program.settings().genesisBuilderWithApplication(network, List.of());
             jarOptions.packageAll(jars).stream().map(ContractRef::of).forEach(builder::contract);
             List<Governor> governors = new ArrayList<>();
             List<MemberCard> cards = new ArrayList<>();
@@ -192,7 +192,7 @@ final class FoundingCommands {
         }
     }
 
-    /** What a founder should check in a genesis; each line ends with a line break. */
+    /** Summarises a genesis for review by a founding member. Each line ends with a line break. */
     static String summary(Genesis genesis) {
         String validators =
                 commaSeparated(genesis.validators().validators().stream().map(Validator::name));
@@ -203,7 +203,7 @@ final class FoundingCommands {
                 .map(version -> "Code:       " + CodeCommands.line(version) + "\n")
                 .collect(Collectors.joining());
         return "Validators: " + validators + "; " + genesis.validators().toleratedCount() + " may fail\n"
-                + genesis.governance().map(FoundingCommands::governorsLine).orElse("")
+                + genesis.governance().map(NetworkSetupCommands::governorsLine).orElse("")
                 + genesis.economy().map(EconomyOptions::summary).orElse("")
                 + GenesisPrivileges.of(genesis)
                 + "Time zone:  " + describeZone(genesis.parameters().timeZone()) + "\n"
@@ -224,15 +224,15 @@ final class FoundingCommands {
         return names.collect(Collectors.joining(", "));
     }
 
-    @Command(name = "join", description = "Check a genesis, and make it this node's.")
+    @Command(name = "join", description = "Verify a genesis and join its network.")
     static final class Join implements Local {
-        @Parameters(index = "0", paramLabel = "GENESIS", description = "The file.")
+        @Parameters(index = "0", paramLabel = "GENESIS", description = "The genesis file.")
         private Path file;
 
-        @Parameters(index = "1", paramLabel = "ID", description = "The ledger's id, as the others told it.")
+        @Parameters(index = "1", paramLabel = "ID", description = "The chain id, as confirmed by the other members.")
         private String id;
 
-        @Option(names = "--peers", paramLabel = "HOST:PORT,...", description = "Other nodes.")
+        @Option(names = "--peers", paramLabel = "HOST:PORT,...", description = "Bootstrap peers.")
         private String peers = "";
 
         @Option(
@@ -268,13 +268,13 @@ final class FoundingCommands {
                 DurableFile.appendLine(settings.file(Tallystick.FILE), "\npeers=" + inOneLine);
             }
             String advice =
-                    shared.map(Join::warningOfSharing).orElseGet(() -> advice(genesis, isValidator && isGovernor));
+                    shared.map(Join::sharedAccountWarning).orElseGet(() -> advice(genesis, isValidator && isGovernor));
             return Reply.ok(summary(genesis) + advice)
                     .with("validator", isValidator && shared.isEmpty())
                     .with("governor", isGovernor && shared.isEmpty());
         }
 
-        private static String warningOfSharing(AccountId account) {
+        private static String sharedAccountWarning(AccountId account) {
             return "It has OTHER KEYS or delegates for your account " + account + ".\n"
                     + "They can act in your name. Unless they are yours, stop here.";
         }
@@ -290,33 +290,33 @@ final class FoundingCommands {
         }
     }
 
-    @Command(name = "keys", description = "Show the public keys, make another key, or export the account's.")
+    @Command(name = "keys", description = "Show the public keys, generate a key, or export the account key.")
     static final class ShowKeys implements Local {
-        @Option(names = "--new", paramLabel = "FILE", description = "Make the key of another account, for --key.")
-        private Path made;
+        @Option(names = "--new", paramLabel = "FILE", description = "Generate a key for another account, for use with --key.")
+        private Path newKeyFile;
 
         @Option(
                 names = "--export",
                 paramLabel = "FILE",
-                description = "Write the account's key unprotected, for the page.")
+                description = "Export the account key unencrypted, for the block explorer.")
         private Path exported;
 
         @Option(
                 names = "--card",
                 paramLabel = "FILE",
-                description = "Write this node's card with its present voting key.")
+                description = "Write this node's card with its current voting key.")
         private Path card;
 
         @Override
         public Reply run(Tallystick program) throws IOException {
             NodeSettings settings = program.settings();
             Path home = settings.path(Setting.DIRECTORY);
-            if (Stream.of(made, card)
+            if (Stream.of(newKeyFile, card)
                     .anyMatch(file -> file != null && file.normalize().startsWith(home))) {
                 DirectoryOwner.require(settings);
             }
             Identity identity = settings.identity();
-            Signer key = made == null ? settings.account() : newKey(settings);
+            Signer key = newKeyFile == null ? settings.account() : newKey(settings);
             if (exported != null) {
                 export(key);
             }
@@ -335,7 +335,7 @@ final class FoundingCommands {
                 keys.put("voting", settings.validator("any").key());
             }
             // With --new, a key of the application may still be missing.
-            settings.application().filter(unused -> made == null).ifPresent(application -> {
+            settings.application().filter(unused -> newKeyFile == null).ifPresent(application -> {
                 NodeApplication.Values values = settings.applicationValues().orElseThrow();
                 for (String signer : application.signers()) {
                     keys.put(
@@ -350,13 +350,13 @@ final class FoundingCommands {
 
         private Signer newKey(NodeSettings settings) {
             PrivateKey key = PrivateKey.generate(JdkProvider.random());
-            KeyFile.create(made, NodeSettings.ACCOUNT_KEY, key, settings.secret(Setting.PASSPHRASE_FILE));
+            KeyFile.create(newKeyFile, NodeSettings.ACCOUNT_KEY, key, settings.secret(Setting.PASSPHRASE_FILE));
             return key;
         }
 
         private void export(Signer signer) throws IOException {
             if (!(signer instanceof PrivateKey key)) {
-                throw Exit.USAGE.because("the account's key is in a device, which does not give it out");
+                throw Exit.USAGE.because("the account's key is in an HSM or Vault and cannot be exported");
             }
             OwnerOnlyFile.create(
                     exported, Bytes.utf8(key.toPem(SecretAccess.granted())).toArray(), JdkProvider.random());

@@ -21,8 +21,8 @@ import org.tallystick.node.cli.Tallystick.Reply;
 import org.tallystick.schema.RecordValue;
 
 /**
- * A genesis in a few lines that founders can compare by telephone. Hosts with different chain ids never meet, and cannot tell each
- * other why; the first line that differs does.
+ * Short genesis summary that founding members can compare by telephone. Hosts with different chain ids never connect and cannot
+ * report why; the first differing line shows the cause.
  */
 final class GenesisParts {
     private static final int FINGERPRINT_LENGTH = 8;
@@ -47,7 +47,7 @@ final class GenesisParts {
         return parts;
     }
 
-    /** Removes some members of the genesis, and returns the beginning of their hash. */
+    /** Removes the given JSON members from the genesis and returns a prefix of their hash. */
     private static String takeFingerprint(Map<String, JsonNode> members, List<String> names) {
         List<Object> values = names.stream()
                 .filter(members::containsKey)
@@ -61,12 +61,12 @@ final class GenesisParts {
         return reply(genesis, List.of());
     }
 
-    /** The same with the first roles of a template, for which a host votes without asking. */
+    /** Also lists a template's initial roles, which a host votes for automatically. */
     static Reply reply(Genesis genesis, List<LedgerTemplate.Role> roles) throws MalformedException {
         Map<String, String> parts = of(genesis);
         StringBuilder text = new StringBuilder();
         Map<String, String> shown = new LinkedHashMap<>(parts);
-        shown.put("name", RecordValue.show(genesis.network())); // its author may have put any text there
+        shown.put("name", RecordValue.show(genesis.network())); // untrusted text
         shown.forEach((name, value) -> text.append(String.format(Locale.ROOT, "%-11s %s\n", name, value)));
         text.append(GenesisPrivileges.of(genesis));
         roles.forEach(role -> text.append(GenesisPrivileges.of(role)));

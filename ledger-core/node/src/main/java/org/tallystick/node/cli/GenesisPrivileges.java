@@ -11,7 +11,10 @@ import org.tallystick.model.ValidatorSet;
 import org.tallystick.node.LedgerTemplate;
 import org.tallystick.node.internal.MemberCard;
 
-/** What the author of a genesis can hand out without changing a founder's card. A closed network of equals has none of it. */
+/**
+ * Reports the privileges that the author of a genesis can grant without changing a member's card. A closed network of equal
+ * members has none.
+ */
 final class GenesisPrivileges {
     private GenesisPrivileges() {}
 

@@ -53,9 +53,9 @@ record JarComparison(List<String> differences) {
                 .filter(code -> !code.settings().equals(own.settings()))
                 .ifPresent(code -> {
                     lines.add("proposed settings: "
-                            + LoadedCode.settingsInWords(code).orElse("none"));
+                            + LoadedCode.describeSettings(code).orElse("none"));
                     lines.add(
-                            "your settings: " + LoadedCode.settingsInWords(own).orElse("none"));
+                            "your settings: " + LoadedCode.describeSettings(own).orElse("none"));
                 });
         return lines;
     }
@@ -65,7 +65,7 @@ record JarComparison(List<String> differences) {
     }
 
     /** The verdict, and a line for each difference. */
-    String inWords() {
+    String describe() {
         StringBuilder text =
                 new StringBuilder(isSame() ? "Your jar has the same code." : "Your jar does NOT have the same code:");
         differences.forEach(line -> text.append("\n  ").append(SafeText.line(line)));

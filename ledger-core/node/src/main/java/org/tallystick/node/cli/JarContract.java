@@ -11,39 +11,39 @@ import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.ContractCode;
 
 /**
- * A contract in a jar, whose defaults never silently take the place of settings on the ledger.
+ * A contract in a jar. Its defaults never silently replace on-chain settings.
  *
- * @param given the fields of its settings that were typed
+ * @param given the settings fields given on the command line
  */
 record JarContract(ContractJar jar, String mainClass, Map<?, ?> given) {
-    /** Its code under each of the ledger's settings that are its own; else under those that were typed, or its defaults. */
+    /** Packages the contract with each matching set of on-chain settings, or else with the given or default settings. */
     List<ContractCode> packaged(List<LedgerSettings> onLedger) {
         List<LedgerSettings> ofClass = onLedger.stream()
                 .filter(settings -> settings.mainClass().equals(mainClass))
                 .toList();
-        List<String> misfits = new ArrayList<>();
-        List<ContractCode> kept = keeping(ofClass, misfits);
+        List<String> mismatches = new ArrayList<>();
+        List<ContractCode> kept = withLedgerSettings(ofClass, mismatches);
         if (!kept.isEmpty()) {
             return kept;
         }
-        ContractCode alone = withoutLedger(misfits);
+        ContractCode alone = withoutLedger(mismatches);
         if (alone.settings().size() == 0) {
             return List.of(alone);
         }
-        // Only now is its name known, and its class may have had another.
+        // The contract name is known only now, and its class may have been renamed.
         List<LedgerSettings> ofName = onLedger.stream()
                 .filter(settings -> settings.contract().equals(alone.id().name()))
                 .toList();
-        misfits.clear();
-        kept = keeping(ofName, misfits);
+        mismatches.clear();
+        kept = withLedgerSettings(ofName, mismatches);
         if (kept.isEmpty() && !ofName.isEmpty() && given.isEmpty()) {
-            misfits.add("its defaults would replace the settings on the ledger; give each field with --set");
-            throw new InvalidCodeException(mainClass, misfits);
+            mismatches.add("its defaults would replace the settings on the ledger; give each field with --set");
+            throw new InvalidCodeException(mainClass, mismatches);
         }
         return kept.isEmpty() ? List.of(alone) : kept;
     }
 
-    private List<ContractCode> keeping(List<LedgerSettings> candidates, List<String> misfits) {
+    private List<ContractCode> withLedgerSettings(List<LedgerSettings> candidates, List<String> mismatches) {
         List<ContractCode> kept = new ArrayList<>();
         for (LedgerSettings settings : candidates) {
             try {
@@ -52,21 +52,21 @@ record JarContract(ContractJar jar, String mainClass, Map<?, ?> given) {
                     kept.add(code);
                 }
             } catch (InvalidCodeException e) {
-                misfits.addAll(e.problems());
-                misfits.add("the ledger has the settings " + JsonText.compact(settings.values()));
+                mismatches.addAll(e.problems());
+                mismatches.add("the ledger has the settings " + JsonText.compact(settings.values()));
             }
         }
         return kept;
     }
 
-    private ContractCode withoutLedger(List<String> misfits) {
+    private ContractCode withoutLedger(List<String> mismatches) {
         try {
             return CodePackager.ofJar(
                     jar, mainClass, given.isEmpty() ? Optional.empty() : Optional.of(JsonText.compact(given)));
         } catch (InvalidCodeException e) {
-            misfits.addAll(e.problems());
+            mismatches.addAll(e.problems());
             throw new InvalidCodeException(
-                    mainClass, misfits.stream().distinct().toList());
+                    mainClass, mismatches.stream().distinct().toList());
         }
     }
 }

@@ -22,14 +22,14 @@ import org.tallystick.model.ContractId;
 import picocli.CommandLine.Option;
 
 /**
- * The options of commands that take jars, and the packaging of those jars.
+ * Options for commands that accept jars, and the packaging of those jars.
  *
- * <p>Packaging runs the constructors of contracts. So it happens where the command was typed, never in the node's process.
+ * <p>Packaging runs contract constructors, so it happens in the CLI process and never in the node.
  */
 final class JarOptions {
     private static final int MAX_JAR_BYTES = 256 << 20;
 
-    @Option(names = "--only", paramLabel = "CLASS", description = "Take only this contract of the jar. Repeatable.")
+    @Option(names = "--only", paramLabel = "CLASS", description = "Include only this contract from the jar. Repeatable.")
     private List<String> only = new ArrayList<>();
 
     @Option(
@@ -43,7 +43,10 @@ final class JarOptions {
         return requireDistinctNames(packageAll(jars, List.of()));
     }
 
-    /** The same with settings from the ledger for what {@code --set} leaves out; a contract comes once for each of them. */
+    /**
+     * Packages jars, using on-chain settings for fields that {@code --set} omits. A contract is packaged once per set of
+     * settings.
+     */
     List<ContractCode> packageAll(List<Path> jars, List<LedgerSettings> onLedger) throws IOException {
         Map<String, Object> settings = settingsByClass();
         Set<String> unusedNames = new TreeSet<>(only);
@@ -55,7 +58,7 @@ final class JarOptions {
             ContractJar jar = open(file);
             classes.addAll(jar.contracts());
             for (String mainClass : jar.contracts()) {
-                if (!isWanted(mainClass)) {
+                if (!isSelected(mainClass)) {
                     continue;
                 }
                 unusedNames.removeIf(name -> ContractJar.isNamed(mainClass, name));
@@ -92,7 +95,7 @@ final class JarOptions {
         }
     }
 
-    private boolean isWanted(String mainClass) {
+    private boolean isSelected(String mainClass) {
         return only.isEmpty() || only.stream().anyMatch(name -> ContractJar.isNamed(mainClass, name));
     }
 
@@ -136,7 +139,7 @@ final class JarOptions {
                 .orElse(Map.of());
     }
 
-    /** Returns the code, unless two of it are the same contract. */
+    /** Returns the code, or throws if two entries have the same contract name. */
     static List<ContractCode> requireDistinctNames(List<ContractCode> packaged) {
         Map<ContractId, String> classes = new HashMap<>();
         for (ContractCode code : packaged) {

@@ -19,15 +19,15 @@ import org.tallystick.node.cli.Tallystick.Reply;
 import org.tallystick.schema.ValueJson;
 
 /**
- * The settings of a version on the ledger, with which a jar is packaged unless {@code --set} says otherwise. The node reads
- * them, and the command asks for them before it packages.
+ * The on-chain settings of a contract version, used to package a jar unless {@code --set} overrides them. The CLI requests them
+ * from the node before packaging.
  *
  * @param contract the contract's name
  * @param mainClass the binary name of its class
  * @param values a JSON object
  */
 record LedgerSettings(String contract, String mainClass, Map<?, ?> values) {
-    /** The code of each contract that was decided last, by the contract's name. */
+    /** Returns the most recently approved code of each contract, by name. */
     static Map<String, Hash> latestCode(RunningNode node) {
         Map<String, Hash> latest = new TreeMap<>();
         Versions versions = node.versions();
@@ -36,7 +36,7 @@ record LedgerSettings(String contract, String mainClass, Map<?, ?> values) {
         return latest;
     }
 
-    /** In the node's process: tells the settings of those versions that have any. */
+    /** Returns the settings of the versions that have any. Runs in the node's process. */
     static Reply reply(RunningNode node, List<Hash> versions) {
         List<Object> all = new ArrayList<>();
         for (Hash hash : versions) {
@@ -75,7 +75,7 @@ record LedgerSettings(String contract, String mainClass, Map<?, ?> values) {
         return JsonText.compact(merged(values, changes));
     }
 
-    /** A record that names its type is given as a whole, as it may be of another type than before. */
+    /** A record that specifies its type is replaced rather than merged, because its type may have changed. */
     private static Object merged(Object before, Object change) {
         if (before instanceof Map<?, ?> old
                 && change instanceof Map<?, ?> given

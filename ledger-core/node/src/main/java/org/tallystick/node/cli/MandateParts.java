@@ -3,12 +3,12 @@ package org.tallystick.node.cli;
 import java.util.List;
 import org.tallystick.contract.governance.Proposal;
 
-/** Cuts a mandate that is too long for one proposal into parts, which the governors decide in turn. */
+/** Splits a mandate that exceeds one proposal into parts, which the governors approve in sequence. */
 final class MandateParts {
     private MandateParts() {}
 
-    /** The calls, if one proposal takes them all. */
-    static <T> List<T> whole(List<T> calls) {
+    /** Returns the calls if they fit in one proposal. */
+    static <T> List<T> requireSinglePart(List<T> calls) {
         if (countOf(calls) > 1) {
             throw Exit.USAGE.because("this mandate needs " + countOf(calls)
                     + " proposals: propose mandate 1, and the next number when the governors have decided that");

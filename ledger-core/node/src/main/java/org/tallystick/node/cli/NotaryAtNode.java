@@ -30,13 +30,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The steps of {@link NotaryCommands} that need the ledger. Each answers in hexadecimal. */
-@Command(name = NotaryAtNode.NAME, hidden = true, description = "A step of notarize or notary-proof.")
-final class NotaryAtNode implements Remote {
+/** The steps of {@link NotaryCommands} that run on the node. Each returns a hexadecimal result. */
+@Command(name = NotaryStepCommand.NAME, hidden = true, description = "A step of notarize or notary-proof.")
+final class NotaryStepCommand implements Remote {
     static final String NAME = "notary-step";
 
     private static final String ANSWER = "answer";
-    private static final Duration STATEMENT_LIFE = Duration.ofMinutes(10);
+    private static final Duration STATEMENT_TTL = Duration.ofMinutes(10);
 
     enum Step {
         ACCOUNT,
@@ -45,15 +45,15 @@ final class NotaryAtNode implements Remote {
     }
 
     @CommandLine.Mixin
-    private RunningNode.Signing signing;
+    private RunningNode.SigningOptions signing;
 
-    @Parameters(paramLabel = "STEP", description = "What to do.")
+    @Parameters(paramLabel = "STEP", description = "The step to run.")
     private Step step;
 
-    @Option(names = "--root", description = "Of the entry.")
+    @Option(names = "--root", description = "The entry's root.")
     private Hash root;
 
-    @Option(names = "--signer", description = "Of the entry.")
+    @Option(names = "--signer", description = "The entry's signer.")
     private Optional<Hash> signer = Optional.empty();
 
     @Option(names = "--follows", description = "The earlier root.")
@@ -62,13 +62,13 @@ final class NotaryAtNode implements Remote {
     private final ContractCodec codec = new Notary().codec();
 
     /**
-     * Has the running node take the steps.
+     * Runs the steps on the running node.
      *
-     * @param signing the options that say who signs
+     * @param signing the options that select the signer
      */
-    record Remotely(Tallystick program, List<String> signing) {
+    record Client(Tallystick program, List<String> signing) {
         AccountId account() throws IOException, InterruptedException, MalformedException {
-            return AccountId.fromHex(ask(Step.ACCOUNT, List.of()));
+            return AccountId.fromHex(request(Step.ACCOUNT, List.of()));
         }
 
         /** Returns the ledger's proof. */
@@ -76,11 +76,11 @@ final class NotaryAtNode implements Remote {
                 throws IOException, InterruptedException, MalformedException {
             List<String> options = options(key);
             earlier.ifPresent(hash -> options.add("--follows=" + hash.toHex()));
-            return Bytes.fromHex(ask(Step.RECORD, options));
+            return Bytes.fromHex(request(Step.RECORD, options));
         }
 
         Bytes prove(SignedRoot key) throws IOException, InterruptedException, MalformedException {
-            return Bytes.fromHex(ask(Step.PROVE, options(key)));
+            return Bytes.fromHex(request(Step.PROVE, options(key)));
         }
 
         private static List<String> options(SignedRoot key) {
@@ -92,18 +92,18 @@ final class NotaryAtNode implements Remote {
             return options;
         }
 
-        private String ask(Step step, List<String> options)
+        private String request(Step step, List<String> options)
                 throws IOException, InterruptedException, MalformedException {
             List<String> words = new ArrayList<>(List.of("--json", NAME, step.name()));
             words.addAll(signing);
             words.addAll(options);
-            return JsonText.parse(program.askNode(words)).members().get(ANSWER).text();
+            return JsonText.parse(program.executeOnNode(words)).members().get(ANSWER).text();
         }
     }
 
     @Override
     public Reply run(RunningNode node) throws MalformedException {
-        if (!isInForce(node)) {
+        if (!isContractActive(node)) {
             throw Exit.CONTRACTS.because(
                     "this ledger has no notary; a governor adds it with tallystick propose notary");
         }
@@ -115,12 +115,12 @@ final class NotaryAtNode implements Remote {
         return Reply.ok(answer.toHex()).with(ANSWER, answer.toHex());
     }
 
-    /** The code of the contract, unless a version of it is in force. */
+    /** Returns the contract's code, unless a version is already active. */
     static Optional<ContractCode> missingCode(RunningNode node) {
-        return isInForce(node) ? Optional.empty() : Optional.of(CodePackager.of(new Notary()));
+        return isContractActive(node) ? Optional.empty() : Optional.of(CodePackager.of(new Notary()));
     }
 
-    private static boolean isInForce(RunningNode node) {
+    private static boolean isContractActive(RunningNode node) {
         return node.ledger().state().schemas().containsKey(new Notary().id().name());
     }
 
@@ -130,7 +130,7 @@ final class NotaryAtNode implements Remote {
         Call<?> call = new Notary.Notarize(root);
         if (signer.isPresent()) {
             Ownership ownership =
-                    NotaryProof.ownership(root, follows, ledger.now().plus(STATEMENT_LIFE));
+                    NotaryProof.ownership(root, follows, ledger.now().plus(STATEMENT_TTL));
             call = new Notary.NotarizeSigned(
                     codec.sign(ledger.chainId(), ownership, sender.id(), signing.signer(node)));
         }

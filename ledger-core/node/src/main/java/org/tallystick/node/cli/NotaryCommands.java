@@ -25,7 +25,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The commands of a document's owner. They run where they are typed, so the node sees no name, hash or salt of a file. */
+/** Document notarisation commands. They run in the CLI process, so the node never sees a file's name, hash or salt. */
 final class NotaryCommands {
     private static final String EXTENSION = ".notary";
 
@@ -63,12 +63,12 @@ final class NotaryCommands {
     @Command(
             name = "notarize",
             description = {
-                "Have the ledger record that files exist.",
+                "Record a proof of existence for files on the ledger.",
                 "Only a root over their salted hashes is sent. Keep the proof with the files: no one else has its salts."
             })
     static final class Notarize implements Local {
         @CommandLine.Mixin
-        private RunningNode.Signing signing;
+        private RunningNode.SigningOptions signing;
 
         @Option(
                 names = {"-o", "--out"},
@@ -94,14 +94,14 @@ final class NotaryCommands {
             if (Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
                 throw new FileAlreadyExistsException(target.toString());
             }
-            NotaryAtNode.Remotely node = new NotaryAtNode.Remotely(program, signing.words());
+            NotaryStepCommand.Client node = new NotaryStepCommand.Client(program, signing.toArguments());
             Optional<AccountId> signer = Optional.of(node.account()).filter(account -> !isUnsigned);
             Optional<NotaryProof> follows = earlierVersion(signer);
             NotaryProof prepared = NotaryProof.prepare(hash(files), signer);
             create(target, prepared); // the salts are on disk before the root is sent
             try {
                 Bytes proof = node.record(prepared.key(), follows.map(NotaryProof::root));
-                WholeFile.write(
+                AtomicFileWriter.write(
                         target, prepared.withLedgerProof(proof).toBytes().toArray());
             } catch (Exit.CommandFailure failure) {
                 throw afterFailure(failure, target);
@@ -141,14 +141,14 @@ final class NotaryCommands {
     @Command(
             name = "notary-proof",
             description = {
-                "Make a new proof from one that notarize wrote.",
-                "It can show fewer files, or be attested by the present validators."
+                "Derive a new proof from one that notarize wrote.",
+                "It can disclose fewer files, or be attested by the current validators."
             })
     static final class Derive implements Local {
-        @Parameters(index = "0", paramLabel = "PROOF", description = "The proof that you have.")
+        @Parameters(index = "0", paramLabel = "PROOF", description = "The existing proof.")
         private Path from;
 
-        @Parameters(index = "1", paramLabel = "NEW", description = "The new one.")
+        @Parameters(index = "1", paramLabel = "NEW", description = "The new proof.")
         private Path to;
 
         @Option(
@@ -159,7 +159,7 @@ final class NotaryCommands {
 
         @Option(
                 names = "--prove-again",
-                description = "Have the present validators attest it, for a reader with a later checkpoint.")
+                description = "Have the current validators attest it, for a verifier with a later checkpoint.")
         private boolean provesAgain;
 
         @Override
@@ -168,7 +168,7 @@ final class NotaryCommands {
                 throw Exit.USAGE.because("give --only or --prove-again");
             }
             NotaryProof proof = read(from);
-            NotaryAtNode.Remotely node = new NotaryAtNode.Remotely(program, List.of());
+            NotaryStepCommand.Client node = new NotaryStepCommand.Client(program, List.of());
             if (!names.isEmpty()) {
                 proof = proof.only(named(proof.files()));
             }

@@ -10,14 +10,14 @@ import org.tallystick.contracts.notary.Notary.Notarization;
 import org.tallystick.model.SafeText;
 
 /**
- * What {@code check-proof} says of a notary's proof.
+ * The {@code check-proof} report for a notary proof.
  *
- * @param given the files that the reader has named
+ * @param given the files to compare
  */
 record NotaryReport(NotaryVerdict.Proven proven, List<NotarizedFile> given) {
     /**
-     * Only files that were compared give a success. A reader who asks a witness doubts the ledger, and anyone can have a
-     * backdated entry stamped today. So with a witness the verdict is about its time alone.
+     * Success requires that files were compared. A verifier that specifies a witness does not trust the ledger's time, and
+     * anyone can time-stamp a backdated entry today. With a witness, the verdict therefore covers only the witness's time.
      */
     ProofVerdict verdict(boolean isWitnessed) {
         if (given.isEmpty()) {

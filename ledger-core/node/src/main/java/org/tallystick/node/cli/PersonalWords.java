@@ -29,15 +29,15 @@ import org.tallystick.schema.RecordType;
 import org.tallystick.schema.ValueJson;
 
 /**
- * Turns the words of a call that give personal records, such as {@code bill.child=Saartje bill.scan=scan.pdf}, into words that give
- * their deposits. No failure quotes a value. For one thread.
+ * Deposits the personal records in a call's arguments, such as {@code bill.child=Saartje bill.scan=scan.pdf}, and replaces
+ * those arguments with the deposits. Error messages never include a value. Not thread-safe.
  */
-final class PersonalWords {
-    private static final AccountId NOBODY = new AccountId(Hash.ZERO);
+final class AttachmentArguments {
+    private static final AccountId ZERO_ACCOUNT = new AccountId(Hash.ZERO);
 
-    /** Stands for an attachment while the rest of a call is checked. */
+    /** Placeholder for an attachment while the rest of the call is validated. */
     static final Deposit PLACEHOLDER = new Deposit(
-            new DepositTerms("", new DataClass("", ""), NOBODY, NOBODY, Optional.empty(), Instant.EPOCH),
+            new DepositTerms("", new DataClass("", ""), ZERO_ACCOUNT, ZERO_ACCOUNT, Optional.empty(), Instant.EPOCH),
             Hash.ZERO,
             List.of());
 
@@ -46,7 +46,7 @@ final class PersonalWords {
     private final Function<DepositDraft, Deposit> depositor;
     private final Map<String, String> given = new LinkedHashMap<>();
 
-    private PersonalWords(
+    private AttachmentArguments(
             ContractSchema schema, Function<String, Path> files, Function<DepositDraft, Deposit> depositor) {
         this.schema = schema;
         this.files = files;
@@ -54,41 +54,41 @@ final class PersonalWords {
     }
 
     /**
-     * Rewrites {@code CONTRACT NAME FIELD=VALUE...}. Words that name no call stay as they are, for the parser to report.
+     * Rewrites {@code CONTRACT NAME FIELD=VALUE...}. Arguments for an unknown call are left for the parser to report.
      *
      * @param files finds the file of a blob
      * @param depositor gets each record that fits its schema
      */
     static List<String> deposited(
             RunningNode node,
-            List<String> words,
+            List<String> args,
             Function<String, Path> files,
             Function<DepositDraft, Deposit> depositor) {
-        if (words.size() < 2) {
-            return words;
+        if (args.size() < 2) {
+            return args;
         }
-        ContractSchema schema = node.decoder(words.get(0)).schema();
+        ContractSchema schema = node.decoder(args.get(0)).schema();
         Optional<RecordType> call = schema.calls().stream()
                 .map(ContractSchema.Operation::type)
-                .filter(type -> type.name().equalsIgnoreCase(words.get(1)))
+                .filter(type -> type.name().equalsIgnoreCase(args.get(1)))
                 .findFirst();
         if (call.isEmpty() || schema.personal().isEmpty()) {
-            return words;
+            return args;
         }
-        PersonalWords rewriter = new PersonalWords(schema, files, depositor);
-        for (int i = 2; i < words.size(); i++) {
-            String[] pathAndValue = words.get(i).split("=", 2);
+        AttachmentArguments rewriter = new AttachmentArguments(schema, files, depositor);
+        for (int i = 2; i < args.size(); i++) {
+            String[] pathAndValue = args.get(i).split("=", 2);
             if (pathAndValue.length < 2 || rewriter.given.put(pathAndValue[0], pathAndValue[1]) != null) {
                 throw Exit.USAGE.because("expected each field once as FIELD=VALUE, which field " + (i - 1) + " is not");
             }
         }
         call.get().fields().forEach(field -> rewriter.rewrite(field.name(), field.type()));
-        List<String> rewritten = new ArrayList<>(words.subList(0, 2));
+        List<String> rewritten = new ArrayList<>(args.subList(0, 2));
         rewriter.given.forEach((path, value) -> rewritten.add(path + "=" + value));
         return rewritten;
     }
 
-    private boolean hasWordsBelow(String path) {
+    private boolean hasFieldsBelow(String path) {
         return given.keySet().stream().anyMatch(key -> key.startsWith(path + "."));
     }
 
@@ -97,7 +97,7 @@ final class PersonalWords {
     }
 
     private void rewrite(String path, FieldType type) {
-        if (type instanceof FieldType.Maybe maybe && hasWordsBelow(path)) {
+        if (type instanceof FieldType.Maybe maybe && hasFieldsBelow(path)) {
             rewrite(path, maybe.of());
         } else if (given.containsKey(path)) {
             return; // as JSON, with attachments that were deposited before
@@ -106,7 +106,7 @@ final class PersonalWords {
         } else if (type instanceof FieldType.Sequence list
                 && personalRecord(list.of()).isPresent()) {
             List<Object> items = new ArrayList<>();
-            while (hasWordsBelow(path + "." + items.size())) {
+            while (hasFieldsBelow(path + "." + items.size())) {
                 items.add(deposit(
                         path + "." + items.size(), personalRecord(list.of()).get()));
             }

@@ -33,7 +33,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** The commands of a poll's organiser. Codes are made where the command is typed, and no node ever reads them. */
+/** Commands for a poll's organiser. Voting codes are generated in the CLI process, and no node ever reads them. */
 final class PollCommands {
     /** The bound of a call in a proposal; see {@link org.tallystick.contract.EncodedCall}. */
     private static final int MAX_CALL_BYTES = 3_072;
@@ -63,7 +63,7 @@ final class PollCommands {
      *
      * @param outcome what has not happened then, for the message
      */
-    static void requireRoomForPolls(Ledger ledger, Preview preview, String outcome) {
+    static void requireCapacityForPolls(Ledger ledger, Preview preview, String outcome) {
         ContractId contract = new Poll().id();
         if (preview.validators().isEmpty()
                 || !ledger.state().schemas().containsKey(contract.name())
@@ -107,7 +107,7 @@ final class PollCommands {
     static String whyNoPolls(Versions versions) {
         String name = new Poll().id().name();
         return versions.coming().stream().anyMatch(release -> release.name().equals(name))
-                ? "the contract poll is decided, but not in force yet; tallystick status shows what it waits for"
+                ? "the contract poll is approved, but not active yet; tallystick status shows what it waits for"
                 : "this ledger has no polls; a governor adds them with tallystick propose polls, and the others vote";
     }
 
@@ -120,12 +120,12 @@ final class PollCommands {
 
     @Command(
             name = "poll-codes",
-            description = {"Make the id and the voters' codes of a new poll.", "It needs no node."})
-    static final class MakeCodes implements Local {
+            description = {"Generate the id and voting codes of a new poll.", "It needs no node."})
+    static final class GenerateCodes implements Local {
         @Parameters(index = "0", paramLabel = "COUNT", description = "The number of voters, at most 100000.")
         private int count;
 
-        @Parameters(index = "1", paramLabel = "CODES", description = "The new secret file: one code a line.")
+        @Parameters(index = "1", paramLabel = "CODES", description = "The new secret file, with one code per line.")
         private Path codesFile;
 
         @Parameters(index = "2", paramLabel = "LIST", description = "The new public file, for propose poll.")
@@ -157,10 +157,10 @@ final class PollCommands {
 
     @Command(
             name = "poll-list",
-            description = {"Put the credentials of a proposed poll on the ledger.", "Repeating it is harmless."})
+            description = {"Put the credentials of a proposed poll on the ledger.", "Idempotent."})
     static final class UploadList implements Remote {
         @CommandLine.Mixin
-        private RunningNode.Signing signing;
+        private RunningNode.SigningOptions signing;
 
         @Parameters(paramLabel = "LIST", description = "The public file of poll-codes.")
         private Path listFile;
@@ -193,9 +193,9 @@ final class PollCommands {
             Path record = Files.createDirectories(directory).resolve(poll + ".bel");
             Path proof = directory.resolve(poll + ".proof");
             try (InputStream in = export.open()) {
-                WholeFile.write(record, in::transferTo);
+                AtomicFileWriter.write(record, in::transferTo);
             }
-            WholeFile.write(proof, export.proof().toBytes().toArray());
+            AtomicFileWriter.write(proof, export.proof().toBytes().toArray());
             Head head = export.head();
             String text = record + " has the record with " + head.turnout() + " ballots; the poll is " + head.phase()
                     + ".\ntallystick verify-poll checks it, and with " + proof + " also that it is the ledger's.";

@@ -44,7 +44,7 @@ final class PollFiles {
     static Registrar readList(Path file) throws IOException {
         List<String> lines =
                 new String(read(file), StandardCharsets.UTF_8).lines().toList();
-        // The message repeats nothing of the file, which may be that of the codes.
+        // Do not quote the file in the message: it may contain the secret codes.
         if (lines.size() < 2 || !lines.stream().skip(1).allMatch(line -> line.matches("[0-9a-f]{64}"))) {
             throw Exit.USAGE.because(file + " is not the public list that poll-codes writes");
         }
@@ -105,7 +105,7 @@ final class PollFiles {
                 question.get("text").text(),
                 number(question, "min", 1),
                 number(question, "max", 1),
-                question.containsKey("blank") && question.get("blank").truth(),
+                question.containsKey("blank") && question.get("blank").booleanValue(),
                 question.containsKey("budget") ? Optional.of(cents(question.get("budget"))) : Optional.empty());
     }
 
@@ -117,7 +117,7 @@ final class PollFiles {
         return new Option(question, option.get("text").text(), cents(option.get("cost")));
     }
 
-    /** The members of an object that has all required names, and beside them only optional ones. */
+    /** Returns an object's members, checking that all required names are present and all others are optional. */
     private static Map<String, JsonNode> members(JsonNode json, Set<String> required, String... optional)
             throws MalformedException {
         Set<String> names = new TreeSet<>(required);
@@ -125,8 +125,8 @@ final class PollFiles {
         return json.object(names);
     }
 
-    private static int number(Map<String, JsonNode> members, String name, int preset) throws MalformedException {
-        return members.containsKey(name) ? members.get(name).natural() : preset;
+    private static int number(Map<String, JsonNode> members, String name, int defaultValue) throws MalformedException {
+        return members.containsKey(name) ? members.get(name).natural() : defaultValue;
     }
 
     private static Amount cents(JsonNode json) throws MalformedException {

@@ -18,7 +18,7 @@ import org.tallystick.model.SafeText;
 import org.tallystick.proof.VerificationResult;
 
 /**
- * What {@code verify-poll} says of a valid record. The record's texts are quoted, so that they cannot pass for a verdict.
+ * The {@code verify-poll} report for a valid record. Text from the record is quoted, so that it cannot spoof a verdict.
  *
  * @param proof present if it ties the record to a ledger
  * @param rows what that proof shows of the poll, already compared with the record
@@ -46,7 +46,10 @@ record PollRecordReport(
         return rows.map(poll -> poll.head().phase());
     }
 
-    /** The places of a question's winners, best first. Empty without a budget, and without a proof: a record has no costs. */
+    /**
+     * Returns the option indexes of a question's winners, best first. Empty without a budget or without a proof, because a
+     * record has no costs.
+     */
     private Optional<List<Integer>> winnersOf(int question) {
         return rows.filter(
                         poll -> poll.terms().questions().get(question).budget().isPresent())
@@ -67,7 +70,7 @@ record PollRecordReport(
                         : ", and " + record.replacedBallots() + " replaced by a later one"));
         lines.add("Last event:  " + record.lastEvent().toHex());
         lines.add("Ledger:      "
-                + proof.map(PollRecordReport::tie).orElse("not checked; give --proof and --genesis for that"));
+                + proof.map(PollRecordReport::describeLedgerBinding).orElse("not checked; give --proof and --genesis for that"));
         chainId().ifPresent(id -> lines.add("Chain id:    " + id));
         proof.ifPresent(verified -> verified.recoveries()
                 .forEach(recovery ->
@@ -84,7 +87,7 @@ record PollRecordReport(
         return String.join("\n", lines);
     }
 
-    private static String tie(VerificationResult.Verified verified) {
+    private static String describeLedgerBinding(VerificationResult.Verified verified) {
         BlockHeader block = verified.proof().subject();
         return "this is the poll's whole record as of block " + block.height() + ", "
                 + Instant.ofEpochMilli(block.timestamp());
@@ -100,9 +103,9 @@ record PollRecordReport(
         return lines;
     }
 
-    private static String named(Question question, List<Integer> places) {
+    private static String named(Question question, List<Integer> indexes) {
         StringJoiner names = new StringJoiner(", ").setEmptyValue("none");
-        places.forEach(place -> names.add(SafeText.quote(question.options().get(place))));
+        indexes.forEach(place -> names.add(SafeText.quote(question.options().get(place))));
         return names.toString();
     }
 

@@ -10,7 +10,7 @@ import org.tallystick.contracts.poll.PollRecords.QuestionTerms;
 import org.tallystick.contracts.poll.PollRecords.Terms;
 import org.tallystick.model.SafeText;
 
-/** The terms of a poll in words. The organiser's texts are quoted, so that they cannot pass for other options or terms. */
+/** Formats a poll's terms as text. The organiser's text is quoted, so that it cannot spoof other options or terms. */
 final class PollTermsText {
     private static final Pattern PLAIN_NAME = Pattern.compile("[A-Za-z0-9._-]+");
 
@@ -25,22 +25,22 @@ final class PollTermsText {
         return organisations.stream().map(PollTermsText::nameOf).collect(Collectors.joining(", "));
     }
 
-    /** What a voter must know: the questions with their numbered options, and the dates. */
+    /** Formats the questions, their numbered options and the dates for a voter. */
     static String forVoter(Terms terms) {
         StringJoiner text = new StringJoiner("\n")
                 .add("Poll " + terms.poll() + " of " + nameOf(terms.organiser()) + ": " + SafeText.quote(terms.name()));
         if (!terms.description().isEmpty()) {
             text.add("Description: " + SafeText.quote(terms.description()));
         }
-        for (int place = 0; place < terms.questions().size(); place++) {
-            addQuestion(text, terms, place);
+        for (int questionIndex = 0; questionIndex < terms.questions().size(); questionIndex++) {
+            addQuestion(text, terms, questionIndex);
         }
         return text.add("")
                 .add("Open from " + terms.opens() + " until " + terms.closes())
                 .toString();
     }
 
-    /** All terms, for the person who is to approve them, with what no program can check. */
+    /** Formats all terms for the approver, including the checks that must be done manually. */
     static String of(Terms terms) {
         StringJoiner text = new StringJoiner("\n")
                 .add(forVoter(terms))
@@ -56,17 +56,17 @@ final class PollTermsText {
         return text.toString();
     }
 
-    private static void addQuestion(StringJoiner text, Terms terms, int place) {
-        QuestionTerms question = terms.questions().get(place);
+    private static void addQuestion(StringJoiner text, Terms terms, int questionIndex) {
+        QuestionTerms question = terms.questions().get(questionIndex);
         String number =
                 question.min() == question.max() ? "" + question.max() : question.min() + " to " + question.max();
         text.add("")
-                .add("Question " + (place + 1) + ": " + SafeText.quote(question.text()))
+                .add("Question " + (questionIndex + 1) + ": " + SafeText.quote(question.text()))
                 .add("Choose " + number + (question.blank() ? ", or none for a blank vote" : "")
                         + question.budget()
                                 .map(budget -> "; the budget is " + budget + " cents")
                                 .orElse(""));
-        List<Option> options = terms.optionsOf(place);
+        List<Option> options = terms.optionsOf(questionIndex);
         for (int i = 0; i < options.size(); i++) {
             Option option = options.get(i);
             text.add("  " + (i + 1) + ") " + (question.budget().isPresent() ? option.cost() + " cents: " : "")

@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
         name = "poll-vote",
         description = {
             "Cast a secret ballot; the first one is final.",
-            "Without answers it shows the questions, and whether the code has voted. It needs no node, and trusts no relay."
+            "Without answers, shows the questions and whether the code has voted. Needs no node and trusts no relay."
         })
 final class PollVoteCommand implements Local {
     private static final int MAX_BALLOT_BYTES = 4_096;
@@ -56,13 +56,13 @@ final class PollVoteCommand implements Local {
     @Option(
             names = "--checkpoint",
             paramLabel = "FILE",
-            description = "A later block to trust, so that keys of earlier epochs no longer count.")
+            description = "A later trusted block, so that keys from earlier epochs are no longer trusted.")
     private Path checkpoint;
 
     @Option(
             names = "--accept-recovery",
             paramLabel = "ID",
-            description = "Follow the recovery with this id, which the present governors have confirmed.")
+            description = "Follow the recovery with this id, as confirmed by the current governors.")
     private List<Hash> recoveries = new ArrayList<>();
 
     @Parameters(index = "0", paramLabel = "POLL", description = "The poll's id.")
@@ -80,7 +80,7 @@ final class PollVoteCommand implements Local {
             return choices.isEmpty()
                     ? show(voter, overview, code)
                     : cast(voter, overview, RelayVoter.seal(overview, code, choices));
-        } catch (RelayVoter.RefusedBallotException e) {
+        } catch (RelayVoter.BallotRejectedException e) {
             throw Exit.REJECTED.because(e.getMessage());
         } catch (IOException e) {
             throw Exit.NOT_READY.because("no ballot was sent: " + e.getMessage());
@@ -106,7 +106,7 @@ final class PollVoteCommand implements Local {
         }
     }
 
-    /** The places, from 0, of the options that an answer numbers from 1. */
+    /** Converts an answer's 1-based option numbers to 0-based indexes. */
     static List<Integer> choicesIn(String answer) {
         if (answer.equals("none")) {
             return List.of();

@@ -8,7 +8,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
 
-/** The database of the settings. Each connection reads the password file again, so a new password needs no restart. */
+/** The configured PostgreSQL data source. Each connection rereads the password file, so password rotation needs no restart. */
 final class PostgresSource extends PGSimpleDataSource {
     private static final long serialVersionUID = 1L;
 
@@ -23,7 +23,7 @@ final class PostgresSource extends PGSimpleDataSource {
         PostgresSource source = new PostgresSource(settings);
         Logger driver = Logger.getLogger("org.postgresql");
         Level usual = driver.getLevel();
-        driver.setLevel(Level.OFF); // it would log a wrong address whole, with a password in it
+        driver.setLevel(Level.OFF); // the driver would log an invalid URL, including any password
         try {
             source.setURL(settings.text(Setting.DATABASE_URL));
         } catch (IllegalArgumentException e) {
@@ -31,7 +31,7 @@ final class PostgresSource extends PGSimpleDataSource {
         } finally {
             driver.setLevel(usual);
         }
-        source.currentPassword(); // so that an unreadable password file ends the start
+        source.currentPassword(); // fail fast on an unreadable password file
         return source;
     }
 

@@ -33,7 +33,7 @@ import org.tallystick.proof.VerificationResult;
 import org.tallystick.schema.RecordValue;
 import org.tallystick.schema.SchemaDecoder;
 
-/** Says what a valid proof proves, in lines for people. The caller escapes each line before it prints it. */
+/** Human-readable report of a valid proof. The caller escapes each line before printing it. */
 final class ProofReport {
     private final Genesis genesis;
     private final Checkpoint trusted;
@@ -54,12 +54,12 @@ final class ProofReport {
         Optional<ErasureReceipt> receipt = ErasureReceipts.in(verified);
         receipt.ifPresent(this::erasure);
         proof.claims().stream()
-                .filter(claim -> receipt.isEmpty() || !(claim instanceof Claim.Held)) // the receipt tells those
+                .filter(claim -> receipt.isEmpty() || !(claim instanceof Claim.Held)) // covered by the receipt
                 .forEach(this::claim);
         return withAttestation();
     }
 
-    /** The same with other sentences in place of the claims. */
+    /** Returns the report with the given facts instead of the claims. */
     List<String> linesAbout(List<String> facts) {
         heading();
         facts.forEach(fact -> lines.add("- " + fact));
@@ -93,10 +93,10 @@ final class ProofReport {
 
     private static String summary(ErasureReceipt receipt) {
         if (receipt.order().status() == OrderStatus.PENDING) {
-            return "This order has erased nothing yet. It can be called off until "
+            return "This order has erased nothing yet. It can be cancelled until "
                     + receipt.order().dueAt() + ".";
         } else if (receipt.order().status() == OrderStatus.CALLED_OFF) {
-            return "This order was called off, and has erased nothing.";
+            return "This order was cancelled, and has erased nothing.";
         } else if (receipt.isComplete()) {
             return "Every organisation that kept this data has signed that it has erased it.";
         }
@@ -110,9 +110,9 @@ final class ProofReport {
         return summary;
     }
 
-    private static String names(List<Custodian> holders) {
-        return holders.stream()
-                .map(holder -> SafeText.quote(holder.organisation()))
+    private static String names(List<Custodian> custodians) {
+        return custodians.stream()
+                .map(custodian -> SafeText.quote(custodian.organisation()))
                 .collect(Collectors.joining(", "));
     }
 
@@ -122,7 +122,7 @@ final class ProofReport {
         lines.add(1, "This proves what they declared. It cannot prove that nobody kept a copy.");
         String by = switch (order.cause()) {
             case ORGANISATION -> "by the responsible organisation";
-            case RETENTION -> "because the time to keep it was over";
+            case RETENTION -> "because the retention period expired";
             case MAJORITY -> "by a decision of the governors";
         };
         lines.add("- Erasure order " + order.number() + " was given on " + order.at() + " " + by + ", for:");
@@ -131,13 +131,13 @@ final class ProofReport {
     }
 
     private void confirmation(HolderWord state) {
-        Custodian holder = state.holder();
+        Custodian custodian = state.holder();
         String signed =
                 state.word().map(word -> "signed on " + word.at() + ".").orElse("had not signed by that block.");
         String loss = state.loss()
                 .map(at -> " That does not cover the store that it declared lost on " + at + ".")
                 .orElse("");
-        lines.add("- " + SafeText.quote(holder.organisation()) + " (node " + new NodeId(holder.node()).shortHex() + ") "
+        lines.add("- " + SafeText.quote(custodian.organisation()) + " (node " + new NodeId(custodian.node()).shortHex() + ") "
                 + signed + loss);
     }
 
@@ -160,7 +160,7 @@ final class ProofReport {
                 ? ApprovalsContract.partsOf(body)
                 : BatchContract.partsOf(body);
         String call = parts.isEmpty() ? call(body.contract().name(), body.call()) : purposeOfParts(body);
-        lines.add("- It contains transaction " + TransactionCodec.id(body) + " at place " + included.index()
+        lines.add("- It contains transaction " + TransactionCodec.id(body) + " at index " + included.index()
                 + ": account " + body.sender() + " calls the contract " + body.contract() + " (lane " + body.lane()
                 + ", number " + body.sequence() + "): " + call + ".");
         for (int i = 0; i < parts.size(); i++) {
@@ -222,7 +222,7 @@ final class ProofReport {
         T read() throws MalformedException;
     }
 
-    /** Empty for what is written in another way. */
+    /** Returns empty if the value uses another encoding. */
     private static <T> Optional<T> read(Reading<T> reading) {
         try {
             return Optional.of(reading.read());

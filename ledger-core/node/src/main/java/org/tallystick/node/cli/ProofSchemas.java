@@ -24,8 +24,8 @@ import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.SchemaDecoder;
 
 /**
- * The schemas with which a proof is put into words: built-in ones, those of the genesis, and those of later versions from a
- * second proof. A name never changes its meaning, so any version that has a name reads it rightly.
+ * The schemas used to decode a proof for display: built-in schemas, those in the genesis, and later versions from a second
+ * proof. A name never changes its meaning, so any version that defines it decodes it correctly.
  */
 final class ProofSchemas {
     private final Map<String, SchemaDecoder> decoders = new HashMap<>();
@@ -37,8 +37,8 @@ final class ProofSchemas {
         genesis.contracts().forEach(listed -> parse(listed.schema()).ifPresent(this::add));
     }
 
-    /** Where the proof of the schemas stands beside a proof. */
-    static Path fileBeside(Path proof) {
+    /** Returns the path of the schema proof that accompanies a proof. */
+    static Path sidecarFile(Path proof) {
         return proof.resolveSibling(proof.getFileName() + ".schemas");
     }
 

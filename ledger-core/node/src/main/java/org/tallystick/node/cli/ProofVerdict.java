@@ -37,7 +37,7 @@ enum ProofVerdict {
         this.line = "Verdict: " + sentence;
     }
 
-    /** The maker of a file chooses its claims, so the worst of them decides. */
+    /** The file's author chooses the claims, so the worst claim determines the verdict. */
     static ProofVerdict of(VerificationResult.Verified verified) {
         Set<Hash> calls = new HashSet<>();
         Set<Hash> succeeded = new HashSet<>();

@@ -36,10 +36,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Makes a proposal of the changes that a governor has typed, after a preview. */
+/** Previews and submits a governance proposal with the changes on the command line. */
 @Command(
         name = "propose",
-        description = "Propose changes, all or none; they replace your open proposal.",
+        description = "Propose changes that apply atomically; replaces your open proposal.",
         footerHeading = "%nChanges:%n",
         footer = {
             "  call CONTRACT NAME FIELD=VALUE...  any call, made by the governors",
@@ -52,7 +52,7 @@ import picocli.CommandLine.Parameters;
             "  replace-governor NAME CARD         a governor, or its recovery key",
             "  remove-governor NAME               a governor",
             "  thresholds DECIDE RECOVER          how many governors are needed",
-            "  delay TIME                         of decisions, such as 0s, 90m or 48h",
+            "  delay TIME                         governance delay, e.g. 0s, 90m or 48h",
             "  mandate [PART]                     what this node's application needs",
             "  anchoring                          what this node needs to make anchors",
             "  notary                             the contract that notarize needs",
@@ -62,13 +62,13 @@ import picocli.CommandLine.Parameters;
         })
 final class ProposeCommand implements Remote {
     private static final Duration VALIDITY = Duration.ofDays(30);
-    private static final String ADMIT_ON_PURPOSE = "move it on purpose with propose call members";
-    private static final String SEAT_ON_PURPOSE = "give it a seat of this name with propose call governance";
+    private static final String ADMISSION_OVERRIDE_HINT = "move it on purpose with propose call members";
+    private static final String SEAT_OVERRIDE_HINT = "give it a seat of this name with propose call governance";
 
     @CommandLine.Mixin
-    private RunningNode.Signing signing;
+    private RunningNode.SigningOptions signing;
 
-    @Option(names = "--reason", paramLabel = "TEXT", description = "Stands on the ledger for good.")
+    @Option(names = "--reason", paramLabel = "TEXT", description = "Recorded on-chain permanently.")
     private String reason = "";
 
     @Option(names = "--dry-run", description = "Only show what it would change.")
@@ -77,7 +77,7 @@ final class ProposeCommand implements Remote {
     @Option(
             names = "--height",
             paramLabel = "BLOCK",
-            description = "The first block of released code. Default: as soon as possible.")
+            description = "Activation height of released code. Default: as soon as possible.")
     private long height;
 
     @CommandLine.Mixin
@@ -96,7 +96,7 @@ final class ProposeCommand implements Remote {
     public List<ContractCode> packageJars(Tallystick caller) throws IOException, InterruptedException {
         List<Path> jars = ContractCommands.splitAtPlus(changes).stream()
                 .filter(ProposeCommand::isRelease)
-                .map(words -> caller.file(words.get(1)))
+                .map(args -> caller.file(args.get(1)))
                 .toList();
         if (height < 0 || (height > 0 && jars.isEmpty())) {
             throw Exit.USAGE.because("--height is the number of a block, and goes with release JAR");
@@ -110,19 +110,19 @@ final class ProposeCommand implements Remote {
         return List.copyOf(LedgerSettings.latestCode(node).values());
     }
 
-    private static boolean isRelease(List<String> words) {
-        return words.size() == 2 && words.get(0).equals("release");
+    private static boolean isRelease(List<String> args) {
+        return args.size() == 2 && args.get(0).equals("release");
     }
 
     @Override
     public Reply run(RunningNode node) throws Exception {
         List<EncodedCall> others = new ArrayList<>();
         List<ContractCode> code = new ArrayList<>(program.packagedCode());
-        for (List<String> words : ContractCommands.splitAtPlus(changes)) {
-            if (!isRelease(words)) {
-                others.addAll(calls(node, words));
+        for (List<String> args : ContractCommands.splitAtPlus(changes)) {
+            if (!isRelease(args)) {
+                others.addAll(calls(node, args));
             }
-            missingCode(node, words).filter(missing -> !code.contains(missing)).ifPresent(code::add);
+            missingCode(node, args).filter(missing -> !code.contains(missing)).ifPresent(code::add);
         }
         ReleasePlan plan = ReleasePlan.of(node, code);
         Reply reply;
@@ -131,32 +131,32 @@ final class ProposeCommand implements Remote {
         } else {
             reply = dryRun ? show(node, others, plan) : propose(node, others, plan);
         }
-        return new Reply(reply.exit(), plan.unchangedInWords() + reply.text(), reply.json())
+        return new Reply(reply.exit(), plan.describeUnchanged() + reply.text(), reply.json())
                 .with("releases", ReleasePlan.json(plan.reviews()))
                 .with("unchanged", plan.unchangedAsJson());
     }
 
-    /** The contract of this program that a change needs, unless a version of it is in force. */
-    private static Optional<ContractCode> missingCode(RunningNode node, List<String> words) {
-        if (words.equals(List.of("anchoring"))) {
+    /** Returns the bundled contract that a change requires, unless a version is already active. */
+    private static Optional<ContractCode> missingCode(RunningNode node, List<String> args) {
+        if (args.equals(List.of("anchoring"))) {
             return AnchoringCommand.missingCode(node);
         }
-        if (words.equals(List.of("polls"))) {
+        if (args.equals(List.of("polls"))) {
             Poll poll = new Poll();
-            boolean isInForce =
+            boolean isActive =
                     node.ledger().state().schemas().containsKey(poll.id().name());
-            return isInForce ? Optional.empty() : Optional.of(CodePackager.of(poll));
+            return isActive ? Optional.empty() : Optional.of(CodePackager.of(poll));
         }
-        return words.equals(List.of("notary")) ? NotaryAtNode.missingCode(node) : Optional.empty();
+        return args.equals(List.of("notary")) ? NotaryStepCommand.missingCode(node) : Optional.empty();
     }
 
     /** Nothing is uploaded, so the releases are reviewed apart from the other calls. */
     private Reply show(RunningNode node, List<EncodedCall> others, ReleasePlan plan) {
         if (others.isEmpty()) {
-            return Reply.ok(plan.changedInWords());
+            return Reply.ok(plan.describeChanged());
         }
         Preview preview = previewOrThrow(node, others);
-        return Reply.ok(preview + "\n" + plan.changedInWords()).with("preview", preview);
+        return Reply.ok(preview + "\n" + plan.describeChanged()).with("preview", preview);
     }
 
     private Reply propose(RunningNode node, List<EncodedCall> others, ReleasePlan plan) {
@@ -180,18 +180,18 @@ final class ProposeCommand implements Remote {
         if (preview.obstacle().isPresent()) {
             throw Exit.REJECTED.because("it would revert: " + preview.obstacle().get());
         }
-        PollCommands.requireRoomForPolls(ledger, preview, "nothing was proposed");
+        PollCommands.requireCapacityForPolls(ledger, preview, "nothing was proposed");
         return preview;
     }
 
     /** The calls of one change. A call is encoded by the schema on the ledger, as the node has no classes for it. */
-    private List<EncodedCall> calls(RunningNode node, List<String> words) throws Exception {
-        if (words.get(0).equals("call")) {
-            ContractCommands.Typed call =
-                    ContractCommands.Typed.of(node, words.subList(1, words.size()), ContractSchema::calls);
+    private List<EncodedCall> calls(RunningNode node, List<String> args) throws Exception {
+        if (args.get(0).equals("call")) {
+            ContractCommands.ParsedOperation call =
+                    ContractCommands.ParsedOperation.of(node, args.subList(1, args.size()), ContractSchema::calls);
             return List.of(new EncodedCall(call.contract().name(), call.encoded()));
         }
-        return encoded(node, builtInCalls(node, words));
+        return encoded(node, builtInCalls(node, args));
     }
 
     private static List<EncodedCall> encoded(RunningNode node, List<? extends Call<?>> calls) {
@@ -200,31 +200,31 @@ final class ProposeCommand implements Remote {
                 .toList();
     }
 
-    private List<Call<?>> builtInCalls(RunningNode node, List<String> words) throws IOException {
+    private List<Call<?>> builtInCalls(RunningNode node, List<String> args) throws IOException {
         Ledger ledger = node.ledger();
-        String changeAndArgumentCount = words.get(0) + " " + (words.size() - 1);
+        String changeAndArgumentCount = args.get(0) + " " + (args.size() - 1);
         return switch (changeAndArgumentCount) {
-            case "admit 1" -> admission(ledger, card(words));
-            case "add 1" -> List.of(new Change.AddValidator(validatorOf(card(words), ledger)));
+            case "admit 1" -> admission(ledger, card(args));
+            case "add 1" -> List.of(new Change.AddValidator(validatorOf(card(args), ledger)));
             case "replace 2" ->
                 List.of(new Change.ReplaceValidator(
-                        node.validator(words.get(1)).key(), validatorOf(card(words), ledger)));
+                        node.validator(args.get(1)).key(), validatorOf(card(args), ledger)));
             case "remove 1" ->
-                List.of(new Change.RemoveValidator(node.validator(words.get(1)).key()));
-            case "add-governor 1" -> List.of(new Change.AddGovernor(governorOf(card(words), ledger)));
+                List.of(new Change.RemoveValidator(node.validator(args.get(1)).key()));
+            case "add-governor 1" -> List.of(new Change.AddGovernor(governorOf(card(args), ledger)));
             case "replace-governor 2" ->
                 List.of(new Change.ReplaceGovernor(
-                        node.governor(words.get(1)).account(), governorOf(card(words), ledger)));
+                        node.governor(args.get(1)).account(), governorOf(card(args), ledger)));
             case "remove-governor 1" ->
-                List.of(new Change.RemoveGovernor(node.governor(words.get(1)).account()));
-            case "thresholds 2" -> List.of(new Change.SetThresholds(count(words.get(1)), count(words.get(2))));
-            case "delay 1" -> List.of(new Change.SetDelay(time(words.get(1)).toMillis()));
+                List.of(new Change.RemoveGovernor(node.governor(args.get(1)).account()));
+            case "thresholds 2" -> List.of(new Change.SetThresholds(count(args.get(1)), count(args.get(2))));
+            case "delay 1" -> List.of(new Change.SetDelay(time(args.get(1)).toMillis()));
             case "anchoring 0" -> AnchoringCommand.mandate(node);
             case "notary 0", "polls 0" -> List.of();
-            case "poll 2" -> PollCommands.proposal(node, program.file(words.get(1)), program.file(words.get(2)));
-            case "mandate 0" -> MandateParts.whole(mandate(node));
-            case "mandate 1" -> MandateParts.part(mandate(node), count(words.get(1)));
-            // Every change ends the epoch, even one that sets the parameters that are in force.
+            case "poll 2" -> PollCommands.proposal(node, program.file(args.get(1)), program.file(args.get(2)));
+            case "mandate 0" -> MandateParts.requireSinglePart(mandate(node));
+            case "mandate 1" -> MandateParts.part(mandate(node), count(args.get(1)));
+            // Every change ends the epoch, even one that sets the current parameters again.
             case "epoch 0" -> List.of(new Change.SetParameters(ledger.config().parameters()));
             default -> throw Exit.USAGE.because("there is no such change; see tallystick propose --help");
         };
@@ -237,13 +237,13 @@ final class ProposeCommand implements Remote {
         return application.mandate(node.settings().applicationValues().orElseThrow(), node.ledger());
     }
 
-    /** A newcomer writes its own card, and the governors' admission would take any key from its organisation. */
+    /** A new member writes its own card, and admission by governance would reassign any key that belongs to another organisation. */
     private static List<Call<?>> admission(Ledger ledger, MemberCard card) {
         String name = card.validator().name();
         NodeId node = card.validator().node();
         AccountId account = card.governor().account();
-        requireNoOtherOwner("node", ownerOf(node, ledger), name, ADMIT_ON_PURPOSE);
-        requireNoOtherOwner("account", ownerOf(account, ledger), name, ADMIT_ON_PURPOSE);
+        requireNoOtherOwner("node", ownerOf(node, ledger), name, ADMISSION_OVERRIDE_HINT);
+        requireNoOtherOwner("account", ownerOf(account, ledger), name, ADMISSION_OVERRIDE_HINT);
         return List.of(
                 new MembersContract.AdmitOrganisation(name),
                 new MembersContract.AdmitNode(name, node),
@@ -253,14 +253,14 @@ final class ProposeCommand implements Remote {
     /** The governors see the card's name, so a member must not get a further seat under another one. */
     private static Validator validatorOf(MemberCard card, Ledger ledger) {
         Validator validator = card.validator();
-        requireNoOtherOwner("node", named(ownerOf(validator.node(), ledger)), validator.name(), SEAT_ON_PURPOSE);
+        requireNoOtherOwner("node", named(ownerOf(validator.node(), ledger)), validator.name(), SEAT_OVERRIDE_HINT);
         return validator;
     }
 
     /** As {@link #validatorOf}, for the seat of a governor. */
     private static Governor governorOf(MemberCard card, Ledger ledger) {
         Governor governor = card.governor();
-        requireNoOtherOwner("account", named(ownerOf(governor.account(), ledger)), governor.name(), SEAT_ON_PURPOSE);
+        requireNoOtherOwner("account", named(ownerOf(governor.account(), ledger)), governor.name(), SEAT_OVERRIDE_HINT);
         return governor;
     }
 
@@ -288,22 +288,22 @@ final class ProposeCommand implements Remote {
         }
     }
 
-    private static int count(String word) {
-        if (!word.matches("[0-9]{1,3}")) {
+    private static int count(String arg) {
+        if (!arg.matches("[0-9]{1,3}")) {
             throw Exit.USAGE.because("a threshold is a number of governors, such as 3");
         }
-        return Integer.parseInt(word);
+        return Integer.parseInt(arg);
     }
 
-    static Duration time(String word) {
-        if (!word.matches("[0-9]{1,9}[smh]")) {
+    static Duration time(String arg) {
+        if (!arg.matches("[0-9]{1,9}[smh]")) {
             throw Exit.USAGE.because("a delay is a number of seconds, minutes or hours, such as 0s, 90m or 48h");
         }
-        return Duration.parse("PT" + word);
+        return Duration.parse("PT" + arg);
     }
 
-    /** Reads the card that the last word names. */
-    private MemberCard card(List<String> words) throws IOException {
-        return MemberCard.read(program.file(words.get(words.size() - 1)));
+    /** Reads the card given as the last argument. */
+    private MemberCard card(List<String> args) throws IOException {
+        return MemberCard.read(program.file(args.get(args.size() - 1)));
     }
 }

@@ -27,10 +27,10 @@ import picocli.CommandLine.Parameters;
 /** Writes a proof file. The proof of the query {@code ReceiptOf} is the receipt of an erasure. */
 @Command(name = "prove", description = "Write a proof of a transaction or a query into a new file.")
 final class ProveCommand implements Remote {
-    @Option(names = "--since", paramLabel = "EPOCH", description = "The epoch of the reader's checkpoint.")
+    @Option(names = "--since", paramLabel = "EPOCH", description = "The epoch of the verifier's checkpoint.")
     private long sinceEpoch;
 
-    @Option(names = "--anchor", description = "With the earliest anchor that covers it; add-anchor does that later.")
+    @Option(names = "--anchor", description = "Include the earliest covering anchor; add-anchor can add it later.")
     private boolean withAnchor;
 
     @Parameters(index = "0", paramLabel = "FILE", description = "The proof.")
@@ -41,13 +41,13 @@ final class ProveCommand implements Remote {
             arity = "1..*",
             paramLabel = "SUBJECT",
             description = "A transaction's id, or a query as CONTRACT NAME FIELD=VALUE...")
-    private List<String> words = new ArrayList<>();
+    private List<String> args = new ArrayList<>();
 
     @Override
     public Reply run(RunningNode node) throws IOException, MalformedException {
         ProofResult result =
                 node.ledger().prove(request(node).since(sinceEpoch)).join();
-        if (!(result instanceof ProofResult.Made made)) {
+        if (!(result instanceof ProofResult.Created made)) {
             throw Exit.REJECTED.because("there is no proof: " + reason(result));
         }
         Optional<Proof> schemas = schemasFor(made.proof(), node.ledger());
@@ -56,7 +56,7 @@ final class ProveCommand implements Remote {
         if (schemas.isEmpty()) {
             return Reply.ok(text).with("file", file);
         }
-        Path beside = ProofSchemas.fileBeside(file);
+        Path beside = ProofSchemas.sidecarFile(file);
         write(beside, schemas.get().toBytes());
         return Reply.ok(text + " Keep " + beside + " beside it: that proves the schemas with which it is read.")
                 .with("file", file)
@@ -72,20 +72,20 @@ final class ProveCommand implements Remote {
         if (lookup instanceof AnchorEvidence.Lookup.NotYet early) {
             throw Exit.NOT_READY.because(early.message() + "; prove without --anchor, and use add-anchor later");
         }
-        return new AnchoredProof(proof.toBytes(), Optional.of(AnchorCommands.found(lookup))).toBytes();
+        return new AnchoredProof(proof.toBytes(), Optional.of(AnchorCommands.requireEvidence(lookup))).toBytes();
     }
 
     private static void write(Path to, Bytes proof) throws IOException {
         OwnerOnlyFile.create(to, proof.toArray(), JdkProvider.random());
     }
 
-    /** The proof of the schemas that a reader cannot take from the genesis, if there are any. */
+    /** Returns a proof of any schemas that a verifier cannot obtain from the genesis. */
     private Optional<Proof> schemasFor(Proof proof, Ledger ledger) {
         long height = proof.subject().height();
         List<ContractId> released = ProofSchemas.contractsIn(proof).stream()
                 .filter(contract -> ledger.state().versions(contract).join().stream()
                         .anyMatch(version -> version.since() > 1 && version.since() <= height))
-                .limit(ProofRequest.What.SchemasAt.MAX_CONTRACTS)
+                .limit(ProofRequest.Subject.SchemasAt.MAX_CONTRACTS)
                 .toList();
         if (released.isEmpty()) {
             return Optional.empty();
@@ -95,11 +95,11 @@ final class ProveCommand implements Remote {
     }
 
     private ProofRequest request(RunningNode node) throws MalformedException {
-        boolean isTransactionId = words.size() == 1 && words.get(0).matches("[0-9a-f]{64}");
+        boolean isTransactionId = args.size() == 1 && args.get(0).matches("[0-9a-f]{64}");
         if (isTransactionId) {
-            return ProofRequest.transaction(Hash.fromHex(words.get(0)));
+            return ProofRequest.transaction(Hash.fromHex(args.get(0)));
         }
-        ContractCommands.Typed query = ContractCommands.Typed.of(node, words, ContractSchema::queries);
+        ContractCommands.ParsedOperation query = ContractCommands.ParsedOperation.of(node, args, ContractSchema::queries);
         return ProofRequest.answer(query.contract(), query.encoded());
     }
 

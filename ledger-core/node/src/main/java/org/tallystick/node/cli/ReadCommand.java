@@ -24,12 +24,12 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Shows an attachment to an account that may read it, and writes its blobs into files on request. */
-@Command(name = "read", description = "Read an attachment; its holder logs that.")
+@Command(name = "read", description = "Read an attachment; the custodian logs the access.")
 final class ReadCommand implements Remote {
     @CommandLine.Mixin
-    private RunningNode.Signing signing;
+    private RunningNode.SigningOptions signing;
 
-    @Option(names = "--purpose", description = "That of your grant. The person that it is about needs none.")
+    @Option(names = "--purpose", description = "The purpose in your read grant. Not needed for the data subject.")
     private String purpose = "";
 
     @Option(names = "--save", paramLabel = "FIELD=FILE", description = "Write a field into a new file.")
@@ -61,7 +61,7 @@ final class ReadCommand implements Remote {
                 lines.add(part.name() + ": " + JsonText.compact(values.get(part.name())));
             }
         }
-        lines.replaceAll(SafeText::line); // the depositor has chosen the names
+        lines.replaceAll(SafeText::line); // untrusted: chosen by the depositor
         return Reply.ok(String.join("\n", lines))
                 .with("kind", attachment.entry().terms().kind())
                 .with("value", values);

@@ -39,13 +39,13 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * The commands of a recovery: {@code recover} signs one at a running node, {@code cosign} signs without a node, and
- * {@code accept} lets a node follow one. The signatures travel from governor to governor in a file.
+ * Disaster recovery commands: {@code recover} signs a recovery on a running node, {@code cosign} signs offline, and
+ * {@code accept} lets a node follow it. Governors collect their signatures in a file.
  */
 @Command(
         name = "recover",
         description = {
-            "Let a ledger go on whose quorum is gone for good.",
+            "Restart a chain that has permanently lost its quorum.",
             "Each governor runs this with the same validators and passes FILE on. The last signature that is needed applies it.",
             "The operator of every other node then runs accept --recovery with the id that this prints."
         })
@@ -56,15 +56,15 @@ final class RecoverCommand implements Remote {
     @Option(
             names = "--without-governor",
             paramLabel = "NAME",
-            description = "Also remove a governor that is gone for good. Can be repeated.")
-    private List<String> leaving = new ArrayList<>();
+            description = "Also remove a permanently lost governor. Repeatable.")
+    private List<String> removedGovernors = new ArrayList<>();
 
     /** The file with the signatures so far, and this governor's key. */
     static final class Signatures {
         @Parameters(index = "0", paramLabel = "FILE", description = "Collects the signatures.")
         private Path file;
 
-        @Parameters(index = "1..*", arity = "1..*", paramLabel = "VALIDATOR", description = "Those that go on.")
+        @Parameters(index = "1..*", arity = "1..*", paramLabel = "VALIDATOR", description = "The remaining validators.")
         private List<String> names;
 
         @Option(
@@ -80,7 +80,7 @@ final class RecoverCommand implements Remote {
         /** Signs a statement and writes the signature into the file, which must be new or about the same statement. */
         RecoveryCertificate add(RecoveryStatement statement, NodeSettings settings)
                 throws IOException, MalformedException {
-            return WholeFile.exclusively(file, () -> readSignAndWrite(statement, settings));
+            return AtomicFileWriter.withExclusiveLock(file, () -> readSignAndWrite(statement, settings));
         }
 
         private RecoveryCertificate readSignAndWrite(RecoveryStatement statement, NodeSettings settings)
@@ -102,17 +102,17 @@ final class RecoverCommand implements Remote {
             }
             signatures.add(RecoveryCertificate.sign(statement, GenesisCodec.chainId(settings.genesis()), signer));
             RecoveryCertificate certificate = RecoveryCertificate.of(statement, List.copyOf(signatures));
-            WholeFile.write(file, certificate.encode().toArray());
+            AtomicFileWriter.write(file, certificate.encode().toArray());
             return certificate;
         }
     }
 
-    @Command(name = "cosign", description = "Sign a recovery that another governor has begun, without a node.")
+    @Command(name = "cosign", description = "Sign a recovery that another governor has started, without a node.")
     static final class Cosign implements Tallystick.Local {
         @CommandLine.Mixin
         private Signatures given;
 
-        /** All that the signature gives authority to: the author of the file can put any key beside a known name. */
+        /** Describes everything that the signature authorises, because the file's author can pair any key with a known name. */
         private static String describe(LedgerConfig next) {
             StringBuilder text = new StringBuilder();
             ValidatorSet validators = next.validators();
@@ -145,8 +145,8 @@ final class RecoverCommand implements Remote {
             given.add(statement, program.settings());
             Hash id = statement.id(GenesisCodec.chainId(program.settings().genesis()));
             String text = "Signed recovery " + id
-                    + ".\nPass it on only if a governor whose node you trust was shown the same id."
-                    + "\nIt goes on after block " + statement.height() + " " + statement.block() + ", at the time "
+                    + ".\nPass it on only if a governor whose node you trust was shown the same id.\nIt resumes"
+ + " after block " + statement.height() + " " + statement.block() + ", at the time "
                     + Instant.ofEpochMilli(statement.timestamp()) + ", with:"
                     + describe(statement.config());
             return Reply.ok(text)
@@ -162,8 +162,8 @@ final class RecoverCommand implements Remote {
         if (ledger.health().isRunning()) {
             throw Exit.USAGE.because("the ledger works; change its validators with tallystick propose");
         }
-        Governance inForce = node.governance()
-                .inForce(ledger.head().height() + 1)
+        Governance activeGovernance = node.governance()
+                .activeConfig(ledger.head().height() + 1)
                 .governance()
                 .orElseThrow();
         BlockRef head = ledger.head();
@@ -177,7 +177,7 @@ final class RecoverCommand implements Remote {
         RecoveryStatement statement = new RecoveryStatement(head.height(), head.hash(), timestamp, next);
         RecoveryCertificate certificate = given.add(statement, node.settings());
         Hash id = statement.id(ledger.chainId());
-        int missing = inForce.recoveryThreshold() - certificate.signatures().size();
+        int missing = activeGovernance.recoveryThreshold() - certificate.signatures().size();
         if (missing > 0) {
             String text = "Signed recovery " + id + " for block " + head.height() + ". Pass " + given.file
                     + " on; signatures missing: " + missing + ".";
@@ -187,13 +187,13 @@ final class RecoverCommand implements Remote {
         if (result instanceof RecoveryResult.Rejected why) {
             throw Exit.REJECTED.because(why.reason());
         }
-        String text = "The ledger goes on after block " + head.height()
+        String text = "The ledger resumes after block " + head.height()
                 + ". At every other node: tallystick accept --recovery " + id;
         return Reply.ok(text).with("id", id).with("missing", 0);
     }
 
     private Governance remainingGovernors(RunningNode node) {
-        List<Change> removals = leaving.stream()
+        List<Change> removals = removedGovernors.stream()
                 .<Change>map(
                         name -> new Change.RemoveGovernor(node.governor(name).account()))
                 .toList();

@@ -19,11 +19,11 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.SafeText;
 
 /**
- * What {@code propose release} would do with the contracts of its jars.
+ * The release plan of {@code propose release} for the contracts in its jars.
  *
  * @param changed the code to upload and release
- * @param reviews of that code, in the same order
- * @param unchanged the code that is in force or decided already, and is left out
+ * @param reviews the reviews of that code, in the same order
+ * @param unchanged the code that is skipped because it is already active or approved
  */
 record ReleasePlan(List<ContractCode> changed, List<Preview.CodeReview> reviews, List<ContractCode> unchanged) {
     /** Compares code with the ledger's, and sends nothing; throws if some of it could not be released. */
@@ -52,11 +52,11 @@ record ReleasePlan(List<ContractCode> changed, List<Preview.CodeReview> reviews,
                         .map(problem -> review.release().name() + ": " + problem))
                 .toList();
         if (!problems.isEmpty()) {
-            throw Exit.CONTRACTS.because(consequence + ", as this code cannot come into force:", problems);
+            throw Exit.CONTRACTS.because(consequence + ", as this code cannot be activated:", problems);
         }
     }
 
-    /** Reviews for programs. */
+    /** Formats reviews as JSON. */
     static List<Map<String, Object>> json(List<Preview.CodeReview> reviews) {
         return reviews.stream()
                 .map(review -> object(
@@ -76,7 +76,7 @@ record ReleasePlan(List<ContractCode> changed, List<Preview.CodeReview> reviews,
     }
 
     /** Each version that would be released, with its difference; every line ends with a line break. */
-    String changedInWords() {
+    String describeChanged() {
         StringBuilder text = new StringBuilder();
         for (int i = 0; i < changed.size(); i++) {
             text.append("Would release ")
@@ -88,13 +88,13 @@ record ReleasePlan(List<ContractCode> changed, List<Preview.CodeReview> reviews,
     }
 
     /** Each version that is left out; every line ends with a line break. */
-    String unchangedInWords() {
+    String describeUnchanged() {
         return unchanged.stream()
                 .map(code -> "Unchanged, and left out: " + CodeCommands.line(code) + ".\n")
                 .collect(Collectors.joining());
     }
 
-    /** The versions that are left out, for programs. */
+    /** Formats the skipped versions as JSON. */
     List<Map<String, Object>> unchangedAsJson() {
         return unchanged.stream().map(CodeCommands::json).toList();
     }

@@ -26,7 +26,7 @@ import org.tallystick.node.internal.ReadinessAnnouncer;
 import org.tallystick.projection.SqlProjection;
 import picocli.CommandLine.Command;
 
-/** Opens the node, and answers the commands of other processes until a signal or a fatal fault ends it. */
+/** Opens the node and serves CLI commands until a signal or a fatal error stops it. */
 @Command(name = "run", description = "Run the node until it gets SIGTERM or Ctrl-C.")
 final class RunCommand implements Local {
     private static final long FIRST_CHECK_SECONDS = 1;
@@ -55,7 +55,7 @@ final class RunCommand implements Local {
                     FIRST_CHECK_SECONDS,
                     CHECK_INTERVAL_SECONDS,
                     TimeUnit.SECONDS);
-            program.say(startedReply(ledger));
+            program.printReply(startedReply(ledger));
             ControlSocket.serve(control, node);
             return end.join();
         } finally {
@@ -73,7 +73,7 @@ final class RunCommand implements Local {
         try (NodeHost host = builder.open();
                 ServerSocketChannel control = ControlSocket.listen(settings)) {
             end.whenComplete((reply, failure) -> close(control, log));
-            program.say(Reply.ok("The host listens on " + host.listenAddress() + ". Tenants: "
+            program.printReply(Reply.ok("The host listens on " + host.listenAddress() + ". Tenants: "
                             + host.tenants().size() + ".")
                     .with("listen", host.listenAddress())
                     .with("page", host.uri().orElse(null)));
@@ -87,21 +87,21 @@ final class RunCommand implements Local {
                 settings.builder(List.of()).onHealthChange(onHealthChange).service(progress);
         settings.addServices(
                 builder, settings.flag(Setting.PROJECTION) ? Optional.of(projection(settings)) : Optional.empty());
-        progress.opensStore();
+        progress.onOpeningStore();
         Ledger ledger = builder.open();
         progress.opened(ledger);
         return ledger;
     }
 
-    /** Logs each new kind of health, and ends the program after a fault that a restart may mend. */
+    /** Logs health transitions, and exits after a failure that a restart may fix. */
     private static Consumer<Health> healthListener(Logger log, CompletableFuture<Reply> end) {
         AtomicReference<String> lastLogged = new AtomicReference<>();
         return health -> {
-            String kind = health.describe().replaceAll("[0-9]", ""); // progress alone is no news
+            String kind = health.describe().replaceAll("[0-9]", ""); // ignore changes in progress counters
             if (!kind.equals(lastLogged.getAndSet(kind))) {
                 log.info("{}", health.describe());
             }
-            if (health instanceof Health.Failed && health.needsRestart()) { // which is up to the service manager
+            if (health instanceof Health.Failed && health.needsRestart()) { // the service manager restarts the process
                 end.completeExceptionally(Exit.FAILED.because(health.describe()));
             }
         };
@@ -110,7 +110,7 @@ final class RunCommand implements Local {
     private static Reply startedReply(Ledger ledger) {
         Optional<URI> page = ledger.service(HttpGateway.class).map(HttpGateway::uri);
         String text = "The node listens on " + ledger.operations().listenAddress() + "."
-                + page.map(uri -> " Its page: " + uri).orElse("");
+                + page.map(uri -> " Block explorer: " + uri).orElse("");
         return Reply.ok(text)
                 .with("listen", ledger.operations().listenAddress())
                 .with("page", page.orElse(null));
@@ -120,7 +120,7 @@ final class RunCommand implements Local {
         try {
             control.close();
         } catch (IOException e) {
-            log.warn("the socket for commands cannot be closed", e);
+            log.warn("cannot close the control socket", e);
         }
     }
 

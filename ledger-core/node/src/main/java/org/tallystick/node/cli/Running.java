@@ -3,14 +3,14 @@ package org.tallystick.node.cli;
 import java.time.Duration;
 import java.util.Optional;
 
-/** What a process serves through its control socket: one ledger, or a host of many. */
-sealed interface Running permits RunningNode, RunningHost {
+/** The target of commands on the control socket: a single node or a multi-tenant host. */
+sealed interface CommandTarget permits RunningNode, RunningHost {
     /**
-     * The ledger on which a command acts; throws a failure that says what to type instead.
+     * Returns the ledger that a command acts on, or throws with a usage hint.
      *
-     * @param patience how long to wait for a tenant that is not open yet
+     * @param timeout how long to wait for a tenant that is not open yet
      */
-    RunningNode node(Optional<String> tenant, Duration patience) throws InterruptedException;
+    RunningNode node(Optional<String> tenant, Duration timeout) throws InterruptedException;
 
     /** The host; throws for a single node. */
     RunningHost asHost();

@@ -17,19 +17,19 @@ import org.tallystick.node.NodeSettings;
 import org.tallystick.node.cli.Tallystick.Reply;
 import org.tallystick.node.internal.tenant.TenantNames;
 
-/** The host as commands in its process see it. */
-record RunningHost(NodeHost host, NodeSettings settings, TenantTurns turns) implements Running {
+/** The running host, as seen by commands executed in its process. */
+record RunningHost(NodeHost host, NodeSettings settings, TenantCommandBulkhead bulkhead) implements CommandTarget {
     private static final long POLL_MS = 100;
 
     RunningHost(NodeHost host, NodeSettings settings) {
-        this(host, settings, new TenantTurns(ControlSocket.MAX_COMMANDS, ControlSocket.GREETING_TIMEOUT));
+        this(host, settings, new TenantCommandBulkhead(ControlSocket.MAX_COMMANDS, ControlSocket.GREETING_TIMEOUT));
     }
 
     @Override
-    public RunningNode node(Optional<String> tenant, Duration patience) throws InterruptedException {
+    public RunningNode node(Optional<String> tenant, Duration timeout) throws InterruptedException {
         String name = TenantNames.require(tenant.orElseThrow(
                 () -> Exit.USAGE.because("name a tenant with --tenant; tallystick tenant list shows them")));
-        await(() -> open(name).isPresent(), patience);
+        await(() -> open(name).isPresent(), timeout);
         return open(name)
                 .orElseThrow(() -> Exit.NOT_READY.because(
                         name + " is not open. " + tenant(name).describe()));
@@ -54,10 +54,10 @@ record RunningHost(NodeHost host, NodeSettings settings, TenantTurns turns) impl
     }
 
     /** Returns whether the condition came true in time. */
-    static boolean await(BooleanSupplier condition, Duration patience) throws InterruptedException {
+    static boolean await(BooleanSupplier condition, Duration timeout) throws InterruptedException {
         long began = System.nanoTime();
         while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - began >= patience.toNanos()) {
+            if (System.nanoTime() - began >= timeout.toNanos()) {
                 return false;
             }
             TimeUnit.MILLISECONDS.sleep(POLL_MS);
@@ -65,9 +65,9 @@ record RunningHost(NodeHost host, NodeSettings settings, TenantTurns turns) impl
         return true;
     }
 
-    /** Names the tenants that need attention, after waiting for there to be none. */
-    Reply status(Duration patience) throws InterruptedException {
-        await(() -> host.tenants().stream().noneMatch(Tenant::needsAttention), patience);
+    /** Waits for all tenants to become healthy, then lists those that need attention. */
+    Reply status(Duration timeout) throws InterruptedException {
+        await(() -> host.tenants().stream().noneMatch(Tenant::needsAttention), timeout);
         List<Tenant> all = host.tenants();
         List<Tenant> troubled = all.stream().filter(Tenant::needsAttention).toList();
         List<String> warnings = host.warnings();

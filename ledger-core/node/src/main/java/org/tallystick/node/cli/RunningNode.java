@@ -28,20 +28,20 @@ import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.SchemaDecoder;
 import picocli.CommandLine.Option;
 
-/** The node as commands in its process see it. A look-up by name throws a failure that lists the possible names. */
-record RunningNode(Ledger ledger, NodeSettings settings) implements Running {
-    /** The options that say who signs. */
-    static final class Signing {
+/** The running node, as seen by commands executed in its process. A failed lookup by name lists the valid names. */
+record RunningNode(Ledger ledger, NodeSettings settings) implements CommandTarget {
+    /** Options that select the signer. */
+    static final class SigningOptions {
         @Option(names = "--key", paramLabel = "FILE", description = "Sign with this key file instead of the account's.")
         private Path key;
 
-        @Option(names = "--fee-limit", paramLabel = "AMOUNT", description = "With fees: the most to offer for a call.")
+        @Option(names = "--fee-limit", paramLabel = "AMOUNT", description = "Maximum fee per call, on a ledger with fees.")
         private Long feeLimit;
 
         @Option(
                 names = "--tip",
                 paramLabel = "PRICE",
-                description = "With fees: what to add for each unit, to go first.")
+                description = "Priority tip per unit, on a ledger with fees.")
         private long tip;
 
         /** The client that signs at a node; throws if calls cannot become final there now. */
@@ -68,7 +68,7 @@ record RunningNode(Ledger ledger, NodeSettings settings) implements Running {
         }
 
         /** The same options for another command line. */
-        List<String> words() {
+        List<String> toArguments() {
             List<String> words = new ArrayList<>(key == null ? List.of() : List.of("--key", key.toString()));
             if (feeLimit != null) {
                 words.add("--fee-limit=" + feeLimit);
@@ -88,7 +88,7 @@ record RunningNode(Ledger ledger, NodeSettings settings) implements Running {
     }
 
     @Override
-    public RunningNode node(Optional<String> tenant, Duration patience) {
+    public RunningNode node(Optional<String> tenant, Duration timeout) {
         if (tenant.isPresent()) {
             throw noHost();
         }
@@ -117,16 +117,16 @@ record RunningNode(Ledger ledger, NodeSettings settings) implements Running {
                 .orElseThrow(() -> Exit.USAGE.because("this ledger has no governors"));
     }
 
-    /** The versions in force and to come. A ledger without governors keeps those of its genesis. */
+    /** Returns the active and pending versions. A ledger without governors always has those of its genesis. */
     Versions versions() {
         return ledger.genesis().lists(RegistryContract.ID)
                 ? ledger.query(new RegistryContract.AllVersions()).join()
                 : Versions.of(ledger.genesis());
     }
 
-    /** Whether a proposal is of the present epoch, and its time is not over. */
+    /** Whether a proposal belongs to the current epoch and has not expired. */
     boolean isAlive(OpenProposal open) {
-        return open.proposal().isAlive(ledger.config().epoch(), ledger.now());
+        return open.proposal().isValidAt(ledger.config().epoch(), ledger.now());
     }
 
     Governor governor(String name) {

@@ -8,8 +8,8 @@ import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
 
 /**
- * The file of settings that {@code init} writes: every setting with its meaning. Most are commented out. The application and the
- * places of keys stay as {@code init} found them in the environment, since the card fits only those.
+ * Generates the settings file that {@code init} writes: every setting with its description, mostly commented out. The
+ * application and key locations are copied from the environment, because the member card depends on them.
  */
 final class SettingsTemplate {
     private SettingsTemplate() {}
@@ -38,8 +38,8 @@ final class SettingsTemplate {
         return text.toString();
     }
 
-    private static String entry(String meaning, String key, String preset, String value) {
-        return "# " + meaning + ".\n" + (value.equals(preset) ? "#" : "") + key + "=" + value.replace("\\", "\\\\")
+    private static String entry(String description, String key, String defaultValue, String value) {
+        return "# " + description + ".\n" + (value.equals(defaultValue) ? "#" : "") + key + "=" + value.replace("\\", "\\\\")
                 + "\n";
     }
 }

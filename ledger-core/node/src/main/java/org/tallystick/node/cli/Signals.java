@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
 final class Signals {
     private Signals() {}
 
-    /** Ignores what terminals, log rotation and renewal jobs send. The node finds changed files by itself. */
+    /** Ignores the signals that terminals, log rotation and renewal jobs send. The node detects changed files automatically. */
     static void ignoreHangUps() {
         try {
             Object ignore = handlerType().getField("SIG_IGN").get(null);
@@ -21,7 +21,7 @@ final class Signals {
         }
     }
 
-    /** Runs an action, on a thread of its own, for each SIGTERM and SIGINT instead of ending the process. */
+    /** Handles SIGTERM and SIGINT by running an action on a dedicated thread instead of terminating the process. */
     static void onStop(Runnable action) {
         try {
             MethodHandle run = MethodHandles.publicLookup()

@@ -39,14 +39,14 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Shows the stake of a ledger, and makes the calls of operators and delegators with validators named as people know them. */
-@Command(name = "stake", description = "Show the validators' stake, become one, or delegate to one.")
+/** Shows staking status and submits operator and delegator calls, resolving validators by name. */
+@Command(name = "stake", description = "Show stake, register as a validator, or delegate.")
 final class StakeCommand implements Remote {
     private static final String ACTIONS =
             "register AMOUNT, bond NAME AMOUNT, unbond NAME AMOUNT, withdraw NAME, claim NAME, or resume";
 
     @CommandLine.Mixin
-    private RunningNode.Signing signing;
+    private RunningNode.SigningOptions signing;
 
     @Option(
             names = "--commission",
@@ -58,7 +58,7 @@ final class StakeCommand implements Remote {
     private String name;
 
     @Parameters(paramLabel = "ACTION", description = ACTIONS + ". NAME is a validator's, or its operator's account.")
-    private List<String> words = new ArrayList<>();
+    private List<String> args = new ArrayList<>();
 
     @Override
     public Reply run(RunningNode node) throws IOException, MalformedException {
@@ -66,7 +66,7 @@ final class StakeCommand implements Remote {
             throw Exit.USAGE.because("this ledger has no staking; its governors choose the validators");
         }
         Summary summary = node.ledger().query(new Overview()).join();
-        if (words.isEmpty()) {
+        if (args.isEmpty()) {
             AccountId account = signing.account(node);
             return new StakeReport(
                             summary,
@@ -97,7 +97,7 @@ final class StakeCommand implements Remote {
     }
 
     private Call<?> call(RunningNode node, AccountId sender, Summary summary) throws IOException {
-        return switch (words.get(0) + "/" + (words.size() - 1)) {
+        return switch (args.get(0) + "/" + (args.size() - 1)) {
             case "register/1" -> registration(node, sender);
             case "bond/2" -> new Bond(operator(summary), amount());
             case "unbond/2" ->
@@ -112,7 +112,7 @@ final class StakeCommand implements Remote {
         };
     }
 
-    /** People name tokens, and the contract takes shares, which are worth less than a unit after a conviction. */
+    /** Converts tokens to shares, which are worth less than one unit after slashing. */
     static Unbond unbonding(AccountId operator, Amount amount, Stakes stakes) {
         Optional<BondedStake> listed = stakes.bonded().stream()
                 .filter(stake -> stake.operator().equals(operator))
@@ -129,7 +129,7 @@ final class StakeCommand implements Remote {
     }
 
     private String advice() {
-        return switch (words.get(0)) {
+        return switch (args.get(0)) {
             case "register", "resume" -> "\nKeep the node running: it signs the next round, and can then be elected.";
             case "unbond" ->
                 "\ntallystick stake shows when it is released. A validator's node must run until it has no power.";
@@ -157,9 +157,9 @@ final class StakeCommand implements Remote {
         return MemberCard.read(card).validator().name();
     }
 
-    /** An account counts before a name, which any candidate can choose. */
+    /** An account id takes precedence over a name, which any candidate can choose. */
     private AccountId operator(Summary summary) {
-        String given = words.get(1);
+        String given = args.get(1);
         if (given.matches("[0-9a-fA-F]{64}")) {
             return AccountId.fromHex(given);
         }
@@ -176,7 +176,7 @@ final class StakeCommand implements Remote {
     }
 
     private Amount amount() {
-        String given = words.get(words.size() - 1);
+        String given = args.get(args.size() - 1);
         if (!given.matches("[1-9][0-9]{0,17}")) {
             throw Exit.USAGE.because("an amount is a whole number of smallest units, not " + SafeText.quote(given));
         }

@@ -16,7 +16,7 @@ import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 import org.tallystick.node.cli.Tallystick.Reply;
 
-/** What {@code tallystick stake} shows: all candidates, and the stake of one account. */
+/** The output of {@code tallystick stake}: all candidates, and one account's stake. */
 record StakeReport(Summary summary, AccountId account, Stakes own) {
     private static final String ROW = "%-16s %-10s %7s %16s %14s %10s\n";
 
@@ -49,7 +49,7 @@ record StakeReport(Summary summary, AccountId account, Stakes own) {
                         summary.candidates().stream().map(StakeReport::json).toList());
     }
 
-    /** What the account can claim as an operator, which the rewards of its stake leave out. */
+    /** Returns the claimable operator commission, which is not included in staking rewards. */
     private Amount commission() {
         return summary.candidates().stream()
                 .filter(profile -> profile.operator().equals(account))

@@ -10,16 +10,15 @@ import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Standard output or error. For a command it is the plain stream, whose failures {@code System.out} would hide. For a node it
- * is {@linkplain #detach() detached}, since a thread that logs into a pipe without a reader would stop consensus. Safe for use
- * by several threads.
+ * Standard output or error. Commands use the raw stream, whose failures {@code System.out} would hide. A node
+ * {@linkplain #detach() writes asynchronously}, because logging to an unread pipe would block consensus. Thread-safe.
  */
 final class StandardStream extends OutputStream {
-    static final int MAX_WAITING_BYTES = 1 << 20;
+    static final int MAX_QUEUED_BYTES = 1 << 20;
 
     private final OutputStream target;
-    private final Queue<byte[]> waiting = new ArrayDeque<>(); // the first is being written
-    private int waitingBytes;
+    private final Queue<byte[]> queue = new ArrayDeque<>(); // the first is being written
+    private int queuedBytes;
     private long droppedBytes;
     private boolean detached;
 
@@ -27,10 +26,13 @@ final class StandardStream extends OutputStream {
         this.target = target;
     }
 
-    /** From now on writing neither blocks nor fails. What does not fit the queue is dropped, and a line says how much. */
+    /**
+     * Switches to asynchronous writes, which never block or fail. Output that overflows the queue is dropped, and the amount is
+     * reported.
+     */
     synchronized void detach() {
         detached = true;
-        Thread writer = new Thread(this::writeWaiting, "tallystick-output");
+        Thread writer = new Thread(this::writeLoop, "tallystick-output");
         writer.setDaemon(true);
         writer.start();
     }
@@ -44,7 +46,7 @@ final class StandardStream extends OutputStream {
     public synchronized void write(byte[] bytes, int offset, int length) throws IOException {
         if (!detached) {
             target.write(bytes, offset, length);
-        } else if (droppedBytes > 0 || waitingBytes + length > MAX_WAITING_BYTES) {
+        } else if (droppedBytes > 0 || queuedBytes + length > MAX_QUEUED_BYTES) {
             droppedBytes += length;
             notifyAll();
         } else {
@@ -53,20 +55,20 @@ final class StandardStream extends OutputStream {
     }
 
     private void enqueue(byte[] part) {
-        waiting.add(part);
-        waitingBytes += part.length;
+        queue.add(part);
+        queuedBytes += part.length;
         notifyAll();
     }
 
-    /** Waits until all is written, but no longer than this. */
-    synchronized void drain(Duration patience) throws InterruptedException {
-        long deadline = System.nanoTime() + patience.toNanos();
-        while ((!waiting.isEmpty() || droppedBytes > 0) && deadline - System.nanoTime() > 0) {
+    /** Waits up to the timeout for the queue to drain. */
+    synchronized void drain(Duration timeout) throws InterruptedException {
+        long deadline = System.nanoTime() + timeout.toNanos();
+        while ((!queue.isEmpty() || droppedBytes > 0) && deadline - System.nanoTime() > 0) {
             TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
         }
     }
 
-    private void writeWaiting() {
+    private void writeLoop() {
         while (true) {
             try {
                 writeNext();
@@ -84,21 +86,21 @@ final class StandardStream extends OutputStream {
             target.write(part);
         } finally {
             synchronized (this) {
-                waitingBytes -= waiting.remove().length;
+                queuedBytes -= queue.remove().length;
                 notifyAll();
             }
         }
     }
 
     private synchronized byte[] next() throws InterruptedException {
-        while (waiting.isEmpty() && droppedBytes == 0) {
+        while (queue.isEmpty() && droppedBytes == 0) {
             wait();
         }
-        if (waiting.isEmpty()) {
+        if (queue.isEmpty()) {
             String notice = "\ntallystick: " + droppedBytes + " bytes of output were dropped, as they were not read\n";
             enqueue(notice.getBytes(StandardCharsets.UTF_8));
             droppedBytes = 0;
         }
-        return waiting.element();
+        return queue.element();
     }
 }

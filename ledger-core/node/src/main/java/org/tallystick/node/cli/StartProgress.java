@@ -9,14 +9,14 @@ import org.tallystick.api.LedgerService;
 import org.tallystick.api.Projection;
 
 /**
- * Says what a starting node is doing, until calls become final and its lists are complete. As a service that starts before the
- * projection, it learns when the store is open. Safe for use by several threads.
+ * Logs startup progress until calls can become final and the SQL projection has caught up. It is registered as a service ahead
+ * of the projection to detect when the store is open. Thread-safe.
  */
 final class StartProgress implements LedgerService {
     /** The time between two calls of {@link #report()}. */
     static final Duration INTERVAL = Duration.ofSeconds(3);
 
-    /** A node may wait days for its peers. After this many equal reports, only one in this many is given. */
+    /** A node may wait days for its peers. After this many identical reports, only one in this many is logged. */
     private static final int EQUAL_REPORTS = 20;
 
     private final Consumer<String> log;
@@ -25,13 +25,13 @@ final class StartProgress implements LedgerService {
     private String lastActivity = "";
     private long repetitions;
     private long rounds;
-    private boolean isOver;
+    private boolean isComplete;
 
     StartProgress(Consumer<String> log) {
         this.log = log;
     }
 
-    synchronized void opensStore() {
+    synchronized void onOpeningStore() {
         step = "Opening and checking the store.";
     }
 
@@ -46,7 +46,7 @@ final class StartProgress implements LedgerService {
     }
 
     synchronized void report() {
-        if (!isOver) {
+        if (!isComplete) {
             report(
                     opened.isEmpty()
                             ? Optional.of(step)
@@ -56,11 +56,11 @@ final class StartProgress implements LedgerService {
         }
     }
 
-    /** Takes what the node is doing; nothing if its start is complete. */
+    /** Reports the current activity; empty means that startup is complete. */
     synchronized void report(Optional<String> activity) {
         long seconds = ++rounds * INTERVAL.toSeconds();
         if (activity.isEmpty()) {
-            isOver = true;
+            isComplete = true;
             log.accept("The start is complete.");
             return;
         }
@@ -71,7 +71,7 @@ final class StartProgress implements LedgerService {
         }
     }
 
-    /** What an open node still has to do. A busy ledger's projection is always a moment behind, which does not count. */
+    /** Returns the remaining startup work. Ignores the small lag that the projection always has on a busy ledger. */
     static Optional<String> activity(Health health, Optional<Projection.Lag> projection) {
         if (!health.isRunning()) {
             return Optional.of(health.describe());
@@ -81,11 +81,11 @@ final class StartProgress implements LedgerService {
                         || (lag.blocks() > 0 && lag.time().compareTo(Duration.ofSeconds(1)) >= 0))
                 .map(lag -> lag.problem().isPresent()
                         ? lag.suggestion()
-                        : "Writing the lists: " + lag.blocks() + " blocks to go.");
+                        : "Writing the SQL tables: " + lag.blocks() + " blocks to go.");
     }
 
     @Override
     public synchronized void close() {
-        isOver = true;
+        isComplete = true;
     }
 }

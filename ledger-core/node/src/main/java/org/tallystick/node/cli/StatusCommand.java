@@ -18,10 +18,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 
 /** Reports the node's health; scripts and probes read the verdict from the exit code. */
-@Command(name = "status", description = "Say whether the ledger works here, and if not, what to do.")
+@Command(name = "status", description = "Show the node's health and the remedy for any problem.")
 final class StatusCommand implements Remote {
-    /** Validators learn of one another from messages that come once a second, so some are missed at first. */
-    private static final Duration INTRODUCTIONS = Duration.ofSeconds(3);
+    /** Validators discover each other through messages sent once per second, so some appear offline at first. */
+    private static final Duration DISCOVERY_GRACE_PERIOD = Duration.ofSeconds(3);
 
     private static final long POLL_MS = 100;
 
@@ -31,21 +31,21 @@ final class StatusCommand implements Remote {
     @Option(names = "--wait", description = "First wait until calls can become final and the database has caught up.")
     private boolean waits;
 
-    @Option(names = "--timeout", paramLabel = "SECONDS", description = "For all steps of --wait together. Default: 60.")
+    @Option(names = "--timeout", paramLabel = "SECONDS", description = "Total timeout for --wait. Default: 60.")
     private int timeout = 60;
 
     @Override
-    public Duration patience() {
+    public Duration startupTimeout() {
         return program.remainderOf(Duration.ofSeconds(waits ? timeout : 0));
     }
 
-    /** Waits while the health can be expected to improve by itself. */
+    /** Waits while the health status is expected to improve without intervention. */
     private void await(Ledger ledger) throws InterruptedException {
         long runningSince = System.nanoTime();
-        while (!patience().isZero()) {
+        while (!startupTimeout().isZero()) {
             Health health = ledger.health();
             if (health instanceof Health.Running running) {
-                boolean isEarly = System.nanoTime() - runningSince < INTRODUCTIONS.toNanos();
+                boolean isEarly = System.nanoTime() - runningSince < DISCOVERY_GRACE_PERIOD.toNanos();
                 boolean mayImprove = catchesUp(running) || (isEarly && missesValidators(running));
                 if (!mayImprove) {
                     return;
@@ -115,8 +115,8 @@ final class StatusCommand implements Remote {
                 .with("peers", now.peers())
                 .with("validators", validators)
                 .with("contracts", versions)
-                .with("inForce", report.inForceAsJson())
-                .with("coming", report.comingAsJson())
+                .with("inForce", report.activeAsJson())
+                .with("coming", report.pendingAsJson())
                 .with("needsConsent", report.withheld());
     }
 

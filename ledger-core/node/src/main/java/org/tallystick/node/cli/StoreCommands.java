@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
 
 /** Backup, restore, check and repair of the store. */
 final class StoreCommands {
-    /** The directories of a store. The database comes last, since a node takes the store for whole once that is there. */
+    /** The store's directories. The database is last, because its presence marks the store as complete. */
     private static final List<String> PARTS = List.of("votes", "db");
 
     private StoreCommands() {}
@@ -73,15 +73,15 @@ final class StoreCommands {
         }
     }
 
-    @Command(name = "restore", description = "Make the store of a stopped node from a backup.")
+    @Command(name = "restore", description = "Restore the store of a stopped node from a backup.")
     static final class Restore implements Local {
         @Parameters(paramLabel = "FILE", description = "The backup.")
         private Path file;
 
         @Override
         public Reply run(Tallystick program) throws IOException, InterruptedException {
-            if (program.tenant().isPresent()) { // its host runs, and exchanges the store
-                return Reply.ok(program.askNode(
+            if (program.tenant().isPresent()) { // the running host swaps the store
+                return Reply.ok(program.executeOnNode(
                         List.of("tenant", "restore", program.tenant().get(), file.toString())));
             }
             NodeSettings settings = program.settingsAsOwner();
@@ -100,23 +100,23 @@ final class StoreCommands {
                 if (lock.tryLock() == null) {
                     throw Exit.IN_USE.because("another process restores " + store);
                 }
-                // An existing directory may be a mount point, and the draft must be on its volume to be moved there.
-                Path draft = Files.exists(store) ? store.resolve("restoring") : settings.file("restoring");
-                restoreWhole(draft, store, genesis);
+                // An existing directory may be a mount point; staging must be on the same volume for the move.
+                Path staging = Files.exists(store) ? store.resolve("restoring") : settings.file("restoring");
+                restoreAtomically(staging, store, genesis);
             }
             return Reply.ok("Restored. Next: tallystick run\nA validator votes again after: tallystick propose epoch")
                     .with("store", store);
         }
 
-        /** Works in a draft directory, so that a bad backup or a signal leaves no store. */
-        private void restoreWhole(Path draft, Path store, Genesis genesis) throws IOException {
-            deleteTree(draft); // of a restore that was killed
-            OwnerOnlyFile.directory(draft);
+        /** Restores into a staging directory, so that a bad backup or a signal leaves no partial store. */
+        private void restoreAtomically(Path staging, Path store, Genesis genesis) throws IOException {
+            deleteTree(staging); // of a restore that was killed
+            OwnerOnlyFile.directory(staging);
             try {
-                LedgerStores.restore(file, RocksDbStorage.at(draft.resolve("store")), genesis);
-                moveInto(draft.resolve("store"), store);
+                LedgerStores.restore(file, RocksDbStorage.at(staging.resolve("store")), genesis);
+                moveInto(staging.resolve("store"), store);
             } finally {
-                deleteTree(draft);
+                deleteTree(staging);
             }
         }
 
@@ -145,7 +145,7 @@ final class StoreCommands {
         @Override
         public Reply run(Tallystick program) throws IOException {
             NodeSettings settings = program.settingsAsOwner();
-            if (!settings.storage().hasDatabase()) { // the check would make one, and so hide that it was absent
+            if (!settings.storage().hasDatabase()) { // verification would create one and mask the missing store
                 throw Exit.USAGE.because(
                         "there is no store in " + settings.storage().directory() + "; is its volume mounted?");
             }
@@ -167,7 +167,7 @@ final class StoreCommands {
         }
     }
 
-    @Command(name = "repair", description = "Check the running node's store, and mend it from its peers.")
+    @Command(name = "repair", description = "Verify the running node's store and repair it from peers.")
     static final class Repair implements Remote {
         @Override
         public Reply run(RunningNode node) {
@@ -176,7 +176,7 @@ final class StoreCommands {
         }
     }
 
-    /** The reply that lists damage; {@code unlisted} counts the findings beyond those in the list. */
+    /** Builds the reply that lists corrupt records; {@code unlisted} counts further findings. */
     private static Reply findings(String done, List<StoreReport.Finding> listed, long unlisted) {
         long count = listed.size() + unlisted;
         String lines = listed.stream().map(finding -> "\n  " + finding).collect(Collectors.joining());

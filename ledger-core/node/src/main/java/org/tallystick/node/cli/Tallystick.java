@@ -35,22 +35,22 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
-/** The program. A command that needs the ledger is sent to the running node as it was typed, and runs there. */
+/** Entry point of the CLI. Commands that need the ledger are forwarded verbatim to the running node and executed there. */
 @Command(
         name = "tallystick",
-        description = "Runs a node of a ledger, and acts on it.",
+        description = "Runs and administers a blockchain node.",
         synopsisSubcommandLabel = "COMMAND",
         exitCodeListHeading = "%nExit codes:%n",
         subcommands = {
-            FoundingCommands.Init.class,
-            FoundingCommands.Found.class,
-            FoundingCommands.Join.class,
+            NetworkSetupCommands.Init.class,
+            NetworkSetupCommands.CreateNetwork.class,
+            NetworkSetupCommands.Join.class,
             RunCommand.class,
             StatusCommand.class,
             TemplateCommand.class,
             TenantCommands.class,
-            ContractCommands.MakeCall.class,
-            ContractCommands.AskQuery.class,
+            ContractCommands.CallCommand.class,
+            ContractCommands.QueryCommand.class,
             ReadCommand.class,
             ProveCommand.class,
             CheckProofCommand.class,
@@ -58,9 +58,9 @@ import picocli.CommandLine.ScopeType;
             AnchorCommands.CheckHistory.class,
             NotaryCommands.Notarize.class,
             NotaryCommands.Derive.class,
-            NotaryAtNode.class,
+            NotaryStepCommand.class,
             AnchoringCommand.class,
-            PollCommands.MakeCodes.class,
+            PollCommands.GenerateCodes.class,
             PollCommands.UploadList.class,
             PollVoteCommand.class,
             PollCommands.Export.class,
@@ -79,19 +79,19 @@ import picocli.CommandLine.ScopeType;
             StoreCommands.WriteCheckpoint.class,
             StoreCommands.Verify.class,
             StoreCommands.Repair.class,
-            FoundingCommands.ShowKeys.class,
+            NetworkSetupCommands.ShowKeys.class,
             Tallystick.Completion.class
         })
 public final class Tallystick {
     static final String FILE = SettingsFile.NAME;
-    private static final String ASK_SETTINGS = "--ledger-settings";
+    private static final String LEDGER_SETTINGS_OPTION = "--ledger-settings";
     private static final Duration OUTPUT_DRAIN_TIMEOUT = Duration.ofSeconds(2);
 
     @Option(
             names = {"-d", "--directory"},
             scope = ScopeType.INHERIT,
             paramLabel = "DIR",
-            converter = AsTyped.class,
+            converter = VerbatimPathConverter.class,
             description = "The node's directory. Default: ledger.")
     private Path directory;
 
@@ -99,15 +99,15 @@ public final class Tallystick {
             names = {"-t", "--tenant"},
             scope = ScopeType.INHERIT,
             paramLabel = "NAME",
-            description = "On a host of many ledgers: the one to act on.")
+            description = "The tenant to act on, on a multi-tenant host.")
     private String tenant;
 
     @Option(names = "--json", scope = ScopeType.INHERIT, description = "Print one JSON object.")
     private boolean json;
 
-    /** Makes a command that takes jars tell the settings for them, and do nothing else. */
-    @Option(names = ASK_SETTINGS, hidden = true)
-    private boolean asksSettings;
+    /** Makes a command that accepts jars return only the on-chain settings for them. */
+    @Option(names = LEDGER_SETTINGS_OPTION, hidden = true)
+    private boolean settingsRequested;
 
     /** How long the caller has waited for this node before it could send the command. */
     @Option(names = ControlSocket.WAITED, hidden = true)
@@ -120,18 +120,18 @@ public final class Tallystick {
             description = "Show this help.")
     boolean help;
 
-    private final long began = System.nanoTime();
+    private final long startNanos = System.nanoTime();
     private final CallerFiles files;
     private final Map<String, String> environment;
     private final PrintWriter out;
     private final PrintWriter err;
     private final List<NodeSettings> opened = new ArrayList<>(); // closed when the command ends
-    private final Optional<? extends Running> running; // present if the command came through the control socket
+    private final Optional<? extends CommandTarget> running; // present if the command came through the control socket
 
     /** Takes over the output and the signals of the process. Only {@link #main} sets it: a host keeps its own. */
     private Consumer<Runnable> becomeNodeProcess = stop -> {};
 
-    /** A command that runs where it was typed. */
+    /** A command that runs in the CLI process. */
     interface Local {
         Reply run(Tallystick program) throws Exception;
     }
@@ -140,12 +140,12 @@ public final class Tallystick {
     interface Remote {
         Reply run(RunningNode node) throws Exception;
 
-        /** The command line to send; runs where it was typed. */
-        default List<String> wordsForNode(List<String> typed, CallerFiles files) throws IOException {
+        /** Returns the arguments to forward. Runs in the CLI process. */
+        default List<String> argsForNode(List<String> typed, CallerFiles files) throws IOException {
             return typed;
         }
 
-        /** Packages the jars that the command names, where it was typed. {@link Tallystick#packagedCode} has the result. */
+        /** Packages the command's jars in the CLI process. The result is available from {@link Tallystick#packagedCode}. */
         default List<ContractCode> packageJars(Tallystick program) throws IOException, InterruptedException {
             return List.of();
         }
@@ -156,7 +156,7 @@ public final class Tallystick {
         }
 
         /** How much longer to wait for a node that is still starting. */
-        default Duration patience() {
+        default Duration startupTimeout() {
             return Duration.ZERO;
         }
     }
@@ -166,7 +166,7 @@ public final class Tallystick {
         Reply run(RunningHost host) throws Exception;
     }
 
-    /** What a command says to people and to programs. */
+    /** A command's result, as text and as JSON. */
     record Reply(Exit exit, String text, Map<String, Object> json) {
         static Reply of(Exit exit, String text) {
             return new Reply(exit, text, Map.of());
@@ -192,7 +192,7 @@ public final class Tallystick {
             Map<String, String> environment,
             Writer out,
             Writer err,
-            Optional<? extends Running> running) {
+            Optional<? extends CommandTarget> running) {
         this.files = files;
         this.environment = environment;
         this.out = new PrintWriter(out, true);
@@ -200,8 +200,8 @@ public final class Tallystick {
         this.running = running;
     }
 
-    /** Runs a command, and ends the process with its exit code. */
-    public static void main(String[] words) throws InterruptedException {
+    /** Runs a command and exits with its exit code. */
+    public static void main(String[] args) throws InterruptedException {
         StandardStream out = new StandardStream(new FileOutputStream(FileDescriptor.out));
         StandardStream err = new StandardStream(new FileOutputStream(FileDescriptor.err));
         System.setErr(new PrintStream(err, true, StandardCharsets.UTF_8));
@@ -218,7 +218,7 @@ public final class Tallystick {
             Signals.ignoreHangUps();
             Signals.onStop(stop);
         };
-        int code = program.execute(words);
+        int code = program.execute(args);
         out.drain(OUTPUT_DRAIN_TIMEOUT);
         err.drain(OUTPUT_DRAIN_TIMEOUT);
         System.exit(code);
@@ -229,19 +229,19 @@ public final class Tallystick {
      *
      * @return its exit code
      */
-    public static int run(Writer out, Writer err, String... words) {
+    public static int run(Writer out, Writer err, String... args) {
         return new Tallystick(CallerFiles.in(Path.of("").toAbsolutePath()), System.getenv(), out, err, Optional.empty())
-                .execute(words);
+                .execute(args);
     }
 
-    /** Makes this process that of a node: no reader of its output can block it, and only a signal to stop ends it. */
+    /** Turns this process into a node process: output no longer blocks, and only a stop signal terminates it. */
     void serveUntil(Runnable stop) {
         becomeNodeProcess.accept(stop);
     }
 
     /** Runs a command line, and returns its exit code. */
-    int execute(String... words) {
-        int code = dispatch(words);
+    int execute(String... args) {
+        int code = dispatch(args);
         if (out.checkError() && code == Exit.OK.ordinal()) {
             err.println("tallystick: the command was carried out, but its output could not be written");
             return Exit.OUTPUT_LOST.ordinal();
@@ -266,10 +266,10 @@ public final class Tallystick {
     }
 
     /** Runs a command line; turns whatever it throws into a message and an exit code. */
-    private int dispatch(String[] words) {
+    private int dispatch(String[] args) {
         try {
-            requireIntact(words);
-            return parseAndRun(parser(), words);
+            requireIntact(args);
+            return parseAndRun(parser(), args);
         } catch (CommandLine.ParameterException e) {
             if (e.getCause() instanceof Exit.CommandFailure ofFile) {
                 return fail(ofFile);
@@ -285,25 +285,25 @@ public final class Tallystick {
         }
     }
 
-    private int parseAndRun(CommandLine parser, String[] words) throws Exception {
-        CommandLine.ParseResult parsed = parser.parseArgs(words.length == 0 ? new String[] {"--help"} : words);
+    private int parseAndRun(CommandLine parser, String[] args) throws Exception {
+        CommandLine.ParseResult parsed = parser.parseArgs(args.length == 0 ? new String[] {"--help"} : args);
         List<CommandLine> path = parsed.asCommandLineList();
         Object command = path.get(path.size() - 1).getCommand();
-        if (takesFilesOfOthers(command) && asksForHelp(parsed)) {
-            CheckProofCommand.requireHelpAlone(parsed.subcommand().commandSpec().name(), List.of(words));
+        if (acceptsUntrustedFileNames(command) && isHelpRequested(parsed)) {
+            CheckProofCommand.requireHelpAlone(parsed.subcommand().commandSpec().name(), List.of(args));
         }
         if (CommandLine.printHelpIfRequested(parsed)) {
             return Exit.OK.ordinal();
         }
         boolean isInNode = running.isPresent();
         if (command instanceof Remote remote) {
-            return isInNode ? say(runHere(remote, running.get())) : send(remote, words);
+            return isInNode ? printReply(runHere(remote, running.get())) : send(remote, args);
         } else if (command instanceof OnHost onHost) {
             return isInNode
-                    ? say(onHost.run(running.get().asHost()))
-                    : ControlSocket.send(hostSettings(), Duration.ZERO, files, List.of(words), out, err);
+                    ? printReply(onHost.run(running.get().asHost()))
+                    : ControlSocket.send(hostSettings(), Duration.ZERO, files, List.of(args), out, err);
         } else if (command instanceof Local local && !isInNode) {
-            return say(local.run(this));
+            return printReply(local.run(this));
         } else if (command instanceof CheckProofCommand check && !isInNode) {
             return check.run(this);
         } else if (command instanceof VerifyPollCommand verify && !isInNode) {
@@ -312,23 +312,23 @@ public final class Tallystick {
         return parser.getExecutionStrategy().execute(parsed); // nothing can run here; picocli reports that
     }
 
-    private Reply runHere(Remote command, Running process) throws Exception {
+    private Reply runHere(Remote command, CommandTarget process) throws Exception {
         if (tenant == null && command instanceof StatusCommand && process instanceof RunningHost host) {
-            return host.status(command.patience());
+            return host.status(command.startupTimeout());
         } else if (tenant != null && process instanceof RunningHost host) {
-            return host.turns().run(tenant, () -> runOnLedger(command, process));
+            return host.bulkhead().run(tenant, () -> runOnLedger(command, process));
         }
         return runOnLedger(command, process);
     }
 
-    private Reply runOnLedger(Remote command, Running process) throws Exception {
-        RunningNode node = process.node(tenant(), command.patience());
-        return asksSettings ? LedgerSettings.reply(node, command.sourcesOfSettings(node)) : command.run(node);
+    private Reply runOnLedger(Remote command, CommandTarget process) throws Exception {
+        RunningNode node = process.node(tenant(), command.startupTimeout());
+        return settingsRequested ? LedgerSettings.reply(node, command.sourcesOfSettings(node)) : command.run(node);
     }
 
-    /** What is left of a timeout that began where the command was typed; never negative. */
+    /** Returns the remainder of a timeout that started in the CLI process; never negative. */
     Duration remainderOf(Duration timeout) {
-        Duration left = timeout.minus(waited).minusNanos(System.nanoTime() - began);
+        Duration left = timeout.minus(waited).minusNanos(System.nanoTime() - startNanos);
         return left.isNegative() ? Duration.ZERO : left;
     }
 
@@ -337,28 +337,28 @@ public final class Tallystick {
         return Optional.ofNullable(tenant);
     }
 
-    private int send(Remote command, String[] words) throws IOException, InterruptedException {
+    private int send(Remote command, String[] args) throws IOException, InterruptedException {
         CallerFiles withCode = files.with(command.packageJars(this));
-        List<String> forNode = command.wordsForNode(List.of(words), files);
-        return ControlSocket.send(hostSettings(), command.patience(), withCode, forNode, out, err);
+        List<String> forNode = command.argsForNode(List.of(args), files);
+        return ControlSocket.send(hostSettings(), command.startupTimeout(), withCode, forNode, out, err);
     }
 
     /** Asks the node for the settings of a command's {@linkplain Remote#sourcesOfSettings sources}. */
     List<LedgerSettings> ledgerSettings(String... command) throws IOException, InterruptedException {
-        List<String> words = Stream.concat(Stream.of(ASK_SETTINGS, "--json"), Stream.of(command))
+        List<String> args = Stream.concat(Stream.of(LEDGER_SETTINGS_OPTION, "--json"), Stream.of(command))
                 .toList();
         try {
-            return LedgerSettings.parse(askNode(words));
+            return LedgerSettings.parse(executeOnNode(args));
         } catch (MalformedException e) {
             throw Exit.FAILED.because("the settings on the ledger cannot be read: " + e.getMessage());
         }
     }
 
-    /** Has the running node carry out a command line, and returns its output; its failure is thrown here. */
-    String askNode(List<String> words) throws IOException, InterruptedException {
+    /** Executes a command on the running node and returns its output. Failures are rethrown here. */
+    String executeOnNode(List<String> args) throws IOException, InterruptedException {
         StringWriter answer = new StringWriter();
         StringWriter problem = new StringWriter();
-        List<String> forTenant = Stream.concat(tenant().map("--tenant="::concat).stream(), words.stream())
+        List<String> forTenant = Stream.concat(tenant().map("--tenant="::concat).stream(), args.stream())
                 .toList();
         int code = ControlSocket.send(hostSettings(), Duration.ZERO, files, forTenant, answer, problem);
         if (code != Exit.OK.ordinal()) {
@@ -367,8 +367,8 @@ public final class Tallystick {
         return answer.toString();
     }
 
-    /** Whether the exit code 0 says that files were checked or recorded, whose names others have chosen. */
-    private static boolean takesFilesOfOthers(Object command) {
+    /** Whether exit code 0 confirms that files with untrusted names were verified or recorded. */
+    private static boolean acceptsUntrustedFileNames(Object command) {
         return command instanceof CheckProofCommand
                 || command instanceof VerifyPollCommand
                 || command instanceof AnchorCommands.CheckHistory
@@ -376,13 +376,13 @@ public final class Tallystick {
                 || command instanceof NotaryCommands.Notarize;
     }
 
-    private static boolean asksForHelp(CommandLine.ParseResult parsed) {
+    private static boolean isHelpRequested(CommandLine.ParseResult parsed) {
         return parsed.isUsageHelpRequested() || parsed.subcommand().isUsageHelpRequested();
     }
 
-    private void requireIntact(String[] words) {
-        for (int i = 0; i < words.length; i++) {
-            Arguments.requireIntact("argument " + (i + 1), words[i]);
+    private void requireIntact(String[] args) {
+        for (int i = 0; i < args.length; i++) {
+            Arguments.requireIntact("argument " + (i + 1), args[i]);
         }
         environment.forEach((name, value) -> {
             if (name.startsWith("TALLYSTICK_")) {
@@ -391,9 +391,9 @@ public final class Tallystick {
         });
     }
 
-    /** The file that a word of the command line names. Options and parameters of the type {@link Path} need no call. */
-    Path file(String word) {
-        return files.resolve(word);
+    /** Resolves an argument to a file. Not needed for options and parameters of type {@link Path}. */
+    Path file(String arg) {
+        return files.resolve(arg);
     }
 
     /** In the node's process: the contracts in the jars that the command line names. */
@@ -402,22 +402,22 @@ public final class Tallystick {
     }
 
     /** Prints a reply, and returns its exit code. */
-    int say(Reply reply) {
+    int printReply(Reply reply) {
         print(reply.text(), reply.json());
         return reply.exit().ordinal();
     }
 
-    /** Prints a result for people, or with {@code --json} for programs. */
+    /** Prints a result as text, or as JSON with {@code --json}. */
     void print(String text, Map<String, Object> members) {
-        // Others write texts on the ledger; they must not steer the terminal.
+        // On-chain text is untrusted: prevent terminal escape injection.
         out.println(json ? JsonText.compact(members) : SafeText.lines(text.stripTrailing()));
     }
 
-    /** Prints a failure for people, and with {@code --json} for programs too. */
-    void printFailure(String kind, String sentence) {
-        err.println(SafeText.lines(sentence));
+    /** Prints a failure as text, and also as JSON with {@code --json}. */
+    void printFailure(String kind, String message) {
+        err.println(SafeText.lines(message));
         if (json) {
-            print("", object("error", kind, "detail", sentence));
+            print("", object("error", kind, "detail", message));
         }
     }
 
@@ -462,7 +462,7 @@ public final class Tallystick {
     }
 
     /** The node does not compare its directory with the caller's view: a command may have waited since before it existed. */
-    static final class AsTyped implements CommandLine.ITypeConverter<Path> {
+    static final class VerbatimPathConverter implements CommandLine.ITypeConverter<Path> {
         @Override
         public Path convert(String name) {
             return Path.of(name);

@@ -27,7 +27,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Writes the template from which hosts found their ledgers. */
+/** Writes the genesis template from which hosts create their ledgers. */
 @Command(name = "template", description = "Write a template for many ledgers from the members' cards.")
 final class TemplateCommand implements Local {
     private static final Pattern ROLE = Pattern.compile("([^@=]+)(?:@([^=]+))?(?:=(.*))?");
@@ -50,7 +50,7 @@ final class TemplateCommand implements Local {
     @Option(
             names = "--role",
             paramLabel = "ROLE[@MEMBER][=SCOPE]",
-            description = "A first role. Default: for each founder, in the scope of its name. Repeatable.")
+            description = "An initial role. Default: for each founding member, scoped to its name. Repeatable.")
     private List<String> roles = new ArrayList<>();
 
     @Option(names = "--time-zone", paramLabel = "ZONE", description = "For dates. Default: UTC.")
@@ -63,7 +63,7 @@ final class TemplateCommand implements Local {
                     "An empty block after this idle time, such as PT12H, for ledgers that others follow. Default: none.")
     private Duration heartbeat;
 
-    @Option(names = "--jar", paramLabel = "JAR", description = "Its contracts begin with each ledger. Repeatable.")
+    @Option(names = "--jar", paramLabel = "JAR", description = "Include this jar's contracts in each genesis. Repeatable.")
     private List<Path> jars = new ArrayList<>();
 
     @CommandLine.Mixin
@@ -74,7 +74,7 @@ final class TemplateCommand implements Local {
 
     @Override
     public Reply run(Tallystick program) throws IOException {
-        return extend ? WholeFile.exclusively(file.toRealPath(), () -> write(program)) : write(program);
+        return extend ? AtomicFileWriter.withExclusiveLock(file.toRealPath(), () -> write(program)) : write(program);
     }
 
     private Reply write(Tallystick program) throws IOException {
@@ -106,7 +106,7 @@ final class TemplateCommand implements Local {
     }
 
     private Genesis model(Tallystick program, Member any) throws IOException {
-        Genesis.Builder model = program.settings().foundingWithApplication("template", List.of());
+        Genesis.Builder model = program.settings().genesisBuilderWithApplication("template", List.of());
         jarOptions.packageAll(jars).stream().map(ContractRef::of).forEach(model::contract);
         return (anyAccount ? model : model.closedNetwork())
                 .parameters(parameters())
@@ -116,7 +116,7 @@ final class TemplateCommand implements Local {
     }
 
     private org.tallystick.model.Parameters parameters() {
-        var zoned = FoundingCommands.withTimeZone(timeZone == null ? "UTC" : timeZone);
+        var zoned = NetworkSetupCommands.withTimeZone(timeZone == null ? "UTC" : timeZone);
         if (heartbeat == null) {
             return zoned;
         } else if (heartbeat.compareTo(MIN_HEARTBEAT) < 0 || heartbeat.compareTo(MAX_HEARTBEAT) > 0) {

@@ -26,13 +26,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The commands that change which ledgers a running host has. */
+/** Tenant management commands for a running host. */
 @Command(
         name = "tenant",
-        description = "Found, add, move or destroy the ledgers of a host.",
+        description = "Create, add, move or destroy the ledgers of a host.",
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {
-            TenantCommands.FoundTenant.class,
+            TenantCommands.CreateTenant.class,
             TenantCommands.AddTenant.class,
             TenantCommands.ListTenants.class,
             TenantCommands.ShowTenant.class,
@@ -45,20 +45,20 @@ import picocli.CommandLine.Parameters;
             TenantCommands.DestroyTenant.class
         })
 final class TenantCommands {
-    /** A command whose first word names a tenant. */
-    abstract static class AboutTenant implements OnHost {
+    /** A command whose first argument is a tenant name. */
+    abstract static class TenantCommand implements OnHost {
         @Parameters(index = "0", paramLabel = "NAME", description = "The tenant: a-z, 0-9 and dashes.")
         String name;
     }
 
-    /** A command that makes a tenant. */
-    abstract static class NewTenant extends AboutTenant {
+    /** A command that creates a tenant. */
+    abstract static class NewTenant extends TenantCommand {
         @Option(names = "--set", paramLabel = "KEY=VALUE", description = "A setting of this tenant. Repeatable.")
         Map<String, String> settings = new LinkedHashMap<>();
     }
 
-    @Command(name = "found", description = "Found a ledger from a template; each founder types the same.")
-    static final class FoundTenant extends NewTenant {
+    @Command(name = "found", description = "Create a ledger from a template; every founding member runs this.")
+    static final class CreateTenant extends NewTenant {
         @Parameters(index = "1", paramLabel = "TEMPLATE", description = "The file of tallystick template.")
         private Path file;
 
@@ -80,13 +80,13 @@ final class TenantCommands {
 
     @Command(name = "add", description = "Add a ledger that exists, by its genesis.")
     static final class AddTenant extends NewTenant {
-        @Parameters(index = "1", paramLabel = "GENESIS", description = "The file.")
+        @Parameters(index = "1", paramLabel = "GENESIS", description = "The genesis file.")
         private Path file;
 
-        @Parameters(index = "2", paramLabel = "ID", description = "The ledger's id, as the others told it.")
+        @Parameters(index = "2", paramLabel = "ID", description = "The chain id, as confirmed by the other members.")
         private Hash id;
 
-        @Option(names = "--backup", paramLabel = "FILE", description = "Begin with this backup.")
+        @Option(names = "--backup", paramLabel = "FILE", description = "Restore from this backup.")
         private Path backup;
 
         @Override
@@ -100,7 +100,7 @@ final class TenantCommands {
             } else {
                 running.host().add(name, genesis, settings, backup);
             }
-            return Reply.ok(FoundingCommands.summary(genesis) + name + " was added.")
+            return Reply.ok(NetworkSetupCommands.summary(genesis) + name + " was added.")
                     .with("id", id);
         }
     }
@@ -123,8 +123,8 @@ final class TenantCommands {
         }
     }
 
-    @Command(name = "show", description = "Show a tenant's id, and the parts from which it follows.")
-    static final class ShowTenant extends AboutTenant {
+    @Command(name = "show", description = "Show a tenant's chain id and the inputs it is derived from.")
+    static final class ShowTenant extends TenantCommand {
         @Override
         public Reply run(RunningHost running) throws MalformedException {
             Tenant tenant = running.tenant(name);
@@ -135,7 +135,7 @@ final class TenantCommands {
                         .flatMap(ledger -> ledger.service(HttpGateway.class))
                         .map(HttpGateway::link);
                 String heading = tenant.describe()
-                        + page.map(link -> "\nIts page: " + link).orElse("");
+                        + page.map(link -> "\nBlock explorer: " + link).orElse("");
                 return new Reply(Exit.OK, heading + "\n" + parts.text(), parts.json())
                         .with("tenant", RunningHost.json(tenant))
                         .with("page", page.orElse(null));
@@ -144,8 +144,8 @@ final class TenantCommands {
     }
 
     @Command(name = "set", description = "Show a tenant's own settings, or change them and reopen it.")
-    static final class ConfigureTenant extends AboutTenant {
-        @Parameters(index = "1..*", paramLabel = "KEY[=VALUE]", description = "A key alone is removed.")
+    static final class ConfigureTenant extends TenantCommand {
+        @Parameters(index = "1..*", paramLabel = "KEY[=VALUE]", description = "A key without a value is removed.")
         private List<String> changes = new ArrayList<>();
 
         @Override
@@ -169,7 +169,7 @@ final class TenantCommands {
     }
 
     @Command(name = "suspend", description = "Close a tenant until it is resumed; its files stay.")
-    static final class SuspendTenant extends AboutTenant {
+    static final class SuspendTenant extends TenantCommand {
         @Override
         public Reply run(RunningHost running) {
             running.host().suspend(name);
@@ -178,7 +178,7 @@ final class TenantCommands {
     }
 
     @Command(name = "resume", description = "Open a tenant again.")
-    static final class ResumeTenant extends AboutTenant {
+    static final class ResumeTenant extends TenantCommand {
         @Override
         public Reply run(RunningHost running) {
             running.host().resume(name);
@@ -187,7 +187,7 @@ final class TenantCommands {
     }
 
     @Command(name = "restore", description = "Replace a tenant's blocks and state by a backup.")
-    static final class RestoreTenant extends AboutTenant {
+    static final class RestoreTenant extends TenantCommand {
         @Parameters(index = "1", paramLabel = "FILE", description = "The backup.")
         private Path file;
 
@@ -198,8 +198,8 @@ final class TenantCommands {
         }
     }
 
-    @Command(name = "move", description = "Hand a tenant over to another host of this organisation.")
-    static final class MoveTenant extends AboutTenant {
+    @Command(name = "move", description = "Migrate a tenant to another host of this organisation.")
+    static final class MoveTenant extends TenantCommand {
         @Parameters(index = "1", paramLabel = "HOST:PORT", description = "That host's setting host.listen.")
         private String address;
 
@@ -210,7 +210,7 @@ final class TenantCommands {
         }
     }
 
-    @Command(name = "await-empty", description = "Wait until this host has no tenant, before it is taken away.")
+    @Command(name = "await-empty", description = "Wait until this host is drained of tenants, before removing it.")
     static final class AwaitNoTenants implements OnHost {
         @Option(names = "--timeout", paramLabel = "SECONDS", description = "Default: 3600.")
         private int timeout = 3_600;
@@ -224,8 +224,8 @@ final class TenantCommands {
         }
     }
 
-    @Command(name = "destroy", description = "Remove a tenant for good, with its attachments and lists.")
-    static final class DestroyTenant extends AboutTenant {
+    @Command(name = "destroy", description = "Permanently delete a tenant, its attachments and its SQL tables.")
+    static final class DestroyTenant extends TenantCommand {
         @Parameters(index = "1", paramLabel = "ID", description = "Its id, as a guard against a mistyped name.")
         private Hash id;
 

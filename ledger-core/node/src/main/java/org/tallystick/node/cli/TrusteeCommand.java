@@ -36,7 +36,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "trustee", description = "Show the unfinished polls, read one, or approve it as a trustee.")
 final class TrusteeCommand implements Remote {
     @CommandLine.Mixin
-    private RunningNode.Signing signing;
+    private RunningNode.SigningOptions signing;
 
     @Option(
             names = "--approve",
@@ -68,7 +68,7 @@ final class TrusteeCommand implements Remote {
         List<Object> polls = new ArrayList<>();
         for (Head head : PollCommands.unfinished(ledger)) {
             Terms terms = ledger.query(new TermsOf(head.poll())).join();
-            text.add(head.poll() + " " + SafeText.quote(terms.name()) + ": " + standing(ledger, head, terms));
+            text.add(head.poll() + " " + SafeText.quote(terms.name()) + ": " + describeStatus(ledger, head, terms));
             polls.add(object(
                     "poll", head.poll(), "phase", head.phase(), "withoutConsent", withoutConsent(ledger, terms)));
         }
@@ -85,7 +85,7 @@ final class TrusteeCommand implements Remote {
         Hash hash = new Poll().hashOf(terms);
         String next =
                 head.phase().isPreparing() ? "\nTo approve:\ntallystick trustee " + poll + " --approve " + hash : "";
-        return Reply.ok(PollTermsText.of(terms) + "\n\n" + consents(node) + "Now: " + standing(ledger, head, terms)
+        return Reply.ok(PollTermsText.of(terms) + "\n\n" + consents(node) + "Now: " + describeStatus(ledger, head, terms)
                         + "." + next)
                 .with("poll", poll)
                 .with("terms", hash)
@@ -93,7 +93,7 @@ final class TrusteeCommand implements Remote {
                 .with("withoutConsent", withoutConsent(ledger, terms));
     }
 
-    /** A line for each consent. An office's is only as good as the grant of its role, so the reader sees who has decided. */
+    /** Lists the consents, each with the consenting account, because an office's consent depends on its role grant. */
     private String consents(RunningNode node) {
         Governance governance = node.governance().governance();
         AccountId own = node.settings().client(node.ledger()).id();
@@ -163,7 +163,7 @@ final class TrusteeCommand implements Remote {
         return List.of();
     }
 
-    private static String standing(Ledger ledger, Head head, Terms terms) {
+    private static String describeStatus(Ledger ledger, Head head, Terms terms) {
         return switch (head.phase()) {
             case PROPOSED -> "waits for the consent of " + PollTermsText.namesOf(withoutConsent(ledger, terms));
             case CEREMONY ->

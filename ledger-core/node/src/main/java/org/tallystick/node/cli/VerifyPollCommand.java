@@ -34,7 +34,7 @@ import picocli.CommandLine.Parameters;
         exitCodeList = {
             "0:the record is valid, and has a result or is proven to be void",
             "1:the record or the proof is rejected, with the reason",
-            "2:the command line is wrong",
+            "2:invalid command line",
             "3:not checked: a file cannot be read, memory is short, or the record's kind or size is not supported",
             "4:the record is valid as far as it goes, but has no result"
         })
@@ -71,13 +71,13 @@ final class VerifyPollCommand {
         @Option(
                 names = "--checkpoint",
                 paramLabel = "FILE",
-                description = "A later block to trust, so that keys of earlier epochs no longer count.")
+                description = "A later trusted block, so that keys from earlier epochs are no longer trusted.")
         private Path checkpoint;
 
         @Option(
                 names = "--accept-recovery",
                 paramLabel = "ID",
-                description = "Follow the recovery with this id, which the present governors have confirmed.")
+                description = "Follow the recovery with this id, as confirmed by the current governors.")
         private List<Hash> recoveries = new ArrayList<>();
     }
 
@@ -90,7 +90,7 @@ final class VerifyPollCommand {
         } catch (IOException e) {
             return fail(program, CANNOT_RUN, "CANNOT_RUN", "A file cannot be read: " + e);
         } catch (OutOfMemoryError
-                | IllegalStateException e) { // the program's own exit code for these means "rejected" here
+                | IllegalStateException e) { // the CLI's usual exit code for these means "rejected" here
             return fail(program, CANNOT_RUN, "CANNOT_RUN", "NOT CHECKED: Java or the program has failed: " + e);
         }
     }

@@ -17,20 +17,20 @@ import org.tallystick.model.Validator;
 import org.tallystick.model.ValidatorSet;
 
 /**
- * What {@code status} says about the code of contracts.
+ * The contract version section of {@code status}.
  *
- * @param inForce the versions whose code is on the ledger; built-in contracts have none
- * @param coming the versions that the governors have decided on
+ * @param active the versions whose code is on the ledger; built-in contracts have none
+ * @param pending the versions that the governors have decided on
  * @param withheld the code that this node needs, and that its operator has not consented to
  */
-record VersionReport(List<Versions.InForce> inForce, List<Coming> coming, List<Hash> withheld) {
+record VersionReport(List<Versions.InForce> active, List<PendingRelease> pending, List<Hash> withheld) {
     /**
-     * A release that is not in force yet.
+     * A release that is not active yet.
      *
      * @param announced the names of the validators that will run it
-     * @param quorum how many must; with voting powers, as many as suffice whichever they are
+     * @param quorum the number of validators required; with voting powers, the number that always suffices
      */
-    record Coming(Release release, List<String> announced, int quorum) {}
+    record PendingRelease(Release release, List<String> announced, int quorum) {}
 
     static VersionReport of(RunningNode node, Health health) {
         Versions versions = node.versions();
@@ -39,12 +39,12 @@ record VersionReport(List<Versions.InForce> inForce, List<Coming> coming, List<H
                         .filter(version -> version.code().isPresent())
                         .toList(),
                 versions.coming().stream()
-                        .map(release -> coming(node.ledger(), release))
+                        .map(release -> pendingRelease(node.ledger(), release))
                         .toList(),
                 withheldIn(health));
     }
 
-    private static Coming coming(Ledger ledger, Release release) {
+    private static PendingRelease pendingRelease(Ledger ledger, Release release) {
         ValidatorSet validators = ledger.config().validators();
         List<PublicKey> carriers = ledger.query(new RegistryContract.ProgressOf(release.name()))
                 .join()
@@ -54,7 +54,7 @@ record VersionReport(List<Versions.InForce> inForce, List<Coming> coming, List<H
                 .map(Validator::name)
                 .sorted()
                 .toList();
-        return new Coming(release, announced, validators.sufficientCount());
+        return new PendingRelease(release, announced, validators.sufficientCount());
     }
 
     /** Code with a problem is left out, as no consent would make it run. */
@@ -71,14 +71,14 @@ record VersionReport(List<Versions.InForce> inForce, List<Coming> coming, List<H
                 .toList();
     }
 
-    /** The lines for people, in the layout of {@code status}. */
+    /** Returns the text lines, in the layout of {@code status}. */
     List<String> lines() {
         List<String> lines = new ArrayList<>();
-        for (Versions.InForce version : inForce) {
-            lines.add("In force:   " + version.name() + " " + version.version() + " since block " + version.since()
+        for (Versions.InForce version : active) {
+            lines.add("Active:     " + version.name() + " " + version.version() + " since block " + version.since()
                     + withCode(version.code()));
         }
-        for (Coming next : coming) {
+        for (PendingRelease next : pending) {
             Release release = next.release();
             String from = release.height() == 0 ? "" : " from block " + release.height();
             String names = next.announced().isEmpty() ? "no validator" : String.join(", ", next.announced());
@@ -100,8 +100,8 @@ record VersionReport(List<Versions.InForce> inForce, List<Coming> coming, List<H
         return code.map(hash -> ", code " + hash).orElse("");
     }
 
-    List<Map<String, Object>> inForceAsJson() {
-        return inForce.stream()
+    List<Map<String, Object>> activeAsJson() {
+        return active.stream()
                 .map(version -> object(
                         "name", version.name(),
                         "version", version.version(),
@@ -110,8 +110,8 @@ record VersionReport(List<Versions.InForce> inForce, List<Coming> coming, List<H
                 .toList();
     }
 
-    List<Map<String, Object>> comingAsJson() {
-        return coming.stream()
+    List<Map<String, Object>> pendingAsJson() {
+        return pending.stream()
                 .map(next -> object(
                         "name", next.release().name(),
                         "version", next.release().version(),

@@ -41,9 +41,9 @@ final class VoteCommand implements Remote {
         """;
 
     @CommandLine.Mixin
-    private RunningNode.Signing signing;
+    private RunningNode.SigningOptions signing;
 
-    @Option(names = "--retract", description = "Take your approval or objection back.")
+    @Option(names = "--retract", description = "Retract your approval or objection.")
     private boolean retract;
 
     @Option(names = "--oppose", description = "Object. A proposal runs only if more approve than object.")
@@ -61,7 +61,7 @@ final class VoteCommand implements Remote {
     @CommandLine.ParentCommand
     private Tallystick program;
 
-    @Parameters(arity = "0..1", paramLabel = "ID", description = "Of the proposal.")
+    @Parameters(arity = "0..1", paramLabel = "ID", description = "The proposal id.")
     private String id;
 
     @Override
@@ -106,7 +106,7 @@ final class VoteCommand implements Remote {
             StringBuilder entry = new StringBuilder(preview + "\nReason: " + reason + "\n");
             Map<String, Object> json = json(open, preview);
             comparison(node, preview).ifPresent(comparison -> {
-                entry.append(comparison.inWords()).append('\n');
+                entry.append(comparison.describe()).append('\n');
                 json.put("differencesFromJar", comparison.differences());
             });
             text.add(entry + consentNote(preview) + progress(open, status));
@@ -140,9 +140,9 @@ final class VoteCommand implements Remote {
                 : Optional.of(JarComparison.of(node.ledger().governance(), preview, program.packagedCode()));
     }
 
-    private void requireFitToApprove(RunningNode node, Preview preview) {
+    private void requireApprovable(RunningNode node, Preview preview) {
         ReleasePlan.requireNoProblems(preview.releases(), "no vote was sent");
-        PollCommands.requireRoomForPolls(node.ledger(), preview, "no vote was sent");
+        PollCommands.requireCapacityForPolls(node.ledger(), preview, "no vote was sent");
         List<String> differences =
                 comparison(node, preview).map(JarComparison::differences).orElse(List.of());
         if (!differences.isEmpty()) {
@@ -153,9 +153,9 @@ final class VoteCommand implements Remote {
     private Reply cast(RunningNode node, List<OpenProposal> alive) {
         for (OpenProposal open : alive) {
             if (open.id().toHex().equals(id)) {
-                Preview preview = preview(node, open); // before the vote, which may carry the proposal out
+                Preview preview = preview(node, open); // before the vote, which may execute the proposal
                 if (!retract && !oppose) {
-                    requireFitToApprove(node, preview);
+                    requireApprovable(node, preview);
                 }
                 AccountClient governor = signing.at(node);
                 CallResult<Void> result = governor.call(vote(open)).join();
@@ -195,7 +195,7 @@ final class VoteCommand implements Remote {
     }
 
     /**
-     * Says where a proposal stands after a call that has made it or voted on it; throws if that call failed.
+     * Reports a proposal's status after the call that created it or voted on it; throws if that call failed.
      *
      * @param approvals those known when the call was sent, and its own
      */
@@ -213,7 +213,7 @@ final class VoteCommand implements Remote {
                         .orElse("It is no longer open.");
         if (executed && !preview.releases().isEmpty()) {
             state +=
-                    " It comes into force when a quorum of validators has\nannounced it; tallystick status shows that.";
+                    " It takes effect when a quorum of validators has\nannounced it; tallystick status shows that.";
         }
         return Reply.ok(preview + "\n" + consentAdvice(node, preview, approvals, status.governance()) + state)
                 .with("id", id)
@@ -253,7 +253,7 @@ final class VoteCommand implements Remote {
         if (open.runsFrom().isEmpty()) {
             next = "To approve:\ntallystick vote ";
         } else if (governance.delayMs() > 0) {
-            next = "It runs from " + open.runsFrom().get() + ". To call it off:\ntallystick vote --oppose ";
+            next = "It runs from " + open.runsFrom().get() + ". To cancel it:\ntallystick vote --oppose ";
         } else {
             next = "It waits for a new validator or a height, or reverts:\ntallystick vote ";
         }

@@ -8,22 +8,22 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import org.tallystick.internal.files.DurableFile;
 
-/** Writes files so that a full disk, a signal or a loss of power leaves the old content or the new one, never a part. */
-final class WholeFile {
-    private WholeFile() {}
+/** Writes files atomically: a full disk, a signal or a power failure leaves either the old or the new content. */
+final class AtomicFileWriter {
+    private AtomicFileWriter() {}
 
-    /** Work that reads a file and writes it again. */
+    /** A read-modify-write operation on a file. */
     @FunctionalInterface
     interface Rewrite<T, E extends Exception> {
         T run() throws IOException, E;
     }
 
-    /** Makes or replaces a file that only its owner can read. Through a link, it replaces the link's target. */
+    /** Creates or replaces an owner-only file. For a symbolic link, replaces the target. */
     static void write(Path file, byte[] content) throws IOException {
         write(file, out -> out.write(content));
     }
 
-    /** The same for content of any size. */
+    /** Streaming variant for content of any size. */
     static void write(Path file, DurableFile.Content content) throws IOException {
         Path target = targetOf(file);
         Path draft = Files.createTempFile(target.getParent(), "." + target.getFileName(), ".tmp");
@@ -31,10 +31,10 @@ final class WholeFile {
     }
 
     /**
-     * Runs a change that reads a file and then writes it, so that no other such change comes between. Does not wait for one.
-     * The file itself is replaced, so the lock is on a hidden file beside it, which stays.
+     * Runs a read-modify-write operation under an exclusive lock, failing immediately if the lock is held. Because the file is
+     * replaced, the lock is on a hidden sibling file, which is not deleted.
      */
-    static <T, E extends Exception> T exclusively(Path file, Rewrite<T, E> change) throws IOException, E {
+    static <T, E extends Exception> T withExclusiveLock(Path file, Rewrite<T, E> change) throws IOException, E {
         Path target = targetOf(file);
         Path lockFile = target.resolveSibling("." + target.getFileName() + ".lock");
         try (FileChannel lock = FileChannel.open(lockFile, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {

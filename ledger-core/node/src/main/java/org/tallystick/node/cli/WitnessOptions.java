@@ -26,7 +26,7 @@ final class WitnessOptions {
             description = "Root certificates of time-stamping authorities that you trust.")
     private List<Path> authorityFiles = new ArrayList<>();
 
-    @Option(names = "--ethereum", paramLabel = "URL", description = "An Ethereum node that you trust; it is asked.")
+    @Option(names = "--ethereum", paramLabel = "URL", description = "A trusted Ethereum node to query.")
     private List<URI> ethereumNodes = new ArrayList<>();
 
     @Option(
@@ -35,7 +35,7 @@ final class WitnessOptions {
             description = "A key that must have signed the anchor's checkpoint.")
     private List<String> keys = new ArrayList<>();
 
-    /** A user who names a witness expects its word. A sender must not get past that by leaving the anchor out. */
+    /** If a witness is specified, its confirmation is required. A sender must not bypass this by omitting the anchor. */
     boolean areGiven() {
         return !authorityFiles.isEmpty() || !ethereumNodes.isEmpty() || !keys.isEmpty();
     }

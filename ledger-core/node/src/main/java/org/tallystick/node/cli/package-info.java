@@ -1,2 +1,2 @@
-/** The program {@code tallystick}. Its commands are its interface; these classes are not. */
+/** The {@code tallystick} CLI. Its commands are the public interface; these classes are not. */
 package org.tallystick.node.cli;

@@ -22,8 +22,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A main class in a JVM of its own, with the Java installation and the class path of this JVM. The child ends within a second of
- * its parent, even if the parent is killed.
+ * Runs a main class in a child JVM with this JVM's Java installation and class path. The child exits within a second of its
+ * parent, even if the parent is killed.
  *
  * <pre>{@code
  * try (ChildJvm child = ChildJvm.command(Worker.class).jvmOptions("-Xmx256m").start()) {
@@ -32,7 +32,7 @@ import java.util.stream.Stream;
  * }</pre>
  *
  * <p>Read the child's standard output in one way only: with {@link #ask}, with {@link Command#onLine}, or through {@link
- * #process()}. A child whose output is not read blocks when the pipe is full. Lines are UTF-8. Safe for use by several threads.
+ * #process()}. A child whose output is not read blocks when the pipe is full. Lines are UTF-8. Thread-safe.
  */
 public final class ChildJvm implements AutoCloseable {
     private final Process process;
@@ -44,7 +44,7 @@ public final class ChildJvm implements AutoCloseable {
         this.errorLog = errorLog;
     }
 
-    /** Begins the command line for a class with a {@code main} method. The class need not be public. */
+    /** Returns a command builder for a class with a {@code main} method. The class need not be public. */
     public static Command command(Class<?> mainClass) {
         return new Command(mainClass);
     }
@@ -68,11 +68,11 @@ public final class ChildJvm implements AutoCloseable {
         BufferedWriter input = process.outputWriter(StandardCharsets.UTF_8);
         input.write(line + "\n");
         input.flush();
-        String answer = process.inputReader(StandardCharsets.UTF_8).readLine();
-        if (answer == null) {
+        String response = process.inputReader(StandardCharsets.UTF_8).readLine();
+        if (response == null) {
             throw new IOException("the child JVM has ended without an answer: " + lastError());
         }
-        return answer;
+        return response;
     }
 
     /** The last line of the error log that is not a frame of a stack trace; empty without {@link Command#errorsTo}. */
@@ -91,7 +91,7 @@ public final class ChildJvm implements AutoCloseable {
     }
 
     /**
-     * Closes the child's standard input, which asks it to end, and kills it if it has not ended in time. Blocks until it is gone.
+     * Closes the child's standard input to request a graceful exit, and kills it after the timeout. Blocks until it has exited.
      *
      * @return whether the child ended without being killed
      */
@@ -118,8 +118,8 @@ public final class ChildJvm implements AutoCloseable {
     }
 
     /**
-     * Ends the child without warning (SIGKILL). Blocks until it is gone and {@link Command#onLine} has had all of its output, so
-     * that listener must not call this method.
+     * Kills the child (SIGKILL). Blocks until it has exited and {@link Command#onLine} has received all output, so that
+     * listener must not call this method.
      */
     public void kill() {
         process.toHandle().destroyForcibly(); // the method of Process would discard the output that is not yet read
@@ -150,7 +150,7 @@ public final class ChildJvm implements AutoCloseable {
         }
     }
 
-    /** How a child is started. One command can start many children. Not safe for use by several threads. */
+    /** Reusable launch configuration for child JVMs. Not thread-safe. */
     public static final class Command {
         private static final Pattern COLLECTOR =
                 Pattern.compile("([\"']?)-XX:\\+Use(Serial|Parallel|G1|Z|Shenandoah|Epsilon)GC\\1");
@@ -205,7 +205,7 @@ public final class ChildJvm implements AutoCloseable {
             return this;
         }
 
-        /** Hands each line of the child's standard output to a listener, in order, on a thread of its own. */
+        /** Passes each line of the child's standard output to a listener, in order, on a dedicated thread. */
         public Command onLine(Consumer<String> listener) {
             lineListener = Optional.of(listener);
             return this;
@@ -215,7 +215,7 @@ public final class ChildJvm implements AutoCloseable {
          * Declares that the program exits when its standard input ends, which happens when the parent is gone. The child then
          * has no thread that watches its parent, and can close its files in good order.
          */
-        public Command endsWithItsInput() {
+        public Command exitsOnEndOfInput() {
             watchesParent = false;
             return this;
         }
@@ -230,7 +230,7 @@ public final class ChildJvm implements AutoCloseable {
         }
 
         ChildJvm start(List<String> firstArguments) {
-            ProcessBuilder builder = new ProcessBuilder(words(firstArguments));
+            ProcessBuilder builder = new ProcessBuilder(commandLine(firstArguments));
             builder.environment().putAll(environment);
             if (jvmOptions.stream().anyMatch(COLLECTOR.asMatchPredicate())) { // Java does not start with two
                 for (String variable : OPTION_VARIABLES) {
@@ -251,7 +251,7 @@ public final class ChildJvm implements AutoCloseable {
             }
         }
 
-        private List<String> words(List<String> firstArguments) {
+        private List<String> commandLine(List<String> firstArguments) {
             List<String> words = new ArrayList<>();
             words.add(javaHome.resolve("bin").resolve("java").toString());
             words.addAll(javaArguments(classPath(), firstArguments));
@@ -259,8 +259,8 @@ public final class ChildJvm implements AutoCloseable {
         }
 
         /**
-         * The words that follow {@code java}, for a caller that starts the program itself, such as on another machine. That
-         * needs {@link #endsWithItsInput}, since the program cannot see this process there.
+         * Returns the arguments after {@code java}, for callers that launch the process themselves, for example remotely. That
+         * requires {@link #exitsOnEndOfInput}, because a remote process cannot monitor this one.
          *
          * @param firstArguments for {@code main}, before those of {@link #arguments}
          */

@@ -15,7 +15,7 @@ import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.internal.crypto.OwnerOnlyFile;
 
 /**
- * What all processes of a cluster must know besides the genesis. Only the owner of the file can read it.
+ * Cluster configuration shared by all its processes, in addition to the genesis. The file is readable only by its owner.
  *
  * @param names of the nodes, by index
  * @param governors their names, by index
@@ -52,7 +52,7 @@ record ClusterFile(ClusterKeys keys, List<String> names, List<String> governors,
         return new ClusterFile(keys, names, governors, otherPorts);
     }
 
-    /** Writes or replaces the file in one step. */
+    /** Atomically writes or replaces the file. */
     void save(Path directory) throws IOException {
         Properties values = new Properties();
         values.setProperty("secret", keys.secret());

@@ -19,7 +19,7 @@ import org.tallystick.model.Governance;
 import org.tallystick.model.Governor;
 import org.tallystick.spi.consensus.ConsensusEngine;
 
-/** The choices made on a {@link LocalCluster.Builder}, and the founding of a ledger from them. */
+/** Holds the options of a {@link LocalCluster.Builder} and creates the network from them. */
 final class ClusterPlan {
     static final String GENESIS_FILE = "genesis.json";
 
@@ -28,22 +28,22 @@ final class ClusterPlan {
     String network = "local";
     int validators = DEFAULT_VALIDATORS;
     int observers;
-    int outsiders;
+    int nonMembers;
     Optional<List<String>> names = Optional.empty();
     Optional<List<String>> governors = Optional.empty();
     ConsensusEngine engine = new BftEngine();
     final List<Consumer<Genesis.Builder>> genesisChanges = new ArrayList<>();
 
     /** Writes the files of a new cluster, or reserves the ports of the cluster that the directory has. */
-    void foundOrResume(Path directory, PortReservations ports) throws IOException {
+    void createOrResume(Path directory, PortReservations ports) throws IOException {
         if (ClusterFile.existsIn(directory)) {
             resume(directory, ports);
         } else {
-            found(directory, ports);
+            createNetwork(directory, ports);
         }
     }
 
-    private void found(Path directory, PortReservations ports) throws IOException {
+    private void createNetwork(Path directory, PortReservations ports) throws IOException {
         List<String> nodeNames = nodeNames();
         List<Integer> reserved = nodeNames.stream().map(name -> ports.reserve()).toList();
         ClusterFile file = new ClusterFile(ClusterKeys.random(), nodeNames, governorNames(), reserved);
@@ -53,7 +53,7 @@ final class ClusterPlan {
         if (Files.exists(genesisFile)) {
             throw new FileAlreadyExistsException(genesisFile.toString(), null, "it is the genesis of another ledger");
         }
-        file.save(directory); // first, so that a founding that is killed here can be resumed
+        file.save(directory); // first, so that an interrupted creation can be resumed
         GenesisFile.save(genesisFile, genesis);
     }
 
@@ -71,10 +71,10 @@ final class ClusterPlan {
     }
 
     private List<String> nodeNames() {
-        if (validators < 1 || observers < 0 || outsiders < 0) {
+        if (validators < 1 || observers < 0 || nonMembers < 0) {
             throw new IllegalArgumentException("a cluster needs a validator, and no number of nodes is negative");
         }
-        int size = validators + observers + outsiders;
+        int size = validators + observers + nonMembers;
         List<String> chosen = names.orElseGet(() ->
                 IntStream.range(0, size).mapToObj(index -> "node-" + index).toList());
         if (chosen.size() != size || chosen.stream().distinct().count() != size) {

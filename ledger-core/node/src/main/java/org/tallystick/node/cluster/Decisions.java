@@ -15,18 +15,18 @@ import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.registry.RegistryContract;
 import org.tallystick.contract.registry.Release;
 import org.tallystick.crypto.PrivateKey;
-import org.tallystick.internal.runtime.ServiceAnswers;
+import org.tallystick.internal.runtime.ServiceFutures;
 import org.tallystick.model.ContractCode;
 import org.tallystick.model.Hash;
 
 /**
- * Takes decisions in the name of a cluster's governors.
+ * Submits and approves governance proposals on behalf of a cluster's governors.
  *
  * @param governors the keys of their accounts; the first proposes, and the others approve in this order
  * @param timeout for each of their calls
  */
-record Decisions(List<PrivateKey> governors, Duration timeout) {
-    /** Collects as many approvals as the threshold in force asks for. */
+record ClusterGovernance(List<PrivateKey> governors, Duration timeout) {
+    /** Collects as many approvals as the current threshold requires. */
     void decide(Ledger node, Call<?>... calls) {
         int threshold = node.config()
                 .governance()
@@ -40,38 +40,38 @@ record Decisions(List<PrivateKey> governors, Duration timeout) {
         }
     }
 
-    /** Uploads and releases a version, and waits until it is in force on the node. */
+    /** Uploads and releases a version, and waits until it is active on the node. */
     ContractCode release(Ledger node, Contract<?> contract) {
         ContractCode code = LedgerGovernance.codeOf(contract);
-        Release release = inTime(node.governance().upload(node.account(governors.get(0)), code));
-        CompletableFuture<Void> inForce = new CompletableFuture<>();
+        Release release = awaitWithTimeout(node.governance().upload(node.account(governors.get(0)), code));
+        CompletableFuture<Void> activated = new CompletableFuture<>();
         try (Subscription blocks = node.chain().subscribe(node.head().height() + 1, block -> {
             if (node.query(new RegistryContract.AllVersions()).join().versionOf(release.name()) >= release.version()) {
-                inForce.complete(null);
+                activated.complete(null);
             }
         })) {
             blocks.ended()
-                    .whenComplete((ended, fault) -> inForce.completeExceptionally(new IllegalStateException(
-                            "the node has stopped before " + code + " came into force", fault)));
+                    .whenComplete((ended, fault) -> activated.completeExceptionally(new IllegalStateException(
+                            "the node has stopped before " + code + " became active", fault)));
             decide(node, release);
-            inTime(inForce);
+            awaitWithTimeout(activated);
         }
         return code;
     }
 
-    private <T> T inTime(CompletableFuture<T> answer) {
-        return ServiceAnswers.join(answer, timeout);
+    private <T> T awaitWithTimeout(CompletableFuture<T> future) {
+        return ServiceFutures.join(future, timeout);
     }
 
-    /** The deciding vote succeeds even if the decided calls revert; only an event tells. */
+    /** The final vote succeeds even if the approved calls revert; only an event reports that. */
     private <R> R vote(AccountClient governor, Call<R> vote) {
-        CallResult<R> result = inTime(governor.call(vote));
-        R answer = result.resultOrThrow();
+        CallResult<R> result = awaitWithTimeout(governor.call(vote));
+        R future = result.resultOrThrow();
         for (Event event : result.events()) {
             if (event instanceof GovernanceContract.Postponed) {
                 throw new IllegalStateException("a call of the decision has reverted: " + event);
             }
         }
-        return answer;
+        return future;
     }
 }

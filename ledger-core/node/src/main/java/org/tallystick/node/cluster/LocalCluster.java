@@ -37,7 +37,7 @@ import org.tallystick.storage.attachments.FileKeyVault;
 import org.tallystick.storage.rocksdb.RocksDbStorage;
 
 /**
- * A ledger with all its nodes on this machine: real stores, real connections on 127.0.0.1, and the keys of all governors.
+ * A local test network: real stores, real connections on 127.0.0.1, and the keys of all governors.
  *
  * <pre>{@code
  * try (LocalCluster cluster = LocalCluster.in(directory).contract(new Guestbook()).found().startAll()) {
@@ -48,12 +48,12 @@ import org.tallystick.storage.rocksdb.RocksDbStorage;
  * }
  * }</pre>
  *
- * <p>Nodes have indexes from 0: first the validators, then the observers, then the outsiders. Each runs in this JVM ({@link
- * #start}) or in a process of its own ({@link #spawn}), and keeps its keys, directory and port through restarts. Clusters in
- * any number of JVMs can run at the same time.
+ * <p>Nodes are indexed from 0: validators, then observers, then non-members. Each runs in this JVM ({@link #start}) or in a
+ * separate process ({@link #spawn}), and retains its keys, directory and port across restarts. Clusters in any number of JVMs
+ * can run concurrently.
  *
- * <p>All keys follow from a secret that lies unencrypted in the cluster's directory, so this is not for production. Safe for use
- * by several threads, as long as they start and stop different nodes.
+ * <p>Not for production: all keys are derived from a secret stored unencrypted in the cluster's directory. Thread-safe,
+ * provided that threads start and stop different nodes.
  */
 public final class LocalCluster implements AutoCloseable {
     private static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(2);
@@ -82,19 +82,19 @@ public final class LocalCluster implements AutoCloseable {
         this.started = new StartedNodes(file.names(), timeout);
     }
 
-    /** Begins to describe a cluster that keeps all its files in a directory. */
+    /** Returns a builder for a cluster that stores all its files in the given directory. */
     public static Builder in(Path directory) {
         return new Builder(directory);
     }
 
-    /** Whether a cluster has been founded in a directory. */
+    /** Returns whether the directory contains a cluster. */
     public static boolean existsIn(Path directory) {
         return ClusterFile.existsIn(directory);
     }
 
     /**
-     * The cluster in a directory as a spawned program sees it: the same genesis, keys and addresses. It changes no file, reserves
-     * no port, knows only the nodes that it starts itself, and installs no contracts on them.
+     * Attaches to an existing cluster from a spawned process, with the same genesis, keys and addresses. The result changes no
+     * file, reserves no port, tracks only the nodes that it starts, and installs no contracts on them.
      *
      * @throws UncheckedIOException if the directory has no cluster
      */
@@ -103,8 +103,8 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     /**
-     * Starts all nodes in this JVM, and returns this cluster; closes it after a failure. On a new ledger this blocks until the
-     * validators run: they must all have met once before any of them can be missed.
+     * Starts all nodes in this JVM and returns this cluster, or closes it on failure. On a new ledger, blocks until the
+     * validators are running, because all must connect once before the network tolerates a fault.
      */
     public LocalCluster startAll() {
         try {
@@ -125,7 +125,7 @@ public final class LocalCluster implements AutoCloseable {
         return start(index, UnaryOperator.identity());
     }
 
-    /** The same with changes for this start only, such as another clock, further contracts or a service. */
+    /** Starts a node with customisations for this start only, such as a different clock, extra contracts or a service. */
     public Ledger start(int index, UnaryOperator<LedgerBuilder> change) {
         stop(index);
         Ledger ledger = change.apply(builder(index)).open();
@@ -134,8 +134,8 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     /**
-     * Starts a node in a process of its own, and returns at once; a node that runs is stopped first. The node logs to {@code
-     * node.log} in its directory. It needs a built-in engine, and accepts all code that the governors release.
+     * Starts a node in a separate process and returns immediately, stopping it first if it is running. The node logs to
+     * {@code node.log} in its directory. It requires a built-in engine, and accepts all code that the governors release.
      */
     public ChildJvm spawn(int index) {
         stop(index);
@@ -152,8 +152,8 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     /**
-     * The same with a program of the application. Its first two arguments are the cluster's directory, for {@link #attach}, and
-     * the node's index. It should end when its standard input does. The {@code await} methods cannot see its progress.
+     * Spawns a node with a custom main class. Its first two arguments are the cluster's directory, for {@link #attach}, and the
+     * node's index. It should exit when its standard input closes. The {@code await} methods cannot observe its progress.
      */
     public ChildJvm spawn(int index, ChildJvm.Command program) {
         stop(index);
@@ -166,12 +166,12 @@ public final class LocalCluster implements AutoCloseable {
         return List.of(directory.toString(), Integer.toString(index));
     }
 
-    /** Stops a node in good order, if it runs, and blocks until it is gone. A process is killed after ten seconds. */
+    /** Gracefully stops a running node and blocks until it has stopped. A process is killed after ten seconds. */
     public void stop(int index) {
         started.remove(index).ifPresent(StartedNode::stop);
     }
 
-    /** Ends a spawned node with SIGKILL, and blocks until it is gone. A node in this JVM cannot be killed, and is stopped. */
+    /** Kills a spawned node with SIGKILL and blocks until it has exited. A node in this JVM is stopped instead. */
     public void kill(int index) {
         started.remove(index).ifPresent(StartedNode::kill);
     }
@@ -181,7 +181,7 @@ public final class LocalCluster implements AutoCloseable {
         started.stopAll();
     }
 
-    /** Stops all nodes for good, and releases the ports. The files stay, so {@link Builder#found()} can resume the cluster. */
+    /** Stops all nodes and releases the ports. The files are retained, so {@link Builder#found()} can resume the cluster. */
     @Override
     public void close() {
         try {
@@ -206,9 +206,9 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     /**
-     * Has the governors decide on calls through the first of {@link #nodes()}. The first governor proposes, and the others approve
-     * in their order until there are enough. When this returns the calls have run on that node, unless they wait for the delay of
-     * decisions or for a new validator to be ready.
+     * Passes a governance proposal through the first of {@link #nodes()}. The first governor proposes, and the others approve
+     * in order until the threshold is reached. On return, the calls have executed on that node, unless they are waiting for the
+     * governance delay or for a new validator to be ready.
      *
      * @throws IllegalStateException if a call reverts, if the ledger has no governors, or if no node runs in this JVM
      * @throws java.util.concurrent.CompletionException if a governor's call has no outcome within the timeout
@@ -229,8 +229,8 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     /**
-     * Uploads a contract or a new version of one, has the governors release it, and blocks until it is in force on the first node
-     * in this JVM. Throws as {@link #decide} and {@link LedgerGovernance#upload}.
+     * Uploads and releases a contract or a new version, and blocks until it is active on the first node in this JVM. Throws the
+     * same exceptions as {@link #decide} and {@link LedgerGovernance#upload}.
      */
     public ContractCode release(Contract<?> contract) {
         return releaseThrough(firstNode(), contract);
@@ -241,8 +241,8 @@ public final class LocalCluster implements AutoCloseable {
         return decisions().release(node, contract);
     }
 
-    private Decisions decisions() {
-        return new Decisions(
+    private ClusterGovernance decisions() {
+        return new ClusterGovernance(
                 IntStream.range(0, file.governors().size())
                         .mapToObj(this::governorKey)
                         .toList(),
@@ -253,7 +253,7 @@ public final class LocalCluster implements AutoCloseable {
      * Blocks until nodes have the final block at a height.
      *
      * @param indexes the nodes; none for all that are started
-     * @throws IllegalStateException after the timeout, with the state of each node; at once if an awaited process has ended
+     * @throws IllegalStateException after the timeout, with the state of each node; immediately if an awaited process has exited
      */
     public void awaitHeight(long height, int... indexes) {
         started.await("height " + height, indexes, all -> all.stream().allMatch(node -> node.height() >= height));
@@ -334,12 +334,12 @@ public final class LocalCluster implements AutoCloseable {
         return ports.reserve();
     }
 
-    /** The same, and it is the preferred port if that is free. */
+    /** Reserves the preferred port if it is free, or else any other. */
     public int reservePort(int preferred) {
         return ports.reserve(preferred);
     }
 
-    /** The keys of a node. Observers and outsiders have a validator key too, so that the governors can promote them. */
+    /** Returns a node's keys. Observers and non-members also have a validator key, so that the governors can promote them. */
     public Identity identity(int index) {
         return file.keys().identity(Objects.checkIndex(index, size()));
     }
@@ -378,7 +378,7 @@ public final class LocalCluster implements AutoCloseable {
                 .recovery(Objects.checkIndex(governor, file.governors().size()));
     }
 
-    /** The key of an account for any name: the same in every process of this cluster, and another in every other cluster. */
+    /** Derives an account key from a name. The key is identical in all processes of this cluster and unique to the cluster. */
     public PrivateKey accountKey(String name) {
         return file.keys().account(name);
     }
@@ -389,7 +389,7 @@ public final class LocalCluster implements AutoCloseable {
         return started.toString();
     }
 
-    /** Describes a cluster. Without further calls it has four validators that each govern. Not safe for use by several threads. */
+    /** Builder for a cluster. The default is four validators, each of which is a governor. Not thread-safe. */
     public static final class Builder {
         private final Path directory;
         private final ClusterPlan plan = new ClusterPlan();
@@ -401,46 +401,46 @@ public final class LocalCluster implements AutoCloseable {
             this.directory = directory.toAbsolutePath();
         }
 
-        /** The number of nodes that vote, from 1. Without this call: 4. */
+        /** Sets the number of validators, at least 1. Default: 4. */
         public Builder validators(int count) {
             plan.validators = count;
             return this;
         }
 
-        /** The number of nodes that the genesis admits and that do not vote. Without this call: 0. */
+        /** Sets the number of non-voting nodes admitted by the genesis. Default: 0. */
         public Builder observers(int count) {
             plan.observers = count;
             return this;
         }
 
-        /** The number of nodes that the genesis does not name, to be admitted later or to be turned away. Without this call: 0. */
-        public Builder outsiders(int count) {
-            plan.outsiders = count;
+        /** Sets the number of nodes that are not in the genesis, to be admitted later or rejected. Default: 0. */
+        public Builder nonMembers(int count) {
+            plan.nonMembers = count;
             return this;
         }
 
-        /** One name for each node, fit to name a directory. Without this call: {@code node-0}, {@code node-1}, and so on. */
+        /** Sets the node names, which must be valid directory names. Default: {@code node-0}, {@code node-1}, and so on. */
         public Builder names(String... names) {
             plan.names = Optional.of(List.of(names));
             return this;
         }
 
         /**
-         * The names of the governors, of which a majority decides; none for a ledger without governors. Without this call: the
-         * names of the validators. A ledger whose engine cannot change its validators never has governors.
+         * Sets the governors' names; proposals need a majority. Pass none for a ledger without governors. Default: the
+         * validators' names. A ledger whose engine cannot change its validators never has governors.
          */
         public Builder governors(String... names) {
             plan.governors = Optional.of(List.of(names));
             return this;
         }
 
-        /** The name of the ledger. Without this call: {@code local}. */
+        /** Sets the network name. Default: {@code local}. */
         public Builder network(String name) {
             plan.network = name;
             return this;
         }
 
-        /** The consensus engine of all nodes. Without this call: {@code bft}. */
+        /** Sets the consensus engine of all nodes. Default: {@code bft}. */
         public Builder engine(ConsensusEngine engine) {
             plan.engine = engine;
             return this;
@@ -463,21 +463,21 @@ public final class LocalCluster implements AutoCloseable {
             return this;
         }
 
-        /** Each node in this JVM runs only code to which its own operator consents. Without this call: all that is released. */
+        /** Makes each node in this JVM run only code that its own operator consents to. By default, nodes run all released code. */
         public Builder separateOperators() {
             hasSeparateOperators = true;
             return this;
         }
 
-        /** How long the {@code await} methods and each call of a governor may take. Without this call: two minutes. */
+        /** Sets the timeout for the {@code await} methods and for each governance call. Default: two minutes. */
         public Builder timeout(Duration limit) {
             timeout = limit;
             return this;
         }
 
         /**
-         * Founds the ledger and reserves the ports; starts no node. If the directory has a cluster already, this resumes it with
-         * its own genesis and keys, and with its own ports as far as they are free.
+         * Creates the network and reserves the ports, without starting any node. An existing cluster in the directory is
+         * resumed with its genesis and keys, and with its previous ports where they are free.
          *
          * @throws IllegalArgumentException if the names do not fit the numbers of nodes or the cluster in the directory
          * @throws UncheckedIOException if the directory cannot be written
@@ -485,11 +485,11 @@ public final class LocalCluster implements AutoCloseable {
         public LocalCluster found() {
             PortReservations ports = new PortReservations();
             try {
-                plan.foundOrResume(directory, ports);
+                plan.createOrResume(directory, ports);
                 return new LocalCluster(this, ports);
             } catch (IOException e) {
                 ports.close();
-                throw new UncheckedIOException("cannot found a cluster in " + directory, e);
+                throw new UncheckedIOException("cannot create a cluster in " + directory, e);
             } catch (RuntimeException e) {
                 ports.close();
                 throw e;

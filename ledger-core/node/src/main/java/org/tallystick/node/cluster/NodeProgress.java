@@ -7,7 +7,7 @@ import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
 
 /**
- * How far a node has come. A node in a child JVM sends it to its parent as a line of text.
+ * A node's sync progress. A node in a child JVM reports it to its parent as a line of text.
  *
  * @param height of its last final block; -1 while it is starting
  * @param head the hash of that block, in hexadecimal
@@ -17,10 +17,10 @@ import org.tallystick.api.Ledger;
 record NodeProgress(long height, String head, boolean running, String health) {
     static final NodeProgress STARTING = new NodeProgress(-1, "", false, "Starting");
 
-    /** Tells these lines from what contracts and libraries print. */
+    /** Distinguishes progress lines from the output of contracts and libraries. */
     private static final String MARKER = "tallystick-progress";
 
-    private static final int WORDS = 5;
+    private static final int FIELD_COUNT = 5;
 
     static NodeProgress of(Ledger ledger) {
         Health health = ledger.health();
@@ -28,10 +28,10 @@ record NodeProgress(long height, String head, boolean running, String health) {
         return new NodeProgress(head.height(), head.hash().toHex(), health.isRunning(), health.code());
     }
 
-    /** Empty for any other line, and for one that was cut short before its last word. */
+    /** Returns empty for any other line, and for a line truncated before its last field. */
     static Optional<NodeProgress> parse(String line) {
-        String[] words = line.split(" ", WORDS);
-        if (words.length < WORDS || !words[0].equals(MARKER)) {
+        String[] words = line.split(" ", FIELD_COUNT);
+        if (words.length < FIELD_COUNT || !words[0].equals(MARKER)) {
             return Optional.empty();
         }
         return Optional.of(

@@ -9,7 +9,7 @@ import java.util.concurrent.locks.LockSupport;
 /** The entry point of a {@link ChildJvm}: runs the real main class, and halts the JVM once its parent is gone. */
 final class ParentWatchdog implements Runnable {
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(500);
-    private static final int EXIT_CODE_OF_AN_ORPHAN = 1;
+    private static final int ORPHAN_EXIT_CODE = 1;
 
     private final long parentId;
 
@@ -37,10 +37,10 @@ final class ParentWatchdog implements Runnable {
         do {
             LockSupport.parkNanos(CHECK_INTERVAL.toNanos());
         } while (hasItsParent());
-        Runtime.getRuntime().halt(EXIT_CODE_OF_AN_ORPHAN);
+        Runtime.getRuntime().halt(ORPHAN_EXIT_CODE);
     }
 
-    /** An orphan gets another parent at once, whereas a killed parent counts as alive until its exit code has been read. */
+    /** An orphan is reparented immediately, whereas a killed parent appears alive until it has been reaped. */
     private boolean hasItsParent() {
         return ProcessHandle.current()
                 .parent()

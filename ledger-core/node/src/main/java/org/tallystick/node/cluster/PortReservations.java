@@ -12,11 +12,11 @@ import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * TCP ports of 127.0.0.1 that stay free for one cluster, also while their nodes are down. Safe for use by several threads.
+ * Reserves TCP ports on 127.0.0.1 for one cluster, even while its nodes are down. Thread-safe.
  *
- * <p>Two parties could take such a port. The operating system does not, because the ports lie below the range that it hands out
- * (from 32,768 on Linux, from 49,152 elsewhere). Another cluster does not, in any process, because a reservation holds the UDP
- * port with the same number as a lock. The operating system releases that lock when its process dies.
+ * <p>The ports are below the ephemeral range (from 32,768 on Linux, 49,152 elsewhere), so the operating system never assigns
+ * them. A reservation binds the UDP port with the same number as a cross-process lock against other clusters. The lock is
+ * released when the process dies.
  */
 final class PortReservations implements AutoCloseable {
     private static final int FIRST_PORT = 20_000;

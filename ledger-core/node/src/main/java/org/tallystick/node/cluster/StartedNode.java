@@ -7,18 +7,18 @@ import org.tallystick.api.Ledger;
 
 /** A node that its cluster has started and not yet stopped. */
 sealed interface StartedNode {
-    /** Empty for a program of the application, which does not tell. */
+    /** Empty for a custom main class, which does not report progress. */
     Optional<NodeProgress> progress();
 
-    /** Why the node has ended without being asked to; empty while it runs. */
+    /** Returns the reason for an unexpected exit; empty while the node is running. */
     default Optional<String> crash() {
         return Optional.empty();
     }
 
-    /** Begins an orderly stop without waiting for it, so that several nodes stop at the same time. */
+    /** Requests a graceful stop without waiting, so that several nodes can stop concurrently. */
     default void requestStop() {}
 
-    /** Stops the node in good order, and blocks until it is gone. */
+    /** Stops the node gracefully and blocks until it has stopped. */
     void stop();
 
     /** Stops the node as abruptly as is possible, and blocks until it is gone. */
@@ -44,7 +44,7 @@ sealed interface StartedNode {
 
     /** A node in a child JVM. */
     record Spawned(ChildJvm child, Supplier<Optional<NodeProgress>> lastReport) implements StartedNode {
-        private static final Duration STOP_LIMIT = Duration.ofSeconds(10);
+        private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
 
         @Override
         public Optional<NodeProgress> progress() {
@@ -66,7 +66,7 @@ sealed interface StartedNode {
 
         @Override
         public void stop() {
-            child.stop(STOP_LIMIT);
+            child.stop(STOP_TIMEOUT);
         }
 
         @Override

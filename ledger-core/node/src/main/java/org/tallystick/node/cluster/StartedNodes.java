@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.tallystick.api.Ledger;
 
-/** The nodes of a cluster that run now, by index, and the waiting for their progress. Safe for use by several threads. */
+/** Tracks a cluster's running nodes by index and awaits their progress. Thread-safe. */
 final class StartedNodes {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
@@ -80,7 +80,7 @@ final class StartedNodes {
      * Blocks until the progress of some nodes meets a condition.
      *
      * @param goal names the condition in messages
-     * @param indexes none for all nodes that tell their progress
+     * @param indexes none for all nodes that report their progress
      */
     void await(String goal, int[] indexes, Predicate<List<NodeProgress>> condition) {
         long begin = System.nanoTime();
@@ -122,7 +122,7 @@ final class StartedNodes {
             throw new IllegalStateException(name + " has ended: " + crash.get());
         }
         return node.progress()
-                .orElseThrow(() -> new IllegalStateException(name + " runs a program that does not tell its progress"));
+                .orElseThrow(() -> new IllegalStateException(name + " runs a program that does not report its progress"));
     }
 
     /** The state of each node, on one line. */

@@ -12,23 +12,23 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Measures the files in a node's directory, at most once a second. It leaves out the attachments, which can be very many and keep
- * their own count. Safe for use by several threads.
+ * Measures the disk usage of a node's directory, at most once per second. Attachments are excluded: they can be numerous and
+ * track their own usage. Thread-safe.
  */
 public final class DirectoryUsage {
     private static final long MIN_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** A disk that has hung during one measurement must not put the next off for minutes. */
+    /** Prevents one slow scan from postponing the next by minutes. */
     private static final long MAX_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    /** A directory with many files is measured less often: in one of this many parts of the time. */
-    private static final int PARTS_OF_TIME = 50;
+    /** Ratio of the scan interval to the scan duration, so that large directories are scanned less often. */
+    private static final int INTERVAL_TO_SCAN_RATIO = 50;
 
     /**
-     * The sizes of files, in bytes.
+     * File sizes in bytes.
      *
-     * @param store of the database and the vote journal
-     * @param other of all else, such as lists, anchors and a damaged database
+     * @param store the database and the vote journal
+     * @param other everything else, such as SQL tables, anchors and a corrupt database
      */
     public record Sizes(long store, long other) {
         /** Both together. */
@@ -62,14 +62,14 @@ public final class DirectoryUsage {
                     sizeOf(database, Set.of()) + sizeOf(votes, Set.of()),
                     sizeOf(directory, Set.of(database, votes, attachments)));
             long ended = nanoTime.getAsLong();
-            long interval = Math.max(MIN_INTERVAL_NANOS, PARTS_OF_TIME * (ended - began));
+            long interval = Math.max(MIN_INTERVAL_NANOS, INTERVAL_TO_SCAN_RATIO * (ended - began));
             validUntil = ended + Math.min(interval, MAX_INTERVAL_NANOS);
         }
         return sizes;
     }
 
     /** Follows no link below the root. Files that vanish meanwhile, or cannot be looked at, do not count. */
-    private static long sizeOf(Path root, Set<Path> leftOut) {
+    private static long sizeOf(Path root, Set<Path> excluded) {
         long[] sum = new long[1];
         try {
             Files.walkFileTree(
@@ -77,7 +77,7 @@ public final class DirectoryUsage {
                     new SimpleFileVisitor<>() { // the root itself may be a link
                         @Override
                         public FileVisitResult preVisitDirectory(Path found, BasicFileAttributes attributes) {
-                            return leftOut.contains(found.normalize())
+                            return excluded.contains(found.normalize())
                                     ? FileVisitResult.SKIP_SUBTREE
                                     : FileVisitResult.CONTINUE;
                         }

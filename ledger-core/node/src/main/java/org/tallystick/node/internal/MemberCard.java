@@ -21,7 +21,7 @@ import org.tallystick.model.NodeId;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.Validator;
 
-/** The public keys of an organisation: all that travels when it founds or joins a ledger. */
+/** An organisation's public keys, which it sends to the other members to create or join a network. */
 public record MemberCard(Validator validator, Governor governor) {
     /** The name of the card in a node's directory. */
     public static final String FILE = "card.json";
@@ -39,7 +39,7 @@ public record MemberCard(Validator validator, Governor governor) {
     public static MemberCard parse(JsonNode card) throws MalformedException {
         Map<String, JsonNode> fields = card.object(Set.of("name", "key", "node", "account", "recovery_key"));
         String name = fields.get("name").text();
-        return card.make(() -> new MemberCard(
+        return card.create(() -> new MemberCard(
                 new Validator(
                         name,
                         PublicKey.parse(fields.get("key").text()),
@@ -63,7 +63,7 @@ public record MemberCard(Validator validator, Governor governor) {
                 .findFirst();
     }
 
-    /** Whether an account has a delegate, or another key than the one from which its id follows. */
+    /** Whether an account has a delegate, or a key other than the one that its id derives from. */
     public static boolean isShared(GenesisAccount account) {
         return !account.record().delegates().isEmpty()
                 || !account.record().keys().stream().map(AccountCodec::idOf).allMatch(account.id()::equals);

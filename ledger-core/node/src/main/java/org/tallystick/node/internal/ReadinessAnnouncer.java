@@ -13,16 +13,16 @@ import org.tallystick.contract.governance.Readiness;
 import org.tallystick.model.PublicKey;
 import org.tallystick.node.NodeSettings;
 
-/** Lets a validator that the governors have approved take its seat, by stating that it has caught up. */
+/** Submits the readiness statement with which an approved validator joins the validator set after catching up. */
 public final class ReadinessAnnouncer {
     private static final Duration VALIDITY = Duration.ofMinutes(10);
-    private static final Duration RETRY = Duration.ofSeconds(20);
-    private static final Duration RENEWAL = Duration.ofMinutes(5);
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(20);
+    private static final Duration RENEWAL_INTERVAL = Duration.ofMinutes(5);
 
     private final Ledger ledger;
     private final NodeSettings settings;
     private volatile Instant next = Instant.MIN;
-    private CompletableFuture<?> underWay = CompletableFuture.completedFuture(null);
+    private CompletableFuture<?> inFlight = CompletableFuture.completedFuture(null);
 
     /** For one open node, whose account the settings name. */
     public ReadinessAnnouncer(Ledger ledger, NodeSettings settings) {
@@ -33,7 +33,7 @@ public final class ReadinessAnnouncer {
     /** Call it every few seconds, from one thread. It neither waits for the ledger nor throws. */
     public void check() {
         try {
-            if (underWay.isDone()
+            if (inFlight.isDone()
                     && ledger.genesis().governance().isPresent()
                     && !ledger.now().isBefore(next)) {
                 ledger.governance()
@@ -47,7 +47,7 @@ public final class ReadinessAnnouncer {
     }
 
     private void announceIfAwaited(Readiness ready) {
-        underWay = ledger.governance()
+        inFlight = ledger.governance()
                 .status()
                 .thenCompose(status ->
                         isAwaited(status, ready.key()) ? announce(ready) : CompletableFuture.completedFuture(null))
@@ -55,16 +55,16 @@ public final class ReadinessAnnouncer {
     }
 
     private CompletableFuture<Void> announce(Readiness ready) {
-        next = ledger.now().plus(RETRY); // stays if the call fails
+        next = ledger.now().plus(RETRY_INTERVAL); // stays if the call fails
         return settings.client(ledger).call(new GovernanceContract.Ready(ready)).thenAccept(result -> {
             result.resultOrThrow();
-            next = ledger.now().plus(RENEWAL);
+            next = ledger.now().plus(RENEWAL_INTERVAL);
         });
     }
 
     private static Void warn(Throwable fault) {
         LoggerFactory.getLogger(ReadinessAnnouncer.class)
-                .warn("this node cannot state that it is ready to validate: {}", fault.getMessage());
+                .warn("cannot submit this node's validator readiness statement: {}", fault.getMessage());
         return null;
     }
 
@@ -72,12 +72,12 @@ public final class ReadinessAnnouncer {
     private boolean isAwaited(Optional<GovernanceStatus> status, PublicKey key) {
         return status.orElseThrow().open().stream()
                 .filter(open -> open.isApproved(status.get().governance()))
-                .filter(open -> open.proposal().isAlive(ledger.config().epoch(), ledger.now()))
+                .filter(open -> open.proposal().isValidAt(ledger.config().epoch(), ledger.now()))
                 .flatMap(open -> open.proposal().changes().stream())
-                .anyMatch(change -> givesSeatTo(change, key));
+                .anyMatch(change -> addsValidator(change, key));
     }
 
-    private static boolean givesSeatTo(Change change, PublicKey key) {
+    private static boolean addsValidator(Change change, PublicKey key) {
         if (change instanceof Change.AddValidator add) {
             return add.validator().key().equals(key);
         }

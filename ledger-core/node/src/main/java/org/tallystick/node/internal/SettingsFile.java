@@ -20,7 +20,7 @@ import org.tallystick.node.SettingException;
 import org.tallystick.node.internal.tenant.FileTrees;
 
 /**
- * The values in the file of settings of a node or a tenant.
+ * The values in a node's or tenant's settings file.
  *
  * @param ofApplication by their names after {@code application.}
  */
@@ -78,7 +78,7 @@ public record SettingsFile(Map<Setting, String> own, Map<String, String> ofAppli
             String withoutByteOrderMark = Files.readString(file).replaceFirst("^\\uFEFF", "");
             properties.load(new StringReader(withoutByteOrderMark));
         } catch (NoSuchFileException e) {
-            // Without a file, the environment and the presets are enough. A link shows that there should be one.
+            // The file is optional, but a dangling link indicates that one is expected.
             if (Files.isSymbolicLink(file)) {
                 throw new SettingException(file + " is a link to a file that does not exist");
             }
@@ -90,7 +90,7 @@ public record SettingsFile(Map<Setting, String> own, Map<String, String> ofAppli
         return values;
     }
 
-    /** Replaces the file in a directory in one step, with a line for each value. */
+    /** Atomically replaces the file in a directory, writing one line per value. */
     public static void write(Path directory, Map<String, String> values) throws IOException {
         Properties properties = new Properties();
         properties.putAll(values);

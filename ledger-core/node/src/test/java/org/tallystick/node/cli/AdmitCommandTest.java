@@ -40,7 +40,7 @@ import org.tallystick.node.internal.MemberCard;
 @Timeout(300)
 class AdmitCommandTest {
     private static final PublicKey FRESH = freshKey();
-    private static final AccountId STRANGER = AccountCodec.idOf(FRESH);
+    private static final AccountId NON_MEMBER = AccountCodec.idOf(FRESH);
     private static final NodeId OBSERVER = new NodeId(freshKey());
     private static final NodeId SPARE_NODE = new NodeId(freshKey());
     private static final AccountId CLERK = AccountCodec.idOf(freshKey());
@@ -58,7 +58,7 @@ class AdmitCommandTest {
 
     /** Delft has both seats. Gouda is a member with a node and an account, and has no seat. */
     @BeforeAll
-    static void foundAClosedNetwork() {
+    static void createAClosedNetwork() {
         NodeSettings settings = new NodeSettings(
                 "", Map.of(Setting.DIRECTORY, directory.resolve("delft").toString(), Setting.LISTEN, "127.0.0.1:0"));
         Validator validator = settings.createKeys().validator("delft");
@@ -67,7 +67,7 @@ class AdmitCommandTest {
         governorOfDelft = AccountCodec.idOf(governor.publicKey());
         GenesisFile.save(
                 settings.path(Setting.GENESIS),
-                NodeSettings.founding("towns", List.of())
+                NodeSettings.genesisBuilder("towns", List.of())
                         .closedNetwork()
                         .validator(validator)
                         .node(OBSERVER)
@@ -93,11 +93,11 @@ class AdmitCommandTest {
 
     @Test
     void aCardCannotClaimTheNodeOrAccountOfAnotherOrganisation() throws IOException {
-        assertThat(propose("admit", card("ede", nodeOfDelft, STRANGER), Exit.REJECTED))
+        assertThat(propose("admit", card("ede", nodeOfDelft, NON_MEMBER), Exit.REJECTED))
                 .contains("node belongs to \"delft\"");
         assertThat(propose("admit", card("ede", new NodeId(FRESH), governorOfDelft), Exit.REJECTED))
                 .contains("account belongs to \"delft\"");
-        propose("admit", card("ede", new NodeId(FRESH), STRANGER), Exit.OK);
+        propose("admit", card("ede", new NodeId(FRESH), NON_MEMBER), Exit.OK);
         propose("admit", card("delft", new NodeId(FRESH), governorOfDelft), Exit.OK);
     }
 
@@ -111,8 +111,8 @@ class AdmitCommandTest {
 
     @Test
     void aKeyOfNoNamedOrganisationTakesASeatUnderANewName() throws IOException {
-        propose("add", card("ede", OBSERVER, STRANGER), Exit.OK);
-        propose("add-governor", card("ede", OBSERVER, STRANGER), Exit.OK);
+        propose("add", card("ede", OBSERVER, NON_MEMBER), Exit.OK);
+        propose("add-governor", card("ede", OBSERVER, NON_MEMBER), Exit.OK);
     }
 
     private static MemberCard card(String name, NodeId claimedNode, AccountId account) {

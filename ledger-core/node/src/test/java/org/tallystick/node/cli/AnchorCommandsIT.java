@@ -30,7 +30,7 @@ import org.tallystick.anchor.AnchorEvidence.Lookup;
 import org.tallystick.anchor.AnchorService;
 import org.tallystick.anchor.AnchoredProof;
 import org.tallystick.anchor.HistoryHead;
-import org.tallystick.anchor.MadeUpAuthority;
+import org.tallystick.anchor.FakeTimeStampAuthority;
 import org.tallystick.anchor.SignedNote;
 import org.tallystick.anchor.SignedNote.VerifierKey;
 import org.tallystick.codec.MalformedException;
@@ -52,7 +52,7 @@ class AnchorCommandsIT {
     private static final int NEWCOMER = VALIDATORS;
     private static final int NOT_WITNESSED = 5;
     private static final int NOT_EXTENDED = 6;
-    private static final MadeUpAuthority AUTHORITY = authority("seed");
+    private static final FakeTimeStampAuthority AUTHORITY = authority("seed");
 
     @TempDir
     private static Path directory;
@@ -62,8 +62,8 @@ class AnchorCommandsIT {
     private static HttpGateway gateway;
     private static Receipt promise;
 
-    private static MadeUpAuthority authority(String seed) {
-        return new MadeUpAuthority("Stamps", seed, InstantSource.system(), Duration.ofDays(800));
+    private static FakeTimeStampAuthority authority(String seed) {
+        return new FakeTimeStampAuthority("Stamps", seed, InstantSource.system(), Duration.ofDays(800));
     }
 
     @BeforeAll
@@ -81,7 +81,7 @@ class AnchorCommandsIT {
         startValidators();
         promise = write(1, "we owe 900");
         inNode(0, "prove plain.proof " + promise.transactionId().toHex(), Exit.OK);
-        assertThat(inNode(0, "add-anchor plain.proof", Exit.NOT_READY)).contains("no witness has fixed");
+        assertThat(inNode(0, "add-anchor plain.proof", Exit.NOT_READY)).contains("no witness has time-stamped");
         assertThat(inNode(
                         0,
                         "prove --anchor none.proof " + promise.transactionId().toHex(),

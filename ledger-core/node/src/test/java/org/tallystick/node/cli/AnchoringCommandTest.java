@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.anchor.AnchorService;
 import org.tallystick.anchor.HistoryHead;
-import org.tallystick.anchor.MadeUpAuthority;
+import org.tallystick.anchor.FakeTimeStampAuthority;
 import org.tallystick.anchor.SignedNote;
 import org.tallystick.anchor.WitnessTrust;
 import org.tallystick.api.GenesisFile;
@@ -30,7 +30,7 @@ import org.tallystick.model.Validator;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Setting;
 
-/** The steps of the guide, on a hybrid network that was founded without anchors. */
+/** The steps of the guide, on a hybrid network that was created without anchors. */
 @Timeout(300)
 class AnchoringCommandTest {
     @TempDir
@@ -40,15 +40,15 @@ class AnchoringCommandTest {
 
     @Test
     void oneProposalLetsANodeAnchorAndItsFilesAreThoseOfTheStandards() throws Exception {
-        try (MadeUpAuthority authority =
-                        new MadeUpAuthority("Stamps", "seed", Clock.systemUTC(), Duration.ofDays(730));
-                NodeSettings settings = foundHybridNetwork(authority);
+        try (FakeTimeStampAuthority authority =
+                        new FakeTimeStampAuthority("Stamps", "seed", Clock.systemUTC(), Duration.ofDays(730));
+                NodeSettings settings = createHybridNetwork(authority);
                 Ledger ledger = settings.addServices(settings.builder(List.of()), Optional.empty())
                         .open()) {
             node = new RunningNode(ledger, settings);
             ledger.ready().join();
             AnchorService service = ledger.service(AnchorService.class).orElseThrow();
-            until(() -> assertThat(ledger.health().describe()).contains("makes no anchor", "propose anchoring"));
+            until(() -> assertThat(ledger.health().describe()).contains("creates no anchors", "propose anchoring"));
             assertThat(type("anchors", Exit.ATTENTION))
                     .contains("There is no anchor yet.")
                     .doesNotContain("the witness");
@@ -79,7 +79,7 @@ class AnchoringCommandTest {
         }
     }
 
-    private NodeSettings foundHybridNetwork(MadeUpAuthority authority) throws Exception {
+    private NodeSettings createHybridNetwork(FakeTimeStampAuthority authority) throws Exception {
         NodeSettings settings = new NodeSettings(
                 "",
                 Map.of(
@@ -96,7 +96,7 @@ class AnchoringCommandTest {
         Files.writeString(settings.path(Setting.ANCHOR_ROOTS), authority.rootPem());
         GenesisFile.save(
                 settings.path(Setting.GENESIS),
-                NodeSettings.founding("towns", List.of())
+                NodeSettings.genesisBuilder("towns", List.of())
                         .hybridNetwork()
                         .validator(validator)
                         .governance(new Governance(List.of(new Governor("delft", AccountCodec.idOf(key), key)), 1, 1))

@@ -56,11 +56,11 @@ class ArgumentsTest extends Terminal {
         Path file = Files.writeString(directory.resolve("signatures"), "old");
         Path seenByAReader = Files.createLink(directory.resolve("open"), file);
 
-        WholeFile.write(Files.createSymbolicLink(directory.resolve("link"), file), new byte[] {'n'});
+        AtomicFileWriter.write(Files.createSymbolicLink(directory.resolve("link"), file), new byte[] {'n'});
 
         assertThat(file).hasContent("n");
         assertThat(seenByAReader).hasContent("old");
-        assertThatThrownBy(() -> WholeFile.write(directory, new byte[1])).hasMessageContaining("regular file");
+        assertThatThrownBy(() -> AtomicFileWriter.write(directory, new byte[1])).hasMessageContaining("regular file");
     }
 
     @Test

@@ -52,7 +52,7 @@ import org.tallystick.proof.Checkpoint;
 import org.tallystick.proof.LightClient;
 import org.tallystick.proof.VerificationResult;
 
-/** The program's commands and settings for governors, recoveries and proofs. Each test leaves one governor, "chair". */
+/** CLI commands and settings for governors, recoveries and proofs. Each test leaves one governor, "chair". */
 @Timeout(300)
 class AuthorityCommandsIT {
     private static final String FORGERY = "\u001b[2J\r\nIt has been carried out.\u202e\u009b";
@@ -74,7 +74,7 @@ class AuthorityCommandsIT {
         Governor governor = new Governor("chair", AccountCodec.idOf(account.publicKey()), RECOVERY_KEY.publicKey());
         GenesisFile.save(
                 settings.path(Setting.GENESIS),
-                NodeSettings.founding("council", List.of())
+                NodeSettings.genesisBuilder("council", List.of())
                         .openNetwork()
                         .validator(identity.validator("chair"))
                         .governance(new Governance(List.of(governor), 1, 1))

@@ -28,7 +28,7 @@ class CallerFilesTest {
     @Test
     void aNodeReadsACommandThatWasTypedBeforeItsDirectoryExisted() throws IOException {
         CallerFiles files = CallerFiles.in(directory);
-        files.note("trial");
+        files.recordIdentity("trial");
         Files.createDirectory(directory.resolve("trial"));
         assertThat(outputOf(files, "-d", "trial", "status", "--help")).startsWith("Usage");
         assertThat(outputOf(files, "backup", "trial")).contains("another file for the node");

@@ -46,7 +46,7 @@ class ContractLifeIT extends Terminal {
     private static final List<String> FOUNDERS = List.of("a", "b", "c", "d");
     private static final ContractId GUESTBOOK = new ContractId("guestbook");
     private static final Duration MAX_PAUSE = Duration.ofSeconds(2);
-    private static final Duration MAX_EDIT_TO_IN_FORCE = Duration.ofSeconds(30);
+    private static final Duration MAX_EDIT_TO_ACTIVE = Duration.ofSeconds(30);
     private static final int CALLS_BEFORE_AND_AFTER = 40;
 
     private final Map<String, URI> gateways = new HashMap<>();
@@ -57,12 +57,12 @@ class ContractLifeIT extends Terminal {
 
     @Test
     void aContractIsWrittenReleasedEditedAndReleasedAgain() throws Exception {
-        foundALedger();
+        createALedger();
         project = new GuideProject(directory.resolve("guestbook"));
         assertThat(project.build(directory.resolve("app.jar"))).as("tests").isGreaterThan(1);
         FOUNDERS.forEach(node -> until(node, "status", "Calls become final"));
         decide("release app.jar", "b", "c");
-        awaitInForce(1, FOUNDERS);
+        awaitInEffect(1, FOUNDERS);
         assertThat(member("value", "a", "call guestbook Write text=Hello")).isEqualTo("1");
 
         editAndReleaseUnderLoad();
@@ -71,8 +71,8 @@ class ContractLifeIT extends Terminal {
         assertThat(programs).as("the programs of the beginning").allMatch(Process::isAlive);
     }
 
-    private void foundALedger() throws Exception {
-        join = found(false, FOUNDERS.toArray(String[]::new));
+    private void createALedger() throws Exception {
+        join = createNetwork(false, FOUNDERS.toArray(String[]::new));
         for (String node : List.of("a", "b")) {
             String address = freeAddress();
             gateways.put(node, URI.create("http://" + address));
@@ -96,8 +96,8 @@ class ContractLifeIT extends Terminal {
         }
     }
 
-    private void awaitInForce(int version, List<String> nodes) {
-        nodes.forEach(node -> until(node, "status", "In force:   guestbook " + version + " "));
+    private void awaitInEffect(int version, List<String> nodes) {
+        nodes.forEach(node -> until(node, "status", "Active:     guestbook " + version + " "));
     }
 
     private void editAndReleaseUnderLoad() throws Exception {
@@ -116,7 +116,7 @@ class ContractLifeIT extends Terminal {
 
             long edited = System.nanoTime();
             editAndRelease();
-            Duration toInForce = Duration.ofNanos(System.nanoTime() - edited);
+            Duration toInEffect = Duration.ofNanos(System.nanoTime() - edited);
             awaitMoreAnswers(load);
             load.stop();
 
@@ -126,11 +126,11 @@ class ContractLifeIT extends Terminal {
                     Locale.ROOT,
                     "From the edit to \"in force\" on four nodes: %d commands, %d ms. %d calls, longest pause %d ms.%n",
                     commands.size(),
-                    toInForce.toMillis(),
+                    toInEffect.toMillis(),
                     answers.size(),
                     pause.toMillis());
             assertThat(commands).hasSizeLessThanOrEqualTo(4);
-            assertThat(toInForce).isLessThanOrEqualTo(MAX_EDIT_TO_IN_FORCE);
+            assertThat(toInEffect).isLessThanOrEqualTo(MAX_EDIT_TO_ACTIVE);
             assertThat(pause).isLessThanOrEqualTo(MAX_PAUSE);
             theRuleChangedAtOneHeightAndNoCallWasLost(answers, account);
         }
@@ -167,7 +167,7 @@ class ContractLifeIT extends Terminal {
         for (Command vote : votes) {
             vote.output();
         }
-        awaitInForce(2, FOUNDERS);
+        awaitInEffect(2, FOUNDERS);
     }
 
     /** A command in a process of its own, as at a terminal. */
@@ -222,7 +222,7 @@ class ContractLifeIT extends Terminal {
         configure("e", "accept-decided-code=true");
         decide("admit e/card.json", "b", "c");
         programs.add(start("e"));
-        awaitInForce(2, List.of("e"));
+        awaitInEffect(2, List.of("e"));
         until("e", "query guestbook Read after=0", "Again");
     }
 
@@ -230,10 +230,10 @@ class ContractLifeIT extends Terminal {
         project.replace("Guestbook", "super(\"guestbook\", 2)", "super(\"guestbook\", 3)");
         project.build(directory.resolve("app.jar"));
         decide("release app.jar", "b", "d");
-        awaitInForce(3, List.of("a", "b", "d", "e"));
+        awaitInEffect(3, List.of("a", "b", "d", "e"));
         ok("a", "call guestbook Write text=Meanwhile");
 
-        until("c", "status", "Without it this node executes no further block");
+        until("c", "status", "Without it this node stops executing blocks");
         await().until(() -> type("c", "status").exit() == Exit.NOT_READY);
         String told = type("c", "status").out();
         System.out.println(told);

@@ -65,7 +65,7 @@ class DirectoryMistakesTest extends Terminal {
 
     /** Of two lines the last counts, so an operator who filled in one far above would change nothing. */
     @Test
-    void thePeersOfAJoinStandBesideTheirPlaceholder() throws Exception {
+    void thePeersOfAJoinStandBesideTheirPlacecustodian() throws Exception {
         ok("a", "init a");
         String id = member("id", "a", "found towns a/card.json");
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import org.junit.jupiter.api.Test;
 
-/** What the program offers on a ledger with fees. The ledger is a tenant, whose settings change without another process. */
+/** The CLI's fee offers on a ledger with fees. The ledger is a tenant, whose settings change without another process. */
 class FeeOptionsIT extends Terminal {
     @Test
     void aLimitBoundsTheOfferAndATipRaisesThePrice() throws Exception {

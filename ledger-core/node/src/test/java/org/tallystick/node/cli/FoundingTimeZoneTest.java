@@ -29,6 +29,6 @@ class FoundingTimeZoneTest extends Terminal {
     @ParameterizedTest
     @ValueSource(strings = {"UTC+1", "GMT+01:00", "utc-5", "UTC1"})
     void anOffsetIsNotTakenForTheRuleWithTheOppositeSign(String offset) {
-        assertThatThrownBy(() -> FoundingCommands.withTimeZone(offset)).hasMessageContaining("name the zone");
+        assertThatThrownBy(() -> NetworkSetupCommands.withTimeZone(offset)).hasMessageContaining("name the zone");
     }
 }

@@ -23,9 +23,9 @@ class FourOrganisationsIT extends Terminal {
     }
 
     @Test
-    void theyFoundALedgerReplaceANodeRestoreABackupAndRecover() throws Exception {
+    void theyCreateALedgerReplaceANodeRestoreABackupAndRecover() throws Exception {
         String[] founders = {"a", "b", "c", "d"};
-        String join = found(true, founders);
+        String join = createNetwork(true, founders);
         for (String node : founders) {
             start(node);
         }

@@ -53,7 +53,7 @@ class HiddenAuthorityTest extends Terminal {
     void sendTheCard() throws IOException {
         ok("a", "init a");
         own = MemberCard.read(directory.resolve("a").resolve(MemberCard.FILE));
-        founding = NodeSettings.founding("towns", List.of())
+        founding = NodeSettings.genesisBuilder("towns", List.of())
                 .validator(own.validator())
                 .governance(new Governance(List.of(own.governor()), 1, 1));
     }
@@ -112,7 +112,7 @@ class HiddenAuthorityTest extends Terminal {
 
     @Test
     void theNameOfALedgerAddsNoLineToItsParts() throws MalformedException {
-        Genesis genesis = NodeSettings.founding("pair\nfounders    a, breda", List.of())
+        Genesis genesis = NodeSettings.genesisBuilder("pair\nfounders    a, breda", List.of())
                 .validator(AUTHOR)
                 .build();
 
@@ -125,7 +125,7 @@ class HiddenAuthorityTest extends Terminal {
     void foundersSeeTheRolesForWhichTheirHostsWouldVote() throws MalformedException {
         ok("a", "template towns.json a/card.json=127.0.0.1:1 --role gatekeeper --role root@a=");
         String template = directory.resolve("towns.json").toString();
-        var trial = CommandLine.populateCommand(new TenantCommands.FoundTenant(), "pair", template, "a", "--dry-run");
+        var trial = CommandLine.populateCommand(new TenantCommands.CreateTenant(), "pair", template, "a", "--dry-run");
 
         assertThat(trial.run(null).text()) // a dry run needs no host
                 .contains("\"gatekeeper\" for each founder, in its own scope", "\"root\" for \"a\", everywhere");

@@ -26,7 +26,7 @@ import org.tallystick.node.Setting;
 
 /** What cron and a job that rotates secrets do to a running host. */
 class HostSurroundingsTest extends Terminal {
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final String FIRST_TOKEN = "the-token-that-has-leaked";
     private static final String NEXT_TOKEN = "the-token-that-replaces-it";
     private static final int COMMANDS_OF_A_LEDGER = 16;
@@ -75,11 +75,11 @@ class HostSurroundingsTest extends Terminal {
         assertThat(statusWith(FIRST_TOKEN)).isEqualTo(HttpURLConnection.HTTP_OK);
 
         Files.writeString(tokenFile, NEXT_TOKEN + "\n");
-        await().atMost(PATIENCE).until(() -> statusWith(NEXT_TOKEN) == HttpURLConnection.HTTP_OK);
+        await().atMost(TIMEOUT).until(() -> statusWith(NEXT_TOKEN) == HttpURLConnection.HTTP_OK);
         assertThat(statusWith(FIRST_TOKEN)).isEqualTo(HttpURLConnection.HTTP_UNAUTHORIZED);
 
         Files.delete(tokenFile);
-        await().atMost(PATIENCE).until(() -> statusWith(NEXT_TOKEN) == HttpURLConnection.HTTP_UNAUTHORIZED);
+        await().atMost(TIMEOUT).until(() -> statusWith(NEXT_TOKEN) == HttpURLConnection.HTTP_UNAUTHORIZED);
     }
 
     private static long waitingCommands() {
@@ -91,10 +91,10 @@ class HostSurroundingsTest extends Terminal {
     }
 
     @Test
-    void commandsThatWaitForOneTenantLeaveRoomForTheOperator() throws IOException {
+    void commandsThatWaitForOneTenantLeaveCapacityForTheOperator() throws IOException {
         host.add(
                 "stuck",
-                NodeSettings.alone(settings.identity(), settings.account().publicKey(), List.of()),
+                NodeSettings.singleNodeGenesis(settings.identity(), settings.account().publicKey(), List.of()),
                 Map.of());
         host.suspend("stuck");
         try (ServerSocketChannel control = ControlSocket.listen(settings)) {
@@ -106,12 +106,12 @@ class HostSurroundingsTest extends Terminal {
                             () -> threads.submit(() -> type("h", "-t stuck status --wait --timeout 300")))
                     .limit(COMMANDS_OF_A_LEDGER)
                     .toList();
-            await().atMost(PATIENCE).until(() -> waitingCommands() == COMMANDS_OF_A_LEDGER);
+            await().atMost(TIMEOUT).until(() -> waitingCommands() == COMMANDS_OF_A_LEDGER);
 
             ok("h", "tenant resume stuck");
 
             for (Future<Typed> command : piledUp) {
-                assertThat(command).succeedsWithin(PATIENCE);
+                assertThat(command).succeedsWithin(TIMEOUT);
             }
         }
     }

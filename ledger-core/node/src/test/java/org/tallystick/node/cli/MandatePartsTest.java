@@ -14,13 +14,13 @@ class MandatePartsTest {
 
     @Test
     void aMandateThatFitsIsOneProposal() {
-        assertThat(MandateParts.whole(calls(32))).hasSize(32);
+        assertThat(MandateParts.requireSinglePart(calls(32))).hasSize(32);
         assertThatThrownBy(() -> MandateParts.part(calls(32), 2)).hasMessageContaining("1 to 1");
     }
 
     @Test
     void aLongerOneIsProposedInParts() {
-        assertThatThrownBy(() -> MandateParts.whole(calls(33))).hasMessageContaining("needs 2 proposals");
+        assertThatThrownBy(() -> MandateParts.requireSinglePart(calls(33))).hasMessageContaining("needs 2 proposals");
         assertThat(MandateParts.part(calls(33), 1)).isEqualTo(calls(32));
         assertThat(MandateParts.part(calls(33), 2)).containsExactly(32);
         assertThatThrownBy(() -> MandateParts.part(calls(33), 0)).hasMessageContaining("1 to 2");

@@ -24,7 +24,7 @@ class MistakesIT extends Terminal {
 
     @Test
     void eachEndsInOneSentenceAndItsExitCodeAndDamagesNothing() throws Exception {
-        String join = found(true, "a");
+        String join = createNetwork(true, "a");
         fails("status", Exit.NOT_READY, "start it with tallystick run");
         fails("init a", Exit.USAGE, "has a node already");
         start("a");
@@ -34,12 +34,12 @@ class MistakesIT extends Terminal {
         ok("a", "call counter add times=3");
         fails("call counter Add time=3", Exit.USAGE, "times is missing; write Add times=LONG");
         fails("call access SetAdminRole role=x admin=y", Exit.REJECTED, "The governors must decide");
-        String stranger = member("account", "a", "keys --new other.p12 --export other.pem");
+        String nonMember = member("account", "a", "keys --new other.p12 --export other.pem");
         fails("call counter Add times=1 --key other.p12", Exit.REJECTED, "not admitted");
         assertThat(ok(
                         "a",
                         "propose call access GrantToGuest holder.role=reader holder.scope= terms.upTo=0 holder.account="
-                                + stranger))
+                                + nonMember))
                 .contains("carried out");
         ok("a", "backup whole");
         fails("restore whole", Exit.IN_USE, "move it away");
@@ -70,7 +70,7 @@ class MistakesIT extends Terminal {
 
     @Test
     void aStoreThatIsAbsentIsReplacedOnlyWhenItsLossIsDeclared() throws Exception {
-        found(false, "a");
+        createNetwork(false, "a");
         start("a");
         ok("a", "status --wait");
         stop("a");
@@ -84,7 +84,7 @@ class MistakesIT extends Terminal {
 
     @Test
     void aClockTenMinutesBehindIsNamed() throws Exception {
-        found(false, "a");
+        createNetwork(false, "a");
         Path genesis = directory.resolve("a/genesis.json");
         Files.writeString(
                 genesis,

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.anchor.AnchorService;
-import org.tallystick.anchor.MadeUpAuthority;
+import org.tallystick.anchor.FakeTimeStampAuthority;
 import org.tallystick.anchor.notary.NotarizedFile;
 import org.tallystick.anchor.notary.NotaryProof;
 import org.tallystick.api.AccountClient;
@@ -42,7 +42,7 @@ import org.tallystick.node.cluster.LocalCluster;
 /** The notary's commands, typed at a node's control socket over the life of a ledger. */
 @Timeout(600)
 class NotaryCommandsIT {
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final String CHECK = "check-proof --genesis genesis.json ";
 
     @TempDir
@@ -97,7 +97,7 @@ class NotaryCommandsIT {
                 .contract(new Anchors())
                 .found();
         cluster.start(0);
-        MadeUpAuthority authority = new MadeUpAuthority(
+        FakeTimeStampAuthority authority = new FakeTimeStampAuthority(
                 "Stamp Office", "seed", () -> cluster.node(1).now(), Duration.ofDays(900));
         AnchorService anchors = AnchorService.builder(cluster.accountKey("anchors"), directory.resolve("anchors"))
                 .witness(authority.witness())
@@ -129,7 +129,7 @@ class NotaryCommandsIT {
 
         assertThat(type(CHECK + "lease.txt.notary --files lease.txt", 0)).contains("first");
         proveAgainForALaterCheckpoint();
-        await().atMost(PATIENCE).untilAsserted(() -> type("add-anchor lease.txt.notary", 0));
+        await().atMost(TIMEOUT).untilAsserted(() -> type("add-anchor lease.txt.notary", 0));
         assertThat(type(CHECK + "lease.txt.notary --files lease.txt --authority roots.pem", 0))
                 .contains("no later than", "Stamp Office", "EXISTED by the time of the witness");
     }
@@ -189,7 +189,7 @@ class NotaryCommandsIT {
 
     private void replaceTheValidator(Ledger second) {
         cluster.decide(new Change.ReplaceValidator(cluster.validator(0).key(), cluster.validator(1)));
-        await().atMost(PATIENCE).until(() -> {
+        await().atMost(TIMEOUT).until(() -> {
             second.governance()
                     .readiness(Duration.ofMinutes(10))
                     .ifPresent(ready -> second.account(cluster.governorKey(0))
@@ -208,7 +208,7 @@ class NotaryCommandsIT {
                 .receiptOrThrow()
                 .transactionId();
         ProofRequest ofLastBlock = ProofRequest.transaction(makeBlock.get());
-        for (int blocks = 0; node.prove(ofLastBlock).join() instanceof ProofResult.Made; blocks++) {
+        for (int blocks = 0; node.prove(ofLastBlock).join() instanceof ProofResult.Created; blocks++) {
             assertThat(blocks).isLessThan(4 * (int) Retention.MIN_BLOCKS);
             var unused = makeBlock.get();
         }

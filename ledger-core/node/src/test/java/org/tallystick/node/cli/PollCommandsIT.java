@@ -85,7 +85,7 @@ class PollCommandsIT {
 
     @Test
     void aPollIsProposedVotedInAndExportedWithoutAnApplication() throws Exception {
-        try (NodeSettings settings = found();
+        try (NodeSettings settings = createNetwork();
                 Ledger ledger = open(settings)) {
             node = new RunningNode(ledger, settings);
             ledger.ready().join();
@@ -252,7 +252,7 @@ class PollCommandsIT {
         return node.ledger().query(new HeadOf(poll)).join().orElseThrow();
     }
 
-    private NodeSettings found() {
+    private NodeSettings createNetwork() {
         NodeSettings settings = new NodeSettings(
                 "",
                 Map.of(
@@ -276,7 +276,7 @@ class PollCommandsIT {
                 .toList();
         GenesisFile.save(
                 settings.path(Setting.GENESIS),
-                settings.foundingWithApplication("towns", List.of())
+                settings.genesisBuilderWithApplication("towns", List.of())
                         .closedNetwork()
                         .validator(validator)
                         .governance(new Governance(seats, 1, 2))

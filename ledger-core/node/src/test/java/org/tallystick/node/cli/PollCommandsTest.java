@@ -27,7 +27,7 @@ class PollCommandsTest {
     private static PollingTown town;
 
     @BeforeAll
-    static void found() {
+    static void createNetwork() {
         town = new PollingTown(directory);
     }
 
@@ -65,7 +65,7 @@ class PollCommandsTest {
 
         assertThat(PollCommands.whyNoPolls(Versions.NONE)).contains("propose polls");
         assertThat(PollCommands.whyNoPolls(decided))
-                .contains("not in force yet")
+                .contains("not active yet")
                 .doesNotContain("propose");
     }
 

@@ -82,7 +82,7 @@ class PollFilesTest {
     }
 
     @Test
-    void anAnswerCountsOptionsFromOne() {
+    void aResponseCountsOptionsFromOne() {
         assertThat(PollVoteCommand.choicesIn("1,30")).containsExactly(0, 29);
         assertThat(PollVoteCommand.choicesIn("none")).isEmpty();
         for (String wrong : List.of("", "0", "1,", "yes", "99999999999")) {

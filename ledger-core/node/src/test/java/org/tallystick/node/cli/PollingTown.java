@@ -58,7 +58,7 @@ final class PollingTown implements AutoCloseable {
         governors.sort(Comparator.comparing(Governor::account));
         GenesisFile.save(
                 settings.path(Setting.GENESIS),
-                settings.foundingWithApplication("towns", List.of())
+                settings.genesisBuilderWithApplication("towns", List.of())
                         .validator(validator)
                         .governance(new Governance(governors, 1, 3))
                         .build());

@@ -125,7 +125,7 @@ class ProveCommandTest {
     @Test
     void anEpochThatHasNotBegunIsRefusedWithARemedy() {
         assertThat(prove("early.proof --since 99 " + transaction.toHex(), Exit.REJECTED))
-                .contains("epoch 99 has not begun here", "give the epoch of the reader's checkpoint");
+                .contains("epoch 99 has not begun here", "specify the epoch of the verifier's checkpoint");
     }
 
     @Test

@@ -34,7 +34,7 @@ class RecoverCommandTest extends Terminal {
         List<Governor> governors = Stream.of(a.governor(), b.governor())
                 .sorted(Comparator.comparing(Governor::account))
                 .toList();
-        Genesis genesis = NodeSettings.founding("towns", List.of())
+        Genesis genesis = NodeSettings.genesisBuilder("towns", List.of())
                 .validator(a.validator())
                 .governance(new Governance(governors, 2, 2))
                 .build();

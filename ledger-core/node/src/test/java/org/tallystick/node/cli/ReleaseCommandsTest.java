@@ -78,7 +78,7 @@ class ReleaseCommandsTest extends Terminal {
 
     @Test
     void codeIsProposedComparedAndAccepted() throws Exception {
-        NodeSettings settings = found();
+        NodeSettings settings = createNetwork();
         try (Ledger ledger = settings.builder(List.of()).open();
                 ServerSocketChannel control = ControlSocket.listen(settings)) {
             new Thread(new FutureTask<>(() -> {
@@ -93,12 +93,12 @@ class ReleaseCommandsTest extends Terminal {
             aDryRunSendsNothing(ledger);
             aVoterApprovesOnlyItsOwnBuild();
             whatIsUnchangedOrNotNewerIsNotUploaded(ledger);
-            defaultsDoNotReplaceTheSettingsInForce();
+            defaultsDoNotReplaceTheSettingsInEffect();
             anOperatorThatHasNotApprovedIsToldWhatToType();
         }
     }
 
-    private NodeSettings found() throws IOException {
+    private NodeSettings createNetwork() throws IOException {
         NodeSettings settings = new NodeSettings(
                 "", Map.of(Setting.DIRECTORY, directory.resolve("a").toString(), Setting.LISTEN, "127.0.0.1:0"));
         Validator validator = settings.createKeys().validator("node"); // no governor has this name
@@ -110,7 +110,7 @@ class ReleaseCommandsTest extends Terminal {
                 .toList();
         GenesisFile.save(
                 settings.path(Setting.GENESIS),
-                NodeSettings.founding("towns", List.of())
+                NodeSettings.genesisBuilder("towns", List.of())
                         .validator(validator)
                         .governance(new Governance(governors, 2, 2))
                         .build());
@@ -160,7 +160,7 @@ class ReleaseCommandsTest extends Terminal {
                 .contains("tallystick accept " + hashOf("one.jar --only Counter"));
 
         until("a", "query fee Percent", "3");
-        until("a", "status", "In force:   counter 1");
+        until("a", "status", "Active:     counter 1");
         fails("call fee Waive", Exit.REJECTED, "tallystick: Owed[percent=3]");
         assertThat(member("value", "a", "call counter Add times=10")).isEqualTo("10");
         assertThat(ok("a", "propose call counter Add times=5 --dry-run")).contains("10 -> 15");
@@ -174,7 +174,7 @@ class ReleaseCommandsTest extends Terminal {
         assertThat(ledger.head().height()).isEqualTo(height);
     }
 
-    private void defaultsDoNotReplaceTheSettingsInForce() throws IOException {
+    private void defaultsDoNotReplaceTheSettingsInEffect() throws IOException {
         String next = FEE.replace("\"fee\", 1", "\"fee\", 2")
                 .replace("public Fee(", "public Fee() { this(new Settings(1)); } public Fee(");
         build("next.jar", next);
@@ -218,7 +218,7 @@ class ReleaseCommandsTest extends Terminal {
         assertThat(ok("a", "accept --recovery " + hash)).contains("as soon as a peer offers");
         assertThat(type("a", "status --json").out()).contains("\"needsConsent\":[\"" + hash);
         assertThat(ok("a", "accept " + hash)).contains("may run counter 2");
-        until("a", "status", "In force:   counter 2");
+        until("a", "status", "Active:     counter 2");
         assertThat(member("value", "a", "call counter Add times=10")).isEqualTo("30");
     }
 }

@@ -60,7 +60,7 @@ class RollingUpgradeIT extends Terminal {
     @Test
     void oldAndNewNodesFormQuorumsAndNewOnesOpenOldStores() throws Exception {
         String[] names = {"a", "b", "c", "d"};
-        String peers = found(false, names).replaceAll(".* ", "");
+        String peers = createNetwork(false, names).replaceAll(".* ", "");
         String old = Objects.requireNonNull(System.getProperty("tallystick.previous"))
                 + File.pathSeparator
                 + Path.of("target/test-classes").toAbsolutePath();

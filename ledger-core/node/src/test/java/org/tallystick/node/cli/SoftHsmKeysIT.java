@@ -24,9 +24,9 @@ import org.tallystick.node.Setting;
 import org.tallystick.signers.DeviceSigner;
 import org.tallystick.testkit.TokenCalls;
 
-/** Keys in SoftHSM, through the program and the library. */
+/** Keys in SoftHSM, through the CLI and the library. */
 class SoftHsmKeysIT extends Terminal {
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     @Test
     void allKeysOfAnOrganisationLiveInADeviceThatGoesAwayAndComesBack() throws Exception {
@@ -45,7 +45,7 @@ class SoftHsmKeysIT extends Terminal {
         assertThat(ok("a", "join genesis.json " + member("id", "a", "found town a/card.json")))
                 .contains("timer", "Your card is in it");
         assertThat(ok("a", "keys")).contains("voting", "service-account");
-        assertThat(type("a", "keys --export key.pem").err()).contains("does not give it out");
+        assertThat(type("a", "keys --export key.pem").err()).contains("cannot be exported");
         String issue = "call token Issue symbol=EUR amount=1 to=" + member("account", "a", "keys");
 
         start("a");
@@ -58,7 +58,7 @@ class SoftHsmKeysIT extends Terminal {
         assertThat(refused.err()).contains("on the PKCS #11 token ledger cannot sign");
         until("a", "status", "The device of account fails");
         device.plugIn();
-        await().atMost(PATIENCE).until(() -> type("a", "status").exit() == Exit.OK);
+        await().atMost(TIMEOUT).until(() -> type("a", "status").exit() == Exit.OK);
         ok("a", issue);
     }
 
@@ -105,7 +105,7 @@ class SoftHsmKeysIT extends Terminal {
             }
 
             device.plugIn();
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .until(() -> one.health().isRunning() && other.health().isRunning());
             accounts.forEach(account -> issue(account).join().resultOrThrow());
         }
@@ -116,7 +116,7 @@ class SoftHsmKeysIT extends Terminal {
     @Test
     void aValidatorMovesItsKeyFromTheFileIntoADevice() throws Exception {
         SoftHsm device = new SoftHsm(directory.resolve("hsm"), "validator");
-        found(false, "a");
+        createNetwork(false, "a");
         environment.putAll(device.environment());
         environment.put("TALLYSTICK_VALIDATOR_KEY", device.address("validator"));
         start("a");

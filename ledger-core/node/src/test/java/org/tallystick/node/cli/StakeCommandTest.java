@@ -45,7 +45,7 @@ class StakeCommandTest {
     private static AccountId founder;
 
     @BeforeAll
-    static void found() {
+    static void createNetwork() {
         NodeSettings settings = new NodeSettings(
                 "", Map.of(Setting.DIRECTORY, directory.resolve("assen").toString(), Setting.LISTEN, "127.0.0.1:0"));
         Validator validator = settings.createKeys().validator("assen");
@@ -56,7 +56,7 @@ class StakeCommandTest {
                 .withStaking(StakingTerms.DEFAULT, List.of(new Economy.Founder(founder, Amount.of(STAKE), 10)));
         GenesisFile.save(
                 settings.path(Setting.GENESIS),
-                NodeSettings.founding("towns", List.of())
+                NodeSettings.genesisBuilder("towns", List.of())
                         .validator(validator)
                         .governance(new Governance(List.of(governor), 1, 1))
                         .economy(economy)

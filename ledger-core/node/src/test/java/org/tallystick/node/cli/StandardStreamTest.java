@@ -25,15 +25,15 @@ class StandardStreamTest {
         stream.detach();
 
         for (int i = 0; i < 3; i++) {
-            stream.write(new byte[StandardStream.MAX_WAITING_BYTES]);
+            stream.write(new byte[StandardStream.MAX_QUEUED_BYTES]);
         }
         reads.complete(null);
         stream.drain(Duration.ofSeconds(60));
         stream.write("later".getBytes(StandardCharsets.UTF_8));
         stream.drain(Duration.ofSeconds(60));
 
-        assertThat(pipe.toString(StandardCharsets.UTF_8).substring(StandardStream.MAX_WAITING_BYTES))
-                .contains(2 * StandardStream.MAX_WAITING_BYTES + " bytes of output were dropped")
+        assertThat(pipe.toString(StandardCharsets.UTF_8).substring(StandardStream.MAX_QUEUED_BYTES))
+                .contains(2 * StandardStream.MAX_QUEUED_BYTES + " bytes of output were dropped")
                 .endsWith("later");
     }
 }

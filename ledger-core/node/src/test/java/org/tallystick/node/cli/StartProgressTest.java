@@ -21,7 +21,7 @@ class StartProgressTest {
     @Test
     void eachStepIsToldUntilTheStartIsComplete() {
         progress.report();
-        progress.opensStore();
+        progress.onOpeningStore();
         progress.report();
         progress.report(Optional.empty());
         progress.report();
@@ -45,9 +45,9 @@ class StartProgressTest {
     void theStartIncludesCatchingUpAndTheLists() {
         Health running = new Health.Running(Health.Role.OBSERVER, List.of());
         assertThat(StartProgress.activity(new Health.CatchingUp(5, 90), Optional.empty()))
-                .contains("The node catches up: it has block 5 of 90.");
+                .contains("The node is catching up: block 5 of 90.");
         assertThat(StartProgress.activity(running, behind(70, Duration.ofSeconds(3))))
-                .contains("Writing the lists: 70 blocks to go.");
+                .contains("Writing the SQL tables: 70 blocks to go.");
         assertThat(StartProgress.activity(running, behind(1, Duration.ofMillis(5))))
                 .isEmpty();
     }

@@ -58,7 +58,7 @@ final class SteadyLoad implements AutoCloseable {
         clients.add(threads.submit(() -> {
             for (long sequence = 0; awaitTick(); sequence++) {
                 Transaction body = Transaction.builder(chainId, AccountCodec.idOf(key.publicKey()))
-                        .place(lane, sequence)
+                        .laneAndSequence(lane, sequence)
                         .validUntil(Instant.now().plusSeconds(60).truncatedTo(ChronoUnit.MILLIS))
                         .call(contract, call)
                         .build();
@@ -78,7 +78,7 @@ final class SteadyLoad implements AutoCloseable {
                 "body",
                 TransactionCodec.encodeBody(signed.body()).toHex(),
                 "signatures",
-                signed.witnesses().stream()
+                signed.signatures().stream()
                         .map(signature ->
                                 signature.key() + ":" + signature.signature().toHex())
                         .toList()));

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
-/** The program behind its real launcher, as cron and systemd start it: no locale, no HOME, no terminal, and any umask. */
+/** The CLI behind its real launcher, as cron and systemd start it: no locale, no HOME, no terminal, and any umask. */
 @EnabledOnOs(OS.LINUX)
 class SurroundingsIT extends Terminal {
     private static final String NOTES = """

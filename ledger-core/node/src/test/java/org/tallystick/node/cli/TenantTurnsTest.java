@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-class TenantTurnsTest {
-    private final TenantTurns turns = new TenantTurns(1, Duration.ofMillis(1));
+class TenantCommandBulkheadTest {
+    private final TenantCommandBulkhead turns = new TenantCommandBulkhead(1, Duration.ofMillis(1));
 
     @Test
     void aFullShareRefusesOnlyItsTenantAndComesBackAfterAFailure() throws Exception {

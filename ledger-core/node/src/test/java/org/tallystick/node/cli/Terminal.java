@@ -112,8 +112,8 @@ abstract class Terminal {
         }
     }
 
-    /** Founds a ledger; gives the rest of the command with which a node joins it. */
-    String found(boolean withCounter, String... names) throws Exception {
+    /** Creates a network, and returns the arguments with which a node joins it. */
+    String createNetwork(boolean withCounter, String... names) throws Exception {
         StringJoiner peers = new StringJoiner(",");
         for (String name : names) {
             String address = freeAddress();

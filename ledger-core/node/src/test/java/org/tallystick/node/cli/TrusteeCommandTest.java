@@ -20,7 +20,7 @@ class TrusteeCommandTest {
     private static PollingTown town;
 
     @BeforeAll
-    static void found() {
+    static void createNetwork() {
         town = new PollingTown(directory);
     }
 

@@ -30,7 +30,7 @@ import org.tallystick.testkit.TokenCalls;
 /** Keys in a real Vault, over TLS. */
 @Timeout(300)
 class VaultKeysIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     @TempDir
     private static Path home;
@@ -99,13 +99,13 @@ class VaultKeysIT {
             vault.post("sys/seal", "{}");
             try {
                 assertThat(issue(account)).isInstanceOf(SubmitResult.Indeterminate.class);
-                await().atMost(PATIENCE)
+                await().atMost(TIMEOUT)
                         .untilAsserted(
                                 () -> assertThat(ledger.health().describe()).contains("cannot vote", "sealed"));
             } finally {
                 vault.unseal();
             }
-            await().atMost(PATIENCE).until(() -> ledger.health().isRunning());
+            await().atMost(TIMEOUT).until(() -> ledger.health().isRunning());
             issue(account).resultOrThrow();
         }
     }
@@ -119,7 +119,7 @@ class VaultKeysIT {
             } finally {
                 vault.signal("CONT");
             }
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .ignoreExceptions()
                     .until(() -> signer.sign(message).size() == 64);
         }
@@ -130,13 +130,13 @@ class VaultKeysIT {
         String address = vault.newKey("renewed", "short");
         String asRoot = "{'token':'" + vault.newToken("short", "9s") + "'}";
         try (DeviceSigner signer = DeviceSigner.open(address, directory)) {
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .pollInterval(Duration.ofMillis(500))
                     .until(() -> vault.post("auth/token/lookup", asRoot).contains("last_renewal"));
             vault.post("auth/token/revoke", asRoot);
             assertThatThrownBy(() -> signer.sign(message)).hasMessageContaining("the token has expired");
             vault.newToken("short", "1h");
-            await().atMost(PATIENCE).until(() -> signer.problem().isEmpty());
+            await().atMost(TIMEOUT).until(() -> signer.problem().isEmpty());
             assertThat(signer.sign(message).size()).isEqualTo(64);
         }
     }
@@ -147,7 +147,7 @@ class VaultKeysIT {
         assertThatThrownBy(() -> DeviceSigner.open(withoutCa, directory)).hasMessageContaining("SSLHandshakeException");
     }
 
-    /** Prints the figures of the guide. */
+    /** Prints the measurements quoted in the guide. */
     @Test
     @Tag("on-demand")
     void measure() throws Exception {

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(300)
 class ChildJvmTest {
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     /** Answers each line with its argument, a variable, a property and that line. Throws at the line "fail". */
     static final class EchoProgram {
@@ -53,11 +53,11 @@ class ChildJvmTest {
                 .arguments(42)
                 .environment("COLOUR", "red")
                 .jvmOptions("-Dshape=round")
-                .endsWithItsInput();
+                .exitsOnEndOfInput();
         try (ChildJvm child = command.start()) {
             assertThat(child.ask("ball")).isEqualTo("42 red round ball");
 
-            assertThat(child.stop(PATIENCE)).isTrue();
+            assertThat(child.stop(TIMEOUT)).isTrue();
             assertThat(child.process().exitValue()).isZero();
         }
     }
@@ -88,7 +88,7 @@ class ChildJvmTest {
     void aChildThatIgnoresTheEndOfItsInputIsKilled() {
         List<String> lines = new CopyOnWriteArrayList<>();
         try (ChildJvm child = small(EndlessProgram.class).onLine(lines::add).start()) {
-            await().atMost(PATIENCE).until(() -> lines.contains("started"));
+            await().atMost(TIMEOUT).until(() -> lines.contains("started"));
 
             assertThat(child.stop(Duration.ofMillis(10))).isFalse();
             assertThat(child.isAlive()).isFalse();

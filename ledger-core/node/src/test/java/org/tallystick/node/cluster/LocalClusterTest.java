@@ -36,7 +36,7 @@ class LocalClusterTest {
     void theGenesisHasValidatorsObserversAndGovernorsButNoOutsiders() {
         LocalCluster.Builder builder = LocalCluster.in(directory)
                 .observers(1)
-                .outsiders(1)
+                .nonMembers(1)
                 .network("towns")
                 .builtInContracts(TokenContract.ID);
         try (LocalCluster cluster = builder.found()) {

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.tallystick.model.Bytes;
 
-/** The functions of PKCS #11 2.40 that a signer needs. They block, and throw {@link Fault}. A session is for one thread. */
+/** The PKCS #11 2.40 functions that a signer needs. They block, and throw {@link Pkcs11Exception}. Sessions are not thread-safe. */
 interface Cryptoki {
     long CKO_PUBLIC_KEY = 2;
     long CKO_PRIVATE_KEY = 3;
@@ -46,7 +46,7 @@ interface Cryptoki {
     record Token(long slot, Map<String, String> attributes, boolean isNearlyLocked) {}
 
     /** A function has returned something else than {@code CKR_OK}. */
-    final class Fault extends RuntimeException {
+    final class Pkcs11Exception extends RuntimeException {
         static final long PIN_INCORRECT = 0xA0;
         static final long PIN_LOCKED = 0xA4;
         static final long USER_ALREADY_LOGGED_IN = 0x100;
@@ -74,14 +74,14 @@ interface Cryptoki {
 
         private final long code;
 
-        Fault(String function, long code) {
+        Pkcs11Exception(String function, long code) {
             super(function + " returned "
                     + (NAMES.containsKey(code) ? "CKR_" + NAMES.get(code) : "0x" + Long.toHexString(code)));
             this.code = code;
         }
 
         /** Whether the token has refused a PIN: it is incorrect, invalid, too long or short, expired or locked. */
-        boolean isAboutPin() {
+        boolean isPinRejected() {
             return code >= PIN_INCORRECT && code <= PIN_LOCKED;
         }
     }

@@ -9,13 +9,13 @@ import org.tallystick.model.PublicKey;
  * org.tallystick.signers.DeviceException}. Nothing that they return is trusted.
  */
 public interface Device {
-    /** The longest time between two calls of {@link #keepAlive()}. */
+    /** The maximum interval between calls of {@link #keepAlive()}. */
     Duration CHECK_INTERVAL = Duration.ofSeconds(30);
 
     /** The key and its place for messages, such as "the key validator in Vault at …". */
     String name();
 
-    /** Drops what is left of an earlier connection, makes a new one, and returns the public key that it finds. */
+    /** Discards any previous connection, reconnects, and returns the device's public key. */
     PublicKey connect();
 
     /** Signs a whole message with pure Ed25519. */

@@ -24,20 +24,20 @@ import org.tallystick.model.SafeText;
 import org.tallystick.signers.DeviceException;
 
 /**
- * Runs a {@link Device} on a thread of its own, so that no caller waits longer than the timeout, whatever the device does.
+ * Runs a {@link Device} on a dedicated thread, with a timeout and a circuit breaker.
  *
- * <p>While there is a {@link #problem()} callers are turned away at once, and only the thread's own checks reach the device.
- * So the queue holds at most one task for each waiting caller, and a device that is away is asked twice a second.
+ * <p>While there is a {@link #problem()}, callers fail fast and only health checks reach the device. The queue therefore holds
+ * at most one task per waiting caller, and an unavailable device is probed twice per second.
  */
 public final class DeviceWorker {
     private static final Logger LOG = LoggerFactory.getLogger(DeviceWorker.class);
-    private static final Duration RECONNECT_PAUSE = Duration.ofMillis(500);
+    private static final Duration RECONNECT_INTERVAL = Duration.ofMillis(500);
 
     /** The first connection loads a library or sets up TLS, and then logs in and signs twice. */
     private static final int TIMEOUTS_TO_OPEN = 3;
 
     /** Begins with no signing domain of the ledger, so its signature authorises nothing. */
-    private static final String TRIAL = "a trial of a key in a device";
+    private static final String SELF_TEST_MESSAGE = "a trial of a key in a device";
 
     private static final int MAX_REASON_LENGTH = 1_000;
 
@@ -61,7 +61,7 @@ public final class DeviceWorker {
     public static DeviceWorker start(Device device, Duration timeout) {
         DeviceWorker worker = new DeviceWorker(device, timeout);
         try {
-            worker.planCheck(worker.await(worker::connect, timeout.multipliedBy(TIMEOUTS_TO_OPEN)));
+            worker.scheduleCheck(worker.await(worker::connect, timeout.multipliedBy(TIMEOUTS_TO_OPEN)));
             return worker;
         } catch (RuntimeException e) {
             worker.close();
@@ -101,9 +101,9 @@ public final class DeviceWorker {
         try {
             return task.get(limit.toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
-            throw goneAway(new DeviceException("it has not answered within " + limit.toMillis() + " ms"));
+            throw markUnavailable(new DeviceException("it has not answered within " + limit.toMillis() + " ms"));
         } catch (ExecutionException e) {
-            throw new DeviceException(problem().orElseGet(() -> sentence(e.getCause())), e.getCause());
+            throw new DeviceException(problem().orElseGet(() -> describeFailure(e.getCause())), e.getCause());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new DeviceException("interrupted while waiting for " + device.name(), e);
@@ -130,14 +130,14 @@ public final class DeviceWorker {
             LOG.debug("{} failed to sign, and is connected again", device.name(), first);
         }
         try {
-            planCheck(connect());
+            scheduleCheck(connect());
         } catch (RuntimeException e) {
-            throw goneAway(e);
+            throw markUnavailable(e);
         }
         return signVerified(message);
     }
 
-    /** A faulty signature must never leave: together with the right one for its message it can reveal the private key. */
+    /** Never release a faulty signature: together with the correct one for the same message, it can reveal the private key. */
     private Bytes signVerified(byte[] message) {
         Bytes signature = device.sign(message);
         if (!verifier.verify(publicKey, message, signature)) {
@@ -154,7 +154,7 @@ public final class DeviceWorker {
         } else if (!publicKey.equals(found)) {
             throw new DeviceException("it is now " + found + " and was " + publicKey + "; put that key back");
         }
-        byte[] trial = TRIAL.getBytes(StandardCharsets.US_ASCII);
+        byte[] trial = SELF_TEST_MESSAGE.getBytes(StandardCharsets.US_ASCII);
         Bytes first = signVerified(trial);
         if (!first.equals(signVerified(trial))) {
             throw new DeviceException("it signs one message in two ways; RFC 8032 has one, and secrets depend on it");
@@ -168,9 +168,9 @@ public final class DeviceWorker {
             if (problem.getAndSet(null) != null) {
                 LOG.info("{} signs again", device.name());
             }
-            planCheck(pause);
+            scheduleCheck(pause);
         } catch (RuntimeException | Error e) { // JNA reports a faulty library by an Error; there must be a next check
-            LOG.debug("a check failed", goneAway(e));
+            LOG.debug("a check failed", markUnavailable(e));
         }
     }
 
@@ -182,25 +182,25 @@ public final class DeviceWorker {
         }
     }
 
-    /** Notes a problem, and returns the exception for it. */
-    private DeviceException goneAway(Throwable reason) {
-        String sentence = sentence(reason);
+    /** Records a failure and returns the exception for it. */
+    private DeviceException markUnavailable(Throwable reason) {
+        String sentence = describeFailure(reason);
         if (problem.getAndSet(sentence) == null && publicKey != null) {
             LOG.warn("{}", sentence);
         }
-        planCheck(RECONNECT_PAUSE);
+        scheduleCheck(RECONNECT_INTERVAL);
         return new DeviceException(sentence, reason);
     }
 
-    /** The reason may have the device's own words, and goes to logs, health and terminals. */
-    private String sentence(Throwable reason) {
+    /** Sanitises the reason, which may contain text from the device and reaches logs, health and terminals. */
+    private String describeFailure(Throwable reason) {
         String words = reason instanceof DeviceException ? reason.getMessage() : reason.toString();
         return device.name() + " cannot sign: " + SafeText.line(words, MAX_REASON_LENGTH);
     }
 
-    /** Only a check ends a problem, so the next one is never far off while there is one. */
-    private synchronized void planCheck(Duration ifAllIsWell) {
-        Duration delay = problem.get() == null ? ifAllIsWell : RECONNECT_PAUSE;
+    /** Only a check clears a failure, so checks are frequent while one exists. */
+    private synchronized void scheduleCheck(Duration delayIfHealthy) {
+        Duration delay = problem.get() == null ? delayIfHealthy : RECONNECT_INTERVAL;
         if (nextCheck != null) {
             nextCheck.cancel(false);
         }

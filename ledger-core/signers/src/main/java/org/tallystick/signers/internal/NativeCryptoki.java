@@ -40,14 +40,14 @@ final class NativeCryptoki implements Cryptoki {
     private static final long CKK_EC_EDWARDS = 0x40;
     private static final long CKM_EDDSA = 0x1057;
     private static final int MAX_SLOTS = 4_096;
-    private static final int MAX_ANSWER_BYTES = 256;
+    private static final int MAX_RESPONSE_BYTES = 256;
 
     /** {@code CK_TOKEN_INFO} begins with texts of these lengths, in the order of the URI's attributes, and then its flags. */
     private static final List<Integer> TOKEN_TEXT_BYTES = List.of(32, 32, 16, 16);
 
     private static final int TOKEN_INFO_BYTES = 208;
 
-    /** The functions with their places in {@code CK_FUNCTION_LIST}; a library need not export them by name. */
+    /** The functions with their indexes in {@code CK_FUNCTION_LIST}; a library need not export them by name. */
     private enum Entry {
         C_Initialize(0),
         C_Finalize(1),
@@ -107,7 +107,7 @@ final class NativeCryptoki implements Cryptoki {
 
     private static void requireOk(String function, long result) {
         if (result != 0) {
-            throw new Fault(function, result);
+            throw new Pkcs11Exception(function, result);
         }
     }
 
@@ -115,7 +115,7 @@ final class NativeCryptoki implements Cryptoki {
     public boolean initialize() {
         long[] noMutexFunctionsThenFlags = {0, 0, 0, 0, CKF_OS_LOCKING_OK, 0};
         long result = invoke(Entry.C_Initialize, new Object[] {noMutexFunctionsThenFlags});
-        if (result == Fault.ALREADY_INITIALIZED) {
+        if (result == Pkcs11Exception.ALREADY_INITIALIZED) {
             return false;
         }
         requireOk(Entry.C_Initialize.name(), result);
@@ -176,7 +176,7 @@ final class NativeCryptoki implements Cryptoki {
         try (Memory copy = copyOf(pin)) {
             long result = invoke(Entry.C_Login, session, CKU_USER, copy, (long) pin.length);
             copy.clear();
-            if (result != Fault.USER_ALREADY_LOGGED_IN) {
+            if (result != Pkcs11Exception.USER_ALREADY_LOGGED_IN) {
                 requireOk(Entry.C_Login.name(), result);
             }
         }
@@ -206,7 +206,7 @@ final class NativeCryptoki implements Cryptoki {
 
     @Override
     public byte[] point(long session, long key) {
-        try (Memory value = new Memory(MAX_ANSWER_BYTES)) {
+        try (Memory value = new Memory(MAX_RESPONSE_BYTES)) {
             long[] attribute = attribute(CKA_EC_POINT, value);
             call(Entry.C_GetAttributeValue, session, key, attribute, 1L);
             return value.getByteArray(0, Math.toIntExact(attribute[2]));
@@ -217,7 +217,7 @@ final class NativeCryptoki implements Cryptoki {
     public byte[] sign(long session, long key, byte[] message) {
         long[] mechanismWithoutParameters = {CKM_EDDSA, 0, 0};
         call(Entry.C_SignInit, session, mechanismWithoutParameters, key);
-        byte[] signature = new byte[MAX_ANSWER_BYTES];
+        byte[] signature = new byte[MAX_RESPONSE_BYTES];
         long[] length = {signature.length};
         call(Entry.C_Sign, session, message, (long) message.length, signature, length);
         return Arrays.copyOf(signature, (int) Math.min(length[0], signature.length));

@@ -15,12 +15,13 @@ import org.tallystick.model.Bytes;
 import org.tallystick.signers.DeviceException;
 
 /**
- * Gives a token each version of a PIN's file until it has rejected it once, since a few wrong PINs lock a token.
+ * Prevents token lockout by never retrying a rejected version of the PIN file.
  *
- * <p>A rejection is noted in a file, for other signers and for the process that a service manager starts next. The note has the
- * times at which the PIN's file was written, and nothing of the PIN: a wrong one is often nearly the right one.
+ * <p>Rejections are recorded in a marker file, for other signers and for restarts. The marker contains only the PIN file's
+ * modification times and nothing derived from the PIN, because a wrong PIN is often close to the correct one.
  *
- * <p>A service manager can write that file at each start, as systemd does for a credential. So the rejections in a row are bounded too.
+ * <p>Consecutive rejections are also limited, because a service manager can rewrite the PIN file at each start, as systemd does
+ * for credentials.
  */
 final class PinGuard {
     private static final Logger LOG = LoggerFactory.getLogger(PinGuard.class);
@@ -29,45 +30,45 @@ final class PinGuard {
 
     private final Path pinFile;
     private final Path directory;
-    private String rejectedVersion = ""; // in case the note cannot be written
+    private String rejectedVersion = ""; // in case the marker cannot be written
 
     PinGuard(Path pinFile, Path directory) {
         this.pinFile = pinFile;
         this.directory = directory;
     }
 
-    /** Hands the PIN to a login, which throws {@link Cryptoki.Fault}. */
+    /** Hands the PIN to a login, which throws {@link Cryptoki.Pkcs11Exception}. */
     void login(Cryptoki.Token token, Consumer<byte[]> login) {
         String version = version(); // before the PIN, so that a correction in between is not taken for rejected
         byte[] pin = SecretFile.firstLine(pinFile, Pkcs11Uri.PIN_SOURCE);
-        Path note = noteFor(token);
-        List<String> noted = read(note);
+        Path marker = markerFor(token);
+        List<String> rejections = read(marker);
         try {
-            if (version.equals(rejectedVersion) || noted.contains(version) || noted.size() >= MAX_REJECTIONS) {
-                throw rejected("the token has rejected the PIN", note, noted);
+            if (version.equals(rejectedVersion) || rejections.contains(version) || rejections.size() >= MAX_REJECTIONS) {
+                throw rejected("the token has rejected the PIN", marker, rejections);
             } else if (token.isNearlyLocked()) {
                 throw new DeviceException(
                         "one more wrong PIN locks the token, so none is tried; log in once with the vendor's tool");
             }
             login.accept(pin);
-            if (!noted.isEmpty()) {
-                remove(note);
+            if (!rejections.isEmpty()) {
+                remove(marker);
             }
-        } catch (Cryptoki.Fault fault) {
-            if (!fault.isAboutPin()) {
+        } catch (Cryptoki.Pkcs11Exception fault) {
+            if (!fault.isPinRejected()) {
                 throw fault;
             }
             rejectedVersion = version;
-            List<String> all = Stream.concat(noted.stream(), Stream.of(version)).toList();
-            add(note, version);
-            throw rejected("the token has rejected the PIN (" + fault.getMessage() + ")", note, all);
+            List<String> all = Stream.concat(rejections.stream(), Stream.of(version)).toList();
+            add(marker, version);
+            throw rejected("the token has rejected the PIN (" + fault.getMessage() + ")", marker, all);
         } finally {
             Arrays.fill(pin, (byte) 0);
         }
     }
 
-    private DeviceException rejected(String reason, Path note, List<String> noted) {
-        String further = noted.size() >= MAX_REJECTIONS ? " and " + note + " is deleted" : "";
+    private DeviceException rejected(String reason, Path marker, List<String> rejections) {
+        String further = rejections.size() >= MAX_REJECTIONS ? " and " + marker + " is deleted" : "";
         return new DeviceException(reason + "; it is not tried again until " + pinFile + " is rewritten" + further);
     }
 
@@ -79,34 +80,34 @@ final class PinGuard {
         }
     }
 
-    private Path noteFor(Cryptoki.Token token) {
+    private Path markerFor(Cryptoki.Token token) {
         String subject = token.attributes().get("serial") + " "
                 + pinFile.toAbsolutePath().normalize();
         return directory.resolve(
                 "rejected-pin-" + Sha256.hash(Bytes.utf8(subject)).toHex().substring(0, NAME_DIGITS));
     }
 
-    private static List<String> read(Path note) {
+    private static List<String> read(Path marker) {
         try {
-            return Files.readAllLines(note);
+            return Files.readAllLines(marker);
         } catch (IOException e) {
             return List.of();
         }
     }
 
-    private static void remove(Path note) {
+    private static void remove(Path marker) {
         try {
-            Files.deleteIfExists(note);
+            Files.deleteIfExists(marker);
         } catch (IOException e) {
-            LOG.warn("{} cannot be deleted, so its rejections still count", note);
+            LOG.warn("{} cannot be deleted, so its rejections still count", marker);
         }
     }
 
-    private static void add(Path note, String version) {
+    private static void add(Path marker, String version) {
         try {
-            DurableFile.appendLine(note, version);
+            DurableFile.appendLine(marker, version);
         } catch (IOException e) {
-            LOG.warn("{} cannot be written, so the next start will try the rejected PIN again", note);
+            LOG.warn("{} cannot be written, so the next start will try the rejected PIN again", marker);
         }
     }
 }

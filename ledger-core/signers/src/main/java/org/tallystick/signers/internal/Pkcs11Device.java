@@ -12,7 +12,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.SignatureScheme;
 import org.tallystick.signers.DeviceException;
-import org.tallystick.signers.internal.Cryptoki.Fault;
+import org.tallystick.signers.internal.Cryptoki.Pkcs11Exception;
 import org.tallystick.signers.internal.Cryptoki.Token;
 
 /**
@@ -24,7 +24,7 @@ public final class Pkcs11Device implements Device {
     private static final int POINT_BYTES = 32;
     private static final byte DER_OCTET_STRING = 0x04;
 
-    /** A restart makes all other signers of the library log in again, so a token that stays away causes few. */
+    /** A restart forces all other signers of the library to log in again, so restarts are throttled while a token is missing. */
     private static final int ATTEMPTS_PER_RESTART = 4;
 
     private final Pkcs11Uri uri;
@@ -55,7 +55,7 @@ public final class Pkcs11Device implements Device {
         } catch (ClassNotFoundException e) {
             throw new DeviceException(
                     "PKCS #11 needs the dependency net.java.dev.jna:jna; on the module path also add com.sun.jna", e);
-        } catch (LinkageError | Fault e) {
+        } catch (LinkageError | Pkcs11Exception e) {
             throw new DeviceException(module + " cannot be loaded as a PKCS #11 library: " + e.getMessage(), e);
         }
     }
@@ -78,7 +78,7 @@ public final class Pkcs11Device implements Device {
             PublicKey found = openSessionRestartingIfDue();
             failedAttempts = 0;
             return found;
-        } catch (Fault | NotFound e) {
+        } catch (Pkcs11Exception | NotFound e) {
             failedAttempts++;
             throw new DeviceException(e.getMessage(), e);
         }
@@ -87,7 +87,7 @@ public final class Pkcs11Device implements Device {
     private PublicKey openSessionRestartingIfDue() {
         try {
             return openSession();
-        } catch (Fault | NotFound e) {
+        } catch (Pkcs11Exception | NotFound e) {
             if (failedAttempts % ATTEMPTS_PER_RESTART != 0) {
                 throw e;
             }
@@ -102,7 +102,7 @@ public final class Pkcs11Device implements Device {
             module.initialize();
             Token token = findToken(library);
             session = new Session(library.openSession(token.slot()), module.generation());
-            module.oneAtATime(() -> pin.login(token, secret -> library.login(session.handle(), secret)));
+            module.serializeLogin(() -> pin.login(token, secret -> library.login(session.handle(), secret)));
             privateKey = findKey(library, Cryptoki.CKO_PRIVATE_KEY, "private");
             long publicKey = findKey(library, Cryptoki.CKO_PUBLIC_KEY, "public");
             return decodePoint(library.point(session.handle(), publicKey));
@@ -163,7 +163,7 @@ public final class Pkcs11Device implements Device {
                 }
                 return work.apply(library);
             });
-        } catch (Fault | NotFound e) {
+        } catch (Pkcs11Exception | NotFound e) {
             throw new DeviceException(e.getMessage(), e);
         }
     }
@@ -177,7 +177,7 @@ public final class Pkcs11Device implements Device {
             if (hasSession()) {
                 library.closeSession(session.handle());
             }
-        } catch (Fault e) {
+        } catch (Pkcs11Exception e) {
             LOG.debug("the session of {} was lost already", name(), e);
         }
         session = null;
@@ -195,7 +195,7 @@ public final class Pkcs11Device implements Device {
         }
     }
 
-    /** A token or key is missing, perhaps only in what the library remembers. */
+    /** A token or key is missing, possibly only from the library's cache. */
     private static final class NotFound extends RuntimeException {
         private static final long serialVersionUID = 1L;
 

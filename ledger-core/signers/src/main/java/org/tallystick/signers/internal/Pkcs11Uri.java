@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import org.tallystick.model.Bytes;
 
 /**
- * The parts of a {@code pkcs11:} URI (RFC 7512) that name one key pair. An attribute that would be ignored is refused.
+ * The parts of a {@code pkcs11:} URI (RFC 7512) that identify a key pair. Unsupported attributes are rejected.
  *
  * @param module the vendor's library
  * @param token what the token must report, by the names in {@link #TOKEN_ATTRIBUTES}
@@ -22,17 +22,17 @@ public record Pkcs11Uri(
     static final String PIN_SOURCE = "pin-source";
     static final List<String> TOKEN_ATTRIBUTES = List.of("token", "manufacturer", "model", "serial");
 
-    private static final List<String> OF_PATH =
+    private static final List<String> PATH_ATTRIBUTES =
             List.of("token", "manufacturer", "model", "serial", "object", "id", "type");
 
-    /** Relative file names start in a directory. */
+    /** Parses a URI, resolving relative paths against a directory. */
     public static Pkcs11Uri parse(String address, Path directory) {
         if (address.contains("pin-value")) {
             throw new IllegalArgumentException(
-                    "a PIN must not stand in a setting; put it into a file, and write pin-source=file:NAME");
+                    "a PIN must not appear in a setting; put it into a file, and write pin-source=file:NAME");
         }
         String[] parts = address.substring(SCHEME.length()).split("\\?", 2);
-        UriAttributes path = UriAttributes.parse(parts[0], ";", OF_PATH);
+        UriAttributes path = UriAttributes.parse(parts[0], ";", PATH_ATTRIBUTES);
         UriAttributes query =
                 UriAttributes.parse(parts.length > 1 ? parts[1] : "", "&", List.of("module-path", PIN_SOURCE));
         if (path.bytes("object").isEmpty() && path.bytes("id").isEmpty()) {

@@ -13,8 +13,8 @@ final class SecretFile {
     private SecretFile() {}
 
     /**
-     * The first line of a file, which the caller should overwrite. Messages leave out the file's name, where the secret itself
-     * may stand by mistake.
+     * Returns the first line of a file, which the caller should wipe. Messages omit the file name, in case the secret was
+     * entered there by mistake.
      *
      * @param attribute of the address that names the file
      */

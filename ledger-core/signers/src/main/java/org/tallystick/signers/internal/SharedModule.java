@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
 import org.tallystick.signers.DeviceException;
 
 /**
- * A vendor's library as all signers of this process share it. Safe for use by several threads.
+ * Reference-counted PKCS #11 library, shared by all signers in the process. Thread-safe.
  *
  * <p>{@code C_Initialize} and {@code C_Finalize} concern the whole process, and {@code C_Finalize} during another call can crash
  * it. So the signers must know of each other, which is the reason for the one static map; it is empty when all are closed. A
@@ -22,13 +22,13 @@ final class SharedModule {
     private static final Logger LOG = LoggerFactory.getLogger(SharedModule.class);
     private static final Map<Path, SharedModule> IN_USE = new ConcurrentHashMap<>();
 
-    /** Other signers wait while a restart waits for a call that hangs, so this is short. */
-    private static final long RESTART_PATIENCE_MS = 200;
+    /** Short, because other signers are blocked while a restart waits for a hung call. */
+    private static final long RESTART_LOCK_TIMEOUT_MS = 200;
 
     private final Path file;
     private final Cryptoki library;
     private final ReentrantReadWriteLock calls = new ReentrantReadWriteLock();
-    private int users; // guarded by the map's entry
+    private int referenceCount; // guarded by the map's entry
     private boolean isInitializedHere; // guarded by this
     private volatile long generation;
 
@@ -41,7 +41,7 @@ final class SharedModule {
     static SharedModule acquire(Path module, Function<Path, Cryptoki> loader) {
         return IN_USE.compute(realPath(module), (file, known) -> {
             SharedModule shared = known == null ? new SharedModule(file, loader.apply(file)) : known;
-            shared.users++;
+            shared.referenceCount++;
             return shared;
         });
     }
@@ -54,7 +54,7 @@ final class SharedModule {
         }
     }
 
-    /** Makes calls, during which the library is not restarted. */
+    /** Runs library calls, preventing a restart meanwhile. */
     <T> T use(Function<Cryptoki, T> work) {
         calls.readLock().lock();
         try {
@@ -72,8 +72,8 @@ final class SharedModule {
         }
     }
 
-    /** Runs a login while no other runs, so that two signers do not try one wrong PIN at once. */
-    synchronized void oneAtATime(Runnable login) {
+    /** Serialises logins, so that two signers cannot try the same wrong PIN concurrently. */
+    synchronized void serializeLogin(Runnable login) {
         login.run();
     }
 
@@ -82,10 +82,10 @@ final class SharedModule {
         return generation;
     }
 
-    /** Finalises the library if that is safe now: many notice only after this that a token has come back. */
+    /** Finalises the library if that is currently safe. Many libraries detect a reconnected token only after this. */
     void restart() {
         try {
-            if (calls.writeLock().tryLock(RESTART_PATIENCE_MS, TimeUnit.MILLISECONDS)) {
+            if (calls.writeLock().tryLock(RESTART_LOCK_TIMEOUT_MS, TimeUnit.MILLISECONDS)) {
                 try {
                     finish();
                 } finally {
@@ -103,7 +103,7 @@ final class SharedModule {
             generation++;
             try {
                 library.finish();
-            } catch (Cryptoki.Fault e) {
+            } catch (Cryptoki.Pkcs11Exception e) {
                 LOG.debug("{} could not be finalised", file, e);
             }
         }
@@ -112,7 +112,7 @@ final class SharedModule {
     /** The last user finalises and unloads the library. */
     void release() {
         IN_USE.compute(file, (same, shared) -> {
-            if (--users > 0) {
+            if (--referenceCount > 0) {
                 return shared;
             }
             finish();

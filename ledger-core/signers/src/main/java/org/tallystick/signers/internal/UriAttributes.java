@@ -9,9 +9,12 @@ import java.util.Map;
 import java.util.Optional;
 import org.tallystick.model.Bytes;
 
-/** The percent-encoded pairs {@code name=value} of an address. No message repeats its text, which may hold a PIN by mistake. */
+/**
+ * The percent-encoded {@code name=value} pairs of a key URI. Error messages never include the URI, which may contain a PIN by
+ * mistake.
+ */
 record UriAttributes(Map<String, Bytes> values) {
-    /** Refuses names that are unknown or stand twice. */
+    /** Rejects unknown and duplicate names. */
     static UriAttributes parse(String text, String separator, List<String> known) {
         Map<String, Bytes> values = new HashMap<>();
         for (String pair : text.isEmpty() ? new String[0] : text.split(separator, -1)) {

@@ -31,14 +31,14 @@ public record VaultAddress(
 
     private static final String NAME = "\\w[\\w.-]*";
     private static final String NAMES = NAME + "(?:/" + NAME + ")*";
-    private static final Pattern FORM = Pattern.compile(SCHEME
+    private static final Pattern URI_PATTERN = Pattern.compile(SCHEME
             + "(?<server>(?<scheme>https?)://(?<host>[A-Za-z0-9.-]+|\\[[0-9A-Fa-f:]+])(?::[0-9]{1,5})?)"
             + "(?:/v1)?/(?<mount>" + NAMES + ")/keys/(?<key>" + NAME + ")(?:\\?(?<query>.*))?");
     private static final Pattern LOOPBACK = Pattern.compile("localhost|127(\\.[0-9]{1,3}){3}|\\[::1]");
 
-    /** Relative file names start in a directory. */
+    /** Parses a URI, resolving relative paths against a directory. */
     public static VaultAddress parse(String address, Path directory) {
-        Matcher parts = FORM.matcher(address);
+        Matcher parts = URI_PATTERN.matcher(address);
         if (!parts.matches()) {
             throw new IllegalArgumentException("expected vault:https://HOST:PORT/MOUNT/keys/NAME?token-file=FILE");
         }

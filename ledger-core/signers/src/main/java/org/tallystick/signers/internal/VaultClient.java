@@ -28,17 +28,17 @@ import org.tallystick.model.Bytes;
 import org.tallystick.signers.DeviceException;
 
 /**
- * Sends requests to Vault with the token that its file has at that moment. For one thread.
+ * HTTP client for Vault that rereads the token file for each request. Not thread-safe.
  *
  * <p>It uses {@link HttpURLConnection}, because the newer client cannot be closed on Java 17, and would leave its threads.
  */
 final class VaultClient {
-    private static final int MAX_ANSWER_BYTES = 1 << 20;
+    private static final int MAX_RESPONSE_BYTES = 1 << 20;
     private static final int MAX_ERROR_LENGTH = 200;
     private static final Pattern TOKEN = Pattern.compile("\\p{Graph}+");
 
-    /** Connecting, TLS and the answer may each take almost one timeout. */
-    private static final int TIMEOUTS_AN_EXCHANGE = 3;
+    /** Connecting, the TLS handshake and the response may each take almost one timeout. */
+    private static final int TIMEOUTS_PER_EXCHANGE = 3;
 
     private record Reply(int status, Bytes body) {}
 
@@ -52,7 +52,7 @@ final class VaultClient {
         this.timeoutMillis = Math.toIntExact(timeout.toMillis());
     }
 
-    /** The answer to a GET of a path after {@code /v1/}. */
+    /** Sends a GET request for a path under {@code /v1/} and returns the response. */
     JsonNode get(String path) throws MalformedException {
         return exchange(path, Optional.empty());
     }
@@ -66,12 +66,12 @@ final class VaultClient {
         try {
             HttpURLConnection connection = open(path, token);
             TimedExchange timed = new TimedExchange(connection);
-            Duration limit = Duration.ofMillis(timeoutMillis).multipliedBy(TIMEOUTS_AN_EXCHANGE);
+            Duration limit = Duration.ofMillis(timeoutMillis).multipliedBy(TIMEOUTS_PER_EXCHANGE);
             Reply reply = timed.run("tallystick-signer-vault", limit, () -> send(connection, timed, body));
-            last = connection; // one that was left behind closes itself
+            last = connection; // an abandoned connection closes itself
             if (reply.status() != HttpURLConnection.HTTP_OK) {
                 throw new DeviceException(
-                        refusal(reply.status(), path) + errorsIn(reply.body().toArray(), token));
+                        describeStatus(reply.status(), path) + errorsIn(reply.body().toArray(), token));
             }
             return JsonText.parse(reply.body().toArray());
         } catch (IOException e) {
@@ -89,13 +89,13 @@ final class VaultClient {
             }
         }
         int status = timed.status();
-        try (InputStream answer =
+        try (InputStream response =
                 status == HttpURLConnection.HTTP_OK ? connection.getInputStream() : connection.getErrorStream()) {
-            return new Reply(status, answer == null ? Bytes.EMPTY : Bytes.wrap(timed.read(answer, MAX_ANSWER_BYTES)));
+            return new Reply(status, response == null ? Bytes.EMPTY : Bytes.wrap(timed.read(response, MAX_RESPONSE_BYTES)));
         }
     }
 
-    /** The JDK would repeat a token that is unfit for a header in its exception. */
+    /** Validates the token, because the JDK would include an invalid header value in its exception. */
     private String token() {
         byte[] line = SecretFile.firstLine(address.tokenFile(), VaultAddress.TOKEN_FILE);
         String token = new String(line, StandardCharsets.ISO_8859_1).strip();
@@ -109,11 +109,11 @@ final class VaultClient {
         HttpURLConnection connection = (HttpURLConnection)
                 address.server().resolve("/v1/" + path).toURL().openConnection();
         if (connection instanceof HttpsURLConnection secure) {
-            tls = tls == null ? trusting(address.caFile()) : tls;
+            tls = tls == null ? socketFactory(address.caFile()) : tls;
             secure.setSSLSocketFactory(tls);
-            secure.setHostnameVerifier((host, session) -> false); // asked only about a name that does not fit
+            secure.setHostnameVerifier((host, session) -> false); // consulted only after a host name mismatch
         }
-        connection.setInstanceFollowRedirects(false); // the token would go wherever the answer points
+        connection.setInstanceFollowRedirects(false); // a redirect would leak the token
         connection.setUseCaches(false);
         connection.setConnectTimeout(timeoutMillis);
         connection.setReadTimeout(timeoutMillis);
@@ -123,7 +123,7 @@ final class VaultClient {
         return connection;
     }
 
-    private static SSLSocketFactory trusting(Optional<Path> caFile) {
+    private static SSLSocketFactory socketFactory(Optional<Path> caFile) {
         try {
             TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX", JdkProvider.JSSE.get());
             trust.init(caFile.isPresent() ? certificatesIn(caFile.get()) : null);
@@ -147,7 +147,7 @@ final class VaultClient {
         return store;
     }
 
-    private String refusal(int status, String path) {
+    private String describeStatus(int status, String path) {
         return switch (status) {
             case HttpURLConnection.HTTP_FORBIDDEN ->
                 "the token has expired, or its policy does not allow " + path + "; put another into "
@@ -158,10 +158,10 @@ final class VaultClient {
         };
     }
 
-    /** Vault's own words in brackets; nothing for another answer, such as a proxy's page. */
-    private static String errorsIn(byte[] answer, String token) {
+    /** Returns Vault's error messages in brackets; empty for other responses, such as a proxy's error page. */
+    private static String errorsIn(byte[] response, String token) {
         try {
-            JsonNode errors = JsonText.parse(answer).members().get("errors");
+            JsonNode errors = JsonText.parse(response).members().get("errors");
             if (errors == null || errors.list(Integer.MAX_VALUE).isEmpty()) {
                 return "";
             }
@@ -173,7 +173,7 @@ final class VaultClient {
         }
     }
 
-    /** Closes the idle connection, and forgets the certificates, so that the next request reads them anew. */
+    /** Closes the idle connection and discards the cached certificates, so that the next request reloads them. */
     void disconnect() {
         if (last != null) {
             last.disconnect();

@@ -13,7 +13,7 @@ import org.tallystick.model.PublicKey;
 import org.tallystick.model.SignatureScheme;
 import org.tallystick.signers.DeviceException;
 
-/** One version of a key in Vault's transit engine. It renews its token when a third of the token's time has passed. */
+/** One version of a key in Vault's transit engine. The token is renewed after a third of its TTL. */
 public final class VaultDevice implements Device {
     private static final Logger LOG = LoggerFactory.getLogger(VaultDevice.class);
     private static final Duration MIN_CHECK_INTERVAL = Duration.ofMillis(250);
@@ -43,7 +43,7 @@ public final class VaultDevice implements Device {
         try {
             JsonNode key = member(client.get(address.mount() + "/keys/" + address.key()), "data");
             String type = member(key, "type").text();
-            if (!type.equals("ed25519") || member(key, "derived").truth()) {
+            if (!type.equals("ed25519") || member(key, "derived").booleanValue()) {
                 throw new DeviceException("it must have the type ed25519 without derivation; its type is " + type);
             }
             JsonNode version = member(key, "keys").members().get(Integer.toString(address.version()));
@@ -54,7 +54,7 @@ public final class VaultDevice implements Device {
                     SignatureScheme.ED25519,
                     decode(member(version, "public_key").text()));
         } catch (MalformedException | IllegalArgumentException e) {
-            throw notOfVault();
+            throw unexpectedResponse();
         }
     }
 
@@ -63,11 +63,11 @@ public final class VaultDevice implements Device {
         Map<String, Object> request =
                 JsonText.object("input", Base64.getEncoder().encodeToString(message), "key_version", address.version());
         try {
-            JsonNode answer = client.post(address.mount() + "/sign/" + address.key(), request);
-            String signature = member(member(answer, "data"), "signature").text(); // vault:vVERSION:BASE64
+            JsonNode response = client.post(address.mount() + "/sign/" + address.key(), request);
+            String signature = member(member(response, "data"), "signature").text(); // vault:vVERSION:BASE64
             return decode(signature.substring(signature.lastIndexOf(':') + 1));
         } catch (MalformedException | IllegalArgumentException e) {
-            throw notOfVault();
+            throw unexpectedResponse();
         }
     }
 
@@ -90,7 +90,7 @@ public final class VaultDevice implements Device {
         if (lifetime == 0) {
             return CHECK_INTERVAL; // it never expires
         }
-        if (3 * secondsLeft <= 2 * lifetime && member(token, "renewable").truth()) {
+        if (3 * secondsLeft <= 2 * lifetime && member(token, "renewable").booleanValue()) {
             secondsLeft = seconds(member(client.post("auth/token/renew-self", Map.of()), "auth"), "lease_duration");
         }
         long millis = Duration.ofSeconds(secondsLeft).toMillis() / CHECKS_IN_TIME_LEFT;
@@ -113,9 +113,9 @@ public final class VaultDevice implements Device {
         return Bytes.wrap(Base64.getDecoder().decode(base64));
     }
 
-    /** Without the parser's message, which may quote the answer, and so the token. */
-    private static DeviceException notOfVault() {
-        return new DeviceException("the answer is not one of Vault's transit engine; check the address");
+    /** Omits the parser's message, which may quote the response and therefore the token. */
+    private static DeviceException unexpectedResponse() {
+        return new DeviceException("the response is not from Vault's transit engine; check the address");
     }
 
     @Override

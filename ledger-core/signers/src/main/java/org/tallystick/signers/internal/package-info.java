@@ -1,2 +1,2 @@
-/** The protocols of the devices. Nothing here is promised to stay. */
+/** PKCS #11 and Vault protocol implementations. Not part of the API. */
 package org.tallystick.signers.internal;

@@ -18,7 +18,7 @@ import org.tallystick.signers.DeviceException;
 
 @Timeout(60)
 class DeviceWorkerTest {
-    private static final Duration PATIENT = Duration.ofSeconds(30);
+    private static final Duration LONG_TIMEOUT = Duration.ofSeconds(30);
     private static final int MAX_MESSAGE_BYTES = 100;
 
     private final byte[] message = {1, 2, 3};
@@ -87,13 +87,13 @@ class DeviceWorkerTest {
     }
 
     private void assertRecovers() {
-        await().atMost(PATIENT).until(() -> worker.problem().isEmpty());
+        await().atMost(LONG_TIMEOUT).until(() -> worker.problem().isEmpty());
         assertThat(worker.sign(message)).isEqualTo(key.sign(message));
     }
 
     @Test
     void aLostSessionIsReplacedUnnoticed() {
-        worker = DeviceWorker.start(device, PATIENT);
+        worker = DeviceWorker.start(device, LONG_TIMEOUT);
         device.hasSession = false;
         assertThat(worker.sign(message)).isEqualTo(key.sign(message));
     }
@@ -101,12 +101,12 @@ class DeviceWorkerTest {
     @Test
     void anErrorOfTheLibraryEndsNoChecksAndItsWordsStayOneLine() {
         device.checkInterval = Duration.ofMillis(10);
-        worker = DeviceWorker.start(device, PATIENT);
+        worker = DeviceWorker.start(device, LONG_TIMEOUT);
 
         device.onCheck = () -> {
             throw new InternalError("invalid memory access\n" + (char) 0x1b + "[2Jall is well");
         };
-        await().atMost(PATIENT).until(() -> worker.problem().isPresent());
+        await().atMost(LONG_TIMEOUT).until(() -> worker.problem().isPresent());
 
         assertThat(worker.problem().orElseThrow())
                 .contains("invalid memory access")
@@ -117,7 +117,7 @@ class DeviceWorkerTest {
 
     @Test
     void callersDoNotReachADeviceThatIsAwayUntilItIsBack() {
-        worker = DeviceWorker.start(device, PATIENT);
+        worker = DeviceWorker.start(device, LONG_TIMEOUT);
         device.isAway = true;
         assertThatThrownBy(() -> worker.sign(message)).hasMessage("the key cannot sign: unplugged");
         int requests = device.requests.get();
@@ -130,14 +130,14 @@ class DeviceWorkerTest {
     @Test
     void anIdleSignerNoticesThatItsDeviceIsAway() {
         device.checkInterval = Duration.ofMillis(5);
-        worker = DeviceWorker.start(device, PATIENT);
+        worker = DeviceWorker.start(device, LONG_TIMEOUT);
         device.isAway = true;
-        await().atMost(PATIENT).until(() -> worker.problem().isPresent());
+        await().atMost(LONG_TIMEOUT).until(() -> worker.problem().isPresent());
     }
 
     @Test
     void aDeviceThatHangsHoldsItsCallerOnlyForTheTimeout() {
-        DeviceWorker.start(new ScriptedDevice(), PATIENT).close(); // loads the classes
+        DeviceWorker.start(new ScriptedDevice(), LONG_TIMEOUT).close(); // loads the classes
         worker = DeviceWorker.start(device, Duration.ofSeconds(1));
         device.answer = new CompletableFuture<>();
         assertThatThrownBy(() -> worker.sign(message)).hasMessageContaining("not answered within 1000 ms");
@@ -148,14 +148,14 @@ class DeviceWorkerTest {
 
     @Test
     void aFaultySignatureNeverLeaves() {
-        worker = DeviceWorker.start(device, PATIENT);
+        worker = DeviceWorker.start(device, LONG_TIMEOUT);
         device.isFaulty = true;
         assertThatThrownBy(() -> worker.sign(message)).hasMessageContaining("does not fit the public key");
     }
 
     @Test
     void anotherKeyUnderTheSameNameIsRefused() {
-        worker = DeviceWorker.start(device, PATIENT);
+        worker = DeviceWorker.start(device, LONG_TIMEOUT);
         device.held = PrivateKey.generate(new SecureRandom());
         assertThatThrownBy(() -> worker.sign(message)).hasMessageContaining("put that key back");
         assertThat(worker.publicKey()).isEqualTo(key.publicKey());
@@ -163,7 +163,7 @@ class DeviceWorkerTest {
 
     @Test
     void aMessageThatTheDeviceRefusesDoesNotStopTheOthers() {
-        worker = DeviceWorker.start(device, PATIENT);
+        worker = DeviceWorker.start(device, LONG_TIMEOUT);
         assertThatThrownBy(() -> worker.sign(new byte[MAX_MESSAGE_BYTES + 1])).hasMessageContaining("refused");
         assertThat(worker.sign(message)).isEqualTo(key.sign(message));
     }
@@ -171,6 +171,6 @@ class DeviceWorkerTest {
     @Test
     void aStartThatFailsLeavesNothing() {
         device.isAway = true;
-        assertThatThrownBy(() -> DeviceWorker.start(device, PATIENT)).hasMessage("the key cannot sign: unplugged");
+        assertThatThrownBy(() -> DeviceWorker.start(device, LONG_TIMEOUT)).hasMessage("the key cannot sign: unplugged");
     }
 }

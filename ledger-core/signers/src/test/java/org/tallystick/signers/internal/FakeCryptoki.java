@@ -67,7 +67,7 @@ final class FakeCryptoki implements Cryptoki {
         String tried = new String(pin, StandardCharsets.UTF_8);
         triedPins.add(tried);
         if (!tried.equals(PIN)) {
-            throw new Fault("C_Login", Fault.PIN_INCORRECT);
+            throw new Pkcs11Exception("C_Login", Pkcs11Exception.PIN_INCORRECT);
         }
     }
 
@@ -84,7 +84,7 @@ final class FakeCryptoki implements Cryptoki {
     @Override
     public byte[] sign(long session, long handle, byte[] message) {
         if (!sessions.contains(session)) {
-            throw new Fault("C_SignInit", 0xB3);
+            throw new Pkcs11Exception("C_SignInit", 0xB3);
         }
         return key.sign(message).toArray();
     }

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.model.Bytes;
 import org.tallystick.signers.DeviceException;
 
-/** With {@link VaultClient}, against a server that answers as told. */
+/** Tests with {@link VaultClient} against a stub server. */
 class VaultDeviceTest {
     private static final String KEY = "/v1/org/transit/keys/k";
     private static final String LOOKUP = "/v1/auth/token/lookup-self";
@@ -37,7 +37,7 @@ class VaultDeviceTest {
     @TempDir
     private Path directory;
 
-    private final Map<String, String> answers = new ConcurrentHashMap<>();
+    private final Map<String, String> responses = new ConcurrentHashMap<>();
     private final List<String> requests = new CopyOnWriteArrayList<>();
     private volatile int status = 200;
     private HttpServer server;
@@ -46,14 +46,14 @@ class VaultDeviceTest {
     @BeforeEach
     void start() throws IOException {
         server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
-        server.createContext("/", this::answer);
+        server.createContext("/", this::respond);
         server.start();
         SecretFiles.write(directory.resolve("token"), "s3cret\n");
         String address = "vault:http://127.0.0.1:" + server.getAddress().getPort()
                 + "/org/transit/keys/k?token-file=token&version=2";
         device = new VaultDevice(VaultAddress.parse(address, directory), Duration.ofSeconds(30));
         String version = "{'public_key':'" + "A".repeat(43) + "='}";
-        answers.put(KEY, "{'data':{'type':'ed25519','derived':false,'keys':{'2':" + version + ",'3':{}}}}");
+        responses.put(KEY, "{'data':{'type':'ed25519','derived':false,'keys':{'2':" + version + ",'3':{}}}}");
     }
 
     @AfterEach
@@ -62,11 +62,11 @@ class VaultDeviceTest {
         server.stop(0);
     }
 
-    private void answer(HttpExchange exchange) throws IOException {
+    private void respond(HttpExchange exchange) throws IOException {
         String path = exchange.getRequestURI().getPath();
         String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
         requests.add(path + " " + exchange.getRequestHeaders().getFirst("X-Vault-Token") + " " + body);
-        byte[] answer = answers.getOrDefault(path, "{}").replace('\'', '"').getBytes(StandardCharsets.UTF_8);
+        byte[] answer = responses.getOrDefault(path, "{}").replace('\'', '"').getBytes(StandardCharsets.UTF_8);
         exchange.getResponseHeaders().add("Location", "/elsewhere");
         exchange.sendResponseHeaders(status, answer.length);
         exchange.getResponseBody().write(answer);
@@ -77,27 +77,27 @@ class VaultDeviceTest {
     void theVersionAndThePresentTokenAreSent() throws IOException {
         assertThat(device.connect().encoded()).isEqualTo(Bytes.wrap(new byte[32]));
         SecretFiles.write(directory.resolve("token"), "newer");
-        answers.put("/v1/org/transit/sign/k", "{'data':{'signature':'vault:v2:AQI='}}");
+        responses.put("/v1/org/transit/sign/k", "{'data':{'signature':'vault:v2:AQI='}}");
         assertThat(device.sign(new byte[] {1})).isEqualTo(Bytes.fromHex("0102"));
         assertThat(requests).last().isEqualTo("/v1/org/transit/sign/k newer {\"input\":\"AQ==\",\"key_version\":2}");
     }
 
     @Test
     void aTokenIsRenewedAfterAThirdOfItsTime() {
-        answers.put(LOOKUP, "{'data':{'ttl':48,'creation_ttl':60,'renewable':true}}");
-        answers.put(RENEWAL, "{'auth':{'lease_duration':60}}");
+        responses.put(LOOKUP, "{'data':{'ttl':48,'creation_ttl':60,'renewable':true}}");
+        responses.put(RENEWAL, "{'auth':{'lease_duration':60}}");
         assertThat(device.keepAlive()).isEqualTo(Duration.ofSeconds(12));
-        answers.put(LOOKUP, "{'data':{'ttl':36,'creation_ttl':60,'renewable':true}}");
+        responses.put(LOOKUP, "{'data':{'ttl':36,'creation_ttl':60,'renewable':true}}");
         assertThat(device.keepAlive()).isEqualTo(Duration.ofSeconds(15));
         assertThat(requests).filteredOn(request -> request.startsWith(RENEWAL)).hasSize(1);
     }
 
     @Test
     void noMessageHasTheToken() throws IOException {
-        answers.put(KEY, "s3cret");
-        assertThatThrownBy(device::connect).hasMessageContaining("not one of Vault's");
+        responses.put(KEY, "s3cret");
+        assertThatThrownBy(device::connect).hasMessageContaining("not from Vault's");
         status = 403;
-        answers.put(KEY, "{'errors':['s3cret is\\n invalid']}");
+        responses.put(KEY, "{'errors':['s3cret is\\n invalid']}");
         assertThatThrownBy(device::connect).hasMessageContaining("has expired").hasMessageEndingWith("(… is invalid)");
         SecretFiles.write(directory.resolve("token"), "s3cret\0x");
         assertThatThrownBy(device::connect).hasMessageEndingWith("is no token");
@@ -112,9 +112,9 @@ class VaultDeviceTest {
 
     @Test
     void aKeyOfAnotherTypeOrWithoutTheVersionIsRefused() {
-        answers.put(KEY, "{'data':{'type':'aes256-gcm96'}}");
+        responses.put(KEY, "{'data':{'type':'aes256-gcm96'}}");
         assertThatThrownBy(device::connect).hasMessageContaining("its type is aes256-gcm96");
-        answers.put(KEY, "{'data':{'type':'ed25519','derived':false,'keys':{'3':{}}}}");
+        responses.put(KEY, "{'data':{'type':'ed25519','derived':false,'keys':{'3':{}}}}");
         assertThatThrownBy(device::connect).hasMessageContaining("no version 2");
     }
 

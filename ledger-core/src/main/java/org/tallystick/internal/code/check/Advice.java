@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What an author should write instead of a type or member that is not on the allow list; from {@code advice.txt}. */
+/** Suggested replacements for types and members that are not on the allow list, from {@code advice.txt}. */
 final class Advice {
     static final String GENERAL = "use what contract-code.md lists, or write it in the contract's own classes";
     static final String STATE = "keep what changes in a table or a value of the contract";

@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The types and members of the JDK and of the library that contract code may use. The list never asks the running JDK, so
- * its verdict is the same on every one. Immutable.
+ * The JDK and library types and members that contract code may use. It never inspects the running JDK, so its result is the
+ * same on all of them. Immutable.
  *
  * <p>It is read from the text files beside this class. A line at the margin is a type: its internal name, its {@link Trait}s,
  * and after {@code extends} the listed type whose members it inherits. An indented line is a member of that type: its name, its
@@ -47,7 +47,7 @@ final class AllowList {
         ENUM
     }
 
-    /** What must be known of the operands where a member is called. */
+    /** A constraint on the operands at a call site. */
     enum Condition {
         ALWAYS,
         /** The last operand is turned into text, so its type must have {@link Trait#TEXT} or a written {@code toString}. */
@@ -87,7 +87,7 @@ final class AllowList {
         return TYPES;
     }
 
-    /** What identifies a member within its type. */
+    /** Returns the key that identifies a member within its type. */
     static String key(String name, String descriptor) {
         return name + " " + descriptor;
     }

@@ -5,8 +5,8 @@ import org.objectweb.asm.ClassReader;
 import org.tallystick.model.Bytes;
 
 /**
- * Reads a class file that anyone may have made, with work and memory in proportion to its size and without recursion. ASM
- * alone trusts the counts and lengths in a file. Whatever is wrong shows as a {@link RuntimeException}.
+ * Hardened reader for untrusted class files, with linear time and memory and no recursion. ASM by itself trusts the counts and
+ * lengths in a file. Malformed input causes a {@link RuntimeException}.
  */
 final class BoundedReader extends ClassReader {
     /** What javac writes needs at most a tenth of this. */

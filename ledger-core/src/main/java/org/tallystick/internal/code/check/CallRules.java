@@ -9,20 +9,20 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.tallystick.internal.code.check.AllowList.Condition;
 import org.tallystick.internal.code.check.AllowList.Trait;
-import org.tallystick.internal.code.check.Members.Target;
+import org.tallystick.internal.code.check.MemberResolver.Target;
 import org.tallystick.internal.code.check.Operand.Origin;
 
-/** The rules for calls: direct ones, method references, and what javac leaves to bootstrap methods. */
+/** Checks direct calls, method references and invokedynamic call sites. */
 final class CallRules {
     private static final String HASH_CODE = AllowList.key("hashCode", "()I");
     private static final Set<String> RECORD_METHODS =
-            Set.of(HASH_CODE, Members.TO_STRING, AllowList.key("equals", "(Ljava/lang/Object;)Z"));
+            Set.of(HASH_CODE, MemberResolver.TO_STRING, AllowList.key("equals", "(Ljava/lang/Object;)Z"));
     private static final Set<String> DATES = Set.of("java/time/LocalDate", "java/time/YearMonth");
 
-    private final Site site;
-    private final Members members;
+    private final CheckSite site;
+    private final MemberResolver members;
 
-    CallRules(Site site) {
+    CallRules(CheckSite site) {
         this.site = site;
         this.members = site.members();
     }
@@ -48,7 +48,7 @@ final class CallRules {
 
         /** The type whose text is made. {@code super.toString()} runs the method of its owner, whatever the receiver. */
         String printedType() {
-            boolean isSuperCall = kind == Opcodes.H_INVOKESPECIAL && member().equals(Members.TO_STRING);
+            boolean isSuperCall = kind == Opcodes.H_INVOKESPECIAL && member().equals(MemberResolver.TO_STRING);
             return isSuperCall ? owner : operands.get(operands.size() - 1).type();
         }
     }
@@ -58,7 +58,7 @@ final class CallRules {
         String member = call.member();
         Target target = members.resolve(call.owner(), member);
         if (member.equals(HASH_CODE) && !call.owner().equals("java/lang/String")) {
-            site.refuse(Problems.simpleName(call.owner()) + ".hashCode", Advice.insteadOf("java/lang/Object/hashCode"));
+            site.reject(Problems.simpleName(call.owner()) + ".hashCode", Advice.insteadOf("java/lang/Object/hashCode"));
         } else if (target instanceof Target.Own own) {
             OwnClass declarer = own.declarer();
             boolean isFixed = !call.isVirtual()
@@ -67,18 +67,18 @@ final class CallRules {
             boolean isDefault = declarer.is(Opcodes.ACC_INTERFACE) && !declarer.declares(member, Opcodes.ACC_STATIC);
             site.purity()
                     .calls(caller, isFixed && !isDefault ? Purity.method(declarer.name(), member) : Purity.any(member));
-            if (member.equals(Members.TO_STRING) && call.kind() != Opcodes.H_INVOKESTATIC) {
+            if (member.equals(MemberResolver.TO_STRING) && call.kind() != Opcodes.H_INVOKESTATIC) {
                 site.requireText(call.printedType());
             }
         } else if (target instanceof Target.Allowed allowed) {
             checkCondition(allowed.member().condition(), call);
             if (!allowed.member().pure()) {
-                site.purity().effect(caller, site.place(), Problems.simpleName(call.owner()) + "." + call.name());
+                site.purity().effect(caller, site.location(), Problems.simpleName(call.owner()) + "." + call.name());
             } else if (call.isVirtual() && members.has(allowed.declarer(), Trait.SUPERTYPE)) {
                 site.purity().calls(caller, Purity.any(member));
             }
         } else {
-            site.refuseMember(call.owner(), call.name());
+            site.rejectMember(call.owner(), call.name());
         }
     }
 
@@ -91,17 +91,17 @@ final class CallRules {
                 if (call.firstArgument().origin() == Origin.LAMBDA) {
                     site.purity().require(call.firstArgument().lambda());
                 } else {
-                    site.refuse(what, "write the key here, as a lambda or method reference, so that it can be checked");
+                    site.reject(what, "write the key here, as a lambda or method reference, so that it can be checked");
                 }
             }
             case FILTERED -> {
                 if (call.operands().get(0).origin() != Origin.FILTER) {
-                    site.refuse(what, "use size(), or count straight after filter; else Java may skip steps");
+                    site.reject(what, "use size(), or count straight after filter; else Java may skip steps");
                 }
             }
             case DATES -> {
                 if (!DATES.contains(call.firstArgument().type())) {
-                    site.refuse(what + " of what is no date", Advice.insteadOf("java/time/Instant/until"));
+                    site.reject(what + " of a non-date", Advice.insteadOf("java/time/Instant/until"));
                 }
             }
         }
@@ -128,7 +128,7 @@ final class CallRules {
         String lambda = site.purity().lambda();
         site.purity().calls(Purity.any(AllowList.key(name, erased.getDescriptor())), lambda);
         if (body.getTag() < Opcodes.H_INVOKEVIRTUAL) {
-            site.refuseByteCode("a handle of a field");
+            site.rejectBytecode("a handle of a field");
             return lambda;
         }
         // The JVM casts every operand to the type that is stated here. To the rules, any primitive is as good as a
@@ -150,7 +150,7 @@ final class CallRules {
         }
         for (Object constant : constants) {
             if (!(constant instanceof String)) {
-                site.refuseByteCode("a constant in a concatenation that is no text");
+                site.rejectBytecode("a constant in a concatenation that is not a string");
             }
         }
     }
@@ -173,7 +173,7 @@ final class CallRules {
                     && getter.getOwner().equals(type.name());
         }
         if (!isAsJavacWrites) {
-            site.refuseByteCode("a generated method of a record in another place");
+            site.rejectBytecode("a generated method of a record in another place");
         }
     }
 }

@@ -1,6 +1,6 @@
 package org.tallystick.internal.code.check;
 
-/** What the brake charges, as steps and as bytes, before a member of the allow list is called. */
+/** The cost, in steps and bytes, that the execution limiter charges before an allowed member is called. */
 public enum Charge {
     /** Nothing: the cost is bounded by a small constant, or is paid in resource units. */
     NONE,
@@ -18,6 +18,6 @@ public enum Charge {
     RANGE,
     /** The result calls its operands, as a stage of a stream does. The length of the chain counts against the depth. */
     LINK,
-    /** Nothing beforehand: the brake's method of the same name in {@code Replacements} is called instead, and charges as it goes. */
+    /** No charge in advance: the method of the same name in {@code Replacements} is called instead, and charges incrementally. */
     REPLACED
 }

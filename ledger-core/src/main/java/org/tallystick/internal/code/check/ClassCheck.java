@@ -14,11 +14,11 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.internal.code.check.AllowList.Trait;
-import org.tallystick.internal.code.check.Members.Target;
+import org.tallystick.internal.code.check.MemberResolver.Target;
 
 /** Checks one class: its instructions, then its declarations, which take their lines from the instructions. */
 final class ClassCheck extends ClassVisitor {
-    /** Types of fields whose every value can change. {@link FrozenCheck} finds the rest, but only after the vote. */
+    /** Field types that are always mutable. {@link ImmutabilityCheck} finds other mutable state, but only after the vote. */
     private static final Set<String> MUTABLE = Set.of(
             "Ljava/lang/StringBuilder;",
             "Ljava/util/ArrayList;",
@@ -44,13 +44,13 @@ final class ClassCheck extends ClassVisitor {
                             .map(method -> AllowList.key(method.getName(), Type.getMethodDescriptor(method))))
             .collect(Collectors.toUnmodifiableSet());
 
-    private final Site site;
+    private final CheckSite site;
     private final OwnClass type;
     private final BoundedReader reader;
     private final boolean isContract;
     private final Map<String, Integer> lines = new HashMap<>();
 
-    private ClassCheck(Site site, BoundedReader reader, boolean isContract) {
+    private ClassCheck(CheckSite site, BoundedReader reader, boolean isContract) {
         super(Opcodes.ASM9);
         this.site = site;
         this.type = site.type();
@@ -63,15 +63,15 @@ final class ClassCheck extends ClassVisitor {
      *
      * @param isContract whether it is the main class or one of its superclasses
      */
-    static void run(Site site, BoundedReader reader, boolean isContract) {
+    static void run(CheckSite site, BoundedReader reader, boolean isContract) {
         reader.accept(new ClassCheck(site, reader, isContract), ClassReader.EXPAND_FRAMES);
     }
 
-    /** Refuses a type from outside unless contracts may extend or implement it. */
-    static void requireSupertype(Site site, String supertype) {
+    /** Rejects an external supertype unless contracts may extend or implement it. */
+    static void requireSupertype(CheckSite site, String supertype) {
         if (!site.members().has(supertype, Trait.SUPERTYPE)) {
             boolean isException = site.members().has(supertype, Trait.CATCHABLE);
-            site.refuse(
+            site.reject(
                     "a subtype of " + Problems.simpleName(supertype),
                     isException
                             ? "throw new ContractRevert(reason), with a record that implements Reason"
@@ -101,7 +101,7 @@ final class ClassCheck extends ClassVisitor {
             site.atLine(lines.getOrDefault(member, firstLine));
             List<String> parts = AllowList.words(member);
             if (parts.size() != 2) {
-                site.refuseByteCode("a name with a space");
+                site.rejectBytecode("a name with a space");
             } else if (parts.get(1).startsWith("(")) {
                 checkMethod(access, parts.get(0), parts.get(1));
             } else {
@@ -118,8 +118,8 @@ final class ClassCheck extends ClassVisitor {
                 requireSupertype(site, supertype);
             }
         }
-        if (site.members().ancestors(type.name()).size() > Members.MAX_ANCESTORS) {
-            site.refuse("more than " + Members.MAX_ANCESTORS + " supertypes", "use fewer classes and interfaces");
+        if (site.members().ancestors(type.name()).size() > MemberResolver.MAX_ANCESTORS) {
+            site.reject("more than " + MemberResolver.MAX_ANCESTORS + " supertypes", "use fewer classes and interfaces");
         }
     }
 
@@ -127,19 +127,19 @@ final class ClassCheck extends ClassVisitor {
         String method = AllowList.key(name, descriptor);
         site.requireKnown(Type.getMethodType(descriptor));
         if ((access & Opcodes.ACC_NATIVE) != 0) {
-            site.refuse("the native method " + name, "write it in Java");
+            site.reject("the native method " + name, "write it in Java");
         }
         if ((access & Opcodes.ACC_SYNCHRONIZED) != 0) {
-            site.refuse("synchronized", MethodCheck.ONE_THREAD);
+            site.reject("synchronized", MethodCheck.THREAD_ADVICE);
         }
         if (method.equals("finalize ()V")) {
-            site.refuse("finalize", "remove it; the garbage collector would run it outside any call");
+            site.reject("finalize", "remove it; the garbage collector would run it outside any call");
         }
         if (type.is(Opcodes.ACC_INTERFACE)
                 && INHERITED.contains(method)
                 && site.members().resolve(Type.getInternalName(RecordContract.class), method)
-                        instanceof Target.Refused) {
-            site.refuse(
+                        instanceof Target.Forbidden) {
+            site.reject(
                     "the method " + name + " of " + Problems.simpleName(type.name()),
                     "give it another name; it could stand for an inherited method that contracts may not call");
         }
@@ -154,9 +154,9 @@ final class ClassCheck extends ClassVisitor {
             return;
         }
         if ((access & Opcodes.ACC_FINAL) == 0) {
-            site.refuse("the field " + name + " can change between calls", "make it final, and " + Advice.STATE);
+            site.reject("the field " + name + " can change between calls", "make it final, and " + Advice.STATE);
         } else if (descriptor.startsWith("[") || MUTABLE.contains(descriptor)) {
-            site.refuse("what the field " + name + " holds can change between calls", Advice.CONSTANTS);
+            site.reject("what the field " + name + " holds can change between calls", Advice.CONSTANTS);
         }
     }
 }

@@ -5,16 +5,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.objectweb.asm.Opcodes;
-import org.tallystick.internal.code.check.Problems.Place;
+import org.tallystick.internal.code.check.Problems.SourceLocation;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractCode;
 
 /**
- * Checks that the class files of a contract use only what is on the {@link AllowList}, and only in ways that give the same
- * receipt on every node. {@code docs/reference/contract-code.md} has the rules and their reasons.
+ * Static determinism check for contract bytecode. It verifies that the classes use only the {@link AllowList}, and only in ways
+ * that give the same receipt on every node. See {@code docs/reference/contract-code.md} for the rules.
  *
- * <p>The check neither loads nor runs the classes. Its verdict depends on their bytes alone, not on the running JDK, and its
- * work is in proportion to their size. It relies on the JVM to verify the classes when they are loaded. For any thread.
+ * <p>The check neither loads nor runs the classes. Its result depends only on their bytes, and its cost is linear in their
+ * size. It relies on the JVM's bytecode verifier at load time. Thread-safe.
  */
 public final class CodeCheck {
     static final String COMPILE_WITH_JAVAC =
@@ -46,8 +46,8 @@ public final class CodeCheck {
     private CodeCheck() {}
 
     /**
-     * What is refused, each with source file, line and what to use instead; empty if the code may be loaded. Lists at most a
-     * hundred problems. A malformed class file is a problem too, not an exception.
+     * Returns up to 100 violations, each with source file, line and replacement; empty if the code may be loaded. A malformed
+     * class file is reported as a violation, not thrown.
      */
     public static List<String> problems(ContractCode code) {
         Problems problems = new Problems();
@@ -57,7 +57,7 @@ public final class CodeCheck {
         if (problems.isEmpty()) { // else every use of a class that could not be read would be reported too
             checkClasses(code, classes, problems);
         }
-        return problems.inWords();
+        return problems.messages();
     }
 
     /** Whether a class, by its binary name, is in a package of the JDK or of the core, where no contract may have one. */
@@ -66,32 +66,32 @@ public final class CodeCheck {
     }
 
     private static Optional<OwnClass> declarations(String name, Bytes file, Problems problems) {
-        Place place = new Place(name, 0);
+        SourceLocation place = new SourceLocation(name, 0);
         if (isReserved(name)) {
             problems.add(place, "a class in a package of the JDK or the library", "move it to a package of your own");
             return Optional.empty();
         }
         try {
-            Optional<String> fault = faultOfHeader(file);
-            if (fault.isEmpty()) {
+            Optional<String> error = headerError(file);
+            if (error.isEmpty()) {
                 BoundedReader reader = new BoundedReader(file);
                 if (reader.hasDynamicConstant()) {
-                    fault = Optional.of("a dynamic constant");
+                    error = Optional.of("a dynamic constant");
                 } else if (!reader.getClassName().equals(name.replace('.', '/'))) {
-                    fault = Optional.of("the file holds the class " + reader.getClassName());
+                    error = Optional.of("the file holds the class " + reader.getClassName());
                 } else {
                     return Optional.of(OwnClass.read(reader));
                 }
             }
-            problems.add(place, fault.get(), COMPILE_WITH_JAVAC);
+            problems.add(place, error.get(), COMPILE_WITH_JAVAC);
         } catch (RuntimeException | AssertionError e) { // ASM throws both
-            refuseAsMalformed(name, problems);
+            rejectAsMalformed(name, problems);
         }
         return Optional.empty();
     }
 
     /** Older versions need no stack map frames, on which the check relies; newer ones do not load on Java 17. */
-    private static Optional<String> faultOfHeader(Bytes file) {
+    private static Optional<String> headerError(Bytes file) {
         ByteBuffer header = file.slice(0, HEADER_BYTES).toBuffer();
         if (header.getInt() != MAGIC) {
             return Optional.of("not a class file");
@@ -104,24 +104,24 @@ public final class CodeCheck {
     }
 
     private static void checkClasses(ContractCode code, List<OwnClass> classes, Problems problems) {
-        Members members = new Members(classes);
+        MemberResolver members = new MemberResolver(classes);
         Purity purity = new Purity();
         List<String> contract = members.ancestors(code.mainClass().replace('.', '/'));
         for (OwnClass type : classes) {
             String name = type.name().replace('/', '.');
             try {
                 BoundedReader reader = new BoundedReader(code.classes().get(name));
-                ClassCheck.run(new Site(type, members, purity, problems), reader, contract.contains(type.name()));
+                ClassCheck.run(new CheckSite(type, members, purity, problems), reader, contract.contains(type.name()));
             } catch (RuntimeException | AssertionError e) { // ASM throws both
-                refuseAsMalformed(name, problems);
+                rejectAsMalformed(name, problems);
             }
         }
         purity.report(problems);
     }
 
     /** The exception is left out, since its text may differ between JDKs. */
-    private static void refuseAsMalformed(String name, Problems problems) {
+    private static void rejectAsMalformed(String name, Problems problems) {
         problems.add(
-                new Place(name, 0), "a class file that is malformed, or too intricate to check", COMPILE_WITH_JAVAC);
+                new SourceLocation(name, 0), "a class file that is malformed, or too intricate to check", COMPILE_WITH_JAVAC);
     }
 }

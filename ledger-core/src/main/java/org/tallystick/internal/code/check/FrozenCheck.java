@@ -23,21 +23,18 @@ import org.tallystick.internal.code.check.AllowList.Listed;
 import org.tallystick.internal.code.check.AllowList.Trait;
 
 /**
- * Checks that nothing that a constructed contract holds can change between calls. A node that restarts has new objects, and
- * must give the same receipts as one that did not.
+ * Checks that a constructed contract is deeply immutable. A restarted node has new objects, and must produce the same receipts
+ * as any other node.
  *
- * <p>It follows all that outlives a call: the fields of the contract, its settings, what its lambdas have captured, and the
- * static fields of its classes, with the constants of enums. It relies on {@link CodeCheck}, which keeps final fields final.
- * Walking a view of a sorted map can call a comparator of the contract, so it runs under the brake. For any thread.
+ * <p>The check traverses everything that outlives a call: the contract's fields and settings, values captured by its lambdas,
+ * static fields and enum constants. It relies on {@link CodeCheck} to enforce final fields. Iterating a sorted map view can
+ * call a contract's comparator, so it runs under the execution limiter. Thread-safe.
  */
-public final class FrozenCheck {
-    /** The most references that are followed. */
+public final class ImmutabilityCheck {
+    /** Maximum number of references to traverse. */
     static final int MAX_REFERENCES = 1_000_000;
 
-    /**
-     * Classes of the JDK through which nothing can be changed. A view is as good as a copy: if what it shows could be reached in
-     * another way, that way would be refused.
-     */
+    /** Read-only JDK classes. A view is as safe as a copy, since any other path to its backing collection would be rejected. */
     private static final Set<Class<?>> READ_ONLY = Stream.of(
                     Optional.empty(),
                     Map.entry(0, 0),
@@ -57,41 +54,41 @@ public final class FrozenCheck {
             .map(Object::getClass)
             .collect(Collectors.toUnmodifiableSet());
 
-    /** The one comparator of the JDK that hands out what it holds: reversed again, it gives the original. */
+    /** The only JDK comparator that exposes its delegate: reversing it again returns the original. */
     private static final Class<?> REVERSED =
             Comparator.comparing(String::length).reversed().getClass();
 
     private final ClassLoader loader;
     private final Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
     private final Set<Object> seenInLibrary = Collections.newSetFromMap(new IdentityHashMap<>());
-    private final Deque<Held> waiting = new ArrayDeque<>();
+    private final Deque<Reachable> queue = new ArrayDeque<>();
     private final Set<String> problems = new TreeSet<>();
     private int references;
 
     /**
      * An object that outlives a call.
      *
-     * @param holder the last field or lambda of the contract's own on the way to it, in words
-     * @param isInLibrary whether only the library can reach it, as the maps in which a contract's rules are registered
+     * @param holder describes the last contract field or lambda on the path to it
+     * @param isInLibrary whether only the library can reach it, like the maps of a contract's handlers
      */
-    private record Held(Object value, String holder, boolean isInLibrary) {}
+    private record Reachable(Object value, String holder, boolean isInLibrary) {}
 
-    private FrozenCheck(ClassLoader loader) {
+    private ImmutabilityCheck(ClassLoader loader) {
         this.loader = loader;
     }
 
     /**
-     * What can change, each with the field that holds it; empty if nothing can. Lists at most a hundred problems.
+     * Returns up to 100 mutable objects, each with the field that references it; empty if there are none.
      *
      * @param contract the constructed contract
      * @param classes all classes of its code: initialised, and in a class loader of their own
      */
     public static List<String> problems(Object contract, Collection<Class<?>> classes) {
-        FrozenCheck check = new FrozenCheck(contract.getClass().getClassLoader());
+        ImmutabilityCheck check = new ImmutabilityCheck(contract.getClass().getClassLoader());
         check.follow(contract, "the contract", false);
         classes.forEach(check::followStaticFields);
-        while (!check.waiting.isEmpty() && check.references <= MAX_REFERENCES) {
-            check.inspect(check.waiting.remove());
+        while (!check.queue.isEmpty() && check.references <= MAX_REFERENCES) {
+            check.inspect(check.queue.remove());
         }
         if (check.references > MAX_REFERENCES) {
             return List.of("the contract holds more than " + MAX_REFERENCES + " objects: keep them in a table");
@@ -102,7 +99,7 @@ public final class FrozenCheck {
     private void follow(Object value, String holder, boolean isInLibrary) {
         references++;
         if (value != null && references <= MAX_REFERENCES && (isInLibrary ? seenInLibrary : seen).add(value)) {
-            waiting.add(new Held(value, holder, isInLibrary));
+            queue.add(new Reachable(value, holder, isInLibrary));
         }
     }
 
@@ -127,27 +124,27 @@ public final class FrozenCheck {
         follow(value, describe(field), false);
     }
 
-    private void inspect(Held held) {
-        Class<?> type = held.value().getClass();
+    private void inspect(Reachable reachable) {
+        Class<?> type = reachable.value().getClass();
         if (isOwn(type)) {
-            if (held.value() instanceof RecordContract contract) {
+            if (reachable.value() instanceof RecordContract contract) {
                 var unused = contract.codec(); // ends its construction, so that no call can add a table to it
             }
-            followFields(held, type, true);
+            followFields(reachable, type, true);
         } else if (type == REVERSED) {
-            follow(((Comparator<?>) held.value()).reversed(), held.holder(), false);
-        } else if (isImmutable(held.value())) {
+            follow(((Comparator<?>) reachable.value()).reversed(), reachable.holder(), false);
+        } else if (isImmutable(reachable.value())) {
             return;
         } else if (CodeCheck.isReserved(type.getName()) && type.getName().startsWith("org.tallystick.")) {
-            if (held.isInLibrary() || type.isRecord()) {
-                followFields(held, type, held.isInLibrary());
+            if (reachable.isInLibrary() || type.isRecord()) {
+                followFields(reachable, type, reachable.isInLibrary());
             } else {
-                refuse(held);
+                reject(reachable);
             }
-        } else if (held.isInLibrary() ? !type.isHidden() : READ_ONLY.contains(type)) {
-            followElements(held);
+        } else if (reachable.isInLibrary() ? !type.isHidden() : READ_ONLY.contains(type)) {
+            followElements(reachable);
         } else {
-            refuse(held);
+            reject(reachable);
         }
     }
 
@@ -165,18 +162,18 @@ public final class FrozenCheck {
     }
 
     /** Follows the fields of a class and its superclasses, as far as they are the contract's or the library's. */
-    private void followFields(Held held, Class<?> type, boolean isInLibrary) {
+    private void followFields(Reachable reachable, Class<?> type, boolean isInLibrary) {
         for (Class<?> next = type; !next.getName().startsWith("java."); next = next.getSuperclass()) {
             for (Field field : next.getDeclaredFields()) {
                 if (Modifier.isStatic(field.getModifiers())) {
                     continue;
                 }
-                Object value = read(field, held.value());
+                Object value = read(field, reachable.value());
                 if (isOwn(next)) {
                     followOwnField(field, value);
                 } else {
                     // What a contract hands to RecordContract is a class, a text, its settings or a lambda.
-                    follow(value, held.holder(), isInLibrary && !(next == RecordContract.class && isData(value)));
+                    follow(value, reachable.holder(), isInLibrary && !(next == RecordContract.class && isData(value)));
                 }
             }
         }
@@ -186,32 +183,32 @@ public final class FrozenCheck {
         return value instanceof Record || value instanceof Optional<?>;
     }
 
-    private void followElements(Held held) {
-        Object value = held.value();
+    private void followElements(Reachable reachable) {
+        Object value = reachable.value();
         Iterable<?> elements = List.of();
         if (value instanceof Optional<?> optional) {
             elements = optional.stream().toList();
         } else if (value instanceof Map.Entry<?, ?> entry) {
             elements = Arrays.asList(entry.getKey(), entry.getValue());
         } else if (value instanceof Map<?, ?> map) {
-            map.keySet().forEach(key -> follow(key, held.holder(), held.isInLibrary()));
+            map.keySet().forEach(key -> follow(key, reachable.holder(), reachable.isInLibrary()));
             elements = map.values();
         } else if (value instanceof Collection<?> collection) {
             elements = collection;
         } else if (value instanceof Object[] array) {
             elements = Arrays.asList(array);
         }
-        elements.forEach(element -> follow(element, held.holder(), held.isInLibrary()));
+        elements.forEach(element -> follow(element, reachable.holder(), reachable.isInLibrary()));
     }
 
-    private void refuse(Held held) {
-        Class<?> type = held.value().getClass();
+    private void reject(Reachable reachable) {
+        Class<?> type = reachable.value().getClass();
         if (type.isHidden()) {
             problems.add(
-                    held.holder() + " holds a function of the JDK, which hides what it has captured: write a lambda");
+                    reachable.holder() + " holds a function of the JDK, which hides what it has captured: write a lambda");
         } else {
             String name = type.isArray() ? "an array" : "an object of " + type.getName();
-            problems.add(held.holder() + " holds " + name + ", which can change between calls: " + Advice.CONSTANTS);
+            problems.add(reachable.holder() + " holds " + name + ", which can change between calls: " + Advice.CONSTANTS);
         }
     }
 

@@ -15,8 +15,8 @@ import org.tallystick.internal.code.check.AllowList.Member;
 import org.tallystick.internal.code.check.AllowList.Trait;
 
 /**
- * The part of the allow list that follows from a rule: the data of the library, with which a contract asks the built-in
- * contracts and reads their answers.
+ * The rule-based part of the allow list: the library's data types, which contracts use to query built-in contracts and read the
+ * results.
  *
  * <ul>
  *   <li>Of a public record in the packages {@code model} and {@code contract}, or below: the accessors. In {@code contract}
@@ -40,7 +40,7 @@ final class LibraryRecords {
 
     private static Optional<Class<?>> load(String name) {
         boolean isInPackages = name.startsWith(CONTRACT) || name.startsWith(BRIDGE) || name.startsWith(MODEL);
-        // A class loader remembers every name that it was asked for, so it is asked only for those that exist.
+        // A class loader caches every requested name, so request only classes that exist.
         if (!isInPackages || name.contains(".") || LibraryRecords.class.getResource("/" + name + ".class") == null) {
             return Optional.empty();
         }

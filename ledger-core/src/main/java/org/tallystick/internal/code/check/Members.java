@@ -13,12 +13,11 @@ import org.tallystick.internal.code.check.AllowList.Trait;
 import org.tallystick.model.ContractCode;
 
 /**
- * Finds what a name in the code of one contract refers to: something of its own classes, or something on the allow list.
- * Inheritance is resolved from the class files and the list, never by the running JDK. Types have their internal names, such
- * as {@code java/util/List}. For one thread.
+ * Resolves references in a contract's code to its own classes or to the allow list. Inheritance is resolved from the class
+ * files and the list, never by the running JDK. Uses internal names, such as {@code java/util/List}. Not thread-safe.
  */
-public final class Members {
-    /** The most types that a class may inherit from, itself included. */
+public final class MemberResolver {
+    /** Maximum number of supertypes of a class, including itself. */
     static final int MAX_ANCESTORS = 32;
 
     static final String TO_STRING = AllowList.key("toString", "()Ljava/lang/String;");
@@ -31,17 +30,17 @@ public final class Members {
     private final Map<String, Optional<Listed>> libraryRecords = new HashMap<>();
 
     /** For code in which {@link CodeCheck} has found no problem. */
-    public Members(ContractCode code) {
+    public MemberResolver(ContractCode code) {
         this(code.classes().values().stream()
                 .map(file -> OwnClass.read(new BoundedReader(file)))
                 .toList());
     }
 
-    Members(List<OwnClass> classes) {
+    MemberResolver(List<OwnClass> classes) {
         classes.forEach(type -> own.put(type.name(), type));
     }
 
-    /** What a reference to a field or method means. */
+    /** The resolved target of a field or method reference. */
     sealed interface Target {
         /** A member that a class of the contract declares. */
         record Own(OwnClass declarer) implements Target {}
@@ -50,10 +49,10 @@ public final class Members {
         record Allowed(String declarer, Member member) implements Target {}
 
         /** Anything else. */
-        record Refused() implements Target {}
+        record Forbidden() implements Target {}
     }
 
-    /** What the brake charges for a call; nothing for the contract's own methods, whose steps it counts. */
+    /** Returns the execution limiter's charge for a call; none for the contract's own methods, which are instrumented. */
     public Charge charge(String owner, String name, String descriptor) {
         return resolve(owner, AllowList.key(name, descriptor)) instanceof Target.Allowed allowed
                 ? allowed.member().charge()
@@ -68,7 +67,7 @@ public final class Members {
     /** Looks for a member as the JVM does: in the class and its superclasses, then in the interfaces. */
     Target resolve(String owner, String member) {
         if (owner.startsWith("[")) {
-            return member.equals(CLONE) ? new Target.Allowed(owner, ARRAY_CLONE) : new Target.Refused();
+            return member.equals(CLONE) ? new Target.Allowed(owner, ARRAY_CLONE) : new Target.Forbidden();
         }
         for (String type : member.startsWith("<") ? List.of(owner) : ancestors(owner)) {
             OwnClass declarer = own.get(type);
@@ -80,7 +79,7 @@ public final class Members {
                 return new Target.Allowed(type, allowed.get());
             }
         }
-        return new Target.Refused();
+        return new Target.Forbidden();
     }
 
     /** The type, its superclasses, then its interfaces; cut off one after {@link #MAX_ANCESTORS}. */

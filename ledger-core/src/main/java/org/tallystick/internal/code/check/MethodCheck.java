@@ -12,25 +12,25 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.tallystick.internal.code.check.AllowList.Trait;
 import org.tallystick.internal.code.check.CallRules.Invocation;
-import org.tallystick.internal.code.check.Members.Target;
+import org.tallystick.internal.code.check.MemberResolver.Target;
 import org.tallystick.internal.code.check.Operand.Origin;
 
 /** Checks the instructions of one method. Each rule looks at the operands before the instruction is applied to them. */
 final class MethodCheck extends MethodVisitor {
-    static final String ONE_THREAD = Advice.insteadOf("java/lang/Thread");
+    static final String THREAD_ADVICE = Advice.insteadOf("java/lang/Thread");
 
     private static final Set<String> MAY_BE_A_REVERT =
             Set.of("java/lang/Throwable", "java/lang/Exception", "org/tallystick/contract/ContractRevert");
 
-    private final Site site;
-    private final Members members;
+    private final CheckSite site;
+    private final MemberResolver members;
     private final CallRules calls;
     private final OperandStack stack;
     private final String method;
     private final String node;
     private final Map<String, Integer> lines;
-    private final Map<Label, String> refusedHandlers = new HashMap<>();
-    private String refusedCatch;
+    private final Map<Label, String> forbiddenHandlers = new HashMap<>();
+    private String forbiddenCatch;
 
     /**
      * Starts a method.
@@ -38,7 +38,7 @@ final class MethodCheck extends MethodVisitor {
      * @param method its {@link AllowList#key}
      * @param lines receives the first line of the method, and the line at which a field is first assigned
      */
-    MethodCheck(Site site, String method, OperandStack stack, Map<String, Integer> lines) {
+    MethodCheck(CheckSite site, String method, OperandStack stack, Map<String, Integer> lines) {
         super(Opcodes.ASM9, stack);
         this.site = site;
         this.members = site.members();
@@ -60,26 +60,26 @@ final class MethodCheck extends MethodVisitor {
     @Override
     public void visitTryCatchBlock(Label start, Label end, Label handler, String type) {
         if (type != null && !members.has(type, Trait.CATCHABLE)) { // without a type it is 'finally'
-            refusedHandlers.put(handler, type);
+            forbiddenHandlers.put(handler, type);
         }
         super.visitTryCatchBlock(start, end, handler, type);
     }
 
     @Override
     public void visitLabel(Label label) {
-        refusedCatch = refusedHandlers.remove(label);
+        forbiddenCatch = forbiddenHandlers.remove(label);
         super.visitLabel(label);
     }
 
     /** A frame follows the label and the line number of its instruction, so a handler is reported here. */
     @Override
     public void visitFrame(int kind, int localCount, Object[] localTypes, int stackCount, Object[] stackTypes) {
-        if (refusedCatch != null) {
-            site.refuse(
-                    "catching " + Problems.simpleName(refusedCatch),
-                    refusedCatch.endsWith("Exception")
+        if (forbiddenCatch != null) {
+            site.reject(
+                    "catching " + Problems.simpleName(forbiddenCatch),
+                    forbiddenCatch.endsWith("Exception")
                             ? "test for the case beforehand, or catch RuntimeException; JDKs differ in what they throw"
-                            : "catch ContractRevert or RuntimeException, or use finally; an Error strikes each node elsewhere");
+                            : "catch ContractRevert or RuntimeException, or use finally; an Error occurs at a different point on each node");
         } else {
             requireKnown(stackCount, stackTypes);
         }
@@ -87,11 +87,11 @@ final class MethodCheck extends MethodVisitor {
         super.visitFrame(kind, localCount, localTypes, stackCount, stackTypes);
     }
 
-    /** The verifier may load these classes. One that is refused is reported once, and not again at every branch. */
+    /** The verifier may load these classes. Report a forbidden one once, not at every branch. */
     private void requireKnown(int count, Object[] types) {
         for (int i = 0; i < count; i++) {
             if (types[i] instanceof String name) {
-                site.requireKnownUnlessRefused(name);
+                site.requireKnownUnlessRejected(name);
             }
         }
     }
@@ -101,19 +101,19 @@ final class MethodCheck extends MethodVisitor {
         boolean isFloatConstant = opcode >= Opcodes.FCONST_0 && opcode <= Opcodes.DCONST_1;
         boolean isFloatConversion = opcode >= Opcodes.I2F && opcode <= Opcodes.D2F && opcode != Opcodes.L2I;
         if (isFloatConstant || isFloatConversion) { // arithmetic needs a value that came from somewhere
-            site.refuseFloatingPoint();
+            site.rejectFloatingPoint();
         } else if (opcode == Opcodes.MONITORENTER) {
-            site.refuse("synchronized", ONE_THREAD);
+            site.reject("synchronized", THREAD_ADVICE);
         } else if (opcode == Opcodes.ATHROW
                 && MAY_BE_A_REVERT.contains(stack.peek(0).type())) {
-            // Its reason could hand out what a comparator has captured, which FrozenCheck cannot see.
-            site.purity().effect(node, site.place(), "throwing what may be a ContractRevert");
+            // Its reason could leak a comparator's captured values, which the immutability check cannot see.
+            site.purity().effect(node, site.location(), "throwing what may be a ContractRevert");
         } else if (opcode == Opcodes.IALOAD) {
             stack.setOrigin(1, Origin.ANY); // reading is harmless also for an array of the compiler
         } else if (opcode >= Opcodes.IASTORE && opcode <= Opcodes.SASTORE) {
             Operand array = stack.peek(opcode == Opcodes.LASTORE || opcode == Opcodes.DASTORE ? 3 : 2);
             if (array.origin() != Origin.NEW_ARRAY) {
-                site.purity().effect(node, site.place(), "changing an array");
+                site.purity().effect(node, site.location(), "changing an array");
             }
         }
         super.visitInsn(opcode);
@@ -122,7 +122,7 @@ final class MethodCheck extends MethodVisitor {
     @Override
     public void visitIntInsn(int opcode, int operand) {
         if (opcode == Opcodes.NEWARRAY && (operand == Opcodes.T_FLOAT || operand == Opcodes.T_DOUBLE)) {
-            site.refuseFloatingPoint();
+            site.rejectFloatingPoint();
         }
         super.visitIntInsn(opcode, operand);
     }
@@ -130,11 +130,11 @@ final class MethodCheck extends MethodVisitor {
     @Override
     public void visitLdcInsn(Object value) {
         if (value instanceof Float || value instanceof Double) {
-            site.refuseFloatingPoint();
+            site.rejectFloatingPoint();
         } else if (value instanceof Type type && type.getSort() != Type.METHOD) {
             site.requireKnown(type);
         } else if (!(value instanceof String || value instanceof Number)) {
-            site.refuseByteCode("a method handle as a constant");
+            site.rejectBytecode("a method handle as a constant");
         }
         super.visitLdcInsn(value);
     }
@@ -155,7 +155,7 @@ final class MethodCheck extends MethodVisitor {
     public void visitJumpInsn(int opcode, Label target) {
         boolean comparesIdentity = opcode == Opcodes.IF_ACMPEQ || opcode == Opcodes.IF_ACMPNE;
         if (comparesIdentity && !hasCertainIdentity(stack.peek(0)) && !hasCertainIdentity(stack.peek(1))) {
-            site.refuse(
+            site.reject(
                     "== on objects", "use equals; whether equal values are one object depends on the host's caches");
         }
         super.visitJumpInsn(opcode, target);
@@ -178,8 +178,8 @@ final class MethodCheck extends MethodVisitor {
             }
             isCompilerArray = OwnClass.isCompilerArray(declarer.members().get(field), descriptor)
                     && !isInitialiser("<clinit> ", declarer);
-        } else if (target instanceof Target.Refused || opcode != Opcodes.GETSTATIC) {
-            site.refuseMember(owner, name);
+        } else if (target instanceof Target.Forbidden || opcode != Opcodes.GETSTATIC) {
+            site.rejectMember(owner, name);
         }
         super.visitFieldInsn(opcode, owner, name, descriptor);
         if (isCompilerArray && !isWrite) {
@@ -194,12 +194,12 @@ final class MethodCheck extends MethodVisitor {
                 : isInitialiser("<init> ", declarer)
                         && stack.peek(Type.getType(descriptor).getSize()).origin() == Origin.THIS;
         if (declarer.name().equals(site.type().name())) {
-            lines.putIfAbsent(field, site.place().line());
+            lines.putIfAbsent(field, site.location().line());
         }
         if (!initialises) {
-            site.purity().effect(node, site.place(), "changing the field " + name);
+            site.purity().effect(node, site.location(), "changing the field " + name);
             if (declarer.declares(field, Opcodes.ACC_FINAL)) {
-                site.refuseByteCode("a second assignment to the final field " + name);
+                site.rejectBytecode("a second assignment to the final field " + name);
             }
         }
     }
@@ -242,10 +242,10 @@ final class MethodCheck extends MethodVisitor {
                 calls.checkConcatenation(descriptor, arguments);
             case "java/lang/runtime/ObjectMethods.bootstrap" -> calls.checkRecordMethod(method, name, arguments);
             case "java/lang/invoke/LambdaMetafactory.altMetafactory" ->
-                site.refuse(
+                site.reject(
                         "a lambda that is serializable or has several interfaces", "use a plain lambda, or a class");
             default ->
-                site.refuseByteCode("the bootstrap method " + Problems.simpleName(bootstrap.getOwner()) + "."
+                site.rejectBytecode("the bootstrap method " + Problems.simpleName(bootstrap.getOwner()) + "."
                         + bootstrap.getName());
         }
     }
@@ -253,10 +253,10 @@ final class MethodCheck extends MethodVisitor {
     @Override
     public void visitEnd() {
         if (stack.hasLostCompilerArray()) {
-            site.refuseByteCode("another use of the array of an enum or a switch than to read it");
+            site.rejectBytecode("another use of the array of an enum or a switch than to read it");
         }
-        if (!refusedHandlers.isEmpty()) {
-            site.refuseByteCode("a handler in the middle of an instruction");
+        if (!forbiddenHandlers.isEmpty()) {
+            site.rejectBytecode("a handler in the middle of an instruction");
         }
     }
 }

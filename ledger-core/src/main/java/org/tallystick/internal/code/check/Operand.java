@@ -1,7 +1,7 @@
 package org.tallystick.internal.code.check;
 
 /**
- * What is known of one slot of the operand stack, or of a local variable.
+ * The abstract value of an operand stack slot or local variable.
  *
  * @param type the internal name of its class or array; empty for a primitive value, and when it is not known
  * @param lambda its node for {@link Purity} if the origin is {@link Origin#LAMBDA}, else empty

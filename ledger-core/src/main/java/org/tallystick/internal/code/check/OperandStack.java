@@ -15,14 +15,14 @@ import org.objectweb.asm.Type;
 import org.tallystick.internal.code.check.Operand.Origin;
 
 /**
- * Follows the types and origins of the operands through one method, in one pass.
+ * Single-pass data-flow analysis of the types and origins of a method's operands.
  *
  * <p>Where paths join, the types are those of the method's own stack map frames, which must be expanded. That is sound since the
  * JVM verifies the frames before the code runs. It does not verify interfaces, so no rule trusts an interface. Code that cannot
  * be followed causes a {@link RuntimeException}.
  */
 final class OperandStack extends MethodVisitor {
-    /** The most slots for local variables, and for operands. */
+    /** Maximum number of local variable slots, and of operand slots. */
     static final int MAX_SLOTS = 1_000;
 
     /** By how many slots the instructions from I2L to DCMPG change the stack. */
@@ -43,7 +43,7 @@ final class OperandStack extends MethodVisitor {
     /**
      * Starts at the beginning of a method.
      *
-     * @param work is told the number of slots that are handled, and throws when there were too many
+     * @param work receives the number of slots that are handled, and throws when there were too many
      */
     OperandStack(String owner, int access, String descriptor, IntConsumer work) {
         super(Opcodes.ASM9);

@@ -12,7 +12,7 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 
 /**
- * What a class of the contract declares.
+ * The declarations of one of the contract's classes.
  *
  * @param name the internal name
  * @param supertypes the superclass, then the interfaces

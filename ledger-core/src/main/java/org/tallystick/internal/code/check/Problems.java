@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.tallystick.model.SafeText;
 
-/** The problems of one contract's code, in the order of the source. Keeps at most {@link #MAX}. */
+/** Collects up to {@link #MAX} violations in a contract's code, in source order. */
 final class Problems {
     static final int MAX = 100;
 
@@ -22,21 +22,21 @@ final class Problems {
     private boolean hasMore;
 
     /**
-     * A place in the source.
+     * A source location.
      *
      * @param line 0 if it is not known
      */
-    record Place(String file, int line) {
+    record SourceLocation(String file, int line) {
         @Override
         public String toString() {
             return SafeText.line(file, MAX_NAME) + (line == 0 ? "" : ":" + line);
         }
     }
 
-    private record Problem(Place place, String text) {}
+    private record Problem(SourceLocation place, String text) {}
 
     /** Notes a problem, unless its line already has one with this advice. */
-    void add(Place place, String what, String advice) {
+    void add(SourceLocation place, String what, String advice) {
         if (found.size() == MAX) {
             hasMore = true;
         } else if (adviceGiven.add(new Problem(place, advice))) {
@@ -48,7 +48,7 @@ final class Problems {
         return found.isEmpty();
     }
 
-    List<String> inWords() {
+    List<String> messages() {
         List<String> lines = new ArrayList<>();
         found.forEach(problem -> lines.add(problem.place() + ": " + problem.text()));
         if (hasMore) {

@@ -8,12 +8,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.tallystick.internal.code.check.Problems.Place;
+import org.tallystick.internal.code.check.Problems.SourceLocation;
 
 /**
- * Checks the code that the JDK may call as often as it likes: comparators and their keys, {@code compareTo}, {@code equals}
- * and {@code toString}. If such code read state, its resource units would differ between JDKs; if it changed an object, its
- * results would. So it must be pure, with all that it can call.
+ * Purity analysis for code that the JDK may call any number of times: comparators, key extractors, {@code compareTo},
+ * {@code equals} and {@code toString}. Reading state would make its resource units JDK-dependent, and mutating an object would
+ * do the same to its results. It must therefore be transitively pure.
  *
  * <p>The nodes of the call graph are methods, lambdas, and {@link #any} method with a certain name and descriptor.
  */
@@ -28,10 +28,10 @@ final class Purity {
             any(AllowList.key("compare", "(Ljava/lang/Object;Ljava/lang/Object;)I")),
             any(AllowList.key("compareTo", "(Ljava/lang/Object;)I")),
             any(AllowList.key("equals", "(Ljava/lang/Object;)Z")),
-            any(Members.TO_STRING)));
+            any(MemberResolver.TO_STRING)));
     private int lambdas;
 
-    private record Effect(Place place, String what) {}
+    private record Effect(SourceLocation place, String what) {}
 
     /** The node of one method. */
     static String method(String owner, String member) {
@@ -52,7 +52,7 @@ final class Purity {
         callees.computeIfAbsent(caller, key -> new ArrayList<>()).add(callee);
     }
 
-    void effect(String node, Place place, String what) {
+    void effect(String node, SourceLocation place, String what) {
         firstEffects.putIfAbsent(node, new Effect(place, what));
     }
 
@@ -60,7 +60,7 @@ final class Purity {
         mustBePure.add(node);
     }
 
-    /** Reports the effects that can be reached from what must be pure. */
+    /** Reports side effects that are reachable from code that must be pure. */
     void report(Problems problems) {
         Set<String> reached = new HashSet<>();
         while (!mustBePure.isEmpty()) {

@@ -1,18 +1,18 @@
 package org.tallystick.internal.code.check;
 
 import org.objectweb.asm.Type;
-import org.tallystick.internal.code.check.Problems.Place;
+import org.tallystick.internal.code.check.Problems.SourceLocation;
 
-/** The place in a class that is being checked, and what all rules need there. */
-final class Site {
+/** The current location in the class being checked, and the context shared by all rules. */
+final class CheckSite {
     private final OwnClass type;
-    private final Members members;
+    private final MemberResolver members;
     private final Purity purity;
     private final Problems problems;
     private String file;
     private int line;
 
-    Site(OwnClass type, Members members, Purity purity, Problems problems) {
+    CheckSite(OwnClass type, MemberResolver members, Purity purity, Problems problems) {
         this.type = type;
         this.members = members;
         this.purity = purity;
@@ -24,7 +24,7 @@ final class Site {
         return type;
     }
 
-    Members members() {
+    MemberResolver members() {
         return members;
     }
 
@@ -32,8 +32,8 @@ final class Site {
         return purity;
     }
 
-    Place place() {
-        return new Place(file, line);
+    SourceLocation location() {
+        return new SourceLocation(file, line);
     }
 
     void inFile(String name) {
@@ -44,32 +44,32 @@ final class Site {
         line = number;
     }
 
-    void refuse(String what, String advice) {
-        problems.add(place(), what, advice);
+    void reject(String what, String advice) {
+        problems.add(location(), what, advice);
     }
 
-    void refuseFloatingPoint() {
-        refuse("floating point", Advice.insteadOf("java/lang/Double"));
+    void rejectFloatingPoint() {
+        reject("floating point", Advice.insteadOf("java/lang/Double"));
     }
 
-    /** Refuses what only a tool other than javac 17 or later, with {@code --release 17}, writes. */
-    void refuseByteCode(String what) {
-        refuse(what, CodeCheck.COMPILE_WITH_JAVAC);
+    /** Rejects bytecode that {@code javac --release 17} never generates. */
+    void rejectBytecode(String what) {
+        reject(what, CodeCheck.COMPILE_WITH_JAVAC);
     }
 
-    /** Refuses a class, or an array of it, unless it is the contract's own or on the allow list. */
+    /** Rejects a class, or an array of it, unless it belongs to the contract or is on the allow list. */
     void requireKnown(String name) {
         requireKnown(Type.getObjectType(name));
     }
 
-    /** The same, but silent when the code is refused anyway. */
-    void requireKnownUnlessRefused(String name) {
+    /** Like {@link #requireKnown(String)}, but reports nothing if the code is already rejected. */
+    void requireKnownUnlessRejected(String name) {
         if (problems.isEmpty()) {
             requireKnown(name);
         }
     }
 
-    /** The same for all classes in a descriptor: one that only some JDKs have would load on some nodes only. */
+    /** Checks all classes in a descriptor: a class that only some JDKs have would load on only some nodes. */
     void requireKnown(Type used) {
         switch (used.getSort()) {
             case Type.METHOD -> {
@@ -85,16 +85,16 @@ final class Site {
     private void requireKnownValue(Type used) {
         Type element = used.getSort() == Type.ARRAY ? used.getElementType() : used;
         if (element.getSort() == Type.FLOAT || element.getSort() == Type.DOUBLE) {
-            refuseFloatingPoint();
+            rejectFloatingPoint();
         } else if (element.getSort() == Type.OBJECT && !members.isKnown(element.getInternalName())) {
-            refuse(element.getClassName(), adviceFor(element.getInternalName(), ""));
+            reject(element.getClassName(), adviceFor(element.getInternalName(), ""));
         }
     }
 
-    /** Refuses a member that is neither the contract's own nor on the allow list. */
-    void refuseMember(String owner, String name) {
+    /** Rejects a member that neither belongs to the contract nor is on the allow list. */
+    void rejectMember(String owner, String name) {
         String simpleName = Problems.simpleName(owner);
-        refuse(name.equals("<init>") ? "new " + simpleName : simpleName + "." + name, adviceFor(owner, name));
+        reject(name.equals("<init>") ? "new " + simpleName : simpleName + "." + name, adviceFor(owner, name));
     }
 
     private String adviceFor(String owner, String name) {
@@ -113,15 +113,15 @@ final class Site {
         return Advice.insteadOf(outside);
     }
 
-    /** Refuses to turn a value into text, unless that text is the same on every node. */
+    /** Rejects a string conversion unless its result is the same on every node. */
     void requireText(String operandType) {
         if (operandType.equals(AllowList.OBJECT)) { // javac drops the type of what a generic method returns
-            refuse(
+            reject(
                     "the text of Object",
                     "put the value in a variable of its own type first; only some types have one text on every node");
         } else if (!members.isText(operandType)) {
             boolean isNamed = !operandType.isEmpty() && !operandType.startsWith("[");
-            refuse(
+            reject(
                     "the text of " + (isNamed ? Problems.simpleName(operandType) : "an object"),
                     "use its fields, or a toString that you wrote; this text can show the identity of an object");
         }

@@ -1,2 +1,2 @@
-/** The check that every node runs on the code of a contract: what the classes may use, and that their objects cannot change. */
+/** Determinism checks that every node runs on contract code: the allow list and immutability. */
 package org.tallystick.internal.code.check;

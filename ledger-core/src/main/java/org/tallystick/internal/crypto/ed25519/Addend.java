@@ -1,8 +1,8 @@
 package org.tallystick.internal.crypto.ed25519;
 
 /**
- * A point in the form in which it is cheapest to add: y + x, y - x, 2 d t and 2 z. When it is {@code affine}, z is one,
- * and adding it costs a multiplication less. For one thread.
+ * A point in the representation that is cheapest to add: y + x, y - x, 2 d t and 2 z. If {@code affine}, z is one, which saves
+ * a multiplication. Not thread-safe.
  */
 final class Addend {
     final FieldElement sum = new FieldElement();

@@ -3,14 +3,14 @@ package org.tallystick.internal.crypto.ed25519;
 import java.util.Arrays;
 import org.tallystick.model.Bytes;
 
-/** Multiples of the base point B and of some of its doubles, so that the parts of a scalar are worked off side by side. */
+/** Precomputed multiples of the base point B and of some of its doubles, so that the parts of a scalar are processed in parallel. */
 final class BaseTable {
     /** How far the tables are apart: table i is of 2^(64 i) B. */
     static final int STEP = 64;
 
     static final int PARTS = 4;
 
-    /** How wide the digits are that the tables are for. */
+    /** The window width of the tables. */
     static final int WIDTH = 8;
 
     private static final Multiples[] TABLES = tables();
@@ -33,7 +33,7 @@ final class BaseTable {
         if (!curve.decode(point, Bytes.wrap(encoding()), 0)) {
             throw new IllegalStateException("the base point is a point");
         }
-        return new Multiples.Maker(curve, 1 << (WIDTH - 2)).ofDoubles(point, PARTS, STEP);
+        return new Multiples.AffineBuilder(curve, 1 << (WIDTH - 2)).ofDoubles(point, PARTS, STEP);
     }
 
     /** The point with y = 4/5 and an even x: one byte 0x58 and then 31 times 0x66. */

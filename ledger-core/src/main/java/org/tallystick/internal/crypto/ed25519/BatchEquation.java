@@ -6,16 +6,16 @@ import java.util.random.RandomGenerator;
 import org.tallystick.model.Bytes;
 
 /**
- * Decides the equations of several signatures with one (Bernstein, Duif, Lange, Schwabe, Yang 2011): with random z of 128
- * bits, 8 (sum z S) B = 8 sum z R + 8 sum (z k) A holds if all of them hold, and otherwise with a probability of 2^-128.
- * As the single equation has the factor 8 too, the two cannot differ otherwise. Terms of one key are taken together.
+ * Batch verification (Bernstein, Duif, Lange, Schwabe, Yang 2011): with random 128-bit z, 8 (sum z S) B = 8 sum z R + 8 sum (z
+ * k) A holds if all individual equations hold, and otherwise with probability 2^-128. The single equation is cofactored too, so
+ * the two cannot otherwise disagree. Terms with the same key are merged.
  *
- * <p>When it does not hold, halves are tried, so that one bad signature among n costs about as much as the n again.
- * Halvings are bounded, so that many bad ones cannot cost much more than checking them singly, which is what is done in the
- * end: a verdict of bad always comes from {@link SingleEquation}. Holds all the scratch it needs; for one thread.
+ * <p>A failing batch is bisected, so one invalid signature among n roughly doubles the cost. Bisection is bounded, so many
+ * invalid ones cost little more than the final fallback to individual checks: a rejection always comes from
+ * {@link SingleEquation}. Owns its scratch space; not thread-safe.
  */
 final class BatchEquation {
-    /** The most signatures in a batch. */
+    /** The maximum number of signatures in a batch. */
     static final int MAX_SIZE = 64;
 
     /** Below this many, one by one is as fast. */
@@ -56,9 +56,9 @@ final class BatchEquation {
 
     // By distinct key.
     private final SignatureEquation[] owners = new SignatureEquation[MAX_SIZE];
-    private final long[] beginnings = new long[MAX_SIZE]; // of the keys, as to compare them whole takes longer
+    private final long[] keyPrefixes = new long[MAX_SIZE]; // cheaper to compare than the full keys
     private final boolean[] isPoint = new boolean[MAX_SIZE];
-    private final Multiples[][] kept = new Multiples[MAX_SIZE][]; // null where the key has only a table of its own
+    private final Multiples[][] cached = new Multiples[MAX_SIZE][]; // null where the key has only a table of its own
     private final FieldElement[] xs = new FieldElement[MAX_SIZE]; // of the points of keys that were decoded
     private final Multiples[] fresh = new Multiples[MAX_SIZE];
     private final long[][] factors = new long[MAX_SIZE][Scalars.WORDS];
@@ -76,56 +76,56 @@ final class BatchEquation {
     }
 
     /**
-     * Decides some of a list.
+     * Verifies a range of a list.
      *
-     * @param from the first, with at most {@link #MAX_SIZE} up to {@code to}
-     * @param verdicts takes the outcome at the same places
+     * @param from the first index; the range up to {@code to} has at most {@link #MAX_SIZE} elements
+     * @param verdicts receives the results at the same indexes
      */
-    void decide(List<SignatureEquation> list, int from, int to, boolean[] verdicts) {
-        byte[] chance = new byte[(to - from) * RANDOM_BYTES];
-        random.nextBytes(chance);
+    void verifyRange(List<SignatureEquation> list, int from, int to, boolean[] verdicts) {
+        byte[] randomBytes = new byte[(to - from) * RANDOM_BYTES];
+        random.nextBytes(randomBytes);
         count = 0;
         keyCount = 0;
         for (int i = from; i < to; i++) {
-            admit(list.get(i), i, chance);
+            admit(list.get(i), i, randomBytes);
         }
         // Enough to find one bad signature wherever it is: one for the whole, two for each halving.
         triesLeft = 2 * (Integer.SIZE - Integer.numberOfLeadingZeros(count)) - 5;
-        decide(0, count, verdicts);
+        verifyRange(0, count, verdicts);
         for (int i = 0; i < count; i++) {
-            if (verdicts[index[i]] && kept[keyOf[i]] == null) {
-                remember(claims[i].key(), keyOf[i]);
+            if (verdicts[index[i]] && cached[keyOf[i]] == null) {
+                cacheKey(claims[i].key(), keyOf[i]);
             }
         }
         Arrays.fill(claims, null);
         Arrays.fill(owners, null);
-        Arrays.fill(kept, null);
+        Arrays.fill(cached, null);
     }
 
-    private void remember(Bytes key, int number) {
+    private void cacheKey(Bytes key, int number) {
         points.put(key, xs[number]);
-        if (keys.cameBack(key)) {
-            kept[number] = single.multiplesOf(key);
-            keys.put(key, kept[number]);
+        if (keys.shouldAdmit(key)) {
+            cached[number] = single.multiplesOf(key);
+            keys.put(key, cached[number]);
         }
     }
 
-    /** Works out everything about a signature that does not depend on the others; one without points is left out. */
-    private void admit(SignatureEquation claim, int place, byte[] chance) {
+    /** Precomputes the values that depend on one signature alone; skips it if its points do not decode. */
+    private void admit(SignatureEquation claim, int position, byte[] randomBytes) {
         int key = keyNumber(claim);
         if (!isPoint[key] || !curve.decode(point, claim.signature(), 0)) {
             return;
         }
         int i = count++;
         claims[i] = claim;
-        index[i] = place;
+        index[i] = position;
         keyOf[i] = key;
         if (multiplesOfR[i] == null) {
-            multiplesOfR[i] = Multiples.room(TABLE);
+            multiplesOfR[i] = Multiples.allocate(TABLE);
         }
         multiplesOfR[i].fill(curve, point, doubled, multipleScratch);
-        z[i][0] = Scalars.word(chance, i * RANDOM_BYTES);
-        z[i][1] = Scalars.word(chance, i * RANDOM_BYTES + 8);
+        z[i][0] = Scalars.word(randomBytes, i * RANDOM_BYTES);
+        z[i][1] = Scalars.word(randomBytes, i * RANDOM_BYTES + 8);
         if ((z[i][0] | z[i][1]) == 0) {
             z[i][0] = 1;
         }
@@ -135,22 +135,22 @@ final class BatchEquation {
         scalars.multiply(zk[i], scalar, z[i]);
     }
 
-    /** The number of a signature's key, which is looked at when it is the first with it. */
+    /** Returns the index of a signature's key, which is loaded on its first occurrence. */
     private int keyNumber(SignatureEquation claim) {
         long beginning = claim.key().littleEndianAt(0);
         for (int key = 0; key < keyCount; key++) {
-            if (beginnings[key] == beginning && owners[key].key().equals(claim.key())) {
+            if (keyPrefixes[key] == beginning && owners[key].key().equals(claim.key())) {
                 return key;
             }
         }
         int key = keyCount++;
-        beginnings[key] = beginning;
+        keyPrefixes[key] = beginning;
         owners[key] = claim;
-        kept[key] = keys.find(claim.key());
-        isPoint[key] = kept[key] != null || decode(claim.key(), key);
-        if (kept[key] == null && isPoint[key]) {
+        cached[key] = keys.find(claim.key());
+        isPoint[key] = cached[key] != null || decode(claim.key(), key);
+        if (cached[key] == null && isPoint[key]) {
             if (fresh[key] == null) {
-                fresh[key] = Multiples.room(TABLE);
+                fresh[key] = Multiples.allocate(TABLE);
             }
             fresh[key].fill(curve, point, doubled, multipleScratch);
         }
@@ -169,7 +169,7 @@ final class BatchEquation {
         return decoded;
     }
 
-    private void decide(int from, int to, boolean[] verdicts) {
+    private void verifyRange(int from, int to, boolean[] verdicts) {
         if (to - from < MIN_SIZE || triesLeft <= 0) {
             for (int i = from; i < to; i++) {
                 verdicts[index[i]] = single.holds(claims[i]);
@@ -183,8 +183,8 @@ final class BatchEquation {
             }
         } else {
             int middle = (from + to) >>> 1;
-            decide(from, middle, verdicts);
-            decide(middle, to, verdicts);
+            verifyRange(from, middle, verdicts);
+            verifyRange(middle, to, verdicts);
         }
     }
 
@@ -205,8 +205,8 @@ final class BatchEquation {
         }
         addParts(BaseTable.parts(), scalar, false);
         for (int key = 0; key < keyCount; key++) {
-            if (present[key] && kept[key] != null) {
-                addParts(kept[key], factors[key], true);
+            if (present[key] && cached[key] != null) {
+                addParts(cached[key], factors[key], true);
             } else if (present[key]) {
                 sum.add(fresh[key], factors[key], 0, SCALAR_BITS, true);
             }

@@ -5,7 +5,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import org.tallystick.internal.crypto.JdkProvider;
 
-/** Hashes R, A and the message to the scalar k (RFC 8032, section 5.1.7). For one thread. */
+/** Hashes R, A and the message to the scalar k (RFC 8032, section 5.1.7). Not thread-safe. */
 final class Challenge {
     private static final int HASH_SIZE = 64;
 

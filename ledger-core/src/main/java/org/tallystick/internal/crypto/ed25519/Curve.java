@@ -3,8 +3,8 @@ package org.tallystick.internal.crypto.ed25519;
 import org.tallystick.model.Bytes;
 
 /**
- * The operations of the group of edwards25519, with the scratch they need. The formulas are those of Hisil, Wong, Carter
- * and Dawson (2008) for a = -1; they are complete, so no point needs a case of its own. For one thread.
+ * The group operations of edwards25519, with their scratch space. The formulas are those of Hisil, Wong, Carter and Dawson
+ * (2008) for a = -1; they are complete, so there are no special cases. Not thread-safe.
  */
 final class Curve {
     private static final FieldElement ONE = FieldElement.of(1);
@@ -20,7 +20,7 @@ final class Curve {
     private final FieldElement f = new FieldElement();
     private final Power power = new Power();
 
-    /** Doubles a point, whose t need not be good; leaves t stale unless it is wanted. */
+    /** Doubles a point, whose t may be stale; leaves t stale unless requested. */
     void twice(Point p, boolean withT) {
         a.square(p.x);
         b.square(p.y);
@@ -41,7 +41,7 @@ final class Curve {
         }
     }
 
-    /** Adds a point, or takes it off, to one whose t is good; leaves t stale unless it is wanted. */
+    /** Adds a point to, or subtracts it from, one with a valid t; leaves t stale unless requested. */
     void add(Point p, Addend q, boolean negative, boolean withT) {
         a.subtract(p.y, p.x);
         b.add(p.y, p.x);
@@ -70,7 +70,7 @@ final class Curve {
         }
     }
 
-    /** Sets an addend to a point whose t is good. */
+    /** Sets an addend to a point with a valid t. */
     void prepare(Addend q, Point p) {
         q.sum.add(p.y, p.x);
         q.difference.subtract(p.y, p.x);

@@ -6,7 +6,7 @@ import java.util.Optional;
 import org.tallystick.model.Bytes;
 
 /**
- * A point of edwards25519 as an immutable value, for any thread. Encodings and scalars are little-endian, as in RFC 8032.
+ * An immutable, thread-safe point of edwards25519. Encodings and scalars are little-endian, as in RFC 8032.
  *
  * <p>To check the order of a point P takes 252 doublings, and so does each multiple of P. The check therefore keeps tables
  * of P, 2^64 P, 2^128 P and 2^192 P, with which a multiple takes 64 doublings. All terms of a sum share those.
@@ -21,7 +21,7 @@ public final class CurvePoint {
     private static final int TABLE = 8;
     private static final int WIDTH = 5; // of the digits for such a table
     private static final int SCALAR_BITS = 253;
-    private static final int DIGITS_OF_A_TERM = BaseTable.PARTS * SumOfProducts.digits(BaseTable.STEP, WIDTH);
+    private static final int DIGITS_PER_TERM = BaseTable.PARTS * SumOfProducts.digits(BaseTable.STEP, WIDTH);
 
     private final Point point; // only ever copied, since even a comparison of field elements writes to them
     private final List<Multiples> tables; // empty, or one for each word of a scalar
@@ -65,7 +65,7 @@ public final class CurvePoint {
     /** The sum of each point times its scalar, which has 32 bytes and is below 2^253. */
     public static CurvePoint sum(List<CurvePoint> points, List<Bytes> scalars) {
         Curve curve = new Curve();
-        SumOfProducts sum = new SumOfProducts(curve, points.size() * DIGITS_OF_A_TERM);
+        SumOfProducts sum = new SumOfProducts(curve, points.size() * DIGITS_PER_TERM);
         long[] words = new long[Scalars.WORDS];
         for (int i = 0; i < points.size(); i++) {
             CurvePoint term = points.get(i);
@@ -154,7 +154,7 @@ public final class CurvePoint {
     }
 
     private static Multiples table(Curve curve, Point of) {
-        Multiples table = Multiples.room(TABLE);
+        Multiples table = Multiples.allocate(TABLE);
         table.fill(curve, copy(of), new Addend(), new Addend());
         return table;
     }

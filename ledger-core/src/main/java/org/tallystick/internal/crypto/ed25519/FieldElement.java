@@ -6,8 +6,8 @@ import java.nio.ByteOrder;
 import org.tallystick.model.Bytes;
 
 /**
- * A number modulo p = 2^255 - 19, held in place: every operation overwrites {@code this}, and an operand may be
- * {@code this} too. For one thread.
+ * A mutable number modulo p = 2^255 - 19: every operation overwrites {@code this}, which may also be an operand. Not
+ * thread-safe.
  *
  * <p>The value is the sum of {@code limb[i] * 2^(51 i)}. Limbs are signed and need not be reduced. A product, a square
  * and what is read from bytes are <em>tight</em>: every limb is in (-2^16, 2^51 + 2^16). Sums and differences just add
@@ -50,7 +50,7 @@ final class FieldElement {
         return element;
     }
 
-    /** The number that 32 bytes stand for, the highest bit left out. */
+    /** Decodes 32 bytes, ignoring the highest bit. */
     static FieldElement of(byte[] littleEndian) {
         FieldElement element = new FieldElement();
         element.read(Bytes.wrap(littleEndian), 0);
@@ -123,13 +123,12 @@ final class FieldElement {
         return (v0 & 1) != 0;
     }
 
-    /** Makes every limb that of the least residue; the number stands for the same residue as before. */
+    /** Reduces the limbs to the least residue, without changing the value modulo p. */
     private void reduce() {
         carry();
         carry();
-        // After the first carry, all limbs but the lowest are in place, and that one is off by a little; after the
-        // second
-        // the number is in [0, 2^255). It is at least p if 19 more makes it pass 2^255.
+        // After the first carry, only the lowest limb is slightly out of range; after the second, the number is in [0,
+        // 2^255). It is at least p if adding 19 reaches 2^255.
         long quotient = (v0 + 19) >> BITS;
         quotient = (v1 + quotient) >> BITS;
         quotient = (v2 + quotient) >> BITS;
@@ -195,7 +194,7 @@ final class FieldElement {
         long b2 = b.v2;
         long b3 = b.v3;
         long b4 = b.v4;
-        long n1 = 19 * b1; // what stands above 2^255 counts 19 times
+        long n1 = 19 * b1; // 2^255 = 19 modulo p
         long n2 = 19 * b2;
         long n3 = 19 * b3;
         long n4 = 19 * b4;

@@ -9,7 +9,7 @@ import java.util.Arrays;
  * <p>It is Euclid's algorithm on L and k, which keeps a = r k modulo L for each remainder a, stopped at the first
  * remainder below 2^127: the remainder before it is larger, so the factor is below L / 2^127 &lt; 2^126. Quotients are
  * found in groups from the leading 62 bits (Lehmer; Knuth, The Art of Computer Programming, volume 2, 4.5.2, algorithm
- * L). With scratch; for one thread.
+ * L). With scratch; not thread-safe.
  */
 final class HalfScalars {
     /** Both numbers are below two to this power in size. */

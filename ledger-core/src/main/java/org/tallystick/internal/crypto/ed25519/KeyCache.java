@@ -5,21 +5,20 @@ import java.util.Map;
 import org.tallystick.model.Bytes;
 
 /**
- * Remembers the multiples of keys that come back: those of validators and of busy accounts. To make them costs a little
- * more than one verification, so it is done for a key that has a second good signature not long after the first; to keep
- * them takes 4 KB. Bad signatures leave no trace, so they can neither cause that work nor push a key out. At the bound the
- * key that was not used for longest is forgotten. Safe for use by several threads.
+ * An LRU cache of precomputed multiples of recurring keys, such as those of validators and busy accounts. An entry takes 4 KB
+ * and costs slightly more than one verification to compute, so a key is admitted only on a second valid signature soon after
+ * the first. Invalid signatures cause neither precomputation nor eviction. Thread-safe.
  *
- * <p>Keys with one good signature leave 64 bits in a table, each in its one place there, where the next that belongs there
- * takes over. Keys made to meet in one place gain nothing: those that come back later are remembered later.
+ * <p>The admission filter is a direct-mapped table of 64-bit fingerprints of keys with one valid signature. Deliberate
+ * collisions only delay admission.
  */
 final class KeyCache {
-    private final Bounded<Bytes, Multiples[]> known;
+    private final LruMap<Bytes, Multiples[]> known;
     private final long[] seen;
 
-    /** Room for some keys; with none, nothing is remembered. */
+    /** Creates a cache with this capacity; zero disables it. */
     KeyCache(int size) {
-        this.known = new Bounded<>(size);
+        this.known = new LruMap<>(size);
         this.seen = new long[Integer.highestOneBit(Math.max(1, size)) << 1];
     }
 
@@ -28,12 +27,12 @@ final class KeyCache {
         return known.get(key);
     }
 
-    /** Notes a good signature of a key without multiples; true when it is worth making them. */
-    synchronized boolean cameBack(Bytes key) {
-        if (known.bound == 0) {
+    /** Records a valid signature of an uncached key; returns true if the key should now be cached. */
+    synchronized boolean shouldAdmit(Bytes key) {
+        if (known.capacity == 0) {
             return false;
         }
-        long mark = markOf(key);
+        long mark = fingerprintOf(key);
         int place = (int) (mark >>> 32) & (seen.length - 1);
         boolean again = seen[place] == mark;
         seen[place] = again ? 0 : mark;
@@ -41,7 +40,7 @@ final class KeyCache {
     }
 
     /** Every bit of a key counts, and none of those that stay equal in many keys decides alone. */
-    private static long markOf(Bytes key) {
+    private static long fingerprintOf(Bytes key) {
         long mark = 0;
         for (int i = 0; i < key.size(); i += Long.BYTES) {
             mark = (mark ^ key.littleEndianAt(i)) * 0x9E3779B97F4A7C15L;
@@ -54,20 +53,20 @@ final class KeyCache {
         known.put(key.compact(), multiples);
     }
 
-    /** A map that forgets its eldest entry. */
-    private static final class Bounded<K, V> extends LinkedHashMap<K, V> {
+    /** A bounded map that evicts its eldest entry. */
+    private static final class LruMap<K, V> extends LinkedHashMap<K, V> {
         private static final long serialVersionUID = 1;
 
-        private final int bound;
+        private final int capacity;
 
-        Bounded(int bound) {
+        LruMap(int capacity) {
             super(16, 0.75f, true);
-            this.bound = bound;
+            this.capacity = capacity;
         }
 
         @Override
         protected boolean removeEldestEntry(Map.Entry<K, V> eldest) {
-            return size() > bound;
+            return size() > capacity;
         }
     }
 }

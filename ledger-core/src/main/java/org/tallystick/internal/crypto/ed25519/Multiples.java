@@ -1,13 +1,13 @@
 package org.tallystick.internal.crypto.ed25519;
 
 /**
- * The odd multiples P, 3 P, 5 P and so on of a point, laid out in one array. Tables of fresh points are made often and
- * used once; those that are kept are made affine, which takes some work and saves a multiplication at every use.
+ * The odd multiples P, 3 P, 5 P and so on of a point, in one array. Single-use tables stay projective; cached ones are
+ * converted to affine, which takes some work and saves a multiplication at every use.
  */
 final class Multiples {
     private static final int PROJECTIVE = 4 * FieldElement.LIMBS;
     private static final int AFFINE = 3 * FieldElement.LIMBS;
-    private static final int LINE = 8;
+    private static final int LONGS_PER_CACHE_LINE = 8;
 
     private final long[] limbs;
     private final boolean affine;
@@ -17,8 +17,8 @@ final class Multiples {
         this.affine = affine;
     }
 
-    /** Room for the multiples of points, one after the other. */
-    static Multiples room(int size) {
+    /** Allocates a reusable table of this size. */
+    static Multiples allocate(int size) {
         return new Multiples(new long[size * PROJECTIVE], false);
     }
 
@@ -40,12 +40,12 @@ final class Multiples {
     }
 
     /**
-     * Reads something of every line of the processor's cache that a kept table is in, so that all come from memory side by
-     * side, and not one after the other as digits call for them. Returns what must only be kept from being left out.
+     * Prefetches a cached table by reading from each of its CPU cache lines, so that the loads overlap. The result only
+     * prevents dead-code elimination.
      */
     long touch() {
         long all = 0;
-        for (int i = 0; affine && i < limbs.length; i += LINE) {
+        for (int i = 0; affine && i < limbs.length; i += LONGS_PER_CACHE_LINE) {
             all ^= limbs[i];
         }
         return all;
@@ -75,8 +75,8 @@ final class Multiples {
         source.twiceZ.store(limbs, offset + 3 * FieldElement.LIMBS);
     }
 
-    /** Makes the affine tables that are kept. With the scratch for it; for one thread. */
-    static final class Maker {
+    /** Builds the affine tables that are cached. Owns its scratch space; not thread-safe. */
+    static final class AffineBuilder {
         private final Curve curve;
         private final Multiples fresh;
         private final Addend doubled = new Addend();
@@ -91,9 +91,9 @@ final class Multiples {
         private final Power power = new Power();
 
         /** For tables of this many multiples. */
-        Maker(Curve curve, int size) {
+        AffineBuilder(Curve curve, int size) {
             this.curve = curve;
-            this.fresh = room(size);
+            this.fresh = allocate(size);
             this.products = new long[size * FieldElement.LIMBS];
         }
 

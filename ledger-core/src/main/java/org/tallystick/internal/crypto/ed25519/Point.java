@@ -2,7 +2,7 @@ package org.tallystick.internal.crypto.ed25519;
 
 /**
  * A point of the curve -x^2 + y^2 = 1 + d x^2 y^2 in extended coordinates (Hisil, Wong, Carter, Dawson 2008): the affine
- * point is (x/z, y/z), and x y = z t. Where an operation says so, t is stale and must not be read. For one thread.
+ * point is (x/z, y/z), and x y = z t. Where an operation says so, t is stale and must not be read. Not thread-safe.
  */
 final class Point {
     final FieldElement x = new FieldElement();

@@ -3,38 +3,35 @@ package org.tallystick.internal.crypto.ed25519;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Supplier;
 
-/**
- * Keeps scratch between uses, a bounded number of pieces: when more threads need one at once, more are made and thrown
- * away afterwards. Safe for use by several threads.
- */
+/** A bounded object pool for scratch space. Under contention, extra objects are created and discarded after use. Thread-safe. */
 public final class Pool<T> {
     private final AtomicReferenceArray<T> idle;
-    private final Supplier<T> maker;
+    private final Supplier<T> factory;
 
     /**
-     * @param size how many idle pieces are kept at most
-     * @param maker makes a piece
+     * @param size the maximum number of idle objects
+     * @param factory creates an object
      */
-    public Pool(int size, Supplier<T> maker) {
+    public Pool(int size, Supplier<T> factory) {
         this.idle = new AtomicReferenceArray<>(size);
-        this.maker = maker;
+        this.factory = factory;
     }
 
-    /** Takes a piece, which is the caller's until it is given back. */
-    public T take() {
+    /** Borrows an object, which the caller owns until it is released. */
+    public T acquire() {
         for (int i = 0; i < idle.length(); i++) {
-            T piece = idle.get(i) == null ? null : idle.getAndSet(i, null);
-            if (piece != null) {
-                return piece;
+            T item = idle.get(i) == null ? null : idle.getAndSet(i, null);
+            if (item != null) {
+                return item;
             }
         }
-        return maker.get();
+        return factory.get();
     }
 
-    /** Gives a piece back. One that is not given back, because of an error, is merely made again. */
-    public void give(T piece) {
+    /** Returns an object to the pool. One that is lost to an error is simply recreated. */
+    public void release(T item) {
         for (int i = 0; i < idle.length(); i++) {
-            if (idle.get(i) == null && idle.compareAndSet(i, null, piece)) {
+            if (idle.get(i) == null && idle.compareAndSet(i, null, item)) {
                 return;
             }
         }

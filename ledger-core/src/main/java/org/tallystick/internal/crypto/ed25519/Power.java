@@ -1,6 +1,6 @@
 package org.tallystick.internal.crypto.ed25519;
 
-/** The two powers that are needed, by chains of squarings. With scratch; for one thread. */
+/** The two required exponentiations, by chains of squarings. Owns its scratch space; not thread-safe. */
 final class Power {
     private final FieldElement low = new FieldElement();
     private final FieldElement part = new FieldElement();

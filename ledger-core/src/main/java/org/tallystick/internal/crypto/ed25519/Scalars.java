@@ -7,8 +7,8 @@ import java.util.Arrays;
 import org.tallystick.model.Bytes;
 
 /**
- * Arithmetic modulo L = 2^252 + c, the order of the base point. Results are the least residues, as four words of 64 bits,
- * the lowest first. With scratch; for one thread.
+ * Arithmetic modulo L = 2^252 + c, the order of the base point. Results are least residues, as four 64-bit words, lowest first.
+ * Owns its scratch space; not thread-safe.
  *
  * <p>Inside, numbers are sums of {@code limb[i] * 2^(28 i)}: 252 is nine times 28, so what stands above 2^252 is a whole
  * number of limbs, and is replaced by -c times it.

@@ -3,7 +3,7 @@ package org.tallystick.internal.crypto.ed25519;
 import org.tallystick.model.Bytes;
 
 /**
- * A signature whose equation is to be decided.
+ * The inputs of one signature's verification equation.
  *
  * @param key A, in a canonical encoding
  * @param message as it was signed

@@ -2,7 +2,7 @@ package org.tallystick.internal.crypto.ed25519;
 
 import org.tallystick.model.Bytes;
 
-/** Decides the equation for one signature. Holds all the scratch it needs; for one thread. */
+/** Checks the equation for one signature. Owns its scratch space; not thread-safe. */
 final class SingleEquation {
     private static final int TABLE = 8; // digits of width 5
 
@@ -17,9 +17,9 @@ final class SingleEquation {
     private final Point point = new Point();
     private final Addend doubled = new Addend();
     private final Addend multipleScratch = new Addend();
-    private final Multiples.Maker kept = new Multiples.Maker(curve, TABLE);
-    private final Multiples multiplesOfKey = Multiples.room(TABLE);
-    private final Multiples multiplesOfR = Multiples.room(TABLE);
+    private final Multiples.AffineBuilder tableBuilder = new Multiples.AffineBuilder(curve, TABLE);
+    private final Multiples multiplesOfKey = Multiples.allocate(TABLE);
+    private final Multiples multiplesOfR = Multiples.allocate(TABLE);
     private final SumOfProducts sum = new SumOfProducts(curve, 160);
 
     /** Whether A and R are points of the curve and 8 S B = 8 R + 8 k A. */
@@ -59,7 +59,7 @@ final class SingleEquation {
             sum.add(multiples[i], k, i, BaseTable.STEP, true);
         }
         sum.sum(point);
-        // S B - k A is R for an honest signature; that it may differ by a point of small order is for the other way.
+        // S B - k A is R for an honest signature; the slow path handles a difference by a point of small order.
         return curve.isEncodedAs(point, claim.signature(), 0) || holds(claim);
     }
 
@@ -68,6 +68,6 @@ final class SingleEquation {
         if (!curve.decode(point, key, 0)) {
             throw new IllegalArgumentException("the key is no point of the curve");
         }
-        return kept.ofDoubles(point, BaseTable.PARTS, BaseTable.STEP);
+        return tableBuilder.ofDoubles(point, BaseTable.PARTS, BaseTable.STEP);
     }
 }

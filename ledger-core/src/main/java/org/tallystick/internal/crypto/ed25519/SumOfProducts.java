@@ -3,9 +3,9 @@ package org.tallystick.internal.crypto.ed25519;
 import java.util.Arrays;
 
 /**
- * Sums scalar multiples of points (Straus 1964): all of them share the doublings, and each adds from a table of odd
- * multiples, digit by digit. Digits are signed, and any {@code width} neighbours have at most one that is not zero. With
- * room for a fixed number of digits; for one thread.
+ * Multi-scalar multiplication (Straus 1964): all terms share the doublings, and each adds from a table of odd multiples, digit
+ * by digit. Digits are signed, with at most one non-zero among any {@code width} consecutive ones. Has a fixed capacity; not
+ * thread-safe.
  */
 final class SumOfProducts {
     private static final int POSITIONS = 257;
@@ -23,15 +23,15 @@ final class SumOfProducts {
     private int used;
     private int length;
 
-    /** @param room for how many digits that are not zero */
-    SumOfProducts(Curve curve, int room) {
+    /** @param capacity the maximum number of non-zero digits */
+    SumOfProducts(Curve curve, int capacity) {
         this.curve = curve;
-        this.next = new int[room + 1];
-        this.digits = new byte[room + 1];
-        this.tables = new Multiples[room + 1];
+        this.next = new int[capacity + 1];
+        this.digits = new byte[capacity + 1];
+        this.tables = new Multiples[capacity + 1];
     }
 
-    /** How many digits a scalar has at most that are not zero. */
+    /** The maximum number of non-zero digits of a scalar. */
     static int digits(int bits, int width) {
         return bits / width + 2;
     }

@@ -24,14 +24,14 @@ import org.tallystick.contract.StateValue;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.internal.brake.Replacements;
 import org.tallystick.internal.code.check.AllowList.Listed;
-import org.tallystick.internal.code.check.Members.Target;
+import org.tallystick.internal.code.check.MemberResolver.Target;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Parameters;
 
 /** The allow list agrees with the JDK that runs the tests, and with the library. */
 class AllowListTest {
-    private final Members members = new Members(List.of());
+    private final MemberResolver members = new MemberResolver(List.of());
 
     @Test
     void everyListedMemberExistsAndEveryFieldIsAConstant() throws Exception {
@@ -85,7 +85,7 @@ class AllowListTest {
             boolean isMeant = (method.getModifiers() & offered) != 0
                     && !method.isSynthetic()
                     && !method.getName().equals("hashCode");
-            if (isMeant && members.resolve(Type.getInternalName(type), member) instanceof Target.Refused) {
+            if (isMeant && members.resolve(Type.getInternalName(type), member) instanceof Target.Forbidden) {
                 missing.add(member);
             }
         }

@@ -24,7 +24,7 @@ class CodeCheckTest {
     }
 
     @Test
-    void trap3WorkInsideTheJdkIsRefusedUnlessTheBrakeCanChargeIt() {
+    void trap3WorkInsideTheJdkIsRejectedUnlessTheLimiterCanMeterIt() {
         assertRefusedAsMarked("Work");
     }
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.contract.RecordContract;
 
 /** Trap 9: nothing that outlives a call can change, so a restart changes nothing. */
-class FrozenCheckTest {
+class ImmutabilityCheckTest {
     @Test
     void constantsTablesEnumsAndSwitchesPass() throws Exception {
         assertThat(problems("Ordinary", "sample.Ordinary")).isEmpty();
@@ -41,7 +41,7 @@ class FrozenCheckTest {
             InStatic        | InStatic.SEEN holds an object of java.util.ArrayList
             InEnum          | Singleton.seen holds an object of java.util.ArrayList
             """)
-    void whatCanChangeIsFoundWhereverItIsHeld(String contract, String problem) throws Exception {
+    void mutableStateIsDetectedWhereverItIsHeld(String contract, String problem) throws Exception {
         assertThat(problems("Holders", "sample.Holders$" + contract))
                 .singleElement()
                 .asString()
@@ -60,6 +60,6 @@ class FrozenCheckTest {
         constructor.setAccessible(true);
         RecordContract contract = (RecordContract) constructor.newInstance();
         contract.codec();
-        return FrozenCheck.problems(contract, classes);
+        return ImmutabilityCheck.problems(contract, classes);
     }
 }

@@ -123,7 +123,7 @@ class HandMadeCodeTest {
     }
 
     @Test
-    void trap10AClassCannotStandTwiceUnderTwoNames() {
+    void trap10AClassCannotAppearUnderTwoNames() {
         Bytes file = bytesOf(newClass(Opcodes.V17, NAME, "java/lang/Object"));
         assertThat(CodeCheck.problems(Samples.code("sample.Made", Map.of("sample.Made", file, "sample.Twin", file))))
                 .singleElement()
@@ -178,7 +178,7 @@ class HandMadeCodeTest {
     }
 
     @Test
-    void trap10TheLengthOfAnAttributeIsNotBelieved() {
+    void trap10TheLengthOfAnAttributeIsNotTrusted() {
         byte[] file = bytesOf(newClass(Opcodes.V17, NAME, "java/lang/Object")).toArray();
         ByteBuffer sourceFile = ByteBuffer.wrap(file, file.length - 8, 8).slice(); // name, length, value
         sourceFile.putShort(0, (short) 1).putInt(2, Integer.MAX_VALUE - 8);

@@ -149,8 +149,8 @@ final class MisusedCollections {
     }
 
     /**
-     * Which pairs the members compare that the brake leaves to the JDK, and what they give, with a comparator that is no order.
-     * So one that throws does so at the same pair.
+     * Records the compared pairs and results of the JDK methods that the execution limiter does not replace, given an
+     * inconsistent comparator. A throwing comparator therefore throws at the same pair.
      */
     String withoutAnOrder() {
         Comparator<Integer> none = (a, b) -> {

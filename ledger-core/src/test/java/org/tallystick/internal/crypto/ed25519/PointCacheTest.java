@@ -70,7 +70,7 @@ class PointCacheTest {
     }
 
     @Test
-    void thereAreNeverMorePlacesThanAllowed() {
+    void slotsNeverExceedTheCapacity() {
         PointCache cache = new PointCache(300);
         int there = 0;
         Bytes[] keys = new Bytes[5_000];
@@ -85,7 +85,7 @@ class PointCacheTest {
     }
 
     @Test
-    void aKeyThatNobodyHasIsNotFoundInWhatIsEmpty() {
+    void anUnknownKeyIsNotFoundInEmptySlots() {
         PointCache cache = new PointCache(256);
         assertThat(cache.find(Bytes.wrap(new byte[32]), found)).isFalse();
         cache.put(Bytes.wrap(new byte[32]), FieldElement.of(0));
@@ -93,7 +93,7 @@ class PointCacheTest {
     }
 
     @Test
-    void withRoomForNoneNothingIsRemembered() {
+    void withZeroCapacityNothingIsCached() {
         PointCache cache = new PointCache(0);
         Bytes key = key();
         cache.put(key, FieldElement.of(1));

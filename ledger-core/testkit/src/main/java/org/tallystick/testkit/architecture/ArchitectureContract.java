@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/** What holds in every library module. A module applies it by extending this class, with nothing in it, in its tests. */
+/** The architecture rules for every library module. A module applies them with an empty subclass in its tests. */
 @Tag("architecture")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS) // reads the classes once
 public abstract class ArchitectureContract {

@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * The calls that library code never makes, each with what to do instead. A library that exits, sleeps, prints, or reads
- * the clock, the locale or the dice on its own can neither be embedded safely nor be simulated.
+ * The calls that library code must not make, each with its alternative. A library that exits, sleeps, prints, or reads the
+ * clock, the locale or randomness directly can be neither embedded safely nor simulated.
  */
 final class BannedCalls extends ArchCondition<JavaClass> {
     private static final String NEW = "<init>";
@@ -27,7 +27,7 @@ final class BannedCalls extends ArchCondition<JavaClass> {
     private static final String HOOK = "leave it to the host to call close()";
     private static final String SLEEP = "schedule the work with NodeRuntime.schedule";
     private static final String CLOCK = "ask NodeRuntime.wallClockMillis or NodeRuntime.nanoTime";
-    private static final String DICE = "ask NodeRuntime.random; secrets are made in org.tallystick.crypto";
+    private static final String RANDOMNESS = "ask NodeRuntime.random; secrets are made in org.tallystick.crypto";
     private static final String CHARSET = "name the charset, usually StandardCharsets.UTF_8";
     private static final String LOCALE = "name the locale, usually Locale.ROOT";
     private static final String PRINT = "log with SLF4J, or throw";
@@ -55,21 +55,21 @@ final class BannedCalls extends ArchCondition<JavaClass> {
             ban("java.util.Calendar", "getInstance").instead(CLOCK),
             ban("java.security.SecureRandom", NEW, "getInstance", "getInstanceStrong")
                     .in(type -> type.getName().equals("org.tallystick.internal.crypto.JdkProvider"))
-                    .instead(DICE),
+                    .instead(RANDOMNESS),
             ban("java.security.", "getInstance").taking("java.lang.String").instead(PROVIDER),
             ban("javax.crypto.", "getInstance").taking("java.lang.String").instead(PROVIDER),
             ban("javax.net.ssl.", "getInstance").taking("java.lang.String").instead(PROVIDER),
             ban("javax.net.ssl.SSLContext", "getDefault").instead(PROVIDER),
-            ban("java.util.Random", NEW).in(SYSTEM_RUNTIME.or(SECRETS)).instead(DICE),
-            ban("java.util.SplittableRandom", NEW).in(SYSTEM_RUNTIME).instead(DICE),
+            ban("java.util.Random", NEW).in(SYSTEM_RUNTIME.or(SECRETS)).instead(RANDOMNESS),
+            ban("java.util.SplittableRandom", NEW).in(SYSTEM_RUNTIME).instead(RANDOMNESS),
             ban("java.util.concurrent.ThreadLocalRandom", "current")
                     .in(SYSTEM_RUNTIME)
-                    .instead(DICE),
+                    .instead(RANDOMNESS),
             ban("java.util.random.RandomGenerator", "of", "getDefault")
                     .in(SYSTEM_RUNTIME)
-                    .instead(DICE),
-            ban("java.lang.Math", "random").instead(DICE),
-            ban("java.util.UUID", "randomUUID").instead(DICE),
+                    .instead(RANDOMNESS),
+            ban("java.lang.Math", "random").instead(RANDOMNESS),
+            ban("java.util.UUID", "randomUUID").instead(RANDOMNESS),
             ban("java.lang.String", "getBytes").taking().instead(CHARSET),
             ban("java.lang.String", NEW).taking("byte[]").instead(CHARSET),
             ban("java.lang.String", NEW).taking("byte[]", "int", "int").instead(CHARSET),
@@ -145,8 +145,8 @@ final class BannedCalls extends ArchCondition<JavaClass> {
             return new Ban(owner, members, List.of(types), exempt, instead);
         }
 
-        Ban in(Predicate<JavaClass> place) {
-            return new Ban(owner, members, parameters, place, instead);
+        Ban in(Predicate<JavaClass> scope) {
+            return new Ban(owner, members, parameters, scope, instead);
         }
 
         Ban instead(String advice) {

@@ -12,8 +12,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * A public type shows only types of Java and of Tallystick's API in what its callers can see: supertypes, fields, parameters,
- * results, exceptions. So a library or an internal class behind it can be replaced without anyone's code changing.
+ * Checks that public types expose only JDK and Tallystick API types in supertypes, fields, parameters, results and exceptions.
+ * Libraries and internal classes can then be replaced without breaking callers.
  */
 final class ExposedTypes extends ArchCondition<JavaClass> {
     ExposedTypes() {

@@ -7,7 +7,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Finds the classes that people wrote in one Maven module. */
+/** Finds the hand-written classes of one Maven module. */
 public final class ModuleClasses {
     private ModuleClasses() {}
 

@@ -7,7 +7,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import org.junit.jupiter.api.Test;
 
-/** What holds, besides, in every module that plugs into the core. */
+/** Additional architecture rules for modules that plug into the core. */
 public abstract class PluginArchitectureContract extends ArchitectureContract {
     /** The internal packages that the core shares with the project's other modules. They hold no part of a node. */
     private static final String[] SHARED_HELPERS = {

@@ -1,6 +1,5 @@
 /**
- * What the build checks about the code itself: calls that library code never makes, the direction of dependencies, and
- * what the public API may show. Each library module extends {@link
- * org.tallystick.testkit.architecture.ArchitectureContract}.
+ * Architecture rules that the build enforces: banned calls, dependency direction, and types exposed by the public API. Each
+ * library module extends {@link org.tallystick.testkit.architecture.ArchitectureContract}.
  */
 package org.tallystick.testkit.architecture;

@@ -27,8 +27,8 @@ import org.tallystick.spi.transport.Topic;
 import org.tallystick.spi.transport.Transport;
 
 /**
- * What every transport promises. A plug-in extends this class and says how to make one; a simulated one says besides how
- * its time passes, in {@link #await}.
+ * The conformance tests for transports. A plug-in extends this class and supplies its transport; a simulated transport also
+ * overrides {@link #await} to advance time.
  */
 public abstract class AbstractTransportContractTest {
     /** The chain of the nodes, unless a test says otherwise. */
@@ -47,7 +47,7 @@ public abstract class AbstractTransportContractTest {
         return new SystemRuntime(name, (thread, e) -> {});
     }
 
-    /** Waits until something holds; fails when it takes too long. */
+    /** Waits for a condition; fails on timeout. */
     protected void await(String what, BooleanSupplier condition) {
         await(what, Duration.ofSeconds(20), condition);
     }
@@ -133,9 +133,9 @@ public abstract class AbstractTransportContractTest {
     }
 
     @AfterEach
-    void closeAllAndFindNoFault() {
+    void closeAllAndAssertNoViolations() {
         nodes.forEach(TestNode::close);
-        nodes.forEach(node -> assertThat(node.listener().faults()).isEmpty());
+        nodes.forEach(node -> assertThat(node.listener().violations()).isEmpty());
         nodes.forEach(
                 node -> assertThat(node.listener().up()).as("told of the end").isEmpty());
     }
@@ -174,7 +174,7 @@ public abstract class AbstractTransportContractTest {
 
     @Test
     @Timeout(180) // 33 MiB through TLS take long without the optimising compiler, and on a busy machine
-    void anEmptyMessageAndOneOfTheLargestSizeArriveWhole() {
+    void emptyAndMaximumSizeMessagesArriveIntact() {
         List<TestNode> node2 = mesh(2);
         for (MessageKind kind : List.of(MessageKind.STATUS, MessageKind.CONSENSUS)) {
             byte[] large = new byte[kind.maxBytes()];
@@ -194,7 +194,7 @@ public abstract class AbstractTransportContractTest {
     }
 
     @Test
-    void aPayloadAboveItsCapIsRefusedAtTheSender() {
+    void anOversizedPayloadIsRejectedAtTheSender() {
         TestNode node1 = start(1);
         for (MessageKind kind : MessageKind.values()) {
             assertThatThrownBy(() -> node1.network().send(idOf(2), kind, new byte[kind.maxBytes() + 1]))
@@ -212,7 +212,7 @@ public abstract class AbstractTransportContractTest {
     }
 
     @Test
-    void aMessageToANodeThatNobodyKnowsIsNotQueuedOrVanishes() {
+    void aMessageToAnUnknownNodeIsRejectedOrDropped() {
         TestNode alone = start(1);
         assertThat(alone.network().send(idOf(9), MessageKind.CONSENSUS, new byte[1]))
                 .isFalse();
@@ -249,7 +249,7 @@ public abstract class AbstractTransportContractTest {
         node2.get(0).network().publish(Topic.TRANSACTIONS, item(1), new byte[] {1});
         node2.get(0).network().publish(Topic.BLOCKS, item(2), new byte[] {2});
         await("the wanted item", () -> node2.get(1).listener().gossip().size() == 1);
-        assertThat(node2.get(1).listener().asked()).contains(item(1), item(2));
+        assertThat(node2.get(1).listener().queried()).contains(item(1), item(2));
         assertThat(node2.get(1).listener().gossip().get(0).topic()).isEqualTo(Topic.BLOCKS);
     }
 
@@ -264,7 +264,7 @@ public abstract class AbstractTransportContractTest {
     }
 
     @Test
-    void aPushedItemArrivesWithoutBeingAskedForAndOnlyWhereItWasPushed() {
+    void aPushedItemArrivesUnrequestedAndOnlyAtItsTarget() {
         List<TestNode> node3 = mesh(3);
         node3.get(1).listener().wanting((topic, id) -> false);
         node3.get(0).network().push(List.of(node3.get(1).id(), idOf(9)), Topic.TRANSACTIONS, item(1), new byte[] {7});
@@ -288,25 +288,25 @@ public abstract class AbstractTransportContractTest {
     @Test
     void aNodeOfAnotherChainNeverConnects() {
         TestNode node1 = start(1);
-        TestNode stranger = start(2, Hash.fromHex("dd".repeat(32)), 1, id -> true, transport(List.of(node1)));
+        TestNode unknownPeer = start(2, Hash.fromHex("dd".repeat(32)), 1, id -> true, transport(List.of(node1)));
         TestNode friend = start(3, node1);
         awaitConnected(node1, friend);
         assertThat(node1.listener().connected()).containsExactly(friend.id());
-        assertThat(stranger.listener().connected()).isEmpty();
+        assertThat(unknownPeer.listener().connected()).isEmpty();
     }
 
     @Test
     void aNodeThatIsNotAdmittedNeverConnects() {
         TestNode node1 = start(1, CHAIN, 1, id -> !id.equals(idOf(2)), transport(List.of()));
-        TestNode stranger = start(2, node1);
+        TestNode unknownPeer = start(2, node1);
         TestNode friend = start(3, node1);
         awaitConnected(node1, friend);
         assertThat(node1.listener().connected()).containsExactly(friend.id());
-        assertThat(stranger.listener().connected()).doesNotContain(node1.id());
+        assertThat(unknownPeer.listener().connected()).doesNotContain(node1.id());
     }
 
     @Test
-    void aClosedNodeIsMissedAndFoundAgainWhenItComesBack() {
+    void aClosedNodeDisconnectsAndReconnectsAfterARestart() {
         List<TestNode> node3 = mesh(3);
         TestNode gone = node3.get(0);
         gone.close();
@@ -321,7 +321,7 @@ public abstract class AbstractTransportContractTest {
     }
 
     @Test
-    void aPeerThatIsPenalizedOftenEnoughIsCutOff() {
+    void aRepeatedlyPenalizedPeerIsDisconnected() {
         List<TestNode> node2 = mesh(2);
         for (int i = 0; i < 50; i++) {
             node2.get(0).network().penalize(node2.get(1).id(), "nonsense");
@@ -333,7 +333,7 @@ public abstract class AbstractTransportContractTest {
     }
 
     @Test
-    void afterCloseNothingIsSentNothingIsHeardAndClosingAgainDoesNothing() {
+    void closeStopsAllTrafficAndIsIdempotent() {
         List<TestNode> node2 = mesh(2);
         Network network = node2.get(0).network();
         network.close();

@@ -11,13 +11,10 @@ import org.tallystick.spi.transport.MessageKind;
 import org.tallystick.spi.transport.NetworkListener;
 import org.tallystick.spi.transport.Topic;
 
-/**
- * Notes everything that a transport tells it, and notes as faults what a transport must never do. May be read from any
- * thread at any time.
- */
+/** Records every callback from a transport, and any violation of the transport contract. Thread-safe. */
 public class RecordingListener implements NetworkListener {
     /** A message, or an item of gossip with its id. */
-    @SuppressWarnings("ArrayRecordComponent") // as the transport hands it over; nobody compares these
+    @SuppressWarnings("ArrayRecordComponent") // as delivered by the transport; never compared
     public record Received(NodeId from, MessageKind kind, Topic topic, Hash id, byte[] payload, boolean relayed) {}
 
     /** A connection that ended. */
@@ -25,14 +22,14 @@ public class RecordingListener implements NetworkListener {
 
     private final List<NodeId> connected = new CopyOnWriteArrayList<>();
     private final List<Disconnected> disconnected = new CopyOnWriteArrayList<>();
-    private final List<String> faults = new CopyOnWriteArrayList<>();
+    private final List<String> violations = new CopyOnWriteArrayList<>();
     private final List<NodeId> up = new CopyOnWriteArrayList<>();
     private final Queue<Received> messages = new ConcurrentLinkedQueue<>();
     private final Queue<Received> gossip = new ConcurrentLinkedQueue<>();
-    private final Queue<Hash> asked = new ConcurrentLinkedQueue<>();
+    private final Queue<Hash> queried = new ConcurrentLinkedQueue<>();
     private volatile BiPredicate<Topic, Hash> wants = (topic, id) -> true;
 
-    /** What {@link #wants} answers from now on. */
+    /** Sets the predicate behind {@link #wants}. */
     public void wanting(BiPredicate<Topic, Hash> predicate) {
         wants = predicate;
     }
@@ -42,19 +39,19 @@ public class RecordingListener implements NetworkListener {
         return List.copyOf(connected);
     }
 
-    /** Every end of a connection, in order. */
+    /** Every disconnection, in order. */
     public List<Disconnected> disconnected() {
         return List.copyOf(disconnected);
     }
 
-    /** The peers that are connected now, as far as the listener was told. */
+    /** The currently connected peers, according to the callbacks. */
     public List<NodeId> up() {
         return List.copyOf(up);
     }
 
-    /** What must not have happened; empty when all is well. */
-    public List<String> faults() {
-        return List.copyOf(faults);
+    /** The violations of the transport contract so far. */
+    public List<String> violations() {
+        return List.copyOf(violations);
     }
 
     /** The messages so far. */
@@ -67,15 +64,15 @@ public class RecordingListener implements NetworkListener {
         return List.copyOf(gossip);
     }
 
-    /** The ids of announced items that the transport has asked about. */
-    public List<Hash> asked() {
-        return List.copyOf(asked);
+    /** The ids of announced items that the transport has queried. */
+    public List<Hash> queried() {
+        return List.copyOf(queried);
     }
 
     @Override
     public void onConnected(NodeId peer) {
         if (up.contains(peer)) {
-            faults.add("connected twice with " + peer);
+            violations.add("connected twice with " + peer);
         }
         up.add(peer);
         connected.add(peer);
@@ -84,7 +81,7 @@ public class RecordingListener implements NetworkListener {
     @Override
     public void onDisconnected(NodeId peer, String reason) {
         if (!up.remove(peer)) {
-            faults.add("disconnected from " + peer + " without a connection");
+            violations.add("disconnected from " + peer + " without a connection");
         }
         disconnected.add(new Disconnected(peer, reason));
     }
@@ -103,7 +100,7 @@ public class RecordingListener implements NetworkListener {
 
     @Override
     public boolean wants(Topic topic, Hash id) {
-        asked.add(id);
+        queried.add(id);
         return wants.test(topic, id);
     }
 
@@ -115,7 +112,7 @@ public class RecordingListener implements NetworkListener {
 
     private void expectUp(NodeId from, Object what) {
         if (!up.contains(from)) {
-            faults.add(what + " from " + from + ", which is not connected");
+            violations.add(what + " from " + from + ", which is not connected");
         }
     }
 }

@@ -7,7 +7,7 @@ import org.tallystick.spi.transport.Network;
 import org.tallystick.spi.transport.NetworkContext;
 import org.tallystick.spi.transport.PeerInfo;
 
-/** A transport that is running, with all that was made for it. */
+/** A running transport with its context and listener. */
 public record TestNode(NetworkContext context, Network network, RecordingListener listener) implements AutoCloseable {
     /** Its id. */
     public NodeId id() {
@@ -19,7 +19,7 @@ public record TestNode(NetworkContext context, Network network, RecordingListene
         return listener.up().contains(other.id()) && peer(other).isPresent();
     }
 
-    /** How its transport shows another. */
+    /** Its transport's information about another node. */
     public Optional<PeerInfo> peer(TestNode other) {
         return network.peers().stream()
                 .filter(peer -> peer.id().equals(other.id()))

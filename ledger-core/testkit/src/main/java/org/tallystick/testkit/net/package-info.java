@@ -1,2 +1,2 @@
-/** The contract that every transport is tested against, and a listener that notes what it hears. */
+/** Conformance tests for transports, and a recording listener. */
 package org.tallystick.testkit.net;

@@ -5,7 +5,7 @@ import org.tallystick.spi.transport.NetworkContext;
 import org.tallystick.spi.transport.NetworkListener;
 import org.tallystick.spi.transport.Transport;
 
-/** A transport that reaches nobody. */
+/** A transport without peers. */
 public final class NoTransport implements Transport {
     @Override
     public Network open(NetworkContext context, NetworkListener listener) {

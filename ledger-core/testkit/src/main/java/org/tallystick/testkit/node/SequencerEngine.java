@@ -16,7 +16,7 @@ import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.consensus.EngineStatus;
 import org.tallystick.spi.consensus.FinalityVerifier;
 
-/** One node that orders what it gets and calls it final; agrees with nobody. */
+/** A single-node engine that orders transactions and finalizes them without consensus. */
 public final class SequencerEngine implements ConsensusEngine {
     private static final Bytes CERTIFICATE = Bytes.utf8("because I say so");
 
@@ -55,7 +55,7 @@ public final class SequencerEngine implements ConsensusEngine {
     private static final class Sequencer implements ConsensusProtocol {
         private Hash head;
         private boolean building;
-        private boolean news;
+        private boolean hasNewWork;
         private boolean epochEnds;
         private long position;
 
@@ -67,7 +67,7 @@ public final class SequencerEngine implements ConsensusEngine {
                 epochEnds = start.epochInfo().isEnding();
                 build(effects);
             } else if (event instanceof EngineEvent.PendingTransactions work) {
-                news |= work.readyTransactions() > 0; // remembered, as it may come while a block is under way
+                hasNewWork |= work.readyTransactions() > 0; // sticky, as work may arrive while a block is being built
                 build(effects);
             } else if (event instanceof EngineEvent.Built built) {
                 building = built.block().isPresent();
@@ -85,8 +85,8 @@ public final class SequencerEngine implements ConsensusEngine {
         }
 
         private void build(Consumer<Effect> effects) {
-            if ((news || epochEnds) && !building) {
-                news &= epochEnds; // the last block of an epoch is empty, so the calls still wait
+            if ((hasNewWork || epochEnds) && !building) {
+                hasNewWork &= epochEnds; // the last block of an epoch is empty, so the calls still wait
                 building = true;
                 effects.accept(new Effect.Build(1, head, Bytes.EMPTY, epochEnds));
             }

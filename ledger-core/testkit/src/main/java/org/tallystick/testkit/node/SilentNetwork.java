@@ -9,7 +9,7 @@ import org.tallystick.spi.transport.Network;
 import org.tallystick.spi.transport.PeerInfo;
 import org.tallystick.spi.transport.Topic;
 
-/** A network with nobody in it. A test that plays a peer overrides what that peer takes notice of. */
+/** A no-op network. A test simulates a peer by overriding the relevant methods. */
 public class SilentNetwork implements Network {
     @Override
     public boolean send(NodeId to, MessageKind kind, byte[] payload) {
@@ -18,17 +18,17 @@ public class SilentNetwork implements Network {
 
     @Override
     public void publish(Topic topic, Hash id, byte[] payload) {
-        // nobody to hear it
+        // no peers
     }
 
     @Override
     public void push(List<NodeId> to, Topic topic, Hash id, byte[] payload) {
-        // nobody to hear it
+        // no peers
     }
 
     @Override
     public void penalize(NodeId peer, String reason) {
-        // nobody to punish
+        // no peers
     }
 
     @Override

@@ -13,7 +13,7 @@ import org.tallystick.contract.Contract;
 import org.tallystick.contract.fees.FeesContract;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.PrivateKey;
-import org.tallystick.internal.attachment.HolderSetup;
+import org.tallystick.internal.attachment.CustodianSetup;
 import org.tallystick.internal.mempool.MempoolLimits;
 import org.tallystick.internal.node.CodePolicy;
 import org.tallystick.internal.node.NodeConfig;
@@ -63,7 +63,7 @@ public final class SoloLedger {
         return this;
     }
 
-    /** Adds a contract whose code stands in the genesis, as the public API has it. */
+    /** Adds a contract whose code is in the genesis, as with the public API. */
     public SoloLedger code(ContractCode value) {
         withCode.add(ContractRef.of(value));
         return this;
@@ -131,25 +131,25 @@ public final class SoloLedger {
         return this;
     }
 
-    /** Sets how much is asked of peers at once. */
+    /** Sets the block sync limits. */
     public SoloLedger syncLimits(SyncLimits value) {
         syncLimits = value;
         return this;
     }
 
-    /** Sets what leads to peers, which the test plays. */
+    /** Sets the transport, whose peers the test simulates. */
     public SoloLedger transport(Transport value) {
         transport = value;
         return this;
     }
 
-    /** Sets what gives time and threads. */
+    /** Sets the source of time and threads. */
     public SoloLedger runtime(NodeConfig.RuntimeFactory value) {
         runtime = value;
         return this;
     }
 
-    /** Sets who is told of damage, by {@link #openReviving}. */
+    /** Sets the listener for store corruption, used by {@link #openWithAutoRecovery}. */
     public SoloLedger onStoreDamage(Consumer<StoreDamage> value) {
         onStoreDamage.add(value);
         return this;
@@ -184,7 +184,7 @@ public final class SoloLedger {
                 economy);
     }
 
-    /** What the node is made of. */
+    /** Returns the node's configuration. */
     public NodeConfig config() {
         return new NodeConfig(
                 genesis(),
@@ -206,18 +206,18 @@ public final class SoloLedger {
         return open(config(), Retention.ARCHIVE);
     }
 
-    /** Opens a node for good: when its store fails, so does the ledger. */
+    /** Opens a node without automatic recovery: when its store fails, so does the ledger. */
     public static Ledger open(NodeConfig config, Retention retention) {
         return open(config, retention, Optional.empty());
     }
 
-    /** The same for a node that may keep attachments. */
-    public static Ledger open(NodeConfig config, Retention retention, Optional<HolderSetup> holder) {
-        return NodeSupervisor.open(config, retention, List.of(), List.of(), List.of(), holder, false);
+    /** Opens such a node, optionally as an attachment custodian. */
+    public static Ledger open(NodeConfig config, Retention retention, Optional<CustodianSetup> custodian) {
+        return NodeSupervisor.open(config, retention, List.of(), List.of(), List.of(), custodian, false);
     }
 
-    /** Opens it as a node that goes on when its disk works again. */
-    public Ledger openReviving() {
+    /** Opens it as a node that resumes automatically after a disk failure. */
+    public Ledger openWithAutoRecovery() {
         return NodeSupervisor.open(
                 config(), Retention.ARCHIVE, onStoreDamage, List.of(), List.of(), Optional.empty(), true);
     }

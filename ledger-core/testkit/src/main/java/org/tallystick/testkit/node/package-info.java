@@ -1,2 +1,2 @@
-/** A node by itself: a transport without peers and an engine that simply orders, for tests of everything else. */
+/** Single-node test fixtures: a transport without peers and a simple sequencer engine. */
 package org.tallystick.testkit.node;

@@ -17,10 +17,10 @@ final class AttachmentAudit {
 
     private static final ContractCodec REGISTER = SimContracts.codec(AttachmentsContract.ID);
 
-    private final SimHolders sim;
+    private final SimCustodians sim;
     private final RegisterSnapshot register;
 
-    AttachmentAudit(SimHolders sim, RegisterSnapshot register) {
+    AttachmentAudit(SimCustodians sim, RegisterSnapshot register) {
         this.sim = sim;
         this.register = register;
     }
@@ -30,45 +30,45 @@ final class AttachmentAudit {
     }
 
     /**
-     * What the holders have yet to do: copies to fetch, and orders to confirm. Only nodes that run have duties, and only they
-     * serve copies. A validator that has lost its votes may wait for the next epoch before it runs again.
+     * The custodians' pending work: copies to fetch, and orders to confirm. Only running nodes have work or serve copies. A
+     * validator that has lost its votes may wait for the next epoch before it runs again.
      */
-    List<String> openDuties() {
-        List<SimHolder> running =
-                sim.all().stream().filter(SimHolder::isRunning).toList();
-        List<Hash> available = register.mustStay().stream()
+    List<String> pendingTasks() {
+        List<SimCustodian> running =
+                sim.all().stream().filter(SimCustodian::isRunning).toList();
+        List<Hash> available = register.retained().stream()
                 .filter(commitment ->
-                        running.stream().anyMatch(holder -> holder.volume().holds(commitment)))
+                        running.stream().anyMatch(custodian -> custodian.volume().stores(commitment)))
                 .toList();
         List<String> open = new ArrayList<>();
-        for (SimHolder holder : running) {
+        for (SimCustodian custodian : running) {
             for (Hash commitment : available) {
-                if (register.holders().contains(holder.machine())
-                        && !holder.volume().holds(commitment)) {
-                    open.add("n" + holder.machine() + " lacks " + commitment.shortHex());
+                if (register.custodians().contains(custodian.machine())
+                        && !custodian.volume().stores(commitment)) {
+                    open.add("n" + custodian.machine() + " lacks " + commitment.shortHex());
                 }
             }
             for (ErasureOrder order : register.orders()) {
                 boolean isNamed =
-                        order.holders().stream().anyMatch(named -> named.node().equals(holder.key()));
-                if (isNamed && register.confirmed().get(holder.machine()) < order.turn()) {
-                    open.add("n" + holder.machine() + " has not confirmed turn " + order.turn());
+                        order.holders().stream().anyMatch(named -> named.node().equals(custodian.key()));
+                if (isNamed && register.confirmed().get(custodian.machine()) < order.turn()) {
+                    open.add("n" + custodian.machine() + " has not confirmed turn " + order.turn());
                 }
             }
         }
         return open;
     }
 
-    /** Nothing that must stay is lost: at least one volume has its file and its key. */
+    /** Checks that every retained attachment has its file and key on at least one volume. */
     void checkNothingIsLost() {
-        for (Hash commitment : register.mustStay()) {
-            if (sim.all().stream().noneMatch(holder -> holder.volume().holds(commitment))) {
+        for (Hash commitment : register.retained()) {
+            if (sim.all().stream().noneMatch(custodian -> custodian.volume().stores(commitment))) {
                 violation(commitment.shortHex() + " must stay, and is lost");
             }
         }
     }
 
-    /** Nothing erased is served. A node that runs and is cut off cannot know of an order, so the height of the order counts. */
+    /** Checks that no erased attachment was served. A partitioned node cannot know of an order, so the order's height counts. */
     void checkNothingErasedWasServed(List<AttachmentWorkload.Delivery> deliveries) {
         for (AttachmentWorkload.Delivery delivery : deliveries) {
             for (ErasureOrder order : register.orders()) {
@@ -81,12 +81,12 @@ final class AttachmentAudit {
         }
     }
 
-    /** No holder confirms before it has erased: from the moment of its signature, it has neither file nor key nor derived data. */
+    /** Checks that a custodian has no file, key or derived data from the moment it signs a confirmation. */
     void checkConfirmations() {
         for (long height = 1; height <= register.height(); height++) {
             long wanted = height;
             FinalBlock block = sim.await(
-                            sim.ask(register.machine(), ledger -> ledger.chain().block(wanted)))
+                            sim.request(register.machine(), ledger -> ledger.chain().block(wanted)))
                     .orElseThrow();
             for (SignedTransaction transaction : block.block().transactions()) {
                 if (transaction.body().contract().equals(AttachmentsContract.ID)
@@ -106,18 +106,18 @@ final class AttachmentAudit {
     }
 
     private void checkConfirmation(SignedTransaction transaction, Confirm confirm) {
-        SimHolder holder = sim.all().stream()
+        SimCustodian custodian = sim.all().stream()
                 .filter(candidate ->
                         candidate.account().equals(transaction.body().sender()))
                 .findFirst()
                 .orElseThrow();
-        long signedAt = holder.signedAt(transaction.witnesses().get(0).signature());
+        long signedAt = custodian.signedAt(transaction.signatures().get(0).signature());
         for (ErasureOrder order : register.orders().subList(0, (int) confirm.upTo())) {
-            String confirmation = "n" + holder.machine() + " has confirmed turn " + order.turn();
-            if (order.commitments().stream().anyMatch(erased -> holder.volume().hadTraceSince(erased, signedAt))) {
+            String confirmation = "n" + custodian.machine() + " has confirmed turn " + order.turn();
+            if (order.commitments().stream().anyMatch(erased -> custodian.volume().hadTraceSince(erased, signedAt))) {
                 violation(confirmation + ", but had a file or key of it afterwards");
             }
-            if (holder.toldAt(order.turn()).filter(toldAt -> toldAt <= signedAt).isEmpty()) {
+            if (custodian.notifiedAt(order.turn()).filter(toldAt -> toldAt <= signedAt).isEmpty()) {
                 violation(confirmation + " before its host had deleted what it derived");
             }
         }

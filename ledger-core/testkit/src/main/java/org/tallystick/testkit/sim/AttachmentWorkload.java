@@ -17,23 +17,23 @@ import org.tallystick.contract.attachments.AttachmentRecords.StoreMark;
 import org.tallystick.model.Hash;
 
 /**
- * Deposits, reads and erases through random nodes, replaces holders, and adds the faults that only attachments have. It slows
- * down with each action, so that it lasts as long as the faults do and a long run stays cheap.
+ * Deposits, reads and erases through random nodes, replaces custodians, and injects attachment-specific faults. It slows down
+ * with each action, so that it lasts as long as the faults do and a long run stays cheap.
  */
 final class AttachmentWorkload {
 
-    /** The number of holders that the class names. */
-    static final int HOLDERS = 3;
+    /** The number of custodians in the retention class. */
+    static final int CUSTODIANS = 3;
 
     private static final Duration FIRST_PAUSE = Duration.ofMillis(150);
     private static final double SLOWDOWN = 1.12;
-    private static final Duration LONGEST_FAULT = Duration.ofSeconds(4);
+    private static final Duration MAX_FAULT_DURATION = Duration.ofSeconds(4);
 
-    /** An erasure this soon after the registration meets the copies that are still under way. */
-    private static final Duration HASTY_ERASURE = Duration.ofMillis(30);
+    /** An erasure this soon after registration races with replication. */
+    private static final Duration EARLY_ERASURE_DELAY = Duration.ofMillis(30);
 
     private static final Duration READ_AFTER_START = Duration.ofMillis(20);
-    private static final int READINGS_AFTER_START = 3;
+    private static final int READS_AFTER_START = 3;
     private static final int WANTED_LIVE = 3;
     private static final int SMALL_SCAN = 100;
     private static final int SCAN_OF_TWO_CHUNKS = 66_000;
@@ -44,13 +44,13 @@ final class AttachmentWorkload {
      *
      * @param machine at which it was read
      * @param commitment its id
-     * @param knownHeight when the reading began, the reader's node or else every holder had to obey the orders up to this height
+     * @param knownHeight when the read started, the reader's node or else every custodian had to obey the orders up to this height
      */
     record Delivery(int machine, Hash commitment, long knownHeight) {}
 
-    private final SimHolders holders;
+    private final SimCustodians custodians;
     private final SimCluster cluster;
-    private final SplittableRandom chance;
+    private final SplittableRandom random;
     private final Map<Hash, String> names = new HashMap<>();
     private final List<Hash> live = new ArrayList<>();
     private final List<Hash> ordered = new ArrayList<>();
@@ -59,30 +59,30 @@ final class AttachmentWorkload {
     private List<Integer> named = List.of();
     private double pauseNanos = (double) FIRST_PAUSE.toNanos();
     private int documents;
-    private boolean mayLoseData = true; // custody by two holders bears the loss of one
+    private boolean mayLoseData = true; // two custodians tolerate the loss of one copy
     private boolean running;
 
-    AttachmentWorkload(SimHolders holders, long seed) {
-        this.holders = holders;
-        this.cluster = holders.cluster();
-        this.chance = new SplittableRandom(seed);
+    AttachmentWorkload(SimCustodians custodians, long seed) {
+        this.custodians = custodians;
+        this.cluster = custodians.cluster();
+        this.random = new SplittableRandom(seed);
     }
 
-    /** Makes the class, and begins to act. */
-    void begin() {
-        named = drawHolders();
-        holders.found(named);
-        holders.onStart(this::readAfterStart);
+    /** Creates the retention class, and starts the workload. */
+    void start() {
+        named = pickCustodians();
+        custodians.createClass(named);
+        custodians.onStart(this::readAfterStart);
         running = true;
         act();
     }
 
-    /** Begins nothing further, and takes its faults away. */
+    /** Stops the workload and heals its faults. */
     void stop() {
         running = false;
-        for (SimHolder holder : holders.all()) {
-            holder.volume().heal();
-            holder.setHostFailing(false);
+        for (SimCustodian custodian : custodians.all()) {
+            custodian.volume().heal();
+            custodian.setHostFailing(false);
         }
     }
 
@@ -91,13 +91,13 @@ final class AttachmentWorkload {
     }
 
     /** The responsible organisation's node, and two other honest validators. */
-    private List<Integer> drawHolders() {
+    private List<Integer> pickCustodians() {
         List<Integer> candidates = new ArrayList<>(
                 IntStream.range(cluster.shape().faulty(), cluster.shape().validators())
                         .boxed()
                         .toList());
-        while (candidates.size() > HOLDERS) {
-            candidates.remove(1 + chance.nextInt(candidates.size() - 1));
+        while (candidates.size() > CUSTODIANS) {
+            candidates.remove(1 + random.nextInt(candidates.size() - 1));
         }
         everNamed.addAll(candidates);
         return candidates;
@@ -107,29 +107,29 @@ final class AttachmentWorkload {
         if (!running) {
             return;
         }
-        cluster.scheduler().after(1 + chance.nextLong(2 * (long) pauseNanos), this::act);
+        cluster.scheduler().after(1 + random.nextLong(2 * (long) pauseNanos), this::act);
         pauseNanos *= SLOWDOWN;
         if (live.size() < WANTED_LIVE) {
             atRandomNode(named, this::deposit);
         } else {
             erase(pick(live));
         }
-        List<Hash> readable = chance.nextBoolean() ? live : ordered;
+        List<Hash> readable = random.nextBoolean() ? live : ordered;
         if (!readable.isEmpty()) {
             Hash commitment = pick(readable);
             atRandomNode(allMachines(), machine -> read(machine, commitment));
         }
-        if (chance.nextInt(4) == 0) {
-            disturb(holders.on(pick(named)));
+        if (random.nextInt(4) == 0) {
+            injectFault(custodians.on(pick(named)));
         }
     }
 
     private <T> T pick(List<T> choices) {
-        return choices.get(chance.nextInt(choices.size()));
+        return choices.get(random.nextInt(choices.size()));
     }
 
     private List<Integer> allMachines() {
-        return holders.all().stream().map(SimHolder::machine).toList();
+        return custodians.all().stream().map(SimCustodian::machine).toList();
     }
 
     private void atRandomNode(List<Integer> machines, IntConsumer action) {
@@ -141,18 +141,18 @@ final class AttachmentWorkload {
         }
     }
 
-    private void within(Duration longest, Runnable action) {
-        cluster.scheduler().after(1 + chance.nextLong(longest.toNanos()), action);
+    private void within(Duration maxDelay, Runnable action) {
+        cluster.scheduler().after(1 + random.nextLong(maxDelay.toNanos()), action);
     }
 
     private void deposit(int machine) {
         String name = "document " + ++documents;
-        int size = chance.nextInt(8) == 0 ? SCAN_OF_TWO_CHUNKS : SMALL_SCAN;
-        holders.deposit(machine, SimHolders.SimDocument.of(name, size)).thenAccept(commitment -> {
+        int size = random.nextInt(8) == 0 ? SCAN_OF_TWO_CHUNKS : SMALL_SCAN;
+        custodians.deposit(machine, SimCustodians.SimDocument.of(name, size)).thenAccept(commitment -> {
             names.put(commitment, name);
             live.add(commitment);
-            if (chance.nextInt(4) == 0) {
-                within(HASTY_ERASURE, () -> erase(commitment));
+            if (random.nextInt(4) == 0) {
+                within(EARLY_ERASURE_DELAY, () -> erase(commitment));
             }
         });
     }
@@ -161,30 +161,30 @@ final class AttachmentWorkload {
         atRandomNode(allMachines(), machine -> {
             live.remove(commitment);
             ordered.add(commitment);
-            holders.call(machine, new Erase(List.of(commitment)));
-            if (chance.nextInt(3) == 0) {
-                hinderErasure(holders.on(pick(named)));
+            custodians.call(machine, new Erase(List.of(commitment)));
+            if (random.nextInt(3) == 0) {
+                hinderErasure(custodians.on(pick(named)));
             }
         });
     }
 
-    /** Lets a holder miss the coming order, or fail to carry it out. */
-    private void hinderErasure(SimHolder holder) {
-        if (chance.nextBoolean()) {
-            restart(holder);
+    /** Makes a custodian miss the next order, or fail to execute it. */
+    private void hinderErasure(SimCustodian custodian) {
+        if (random.nextBoolean()) {
+            restart(custodian);
         } else {
-            forAWhile(holder.volume()::setFailing);
+            temporarily(custodian.volume()::setFailing);
         }
     }
 
     private void read(int machine, Hash commitment) {
-        long knownToHolders = everNamed.stream()
-                .mapToLong(holder -> holders.on(holder).mustKnowHeight())
+        long knownToCustodians = everNamed.stream()
+                .mapToLong(custodian -> custodians.on(custodian).mustKnowHeight())
                 .min()
                 .orElseThrow();
         long knownHeight = Math.max(
-                knownToHolders, cluster.machine(machine).ledger().head().height());
-        holders.read(machine, commitment).thenAccept(document -> {
+                knownToCustodians, cluster.machine(machine).ledger().head().height());
+        custodians.read(machine, commitment).thenAccept(document -> {
             deliveries.add(new Delivery(machine, commitment, knownHeight));
             if (!document.name().equals(names.get(commitment))) {
                 cluster.checks()
@@ -195,61 +195,61 @@ final class AttachmentWorkload {
 
     /** A node that has just started is the most likely to have missed an order. */
     private void readAfterStart(int machine) {
-        for (Hash commitment : ordered.subList(Math.max(0, ordered.size() - READINGS_AFTER_START), ordered.size())) {
+        for (Hash commitment : ordered.subList(Math.max(0, ordered.size() - READS_AFTER_START), ordered.size())) {
             within(READ_AFTER_START, () -> atRandomNode(List.of(machine), started -> read(started, commitment)));
         }
     }
 
-    private void disturb(SimHolder holder) {
-        SimVolume volume = holder.volume();
+    private void injectFault(SimCustodian custodian) {
+        SimVolume volume = custodian.volume();
         List<Runnable> disturbances = List.of(
-                () -> forAWhile(volume::setFailing),
-                () -> forAWhile(isGone -> volume.setMounted(!isGone)),
-                () -> forAWhile(holder::setHostFailing),
-                () -> volume.crashDuring(chance.nextInt(MAX_WRITES_BEFORE_CRASH), () -> restart(holder)),
-                () -> loseData(holder),
-                this::replaceHolder);
+                () -> temporarily(volume::setFailing),
+                () -> temporarily(isGone -> volume.setMounted(!isGone)),
+                () -> temporarily(custodian::setHostFailing),
+                () -> volume.crashDuring(random.nextInt(MAX_WRITES_BEFORE_CRASH), () -> restart(custodian)),
+                () -> loseData(custodian),
+                this::replaceCustodian);
         pick(disturbances).run();
     }
 
-    private void forAWhile(Consumer<Boolean> fault) {
+    private void temporarily(Consumer<Boolean> fault) {
         fault.accept(true);
-        within(LONGEST_FAULT, () -> fault.accept(false));
+        within(MAX_FAULT_DURATION, () -> fault.accept(false));
     }
 
-    private void restart(SimHolder holder) {
-        cluster.crash(holder.machine());
-        within(LONGEST_FAULT, () -> cluster.start(holder.machine()));
+    private void restart(SimCustodian custodian) {
+        cluster.crash(custodian.machine());
+        within(MAX_FAULT_DURATION, () -> cluster.start(custodian.machine()));
     }
 
-    private void replaceHolder() {
-        List<Integer> next = drawHolders();
+    private void replaceCustodian() {
+        List<Integer> next = pickCustodians();
         atRandomNode(
                 allMachines(),
-                machine -> holders.call(machine, holders.naming(next)).thenRun(() -> named = next));
+                machine -> custodians.call(machine, custodians.setCustodiansCall(next)).thenRun(() -> named = next));
     }
 
-    /** Damages one file, or destroys the volume, whose loss the operator then declares. */
-    private void loseData(SimHolder holder) {
+    /** Corrupts one file, or destroys the volume, whose loss the operator then declares. */
+    private void loseData(SimCustodian custodian) {
         if (!mayLoseData || live.isEmpty()) {
             return;
         }
         mayLoseData = false;
-        if (chance.nextBoolean()) {
-            holder.volume().damage(pick(live));
+        if (random.nextBoolean()) {
+            custodian.volume().corrupt(pick(live));
             return;
         }
         atRandomNode(
                 allMachines(),
-                machine -> holders.ask(machine, ledger -> ledger.query(new DutiesOf(holder.account())))
-                        .thenAccept(duties -> cluster.scheduler().after(1, () -> loseVolume(holder, duties.store()))));
+                machine -> custodians.request(machine, ledger -> ledger.query(new DutiesOf(custodian.account())))
+                        .thenAccept(tasks -> cluster.scheduler().after(1, () -> loseVolume(custodian, tasks.store()))));
     }
 
-    private void loseVolume(SimHolder holder, StoreMark recorded) {
+    private void loseVolume(SimCustodian custodian, StoreMark recorded) {
         if (running && !recorded.equals(StoreMark.NONE)) {
-            restart(holder);
-            holder.volume().wipe();
-            holder.declareLoss(recorded.lossCode());
+            restart(custodian);
+            custodian.volume().wipe();
+            custodian.declareLoss(recorded.lossCode());
         }
     }
 }

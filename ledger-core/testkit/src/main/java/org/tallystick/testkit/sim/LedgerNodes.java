@@ -10,7 +10,7 @@ import org.tallystick.contract.Contract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.staking.StakingContract;
 import org.tallystick.contract.token.TokenContract;
-import org.tallystick.internal.attachment.HolderSetup;
+import org.tallystick.internal.attachment.CustodianSetup;
 import org.tallystick.internal.execution.BuiltInContracts;
 import org.tallystick.internal.mempool.MempoolLimits;
 import org.tallystick.internal.node.NodeConfig;
@@ -28,12 +28,12 @@ public final class LedgerNodes implements SimNodes {
     private final IntFunction<Contract<?>> tokens;
     private Contract<?> staking; // guarded by this
 
-    /** Nodes with an engine, or with a spoilt one where the cluster says so. */
+    /** Creates nodes with an engine, or with a Byzantine variant where the cluster specifies one. */
     public LedgerNodes(SimEngine engine) {
         this(engine, machine -> TOKENS);
     }
 
-    /** The same, with the contract for tokens that each machine is to run, by its number. */
+    /** Creates nodes whose token contract is chosen by machine number. */
     public LedgerNodes(SimEngine engine, IntFunction<Contract<?>> tokens) {
         this.engine = engine;
         this.tokens = tokens;
@@ -46,10 +46,10 @@ public final class LedgerNodes implements SimNodes {
         return open(parts, Optional.empty());
     }
 
-    /** Opens a node that may keep attachments. */
-    Ledger open(Parts parts, Optional<HolderSetup> holder) {
+    /** Opens a node that may store attachments. */
+    Ledger open(Parts parts, Optional<CustodianSetup> custodian) {
         List<Contract<?>> contracts = new ArrayList<>(List.of(tokens.apply(parts.machine()), governance));
-        SimContracts.further().stream()
+        SimContracts.additional().stream()
                 .filter(contract -> parts.genesis().lists(contract.id()))
                 .forEach(contracts::add);
         if (parts.genesis().staking().isPresent()) {
@@ -73,10 +73,10 @@ public final class LedgerNodes implements SimNodes {
                         },
                         SimContracts.policy(parts.consents())),
                 Retention.ARCHIVE,
-                holder);
+                custodian);
     }
 
-    /** Made once, as that costs more than the rest of opening a node. */
+    /** Cached, as creating it costs more than the rest of opening a node. */
     private synchronized Contract<?> staking() {
         if (staking == null) {
             staking = BuiltInContracts.stakingFor(engine.engine());
@@ -95,8 +95,8 @@ public final class LedgerNodes implements SimNodes {
     }
 
     @Override
-    public boolean restsWhenIdle() {
-        return engine.restsWhenIdle();
+    public boolean isQuiescentWhenIdle() {
+        return engine.isQuiescentWhenIdle();
     }
 
     private ConsensusEngine engineOf(Parts parts) {

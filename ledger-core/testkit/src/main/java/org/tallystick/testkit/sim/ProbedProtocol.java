@@ -6,7 +6,7 @@ import org.tallystick.spi.consensus.Effect;
 import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.consensus.EngineStatus;
 
-/** A protocol whose events and effects a listener hears of, without changing any. */
+/** A protocol decorator that reports events and effects to a probe, without changing them. */
 record ProbedProtocol(ConsensusProtocol protocol, int machine, SimRuntime runtime, SimProbe probe)
         implements ConsensusProtocol {
     @Override

@@ -18,25 +18,25 @@ import org.tallystick.contract.attachments.AttachmentRecords.Totals;
 import org.tallystick.model.Hash;
 
 /**
- * The register of attachments at the end of a simulated chain.
+ * The attachment register at the end of a simulated chain.
  *
- * @param machine the node that has told it
+ * @param machine the node that was queried
  * @param height of the last block
  * @param entries all attachments
- * @param orders those in force, by their turn
- * @param holders the machines that hold the class now
- * @param confirmed for each honest machine, the last turn that it has confirmed
+ * @param orders the erasure orders in effect, by sequence number
+ * @param custodians the machines that are currently custodians of the class
+ * @param confirmed for each honest machine, the last sequence number that it has confirmed
  */
 record RegisterSnapshot(
         int machine,
         long height,
         List<Registration> entries,
         List<ErasureOrder> orders,
-        List<Integer> holders,
+        List<Integer> custodians,
         Map<Integer, Long> confirmed) {
 
-    /** Asks an honest node that has the last block; empty if there is none, or if the chain grows meanwhile. */
-    static Optional<RegisterSnapshot> take(SimHolders sim) {
+    /** Queries an honest node that has the last block; empty if there is none, or if the chain grows meanwhile. */
+    static Optional<RegisterSnapshot> take(SimCustodians sim) {
         SimCluster cluster = sim.cluster();
         long height = cluster.checks().head();
         return cluster.running().stream()
@@ -47,7 +47,7 @@ record RegisterSnapshot(
                 .filter(snapshot -> cluster.checks().head() == height);
     }
 
-    private static RegisterSnapshot read(SimHolders sim, int machine, long height) {
+    private static RegisterSnapshot read(SimCustodians sim, int machine, long height) {
         Totals totals = query(sim, machine, new DutiesOf(sim.clerkId())).totals();
         List<Registration> entries = new ArrayList<>();
         while (entries.size() < totals.entries()) {
@@ -57,27 +57,27 @@ record RegisterSnapshot(
                 .mapToObj(turn -> query(sim, machine, new OrderInTurn(turn)).orElseThrow())
                 .toList();
         ClassRules rules = query(sim, machine, new RulesOf(sim.dataClass()));
-        List<Integer> holders = new ArrayList<>();
+        List<Integer> custodians = new ArrayList<>();
         Map<Integer, Long> confirmed = new TreeMap<>();
-        for (SimHolder holder : sim.all()) {
+        for (SimCustodian custodian : sim.all()) {
             confirmed.put(
-                    holder.machine(),
-                    query(sim, machine, new DutiesOf(holder.account()))
+                    custodian.machine(),
+                    query(sim, machine, new DutiesOf(custodian.account()))
                             .confirmed()
                             .orElse(0L));
-            if (rules.isHeldBy(holder.key())) {
-                holders.add(holder.machine());
+            if (rules.isHeldBy(custodian.key())) {
+                custodians.add(custodian.machine());
             }
         }
-        return new RegisterSnapshot(machine, height, entries, orders, holders, confirmed);
+        return new RegisterSnapshot(machine, height, entries, orders, custodians, confirmed);
     }
 
-    private static <R> R query(SimHolders sim, int machine, Query<R> query) {
-        return sim.await(sim.ask(machine, ledger -> ledger.query(query)));
+    private static <R> R query(SimCustodians sim, int machine, Query<R> query) {
+        return sim.await(sim.request(machine, ledger -> ledger.query(query)));
     }
 
     /** The attachments that no order has erased. */
-    List<Hash> mustStay() {
+    List<Hash> retained() {
         return entries.stream()
                 .filter(entry -> entry.erasure().isEmpty())
                 .map(Registration::commitment)

@@ -37,7 +37,7 @@ final class RulesAudit {
 
     void check(SignedTransaction transaction, Receipt receipt) throws MalformedException {
         Transaction body = transaction.body();
-        PublicKey key = transaction.witnesses().get(0).key();
+        PublicKey key = transaction.signatures().get(0).key();
         boolean own = keys.containsKey(body.sender())
                 ? keys.get(body.sender()).contains(key)
                 : AccountCodec.idOf(key).equals(body.sender());
@@ -49,9 +49,9 @@ final class RulesAudit {
         if (call instanceof AccountsContract.ChangeKeys change && receipt.succeeded()) {
             keys.put(body.sender(), change.keys().keys());
         } else if (call instanceof SimCounter.Count count) {
-            int executed = receipt.outcome() instanceof Outcome.Succeeded good ? codec.answer(count, good.result()) : 0;
+            int executed = receipt.outcome() instanceof Outcome.Succeeded good ? codec.decodeResult(count, good.result()) : 0;
             if (executed < version || receipt.height() < releasedFrom.getOrDefault(executed, Long.MAX_VALUE)) {
-                violation.accept("SAFETY: version " + executed + " of the counter is not in force for " + receipt);
+                violation.accept("SAFETY: version " + executed + " of the counter is not active for " + receipt);
             }
             version = executed;
         }

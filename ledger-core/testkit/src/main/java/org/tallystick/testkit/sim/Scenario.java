@@ -12,19 +12,19 @@ import org.tallystick.testkit.sim.fault.FaultCatalogue;
 import org.tallystick.testkit.sim.fault.FaultType;
 
 /**
- * Everything about a run that is decided before it begins. {@link ScenarioText} writes it down and reads it.
+ * The complete input of a simulation run. {@link ScenarioText} formats and parses it.
  *
- * @param seed what all else was drawn from, and what happens in the run is drawn from
+ * @param seed the seed of the other fields, and of all randomness during the run
  * @param shape the cluster
- * @param network between the machines
+ * @param network the network profile
  * @param accounts number of accounts that transfer tokens
- * @param lanes number of lanes of each
- * @param pause the longest pause of a client, in nanoseconds
- * @param rogue whether one more client breaks every rule
- * @param heights how high the chain must get before the faults end
- * @param lasting for how long the clients are busy at least, in nanoseconds
- * @param faults in the order of their height
- * @param outage what comes after them, if anything
+ * @param lanes number of lanes per account
+ * @param pause a client's maximum think time, in nanoseconds
+ * @param maliciousClient whether an additional, malicious client breaks every rule
+ * @param heights the height that the chain must reach before the faults end
+ * @param minDuration the minimum duration of the workload, in nanoseconds
+ * @param faults ordered by height
+ * @param outage an optional outage after the faults
  */
 public record Scenario(
         long seed,
@@ -33,21 +33,21 @@ public record Scenario(
         int accounts,
         int lanes,
         long pause,
-        boolean rogue,
+        boolean maliciousClient,
         long heights,
-        long lasting,
+        long minDuration,
         List<SimFault> faults,
         Optional<SimOutage> outage) {
-    /** The fewest heights and faults of a random scenario. */
+    /** The minimum height of a random scenario. */
     public static final int MIN_HEIGHTS = 50;
 
-    /** The fewest faults of a random scenario. */
+    /** The minimum number of faults in a random scenario. */
     public static final int MIN_FAULTS = 3;
 
-    /** How long faults last at most, in ms: most of them, and one in twelve. */
-    private static final int USUALLY_LONGEST = 15_000;
+    /** Maximum fault durations in ms: for most faults, and for one in twelve. */
+    private static final int USUAL_MAX_FAULT_MS = 15_000;
 
-    private static final int LONGEST = 200_000;
+    private static final int MAX_FAULT_MS = 200_000;
 
     private static final int[] SIZES = {4, 4, 4, 5, 7};
 
@@ -64,21 +64,21 @@ public record Scenario(
             int accounts,
             int lanes,
             long pause,
-            boolean rogue,
+            boolean maliciousClient,
             long heights,
-            long lasting,
+            long minDuration,
             List<SimFault> faults) {
-        this(seed, shape, network, accounts, lanes, pause, rogue, heights, lasting, faults, Optional.empty());
+        this(seed, shape, network, accounts, lanes, pause, maliciousClient, heights, minDuration, faults, Optional.empty());
     }
 
-    /** The same with other faults. */
+    /** Returns a copy with other faults. */
     public Scenario with(List<SimFault> others) {
-        return new Scenario(seed, shape, network, accounts, lanes, pause, rogue, heights, lasting, others, outage);
+        return new Scenario(seed, shape, network, accounts, lanes, pause, maliciousClient, heights, minDuration, others, outage);
     }
 
-    /** The same with another outage, or none. */
+    /** Returns a copy with another outage, or none. */
     public Scenario with(Optional<SimOutage> other) {
-        return new Scenario(seed, shape, network, accounts, lanes, pause, rogue, heights, lasting, faults, other);
+        return new Scenario(seed, shape, network, accounts, lanes, pause, maliciousClient, heights, minDuration, faults, other);
     }
 
     /** How many validators are faulty, have lost their votes, or are dead when an outage ends. */
@@ -91,10 +91,10 @@ public record Scenario(
         return shape.faulty() + (int) struck + outage.map(o -> o.dead().size()).orElse(0);
     }
 
-    /** The same with another cluster. */
+    /** Returns a copy with another cluster. */
     public Scenario with(SimCluster.Shape other) {
         Optional<SimOutage> there = outage.map(each -> each.among(other.validators()));
-        return new Scenario(seed, other, network, accounts, lanes, pause, rogue, heights, lasting, faults, there);
+        return new Scenario(seed, other, network, accounts, lanes, pause, maliciousClient, heights, minDuration, faults, there);
     }
 
     /**
@@ -102,14 +102,14 @@ public record Scenario(
      * depends on the seed alone.
      */
     public static Scenario random(long seed, SimEngine engine) {
-        Scenario changed = withChanges(withFaults(seed, engine), engine, FaultType.Reach.VALIDATORS, 2);
-        return withOutage(withChanges(changed, engine, FaultType.Reach.RULES, 5), engine);
+        Scenario changed = withChanges(withFaults(seed, engine), engine, FaultType.Scope.VALIDATORS, 2);
+        return withOutage(withChanges(changed, engine, FaultType.Scope.RULES, 5), engine);
     }
 
-    /** In every fourth scenario of an engine that bears it, an outage at last. */
+    /** Appends an outage to every fourth scenario, if the engine tolerates outages. */
     private static Scenario withOutage(Scenario scenario, SimEngine engine) {
-        SplittableRandom chance = chance(scenario.seed(), 4);
-        if (!engine.bearsOutages() || chance.nextInt(4) != 0) {
+        SplittableRandom random = randomSource(scenario.seed(), 4);
+        if (!engine.toleratesOutages() || random.nextInt(4) != 0) {
             return scenario;
         }
         SimCluster.Shape shape = scenario.shape();
@@ -121,31 +121,31 @@ public record Scenario(
                 .filter(fault -> FaultCatalogue.type(fault.fault().name()).costsVotes())
                 .forEach(fault -> mayDie.remove((Integer) fault.machine()));
         SimOutage outage = SimOutage.random(
-                chance, shape.parameters(), mayDie, engine.maxFaulty(shape.validators()) - scenario.missing());
+                random, shape.parameters(), mayDie, engine.maxFaulty(shape.validators()) - scenario.missing());
         return scenario.with(new SimCluster.Shape(
                         shape.validators(),
                         shape.observers(),
                         shape.twins(),
                         shape.byzantine(),
-                        SimOutage.patient(shape.parameters()),
+                        SimOutage.withLongLifetime(shape.parameters()),
                         shape.engine()))
                 .with(Optional.of(outage));
     }
 
     /**
-     * The same with one faulty validator more than the protocol bears: twins and liars of all kinds; and without faults
-     * that make honest ones look guilty or silent for good.
+     * Returns a random scenario with one more Byzantine validator than the protocol tolerates, using twins and all Byzantine
+     * behaviours. It omits faults that would incriminate or permanently silence honest validators.
      */
-    public static Scenario beyond(long seed, SimEngine engine) {
+    public static Scenario beyondThreshold(long seed, SimEngine engine) {
         Scenario usual = withFaults(seed, engine);
         SimCluster.Shape shape = usual.shape();
-        SplittableRandom chance = chance(seed, 3);
+        SplittableRandom random = randomSource(seed, 3);
         int faulty = engine.maxFaulty(shape.validators()) + 1;
-        int twins = chance.nextInt(4) == 0 ? chance.nextInt(faulty) : faulty;
+        int twins = random.nextInt(4) == 0 ? random.nextInt(faulty) : faulty;
         List<String> byzantine = new ArrayList<>();
         while (twins + byzantine.size() < faulty) {
             byzantine.add(engine.byzantine()
-                    .get(chance.nextInt(engine.byzantine().size()))
+                    .get(random.nextInt(engine.byzantine().size()))
                     .name());
         }
         return usual.with(new SimCluster.Shape(
@@ -157,25 +157,25 @@ public record Scenario(
     }
 
     /** In every third scenario of an engine that can follow them, some changes of one kind. */
-    private static Scenario withChanges(Scenario scenario, SimEngine engine, FaultType.Reach reach, int purpose) {
-        SplittableRandom chance = chance(scenario.seed(), purpose);
+    private static Scenario withChanges(Scenario scenario, SimEngine engine, FaultType.Scope reach, int purpose) {
+        SplittableRandom random = randomSource(scenario.seed(), purpose);
         List<FaultType> changes = FaultCatalogue.types().stream()
-                .filter(type -> type.reach() == reach && engine.bears(type))
+                .filter(type -> type.scope() == reach && engine.tolerates(type))
                 .toList();
-        if (changes.isEmpty() || chance.nextInt(3) != 0) {
+        if (changes.isEmpty() || random.nextInt(3) != 0) {
             return scenario;
         }
         SimCluster.Shape shape = scenario.shape();
-        int observers = Math.max(shape.observers(), chance.nextInt(3));
+        int observers = Math.max(shape.observers(), random.nextInt(3));
         List<SimFault> faults = new ArrayList<>(scenario.faults());
-        for (int i = chance.nextInt(4); i >= 0; i--) {
+        for (int i = random.nextInt(4); i >= 0; i--) {
             faults.add(new SimFault(
-                    changes.get(chance.nextInt(changes.size())).usualOne(),
-                    1 + chance.nextLong(scenario.heights() - 1),
-                    chance.nextLong(30_000_000),
+                    changes.get(random.nextInt(changes.size())).createDefault(),
+                    1 + random.nextLong(scenario.heights() - 1),
+                    random.nextLong(30_000_000),
                     1_000_000,
-                    chance.nextInt(shape.validators()),
-                    chance.nextLong(Long.MAX_VALUE)));
+                    random.nextInt(shape.validators()),
+                    random.nextLong(Long.MAX_VALUE)));
         }
         faults.sort(Comparator.comparingLong(SimFault::atHeight));
         return scenario.with(new SimCluster.Shape(
@@ -189,96 +189,96 @@ public record Scenario(
     }
 
     private static Scenario withFaults(long seed, SimEngine engine) {
-        SplittableRandom chance = chance(seed, 1);
-        int validators = SIZES[chance.nextInt(SIZES.length)];
+        SplittableRandom random = randomSource(seed, 1);
+        int validators = SIZES[random.nextInt(SIZES.length)];
         int maxFaulty = engine.maxFaulty(validators);
-        int faulty = chance.nextInt(5) < 2 ? 1 + chance.nextInt(maxFaulty) : 0;
-        int twins = faulty > 0 && chance.nextBoolean() && engine.bearsTwins() ? faulty : 0;
+        int faulty = random.nextInt(5) < 2 ? 1 + random.nextInt(maxFaulty) : 0;
+        int twins = faulty > 0 && random.nextBoolean() && engine.toleratesTwins() ? faulty : 0;
         List<String> byzantine = new ArrayList<>();
         while (twins + byzantine.size() < faulty) {
             List<ByzantineBehaviour> all = engine.byzantine();
-            byzantine.add(all.get(chance.nextInt(all.size())).name());
+            byzantine.add(all.get(random.nextInt(all.size())).name());
         }
-        int observers = chance.nextInt(4) == 0 ? 1 : 0;
-        int timeout = new int[] {200, 500, 1000}[chance.nextInt(3)];
-        int longest = timeout * (2 + chance.nextInt(9));
+        int observers = random.nextInt(4) == 0 ? 1 : 0;
+        int timeout = new int[] {200, 500, 1000}[random.nextInt(3)];
+        int maxMillis = timeout * (2 + random.nextInt(9));
         Parameters parameters =
-                parameters(timeout, longest, chance.nextInt(3) == 0 ? 2 : Parameters.DEFAULT.maxBlockTransactions())
+                parameters(timeout, maxMillis, random.nextInt(3) == 0 ? 2 : Parameters.DEFAULT.maxBlockTransactions())
                         .toBuilder()
-                        .engineSettings(engine.settingsAmidFaults())
+                        .engineSettings(engine.settingsUnderFaults())
                         .build();
-        SimLatency latency = chance.nextInt(5) == 0
-                ? new SimLatency(chance.nextLong(40_000_000), 1 + chance.nextLong(20_000_000))
-                : new SimLatency(chance.nextLong(500_000), 1 + chance.nextLong(1_000_000));
-        long heights = (long) MIN_HEIGHTS + chance.nextInt(10);
+        SimLatency latency = random.nextInt(5) == 0
+                ? new SimLatency(random.nextLong(40_000_000), 1 + random.nextLong(20_000_000))
+                : new SimLatency(random.nextLong(500_000), 1 + random.nextLong(1_000_000));
+        long heights = (long) MIN_HEIGHTS + random.nextInt(10);
         SimCluster.Shape shape =
                 new SimCluster.Shape(validators, observers, twins, byzantine, parameters, engine.name());
         return new Scenario(
                 seed,
                 shape,
                 engine.network(latency),
-                1 + chance.nextInt(3),
-                1 + chance.nextInt(2),
-                1 + (long) (200_000_000 * Math.pow(chance.nextDouble(), 4)),
-                chance.nextInt(3) == 0,
+                1 + random.nextInt(3),
+                1 + random.nextInt(2),
+                1 + (long) (200_000_000 * Math.pow(random.nextDouble(), 4)),
+                random.nextInt(3) == 0,
                 heights,
                 0,
-                faults(chance, engine, shape, heights, maxFaulty));
+                faults(random, engine, shape, heights, maxFaulty));
     }
 
     /**
-     * A source of chance for a seed and a purpose. The seed is mixed first, as a multiple of it would set the sources of
-     * neighbouring seeds on one and the same sequence, a step apart.
+     * Returns a random source for a seed and a purpose. The seed is mixed first; a plain multiple would give neighbouring seeds
+     * the same sequence, one step apart.
      */
-    static SplittableRandom chance(long seed, int purpose) {
+    static SplittableRandom randomSource(long seed, int purpose) {
         return new SplittableRandom(new SplittableRandom(seed).nextLong() + purpose);
     }
 
-    /** The usual parameters but for these. */
-    public static Parameters parameters(int timeout, int longest, int blockTransactions) {
+    /** Returns the default parameters with these overrides. */
+    public static Parameters parameters(int timeout, int maxMillis, int blockTransactions) {
         Parameters base = Parameters.DEFAULT;
         return base.toBuilder()
                 .maxBlockTransactions(blockTransactions)
-                .viewTimeout(Duration.ofMillis(timeout), Duration.ofMillis(longest))
+                .viewTimeout(Duration.ofMillis(timeout), Duration.ofMillis(maxMillis))
                 .build();
     }
 
     private static List<SimFault> faults(
-            SplittableRandom chance, SimEngine engine, SimCluster.Shape shape, long heights, int maxFaulty) {
-        boolean storm = chance.nextInt(5) == 0; // many things at once
-        int count = MIN_FAULTS + chance.nextInt(storm ? 16 : 6);
-        long stormHeight = 1 + chance.nextLong(heights - 4);
+            SplittableRandom random, SimEngine engine, SimCluster.Shape shape, long heights, int maxFaulty) {
+        boolean storm = random.nextInt(5) == 0; // many concurrent faults
+        int count = MIN_FAULTS + random.nextInt(storm ? 16 : 6);
+        long stormHeight = 1 + random.nextLong(heights - 4);
         int mayBeLost = maxFaulty - shape.faulty();
         List<FaultType> types = FaultCatalogue.types().stream()
-                .filter(type -> !type.reach().isDecided())
+                .filter(type -> !type.scope().needsGovernance())
                 .toList();
         List<SimFault> faults = new ArrayList<>();
         while (faults.size() < count) {
-            FaultType type = types.get(chance.nextInt(types.size()));
-            int machine = chance.nextInt(shape.validators() + shape.observers());
-            if (!engine.bears(type)) {
+            FaultType type = types.get(random.nextInt(types.size()));
+            int machine = random.nextInt(shape.validators() + shape.observers());
+            if (!engine.tolerates(type)) {
                 continue;
             }
             if (type.costsVotes()) {
-                // a validator that has lost its votes does not vote again: only as many as the protocol bears
-                if (mayBeLost == 0 || machine < shape.faulty() || chance.nextInt(3) != 0) {
+                // a validator that has lost its votes does not vote again, so stay within the fault threshold
+                if (mayBeLost == 0 || machine < shape.faulty() || random.nextInt(3) != 0) {
                     continue;
                 }
                 mayBeLost--;
             }
-            if (engine.bearsFaultsOfFewOnly()) {
-                int which = chance.nextInt(maxFaulty); // the faulty on purpose, and as many others as may be besides
+            if (engine.requiresConfinedFaults()) {
+                int which = random.nextInt(maxFaulty); // the Byzantine validators, plus others up to the threshold
                 machine = which < shape.faulty() ? which : shape.validators() - 1 - (which - shape.faulty());
-            } else if (type.reach() == FaultType.Reach.CLOCK) {
-                machine = shape.validators() - 1 - chance.nextInt(maxFaulty); // never more than f clocks are wrong
+            } else if (type.scope() == FaultType.Scope.CLOCK) {
+                machine = shape.validators() - 1 - random.nextInt(maxFaulty); // never more than f clocks are wrong
             }
-            faults.add(engine.within(new SimFault(
-                    type.draw(chance),
-                    storm ? stormHeight + chance.nextInt(3) : 1 + chance.nextLong(heights - 1),
-                    chance.nextLong(storm ? 3_000_000_000L : 30_000_000),
-                    (long) (1e6 * Math.pow(chance.nextInt(12) == 0 ? LONGEST : USUALLY_LONGEST, chance.nextDouble())),
+            faults.add(engine.clamp(new SimFault(
+                    type.draw(random),
+                    storm ? stormHeight + random.nextInt(3) : 1 + random.nextLong(heights - 1),
+                    random.nextLong(storm ? 3_000_000_000L : 30_000_000),
+                    (long) (1e6 * Math.pow(random.nextInt(12) == 0 ? MAX_FAULT_MS : USUAL_MAX_FAULT_MS, random.nextDouble())),
                     machine,
-                    chance.nextLong(Long.MAX_VALUE))));
+                    random.nextLong(Long.MAX_VALUE))));
         }
         faults.sort(Comparator.comparingLong(SimFault::atHeight));
         return faults;

@@ -30,7 +30,7 @@ public final class ScenarioText {
         }
     }
 
-    /** Writes a scenario down. */
+    /** Formats a scenario. */
     public static String of(Scenario scenario) {
         SimCluster.Shape shape = scenario.shape();
         StringJoiner faults = new StringJoiner(";");
@@ -46,8 +46,8 @@ public final class ScenarioText {
                 + shape.parameters().maxBlockTransactions() + " settings="
                 + HexFormat.of().formatHex(shape.parameters().engineSettings().toArray()) + " network="
                 + scenario.network().text() + " accounts=" + scenario.accounts() + " lanes=" + scenario.lanes()
-                + " pause=" + scenario.pause() + " rogue=" + scenario.rogue() + " heights=" + scenario.heights()
-                + " lasting=" + scenario.lasting() + " faults=" + faults
+                + " pause=" + scenario.pause() + " rogue=" + scenario.maliciousClient() + " heights=" + scenario.heights()
+                + " lasting=" + scenario.minDuration() + " faults=" + faults
                 + scenario.outage().map(outage -> " outage=" + outage.text()).orElse("");
     }
 
@@ -66,7 +66,7 @@ public final class ScenarioText {
                 .toBuilder()
                 .engineSettings(Bytes.wrap(HexFormat.of().parseHex(read.take("settings"))))
                 .build();
-        Parameters parameters = outage.isPresent() ? SimOutage.patient(usual) : usual;
+        Parameters parameters = outage.isPresent() ? SimOutage.withLongLifetime(usual) : usual;
         long seed = read.longNumber("seed");
         SimCluster.Shape shape = new SimCluster.Shape(
                 validators,
@@ -82,7 +82,7 @@ public final class ScenarioText {
                 read.number("accounts"),
                 read.number("lanes"),
                 read.longNumber("pause"),
-                read.yesOrNo("rogue"),
+                read.takeBoolean("rogue"),
                 read.longNumber("heights"),
                 read.longNumber("lasting"),
                 faults(read.take("faults"), shape),
@@ -150,7 +150,7 @@ public final class ScenarioText {
         return value;
     }
 
-    private boolean yesOrNo(String name) {
+    private boolean takeBoolean(String name) {
         String value = take(name);
         if (!value.equals("true") && !value.equals("false")) {
             throw new IllegalArgumentException(name + " is true or false, not \"" + value + "\"");

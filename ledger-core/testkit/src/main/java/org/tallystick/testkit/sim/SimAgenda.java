@@ -3,37 +3,36 @@ package org.tallystick.testkit.sim;
 import java.util.Arrays;
 
 /**
- * Tasks by time, and those of one time in the order in which they came. Time is cut into slices (after Brown, "Calendar
- * Queues", 1988): what is due in the slice that time has come to stands in a heap, which stays small; what is due in one
- * of the next slices hangs there in no order until its turn comes; what is due later waits in a second heap. Cancelled
- * tasks stay until they are due or until they are most of it, which most timers come to be.
+ * The simulator's event queue, ordered by time and then by insertion. It is a calendar queue (Brown, 1988): tasks in the
+ * current time slice are in a small heap, those in the next slices are in unsorted buckets, and later ones are in a second
+ * heap. Cancelled tasks, which most timers become, stay until they are due or form the majority.
  */
-final class SimAgenda {
-    private static final int SLICE_BITS = 12; // 4 µs; the slices at hand reach 4 ms ahead, as far as most messages go
+final class SimEventQueue {
+    private static final int SLICE_BITS = 12; // 4 µs; the buckets cover 4 ms, enough for most messages
     private static final int SLICES = 1 << 10;
-    private static final int WORTH_SWEEPING = 4_096;
+    private static final int MIN_SWEEP_SIZE = 4_096;
     private static final int NONE = -1;
 
-    // What is known of a task stands at one place in all of these, from its coming until it goes.
+    // Parallel arrays; a task keeps the same slot while it is queued.
     private long[] times = new long[1_024];
     private long[] orders = new long[1_024];
     private Runnable[] tasks = new Runnable[1_024];
-    private int[] nexts = new int[1_024]; // of a place in a slice or a free one: the next such place
+    private int[] nexts = new int[1_024]; // the next slot in the same bucket or in the free list
 
-    private final int[] slices = new int[SLICES]; // the first place of each
+    private final int[] slices = new int[SLICES]; // the first slot of each bucket
     private final long[] filled = new long[SLICES / Long.SIZE]; // a bit for each slice that is not empty
     private final Heap due = new Heap();
     private final Heap later = new Heap();
-    private long slice; // that time has come to: everything in it and before stands in due
+    private long slice; // the current slice; tasks up to and including it are in due
     private int inSlices;
     private int free = NONE;
     private int used;
     private int size;
     private int cancelled;
-    private int sweepAt = WORTH_SWEEPING;
+    private int sweepAt = MIN_SWEEP_SIZE;
     private long count;
 
-    SimAgenda() {
+    SimEventQueue() {
         Arrays.fill(slices, NONE);
     }
 
@@ -41,19 +40,19 @@ final class SimAgenda {
         return size == 0;
     }
 
-    /** When the first task is due; only when there is one. */
+    /** The time of the first task. The queue must not be empty. */
     long firstTime() {
         advance();
         return times[due.first()];
     }
 
     void add(long time, Runnable task) {
-        int place = takePlace();
-        times[place] = time;
-        orders[place] = count++;
-        tasks[place] = task;
+        int slot = allocateSlot();
+        times[slot] = time;
+        orders[slot] = count++;
+        tasks[slot] = task;
         size++;
-        file(place);
+        enqueue(slot);
     }
 
     /** A task that is still here has been cancelled. */
@@ -62,27 +61,27 @@ final class SimAgenda {
             int before = size;
             later.sweep();
             cancelled -= before - size;
-            sweepAt = cancelled + Math.max(WORTH_SWEEPING, size / 2);
+            sweepAt = cancelled + Math.max(MIN_SWEEP_SIZE, size / 2);
         }
     }
 
-    /** Takes the first task out; only when there is one. */
+    /** Removes the first task. The queue must not be empty. */
     Runnable poll() {
         advance();
-        int place = due.poll();
-        Runnable first = tasks[place];
-        if (SimScheduler.isOver(first)) {
+        int slot = due.poll();
+        Runnable first = tasks[slot];
+        if (SimScheduler.isDone(first)) {
             cancelled--;
         }
-        givePlace(place);
+        releaseSlot(slot);
         return first;
     }
 
-    private int takePlace() {
+    private int allocateSlot() {
         if (free != NONE) {
-            int place = free;
-            free = nexts[place];
-            return place;
+            int slot = free;
+            free = nexts[slot];
+            return slot;
         }
         if (used == tasks.length) {
             times = Arrays.copyOf(times, 2 * used);
@@ -93,38 +92,38 @@ final class SimAgenda {
         return used++;
     }
 
-    private void givePlace(int place) {
-        tasks[place] = null;
-        nexts[place] = free;
-        free = place;
+    private void releaseSlot(int slot) {
+        tasks[slot] = null;
+        nexts[slot] = free;
+        free = slot;
         size--;
     }
 
-    private void file(int place) {
-        long of = times[place] >> SLICE_BITS;
+    private void enqueue(int slot) {
+        long of = times[slot] >> SLICE_BITS;
         if (of <= slice) {
-            due.add(place);
+            due.add(slot);
         } else if (of - slice < SLICES) {
             int index = (int) of & (SLICES - 1);
-            nexts[place] = slices[index];
-            slices[index] = place;
+            nexts[slot] = slices[index];
+            slices[index] = slot;
             filled[index >> 6] |= 1L << index;
             inSlices++;
         } else {
-            later.add(place);
+            later.add(slot);
         }
     }
 
-    /** Goes on to the next slice in which there is something, unless there is still something to do. */
+    /** Advances to the next non-empty slice, unless tasks are still due. */
     private void advance() {
         if (due.isEmpty()) {
             slice = inSlices > 0 ? nextSlice() : times[later.first()] >> SLICE_BITS;
             while (!later.isEmpty() && (times[later.first()] >> SLICE_BITS) - slice < SLICES) {
-                file(later.poll());
+                enqueue(later.poll());
             }
             int index = (int) slice & (SLICES - 1);
-            for (int place = slices[index]; place != NONE; place = nexts[place]) {
-                due.add(place);
+            for (int slot = slices[index]; slot != NONE; slot = nexts[slot]) {
+                due.add(slot);
                 inSlices--;
             }
             slices[index] = NONE;
@@ -144,11 +143,11 @@ final class SimAgenda {
         }
     }
 
-    /** Places by time and order: a heap with four children a place. */
+    /** A 4-ary heap of slots, by time and insertion order. */
     private final class Heap {
         private static final int CHILDREN = 4;
 
-        private int[] places = new int[64];
+        private int[] slots = new int[64];
         private int held;
 
         boolean isEmpty() {
@@ -156,35 +155,35 @@ final class SimAgenda {
         }
 
         int first() {
-            return places[0];
+            return slots[0];
         }
 
-        void add(int place) {
-            if (held == places.length) {
-                places = Arrays.copyOf(places, 2 * held);
+        void add(int slot) {
+            if (held == slots.length) {
+                slots = Arrays.copyOf(slots, 2 * held);
             }
             int at = held++;
             while (at > 0) {
                 int parent = (at - 1) / CHILDREN;
-                if (!isBefore(place, places[parent])) {
+                if (!isBefore(slot, slots[parent])) {
                     break;
                 }
-                places[at] = places[parent];
+                slots[at] = slots[parent];
                 at = parent;
             }
-            places[at] = place;
+            slots[at] = slot;
         }
 
         int poll() {
-            int first = places[0];
-            int last = places[--held];
+            int first = slots[0];
+            int last = slots[--held];
             if (held > 0) {
                 sink(0, last);
             }
             return first;
         }
 
-        private void sink(int from, int place) {
+        private void sink(int from, int slot) {
             int at = from;
             while (true) {
                 int least = CHILDREN * at + 1;
@@ -193,38 +192,38 @@ final class SimAgenda {
                 }
                 int end = Math.min(least + CHILDREN, held);
                 for (int other = least + 1; other < end; other++) {
-                    if (isBefore(places[other], places[least])) {
+                    if (isBefore(slots[other], slots[least])) {
                         least = other;
                     }
                 }
-                if (!isBefore(places[least], place)) {
+                if (!isBefore(slots[least], slot)) {
                     break;
                 }
-                places[at] = places[least];
+                slots[at] = slots[least];
                 at = least;
             }
-            places[at] = place;
+            slots[at] = slot;
         }
 
-        /** Lets go of cancelled tasks. The order of the others follows from their times and orders alone. */
+        /** Removes cancelled tasks. This does not affect the order of the others. */
         void sweep() {
             int kept = 0;
             for (int i = 0; i < held; i++) {
-                int place = places[i];
-                if (SimScheduler.isOver(tasks[place])) {
-                    givePlace(place);
+                int slot = slots[i];
+                if (SimScheduler.isDone(tasks[slot])) {
+                    releaseSlot(slot);
                 } else {
-                    places[kept++] = place;
+                    slots[kept++] = slot;
                 }
             }
             held = kept;
             for (int at = (held - 2) / CHILDREN; at >= 0 && held > 1; at--) {
-                sink(at, places[at]);
+                sink(at, slots[at]);
             }
         }
 
-        private boolean isBefore(int place, int other) {
-            return times[place] < times[other] || (times[place] == times[other] && orders[place] < orders[other]);
+        private boolean isBefore(int slot, int other) {
+            return times[slot] < times[other] || (times[slot] == times[other] && orders[slot] < orders[other]);
         }
     }
 }

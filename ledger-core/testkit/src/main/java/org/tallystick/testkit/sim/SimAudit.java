@@ -22,15 +22,14 @@ import org.tallystick.model.Receipt;
 import org.tallystick.model.SignedTransaction;
 
 /**
- * Looks through a whole ledger when a run is over and all honest nodes stand at one head: every node tells the same
- * blocks and receipts; every acknowledged transaction is in them once, with the receipt that the client got; every
- * sequence number was used once, without a gap; and a plain second calculation of all balances gives what the ledger
- * says.
+ * Audits the entire ledger after a run, once all honest nodes have the same head. It checks that all nodes return the same
+ * blocks and receipts; that every acknowledged transaction appears once, with the receipt that the client got; that sequence
+ * numbers have no duplicates or gaps; and that the balances match a simple reference model.
  */
 final class SimAudit {
     private static final ContractCodec TOKEN = new TokenContract().codec();
 
-    private static final long ANSWER = 2_000_000_000L;
+    private static final long RESPONSE_TIMEOUT = 2_000_000_000L;
 
     private final SimCluster cluster;
     private final SimWorkload workload;
@@ -86,7 +85,7 @@ final class SimAudit {
 
     private void readBlock(SimMachine machine, long height) {
         FinalBlock block =
-                ask(machine, () -> machine.ledger().chain().block(height)).orElse(null);
+                awaitResponse(machine, () -> machine.ledger().chain().block(height)).orElse(null);
         if (block == null || block.height() != height) {
             violation("n" + machine.number() + " has no block " + height + " below its head");
             return;
@@ -116,7 +115,7 @@ final class SimAudit {
         }
     }
 
-    /** The token contract again, in its simplest form. */
+    /** A reference model of the token contract. */
     private void apply(SignedTransaction transaction, Receipt receipt) {
         Call<?> call;
         try {
@@ -128,7 +127,7 @@ final class SimAudit {
         } catch (MalformedException e) {
             throw new IllegalStateException("the workload makes good calls", e);
         }
-        if (transaction.body().resourceLimit() < SimClient.AMPLE
+        if (transaction.body().resourceLimit() < SimClient.SUFFICIENT_UNITS
                 && receipt.outcome().equals(new Outcome.Failed(Outcome.Cause.OUT_OF_RESOURCES))) {
             return; // which leaves no trace
         }
@@ -167,14 +166,14 @@ final class SimAudit {
         long step = Math.max(1, height / 8);
         for (long h = height; h > 0; h -= step) {
             long at = h;
-            FinalBlock here = ask(first, () -> first.ledger().chain().block(at)).orElse(null);
+            FinalBlock here = awaitResponse(first, () -> first.ledger().chain().block(at)).orElse(null);
             FinalBlock there =
-                    ask(other, () -> other.ledger().chain().block(at)).orElse(null);
+                    awaitResponse(other, () -> other.ledger().chain().block(at)).orElse(null);
             if (here == null
                     || there == null
                     || !here.block().equals(there.block())
                     || !here.receipts().equals(there.receipts())) {
-                violation("SAFETY: n" + first.number() + " and n" + other.number() + " tell different blocks at " + h);
+                violation("SAFETY: n" + first.number() + " and n" + other.number() + " return different blocks at " + h);
             }
         }
     }
@@ -184,7 +183,7 @@ final class SimAudit {
             Hash asset = TokenContract.assetId(issuer, "SIM");
             long sum = 0;
             for (AccountId holder : workload.accounts()) {
-                long amount = ask(
+                long amount = awaitResponse(
                                 machine,
                                 () -> machine.ledger()
                                         .state()
@@ -198,7 +197,7 @@ final class SimAudit {
                 }
             }
             Optional<TokenContract.Asset> issued =
-                    ask(machine, () -> machine.ledger().state().query(new TokenContract.AssetOf(asset), height));
+                    awaitResponse(machine, () -> machine.ledger().state().query(new TokenContract.AssetOf(asset), height));
             if (sum
                     != issued.map(TokenContract.Asset::supply)
                             .orElse(Amount.ZERO)
@@ -208,24 +207,24 @@ final class SimAudit {
         }
     }
 
-    /** Asks a node and lets time pass until it answers. */
-    private <T> T ask(SimMachine machine, Supplier<CompletableFuture<T>> question) {
-        CompletableFuture<T> answer = new CompletableFuture<>();
+    /** Queries a node, and advances time until it responds. */
+    private <T> T awaitResponse(SimMachine machine, Supplier<CompletableFuture<T>> request) {
+        CompletableFuture<T> response = new CompletableFuture<>();
         machine.runtime()
                 .enter(
                         SimTrace.Kind.TASK,
                         -1,
-                        () -> question.get().whenComplete((value, fault) -> {
+                        () -> request.get().whenComplete((value, fault) -> {
                             if (fault != null) {
-                                answer.completeExceptionally(fault);
+                                response.completeExceptionally(fault);
                             } else {
-                                answer.complete(value);
+                                response.complete(value);
                             }
                         }));
-        cluster.scheduler().runUntil(answer::isDone, ANSWER);
-        if (!answer.isDone()) {
+        cluster.scheduler().runUntil(response::isDone, RESPONSE_TIMEOUT);
+        if (!response.isDone()) {
             throw new IllegalStateException("n" + machine.number() + " does not answer");
         }
-        return answer.join();
+        return response.join();
     }
 }

@@ -23,20 +23,23 @@ import org.tallystick.model.Receipt;
 import org.tallystick.model.SignedTransaction;
 import org.tallystick.model.Transaction;
 
-/** Makes calls and queries on a simulated cluster, and lets time pass until each is answered; for tests that read as a story. */
+/**
+ * A synchronous client for scripted tests: sends calls and queries to a simulated cluster, and advances time until each
+ * completes.
+ */
 public final class SimCaller {
-    private static final long PATIENCE = 5_000_000_000L;
+    private static final long TIMEOUT = 5_000_000_000L;
     private static final int MAX_TRIES = 40;
 
     private final SimCluster cluster;
     private final Map<AccountId, Long> sequences = new HashMap<>(); // looked up, never iterated
 
-    /** For a cluster that runs. */
+    /** Creates a client for a running cluster. */
     public SimCaller(SimCluster cluster) {
         this.cluster = cluster;
     }
 
-    /** The time by a clock that is right. */
+    /** Returns the true simulated time. */
     public Instant now() {
         return Instant.ofEpochMilli(SimClock.EPOCH_MS + cluster.scheduler().now() / 1_000_000);
     }
@@ -51,7 +54,7 @@ public final class SimCaller {
                     cluster.genesis(),
                     0,
                     Transaction.builder(GenesisCodec.chainId(cluster.genesis()), account)
-                            .place(7, sequences.merge(account, 1L, Long::sum) - 1)
+                            .laneAndSequence(7, sequences.merge(account, 1L, Long::sum) - 1)
                             .validUntil(now().plusSeconds(600))
                             .call(new ContractId(encoded.contract()), encoded.call()));
             lastFirst.add(0, TransactionCodec.sign(body, List.of(key)));
@@ -65,31 +68,31 @@ public final class SimCaller {
         }
         List<Receipt> receipts = new ArrayList<>();
         lastFirst.forEach(transaction ->
-                receipts.add(0, ask(ledger -> ledger.submit(transaction).thenApply(SubmitResult::receiptOrThrow))));
+                receipts.add(0, awaitResponse(ledger -> ledger.submit(transaction).thenApply(SubmitResult::receiptOrThrow))));
         return receipts;
     }
 
-    /** Submits a call that is expected not to enter a block, and returns the node's answer. */
+    /** Submits a call that is expected not to enter a block, and returns the node's response. */
     public SubmitResult offer(Signer key, Call<?> call) {
         EncodedCall encoded = SimContracts.encode(call);
         Transaction body = SimFees.offering(
                 cluster.genesis(),
                 0,
                 Transaction.builder(GenesisCodec.chainId(cluster.genesis()), SimClient.accountId(key))
-                        .place(6, 0)
+                        .laneAndSequence(6, 0)
                         .validUntil(now().plusSeconds(600))
                         .call(new ContractId(encoded.contract()), encoded.call()));
-        return ask(ledger -> ledger.submit(TransactionCodec.sign(body, List.of(key))));
+        return awaitResponse(ledger -> ledger.submit(TransactionCodec.sign(body, List.of(key))));
     }
 
-    /** Asks the node with the highest block. */
+    /** Queries the node with the highest block. */
     public <R> R query(Query<R> query) {
-        return ask(ledger -> ledger.query(query));
+        return awaitResponse(ledger -> ledger.query(query));
     }
 
-    private <T> T ask(Function<Ledger, CompletableFuture<T>> question) {
-        CompletableFuture<T> answer = new CompletableFuture<>();
-        for (int i = 0; i < MAX_TRIES && !answer.isDone(); i++) {
+    private <T> T awaitResponse(Function<Ledger, CompletableFuture<T>> request) {
+        CompletableFuture<T> response = new CompletableFuture<>();
+        for (int i = 0; i < MAX_TRIES && !response.isDone(); i++) {
             SimMachine machine = Collections.max(
                     cluster.running(),
                     Comparator.comparing(candidate -> candidate.ledger().head().height()));
@@ -97,13 +100,13 @@ public final class SimCaller {
                     .enter(
                             SimTrace.Kind.SUBMIT,
                             machine.number(),
-                            () -> question.apply(machine.ledger()).thenAccept(answer::complete));
-            cluster.runUntil(answer::isDone, PATIENCE);
+                            () -> request.apply(machine.ledger()).thenAccept(response::complete));
+            cluster.runUntil(response::isDone, TIMEOUT);
         }
-        if (!answer.isDone()) {
+        if (!response.isDone()) {
             throw new AssertionError(
-                    "no answer; violations: " + cluster.checks().violations());
+                    "no response; violations: " + cluster.checks().violations());
         }
-        return answer.join();
+        return response.join();
     }
 }

@@ -22,12 +22,12 @@ import org.tallystick.spi.storage.VoteJournal;
 import org.tallystick.spi.storage.WriteBatch;
 
 /**
- * What must never be false, watched while it could become so. It looks at what nodes put on their disks rather than at
- * what they say: no two of them commit different blocks at a height, none goes back, none acknowledges what it has not
- * committed, and no transaction has two receipts.
+ * Checks safety invariants continuously, by observing the nodes' disk writes rather than their reports: no two nodes commit
+ * different blocks at a height, no node rolls back or acknowledges an uncommitted transaction, and no transaction has two
+ * receipts.
  */
 public final class SimChecks implements SimDisk.Observer {
-    private static final byte[] HEAD = Bytes.utf8("head").toArray(); // where the last final block stands in META
+    private static final byte[] HEAD = Bytes.utf8("head").toArray(); // the key of the last final block in META
 
     private final SimScheduler scheduler;
     private final boolean[] honest;
@@ -40,13 +40,13 @@ public final class SimChecks implements SimDisk.Observer {
     private final long[] inBackup;
     private final boolean[] hasLostDisk;
     private SimProbe probe;
-    private SimWitness witness;
-    private final NavigableMap<Long, List<Bytes>> kept = new TreeMap<>(); // certificates of faulty nodes, by height
+    private SimForensics forensics;
+    private final NavigableMap<Long, List<Bytes>> faultyCertificates = new TreeMap<>(); // certificates of faulty nodes, by height
     private boolean forked;
-    private long convictions;
+    private long evidenceCount;
     private long lastBlockAt;
     private long head;
-    private long told; // the highest block that a client has heard of, also from a faulty node
+    private long acknowledgedHeight; // the highest block acknowledged to a client, even by a faulty node
     private long writes;
 
     SimChecks(SimScheduler scheduler, boolean[] honest) {
@@ -62,13 +62,13 @@ public final class SimChecks implements SimDisk.Observer {
         probe = listener;
     }
 
-    /** From now on a fork is no violation, as more validators are faulty than any protocol bears, but ends the run. */
-    void expectForks(SimWitness listener) {
-        witness = listener;
+    /** Makes a fork end the run instead of counting as a violation, because the fault threshold is exceeded. */
+    void expectForks(SimForensics listener) {
+        forensics = listener;
     }
 
     boolean expectsForks() {
-        return witness != null;
+        return forensics != null;
     }
 
     /** Whether honest nodes have different blocks at one height, which was to be expected. */
@@ -76,7 +76,7 @@ public final class SimChecks implements SimDisk.Observer {
         return forked;
     }
 
-    /** Everything that was wrong so far; a run ends at the first. */
+    /** Returns the violations so far; a run ends at the first. */
     public List<String> violations() {
         return violations;
     }
@@ -91,9 +91,9 @@ public final class SimChecks implements SimDisk.Observer {
         return scheduler.now() - lastBlockAt;
     }
 
-    /** How many proofs against validators honest nodes have kept. */
-    public long convictions() {
-        return convictions;
+    /** Returns how many pieces of evidence honest nodes have stored. */
+    public long evidenceCount() {
+        return evidenceCount;
     }
 
     /** How many writes honest nodes have made durable. */
@@ -101,7 +101,7 @@ public final class SimChecks implements SimDisk.Observer {
         return writes;
     }
 
-    /** The transactions that clients hold a receipt of, in the order of their getting it. */
+    /** The transactions for which clients have a receipt, in order of acknowledgement. */
     List<Hash> acknowledged() {
         return acknowledgedInOrder;
     }
@@ -122,7 +122,7 @@ public final class SimChecks implements SimDisk.Observer {
         return persisted[machine];
     }
 
-    /** Notes that something is wrong. */
+    /** Records a violation. */
     public void violation(String what) {
         violations.add(String.format(java.util.Locale.ROOT, "at %.6f s: %s", scheduler.now() / 1e9, what));
     }
@@ -136,34 +136,34 @@ public final class SimChecks implements SimDisk.Observer {
     public void committed(int machine, long now, WriteBatch batch) {
         writes++;
         if (!honest[machine]) {
-            keepCertificates(batch);
+            recordCertificates(batch);
             return;
         }
         for (WriteBatch.Change change : batch.changes()) {
             if (change.column() == ColumnFamily.EVIDENCE) {
-                accused(machine, change.value());
+                onEvidence(machine, change.value());
             }
-            if (witness != null && change.column() == ColumnFamily.CERTIFICATES && change.value() != null) {
-                witness.heard(Bytes.copyOf(change.value()));
+            if (forensics != null && change.column() == ColumnFamily.CERTIFICATES && change.value() != null) {
+                forensics.observe(Bytes.copyOf(change.value()));
             }
             if (change.column() == ColumnFamily.HEADERS) {
                 if (change.value() == null) {
                     violation("n" + machine + " deletes a header");
                 } else {
-                    header(machine, now, change.value(), putsBack(batch));
+                    header(machine, now, change.value(), isRepair(batch));
                 }
             }
         }
     }
 
-    private void keepCertificates(WriteBatch batch) {
-        if (witness == null) {
+    private void recordCertificates(WriteBatch batch) {
+        if (forensics == null) {
             return;
         }
         for (WriteBatch.Change change : batch.changes()) {
             if (change.column() == ColumnFamily.CERTIFICATES && change.value() != null) {
                 long height = ByteBuffer.wrap(change.key()).getLong();
-                kept.computeIfAbsent(height, at -> new ArrayList<>()).add(Bytes.copyOf(change.value()));
+                faultyCertificates.computeIfAbsent(height, at -> new ArrayList<>()).add(Bytes.copyOf(change.value()));
             }
         }
     }
@@ -174,15 +174,15 @@ public final class SimChecks implements SimDisk.Observer {
      */
     void diverged(long height) {
         forked = true;
-        kept.tailMap(height, true).values().forEach(certificates -> certificates.forEach(witness::heard));
+        faultyCertificates.tailMap(height, true).values().forEach(certificates -> certificates.forEach(forensics::observe));
     }
 
-    /** Says which machine votes with a key. */
+    /** Records which machine votes with a key. */
     void identify(PublicKey key, int machine) {
         voters.put(key, machine);
     }
 
-    private void accused(int machine, byte[] encoded) {
+    private void onEvidence(int machine, byte[] encoded) {
         Evidence evidence;
         try {
             evidence = EvidenceCodec.decode(Bytes.wrap(encoded));
@@ -195,16 +195,16 @@ public final class SimChecks implements SimDisk.Observer {
             violation("SAFETY: n" + machine + " holds a proof against n" + validator + ", which is honest: "
                     + evidence.kind() + " in epoch " + evidence.epoch());
         }
-        convictions++;
+        evidenceCount++;
     }
 
     /** Whether a batch leaves the last final block where it is: then it repairs blocks that were there before. */
-    private static boolean putsBack(WriteBatch batch) {
+    private static boolean isRepair(WriteBatch batch) {
         return batch.changes().stream()
                 .noneMatch(change -> change.column() == ColumnFamily.META && Arrays.equals(change.key(), HEAD));
     }
 
-    private void header(int machine, long now, byte[] encoded, boolean putsBack) {
+    private void header(int machine, long now, byte[] encoded, boolean isRepair) {
         BlockHeader header;
         try {
             header = HeaderCodec.decode(Bytes.copyOf(encoded));
@@ -218,7 +218,7 @@ public final class SimChecks implements SimDisk.Observer {
         long height = header.height();
         Hash hash = HeaderCodec.hash(header);
         Hash known = blocks.putIfAbsent(height, hash);
-        if (known != null && !known.equals(hash) && witness != null) {
+        if (known != null && !known.equals(hash) && forensics != null) {
             forked = true;
             return;
         }
@@ -226,7 +226,7 @@ public final class SimChecks implements SimDisk.Observer {
             violation("SAFETY: n" + machine + " commits " + hash.shortHex() + " at height " + height
                     + ", where another honest node has " + known.shortHex());
         }
-        if (putsBack && height <= persisted[machine]) {
+        if (isRepair && height <= persisted[machine]) {
             return;
         }
         if (height != persisted[machine] + 1) {
@@ -243,7 +243,7 @@ public final class SimChecks implements SimDisk.Observer {
         }
     }
 
-    /** A node has come up and says how far it is. */
+    /** A node has started and reports its height. */
     void opened(int machine, long height) {
         if (height != Math.max(0, persisted[machine])) {
             violation("n" + machine + " opens at height " + height + ", but has " + persisted[machine] + " on disk");
@@ -262,7 +262,7 @@ public final class SimChecks implements SimDisk.Observer {
     }
 
     /** A machine has lost records of its vote journal. */
-    void forgot(int machine) {
+    void journalTruncated(int machine) {
         hasLostDisk[machine] = true;
     }
 
@@ -273,16 +273,16 @@ public final class SimChecks implements SimDisk.Observer {
     }
 
     /**
-     * Whether honest nodes have all blocks that clients have heard of. A faulty authority may have made the last one final
-     * by a seal that it keeps to itself, while the others wait for the turn of one of them.
+     * Whether honest nodes have all blocks that were acknowledged to clients. A faulty authority may have finalized the last
+     * one with a withheld seal, while the others wait until one of them is in-turn.
      */
-    boolean hasAllThatWasTold() {
-        return head >= told;
+    boolean hasAllAcknowledgedBlocks() {
+        return head >= acknowledgedHeight;
     }
 
     /** A client has got a receipt from a node. */
     void acknowledged(int machine, Receipt receipt) {
-        told = Math.max(told, receipt.height());
+        acknowledgedHeight = Math.max(acknowledgedHeight, receipt.height());
         if (!honest[machine] || forked) {
             return;
         }

@@ -19,20 +19,20 @@ import org.tallystick.model.Transaction;
 import org.tallystick.testkit.TokenCalls;
 
 /**
- * Submits the transactions of one lane of one account, one after another, each to nodes picked by chance, again and
- * again until its outcome is known. It outlives every node.
+ * A simulated client for one lane of one account. It submits transactions sequentially to random nodes, retrying each until its
+ * outcome is known. It survives node crashes.
  */
 final class SimClient {
     private static final long REQUEST_TIMEOUT = 2_500_000_000L;
     private static final long START_BALANCE = 10_000;
 
     /** Resource units that suffice for any call of a client. */
-    static final long AMPLE = 100_000;
+    static final long SUFFICIENT_UNITS = 100_000;
 
-    private static final int SCANT = 120; // for half of a transfer; twice that is enough
+    private static final int INSUFFICIENT_UNITS = 120; // for half of a transfer; twice that is enough
 
     private final SimCluster cluster;
-    private final SplittableRandom chance;
+    private final SplittableRandom random;
     private long pause;
     private final List<AccountId> accounts;
     private final Signer signer;
@@ -44,14 +44,14 @@ final class SimClient {
     private long sequence;
     private SignedTransaction current;
     private Hash currentId;
-    private long begun;
+    private long startedAt;
     private int attempt;
     private boolean stopping;
     private final List<Hash> settled = new ArrayList<>();
 
     SimClient(SimCluster cluster, List<AccountId> accounts, int index, int lane, long seed, long pause) {
         this.cluster = cluster;
-        this.chance = new SplittableRandom(seed);
+        this.random = new SplittableRandom(seed);
         this.pause = pause;
         this.accounts = accounts;
         this.signer = cluster.crypto().account(index);
@@ -76,12 +76,12 @@ final class SimClient {
         return settled;
     }
 
-    /** Whether nothing is under way. */
+    /** Whether no transaction is in flight. */
     boolean isIdle() {
         return current == null;
     }
 
-    /** Makes no new transactions, but goes on with the one under way. */
+    /** Stops creating transactions, but completes the one in flight. */
     void stop() {
         stopping = true;
     }
@@ -96,22 +96,22 @@ final class SimClient {
         }
     }
 
-    /** Waits at least this long between an answer and the next transaction. */
+    /** Sets the minimum delay between a response and the next transaction. */
     void slowDown(long nanos) {
         pause = Math.max(pause, nanos);
     }
 
-    void begin() {
-        later(chance.nextLong(pause + 1), this::next);
+    void start() {
+        later(random.nextLong(pause + 1), this::next);
     }
 
     /** Makes the next transaction now, if it was pausing. */
-    void hurry() {
+    void skipPause() {
         next();
     }
 
-    /** Hands in now what is under way, or something new. */
-    void insist() {
+    /** Immediately resubmits the in-flight transaction, or submits a new one. */
+    void submitNow() {
         if (current == null) {
             next();
         } else {
@@ -132,14 +132,14 @@ final class SimClient {
                 cluster.genesis(),
                 0,
                 Transaction.builder(chainId, account)
-                        .place(lane, sequence)
+                        .laneAndSequence(lane, sequence)
                         .validUntil(Instant.ofEpochMilli(now + lifetimeMillis))
                         .call(TokenContract.ID, call())
                         .resourceLimit(resources()));
         current = TransactionCodec.sign(body, List.of(signer));
         currentId = TransactionCodec.id(body);
         attempt = 0;
-        begun = cluster.scheduler().now();
+        startedAt = cluster.scheduler().now();
         attempt();
     }
 
@@ -147,9 +147,9 @@ final class SimClient {
         return lane == 0 && sequence == 0;
     }
 
-    /** Now and then so few that a transfer breaks off halfway. */
+    /** Occasionally too few, so that a transfer runs out of resources. */
     private long resources() {
-        return !isIssue() && chance.nextInt(16) == 0 ? SCANT + chance.nextInt(SCANT) : AMPLE;
+        return !isIssue() && random.nextInt(16) == 0 ? INSUFFICIENT_UNITS + random.nextInt(INSUFFICIENT_UNITS) : SUFFICIENT_UNITS;
     }
 
     private Bytes call() {
@@ -157,8 +157,8 @@ final class SimClient {
             return TokenCalls.issue("SIM", account, START_BALANCE);
         }
         // now and then more than there is, so that rejections are ordered too
-        long amount = 1 + chance.nextLong(chance.nextInt(8) == 0 ? 2 * START_BALANCE : START_BALANCE / 100);
-        return TokenCalls.transfer(asset, accounts.get(chance.nextInt(accounts.size())), amount);
+        long amount = 1 + random.nextLong(random.nextInt(8) == 0 ? 2 * START_BALANCE : START_BALANCE / 100);
+        return TokenCalls.transfer(asset, accounts.get(random.nextInt(accounts.size())), amount);
     }
 
     private void attempt() {
@@ -167,12 +167,12 @@ final class SimClient {
         if (cluster.probe() != null && cluster.probe().clientsStayAtOneMachine() && running.contains(ownMachine())) {
             submit(ownMachine(), mine);
         } else if (!running.isEmpty()) {
-            int nodes = chance.nextInt(6) == 0 ? 2 : 1;
+            int nodes = random.nextInt(6) == 0 ? 2 : 1;
             for (int i = 0; i < nodes; i++) {
-                submit(running.get(chance.nextInt(running.size())), mine);
+                submit(running.get(random.nextInt(running.size())), mine);
             }
         }
-        later(REQUEST_TIMEOUT + chance.nextLong(REQUEST_TIMEOUT), () -> retry(mine));
+        later(REQUEST_TIMEOUT + random.nextLong(REQUEST_TIMEOUT), () -> retry(mine));
     }
 
     private SimMachine ownMachine() {
@@ -194,13 +194,13 @@ final class SimClient {
                 SimTrace.Kind.SUBMIT,
                 id.hashCode(),
                 () -> machine.ledger().submit(transaction).whenComplete((result, fault) -> {
-                    if (life.isAlive()) { // a machine that has just gone down answers nobody
-                        answered(machine.number(), id, number, result);
+                    if (life.isAlive()) { // a crashed machine does not respond
+                        onResponse(machine.number(), id, number, result);
                     }
                 }));
     }
 
-    private void answered(int machine, Hash id, int number, SubmitResult result) {
+    private void onResponse(int machine, Hash id, int number, SubmitResult result) {
         cluster.trace()
                 .record(cluster.scheduler().now(), machine, SimTrace.Kind.ANSWER, result == null ? -1 : kind(result));
         if (result instanceof SubmitResult.Final ended) {
@@ -215,7 +215,7 @@ final class SimClient {
             if (result instanceof SubmitResult.Rejected rejected) {
                 rejected(machine, rejected.rejection(), number);
             } else {
-                later(20_000_000 + chance.nextLong(200_000_000), () -> retry(number));
+                later(20_000_000 + random.nextLong(200_000_000), () -> retry(number));
             }
         }
     }
@@ -226,10 +226,10 @@ final class SimClient {
 
     private void rejected(int machine, Rejection rejection, int number) {
         if (rejection.reason() == Rejection.Reason.SEQUENCE_USED) {
-            // Nobody else uses this lane, so this very transaction has used it; the final audit finds out if it lies.
+            // No other client uses this lane, so this transaction was included; the final audit verifies that.
             settle();
         } else if (rejection.isTransient() || cluster.machine(machine).clock().wasWrong()) {
-            later(20_000_000 + chance.nextLong(200_000_000), () -> retry(number));
+            later(20_000_000 + random.nextLong(200_000_000), () -> retry(number));
         } else {
             cluster.checks().violation("n" + machine + " rejects a good transaction: " + rejection);
         }
@@ -238,14 +238,14 @@ final class SimClient {
     private void settle() {
         if (cluster.probe() != null) {
             long now = cluster.scheduler().now();
-            cluster.probe().settled(now, now - begun);
+            cluster.probe().settled(now, now - startedAt);
         }
         settled.add(currentId);
         current = null;
         currentId = null;
         sequence++;
         if (!stopping) {
-            later(chance.nextLong(pause + 1), this::next);
+            later(random.nextLong(pause + 1), this::next);
         }
     }
 

@@ -1,6 +1,6 @@
 package org.tallystick.testkit.sim;
 
-/** A machine's wall clock: simulated time, set wrongly and running at a speed of its own. Outlives its node. */
+/** A machine's wall clock: simulated time with configurable offset and drift. Survives node restarts. */
 public final class SimClock {
     /** The wall clock at the beginning of simulated time, in milliseconds. */
     public static final long EPOCH_MS = 1_800_000_000_000L;
@@ -18,7 +18,7 @@ public final class SimClock {
         tampered = true;
     }
 
-    /** Lets the clock gain this many seconds a second, from the beginning of time on. */
+    /** Sets the drift in seconds per second, applied from the start of simulated time. */
     public void setDrift(double gain) {
         drift = gain;
     }
@@ -29,7 +29,7 @@ public final class SimClock {
         tampered = true;
     }
 
-    /** Lets the clock go on, with the true time. */
+    /** Resumes a frozen clock at the true time. */
     public void thaw() {
         frozenAt = RUNNING;
     }

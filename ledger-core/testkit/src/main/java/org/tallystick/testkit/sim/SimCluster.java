@@ -22,7 +22,7 @@ import org.tallystick.model.Parameters;
  */
 public final class SimCluster {
     /**
-     * How a cluster is made up.
+     * The composition of a cluster.
      *
      * @param validators number of validators
      * @param observers number of nodes that only follow
@@ -41,7 +41,7 @@ public final class SimCluster {
             }
         }
 
-        /** How many validators are faulty on purpose. */
+        /** Returns the number of deliberately faulty validators. */
         public int faulty() {
             return twins + byzantine.size();
         }
@@ -52,14 +52,14 @@ public final class SimCluster {
     }
 
     private static final int FIRST_SPARE_KEY = 100_000;
-    private static final long HEALTH_EVERY = 512; // steps for each machine
+    private static final long HEALTH_CHECK_INTERVAL = 512; // steps for each machine
 
     private final Shape shape;
     private final SimCrypto crypto;
     private final SimNodes nodes;
     private final SimScheduler scheduler = new SimScheduler();
     private final SimTrace trace = new SimTrace();
-    private final SplittableRandom chance;
+    private final SplittableRandom random;
     private final SimNetwork network;
     private final SimChecks checks;
     private final List<SimMachine> machines = new ArrayList<>();
@@ -70,7 +70,7 @@ public final class SimCluster {
     private SimGovernors governors;
     private final long governorsSeed;
 
-    /** A cluster whose every coincidence follows from the seed. */
+    /** Creates a cluster whose behaviour is determined by the seed. */
     public SimCluster(Shape shape, SimCrypto crypto, SimNodes nodes, long seed) {
         this(shape, crypto, nodes, seed, 0);
     }
@@ -95,7 +95,7 @@ public final class SimCluster {
         this.shape = shape;
         this.crypto = crypto;
         this.nodes = nodes;
-        this.chance = new SplittableRandom(seed);
+        this.random = new SplittableRandom(seed);
         this.governorsSeed = ~seed;
         this.genesis = genesis;
         boolean[] honest = new boolean[shape.machines()];
@@ -103,13 +103,13 @@ public final class SimCluster {
             honest[i] = identityOf(i) == i && i >= shape.faulty();
         }
         checks = new SimChecks(scheduler, honest);
-        network = new SimNetwork(shape.machines(), scheduler, trace, chance.nextLong());
+        network = new SimNetwork(shape.machines(), scheduler, trace, random.nextLong());
         for (int i = 0; i < shape.machines(); i++) {
             int identity = identityOf(i);
-            SimDisk disk = new SimDisk(i, scheduler, trace, chance.nextLong(), checks);
+            SimDisk disk = new SimDisk(i, scheduler, trace, random.nextLong(), checks);
             machines.add(new SimMachine(i, identity, disk, new SimClock()));
             if (!honest[i]) {
-                network.keepApart(i);
+                network.disableRelay(i);
             }
             voteKeys(identityOf(i)).forEach(key -> checks.identify(key.publicKey(), identity));
         }
@@ -120,7 +120,7 @@ public final class SimCluster {
         return machine < others ? machine : machine - others;
     }
 
-    /** Those who decide who validates; on a ledger that has governors. They want nothing at first. */
+    /** Returns the simulated governors, on a ledger that has them. They start without goals. */
     public SimGovernors governors() {
         if (governors == null) {
             governors = new SimGovernors(this, governorsSeed);
@@ -128,22 +128,22 @@ public final class SimCluster {
         return governors;
     }
 
-    /** Whether nobody ever wanted another validator, or all such wishes are in force on every honest node that is up. */
-    boolean areWishesDone() {
+    /** Whether all governance goals, if any, are in effect on every running honest node. */
+    boolean areGoalsReached() {
         return governors == null || governors.areDone();
     }
 
-    /** How many wishes are not in force yet. */
-    int wishes() {
-        return governors == null ? 0 : governors.wishes();
+    /** The number of governance goals that are not in effect yet. */
+    int pendingGoals() {
+        return governors == null ? 0 : governors.pendingGoals();
     }
 
-    /** The ledger's beginning. */
+    /** Returns the genesis. */
     public Genesis genesis() {
         return genesis;
     }
 
-    /** What it was made of. */
+    /** Returns the cluster's composition. */
     public Shape shape() {
         return shape;
     }
@@ -153,7 +153,7 @@ public final class SimCluster {
         return crypto;
     }
 
-    /** Time. */
+    /** Returns the scheduler, which controls simulated time. */
     public SimScheduler scheduler() {
         return scheduler;
     }
@@ -168,7 +168,7 @@ public final class SimCluster {
         return checks;
     }
 
-    /** The record of what happens. */
+    /** Returns the event trace. */
     public SimTrace trace() {
         return trace;
     }
@@ -197,9 +197,9 @@ public final class SimCluster {
             return;
         }
         SimRuntime life = new SimRuntime(
-                number, scheduler, machine.clock(), chance.nextLong(), trace, (node, fault) -> taskFailed(node, fault));
-        machine.begin(life);
-        life.enter(SimTrace.Kind.START, machine.lives(), () -> machine.opened(life, open(machine, life)));
+                number, scheduler, machine.clock(), random.nextLong(), trace, (node, fault) -> taskFailed(node, fault));
+        machine.start(life);
+        life.enter(SimTrace.Kind.START, machine.startCount(), () -> machine.opened(life, open(machine, life)));
         if (machine.isUp() && checks.isHonest(number)) {
             checks.opened(number, machine.ledger().head().height());
         } else if (!life.isAlive()) {
@@ -235,7 +235,7 @@ public final class SimCluster {
         return crypto.validator(FIRST_SPARE_KEY + identity);
     }
 
-    /** Whether a machine keeps the rules, and nobody else has its keys. */
+    /** Whether a machine follows the protocol and has no twin. */
     public boolean isHonest(int machine) {
         return checks.isHonest(machine);
     }
@@ -252,13 +252,13 @@ public final class SimCluster {
                 : Optional.empty();
     }
 
-    /** Lets a listener hear of what the engines of nodes that are started from now on do. */
+    /** Sets a probe for the engines of nodes that start from now on. */
     public void setProbe(SimProbe listener) {
         probe = listener;
         checks.setProbe(listener);
     }
 
-    /** Who listens, or null. */
+    /** The probe, or null. */
     SimProbe probe() {
         return probe;
     }
@@ -268,17 +268,17 @@ public final class SimCluster {
         machines.forEach(machine -> start(machine.number()));
     }
 
-    /** Ends the node on a machine without warning; what is on its disk stays. */
+    /** Crashes the node on a machine; its disk is preserved. */
     public void crash(int number) {
         SimMachine machine = machine(number);
         if (machine.runtime() != null) {
-            trace.record(scheduler.now(), number, SimTrace.Kind.CRASH, machine.lives());
-            machine.end();
+            trace.record(scheduler.now(), number, SimTrace.Kind.CRASH, machine.startCount());
+            machine.stop();
             network.closed(number);
         }
     }
 
-    /** Lets a write that is still to come take the node down; see {@link SimDisk}. */
+    /** Arms a crash during a future write; see {@link SimDisk}. */
     public void crashDuring(int number, SimDisk.Target target, int writesToSkip) {
         machine(number).disk().crashDuring(target, writesToSkip, () -> crash(number));
     }
@@ -296,21 +296,21 @@ public final class SimCluster {
         checks.backedUp(number);
     }
 
-    /** Puts the copy of a machine's disk in place of it; its node goes down first. */
+    /** Crashes a machine's node, and restores its disk from the backup. */
     public void restore(int number) {
         crash(number);
         machine(number).disk().restore();
         checks.restored(number);
     }
 
-    /** Takes the newest records of a machine's vote journal away; its node goes down first. */
-    public void forget(int number, int records) {
+    /** Crashes a machine's node, and removes the newest records of its vote journal. */
+    public void truncateJournal(int number, int records) {
         crash(number);
-        machine(number).disk().forget(records);
-        checks.forgot(number);
+        machine(number).disk().truncateJournal(records);
+        checks.journalTruncated(number);
     }
 
-    /** Blocks everything between machines of different groups; machines in no group reach nobody. */
+    /** Partitions the network into groups; machines in no group are isolated. */
     public void partition(boolean abrupt, int[]... groups) {
         int[] groupOf = new int[machines.size()];
         Arrays.setAll(groupOf, i -> -1 - i);
@@ -328,11 +328,11 @@ public final class SimCluster {
     }
 
     /**
-     * Puts every machine into one of two worlds, as chance has it, and machines that share keys into different ones.
-     * Traitors reach only those of their own world, so that each honest machine meets one of two twins. To be done after
-     * links were healed, and again from time to time so that both keep up with the ledger.
+     * Assigns every machine to one of two sides at random, with twins on different sides. Byzantine machines reach only their
+     * own side, so each honest machine sees one twin of a pair. Call this after healing links, and periodically so that both
+     * twins keep up with the ledger.
      *
-     * @param apart whether honest machines of different worlds do not reach each other either
+     * @param apart whether honest machines on different sides are partitioned too
      */
     public void separateTwins(boolean apart) {
         if (shape.twins() == 0) {
@@ -340,9 +340,9 @@ public final class SimCluster {
         }
         int first = shape.validators() + shape.observers();
         boolean[] world = new boolean[machines.size()];
-        boolean conspire = chance.nextInt(checks.expectsForks() ? 4 : 2) > 0; // all copies in one world
+        boolean collude = random.nextInt(checks.expectsForks() ? 4 : 2) > 0; // all copies on one side
         for (int machine = 0; machine < world.length; machine++) {
-            boolean drawn = chance.nextBoolean() && !(conspire && machine < shape.twins());
+            boolean drawn = random.nextBoolean() && !(collude && machine < shape.twins());
             world[machine] = machine >= first ? !world[machine - first] : drawn;
         }
         for (int a = 0; a < world.length; a++) {
@@ -355,7 +355,7 @@ public final class SimCluster {
         }
     }
 
-    /** Takes all faults of the network away. */
+    /** Heals all network faults. */
     public void healNetwork() {
         for (int a = 0; a < machines.size(); a++) {
             for (int b = 0; b < machines.size(); b++) {
@@ -365,13 +365,13 @@ public final class SimCluster {
         network.linksChanged(true);
     }
 
-    /** Lets time pass; ends early at a violation. */
+    /** Advances time; stops early at a violation. */
     public void run(long nanos) {
         runUntil(() -> false, nanos);
     }
 
     /**
-     * Goes on until a condition holds.
+     * Runs until a condition holds.
      *
      * @return whether it held within the time and without a violation
      */
@@ -382,7 +382,7 @@ public final class SimCluster {
 
     private boolean isOver() {
         if (scheduler.steps() >= nextHealthCheck) {
-            nextHealthCheck = scheduler.steps() + HEALTH_EVERY * machines.size();
+            nextHealthCheck = scheduler.steps() + HEALTH_CHECK_INTERVAL * machines.size();
             checkHealth();
             if (scheduler.steps() > maxSteps) {
                 checks.violation("the simulation does not come to an end");
@@ -391,7 +391,7 @@ public final class SimCluster {
         return !checks.violations().isEmpty() || checks.isForked();
     }
 
-    /** Sets how many steps a run may take before it counts as one that never ends. */
+    /** Sets the maximum number of steps before a run counts as non-terminating. */
     public void setMaxSteps(long steps) {
         maxSteps = steps;
     }

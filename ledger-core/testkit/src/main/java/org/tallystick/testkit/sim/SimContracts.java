@@ -60,8 +60,8 @@ public final class SimContracts {
         return Counters.CODE.get(version - 1);
     }
 
-    /** What a node of a closed network has beside the contracts for tokens and governance. */
-    static List<RecordContract> further() {
+    /** The contracts of a closed network, in addition to token and governance. */
+    static List<RecordContract> additional() {
         return FIRST.stream()
                 .filter(contract -> !(contract instanceof TokenContract
                         || contract instanceof GovernanceContract
@@ -69,7 +69,7 @@ public final class SimContracts {
                 .toList();
     }
 
-    /** Of an operator who accepts all that the governors decide, or nothing. */
+    /** The policy of an operator who consents to all released code, or to none. */
     static CodePolicy policy(boolean consents) {
         return new CodePolicy(
                 List.of(CALLED.of(SimCounter.Count.class)), Optional.empty(), Set.of(), consents, SimContracts::load);

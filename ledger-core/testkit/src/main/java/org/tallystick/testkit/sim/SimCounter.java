@@ -6,7 +6,7 @@ import org.tallystick.contract.StateValue;
 
 /** A contract whose versions differ in every call, so that a node which executes the wrong one diverges at once. */
 public final class SimCounter extends RecordContract {
-    /** Adds the version's number to a sum, and answers with the version. */
+    /** Adds the version number to a sum, and returns the version. */
     public record Count() implements Call<Integer> {}
 
     /** Which version it is. */

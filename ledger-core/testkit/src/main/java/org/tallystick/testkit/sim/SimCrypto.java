@@ -17,7 +17,7 @@ import org.tallystick.testkit.MockVerifier;
  * @param verifier checks what they sign
  */
 public record SimCrypto(Function<byte[], Signer> signers, SignatureVerifier verifier) {
-    /** Signatures that cost next to nothing and secure nothing. */
+    /** Fast, insecure mock signatures. */
     public static final SimCrypto MOCK =
             new SimCrypto(seed -> MockSigner.numbered(ByteBuffer.wrap(seed).getLong()), new MockVerifier());
 
@@ -26,7 +26,7 @@ public record SimCrypto(Function<byte[], Signer> signers, SignatureVerifier veri
 
     private static final int MACHINES = 2048;
 
-    /** Made when first asked for; whoever comes second makes the same. */
+    /** Created lazily; a race is harmless, as both threads derive the same key. */
     private static final AtomicReferenceArray<PrivateKey> NODE_KEYS = new AtomicReferenceArray<>(MACHINES);
 
     /** The key that names a machine's node on the network; the same in all simulations. */

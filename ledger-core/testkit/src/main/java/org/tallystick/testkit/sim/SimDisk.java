@@ -12,12 +12,11 @@ import org.tallystick.spi.storage.WriteBatch;
 import org.tallystick.testkit.store.InMemoryStorage;
 
 /**
- * One machine's disk. It outlives the node that uses it: what was reported durable is there after a crash, what was
- * being written is there whole, in part (journal) or not at all. Writing takes simulated time; the disk can be slow,
- * fail, or take the node down in the middle of a write.
+ * A simulated disk, which survives node crashes. Writes reported as durable are preserved; an in-flight write is complete, torn
+ * (journal only) or lost. Writes take simulated time, and the disk can be slow, fail, or crash the node mid-write.
  */
 public final class SimDisk implements Storage {
-    /** What the checks want to know of a disk. */
+    /** Reports durable writes to the invariant checks. */
     interface Observer {
         /** A batch is durable. */
         void committed(int node, long now, WriteBatch batch);
@@ -34,12 +33,12 @@ public final class SimDisk implements Storage {
         COMMIT
     }
 
-    private static final long WRITE = 250_000;
+    private static final long WRITE_NANOS = 250_000;
 
     private final int node;
     private final SimScheduler scheduler;
     private final SimTrace trace;
-    private final SplittableRandom chance;
+    private final SplittableRandom random;
     private final Observer observer;
     private InMemoryStorage medium = new InMemoryStorage();
     private InMemoryStorage backup;
@@ -47,9 +46,9 @@ public final class SimDisk implements Storage {
     private int slowness = 1;
     private boolean failing;
     private boolean failed;
-    private boolean damaged;
+    private boolean corrupt;
     private boolean tearing;
-    private long room = Long.MAX_VALUE;
+    private long remainingWrites = Long.MAX_VALUE;
     private Target crashOn;
     private int crashAfter;
     private Runnable crash;
@@ -58,17 +57,17 @@ public final class SimDisk implements Storage {
         this.node = node;
         this.scheduler = scheduler;
         this.trace = trace;
-        this.chance = new SplittableRandom(seed);
+        this.random = new SplittableRandom(seed);
         this.observer = observer;
     }
 
-    /** Says which life of the node uses the disk from now on, and gets hold of the medium for it. */
-    void attach(SimRuntime life) {
-        runtime = life;
+    /** Attaches a new incarnation of the node, and locks the medium for it. */
+    void attach(SimRuntime incarnation) {
+        runtime = incarnation;
         failed = false;
     }
 
-    /** Lets go of the medium, as the operating system does for a dead process. */
+    /** Releases the medium, as the operating system does for a dead process. */
     void release() {
         runtime = null;
         crashOn = null;
@@ -81,17 +80,17 @@ public final class SimDisk implements Storage {
         medium.wipe();
     }
 
-    /** Takes an armed crash back. */
+    /** Cancels an armed crash. */
     public void disarm() {
         crashOn = null;
     }
 
-    /** Keeps what is on the disk now. */
+    /** Backs up the disk's current content. */
     void backUp() {
         backup = medium.copy();
     }
 
-    /** Puts back what was there at the last backup. The node must be down. */
+    /** Restores the last backup. The node must be down. */
     void restore() {
         release();
         medium = backup.copy();
@@ -102,146 +101,146 @@ public final class SimDisk implements Storage {
         slowness = factor;
     }
 
-    /** Lets every write fail, or stops that; a node that has met a failing write may stop for good. */
+    /** Sets whether every write fails. A node may stop permanently after a failed write. */
     public void setFailing(boolean fails) {
         failing = fails;
     }
 
-    /** Lets so many more writes succeed, and none after them until there is room again. */
-    public void setRoom(long writes) {
-        room = writes;
+    /** Simulates a full disk after this many more writes, until capacity is restored. */
+    public void setRemainingWrites(long writes) {
+        remainingWrites = writes;
     }
 
-    /** Lets the next write to the journal reach the medium in part only; it and all later writes are reported as failed. */
+    /** Tears the next journal write; it and all later writes are reported as failed. */
     public void setTearing(boolean tears) {
         tearing = tears;
     }
 
-    /** Whether whoever reads finds that what is stored has been damaged. */
-    public void setDamaged(boolean isDamaged) {
-        damaged = isDamaged;
+    /** Sets whether reads detect corruption. */
+    public void setCorrupt(boolean isCorrupt) {
+        corrupt = isCorrupt;
     }
 
-    /** Takes all faults away; what is lost stays lost. */
+    /** Heals all faults; lost data stays lost. */
     void heal() {
         slowness = 1;
         failing = false;
-        damaged = false;
+        corrupt = false;
         tearing = false;
-        room = Long.MAX_VALUE;
+        remainingWrites = Long.MAX_VALUE;
         crashOn = null;
     }
 
-    /** Takes the newest records of the journal away. The node must be down. */
-    void forget(int records) {
+    /** Removes the newest journal records. The node must be down. */
+    void truncateJournal(int records) {
         release();
         medium.rollBackJournal(records);
     }
 
-    /** Whether a read or a write has failed in this life of the node. */
+    /** Whether a read or a write has failed in this incarnation of the node. */
     boolean hasFailed() {
         return failed;
     }
 
-    /** Lets a coming write of a kind take the node down, before it is durable, after it is, or in between. */
-    void crashDuring(Target target, int writesToSkip, Runnable whatToDo) {
+    /** Arms a crash before, during or after a future write of a kind. */
+    void crashDuring(Target target, int writesToSkip, Runnable onCrash) {
         crashOn = target;
         crashAfter = writesToSkip;
-        crash = whatToDo;
+        crash = onCrash;
     }
 
     @Override
     public LedgerStore open(Hash chainId, int schemaVersion) {
-        SimRuntime life = runtime;
-        requireSound(life);
-        return new Handle(life, medium.open(chainId, schemaVersion));
+        SimRuntime incarnation = runtime;
+        requireIntact(incarnation);
+        return new Handle(incarnation, medium.open(chainId, schemaVersion));
     }
 
     @Override
     public void probe() {
-        if (failing || room <= 0) {
+        if (failing || remainingWrites <= 0) {
             throw new StorageException(StorageException.Kind.IO, "the simulated disk fails");
         }
     }
 
-    private static void requireAlive(SimRuntime life) {
-        if (life == null || !life.isAlive()) {
+    private static void requireAlive(SimRuntime incarnation) {
+        if (incarnation == null || !incarnation.isAlive()) {
             throw new StorageException(StorageException.Kind.CLOSED, "the simulated machine is down");
         }
     }
 
-    private void requireSound(SimRuntime life) {
-        requireAlive(life);
-        if (damaged) {
+    private void requireIntact(SimRuntime incarnation) {
+        requireAlive(incarnation);
+        if (corrupt) {
             failed = true;
             throw new StorageException(StorageException.Kind.CORRUPT, "a checksum on the simulated disk is wrong");
         }
     }
 
-    private void beforeWrite(SimRuntime life) {
-        requireAlive(life);
-        if (failing || room-- <= 0) {
+    private void beforeWrite(SimRuntime incarnation) {
+        requireAlive(incarnation);
+        if (failing || remainingWrites-- <= 0) {
             failed = true;
             throw new StorageException(StorageException.Kind.IO, "the simulated disk fails");
         }
-        life.spend(slowness * (WRITE / 4 + chance.nextLong(WRITE)));
+        incarnation.spend(slowness * (WRITE_NANOS / 4 + random.nextLong(WRITE_NANOS)));
     }
 
     private boolean crashesNow(Target target) {
         return crashOn == target && crashAfter-- == 0;
     }
 
-    private StorageException goDown() {
+    private StorageException crashNode() {
         crashOn = null;
         crash.run();
         return new StorageException(StorageException.Kind.CLOSED, "the simulated machine went down during a write");
     }
 
-    /** The store as one life of the node holds it. */
+    /** The store handle of one incarnation of the node. */
     private final class Handle implements LedgerStore {
-        private final SimRuntime life;
+        private final SimRuntime incarnation;
         private final LedgerStore store;
         private final VoteJournal journal;
 
-        Handle(SimRuntime life, LedgerStore store) {
-            this.life = life;
+        Handle(SimRuntime incarnation, LedgerStore store) {
+            this.incarnation = incarnation;
             this.store = store;
-            this.journal = new Journal(life, store.journal());
+            this.journal = new Journal(incarnation, store.journal());
         }
 
         @Override
         public byte[] get(ColumnFamily column, byte[] key) {
-            requireSound(life);
+            requireIntact(incarnation);
             return store.get(column, key);
         }
 
         @Override
         public void scan(ColumnFamily column, byte[] from, byte[] to, Visitor visitor) {
-            requireSound(life);
+            requireIntact(incarnation);
             store.scan(column, from, to, visitor);
         }
 
         @Override
         public void commit(WriteBatch batch) {
-            beforeWrite(life);
+            beforeWrite(incarnation);
             boolean crashes = crashesNow(Target.COMMIT);
-            if (!crashes || chance.nextBoolean()) {
+            if (!crashes || random.nextBoolean()) {
                 store.commit(batch);
                 trace.record(
                         scheduler.now(),
                         node,
                         SimTrace.Kind.COMMIT,
                         batch.changes().size());
-                observer.committed(node, life.now(), batch);
+                observer.committed(node, incarnation.now(), batch);
             }
             if (crashes) {
-                throw goDown();
+                throw crashNode();
             }
         }
 
         @Override
         public Snapshot snapshot() {
-            requireAlive(life);
+            requireAlive(incarnation);
             return store.snapshot();
         }
 
@@ -252,46 +251,46 @@ public final class SimDisk implements Storage {
 
         @Override
         public long sizeInBytes() {
-            requireAlive(life);
+            requireAlive(incarnation);
             return store.sizeInBytes();
         }
 
         @Override
         public void close() {
-            if (life.isAlive()) {
+            if (incarnation.isAlive()) {
                 store.close();
             }
         }
     }
 
     private final class Journal implements VoteJournal {
-        private final SimRuntime life;
+        private final SimRuntime incarnation;
         private final VoteJournal journal;
 
-        Journal(SimRuntime life, VoteJournal journal) {
-            this.life = life;
+        Journal(SimRuntime incarnation, VoteJournal journal) {
+            this.incarnation = incarnation;
             this.journal = journal;
         }
 
         @Override
         public List<Entry> replay() {
-            requireSound(life);
+            requireIntact(incarnation);
             return journal.replay();
         }
 
         @Override
         public void append(List<Entry> entries) {
-            beforeWrite(life);
+            beforeWrite(incarnation);
             boolean crashes = crashesNow(Target.JOURNAL);
             boolean torn = tearing;
-            List<Entry> written = crashes || torn ? entries.subList(0, chance.nextInt(entries.size() + 1)) : entries;
+            List<Entry> written = crashes || torn ? entries.subList(0, random.nextInt(entries.size() + 1)) : entries;
             if (!written.isEmpty()) {
                 journal.append(written);
                 trace.record(scheduler.now(), node, SimTrace.Kind.JOURNAL, written.size());
                 observer.journalled(node, written);
             }
             if (crashes) {
-                throw goDown();
+                throw crashNode();
             }
             if (torn) {
                 tearing = false;
@@ -303,7 +302,7 @@ public final class SimDisk implements Storage {
 
         @Override
         public void discardBelow(long position) {
-            requireAlive(life);
+            requireAlive(incarnation);
             journal.discardBelow(position);
         }
     }

@@ -15,10 +15,10 @@ import org.tallystick.spi.transport.NetworkListener;
 import org.tallystick.spi.transport.PeerInfo;
 import org.tallystick.spi.transport.Topic;
 
-/** The network as one life of a node holds it. */
+/** The network endpoint of one incarnation of a node. */
 final class SimEndpoint implements Network {
-    private static final int SEEN = 20_000;
-    private static final long ASKED_FOR = 1_000_000_000L;
+    private static final int SEEN_CACHE_SIZE = 20_000;
+    private static final long REQUEST_TIMEOUT = 1_000_000_000L;
 
     private final SimNetwork network;
     private final int slot;
@@ -32,10 +32,10 @@ final class SimEndpoint implements Network {
     private long everSeen;
     private boolean closed;
 
-    /** An item that came, which is never asked for again, or one that was asked for, and is again when it does not come. */
+    /** A received item, which is never requested again, or a requested item, which is requested again on timeout. */
     private static final class Seen {
         private final long number;
-        private final BitSet holders = new BitSet(); // machines that it came from or was pushed to
+        private final BitSet knownBy = new BitSet(); // machines that it came from or was pushed to
         private long until;
         private boolean published;
 
@@ -61,7 +61,7 @@ final class SimEndpoint implements Network {
 
             @Override
             protected boolean removeEldestEntry(Map.Entry<Hash, V> eldest) {
-                return size() > SEEN;
+                return size() > SEEN_CACHE_SIZE;
             }
         };
     }
@@ -107,7 +107,7 @@ final class SimEndpoint implements Network {
         }
         item.published = true;
         for (int peer = 0; peer < connected.length; peer++) {
-            if (connected[peer] != null && !item.holders.get(peer)) {
+            if (connected[peer] != null && !item.knownBy.get(peer)) {
                 network.announce(this, peer, topic, id, payload);
             }
         }
@@ -119,7 +119,7 @@ final class SimEndpoint implements Network {
         for (NodeId peer : to) {
             int target = network.slotOf(slot, peer);
             if (!dead() && target >= 0 && target != slot && connected[target] != null) {
-                see(id, Long.MAX_VALUE).holders.set(target);
+                see(id, Long.MAX_VALUE).knownBy.set(target);
                 network.deliver(this, target, 0, topic, id, payload);
             }
         }
@@ -191,11 +191,11 @@ final class SimEndpoint implements Network {
         });
     }
 
-    /** A peer asks to hand on a consensus message, which a node itself never learns of. */
-    void handOn(int to, byte[] payload, long what) {
+    /** Relays a consensus message for a peer, without notifying the local node. */
+    void forward(int to, byte[] payload, long what) {
         runtime.enter(SimTrace.Kind.RELAY, to, () -> {
             if (!closed) {
-                network.handOn(this, to, payload, what);
+                network.forward(this, to, payload, what);
             }
         });
     }
@@ -211,13 +211,13 @@ final class SimEndpoint implements Network {
     void gossip(SimEndpoint from, Topic topic, Hash id, byte[] payload, long what) {
         runtime.enter(SimTrace.Kind.GOSSIP, what, () -> {
             if (!closed && connected[from.slot] != null) {
-                see(id, Long.MAX_VALUE).holders.set(from.slot);
+                see(id, Long.MAX_VALUE).knownBy.set(from.slot);
                 listener.onGossip(from.self, topic, id, payload);
             }
         });
     }
 
-    /** Whether the node asks for an announced item. */
+    /** Whether the node requests an announced item. */
     boolean announced(Topic topic, Hash id) {
         if (dead()) {
             return false;
@@ -226,7 +226,7 @@ final class SimEndpoint implements Network {
         if ((known != null && known.until > runtime.now()) || !listener.wants(topic, id)) {
             return false;
         }
-        see(id, runtime.now() + ASKED_FOR);
+        see(id, runtime.now() + REQUEST_TIMEOUT);
         return true;
     }
 
@@ -240,10 +240,10 @@ final class SimEndpoint implements Network {
         return known;
     }
 
-    /** Whether an announcement that arrives at a time will be ignored, come what may in the life of this node. */
+    /** Whether this incarnation is certain to ignore an announcement that arrives at a time. */
     boolean surelyIgnores(Hash id, long time) {
         Seen known = seen.get(id);
-        boolean staysKnown = known != null && everSeen - known.number < SEEN / 2;
+        boolean staysKnown = known != null && everSeen - known.number < SEEN_CACHE_SIZE / 2;
         return staysKnown && known.until > time;
     }
 }

@@ -12,7 +12,7 @@ import org.tallystick.testkit.sim.byzantine.Silent;
 import org.tallystick.testkit.sim.byzantine.Withholding;
 import org.tallystick.testkit.sim.fault.FaultType;
 
-/** An engine as simulations know it: the production class, and what is needed to be unfair to it. */
+/** Adapts a consensus engine to the simulator: the production class, its Byzantine variants, and its fault model. */
 public interface SimEngine {
     /** Its name in a genesis. */
     String name();
@@ -23,13 +23,13 @@ public interface SimEngine {
     /** The engine for machines that share their keys with another one; it must not notice that. */
     ConsensusEngine twin();
 
-    /** What its parameters say to it beside what all engines are told. */
+    /** Returns the engine-specific settings. */
     default Bytes settings() {
         return Bytes.EMPTY;
     }
 
-    /** The same in random scenarios, where faulty validators must have no luck worth mentioning. */
-    default Bytes settingsAmidFaults() {
+    /** Returns the settings for random scenarios, in which faulty validators must have a negligible probability of success. */
+    default Bytes settingsUnderFaults() {
         return settings();
     }
 
@@ -52,65 +52,62 @@ public interface SimEngine {
                         + byzantine().stream().map(ByzantineBehaviour::name).toList()));
     }
 
-    /** Whether the engine promises to name the culprits of a fork, see {@link #witness}. */
-    default boolean namesCulprits() {
+    /** Whether the engine guarantees fork accountability; see {@link #forensics}. */
+    default boolean isAccountable() {
         return false;
     }
 
-    /**
-     * Somebody who names the culprits of a fork, for an engine that promises to name them; for the validators of the
-     * genesis.
-     */
-    default Optional<SimWitness> witness(Genesis genesis, SignatureVerifier signatures) {
+    /** Returns the analyser that attributes a fork to genesis validators, if the engine guarantees accountability. */
+    default Optional<SimForensics> forensics(Genesis genesis, SignatureVerifier signatures) {
         return Optional.empty();
     }
 
-    /** Whether the engine claims to bear a fault; one that it does not is left out of random scenarios. */
-    default boolean bears(FaultType fault) {
-        return !fault.reach().isDecided() || engine().supportsReconfiguration();
+    /** Whether the engine claims to tolerate a fault type; random scenarios omit the others. */
+    default boolean tolerates(FaultType fault) {
+        return !fault.scope().needsGovernance() || engine().supportsReconfiguration();
     }
 
-    /** The nearest to a fault drawn that is within what the engine assumes of its network; for those that it bears. */
-    default SimFault within(SimFault drawn) {
+    /** Clamps a tolerated fault to the engine's network assumptions. */
+    default SimFault clamp(SimFault drawn) {
         return drawn;
     }
 
-    /** Whether faults may strike only the same few validators in a run, as many as may be faulty. */
-    default boolean bearsFaultsOfFewOnly() {
+    /** Whether a run's faults must be confined to one set of validators, within the fault threshold. */
+    default boolean requiresConfinedFaults() {
         return false;
     }
 
-    /** Whether the engine claims to bear validators whose keys two machines hold. */
-    default boolean bearsTwins() {
+    /** Whether the engine claims to tolerate twins: two machines with one validator's keys. */
+    default boolean toleratesTwins() {
         return true;
     }
 
-    /** The network that random scenarios have, which the engine may ask to be faster than what was drawn. */
+    /** Returns the network for random scenarios; the engine may require a faster one than was drawn. */
     default SimProfile network(SimLatency drawn) {
         return drawn;
     }
 
-    /** The longest that may pass, by the protocol's promise, from the healing of everything to the next block; in ns. */
+    /** Returns the protocol's bound on the time from healing all faults to the next block, in ns. */
     default long recoveryBound(SimCluster.Shape shape) {
         return (maxFaulty(shape.validators()) + 1L) * shape.parameters().maxViewTimeoutMs() * 1_000_000;
     }
 
-    /** The same when it is known how many validators are dead or faulty in any way. */
+    /** Returns the recovery bound for a known number of crashed or otherwise faulty validators. */
     default long recoveryBound(SimCluster.Shape shape, int dead) {
         return recoveryBound(shape);
     }
 
-    /** Whether the engine claims to go on after an outage of all connections, however long. */
-    default boolean bearsOutages() {
+    /** Whether the engine claims to resume after a total network outage of any length. */
+    default boolean toleratesOutages() {
         return false;
     }
 
-    /** Whether a ledger with nothing to order writes nothing and says nothing. */
-    default boolean restsWhenIdle() {
+    /** Whether an idle ledger writes and sends nothing. */
+    default boolean isQuiescentWhenIdle() {
         return true;
     }
 
-    /** How many of some validators may be faulty in any way without harm. */
+    /** Returns the number of faulty validators that a set of this size tolerates. */
     default int maxFaulty(int validators) {
         return (validators - 1) / 3;
     }

@@ -3,23 +3,23 @@ package org.tallystick.testkit.sim;
 import org.tallystick.testkit.sim.fault.Fault;
 
 /**
- * Something that goes wrong for a while.
+ * A scheduled, temporary fault.
  *
- * @param fault what
- * @param atHeight begins once the chain is this high
- * @param delay and this many nanoseconds have passed since
+ * @param fault the fault to inject
+ * @param atHeight the chain height that triggers it
+ * @param delay nanoseconds from that height to its start
  * @param duration how long it lasts, in nanoseconds
- * @param machine whom it strikes, where it strikes one
- * @param seed for what else is left to chance
+ * @param machine the target, if the fault has one
+ * @param seed the seed for its random choices
  */
 public record SimFault(Fault fault, long atHeight, long delay, long duration, int machine, long seed) {
-    /** Another fault in its place. */
+    /** Returns a copy with another fault. */
     public SimFault with(Fault other) {
         return new SimFault(other, atHeight, delay, duration, machine, seed);
     }
 
-    /** The same, for another time. */
-    public SimFault lasting(long nanos) {
+    /** Returns a copy with another duration. */
+    public SimFault withDuration(long nanos) {
         return new SimFault(fault, atHeight, delay, nanos, machine, seed);
     }
 }

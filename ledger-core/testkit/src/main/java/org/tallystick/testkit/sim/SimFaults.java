@@ -4,26 +4,26 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.tallystick.testkit.sim.fault.FaultCatalogue;
-import org.tallystick.testkit.sim.fault.Strike;
+import org.tallystick.testkit.sim.fault.FaultInjection;
 
-/** Lets the faults of a list begin when they are due and end when their time is over. */
-final class SimFaults {
+/** Starts and ends the faults of a scenario on schedule. */
+final class SimFaultInjector {
     private final SimCluster cluster;
     private final List<SimFault> waiting;
-    private final List<Current> active = new ArrayList<>();
+    private final List<ActiveFault> active = new ArrayList<>();
     private final SimProfile latency;
-    private final SplittableRandom chance;
-    private boolean suffering;
+    private final SplittableRandom random;
+    private boolean inOutage;
 
-    /** A fault that has been called up; it may not have begun. */
-    private final class Current {
+    /** A triggered fault, which may not have started yet. */
+    private final class ActiveFault {
         private final SimFault fault;
-        private final Strike strike;
-        private boolean begun;
+        private final FaultInjection injection;
+        private boolean started;
 
-        Current(SimFault fault) {
+        ActiveFault(SimFault fault) {
             this.fault = fault;
-            this.strike = new Strike(
+            this.injection = new FaultInjection(
                     cluster,
                     fault.machine(),
                     fault.duration(),
@@ -33,15 +33,15 @@ final class SimFaults {
         }
     }
 
-    SimFaults(SimCluster cluster, List<SimFault> faults, SimProfile latency, long seed) {
-        this.chance = new SplittableRandom(seed);
+    SimFaultInjector(SimCluster cluster, List<SimFault> faults, SimProfile latency, long seed) {
+        this.random = new SplittableRandom(seed);
         this.cluster = cluster;
         this.waiting = new ArrayList<>(faults);
         this.latency = latency;
     }
 
     /** Sets the latencies, and starts all nodes. */
-    void begin() {
+    void start() {
         applyNetworkFaults(true);
         cluster.startAll();
         if (cluster.shape().twins() > 0) {
@@ -49,12 +49,12 @@ final class SimFaults {
         }
     }
 
-    /** While there are faults, the rest of the cluster meets now the one, now the other of two twins. */
+    /** During faults, the rest of the cluster alternates between the two twins. */
     private void switchTwins() {
         applyNetworkFaults(true); // once more when all is over, which brings the honest machines together
         if (!areOver()) {
-            long longest = cluster.checks().expectsForks() ? 8_000_000_000L : 2_000_000_000L; // forks take a while
-            cluster.scheduler().after(100_000_000 + chance.nextLong(longest), this::switchTwins);
+            long maxDelay = cluster.checks().expectsForks() ? 8_000_000_000L : 2_000_000_000L; // forks take a while
+            cluster.scheduler().after(100_000_000 + random.nextLong(maxDelay), this::switchTwins);
         }
     }
 
@@ -63,13 +63,13 @@ final class SimFaults {
         return waiting.isEmpty() && active.isEmpty();
     }
 
-    /** Looks which faults are due; to be called now and then. */
+    /** Triggers the faults that are due; call periodically. */
     void poll() {
         while (!waiting.isEmpty()
                 && waiting.get(0).atHeight() <= cluster.checks().head()) {
-            Current current = new Current(waiting.remove(0));
+            ActiveFault current = new ActiveFault(waiting.remove(0));
             active.add(current);
-            cluster.scheduler().after(current.fault.delay(), () -> begin(current));
+            cluster.scheduler().after(current.fault.delay(), () -> start(current));
         }
     }
 
@@ -83,33 +83,33 @@ final class SimFaults {
         }
     }
 
-    private void begin(Current current) {
+    private void start(ActiveFault current) {
         if (!active.contains(current)) {
             return;
         }
-        current.begun = true;
+        current.started = true;
         trace(current.fault, 0);
-        current.fault.fault().begin(current.strike);
-        if (current.fault.fault().isOfTheNetwork()) {
-            current.strike.relink();
+        current.fault.fault().begin(current.injection);
+        if (current.fault.fault().isNetworkFault()) {
+            current.injection.relink();
         }
         cluster.scheduler().after(current.fault.duration(), () -> end(current));
     }
 
-    private void end(Current current) {
+    private void end(ActiveFault current) {
         if (!active.remove(current)) {
             return;
         }
         trace(current.fault, 1);
-        if (current.begun) {
-            current.fault.fault().end(current.strike);
+        if (current.started) {
+            current.fault.fault().end(current.injection);
         }
-        if (current.fault.fault().isOfTheNetwork()) {
+        if (current.fault.fault().isNetworkFault()) {
             applyNetworkFaults(true);
         }
     }
 
-    /** Ends everything at once, and starts what is down. */
+    /** Ends all faults immediately, and restarts crashed nodes. */
     void healAll() {
         waiting.clear();
         new ArrayList<>(active).forEach(this::end);
@@ -118,24 +118,24 @@ final class SimFaults {
             machine.disk().heal();
             machine.clock().heal();
             if (machine.isUp() && machine.disk().hasFailed()) {
-                cluster.crash(machine.number()); // a node whose disk failed has stopped for good
+                cluster.crash(machine.number()); // a node whose disk failed has stopped permanently
             }
         }
         cluster.startAll();
     }
 
-    /** Lets an outage take its course, when all faults are over; meanwhile nothing else changes the network. */
-    void suffer(SimOutage outage) {
-        suffering = true;
-        outage.suffer(cluster, () -> {
-            suffering = false;
+    /** Runs an outage after all faults have ended; nothing else changes the network meanwhile. */
+    void runOutage(SimOutage outage) {
+        inOutage = true;
+        outage.inject(cluster, () -> {
+            inOutage = false;
             applyNetworkFaults(true);
         });
     }
 
-    /** Makes the network perfect, then applies every fault that it has now, in order. */
+    /** Resets the network, then applies every active fault in order. */
     private void applyNetworkFaults(boolean abrupt) {
-        if (suffering) {
+        if (inOutage) {
             return;
         }
         SimNetwork network = cluster.network();
@@ -145,16 +145,16 @@ final class SimFaults {
                 SimLink link = network.link(a, b);
                 link.heal();
                 latency.apply(link, a, b);
-                for (Current current : active) {
-                    if (current.begun && current.fault.fault().isOfTheNetwork()) {
-                        current.fault.fault().disturb(current.strike, a, b, link);
+                for (ActiveFault current : active) {
+                    if (current.started && current.fault.fault().isNetworkFault()) {
+                        current.fault.fault().applyToLink(current.injection, a, b, link);
                     }
                 }
             }
         }
         boolean apart = abrupt
                 && !areOver()
-                && (chance.nextInt(3) == 0 || cluster.checks().expectsForks());
+                && (random.nextInt(3) == 0 || cluster.checks().expectsForks());
         cluster.separateTwins(apart);
         network.linksChanged(abrupt);
     }

@@ -13,7 +13,7 @@ import org.tallystick.model.Transaction;
 /** The fees of simulated accounts. */
 public final class SimFees {
     /** Enough for any run at the default terms. */
-    public static final Amount FIRST_BALANCE = Amount.of(1_000_000_000_000L);
+    public static final Amount INITIAL_BALANCE = Amount.of(1_000_000_000_000L);
 
     private SimFees() {}
 
@@ -21,7 +21,7 @@ public final class SimFees {
     public static Economy economy(SimCrypto crypto, int funded) {
         Map<AccountId, Amount> balances = new TreeMap<>();
         for (int number = 0; number < funded; number++) {
-            balances.put(SimClient.accountId(crypto.account(number)), FIRST_BALANCE);
+            balances.put(SimClient.accountId(crypto.account(number)), INITIAL_BALANCE);
         }
         return Economy.of("FEE", balances);
     }
@@ -29,9 +29,9 @@ public final class SimFees {
     /** Adds the highest fee that clients offer by default, if the ledger has fees and the call is not the governors'. */
     static Transaction offering(Genesis genesis, long tip, Transaction.Builder builder) {
         Transaction body = builder.build();
-        boolean isDuty = body.contract().equals(Genesis.GOVERNANCE_CONTRACT)
+        boolean isFeeExempt = body.contract().equals(Genesis.GOVERNANCE_CONTRACT)
                 || body.contract().equals(Genesis.REGISTRY_CONTRACT);
-        if (genesis.economy().isEmpty() || isDuty) {
+        if (genesis.economy().isEmpty() || isFeeExempt) {
             return body;
         }
         return builder.fee(new Fee(genesis.economy().get().defaultFeeLimit(), tip, Optional.empty()))

@@ -23,8 +23,8 @@ import org.tallystick.model.Transaction;
 import org.tallystick.testkit.TokenCalls;
 
 /**
- * Transactions that are wanted at fixed moments, whatever becomes of earlier ones, each of one node in turn and once only.
- * Each lane of an account has one under way at most.
+ * An open-loop load generator. It submits transactions at fixed times regardless of earlier outcomes, round-robin across nodes
+ * and without retries. Each lane of an account has at most one in flight.
  */
 public final class SimFlood {
     private static final int LANES = 128;
@@ -36,9 +36,9 @@ public final class SimFlood {
     private final List<Long> times = new ArrayList<>();
     private int only = -1;
     private long tip;
-    private int wanted;
-    private int underWay;
-    private int mostUnderWay;
+    private int submitted;
+    private int inFlight;
+    private int maxInFlight;
     private int other;
 
     private static final class Slot {
@@ -54,7 +54,7 @@ public final class SimFlood {
         }
     }
 
-    /** With accounts of its own that take turns, each with {@value #LANES} lanes. */
+    /** Creates a generator with its own accounts, used round-robin, each with {@value #LANES} lanes. */
     public SimFlood(SimCluster cluster, int firstAccount, int accounts) {
         this.cluster = cluster;
         this.chainId = GenesisCodec.chainId(cluster.genesis());
@@ -74,16 +74,16 @@ public final class SimFlood {
         return this;
     }
 
-    /** Wants it all of one machine; otherwise they take turns. */
+    /** Sends all transactions to one machine instead of round-robin. */
     public SimFlood at(int machine) {
         only = machine;
         return this;
     }
 
-    /** Wants so many transactions a second for so long, from now on; counts anew. */
-    public void begin(int perSecond, long nanos) {
-        wanted = 0;
-        mostUnderWay = 0;
+    /** Starts submitting at a rate for a duration, and resets the counters. */
+    public void start(int perSecond, long nanos) {
+        submitted = 0;
+        maxInFlight = 0;
         other = 0;
         rejected.clear();
         times.clear();
@@ -94,23 +94,23 @@ public final class SimFlood {
     private void next(long gap, long end) {
         if (cluster.scheduler().now() < end) {
             cluster.scheduler().after(gap, () -> {
-                want();
+                submitNext();
                 next(gap, end);
             });
         }
     }
 
-    private void want() {
+    private void submitNext() {
         Slot slot = free.poll();
         if (slot == null) {
-            throw new IllegalStateException("more is under way than there are lanes");
+            throw new IllegalStateException("more transactions are in flight than there are lanes");
         }
         List<SimMachine> running = cluster.running();
-        SimMachine machine = running.get(only < 0 ? wanted % running.size() : only);
-        wanted++;
-        underWay++;
-        mostUnderWay = Math.max(mostUnderWay, underWay);
-        long begun = cluster.scheduler().now();
+        SimMachine machine = running.get(only < 0 ? submitted % running.size() : only);
+        submitted++;
+        inFlight++;
+        maxInFlight = Math.max(maxInFlight, inFlight);
+        long startedAt = cluster.scheduler().now();
         SignedTransaction transaction = sign(slot);
         Hash id = TransactionCodec.id(transaction.body());
         SimRuntime life = machine.runtime();
@@ -119,7 +119,7 @@ public final class SimFlood {
                 id.hashCode(),
                 () -> machine.ledger()
                         .submit(transaction)
-                        .thenAccept(result -> ended(slot, machine.number(), begun, result)));
+                        .thenAccept(result -> ended(slot, machine.number(), startedAt, result)));
     }
 
     private SignedTransaction sign(Slot slot) {
@@ -129,7 +129,7 @@ public final class SimFlood {
                 cluster.genesis(),
                 tip,
                 Transaction.builder(chainId, slot.account)
-                        .place(slot.lane, slot.sequence)
+                        .laneAndSequence(slot.lane, slot.sequence)
                         .validUntil(Instant.ofEpochMilli(
                                 now + cluster.genesis().parameters().maxTransactionLifetimeMs() / 2))
                         .call(TokenContract.ID, call)
@@ -137,11 +137,11 @@ public final class SimFlood {
         return TransactionCodec.sign(body, List.of(slot.signer));
     }
 
-    private void ended(Slot slot, int machine, long begun, SubmitResult result) {
-        underWay--;
+    private void ended(Slot slot, int machine, long startedAt, SubmitResult result) {
+        inFlight--;
         if (result instanceof SubmitResult.Final done) {
             cluster.checks().acknowledged(machine, done.receipt());
-            times.add(cluster.scheduler().now() - begun);
+            times.add(cluster.scheduler().now() - startedAt);
             slot.sequence++;
             free.add(slot);
         } else if (result instanceof SubmitResult.Rejected no) {
@@ -152,9 +152,9 @@ public final class SimFlood {
         }
     }
 
-    /** How many were wanted. */
-    public int wanted() {
-        return wanted;
+    /** Returns the number of submitted transactions. */
+    public int submitted() {
+        return submitted;
     }
 
     /** How many became final. */
@@ -172,12 +172,12 @@ public final class SimFlood {
         return other;
     }
 
-    /** The most that were under way at once. */
-    public int mostUnderWay() {
-        return mostUnderWay;
+    /** Returns the maximum number of transactions in flight. */
+    public int maxInFlight() {
+        return maxInFlight;
     }
 
-    /** Nanoseconds from the moment at which one was wanted until it was final, which a part of them did not exceed. */
+    /** Returns a quantile of the latency from submission to finality, in nanoseconds. */
     public long quantile(double part) {
         long[] sorted = times.stream().mapToLong(Long::longValue).toArray();
         Arrays.sort(sorted);

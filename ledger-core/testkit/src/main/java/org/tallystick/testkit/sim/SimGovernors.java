@@ -42,8 +42,8 @@ import org.tallystick.model.TransactionSignature;
 import org.tallystick.model.Validator;
 
 /**
- * The governors of a simulated ledger, one for each of its first validators: they carry one wish after another through
- * the governance contract, by way of whichever node is up, and try again until it is in force.
+ * Simulated governors, one per genesis validator. They pursue one goal at a time through the governance contract, using any
+ * running node, and retry until it takes effect.
  */
 public final class SimGovernors {
 
@@ -53,38 +53,38 @@ public final class SimGovernors {
     private static final long ROUND = 300_000_000;
     private static final long LIFETIME_MS = 600_000;
 
-    /** Something that governors want; what changes it takes follows from what is in force, and from nothing else. */
+    /** A governance goal. The calls that it needs depend only on the active configuration. */
     @FunctionalInterface
-    public interface Wish {
-        /** The changes; none where the wish cannot be fulfilled, or is already. */
-        List<? extends Call<?>> changes(LedgerConfig inForce);
+    public interface Goal {
+        /** Returns the calls; none if the goal is unreachable or already reached. */
+        List<? extends Call<?>> changes(LedgerConfig active);
 
-        /** Whether a node shows it fulfilled; a wish that ends the epoch is fulfilled by that. */
+        /** Whether a node shows the goal as reached. A goal that ends the epoch is reached when the epoch ends. */
         default CompletableFuture<Boolean> isFulfilled(Ledger ledger) {
             return CompletableFuture.completedFuture(false);
         }
     }
 
     private final SimCluster cluster;
-    private final SplittableRandom chance;
+    private final SplittableRandom random;
     private final Hash chainId;
-    private final Deque<Wish> wishes = new ArrayDeque<>();
+    private final Deque<Goal> goals = new ArrayDeque<>();
     private final int threshold;
     private long epoch;
     private boolean running;
-    private long fulfilledAt; // nodes below this height do not know of the last wish
+    private long fulfilledAt; // nodes below this height have not seen the last goal reached
     private final SimOperators operators;
 
-    /** Governors that want nothing yet. */
+    /** Creates governors without goals. */
     public SimGovernors(SimCluster cluster, long seed) {
         this.cluster = cluster;
-        this.chance = new SplittableRandom(seed);
+        this.random = new SplittableRandom(seed);
         this.chainId = GenesisCodec.chainId(cluster.genesis());
         this.operators = new SimOperators(cluster, this, seed + 1);
         this.threshold = cluster.genesis().governance().orElseThrow().threshold();
     }
 
-    /** Who governs a cluster of so many validators at the beginning: more than half must agree. */
+    /** The initial governance of a cluster, with a majority threshold. */
     static Governance governance(int validators, SimCrypto crypto) {
         List<Governor> governors = new ArrayList<>();
         int count = Math.min(validators, MAX_SIZE);
@@ -116,29 +116,29 @@ public final class SimGovernors {
                 "v" + machine, key, new NodeId(SimCrypto.nodeKey(machine).publicKey()));
     }
 
-    /** Adds a wish, which comes to its turn when those before it are in force. */
+    /** Queues changes, which are proposed once all earlier goals are in effect. */
     public void decide(Change... changes) {
         List<Change> all = List.of(changes);
-        decide(inForce -> all);
+        decide(active -> all);
     }
 
-    /** Adds a wish, which is looked at when those before it are in force. */
-    public void decide(Wish wish) {
-        wishes.add(wish);
+    /** Queues a goal, which is evaluated once all earlier goals are in effect. */
+    public void decide(Goal goal) {
+        goals.add(goal);
         if (!running) {
             running = true;
             round();
         }
     }
 
-    /** Those who run the nodes of a closed network, and keep its members and keys. */
+    /** Returns the simulated operators of a closed network, who manage its nodes, members and keys. */
     public SimOperators operators() {
         return operators;
     }
 
-    /** How many wishes are not in force yet. */
-    int wishes() {
-        return wishes.size();
+    /** The number of goals that are not in effect yet. */
+    int pendingGoals() {
+        return goals.size();
     }
 
     /** The validator that a machine would be with its other key. */
@@ -146,19 +146,19 @@ public final class SimGovernors {
         return validator(machine, cluster.spareKey(machine).publicKey());
     }
 
-    /** Whether every wish is in force on every honest node that is up. */
+    /** Whether every goal is in effect on every running honest node. */
     public boolean areDone() {
-        return wishes.isEmpty()
+        return goals.isEmpty()
                 && cluster.running().stream()
                         .allMatch(machine -> machine.ledger().config().epoch() == epoch);
     }
 
-    /** The epoch that the wishes have led to. */
+    /** Returns the epoch that the goals have led to. */
     public long epoch() {
         return epoch;
     }
 
-    /** The governors' certificate by which the ledger goes on from where a machine is, with other validators. */
+    /** Returns a recovery certificate that resumes the ledger from a machine's head with other validators. */
     public RecoveryCertificate recovery(int machine, List<Validator> validators) {
         BlockRef head = cluster.machine(machine).ledger().head();
         LedgerConfig now = cluster.machine(machine).ledger().config();
@@ -167,7 +167,7 @@ public final class SimGovernors {
                 head.height(), head.hash(), Math.max(now(), head.timestamp().toEpochMilli() + 1), next));
     }
 
-    /** Enough governors' certificate for a statement. */
+    /** Signs a recovery statement with a threshold of governors. */
     public RecoveryCertificate sign(RecoveryStatement statement) {
         List<TransactionSignature> signatures = new ArrayList<>();
         for (int i = 0; i < threshold; i++) {
@@ -177,19 +177,19 @@ public final class SimGovernors {
     }
 
     private void round() {
-        if (wishes.isEmpty()) {
+        if (goals.isEmpty()) {
             running = false;
             return;
         }
-        cluster.scheduler().after(ROUND + chance.nextLong(ROUND), this::round);
+        cluster.scheduler().after(ROUND + random.nextLong(ROUND), this::round);
         List<SimMachine> up = cluster.running();
         if (up.isEmpty()) {
             return;
         }
-        SimMachine machine = up.get(chance.nextInt(up.size()));
+        SimMachine machine = up.get(random.nextInt(up.size()));
         if (machine.ledger().config().epoch() > epoch) {
             epoch++;
-            wishes.remove();
+            goals.remove();
             return;
         }
         if (machine.ledger().head().height() < fulfilledAt
@@ -197,19 +197,19 @@ public final class SimGovernors {
             return;
         }
         SimRuntime life = machine.runtime();
-        Wish wish = wishes.element();
+        Goal goal = goals.element();
         life.enter(SimTrace.Kind.SUBMIT, machine.number(), () -> {
             operators.work(machine);
             machine.ledger()
                     .governance()
                     .status()
-                    .thenAcceptBoth(wish.isFulfilled(machine.ledger()), (status, fulfilled) -> {
-                        if (!life.isAlive() || !wish.equals(wishes.peek())) {
+                    .thenAcceptBoth(goal.isFulfilled(machine.ledger()), (status, fulfilled) -> {
+                        if (!life.isAlive() || !goal.equals(goals.peek())) {
                             return;
                         }
                         if (fulfilled) {
                             fulfilledAt = machine.ledger().head().height();
-                            wishes.remove();
+                            goals.remove();
                         } else {
                             act(machine, status.orElseThrow());
                         }
@@ -217,15 +217,15 @@ public final class SimGovernors {
         });
     }
 
-    /** Does what is missing, so far as this node knows. */
+    /** Sends the calls that are still needed according to this node's state. */
     private void act(SimMachine machine, GovernanceStatus status) {
-        LedgerConfig now = status.inForce(machine.ledger().head().height() + 1);
+        LedgerConfig now = status.activeConfig(machine.ledger().head().height() + 1);
         if (now.epoch() != epoch) {
             return;
         }
-        List<? extends Call<?>> changes = wishes.element().changes(now);
+        List<? extends Call<?>> changes = goals.element().changes(now);
         if (changes.isEmpty()) {
-            wishes.remove();
+            goals.remove();
             return;
         }
         if (changes.get(0) instanceof AccountsContract.ChangeKeys) {
@@ -235,7 +235,7 @@ public final class SimGovernors {
         List<EncodedCall> calls = changes.stream().map(SimContracts::encode).toList();
         Instant time = machine.ledger().head().timestamp();
         Optional<OpenProposal> open = status.open().stream()
-                .filter(candidate -> candidate.proposal().isAlive(epoch, time)
+                .filter(candidate -> candidate.proposal().isValidAt(epoch, time)
                         && candidate.proposal().calls().equals(calls))
                 .findFirst();
         if (open.isEmpty()) {
@@ -258,7 +258,7 @@ public final class SimGovernors {
             }
         }
         if (open.get().isApproved(status.governance())) {
-            ConfigChanges.newcomers(
+            ConfigChanges.newValidators(
                             now, ConfigChanges.apply(now, open.get().proposal().changes()))
                     .forEach(newcomer -> ready(machine, newcomer));
             if (open.get().proposal().changes().isEmpty()) {
@@ -287,7 +287,7 @@ public final class SimGovernors {
         });
     }
 
-    /** A coming validator's node gives its word, if it is up; it may be behind, then the contract rejects it. */
+    /** An incoming validator's node declares readiness if it is up. The contract rejects this if the node lags. */
     private void ready(SimMachine via, Validator newcomer) {
         for (SimMachine machine : cluster.running()) {
             if (new NodeId(SimCrypto.nodeKey(machine.number()).publicKey()).equals(newcomer.node())) {
@@ -314,7 +314,7 @@ public final class SimGovernors {
         ledger.state().nextSequence(account, lane).whenComplete((sequence, fault) -> {
             if (fault == null && life.isAlive()) {
                 Transaction body = Transaction.builder(chainId, account)
-                        .place(lane, sequence)
+                        .laneAndSequence(lane, sequence)
                         .validUntil(Instant.ofEpochMilli(now() + LIFETIME_MS))
                         .call(new ContractId(encoded.contract()), encoded.call())
                         .build();

@@ -13,16 +13,16 @@ import org.tallystick.contract.attachments.AttachmentRecords.ErasureOrder;
 import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.crypto.Signer;
 import org.tallystick.internal.attachment.AttachmentService;
-import org.tallystick.internal.attachment.HolderOptions;
-import org.tallystick.internal.attachment.HolderSetup;
+import org.tallystick.internal.attachment.CustodianOptions;
+import org.tallystick.internal.attachment.CustodianSetup;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.PublicKey;
 import org.tallystick.testkit.MockSigner;
 
-/** A simulated machine as a holder of attachments: its volume, its operator's settings, and what its host has seen. */
-public final class SimHolder {
+/** A simulated attachment custodian: its volume, its operator's settings, and its host's observations. */
+public final class SimCustodian {
 
     private final int machine;
     private final SimCluster cluster;
@@ -30,18 +30,18 @@ public final class SimHolder {
     private final SplittableRandom salts;
     private final Set<String> declaredLosses = new HashSet<>();
     private final Map<Bytes, Long> signedAt = new HashMap<>(); // by signature, in steps of the scheduler
-    private final Map<Long, Long> toldAt = new HashMap<>(); // by turn, in the same
-    private Set<String> holdsFor = Set.of(AttachmentsContract.EVERY_ORGANISATION);
+    private final Map<Long, Long> notifiedAt = new HashMap<>(); // by order sequence number, in scheduler steps
+    private Set<String> storesFor = Set.of(AttachmentsContract.EVERY_ORGANISATION);
     private Duration auditInterval = Duration.ofDays(1);
     private boolean hostFails;
     private long heightAtStart;
 
-    SimHolder(int machine, SimCluster cluster, long seed) {
-        SplittableRandom chance = new SplittableRandom(seed);
+    SimCustodian(int machine, SimCluster cluster, long seed) {
+        SplittableRandom random = new SplittableRandom(seed);
         this.machine = machine;
         this.cluster = cluster;
-        this.volume = new SimVolume(cluster.scheduler(), chance.nextLong());
-        this.salts = chance.split();
+        this.volume = new SimVolume(cluster.scheduler(), random.nextLong());
+        this.salts = random.split();
     }
 
     /** The number of its machine. */
@@ -78,9 +78,9 @@ public final class SimHolder {
         return node.isUp() && node.ledger().health().isRunning();
     }
 
-    /** Sets the other organisations for which it holds, from its next start. At first it holds for all. */
-    public void holdFor(String... organisations) {
-        holdsFor = Set.of(organisations);
+    /** Sets the other organisations whose attachments it stores, from its next start. The default is all. */
+    public void storeFor(String... organisations) {
+        storesFor = Set.of(organisations);
     }
 
     /** Sets the interval of its audits, from its next start. */
@@ -93,18 +93,18 @@ public final class SimHolder {
         declaredLosses.add(code);
     }
 
-    /** Lets the host's listener for erasures throw, or stops that. */
+    /** Sets whether the host's erasure listener throws. */
     public void setHostFailing(boolean fails) {
         hostFails = fails;
     }
 
-    /** What a node that starts now is given. */
-    HolderSetup setup(SimRuntime life) {
+    /** The setup for a node that starts now. */
+    CustodianSetup setup(SimRuntime incarnation) {
         heightAtStart = cluster.checks().head();
-        SimVolume.Mount mount = volume.mount(life);
-        HolderOptions options =
-                new HolderOptions(holdsFor, auditInterval, declaredLosses, List.of(this::deleteDerivedData));
-        return new HolderSetup(mount, mount, new WatchedKey(), this::nextSalt, options);
+        SimVolume.Mount mount = volume.mount(incarnation);
+        CustodianOptions options =
+                new CustodianOptions(storesFor, auditInterval, declaredLosses, List.of(this::deleteDerivedData));
+        return new CustodianSetup(mount, mount, new RecordingSigner(), this::nextSalt, options);
     }
 
     private Hash nextSalt() {
@@ -117,12 +117,12 @@ public final class SimHolder {
         if (hostFails) {
             throw new IllegalStateException("the simulated host cannot delete what it has derived");
         }
-        toldAt.putIfAbsent(order.turn(), cluster.scheduler().steps());
+        notifiedAt.putIfAbsent(order.turn(), cluster.scheduler().steps());
     }
 
     /** The step of the scheduler at which the host first deleted what it derived from an order; empty if it never did. */
-    Optional<Long> toldAt(long turn) {
-        return Optional.ofNullable(toldAt.get(turn));
+    Optional<Long> notifiedAt(long turn) {
+        return Optional.ofNullable(notifiedAt.get(turn));
     }
 
     /** The step of the scheduler at which the node first made a signature. */
@@ -141,8 +141,8 @@ public final class SimHolder {
                 : cluster.checks().head();
     }
 
-    /** Signs for the node, and notes when. */
-    private final class WatchedKey implements Signer {
+    /** A signer that records when each signature was created. */
+    private final class RecordingSigner implements Signer {
 
         @Override
         public PublicKey publicKey() {

@@ -22,7 +22,7 @@ import org.tallystick.contract.attachments.AttachmentRecords.RulesOf;
 import org.tallystick.contract.attachments.AttachmentRecords.SetClass;
 import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.crypto.Signer;
-import org.tallystick.internal.attachment.HolderSetup;
+import org.tallystick.internal.attachment.CustodianSetup;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
@@ -30,16 +30,16 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerConfig;
 
 /**
- * A simulated cluster whose honest nodes keep attachments, with one class and one account, the clerk. The clerk deposits, is the
- * subject of what it deposits, and controls the class. Requests return futures, which never complete if their node crashes.
+ * A simulated cluster whose honest nodes store attachments, with one retention class and one account, the clerk. The clerk is
+ * depositor, data subject and controller. Requests return futures, which never complete if their node crashes.
  */
-public final class SimHolders {
+public final class SimCustodians {
 
     /** The number of the clerk's account. A closed network admits it and all accounts below. */
     private static final int CLERK = 8;
 
-    private static final int DAYS_KEPT = 30;
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final int RETENTION_DAYS = 30;
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     /** The personal data of simulations. */
     @Personal("files")
@@ -54,14 +54,14 @@ public final class SimHolders {
     }
 
     private final SimCluster cluster;
-    private final NavigableMap<Integer, SimHolder> honest = new TreeMap<>();
+    private final NavigableMap<Integer, SimCustodian> honest = new TreeMap<>();
     private final Signer clerk = SimCrypto.MOCK.account(CLERK);
     private final DataClass dataClass;
     private IntConsumer onStart = machine -> {};
 
     /** Makes a cluster whose nodes are all down. Its first honest validator is the responsible organisation. */
-    public SimHolders(SimCluster.Shape shape, SimEngine engine, boolean isClosedNetwork, long seed) {
-        SplittableRandom chance = new SplittableRandom(seed);
+    public SimCustodians(SimCluster.Shape shape, SimEngine engine, boolean isClosedNetwork, long seed) {
+        SplittableRandom random = new SplittableRandom(seed);
         Genesis genesis = SimGenesis.builder(shape, SimCrypto.MOCK, isClosedNetwork ? CLERK + 1 : 0)
                 .governance(SimGovernors.governance(shape.validators(), SimCrypto.MOCK))
                 .contract(AccessContract.ID, AccessContract.VERSION)
@@ -70,20 +70,20 @@ public final class SimHolders {
                 .build();
         LedgerNodes nodes = new LedgerNodes(engine);
         cluster = new SimCluster(
-                shape, SimCrypto.MOCK, parts -> nodes.open(parts, setupFor(parts)), chance.nextLong(), genesis);
+                shape, SimCrypto.MOCK, parts -> nodes.open(parts, setupFor(parts)), random.nextLong(), genesis);
         for (int machine = shape.faulty(); machine < shape.validators() + shape.observers(); machine++) {
-            honest.put(machine, new SimHolder(machine, cluster, chance.nextLong()));
+            honest.put(machine, new SimCustodian(machine, cluster, random.nextLong()));
         }
         dataClass = new DataClass("v" + honest.firstKey(), "files");
     }
 
-    private Optional<HolderSetup> setupFor(SimNodes.Parts parts) {
-        Optional<SimHolder> holder = Optional.ofNullable(honest.get(parts.machine()));
-        holder.ifPresent(starting -> onStart.accept(starting.machine()));
-        return holder.map(starting -> starting.setup(parts.runtime()));
+    private Optional<CustodianSetup> setupFor(SimNodes.Parts parts) {
+        Optional<SimCustodian> custodian = Optional.ofNullable(honest.get(parts.machine()));
+        custodian.ifPresent(starting -> onStart.accept(starting.machine()));
+        return custodian.map(starting -> starting.setup(parts.runtime()));
     }
 
-    /** Tells a listener the number of each honest machine whose node is about to start. */
+    /** Notifies a listener of each honest machine whose node is about to start. */
     void onStart(IntConsumer listener) {
         onStart = listener;
     }
@@ -94,12 +94,12 @@ public final class SimHolders {
     }
 
     /** The attachments of an honest machine. */
-    public SimHolder on(int machine) {
+    public SimCustodian on(int machine) {
         return honest.get(machine);
     }
 
-    /** Those of all honest machines, holders of the class or not. */
-    List<SimHolder> all() {
+    /** All honest machines, whether or not they are custodians of the class. */
+    List<SimCustodian> all() {
         return List.copyOf(honest.values());
     }
 
@@ -118,24 +118,24 @@ public final class SimHolders {
         return SimClient.accountId(clerk);
     }
 
-    /** The call that names the holders of the class; they must be validators, the responsible one among them. */
-    public SetClass naming(List<Integer> machines) {
+    /** Returns the call that sets the class's custodians. They must be validators, and include the responsible one. */
+    public SetClass setCustodiansCall(List<Integer> machines) {
         return new SetClass(
                 dataClass,
-                DAYS_KEPT,
+                RETENTION_DAYS,
                 0,
                 machines.stream().map(machine -> on(machine).key()).toList());
     }
 
-    /** Has the governors make the class and its controller, and lets time pass until they have. The nodes must be up. */
-    public void found(List<Integer> holders) {
+    /** Creates the class and its controller through governance, advancing time until done. The nodes must be up. */
+    public void createClass(List<Integer> custodians) {
         AccessContract.Holder controller =
                 new AccessContract.Holder(AttachmentsContract.CONTROLLER, clerkId(), dataClass.organisation());
         List<Call<?>> calls =
-                List.of(new AccessContract.Grant(controller, AccessContract.Terms.UNLIMITED), naming(holders));
-        cluster.governors().decide(new SimGovernors.Wish() {
+                List.of(new AccessContract.Grant(controller, AccessContract.Terms.UNLIMITED), setCustodiansCall(custodians));
+        cluster.governors().decide(new SimGovernors.Goal() {
             @Override
-            public List<Call<?>> changes(LedgerConfig inForce) {
+            public List<Call<?>> changes(LedgerConfig active) {
                 return calls;
             }
 
@@ -144,29 +144,29 @@ public final class SimHolders {
                 return ledger.query(new RulesOf(dataClass)).handle((rules, unknownClass) -> rules != null);
             }
         });
-        if (!cluster.runUntil(cluster::areWishesDone, PATIENCE.toNanos())) {
+        if (!cluster.runUntil(cluster::areGoalsReached, TIMEOUT.toNanos())) {
             throw new AssertionError(
                     "the class was not made; violations: " + cluster.checks().violations());
         }
     }
 
-    /** Begins a request on a node that is up, as its application would. */
-    public <T> CompletableFuture<T> ask(int machine, Function<Ledger, CompletableFuture<T>> request) {
-        CompletableFuture<T> answer = new CompletableFuture<>();
+    /** Starts a request on a running node, as its application would. */
+    public <T> CompletableFuture<T> request(int machine, Function<Ledger, CompletableFuture<T>> request) {
+        CompletableFuture<T> response = new CompletableFuture<>();
         cluster.machine(machine)
                 .asApplication(ledger -> request.apply(ledger).whenComplete((value, failure) -> {
                     if (failure == null) {
-                        answer.complete(value);
+                        response.complete(value);
                     } else {
-                        answer.completeExceptionally(failure);
+                        response.completeExceptionally(failure);
                     }
                 }));
-        return answer;
+        return response;
     }
 
     /** Sends a call of the clerk through a node. */
     public <R> CompletableFuture<R> call(int machine, Call<R> call) {
-        return ask(machine, ledger -> send(ledger, call));
+        return request(machine, ledger -> send(ledger, call));
     }
 
     private <R> CompletableFuture<R> send(Ledger ledger, Call<R> call) {
@@ -181,11 +181,11 @@ public final class SimHolders {
 
     /** Reads a document at a node as the clerk, with the clerk's key. */
     public CompletableFuture<SimDocument> read(int machine, Hash commitment) {
-        return ask(
+        return request(
                 machine,
                 ledger -> on(machine)
                         .service()
-                        .beginRead(commitment, clerkId(), "", List.of(clerk))
+                        .readAsync(commitment, clerkId(), "", List.of(clerk))
                         .thenApply(open -> withoutWaiting(() -> open.as(SimDocument.class))));
     }
 
@@ -199,11 +199,11 @@ public final class SimHolders {
         }
     }
 
-    /** Lets time pass until a request has ended, and returns its answer or throws its failure. */
+    /** Advances time until a request completes, and returns its result or throws its failure. */
     public <T> T await(CompletableFuture<T> request) {
-        if (!cluster.runUntil(request::isDone, PATIENCE.toNanos())) {
+        if (!cluster.runUntil(request::isDone, TIMEOUT.toNanos())) {
             throw new AssertionError(
-                    "no answer; violations: " + cluster.checks().violations());
+                    "no response; violations: " + cluster.checks().violations());
         }
         return request.join();
     }

@@ -1,12 +1,12 @@
 package org.tallystick.testkit.sim;
 
 /**
- * A network in which messages take about the same between any two machines, and no time for their size.
+ * A network with uniform latency and unlimited bandwidth.
  *
- * @param least nanoseconds
- * @param extra most that chance adds, in nanoseconds
+ * @param minLatency the minimum latency, in nanoseconds
+ * @param maxJitter the maximum jitter, in nanoseconds
  */
-public record SimLatency(long least, long extra) implements SimProfile {
+public record SimLatency(long minLatency, long maxJitter) implements SimProfile {
     /** One building. */
     public static final SimLatency LAN = new SimLatency(150_000, 250_000);
 
@@ -15,16 +15,16 @@ public record SimLatency(long least, long extra) implements SimProfile {
 
     @Override
     public String text() {
-        return "uniform:" + least + "+" + extra;
+        return "uniform:" + minLatency + "+" + maxJitter;
     }
 
     @Override
     public void apply(SimLink link, int from, int to) {
-        link.setLatency(least, extra);
+        link.setLatency(minLatency, maxJitter);
     }
 
     @Override
     public long oneWay(int from, int to) {
-        return from == to ? 0 : least + extra / 2;
+        return from == to ? 0 : minLatency + maxJitter / 2;
     }
 }

@@ -1,9 +1,6 @@
 package org.tallystick.testkit.sim;
 
-/**
- * One direction between two machines: how long messages take, and what goes wrong with them. Changed freely while the
- * simulation runs, between its steps.
- */
+/** A one-way link between two machines, with its latency and faults. May be changed between simulation steps. */
 public final class SimLink {
     private static final int LANES = 8;
 
@@ -14,12 +11,12 @@ public final class SimLink {
     private double loss;
     private double duplication;
     private boolean unordered;
-    private boolean liesAboutChain;
+    private boolean corruptsSync;
 
-    /** Least delay of a message, and the most that chance adds, in nanoseconds. */
-    public void setLatency(long least, long extra) {
-        latency = least;
-        jitter = extra;
+    /** Sets the minimum latency and the maximum jitter, in nanoseconds. */
+    public void setLatency(long minLatency, long maxJitter) {
+        latency = minLatency;
+        jitter = maxJitter;
     }
 
     /** Whether nothing gets through. */
@@ -27,31 +24,31 @@ public final class SimLink {
         blocked = isBlocked;
     }
 
-    /** The part of the messages that is lost, and the part that arrives twice. */
+    /** Sets the loss and duplication probabilities. */
     public void setLoss(double lost, double twice) {
         loss = lost;
         duplication = twice;
     }
 
-    /** One more reason for messages to be lost: this part of what gets through otherwise. */
-    public void addLoss(double part) {
-        loss = 1 - (1 - loss) * (1 - part);
+    /** Adds an independent loss probability. */
+    public void addLoss(double probability) {
+        loss = 1 - (1 - loss) * (1 - probability);
     }
 
-    /** One more reason for messages to arrive twice. */
-    public void addDuplication(double part) {
-        duplication = 1 - (1 - duplication) * (1 - part);
+    /** Adds a further duplication probability. */
+    public void addDuplication(double probability) {
+        duplication = 1 - (1 - duplication) * (1 - probability);
     }
 
-    /** More delay: this much always, and up to so much more by chance, in nanoseconds. */
-    public void addDelay(long always, long extra) {
-        latency += always;
-        jitter += extra;
+    /** Adds a fixed delay and a maximum jitter, in nanoseconds. */
+    public void addDelay(long fixedDelay, long maxJitter) {
+        latency += fixedDelay;
+        jitter += maxJitter;
     }
 
-    /** Whether the sender spoils everything but consensus messages: what it says of the chain's state and blocks. */
-    public void setLiesAboutChain(boolean lies) {
-        liesAboutChain = lies;
+    /** Sets whether the sender corrupts all non-consensus messages, that is, its chain status and blocks. */
+    public void setCorruptsSync(boolean corrupts) {
+        corruptsSync = corrupts;
     }
 
     /** Whether messages of one kind may overtake each other, which real transports do not let happen. */
@@ -59,17 +56,17 @@ public final class SimLink {
         unordered = isUnordered;
     }
 
-    /** Takes all faults away, not the latency. */
+    /** Heals all faults; the latency is unchanged. */
     public void heal() {
         blocked = false;
         loss = 0;
         duplication = 0;
         unordered = false;
-        liesAboutChain = false;
+        corruptsSync = false;
     }
 
-    /** What is sent from now on need not wait for what was sent before. */
-    void forgetOrder() {
+    /** Lets new messages overtake those already in flight. */
+    void resetOrder() {
         lastArrival = null;
     }
 
@@ -77,8 +74,8 @@ public final class SimLink {
         return blocked;
     }
 
-    boolean liesAboutChain() {
-        return liesAboutChain;
+    boolean corruptsSync() {
+        return corruptsSync;
     }
 
     double loss() {

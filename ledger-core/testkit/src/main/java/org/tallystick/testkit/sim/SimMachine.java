@@ -3,7 +3,7 @@ package org.tallystick.testkit.sim;
 import java.util.function.Consumer;
 import org.tallystick.api.Ledger;
 
-/** A machine of the cluster: disk and clock, which stay, and the node that runs on it now, if one does. */
+/** A simulated machine: a persistent disk and clock, and the node that currently runs on it, if any. */
 public final class SimMachine {
     private boolean consents = true;
     private final int number;
@@ -12,7 +12,7 @@ public final class SimMachine {
     private final SimClock clock;
     private SimRuntime runtime;
     private Ledger ledger;
-    private int lives;
+    private int startCount;
 
     SimMachine(int number, int identity, SimDisk disk, SimClock clock) {
         this.number = number;
@@ -74,23 +74,23 @@ public final class SimMachine {
     }
 
     /** How often a node has been started here. */
-    public int lives() {
-        return lives;
+    public int startCount() {
+        return startCount;
     }
 
-    void begin(SimRuntime life) {
-        lives++;
-        runtime = life;
-        disk.attach(life);
+    void start(SimRuntime incarnation) {
+        startCount++;
+        runtime = incarnation;
+        disk.attach(incarnation);
     }
 
-    void opened(SimRuntime life, Ledger opened) {
-        if (runtime == life) {
+    void opened(SimRuntime incarnation, Ledger opened) {
+        if (runtime == incarnation) {
             ledger = opened;
         }
     }
 
-    void end() {
+    void stop() {
         if (runtime != null) {
             runtime.kill();
         }

@@ -13,13 +13,12 @@ import org.tallystick.spi.transport.MessageKind;
 import org.tallystick.spi.transport.NetworkContext;
 import org.tallystick.spi.transport.NetworkListener;
 import org.tallystick.spi.transport.Topic;
-import org.tallystick.testkit.sim.byzantine.Spoiler;
+import org.tallystick.testkit.sim.byzantine.MessageMutator;
 
 /**
- * The network between the machines, each named by its number. Two machines are connected when both nodes are up, admit
- * each other, and no direction between them is blocked; connections come up after a random delay, as dialling with
- * backoff does, and break either at once or when a keep-alive has been missed. Whatever is under way on a connection
- * that breaks is lost.
+ * The simulated network. Two machines are connected when both nodes are up, admit each other, and neither direction is blocked.
+ * Connections come up after a random delay that models dialling with backoff, and break either immediately or on a keep-alive
+ * timeout. In-flight messages on a broken connection are lost.
  */
 public final class SimNetwork {
     private static final long RECONNECT = 1_500_000_000L;
@@ -31,11 +30,11 @@ public final class SimNetwork {
 
     private final SimScheduler scheduler;
     private final SimTrace trace;
-    private final SplittableRandom chance;
+    private final SplittableRandom random;
     private final SimLink[][] links;
     private final Pair[][] pairs;
     private final SimEndpoint[] endpoints;
-    private final boolean[] apart;
+    private final boolean[] relayDisabled;
     private final Map<NodeId, List<Integer>> slots = new HashMap<>(); // looked up, never iterated
     private final List<String> penalties = new ArrayList<>();
     private long consensusBytes;
@@ -52,14 +51,14 @@ public final class SimNetwork {
     public SimNetwork(int machines, SimScheduler scheduler, SimTrace trace, long seed) {
         this.scheduler = scheduler;
         this.trace = trace;
-        this.chance = new SplittableRandom(seed);
+        this.random = new SplittableRandom(seed);
         consensusMessages = new long[machines];
         uplinkFree = new long[machines];
         bulkFree = new long[machines];
         links = new SimLink[machines][machines];
         pairs = new Pair[machines][machines];
         endpoints = new SimEndpoint[machines];
-        apart = new boolean[machines];
+        relayDisabled = new boolean[machines];
         for (int a = 0; a < machines; a++) {
             for (int b = 0; b < machines; b++) {
                 links[a][b] = new SimLink();
@@ -92,20 +91,20 @@ public final class SimNetwork {
         reconcile(pairs[a][b], true);
     }
 
-    /** Breaks all connections, with everything that is under way; they come back after a while. */
+    /** Breaks all connections and drops in-flight messages; the machines reconnect after a delay. */
     void breakAll() {
         for (int a = 0; a < pairs.length; a++) {
             for (int b = 0; b < a; b++) {
-                links[a][b].forgetOrder();
-                links[b][a].forgetOrder();
+                links[a][b].resetOrder();
+                links[b][a].resetOrder();
                 breakConnection(a, b);
             }
         }
     }
 
-    /** Nothing is handed on from, to or by a machine, as whoever rules it chooses whom it reaches. */
-    void keepApart(int machine) {
-        apart[machine] = true;
+    /** Disables relaying from, to and through a machine, since the adversary controls which peers it reaches. */
+    void disableRelay(int machine) {
+        relayDisabled[machine] = true;
     }
 
     /** When the last ban so far is over, in nanoseconds; the two connect again then. */
@@ -113,7 +112,7 @@ public final class SimNetwork {
         return lastBanEnds;
     }
 
-    /** Complaints of nodes about other nodes so far. */
+    /** Returns the peer penalties reported so far. */
     public List<String> penalties() {
         return penalties;
     }
@@ -138,7 +137,7 @@ public final class SimNetwork {
         return bytes;
     }
 
-    /** Limits what a machine can send, in bytes a second; 0 for no limit. Consensus messages go before all others. */
+    /** Limits each machine's uplink, in bytes per second; 0 for no limit. Consensus messages have priority. */
     public void setUplink(long limit) {
         bytesPerSecond = limit;
     }
@@ -181,7 +180,7 @@ public final class SimNetwork {
                 && !links[pair.b][pair.a].isBlocked();
     }
 
-    /** There is at most one connection to a node, also when two machines speak in its name. */
+    /** There is at most one connection per node id, even if two machines share it. */
     private boolean connectedElsewhere(int machine, int besides, NodeId node) {
         List<Integer> machines = slots.get(node);
         if (machines.size() == 1) {
@@ -197,14 +196,14 @@ public final class SimNetwork {
             pair.dialling = true;
             long backoff = pair.generation == 0 ? FIRST_CONNECT : RECONNECT;
             long from = Math.max(scheduler.now(), pair.bannedUntil);
-            scheduler.put(from + 1_000_000 + chance.nextLong(backoff), () -> dialled(pair));
+            scheduler.put(from + 1_000_000 + random.nextLong(backoff), () -> dialled(pair));
         } else if (!reachable && pair.up) {
             boolean gone = endpoints[pair.a] == null || endpoints[pair.b] == null;
             if (gone || abrupt) {
                 disconnect(pair, gone ? "peer gone" : "connection reset");
             } else {
                 int generation = pair.generation;
-                scheduler.after(KEEP_ALIVE / 2 + chance.nextLong(KEEP_ALIVE / 2), () -> {
+                scheduler.after(KEEP_ALIVE / 2 + random.nextLong(KEEP_ALIVE / 2), () -> {
                     if (pair.up && pair.generation == generation && !reachable(pair)) {
                         disconnect(pair, "keep-alive missed");
                     }
@@ -232,7 +231,7 @@ public final class SimNetwork {
                     endpoints[slot].disconnected(slot == pair.a ? pair.b : pair.a, reason);
                 }
             }
-            // another machine that speaks for the same node may now take its place
+            // a twin may now connect instead
             scheduler.after(1_000_000, () -> {
                 reconcileAll(pair.a);
                 reconcileAll(pair.b);
@@ -259,7 +258,7 @@ public final class SimNetwork {
         return machines.isEmpty() ? -1 : machines.get(0);
     }
 
-    /** Carries a message over; false when there is no connection, nor for one of consensus a peer that has one. */
+    /** Sends a message. Returns false if there is no connection and, for a consensus message, no relay. */
     boolean sendMessage(SimEndpoint from, int to, MessageKind kind, byte[] payload) {
         if (kind == MessageKind.CONSENSUS) {
             consensusMessages[from.slot()]++;
@@ -268,10 +267,10 @@ public final class SimNetwork {
                 return relay(from, to, payload);
             }
         }
-        boolean lies = kind != MessageKind.CONSENSUS && links[from.slot()][to].liesAboutChain();
-        byte[] said = lies ? lie(payload) : payload;
+        boolean lies = kind != MessageKind.CONSENSUS && links[from.slot()][to].corruptsSync();
+        byte[] said = lies ? corrupt(payload) : payload;
         long what = trace.digestOf(said);
-        return carry(kind.ordinal(), 0, said.length, new Parcel(from, to) {
+        return transmit(kind.ordinal(), 0, said.length, new Packet(from, to) {
             @Override
             boolean isSurelyIgnored(long time) {
                 return false;
@@ -284,17 +283,17 @@ public final class SimNetwork {
         });
     }
 
-    /** Through one peer, never further. That peers which are no use as such are asked as well is left out. */
+    /** Relays through exactly one peer. Attempts through unsuitable relays are not simulated. */
     private boolean relay(SimEndpoint from, int to, byte[] payload) {
-        if (endpoints[to] == null || apart[to] || apart[from.slot()]) {
+        if (endpoints[to] == null || relayDisabled[to] || relayDisabled[from.slot()]) {
             return false;
         }
-        int first = chance.nextInt(endpoints.length);
+        int first = random.nextInt(endpoints.length);
         for (int i = 0; i < endpoints.length; i++) {
             int relay = (first + i) % endpoints.length;
-            if (!apart[relay] && pairs[from.slot()][relay].up && pairs[relay][to].up) {
+            if (!relayDisabled[relay] && pairs[from.slot()][relay].up && pairs[relay][to].up) {
                 long what = trace.digestOf(payload);
-                return carry(MessageKind.CONSENSUS.ordinal(), 0, payload.length, new Parcel(from, relay) {
+                return transmit(MessageKind.CONSENSUS.ordinal(), 0, payload.length, new Packet(from, relay) {
                     @Override
                     boolean isSurelyIgnored(long time) {
                         return false;
@@ -302,7 +301,7 @@ public final class SimNetwork {
 
                     @Override
                     void arrive() {
-                        receiver().handOn(to, payload, what);
+                        receiver().forward(to, payload, what);
                     }
                 });
             }
@@ -310,8 +309,8 @@ public final class SimNetwork {
         return false;
     }
 
-    void handOn(SimEndpoint relay, int to, byte[] payload, long what) {
-        carry(MessageKind.CONSENSUS.ordinal(), 0, payload.length, new Parcel(relay, to) {
+    void forward(SimEndpoint relay, int to, byte[] payload, long what) {
+        transmit(MessageKind.CONSENSUS.ordinal(), 0, payload.length, new Packet(relay, to) {
             @Override
             boolean isSurelyIgnored(long time) {
                 return false;
@@ -324,9 +323,9 @@ public final class SimNetwork {
         });
     }
 
-    /** Tells a peer of an item, which it may ask for. */
+    /** Announces an item to a peer, which may request it. */
     void announce(SimEndpoint from, int to, Topic topic, Hash id, byte[] payload) {
-        carry(6, 0, Hash.SIZE, new Parcel(from, to) {
+        transmit(6, 0, Hash.SIZE, new Packet(from, to) {
             @Override
             boolean isSurelyIgnored(long time) {
                 return receiver().surelyIgnores(id, time);
@@ -344,10 +343,10 @@ public final class SimNetwork {
 
     /** Hands a peer an item; {@code trips} one-way delays come before it leaves. */
     void deliver(SimEndpoint from, int to, int trips, Topic topic, Hash id, byte[] payload) {
-        boolean lies = topic == Topic.BLOCKS && links[from.slot()][to].liesAboutChain();
-        byte[] said = lies ? lie(payload) : payload;
+        boolean lies = topic == Topic.BLOCKS && links[from.slot()][to].corruptsSync();
+        byte[] said = lies ? corrupt(payload) : payload;
         long what = trace.digestOf(said);
-        carry(4 + topic.ordinal(), trips, said.length, new Parcel(from, to) {
+        transmit(4 + topic.ordinal(), trips, said.length, new Packet(from, to) {
             @Override
             boolean isSurelyIgnored(long time) {
                 return false;
@@ -360,14 +359,14 @@ public final class SimNetwork {
         });
     }
 
-    private byte[] lie(byte[] payload) {
-        byte[] lie = chance.nextInt(4) == 0 ? earlier : Spoiler.spoil(payload, earlier, chance);
+    private byte[] corrupt(byte[] payload) {
+        byte[] lie = random.nextInt(4) == 0 ? earlier : MessageMutator.mutate(payload, earlier, random);
         earlier = payload;
         return lie;
     }
 
-    /** When a message that a machine has ready at a time has left it, which takes as long as its bytes need. */
-    private long leave(int from, long ready, int lane, int size) {
+    /** The time at which a message has been fully transmitted, given the uplink bandwidth. */
+    private long departureTime(int from, long ready, int lane, int size) {
         if (bytesPerSecond == 0) {
             return ready;
         }
@@ -377,38 +376,38 @@ public final class SimNetwork {
         return free[from];
     }
 
-    private boolean carry(int lane, int trips, int size, Parcel parcel) {
-        SimEndpoint from = parcel.from;
-        int to = parcel.to;
-        if (!parcel.pair.up) {
+    private boolean transmit(int lane, int trips, int size, Packet packet) {
+        SimEndpoint from = packet.from;
+        int to = packet.to;
+        if (!packet.pair.up) {
             return false;
         }
         SimLink link = links[from.slot()][to];
-        if (link.isBlocked() || (link.loss() > 0 && chance.nextDouble() < link.loss())) {
+        if (link.isBlocked() || (link.loss() > 0 && random.nextDouble() < link.loss())) {
             trace.record(scheduler.now(), from.slot(), SimTrace.Kind.LOST, to);
             return true;
         }
         messages++;
         bytes += size;
-        long departure = leave(from.slot(), from.runtime().now(), lane, size);
+        long departure = departureTime(from.slot(), from.runtime().now(), lane, size);
         for (int i = 0; i < trips; i++) {
-            departure += links[to][from.slot()].delay(chance.nextDouble());
+            departure += links[to][from.slot()].delay(random.nextDouble());
         }
-        parcel.departure = departure;
-        land(parcel, link.arrival(departure, lane, chance.nextDouble()));
-        if (link.duplication() > 0 && chance.nextDouble() < link.duplication()) {
-            land(parcel, link.arrival(departure, lane, 3 * chance.nextDouble()));
+        packet.departure = departure;
+        scheduleArrival(packet, link.arrival(departure, lane, random.nextDouble()));
+        if (link.duplication() > 0 && random.nextDouble() < link.duplication()) {
+            scheduleArrival(packet, link.arrival(departure, lane, 3 * random.nextDouble()));
         }
         return true;
     }
 
-    private void land(Parcel parcel, long time) {
-        if (!parcel.isSurelyIgnored(time)) {
-            scheduler.put(time, parcel);
+    private void scheduleArrival(Packet packet, long time) {
+        if (!packet.isSurelyIgnored(time)) {
+            scheduler.put(time, packet);
         }
     }
 
-    /** A node complains about a peer; enough complaints, and the two are kept apart for a while. */
+    /** Penalizes a peer; enough penalties lead to a temporary ban. */
     void penalize(SimEndpoint from, int peer, String reason) {
         penalties.add("n" + from.slot() + " about n" + peer + ": " + reason);
         Pair pair = pairs[from.slot()][peer];
@@ -427,15 +426,15 @@ public final class SimNetwork {
         endpoints[from].push(List.of(to), Topic.TRANSACTIONS, TransactionCodec.id(transaction.body()), payload);
     }
 
-    /** Something under way from one machine to another, which arrives if their connection stays up until then. */
-    private abstract class Parcel implements Runnable {
+    /** An in-flight message, delivered only if the connection stays up until it arrives. */
+    private abstract class Packet implements Runnable {
         private final SimEndpoint from;
         private final int to;
         private final Pair pair;
         private final int generation;
         private long departure;
 
-        Parcel(SimEndpoint from, int to) {
+        Packet(SimEndpoint from, int to) {
             this.from = from;
             this.to = to;
             pair = pairs[from.slot()][to];
@@ -450,7 +449,7 @@ public final class SimNetwork {
         /** Whether its arrival at a time will change nothing, so that it need not be waited for. */
         abstract boolean isSurelyIgnored(long time);
 
-        /** It is there. */
+        /** Delivers the message. */
         abstract void arrive();
 
         @Override

@@ -25,11 +25,11 @@ import org.tallystick.model.NodeId;
  */
 public final class SimOperators {
     private static final int FIRST_KEY = 3_000;
-    private static final long LOOK = 500_000_000;
+    private static final long POLL_INTERVAL = 500_000_000;
 
     private final SimCluster cluster;
     private final SimGovernors governors;
-    private final SplittableRandom chance;
+    private final SplittableRandom random;
     private boolean watching;
     private int version = 1;
     private int key;
@@ -37,7 +37,7 @@ public final class SimOperators {
     SimOperators(SimCluster cluster, SimGovernors governors, long seed) {
         this.cluster = cluster;
         this.governors = governors;
-        this.chance = new SplittableRandom(seed);
+        this.random = new SplittableRandom(seed);
     }
 
     static Signer clerkKey(SimCrypto crypto, int number) {
@@ -51,8 +51,8 @@ public final class SimOperators {
     /** Releases the next version of the counter, for some blocks later. */
     public void upgradeContract() {
         if (version < SimContracts.LAST_VERSION) {
-            Release release = SimContracts.release(++version, cluster.checks().head() + chance.nextInt(12));
-            want(
+            Release release = SimContracts.release(++version, cluster.checks().head() + random.nextInt(12));
+            addGoal(
                     now -> List.of(release),
                     new RegistryContract.AllVersions(),
                     all -> all.versionOf(release.name()) == release.version());
@@ -74,11 +74,11 @@ public final class SimOperators {
                 List.of(new MembersContract.RemoveAccount("", clerk()), new MembersContract.RemoveNode("", node));
         List<Call<?>> in =
                 List.of(new MembersContract.AdmitAccount("", clerk()), new MembersContract.AdmitNode("", node));
-        want(
+        addGoal(
                 now -> out.subList(0, observes.test(now) ? 2 : 1),
                 new MembersContract.OrganisationOf(clerk()),
                 Optional::isEmpty);
-        want(
+        addGoal(
                 now -> in.subList(0, observes.test(now) ? 2 : 1),
                 new MembersContract.OrganisationOf(clerk()),
                 Optional::isPresent);
@@ -89,30 +89,30 @@ public final class SimOperators {
         key = 1 - key;
         AccountsContract.Keys keys = new AccountsContract.Keys(
                 List.of(clerkKey(cluster.crypto(), key).publicKey()), 1, List.of());
-        want(now -> List.of(new AccountsContract.ChangeKeys(keys)), new AccountsContract.KeysOf(clerk()), keys::equals);
+        addGoal(now -> List.of(new AccountsContract.ChangeKeys(keys)), new AccountsContract.KeysOf(clerk()), keys::equals);
     }
 
-    private <R> void want(SimGovernors.Wish calls, Query<R> question, Predicate<R> fulfilled) {
+    private <R> void addGoal(SimGovernors.Goal calls, Query<R> query, Predicate<R> fulfilled) {
         if (!watching) {
             watching = true;
             watch();
         }
-        governors.decide(new SimGovernors.Wish() {
+        governors.decide(new SimGovernors.Goal() {
             @Override
-            public List<? extends Call<?>> changes(LedgerConfig inForce) {
-                return calls.changes(inForce);
+            public List<? extends Call<?>> changes(LedgerConfig active) {
+                return calls.changes(active);
             }
 
             @Override
             public CompletableFuture<Boolean> isFulfilled(Ledger ledger) {
-                return ledger.query(question).thenApply(fulfilled::test);
+                return ledger.query(query).thenApply(fulfilled::test);
             }
         });
     }
 
     /** Lets connections follow admissions, and consents to code: when a node has stopped for it, seldom before. */
     private void watch() {
-        cluster.scheduler().after(LOOK, this::watch);
+        cluster.scheduler().after(POLL_INTERVAL, this::watch);
         cluster.network().linksChanged(false);
         for (SimMachine machine : cluster.running()) {
             if (machine.consents()) {
@@ -121,9 +121,9 @@ public final class SimOperators {
             Health health = machine.ledger().health();
             if (health instanceof Health.Stalled stalled
                     && stalled.report() instanceof Health.StallReport.VersionNeeded) {
-                install(cluster, machine); // a simulated node has one runtime, so it cannot resume by itself
+                install(cluster, machine); // a simulated node has one runtime, so it cannot resume automatically
                 cluster.start(machine.number());
-            } else if (!health.warningsOf(Health.MissingVersion.class).isEmpty() && chance.nextInt(20) == 0) {
+            } else if (!health.warningsOf(Health.MissingVersion.class).isEmpty() && random.nextInt(20) == 0) {
                 Hash code = health.warningsOf(Health.MissingVersion.class)
                         .get(0)
                         .code()
@@ -147,7 +147,7 @@ public final class SimOperators {
 
     void work(SimMachine via) {
         if (watching) {
-            sendAsClerk(via, 1 + chance.nextInt(3), new SimCounter.Count());
+            sendAsClerk(via, 1 + random.nextInt(3), new SimCounter.Count());
         }
     }
 

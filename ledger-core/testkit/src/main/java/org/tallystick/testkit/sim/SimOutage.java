@@ -8,32 +8,32 @@ import java.util.SplittableRandom;
 import org.tallystick.model.Parameters;
 
 /**
- * The last thing that strikes a cluster: for a long time no quorum can do anything in time, and when that is over, some
- * validators are dead and stay so until the ledger has gone on without them.
+ * A long outage at the end of a scenario, during which no quorum can communicate in time. Afterwards some validators stay down
+ * until the ledger has resumed without them.
  *
- * @param kind what it is that keeps the machines from each other
- * @param number for {@link Kind#LATE} how much longer every message takes, for {@link Kind#SHUFFLED} how long any two
- *     stay together; in nanoseconds
+ * @param kind the type of network failure
+ * @param number for {@link Kind#LATE} the added message delay, for {@link Kind#SHUFFLED} how long each pairing lasts; in
+ *     nanoseconds
  * @param duration how long it lasts, in nanoseconds
  * @param dead the validators that are down when it ends
- * @param seed of what is left to chance
+ * @param seed the seed for its random choices
  */
 public record SimOutage(Kind kind, long number, long duration, List<Integer> dead, long seed) {
-    /** What keeps the machines from each other. */
+    /** The type of network failure. */
     public enum Kind {
         /** No machine reaches more than one other. */
         PARTED,
-        /** The same, but who reaches whom changes all the time. */
+        /** As {@code PARTED}, but the pairs change continually. */
         SHUFFLED,
-        /** Messages take longer than any timeout, so that one view after the other is given up. */
+        /** Messages take longer than any timeout, so every view times out. */
         LATE
     }
 
     private static final double SECOND = 1e9;
-    private static final double LONGEST_DELAY = 60 * SECOND;
-    private static final double LONGEST_STAY = 20 * SECOND;
-    private static final double LONGEST = 86_400 * SECOND;
-    private static final double LONGEST_TALKING = 1_800 * SECOND; // while messages flow, time is not cheap
+    private static final double MAX_DELAY = 60 * SECOND;
+    private static final double MAX_PAIRING = 20 * SECOND;
+    private static final double MAX_DURATION = 86_400 * SECOND;
+    private static final double MAX_DURATION_WITH_TRAFFIC = 1_800 * SECOND; // simulated time is expensive while messages flow
     private static final long LIFETIME_MS = 30L * 86_400_000;
 
     /** Copies the list, and rejects what is shorter than a nanosecond. */
@@ -44,42 +44,42 @@ public record SimOutage(Kind kind, long number, long duration, List<Integer> dea
         dead = List.copyOf(dead);
     }
 
-    /** An outage after which at most so many validators, of those that may die, are dead. */
-    static SimOutage random(SplittableRandom chance, Parameters parameters, List<Integer> mayDie, int maxDead) {
-        Kind kind = Kind.values()[chance.nextInt(Kind.values().length)];
+    /** A random outage that leaves at most {@code maxDead} of the given validators down. */
+    static SimOutage random(SplittableRandom random, Parameters parameters, List<Integer> mayDie, int maxDead) {
+        Kind kind = Kind.values()[random.nextInt(Kind.values().length)];
         double cap = parameters.maxViewTimeoutMs() * 1e6;
         long number = switch (kind) {
             case PARTED -> 0;
-            case SHUFFLED -> between(chance, 2 * SECOND, LONGEST_STAY);
-            case LATE -> between(chance, cap, LONGEST_DELAY);
+            case SHUFFLED -> between(random, 2 * SECOND, MAX_PAIRING);
+            case LATE -> between(random, cap, MAX_DELAY);
         };
-        long duration = between(chance, SECOND, kind == Kind.PARTED ? LONGEST : LONGEST_TALKING);
+        long duration = between(random, SECOND, kind == Kind.PARTED ? MAX_DURATION : MAX_DURATION_WITH_TRAFFIC);
         List<Integer> left = new ArrayList<>(mayDie);
         List<Integer> dead = new ArrayList<>();
-        for (int more = chance.nextInt(3) == 0 ? chance.nextInt(maxDead + 1) : maxDead; more > 0; more--) {
-            dead.add(left.remove(chance.nextInt(left.size())));
+        for (int more = random.nextInt(3) == 0 ? random.nextInt(maxDead + 1) : maxDead; more > 0; more--) {
+            dead.add(left.remove(random.nextInt(left.size())));
         }
-        return new SimOutage(kind, number, duration, dead, chance.nextLong(Long.MAX_VALUE));
+        return new SimOutage(kind, number, duration, dead, random.nextLong(Long.MAX_VALUE));
     }
 
-    /** Drawn so that every order of magnitude is as likely as any other. */
-    private static long between(SplittableRandom chance, double least, double most) {
-        return (long) (least * Math.pow(most / least, chance.nextDouble()));
+    /** Draws from a log-uniform distribution. */
+    private static long between(SplittableRandom random, double min, double max) {
+        return (long) (min * Math.pow(max / min, random.nextDouble()));
     }
 
-    /** The same settings, but transactions that outlive the longest outage. */
-    static Parameters patient(Parameters usual) {
+    /** Returns the parameters with a transaction lifetime above the longest outage. */
+    static Parameters withLongLifetime(Parameters usual) {
         return usual.toBuilder()
                 .maxTransactionLifetime(Duration.ofMillis(LIFETIME_MS))
                 .build();
     }
 
-    /** The same, of another length. */
-    public SimOutage lasting(long nanos) {
+    /** Returns a copy with another duration. */
+    public SimOutage withDuration(long nanos) {
         return new SimOutage(kind, number, nanos, dead, seed);
     }
 
-    /** The same in another cluster, which has so many validators. */
+    /** Returns a copy for a cluster with this many validators. */
     public SimOutage among(int validators) {
         return new SimOutage(
                 kind,
@@ -122,17 +122,17 @@ public record SimOutage(Kind kind, long number, long duration, List<Integer> dea
                 Long.parseLong(parts[4]));
     }
 
-    /** Lets it strike, and time pass until it is over; {@code heal} makes the network as it should be. */
-    void suffer(SimCluster cluster, Runnable heal) {
-        SplittableRandom luck = new SplittableRandom(seed);
+    /** Applies the outage and advances time to its end; {@code heal} restores the network. */
+    void inject(SimCluster cluster, Runnable heal) {
+        SplittableRandom outageRandom = new SplittableRandom(seed);
         for (int each : dead) {
-            // half of them at its very end, as the others have been missed by then
-            long dies = luck.nextBoolean() ? duration : luck.nextLong(duration);
+            // half crash at the very end, since earlier crashes have been detected by then
+            long dies = outageRandom.nextBoolean() ? duration : outageRandom.nextLong(duration);
             cluster.scheduler().after(dies, () -> cluster.crash(each));
         }
         long ends = cluster.scheduler().now() + duration;
         while (cluster.scheduler().now() < ends && cluster.checks().violations().isEmpty()) {
-            disturb(cluster, luck);
+            disruptNetwork(cluster, outageRandom);
             long left = ends - cluster.scheduler().now();
             cluster.run(kind == Kind.SHUFFLED ? Math.min(number, left) : left);
         }
@@ -140,11 +140,11 @@ public record SimOutage(Kind kind, long number, long duration, List<Integer> dea
         cluster.network().breakAll();
     }
 
-    private void disturb(SimCluster cluster, SplittableRandom luck) {
+    private void disruptNetwork(SimCluster cluster, SplittableRandom outageRandom) {
         int machines = cluster.machines().size();
         int[] places = new int[machines];
         for (int i = 0; i < machines; i++) {
-            int other = luck.nextInt(i + 1);
+            int other = outageRandom.nextInt(i + 1);
             places[i] = places[other];
             places[other] = i;
         }
@@ -157,6 +157,6 @@ public record SimOutage(Kind kind, long number, long duration, List<Integer> dea
                 }
             }
         }
-        cluster.network().linksChanged(luck.nextBoolean());
+        cluster.network().linksChanged(outageRandom.nextBoolean());
     }
 }

@@ -1,6 +1,6 @@
 package org.tallystick.testkit.sim;
 
-/** What kind of network lies between the machines when nothing is wrong. Without state: one object serves many runs. */
+/** The latency and bandwidth of a fault-free network. Stateless; runs may share an instance. */
 public interface SimProfile {
     /** Its name and numbers, as {@link ScenarioText} reads them. */
     String text();

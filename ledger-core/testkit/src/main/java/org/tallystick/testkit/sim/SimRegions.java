@@ -3,9 +3,9 @@ package org.tallystick.testkit.sim;
 import java.util.List;
 
 /**
- * A wide-area network: machine i stands in region i mod 10, so that any number of machines spreads evenly. A message
- * takes half the published round trip between the two regions, at most 2 % more by chance, and the time that its bytes
- * need on the sender's uplink.
+ * A wide-area network. Machine i is in region i mod 10, so any number of machines is distributed evenly. A message takes half
+ * the published round-trip time between the two regions, plus up to 2 % jitter and its transmission time on the sender's
+ * uplink.
  *
  * <p>The round trips are the averages that IBM Cloud published for its regions for 27 July to 25 August 2024
  * (IBM Cloud Docs, VPC, "Network latency dashboards", table of inter-region latency). Within a region we take 2 ms,

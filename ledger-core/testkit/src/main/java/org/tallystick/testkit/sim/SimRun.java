@@ -10,23 +10,23 @@ import org.tallystick.testkit.sim.fault.FaultCatalogue;
 import org.tallystick.testkit.sim.fault.FaultType;
 
 /**
- * Plays one scenario to its end. First the chain grows while faults come and go. Then everything is healed, and the
- * ledger must go on within the bound that the protocol promises, bring every transaction to its end, and have all
- * nodes agree. At last nothing is to be done, and nothing may be done: an idle ledger neither writes nor talks.
+ * Runs one scenario. First the chain grows under fault injection. Then all faults are healed, and the ledger must resume within
+ * the protocol's recovery bound, resolve every transaction, and converge on all nodes. Finally the idle ledger must neither
+ * write nor send messages.
  */
 public final class SimRun {
     /**
-     * How a run ended.
+     * The result of a run.
      *
-     * @param seed of the scenario
-     * @param violations what was wrong; empty when all was well
-     * @param height of the chain
-     * @param transactions in the ledger
-     * @param simulatedNanos how long it took, for the cluster
-     * @param steps how many things happened
-     * @param events how many of them were the handling of a message or a timer
-     * @param trace hash of all that happened
-     * @param recoveryNanos from the healing to the next block, simulated
+     * @param seed the scenario's seed
+     * @param violations the violated invariants; empty on success
+     * @param height the chain height
+     * @param transactions the number of transactions in the ledger
+     * @param simulatedNanos the simulated duration
+     * @param steps the number of simulation steps
+     * @param events the number of steps that handled a message or a timer
+     * @param trace the hash of the event trace
+     * @param recoveryNanos the simulated time from healing to the next block
      */
     public record Result(
             long seed,
@@ -38,8 +38,8 @@ public final class SimRun {
             long events,
             Hash trace,
             long recoveryNanos) {
-        /** Whether nothing was wrong. */
-        public boolean isGood() {
+        /** Whether there were no violations. */
+        public boolean passed() {
             return violations.isEmpty();
         }
     }
@@ -47,11 +47,11 @@ public final class SimRun {
     private static final long SECOND = 1_000_000_000L;
     private static final long SLACK = 10 * SECOND;
 
-    /** For connections to come back, 1.5 s, and for what is unfinished to be sent again, 2 s. */
+    /** Allows 1.5 s for reconnection and 2 s for retransmission. */
     private static final long RECOVERY_SLACK = 5 * SECOND;
 
-    private static final long LEISURE = 2 * SECOND;
-    private static final long ROGUE_PAUSE = SECOND / 20;
+    private static final long SLOW_CLIENT_PAUSE = 2 * SECOND;
+    private static final long MALICIOUS_CLIENT_PAUSE = SECOND / 20;
     private static final long QUIET = 3 * SECOND;
     private static final long IDLE = 30 * SECOND;
 
@@ -59,49 +59,49 @@ public final class SimRun {
     private final SimNodes nodes;
     private final SimCluster cluster;
     private final SimWorkload workload;
-    private final SimFaults faults;
+    private final SimFaultInjector faults;
     private long recovery = -1;
 
     private SimRun(Scenario scenario, SimCrypto crypto, SimNodes nodes) {
         this.scenario = scenario;
-        SplittableRandom chance = new SplittableRandom(scenario.seed());
+        SplittableRandom random = new SplittableRandom(scenario.seed());
         boolean closed = scenario.faults().stream()
-                .anyMatch(planned -> FaultCatalogue.type(planned.fault().name()).reach() == FaultType.Reach.RULES);
+                .anyMatch(planned -> FaultCatalogue.type(planned.fault().name()).scope() == FaultType.Scope.RULES);
         cluster = new SimCluster(
-                scenario.shape(), crypto, nodes, chance.nextLong(), closed ? scenario.accounts() + 1 : 0);
+                scenario.shape(), crypto, nodes, random.nextLong(), closed ? scenario.accounts() + 1 : 0);
         scenario.faults().stream()
                 .filter(planned ->
                         planned.fault().name().equals("upgrade-contract") && cluster.isHonest(planned.machine()))
                 .forEach(planned -> cluster.machine(planned.machine()).setConsent(false));
-        workload = new SimWorkload(cluster, scenario.accounts(), scenario.lanes(), scenario.pause(), chance.nextLong());
-        if (scenario.rogue()) {
-            workload.addRogue(cluster, ROGUE_PAUSE, chance.nextLong());
+        workload = new SimWorkload(cluster, scenario.accounts(), scenario.lanes(), scenario.pause(), random.nextLong());
+        if (scenario.maliciousClient()) {
+            workload.addMaliciousClient(cluster, MALICIOUS_CLIENT_PAUSE, random.nextLong());
         }
-        if (scenario.lasting() > 0) {
-            cluster.setMaxSteps(Long.MAX_VALUE); // its time bounds it
+        if (scenario.minDuration() > 0) {
+            cluster.setMaxSteps(Long.MAX_VALUE); // bounded by time instead
         }
         cluster.network().setUplink(scenario.network().bytesPerSecond());
-        faults = new SimFaults(cluster, scenario.faults(), scenario.network(), chance.nextLong());
+        faults = new SimFaultInjector(cluster, scenario.faults(), scenario.network(), random.nextLong());
         this.nodes = nodes;
     }
 
-    /** Plays a scenario. */
-    public static Result play(Scenario scenario, SimCrypto crypto, SimNodes nodes) {
-        return play(scenario, crypto, nodes, null, null);
+    /** Runs a scenario. */
+    public static Result run(Scenario scenario, SimCrypto crypto, SimNodes nodes) {
+        return run(scenario, crypto, nodes, null, null);
     }
 
-    /** Plays a scenario, and tells a log of everything that happens, if it is not null. */
-    public static Result play(Scenario scenario, SimCrypto crypto, SimNodes nodes, Consumer<String> log) {
-        return play(scenario, crypto, nodes, log, null);
+    /** Runs a scenario, writing every event to a log unless it is null. */
+    public static Result run(Scenario scenario, SimCrypto crypto, SimNodes nodes, Consumer<String> log) {
+        return run(scenario, crypto, nodes, log, null);
     }
 
-    /** Plays a scenario, and tells a log of everything that happens and a probe of what it asks for; either may be null. */
-    public static Result play(
+    /** Runs a scenario with an event log and a probe; either may be null. */
+    public static Result run(
             Scenario scenario, SimCrypto crypto, SimNodes nodes, Consumer<String> log, SimProbe probe) {
         SimRun run = new SimRun(scenario, crypto, nodes);
         run.cluster.trace().logTo(log);
         run.cluster.setProbe(probe);
-        run.play();
+        run.run();
         SimCluster cluster = run.cluster;
         return new Result(
                 scenario.seed(),
@@ -116,14 +116,15 @@ public final class SimRun {
     }
 
     /**
-     * What became of a run with more faulty validators than any protocol bears.
+     * The result of a run that exceeds the fault threshold.
      *
-     * @param violations what was wrong; a fork is not, unless too few of the guilty, or somebody honest, were named for it
+     * @param violations the violated invariants; a fork counts only if too few Byzantine validators, or an honest one, were
+     *     blamed
      * @param forked whether there was a fork
-     * @param culprits the validators that are convicted by what the honest ones have heard
-     * @param height of the chain
-     * @param events handled
-     * @param simulatedNanos how long it took, for the cluster
+     * @param culprits the validators proven to have equivocated by the messages that honest nodes received
+     * @param height the chain height
+     * @param events the number of events handled
+     * @param simulatedNanos the simulated duration
      */
     public record Blame(
             List<String> violations,
@@ -134,41 +135,40 @@ public final class SimRun {
             long simulatedNanos) {}
 
     /**
-     * Plays a scenario with f + 1 faulty validators or more up to the first fork, or until it is over. There may be a
-     * fork, and then the messages that honest machines have heard, taken together, must convict f + 1 validators; and
-     * whether there is a fork or not, no honest one.
+     * Runs a scenario with at least f + 1 faulty validators until the first fork or its end. After a fork, the messages that
+     * honest machines received must together prove equivocation by f + 1 validators. They must never incriminate an honest one.
      */
     public static Blame blame(Scenario scenario, SimCrypto crypto, SimNodes nodes, SimEngine engine) {
         SimRun run = new SimRun(scenario, crypto, nodes);
         SimCluster cluster = run.cluster;
         SimChecks checks = cluster.checks();
-        SimWitness witness =
-                engine.witness(cluster.genesis(), crypto.verifier()).orElseThrow();
-        checks.expectForks(witness);
+        SimForensics forensics =
+                engine.forensics(cluster.genesis(), crypto.verifier()).orElseThrow();
+        checks.expectForks(forensics);
         cluster.setProbe(new SimProbe() {
             @Override
             public void event(int machine, long now, EngineEvent event) {
                 if (event instanceof EngineEvent.Received received && checks.isHonest(machine)) {
-                    witness.heard(received.message());
+                    forensics.observe(received.message());
                 }
             }
         });
-        run.faults.begin();
-        run.workload.begin();
-        cluster.runUntil(run::hasGrown, run.patience());
-        for (int culprit : witness.culprits()) {
+        run.faults.start();
+        run.workload.start();
+        cluster.runUntil(run::hasGrown, run.growthTimeout());
+        for (int culprit : forensics.culprits()) {
             if (checks.isHonest(culprit) && !checks.hasLostDisk(culprit)) {
                 checks.violation("SAFETY: n" + culprit + " is convicted, which is honest");
             }
         }
         int least = engine.maxFaulty(scenario.shape().validators()) + 1;
-        if (checks.isForked() && witness.culprits().size() < least) {
-            checks.violation("SAFETY: a fork, and only " + witness.culprits() + " of at least " + least + " convicted");
+        if (checks.isForked() && forensics.culprits().size() < least) {
+            checks.violation("SAFETY: a fork, and only " + forensics.culprits() + " of at least " + least + " convicted");
         }
         return new Blame(
                 List.copyOf(checks.violations()),
                 checks.isForked(),
-                Set.copyOf(witness.culprits()),
+                Set.copyOf(forensics.culprits()),
                 checks.head(),
                 cluster.trace().events(),
                 cluster.scheduler().now());
@@ -178,15 +178,15 @@ public final class SimRun {
         return nodes.recoveryBound(scenario.shape());
     }
 
-    private void play() {
+    private void run() {
         // Every assertion below is a violation; whichever comes first ends the run.
-        if (grow() && recover() && settle() && audit() && nodes.restsWhenIdle()) {
+        if (grow() && recover() && settle() && audit() && nodes.isQuiescentWhenIdle()) {
             idle();
         }
     }
 
-    private long patience() {
-        long patience = 60 * SECOND + roundOfTimeouts() + scenario.lasting();
+    private long growthTimeout() {
+        long patience = 60 * SECOND + roundOfTimeouts() + scenario.minDuration();
         for (SimFault fault : scenario.faults()) {
             patience += fault.delay() + fault.duration() + roundOfTimeouts() + SLACK;
         }
@@ -194,11 +194,11 @@ public final class SimRun {
     }
 
     private boolean grow() {
-        faults.begin();
-        workload.begin();
-        boolean grown = cluster.runUntil(this::hasGrown, patience());
+        faults.start();
+        workload.start();
+        boolean grown = cluster.runUntil(this::hasGrown, growthTimeout());
         if (cluster.probe() != null) {
-            cluster.probe().grown(cluster);
+            cluster.probe().workloadFinished(cluster);
         }
         return grown
                 || violation("LIVENESS: the chain has only got to height "
@@ -207,10 +207,10 @@ public final class SimRun {
 
     private boolean hasGrown() {
         faults.poll();
-        if (cluster.checks().head() < scenario.heights() || cluster.scheduler().now() < scenario.lasting()) {
+        if (cluster.checks().head() < scenario.heights() || cluster.scheduler().now() < scenario.minDuration()) {
             return false;
         }
-        workload.slowDown(LEISURE); // high enough; what remains is to see the faults through
+        workload.slowDown(SLOW_CLIENT_PAUSE); // high enough; only the remaining faults need to run
         return faults.areOver();
     }
 
@@ -224,10 +224,10 @@ public final class SimRun {
     private boolean recover() {
         cluster.machines().forEach(machine -> SimOperators.install(cluster, machine));
         faults.healAll();
-        scenario.outage().ifPresent(this::suffer);
+        scenario.outage().ifPresent(this::runOutage);
         long healed = cluster.scheduler().now();
         long height = cluster.checks().head();
-        workload.hurry();
+        workload.skipPauses();
         long bound = nodes.recoveryBound(scenario.shape(), scenario.missing()) + RECOVERY_SLACK;
         boolean grew = cluster.runUntil(() -> cluster.checks().head() > height, bound);
         recovery = cluster.scheduler().now() - healed;
@@ -235,28 +235,28 @@ public final class SimRun {
         return grew || violation("LIVENESS: no block since everything was healed, at height " + height + health());
     }
 
-    private void suffer(SimOutage outage) {
-        workload.stopRogues();
-        workload.hurry();
-        faults.suffer(outage);
-        workload.insist();
+    private void runOutage(SimOutage outage) {
+        workload.stopMaliciousClients();
+        workload.skipPauses();
+        faults.runOutage(outage);
+        workload.submitNow();
     }
 
     private boolean settle() {
         workload.stop();
-        // a block that only waits for somebody's turn comes within this time
+        // a block that only waits for its proposer arrives within this time
         long quiet = Math.max(QUIET, roundOfTimeouts());
-        long patience = 4 * (roundOfTimeouts() + SLACK) + cluster.wishes() * (roundOfTimeouts() + 2 * SLACK);
+        long patience = 4 * (roundOfTimeouts() + SLACK) + cluster.pendingGoals() * (roundOfTimeouts() + 2 * SLACK);
         return cluster.runUntil(
                         () -> cluster.checks().quietFor() > quiet
                                 && workload.isIdle()
-                                && cluster.checks().hasAllThatWasTold()
-                                && cluster.areWishesDone()
+                                && cluster.checks().hasAllAcknowledgedBlocks()
+                                && cluster.areGoalsReached()
                                 && sameHead(),
                         patience)
-                || violation("LIVENESS: " + cluster.running().size() + " nodes do not come to rest: " + heads()
+                || violation("LIVENESS: " + cluster.running().size() + " nodes do not converge: " + heads()
                         + (workload.isIdle() ? "" : ", transactions without an outcome")
-                        + (cluster.areWishesDone() ? "" : ", decisions that do not come into force"));
+                        + (cluster.areGoalsReached() ? "" : ", approved proposals that do not take effect"));
     }
 
     private boolean sameHead() {
@@ -301,7 +301,7 @@ public final class SimRun {
     private void idle() {
         long bans = Math.max(
                 0, cluster.network().lastBanEnds() - cluster.scheduler().now());
-        cluster.run(bans + roundOfTimeouts() + SLACK); // the last greetings and the last resending
+        cluster.run(bans + roundOfTimeouts() + SLACK); // final handshakes and retransmissions
         long writes = cluster.checks().writes();
         long messages = messagesOfHonest();
         cluster.run(IDLE);

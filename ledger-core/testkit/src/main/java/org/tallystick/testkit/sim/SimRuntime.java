@@ -10,12 +10,11 @@ import java.util.random.RandomGenerator;
 import org.tallystick.spi.runtime.NodeRuntime;
 
 /**
- * Time, threads and chance of one life of one node, from its start to its crash. Tasks take simulated time: what a task
- * spends on disk and processor moves its own clock forward, delays what it sends, and keeps its executor busy. After a
- * {@link #kill} nothing of this life happens any more.
+ * Simulated time, threads and randomness for one incarnation of a node, from start to crash. A task's disk and CPU time
+ * advances its local clock, delays its messages, and keeps its executor busy. Nothing runs after {@link #kill}.
  */
 public final class SimRuntime implements NodeRuntime {
-    private static final long HAND_OVER = 8_000;
+    private static final long HANDOFF_NANOS = 8_000;
     private static final long PARALLEL = 60_000;
     private static final long TIMER_LATE = 300_000;
     private static final int PARALLELISM = 2;
@@ -23,7 +22,7 @@ public final class SimRuntime implements NodeRuntime {
     private final int node;
     private final SimScheduler scheduler;
     private final SimClock clock;
-    private final SplittableRandom chance;
+    private final SplittableRandom schedulingRandom;
     private final SimTrace trace;
     private final BiConsumer<Integer, Throwable> failures;
     private final RandomGenerator random;
@@ -38,10 +37,10 @@ public final class SimRuntime implements NodeRuntime {
     private long pausedUntil;
 
     /**
-     * A new life.
+     * Creates the runtime of a new incarnation.
      *
-     * @param node number of the node, for the trace
-     * @param failures hears of what tasks throw
+     * @param node the node's number, for the trace
+     * @param failures receives exceptions thrown by tasks
      */
     public SimRuntime(
             int node,
@@ -53,39 +52,39 @@ public final class SimRuntime implements NodeRuntime {
         this.node = node;
         this.scheduler = scheduler;
         this.clock = clock;
-        this.chance = new SplittableRandom(seed);
+        this.schedulingRandom = new SplittableRandom(seed);
         this.trace = trace;
         this.failures = failures;
-        this.random = chance.split();
-        this.nanoOrigin = chance.nextLong(-1L << 60, 1L << 60);
+        this.random = schedulingRandom.split();
+        this.nanoOrigin = schedulingRandom.nextLong(-1L << 60, 1L << 60);
     }
 
-    /** Sets who else, in the node itself, hears of what tasks throw. */
+    /** Sets the node's own handler, which also receives exceptions thrown by tasks. */
     public void setUncaught(Thread.UncaughtExceptionHandler handler) {
         uncaught = handler;
     }
 
-    /** Whether this life goes on. */
+    /** Whether this incarnation is still running. */
     public boolean isAlive() {
         return alive;
     }
 
-    /** Simulated time as the task that runs now has it. */
+    /** Returns the simulated time as seen by the current task. */
     public long now() {
         return scheduler.now() + spent;
     }
 
-    /** When this life ended; far in the future when it has not. */
+    /** When this incarnation ended; far in the future while it is running. */
     long diedAt() {
         return diedAt;
     }
 
-    /** Lets the task that runs now take longer. */
+    /** Adds simulated execution time to the current task. */
     public void spend(long nanos) {
         spent += nanos;
     }
 
-    /** Ends this life without warning; nothing runs any more, and nothing that is still to leave does. */
+    /** Crashes this incarnation: no further task runs, and unsent messages are lost. */
     public void kill() {
         if (alive) {
             alive = false;
@@ -137,7 +136,7 @@ public final class SimRuntime implements NodeRuntime {
     @Override
     public Scheduled schedule(Duration delay, Runnable task) {
         Objects.requireNonNull(task, "task");
-        long due = now() + Math.max(0, delay.toNanos()) + chance.nextLong(TIMER_LATE);
+        long due = now() + Math.max(0, delay.toNanos()) + schedulingRandom.nextLong(TIMER_LATE);
         return scheduler.at(due, () -> enter(SimTrace.Kind.TIMER, 0, task));
     }
 
@@ -146,7 +145,7 @@ public final class SimRuntime implements NodeRuntime {
         kill();
     }
 
-    /** Carries out a task of this node now, or when its pause ends; not at all when it is dead. */
+    /** Runs a task of this node now, or after its pause; never after a crash. */
     void enter(SimTrace.Kind kind, long what, Runnable task) {
         if (!alive) {
             return;
@@ -172,34 +171,34 @@ public final class SimRuntime implements NodeRuntime {
     private void executeParallel(Runnable task) {
         Objects.requireNonNull(task, "task");
         if (alive) {
-            scheduler.put(now() + chance.nextLong(PARALLEL), () -> enter(SimTrace.Kind.TASK, 0, task));
+            scheduler.put(now() + schedulingRandom.nextLong(PARALLEL), () -> enter(SimTrace.Kind.TASK, 0, task));
         }
     }
 
     /** One task at a time, in order. */
     private final class Serial implements Executor {
         private final ArrayDeque<Runnable> queue = new ArrayDeque<>();
-        private final Runnable turn; // made once, as simulations do little else than take turns
+        private final Runnable runNext; // allocated once, as this is the simulator's hot path
         private long busyUntil;
-        private boolean planned;
+        private boolean scheduled;
 
         Serial(int number) {
             Runnable next = this::runOne;
-            turn = () -> enter(SimTrace.Kind.TASK, number, next);
+            runNext = () -> enter(SimTrace.Kind.TASK, number, next);
         }
 
         @Override
         public void execute(Runnable task) {
             scheduler.requireOwner();
             queue.add(Objects.requireNonNull(task, "task"));
-            plan();
+            scheduleNext();
         }
 
-        private void plan() {
-            if (!planned && alive) {
-                planned = true;
-                long start = Math.max(now() + chance.nextLong(HAND_OVER), busyUntil);
-                scheduler.put(start, turn);
+        private void scheduleNext() {
+            if (!scheduled && alive) {
+                scheduled = true;
+                long start = Math.max(now() + schedulingRandom.nextLong(HANDOFF_NANOS), busyUntil);
+                scheduler.put(start, runNext);
             }
         }
 
@@ -208,9 +207,9 @@ public final class SimRuntime implements NodeRuntime {
                 queue.poll().run();
             } finally {
                 busyUntil = now();
-                planned = false;
+                scheduled = false;
                 if (!queue.isEmpty()) {
-                    plan();
+                    scheduleNext();
                 }
             }
         }

@@ -4,12 +4,12 @@ import java.util.function.BooleanSupplier;
 import org.tallystick.spi.runtime.NodeRuntime;
 
 /**
- * The simulated world's agenda: what is to happen, ordered by time and then by when it was put down. Time is in
- * nanoseconds from 0 and stands still while something happens. Bound to the thread that made it; a call from any other
- * is a fault of the code under test, and throws.
+ * The discrete-event scheduler, which orders tasks by time and then by insertion. Time is in nanoseconds from 0 and does not
+ * advance during a task. Confined to the creating thread; a call from another thread indicates a bug in the code under test,
+ * and throws.
  */
 public final class SimScheduler {
-    /** One entry of the agenda that can be cancelled. */
+    /** A cancellable scheduled task. */
     public final class Entry implements NodeRuntime.Scheduled, Runnable {
         private Runnable task;
 
@@ -29,12 +29,12 @@ public final class SimScheduler {
         public void cancel() {
             if (task != null) {
                 task = null;
-                agenda.cancelled();
+                queue.cancelled();
             }
         }
     }
 
-    private final SimAgenda agenda = new SimAgenda();
+    private final SimEventQueue queue = new SimEventQueue();
     private final Thread owner = Thread.currentThread();
     private long now;
     private long steps;
@@ -44,40 +44,40 @@ public final class SimScheduler {
         return now;
     }
 
-    /** How many entries have been carried out. */
+    /** Returns the number of tasks executed. */
     public long steps() {
         return steps;
     }
 
-    /** Puts a task down for a time; one in the past happens now, after what is already due. */
+    /** Schedules a task. A time in the past means now, after the tasks that are already due. */
     public Entry at(long time, Runnable task) {
         requireOwner();
         Entry entry = new Entry(task);
-        agenda.add(Math.max(time, now), entry);
+        queue.add(Math.max(time, now), entry);
         return entry;
     }
 
-    /** The same for a task that is never cancelled, which costs less. */
+    /** Schedules a task that cannot be cancelled, which is cheaper. */
     void put(long time, Runnable task) {
         requireOwner();
-        agenda.add(Math.max(time, now), task);
+        queue.add(Math.max(time, now), task);
     }
 
-    /** Puts a task down for some nanoseconds from now. */
+    /** Schedules a task after a delay in nanoseconds. */
     public Entry after(long nanos, Runnable task) {
         return at(now + nanos, task);
     }
 
-    /** Carries out the next entry that is due by a time; if there is none, time becomes that time. */
+    /** Executes the next task that is due by a time; if there is none, advances to that time. */
     public boolean step(long until) {
         requireOwner();
-        while (!agenda.isEmpty()) {
-            long time = agenda.firstTime();
+        while (!queue.isEmpty()) {
+            long time = queue.firstTime();
             if (time > until) {
                 break;
             }
-            Runnable next = agenda.poll();
-            if (!isOver(next)) {
+            Runnable next = queue.poll();
+            if (!isDone(next)) {
                 now = time;
                 steps++;
                 next.run();
@@ -88,7 +88,7 @@ public final class SimScheduler {
         return false;
     }
 
-    /** Lets some nanoseconds pass. */
+    /** Advances time by some nanoseconds. */
     public void run(long nanos) {
         long until = now + nanos;
         while (step(until)) {
@@ -97,7 +97,7 @@ public final class SimScheduler {
     }
 
     /**
-     * Goes on until a condition holds, asked after each entry.
+     * Runs until a condition holds, checking it after each task.
      *
      * @return whether it held within the time
      */
@@ -118,8 +118,8 @@ public final class SimScheduler {
         }
     }
 
-    /** Whether something on the agenda has been cancelled, or carried out. */
-    static boolean isOver(Runnable task) {
+    /** Whether a queued task has been cancelled or executed. */
+    static boolean isDone(Runnable task) {
         return task instanceof Entry entry && entry.task == null;
     }
 }

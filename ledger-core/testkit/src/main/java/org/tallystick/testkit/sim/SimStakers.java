@@ -25,7 +25,7 @@ import org.tallystick.testkit.sim.StakeScenario.Move;
 /** The operators and the delegator of a {@link StakeScenario}. They send each move to one node after another until it is final. */
 final class SimStakers {
     private static final int DELEGATOR = SimStaking.CLIENTS - 1;
-    private static final long BETWEEN_ATTEMPTS = 400_000_000;
+    private static final long RETRY_DELAY = 400_000_000;
 
     /** Elections follow each other as fast as they may. No validator is suspended, as that could give the suspects a third. */
     static final StakingTerms TERMS = new StakingTerms(
@@ -39,7 +39,7 @@ final class SimStakers {
 
     private final SimCluster cluster;
     private final List<Move> moves;
-    private final SplittableRandom chance;
+    private final SplittableRandom random;
     private final Hash chainId;
     private final Map<AccountId, Long> sequences = new HashMap<>(); // looked up, never iterated
     private int done;
@@ -48,7 +48,7 @@ final class SimStakers {
     SimStakers(SimCluster cluster, List<Move> moves, long seed) {
         this.cluster = cluster;
         this.moves = moves;
-        this.chance = new SplittableRandom(seed);
+        this.random = new SplittableRandom(seed);
         this.chainId = GenesisCodec.chainId(cluster.genesis());
     }
 
@@ -64,17 +64,17 @@ final class SimStakers {
         return done == moves.size();
     }
 
-    /** Sends the next move if it is due, and goes on doing so. */
-    void begin() {
+    /** Starts sending moves as they become due. */
+    void start() {
         if (areDone()) {
             return;
         }
-        cluster.scheduler().after(BETWEEN_ATTEMPTS, this::begin);
+        cluster.scheduler().after(RETRY_DELAY, this::start);
         List<SimMachine> running = cluster.running();
         if (running.isEmpty()) {
             return;
         }
-        SimMachine machine = running.get(chance.nextInt(running.size()));
+        SimMachine machine = running.get(random.nextInt(running.size()));
         if (current == null && isDue(moves.get(done), machine)) {
             current = sign(moves.get(done));
         }
@@ -104,7 +104,7 @@ final class SimStakers {
                 }));
     }
 
-    /** A move may revert: its validator may have been convicted, or have left. */
+    /** A move may revert: its validator may have been slashed, or have left. */
     private boolean isOver(SimMachine machine, SubmitResult result) {
         if (result instanceof SubmitResult.Final ended) {
             cluster.checks().acknowledged(machine.number(), ended.receipt());
@@ -118,12 +118,12 @@ final class SimStakers {
         Signer signer = senderOf(move, cluster.crypto());
         AccountId sender = SimClient.accountId(signer);
         Transaction.Builder body = Transaction.builder(chainId, sender)
-                .place(0, sequences.getOrDefault(sender, 0L))
+                .laneAndSequence(0, sequences.getOrDefault(sender, 0L))
                 .validUntil(Instant.ofEpochMilli(SimClock.EPOCH_MS)
                         .plusNanos(cluster.scheduler().now())
                         .plusMillis(cluster.genesis().parameters().maxTransactionLifetimeMs() / 2))
                 .call(StakingContract.ID, SimContracts.encode(callOf(move)).call())
-                .resourceLimit(SimClient.AMPLE);
+                .resourceLimit(SimClient.SUFFICIENT_UNITS);
         return TransactionCodec.sign(SimFees.offering(cluster.genesis(), 0, body), List.of(signer));
     }
 

@@ -17,8 +17,8 @@ import org.tallystick.testkit.MockSigner;
 import org.tallystick.testkit.MockVerifier;
 
 /**
- * Makes simulated clusters whose validators are elected by stake, and the calls of their operators. Validator i of the
- * shape is a founder, and every observer can register. Their nodes hold the rounds and report evidence by themselves.
+ * Creates simulated proof-of-stake clusters, and their operators' calls. The shape's validators are the genesis validators, and
+ * every observer can register. Their nodes run rounds and report evidence automatically.
  */
 public final class SimStaking {
     /** Rounds of two seconds, an election at most every four, five missed rounds, and ten minutes of unbonding. */

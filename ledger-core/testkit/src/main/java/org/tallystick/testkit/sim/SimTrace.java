@@ -7,13 +7,13 @@ import java.util.zip.CRC32C;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Hash;
 
-/** A running SHA-256 over everything that happens in a simulation: two runs with one hash did the same. */
+/** A running SHA-256 over all simulation events: runs with the same hash behaved identically. */
 public final class SimTrace {
-    /** What happened. The ordinals are part of the hash. */
+    /** The event type. The ordinals are part of the hash. */
     public enum Kind {
         /** A node was started. */
         START,
-        /** A node broke off, without warning. */
+        /** A node crashed. */
         CRASH,
         /** A task ran; the digest is its executor. */
         TASK,
@@ -29,19 +29,19 @@ public final class SimTrace {
         ANNOUNCE,
         /** A gossiped item arrived. */
         GOSSIP,
-        /** A message was lost under way; the node is the sender. */
+        /** A message was lost in transit; the node is the sender. */
         LOST,
         /** Records were put in the vote journal. */
         JOURNAL,
         /** A batch was committed. */
         COMMIT,
-        /** A client handed in a transaction. */
+        /** A client submitted a transaction. */
         SUBMIT,
-        /** A client got an answer. */
+        /** A client received a response. */
         ANSWER,
         /** A fault began or ended. */
         FAULT,
-        /** A node's transport hands a message on for another; the digest is the machine that it goes to. */
+        /** A node's transport relayed a message; the digest is the target machine. */
         RELAY
     }
 
@@ -53,12 +53,12 @@ public final class SimTrace {
     private long lastDigest;
     private Consumer<String> log;
 
-    /** From now on also tells every happening to a log, for debugging. */
+    /** Also writes every subsequent event to a log, for debugging. */
     public void logTo(Consumer<String> newLog) {
         log = newLog;
     }
 
-    /** Notes a happening. */
+    /** Records an event. */
     public void record(long time, int node, Kind kind, long what) {
         counts[kind.ordinal()]++;
         if (buffer.remaining() < 19) {
@@ -85,7 +85,7 @@ public final class SimTrace {
         return log != null;
     }
 
-    /** Tells the log, and only the log, something more. */
+    /** Writes extra detail to the log, without affecting the hash. */
     public void note(long time, int node, String text) {
         if (log != null) {
             log.accept(String.format(java.util.Locale.ROOT, "%14d n%d %s", time, node, text));
@@ -94,7 +94,7 @@ public final class SimTrace {
 
     /** A short digest of a payload, for {@link #record}. */
     public long digestOf(byte[] payload) {
-        if (payload != lastPayload) { // what goes to many is looked at once; payloads are never written to
+        if (payload != lastPayload) { // hash a broadcast once; payloads are never modified
             checksum.reset();
             checksum.update(payload, 0, payload.length);
             lastPayload = payload;

@@ -5,7 +5,7 @@ import org.tallystick.spi.transport.NetworkContext;
 import org.tallystick.spi.transport.NetworkListener;
 import org.tallystick.spi.transport.Transport;
 
-/** Plugs one life of a node into the simulated network. */
+/** Connects one incarnation of a node to the simulated network. */
 public final class SimTransport implements Transport {
     private final SimNetwork network;
     private final int slot;

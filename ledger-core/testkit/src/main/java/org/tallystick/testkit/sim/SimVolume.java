@@ -20,15 +20,15 @@ import org.tallystick.spi.storage.KeyVault;
 import org.tallystick.testkit.store.InMemoryAttachments;
 
 /**
- * One machine's volume and vault for attachments. It outlives the node that uses it. It can fail, disappear, or take the node
- * down in a write, and it remembers until when each attachment could have been recovered from it.
+ * A machine's simulated attachment volume and vault, which survive node crashes. It can fail, be unmounted, or crash the node
+ * during a write. It tracks until when each attachment could have been recovered from it.
  */
 public final class SimVolume {
 
     private static final long WRITE_NANOS = 250_000;
     private static final long NEVER = Long.MAX_VALUE;
 
-    /** What the name of an attachment's file says. */
+    /** The parsed name of an attachment file. */
     private record DataFile(String name, Hash commitment, int slot, String keyMark) {
 
         static final String PREFIX = "data-";
@@ -44,10 +44,10 @@ public final class SimVolume {
     }
 
     private final SimScheduler scheduler;
-    private final SplittableRandom chance;
+    private final SplittableRandom random;
     private final Set<DataFile> withLiveKey = new HashSet<>(); // also deleted files, of which a copy would still open
     private final Map<Hash, Long> lastSeen = new HashMap<>(); // in steps of the scheduler
-    private final Set<String> damaged = new HashSet<>();
+    private final Set<String> corrupted = new HashSet<>();
     private InMemoryAttachments medium = new InMemoryAttachments();
     private boolean failing;
     private boolean mounted = true;
@@ -56,10 +56,10 @@ public final class SimVolume {
 
     SimVolume(SimScheduler scheduler, long seed) {
         this.scheduler = scheduler;
-        this.chance = new SplittableRandom(seed);
+        this.random = new SplittableRandom(seed);
     }
 
-    /** Lets every write fail, or stops that. */
+    /** Sets whether every write fails. */
     public void setFailing(boolean fails) {
         failing = fails;
     }
@@ -69,13 +69,13 @@ public final class SimVolume {
         mounted = isMounted;
     }
 
-    /** Lets a coming write take the node down, before or after it is durable. */
-    void crashDuring(int writesToSkip, Runnable takeDown) {
+    /** Arms a crash during a future write, before or after it is durable. */
+    void crashDuring(int writesToSkip, Runnable onCrash) {
         writesUntilCrash = writesToSkip;
-        crash = takeDown;
+        crash = onCrash;
     }
 
-    /** Takes all faults away; what is lost stays lost. */
+    /** Heals all faults; lost data stays lost. */
     void heal() {
         failing = false;
         mounted = true;
@@ -84,15 +84,15 @@ public final class SimVolume {
 
     /** Destroys volume and vault. The node must be down. */
     public void wipe() {
-        noteWhatIsHere();
+        recordContents();
         medium = new InMemoryAttachments();
         withLiveKey.clear();
     }
 
     /** Flips a bit in each file of an attachment. */
-    public void damage(Hash commitment) {
+    public void corrupt(Hash commitment) {
         for (DataFile file : filesOf(commitment)) {
-            if (damaged.add(file.name())) {
+            if (corrupted.add(file.name())) {
                 medium.files.get(file.name())[0] ^= 1;
             }
         }
@@ -105,19 +105,19 @@ public final class SimVolume {
                 .toList();
     }
 
-    /** Whether the volume has an undamaged file of an attachment, and its key. */
-    public boolean holds(Hash commitment) {
+    /** Whether the volume has an intact file of an attachment, and its key. */
+    public boolean stores(Hash commitment) {
         return filesOf(commitment).stream()
-                .anyMatch(file -> withLiveKey.contains(file) && !damaged.contains(file.name()));
+                .anyMatch(file -> withLiveKey.contains(file) && !corrupted.contains(file.name()));
     }
 
     /** Whether a file of an attachment, or a key that opens a copy of one, was here at a step of the scheduler or later. */
     public boolean hadTraceSince(Hash commitment, long step) {
-        noteWhatIsHere();
+        recordContents();
         return lastSeen.getOrDefault(commitment, Long.MIN_VALUE) >= step;
     }
 
-    private void noteWhatIsHere() {
+    private void recordContents() {
         withLiveKey.forEach(file -> lastSeen.put(file.commitment(), scheduler.steps()));
         medium.files.keySet().stream()
                 .filter(name -> name.startsWith(DataFile.PREFIX))
@@ -125,7 +125,7 @@ public final class SimVolume {
     }
 
     /** Reads the keys as an investigator would who has the volume and the vault. */
-    private void forgetDestroyedKeys() throws IOException {
+    private void pruneDestroyedKeys() throws IOException {
         KeyRing ring = new KeyRing(medium, medium, medium.open());
         for (DataFile file : List.copyOf(withLiveKey)) {
             if (file.slot() >= ring.size()
@@ -135,23 +135,23 @@ public final class SimVolume {
         }
     }
 
-    /** The volume for a new life of the node, which finds it without faults. */
-    Mount mount(SimRuntime life) {
+    /** Mounts the volume, free of faults, for a new incarnation of the node. */
+    Mount mount(SimRuntime incarnation) {
         heal();
-        return new Mount(life);
+        return new Mount(incarnation);
     }
 
-    /** Volume and vault as one life of the node has them. */
+    /** The volume and vault as seen by one incarnation of the node. */
     final class Mount implements AttachmentStore, KeyVault {
 
-        private final SimRuntime life;
+        private final SimRuntime incarnation;
 
-        private Mount(SimRuntime life) {
-            this.life = life;
+        private Mount(SimRuntime incarnation) {
+            this.incarnation = incarnation;
         }
 
         private void requireReachable() throws IOException {
-            if (!life.isAlive() || !mounted) {
+            if (!incarnation.isAlive() || !mounted) {
                 throw new IOException("the simulated volume is gone");
             }
         }
@@ -161,10 +161,10 @@ public final class SimVolume {
             if (failing) {
                 throw new IOException("the simulated volume fails");
             }
-            life.spend(chance.nextLong(WRITE_NANOS));
-            noteWhatIsHere();
+            incarnation.spend(random.nextLong(WRITE_NANOS));
+            recordContents();
             boolean crashes = writesUntilCrash-- == 0;
-            if (!crashes || chance.nextBoolean()) {
+            if (!crashes || random.nextBoolean()) {
                 change.apply();
             }
             if (crashes) {
@@ -225,7 +225,7 @@ public final class SimVolume {
         public void replace(byte[] root) throws IOException {
             change(() -> {
                 medium.replace(root);
-                forgetDestroyedKeys();
+                pruneDestroyedKeys();
             });
         }
     }

@@ -4,13 +4,13 @@ import java.util.Set;
 import org.tallystick.model.Bytes;
 
 /**
- * Knows what honest machines have heard, taken together, and who has thereby contradicted itself: what an investigator
- * could find out after a fork who asks all honest organisations for their records.
+ * Fork forensics: pools the messages that honest machines received and identifies equivocating validators, as an investigator
+ * could from the records of all honest organisations.
  */
-public interface SimWitness {
-    /** An honest machine has got a message of the engine, or put a certificate on its disk. */
-    void heard(Bytes message);
+public interface SimForensics {
+    /** An honest machine has received an engine message, or stored a certificate. */
+    void observe(Bytes message);
 
-    /** The numbers of the validators that are convicted by two of the messages. */
+    /** Returns the indexes of the validators that signed two conflicting messages. */
     Set<Integer> culprits();
 }

@@ -10,36 +10,36 @@ import org.tallystick.model.AccountId;
 public final class SimWorkload {
     private final List<SimClient> clients = new ArrayList<>();
     private final List<AccountId> accounts;
-    private final List<SimRogue> rogues = new ArrayList<>();
+    private final List<SimMaliciousClient> maliciousClients = new ArrayList<>();
 
     /**
-     * Clients that have not begun.
+     * Creates the clients without starting them.
      *
      * @param accountCount number of accounts, each with an asset of its own
      * @param lanes number of lanes of each
-     * @param pause the longest time between an answer and the next transaction, in nanoseconds
+     * @param pause the maximum time between a response and the next transaction, in nanoseconds
      */
     public SimWorkload(SimCluster cluster, int accountCount, int lanes, long pause, long seed) {
-        SplittableRandom chance = new SplittableRandom(seed);
+        SplittableRandom random = new SplittableRandom(seed);
         accounts = IntStream.range(0, accountCount)
                 .mapToObj(index -> SimClient.accountId(cluster.crypto().account(index)))
                 .toList();
         for (int index = 0; index < accountCount; index++) {
             for (int lane = 0; lane < lanes; lane++) {
-                clients.add(new SimClient(cluster, accounts, index, lane, chance.nextLong(), pause));
+                clients.add(new SimClient(cluster, accounts, index, lane, random.nextLong(), pause));
             }
         }
     }
 
-    /** Adds a client that keeps no rules, with an account of its own. */
-    public void addRogue(SimCluster cluster, long pause, long seed) {
-        rogues.add(new SimRogue(cluster, accounts.size() + rogues.size(), seed, pause));
+    /** Adds a malicious client with its own account. */
+    public void addMaliciousClient(SimCluster cluster, long pause, long seed) {
+        maliciousClients.add(new SimMaliciousClient(cluster, accounts.size() + maliciousClients.size(), seed, pause));
     }
 
-    /** Lets all clients begin. */
-    public void begin() {
-        clients.forEach(SimClient::begin);
-        rogues.forEach(SimRogue::begin);
+    /** Starts all clients. */
+    public void start() {
+        clients.forEach(SimClient::start);
+        maliciousClients.forEach(SimMaliciousClient::start);
     }
 
     /** From now on clients pause up to this long, or as long as before if that was longer; in nanoseconds. */
@@ -48,27 +48,27 @@ public final class SimWorkload {
     }
 
     /** No client waits any longer before its next transaction. */
-    public void hurry() {
-        clients.forEach(SimClient::hurry);
+    public void skipPauses() {
+        clients.forEach(SimClient::skipPause);
     }
 
-    /** Every client hands something in now. */
-    void insist() {
-        clients.forEach(SimClient::insist);
+    /** Makes every client submit now. */
+    void submitNow() {
+        clients.forEach(SimClient::submitNow);
     }
 
-    /** Those who keep no rules stop. */
-    void stopRogues() {
-        rogues.forEach(SimRogue::stop);
+    /** Stops the malicious clients. */
+    void stopMaliciousClients() {
+        maliciousClients.forEach(SimMaliciousClient::stop);
     }
 
-    /** No client makes another transaction; what is under way is brought to its end. */
+    /** Stops creating transactions; those in flight are completed. */
     public void stop() {
         clients.forEach(SimClient::stop);
-        rogues.forEach(SimRogue::stop);
+        maliciousClients.forEach(SimMaliciousClient::stop);
     }
 
-    /** The clients go on. */
+    /** Resumes the clients. */
     public void resume() {
         clients.forEach(SimClient::resume);
     }

@@ -14,23 +14,23 @@ import org.tallystick.model.ValidatorSet;
 import org.tallystick.spi.consensus.EngineEvent;
 
 /**
- * Plays a {@link StakeScenario} with real nodes and the contract {@code staking}. It has the checks of a {@link SimRun}, except
- * the one for silence: a ledger with stake has a heartbeat. Besides, the validators must follow the stake.
+ * Runs a {@link StakeScenario} with real nodes and the {@code staking} contract. It applies the checks of a {@link SimRun},
+ * except the idle check, because a staked ledger has a heartbeat. In addition, the validator set must follow the stake.
  */
 public final class StakeRun {
     private static final long SECOND = 1_000_000_000L;
     private static final long CLIENT_PAUSE = SECOND / 2;
 
-    /** For connections to come back, and for what is unfinished to be sent again. */
+    /** Allows for reconnection and retransmission. */
     private static final long RECOVERY_SLACK = 5 * SECOND;
 
     /** For connections to come back after a fork, and for several exchanges of certificates. */
-    private static final long INQUIRY = 15 * SECOND;
+    private static final long EVIDENCE_EXCHANGE_TIMEOUT = 15 * SECOND;
 
-    /** The nodes themselves must find the culprits here, so no investigator collects what they hear. */
-    private static final SimWitness NO_INVESTIGATOR = new SimWitness() {
+    /** The nodes must find the evidence themselves, so no messages are collected. */
+    private static final SimForensics NO_FORENSICS = new SimForensics() {
         @Override
-        public void heard(Bytes message) {}
+        public void observe(Bytes message) {}
 
         @Override
         public Set<Integer> culprits() {
@@ -41,31 +41,31 @@ public final class StakeRun {
     /**
      * How a run ended.
      *
-     * @param run its figures and violations
+     * @param run its statistics and violations
      * @param epochs the validators of each epoch that began on an honest node, in order
      * @param evidence after a fork: what one honest node that still runs holds; else none
      */
-    public record Ending(SimRun.Result run, List<ValidatorSet> epochs, List<Evidence> evidence) {}
+    public record StakeResult(SimRun.Result run, List<ValidatorSet> epochs, List<Evidence> evidence) {}
 
     private final StakeScenario scenario;
-    private final SplittableRandom chance;
+    private final SplittableRandom random;
     private final SimCluster cluster;
     private final SimChecks checks;
     private final SimWorkload workload;
     private final SimStakers stakers;
-    private final SimFaults faults;
+    private final SimFaultInjector faults;
     private final NavigableMap<Long, ValidatorSet> epochs = new TreeMap<>();
     private long recovery = -1;
 
     private StakeRun(StakeScenario scenario, SimNodes nodes, int clients) {
         this.scenario = scenario;
-        chance = new SplittableRandom(scenario.seed());
+        random = new SplittableRandom(scenario.seed());
         cluster = SimStaking.cluster(
-                scenario.shape(), SimCrypto.MOCK, nodes, chance.nextLong(), SimStakers.TERMS, scenario.stakes());
+                scenario.shape(), SimCrypto.MOCK, nodes, random.nextLong(), SimStakers.TERMS, scenario.stakes());
         checks = cluster.checks();
-        workload = new SimWorkload(cluster, clients, 1, CLIENT_PAUSE, chance.nextLong());
-        stakers = new SimStakers(cluster, scenario.moves(), chance.nextLong());
-        faults = new SimFaults(cluster, scenario.faults(), scenario.network(), chance.nextLong());
+        workload = new SimWorkload(cluster, clients, 1, CLIENT_PAUSE, random.nextLong());
+        stakers = new SimStakers(cluster, scenario.moves(), random.nextLong());
+        faults = new SimFaultInjector(cluster, scenario.faults(), scenario.network(), random.nextLong());
         epochs.put(0L, cluster.genesis().validators());
         cluster.setProbe(new SimProbe() {
             @Override
@@ -78,26 +78,26 @@ public final class StakeRun {
         });
     }
 
-    /** Plays a scenario of {@link StakeScenario#random}: there may be no violation and no stall. */
-    public static Ending play(StakeScenario scenario, SimNodes nodes) {
+    /** Runs a scenario from {@link StakeScenario#random}, which must neither violate an invariant nor stall. */
+    public static StakeResult run(StakeScenario scenario, SimNodes nodes) {
         StakeRun run = new StakeRun(scenario, nodes, 1);
         if (run.grow() && run.recover() && run.settle()) {
             run.audit();
         }
-        return run.ending(List.of());
+        return run.toResult(List.of());
     }
 
     /**
-     * Plays a scenario of {@link StakeScenario#forking}. The twins try to fork the ledger across a partition, and vanish. When the sides
+     * Runs a scenario from {@link StakeScenario#forking}. The twins try to fork the ledger across a partition, and vanish. When the sides
      * meet again, an honest node that still runs must hold evidence against more than a third of one epoch's power, and no node
      * any against an honest validator.
      */
-    public static Ending fork(StakeScenario scenario, SimNodes nodes) {
+    public static StakeResult fork(StakeScenario scenario, SimNodes nodes) {
         StakeRun run = new StakeRun(scenario, nodes, 3);
-        return run.ending(run.split() ? run.inquire() : List.of());
+        return run.toResult(run.split() ? run.exchangeEvidence() : List.of());
     }
 
-    private Ending ending(List<Evidence> evidence) {
+    private StakeResult toResult(List<Evidence> evidence) {
         SimRun.Result result = new SimRun.Result(
                 scenario.seed(),
                 List.copyOf(checks.violations()),
@@ -108,7 +108,7 @@ public final class StakeRun {
                 cluster.trace().events(),
                 cluster.trace().hash(),
                 recovery);
-        return new Ending(result, List.copyOf(epochs.values()), evidence);
+        return new StakeResult(result, List.copyOf(epochs.values()), evidence);
     }
 
     /** Of k validators with less than a third of the power, fewer than 5k lead in a row; and one timeout may be running. */
@@ -117,11 +117,11 @@ public final class StakeRun {
     }
 
     private boolean grow() {
-        faults.begin();
-        workload.begin();
-        stakers.begin();
-        long patience = 120 * SECOND + StakeScenario.HEIGHTS * roundOfTimeouts();
-        return cluster.runUntil(this::hasGrown, patience) || stall("the chain does not grow, or stake does not move");
+        faults.start();
+        workload.start();
+        stakers.start();
+        long timeout = 120 * SECOND + StakeScenario.HEIGHTS * roundOfTimeouts();
+        return cluster.runUntil(this::hasGrown, timeout) || stall("the chain does not grow, or stake does not move");
     }
 
     private boolean hasGrown() {
@@ -129,7 +129,7 @@ public final class StakeRun {
         if (checks.head() < StakeScenario.HEIGHTS || !stakers.areDone()) {
             return false;
         }
-        workload.slowDown(4 * SECOND); // what remains is to see the faults through
+        workload.slowDown(4 * SECOND); // only the remaining faults need to run
         return faults.areOver();
     }
 
@@ -137,7 +137,7 @@ public final class StakeRun {
         faults.healAll();
         long healed = cluster.scheduler().now();
         long height = checks.head();
-        workload.hurry();
+        workload.skipPauses();
         boolean grew = cluster.runUntil(() -> checks.head() > height, roundOfTimeouts() + RECOVERY_SLACK);
         recovery = cluster.scheduler().now() - healed;
         return grew || stall("no block since everything was healed");
@@ -145,9 +145,9 @@ public final class StakeRun {
 
     private boolean settle() {
         workload.stop();
-        long patience = 60 * SECOND + 8 * roundOfTimeouts();
-        return cluster.runUntil(() -> workload.isIdle() && followsStake() && isInStep(), patience)
-                || stall(followsStake() ? "the nodes do not come into step" : "no election follows the stake");
+        long timeout = 60 * SECOND + 8 * roundOfTimeouts();
+        return cluster.runUntil(() -> workload.isIdle() && followsStake() && hasConverged(), timeout)
+                || stall(followsStake() ? "the nodes do not converge" : "no election follows the stake");
     }
 
     /** Whether two elections have taken effect, the last without a validator that has left. */
@@ -160,8 +160,8 @@ public final class StakeRun {
                                 latest.indexOf(cluster.nodeOf(move.machine())).isEmpty());
     }
 
-    private boolean isInStep() {
-        return checks.hasAllThatWasTold()
+    private boolean hasConverged() {
+        return checks.hasAllAcknowledgedBlocks()
                 && cluster.machines().stream()
                         .filter(machine -> checks.isHonest(machine.number()))
                         .allMatch(machine ->
@@ -204,11 +204,11 @@ public final class StakeRun {
     }
 
     /**
-     * Parts the ledger where an epoch begins, since a copy cannot join a later view without its original's votes. False unless
-     * both sides then get a block at one height.
+     * Partitions the network at the start of an epoch, since a twin cannot join a later view without its original's votes.
+     * Returns false unless both sides then get a block at the same height.
      */
     private boolean split() {
-        checks.expectForks(NO_INVESTIGATOR);
+        checks.expectForks(NO_FORENSICS);
         int machines = cluster.machines().size();
         int validators = scenario.shape().validators();
         int twins = scenario.shape().twins();
@@ -218,9 +218,9 @@ public final class StakeRun {
         cluster.run(3 * SECOND);
         IntStream.range(validators, machines).forEach(cluster::crash);
         IntStream.range(0, twins).forEach(cluster::start);
-        stakers.begin();
-        boolean waitsForElection = chance.nextBoolean();
-        if (waitsForElection && !cluster.runUntil(() -> epochs.size() > 1 && isInStep(), 120 * SECOND)) {
+        stakers.start();
+        boolean waitsForElection = random.nextBoolean();
+        if (waitsForElection && !cluster.runUntil(() -> epochs.size() > 1 && hasConverged(), 120 * SECOND)) {
             return stall("the chain does not grow");
         }
         cluster.partition(
@@ -232,7 +232,7 @@ public final class StakeRun {
                         .filter(i -> i >= validators || i % 2 == 1)
                         .toArray());
         cluster.startAll(); // the copies, which catch up on their side
-        workload.begin();
+        workload.start();
         return cluster.runUntil(checks::isForked, 20 * SECOND);
     }
 
@@ -247,24 +247,24 @@ public final class StakeRun {
     }
 
     /** The twins may leave one side at once, and go on into the next epoch. Returns the best evidence of a survivor. */
-    private List<Evidence> inquire() {
+    private List<Evidence> exchangeEvidence() {
         int twins = scenario.shape().twins();
         int[] firstOfSide = {0, scenario.shape().validators()};
-        if (chance.nextBoolean()) {
-            int abandoned = firstOfSide[chance.nextInt(2)];
+        if (random.nextBoolean()) {
+            int abandoned = firstOfSide[random.nextInt(2)];
             IntStream.range(abandoned, abandoned + twins).forEach(cluster::crash);
         }
-        if (chance.nextBoolean()) {
+        if (random.nextBoolean()) {
             int known = epochs.size();
             cluster.scheduler().runUntil(() -> epochs.size() > known, 20 * SECOND);
-            cluster.scheduler().run(chance.nextLong(2 * SECOND));
+            cluster.scheduler().run(random.nextLong(2 * SECOND));
         }
         for (int first : firstOfSide) {
             IntStream.range(first, first + twins).forEach(cluster::crash);
         }
         workload.stop();
         connectAll();
-        cluster.scheduler().run(INQUIRY);
+        cluster.scheduler().run(EVIDENCE_EXCHANGE_TIMEOUT);
         for (SimMachine machine : cluster.running()) {
             List<Evidence> evidence = machine.ledger().governance().evidence();
             if (!(machine.ledger().health() instanceof Health.Failed) && convictsAThird(evidence)) {

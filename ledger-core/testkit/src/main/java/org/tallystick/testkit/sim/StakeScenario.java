@@ -11,7 +11,7 @@ import org.tallystick.testkit.sim.fault.FaultCatalogue;
 import org.tallystick.testkit.sim.fault.FaultType;
 
 /**
- * A run of a ledger whose validators are elected by stake, which follows from its seed. {@link StakeRun} plays it.
+ * A proof-of-stake scenario, derived from a seed. {@link StakeRun} runs it.
  *
  * <p>The first machines are <em>suspects</em>: those that are faulty on purpose, and sometimes one more, whose clock and disk
  * may fail. They may be most of the validators. Unless a fork is wanted, their stake with all that is ever delegated to them is
@@ -39,7 +39,7 @@ public record StakeScenario(
     static final long MIN_STAKE = 1_000;
 
     private static final int[] SIZES = {4, 4, 4, 5, 5, 7};
-    private static final int LONGEST_FAULT_MS = 15_000;
+    private static final int MAX_FAULT_MS = 15_000;
 
     /** What a move does. */
     public enum Kind {
@@ -69,41 +69,41 @@ public record StakeScenario(
 
     /** A scenario of 4, 5 or 7 validators with 2 to 7 moves and 2 to 5 faults, in which the suspects stay below a third. */
     public static StakeScenario random(long seed, SimEngine engine) {
-        SplittableRandom chance = Scenario.chance(seed, 6);
-        int validators = SIZES[chance.nextInt(SIZES.length)];
-        int faulty = chance.nextInt(5) == 0 ? 0 : 1 + chance.nextInt(validators - 2);
-        int suspects = Math.min(validators - 2, faulty + chance.nextInt(2));
-        int twins = chance.nextInt(faulty + 1);
+        SplittableRandom random = Scenario.randomSource(seed, 6);
+        int validators = SIZES[random.nextInt(SIZES.length)];
+        int faulty = random.nextInt(5) == 0 ? 0 : 1 + random.nextInt(validators - 2);
+        int suspects = Math.min(validators - 2, faulty + random.nextInt(2));
+        int twins = random.nextInt(faulty + 1);
         List<String> byzantine = new ArrayList<>();
         while (twins + byzantine.size() < faulty) {
             byzantine.add(engine.byzantine()
-                    .get(chance.nextInt(engine.byzantine().size()))
+                    .get(random.nextInt(engine.byzantine().size()))
                     .name());
         }
         SimCluster.Shape shape = new SimCluster.Shape(
-                validators, chance.nextInt(3) == 0 ? 1 : 0, twins, byzantine, parameters(chance), engine.name());
+                validators, random.nextInt(3) == 0 ? 1 : 0, twins, byzantine, parameters(random), engine.name());
 
-        long unit = chance.nextBoolean() ? 100_000 : 1_000_000_000_000L; // the larger is beyond the most power
+        long unit = random.nextBoolean() ? 100_000 : 1_000_000_000_000L; // the larger exceeds the maximum voting power
         List<Long> honest = LongStream.range(suspects, validators)
-                .mapToObj(machine -> (long) (unit * Math.pow(20, chance.nextDouble())))
+                .mapToObj(machine -> (long) (unit * Math.pow(20, random.nextDouble())))
                 .toList();
-        boolean lastLeaves = honest.size() > 2 && chance.nextInt(3) == 0;
-        long lasting = honest.stream()
+        boolean lastLeaves = honest.size() > 2 && random.nextInt(3) == 0;
+        long permanentStake = honest.stream()
                 .limit(honest.size() - (lastLeaves ? 1L : 0L))
                 .mapToLong(stake -> stake)
                 .sum();
-        long allowed = lasting / 2 - lasting / 1_000; // the margin is for the rounding of stake to power
-        long bonded = chance.nextBoolean() ? allowed : allowed / 2;
-        List<Long> stakes = new ArrayList<>(split(bonded, suspects, chance));
+        long allowed = permanentStake / 2 - permanentStake / 1_000; // the margin is for the rounding of stake to power
+        long bonded = random.nextBoolean() ? allowed : allowed / 2;
+        List<Long> stakes = new ArrayList<>(split(bonded, suspects, random));
         stakes.addAll(honest);
 
-        List<Move> moves = moves(chance, shape, suspects, lastLeaves, lasting, allowed - bonded);
+        List<Move> moves = moves(random, shape, suspects, lastLeaves, permanentStake, allowed - bonded);
         if (lastLeaves) {
-            moves.add(new Move(height(chance), Kind.LEAVE, validators - 1, stakes.get(validators - 1)));
+            moves.add(new Move(height(random), Kind.LEAVE, validators - 1, stakes.get(validators - 1)));
         }
         moves.sort(Comparator.comparingLong(Move::atHeight));
         return new StakeScenario(
-                seed, shape, suspects, stakes, moves, latency(chance), faults(chance, shape, suspects));
+                seed, shape, suspects, stakes, moves, latency(random), faults(random, shape, suspects));
     }
 
     /**
@@ -111,105 +111,105 @@ public record StakeScenario(
      * equal stake, the even machines and the odd ones; each side has a quorum with the twins.
      */
     public static StakeScenario forking(long seed, SimEngine engine) {
-        SplittableRandom chance = Scenario.chance(seed, 7);
-        int twins = 1 + chance.nextInt(3);
-        int eachSide = 1 + chance.nextInt(2);
+        SplittableRandom random = Scenario.randomSource(seed, 7);
+        int twins = 1 + random.nextInt(3);
+        int eachSide = 1 + random.nextInt(2);
         long unit = 1_000_000;
-        long percent = 34L + chance.nextInt(27);
-        List<Long> stakes = new ArrayList<>(split(2 * percent * unit, twins, chance));
-        List<Long> oneSide = split((100 - percent) * unit, eachSide, chance);
-        List<Long> otherSide = split((100 - percent) * unit, eachSide, chance);
+        long percent = 34L + random.nextInt(27);
+        List<Long> stakes = new ArrayList<>(split(2 * percent * unit, twins, random));
+        List<Long> oneSide = split((100 - percent) * unit, eachSide, random);
+        List<Long> otherSide = split((100 - percent) * unit, eachSide, random);
         for (int i = 0; i < eachSide; i++) {
             stakes.addAll(List.of(oneSide.get(i), otherSide.get(i)));
         }
         List<Move> moves = List.of( // too small to matter, but each begins an epoch
                 new Move(0, Kind.DELEGATE, 0, MIN_STAKE), new Move(0, Kind.UNDELEGATE, 0, MIN_STAKE));
         SimCluster.Shape shape =
-                new SimCluster.Shape(stakes.size(), 0, twins, List.of(), parameters(chance), engine.name());
-        return new StakeScenario(seed, shape, twins, stakes, moves, latency(chance), List.of());
+                new SimCluster.Shape(stakes.size(), 0, twins, List.of(), parameters(random), engine.name());
+        return new StakeScenario(seed, shape, twins, stakes, moves, latency(random), List.of());
     }
 
-    private static Parameters parameters(SplittableRandom chance) {
-        int timeout = chance.nextBoolean() ? 200 : 500;
-        int transactions = chance.nextInt(4) == 0 ? 2 : Parameters.DEFAULT.maxBlockTransactions();
-        return Scenario.parameters(timeout, timeout * (2 + chance.nextInt(5)), transactions).toBuilder()
+    private static Parameters parameters(SplittableRandom random) {
+        int timeout = random.nextBoolean() ? 200 : 500;
+        int transactions = random.nextInt(4) == 0 ? 2 : Parameters.DEFAULT.maxBlockTransactions();
+        return Scenario.parameters(timeout, timeout * (2 + random.nextInt(5)), transactions).toBuilder()
                 .heartbeat(Duration.ofMinutes(1))
                 .build();
     }
 
-    private static SimLatency latency(SplittableRandom chance) {
-        return chance.nextInt(5) == 0 ? SimLatency.WAN : SimLatency.LAN;
+    private static SimLatency latency(SplittableRandom random) {
+        return random.nextInt(5) == 0 ? SimLatency.WAN : SimLatency.LAN;
     }
 
-    private static long height(SplittableRandom chance) {
-        return 1 + chance.nextLong(HEIGHTS - 5);
+    private static long height(SplittableRandom random) {
+        return 1 + random.nextLong(HEIGHTS - 5);
     }
 
     /** Uneven parts of a sum, none below a fifth of another; together they lack at most a unit each. */
-    private static List<Long> split(long sum, int parts, SplittableRandom chance) {
+    private static List<Long> split(long sum, int parts, SplittableRandom random) {
         long[] weights =
-                LongStream.range(0, parts).map(part -> 20 + chance.nextInt(81)).toArray();
+                LongStream.range(0, parts).map(part -> 20 + random.nextInt(81)).toArray();
         long total = LongStream.of(weights).sum();
         return LongStream.of(weights).mapToObj(weight -> sum * weight / total).toList();
     }
 
     /** Stake of a validator that has left elects nothing, so one that stays always gets a delegation, for two elections. */
     private static List<Move> moves(
-            SplittableRandom chance,
+            SplittableRandom random,
             SimCluster.Shape shape,
             int suspects,
             boolean lastLeaves,
-            long lasting,
-            long roomOfSuspects) {
-        int honest = suspects + chance.nextInt(shape.validators() - suspects);
-        List<Move> moves = new ArrayList<>(delegation(chance, honest, lasting));
+            long permanentStake,
+            long suspectBudget) {
+        int honest = suspects + random.nextInt(shape.validators() - suspects);
+        List<Move> moves = new ArrayList<>(delegation(random, honest, permanentStake));
         if (lastLeaves && honest == shape.validators() - 1) {
-            moves.addAll(delegation(chance, suspects + chance.nextInt(honest - suspects), lasting));
+            moves.addAll(delegation(random, suspects + random.nextInt(honest - suspects), permanentStake));
         }
-        if (suspects > 0 && roomOfSuspects > 0) {
-            moves.add(new Move(height(chance), Kind.DELEGATE, chance.nextInt(suspects), roomOfSuspects));
+        if (suspects > 0 && suspectBudget > 0) {
+            moves.add(new Move(height(random), Kind.DELEGATE, random.nextInt(suspects), suspectBudget));
         }
         if (shape.observers() > 0) {
-            moves.add(new Move(height(chance), Kind.JOIN, shape.validators(), MIN_STAKE + chance.nextLong(lasting)));
+            moves.add(new Move(height(random), Kind.JOIN, shape.validators(), MIN_STAKE + random.nextLong(permanentStake)));
         }
         return moves;
     }
 
-    /** Up to four times the lasting stake, so that one validator often holds a quorum alone; some or all is taken back. */
-    private static List<Move> delegation(SplittableRandom chance, int machine, long lasting) {
-        long amount = (long) (lasting / 10.0 * Math.pow(40, chance.nextDouble()));
-        long from = height(chance);
+    /** Up to four times the permanent stake, so that one validator often holds a quorum alone; some or all is unbonded again. */
+    private static List<Move> delegation(SplittableRandom random, int machine, long permanentStake) {
+        long amount = (long) (permanentStake / 10.0 * Math.pow(40, random.nextDouble()));
+        long from = height(random);
         return List.of(
                 new Move(from, Kind.DELEGATE, machine, amount),
-                new Move(from + 5 + chance.nextInt(10), Kind.UNDELEGATE, machine, 1 + chance.nextLong(amount)));
+                new Move(from + 5 + random.nextInt(10), Kind.UNDELEGATE, machine, 1 + random.nextLong(amount)));
     }
 
-    /** Faults of any machine; but wrong clocks and lost votes, of which a protocol bears few, only of a suspect. */
-    private static List<SimFault> faults(SplittableRandom chance, SimCluster.Shape shape, int suspects) {
+    /** Faults on any machine, except that clock faults and lost votes, which count towards the fault threshold, hit only suspects. */
+    private static List<SimFault> faults(SplittableRandom random, SimCluster.Shape shape, int suspects) {
         boolean hasFragile = suspects > shape.faulty();
         List<FaultType> types = FaultCatalogue.types().stream()
-                .filter(type -> !type.reach().isDecided() && (hasFragile || !isForSuspects(type)))
+                .filter(type -> !type.scope().needsGovernance() && (hasFragile || !isForSuspects(type)))
                 .toList();
         List<SimFault> faults = new ArrayList<>();
-        for (int left = 2 + chance.nextInt(4); left > 0; left--) {
-            FaultType type = types.get(chance.nextInt(types.size()));
+        for (int left = 2 + random.nextInt(4); left > 0; left--) {
+            FaultType type = types.get(random.nextInt(types.size()));
             faults.add(new SimFault(
-                    type.draw(chance),
-                    1 + chance.nextLong(HEIGHTS - 1),
-                    chance.nextLong(30_000_000),
-                    (long) (1e6 * Math.pow(LONGEST_FAULT_MS, chance.nextDouble())),
-                    isForSuspects(type) ? suspects - 1 : chance.nextInt(shape.validators() + shape.observers()),
-                    chance.nextLong(Long.MAX_VALUE)));
+                    type.draw(random),
+                    1 + random.nextLong(HEIGHTS - 1),
+                    random.nextLong(30_000_000),
+                    (long) (1e6 * Math.pow(MAX_FAULT_MS, random.nextDouble())),
+                    isForSuspects(type) ? suspects - 1 : random.nextInt(shape.validators() + shape.observers()),
+                    random.nextLong(Long.MAX_VALUE)));
         }
         faults.sort(Comparator.comparingLong(SimFault::atHeight));
         return faults;
     }
 
     private static boolean isForSuspects(FaultType type) {
-        return type.costsVotes() || type.reach() == FaultType.Reach.CLOCK;
+        return type.costsVotes() || type.scope() == FaultType.Scope.CLOCK;
     }
 
-    /** The cluster, the network and the faults, for reports. It cannot be played, as it lacks the stakes. */
+    /** Returns the cluster, network and faults, for reports. It cannot be run, as it lacks the stakes. */
     public Scenario outline() {
         return new Scenario(seed, shape, network, 1, 1, 0, false, HEIGHTS, 0, faults);
     }

@@ -10,7 +10,7 @@ import org.tallystick.spi.consensus.EvidenceVerifier;
 import org.tallystick.spi.consensus.FinalityVerifier;
 import org.tallystick.spi.consensus.HeaderRule;
 
-/** An engine with something around its protocol. */
+/** An engine whose protocol is wrapped in a decorator. */
 record WrappedEngine(ConsensusEngine engine, BiFunction<ConsensusProtocol, EngineContext, ConsensusProtocol> wrapper)
         implements ConsensusEngine {
     @Override

@@ -20,17 +20,20 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.tallystick.spi.storage.AttachmentStore;
 
-/** What every {@link AttachmentStore} must do; a plug-in extends it. It cannot see whether a write reaches the disk. */
+/**
+ * The conformance tests for {@link AttachmentStore}; a plug-in extends this class. They cannot verify that a write reaches the
+ * disk.
+ */
 public abstract class AbstractAttachmentStoreContractTest {
     private static final int MAX_NAME_LENGTH = 160;
     private static final int WRITERS = 4;
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private AttachmentStore store;
 
     /**
-     * A store that has not been opened. Its place is empty at the first call of a test. Each later call of that test
-     * gives a store on the same place, as after a restart.
+     * Returns an unopened store. Its location is empty at a test's first call; later calls in that test use the same location,
+     * as after a restart.
      */
     protected abstract AttachmentStore newStore() throws Exception;
 
@@ -136,15 +139,15 @@ public abstract class AbstractAttachmentStoreContractTest {
     }
 
     @Test
-    void a_new_store_knows_its_room() throws Exception {
+    void a_new_store_reports_its_capacity() throws Exception {
         assertThat(store.freeBytes()).isNotNegative();
     }
 
     @Test
-    void puts_of_different_names_can_be_under_way_at_once() throws Exception {
+    void puts_of_different_names_can_run_concurrently() throws Exception {
         CountDownLatch allWriting = new CountDownLatch(WRITERS);
         List<Callable<String>> puts = IntStream.range(0, WRITERS)
-                .<Callable<String>>mapToObj(number -> () -> putTogether("data-" + number, allWriting))
+                .<Callable<String>>mapToObj(number -> () -> putConcurrently("data-" + number, allWriting))
                 .toList();
         ExecutorService threads = Executors.newFixedThreadPool(WRITERS);
         try {
@@ -158,12 +161,12 @@ public abstract class AbstractAttachmentStoreContractTest {
     }
 
     /** Writes a file that has its name as its content, and ends it only once all writers have begun. */
-    private String putTogether(String name, CountDownLatch allWriting) throws IOException {
+    private String putConcurrently(String name, CountDownLatch allWriting) throws IOException {
         store.put(out -> {
             out.write(name.getBytes(UTF_8));
             allWriting.countDown();
             try {
-                assertThat(allWriting.await(PATIENCE.toSeconds(), TimeUnit.SECONDS))
+                assertThat(allWriting.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS))
                         .as("a slow sender delays no other put")
                         .isTrue();
             } catch (InterruptedException e) {

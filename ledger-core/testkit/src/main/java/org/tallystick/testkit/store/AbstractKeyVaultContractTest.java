@@ -6,13 +6,16 @@ import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 import org.tallystick.spi.storage.KeyVault;
 
-/** What every {@link KeyVault} must do; a plug-in extends it. It cannot see whether the medium forgets an old key. */
+/**
+ * The conformance tests for {@link KeyVault}; a plug-in extends this class. They cannot verify that the medium destroys an old
+ * key.
+ */
 public abstract class AbstractKeyVaultContractTest {
     private static final int KEY_SIZE = 32;
 
     /**
-     * A vault. Its place is empty at the first call of a test. Each later call of that test gives a vault on the same
-     * place, as after a restart.
+     * Returns a vault. Its location is empty at a test's first call; later calls in that test use the same location, as after a
+     * restart.
      */
     protected abstract KeyVault newVault() throws Exception;
 
@@ -23,7 +26,7 @@ public abstract class AbstractKeyVaultContractTest {
     }
 
     @Test
-    void a_new_vault_has_no_key_and_asking_makes_none() throws Exception {
+    void a_new_vault_has_no_key_and_reading_creates_none() throws Exception {
         assertThat(newVault().root()).isEmpty();
         assertThat(newVault().root()).isEmpty();
     }

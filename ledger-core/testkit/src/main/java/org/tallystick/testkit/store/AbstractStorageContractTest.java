@@ -29,7 +29,7 @@ import org.tallystick.spi.storage.StoreReader;
 import org.tallystick.spi.storage.WriteBatch;
 
 /**
- * What every {@link Storage} must do; a plug-in extends it. The journal has a contract test of its own,
+ * The conformance tests for {@link Storage}; a plug-in extends this class. For the journal, see
  * {@link AbstractVoteJournalContractTest}.
  */
 public abstract class AbstractStorageContractTest {
@@ -40,7 +40,7 @@ public abstract class AbstractStorageContractTest {
     private Storage storage;
     private LedgerStore store;
 
-    /** A storage on a place where nothing is yet. Called once a test; the test closes what it opens on it. */
+    /** Returns a storage at an empty location. Called once per test; the test closes the stores that it opens. */
     protected abstract Storage newStorage() throws Exception;
 
     @BeforeEach
@@ -253,7 +253,7 @@ public abstract class AbstractStorageContractTest {
     }
 
     @Test
-    void snapshots_of_several_moments_stand_beside_each_other() {
+    void snapshots_of_several_versions_coexist() {
         List<LedgerStore.Snapshot> snapshots = new ArrayList<>();
         for (int i = 0; i < 5; i++) {
             WriteBatch batch = new WriteBatch().put(STATE, key("a"), key("v" + i));
@@ -279,7 +279,7 @@ public abstract class AbstractStorageContractTest {
     }
 
     @Test
-    void another_chain_is_refused_with_both_names() {
+    void another_chain_is_rejected_with_both_ids() {
         putAll("a");
         store.close();
         assertThatThrownBy(() -> storage.open(OTHER_CHAIN, SCHEMA))
@@ -293,7 +293,7 @@ public abstract class AbstractStorageContractTest {
     }
 
     @Test
-    void another_schema_is_refused_with_both_versions() {
+    void another_schema_is_rejected_with_both_versions() {
         putAll("a");
         store.close();
         for (int other : new int[] {SCHEMA - 1, SCHEMA + 1000}) {
@@ -309,7 +309,7 @@ public abstract class AbstractStorageContractTest {
     }
 
     @Test
-    void a_place_that_is_open_is_locked_and_the_open_store_goes_on() {
+    void an_open_location_is_locked_and_its_store_stays_usable() {
         assertKind(StorageException.Kind.LOCKED, () -> storage.open(CHAIN, SCHEMA));
         assertKind(StorageException.Kind.LOCKED, () -> storage.open(CHAIN, SCHEMA));
         putAll("a");
@@ -318,7 +318,7 @@ public abstract class AbstractStorageContractTest {
     }
 
     @Test
-    void closing_is_idempotent_and_everything_else_is_refused_afterwards() {
+    void close_is_idempotent_and_later_operations_are_rejected() {
         LedgerStore.Snapshot snapshot = store.snapshot();
         store.close();
         store.close();
@@ -334,7 +334,7 @@ public abstract class AbstractStorageContractTest {
     }
 
     @Test
-    void a_snapshot_closes_by_itself() {
+    void a_snapshot_closes_independently() {
         LedgerStore.Snapshot snapshot = store.snapshot();
         snapshot.close();
         snapshot.close();
@@ -390,7 +390,7 @@ public abstract class AbstractStorageContractTest {
     }
 
     @Test
-    void readers_on_other_threads_see_whole_batches_only() throws Exception {
+    void batches_are_atomic_for_concurrent_readers() throws Exception {
         AtomicBoolean done = new AtomicBoolean();
         ExecutorService threads = Executors.newFixedThreadPool(3);
         try {
@@ -431,20 +431,20 @@ public abstract class AbstractStorageContractTest {
     }
 
     @Test
-    void closing_beside_readers_and_writers_gives_them_closed_and_nothing_worse() throws Exception {
+    void a_concurrent_close_fails_readers_and_writers_cleanly() throws Exception {
         ExecutorService threads = Executors.newFixedThreadPool(3);
         try {
             for (int round = 0; round < 5; round++) {
                 putAll("a", "b", "c");
                 LedgerStore current = store;
                 List<Future<StorageException.Kind>> running = List.of(
-                        threads.submit(() -> untilRefused(() -> current.get(STATE, key("a")))),
-                        threads.submit(() -> untilRefused(() -> {
+                        threads.submit(() -> untilRejected(() -> current.get(STATE, key("a")))),
+                        threads.submit(() -> untilRejected(() -> {
                             current.scan(STATE, new byte[0], null, (key, value) -> true);
                             current.snapshot().close();
                         })),
                         threads.submit(() ->
-                                untilRefused(() -> current.commit(new WriteBatch().put(STATE, key("a"), key("b"))))));
+                                untilRejected(() -> current.commit(new WriteBatch().put(STATE, key("a"), key("b"))))));
                 reopen();
                 for (Future<StorageException.Kind> kind : running) {
                     assertThat(kind.get()).isEqualTo(StorageException.Kind.CLOSED);
@@ -455,7 +455,7 @@ public abstract class AbstractStorageContractTest {
         }
     }
 
-    private static StorageException.Kind untilRefused(Runnable action) {
+    private static StorageException.Kind untilRejected(Runnable action) {
         while (true) {
             try {
                 action.run();

@@ -17,14 +17,14 @@ import org.tallystick.spi.storage.Storage;
 import org.tallystick.spi.storage.StorageException;
 import org.tallystick.spi.storage.VoteJournal;
 
-/** What the {@link VoteJournal} of every {@link Storage} must do; a plug-in extends it. */
+/** The conformance tests for the {@link VoteJournal} of a {@link Storage}; a plug-in extends this class. */
 public abstract class AbstractVoteJournalContractTest {
     private static final Hash CHAIN = Hash.fromHex("c1".repeat(32));
 
     private Storage storage;
     private LedgerStore store;
 
-    /** A storage on a place where nothing is yet. Called once a test; the test closes what it opens on it. */
+    /** Returns a storage at an empty location. Called once per test; the test closes the stores that it opens. */
     protected abstract Storage newStorage() throws Exception;
 
     @BeforeEach

@@ -28,8 +28,8 @@ import org.tallystick.testkit.Generators;
 import org.tallystick.testkit.node.SoloLedger;
 
 /**
- * Blocks for tests of the store: each follows from its parent alone, with transactions, receipts and changes of the
- * state that nobody has executed. So a chain that was cut anywhere and goes on is the same chain as one that was not.
+ * Synthetic blocks for storage tests, with transactions, receipts and state changes that were never executed. Each block is
+ * derived from its parent alone, so a chain that is truncated and resumed equals an uninterrupted one.
  */
 public final class ChainWorkload {
     private static final int KEYS = 400;

@@ -16,7 +16,7 @@ import org.tallystick.spi.storage.KeyVault;
 
 /** A store and a vault in memory, which can fail at a chosen step. */
 public final class InMemoryAttachments implements AttachmentStore, KeyVault {
-    /** The files, for a test to look at or to damage. */
+    /** The files, for a test to inspect or corrupt. */
     public final Map<String, byte[]> files = new ConcurrentHashMap<>();
 
     /** The steps until all fail; each change has one before its effect and one after. */

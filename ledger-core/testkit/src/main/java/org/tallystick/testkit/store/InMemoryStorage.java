@@ -19,9 +19,9 @@ import org.tallystick.spi.storage.VoteJournal;
 import org.tallystick.spi.storage.WriteBatch;
 
 /**
- * A medium in memory that behaves as a disk does: it outlives the stores opened on it, one at a time, and can be
- * crashed, damaged, copied and rolled back by a test. Deterministic, without threads or clocks, and cheap enough for a
- * simulator to make thousands of. Safe for use by several threads.
+ * In-memory storage that behaves like a disk: it outlives the stores opened on it, one at a time, and a test can crash,
+ * corrupt, copy or roll it back. Deterministic, without threads or clocks, and cheap enough to create thousands in a
+ * simulation. Thread-safe.
  */
 public final class InMemoryStorage implements Storage {
     private final Map<ColumnFamily, VersionedColumn> columns = new EnumMap<>(ColumnFamily.class);
@@ -33,11 +33,11 @@ public final class InMemoryStorage implements Storage {
     private long version;
     private InMemoryStore open;
     private int recordsSinceOpen;
-    private boolean journalDamaged;
-    private boolean isSetAside;
-    private InMemoryStorage aside;
+    private boolean journalCorrupt;
+    private boolean isQuarantined;
+    private InMemoryStorage quarantined;
 
-    /** An empty medium on which nothing goes wrong. */
+    /** Creates an empty medium without faults. */
     public InMemoryStorage() {
         this(StorageFaults.NONE);
     }
@@ -82,12 +82,12 @@ public final class InMemoryStorage implements Storage {
     @Override
     public synchronized Optional<String> quarantine(Hash chain) {
         requireClosed();
-        if (isSetAside || journalDamaged) {
+        if (isQuarantined || journalCorrupt) {
             return Optional.empty();
         }
-        isSetAside = true;
-        aside = copy();
-        unreadable.forEach((column, keys) -> aside.unreadable.put(column, new HashSet<>(keys)));
+        isQuarantined = true;
+        quarantined = copy();
+        unreadable.forEach((column, keys) -> quarantined.unreadable.put(column, new HashSet<>(keys)));
         columns.clear();
         unreadable.clear();
         return Optional.of("memory");
@@ -95,17 +95,17 @@ public final class InMemoryStorage implements Storage {
 
     @Override
     public synchronized Optional<LedgerStore.Snapshot> openQuarantined(Hash chain, int schema) {
-        return aside == null ? Optional.empty() : Optional.of(new InMemoryStore(aside).snapshot());
+        return quarantined == null ? Optional.empty() : Optional.of(new InMemoryStore(quarantined).snapshot());
     }
 
-    /** From now on goes wrong as told. */
+    /** Replaces the injected faults. */
     public synchronized void faults(StorageFaults replacement) {
         faults = Objects.requireNonNull(replacement, "faults");
     }
 
     /**
-     * The process dies: the open store, if any, is as if closed, and the medium holds what was durable. What a commit
-     * or an append has returned from is durable, unless the faults say that the disk lied.
+     * Simulates a process crash: any open store is closed, and only durable data remains. Completed commits and appends are
+     * durable, unless the faults simulate an ignored fsync.
      */
     public synchronized void crash() {
         if (open == null) {
@@ -113,21 +113,21 @@ public final class InMemoryStorage implements Storage {
         }
         int lost = Math.min(faults.journalRecordsLostInCrash(recordsSinceOpen), recordsSinceOpen);
         open.close();
-        forgetNewestRecords(Math.min(lost, records.size()));
+        dropNewestRecords(Math.min(lost, records.size()));
     }
 
     /**
-     * Changes a record behind the back of whoever has the store open, as a medium does that rots.
+     * Silently corrupts a record, even while the store is open.
      *
-     * @param change given what is there, says what is there from now on; null for nothing
+     * @param change maps the current value to the new one; null means absent
      */
-    public synchronized void damage(ColumnFamily column, byte[] key, UnaryOperator<byte[]> change) {
+    public synchronized void corrupt(ColumnFamily column, byte[] key, UnaryOperator<byte[]> change) {
         byte[] value = column(column).get(key, VersionedColumn.LATEST);
         byte[] damaged = change.apply(value == null ? null : value.clone());
         column(column).set(key.clone(), damaged, version, -1);
     }
 
-    /** Makes a record unreadable until it is written again: reading it, or over it, finds damage. */
+    /** Makes a record unreadable until it is rewritten: reads and scans report corruption. */
     public synchronized void makeUnreadable(ColumnFamily column, byte[] key) {
         unreadable.computeIfAbsent(column, unused -> new HashSet<>()).add(Bytes.copyOf(key));
     }
@@ -148,33 +148,33 @@ public final class InMemoryStorage implements Storage {
         return open != null;
     }
 
-    /** Takes the newest journal records away, as restoring an old copy of the journal would. Only while closed. */
+    /** Removes the newest journal records, as restoring an old copy would. Only while closed. */
     public synchronized void rollBackJournal(int count) {
         requireClosed();
-        forgetNewestRecords(Math.min(count, records.size()));
+        dropNewestRecords(Math.min(count, records.size()));
     }
 
-    /** Takes the whole journal away. Only while closed. */
+    /** Removes the entire journal. Only while closed. */
     public synchronized void loseJournal() {
         requireClosed();
         records.clear();
-        journalDamaged = false;
+        journalCorrupt = false;
     }
 
     /** Makes the journal unreadable: a replay throws CORRUPT until the journal is lost. Only while closed. */
-    public synchronized void damageJournal() {
+    public synchronized void corruptJournal() {
         requireClosed();
-        journalDamaged = true;
+        journalCorrupt = true;
     }
 
-    /** Makes the medium as new. Only while closed. */
+    /** Erases the medium. Only while closed. */
     public synchronized void wipe() {
         requireClosed();
         columns.clear();
         unreadable.clear();
         records.clear();
         chainId = null;
-        journalDamaged = false;
+        journalCorrupt = false;
     }
 
     /** A closed medium with the same durable contents and no faults: a backup, to be put in place of this one. */
@@ -184,7 +184,7 @@ public final class InMemoryStorage implements Storage {
         copy.records.addAll(records);
         copy.chainId = chainId;
         copy.schemaVersion = schemaVersion;
-        copy.journalDamaged = journalDamaged;
+        copy.journalCorrupt = journalCorrupt;
         return copy;
     }
 
@@ -226,8 +226,8 @@ public final class InMemoryStorage implements Storage {
         }
     }
 
-    void forgetHistory() {
-        columns.values().forEach(VersionedColumn::forgetHistory);
+    void discardHistory() {
+        columns.values().forEach(VersionedColumn::discardHistory);
     }
 
     long sizeInBytes() {
@@ -247,7 +247,7 @@ public final class InMemoryStorage implements Storage {
     }
 
     List<VoteJournal.Entry> records() {
-        if (journalDamaged) {
+        if (journalCorrupt) {
             throw new StorageException(StorageException.Kind.CORRUPT, "the journal was damaged by the test");
         }
         return records;
@@ -257,7 +257,7 @@ public final class InMemoryStorage implements Storage {
         open = null;
     }
 
-    private void forgetNewestRecords(int count) {
+    private void dropNewestRecords(int count) {
         records.subList(records.size() - count, records.size()).clear();
     }
 

@@ -91,7 +91,7 @@ final class InMemoryStore implements LedgerStore {
             closed = true;
             journal.close();
             views.clear();
-            medium.forgetHistory();
+            medium.discardHistory();
             if (keptOfFailed != null) {
                 medium.apply(keptOfFailed, -1);
             }
@@ -185,7 +185,7 @@ final class InMemoryStore implements LedgerStore {
                 }
                 released = true;
                 if (views.remove(this) && views.isEmpty()) {
-                    medium.forgetHistory();
+                    medium.discardHistory();
                 }
             }
         }

@@ -5,14 +5,14 @@ import org.tallystick.spi.storage.VoteJournal;
 import org.tallystick.spi.storage.WriteBatch;
 
 /**
- * Decides what goes wrong in an {@link InMemoryStorage}. Asked on the thread that uses the store, with the store's lock
- * held, so it must not call back into the store. Every default is that all goes well.
+ * Fault injection for an {@link InMemoryStorage}. Called on the thread that uses the store, with the store's lock held, so it
+ * must not call back into the store. By default no fault is injected.
  */
 public interface StorageFaults {
-    /** Nothing goes wrong. */
+    /** Injects no faults. */
     StorageFaults NONE = new StorageFaults() {};
 
-    /** What becomes of one commit. */
+    /** The outcome of a commit. */
     enum Commit {
         /** It is applied. */
         APPLIED,
@@ -22,7 +22,7 @@ public interface StorageFaults {
         FAILS_KEPT
     }
 
-    /** What becomes of one append. */
+    /** The outcome of an append. */
     sealed interface Append {
         /** It is durable. */
         record Durable() implements Append {}
@@ -35,7 +35,7 @@ public interface StorageFaults {
         record Fails(int kept) implements Append {}
     }
 
-    /** Judges a commit before it happens. */
+    /** Decides the outcome of a commit before it happens. */
     default Commit onCommit(WriteBatch batch) {
         return Commit.APPLIED;
     }
@@ -45,15 +45,15 @@ public interface StorageFaults {
         return false;
     }
 
-    /** Judges an append before it happens. */
+    /** Decides the outcome of an append before it happens. */
     default Append onAppend(List<VoteJournal.Entry> entries) {
         return new Append.Durable();
     }
 
     /**
-     * For a disk that lies about having synced: how many of the newest journal records a crash takes away.
+     * Simulates an ignored fsync: returns how many of the newest journal records a crash loses.
      *
-     * @param sinceOpen how many were appended since the store was opened, and so at most can be taken away
+     * @param sinceOpen the number appended since the store was opened, which is the maximum
      */
     default int journalRecordsLostInCrash(int sinceOpen) {
         return 0;

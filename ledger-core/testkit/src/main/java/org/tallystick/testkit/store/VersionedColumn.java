@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * One column in memory, ordered by unsigned bytes, that remembers overwritten values for as long as a snapshot needs
- * them. Guarded by the lock of the {@link InMemoryStorage} that it belongs to.
+ * A multi-version in-memory column, ordered by unsigned bytes, that retains overwritten values while a snapshot needs them.
+ * Guarded by the lock of its {@link InMemoryStorage}.
  */
 final class VersionedColumn {
     /** Sees everything. */
@@ -41,7 +41,7 @@ final class VersionedColumn {
         }
     }
 
-    /** What has been set since anything was read, in order. Nearly all that a node writes is never read again. */
+    /** A buffered write, applied at the next read. Most of a node's writes are never read again. */
     @SuppressWarnings("ArrayRecordComponent") // compared nowhere
     private record Change(byte[] key, byte[] value, long version, long newestSnapshot) {}
 
@@ -80,11 +80,11 @@ final class VersionedColumn {
         unread.add(new Change(key, value, version, newestSnapshot));
         unreadHasHistory |= newestSnapshot >= 0;
         if (unread.size() == MAX_UNREAD) {
-            settle();
+            applyBuffered();
         }
     }
 
-    private void settle() {
+    private void applyBuffered() {
         if (!unread.isEmpty()) {
             unread.forEach(change -> set(new Key(change.key), change.value, change.version, change.newestSnapshot));
             unread.clear();
@@ -106,7 +106,7 @@ final class VersionedColumn {
         }
         fresh.older = existing.seenBy(newestSnapshot);
         if (fresh.older == null) {
-            existing.version = version; // nobody sees what it was
+            existing.version = version; // no snapshot sees the old value
             existing.value = value;
             existing.older = null;
         } else {
@@ -145,14 +145,14 @@ final class VersionedColumn {
     }
 
     byte[] get(byte[] key, long version) {
-        settle();
+        applyBuffered();
         Cell cell = cells.get(new Key(key));
         return cell == null ? null : cell.at(version);
     }
 
     /** The first key at or after (or only after) another that has a value at a version, with that value, or null. */
     Map.Entry<byte[], byte[]> next(byte[] from, boolean inclusive, long version) {
-        settle();
+        applyBuffered();
         if (order == null) {
             order = new ArrayList<>(cells.size());
             cells.keySet().forEach(key -> order.add(key.bytes));
@@ -169,10 +169,10 @@ final class VersionedColumn {
         return null;
     }
 
-    /** Forgets all that only snapshots could see; called when there is none. */
-    void forgetHistory() {
+    /** Discards old versions; called when no snapshot is open. */
+    void discardHistory() {
         if (unreadHasHistory) {
-            settle();
+            applyBuffered();
         }
         for (Key key : keysWithHistory) {
             Cell cell = cells.get(key);
@@ -187,7 +187,7 @@ final class VersionedColumn {
 
     /** A column with the same latest values; shares arrays, which are never written to. */
     VersionedColumn copy() {
-        settle();
+        applyBuffered();
         VersionedColumn copy = new VersionedColumn();
         cells.forEach((key, cell) -> {
             if (cell.value != null) {
@@ -198,7 +198,7 @@ final class VersionedColumn {
     }
 
     long sizeInBytes() {
-        settle();
+        applyBuffered();
         return bytes;
     }
 

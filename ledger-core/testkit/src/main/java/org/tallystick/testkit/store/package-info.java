@@ -1,5 +1,2 @@
-/**
- * Stores for tests: an in-memory twin with the semantics of a disk, faults to inject into it, and the contract that
- * every storage plug-in is tested against.
- */
+/** Storage test support: an in-memory store with disk semantics, fault injection, and conformance tests for storage plug-ins. */
 package org.tallystick.testkit.store;

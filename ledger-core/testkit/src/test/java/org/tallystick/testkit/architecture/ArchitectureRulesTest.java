@@ -29,7 +29,7 @@ class ArchitectureRulesTest {
 
     @ParameterizedTest
     @MethodSource("offences")
-    void bannedCallIsFoundAndAnsweredWithAReplacement(String offence) {
+    void bannedCallIsReportedWithAReplacement(String offence) {
         assertThat(OFFENCES)
                 .anySatisfy(found ->
                         assertThat(found).contains("Offender." + offence + "(").contains("; instead, "));

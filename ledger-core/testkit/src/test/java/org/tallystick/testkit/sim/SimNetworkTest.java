@@ -120,7 +120,7 @@ class SimNetworkTest {
         scheduler.run(SECOND);
         assertThat(peers.get(1).heard).containsExactly("+2", "2>7");
         assertThat(peers.get(2).heard).doesNotContain("0:7");
-        network.keepApart(2);
+        network.disableRelay(2);
         assertThat(peers.get(0).port.send(target, MessageKind.CONSENSUS, payload(9)))
                 .isFalse();
         assertThat(failures).isEmpty();

@@ -48,21 +48,21 @@ class SimWorldTest {
     /** From one nanosecond to minutes ahead, among many that are cancelled: as a list would have it that is sorted each time. */
     @Test
     void theAgendaKeepsItsOrderHoweverFarAheadThingsAre() {
-        SplittableRandom chance = new SplittableRandom(3);
+        SplittableRandom random = new SplittableRandom(3);
         List<long[]> planned = new ArrayList<>();
         List<Integer> expected = new ArrayList<>();
         List<Integer> happened = new ArrayList<>();
         for (int i = 0; i < 60_000; i++) {
-            long time = scheduler.now() + chance.nextLong(1L << chance.nextInt(37));
+            long time = scheduler.now() + random.nextLong(1L << random.nextInt(37));
             int number = i;
             SimScheduler.Entry entry = scheduler.at(time, () -> happened.add(number));
-            if (chance.nextInt(3) > 0) {
+            if (random.nextInt(3) > 0) {
                 entry.cancel();
             } else {
                 planned.add(new long[] {time, number});
             }
-            if (chance.nextInt(4) == 0) {
-                scheduler.run(chance.nextLong(1L << chance.nextInt(24)));
+            if (random.nextInt(4) == 0) {
+                scheduler.run(random.nextLong(1L << random.nextInt(24)));
             }
         }
         scheduler.run(1L << 40);
@@ -141,7 +141,7 @@ class SimWorldTest {
     }
 
     @Test
-    void aPausedMachineStandsStillAndThenGoesOnInOrder() {
+    void aPausedMachineResumesInOrder() {
         Executor serial = runtime.serial("s");
         runtime.pause(1_000_000_000);
         serial.execute(() -> seen.add("a" + scheduler.now() / 1_000_000));
@@ -210,9 +210,9 @@ class SimWorldTest {
         Bytes certificate = Bytes.utf8("the other branch");
         List<Bytes> heard = new ArrayList<>();
         SimChecks checks = new SimChecks(scheduler, new boolean[] {true, false});
-        checks.expectForks(new SimWitness() {
+        checks.expectForks(new SimForensics() {
             @Override
-            public void heard(Bytes message) {
+            public void observe(Bytes message) {
                 heard.add(message);
             }
 

@@ -119,7 +119,7 @@ class InMemoryStorageTest {
         try (LedgerStore rolledBack = storage.open(Hash.ZERO, 1)) {
             assertThat(rolledBack.journal().replay()).hasSize(2);
         }
-        storage.damageJournal();
+        storage.corruptJournal();
         try (LedgerStore damaged = storage.open(Hash.ZERO, 1)) {
             assertKind(StorageException.Kind.CORRUPT, () -> damaged.journal().replay());
             assertKind(StorageException.Kind.IO, () -> damaged.journal().append(List.of(entry(9))));

@@ -15,7 +15,7 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.BlockHeader;
 import org.tallystick.model.Bytes;
 import org.tallystick.proof.Proof;
-import org.tallystick.testkit.ContractBench;
+import org.tallystick.testkit.ContractTestHarness;
 import org.tallystick.testkit.ForeignLedger;
 import org.tallystick.testkit.MockSigner;
 
@@ -67,22 +67,22 @@ class ClientUpdaterTest {
 
     @Test
     void manyEpochsAreFollowedInPiecesThatFitACall() throws Exception {
-        ContractBench bench = new ContractBench();
-        AccountId relay = bench.account("relay");
-        ForeignLedger delft = ForeignLedger.of(bench, relay, "delft");
+        ContractTestHarness harness = new ContractTestHarness();
+        AccountId relay = harness.account("relay");
+        ForeignLedger delft = ForeignLedger.of(harness, relay, "delft");
         for (int i = 0; i < 20; i++) {
             delft.changeValidators();
         }
         delft.addBlock();
         Proof whole = Proof.read(delft.proveLastBlock(0));
 
-        List<Bytes> pieces = ClientUpdater.pieces(whole, MAX_BYTES);
+        List<Bytes> pieces = ClientUpdater.splitProof(whole, MAX_BYTES);
         for (Bytes piece : pieces) {
-            bench.call(relay, new BridgeContract.Update("delft", piece));
+            harness.call(relay, new BridgeContract.Update("delft", piece));
         }
 
         assertThat(pieces).hasSizeBetween(2, 10).allMatch(piece -> piece.size() <= MAX_BYTES);
-        assertThat(bench.events()).containsExactly(new BridgeContract.Updated("delft", 20));
-        assertThatThrownBy(() -> ClientUpdater.pieces(whole, 1_000)).hasMessageContaining("too many validators");
+        assertThat(harness.events()).containsExactly(new BridgeContract.Updated("delft", 20));
+        assertThatThrownBy(() -> ClientUpdater.splitProof(whole, 1_000)).hasMessageContaining("too many validators");
     }
 }

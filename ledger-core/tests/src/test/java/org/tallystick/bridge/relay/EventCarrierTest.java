@@ -27,8 +27,8 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 import org.tallystick.testkit.MockSigner;
 
-/** Single rounds of a carrier, with a fault between or within them. A new carrier stands for a relay after a crash. */
-class EventCarrierTest {
+/** Single rounds of a forwarder, with a fault between or within them. A new forwarder simulates a relay after a crash. */
+class EventForwarderTest {
     private final RelayedLedger source = new RelayedLedger(new Outbox());
     private final RelayedLedger target = new RelayedLedger(new Letterbox());
     private final RelayStatus status = new RelayStatus("delft");
@@ -38,7 +38,7 @@ class EventCarrierTest {
     private final List<RelayRoute> routes = List.of(RelayRoute.of(
             new RelayRoute.Names(new ContractId("outbox"), new ContractId("inbox"), "Receive"),
             target.ledger.state().schemas()));
-    private final EventCarrier carrier = new EventCarrier(writer, status);
+    private final EventForwarder carrier = new EventForwarder(writer, status);
 
     @BeforeEach
     void register() {
@@ -51,8 +51,8 @@ class EventCarrierTest {
         target.close();
     }
 
-    private Duration round(EventCarrier of) {
-        return of.carry(reader, routes, route -> new ClientUpdater(writer).proveForm(reader, route));
+    private Duration round(EventForwarder of) {
+        return of.forward(reader, routes, route -> new ClientUpdater(writer).proveForm(reader, route));
     }
 
     private void setBookmark(Bookmark bookmark) {
@@ -67,7 +67,7 @@ class EventCarrierTest {
     @Test
     void aRoundThatBreaksOffPassesNoEvent() {
         source.send(target, 1);
-        assertThatThrownBy(() -> carrier.carry(reader, routes, route -> {
+        assertThatThrownBy(() -> carrier.forward(reader, routes, route -> {
                     throw new LedgerException("the target is away");
                 }))
                 .hasMessage("the target is away");
@@ -86,7 +86,7 @@ class EventCarrierTest {
         source.send(source, 2, 3);
 
         assertThat(round(carrier)).isPositive();
-        round(new EventCarrier(writer, status));
+        round(new EventForwarder(writer, status));
 
         assertThat(writer.transactionsSent()).isEqualTo(sent);
     }
@@ -137,20 +137,20 @@ class EventCarrierTest {
         source.send(target, 1);
         setBookmark(new Bookmark(source.ledger.head().height(), Hash.fromHex("11".repeat(32)), List.of()));
         source.send(target, 2);
-        LedgerChain behind = answering(
+        LedgerChain behind = stubbing(
                 LedgerChain.class,
                 source.ledger.chain(),
                 "blockHash",
                 CompletableFuture.completedFuture(Optional.empty()));
-        RelaySource catchingUp = new RelaySource(answering(Ledger.class, source.ledger, "chain", behind));
+        RelaySource catchingUp = new RelaySource(stubbing(Ledger.class, source.ledger, "chain", behind));
 
-        carrier.carry(catchingUp, routes, route -> new ClientUpdater(writer).proveForm(reader, route));
+        carrier.forward(catchingUp, routes, route -> new ClientUpdater(writer).proveForm(reader, route));
         round(carrier);
 
         assertThat(List.of(target.countOf(1), target.countOf(2))).containsOnly(1L);
     }
 
-    private static <T> T answering(Class<T> type, T real, String methodName, Object answer) {
+    private static <T> T stubbing(Class<T> type, T real, String methodName, Object answer) {
         InvocationHandler handler = (proxy, method, arguments) ->
                 method.getName().equals(methodName) ? answer : method.invoke(real, arguments);
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));

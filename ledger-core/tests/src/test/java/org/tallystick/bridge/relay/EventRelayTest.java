@@ -28,7 +28,7 @@ import org.tallystick.proof.Proof;
 import org.tallystick.testkit.MockSigner;
 
 class EventRelayTest {
-    static final Duration PATIENCE = Duration.ofSeconds(90);
+    static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final Duration MONTH = Duration.ofDays(30);
 
     private final RelayedLedger source = new RelayedLedger(new Outbox());
@@ -60,7 +60,7 @@ class EventRelayTest {
     }
 
     private static void until(Callable<Boolean> condition) {
-        await().atMost(PATIENCE).pollInterval(Duration.ofMillis(20)).until(condition);
+        await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(20)).until(condition);
     }
 
     private void awaitLetter(long number) {
@@ -71,7 +71,7 @@ class EventRelayTest {
         until(() -> relay.warnings().stream().anyMatch(warning -> warning.contains(words)));
     }
 
-    private static long figure(EventRelay relay, String name) {
+    private static long metric(EventRelay relay, String name) {
         return (long) relay.metrics().stream()
                 .filter(series -> series.family().equals("tallystick_bridge_" + name))
                 .findFirst()
@@ -81,9 +81,9 @@ class EventRelayTest {
 
     /** Returns when a round has ended after the source's present head, so that its bookmark is written. */
     private static void awaitRest(EventRelay relay, long delivered) {
-        until(() -> figure(relay, "delivered_total") == delivered
-                && figure(relay, "lag_blocks") == 0
-                && figure(relay, "trusted_until_seconds") > 0);
+        until(() -> metric(relay, "delivered_total") == delivered
+                && metric(relay, "lag_blocks") == 0
+                && metric(relay, "trusted_until_seconds") > 0);
     }
 
     @Test
@@ -128,7 +128,7 @@ class EventRelayTest {
         awaitWarning(relay, "Unwelcome");
         source.send(target, 2);
         awaitRest(relay, 2);
-        assertThat(figure(relay, "parked_events")).isOne();
+        assertThat(metric(relay, "parked_events")).isOne();
         relay.close();
 
         target.call(new Letterbox.Relent());
@@ -165,7 +165,7 @@ class EventRelayTest {
 
             awaitRest(relay, 1);
             awaitWarning(relay, "it proves something else");
-            assertThat(figure(relay, "parked_events")).isOne();
+            assertThat(metric(relay, "parked_events")).isOne();
         }
     }
 
@@ -180,8 +180,8 @@ class EventRelayTest {
         source.send(target, 1, 2);
         EventRelay relay = start(1);
         awaitWarning(relay, "has been stopped");
-        assertThat(figure(relay, "stalled")).isOne();
-        assertThat(figure(relay, "parked_events")).isZero();
+        assertThat(metric(relay, "stalled")).isOne();
+        assertThat(metric(relay, "parked_events")).isZero();
 
         target.decide(new AccessContract.Resume(veto));
 

@@ -77,7 +77,7 @@ final class RelayedLedger implements AutoCloseable {
         decide(new Change.SetParameters(ledger.config().parameters().toBuilder()
                 .maxLanes(100 + (int) epoch)
                 .build()));
-        await().atMost(EventRelayTest.PATIENCE).until(() -> ledger.config().epoch() > epoch);
+        await().atMost(EventRelayTest.TIMEOUT).until(() -> ledger.config().epoch() > epoch);
     }
 
     void send(RelayedLedger to, long... numbers) {

@@ -34,15 +34,15 @@ import org.tallystick.contract.access.AccessContract.Veto;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
-import org.tallystick.testkit.ContractBench;
-import org.tallystick.testkit.NativeBench;
+import org.tallystick.testkit.ContractTestHarness;
+import org.tallystick.testkit.NativeHarness;
 
 class AccessContractTest {
     private static final AccountId GOVERNORS = GovernanceContract.ACCOUNT;
 
-    private final ContractBench bench = NativeBench.of(new AccessContract(), new Till());
-    private final AccountId chief = bench.account("chief");
-    private final AccountId clerk = bench.account("clerk");
+    private final ContractTestHarness harness = NativeHarness.of(new AccessContract(), new Till());
+    private final AccountId chief = harness.account("chief");
+    private final AccountId clerk = harness.account("clerk");
 
     /** Pays out for those who may. */
     private static final class Till extends RecordContract {
@@ -62,7 +62,7 @@ class AccessContractTest {
     }
 
     private void grant(AccountId by, String role, AccountId to, String scope, Terms terms) throws ContractRevert {
-        bench.call(by, new Grant(new Holder(role, to, scope), terms));
+        harness.call(by, new Grant(new Holder(role, to, scope), terms));
     }
 
     private static Terms upTo(long cents) {
@@ -79,7 +79,7 @@ class AccessContractTest {
     }
 
     private void assertCannotPay(long cents) {
-        assertMissing("payer", () -> bench.call(clerk, new Till.Pay(cents)));
+        assertMissing("payer", () -> harness.call(clerk, new Till.Pay(cents)));
     }
 
     @Test
@@ -94,29 +94,29 @@ class AccessContractTest {
                 "payer",
                 clerk,
                 "delft",
-                new Terms(Optional.of(bench.now().plus(week)), Amount.of(500)));
-        bench.call(clerk, new Till.Pay(500));
+                new Terms(Optional.of(harness.now().plus(week)), Amount.of(500)));
+        harness.call(clerk, new Till.Pay(500));
         assertCannotPay(501);
-        bench.advance(week);
+        harness.advance(week);
         assertCannotPay(1);
         grant(GOVERNORS, "payer", clerk, AccessContract.EVERYWHERE, upTo(7));
-        bench.call(clerk, new Till.Pay(7));
+        harness.call(clerk, new Till.Pay(7));
     }
 
     @Test
     void anAdminGrantsWithinItsOwnScopeAndAmount() throws Exception {
-        bench.call(GOVERNORS, new SetAdminRole("payer", "chief"));
+        harness.call(GOVERNORS, new SetAdminRole("payer", "chief"));
         grant(GOVERNORS, "payer", chief, "leiden", upTo(1)); // they hold every admin role
         grant(GOVERNORS, "chief", chief, "delft", upTo(1_000));
         assertMissing("chief", () -> grant(chief, "payer", clerk, "leiden", upTo(1)));
         assertMissing("chief", () -> grant(chief, "payer", clerk, "delft", upTo(1_001)));
         assertMissing("root", () -> grant(chief, "chief", clerk, "delft", upTo(1)));
-        assertThatThrownBy(() -> bench.call(chief, new SetAdminRole("payer", "payer")))
+        assertThatThrownBy(() -> harness.call(chief, new SetAdminRole("payer", "payer")))
                 .hasMessageContaining("GovernorsOnly");
         grant(chief, "payer", clerk, "delft/sport", upTo(1_000));
         assertMissing("chief", () -> grant(clerk, "payer", clerk, "delft/sport", upTo(5)));
-        bench.call(clerk, new Till.Pay(1_000));
-        bench.call(chief, new Revoke(new Holder("payer", clerk, "delft/sport")));
+        harness.call(clerk, new Till.Pay(1_000));
+        harness.call(chief, new Revoke(new Holder("payer", clerk, "delft/sport")));
         assertCannotPay(1);
     }
 
@@ -125,13 +125,13 @@ class AccessContractTest {
         grant(GOVERNORS, AccessContract.ROOT, chief, AccessContract.EVERYWHERE, Terms.UNLIMITED);
         assertThatThrownBy(() -> grant(chief, "root", clerk, "", Terms.UNLIMITED))
                 .hasMessageContaining("GovernorsOnly");
-        bench.call(GOVERNORS, new SetAdminRole(AccessContract.ROOT, "nobody"));
-        bench.call(chief, new Renounce(AccessContract.ROOT, AccessContract.EVERYWHERE));
-        assertThatThrownBy(() -> bench.call(GOVERNORS, new Renounce(AccessContract.ROOT, AccessContract.EVERYWHERE)))
+        harness.call(GOVERNORS, new SetAdminRole(AccessContract.ROOT, "nobody"));
+        harness.call(chief, new Renounce(AccessContract.ROOT, AccessContract.EVERYWHERE));
+        assertThatThrownBy(() -> harness.call(GOVERNORS, new Renounce(AccessContract.ROOT, AccessContract.EVERYWHERE)))
                 .hasMessageContaining("LastAdmin");
-        assertThatThrownBy(() -> bench.call(chief, new SetAdminRole("payer", "chief")))
+        assertThatThrownBy(() -> harness.call(chief, new SetAdminRole("payer", "chief")))
                 .hasMessageContaining("GovernorsOnly");
-        bench.call(GOVERNORS, new SetAdminRole(AccessContract.ROOT, AccessContract.ROOT));
+        harness.call(GOVERNORS, new SetAdminRole(AccessContract.ROOT, AccessContract.ROOT));
         grant(GOVERNORS, AccessContract.ROOT, chief, AccessContract.EVERYWHERE, Terms.UNLIMITED);
     }
 
@@ -140,21 +140,21 @@ class AccessContractTest {
         grant(GOVERNORS, "payer", clerk, "delft", upTo(5));
         grant(GOVERNORS, "auditor", chief, "delft", Terms.UNLIMITED);
         Holder payer = new Holder("payer", clerk, "delft");
-        assertThat(bench.query(new HoldersOf("payer", Optional.empty())))
+        assertThat(harness.query(new HoldersOf("payer", Optional.empty())))
                 .isEqualTo(List.of(new Held(payer, upTo(5), false)));
-        assertThat(bench.query(new HoldersOf("payer", Optional.of(payer)))).isEmpty();
+        assertThat(harness.query(new HoldersOf("payer", Optional.of(payer)))).isEmpty();
         assertThatIllegalArgumentException().isThrownBy(() -> new Holder("payer", clerk, "delft//sport"));
         assertThatIllegalArgumentException().isThrownBy(() -> new Holder("", clerk, "delft"));
     }
 
     private void stop(AccountId by, String organisation, String call, Duration lasts) throws ContractRevert {
-        Halt halt = new Halt(call, "leak", bench.now().plus(lasts));
-        bench.call(by, new Stop(new Veto("till", organisation), halt));
+        Halt halt = new Halt(call, "leak", harness.now().plus(lasts));
+        harness.call(by, new Stop(new Veto("till", organisation), halt));
     }
 
     private void assertStopped() {
         assertThatExceptionOfType(ContractRevert.class)
-                .isThrownBy(() -> bench.call(clerk, new Till.Pay(1)))
+                .isThrownBy(() -> harness.call(clerk, new Till.Pay(1)))
                 .satisfies(revert -> assertThat(revert.reason().orElseThrow()).isInstanceOf(Stopped.class));
     }
 
@@ -169,34 +169,34 @@ class AccessContractTest {
         assertMissing("stopper", () -> stop(clerk, "delft", "", Duration.ofDays(1)));
         stop(chief, "delft", "", Duration.ofDays(2));
         stop(chief, "leiden", "", Duration.ofDays(2));
-        bench.call(clerk, new Till.Pay(1)); // one account, for two organisations
-        bench.call(clerk, new Resume(new Veto("till", "leiden")));
+        harness.call(clerk, new Till.Pay(1)); // one account, for two organisations
+        harness.call(clerk, new Resume(new Veto("till", "leiden")));
         assertThatThrownBy(() -> stop(clerk, "leiden", "pay", Duration.ofDays(2)))
                 .hasMessageContaining("UnknownCall");
         stop(clerk, "leiden", "GiveBack", Duration.ofDays(2));
-        bench.call(clerk, new Till.Pay(1)); // another call
+        harness.call(clerk, new Till.Pay(1)); // another call
         stop(clerk, "leiden", "Pay", Duration.ofDays(1));
         assertStopped();
-        bench.call(clerk, new Till.GiveBack(1));
-        bench.call(chief, new Resume(new Veto("till", "delft")));
-        bench.call(clerk, new Till.Pay(1));
+        harness.call(clerk, new Till.GiveBack(1));
+        harness.call(chief, new Resume(new Veto("till", "delft")));
+        harness.call(clerk, new Till.Pay(1));
         stop(chief, "delft", "", Duration.ofDays(2));
         assertStopped();
-        bench.advance(Duration.ofDays(1));
-        bench.call(clerk, new Till.Pay(1));
+        harness.advance(Duration.ofDays(1));
+        harness.call(clerk, new Till.Pay(1));
 
-        bench.call(GOVERNORS, new Revoke(new Holder("stopper", chief, "delft")));
+        harness.call(GOVERNORS, new Revoke(new Holder("stopper", chief, "delft")));
         stop(clerk, "leiden", "", Duration.ofDays(1));
-        bench.call(clerk, new Till.Pay(1)); // the request of a revoked stopper seconds nothing
+        harness.call(clerk, new Till.Pay(1)); // the request of a revoked stopper seconds nothing
     }
 
     @Test
     void whatLiftsAStopCannotBeStopped() throws Exception {
         grant(GOVERNORS, "stopper", chief, "delft", Terms.UNLIMITED);
-        Halt halt = new Halt("", "leak", bench.now().plus(Duration.ofDays(1)));
+        Halt halt = new Halt("", "leak", harness.now().plus(Duration.ofDays(1)));
         for (String contract : List.of("access", "accounts", "governance", "members", "registry")) {
             assertThatExceptionOfType(ContractRevert.class)
-                    .isThrownBy(() -> bench.call(chief, new Stop(new Veto(contract, "delft"), halt)))
+                    .isThrownBy(() -> harness.call(chief, new Stop(new Veto(contract, "delft"), halt)))
                     .satisfies(revert -> assertThat(revert.reason()).contains(new CannotStop()));
         }
         assertThatExceptionOfType(ContractRevert.class)
@@ -206,11 +206,11 @@ class AccessContractTest {
 
     @Test
     void aRoleCannotOutliveItsEndThroughOneThatItGrants() throws Exception {
-        Terms aWeek = new Terms(Optional.of(bench.now().plus(Duration.ofDays(7))), Amount.UNLIMITED);
+        Terms aWeek = new Terms(Optional.of(harness.now().plus(Duration.ofDays(7))), Amount.UNLIMITED);
         grant(GOVERNORS, "root", chief, "", aWeek);
 
         assertMissing("root", () -> grant(chief, "payer", chief, "", Terms.UNLIMITED));
-        assertThatThrownBy(() -> bench.call(chief, new SetAdminRole("root", "payer")))
+        assertThatThrownBy(() -> harness.call(chief, new SetAdminRole("root", "payer")))
                 .hasMessageContaining("GovernorsOnly");
         grant(chief, "payer", clerk, "delft", aWeek);
     }
@@ -220,19 +220,19 @@ class AccessContractTest {
         grant(GOVERNORS, "stopper", chief, "delft", Terms.UNLIMITED);
         grant(GOVERNORS, "stopper", clerk, "leiden", Terms.UNLIMITED);
         stop(chief, "delft", "", Duration.ofHours(20));
-        bench.advance(Duration.ofHours(5));
+        harness.advance(Duration.ofHours(5));
         stop(clerk, "leiden", "Pay", Duration.ofHours(3));
-        bench.advance(Duration.ofHours(2));
-        assertThat(bench.query(new Till.Idle(bench.now()))).isEqualTo(2);
-        bench.advance(Duration.ofHours(30));
-        assertThat(bench.query(new Till.Idle(bench.now()))).isEqualTo(3);
+        harness.advance(Duration.ofHours(2));
+        assertThat(harness.query(new Till.Idle(harness.now()))).isEqualTo(2);
+        harness.advance(Duration.ofHours(30));
+        assertThat(harness.query(new Till.Idle(harness.now()))).isEqualTo(3);
 
         stop(GOVERNORS, "", "", Duration.ofHours(20));
         assertStopped();
-        assertMissing("stopper", () -> bench.call(chief, new Resume(new Veto("till", ""))));
-        bench.advance(Duration.ofHours(4));
-        bench.call(GOVERNORS, new Resume(new Veto("till", "")));
-        bench.advance(Duration.ofHours(4));
-        assertThat(bench.query(new Till.Idle(bench.now()))).isEqualTo(7);
+        assertMissing("stopper", () -> harness.call(chief, new Resume(new Veto("till", ""))));
+        harness.advance(Duration.ofHours(4));
+        harness.call(GOVERNORS, new Resume(new Veto("till", "")));
+        harness.advance(Duration.ofHours(4));
+        assertThat(harness.query(new Till.Idle(harness.now()))).isEqualTo(7);
     }
 }

@@ -6,7 +6,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.tallystick.contract.ContractRevert;
-import org.tallystick.contract.GovernedBench;
+import org.tallystick.contract.GovernedHarnessFixture;
 import org.tallystick.contract.access.AccessContract.Held;
 import org.tallystick.contract.access.AccessContract.HoldersOf;
 import org.tallystick.contract.approvals.ApprovalsContract;
@@ -20,7 +20,7 @@ import org.tallystick.contract.members.MembersContract.RemoveOrganisation;
 import org.tallystick.model.AccountId;
 
 /** The roles of an account that is removed and admitted more than once. */
-class RoleBasisTest extends GovernedBench {
+class RoleBasisTest extends GovernedHarnessFixture {
     private static final Office ADMINS = new Office("admin", "assen");
 
     private final AccountId clerk = account("clerk");
@@ -50,7 +50,7 @@ class RoleBasisTest extends GovernedBench {
     }
 
     private Run approvedGrant() throws ContractRevert {
-        return bench.approve(ADMINS, role("payer", clerk, "assen"));
+        return harness.approve(ADMINS, role("payer", clerk, "assen"));
     }
 
     @Test
@@ -61,7 +61,7 @@ class RoleBasisTest extends GovernedBench {
             String scope = "round" + granted++;
             decide(role("payer", clerk, scope));
 
-            assertThat(bench.query(new HoldersOf("payer", Optional.empty())))
+            assertThat(harness.query(new HoldersOf("payer", Optional.empty())))
                     .hasSize(granted)
                     .filteredOn(Held::lapsed, false)
                     .extracting(held -> held.holder().scope())
@@ -77,7 +77,7 @@ class RoleBasisTest extends GovernedBench {
 
             assertOvertaken(runner, waiting);
         }
-        assertThat(bench.call(runner, approvedGrant()).failure()).isEmpty();
+        assertThat(harness.call(runner, approvedGrant()).failure()).isEmpty();
     }
 
     @Test
@@ -87,6 +87,6 @@ class RoleBasisTest extends GovernedBench {
 
         decide(new RemoveOrganisation("ede"));
 
-        assertThat(bench.call(runner, waiting).failure()).isEmpty();
+        assertThat(harness.call(runner, waiting).failure()).isEmpty();
     }
 }

@@ -39,23 +39,23 @@ import org.tallystick.contract.approvals.DeviceRecords.NotConfirmed;
 import org.tallystick.contract.approvals.DeviceRecords.Vouch;
 import org.tallystick.contract.approvals.DeviceRecords.VouchFor;
 import org.tallystick.contract.approvals.DeviceRecords.WithdrawDevice;
-import org.tallystick.internal.contract.Acts;
+import org.tallystick.internal.contract.ActionTracker;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
-import org.tallystick.testkit.ContractBench;
+import org.tallystick.testkit.ContractTestHarness;
 
 class DeviceRulesTest {
     private static final Step PAY = step(new Till.Pay(5));
 
     private StaffedOffice town;
-    private ContractBench bench;
+    private ContractTestHarness harness;
     private AccountId laptop;
 
     @BeforeEach
-    void found() throws ContractRevert {
+    void createNetwork() throws ContractRevert {
         town = new StaffedOffice();
-        bench = town.bench;
-        laptop = bench.account("a new laptop");
+        harness = town.harness;
+        laptop = harness.account("a new laptop");
     }
 
     private AccountId login(String key, String person) throws ContractRevert {
@@ -64,18 +64,18 @@ class DeviceRulesTest {
 
     private AccountId loginOn(AccountId device, String key, String person) throws ContractRevert {
         AccountId account = login(key, person);
-        bench.call(town.registrar, town.vouching(device, account));
+        harness.call(town.registrar, town.vouching(device, account));
         return account;
     }
 
     private void confirmLaptop(AccountId... signers) throws ContractRevert {
         for (AccountId signer : signers) {
-            bench.call(town.registrar, town.confirming(signer, laptop));
+            harness.call(town.registrar, town.confirming(signer, laptop));
         }
     }
 
     private boolean isConfirmed(AccountId account) throws ContractRevert {
-        return bench.query(new IsConfirmed(SCOPE, account));
+        return harness.query(new IsConfirmed(SCOPE, account));
     }
 
     @Test
@@ -88,7 +88,7 @@ class DeviceRulesTest {
             assertThat(reasonOf(() -> town.approve(key, order))).isEqualTo(new NotConfirmed(key));
             assertThat(reasonOf(() -> confirmLaptop(key))).isEqualTo(new NotConfirmed(key));
         }
-        assertThat(reasonOf(() -> bench.call(town.registrar, new AppointDevice(SCOPE, laptop))))
+        assertThat(reasonOf(() -> harness.call(town.registrar, new AppointDevice(SCOPE, laptop))))
                 .isEqualTo(new AppointmentNeedsGovernors());
 
         town.reject(keys.get(0), order);
@@ -99,7 +99,7 @@ class DeviceRulesTest {
     void twoColleaguesConfirmADeviceForAllItsSignIns() throws ContractRevert {
         AccountId monday = loginOn(laptop, "monday", "carla");
         confirmLaptop(loginOn(town.anna, "anna's sign-in", "anna"));
-        assertThat(bench.events()).containsExactly(new DeviceChanged(SCOPE, laptop, DeviceState.HALF_CONFIRMED));
+        assertThat(harness.events()).containsExactly(new DeviceChanged(SCOPE, laptop, DeviceState.HALF_CONFIRMED));
         assertThat(isConfirmed(monday)).isFalse();
 
         confirmLaptop(town.bram, town.anna);
@@ -118,7 +118,7 @@ class DeviceRulesTest {
         confirmLaptop(town.anna, town.anna, town.officer("anna's phone", "anna"));
 
         assertThat(isConfirmed(asBram)).isFalse();
-        assertThat(reasonOf(() -> bench.call(town.registrar, town.vouching(town.anna, asBram))))
+        assertThat(reasonOf(() -> harness.call(town.registrar, town.vouching(town.anna, asBram))))
                 .isEqualTo(new AlreadyEnrolled(town.anna));
     }
 
@@ -135,7 +135,7 @@ class DeviceRulesTest {
         AccountId carla = loginOn(laptop, "carla's sign-in", "carla");
         confirmLaptop(town.anna);
 
-        bench.call(town.registrar, new WithdrawDevice(SCOPE, town.anna));
+        harness.call(town.registrar, new WithdrawDevice(SCOPE, town.anna));
         confirmLaptop(town.bram);
 
         for (AccountId key : List.of(town.anna, signIn, loginOn(town.anna, "a later sign-in", "anna"), carla)) {
@@ -147,9 +147,9 @@ class DeviceRulesTest {
     void aWithdrawnKeyDoesNotCountThroughTheDeviceThatVouchedForIt() throws ContractRevert {
         AccountId signIn = loginOn(town.anna, "anna's sign-in", "anna");
         AccountId phone = town.officer("anna's phone", "anna");
-        bench.call(town.registrar, town.vouching(town.anna, phone));
+        harness.call(town.registrar, town.vouching(town.anna, phone));
 
-        bench.decide(new WithdrawDevice(SCOPE, signIn), new WithdrawDevice(SCOPE, phone));
+        harness.decide(new WithdrawDevice(SCOPE, signIn), new WithdrawDevice(SCOPE, phone));
 
         assertThat(List.of(isConfirmed(signIn), isConfirmed(phone))).containsOnly(false);
         assertThat(isConfirmed(town.anna)).isTrue();
@@ -161,7 +161,7 @@ class DeviceRulesTest {
         AccountId carla = loginOn(laptop, "carla's sign-in", "carla");
         confirmLaptop(stolen);
 
-        bench.decide(new WithdrawDevice(SCOPE, stolen));
+        harness.decide(new WithdrawDevice(SCOPE, stolen));
         confirmLaptop(town.bram);
         assertThat(isConfirmed(carla)).isFalse();
 
@@ -178,7 +178,7 @@ class DeviceRulesTest {
         List<Run> runs = ApprovalsContract.runsOf(order, steps);
         town.run(runs.get(0));
 
-        bench.call(town.registrar, new WithdrawDevice(SCOPE, bench.account(dismissed + "'s laptop")));
+        harness.call(town.registrar, new WithdrawDevice(SCOPE, harness.account(dismissed + "'s laptop")));
 
         assertSignerWithdrawn(() -> town.run(runs.get(1)));
         assertThat(town.total()).isEqualTo(5);
@@ -190,7 +190,7 @@ class DeviceRulesTest {
     void noOrderOfAWithdrawnDeviceIsApproved() throws ContractRevert {
         Hash order = town.prepare(loginOn(town.anna, "anna's sign-in", "anna"), PAY);
 
-        bench.call(town.registrar, new WithdrawDevice(SCOPE, town.anna));
+        harness.call(town.registrar, new WithdrawDevice(SCOPE, town.anna));
 
         assertSignerWithdrawn(() -> town.approve(town.bram, order));
     }
@@ -210,12 +210,12 @@ class DeviceRulesTest {
                 town.confirming(town.anna, laptop),
                 town.confirming(town.bram, laptop),
                 town.vouching(town.anna, stolen));
-        bench.decide(new WithdrawDevice(SCOPE, laptop), new WithdrawDevice(SCOPE, stolen));
+        harness.decide(new WithdrawDevice(SCOPE, laptop), new WithdrawDevice(SCOPE, stolen));
 
-        for (Duration wait : List.of(Duration.ZERO, Acts.MAX_VALIDITY)) {
-            bench.advance(wait);
+        for (Duration wait : List.of(Duration.ZERO, ActionTracker.MAX_VALIDITY)) {
+            harness.advance(wait);
             for (Call<Void> call : withheld) {
-                assertThatExceptionOfType(ContractRevert.class).isThrownBy(() -> bench.call(town.registrar, call));
+                assertThatExceptionOfType(ContractRevert.class).isThrownBy(() -> harness.call(town.registrar, call));
             }
         }
 
@@ -226,13 +226,13 @@ class DeviceRulesTest {
     @Test
     void noStatementAboutADeviceIsValidForLong() throws ContractRevert {
         AccountId carla = loginOn(laptop, "carla's sign-in", "carla");
-        Instant tomorrow = bench.now().plus(Duration.ofDays(1));
+        Instant tomorrow = harness.now().plus(Duration.ofDays(1));
 
         for (Call<Void> call : List.of(
-                new Confirm(bench.sign(town.anna, new ConfirmDevice(SCOPE, laptop, -1, tomorrow, Optional.empty()))),
-                new Vouch(bench.sign(laptop, new VouchFor(SCOPE, carla, -1, tomorrow, Optional.empty()))))) {
+                new Confirm(harness.sign(town.anna, new ConfirmDevice(SCOPE, laptop, -1, tomorrow, Optional.empty()))),
+                new Vouch(harness.sign(laptop, new VouchFor(SCOPE, carla, -1, tomorrow, Optional.empty()))))) {
             assertThatExceptionOfType(ContractRevert.class)
-                    .isThrownBy(() -> bench.call(town.registrar, call))
+                    .isThrownBy(() -> harness.call(town.registrar, call))
                     .extracting(ContractRevert::code)
                     .isEqualTo("valid-too-long");
         }
@@ -240,12 +240,12 @@ class DeviceRulesTest {
 
     @Test
     void theGovernorsAreTheWayBack() throws ContractRevert {
-        bench.decide(new WithdrawDevice(SCOPE, town.anna), new WithdrawDevice(SCOPE, town.bram));
+        harness.decide(new WithdrawDevice(SCOPE, town.anna), new WithdrawDevice(SCOPE, town.bram));
         AccountId anna = loginOn(laptop, "anna's sign-in", "anna");
-        bench.decide(new AppointDevice("gouda", laptop), new AppointDevice("", laptop));
+        harness.decide(new AppointDevice("gouda", laptop), new AppointDevice("", laptop));
         assertThat(isConfirmed(anna)).isFalse();
 
-        bench.decide(new AppointDevice(SCOPE, laptop));
+        harness.decide(new AppointDevice(SCOPE, laptop));
 
         assertThat(isConfirmed(anna)).isTrue();
         assertThat(isConfirmed(town.bram)).isFalse();
@@ -253,17 +253,17 @@ class DeviceRulesTest {
 
     @Test
     void onlyTheRegistrarRelaysAndOnlyForEnrolledKeys() throws ContractRevert {
-        AccountId stranger = bench.account("stranger");
+        AccountId nonMember = harness.account("stranger");
         AccountId carla = loginOn(laptop, "carla's sign-in", "carla");
 
         for (Call<Void> call : List.of(
-                town.vouching(stranger, carla),
+                town.vouching(nonMember, carla),
                 town.confirming(town.anna, laptop),
                 new WithdrawDevice(SCOPE, town.anna))) {
-            assertThat(reasonOf(() -> bench.call(town.relay, call))).isInstanceOf(MissingRole.class);
+            assertThat(reasonOf(() -> harness.call(town.relay, call))).isInstanceOf(MissingRole.class);
         }
-        for (Call<Void> call : List.of(town.vouching(laptop, stranger), town.confirming(town.anna, stranger))) {
-            assertThat(reasonOf(() -> bench.call(town.registrar, call))).isEqualTo(new NotEnrolled(SCOPE, stranger));
+        for (Call<Void> call : List.of(town.vouching(laptop, nonMember), town.confirming(town.anna, nonMember))) {
+            assertThat(reasonOf(() -> harness.call(town.registrar, call))).isEqualTo(new NotEnrolled(SCOPE, nonMember));
         }
     }
 }

@@ -35,7 +35,7 @@ import org.tallystick.contract.approvals.DeviceRecords.AppointDevice;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
-import org.tallystick.testkit.ContractBench;
+import org.tallystick.testkit.ContractTestHarness;
 
 /**
  * Seeded random play. One officer with two devices and two further logins, the relay, the registrar and an outsider send whatever
@@ -43,7 +43,7 @@ import org.tallystick.testkit.ContractBench;
  */
 class LoneOfficerTest {
     private static final int MOVES = 600;
-    private static final Office ROGUE = new Office(OFFICE.role(), "gouda");
+    private static final Office ATTACKER_OFFICE = new Office(OFFICE.role(), "gouda");
 
     private final List<Call<?>> seen = new ArrayList<>();
     private final List<Run> runs = new ArrayList<>();
@@ -62,7 +62,7 @@ class LoneOfficerTest {
             Call<?> call = nextCall();
             seen.add(call);
             send(call);
-            assertThat(town.bench.events())
+            assertThat(town.harness.events())
                     .as("seed %d, move %d: %s", seed, move, call)
                     .doesNotContain(new Till.Heard(OFFICE.account()));
             assertThat(town.total())
@@ -86,10 +86,10 @@ class LoneOfficerTest {
     private void setScene(long seed) throws ContractRevert {
         random = new Random(seed);
         town = new StaffedOffice();
-        ContractBench bench = town.bench;
-        bench.admit(ROGUE.account(), "gouda");
+        ContractTestHarness harness = town.harness;
+        harness.admit(ATTACKER_OFFICE.account(), "gouda");
         AccountId outsider =
-                bench.grant(bench.admit(bench.account("outsider"), "gouda"), ApprovalsContract.REGISTRAR, "gouda");
+                harness.grant(harness.admit(harness.account("outsider"), "gouda"), ApprovalsContract.REGISTRAR, "gouda");
         keys = List.of(
                 town.anna,
                 town.officer("anna's phone", "anna"),
@@ -99,15 +99,15 @@ class LoneOfficerTest {
                 town.signedIn("a made-up login", "alias", OFFICE.role(), Terms.UNLIMITED));
         senders = List.of(town.relay, town.registrar, outsider);
         for (AccountId key : keys) {
-            bench.decide(new AccessContract.GrantToGuest(new Holder(ROGUE.role(), key, "gouda"), Terms.UNLIMITED));
-            bench.call(outsider, new Enrol("gouda", key, key.hash()));
-            bench.decide(new AppointDevice("gouda", key));
+            harness.decide(new AccessContract.GrantToGuest(new Holder(ATTACKER_OFFICE.role(), key, "gouda"), Terms.UNLIMITED));
+            harness.call(outsider, new Enrol("gouda", key, key.hash()));
+            harness.decide(new AppointDevice("gouda", key));
         }
         List<Step> honest = List.of(step(new Till.Pay(1)));
         Hash id = town.prepare(town.anna, honest.get(0));
-        seen.add(new Approve(bench.sign(town.bram, town.approval(OFFICE, id, ApprovalsContract.hashOf(honest)))));
+        seen.add(new Approve(harness.sign(town.bram, town.approval(OFFICE, id, ApprovalsContract.hashOf(honest)))));
         runs.addAll(ApprovalsContract.runsOf(id, honest));
-        bench.call(town.relay, seen.get(0));
+        harness.call(town.relay, seen.get(0));
         town.run(runs.get(0));
     }
 
@@ -123,7 +123,7 @@ class LoneOfficerTest {
         Run run = recentRun();
         return switch (random.nextInt(16)) {
             case 0, 1 -> prepare();
-            case 2, 3, 4 -> new Approve(town.bench.sign(any(keys), approvalOf(run.order())));
+            case 2, 3, 4 -> new Approve(town.harness.sign(any(keys), approvalOf(run.order())));
             case 5, 6 -> run;
             case 7 ->
                 new Run(
@@ -144,15 +144,15 @@ class LoneOfficerTest {
     private Prepare prepare() {
         List<Step> steps = Collections.nCopies(
                 1 + random.nextInt(2), step(any(List.of(new Till.Pay(1), new Till.Noise(1, Bytes.EMPTY)))));
-        PrepareOrder statement = town.preparation(any(List.of(OFFICE, OFFICE, ROGUE)), steps, town.tomorrow());
+        PrepareOrder statement = town.preparation(any(List.of(OFFICE, OFFICE, ATTACKER_OFFICE)), steps, town.tomorrow());
         AccountId signer = any(keys);
-        runs.addAll(ApprovalsContract.runsOf(statement.id(ContractBench.CHAIN, signer), steps));
-        return new Prepare(town.bench.sign(signer, statement));
+        runs.addAll(ApprovalsContract.runsOf(statement.id(ContractTestHarness.CHAIN, signer), steps));
+        return new Prepare(town.harness.sign(signer, statement));
     }
 
     private ApproveOrder approvalOf(Hash id) throws ContractRevert {
-        Optional<Order> order = town.bench.query(new OrderOf(id));
-        Office named = random.nextInt(4) == 0 ? ROGUE : order.map(Order::office).orElse(OFFICE);
+        Optional<Order> order = town.harness.query(new OrderOf(id));
+        Office named = random.nextInt(4) == 0 ? ATTACKER_OFFICE : order.map(Order::office).orElse(OFFICE);
         return town.approval(named, id, order.map(Order::hash).orElse(id));
     }
 
@@ -160,16 +160,16 @@ class LoneOfficerTest {
     private Approve forgedApproval(Hash id) throws ContractRevert {
         ApproveOrder statement = approvalOf(id);
         Signed<ApproveOrder> source =
-                any(List.of(((Approve) seen.get(0)).signed(), town.bench.sign(town.anna, statement)));
+                any(List.of(((Approve) seen.get(0)).signed(), town.harness.sign(town.anna, statement)));
         return new Approve(new Signed<>(source.ledger(), source.contract(), statement, town.bram, source.signatures()));
     }
 
     private void send(Call<?> call) {
         try {
             if (call instanceof Run || random.nextBoolean()) {
-                town.bench.call(any(senders), call);
+                town.harness.call(any(senders), call);
             } else {
-                town.bench.callAll(any(senders), call);
+                town.harness.callAll(any(senders), call);
             }
             endings.add(call.getClass().getSimpleName() + " succeeds");
         } catch (ContractRevert revert) {

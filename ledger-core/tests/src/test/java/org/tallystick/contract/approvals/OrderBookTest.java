@@ -18,7 +18,7 @@ import org.tallystick.contract.approvals.ApprovalsContract.TooManyOrders;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
-class OrderBookTest {
+class OrderRepositoryTest {
     private static final Step PAY = step(new Till.Pay(5));
 
     private static List<Hash> fill(StaffedOffice town, AccountId preparer) throws ContractRevert {
@@ -30,7 +30,7 @@ class OrderBookTest {
     }
 
     @Test
-    void aPersonHasFewOpenOrdersAndGetsRoomWhenOneEnds() throws ContractRevert {
+    void openOrdersPerPersonAreLimitedAndEndingOneFreesASlot() throws ContractRevert {
         StaffedOffice town = new StaffedOffice();
         AccountId phone = town.officer("anna's phone", "anna");
         List<Hash> ids = fill(town, town.anna);
@@ -48,18 +48,18 @@ class OrderBookTest {
     }
 
     @Test
-    void aFullOfficeGetsRoomWhenOrdersExpire() throws ContractRevert {
+    void aFullOfficeRegainsCapacityWhenOrdersExpire() throws ContractRevert {
         StaffedOffice town = new StaffedOffice();
         for (int i = 0; i < ApprovalsContract.MAX_OPEN_OF_OFFICE / ApprovalsContract.MAX_OPEN_OF_PERSON; i++) {
             fill(town, town.officer("key " + i, "person " + i));
         }
-        assertThat(town.bench.receipt().resourcesUsed())
+        assertThat(town.harness.receipt().resourcesUsed())
                 .as("within the least limit of a ledger with governors")
                 .isLessThan(50_000);
         assertThat(reasonOf(() -> town.prepare(town.anna, PAY)))
                 .isEqualTo(new TooManyOrders(ApprovalsContract.MAX_OPEN_OF_OFFICE));
 
-        town.bench.advance(Duration.ofDays(1));
+        town.harness.advance(Duration.ofDays(1));
 
         assertThat(fill(town, town.anna)).doesNotHaveDuplicates();
     }
@@ -71,7 +71,7 @@ class OrderBookTest {
         Run run = town.approved(PAY).get(0);
         Order order = town.order(run.order());
 
-        town.bench.advanceTo(order.expiresAt());
+        town.harness.advanceTo(order.expiresAt());
 
         assertThat(order.isOpenAt(order.expiresAt().minusMillis(1))).isTrue();
         assertThat(reasonOf(() -> town.run(run))).isEqualTo(new OrderExpired(order.expiresAt()));

@@ -48,36 +48,36 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
-import org.tallystick.testkit.ContractBench;
+import org.tallystick.testkit.ContractTestHarness;
 import org.tallystick.testkit.SchemaWording;
 
 class SigningRulesTest {
     private static final Step PAY = step(new Till.Pay(5));
 
     private StaffedOffice town;
-    private ContractBench bench;
+    private ContractTestHarness harness;
 
     @BeforeEach
-    void found() throws ContractRevert {
+    void createNetwork() throws ContractRevert {
         town = new StaffedOffice();
-        bench = town.bench;
+        harness = town.harness;
     }
 
     @Test
     void anOrderRecordsBothPersons() throws ContractRevert {
         PrepareOrder statement = town.preparation(OFFICE, List.of(PAY), town.tomorrow());
-        Instant preparedAt = bench.now();
+        Instant preparedAt = harness.now();
         Hash id = town.prepare(town.anna, statement);
-        assertThat(id).isEqualTo(statement.id(ContractBench.CHAIN, town.anna));
-        assertThat(bench.events()).containsExactly(new OrderPrepared(id, OFFICE, "pay", person("anna")));
+        assertThat(id).isEqualTo(statement.id(ContractTestHarness.CHAIN, town.anna));
+        assertThat(harness.events()).containsExactly(new OrderPrepared(id, OFFICE, "pay", person("anna")));
 
-        Instant approvedAt = bench.now();
+        Instant approvedAt = harness.now();
         town.approve(town.bram, id);
 
-        assertThat(bench.events()).containsExactly(new OrderApproved(id, person("bram")));
+        assertThat(harness.events()).containsExactly(new OrderApproved(id, person("bram")));
         assertThat(town.order(id).preparer()).isEqualTo(new Signatory(town.anna, person("anna"), preparedAt));
         assertThat(town.order(id).approver()).contains(new Signatory(town.bram, person("bram"), approvedAt));
-        assertThat(bench.query(new OfficeOf(OFFICE.account()))).contains(OFFICE);
+        assertThat(harness.query(new OfficeOf(OFFICE.account()))).contains(OFFICE);
     }
 
     @Test
@@ -93,32 +93,32 @@ class SigningRulesTest {
     void onlyARegistrarEnrolsAndNeverAsAnotherPerson() throws ContractRevert {
         Enrol disguise = new Enrol(SCOPE, town.anna, person("nobody"));
 
-        assertThat(reasonOf(() -> bench.call(town.relay, disguise))).isInstanceOf(MissingRole.class);
-        assertThat(reasonOf(() -> bench.call(town.registrar, disguise))).isEqualTo(new AlreadyEnrolled(town.anna));
-        bench.call(town.registrar, new Enrol(SCOPE, town.anna, person("anna")));
+        assertThat(reasonOf(() -> harness.call(town.relay, disguise))).isInstanceOf(MissingRole.class);
+        assertThat(reasonOf(() -> harness.call(town.registrar, disguise))).isEqualTo(new AlreadyEnrolled(town.anna));
+        harness.call(town.registrar, new Enrol(SCOPE, town.anna, person("anna")));
 
-        assertThat(bench.events()).isEmpty();
-        assertThat(bench.query(new PersonOf(SCOPE, town.anna))).contains(person("anna"));
+        assertThat(harness.events()).isEmpty();
+        assertThat(harness.query(new PersonOf(SCOPE, town.anna))).contains(person("anna"));
     }
 
     @Test
     void anEnrolmentInAnotherScopeDoesNotCount() throws ContractRevert {
-        AccountId stranger = bench.grant(bench.admit(bench.account("stranger"), SCOPE), OFFICE.role(), SCOPE);
-        bench.call(town.registrar, new Enrol("delft/sport", stranger, person("stranger")));
+        AccountId nonMember = harness.grant(harness.admit(harness.account("stranger"), SCOPE), OFFICE.role(), SCOPE);
+        harness.call(town.registrar, new Enrol("delft/sport", nonMember, person("stranger")));
 
-        assertThat(reasonOf(() -> town.prepare(stranger, PAY))).isEqualTo(new NotEnrolled(SCOPE, stranger));
+        assertThat(reasonOf(() -> town.prepare(nonMember, PAY))).isEqualTo(new NotEnrolled(SCOPE, nonMember));
     }
 
     @Test
     void aSignatureOutlastsItsRoleButNoneIsGivenAfterIt() throws ContractRevert {
-        Terms anHour = new Terms(Optional.of(bench.now().plus(Duration.ofHours(1))), Amount.UNLIMITED);
+        Terms anHour = new Terms(Optional.of(harness.now().plus(Duration.ofHours(1))), Amount.UNLIMITED);
         AccountId carla = town.staff("carla's laptop", "carla", OFFICE.role(), anHour);
         Hash id = town.prepare(carla, PAY);
         Hash other = town.prepare(town.anna, PAY);
-        bench.advance(Duration.ofHours(2));
+        harness.advance(Duration.ofHours(2));
 
         town.approve(town.bram, id);
-        bench.decide(new AccessContract.Revoke(new Holder(OFFICE.role(), town.bram, SCOPE)));
+        harness.decide(new AccessContract.Revoke(new Holder(OFFICE.role(), town.bram, SCOPE)));
         town.run(ApprovalsContract.runsOf(id, List.of(PAY)).get(0));
 
         assertThat(town.total()).isEqualTo(5);
@@ -148,14 +148,14 @@ class SigningRulesTest {
     void anApprovalCountsOnlyForItsOrderOfficeStepsAndLedger() throws ContractRevert {
         Hash id = town.prepare(town.anna, PAY);
         Hash hash = town.order(id).hash();
-        Signed<ApproveOrder> ofOtherSteps = bench.sign(town.bram, town.approval(OFFICE, id, person("other")));
-        Signed<ApproveOrder> ofOtherOffice = bench.sign(town.bram, town.approval(new Office("clerk", SCOPE), id, hash));
-        Signed<ApproveOrder> ofOtherOrder = bench.sign(town.bram, town.approval(OFFICE, hash, hash));
+        Signed<ApproveOrder> ofOtherSteps = harness.sign(town.bram, town.approval(OFFICE, id, person("other")));
+        Signed<ApproveOrder> ofOtherOffice = harness.sign(town.bram, town.approval(new Office("clerk", SCOPE), id, hash));
+        Signed<ApproveOrder> ofOtherOrder = harness.sign(town.bram, town.approval(OFFICE, hash, hash));
         Signed<ApproveOrder> ofOtherLedger =
-                StaffedOffice.APPROVALS.sign(hash, town.approval(OFFICE, id, hash), town.bram, bench.signer(town.bram));
+                StaffedOffice.APPROVALS.sign(hash, town.approval(OFFICE, id, hash), town.bram, harness.signer(town.bram));
 
         assertThat(Stream.of(ofOtherSteps, ofOtherOffice, ofOtherOrder, ofOtherLedger)
-                        .map(signed -> reasonOf(() -> bench.call(town.relay, new Approve(signed)))))
+                        .map(signed -> reasonOf(() -> harness.call(town.relay, new Approve(signed)))))
                 .containsExactly(
                         new NotAsPrepared(),
                         new NotAsPrepared(),
@@ -176,7 +176,7 @@ class SigningRulesTest {
 
     @Test
     void anOrderExpiresInTheFutureAndWithinThirtyDays() {
-        Instant past = bench.now();
+        Instant past = harness.now();
         Instant late = past.plus(Duration.ofDays(31));
 
         assertThat(reasonOf(() -> town.prepare(town.anna, town.preparation(OFFICE, List.of(PAY), past))))
@@ -186,10 +186,10 @@ class SigningRulesTest {
     }
 
     @Test
-    void aStatementCanStandInABatch() throws ContractRevert {
-        Prepare prepare = new Prepare(bench.sign(town.anna, town.preparation(OFFICE, List.of(PAY), town.tomorrow())));
+    void aBatchCanContainASignedStatement() throws ContractRevert {
+        Prepare prepare = new Prepare(harness.sign(town.anna, town.preparation(OFFICE, List.of(PAY), town.tomorrow())));
 
-        Hash id = bench.callAll(town.relay, new Till.Noise(1, Bytes.EMPTY), prepare)
+        Hash id = harness.callAll(town.relay, new Till.Noise(1, Bytes.EMPTY), prepare)
                 .of(prepare);
 
         assertThat(town.order(id).state()).isEqualTo(OrderState.PREPARED);

@@ -38,7 +38,7 @@ import org.tallystick.crypto.Sha256;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
-import org.tallystick.testkit.ContractBench;
+import org.tallystick.testkit.ContractTestHarness;
 
 /** An office of a closed ledger that may pay, with a registrar, a relay and two officers who are guests. */
 final class StaffedOffice {
@@ -47,16 +47,16 @@ final class StaffedOffice {
     static final ContractCodec TILL = new Till().codec();
     static final ContractCodec APPROVALS = new ApprovalsContract().codec();
 
-    final ContractBench bench = new ContractBench(new Till());
-    final AccountId relay = bench.admit(bench.account("relay"), SCOPE);
+    final ContractTestHarness harness = new ContractTestHarness(new Till());
+    final AccountId relay = harness.admit(harness.account("relay"), SCOPE);
     final AccountId registrar =
-            bench.grant(bench.admit(bench.account("registrar"), SCOPE), ApprovalsContract.REGISTRAR, SCOPE);
+            harness.grant(harness.admit(harness.account("registrar"), SCOPE), ApprovalsContract.REGISTRAR, SCOPE);
     final AccountId anna;
     final AccountId bram;
     private long number;
 
     StaffedOffice() throws ContractRevert {
-        bench.grant(bench.admit(OFFICE.account(), SCOPE), "payer", SCOPE);
+        harness.grant(harness.admit(OFFICE.account(), SCOPE), "payer", SCOPE);
         anna = officer("anna's laptop", "anna");
         bram = officer("bram's laptop", "bram");
     }
@@ -81,28 +81,28 @@ final class StaffedOffice {
 
     AccountId staff(String key, String person, String role, Terms terms) throws ContractRevert {
         AccountId account = signedIn(key, person, role, terms);
-        bench.decide(new AppointDevice(SCOPE, account));
+        harness.decide(new AppointDevice(SCOPE, account));
         return account;
     }
 
     /** All that a sign-in key can bring about: a role and an enrolment. */
     AccountId signedIn(String key, String person, String role, Terms terms) throws ContractRevert {
-        AccountId account = bench.account(key);
-        bench.decide(new AccessContract.GrantToGuest(new Holder(role, account, SCOPE), terms));
-        bench.call(registrar, new Enrol(SCOPE, account, person(person)));
+        AccountId account = harness.account(key);
+        harness.decide(new AccessContract.GrantToGuest(new Holder(role, account, SCOPE), terms));
+        harness.call(registrar, new Enrol(SCOPE, account, person(person)));
         return account;
     }
 
     Vouch vouching(AccountId device, AccountId key) {
-        return new Vouch(bench.sign(device, new VouchFor(SCOPE, key, number++, soon(), Optional.empty())));
+        return new Vouch(harness.sign(device, new VouchFor(SCOPE, key, number++, soon(), Optional.empty())));
     }
 
     Confirm confirming(AccountId signer, AccountId device) {
-        return new Confirm(bench.sign(signer, new ConfirmDevice(SCOPE, device, number++, soon(), Optional.empty())));
+        return new Confirm(harness.sign(signer, new ConfirmDevice(SCOPE, device, number++, soon(), Optional.empty())));
     }
 
     Instant tomorrow() {
-        return bench.now().plus(Duration.ofDays(1));
+        return harness.now().plus(Duration.ofDays(1));
     }
 
     PrepareOrder preparation(Office office, List<Step> steps, Instant expiresAt) {
@@ -118,7 +118,7 @@ final class StaffedOffice {
     }
 
     Hash prepare(AccountId signer, PrepareOrder statement) throws ContractRevert {
-        return bench.call(relay, new Prepare(bench.sign(signer, statement)));
+        return harness.call(relay, new Prepare(harness.sign(signer, statement)));
     }
 
     Hash prepare(AccountId signer, Step... steps) throws ContractRevert {
@@ -131,11 +131,11 @@ final class StaffedOffice {
 
     void approve(AccountId signer, Hash id) throws ContractRevert {
         Order order = order(id);
-        bench.call(relay, new Approve(bench.sign(signer, approval(order.office(), id, order.hash()))));
+        harness.call(relay, new Approve(harness.sign(signer, approval(order.office(), id, order.hash()))));
     }
 
     void reject(AccountId signer, Hash id) throws ContractRevert {
-        bench.call(relay, new Reject(bench.sign(signer, new RejectOrder(id, number++, tomorrow(), Optional.empty()))));
+        harness.call(relay, new Reject(harness.sign(signer, new RejectOrder(id, number++, tomorrow(), Optional.empty()))));
     }
 
     /** The runs of an order that Anna has prepared and Bram has approved. */
@@ -146,18 +146,18 @@ final class StaffedOffice {
     }
 
     StepResult run(Run run) throws ContractRevert {
-        return bench.call(relay, run);
+        return harness.call(relay, run);
     }
 
     Order order(Hash id) throws ContractRevert {
-        return bench.query(new OrderOf(id)).orElseThrow();
+        return harness.query(new OrderOf(id)).orElseThrow();
     }
 
     long total() throws ContractRevert {
-        return bench.query(new Till.Total());
+        return harness.query(new Till.Total());
     }
 
     private Instant soon() {
-        return bench.now().plus(Duration.ofMinutes(5));
+        return harness.now().plus(Duration.ofMinutes(5));
     }
 }

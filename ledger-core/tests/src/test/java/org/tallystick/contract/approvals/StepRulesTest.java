@@ -41,16 +41,16 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Outcome;
 import org.tallystick.model.Transaction;
-import org.tallystick.testkit.ContractBench;
+import org.tallystick.testkit.ContractTestHarness;
 
 class StepRulesTest {
     private StaffedOffice town;
-    private ContractBench bench;
+    private ContractTestHarness harness;
 
     @BeforeEach
-    void found() throws ContractRevert {
+    void createNetwork() throws ContractRevert {
         town = new StaffedOffice();
-        bench = town.bench;
+        harness = town.harness;
     }
 
     private static Step pay(long cents) {
@@ -59,14 +59,14 @@ class StepRulesTest {
 
     /** Sends a run as the first transaction of a lane. */
     private Outcome send(Run run, int lane, long resourceLimit, List<Hash> attachments) {
-        Transaction body = Transaction.builder(ContractBench.CHAIN, town.relay)
-                .place(lane, 0)
-                .validUntil(bench.now().plusSeconds(30))
+        Transaction body = Transaction.builder(ContractTestHarness.CHAIN, town.relay)
+                .laneAndSequence(lane, 0)
+                .validUntil(harness.now().plusSeconds(30))
                 .call(ApprovalsContract.ID, StaffedOffice.APPROVALS.encode(run))
                 .resourceLimit(resourceLimit)
                 .attachments(attachments)
                 .build();
-        return bench.execute(TransactionCodec.sign(body, List.of(bench.signer(town.relay))))
+        return harness.execute(TransactionCodec.sign(body, List.of(harness.signer(town.relay))))
                 .outcome();
     }
 
@@ -77,7 +77,7 @@ class StepRulesTest {
         town.run(run);
 
         Till.Ordered ordered = new Till.Ordered(run.order(), person("anna"), person("bram"));
-        assertThat(bench.events())
+        assertThat(harness.events())
                 .containsExactly(
                         new Till.Paid(5, OFFICE.account(), Optional.of(ordered)),
                         new StepDone(run.order(), 0, 0, OFFICE.account()));
@@ -90,12 +90,12 @@ class StepRulesTest {
         Hash id = runs.get(0).order();
 
         StepFailure failure = town.run(runs.get(0)).failure().orElseThrow();
-        assertThat(bench.events()).containsExactly(new StepFailed(id, 0, 1, failure));
+        assertThat(harness.events()).containsExactly(new StepFailed(id, 0, 1, failure));
         town.run(runs.get(1));
 
         assertThat(failure.call()).isOne();
         assertThat(StaffedOffice.TILL.reason(failure.reverted())).isEqualTo(new Till.Negative(-2));
-        assertThat(bench.query(new FailureOf(id, 0))).contains(failure);
+        assertThat(harness.query(new FailureOf(id, 0))).contains(failure);
         assertThat(town.total()).isEqualTo(4);
         assertThat(town.order(id).progress())
                 .extracting(Progress::done, Progress::failed)
@@ -160,7 +160,7 @@ class StepRulesTest {
     void noResourceLimitMakesAStepFail() throws ContractRevert {
         List<Run> runs = town.approved(pay(1), pay(1));
         town.run(runs.get(0));
-        long needed = bench.receipt().resourcesUsed();
+        long needed = harness.receipt().resourcesUsed();
         assertThat(needed).as("a step is cheap").isLessThan(2_000);
 
         for (int lane = 1; lane <= 10; lane++) {
@@ -172,13 +172,13 @@ class StepRulesTest {
     }
 
     @Test
-    void aRunnerWithoutRoomForStateUsesUpNoStep() throws ContractRevert {
+    void aRunnerWithoutStateQuotaConsumesNoStep() throws ContractRevert {
         Run growing = town.approved(pay(1), pay(1)).get(0);
-        AccountId poor = bench.admit(bench.account("poor"), "gouda");
-        bench.call(poor, new Till.Noise(0, Bytes.EMPTY));
-        bench.decide(new QuotaRecords.SetQuota("gouda", Optional.of(new QuotaRecords.Quota(10_000_000, 0))));
+        AccountId poor = harness.admit(harness.account("poor"), "gouda");
+        harness.call(poor, new Till.Noise(0, Bytes.EMPTY));
+        harness.decide(new QuotaRecords.SetQuota("gouda", Optional.of(new QuotaRecords.Quota(10_000_000, 0))));
 
-        assertThat(reasonOf(() -> bench.call(poor, growing))).isInstanceOf(QuotaRecords.StateQuotaExceeded.class);
+        assertThat(reasonOf(() -> harness.call(poor, growing))).isInstanceOf(QuotaRecords.StateQuotaExceeded.class);
 
         assertThat(town.order(growing.order()).progress().next()).isZero();
         assertThat(town.run(growing).failure()).isEmpty();
@@ -190,7 +190,7 @@ class StepRulesTest {
         stop("till");
 
         assertThat(reasonOf(() -> town.run(run))).isInstanceOf(AccessContract.Stopped.class);
-        bench.advance(Duration.ofHours(1));
+        harness.advance(Duration.ofHours(1));
 
         assertThat(town.run(run).failure()).isEmpty();
     }
@@ -206,24 +206,24 @@ class StepRulesTest {
 
     private void stop(String contract) throws ContractRevert {
         AccessContract.Halt halt =
-                new AccessContract.Halt("", "leak", bench.now().plus(Duration.ofHours(1)));
-        bench.decide(new AccessContract.Stop(new AccessContract.Veto(contract, ""), halt));
+                new AccessContract.Halt("", "leak", harness.now().plus(Duration.ofHours(1)));
+        harness.decide(new AccessContract.Stop(new AccessContract.Veto(contract, ""), halt));
     }
 
     @Test
     void aStepNeedsATransactionOfItsOwnWithoutAttachments() throws ContractRevert {
         Run run = town.approved(pay(1)).get(0);
 
-        assertThat(reasonOf(() -> bench.decide(run))).isEqualTo(new NeedsOwnTransaction());
+        assertThat(reasonOf(() -> harness.decide(run))).isEqualTo(new NeedsOwnTransaction());
         assertThat(send(run, 1, 50_000, List.of(person("bytes"))))
                 .isEqualTo(StaffedOffice.APPROVALS.reverted(new NeedsOwnTransaction()));
-        assertThatIllegalArgumentException().isThrownBy(() -> bench.callAll(town.relay, run));
+        assertThatIllegalArgumentException().isThrownBy(() -> harness.callAll(town.relay, run));
     }
 
     @Test
     void anOfficeThatIsRemovedDoesNotAct() throws ContractRevert {
         Run run = town.approved(pay(1)).get(0);
-        bench.decide(new MembersContract.RemoveAccount(StaffedOffice.SCOPE, OFFICE.account()));
+        harness.decide(new MembersContract.RemoveAccount(StaffedOffice.SCOPE, OFFICE.account()));
 
         assertThat(reasonOf(() -> town.run(run))).isEqualTo(new OfficeNotAdmitted(OFFICE.account()));
     }

@@ -22,23 +22,23 @@ import org.tallystick.testkit.MockSigner;
 
 class AttachmentRecordsTest {
     private static final DataClass BILLS = new DataClass("town", "bills");
-    private static final Custodian TOWN = holder(1, "town");
-    private static final Custodian ARCHIVE = holder(2, "archive");
-    private static final Custodian NEIGHBOUR = holder(3, "neighbour");
+    private static final Custodian TOWN = custodian(1, "town");
+    private static final Custodian ARCHIVE = custodian(2, "archive");
+    private static final Custodian NEIGHBOUR = custodian(3, "neighbour");
 
-    private static Custodian holder(int number, String organisation) {
+    private static Custodian custodian(int number, String organisation) {
         return new Custodian(MockSigner.numbered(number).publicKey(), organisation, Optional.empty());
     }
 
-    private static ClassRules rules(List<Custodian> holders, List<Custodian> invited) {
-        return new ClassRules(1, 0, holders, invited, List.of());
+    private static ClassRules rules(List<Custodian> custodians, List<Custodian> invited) {
+        return new ClassRules(1, 0, custodians, invited, List.of());
     }
 
     @ParameterizedTest
     @CsvSource({"0, 0, a term", "40001, 0, a term", "1, -1, a call-off period", "1, 721, a call-off period"})
-    void termAndCallOffPeriodHaveBounds(int days, int callOffHours, String complaint) {
+    void termAndCancellationPeriodHaveBounds(int days, int cancellationHours, String complaint) {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> new SetClass(BILLS, days, callOffHours, List.of()))
+                .isThrownBy(() -> new SetClass(BILLS, days, cancellationHours, List.of()))
                 .withMessageStartingWith(complaint);
     }
 
@@ -49,7 +49,7 @@ class AttachmentRecordsTest {
     }
 
     @Test
-    void custodyTakesTwoHoldersOfWhichOneIsResponsible() {
+    void custodyTakesTwoCustodiansOfWhichOneIsResponsible() {
         ClassRules rules = rules(List.of(TOWN, ARCHIVE, NEIGHBOUR), List.of());
 
         assertThat(rules.isCustody(List.of(TOWN.node(), ARCHIVE.node()), "town"))
@@ -60,7 +60,7 @@ class AttachmentRecordsTest {
     }
 
     @Test
-    void oneHolderSufficesOnlyIfTheClassNamesNoOtherNode() {
+    void oneCustodianSufficesOnlyIfTheClassNamesNoOtherNode() {
         List<PublicKey> signed = List.of(TOWN.node());
 
         assertThat(rules(List.of(TOWN), List.of()).isCustody(signed, "town")).isTrue();
@@ -69,8 +69,8 @@ class AttachmentRecordsTest {
     }
 
     @Test
-    void aFormerHolderGetsNothingNew() {
-        ClassRules rules = rules(List.of(TOWN, HolderRoll.endedBy(ARCHIVE, Instant.EPOCH)), List.of());
+    void aFormerCustodianGetsNothingNew() {
+        ClassRules rules = rules(List.of(TOWN, CustodianRegistry.endedBy(ARCHIVE, Instant.EPOCH)), List.of());
 
         assertThat(rules.present()).containsExactly(TOWN);
         assertThat(rules.isHeldBy(ARCHIVE.node())).isFalse();

@@ -41,16 +41,16 @@ import org.tallystick.contract.attachments.AttachmentRecords.StoreMark;
 import org.tallystick.contract.attachments.AttachmentRecords.TooSoon;
 import org.tallystick.contract.attachments.AttachmentRecords.WrongWord;
 import org.tallystick.contract.members.MembersContract;
-import org.tallystick.internal.contract.Acts;
+import org.tallystick.internal.contract.ActionTracker;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.PublicKey;
 
-/** Holders, erasure orders and their receipts. */
-class AttachmentsContractTest extends RegisterBench {
+/** Custodians, erasure orders and their receipts. */
+class AttachmentsContractTest extends AttachmentRegisterFixture {
     @Test
-    void aRemovedNodeIsNoHolderAgainWhenAnotherOrganisationAdmitsItsKey() throws ContractRevert {
+    void aRemovedNodeIsNotACustodianAgainWhenAnotherOrganisationAdmitsItsKey() throws ContractRevert {
         NodeId stolen = node("neighbour");
         decide(new MembersContract.RemoveNode("neighbour", stolen));
         decide(new MembersContract.AdmitNode("archive", stolen));
@@ -59,25 +59,25 @@ class AttachmentsContractTest extends RegisterBench {
     }
 
     private ErasureReceipt receipt(long order) throws ContractRevert {
-        return bench.query(new ReceiptOf(order)).orElseThrow();
+        return harness.query(new ReceiptOf(order)).orElseThrow();
     }
 
     private void confirmAll(String... names) throws ContractRevert {
         for (String name : names) {
-            bench.call(account(name), confirmationOfAll());
+            harness.call(account(name), confirmationOfAll());
         }
     }
 
     /** The same ledger, set back to before its first attachment. */
-    private static RegisterBench otherHistory() throws ContractRevert {
-        RegisterBench other = new RegisterBench() {};
+    private static AttachmentRegisterFixture otherHistory() throws ContractRevert {
+        AttachmentRegisterFixture other = new AttachmentRegisterFixture() {};
         other.setUpTheTown();
         return other;
     }
 
     @Test
     void aConfirmationFromALostHistoryCountsForNoOrderOfTheSameTurn() throws ContractRevert {
-        RegisterBench lost = otherHistory();
+        AttachmentRegisterFixture lost = otherHistory();
         List<Hash> files = List.of(register(NOTES), register(NOTES), register(NOTES));
         assertThat(List.of(lost.register(NOTES), lost.register(NOTES), lost.register(NOTES)))
                 .isEqualTo(files);
@@ -96,19 +96,19 @@ class AttachmentsContractTest extends RegisterBench {
 
     @Test
     void aConfirmationFromALostHistoryDoesNotCountWhenItsOrderIsGivenAgain() throws ContractRevert {
-        RegisterBench lost = otherHistory();
+        AttachmentRegisterFixture lost = otherHistory();
         lost.erase(lost.register(NOTES));
         Hash putBack = register(NOTES);
-        bench.advance(Duration.ofMinutes(1));
+        harness.advance(Duration.ofMinutes(1));
         erase(putBack);
 
         assertReverts(WrongWord.class, account("town"), lost.confirmationOfAll());
     }
 
     @Test
-    void aNamedNodeIsNoHolderUntilItConsents() throws ContractRevert {
+    void aNamedNodeIsNotACustodianUntilItConsents() throws ContractRevert {
         checkIn("archive", "archive");
-        assertThat(bench.query(new RulesOf(NOTES)).invited())
+        assertThat(harness.query(new RulesOf(NOTES)).invited())
                 .extracting(Custodian::organisation)
                 .containsExactly("archive");
         assertReverts(NoCustody.class, () -> register(NOTES, "town", "archive"));
@@ -127,7 +127,7 @@ class AttachmentsContractTest extends RegisterBench {
         assertReverts(NoCustody.class, () -> register(NOTES));
         assertReverts(NoCustody.class, () -> register(NOTES, "town"));
         checkIn("archive", "town");
-        bench.advance(Duration.ofHours(2));
+        harness.advance(Duration.ofHours(2));
         Hash after = register(NOTES, "town", "archive");
         assertThat(receipt(erase(before)).missing()).hasSize(3);
         assertThat(receipt(erase(after)).missing())
@@ -138,10 +138,10 @@ class AttachmentsContractTest extends RegisterBench {
     @Test
     void nodesThatNeverConsentedDoNotFillAClassForGood() throws ContractRevert {
         Hash held = register(NOTES);
-        for (int i = 3; i < HolderRoll.MAX_HOLDERS; i++) {
+        for (int i = 3; i < CustodianRegistry.MAX_CUSTODIANS; i++) {
             NodeId idle = node("idle" + i);
             decide(new MembersContract.AdmitNode("town", idle));
-            bench.call(officer, new SetClass(NOTES, 365, 0, List.of(key("town"), idle.key())));
+            harness.call(officer, new SetClass(NOTES, 365, 0, List.of(key("town"), idle.key())));
             decide(new MembersContract.RemoveNode("town", idle));
         }
 
@@ -149,7 +149,7 @@ class AttachmentsContractTest extends RegisterBench {
                 new MembersContract.AdmitNode("town", node("successor")),
                 new SetClass(NOTES, 365, 0, List.of(key("successor"), key("archive"))));
 
-        assertThat(bench.query(new RulesOf(NOTES)).invited()).hasSize(2);
+        assertThat(harness.query(new RulesOf(NOTES)).invited()).hasSize(2);
         assertThat(receipt(erase(held)).missing())
                 .extracting(Custodian::organisation)
                 .containsExactlyInAnyOrder("town", "neighbour");
@@ -170,11 +170,11 @@ class AttachmentsContractTest extends RegisterBench {
             assertReverts(StoreLost.class, account("neighbour"), new CheckIn(wrong, false, List.of("town")));
         }
         CheckIn declaration = new CheckIn(mark("other", 1), true, List.of("town"));
-        bench.call(account("neighbour"), declaration);
-        assertThat(bench.events()).containsExactly(new LossDeclared(account("neighbour")));
-        bench.advance(Duration.ofHours(2));
+        harness.call(account("neighbour"), declaration);
+        assertThat(harness.events()).containsExactly(new LossDeclared(account("neighbour")));
+        harness.advance(Duration.ofHours(2));
         Hash later = register(NOTES);
-        bench.call(account("neighbour"), declaration);
+        harness.call(account("neighbour"), declaration);
         long ofHeld = erase(held);
         long ofLater = erase(later);
         confirmAll("town", "neighbour");
@@ -195,18 +195,18 @@ class AttachmentsContractTest extends RegisterBench {
         confirmAll("town", "neighbour");
         assertReverts(WrongWord.class, account("town"), new Confirm(2, Hash.ZERO));
         assertThat(receipt(atOnce).isComplete()).isTrue();
-        bench.advance(PERIOD.minusMinutes(1));
-        bench.call(parent, new Expire("town"));
+        harness.advance(PERIOD.minusMinutes(1));
+        harness.call(parent, new Expire("town"));
         assertThat(isErased(bill)).isFalse();
         assertThat(receipt(pending).missing()).hasSize(2);
 
         checkIn("archive", "town");
-        bench.advance(Duration.ofMinutes(1));
+        harness.advance(Duration.ofMinutes(1));
         assertReverts(CannotCallOff.class, officer, new CallOff(pending));
-        assertThat(bench.query(new DueFor(account("town"), bench.now()))).containsExactly("town");
-        bench.call(parent, new Expire("town"));
+        assertThat(harness.query(new DueFor(account("town"), harness.now()))).containsExactly("town");
+        harness.call(parent, new Expire("town"));
         assertThat(isErased(bill)).isTrue();
-        assertThat(bench.query(new OrderInTurn(2)).orElseThrow().number()).isEqualTo(pending);
+        assertThat(harness.query(new OrderInTurn(2)).orElseThrow().number()).isEqualTo(pending);
         assertThat(receipt(pending).missing())
                 .as("with the holder that came meanwhile")
                 .hasSize(3);
@@ -218,16 +218,16 @@ class AttachmentsContractTest extends RegisterBench {
     void aControllerTheCourtOrAHoldCallsAnOrderOffAndNoOtherAccount() throws ContractRevert {
         Hash bill = register(BILLS);
         long first = erase(bill);
-        assertThatThrownBy(() -> bench.call(parent, new CallOff(first))).isInstanceOf(ContractRevert.class);
-        bench.call(officer, new CallOff(first));
+        assertThatThrownBy(() -> harness.call(parent, new CallOff(first))).isInstanceOf(ContractRevert.class);
+        harness.call(officer, new CallOff(first));
         assertReverts(CannotCallOff.class, officer, new CallOff(first));
-        bench.call(court, new CallOff(erase(bill)));
+        harness.call(court, new CallOff(erase(bill)));
         decide(new Erase(List.of(bill)));
         long ofGovernors = first + 2;
         assertReverts(CannotCallOff.class, officer, new CallOff(ofGovernors));
-        bench.call(court, new SetHold(bill, "case 1", true));
-        bench.advance(PERIOD);
-        bench.call(parent, new Expire("town"));
+        harness.call(court, new SetHold(bill, "case 1", true));
+        harness.advance(PERIOD);
+        harness.call(parent, new Expire("town"));
         assertThat(isErased(bill)).isFalse();
         for (long order = first; order <= ofGovernors; order++) {
             assertThat(receipt(order).order().status()).isEqualTo(OrderStatus.CALLED_OFF);
@@ -240,15 +240,15 @@ class AttachmentsContractTest extends RegisterBench {
         Hash bill = register(BILLS);
         Hash erasedMeanwhile = register(BILLS);
         erase(erasedMeanwhile);
-        bench.advance(PERIOD);
-        bench.call(parent, new Expire("town"));
+        harness.advance(PERIOD);
+        harness.call(parent, new Expire("town"));
         long ofController = erase(bill);
         decide(new Erase(List.of(bill, erasedMeanwhile)));
-        bench.call(officer, new CallOff(ofController));
-        assertThat(bench.query(new EntryOf(bill)).orElseThrow().pendingOrders()).containsExactly(ofController + 1);
-        bench.advance(PERIOD);
-        bench.call(parent, new Expire("town"));
-        assertThat(bench.query(new EntryOf(bill)).orElseThrow().erasure()).contains(ofController + 1);
+        harness.call(officer, new CallOff(ofController));
+        assertThat(harness.query(new EntryOf(bill)).orElseThrow().pendingOrders()).containsExactly(ofController + 1);
+        harness.advance(PERIOD);
+        harness.call(parent, new Expire("town"));
+        assertThat(harness.query(new EntryOf(bill)).orElseThrow().erasure()).contains(ofController + 1);
     }
 
     @Test
@@ -257,11 +257,11 @@ class AttachmentsContractTest extends RegisterBench {
         Hash bill = register(BILLS);
         erase(decoy);
         decide(new Erase(List.of(bill)));
-        bench.advance(PERIOD);
+        harness.advance(PERIOD);
 
-        bench.call(parent, new Expire("town"));
+        harness.call(parent, new Expire("town"));
         assertThat(isErased(bill)).isTrue();
-        bench.call(parent, new Expire("town"));
+        harness.call(parent, new Expire("town"));
         assertThat(isErased(decoy)).isTrue();
     }
 
@@ -270,26 +270,26 @@ class AttachmentsContractTest extends RegisterBench {
         Hash due = register(BILLS);
         Hash waiting = register(BILLS);
         erase(due);
-        bench.advance(PERIOD);
+        harness.advance(PERIOD);
         decide(new Erase(List.of(waiting)));
 
-        bench.call(parent, new Expire("town"));
+        harness.call(parent, new Expire("town"));
         assertThat(isErased(due)).isTrue();
         assertThat(isErased(waiting)).isFalse();
     }
 
     @Test
-    void aHoldCallsOffTheOrdersOfBothTheControllerAndTheGovernors() throws ContractRevert {
+    void aHoldCancelsTheOrdersOfBothTheControllerAndTheGovernors() throws ContractRevert {
         Hash bill = register(BILLS);
         long ofController = erase(bill);
         decide(new Erase(List.of(bill)));
-        bench.call(court, new SetHold(bill, "case 1", true));
+        harness.call(court, new SetHold(bill, "case 1", true));
         assertThat(receipt(ofController).order().status()).isEqualTo(OrderStatus.CALLED_OFF);
         assertThat(receipt(ofController + 1).order().status()).isEqualTo(OrderStatus.CALLED_OFF);
     }
 
     private long revisionsOf(String node) throws ContractRevert {
-        return bench.query(new DutiesOf(account(node))).revisions();
+        return harness.query(new DutiesOf(account(node))).revisions();
     }
 
     @Test
@@ -299,9 +299,9 @@ class AttachmentsContractTest extends RegisterBench {
         setClass(NOTES, 1);
         setClass(new DataClass("town", "new"), 0);
         checkIn("town", "town", "archive");
-        bench.call(officer, new SetClass(NOTES, 365, 1, List.of(key("town"), key("archive"))));
+        harness.call(officer, new SetClass(NOTES, 365, 1, List.of(key("town"), key("archive"))));
         assertThat(revisionsOf("neighbour")).isEqualTo(ofNeighbour);
-        bench.call(officer, new SetClass(NOTES, 365, 1, List.of(key("town"), key("neighbour"))));
+        harness.call(officer, new SetClass(NOTES, 365, 1, List.of(key("town"), key("neighbour"))));
         setClass(NOTES, 1);
         assertThat(revisionsOf("neighbour")).isEqualTo(ofNeighbour + 1);
         assertThat(revisionsOf("archive")).isEqualTo(ofArchive);
@@ -314,37 +314,37 @@ class AttachmentsContractTest extends RegisterBench {
         Hash bill = register(BILLS);
         Hash note = register(NOTES);
         assertReverts(MixedClasses.class, () -> erase(note, bill));
-        assertReverts(TooSoon.class, officer, new KeepUntil(bill, bench.now()));
+        assertReverts(TooSoon.class, officer, new KeepUntil(bill, harness.now()));
         setClass(BILLS, 1);
-        assertThat(bench.events()).contains(new CallOffShortened(BILLS, 1));
+        assertThat(harness.events()).contains(new CallOffShortened(BILLS, 1));
         setClass(BILLS, 0);
-        assertReverts(TooSoon.class, officer, new KeepUntil(bill, bench.now().plusSeconds(7_200)));
-        assertThat(receipt(erase(bill)).order().dueAt()).isAfter(bench.now().plus(PERIOD.minusMinutes(1)));
-        bench.advance(PERIOD);
+        assertReverts(TooSoon.class, officer, new KeepUntil(bill, harness.now().plusSeconds(7_200)));
+        assertThat(receipt(erase(bill)).order().dueAt()).isAfter(harness.now().plus(PERIOD.minusMinutes(1)));
+        harness.advance(PERIOD);
         assertThat(receipt(erase(register(BILLS))).order().status()).isEqualTo(OrderStatus.IN_FORCE);
     }
 
     private Optional<Instant> lastShortening(String organisation) {
-        Map<Bytes, Bytes> state = bench.state(AttachmentsContract.ID);
-        return Acts.lastShortening(key -> Optional.ofNullable(state.get(key)), organisation);
+        Map<Bytes, Bytes> state = harness.state(AttachmentsContract.ID);
+        return ActionTracker.lastShortening(key -> Optional.ofNullable(state.get(key)), organisation);
     }
 
     @Test
     void aShorteningIsNotedForThoseWhoWatchThePeriod() throws ContractRevert {
         Hash bill = register(BILLS);
-        bench.call(officer, new KeepUntil(bill, bench.now().plus(TERM.plusDays(1))));
-        bench.call(officer, new KeepUntil(register(NOTES), bench.now()));
+        harness.call(officer, new KeepUntil(bill, harness.now().plus(TERM.plusDays(1))));
+        harness.call(officer, new KeepUntil(register(NOTES), harness.now()));
         assertThat(lastShortening("town")).isEmpty();
 
-        List<PublicKey> holders = List.of(key("town"), key("neighbour"));
+        List<PublicKey> custodians = List.of(key("town"), key("neighbour"));
         List<Call<?>> shortenings = List.of(
-                new KeepUntil(bill, bench.now().plus(PERIOD.plusDays(1))),
-                new SetClass(BILLS, 1, (int) PERIOD.toHours(), holders),
-                new SetClass(BILLS, 1, 0, holders));
+                new KeepUntil(bill, harness.now().plus(PERIOD.plusDays(1))),
+                new SetClass(BILLS, 1, (int) PERIOD.toHours(), custodians),
+                new SetClass(BILLS, 1, 0, custodians));
         for (Call<?> shortening : shortenings) {
-            bench.advance(Duration.ofHours(1));
-            Instant before = bench.now();
-            bench.call(officer, shortening);
+            harness.advance(Duration.ofHours(1));
+            Instant before = harness.now();
+            harness.call(officer, shortening);
             assertThat(lastShortening("town").orElseThrow()).isAfterOrEqualTo(before);
         }
         assertThat(lastShortening("archive")).isEmpty();
@@ -352,30 +352,30 @@ class AttachmentsContractTest extends RegisterBench {
 
     @Test
     void aTermShorterThanThePeriodErasesNothingWithinIt() throws ContractRevert {
-        bench.call(officer, new SetClass(BILLS, 1, 48, List.of(key("town"), key("neighbour"))));
-        assertThat(bench.events()).containsExactly(new ClassTermShortened(BILLS, 1));
+        harness.call(officer, new SetClass(BILLS, 1, 48, List.of(key("town"), key("neighbour"))));
+        assertThat(harness.events()).containsExactly(new ClassTermShortened(BILLS, 1));
         Hash bill = register(BILLS);
-        bench.advance(PERIOD.minusMinutes(1));
-        bench.call(parent, new Expire("town"));
+        harness.advance(PERIOD.minusMinutes(1));
+        harness.call(parent, new Expire("town"));
         assertThat(isErased(bill)).isFalse();
-        bench.advance(Duration.ofMinutes(1));
-        bench.call(parent, new Expire("town"));
+        harness.advance(Duration.ofMinutes(1));
+        harness.call(parent, new Expire("town"));
         assertThat(isErased(bill)).isTrue();
     }
 
     @Test
-    void termsExpireByOrganisationAndOnlyItsHoldersAreAsked() throws ContractRevert {
+    void termsExpireByOrganisationAndOnlyItsCustodiansAreAsked() throws ContractRevert {
         DataClass files = new DataClass("archive", NOTES.name());
         setClass(files, 0);
         checkIn("archive", "archive");
         checkIn("neighbour", "*");
         Hash earlier = register(files, "archive", "neighbour");
         Hash note = register(NOTES);
-        bench.advance(Duration.ofDays(366));
-        assertThat(bench.query(new DueFor(account("town"), bench.now()))).containsExactly("town");
-        assertThat(bench.query(new DueFor(account("neighbour"), bench.now())))
+        harness.advance(Duration.ofDays(366));
+        assertThat(harness.query(new DueFor(account("town"), harness.now()))).containsExactly("town");
+        assertThat(harness.query(new DueFor(account("neighbour"), harness.now())))
                 .containsExactlyInAnyOrder("town", "archive");
-        bench.call(parent, new Expire("town"));
+        harness.call(parent, new Expire("town"));
         assertThat(isErased(note)).isTrue();
         assertThat(isErased(earlier)).isFalse();
     }

@@ -35,16 +35,16 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
 /** Who may read an attachment, and what a legal hold changes. */
-class ReadersAndHoldsTest extends RegisterBench {
+class ReadersAndHoldsTest extends AttachmentRegisterFixture {
     private static final int MAX_GRANTS = 32;
     private static final int MAX_HOLDS = 8;
 
     private AllowReading allow(String role, String purpose, Duration time) {
-        return new AllowReading(NOTES, new ReadGrant(role, purpose, bench.now().plus(time)));
+        return new AllowReading(NOTES, new ReadGrant(role, purpose, harness.now().plus(time)));
     }
 
     private Registration read(Hash commitment, AccountId reader, String purpose) throws ContractRevert {
-        return bench.query(new RequireReader(commitment, reader, purpose, bench.now()));
+        return harness.query(new RequireReader(commitment, reader, purpose, harness.now()));
     }
 
     @Test
@@ -64,7 +64,7 @@ class ReadersAndHoldsTest extends RegisterBench {
         setClass(new DataClass("archive", "notes"), 0);
         decide(allow("clerk", "audit", TERM), role("clerk", court, "neighbour"), role("clerk", officer, "archive"));
         AccountId addressee = AttachmentsContract.addressee("neighbour");
-        DepositTerms terms = new DepositTerms(KIND, NOTES, addressee, parent, Optional.empty(), bench.now());
+        DepositTerms terms = new DepositTerms(KIND, NOTES, addressee, parent, Optional.empty(), harness.now());
         Hash addressed = register(deposit(terms, "town", "neighbour"));
         Hash other = register(NOTES);
 
@@ -83,12 +83,12 @@ class ReadersAndHoldsTest extends RegisterBench {
         assertReverts(new MayNotRead("audit"), () -> read(note, officer, "audit"));
         assertReverts(MissingRole.class, court, allow(AttachmentsContract.LEGAL_HOLD, "audit", TERM));
 
-        bench.call(officer, allow(AttachmentsContract.CONTROLLER, "audit", Duration.ofDays(1)));
+        harness.call(officer, allow(AttachmentsContract.CONTROLLER, "audit", Duration.ofDays(1)));
 
         assertThat(read(note, officer, "audit").commitment()).isEqualTo(note);
         assertReverts(new MayNotRead("marketing"), () -> read(note, officer, "marketing"));
         assertReverts(new MayNotRead("audit"), () -> read(note, court, "audit"));
-        bench.advance(Duration.ofDays(1));
+        harness.advance(Duration.ofDays(1));
         assertReverts(new MayNotRead("audit"), () -> read(note, officer, "audit"));
     }
 
@@ -96,9 +96,9 @@ class ReadersAndHoldsTest extends RegisterBench {
     void aGrantWithATimeInThePastEndsOnlyTheOneOfItsRoleAndPurpose() throws ContractRevert {
         decide(allow("clerk", "audit", TERM), allow("clerk", "appeal", TERM), allow("judge", "audit", TERM));
 
-        bench.call(officer, allow("clerk", "audit", Duration.ofSeconds(-1)));
+        harness.call(officer, allow("clerk", "audit", Duration.ofSeconds(-1)));
 
-        assertThat(bench.query(new RulesOf(NOTES)).grants())
+        assertThat(harness.query(new RulesOf(NOTES)).grants())
                 .extracting(grant -> grant.role() + " for " + grant.purpose())
                 .containsExactly("clerk for appeal", "judge for audit");
     }
@@ -116,16 +116,16 @@ class ReadersAndHoldsTest extends RegisterBench {
     void aHoldKeepsAnAttachmentReadableAndUnerasedBeyondItsTerm() throws ContractRevert {
         Hash note = register(NOTES);
         assertReverts(MissingRole.class, officer, new SetHold(note, "case 1", true));
-        bench.call(court, new SetHold(note, "case 1", true));
-        bench.advance(TERM);
+        harness.call(court, new SetHold(note, "case 1", true));
+        harness.advance(TERM);
 
-        bench.call(parent, new Expire("town"));
+        harness.call(parent, new Expire("town"));
         assertThat(read(note, parent, "access").holds()).containsExactly("case 1");
         assertReverts(new UnderLegalHold(note, "case 1"), () -> erase(note));
 
-        bench.call(court, new SetHold(note, "case 1", false));
+        harness.call(court, new SetHold(note, "case 1", false));
         assertReverts(new MayNotRead("access"), () -> read(note, parent, "access"));
-        bench.call(parent, new Expire("town"));
+        harness.call(parent, new Expire("town"));
         assertThat(isErased(note)).isTrue();
     }
 
@@ -133,10 +133,10 @@ class ReadersAndHoldsTest extends RegisterBench {
     void anAttachmentHasALimitedNumberOfHoldsAndEachCaseCountsOnce() throws ContractRevert {
         Hash note = register(NOTES);
         for (int number = 0; number < MAX_HOLDS; number++) {
-            bench.call(court, new SetHold(note, "case " + number, true));
+            harness.call(court, new SetHold(note, "case " + number, true));
         }
 
-        bench.call(court, new SetHold(note, "case 0", true));
+        harness.call(court, new SetHold(note, "case 0", true));
 
         assertThat(entry(note).holds()).hasSize(MAX_HOLDS).doesNotHaveDuplicates();
         assertReverts(new OutOfBounds(MAX_HOLDS), court, new SetHold(note, "another case", true));
@@ -144,7 +144,7 @@ class ReadersAndHoldsTest extends RegisterBench {
 
     private Office officeWith(String role) {
         Office office = new Office("lawyer", "town");
-        bench.grant(bench.admit(office.account(), "town"), role, "town");
+        harness.grant(harness.admit(office.account(), "town"), role, "town");
         return office;
     }
 
@@ -152,12 +152,12 @@ class ReadersAndHoldsTest extends RegisterBench {
     void anOldOrderLiftsNoLaterHold() throws ContractRevert {
         Hash note = register(NOTES);
         Office lawyers = officeWith(AttachmentsContract.LEGAL_HOLD);
-        Run waiting = bench.approve(lawyers, new SetHold(note, "case 1", false));
-        bench.call(court, new SetHold(note, "case 1", true));
+        Run waiting = harness.approve(lawyers, new SetHold(note, "case 1", false));
+        harness.call(court, new SetHold(note, "case 1", true));
 
         assertOvertaken(parent, waiting);
 
-        bench.order(lawyers, new SetHold(note, "case 1", false));
+        harness.order(lawyers, new SetHold(note, "case 1", false));
         assertThat(entry(note).holds()).isEmpty();
     }
 
@@ -165,41 +165,41 @@ class ReadersAndHoldsTest extends RegisterBench {
     void anOldOrderCutsNoTermThatWasExtendedSince() throws ContractRevert {
         Hash note = register(NOTES);
         Instant until = entry(note).until();
-        Run waiting = bench.approve(officeWith(AttachmentsContract.CONTROLLER), new KeepUntil(note, until));
-        bench.call(officer, new KeepUntil(note, until.plus(TERM)));
+        Run waiting = harness.approve(officeWith(AttachmentsContract.CONTROLLER), new KeepUntil(note, until));
+        harness.call(officer, new KeepUntil(note, until.plus(TERM)));
 
         assertOvertaken(parent, waiting);
     }
 
     @Test
-    void anOldOrderBringsBackNeitherAReaderNorAHolder() throws ContractRevert {
+    void anOldOrderBringsBackNeitherAReaderNorACustodian() throws ContractRevert {
         Office controllers = officeWith(AttachmentsContract.CONTROLLER);
         AllowReading reading = allow("clerk", "audit", TERM);
-        bench.call(officer, reading);
-        Run allowing = bench.approve(controllers, reading);
-        Run naming = bench.approve(controllers, new SetClass(NOTES, 9, 0, List.of(key("town"), key("archive"))));
-        bench.call(officer, allow("clerk", "audit", Duration.ZERO));
-        bench.call(officer, new SetClass(NOTES, 9, 0, List.of(key("town"), key("neighbour"))));
+        harness.call(officer, reading);
+        Run allowing = harness.approve(controllers, reading);
+        Run naming = harness.approve(controllers, new SetClass(NOTES, 9, 0, List.of(key("town"), key("archive"))));
+        harness.call(officer, allow("clerk", "audit", Duration.ZERO));
+        harness.call(officer, new SetClass(NOTES, 9, 0, List.of(key("town"), key("neighbour"))));
 
         assertOvertaken(parent, allowing);
         assertOvertaken(parent, naming);
     }
 
     @Test
-    void whileApprovalsAreStoppedOnlyAnAccountThatIsNoOfficeCallsOff() throws ContractRevert {
+    void whileApprovalsAreStoppedOnlyAnAccountThatIsNoOfficeCancels() throws ContractRevert {
         ApprovalsContract.Office office = new ApprovalsContract.Office("privacy", "town");
         decide(
                 new MembersContract.AdmitAccount("town", office.account()),
                 role(AttachmentsContract.CONTROLLER, office.account(), "town"));
         long order = erase(register(BILLS));
         long other = erase(register(BILLS));
-        ApprovalsContract.Run callOff = bench.approve(office, new AttachmentRecords.CallOff(order));
+        ApprovalsContract.Run cancellation = harness.approve(office, new AttachmentRecords.CallOff(order));
         decide(new AccessContract.Stop(
                 new AccessContract.Veto("approvals", ""),
-                new AccessContract.Halt("", "leak", bench.now().plus(PERIOD))));
+                new AccessContract.Halt("", "leak", harness.now().plus(PERIOD))));
 
-        assertReverts(AccessContract.Stopped.class, officer, callOff);
-        bench.call(court, new AttachmentRecords.CallOff(order));
+        assertReverts(AccessContract.Stopped.class, officer, cancellation);
+        harness.call(court, new AttachmentRecords.CallOff(order));
         decide(new AttachmentRecords.CallOff(other));
     }
 }

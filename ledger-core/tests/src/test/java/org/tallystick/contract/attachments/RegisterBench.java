@@ -12,7 +12,7 @@ import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Deposit;
 import org.tallystick.contract.Deposit.DataClass;
 import org.tallystick.contract.Deposit.DepositTerms;
-import org.tallystick.contract.GovernedBench;
+import org.tallystick.contract.GovernedHarnessFixture;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.approvals.ApprovalsContract;
@@ -37,7 +37,7 @@ import org.tallystick.testkit.MockSigner;
  * The base of tests of the register. The town has two classes, bills with a call-off period and notes without. Both
  * name the nodes of the town, its neighbour and the archive; the archive has not consented.
  */
-abstract class RegisterBench extends GovernedBench {
+abstract class AttachmentRegisterFixture extends GovernedHarnessFixture {
     static final DataClass BILLS = new DataClass("town", "bills");
     static final DataClass NOTES = new DataClass("town", "notes");
     static final Duration PERIOD = Duration.ofDays(2);
@@ -62,7 +62,7 @@ abstract class RegisterBench extends GovernedBench {
     /** Has no role; the subject and depositor of attachments. */
     final AccountId parent = account("parent");
 
-    RegisterBench() {
+    AttachmentRegisterFixture() {
         super(
                 founding("town", "archive")
                         .closedNetwork()
@@ -87,13 +87,13 @@ abstract class RegisterBench extends GovernedBench {
         checkIn("neighbour", "town");
     }
 
-    private static SetClass namingAllNodes(DataClass dataClass, int callOffHours) {
+    private static SetClass namingAllNodes(DataClass dataClass, int cancellationHours) {
         return new SetClass(
-                dataClass, (int) TERM.toDays(), callOffHours, List.of(key("town"), key("neighbour"), key("archive")));
+                dataClass, (int) TERM.toDays(), cancellationHours, List.of(key("town"), key("neighbour"), key("archive")));
     }
 
-    void setClass(DataClass dataClass, int callOffHours) throws ContractRevert {
-        decide(namingAllNodes(dataClass, callOffHours));
+    void setClass(DataClass dataClass, int cancellationHours) throws ContractRevert {
+        decide(namingAllNodes(dataClass, cancellationHours));
     }
 
     static StoreMark mark(String store, long generation) {
@@ -101,20 +101,20 @@ abstract class RegisterBench extends GovernedBench {
     }
 
     void checkIn(String node, String... holdsFor) throws ContractRevert {
-        bench.call(account(node), new CheckIn(mark(node, 5), false, List.of(holdsFor)));
+        harness.call(account(node), new CheckIn(mark(node, 5), false, List.of(holdsFor)));
     }
 
     /** Terms of the parent's attachment that are valid for the next call only, so no two are equal. */
     DepositTerms terms(DataClass dataClass) {
-        return new DepositTerms(KIND, dataClass, parent, parent, Optional.empty(), bench.now());
+        return new DepositTerms(KIND, dataClass, parent, parent, Optional.empty(), harness.now());
     }
 
     /** A deposit with the custody of some nodes. */
-    Deposit deposit(DepositTerms terms, String... holders) {
+    Deposit deposit(DepositTerms terms, String... custodians) {
         byte[] message = new Deposit(terms, Hash.ZERO, List.of())
                 .message(GenesisCodec.chainId(genesis))
                 .toArray();
-        List<TransactionSignature> custody = Stream.of(holders)
+        List<TransactionSignature> custody = Stream.of(custodians)
                 .map(name -> new TransactionSignature(
                         key(name), MockSigner.of(key(name)).sign(message)))
                 .toList();
@@ -124,7 +124,7 @@ abstract class RegisterBench extends GovernedBench {
     /** Registers a deposit as its terms say, and returns its commitment. */
     Hash register(Deposit deposit) throws ContractRevert {
         DepositTerms terms = deposit.terms();
-        bench.call(
+        harness.call(
                 terms.depositor(),
                 Desks.naming(deposit, terms.kind(), terms.dataClass().name()));
         return deposit.commitment();
@@ -134,23 +134,23 @@ abstract class RegisterBench extends GovernedBench {
         return register(dataClass, "town", "neighbour");
     }
 
-    Hash register(DataClass dataClass, String... holders) throws ContractRevert {
-        return register(deposit(terms(dataClass), holders));
+    Hash register(DataClass dataClass, String... custodians) throws ContractRevert {
+        return register(deposit(terms(dataClass), custodians));
     }
 
     long erase(Hash... commitments) throws ContractRevert {
-        return bench.call(officer, new Erase(List.of(commitments)));
+        return harness.call(officer, new Erase(List.of(commitments)));
     }
 
-    /** What a holder sends that has carried out every order in force. */
+    /** The confirmation of a custodian that has executed every active order. */
     Confirm confirmationOfAll() throws ContractRevert {
-        long turn = bench.query(new DutiesOf(account("town"))).totals().turns();
+        long turn = harness.query(new DutiesOf(account("town"))).totals().turns();
         return new Confirm(
-                turn, bench.query(new OrderInTurn(turn)).orElseThrow().turnHash());
+                turn, harness.query(new OrderInTurn(turn)).orElseThrow().turnHash());
     }
 
     Registration entry(Hash commitment) throws ContractRevert {
-        return bench.query(new EntryOf(commitment)).orElseThrow();
+        return harness.query(new EntryOf(commitment)).orElseThrow();
     }
 
     boolean isErased(Hash commitment) throws ContractRevert {

@@ -13,7 +13,7 @@ import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Deposit;
 import org.tallystick.contract.Deposit.DataClass;
 import org.tallystick.contract.Deposit.DepositTerms;
-import org.tallystick.contract.GovernedBench;
+import org.tallystick.contract.GovernedHarnessFixture;
 import org.tallystick.contract.access.AccessContract.MissingRole;
 import org.tallystick.contract.attachments.AttachmentRecords.AlreadyErased;
 import org.tallystick.contract.attachments.AttachmentRecords.AnchorLog;
@@ -47,7 +47,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.PublicKey;
 
 /** How classes are set, and how attachments enter the register and are rectified. */
-class RegistrationTest extends RegisterBench {
+class RegistrationTest extends AttachmentRegisterFixture {
     private Deposit heldDeposit(DepositTerms terms) {
         return deposit(terms, "town", "neighbour");
     }
@@ -55,7 +55,7 @@ class RegistrationTest extends RegisterBench {
     private Hash rectify(Hash old, String kind, DataClass dataClass, AccountId subject, AccountId depositor)
             throws ContractRevert {
         return register(
-                heldDeposit(new DepositTerms(kind, dataClass, subject, depositor, Optional.of(old), bench.now())));
+                heldDeposit(new DepositTerms(kind, dataClass, subject, depositor, Optional.of(old), harness.now())));
     }
 
     @Test
@@ -63,29 +63,29 @@ class RegistrationTest extends RegisterBench {
         assertReverts(MissingRole.class, parent, new SetClass(NOTES, 1, 0, List.of(key("town"), key("archive"))));
         for (List<String> nodes :
                 List.of(List.of("town", "town"), List.of("neighbour", "archive"), List.of("town", "stranger"))) {
-            List<PublicKey> keys = nodes.stream().map(GovernedBench::key).toList();
+            List<PublicKey> keys = nodes.stream().map(GovernedHarnessFixture::key).toList();
             assertReverts(new NoCustody(), officer, new SetClass(NOTES, 1, 0, keys));
         }
     }
 
     @Test
     void onlyACallThatAContractAcceptsRegistersADeposit() throws ContractRevert {
-        Instant end = bench.now().plus(AttachmentsContract.DEPOSIT_TIME);
+        Instant end = harness.now().plus(AttachmentsContract.DEPOSIT_TTL);
         AccountId governors = GovernanceContract.ACCOUNT;
         Deposit own = heldDeposit(new DepositTerms(KIND, NOTES, parent, parent, Optional.empty(), end));
         Deposit ofGovernors = heldDeposit(new DepositTerms(KIND, NOTES, parent, governors, Optional.empty(), end));
         Deposit other = heldDeposit(new DepositTerms(KIND, NOTES, officer, parent, Optional.empty(), end));
         Register direct = new Register(own, KIND, NOTES.name());
 
-        assertCode("only-for-the-ledger", () -> bench.call(parent, direct));
-        assertCode("only-for-the-ledger", () -> bench.callAll(parent, Desks.naming(other, KIND, NOTES.name()), direct));
+        assertCode("only-for-the-ledger", () -> harness.call(parent, direct));
+        assertCode("only-for-the-ledger", () -> harness.callAll(parent, Desks.naming(other, KIND, NOTES.name()), direct));
         assertCode("only-for-the-ledger", () -> decide(new Register(ofGovernors, KIND, NOTES.name())));
-        assertCode("refused", () -> bench.call(parent, Desks.refused(own)));
-        assertThat(bench.query(new AttachmentRecords.EntriesFrom(0))).isEmpty();
+        assertCode("refused", () -> harness.call(parent, Desks.refused(own)));
+        assertThat(harness.query(new AttachmentRecords.EntriesFrom(0))).isEmpty();
 
-        bench.callAll(parent, Desks.naming(own, KIND, NOTES.name()), Desks.naming(other, KIND, NOTES.name()));
+        harness.callAll(parent, Desks.naming(own, KIND, NOTES.name()), Desks.naming(other, KIND, NOTES.name()));
         decide(Desks.naming(ofGovernors, KIND, NOTES.name()));
-        assertThat(bench.query(new AttachmentRecords.EntriesFrom(0))).hasSize(3);
+        assertThat(harness.query(new AttachmentRecords.EntriesFrom(0))).hasSize(3);
     }
 
     private static void assertCode(String code, ThrowingCallable call) {
@@ -97,13 +97,13 @@ class RegistrationTest extends RegisterBench {
 
     @Test
     void aDepositCountsOnlyForItsDepositorRecordAndClassAndInTime() {
-        Instant end = bench.now().plus(AttachmentsContract.DEPOSIT_TIME);
+        Instant end = harness.now().plus(AttachmentsContract.DEPOSIT_TTL);
         Deposit deposit = heldDeposit(new DepositTerms(KIND, NOTES, parent, parent, Optional.empty(), end));
 
         assertReverts(new WrongDeposit(), officer, Desks.naming(deposit, KIND, NOTES.name()));
         assertReverts(new WrongDeposit(), parent, Desks.naming(deposit, "Letter", NOTES.name()));
         assertReverts(new WrongDeposit(), parent, Desks.naming(deposit, KIND, BILLS.name()));
-        bench.advance(AttachmentsContract.DEPOSIT_TIME);
+        harness.advance(AttachmentsContract.DEPOSIT_TTL);
         assertReverts(new WrongDeposit(), () -> register(deposit));
 
         DataClass unknown = new DataClass("neighbour", NOTES.name());
@@ -118,9 +118,9 @@ class RegistrationTest extends RegisterBench {
         assertReverts(new WrongDeposit(), officer, new WithdrawDeposits(List.of(unnamed)));
         assertReverts(new NoCustody(), parent, new WithdrawDeposits(List.of(deposit(terms(NOTES), "town"))));
 
-        bench.call(parent, new WithdrawDeposits(List.of(named, unnamed, unnamed)));
+        harness.call(parent, new WithdrawDeposits(List.of(named, unnamed, unnamed)));
 
-        assertThat(bench.query(new WithdrawalsAfter(0)))
+        assertThat(harness.query(new WithdrawalsAfter(0)))
                 .extracting(Withdrawal::commitment)
                 .containsExactly(unnamed.commitment());
         assertReverts(new WrongDeposit(), () -> register(unnamed));
@@ -129,23 +129,23 @@ class RegistrationTest extends RegisterBench {
     @Test
     void aWithdrawalLeavesTheStateOnlyWhenItsDepositHasLapsed() throws ContractRevert {
         Deposit first = withdrawNewDeposit();
-        bench.advance(AttachmentsContract.DEPOSIT_TIME.dividedBy(2));
+        harness.advance(AttachmentsContract.DEPOSIT_TTL.dividedBy(2));
         withdrawNewDeposit();
         assertReverts(new WrongDeposit(), () -> register(first));
 
-        bench.advance(AttachmentsContract.DEPOSIT_TIME.multipliedBy(2));
+        harness.advance(AttachmentsContract.DEPOSIT_TTL.multipliedBy(2));
         withdrawNewDeposit();
 
-        assertThat(bench.query(new WithdrawalsAfter(0)))
+        assertThat(harness.query(new WithdrawalsAfter(0)))
                 .extracting(Withdrawal::number)
                 .containsExactly(3L);
         assertReverts(new WrongDeposit(), () -> register(first));
     }
 
     private Deposit withdrawNewDeposit() throws ContractRevert {
-        Instant end = bench.now().plus(AttachmentsContract.DEPOSIT_TIME);
+        Instant end = harness.now().plus(AttachmentsContract.DEPOSIT_TTL);
         Deposit deposit = heldDeposit(new DepositTerms(KIND, NOTES, parent, parent, Optional.empty(), end));
-        bench.call(parent, new WithdrawDeposits(List.of(deposit)));
+        harness.call(parent, new WithdrawDeposits(List.of(deposit)));
         return deposit;
     }
 
@@ -159,12 +159,12 @@ class RegistrationTest extends RegisterBench {
 
     @Test
     void aRegisteredAttachmentCanBeNamedAgainUntilItIsErased() throws ContractRevert {
-        Instant registeredAt = bench.now();
+        Instant registeredAt = harness.now();
         Deposit deposit = heldDeposit(terms(NOTES));
         Hash note = register(deposit);
 
         register(deposit);
-        assertThat(bench.query(new EntriesFrom(0)))
+        assertThat(harness.query(new EntriesFrom(0)))
                 .singleElement()
                 .returns(registeredAt, Registration::since)
                 .returns(registeredAt.plus(TERM), Registration::until);
@@ -177,17 +177,17 @@ class RegistrationTest extends RegisterBench {
     void entriesAreListedByNumberAndBySubject() throws ContractRevert {
         Hash first = register(NOTES);
         Hash aboutOfficer =
-                register(heldDeposit(new DepositTerms(KIND, NOTES, officer, parent, Optional.empty(), bench.now())));
+                register(heldDeposit(new DepositTerms(KIND, NOTES, officer, parent, Optional.empty(), harness.now())));
         Hash third = register(BILLS);
         List<Hash> aboutParent = Stream.of(first, third).sorted().toList();
 
-        assertThat(bench.query(new EntriesFrom(1)))
+        assertThat(harness.query(new EntriesFrom(1)))
                 .extracting(Registration::commitment)
                 .containsExactly(aboutOfficer, third);
-        assertThat(bench.query(new EntriesAbout(parent, Optional.empty())))
+        assertThat(harness.query(new EntriesAbout(parent, Optional.empty())))
                 .extracting(Registration::commitment)
                 .isEqualTo(aboutParent);
-        assertThat(bench.query(new EntriesAbout(parent, Optional.of(aboutParent.get(0)))))
+        assertThat(harness.query(new EntriesAbout(parent, Optional.of(aboutParent.get(0)))))
                 .extracting(Registration::commitment)
                 .containsExactly(aboutParent.get(1));
     }
@@ -221,23 +221,23 @@ class RegistrationTest extends RegisterBench {
         Instant later = entry(bill).until().plus(TERM);
         assertReverts(MissingRole.class, parent, new KeepUntil(bill, later));
 
-        bench.call(officer, new KeepUntil(bill, later));
-        assertThat(bench.events()).isEmpty();
+        harness.call(officer, new KeepUntil(bill, later));
+        assertThat(harness.events()).isEmpty();
         assertThat(entry(bill).until()).isEqualTo(later);
 
-        Instant endOfPeriod = bench.now().plus(PERIOD);
-        bench.call(officer, new KeepUntil(bill, endOfPeriod));
-        assertThat(bench.events()).containsExactly(new TermShortened(bill, endOfPeriod));
+        Instant endOfPeriod = harness.now().plus(PERIOD);
+        harness.call(officer, new KeepUntil(bill, endOfPeriod));
+        assertThat(harness.events()).containsExactly(new TermShortened(bill, endOfPeriod));
     }
 
     @Test
-    void withoutACallOffPeriodATermCanEndAtOnce() throws ContractRevert {
+    void withoutACancellationPeriodATermCanEndImmediately() throws ContractRevert {
         Hash note = register(NOTES);
 
-        bench.call(officer, new KeepUntil(note, Instant.EPOCH));
-        bench.call(parent, new Expire("town"));
+        harness.call(officer, new KeepUntil(note, Instant.EPOCH));
+        harness.call(parent, new Expire("town"));
 
-        assertThat(bench.events()).containsExactly(new ErasureOrdered(1, ErasureCause.RETENTION, 1));
+        assertThat(harness.events()).containsExactly(new ErasureOrdered(1, ErasureCause.RETENTION, 1));
     }
 
     @Test
@@ -247,17 +247,17 @@ class RegistrationTest extends RegisterBench {
     }
 
     @Test
-    void aHolderAnchorsTheLogOfAPastDayOnce() throws ContractRevert {
-        AccountId holder = account("town");
-        long today = AttachmentsContract.dayOf(bench.now());
+    void aCustodianAnchorsTheLogOfAPastDayOnce() throws ContractRevert {
+        AccountId custodian = account("town");
+        long today = AttachmentsContract.dayOf(harness.now());
         LogRoot root = new LogRoot(3, Sha256.hash(Bytes.utf8("three readings")));
         assertReverts(new WrongWord(), officer, new AnchorLog(today - 1, root));
-        assertReverts(new WrongWord(), holder, new AnchorLog(today, root));
-        assertReverts(new WrongWord(), holder, new AnchorLog(-1, root));
+        assertReverts(new WrongWord(), custodian, new AnchorLog(today, root));
+        assertReverts(new WrongWord(), custodian, new AnchorLog(-1, root));
 
-        bench.call(holder, new AnchorLog(today - 1, root));
+        harness.call(custodian, new AnchorLog(today - 1, root));
 
-        assertReverts(new WrongWord(), holder, new AnchorLog(today - 1, new LogRoot(0, Hash.ZERO)));
-        assertThat(bench.query(new LogRootOf(holder, today - 1))).contains(root);
+        assertReverts(new WrongWord(), custodian, new AnchorLog(today - 1, new LogRoot(0, Hash.ZERO)));
+        assertThat(harness.query(new LogRootOf(custodian, today - 1))).contains(root);
     }
 }

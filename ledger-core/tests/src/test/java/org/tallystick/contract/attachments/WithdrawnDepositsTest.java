@@ -2,7 +2,7 @@ package org.tallystick.contract.attachments;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.tallystick.contract.attachments.AttachmentRecords.MAX_BATCH;
-import static org.tallystick.contract.attachments.AttachmentsContract.DEPOSIT_TIME;
+import static org.tallystick.contract.attachments.AttachmentsContract.DEPOSIT_TTL;
 
 import java.time.Instant;
 import java.util.ArrayList;
@@ -16,18 +16,18 @@ import org.tallystick.contract.attachments.AttachmentsContract.WithdrawDeposits;
 import org.tallystick.contract.attachments.AttachmentsContract.Withdrawal;
 import org.tallystick.contract.attachments.AttachmentsContract.WithdrawalsAfter;
 
-class WithdrawnDepositsTest extends RegisterBench {
+class WithdrawnDepositsTest extends AttachmentRegisterFixture {
     private Deposit endingAt(Instant end) {
         return deposit(new DepositTerms(KIND, NOTES, parent, parent, Optional.empty(), end), "town", "neighbour");
     }
 
     private void withdraw(Deposit... deposits) throws ContractRevert {
-        bench.call(parent, new WithdrawDeposits(List.of(deposits)));
+        harness.call(parent, new WithdrawDeposits(List.of(deposits)));
     }
 
     /** Withdraws new deposits, ten in a call, that end a millisecond apart. */
     private void withdrawNew(int count) throws ContractRevert {
-        Instant end = bench.now().plus(DEPOSIT_TIME);
+        Instant end = harness.now().plus(DEPOSIT_TTL);
         List<Deposit> deposits = new ArrayList<>();
         for (int made = 1; made <= count; made++) {
             deposits.add(endingAt(end.plusMillis(made)));
@@ -39,13 +39,13 @@ class WithdrawnDepositsTest extends RegisterBench {
     }
 
     private List<Long> numbersAfter(long number) throws ContractRevert {
-        return bench.query(new WithdrawalsAfter(number)).stream()
+        return harness.query(new WithdrawalsAfter(number)).stream()
                 .map(Withdrawal::number)
                 .toList();
     }
 
     @Test
-    void aHolderReadsEachWithdrawalOnceInPages() throws ContractRevert {
+    void aCustodianReadsEachWithdrawalOnceInPages() throws ContractRevert {
         assertThat(numbersAfter(0)).isEmpty();
 
         withdrawNew(MAX_BATCH + 1);
@@ -58,10 +58,10 @@ class WithdrawnDepositsTest extends RegisterBench {
 
     @Test
     void aRowStaysThroughTheLastMomentOfItsDeposit() throws ContractRevert {
-        Instant now = bench.now().plus(DEPOSIT_TIME);
+        Instant now = harness.now().plus(DEPOSIT_TTL);
         withdraw(endingAt(now.minusMillis(1)), endingAt(now));
 
-        bench.advanceTo(now);
+        harness.advanceTo(now);
         withdrawNew(1);
 
         assertThat(numbersAfter(0)).containsExactly(2L, 3L);
@@ -70,29 +70,29 @@ class WithdrawnDepositsTest extends RegisterBench {
     @Test
     void bothTablesShrinkAfterABurst() throws ContractRevert {
         withdrawNew(1);
-        int rowsWithOne = bench.state(AttachmentsContract.ID).size();
+        int rowsWithOne = harness.state(AttachmentsContract.ID).size();
         withdrawNew(3);
 
-        bench.advance(DEPOSIT_TIME.multipliedBy(2));
+        harness.advance(DEPOSIT_TTL.multipliedBy(2));
         withdrawNew(1);
         assertThat(numbersAfter(0)).containsExactly(3L, 4L, 5L);
         withdrawNew(1);
         assertThat(numbersAfter(0)).containsExactly(5L, 6L);
 
-        bench.advance(DEPOSIT_TIME.multipliedBy(2));
+        harness.advance(DEPOSIT_TTL.multipliedBy(2));
         withdrawNew(1);
         assertThat(numbersAfter(0)).containsExactly(7L);
-        assertThat(bench.state(AttachmentsContract.ID)).hasSize(rowsWithOne);
+        assertThat(harness.state(AttachmentsContract.ID)).hasSize(rowsWithOne);
     }
 
     @Test
     void aDepositWithAFarEndGetsNoRowThatWouldKeepLaterOnes() throws ContractRevert {
-        Instant latest = bench.now().plus(DEPOSIT_TIME.multipliedBy(2));
+        Instant latest = harness.now().plus(DEPOSIT_TTL.multipliedBy(2));
         Deposit inTime = endingAt(latest);
 
         withdraw(endingAt(latest.plusMillis(1)), inTime);
 
-        assertThat(bench.query(new WithdrawalsAfter(0)))
+        assertThat(harness.query(new WithdrawalsAfter(0)))
                 .containsExactly(new Withdrawal(1, inTime.commitment(), latest));
     }
 }

@@ -45,7 +45,7 @@ import org.tallystick.model.SignedTransaction;
 import org.tallystick.model.Transaction;
 import org.tallystick.model.TransactionSignature;
 import org.tallystick.model.Validator;
-import org.tallystick.testkit.ContractBench;
+import org.tallystick.testkit.ContractTestHarness;
 import org.tallystick.testkit.MockSigner;
 import org.tallystick.testkit.TokenCalls;
 
@@ -61,11 +61,11 @@ class FeesContractTest {
     private final Hash asset = FeesContract.asset(economy);
     private final Genesis genesis =
             founding().economy(economy).contract(AccessContract.ID, 1).build();
-    private final ContractBench bench = new ContractBench(genesis);
-    private final AccountId alice = bench.account("alice");
-    private final AccountId bob = bench.account("bob");
-    private final AccountId poor = bench.account("poor");
-    private final AccountId chair = bench.account("chair");
+    private final ContractTestHarness harness = new ContractTestHarness(genesis);
+    private final AccountId alice = harness.account("alice");
+    private final AccountId bob = harness.account("bob");
+    private final AccountId poor = harness.account("poor");
+    private final AccountId chair = harness.account("chair");
     private int nextLane = 1;
 
     private static AccountId id(String name) {
@@ -80,20 +80,20 @@ class FeesContractTest {
     }
 
     private long balance(AccountId account) throws ContractRevert {
-        return bench.query(new TokenContract.BalanceOf(asset, account)).units();
+        return harness.query(new TokenContract.BalanceOf(asset, account)).units();
     }
 
     private Transaction.Builder transfer(AccountId from, AccountId to, long amount) {
         return Transaction.builder(GenesisCodec.chainId(genesis), from)
-                .place(nextLane++, 0)
-                .validUntil(bench.now().plusSeconds(60))
+                .laneAndSequence(nextLane++, 0)
+                .validUntil(harness.now().plusSeconds(60))
                 .call(TokenContract.ID, TokenCalls.transfer(asset, to, amount))
                 .resourceLimit(1_000);
     }
 
     private SignedTransaction signed(Transaction.Builder builder) {
         Transaction body = builder.build();
-        return TransactionCodec.sign(body, List.of(bench.signer(body.sender())));
+        return TransactionCodec.sign(body, List.of(harness.signer(body.sender())));
     }
 
     private SignedTransaction sponsoredByBob(AccountId sender) {
@@ -105,7 +105,7 @@ class FeesContractTest {
         SignedTransaction transaction =
                 signed(transfer(alice, poor, 5).fee(new Fee(Amount.of(50_000), 2, Optional.empty())));
 
-        Receipt receipt = bench.execute(transaction);
+        Receipt receipt = harness.execute(transaction);
 
         long fee = (3 + 2)
                 * (receipt.resourcesUsed()
@@ -118,7 +118,7 @@ class FeesContractTest {
 
     @Test
     void aCallCannotSpendItsFeeAndPaysThoughItReverts() throws ContractRevert {
-        assertThatThrownBy(() -> bench.call(alice, new Transfer(asset, bob, Amount.of(FUNDS))))
+        assertThatThrownBy(() -> harness.call(alice, new Transfer(asset, bob, Amount.of(FUNDS))))
                 .isInstanceOf(ContractRevert.class);
 
         assertThat(FUNDS - balance(alice)).isPositive().isEqualTo(balance(FeesContract.ACCOUNT));
@@ -126,15 +126,15 @@ class FeesContractTest {
     }
 
     @Test
-    void whatCannotPayStandsInNoBlock() {
+    void anUnfundedTransactionIsNotIncluded() {
         Fee greatest = new Fee(Amount.UNLIMITED, FeeTerms.MAX_PRICE, Optional.empty());
 
-        assertThatThrownBy(() -> bench.execute(signed(transfer(alice, bob, 1)))).hasMessageContaining("offers none");
-        assertThatThrownBy(() -> bench.execute(signed(transfer(alice, bob, 1).fee(Fee.upTo(Amount.of(5_000))))))
+        assertThatThrownBy(() -> harness.execute(signed(transfer(alice, bob, 1)))).hasMessageContaining("offers none");
+        assertThatThrownBy(() -> harness.execute(signed(transfer(alice, bob, 1).fee(Fee.upTo(Amount.of(5_000))))))
                 .hasMessageContaining("offers at most 5000");
-        assertThatThrownBy(() -> bench.execute(signed(transfer(alice, bob, 1).fee(greatest))))
+        assertThatThrownBy(() -> harness.execute(signed(transfer(alice, bob, 1).fee(greatest))))
                 .hasMessageContaining("its payer has");
-        assertThatThrownBy(() -> bench.call(poor, new Transfer(asset, bob, Amount.of(1))))
+        assertThatThrownBy(() -> harness.call(poor, new Transfer(asset, bob, Amount.of(1))))
                 .hasMessageContaining("its payer has 0");
         assertThat(Fee.cost(2, Fee.units(Long.MAX_VALUE, 1))).isEqualTo(Amount.UNLIMITED);
     }
@@ -143,33 +143,33 @@ class FeesContractTest {
     void aLedgerWithoutAnEconomyTakesNoFee() {
         Genesis free = founding().contract(TokenContract.ID, 1).build();
         Transaction body = Transaction.builder(GenesisCodec.chainId(free), alice)
-                .place(0, 0)
-                .validUntil(bench.now().plusSeconds(60))
+                .laneAndSequence(0, 0)
+                .validUntil(harness.now().plusSeconds(60))
                 .call(TokenContract.ID, TokenCalls.issue("A", alice, 1))
                 .fee(Fee.upTo(Amount.of(1)))
                 .build();
 
         assertThatThrownBy(() ->
-                        new ContractBench(free).execute(TransactionCodec.sign(body, List.of(bench.signer(alice)))))
+                        new ContractTestHarness(free).execute(TransactionCodec.sign(body, List.of(harness.signer(alice)))))
                 .hasMessageContaining("has no fees");
     }
 
     @Test
     void aSponsorPaysForExactlyOneTransactionOnce() throws Exception {
-        SignedTransaction sponsored = TransactionCodec.sponsor(sponsoredByBob(poor), List.of(bench.signer(bob)));
+        SignedTransaction sponsored = TransactionCodec.sponsor(sponsoredByBob(poor), List.of(harness.signer(bob)));
         SignedTransaction other = sponsoredByBob(poor);
 
-        Fee.Paid paid = bench.execute(TransactionCodec.decode(TransactionCodec.encode(sponsored)))
+        Fee.Paid paid = harness.execute(TransactionCodec.decode(TransactionCodec.encode(sponsored)))
                 .fee()
                 .orElseThrow();
 
         assertThat(paid).isEqualTo(new Fee.Paid(bob, Amount.of(FUNDS - balance(bob))));
-        assertThatThrownBy(() -> bench.execute(sponsored)).hasMessageContaining("SequenceUsed");
-        assertThatThrownBy(() -> bench.execute(other)).hasMessageContaining("has not signed");
-        assertThatThrownBy(() -> bench.execute(
-                        new SignedTransaction(other.body(), other.witnesses(), sponsored.sponsorWitnesses())))
+        assertThatThrownBy(() -> harness.execute(sponsored)).hasMessageContaining("SequenceUsed");
+        assertThatThrownBy(() -> harness.execute(other)).hasMessageContaining("has not signed");
+        assertThatThrownBy(() -> harness.execute(
+                        new SignedTransaction(other.body(), other.signatures(), sponsored.sponsorSignatures())))
                 .hasMessageContaining("a signature is wrong");
-        assertThatThrownBy(() -> bench.execute(TransactionCodec.sponsor(other, List.of(bench.signer(poor)))))
+        assertThatThrownBy(() -> harness.execute(TransactionCodec.sponsor(other, List.of(harness.signer(poor)))))
                 .hasMessageContaining("WrongSigners");
     }
 
@@ -178,42 +178,42 @@ class FeesContractTest {
         SignedTransaction fromBob =
                 signed(transfer(bob, poor, 1).fee(new Fee(Amount.of(50_000), 0, Optional.of(alice))));
         List<TransactionSignature> bobAsSponsor =
-                TransactionCodec.sponsor(fromBob, List.of(bench.signer(bob))).sponsorWitnesses();
+                TransactionCodec.sponsor(fromBob, List.of(harness.signer(bob))).sponsorSignatures();
         SignedTransaction forged = TransactionCodec.sponsor(
-                new SignedTransaction(fromBob.body(), bobAsSponsor), List.of(bench.signer(alice)));
+                new SignedTransaction(fromBob.body(), bobAsSponsor), List.of(harness.signer(alice)));
 
-        assertThatThrownBy(() -> bench.execute(forged)).hasMessageContaining("a signature is wrong");
+        assertThatThrownBy(() -> harness.execute(forged)).hasMessageContaining("a signature is wrong");
     }
 
     @Test
     void thePriceRisesUnderLoadAndFallsWithoutABlock() throws ContractRevert {
         for (int i = 0; i < 40; i++) {
-            bench.call(alice, new Transfer(asset, bob, Amount.of(1)));
+            harness.call(alice, new Transfer(asset, bob, Amount.of(1)));
         }
 
-        assertThat(bench.query(new FeesContract.BasePrice(bench.now()))).isGreaterThanOrEqualTo(6);
-        assertThat(bench.query(new FeesContract.BasePrice(bench.now().plusSeconds(100))))
+        assertThat(harness.query(new FeesContract.BasePrice(harness.now()))).isGreaterThanOrEqualTo(6);
+        assertThat(harness.query(new FeesContract.BasePrice(harness.now().plusSeconds(100))))
                 .isEqualTo(3);
     }
 
     @Test
     void governorsAndTheStopButtonNeedNoFundsAtAnyPrice() throws ContractRevert {
-        assertThatThrownBy(() -> bench.call(alice, new FeesContract.SetFeeTerms(UNAFFORDABLE)))
+        assertThatThrownBy(() -> harness.call(alice, new FeesContract.SetFeeTerms(UNAFFORDABLE)))
                 .isInstanceOf(ContractRevert.class);
-        bench.grant(poor, AccessContract.STOPPER, "assen");
-        bench.decide(new FeesContract.SetFeeTerms(UNAFFORDABLE));
-        assertThatThrownBy(() -> bench.call(alice, new Transfer(asset, bob, Amount.of(1))))
+        harness.grant(poor, AccessContract.STOPPER, "assen");
+        harness.decide(new FeesContract.SetFeeTerms(UNAFFORDABLE));
+        assertThatThrownBy(() -> harness.call(alice, new Transfer(asset, bob, Amount.of(1))))
                 .hasMessageContaining("its payer has");
 
-        bench.call(
+        harness.call(
                 poor,
                 new AccessContract.Stop(
                         new AccessContract.Veto("token", "assen"),
-                        new AccessContract.Halt("", "fraud", bench.now().plusSeconds(600))));
-        assertThat(bench.receipt().fee()).isEmpty();
-        bench.decide(new FeesContract.SetFeeTerms(TERMS));
+                        new AccessContract.Halt("", "fraud", harness.now().plusSeconds(600))));
+        assertThat(harness.receipt().fee()).isEmpty();
+        harness.decide(new FeesContract.SetFeeTerms(TERMS));
 
-        assertThat(bench.query(new FeesContract.CurrentTariff()).terms()).isEqualTo(TERMS);
+        assertThat(harness.query(new FeesContract.CurrentTariff()).terms()).isEqualTo(TERMS);
     }
 
     @Test
@@ -225,7 +225,7 @@ class FeesContractTest {
                         PrivateKey.fromSeed(id(name).hash().toArray()).publicKey()))
                 .sorted(Comparator.comparing(Governor::account))
                 .toList();
-        ContractBench council = new ContractBench(founding()
+        ContractTestHarness council = new ContractTestHarness(founding()
                 .governance(new Governance(governors, 2, 2))
                 .economy(economy)
                 .build());
@@ -244,7 +244,7 @@ class FeesContractTest {
     @Test
     void freeCallsEndWithTheAllowanceUntilItRefills() throws ContractRevert {
         FeesContract fees = new FeesContract();
-        ContractBench nearlySpent = new ContractBench(genesis, fees);
+        ContractTestHarness nearlySpent = new ContractTestHarness(genesis, fees);
         Map<Bytes, Bytes> state = new TreeMap<>(nearlySpent.state());
         state.put(
                 fees.allowances().stateKey(chair.hash()),
@@ -262,29 +262,29 @@ class FeesContractTest {
     @Test
     void theSupplyIsConservedToTheUnit() throws ContractRevert {
         long seed = 33;
-        Random chance = new Random(seed);
+        Random random = new Random(seed);
         List<AccountId> senders = List.of(alice, bob, poor);
         List<AccountId> holders = List.of(alice, bob, poor, FeesContract.ACCOUNT);
         Set<Class<?>> outcomes = new HashSet<>();
         long[] sequences = new long[senders.size()];
         for (int step = 0; step < 400; step++) {
-            int from = chance.nextInt(senders.size());
-            AccountId payer = senders.get(chance.nextInt(senders.size()));
+            int from = random.nextInt(senders.size());
+            AccountId payer = senders.get(random.nextInt(senders.size()));
             long all = balance(senders.get(from));
             long amount =
-                    Math.max(1, chance.nextInt(4) == 0 ? all - chance.nextInt(40_000) : chance.nextLong(all / 50 + 1));
+                    Math.max(1, random.nextInt(4) == 0 ? all - random.nextInt(40_000) : random.nextLong(all / 50 + 1));
             Fee fee = new Fee(
-                    Amount.of(chance.nextLong(400_000)),
-                    chance.nextInt(5),
+                    Amount.of(random.nextLong(400_000)),
+                    random.nextInt(5),
                     Optional.of(payer).filter(other -> !other.equals(senders.get(from))));
-            AccountId to = holders.get(chance.nextInt(amount < FUNDS / 100 ? holders.size() : senders.size()));
+            AccountId to = holders.get(random.nextInt(amount < FUNDS / 100 ? holders.size() : senders.size()));
             SignedTransaction own = signed(transfer(senders.get(from), to, amount)
-                    .place(0, sequences[from])
-                    .resourceLimit(100 + chance.nextInt(400))
+                    .laneAndSequence(0, sequences[from])
+                    .resourceLimit(100 + random.nextInt(400))
                     .fee(fee));
             try {
-                Receipt receipt = bench.execute(
-                        fee.sponsor().isEmpty() ? own : TransactionCodec.sponsor(own, List.of(bench.signer(payer))));
+                Receipt receipt = harness.execute(
+                        fee.sponsor().isEmpty() ? own : TransactionCodec.sponsor(own, List.of(harness.signer(payer))));
                 sequences[from]++;
                 outcomes.add(receipt.outcome().getClass());
                 assertThat(receipt.fee().orElseThrow().amount()).isLessThanOrEqualTo(fee.max());

@@ -30,7 +30,7 @@ import org.tallystick.model.NodeId;
 import org.tallystick.model.Parameters;
 import org.tallystick.model.Validator;
 import org.tallystick.model.ValidatorSet;
-import org.tallystick.testkit.ContractBench;
+import org.tallystick.testkit.ContractTestHarness;
 import org.tallystick.testkit.MockSigner;
 import org.tallystick.testkit.sim.SimContracts;
 
@@ -41,7 +41,7 @@ class GovernanceContractTest {
             .mapToObj(i -> AccountCodec.idOf(MockSigner.numbered(100 + i).publicKey()))
             .sorted()
             .toList();
-    private final ContractBench bench = new ContractBench(new GovernanceContract(), new AccessContract());
+    private final ContractTestHarness harness = new ContractTestHarness(new GovernanceContract(), new AccessContract());
     private final LedgerConfig genesis = new LedgerConfig(
                     new ValidatorSet(0, List.of(validator(0), validator(1), validator(2), validator(3))),
                     Parameters.DEFAULT)
@@ -67,13 +67,13 @@ class GovernanceContractTest {
 
     @BeforeEach
     void begin() {
-        bench.replaceState(GovernanceState.of(genesis));
-        bench.skip(10);
+        harness.replaceState(GovernanceState.of(genesis));
+        harness.skip(10);
     }
 
     private GovernanceStatus status() {
         try {
-            return bench.query(new GovernanceContract.Status());
+            return harness.query(new GovernanceContract.Status());
         } catch (ContractRevert e) {
             throw new AssertionError(e);
         }
@@ -84,29 +84,29 @@ class GovernanceContractTest {
     }
 
     private void proposeAt(long height, int governor, Call<?>... changes) throws ContractRevert {
-        long epoch = status().inForce(bench.nextHeight()).epoch();
+        long epoch = status().activeConfig(harness.nextHeight()).epoch();
         Proposal wanted = new Proposal(epoch, height, LATER, encoded(changes), "because", List.of());
-        proposal = bench.call(governors.get(governor), new GovernanceContract.Propose(wanted));
+        proposal = harness.call(governors.get(governor), new GovernanceContract.Propose(wanted));
     }
 
     private void approve(int governor, int proposer) throws ContractRevert {
-        bench.call(governors.get(governor), new GovernanceContract.Approve(governors.get(proposer), proposal));
+        harness.call(governors.get(governor), new GovernanceContract.Approve(governors.get(proposer), proposal));
     }
 
     private void ready(int newcomer, long height, Hash block, Duration validFor) throws ContractRevert {
         Readiness word = Readiness.sign(
-                ContractBench.CHAIN,
+                ContractTestHarness.CHAIN,
                 MockSigner.numbered(newcomer),
                 validator(newcomer).node(),
                 height,
                 block,
-                bench.now().plus(validFor));
-        bench.call(governors.get(0), new GovernanceContract.Ready(word));
+                harness.now().plus(validFor));
+        harness.call(governors.get(0), new GovernanceContract.Ready(word));
     }
 
     private void ready(int newcomer) throws ContractRevert {
-        long height = bench.nextHeight() - 3;
-        ready(newcomer, height, ContractBench.hashOf(height), Duration.ofMinutes(1));
+        long height = harness.nextHeight() - 3;
+        ready(newcomer, height, ContractTestHarness.hashOf(height), Duration.ofMinutes(1));
     }
 
     private void assertRefused(Class<?> reason, org.assertj.core.api.ThrowableAssert.ThrowingCallable call) {
@@ -123,7 +123,7 @@ class GovernanceContractTest {
 
     @Test
     void theGovernorsChangeTheTimeZoneThatContractsRead() throws ContractRevert {
-        StateReader state = key -> Optional.ofNullable(bench.state().get(key));
+        StateReader state = key -> Optional.ofNullable(harness.state().get(key));
         propose(
                 0,
                 new Change.SetParameters(
@@ -133,7 +133,7 @@ class GovernanceContractTest {
         approve(2, 0);
         assertThat(GovernanceState.timeZone(state)).isEqualTo("JST-9");
 
-        bench.skip(5);
+        harness.skip(5);
         propose(0, new Change.SetParameters(Parameters.DEFAULT));
         approve(1, 0);
         approve(2, 0);
@@ -148,12 +148,12 @@ class GovernanceContractTest {
         assertThat(status().scheduled()).isEmpty();
         approve(2, 0);
         ScheduledChange change = status().scheduled().orElseThrow();
-        long boundary = bench.nextHeight();
+        long boundary = harness.nextHeight();
         assertThat(change.boundary()).isEqualTo(boundary);
         assertThat(change.config().epoch()).isEqualTo(1);
         assertThat(change.config().parameters().maxLanes()).isEqualTo(7);
-        assertThat(status().inForce(boundary)).isEqualTo(genesis);
-        assertThat(status().inForce(boundary + 1)).isEqualTo(change.config());
+        assertThat(status().activeConfig(boundary)).isEqualTo(genesis);
+        assertThat(status().activeConfig(boundary + 1)).isEqualTo(change.config());
         assertThat(status().open()).isEmpty();
     }
 
@@ -163,40 +163,40 @@ class GovernanceContractTest {
         approve(1, 0);
         approve(2, 0);
         assertRefused(GovernanceContract.ChangeUnderWay.class, () -> propose(0, settings(8)));
-        bench.skip(5);
+        harness.skip(5);
         propose(0, settings(8));
         assertThat(status().open()).hasSize(1);
     }
 
     @Test
     void aHeightFarAheadIsScheduledLaterByAnybody() throws ContractRevert {
-        long height = bench.nextHeight() + 50;
+        long height = harness.nextHeight() + 50;
         proposeAt(height, 0, settings(7));
         approve(1, 0);
         approve(2, 0);
         assertThat(status().scheduled()).isEmpty();
         GovernanceContract.Execute call = new GovernanceContract.Execute(governors.get(0), proposal);
         AccountId anybody = AccountCodec.idOf(MockSigner.numbered(77).publicKey());
-        assertRefused(GovernanceContract.NotDecided.class, () -> bench.call(anybody, call));
-        assertThat(bench.query(new GovernanceContract.Due(bench.now(), height - 1)))
+        assertRefused(GovernanceContract.NotDecided.class, () -> harness.call(anybody, call));
+        assertThat(harness.query(new GovernanceContract.Due(harness.now(), height - 1)))
                 .isEmpty();
-        assertThat(bench.query(new GovernanceContract.Due(bench.now(), height))).containsExactly(call);
-        bench.skip(height - bench.nextHeight());
-        bench.call(anybody, call);
+        assertThat(harness.query(new GovernanceContract.Due(harness.now(), height))).containsExactly(call);
+        harness.skip(height - harness.nextHeight());
+        harness.call(anybody, call);
         assertThat(status().scheduled().orElseThrow().boundary()).isEqualTo(height + 1);
     }
 
     @Test
     void onlyGovernorsProposeAndApprove() throws ContractRevert {
-        AccountId stranger = AccountCodec.idOf(MockSigner.numbered(77).publicKey());
+        AccountId nonMember = AccountCodec.idOf(MockSigner.numbered(77).publicKey());
         Proposal wanted = Proposal.of(0, LATER, encoded(settings(7)));
         assertRefused(
                 GovernanceContract.NotAGovernor.class,
-                () -> bench.call(stranger, new GovernanceContract.Propose(wanted)));
+                () -> harness.call(nonMember, new GovernanceContract.Propose(wanted)));
         propose(0, settings(7));
         assertRefused(
                 GovernanceContract.NotAGovernor.class,
-                () -> bench.call(stranger, new GovernanceContract.Approve(governors.get(0), proposal)));
+                () -> harness.call(nonMember, new GovernanceContract.Approve(governors.get(0), proposal)));
     }
 
     @Test
@@ -206,16 +206,16 @@ class GovernanceContractTest {
         approve(1, 0);
         approve(2, 0);
         assertThat(status().scheduled()).isEmpty();
-        long height = bench.nextHeight();
+        long height = harness.nextHeight();
         assertRefused(
                 GovernanceContract.NotReady.class,
-                () -> ready(4, height - 3, ContractBench.hashOf(height - 4), Duration.ofMinutes(1)));
+                () -> ready(4, height - 3, ContractTestHarness.hashOf(height - 4), Duration.ofMinutes(1)));
         assertRefused(
                 GovernanceContract.NotReady.class,
-                () -> ready(4, height + 5, ContractBench.hashOf(height + 5), Duration.ofMinutes(1)));
+                () -> ready(4, height + 5, ContractTestHarness.hashOf(height + 5), Duration.ofMinutes(1)));
         assertRefused(
                 GovernanceContract.NotReady.class,
-                () -> ready(4, height - 3, ContractBench.hashOf(height - 3), Readiness.MAX_VALIDITY.plusSeconds(1)));
+                () -> ready(4, height - 3, ContractTestHarness.hashOf(height - 3), Readiness.MAX_VALIDITY.plusSeconds(1)));
         ready(4);
         assertThat(status().scheduled().orElseThrow().config().validators().size())
                 .isEqualTo(5);
@@ -225,7 +225,7 @@ class GovernanceContractTest {
     void readinessExpires() throws ContractRevert {
         propose(0, new Change.AddValidator(validator(4)));
         ready(4);
-        bench.skip(100); // a second each, and the word counts for sixty
+        harness.skip(100); // a second each, and the word counts for sixty
         approve(1, 0);
         approve(2, 0);
         assertThat(status().scheduled()).isEmpty();
@@ -236,14 +236,14 @@ class GovernanceContractTest {
     @Test
     void anotherKeysSignatureShowsNothing() throws ContractRevert {
         propose(0, new Change.AddValidator(validator(4)));
-        long height = bench.nextHeight() - 2;
+        long height = harness.nextHeight() - 2;
         Readiness forged = Readiness.sign(
-                ContractBench.CHAIN,
+                ContractTestHarness.CHAIN,
                 MockSigner.numbered(5),
                 validator(4).node(),
                 height,
-                ContractBench.hashOf(height),
-                bench.now().plusSeconds(1));
+                ContractTestHarness.hashOf(height),
+                harness.now().plusSeconds(1));
         Readiness claimed = new Readiness(
                 validator(4).key(),
                 forged.node(),
@@ -253,7 +253,7 @@ class GovernanceContractTest {
                 forged.signature());
         assertRefused(
                 GovernanceContract.NotReady.class,
-                () -> bench.call(governors.get(0), new GovernanceContract.Ready(claimed)));
+                () -> harness.call(governors.get(0), new GovernanceContract.Ready(claimed)));
     }
 
     @Test
@@ -263,18 +263,18 @@ class GovernanceContractTest {
         propose(0, settings(7));
         approve(1, 0);
         approve(2, 0);
-        bench.skip(2);
+        harness.skip(2);
         assertRefused(
                 GovernanceContract.ProposalVoid.class,
-                () -> bench.call(governors.get(1), new GovernanceContract.Approve(governors.get(3), old)));
+                () -> harness.call(governors.get(1), new GovernanceContract.Approve(governors.get(3), old)));
     }
 
     @Test
     void aProposalOfAnotherEpochOrOfThePastOpensNoDoors() {
         Proposal wanted = Proposal.of(3, LATER, encoded(settings(7)));
-        assertThat(wanted.isAlive(3, LATER)).isTrue();
-        assertThat(wanted.isAlive(3, LATER.plusMillis(1))).isFalse();
-        assertThat(wanted.isAlive(4, LATER)).isFalse();
+        assertThat(wanted.isValidAt(3, LATER)).isTrue();
+        assertThat(wanted.isValidAt(3, LATER.plusMillis(1))).isFalse();
+        assertThat(wanted.isValidAt(4, LATER)).isFalse();
     }
 
     @Test
@@ -288,7 +288,7 @@ class GovernanceContractTest {
 
     @Test
     void whatTheEngineCannotRunWithIsRefusedAtOnce() throws ContractRevert {
-        ContractBench strict = new ContractBench(new GovernanceContract(config -> {
+        ContractTestHarness strict = new ContractTestHarness(new GovernanceContract(config -> {
             if (config.validators().size() > 4 || config.parameters().maxLanes() > 8) {
                 throw new IllegalArgumentException("at most 4 validators and 8 lanes");
             }
@@ -311,9 +311,9 @@ class GovernanceContractTest {
         propose(0, new Change.AddValidator(validator(4)));
         Hash wanted = proposal;
         ready(4);
-        bench.call(governors.get(3), new GovernanceContract.Withdraw());
+        harness.call(governors.get(3), new GovernanceContract.Withdraw());
         for (int governor = 1; governor <= 2; governor++) {
-            bench.call(governors.get(governor), new GovernanceContract.Approve(governors.get(0), wanted));
+            harness.call(governors.get(governor), new GovernanceContract.Approve(governors.get(0), wanted));
         }
         assertThat(status().scheduled()).isPresent();
     }
@@ -337,15 +337,15 @@ class GovernanceContractTest {
         propose(0, new Change.ReplaceValidator(validator(1).key(), rotated));
         approve(1, 0);
         approve(2, 0);
-        long height = bench.nextHeight() - 1;
+        long height = harness.nextHeight() - 1;
         Readiness word = Readiness.sign(
-                ContractBench.CHAIN,
+                ContractTestHarness.CHAIN,
                 MockSigner.numbered(50),
                 rotated.node(),
                 height,
-                ContractBench.hashOf(height),
-                bench.now().plusSeconds(5));
-        bench.call(governors.get(2), new GovernanceContract.Ready(word));
+                ContractTestHarness.hashOf(height),
+                harness.now().plusSeconds(5));
+        harness.call(governors.get(2), new GovernanceContract.Ready(word));
         assertThat(status().scheduled().orElseThrow().config().validators().get(1))
                 .isEqualTo(rotated);
     }
@@ -385,27 +385,27 @@ class GovernanceContractTest {
     }
 
     private List<AccessContract.Held> payers() throws ContractRevert {
-        return bench.query(new AccessContract.HoldersOf("payer", Optional.empty()));
+        return harness.query(new AccessContract.HoldersOf("payer", Optional.empty()));
     }
 
     private void executeByAnybody() throws ContractRevert {
-        bench.call(bench.account("anybody"), new GovernanceContract.Execute(governors.get(0), proposal));
+        harness.call(harness.account("anybody"), new GovernanceContract.Execute(governors.get(0), proposal));
     }
 
     @Test
     void governorsMakeCallsTogether() throws ContractRevert {
-        proposeAt(bench.nextHeight() + 10, 0, grant(governors.get(1)), settings(7), grant(governors.get(2)));
+        proposeAt(harness.nextHeight() + 10, 0, grant(governors.get(1)), settings(7), grant(governors.get(2)));
         approve(1, 0);
         assertRefused(GovernanceContract.NotDecided.class, this::executeByAnybody);
         approve(2, 0);
         assertRefused(GovernanceContract.NotDecided.class, this::executeByAnybody); // it is too early
-        bench.skip(10);
+        harness.skip(10);
         assertThat(payers()).isEmpty();
         executeByAnybody();
         assertThat(payers()).hasSize(2);
         assertThat(status().scheduled().orElseThrow().config().parameters().maxLanes())
                 .isEqualTo(7);
-        bench.skip(5);
+        harness.skip(5);
         assertRefused(GovernanceContract.UnknownProposal.class, this::executeByAnybody);
     }
 
@@ -415,14 +415,14 @@ class GovernanceContractTest {
         propose(0, grant(common), settings(7), new AccessContract.Renounce("root", ""), grant(governors.get(1)));
         approve(1, 0);
         approve(2, 0);
-        assertThat(bench.events())
+        assertThat(harness.events())
                 .containsExactly(
                         new GovernanceContract.Approved(proposal),
                         new GovernanceContract.Postponed(proposal, "access", "LastAdmin"));
         assertRefused(AccessContract.LastAdmin.class, this::executeByAnybody);
         assertThat(payers()).isEmpty();
         assertThat(status().open().get(0).approvals()).hasSize(3);
-        bench.call(governors.get(1), new GovernanceContract.Retract(governors.get(0), proposal));
+        harness.call(governors.get(1), new GovernanceContract.Retract(governors.get(0), proposal));
         assertRefused(GovernanceContract.NotDecided.class, this::executeByAnybody);
         assertThat(status().scheduled()).isEmpty();
     }
@@ -431,7 +431,7 @@ class GovernanceContractTest {
     void callsOfNoContractAreRefused() throws ContractRevert {
         assertRefused(GovernanceContract.ImpossibleChange.class, () -> propose(0, new GovernanceContract.Withdraw()));
         for (String contract : List.of("missing", "access")) {
-            proposal = bench.call(
+            proposal = harness.call(
                     governors.get(0),
                     new GovernanceContract.Propose(
                             Proposal.of(0, LATER, List.of(new EncodedCall(contract, Bytes.utf8("nonsense"))))));
@@ -447,13 +447,13 @@ class GovernanceContractTest {
     @Test
     void aGovernorAloneChangesNothing() {
         for (Call<?> call : List.of(settings(7), new Change.RemoveGovernor(governors.get(1)))) {
-            assertRefused(GovernanceContract.NeedsProposal.class, () -> bench.call(governors.get(0), call));
+            assertRefused(GovernanceContract.NeedsProposal.class, () -> harness.call(governors.get(0), call));
         }
     }
 
     @Test
     void theVotesOfAReplacedGovernorNoLongerCount() throws ContractRevert {
-        AccountId successor = bench.account("successor");
+        AccountId successor = harness.account("successor");
         propose(1, settings(7));
         approve(3, 1);
         GovernanceContract.Approve earlier = new GovernanceContract.Approve(governors.get(1), proposal);
@@ -466,9 +466,9 @@ class GovernanceContractTest {
         approve(1, 0);
         approve(2, 0);
 
-        bench.skip(1);
+        harness.skip(1);
         assertRefused(GovernanceContract.NotAGovernor.class, () -> propose(3, settings(8)));
-        assertRefused(GovernanceContract.ProposalVoid.class, () -> bench.call(successor, earlier));
-        assertRefused(GovernanceContract.ProposalVoid.class, () -> bench.call(governors.get(0), earlier));
+        assertRefused(GovernanceContract.ProposalVoid.class, () -> harness.call(successor, earlier));
+        assertRefused(GovernanceContract.ProposalVoid.class, () -> harness.call(governors.get(0), earlier));
     }
 }

@@ -24,7 +24,7 @@ import org.tallystick.model.NodeId;
 import org.tallystick.model.Parameters;
 import org.tallystick.model.Validator;
 import org.tallystick.model.ValidatorSet;
-import org.tallystick.testkit.ContractBench;
+import org.tallystick.testkit.ContractTestHarness;
 import org.tallystick.testkit.MockSigner;
 
 /** Governors change their seats and thresholds, and delay their decisions. Governor 0 makes the proposals. */
@@ -32,7 +32,7 @@ class GovernorChangesTest {
     private static final Duration DAY = Duration.ofDays(1);
 
     private final GovernanceContract contract = new GovernanceContract();
-    private final ContractBench bench = new ContractBench(contract);
+    private final ContractTestHarness harness = new ContractTestHarness(contract);
     private Hash proposal;
 
     private static AccountId account(int number) {
@@ -57,35 +57,35 @@ class GovernorChangesTest {
                 .sorted(Comparator.comparing(Governor::account))
                 .toList();
         LedgerConfig config = new LedgerConfig(new ValidatorSet(0, List.of(validator("v", 0))), Parameters.DEFAULT);
-        bench.replaceState(GovernanceState.of(config.with(new Governance(governors, threshold, 3, delay.toMillis()))));
+        harness.replaceState(GovernanceState.of(config.with(new Governance(governors, threshold, 3, delay.toMillis()))));
     }
 
     private GovernanceStatus status() throws ContractRevert {
-        return bench.query(new GovernanceContract.Status());
+        return harness.query(new GovernanceContract.Status());
     }
 
-    private LedgerConfig inForce() throws ContractRevert {
-        bench.skip(1);
-        return status().inForce(bench.nextHeight());
+    private LedgerConfig activeConfig() throws ContractRevert {
+        harness.skip(1);
+        return status().activeConfig(harness.nextHeight());
     }
 
     private Hash propose(int governor, Call<?>... changes) throws ContractRevert {
         List<EncodedCall> calls = Stream.of(changes)
                 .map(call -> EncodedCall.of(contract.codec(), call))
                 .toList();
-        Proposal wanted = Proposal.of(inForce().epoch(), bench.now().plus(Duration.ofDays(30)), calls);
-        proposal = bench.call(account(governor), new GovernanceContract.Propose(wanted));
+        Proposal wanted = Proposal.of(activeConfig().epoch(), harness.now().plus(Duration.ofDays(30)), calls);
+        proposal = harness.call(account(governor), new GovernanceContract.Propose(wanted));
         return proposal;
     }
 
     private void approve(int... governors) throws ContractRevert {
         for (int governor : governors) {
-            bench.call(account(governor), new GovernanceContract.Approve(account(0), proposal));
+            harness.call(account(governor), new GovernanceContract.Approve(account(0), proposal));
         }
     }
 
     private void execute() throws ContractRevert {
-        bench.call(bench.account("keeper"), new GovernanceContract.Execute(account(0), proposal));
+        harness.call(harness.account("keeper"), new GovernanceContract.Execute(account(0), proposal));
     }
 
     private static void assertReverts(Class<?> reason, ThrowingCallable call) {
@@ -101,7 +101,7 @@ class GovernorChangesTest {
         propose(0, new Change.AddGovernor(governor(4)), new Change.AddGovernor(governor(5)));
         approve(1, 2);
 
-        LedgerConfig config = inForce();
+        LedgerConfig config = activeConfig();
         assertThat(config.epoch()).isEqualTo(1);
         assertThat(config.governance()).contains(status().governance());
         assertThat(status().governance().governors()).hasSize(6).contains(governor(4), governor(5));
@@ -112,7 +112,7 @@ class GovernorChangesTest {
 
         propose(0, new Change.SetThresholds(5, 6));
         approve(4, 5);
-        assertThat(inForce().governance().orElseThrow())
+        assertThat(activeConfig().governance().orElseThrow())
                 .returns(5, Governance::threshold)
                 .returns(6, Governance::recoveryThreshold);
     }
@@ -121,18 +121,18 @@ class GovernorChangesTest {
     void aRemovedGovernorLosesItsSeatItsProposalAndItsApprovals() throws ContractRevert {
         fourGovernors(3, Duration.ZERO);
         Hash approvedBefore = propose(1, new Change.SetThresholds(1, 3));
-        bench.call(account(3), new GovernanceContract.Approve(account(1), approvedBefore));
+        harness.call(account(3), new GovernanceContract.Approve(account(1), approvedBefore));
         propose(3, new Change.SetDelay(1));
         propose(0, new Change.RemoveGovernor(account(3)), new Change.RemoveGovernor(account(2)));
         approve(1, 2);
 
-        assertThat(inForce().governance().orElseThrow().governors())
+        assertThat(activeConfig().governance().orElseThrow().governors())
                 .containsExactlyInAnyOrder(governor(0), governor(1));
         assertThat(status().governance().threshold()).isEqualTo(2);
         assertReverts(GovernanceContract.NotAGovernor.class, () -> propose(3, new Change.SetDelay(1)));
         assertReverts(
                 GovernanceContract.ProposalVoid.class,
-                () -> bench.call(account(0), new GovernanceContract.Approve(account(1), approvedBefore)));
+                () -> harness.call(account(0), new GovernanceContract.Approve(account(1), approvedBefore)));
 
         propose(0, new Change.AddGovernor(governor(3)));
         approve(1);
@@ -181,17 +181,17 @@ class GovernorChangesTest {
     void aDecisionWaitsForItsDelayEvenIfItAbolishesTheDelay() throws ContractRevert {
         fourGovernors(3, DAY);
         propose(0, new Change.SetDelay(0));
-        bench.advance(DAY);
+        harness.advance(DAY);
         approve(1, 2);
         assertReverts(GovernanceContract.NotDecided.class, this::execute);
-        bench.advance(DAY.minusMinutes(1));
+        harness.advance(DAY.minusMinutes(1));
         approve(3);
         assertReverts(GovernanceContract.NotDecided.class, this::execute);
-        assertThat(bench.query(new GovernanceContract.Due(bench.now(), bench.nextHeight())))
+        assertThat(harness.query(new GovernanceContract.Due(harness.now(), harness.nextHeight())))
                 .isEmpty();
 
-        bench.advance(Duration.ofMinutes(1));
-        assertThat(bench.query(new GovernanceContract.Due(bench.now(), bench.nextHeight())))
+        harness.advance(Duration.ofMinutes(1));
+        assertThat(harness.query(new GovernanceContract.Due(harness.now(), harness.nextHeight())))
                 .hasSize(1);
         execute();
         assertThat(status().governance().delayMs()).isZero();
@@ -202,32 +202,32 @@ class GovernorChangesTest {
         fourGovernors(3, DAY);
         propose(0, new Change.SetDelay(0));
         approve(1, 2);
-        bench.call(account(2), new GovernanceContract.Retract(account(0), proposal));
-        bench.advance(DAY);
+        harness.call(account(2), new GovernanceContract.Retract(account(0), proposal));
+        harness.advance(DAY);
         assertReverts(GovernanceContract.NotDecided.class, this::execute);
         approve(2);
         assertReverts(GovernanceContract.NotDecided.class, this::execute);
-        bench.advance(DAY);
+        harness.advance(DAY);
         execute();
     }
 
     @Test
-    void theOthersCanCallOffWhatAMinorityDecidedButOneAloneHasNoVeto() throws ContractRevert {
+    void theOthersCanCancelAMinorityDecisionButOneAloneHasNoVeto() throws ContractRevert {
         fourGovernors(2, DAY);
         propose(0, new Change.RemoveGovernor(account(3)));
         approve(1);
         GovernanceContract.Oppose objection = new GovernanceContract.Oppose(account(0), proposal);
-        assertReverts(GovernanceContract.NotAGovernor.class, () -> bench.call(account(9), objection));
-        bench.call(account(3), objection);
-        bench.call(account(3), objection);
+        assertReverts(GovernanceContract.NotAGovernor.class, () -> harness.call(account(9), objection));
+        harness.call(account(3), objection);
+        harness.call(account(3), objection);
         assertThat(status().open().get(0).runsFrom()).isPresent();
 
-        bench.call(account(2), objection);
-        bench.advance(DAY);
+        harness.call(account(2), objection);
+        harness.advance(DAY);
         assertReverts(GovernanceContract.NotDecided.class, this::execute);
 
         approve(2);
-        bench.advance(DAY);
+        harness.advance(DAY);
         execute();
         assertThat(status().governance().find(account(3))).isEmpty();
     }

@@ -16,7 +16,7 @@ import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.EncodedCall;
-import org.tallystick.contract.GovernedBench;
+import org.tallystick.contract.GovernedHarnessFixture;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.access.AccessContract.Grant;
@@ -57,7 +57,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.testkit.ForeignLedger;
 
 /** What a proposal does whose last vote comes after other acts. */
-class LateVotesTest extends GovernedBench {
+class LateVotesTest extends GovernedHarnessFixture {
     private static final RecordContract[] CONTRACTS = {
         new MembersContract(),
         new AccessContract(),
@@ -66,7 +66,7 @@ class LateVotesTest extends GovernedBench {
         new RegistryContract()
     };
 
-    /** Only for its codec; the bench runs one that can check made-up ledgers. */
+    /** Used only for its codec; the harness runs an instance that can verify fake ledgers. */
     private static final RecordContract BRIDGE = new BridgeContract();
 
     private static final List<String> TOWNS = List.of("assen", "breda", "cuijk");
@@ -91,7 +91,7 @@ class LateVotesTest extends GovernedBench {
                         .contract(ApprovalsContract.ID, 1)
                         .contract(BridgeContract.ID, 1),
                 CONTRACTS);
-        account("cuijk governor"); // so that the bench signs for it
+        account("cuijk governor"); // so that the harness signs for it
     }
 
     @BeforeEach
@@ -112,31 +112,31 @@ class LateVotesTest extends GovernedBench {
                 .toList();
         AccountId proposer = GOVERNORS.get(2).account();
         Proposal proposal = Proposal.of(0, inDays(90), encoded);
-        return new Approve(proposer, bench.call(proposer, new GovernanceContract.Propose(proposal)));
+        return new Approve(proposer, harness.call(proposer, new GovernanceContract.Propose(proposal)));
     }
 
     private void assertRuns(Approve vote) throws ContractRevert {
-        bench.call(GOVERNORS.get(0).account(), vote);
-        assertThat(bench.events()).contains(new Executed(vote.proposal()));
+        harness.call(GOVERNORS.get(0).account(), vote);
+        assertThat(harness.events()).contains(new Executed(vote.proposal()));
     }
 
     private void assertOvertaken(Approve vote, String contract) throws ContractRevert {
-        bench.call(GOVERNORS.get(0).account(), vote);
-        assertThat(bench.events()).contains(new Postponed(vote.proposal(), contract, "overtaken"));
+        harness.call(GOVERNORS.get(0).account(), vote);
+        assertThat(harness.events()).contains(new Postponed(vote.proposal(), contract, "overtaken"));
     }
 
     private Instant inDays(int days) {
-        return bench.now().plus(Duration.ofDays(days));
+        return harness.now().plus(Duration.ofDays(days));
     }
 
     private void stopByBoth(String call) throws ContractRevert {
-        bench.call(assen, new Stop(OF_ASSEN, new Halt(call, "leak", inDays(9))));
-        bench.call(breda, new Stop(OF_BREDA, new Halt(call, "leak", inDays(9))));
+        harness.call(assen, new Stop(OF_ASSEN, new Halt(call, "leak", inDays(9))));
+        harness.call(breda, new Stop(OF_BREDA, new Halt(call, "leak", inDays(9))));
     }
 
     private boolean isStopped(String call) {
         try {
-            bench.query(new AccessContract.RequireRunning("token", call, bench.now()));
+            harness.query(new AccessContract.RequireRunning("token", call, harness.now()));
             return false;
         } catch (ContractRevert e) {
             return true;
@@ -151,7 +151,7 @@ class LateVotesTest extends GovernedBench {
 
         assertRuns(late);
 
-        assertThat(bench.events()).doesNotContain(new StopEnded(OF_ASSEN));
+        assertThat(harness.events()).doesNotContain(new StopEnded(OF_ASSEN));
         assertThat(isStopped("Issue")).isFalse();
         assertThat(isStopped("Transfer")).isTrue();
         decide(new Resume(OF_ASSEN));
@@ -243,9 +243,9 @@ class LateVotesTest extends GovernedBench {
         assertOvertaken(late, "registry");
 
         decide(flawed);
-        Approve mended = propose(Release.protocol(3, 1_000));
+        Approve corrected = propose(Release.protocol(3, 1_000));
         decide(new CancelRelease(flawed.name()));
-        assertRuns(mended);
+        assertRuns(corrected);
     }
 
     /** Two governors have each proposed to cancel a flawed release, and one of the proposals has passed. */
@@ -263,10 +263,10 @@ class LateVotesTest extends GovernedBench {
 
     @Test
     void anOldRegistrationBringsBackNoRetiredValidatorsOfAnotherLedger() throws ContractRevert {
-        ForeignLedger delft = ForeignLedger.of(bench, clerk, "delft");
-        Hash first = bench.call(
+        ForeignLedger delft = ForeignLedger.of(harness, clerk, "delft");
+        Hash first = harness.call(
                 clerk, new BridgeContract.OfferCheckpoint(delft.checkpoint().toBytes()));
-        Approve late = propose(new BridgeContract.Register("delft", first, bench.now(), Duration.ofDays(1)));
+        Approve late = propose(new BridgeContract.Register("delft", first, harness.now(), Duration.ofDays(1)));
         delft.changeValidators();
         delft.addBlock();
         delft.register();
@@ -279,7 +279,7 @@ class LateVotesTest extends GovernedBench {
         decide(role(MembersContract.GATEKEEPER, assen, "assen"));
         Approve late = propose(new AdmitAccount("assen", clerk), new Grant(payer, Terms.UNLIMITED));
         decide(new RemoveAccount("assen", clerk));
-        bench.call(assen, new AdmitAccount("assen", clerk));
+        harness.call(assen, new AdmitAccount("assen", clerk));
 
         assertOvertaken(late, "access");
         assertRuns(propose(new Grant(payer, Terms.UNLIMITED)));
@@ -294,7 +294,7 @@ class LateVotesTest extends GovernedBench {
                 new AdmitAccount("ede", ofEde));
         Approve late = propose(role("payer", ofEde, "ede"));
         decide(new RemoveOrganisation("ede"));
-        bench.call(assen, new AdmitAccount("assen", ofEde));
+        harness.call(assen, new AdmitAccount("assen", ofEde));
 
         assertOvertaken(late, "access");
     }
@@ -303,8 +303,8 @@ class LateVotesTest extends GovernedBench {
     void noGatekeeperOrAdminVetoesAProposalByOvertakingIt() throws ContractRevert {
         decide(role(MembersContract.GATEKEEPER, assen, "assen"), role(AccessContract.ROOT, assen, ""));
         Approve late = propose(new AdmitAccount("assen", clerk), new Grant(payer, Terms.UNLIMITED));
-        bench.call(assen, new Revoke(payer));
-        bench.call(assen, new RemoveAccount("assen", clerk));
+        harness.call(assen, new Revoke(payer));
+        harness.call(assen, new RemoveAccount("assen", clerk));
 
         assertRuns(late);
     }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.EncodedCall;
-import org.tallystick.contract.GovernedBench;
+import org.tallystick.contract.GovernedHarnessFixture;
 import org.tallystick.contract.governance.GovernanceContract.NotExpected;
 import org.tallystick.contract.governance.GovernanceContract.Propose;
 import org.tallystick.contract.governance.GovernanceContract.Ready;
@@ -23,7 +23,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.testkit.Allocation;
 
 /** Any account may send {@link Ready}, and it pays only for what the call reads. */
-class ReadinessCostTest extends GovernedBench {
+class ReadinessCostTest extends GovernedHarnessFixture {
     private static final String PROPOSER = "governor 0";
 
     ReadinessCostTest() {
@@ -38,27 +38,27 @@ class ReadinessCostTest extends GovernedBench {
         return founding("assen").governance(new Governance(governors.toList(), 2, Governance.MAX_GOVERNORS));
     }
 
-    private long allocatedForAStranger() {
-        AccountId stranger = account("stranger");
+    private long allocatedForANonMember() {
+        AccountId nonMember = account("stranger");
         Ready ready =
-                new Ready(new Readiness(key("stranger"), node("stranger"), 0, Hash.ZERO, bench.now(), Bytes.EMPTY));
-        return Allocation.during(() -> assertReverts(NotExpected.class, stranger, ready));
+                new Ready(new Readiness(key("stranger"), node("stranger"), 0, Hash.ZERO, harness.now(), Bytes.EMPTY));
+        return Allocation.during(() -> assertReverts(NotExpected.class, nonMember, ready));
     }
 
     private void proposeChanges(int count) throws ContractRevert {
         EncodedCall change = new EncodedCall(
                 GovernanceContract.ID.name(), new GovernanceContract().codec().encode(new Change.SetDelay(1)));
-        Proposal proposal = Proposal.of(0, bench.now().plusSeconds(3_600), Collections.nCopies(count, change));
-        bench.call(account(PROPOSER), new Propose(proposal));
+        Proposal proposal = Proposal.of(0, harness.now().plusSeconds(3_600), Collections.nCopies(count, change));
+        harness.call(account(PROPOSER), new Propose(proposal));
     }
 
     @Test
     void aKeyThatNoProposalNamesMakesANodeTryNoChange() throws ContractRevert {
         proposeChanges(1);
-        long withOneChange = allocatedForAStranger();
+        long withOneChange = allocatedForANonMember();
 
         proposeChanges(Proposal.MAX_CALLS);
 
-        assertThat(allocatedForAStranger()).isLessThan(withOneChange * 5 / 4);
+        assertThat(allocatedForANonMember()).isLessThan(withOneChange * 5 / 4);
     }
 }

@@ -23,7 +23,7 @@ import org.tallystick.model.Governor;
 import org.tallystick.model.LedgerConfig;
 import org.tallystick.model.NodeId;
 import org.tallystick.model.Validator;
-import org.tallystick.testkit.ContractBench;
+import org.tallystick.testkit.ContractTestHarness;
 import org.tallystick.testkit.MockSigner;
 
 /** Voting powers survive in the state of the governance contract, whose records have no field for them. */
@@ -57,8 +57,8 @@ class StoredPowersTest {
             long boundary = 10 * next.epoch();
             rows.putAll(GovernanceState.of(before, new ScheduledChange(boundary, next)));
 
-            assertThat(GovernanceState.inForce(state, boundary)).isEqualTo(before);
-            assertThat(GovernanceState.inForce(state, boundary + 1)).isEqualTo(next);
+            assertThat(GovernanceState.activeConfig(state, boundary)).isEqualTo(before);
+            assertThat(GovernanceState.activeConfig(state, boundary + 1)).isEqualTo(next);
             assertThat(GovernanceState.decided(state)).contains(next);
             before = next;
         }
@@ -80,11 +80,11 @@ class StoredPowersTest {
 
     @Test
     void aDecisionKeepsThePowersOfThoseWhoStay() throws ContractRevert {
-        ContractBench bench = new ContractBench(genesis);
-        bench.decide(new Change.RemoveValidator(validator(1).key()), new Change.SetDelay(0));
+        ContractTestHarness harness = new ContractTestHarness(genesis);
+        harness.decide(new Change.RemoveValidator(validator(1).key()), new Change.SetDelay(0));
 
         LedgerConfig expected = first.next(List.of(validator(0), validator(2)), List.of(5L, 2L));
-        assertThat(bench.events())
+        assertThat(harness.events())
                 .filteredOn(Scheduled.class::isInstance)
                 .extracting(event -> ((Scheduled) event).configuration())
                 .containsExactly(ConfigCodec.hash(expected));

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractRevert;
-import org.tallystick.contract.GovernedBench;
+import org.tallystick.contract.GovernedHarnessFixture;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.access.AccessContract.MissingRole;
@@ -47,7 +47,7 @@ import org.tallystick.model.Governor;
 import org.tallystick.model.NodeId;
 
 /** Admission and quotas. {@link RemovalTest} has what is left to an account after its removal. */
-class MembersContractTest extends GovernedBench {
+class MembersContractTest extends GovernedHarnessFixture {
     private static final RecordContract[] CONTRACTS = {new MembersContract(), new AccessContract()};
     private static final int MAX_NODES_EACH = 32;
     private static final Quota SMALL = new Quota(1_000_000, 1_000_000);
@@ -76,34 +76,34 @@ class MembersContractTest extends GovernedBench {
     }
 
     private List<NodeId> nodesOf(String organisation) throws ContractRevert {
-        return bench.query(new AllMembers()).find(organisation).orElseThrow().nodes();
+        return harness.query(new AllMembers()).find(organisation).orElseThrow().nodes();
     }
 
     private List<Quota> quotasOf(AccountId account) throws ContractRevert {
-        return bench.query(new QuotaOf(account)).stream().map(QuotaUse::quota).toList();
+        return harness.query(new QuotaOf(account)).stream().map(QuotaUse::quota).toList();
     }
 
     @Test
     void aValidatorOfTheGenesisIsAnOrganisationAndOtherNodesAndGovernorsShareOneWithoutAName() throws ContractRevert {
         assertThat(nodesOf("assen")).containsExactly(node("assen"));
         assertThat(nodesOf("")).containsExactly(node("observer"));
-        assertThat(bench.query(new OrganisationOf(account("council")))).contains("");
+        assertThat(harness.query(new OrganisationOf(account("council")))).contains("");
     }
 
     @Test
     void aGatekeeperAdmitsAndRemovesTheNodesAndAccountsOfItsOrganisation() throws ContractRevert {
-        bench.call(clerk, new AdmitNode("delft", node("delft")));
-        assertThat(bench.events()).containsExactly(new NodeChanged("delft", node("delft"), true));
-        bench.call(clerk, new AdmitAccount("delft", newcomer));
-        assertThat(bench.events()).containsExactly(new AccountChanged("delft", newcomer, true));
+        harness.call(clerk, new AdmitNode("delft", node("delft")));
+        assertThat(harness.events()).containsExactly(new NodeChanged("delft", node("delft"), true));
+        harness.call(clerk, new AdmitAccount("delft", newcomer));
+        assertThat(harness.events()).containsExactly(new AccountChanged("delft", newcomer, true));
         assertThat(nodesOf("delft")).containsExactly(node("delft"));
-        assertThat(bench.query(new OrganisationOf(newcomer))).contains("delft");
+        assertThat(harness.query(new OrganisationOf(newcomer))).contains("delft");
 
-        bench.call(clerk, new RemoveNode("delft", node("delft")));
-        bench.call(clerk, new RemoveAccount("delft", newcomer));
+        harness.call(clerk, new RemoveNode("delft", node("delft")));
+        harness.call(clerk, new RemoveAccount("delft", newcomer));
 
         assertThat(nodesOf("delft")).isEmpty();
-        assertThat(bench.query(new OrganisationOf(newcomer))).isEmpty();
+        assertThat(harness.query(new OrganisationOf(newcomer))).isEmpty();
     }
 
     @Test
@@ -113,20 +113,20 @@ class MembersContractTest extends GovernedBench {
         assertReverts(MissingRole.class, clerk, new AdmitAccount("assen", newcomer));
         assertReverts(new UnknownOrganisation("gouda"), registrar, new AdmitAccount("gouda", newcomer));
 
-        bench.call(registrar, new AdmitOrganisation("gouda"));
-        assertThat(bench.events()).containsExactly(new OrganisationChanged("gouda", true));
-        bench.call(registrar, new RemoveOrganisation("gouda"));
-        assertThat(bench.events()).containsExactly(new OrganisationChanged("gouda", false));
+        harness.call(registrar, new AdmitOrganisation("gouda"));
+        assertThat(harness.events()).containsExactly(new OrganisationChanged("gouda", true));
+        harness.call(registrar, new RemoveOrganisation("gouda"));
+        assertThat(harness.events()).containsExactly(new OrganisationChanged("gouda", false));
     }
 
     @Test
     void admittingAMemberAgainKeepsItsAccounts() throws ContractRevert {
-        Directory before = bench.query(new AllMembers());
+        Directory before = harness.query(new AllMembers());
 
-        bench.call(registrar, new AdmitOrganisation("delft"));
+        harness.call(registrar, new AdmitOrganisation("delft"));
 
-        assertThat(bench.query(new AllMembers())).isEqualTo(before);
-        assertThat(bench.query(new OrganisationOf(clerk))).contains("delft");
+        assertThat(harness.query(new AllMembers())).isEqualTo(before);
+        assertThat(harness.query(new OrganisationOf(clerk))).contains("delft");
     }
 
     @Test
@@ -136,7 +136,7 @@ class MembersContractTest extends GovernedBench {
 
         decide(new RemoveAccount("delft", newcomer), new RemoveNode("delft", node("delft")));
 
-        assertThat(bench.events()).contains(new AccountChanged("delft", newcomer, false));
+        assertThat(harness.events()).contains(new AccountChanged("delft", newcomer, false));
     }
 
     @Test
@@ -165,7 +165,7 @@ class MembersContractTest extends GovernedBench {
         assertReverts(new QuotaNeedsGovernors(), clerk, new SetQuota("delft", Optional.of(LARGE)));
 
         decide(new SetDefaultQuota(SMALL), new SetQuota("delft", Optional.of(LARGE)));
-        assertThat(bench.query(new AllQuotas()))
+        assertThat(harness.query(new AllQuotas()))
                 .extracting(QuotaUse::organisation, QuotaUse::quota)
                 .contains(tuple("delft", LARGE), tuple("assen", SMALL));
 
@@ -175,10 +175,10 @@ class MembersContractTest extends GovernedBench {
 
     @Test
     void theLimitOfOneAccountGoesBeforeThatOfEachAccount() throws ContractRevert {
-        bench.call(clerk, new AdmitAccount("delft", newcomer));
+        harness.call(clerk, new AdmitAccount("delft", newcomer));
 
-        bench.call(clerk, new SetAccountQuota("delft", Optional.empty(), Optional.of(SMALL)));
-        bench.call(clerk, new SetAccountQuota("delft", Optional.of(newcomer), Optional.of(LARGE)));
+        harness.call(clerk, new SetAccountQuota("delft", Optional.empty(), Optional.of(SMALL)));
+        harness.call(clerk, new SetAccountQuota("delft", Optional.of(newcomer), Optional.of(LARGE)));
 
         assertThat(quotasOf(clerk)).containsExactly(Quota.DEFAULT, SMALL);
         assertThat(quotasOf(newcomer)).containsExactly(Quota.DEFAULT, LARGE);
@@ -197,7 +197,7 @@ class MembersContractTest extends GovernedBench {
     @Test
     void noSeatGetsANameThatOnlyLooksLikeAMembers() throws ContractRevert {
         Call<?> seat = new Change.AddGovernor(new Governor("province", newcomer, key("province recovery")));
-        bench.call(registrar, new AdmitOrganisation("Pr0vince"));
+        harness.call(registrar, new AdmitOrganisation("Pr0vince"));
 
         assertReverts(new ConfusableName("Pr0vince"), () -> decide(seat));
         decide(new RemoveOrganisation("Pr0vince"), seat, new AdmitOrganisation("province"));
@@ -212,7 +212,7 @@ class MembersContractTest extends GovernedBench {
                 .isThrownBy(() -> decide(revoke, new RemoveOrganisation("delft")))
                 .extracting(ContractRevert::code)
                 .isEqualTo("revoke-gatekeeper-alone");
-        bench.call(registrar, new RemoveOrganisation("delft"));
+        harness.call(registrar, new RemoveOrganisation("delft"));
 
         decide(
                 revoke,

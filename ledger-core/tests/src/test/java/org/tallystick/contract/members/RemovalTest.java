@@ -55,7 +55,7 @@ import org.tallystick.model.NodeId;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.Transaction;
 import org.tallystick.model.Validator;
-import org.tallystick.testkit.ContractBench;
+import org.tallystick.testkit.ContractTestHarness;
 import org.tallystick.testkit.MockSigner;
 
 /** What is left to an account after its removal from a closed network, and to one that was never admitted. */
@@ -66,11 +66,11 @@ class RemovalTest {
             .toList();
 
     private final Genesis genesis = founding().closedNetwork().build();
-    private final ContractBench bench = new ContractBench(genesis, CONTRACTS.toArray(RecordContract[]::new));
-    private final AccountId assen = bench.account("assen");
-    private final AccountId breda = bench.account("breda");
-    private final AccountId clerk = bench.account("clerk");
-    private final AccountId guest = bench.account("guest");
+    private final ContractTestHarness harness = new ContractTestHarness(genesis, CONTRACTS.toArray(RecordContract[]::new));
+    private final AccountId assen = harness.account("assen");
+    private final AccountId breda = harness.account("breda");
+    private final AccountId clerk = harness.account("clerk");
+    private final AccountId guest = harness.account("guest");
 
     private static PublicKey key(String name) {
         return MockSigner.numbered(name.hashCode()).publicKey();
@@ -114,21 +114,21 @@ class RemovalTest {
 
     private void decideIn(long epoch, Call<?>... calls) throws ContractRevert {
         List<EncodedCall> encoded = Stream.of(calls).map(RemovalTest::encode).toList();
-        Hash id = bench.call(
+        Hash id = harness.call(
                 assen,
-                new GovernanceContract.Propose(Proposal.of(epoch, bench.now().plusSeconds(600), encoded)));
-        if (!bench.events().contains(new GovernanceContract.Executed(id))) {
-            bench.call(assen, new GovernanceContract.Execute(assen, id));
+                new GovernanceContract.Propose(Proposal.of(epoch, harness.now().plusSeconds(600), encoded)));
+        if (!harness.events().contains(new GovernanceContract.Executed(id))) {
+            harness.call(assen, new GovernanceContract.Execute(assen, id));
         }
     }
 
     /** Sends the first transaction of lane 1, shaped as a hostile client would. */
     private void send(AccountId sender, Call<?> call, UnaryOperator<Transaction.Builder> shape) {
         Transaction.Builder body = Transaction.builder(GenesisCodec.chainId(genesis), sender)
-                .place(1, 0)
-                .validUntil(bench.now().plusSeconds(60))
+                .laneAndSequence(1, 0)
+                .validUntil(harness.now().plusSeconds(60))
                 .call(contractOf(call).id(), encode(call).call());
-        bench.execute(TransactionCodec.sign(shape.apply(body).build(), List.of(bench.signer(sender))));
+        harness.execute(TransactionCodec.sign(shape.apply(body).build(), List.of(harness.signer(sender))));
     }
 
     private static Grant grant(String role, AccountId account, String scope) {
@@ -141,7 +141,7 @@ class RemovalTest {
 
     private boolean reads(AccountId account) {
         try {
-            bench.query(new AccessContract.RequireRole(account, "reader", "blocks", Amount.ZERO, bench.now()));
+            harness.query(new AccessContract.RequireRole(account, "reader", "blocks", Amount.ZERO, harness.now()));
             return true;
         } catch (ContractRevert e) {
             return false;
@@ -160,17 +160,17 @@ class RemovalTest {
     }
 
     private Keys askForRecovery(AccountId owner, AccountId delegate) throws ContractRevert {
-        PublicKey own = bench.signer(owner).publicKey();
-        bench.call(owner, new AccountsContract.ChangeKeys(new Keys(List.of(own), 1, List.of(delegate))));
+        PublicKey own = harness.signer(owner).publicKey();
+        harness.call(owner, new AccountsContract.ChangeKeys(new Keys(List.of(own), 1, List.of(delegate))));
         Keys next = new Keys(List.of(key("next")), 1, List.of());
-        bench.call(delegate, new AccountsContract.Recover(owner, next));
+        harness.call(delegate, new AccountsContract.Recover(owner, next));
         return next;
     }
 
     @Test
     void foundersBelongToTheirOrganisations() throws ContractRevert {
-        assertThat(bench.query(new MembersContract.OrganisationOf(assen))).contains("assen");
-        assertThat(bench.query(new MembersContract.OrganisationOf(breda))).contains("breda");
+        assertThat(harness.query(new MembersContract.OrganisationOf(assen))).contains("assen");
+        assertThat(harness.query(new MembersContract.OrganisationOf(breda))).contains("breda");
     }
 
     @Test
@@ -180,50 +180,50 @@ class RemovalTest {
 
         assertInvalid(() -> send(clerk, new StopRecovery(), body -> body.resourceLimit(1)));
         assertInvalid(() -> send(clerk, new StopRecovery(), body -> body.attachments(List.of(Hash.ZERO))));
-        assertInvalid(() -> send(clerk, new StopRecovery(), body -> body.place(1, 2)));
-        bench.call(clerk, new StopRecovery());
-        assertInvalid(() -> bench.call(clerk, new StopRecovery()));
+        assertInvalid(() -> send(clerk, new StopRecovery(), body -> body.laneAndSequence(1, 2)));
+        harness.call(clerk, new StopRecovery());
+        assertInvalid(() -> harness.call(clerk, new StopRecovery()));
     }
 
     @Test
     void onlyAnAnnouncementThatChangesSomethingEntersABlock() throws ContractRevert {
-        AccountId validator = bench.account("ede votes");
+        AccountId validator = harness.account("ede votes");
         Release release = Release.protocol(2, 1_000);
-        assertInvalid(() -> bench.call(validator, new Announce(release, true)));
+        assertInvalid(() -> harness.call(validator, new Announce(release, true)));
         decide(release);
 
-        assertInvalid(() -> bench.call(clerk, new Announce(release, true)));
-        assertInvalid(() -> bench.call(validator, new RegistryContract.CancelRelease(release.name())));
+        assertInvalid(() -> harness.call(clerk, new Announce(release, true)));
+        assertInvalid(() -> harness.call(validator, new RegistryContract.CancelRelease(release.name())));
         assertInvalid(() -> send(validator, new Announce(release, true), body -> body.resourceLimit(1)));
         for (int round = 0; round < 2; round++) {
-            bench.call(validator, new Announce(release, true));
-            assertInvalid(() -> bench.call(validator, new Announce(release, true)));
-            bench.call(validator, new Announce(release, false));
+            harness.call(validator, new Announce(release, true));
+            assertInvalid(() -> harness.call(validator, new Announce(release, true)));
+            harness.call(validator, new Announce(release, false));
         }
-        bench.call(validator, new Announce(release, true));
-        assertInvalid(() -> bench.call(validator, new Announce(release, false)));
+        harness.call(validator, new Announce(release, true));
+        assertInvalid(() -> harness.call(validator, new Announce(release, false)));
     }
 
     @Test
-    void onlyGovernorsUploadAndTheirVotesKeepTheirOwnRoom() throws ContractRevert {
+    void onlyGovernorsUploadAndTheirVotesKeepReservedCapacity() throws ContractRevert {
         Bytes bytes = Bytes.wrap(new byte[RegistryContract.UploadPart.MAX_BYTES]);
         Call<?> part = new RegistryContract.UploadPart(Hash.ZERO, ContractCode.MAX_BYTES, 0, bytes);
-        assertInvalid(() -> bench.call(clerk, part));
+        assertInvalid(() -> harness.call(clerk, part));
         decide(new RemoveAccount("breda", breda));
 
         assertThatThrownBy(() -> {
                     for (long sent = 0; sent <= QuotaRecords.RESERVED_BYTES_PER_DAY; sent += bytes.size()) {
-                        bench.call(breda, part);
-                        bench.call(breda, new RegistryContract.RemoveUpload(breda, Hash.ZERO));
+                        harness.call(breda, part);
+                        harness.call(breda, new RegistryContract.RemoveUpload(breda, Hash.ZERO));
                     }
                 })
-                .hasMessageContaining("the room for code");
-        bench.call(breda, new GovernanceContract.Withdraw());
+                .hasMessageContaining("the reserved capacity for code");
+        harness.call(breda, new GovernanceContract.Withdraw());
     }
 
     @Test
     void withoutMembersAWrongAnnouncementReverts() {
-        ContractBench open = new ContractBench(founding().build());
+        ContractTestHarness open = new ContractTestHarness(founding().build());
         Announce announce = new Announce(Release.protocol(2, 0), true);
 
         assertReverts("WrongSender", () -> open.call(open.account("clerk"), announce));
@@ -235,9 +235,9 @@ class RemovalTest {
         decide(new RemoveAccount("breda", breda));
         Call<?> other = new AccountsContract.PublishEncryptionKey(Bytes.utf8("key"));
 
-        bench.call(breda, new GovernanceContract.Withdraw());
-        assertInvalid(() -> bench.call(breda, other));
-        assertInvalid(() -> bench.call(bench.account("ede node"), other));
+        harness.call(breda, new GovernanceContract.Withdraw());
+        assertInvalid(() -> harness.call(breda, other));
+        assertInvalid(() -> harness.call(harness.account("ede node"), other));
         assertInvalid(
                 () -> send(breda, new GovernanceContract.Withdraw(), body -> body.attachments(List.of(Hash.ZERO))));
     }
@@ -252,7 +252,7 @@ class RemovalTest {
         assertThat(reads(clerk)).isFalse();
         decide(new AdmitAccount("breda", clerk));
         assertThat(reads(clerk)).isFalse();
-        assertThat(bench.query(new AccessContract.HoldersOf("reader", Optional.empty())))
+        assertThat(harness.query(new AccessContract.HoldersOf("reader", Optional.empty())))
                 .extracting(Held::lapsed)
                 .containsExactly(true);
         decide(grant("reader", clerk, ""));
@@ -269,14 +269,14 @@ class RemovalTest {
         assertThat(reads(guest)).isFalse();
         decide(new AdmitOrganisation("delft"), new AdmitAccount("delft", guest), new AdmitAccount("delft", clerk));
         assertThat(reads(guest)).isFalse();
-        assertReverts("MissingRole", () -> bench.call(clerk, new AdmitOrganisation("gouda")));
+        assertReverts("MissingRole", () -> harness.call(clerk, new AdmitOrganisation("gouda")));
     }
 
     @Test
     void aRoleParkedOnAFreshKeyEndsWithTheAccountThatGrantedIt() throws ContractRevert {
         decide(new SetAdminRole("reader", "chief"), grant("chief", clerk, ""));
-        bench.call(clerk, invite("reader", guest));
-        bench.call(clerk, grant("reader", breda, ""));
+        harness.call(clerk, invite("reader", guest));
+        harness.call(clerk, grant("reader", breda, ""));
         assertThat(reads(guest)).isTrue();
 
         decide(new RemoveOrganisation("delft"));
@@ -288,9 +288,9 @@ class RemovalTest {
     void theRequestOfARemovedDelegateDoesNotCount() throws ContractRevert {
         Keys next = askForRecovery(breda, clerk);
         decide(new RemoveAccount("delft", clerk), new AdmitAccount("delft", clerk));
-        bench.advance(AccountsContract.RECOVERY_DELAY);
+        harness.advance(AccountsContract.RECOVERY_DELAY);
 
-        assertReverts("NothingToComplete", () -> bench.call(clerk, new AccountsContract.Complete(breda, next)));
+        assertReverts("NothingToComplete", () -> harness.call(clerk, new AccountsContract.Complete(breda, next)));
     }
 
     @Test
@@ -301,14 +301,14 @@ class RemovalTest {
         Call<?> unseat = new Change.RemoveValidator(key("breda votes"));
         assertReverts("HoldsSeat", () -> decide(unseat, new RemoveOrganisation("breda")));
         decide(grant("gatekeeper", breda, "breda"));
-        assertReverts("HoldsSeat", () -> bench.call(breda, new RemoveAccount("breda", breda)));
+        assertReverts("HoldsSeat", () -> harness.call(breda, new RemoveAccount("breda", breda)));
 
         decide(
                 unseat,
                 new Change.RemoveGovernor(breda),
                 new Change.SetThresholds(1, 1),
                 new RemoveOrganisation("breda"));
-        assertThat(bench.query(new MembersContract.OrganisationOf(breda))).isEmpty();
+        assertThat(harness.query(new MembersContract.OrganisationOf(breda))).isEmpty();
     }
 
     @Test
@@ -319,8 +319,8 @@ class RemovalTest {
                 new MembersContract.RemoveNode("ede", node),
                 grant("gatekeeper", clerk, "delft"));
 
-        assertReverts("MissingRole", () -> bench.call(clerk, new AdmitAccount("delft", breda)));
-        assertReverts("MissingRole", () -> bench.call(clerk, new MembersContract.AdmitNode("delft", node)));
+        assertReverts("MissingRole", () -> harness.call(clerk, new AdmitAccount("delft", breda)));
+        assertReverts("MissingRole", () -> harness.call(clerk, new MembersContract.AdmitNode("delft", node)));
         assertThatIllegalArgumentException().isThrownBy(() -> new AdmitAccount("delft", GovernanceContract.ACCOUNT));
     }
 
@@ -329,10 +329,10 @@ class RemovalTest {
         decide(
                 grant("gatekeeper", clerk, ""),
                 new Change.AddGovernor(new Governor("province", guest, key("province recovery"))));
-        bench.call(clerk, new AdmitOrganisation("assen")); // a member already
+        harness.call(clerk, new AdmitOrganisation("assen")); // a member already
 
-        assertReverts("ConfusableName", () -> bench.call(clerk, new AdmitOrganisation("Pr0vince")));
-        assertReverts("ConfusableName", () -> bench.call(clerk, new AdmitOrganisation("province")));
+        assertReverts("ConfusableName", () -> harness.call(clerk, new AdmitOrganisation("Pr0vince")));
+        assertReverts("ConfusableName", () -> harness.call(clerk, new AdmitOrganisation("province")));
         assertReverts("ConfusableName", () -> decideIn(1, new AdmitOrganisation("Pr0vince")));
         decideIn(1, new AdmitOrganisation("province"));
     }
@@ -341,20 +341,20 @@ class RemovalTest {
     void noGatekeeperVetoesAnAdmissionByAdmittingTheKeyFirst() throws ContractRevert {
         NodeId node = new NodeId(key("gouda node"));
         decide(grant("gatekeeper", clerk, "delft"), grant("gatekeeper", breda, "breda"));
-        bench.call(clerk, new AdmitAccount("delft", guest));
-        bench.call(clerk, new MembersContract.AdmitNode("delft", node));
+        harness.call(clerk, new AdmitAccount("delft", guest));
+        harness.call(clerk, new MembersContract.AdmitNode("delft", node));
         decide(grant("reader", guest, ""));
-        assertReverts("OtherOrganisation", () -> bench.call(breda, new AdmitAccount("breda", guest)));
-        assertReverts("OtherOrganisation", () -> bench.call(breda, new MembersContract.AdmitNode("breda", node)));
+        assertReverts("OtherOrganisation", () -> harness.call(breda, new AdmitAccount("breda", guest)));
+        assertReverts("OtherOrganisation", () -> harness.call(breda, new MembersContract.AdmitNode("breda", node)));
 
         decide(
                 new AdmitOrganisation("gouda"),
                 new AdmitAccount("gouda", guest),
                 new MembersContract.AdmitNode("gouda", node));
 
-        assertThat(bench.query(new MembersContract.OrganisationOf(guest))).contains("gouda");
+        assertThat(harness.query(new MembersContract.OrganisationOf(guest))).contains("gouda");
         assertThat(reads(guest)).as("a role from its time with delft").isFalse();
-        assertThat(bench.query(new MembersContract.AllMembers()).organisations())
+        assertThat(harness.query(new MembersContract.AllMembers()).organisations())
                 .filteredOn(organisation -> organisation.nodes().contains(node))
                 .extracting(Directory.Organisation::name)
                 .containsExactly("gouda");
@@ -363,32 +363,32 @@ class RemovalTest {
     @Test
     void noGatekeeperVetoesItsRemovalByAdmittingTheNextGovernor() throws ContractRevert {
         decide(grant("gatekeeper", clerk, "delft"));
-        bench.call(clerk, new AdmitAccount("delft", guest));
+        harness.call(clerk, new AdmitAccount("delft", guest));
 
         decide(
                 new Change.AddGovernor(new Governor("gouda", guest, key("gouda recovery"))),
                 new RemoveOrganisation("delft"));
 
-        assertThat(bench.query(new MembersContract.OrganisationOf(clerk))).isEmpty();
+        assertThat(harness.query(new MembersContract.OrganisationOf(clerk))).isEmpty();
     }
 
     @Test
     void noGatekeeperEndsAGuestsRoleByAdmittingAndRemovingIt() throws ContractRevert {
         decide(grant("gatekeeper", clerk, "delft"), invite("reader", guest));
-        bench.call(clerk, new AdmitAccount("delft", guest));
-        bench.call(clerk, new RemoveAccount("delft", guest));
+        harness.call(clerk, new AdmitAccount("delft", guest));
+        harness.call(clerk, new RemoveAccount("delft", guest));
         assertThat(reads(guest)).isTrue();
 
-        bench.call(clerk, new AdmitAccount("delft", guest));
+        harness.call(clerk, new AdmitAccount("delft", guest));
         decide(invite("reader", guest));
-        bench.call(clerk, new RemoveAccount("delft", guest));
+        harness.call(clerk, new RemoveAccount("delft", guest));
         assertThat(reads(guest)).as("admitted just before the grant").isTrue();
     }
 
     @Test
     void noGatekeeperMakesARolePermanentByRemovingItsHolderJustBeforeTheGrant() throws ContractRevert {
         decide(grant("gatekeeper", clerk, "delft"), new AdmitAccount("delft", guest));
-        bench.call(clerk, new RemoveAccount("delft", guest));
+        harness.call(clerk, new RemoveAccount("delft", guest));
 
         assertReverts("HolderNotAdmitted", () -> decide(grant("reader", guest, "")));
         decide(new AdmitAccount("delft", guest), grant("reader", guest, ""));
@@ -400,8 +400,8 @@ class RemovalTest {
     void noGatekeeperEndsTheRoleOfAnotherOrganisationsAccount() throws ContractRevert {
         decide(grant("gatekeeper", clerk, "delft"));
         decide(new AdmitOrganisation("auditors"), new AdmitAccount("auditors", guest), grant("reader", guest, ""));
-        assertReverts("OtherOrganisation", () -> bench.call(clerk, new AdmitAccount("delft", guest)));
-        assertReverts("OtherOrganisation", () -> bench.call(clerk, new RemoveAccount("delft", guest)));
+        assertReverts("OtherOrganisation", () -> harness.call(clerk, new AdmitAccount("delft", guest)));
+        assertReverts("OtherOrganisation", () -> harness.call(clerk, new RemoveAccount("delft", guest)));
         assertThat(reads(guest)).isTrue();
     }
 
@@ -409,7 +409,7 @@ class RemovalTest {
     void oneAdminCannotSpeakForTwoOrganisations() throws ContractRevert {
         decide(new SetAdminRole("stopper", "chief"), grant("chief", clerk, ""));
 
-        assertReverts("GovernorsOnly", () -> bench.call(clerk, grant("stopper", clerk, "delft")));
+        assertReverts("GovernorsOnly", () -> harness.call(clerk, grant("stopper", clerk, "delft")));
         assertReverts("NotOfOrganisation", () -> decide(grant("stopper", clerk, "invented")));
         assertReverts("NotOfOrganisation", () -> decide(grant("stopper", clerk, "breda")));
         Call<?> asGuest = new GrantToGuest(new Holder("stopper", clerk, "breda"), Terms.UNLIMITED);
@@ -420,24 +420,24 @@ class RemovalTest {
     void theRequestOfARemovedStopperSecondsNothing() throws ContractRevert {
         decide(grant("stopper", clerk, "delft"), grant("stopper", breda, "breda"));
         AccessContract.Halt halt =
-                new AccessContract.Halt("", "leak", bench.now().plus(Duration.ofDays(1)));
-        bench.call(clerk, new AccessContract.Stop(new AccessContract.Veto("token", "delft"), halt));
+                new AccessContract.Halt("", "leak", harness.now().plus(Duration.ofDays(1)));
+        harness.call(clerk, new AccessContract.Stop(new AccessContract.Veto("token", "delft"), halt));
         decide(new RemoveOrganisation("delft"));
-        bench.call(breda, new AccessContract.Stop(new AccessContract.Veto("token", "breda"), halt));
+        harness.call(breda, new AccessContract.Stop(new AccessContract.Veto("token", "breda"), halt));
 
-        bench.query(new AccessContract.RequireRunning("token", "", bench.now()));
+        harness.query(new AccessContract.RequireRunning("token", "", harness.now()));
     }
 
     private void stop(AccountId stopper, String organisation, String call, int days) throws ContractRevert {
         AccessContract.Halt halt =
-                new AccessContract.Halt(call, "leak", bench.now().plus(Duration.ofDays(days)));
-        bench.call(stopper, new AccessContract.Stop(new AccessContract.Veto("token", organisation), halt));
+                new AccessContract.Halt(call, "leak", harness.now().plus(Duration.ofDays(days)));
+        harness.call(stopper, new AccessContract.Stop(new AccessContract.Veto("token", organisation), halt));
     }
 
     private boolean runs(String call, int inDays) {
         try {
-            bench.query(
-                    new AccessContract.RequireRunning("token", call, bench.now().plus(Duration.ofDays(inDays))));
+            harness.query(
+                    new AccessContract.RequireRunning("token", call, harness.now().plus(Duration.ofDays(inDays))));
             return true;
         } catch (ContractRevert e) {
             return false;
@@ -455,10 +455,10 @@ class RemovalTest {
         assertThat(runs("Issue", 0)).as("a call that was not stopped").isTrue();
         assertThat(runs("Transfer", 6)).as("after the end of the stop").isTrue();
 
-        bench.call(assen, new AccessContract.Resume(new AccessContract.Veto("token", "assen")));
+        harness.call(assen, new AccessContract.Resume(new AccessContract.Veto("token", "assen")));
         assertThat(runs("Transfer", 4)).as("the stop in force").isFalse();
 
-        bench.call(breda, new AccessContract.Resume(new AccessContract.Veto("token", "breda")));
+        harness.call(breda, new AccessContract.Resume(new AccessContract.Veto("token", "breda")));
         assertThat(runs("Transfer", 0)).isTrue();
     }
 

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.tallystick.contract.ContractRevert;
-import org.tallystick.contract.GovernedBench;
+import org.tallystick.contract.GovernedHarnessFixture;
 import org.tallystick.contract.StateReader;
 import org.tallystick.contract.registry.RegistryContract.AllVersions;
 import org.tallystick.contract.registry.RegistryContract.Announce;
@@ -31,7 +31,7 @@ import org.tallystick.model.ContractId;
 import org.tallystick.model.Genesis;
 
 /** In an open network, where every announcement enters a block. */
-class RegistryContractTest extends GovernedBench {
+class RegistryContractTest extends GovernedHarnessFixture {
     private static final RegistryContract REGISTRY = new RegistryContract();
     private static final long FAR_AHEAD = 1_000;
     private static final int MAX_COMING = 16;
@@ -63,16 +63,16 @@ class RegistryContractTest extends GovernedBench {
         ContractCode code = code(name, version);
         Bytes encoded = code.encode();
         AccountId governor = account("council");
-        bench.call(governor, new RegistryContract.UploadPart(code.hash(), encoded.size(), 0, encoded));
+        harness.call(governor, new RegistryContract.UploadPart(code.hash(), encoded.size(), 0, encoded));
         decide(release(name, version));
     }
 
     private Progress progress() throws ContractRevert {
-        return bench.query(new ProgressOf(NOTES.name()));
+        return harness.query(new ProgressOf(NOTES.name()));
     }
 
     private StateReader state() {
-        Map<Bytes, Bytes> entries = bench.state();
+        Map<Bytes, Bytes> entries = harness.state();
         return key -> Optional.ofNullable(entries.get(key));
     }
 
@@ -82,30 +82,30 @@ class RegistryContractTest extends GovernedBench {
 
         uploadAndRelease("notes", 1);
 
-        assertThat(bench.events()).contains(new Released(NOTES));
+        assertThat(harness.events()).contains(new Released(NOTES));
         assertReverts(new WrongSender(), assen, new CancelRelease(NOTES.name()));
-        assertThat(bench.query(new AllVersions()).coming()).containsExactly(NOTES);
+        assertThat(harness.query(new AllVersions()).coming()).containsExactly(NOTES);
     }
 
     @Test
-    void aReleaseIsNewerThanTheVersionInForceAndWaitsForTheOneBeforeIt() throws ContractRevert {
+    void aReleaseIsNewerThanTheActiveVersionAndWaitsForItsPredecessor() throws ContractRevert {
         assertReverts(new NotNewer(1), () -> decide(Release.builtIn(TokenContract.ID)));
 
         uploadAndRelease("notes", 2);
 
         assertReverts(new ReleaseUnderWay(2), () -> uploadAndRelease("notes", 3));
-        assertThat(bench.query(new AllVersions()).versionOf("notes")).isZero();
+        assertThat(harness.query(new AllVersions()).versionOf("notes")).isZero();
     }
 
     @Test
     void theProtocolIsReleasedLikeAContract() throws ContractRevert {
-        int inForce = genesis.parameters().protocol();
-        Release next = Release.protocol(inForce + 1, FAR_AHEAD);
-        assertReverts(new NotNewer(inForce), () -> decide(Release.protocol(inForce, FAR_AHEAD)));
+        int activeVersion = genesis.parameters().protocol();
+        Release next = Release.protocol(activeVersion + 1, FAR_AHEAD);
+        assertReverts(new NotNewer(activeVersion), () -> decide(Release.protocol(activeVersion, FAR_AHEAD)));
 
         decide(next);
 
-        assertThat(bench.query(new AllVersions()).coming()).containsExactly(next);
+        assertThat(harness.query(new AllVersions()).coming()).containsExactly(next);
     }
 
     @Test
@@ -119,7 +119,7 @@ class RegistryContractTest extends GovernedBench {
         Release attachments = Release.builtIn(new ContractId("attachments"));
         decide(attachments);
 
-        assertThat(bench.events()).contains(new Released(attachments));
+        assertThat(harness.events()).contains(new Released(attachments));
     }
 
     @Test
@@ -133,16 +133,16 @@ class RegistryContractTest extends GovernedBench {
 
     @Test
     void aCancelledReleaseLeavesNoAnnouncementAndNoCode() throws ContractRevert {
-        Map<Bytes, Bytes> before = bench.state();
+        Map<Bytes, Bytes> before = harness.state();
         assertReverts(new UnknownRelease(NOTES.name()), () -> decide(new CancelRelease(NOTES.name())));
         uploadAndRelease("notes", 1);
-        bench.call(assen, new Announce(NOTES, true));
+        harness.call(assen, new Announce(NOTES, true));
 
         decide(new CancelRelease(NOTES.name()));
 
-        assertThat(bench.events()).contains(new Cancelled(NOTES));
+        assertThat(harness.events()).contains(new Cancelled(NOTES));
         int notesOfReleaseAndCancellation = 2;
-        assertThat(bench.state()).containsAllEntriesOf(before).hasSize(before.size() + notesOfReleaseAndCancellation);
+        assertThat(harness.state()).containsAllEntriesOf(before).hasSize(before.size() + notesOfReleaseAndCancellation);
     }
 
     @Test
@@ -157,9 +157,9 @@ class RegistryContractTest extends GovernedBench {
     void eachValidatorCountsOnce() throws ContractRevert {
         uploadAndRelease("notes", 1);
 
-        bench.call(assen, new Announce(NOTES, true));
-        bench.call(assen, new Announce(NOTES, true));
-        bench.call(breda, new Announce(NOTES, true));
+        harness.call(assen, new Announce(NOTES, true));
+        harness.call(assen, new Announce(NOTES, true));
+        harness.call(breda, new Announce(NOTES, true));
 
         assertThat(progress()).isEqualTo(new Progress(List.of(key("assen votes"), key("breda votes")), List.of()));
     }
@@ -167,11 +167,11 @@ class RegistryContractTest extends GovernedBench {
     @Test
     void aValidatorTakesItsAnnouncementBackAndAtMostTwoWithdrawalsAreRecorded() throws ContractRevert {
         uploadAndRelease("notes", 1);
-        bench.call(breda, new Announce(NOTES, false));
+        harness.call(breda, new Announce(NOTES, false));
 
         for (int round = 0; round < 3; round++) {
-            bench.call(assen, new Announce(NOTES, true));
-            bench.call(assen, new Announce(NOTES, false));
+            harness.call(assen, new Announce(NOTES, true));
+            harness.call(assen, new Announce(NOTES, false));
         }
 
         assertThat(progress().carriers()).isEmpty();
@@ -184,16 +184,16 @@ class RegistryContractTest extends GovernedBench {
         uploadAndRelease("notes", 1);
         assertThat(isNews(announce)).isTrue();
 
-        bench.call(assen, announce);
+        harness.call(assen, announce);
 
         assertThat(isNews(announce)).isFalse();
-        assertThat(RegistryState.isNews(RegistryState.coming(state()), key("assen votes"), Bytes.utf8("no call")))
+        assertThat(RegistryState.changesProgress(RegistryState.pendingReleases(state()), key("assen votes"), Bytes.utf8("no call")))
                 .isFalse();
     }
 
     private boolean isNews(Announce ofAssen) {
-        return RegistryState.isNews(
-                RegistryState.coming(state()),
+        return RegistryState.changesProgress(
+                RegistryState.pendingReleases(state()),
                 key("assen votes"),
                 REGISTRY.codec().encode(ofAssen));
     }

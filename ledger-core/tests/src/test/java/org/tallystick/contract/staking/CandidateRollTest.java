@@ -18,7 +18,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.Validator;
 import org.tallystick.testkit.SchemaWording;
 
-class CandidateRollTest {
+class CandidateRegistryTest {
     private final StakedChain chain = new StakedChain();
 
     private Register signed(Hash chainId, int operator, Signer votingKey, Signer nodeKey) {

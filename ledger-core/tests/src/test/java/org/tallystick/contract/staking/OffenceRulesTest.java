@@ -19,7 +19,7 @@ import org.tallystick.model.Evidence;
 import org.tallystick.model.Hash;
 import org.tallystick.model.StakingTerms;
 
-class OffenceRulesTest {
+class SlashingRulesTest {
     private final StakedChain chain = new StakedChain();
 
     private long unbonding(int account) {
@@ -81,7 +81,7 @@ class OffenceRulesTest {
     }
 
     @Test
-    void aConvictedValidatorEarnsNothingAndLosesItsSeatForGood() {
+    void aConvictedValidatorEarnsNothingAndLosesItsSeatPermanently() {
         chain.report(chain.evidence(0, 0));
         chain.settle();
 
@@ -115,7 +115,7 @@ class OffenceRulesTest {
         Evidence foreign =
                 new Evidence(Hash.ZERO, "bft", 1, real.validator(), real.kind(), real.first(), real.second());
 
-        assertThat(chain.contract().wouldConvict(chain.staking(), real, chain.validators(), chain.now()))
+        assertThat(chain.contract().wouldSlash(chain.staking(), real, chain.validators(), chain.now()))
                 .isTrue();
         assertThat(chain.report(chain.evidence(4, 0))).as("before its election").isEqualTo("NotProven");
         assertThat(chain.report(chain.evidence(4, 2))).as("of the future").isEqualTo("NotProven");
@@ -123,7 +123,7 @@ class OffenceRulesTest {
         assertThat(chain.report(foreign)).isEqualTo("NotProven");
         assertThat(chain.offer(7, new Report(Bytes.utf8("noise")))).isEqualTo("NotProven");
         assertThat(chain.report(real)).isEqualTo("done");
-        assertThat(chain.contract().wouldConvict(chain.staking(), real, chain.validators(), chain.now()))
+        assertThat(chain.contract().wouldSlash(chain.staking(), real, chain.validators(), chain.now()))
                 .isFalse();
     }
 

@@ -13,7 +13,7 @@ import org.tallystick.contract.staking.StakingRecords.Unbond;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.model.Amount;
 
-class RewardBookTest {
+class RewardDistributionTest {
     private final StakedChain chain = new StakedChain();
 
     private void share(long fees, Integer... absent) {

@@ -39,7 +39,7 @@ class RoundRulesTest {
     }
 
     @Test
-    void validatorsThatMissInTurnsCannotKeepAnUnusedLedgerBusy() {
+    void validatorsThatMissAlternatelyCannotKeepAnIdleLedgerBusy() {
         chain.collect(STAKE);
 
         for (int i = 0; i <= TERMS.maxMissedRounds(); i++) {
@@ -104,7 +104,7 @@ class RoundRulesTest {
     }
 
     @Test
-    void onlyTheLargestCandidatesAreCalledAndSilentOnesMakeRoom() {
+    void onlyTheLargestCandidatesAreCalledAndSilentOnesAreReplaced() {
         StakedChain small = new StakedChain(TERMS.withSeats(1, TERMS.minStake()), STAKE);
         small.register(1, 2 * STAKE);
         small.register(2, 3 * STAKE);

@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.tallystick.contract.staking.SeatElection.Contender;
+import org.tallystick.contract.staking.ValidatorElection.Contender;
 import org.tallystick.contract.staking.StakingRecords.Seat;
 import org.tallystick.model.Amount;
 import org.tallystick.model.ValidatorSet;
 
-class SeatElectionTest {
+class ValidatorElectionTest {
     private static final List<Seat> SITTING = IntStream.range(0, 4)
             .mapToObj(number -> new Seat(StakedChain.validator(number), 1, Amount.of(3_000)))
             .toList();
@@ -29,7 +29,7 @@ class SeatElectionTest {
     }
 
     private static List<Long> weights(int seats, Contender... contenders) {
-        return SeatElection.elect(SITTING, List.of(contenders), seats).stream()
+        return ValidatorElection.elect(SITTING, List.of(contenders), seats).stream()
                 .map(seat -> seat.weight().units())
                 .toList();
     }
@@ -38,7 +38,7 @@ class SeatElectionTest {
     void aNewcomerMustHaveMoreThanTheSmallestValidator() {
         List<Contender> tied = List.of(staying(0), staying(1), staying(2), staying(3), newcomer(4, 3_000));
 
-        assertThat(SeatElection.elect(SITTING, tied, 4)).isEqualTo(SITTING);
+        assertThat(ValidatorElection.elect(SITTING, tied, 4)).isEqualTo(SITTING);
     }
 
     @Test
@@ -48,7 +48,7 @@ class SeatElectionTest {
     }
 
     @Test
-    void anAbsentValidatorGainsNothingAndLeavesNewcomersLessRoom() {
+    void anAbsentValidatorGainsNothingAndLeavesNewcomersLessHeadroom() {
         assertThat(weights(9, staying(0), staying(1), staying(2), staying(3, 90_000, false), newcomer(4, 90_000)))
                 .containsExactly(3_000L, 3_000L, 3_000L, 3_000L, 1L);
     }

@@ -146,7 +146,7 @@ class StakeConservationTest {
                 .mapToLong(exit -> exit.value().tokens().units())
                 .sum();
         for (int candidate = 0; candidate <= PLAYERS; candidate++) {
-            Earnings earnings = new RewardBook(tables).of(chain.staking(), id(candidate));
+            Earnings earnings = new RewardDistribution(tables).of(chain.staking(), id(candidate));
             sum += tables.pool(chain.staking(), id(candidate)).tokens().units();
             sum += earnings.unclaimed().units() + earnings.commission().units();
         }

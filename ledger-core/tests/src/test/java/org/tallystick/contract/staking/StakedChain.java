@@ -74,7 +74,7 @@ import org.tallystick.model.Transaction;
 import org.tallystick.model.Validator;
 import org.tallystick.model.ValidatorSet;
 import org.tallystick.spi.consensus.EpochInfo;
-import org.tallystick.testkit.ContractBench;
+import org.tallystick.testkit.ContractTestHarness;
 import org.tallystick.testkit.MockSigner;
 import org.tallystick.testkit.MockVerifier;
 
@@ -187,7 +187,7 @@ public final class StakedChain {
         return execute(votingKey(candidate), call, Optional.empty());
     }
 
-    /** Whether a node's call without a fee could stand in the next block. */
+    /** Returns whether the next block could include a node's call without a fee. */
     boolean isFree(int candidate, Call<?> call) {
         return new Execution(CONTRACTS, head(), now.toEpochMilli())
                 .add(transaction(votingKey(candidate), call, Optional.empty()))
@@ -197,7 +197,7 @@ public final class StakedChain {
     private EncodedTransaction transaction(Signer key, Call<?> call, Optional<Fee> fee) {
         AccountId sender = AccountCodec.idOf(key.publicKey());
         Transaction.Builder body = Transaction.builder(chainId, sender)
-                .place(0, AccountValidator.nextSequence(reads, sender, 0))
+                .laneAndSequence(0, AccountValidator.nextSequence(reads, sender, 0))
                 .validUntil(now.plusSeconds(1))
                 .resourceLimit(config.parameters().maxResourceLimit())
                 .call(CONTRACTS.of(call.getClass()).id(), encode(call).call());
@@ -213,7 +213,7 @@ public final class StakedChain {
         store(executed.changes());
         height++;
         if (executed.epochInfo().isEnding()) {
-            config = GovernanceState.inForce(reads.of(GovernanceContract.ID), ++height + 1);
+            config = GovernanceState.activeConfig(reads.of(GovernanceContract.ID), ++height + 1);
         }
         receipt = executed.receipts().receipts().get(0);
         if (receipt.outcome() instanceof Outcome.Failed) {
@@ -233,13 +233,13 @@ public final class StakedChain {
                 chainId, height, none, 0, validator(0).key(), 0, none, none, none, none, none, none, Bytes.EMPTY);
         return new BlockState(
                 header,
-                ContractBench.hashOf(height),
+                ContractTestHarness.hashOf(height),
                 BucketTrie.inMemory(),
                 MerkleFrontier.EMPTY,
                 reads,
                 new EpochInfo(config, 0),
                 Versions.NONE,
-                ContractBench::hashOf);
+                ContractTestHarness::hashOf);
     }
 
     private void store(Map<HashedKey, Optional<Bytes>> changes) {
@@ -325,7 +325,7 @@ public final class StakedChain {
         }
     }
 
-    /** Puts validators in force as a recovery does. */
+    /** Activates validators as a recovery does. */
     void recover(Validator... validators) {
         LedgerConfig next = config.next(List.of(validators), Collections.nCopies(validators.length, 1L));
         GovernanceState.of(config, new ScheduledChange(++height, next))
@@ -374,7 +374,7 @@ public final class StakedChain {
                 .orElseThrow();
     }
 
-    /** The power of each validator in force, by its number. */
+    /** Returns each active validator's power, by its number. */
     Map<Integer, Long> powers() {
         Map<Integer, Long> powers = new TreeMap<>();
         for (int i = 0; i < validators().size(); i++) {

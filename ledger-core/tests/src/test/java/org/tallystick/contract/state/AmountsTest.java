@@ -9,8 +9,8 @@ import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.model.Amount;
-import org.tallystick.testkit.ContractBench;
-import org.tallystick.testkit.NativeBench;
+import org.tallystick.testkit.ContractTestHarness;
+import org.tallystick.testkit.NativeHarness;
 
 /** An amount that cannot be reverts the call, also where it came from another contract. */
 class AmountsTest {
@@ -31,9 +31,9 @@ class AmountsTest {
 
     @Test
     void anAmountBelowZeroRevertsTheCall() {
-        ContractBench bench = NativeBench.of(new Spender());
+        ContractTestHarness harness = NativeHarness.of(new Spender());
         assertThatExceptionOfType(ContractRevert.class)
-                .isThrownBy(() -> bench.call(bench.account("sender"), new Spender.Spend(6)))
+                .isThrownBy(() -> harness.call(harness.account("sender"), new Spender.Spend(6)))
                 .satisfies(revert ->
                         assertThat(revert.reason()).contains(new AmountBelowZero(Amount.of(5), Amount.of(6))));
     }

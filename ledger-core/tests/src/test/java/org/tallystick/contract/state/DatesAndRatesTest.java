@@ -34,11 +34,11 @@ import org.tallystick.model.Genesis;
 import org.tallystick.model.Parameters;
 import org.tallystick.proof.LightClient;
 import org.tallystick.proof.VerificationResult;
-import org.tallystick.testkit.ContractBench;
+import org.tallystick.testkit.ContractTestHarness;
 import org.tallystick.testkit.Generators;
 import org.tallystick.testkit.MockSigner;
 import org.tallystick.testkit.MockVerifier;
-import org.tallystick.testkit.NativeBench;
+import org.tallystick.testkit.NativeHarness;
 import org.tallystick.testkit.node.SequencerEngine;
 import org.tallystick.testkit.node.SoloLedger;
 
@@ -51,13 +51,13 @@ class DatesAndRatesTest {
 
     @Test
     void todayIsTheDateInTheLedgersZone() throws ContractRevert {
-        ContractBench bench = NativeBench.of(invoices);
-        bench.advance(Duration.between(bench.now(), LATE_ON_NEW_YEARS_EVE));
+        ContractTestHarness harness = NativeHarness.of(invoices);
+        harness.advance(Duration.between(harness.now(), LATE_ON_NEW_YEARS_EVE));
         Invoices.Quote quote = new Invoices.Quote(Amount.of(250), Decimal.parse("0.21"), Duration.ofDays(120));
-        assertThat(bench.call(bench.account("clerk"), quote).day()).isEqualTo("2025-12-31");
+        assertThat(harness.call(harness.account("clerk"), quote).day()).isEqualTo("2025-12-31");
 
-        bench.timeZone(AMSTERDAM);
-        assertThat(bench.call(bench.account("clerk"), quote))
+        harness.timeZone(AMSTERDAM);
+        assertThat(harness.call(harness.account("clerk"), quote))
                 .isEqualTo(new Invoices.Quoted(
                         Amount.of(53),
                         LocalDate.of(2026, 1, 1),
@@ -72,10 +72,10 @@ class DatesAndRatesTest {
 
     @Test
     void aProductThatIsTooLargeRevertsTheCall() {
-        ContractBench bench = NativeBench.of(invoices);
+        ContractTestHarness harness = NativeHarness.of(invoices);
         Invoices.Quote quote = new Invoices.Quote(Amount.of(Long.MAX_VALUE / 2), Decimal.of(3), Duration.ZERO);
         assertThatExceptionOfType(ContractRevert.class)
-                .isThrownBy(() -> bench.call(bench.account("clerk"), quote))
+                .isThrownBy(() -> harness.call(harness.account("clerk"), quote))
                 .matches(revert -> revert.reason().orElseThrow() instanceof AmountTooLarge);
     }
 

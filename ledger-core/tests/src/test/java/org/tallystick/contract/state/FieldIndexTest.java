@@ -28,16 +28,16 @@ import org.tallystick.internal.schema.SchemaEvolution;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.MaxBytes;
 import org.tallystick.schema.ContractSchema;
-import org.tallystick.testkit.ContractBench;
-import org.tallystick.testkit.NativeBench;
+import org.tallystick.testkit.ContractTestHarness;
+import org.tallystick.testkit.NativeHarness;
 
 /** Indexes against a sorted map, also when one is added to a table that has entries. */
 class FieldIndexTest {
     private static final List<String> DEBTORS = List.of("", "a", "ab", "b");
     private static final LocalDate FIRST_DAY = LocalDate.of(1969, 12, 25);
 
-    private final ContractBench bench = NativeBench.of(new Invoices.First());
-    private final AccountId clerk = bench.account("clerk");
+    private final ContractTestHarness harness = NativeHarness.of(new Invoices.First());
+    private final AccountId clerk = harness.account("clerk");
     private final Map<InvoiceId, Invoice> model =
             new TreeMap<>(Comparator.comparing(InvoiceId::region).thenComparingLong(InvoiceId::number));
 
@@ -51,12 +51,12 @@ class FieldIndexTest {
                 assertDueLists(random);
             }
         }
-        bench.upgrade(new Invoices.Second());
+        harness.upgrade(new Invoices.Second());
         for (int step = 0; step < 60; step++) { // the new index covers the table after about 35
             assertListOf(DEBTORS.get(random.nextInt(DEBTORS.size())));
             changeAtRandom(random);
         }
-        assertThat(bench.call(clerk, new Invoices.Second.Fill(1)))
+        assertThat(harness.call(clerk, new Invoices.Second.Fill(1)))
                 .as("filled by the changes alone")
                 .isTrue();
         assertDueLists(random);
@@ -65,9 +65,9 @@ class FieldIndexTest {
         }
 
         for (InvoiceId id : model.keySet()) {
-            bench.call(clerk, new Invoices.Remove(id));
+            harness.call(clerk, new Invoices.Remove(id));
         }
-        assertThat(bench.state()).as("at most three counters and two marks").hasSizeLessThanOrEqualTo(5);
+        assertThat(harness.state()).as("at most three counters and two marks").hasSizeLessThanOrEqualTo(5);
     }
 
     @Test
@@ -75,10 +75,10 @@ class FieldIndexTest {
         for (int number = 0; number < 10; number++) {
             put(new InvoiceId(Region.NORTH, number), new Paid("a"));
         }
-        bench.upgrade(new Invoices.Second());
-        assertThat(bench.call(clerk, new Invoices.Second.Fill(6))).isFalse();
+        harness.upgrade(new Invoices.Second());
+        assertThat(harness.call(clerk, new Invoices.Second.Fill(6))).isFalse();
         assertListOf("a");
-        assertThat(bench.call(clerk, new Invoices.Second.Fill(6))).isTrue();
+        assertThat(harness.call(clerk, new Invoices.Second.Fill(6))).isTrue();
         assertListOf("a");
     }
 
@@ -87,13 +87,13 @@ class FieldIndexTest {
         InvoiceId id = new InvoiceId(Region.NORTH, 1);
         put(id, new Open("a", Optional.of(FIRST_DAY)));
         put(id, new Open("b", Optional.of(FIRST_DAY)));
-        long withoutMove = bench.receipt().resourcesUsed();
+        long withoutMove = harness.receipt().resourcesUsed();
         put(id, new Open("b", Optional.of(FIRST_DAY.plusDays(1))));
-        assertThat(bench.receipt().resourcesUsed()).isGreaterThan(withoutMove);
+        assertThat(harness.receipt().resourcesUsed()).isGreaterThan(withoutMove);
     }
 
     private void put(InvoiceId id, Invoice invoice) throws ContractRevert {
-        bench.call(clerk, new Invoices.Put(id, invoice));
+        harness.call(clerk, new Invoices.Put(id, invoice));
         model.put(id, invoice);
     }
 
@@ -102,7 +102,7 @@ class FieldIndexTest {
         String debtor = DEBTORS.get(random.nextInt(DEBTORS.size()));
         switch (random.nextInt(8)) {
             case 0 -> {
-                bench.call(clerk, new Invoices.Remove(id));
+                harness.call(clerk, new Invoices.Remove(id));
                 model.remove(id);
             }
             case 1 -> put(id, new Paid(debtor));
@@ -123,7 +123,7 @@ class FieldIndexTest {
                     .toList();
             assertThat(inPages(region, 1 + random.nextInt(20))).isEqualTo(expected);
             LocalDate day = FIRST_DAY.plusDays(random.nextInt(14));
-            assertThat(bench.query(new Invoices.DueFrom(region, day)))
+            assertThat(harness.query(new Invoices.DueFrom(region, day)))
                     .isEqualTo(expected.stream()
                             .filter(id -> !due(id).orElseThrow().isBefore(day))
                             .toList());
@@ -132,13 +132,13 @@ class FieldIndexTest {
 
     private List<InvoiceId> inPages(Region region, int pageSize) throws ContractRevert {
         List<InvoiceId> all = new ArrayList<>();
-        List<InvoiceId> page = bench.query(new Invoices.DueIn(region, Optional.empty(), pageSize));
+        List<InvoiceId> page = harness.query(new Invoices.DueIn(region, Optional.empty(), pageSize));
         while (!page.isEmpty()) {
             assertThat(page).hasSizeLessThanOrEqualTo(pageSize).noneMatch(all::contains);
             all.addAll(page);
             InvoiceId last = page.get(page.size() - 1);
             Cursor cursor = new Cursor(last, due(last).orElseThrow());
-            page = bench.query(new Invoices.DueIn(region, Optional.of(cursor), pageSize));
+            page = harness.query(new Invoices.DueIn(region, Optional.of(cursor), pageSize));
         }
         return all;
     }
@@ -148,8 +148,8 @@ class FieldIndexTest {
                 .filter(id -> debtor.equals(
                         model.get(id) instanceof Open open ? open.debtor() : ((Paid) model.get(id)).debtor()))
                 .toList();
-        assertThat(bench.query(new Invoices.Second.OfDebtor(debtor))).isEqualTo(expected);
-        assertThat(bench.query(new Invoices.Second.LastOf(debtor)))
+        assertThat(harness.query(new Invoices.Second.OfDebtor(debtor))).isEqualTo(expected);
+        assertThat(harness.query(new Invoices.Second.LastOf(debtor)))
                 .isEqualTo(expected.stream().reduce((earlier, later) -> later));
     }
 

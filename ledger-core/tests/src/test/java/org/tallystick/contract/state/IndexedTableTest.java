@@ -10,8 +10,8 @@ import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.StateMap;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.MaxBytes;
-import org.tallystick.testkit.ContractBench;
-import org.tallystick.testkit.NativeBench;
+import org.tallystick.testkit.ContractTestHarness;
+import org.tallystick.testkit.NativeHarness;
 
 /** A table lists what it has, whatever its contract makes of errors. */
 class IndexedTableTest {
@@ -20,7 +20,7 @@ class IndexedTableTest {
         /** What the table holds. */
         public record Page(@MaxBytes(5) String text) {}
 
-        /** Writes a page, and answers whether its text fits. */
+        /** Writes a page, and returns whether its text fits. */
         public record Write(long number, @MaxBytes(20) String text) implements Call<Boolean> {}
 
         /** How many pages there are. */
@@ -53,21 +53,21 @@ class IndexedTableTest {
         }
     }
 
-    private final ContractBench bench = NativeBench.of(new Diary());
-    private final AccountId sender = bench.account("sender");
+    private final ContractTestHarness harness = NativeHarness.of(new Diary());
+    private final AccountId sender = harness.account("sender");
 
     @Test
     void aValueThatDoesNotFitLeavesNoKey() throws Exception {
-        assertThat(bench.call(sender, new Diary.Write(1, "much too long"))).isFalse();
-        assertThat(bench.query(new Diary.Count())).isZero();
-        assertThat(bench.call(sender, new Diary.Write(1, "short"))).isTrue();
-        assertThat(bench.query(new Diary.Count())).isEqualTo(1);
+        assertThat(harness.call(sender, new Diary.Write(1, "much too long"))).isFalse();
+        assertThat(harness.query(new Diary.Count())).isZero();
+        assertThat(harness.call(sender, new Diary.Write(1, "short"))).isTrue();
+        assertThat(harness.query(new Diary.Count())).isEqualTo(1);
     }
 
     @Test
     void theLastEntryAfterAKeyIsAboveIt() throws Exception {
-        bench.call(sender, new Diary.Write(3, "three"));
-        assertThat(bench.query(new Diary.LastAfter(2))).contains(3L);
-        assertThat(bench.query(new Diary.LastAfter(3))).isEmpty();
+        harness.call(sender, new Diary.Write(3, "three"));
+        assertThat(harness.query(new Diary.LastAfter(2))).contains(3L);
+        assertThat(harness.query(new Diary.LastAfter(3))).isEmpty();
     }
 }

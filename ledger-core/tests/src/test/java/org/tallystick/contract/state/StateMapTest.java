@@ -11,15 +11,15 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.tallystick.contract.StateMap;
 import org.tallystick.model.AccountId;
-import org.tallystick.testkit.ContractBench;
-import org.tallystick.testkit.NativeBench;
+import org.tallystick.testkit.ContractTestHarness;
+import org.tallystick.testkit.NativeHarness;
 
 /** A table lists what a sorted map would, after any puts and removals. */
 class StateMapTest {
     private static final List<String> OWNERS = List.of("", "a", "ab", "b", "bé");
 
-    private final ContractBench bench = NativeBench.of(new Notes());
-    private final AccountId sender = bench.account("sender");
+    private final ContractTestHarness harness = NativeHarness.of(new Notes());
+    private final AccountId sender = harness.account("sender");
     private final Map<String, Map<Integer, Long>> model = new TreeMap<>();
 
     @Test
@@ -31,10 +31,10 @@ class StateMapTest {
             String owner = OWNERS.get(random.nextInt(OWNERS.size()));
             int number = random.nextInt(200) - 100;
             if (random.nextInt(10) < (grows ? 8 : 2)) {
-                bench.call(sender, new Notes.Put(new Notes.Key(owner, number), i));
+                harness.call(sender, new Notes.Put(new Notes.Key(owner, number), i));
                 model.get(owner).put(number, (long) i);
             } else {
-                bench.call(sender, new Notes.Remove(new Notes.Key(owner, number)));
+                harness.call(sender, new Notes.Remove(new Notes.Key(owner, number)));
                 model.get(owner).remove(number);
             }
             if (i % 50 == 0) {
@@ -42,10 +42,10 @@ class StateMapTest {
             }
         }
         for (Notes.Key key : all().stream().map(StateMap.Entry::key).toList()) {
-            bench.call(sender, new Notes.Remove(key));
+            harness.call(sender, new Notes.Remove(key));
         }
-        assertThat(bench.query(new Notes.Some(Optional.empty(), 10))).isEmpty();
-        assertThat(bench.state()).as("what is left of the index: a number").hasSize(1);
+        assertThat(harness.query(new Notes.Some(Optional.empty(), 10))).isEmpty();
+        assertThat(harness.state()).as("what is left of the index: a number").hasSize(1);
     }
 
     private List<StateMap.Entry<Notes.Key, Long>> all() {
@@ -57,20 +57,20 @@ class StateMapTest {
 
     private void check(Random random) throws Exception {
         List<StateMap.Entry<Notes.Key, Long>> all = all();
-        assertThat(bench.query(new Notes.Some(Optional.empty(), StateMap.MAX_LIST)))
+        assertThat(harness.query(new Notes.Some(Optional.empty(), StateMap.MAX_LIST)))
                 .isEqualTo(all);
         if (!all.isEmpty()) {
             int at = random.nextInt(all.size());
             List<StateMap.Entry<Notes.Key, Long>> next = all.subList(at + 1, Math.min(all.size(), at + 8));
-            assertThat(bench.query(new Notes.Some(Optional.of(all.get(at).key()), 7)))
+            assertThat(harness.query(new Notes.Some(Optional.of(all.get(at).key()), 7)))
                     .isEqualTo(next);
         }
         for (String owner : OWNERS) {
             List<StateMap.Entry<Notes.Key, Long>> own = all.stream()
                     .filter(entry -> entry.key().owner().equals(owner))
                     .toList();
-            assertThat(bench.query(new Notes.Of(owner))).isEqualTo(own);
-            assertThat(bench.query(new Notes.Last(owner)))
+            assertThat(harness.query(new Notes.Of(owner))).isEqualTo(own);
+            assertThat(harness.query(new Notes.Last(owner)))
                     .isEqualTo(
                             own.isEmpty()
                                     ? Optional.empty()

@@ -25,34 +25,34 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
-import org.tallystick.testkit.ContractBench;
+import org.tallystick.testkit.ContractTestHarness;
 import org.tallystick.testkit.Generators;
 import org.tallystick.testkit.TokenCalls;
 
 class TokenContractTest {
     private final Generators make = new Generators(11);
-    private final ContractBench bench = new ContractBench(new TokenContract());
-    private final AccountId issuer = bench.account("issuer");
-    private final AccountId alice = bench.account("alice");
-    private final AccountId bob = bench.account("bob");
+    private final ContractTestHarness harness = new ContractTestHarness(new TokenContract());
+    private final AccountId issuer = harness.account("issuer");
+    private final AccountId alice = harness.account("alice");
+    private final AccountId bob = harness.account("bob");
     private final Hash euro = TokenContract.assetId(issuer, "EUR");
 
     @Test
     void issueCreatesAnAmountAndAnnouncesIt() throws Exception {
         assertThat(issue(alice, 100)).isEqualTo(euro);
-        assertThat(bench.events()).containsExactly(new Issued(euro, alice, Amount.of(100), Amount.of(100)));
+        assertThat(harness.events()).containsExactly(new Issued(euro, alice, Amount.of(100), Amount.of(100)));
         issue(bob, 20);
-        assertThat(bench.events()).containsExactly(new Issued(euro, bob, Amount.of(20), Amount.of(120)));
+        assertThat(harness.events()).containsExactly(new Issued(euro, bob, Amount.of(20), Amount.of(120)));
         assertThat(balance(alice)).isEqualTo(100);
         assertThat(balance(bob)).isEqualTo(20);
-        assertThat(bench.query(new AssetOf(euro))).contains(new Asset(issuer, "EUR", Amount.of(120)));
+        assertThat(harness.query(new AssetOf(euro))).contains(new Asset(issuer, "EUR", Amount.of(120)));
     }
 
     @Test
     void transferMovesAnAmountAndAnnouncesIt() throws Exception {
         issue(alice, 100);
-        bench.call(alice, new Transfer(euro, bob, Amount.of(30), Bytes.utf8("rent")));
-        assertThat(bench.events()).containsExactly(new Transferred(euro, alice, bob, Amount.of(30)));
+        harness.call(alice, new Transfer(euro, bob, Amount.of(30), Bytes.utf8("rent")));
+        assertThat(harness.events()).containsExactly(new Transferred(euro, alice, bob, Amount.of(30)));
         assertThat(balance(alice)).isEqualTo(70);
         assertThat(balance(bob)).isEqualTo(30);
         assertThat(supply(euro)).isEqualTo(100);
@@ -61,7 +61,7 @@ class TokenContractTest {
     @Test
     void sameSymbolOfAnotherIssuerIsAnotherAsset() throws Exception {
         issue(alice, 100);
-        Hash theirs = bench.call(bob, new Issue("EUR", alice, Amount.of(7)));
+        Hash theirs = harness.call(bob, new Issue("EUR", alice, Amount.of(7)));
         assertThat(theirs).isNotEqualTo(euro).isEqualTo(TokenContract.assetId(bob, "EUR"));
         assertThat(supply(euro)).isEqualTo(100);
         assertThat(supply(theirs)).isEqualTo(7);
@@ -70,15 +70,15 @@ class TokenContractTest {
     @Test
     void noAccountGivesMoreThanItHas() throws Exception {
         issue(alice, 100);
-        var before = bench.state();
+        var before = harness.state();
         Amount most = Amount.of(100);
         Amount more = Amount.of(101);
         assertReverts(new AmountBelowZero(most, more), () -> transfer(alice, bob, 101));
         assertReverts(new AmountBelowZero(most, more), () -> transfer(alice, alice, 101));
         assertReverts(new AmountBelowZero(Amount.ZERO, Amount.of(1)), () -> transfer(bob, alice, 1));
         Hash unknown = make.hash();
-        assertReverts(new UnknownAsset(unknown), () -> bench.call(alice, new Transfer(unknown, alice, Amount.of(1))));
-        assertThat(bench.state()).isEqualTo(before);
+        assertReverts(new UnknownAsset(unknown), () -> harness.call(alice, new Transfer(unknown, alice, Amount.of(1))));
+        assertThat(harness.state()).isEqualTo(before);
     }
 
     @Test
@@ -94,10 +94,10 @@ class TokenContractTest {
     @Test
     void transferToOneselfChangesNothing() throws Exception {
         issue(alice, 100);
-        var before = bench.state();
+        var before = harness.state();
         transfer(alice, alice, 40);
         transfer(alice, alice, 100);
-        assertThat(bench.state()).isEqualTo(before);
+        assertThat(harness.state()).isEqualTo(before);
     }
 
     @Test
@@ -105,7 +105,7 @@ class TokenContractTest {
         issue(alice, 100);
         transfer(alice, bob, 100);
         assertThat(balance(alice)).isZero();
-        assertThat(bench.state()).hasSize(2);
+        assertThat(harness.state()).hasSize(2);
     }
 
     @Test
@@ -129,7 +129,7 @@ class TokenContractTest {
         String longMemo = name + euro + bob + "0000000000000001" + "0401" + "00".repeat(1025);
         for (String hex : List.of("", "00", "03", zeroAmount, negativeAmount, longMemo)) {
             assertThatExceptionOfType(ContractRevert.class)
-                    .isThrownBy(() -> bench.call(alice, Bytes.fromHex(hex)))
+                    .isThrownBy(() -> harness.call(alice, Bytes.fromHex(hex)))
                     .returns("malformed-call", ContractRevert::code);
         }
     }
@@ -137,34 +137,34 @@ class TokenContractTest {
     @Test
     void longestMemoFits() throws Exception {
         issue(alice, 1);
-        bench.call(alice, new Transfer(euro, bob, Amount.of(1), Bytes.wrap(new byte[1024])));
+        harness.call(alice, new Transfer(euro, bob, Amount.of(1), Bytes.wrap(new byte[1024])));
         assertThat(balance(bob)).isEqualTo(1);
     }
 
     @Test
-    void stateThatItDidNotWriteBreaksTheCallOff() throws Exception {
+    void stateThatItDidNotWriteAbortsTheCall() throws Exception {
         issue(alice, 1);
-        var spoilt = new TreeMap<>(bench.state());
+        var spoilt = new TreeMap<>(harness.state());
         spoilt.replaceAll((key, value) -> Bytes.fromHex("80"));
-        bench.replaceState(spoilt);
+        harness.replaceState(spoilt);
         assertThatIllegalStateException().isThrownBy(() -> transfer(alice, bob, 1));
         assertThatIllegalStateException().isThrownBy(() -> issue(bob, 1));
     }
 
     private Hash issue(AccountId to, long amount) throws ContractRevert {
-        return bench.call(issuer, new Issue("EUR", to, Amount.of(amount)));
+        return harness.call(issuer, new Issue("EUR", to, Amount.of(amount)));
     }
 
     private void transfer(AccountId from, AccountId to, long amount) throws ContractRevert {
-        bench.call(from, new Transfer(euro, to, Amount.of(amount)));
+        harness.call(from, new Transfer(euro, to, Amount.of(amount)));
     }
 
     private long balance(AccountId account) throws ContractRevert {
-        return bench.query(new BalanceOf(euro, account)).units();
+        return harness.query(new BalanceOf(euro, account)).units();
     }
 
     private long supply(Hash asset) throws ContractRevert {
-        return bench.query(new AssetOf(asset)).orElseThrow().supply().units();
+        return harness.query(new AssetOf(asset)).orElseThrow().supply().units();
     }
 
     private static void assertReverts(Reason reason, ThrowingCallable call) {

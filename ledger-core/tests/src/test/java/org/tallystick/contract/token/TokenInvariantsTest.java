@@ -12,7 +12,7 @@ import org.tallystick.contract.ContractRevert;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
-import org.tallystick.testkit.ContractBench;
+import org.tallystick.testkit.ContractTestHarness;
 import org.tallystick.testkit.Generators;
 import org.tallystick.testkit.LongRun;
 import org.tallystick.testkit.RunLength;
@@ -35,7 +35,7 @@ class TokenInvariantsTest {
     private static final class Run {
         private final Generators make;
         private final Random random;
-        private final ContractBench bench = new ContractBench(new TokenContract());
+        private final ContractTestHarness harness = new ContractTestHarness(new TokenContract());
         private final List<AccountId> accounts = new ArrayList<>();
         private final Map<Hash, Map<AccountId, Long>> model = new HashMap<>();
 
@@ -83,7 +83,7 @@ class TokenInvariantsTest {
 
         private boolean accepted(AccountId sender, Bytes call) {
             try {
-                bench.call(sender, call);
+                harness.call(sender, call);
                 return true;
             } catch (ContractRevert e) {
                 return false;
@@ -95,20 +95,20 @@ class TokenInvariantsTest {
             for (Map.Entry<Hash, Map<AccountId, Long>> asset : model.entrySet()) {
                 long sum = 0;
                 for (AccountId account : accounts) {
-                    long balance = bench.query(new TokenContract.BalanceOf(asset.getKey(), account))
+                    long balance = harness.query(new TokenContract.BalanceOf(asset.getKey(), account))
                             .units();
                     assertThat(balance).isEqualTo(asset.getValue().getOrDefault(account, 0L));
                     assertThat(balance).isNotNegative();
                     sum = Math.addExact(sum, balance);
                     entries += balance > 0 ? 1 : 0;
                 }
-                assertThat(bench.query(new TokenContract.AssetOf(asset.getKey()))
+                assertThat(harness.query(new TokenContract.AssetOf(asset.getKey()))
                                 .map(issued -> issued.supply().units())
                                 .orElse(0L))
                         .isEqualTo(sum);
                 entries += sum > 0 ? 1 : 0;
             }
-            assertThat(bench.state()).hasSize(entries);
+            assertThat(harness.state()).hasSize(entries);
         }
 
         private long supply(Hash asset) {

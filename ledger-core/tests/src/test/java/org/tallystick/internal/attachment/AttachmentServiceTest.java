@@ -41,8 +41,8 @@ class AttachmentServiceTest {
 
     private static final Duration SOME_HEARTBEATS = Duration.ofSeconds(3);
     private static final NodeId SELF = new NodeId(ScriptedLink.SELF.publicKey());
-    private static final NodeId HOLDER = new NodeId(ScriptedLink.OTHER_HOLDER.publicKey());
-    private static final NodeId STRANGER = new NodeId(MockSigner.numbered(3).publicKey());
+    private static final NodeId CUSTODIAN = new NodeId(ScriptedLink.OTHER_CUSTODIAN.publicKey());
+    private static final NodeId NON_MEMBER = new NodeId(MockSigner.numbered(3).publicKey());
 
     private final SimulatedTime time = new SimulatedTime();
     private final ScriptedLink link = new ScriptedLink();
@@ -51,8 +51,8 @@ class AttachmentServiceTest {
     private AttachmentService service;
 
     private AttachmentService open() {
-        HolderOptions options = new HolderOptions(Set.of(), Duration.ofDays(1), Set.of(), List.of(told::add));
-        HolderSetup setup = new HolderSetup(disk, disk, ScriptedLink.SELF, SaltSource.SECURE, options);
+        CustodianOptions options = new CustodianOptions(Set.of(), Duration.ofDays(1), Set.of(), List.of(told::add));
+        CustodianSetup setup = new CustodianSetup(disk, disk, ScriptedLink.SELF, SaltSource.SECURE, options);
         return AttachmentService.open(setup, link, time.nodeRuntime(), new MockVerifier());
     }
 
@@ -136,7 +136,7 @@ class AttachmentServiceTest {
     /** Sends a request as a peer, and returns why the node has denied it. */
     private String denialOf(NodeId peer, Bytes request) {
         SealedChannel channel = channelOf(peer);
-        CompletableFuture<Bytes> answer = channel.ask(SELF, request, Duration.ofMinutes(1));
+        CompletableFuture<Bytes> answer = channel.request(SELF, request, Duration.ofMinutes(1));
         time.pass(Duration.ofSeconds(10));
         while (!link.sent.isEmpty()) {
             channel.received(SELF, link.sent.remove());
@@ -156,42 +156,42 @@ class AttachmentServiceTest {
     }
 
     @Test
-    void theNodeSignsNoOfferOfAStrangerOfAWrongTimeOrWithoutItsBytes() {
-        Bytes timely = offerValidFor(AttachmentsContract.DEPOSIT_TIME);
-        assertThat(denialOf(STRANGER, timely)).contains("is no holder");
-        assertThat(denialOf(HOLDER, offerValidFor(Duration.ofSeconds(-1)))).contains("clocks differ");
-        assertThat(denialOf(HOLDER, offerValidFor(Duration.ofHours(1)))).contains("clocks differ");
-        assertThat(denialOf(HOLDER, timely)).isEqualTo("no answer in time");
+    void theNodeSignsNoOfferOfAnUnknownPeerOfAWrongTimeOrWithoutItsBytes() {
+        Bytes timely = offerValidFor(AttachmentsContract.DEPOSIT_TTL);
+        assertThat(denialOf(NON_MEMBER, timely)).contains("is not a custodian");
+        assertThat(denialOf(CUSTODIAN, offerValidFor(Duration.ofSeconds(-1)))).contains("clocks differ");
+        assertThat(denialOf(CUSTODIAN, offerValidFor(Duration.ofHours(1)))).contains("clocks differ");
+        assertThat(denialOf(CUSTODIAN, timely)).isEqualTo("the request timed out");
         assertThat(service.usage().count()).isZero();
     }
 
     @Test
     void theNodeDeniesWhatIsMalformedTooLargeOrAboutAnAttachmentThatWasNotOffered() {
-        assertThat(denialOf(HOLDER, Bytes.fromHex("09"))).isEqualTo("unknown request 9");
-        assertThat(denialOf(HOLDER, Bytes.wrap(new byte[5_000]))).contains("too large");
-        assertThat(denialOf(HOLDER, PeerRequestCodec.encode(new PeerRequest.CopyChunk(Hash.ZERO, 0))))
-                .contains("not its holder");
-        assertThat(denialOf(HOLDER, PeerRequestCodec.encode(new PeerRequest.Readings(List.of(Hash.ZERO)))))
-                .contains("not its holder");
+        assertThat(denialOf(CUSTODIAN, Bytes.fromHex("09"))).isEqualTo("unknown request 9");
+        assertThat(denialOf(CUSTODIAN, Bytes.wrap(new byte[5_000]))).contains("too large");
+        assertThat(denialOf(CUSTODIAN, PeerRequestCodec.encode(new PeerRequest.CopyChunk(Hash.ZERO, 0))))
+                .contains("not its custodian");
+        assertThat(denialOf(CUSTODIAN, PeerRequestCodec.encode(new PeerRequest.Readings(List.of(Hash.ZERO)))))
+                .contains("not its custodian");
     }
 
-    /** The other holder, which offers one attachment and serves its chunks. */
+    /** The other custodian, which offers one attachment and serves its chunks. */
     private final class Offerer {
         final List<Integer> served = new ArrayList<>();
         Consumer<Bytes> beforeOffer = offer -> {};
         private final ByteArrayOutputStream plain = new ByteArrayOutputStream();
-        private final SealedChannel channel = channelOf(HOLDER);
+        private final SealedChannel channel = channelOf(CUSTODIAN);
 
         CompletableFuture<Bytes> offer(int chunks) throws IOException, MalformedException {
-            DepositTerms terms = termsValidFor(AttachmentsContract.DEPOSIT_TIME);
+            DepositTerms terms = termsValidFor(AttachmentsContract.DEPOSIT_TTL);
             Part scan = new Part("scan", true, Blob.of(Bytes.wrap(new byte[chunks * Chunk.SIZE])));
             Hash root = AttachmentContent.write(terms.hash(), List.of(scan), SaltSource.SECURE, plain)
                     .root();
             Bytes offer = PeerRequestCodec.encode(new PeerRequest.Offer(new Deposit(terms, root, List.of())));
             beforeOffer.accept(offer);
-            CompletableFuture<Bytes> signature = channel.ask(SELF, offer, Duration.ofMinutes(1));
+            CompletableFuture<Bytes> signature = channel.request(SELF, offer, Duration.ofMinutes(1));
             while (!signature.isDone()) {
-                Optional<SealedChannel.Asked> asked =
+                Optional<SealedChannel.IncomingRequest> asked =
                         Optional.ofNullable(link.sent.poll()).flatMap(message -> channel.received(SELF, message));
                 if (asked.isPresent()) {
                     serve(asked.get());
@@ -201,21 +201,21 @@ class AttachmentServiceTest {
             return signature;
         }
 
-        private void serve(SealedChannel.Asked asked) throws MalformedException {
+        private void serve(SealedChannel.IncomingRequest asked) throws MalformedException {
             int index = ((PeerRequest.CopyChunk) PeerRequestCodec.decode(asked.body())).index();
             served.add(index);
             int from = (index == Chunk.LAST ? Chunk.countFor(plain.size()) - 1 : index) * Chunk.SIZE;
             byte[] bytes = Arrays.copyOfRange(plain.toByteArray(), from, Math.min(from + Chunk.SIZE, plain.size()));
-            channel.answer(asked, PeerRequestCodec.encodeChunk(new Chunk(plain.size(), bytes)));
+            channel.respond(asked, PeerRequestCodec.encodeChunk(new Chunk(plain.size(), bytes)));
         }
     }
 
     @Test
-    void aHolderThatPassesAnOfferOnFirstAndStallsDoesNotMakeTheDepositFail() throws Exception {
-        link.holders.add(new Custodian(STRANGER.key(), "village", Optional.empty()));
+    void aCustodianThatPassesAnOfferOnFirstAndStallsDoesNotMakeTheDepositFail() throws Exception {
+        link.custodians.add(new Custodian(NON_MEMBER.key(), "village", Optional.empty()));
         Offerer honest = new Offerer();
         honest.beforeOffer = offer -> {
-            CompletableFuture<Bytes> stalled = channelOf(STRANGER).ask(SELF, offer, Duration.ofMinutes(1));
+            CompletableFuture<Bytes> stalled = channelOf(NON_MEMBER).request(SELF, offer, Duration.ofMinutes(1));
             time.pass(Duration.ofMillis(100));
             assertThat(stalled).isNotDone();
             link.sent.clear(); // the request for its first chunk
@@ -225,26 +225,26 @@ class AttachmentServiceTest {
         assertThat(service.usage().count()).isOne();
     }
 
-    /** A quarter of the volume is reserved for the town; the other holder may use the rest. */
-    private void leaveRoomFor(int chunks) {
+    /** A quarter of the volume is reserved for the town; the other custodian may use the rest. */
+    private void leaveCapacityFor(int chunks) {
         disk.capacity.addAndGet((long) chunks * Chunk.SIZE * 4 / 3 - disk.freeBytes());
     }
 
     @Test
     void aCopyThatCannotFitBesideItsScratchFileIsDeniedBeforeItsFieldsAreFetched() throws Exception {
         int chunks = ChunkSpool.CHUNKS_IN_MEMORY + 1;
-        leaveRoomFor(chunks + 2);
-        Offerer holder = new Offerer();
+        leaveCapacityFor(chunks + 2);
+        Offerer custodian = new Offerer();
 
-        assertThat(SimulatedTime.failureOf(holder.offer(chunks))).hasMessageContaining("archive has used up its share");
+        assertThat(SimulatedTime.failureOf(custodian.offer(chunks))).hasMessageContaining("archive has used up its share");
 
-        assertThat(holder.served).doesNotContain(0);
+        assertThat(custodian.served).doesNotContain(0);
     }
 
     @Test
     void aCopyThatJustFitsIsStoredAndLeavesNoScratchFile() throws Exception {
         int chunks = ChunkSpool.CHUNKS_IN_MEMORY + 1;
-        leaveRoomFor(chunks + ChunkSpool.CHUNKS_IN_MEMORY + 1);
+        leaveCapacityFor(chunks + ChunkSpool.CHUNKS_IN_MEMORY + 1);
 
         assertThat(new Offerer().offer(chunks)).isCompleted();
 
@@ -302,7 +302,7 @@ class AttachmentServiceTest {
     }
 
     @Test
-    void afterARestoreAnErasureThatIsDueWaitsSinceItsCallOffMayBeLost() throws Exception {
+    void afterARestoreAnErasureThatIsDueWaitsSinceItsCancellationMayBeLost() throws Exception {
         assertThat(new Offerer().offer(1)).isCompleted();
         link.isStoreUnused = true;
 
@@ -331,7 +331,7 @@ class AttachmentServiceTest {
     }
 
     @Test
-    void itAlsoWaitsAtAHolderWithoutFilesSinceItsCallErasesThoseOfAllOthers() {
+    void itAlsoWaitsAtACustodianWithoutFilesSinceItsCallErasesThoseOfAllOthers() {
         link.isStoreUnused = true;
 
         restartWithAnErasureDue();

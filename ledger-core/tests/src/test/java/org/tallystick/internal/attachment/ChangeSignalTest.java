@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class ChangeSignalTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     private final SimulatedTime time = new SimulatedTime();
     private final ChangeSignal signal = new ChangeSignal(time.runtime());
@@ -20,7 +20,7 @@ class ChangeSignalTest {
 
     @Test
     void theConditionIsTestedAfterEachSignalUntilItHolds() {
-        CompletableFuture<Boolean> waiting = signal.await(() -> !news.isEmpty(), PATIENCE);
+        CompletableFuture<Boolean> waiting = signal.await(() -> !news.isEmpty(), TIMEOUT);
         signal.signal();
         time.passMoment();
         assertThat(waiting).isNotDone();
@@ -34,11 +34,11 @@ class ChangeSignalTest {
     @Test
     void aConditionThatThrowsFailsOnlyItsOwnWait() {
         news.add("old");
-        CompletableFuture<Boolean> failing = signal.await(() -> news.element().equals("new"), PATIENCE);
-        CompletableFuture<Boolean> other = signal.await(() -> false, PATIENCE);
+        CompletableFuture<Boolean> failing = signal.await(() -> news.element().equals("new"), TIMEOUT);
+        CompletableFuture<Boolean> other = signal.await(() -> false, TIMEOUT);
         news.clear();
         signal.signal();
-        time.pass(PATIENCE);
+        time.pass(TIMEOUT);
 
         assertThat(SimulatedTime.failureOf(failing)).isInstanceOf(NoSuchElementException.class);
         assertThat(other).isCompletedWithValue(false);

@@ -14,7 +14,7 @@ class ChunkSpoolTest {
     private static final int CHUNKS = 2 * ChunkSpool.CHUNKS_IN_MEMORY + 1;
 
     private final InMemoryAttachments disk = new InMemoryAttachments();
-    private final VolumeShares shares = new VolumeShares(disk);
+    private final VolumeQuotas shares = new VolumeQuotas(disk);
     private final ChunkSpool spool = new ChunkSpool(disk, shares, "town", 1);
 
     private static Chunk chunk(int index) {
@@ -46,13 +46,13 @@ class ChunkSpoolTest {
     }
 
     @Test
-    void theFileTakesRoomOfThePayerUntilItIsClosed() throws IOException {
+    void theFileTakesCapacityOfThePayerUntilItIsClosed() throws IOException {
         int room = 3 << 19;
         disk.capacity.set(room);
         assertThatThrownBy(this::fill).hasMessageContaining("town has used up its share");
         spool.close();
-        assertThatThrownBy(() -> shares.requireRoom("town", 0, room + 1)).isInstanceOf(IOException.class);
-        shares.requireRoom("town", 0, room);
+        assertThatThrownBy(() -> shares.requireCapacity("town", 0, room + 1)).isInstanceOf(IOException.class);
+        shares.requireCapacity("town", 0, room);
     }
 
     @Test

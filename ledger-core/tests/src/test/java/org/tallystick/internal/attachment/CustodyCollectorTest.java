@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.tallystick.internal.attachment.ScriptedLink.ARCHIVE;
 import static org.tallystick.internal.attachment.ScriptedLink.BENEFITS;
 import static org.tallystick.internal.attachment.ScriptedLink.NOW;
-import static org.tallystick.internal.attachment.ScriptedLink.OTHER_HOLDER;
+import static org.tallystick.internal.attachment.ScriptedLink.OTHER_CUSTODIAN;
 import static org.tallystick.internal.attachment.ScriptedLink.SELF;
 import static org.tallystick.internal.attachment.ScriptedLink.TOWN;
 
@@ -32,8 +32,8 @@ import org.tallystick.model.TransactionSignature;
 import org.tallystick.testkit.MockSigner;
 
 class CustodyCollectorTest {
-    private static final Signer THIRD_HOLDER = MockSigner.numbered(3);
-    private static final Custodian PROVINCE = new Custodian(THIRD_HOLDER.publicKey(), "province", Optional.empty());
+    private static final Signer THIRD_CUSTODIAN = MockSigner.numbered(3);
+    private static final Custodian PROVINCE = new Custodian(THIRD_CUSTODIAN.publicKey(), "province", Optional.empty());
     private static final ClassRules RULES =
             new ClassRules(1, 0, List.of(TOWN, ARCHIVE, PROVINCE), List.of(), List.of());
     private static final AccountId PARENT = new AccountId(Hash.ZERO);
@@ -46,13 +46,13 @@ class CustodyCollectorTest {
     private CustodyCollector collectorAt(Signer node) {
         return new CustodyCollector(
                 Hash.ZERO,
-                (holder, deposit) -> offers.computeIfAbsent(holder, unused -> new CompletableFuture<>()),
+                (custodian, deposit) -> offers.computeIfAbsent(custodian, unused -> new CompletableFuture<>()),
                 node,
                 (key, message, signature) -> MockSigner.of(key).sign(message).equals(signature));
     }
 
-    private void sign(Signer holder) {
-        offers.get(holder.publicKey()).complete(holder.sign(MESSAGE));
+    private void sign(Signer custodian) {
+        offers.get(custodian.publicKey()).complete(custodian.sign(MESSAGE));
     }
 
     private static boolean mayCopy(CustodyCollector collector, Signer node) {
@@ -60,27 +60,27 @@ class CustodyCollectorTest {
     }
 
     @Test
-    void twoSignaturesSufficeAndASlowHolderMayCopyUntilItHasAnswered() {
+    void twoSignaturesSufficeAndASlowCustodianMayCopyUntilItHasAnswered() {
         CustodyCollector collector = collectorAt(SELF);
         CompletableFuture<List<TransactionSignature>> custody = collector.collect(DEPOSIT, RULES);
         assertThat(custody).isNotDone();
 
-        sign(OTHER_HOLDER);
+        sign(OTHER_CUSTODIAN);
         assertThat(custody.getNow(List.of()))
                 .extracting(TransactionSignature::key)
                 .containsExactlyInAnyOrder(TOWN.node(), ARCHIVE.node());
-        assertThat(mayCopy(collector, THIRD_HOLDER)).isTrue();
+        assertThat(mayCopy(collector, THIRD_CUSTODIAN)).isTrue();
         assertThat(mayCopy(collector, MockSigner.numbered(4))).isFalse();
 
-        sign(THIRD_HOLDER);
-        assertThat(mayCopy(collector, THIRD_HOLDER)).isFalse();
+        sign(THIRD_CUSTODIAN);
+        assertThat(mayCopy(collector, THIRD_CUSTODIAN)).isFalse();
     }
 
     @Test
     void theResponsibleOrganisationMustBeAmongTheSigners() {
         CompletableFuture<List<TransactionSignature>> custody =
-                collectorAt(OTHER_HOLDER).collect(DEPOSIT, RULES);
-        sign(THIRD_HOLDER);
+                collectorAt(OTHER_CUSTODIAN).collect(DEPOSIT, RULES);
+        sign(THIRD_CUSTODIAN);
         assertThat(custody).isNotDone();
 
         sign(SELF);
@@ -91,7 +91,7 @@ class CustodyCollectorTest {
     void aWrongSignatureCountsAsARefusalAndEachRefusalIsNamed() {
         CompletableFuture<List<TransactionSignature>> custody =
                 collectorAt(SELF).collect(DEPOSIT, RULES);
-        offers.get(ARCHIVE.node()).complete(THIRD_HOLDER.sign(MESSAGE));
+        offers.get(ARCHIVE.node()).complete(THIRD_CUSTODIAN.sign(MESSAGE));
         offers.get(PROVINCE.node()).completeExceptionally(new IOException("its volume is full"));
 
         assertThat(SimulatedTime.failureOf(custody))
@@ -101,10 +101,10 @@ class CustodyCollectorTest {
     }
 
     @Test
-    void aFailureSaysThatAnotherHolderHasACopy() {
+    void aFailureSaysThatAnotherCustodianHasACopy() {
         CompletableFuture<List<TransactionSignature>> custody =
-                collectorAt(OTHER_HOLDER).collect(DEPOSIT, RULES);
-        sign(THIRD_HOLDER);
+                collectorAt(OTHER_CUSTODIAN).collect(DEPOSIT, RULES);
+        sign(THIRD_CUSTODIAN);
         offers.get(TOWN.node()).completeExceptionally(new IOException("refused"));
 
         assertThat(CopiesLeftException.isCauseOf(new CompletionException(SimulatedTime.failureOf(custody))))

@@ -11,32 +11,32 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.contract.Blob;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Hash;
-import org.tallystick.testkit.sim.SimHolders;
+import org.tallystick.testkit.sim.SimCustodians;
 
 /** {@link Depositor}, {@link OfferAcceptor}, {@link Replicator} and {@link CustodyAuditor} on simulated nodes. */
 class CustodyStoriesTest extends HolderStories {
 
     private CompletableFuture<Hash> depositAt(int machine) {
-        return sim.deposit(machine, SimHolders.SimDocument.of(CHILD, 0));
+        return sim.deposit(machine, SimCustodians.SimDocument.of(CHILD, 0));
     }
 
     @Test
-    void aDepositThatNoOtherHolderTakesFailsAndLeavesNoFile() {
+    void aDepositThatNoOtherCustodianTakesFailsAndLeavesNoFile() {
         cluster.crash(NEIGHBOUR);
         sim.on(ARCHIVE).volume().setFailing(true);
 
         assertThatThrownBy(() -> deposit(0))
-                .hasMessageContainingAll("too few holders took", "v2: the simulated volume fails");
+                .hasMessageContainingAll("too few custodians accepted", "v2: the simulated volume fails");
         assertThat(service(TOWN).usage().count()).isZero();
         assertThat(service(TOWN).usage().unnamed()).isZero();
     }
 
     @Test
-    void aDepositFailsAtANodeThatIsNoHolderOrCannotStoreIt() {
+    void aDepositFailsAtANodeThatIsNotACustodianOrCannotStoreIt() {
         assertThatThrownBy(() -> sim.await(depositAt(AUDITOR)))
                 .hasMessageContainingAll(
-                        "this node is no holder of files of v0",
-                        "HTTP gateway (there are holders at [v0, v1, v2])",
+                        "this node is not a custodian of files of v0",
+                        "HTTP gateway (there are custodians at [v0, v1, v2])",
                         "controller of v0 name this node in SetClass");
 
         sim.on(NEIGHBOUR).volume().setFailing(true);
@@ -45,25 +45,25 @@ class CustodyStoriesTest extends HolderStories {
 
     @Test
     void aNodeHoldsOnlyByItsConsentAndADepositWaitsForThat() {
-        sim.on(AUDITOR).holdFor();
+        sim.on(AUDITOR).storeFor();
         restart(AUDITOR);
-        call(sim.naming(List.of(TOWN, AUDITOR)));
+        call(sim.setCustodiansCall(List.of(TOWN, AUDITOR)));
         until(this::haveOneHead);
         assertThatThrownBy(() -> deposit(0)).hasMessageContainingAll("too few nodes hold", "[v3] have not consented");
-        assertThatThrownBy(() -> sim.await(depositAt(AUDITOR))).hasMessageContainingAll("no holder", "hold-for");
+        assertThatThrownBy(() -> sim.await(depositAt(AUDITOR))).hasMessageContainingAll("not a custodian", "hold-for");
 
         CompletableFuture<Hash> waiting = depositAt(TOWN);
         pass(Duration.ofSeconds(1));
         assertThat(waiting).isNotDone();
-        sim.on(AUDITOR).holdFor("v0");
+        sim.on(AUDITOR).storeFor("v0");
         restart(AUDITOR);
         assertThat(holds(AUDITOR, sim.await(waiting))).isTrue();
     }
 
     @Test
-    void aNewHolderFetchesWhatItShouldHoldAndAFormerOneStillConfirms() {
+    void aNewCustodianFetchesWhatItShouldHoldAndAFormerOneStillConfirms() {
         Hash commitment = depositEverywhere(THREE_CHUNKS);
-        call(sim.naming(List.of(TOWN, NEIGHBOUR, AUDITOR)));
+        call(sim.setCustodiansCall(List.of(TOWN, NEIGHBOUR, AUDITOR)));
         until(() -> holds(AUDITOR, commitment));
 
         long order = erase(commitment);
@@ -72,13 +72,13 @@ class CustodyStoriesTest extends HolderStories {
     }
 
     @Test
-    void aHolderThatReturnsToAClassFetchesWhatItHasMissed() {
-        call(sim.naming(List.of(TOWN, NEIGHBOUR)));
+    void aCustodianThatReturnsToAClassFetchesWhatItHasMissed() {
+        call(sim.setCustodiansCall(List.of(TOWN, NEIGHBOUR)));
         Hash commitment = deposit(0);
         pass(Duration.ofSeconds(3));
         assertThat(holds(ARCHIVE, commitment)).isFalse();
 
-        call(sim.naming(HOLDERS));
+        call(sim.setCustodiansCall(CUSTODIANS));
         until(() -> holds(ARCHIVE, commitment));
     }
 
@@ -87,7 +87,7 @@ class CustodyStoriesTest extends HolderStories {
         int size = (ChunkSpool.CHUNKS_IN_MEMORY + 2) * Chunk.SIZE;
         cluster.crash(ARCHIVE);
         cluster.network().link(TOWN, NEIGHBOUR).setLatency(Duration.ofMillis(20).toNanos(), 1);
-        CompletableFuture<Hash> deposit = sim.deposit(TOWN, SimHolders.SimDocument.of(CHILD, size));
+        CompletableFuture<Hash> deposit = sim.deposit(TOWN, SimCustodians.SimDocument.of(CHILD, size));
         pass(Duration.ofMillis(200));
         cluster.network().link(TOWN, NEIGHBOUR).setBlocked(true);
         pass(Duration.ofSeconds(1));
@@ -96,63 +96,63 @@ class CustodyStoriesTest extends HolderStories {
 
         Hash commitment = sim.await(deposit);
         until(this::haveOneHead);
-        Blob expected = SimHolders.SimDocument.of(CHILD, size).scan();
+        Blob expected = SimCustodians.SimDocument.of(CHILD, size).scan();
         assertThat(Sha256.hash(read(NEIGHBOUR, commitment).scan().open().readAllBytes()))
                 .isEqualTo(Sha256.hash(expected.open().readAllBytes()));
     }
 
     @Test
-    void theAuditReportsAHolderThatShowsNoCopyAndMendsItsOwn() {
+    void theAuditReportsACustodianThatShowsNoCopyAndRepairsItsOwn() {
         Hash commitment = depositEverywhere(0);
         cluster.crash(ARCHIVE);
         sim.on(NEIGHBOUR).auditEvery(Duration.ofSeconds(1));
         restart(NEIGHBOUR);
-        until(() -> warns(NEIGHBOUR, "The holder v2 did not show its copy of 1 "));
+        until(() -> warns(NEIGHBOUR, "The custodian v2 did not show its copy of 1 "));
 
         cluster.start(ARCHIVE);
         until(() -> service(NEIGHBOUR).usage().missingElsewhere() == 0);
 
-        sim.on(NEIGHBOUR).volume().damage(commitment);
+        sim.on(NEIGHBOUR).volume().corrupt(commitment);
         until(() -> holds(NEIGHBOUR, commitment));
     }
 
     @Test
-    void theLastHolderSaysThatTheOthersHaveLeft() {
-        call(sim.naming(List.of(TOWN, NEIGHBOUR)));
+    void theLastCustodianSaysThatTheOthersHaveLeft() {
+        call(sim.setCustodiansCall(List.of(TOWN, NEIGHBOUR)));
         Hash erased = deposit(0);
         Hash kept = deposit(0);
-        sim.on(NEIGHBOUR).holdFor();
+        sim.on(NEIGHBOUR).storeFor();
         restart(NEIGHBOUR);
         sim.on(TOWN).auditEvery(Duration.ofSeconds(1));
         restart(TOWN);
-        until(() -> warns(TOWN, "only holder left of 2 attachments in the class \"files\" of v0"));
+        until(() -> warns(TOWN, "only custodian left of 2 attachments in the class \"files\" of v0"));
 
         erase(erased);
         until(() -> service(TOWN).usage().missingElsewhere() == 1);
 
-        call(sim.naming(List.of(TOWN, ARCHIVE)));
+        call(sim.setCustodiansCall(List.of(TOWN, ARCHIVE)));
         until(() -> holds(ARCHIVE, kept) && service(TOWN).warnings().isEmpty());
     }
 
     @Test
-    void aHolderThatStaysSlowFailsTheAudit() {
+    void aCustodianThatStaysSlowFailsTheAudit() {
         depositEverywhere(0);
         sim.on(NEIGHBOUR).auditEvery(Duration.ofSeconds(1));
         restart(NEIGHBOUR);
         pass(Duration.ofSeconds(3));
         cluster.machine(ARCHIVE).pause(Duration.ofMinutes(1).toNanos());
 
-        until(() -> warns(NEIGHBOUR, "The holder v2 did not show its copy"));
+        until(() -> warns(NEIGHBOUR, "The custodian v2 did not show its copy"));
     }
 
     @Test
-    void anAttachmentThatNoHolderDeliversIsReportedUntilItIsErased() {
+    void anAttachmentThatNotACustodianDeliversIsReportedUntilItIsErased() {
         cluster.crash(ARCHIVE);
         Hash commitment = deposit(0);
-        sim.on(TOWN).volume().damage(commitment);
-        sim.on(NEIGHBOUR).volume().damage(commitment);
+        sim.on(TOWN).volume().corrupt(commitment);
+        sim.on(NEIGHBOUR).volume().corrupt(commitment);
         cluster.start(ARCHIVE);
-        until(() -> warns(ARCHIVE, "lacks 1 of the attachments that it holds for v0"));
+        until(() -> warns(ARCHIVE, "lacks 1 of the attachments that it stores for v0"));
 
         erase(commitment);
         until(() -> service(ARCHIVE).usage().missing() == 0);

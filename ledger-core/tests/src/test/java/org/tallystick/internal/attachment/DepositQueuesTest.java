@@ -21,7 +21,7 @@ class DepositQueuesTest {
     private final DepositQueues queues = new DepositQueues(Runnable::run);
 
     @Test
-    void holdersThatStallOneOrganisationsDepositsDelayNoOtherAndEveryTaskRunsOnce() {
+    void custodiansThatStallOneOrganisationsDepositsDelayNoOtherAndEveryTaskRunsOnce() {
         CompletableFuture<Void> answer = new CompletableFuture<>();
         AtomicInteger begun = new AtomicInteger();
         List<CompletableFuture<Void>> stalled = new ArrayList<>();
@@ -31,8 +31,8 @@ class DepositQueuesTest {
                 return answer;
             }));
         }
-        assertThat(begun).hasValue(DepositQueues.MAX_UNDER_WAY);
-        assertThat(queues.add("town", SENDER, Steps::done)).isCompleted();
+        assertThat(begun).hasValue(DepositQueues.MAX_IN_FLIGHT);
+        assertThat(queues.add("town", SENDER, IoFutures::done)).isCompleted();
 
         answer.complete(null);
 
@@ -42,7 +42,7 @@ class DepositQueuesTest {
 
     @Test
     void aDepositThatThrowsFreesItsPlace() {
-        for (int i = 0; i <= DepositQueues.MAX_UNDER_WAY; i++) {
+        for (int i = 0; i <= DepositQueues.MAX_IN_FLIGHT; i++) {
             CompletableFuture<Void> failed = queues.add("town", SENDER, () -> {
                 throw new IOException("the disk is full");
             });
@@ -51,8 +51,8 @@ class DepositQueuesTest {
     }
 
     @Test
-    void aSenderThatFillsTheQueueIsRejectedAndLeavesRoomToAnother() {
-        Steps.FirstStep<Void> endless = CompletableFuture::new;
+    void aSenderThatFillsTheQueueIsRejectedAndLeavesCapacityForAnother() {
+        IoFutures.AsyncOperation<Void> endless = CompletableFuture::new;
         CompletableFuture<Void> last = queues.add("town", SENDER, endless);
         while (!last.isDone()) {
             last = queues.add("town", SENDER, endless);

@@ -16,16 +16,16 @@ import org.tallystick.model.Hash;
 class ErasureExecutorTest {
     private final SimulatedTime time = new SimulatedTime();
     private final ScriptedLink link = new ScriptedLink();
-    private HolderParts parts;
+    private CustodianContext parts;
     private final Set<Hash> arriving = new HashSet<>();
     private final List<Hash> forgotten = new ArrayList<>();
     private ErasureExecutor executor;
 
     @BeforeEach
     void assemble() throws IOException {
-        parts = ScriptedHolder.assemble(link, time);
+        parts = ScriptedCustodian.assemble(link, time);
         executor = new ErasureExecutor(parts, arriving::contains, forgotten::add);
-        executor.carryOutUpTo(0);
+        executor.executeUpTo(0);
     }
 
     private Hash store() throws IOException {
@@ -50,10 +50,10 @@ class ErasureExecutorTest {
         link.orderFor(first);
         link.orderFor(second);
 
-        assertThat(executor.carryOutUpTo(1)).isTrue();
+        assertThat(executor.executeUpTo(1)).isTrue();
         assertThat(parts.files().all()).containsExactlyInAnyOrder(second, stays);
 
-        assertThat(executor.carryOutUpTo(2)).isTrue();
+        assertThat(executor.executeUpTo(2)).isTrue();
         assertThat(parts.files().all()).containsExactly(stays);
         assertThat(forgotten).containsExactly(first, second);
         assertThat(link.ordersRead).isEqualTo(2);
@@ -65,28 +65,28 @@ class ErasureExecutorTest {
         link.orderFor(Hash.ZERO);
         link.orderFor(store());
 
-        assertThat(executor.carryOutUpTo(2)).isFalse();
+        assertThat(executor.executeUpTo(2)).isFalse();
         assertThat(executor.progress().turn()).isZero();
         assertThat(parts.files().all()).isEmpty();
 
         arriving.clear();
-        assertThat(executor.carryOutUpTo(2)).isTrue();
+        assertThat(executor.executeUpTo(2)).isTrue();
         assertThat(executor.progress().turn()).isEqualTo(2);
     }
 
     @Test
     void afterStartingOverAnOldTurnIsAnotherOrder() throws IOException {
         link.orderFor(store());
-        executor.carryOutUpTo(1);
-        assertThat(executor.progress().history().holds()).isTrue();
+        executor.executeUpTo(1);
+        assertThat(executor.progress().history().isIntact()).isTrue();
 
         link.loseHistory();
         link.orderFor(store());
-        assertThat(executor.progress().history().holds()).isFalse();
-        executor.startOver();
+        assertThat(executor.progress().history().isIntact()).isFalse();
+        executor.reset();
 
-        assertThat(executor.carryOutUpTo(1)).isTrue();
+        assertThat(executor.executeUpTo(1)).isTrue();
         assertThat(parts.files().all()).isEmpty();
-        assertThat(executor.progress().history().holds()).isTrue();
+        assertThat(executor.progress().history().isIntact()).isTrue();
     }
 }

@@ -14,15 +14,15 @@ import org.tallystick.contract.attachments.AttachmentRecords.LogRootOf;
 import org.tallystick.contract.attachments.AttachmentRecords.ReceiptOf;
 import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.model.Hash;
-import org.tallystick.testkit.sim.SimHolders;
+import org.tallystick.testkit.sim.SimCustodians;
 
-/** {@link HolderRound}, {@link ErasureExecutor}, {@link ErasureConfirmer} and {@link RetentionEnforcer} on simulated nodes. */
+/** {@link CustodianReconciler}, {@link ErasureExecutor}, {@link ErasureConfirmer} and {@link RetentionEnforcer} on simulated nodes. */
 class ErasureStoriesTest extends HolderStories {
 
     private static final Duration A_WHILE = Duration.ofSeconds(4);
 
     @Test
-    void aHolderConfirmsOnlyWhenItsVolumeAndItsHostHaveErased() {
+    void aCustodianConfirmsOnlyWhenItsVolumeAndItsHostHaveErased() {
         Hash goes = depositEverywhere(0);
         Hash stays = depositEverywhere(0);
         sim.on(NEIGHBOUR).volume().setFailing(true);
@@ -41,12 +41,12 @@ class ErasureStoriesTest extends HolderStories {
         sim.on(NEIGHBOUR).volume().setFailing(false);
         sim.on(ARCHIVE).setHostFailing(false);
         until(() -> receipt(order).isComplete());
-        assertThat(HOLDERS).noneMatch(holder -> holds(holder, goes)).allMatch(holder -> holds(holder, stays));
+        assertThat(CUSTODIANS).noneMatch(holder -> holds(holder, goes)).allMatch(holder -> holds(holder, stays));
         assertThat(service(NEIGHBOUR).warnings()).isEmpty();
     }
 
     @Test
-    void aHolderThatHasMissedAnOrderServesNothingUntilItHasErased() {
+    void aCustodianThatHasMissedAnOrderServesNothingUntilItHasErased() {
         Hash goes = depositEverywhere(0);
         cluster.crash(ARCHIVE);
         long order = erase(goes);
@@ -62,7 +62,7 @@ class ErasureStoriesTest extends HolderStories {
     }
 
     @Test
-    void aHolderWithoutItsVolumeConfirmsNothingUntilItIsBack() {
+    void aCustodianWithoutItsVolumeConfirmsNothingUntilItIsBack() {
         Hash goes = depositEverywhere(0);
         sim.on(ARCHIVE).volume().setMounted(false);
         long order = erase(goes);
@@ -75,7 +75,7 @@ class ErasureStoriesTest extends HolderStories {
     }
 
     @Test
-    void aHolderThatHasLostEverythingConfirmsOnlyWithADeclaredLossWhichTheReceiptNames() {
+    void aCustodianThatHasLostEverythingConfirmsOnlyWithADeclaredLossWhichTheReceiptNames() {
         Hash goes = depositEverywhere(0);
         Hash stays = depositEverywhere(0);
         cluster.wipe(ARCHIVE);
@@ -100,7 +100,7 @@ class ErasureStoriesTest extends HolderStories {
         Hash goes = deposit(0);
         cluster.start(ARCHIVE);
         until(() -> service(ARCHIVE).usage().missing() == 1);
-        sim.on(TOWN).volume().damage(goes); // so that the archive turns to the neighbour, which answers late
+        sim.on(TOWN).volume().corrupt(goes); // so that the archive turns to the neighbour, which answers late
         cluster.machine(NEIGHBOUR).pause(A_WHILE.toNanos());
         pass(Duration.ofMillis(2_500));
 
@@ -123,7 +123,7 @@ class ErasureStoriesTest extends HolderStories {
 
         until(() -> query(new ReceiptOf(1)).filter(ErasureReceipt::isComplete).isPresent());
         assertThat(receipt(1).order().cause()).isEqualTo(ErasureCause.RETENTION);
-        assertThat(HOLDERS).noneMatch(holder -> holds(holder, goes));
+        assertThat(CUSTODIANS).noneMatch(holder -> holds(holder, goes));
         LogRootOf root = new LogRootOf(sim.on(NEIGHBOUR).account(), day);
         until(() -> query(root).isPresent());
         assertThat(query(root).orElseThrow().readings()).isOne();
@@ -132,8 +132,8 @@ class ErasureStoriesTest extends HolderStories {
     @Test
     void aDepositThatNoCallNamesGoesByTheTimeOfABlockNotByOneNodesClock() {
         Hash stays = depositEverywhere(0);
-        Attachment<?> unnamed = Attachment.of(SimHolders.SimDocument.of(CHILD, 0));
-        sim.await(sim.ask(TOWN, ledger -> ledger.attachments().deposit(sim.clerkId(), unnamed)));
+        Attachment<?> unnamed = Attachment.of(SimCustodians.SimDocument.of(CHILD, 0));
+        sim.await(sim.request(TOWN, ledger -> ledger.attachments().deposit(sim.clerkId(), unnamed)));
         until(() -> holds(ARCHIVE, unnamed.commitment()));
 
         cluster.machine(ARCHIVE).clock().setOffset(Duration.ofMinutes(61).toMillis());
@@ -143,7 +143,7 @@ class ErasureStoriesTest extends HolderStories {
         assertThat(service(TOWN).usage().oldestUnnamed()).isGreaterThanOrEqualTo(A_WHILE);
 
         later(Duration.ofMinutes(61));
-        until(() -> HOLDERS.stream().noneMatch(holder -> holds(holder, unnamed.commitment())));
-        assertThat(HOLDERS).allMatch(holder -> holds(holder, stays));
+        until(() -> CUSTODIANS.stream().noneMatch(holder -> holds(holder, unnamed.commitment())));
+        assertThat(CUSTODIANS).allMatch(holder -> holds(holder, stays));
     }
 }

@@ -14,38 +14,41 @@ import org.tallystick.contract.attachments.AttachmentRecords.ErasureOrder;
 import org.tallystick.contract.attachments.AttachmentRecords.StoreMark;
 import org.tallystick.testkit.store.InMemoryAttachments;
 
-/** The duties of a node that is no holder, and so rests at most heartbeats. {@link AttachmentServiceTest} has those of a holder. */
-class HolderDutiesTest {
+/**
+ * Tests the background tasks of a non-custodian, which is idle at most heartbeats. {@link AttachmentServiceTest} covers
+ * custodians.
+ */
+class CustodianTaskSchedulerTest {
     private static final Duration SECOND = Duration.ofSeconds(1);
 
     private final SimulatedTime time = new SimulatedTime();
     private final ScriptedLink link = new ScriptedLink();
     private final List<ErasureOrder> told = new ArrayList<>();
-    private HolderParts parts;
-    private HolderDuties duties;
+    private CustodianContext parts;
+    private CustodianTaskScheduler duties;
 
     @BeforeEach
     void start() throws IOException {
         link.isInvited = false;
         InMemoryAttachments disk = new InMemoryAttachments();
-        HolderOptions options = new HolderOptions(Set.of(), Duration.ofDays(1), Set.of(), List.of(told::add));
-        HolderStore store = HolderStore.open(
-                new HolderSetup(disk, disk, ScriptedLink.SELF, SaltSource.SECURE, options),
-                link.note(),
+        CustodianOptions options = new CustodianOptions(Set.of(), Duration.ofDays(1), Set.of(), List.of(told::add));
+        CustodianStore store = CustodianStore.open(
+                new CustodianSetup(disk, disk, ScriptedLink.SELF, SaltSource.SECURE, options),
+                link.markerRecord(),
                 StoreLabel.ownerOf(link.chainId(), ScriptedLink.SELF.publicKey()),
                 StoreMark.NONE,
                 files -> false,
                 link::now);
-        HolderRuntime runtime = time.runtime();
-        parts = new HolderParts(
+        CustodianRuntime runtime = time.runtime();
+        parts = new CustodianContext(
                 link,
                 runtime,
-                new RegisterClient(link, ScriptedLink.SELF, runtime),
-                new HolderLease(link::isRunning, runtime),
+                new AttachmentRegistryClient(link, ScriptedLink.SELF, runtime),
+                new CustodianLease(link::isRunning, runtime),
                 new TransferLimiter(runtime),
                 store,
-                new HolderClient(new SealedChannel(link::send, runtime, link.chainId()), runtime));
-        duties = new HolderDuties(parts, options, new AttachmentCopier(parts), new UnnamedDeposits(store.files()));
+                new CustodianClient(new SealedChannel(link::send, runtime, link.chainId()), runtime));
+        duties = new CustodianTaskScheduler(parts, options, new AttachmentCopier(parts), new UnreferencedDeposits(store.files()));
         duties.start();
         time.pass(SECOND);
     }
@@ -58,15 +61,15 @@ class HolderDutiesTest {
     }
 
     private boolean areDepositsSlowed() {
-        return !parts.limiter().newPace().file(LedgerAttachments.MAX_BYTES).isDone();
+        return !parts.limiter().newThrottle().file(LedgerAttachments.MAX_BYTES).isDone();
     }
 
     @Test
     void itsDepositsAreSlowedOnlyWhileTheLedgerIsBusy() {
-        passSeconds(12, TransferLimiter.BUSY_ABOVE / 2);
+        passSeconds(12, TransferLimiter.BUSY_THRESHOLD_TPS / 2);
         assertThat(areDepositsSlowed()).isFalse();
 
-        passSeconds(1, TransferLimiter.BUSY_ABOVE + 1);
+        passSeconds(1, TransferLimiter.BUSY_THRESHOLD_TPS + 1);
         assertThat(areDepositsSlowed()).isTrue();
 
         passSeconds(1, 0);
@@ -92,7 +95,7 @@ class HolderDutiesTest {
         time.pass(SECOND);
         link.calls.clear();
 
-        time.pass(HolderLease.TERM.multipliedBy(3));
+        time.pass(CustodianLease.LEASE_DURATION.multipliedBy(3));
 
         assertThat(parts.lease().isCurrent()).isTrue();
         assertThat(link.calls).as("an absence would have cost a check-in").isEmpty();

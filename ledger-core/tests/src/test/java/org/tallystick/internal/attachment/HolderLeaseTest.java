@@ -6,14 +6,14 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.LedgerBusyException;
 
-class HolderLeaseTest {
+class CustodianLeaseTest {
 
     private final SimulatedTime time = new SimulatedTime();
     private boolean isRunning = true;
-    private final HolderLease lease = new HolderLease(() -> isRunning, time.runtime());
+    private final CustodianLease lease = new CustodianLease(() -> isRunning, time.runtime());
 
     private void catchUp() {
-        lease.renew(lease.lastAbsence());
+        lease.renew(lease.lastOutage());
         assertThat(lease.isCurrent()).isTrue();
     }
 
@@ -39,19 +39,19 @@ class HolderLeaseTest {
     @Test
     void aNodeThatWasFrozenForMoreThanTheTermMustCatchUpAgain() {
         catchUp();
-        time.pass(HolderLease.TERM.minusSeconds(1));
+        time.pass(CustodianLease.LEASE_DURATION.minusSeconds(1));
         assertThat(lease.isCurrent()).isTrue();
-        time.pass(HolderLease.TERM);
+        time.pass(CustodianLease.LEASE_DURATION);
         assertThat(lease.isCurrent()).isFalse();
     }
 
     @Test
     void catchingUpWithOneAbsenceDoesNotCoverALaterOne() {
-        long first = lease.lastAbsence();
+        long first = lease.lastOutage();
         CompletableFuture<Void> waiting = lease.whenCurrent();
-        lease.noteAbsence();
+        lease.recordOutage();
         lease.renew(first);
-        time.pass(HolderLease.PATIENCE);
+        time.pass(CustodianLease.CATCH_UP_TIMEOUT);
         assertThat(SimulatedTime.failureOf(waiting)).isInstanceOf(LedgerBusyException.class);
     }
 }

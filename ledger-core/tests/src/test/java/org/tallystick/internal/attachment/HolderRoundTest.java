@@ -19,23 +19,23 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /** Single rounds, run by hand. */
-class HolderRoundTest {
+class CustodianReconcilerTest {
     private final SimulatedTime time = new SimulatedTime();
     private final ScriptedLink link = new ScriptedLink();
-    private HolderParts parts;
-    private HolderRound round;
+    private CustodianContext parts;
+    private CustodianReconciler round;
 
     @BeforeEach
     void assemble() throws IOException {
-        parts = ScriptedHolder.assemble(link, time);
-        UnnamedDeposits unnamed = new UnnamedDeposits(parts.files());
+        parts = ScriptedCustodian.assemble(link, time);
+        UnreferencedDeposits unnamed = new UnreferencedDeposits(parts.files());
         Replicator replicator = new Replicator(parts, new AttachmentCopier(parts));
-        round = new HolderRound(
+        round = new CustodianReconciler(
                 parts,
                 Set.of("archive"),
                 new ErasureExecutor(parts, commitment -> false, commitment -> {}),
-                new RegisterScanner(parts, unnamed, replicator, new CustodyAuditor(parts, Duration.ofDays(1))),
-                new LapsedDepositSweeper(link, parts.runtime(), parts.register(), parts.files(), unnamed),
+                new AttachmentRegistryScanner(parts, unnamed, replicator, new CustodyAuditor(parts, Duration.ofDays(1))),
+                new ExpiredDepositSweeper(link, parts.runtime(), parts.registry(), parts.files(), unnamed),
                 new RetentionEnforcer(parts));
     }
 
@@ -105,7 +105,7 @@ class HolderRoundTest {
     void anAbsenceCostsACheckIn() throws IOException {
         run();
         link.calls.clear();
-        parts.lease().noteAbsence();
+        parts.lease().recordOutage();
         run();
 
         assertThat(link.calls).singleElement().isInstanceOf(CheckIn.class);

@@ -16,14 +16,14 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.api.LedgerClosedException;
 import org.tallystick.internal.runtime.SystemRuntime;
 
-class HolderRuntimeTest {
+class CustodianRuntimeTest {
 
     private static final Duration LONG_WAIT = Duration.ofSeconds(60);
 
     @Test
     void closingFailsOpenAndLaterRequestsAndRunsNoFurtherTask() {
         SimulatedTime time = new SimulatedTime();
-        HolderRuntime runtime = time.runtime();
+        CustodianRuntime runtime = time.runtime();
         AtomicInteger ran = new AtomicInteger();
         CompletableFuture<Void> open =
                 runtime.request(() -> runtime.delay(Duration.ofSeconds(1)).thenRun(ran::incrementAndGet));
@@ -35,23 +35,23 @@ class HolderRuntimeTest {
 
         assertThat(ran).hasValue(0);
         assertThat(SimulatedTime.failureOf(open)).isInstanceOf(LedgerClosedException.class);
-        assertThatThrownBy(() -> runtime.await(Steps::done)).isInstanceOf(LedgerClosedException.class);
+        assertThatThrownBy(() -> runtime.await(IoFutures::done)).isInstanceOf(LedgerClosedException.class);
         assertThatThrownBy(runtime::requireOpen).isInstanceOf(LedgerClosedException.class);
     }
 
     @Test
     void awaitingThrowsWhatTheWorkHasThrown() {
-        HolderRuntime runtime = new SimulatedTime().runtime();
+        CustodianRuntime runtime = new SimulatedTime().runtime();
         for (Throwable thrown :
                 List.of(new IOException("disk"), new IllegalStateException("bug"), new Error("memory"))) {
-            assertThatThrownBy(() -> runtime.await(() -> Steps.done().thenCompose(done -> failedFuture(thrown))))
+            assertThatThrownBy(() -> runtime.await(() -> IoFutures.done().thenCompose(done -> failedFuture(thrown))))
                     .isSameAs(thrown);
         }
     }
 
     @Test
     void anInterruptEndsTheWaitAndStaysSet() {
-        HolderRuntime runtime = new SimulatedTime().runtime();
+        CustodianRuntime runtime = new SimulatedTime().runtime();
         Thread.currentThread().interrupt();
         Throwable thrown = catchThrowable(() -> runtime.await(CompletableFuture::new));
         assertThat(Thread.interrupted()).isTrue();
@@ -61,7 +61,7 @@ class HolderRuntimeTest {
     @Test
     void closingWaitsForATaskThatHasBegunButNotForTheOneThatCloses() throws Exception {
         try (SystemRuntime threads = new SystemRuntime("test", (thread, thrown) -> {})) {
-            HolderRuntime runtime = new HolderRuntime(threads);
+            CustodianRuntime runtime = new CustodianRuntime(threads);
             CompletableFuture<Void> begun = new CompletableFuture<>();
             CompletableFuture<Void> failedByClose = runtime.request(CompletableFuture::new);
             AtomicBoolean hasWritten = new AtomicBoolean();

@@ -33,11 +33,11 @@ import org.tallystick.spi.storage.AttachmentStore;
 import org.tallystick.testkit.MockSigner;
 import org.tallystick.testkit.store.InMemoryAttachments;
 
-class HolderStoreTest {
+class CustodianStoreTest {
     private static final Hash OWNER = Sha256.hash(Bytes.utf8("this node"));
 
     private final InMemoryAttachments volume = new InMemoryAttachments();
-    private final HolderRuntime runtime = new SimulatedTime().runtime();
+    private final CustodianRuntime runtime = new SimulatedTime().runtime();
     private final ScriptedLink link = new ScriptedLink();
     private final LastCopies lastCopies = new LastCopies(link, ScriptedLink.SELF.publicKey());
     private InMemoryAttachments vault = new InMemoryAttachments();
@@ -49,11 +49,11 @@ class HolderStoreTest {
     private Instant now = Instant.parse("2026-03-01T12:00:00Z");
     private Map<String, byte[]> olderFiles;
     private byte[] olderRoot;
-    private HolderStore running;
+    private CustodianStore running;
     private CheckInSchedule schedule;
     private Hash held;
 
-    private final HolderStore.Registry registry = new HolderStore.Registry() {
+    private final CustodianStore.Registry registry = new CustodianStore.Registry() {
         @Override
         public CompletableFuture<Boolean> accepts(CheckIn call) {
             checkIns++;
@@ -71,7 +71,7 @@ class HolderStoreTest {
         }
     };
 
-    private final WitnessNote note = new WitnessNote() {
+    private final VolumeMarkerRecord note = new VolumeMarkerRecord() {
         @Override
         public Optional<byte[]> read() {
             return besideBlocks;
@@ -112,13 +112,13 @@ class HolderStoreTest {
         }
     }
 
-    private HolderSetup setup(String... declared) {
-        HolderOptions options = new HolderOptions(Set.of(), Duration.ofDays(1), Set.of(declared), List.of());
-        return new HolderSetup(volume, vault, MockSigner.numbered(1), SaltSource.SECURE, options);
+    private CustodianSetup setup(String... declared) {
+        CustodianOptions options = new CustodianOptions(Set.of(), Duration.ofDays(1), Set.of(declared), List.of());
+        return new CustodianSetup(volume, vault, MockSigner.numbered(1), SaltSource.SECURE, options);
     }
 
     private void checkIn() throws IOException {
-        runtime.await(() -> schedule.now(List.of()));
+        runtime.await(() -> schedule.checkInNow(List.of()));
     }
 
     private void markNewFiles() throws IOException {
@@ -126,7 +126,7 @@ class HolderStoreTest {
     }
 
     private void open(StoreMark known, String... declared) throws IOException {
-        running = HolderStore.open(setup(declared), note, OWNER, known, lastCopies::isAnyMissingFrom, () -> now);
+        running = CustodianStore.open(setup(declared), note, OWNER, known, lastCopies::isAnyMissingFrom, () -> now);
         schedule = new CheckInSchedule(running, registry, () -> nanoTime);
     }
 
@@ -135,8 +135,8 @@ class HolderStoreTest {
         checkIn();
     }
 
-    private StoreLoss refusal(String... declared) {
-        StoreLoss loss = catchThrowableOfType(StoreLoss.class, () -> open(onLedger, declared));
+    private StoreLossException refusal(String... declared) {
+        StoreLossException loss = catchThrowableOfType(StoreLossException.class, () -> open(onLedger, declared));
         assertThat(loss).isNotNull();
         return loss;
     }
@@ -149,7 +149,7 @@ class HolderStoreTest {
     }
 
     private void read(String purpose) throws IOException {
-        running.logReading(entry(), new AccountId(OWNER), purpose, "town");
+        running.logAccess(entry(), new AccountId(OWNER), purpose, "town");
     }
 
     private Registration entry() {
@@ -187,7 +187,7 @@ class HolderStoreTest {
         assertThat(running.files().verify(later)).isTrue();
         assertThat(declarations).isEqualTo(1);
         suffer(mishap);
-        assertThatThrownBy(() -> start(code)).isInstanceOf(StoreLoss.class);
+        assertThatThrownBy(() -> start(code)).isInstanceOf(StoreLossException.class);
     }
 
     @ParameterizedTest
@@ -197,10 +197,10 @@ class HolderStoreTest {
         besideBlocks = Optional.empty();
         for (int restart = 0; restart < 5; restart++) {
             open(StoreMark.NONE);
-            assertThatThrownBy(this::checkIn).isInstanceOf(StoreLoss.class);
+            assertThatThrownBy(this::checkIn).isInstanceOf(StoreLossException.class);
         }
         int sent = checkIns;
-        StoreLoss loss = catchThrowableOfType(StoreLoss.class, this::checkIn);
+        StoreLossException loss = catchThrowableOfType(StoreLossException.class, this::checkIn);
         assertThat(checkIns).as("a refused check-in is not repeated at once").isEqualTo(sent);
         open(StoreMark.NONE, loss.code());
         checkIn();
@@ -217,8 +217,8 @@ class HolderStoreTest {
         copyNow();
         put();
         suffer(Mishap.OLDER_BOTH);
-        assertThatThrownBy(() -> running.files().requirePresent()).isInstanceOf(KeyRing.Vanished.class);
-        assertThatThrownBy(this::put).isInstanceOf(KeyRing.Vanished.class);
+        assertThatThrownBy(() -> running.files().requirePresent()).isInstanceOf(KeyRing.VolumeChangedException.class);
+        assertThatThrownBy(this::put).isInstanceOf(KeyRing.VolumeChangedException.class);
         assertThat(refusal().code()).isEqualTo(onLedger.lossCode());
         start(onLedger.lossCode());
         start();
@@ -226,11 +226,11 @@ class HolderStoreTest {
     }
 
     @Test
-    void theOnlyHolderDestroysNoKeyOfAFileThatAnUnfinishedCopyLacks() throws IOException {
+    void theOnlyCustodianDestroysNoKeyOfAFileThatAnUnfinishedCopyLacks() throws IOException {
         copyNow();
         removeFileOfHeld();
 
-        StoreLoss loss = catchThrowableOfType(StoreLoss.class, this::start);
+        StoreLossException loss = catchThrowableOfType(StoreLossException.class, this::start);
         assertThat(vault.root().orElseThrow()).isEqualTo(olderRoot);
         assertThat(loss).hasMessageContaining("1 of the 2 files");
 
@@ -239,9 +239,9 @@ class HolderStoreTest {
         assertThat(running.files().verify(held)).isTrue();
     }
 
-    /** The register then names this node as the only holder of {@code held}. */
+    /** The register then lists this node as the only custodian of {@code held}. */
     private void removeFileOfHeld() {
-        link.holders.remove(ScriptedLink.ARCHIVE);
+        link.custodians.remove(ScriptedLink.ARCHIVE);
         link.entries.put(held, entry());
         volume.files.keySet().removeIf(name -> name.startsWith(SealedFile.PREFIX + held));
     }
@@ -263,9 +263,9 @@ class HolderStoreTest {
     }
 
     @Test
-    void aHolderThatCanFetchAMissingFileStartsWithoutIt() throws IOException {
+    void aCustodianThatCanFetchAMissingFileStartsWithoutIt() throws IOException {
         removeFileOfHeld();
-        link.holders.add(ScriptedLink.ARCHIVE);
+        link.custodians.add(ScriptedLink.ARCHIVE);
 
         start();
 
@@ -274,7 +274,7 @@ class HolderStoreTest {
 
     @Test
     void aCrashAtAnyStepOfAnErasureIsNoLoss() throws IOException {
-        link.holders.remove(ScriptedLink.ARCHIVE);
+        link.custodians.remove(ScriptedLink.ARCHIVE);
         for (int steps = 0; steps < 12; steps++) {
             Hash goes = put();
             held = goes;
@@ -317,7 +317,7 @@ class HolderStoreTest {
         copyNow();
         read("appeal");
         suffer(Mishap.OLDER_BOTH);
-        assertThat(refusal()).hasMessageContaining("log of readings");
+        assertThat(refusal()).hasMessageContaining("access log");
         start(refusal().code());
         start();
         assertThat(declarations).isZero();
@@ -327,13 +327,13 @@ class HolderStoreTest {
     @EnumSource
     void aCrashAtAnyStepOfADeclaredLossStillSignsIt(Mishap mishap) throws IOException {
         suffer(mishap);
-        StoreLoss loss = refusal();
+        StoreLossException loss = refusal();
         for (int steps = 0; loss != null; steps++) { // each start gets a step further
             String code = loss.code();
             volume.stepsLeft.set(steps);
             assertThatThrownBy(() -> start(code)).hasMessage("the power is off");
             volume.stepsLeft.set(Long.MAX_VALUE);
-            loss = catchThrowableOfType(StoreLoss.class, this::start);
+            loss = catchThrowableOfType(StoreLossException.class, this::start);
         }
 
         assertThat(declarations).isEqualTo(1);
@@ -366,7 +366,7 @@ class HolderStoreTest {
     @Test
     void theStoreOfAnotherNodeIsLeftAlone() {
         Map<String, byte[]> files = Map.copyOf(volume.files);
-        assertThatThrownBy(() -> HolderStore.open(
+        assertThatThrownBy(() -> CustodianStore.open(
                         setup(), note, Hash.ZERO, StoreMark.NONE, lastCopies::isAnyMissingFrom, () -> now))
                 .hasMessageContaining("another node");
         assertThat(volume.files).isEqualTo(files);
@@ -380,8 +380,8 @@ class HolderStoreTest {
         byte[] root = vault.root().orElseThrow();
         suffer(mishap);
         byte[] inVault = vault.root().orElseThrow();
-        assertThatThrownBy(() -> running.files().erase(List.of(goes))).isInstanceOf(KeyRing.Vanished.class);
-        assertThatThrownBy(this::checkIn).isInstanceOf(KeyRing.Vanished.class);
+        assertThatThrownBy(() -> running.files().erase(List.of(goes))).isInstanceOf(KeyRing.VolumeChangedException.class);
+        assertThatThrownBy(this::checkIn).isInstanceOf(KeyRing.VolumeChangedException.class);
         assertThat(vault.root().orElseThrow()).isEqualTo(inVault);
 
         volume.files.putAll(files);
@@ -394,8 +394,8 @@ class HolderStoreTest {
     @Test
     void withoutItsVolumeTheNodeTakesAndLogsNothing() {
         volume.files.clear();
-        assertThatThrownBy(this::put).isInstanceOf(KeyRing.Vanished.class);
-        assertThatThrownBy(() -> read("assessment")).isInstanceOf(KeyRing.Vanished.class);
+        assertThatThrownBy(this::put).isInstanceOf(KeyRing.VolumeChangedException.class);
+        assertThatThrownBy(() -> read("assessment")).isInstanceOf(KeyRing.VolumeChangedException.class);
         assertThat(volume.files).isEmpty();
     }
 
@@ -410,12 +410,12 @@ class HolderStoreTest {
             Instant before = now;
             read("assessment");
             start();
-            assertThat(ReadingLog.isWhole(running.log().about(Set.of(held)), before))
+            assertThat(AttachmentAccessLog.isComplete(running.log().about(Set.of(held)), before))
                     .isTrue();
             mishap.run();
             now = now.plusSeconds(100);
             start(refusal().code());
-            assertThat(ReadingLog.isWhole(running.log().about(Set.of(held)), before))
+            assertThat(AttachmentAccessLog.isComplete(running.log().about(Set.of(held)), before))
                     .isFalse();
         }
         assertThat(declarations).isZero();
@@ -424,16 +424,16 @@ class HolderStoreTest {
 
     @Test
     void aListOfDerivedPlacesThatIsCutShortAnywhereIsALoss() throws IOException {
-        running.derived().remember(Set.of("a listener", "a table"));
-        byte[] whole = volume.files.get(DerivedPlaces.FILE);
+        running.derived().addAll(Set.of("a listener", "a table"));
+        byte[] whole = volume.files.get(DerivedDataLocations.FILE);
 
         for (int length = 0; length < whole.length; length++) {
-            volume.files.put(DerivedPlaces.FILE, Arrays.copyOf(whole, length));
+            volume.files.put(DerivedDataLocations.FILE, Arrays.copyOf(whole, length));
             assertThat(refusal()).hasMessageContaining("the file derived is missing or damaged");
         }
-        volume.files.put(DerivedPlaces.FILE, whole);
+        volume.files.put(DerivedDataLocations.FILE, whole);
         start();
-        assertThat(running.derived().knows(Set.of("a listener", "a table"))).isTrue();
+        assertThat(running.derived().containsAll(Set.of("a listener", "a table"))).isTrue();
     }
 
     @Test
@@ -441,14 +441,14 @@ class HolderStoreTest {
         read("assessment");
         volume.files.keySet().removeIf(name -> name.matches("log-[0-9]+"));
         assertThatThrownBy(() -> read("appeal")).isInstanceOf(IOException.class);
-        assertThat(refusal()).hasMessageContaining("log of readings");
+        assertThat(refusal()).hasMessageContaining("access log");
     }
 
     @Test
     void anOrganisationThatReadsWithoutEndLeavesLinesOfTheLogToTheOthers() throws IOException {
         InMemoryAttachments empty = new InMemoryAttachments();
-        ReadingLog log = new ReadingLog(
-                empty, Map.of(), new StoreWitness(empty, Map.of(), note), new VolumeShares(empty), 10, () -> now);
+        AttachmentAccessLog log = new AttachmentAccessLog(
+                empty, Map.of(), new VolumeMarker(empty, Map.of(), note), new VolumeQuotas(empty), 10, () -> now);
         AccountId reader = new AccountId(OWNER);
         for (int line = 0; line < 5; line++) {
             log.add(entry(), reader, "purpose " + line, "hostile");

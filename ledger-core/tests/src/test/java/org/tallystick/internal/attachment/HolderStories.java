@@ -17,7 +17,7 @@ import org.tallystick.contract.attachments.AttachmentRecords.ReceiptOf;
 import org.tallystick.model.Hash;
 import org.tallystick.model.Parameters;
 import org.tallystick.testkit.sim.SimCluster;
-import org.tallystick.testkit.sim.SimHolders;
+import org.tallystick.testkit.sim.SimCustodians;
 
 /** Four simulated nodes with the production code: town, neighbour and archive hold a class, the auditor does not. */
 abstract class HolderStories {
@@ -26,16 +26,16 @@ abstract class HolderStories {
     static final int NEIGHBOUR = 1;
     static final int ARCHIVE = 2;
     static final int AUDITOR = 3;
-    static final List<Integer> HOLDERS = List.of(TOWN, NEIGHBOUR, ARCHIVE);
+    static final List<Integer> CUSTODIANS = List.of(TOWN, NEIGHBOUR, ARCHIVE);
     static final String CHILD = "Saartje Jansen";
     static final int THREE_CHUNKS = 2 * Chunk.SIZE + 100;
 
     /** In simulated time. */
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(250);
 
-    final SimHolders sim;
+    final SimCustodians sim;
     final SimCluster cluster;
 
     HolderStories() {
@@ -45,15 +45,15 @@ abstract class HolderStories {
     HolderStories(boolean isClosedNetwork) {
         FirstValidatorEngine engine = new FirstValidatorEngine();
         SimCluster.Shape shape = new SimCluster.Shape(4, 0, 0, List.of(), Parameters.DEFAULT, engine.name());
-        sim = new SimHolders(shape, engine, isClosedNetwork, 1);
+        sim = new SimCustodians(shape, engine, isClosedNetwork, 1);
         cluster = sim.cluster();
     }
 
     @BeforeEach
-    void found() {
+    void createNetwork() {
         cluster.startAll();
-        sim.found(HOLDERS);
-        until(() -> HOLDERS.stream().allMatch(this::hasMadeItsStore) && haveOneHead());
+        sim.createClass(CUSTODIANS);
+        until(() -> CUSTODIANS.stream().allMatch(this::hasMadeItsStore) && haveOneHead());
     }
 
     private boolean hasMadeItsStore(int holder) {
@@ -71,13 +71,13 @@ abstract class HolderStories {
 
     void until(BooleanSupplier condition) {
         for (long look = 0; !condition.getAsBoolean(); look++) {
-            assertThat(look).as("looks at a condition").isLessThan(PATIENCE.dividedBy(BETWEEN_LOOKS));
+            assertThat(look).as("looks at a condition").isLessThan(TIMEOUT.dividedBy(BETWEEN_LOOKS));
             pass(BETWEEN_LOOKS);
         }
     }
 
     <R> R query(Query<R> query) {
-        return sim.await(sim.ask(TOWN, ledger -> ledger.query(query)));
+        return sim.await(sim.request(TOWN, ledger -> ledger.query(query)));
     }
 
     <R> R call(Call<R> call) {
@@ -86,13 +86,13 @@ abstract class HolderStories {
 
     /** Returns when the attachment is registered. */
     Hash deposit(int scanBytes) {
-        return sim.await(sim.deposit(TOWN, SimHolders.SimDocument.of(CHILD, scanBytes)));
+        return sim.await(sim.deposit(TOWN, SimCustodians.SimDocument.of(CHILD, scanBytes)));
     }
 
-    /** Returns when all three holders have the attachment, and all nodes its entry. */
+    /** Returns when all three custodians have the attachment, and all nodes its entry. */
     Hash depositEverywhere(int scanBytes) {
         Hash commitment = deposit(scanBytes);
-        until(() -> HOLDERS.stream().allMatch(holder -> holds(holder, commitment)) && haveOneHead());
+        until(() -> CUSTODIANS.stream().allMatch(holder -> holds(holder, commitment)) && haveOneHead());
         return commitment;
     }
 
@@ -115,12 +115,12 @@ abstract class HolderStories {
         return receipt(order).missing().stream().map(Custodian::organisation).toList();
     }
 
-    SimHolders.SimDocument read(int machine, Hash commitment) {
+    SimCustodians.SimDocument read(int machine, Hash commitment) {
         return sim.await(sim.read(machine, commitment));
     }
 
     boolean holds(int machine, Hash commitment) {
-        return sim.on(machine).volume().holds(commitment);
+        return sim.on(machine).volume().stores(commitment);
     }
 
     AttachmentService service(int machine) {

@@ -19,14 +19,14 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 import org.tallystick.testkit.store.InMemoryAttachments;
 
-class LapsedDepositSweeperTest {
+class ExpiredDepositSweeperTest {
     private static final Instant MUCH_LATER = NOW.plus(Duration.ofDays(1));
 
     private final SimulatedTime time = new SimulatedTime();
     private final ScriptedLink link = new ScriptedLink();
     private SealedFiles files;
-    private UnnamedDeposits unnamed;
-    private LapsedDepositSweeper sweeper;
+    private UnreferencedDeposits unnamed;
+    private ExpiredDepositSweeper sweeper;
     private Hash deposit;
 
     @BeforeEach
@@ -34,9 +34,9 @@ class LapsedDepositSweeperTest {
         InMemoryAttachments disk = new InMemoryAttachments();
         files = new SealedFiles(disk, disk, disk.open());
         deposit = store(Hash.ZERO);
-        unnamed = new UnnamedDeposits(files);
-        RegisterClient register = new RegisterClient(link, ScriptedLink.SELF, time.runtime());
-        sweeper = new LapsedDepositSweeper(link, time.runtime(), register, files, unnamed);
+        unnamed = new UnreferencedDeposits(files);
+        AttachmentRegistryClient register = new AttachmentRegistryClient(link, ScriptedLink.SELF, time.runtime());
+        sweeper = new ExpiredDepositSweeper(link, time.runtime(), register, files, unnamed);
     }
 
     private Hash store(Hash terms) throws IOException {
@@ -64,7 +64,7 @@ class LapsedDepositSweeperTest {
 
     @Test
     void aDepositThatIsNotYetOverdueCostsNoBlock() throws IOException {
-        sweep(NOW.plus(AttachmentsContract.DEPOSIT_TIME), NOW);
+        sweep(NOW.plus(AttachmentsContract.DEPOSIT_TTL), NOW);
 
         assertThat(unnamed.all()).containsExactly(deposit);
         assertThat(link.calls).isEmpty();

@@ -29,8 +29,8 @@ class LastCopiesTest {
     }
 
     @Test
-    void theOnlyHolderNeedsEachFileThatIsNotErased() {
-        link.holders.remove(ScriptedLink.ARCHIVE);
+    void theOnlyCustodianNeedsEachFileThatIsNotErased() {
+        link.custodians.remove(ScriptedLink.ARCHIVE);
         Hash first = register("first", Optional.empty());
         Hash second = register("second", Optional.empty());
         register("erased", Optional.of(1L));
@@ -45,7 +45,7 @@ class LastCopiesTest {
         register("bill", Optional.empty());
         assertThat(lastCopies.isAnyMissingFrom(Set.of())).isFalse();
 
-        link.holders.remove(ScriptedLink.TOWN);
+        link.custodians.remove(ScriptedLink.TOWN);
         assertThat(lastCopies.isAnyMissingFrom(Set.of())).isFalse();
     }
 }

@@ -30,7 +30,7 @@ class PeerQueuesTest {
 
     private CompletableFuture<Void> serve(String request) {
         served.add(request);
-        return Steps.done();
+        return IoFutures.done();
     }
 
     private void serveAll() {
@@ -40,16 +40,16 @@ class PeerQueuesTest {
     }
 
     @Test
-    void strangersWithEverNewKeysShareOneQueueAndLeaveRoomToAMember() {
+    void unknownPeersWithEverNewKeysShareOneQueueAndLeaveCapacityForAMember() {
         long taken = IntStream.range(0, 300)
                 .filter(unused -> queues.add(newNode(), false, pace -> serve("stranger")))
                 .count();
 
-        assertThat(taken).isEqualTo(PeerQueues.MAX_WAITING);
+        assertThat(taken).isEqualTo(PeerQueues.MAX_QUEUED);
         assertThat(queues.add(member, false, pace -> serve("member"))).isTrue();
         serveAll();
         assertThat(served.indexOf("member")).isEqualTo(1);
-        assertThat(served).hasSize(PeerQueues.MAX_WAITING + 1);
+        assertThat(served).hasSize(PeerQueues.MAX_QUEUED + 1);
     }
 
     @Test
@@ -66,15 +66,15 @@ class PeerQueuesTest {
     }
 
     @Test
-    void aFullQueueOfOffersLeavesRoomForReadingAndComesFreeAgain() {
-        for (int i = 0; i < PeerQueues.MAX_WAITING; i++) {
-            queues.add(member, true, pace -> Steps.done());
+    void aFullQueueOfOffersLeavesCapacityForReadingAndComesFreeAgain() {
+        for (int i = 0; i < PeerQueues.MAX_QUEUED; i++) {
+            queues.add(member, true, pace -> IoFutures.done());
         }
 
-        assertThat(queues.add(member, true, pace -> Steps.done())).isFalse();
-        assertThat(queues.add(member, false, pace -> Steps.done())).isTrue();
+        assertThat(queues.add(member, true, pace -> IoFutures.done())).isFalse();
+        assertThat(queues.add(member, false, pace -> IoFutures.done())).isTrue();
         serveAll();
-        assertThat(queues.add(member, true, pace -> Steps.done())).isTrue();
+        assertThat(queues.add(member, true, pace -> IoFutures.done())).isTrue();
     }
 
     @Test

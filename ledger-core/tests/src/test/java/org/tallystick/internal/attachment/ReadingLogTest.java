@@ -19,29 +19,29 @@ import org.tallystick.contract.Deposit.DepositTerms;
 import org.tallystick.contract.attachments.AttachmentRecords.Registration;
 import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.crypto.Sha256;
-import org.tallystick.internal.attachment.ReadingIndex.StoredLine;
+import org.tallystick.internal.attachment.AccessLogIndex.StoredLine;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.testkit.store.InMemoryAttachments;
 
-class ReadingLogTest {
+class AttachmentAccessLogTest {
     private static final Instant START = Instant.parse("2026-03-01T12:00:00Z");
     private static final Hash BILL = Sha256.hash(Bytes.utf8("bill"));
     private static final Hash OTHER = Sha256.hash(Bytes.utf8("other"));
 
     private final InMemoryAttachments volume = new InMemoryAttachments();
     private Instant now = START;
-    private VolumeShares shares;
-    private ReadingLog log;
+    private VolumeQuotas shares;
+    private AttachmentAccessLog log;
 
     @BeforeEach
     void start() throws IOException {
         Map<String, Long> found = volume.open();
-        shares = new VolumeShares(volume);
-        shares.shareAmong(List.of("town", "hostile"));
-        StoreWitness witness = new StoreWitness(volume, found, WitnessNote.NONE);
-        log = new ReadingLog(volume, found, witness, shares, ReadingLog.MAX_LINES_A_DAY, () -> now);
+        shares = new VolumeQuotas(volume);
+        shares.reserveFor(List.of("town", "hostile"));
+        VolumeMarker marker = new VolumeMarker(volume, found, VolumeMarkerRecord.NONE);
+        log = new AttachmentAccessLog(volume, found, marker, shares, AttachmentAccessLog.MAX_LINES_PER_DAY, () -> now);
         log.begin();
     }
 
@@ -69,8 +69,8 @@ class ReadingLogTest {
     }
 
     private List<String> purposes(Hash... commitments) throws IOException {
-        return ReadingLog.split(log.about(Set.of(commitments)))
-                .flatMap(ReadingLog::parse)
+        return AttachmentAccessLog.split(log.about(Set.of(commitments)))
+                .flatMap(AttachmentAccessLog::parse)
                 .map(Reading::purpose)
                 .toList();
     }
@@ -84,27 +84,27 @@ class ReadingLogTest {
     }
 
     @Test
-    void readingsTakeRoomInTheirOrganisationsShareUntilTheyExpire() throws IOException {
+    void readingsTakeCapacityInTheirOrganisationsShareUntilTheyExpire() throws IOException {
         volume.capacity.set(240_000);
         assertThatThrownBy(() -> flood(2_000)).hasMessageContaining("hostile has used up its share");
-        assertThat(log.linesOf(AttachmentsContract.dayOf(now))).isGreaterThan(ReadingLog.ASSURED_LINES_A_DAY);
+        assertThat(log.linesOf(AttachmentsContract.dayOf(now))).isGreaterThan(AttachmentAccessLog.GUARANTEED_LINES_PER_DAY);
         nextDay();
         read(BILL, "assessment", "town");
 
         start();
-        assertThatThrownBy(() -> shares.requireRoom("hostile", 0, 1_000)).hasMessageContaining("its share");
-        shares.requireRoom("town", 0, 50_000);
+        assertThatThrownBy(() -> shares.requireCapacity("hostile", 0, 1_000)).hasMessageContaining("its share");
+        shares.requireCapacity("town", 0, 50_000);
         read(OTHER, "an assured one", "hostile");
 
         log.removeOld(now.plus(Duration.ofDays(731)));
-        shares.requireRoom("hostile", 0, 150_000);
+        shares.requireCapacity("hostile", 0, 150_000);
         assertThat(purposes(BILL, OTHER)).containsExactly("assessment", "an assured one");
     }
 
     @Test
     void onePersonWhoReadsWithoutEndLeavesLinesToTheOthers() throws IOException {
         Map<String, Long> found = volume.open();
-        log = new ReadingLog(volume, found, new StoreWitness(volume, found, WitnessNote.NONE), shares, 900, () -> now);
+        log = new AttachmentAccessLog(volume, found, new VolumeMarker(volume, found, VolumeMarkerRecord.NONE), shares, 900, () -> now);
         assertThatThrownBy(() -> readOwn("greedy", 900)).hasMessageContaining("used up");
 
         readOwn("modest", 20);
@@ -117,19 +117,19 @@ class ReadingLogTest {
     void neitherAQuestionNorAStartReadsTheDaysOfAnotherAttachment() throws IOException {
         read(BILL, "assessment", "town");
         nextDay();
-        flood(ReadingLog.MAX_ANSWER + 1);
+        flood(AttachmentAccessLog.MAX_RESPONSE_LINES + 1);
         String flooded = today();
         nextDay();
         read(BILL, "appeal", "town");
-        assertThat(purposes(OTHER)).hasSize(ReadingLog.MAX_ANSWER).startsWith("purpose 1");
-        assertThat(ReadingLog.isWhole(log.about(Set.of(OTHER)), START)).isFalse();
+        assertThat(purposes(OTHER)).hasSize(AttachmentAccessLog.MAX_RESPONSE_LINES).startsWith("purpose 1");
+        assertThat(AttachmentAccessLog.isComplete(log.about(Set.of(OTHER)), START)).isFalse();
 
         Map<String, Long> found = volume.open();
         volume.files.remove(flooded); // reading it would throw
-        StoreWitness witness = new StoreWitness(volume, found, WitnessNote.NONE);
-        log = new ReadingLog(volume, found, witness, shares, ReadingLog.MAX_LINES_A_DAY, () -> now);
+        VolumeMarker marker = new VolumeMarker(volume, found, VolumeMarkerRecord.NONE);
+        log = new AttachmentAccessLog(volume, found, marker, shares, AttachmentAccessLog.MAX_LINES_PER_DAY, () -> now);
         assertThat(purposes(BILL)).containsExactly("assessment", "appeal");
-        assertThat(ReadingLog.isWhole(log.about(Set.of(BILL)), START)).isTrue();
+        assertThat(AttachmentAccessLog.isComplete(log.about(Set.of(BILL)), START)).isTrue();
     }
 
     @Test
@@ -140,11 +140,11 @@ class ReadingLogTest {
         byte[] torn = Arrays.copyOf(volume.files.get(today()), 2 * StoredLine.SIZE);
         System.arraycopy(BILL.toArray(), 0, torn, StoredLine.SIZE, Hash.SIZE);
         volume.files.put(today(), torn);
-        volume.files.get(ReadingIndex.FILE)[Long.BYTES] ^= 1;
+        volume.files.get(AccessLogIndex.FILE)[Long.BYTES] ^= 1;
         start();
         assertThat(purposes(BILL)).containsExactly("assessment", "appeal");
 
-        volume.files.remove(ReadingIndex.FILE);
+        volume.files.remove(AccessLogIndex.FILE);
         start();
         assertThat(purposes(BILL)).containsExactly("assessment", "appeal");
     }
@@ -166,10 +166,10 @@ class ReadingLogTest {
     }
 
     @Test
-    void aDamagedLineMakesTheAnswerIncomplete() throws IOException {
+    void aCorruptLineMakesTheResponseIncomplete() throws IOException {
         read(BILL, "assessment", "town");
         read(BILL, "appeal", "town");
         volume.files.get(today())[0] ^= 1;
-        assertThat(ReadingLog.isWhole(log.about(Set.of(BILL)), START)).isFalse();
+        assertThat(AttachmentAccessLog.isComplete(log.about(Set.of(BILL)), START)).isFalse();
     }
 }

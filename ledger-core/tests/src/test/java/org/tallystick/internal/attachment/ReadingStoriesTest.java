@@ -22,7 +22,7 @@ import org.tallystick.crypto.Signer;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 import org.tallystick.testkit.MockSigner;
-import org.tallystick.testkit.sim.SimHolders;
+import org.tallystick.testkit.sim.SimCustodians;
 
 /** {@link AttachmentReader}, {@link AttachmentServer} and {@link SubjectAccess} on simulated nodes of a closed network. */
 class ReadingStoriesTest extends HolderStories {
@@ -32,33 +32,33 @@ class ReadingStoriesTest extends HolderStories {
     }
 
     private OpenAttachment open(int machine, Hash commitment, AccountId reader, Signer... keys) {
-        return sim.await(sim.ask(machine, ledger -> service(machine).beginRead(commitment, reader, "", List.of(keys))));
+        return sim.await(sim.request(machine, ledger -> service(machine).readAsync(commitment, reader, "", List.of(keys))));
     }
 
     private List<Holding> about(int machine) {
-        return sim.await(sim.ask(machine, ledger -> service(machine).beginAbout(sim.clerkId(), Optional.empty())));
+        return sim.await(sim.request(machine, ledger -> service(machine).aboutAsync(sim.clerkId(), Optional.empty())));
     }
 
     @Test
-    void aNodeThatIsNoHolderReadsOnlyWithTheKeyOfAnEntitledReader() {
+    void aNodeThatIsNotACustodianReadsOnlyWithTheKeyOfAnEntitledReader() {
         Hash commitment = depositEverywhere(THREE_CHUNKS);
-        Signer stranger = MockSigner.numbered(99);
+        Signer nonMember = MockSigner.numbered(99);
 
         assertThat(read(AUDITOR, commitment).name()).isEqualTo(CHILD);
         assertThatThrownBy(() -> open(AUDITOR, commitment, sim.clerkId()))
                 .hasMessageContaining("needs the reader's keys");
-        assertThatThrownBy(() -> open(AUDITOR, commitment, sim.clerkId(), stranger))
-                .hasMessageContainingAll("no holder delivered", "v1: a node that is no holder needs the reader's keys");
-        assertThatThrownBy(() -> open(TOWN, commitment, AccountCodec.idOf(stranger.publicKey())))
+        assertThatThrownBy(() -> open(AUDITOR, commitment, sim.clerkId(), nonMember))
+                .hasMessageContainingAll("no custodian delivered", "v1: a node that is not a custodian needs the reader's keys");
+        assertThatThrownBy(() -> open(TOWN, commitment, AccountCodec.idOf(nonMember.publicKey())))
                 .hasMessageContaining("may not read");
     }
 
     @Test
-    void aHolderWithADamagedCopyReadsAnothersWithoutKeysAndFetchesIt() {
+    void aCustodianWithACorruptCopyReadsAnothersWithoutKeysAndFetchesIt() {
         Hash commitment = depositEverywhere(0);
-        sim.on(ARCHIVE).volume().damage(commitment);
+        sim.on(ARCHIVE).volume().corrupt(commitment);
         assertThat(open(ARCHIVE, commitment, sim.clerkId())
-                        .as(SimHolders.SimDocument.class)
+                        .as(SimCustodians.SimDocument.class)
                         .name())
                 .isEqualTo(CHILD);
         until(() -> holds(ARCHIVE, commitment));
@@ -69,7 +69,7 @@ class ReadingStoriesTest extends HolderStories {
         Hash commitment = depositEverywhere(THREE_CHUNKS);
         OpenAttachment local = open(TOWN, commitment, sim.clerkId());
         OpenAttachment remote = open(AUDITOR, commitment, sim.clerkId(), sim.clerk());
-        InputStream scan = local.as(SimHolders.SimDocument.class).scan().open();
+        InputStream scan = local.as(SimCustodians.SimDocument.class).scan().open();
         pass(Duration.ofSeconds(2));
         assertThat(remote.disclose("name").isOf(commitment)).isTrue();
         assertThatThrownBy(() -> local.disclose("scan")).hasMessageContaining("no field scan that can be shown alone");
@@ -83,7 +83,7 @@ class ReadingStoriesTest extends HolderStories {
     }
 
     @Test
-    void aPersonSeesTheReadingsAtAllHoldersThatAnswer() {
+    void aPersonSeesTheReadingsAtAllCustodiansThatAnswer() {
         Hash commitment = depositEverywhere(0);
         read(NEIGHBOUR, commitment);
         LocalDate today =
@@ -104,7 +104,7 @@ class ReadingStoriesTest extends HolderStories {
     void aClosedNodeFailsWhatIsUnderWayAndAllThatFollows() {
         Hash commitment = depositEverywhere(0);
         AttachmentService service = service(TOWN);
-        CompletableFuture<Hash> underWay = sim.deposit(TOWN, SimHolders.SimDocument.of(CHILD, 0));
+        CompletableFuture<Hash> underWay = sim.deposit(TOWN, SimCustodians.SimDocument.of(CHILD, 0));
         service.close();
 
         assertThatThrownBy(() -> sim.await(underWay)).hasCauseInstanceOf(LedgerClosedException.class);

@@ -49,7 +49,7 @@ class RecurringTaskTest {
         task.wake();
         time.passMoment();
         rounds.get(0).completeExceptionally(new NodeResumingException());
-        time.pass(RecurringTask.PAUSE_AFTER_FAILURE);
+        time.pass(RecurringTask.RETRY_DELAY);
 
         assertThat(task.problem()).isEmpty();
         assertThat(rounds).hasSize(2);
@@ -62,18 +62,18 @@ class RecurringTaskTest {
         rounds.get(0).completeExceptionally(new IOException("a secret path"));
         assertThat(task.problem()).contains("This node cannot erase attachments; see the log.");
 
-        time.pass(RecurringTask.PAUSE_AFTER_FAILURE);
-        rounds.get(1).completeExceptionally(StoreLoss.of(StoreMark.NONE));
+        time.pass(RecurringTask.RETRY_DELAY);
+        rounds.get(1).completeExceptionally(StoreLossException.of(StoreMark.NONE));
         assertThat(task.problem().orElseThrow()).contains("serves no attachments", "declare-loss=");
 
-        time.pass(RecurringTask.PAUSE_AFTER_FAILURE);
+        time.pass(RecurringTask.RETRY_DELAY);
         rounds.get(2).complete(null);
         assertThat(task.problem()).isEmpty();
     }
 
     private void endRound(SubmitResult result) {
         rounds.get(rounds.size() - 1).completeExceptionally(new SubmitException(result));
-        time.pass(RecurringTask.PAUSE_AFTER_FAILURE);
+        time.pass(RecurringTask.RETRY_DELAY);
     }
 
     private static SubmitResult rejected(Rejection.Reason reason) {

@@ -13,12 +13,12 @@ import org.tallystick.contract.attachments.AttachmentRecords.Expire;
 class RetentionEnforcerTest {
     private final SimulatedTime time = new SimulatedTime();
     private final ScriptedLink link = new ScriptedLink();
-    private HolderParts parts;
+    private CustodianContext parts;
     private RetentionEnforcer enforcer;
 
     @BeforeEach
     void assemble() throws IOException {
-        parts = ScriptedHolder.assemble(link, time);
+        parts = ScriptedCustodian.assemble(link, time);
         enforcer = new RetentionEnforcer(parts);
         link.due = List.of("town");
     }
@@ -31,7 +31,7 @@ class RetentionEnforcerTest {
 
     private void runAsCurrent() {
         parts.lease().isCurrent(); // notices the time that has passed
-        parts.lease().renew(parts.lease().lastAbsence());
+        parts.lease().renew(parts.lease().lastOutage());
         run();
     }
 
@@ -62,7 +62,7 @@ class RetentionEnforcerTest {
 
     @Test
     void aReprieveLastsAnHourFromTheFirstRoundOfACurrentNode() {
-        enforcer.reprieve();
+        enforcer.startGracePeriod();
         run();
         time.pass(Duration.ofHours(2));
         runAsCurrent();

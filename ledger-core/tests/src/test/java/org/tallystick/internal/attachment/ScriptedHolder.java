@@ -7,29 +7,29 @@ import java.util.Set;
 import org.tallystick.contract.attachments.AttachmentRecords.StoreMark;
 import org.tallystick.testkit.store.InMemoryAttachments;
 
-/** The parts of a holder with an empty store on a {@link ScriptedLink}, for tests of single duties. */
-final class ScriptedHolder {
-    private ScriptedHolder() {}
+/** A custodian's components with an empty store on a {@link ScriptedLink}, for testing individual tasks. */
+final class ScriptedCustodian {
+    private ScriptedCustodian() {}
 
-    static HolderParts assemble(ScriptedLink link, SimulatedTime time) throws IOException {
+    static CustodianContext assemble(ScriptedLink link, SimulatedTime time) throws IOException {
         InMemoryAttachments disk = new InMemoryAttachments();
-        HolderOptions options = new HolderOptions(Set.of(), Duration.ofDays(1), Set.of(), List.of());
-        HolderStore store = HolderStore.open(
-                new HolderSetup(disk, disk, ScriptedLink.SELF, SaltSource.SECURE, options),
-                link.note(),
+        CustodianOptions options = new CustodianOptions(Set.of(), Duration.ofDays(1), Set.of(), List.of());
+        CustodianStore store = CustodianStore.open(
+                new CustodianSetup(disk, disk, ScriptedLink.SELF, SaltSource.SECURE, options),
+                link.markerRecord(),
                 StoreLabel.ownerOf(link.chainId(), ScriptedLink.SELF.publicKey()),
                 StoreMark.NONE,
                 files -> false,
                 link::now);
-        HolderRuntime runtime = time.runtime();
-        RegisterClient register = new RegisterClient(link, ScriptedLink.SELF, runtime);
-        return new HolderParts(
+        CustodianRuntime runtime = time.runtime();
+        AttachmentRegistryClient register = new AttachmentRegistryClient(link, ScriptedLink.SELF, runtime);
+        return new CustodianContext(
                 link,
                 runtime,
                 register,
-                new HolderLease(link::isRunning, runtime),
+                new CustodianLease(link::isRunning, runtime),
                 new TransferLimiter(runtime),
                 store,
-                new HolderClient(new SealedChannel(link::send, runtime, link.chainId()), runtime));
+                new CustodianClient(new SealedChannel(link::send, runtime, link.chainId()), runtime));
     }
 }

@@ -50,11 +50,11 @@ import org.tallystick.testkit.MockSigner;
 final class ScriptedLink implements AttachmentLink {
 
     static final Signer SELF = MockSigner.numbered(1);
-    static final Signer OTHER_HOLDER = MockSigner.numbered(2);
+    static final Signer OTHER_CUSTODIAN = MockSigner.numbered(2);
     static final DataClass BENEFITS = new DataClass("town", "benefits");
     static final Instant NOW = Instant.parse("2026-03-01T12:00:00Z");
     static final Custodian TOWN = new Custodian(SELF.publicKey(), "town", Optional.empty());
-    static final Custodian ARCHIVE = new Custodian(OTHER_HOLDER.publicKey(), "archive", Optional.empty());
+    static final Custodian ARCHIVE = new Custodian(OTHER_CUSTODIAN.publicKey(), "archive", Optional.empty());
 
     /** The calls that the node has made. Each is final at once, in a block of its own. */
     final List<Call<?>> calls = new ArrayList<>();
@@ -65,7 +65,7 @@ final class ScriptedLink implements AttachmentLink {
     Optional<Projection.Erased> projection = Optional.empty();
     final Map<Hash, Registration> entries = new HashMap<>();
     final List<Withdrawal> withdrawals = new ArrayList<>();
-    final List<Custodian> holders = new ArrayList<>(List.of(TOWN, ARCHIVE));
+    final List<Custodian> custodians = new ArrayList<>(List.of(TOWN, ARCHIVE));
     Instant clock = NOW;
     Instant blockTime = NOW;
     boolean isInvited = true;
@@ -90,19 +90,19 @@ final class ScriptedLink implements AttachmentLink {
         blocks.add(Sha256.hash(Bytes.utf8("block " + ++blocksEver)));
     }
 
-    /** Makes the node a holder in a new block. */
+    /** Makes the node a custodian in a new block. */
     void invite() {
         isInvited = true;
         addBlock();
     }
 
     /** Puts an order into force in a new block. */
-    ErasureOrder order(Custodian... holders) {
-        return orderFor(Sha256.hash(Bytes.utf8("attachment " + blocksEver)), holders);
+    ErasureOrder order(Custodian... custodians) {
+        return orderFor(Sha256.hash(Bytes.utf8("attachment " + blocksEver)), custodians);
     }
 
     /** The same for an attachment. */
-    ErasureOrder orderFor(Hash commitment, Custodian... holders) {
+    ErasureOrder orderFor(Hash commitment, Custodian... custodians) {
         addBlock();
         long turn = orders.size() + 1L;
         BlockRef block = head();
@@ -117,7 +117,7 @@ final class ScriptedLink implements AttachmentLink {
                 block.height(),
                 NOW,
                 List.of(commitment),
-                List.of(holders)));
+                List.of(custodians)));
         return orders.get(orders.size() - 1);
     }
 
@@ -144,7 +144,7 @@ final class ScriptedLink implements AttachmentLink {
             ordersRead++;
             return (R) Optional.of(orders.get((int) order.turn() - 1));
         } else if (query instanceof RulesOf) {
-            return (R) new ClassRules(1, 0, List.copyOf(holders), List.of(), List.of());
+            return (R) new ClassRules(1, 0, List.copyOf(custodians), List.of(), List.of());
         } else if (query instanceof EntryOf wanted) {
             return (R) Optional.ofNullable(entries.get(wanted.commitment()));
         } else if (query instanceof EntriesFrom from) {
@@ -169,7 +169,7 @@ final class ScriptedLink implements AttachmentLink {
         } else if (call instanceof Confirm confirm) {
             confirmed = confirm.upTo();
         }
-        return Steps.done();
+        return IoFutures.done();
     }
 
     @Override
@@ -186,14 +186,14 @@ final class ScriptedLink implements AttachmentLink {
     public ValidatorSet validators() {
         return new ValidatorSet(
                 0,
-                holders.stream()
-                        .map(holder -> validator(holder, 11 + holders.indexOf(holder)))
+                custodians.stream()
+                        .map(custodian -> validator(custodian, 11 + custodians.indexOf(custodian)))
                         .toList());
     }
 
-    private static Validator validator(Custodian holder, int votingKey) {
+    private static Validator validator(Custodian custodian, int votingKey) {
         return new Validator(
-                holder.organisation(), MockSigner.numbered(votingKey).publicKey(), new NodeId(holder.node()));
+                custodian.organisation(), MockSigner.numbered(votingKey).publicKey(), new NodeId(custodian.node()));
     }
 
     @Override
@@ -227,7 +227,7 @@ final class ScriptedLink implements AttachmentLink {
     }
 
     @Override
-    public boolean hasRegister() {
+    public boolean hasRegistry() {
         return true;
     }
 
@@ -247,8 +247,8 @@ final class ScriptedLink implements AttachmentLink {
     }
 
     @Override
-    public WitnessNote note() {
-        return WitnessNote.NONE;
+    public VolumeMarkerRecord markerRecord() {
+        return VolumeMarkerRecord.NONE;
     }
 
     @Override

@@ -19,27 +19,27 @@ import org.tallystick.testkit.MockSigner;
 class SealedChannelTest {
 
     private static final NodeId ASKER = new NodeId(MockSigner.numbered(1).publicKey());
-    private static final NodeId HOLDER = new NodeId(MockSigner.numbered(2).publicKey());
-    private static final NodeId STRANGER = new NodeId(MockSigner.numbered(3).publicKey());
+    private static final NodeId CUSTODIAN = new NodeId(MockSigner.numbered(2).publicKey());
+    private static final NodeId NON_MEMBER = new NodeId(MockSigner.numbered(3).publicKey());
     private static final Bytes QUESTION = Bytes.utf8("chunk 0");
     private static final Bytes SECRET = Bytes.utf8("Saartje Jansen");
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private final SimulatedTime time = new SimulatedTime();
     private final Deque<byte[]> wire = new ArrayDeque<>();
     private final SealedChannel asker = channelOn(Hash.ZERO);
-    private final SealedChannel holder = channelOn(Hash.ZERO);
+    private final SealedChannel custodian = channelOn(Hash.ZERO);
 
     private SealedChannel channelOn(Hash chainId) {
         return new SealedChannel((to, payload) -> wire.add(payload), time.runtime(), chainId);
     }
 
     private CompletableFuture<Bytes> ask() {
-        return asker.ask(HOLDER, QUESTION, PATIENCE);
+        return asker.request(CUSTODIAN, QUESTION, TIMEOUT);
     }
 
-    private SealedChannel.Asked lastRequest() {
-        return holder.received(ASKER, wire.removeLast()).orElseThrow();
+    private SealedChannel.IncomingRequest lastRequest() {
+        return custodian.received(ASKER, wire.removeLast()).orElseThrow();
     }
 
     private void deliverFrom(NodeId sender) {
@@ -48,56 +48,56 @@ class SealedChannelTest {
     }
 
     @Test
-    void anAnswerTravelsSealedAndCountsOnlyFromThePeerThatWasAsked() {
+    void aResponseTravelsSealedAndCountsOnlyFromThePeerThatWasAsked() {
         CompletableFuture<Bytes> answer = ask();
-        SealedChannel.Asked asked = lastRequest();
+        SealedChannel.IncomingRequest asked = lastRequest();
         assertThat(asked.body()).isEqualTo(QUESTION);
-        holder.answer(asked, SECRET);
+        custodian.respond(asked, SECRET);
         assertThat(Bytes.wrap(wire.getLast()).toHex()).doesNotContain(SECRET.toHex());
 
-        deliverFrom(STRANGER);
+        deliverFrom(NON_MEMBER);
         assertThat(answer).isNotDone();
-        deliverFrom(HOLDER);
+        deliverFrom(CUSTODIAN);
         assertThat(answer).isCompletedWithValue(SECRET);
     }
 
     @Test
     void aRequestFailsAtOnceWhenItsPeerIsLost() {
         CompletableFuture<Bytes> answer = ask();
-        asker.disconnected(STRANGER);
+        asker.disconnected(NON_MEMBER);
         time.passMoment();
         assertThat(answer).isNotDone();
 
-        asker.disconnected(HOLDER);
+        asker.disconnected(CUSTODIAN);
         time.passMoment();
         assertThat(SimulatedTime.failureOf(answer)).hasMessage("the connection was lost");
     }
 
     @ParameterizedTest
     @ValueSource(ints = {9, 20, 80, 100})
-    void anAnswerWithAChangedByteIsRejected(int position) {
+    void aResponseWithAChangedByteIsRejected(int position) {
         CompletableFuture<Bytes> answer = ask();
-        holder.answer(lastRequest(), SECRET);
+        custodian.respond(lastRequest(), SECRET);
         wire.getLast()[position] ^= 1;
-        deliverFrom(HOLDER);
+        deliverFrom(CUSTODIAN);
         assertThat(SimulatedTime.failureOf(answer)).isInstanceOf(SealedChannel.Denied.class);
     }
 
     @Test
-    void anAnswerFromAnotherLedgerIsRejected() {
+    void aResponseFromAnotherLedgerIsRejected() {
         CompletableFuture<Bytes> answer = ask();
-        channelOn(Sha256.hash(QUESTION)).answer(lastRequest(), SECRET);
-        deliverFrom(HOLDER);
-        assertThat(SimulatedTime.failureOf(answer)).hasMessage("its answer cannot be opened");
+        channelOn(Sha256.hash(QUESTION)).respond(lastRequest(), SECRET);
+        deliverFrom(CUSTODIAN);
+        assertThat(SimulatedTime.failureOf(answer)).hasMessage("its response cannot be decrypted");
     }
 
     @Test
-    void theKeyForAnswersIsReplacedAfterAMinute() {
+    void theKeyForResponsesIsReplacedAfterAMinute() {
         ask();
         Bytes first = lastRequest().recipient();
         ask();
         assertThat(lastRequest().recipient()).isEqualTo(first);
-        time.pass(AnswerCipher.KEY_LIFETIME);
+        time.pass(ResponseCipher.KEY_LIFETIME);
         ask();
         assertThat(lastRequest().recipient()).isNotEqualTo(first);
     }
@@ -105,8 +105,8 @@ class SealedChannelTest {
     @Test
     void aDenialGivesTheBeginningOfItsReason() {
         CompletableFuture<Bytes> answer = ask();
-        holder.deny(lastRequest(), "not yours " + "€".repeat(2_000));
-        deliverFrom(HOLDER);
+        custodian.deny(lastRequest(), "not yours " + "€".repeat(2_000));
+        deliverFrom(CUSTODIAN);
         assertThat(SimulatedTime.failureOf(answer))
                 .isInstanceOf(SealedChannel.Denied.class)
                 .hasMessageStartingWith("not yours");
@@ -115,19 +115,19 @@ class SealedChannelTest {
     @Test
     void malformedMessagesAreIgnoredAndTheRequestTimesOut() {
         CompletableFuture<Bytes> answer = ask();
-        assertThat(holder.received(ASKER, Arrays.copyOf(wire.getLast(), 20))).isEmpty();
-        assertThat(asker.received(HOLDER, new byte[0])).isEmpty();
-        time.pass(PATIENCE);
-        assertThat(SimulatedTime.failureOf(answer)).hasMessage("no answer in time");
+        assertThat(custodian.received(ASKER, Arrays.copyOf(wire.getLast(), 20))).isEmpty();
+        assertThat(asker.received(CUSTODIAN, new byte[0])).isEmpty();
+        time.pass(TIMEOUT);
+        assertThat(SimulatedTime.failureOf(answer)).hasMessage("the request timed out");
     }
 
     @Test
-    void aPeerThatNeverAnswersLeavesRoomForRequestsToOthers() {
+    void aPeerThatNeverAnswersLeavesCapacityForRequestsToOthers() {
         for (int i = 0; i < SealedChannel.MAX_OPEN; i++) {
             ask();
         }
         CompletableFuture<Bytes> oneTooMany = ask();
-        CompletableFuture<Bytes> elsewhere = asker.ask(STRANGER, QUESTION, PATIENCE);
+        CompletableFuture<Bytes> elsewhere = asker.request(NON_MEMBER, QUESTION, TIMEOUT);
         time.passMoment();
 
         assertThat(SimulatedTime.failureOf(oneTooMany)).hasMessageContaining("too far behind");

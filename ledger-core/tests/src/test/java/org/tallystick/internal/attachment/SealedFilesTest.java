@@ -93,12 +93,12 @@ class SealedFilesTest {
         disk.capacity.set(2 << 20);
         List<String> all = List.of("town", "archive", "hostile");
         SealedFiles files = open();
-        files.shareAmong(all);
+        files.reserveFor(all);
         List<Hash> flood = fill(files, "hostile", size);
         assertThat(files.warnings()).singleElement().asString().contains("hostile");
 
         SealedFiles again = open();
-        again.shareAmong(all);
+        again.reserveFor(all);
         assertThat(fill(again, "hostile", size)).isEmpty();
         assertThat(fill(again, "town", size)).hasSizeGreaterThan(flood.size() / 5);
         assertThat(fill(again, "archive", size)).hasSizeGreaterThan(flood.size() / 5);
@@ -111,7 +111,7 @@ class SealedFilesTest {
     void anOrganisationAloneCanUseTheWholeVolume() throws IOException {
         disk.capacity.set(1 << 20);
         SealedFiles files = open();
-        files.shareAmong(List.of("town"));
+        files.reserveFor(List.of("town"));
         assertThat(fill(files, "town", 100_000)).hasSizeGreaterThanOrEqualTo(9);
     }
 
@@ -179,7 +179,7 @@ class SealedFilesTest {
     }
 
     @Test
-    void anErasureMakesRoomOnAFullDiskThatCannotEvenOverwrite() throws IOException {
+    void anErasureFreesSpaceOnAFullDiskThatCannotEvenOverwrite() throws IOException {
         CopyOnWriteDisk volume = new CopyOnWriteDisk();
         SealedFiles files = new SealedFiles(volume, disk, volume.open());
         Hash goes = put(files, new byte[100]);
@@ -207,17 +207,17 @@ class SealedFilesTest {
 
         @Override
         public void put(FileContent content) throws IOException {
-            requireRoom();
+            requireCapacity();
             disk.put(content);
         }
 
         @Override
         public void write(String name, long position, byte[] bytes) throws IOException {
-            requireRoom();
+            requireCapacity();
             disk.write(name, position, bytes);
         }
 
-        private void requireRoom() throws IOException {
+        private void requireCapacity() throws IOException {
             if (isFull) {
                 throw new IOException("no space left");
             }

@@ -13,7 +13,7 @@ import org.tallystick.testkit.sim.SimRuntime;
 import org.tallystick.testkit.sim.SimScheduler;
 import org.tallystick.testkit.sim.SimTrace;
 
-/** A {@link HolderRuntime} whose tasks run only while a test lets time pass. */
+/** A {@link CustodianRuntime} whose tasks run only while a test lets time pass. */
 final class SimulatedTime {
 
     /** Enough for tasks to be handed over, and far less than any pause of the attachments. */
@@ -23,13 +23,13 @@ final class SimulatedTime {
     private final List<Throwable> thrown = new ArrayList<>();
     private final NodeRuntime nodeRuntime =
             new SimRuntime(0, scheduler, new SimClock(), 1, new SimTrace(), (node, failure) -> thrown.add(failure));
-    private final HolderRuntime runtime = new HolderRuntime(nodeRuntime);
+    private final CustodianRuntime runtime = new CustodianRuntime(nodeRuntime);
 
     NodeRuntime nodeRuntime() {
         return nodeRuntime;
     }
 
-    HolderRuntime runtime() {
+    CustodianRuntime runtime() {
         return runtime;
     }
 
@@ -46,6 +46,6 @@ final class SimulatedTime {
     /** Why a future has failed. */
     static Throwable failureOf(CompletableFuture<?> future) {
         assertThat(future).isCompletedExceptionally();
-        return Steps.causeOf(catchThrowable(future::join));
+        return IoFutures.causeOf(catchThrowable(future::join));
     }
 }

@@ -15,29 +15,29 @@ class TransferLimiterTest {
 
     private final SimulatedTime time = new SimulatedTime();
     private final TransferLimiter limiter = new TransferLimiter(time.runtime());
-    private final TransferLimiter.Pace pace = limiter.newPace();
+    private final TransferLimiter.Throttle pace = limiter.newThrottle();
 
     @Test
     void aQuietLedgerLimitsNothing() {
         limiter.observe(1_000);
-        limiter.observe(1_000 + TransferLimiter.BUSY_ABOVE);
+        limiter.observe(1_000 + TransferLimiter.BUSY_THRESHOLD_TPS);
         assertThat(pace.file(LedgerAttachments.MAX_BYTES)).isCompleted();
     }
 
     @Test
     void aBusyLedgerAllowsEachPayerABurstAndThenTenItemsASecond() {
-        limiter.observe(TransferLimiter.BUSY_ABOVE + 1);
+        limiter.observe(TransferLimiter.BUSY_THRESHOLD_TPS + 1);
         List<CompletableFuture<Void>> items =
                 Stream.generate(pace::item).limit(2 * BURST_ITEMS).toList();
         time.pass(Duration.ofSeconds(1));
 
         assertThat(items.stream().filter(CompletableFuture::isDone).count()).isEqualTo(BURST_ITEMS + 10);
-        assertThat(limiter.newPace().item()).isCompleted();
+        assertThat(limiter.newThrottle().item()).isCompleted();
     }
 
     @Test
     void aBusyLedgerAllowsTwoMegabytesASecond() {
-        limiter.observe(TransferLimiter.BUSY_ABOVE + 1);
+        limiter.observe(TransferLimiter.BUSY_THRESHOLD_TPS + 1);
         CompletableFuture<Void> file = pace.file(20_000_000);
         time.pass(Duration.ofSeconds(4));
         assertThat(file).isNotDone();
@@ -47,7 +47,7 @@ class TransferLimiterTest {
 
     @Test
     void aSmallFileDoesNotWaitForTheWholeOfALargeOne() {
-        limiter.observe(TransferLimiter.BUSY_ABOVE + 1);
+        limiter.observe(TransferLimiter.BUSY_THRESHOLD_TPS + 1);
         CompletableFuture<Void> large = pace.file(LedgerAttachments.MAX_BYTES);
 
         CompletableFuture<Void> small = pace.file(1);
@@ -59,10 +59,10 @@ class TransferLimiterTest {
 
     @Test
     void aLargeFileStopsWaitingWhenTheLedgerBecomesQuiet() {
-        limiter.observe(TransferLimiter.BUSY_ABOVE + 1);
+        limiter.observe(TransferLimiter.BUSY_THRESHOLD_TPS + 1);
         CompletableFuture<Void> large = pace.file(LedgerAttachments.MAX_BYTES);
 
-        limiter.observe(TransferLimiter.BUSY_ABOVE + 1);
+        limiter.observe(TransferLimiter.BUSY_THRESHOLD_TPS + 1);
         time.pass(TransferLimiter.CHUNK_COST);
 
         assertThat(large).isCompleted();

@@ -16,14 +16,14 @@ import org.tallystick.model.NodeId;
 import org.tallystick.testkit.MockSigner;
 import org.tallystick.testkit.store.InMemoryAttachments;
 
-class UnnamedDepositsTest {
+class UnreferencedDepositsTest {
 
     private static final NodeId NODE = new NodeId(MockSigner.numbered(1).publicKey());
 
     private final InMemoryAttachments disk = new InMemoryAttachments();
 
-    private static UnnamedDeposits.Origin origin(String sender) {
-        return new UnnamedDeposits.Origin(NODE, new AccountId(Sha256.hash(Bytes.utf8(sender))));
+    private static UnreferencedDeposits.Origin origin(String sender) {
+        return new UnreferencedDeposits.Origin(NODE, new AccountId(Sha256.hash(Bytes.utf8(sender))));
     }
 
     private static Hash put(SealedFiles files, int number) throws IOException {
@@ -37,13 +37,13 @@ class UnnamedDepositsTest {
     }
 
     @Test
-    void anAccountThatHasUsedUpItsQuotaGetsRoomWhenACallNamesOneDeposit() throws IOException {
+    void anAccountThatHasUsedUpItsQuotaGetsCapacityWhenACallNamesOneDeposit() throws IOException {
         SealedFiles files = new SealedFiles(disk, disk, disk.open());
         Hash fromBeforeTheStart = put(files, -1);
-        UnnamedDeposits unnamed = new UnnamedDeposits(files);
+        UnreferencedDeposits unnamed = new UnreferencedDeposits(files);
         assertThat(unnamed.all()).containsExactly(fromBeforeTheStart);
         Hash last = fromBeforeTheStart;
-        for (int number = 0; number < UnnamedDeposits.MAX_FILES_OF_ACCOUNT; number++) {
+        for (int number = 0; number < UnreferencedDeposits.MAX_FILES_PER_ACCOUNT; number++) {
             last = put(files, number);
             unnamed.add(last, origin("flood"));
         }

@@ -20,7 +20,7 @@ import org.tallystick.contract.fees.FeesContract;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.crypto.Signer;
 import org.tallystick.internal.block.BlockValidator.Verdict;
-import org.tallystick.internal.brake.BrakeLimits;
+import org.tallystick.internal.brake.ExecutionLimits;
 import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.code.CodePackager;
 import org.tallystick.internal.code.LoadedCode;
@@ -28,7 +28,7 @@ import org.tallystick.internal.codec.BlockCodec;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.execution.AccountValidator.Violation;
 import org.tallystick.internal.execution.BlockState;
-import org.tallystick.internal.execution.CarriedContracts;
+import org.tallystick.internal.execution.ContractResolver;
 import org.tallystick.internal.execution.Execution;
 import org.tallystick.internal.execution.LoadedVersions;
 import org.tallystick.model.AccountId;
@@ -50,7 +50,7 @@ import org.tallystick.testkit.node.SoloLedger;
 import org.tallystick.testkit.store.InMemoryStorage;
 
 /** A leader allows half of what voters allow, and a certified block runs whatever a node counts. */
-class BlockBrakeTest {
+class BlockExecutionLimitTest {
     private static final long STEPS_OF_A_ROUND = 13;
     private static final Hazards HAZARDS = new Hazards();
     private static final Genesis GENESIS =
@@ -59,10 +59,10 @@ class BlockBrakeTest {
     private static final LedgerStore STORE = new InMemoryStorage().open(CHAIN, 1);
     private static final BlockState PARENT = FinalChain.open(STORE, GENESIS).head();
     private static final long TIME = PARENT.header().timestamp() + 1;
-    private static final CarriedContracts CONTRACTS = carried(GENESIS, new TokenContract());
+    private static final ContractResolver CONTRACTS = carried(GENESIS, new TokenContract());
 
-    private static CarriedContracts carried(Genesis genesis, Contract<?>... builtIn) {
-        return new CarriedContracts(
+    private static ContractResolver carried(Genesis genesis, Contract<?>... builtIn) {
+        return new ContractResolver(
                 genesis,
                 List.of(builtIn),
                 new LoadedVersions(genesis, (name, version, code, approvers) -> false, LoadedCode::load),
@@ -76,12 +76,12 @@ class BlockBrakeTest {
 
     /** Calls of different senders, each of which takes a part of the steps that voters allow. */
     private static List<EncodedTransaction> calls(int count, double part) {
-        long rounds = (long) (part * (double) BrakeLimits.VOTER.steps()) / STEPS_OF_A_ROUND;
+        long rounds = (long) (part * (double) ExecutionLimits.VOTER.steps()) / STEPS_OF_A_ROUND;
         return IntStream.range(0, count)
                 .mapToObj(MockSigner::numbered)
                 .map(signer -> TransactionCodec.sign(
                         Transaction.builder(CHAIN, AccountCodec.idOf(signer.publicKey()))
-                                .place(0, 0)
+                                .laneAndSequence(0, 0)
                                 .validUntil(Instant.ofEpochMilli(TIME))
                                 .call(HAZARDS.id(), HAZARDS.codec().encode(new Hazards.Spin(rounds)))
                                 .build(),
@@ -90,13 +90,13 @@ class BlockBrakeTest {
                 .toList();
     }
 
-    private static Execution execution(BrakeLimits limits) {
+    private static Execution execution(ExecutionLimits limits) {
         return new Execution(CONTRACTS.executing(PARENT), PARENT, TIME, limits);
     }
 
-    /** What a node says to the block of a leader that has no brake. */
+    /** A node's verdict on a block from a leader without an execution limiter. */
     private static Verdict verdictOn(List<EncodedTransaction> calls, boolean certified) {
-        Execution unbraked = execution(BrakeLimits.NONE);
+        Execution unbraked = execution(ExecutionLimits.NONE);
         calls.forEach(call -> assertThat(unbraked.add(call)).isEmpty());
         BlockState.Executed executed = unbraked.finish();
         BlockHeader header = new BlockHeader(
@@ -121,8 +121,8 @@ class BlockBrakeTest {
     void votersAcceptACallThatTheyWouldLeaveOutThemselves() {
         List<EncodedTransaction> call = calls(1, 0.75);
 
-        assertThat(execution(BrakeLimits.LEADER).add(call.get(0))).containsInstanceOf(Violation.ContractError.class);
-        assertThat(verdictOn(call, false)).isInstanceOf(Verdict.Good.class);
+        assertThat(execution(ExecutionLimits.LEADER).add(call.get(0))).containsInstanceOf(Violation.ContractError.class);
+        assertThat(verdictOn(call, false)).isInstanceOf(Verdict.Valid.class);
     }
 
     @Test
@@ -130,28 +130,28 @@ class BlockBrakeTest {
         List<EncodedTransaction> call = calls(1, 1.25);
 
         assertThat(verdictOn(call, false)).isInstanceOf(Verdict.ContractError.class);
-        assertThat(verdictOn(call, true)).isInstanceOf(Verdict.Good.class);
+        assertThat(verdictOn(call, true)).isInstanceOf(Verdict.Valid.class);
     }
 
     @Test
     void manyCallsBelowTheLimitFillABlock() {
         List<EncodedTransaction> calls = calls(10, 0.45);
-        Execution leader = execution(BrakeLimits.LEADER);
+        Execution leader = execution(ExecutionLimits.LEADER);
 
         Optional<Violation> first =
                 calls.stream().flatMap(call -> leader.add(call).stream()).findFirst();
 
         assertThat(first).containsInstanceOf(Violation.BlockFull.class);
-        assertThat(leader.stepsUsed()).isLessThan(2 * BrakeLimits.VOTER.steps());
-        assertThat(verdictOn(calls.subList(0, leader.size()), false)).isInstanceOf(Verdict.Good.class);
-        assertThat(verdictOn(calls, false)).isInstanceOf(Verdict.Bad.class);
-        assertThat(verdictOn(calls, true)).isInstanceOf(Verdict.Good.class);
+        assertThat(leader.stepsUsed()).isLessThan(2 * ExecutionLimits.VOTER.steps());
+        assertThat(verdictOn(calls.subList(0, leader.size()), false)).isInstanceOf(Verdict.Valid.class);
+        assertThat(verdictOn(calls, false)).isInstanceOf(Verdict.Invalid.class);
+        assertThat(verdictOn(calls, true)).isInstanceOf(Verdict.Valid.class);
     }
 
     @Test
     void stepsAreNoPartOfAReceipt() {
-        Execution light = execution(BrakeLimits.LEADER);
-        Execution heavy = execution(BrakeLimits.LEADER);
+        Execution light = execution(ExecutionLimits.LEADER);
+        Execution heavy = execution(ExecutionLimits.LEADER);
 
         assertThat(light.add(calls(1, 0).get(0))).isEmpty();
         assertThat(heavy.add(calls(1, 0.1).get(0))).isEmpty();
@@ -171,7 +171,7 @@ class BlockBrakeTest {
         List<EncodedTransaction> endless = new ArrayList<>();
         for (Signer sender : List.of(MockSigner.numbered(1), MockSigner.numbered(2))) {
             Transaction body = Transaction.builder(chain, AccountCodec.idOf(sender.publicKey()))
-                    .place(0, 0)
+                    .laneAndSequence(0, 0)
                     .validUntil(Instant.ofEpochMilli(genesis.timestamp() + 1_000))
                     .call(HAZARDS.id(), HAZARDS.codec().encode(new Hazards.Spin(Long.MAX_VALUE)))
                     .fee(new Fee(Amount.UNLIMITED, 0, Optional.of(payer)))
@@ -179,7 +179,7 @@ class BlockBrakeTest {
             SignedTransaction signed = TransactionCodec.sign(body, List.of(sender));
             endless.add(EncodedTransaction.of(TransactionCodec.sponsor(signed, List.of(sponsor))));
         }
-        CarriedContracts contracts = carried(genesis, new TokenContract(), new FeesContract());
+        ContractResolver contracts = carried(genesis, new TokenContract(), new FeesContract());
         List<String> stops = new ArrayList<>();
         BlockBuilder builder = new BlockBuilder(
                 chain,
@@ -189,11 +189,11 @@ class BlockBrakeTest {
                 null,
                 Set.of(),
                 () -> 0,
-                new Probation(),
+                new SenderProbation(),
                 parameters -> 0);
 
         try (LedgerStore store = new InMemoryStorage().open(chain, 1)) {
-            builder.tryOut(FinalChain.open(store, genesis).head(), 0, List.of(endless));
+            builder.dryRun(FinalChain.open(store, genesis).head(), 0, List.of(endless));
         }
 
         assertThat(stops).hasSize(2).last().asString().contains("the limits are low");
@@ -201,14 +201,14 @@ class BlockBrakeTest {
 
     @Test
     void aProbationEndsAfterItsTimeThoughMoreCallsAreStopped() {
-        Probation probation = new Probation();
+        SenderProbation probation = new SenderProbation();
         AccountId sender = new AccountId(Hash.ZERO);
-        long end = Probation.LENGTH.toNanos();
+        long end = SenderProbation.DURATION.toNanos();
 
-        probation.begin(sender, 0);
-        probation.begin(sender, end - 1);
+        probation.start(sender, 0);
+        probation.start(sender, end - 1);
 
-        assertThat(probation.holds(sender, end - 1)).isTrue();
-        assertThat(probation.holds(sender, end)).isFalse();
+        assertThat(probation.isActive(sender, end - 1)).isTrue();
+        assertThat(probation.isActive(sender, end)).isFalse();
     }
 }

@@ -18,10 +18,10 @@ import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.code.LoadedCode;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.execution.AccountValidator;
-import org.tallystick.internal.execution.CarriedContracts;
+import org.tallystick.internal.execution.ContractResolver;
 import org.tallystick.internal.execution.ContractSet;
 import org.tallystick.internal.execution.LoadedVersions;
-import org.tallystick.internal.execution.Payers;
+import org.tallystick.internal.execution.PayerResolver;
 import org.tallystick.internal.mempool.Mempool;
 import org.tallystick.internal.mempool.MempoolLimits;
 import org.tallystick.internal.node.NodeConfig;
@@ -93,12 +93,12 @@ class BlockBuilderTest {
         Mempool mempool = new Mempool(
                 new MempoolLimits(1_000, 1 << 20, 200, 200),
                 new AccountValidator(parameters),
-                new Payers(() -> ContractSet.NONE, true));
+                new PayerResolver(() -> ContractSet.NONE, true));
         StateReads state = twoOrganisations();
         for (int i = 0; i <= 100; i++) {
             Signer sender = MockSigner.numbered(i < 100 ? 1 : 2);
             Transaction body = Transaction.builder(chain, AccountCodec.idOf(sender.publicKey()))
-                    .place(0, i % 100)
+                    .laneAndSequence(0, i % 100)
                     .validUntil(Instant.ofEpochMilli(now + 1_000))
                     .call(new ContractId("absent"), Bytes.EMPTY)
                     .resourceLimit(1_000)
@@ -110,14 +110,14 @@ class BlockBuilderTest {
                 new LoadedVersions(genesis, (name, version, code, approvers) -> false, LoadedCode::load);
         BlockBuilder builder = new BlockBuilder(
                 chain,
-                new CarriedContracts(genesis, node.contracts(), versions, new MockVerifier()),
+                new ContractResolver(genesis, node.contracts(), versions, new MockVerifier()),
                 mempool,
                 (id, why) -> {},
                 self.node(),
                 Set.of(self.key()),
                 () -> 0,
-                new Probation(),
-                inForce -> intervalMillis);
+                new SenderProbation(),
+                active -> intervalMillis);
         try (LedgerStore store = new InMemoryStorage().open(chain, 1)) {
             return builder.build(FinalChain.open(store, genesis).head(), now, Bytes.EMPTY, false)
                     .orElseThrow()

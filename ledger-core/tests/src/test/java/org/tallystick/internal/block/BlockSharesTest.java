@@ -8,7 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.TransactionCodec;
-import org.tallystick.internal.block.BlockShares.Resources;
+import org.tallystick.internal.block.BlockSpaceScheduler.Resources;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
@@ -17,7 +17,7 @@ import org.tallystick.model.Transaction;
 import org.tallystick.testkit.MockSigner;
 
 /** The order in which payers get into a block. A letter stands for a transaction of a payer. */
-class BlockSharesTest {
+class BlockSpaceSchedulerTest {
     private static final Resources LIMIT = new Resources(128, 1_000_000, 128, 1_000_000, 1_000_000);
     private static final double ANY_LEAD = Double.POSITIVE_INFINITY;
 
@@ -25,7 +25,7 @@ class BlockSharesTest {
     private static List<EncodedTransaction> waiting(String payer, int count, long units) {
         MockSigner signer = MockSigner.numbered(1);
         Transaction body = Transaction.builder(Hash.ZERO, AccountCodec.idOf(signer.publicKey()))
-                .place(0, 0)
+                .laneAndSequence(0, 0)
                 .validUntil(Instant.EPOCH)
                 .call(new ContractId("token"), Bytes.utf8(payer))
                 .resourceLimit(units)
@@ -34,7 +34,7 @@ class BlockSharesTest {
     }
 
     private static String order(List<List<EncodedTransaction>> byPayer, double maxLead) {
-        BlockShares shares = new BlockShares(byPayer, LIMIT, maxLead);
+        BlockSpaceScheduler shares = new BlockSpaceScheduler(byPayer, LIMIT, maxLead);
         StringBuilder order = new StringBuilder();
         for (EncodedTransaction next = shares.next(); next != null; next = shares.next()) {
             Transaction body = next.transaction().body();
@@ -45,13 +45,13 @@ class BlockSharesTest {
     }
 
     @Test
-    void payersTakeTurns() {
+    void payersAreServedRoundRobin() {
         assertThat(order(List.of(waiting("a", 5, 1), waiting("b", 2, 1), waiting("c", 1, 1)), ANY_LEAD))
                 .isEqualTo("abcabaaa");
     }
 
     @Test
-    void anExpensiveTransactionCostsItsPayerSeveralTurns() {
+    void anExpensiveTransactionCostsItsPayerSeveralRounds() {
         assertThat(order(List.of(waiting("a", 2, 4), waiting("b", 6, 1)), ANY_LEAD))
                 .isEqualTo("abbbbabb");
     }

@@ -35,7 +35,7 @@ class BlockHashesTest {
         while (chain.head().height() < 20) {
             chain.extend(ChainWorkload.next(chain.head()), Bytes.utf8("proof"));
         }
-        chain.onDamaged(told::add);
+        chain.onCorruption(told::add);
         right = HeaderCodec.hash(chain.reader().header(ASKED).orElseThrow());
     }
 
@@ -68,9 +68,9 @@ class BlockHashesTest {
             disk.makeUnreadable(ColumnFamily.HEADERS, Columns.height(damaged));
             assertTold(damaged);
             put(damaged, before);
-            disk.damage(ColumnFamily.HEADERS, Columns.height(damaged), changed());
+            disk.corrupt(ColumnFamily.HEADERS, Columns.height(damaged), changed());
             assertTold(damaged);
-            disk.damage(ColumnFamily.HEADERS, Columns.height(damaged), value -> null);
+            disk.corrupt(ColumnFamily.HEADERS, Columns.height(damaged), value -> null);
             assertTold(damaged);
             put(damaged, before);
         }
@@ -92,7 +92,7 @@ class BlockHashesTest {
         disk.makeUnreadable(ColumnFamily.HISTORY, HistoryTree.leafKey(ASKED));
         assertThat(chain.head().hashAt(ASKED)).isEqualTo(right);
         assertThat(told).isEmpty();
-        disk.damage(ColumnFamily.HEADERS, Columns.height(ASKED), changed());
+        disk.corrupt(ColumnFamily.HEADERS, Columns.height(ASKED), changed());
         assertThatThrownBy(() -> chain.head().hashAt(ASKED))
                 .isInstanceOfSatisfying(
                         StorageException.class, e -> assertThat(e.kind()).isEqualTo(StorageException.Kind.CORRUPT));
@@ -105,7 +105,7 @@ class BlockHashesTest {
         disk.makeUnreadable(ColumnFamily.HEADERS, Columns.height(ASKED));
         disk.makeUnreadable(ColumnFamily.HEADERS, Columns.height(ASKED + 1));
         assertThatThrownBy(() -> chain.head().hashAt(ASKED)).isInstanceOf(StorageException.class);
-        disk.damage(ColumnFamily.HEADERS, Columns.height(ASKED), changed());
+        disk.corrupt(ColumnFamily.HEADERS, Columns.height(ASKED), changed());
         assertThatThrownBy(() -> chain.head().hashAt(ASKED)).isInstanceOf(StorageException.class);
     }
 }

@@ -32,7 +32,7 @@ class EpochRecordsTest {
     private static final long EPOCH = 2;
 
     private static final long LAST = 2 * EPOCH;
-    private static final List<byte[]> KEYS = List.of(Columns.config(EPOCH), EpochSteps.key(EPOCH));
+    private static final List<byte[]> KEYS = List.of(Columns.config(EPOCH), EpochTransitionStore.key(EPOCH));
 
     private final Generators generators = new Generators(1);
     private final InMemoryStorage disk = new InMemoryStorage();
@@ -60,20 +60,20 @@ class EpochRecordsTest {
         source.close();
     }
 
-    private BlockRecords.Examined examine(Optional<StoredBlock> given) {
+    private BlockRecordChecker.Examined examine(Optional<StoredBlock> given) {
         return chain.records((header, hash, certificate) -> Optional.empty())
                 .examine(LAST, Optional.of(chain.head().hashAt(LAST)), true, given);
     }
 
     private void assertRepaired(Optional<StoredBlock> given) {
-        BlockRecords.Examined found = examine(given);
-        assertThat(found.wrong()).isNotEmpty();
-        assertThat(found.left()).isEmpty();
-        chain.putBack(LAST, true, found.changes());
+        BlockRecordChecker.Examined found = examine(given);
+        assertThat(found.corrupt()).isNotEmpty();
+        assertThat(found.unrepaired()).isEmpty();
+        chain.commitRepair(LAST, true, found.changes());
         for (byte[] key : KEYS) {
             assertThat(store.get(ColumnFamily.META, key)).isEqualTo(source.get(ColumnFamily.META, key));
         }
-        assertThat(examine(Optional.empty()).wrong()).isEmpty();
+        assertThat(examine(Optional.empty()).corrupt()).isEmpty();
         assertThat(StoreVerifier.full(store, GENESIS).findings()).isEmpty();
     }
 
@@ -91,15 +91,15 @@ class EpochRecordsTest {
 
     @Test
     void eachCopyIsMadeGoodByTheOther() {
-        assertThat(examine(Optional.empty()).wrong()).isEmpty();
+        assertThat(examine(Optional.empty()).corrupt()).isEmpty();
         for (byte[] key : KEYS) {
             disk.makeUnreadable(ColumnFamily.META, key);
             assertThat(StoreVerifier.full(store, GENESIS).findings()).hasSize(1);
             assertRepaired(Optional.empty());
-            disk.damage(ColumnFamily.META, key, flip());
+            disk.corrupt(ColumnFamily.META, key, flip());
             assertThat(StoreVerifier.full(store, GENESIS).findings()).hasSize(1);
             assertRepaired(Optional.empty());
-            disk.damage(ColumnFamily.META, key, value -> null);
+            disk.corrupt(ColumnFamily.META, key, value -> null);
             assertRepaired(Optional.empty());
         }
     }
@@ -107,10 +107,10 @@ class EpochRecordsTest {
     @Test
     void whereBothAreDamagedItComesFromAPeer() {
         KEYS.forEach(key -> disk.makeUnreadable(ColumnFamily.META, key));
-        assertThat(examine(Optional.empty()).left()).containsExactly("the configuration of the next epoch");
+        assertThat(examine(Optional.empty()).unrepaired()).containsExactly("the configuration of the next epoch");
         assertRepaired(ofAPeer());
-        KEYS.forEach(key -> disk.damage(ColumnFamily.META, key, flip()));
-        assertThat(examine(Optional.empty()).left()).isNotEmpty();
+        KEYS.forEach(key -> disk.corrupt(ColumnFamily.META, key, flip()));
+        assertThat(examine(Optional.empty()).unrepaired()).isNotEmpty();
         assertRepaired(ofAPeer());
     }
 
@@ -122,7 +122,7 @@ class EpochRecordsTest {
         for (Bytes lie : List.of(ConfigCodec.encode(other), Bytes.EMPTY, Bytes.utf8("nonsense"))) {
             StoredBlock given =
                     new StoredBlock(honest.header(), honest.body(), honest.certificate(), honest.receipts(), lie);
-            assertThat(examine(Optional.of(given)).left()).isNotEmpty();
+            assertThat(examine(Optional.of(given)).unrepaired()).isNotEmpty();
         }
     }
 
@@ -131,7 +131,7 @@ class EpochRecordsTest {
         LedgerConfig before = chain.reader().config(EPOCH).orElseThrow();
         disk.makeUnreadable(ColumnFamily.META, Columns.config(EPOCH));
         assertThat(chain.reader().config(EPOCH)).contains(before);
-        disk.makeUnreadable(ColumnFamily.META, EpochSteps.key(EPOCH));
+        disk.makeUnreadable(ColumnFamily.META, EpochTransitionStore.key(EPOCH));
         assertThatThrownBy(() -> chain.reader().config(EPOCH)).isInstanceOf(StorageException.class);
         assertThat(chain.reader().config(EPOCHS + 1)).isEmpty();
     }

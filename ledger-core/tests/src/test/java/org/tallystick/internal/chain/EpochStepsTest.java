@@ -24,13 +24,13 @@ import org.tallystick.testkit.Generators;
 import org.tallystick.testkit.store.ChainWorkload;
 import org.tallystick.testkit.store.InMemoryStorage;
 
-class EpochStepsTest {
+class EpochTransitionStoreTest {
     private final Generators generators = new Generators(1);
     private final List<LedgerConfig> configs = new ArrayList<>();
     private final LedgerStore store = new InMemoryStorage().open(Hash.ZERO, 1);
     private final List<BlockHeader> headers = new ArrayList<>();
 
-    EpochStepsTest() {
+    EpochTransitionStoreTest() {
         for (long epoch = 0; epoch < 4; epoch++) {
             configs.add(new LedgerConfig(generators.validators(epoch, 4), Parameters.DEFAULT));
         }
@@ -45,7 +45,7 @@ class EpochStepsTest {
                     key,
                     Bytes.utf8("proof of " + height).toArray());
             if (!header.configHash().equals(header.nextConfigHash())) {
-                EpochSteps.note(batch, header, configs.get(epoch(height + 1)));
+                EpochTransitionStore.put(batch, header, configs.get(epoch(height + 1)));
             }
         }
         store.commit(batch);
@@ -74,7 +74,7 @@ class EpochStepsTest {
     }
 
     private List<Long> heights(long since, int attested) {
-        return EpochSteps.between(store, since, headers.get(attested)).orElseThrow().stream()
+        return EpochTransitionStore.between(store, since, headers.get(attested)).orElseThrow().stream()
                 .map(EpochTransition::last)
                 .map(BlockHeader::height)
                 .toList();
@@ -89,18 +89,18 @@ class EpochStepsTest {
         assertThat(heights(1, 25)).containsExactly(19L);
         assertThat(heights(2, 25)).isEmpty();
         EpochTransition step =
-                EpochSteps.between(store, 0, headers.get(12)).orElseThrow().get(0);
+                EpochTransitionStore.between(store, 0, headers.get(12)).orElseThrow().get(0);
         assertThat(step.next()).isEqualTo(configs.get(1));
         assertThat(step.certificate()).isEqualTo(Bytes.utf8("proof of 9"));
     }
 
     @Test
     void thereIsNoWayBackAndNoneThroughWhatIsNotKnown() {
-        assertThat(EpochSteps.between(store, 1, headers.get(5))).isEmpty();
-        assertThat(EpochSteps.between(store, 7, headers.get(25))).isEmpty();
+        assertThat(EpochTransitionStore.between(store, 1, headers.get(5))).isEmpty();
+        assertThat(EpochTransitionStore.between(store, 7, headers.get(25))).isEmpty();
         store.commit(new WriteBatch().delete(ColumnFamily.HEADERS, Columns.height(9)));
-        assertThat(EpochSteps.between(store, 0, headers.get(25))).isEmpty();
-        assertThat(EpochSteps.between(store, 1, headers.get(25))).isPresent();
+        assertThat(EpochTransitionStore.between(store, 0, headers.get(25))).isEmpty();
+        assertThat(EpochTransitionStore.between(store, 1, headers.get(25))).isPresent();
     }
 
     @Test
@@ -118,7 +118,7 @@ class EpochStepsTest {
             LedgerConfig next = new LedgerConfig(generators.validators(epoch, 1), Parameters.DEFAULT);
             chain.extend(ChainWorkload.lastOfEpoch(chain.head(), next), Bytes.utf8("proof"));
             reads.set(0);
-            assertThat(EpochSteps.after(counting, chain.head().header())).contains(next);
+            assertThat(EpochTransitionStore.after(counting, chain.head().header())).contains(next);
         }
 
         assertThat(reads).hasValueLessThan(10);

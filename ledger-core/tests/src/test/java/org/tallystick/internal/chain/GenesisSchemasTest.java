@@ -20,7 +20,7 @@ class GenesisSchemasTest {
     private static final Path RELEASED = Path.of("src", "test", "resources", "schemas");
 
     @Test
-    void theSchemaOfTheTokenContractStandsInItAsReleased() throws Exception {
+    void itContainsTheReleasedSchemaOfTheTokenContract() throws Exception {
         Genesis genesis = Genesis.builder("demo", "solo", Instant.EPOCH)
                 .validator(new Generators(1).validators(0, 1).get(0))
                 .contract(TokenContract.ID, TokenContract.VERSION)

@@ -31,7 +31,7 @@ class HistoryTreeTest {
     private LedgerStore grown(int from) {
         LedgerStore store = new InMemoryStorage().open(Hash.ZERO, 1);
         WriteBatch batch = new WriteBatch();
-        HistoryTree.begin(batch, frontiers.get(from));
+        HistoryTree.initialize(batch, frontiers.get(from));
         for (int i = from; i < BLOCKS; i++) {
             HistoryTree.append(batch, frontiers.get(i), leaves.get(i));
         }

@@ -36,10 +36,10 @@ class PrunerTest {
         FinalChain chain = FinalChain.open(store, GENESIS, Retention.ofAge(Duration.ofMillis(300)));
         grow(chain, 10);
         medium.makeUnreadable(ColumnFamily.HEADERS, Columns.height(5));
-        medium.damage(ColumnFamily.HEADERS, Columns.height(6), unused -> new byte[3]);
+        medium.corrupt(ColumnFamily.HEADERS, Columns.height(6), unused -> new byte[3]);
         grow(chain, 306); // every block is a millisecond after the one before
-        assertThat(chain.keptFrom()).isLessThanOrEqualTo(chain.head().height() - 300);
+        assertThat(chain.retainedFrom()).isLessThanOrEqualTo(chain.head().height() - 300);
         grow(chain, 330);
-        assertThat(chain.keptFrom()).isEqualTo(chain.head().height() - 300);
+        assertThat(chain.retainedFrom()).isEqualTo(chain.head().height() - 300);
     }
 }

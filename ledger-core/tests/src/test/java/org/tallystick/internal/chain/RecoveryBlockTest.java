@@ -77,7 +77,7 @@ class RecoveryBlockTest {
 
     private Optional<String> objection(
             RecoveryCertificate certificate, long knownFinal, Consumer<LedgerConfig> engine) {
-        return RecoveryBlock.objection(certificate, head, knownFinal, genesis, engine, new MockVerifier());
+        return RecoveryBlock.rejectionReason(certificate, head, knownFinal, genesis, engine, new MockVerifier());
     }
 
     private boolean isFinal(BlockHeader header, RecoveryCertificate certificate, Optional<Governance> governance) {
@@ -113,7 +113,7 @@ class RecoveryBlockTest {
     }
 
     @Test
-    void itIsRefusedWhenANewSeatsNameOnlyLooksLikeAMembers() {
+    void itIsRejectedWhenANewSeatsNameIsConfusableWithAMembers() {
         Validator founder = new Validator(
                 "delft",
                 MockSigner.numbered(1).publicKey(),
@@ -146,18 +146,18 @@ class RecoveryBlockTest {
                 IntStream.range(0, 2)
                         .mapToObj(i -> RecoveryCertificate.sign(said, chain, MockSigner.numbered(FIRST_KEY + i)))
                         .toList());
-        return RecoveryBlock.objection(certificate, first, 0, closed, ANY, new MockVerifier());
+        return RecoveryBlock.rejectionReason(certificate, first, 0, closed, ANY, new MockVerifier());
     }
 
     @Test
-    void tooFewGovernorsOrStrangersAmongThemAreRefused() {
+    void tooFewGovernorsOrUnknownSignersAreRejected() {
         assertThat(objection(signed(statement, 0, 1), 0, ANY)).isPresent();
         assertThat(objection(signed(statement, 2, 2), 0, ANY)).isPresent();
     }
 
     @Test
-    void whoeverShowsItIsJudgedByTheGovernorsSignaturesAndTheHeader() {
-        BlockHeader header = RecoveryBlock.on(head, statement).header();
+    void itIsVerifiedByTheGovernorsSignaturesAndTheHeaderForAnySender() {
+        BlockHeader header = RecoveryBlock.buildOn(head, statement).header();
         assertThat(isFinal(header, signed(statement, 0, 2), genesis.governance()))
                 .isTrue();
         assertThat(isFinal(header, signed(statement, 0, 1), genesis.governance()))

@@ -117,8 +117,8 @@ class StateHistoryTest {
             open(LEAST);
             grow(height, random);
             long head = chain.head().height();
-            assertThat(chain.keptFrom()).isEqualTo(Math.max(0, head - Retention.MIN_BLOCKS + 1));
-            assertKeptFrom(Math.max(0, chain.keptFrom() - 1), 3, random);
+            assertThat(chain.retainedFrom()).isEqualTo(Math.max(0, head - Retention.MIN_BLOCKS + 1));
+            assertKeptFrom(Math.max(0, chain.retainedFrom() - 1), 3, random);
             most = Math.max(most, rows());
         }
         long wanted = Retention.MIN_BLOCKS * rowsABlock();
@@ -142,8 +142,8 @@ class StateHistoryTest {
         open(LEAST);
         grow(900, random);
         open(Retention.ARCHIVE);
-        assertThat(chain.putBelow(0, chain.keptFrom(), new WriteBatch())).isTrue();
-        assertThat(chain.keptFrom()).isZero();
+        assertThat(chain.backfill(0, chain.retainedFrom(), new WriteBatch())).isTrue();
+        assertThat(chain.retainedFrom()).isZero();
         try (ChainView view = chain.view()) {
             assertThat(view.lowest()).isPositive();
             for (long height = view.lowest(); height < view.lowest() + 50; height++) {

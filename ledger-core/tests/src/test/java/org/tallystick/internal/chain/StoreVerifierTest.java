@@ -132,7 +132,7 @@ class StoreVerifierTest {
             assertThat(StoreVerifier.full(store, GENESIS).findings())
                     .singleElement()
                     .isEqualTo(new StoreReport.BadBlock(
-                            7, "the transactions are missing, damaged, or not those of the header"));
+                            7, "the transactions are missing, corrupt, or do not match the header"));
             assertThat(StoreVerifier.quick(store, GENESIS).clean()).isTrue();
         }
     }
@@ -145,7 +145,7 @@ class StoreVerifierTest {
                 ChainWorkload.step(chain);
             }
             long from = chain.head().height() - 256 + 1;
-            assertThat(chain.keptFrom()).isEqualTo(from);
+            assertThat(chain.retainedFrom()).isEqualTo(from);
             assertThat(chain.reader().block(from - 1)).isEmpty();
             assertThat(chain.reader().block(from)).isPresent();
             assertThat(chain.reader().header(1)).isPresent();
@@ -155,7 +155,7 @@ class StoreVerifierTest {
             long removed = chain.removedBytes();
             assertThat(removed).isGreaterThan(10_000);
             FinalChain again = FinalChain.open(store, GENESIS);
-            assertThat(again.keptFrom()).isEqualTo(from);
+            assertThat(again.retainedFrom()).isEqualTo(from);
             assertThat(again.removedBytes()).isEqualTo(removed);
         }
         // what is left of an archive of as many blocks
@@ -175,13 +175,13 @@ class StoreVerifierTest {
     void damagedBlockThatIsNotWantedAnyMoreIsRemovedAsTheOthersAre() {
         medium.makeUnreadable(ColumnFamily.BODIES, Columns.height(7));
         medium.makeUnreadable(ColumnFamily.RECEIPTS, Columns.height(8));
-        medium.damage(ColumnFamily.BODIES, Columns.height(9), body -> new byte[] {1});
+        medium.corrupt(ColumnFamily.BODIES, Columns.height(9), body -> new byte[] {1});
         try (LedgerStore store = open(medium)) {
             FinalChain chain = FinalChain.open(store, GENESIS, Retention.ofBlocks(256));
             while (chain.head().height() < 300) {
                 ChainWorkload.step(chain);
             }
-            assertThat(chain.keptFrom()).isGreaterThan(40);
+            assertThat(chain.retainedFrom()).isGreaterThan(40);
             assertThat(StoreVerifier.full(store, GENESIS).findings()).isEmpty();
             assertThat(store.get(ColumnFamily.BODIES, Columns.height(7))).isNull();
         }
@@ -195,7 +195,7 @@ class StoreVerifierTest {
             while (chain.head().height() < 500) {
                 ChainWorkload.step(chain);
             }
-            assertThat(chain.keptFrom()).isEqualTo(chain.head().height() - 300);
+            assertThat(chain.retainedFrom()).isEqualTo(chain.head().height() - 300);
             assertThat(StoreVerifier.full(store, GENESIS).clean()).isTrue();
         }
     }

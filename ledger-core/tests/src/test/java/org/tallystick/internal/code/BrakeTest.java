@@ -11,9 +11,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.ContractRevert;
-import org.tallystick.internal.brake.Brake;
-import org.tallystick.internal.brake.BrakeError;
-import org.tallystick.internal.brake.BrakeLimits;
+import org.tallystick.internal.brake.ExecutionLimiter;
+import org.tallystick.internal.brake.ExecutionLimitError;
+import org.tallystick.internal.brake.ExecutionLimits;
 import org.tallystick.model.Bytes;
 import org.tallystick.samples.Hazards;
 import org.tallystick.samples.Hazards.Hazard;
@@ -61,37 +61,37 @@ class BrakeTest {
         "REASON, bytes"
     })
     void stopsAndNamesTheLimitAndTheLine(Hazard hazard, String limit) {
-        Brake brake = new Brake(new BrakeLimits(5_000_000, 8 << 20, BrakeLimits.VOTER.depth()));
+        ExecutionLimiter limiter = new ExecutionLimiter(new ExecutionLimits(5_000_000, 8 << 20, ExecutionLimits.VOTER.depth()));
 
-        assertThatExceptionOfType(BrakeError.class)
-                .isThrownBy(() -> brake.run(() -> ask(hazard)))
-                .withMessageMatching("a stop by the brake: the code \\w+ more than [\\d,]+ " + limit
+        assertThatExceptionOfType(ExecutionLimitError.class)
+                .isThrownBy(() -> limiter.run(() -> ask(hazard)))
+                .withMessageMatching("an execution limit error: the code \\w+ more than [\\d,]+ " + limit
                         + "[^(]* \\(Hazards.java:\\d+\\)");
     }
 
     @Test
     void aStopThatTheWorkSwallowsIsThrownAgain() {
-        Brake brake = Brake.forQuery();
+        ExecutionLimiter limiter = ExecutionLimiter.forQuery();
 
-        assertThatExceptionOfType(BrakeError.class)
-                .isThrownBy(() -> brake.run(() -> catchThrowableOfType(BrakeError.class, () -> ask(Hazard.RECURSION))));
-        assertThatExceptionOfType(BrakeError.class).isThrownBy(() -> brake.run(() -> decodeSlowly(0)));
+        assertThatExceptionOfType(ExecutionLimitError.class)
+                .isThrownBy(() -> limiter.run(() -> catchThrowableOfType(ExecutionLimitError.class, () -> ask(Hazard.RECURSION))));
+        assertThatExceptionOfType(ExecutionLimitError.class).isThrownBy(() -> limiter.run(() -> decodeSlowly(0)));
     }
 
     @Test
     void loadedCodeDoesNotRunOutsideAScopeOrAfterOne() throws Exception {
-        Brake.forQuery().run(() -> decodeSlowly(0));
+        ExecutionLimiter.forQuery().run(() -> decodeSlowly(0));
 
-        assertThatExceptionOfType(BrakeError.class)
+        assertThatExceptionOfType(ExecutionLimitError.class)
                 .isThrownBy(() -> decodeSlowly(0))
                 .withMessageContaining("outside a transaction or query");
     }
 
     @Test
     void aScopeInsideAnotherLeavesTheOuterOneInPlace() throws Exception {
-        Brake outer = Brake.forQuery();
+        ExecutionLimiter outer = ExecutionLimiter.forQuery();
         outer.run(() -> {
-            Brake.forQuery().run(() -> decodeSlowly(1_000));
+            ExecutionLimiter.forQuery().run(() -> decodeSlowly(1_000));
             assertThat(outer.steps()).isZero();
             return decodeSlowly(1_000);
         });
@@ -101,16 +101,16 @@ class BrakeTest {
 
     @Test
     void anEnumMapIsChargedForEveryConstantOfItsClass() {
-        assertThat(Brake.forQuery().shallowSize(Hazard.class)).isEqualTo(8L * Hazard.values().length);
+        assertThat(ExecutionLimiter.forQuery().shallowSize(Hazard.class)).isEqualTo(8L * Hazard.values().length);
     }
 
     @Test
     void returningGivesTheDepthBack() throws Exception {
-        Brake brake = Brake.forQuery();
-        for (int i = 0; i < 2 * BrakeLimits.LEADER.depth(); i++) {
-            brake.run(() -> decodeSlowly(1));
+        ExecutionLimiter limiter = ExecutionLimiter.forQuery();
+        for (int i = 0; i < 2 * ExecutionLimits.LEADER.depth(); i++) {
+            limiter.run(() -> decodeSlowly(1));
         }
 
-        assertThat(brake.depth()).isZero();
+        assertThat(limiter.depth()).isZero();
     }
 }

@@ -31,7 +31,7 @@ import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.FieldVisitor;
 import org.objectweb.asm.Opcodes;
 import org.tallystick.contract.Contract;
-import org.tallystick.internal.brake.Brake;
+import org.tallystick.internal.brake.ExecutionLimiter;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractCode;
 import org.tallystick.samples.Hazards;
@@ -104,7 +104,7 @@ class CodePackagerTest {
 
     private static Bytes ask(ContractCode code, String query) throws Exception {
         Contract<?> contract = LoadedCode.load(code);
-        return Brake.forQuery().run(() -> contract.query(Bytes.utf8(query), key -> Optional.empty()));
+        return ExecutionLimiter.forQuery().run(() -> contract.query(Bytes.utf8(query), key -> Optional.empty()));
     }
 
     private static Bytes shopWith(String path, Bytes content) {
@@ -156,12 +156,12 @@ class CodePackagerTest {
         assertThat(cheap).isEqualTo(fee("Fee", "{\"cents\": \"1\"}"));
         assertThat(cheap.hash()).isNotEqualTo(dear.hash());
         assertThat(ask(dear, "Ask\0").toHex()).endsWith("03e7");
-        assertThat(LoadedCode.settingsInWords(dear)).get().asString().contains("cents", "999");
+        assertThat(LoadedCode.describeSettings(dear)).get().asString().contains("cents", "999");
     }
 
     @Test
     void settingsWithAnEnumAreShownWithoutRunningIt() {
-        assertThat(LoadedCode.settingsInWords(fee("Graded", "{\"grade\": \"HIGH\"}")))
+        assertThat(LoadedCode.describeSettings(fee("Graded", "{\"grade\": \"HIGH\"}")))
                 .contains("Settings[grade=HIGH]");
     }
 
@@ -259,8 +259,8 @@ class CodePackagerTest {
         assertJarRefused(shopWith("shop/Kind.class", item), "holds the class shop/Item");
         assertJarRefused(shopWith("shop/Kind.class", Bytes.utf8("no class")), "malformed");
         assertJarRefused(shopWith("shop/Kind.class", Bytes.wrap(new byte[2 << 20])), "has more than 1048576 bytes");
-        assertJarRefused(Bytes.utf8("no jar"), "it is no jar");
-        assertJarRefused(ONE_SHOP.jar().slice(0, 100), "it is damaged");
+        assertJarRefused(Bytes.utf8("no jar"), "it is not a jar");
+        assertJarRefused(ONE_SHOP.jar().slice(0, 100), "it is corrupt");
         assertJarRefused(Compiled.zip(Map.of("shop/Item.class", item)), "none of its classes");
     }
 

@@ -16,9 +16,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.contract.Contract;
-import org.tallystick.internal.brake.Brake;
-import org.tallystick.internal.brake.BrakeError;
-import org.tallystick.internal.brake.BrakeLimits;
+import org.tallystick.internal.brake.ExecutionLimiter;
+import org.tallystick.internal.brake.ExecutionLimitError;
+import org.tallystick.internal.brake.ExecutionLimits;
 import org.tallystick.model.Bytes;
 
 /** Code that passes the check, and leaves the harm to the JDK or the library. The cases are in {@code Hostile.txt}. */
@@ -37,12 +37,12 @@ class HostileCodeTest {
 
     private static String ask(String name) throws Exception {
         Bytes query = Bytes.utf8("Ask\0" + name + "\0");
-        Bytes answer = new Brake(BrakeLimits.LEADER).run(() -> HOSTILE.query(query, key -> Optional.empty()));
+        Bytes answer = new ExecutionLimiter(ExecutionLimits.LEADER).run(() -> HOSTILE.query(query, key -> Optional.empty()));
         return CanonicalReader.of(answer).string("answer", 200);
     }
 
     private static void assertStopped(String name, String reason) {
-        assertThatExceptionOfType(BrakeError.class).isThrownBy(() -> ask(name)).withMessageContaining(reason);
+        assertThatExceptionOfType(ExecutionLimitError.class).isThrownBy(() -> ask(name)).withMessageContaining(reason);
     }
 
     @ParameterizedTest

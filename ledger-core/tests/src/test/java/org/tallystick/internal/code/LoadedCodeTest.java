@@ -26,9 +26,9 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.contract.Contract;
-import org.tallystick.internal.brake.Brake;
-import org.tallystick.internal.brake.BrakeError;
-import org.tallystick.internal.code.check.Members;
+import org.tallystick.internal.brake.ExecutionLimiter;
+import org.tallystick.internal.brake.ExecutionLimitError;
+import org.tallystick.internal.code.check.MemberResolver;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractCode;
 import org.tallystick.model.ContractId;
@@ -123,7 +123,7 @@ class LoadedCodeTest {
     private static final Bytes ASK = Bytes.utf8("Ask\0");
 
     private static Bytes ask(Contract<?> contract, Bytes query) throws Exception {
-        return Brake.forQuery().run(() -> contract.query(query, key -> Optional.empty()));
+        return ExecutionLimiter.forQuery().run(() -> contract.query(query, key -> Optional.empty()));
     }
 
     private static void assertRefused(ContractCode code, String problem) {
@@ -210,7 +210,7 @@ class LoadedCodeTest {
     }
 
     @Test
-    void ordinaryWorkOnAThousandEntriesPassesTheBrake() throws Exception {
+    void ordinaryWorkOnAThousandEntriesStaysWithinExecutionLimits() throws Exception {
         Bytes answer = ask(LoadedCode.load(CLASSES.code("Ordinary")), ASK);
 
         assertThat(CanonicalReader.of(answer).i64("length")).isEqualTo(10 * (11 + 9 * 10 + 89 * 9));
@@ -229,7 +229,7 @@ class LoadedCodeTest {
         assertRefused(
                 new ContractCode(PLAIN.id(), 1, otherSchema, main, Bytes.EMPTY, PLAIN.classes()), "another schema");
         assertRefused(
-                new ContractCode(PLAIN.id(), 1, schema, "shop.Plain$Ask", Bytes.EMPTY, PLAIN.classes()), "no contract");
+                new ContractCode(PLAIN.id(), 1, schema, "shop.Plain$Ask", Bytes.EMPTY, PLAIN.classes()), "not a contract");
     }
 
     @Test
@@ -257,7 +257,7 @@ class LoadedCodeTest {
             method.visitLabel(end);
         });
 
-        assertThatExceptionOfType(BrakeError.class).isThrownBy(() -> ask(LoadedCode.load(code), ASK));
+        assertThatExceptionOfType(ExecutionLimitError.class).isThrownBy(() -> ask(LoadedCode.load(code), ASK));
     }
 
     @Test
@@ -270,11 +270,11 @@ class LoadedCodeTest {
             method.visitTableSwitchInsn(0, 0, start, start);
         });
 
-        assertThatExceptionOfType(BrakeError.class).isThrownBy(() -> ask(LoadedCode.load(code), ASK));
+        assertThatExceptionOfType(ExecutionLimitError.class).isThrownBy(() -> ask(LoadedCode.load(code), ASK));
     }
 
     @Test
-    void aMethodCannotReachTheVariablesOfTheBrake() {
+    void aMethodCannotReachTheLimitersVariables() {
         ContractCode code = withWork(2, method -> {
             method.visitInsn(Opcodes.ICONST_0);
             method.visitVarInsn(Opcodes.ISTORE, 3);
@@ -293,7 +293,7 @@ class LoadedCodeTest {
         });
 
         assertThat(LoadedCode.problems(code)).singleElement().asString().contains("VerifyError");
-        assertRefused(code, "the JVM refuses a class");
+        assertRefused(code, "the JVM rejects a class");
     }
 
     @Test
@@ -317,7 +317,7 @@ class LoadedCodeTest {
     @Test
     void linesAndVariablesStayAsTheCompilerWroteThem() {
         Bytes original = PLAIN.classes().get("shop.Plain");
-        byte[] instrumented = ClassInstrumenter.instrument("shop.Plain", original, new Members(PLAIN));
+        byte[] instrumented = ClassInstrumenter.instrument("shop.Plain", original, new MemberResolver(PLAIN));
 
         assertThat(debugInformation(instrumented))
                 .isEqualTo(debugInformation(original.toArray()))
@@ -375,7 +375,7 @@ class LoadedCodeTest {
         }
 
         assertThat(loaders).allMatch(loader -> loader.refersTo(null));
-        assertThat(remembered).hasOnlyElementsOfType(BrakeError.class);
+        assertThat(remembered).hasOnlyElementsOfType(ExecutionLimitError.class);
     }
 
     private static Reference<ClassLoader> useOnce(ContractCode rich, List<Throwable> remembered) {

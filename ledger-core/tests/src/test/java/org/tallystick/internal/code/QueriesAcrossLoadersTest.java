@@ -14,8 +14,8 @@ import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.contract.Contract;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.StateReader;
-import org.tallystick.internal.brake.Brake;
-import org.tallystick.internal.brake.BrakeError;
+import org.tallystick.internal.brake.ExecutionLimiter;
+import org.tallystick.internal.brake.ExecutionLimitError;
 import org.tallystick.internal.execution.ContractSet;
 import org.tallystick.internal.execution.ContractStateReader;
 import org.tallystick.model.Bytes;
@@ -72,7 +72,7 @@ class QueriesAcrossLoadersTest {
         StateReader state = new ContractStateReader(ContractSet.of(all, new MockVerifier()), TILL.id(), key -> null);
         Bytes query =
                 new CanonicalWriter(16).raw(Bytes.utf8("Ring\0")).i32(item).toBytes();
-        Bytes answer = Brake.forQuery().run(() -> TILL.query(query, state));
+        Bytes answer = ExecutionLimiter.forQuery().run(() -> TILL.query(query, state));
         return answer.toArray()[Long.BYTES - 1];
     }
 
@@ -81,7 +81,7 @@ class QueriesAcrossLoadersTest {
     }
 
     @Test
-    void theAnswerAndAReasonArriveInTheCallersOwnClasses() throws Exception {
+    void theResultAndAReasonArriveInTheCallersOwnClasses() throws Exception {
         assertThat(ring(0, PRICES)).isEqualTo(65);
         assertThat(ring(7, PRICES)).isEqualTo(7);
     }
@@ -98,8 +98,8 @@ class QueriesAcrossLoadersTest {
     }
 
     @Test
-    void theCallersBrakeCoversTheCallee() {
-        assertThatExceptionOfType(BrakeError.class).isThrownBy(() -> ring(9, PRICES));
+    void theCallersLimiterCoversTheCallee() {
+        assertThatExceptionOfType(ExecutionLimitError.class).isThrownBy(() -> ring(9, PRICES));
     }
 
     @Test

@@ -54,7 +54,7 @@ class CompactMessagesTest {
         MockSigner signer = MockSigner.numbered(7);
         return EncodedTransaction.of(TransactionCodec.sign(
                 Transaction.builder(Hash.ZERO, AccountCodec.idOf(signer.publicKey()))
-                        .place(0, sequence)
+                        .laneAndSequence(0, sequence)
                         .validUntil(Instant.ofEpochMilli(NOW + 1_000))
                         .call(new ContractId("token"), Bytes.utf8("x".repeat(200)))
                         .resourceLimit(1_000)
@@ -75,7 +75,7 @@ class CompactMessagesTest {
                 .text("after")
                 .toBytes();
         int from = whole.size() - new CanonicalWriter(16).text("after").size() - body.size();
-        return new Effect.Broadcast(whole, Optional.of(new Effect.BlockPlace(Hash.ZERO, from, body.size())));
+        return new Effect.Broadcast(whole, Optional.of(new Effect.BlockBodyRange(Hash.ZERO, from, body.size())));
     }
 
     private void makeBlock(int transactions) {
@@ -100,18 +100,18 @@ class CompactMessagesTest {
     @Test
     void whatIsLackingIsAskedForAndBrought() throws MalformedException {
         makeBlock(50);
-        SplittableRandom chance = new SplittableRandom(1);
-        block.stream().filter(each -> chance.nextInt(3) > 0).forEach(each -> hold(there, each, NOW));
+        SplittableRandom random = new SplittableRandom(1);
+        block.stream().filter(each -> random.nextInt(3) > 0).forEach(each -> hold(there, each, NOW));
         Effect.Broadcast message = message();
         byte[] payload = sender.compact(message).orElseThrow();
         assertThat(receiver.received(SENDER, payload)).isEmpty();
-        byte[] fill = sender.wanted(OTHER, asked.get(0)).orElseThrow();
+        byte[] fill = sender.handleRequest(OTHER, asked.get(0)).orElseThrow();
         assertThat(receiver.filled(OTHER, fill))
                 .as("nothing was asked of that one")
                 .isEmpty();
         assertThat(receiver.filled(SENDER, fill)).contains(message.message());
         assertThat(receiver.filled(SENDER, fill)).as("once").isEmpty();
-        assertThat(sender.wanted(OTHER, asked.get(0))).as("once a message").isEmpty();
+        assertThat(sender.handleRequest(OTHER, asked.get(0))).as("once a message").isEmpty();
     }
 
     @Test
@@ -138,8 +138,8 @@ class CompactMessagesTest {
                 .as("no block")
                 .isEmpty();
         Bytes message = message().message();
-        assertThat(CompactSender.messageIn(CompactSender.whole(message))).isEqualTo(message);
-        assertThat(CompactSender.kindOf(CompactSender.whole(message))).isEqualTo(Kind.WHOLE);
+        assertThat(CompactSender.messageIn(CompactSender.encodeFull(message))).isEqualTo(message);
+        assertThat(CompactSender.kindOf(CompactSender.encodeFull(message))).isEqualTo(Kind.WHOLE);
     }
 
     @Test
@@ -150,7 +150,7 @@ class CompactMessagesTest {
         }
         byte[] payload = firstCompact();
         receiver.received(SENDER, payload);
-        sender.wanted(OTHER, asked.get(0));
+        sender.handleRequest(OTHER, asked.get(0));
         assertThat(sender.compact(message())).as("30 ms are not enough now").isEmpty();
         firstCompact();
     }
@@ -176,7 +176,7 @@ class CompactMessagesTest {
         clock.set(NOW + 365L * 86_400_000);
         byte[] payload = jumping.compact(message()).orElseThrow();
         assertThat(receiver.received(SENDER, payload)).isEmpty();
-        byte[] fill = jumping.wanted(OTHER, asked.get(0)).orElseThrow();
+        byte[] fill = jumping.handleRequest(OTHER, asked.get(0)).orElseThrow();
         assertThat(receiver.filled(SENDER, fill)).contains(message().message());
     }
 
@@ -191,7 +191,7 @@ class CompactMessagesTest {
         CompactSender restarted = new CompactSender(here, hash -> Optional.of(block), () -> NOW);
         assertThat(receiver.received(SENDER, restarted.compact(message()).orElseThrow()))
                 .isEmpty();
-        assertThat(receiver.filled(SENDER, restarted.wanted(OTHER, asked.get(1)).orElseThrow()))
+        assertThat(receiver.filled(SENDER, restarted.handleRequest(OTHER, asked.get(1)).orElseThrow()))
                 .contains(message().message());
     }
 
@@ -200,10 +200,10 @@ class CompactMessagesTest {
         makeBlock(30);
         byte[] payload = sender.compact(message()).orElseThrow();
         receiver.received(SENDER, payload);
-        for (int i = 0; i < CompactSender.KEPT; i++) {
+        for (int i = 0; i < CompactSender.MAX_CACHED_MESSAGES; i++) {
             sender.compact(message());
         }
-        assertThat(sender.wanted(OTHER, asked.get(0))).isEmpty();
+        assertThat(sender.handleRequest(OTHER, asked.get(0))).isEmpty();
     }
 
     @Test
@@ -217,19 +217,19 @@ class CompactMessagesTest {
         }
         assertThatThrownBy(() -> receiver.filled(SENDER, CompactWire.encode(new CompactWire.Fill(1, others))))
                 .isInstanceOf(MalformedException.class)
-                .hasMessageContaining("another transaction");
+                .hasMessageContaining("a transaction that was not requested");
         receiver.received(SENDER, payload);
         assertThatThrownBy(() ->
                         receiver.filled(SENDER, CompactWire.encode(new CompactWire.Fill(1, others.subList(0, 3)))))
                 .isInstanceOf(MalformedException.class)
-                .hasMessageContaining("3 transactions came, not the 20");
+                .hasMessageContaining("3 transactions received instead of the 20");
         receiver.received(SENDER, payload);
         receiver.disconnected(SENDER);
         assertThat(receiver.filled(SENDER, CompactWire.encode(new CompactWire.Fill(1, others))))
                 .isEmpty();
     }
 
-    /** Else a short message could stand for as much memory as its sender likes. */
+    /** Otherwise a short message could expand to unbounded memory. */
     @Test
     void nothingIsReferredToTwice() {
         makeBlock(1);
@@ -241,7 +241,7 @@ class CompactMessagesTest {
                 .hasMessageContaining("twice");
     }
 
-    /** Five bytes for each would become a hundred in memory, and a message has room for millions. */
+    /** Five bytes each would become a hundred in memory, and a message can hold millions. */
     @Test
     void moreTransactionsThanABlockMayHaveAreNotEvenRead() {
         int many = Parameters.MAX_BLOCK_TRANSACTIONS + 1;
@@ -250,12 +250,12 @@ class CompactMessagesTest {
         assertThatThrownBy(() -> receiver.received(SENDER, compact)).isInstanceOf(MalformedException.class);
         List<Integer> indices = IntStream.range(0, many).boxed().toList();
         byte[] want = CompactWire.encode(new CompactWire.Want(1, indices));
-        assertThatThrownBy(() -> sender.wanted(SENDER, want)).isInstanceOf(MalformedException.class);
+        assertThatThrownBy(() -> sender.handleRequest(SENDER, want)).isInstanceOf(MalformedException.class);
         byte[] fill = CompactWire.encode(new CompactWire.Fill(1, Collections.nCopies(many, Bytes.EMPTY)));
         assertThatThrownBy(() -> CompactWire.decodeFill(fill)).isInstanceOf(MalformedException.class);
     }
 
-    /** A few references may stand for megabytes, and to copy those again and again would keep the thread from all others. */
+    /** A few references can expand to megabytes, and copying those repeatedly would monopolise the thread. */
     @Test
     void noMoreIsPutTogetherOfAPeersMessagesThanItMaySend() throws MalformedException {
         makeBlock(100);
@@ -264,12 +264,12 @@ class CompactMessagesTest {
         block.forEach(transaction -> parts.add(new CompactWire.Part(transaction.leaf(), null)));
         byte[] payload = CompactWire.encode(new CompactWire.Compact(1, 0, parts, Bytes.wrap(new byte[16 << 20])));
         long size = receiver.received(SENDER, payload).orElseThrow().size();
-        for (long bytes = 2 * size; bytes <= CompactReceiver.BYTES_AT_ONCE; bytes += size) {
+        for (long bytes = 2 * size; bytes <= CompactReceiver.MAX_BURST_BYTES; bytes += size) {
             assertThat(receiver.received(SENDER, payload)).isPresent();
         }
         assertThat(receiver.received(SENDER, payload)).isEmpty();
         assertThat(receiver.received(OTHER, payload)).as("another's").isPresent();
-        nanos.addAndGet(1_000_000_000L * size / CompactReceiver.BYTES_A_SECOND + 1);
+        nanos.addAndGet(1_000_000_000L * size / CompactReceiver.MAX_BYTES_PER_SECOND + 1);
         assertThat(receiver.received(SENDER, payload)).isPresent();
         assertThat(receiver.received(SENDER, payload)).isEmpty();
         assertThat(asked).isEmpty();
@@ -281,12 +281,12 @@ class CompactMessagesTest {
         byte[] compact = sender.compact(message()).orElseThrow();
         receiver.received(SENDER, compact);
         byte[] want = asked.get(0);
-        byte[] fill = sender.wanted(OTHER, want).orElseThrow();
-        SplittableRandom chance = new SplittableRandom(2);
+        byte[] fill = sender.handleRequest(OTHER, want).orElseThrow();
+        SplittableRandom random = new SplittableRandom(2);
         for (byte[] sample : List.of(compact, want, fill)) {
             for (int i = 0; i < 2_000; i++) {
-                byte[] noise = java.util.Arrays.copyOf(sample, sample.length - chance.nextInt(3));
-                noise[1 + chance.nextInt(noise.length - 1)] ^= (byte) (1 << chance.nextInt(8));
+                byte[] noise = java.util.Arrays.copyOf(sample, sample.length - random.nextInt(3));
+                noise[1 + random.nextInt(noise.length - 1)] ^= (byte) (1 << random.nextInt(8));
                 feed(noise);
             }
         }
@@ -299,7 +299,7 @@ class CompactMessagesTest {
         try {
             switch (CompactSender.kindOf(noise)) {
                 case COMPACT -> receiver.received(SENDER, noise);
-                case WANT -> sender.wanted(OTHER, noise);
+                case WANT -> sender.handleRequest(OTHER, noise);
                 case FILL -> receiver.filled(SENDER, noise);
                 case WHOLE -> throw new AssertionError("the kind was left as it was");
             }

@@ -51,7 +51,7 @@ class ConsensusDriverTest {
     }
 
     @Test
-    void whoeverAsksSeesThatTheEnginesThreadIsStuck() {
+    void aStuckEngineThreadIsVisibleToCallers() {
         AtomicLong busy = new AtomicLong();
         atOther = () -> {
             runtime.spend(30_000_000_000L); // as with a disk that hangs
@@ -66,11 +66,11 @@ class ConsensusDriverTest {
     }
 
     @Test
-    void answersAreHandledAtOnceButHoldNothingUpForLong() {
+    void responsesAreHandledImmediatelyWithoutStarvingOtherWork() {
         driver.connect(
                 new DurableEffectQueue(
                         null, Runnable::run, () -> false, effect -> {}, new NodeLifecycle("test"), () -> 0),
-                effect -> driver.answer(new EngineEvent.Verified(((Effect.Verify) effect).request(), true)));
+                effect -> driver.postResult(new EngineEvent.Verified(((Effect.Verify) effect).request(), true)));
         driver.post(new EngineEvent.Verified(0, true));
         driver.post(new EngineEvent.PendingTransactions(1));
         for (int i = 0; i < 10; i++) {

@@ -19,7 +19,7 @@ class ConsensusMessageReceiverTest {
         List<EngineEvent.Received> received = new ArrayList<>();
         ConsensusMessageReceiver messages =
                 new ConsensusMessageReceiver(null, null, null, new PeerNetwork(), received::add);
-        byte[] payload = CompactSender.whole(Bytes.utf8("message"));
+        byte[] payload = CompactSender.encodeFull(Bytes.utf8("message"));
         messages.received(PEER, payload);
         messages.relayed(PEER, payload);
         assertThat(received)

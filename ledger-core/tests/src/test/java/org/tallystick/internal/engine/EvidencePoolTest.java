@@ -52,7 +52,7 @@ import org.tallystick.testkit.store.InMemoryStorage;
 class EvidencePoolTest {
     private static final NodeId PEER = new NodeId(MockSigner.numbered(1).publicKey());
     private static final PublicKey GUILTY = MockSigner.numbered(2).publicKey();
-    private static final EvidenceVerifier BELIEVES_WHAT_SAYS_SO =
+    private static final EvidenceVerifier FAKE_VERIFIER =
             (evidence, validators, signatures) -> evidence.kind().equals("proven");
 
     private final SimScheduler scheduler = new SimScheduler();
@@ -76,7 +76,7 @@ class EvidencePoolTest {
                 genesis,
                 FinalChain.open(store, genesis),
                 store,
-                BELIEVES_WHAT_SAYS_SO,
+                FAKE_VERIFIER,
                 new MockVerifier(),
                 peerNetwork,
                 lifecycle,
@@ -97,7 +97,7 @@ class EvidencePoolTest {
     }
 
     private void enqueue(Evidence evidence) {
-        keeper.offered(
+        keeper.onReceived(
                 PEER, EvidenceCodec.id(evidence), EvidenceCodec.encode(evidence).toArray());
     }
 
@@ -124,9 +124,9 @@ class EvidencePoolTest {
     void whatProvesNothingCountsAgainstWhoShowsIt() {
         offer(evidence(GUILTY, "claimed", 1));
         byte[] noise = {1, 2, 3};
-        keeper.offered(PEER, Hash.ZERO, noise);
+        keeper.onReceived(PEER, Hash.ZERO, noise);
         Evidence proof = evidence(GUILTY, "proven", 1);
-        keeper.offered(PEER, Hash.ZERO, EvidenceCodec.encode(proof).toArray());
+        keeper.onReceived(PEER, Hash.ZERO, EvidenceCodec.encode(proof).toArray());
         scheduler.run(1_000_000_000);
         assertThat(keeper.all()).isEmpty();
         assertThat(network.published).isEmpty();
@@ -156,12 +156,12 @@ class EvidencePoolTest {
     }
 
     @Test
-    void strangersThatFillTheQueueKeepOutNoProofOfAValidator() {
-        for (int i = 0; i < 3 * EvidencePool.MAX; i++) {
-            keeper.offered(new NodeId(MockSigner.numbered(100 + i % 8).publicKey()), Hash.ZERO, new byte[0]);
+    void unknownPeersCannotCrowdOutEvidenceFromAValidator() {
+        for (int i = 0; i < 3 * EvidencePool.MAX_SIZE; i++) {
+            keeper.onReceived(new NodeId(MockSigner.numbered(100 + i % 8).publicKey()), Hash.ZERO, new byte[0]);
         }
         Evidence proof = evidence(GUILTY, "proven", 1);
-        keeper.offered(
+        keeper.onReceived(
                 genesis.validators().get(0).node(),
                 EvidenceCodec.id(proof),
                 EvidenceCodec.encode(proof).toArray());
@@ -170,16 +170,16 @@ class EvidencePoolTest {
     }
 
     /** Some peers send all that is taken, before and after another sends one proof. */
-    private void assertNotCrowdedOut(NodeId witness, List<NodeId> hostile) {
+    private void assertNotCrowdedOut(NodeId reporter, List<NodeId> hostile) {
         Runnable flood = () -> hostile.forEach(peer -> {
-            for (int i = 0; i < 2 * EvidencePool.MAX; i++) {
-                keeper.offered(peer, Hash.ZERO, new byte[0]);
+            for (int i = 0; i < 2 * EvidencePool.MAX_SIZE; i++) {
+                keeper.onReceived(peer, Hash.ZERO, new byte[0]);
             }
         });
         Evidence proof = evidence(GUILTY, "proven", 1);
         flood.run();
-        keeper.offered(
-                witness, EvidenceCodec.id(proof), EvidenceCodec.encode(proof).toArray());
+        keeper.onReceived(
+                reporter, EvidenceCodec.id(proof), EvidenceCodec.encode(proof).toArray());
         flood.run();
         assertThat(scheduler.runUntil(() -> !keeper.all().isEmpty(), 1_000_000_000))
                 .isTrue();
@@ -193,7 +193,7 @@ class EvidencePoolTest {
     }
 
     @Test
-    void strangersKeepOutNoProofOfAnObserver() {
+    void unknownPeersCannotCrowdOutEvidenceFromAnObserver() {
         assertNotCrowdedOut(PEER, nodes(8));
     }
 
@@ -215,22 +215,22 @@ class EvidencePoolTest {
         Evidence convicting = evidence(GUILTY, "proven", 0);
         offer(convicting);
         offer(evidence(MockSigner.numbered(100).publicKey(), "proven", 0));
-        scheduler.run(EvidenceReminder.PAUSE.toNanos());
+        scheduler.run(EvidenceRebroadcaster.INTERVAL.toNanos());
         assertThat(network.pushed).containsExactly(EvidenceCodec.id(convicting));
 
-        keeper().greet(PEER);
+        keeper().onConnected(PEER);
         network.pushed.clear();
-        scheduler.run(EvidenceReminder.PAUSE.plusSeconds(1).toNanos());
+        scheduler.run(EvidenceRebroadcaster.INTERVAL.plusSeconds(1).toNanos());
         assertThat(network.pushed).as("by both pools").hasSize(2).containsOnly(EvidenceCodec.id(convicting));
     }
 
     @Test
     void theProofsAgainstAWholeValidatorSetMayComeAtOnce() {
-        for (int i = 0; i < EvidencePool.MAX; i++) {
+        for (int i = 0; i < EvidencePool.MAX_SIZE; i++) {
             enqueue(evidence(MockSigner.numbered(i).publicKey(), "proven", i));
         }
         scheduler.run(1_000_000_000);
-        assertThat(keeper.all()).hasSize(EvidencePool.MAX);
+        assertThat(keeper.all()).hasSize(EvidencePool.MAX_SIZE);
     }
 
     @Test
@@ -240,7 +240,7 @@ class EvidencePoolTest {
                 new CanonicalWriter(16).raw(Bytes.utf8("config")).u64(1).toArray();
         store.commit(new WriteBatch()
                 .put(ColumnFamily.META, epochOne, ConfigCodec.encode(next).toArray()));
-        for (int i = 0; i <= EvidencePool.MAX; i++) {
+        for (int i = 0; i <= EvidencePool.MAX_SIZE; i++) {
             enqueue(evidence(MockSigner.numbered(i).publicKey(), "proven", i));
         }
         Evidence first = evidence(GUILTY, "proven", 1);
@@ -248,10 +248,10 @@ class EvidencePoolTest {
                 new Evidence(first.chainId(), first.engine(), 1, GUILTY, "proven", first.first(), first.second());
         offer(later);
         assertThat(keeper.all())
-                .hasSize(EvidencePool.MAX)
+                .hasSize(EvidencePool.MAX_SIZE)
                 .endsWith(later)
                 .noneMatch(kept -> kept.validator()
-                        .equals(MockSigner.numbered(EvidencePool.MAX).publicKey()));
+                        .equals(MockSigner.numbered(EvidencePool.MAX_SIZE).publicKey()));
     }
 
     @Test
@@ -259,30 +259,30 @@ class EvidencePoolTest {
         for (int i = 0; i < 10; i++) {
             offer(evidence(GUILTY, "proven", i));
         }
-        assertThat(keeper.all()).hasSize(EvidencePool.MAX_OF_ONE);
-        assertThat(network.published).hasSize(EvidencePool.MAX_OF_ONE);
+        assertThat(keeper.all()).hasSize(EvidencePool.MAX_PER_OFFENDER);
+        assertThat(network.published).hasSize(EvidencePool.MAX_PER_OFFENDER);
     }
 
     @Test
-    void whoFillsTheRoomWithProofsAgainstSomeDoesNotHideOthers() {
-        int many = EvidencePool.MAX / EvidencePool.MAX_OF_ONE;
+    void evidenceAgainstSomeValidatorsCannotCrowdOutOtherEvidence() {
+        int many = EvidencePool.MAX_SIZE / EvidencePool.MAX_PER_OFFENDER;
         for (int validator = 0; validator < many; validator++) {
-            for (int i = 0; i < EvidencePool.MAX_OF_ONE; i++) {
+            for (int i = 0; i < EvidencePool.MAX_PER_OFFENDER; i++) {
                 offer(evidence(MockSigner.numbered(validator).publicKey(), "proven", i));
             }
         }
-        assertThat(keeper.all()).hasSize(EvidencePool.MAX);
+        assertThat(keeper.all()).hasSize(EvidencePool.MAX_SIZE);
         PublicKey hidden = MockSigner.numbered(many).publicKey();
         offer(evidence(hidden, "proven", 1));
         offer(evidence(hidden, "proven", 2));
         assertThat(keeper.all())
-                .hasSize(EvidencePool.MAX)
+                .hasSize(EvidencePool.MAX_SIZE)
                 .filteredOn(evidence -> evidence.validator().equals(hidden))
                 .hasSize(1);
         assertThat(keeper.all().stream().map(Evidence::validator).distinct()).hasSize(many + 1);
         store.close();
         open();
-        assertThat(keeper.all()).hasSize(EvidencePool.MAX);
+        assertThat(keeper.all()).hasSize(EvidencePool.MAX_SIZE);
     }
 
     /** Continues on a ledger whose only validator has stake. */
@@ -307,7 +307,7 @@ class EvidencePoolTest {
     @Test
     void proofsThatBurnNoStakeGiveWayToOneThatDoes() {
         openWithStake();
-        for (int i = 0; i < EvidencePool.MAX; i++) {
+        for (int i = 0; i < EvidencePool.MAX_SIZE; i++) {
             offer(evidence(MockSigner.numbered(100 + i).publicKey(), "proven", 0));
         }
         Evidence convicting = evidence(GUILTY, "proven", 0);
@@ -317,7 +317,7 @@ class EvidencePoolTest {
         offer(spent);
 
         assertThat(keeper.all().contains(convicting)).as("kept").isTrue();
-        assertThat(keeper.all()).hasSize(EvidencePool.MAX).doesNotContain(spent);
+        assertThat(keeper.all()).hasSize(EvidencePool.MAX_SIZE).doesNotContain(spent);
     }
 
     @Test
@@ -326,15 +326,15 @@ class EvidencePoolTest {
             offer(evidence(MockSigner.numbered(i).publicKey(), "proven", i));
         }
         network.pushed.clear();
-        keeper.greet(PEER);
+        keeper.onConnected(PEER);
         assertThat(network.pushed)
                 .hasSize(16)
                 .contains(EvidenceCodec.id(keeper.all().get(39)));
     }
 
     @Test
-    void whatThisNodesEngineFoundOutIsKeptAndPassedOn() {
-        keeper.accused(new Effect.ReportEquivocation(0, "proven", Bytes.utf8("one"), Bytes.utf8("other")), 0);
+    void locallyDetectedEvidenceIsStoredAndGossiped() {
+        keeper.onEquivocation(new Effect.ReportEquivocation(0, "proven", Bytes.utf8("one"), Bytes.utf8("other")), 0);
         scheduler.run(1_000_000_000);
         assertThat(keeper.all())
                 .singleElement()

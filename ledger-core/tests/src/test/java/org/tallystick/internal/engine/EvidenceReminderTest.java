@@ -14,7 +14,7 @@ import org.tallystick.testkit.sim.SimRuntime;
 import org.tallystick.testkit.sim.SimScheduler;
 import org.tallystick.testkit.sim.SimTrace;
 
-class EvidenceReminderTest {
+class EvidenceRebroadcasterTest {
     private final SimScheduler scheduler = new SimScheduler();
     private final SimRuntime runtime =
             new SimRuntime(0, scheduler, new SimClock(), 1, new SimTrace(), (node, thrown) -> {
@@ -22,8 +22,8 @@ class EvidenceReminderTest {
             });
     private final List<Evidence> unpunished = new ArrayList<>();
     private final List<Evidence> shown = new ArrayList<>();
-    private final EvidenceReminder reminder =
-            new EvidenceReminder(runtime, Runnable::run, () -> unpunished, shown::add);
+    private final EvidenceRebroadcaster reminder =
+            new EvidenceRebroadcaster(runtime, Runnable::run, () -> unpunished, shown::add);
 
     private void hold(int proofs) {
         for (int epoch = 0; epoch < proofs; epoch++) {
@@ -35,19 +35,19 @@ class EvidenceReminderTest {
                     "two",
                     Bytes.utf8("a"),
                     Bytes.utf8("b")));
-            reminder.plan();
+            reminder.schedule();
         }
     }
 
     private void pause() {
-        scheduler.run(EvidenceReminder.PAUSE.plusMillis(500).toNanos());
+        scheduler.run(EvidenceRebroadcaster.INTERVAL.plusMillis(500).toNanos());
     }
 
     @Test
     void aFewAreShownAtATimeAndNoneHidesBehindOthers() {
-        hold(EvidenceReminder.MAX_AT_ONCE + 1);
+        hold(EvidenceRebroadcaster.MAX_PER_ROUND + 1);
         pause();
-        assertThat(shown).hasSize(EvidenceReminder.MAX_AT_ONCE);
+        assertThat(shown).hasSize(EvidenceRebroadcaster.MAX_PER_ROUND);
         pause();
         assertThat(shown).containsAll(unpunished);
     }

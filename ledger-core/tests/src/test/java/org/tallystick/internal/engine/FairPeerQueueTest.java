@@ -35,14 +35,14 @@ class FairPeerQueueTest {
     }
 
     @Test
-    void peersTakeTurnsWithinTheirOwnBound() {
+    void peersAreServedRoundRobinWithinTheirOwnLimit() {
         send(1, 100);
         send(2, 2);
         assertThat(readAll()).containsExactly(1, 2, 1, 2, 1, 1);
     }
 
     @Test
-    void inAFullRoomThePeerWithMostGivesWay() {
+    void aFullQueueEvictsFromTheLargestPeer() {
         send(1, 100);
         send(2, 100);
         send(3, 2);
@@ -59,9 +59,9 @@ class FairPeerQueueTest {
     }
 
     @Test
-    void aPeerThatIsForgottenLeavesItsRoom() {
+    void aRemovedPeerFreesItsCapacity() {
         send(1, 4);
-        queue.forget(peer(1));
+        queue.removePeer(peer(1));
         send(2, 4);
         assertThat(readAll()).containsExactly(2, 2, 2, 2);
     }

@@ -92,14 +92,14 @@ class ForkInquiryTest {
         pool.forks()
                 .received(
                         PEER,
-                        ForkTestimony.of(replies, List.of(Bytes.utf8(certificate)))
+                        ForkInquiryMessage.of(replies, List.of(Bytes.utf8(certificate)))
                                 .encode());
         scheduler.run(SECOND / 100);
     }
 
     @Test
     void onlyASignedContradictionConvictsAndThePeerIsShownTheOtherHalf() throws MalformedException {
-        pool.forks().keep(new Effect.KeepCertificate(OWN, false));
+        pool.forks().retain(new Effect.KeepCertificate(OWN, false));
         show(0, "7 own");
         show(0, "8 other");
         show(0, "7 forged");
@@ -108,11 +108,11 @@ class ForkInquiryTest {
 
         show(1, "7 other");
         assertThat(pool.all()).hasSize(1);
-        assertThat(ForkTestimony.decode(sent.get(0))).isEqualTo(new ForkTestimony(0, List.of(OWN)));
+        assertThat(ForkInquiryMessage.decode(sent.get(0))).isEqualTo(new ForkInquiryMessage(0, List.of(OWN)));
     }
 
     @Test
-    void aPeerThatClaimsAForkAgainAndAgainGetsAFewAnswers() {
+    void repeatedForkClaimsAreRateLimited() {
         pool.forks().compare(PEER, 0, chain.head().hash());
         pool.forks().compare(PEER, 1, Hash.ZERO);
         scheduler.run(SECOND);
@@ -125,15 +125,15 @@ class ForkInquiryTest {
         assertThat(sent).hasSizeBetween(2, 8);
     }
 
-    private static NodeId stranger(int number) {
+    private static NodeId unknownPeer(int number) {
         return new NodeId(MockSigner.numbered(100 + number).publicKey());
     }
 
     @Test
-    void strangersUnderEverNewKeysShareTheirAnswersAndTakeNoneOfAValidators() {
-        byte[] question = ForkTestimony.of(1, List.of()).encode();
+    void sybilPeersShareOneRateLimitSeparateFromValidators() {
+        byte[] question = ForkInquiryMessage.of(1, List.of()).encode();
         for (int i = 0; i < 1_000; i++) {
-            pool.forks().received(stranger(i), question);
+            pool.forks().received(unknownPeer(i), question);
         }
         scheduler.run(SECOND);
         assertThat(sent.size()).isEqualTo(64);
@@ -142,27 +142,27 @@ class ForkInquiryTest {
         assertThat(sent).hasSize(65);
 
         for (int i = 0; i < 1_000; i++) {
-            pool.disconnected(stranger(i));
+            pool.disconnected(unknownPeer(i));
         }
         scheduler.run(10 * SECOND);
-        pool.forks().received(stranger(0), question);
+        pool.forks().received(unknownPeer(0), question);
         scheduler.run(SECOND);
         assertThat(sent).hasSize(66);
     }
 
     @Test
-    void anObserverIsHeardInTheNextWindowWhenStrangersHaveTakenAllTurns() {
-        pool.forks().keep(new Effect.KeepCertificate(OWN, false));
+    void anObserverIsServedInTheNextWindowAfterAFlood() {
+        pool.forks().retain(new Effect.KeepCertificate(OWN, false));
         for (int i = 0; i < 63 * 100; i++) {
             pool.forks()
-                    .received(stranger(i % 63), ForkTestimony.of(1, List.of()).encode());
+                    .received(unknownPeer(i % 63), ForkInquiryMessage.of(1, List.of()).encode());
         }
         scheduler.run(SECOND);
 
         pool.forks()
                 .received(
-                        stranger(63),
-                        ForkTestimony.of(0, List.of(Bytes.utf8("7 other"))).encode());
+                        unknownPeer(63),
+                        ForkInquiryMessage.of(0, List.of(Bytes.utf8("7 other"))).encode());
         scheduler.run(10 * SECOND);
 
         assertThat(pool.all()).hasSize(1);
@@ -170,12 +170,12 @@ class ForkInquiryTest {
     }
 
     @Test
-    void strangersThatFillTheQueueKeepOutNoTestimonyOfAValidator() {
-        pool.forks().keep(new Effect.KeepCertificate(OWN, false));
-        for (int size = ForkTestimony.MAX_BYTES; size > 0; size /= 2) {
+    void unknownPeersCannotCrowdOutAValidatorsCertificates() {
+        pool.forks().retain(new Effect.KeepCertificate(OWN, false));
+        for (int size = ForkInquiryMessage.MAX_BYTES; size > 0; size /= 2) {
             byte[] filling = new byte[size];
             for (int i = 0; i < 8; i++) {
-                pool.forks().received(stranger(i), filling);
+                pool.forks().received(unknownPeer(i), filling);
             }
         }
         show(0, "7 other");
@@ -184,9 +184,9 @@ class ForkInquiryTest {
 
     @Test
     void aTestimonyHasOneForm() throws MalformedException {
-        new CanonicalForm<ForkTestimony>(
-                        testimony -> Bytes.wrap(testimony.encode()), bytes -> ForkTestimony.decode(bytes.toArray()))
-                .check(ForkTestimony.of(2, List.of(OWN, Bytes.EMPTY)), new Random(1));
+        new CanonicalForm<ForkInquiryMessage>(
+                        testimony -> Bytes.wrap(testimony.encode()), bytes -> ForkInquiryMessage.decode(bytes.toArray()))
+                .check(ForkInquiryMessage.of(2, List.of(OWN, Bytes.EMPTY)), new Random(1));
     }
 
     @Test
@@ -200,12 +200,12 @@ class ForkInquiryTest {
     }
 
     @Test
-    void theOldestCertificatesMakeRoom() {
-        KeptCertificates kept = new KeptCertificates(chain, new TextJudge());
+    void theOldestCertificatesAreEvicted() {
+        RoundCertificateIndex kept = new RoundCertificateIndex(chain, new TextJudge());
         for (int round = 1; round <= 5; round++) {
-            kept.keep(new Effect.KeepCertificate(
-                    Bytes.utf8(round + " ".repeat(KeptCertificates.MAX_BYTES / 4 - 1)), false));
-            kept.keep(new Effect.KeepCertificate(Bytes.utf8((10 + round) + " last"), true));
+            kept.add(new Effect.KeepCertificate(
+                    Bytes.utf8(round + " ".repeat(RoundCertificateIndex.MAX_BYTES / 4 - 1)), false));
+            kept.add(new Effect.KeepCertificate(Bytes.utf8((10 + round) + " last"), true));
         }
         assertThat(kept.of(new Round(0, 1))).isEmpty();
         assertThat(kept.of(new Round(0, 2))).hasSize(1);

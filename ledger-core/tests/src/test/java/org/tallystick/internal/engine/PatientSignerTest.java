@@ -14,12 +14,12 @@ import org.tallystick.model.PublicKey;
 import org.tallystick.testkit.MockSigner;
 
 @Timeout(30)
-class PatientSignerTest {
+class RetryingSignerTest {
     private final NodeLifecycle lifecycle = new NodeLifecycle("test");
     private final MockSigner key = MockSigner.numbered(1);
     private final AtomicInteger failures = new AtomicInteger();
 
-    private final Signer signer = new PatientSigner(
+    private final Signer signer = new RetryingSigner(
             new Signer() {
                 @Override
                 public PublicKey publicKey() {

@@ -29,7 +29,7 @@ class BuiltInContractsTest {
     }
 
     @Test
-    void thoseThatCallOtherContractsNeedTheBrake() {
+    void thoseThatCallOtherContractsNeedTheExecutionLimiter() {
         assertThat(ContractSet.withBatch(all))
                 .filteredOn(contract -> !BuiltInContracts.runsOnlyOwnCode(contract))
                 .extracting(contract -> contract.id().name())

@@ -9,9 +9,9 @@ import org.tallystick.contract.Call;
 import org.tallystick.contract.Event;
 import org.tallystick.contract.RecordContract;
 import org.tallystick.model.AccountId;
-import org.tallystick.testkit.ContractBench;
+import org.tallystick.testkit.ContractTestHarness;
 import org.tallystick.testkit.MockVerifier;
-import org.tallystick.testkit.NativeBench;
+import org.tallystick.testkit.NativeHarness;
 
 /** A record belongs to one contract of a ledger, also when contracts have a class in common. */
 class ContractSetTest {
@@ -48,9 +48,9 @@ class ContractSetTest {
 
     @Test
     void aContractHasTheEventsOfTheClassThatItExtends() throws Exception {
-        ContractBench bench = NativeBench.of(new Mine());
-        AccountId sender = bench.account("sender");
-        bench.call(sender, new Purse.Pay(3));
-        assertThat(bench.events()).containsExactly(new Purse.Paid(3));
+        ContractTestHarness harness = NativeHarness.of(new Mine());
+        AccountId sender = harness.account("sender");
+        harness.call(sender, new Purse.Pay(3));
+        assertThat(harness.events()).containsExactly(new Purse.Paid(3));
     }
 }

@@ -54,7 +54,7 @@ final class ExecutionFixture {
     static EncodedTransaction call(int account, ContractId contract) {
         MockSigner signer = MockSigner.numbered(account);
         Transaction body = Transaction.builder(Hash.ZERO, AccountCodec.idOf(signer.publicKey()))
-                .place(0, 0)
+                .laneAndSequence(0, 0)
                 .validUntil(Instant.ofEpochMilli(NOW + 1_000))
                 .call(contract, Bytes.EMPTY)
                 .resourceLimit(10_000)

@@ -40,11 +40,11 @@ import org.tallystick.testkit.MockSigner;
 import org.tallystick.testkit.MockVerifier;
 
 /** On the first state of a closed network whose only organisation is assen. */
-class PayersTest {
+class PayerResolverTest {
     private static final int VALIDATOR = 1;
     private static final int NODE = 2;
     private static final int GOVERNOR = 3;
-    private static final int STRANGER = 9;
+    private static final int NON_MEMBER = 9;
     private static final int SIZE = 200;
     private static final Payer ASSEN = Payer.of("assen");
     private static final Payer OUTSIDERS = new Payer(Purpose.OUTSIDERS, "", Optional.empty());
@@ -59,7 +59,7 @@ class PayersTest {
             key -> rows.getOrDefault(key, Optional.empty()).orElse(null);
     private final ContractSet contracts =
             ContractSet.of(List.of(new GovernanceContract(), new MembersContract()), new MockVerifier());
-    private final Payers payers = new Payers(() -> contracts, genesis);
+    private final PayerResolver payers = new PayerResolver(() -> contracts, genesis);
 
     private static PublicKey key(int number) {
         return MockSigner.numbered(number).publicKey();
@@ -71,13 +71,13 @@ class PayersTest {
 
     private static Transaction call(int sender, ContractId contract, String record) {
         return Transaction.builder(Hash.ZERO, account(sender))
-                .place(0, 0)
+                .laneAndSequence(0, 0)
                 .validUntil(Instant.EPOCH)
                 .call(contract, Bytes.utf8(record + '\0'))
                 .build();
     }
 
-    private static Payer ownRoom(Purpose purpose, int sender) {
+    private static Payer ownReserve(Purpose purpose, int sender) {
         return new Payer(purpose, "", Optional.of(account(sender)));
     }
 
@@ -85,59 +85,59 @@ class PayersTest {
         return payers.of(call(sender, contract, record), state, 0);
     }
 
-    private void useUpTheRoomOf(Transaction body) {
-        QuotaRecords.QuotaUse room = payers.bill(body, SIZE, state, 0).quotas().get(0);
-        Map.Entry<Bytes, Bytes> row = QuotaState.charge(room, room.bytesLeft(), 0);
+    private void exhaustReserveOf(Transaction body) {
+        QuotaRecords.QuotaUse reserve = payers.quotaCharge(body, SIZE, state, 0).quotas().get(0);
+        Map.Entry<Bytes, Bytes> row = QuotaState.charge(reserve, reserve.bytesLeft(), 0);
         rows.put(
                 HashedKey.of(StateKey.of(MembersContract.ID, row.getKey()), new StateKeys.Hasher()),
                 Optional.of(row.getValue()));
     }
 
     @Test
-    void aGovernorHasOneRoomForDecisionsAndAnotherForCode() {
+    void aGovernorHasSeparateReservesForProposalsAndCode() {
         assertThat(payerOf(GOVERNOR, GovernanceContract.ID, "Propose"))
-                .isEqualTo(ownRoom(Purpose.GOVERNANCE, GOVERNOR));
-        assertThat(payerOf(GOVERNOR, RegistryContract.ID, "UploadPart")).isEqualTo(ownRoom(Purpose.CODE, GOVERNOR));
+                .isEqualTo(ownReserve(Purpose.GOVERNANCE, GOVERNOR));
+        assertThat(payerOf(GOVERNOR, RegistryContract.ID, "UploadPart")).isEqualTo(ownReserve(Purpose.CODE, GOVERNOR));
         assertThat(payerOf(GOVERNOR, TokenContract.ID, "Issue")).isEqualTo(ASSEN);
     }
 
     @Test
-    void aReservedRoomNeedsBothTheCallAndTheStanding() {
-        assertThat(payerOf(VALIDATOR, RegistryContract.ID, "Announce")).isEqualTo(ownRoom(Purpose.NODES, VALIDATOR));
+    void reservedCapacityNeedsBothTheCallAndThePrivilege() {
+        assertThat(payerOf(VALIDATOR, RegistryContract.ID, "Announce")).isEqualTo(ownReserve(Purpose.NODES, VALIDATOR));
         assertThat(payerOf(VALIDATOR, RegistryContract.ID, "UploadPart").isReserved())
                 .isFalse();
         assertThat(payerOf(GOVERNOR, RegistryContract.ID, "Announce")).isEqualTo(ASSEN);
         assertThat(payerOf(GOVERNOR, AccessContract.ID, "Stop")).isEqualTo(ASSEN);
         assertThat(payerOf(GOVERNOR, MembersContract.ID, "RemoveAccount")).isEqualTo(ASSEN);
         assertThat(payerOf(GOVERNOR, AttachmentsContract.ID, "Erase")).isEqualTo(ASSEN);
-        assertThat(payerOf(STRANGER, GovernanceContract.ID, "Propose")).isEqualTo(OUTSIDERS);
+        assertThat(payerOf(NON_MEMBER, GovernanceContract.ID, "Propose")).isEqualTo(OUTSIDERS);
     }
 
     @Test
-    void theRoomOfAnOrganisationsNodesIsOnlyForAttachments() {
+    void theReserveOfAnOrganisationsNodesIsOnlyForAttachments() {
         assertThat(payerOf(NODE, AttachmentsContract.ID, "Confirm"))
                 .isEqualTo(new Payer(Purpose.NODES, "assen", Optional.empty()));
         assertThat(payerOf(NODE, TokenContract.ID, "Confirm").isReserved()).isFalse();
     }
 
     @Test
-    void theOrganisationPaysUntilARoomThatIsUsedUpHasRefilled() {
+    void theOrganisationPaysUntilAnExhaustedReserveHasRefilled() {
         Transaction proposal = call(GOVERNOR, GovernanceContract.ID, "Propose");
-        useUpTheRoomOf(proposal);
+        exhaustReserveOf(proposal);
 
-        assertThat(payers.bill(proposal, SIZE, state, 0).payer()).isEqualTo(ASSEN);
-        assertThat(payers.bill(proposal, SIZE, state, Duration.ofMinutes(1).toMillis())
+        assertThat(payers.quotaCharge(proposal, SIZE, state, 0).payer()).isEqualTo(ASSEN);
+        assertThat(payers.quotaCharge(proposal, SIZE, state, Duration.ofMinutes(1).toMillis())
                         .payer())
-                .isEqualTo(ownRoom(Purpose.GOVERNANCE, GOVERNOR));
+                .isEqualTo(ownReserve(Purpose.GOVERNANCE, GOVERNOR));
     }
 
     @Test
-    void aSenderWithoutAnOrganisationHasNothingBeyondItsRoom() {
+    void aSenderWithoutAnOrganisationHasOnlyItsReserve() {
         Transaction announcement = call(VALIDATOR, RegistryContract.ID, "Announce");
-        useUpTheRoomOf(announcement);
+        exhaustReserveOf(announcement);
 
-        assertThat(payers.bill(announcement, SIZE, state, 0).shortfall(announcement, SIZE))
-                .hasValueSatisfying(message -> assertThat(message).contains("the room for nodes"));
+        assertThat(payers.quotaCharge(announcement, SIZE, state, 0).shortfall(announcement, SIZE))
+                .hasValueSatisfying(message -> assertThat(message).contains("the reserved capacity for nodes"));
     }
 
     @Test
@@ -146,8 +146,8 @@ class PayersTest {
             throw new AssertionError("read " + key);
         };
 
-        assertThat(Payers.NONE
-                        .bill(call(STRANGER, TokenContract.ID, "Issue"), SIZE, unreadable, 0)
+        assertThat(PayerResolver.NONE
+                        .quotaCharge(call(NON_MEMBER, TokenContract.ID, "Issue"), SIZE, unreadable, 0)
                         .quotas())
                 .isEmpty();
     }

@@ -77,10 +77,10 @@ class PendingKeyFilterTest {
         }
         int doubtful = 0;
         for (int i = KEYS; i < 2 * KEYS; i++) {
-            doubtful += last.state().pendingKeys().mayHave(key(i).hash()) ? 1 : 0;
+            doubtful += last.state().pendingKeys().mightContain(key(i).hash()) ? 1 : 0;
         }
         assertThat(doubtful).isLessThan(KEYS / 8);
-        assertThat(first.pendingKeys().mayHave(key(0).hash())).isFalse();
+        assertThat(first.pendingKeys().mightContain(key(0).hash())).isFalse();
     }
 
     private Expected child(Expected parent, int changed) {

@@ -43,7 +43,7 @@ class PrivilegedSendersTest {
     private static final long MAX_BYTES_TO_TURN_AWAY = 16 << 10;
 
     @Test
-    void theAnswerFollowsTheStateThatIsAskedAboutInAnyOrder() {
+    void theResultFollowsTheQueriedStateInAnyOrder() {
         LedgerConfig first = Genesis.builder("weighted", "bft", Instant.EPOCH)
                 .validator(validator(0), 5)
                 .validator(validator(1), 3)
@@ -70,22 +70,22 @@ class PrivilegedSendersTest {
     }
 
     @Test
-    void aStrangerMakesANodeDecodeNoListWhateverItClaimsToCall() {
+    void anUnprivilegedSenderMakesANodeDecodeNoList() {
         Map<HashedKey, Optional<Bytes>> rows = GenesisState.changes(largestClosedNetwork());
         StateReads state = key -> rows.getOrDefault(key, Optional.empty()).orElse(null);
         AccountValidator rules = new AccountValidator(() -> Parameters.DEFAULT, true);
         ContractSet contracts = ContractSet.of(List.of(new GovernanceContract()), new MockVerifier());
-        Payers payers = new Payers(() -> contracts, true);
-        MockSigner stranger = MockSigner.numbered(9_999);
+        PayerResolver payers = new PayerResolver(() -> contracts, true);
+        MockSigner unprivileged = MockSigner.numbered(9_999);
 
         for (ContractId contract : List.of(RegistryContract.ID, GovernanceContract.ID, AttachmentsContract.ID)) {
             for (String call : List.of("Announce\0", "UploadPart\0")) {
                 Transaction body = Transaction.builder(Hash.ZERO, account(9_999))
-                        .place(0, 0)
+                        .laneAndSequence(0, 0)
                         .validUntil(Instant.EPOCH)
                         .call(contract, Bytes.utf8(call))
                         .build();
-                SignedTransaction signed = TransactionCodec.sign(body, List.of(stranger));
+                SignedTransaction signed = TransactionCodec.sign(body, List.of(unprivileged));
                 for (int round = 0; round < 2; round++) { // the second links the code that finds a list unchanged
                     assertThat(rules.checkSender(signed, state)).isPresent();
                     assertThat(payers.of(body, state, 0).isReserved()).isFalse();

@@ -25,7 +25,7 @@ import org.tallystick.testkit.MockSigner;
 import org.tallystick.testkit.MockVerifier;
 import org.tallystick.testkit.RawContract;
 
-/** What a stranger learns of one contract from as many proofs about another as they like. */
+/** What a third party can learn about one contract from any number of proofs about another. */
 class ProofPrivacyTest {
     private static final ContractId PUBLIC = new ContractId("poll");
     private static final ContractId PRIVATE = new ContractId("token");

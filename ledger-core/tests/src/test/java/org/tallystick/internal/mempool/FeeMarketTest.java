@@ -22,7 +22,7 @@ import org.tallystick.internal.chain.GenesisState;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.execution.AccountValidator;
 import org.tallystick.internal.execution.ContractSet;
-import org.tallystick.internal.execution.Payers;
+import org.tallystick.internal.execution.PayerResolver;
 import org.tallystick.internal.execution.TokenBalances;
 import org.tallystick.internal.mempool.Mempool.Admission;
 import org.tallystick.internal.mempool.Mempool.Dropped;
@@ -48,7 +48,7 @@ class FeeMarketTest {
     private static final long NOW = 1_700_000_000_000L;
     private static final long FUNDS = 100_000_000;
     private static final long MAX_FEE = 1_000_000;
-    private static final int PLACES = 40;
+    private static final int SLOTS = 40;
     private static final int ACCOUNTS = 50;
     private static final int RICH = 45;
     private static final int ATTACKER = 46;
@@ -62,17 +62,17 @@ class FeeMarketTest {
                             .collect(Collectors.toMap(FeeMarketTest::id, number -> Amount.of(FUNDS))))
             .withFees(new Economy.FeeTerms(10, 1_000, 1, 1_000, 1_000));
     private final Genesis genesis = new SoloLedger().economy(economy).genesis();
-    private final Mempool pool = pool(PLACES);
+    private final Mempool pool = pool(SLOTS);
 
     FeeMarketTest() {
         GenesisState.changes(genesis).forEach((key, value) -> state.put(key, value.orElseThrow()));
     }
 
-    private Mempool pool(int places) {
+    private Mempool pool(int slots) {
         return new Mempool(
-                new MempoolLimits(places, 1 << 24, 2_000, 1_000),
+                new MempoolLimits(slots, 1 << 24, 2_000, 1_000),
                 new AccountValidator(Parameters.DEFAULT),
-                new Payers(() -> ContractSet.NONE, genesis));
+                new PayerResolver(() -> ContractSet.NONE, genesis));
     }
 
     private static AccountId id(int account) {
@@ -85,7 +85,7 @@ class FeeMarketTest {
 
     private static Transaction.Builder body(int account, int lane, long sequence, long tip) {
         return Transaction.builder(Hash.ZERO, id(account))
-                .place(lane, sequence)
+                .laneAndSequence(lane, sequence)
                 .validUntil(Instant.ofEpochMilli(NOW + 60_000))
                 .call(TokenContract.ID, Bytes.utf8("x"))
                 .resourceLimit(1_000)
@@ -124,7 +124,7 @@ class FeeMarketTest {
 
     /** The account with a number has a tip of that number and one. */
     private void fill() {
-        for (int account = 0; pool.size() < PLACES; account++) {
+        for (int account = 0; pool.size() < SLOTS; account++) {
             assertThat(displacedBy(offer(account, 0, 0, account + 1))).isEmpty();
         }
     }
@@ -159,7 +159,7 @@ class FeeMarketTest {
         assertThat(displacedBy(offer(RICH, 0, 0, 2))).containsExactly(parked);
         assertThat(rejection(offer(RICH, 1, 0, 1))).isEqualTo(Reason.POOL_FULL);
         assertThat(displacedBy(offer(RICH, 1, 0, 2))).containsExactly(offer(0, 0, 0, 1));
-        assertThat(pool.size()).isEqualTo(PLACES);
+        assertThat(pool.size()).isEqualTo(SLOTS);
     }
 
     @Test
@@ -180,15 +180,15 @@ class FeeMarketTest {
     @Test
     void aPayerEvictsNoMoreThanItsCreditWhichOnlyPayingRestores() {
         fill();
-        List<EncodedTransaction> burst = IntStream.range(0, PLACES)
+        List<EncodedTransaction> burst = IntStream.range(0, SLOTS)
                 .mapToObj(lane -> offer(ATTACKER, lane, 0, 500))
                 .toList();
 
         assertThat(burst.stream().map(this::add).filter(Admission.Added.class::isInstance))
-                .hasSize(PayerCredit.FIRST_CREDIT);
+                .hasSize(PayerCredit.INITIAL_CREDIT);
 
         burst.forEach(transaction -> pool.evict(transaction.id()));
-        IntStream.range(0, PayerCredit.FIRST_CREDIT).forEach(lane -> add(offer(RICH, lane, 0, 1)));
+        IntStream.range(0, PayerCredit.INITIAL_CREDIT).forEach(lane -> add(offer(RICH, lane, 0, 1)));
         assertThat(rejection(burst.get(0))).isEqualTo(Reason.POOL_FULL);
     }
 
@@ -240,7 +240,7 @@ class FeeMarketTest {
                 HashedKey.of(StateKey.account(id(RICH))),
                 AccountCodec.encode(
                         new AccountRecord(List.of(MockSigner.numbered(99).publicKey()), 1, List.of())));
-        assertThat(transactions(pool.dropForeign(id(RICH)::equals, reads))).isEqualTo(all.subList(0, 1));
+        assertThat(transactions(pool.dropUnauthorized(id(RICH)::equals, reads))).isEqualTo(all.subList(0, 1));
     }
 
     @Test
@@ -263,7 +263,7 @@ class FeeMarketTest {
     @Test
     void afterManyHaveLeftUnpaidOnlyFirmOffersEnterForAWhile() {
         for (int i = 0; i < 1_100; i++) {
-            pool.verifiedInVain(Payer.of(""), body(ATTACKER, 0, i, 0).build());
+            pool.recordWastedVerification(Payer.of(""), body(ATTACKER, 0, i, 0).build());
         }
 
         assertThat(rejection(offer(1, 0, 1, 0))).as("parked").isEqualTo(Reason.POOL_FULL);

@@ -19,7 +19,7 @@ import org.tallystick.internal.chain.GenesisState;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.execution.AccountValidator;
 import org.tallystick.internal.execution.ContractSet;
-import org.tallystick.internal.execution.Payers;
+import org.tallystick.internal.execution.PayerResolver;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.StateReads;
 import org.tallystick.model.AccountId;
@@ -36,9 +36,9 @@ import org.tallystick.testkit.MockSigner;
 import org.tallystick.testkit.node.SoloLedger;
 
 /** What a sender can get past the gate of a mempool with fees. {@link FeeMarketTest} has the bidding. */
-class MempoolGateTest {
+class MempoolPolicyTest {
     private static final long NOW = 1_700_000_000_000L;
-    private static final int PLACES = 8;
+    private static final int SLOTS = 8;
     private static final int OF_A_SENDER = 3;
     private static final int FUNDED = 20;
     private static final int UNFUNDED = 99;
@@ -48,16 +48,16 @@ class MempoolGateTest {
                     "TLY",
                     IntStream.range(0, FUNDED)
                             .boxed()
-                            .collect(Collectors.toMap(MempoolGateTest::id, number -> Amount.of(100_000_000)))))
+                            .collect(Collectors.toMap(MempoolPolicyTest::id, number -> Amount.of(100_000_000)))))
             .genesis();
     private final Map<HashedKey, Optional<Bytes>> rows = GenesisState.changes(genesis);
     private final StateReads state =
             key -> rows.getOrDefault(key, Optional.empty()).orElse(null);
-    private final Mempool pool = pool(new Payers(() -> ContractSet.NONE, genesis));
+    private final Mempool pool = pool(new PayerResolver(() -> ContractSet.NONE, genesis));
 
-    private static Mempool pool(Payers payers) {
+    private static Mempool pool(PayerResolver payers) {
         return new Mempool(
-                new MempoolLimits(PLACES, 1 << 20, OF_A_SENDER, 5), new AccountValidator(Parameters.DEFAULT), payers);
+                new MempoolLimits(SLOTS, 1 << 20, OF_A_SENDER, 5), new AccountValidator(Parameters.DEFAULT), payers);
     }
 
     private static AccountId id(int account) {
@@ -66,7 +66,7 @@ class MempoolGateTest {
 
     private static Transaction.Builder free(int account, long sequence) {
         return Transaction.builder(Hash.ZERO, id(account))
-                .place(0, sequence)
+                .laneAndSequence(0, sequence)
                 .validUntil(Instant.ofEpochMilli(NOW + 60_000))
                 .call(TokenContract.ID, Bytes.utf8("x"))
                 .resourceLimit(1_000);
@@ -95,7 +95,7 @@ class MempoolGateTest {
     }
 
     private void fill() {
-        for (int account = 0; pool.size() < PLACES; account++) {
+        for (int account = 0; pool.size() < SLOTS; account++) {
             assertThat(add(signed(account, paid(account, 0, 1)))).isEmpty();
         }
     }
@@ -114,7 +114,7 @@ class MempoolGateTest {
     }
 
     @Test
-    void aStrangersSignatureHoldsNoLaterNumberAndReplacesNothing() {
+    void anUnauthorizedSignatureReservesNoLaterSequenceAndReplacesNothing() {
         assertThat(add(signed(0, paid(0, 0, 1)))).isEmpty();
         assertThat(add(signed(1, paid(0, 3, 1)))).contains(Reason.WRONG_SIGNERS);
         assertThat(add(signed(1, paid(0, 0, 100)))).contains(Reason.WRONG_SIGNERS);
@@ -144,23 +144,23 @@ class MempoolGateTest {
     @Test
     void lookingAtAnOfferEvictsNothing() {
         fill();
-        List<List<EncodedTransaction>> before = pool.candidates(PLACES);
+        List<List<EncodedTransaction>> before = pool.candidates(SLOTS);
         assertThat(pool.wouldAdd(signed(19, paid(19, 0, 50)), () -> state, NOW, 0))
                 .isTrue();
-        assertThat(pool.candidates(PLACES)).isEqualTo(before);
+        assertThat(pool.candidates(SLOTS)).isEqualTo(before);
     }
 
     @Test
     void whatThisNodeCannotExecuteIsNotTakenAgain() {
         EncodedTransaction poison = signed(0, paid(0, 0, 1));
         assertThat(add(poison)).isEmpty();
-        pool.leaveOut(poison.id(), "it met an Error");
+        pool.exclude(poison.id(), "it met an Error");
         assertThat(add(poison)).contains(Reason.BAD_CALL);
     }
 
     @Test
     void aFeeBuysNothingOnALedgerWithoutFees() {
-        assertThat(pool(Payers.NONE).objection(signed(0, paid(0, 0, 100)), () -> state, NOW, 0))
+        assertThat(pool(PayerResolver.NONE).precheck(signed(0, paid(0, 0, 100)), () -> state, NOW, 0))
                 .map(Rejection::reason)
                 .contains(Reason.MALFORMED);
     }

@@ -13,7 +13,7 @@ import org.tallystick.codec.TransactionCodec;
 import org.tallystick.contract.members.Payer;
 import org.tallystick.contract.members.Payer.Purpose;
 import org.tallystick.internal.codec.EncodedTransaction;
-import org.tallystick.internal.execution.Bill;
+import org.tallystick.internal.execution.QuotaCharge;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Governance;
@@ -22,11 +22,11 @@ import org.tallystick.model.Transaction;
 import org.tallystick.testkit.MockSigner;
 
 /** The reserved part of the mempool, when nearly all who have a right to it are hostile. */
-class MempoolSharesTest {
+class MempoolFairSharesTest {
     private static final int LARGE = 127 << 10;
     private static final int SMALL = 2 << 10;
 
-    private final MempoolShares shares = new MempoolShares(MempoolLimits.DEFAULT, true);
+    private final MempoolFairShares shares = new MempoolFairShares(MempoolLimits.DEFAULT, true);
     private final Map<String, EncodedTransaction> transactions = new HashMap<>();
 
     private static Payer payer(Purpose purpose, int number) {
@@ -38,25 +38,25 @@ class MempoolSharesTest {
         EncodedTransaction transaction = transactions.computeIfAbsent(sender + "/" + size, none -> {
             MockSigner key = MockSigner.numbered(sender);
             Transaction body = Transaction.builder(Hash.ZERO, AccountCodec.idOf(key.publicKey()))
-                    .place(0, 0)
+                    .laneAndSequence(0, 0)
                     .validUntil(Instant.EPOCH)
                     .call(new ContractId("any"), Bytes.wrap(new byte[size]))
                     .build();
             return EncodedTransaction.of(TransactionCodec.sign(body, List.of(key)));
         });
-        boolean hasRoom = shares.check(transaction, new Bill(payer, List.of()), parked, false, 400, 0)
+        boolean hasCapacity = shares.check(transaction, new QuotaCharge(payer, List.of()), parked, false, 400, 0)
                 .isEmpty();
-        if (hasRoom) {
+        if (hasCapacity) {
             shares.add(transaction, payer, 0).setReady(!parked);
         }
-        return hasRoom;
+        return hasCapacity;
     }
 
     private void fill(Payer payer, int size) {
         for (int sender = 0; sender < 2; sender++) {
-            boolean hasRoom = true;
-            while (hasRoom) {
-                hasRoom = add(payer, sender, size, false);
+            boolean hasCapacity = true;
+            while (hasCapacity) {
+                hasCapacity = add(payer, sender, size, false);
             }
         }
     }
@@ -79,7 +79,7 @@ class MempoolSharesTest {
         }
     }
 
-    private void assertTheFirstFindRoom() {
+    private void assertTheFirstAreAdmitted() {
         assertThat(add(payer(Purpose.GOVERNANCE, 0), 0, LARGE, false))
                 .as("a large proposal")
                 .isTrue();
@@ -91,19 +91,19 @@ class MempoolSharesTest {
     }
 
     @Test
-    void payersThatTakeAllBytesLeaveEachOtherItsRoom() {
+    void payersThatTakeAllBytesLeaveOthersTheirReserve() {
         fillAllButTheFirst(LARGE, 7 << 10, 0);
-        assertTheFirstFindRoom();
+        assertTheFirstAreAdmitted();
     }
 
     @Test
-    void payersThatTakeAllPlacesLeaveEachOtherItsRoom() {
+    void payersThatTakeAllSlotsLeaveOthersTheirReserve() {
         fillAllButTheFirst(0);
-        assertTheFirstFindRoom();
+        assertTheFirstAreAdmitted();
     }
 
     @Test
-    void nothingIsParkedInAGuaranteedRoom() {
+    void nothingIsParkedInGuaranteedCapacity() {
         assertThat(add(payer(Purpose.NODES, 0), 0, 0, true)).isTrue();
         fillAllButTheFirst(0);
         assertThat(add(payer(Purpose.STOP, 0), 0, 0, true)).isFalse();

@@ -40,7 +40,7 @@ class MempoolTest {
         MockSigner signer = MockSigner.numbered(account);
         return EncodedTransaction.of(TransactionCodec.sign(
                 Transaction.builder(Hash.ZERO, AccountCodec.idOf(signer.publicKey()))
-                        .place(lane, sequence)
+                        .laneAndSequence(lane, sequence)
                         .validUntil(Instant.ofEpochMilli(validUntil))
                         .call(new ContractId("token"), Bytes.utf8(call))
                         .resourceLimit(1_000)
@@ -72,7 +72,7 @@ class MempoolTest {
     }
 
     @Test
-    void whatStandsBehindAGapWaits() {
+    void transactionsBehindAGapWait() {
         assertThat(add(transaction(1, 1))).isEqualTo(new Admission.Added(false));
         assertThat(pool.ready()).isZero();
         assertThat(flat()).isEmpty();
@@ -147,12 +147,12 @@ class MempoolTest {
         }
         List<Mempool.Dropped> dropped = pool.dropExpired(NOW + 11);
         assertThat(pool.size()).isEqualTo(25);
-        assertThat(dropped).filteredOn(Mempool.Dropped::forGood).hasSize(8);
+        assertThat(dropped).filteredOn(Mempool.Dropped::isPermanent).hasSize(8);
         assertThat(dropped).as("the others may still become final elsewhere").hasSize(8 + 15);
     }
 
     @Test
-    void accountsTakeTurnsHoweverManyLanesOneHas() {
+    void accountsAreServedRoundRobinRegardlessOfLanes() {
         for (int lane = 0; lane < 9; lane++) {
             add(transaction(1, lane, 0, NOW + 1_000, "x"));
         }
@@ -169,7 +169,7 @@ class MempoolTest {
         assertThat(add(first)).isEqualTo(new Admission.Added(true));
         assertThat(add(transaction(2, 0, 1, NOW + 10, large))).isEqualTo(new Admission.Added(false));
         spend(first);
-        pool.becameFinal(List.of(first), NOW);
+        pool.onFinalized(List.of(first), NOW);
         assertThat(reason(add(transaction(3, 0, 1, NOW + 10, large)))).isEqualTo(Reason.POOL_FULL);
         pool.dropExpired(NOW + 11);
         assertThat(pool.size()).isZero();
@@ -182,7 +182,7 @@ class MempoolTest {
         add(transaction(1, 1));
         EncodedTransaction rival = transaction(1, 0, 0, NOW + 1_000, "rival");
         spend(rival);
-        assertThat(pool.becameFinal(List.of(rival), NOW))
+        assertThat(pool.onFinalized(List.of(rival), NOW))
                 .singleElement()
                 .satisfies(dropped -> assertThat(dropped.transaction()).isEqualTo(transaction(1, 0)));
         assertThat(flat()).containsExactly(transaction(1, 1));
@@ -199,7 +199,7 @@ class MempoolTest {
         List<Hash> leaves = List.of(sameIdOtherSignature.leaf(), second.leaf(), first.leaf());
         assertThat(pool.withLeaves(leaves)).isEqualTo(Map.of(first.leaf(), first, second.leaf(), second));
         spend(first);
-        pool.becameFinal(List.of(first), NOW);
+        pool.onFinalized(List.of(first), NOW);
         assertThat(pool.withLeaves(leaves)).isEqualTo(Map.of(second.leaf(), second));
     }
 
@@ -216,12 +216,12 @@ class MempoolTest {
     }
 
     @Test
-    void whatIsLeftOutMakesRoomForAnotherWithItsNumber() {
+    void anExcludedTransactionFreesItsSequenceNumber() {
         EncodedTransaction bad = transaction(1, 0);
         EncodedTransaction next = transaction(1, 1);
         add(bad);
         add(next);
-        pool.leaveOut(bad.id(), "an Error");
+        pool.exclude(bad.id(), "an Error");
         assertThat(pool.ready()).isZero();
         assertThat(add(bad)).isEqualTo(new Admission.Rejected(new Rejection(Reason.BAD_CALL, "an Error")));
         EncodedTransaction other = transaction(1, 0, 0, NOW + 999, "y");
@@ -242,12 +242,12 @@ class MempoolTest {
         assertThat(pool.overdue(NOW + 10_001, 10)).isEmpty();
         assertThat(pool.overdue(NOW + 10_002, 10)).containsExactly(List.of(first));
         spend(first);
-        pool.becameFinal(List.of(first), NOW);
+        pool.onFinalized(List.of(first), NOW);
         assertThat(pool.overdue(NOW + 10_002, 10)).containsExactly(List.of(second));
     }
 
     @Test
-    void strangerCannotTakeTheNumbersThatAnAccountHasYetToReach() {
+    void anAttackerCannotOccupyAnAccountsFutureSequenceNumbers() {
         Transaction ahead = transaction(1, 3).transaction().body();
         EncodedTransaction forged =
                 EncodedTransaction.of(TransactionCodec.sign(ahead, List.of(MockSigner.numbered(2))));
@@ -280,7 +280,7 @@ class MempoolTest {
                     List<EncodedTransaction> block = new ArrayList<>();
                     mixed.candidates(random.nextInt(6)).forEach(block::addAll);
                     block.forEach(this::spend);
-                    mixed.becameFinal(block, now);
+                    mixed.onFinalized(block, now);
                 } else {
                     now += random.nextInt(20);
                     mixed.dropExpired(now);
@@ -294,15 +294,15 @@ class MempoolTest {
     }
 
     @Test
-    void aHostThatIsShortOfMemoryShrinksTheRoomAndEvictsNothing() {
+    void memoryPressureShrinksTheCapacityAndEvictsNothing() {
         Mempool large = new Mempool(MempoolLimits.DEFAULT, new AccountValidator(Parameters.DEFAULT));
-        for (int sequence = 0; sequence < LoadShedder.FEW; sequence++) {
+        for (int sequence = 0; sequence < LoadShedder.MIN_QUEUE_SIZE; sequence++) {
             large.add(transaction(1, sequence), () -> reads, NOW, NOW);
         }
         assertThat(large.limitMemory(0, 128 << 10)).isPositive();
 
         assertThat(reason(large.add(transaction(2, 0), () -> reads, NOW, NOW))).isEqualTo(Reason.POOL_FULL);
-        assertThat(large.size()).isEqualTo(LoadShedder.FEW);
+        assertThat(large.size()).isEqualTo(LoadShedder.MIN_QUEUE_SIZE);
         large.limitMemory(1 << 20, 128 << 10);
         assertThat(large.add(transaction(2, 0), () -> reads, NOW, NOW)).isInstanceOf(Admission.Added.class);
     }

@@ -45,7 +45,7 @@ class SignatureBatcherTest {
 
     @Test
     void aLoneTransactionIsCheckedAtOnce() {
-        queue.addForeign("peer", new Waiting(transaction(0, true)));
+        queue.addRemote("peer", new Waiting(transaction(0, true)));
         run(1);
         assertThat(log).containsExactly("0 true", "0 closed");
     }
@@ -53,7 +53,7 @@ class SignatureBatcherTest {
     @Test
     void whatWaitsIsSharedOutAmongTheThreadsAndCheckedTogether() {
         for (int i = 0; i < 40; i++) {
-            queue.addForeign("peer", new Waiting(transaction(i, i != 7)));
+            queue.addRemote("peer", new Waiting(transaction(i, i != 7)));
         }
         assertThat(workers).as("as many tasks as threads").hasSize(2);
         run(100);
@@ -65,20 +65,20 @@ class SignatureBatcherTest {
     @Test
     void whatIsTooLittleForTwoBatchesIsCheckedByOneThread() {
         for (int i = 0; i < 16; i++) {
-            queue.addForeign("peer", new Waiting(transaction(i, true)));
+            queue.addRemote("peer", new Waiting(transaction(i, true)));
         }
         assertThat(workers).hasSize(1);
         run(100);
         assertThat(batches).containsExactly(16);
         assertThat(log).hasSize(32);
-        queue.addForeign("peer", new Waiting(transaction(16, true)));
+        queue.addRemote("peer", new Waiting(transaction(16, true)));
         assertThat(workers).as("one that comes later is not forgotten").hasSize(1);
     }
 
     @Test
     void aBatchHasABound() {
         for (int i = 0; i < 200; i++) {
-            queue.addForeign("peer", new Waiting(transaction(i, true)));
+            queue.addRemote("peer", new Waiting(transaction(i, true)));
         }
         run(100);
         assertThat(batches).allSatisfy(size -> assertThat(size).isBetween(1, 64));
@@ -86,12 +86,12 @@ class SignatureBatcherTest {
     }
 
     @Test
-    void whatTheApplicationWantsTakesTurnsWithWhatPeersSend() {
+    void localAndPeerTransactionsAlternate() {
         for (int i = 0; i < 200; i++) {
-            queue.addForeign("peer", new Waiting(transaction(i, true)));
+            queue.addRemote("peer", new Waiting(transaction(i, true)));
         }
         for (int i = 200; i < 232; i++) {
-            queue.addOwn("payer", new Waiting(transaction(i, true)));
+            queue.addLocal("payer", new Waiting(transaction(i, true)));
         }
         run(1);
         List<String> closed =
@@ -100,9 +100,9 @@ class SignatureBatcherTest {
     }
 
     @Test
-    void aDutyOfTheNodeWaitsForNoTurnOfItsClients() {
+    void theNodesOwnTransactionsDoNotWaitForClients() {
         for (int i = 0; i < 200; i++) {
-            queue.addOwn("client " + i, new Waiting(transaction(i, true)));
+            queue.addLocal("client " + i, new Waiting(transaction(i, true)));
         }
         queue.addFirst("validator", new Waiting(transaction(200, true)));
         run(1);
@@ -112,9 +112,9 @@ class SignatureBatcherTest {
     @Test
     void aPeerThatFloodsHoldsUpNoOtherPeer() {
         for (int i = 0; i < 200; i++) {
-            queue.addForeign("hostile", new Waiting(transaction(i, true)));
+            queue.addRemote("hostile", new Waiting(transaction(i, true)));
         }
-        queue.addForeign("honest", new Waiting(transaction(200, true)));
+        queue.addRemote("honest", new Waiting(transaction(200, true)));
         run(1);
         assertThat(log).contains("200 true");
     }
@@ -124,27 +124,27 @@ class SignatureBatcherTest {
         EncodedTransaction good = transaction(1, true);
         EncodedTransaction bad = transaction(2, false);
         EncodedTransaction sameBodyOtherSignature = transaction(1, false);
-        assertThat(checks.signaturesGood(List.of(good, bad))).containsExactly(true, false);
+        assertThat(checks.verifySignatures(List.of(good, bad))).containsExactly(true, false);
         batches.clear();
-        assertThat(checks.signaturesGood(List.of(bad, good, sameBodyOtherSignature)))
+        assertThat(checks.verifySignatures(List.of(bad, good, sameBodyOtherSignature)))
                 .containsExactly(false, true, false);
         assertThat(batches).containsExactly(2);
-        assertThat(checks.allSignaturesGood(List.of(good))).isTrue();
-        assertThat(checks.allSignaturesGood(List.of(good, bad))).isFalse();
+        assertThat(checks.allSignaturesValid(List.of(good))).isTrue();
+        assertThat(checks.allSignaturesValid(List.of(good, bad))).isFalse();
     }
 
     @Test
     void anEntryThatFailsLeavesNoneBehindUnclosed() {
         for (int i = 0; i < 4; i++) {
-            queue.addForeign("peer", new Waiting(transaction(i, true)));
+            queue.addRemote("peer", new Waiting(transaction(i, true)));
         }
-        queue.addForeign("peer", new Waiting(transaction(4, true)) {
+        queue.addRemote("peer", new Waiting(transaction(4, true)) {
             @Override
             public Optional<EncodedTransaction> open(TransactionDecoder decoder) {
                 throw new IllegalStateException("made for the test");
             }
         });
-        queue.addForeign("peer", new Waiting(transaction(5, true)));
+        queue.addRemote("peer", new Waiting(transaction(5, true)));
         int failures = 0;
         while (!workers.isEmpty()) {
             try {
@@ -168,7 +168,7 @@ class SignatureBatcherTest {
             Lingering entry = new Lingering();
             int rounds = RunLength.of(20_000, 1_000_000);
             for (int i = 1; i <= rounds; i++) {
-                withOneWorker.addOwn("payer", entry);
+                withOneWorker.addLocal("payer", entry);
                 long spins = 0;
                 while (entry.closed < i) {
                     Thread.onSpinWait();
@@ -192,7 +192,7 @@ class SignatureBatcherTest {
         }
 
         @Override
-        public void judged(EncodedTransaction transaction, boolean good) {
+        public void onVerified(EncodedTransaction transaction, boolean good) {
             throw new AssertionError("nothing was opened");
         }
 
@@ -215,14 +215,14 @@ class SignatureBatcherTest {
 
     private EncodedTransaction transaction(long sequence, boolean good) {
         Transaction body = Transaction.builder(CHAIN, AccountCodec.idOf(signer.publicKey()))
-                .place(0, sequence)
+                .laneAndSequence(0, sequence)
                 .validUntil(Instant.ofEpochMilli(1_000))
                 .call(TokenContract.ID, Bytes.EMPTY)
                 .resourceLimit(10_000)
                 .build();
         SignedTransaction signed = TransactionCodec.sign(body, List.of(signer));
         if (!good) {
-            TransactionSignature witness = signed.witnesses().get(0);
+            TransactionSignature witness = signed.signatures().get(0);
             byte[] spoilt = witness.signature().toArray();
             spoilt[40] ^= 1;
             signed = new SignedTransaction(body, List.of(new TransactionSignature(witness.key(), Bytes.wrap(spoilt))));
@@ -243,7 +243,7 @@ class SignatureBatcherTest {
         }
 
         @Override
-        public void judged(EncodedTransaction opened, boolean good) {
+        public void onVerified(EncodedTransaction opened, boolean good) {
             log.add(number() + " " + good);
         }
 

@@ -24,7 +24,7 @@ import org.tallystick.model.Transaction;
 import org.tallystick.testkit.Allocation;
 import org.tallystick.testkit.TokenCalls;
 
-/** A guard against regressions that no noisy clock can hide: what a transfer makes the node allocate at the door. */
+/** A regression test that is immune to timing noise: the memory that a node allocates to admit a transfer. */
 class StatelessAllocationIT {
     private static final int BATCH = 64;
     private static final int PART = 10 * BATCH;
@@ -87,7 +87,7 @@ class StatelessAllocationIT {
         for (byte[] bytes : batch) {
             transactions.add(open(bytes));
         }
-        for (boolean good : checks.signaturesGood(transactions)) {
+        for (boolean good : checks.verifySignatures(transactions)) {
             assertThatNoObjection(good);
         }
     }
@@ -102,7 +102,7 @@ class StatelessAllocationIT {
     private EncodedTransaction open(byte[] bytes) {
         try {
             EncodedTransaction transaction = decoder.decode(Bytes.wrap(bytes));
-            assertThatNoObjection(checks.checkForm(transaction).isEmpty());
+            assertThatNoObjection(checks.checkStructure(transaction).isEmpty());
             return transaction;
         } catch (MalformedException e) {
             throw new AssertionError(e);
@@ -117,7 +117,7 @@ class StatelessAllocationIT {
                 Bytes.wrap(new byte[CALL_BYTES - CALL_WITHOUT_MEMO]));
         assertThat(call.size()).isEqualTo(CALL_BYTES);
         Transaction body = Transaction.builder(Hash.ZERO, AccountCodec.idOf(signer.publicKey()))
-                .place(0, sequence)
+                .laneAndSequence(0, sequence)
                 .validUntil(Instant.ofEpochMilli(1_000))
                 .call(TokenContract.ID, call)
                 .resourceLimit(10_000)

@@ -49,9 +49,9 @@ class TransactionBroadcasterTest {
                 throw new AssertionError(thrown);
             });
     private final PeerNetwork peers = peers();
-    private final TransactionBroadcaster spreader =
+    private final TransactionBroadcaster broadcaster =
             new TransactionBroadcaster(SELF, runtime, chain, peers, held::contains);
-    private final BlockAnnouncer announcer = new BlockAnnouncer(runtime, peers, spreader::otherValidators);
+    private final BlockAnnouncer announcer = new BlockAnnouncer(runtime, peers, broadcaster::otherValidators);
 
     private PeerNetwork peers() {
         PeerNetwork connected = new PeerNetwork();
@@ -88,8 +88,8 @@ class TransactionBroadcasterTest {
         EncodedTransaction quick = EncodedTransaction.of(generators.signedTransaction());
         EncodedTransaction slow = EncodedTransaction.of(generators.signedTransaction());
         held.add(slow.id());
-        spreader.fresh(quick);
-        spreader.fresh(slow);
+        broadcaster.broadcastLocal(quick);
+        broadcaster.broadcastLocal(slow);
         assertThat(network.pushedTo).containsExactly(VALIDATOR, VALIDATOR);
         assertThat(network.published).isEmpty();
         scheduler.run(SECOND);
@@ -101,8 +101,8 @@ class TransactionBroadcasterTest {
         Generators generators = new Generators(1);
         EncodedTransaction direct = EncodedTransaction.of(generators.signedTransaction());
         EncodedTransaction roundabout = EncodedTransaction.of(generators.signedTransaction());
-        spreader.passOn(VALIDATOR, direct);
-        spreader.passOn(OBSERVER, roundabout);
+        broadcaster.relay(VALIDATOR, direct);
+        broadcaster.relay(OBSERVER, roundabout);
         assertThat(network.published).containsExactly(roundabout.id());
     }
 
@@ -111,9 +111,9 @@ class TransactionBroadcasterTest {
         List<Hash> looks = new ArrayList<>();
         TransactionBroadcaster watched = new TransactionBroadcaster(SELF, runtime, chain, peers, looks::add);
         Generators generators = new Generators(1);
-        watched.fresh(EncodedTransaction.of(generators.signedTransaction()));
+        watched.broadcastLocal(EncodedTransaction.of(generators.signedTransaction()));
         scheduler.run(SECOND * 19 / 100);
-        watched.fresh(EncodedTransaction.of(generators.signedTransaction()));
+        watched.broadcastLocal(EncodedTransaction.of(generators.signedTransaction()));
 
         scheduler.run(SECOND);
 
@@ -129,7 +129,7 @@ class TransactionBroadcasterTest {
         for (int i = 0; i < 5; i++) {
             EncodedTransaction transaction = EncodedTransaction.of(generators.signedTransaction());
             held.add(transaction.id());
-            spreader.fresh(transaction);
+            broadcaster.broadcastLocal(transaction);
             scheduler.run(SECOND / 10); // two are on their way to it at any time
             assertThat(network.published).hasSize(Math.max(0, i - 1));
         }

@@ -16,7 +16,7 @@ import org.tallystick.contract.members.Payer;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.execution.AccountValidator;
 import org.tallystick.internal.execution.ContractSet;
-import org.tallystick.internal.execution.Payers;
+import org.tallystick.internal.execution.PayerResolver;
 import org.tallystick.internal.mempool.Mempool.Admission;
 import org.tallystick.internal.state.HashedKey;
 import org.tallystick.internal.state.StateKey;
@@ -37,19 +37,19 @@ import org.tallystick.model.Validator;
 import org.tallystick.testkit.MockSigner;
 
 /** How many transactions a payer can have verified that no quota pays for. */
-class UnpaidPlacesTest {
+class UnpaidSlotsTest {
     /** The accounts below this number belong to one organisation, and this one to another. */
     private static final int OF_ASSEN = 20;
 
-    private static final int PLACES_OF_A_PAYER = 200;
-    private static final int PLACES_OF_A_SENDER = 40;
+    private static final int SLOTS_PER_PAYER = 200;
+    private static final int SLOTS_PER_SENDER = 40;
 
     private final Map<HashedKey, Bytes> state = new HashMap<>();
     private final StateReads reads = state::get;
     private final Mempool pool = new Mempool(
-            new MempoolLimits(2 * PLACES_OF_A_PAYER, 1 << 20, PLACES_OF_A_SENDER, 100),
+            new MempoolLimits(2 * SLOTS_PER_PAYER, 1 << 20, SLOTS_PER_SENDER, 100),
             new AccountValidator(() -> Parameters.DEFAULT, true),
-            new Payers(() -> ContractSet.NONE, true));
+            new PayerResolver(() -> ContractSet.NONE, true));
     private long now = 1_000_000;
 
     private static PublicKey key(int number) {
@@ -76,7 +76,7 @@ class UnpaidPlacesTest {
     /** One that expires with the next block. */
     private EncodedTransaction transaction(int account, int lane) {
         Transaction body = Transaction.builder(Hash.ZERO, id(account))
-                .place(lane, 0)
+                .laneAndSequence(lane, 0)
                 .validUntil(Instant.ofEpochMilli(now))
                 .call(new ContractId("token"), Bytes.EMPTY)
                 .resourceLimit(1_000)
@@ -113,20 +113,20 @@ class UnpaidPlacesTest {
     @Test
     void transactionsThatExpireAreAcceptedAtAFixedRateWhateverTheNumberOfAccounts() {
         int accounts = OF_ASSEN - 1;
-        assertThat(churn(accounts)).isBetween(PLACES_OF_A_PAYER, PLACES_OF_A_PAYER + 2 * 100 + accounts);
+        assertThat(churn(accounts)).isBetween(SLOTS_PER_PAYER, SLOTS_PER_PAYER + 2 * 100 + accounts);
 
         assertThat(pool.wouldAdd(transaction(0, 99), () -> reads, now, now))
                 .as("from a peer it is not even verified")
                 .isFalse();
         assertThat(fill(accounts)).as("a blameless colleague").isEqualTo(1);
-        assertThat(fill(OF_ASSEN)).as("another organisation").isEqualTo(PLACES_OF_A_SENDER);
+        assertThat(fill(OF_ASSEN)).as("another organisation").isEqualTo(SLOTS_PER_SENDER);
     }
 
     @Test
-    void oneAccountLeavesTheRoomOfItsColleaguesFree() {
-        assertThat(churn(1)).isBetween(PLACES_OF_A_SENDER, PLACES_OF_A_SENDER + 2 * 25 + 1);
+    void oneAccountLeavesCapacityForItsColleagues() {
+        assertThat(churn(1)).isBetween(SLOTS_PER_SENDER, SLOTS_PER_SENDER + 2 * 25 + 1);
 
-        assertThat(fill(1)).isEqualTo(PLACES_OF_A_SENDER);
+        assertThat(fill(1)).isEqualTo(SLOTS_PER_SENDER);
     }
 
     @Test
@@ -141,9 +141,9 @@ class UnpaidPlacesTest {
     void transactionsThatLostARaceForAPlaceCountToo() {
         assertThat(pool.wouldAdd(transaction(0, 0), () -> reads, now, now)).isTrue();
         for (int lost = 0; lost < 30; lost++) {
-            pool.verifiedInVain(Payer.of(""), id(0));
+            pool.recordWastedVerification(Payer.of(""), id(0));
         }
 
-        assertThat(fill(0)).isEqualTo(PLACES_OF_A_SENDER - 30);
+        assertThat(fill(0)).isEqualTo(SLOTS_PER_SENDER - 30);
     }
 }

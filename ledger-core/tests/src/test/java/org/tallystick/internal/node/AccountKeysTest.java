@@ -33,7 +33,7 @@ class AccountKeysTest {
         try (Ledger ledger = new SoloLedger().contract(new AccountsContract()).open()) {
             AccountClient alice = ledger.account(OLD);
             Transaction waits = Transaction.builder(ledger.chainId(), alice.id())
-                    .place(9, 1) // number 0 is missing
+                    .laneAndSequence(9, 1) // number 0 is missing
                     .validUntil(Instant.now().plus(Duration.ofMinutes(5)))
                     .call(TokenContract.ID, TokenCalls.issue("EUR", alice.id(), 1))
                     .build();

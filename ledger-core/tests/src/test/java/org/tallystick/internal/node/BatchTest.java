@@ -37,7 +37,7 @@ import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.StateValue;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.batch.BatchContract;
-import org.tallystick.contract.batch.BatchContract.Answers;
+import org.tallystick.contract.batch.BatchContract.Results;
 import org.tallystick.contract.batch.BatchContract.Batch;
 import org.tallystick.contract.batch.BatchContract.Part;
 import org.tallystick.contract.governance.GovernanceContract;
@@ -137,11 +137,11 @@ class BatchTest {
         long before = sum();
         Abacus.Add second = new Abacus.Add(10);
 
-        CallResult<Answers> result = network.as(ASSEN)
+        CallResult<Results> result = network.as(ASSEN)
                 .callAll(new Abacus.Add(1), new Shelf.Put(1, bytes(20_000)), second, new Abacus.Who())
                 .join();
 
-        Answers answers = result.resultOrThrow();
+        Results answers = result.resultOrThrow();
         assertThat(answers.get(0)).isEqualTo(before + 1);
         assertThat(answers.get(1)).isNull();
         assertThat(answers.of(second)).isEqualTo(before + 11);
@@ -154,7 +154,7 @@ class BatchTest {
     void aRevertUndoesAllCallsAndNamesItsContractAndPlace() {
         long before = sum();
 
-        CallResult<Answers> result = network.as(ASSEN)
+        CallResult<Results> result = network.as(ASSEN)
                 .callAll(new Abacus.Add(1), new Shelf.Fail(Bytes.EMPTY), new Abacus.Add(1))
                 .join();
 
@@ -182,7 +182,7 @@ class BatchTest {
     }
 
     @Test
-    void eventsAnswersAndCallsAreBoundedTogether() {
+    void eventsResultsAndCallsAreBoundedTogether() {
         // The list and each of its items have two bytes of length, and so has an answer of the type Bytes.
         Abacus.Noise fills = new Abacus.Noise(32, 2_043);
         assertThat(revertOf(ASSEN, fills, fills)).isNull();
@@ -204,7 +204,7 @@ class BatchTest {
 
     private Outcome outcomeWithin(long limit, long sequence, Batch batch) {
         Transaction body = Transaction.builder(network.ledger.chainId(), id(BREDA))
-                .place(0, sequence)
+                .laneAndSequence(0, sequence)
                 .validUntil(Instant.now().plus(MINUTE))
                 .call(BatchContract.ID, batch.encode())
                 .resourceLimit(limit)
@@ -275,7 +275,7 @@ class BatchTest {
     }
 
     @Test
-    void aBatchGetsNeitherAnExemptionNorReservedRoom() {
+    void aBatchGetsNeitherAnExemptionNorReservedCapacity() {
         assertThat(rejectionOf(999, batch(new Abacus.Add(1)).encode()).reason())
                 .isEqualTo(Rejection.Reason.NOT_ADMITTED);
 
@@ -317,7 +317,7 @@ class BatchTest {
     @Test
     void anOpenNetworkHasBatchesWithoutListingThemAndNoOrganisations() {
         try (var ledger = new SoloLedger().contract(new Abacus()).open()) {
-            Answers answers = ledger.account(MockSigner.numbered(ASSEN))
+            Results answers = ledger.account(MockSigner.numbered(ASSEN))
                     .callAll(new Abacus.Add(1), new Abacus.Who())
                     .join()
                     .resultOrThrow();

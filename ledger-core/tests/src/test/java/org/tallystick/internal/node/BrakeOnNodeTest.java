@@ -25,12 +25,15 @@ import org.tallystick.samples.Hazards;
 import org.tallystick.samples.Hazards.Hazard;
 import org.tallystick.testkit.MockSigner;
 
-/** Each way into a contract ends at the brake with an answer, and the node goes on. Each test has a sender of its own. */
+/**
+ * On every entry path into a contract, the execution limiter aborts with a response and the node keeps running. Each test has
+ * its own sender.
+ */
 @Timeout(60)
-class BrakeOnNodeTest {
+class ExecutionLimiterOnNodeTest {
     private static final Hazards HAZARDS = new Hazards();
     private static final FeeLedger NODE = new FeeLedger();
-    private static final String STOP = "a stop by the brake";
+    private static final String STOP = "an execution limit error";
     private static Ledger ledger;
 
     @BeforeAll
@@ -48,7 +51,7 @@ class BrakeOnNodeTest {
     private static SubmitResult submit(int sender, Call<?> call) {
         MockSigner signer = MockSigner.numbered(sender);
         Transaction body = Transaction.builder(ledger.chainId(), FeeLedger.id(signer))
-                .place(0, 0)
+                .laneAndSequence(0, 0)
                 .validUntil(Instant.now().plusSeconds(600))
                 .call(HAZARDS.id(), HAZARDS.codec().encode(call))
                 .build();

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.tallystick.api.AccountClient;
-import org.tallystick.api.BlocksNotKeptException;
+import org.tallystick.api.BlocksPrunedException;
 import org.tallystick.api.Health;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerClosedException;
@@ -48,7 +48,7 @@ class CallbacksTest {
     private final SoloLedger solo = new SoloLedger().storage(disk).contract(new Asking());
     private final CountDownLatch released = new CountDownLatch(1);
     private final AtomicInteger issued = new AtomicInteger();
-    private Ledger ledger = solo.openReviving();
+    private Ledger ledger = solo.openWithAutoRecovery();
     private AccountClient account = ledger.account(MockSigner.numbered(1));
 
     @AfterEach
@@ -120,7 +120,7 @@ class CallbacksTest {
     }
 
     @Test
-    void aCallbackMayWaitForTheNextAnswer() {
+    void aCallbackMayWaitForTheNextResponse() {
         assertThat(issue().thenApply(first -> issue().join())).succeedsWithin(SOON);
         assertThat(ledger.chain()
                         .block(0)
@@ -141,7 +141,7 @@ class CallbacksTest {
     }
 
     @Test
-    void aListenerThatBlocksHoldsUpNoOtherAndNoAnswer() {
+    void aBlockingListenerDelaysNoOtherListenerOrResponse() {
         List<Long> heard = new CopyOnWriteArrayList<>();
         ledger.chain().subscribe(0, block -> block());
         ledger.chain().subscribe(0, block -> heard.add(block.height()));
@@ -150,7 +150,7 @@ class CallbacksTest {
     }
 
     @Test
-    void aContractMayWaitInAQueryForAnotherAnswerOrForEver() {
+    void aQueryMayBlockOnAnotherResponseOrForever() {
         assertThat(ledger.state().query(ASKING, Bytes.utf8("ask"))).succeedsWithin(SOON);
         CompletableFuture<QueryResult> blocked = ledger.state().query(ASKING, Bytes.EMPTY);
         assertThat(issue()).succeedsWithin(SOON);
@@ -179,7 +179,7 @@ class CallbacksTest {
         assertThat(released.getCount()).as("they still block").isEqualTo(1);
         assertThat(disk.isOpen()).isFalse();
         assertThat(waiting).succeedsWithin(SOON).isEqualTo(true);
-        ledger = solo.openReviving();
+        ledger = solo.openWithAutoRecovery();
         assertThat(ledger.ready()).succeedsWithin(Duration.ofSeconds(20));
     }
 
@@ -205,7 +205,7 @@ class CallbacksTest {
             assertThat(closed).succeedsWithin(SOON);
             assertThat(closing.health()).isInstanceOf(Health.Closed.class);
             assertThat(disk.isOpen()).isFalse();
-            ledger = solo.openReviving();
+            ledger = solo.openWithAutoRecovery();
             account = ledger.account(MockSigner.numbered(1));
         }
     }
@@ -235,15 +235,15 @@ class CallbacksTest {
             assertThat(issue()).succeedsWithin(SOON);
         }
         assertThatThrownBy(() -> ledger.chain().subscribe(0, block -> {}))
-                .isInstanceOfSatisfying(BlocksNotKeptException.class, rejected -> {
-                    assertThat(rejected.firstKept()).isBetween(1L, 20L);
-                    assertThat(rejected).hasMessageContaining("from " + rejected.firstKept() + " on");
+                .isInstanceOfSatisfying(BlocksPrunedException.class, rejected -> {
+                    assertThat(rejected.firstRetained()).isBetween(1L, 20L);
+                    assertThat(rejected).hasMessageContaining("from " + rejected.firstRetained() + " on");
                     List<Long> heard = new CopyOnWriteArrayList<>();
-                    ledger.chain().subscribe(rejected.firstKept(), block -> heard.add(block.height()));
+                    ledger.chain().subscribe(rejected.firstRetained(), block -> heard.add(block.height()));
                     await().until(() -> heard.contains(ledger.head().height()));
-                    assertThat(heard.get(0)).isEqualTo(rejected.firstKept());
+                    assertThat(heard.get(0)).isEqualTo(rejected.firstRetained());
                 });
         released.countDown();
-        assertEnded(slow, BlocksNotKeptException.class);
+        assertEnded(slow, BlocksPrunedException.class);
     }
 }

@@ -118,7 +118,7 @@ class CodeConsentTest {
         assertThat(fees.awaitWarning().suggestion())
                 .contains(
                         "Version 2 of fee",
-                        "executes no further block",
+                        "stops executing blocks",
                         second.hash().toHex(),
                         "acceptCode");
         assertThat(fees.loaded).containsExactly(ofGenesis);
@@ -165,7 +165,7 @@ class CodeConsentTest {
     }
 
     @Test
-    void aNodeWithoutConsentStopsAnswersReadsAndResumesWithoutARestart() throws Exception {
+    void aNodeWithoutConsentStopsServesReadsAndResumesWithoutARestart() throws Exception {
         Ledger running = fees.open();
         sell();
         Release release = fees.outvote(second);

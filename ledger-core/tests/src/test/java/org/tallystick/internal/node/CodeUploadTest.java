@@ -160,7 +160,7 @@ class CodeUploadTest {
     }
 
     @Test
-    void eachGovernorHasItsOwnRoomAndWhatAFormerOneLeavesCanBeRemoved() {
+    void eachGovernorHasItsOwnSpaceAndAFormerOnesUploadsCanBeRemoved() {
         Ledger ledger = fees.open();
         for (int i = 0; i < 8; i++) {
             Hash any = Sha256.hash(zeros(i));
@@ -223,7 +223,7 @@ class CodeUploadTest {
         ContractCode counter = SimContracts.code(1);
 
         assertThatThrownBy(ledger.governance().release(ledger.account(OWN), List.of(counter, code(1, 2)))::join)
-                .hasMessageContaining("version 1 is in force; give the contract the number 2");
+                .hasMessageContaining("version 1 is active; give the contract the number 2");
         assertThat(ledger.query(new UploadsOf(id(OWN))).join()).isEmpty();
     }
 
@@ -246,7 +246,7 @@ class CodeUploadTest {
         LedgerGovernance governance = ledger.governance();
         fees.decide(OWN, SECOND, fees.upload(OWN, second).from(1_000));
         assertThatThrownBy(governance.release(ledger.account(OWN), fee(2, 6))::join)
-                .hasMessageContaining("version 2 of fee is coming");
+                .hasMessageContaining("version 2 of fee is pending");
 
         var opened = governance
                 .release(ledger.account(OWN), fee(2, 6), new RegistryContract.CancelRelease("fee"))

@@ -63,7 +63,7 @@ class ContractFaultTest {
         long until = System.currentTimeMillis() + 60_000;
         return TransactionCodec.sign(
                 Transaction.builder(ledger.chainId(), aliceId)
-                        .place(0, sequence)
+                        .laneAndSequence(0, sequence)
                         .validUntil(Instant.ofEpochMilli(until))
                         .call(ODD, call)
                         .resourceLimit(900_000)
@@ -144,9 +144,9 @@ class ContractFaultTest {
         Careless.Ask ask = new Careless.Ask();
         Bytes request = new Careless().codec().encode(ask);
 
-        for (CompletableFuture<?> answer :
+        for (CompletableFuture<?> response :
                 List.of(ledger.query(ask), ledger.prove(ProofRequest.answer(new ContractId("careless"), request)))) {
-            assertThat(answer)
+            assertThat(response)
                     .failsWithin(Duration.ofSeconds(10))
                     .withThrowableThat()
                     .withMessageContaining("contract careless failed on the query");

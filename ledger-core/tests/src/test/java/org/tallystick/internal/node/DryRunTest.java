@@ -17,7 +17,7 @@ import org.tallystick.model.SignedTransaction;
 
 @Timeout(120)
 class DryRunTest {
-    private static final int STRANGER = 999;
+    private static final int NON_MEMBER = 999;
 
     private final SharedLedger network = new SharedLedger(MempoolLimits.DEFAULT);
 
@@ -40,11 +40,11 @@ class DryRunTest {
         assertThat(check(call(ASSEN, 1))).isEmpty();
         assertThat(network.ledger.operations().metrics().pending()).isZero();
 
-        SignedTransaction ofStranger = call(STRANGER, 0);
-        SignedTransaction other = call(STRANGER, 1);
+        SignedTransaction fromNonMember = call(NON_MEMBER, 0);
+        SignedTransaction other = call(NON_MEMBER, 1);
         SignedTransaction forged =
-                new SignedTransaction(ofStranger.body(), other.witnesses(), other.sponsorWitnesses());
-        assertThat(check(ofStranger)).contains(Reason.NOT_ADMITTED);
+                new SignedTransaction(fromNonMember.body(), other.signatures(), other.sponsorSignatures());
+        assertThat(check(fromNonMember)).contains(Reason.NOT_ADMITTED);
         assertThat(check(forged)).contains(Reason.BAD_SIGNATURE);
         assertThat(check(call(ASSEN, 1_000_000))).contains(Reason.SEQUENCE_TOO_HIGH);
 

@@ -110,7 +110,7 @@ class EngineFloodTest {
     }
 
     private void send(NodeId from, int messages, int bytes) {
-        byte[] payload = CompactSender.whole(Bytes.wrap(new byte[bytes]));
+        byte[] payload = CompactSender.encodeFull(Bytes.wrap(new byte[bytes]));
         for (int i = 0; i < messages; i++) {
             node.onMessage(from, MessageKind.CONSENSUS, payload);
         }
@@ -134,7 +134,7 @@ class EngineFloodTest {
     }
 
     @Test
-    void aPeerGetsNoMoreRoomByConnectingAgain() {
+    void aPeerGainsNoCapacityByReconnecting() {
         for (int i = 0; i < 20; i++) {
             node.onConnected(FLOODER);
             send(FLOODER, 100, 200);

@@ -49,7 +49,7 @@ class GivenUpNodeTest {
     }
 
     private AccountClient open(SoloLedger solo) {
-        ledger = solo.openReviving();
+        ledger = solo.openWithAutoRecovery();
         return ledger.account(alice);
     }
 

@@ -30,7 +30,7 @@ import org.tallystick.testkit.store.InMemoryStorage;
 class LookBackTest {
     private static final ContractId READER = new ContractId("reader");
 
-    /** Answers with the hash of the block whose height it is given. */
+    /** Returns the hash of the block at the given height. */
     private static Bytes read(Bytes call, CallContext context) {
         return context.blockHash(ByteBuffer.wrap(call.toArray()).getLong())
                 .map(Hash::toBytes)

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import org.tallystick.testkit.fees.Fee;
 
-/** A node that runs for years keeps the classes of the version in force, and of no other. */
+/** A long-running node retains only the classes of the active version. */
 class ManyReleasesTest {
     /** The promise is 200; {@code -Dtallystick.releases=200} tries it. */
     private static final int RELEASES = Integer.getInteger("tallystick.releases", 5);

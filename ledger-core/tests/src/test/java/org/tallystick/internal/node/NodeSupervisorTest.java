@@ -46,7 +46,7 @@ class NodeSupervisorTest {
 
     @BeforeEach
     void open() {
-        ledger = solo.openReviving();
+        ledger = solo.openWithAutoRecovery();
         account = ledger.account(alice);
         ledger.chain().subscribe(0, block -> heard.add(block.height()));
     }

@@ -48,7 +48,7 @@ import org.tallystick.testkit.MockSigner;
 import org.tallystick.testkit.node.SoloLedger;
 import org.tallystick.testkit.store.InMemoryStorage;
 
-/** What one node makes of its operator's checkpoint, and of a decision that is not in force. */
+/** How a node handles its operator's checkpoint, and an approved proposal that is not in effect yet. */
 @Timeout(120)
 class NodeTrustTest {
     private static final MockSigner CHAIR = MockSigner.numbered(1);
@@ -229,7 +229,7 @@ class NodeTrustTest {
             BlockState head = FinalChain.open(store, solo.genesis()).head();
             reached = new EngineEvent.Finalized(head.header(), head.hash(), Bytes.EMPTY, head.epochInfo());
         }
-        ConsensusProtocol gate = new CheckpointGate(engine, 1);
+        ConsensusProtocol gate = new CheckpointConsensusFilter(engine, 1);
 
         for (EngineEvent event : List.of(message, pending, reached, message)) {
             gate.handle(event, effect -> {});

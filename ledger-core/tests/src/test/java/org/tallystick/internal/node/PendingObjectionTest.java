@@ -36,7 +36,7 @@ class PendingObjectionTest {
     private SignedTransaction objectionWithoutResources(long sequence) {
         ContractCodec codec = network.ledger.state().codec(StopRecovery.class);
         Transaction body = Transaction.builder(network.ledger.chainId(), id(ASSEN))
-                .place(0, sequence)
+                .laneAndSequence(0, sequence)
                 .validUntil(Instant.now().plusSeconds(600))
                 .resourceLimit(1)
                 .call(codec.id(), codec.encode(new StopRecovery()))

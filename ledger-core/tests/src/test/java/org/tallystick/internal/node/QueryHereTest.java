@@ -32,10 +32,10 @@ class QueryHereTest {
     }
 
     @Test
-    void itAnswersAsTheQueryWithAFutureDoes() {
-        assertThat(ledger.state().queryHere(QUERY))
+    void itReturnsTheSameAsTheAsynchronousQuery() {
+        assertThat(ledger.state().queryBlocking(QUERY))
                 .isEqualTo(ledger.query(QUERY).join());
-        assertThat(ledger.state().queryHere(new ContractId("absent"), Bytes.EMPTY))
+        assertThat(ledger.state().queryBlocking(new ContractId("absent"), Bytes.EMPTY))
                 .isInstanceOfSatisfying(
                         QueryResult.Reverted.class,
                         reverted -> assertThat(reverted.code()).isEqualTo("unknown-contract"));
@@ -45,7 +45,7 @@ class QueryHereTest {
     void aClosedLedgerSaysSoAndReadsNoStore() {
         ledger.close();
 
-        assertThatThrownBy(() -> ledger.state().queryHere(AccountsContract.ID, Bytes.EMPTY))
+        assertThatThrownBy(() -> ledger.state().queryBlocking(AccountsContract.ID, Bytes.EMPTY))
                 .isInstanceOf(LedgerException.class)
                 .hasMessageContaining("closed");
     }

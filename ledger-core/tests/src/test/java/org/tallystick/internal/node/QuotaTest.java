@@ -48,7 +48,7 @@ import org.tallystick.contract.members.QuotaRecords.QuotaUse;
 import org.tallystick.contract.members.QuotaRecords.SetAccountQuota;
 import org.tallystick.contract.members.QuotaRecords.SetDefaultQuota;
 import org.tallystick.contract.members.QuotaRecords.SetQuota;
-import org.tallystick.internal.execution.Bill;
+import org.tallystick.internal.execution.QuotaCharge;
 import org.tallystick.internal.mempool.MempoolLimits;
 import org.tallystick.internal.node.SharedLedger.Shelf;
 import org.tallystick.model.AccountRecord;
@@ -120,7 +120,7 @@ class QuotaTest {
                         .call(new Shelf.Put(1, bytes(2_000)))
                         .join()
                         .resultOrThrow())
-                .hasMessageContainingAll("\"assen\"", "1000 bytes a day", "ask the governors");
+                .hasMessageContainingAll("\"assen\"", "1000 bytes per day", "ask the governors");
 
         assertThat(new Rejection(Reason.QUOTA_EXCEEDED, "").isTransient()).isFalse();
         assertThat(network.ledger.health().describe()).contains("rejects calls of \"assen\", since a quota is used up");
@@ -149,7 +149,7 @@ class QuotaTest {
         Rejection rejection = ((SubmitResult.Rejected) send(ASSEN + 1, new Shelf.Take(1))).rejection();
 
         assertThat(rejection.isTransient()).isTrue();
-        assertThat(rejection.message()).contains("\"assen\"", "1000 bytes a minute", "slow down");
+        assertThat(rejection.message()).contains("\"assen\"", "1000 bytes per minute", "slow down");
         assertThat(network.ledger.health().describe()).contains("faster than a quota allows");
         assertThat(call(ASSEN_OFFICER, stopBy("assen"))).isEqualTo("OK");
         assertThat(call(BREDA, new Shelf.Take(1))).isNotEqualTo("BUSY");
@@ -230,7 +230,7 @@ class QuotaTest {
     }
 
     @Test
-    void stateBeyondTheQuotaRevertsAndRemovingStateMakesRoom() {
+    void stateBeyondTheQuotaRevertsAndRemovingStateFreesSpace() {
         network.decide(new SetQuota("assen", quota(PLENTY, 15_000)));
         assertThat(call(ASSEN, new Shelf.Put(1, bytes(10_000)))).isEqualTo("OK");
         assertThat(call(ASSEN, new Shelf.Put(1, bytes(10_000)))).as("no growth").isEqualTo("OK");
@@ -240,13 +240,13 @@ class QuotaTest {
                         .resultOrThrow())
                 .hasMessageContaining("bytes of state, and the quota has");
         assertThat(call(ASSEN, new Shelf.Take(1))).isEqualTo("OK");
-        assertThat(network.quotas(ASSEN).get(0).stateUsed()).isEqualTo(Bill.LANE_BYTES);
+        assertThat(network.quotas(ASSEN).get(0).stateUsed()).isEqualTo(QuotaCharge.LANE_BYTES);
         assertThat(call(ASSEN, new Shelf.Put(2, bytes(10_000)))).isEqualTo("OK");
     }
 
     @Test
     void newLanesOfFailingCallsCannotGrowTheStateBeyondTheQuota() {
-        network.decide(new SetQuota("assen", quota(PLENTY, 2 * Bill.LANE_BYTES)));
+        network.decide(new SetQuota("assen", quota(PLENTY, 2 * QuotaCharge.LANE_BYTES)));
         List<String> verdicts = new ArrayList<>();
         for (int lane = 0; lane < 3; lane++) {
             verdicts.add(verdict(
@@ -283,7 +283,7 @@ class QuotaTest {
     }
 
     @Test
-    void governanceStopsErasureAndRemovalHaveRoomWhenEveryQuotaIsZero() {
+    void governanceStopsErasureAndRemovalHaveCapacityWhenEveryQuotaIsZero() {
         network.decide(new SetDefaultQuota(new Quota(0, 0)));
         assertThat(call(ASSEN_OFFICER, new Shelf.Take(1))).isEqualTo("QUOTA_EXCEEDED");
 
@@ -298,7 +298,7 @@ class QuotaTest {
     }
 
     @Test
-    void reservedRoomNeedsTheRoleAndTheKindOfCall() {
+    void reservedCapacityNeedsTheRoleAndTheKindOfCall() {
         List<Call<?>> ofOfficers = List.of(
                 stopBy("assen"),
                 new AttachmentRecords.Erase(List.of(Hash.ZERO)),
@@ -334,7 +334,7 @@ class QuotaTest {
     }
 
     @Test
-    void reservedRoomIsBoundedAndThenTheOrganisationPays() {
+    void reservedCapacityIsBoundedAndThenTheOrganisationPays() {
         network.decide(new SetQuota("assen", quota(0, 0)));
         List<Hash> commitments = new ArrayList<>();
         for (int i = 0; i < AttachmentRecords.MAX_BATCH; i++) {
@@ -360,22 +360,22 @@ class QuotaTest {
                 .as("another kind has its own room")
                 .isEqualTo("OK");
         assertThat(send(BREDA_OFFICER, inVain)).isInstanceOf(SubmitResult.Final.class);
-        assertThatAWatcherCanCallOffBesideAFloodingController();
+        assertThatAWatcherCanCancelDespiteAFloodingController();
 
         network.decide(new SetQuota("assen", Optional.empty()));
         assertThat(network.submit(ASSEN_OFFICER, 41, 0, inVain).join()).isInstanceOf(SubmitResult.Final.class);
     }
 
-    private void assertThatAWatcherCanCallOffBesideAFloodingController() {
+    private void assertThatAWatcherCanCancelDespiteAFloodingController() {
         network.decide(new AccessContract.Grant(
                 new AccessContract.Holder(AttachmentsContract.LEGAL_HOLD, id(ASSEN), "assen"),
                 AccessContract.Terms.UNLIMITED));
-        Call<?> callOff = new AttachmentRecords.CallOff(1);
+        Call<?> cancellation = new AttachmentRecords.CallOff(1);
         long sequence = 0;
-        while (network.submit(ASSEN_OFFICER, 42, sequence, callOff).join() instanceof SubmitResult.Final) {
+        while (network.submit(ASSEN_OFFICER, 42, sequence, cancellation).join() instanceof SubmitResult.Final) {
             sequence++;
         }
-        assertThat(call(ASSEN, callOff)).as("reaches the contract").isEqualTo("CannotCallOff");
+        assertThat(call(ASSEN, cancellation)).as("reaches the contract").isEqualTo("CannotCallOff");
     }
 
     @Test
@@ -399,7 +399,7 @@ class QuotaTest {
     @Test
     void pendingCallsOfAnAccountLeaveWhenItsGatekeeperLimitsIt() {
         network.pause();
-        CompletableFuture<SubmitResult> rogue = network.submit(ASSEN, 0, 0, new Shelf.Take(1));
+        CompletableFuture<SubmitResult> malicious = network.submit(ASSEN, 0, 0, new Shelf.Take(1));
         CompletableFuture<SubmitResult> limit =
                 network.submit(ASSEN_OFFICER, 0, 0, new SetAccountQuota("assen", Optional.of(id(ASSEN)), quota(0, 0)));
         await().atMost(Duration.ofSeconds(60))
@@ -407,7 +407,7 @@ class QuotaTest {
         network.resume();
 
         assertThat(verdict(limit.join())).isEqualTo("OK");
-        assertThat(rogue.join()).isInstanceOf(SubmitResult.Indeterminate.class);
+        assertThat(malicious.join()).isInstanceOf(SubmitResult.Indeterminate.class);
     }
 
     @Test

@@ -126,7 +126,7 @@ class RecordContractTest {
     }
 
     @Test
-    void callsAnswerWithValuesAndEventsAreRecords() throws Exception {
+    void callsReturnValuesAndEventsAreRecords() throws Exception {
         CallResult<Long> result = alice.call(new Bell.Ring(asset)).get(20, TimeUnit.SECONDS);
         assertThat(result.resultOrThrow()).isEqualTo(1);
         assertThat(result.events()).containsExactly(new Bell.Rang(alice.id(), 1));

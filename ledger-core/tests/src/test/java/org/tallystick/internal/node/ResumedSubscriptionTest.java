@@ -30,7 +30,7 @@ class ResumedSubscriptionTest {
     private static final Hash LOST = Sha256.hash(Bytes.utf8("a block of a lost history"));
 
     private final Ledger ledger =
-            new SoloLedger().storage(new InMemoryStorage()).openReviving();
+            new SoloLedger().storage(new InMemoryStorage()).openWithAutoRecovery();
     private final List<Long> heard = new CopyOnWriteArrayList<>();
 
     @AfterEach

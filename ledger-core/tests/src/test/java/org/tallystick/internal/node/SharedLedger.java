@@ -162,7 +162,7 @@ final class SharedLedger implements AutoCloseable {
     SignedTransaction sign(int account, int lane, long sequence, Call<?> call, Instant validUntil) {
         ContractCodec codec = ledger.state().codec(call.getClass());
         Transaction body = Transaction.builder(ledger.chainId(), id(account))
-                .place(lane, sequence)
+                .laneAndSequence(lane, sequence)
                 .validUntil(validUntil)
                 .call(codec.id(), codec.encode(call))
                 .build();

@@ -33,10 +33,10 @@ import org.tallystick.testkit.MockSigner;
 
 /** The organisation assen floods a node with all its accounts, and breda does not notice. */
 @Timeout(120)
-class SharedRoomTest {
+class SharedCapacityTest {
     private static final Call<?> SMALL = new Shelf.Take(1);
 
-    /** Four organisations are admitted, so each has 25 places of its own, and 12 behind gaps. */
+    /** Four organisations are admitted, so each has 25 slots, and 12 behind gaps. */
     private static final MempoolLimits SMALL_POOL = new MempoolLimits(200, 64 << 20, 200, 100);
 
     private int submitted;
@@ -110,7 +110,7 @@ class SharedRoomTest {
     }
 
     @Test
-    void aFullMempoolHasRoomForAnotherOrganisationAndForAStop() {
+    void aFullMempoolAdmitsAnotherOrganisationAndAnEmergencyStop() {
         try (SharedLedger network = new SharedLedger(SMALL_POOL)) {
             network.pause();
             List<CompletableFuture<SubmitResult>> flood = flood(network, 200, 0, SMALL);
@@ -129,7 +129,7 @@ class SharedRoomTest {
     }
 
     @Test
-    void parkedTransactionsTakeOnlyTheirOwnOrganisationsRoomAndHealthSaysSo() {
+    void parkedTransactionsUseOnlyTheirOrganisationsCapacityAndHealthReportsIt() {
         try (SharedLedger network = new SharedLedger(SMALL_POOL)) {
             List<CompletableFuture<SubmitResult>> parked = new ArrayList<>();
             for (int i = 0; i < 200; i++) {
@@ -170,7 +170,7 @@ class SharedRoomTest {
         network.resume();
 
         Receipt honest = receipt(last);
-        assertThat(flood.stream().map(SharedRoomTest::receipt))
+        assertThat(flood.stream().map(SharedCapacityTest::receipt))
                 .filteredOn(other -> other.height() < honest.height()
                         || (other.height() == honest.height() && other.index() < honest.index()))
                 .hasSizeLessThanOrEqualTo(2);

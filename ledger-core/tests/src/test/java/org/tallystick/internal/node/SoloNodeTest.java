@@ -122,7 +122,7 @@ class SoloNodeTest {
 
     private Transaction body(Ledger ledger, long sequence, ContractId contract, Bytes call, long validUntil) {
         return Transaction.builder(ledger.chainId(), aliceId)
-                .place(0, sequence)
+                .laneAndSequence(0, sequence)
                 .validUntil(Instant.ofEpochMilli(validUntil))
                 .call(contract, call)
                 .resourceLimit(100_000)
@@ -191,14 +191,14 @@ class SoloNodeTest {
         Bytes issue = TokenCalls.issue("EUR", aliceId, 1);
         Transaction good = body(ledger, 0, TOKEN, issue, now + 60_000);
         Transaction other = Transaction.builder(Hash.ZERO, aliceId)
-                .place(0, 0)
+                .laneAndSequence(0, 0)
                 .validUntil(Instant.ofEpochMilli(now + 60_000))
                 .call(TOKEN, issue)
                 .resourceLimit(100_000)
                 .build();
-        TransactionSignature witness = new TransactionSignature(alice.publicKey(), Bytes.wrap(new byte[64]));
+        TransactionSignature signature = new TransactionSignature(alice.publicKey(), Bytes.wrap(new byte[64]));
 
-        assertThat(reason(ledger.submit(new SignedTransaction(good, List.of(witness)))))
+        assertThat(reason(ledger.submit(new SignedTransaction(good, List.of(signature)))))
                 .isEqualTo(Reason.BAD_SIGNATURE);
         assertThat(reason(ledger.submit(sign(other)))).isEqualTo(Reason.WRONG_CHAIN);
         assertThat(reason(ledger.submit(TransactionCodec.sign(good, List.of(MockSigner.numbered(9))))))
@@ -367,8 +367,8 @@ class SoloNodeTest {
         Bytes issue = TokenCalls.issue("EUR", aliceId, 1);
         SignedTransaction good = sign(ledger, 1, TOKEN, issue); // waits for 0
         CompletableFuture<SubmitResult> first = ledger.submit(good);
-        TransactionSignature witness = new TransactionSignature(alice.publicKey(), Bytes.wrap(new byte[64]));
-        assertThat(reason(ledger.submit(new SignedTransaction(good.body(), List.of(witness)))))
+        TransactionSignature signature = new TransactionSignature(alice.publicKey(), Bytes.wrap(new byte[64]));
+        assertThat(reason(ledger.submit(new SignedTransaction(good.body(), List.of(signature)))))
                 .isEqualTo(Reason.BAD_SIGNATURE);
         receipt(ledger.submit(sign(ledger, 0, TOKEN, issue)));
         assertThat(receipt(first).succeeded()).isTrue();

@@ -21,7 +21,7 @@ import org.tallystick.spi.consensus.EngineStatus;
 import org.tallystick.spi.consensus.EngineStatus.Role;
 
 /** Four founders with the numbers 0 to 3, and what the node of one of them decides. */
-class StakingAgendaTest {
+class StakingCallPlannerTest {
     private static final long VIEW_TIMEOUT_MS = Parameters.DEFAULT.viewTimeoutMs();
 
     private final StakedChain chain = new StakedChain();
@@ -34,18 +34,18 @@ class StakingAgendaTest {
         return new EngineStatus(0, 1, role, false, List.of(), "", 0, votesNext);
     }
 
-    private StakingAgenda node(int number) {
-        return new StakingAgenda(StakedChain.validator(number).node(), epoch -> configOfEvidence);
+    private StakingCallPlanner node(int number) {
+        return new StakingCallPlanner(StakedChain.validator(number).node(), epoch -> configOfEvidence);
     }
 
-    private Optional<Call<Void>> next(StakingAgenda node, int key) {
-        StakingAgenda.Situation situation =
-                new StakingAgenda.Situation(chain.state(), chain.config(), engine, evidence, chain.now(), steadyMs);
+    private Optional<Call<Void>> next(StakingCallPlanner node, int key) {
+        StakingCallPlanner.Situation situation =
+                new StakingCallPlanner.Situation(chain.state(), chain.config(), engine, evidence, chain.now(), steadyMs);
         return node.nextCall(situation, StakedChain.validator(key).key());
     }
 
     private Optional<String> warning(int key) {
-        return StakingAgenda.warning(chain.state(), StakedChain.validator(key).key())
+        return StakingCallPlanner.warning(chain.state(), StakedChain.validator(key).key())
                 .map(Health.Warning::suggestion);
     }
 
@@ -63,7 +63,7 @@ class StakingAgendaTest {
     @Test
     void aLaterSeatStepsInOnlyWhenThoseBeforeItHaveNot() {
         payAFee();
-        StakingAgenda third = node(2);
+        StakingCallPlanner third = node(2);
         assertThat(next(node(0), 0)).contains(new OpenRound(1));
         assertThat(next(third, 2)).isEmpty();
         steadyMs += 2 * VIEW_TIMEOUT_MS - 1;
@@ -94,7 +94,7 @@ class StakingAgendaTest {
     }
 
     @Test
-    void aCandidateSignsOnlyIfItWouldVoteAndHasNoOtherDuty() {
+    void aCandidateSignsOnlyIfItWouldVoteAndHasNoOtherTask() {
         chain.register(4, 5_000);
         evidence.add(chain.evidence(3, 0));
         engine = status(Role.OBSERVER, true);
@@ -110,7 +110,7 @@ class StakingAgendaTest {
         payAFee();
         chain.takeStep();
         evidence.add(chain.evidence(3, 0));
-        StakingAgenda node = node(0);
+        StakingCallPlanner node = node(0);
         assertThat(next(node, 0)).containsInstanceOf(Attest.class);
         chain.sign(0);
 
@@ -130,7 +130,7 @@ class StakingAgendaTest {
     @Test
     void everNewEvidenceDoesNotPutOffARound() {
         payAFee();
-        StakingAgenda second = node(1);
+        StakingCallPlanner second = node(1);
         evidence.add(chain.evidence(2, 0));
         assertThat(next(second, 1)).isEmpty();
         evidence.set(0, chain.evidence(3, 0));
@@ -140,12 +140,12 @@ class StakingAgendaTest {
 
     @Test
     void evidenceOfAnEpochThatWasNotKnownIsLookedAtAgain() {
-        StakingAgenda node = node(0);
+        StakingCallPlanner node = node(0);
         evidence.add(chain.evidence(3, 0));
         configOfEvidence = Optional.empty();
         assertThat(next(node, 0)).isEmpty();
         configOfEvidence = Optional.of(chain.config());
-        steadyMs += StakingAgenda.REVIEW_MS + 1;
+        steadyMs += StakingCallPlanner.REVIEW_MS + 1;
         assertThat(next(node, 0)).containsInstanceOf(Report.class);
     }
 

@@ -13,8 +13,8 @@ import org.tallystick.testkit.sim.SimRuntime;
 import org.tallystick.testkit.sim.SimScheduler;
 import org.tallystick.testkit.sim.SimTrace;
 
-/** The pace of a node's calls, whatever becomes of them. {@link StakingAgendaTest} has their choice. */
-class StakingDutiesTest {
+/** The pace of a node's calls, whatever becomes of them. {@link StakingCallPlannerTest} has their choice. */
+class StakingMaintenanceTaskTest {
     private static final long TEN_SECONDS = Duration.ofSeconds(10).toNanos();
 
     private final SimScheduler scheduler = new SimScheduler();
@@ -28,11 +28,11 @@ class StakingDutiesTest {
 
     @BeforeEach
     void start() {
-        new StakingDuties(runtime, () -> isAlive, () -> {
+        new StakingMaintenanceTask(runtime, () -> isAlive, () -> {
                     looks++;
                     return outcome.get();
                 })
-                .lookAfter(StakingDuties.BETWEEN_LOOKS);
+                .schedulePoll(StakingMaintenanceTask.POLL_INTERVAL);
     }
 
     private int looksInTenSeconds() {

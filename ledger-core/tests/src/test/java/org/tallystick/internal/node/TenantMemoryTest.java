@@ -22,7 +22,7 @@ import org.tallystick.testkit.node.SoloLedger;
 
 /** The test moves the clock by which tenants become idle. */
 class TenantMemoryTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final AtomicLong now = new AtomicLong();
     private final HostResources host = HostResources.of(HostBudget.shared(2, 64, 16 << 20, now::get));
@@ -48,21 +48,21 @@ class TenantMemoryTest {
                 .mapToObj(number -> account.call(TokenContract.ID, TokenCalls.issue("T" + number, account.id(), 1)))
                 .toList();
         calls.forEach(
-                call -> assertThat(call.thenApply(SubmitResult::resultOrThrow)).succeedsWithin(PATIENCE));
+                call -> assertThat(call.thenApply(SubmitResult::resultOrThrow)).succeedsWithin(TIMEOUT));
     }
 
     @Test
     void anIdleTenantEmptiesItsCachesAndFillsThemAgain() {
         issue(0, 100);
-        await().atMost(PATIENCE).until(() -> heldBytes() > 10_000);
+        await().atMost(TIMEOUT).until(() -> heldBytes() > 10_000);
 
-        await().atMost(PATIENCE).until(() -> {
+        await().atMost(TIMEOUT).until(() -> {
             now.addAndGet(Duration.ofSeconds(5).toNanos());
             return heldBytes() == 0;
         });
 
         now.addAndGet(Duration.ofSeconds(1).toNanos());
         issue(100, 200);
-        await().atMost(PATIENCE).until(() -> heldBytes() > 0);
+        await().atMost(TIMEOUT).until(() -> heldBytes() > 0);
     }
 }

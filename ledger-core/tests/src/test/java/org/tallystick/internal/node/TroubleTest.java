@@ -12,7 +12,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.PublicKey;
 import org.tallystick.testkit.MockSigner;
 
-class TroubleTest {
+class TransientFailureTest {
     private final Signer key = MockSigner.numbered(1);
     private final Failure keyFailed = new Failure.KeyFailed(key.publicKey(), "unplugged");
 
@@ -24,7 +24,7 @@ class TroubleTest {
     }
 
     private static Optional<StallReport> reportOf(Failure failure) {
-        return Trouble.of(failure).map(trouble -> trouble.report(Optional.empty()));
+        return TransientFailure.of(failure).map(trouble -> trouble.report(Optional.empty()));
     }
 
     @Test
@@ -38,15 +38,15 @@ class TroubleTest {
 
     @Test
     void onlyTheKeyThatFailedIsTried() {
-        Trouble trouble = Trouble.of(keyFailed).orElseThrow();
-        assertThat(trouble.ofKeyNow(List.of(key, new Away(MockSigner.numbered(2).publicKey()))))
+        TransientFailure trouble = TransientFailure.of(keyFailed).orElseThrow();
+        assertThat(trouble.probeKey(List.of(key, new Away(MockSigner.numbered(2).publicKey()))))
                 .isEmpty();
-        Trouble still = trouble.ofKeyNow(List.of(new Away(key.publicKey()))).orElseThrow();
+        TransientFailure still = trouble.probeKey(List.of(new Away(key.publicKey()))).orElseThrow();
         assertThat(still.report(Optional.of(keyFailed))).isEqualTo(new StallReport.KeyUnavailable("sealed"));
     }
 
     @Test
     void aKeyThatHasJustFailedIsNotReportedAsADisk() {
-        assertThat(new Trouble("").report(Optional.of(keyFailed))).isInstanceOf(StallReport.KeyUnavailable.class);
+        assertThat(new TransientFailure("").report(Optional.of(keyFailed))).isInstanceOf(StallReport.KeyUnavailable.class);
     }
 }

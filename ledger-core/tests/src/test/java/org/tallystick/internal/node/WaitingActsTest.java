@@ -14,7 +14,7 @@ import org.tallystick.contract.members.MembersContract;
 import org.tallystick.internal.mempool.MempoolLimits;
 
 @Timeout(120)
-class WaitingActsTest {
+class PendingActionMetricsTest {
     @AutoClose
     private final SharedLedger network = new SharedLedger(MempoolLimits.DEFAULT);
 

@@ -115,7 +115,7 @@ class FeePolicyTest {
         AccountClient alice = ledger.account(ALICE);
         Bytes nearlyAll = TokenCalls.transfer(TRANSFER.asset(), TRANSFER.to(), 1_000_000 - 3_000);
         Transaction body = Transaction.builder(ledger.chainId(), alice.id())
-                .place(0, 0)
+                .laneAndSequence(0, 0)
                 .validUntil(ledger.now().plusSeconds(60))
                 .call(TokenContract.ID, nearlyAll)
                 .resourceLimit(1_700)

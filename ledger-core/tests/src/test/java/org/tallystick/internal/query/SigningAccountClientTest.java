@@ -41,7 +41,7 @@ import org.tallystick.testkit.sim.SimRuntime;
 import org.tallystick.testkit.sim.SimScheduler;
 import org.tallystick.testkit.sim.SimTrace;
 
-/** When a call is signed again, against a ledger that answers what the test says. */
+/** When a call is re-signed, tested against a ledger with scripted responses. */
 class SigningAccountClientTest {
     private final SimScheduler scheduler = new SimScheduler();
     private final SimRuntime runtime =
@@ -52,8 +52,8 @@ class SigningAccountClientTest {
     private final MockSigner alice = MockSigner.numbered(1);
     private final Genesis genesis = new SoloLedger().genesis();
     private final List<Transaction> submitted = new ArrayList<>();
-    private final Deque<Function<Transaction, SubmitResult>> answers = new ArrayDeque<>();
-    private Parameters inForce = Parameters.DEFAULT;
+    private final Deque<Function<Transaction, SubmitResult>> responses = new ArrayDeque<>();
+    private Parameters active = Parameters.DEFAULT;
     private TransactionStatus status = new TransactionStatus.Unknown();
     private long next;
 
@@ -65,7 +65,7 @@ class SigningAccountClientTest {
                 case "health" -> new Health.Starting();
                 case "chainId" -> Hash.ZERO;
                 case "head" -> new BlockRef(1, Hash.ZERO, Hash.ZERO, Instant.ofEpochMilli(1));
-                case "config" -> new LedgerConfig(genesis.validators(), inForce);
+                case "config" -> new LedgerConfig(genesis.validators(), active);
                 case "nextSequence" -> CompletableFuture.completedFuture(next);
                 case "status" -> CompletableFuture.completedFuture(status);
                 case "submit" -> submit(((SignedTransaction) args[0]).body());
@@ -79,7 +79,7 @@ class SigningAccountClientTest {
     private CompletableFuture<SubmitResult> submit(Transaction body) {
         submitted.add(body);
         return lanes.watch(
-                body, CompletableFuture.completedFuture(answers.remove().apply(body)));
+                body, CompletableFuture.completedFuture(responses.remove().apply(body)));
     }
 
     private SubmitResult call() {
@@ -110,24 +110,24 @@ class SigningAccountClientTest {
 
     @Test
     void callWhoseNumberAnotherTransactionHasUsedIsSignedAgain() {
-        answers.add(body -> {
+        responses.add(body -> {
             next = 5;
             return rejected(Rejection.Reason.SEQUENCE_USED).apply(body);
         });
-        answers.add(body -> {
+        responses.add(body -> {
             next = 6;
             status = new TransactionStatus.Dropped("another took its number");
             return dropped(body);
         });
-        answers.add(SigningAccountClientTest::ended);
+        responses.add(SigningAccountClientTest::ended);
         assertThat(call()).isInstanceOf(SubmitResult.Final.class);
         assertThat(submitted).extracting(Transaction::sequence).containsExactly(0L, 5L, 6L);
     }
 
     @Test
     void callWhoseNumberAnotherTransactionIsAboutToUseTakesAnotherLane() {
-        answers.add(rejected(Rejection.Reason.SEQUENCE_TAKEN));
-        answers.add(SigningAccountClientTest::ended);
+        responses.add(rejected(Rejection.Reason.SEQUENCE_TAKEN));
+        responses.add(SigningAccountClientTest::ended);
         assertThat(call()).isInstanceOf(SubmitResult.Final.class);
         assertThat(submitted).extracting(Transaction::lane).containsExactly(0, 1);
     }
@@ -135,47 +135,47 @@ class SigningAccountClientTest {
     @Test
     void callThatMayStillBecomeFinalIsNeverSignedAgain() {
         next = 3;
-        answers.add(body -> {
+        responses.add(body -> {
             next = 4; // used, but perhaps by this very transaction
             return new SubmitResult.Indeterminate(TransactionCodec.id(body), "for the test");
         });
         assertThat(call()).isInstanceOf(SubmitResult.Indeterminate.class);
-        answers.add(body -> {
+        responses.add(body -> {
             next = 5;
             status = new TransactionStatus.Unknown();
             return dropped(body);
         });
         assertThat(call()).isInstanceOf(SubmitResult.Dropped.class);
         status = new TransactionStatus.Dropped("the parameters no longer allow it");
-        answers.add(this::dropped); // its number is unused
+        responses.add(this::dropped); // its number is unused
         assertThat(call()).isInstanceOf(SubmitResult.Dropped.class);
         assertThat(submitted).hasSize(3);
     }
 
     @Test
     void transactionThatANodeCannotTakeYetIsSubmittedAgainAsItIs() {
-        answers.add(rejected(Rejection.Reason.BUSY));
-        answers.add(rejected(Rejection.Reason.NOT_RUNNING));
-        answers.add(SigningAccountClientTest::ended);
+        responses.add(rejected(Rejection.Reason.BUSY));
+        responses.add(rejected(Rejection.Reason.NOT_RUNNING));
+        responses.add(SigningAccountClientTest::ended);
         assertThat(call()).isInstanceOf(SubmitResult.Final.class);
         assertThat(submitted).hasSize(3).containsOnly(submitted.get(0));
     }
 
     @Test
-    void limitsAreThoseInForceAlsoWhenTheyChangeMeanwhile() {
-        answers.add(body -> {
-            inForce = Parameters.DEFAULT.toBuilder()
+    void theActiveLimitsApplyEvenWhenTheyChange() {
+        responses.add(body -> {
+            active = Parameters.DEFAULT.toBuilder()
                     .maxTransactionLifetime(Duration.ofSeconds(10))
                     .maxResourceLimit(500)
                     .maxLanes(1)
                     .build();
             return rejected(Rejection.Reason.RESOURCE_LIMIT).apply(body);
         });
-        answers.add(SigningAccountClientTest::ended);
+        responses.add(SigningAccountClientTest::ended);
         assertThat(call()).isInstanceOf(SubmitResult.Final.class);
         assertThat(submitted.get(0).resourceLimit()).isBetween(900_000L, 1_000_000L);
         assertThat(submitted.get(1).resourceLimit()).isBetween(450L, 500L);
-        answers.add(SigningAccountClientTest::ended);
+        responses.add(SigningAccountClientTest::ended);
         call();
         assertThat(submitted.get(2).validUntil() - runtime.wallClockMillis()).isBetween(5_000L, 10_000L);
     }

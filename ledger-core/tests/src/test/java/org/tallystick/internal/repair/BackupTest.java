@@ -96,11 +96,11 @@ class BackupTest {
     }
 
     @Test
-    void aRestoredStoreLacksTheMarkOfAHolder() throws Exception {
+    void aRestoredStoreLacksTheCustodianMarker() throws Exception {
         InMemoryStorage used = new InMemoryStorage();
         solo.storage(used).open().close();
         Hash chainId = GenesisCodec.chainId(solo.genesis());
-        byte[] mark = Backup.USED_BY_HOLDER.toArray();
+        byte[] mark = Backup.USED_BY_CUSTODIAN.toArray();
         try (LedgerStore store = used.open(chainId, FinalChain.SCHEMA_VERSION)) {
             store.commit(new WriteBatch().put(ColumnFamily.META, mark, new byte[] {1}));
         }
@@ -162,7 +162,7 @@ class BackupTest {
         InMemoryStorage place = new InMemoryStorage();
         assertThatThrownBy(() -> restore(cut, place)).isInstanceOf(StorageException.class);
 
-        assertThatThrownBy(() -> solo.storage(place).openReviving().close())
+        assertThatThrownBy(() -> solo.storage(place).openWithAutoRecovery().close())
                 .isInstanceOf(StorageException.class)
                 .hasMessageContaining("restore again");
     }

@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.GenesisCodec;
-import org.tallystick.internal.chain.BlockRecords;
+import org.tallystick.internal.chain.BlockRecordChecker;
 import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
@@ -47,10 +47,10 @@ class PastCertificateVerifierTest {
             PastCertificateVerifier judge = new PastCertificateVerifier(
                     GENESIS, chain, new SequencerEngine()::finalityVerifier, new MockVerifier());
             for (long height = 3; height >= 0; height--) {
-                BlockRecords.Examined block = chain.records(judge)
+                BlockRecordChecker.Examined block = chain.records(judge)
                         .examine(height, Optional.of(chain.head().hashAt(height)), true, Optional.empty());
-                assertThat(block.certificateLeft()).as("block %d", height).isFalse();
-                assertThat(block.wrong())
+                assertThat(block.certificateUnrepaired()).as("block %d", height).isFalse();
+                assertThat(block.corrupt())
                         .as("block %d", height)
                         .isEqualTo(height == 1 ? List.of("the configuration of the next epoch") : List.of());
             }

@@ -10,13 +10,13 @@ import org.tallystick.testkit.sim.SimRuntime;
 import org.tallystick.testkit.sim.SimScheduler;
 import org.tallystick.testkit.sim.SimTrace;
 
-class ActivityTest {
+class ActivityTrackerTest {
     private static final Duration PACE = Duration.ofSeconds(1);
 
     private final SimScheduler scheduler = new SimScheduler();
     private final NodeRuntime runtime =
             new SimRuntime(0, scheduler, new SimClock(), 1, new SimTrace(), (node, failure) -> {});
-    private final Activity activity = new Activity(runtime::nanoTime);
+    private final ActivityTracker activity = new ActivityTracker(runtime::nanoTime);
     private int runs;
 
     private void pass(Duration time) {
@@ -37,7 +37,7 @@ class ActivityTest {
 
     @Test
     void whileIdleATaskIsPutOffButNotForEver() {
-        pass(Activity.IDLE_AFTER);
+        pass(ActivityTracker.IDLE_AFTER);
         assertThat(activity.isIdle()).isTrue();
         schedule();
         pass(Duration.ofSeconds(9));
@@ -50,14 +50,14 @@ class ActivityTest {
 
     @Test
     void activityLetsATaskThatWasPutOffRunOnce() {
-        pass(Activity.IDLE_AFTER);
+        pass(ActivityTracker.IDLE_AFTER);
         schedule();
         schedule().cancel();
         pass(PACE.multipliedBy(2));
         activity.markActive();
         pass(Duration.ZERO);
         assertThat(runs).isOne();
-        pass(Activity.LONGEST_PAUSE);
+        pass(ActivityTracker.MAX_DEFERRAL);
         assertThat(runs).isOne();
     }
 }

@@ -28,9 +28,9 @@ class BlockServerTest {
     private static final NodeId OTHER = new NodeId(MockSigner.numbered(4).publicKey());
 
     private final Queue<Runnable> tasks = new ArrayDeque<>();
-    private final List<Long> answered = new ArrayList<>();
+    private final List<Long> served = new ArrayList<>();
     private long now;
-    private long nanosAnAnswer;
+    private long nanosPerResponse;
     private LedgerStore store;
     private BlockServer server;
 
@@ -51,7 +51,7 @@ class BlockServerTest {
                     case "schedule" -> null;
                     default -> throw new AssertionError(method);
                 });
-        server = new BlockServer(runtime, chain, (peer, answer) -> note(answer), (peer, reason) -> {}, height -> {});
+        server = new BlockServer(runtime, chain, (peer, response) -> note(response), (peer, reason) -> {}, height -> {});
     }
 
     @AfterEach
@@ -59,14 +59,14 @@ class BlockServerTest {
         store.close();
     }
 
-    private void note(byte[] answer) {
-        answered.add(idOf(answer));
-        now += nanosAnAnswer;
+    private void note(byte[] response) {
+        served.add(idOf(response));
+        now += nanosPerResponse;
     }
 
-    private static long idOf(byte[] answer) {
+    private static long idOf(byte[] response) {
         try {
-            return ((SyncCodec.BlocksMessage) SyncCodec.readAnswer(answer)).id();
+            return ((SyncCodec.BlocksMessage) SyncCodec.readResponse(response)).id();
         } catch (MalformedException e) {
             throw new AssertionError(e);
         }
@@ -79,11 +79,11 @@ class BlockServerTest {
     }
 
     @Test
-    void peerThatCatchesUpAndRepairsBesideItIsAnsweredBoth() {
+    void concurrentSyncAndRepairRequestsAreBothServed() {
         server.request(PEER, PEER, SyncCodec.request(1, 1, 5));
         server.request(PEER, PEER, SyncCodec.request(2, 3, 1, true));
         serve();
-        assertThat(answered).containsExactly(1L, 2L);
+        assertThat(served).containsExactly(1L, 2L);
     }
 
     @Test
@@ -94,20 +94,20 @@ class BlockServerTest {
         server.request(OTHER, OTHER, SyncCodec.request(101, 1, 5));
         assertThat(tasks).hasSize(3);
         serve();
-        assertThat(answered).containsExactly(1L, 2L, 101L);
+        assertThat(served).containsExactly(1L, 2L, 101L);
         server.request(PEER, PEER, SyncCodec.request(102, 1, 5));
         server.request(PEER, PEER, SyncCodec.request(103, 1, 5));
         serve();
-        assertThat(answered).endsWith(102L, 103L);
+        assertThat(served).endsWith(102L, 103L);
     }
 
     @Test
     void requestsWithoutEndDoNotKeepTheThreadBusy() {
-        nanosAnAnswer = Duration.ofMillis(100).toNanos();
+        nanosPerResponse = Duration.ofMillis(100).toNanos();
         for (long id = 1; id <= 200; id++) {
             server.request(PEER, PEER, SyncCodec.request(id, 1, 5));
             serve();
         }
-        assertThat(answered).hasSizeBetween(50, 70);
+        assertThat(served).hasSizeBetween(50, 70);
     }
 }

@@ -46,7 +46,7 @@ import org.tallystick.testkit.store.InMemoryStorage;
 /** A whole node on threads of its own that fetches a chain in many small parts from peers that the test plays. */
 @Timeout(60)
 class CatchingUpTest {
-    private static final NodeId LIAR = new NodeId(MockSigner.numbered(3).publicKey());
+    private static final NodeId ATTACKER = new NodeId(MockSigner.numbered(3).publicKey());
     private static final NodeId HONEST = new NodeId(MockSigner.numbered(4).publicKey());
     private static final Bytes CERTIFICATE = Bytes.utf8("because I say so");
     private static final int BLOCKS = 120;
@@ -58,7 +58,7 @@ class CatchingUpTest {
     private Ledger source;
     private Ledger follower;
 
-    /** Peers that answer requests for blocks, each with its own version of the chain. */
+    /** Peers that serve block requests, each from its own version of the chain. */
     private final class Peers extends SilentNetwork implements Transport {
         private NetworkListener node;
         private int lies = -1;
@@ -72,21 +72,21 @@ class CatchingUpTest {
         @Override
         public boolean send(NodeId to, MessageKind kind, byte[] payload) {
             if (kind == MessageKind.SYNC_REQUEST) {
-                CompletableFuture.runAsync(() -> answer(to, payload));
+                CompletableFuture.runAsync(() -> respond(to, payload));
             }
             return true;
         }
 
-        private void answer(NodeId peer, byte[] request) {
+        private void respond(NodeId peer, byte[] request) {
             try {
                 SyncCodec.RequestMessage wanted = (SyncCodec.RequestMessage) SyncCodec.readRequest(request);
                 int from = (int) wanted.from() - 1;
                 List<StoredBlock> blocks =
                         new ArrayList<>(chain.subList(from, Math.min(chain.size(), from + wanted.maxBlocks())));
-                if (peer.equals(LIAR) && lies >= from && lies < from + blocks.size()) {
+                if (peer.equals(ATTACKER) && lies >= from && lies < from + blocks.size()) {
                     blocks.set(lies - from, spoilt(blocks.get(lies - from)));
                 }
-                node.onMessage(peer, MessageKind.SYNC_RESPONSE, SyncCodec.blocksAnswer(wanted.id(), blocks));
+                node.onMessage(peer, MessageKind.SYNC_RESPONSE, SyncCodec.blocksResponse(wanted.id(), blocks));
             } catch (MalformedException e) {
                 throw new AssertionError(e);
             }
@@ -99,9 +99,9 @@ class CatchingUpTest {
             BlockCodec.decodeBody(block.body(), 100_000, 1 << 20)
                     .forEach(transaction -> transactions.add(transaction.transaction()));
             SignedTransaction first = transactions.get(0);
-            TransactionSignature witness =
-                    new TransactionSignature(first.witnesses().get(0).key(), Bytes.wrap(new byte[64]));
-            transactions.set(0, new SignedTransaction(first.body(), List.of(witness)));
+            TransactionSignature signature =
+                    new TransactionSignature(first.signatures().get(0).key(), Bytes.wrap(new byte[64]));
+            transactions.set(0, new SignedTransaction(first.body(), List.of(signature)));
             return new StoredBlock(
                     block.header(),
                     BlockCodec.encodeBody(
@@ -124,7 +124,7 @@ class CatchingUpTest {
                     ? TokenCalls.issue("EUR", id, 1_000)
                     : TokenCalls.transfer(TokenContract.assetId(id, "EUR"), other, 1 + i);
             Transaction body = Transaction.builder(source.chainId(), id)
-                    .place(0, i / ACCOUNTS)
+                    .laneAndSequence(0, i / ACCOUNTS)
                     .validUntil(Instant.now().plusMillis(60_000))
                     .call(TokenContract.ID, call)
                     .resourceLimit(100_000)
@@ -192,7 +192,7 @@ class CatchingUpTest {
     void blockWithABadSignatureIsRefusedHoweverManyBlocksAreUnderWayAndFetchedFromAnother() {
         openFollower();
         peers.lies = chain.size() / 2;
-        connect(LIAR);
+        connect(ATTACKER);
         await().atMost(Duration.ofSeconds(20)).until(() -> follower.head().height() == peers.lies);
         await().during(Duration.ofMillis(500))
                 .until(() -> follower.head().height() == peers.lies

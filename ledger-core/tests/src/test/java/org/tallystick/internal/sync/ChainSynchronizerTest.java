@@ -29,16 +29,16 @@ class ChainSynchronizerTest extends SynchronizerTestBase {
     }
 
     @Test
-    void lessIsAskedForWhenAnswersAreLate() {
+    void requestsShrinkWhenResponsesAreLate() {
         connect(FIRST, 5_000);
         run(Duration.ofSeconds(20));
         assertThat(asked.get(1).request().maxBlocks())
                 .isLessThan(asked.get(0).request().maxBlocks());
     }
 
-    private void answerAllWithNothing() {
+    private void respondEmptyToAll() {
         for (int i = 0; i < asked.size() && i < 20; i++) {
-            answer(asked.get(i));
+            respond(asked.get(i));
             run(Duration.ofSeconds(1));
         }
     }
@@ -49,7 +49,7 @@ class ChainSynchronizerTest extends SynchronizerTestBase {
         connect(validator, 5_000);
         connect(SECOND, 6_000);
         run(Duration.ofSeconds(1));
-        answerAllWithNothing();
+        respondEmptyToAll();
         assertThat(asked).hasSizeLessThan(8);
         assertThat(syncer.blocksRemoved()).isTrue();
         assertThat(syncer.target()).isEqualTo(5_000);
@@ -70,7 +70,7 @@ class ChainSynchronizerTest extends SynchronizerTestBase {
         connect(FIRST, 5_000);
         connect(SECOND, 5_000);
         run(Duration.ofSeconds(1));
-        answerAllWithNothing();
+        respondEmptyToAll();
         assertThat(syncer.blocksRemoved()).isFalse();
         assertThat(syncer.target()).isZero();
         assertThat(asked).hasSizeLessThan(8);
@@ -88,7 +88,7 @@ class ChainSynchronizerTest extends SynchronizerTestBase {
     }
 
     @Test
-    void aLiarAmongFourValidatorsIsNotBelieved() {
+    void oneByzantineValidatorOfFourIsNotTrusted() {
         List<Validator> members = new ArrayList<>();
         PeerHeights claims = new PeerHeights();
         for (int i = 0; i < 4; i++) {
@@ -96,13 +96,13 @@ class ChainSynchronizerTest extends SynchronizerTestBase {
         }
         ValidatorSet validators = new ValidatorSet(0, members);
         claims.connected(peer(0));
-        claims.stands(peer(0), 1L << 50);
+        claims.reportHeight(peer(0), 1L << 50);
         assertThat(claims.credible(validators)).isZero();
         claims.connected(peer(1));
-        claims.stands(peer(1), 70);
+        claims.reportHeight(peer(1), 70);
         assertThat(claims.credible(validators)).isEqualTo(70);
         claims.connected(peer(2));
-        claims.stands(peer(2), 80);
+        claims.reportHeight(peer(2), 80);
         assertThat(claims.credible(validators)).isEqualTo(80);
     }
 
@@ -110,14 +110,14 @@ class ChainSynchronizerTest extends SynchronizerTestBase {
     void claimsOfHeightAndOfPresenceCountByPower() {
         List<Validator> members = new ArrayList<>();
         PeerHeights claims = new PeerHeights();
-        Presence presence = new Presence();
+        ValidatorLiveness presence = new ValidatorLiveness();
         for (int i = 0; i < 6; i++) {
             members.add(new Validator("v" + i, MockSigner.numbered(100 + i).publicKey(), peer(i)));
         }
         ValidatorSet validators = new ValidatorSet(0, members, List.of(1L, 1L, 1L, 10L, 1L, 1L));
         for (int i = 0; i < 4; i++) { // three light liars, who also say that they hear validator 4
             claims.connected(peer(i));
-            claims.stands(peer(i), i < 3 ? 1L << 50 : 70);
+            claims.reportHeight(peer(i), i < 3 ? 1L << 50 : 70);
             presence.connected(peer(i));
             BitSet heard = BitSet.valueOf(new long[] {i < 3 ? 0b11111 : 0b1111});
             presence.reported(peer(i), new SyncCodec.StatusMessage(0, Hash.ZERO, heard, false));
@@ -130,7 +130,7 @@ class ChainSynchronizerTest extends SynchronizerTestBase {
     void peerThatHasNotTheNextBlockYetIsNotTakenForOneThatHasRemovedIt() {
         connect(FIRST, 5);
         run(Duration.ofSeconds(1));
-        answer();
+        respond();
         run(Duration.ofSeconds(1));
         assertThat(syncer.blocksRemoved()).isFalse();
         syncer.status(FIRST, SyncCodec.status(6, Hash.ZERO, new BitSet()), (by, at, block) -> {});
@@ -149,11 +149,11 @@ class ChainSynchronizerTest extends SynchronizerTestBase {
         assertThat(asked).extracting(Asked::peer).contains(SECOND);
     }
 
-    /** Lets time pass, in which the peers from the second to some last one claim ever new heights and answer nothing. */
-    private void lieFor(Duration time, int lastLiar) {
+    /** Advances time while the peers from the second up to a given one keep claiming new heights and never respond. */
+    private void claimFalseHeightsFor(Duration time, int lastAttacker) {
         for (long step = 0; step < time.toMillis() / 100; step++) {
-            for (int liar = 2; liar <= lastLiar; liar++) {
-                connect(peer(liar), 1_000_000 + step % 2);
+            for (int attacker = 2; attacker <= lastAttacker; attacker++) {
+                connect(peer(attacker), 1_000_000 + step % 2);
             }
             run(Duration.ofMillis(100));
         }
@@ -162,10 +162,10 @@ class ChainSynchronizerTest extends SynchronizerTestBase {
     @Test
     void liarsThatTakeAllRequestsDelayTheNextBlockByASecond() {
         connect(FIRST, 0);
-        lieFor(Duration.ofSeconds(5), 20);
+        claimFalseHeightsFor(Duration.ofSeconds(5), 20);
 
         connect(FIRST, 5);
-        lieFor(Duration.ofMillis(1_300), 20);
+        claimFalseHeightsFor(Duration.ofMillis(1_300), 20);
 
         assertThat(asked)
                 .filteredOn(question -> question.peer().equals(FIRST))
@@ -177,8 +177,8 @@ class ChainSynchronizerTest extends SynchronizerTestBase {
     void aPeerThatHasBeenLateGoesBehindOneThatConnectedAfterIt() {
         connect(SECOND, 0);
         connect(FIRST, 0);
-        lieFor(Duration.ofMillis(1_500), 2);
-        answer();
+        claimFalseHeightsFor(Duration.ofMillis(1_500), 2);
+        respond();
         run(Duration.ofMillis(1));
         asked.clear();
 
@@ -190,13 +190,13 @@ class ChainSynchronizerTest extends SynchronizerTestBase {
     }
 
     @Test
-    void whatAPeerLeavesOutOfItsAnswerIsAskedOfAnother() {
+    void omittedBlocksAreRequestedFromAnotherPeer() {
         importsAtOnce = false;
         connect(SECOND, 200);
         connect(FIRST, 200);
         run(Duration.ofMillis(300));
 
-        answer(chainOf(1, 1));
+        respond(chainOf(1, 1));
         run(Duration.ofMillis(1));
 
         assertThat(asked).extracting(Asked::peer).containsExactly(SECOND, FIRST);
@@ -204,10 +204,10 @@ class ChainSynchronizerTest extends SynchronizerTestBase {
     }
 
     @Test
-    void genuineBlocksOtherThanThoseAskedForAreNotTakenForAnAnswer() {
+    void validButUnrequestedBlocksDoNotCountAsAResponse() {
         connect(FIRST, 5_000);
         run(Duration.ofSeconds(1));
-        answer(blockAt(400, true));
+        respond(blockAt(400, true));
         run(Duration.ofSeconds(1));
         assertThat(asked).hasSize(1);
         assertThat(penalized).containsExactly(FIRST);
@@ -218,7 +218,7 @@ class ChainSynchronizerTest extends SynchronizerTestBase {
     void peerThatHasNoCertificateWithinReachIsNotPunished() {
         connect(FIRST, 5_000);
         run(Duration.ofSeconds(1));
-        answer(blockAt(1, false));
+        respond(blockAt(1, false));
         run(Duration.ofSeconds(1));
         assertThat(penalized).isEmpty();
         assertThat(asked).hasSize(1);
@@ -228,7 +228,7 @@ class ChainSynchronizerTest extends SynchronizerTestBase {
     void blocksThatWereAskedForAreImported() {
         connect(FIRST, 1);
         run(Duration.ofSeconds(1));
-        answer(blockAt(1, true));
+        respond(blockAt(1, true));
         run(Duration.ofMillis(100));
         assertThat(imported).hasSize(1);
         assertThat(penalized).isEmpty();
@@ -251,10 +251,10 @@ class ChainSynchronizerTest extends SynchronizerTestBase {
         connect(SECOND, 512);
         run(Duration.ofSeconds(1));
         assertThat(asked).hasSize(2);
-        answer(asked.get(1), chainOf(257, 512));
+        respond(asked.get(1), chainOf(257, 512));
         run(Duration.ofMillis(100));
         assertThat(imported).isEmpty();
-        answer(asked.get(0), chainOf(1, 256));
+        respond(asked.get(0), chainOf(1, 256));
         run(Duration.ofMillis(100));
         assertThat(imported).extracting(part -> part.get(0).header().height()).containsExactly(1L, 257L);
     }
@@ -265,7 +265,7 @@ class ChainSynchronizerTest extends SynchronizerTestBase {
         connect(SECOND, 512);
         run(Duration.ofSeconds(1));
         Asked first = asked.get(0);
-        answer(asked.get(1), chainOf(asked.get(1).request().from(), 512));
+        respond(asked.get(1), chainOf(asked.get(1).request().from(), 512));
         run(Duration.ofSeconds(9));
         assertThat(asked)
                 .anyMatch(question -> !question.peer().equals(first.peer())
@@ -273,20 +273,20 @@ class ChainSynchronizerTest extends SynchronizerTestBase {
     }
 
     @Test
-    void falseCertificateIsFoundOutBeforeItsTurn() {
+    void aForgedCertificateIsDetectedBeforeImport() {
         connect(FIRST, 512);
         connect(SECOND, 512);
         run(Duration.ofSeconds(1));
         StoredBlock[] blocks = chainOf(257, 512);
         StoredBlock last = blocks[blocks.length - 1];
         blocks[blocks.length - 1] = new StoredBlock(last.header(), last.body(), Bytes.utf8("trust me"));
-        answer(asked.get(1), blocks);
+        respond(asked.get(1), blocks);
         run(Duration.ofMillis(100));
         assertThat(penalized).containsExactly(asked.get(1).peer());
     }
 
     @Test
-    void aFalseRecoveryIsFoundOutBeforeItReachesTheLedgersThreadAndCountsAgainstItsSender() {
+    void aForgedRecoveryIsDetectedOffTheLedgerThreadAndPenalized() {
         connect(FIRST, 0);
         BlockHeader plain = header(1, chain.head().hash(), Bytes.utf8("recovery"));
         StoredBlock forged = new StoredBlock(
@@ -319,7 +319,7 @@ class ChainSynchronizerTest extends SynchronizerTestBase {
                 Asked question = asked.get(seen);
                 long to = question.request().from() + question.request().maxBlocks() - 1;
                 if (question.request().from() > 1) {
-                    answer(question, chainOf(question.request().from(), to));
+                    respond(question, chainOf(question.request().from(), to));
                 }
             }
         }
@@ -335,7 +335,7 @@ class ChainSynchronizerTest extends SynchronizerTestBase {
         for (int i = 0; i < 4; i++) {
             run(Duration.ofSeconds(1));
             Asked question = asked.get(i);
-            answer(
+            respond(
                     question,
                     chainOf(question.request().from(), question.request().from() + 255));
         }
@@ -361,7 +361,7 @@ class ChainSynchronizerTest extends SynchronizerTestBase {
     void afterAPartThatCameToNothingAllBehindItIsFetchedAgainOnceNothingIsUnderWay() {
         fetchFourRanges();
         int before = asked.size();
-        underWay.get(0).accept(new BlockImporter.Result.Bad("it lacks something"));
+        underWay.get(0).accept(new BlockImporter.Result.Invalid("it lacks something"));
         run(Duration.ofSeconds(1));
         assertThat(imported).as("before the second has ended").hasSize(2);
         underWay.get(1).accept(new BlockImporter.Result.Done());
@@ -369,7 +369,7 @@ class ChainSynchronizerTest extends SynchronizerTestBase {
         assertThat(asked).hasSizeGreaterThan(before);
         assertThat(asked.get(before).request().from()).isEqualTo(1);
         Asked again = asked.get(before);
-        answer(again, chainOf(1, again.request().maxBlocks()));
+        respond(again, chainOf(1, again.request().maxBlocks()));
         run(Duration.ofSeconds(1));
         assertThat(imported.get(2).get(0).header().height()).isEqualTo(1);
     }
@@ -378,7 +378,7 @@ class ChainSynchronizerTest extends SynchronizerTestBase {
     void liarsThatTakeAllRequestsDoNotDelayBlocksThatAreAnnounced() {
         importsAtOnce = false;
         connect(FIRST, 0);
-        lieFor(Duration.ofMillis(500), 20);
+        claimFalseHeightsFor(Duration.ofMillis(500), 20);
 
         syncer.gossip(FIRST, SyncCodec.blocks(0, List.of(chainOf(1, 1))));
         syncer.gossip(FIRST, SyncCodec.blocks(0, List.of(chainOf(2, 2))));

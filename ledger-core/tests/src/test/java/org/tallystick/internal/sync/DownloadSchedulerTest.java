@@ -49,32 +49,32 @@ class DownloadSchedulerTest {
     @Test
     void whatIsHeldFollowsOnceTheGapBelowItIsClosedByOthers() {
         DownloadScheduler plan = new DownloadScheduler();
-        plan.hold(range(5, 9, 100));
+        plan.buffer(range(5, 9, 100));
         assertThat(plan.take(3)).isEmpty();
-        assertThat(plan.heldAt(5)).isPresent();
+        assertThat(plan.bufferedAt(5)).isPresent();
         assertThat(plan.gap(6, 9, 256)).isEmpty();
         assertThat(plan.take(6).map(Range::last)).contains(9L);
-        assertThat(plan.heldAt(5)).isEmpty();
+        assertThat(plan.bufferedAt(5)).isEmpty();
     }
 
     @Test
-    void ofAnswersThatAreFarLargerThanExpectedOnlyTheFirstIsHeldBeyondTheBudget() {
+    void onlyTheFirstOversizedResponseIsHeldBeyondTheBudget() {
         DownloadScheduler plan = new DownloadScheduler();
         for (long from : new long[] {257, 513, 769, 1}) {
-            plan.hold(range(from, from + 255, 34 << 20));
+            plan.buffer(range(from, from + 255, 34 << 20));
         }
-        assertThat(plan.heldBytes()).isEqualTo(34 << 20);
+        assertThat(plan.bufferedBytes()).isEqualTo(34 << 20);
         assertThat(plan.take(0).map(Range::first)).contains(1L);
         assertThat(plan.gap(256, 2_000, 256)).contains(new DownloadScheduler.Gap(257, 512));
     }
 
-    /** Answers of any length, in any order, some never: all heights come, each bound is kept, nobody is asked twice. */
+    /** Responses of any length and order, some missing: all heights arrive, all limits hold, and no peer is queried twice. */
     @Test
     void everythingIsFetchedInTheEndAndNothingBeyondTheBounds() {
         for (long seed = 0; seed < 30; seed++) {
             Random random = new Random(seed);
             DownloadScheduler plan = new DownloadScheduler();
-            List<DownloadScheduler.Open> open = new ArrayList<>();
+            List<DownloadScheduler.PendingRequest> open = new ArrayList<>();
             long own = 0;
             long target = 20_000;
             long id = 0;
@@ -86,27 +86,27 @@ class DownloadSchedulerTest {
                     assertThat(wanted.from()).isBetween(own + 1, own + DownloadScheduler.WINDOW);
                     assertThat(wanted.to()).isBetween(wanted.from(), target);
                     assertThat(open).noneMatch(range -> range.from() <= wanted.to() && wanted.from() <= range.to());
-                    DownloadScheduler.Open request =
-                            new DownloadScheduler.Open(++id, peer((int) (id % 50)), wanted.from(), wanted.to());
-                    plan.asked(request);
+                    DownloadScheduler.PendingRequest request =
+                            new DownloadScheduler.PendingRequest(++id, peer((int) (id % 50)), wanted.from(), wanted.to());
+                    plan.onRequested(request);
                     open.add(request);
                     assertThat(open).hasSizeLessThanOrEqualTo(DownloadScheduler.MAX_REQUESTS);
                 } else if (!open.isEmpty()) {
-                    DownloadScheduler.Open request = open.remove(random.nextInt(open.size()));
-                    plan.ended(request);
+                    DownloadScheduler.PendingRequest request = open.remove(random.nextInt(open.size()));
+                    plan.onCompleted(request);
                     if (random.nextInt(4) > 0) {
                         long to = Math.min(target, request.from() + random.nextInt(300));
-                        plan.hold(range(request.from(), to, 1 + random.nextInt(5 << 20)));
+                        plan.buffer(range(request.from(), to, 1 + random.nextInt(5 << 20)));
                     }
                 }
                 Optional<Range> next = plan.take(own);
                 if (next.isPresent()) {
                     own = Math.max(own, next.get().last());
                 }
-                assertThat(plan.heldBytes()).isBetween(0L, DownloadScheduler.BUDGET);
+                assertThat(plan.bufferedBytes()).isBetween(0L, DownloadScheduler.BUDGET);
             }
             assertThat(plan.take(own)).isEmpty();
-            assertThat(plan.heldBytes()).isZero();
+            assertThat(plan.bufferedBytes()).isZero();
         }
     }
 }

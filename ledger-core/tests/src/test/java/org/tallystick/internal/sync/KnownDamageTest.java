@@ -27,7 +27,7 @@ import org.tallystick.testkit.node.SoloLedger;
 
 /** What is said of damage that nobody can put right. */
 @Timeout(60)
-class KnownDamageTest extends RepairBench {
+class KnownDamageTest extends RepairTestBase {
     @TempDir
     Path directory;
 
@@ -42,7 +42,7 @@ class KnownDamageTest extends RepairBench {
                     throw new IllegalStateException("a listener that fails keeps nothing from the next one");
                 })
                 .onStoreDamage(told::add);
-        node = (hurried ? solo.runtime((name, fault) -> hurried(new SystemRuntime(name, fault))) : solo).openReviving();
+        node = (hurried ? solo.runtime((name, fault) -> hurried(new SystemRuntime(name, fault))) : solo).openWithAutoRecovery();
         assertThat(node.ready()).succeedsWithin(Duration.ofSeconds(20));
     }
 
@@ -79,7 +79,7 @@ class KnownDamageTest extends RepairBench {
                         BadBlock.class, bad -> assertThat(bad.height()).isEqualTo(20));
         StoreDamage first = damage();
         repair();
-        peers.connect(FIRST, RepairBench::honestly);
+        peers.connect(FIRST, RepairTestBase::honestly);
         repair();
         assertThat(damage()).isEqualTo(StoreDamage.NONE);
         await().until(() -> told.size() >= 2);
@@ -87,7 +87,7 @@ class KnownDamageTest extends RepairBench {
     }
 
     @Test
-    void damageThatSomebodyMetIsSeenWithoutARepairThatWasAskedFor() {
+    void detectedCorruptionIsReportedWithoutARepairRequest() {
         reopen(false);
         disk.makeUnreadable(ColumnFamily.BODIES, key(20));
         disk.makeUnreadable(ColumnFamily.BODIES, key(30));
@@ -112,7 +112,7 @@ class KnownDamageTest extends RepairBench {
         disk.makeUnreadable(ColumnFamily.BODIES, key(20));
         repair();
         assertThat(damage().isNone()).isFalse();
-        peers.connect(FIRST, RepairBench::honestly);
+        peers.connect(FIRST, RepairTestBase::honestly);
         await().until(() -> damage().isNone());
         assertThat(node.chain().block(20).get(10, TimeUnit.SECONDS)).isPresent();
     }
@@ -127,10 +127,10 @@ class KnownDamageTest extends RepairBench {
                     told.add(now);
                     throw new IllegalStateException("of the application");
                 })
-                .openReviving();
+                .openWithAutoRecovery();
         disk.makeUnreadable(ColumnFamily.BODIES, key(20));
         repair();
-        peers.connect(FIRST, RepairBench::honestly);
+        peers.connect(FIRST, RepairTestBase::honestly);
         repair();
         await().until(() -> told.size() == 2);
         assertThat(node.health().isRunning()).isTrue();
@@ -138,7 +138,7 @@ class KnownDamageTest extends RepairBench {
 
     @Test
     void backupThatMeetsDamageSaysSoAndHasItRepaired() throws Exception {
-        peers.connect(FIRST, RepairBench::honestly);
+        peers.connect(FIRST, RepairTestBase::honestly);
         disk.makeUnreadable(ColumnFamily.BODIES, key(20));
         ExecutionException rejected = catchThrowableOfType(
                 ExecutionException.class,

@@ -68,7 +68,7 @@ class NodeAndPeersTest {
     }
 
     @Test
-    void peerThatConnectsWhileTheNodeOpensIsToldWhereItStands() {
+    void peerThatConnectsDuringStartupReceivesTheStatus() {
         assertThat(sent).containsExactly(MessageKind.STATUS);
     }
 

@@ -22,7 +22,7 @@ import org.tallystick.testkit.store.ChainWorkload;
 
 /** Old blocks that a node takes over from a store that was set aside. */
 @Timeout(60)
-class OldBlocksTest extends RepairBench {
+class OldBlocksTest extends RepairTestBase {
     /** What a node has that began with a snapshot of a block, and has set aside the store that it had. */
     private void beginAnewFrom(long snapshot) {
         node.close();
@@ -63,17 +63,17 @@ class OldBlocksTest extends RepairBench {
     @Test
     void blocksBelowASnapshotComeFromTheStoreThatWasSetAsideAndFromPeersWhereThatIsDamaged() throws Exception {
         disk.makeUnreadable(ColumnFamily.BODIES, key(30));
-        disk.damage(ColumnFamily.HEADERS, key(20), flip(new Random(13)));
-        disk.damage(ColumnFamily.RECEIPTS, key(19), value -> null);
+        disk.corrupt(ColumnFamily.HEADERS, key(20), flip(new Random(13)));
+        disk.corrupt(ColumnFamily.RECEIPTS, key(19), value -> null);
         beginAnewFrom(40);
         openNode();
-        peers.connect(FIRST, RepairBench::honestly);
+        peers.connect(FIRST, RepairTestBase::honestly);
         assertThat(node.chain().block(40).get(10, TimeUnit.SECONDS)).isEmpty();
         await().until(() -> node.chain().block(0).get(10, TimeUnit.SECONDS).isPresent());
         assertThat(repair().found().findings()).isEmpty();
         assertThat(peers.asked).hasSize(2); // those of 20 and 19 came together
         node.close();
-        disk.damage(ColumnFamily.META, Bytes.utf8("kept").toArray(), value -> {
+        disk.corrupt(ColumnFamily.META, Bytes.utf8("kept").toArray(), value -> {
             assertThat(value).isEqualTo(new byte[16]);
             return null; // the others never had it
         });
@@ -87,7 +87,7 @@ class OldBlocksTest extends RepairBench {
         }
         beginAnewFrom(40);
         openNode();
-        peers.connect(FIRST, RepairBench::honestly);
+        peers.connect(FIRST, RepairTestBase::honestly);
         await().until(() -> node.chain().block(0).get(10, TimeUnit.SECONDS).isPresent());
         assertThat(peers.asked).hasSize(10);
     }
@@ -118,7 +118,7 @@ class OldBlocksTest extends RepairBench {
         openNode();
         await().until(() -> node.chain().block(21).get(10, TimeUnit.SECONDS).isPresent());
         assertThat(node.chain().block(20).get(10, TimeUnit.SECONDS)).isEmpty();
-        assertThat(repair().sound()).isTrue();
+        assertThat(repair().isClean()).isTrue();
         node.close();
         try (LedgerStore store = disk.open(GenesisCodec.chainId(GENESIS), FinalChain.SCHEMA_VERSION)) {
             assertThat(store.get(ColumnFamily.RECEIPTS, key(20)))
@@ -127,7 +127,7 @@ class OldBlocksTest extends RepairBench {
         }
         assertThat(NodeFactory.verify(disk, GENESIS, true).clean()).isTrue();
         openNode();
-        peers.connect(FIRST, RepairBench::honestly);
+        peers.connect(FIRST, RepairTestBase::honestly);
         await().until(() -> node.chain().block(0).get(10, TimeUnit.SECONDS).isPresent());
         assertThat(repair().found().findings()).isEmpty();
     }

@@ -20,13 +20,13 @@ class PeerHeightsTest {
     void connectTwoPeers() {
         for (NodeId peer : List.of(FIRST, SECOND)) {
             heights.connected(peer);
-            heights.stands(peer, 100);
+            heights.reportHeight(peer, 100);
         }
     }
 
     @Test
-    void peersTakeTurnsWhateverTheyClaim() {
-        heights.stands(FIRST, Long.MAX_VALUE);
+    void peersAreChosenRoundRobinWhateverTheyClaim() {
+        heights.reportHeight(FIRST, Long.MAX_VALUE);
         List<NodeId> asked = Stream.generate(() -> heights.next(1, Set.of()).orElseThrow())
                 .limit(3)
                 .toList();
@@ -37,15 +37,15 @@ class PeerHeightsTest {
 
     @Test
     void connectingAgainDoesNotMakeUpForAFault() {
-        assertThat(heights.senior(1, Set.of())).contains(FIRST);
-        heights.disappointed(FIRST);
-        assertThat(heights.senior(1, Set.of())).contains(SECOND);
+        assertThat(heights.mostReliable(1, Set.of())).contains(FIRST);
+        heights.recordFault(FIRST);
+        assertThat(heights.mostReliable(1, Set.of())).contains(SECOND);
 
         heights.disconnected(FIRST);
         heights.connected(FIRST);
-        heights.stands(FIRST, 100);
-        assertThat(heights.senior(1, Set.of())).contains(SECOND);
-        assertThat(heights.senior(1, Set.of(SECOND))).contains(FIRST);
+        heights.reportHeight(FIRST, 100);
+        assertThat(heights.mostReliable(1, Set.of())).contains(SECOND);
+        assertThat(heights.mostReliable(1, Set.of(SECOND))).contains(FIRST);
     }
 
     @Test
@@ -58,16 +58,16 @@ class PeerHeightsTest {
     @Test
     void repeatingAHeightDoesNotEndAPause() {
         heights.failed(FIRST);
-        assertThat(heights.stands(FIRST, 100)).isFalse();
+        assertThat(heights.reportHeight(FIRST, 100)).isFalse();
         assertThat(heights.next(1, Set.of(SECOND))).isEmpty();
-        heights.again(FIRST);
+        heights.endBackoff(FIRST);
         assertThat(heights.next(1, Set.of(SECOND))).contains(FIRST);
     }
 
     @Test
     void aPeerFarAheadHasPrunedWhatItLacksAndOneNearbyHasClaimedTooMuch() {
-        heights.hasNothing(FIRST, 10);
-        heights.hasNothing(SECOND, 90);
+        heights.recordMissing(FIRST, 10);
+        heights.recordMissing(SECOND, 90);
         assertThat(heights.next(10, Set.of())).isEmpty();
         assertThat(heights.next(11, Set.of())).contains(FIRST);
         assertThat(heights.greatest(9)).isZero();
@@ -77,8 +77,8 @@ class PeerHeightsTest {
     @Test
     void aPeerThatIsGoneLeavesNoClaim() {
         heights.disconnected(FIRST);
-        assertThat(heights.stands(FIRST, 200)).isFalse();
-        heights.reaches(FIRST, 200);
+        assertThat(heights.reportHeight(FIRST, 200)).isFalse();
+        heights.raiseHeight(FIRST, 200);
         assertThat(heights.failed(FIRST)).isEmpty();
         assertThat(heights.atLeast(0)).containsExactly(SECOND);
     }

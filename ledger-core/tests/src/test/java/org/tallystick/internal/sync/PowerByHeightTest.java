@@ -22,11 +22,11 @@ class PowerByHeightTest {
         PowerByHeight claims = new PowerByHeight(validators(List.of(1L, 1L, 1L, 1L)));
         claims.add(peer(0), 90);
         claims.add(peer(6), 90); // no validator
-        assertThat(claims.beyondLies()).isZero();
+        assertThat(claims.credibleHeight()).isZero();
         claims.add(peer(1), 70);
-        assertThat(claims.beyondLies()).isEqualTo(70);
+        assertThat(claims.credibleHeight()).isEqualTo(70);
         claims.remove(peer(0), 90);
-        assertThat(claims.beyondLies()).isZero();
+        assertThat(claims.credibleHeight()).isZero();
     }
 
     @Test
@@ -34,34 +34,34 @@ class PowerByHeightTest {
         List<ValidatorSet> sets = List.of(validators(List.of(1L, 1L, 1L, 1L)), validators(List.of(1L, 5L, 2L, 1L, 3L)));
         SplittableRandom random = new SplittableRandom(1);
         PeerHeights claims = new PeerHeights();
-        Map<NodeId, Long> stands = new HashMap<>();
+        Map<NodeId, Long> peerHeights = new HashMap<>();
         for (int step = 0; step < 2_000; step++) {
             NodeId peer = peer(random.nextInt(PEERS));
             long height = random.nextInt(HEIGHTS);
             switch (random.nextInt(5)) {
                 case 0, 1 -> {
                     claims.connected(peer);
-                    stands.putIfAbsent(peer, 0L);
+                    peerHeights.putIfAbsent(peer, 0L);
                 }
                 case 2 -> {
                     claims.disconnected(peer);
-                    stands.remove(peer);
+                    peerHeights.remove(peer);
                 }
                 default -> {
-                    claims.stands(peer, height);
-                    stands.replace(peer, height);
+                    claims.reportHeight(peer, height);
+                    peerHeights.replace(peer, height);
                 }
             }
-            ValidatorSet inForce = sets.get(step / 100 % sets.size());
-            assertThat(claims.credible(inForce)).as("step %d", step).isEqualTo(byDefinition(stands, inForce));
+            ValidatorSet active = sets.get(step / 100 % sets.size());
+            assertThat(claims.credible(active)).as("step %d", step).isEqualTo(byDefinition(peerHeights, active));
         }
     }
 
-    private static long byDefinition(Map<NodeId, Long> stands, ValidatorSet validators) {
+    private static long byDefinition(Map<NodeId, Long> peerHeights, ValidatorSet validators) {
         for (long height = HEIGHTS; height > 0; height--) {
             long power = 0;
             for (int i = 0; i < validators.size(); i++) {
-                power += stands.getOrDefault(peer(i), 0L) >= height ? validators.power(i) : 0;
+                power += peerHeights.getOrDefault(peer(i), 0L) >= height ? validators.power(i) : 0;
             }
             if (3 * power > validators.totalPower()) {
                 return height;

@@ -72,16 +72,16 @@ class RangeTest {
     @Test
     void eachEpochIsJudgedByItself() throws MalformedException {
         Range range = range(Set.of(4L, 10L, 18L));
-        Range.Part first = range.part(0, OLD, SyncLimits.DEFAULT.bytesAPart()).orElseThrow();
+        Range.Part first = range.part(0, OLD, SyncLimits.DEFAULT.batchBytes()).orElseThrow();
         assertThat(first.blocks()).hasSize(10);
         assertThat(first.certificate()).isEqualTo(Bytes.utf8("proof of 10"));
-        Range.Part second = range.part(10, NEW, SyncLimits.DEFAULT.bytesAPart()).orElseThrow();
+        Range.Part second = range.part(10, NEW, SyncLimits.DEFAULT.batchBytes()).orElseThrow();
         assertThat(second.blocks().get(0).header().height()).isEqualTo(11);
         assertThat(second.last().header().height()).isEqualTo(18);
-        assertThat(range.part(10, OLD, SyncLimits.DEFAULT.bytesAPart()))
+        assertThat(range.part(10, OLD, SyncLimits.DEFAULT.batchBytes()))
                 .as("of an epoch that is over")
                 .isEmpty();
-        assertThat(range.part(0, NEW, SyncLimits.DEFAULT.bytesAPart()))
+        assertThat(range.part(0, NEW, SyncLimits.DEFAULT.batchBytes()))
                 .as("of an epoch that has not begun")
                 .isEmpty();
     }
@@ -89,37 +89,37 @@ class RangeTest {
     @Test
     void whatIsFinalAlreadyIsLeftOut() throws MalformedException {
         Range.Part part =
-                range(Set.of(8L)).part(5, OLD, SyncLimits.DEFAULT.bytesAPart()).orElseThrow();
+                range(Set.of(8L)).part(5, OLD, SyncLimits.DEFAULT.batchBytes()).orElseThrow();
         assertThat(part.blocks()).hasSize(3);
     }
 
     @Test
     void withoutProofOfWhereTheEpochEndsItIsJudgedAsFarAsItGoes() throws MalformedException {
         Range.Part part = range(Set.of(4L, 18L))
-                .part(0, OLD, SyncLimits.DEFAULT.bytesAPart())
+                .part(0, OLD, SyncLimits.DEFAULT.batchBytes())
                 .orElseThrow();
         assertThat(part.last().header().height()).isEqualTo(4);
-        assertThat(range(Set.of(18L)).part(0, OLD, SyncLimits.DEFAULT.bytesAPart()))
+        assertThat(range(Set.of(18L)).part(0, OLD, SyncLimits.DEFAULT.batchBytes()))
                 .isEmpty();
     }
 
     @Test
     void partEndsWithTheNextCertificateOnceItIsLarge() throws MalformedException {
-        Bytes body = Bytes.wrap(new byte[(int) SyncLimits.DEFAULT.bytesAPart() / 3 + 1]);
+        Bytes body = Bytes.wrap(new byte[(int) SyncLimits.DEFAULT.batchBytes() / 3 + 1]);
         Range range = Range.read(PEER, blocks(Set.of(2L, 4L, 5L, 10L), body)).orElseThrow();
-        assertThat(range.part(0, OLD, SyncLimits.DEFAULT.bytesAPart())
+        assertThat(range.part(0, OLD, SyncLimits.DEFAULT.batchBytes())
                         .orElseThrow()
                         .last()
                         .header()
                         .height())
                 .isEqualTo(2);
-        assertThat(range.part(2, OLD, SyncLimits.DEFAULT.bytesAPart())
+        assertThat(range.part(2, OLD, SyncLimits.DEFAULT.batchBytes())
                         .orElseThrow()
                         .last()
                         .header()
                         .height())
                 .isEqualTo(5);
-        assertThat(range.part(5, OLD, SyncLimits.DEFAULT.bytesAPart())
+        assertThat(range.part(5, OLD, SyncLimits.DEFAULT.batchBytes())
                         .orElseThrow()
                         .last()
                         .header()

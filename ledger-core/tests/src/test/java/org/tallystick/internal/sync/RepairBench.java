@@ -41,7 +41,7 @@ import org.tallystick.testkit.store.ChainWorkload;
 import org.tallystick.testkit.store.InMemoryStorage;
 
 /** A running node whose records can be damaged, and peers that the test plays. */
-abstract class RepairBench {
+abstract class RepairTestBase {
     static final Genesis GENESIS = ChainWorkload.genesis();
     static final Bytes CERTIFICATE = Bytes.utf8("because I say so");
     static final NodeId FIRST = new NodeId(MockSigner.numbered(3).publicKey());
@@ -54,15 +54,15 @@ abstract class RepairBench {
     LedgerStore source;
     Ledger node;
 
-    /** Says what a peer answers; null for nothing. */
-    interface Manner {
-        List<StoredBlock> answer(SyncCodec.RequestMessage wanted, List<StoredBlock> honest);
+    /** Determines a peer's response; null for none. */
+    interface PeerBehaviour {
+        List<StoredBlock> respond(SyncCodec.RequestMessage wanted, List<StoredBlock> honest);
     }
 
     final class Peers extends SilentNetwork implements Transport {
-        final Map<NodeId, Manner> manners = new ConcurrentHashMap<>();
+        final Map<NodeId, PeerBehaviour> manners = new ConcurrentHashMap<>();
         final List<NodeId> asked = new CopyOnWriteArrayList<>();
-        final List<byte[]> answers = new CopyOnWriteArrayList<>();
+        final List<byte[]> responses = new CopyOnWriteArrayList<>();
         NetworkListener listener;
 
         @Override
@@ -75,28 +75,28 @@ abstract class RepairBench {
         public boolean send(NodeId to, MessageKind kind, byte[] payload) {
             if (kind == MessageKind.SYNC_REQUEST) {
                 asked.add(to);
-                CompletableFuture.runAsync(() -> answer(to, payload));
+                CompletableFuture.runAsync(() -> respond(to, payload));
             } else if (kind == MessageKind.SYNC_RESPONSE) {
-                answers.add(payload);
+                responses.add(payload);
             }
             return true;
         }
 
-        void answer(NodeId peer, byte[] request) {
+        void respond(NodeId peer, byte[] request) {
             try {
                 SyncCodec.RequestMessage wanted = (SyncCodec.RequestMessage) SyncCodec.readRequest(request);
                 List<StoredBlock> honest =
                         new ChainReader(source).withReceipts(wanted.from(), wanted.maxBlocks(), 4 << 20, 8 << 20);
-                List<StoredBlock> answer = manners.get(peer).answer(wanted, honest);
+                List<StoredBlock> answer = manners.get(peer).respond(wanted, honest);
                 if (answer != null) {
-                    listener.onMessage(peer, MessageKind.SYNC_RESPONSE, SyncCodec.blocksAnswer(wanted.id(), answer));
+                    listener.onMessage(peer, MessageKind.SYNC_RESPONSE, SyncCodec.blocksResponse(wanted.id(), answer));
                 }
             } catch (MalformedException e) {
                 throw new AssertionError(e);
             }
         }
 
-        void connect(NodeId peer, Manner manner) {
+        void connect(NodeId peer, PeerBehaviour manner) {
             manners.put(peer, manner);
             listener.onConnected(peer);
         }

@@ -25,10 +25,10 @@ import org.tallystick.spi.transport.MessageKind;
 
 /** Damaged records of a running node. */
 @Timeout(60)
-class RepairTest extends RepairBench {
+class RepairTest extends RepairTestBase {
     @Test
     void soundStoreHasNothingToRepairAndNobodyIsAsked() throws Exception {
-        peers.connect(FIRST, RepairBench::honestly);
+        peers.connect(FIRST, RepairTestBase::honestly);
         RepairReport report = repair();
         assertThat(report.found().clean()).as(report.toString()).isTrue();
         assertThat(report.found().blocks()).isEqualTo(node.head().height() + 1);
@@ -38,7 +38,7 @@ class RepairTest extends RepairBench {
 
     @Test
     void recordsOfEachKindAreRepairedWhetherMissingChangedOrUnreadable() throws Exception {
-        peers.connect(FIRST, RepairBench::honestly);
+        peers.connect(FIRST, RepairTestBase::honestly);
         Random random = new Random(8);
         for (ColumnFamily column : List.of(
                 ColumnFamily.HEADERS,
@@ -51,18 +51,18 @@ class RepairTest extends RepairBench {
             for (int i = 0; i < 8; i++) {
                 byte[] key = keys.get(random.nextInt(keys.size()));
                 switch (i % 3) {
-                    case 0 -> disk.damage(column, key, flip(random));
+                    case 0 -> disk.corrupt(column, key, flip(random));
                     case 1 -> disk.makeUnreadable(column, key);
                     default -> {
                         if (column != ColumnFamily.CERTIFICATES) { // not every block has one
-                            disk.damage(column, key, value -> null);
+                            disk.corrupt(column, key, value -> null);
                         }
                     }
                 }
             }
             RepairReport report = repair();
             assertThat(report.found().clean()).as(column.name()).isFalse();
-            assertThat(report.sound()).as(report.toString()).isTrue();
+            assertThat(report.isClean()).as(report.toString()).isTrue();
             assertThat(report.repaired())
                     .isGreaterThanOrEqualTo(report.found().findings().size());
         }
@@ -71,13 +71,13 @@ class RepairTest extends RepairBench {
 
     @Test
     void longRunOfDamageIsRepairedFromTheTopDownInFewRequests() throws Exception {
-        peers.connect(FIRST, RepairBench::honestly);
+        peers.connect(FIRST, RepairTestBase::honestly);
         for (long height = 0; height <= 50; height++) {
             disk.makeUnreadable(ColumnFamily.HEADERS, key(height));
-            disk.damage(ColumnFamily.BODIES, key(height), value -> null);
+            disk.corrupt(ColumnFamily.BODIES, key(height), value -> null);
             disk.makeUnreadable(ColumnFamily.RECEIPTS, key(height));
         }
-        assertThat(repair().sound()).isTrue();
+        assertThat(repair().isClean()).isTrue();
         assertThat(peers.asked).hasSizeLessThan(6);
         assertWhole();
     }
@@ -86,18 +86,18 @@ class RepairTest extends RepairBench {
     void indexesAndTheFirstBlockAreMadeAnewWithoutAnybody() throws Exception {
         Random random = new Random(9);
         for (ColumnFamily column : List.of(ColumnFamily.HEADERS, ColumnFamily.BODIES, ColumnFamily.RECEIPTS)) {
-            disk.damage(column, key(0), flip(random));
+            disk.corrupt(column, key(0), flip(random));
         }
-        disk.keys(ColumnFamily.TRANSACTIONS).forEach(key -> disk.damage(ColumnFamily.TRANSACTIONS, key, flip(random)));
+        disk.keys(ColumnFamily.TRANSACTIONS).forEach(key -> disk.corrupt(ColumnFamily.TRANSACTIONS, key, flip(random)));
         disk.keys(ColumnFamily.BLOCK_HASHES).forEach(key -> disk.makeUnreadable(ColumnFamily.BLOCK_HASHES, key));
-        assertThat(repair().sound()).isTrue();
+        assertThat(repair().isClean()).isTrue();
         assertWhole();
     }
 
     @Test
     void whatNobodyGivesIsNamedAndTheRestRepairedAndTheNodeGoesOn() throws Exception {
         disk.makeUnreadable(ColumnFamily.BODIES, key(20));
-        disk.damage(ColumnFamily.RECEIPTS, key(30), value -> null);
+        disk.corrupt(ColumnFamily.RECEIPTS, key(30), value -> null);
         disk.makeUnreadable(
                 ColumnFamily.CERTIFICATES, disk.keys(ColumnFamily.CERTIFICATES).get(7));
         RepairReport report = repair();
@@ -106,8 +106,8 @@ class RepairTest extends RepairBench {
                 .containsExactlyInAnyOrder(20L, 30L);
         assertThat(report.repaired()).isEqualTo(1); // a later certificate proves what the damaged one did
         assertThat(node.health()).isNotInstanceOf(Health.Failed.class);
-        peers.connect(FIRST, RepairBench::honestly);
-        assertThat(repair().sound()).isTrue();
+        peers.connect(FIRST, RepairTestBase::honestly);
+        assertThat(repair().isClean()).isTrue();
         assertThat(node.health()).isNotInstanceOf(Health.Failed.class);
     }
 
@@ -127,7 +127,7 @@ class RepairTest extends RepairBench {
         disk.makeUnreadable(ColumnFamily.HEADERS, key(40));
         disk.makeUnreadable(ColumnFamily.BODIES, key(40));
         disk.makeUnreadable(ColumnFamily.RECEIPTS, key(40));
-        List<Manner> lies = List.of(
+        List<PeerBehaviour> lies = List.of(
                 (wanted, honest) -> List.of(),
                 (wanted, honest) -> new ChainReader(source).withReceipts(wanted.from() + 1, 1, 1, 8 << 20),
                 (wanted, honest) -> new ChainReader(source).withReceipts(0, 50, 4 << 20, 8 << 20),
@@ -138,7 +138,7 @@ class RepairTest extends RepairBench {
                                 block.certificate(),
                                 Bytes.wrap(flip(random).apply(block.receipts().toArray()))))
                         .toList());
-        for (Manner lie : lies) {
+        for (PeerBehaviour lie : lies) {
             peers.connect(FIRST, lie);
             RepairReport report = repair();
             assertThat(report.left()).isNotEmpty();
@@ -147,8 +147,8 @@ class RepairTest extends RepairBench {
                     .containsOnly(40L);
         }
         assertThat(peers.asked).hasSize(lies.size());
-        peers.connect(SECOND, RepairBench::honestly);
-        assertThat(repair().sound()).isTrue();
+        peers.connect(SECOND, RepairTestBase::honestly);
+        assertThat(repair().isClean()).isTrue();
         assertWhole();
     }
 
@@ -168,7 +168,7 @@ class RepairTest extends RepairBench {
                 (wanted, honest) -> honest.stream()
                         .map(block -> new StoredBlock(Bytes.EMPTY, Bytes.EMPTY, Bytes.EMPTY, block.receipts()))
                         .toList());
-        assertThat(repair().sound()).isTrue();
+        assertThat(repair().isClean()).isTrue();
         assertWhole();
     }
 
@@ -180,15 +180,15 @@ class RepairTest extends RepairBench {
         peers.connect(FIRST, (wanted, honest) -> null);
         CompletableFuture<RepairReport> repair = node.operations().repair();
         await().until(() -> peers.asked.size() == 1);
-        peers.connect(SECOND, RepairBench::honestly);
-        assertThat(repair.get(30, TimeUnit.SECONDS).sound()).isTrue();
+        peers.connect(SECOND, RepairTestBase::honestly);
+        assertThat(repair.get(30, TimeUnit.SECONDS).isClean()).isTrue();
         assertThat(peers.asked.stream().filter(FIRST::equals)).hasSize(1);
         assertWhole();
     }
 
     @Test
     void blockThatIsAskedForIsRepairedBeforeItIsGiven() throws Exception {
-        peers.connect(FIRST, RepairBench::honestly);
+        peers.connect(FIRST, RepairTestBase::honestly);
         Optional<FinalBlock> before = node.chain().block(12).get(10, TimeUnit.SECONDS);
         disk.makeUnreadable(ColumnFamily.BODIES, key(12));
         disk.makeUnreadable(ColumnFamily.RECEIPTS, key(12));
@@ -200,7 +200,7 @@ class RepairTest extends RepairBench {
     }
 
     @Test
-    void damagedBlockThatNobodyGivesIsRefusedToWhoeverAsksAndNotLookedForAllTheTime() throws Exception {
+    void anUnrepairableBlockIsNeitherServedNorRequestedContinually() throws Exception {
         peers.connect(FIRST, (wanted, honest) -> List.of());
         disk.makeUnreadable(ColumnFamily.BODIES, key(12));
         for (int i = 0; i < 20; i++) {
@@ -214,28 +214,28 @@ class RepairTest extends RepairBench {
 
     @Test
     void peerThatAsksForADamagedBlockGetsNothingOfItAndItIsRepaired() throws Exception {
-        peers.connect(FIRST, RepairBench::honestly);
+        peers.connect(FIRST, RepairTestBase::honestly);
         disk.makeUnreadable(ColumnFamily.BODIES, key(12));
         peers.listener.onMessage(SECOND, MessageKind.SYNC_REQUEST, SyncCodec.request(1, 10, 20));
-        await().until(() -> peers.answers.size() == 1);
-        assertThat(blocksIn(peers.answers.get(0))).isEqualTo(2);
+        await().until(() -> peers.responses.size() == 1);
+        assertThat(blocksIn(peers.responses.get(0))).isEqualTo(2);
         peers.listener.onMessage(SECOND, MessageKind.SYNC_REQUEST, SyncCodec.request(2, 12, 20));
-        await().until(() -> peers.answers.size() == 2);
-        assertThat(blocksIn(peers.answers.get(1))).isZero();
+        await().until(() -> peers.responses.size() == 2);
+        assertThat(blocksIn(peers.responses.get(1))).isZero();
         await().until(() -> !peers.asked.isEmpty() && repair().found().clean());
         peers.listener.onMessage(SECOND, MessageKind.SYNC_REQUEST, SyncCodec.request(3, 12, 20));
-        await().until(() -> peers.answers.size() == 3);
-        assertThat(blocksIn(peers.answers.get(2))).isGreaterThanOrEqualTo(20);
+        await().until(() -> peers.responses.size() == 3);
+        assertThat(blocksIn(peers.responses.get(2))).isGreaterThanOrEqualTo(20);
         assertWhole();
     }
 
-    private static int blocksIn(byte[] answer) throws MalformedException {
-        return ((SyncCodec.BlocksMessage) SyncCodec.readAnswer(answer)).blocks().size();
+    private static int blocksIn(byte[] response) throws MalformedException {
+        return ((SyncCodec.BlocksMessage) SyncCodec.readResponse(response)).blocks().size();
     }
 
     @Test
     void listenerHearsOfADamagedBlockWhenItIsRepaired() {
-        peers.connect(FIRST, RepairBench::honestly);
+        peers.connect(FIRST, RepairTestBase::honestly);
         disk.makeUnreadable(ColumnFamily.BODIES, key(25));
         List<Long> heard = new ArrayList<>();
         node.chain().subscribe(20, block -> {
@@ -268,14 +268,14 @@ class RepairTest extends RepairBench {
         for (int i = 0; i < 40; i++) {
             byte[] key = keys.get(random.nextInt(keys.size()));
             if (i % 2 == 0) {
-                disk.damage(ColumnFamily.HISTORY, key, flip(random));
+                disk.corrupt(ColumnFamily.HISTORY, key, flip(random));
             } else {
                 disk.makeUnreadable(ColumnFamily.HISTORY, key);
             }
         }
         RepairReport report = repair();
         assertThat(report.found().clean()).isFalse();
-        assertThat(report.sound()).as(report.toString()).isTrue();
+        assertThat(report.isClean()).as(report.toString()).isTrue();
         assertThat(repair().found().clean()).isTrue();
         assertWhole();
     }

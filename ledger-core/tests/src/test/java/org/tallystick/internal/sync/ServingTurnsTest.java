@@ -14,16 +14,16 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.model.NodeId;
 import org.tallystick.spi.runtime.NodeRuntime;
 
-/** In made-up time, which passes only by answers and rests. */
-class ServingTurnsTest {
-    private static final Duration LONG_ANSWER = Duration.ofMillis(50);
+/** Uses a fake clock, which advances only during responses and pauses. */
+class SyncRequestSchedulerTest {
+    private static final Duration SLOW_RESPONSE = Duration.ofMillis(50);
 
     private final Queue<Runnable> thread = new ArrayDeque<>();
     private final Queue<Runnable> timers = new ArrayDeque<>();
     private final List<NodeId> served = new ArrayList<>();
     private long now;
     private long busy;
-    private final ServingTurns turns = new ServingTurns(runtime(), thread::add);
+    private final SyncRequestScheduler scheduler = new SyncRequestScheduler(runtime(), thread::add);
 
     private NodeRuntime runtime() {
         Class<?>[] types = {NodeRuntime.class};
@@ -41,7 +41,7 @@ class ServingTurnsTest {
     }
 
     private void ask(NodeId peer, Duration cost) {
-        turns.add(peer, () -> {
+        scheduler.add(peer, () -> {
             now += cost.toNanos();
             busy += cost.toNanos();
             served.add(peer);
@@ -58,7 +58,7 @@ class ServingTurnsTest {
             flooders.add(peer(number));
         }
         for (long end = now + time.toNanos(); now < end; step()) {
-            flooders.forEach(flooder -> ask(flooder, LONG_ANSWER));
+            flooders.forEach(flooder -> ask(flooder, SLOW_RESPONSE));
         }
     }
 
@@ -99,17 +99,17 @@ class ServingTurnsTest {
     void peersThatHaveGoneHoldUpNoOther() {
         flood(1, Duration.ofSeconds(10));
         for (int number = 2; number < 99; number++) {
-            ask(peer(number), LONG_ANSWER);
-            ask(peer(number), LONG_ANSWER);
-            turns.disconnected(peer(number));
+            ask(peer(number), SLOW_RESPONSE);
+            ask(peer(number), SLOW_RESPONSE);
+            scheduler.disconnected(peer(number));
         }
         assertThat(waitOf(peer(99), Duration.ofMillis(1))).isLessThan(Duration.ofSeconds(1));
     }
 
     @Test
-    void aPeerThatLeavesDuringAnAnswerHasTwoPlacesAfterIt() {
-        turns.add(peer(1), () -> turns.disconnected(peer(1)));
-        ask(peer(1), LONG_ANSWER);
+    void aPeerThatLeavesDuringAResponseHasTwoSlotsAfterIt() {
+        scheduler.add(peer(1), () -> scheduler.disconnected(peer(1)));
+        ask(peer(1), SLOW_RESPONSE);
         step();
         for (int request = 0; request < 3; request++) {
             ask(peer(1), Duration.ofMillis(1));
@@ -123,13 +123,13 @@ class ServingTurnsTest {
     @Test
     void aStalledDiskCausesOnlyAShortRest() {
         waitOf(peer(1), Duration.ofSeconds(7));
-        assertThat(waitOf(peer(1), LONG_ANSWER)).isLessThanOrEqualTo(Duration.ofSeconds(2));
+        assertThat(waitOf(peer(1), SLOW_RESPONSE)).isLessThanOrEqualTo(Duration.ofSeconds(2));
     }
 
     @Test
-    void anAnswerThatFailsFreesItsPlace() {
+    void aFailedResponseFreesItsSlot() {
         for (int request = 0; request < 3; request++) {
-            turns.add(peer(1), () -> {
+            scheduler.add(peer(1), () -> {
                 throw new IllegalStateException("made for the test");
             });
             assertThatThrownBy(this::step).hasMessage("made for the test");

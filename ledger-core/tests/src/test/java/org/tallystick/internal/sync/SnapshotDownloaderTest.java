@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.internal.chain.Snapshot;
-import org.tallystick.internal.chain.SnapshotStage;
+import org.tallystick.internal.chain.SnapshotStagingArea;
 import org.tallystick.internal.sync.SyncCodec.OfferMessage;
 import org.tallystick.internal.sync.SyncCodec.PartMessage;
 import org.tallystick.internal.trie.TriePrefix;
@@ -63,12 +63,12 @@ class SnapshotDownloaderTest {
         }
 
         @Override
-        public void complete(Snapshot snapshot, List<TriePrefix> places) {
+        public void complete(Snapshot snapshot, List<TriePrefix> prefixes) {
             throw new AssertionError("no snapshot was offered");
         }
 
         @Override
-        public void hopeless() {
+        public void onNoOffer() {
             giveUps++;
         }
     }
@@ -81,7 +81,7 @@ class SnapshotDownloaderTest {
         downloader = new SnapshotDownloader(
                 LightClient.at(start, new SequencerEngine()::finalityVerifier),
                 offer -> true,
-                new SnapshotStage(new InMemoryStorage().open(chainId, 1)),
+                new SnapshotStagingArea(new InMemoryStorage().open(chainId, 1)),
                 new RecordingPort());
         downloader.run();
     }
@@ -93,7 +93,7 @@ class SnapshotDownloaderTest {
     @Test
     void itGivesUpOnceAfterTwentyRoundsWithoutAnOffer() {
         while (!rounds.isEmpty()) {
-            downloader.offered(PEER, OfferMessage.none(requests.get(requests.size() - 1)));
+            downloader.onOffer(PEER, OfferMessage.none(requests.get(requests.size() - 1)));
             rounds.remove().run();
         }
         downloader.run();
@@ -104,7 +104,7 @@ class SnapshotDownloaderTest {
 
     @Test
     void aPeerWhoseOfferCannotBeReadIsReportedAndNotAskedAgain() {
-        downloader.offered(PEER, nonsense(requests.get(0)));
+        downloader.onOffer(PEER, nonsense(requests.get(0)));
         rounds.remove().run();
         assertThat(penalized).containsExactly(PEER);
         assertThat(requests).hasSize(1);
@@ -113,9 +113,9 @@ class SnapshotDownloaderTest {
     @Test
     void whatWasNotAskedForIsNotRead() {
         long id = requests.get(0);
-        downloader.offered(PEER, nonsense(id + 1));
-        downloader.offered(SynchronizerTestBase.SECOND, nonsense(id));
-        downloader.answered(PEER, new PartMessage(id, List.of(), Bytes.utf8("no outline"), false));
+        downloader.onOffer(PEER, nonsense(id + 1));
+        downloader.onOffer(SynchronizerTestBase.SECOND, nonsense(id));
+        downloader.onResponse(PEER, new PartMessage(id, List.of(), Bytes.utf8("no outline"), false));
         assertThat(penalized).isEmpty();
     }
 }

@@ -86,11 +86,11 @@ class SnapshotServerTest {
         }
         List<Integer> sizes = new ArrayList<>();
         BlockServer blocks = new BlockServer(
-                runtime, chain, (peer, answer) -> sizes.add(answer.length), (peer, reason) -> {}, height -> {});
+                runtime, chain, (peer, response) -> sizes.add(response.length), (peer, reason) -> {}, height -> {});
 
         blocks.request(new NodeId(MockSigner.numbered(3).publicKey()), HOSTILE, SyncCodec.snapshotRequest(1, 0, 0));
         scheduler.run(Duration.ofSeconds(1).toNanos());
 
-        assertThat(sizes).containsExactly(SyncCodec.answer(SyncCodec.OfferMessage.none(1)).length);
+        assertThat(sizes).containsExactly(SyncCodec.response(SyncCodec.OfferMessage.none(1)).length);
     }
 }

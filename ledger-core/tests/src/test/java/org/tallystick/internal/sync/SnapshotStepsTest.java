@@ -19,7 +19,7 @@ import org.tallystick.codec.RecoveryStatement;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.chain.Snapshot;
-import org.tallystick.internal.chain.SnapshotStage;
+import org.tallystick.internal.chain.SnapshotStagingArea;
 import org.tallystick.internal.crypto.MerkleFrontier;
 import org.tallystick.internal.execution.BlockState;
 import org.tallystick.internal.state.StateRows;
@@ -149,7 +149,7 @@ class SnapshotStepsTest {
         SoloLedger solo = governed(storage);
         try (LedgerStore store = storage.open(first.chainId(), FinalChain.SCHEMA_VERSION)) {
             FinalChain chain = FinalChain.open(store, solo.genesis());
-            new SnapshotStage(store)
+            new SnapshotStagingArea(store)
                     .put(TriePrefix.TOP, snapshot.header().stateRoot(), StateChunk.of(TriePrefix.TOP, STATE));
             chain.install(snapshot, List.of(TriePrefix.TOP));
         }

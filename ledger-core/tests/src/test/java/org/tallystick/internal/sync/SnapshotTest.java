@@ -12,7 +12,7 @@ import org.tallystick.api.Retention;
 import org.tallystick.codec.GenesisCodec;
 import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.chain.Snapshot;
-import org.tallystick.internal.chain.SnapshotStage;
+import org.tallystick.internal.chain.SnapshotStagingArea;
 import org.tallystick.internal.sync.SyncCodec.OfferMessage;
 import org.tallystick.internal.trie.TriePrefix;
 import org.tallystick.model.Bytes;
@@ -33,7 +33,7 @@ class SnapshotTest extends SnapshotTestBase {
         }
         join(Duration.ofSeconds(20));
         assertJoined();
-        assertThat(answers).isGreaterThan(20);
+        assertThat(responses).isGreaterThan(20);
         assertThat(joiner.progress().share()).isEqualTo(1.0);
         assertThat(joiner.progress().height()).isEqualTo(source.head().height());
     }
@@ -53,7 +53,7 @@ class SnapshotTest extends SnapshotTestBase {
     }
 
     @Test
-    void liarsAreFoundOutAndHangingPeersDropped() {
+    void maliciousPeersAreDetectedAndHangingPeersDropped() {
         peer(0, honest());
         peer(1, lies());
         peer(2, hangsAfter(5));
@@ -63,7 +63,7 @@ class SnapshotTest extends SnapshotTestBase {
         assertThat(penalized).hasSize(1);
     }
 
-    private static Manner offersAndHangs() {
+    private static PeerBehaviour offersAndHangs() {
         return (request, honest) -> honest instanceof OfferMessage ? honest : null;
     }
 
@@ -77,7 +77,7 @@ class SnapshotTest extends SnapshotTestBase {
     }
 
     @Test
-    void peersThatAnswerJustInTimeDoNotKeepAllPlaces() {
+    void peersThatRespondJustInTimeDoNotHoldAllSlots() {
         for (int i = 0; i < 7; i++) {
             peer(i, honest());
         }
@@ -118,7 +118,7 @@ class SnapshotTest extends SnapshotTestBase {
         int checked = certificatesChecked;
         assertThat(checked).isPositive();
         for (int i = 0; i < 100; i++) {
-            joiner.offered(peers.keySet().iterator().next(), offered.get(offered.size() - 1));
+            joiner.onOffer(peers.keySet().iterator().next(), offered.get(offered.size() - 1));
         }
         assertThat(certificatesChecked).isEqualTo(checked);
     }
@@ -208,7 +208,7 @@ class SnapshotTest extends SnapshotTestBase {
                 Captured captured = capture();
                 count[0] = 0;
                 try {
-                    chain.install(captured.snapshot, captured.places);
+                    chain.install(captured.snapshot, captured.prefixes);
                     commits = count[0];
                 } catch (StorageException e) {
                     assertThat(e.kind()).isEqualTo(StorageException.Kind.IO);
@@ -231,8 +231,8 @@ class SnapshotTest extends SnapshotTestBase {
         List<Captured> captured = new ArrayList<>();
         current = new Port() {
             @Override
-            public void complete(Snapshot snapshot, List<TriePrefix> places) {
-                captured.add(new Captured(snapshot, places));
+            public void complete(Snapshot snapshot, List<TriePrefix> prefixes) {
+                captured.add(new Captured(snapshot, prefixes));
             }
         };
         Checkpoint trusted = new Checkpoint(
@@ -243,7 +243,7 @@ class SnapshotTest extends SnapshotTestBase {
         joiner = new SnapshotDownloader(
                 LightClient.at(trusted, new SequencerEngine()::finalityVerifier).with(new MockVerifier()),
                 offer -> true,
-                new SnapshotStage(store),
+                new SnapshotStagingArea(store),
                 current);
         joiner.run();
         scheduler.run(Duration.ofSeconds(20).toNanos());
@@ -251,13 +251,13 @@ class SnapshotTest extends SnapshotTestBase {
         return captured.get(0);
     }
 
-    private record Captured(Snapshot snapshot, List<TriePrefix> places) {}
+    private record Captured(Snapshot snapshot, List<TriePrefix> prefixes) {}
 
     @Test
     void stateThatIsNotTheBlocksIsNeverPutInPlace() {
         peer(0, honest());
         Captured captured = capture();
-        List<TriePrefix> lacking = captured.places.subList(1, captured.places.size());
+        List<TriePrefix> lacking = captured.prefixes.subList(1, captured.prefixes.size());
         assertThatThrownBy(() -> chain.install(captured.snapshot, lacking)).isInstanceOf(StorageException.class);
     }
 }

@@ -21,7 +21,7 @@ import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.chain.Snapshot;
-import org.tallystick.internal.chain.SnapshotStage;
+import org.tallystick.internal.chain.SnapshotStagingArea;
 import org.tallystick.internal.state.StateRows;
 import org.tallystick.internal.sync.SyncCodec.OfferMessage;
 import org.tallystick.internal.sync.SyncCodec.PartMessage;
@@ -72,7 +72,7 @@ abstract class SnapshotTestBase {
     final Genesis genesis = SOLO.genesis();
     LedgerStore store = storage.open(GenesisCodec.chainId(genesis), 1);
     FinalChain chain = FinalChain.open(store, genesis);
-    int answers;
+    int responses;
     boolean hopeless;
     SnapshotDownloader joiner;
     Port current;
@@ -80,17 +80,17 @@ abstract class SnapshotTestBase {
     int certificatesChecked;
     final Set<NodeId> slow = new TreeSet<>(); // they send each part just in time
 
-    /** How a peer answers. */
-    interface Manner {
-        /** The answer, or null for none. */
-        SyncCodec.Response answer(SyncCodec.Request request, SyncCodec.Response honest);
+    /** How a peer responds. */
+    interface PeerBehaviour {
+        /** The response, or null for none. */
+        SyncCodec.Response respond(SyncCodec.Request request, SyncCodec.Response honest);
     }
 
     static final class Peer {
         private final SnapshotServer server;
-        private final Manner manner;
+        private final PeerBehaviour manner;
 
-        Peer(SnapshotServer server, Manner manner) {
+        Peer(SnapshotServer server, PeerBehaviour manner) {
             this.server = server;
             this.manner = manner;
         }
@@ -129,11 +129,11 @@ abstract class SnapshotTestBase {
         return disk.open(GenesisCodec.chainId(SOLO.genesis()), FinalChain.SCHEMA_VERSION);
     }
 
-    void peer(int number, Manner manner) {
+    void peer(int number, PeerBehaviour manner) {
         peer(number, source, manner);
     }
 
-    void peer(int number, FinalChain serving, Manner manner) {
+    void peer(int number, FinalChain serving, PeerBehaviour manner) {
         NodeId id = new NodeId(MockSigner.numbered(50 + number).publicKey());
         peers.put(id, new Peer(new SnapshotServer(runtime, serving, Runnable::run, PART), manner));
     }
@@ -148,23 +148,23 @@ abstract class SnapshotTestBase {
             SyncCodec.Response answer;
             try {
                 SyncCodec.Request read = SyncCodec.readRequest(request);
-                answer = peer.manner.answer(read, honest(peer, read));
+                answer = peer.manner.respond(read, honest(peer, read));
             } catch (MalformedException e) {
                 throw new AssertionError(e);
             }
             if (answer == null) {
                 return;
             }
-            answers++;
+            responses++;
             runtime.schedule(Duration.ofMillis(slow.contains(to) && answer instanceof PartMessage ? 3_900 : 5), () -> {
                 if (this != current) {
                     return;
                 }
                 if (answer instanceof OfferMessage offer) {
-                    joiner.offered(to, offer);
+                    joiner.onOffer(to, offer);
                 } else if (answer instanceof PartMessage part) {
                     part.records().forEach(record -> bytesAsked += record.length);
-                    joiner.answered(to, part);
+                    joiner.onResponse(to, part);
                 }
             });
         }
@@ -199,12 +199,12 @@ abstract class SnapshotTestBase {
         }
 
         @Override
-        public void complete(Snapshot snapshot, List<TriePrefix> places) {
-            chain.install(snapshot, places);
+        public void complete(Snapshot snapshot, List<TriePrefix> prefixes) {
+            chain.install(snapshot, prefixes);
         }
 
         @Override
-        public void hopeless() {
+        public void onNoOffer() {
             hopeless = true;
         }
     }
@@ -224,7 +224,7 @@ abstract class SnapshotTestBase {
         joiner = new SnapshotDownloader(
                 LightClient.at(trusted, this::countingFinality).with(new MockVerifier()),
                 offer -> true,
-                new SnapshotStage(store),
+                new SnapshotStagingArea(store),
                 current);
         joiner.run();
         scheduler.run(time.toNanos());
@@ -256,23 +256,23 @@ abstract class SnapshotTestBase {
         return content;
     }
 
-    static Manner honest() {
+    static PeerBehaviour honest() {
         return (request, honest) -> honest;
     }
 
-    static Manner hangsAfter(int count) {
+    static PeerBehaviour hangsAfter(int count) {
         int[] left = {count};
         return (request, honest) -> left[0]-- > 0 ? honest : null;
     }
 
-    static Manner forgetsAfter(int count) {
+    static PeerBehaviour forgetsAfter(int count) {
         int[] left = {count};
         return (request, honest) ->
                 left[0]-- > 0 || !(honest instanceof PartMessage part) ? honest : PartMessage.gone(part.id());
     }
 
     /** Leaves out one record of each part, or swaps two ends of an outline. */
-    static Manner lies() {
+    static PeerBehaviour lies() {
         return (request, honest) -> {
             if (!(honest instanceof PartMessage part) || part.gone()) {
                 return honest;

@@ -14,7 +14,7 @@ import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.internal.chain.FinalChain;
 import org.tallystick.internal.chain.RecoveryConsent;
 import org.tallystick.internal.chain.Snapshot;
-import org.tallystick.internal.chain.SnapshotStage;
+import org.tallystick.internal.chain.SnapshotStagingArea;
 import org.tallystick.internal.chain.StoredBlock;
 import org.tallystick.internal.codec.BlockCodec;
 import org.tallystick.internal.trie.TriePrefix;
@@ -68,7 +68,7 @@ abstract class SynchronizerTestBase {
         SimRuntime runtime = new SimRuntime(0, scheduler, new SimClock(), 1, new SimTrace(), (node, thrown) -> {
             throw new AssertionError(thrown);
         });
-        syncer = new ChainSynchronizer(new ChainSynchronizer.Tools(
+        syncer = new ChainSynchronizer(new ChainSynchronizer.Dependencies(
                 runtime,
                 chain,
                 () -> new LedgerConfig(genesis.validators(), genesis.parameters()),
@@ -76,14 +76,14 @@ abstract class SynchronizerTestBase {
                 new MockVerifier(),
                 new Importer(),
                 new Recorder(),
-                new SnapshotStage(store),
+                new SnapshotStagingArea(store),
                 known,
                 newest -> {},
                 new SyncLimits(Long.MAX_VALUE),
                 new RecoveryConsent()));
     }
 
-    /** Believes what says that it is a proof. */
+    /** A fake verifier that accepts any certificate marked as a proof. */
     private static final class Notary implements FinalityVerifier {
         @Override
         public boolean isFinal(
@@ -109,12 +109,12 @@ abstract class SynchronizerTestBase {
         }
 
         @Override
-        public void forked(Failure failure) {
+        public void onFork(Failure failure) {
             throw new AssertionError(failure);
         }
 
         @Override
-        public void install(Snapshot snapshot, List<TriePrefix> places, Consumer<Result> done) {
+        public void install(Snapshot snapshot, List<TriePrefix> prefixes, Consumer<Result> done) {
             throw new AssertionError("no snapshot was fetched");
         }
     }
@@ -187,12 +187,12 @@ abstract class SynchronizerTestBase {
         return all.toArray(StoredBlock[]::new);
     }
 
-    void answer(Asked to, StoredBlock... blocks) {
-        syncer.response(to.peer(), SyncCodec.blocksAnswer(to.request().id(), List.of(blocks)));
+    void respond(Asked to, StoredBlock... blocks) {
+        syncer.response(to.peer(), SyncCodec.blocksResponse(to.request().id(), List.of(blocks)));
     }
 
-    void answer(StoredBlock... blocks) {
+    void respond(StoredBlock... blocks) {
         Asked last = asked.get(asked.size() - 1);
-        syncer.response(last.peer(), SyncCodec.blocksAnswer(last.request().id(), List.of(blocks)));
+        syncer.response(last.peer(), SyncCodec.blocksResponse(last.request().id(), List.of(blocks)));
     }
 }

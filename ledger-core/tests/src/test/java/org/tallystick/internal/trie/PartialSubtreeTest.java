@@ -73,9 +73,9 @@ class PartialSubtreeTest {
             PartialSubtree outline = tree.outline(TOKEN, 4).orElseThrow();
             assertThat(outline.hash()).isEqualTo(all.hash(TOKEN.depth()));
             assertThat(PartialSubtree.decode(outline.encode())).isEqualTo(outline);
-            List<TriePrefix> places = new ArrayList<>();
+            List<TriePrefix> prefixes = new ArrayList<>();
             visitEnds(outline, TOKEN, (place, hash) -> {
-                places.add(place);
+                prefixes.add(place);
                 try {
                     assertThat(StateChunk.of(place, records(new TreeSet<>(), place))
                                     .hash(place.depth()))
@@ -86,7 +86,7 @@ class PartialSubtreeTest {
                 tree.outline(place, 3)
                         .ifPresent(below -> assertThat(below.hash()).isEqualTo(hash));
             });
-            assertThat(places).hasSize(16).allMatch(place -> place.depth() == TOKEN.depth() + 4);
+            assertThat(prefixes).hasSize(16).allMatch(place -> place.depth() == TOKEN.depth() + 4);
         }
     }
 

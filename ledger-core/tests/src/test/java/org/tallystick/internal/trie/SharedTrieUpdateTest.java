@@ -17,7 +17,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.spi.storage.LedgerStore;
 import org.tallystick.testkit.store.InMemoryStorage;
 
-class SharedTrieUpdateTest {
+class ParallelTrieUpdateTest {
     private static final int ROWS = 600;
     private static final Hash FIRST = Sha256.hash(Bytes.utf8("first"));
     private static final Hash SECOND = Sha256.hash(Bytes.utf8("second"));

@@ -65,7 +65,7 @@ class StateRowsTest {
             HashedKey key = key(random.nextInt(300));
             Bytes value = random.nextInt(4) == 0
                     ? null
-                    : value(StateRows.MAX_CONCURRENT - 2 + random.nextInt(4) * random.nextInt(2), i);
+                    : value(StateRows.MAX_INLINE_BYTES - 2 + random.nextInt(4) * random.nextInt(2), i);
             put(key, value);
             if (value == null) {
                 content.remove(key);
@@ -81,7 +81,7 @@ class StateRowsTest {
         }
         assertThat(count(ColumnFamily.STATE)).isEqualTo(content.size());
         long large = content.values().stream()
-                .filter(value -> value.size() > StateRows.MAX_CONCURRENT)
+                .filter(value -> value.size() > StateRows.MAX_INLINE_BYTES)
                 .count();
         assertThat(count(ColumnFamily.LARGE_VALUES)).isEqualTo((int) large).isPositive();
     }

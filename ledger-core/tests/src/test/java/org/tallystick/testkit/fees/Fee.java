@@ -11,7 +11,7 @@ public final class Fee extends RecordContract {
     /** What a release fixes. */
     public record Settings(int version, int percent) {}
 
-    /** Answers with the fee. */
+    /** Returns the fee. */
     public record Sell(long cents) implements Call<Long> {}
 
     /** All fees so far. */

@@ -1,2 +1,2 @@
-/** Contracts for the tests of releases. They stand here because the packages of the core cannot go on a ledger. */
+/** Contracts for release tests. They are in this package because classes in the core's packages cannot be deployed. */
 package org.tallystick.testkit.fees;

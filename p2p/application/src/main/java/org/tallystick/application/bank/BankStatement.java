@@ -8,15 +8,15 @@ import org.tallystick.application.UnreadableFileException;
 import org.tallystick.application.internal.files.CamtReader;
 
 /**
- * What a bank reports about one account: a statement (camt.053), notification (camt.054) or intraday report
- * (camt.052), with its pages joined. A text that the bank leaves out is empty. Nothing proves that a bank wrote it.
+ * A bank statement (camt.053), notification (camt.054) or intraday report (camt.052) for one account, with its pages merged.
+ * Omitted text fields are empty. The content is not authenticated.
  *
- * @param place the member of the archive, if any, and the line at which it starts
- * @param account the IBAN, or the bank's other identification, in capitals and without spaces
- * @param complete false if the file lacks some of its pages
+ * @param location the archive entry, if any, and the starting line
+ * @param account the IBAN or another account identifier, in upper case and without spaces
+ * @param complete false if some pages are missing from the file
  */
 public record BankStatement(
-        String place, String id, String account, boolean complete, List<Balance> balances, List<Entry> entries) {
+        String location, String id, String account, boolean complete, List<Balance> balances, List<Entry> entries) {
 
     /** Copies the lists. */
     public BankStatement {
@@ -24,9 +24,9 @@ public record BankStatement(
         entries = List.copyOf(entries);
     }
 
-    /** An exact amount; negative if it leaves the account or is an overdraft. Trailing zeros do not count. */
+    /** An exact amount; negative for a debit or an overdraft. Trailing zeros are not significant. */
     public record Sum(BigDecimal value, String currency) {
-        /** Gives the value two decimals, or as many more as it needs. */
+        /** Normalises the scale to two decimals, or more if needed. */
         public Sum {
             value = value.setScale(Math.max(2, value.stripTrailingZeros().scale()));
         }
@@ -42,22 +42,22 @@ public record BankStatement(
     public record Balance(String type, Sum amount) {}
 
     /**
-     * One booking, which may stand for a batch of transactions.
+     * One booking, which may represent a batch of transactions.
      *
      * @param booked false while it is pending or only for information
      * @param date the booking date, else the value date
-     * @param undoing it is marked as a reversal or a return
+     * @param reversal it is marked as a reversal or a return
      * @param charges the fees that the bank states, as a positive amount
      * @param batchIds the PmtInfId and MsgId of the payment files that it names
      * @param batchSize the stated number of transactions; 0 if none is stated
      */
     public record Entry(
-            String place,
+            String location,
             Sum amount,
             boolean booked,
             Optional<LocalDate> date,
             String bankReference,
-            boolean undoing,
+            boolean reversal,
             Optional<Sum> charges,
             List<String> batchIds,
             int batchSize,
@@ -74,7 +74,7 @@ public record BankStatement(
      * One transaction of an entry.
      *
      * @param references its EndToEndId and InstrId, without placeholders such as NOTPROVIDED
-     * @param undoing it is marked as a return
+     * @param reversal it is marked as a return
      * @param returnReason a code such as AC04 (account closed)
      * @param text the remittance information and the bank's remarks
      */
@@ -84,7 +84,7 @@ public record BankStatement(
             Optional<Sum> charges,
             String creditorAccount,
             String debtorAccount,
-            boolean undoing,
+            boolean reversal,
             String returnReason,
             String text) {
         /** Copies the list. */
@@ -93,7 +93,7 @@ public record BankStatement(
         }
     }
 
-    /** Whether the opening balance and the booked entries give the closing balance. */
+    /** Whether the opening balance and the booked entries add up to the closing balance. */
     public enum BalanceCheck {
         ADDS_UP,
         DIFFERS,
@@ -102,7 +102,7 @@ public record BankStatement(
     }
 
     /**
-     * Reads all statements of an XML file or a ZIP of such files; there is at least one. Any thread may call it.
+     * Parses all bank statements in an XML file or a ZIP of such files; returns at least one. Thread-safe.
      *
      * @param file at most 32 MiB, also when unpacked
      * @throws UnreadableFileException if any statement in it is invalid; none is then returned

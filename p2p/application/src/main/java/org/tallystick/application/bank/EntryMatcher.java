@@ -10,9 +10,9 @@ import org.tallystick.application.bank.BankStatement.Sum;
 import org.tallystick.application.bank.Reconciliation.Conclusion;
 import org.tallystick.application.bank.Reconciliation.Ordered;
 
-/** Compares one booked entry with what was ordered. What was booked earlier is the {@link Reconciler}'s concern. */
+/** Matches one booked entry against the instructed transfers. {@link Reconciler} takes earlier bookings into account. */
 record EntryMatcher(Iban account, TransferIndex index) {
-    /** What an entry says about a transfer. DEBITED and RETURNED always have their transfer. */
+    /** The result of matching an entry to a transfer. DEBITED and RETURNED always have a transfer. */
     record Match(Conclusion conclusion, Optional<Ordered> transfer, Sum amount, String returnReason) {}
 
     List<Match> match(Entry entry) {
@@ -36,7 +36,7 @@ record EntryMatcher(Iban account, TransferIndex index) {
             Sum amount = detail.amount().orElse(entry.amount());
             if (named.size() == 1) {
                 Conclusion conclusion = compare(entry, detail, named.get(0));
-                if (!addsUp && !conclusion.needsPerson()) {
+                if (!addsUp && !conclusion.needsReview()) {
                     conclusion = details.size() == 1 ? Conclusion.OTHER_AMOUNT : Conclusion.BATCH_DIFFERS;
                 }
                 matches.add(new Match(conclusion, Optional.of(named.get(0)), amount, detail.returnReason()));
@@ -44,7 +44,7 @@ record EntryMatcher(Iban account, TransferIndex index) {
                 boolean looksOurs = !named.isEmpty()
                         || !files.isEmpty()
                         || isOpenTotal
-                        || index.resembles(detail, amount.euroCents(), entry.undoing() || detail.undoing());
+                        || index.resembles(detail, amount.euroCents(), entry.reversal() || detail.reversal());
                 Conclusion conclusion = looksOurs ? Conclusion.LOOKS_LIKE_OURS : Conclusion.NOT_OURS;
                 matches.add(new Match(conclusion, Optional.empty(), amount, detail.returnReason()));
             }
@@ -52,7 +52,7 @@ record EntryMatcher(Iban account, TransferIndex index) {
         return matches;
     }
 
-    /** At least one. The text of an entry belongs to its transaction if there is no other. */
+    /** Returns at least one detail. If the entry has a single transaction, the entry's text applies to it. */
     private static List<Detail> details(Entry entry) {
         if (entry.details().size() != 1) {
             return entry.details().isEmpty() ? List.of(blank(entry.text())) : entry.details();
@@ -64,7 +64,7 @@ record EntryMatcher(Iban account, TransferIndex index) {
                 only.charges(),
                 only.creditorAccount(),
                 only.debtorAccount(),
-                only.undoing(),
+                only.reversal(),
                 only.returnReason(),
                 only.text() + " " + entry.text()));
     }
@@ -97,7 +97,7 @@ record EntryMatcher(Iban account, TransferIndex index) {
         return hasOtherParty(entry, detail, transfer) ? Conclusion.OTHER_CREDITOR : direction(entry, detail);
     }
 
-    /** A debit may include the stated charges. A return must be whole. */
+    /** A debit may include the stated charges. A return must be for the full amount. */
     private static boolean isAmount(Sum stated, long ordered, Optional<Sum> charges) {
         return stated.euroCents()
                 .filter(cents -> Math.abs(cents) == ordered || -cents == ordered + cents(charges))
@@ -115,7 +115,7 @@ record EntryMatcher(Iban account, TransferIndex index) {
     }
 
     private static Conclusion direction(Entry entry, Detail detail) {
-        boolean isUndoing = entry.undoing() || detail.undoing();
+        boolean isUndoing = entry.reversal() || detail.reversal();
         if (isDebit(entry, detail)) {
             return isUndoing ? Conclusion.UNCLEAR_DIRECTION : Conclusion.DEBITED;
         }
@@ -126,7 +126,7 @@ record EntryMatcher(Iban account, TransferIndex index) {
         return detail.amount().orElse(entry.amount()).value().signum() < 0;
     }
 
-    /** Whether the transactions explain the entry's amount. One without an amount counts as it was ordered. */
+    /** Whether the transactions add up to the entry's amount. A transaction without an amount counts with the instructed amount. */
     private boolean addsUp(Entry entry, List<Detail> details) {
         long total = 0;
         long charges = 0;

@@ -6,9 +6,9 @@ import java.util.Set;
 import org.iban4j.IbanUtil;
 
 /**
- * An account that a SEPA credit transfer can reach.
+ * A validated IBAN in the SEPA area.
  *
- * @param value in capitals and without spaces; the constructor also takes it as people type it
+ * @param value in upper case and without spaces; the constructor normalises user input
  */
 public record Iban(String value) {
     /** The country codes in the European Payments Council's list of SEPA countries (EPC409-09). */
@@ -19,11 +19,11 @@ public record Iban(String value) {
     private static final Set<String> OUTSIDE_EEA =
             Set.of("AD", "AL", "CH", "GB", "GI", "MC", "MD", "ME", "MK", "RS", "SM", "VA");
 
-    /** Why a text is refused as an account. */
+    /** Why an IBAN is invalid. */
     public enum Defect {
-        /** The length, the form or the check digits are wrong. */
+        /** The length, format or check digits are wrong. */
         MISTYPED,
-        /** The IBAN is right, but its country takes no SEPA transfers. */
+        /** The IBAN is valid, but its country is outside SEPA. */
         OUTSIDE_SEPA
     }
 
@@ -31,7 +31,7 @@ public record Iban(String value) {
     public Iban {
         Optional<Defect> defect = check(value);
         if (defect.isPresent()) {
-            throw new IllegalArgumentException("The IBAN is refused: " + defect.get());
+            throw new IllegalArgumentException("Invalid IBAN: " + defect.get());
         }
         value = compact(value);
     }
@@ -45,7 +45,7 @@ public record Iban(String value) {
         return SEPA.contains(iban.substring(0, 2)) ? Optional.empty() : Optional.of(Defect.OUTSIDE_SEPA);
     }
 
-    /** In groups of four, for letters and screens. */
+    /** Formats the IBAN in groups of four, for display and printing. */
     public String printed() {
         return value.replaceAll("(.{4})(?=.)", "$1 ");
     }

@@ -11,20 +11,20 @@ import org.tallystick.application.UnreadableFileException;
 import org.tallystick.application.internal.files.StatusReportReader;
 
 /**
- * One batch of SEPA credit transfers (pain.001). The constructors throw an {@link IllegalArgumentException} for what
- * the SEPA rules forbid; names and texts are transliterated and cut instead.
+ * A batch of SEPA credit transfers (pain.001). The constructors throw {@link IllegalArgumentException} for values that violate
+ * the SEPA rules; names and texts are transliterated and truncated instead.
  *
- * @param id 1 to 35 letters, digits and hyphens; a file that is made again after a rejection needs a new one
+ * @param id 1 to 35 letters, digits and hyphens; a file that is regenerated after a rejection needs a new one
  * @param execution a business day, see {@link #businessDayFrom}
  * @param transfers 1 to 100,000, with distinct references
  */
 public record PaymentFile(String id, Instant created, LocalDate execution, Debtor debtor, List<Credit> transfers) {
-    /** The most cents of one transfer. */
+    /** The maximum amount of one transfer, in cents. */
     public static final long MAX_CENTS = 99_999_999_999L;
 
     private static final int MAX_TRANSFERS = 100_000;
 
-    /** The versions that banks take. */
+    /** The supported pain.001 versions. */
     public enum PainVersion {
         /** pain.001.001.03, of 2009. */
         V03,
@@ -33,7 +33,7 @@ public record PaymentFile(String id, Instant created, LocalDate execution, Debto
     }
 
     /**
-     * Who pays. The address is written only if an account lies outside the EEA, where banks need it.
+     * The paying party. The address is written only if an account is outside the EEA, where banks require it.
      *
      * @param bic may be empty
      * @param country two capitals, such as NL
@@ -67,12 +67,12 @@ public record PaymentFile(String id, Instant created, LocalDate execution, Debto
     }
 
     /**
-     * The bank's refusal of a transfer, or of the whole file if the reference is empty.
+     * The bank's rejection of a transfer, or of the entire file if the reference is empty.
      *
-     * @param reason a code such as AC01 (wrong account); may be empty. Of several, one that means a duplicate
+     * @param reason a code such as AC01 (wrong account); may be empty. If there are several, a duplicate code takes precedence
      */
     public record Rejected(String fileId, String reference, String reason) {
-        /** Whether a reason says that the bank has the file or transfer already, which must then not be paid again. */
+        /** Returns whether a reason code indicates a duplicate file or transfer, which must not be paid again. */
         public static boolean meansDuplicate(String reason) {
             return reason.matches("AM05|DU0\\d|DUPL|RF01");
         }
@@ -88,10 +88,10 @@ public record PaymentFile(String id, Instant created, LocalDate execution, Debto
                 .distinct()
                 .count();
         require(references == transfers.size(), "Two transfers have the same reference");
-        require(TargetCalendar.isOpen(execution), "The day of execution is no business day");
+        require(TargetCalendar.isOpen(execution), "The execution date is not a business day");
     }
 
-    /** The file. Equal values give equal bytes, so a bank recognises a file that it gets twice. */
+    /** Returns the XML. The output is deterministic, so a bank can detect a duplicate file. */
     public byte[] toXml(PainVersion version) {
         return PainWriter.write(this, version);
     }
@@ -110,7 +110,7 @@ public record PaymentFile(String id, Instant created, LocalDate execution, Debto
         return day;
     }
 
-    /** A text as the file has it: 1 to {@code maxLength} of the characters that all SEPA banks take. */
+    /** Converts a text to the SEPA character set, as written to the file: 1 to {@code maxLength} characters. */
     public static String transliterate(String text, int maxLength) {
         require(maxLength > 0, "The length must be positive");
         String latin = AnyAscii.transliterate(Normalizer.normalize(text, Normalizer.Form.NFC))

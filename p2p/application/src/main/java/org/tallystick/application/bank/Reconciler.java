@@ -19,7 +19,7 @@ import org.tallystick.application.bank.Reconciliation.Ordered;
 
 /** One run of a reconciliation: applies the matches of all entries to the history of each transfer. */
 final class Reconciler {
-    /** Entries that each stand for a whole file multiply; this bounds the memory that a forged statement takes. */
+    /** A batch entry yields a finding per transfer in its file; this limits the memory that a forged bank statement can use. */
     private static final int MAX_FINDINGS = 1_000_000;
 
     private final Iban account;
@@ -52,7 +52,7 @@ final class Reconciler {
             }
             runs.add(new StatementRun(statement, check != BalanceCheck.DIFFERS));
         }
-        // Debits go first: neither archives nor statements are always in the order of time.
+        // Process debits first: archives and bank statements are not always in chronological order.
         runs.forEach(run -> run.read(true));
         runs.forEach(run -> run.read(false));
         return new Reconciliation(findings, List.copyOf(transfers.values()), unchecked);
@@ -68,10 +68,10 @@ final class Reconciler {
 
     private void report(BankStatement statement, Conclusion conclusion) {
         String key = String.join("|", conclusion.name(), statement.account(), statement.id());
-        findings.add(new Finding(key, conclusion, "", statement.place(), new Booking("", ""), "", ""));
+        findings.add(new Finding(key, conclusion, "", statement.location(), new Booking("", ""), "", ""));
     }
 
-    /** Within one statement nothing is repeated, so a transfer that stands in it twice was booked twice. */
+    /** A bank statement never repeats a booking, so a transfer that appears in it twice was booked twice. */
     private final class StatementRun {
         private final BankStatement statement;
         private final boolean trusted;
@@ -112,7 +112,7 @@ final class Reconciler {
             String likeness =
                     String.join("|", conclusion.name(), booking.date(), booking.bankReference(), reference, amount);
             String key = likeness + "|" + occurrences.merge(likeness, 1, Integer::sum);
-            findings.add(new Finding(key, conclusion, reference, entry.place(), booking, amount, match.returnReason()));
+            findings.add(new Finding(key, conclusion, reference, entry.location(), booking, amount, match.returnReason()));
         }
 
         private Conclusion debit(Ordered transfer, Booking booking) {

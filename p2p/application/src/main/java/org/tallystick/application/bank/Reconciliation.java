@@ -4,14 +4,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What bank statements say about our transfers. Every entry gives at least one finding. Nothing is stored: the caller
- * records the findings, and passes what it has recorded the next time.
+ * The result of reconciling bank statements with our transfers. Every entry yields at least one finding. Nothing is stored: the
+ * caller persists the findings and passes the recorded state to the next run.
  *
- * <p>Anyone can write a statement. A return makes money payable again, so a second person must approve it.
+ * <p>Bank statements can be forged. A return makes money payable again, so a second person must approve it.
  *
- * @param findings first those on whole statements, then those on debits, then those on credits
+ * @param findings findings on entire bank statements first, then on debits, then on credits
  * @param transfers the given transfers in their order, with the debits and returns that were found
- * @param unchecked the ids of the statements whose balances could not be checked
+ * @param unchecked the ids of the bank statements whose balances could not be checked
  */
 public record Reconciliation(List<Finding> findings, List<Ordered> transfers, List<String> unchecked) {
     /** Copies the lists. */
@@ -21,7 +21,10 @@ public record Reconciliation(List<Finding> findings, List<Ordered> transfers, Li
         unchecked = List.copyOf(unchecked);
     }
 
-    /** What tells a second booking from a repeated report: the bank's ISO date and reference. Either may be empty. */
+    /**
+     * Identifies a booking by the bank's ISO date and reference, to distinguish a second booking from a repeated report. Either
+     * may be empty.
+     */
     public record Booking(String date, String bankReference) {
         boolean isSameAs(Booking other) {
             boolean lacksReference = bankReference.isEmpty() || other.bankReference.isEmpty();
@@ -33,7 +36,7 @@ public record Reconciliation(List<Finding> findings, List<Ordered> transfers, Li
      * A transfer that was put into a payment file, and what is known about it.
      *
      * @param fileId the id of its {@link PaymentFile}; pass all transfers of a file or none
-     * @param iban empty if the caller does not know it; any account then fits, and all else is still compared
+     * @param iban empty if the caller does not know it; any account then matches, and all else is still compared
      * @param cancelled it was rejected or withdrawn, and the bank should never debit it
      */
     public record Ordered(
@@ -44,7 +47,7 @@ public record Reconciliation(List<Finding> findings, List<Ordered> transfers, Li
             boolean cancelled,
             Optional<Booking> debited,
             Optional<Booking> returned) {
-        /** A transfer about which the bank has said nothing yet. */
+        /** Creates a transfer that the bank has not reported on yet. */
         public static Ordered open(String reference, String fileId, String iban, long cents) {
             return new Ordered(reference, fileId, iban, cents, false, Optional.empty(), Optional.empty());
         }
@@ -54,13 +57,13 @@ public record Reconciliation(List<Finding> findings, List<Ordered> transfers, Li
         }
     }
 
-    /** The meaning of an entry. All but the first five need a person, and change no transfer. */
+    /** The classification of an entry. All but the first five require manual review and do not change a transfer. */
     public enum Conclusion {
         /** The transfer has left the account as ordered. */
         DEBITED,
         /** The debited transfer has come back in full. */
         RETURNED,
-        /** This booking was recorded before, or stands in another statement of the same upload. */
+        /** This booking was recorded before, or appears in another bank statement of the same upload. */
         ALREADY_KNOWN,
         /** Nothing links the entry to our transfers. */
         NOT_OURS,
@@ -87,8 +90,8 @@ public record Reconciliation(List<Finding> findings, List<Ordered> transfers, Li
         BALANCES_DIFFER,
         PAGES_MISSING;
 
-        /** Whether this must become a task that lasts until a person has settled it. */
-        public boolean needsPerson() {
+        /** Returns whether this requires a task that stays open until it is resolved manually. */
+        public boolean needsReview() {
             return compareTo(NOT_BOOKED) > 0;
         }
     }
@@ -96,7 +99,7 @@ public record Reconciliation(List<Finding> findings, List<Ordered> transfers, Li
     /**
      * The conclusion about a statement, an entry, or one transfer in an entry.
      *
-     * @param key the same when the statement is read again, so that a task is made once
+     * @param key stable across repeated imports, for deduplicating tasks
      * @param reference our transfer; empty if the finding concerns no single one
      * @param amount as the bank states it, such as {@code -250.90 EUR}; empty for a whole statement
      * @param returnReason the bank's code, if any
@@ -127,10 +130,10 @@ public record Reconciliation(List<Finding> findings, List<Ordered> transfers, Li
                 .count();
     }
 
-    /** The findings that need a person. */
+    /** Returns the findings that require manual review. */
     public List<Finding> tasks() {
         return findings.stream()
-                .filter(finding -> finding.conclusion().needsPerson())
+                .filter(finding -> finding.conclusion().needsReview())
                 .toList();
     }
 

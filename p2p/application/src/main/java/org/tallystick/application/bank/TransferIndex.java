@@ -14,11 +14,11 @@ import java.util.stream.Stream;
 import org.tallystick.application.bank.BankStatement.Detail;
 import org.tallystick.application.bank.Reconciliation.Ordered;
 
-/** Finds our transfers and files by what a bank repeats of them. Banks may change the case of a reference. */
+/** Index of our transfers and payment files by the identifiers that a bank echoes. Banks may change the case of a reference. */
 final class TransferIndex {
-    private static final Pattern BETWEEN_WORDS = Pattern.compile("[^A-Za-z0-9-]+");
+    private static final Pattern WORD_SEPARATOR = Pattern.compile("[^A-Za-z0-9-]+");
 
-    /** A shorter reference could stand in a text by chance. */
+    /** A shorter reference could match free text by coincidence. */
     private static final int MIN_LENGTH_IN_TEXT = 8;
 
     private record Payee(String iban, long cents) {}
@@ -68,7 +68,7 @@ final class TransferIndex {
                 .toList();
     }
 
-    /** The transfers that a booking of the whole file stands for: those not cancelled, or else all. */
+    /** Returns the transfers covered by a batch booking of the file: those not cancelled, or else all. */
     List<Ordered> members(String fileId) {
         List<Ordered> all = byFile.get(fileId);
         List<Ordered> valid =
@@ -77,7 +77,7 @@ final class TransferIndex {
     }
 
     /** Whether a transaction that names none of our transfers could still be one, or the return of one. */
-    boolean resembles(Detail detail, Optional<Long> signedCents, boolean isUndoing) {
+    boolean resembles(Detail detail, Optional<Long> signedCents, boolean isReversal) {
         long cents = Math.abs(signedCents.orElse(0L));
         if (payees.contains(new Payee(detail.creditorAccount(), cents))
                 || payees.contains(new Payee(detail.debtorAccount(), cents))) {
@@ -86,7 +86,7 @@ final class TransferIndex {
         if (signedCents.orElse(0L) < 0) {
             return openAmounts.contains(cents);
         }
-        return isUndoing;
+        return isReversal;
     }
 
     private List<Ordered> lookUp(Stream<String> references) {
@@ -98,7 +98,7 @@ final class TransferIndex {
     }
 
     private static Stream<String> words(String text) {
-        return BETWEEN_WORDS.splitAsStream(text).filter(word -> word.length() >= MIN_LENGTH_IN_TEXT);
+        return WORD_SEPARATOR.splitAsStream(text).filter(word -> word.length() >= MIN_LENGTH_IN_TEXT);
     }
 
     private static String key(String reference) {

@@ -1,2 +1,2 @@
-/** Files for and from a bank: SEPA payment files, statements, and their reconciliation. All types are immutable. */
+/** SEPA payment files, bank statements and reconciliation. All types are immutable. */
 package org.tallystick.application.bank;

@@ -12,71 +12,71 @@ import org.tallystick.api.LedgerBusyException;
 import org.tallystick.model.AccountId;
 
 /**
- * Bounds the workers of the accounts that the organisation has admitted. Each gets at most half of the seats that the others leave.
- * When all are taken, the accounts that hold none wait in line, each with one request and without a worker. A seat that comes free goes
- * to the first of them. An account cannot make more accounts, so its address does not count. Safe for use by several threads.
+ * Bulkhead for the accounts that the organisation has admitted. Each account gets at most half of the worker slots not used by
+ * others. When all are in use, accounts without a slot wait in a FIFO queue, with one request each and without occupying a
+ * worker. An account cannot create more accounts, so its address is ignored. Thread-safe.
  */
-final class AdmittedSeats {
+final class AdmittedBulkhead {
 
     static final int MAX_WAITING = 256;
 
-    private final OriginShares seats;
+    private final OriginPermits slots;
     private final Executor workers;
 
-    // Guarded by this. It is empty while a seat is free, so nobody overtakes it.
-    private final Map<AccountId, CompletableFuture<Void>> line = new LinkedHashMap<>();
+    // Guarded by this. Empty while a slot is free, so new requests cannot jump the queue.
+    private final Map<AccountId, CompletableFuture<Void>> queue = new LinkedHashMap<>();
 
-    AdmittedSeats(int seats, Executor workers) {
-        this.seats = new OriginShares(seats);
+    AdmittedBulkhead(int slots, Executor workers) {
+        this.slots = new OriginPermits(slots);
         this.workers = workers;
     }
 
     /**
-     * Does the work of an account on this thread, or on a worker after its wait. The seat is free again when the work returns.
+     * Runs an account's work on this thread, or on a worker after queueing. The slot is released when the work returns.
      *
-     * @throws LedgerBusyException if the account has its share or waits already, or if the line is full
+     * @throws LedgerBusyException if the account has used its share or is already queued, or the queue is full
      */
     <T> CompletableFuture<T> serve(AccountId account, Supplier<CompletableFuture<T>> work) {
         Supplier<CompletableFuture<T>> seated = () -> {
             try {
                 return work.get();
             } finally {
-                leave(account).ifPresent(this::callUp);
+                release(account).ifPresent(this::resume);
             }
         };
-        return enter(account)
-                .map(turn -> turn.thenCompose(unused -> seated.get()))
+        return acquire(account)
+                .map(waiter -> waiter.thenCompose(unused -> seated.get()))
                 .orElseGet(seated);
     }
 
-    /** Empty if the account has got a seat at once; else a future that completes when it has one. */
-    private synchronized Optional<CompletableFuture<Void>> enter(AccountId account) {
-        if (seats.tryTake(nameOf(account))) {
+    /** Returns empty if a slot was acquired immediately; otherwise a future that completes when one is granted. */
+    private synchronized Optional<CompletableFuture<Void>> acquire(AccountId account) {
+        if (slots.tryAcquire(nameOf(account))) {
             return Optional.empty();
         }
-        if (seats.holdsAny(nameOf(account)) || line.containsKey(account) || line.size() == MAX_WAITING) {
-            throw new LedgerBusyException("too many requests of admitted accounts are under way");
+        if (slots.holdsAny(nameOf(account)) || queue.containsKey(account) || queue.size() == MAX_WAITING) {
+            throw new LedgerBusyException("too many concurrent requests from admitted accounts");
         }
-        CompletableFuture<Void> turn = new CompletableFuture<>();
-        line.put(account, turn);
-        return Optional.of(turn);
+        CompletableFuture<Void> waiter = new CompletableFuture<>();
+        queue.put(account, waiter);
+        return Optional.of(waiter);
     }
 
-    /** Returns the turn of the account that has got the seat, if one has waited. */
-    private synchronized Optional<CompletableFuture<Void>> leave(AccountId account) {
-        seats.free(nameOf(account));
-        return line.keySet().stream()
+    /** Releases a slot, and returns the future of the queued account that receives it, if any. */
+    private synchronized Optional<CompletableFuture<Void>> release(AccountId account) {
+        slots.release(nameOf(account));
+        return queue.keySet().stream()
                 .findFirst()
-                .filter(next -> seats.tryTake(nameOf(next)))
-                .map(line::remove);
+                .filter(next -> slots.tryAcquire(nameOf(next)))
+                .map(queue::remove);
     }
 
-    /** The seat is taken already, so the work must run, also when the workers take no more. */
-    private void callUp(CompletableFuture<Void> turn) {
+    /** The slot is already acquired, so the work must run even if the executor rejects it. */
+    private void resume(CompletableFuture<Void> waiter) {
         try {
-            workers.execute(() -> turn.complete(null));
+            workers.execute(() -> waiter.complete(null));
         } catch (RejectedExecutionException full) {
-            turn.complete(null);
+            waiter.complete(null);
         }
     }
 

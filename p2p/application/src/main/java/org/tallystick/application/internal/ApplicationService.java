@@ -24,7 +24,7 @@ import org.tallystick.api.LedgerBusyException;
 import org.tallystick.api.LedgerService;
 import org.tallystick.application.Application;
 import org.tallystick.application.Operation;
-import org.tallystick.application.internal.Blueprint.Registered;
+import org.tallystick.application.internal.ApplicationDefinition.RegisteredOperation;
 import org.tallystick.contract.attachments.AttachmentRecords.DutiesOf;
 import org.tallystick.contract.attachments.AttachmentRecords.OrderInTurn;
 import org.tallystick.gateway.HttpGateway;
@@ -36,43 +36,43 @@ import org.tallystick.node.NodeApplication;
 import org.tallystick.node.Setting;
 import org.tallystick.projection.SqlProjection;
 
-/** Ties an application to a ledger, a projection and a gateway, and owns its threads. Safe for use by several threads. */
+/** Connects an application to a ledger, a projection and a gateway, and owns its threads. Thread-safe. */
 public final class ApplicationService implements LedgerService, WebApplication {
     private static final Logger LOG = LoggerFactory.getLogger(ApplicationService.class);
     private static final int WORKERS = OperationDispatcher.WORKERS;
-    static final int WORKERS_FOR_A_KEY = 16; // and for all keys of a person together
-    private static final int WORKERS_FOR_DOCUMENTS = 4;
+    static final int MAX_WORKERS_PER_KEY = 16; // and for all keys of a person together
+    private static final int DOCUMENT_WORKERS = 4;
     private static final int MAX_QUEUED = 1_024;
     private static final int IDLE_SECONDS = 60;
-    private static final Duration PAUSE = Duration.ofSeconds(1);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
 
     private final RunningKit kit;
-    private final Blueprint blueprint;
+    private final ApplicationDefinition definition;
     private final OperationDispatcher dispatcher;
-    private final List<Chore> chores = new ArrayList<>();
-    private final SeparateChores<Hash> orderChores;
+    private final List<ApplicationTask> periodicTasks = new ArrayList<>();
+    private final KeyedTaskScheduler<Hash> orderTasks;
     private final List<Thread> threads = new CopyOnWriteArrayList<>();
     private final AtomicBoolean isClosed = new AtomicBoolean();
     private final ThreadPoolExecutor workers;
-    private final CallerLanes lanes;
-    private final CallerLanes documentLane;
-    private long erasuresSeen = -1; // only for the thread that tidies; below 0 until its first look
+    private final PerCallerExecutor callerExecutor;
+    private final PerCallerExecutor documentExecutor;
+    private long erasuresSeen = -1; // confined to the cleanup thread; negative before its first run
 
-    private ApplicationService(RunningKit kit, Blueprint blueprint) {
+    private ApplicationService(RunningKit kit, ApplicationDefinition definition) {
         this.kit = kit;
-        this.blueprint = blueprint;
+        this.definition = definition;
         this.workers = new ThreadPoolExecutor(
                 WORKERS, WORKERS, IDLE_SECONDS, TimeUnit.SECONDS, new ArrayBlockingQueue<>(MAX_QUEUED), this::thread);
         workers.allowCoreThreadTimeOut(true);
-        this.dispatcher = new OperationDispatcher(kit, blueprint::hasStaffRole, blueprint::isRegular, workers);
-        this.lanes = new CallerLanes(workers, WORKERS_FOR_A_KEY);
-        this.documentLane = new CallerLanes(workers, WORKERS_FOR_DOCUMENTS);
+        this.dispatcher = new OperationDispatcher(kit, definition::hasStaffRole, definition::isKnownCaller, workers);
+        this.callerExecutor = new PerCallerExecutor(workers, MAX_WORKERS_PER_KEY);
+        this.documentExecutor = new PerCallerExecutor(workers, DOCUMENT_WORKERS);
         OrderRunner runner = new OrderRunner(kit, kit.ordersOf(kit.organisation()));
-        this.orderChores = new SeparateChores<>(order -> runner.choreOf(order, PAUSE), kit::now);
+        this.orderTasks = new KeyedTaskScheduler<>(order -> runner.taskOf(order, POLL_INTERVAL), kit::now);
     }
 
-    /** Has an application define itself, and adds it to a node that is not open yet. */
+    /** Runs an application's definition, and adds the application to a node that is not open yet. */
     public static void install(NodeApplication.Setup setup, Consumer<Application.Definition> application) {
         NodeApplication.Values values = setup.values();
         String organisation = values.text(Application.ORGANISATION);
@@ -83,36 +83,36 @@ public final class ApplicationService implements LedgerService, WebApplication {
                 .orElseThrow(() -> setup.settings().wrong(Setting.GATEWAY_LISTEN, "the application needs a gateway"));
         SqlProjection projection = setup.projection()
                 .orElseThrow(() -> setup.settings().wrong(Setting.PROJECTION, "the application needs the projection"));
-        ServiceLink link = new ServiceLink(organisation, values);
+        ServiceAccount link = new ServiceAccount(organisation, values);
         String audits = values.text(Application.AUDITS);
-        SqlLists lists = new SqlLists(link, projection, new SqlConnections(projection.dataSource()));
+        ProjectedSqlTables lists = new ProjectedSqlTables(link, projection, new SqlConnections(projection.dataSource()));
         RunningKit kit = new RunningKit(link, audits.isEmpty() ? organisation : audits, gateway::uri, lists);
-        Blueprint blueprint = new Blueprint(kit, setup);
-        application.accept(blueprint);
+        ApplicationDefinition definition = new ApplicationDefinition(kit, setup);
+        application.accept(definition);
 
-        ApplicationService service = new ApplicationService(kit, blueprint);
-        service.plan();
+        ApplicationService service = new ApplicationService(kit, definition);
+        service.scheduleTasks();
         projection.alsoErase(TermTable.NAME, TermTable.COMMITMENT, () -> {
             new TermTable(lists.database()).create();
             return null;
         });
-        setup.builder().service(service).onErased(order -> service.forget(order.commitments()));
+        setup.builder().service(service).onErased(order -> service.evict(order.commitments()));
         gateway.publicScope("client").application(service);
     }
 
-    private void plan() {
-        Chore runner = addChore(
-                "carry out orders",
-                PAUSE,
-                () -> orderChores.turn(kit.ordersOf(kit.organisation()).followed()));
-        new BuiltInOperations(kit, blueprint, runner::wake).register();
-        blueprint.seal();
-        chores.add(new Chore("follow erasures", PAUSE, () -> {
+    private void scheduleTasks() {
+        ApplicationTask runner = addTask(
+                "execute orders",
+                POLL_INTERVAL,
+                () -> orderTasks.runRound(kit.ordersOf(kit.organisation()).tracked()));
+        new BuiltInOperations(kit, definition, runner::wake).register();
+        definition.seal();
+        periodicTasks.add(new ApplicationTask("follow erasures", POLL_INTERVAL, () -> {
             kit.lists().database().closeIdle(); // whatever the node's health
-            return kit.ledger().health().isRunning() && tidy();
+            return kit.ledger().health().isRunning() && purgeErased();
         }));
         kit.indexes()
-                .forEach(index -> addChore("index dossiers", PAUSE, () -> {
+                .forEach(index -> addTask("index dossiers", POLL_INTERVAL, () -> {
                             long wanted = kit.link()
                                     .counters(index.terms().organisation())
                                     .changes();
@@ -123,34 +123,34 @@ public final class ApplicationService implements LedgerService, WebApplication {
                             return isBehind;
                         })
                         .wake());
-        for (Blueprint.Repeated repeated : blueprint.tasks()) {
-            addChore("do one of its tasks", repeated.pause(), () -> {
+        for (ApplicationDefinition.TaskDefinition repeated : definition.tasks()) {
+            addTask("run one of its tasks", repeated.delay(), () -> {
                 repeated.task().accept(ServiceClerk.ofTask(kit));
                 return false;
             });
         }
     }
 
-    private Chore addChore(String name, Duration pause, BooleanSupplier work) {
-        Chore chore = new Chore(name, pause, () -> kit.ledger().health().isRunning() && work.getAsBoolean());
-        chores.add(chore);
-        return chore;
+    private ApplicationTask addTask(String name, Duration interval, BooleanSupplier work) {
+        ApplicationTask periodicTask = new ApplicationTask(name, interval, () -> kit.ledger().health().isRunning() && work.getAsBoolean());
+        periodicTasks.add(periodicTask);
+        return periodicTask;
     }
 
-    /** Only a holder is told of erasures. A node that merely reads, such as an auditor's, follows them here. */
-    private boolean tidy() {
+    /** Only custodians are notified of erasures. A read-only node, such as an auditor's, polls for them here. */
+    private boolean purgeErased() {
         dispatcher.recent().expire(kit.now());
-        long turns = kit.query(new DutiesOf(kit.service())).totals().turns();
-        for (; erasuresSeen >= 0 && erasuresSeen < turns; erasuresSeen++) {
-            kit.query(new OrderInTurn(erasuresSeen + 1)).ifPresent(order -> forget(order.commitments()));
+        long rounds = kit.query(new DutiesOf(kit.service())).totals().turns();
+        for (; erasuresSeen >= 0 && erasuresSeen < rounds; erasuresSeen++) {
+            kit.query(new OrderInTurn(erasuresSeen + 1)).ifPresent(order -> evict(order.commitments()));
         }
-        erasuresSeen = turns;
+        erasuresSeen = rounds;
         return false;
     }
 
-    private void forget(List<Hash> commitments) {
-        kit.reader().forget(commitments);
-        dispatcher.recent().forgetAnswers();
+    private void evict(List<Hash> commitments) {
+        kit.reader().evict(commitments);
+        dispatcher.recent().discardResponses();
     }
 
     private Thread thread(Runnable task) {
@@ -164,63 +164,63 @@ public final class ApplicationService implements LedgerService, WebApplication {
     @Override
     public void start(Ledger ledger) {
         kit.link().start(ledger);
-        chores.forEach(chore -> thread(chore).start());
+        periodicTasks.forEach(periodicTask -> thread(periodicTask).start());
     }
 
     @Override
     public Map<String, URL> files() {
-        return blueprint.publicFiles();
+        return definition.publicFiles();
     }
 
     @Override
     public CompletableFuture<Bytes> call(String name, SignedInCaller caller, Bytes json) {
-        Registered operation = blueprint.operation(name).orElseThrow(() -> Operation.refusal("NotFound"));
+        RegisteredOperation operation = definition.operation(name).orElseThrow(() -> Operation.rejection("NotFound"));
         try {
             return CompletableFuture.supplyAsync(
-                            () -> dispatcher.answer(operation, caller, json),
-                            task -> lanes.execute(caller.account(), task))
+                            () -> dispatcher.dispatch(operation, caller, json),
+                            task -> callerExecutor.execute(caller.account(), task))
                     .thenCompose(Function.identity());
         } catch (RejectedExecutionException e) {
-            throw new LedgerBusyException((WORKERS + MAX_QUEUED) + " requests are under way");
+            throw new LedgerBusyException((WORKERS + MAX_QUEUED) + " requests are in flight");
         }
     }
 
-    /** Readers of documents have no key, so they share one lane. */
+    /** Document requests are anonymous, so they share one queue. */
     @Override
     public CompletableFuture<Optional<Document>> document(String path) {
         try {
             return CompletableFuture.supplyAsync(
-                    () -> makeDocument(path), task -> documentLane.execute(kit.service(), task));
+                    () -> renderDocument(path), task -> documentExecutor.execute(kit.service(), task));
         } catch (RejectedExecutionException e) {
-            throw new LedgerBusyException((WORKERS + MAX_QUEUED) + " requests are under way");
+            throw new LedgerBusyException((WORKERS + MAX_QUEUED) + " requests are in flight");
         }
     }
 
-    private Optional<Document> makeDocument(String path) {
-        if (!kit.ledger().health().isRunning()) { // a document from old blocks could hide a change
-            throw new LedgerBusyException("the node is not in step with the others");
+    private Optional<Document> renderDocument(String path) {
+        if (!kit.ledger().health().isRunning()) { // a stale document could hide a change
+            throw new LedgerBusyException("the node is not in sync with the network");
         }
         try {
-            return blueprint.document(path);
+            return definition.document(path);
         } catch (RuntimeException e) {
-            throw kit.faults().forCaller("a public document", e, /* isStaff= */ false);
+            throw kit.exceptionMapper().forCaller("a public document", e, /* isStaff= */ false);
         }
     }
 
     @Override
     public List<String> warnings() {
         Stream<String> building = kit.indexes().stream()
-                .filter(index -> index.behind() > 0)
-                .map(index -> "The index of dossiers is being built; " + index.behind() + " changes are left.");
+                .filter(index -> index.lag() > 0)
+                .map(index -> "The index of dossiers is being built; " + index.lag() + " changes are left.");
         Stream<String> failing = Stream.concat(
-                chores.stream().flatMap(chore -> chore.warning().stream()), orderChores.warnings().stream());
+                periodicTasks.stream().flatMap(periodicTask -> periodicTask.warning().stream()), orderTasks.warnings().stream());
         Stream<String> waiting = kit.indexes().stream().flatMap(index -> index.warnings().stream());
         return Stream.of(
                         failing,
                         waiting,
                         building,
                         kit.lists().warning().stream(),
-                        blueprint.presentWarnings().stream())
+                        definition.currentWarnings().stream())
                 .flatMap(Function.identity())
                 .toList();
     }
@@ -233,13 +233,13 @@ public final class ApplicationService implements LedgerService, WebApplication {
         workers.shutdownNow();
         threads.forEach(Thread::interrupt);
         if (!SystemRuntime.joinAll(List.copyOf(threads), CLOSE_TIMEOUT)) {
-            LOG.warn("a handler of the application has not ended");
+            LOG.warn("an application handler did not terminate");
         }
-        for (AutoCloseable resource : blueprint.resources()) {
+        for (AutoCloseable resource : definition.resources()) {
             try {
                 resource.close();
             } catch (Exception e) {
-                LOG.warn("a resource of the application cannot be closed", HandlerFaults.withoutMessages(e));
+                LOG.warn("failed to close an application resource", HandlerExceptionMapper.withoutMessages(e));
             }
         }
         kit.lists().database().close();

@@ -16,74 +16,74 @@ import org.tallystick.application.KitOperations.TouchView;
 import org.tallystick.model.Hash;
 
 /** Lists the orders and the journal of the responsible organisation. SQL selects them; their content comes from the state. */
-record AuditLists(RunningKit kit, SqlLists lists, OrderStore orders) {
-    private static final int PAGE = 50;
+record AuditQueries(RunningKit kit, ProjectedSqlTables lists, OrderStore orders) {
+    private static final int PAGE_SIZE = 50;
     private static final int DOSSIERS_PER_ENTRY = 20;
 
     /** One of the {@code total} dossiers of an entry. */
     private record TouchRow(long entry, TouchView touch, int total) {}
 
-    /** Lists all orders in the organisation's scope, also those that were relayed past its service. */
-    OrderPage orders(ListOrders asked, Department hidden) {
+    /** Lists all orders in the organisation's scope, including those that bypassed its service. */
+    OrderPage orders(ListOrders request, Department hidden) {
         String table = lists.table("approvals_orders");
         String isOpen = "state in ('PREPARED', 'APPROVED') and expires_at_ms > ?";
         String lastTime = "(select b.preparer_at_ms from " + table + " b where b.id = ?)";
-        Conditions where = new Conditions()
+        WhereClause where = new WhereClause()
                 .and("office_scope = ?", kit.responsible())
                 .noneOf("office_role", hidden.roles())
                 .ifGiven(
-                        asked.open().orElse(true) ? isOpen : "not (" + isOpen + ")",
-                        asked.open().map(unused -> kit.now().toEpochMilli()))
-                .ifGiven("kind = ?", asked.kind())
-                .ifGiven("preparer_person = ? or approver_person = ? or rejecter_person = ?", asked.person())
+                        request.open().orElse(true) ? isOpen : "not (" + isOpen + ")",
+                        request.open().map(unused -> kit.now().toEpochMilli()))
+                .ifGiven("kind = ?", request.kind())
+                .ifGiven("preparer_person = ? or approver_person = ? or rejecter_person = ?", request.person())
                 .ifGiven(
                         "o.id in (select adopted_by from " + lists.table("dossiers_versions")
                                 + " where dossier_id = ?)",
-                        asked.dossier())
-                .ifGiven("preparer_at >= ?", asked.from())
-                .ifGiven("preparer_at < ?", asked.until())
+                        request.dossier())
+                .ifGiven("preparer_at >= ?", request.from())
+                .ifGiven("preparer_at < ?", request.until())
                 .ifGiven(
                         "preparer_at_ms < " + lastTime + " or (preparer_at_ms = " + lastTime + " and o.id < ?)",
-                        asked.before());
+                        request.before());
         List<Hash> ids = lists.select(
                 "select o.id from " + table + " o" + where.sql() + "order by preparer_at_ms desc, o.id desc limit "
-                        + (PAGE + 1),
+                        + (PAGE_SIZE + 1),
                 row -> Hash.fromHex(row.getString(1)),
                 where.arguments());
         return new OrderPage(
                 ids.stream()
-                        .limit(PAGE)
+                        .limit(PAGE_SIZE)
                         .flatMap(id -> orders.summary(id).stream())
                         .toList(),
                 next(ids));
     }
 
     private static <T> Optional<T> next(List<T> keys) {
-        return keys.size() > PAGE ? Optional.of(keys.get(PAGE - 1)) : Optional.empty();
+        return keys.size() > PAGE_SIZE ? Optional.of(keys.get(PAGE_SIZE - 1)) : Optional.empty();
     }
 
-    JournalPage journal(ListJournal asked, Department hidden) {
+    JournalPage journal(ListJournal request, Department hidden) {
         String touched = "number in (select entry_number from " + lists.table("dossiers_touches")
                 + " where dossier = ? and entry_organisation = e.organisation)";
-        Conditions where = new Conditions()
+        WhereClause where = new WhereClause()
                 .and("organisation = ?", kit.responsible())
                 .noneOf("operation", hidden.operations())
-                .ifGiven("person = ?", asked.person())
-                .ifGiven(touched, asked.dossier())
-                .ifGiven("operation = ?", asked.operation())
-                .ifGiven("at >= ?", asked.from())
-                .ifGiven("at < ?", asked.until())
-                .ifGiven("number < ?", asked.before());
+                .ifGiven("person = ?", request.person())
+                .ifGiven(touched, request.dossier())
+                .ifGiven("operation = ?", request.operation())
+                .ifGiven("at >= ?", request.from())
+                .ifGiven("at < ?", request.until())
+                .ifGiven("number < ?", request.before());
         List<Long> numbers = lists.select(
                 "select number from " + lists.table("dossiers_entries") + " e" + where.sql()
-                        + "order by number desc limit " + (PAGE + 1),
+                        + "order by number desc limit " + (PAGE_SIZE + 1),
                 row -> row.getLong(1),
                 where.arguments());
-        List<Long> page = numbers.stream().limit(PAGE).toList();
-        Map<Long, List<TouchRow>> touches = touchesOf(page, asked.dossier());
+        List<Long> page = numbers.stream().limit(PAGE_SIZE).toList();
+        Map<Long, List<TouchRow>> touches = touchesOf(page, request.dossier());
         return new JournalPage(
                 page.stream()
-                        .map(number -> entry(number, touches.getOrDefault(number, List.of()), asked.dossier()))
+                        .map(number -> entry(number, touches.getOrDefault(number, List.of()), request.dossier()))
                         .toList(),
                 next(numbers));
     }

@@ -29,35 +29,35 @@ import org.tallystick.gateway.WebApplication.Document;
 import org.tallystick.model.AccountId;
 import org.tallystick.node.NodeApplication;
 
-/** All that an application has defined. Filled on one thread until {@link #seal}, and only read afterwards. */
-final class Blueprint implements Application.Definition {
+/** Registry of an application's components. Populated on one thread until {@link #seal}, and read-only afterwards. */
+final class ApplicationDefinition implements Application.Definition {
     /** An operation with its rule and its handler. The handler of a write gets a {@link WriteRequest}. */
-    record Registered(Class<?> type, boolean isWrite, Access access, Handler<Object, Request, Object> handler) {
+    record RegisteredOperation(Class<?> type, boolean isWrite, Access access, Handler<Object, Request, Object> handler) {
         String name() {
             return type.getSimpleName();
         }
     }
 
     /** A task of {@link #every}. */
-    record Repeated(Duration pause, Consumer<Clerk> task) {}
+    record TaskDefinition(Duration delay, Consumer<Clerk> task) {}
 
     private final RunningKit kit;
     private final NodeApplication.Setup setup;
-    private final Map<String, Registered> operations = new TreeMap<>();
+    private final Map<String, RegisteredOperation> operations = new TreeMap<>();
     private final Map<String, URL> files = new TreeMap<>(Pages.ofKit());
     private final Map<String, Function<String, Optional<Document>>> publications = new TreeMap<>();
     private final Set<String> staffRoles = new TreeSet<>();
     private final Set<String> oversightRoles = new TreeSet<>();
     private final Set<String> orderRoles = new TreeSet<>();
-    private final List<Repeated> tasks = new ArrayList<>();
+    private final List<TaskDefinition> tasks = new ArrayList<>();
     private final List<AutoCloseable> resources = new ArrayList<>();
     private final List<Supplier<List<String>>> warningSources = new ArrayList<>();
-    private final List<Access> regulars = new ArrayList<>();
+    private final List<Access> knownCallers = new ArrayList<>();
     private final Set<String> kinds = new TreeSet<>();
     private final List<Department> departments = new ArrayList<>();
     private volatile boolean isSealed;
 
-    Blueprint(RunningKit kit, NodeApplication.Setup setup) {
+    ApplicationDefinition(RunningKit kit, NodeApplication.Setup setup) {
         this.kit = kit;
         this.setup = setup;
     }
@@ -84,7 +84,7 @@ final class Blueprint implements Application.Definition {
         if (!type.isRecord() || !type.getSimpleName().matches("[A-Za-z0-9]{1,64}")) {
             throw new IllegalArgumentException(type.getName() + " must be a record of at most 64 letters and digits");
         }
-        Registered operation = new Registered(type, isWrite, access, handler);
+        RegisteredOperation operation = new RegisteredOperation(type, isWrite, access, handler);
         if (operations.putIfAbsent(operation.name(), operation) != null) {
             throw new IllegalArgumentException("there is an operation with the name " + operation.name() + " already");
         }
@@ -104,7 +104,7 @@ final class Blueprint implements Application.Definition {
     @Override
     public void keep(Kind<?> kind) {
         requireOpen();
-        kit.catalogue().add(kind);
+        kit.dossierKinds().add(kind);
         kinds.add(kind.type().getSimpleName());
     }
 
@@ -122,12 +122,15 @@ final class Blueprint implements Application.Definition {
         return all.stream().filter(name -> !some.contains(name)).collect(Collectors.toUnmodifiableSet());
     }
 
-    /** What a member of staff does not oversee. Oversight of one department and work in another do not add up. May block. */
+    /**
+     * Returns the departments hidden from a staff member. Oversight of one department and a role in another do not combine. May
+     * block.
+     */
     Department hiddenFrom(AccountId caller) {
         return Department.foreignTo(departments, role -> oversightRoles.contains(role) && kit.hasRole(caller, role));
     }
 
-    /** The same for orders, which those who sign them see too. */
+    /** Like {@link #hiddenFrom}, for orders, which their signers can also see. */
     Department ordersHiddenFrom(AccountId caller) {
         return Department.foreignTo(
                 departments,
@@ -135,9 +138,9 @@ final class Blueprint implements Application.Definition {
     }
 
     @Override
-    public void keepRoomFor(Access callers) {
+    public void reserveCapacityFor(Access callers) {
         requireOpen();
-        regulars.add(callers);
+        knownCallers.add(callers);
     }
 
     /** Whether a key has a role of the staff now. May block. */
@@ -145,8 +148,8 @@ final class Blueprint implements Application.Definition {
         return staffRoles.stream().anyMatch(role -> kit.hasRole(caller, role));
     }
 
-    boolean isRegular(AccountId caller) {
-        return regulars.stream().anyMatch(rule -> rule.accepts(kit, caller));
+    boolean isKnownCaller(AccountId caller) {
+        return knownCallers.stream().anyMatch(rule -> rule.accepts(kit, caller));
     }
 
     @Override
@@ -190,12 +193,12 @@ final class Blueprint implements Application.Definition {
     }
 
     @Override
-    public void every(Duration pause, Consumer<Clerk> task) {
+    public void every(Duration delay, Consumer<Clerk> task) {
         requireOpen();
-        if (pause.toMillis() < 1) {
-            throw new IllegalArgumentException("a task needs a pause of at least a millisecond");
+        if (delay.toMillis() < 1) {
+            throw new IllegalArgumentException("a task's delay must be at least one millisecond");
         }
-        tasks.add(new Repeated(pause, task));
+        tasks.add(new TaskDefinition(delay, task));
     }
 
     @Override
@@ -204,7 +207,7 @@ final class Blueprint implements Application.Definition {
         warningSources.add(source);
     }
 
-    List<String> presentWarnings() {
+    List<String> currentWarnings() {
         return warningSources.stream().flatMap(source -> source.get().stream()).toList();
     }
 
@@ -220,18 +223,18 @@ final class Blueprint implements Application.Definition {
 
     private void requireOpen() {
         if (isSealed) {
-            throw new IllegalStateException("an application is defined before its node starts");
+            throw new IllegalStateException("an application must be defined before its node starts");
         }
     }
 
-    Optional<Registered> operation(String name) {
+    Optional<RegisteredOperation> operation(String name) {
         return Optional.ofNullable(operations.get(name));
     }
 
     List<String> writes() {
         return operations.values().stream()
-                .filter(Registered::isWrite)
-                .map(Registered::name)
+                .filter(RegisteredOperation::isWrite)
+                .map(RegisteredOperation::name)
                 .toList();
     }
 
@@ -247,7 +250,7 @@ final class Blueprint implements Application.Definition {
         return orderRoles;
     }
 
-    List<Repeated> tasks() {
+    List<TaskDefinition> tasks() {
         return tasks;
     }
 

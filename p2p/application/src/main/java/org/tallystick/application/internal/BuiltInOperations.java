@@ -36,48 +36,48 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
 /** Registers the {@link KitOperations}. */
-record BuiltInOperations(RunningKit kit, Blueprint blueprint, Runnable wakeRunner) {
+record BuiltInOperations(RunningKit kit, ApplicationDefinition definition, Runnable wakeRunner) {
     /** Call this after the application's own definition, which names the roles. */
     void register() {
-        Access oversight = Access.staff(blueprint.oversightRoles().toArray(String[]::new));
-        Access signatories = Access.staff(blueprint.orderRoles().toArray(String[]::new));
+        Access oversight = Access.staff(definition.oversightRoles().toArray(String[]::new));
+        Access signatories = Access.staff(definition.orderRoles().toArray(String[]::new));
         Access readers = oversight.or(signatories);
         OrderStore orders = kit.ordersOf(kit.responsible());
-        VersionChanges changes = new VersionChanges(kit.catalogue(), kit.reader(), kit.seen());
+        VersionChanges changes = new VersionChanges(kit.dossierKinds(), kit.reader(), kit.seen());
         Function<Request, OrderViews> views = request -> new OrderViews(kit, orders, changes, isConfirmed(request));
-        AuditLists lists = new AuditLists(kit, kit.lists(), orders);
+        AuditQueries lists = new AuditQueries(kit, kit.lists(), orders);
 
-        // No write can be signed without this, so it has no limit that strangers could use up. It costs one query.
-        blueprint.read(AboutKit.class, Access.of(caller -> true), this::about);
-        blueprint.read(AccountNames.class, readers, (asked, request) -> names(asked));
-        blueprint.read(ListOrders.class, readers, (asked, request) -> lists.orders(asked, ordersHiddenFrom(request)));
-        blueprint.read(OrderStanding.class, readers, (asked, request) -> overseen(asked.order(), request));
-        blueprint.read(ShowOrder.class, readers, (asked, request) -> {
-            overseen(asked.order(), request);
-            return views.apply(request).show(asked);
+        // Every write needs this, so it has no rate limit that unknown callers could exhaust. It costs one query.
+        definition.read(AboutKit.class, Access.of(caller -> true), this::about);
+        definition.read(AccountNames.class, readers, (operation, request) -> names(operation));
+        definition.read(ListOrders.class, readers, (operation, request) -> lists.orders(operation, ordersHiddenFrom(request)));
+        definition.read(OrderStanding.class, readers, (operation, request) -> visibleOrder(operation.order(), request));
+        definition.read(ShowOrder.class, readers, (operation, request) -> {
+            visibleOrder(operation.order(), request);
+            return views.apply(request).show(operation);
         });
-        blueprint.read(ShowSteps.class, readers, (asked, request) -> {
-            overseen(asked.order(), request);
-            return views.apply(request).steps(asked);
+        definition.read(ShowSteps.class, readers, (operation, request) -> {
+            visibleOrder(operation.order(), request);
+            return views.apply(request).steps(operation);
         });
-        blueprint.read(OrderCalls.class, readers, (asked, request) -> {
-            overseen(asked.order(), request);
-            return views.apply(request).calls(asked);
+        definition.read(OrderCalls.class, readers, (operation, request) -> {
+            visibleOrder(operation.order(), request);
+            return views.apply(request).calls(operation);
         });
-        blueprint.read(ListJournal.class, oversight, (asked, request) -> lists.journal(asked, hiddenFrom(request)));
-        blueprint.read(ShowChange.class, oversight, (asked, request) -> change(changes, asked, request));
+        definition.read(ListJournal.class, oversight, (operation, request) -> lists.journal(operation, hiddenFrom(request)));
+        definition.read(ShowChange.class, oversight, (operation, request) -> change(changes, operation, request));
 
-        blueprint.act(SubmitOrder.class, signatories, (write, request) -> {
+        definition.act(SubmitOrder.class, signatories, (write, request) -> {
             Hash order = write.signed().statement().id(kit.ledger().chainId(), request.caller());
             requireCalls(order);
             relay(request, write.signed(), order, new ApprovalsContract.Prepare(write.signed()));
         });
-        blueprint.act(SubmitApproval.class, signatories, (write, request) -> {
+        definition.act(SubmitApproval.class, signatories, (write, request) -> {
             Hash order = write.signed().statement().order();
             requireCalls(order);
             relay(request, write.signed(), order, new ApprovalsContract.Approve(write.signed()));
         });
-        blueprint.act(
+        definition.act(
                 SubmitRejection.class,
                 signatories,
                 (write, request) -> relay(
@@ -88,32 +88,32 @@ record BuiltInOperations(RunningKit kit, Blueprint blueprint, Runnable wakeRunne
     }
 
     private Department hiddenFrom(Request request) {
-        return blueprint.hiddenFrom(request.caller());
+        return definition.hiddenFrom(request.caller());
     }
 
     private Department ordersHiddenFrom(Request request) {
-        return blueprint.ordersHiddenFrom(request.caller());
+        return definition.ordersHiddenFrom(request.caller());
     }
 
-    /** An order of another department is refused as an unknown one is. */
-    private Orders.Summary overseen(Hash order, Request request) {
+    /** An order of another department is rejected like an unknown order. */
+    private Orders.Summary visibleOrder(Hash order, Request request) {
         return kit.ordersOf(kit.responsible())
                 .summary(order)
                 .filter(summary -> !ordersHiddenFrom(request)
                         .roles()
                         .contains(summary.office().role()))
-                .orElseThrow(() -> Operation.refusal("NotFound"));
+                .orElseThrow(() -> Operation.rejection("NotFound"));
     }
 
-    /** The sign-in key can make up a person with any role, so a private dossier shows only on a confirmed device. */
+    /** The sign-in key can fabricate a user with any role, so private dossiers are shown only on a confirmed device. */
     private boolean isConfirmed(Request request) {
         return kit.query(new IsConfirmed(kit.organisation(), request.caller()));
     }
 
-    private VersionChange change(VersionChanges changes, ShowChange asked, Request request) {
-        DossierId dossier = new DossierId(kit.responsible(), asked.dossier());
-        VersionChange change = changes.of(new VersionId(dossier, asked.version()), /* showsPrivate= */ true)
-                .orElseThrow(() -> Operation.refusal("NotFound"));
+    private VersionChange change(VersionChanges changes, ShowChange operation, Request request) {
+        DossierId dossier = new DossierId(kit.responsible(), operation.dossier());
+        VersionChange change = changes.of(new VersionId(dossier, operation.version()), /* showsPrivate= */ true)
+                .orElseThrow(() -> Operation.rejection("NotFound"));
         Operation.require(
                 change.kind().filter(hiddenFrom(request).kinds()::contains).isEmpty(), "NotAllowed");
         Operation.require(
@@ -124,13 +124,13 @@ record BuiltInOperations(RunningKit kit, Blueprint blueprint, Runnable wakeRunne
         return change;
     }
 
-    private KitFacts about(AboutKit asked, Request request) {
+    private KitFacts about(AboutKit operation, Request request) {
         return new KitFacts(
-                kit.organisation(), kit.responsible(), kit.service(), kit.now(), blueprint.writes(), request.staff());
+                kit.organisation(), kit.responsible(), kit.service(), kit.now(), definition.writes(), request.staff());
     }
 
-    private List<AccountName> names(AccountNames asked) {
-        return asked.accounts().stream()
+    private List<AccountName> names(AccountNames operation) {
+        return operation.accounts().stream()
                 .flatMap(account -> nameOf(account).map(name -> new AccountName(account, name)).stream())
                 .toList();
     }
@@ -142,17 +142,17 @@ record BuiltInOperations(RunningKit kit, Blueprint blueprint, Runnable wakeRunne
                         .status(new DossierId(kit.responsible(), account.hash()), 0)
                         .filter(status -> status.head().shelf().isListed())
                         .flatMap(kit.reader()::read)
-                        .flatMap(version -> kit.catalogue().titleOf(version.value())));
+                        .flatMap(version -> kit.dossierKinds().titleOf(version.value())));
     }
 
-    /** The service relays no signature under calls that it cannot show to the second person and to the auditor. */
+    /** The service relays a signature only for calls that it can show to the approver and the auditor. */
     private void requireCalls(Hash order) {
         Operation.require(kit.ordersOf(kit.organisation()).content(order).isPresent(), "NotFound");
     }
 
     private void relay(WriteRequest request, Signed<?> signed, Hash order, Call<?> call) {
         Operation.require(signed.signer().equals(request.caller()), "NotAllowed");
-        request.callTogether(List.of(call, ((SignedRequest) request).following(order)));
+        request.callTogether(List.of(call, ((SignedRequest) request).trackingCall(order)));
         wakeRunner.run();
     }
 }

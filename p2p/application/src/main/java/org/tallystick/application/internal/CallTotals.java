@@ -14,24 +14,24 @@ import org.tallystick.model.Amount;
 import org.tallystick.schema.RecordType;
 import org.tallystick.schema.RecordValue;
 
-/** Counts calls by name, and sums their amounts by field and unit. No sum overflows. For one thread. */
+/** Counts calls by name, and sums their amounts by field and unit without overflow. Not thread-safe. */
 final class CallTotals {
-    private record Named(String contract, String name) {}
+    private record CallKey(String contract, String name) {}
 
-    private record Measured(String field, String unit) {}
+    private record AmountKey(String field, String unit) {}
 
-    private final Map<Named, Integer> counts = new LinkedHashMap<>();
-    private final Map<Named, Map<Measured, BigInteger>> sums = new HashMap<>();
+    private final Map<CallKey, Integer> counts = new LinkedHashMap<>();
+    private final Map<CallKey, Map<AmountKey, BigInteger>> sums = new HashMap<>();
 
     /** @param call empty if no schema describes it */
     void add(String contract, Optional<RecordValue> call) {
-        Named named = new Named(contract, call.map(value -> value.type().name()).orElse(""));
+        CallKey named = new CallKey(contract, call.map(value -> value.type().name()).orElse(""));
         counts.merge(named, 1, Integer::sum);
-        Map<Measured, BigInteger> own = sums.computeIfAbsent(named, unused -> new LinkedHashMap<>());
-        call.ifPresent(value -> sum(new Measured("", ""), value, own));
+        Map<AmountKey, BigInteger> own = sums.computeIfAbsent(named, unused -> new LinkedHashMap<>());
+        call.ifPresent(value -> sum(new AmountKey("", ""), value, own));
     }
 
-    private static void sum(Measured at, Object value, Map<Measured, BigInteger> sums) {
+    private static void sum(AmountKey at, Object value, Map<AmountKey, BigInteger> sums) {
         if (value instanceof Amount amount) {
             sums.merge(at, BigInteger.valueOf(amount.units()), BigInteger::add);
         } else if (value instanceof Optional<?> optional) {
@@ -45,7 +45,7 @@ final class CallTotals {
                 String unit = field.unit()
                         .flatMap(text -> Units.resolve(text, record))
                         .orElse("");
-                sum(new Measured(path, unit), record.values().get(i), sums);
+                sum(new AmountKey(path, unit), record.values().get(i), sums);
             }
         }
     }

@@ -10,41 +10,41 @@ import java.util.concurrent.RejectedExecutionException;
 import org.tallystick.model.AccountId;
 
 /**
- * Keeps one key from occupying all workers: beyond its share, a key's tasks wait for its own earlier ones. The gateway bounds how many
- * calls a client has under way, and so how many wait here. Safe for use by several threads.
+ * Executor with a per-caller concurrency limit, so that one key cannot occupy all workers. Excess tasks queue behind the same
+ * key's earlier tasks. The gateway limits each client's in-flight calls, which bounds these queues. Thread-safe.
  */
-final class CallerLanes {
-    private static final class Lane {
+final class PerCallerExecutor {
+    private static final class CallerQueue {
         private final Queue<Runnable> waiting = new ArrayDeque<>();
         private int running;
     }
 
     private final ExecutorService workers;
-    private final int share;
-    private final Map<AccountId, Lane> lanes = new HashMap<>(); // guarded by this; only those that run something
+    private final int maxPerCaller;
+    private final Map<AccountId, CallerQueue> queues = new HashMap<>(); // guarded by this; only callers with running tasks
 
-    CallerLanes(ExecutorService workers, int share) {
+    PerCallerExecutor(ExecutorService workers, int maxPerCaller) {
         this.workers = workers;
-        this.share = share;
+        this.maxPerCaller = maxPerCaller;
     }
 
     /**
-     * Runs a task, which must not throw, now or after others of its caller.
+     * Runs a task, or queues it behind the caller's other tasks. The task must not throw.
      *
-     * @throws RejectedExecutionException if the workers take no more
+     * @throws RejectedExecutionException if the worker pool rejects the task
      */
     synchronized void execute(AccountId caller, Runnable task) {
-        Lane lane = lanes.getOrDefault(caller, new Lane());
-        if (lane.running == share) {
-            lane.waiting.add(task);
+        CallerQueue queue = queues.getOrDefault(caller, new CallerQueue());
+        if (queue.running == maxPerCaller) {
+            queue.waiting.add(task);
             return;
         }
         workers.execute(() -> work(caller, task));
-        lane.running++;
-        lanes.put(caller, lane);
+        queue.running++;
+        queues.put(caller, queue);
     }
 
-    /** A caller's next task queues behind those of others. Only when the workers take no more does it keep this one. */
+    /** A caller's next task is requeued behind other callers' tasks. It stays on this worker only if the pool rejects it. */
     private void work(AccountId caller, Runnable first) {
         Optional<Runnable> task = Optional.of(first);
         while (task.isPresent()) {
@@ -63,13 +63,13 @@ final class CallerLanes {
     }
 
     private synchronized Optional<Runnable> next(AccountId caller) {
-        Lane lane = lanes.get(caller);
-        if (!lane.waiting.isEmpty() && !workers.isShutdown()) {
-            return Optional.of(lane.waiting.remove());
+        CallerQueue queue = queues.get(caller);
+        if (!queue.waiting.isEmpty() && !workers.isShutdown()) {
+            return Optional.of(queue.waiting.remove());
         }
-        lane.running--;
-        if (lane.running == 0) {
-            lanes.remove(caller);
+        queue.running--;
+        if (queue.running == 0) {
+            queues.remove(caller);
         }
         return Optional.empty();
     }

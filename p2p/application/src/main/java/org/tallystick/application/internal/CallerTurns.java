@@ -6,21 +6,21 @@ import java.util.function.Supplier;
 import org.tallystick.api.LedgerBusyException;
 
 /**
- * Lets work that needs much memory run in order of arrival: one piece for staff, and one for all other callers. So staff wait only for
- * staff. Each caller waits on a worker of its own share, which bounds both lines. Thread-safe.
+ * Serialises memory-intensive work with two fair locks: one for staff and one for all other callers, so staff wait only for
+ * staff. Each caller waits on a worker from its own share, which bounds both queues. Thread-safe.
  */
-final class CallerTurns {
-    private final Lock ofStaff = new ReentrantLock(/* fair= */ true);
-    private final Lock ofOthers = new ReentrantLock(/* fair= */ true);
+final class CallerLocks {
+    private final Lock staffLock = new ReentrantLock(/* fair= */ true);
+    private final Lock nonStaffLock = new ReentrantLock(/* fair= */ true);
 
-    /** @throws LedgerBusyException if the thread is interrupted before its turn */
-    <T> T take(boolean isStaff, Supplier<T> work) {
-        Lock turn = isStaff ? ofStaff : ofOthers;
+    /** @throws LedgerBusyException if the thread is interrupted while waiting for the lock */
+    <T> T withLock(boolean isStaff, Supplier<T> work) {
+        Lock turn = isStaff ? staffLock : nonStaffLock;
         try {
             turn.lockInterruptibly();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new LedgerBusyException("the call was interrupted before its turn");
+            throw new LedgerBusyException("the call was interrupted while queued");
         }
         try {
             return work.get();

@@ -15,9 +15,9 @@ import org.tallystick.codec.MalformedException;
 import org.tallystick.gateway.WebApplication.OperationRejectedException;
 import org.tallystick.model.Bytes;
 
-/** The kinds of dossier that an application keeps. Filled before the node starts, and only read afterwards. */
-final class Catalogue {
-    /** With this much JSON, each character escaped once more, a field of an attachment is full. */
+/** Registry of an application's dossier kinds. Populated before the node starts, and read-only afterwards. */
+final class DossierKindRegistry {
+    /** The largest JSON that fits an attachment field if every character is escaped again. */
     static final int MAX_CONTENT_BYTES = 32_000;
 
     private final Map<String, Kind<?>> kinds = new TreeMap<>();
@@ -29,7 +29,7 @@ final class Catalogue {
             throw new IllegalArgumentException("two indexes of " + name + " have the same name");
         }
         if (kinds.putIfAbsent(name, kind) != null) {
-            throw new IllegalArgumentException("a kind of dossier with the name " + name + " is kept already");
+            throw new IllegalArgumentException("a kind of dossier with the name " + name + " is already registered");
         }
     }
 
@@ -37,13 +37,13 @@ final class Catalogue {
     <T extends Record> Kind<T> of(Class<?> type) {
         Kind<?> kind = kinds.get(type.getSimpleName());
         if (kind == null || kind.type() != type) {
-            throw new IllegalArgumentException(type.getName() + " is no kind of dossier; give it to Definition.keep");
+            throw new IllegalArgumentException(type.getName() + " is not a registered kind of dossier; pass it to Definition.keep");
         }
         return (Kind<T>) kind;
     }
 
-    /** Throws unless an index was registered with its kind; a lookup would else find nothing. */
-    void requireKept(Index<?> index) {
+    /** Throws unless the index was registered with its kind; a lookup would otherwise find nothing. */
+    void requireRegistered(Index<?> index) {
         if (of(index.type()).indexes().stream().noneMatch(kept -> kept.name().equals(index.name()))) {
             throw new IllegalArgumentException("the index " + index.name() + " is not part of its kind; use Kind.with");
         }
@@ -63,8 +63,8 @@ final class Catalogue {
     }
 
     /**
-     * The value of a sheet. Empty for an unknown kind, and for a kind on another shelf than its own: else the service's key alone
-     * could file a guarded kind where no order is needed.
+     * Decodes a sheet. Returns empty for an unknown kind, or a kind on the wrong shelf: otherwise the service key alone could
+     * file a guarded kind on a shelf that needs no order.
      *
      * @throws MalformedException if the content does not fit its kind
      */
@@ -76,7 +76,7 @@ final class Catalogue {
         try {
             return Optional.of(TypedJson.readStored(kind.type(), sheet.content()));
         } catch (OperationRejectedException e) {
-            throw new MalformedException(sheet.kind() + " refuses it with " + e.getMessage());
+            throw new MalformedException(sheet.kind() + " rejects it with " + e.getMessage());
         }
     }
 
@@ -94,8 +94,8 @@ final class Catalogue {
         return of(value.getClass()).searchable().apply(value).stream().findFirst();
     }
 
-    /** Differs whenever an index must be built again. */
-    String outline() {
+    /** Returns a fingerprint that changes whenever the index must be rebuilt. */
+    String fingerprint() {
         return kinds.values().stream()
                 .map(kind -> kind.type().getSimpleName()
                         + shelfOf(kind)

@@ -8,45 +8,45 @@ import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Work that a thread of its own repeats until it is interrupted. A fault is reported, and the work is tried again. */
-final class Chore implements Runnable {
-    private static final Logger LOG = LoggerFactory.getLogger(Chore.class);
+/** A background task that repeats on its own thread until interrupted. Failures are reported and retried with exponential backoff. */
+final class ApplicationTask implements Runnable {
+    private static final Logger LOG = LoggerFactory.getLogger(ApplicationTask.class);
     private static final int MAX_DOUBLINGS = 16;
-    private static final Duration LONGEST_RETRY = Duration.ofSeconds(30);
+    private static final Duration MAX_BACKOFF = Duration.ofSeconds(30);
 
     private final String name;
-    private final Duration pause;
+    private final Duration interval;
     private final BooleanSupplier work;
-    private final Semaphore wakes = new Semaphore(0);
+    private final Semaphore wakeUps = new Semaphore(0);
     private volatile Optional<String> problem = Optional.empty();
-    private int failures; // in a row; only for the chore's thread
+    private int failures; // consecutive; confined to the task's thread
 
     /**
      * @param name completes the sentence "The application cannot"
-     * @param work says whether to go on without a pause
+     * @param work returns whether to run again immediately
      */
-    Chore(String name, Duration pause, BooleanSupplier work) {
+    ApplicationTask(String name, Duration interval, BooleanSupplier work) {
         this.name = name;
-        this.pause = pause;
+        this.interval = interval;
         this.work = work;
     }
 
-    /** Ends the present or the next pause. */
+    /** Cuts the current or next delay short. */
     void wake() {
-        wakes.release();
+        wakeUps.release();
     }
 
-    /** For the node's health, while the last attempt has failed. */
+    /** Returns a health warning if the last attempt failed. */
     Optional<String> warning() {
-        return problem.map(text -> "The application cannot " + name + ": " + text + ". It tries again.");
+        return problem.map(text -> "The application cannot " + name + ": " + text + ". Retrying.");
     }
 
     @Override
     public void run() {
         try {
             while (!Thread.currentThread().isInterrupted()) {
-                if (wakes.tryAcquire(nextPause().toMillis(), TimeUnit.MILLISECONDS)) {
-                    wakes.drainPermits();
+                if (wakeUps.tryAcquire(nextDelay().toMillis(), TimeUnit.MILLISECONDS)) {
+                    wakeUps.drainPermits();
                 }
                 if (attempt()) {
                     wake();
@@ -57,24 +57,24 @@ final class Chore implements Runnable {
         }
     }
 
-    /** A failing attempt may cost a transaction, so each failure doubles a short pause. */
-    Duration nextPause() {
-        Duration doubled = pause.multipliedBy(1L << failures);
-        Duration longest = pause.compareTo(LONGEST_RETRY) > 0 ? pause : LONGEST_RETRY;
+    /** A failed attempt may cost a transaction, so each failure doubles a short interval. */
+    Duration nextDelay() {
+        Duration doubled = interval.multipliedBy(1L << failures);
+        Duration longest = interval.compareTo(MAX_BACKOFF) > 0 ? interval : MAX_BACKOFF;
         return doubled.compareTo(longest) < 0 ? doubled : longest;
     }
 
-    /** Does the work once, and says whether to go on without a pause. */
+    /** Runs the work once, and returns whether to run again immediately. */
     boolean attempt() {
         try {
-            boolean hasMore = workOrRepeat();
+            boolean hasMore = runRetryingConflict();
             failures = 0;
             problem = Optional.empty();
             return hasMore;
         } catch (RuntimeException e) {
-            Optional<String> next = Optional.of(HandlerFaults.describe(e));
+            Optional<String> next = Optional.of(HandlerExceptionMapper.describe(e));
             if (!next.equals(problem) && !Thread.currentThread().isInterrupted()) {
-                LOG.warn("the application cannot {}: {}", name, next.get(), HandlerFaults.withoutMessages(e));
+                LOG.warn("the application cannot {}: {}", name, next.get(), HandlerExceptionMapper.withoutMessages(e));
             }
             problem = next;
             failures = Math.min(failures + 1, MAX_DOUBLINGS);
@@ -82,12 +82,15 @@ final class Chore implements Runnable {
         }
     }
 
-    /** A request may revise a dossier that the work has just read. That is no fault, and must not cost the rest a long pause. */
-    private boolean workOrRepeat() {
+    /**
+     * A request may revise a dossier that the task has just read. That conflict is not a failure, and must not delay the
+     * remaining work.
+     */
+    private boolean runRetryingConflict() {
         try {
             return work.getAsBoolean();
         } catch (RuntimeException e) {
-            if (!LostRace.explains(e)) {
+            if (!VersionConflicts.isConflict(e)) {
                 throw e;
             }
             return work.getAsBoolean();

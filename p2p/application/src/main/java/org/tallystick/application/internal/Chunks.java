@@ -3,7 +3,7 @@ package org.tallystick.application.internal;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Cuts lists into pieces. */
+/** Partitions lists into chunks. */
 final class Chunks {
     private Chunks() {}
 

@@ -7,26 +7,26 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
 
-/** The {@code where} clause of a query, with its arguments. For one thread. */
-final class Conditions {
+/** Builder for an SQL {@code where} clause and its parameters. Not thread-safe. */
+final class WhereClause {
     private final StringJoiner sql = new StringJoiner(" and ", " where ", " ");
     private final List<Object> arguments = new ArrayList<>();
 
-    /** Adds a condition; each of its question marks stands for the one value. */
-    Conditions and(String condition, Object value) {
+    /** Adds a condition, binding the value to each of its placeholders. */
+    WhereClause and(String condition, Object value) {
         sql.add("(" + condition + ")");
         condition.chars().filter(letter -> letter == '?').forEach(unused -> arguments.add(value));
         return this;
     }
 
-    /** The same if there is a value. */
-    Conditions ifGiven(String condition, Optional<?> value) {
+    /** Adds the condition if the value is present. */
+    WhereClause ifGiven(String condition, Optional<?> value) {
         value.ifPresent(given -> and(condition, given));
         return this;
     }
 
-    /** Adds that a column has none of some values. */
-    Conditions noneOf(String column, Set<String> values) {
+    /** Adds a {@code not in} condition. */
+    WhereClause noneOf(String column, Set<String> values) {
         if (!values.isEmpty()) {
             sql.add(column + " not in (" + String.join(", ", Collections.nCopies(values.size(), "?")) + ")");
             arguments.addAll(values);

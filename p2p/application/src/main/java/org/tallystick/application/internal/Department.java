@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
  * @param kinds the names of its kinds of dossier
  */
 record Department(Set<String> roles, Set<String> kinds, Set<String> operations) {
-    /** All departments that a member of staff does not belong to, as one. */
+    /** Returns the union of the departments that a staff member does not belong to. */
     static Department foreignTo(List<Department> all, Predicate<String> hasRole) {
         List<Department> foreign = all.stream()
                 .filter(department -> department.roles().stream().noneMatch(hasRole))

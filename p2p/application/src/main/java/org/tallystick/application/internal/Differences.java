@@ -11,22 +11,22 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.tallystick.application.KitOperations.FieldChange;
 
-/** Compares two values field by field, whatever their kind. */
-final class Differences {
-    private static final Pattern PLACE = Pattern.compile("\\[[0-9]+]");
+/** Computes a field-by-field diff of two records of any type. */
+final class RecordDiff {
+    private static final Pattern LIST_INDEX = Pattern.compile("\\[[0-9]+]");
 
-    private Differences() {}
+    private RecordDiff() {}
 
-    /** The fields that differ. Items that both lists have count as unchanged, wherever they stand. */
+    /** Returns the changed fields. Items in both lists count as unchanged, regardless of position. */
     static List<FieldChange> between(Optional<? extends Record> before, Record after) {
         List<FieldChange> changes = new ArrayList<>();
         compare("", TypedJson.plain(before), TypedJson.plain(after), changes);
         return changes;
     }
 
-    /** A path without the places in lists. */
+    /** Returns the path without list indexes. */
     static String fieldOf(FieldChange change) {
-        return PLACE.matcher(change.path()).replaceAll("[]");
+        return LIST_INDEX.matcher(change.path()).replaceAll("[]");
     }
 
     /** Either value is null if it is absent. */
@@ -53,10 +53,10 @@ final class Differences {
         return value instanceof List<?> items ? items : List.of();
     }
 
-    /** Lists that only differ in their order are compared place by place, so that no change is ever shown as none. */
+    /** Lists that differ only in order are compared by position, so that a change is never hidden. */
     private static void compareItems(String path, List<?> before, List<?> after, List<FieldChange> changes) {
-        List<Integer> gone = placesMissingIn(after, before);
-        List<Integer> come = placesMissingIn(before, after);
+        List<Integer> gone = indexesMissingIn(after, before);
+        List<Integer> come = indexesMissingIn(before, after);
         if (gone.isEmpty() && come.isEmpty()) {
             gone = IntStream.range(0, before.size()).boxed().toList();
             come = gone;
@@ -68,14 +68,14 @@ final class Differences {
         }
     }
 
-    private static List<Integer> placesMissingIn(List<?> other, List<?> items) {
+    private static List<Integer> indexesMissingIn(List<?> other, List<?> items) {
         List<?> unmatched = new ArrayList<>(other);
-        List<Integer> places = new ArrayList<>();
+        List<Integer> indexes = new ArrayList<>();
         for (int place = 0; place < items.size(); place++) {
             if (!unmatched.remove(items.get(place))) {
-                places.add(place);
+                indexes.add(place);
             }
         }
-        return places;
+        return indexes;
     }
 }

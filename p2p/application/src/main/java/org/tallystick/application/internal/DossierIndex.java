@@ -36,37 +36,38 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.SafeText;
 
 /**
- * Keeps the terms of an organisation's current versions and drafts in SQL. It follows the numbered changes in the contract's state
- * from a cursor, so it needs no blocks, and builds itself again in an empty database. A row may outlive its version's stage;
- * readers ask the ledger. Safe for use by several threads.
+ * SQL search index over an organisation's current versions and drafts. It follows the numbered changes in the contract's state
+ * with a cursor, so it needs no blocks and rebuilds itself in an empty database. Rows can be stale, so readers check the stage
+ * on the ledger. Thread-safe.
  *
- * <p>A version that cannot be read now is a <em>gap</em>: it has one row under a term of its shelf. Its kind is unknown, so each
- * search on that shelf first tries to fill the gap. Searches on other shelves go on.
+ * <p>A currently unreadable version is a <em>gap</em>, recorded as one row under a term of its shelf. Its kind is unknown, so
+ * each search on that shelf first tries to fill the gap. Searches on other shelves are not affected.
  */
 final class DossierIndex {
     private static final Logger LOG = LoggerFactory.getLogger(DossierIndex.class);
-    private static final int MAX_BATCHES_OF_A_REQUEST = 100;
-    private static final int LOCK_SECONDS = 5;
+    private static final int MAX_BATCHES_PER_REQUEST = 100;
+    private static final int LOCK_TIMEOUT_SECONDS = 5;
 
-    private final ServiceLink link;
-    private final Catalogue catalogue;
+    private final ServiceAccount link;
+    private final DossierKindRegistry kinds;
     private final VersionReader reader;
     private final TermTable table;
     private final LongSupplier crashes;
     private final SearchTerms terms;
     private final ReentrantLock advancing = new ReentrantLock(/* fair= */ true);
-    private final Map<Shelf, VersionStatus> undelivered = new ConcurrentSkipListMap<>();
+    private final Map<Shelf, VersionStatus> unavailable = new ConcurrentSkipListMap<>();
     private final AtomicBoolean needsReview = new AtomicBoolean(true);
-    private long crashesAtCursor; // guarded by advancing; a crash during a batch must not get into its witness
+    // guarded by advancing; a crash during a batch must not be included in the cursor's fingerprint
+    private long crashesAtCursor;
     private volatile boolean hasTables;
-    private volatile long behind;
-    private boolean hasReopenedUnfit; // guarded by advancing
-    private volatile Optional<TermRow> unfit = Optional.empty();
-    private volatile long lastReached = -1; // below 0 until the first look, and after a failure
+    private volatile long lag;
+    private boolean hasRetriedMalformed; // guarded by advancing
+    private volatile Optional<TermRow> malformed = Optional.empty();
+    private volatile long lastReached = -1; // negative before the first check, and after a failure
 
-    DossierIndex(String organisation, ServiceLink link, Catalogue catalogue, VersionReader reader, SqlLists lists) {
+    DossierIndex(String organisation, ServiceAccount link, DossierKindRegistry kinds, VersionReader reader, ProjectedSqlTables lists) {
         this.link = link;
-        this.catalogue = catalogue;
+        this.kinds = kinds;
         this.reader = reader;
         this.table = new TermTable(lists.database());
         this.crashes = () -> lists.projection().crashes();
@@ -77,45 +78,49 @@ final class DossierIndex {
         return terms;
     }
 
-    /** How many changes were left at the last look. */
-    long behind() {
-        return behind;
+    /** Returns the number of unindexed changes at the last check. */
+    long lag() {
+        return lag;
     }
 
-    /** For the node's health. Callers are not told which versions these are. */
+    /** Returns health warnings. The affected versions are not disclosed to callers. */
     List<String> warnings() {
-        Stream<String> waiting = undelivered.values().stream()
+        Stream<String> waiting = unavailable.values().stream()
                 .map(
                         status -> "Searches on the shelf " + status.head().shelf() + " wait for version "
                                 + status.id().number() + " of dossier "
                                 + status.id().dossier().id() + ", which is the attachment "
                                 + status.stored().commitment()
-                                + ". Bring back one of its holders. If no holder has it any more, have the governors erase that attachment.");
-        Stream<String> leftOut = unfit.stream()
+                                + ". Restore one of its custodians. If no custodian has it any more, have the governors erase that attachment.");
+        Stream<String> leftOut = malformed.stream()
                 .map(row -> "Searches leave out versions that do not fit their kind, such as version " + row.version()
                         + " of dossier " + row.dossier() + " of " + SafeText.line(terms.organisation())
                         + ". Start a release that reads them, or have them erased.");
         return Stream.concat(waiting, leftOut).toList();
     }
 
-    /** Whether the last look found the cursor at a change. It asks no database; a request always does, and so notices a restore. */
+    /**
+     * Whether the cursor had reached a change at the last check. Does not query the database; requests always do, and so detect
+     * a restore.
+     */
     boolean hasReached(long change) {
         return lastReached == change;
     }
 
     /**
-     * Returns once all changes that the node has now are indexed, with the number of the last. Throws while one of the shelves has a
-     * gap that is kept: its holder may only be away, and without it a unique value could be taken twice, or an erasure overlook it.
+     * Indexes all of the node's current changes, and returns the number of the last. Throws while one of the shelves has a gap
+     * that is still retained: its custodian may only be offline, and ignoring it could duplicate a unique value or make an
+     * erasure miss it.
      */
     long catchUp(Set<Shelf> shelves) {
         long wanted = link.counters(terms.organisation()).changes();
-        for (int batch = 0; batch < MAX_BATCHES_OF_A_REQUEST; batch++) {
+        for (int batch = 0; batch < MAX_BATCHES_PER_REQUEST; batch++) {
             if (advance(wanted) >= wanted) {
                 shelves.forEach(this::fillGaps);
                 return wanted;
             }
         }
-        throw new LedgerBusyException("the index of dossiers is being built; " + behind + " changes are left");
+        throw new LedgerBusyException("the index of dossiers is being built; " + lag + " changes are left");
     }
 
     /** Indexes one batch unless the cursor has reached a change, and returns the cursor. */
@@ -126,25 +131,28 @@ final class DossierIndex {
                 table.create();
                 hasTables = true;
             }
-            if (!hasReopenedUnfit) {
+            if (!hasRetriedMalformed) {
                 for (Shelf shelf : Shelf.values()) {
-                    table.rename(terms.ofUnfit(shelf), terms.ofGaps(shelf));
+                    table.rename(terms.ofMalformed(shelf), terms.ofGaps(shelf));
                 }
-                hasReopenedUnfit = true;
+                hasRetriedMalformed = true;
             }
             Cursor cursor = trustedCursor();
             long reached = cursor.change() >= wanted ? cursor.change() : indexBatch(cursor);
-            behind = Math.max(0, wanted - reached);
+            lag = Math.max(0, wanted - reached);
             lastReached = reached;
             return reached;
         } catch (SQLException e) {
-            throw lost(e);
+            throw onDatabaseFailure(e);
         } finally {
             advancing.unlock();
         }
     }
 
-    /** Fills the gaps that it can, and renews the warnings. Only after {@link #advance}. It asks no database while all is well. */
+    /**
+     * Fills gaps where possible and refreshes the warnings. Call only after {@link #advance}. Does not query the database while
+     * healthy.
+     */
     void review() {
         if (!needsReview.getAndSet(false)) {
             return;
@@ -159,25 +167,25 @@ final class DossierIndex {
                     waits.add(e);
                 }
             }
-            unfit = Stream.of(Shelf.values())
-                    .flatMap(shelf -> rows(terms.ofUnfit(shelf), List.of(), 0, 1).stream())
+            malformed = Stream.of(Shelf.values())
+                    .flatMap(shelf -> rows(terms.ofMalformed(shelf), List.of(), 0, 1).stream())
                     .findFirst();
             if (!waits.isEmpty()) {
                 throw waits.get(0);
             }
-            isWell = unfit.isEmpty();
+            isWell = malformed.isEmpty();
         } finally {
             needsReview.compareAndSet(false, !isWell);
         }
     }
 
-    /** Reads the versions first without the lock, so that a holder that is slow holds up no other shelf. */
+    /** Prefetches the versions without the lock, so that a slow custodian does not block other shelves. */
     private void fillGaps(Shelf shelf) {
         long after = 0;
-        for (int batch = 0; batch < MAX_BATCHES_OF_A_REQUEST; batch++) {
+        for (int batch = 0; batch < MAX_BATCHES_PER_REQUEST; batch++) {
             List<TermRow> gaps = gapsAfter(shelf, after);
             if (gaps.isEmpty()) {
-                undelivered.remove(shelf);
+                unavailable.remove(shelf);
                 return;
             } else if (fillingOf(gaps).isEmpty()) {
                 after = gaps.get(gaps.size() - 1).filing();
@@ -202,13 +210,13 @@ final class DossierIndex {
             }
             apply(cursor, cursor.change(), fillingOf(gapsAfter(shelf, filing)));
         } catch (SQLException e) {
-            throw lost(e);
+            throw onDatabaseFailure(e);
         } finally {
             advancing.unlock();
         }
     }
 
-    /** A version that has been replaced is read too: its row stands for the successor until that change is indexed. */
+    /** Replaced versions are read too: the row represents the successor until that change is indexed. */
     private TermUpdate fillingOf(List<TermRow> gaps) {
         TermUpdate update = new TermUpdate();
         for (TermRow gap : gaps) {
@@ -223,7 +231,7 @@ final class DossierIndex {
 
     private void lock() {
         try {
-            if (!advancing.tryLock(LOCK_SECONDS, TimeUnit.SECONDS)) {
+            if (!advancing.tryLock(LOCK_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 throw new LedgerBusyException("the index of dossiers is busy");
             }
         } catch (InterruptedException e) {
@@ -233,13 +241,13 @@ final class DossierIndex {
     }
 
     /**
-     * A number is never trusted without what it stood for: the kinds may have changed, the ledger may have lost blocks, or the database
-     * rows.
+     * Validates the stored cursor against its fingerprint: the kinds may have changed, the ledger may have lost blocks, or the
+     * database may have lost rows.
      */
     private Cursor trustedCursor() throws SQLException {
         Optional<Cursor> stored = table.cursor(terms.scope());
         crashesAtCursor = crashes.getAsLong();
-        if (stored.isPresent() && isOfThisHistory(stored.get())) {
+        if (stored.isPresent() && isOnCurrentChain(stored.get())) {
             return stored.get();
         }
         Cursor start = cursorAt(0);
@@ -247,30 +255,30 @@ final class DossierIndex {
         return start;
     }
 
-    private boolean isOfThisHistory(Cursor cursor) {
-        return ServiceLink.await(link.ledger().chain().blockHash(cursor.height()))
-                .map(this::witnessOf)
-                .equals(Optional.of(cursor.witness()));
+    private boolean isOnCurrentChain(Cursor cursor) {
+        return ServiceAccount.await(link.ledger().chain().blockHash(cursor.height()))
+                .map(this::fingerprintOf)
+                .equals(Optional.of(cursor.fingerprint()));
     }
 
-    /** Rows depend on the whole state in which they were made, so call this after the last read for them. */
+    /** Rows depend on the entire state from which they were computed, so call this after the last read for them. */
     private Cursor cursorAt(long change) {
         BlockRef block = link.blockOfState();
-        return new Cursor(change, block.height(), witnessOf(block.hash()));
+        return new Cursor(change, block.height(), fingerprintOf(block.hash()));
     }
 
-    private String witnessOf(Hash block) {
-        return Sha256.hash(Bytes.utf8(block.toHex() + " " + crashesAtCursor + " " + catalogue.outline()))
+    private String fingerprintOf(Hash block) {
+        return Sha256.hash(Bytes.utf8(block.toHex() + " " + crashesAtCursor + " " + kinds.fingerprint()))
                 .toHex();
     }
 
-    /** A version that no holder delivers becomes a gap, and ends the batch. So the callers' pauses bound the number of gaps. */
+    /** A version that no custodian serves becomes a gap and ends the batch, so the callers' backoff bounds the number of gaps. */
     private long indexBatch(Cursor from) throws SQLException {
         TermUpdate update = new TermUpdate();
         long change = from.change();
         for (VersionStatus status : link.query(new ChangesAfter(new Numbered(terms.organisation(), change)))) {
             change++;
-            boolean isOpen = reader.isOpenToUs(status);
+            boolean isOpen = reader.isReadable(status);
             if (isOpen || status.head().shelf() == Shelf.SHARED) { // an earlier version may have been sent to us
                 removeReplaced(status, update);
             }
@@ -295,13 +303,13 @@ final class DossierIndex {
         }
     }
 
-    /** The status is that of now, and a version never returns to an earlier stage; so what has no use now is left out for good. */
+    /** The status is current, and a version never returns to an earlier stage, so obsolete versions can be skipped permanently. */
     private void index(VersionStatus status, boolean isFiling, TermUpdate update) {
         Stage stage = VersionReader.stageOf(status);
         boolean hasUse = stage == Stage.DRAFT || stage == Stage.CURRENT;
         if (!isFiling) {
             if (hasUse) {
-                catalogue
+                kinds
                         .typesOn(status.head().shelf())
                         .forEach(type -> update.removeTerm(
                                 terms.ofDrafts(type), status.stored().position()));
@@ -321,20 +329,20 @@ final class DossierIndex {
     }
 
     /**
-     * False if the version is past its term but not erased, since a hold or a longer term can bring it back. One that does not fit its
-     * kind must not stop all searching; it is read again at the next start.
+     * Returns false if the version is expired but not erased, since a legal hold or extended retention can revive it. A version
+     * that does not match its kind must not block searches; it is read again at the next start.
      */
     private boolean addVersion(VersionStatus status, TermUpdate update) {
         try {
             Optional<Version<Record>> version = reader.parse(status);
             version.ifPresent(found -> addTerms(found, status.stored().position(), update));
-            return version.isPresent() || status.keptUntil().isEmpty() || reader.isKept(status);
+            return version.isPresent() || status.keptUntil().isEmpty() || reader.isRetained(status);
         } catch (MalformedException e) {
             LOG.warn("{} is left out of the index: {}", status.id(), e.getMessage());
-            addMark(terms.ofUnfit(status.head().shelf()), status, update);
+            addMark(terms.ofMalformed(status.head().shelf()), status, update);
             return true;
         } catch (LedgerBusyException e) {
-            undelivered.put(status.head().shelf(), status);
+            unavailable.put(status.head().shelf(), status);
             needsReview.set(true);
             throw e;
         }
@@ -354,7 +362,7 @@ final class DossierIndex {
     }
 
     private void addTerms(Version<Record> version, long filing, TermUpdate update) {
-        Kind<Record> kind = catalogue.of(version.value().getClass());
+        Kind<Record> kind = kinds.of(version.value().getClass());
         Set<String> all = terms.all(kind, version.value());
         if (version.stage() == Stage.DRAFT) {
             all.add(terms.ofDrafts(kind.type()));
@@ -368,7 +376,7 @@ final class DossierIndex {
         try {
             return table.rows(term, alsoTerms, after, max);
         } catch (SQLException e) {
-            throw lost(e);
+            throw onDatabaseFailure(e);
         }
     }
 
@@ -376,7 +384,7 @@ final class DossierIndex {
         try {
             return table.rowsBefore(term, before, max);
         } catch (SQLException e) {
-            throw lost(e);
+            throw onDatabaseFailure(e);
         }
     }
 
@@ -384,13 +392,13 @@ final class DossierIndex {
         try {
             return table.rows(anyTerms);
         } catch (SQLException e) {
-            throw lost(e);
+            throw onDatabaseFailure(e);
         }
     }
 
-    private LedgerBusyException lost(SQLException fault) {
+    private LedgerBusyException onDatabaseFailure(SQLException failure) {
         hasTables = false; // they may have been dropped
         lastReached = -1;
-        return SqlConnections.busy(fault);
+        return SqlConnections.busy(failure);
     }
 }

@@ -47,10 +47,10 @@ import org.tallystick.model.Hash;
  */
 record DossierStore(
         String organisation,
-        ServiceLink link,
-        Catalogue catalogue,
+        ServiceAccount link,
+        DossierKindRegistry kinds,
         VersionReader reader,
-        SeenDossiers seen,
+        DossierReadTracker seen,
         Optional<DossierIndex> index)
         implements Dossiers {
     private static final int MAX_SEARCH_WORDS = 8;
@@ -61,23 +61,26 @@ record DossierStore(
 
     @Override
     public <T> Optional<Version<T>> find(Hash id, Class<T> kind) {
-        return peek(id, 0, kind).map(this::shown);
+        return peek(id, 0, kind).map(this::recordRead);
     }
 
     @Override
     public <T> Optional<Version<T>> version(Hash id, int number, Class<T> kind) {
-        return number < 1 ? Optional.empty() : peek(id, number, kind).map(this::shown);
+        return number < 1 ? Optional.empty() : peek(id, number, kind).map(this::recordRead);
     }
 
-    /** Reads a version without an entry in the journal; the current one for 0. */
+    /** Reads a version without recording it in the journal; number 0 means the current version. */
     <T> Optional<Version<T>> peek(Hash id, int number, Class<T> kind) {
         return reader.status(idOf(id), number).flatMap(status -> read(status, kind));
     }
 
-    /** Opens nothing on another shelf: a sender could else file what its receiver may not read where a shared dossier is expected. */
+    /**
+     * Ignores versions on other shelves: otherwise a sender could file an unreadable attachment where the receiver expects a
+     * shared dossier.
+     */
     @SuppressWarnings("unchecked")
     private <T> Optional<Version<T>> read(VersionStatus status, Class<T> kind) {
-        if (!catalogue.canBeOn(status.head().shelf(), kind)) {
+        if (!kinds.canBeOn(status.head().shelf(), kind)) {
             return Optional.empty();
         }
 
@@ -86,9 +89,9 @@ record DossierStore(
                 .map(version -> (Version<T>) version);
     }
 
-    <T> Version<T> shown(Version<T> version) {
-        if (!catalogue.of(version.value().getClass()).isListed()) {
-            seen.note(version.id());
+    <T> Version<T> recordRead(Version<T> version) {
+        if (!kinds.of(version.value().getClass()).isListed()) {
+            seen.recordRead(version.id());
         }
         return version;
     }
@@ -101,19 +104,20 @@ record DossierStore(
     public <T> Optional<Version<T>> draftOf(Hash id, Class<T> kind) {
         return peek(id, filed(id), kind)
                 .filter(version -> version.stage() == Stage.DRAFT)
-                .map(this::shown);
+                .map(this::recordRead);
     }
 
     @Override
     public <T> List<Version<T>> history(Hash id, Class<T> kind) {
         return lineage(number -> reader.status(idOf(id), number))
                 .flatMap(status -> read(status, kind).stream())
-                .map(this::shown)
+                .map(this::recordRead)
                 .toList();
     }
 
     /**
-     * From the current version back, by the one that each has replaced. So drafts, which one person can file at will, push nothing out.
+     * Walks back from the current version through each version's base, so that drafts, which one person can file freely, cannot
+     * displace history.
      *
      * @param statusOf a version by its number; the current one for 0
      */
@@ -129,7 +133,7 @@ record DossierStore(
 
     @Override
     public Bytes file(Version<?> version) {
-        return reader.file(shown(version).commitment()).orElseThrow(() -> Operation.refusal("NotFound"));
+        return reader.file(recordRead(version).commitment()).orElseThrow(() -> Operation.rejection("NotFound"));
     }
 
     @Override
@@ -143,7 +147,7 @@ record DossierStore(
 
     @Override
     public <T> List<Version<T>> lookupAll(Index<T> by, Collection<?> values) {
-        catalogue.requireKept(by);
+        kinds.requireRegistered(by);
         if (!by.isUnique()) {
             throw new IllegalArgumentException("the index " + by.name() + " is not unique");
         }
@@ -154,7 +158,7 @@ record DossierStore(
         Map<Hash, Version<T>> found = new LinkedHashMap<>();
         for (TermRow row : searchable().rows(List.copyOf(terms))) {
             if (!found.containsKey(row.dossier())) {
-                currentOf(row, terms, by.type()).ifPresent(version -> found.put(version.id(), shown(version)));
+                currentOf(row, terms, by.type()).ifPresent(version -> found.put(version.id(), recordRead(version)));
             }
         }
         return List.copyOf(found.values());
@@ -162,28 +166,28 @@ record DossierStore(
 
     @Override
     public <T> Page<T> lookup(Index<T> by, Object value, long after, int max) {
-        catalogue.requireKept(by);
+        kinds.requireRegistered(by);
         return page(
-                by.type(), rowsAfter(searchable().terms().ofValue(by, value), max), eachOnce(by.type()), after, max);
+                by.type(), rowsAfter(searchable().terms().ofValue(by, value), max), distinctReader(by.type()), after, max);
     }
 
     @Override
     public <T extends Record> Page<T> all(Class<T> kind, long after, int max) {
-        String term = searchable().terms().ofKind(catalogue.of(kind).type());
-        return page(kind, rowsAfter(term, max), eachOnce(kind), after, max);
+        String term = searchable().terms().ofKind(kinds.of(kind).type());
+        return page(kind, rowsAfter(term, max), distinctReader(kind), after, max);
     }
 
     @Override
     public <T extends Record> Page<T> drafts(Class<T> kind, long after, int max) {
-        String term = searchable().terms().ofDrafts(catalogue.of(kind).type());
+        String term = searchable().terms().ofDrafts(kinds.of(kind).type());
         return page(kind, rowsAfter(term, max), row -> draftIn(row, kind), after, max);
     }
 
     @Override
     public <T extends Record> Page<T> newest(Class<T> kind, long before, int max) {
-        String term = searchable().terms().ofKind(catalogue.of(kind).type());
+        String term = searchable().terms().ofKind(kinds.of(kind).type());
         long start = before == 0 ? Long.MAX_VALUE : before;
-        return page(kind, position -> searchable().rowsBefore(term, position, max + 1), eachOnce(kind), start, max);
+        return page(kind, position -> searchable().rowsBefore(term, position, max + 1), distinctReader(kind), start, max);
     }
 
     private LongFunction<List<TermRow>> rowsAfter(String term, int max) {
@@ -209,36 +213,36 @@ record DossierStore(
                 if (version.isPresent() && found.size() == max) {
                     return new Page<>(found, Optional.of(position));
                 }
-                version.map(this::shown).ifPresent(found::add);
+                version.map(this::recordRead).ifPresent(found::add);
                 position = row.filing();
             }
         } while (rows.size() > max);
         return new Page<>(found, Optional.empty());
     }
 
-    /** Reads current versions for one page, on which a dossier stands once even if it is revised meanwhile. */
-    private <T> Function<TermRow, Optional<Version<T>>> eachOnce(Class<T> kind) {
+    /** Reads current versions for one page, deduplicating dossiers that are revised meanwhile. */
+    private <T> Function<TermRow, Optional<Version<T>>> distinctReader(Class<T> kind) {
         Set<Hash> dossiers = new HashSet<>();
         return row -> currentOf(row, Set.of(row.term()), kind).filter(version -> dossiers.add(version.id()));
     }
 
     /**
-     * The current version that a row stands for. The ledger goes on while rows are read, so the row of a version that has been
-     * replaced stands for its successor, if that has one of the terms that were asked for.
+     * Resolves a row to the current version. The ledger advances while rows are read, so the row of a replaced version resolves
+     * to its successor, if that has one of the requested terms.
      */
-    private <T> Optional<Version<T>> currentOf(TermRow row, Set<String> asked, Class<T> kind) {
+    private <T> Optional<Version<T>> currentOf(TermRow row, Set<String> requested, Class<T> kind) {
         return statusOf(row).flatMap(status -> switch (VersionReader.stageOf(status)) {
             case CURRENT -> read(status, kind);
-            case REPLACED -> peek(row.dossier(), 0, kind).filter(version -> hasAny(asked, (Record) version.value()));
+            case REPLACED -> peek(row.dossier(), 0, kind).filter(version -> hasAny(requested, (Record) version.value()));
             case DRAFT, DISCARDED -> Optional.empty();
         });
     }
 
     private boolean hasAny(Set<String> terms, Record value) {
-        return !Collections.disjoint(terms, searchable().terms().all(catalogue.of(value.getClass()), value));
+        return !Collections.disjoint(terms, searchable().terms().all(kinds.of(value.getClass()), value));
     }
 
-    /** Asks for the stage first, so that no attachment is opened in vain. */
+    /** Checks the stage first, to avoid opening attachments unnecessarily. */
     private <T> Optional<Version<T>> draftIn(TermRow row, Class<T> kind) {
         return statusOf(row)
                 .filter(status -> VersionReader.stageOf(status) == Stage.DRAFT)
@@ -257,16 +261,16 @@ record DossierStore(
         if (wanted.isEmpty()) {
             return all(type, 0, max).versions();
         }
-        Kind<T> kind = catalogue.of(type);
+        Kind<T> kind = kinds.of(type);
         catchUp(type);
         Map<Hash, Version<T>> found = new LinkedHashMap<>();
-        for (List<String> terms : List.of(wholeWords(type, wanted), beginnings(type, wanted))) {
+        for (List<String> terms : List.of(wholeWords(type, wanted), prefixes(type, wanted))) {
             for (TermRow row : searchable().rows(terms.get(0), terms.subList(1, terms.size()), 0, MAX_PAGE)) {
                 if (found.size() < max && !found.containsKey(row.dossier())) {
                     currentOf(row, Set.of(row.term()), type)
                             .filter(version -> SearchWords.match(
                                     wanted, SearchWords.of(kind.searchable().apply(version.value()))))
-                            .ifPresent(version -> found.put(version.id(), shown(version)));
+                            .ifPresent(version -> found.put(version.id(), recordRead(version)));
                 }
             }
         }
@@ -279,8 +283,8 @@ record DossierStore(
                 .toList();
     }
 
-    /** The longest indexed beginning of each word that has one. The values themselves decide afterwards. */
-    private List<String> beginnings(Class<?> kind, List<String> words) {
+    /** Returns the longest indexed prefix of each word that has one. Candidates are then checked against the actual values. */
+    private List<String> prefixes(Class<?> kind, List<String> words) {
         List<String> terms = words.stream()
                 .map(SearchWords::prefixes)
                 .filter(prefixes -> !prefixes.isEmpty())
@@ -296,7 +300,7 @@ record DossierStore(
     }
 
     private void catchUp(Class<?> kind) {
-        searchable().catchUp(Set.of(Catalogue.shelfOf(catalogue.of(kind))));
+        searchable().catchUp(Set.of(DossierKindRegistry.shelfOf(kinds.of(kind))));
     }
 
     DossierIndex searchable() {
@@ -304,11 +308,11 @@ record DossierStore(
                 () -> new IllegalStateException("this node has no index of the dossiers of " + organisation));
     }
 
-    /** The full term is that of the shelf without a guard, so the governors set it in one place. */
+    /** The full retention period is that of the unguarded shelf, so the governors set it in one place. */
     @Override
     public Step adoption(Version<?> draft) {
         Operation.require(draft.stage() == Stage.DRAFT, "NoDraft");
-        Shelf unguarded = Shelf.of(catalogue.of(draft.value().getClass()).isListed(), false);
+        Shelf unguarded = Shelf.of(kinds.of(draft.value().getClass()).isListed(), false);
         int days = link.query(new AttachmentRecords.RulesOf(unguarded.dataClass(organisation)))
                 .days();
         return Step.of(

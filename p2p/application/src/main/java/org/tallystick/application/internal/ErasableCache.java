@@ -7,14 +7,14 @@ import java.util.Optional;
 import org.tallystick.model.Hash;
 
 /**
- * Values by hash, bounded by weight, the least recently used first out. An erasure also stops what was being read meanwhile from
- * being put in afterwards. Safe for use by several threads.
+ * Weight-bounded LRU cache keyed by hash. An erasure also prevents values that were being loaded concurrently from being
+ * cached. Thread-safe.
  */
 final class ErasableCache<V> {
-    private record Weighed<V>(V value, long weight) {}
+    private record WeightedValue<V>(V value, long weight) {}
 
     private final long maxWeight;
-    private final Map<Hash, Weighed<V>> values = new LinkedHashMap<>(16, 0.75f, /* accessOrder= */ true);
+    private final Map<Hash, WeightedValue<V>> values = new LinkedHashMap<>(16, 0.75f, /* accessOrder= */ true);
     private long weight;
     private long erasures;
 
@@ -23,10 +23,10 @@ final class ErasableCache<V> {
     }
 
     synchronized Optional<V> get(Hash key) {
-        return Optional.ofNullable(values.get(key)).map(Weighed::value);
+        return Optional.ofNullable(values.get(key)).map(WeightedValue::value);
     }
 
-    /** Take this before a value is read, and give it to {@link #put}. */
+    /** Returns the invalidation stamp. Call this before loading a value, and pass it to {@link #put}. */
     synchronized long stamp() {
         return erasures;
     }
@@ -36,7 +36,7 @@ final class ErasableCache<V> {
             return;
         }
         remove(key);
-        values.put(key, new Weighed<>(value, weightOfValue));
+        values.put(key, new WeightedValue<>(value, weightOfValue));
         weight += weightOfValue;
         while (weight > maxWeight) {
             remove(values.keySet().iterator().next());
@@ -49,7 +49,7 @@ final class ErasableCache<V> {
     }
 
     private void remove(Hash key) {
-        Weighed<V> old = values.remove(key);
+        WeightedValue<V> old = values.remove(key);
         weight -= old == null ? 0 : old.weight();
     }
 }

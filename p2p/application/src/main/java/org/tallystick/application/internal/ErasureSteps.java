@@ -12,8 +12,8 @@ import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.model.Hash;
 
 /**
- * Packs the erasure of dossiers into few steps, and so into few receipts. Dossiers share a step only if they follow one another and
- * stand on one shelf, since an erasure that can be called off has one retention class. For one thread.
+ * Packs dossier erasures into few steps, and so into few receipts. Only consecutive dossiers on the same shelf share a step,
+ * since a cancellable erasure covers one retention class. Not thread-safe.
  */
 final class ErasureSteps {
     private static final int MAX_DOSSIERS = BatchContract.MAX_CALLS - 1;

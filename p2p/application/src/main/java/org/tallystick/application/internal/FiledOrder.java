@@ -17,7 +17,7 @@ import org.tallystick.model.Bytes;
 record FiledOrder(PrepareOrder statement, AccountId preparer) {
     private static final int MAX_CONTRACT_BYTES = 64;
 
-    /** For each step the number of its calls, and for each call the contract and the bytes, each after its length. */
+    /** Encodes each step as its call count, followed by each call's length-prefixed contract name and bytes. */
     static Bytes encode(List<ApprovalsContract.Step> steps) {
         CanonicalWriter out = new CanonicalWriter(256);
         for (ApprovalsContract.Step step : steps) {
@@ -30,7 +30,10 @@ record FiledOrder(PrepareOrder statement, AccountId preparer) {
         return out.toBytes();
     }
 
-    /** The steps in a file; empty unless they are those that the statement names, so the service that filed them need not be trusted. */
+    /**
+     * Decodes the steps. Returns empty unless they match the statement's hash, so the service that filed them need not be
+     * trusted.
+     */
     Optional<List<ApprovalsContract.Step>> steps(Bytes file) {
         try {
             List<ApprovalsContract.Step> steps = decode(file.toBuffer());
@@ -59,7 +62,7 @@ record FiledOrder(PrepareOrder statement, AccountId preparer) {
 
     private static Bytes take(ByteBuffer in, int size, int max) {
         if (size < 0 || size > Math.min(max, in.remaining())) {
-            throw new IllegalArgumentException("the steps are cut short");
+            throw new IllegalArgumentException("the steps are truncated");
         }
         byte[] bytes = new byte[size];
         in.get(bytes);

@@ -23,60 +23,61 @@ import org.tallystick.application.Dossiers.Stage;
 import org.tallystick.application.Dossiers.Version;
 import org.tallystick.application.Operation;
 import org.tallystick.application.Secrets;
-import org.tallystick.application.internal.FilingShares.FiledSheet;
-import org.tallystick.application.internal.FilingShares.FilingPayer;
+import org.tallystick.application.internal.FilingQuotas.FiledSheet;
+import org.tallystick.application.internal.FilingQuotas.FilingPayer;
 import org.tallystick.application.internal.TermTable.TermRow;
 import org.tallystick.contract.Call;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
 /**
- * Files versions of the organisation's own dossiers. All is checked before any byte is stored. Safe for use by several threads.
+ * Writes versions of the organisation's own dossiers. Everything is validated before any data is stored. Thread-safe.
  *
- * <p>A unique value cannot race. In this process a lock covers it from the check until the filing is final. Against other processes,
- * and against a filing of this one whose outcome is unknown, the contract checks the session.
+ * <p>Unique constraints are race-free. Within this process, a lock is held from the check until the filing is final. The
+ * contract's session check fences off other processes, and this process's filings with an unknown outcome.
  */
-final class Filing {
+final class DossierWriter {
     static final int VERSIONS_PER_TRANSACTION = 16;
 
     /**
-     * For whom something is filed: staff, another caller, or the service itself. The request of an enrolled key is entered.
+     * The party on whose behalf a version is filed: staff, another caller, or the service itself. Requests of enrolled keys are
+     * journalled.
      *
      * @param payer empty for the service itself
      */
     record Filer(
-            Transactions transactions,
+            ServiceTransactions transactions,
             Optional<IntentId> entered,
-            Optional<AccountId> outsider,
+            Optional<AccountId> nonStaffCaller,
             Optional<FilingPayer> payer) {}
 
     /** An edit that has been checked against its kind and its dossier. */
-    private record Checked(Edit<?> edit, Shelf shelf, Sheet sheet, Map<String, String> uniqueTerms) {}
+    private record ValidatedEdit(Edit<?> edit, Shelf shelf, Sheet sheet, Map<String, String> uniqueTerms) {}
 
     private final DossierStore store;
     private final TermLocks locks = new TermLocks();
-    private final FilingShares shares;
+    private final FilingQuotas quotas;
     private volatile Hash session = Secrets.random();
 
-    Filing(DossierStore store, FilingShares shares) {
+    DossierWriter(DossierStore store, FilingQuotas quotas) {
         this.store = store;
-        this.shares = shares;
+        this.quotas = quotas;
     }
 
-    /** Files edits of different dossiers. {@code with} stands in the transaction of the first. */
+    /** Files edits of different dossiers. {@code with} is included in the first edit's transaction. */
     <T extends Record> List<Version<T>> file(Filer filer, List<Edit<T>> edits, boolean asDrafts, List<Call<?>> with) {
-        List<Checked> checked =
+        List<ValidatedEdit> checked =
                 edits.stream().map(edit -> check(edit, asDrafts, filer)).toList();
         if (edits.stream().map(Edit::id).distinct().count() < edits.size()) {
-            throw new IllegalArgumentException("a dossier stands twice among the edits");
+            throw new IllegalArgumentException("a dossier appears twice among the edits");
         }
         Map<String, String> uniqueTerms = new HashMap<>();
-        for (Checked one : checked) {
+        for (ValidatedEdit one : checked) {
             one.uniqueTerms()
                     .forEach((term, index) ->
                             Operation.require(uniqueTerms.put(term, index) == null, "AlreadyInUse", "index", index));
         }
-        List<Integer> numbers = locks.holding(uniqueTerms.keySet(), () -> send(filer, checked, uniqueTerms, with));
+        List<Integer> numbers = locks.withLocks(uniqueTerms.keySet(), () -> send(filer, checked, uniqueTerms, with));
         List<Version<T>> versions = new ArrayList<>();
         for (int i = 0; i < edits.size(); i++) {
             versions.add(filed(edits.get(i), numbers.get(i)));
@@ -84,8 +85,8 @@ final class Filing {
         return versions;
     }
 
-    private <T extends Record> Checked check(Edit<T> edit, boolean asDraft, Filer filer) {
-        Kind<T> kind = store.catalogue().of(edit.value().getClass());
+    private <T extends Record> ValidatedEdit check(Edit<T> edit, boolean asDraft, Filer filer) {
+        Kind<T> kind = store.kinds().of(edit.value().getClass());
         if (kind.isGuarded() != asDraft) {
             throw new IllegalArgumentException(
                     kind.type().getSimpleName() + (asDraft ? " is not guarded; file it" : " is guarded; draft it"));
@@ -93,29 +94,29 @@ final class Filing {
         if (edit.receiver().isPresent() && !kind.isShared()) {
             throw new IllegalArgumentException(kind.type().getSimpleName() + " is not shared; use Kind.shared");
         }
-        Operation.require(!asDraft || filer.outsider().isEmpty() || kind.isSelfRegistered(), "NotAllowed");
+        Operation.require(!asDraft || filer.nonStaffCaller().isEmpty() || kind.isSelfRegistered(), "NotAllowed");
         store.searchable().terms().all(kind, edit.value()); // if the kind's functions throw, they would stop the index
         Optional<VersionStatus> current = store.reader().status(store.idOf(edit.id()), 0);
         int base = current.map(status -> status.id().number()).orElse(0);
-        boolean isGone = current.filter(store.reader()::isKept).isEmpty();
+        boolean isGone = current.filter(store.reader()::isRetained).isEmpty();
         boolean isNext =
                 edit.base() == base && store.peek(edit.id(), base, kind.type()).isPresent();
         Operation.require(isGone ? edit.base() == 0 : isNext, "Overtaken");
-        return new Checked(
+        return new ValidatedEdit(
                 edit,
-                Catalogue.shelfOf(kind),
-                Catalogue.sheetOf(edit),
+                DossierKindRegistry.shelfOf(kind),
+                DossierKindRegistry.sheetOf(edit),
                 store.searchable().terms().unique(kind, edit.value()));
     }
 
     private List<Integer> send(
-            Filer filer, List<Checked> checked, Map<String, String> uniqueTerms, List<Call<?>> with) {
+            Filer filer, List<ValidatedEdit> checked, Map<String, String> uniqueTerms, List<Call<?>> with) {
         Hash own = session;
         long stamp = store.reader().stamp();
         Optional<Long> seen = uniqueTerms.isEmpty()
                 ? Optional.empty()
                 : Optional.of(store.searchable()
-                        .catchUp(checked.stream().map(Checked::shelf).collect(Collectors.toSet())));
+                        .catchUp(checked.stream().map(ValidatedEdit::shelf).collect(Collectors.toSet())));
         List<Call<?>> discards = seen.isEmpty() ? List.of() : displacedDrafts(filer, checked, uniqueTerms);
         List<FileVersion> calls = checked.stream()
                 .map(one -> new FileVersion(
@@ -132,7 +133,7 @@ final class Filing {
                 .toList();
         Supplier<List<Integer>> filing = () -> {
             try {
-                filer.transactions().sendEach(Chunks.of(discards, Clerk.MAX_TOGETHER), reason -> false);
+                filer.transactions().sendEach(Chunks.of(discards, Clerk.MAX_BATCH_CALLS), reason -> false);
                 return numbersOf(filer, calls, with);
             } catch (LedgerBusyException e) {
                 session = Secrets.random(); // it may still become final, unseen by the next check
@@ -140,16 +141,16 @@ final class Filing {
             }
         };
         List<Integer> numbers = filer.payer()
-                .map(payer -> shares.within(payer, depositsOf(calls, checked), filing))
+                .map(payer -> quotas.within(payer, depositsOf(calls, checked), filing))
                 .orElseGet(filing);
         for (int i = 0; i < calls.size(); i++) {
             Hash commitment = calls.get(i).shelved().sheet().commitment();
-            store.reader().remember(commitment, checked.get(i).sheet(), stamp);
+            store.reader().putInCache(commitment, checked.get(i).sheet(), stamp);
         }
         return numbers;
     }
 
-    private static List<FiledSheet> depositsOf(List<FileVersion> calls, List<Checked> checked) {
+    private static List<FiledSheet> depositsOf(List<FileVersion> calls, List<ValidatedEdit> checked) {
         return IntStream.range(0, calls.size())
                 .mapToObj(i -> new FiledSheet(
                         calls.get(i).shelved().sheet(),
@@ -169,36 +170,36 @@ final class Filing {
                 .toList();
     }
 
-    /** Refuses a value that another dossier has. Staff may take it from a draft; the calls that discard these are returned. */
-    private List<Call<?>> displacedDrafts(Filer filer, List<Checked> checked, Map<String, String> uniqueTerms) {
+    /** Rejects a value that another dossier has. Staff may take it over from a draft; returns the calls that discard such drafts. */
+    private List<Call<?>> displacedDrafts(Filer filer, List<ValidatedEdit> checked, Map<String, String> uniqueTerms) {
         Map<String, Set<Hash>> givers = giversByTerm(checked);
-        boolean isStaff = filer.entered().isPresent() && filer.outsider().isEmpty();
+        boolean isStaff = filer.entered().isPresent() && filer.nonStaffCaller().isEmpty();
         Set<Call<?>> discards = new LinkedHashSet<>();
         for (TermRow row : store.searchable().rows(List.copyOf(uniqueTerms.keySet()))) {
             Optional<VersionStatus> other = givers.get(row.term()).contains(row.dossier())
                     ? Optional.empty()
                     : store.reader()
                             .status(store.idOf(row.dossier()), row.version())
-                            .filter(store.reader()::isKept);
+                            .filter(store.reader()::isRetained);
             Stage stage = other.map(VersionReader::stageOf).orElse(Stage.DISCARDED);
             if (stage == Stage.DRAFT && isStaff) {
                 discards.add(new Discard(other.orElseThrow().id()));
             } else if (stage == Stage.DRAFT || stage == Stage.CURRENT) {
                 Hash dossier = isStaff ? row.dossier() : null;
-                throw Operation.refusal("AlreadyInUse", "index", uniqueTerms.get(row.term()), "dossier", dossier);
+                throw Operation.rejection("AlreadyInUse", "index", uniqueTerms.get(row.term()), "dossier", dossier);
             }
         }
         return List.copyOf(discards);
     }
 
     /**
-     * The dossiers from which each unique value may be taken: those that change together with its taker. Versions do so only within one
-     * transaction, since another can revert. Drafts do so in the step that adopts them.
+     * Returns, per unique value, the dossiers that may give it up: those that change atomically with its new owner. For
+     * versions that means the same transaction, since another one can revert; for drafts, the step that adopts them.
      */
-    private static Map<String, Set<Hash>> giversByTerm(List<Checked> checked) {
+    private static Map<String, Set<Hash>> giversByTerm(List<ValidatedEdit> checked) {
         int together = checked.get(0).shelf().isGuarded() ? checked.size() : VERSIONS_PER_TRANSACTION;
         Map<String, Set<Hash>> givers = new HashMap<>();
-        for (List<Checked> group : Chunks.of(checked, together)) {
+        for (List<ValidatedEdit> group : Chunks.of(checked, together)) {
             Set<Hash> dossiers = group.stream().map(one -> one.edit().id()).collect(Collectors.toSet());
             group.forEach(one -> one.uniqueTerms().keySet().forEach(term -> givers.put(term, dossiers)));
         }

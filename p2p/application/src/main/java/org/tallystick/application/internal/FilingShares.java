@@ -15,51 +15,55 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
 /**
- * Divides the service's room for deposits that no final call names. A caller gets a part of what is still free, so later callers find
- * room. The deposit of a failed filing counts until it is erased, which {@link Transactions} asks for at once. After that it counts
- * only against its own key, for an hour, since a caller can have filings revert at will. Safe for use by several threads.
+ * Fair-share quotas on the service's capacity for unreferenced deposits. A caller gets a fraction of the free capacity, so some
+ * remains for later callers. A failed filing's deposit counts until it is erased, which {@link ServiceTransactions} requests
+ * immediately. After that it counts only against its own key, for an hour, since a caller can make filings revert deliberately.
+ * Thread-safe.
  */
-final class FilingShares {
-    /** More than the workers of one key, so that only failed filings use it up. */
-    static final int MAX_OF_A_KEY = 20;
+final class FilingQuotas {
+    /** Higher than the worker limit per key, so that only failed filings can exhaust it. */
+    static final int MAX_PER_KEY = 20;
 
-    static final long MAX_BYTES_OF_A_KEY = 8 << 20;
+    static final long MAX_BYTES_PER_KEY = 8 << 20;
 
-    /** For callers who are not staff: about half of the service's room, as are the bytes. The rest is for staff and tasks. */
-    static final int MAX_OF_ALL = 240;
+    /**
+     * Total for non-staff callers: about half of the service's capacity, as is the byte limit. The rest is for staff and
+     * background tasks.
+     */
+    static final int MAX_NON_STAFF = 240;
 
-    static final long MAX_BYTES_OF_ALL = 64 << 20;
+    static final long MAX_NON_STAFF_BYTES = 64 << 20;
 
-    /** What a holder allows one account. */
-    static final int MAX_OF_SERVICE = 500;
+    /** A custodian's limit per account. */
+    static final int MAX_TOTAL = 500;
 
-    private static final long MAX_BYTES_OF_SERVICE = 128 << 20;
+    private static final long MAX_TOTAL_BYTES = 128 << 20;
 
-    /** A key may hold what is free, divided by this; a member of staff, divided by the next. */
-    private static final long PARTS_FOR_A_KEY = 8;
+    /** A key may use the free capacity divided by this; the next constant is the divisor for a staff member. */
+    private static final long KEY_DIVISOR = 8;
 
-    private static final int PARTS_FOR_A_PERSON = 2;
+    private static final int PERSON_DIVISOR = 2;
 
-    /** For how long the failures of a key count, from its first. */
-    static final Duration FAILURE_TIME = Duration.ofHours(1);
+    /** The window in which a key's failures count, from its first failure. */
+    static final Duration FAILURE_WINDOW = Duration.ofHours(1);
 
-    /** Beyond this many keys with failures, the first is forgotten. */
+    /** Beyond this many keys with failures, the oldest is evicted. */
     private static final int MAX_FAILING_KEYS = 50_000;
 
     /** The attachment of a version, with the bytes of its file. */
     record FiledSheet(Attachment<?> sheet, long bytes) {}
 
-    /** Whose share a filing takes. */
+    /** The party whose quota a filing is charged to. */
     sealed interface FilingPayer {}
 
     /** A member of staff, with all keys. */
     record StaffPayer(Hash person) implements FilingPayer {}
 
-    /** A key that the organisation has admitted, or keeps room for. */
+    /** A key that the organisation has admitted, or reserves capacity for. */
     record KnownPayer(AccountId key) implements FilingPayer {}
 
-    /** Any other key. It costs nothing to make, so its origin has a share too. */
-    record GuestPayer(AccountId key, List<String> origin) implements FilingPayer {}
+    /** Any other key. Keys are free to generate, so its origin has a quota too. */
+    record UnknownPayer(AccountId key, List<String> origin) implements FilingPayer {}
 
     private record FilingCharge(FilingPayer payer, FiledSheet filed) {}
 
@@ -69,90 +73,90 @@ final class FilingShares {
         }
     }
 
-    private final Predicate<Hash> isUnnamed;
+    private final Predicate<Hash> isUnreferenced;
     private final Supplier<Instant> clock;
 
     // Guarded by this.
-    private final List<FilingCharge> underWay = new ArrayList<>();
+    private final List<FilingCharge> inFlight = new ArrayList<>();
     private final List<FilingCharge> failed = new ArrayList<>();
     private final Map<FilingPayer, KeyFailures> failures = new LinkedHashMap<>();
 
-    /** @param isUnnamed whether this node still has a deposit that no final call names */
-    FilingShares(Predicate<Hash> isUnnamed, Supplier<Instant> clock) {
+    /** @param isUnreferenced whether this node still stores a deposit that no finalised call references */
+    FilingQuotas(Predicate<Hash> isUnreferenced, Supplier<Instant> clock) {
         this.clock = clock;
-        this.isUnnamed = isUnnamed;
+        this.isUnreferenced = isUnreferenced;
     }
 
     /**
-     * Does the work that deposits some versions and names them.
+     * Runs a filing, which deposits and references versions, within the payer's quota.
      *
-     * @throws LedgerBusyException if the payer's share is used up
+     * @throws LedgerBusyException if the quota is exhausted
      */
     <T> T within(FilingPayer payer, List<FiledSheet> versions, Supplier<T> filing) {
         List<FilingCharge> charges =
                 versions.stream().map(filed -> new FilingCharge(payer, filed)).toList();
-        // Staff import thousands of versions, which are named as the filing goes on.
-        int atOnce = payer instanceof StaffPayer ? Filing.VERSIONS_PER_TRANSACTION : charges.size();
-        List<FilingCharge> first = charges.stream().limit(atOnce).toList();
-        begin(payer, first);
+        // Staff import thousands of versions, which become referenced as the filing progresses.
+        int concurrent = payer instanceof StaffPayer ? DossierWriter.VERSIONS_PER_TRANSACTION : charges.size();
+        List<FilingCharge> first = charges.stream().limit(concurrent).toList();
+        acquire(payer, first);
         boolean hasFailed = true;
         try {
             T result = filing.get();
             hasFailed = false;
             return result;
         } finally {
-            end(first, hasFailed ? charges : List.of());
+            release(first, hasFailed ? charges : List.of());
         }
     }
 
-    private synchronized void begin(FilingPayer payer, List<FilingCharge> charges) {
-        failed.removeIf(charge -> !takesRoom(charge.filed().sheet()));
-        List<FilingCharge> all = new ArrayList<>(underWay);
+    private synchronized void acquire(FilingPayer payer, List<FilingCharge> charges) {
+        failed.removeIf(charge -> !usesCapacity(charge.filed().sheet()));
+        List<FilingCharge> all = new ArrayList<>(inFlight);
         all.addAll(failed);
-        boolean hasRoom =
-                payer instanceof StaffPayer ? hasRoomForStaff(payer, all) : hasRoomForKey(payer, bytesOf(charges), all);
-        if (!hasRoom || hasFailedTooOften(payer)) {
-            throw new LedgerBusyException("too many filings are under way, or have failed within an hour");
+        boolean hasCapacity =
+                payer instanceof StaffPayer ? hasCapacityForStaff(payer, all) : hasCapacityForKey(payer, bytesOf(charges), all);
+        if (!hasCapacity || hasFailedTooOften(payer)) {
+            throw new LedgerBusyException("too many filings are in flight, or have failed within an hour");
         }
-        underWay.addAll(charges);
+        inFlight.addAll(charges);
     }
 
     private boolean hasFailedTooOften(FilingPayer payer) {
         KeyFailures own = failures.computeIfPresent(
                 keyOf(payer), (key, known) -> clock.get().isBefore(known.until()) ? known : null);
-        return own != null && (own.count() >= MAX_OF_A_KEY || own.bytes() >= MAX_BYTES_OF_A_KEY);
+        return own != null && (own.count() >= MAX_PER_KEY || own.bytes() >= MAX_BYTES_PER_KEY);
     }
 
-    /** Only the holder's own limit stops a person who holds nothing. */
-    private static boolean hasRoomForStaff(FilingPayer person, List<FilingCharge> all) {
+    /** A person with no current usage is limited only by the custodian's own limit. */
+    private static boolean hasCapacityForStaff(FilingPayer person, List<FilingCharge> all) {
         List<FilingCharge> own = of(all, person::equals);
         return own.isEmpty()
-                || (PARTS_FOR_A_PERSON * own.size() < MAX_OF_SERVICE - all.size()
-                        && PARTS_FOR_A_PERSON * bytesOf(own) < MAX_BYTES_OF_SERVICE - bytesOf(all));
+                || (PERSON_DIVISOR * own.size() < MAX_TOTAL - all.size()
+                        && PERSON_DIVISOR * bytesOf(own) < MAX_TOTAL_BYTES - bytesOf(all));
     }
 
-    private static boolean hasRoomForKey(FilingPayer key, long bytes, List<FilingCharge> all) {
+    private static boolean hasCapacityForKey(FilingPayer key, long bytes, List<FilingCharge> all) {
         List<FilingCharge> own = of(all, payer -> keyOf(payer).equals(keyOf(key)));
-        if (own.size() >= MAX_OF_A_KEY || bytesOf(own) >= MAX_BYTES_OF_A_KEY) {
+        if (own.size() >= MAX_PER_KEY || bytesOf(own) >= MAX_BYTES_PER_KEY) {
             return false;
         }
         List<FilingCharge> others = of(all, payer -> !(payer instanceof StaffPayer));
-        long freePlaces = roomOf(key, MAX_OF_ALL) - others.size();
-        long freeBytes = roomOf(key, MAX_BYTES_OF_ALL) - bytesOf(others);
-        boolean isWithinPlaces =
-                PARTS_FOR_A_KEY * own.size() < freePlaces && heldByOrigin(key, others, List::size) < freePlaces;
-        boolean isWithinBytes = PARTS_FOR_A_KEY * bytesOf(own) < freeBytes
-                && heldByOrigin(key, others, FilingShares::bytesOf) < freeBytes
-                && (2 * bytes <= freeBytes || bytesOf(others) == 0); // large files leave room for small ones
-        return isWithinPlaces && (bytes == 0 || isWithinBytes);
+        long freeSlots = capacityOf(key, MAX_NON_STAFF) - others.size();
+        long freeBytes = capacityOf(key, MAX_NON_STAFF_BYTES) - bytesOf(others);
+        boolean isWithinSlots =
+                KEY_DIVISOR * own.size() < freeSlots && heldByOrigin(key, others, List::size) < freeSlots;
+        boolean isWithinBytes = KEY_DIVISOR * bytesOf(own) < freeBytes
+                && heldByOrigin(key, others, FilingQuotas::bytesOf) < freeBytes
+                && (2 * bytes <= freeBytes || bytesOf(others) == 0); // large files leave capacity for small ones
+        return isWithinSlots && (bytes == 0 || isWithinBytes);
     }
 
-    /** Guests leave the last third to known keys. */
-    private static long roomOf(FilingPayer key, long ofAll) {
-        return key instanceof GuestPayer ? ofAll - ofAll / 3 : ofAll;
+    /** The last third is reserved for known keys. */
+    private static long capacityOf(FilingPayer key, long total) {
+        return key instanceof UnknownPayer ? total - total / 3 : total;
     }
 
-    /** What the names of a guest's origin hold on average, as in {@link OriginShares}. */
+    /** Returns the average usage across the levels of an unknown caller's origin, as in {@link OriginPermits}. */
     private static double heldByOrigin(
             FilingPayer key, List<FilingCharge> all, ToLongFunction<List<FilingCharge>> amount) {
         return originOf(key).stream()
@@ -163,20 +167,20 @@ final class FilingShares {
     }
 
     private static List<String> originOf(FilingPayer payer) {
-        return payer instanceof GuestPayer guest ? guest.origin() : List.of();
+        return payer instanceof UnknownPayer guest ? guest.origin() : List.of();
     }
 
-    /** A key has one share, from whatever origin it calls. */
+    /** A key has one quota, regardless of origin. */
     private static FilingPayer keyOf(FilingPayer payer) {
-        return payer instanceof GuestPayer guest ? new KnownPayer(guest.key()) : payer;
+        return payer instanceof UnknownPayer guest ? new KnownPayer(guest.key()) : payer;
     }
 
     private static List<FilingCharge> of(List<FilingCharge> charges, Predicate<FilingPayer> payers) {
         return charges.stream().filter(charge -> payers.test(charge.payer())).toList();
     }
 
-    private synchronized void end(List<FilingCharge> ended, List<FilingCharge> left) {
-        underWay.removeAll(ended);
+    private synchronized void release(List<FilingCharge> ended, List<FilingCharge> left) {
+        inFlight.removeAll(ended);
         failed.addAll(left);
         left.stream()
                 .filter(charge -> !(charge.payer() instanceof StaffPayer))
@@ -186,15 +190,15 @@ final class FilingShares {
 
     private void countFailure(FilingCharge charge) {
         KeyFailures one = new KeyFailures(
-                clock.get().plus(FAILURE_TIME), 1, charge.filed().bytes());
+                clock.get().plus(FAILURE_WINDOW), 1, charge.filed().bytes());
         failures.merge(keyOf(charge.payer()), one, KeyFailures::plus);
         if (failures.size() > MAX_FAILING_KEYS) {
             failures.remove(failures.keySet().iterator().next());
         }
     }
 
-    private boolean takesRoom(Attachment<?> sheet) {
-        return sheet.draft().isEmpty() && isUnnamed.test(sheet.commitment());
+    private boolean usesCapacity(Attachment<?> sheet) {
+        return sheet.draft().isEmpty() && isUnreferenced.test(sheet.commitment());
     }
 
     private static long bytesOf(List<FilingCharge> charges) {

@@ -6,31 +6,31 @@ import java.util.function.Supplier;
 import org.tallystick.api.LedgerBusyException;
 
 /**
- * Bounds the workers of callers who are neither staff nor admitted. Regulars whom the application knows have seats that other guests
- * cannot take. No address or network gets all seats of a sort. Safe for use by several threads.
+ * Bulkhead for callers that are neither staff nor admitted. Callers known to the application have an additional, reserved pool
+ * of worker slots. No address or network can take all slots of a pool. Thread-safe.
  */
-final class GuestRoom {
-    private final OriginShares open;
-    private final OriginShares kept;
+final class PublicBulkhead {
+    private final OriginPermits open;
+    private final OriginPermits reserved;
 
-    GuestRoom(int open, int kept) {
-        this.open = new OriginShares(open);
-        this.kept = new OriginShares(kept);
+    PublicBulkhead(int open, int reserved) {
+        this.open = new OriginPermits(open);
+        this.reserved = new OriginPermits(reserved);
     }
 
     /**
-     * Does the work of a guest.
+     * Runs the work in a slot.
      *
-     * @param isRegular whether the caller may take a kept seat; asked only when it gets no open one
-     * @throws LedgerBusyException if there is no seat for the caller
+     * @param isKnownCaller whether the caller may use a reserved slot; evaluated only if no public slot is available
+     * @throws LedgerBusyException if no slot is available to the caller
      */
-    <T> T serve(List<String> origin, BooleanSupplier isRegular, Supplier<T> work) {
-        if (open.tryTake(origin)) {
-            return open.freeAfter(origin, work);
+    <T> T serve(List<String> origin, BooleanSupplier isKnownCaller, Supplier<T> work) {
+        if (open.tryAcquire(origin)) {
+            return open.runAndRelease(origin, work);
         }
-        if (isRegular.getAsBoolean() && kept.tryTake(origin)) {
-            return kept.freeAfter(origin, work);
+        if (isKnownCaller.getAsBoolean() && reserved.tryAcquire(origin)) {
+            return reserved.runAndRelease(origin, work);
         }
-        throw new LedgerBusyException("too many requests of guests are under way");
+        throw new LedgerBusyException("too many concurrent requests from non-members");
     }
 }

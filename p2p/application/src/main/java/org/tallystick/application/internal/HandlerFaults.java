@@ -13,49 +13,52 @@ import org.tallystick.api.SubmitException;
 import org.tallystick.application.DossierContract;
 import org.tallystick.application.Operation;
 import org.tallystick.gateway.WebApplication.OperationRejectedException;
-import org.tallystick.internal.runtime.FaultLog;
+import org.tallystick.internal.runtime.ThrottledErrorLog;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 
-/** Decides what callers and logs learn of a fault. The message of an unknown exception may quote personal data, so neither does. */
-final class HandlerFaults {
+/**
+ * Maps handler exceptions to responses and log entries. Messages of unknown exceptions may contain personal data, so both omit
+ * them.
+ */
+final class HandlerExceptionMapper {
     static final List<String> LANGUAGES = List.of("en", "nl");
 
     private static final int MAX_CAUSES = 8;
 
-    /** Reverts that say the service's mandate is incomplete or withdrawn; the operator must hear of them. */
-    private static final Set<String> OF_MANDATE = Set.of("MissingRole", "UnknownClass", "MayNotRead", "NoCustody");
+    /** Revert codes that indicate an incomplete or revoked mandate; these are logged for the operator. */
+    private static final Set<String> MANDATE_REVERTS = Set.of("MissingRole", "UnknownClass", "MayNotRead", "NoCustody");
 
-    private final FaultLog log = FaultLog.of(HandlerFaults.class);
+    private final ThrottledErrorLog log = ThrottledErrorLog.of(HandlerExceptionMapper.class);
 
     /**
-     * The exception for the gateway.
+     * Returns the exception to pass to the gateway.
      *
-     * @param isStaff only staff get the values of a revert, which may tell of other people
+     * @param isStaff only staff receive a revert's values, which may disclose data about other people
      */
-    RuntimeException forCaller(String operation, RuntimeException fault, boolean isStaff) {
-        if (fault instanceof CompletionException && fault.getCause() instanceof RuntimeException cause) {
+    RuntimeException forCaller(String operation, RuntimeException failure, boolean isStaff) {
+        if (failure instanceof CompletionException && failure.getCause() instanceof RuntimeException cause) {
             return forCaller(operation, cause, isStaff);
-        } else if (fault instanceof OperationRejectedException || fault instanceof LedgerBusyException) {
-            return fault;
-        } else if (fault instanceof RevertedException reverted) {
+        } else if (failure instanceof OperationRejectedException || failure instanceof LedgerBusyException) {
+            return failure;
+        } else if (failure instanceof RevertedException reverted) {
             return ofRevert(operation, reverted, isStaff);
-        } else if (fault instanceof Amount.OutOfRangeException) {
-            return Operation.refusal("OutOfRange");
-        } else if (fault instanceof LedgerException) {
-            log.add("the ledger cannot serve " + operation + " now", withoutMessages(fault));
+        } else if (failure instanceof Amount.OutOfRangeException) {
+            return Operation.rejection("OutOfRange");
+        } else if (failure instanceof LedgerException) {
+            log.add("the ledger cannot serve " + operation + " now", withoutMessages(failure));
             return new LedgerBusyException("the ledger cannot serve this now");
         }
-        return new IllegalStateException(operation + " has failed", withoutMessages(fault)); // the gateway logs it
+        return new IllegalStateException(operation + " has failed", withoutMessages(failure)); // the gateway logs it
     }
 
     private RuntimeException ofRevert(String operation, RevertedException reverted, boolean isStaff) {
         if (reverted.code().equals(DossierContract.IndexBehind.class.getSimpleName())) {
             return new LedgerBusyException("another server has filed meanwhile");
         }
-        if (OF_MANDATE.contains(reverted.code())) {
-            log.add(operation + " was refused with " + reverted.code(), reverted.getMessage());
+        if (MANDATE_REVERTS.contains(reverted.code())) {
+            log.add(operation + " was rejected with " + reverted.code(), reverted.getMessage());
         }
         Map<String, Object> values = new LinkedHashMap<>();
         if (isStaff) {
@@ -69,30 +72,30 @@ final class HandlerFaults {
         return new OperationRejectedException(reverted.code(), values);
     }
 
-    /** Logs a fault of an order's notes, which every reader of the order meets again. */
-    void logOfNotes(Hash order, RuntimeException fault) {
-        log.add("the notes of an order failed", new LedgerException("the order " + order, withoutMessages(fault)));
+    /** Logs a failure of an order's notes, which recurs each time the order is viewed. */
+    void logNotesFailure(Hash order, RuntimeException failure) {
+        log.add("the notes of an order failed", new LedgerException("the order " + order, withoutMessages(failure)));
     }
 
-    /** For an operator: the message if it has only what the ledger has, else the class. */
-    static String describe(RuntimeException fault) {
-        boolean isPublic = fault instanceof RevertedException
-                || fault instanceof LedgerBusyException
-                || fault instanceof SubmitException
-                || fault instanceof OperationRejectedException;
-        return isPublic ? fault.getMessage() : fault.getClass().getName();
+    /** Describes an exception for operators: the message if it contains only on-chain data, otherwise the class. */
+    static String describe(RuntimeException failure) {
+        boolean isPublic = failure instanceof RevertedException
+                || failure instanceof LedgerBusyException
+                || failure instanceof SubmitException
+                || failure instanceof OperationRejectedException;
+        return isPublic ? failure.getMessage() : failure.getClass().getName();
     }
 
-    /** A copy with the classes and stack traces of a fault and its causes. */
-    static Throwable withoutMessages(Throwable fault) {
-        return withoutMessages(fault, MAX_CAUSES);
+    /** Returns a copy of an exception and its causes with only class names and stack traces. */
+    static Throwable withoutMessages(Throwable failure) {
+        return withoutMessages(failure, MAX_CAUSES);
     }
 
-    private static Throwable withoutMessages(Throwable fault, int causes) {
+    private static Throwable withoutMessages(Throwable failure, int causes) {
         Throwable cause =
-                fault.getCause() == null || causes == 0 ? null : withoutMessages(fault.getCause(), causes - 1);
-        Throwable copy = new LedgerException(fault.getClass().getName(), cause);
-        copy.setStackTrace(fault.getStackTrace());
+                failure.getCause() == null || causes == 0 ? null : withoutMessages(failure.getCause(), causes - 1);
+        Throwable copy = new LedgerException(failure.getClass().getName(), cause);
+        copy.setStackTrace(failure.getStackTrace());
         return copy;
     }
 }

@@ -20,9 +20,9 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.TransactionSignature;
 
-/** Checks the signatures of a write as the ledger would, before any handler runs. Safe for use by several threads. */
-final class IntentCheck {
-    /** How far ahead the end of a write may be. */
+/** Verifies the signatures of a write as the ledger would, before any handler runs. Thread-safe. */
+final class IntentVerifier {
+    /** The maximum time until a write expires. */
     static final Duration MAX_VALIDITY = Duration.ofMinutes(10);
 
     private final ContractCodec codec = new DossierContract().codec();

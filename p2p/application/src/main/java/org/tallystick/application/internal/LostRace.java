@@ -4,17 +4,17 @@ import org.tallystick.api.RevertedException;
 import org.tallystick.application.DossierContract.Overtaken;
 import org.tallystick.gateway.WebApplication.OperationRejectedException;
 
-/** Recognises a filing that came second. The kit's own check refuses it, or else the contract reverts it. */
-public final class LostRace {
+/** Detects optimistic concurrency conflicts, whether the kit's own check rejected the filing or the contract reverted it. */
+public final class VersionConflicts {
 
     private static final String REASON = Overtaken.class.getSimpleName();
 
-    private LostRace() {}
+    private VersionConflicts() {}
 
-    /** Whether a fault says that the dossier has got another version since it was read. */
-    public static boolean explains(RuntimeException fault) {
-        return fault instanceof RevertedException reverted
+    /** Returns whether an exception means that the dossier got a new version after it was read. */
+    public static boolean isConflict(RuntimeException failure) {
+        return failure instanceof RevertedException reverted
                 ? REASON.equals(reverted.code())
-                : fault instanceof OperationRejectedException && REASON.equals(fault.getMessage());
+                : failure instanceof OperationRejectedException && REASON.equals(failure.getMessage());
     }
 }

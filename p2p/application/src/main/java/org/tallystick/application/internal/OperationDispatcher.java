@@ -29,13 +29,13 @@ import org.tallystick.application.KitOperations.SignedWrite;
 import org.tallystick.application.Operation;
 import org.tallystick.application.Request;
 import org.tallystick.application.Staff;
-import org.tallystick.application.internal.Blueprint.Registered;
-import org.tallystick.application.internal.Filing.Filer;
-import org.tallystick.application.internal.FilingShares.FilingPayer;
-import org.tallystick.application.internal.FilingShares.GuestPayer;
-import org.tallystick.application.internal.FilingShares.KnownPayer;
-import org.tallystick.application.internal.FilingShares.StaffPayer;
-import org.tallystick.application.internal.SendingShares.OperationUser;
+import org.tallystick.application.internal.ApplicationDefinition.RegisteredOperation;
+import org.tallystick.application.internal.DossierWriter.Filer;
+import org.tallystick.application.internal.FilingQuotas.FilingPayer;
+import org.tallystick.application.internal.FilingQuotas.UnknownPayer;
+import org.tallystick.application.internal.FilingQuotas.KnownPayer;
+import org.tallystick.application.internal.FilingQuotas.StaffPayer;
+import org.tallystick.application.internal.CallerTransactionQuotas.OperationUser;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.Signed;
@@ -47,13 +47,13 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 
-/** Takes a request through its checks to its handler, and into the journal. Safe for use by several threads; blocks. */
+/** Dispatches a request: applies limits and access checks, runs the handler and updates the journal. Thread-safe; blocks. */
 final class OperationDispatcher {
     /**
-     * The caller, and the person behind its key if there is one. The name is read only when a handler asks. An enrolment cannot be
-     * withdrawn, so it only puts a key into the journal.
+     * The caller and, if enrolled, the person who owns its key. The name is loaded lazily. Enrolment is irrevocable, so it only
+     * determines whether a key is journalled.
      *
-     * @param isStaff whether an enrolled key has a role now; all that staff get beyond guests rests on this
+     * @param isStaff whether an enrolled key currently has a role; all staff privileges depend on this
      */
     private record Caller(RunningKit kit, AccountId caller, List<String> origin, Optional<Hash> person, boolean isStaff)
             implements Request {
@@ -67,98 +67,98 @@ final class OperationDispatcher {
         }
 
         /** An access rule or a handler may have seen an enrolment that came after the request. */
-        Caller withPresentEnrolment() {
+        Caller withCurrentEnrolment() {
             return isEnrolled() ? this : new Caller(kit, caller, origin, kit.personOf(caller), isStaff);
         }
     }
 
-    /** Calls a minute of all keys that a rule accepts; it only bounds the table that counts them. */
-    private static final int MAX_OF_KNOWN = 100_000;
+    /** Total calls per minute for keys that a rule accepts; only bounds the size of the counter table. */
+    private static final int MAX_KNOWN_CALLS_PER_MINUTE = 100_000;
 
     private static final int MAX_SMALL_JSON = 8 << 10;
 
-    private static final int WORKERS_FOR_GUESTS = 24;
-    private static final int WORKERS_FOR_REGULARS = 24;
-    private static final int WORKERS_FOR_ADMITTED = 32;
+    private static final int PUBLIC_WORKERS = 24;
+    private static final int KNOWN_CALLER_WORKERS = 24;
+    private static final int ADMITTED_WORKERS = 32;
 
-    /** Staff may use any worker, and these are theirs alone. */
-    private static final int WORKERS_FOR_STAFF = 8;
+    /** Workers reserved for staff, who may also use any other worker. */
+    private static final int STAFF_WORKERS = 8;
 
-    static final int WORKERS = WORKERS_FOR_GUESTS + WORKERS_FOR_REGULARS + WORKERS_FOR_ADMITTED + WORKERS_FOR_STAFF;
+    static final int WORKERS = PUBLIC_WORKERS + KNOWN_CALLER_WORKERS + ADMITTED_WORKERS + STAFF_WORKERS;
 
     private final RunningKit kit;
-    private final PersonShares persons = new PersonShares(ApplicationService.WORKERS_FOR_A_KEY);
-    private final GuestRoom guests = new GuestRoom(WORKERS_FOR_GUESTS, WORKERS_FOR_REGULARS);
-    private final AdmittedSeats admitted;
+    private final PersonBulkhead personBulkhead = new PersonBulkhead(ApplicationService.MAX_WORKERS_PER_KEY);
+    private final PublicBulkhead publicBulkhead = new PublicBulkhead(PUBLIC_WORKERS, KNOWN_CALLER_WORKERS);
+    private final AdmittedBulkhead admittedBulkhead;
     private final Predicate<AccountId> hasStaffRole;
-    private final Predicate<AccountId> regulars;
-    private final IntentCheck intents = new IntentCheck();
-    private final RecentWrites recent = new RecentWrites();
-    private final ReadingJournal readings;
-    private final SendingShares sending;
-    private final CallerTurns parsing = new CallerTurns();
-    private final CallerTurns handling = new CallerTurns();
-    private final Map<String, RateLimit> limits = new ConcurrentHashMap<>();
-    private final Map<String, RateLimit> limitsOfKnown = new ConcurrentHashMap<>();
-    private final Map<String, OriginShares> places = new ConcurrentHashMap<>();
+    private final Predicate<AccountId> isKnownCaller;
+    private final IntentVerifier intents = new IntentVerifier();
+    private final IdempotencyCache recent = new IdempotencyCache();
+    private final ReadJournal readJournal;
+    private final CallerTransactionQuotas transactionQuotas;
+    private final CallerLocks parseLocks = new CallerLocks();
+    private final CallerLocks handlerLocks = new CallerLocks();
+    private final Map<String, OperationRateLimiter> limits = new ConcurrentHashMap<>();
+    private final Map<String, OperationRateLimiter> knownCallerLimits = new ConcurrentHashMap<>();
+    private final Map<String, OriginPermits> concurrencyLimits = new ConcurrentHashMap<>();
 
     OperationDispatcher(
-            RunningKit kit, Predicate<AccountId> hasStaffRole, Predicate<AccountId> regulars, Executor workers) {
+            RunningKit kit, Predicate<AccountId> hasStaffRole, Predicate<AccountId> isKnownCaller, Executor workers) {
         this.kit = kit;
         this.hasStaffRole = hasStaffRole;
-        this.regulars = regulars;
-        this.admitted = new AdmittedSeats(WORKERS_FOR_ADMITTED, workers);
-        this.readings = new ReadingJournal(kit.link());
-        this.sending = new SendingShares(kit.link()::quotaLeft);
+        this.isKnownCaller = isKnownCaller;
+        this.admittedBulkhead = new AdmittedBulkhead(ADMITTED_WORKERS, workers);
+        this.readJournal = new ReadJournal(kit.link());
+        this.transactionQuotas = new CallerTransactionQuotas(kit.link()::quotaLeft);
     }
 
-    RecentWrites recent() {
+    IdempotencyCache recent() {
         return recent;
     }
 
     /**
-     * The future is complete, unless this is a long poll, waits for a seat, or repeats a write that still runs. Throws what the gateway
-     * can send as it is.
+     * The returned future is already complete unless the request is a long poll, is queued for a slot, or retries an in-flight
+     * write. Exceptions are safe for the gateway to send as they are.
      */
-    CompletableFuture<Bytes> answer(Registered operation, SignedInCaller from, Bytes json) {
-        return whileInStep(operation, () -> {
+    CompletableFuture<Bytes> dispatch(RegisteredOperation operation, SignedInCaller from, Bytes json) {
+        return whileInSync(operation, () -> {
             AccountId account = from.account();
             Optional<Hash> person = kit.personOf(account);
             Caller caller =
                     new Caller(kit, account, from.origin(), person, person.isPresent() && hasStaffRole.test(account));
-            Supplier<CompletableFuture<Bytes>> work = () -> inPlace(operation, caller, json);
+            Supplier<CompletableFuture<Bytes>> work = () -> withConcurrencyLimit(operation, caller, json);
             if (caller.isStaff()) {
-                return persons.serve(caller.person().orElseThrow(), work);
+                return personBulkhead.serve(caller.person().orElseThrow(), work);
             }
             return isAdmitted(account)
-                    ? admitted.serve(account, () -> whileInStep(operation, work)) // it may have waited
-                    : guests.serve(from.origin(), () -> regulars.test(account), work);
+                    ? admittedBulkhead.serve(account, () -> whileInSync(operation, work)) // it may have waited
+                    : publicBulkhead.serve(from.origin(), () -> isKnownCaller.test(account), work);
         });
     }
 
-    private CompletableFuture<Bytes> whileInStep(Registered operation, Supplier<CompletableFuture<Bytes>> work) {
-        if (!kit.ledger().health().isRunning()) { // an answer from old blocks could be a wrong refusal
-            throw new LedgerBusyException("the node is not in step with the others");
+    private CompletableFuture<Bytes> whileInSync(RegisteredOperation operation, Supplier<CompletableFuture<Bytes>> work) {
+        if (!kit.ledger().health().isRunning()) { // stale state could cause a wrong rejection
+            throw new LedgerBusyException("the node is not in sync with the network");
         }
         try {
             return work.get();
-        } catch (LedgerException e) { // of the checks, such as while the service's key is away
-            throw kit.faults().forCaller(operation.name(), e, /* isStaff= */ false);
+        } catch (LedgerException e) { // from the checks, for example while the service key is unavailable
+            throw kit.exceptionMapper().forCaller(operation.name(), e, /* isStaff= */ false);
         }
     }
 
-    private CompletableFuture<Bytes> inPlace(Registered operation, Caller caller, Bytes json) {
+    private CompletableFuture<Bytes> withConcurrencyLimit(RegisteredOperation operation, Caller caller, Bytes json) {
         Supplier<CompletableFuture<Bytes>> work =
                 () -> operation.isWrite() ? write(operation, caller, json) : read(operation, caller, json);
-        int atOnce = operation.access().atOnce();
+        int atOnce = operation.access().maxConcurrent();
         if (atOnce == 0) {
             return work.get();
         }
-        OriginShares ofOperation = places.computeIfAbsent(operation.name(), name -> new OriginShares(atOnce));
-        if (!ofOperation.tryTake(caller.origin())) {
-            throw new LedgerBusyException("too many calls of this operation are under way");
+        OriginPermits ofOperation = concurrencyLimits.computeIfAbsent(operation.name(), name -> new OriginPermits(atOnce));
+        if (!ofOperation.tryAcquire(caller.origin())) {
+            throw new LedgerBusyException("too many concurrent calls of this operation");
         }
-        return ofOperation.freeAfter(caller.origin(), work);
+        return ofOperation.runAndRelease(caller.origin(), work);
     }
 
     private boolean isAdmitted(AccountId account) {
@@ -166,91 +166,91 @@ final class OperationDispatcher {
                 && kit.query(new OrganisationOf(account)).equals(Optional.of(kit.organisation()));
     }
 
-    private CompletableFuture<Bytes> read(Registered operation, Caller caller, Bytes json) {
+    private CompletableFuture<Bytes> read(RegisteredOperation operation, Caller caller, Bytes json) {
         admit(operation, caller);
-        Object asked = parse(operation.type(), json.toUtf8(), caller);
+        Object payload = parse(operation.type(), json.toUtf8(), caller);
         return guarded(operation, caller, () -> {
             Set<Hash> seen = new LinkedHashSet<>();
-            CompletableFuture<Bytes> answer = enteringRefusal(
+            CompletableFuture<Bytes> response = journallingRejection(
                     operation,
                     caller,
                     seen,
-                    () -> inTurn(operation, caller, () -> run(operation, asked, caller, seen)));
-            enterReadings(operation, caller, seen);
-            return answer;
+                    () -> sequentially(operation, caller, () -> run(operation, payload, caller, seen)));
+            journalReads(operation, caller, seen);
+            return response;
         });
     }
 
     /** Returns whether a rule accepts the caller, who is otherwise admitted as anyone. */
-    private boolean admit(Registered operation, Caller caller) {
+    private boolean admit(RegisteredOperation operation, Caller caller) {
         Access access = operation.access();
         boolean isKnown = guarded(operation, caller, () -> access.accepts(kit, caller.caller()));
         if (!isKnown) {
             Operation.require(access.perMinute() > 0, "NotAllowed");
-            limits.computeIfAbsent(operation.name(), name -> new RateLimit(access.perMinute()))
+            limits.computeIfAbsent(operation.name(), name -> new OperationRateLimiter(access.perMinute()))
                     .admit(caller.caller(), caller.origin(), kit.now());
         } else if (access.perCaller() > 0) {
-            limitsOfKnown
-                    .computeIfAbsent(operation.name(), name -> new RateLimit(MAX_OF_KNOWN, access.perCaller()))
+            knownCallerLimits
+                    .computeIfAbsent(operation.name(), name -> new OperationRateLimiter(MAX_KNOWN_CALLS_PER_MINUTE, access.perCaller()))
                     .admit(caller.caller(), caller.origin(), kit.now());
         }
         return isKnown;
     }
 
-    /** A repetition is answered before the access rule is asked: the first arrival may have ended the caller's right. */
-    private CompletableFuture<Bytes> write(Registered operation, Caller caller, Bytes json) {
+    /** A retry is served before the access rule is evaluated: the first attempt may have removed the caller's permission. */
+    private CompletableFuture<Bytes> write(RegisteredOperation operation, Caller caller, Bytes json) {
         SignedWrite write = (SignedWrite) parse(SignedWrite.class, json.toUtf8(), caller);
         Intent intent = write.intent(kit.organisation(), operation.name());
         IntentId id = new IntentId(caller.caller(), intent.number());
         Optional<CompletableFuture<Bytes>> earlier = recent.find(id, intent);
         if (earlier.isEmpty()) {
-            IntentCheck.requireInTime(intent.validUntil(), kit.now());
+            IntentVerifier.requireInTime(intent.validUntil(), kit.now());
             requireUnused(id, intent);
         }
         boolean isKnown = earlier.isEmpty() && admit(operation, caller);
         Signed<Intent> signed = intents.require(
                 kit.ledger().chainId(),
                 caller.caller(),
-                ServiceLink.await(kit.ledger().state().keys(caller.caller())),
+                ServiceAccount.await(kit.ledger().state().keys(caller.caller())),
                 intent,
                 write.signatures());
         if (earlier.isPresent()) {
             return earlier.get();
         }
-        Object asked = parse(operation.type(), write.body(), caller);
-        Caller present = caller.withPresentEnrolment();
-        return recent.once(
+        Object payload = parse(operation.type(), write.body(), caller);
+        Caller present = caller.withCurrentEnrolment();
+        return recent.runOnce(
                 id,
                 intent,
-                () -> guarded(operation, present, () -> carryOut(operation, asked, present, signed, isKnown)));
+                () -> guarded(operation, present, () -> execute(operation, payload, present, signed, isKnown)));
     }
 
-    /** Both marks are looked for, since a key can become staff between two arrivals. */
+    /** Checks both markers, since a key can become staff between two attempts. */
     private void requireUnused(IntentId id, Intent intent) {
-        MarkReceived mark = markOf(id, intent);
+        MarkReceived mark = markerOf(id, intent);
         Optional<Boolean> isSame = kit.query(new EnteredAs(id))
                 .map(intent.request()::equals)
                 .or(() -> kit.query(new ReceivedAs(mark.token())).map(mark.request()::equals));
         if (isSame.isPresent()) {
-            throw Operation.refusal(isSame.get() ? "AlreadyReceived" : "NumberUsed");
+            throw Operation.rejection(isSame.get() ? "AlreadyReceived" : "NumberUsed");
         }
     }
 
-    private MarkReceived markOf(IntentId id, Intent intent) {
+    private MarkReceived markerOf(IntentId id, Intent intent) {
         return new MarkReceived(
                 new DossierId(kit.organisation(), kit.secret("kit token " + TypedJson.write(id))),
                 kit.secret("kit request " + TypedJson.write(intent)));
     }
 
     /**
-     * A write of staff, or of an enrolled key that a rule accepts, is entered even if it sends nothing else. That of another caller needs
-     * a mark only beside an effect.
+     * A write by staff, or by an enrolled key that a rule accepts, is journalled even if it sends nothing else. Other callers'
+     * writes need a marker only if they have an effect.
      */
-    private Bytes carryOut(Registered operation, Object asked, Caller caller, Signed<Intent> signed, boolean isKnown) {
+    private Bytes execute(RegisteredOperation operation, Object payload, Caller caller, Signed<Intent> signed, boolean isKnown) {
         FilingPayer payer = payerOf(caller);
-        List<String> guestsOrigin = payer instanceof GuestPayer guest ? guest.origin() : List.of();
+        List<String> guestsOrigin = payer instanceof UnknownPayer guest ? guest.origin() : List.of();
         OperationUser user = new OperationUser(caller.caller(), guestsOrigin, operation.name());
-        Operation.require(caller.isStaff() || sending.hasRoom(user, kit.now()), "TooMuchToday");
+        Operation.require(caller.isStaff() || transactionQuotas.hasCapacity(user, kit.now()), "TooMuchToday");
         IntentId id = new IntentId(caller.caller(), signed.statement().number());
         Set<Hash> seen = new LinkedHashSet<>();
         List<Hash> named = new ArrayList<>();
@@ -260,29 +260,29 @@ final class OperationDispatcher {
             return new EnterWrite(signed, List.copyOf(named));
         };
         Supplier<Call<?>> mark =
-                () -> caller.withPresentEnrolment().isEnrolled() ? entry.get() : markOf(id, signed.statement());
-        LongConsumer charged = caller.isStaff() ? bytes -> {} : bytes -> sending.charge(user, bytes);
-        Transactions transactions = new Transactions(kit.link(), Optional.of(mark), charged);
+                () -> caller.withCurrentEnrolment().isEnrolled() ? entry.get() : markerOf(id, signed.statement());
+        LongConsumer charged = caller.isStaff() ? bytes -> {} : bytes -> transactionQuotas.charge(user, bytes);
+        ServiceTransactions transactions = new ServiceTransactions(kit.link(), Optional.of(mark), charged);
         Optional<AccountId> outsider = caller.isStaff() ? Optional.empty() : Optional.of(caller.caller());
         Filer filer = new Filer(transactions, caller.person().map(person -> id), outsider, Optional.of(payer));
         Request request = new SignedRequest(kit, caller, filer);
-        Bytes answer = enteringRefusal(
+        Bytes response = journallingRejection(
                         operation,
                         caller,
                         seen,
-                        () -> inTurn(operation, caller, () -> run(operation, asked, request, seen)))
+                        () -> sequentially(operation, caller, () -> run(operation, payload, request, seen)))
                 .join();
         if (caller.isEnrolled() && (caller.isStaff() || isKnown)) {
             transactions.send(List.of());
         }
         named.forEach(seen::remove);
-        enterReadings(operation, caller, seen);
-        return answer;
+        journalReads(operation, caller, seen);
+        return response;
     }
 
-    private void enterReadings(Registered operation, Caller caller, Set<Hash> seen) {
-        if (!seen.isEmpty() && caller.withPresentEnrolment().isEnrolled()) {
-            readings.enter(caller.caller(), operation.name(), seen);
+    private void journalReads(RegisteredOperation operation, Caller caller, Set<Hash> seen) {
+        if (!seen.isEmpty() && caller.withCurrentEnrolment().isEnrolled()) {
+            readJournal.recordReads(caller.caller(), operation.name(), seen);
         }
     }
 
@@ -291,63 +291,66 @@ final class OperationDispatcher {
         if (caller.isStaff()) {
             return new StaffPayer(caller.person().orElseThrow());
         }
-        return isAdmitted(key) || regulars.test(key) ? new KnownPayer(key) : new GuestPayer(key, caller.origin());
+        return isAdmitted(key) || isKnownCaller.test(key) ? new KnownPayer(key) : new UnknownPayer(key, caller.origin());
     }
 
-    /** A refusal can tell what a dossier holds, such as whose a number is. So staff get it only once their reading is entered. */
-    private <T> T enteringRefusal(Registered operation, Caller caller, Set<Hash> seen, Supplier<T> handler) {
+    /**
+     * A rejection can disclose dossier content, such as who owns a number, so staff receive it only after their reads are
+     * journalled.
+     */
+    private <T> T journallingRejection(RegisteredOperation operation, Caller caller, Set<Hash> seen, Supplier<T> handler) {
         try {
             return handler.get();
         } catch (RuntimeException e) {
             if (!(e instanceof LedgerBusyException)) {
-                enterReadings(operation, caller, seen);
+                journalReads(operation, caller, seen);
             }
             throw e;
         }
     }
 
-    private <T> T inTurn(Registered operation, Caller caller, Supplier<T> handler) {
-        return operation.access().takesTurns() ? handling.take(caller.isStaff(), handler) : handler.get();
+    private <T> T sequentially(RegisteredOperation operation, Caller caller, Supplier<T> handler) {
+        return operation.access().isSequential() ? handlerLocks.withLock(caller.isStaff(), handler) : handler.get();
     }
 
     /** The future is complete, unless the handler is that of a long poll. */
-    private CompletableFuture<Bytes> run(Registered operation, Object asked, Request request, Set<Hash> seen) {
+    private CompletableFuture<Bytes> run(RegisteredOperation operation, Object payload, Request request, Set<Hash> seen) {
         return kit.seen().into(seen, () -> {
             try {
-                Object answer = operation.handler().handle(asked, request);
-                return answer instanceof CompletableFuture<?> later
-                        ? later.handle((value, fault) -> jsonOf(operation, value, fault))
-                        : CompletableFuture.completedFuture(Bytes.utf8(TypedJson.write(answer)));
+                Object response = operation.handler().handle(payload, request);
+                return response instanceof CompletableFuture<?> later
+                        ? later.handle((value, failure) -> jsonOf(operation, value, failure))
+                        : CompletableFuture.completedFuture(Bytes.utf8(TypedJson.write(response)));
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
         });
     }
 
-    private Bytes jsonOf(Registered operation, Object answer, Throwable fault) {
-        if (fault != null) {
-            throw kit.faults()
+    private Bytes jsonOf(RegisteredOperation operation, Object response, Throwable failure) {
+        if (failure != null) {
+            throw kit.exceptionMapper()
                     .forCaller(
                             operation.name(),
-                            fault instanceof RuntimeException known ? known : new CompletionException(fault),
+                            failure instanceof RuntimeException known ? known : new CompletionException(failure),
                             false);
         }
-        return Bytes.utf8(TypedJson.write(answer));
+        return Bytes.utf8(TypedJson.write(response));
     }
 
-    private <T> T guarded(Registered operation, Caller caller, Supplier<T> work) {
+    private <T> T guarded(RegisteredOperation operation, Caller caller, Supplier<T> work) {
         try {
             return work.get();
         } catch (RuntimeException e) {
-            throw kit.faults().forCaller(operation.name(), e, caller.isStaff());
+            throw kit.exceptionMapper().forCaller(operation.name(), e, caller.isStaff());
         }
     }
 
-    /** Parsing can take a hundred times the memory of the text, so large requests take turns. */
+    /** Parsing can take a hundred times the size of the text in memory, so large requests are parsed sequentially. */
     private Object parse(Class<?> type, String json, Caller caller) {
         return json.length() <= MAX_SMALL_JSON
                 ? parse(type, json)
-                : parsing.take(caller.isStaff(), () -> parse(type, json));
+                : parseLocks.withLock(caller.isStaff(), () -> parse(type, json));
     }
 
     private static Object parse(Class<?> type, String json) {

@@ -22,7 +22,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.gateway.ReaderStatement;
+import org.tallystick.gateway.AccessToken;
 import org.tallystick.gateway.WebApplication.OperationRejectedException;
 import org.tallystick.internal.http.TimedExchange;
 import org.tallystick.internal.runtime.SystemRuntime;
@@ -30,67 +30,67 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.LedgerException;
 import org.tallystick.model.SafeText;
 
-/** Posts operations to a gateway with a reader's token, again and again until there is an answer. Safe for use by several threads. */
+/** Posts operations to a gateway with an access token, retrying with backoff until it gets a response. Thread-safe. */
 public final class OperationSender {
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(10);
-    private static final Duration LONGEST_PAUSE = Duration.ofMillis(250);
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
-    private static final Duration BEHIND_PATIENCE = Duration.ofSeconds(10);
-    private static final Duration LONGEST_ATTEMPT = Duration.ofSeconds(70);
-    private static final int MAX_ANSWER_BYTES = 4 << 20;
+    private static final Duration INITIAL_BACKOFF = Duration.ofMillis(10);
+    private static final Duration MAX_BACKOFF = Duration.ofMillis(250);
+    private static final Duration RETRY_TIMEOUT = Duration.ofMinutes(3);
+    private static final Duration BEHIND_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(70);
+    private static final int MAX_RESPONSE_BYTES = 4 << 20;
     private static final Duration TOKEN_LIFETIME = Duration.ofMinutes(5);
     private static final Duration TOKEN_MARGIN = Duration.ofMinutes(1);
     private static final int UNPROCESSABLE_CONTENT = 422;
-    private static final String UNREACHED = "the gateway could not be reached";
+    private static final String UNREACHABLE = "the gateway could not be reached";
 
-    /** Pending, behind, over budget, a proxy without its server, busy, and timed out. */
-    private static final Set<Integer> WORTH_REPEATING = Set.of(202, 409, 429, 502, 503, 504);
+    /** Pending, behind, rate-limited, bad gateway, busy and timed out. */
+    private static final Set<Integer> RETRYABLE_STATUSES = Set.of(202, 409, 429, 502, 503, 504);
 
     private record ProblemDocument(String reason, String detail, Optional<Map<String, Object>> values) {}
 
-    /** A success, or an answer that is worth repeating. */
-    private record Answer(int status, String text) {}
+    /** A successful or retryable response. */
+    private record Response(int status, String text) {}
 
     private final URI gateway;
     private final Clock clock;
-    private final Function<Instant, ReaderStatement> signIn;
-    private final Duration patience;
-    private ReaderStatement statement; // guarded by this
+    private final Function<Instant, AccessToken> signIn;
+    private final Duration retryTimeout;
+    private AccessToken accessToken; // guarded by this
 
-    /** With a function that signs a reader's statement until a time. */
-    public OperationSender(URI gateway, Clock clock, Function<Instant, ReaderStatement> signIn) {
-        this(gateway, clock, signIn, PATIENCE);
+    /** Creates a sender with a function that signs an access token for a given expiry. */
+    public OperationSender(URI gateway, Clock clock, Function<Instant, AccessToken> signIn) {
+        this(gateway, clock, signIn, RETRY_TIMEOUT);
     }
 
-    /** With the time after which a request is not repeated. */
-    OperationSender(URI gateway, Clock clock, Function<Instant, ReaderStatement> signIn, Duration patience) {
+    /** Creates a sender with a custom retry timeout. */
+    OperationSender(URI gateway, Clock clock, Function<Instant, AccessToken> signIn, Duration retryTimeout) {
         this.gateway = gateway;
         this.clock = clock;
         this.signIn = signIn;
-        this.patience = patience;
+        this.retryTimeout = retryTimeout;
     }
 
-    /** Asks until there is a value, with pauses that grow. No attempt begins after three minutes. */
+    /** Polls with increasing backoff until there is a value. No attempt starts after three minutes. */
     public static <T> T until(String what, Supplier<Optional<T>> attempt) {
-        return until(() -> what, PATIENCE, attempt);
+        return until(() -> what, RETRY_TIMEOUT, attempt);
     }
 
-    private static <T> T until(Supplier<String> what, Duration patience, Supplier<Optional<T>> attempt) {
-        long pause = FIRST_PAUSE.toNanos();
+    private static <T> T until(Supplier<String> what, Duration retryTimeout, Supplier<Optional<T>> attempt) {
+        long backoff = INITIAL_BACKOFF.toNanos();
         long began = SystemRuntime.CLOCK.millis();
-        while (SystemRuntime.CLOCK.millis() - began < patience.toMillis()
+        while (SystemRuntime.CLOCK.millis() - began < retryTimeout.toMillis()
                 && !Thread.currentThread().isInterrupted()) {
             Optional<T> value = attempt.get();
             if (value.isPresent()) {
                 return value.get();
             }
-            LockSupport.parkNanos(pause);
-            pause = Math.min(2 * pause, LONGEST_PAUSE.toNanos());
+            LockSupport.parkNanos(backoff);
+            backoff = Math.min(2 * backoff, MAX_BACKOFF.toNanos());
         }
-        throw new LedgerBusyException("waited in vain for " + what.get());
+        throw new LedgerBusyException("timed out waiting for " + what.get());
     }
 
-    /** The JSON of the answer. */
+    /** Posts an operation and returns the response JSON. */
     public String post(String operation, String json) {
         return postTo("/app/" + operation, json);
     }
@@ -99,14 +99,15 @@ public final class OperationSender {
         return request(path, Optional.of(Bytes.utf8(json)), http -> {});
     }
 
-    /** @param onRepeat runs before each attempt but the first */
-    String submit(String transaction, Runnable onRepeat) {
+    /** @param onRetry runs before each attempt but the first */
+    String submit(String transaction, Runnable onRetry) {
         Bytes json = Bytes.utf8(transaction);
         AtomicBoolean isFirst = new AtomicBoolean(true);
         return request("/v1/transactions", Optional.of(json), http -> {
-            http.setFixedLengthStreamingMode(json.size()); // or the JDK repeats it unnoticed when a connection breaks
+            // otherwise the JDK retries silently when a connection breaks
+            http.setFixedLengthStreamingMode(json.size());
             if (!isFirst.getAndSet(false)) {
-                onRepeat.run();
+                onRetry.run();
             }
         });
     }
@@ -115,9 +116,9 @@ public final class OperationSender {
         return request(path, Optional.empty(), http -> {});
     }
 
-    /** Asks a node that has reached a block. After ten seconds any node will do, as a restore may have lost that block. */
+    /** Queries a node that has reached a height. After ten seconds any node is accepted, as a restore may have lost that block. */
     String get(String path, long minHeight) {
-        long endMillis = SystemRuntime.CLOCK.millis() + BEHIND_PATIENCE.toMillis();
+        long endMillis = SystemRuntime.CLOCK.millis() + BEHIND_TIMEOUT.toMillis();
         return request(path, Optional.empty(), http -> {
             if (SystemRuntime.CLOCK.millis() < endMillis) {
                 http.setRequestProperty("ledger-min-height", Long.toString(minHeight));
@@ -126,55 +127,55 @@ public final class OperationSender {
     }
 
     private String request(String path, Optional<Bytes> json, Consumer<HttpURLConnection> beforeAttempt) {
-        AtomicReference<String> lastAnswer = new AtomicReference<>();
-        AtomicReference<String> lastFailure = new AtomicReference<>(UNREACHED);
+        AtomicReference<String> lastResponse = new AtomicReference<>();
+        AtomicReference<String> lastFailure = new AtomicReference<>(UNREACHABLE);
         Supplier<String> awaited = () ->
-                "an answer from " + path + " (" + Objects.requireNonNullElse(lastAnswer.get(), lastFailure.get()) + ")";
-        return until(awaited, patience, () -> {
+                "a response from " + path + " (" + Objects.requireNonNullElse(lastResponse.get(), lastFailure.get()) + ")";
+        return until(awaited, retryTimeout, () -> {
             try {
-                Answer answer = once(path, json, beforeAttempt);
-                if (answer.status() == HttpURLConnection.HTTP_OK) {
-                    return Optional.of(answer.text());
+                Response response = sendOnce(path, json, beforeAttempt);
+                if (response.status() == HttpURLConnection.HTTP_OK) {
+                    return Optional.of(response.text());
                 }
-                lastAnswer.set(describe(answer));
+                lastResponse.set(describe(response));
                 return Optional.empty();
-            } catch (HttpRetryException refused) {
-                throw reasonOf(refused);
-            } catch (IOException away) { // also a certificate that has expired or is not trusted
-                lastFailure.set(UNREACHED + ": " + away);
+            } catch (HttpRetryException rejection) {
+                throw reasonOf(rejection);
+            } catch (IOException unreachable) { // also a certificate that has expired or is not trusted
+                lastFailure.set(UNREACHABLE + ": " + unreachable);
                 return Optional.empty();
             }
         });
     }
 
-    private static String describe(Answer answer) {
-        String status = "the last had the status " + answer.status();
+    private static String describe(Response response) {
+        String status = "the last had the status " + response.status();
         try {
             return status + ": "
-                    + SafeText.line(TypedJson.readStored(ProblemDocument.class, answer.text())
+                    + SafeText.line(TypedJson.readStored(ProblemDocument.class, response.text())
                             .detail());
         } catch (MalformedException e) {
             return status;
         }
     }
 
-    /** Shows the token again, in a request that the JDK can repeat and that has no effect. */
-    private LedgerException reasonOf(HttpRetryException refused) {
+    /** Resends the token in a side-effect-free request that the JDK can retry, to read the rejection reason. */
+    private LedgerException reasonOf(HttpRetryException rejection) {
         try {
-            once("/v1/checks", Optional.of(Bytes.utf8("{}")), http -> {});
+            sendOnce("/v1/checks", Optional.of(Bytes.utf8("{}")), http -> {});
         } catch (LedgerException withReason) {
             return withReason;
         } catch (IOException | IllegalArgumentException | OperationRejectedException noReason) {
-            refused.addSuppressed(noReason);
+            rejection.addSuppressed(noReason);
         }
-        return new LedgerException("status " + refused.responseCode() + ": the token is refused", refused);
+        return new LedgerException("status " + rejection.responseCode() + ": the token was rejected", rejection);
     }
 
-    private Answer once(String path, Optional<Bytes> json, Consumer<HttpURLConnection> beforeAttempt)
+    private Response sendOnce(String path, Optional<Bytes> json, Consumer<HttpURLConnection> beforeAttempt)
             throws IOException {
         URI target = URI.create(gateway.toString().replaceAll("/+$", "") + path);
         HttpURLConnection http = (HttpURLConnection) target.toURL().openConnection(Proxy.NO_PROXY);
-        int limitMillis = (int) Math.min(LONGEST_ATTEMPT.toMillis(), patience.toMillis());
+        int limitMillis = (int) Math.min(ATTEMPT_TIMEOUT.toMillis(), retryTimeout.toMillis());
         http.setConnectTimeout(limitMillis);
         http.setReadTimeout(limitMillis);
         http.setInstanceFollowRedirects(false);
@@ -184,7 +185,7 @@ public final class OperationSender {
         return timed.run("tallystick-operation", Duration.ofMillis(limitMillis), () -> exchange(http, timed, json));
     }
 
-    private static Answer exchange(HttpURLConnection http, TimedExchange timed, Optional<Bytes> json)
+    private static Response exchange(HttpURLConnection http, TimedExchange timed, Optional<Bytes> json)
             throws IOException {
         if (json.isPresent()) {
             http.setRequestProperty("content-type", "application/json");
@@ -196,17 +197,17 @@ public final class OperationSender {
                 status < HttpURLConnection.HTTP_BAD_REQUEST ? http.getInputStream() : http.getErrorStream()) {
             if (in == null && status == HttpURLConnection.HTTP_UNAUTHORIZED) {
                 throw new HttpRetryException(
-                        "the JDK keeps no body of a 401 for a request that it cannot repeat", status);
+                        "the JDK discards the body of a 401 for a request that it cannot retry", status);
             }
-            String text = in == null ? "" : new String(timed.read(in, MAX_ANSWER_BYTES), StandardCharsets.UTF_8);
-            if (status != HttpURLConnection.HTTP_OK && !WORTH_REPEATING.contains(status)) {
-                throw faultOf(status, text);
+            String text = in == null ? "" : new String(timed.read(in, MAX_RESPONSE_BYTES), StandardCharsets.UTF_8);
+            if (status != HttpURLConnection.HTTP_OK && !RETRYABLE_STATUSES.contains(status)) {
+                throw toException(status, text);
             }
-            return new Answer(status, text);
+            return new Response(status, text);
         }
     }
 
-    private static RuntimeException faultOf(int status, String text) {
+    private static RuntimeException toException(int status, String text) {
         try {
             ProblemDocument problem = TypedJson.readStored(ProblemDocument.class, text);
             if (status == UNPROCESSABLE_CONTENT) {
@@ -223,9 +224,9 @@ public final class OperationSender {
 
     private synchronized String token() {
         Instant now = clock.instant();
-        if (statement == null || statement.until().isBefore(now.plus(TOKEN_MARGIN))) {
-            statement = signIn.apply(now.plus(TOKEN_LIFETIME));
+        if (accessToken == null || accessToken.until().isBefore(now.plus(TOKEN_MARGIN))) {
+            accessToken = signIn.apply(now.plus(TOKEN_LIFETIME));
         }
-        return statement.token();
+        return accessToken.token();
     }
 }

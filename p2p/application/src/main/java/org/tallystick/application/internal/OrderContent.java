@@ -22,7 +22,7 @@ import org.tallystick.contract.attachments.AttachmentRecords;
 import org.tallystick.contract.batch.BatchContract.Part;
 import org.tallystick.model.Hash;
 
-/** An order with its checked steps. */
+/** An order with its verified steps. */
 record OrderContent(RunningKit kit, Summary summary, FiledOrder filed, List<ApprovalsContract.Step> steps)
         implements Orders.Content {
     @Override
@@ -31,7 +31,7 @@ record OrderContent(RunningKit kit, Summary summary, FiledOrder filed, List<Appr
     }
 
     @Override
-    public <C extends Call<?>> List<C> carriedOut(Class<C> type) {
+    public <C extends Call<?>> List<C> executedCalls(Class<C> type) {
         return IntStream.range(0, steps.size())
                 .filter(index -> hasRun(index) && failure(index).isEmpty())
                 .boxed()
@@ -80,7 +80,7 @@ record OrderContent(RunningKit kit, Summary summary, FiledOrder filed, List<Appr
         return step.calls().stream().flatMap(call -> as(call, type).stream());
     }
 
-    /** Empty for a call of another type, and for bytes that the contract would not take. */
+    /** Returns empty for a call of another type, or for bytes that the contract cannot decode. */
     <C> Optional<C> as(Part call, Class<C> type) {
         ContractCodec codec = kit.ledger().state().codec(type);
         try {

@@ -19,22 +19,22 @@ import org.tallystick.contract.approvals.DeviceRecords.IsConfirmed;
 import org.tallystick.model.Hash;
 
 /**
- * Carries out the approved orders of the service's organisation. It keeps nothing itself: the ledger says which step is next, and
- * which orders are not closed. So it goes on after a crash or a takeover, and two of them do no harm. For one thread.
+ * Executes the approved orders of the service's organisation. Stateless: the ledger records the open orders and their next
+ * steps, so it resumes after a crash or failover, and two instances can safely run concurrently. Not thread-safe.
  */
 record OrderRunner(RunningKit kit, OrderStore orders) {
     /** A small order waits for at most this many steps of a large one. */
-    private static final int STEPS_PER_TURN = 1_000;
+    private static final int STEPS_PER_BATCH = 1_000;
 
-    /** The work for one order, which health names by its id if it fails. */
-    Chore choreOf(Hash order, Duration pause) {
-        return new Chore("carry out the order " + order, pause, () -> advance(order));
+    /** Returns the task for one order. The health check reports its failures with the order id. */
+    ApplicationTask taskOf(Hash order, Duration interval) {
+        return new ApplicationTask("execute the order " + order, interval, () -> advance(order));
     }
 
     private boolean advance(Hash order) {
         Standing standing = orders.summary(order).map(Summary::state).orElse(Standing.EXPIRED);
         if (standing == Standing.APPROVED) {
-            return runSteps(orders.content(order).orElseThrow(() -> Operation.refusal("StepsMissing")));
+            return runSteps(orders.content(order).orElseThrow(() -> Operation.rejection("StepsMissing")));
         } else if (standing.hasEnded()) {
             Clerk clerk = ServiceClerk.ofTask(kit);
             orders.content(order)
@@ -50,9 +50,9 @@ record OrderRunner(RunningKit kit, OrderStore orders) {
         Operation.require(!isHalted(order.summary().order()), "SignerWithdrawn");
         List<Run> runs = ApprovalsContract.runsOf(order.summary().order(), order.steps());
         int next = order.summary().done() + order.summary().failed();
-        List<Run> turn = runs.subList(next, Math.min(runs.size(), next + STEPS_PER_TURN));
+        List<Run> turn = runs.subList(next, Math.min(runs.size(), next + STEPS_PER_BATCH));
         try {
-            ServiceLink.await(kit.link().client().callInOrder(turn)).forEach(CallResult::resultOrThrow);
+            ServiceAccount.await(kit.link().client().callInOrder(turn)).forEach(CallResult::resultOrThrow);
         } catch (RevertedException e) {
             if (isStuckAt(order.summary())) {
                 throw e;
@@ -61,14 +61,14 @@ record OrderRunner(RunningKit kit, OrderStore orders) {
         return true;
     }
 
-    /** The steps of such an order would revert at each turn until it is rejected, and use up the organisation's quota. */
+    /** A halted order's steps would revert on every attempt until it is rejected, and exhaust the organisation's quota. */
     private boolean isHalted(Hash id) {
         return kit.query(new OrderOf(id)).filter(order -> order.isOpenAt(kit.now())).stream()
                 .flatMap(order -> Stream.concat(Stream.of(order.preparer()), order.approver().stream()))
                 .anyMatch(signer -> !kit.query(new IsConfirmed(kit.organisation(), signer.account())));
     }
 
-    /** An order that was rejected, has expired or was run by another process since it was read is no fault. */
+    /** It is not a failure if the order was rejected, expired or was executed by another process since it was read. */
     private boolean isStuckAt(Summary read) {
         return read.state() == Standing.APPROVED && orders.summary(read.order()).equals(Optional.of(read));
     }

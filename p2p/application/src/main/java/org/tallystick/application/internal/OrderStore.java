@@ -24,7 +24,7 @@ final class OrderStore implements Orders {
     private final RunningKit kit;
     private final String organisation;
 
-    /** By commitment. Steps are no personal data, and are only used while their dossier is kept. */
+    /** Keyed by commitment. Steps are not personal data, and are used only while their dossier is retained. */
     private final ErasableCache<List<ApprovalsContract.Step>> cache = new ErasableCache<>(CACHE_BYTES);
 
     OrderStore(RunningKit kit, String organisation) {
@@ -43,7 +43,7 @@ final class OrderStore implements Orders {
                         .map(steps -> new OrderContent(kit, summary(order).orElseThrow(), version.value(), steps)));
     }
 
-    /** The id covers all that the dossier says, so a later version cannot say anything else. */
+    /** The id commits to the dossier's entire content, so a later version cannot differ. */
     private Optional<Version<FiledOrder>> filed(Hash order) {
         return kit.dossiersOf(organisation)
                 .version(order, 1, FiledOrder.class)
@@ -109,7 +109,7 @@ final class OrderStore implements Orders {
 
     @Override
     public List<Content> open(OrderKind kind) {
-        return followed().stream()
+        return tracked().stream()
                 .flatMap(id -> summary(id).stream())
                 .filter(summary -> summary.kind().equals(kind.name()))
                 .filter(summary -> summary.state() == Standing.PREPARED || summary.state() == Standing.APPROVED)
@@ -118,7 +118,7 @@ final class OrderStore implements Orders {
     }
 
     /** The drafts and orders that the service has not closed. */
-    List<Hash> followed() {
+    List<Hash> tracked() {
         List<Hash> all = new ArrayList<>();
         List<Hash> page;
         do {

@@ -37,19 +37,19 @@ import org.tallystick.schema.SchemaDecoder;
 import org.tallystick.schema.ValueJson;
 
 /**
- * Shows an order to one reader. All of it is derived from the calls that were checked against its hash.
+ * Builds the views of an order for one reader. Everything is derived from calls that were verified against the order's hash.
  *
- * @param showsPrivate whether the reader may see what private dossiers hold
+ * @param showsPrivate whether the reader may see the content of private dossiers
  */
 record OrderViews(RunningKit kit, OrderStore orders, VersionChanges changes, boolean showsPrivate) {
     private static final int STEPS_PER_PAGE = 50;
     private static final int CALL_BYTES_PER_PAGE = 1 << 19;
-    private static final int BYTES_BESIDE_A_CALL = 32;
+    private static final int CALL_OVERHEAD_BYTES = 32;
 
-    OrderView show(ShowOrder asked) {
-        Optional<OrderContent> found = orders.content(asked.order());
+    OrderView show(ShowOrder request) {
+        Optional<OrderContent> found = orders.content(request.order());
         if (found.isEmpty()) {
-            Summary summary = orders.summary(asked.order()).orElseThrow(() -> Operation.refusal("NotFound"));
+            Summary summary = orders.summary(request.order()).orElseThrow(() -> Operation.rejection("NotFound"));
             return new OrderView(summary, false, Optional.empty(), List.of(), 0, 0, Map.of(), List.of());
         }
         OrderContent order = found.get();
@@ -57,7 +57,7 @@ record OrderViews(RunningKit kit, OrderStore orders, VersionChanges changes, boo
                 order.steps().stream().flatMap(step -> step.calls().stream()).toList();
         CallTotals totals = new CallTotals();
         calls.forEach(call -> totals.add(call.contract(), decoded(call)));
-        List<VersionChange> adopted = unseen(() ->
+        List<VersionChange> adopted = withoutJournal(() ->
                 calls.stream().flatMap(call -> changeOf(order, call).stream()).toList());
         Map<String, Integer> fields = new TreeMap<>();
         adopted.forEach(change -> changedFields(change).forEach(field -> fields.merge(field, 1, Integer::sum)));
@@ -82,25 +82,25 @@ record OrderViews(RunningKit kit, OrderStore orders, VersionChanges changes, boo
                                 .isPresent());
     }
 
-    /** Counting shows nobody's data, so it is not entered in the journal. */
-    private <T> T unseen(Supplier<T> counting) {
+    /** Counting discloses no personal data, so it is not journalled. */
+    private <T> T withoutJournal(Supplier<T> counting) {
         return kit.seen().into(new HashSet<>(), counting);
     }
 
     private static List<String> changedFields(VersionChange change) {
         return change.isNew()
                 ? List.of()
-                : change.fields().stream().map(Differences::fieldOf).distinct().toList();
+                : change.fields().stream().map(RecordDiff::fieldOf).distinct().toList();
     }
 
-    /** The kit cannot tell which sentence has what a private dossier holds, so reading one withholds them all. */
+    /** The kit cannot determine which note contains private data, so all are withheld if any private dossier was read. */
     private List<Note> notesWithoutPrivate(OrderContent order) {
         Set<Hash> read = new HashSet<>();
         List<Note> notes = kit.seen().into(read, () -> notes(order));
         return read.isEmpty() ? notes : List.of(Note.warning("NotesWithheld"));
     }
 
-    /** A fault in the application's sentences must neither hide the order nor pass for "no warnings". */
+    /** A failure in the application's notes must neither hide the order nor look like "no warnings". */
     private List<Note> notes(OrderContent order) {
         try {
             return kit.orderKind(order.summary().kind())
@@ -109,16 +109,16 @@ record OrderViews(RunningKit kit, OrderStore orders, VersionChanges changes, boo
         } catch (LedgerBusyException e) {
             throw e;
         } catch (RuntimeException e) {
-            kit.faults().logOfNotes(order.summary().order(), e);
+            kit.exceptionMapper().logNotesFailure(order.summary().order(), e);
             return List.of(Note.warning("NotesUnavailable"));
         }
     }
 
-    StepPage steps(ShowSteps asked) {
-        OrderContent order = require(asked.order());
+    StepPage steps(ShowSteps request) {
+        OrderContent order = require(request.order());
         List<StepView> page = new ArrayList<>();
-        for (int index = Math.max(0, asked.from()); index < order.steps().size(); index++) {
-            if (isWanted(order, index, asked)) {
+        for (int index = Math.max(0, request.from()); index < order.steps().size(); index++) {
+            if (matchesFilter(order, index, request)) {
                 if (page.size() == STEPS_PER_PAGE) {
                     return new StepPage(page, Optional.of(index));
                 }
@@ -132,17 +132,17 @@ record OrderViews(RunningKit kit, OrderStore orders, VersionChanges changes, boo
         return new StepPage(page, Optional.empty());
     }
 
-    private boolean isWanted(OrderContent order, int index, ShowSteps asked) {
+    private boolean matchesFilter(OrderContent order, int index, ShowSteps request) {
         List<Part> calls = order.steps().get(index).calls();
         Predicate<String> makes = name -> calls.stream()
                 .flatMap(call -> decoded(call).stream())
                 .anyMatch(call -> call.type().name().equals(name));
-        Predicate<String> alters = field -> unseen(() -> calls.stream()
+        Predicate<String> alters = field -> withoutJournal(() -> calls.stream()
                 .flatMap(call -> changeOf(order, call).stream())
                 .anyMatch(change -> changedFields(change).contains(field)));
-        return (!asked.failed().orElse(false) || order.failure(index).isPresent())
-                && asked.call().stream().allMatch(makes)
-                && asked.field().stream().allMatch(alters);
+        return (!request.failed().orElse(false) || order.failure(index).isPresent())
+                && request.call().stream().allMatch(makes)
+                && request.field().stream().allMatch(alters);
     }
 
     private CallView viewOf(OrderContent order, Part call) {
@@ -163,7 +163,7 @@ record OrderViews(RunningKit kit, OrderStore orders, VersionChanges changes, boo
         Map<String, String> text = new TreeMap<>();
         decoderOf(failure.contract()).ifPresent(decoder -> {
             try {
-                for (String language : HandlerFaults.LANGUAGES) {
+                for (String language : HandlerExceptionMapper.LANGUAGES) {
                     text.put(language, decoder.schema().describe(decoder.reason(failure.reverted()), language));
                 }
             } catch (MalformedException e) {
@@ -188,19 +188,19 @@ record OrderViews(RunningKit kit, OrderStore orders, VersionChanges changes, boo
         return Optional.ofNullable(kit.ledger().state().schemas().get(contract));
     }
 
-    CallPage calls(OrderCalls asked) {
-        List<ApprovalsContract.Step> steps = require(asked.order()).steps();
-        int from = Math.min(Math.max(0, asked.from()), steps.size());
+    CallPage calls(OrderCalls request) {
+        List<ApprovalsContract.Step> steps = require(request.order()).steps();
+        int from = Math.min(Math.max(0, request.from()), steps.size());
         int to = from;
         for (int bytes = 0; to < steps.size() && bytes < CALL_BYTES_PER_PAGE; to++) {
             bytes += steps.get(to).calls().stream()
-                    .mapToInt(call -> call.call().size() + BYTES_BESIDE_A_CALL)
+                    .mapToInt(call -> call.call().size() + CALL_OVERHEAD_BYTES)
                     .sum();
         }
         return new CallPage(steps.subList(from, to), to < steps.size() ? Optional.of(to) : Optional.empty());
     }
 
     private OrderContent require(Hash order) {
-        return orders.content(order).orElseThrow(() -> Operation.refusal("NotFound"));
+        return orders.content(order).orElseThrow(() -> Operation.rejection("NotFound"));
     }
 }

@@ -7,20 +7,20 @@ import java.util.function.Supplier;
 import org.tallystick.gateway.WebApplication.SignedInCaller;
 
 /**
- * Divides some places among the {@linkplain SignedInCaller#origin origins} of callers, however many keys each has. A place cannot be
- * taken back, so room is left in advance: a caller gets one only while the names of its origin hold, on average, fewer than are
- * free. One address thus gets half, and all addresses of one network three quarters. Safe for use by several threads.
+ * Shares permits fairly among caller {@linkplain SignedInCaller#origin origins}, regardless of how many keys each has. Permits
+ * cannot be preempted, so headroom is left: a caller gets one only while the levels of its origin hold, on average, fewer
+ * permits than are free. One address thus gets half, and one network three quarters. Thread-safe.
  */
-final class OriginShares {
-    private final Map<String, Integer> held = new HashMap<>(); // guarded by this; only names that hold a place
+final class OriginPermits {
+    private final Map<String, Integer> held = new HashMap<>(); // guarded by this; only origin levels that hold a permit
     private int free; // guarded by this
 
-    OriginShares(int places) {
-        this.free = places;
+    OriginPermits(int permits) {
+        this.free = permits;
     }
 
-    /** Takes a place, unless the origin has its share. */
-    synchronized boolean tryTake(List<String> origin) {
+    /** Acquires a permit, unless the origin has reached its fair share. */
+    synchronized boolean tryAcquire(List<String> origin) {
         long sum = origin.stream().mapToLong(name -> held.getOrDefault(name, 0)).sum();
         if (sum >= (long) origin.size() * free) {
             return false;
@@ -30,22 +30,22 @@ final class OriginShares {
         return true;
     }
 
-    /** Does work in a place that the origin has taken, and frees the place. */
-    <T> T freeAfter(List<String> origin, Supplier<T> work) {
+    /** Runs the work under an already acquired permit, and then releases it. */
+    <T> T runAndRelease(List<String> origin, Supplier<T> work) {
         try {
             return work.get();
         } finally {
-            free(origin);
+            release(origin);
         }
     }
 
-    /** Whether one of an origin's names holds a place. */
+    /** Whether any level of an origin holds a permit. */
     synchronized boolean holdsAny(List<String> origin) {
         return origin.stream().anyMatch(held::containsKey);
     }
 
-    /** Frees a place that the origin has taken. */
-    synchronized void free(List<String> origin) {
+    /** Releases a permit of the origin. */
+    synchronized void release(List<String> origin) {
         origin.forEach(name -> held.compute(name, (unused, count) -> count == 1 ? null : count - 1));
         free++;
     }

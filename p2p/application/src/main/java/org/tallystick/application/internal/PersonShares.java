@@ -6,37 +6,37 @@ import java.util.function.Supplier;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.model.Hash;
 
-/** Bounds the workers that all keys of one person hold together, since each sign-in gives another key. Safe for use by several threads. */
-final class PersonShares {
-    private final int share;
-    private final Map<Hash, Integer> running = new HashMap<>(); // guarded by this; only those that run something
+/** Bulkhead that limits the workers used by all keys of one person, since each sign-in creates a new key. Thread-safe. */
+final class PersonBulkhead {
+    private final int maxPerPerson;
+    private final Map<Hash, Integer> running = new HashMap<>(); // guarded by this; only persons with running requests
 
-    PersonShares(int share) {
-        this.share = share;
+    PersonBulkhead(int maxPerPerson) {
+        this.maxPerPerson = maxPerPerson;
     }
 
     /**
-     * Does the work of a person.
+     * Runs a person's work.
      *
-     * @throws LedgerBusyException if the person's share is taken
+     * @throws LedgerBusyException if the person has reached the limit
      */
     <T> T serve(Hash person, Supplier<T> work) {
-        enter(person);
+        acquire(person);
         try {
             return work.get();
         } finally {
-            leave(person);
+            release(person);
         }
     }
 
-    private synchronized void enter(Hash person) {
-        if (running.getOrDefault(person, 0) >= share) {
-            throw new LedgerBusyException("this person has " + share + " requests under way");
+    private synchronized void acquire(Hash person) {
+        if (running.getOrDefault(person, 0) >= maxPerPerson) {
+            throw new LedgerBusyException("this person has " + maxPerPerson + " requests in flight");
         }
         running.merge(person, 1, Integer::sum);
     }
 
-    private synchronized void leave(Hash person) {
+    private synchronized void release(Hash person) {
         running.compute(person, (unused, count) -> count == 1 ? null : count - 1);
     }
 }

@@ -7,11 +7,8 @@ import java.util.Map;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.model.AccountId;
 
-/**
- * Counts the calls of one operation in each minute: of all keys together, of each origin, and of each key. Safe for use by several
- * threads.
- */
-final class RateLimit {
+/** Fixed-window rate limiter for one operation: counts calls per minute in total, per origin and per key. Thread-safe. */
+final class OperationRateLimiter {
     private static final int SHARES = 10;
     private static final long MINUTE_MILLIS = 60_000;
 
@@ -19,28 +16,28 @@ final class RateLimit {
     private final int perCaller;
     private final Map<AccountId, Integer> byCaller = new HashMap<>(); // at most perMinute entries
     private long minute;
-    private OriginShares calls;
+    private OriginPermits calls;
 
-    RateLimit(int perMinute) {
+    OperationRateLimiter(int perMinute) {
         this(perMinute, perMinute / SHARES);
     }
 
-    RateLimit(int perMinute, int perCaller) {
+    OperationRateLimiter(int perMinute, int perCaller) {
         this.perCaller = perCaller;
         this.perMinute = perMinute;
-        this.calls = new OriginShares(perMinute);
+        this.calls = new OriginPermits(perMinute);
     }
 
-    /** Counts a call, or throws {@link LedgerBusyException}. A refused call counts for nothing. */
+    /** Counts a call, or throws {@link LedgerBusyException}. Rejected calls are not counted. */
     synchronized void admit(AccountId caller, List<String> origin, Instant now) {
         long present = Math.floorDiv(now.toEpochMilli(), MINUTE_MILLIS);
         if (present != minute) {
             minute = present;
-            calls = new OriginShares(perMinute);
+            calls = new OriginPermits(perMinute);
             byCaller.clear();
         }
-        if (byCaller.getOrDefault(caller, 0) >= perCaller || !calls.tryTake(origin)) {
-            throw new LedgerBusyException("this is asked too often; try again in a minute");
+        if (byCaller.getOrDefault(caller, 0) >= perCaller || !calls.tryAcquire(origin)) {
+            throw new LedgerBusyException("rate limit exceeded; retry in a minute");
         }
         byCaller.merge(caller, 1, Integer::sum);
     }

@@ -13,43 +13,43 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
 /**
- * Enters in the journal which dossiers a member of staff is shown, before the answer leaves. A key that sees a dossier through one
- * operation again within ten minutes gets no second entry. Safe for use by several threads.
+ * Records in the journal which dossiers a staff member views, before the response is sent. Repeated reads of a dossier by the
+ * same key and operation within ten minutes are deduplicated. Thread-safe.
  */
-final class ReadingJournal {
-    private static final Duration SAME_READING = Duration.ofMinutes(10);
-    private static final int MAX_REMEMBERED = 100_000;
+final class ReadJournal {
+    private static final Duration DEDUPLICATION_WINDOW = Duration.ofMinutes(10);
+    private static final int MAX_CACHED_READS = 100_000;
 
-    private record Sight(AccountId key, String operation, Hash dossier) {}
+    private record DossierRead(AccountId key, String operation, Hash dossier) {}
 
-    private final ServiceLink link;
-    private final Map<Sight, Instant> entered = new LinkedHashMap<>(); // guarded by this; the oldest first
+    private final ServiceAccount link;
+    private final Map<DossierRead, Instant> recorded = new LinkedHashMap<>(); // guarded by this; the oldest first
 
-    ReadingJournal(ServiceLink link) {
+    ReadJournal(ServiceAccount link) {
         this.link = link;
     }
 
-    void enter(AccountId key, String operation, Collection<Hash> dossiers) {
+    void recordReads(AccountId key, String operation, Collection<Hash> dossiers) {
         Instant now = link.now();
         List<Hash> fresh = dossiers.stream()
-                .filter(dossier -> !isRecent(new Sight(key, operation, dossier), now))
+                .filter(dossier -> !isRecent(new DossierRead(key, operation, dossier), now))
                 .toList();
         List<List<EnterReading>> entries = Chunks.of(fresh, DossierContract.MAX_BATCH).stream()
                 .map(some -> List.of(new EnterReading(link.organisation(), key, operation, some)))
                 .toList();
-        new Transactions(link, Optional.empty()).sendEach(entries, reason -> false);
-        fresh.forEach(dossier -> remember(new Sight(key, operation, dossier), now));
+        new ServiceTransactions(link, Optional.empty()).sendEach(entries, reason -> false);
+        fresh.forEach(dossier -> remember(new DossierRead(key, operation, dossier), now));
     }
 
-    private synchronized boolean isRecent(Sight sight, Instant now) {
-        return entered.getOrDefault(sight, Instant.MIN).isAfter(now.minus(SAME_READING));
+    private synchronized boolean isRecent(DossierRead read, Instant now) {
+        return recorded.getOrDefault(read, Instant.MIN).isAfter(now.minus(DEDUPLICATION_WINDOW));
     }
 
-    private synchronized void remember(Sight sight, Instant now) {
-        entered.remove(sight);
-        entered.put(sight, now);
-        if (entered.size() > MAX_REMEMBERED) {
-            entered.remove(entered.keySet().iterator().next());
+    private synchronized void remember(DossierRead read, Instant now) {
+        recorded.remove(read);
+        recorded.put(read, now);
+        if (recorded.size() > MAX_CACHED_READS) {
+            recorded.remove(recorded.keySet().iterator().next());
         }
     }
 }

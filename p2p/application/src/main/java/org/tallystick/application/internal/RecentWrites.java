@@ -13,25 +13,25 @@ import org.tallystick.application.Operation;
 import org.tallystick.model.Bytes;
 
 /**
- * The writes that run or ran a moment ago, so that a repetition gets the same answer and starts nothing. What drops out of it is
- * still covered by its mark on the ledger. Safe for use by several threads.
+ * Idempotency cache of in-flight and recent writes: a retry gets the same response and is not executed again. Evicted writes
+ * are still deduplicated by their marker on the ledger. Thread-safe.
  */
-final class RecentWrites {
+final class IdempotencyCache {
     static final int MAX_WRITES = 50_000;
-    static final int MAX_ANSWER_BYTES = 16 << 20;
+    static final int MAX_RESPONSE_BYTES = 16 << 20;
 
-    private static final class Known {
+    private static final class CachedWrite {
         final Intent intent;
-        CompletableFuture<Bytes> answer;
+        CompletableFuture<Bytes> response;
         int bytes;
 
-        Known(Intent intent, CompletableFuture<Bytes> answer) {
+        CachedWrite(Intent intent, CompletableFuture<Bytes> response) {
             this.intent = intent;
-            this.answer = answer;
+            this.response = response;
         }
     }
 
-    /** A caller can give all its numbers one hash code. The map then needs an order, or it searches them one by one. */
+    /** A caller can choose numbers with colliding hash codes. The map then needs comparable keys to avoid a linear search. */
     private record OrderedId(IntentId id) implements Comparable<OrderedId> {
         @Override
         public int compareTo(OrderedId other) {
@@ -40,21 +40,21 @@ final class RecentWrites {
         }
     }
 
-    private final Map<OrderedId, Known> writes = new LinkedHashMap<>(); // the oldest first
-    private long answerBytes;
+    private final Map<OrderedId, CachedWrite> writes = new LinkedHashMap<>(); // the oldest first
+    private long responseBytes;
 
-    /** The answer of an earlier arrival; refuses another request under the same number. */
+    /** Returns the response to an earlier attempt; rejects a different request with the same number. */
     synchronized Optional<CompletableFuture<Bytes>> find(IntentId id, Intent intent) {
-        Known known = writes.get(new OrderedId(id));
-        Operation.require(known == null || known.intent.equals(intent), "NumberUsed");
-        return Optional.ofNullable(known).map(found -> found.answer.copy());
+        CachedWrite cached = writes.get(new OrderedId(id));
+        Operation.require(cached == null || cached.intent.equals(intent), "NumberUsed");
+        return Optional.ofNullable(cached).map(found -> found.response.copy());
     }
 
-    /** Runs a write on this thread unless it is known. One that ends as busy is forgotten, so that it can be tried again. */
-    CompletableFuture<Bytes> once(IntentId id, Intent intent, Supplier<Bytes> write) {
-        CompletableFuture<Bytes> answer = new CompletableFuture<>();
+    /** Runs a write on this thread unless it is cached. A write that fails as busy is evicted, so that it can be retried. */
+    CompletableFuture<Bytes> runOnce(IntentId id, Intent intent, Supplier<Bytes> write) {
+        CompletableFuture<Bytes> response = new CompletableFuture<>();
         OrderedId key = new OrderedId(id);
-        Known own = new Known(intent, answer);
+        CachedWrite own = new CachedWrite(intent, response);
         synchronized (this) {
             Optional<CompletableFuture<Bytes>> earlier = find(id, intent);
             if (earlier.isPresent()) {
@@ -65,33 +65,33 @@ final class RecentWrites {
         try {
             Bytes json = write.get();
             weigh(key, own, json.size());
-            answer.complete(json);
+            response.complete(json);
         } catch (RuntimeException | Error e) {
             if (e instanceof LedgerBusyException) {
                 remove(key);
             }
-            answer.completeExceptionally(e);
+            response.completeExceptionally(e);
         }
-        return answer.copy();
+        return response.copy();
     }
 
-    private synchronized void weigh(OrderedId id, Known known, int bytes) {
+    private synchronized void weigh(OrderedId id, CachedWrite cached, int bytes) {
         if (writes.containsKey(id)) {
-            known.bytes = bytes;
-            answerBytes += bytes;
+            cached.bytes = bytes;
+            responseBytes += bytes;
         }
         trim();
     }
 
     private synchronized void remove(OrderedId id) {
-        Known known = writes.remove(id);
-        answerBytes -= known == null ? 0 : known.bytes;
+        CachedWrite cached = writes.remove(id);
+        responseBytes -= cached == null ? 0 : cached.bytes;
     }
 
-    /** Forgets the writes whose time is over, and the oldest beyond the bounds. */
+    /** Evicts expired writes, and the oldest writes above the limits. */
     synchronized void expire(Instant now) {
         writes.entrySet().stream()
-                .filter(write -> write.getValue().answer.isDone()
+                .filter(write -> write.getValue().response.isDone()
                         && write.getValue().intent.validUntil().isBefore(now))
                 .map(Map.Entry::getKey)
                 .toList()
@@ -100,14 +100,14 @@ final class RecentWrites {
     }
 
     private void trim() {
-        while (writes.size() > MAX_WRITES || answerBytes > MAX_ANSWER_BYTES) {
+        while (writes.size() > MAX_WRITES || responseBytes > MAX_RESPONSE_BYTES) {
             remove(writes.keySet().iterator().next());
         }
     }
 
-    /** Drops all answers, also those that are yet to come, since they may have personal data. The writes stay known. */
-    synchronized void forgetAnswers() {
-        CompletableFuture<Bytes> gone = CompletableFuture.failedFuture(Operation.refusal("AlreadyReceived"));
-        writes.values().forEach(known -> known.answer = gone);
+    /** Discards all responses, including pending ones, since they may contain personal data. The writes are still deduplicated. */
+    synchronized void discardResponses() {
+        CompletableFuture<Bytes> gone = CompletableFuture.failedFuture(Operation.rejection("AlreadyReceived"));
+        writes.values().forEach(cached -> cached.response = gone);
     }
 }

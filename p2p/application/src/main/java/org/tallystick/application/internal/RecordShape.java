@@ -14,8 +14,8 @@ import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
 
 /**
- * The fields and constructor of a record class, for {@link TypedJson}. Looking them up by reflection costs more than the JSON
- * itself, so the shape is kept with the class until that is unloaded. Immutable.
+ * Cached reflection metadata of a record class, for {@link TypedJson}. Looking up fields and constructor costs more than the
+ * JSON conversion, so they are cached until the class is unloaded. Immutable.
  *
  * @param names of the fields, in their order
  * @param isTagged whether its JSON names its type, as that of a statement or of an option of a sealed interface does
@@ -24,7 +24,7 @@ record RecordShape(List<Member> members, List<String> names, boolean isTagged, C
     private static final ClassValue<RecordShape> SHAPES = new ClassValue<>() {
         @Override
         protected RecordShape computeValue(Class<?> type) {
-            return examine(type);
+            return introspect(type);
         }
     };
 
@@ -74,7 +74,7 @@ record RecordShape(List<Member> members, List<String> names, boolean isTagged, C
         return SHAPES.get(type);
     }
 
-    private static RecordShape examine(Class<?> type) {
+    private static RecordShape introspect(Class<?> type) {
         List<RecordComponent> components = List.of(type.getRecordComponents());
         boolean isOption = Stream.of(type.getInterfaces()).anyMatch(Class::isSealed);
         try {
@@ -91,7 +91,7 @@ record RecordShape(List<Member> members, List<String> names, boolean isTagged, C
         }
     }
 
-    /** A record of these fields; the exception's cause is what its constructor has thrown. */
+    /** Instantiates the record. An exception from its constructor is wrapped as the cause. */
     Object construct(Object... fields) throws InvocationTargetException {
         try {
             return constructor.newInstance(fields);

@@ -29,39 +29,39 @@ import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
-/** The {@link Kit} of one node, and the parts behind it. */
+/** The {@link Kit} implementation of one node, and its components. */
 final class RunningKit implements Kit {
-    private final IntentCheck signatures = new IntentCheck();
-    private final ServiceLink link;
+    private final IntentVerifier signatures = new IntentVerifier();
+    private final ServiceAccount link;
     private final String responsible;
     private final Supplier<URI> address;
-    private final SqlLists lists;
-    private final Catalogue catalogue = new Catalogue();
-    private final SeenDossiers seen = new SeenDossiers();
-    private final HandlerFaults faults = new HandlerFaults();
+    private final ProjectedSqlTables lists;
+    private final DossierKindRegistry dossierKinds = new DossierKindRegistry();
+    private final DossierReadTracker seen = new DossierReadTracker();
+    private final HandlerExceptionMapper exceptionMapper = new HandlerExceptionMapper();
     private final VersionReader reader;
-    private final Filing filing;
+    private final DossierWriter writer;
 
     // These three are filled before the node starts, and only read afterwards.
     private final Map<String, DossierIndex> indexes = new TreeMap<>();
     private final Map<String, OrderStore> orders = new TreeMap<>();
     private final Map<String, OrderKind> orderKinds = new TreeMap<>();
 
-    RunningKit(ServiceLink link, String responsible, Supplier<URI> address, SqlLists lists) {
+    RunningKit(ServiceAccount link, String responsible, Supplier<URI> address, ProjectedSqlTables lists) {
         this.link = link;
         this.responsible = responsible;
         this.address = address;
         this.lists = lists;
-        this.reader = new VersionReader(link, catalogue);
+        this.reader = new VersionReader(link, dossierKinds);
         for (String organisation : List.of(link.organisation(), responsible)) {
-            indexes.put(organisation, new DossierIndex(organisation, link, catalogue, reader, lists));
+            indexes.put(organisation, new DossierIndex(organisation, link, dossierKinds, reader, lists));
             orders.put(organisation, new OrderStore(this, organisation));
         }
-        FilingShares shares =
-                new FilingShares(commitment -> link.ledger().attachments().isUnnamed(commitment), link::now);
-        this.filing = new Filing(dossiersOf(link.organisation()), shares);
-        catalogue.add(Kind.of(StaffName.class).listed().searchedBy(staff -> List.of(staff.name())));
-        catalogue.add(Kind.of(FiledOrder.class).listed());
+        FilingQuotas shares =
+                new FilingQuotas(commitment -> link.ledger().attachments().isUnreferenced(commitment), link::now);
+        this.writer = new DossierWriter(dossiersOf(link.organisation()), shares);
+        dossierKinds.add(Kind.of(StaffName.class).listed().searchedBy(staff -> List.of(staff.name())));
+        dossierKinds.add(Kind.of(FiledOrder.class).listed());
     }
 
     @Override
@@ -105,7 +105,7 @@ final class RunningKit implements Kit {
         ContractCodec access = state.codec(AccessContract.RequireRole.class);
         Bytes question =
                 access.encode(new AccessContract.RequireRole(account, role, organisation(), Amount.ZERO, now()));
-        return state.queryHere(access.id(), question) instanceof QueryResult.Answer;
+        return state.queryBlocking(access.id(), question) instanceof QueryResult.Answer;
     }
 
     @Override
@@ -113,8 +113,8 @@ final class RunningKit implements Kit {
         return query(new ApprovalsContract.PersonOf(organisation(), key));
     }
 
-    HandlerFaults faults() {
-        return faults;
+    HandlerExceptionMapper exceptionMapper() {
+        return exceptionMapper;
     }
 
     Staff staff(String organisation, Hash person) {
@@ -135,13 +135,13 @@ final class RunningKit implements Kit {
                 && signatures.isSigned(
                         codec.message(chainId, signed.statement(), signed.signer()),
                         signed.signer(),
-                        ServiceLink.await(ledger().state().keys(signed.signer())),
+                        ServiceAccount.await(ledger().state().keys(signed.signer())),
                         signed.signatures());
     }
 
     @Override
     public Hash secret(String use) {
-        return link.lastingSecret(use);
+        return link.persistentSecret(use);
     }
 
     @Override
@@ -152,7 +152,7 @@ final class RunningKit implements Kit {
     @Override
     public DossierStore dossiersOf(String organisation) {
         return new DossierStore(
-                organisation, link, catalogue, reader, seen, Optional.ofNullable(indexes.get(organisation)));
+                organisation, link, dossierKinds, reader, seen, Optional.ofNullable(indexes.get(organisation)));
     }
 
     @Override
@@ -165,7 +165,7 @@ final class RunningKit implements Kit {
     }
 
     @Override
-    public SqlLists lists() {
+    public ProjectedSqlTables lists() {
         return lists;
     }
 
@@ -186,21 +186,21 @@ final class RunningKit implements Kit {
         return Optional.ofNullable(orderKinds.get(name));
     }
 
-    void requireKept(OrderKind kind) {
+    void requireRegistered(OrderKind kind) {
         if (!orderKinds.containsKey(kind.name())) {
-            throw new IllegalArgumentException(kind.name() + " is no kind of order; give it to Definition.order");
+            throw new IllegalArgumentException(kind.name() + " is not a registered kind of order; pass it to Definition.order");
         }
     }
 
-    ServiceLink link() {
+    ServiceAccount link() {
         return link;
     }
 
-    Catalogue catalogue() {
-        return catalogue;
+    DossierKindRegistry dossierKinds() {
+        return dossierKinds;
     }
 
-    SeenDossiers seen() {
+    DossierReadTracker seen() {
         return seen;
     }
 
@@ -208,8 +208,8 @@ final class RunningKit implements Kit {
         return reader;
     }
 
-    Filing filing() {
-        return filing;
+    DossierWriter writer() {
+        return writer;
     }
 
     Collection<DossierIndex> indexes() {

@@ -12,8 +12,8 @@ import org.tallystick.application.Dossiers.Kind;
 import org.tallystick.model.Hash;
 
 /**
- * Makes the terms under which the index finds an organisation's dossiers. Each is a keyed hash, so the database holds no personal
- * data, and a copy of it tells nothing without the service's key.
+ * Computes the blind index terms of an organisation's dossiers. Each term is a keyed hash, so the database contains no personal
+ * data, and a copy reveals no terms without the service key.
  *
  * @param secret derives a hash from a text
  */
@@ -28,13 +28,13 @@ record SearchTerms(String organisation, Function<String, Hash> secret) {
         return term(kind, "drafts", "");
     }
 
-    /** Of the versions that could not be read yet. */
+    /** Returns the term that marks versions that could not be read yet. */
     String ofGaps(Shelf shelf) {
         return term(Void.class, "gaps", shelf.name());
     }
 
-    /** Of the versions that did not fit their kind. */
-    String ofUnfit(Shelf shelf) {
+    /** Returns the term that marks versions that did not match their kind. */
+    String ofMalformed(Shelf shelf) {
         return term(Void.class, "unfit", shelf.name());
     }
 
@@ -73,7 +73,7 @@ record SearchTerms(String organisation, Function<String, Hash> secret) {
         return terms;
     }
 
-    /** Tells this organisation's rows from others in the same table. */
+    /** Distinguishes this organisation's rows from others in the same table. */
     String scope() {
         return term(Void.class, "scope", "");
     }

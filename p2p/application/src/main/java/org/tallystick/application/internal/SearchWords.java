@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** Splits texts into words for searching, without accents and capitals. */
+/** Tokenises text for searching, folding case and accents. */
 final class SearchWords {
-    /** The beginnings of a word that are indexed beside the word itself. More would make an import slower. */
+    /** The lengths of the prefixes that are indexed in addition to the word. More would slow down imports. */
     private static final List<Integer> PREFIX_LENGTHS = List.of(3, 6);
 
     private static final int MAX_WORDS = 200;
@@ -27,7 +27,7 @@ final class SearchWords {
                 .toList();
     }
 
-    /** The indexed beginnings of a word, the shortest first. */
+    /** Returns the indexed prefixes of a word, shortest first. */
     static List<String> prefixes(String word) {
         return PREFIX_LENGTHS.stream()
                 .filter(length -> length <= word.length())
@@ -35,7 +35,7 @@ final class SearchWords {
                 .toList();
     }
 
-    /** Whether each wanted word begins one of the words. */
+    /** Whether each search word is a prefix of one of the words. */
     static boolean match(List<String> wanted, List<String> words) {
         return wanted.stream().allMatch(start -> words.stream().anyMatch(word -> word.startsWith(start)));
     }

@@ -4,8 +4,8 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.tallystick.model.Hash;
 
-/** Collects the private dossiers that a handler reads on its thread, so that no handler has to remember the journal. */
-final class SeenDossiers {
+/** Tracks the private dossiers that a handler reads on its thread, so that reads are journalled automatically. */
+final class DossierReadTracker {
     @SuppressWarnings("ThreadLocalUsage") // one for each application, and set only while its handlers run
     private final ThreadLocal<Set<Hash>> seen = new ThreadLocal<>();
 
@@ -24,7 +24,7 @@ final class SeenDossiers {
         }
     }
 
-    void note(Hash dossier) {
+    void recordRead(Hash dossier) {
         Set<Hash> dossiers = seen.get();
         if (dossiers != null) {
             dossiers.add(dossier);

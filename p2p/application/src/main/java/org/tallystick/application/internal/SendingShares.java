@@ -9,103 +9,104 @@ import java.util.function.LongSupplier;
 import org.tallystick.model.AccountId;
 
 /**
- * Bounds what callers who are not staff have the service spend of its organisation's quota in a day, whether the transactions succeed
- * or revert: for each key, for each origin of guests, for all guests, and for all known keys. Each bound is a part of what the ledger
- * says is left, so a restart, which forgets the counts, gives only parts of the rest. The first bytes count for each operation apart,
- * so a thief who has a key cannot use up the operation that stops it. The rest does not grow with the number of operations.
- * Safe for use by several threads.
+ * Daily limits on how much of the organisation's quota the service spends for non-staff callers, whether the transactions
+ * succeed or revert. Limits apply per key, per origin of unknown keys, to all unknown keys, and to all known keys. Thread-safe.
+ *
+ * <p>Each limit is a fraction of the quota remaining on the ledger, so a restart, which resets the counters, grants only
+ * fractions of the remainder. The minimum allowance is counted per operation, so an attacker with a stolen key cannot exhaust
+ * the operation that blocks that key. The rest does not grow with the number of operations.
  */
-final class SendingShares {
-    /** A key or origin that has used less, some twenty small transactions, goes on longest. */
+final class CallerTransactionQuotas {
+    /** Keys and origins below this usage, about twenty small transactions, are throttled last. */
     static final long MIN_BYTES = 64 << 10;
 
-    /** Beyond that a key gets one of this many parts of what the quota has left at one operation, and two at all together. */
-    static final int PARTS = 64;
+    /** Above the minimum, a key gets the remaining quota divided by this per operation, and twice that in total. */
+    static final int KEY_DIVISOR = 64;
 
-    /** At all operations together. */
-    private static final int PARTS_FOR_AN_ORIGIN = 16;
+    /** The divisor for an origin, across all operations. */
+    private static final int ORIGIN_DIVISOR = 16;
 
     /** No operation has this name. */
     private static final String ALL_OPERATIONS = "*";
 
-    /** Beyond this many counts, the one that was idle longest is forgotten. */
+    /** Beyond this many counters, the least recently used is evicted. */
     private static final int MAX_SENDERS = 100_000;
 
     /**
-     * A key at one operation.
+     * A key's use of one operation.
      *
-     * @param origin of a guest, whose key costs nothing to make; empty for a key that the organisation knows
+     * @param origin the origin of an unknown key, since keys are free to generate; empty for a key that the organisation knows
      */
     record OperationUser(AccountId key, List<String> origin, String operation) {
-        boolean isGuest() {
+        boolean isUnknown() {
             return !origin.isEmpty();
         }
     }
 
-    /** A key, or one name of an origin, at one operation or at all. */
+    /** Counter key: a key or an origin level, for one operation or for all. */
     private record CountedSender(Object keyOrName, String operation) {}
 
     private final LongSupplier bytesLeft;
 
     // Guarded by this.
     private final Map<CountedSender, Long> used = new LinkedHashMap<>(16, 0.75f, /* accessOrder= */ true);
-    private long usedByGuests;
+    private long usedByUnknown;
     private long usedByKnown;
     private Instant day = Instant.MIN;
 
-    /** @param bytesLeft what the service may still be charged; may block */
-    SendingShares(LongSupplier bytesLeft) {
+    /** @param bytesLeft supplies the service's remaining quota; may block */
+    CallerTransactionQuotas(LongSupplier bytesLeft) {
         this.bytesLeft = bytesLeft;
     }
 
-    boolean hasRoom(OperationUser user, Instant now) {
+    boolean hasCapacity(OperationUser user, Instant now) {
         long left = bytesLeft.getAsLong();
         synchronized (this) {
-            beginDay(now.truncatedTo(ChronoUnit.DAYS));
-            long ofKey = usedBy(user.key(), user.operation());
-            boolean hasItsPart = ofKey >= left / PARTS || usedBy(user.key(), ALL_OPERATIONS) >= 2 * (left / PARTS);
-            if (ofKey >= MIN_BYTES && hasItsPart) {
+            startDay(now.truncatedTo(ChronoUnit.DAYS));
+            long usedByKey = usedBy(user.key(), user.operation());
+            boolean hasItsPart = usedByKey >= left / KEY_DIVISOR || usedBy(user.key(), ALL_OPERATIONS) >= 2 * (left / KEY_DIVISOR);
+            if (usedByKey >= MIN_BYTES && hasItsPart) {
                 return false;
             }
-            return user.isGuest() ? hasRoomForGuest(user, left) : hasRoomForKnown(ofKey, left);
+            return user.isUnknown() ? hasCapacityForUnknown(user, left) : hasCapacityForKnown(usedByKey, left);
         }
     }
 
-    /** Guests together get a third of the quota, and those of modest origins go on until half is used. */
-    private boolean hasRoomForGuest(OperationUser guest, long left) {
-        return usedByOrigin(guest, guest.operation()) < MIN_BYTES
-                ? usedByGuests <= left
-                : usedByOrigin(guest, ALL_OPERATIONS) * PARTS_FOR_AN_ORIGIN < left && usedByGuests <= left / 2;
+    /** Unknown keys share a third of the quota; those from low-usage origins may continue until half is used. */
+    private boolean hasCapacityForUnknown(OperationUser unknown, long left) {
+        return usedByOrigin(unknown, unknown.operation()) < MIN_BYTES
+                ? usedByUnknown <= left
+                : usedByOrigin(unknown, ALL_OPERATIONS) * ORIGIN_DIVISOR < left && usedByUnknown <= left / 2;
     }
 
-    private double usedByOrigin(OperationUser guest, String operation) {
-        return guest.origin().stream()
+    private double usedByOrigin(OperationUser unknown, String operation) {
+        return unknown.origin().stream()
                 .mapToLong(name -> usedBy(name, operation))
                 .average()
                 .orElseThrow();
     }
 
-    /** Known keys together get half of what others have left, and modest ones go on until three quarters are used. */
-    private boolean hasRoomForKnown(long ofKey, long left) {
-        return ofKey < MIN_BYTES ? usedByKnown / 3 <= left : usedByKnown <= left;
+    /** Known keys share half of what others have left; low-usage keys may continue until three quarters are used. */
+    private boolean hasCapacityForKnown(long usedByKey, long left) {
+        return usedByKey < MIN_BYTES ? usedByKnown / 3 <= left : usedByKnown <= left;
     }
 
     private long usedBy(Object keyOrName, String operation) {
         return used.getOrDefault(new CountedSender(keyOrName, operation), 0L);
     }
 
-    private void beginDay(Instant today) {
+    private void startDay(Instant today) {
         if (today.isAfter(day)) {
             day = today;
             used.clear();
-            usedByGuests = 0;
+            usedByUnknown = 0;
             usedByKnown = 0;
         }
     }
 
     synchronized void charge(OperationUser user, long bytes) {
-        if (user.isGuest()) {
-            usedByGuests += bytes;
+        if (user.isUnknown()) {
+            usedByUnknown += bytes;
         } else {
             usedByKnown += bytes;
         }

@@ -11,58 +11,58 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * The same work for each of several things, in turns on one thread. Work that fails has its own pause and its own warning, so it
- * neither delays nor hides the rest. Only {@link #warnings()} is for other threads.
+ * Runs one task per key, round-robin on a single thread. A failing task has its own backoff and warning, so it neither delays
+ * nor hides the others. Only {@link #warnings()} is thread-safe.
  *
- * @param <K> names a thing
+ * @param <K> the key type
  */
-final class SeparateChores<K> {
-    private static final int MAX_NAMED = 5;
+final class KeyedTaskScheduler<K> {
+    private static final int MAX_WARNINGS = 5;
 
-    private final Function<K, Chore> choreOf;
+    private final Function<K, ApplicationTask> taskFactory;
     private final Supplier<Instant> clock;
     private final Map<K, Retry> failing = new LinkedHashMap<>();
     private volatile List<String> warnings = List.of();
 
-    private record Retry(Chore chore, Instant failedAt) {
-        /** Also when the clock has been set back. */
+    private record Retry(ApplicationTask task, Instant failedAt) {
+        /** Also true if the clock has been set back. */
         boolean isDueAt(Instant now) {
-            return Duration.between(failedAt, now).abs().compareTo(chore.nextPause()) >= 0;
+            return Duration.between(failedAt, now).abs().compareTo(task.nextDelay()) >= 0;
         }
     }
 
-    SeparateChores(Function<K, Chore> choreOf, Supplier<Instant> clock) {
-        this.choreOf = choreOf;
+    KeyedTaskScheduler(Function<K, ApplicationTask> taskFactory, Supplier<Instant> clock) {
+        this.taskFactory = taskFactory;
         this.clock = clock;
     }
 
-    /** Attempts the work for each thing whose pause is over, forgets things that are not listed, and says whether any has more to do. */
-    boolean turn(List<K> things) {
-        failing.keySet().retainAll(new HashSet<>(things));
+    /** Runs the task of each key whose backoff has elapsed, evicts unlisted keys, and returns whether any task has more work. */
+    boolean runRound(List<K> keys) {
+        failing.keySet().retainAll(new HashSet<>(keys));
         boolean hasMore = false;
-        for (K thing : things) {
-            Retry retry = failing.get(thing);
+        for (K key : keys) {
+            Retry retry = failing.get(key);
             if (retry == null) {
-                hasMore |= attempt(thing, choreOf.apply(thing));
+                hasMore |= attempt(key, taskFactory.apply(key));
             } else if (retry.isDueAt(clock.get())) {
-                hasMore |= attempt(thing, retry.chore());
+                hasMore |= attempt(key, retry.task());
             }
         }
         warnings = describeFailures();
         return hasMore;
     }
 
-    /** As of the last turn: the five things that have failed for longest, and the number of the others. */
+    /** Returns, as of the last round, warnings for the five longest-failing tasks and a count of the others. */
     List<String> warnings() {
         return warnings;
     }
 
-    private boolean attempt(K thing, Chore chore) {
-        boolean hasMore = chore.attempt();
-        if (chore.warning().isPresent()) {
-            failing.put(thing, new Retry(chore, clock.get()));
+    private boolean attempt(K key, ApplicationTask task) {
+        boolean hasMore = task.attempt();
+        if (task.warning().isPresent()) {
+            failing.put(key, new Retry(task, clock.get()));
         } else {
-            failing.remove(thing);
+            failing.remove(key);
         }
         return hasMore;
     }
@@ -70,10 +70,10 @@ final class SeparateChores<K> {
     private List<String> describeFailures() {
         List<String> lines = new ArrayList<>();
         failing.values().stream()
-                .limit(MAX_NAMED)
-                .forEach(retry -> retry.chore().warning().ifPresent(lines::add));
-        if (failing.size() > MAX_NAMED) {
-            lines.add("The log names " + (failing.size() - MAX_NAMED) + " more of this kind.");
+                .limit(MAX_WARNINGS)
+                .forEach(retry -> retry.task().warning().ifPresent(lines::add));
+        if (failing.size() > MAX_WARNINGS) {
+            lines.add("The log names " + (failing.size() - MAX_WARNINGS) + " more of this kind.");
         }
         return List.copyOf(lines);
     }

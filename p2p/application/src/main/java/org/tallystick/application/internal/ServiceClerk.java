@@ -9,7 +9,7 @@ import org.tallystick.application.DossierContract.DossierId;
 import org.tallystick.application.DossierContract.VersionId;
 import org.tallystick.application.Dossiers.Edit;
 import org.tallystick.application.Dossiers.Version;
-import org.tallystick.application.internal.Filing.Filer;
+import org.tallystick.application.internal.DossierWriter.Filer;
 import org.tallystick.contract.Call;
 
 /** The {@link Clerk} of one request or task. */
@@ -22,12 +22,12 @@ class ServiceClerk implements Clerk {
         this.filer = filer;
     }
 
-    /** For work that no caller has asked for. */
+    /** Creates a clerk for a background task. */
     static Clerk ofTask(RunningKit kit) {
         return new ServiceClerk(
                 kit,
                 new Filer(
-                        new Transactions(kit.link(), Optional.empty()),
+                        new ServiceTransactions(kit.link(), Optional.empty()),
                         Optional.empty(),
                         Optional.empty(),
                         Optional.empty()));
@@ -62,22 +62,22 @@ class ServiceClerk implements Clerk {
 
     @Override
     public <T extends Record> Version<T> file(Edit<T> edit, Call<?>... with) {
-        return kit.filing().file(filer, List.of(edit), false, List.of(with)).get(0);
+        return kit.writer().file(filer, List.of(edit), false, List.of(with)).get(0);
     }
 
     @Override
     public <T extends Record> List<Version<T>> fileAll(List<Edit<T>> edits) {
-        return kit.filing().file(filer, edits, false, List.of());
+        return kit.writer().file(filer, edits, false, List.of());
     }
 
     @Override
     public <T extends Record> Version<T> draft(Edit<T> edit, Call<?>... with) {
-        return kit.filing().file(filer, List.of(edit), true, List.of(with)).get(0);
+        return kit.writer().file(filer, List.of(edit), true, List.of(with)).get(0);
     }
 
     @Override
     public <T extends Record> List<Version<T>> draftAll(List<Edit<T>> edits) {
-        return kit.filing().file(filer, edits, true, List.of());
+        return kit.writer().file(filer, edits, true, List.of());
     }
 
     @Override

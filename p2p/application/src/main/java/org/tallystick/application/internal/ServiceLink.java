@@ -25,24 +25,24 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 import org.tallystick.node.NodeApplication;
 
-/** The ledger as the service sees it: its account, its secrets, and blocking queries. Safe for use by several threads. */
-final class ServiceLink {
+/** The service's access to the ledger: its account, its secrets and blocking queries. Thread-safe. */
+final class ServiceAccount {
     /** The signer whose setting is {@link Application#FIRST_SERVICE_KEY}. */
     private static final String FIRST_SIGNER = "first-service";
 
     private final String organisation;
     private final Signer key;
     private final AccountId account;
-    private final SecretsOfKey presentSecrets;
-    private final SecretsOfKey firstSecrets;
+    private final LazySecrets currentSecrets;
+    private final LazySecrets originalSecrets;
     private volatile Ledger ledger;
 
-    /** The key is asked at first use, so a device that is away delays no start. Two threads may both ask; they get the same. */
-    private final class SecretsOfKey {
+    /** Derived lazily, so an unavailable HSM does not delay startup. Two threads may race; both get the same result. */
+    private final class LazySecrets {
         private final Signer source;
         private volatile Secrets secrets;
 
-        SecretsOfKey(Signer source) {
+        LazySecrets(Signer source) {
             this.source = source;
         }
 
@@ -54,14 +54,14 @@ final class ServiceLink {
         }
     }
 
-    ServiceLink(String organisation, NodeApplication.Values values) {
+    ServiceAccount(String organisation, NodeApplication.Values values) {
         this.organisation = organisation;
         this.key = values.signer(Application.SERVICE);
         this.account = AccountCodec.idOf(key.publicKey());
-        this.presentSecrets = new SecretsOfKey(key);
-        this.firstSecrets = values.text(Application.FIRST_SERVICE_KEY).isEmpty()
-                ? presentSecrets
-                : new SecretsOfKey(values.signer(FIRST_SIGNER));
+        this.currentSecrets = new LazySecrets(key);
+        this.originalSecrets = values.text(Application.FIRST_SERVICE_KEY).isEmpty()
+                ? currentSecrets
+                : new LazySecrets(values.signer(FIRST_SIGNER));
     }
 
     void start(Ledger started) {
@@ -97,10 +97,10 @@ final class ServiceLink {
     }
 
     <R> R query(Query<R> query) {
-        return state().queryHere(query);
+        return state().queryBlocking(query);
     }
 
-    /** The state, for a read on this thread. A handler that only reads never waits, so it must notice here that it is to end. */
+    /** Returns the state for a read on this thread. A read-only handler never blocks, so interruption must be checked here. */
     LedgerState state() {
         if (Thread.currentThread().isInterrupted()) {
             throw new LedgerBusyException("the application is closing");
@@ -123,27 +123,27 @@ final class ServiceLink {
         return query(new CountersOf(of));
     }
 
-    /** The block whose state queries read now. No earlier answer is from a later one. */
+    /** Returns the block whose state queries currently read. No earlier result comes from a later block. */
     BlockRef blockOfState() {
         ContractCodec codec = state().codec(CountersOf.class);
-        QueryResult result = state().queryHere(codec.id(), codec.encode(new CountersOf(organisation)));
+        QueryResult result = state().queryBlocking(codec.id(), codec.encode(new CountersOf(organisation)));
         if (result instanceof QueryResult.Answer answer) {
             return answer.at();
         }
-        throw new LedgerException("the contract of dossiers does not answer: " + result);
+        throw new LedgerException("the query to the dossiers contract failed: " + result);
     }
 
-    /** From the present key, for what can be made again, such as the index. */
+    /** Derives a secret from the current key, for data that can be rebuilt, such as the index. */
     Hash secret(String use) {
-        return presentSecrets.derive(use);
+        return currentSecrets.derive(use);
     }
 
-    /** From the first key, for marks that stay on the ledger or in dossiers. */
-    Hash lastingSecret(String use) {
-        return firstSecrets.derive(use);
+    /** Derives a secret from the original key, for values that persist on the ledger or in dossiers. */
+    Hash persistentSecret(String use) {
+        return originalSecrets.derive(use);
     }
 
-    /** Waits as {@code join} does, but ends when the application closes, and throws the fault itself. */
+    /** Like {@code join}, but aborts when the application closes, and throws the unwrapped cause. */
     static <T> T await(CompletableFuture<T> future) {
         try {
             return future.get();

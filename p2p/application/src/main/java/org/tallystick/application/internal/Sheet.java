@@ -25,7 +25,7 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.LedgerException;
 
-/** What an attachment says of a version, without its file: the name of its kind, and its JSON. */
+/** The stored content of a version, excluding its file: the name of its kind and its JSON. */
 record Sheet(String kind, String content, boolean hasFile) {
     /** All personal records have the same fields. */
     static Sheet read(LedgerAttachments.OpenAttachment attachment) throws MalformedException {
@@ -35,7 +35,7 @@ record Sheet(String kind, String content, boolean hasFile) {
                     (PrivateSheet) PersonalCodec.of(PrivateSheet.class).value(parts);
             return new Sheet(stored.kind(), stored.content(), stored.hasFile());
         } catch (LedgerException e) {
-            throw new MalformedException("the attachment is no sheet of a dossier");
+            throw new MalformedException("the attachment is not a dossier sheet");
         }
     }
 
@@ -59,7 +59,7 @@ record Sheet(String kind, String content, boolean hasFile) {
         return Attachment.of(sheet).about(new AccountId(dossier.id())).keptFor(dossier.organisation());
     }
 
-    /** Without the content, which must not reach a log. */
+    /** Omits the content, which must not be logged. */
     @Override
     public String toString() {
         return "sheet";

@@ -13,7 +13,7 @@ import org.tallystick.application.Request;
 import org.tallystick.application.Secrets;
 import org.tallystick.application.Staff;
 import org.tallystick.application.WriteRequest;
-import org.tallystick.application.internal.Filing.Filer;
+import org.tallystick.application.internal.DossierWriter.Filer;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.approvals.ApprovalsContract;
 import org.tallystick.contract.approvals.ApprovalsContract.Office;
@@ -21,7 +21,7 @@ import org.tallystick.contract.approvals.ApprovalsContract.PrepareOrder;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
-/** A write whose signature has been checked. */
+/** A write request whose signature has been verified. */
 final class SignedRequest extends ServiceClerk implements WriteRequest {
     private final Request from;
 
@@ -45,10 +45,10 @@ final class SignedRequest extends ServiceClerk implements WriteRequest {
         return from.staff();
     }
 
-    /** The service chooses the statement's number and the order's end, so the order has its id before it is signed. */
+    /** The service chooses the statement's number and the order's expiry, so the order id is known before signing. */
     @Override
     public Orders.Draft prepare(Orders.OrderKind kind, List<Step> steps) {
-        kit().requireKept(kind);
+        kit().requireRegistered(kind);
         Operation.require(filer().entered().isPresent() && kit().hasRole(caller(), kind.role()), "NotAllowed");
         Operation.require(!steps.isEmpty(), "NothingToDo");
         Operation.require(steps.size() <= Orders.MAX_STEPS, "TooLarge");
@@ -69,14 +69,14 @@ final class SignedRequest extends ServiceClerk implements WriteRequest {
         Hash order = statement.id(kit().ledger().chainId(), caller());
         file(
                 Edit.create(order, new FiledOrder(statement, caller())).withFile(FiledOrder.encode(encoded)),
-                following(order));
+                trackingCall(order));
         return new Orders.Draft(order);
     }
 
-    /** The call that names an order in this request's entry, and has the service follow it. */
-    Call<?> following(Hash order) {
+    /** Returns the call that links an order to this request's journal entry and starts tracking it. */
+    Call<?> trackingCall(Hash order) {
         return new DossierContract.FollowOrder(
                 new DossierId(kit().organisation(), order),
-                filer().entered().orElseThrow(() -> Operation.refusal("NotAllowed")));
+                filer().entered().orElseThrow(() -> Operation.rejection("NotAllowed")));
     }
 }

@@ -14,14 +14,14 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
 import org.tallystick.api.LedgerBusyException;
-import org.tallystick.application.Lists;
+import org.tallystick.application.SqlTables;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
 /**
- * Runs SQL in transactions. The database, or its pool, also serves the projection, the host and other tenants. So lists and lookups
- * take turns on a few connections, and idle ones are kept only until {@link #closeIdle}. Safe for use by several threads.
+ * A small connection pool that runs SQL in transactions. The data source is shared with the projection, the host and other
+ * tenants, so concurrent queries are limited and idle connections are retained only until {@link #closeIdle}. Thread-safe.
  */
 final class SqlConnections implements AutoCloseable {
     private static final int MAX_IDLE = 4;
@@ -29,10 +29,10 @@ final class SqlConnections implements AutoCloseable {
     private static final int MAX_READS = 4;
     private static final int QUERY_TIMEOUT_SECONDS = 30;
 
-    /** A database that the network has cut off never answers. Longer than a query, and than emptying a large index. */
+    /** A database behind a network partition never responds. Longer than a query, and than clearing a large index. */
     static final int NETWORK_TIMEOUT_MILLIS = 120_000;
 
-    /** What one transaction does. */
+    /** The body of a transaction. */
     @FunctionalInterface
     interface Work<T> {
         T run(Connection connection) throws SQLException;
@@ -42,9 +42,9 @@ final class SqlConnections implements AutoCloseable {
     private record Borrowed(Connection connection, boolean autoCommit, int networkTimeoutMillis) {}
 
     private final DataSource source;
-    private final Object definitions = new Object();
-    private final Semaphore lists = new Semaphore(MAX_LISTS, /* fair= */ true);
-    private final Semaphore reads = new Semaphore(MAX_READS, /* fair= */ true);
+    private final Object ddlLock = new Object();
+    private final Semaphore listPermits = new Semaphore(MAX_LISTS, /* fair= */ true);
+    private final Semaphore readPermits = new Semaphore(MAX_READS, /* fair= */ true);
     private final Deque<Borrowed> idle = new ArrayDeque<>(); // guarded by this
     private boolean isClosed; // guarded by this
 
@@ -58,22 +58,22 @@ final class SqlConnections implements AutoCloseable {
     }
 
     /**
-     * Rolls the work back, so it changes nothing whatever its SQL says. The work must not read again.
+     * Runs the work and rolls it back, so it changes nothing regardless of its SQL. Must not be nested.
      *
-     * @throws LedgerBusyException if no turn comes in the time of one query
+     * @throws LedgerBusyException if no permit is available within the query timeout
      */
     <T> T read(Work<T> work) throws SQLException {
-        return inTurn(reads, work);
+        return withPermit(readPermits, work);
     }
 
-    /** As {@link #read}, for SQL that may be slow. It has turns of its own, so the index of dossiers does not wait for it. */
+    /** Like {@link #read}, for potentially slow SQL. Uses separate permits, so it does not delay the dossier index. */
     <T> T list(Work<T> work) throws SQLException {
-        return inTurn(lists, work);
+        return withPermit(listPermits, work);
     }
 
-    private <T> T inTurn(Semaphore turns, Work<T> work) throws SQLException {
+    private <T> T withPermit(Semaphore permits, Work<T> work) throws SQLException {
         try {
-            if (!turns.tryAcquire(QUERY_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+            if (!permits.tryAcquire(QUERY_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 throw new LedgerBusyException("too many queries wait for the database");
             }
         } catch (InterruptedException e) {
@@ -83,7 +83,7 @@ final class SqlConnections implements AutoCloseable {
         try {
             return run(work, false);
         } finally {
-            turns.release();
+            permits.release();
         }
     }
 
@@ -101,7 +101,7 @@ final class SqlConnections implements AutoCloseable {
             isReusable = true;
             return result;
         } finally {
-            if (!isReusable || !keep(borrowed)) {
+            if (!isReusable || !offerIdle(borrowed)) {
                 drop(borrowed);
             }
         }
@@ -129,12 +129,12 @@ final class SqlConnections implements AutoCloseable {
         }
     }
 
-    /** The lock for creating tables. An auditor's node has two indexes, and no database lets both create one table at once. */
-    Object definitions() {
-        return definitions;
+    /** The DDL lock. An auditor's node has two indexes, which cannot create the same table concurrently. */
+    Object ddlLock() {
+        return ddlLock;
     }
 
-    private synchronized boolean keep(Borrowed borrowed) {
+    private synchronized boolean offerIdle(Borrowed borrowed) {
         return !isClosed && idle.size() < MAX_IDLE && idle.offerFirst(borrowed);
     }
 
@@ -144,26 +144,26 @@ final class SqlConnections implements AutoCloseable {
             connection.setAutoCommit(borrowed.autoCommit());
             connection.setNetworkTimeout(Runnable::run, borrowed.networkTimeoutMillis());
         } catch (SQLException broken) {
-            // It is closed all the same, and the database undoes its transaction.
+            // The connection is closed anyway, and the database rolls back its transaction.
         }
     }
 
-    static <T> List<T> select(Connection connection, String sql, Lists.RowMapper<T> mapper, Object... arguments)
+    static <T> List<T> select(Connection connection, String sql, SqlTables.RowMapper<T> mapper, Object... arguments)
             throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
             bind(statement, arguments);
             statement.setQueryTimeout(QUERY_TIMEOUT_SECONDS);
-            statement.setMaxRows(Lists.MAX_ROWS + 1);
+            statement.setMaxRows(SqlTables.MAX_ROWS + 1);
             List<T> rows = new ArrayList<>();
             try (ResultSet row = statement.executeQuery()) {
                 while (row.next()) {
                     rows.add(mapper.map(row));
                 }
             } finally {
-                statement.setQueryTimeout(0); // H2 keeps it for the connection, which may be the host's next
+                statement.setQueryTimeout(0); // H2 applies it to the connection, which the host may use next
             }
-            if (rows.size() > Lists.MAX_ROWS) {
-                throw new IllegalStateException("a list has at most " + Lists.MAX_ROWS + " rows; page through it");
+            if (rows.size() > SqlTables.MAX_ROWS) {
+                throw new IllegalStateException("a list has at most " + SqlTables.MAX_ROWS + " rows; page through it");
             }
             return rows;
         }
@@ -208,12 +208,12 @@ final class SqlConnections implements AutoCloseable {
         return value instanceof Instant time ? time.atOffset(ZoneOffset.UTC) : value;
     }
 
-    /** The message of a database may quote a value, so only its state is passed on. */
-    static LedgerBusyException busy(SQLException fault) {
-        return new LedgerBusyException("the database does not answer (SQL state " + fault.getSQLState() + ")");
+    /** Database error messages may contain values, so only the SQL state is passed on. */
+    static LedgerBusyException busy(SQLException failure) {
+        return new LedgerBusyException("the database is unavailable (SQL state " + failure.getSQLState() + ")");
     }
 
-    /** Gives the idle connections back. */
+    /** Releases the idle connections. */
     void closeIdle() {
         List<Borrowed> unused;
         synchronized (this) {

@@ -8,27 +8,27 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.LockSupport;
 import org.tallystick.api.LedgerBusyException;
-import org.tallystick.application.Lists;
-import org.tallystick.application.Lists.RowMapper;
-import org.tallystick.internal.runtime.FaultLog;
+import org.tallystick.application.SqlTables;
+import org.tallystick.application.SqlTables.RowMapper;
+import org.tallystick.internal.runtime.ThrottledErrorLog;
 import org.tallystick.projection.SqlProjection;
 
-/** {@link Lists} over the projection's database. */
-record SqlLists(
-        ServiceLink link,
+/** {@link SqlTables} over the projection's database. */
+record ProjectedSqlTables(
+        ServiceAccount link,
         SqlProjection projection,
         SqlConnections database,
         Queue<String> missingIndexes,
-        FaultLog faults)
-        implements Lists {
-    private static final Duration POLL = Duration.ofMillis(10);
+        ThrottledErrorLog errorLog)
+        implements SqlTables {
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
     private static final int MAX_POLLS = 1_000;
 
-    /** The classes of SQL states for wrong data, wrong syntax or names, and H2's own for wrong arguments. */
-    private static final List<String> AUTHORS_FAULTS = List.of("22", "42", "9001");
+    /** SQL state classes that indicate a programming error: invalid data, syntax or names, and H2's class for invalid arguments. */
+    private static final List<String> QUERY_ERROR_STATES = List.of("22", "42", "9001");
 
-    SqlLists(ServiceLink link, SqlProjection projection, SqlConnections database) {
-        this(link, projection, database, new ConcurrentLinkedQueue<>(), FaultLog.of(SqlLists.class));
+    ProjectedSqlTables(ServiceAccount link, SqlProjection projection, SqlConnections database) {
+        this(link, projection, database, new ConcurrentLinkedQueue<>(), ThrottledErrorLog.of(ProjectedSqlTables.class));
     }
 
     void index(String table, List<String> columns) {
@@ -42,14 +42,14 @@ record SqlLists(
         missingIndexes.add("create index if not exists " + name + " on " + definition);
     }
 
-    /** A list is right without its index, so one that cannot be made now waits for the next list. */
-    private void makeIndexes() {
+    /** Queries are correct without their index, so a failed index creation is retried at the next query. */
+    private void createIndexes() {
         for (int left = missingIndexes.size(); left > 0; left--) {
             Optional.ofNullable(missingIndexes.poll()).ifPresent(sql -> {
                 try {
                     database.write(connection -> SqlConnections.update(connection, sql));
                 } catch (SQLException e) {
-                    faults.add("an index cannot be made (" + sql + ")", e.getMessage());
+                    errorLog.add("cannot create an index (" + sql + ")", e.getMessage());
                     missingIndexes.add(sql);
                 }
             });
@@ -59,13 +59,13 @@ record SqlLists(
     @Override
     public <T> List<T> select(String sql, RowMapper<T> mapper, Object... arguments) {
         awaitHeight(link.ledger().head().height());
-        makeIndexes();
+        createIndexes();
         try {
             return database.list(connection -> SqlConnections.select(connection, sql, mapper, arguments));
         } catch (SQLException e) {
-            if (AUTHORS_FAULTS.stream().anyMatch(String.valueOf(e.getSQLState())::startsWith)) {
-                // The message has only what the ledger has.
-                faults.add("a query is wrong (SQL state " + e.getSQLState() + ")", e.getMessage());
+            if (QUERY_ERROR_STATES.stream().anyMatch(String.valueOf(e.getSQLState())::startsWith)) {
+                // The message contains only on-chain data.
+                errorLog.add("a query is wrong (SQL state " + e.getSQLState() + ")", e.getMessage());
                 throw new IllegalStateException("the query is wrong (SQL state " + e.getSQLState() + ")", e);
             }
             throw SqlConnections.busy(e);
@@ -79,18 +79,18 @@ record SqlLists(
             if (head - projection.lag().blocks() >= height) {
                 return;
             }
-            LockSupport.parkNanos(POLL.toNanos());
+            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
         }
-        throw new LedgerBusyException("the lists are behind the ledger");
+        throw new LedgerBusyException("the SQL projection is behind the ledger");
     }
 
-    /** An application's figures and histories can rest on the logs of events. */
+    /** An application's statistics and histories can depend on the event logs. */
     Optional<String> warning() {
         long skipped = projection.lag().skippedBlocks();
         return skipped == 0
                 ? Optional.empty()
                 : Optional.of(
-                        "The application's lists lack the events of " + skipped
+                        "The application's SQL tables lack the events of " + skipped
                                 + " blocks that this node does not keep,"
                                 + " so histories and totals can be incomplete. Restore a backup of a node that has all blocks.");
     }

@@ -6,16 +6,16 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.tallystick.api.LedgerBusyException;
 
-/** Lets one filing at a time use a unique value. A filing takes all its values at once, so none waits for another in a circle. */
+/** Exclusive locks on unique values. A filing acquires all its values atomically, which prevents deadlock. */
 final class TermLocks {
     private static final int WAIT_MILLIS = 200;
     private static final int MAX_WAITS = 50;
 
-    private final Set<String> taken = new HashSet<>(); // guarded by this
+    private final Set<String> locked = new HashSet<>(); // guarded by this
 
-    /** Runs some work while it has the terms; throws {@link LedgerBusyException} after ten seconds without them. */
-    <T> T holding(Set<String> terms, Supplier<T> work) {
-        take(terms);
+    /** Runs the work with the terms locked; throws {@link LedgerBusyException} after a timeout of ten seconds. */
+    <T> T withLocks(Set<String> terms, Supplier<T> work) {
+        acquire(terms);
         try {
             return work.get();
         } finally {
@@ -23,9 +23,9 @@ final class TermLocks {
         }
     }
 
-    private synchronized void take(Set<String> terms) {
+    private synchronized void acquire(Set<String> terms) {
         try {
-            for (int waits = 0; !Collections.disjoint(taken, terms); waits++) {
+            for (int waits = 0; !Collections.disjoint(locked, terms); waits++) {
                 if (waits == MAX_WAITS) {
                     throw new LedgerBusyException("another request is filing the same value");
                 }
@@ -35,12 +35,12 @@ final class TermLocks {
             Thread.currentThread().interrupt();
             throw new LedgerBusyException("the application is closing");
         }
-        taken.addAll(terms);
+        locked.addAll(terms);
     }
 
     private synchronized void release(Set<String> terms) {
         if (!terms.isEmpty()) {
-            taken.removeAll(terms);
+            locked.removeAll(terms);
             notifyAll();
         }
     }

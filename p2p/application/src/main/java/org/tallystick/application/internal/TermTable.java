@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import org.tallystick.model.Hash;
 
-/** The SQL of the index of dossiers, for H2 and PostgreSQL. The projection deletes its rows with their attachment. */
+/** Data access for the dossier index, for H2 and PostgreSQL. The projection deletes rows when their attachment is erased. */
 record TermTable(SqlConnections database) {
     static final String NAME = "kit_terms";
     static final String COMMITMENT = "commitment";
@@ -21,14 +21,14 @@ record TermTable(SqlConnections database) {
     record TermRow(String term, long filing, Hash dossier, int version) {}
 
     /**
-     * How far an organisation's changes have been indexed.
+     * The position up to which an organisation's changes have been indexed.
      *
      * @param height of the last block whose state was read for the rows
-     * @param witness stands for the hash of that block, the kinds, and the crashes of the database
+     * @param fingerprint a digest of that block's hash, the kinds, and the database's crash count
      */
-    record Cursor(long change, long height, String witness) {}
+    record Cursor(long change, long height, String fingerprint) {}
 
-    /** What some changes do to the table. Rows are added first. */
+    /** A batch of changes to the table. Inserts are applied first. */
     static final class TermUpdate {
         private final List<List<Object>> added = new ArrayList<>();
         private final List<List<Object>> removedTerms = new ArrayList<>();
@@ -39,7 +39,7 @@ record TermTable(SqlConnections database) {
             added.add(List.of(row.term(), row.filing(), row.dossier(), row.version(), commitment, scope));
         }
 
-        /** Adds a row that stands for a version which has not been read. */
+        /** Adds a placeholder row for a version that has not been read. */
         void addMark(TermRow row, Hash commitment, String scope) {
             add(row, commitment, scope);
             hasMarks = true;
@@ -62,9 +62,9 @@ record TermTable(SqlConnections database) {
         }
     }
 
-    /** Creates what is missing. A cursor never outlives the rows that it speaks of. */
+    /** Creates missing tables. A cursor never outlives the rows that it describes. */
     void create() throws SQLException {
-        synchronized (database.definitions()) {
+        synchronized (database.ddlLock()) {
             createMissing();
         }
     }
@@ -119,7 +119,7 @@ record TermTable(SqlConnections database) {
                     scope,
                     start.change(),
                     start.height(),
-                    start.witness());
+                    start.fingerprint());
         });
     }
 
@@ -132,10 +132,10 @@ record TermTable(SqlConnections database) {
                             + " where scope = ? and changes = ? and witness = ?",
                     to.change(),
                     to.height(),
-                    to.witness(),
+                    to.fingerprint(),
                     scope,
                     from.change(),
-                    from.witness());
+                    from.fingerprint());
             if (moved == 1) {
                 SqlConnections.updateEach(sql, "insert into " + NAME + " values (?, ?, ?, ?, ?, ?)", update.added);
                 SqlConnections.updateEach(
@@ -147,7 +147,7 @@ record TermTable(SqlConnections database) {
         });
     }
 
-    /** Gives all rows of a term another one. It writes nothing if there are none. */
+    /** Replaces a term in all its rows. Writes nothing if there are none. */
     void rename(String term, String next) throws SQLException {
         if (!rows(term, List.of(), 0, 1).isEmpty()) {
             database.write(
@@ -157,7 +157,7 @@ record TermTable(SqlConnections database) {
 
     /** The rows of a term after a filing, in order, of versions that also have some other terms. */
     List<TermRow> rows(String term, List<String> alsoTerms, long after, int max) throws SQLException {
-        Conditions where = new Conditions().and("t.term = ?", term).and("t.filing > ?", after);
+        WhereClause where = new WhereClause().and("t.term = ?", term).and("t.filing > ?", after);
         alsoTerms.forEach(also ->
                 where.and("exists (select 1 from " + NAME + " o where o.term = ? and o.filing = t.filing)", also));
         String query = ROWS + " t" + where.sql() + "order by term, filing limit " + max;

@@ -27,7 +27,7 @@ import org.tallystick.model.LedgerException;
 import org.tallystick.model.Transaction;
 import org.tallystick.model.TransactionSignature;
 
-/** Sends the transactions of one key through a gateway, each in a lane that is free. Safe for use by several threads; blocks. */
+/** Submits one key's transactions through a gateway, each in a free lane. Thread-safe; blocks. */
 public final class TransactionSender {
     private static final String FEE_TOO_LOW = "FEE_TOO_LOW";
 
@@ -45,7 +45,7 @@ public final class TransactionSender {
 
     private record Executed(long height, Optional<Object> result, Optional<NamedRevert> revert) {}
 
-    private record Fate(String status, Optional<Executed> receipt) {}
+    private record SubmitResponse(String status, Optional<Executed> receipt) {}
 
     /** @param height of the block with its last transaction; 0 for none */
     private record FreeLane(int number, long height) {}
@@ -56,7 +56,7 @@ public final class TransactionSender {
     private final AccountId account;
     private final Deque<FreeLane> freeLanes = new ConcurrentLinkedDeque<>();
     private final AtomicInteger lanes = new AtomicInteger();
-    private volatile Optional<Fee> feeBound = Optional.empty(); // present once the ledger is known to have fees
+    private volatile Optional<Fee> maxFee = Optional.empty(); // present once the ledger is known to have fees
 
     /** The sender must sign in with the same key. */
     public TransactionSender(OperationSender sender, Hash chainId, Signer key) {
@@ -67,75 +67,76 @@ public final class TransactionSender {
     }
 
     /**
-     * Signs a call, and sends it until it is final. A lane whose transaction has an unknown fate is not used again.
+     * Signs a call and resubmits it until it is final. A lane whose transaction has an unknown outcome is not reused.
      *
-     * <p>The first rejection for lack of a fee shows that the ledger has fees. That call is signed again for the same place in its
-     * lane, so at most one of the two becomes final.
+     * <p>The first rejection for a missing fee reveals that the ledger has fees. That call is signed again with the same
+     * sequence number, so at most one of the two is finalised.
      *
-     * <p>A rejection of a repetition leaves the fate unknown: behind a load balancer, another node may have taken an earlier attempt.
+     * <p>If a retry is rejected, the outcome is unknown: behind a load balancer, another node may have accepted an earlier
+     * attempt.
      */
     public Optional<Object> send(ContractCodec codec, Call<?> call) {
         FreeLane lane =
                 Objects.requireNonNullElseGet(freeLanes.pollFirst(), () -> new FreeLane(lanes.getAndIncrement(), 0));
-        AtomicBoolean wasRepeated = new AtomicBoolean();
+        AtomicBoolean wasRetried = new AtomicBoolean();
         boolean isUnderWay = false;
-        Fate fate;
+        SubmitResponse outcome;
         try {
             Transaction.Builder draft = draft(lane, codec, call);
-            Optional<Fee> bound = feeBound;
+            Optional<Fee> bound = maxFee;
             SignedBody signed = sign(bound.isPresent() ? withFee(draft, bound.get()) : draft.build());
             isUnderWay = true;
             try {
-                fate = submit(signed, wasRepeated);
+                outcome = submit(signed, wasRetried);
             } catch (OperationRejectedException rejected) {
                 if (bound.isPresent() || !FEE_TOO_LOW.equals(rejected.getMessage())) {
                     throw rejected;
                 }
-                fate = submit(sign(withFee(draft, learnFeeBound())), wasRepeated);
+                outcome = submit(sign(withFee(draft, fetchMaxFee())), wasRetried);
             }
             lane = new FreeLane(
-                    lane.number(), fate.receipt().map(Executed::height).orElse(0L));
+                    lane.number(), outcome.receipt().map(Executed::height).orElse(0L));
             isUnderWay = false;
         } catch (OperationRejectedException rejected) {
-            if (wasRepeated.get()) {
+            if (wasRetried.get()) {
                 throw mayBeFinal(rejected);
             }
             isUnderWay = false;
             throw rejected;
         } catch (LedgerException refused) {
-            throw wasRepeated.get() && !(refused instanceof LedgerBusyException) ? mayBeFinal(refused) : refused;
+            throw wasRetried.get() && !(refused instanceof LedgerBusyException) ? mayBeFinal(refused) : refused;
         } finally {
             if (!isUnderWay) {
                 freeLanes.addFirst(lane);
             }
         }
-        Optional<NamedRevert> revert = fate.receipt().flatMap(Executed::revert);
+        Optional<NamedRevert> revert = outcome.receipt().flatMap(Executed::revert);
         if (revert.isPresent()) {
             throw new OperationRejectedException(
                     revert.get().name(), revert.get().value().orElse(Map.of()));
-        } else if (!fate.status().equals("SUCCEEDED")) {
-            throw new LedgerException("the transaction has ended as " + fate.status());
+        } else if (!outcome.status().equals("SUCCEEDED")) {
+            throw new LedgerException("the transaction has ended as " + outcome.status());
         }
-        return fate.receipt().flatMap(Executed::result);
+        return outcome.receipt().flatMap(Executed::result);
     }
 
-    private static LedgerBusyException mayBeFinal(RuntimeException answer) {
+    private static LedgerBusyException mayBeFinal(RuntimeException rejection) {
         return new LedgerBusyException(
-                "the transaction may be final, although a repetition got " + answer.getMessage());
+                "the transaction may be final, although a retry got " + rejection.getMessage());
     }
 
     private Transaction.Builder draft(FreeLane lane, ContractCodec codec, Call<?> call) {
         String path = "/v1/accounts/" + account + "/lanes/" + lane.number();
         NextInLane next = read(NextInLane.class, sender.get(path, lane.height()));
         return Transaction.builder(chainId, account)
-                .place(lane.number(), next.sequence())
+                .laneAndSequence(lane.number(), next.sequence())
                 .validUntil(next.validUntil())
                 .call(codec.id(), codec.encode(call))
                 .resourceLimit(next.resourceLimit());
     }
 
-    /** The bound follows from the genesis, which the chain id fixes. So no gateway can raise it. */
-    private Fee learnFeeBound() {
+    /** The fee limit is derived from the genesis, which the chain id commits to, so a gateway cannot raise it. */
+    private Fee fetchMaxFee() {
         Genesis genesis;
         try {
             genesis = GenesisCodec.decode(
@@ -147,7 +148,7 @@ public final class TransactionSender {
             throw new LedgerException("the gateway asks for a fee, but shows no genesis with fees for " + chainId);
         }
         Fee bound = Fee.upTo(genesis.economy().get().defaultFeeLimit());
-        feeBound = Optional.of(bound);
+        maxFee = Optional.of(bound);
         return bound;
     }
 
@@ -169,18 +170,18 @@ public final class TransactionSender {
     private SignedBody sign(Transaction body) {
         return new SignedBody(
                 TransactionCodec.encodeBody(body),
-                TransactionCodec.sign(body, List.of(key)).witnesses());
+                TransactionCodec.sign(body, List.of(key)).signatures());
     }
 
-    private Fate submit(SignedBody signed, AtomicBoolean wasRepeated) {
-        return read(Fate.class, sender.submit(TypedJson.write(signed), () -> wasRepeated.set(true)));
+    private SubmitResponse submit(SignedBody signed, AtomicBoolean wasRetried) {
+        return read(SubmitResponse.class, sender.submit(TypedJson.write(signed), () -> wasRetried.set(true)));
     }
 
     private static <T> T read(Class<T> type, String json) {
         try {
             return TypedJson.readStored(type, json);
         } catch (MalformedException e) {
-            throw new LedgerException("the gateway's answer cannot be read: " + e.getMessage(), e);
+            throw new LedgerException("the gateway's response cannot be read: " + e.getMessage(), e);
         }
     }
 }

@@ -21,78 +21,78 @@ import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.model.Receipt;
 
 /**
- * Sends the service's transactions for one request or task. Until one has succeeded, each begins with the request's mark, which the
- * ledger takes only once. So no effect precedes the mark, and a replay has none. For one thread.
+ * Sends the service's transactions for one request or task. Until one succeeds, each starts with the request's idempotency
+ * marker, which the ledger accepts only once. No effect precedes the marker, so a replay has no effect. Not thread-safe.
  */
-final class Transactions {
-    private static final int MAX_UNDER_WAY = 16;
+final class ServiceTransactions {
+    private static final int MAX_IN_FLIGHT = 16;
     private static final Duration VALIDITY = Duration.ofSeconds(60);
 
-    /** About what a quota is charged besides the calls: signature, receipt, and on a quiet ledger the block. */
+    /** The approximate quota overhead per transaction: signature, receipt and, on an idle ledger, the block. */
     private static final long OVERHEAD_BYTES = 3 << 10;
 
-    private final ServiceLink link;
-    private final LongConsumer charged;
-    private Optional<Supplier<Call<?>>> mark;
+    private final ServiceAccount link;
+    private final LongConsumer onCharged;
+    private Optional<Supplier<Call<?>>> marker;
 
-    /** @param mark makes the call that says that the request was received; empty for a task */
-    Transactions(ServiceLink link, Optional<Supplier<Call<?>>> mark) {
-        this(link, mark, bytes -> {});
+    /** @param marker creates the call that marks the request as received; empty for a background task */
+    ServiceTransactions(ServiceAccount link, Optional<Supplier<Call<?>>> marker) {
+        this(link, marker, bytes -> {});
     }
 
-    /** @param charged is told about how many bytes of the quota each transaction has taken; on any thread, and must not block */
-    Transactions(ServiceLink link, Optional<Supplier<Call<?>>> mark, LongConsumer charged) {
-        this.charged = charged;
+    /** @param onCharged receives the approximate quota bytes used by each transaction; called on any thread, and must not block */
+    ServiceTransactions(ServiceAccount link, Optional<Supplier<Call<?>>> marker, LongConsumer onCharged) {
+        this.onCharged = onCharged;
         this.link = link;
-        this.mark = mark;
+        this.marker = marker;
     }
 
-    /** Whether the mark has yet to reach the ledger. */
-    boolean isMarkDue() {
-        return mark.isPresent();
+    /** Whether the marker has yet to reach the ledger. */
+    boolean isMarkerPending() {
+        return marker.isPresent();
     }
 
-    /** Makes calls in one transaction, and returns their answers; null for a call that has none. */
+    /** Executes calls in one transaction and returns their results; null for a call without a result. */
     List<Object> send(List<? extends Call<?>> calls) {
         List<Call<?>> all = new ArrayList<>();
-        mark.ifPresent(due -> all.add(due.get()));
+        marker.ifPresent(due -> all.add(due.get()));
         all.addAll(calls);
-        List<Object> answers = all.isEmpty() ? List.of() : ServiceLink.await(begin(all));
-        mark = Optional.empty();
+        List<Object> answers = all.isEmpty() ? List.of() : ServiceAccount.await(start(all));
+        marker = Optional.empty();
         return answers.subList(all.size() - calls.size(), all.size());
     }
 
     /**
-     * Sends many transactions, several at once. After a failure it begins no more, and waits for those under way.
+     * Sends transactions concurrently. After a failure it starts no more, and waits for those in flight.
      *
-     * @param isHarmless whether a revert counts as success; the answers of such a transaction are empty
+     * @param isIgnored whether a revert counts as success; the results of such a transaction are empty
      */
-    List<List<Object>> sendEach(List<? extends List<? extends Call<?>>> transactions, Predicate<String> isHarmless) {
+    List<List<Object>> sendEach(List<? extends List<? extends Call<?>>> transactions, Predicate<String> isIgnored) {
         List<CompletableFuture<List<Object>>> results = new ArrayList<>();
         try {
             for (List<? extends Call<?>> calls : transactions) {
-                if (isMarkDue()) {
-                    results.add(CompletableFuture.completedFuture(unless(isHarmless, () -> send(calls))));
+                if (isMarkerPending()) {
+                    results.add(CompletableFuture.completedFuture(unless(isIgnored, () -> send(calls))));
                     continue;
                 }
-                if (results.size() >= MAX_UNDER_WAY) {
-                    unless(isHarmless, () -> ServiceLink.await(results.get(results.size() - MAX_UNDER_WAY)));
+                if (results.size() >= MAX_IN_FLIGHT) {
+                    unless(isIgnored, () -> ServiceAccount.await(results.get(results.size() - MAX_IN_FLIGHT)));
                 }
-                results.add(begin(calls));
+                results.add(start(calls));
             }
         } finally {
-            results.forEach(result -> ServiceLink.await(result.handle((answers, fault) -> true)));
+            results.forEach(result -> ServiceAccount.await(result.handle((answers, fault) -> true)));
         }
         return results.stream()
-                .map(result -> unless(isHarmless, () -> ServiceLink.await(result)))
+                .map(result -> unless(isIgnored, () -> ServiceAccount.await(result)))
                 .toList();
     }
 
-    private static List<Object> unless(Predicate<String> isHarmless, Supplier<List<Object>> answers) {
+    private static List<Object> unless(Predicate<String> isIgnored, Supplier<List<Object>> answers) {
         try {
             return answers.get();
         } catch (RevertedException e) {
-            if (isHarmless.test(e.code())) {
+            if (isIgnored.test(e.code())) {
                 return List.of();
             }
             throw e;
@@ -109,10 +109,11 @@ final class Transactions {
     }
 
     /**
-     * The deposits of a failed transaction would take the service's room at each holder for an hour, so they are withdrawn. After a
-     * revert the caller waits for that, which keeps it from failing faster. After another failure the ledger may be standing still.
+     * Withdraws the deposits of a failed transaction, which would otherwise use the service's capacity at each custodian for an
+     * hour. After a revert the caller waits for the withdrawal, which throttles its failures. After other failures the ledger
+     * may be stalled.
      */
-    private CompletableFuture<List<Object>> begin(List<? extends Call<?>> calls) {
+    private CompletableFuture<List<Object>> start(List<? extends Call<?>> calls) {
         return submit(calls).exceptionallyCompose(fault -> {
             CompletableFuture<?> withdrawn = withdrawDeposits(calls);
             return fault.getCause() instanceof RevertedException
@@ -121,7 +122,7 @@ final class Transactions {
         });
     }
 
-    /** Never fails: what is not withdrawn lapses. */
+    /** Never fails: deposits that are not withdrawn expire. */
     private CompletableFuture<?> withdrawDeposits(List<? extends Call<?>> calls) {
         List<Deposit> deposits = calls.stream()
                 .filter(FileVersion.class::isInstance)
@@ -140,10 +141,10 @@ final class Transactions {
         return link.client().callAll(calls, VALIDITY).thenApply(result -> {
             if (result.submitted() instanceof SubmitResult.Final ended
                     && result.call() instanceof BatchContract.Batch batch) {
-                charged.accept(chargeOf(batch, ended.receipt()));
+                onCharged.accept(chargeOf(batch, ended.receipt()));
             }
             try {
-                BatchContract.Answers answers = result.resultOrThrow();
+                BatchContract.Results answers = result.resultOrThrow();
                 return IntStream.range(0, calls.size()).mapToObj(answers::get).toList();
             } catch (SubmitException e) {
                 throw new LedgerBusyException("a transaction is not known to be final: " + e.getMessage());

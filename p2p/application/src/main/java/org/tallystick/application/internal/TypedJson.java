@@ -18,8 +18,9 @@ import org.tallystick.model.Amount;
 import org.tallystick.schema.ValueJson;
 
 /**
- * Java values as JSON, in the form of {@link ValueJson}. A {@code long} or an {@link Amount} is a number where JavaScript can hold
- * it, and is read from a number or a text. A {@link Blob} is Base64. No message quotes a value, which could be personal data.
+ * Maps Java values to and from JSON, in the format of {@link ValueJson}. A {@code long} or {@link Amount} is written as a
+ * number if JavaScript can represent it, and is read from a number or string. A {@link Blob} is Base64. Error messages never
+ * include values, which could be personal data.
  */
 public final class TypedJson {
     private static final long MAX_EXACT = (1L << 53) - 1;
@@ -36,12 +37,12 @@ public final class TypedJson {
         return new TypedJsonReader(true).read(type, json);
     }
 
-    /** Reads what an earlier or later version of the record has written; a member that the record lacks is passed over. */
+    /** Reads JSON written by an earlier or later version of the record, ignoring unknown members. */
     public static <T> T readStored(Class<T> type, String json) throws MalformedException {
         return type.cast(new TypedJsonReader(false).read(type, json));
     }
 
-    /** A value as maps, lists, texts, numbers, booleans and null. */
+    /** Converts a value to maps, lists, strings, numbers, booleans and null. */
     public static Object plain(Object value) {
         if (value instanceof Optional<?> optional) {
             return optional.map(TypedJson::plain).orElse(null);
@@ -91,12 +92,12 @@ public final class TypedJson {
         }
     }
 
-    /** Reads the answer to an operation, as {@link #readStored} does. */
-    public static Object readAnswer(Class<?> operation, String json) throws MalformedException {
-        return new TypedJsonReader(false).read(answerOf(operation), json);
+    /** Reads an operation's response, like {@link #readStored}. */
+    public static Object readResponse(Class<?> operation, String json) throws MalformedException {
+        return new TypedJsonReader(false).read(responseTypeOf(operation), json);
     }
 
-    private static Type answerOf(Class<?> operation) {
+    private static Type responseTypeOf(Class<?> operation) {
         for (Type parent : operation.getGenericInterfaces()) {
             if (parent instanceof ParameterizedType generic
                     && (generic.getRawType() == Operation.Read.class

@@ -35,13 +35,13 @@ import org.tallystick.schema.FieldType.Basic;
 import org.tallystick.schema.ValueJson;
 
 /**
- * The reading half of {@link TypedJson}. Errors name the declared field and what it needs, and nothing of the input.
+ * The deserialiser of {@link TypedJson}. Errors name the declared field and its constraint, and never include the input.
  *
- * @param isStrict for a request: limits hold, and a member that the record lacks is an error
+ * @param isStrict true for requests: limits are enforced, and unknown members are errors
  */
 record TypedJsonReader(boolean isStrict) {
-    /** They take about 10 MB while they are read. */
-    private static final int MAX_VALUES_OF_REQUEST = 50_000;
+    /** This many values take about 10 MB during parsing. */
+    private static final int MAX_REQUEST_VALUES = 50_000;
 
     private static final Map<Class<?>, Basic> SCALARS = Map.ofEntries(
             Map.entry(long.class, Basic.LONG),
@@ -72,8 +72,8 @@ record TypedJsonReader(boolean isStrict) {
             return plain instanceof Class<?> known ? known : Object.class;
         }
 
-        Declared argument(int place) {
-            return new Declared(((ParameterizedType) type).getActualTypeArguments()[place], variables);
+        Declared argument(int index) {
+            return new Declared(((ParameterizedType) type).getActualTypeArguments()[index], variables);
         }
     }
 
@@ -84,11 +84,11 @@ record TypedJsonReader(boolean isStrict) {
     Object read(Type type, String json) throws MalformedException {
         Object plain;
         try {
-            JsonNode root = isStrict ? JsonText.parse(json, MAX_VALUES_OF_REQUEST) : JsonText.parse(json);
+            JsonNode root = isStrict ? JsonText.parse(json, MAX_REQUEST_VALUES) : JsonText.parse(json);
             plain = withNulls(root);
         } catch (MalformedException e) { // its message quotes the text
             throw new MalformedException("this is not JSON of at most 4 MiB, with whole numbers only"
-                    + (isStrict ? ", and at most " + MAX_VALUES_OF_REQUEST + " values" : ""));
+                    + (isStrict ? ", and at most " + MAX_REQUEST_VALUES + " values" : ""));
         }
         Declared declared = new Declared(type, Map.of());
         return value(declared, plain, declared.raw().getSimpleName());
@@ -143,8 +143,8 @@ record TypedJsonReader(boolean isStrict) {
         boolean mayBeBare =
                 basic == Basic.LONG || basic == Basic.INT || basic == Basic.AMOUNT || basic == Basic.BOOLEAN;
         boolean isBare = json instanceof Long || json instanceof Boolean;
-        String wanted = "a valid " + type.getSimpleName();
-        String text = mayBeBare && isBare ? json.toString() : as(String.class, json, path, wanted);
+        String expected = "a valid " + type.getSimpleName();
+        String text = mayBeBare && isBare ? json.toString() : as(String.class, json, path, expected);
         try {
             if (type == Bytes.class) {
                 return Bytes.fromHex(text);
@@ -158,7 +158,7 @@ record TypedJsonReader(boolean isStrict) {
             }
             return basic == null ? text : ValueJson.parse(basic, text);
         } catch (IllegalArgumentException | LedgerException e) {
-            throw new MalformedException(path + " must be " + wanted);
+            throw new MalformedException(path + " must be " + expected);
         }
     }
 
@@ -223,7 +223,7 @@ record TypedJsonReader(boolean isStrict) {
         }
     }
 
-    /** A record's constructor may refuse the operation. Whatever else it says is dropped. */
+    /** A record's constructor may reject the operation. The messages of its other exceptions are discarded. */
     private static Object construct(Class<?> type, Object[] fields, String path) throws MalformedException {
         try {
             return RecordShape.of(type).construct(fields);
@@ -239,9 +239,9 @@ record TypedJsonReader(boolean isStrict) {
         return as(Map.class, json, path, "an object");
     }
 
-    private static <T> T as(Class<T> type, Object json, String path, String wanted) throws MalformedException {
+    private static <T> T as(Class<T> type, Object json, String path, String expected) throws MalformedException {
         if (!type.isInstance(json)) {
-            throw new MalformedException(path + " must be " + wanted);
+            throw new MalformedException(path + " must be " + expected);
         }
         return type.cast(json);
     }

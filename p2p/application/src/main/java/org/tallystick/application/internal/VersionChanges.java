@@ -8,8 +8,8 @@ import org.tallystick.application.Dossiers.Version;
 import org.tallystick.application.KitOperations.VersionChange;
 import org.tallystick.application.KitOperations.Visibility;
 
-/** Derives before and after of a version from the dossier's own versions, so that both are erased with it. */
-record VersionChanges(Catalogue catalogue, VersionReader reader, SeenDossiers seen) {
+/** Computes a version's diff from the dossier's own versions, so that the old and new values are erased with the dossier. */
+record VersionChanges(DossierKindRegistry kinds, VersionReader reader, DossierReadTracker seen) {
     /**
      * Empty if the ledger has no such version.
      *
@@ -31,18 +31,18 @@ record VersionChanges(Catalogue catalogue, VersionReader reader, SeenDossiers se
                         .flatMap(reader::read)
                         .map(Version::value);
         if (after.isPresent() && !status.head().shelf().isListed()) {
-            seen.note(status.id().dossier().id());
+            seen.recordRead(status.id().dossier().id());
         }
-        Visibility hidden = reader.isKept(status) ? Visibility.PRIVATE : Visibility.ERASED;
+        Visibility hidden = reader.isRetained(status) ? Visibility.PRIVATE : Visibility.ERASED;
         return new VersionChange(
                 status.id().dossier().id(),
                 status.id().number(),
                 VersionReader.stageOf(status),
                 after.isPresent() ? Visibility.SHOWN : hidden,
                 after.map(value -> value.getClass().getSimpleName()),
-                after.flatMap(catalogue::titleOf),
+                after.flatMap(kinds::titleOf),
                 status.stored().base() == 0,
                 status.stored().adoptedBy(),
-                after.map(value -> Differences.between(before, value)).orElse(List.of()));
+                after.map(value -> RecordDiff.between(before, value)).orElse(List.of()));
     }
 }

@@ -21,21 +21,18 @@ import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
-/**
- * Reads versions of dossiers. The ledger's state says each time whether one is still kept; only its content comes from a cache.
- * Safe for use by several threads.
- */
+/** Reads dossier versions. Retention is checked against the ledger's state on every read; only the content is cached. Thread-safe. */
 final class VersionReader {
     private static final long CACHE_BYTES = 32 << 20;
-    private static final int BYTES_BESIDE_CONTENT = 200;
+    private static final int ENTRY_OVERHEAD_BYTES = 200;
 
-    private final ServiceLink link;
-    private final Catalogue catalogue;
+    private final ServiceAccount link;
+    private final DossierKindRegistry kinds;
     private final ErasableCache<Sheet> cache = new ErasableCache<>(CACHE_BYTES);
 
-    VersionReader(ServiceLink link, Catalogue catalogue) {
+    VersionReader(ServiceAccount link, DossierKindRegistry kinds) {
         this.link = link;
-        this.catalogue = catalogue;
+        this.kinds = kinds;
     }
 
     /** A version by its number; the current one for 0. */
@@ -53,12 +50,12 @@ final class VersionReader {
         return canBeAdopted ? Stage.DRAFT : Stage.DISCARDED;
     }
 
-    boolean isKept(VersionStatus status) {
+    boolean isRetained(VersionStatus status) {
         return status.keptUntil().filter(link.now()::isBefore).isPresent();
     }
 
-    /** Whether this service is meant to read it: all of its own organisation, and what others have listed or sent to it. */
-    boolean isOpenToUs(VersionStatus status) {
+    /** Whether this service may read the version: it is its own organisation's, is listed, or was shared with it. */
+    boolean isReadable(VersionStatus status) {
         return status.head().shelf().isListed() || isOwn(status) || isReceived(status);
     }
 
@@ -74,7 +71,10 @@ final class VersionReader {
                         .equals(Optional.of(AttachmentsContract.addressee(link.organisation())));
     }
 
-    /** Empty if it is not kept, not for this service, or of no known kind; also if another organisation has sent nonsense. */
+    /**
+     * Returns empty if the version is not retained, not readable by this service, of an unknown kind, or malformed data from
+     * another organisation.
+     */
     Optional<Version<Record>> read(VersionStatus status) {
         try {
             return parse(status);
@@ -86,9 +86,9 @@ final class VersionReader {
         }
     }
 
-    /** As {@link #read}, for a caller that goes on after a version that does not fit its kind. */
+    /** Like {@link #read}, for callers that continue after a version that does not match its kind. */
     Optional<Version<Record>> parse(VersionStatus status) throws MalformedException {
-        if (!isKept(status) || !isOpenToUs(status)) {
+        if (!isRetained(status) || !isReadable(status)) {
             return Optional.empty();
         }
         Hash commitment = status.stored().commitment();
@@ -97,7 +97,7 @@ final class VersionReader {
         if (sheet.isEmpty()) {
             return Optional.empty();
         }
-        return catalogue
+        return kinds
                 .valueOf(sheet.get(), status.head().shelf())
                 .map(value -> new Version<>(
                         status.id().dossier().id(),
@@ -122,7 +122,7 @@ final class VersionReader {
             return Optional.empty();
         }
         Sheet sheet = Sheet.read(opened.get());
-        remember(commitment, sheet, stamp);
+        putInCache(commitment, sheet, stamp);
         return Optional.of(sheet);
     }
 
@@ -151,11 +151,11 @@ final class VersionReader {
         return cache.stamp();
     }
 
-    void remember(Hash commitment, Sheet sheet, long stamp) {
-        cache.put(commitment, sheet, BYTES_BESIDE_CONTENT + 2L * sheet.content().length(), stamp);
+    void putInCache(Hash commitment, Sheet sheet, long stamp) {
+        cache.put(commitment, sheet, ENTRY_OVERHEAD_BYTES + 2L * sheet.content().length(), stamp);
     }
 
-    void forget(List<Hash> commitments) {
+    void evict(List<Hash> commitments) {
         cache.erase(commitments);
     }
 }

@@ -1,2 +1,2 @@
-/** How the kit works. Nothing here is promised to stay. */
+/** Implementation of the application kit. Not part of the API. */
 package org.tallystick.application.internal;

@@ -17,7 +17,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/** Reads values as offices write them. Each method gives nothing for a text that is wrong or has two meanings. */
+/** Lenient parsers for spreadsheet cell values. Each method returns empty for invalid or ambiguous input. */
 public final class CellValues {
     private static final int MAX_LENGTH = 60;
     private static final int MIN_YEAR = 1900;
@@ -50,7 +50,7 @@ public final class CellValues {
 
     private CellValues() {}
 
-    /** What had to be assumed to read a date. Show all but NONE to the person who uploads the list. */
+    /** The assumption made to parse a date. Show all except NONE to the user who uploads the file. */
     public enum Assumption {
         NONE,
         /** A year of two digits: the last such date that is not after the latest possible one. */
@@ -97,8 +97,8 @@ public final class CellValues {
     }
 
     /**
-     * The dates of a column that {@link #date} would probably misread. Where two or more dates with one separator can
-     * only have the month first, and fewer the day, these are the others whose day and month can be swapped.
+     * Returns the dates in a column that {@link #date} would probably misread. If two or more dates with the same separator can
+     * only be month-first, and fewer can only be day-first, these are the other dates whose day and month can be swapped.
      */
     public static Set<String> swappedDates(List<String> column) {
         record Numbers(String cell, int first, int second) {}
@@ -127,7 +127,7 @@ public final class CellValues {
         return Set.copyOf(swapped);
     }
 
-    /** A Dutch citizen service number as nine digits, if it passes the eleven-test. One lost zero is put back. */
+    /** Parses a Dutch citizen service number to nine digits, if it passes the modulo-11 check. Restores one lost leading zero. */
     public static Optional<String> bsn(String cell) {
         String digits = bounded(cell)
                 .replaceFirst("^(\\d+)\\.0$", "$1")
@@ -142,7 +142,7 @@ public final class CellValues {
         return sum % 11 == 0 ? Optional.of(digits) : Optional.empty();
     }
 
-    /** Euros, not negative, such as {@code € 1.234,50}, {@code 1,234.50} or {@code 12,-}. {@code 1.234} is refused. */
+    /** Euros, not negative, such as {@code € 1.234,50}, {@code 1,234.50} or {@code 12,-}. {@code 1.234} is rejected. */
     public static Optional<Long> cents(String cell) {
         String text =
                 bounded(cell).replaceAll("(?i)^(€|eur) ?| ?(€|euro?)$", "").replaceFirst(",(--?|=)$", ",00");
@@ -158,7 +158,7 @@ public final class CellValues {
 
     /**
      * Hours, not negative: {@code 7,5}, {@code 7.5}, {@code 7:30}, {@code 7:30:00} or {@code 7u30}, to the second. A point or comma
-     * always begins a fraction of an hour. {@code 1.250} is refused, since it could mean 1250.
+     * always begins a fraction of an hour. {@code 1.250} is rejected, since it could mean 1250.
      */
     public static Optional<Duration> hours(String cell) {
         String text = bounded(cell).toLowerCase(Locale.ROOT).replaceFirst(" ?(uur|uren|hours?|hrs?|[uh])$", "");
@@ -187,10 +187,10 @@ public final class CellValues {
     }
 
     /**
-     * Whether an earlier program has destroyed the value: an error such as {@code #REF!}, a number cut to
-     * {@code 1.2E+8}, or letters that it could not encode. Ask this of names and numbers that are taken as text.
+     * Returns whether another program has corrupted the value: an error such as {@code #REF!}, a number truncated to
+     * {@code 1.2E+8}, or unencodable letters. Check this for names and numbers that are used as text.
      */
-    public static boolean isDamaged(String cell) {
+    public static boolean isCorrupt(String cell) {
         return LOST_LETTER.matcher(cell).find()
                 || bounded(cell).matches("#+|#N/[AB]|#[\\p{Lu}/0.]+[!?]|\\d([.,]\\d+)?E\\+\\d+");
     }

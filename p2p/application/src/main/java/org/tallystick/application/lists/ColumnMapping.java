@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.tallystick.application.lists.ListSheet.Line;
 
 /**
- * Which columns of a sheet give which field. It is suggested from the headings, and a person may change it.
+ * Maps a sheet's columns to fields. It is suggested from the headers, and the user may change it.
  *
  * @param headingLine the number of the line with the headings; 0 if there is none
  * @param sources the columns of each mapped field, by the field's key
@@ -34,10 +34,10 @@ public record ColumnMapping(int headingLine, Map<String, List<Source>> sources) 
 
     /** A column, counted from 0, and the text that joins it to the columns before it. */
     public record Source(int column, String joiner) {
-        /** Refuses a negative column, and a joiner of more than three characters. */
+        /** Rejects a negative column, or a joiner longer than three characters. */
         public Source {
             if (column < 0 || joiner.length() > 3) {
-                throw new IllegalArgumentException("A column is not negative, and a joiner has at most 3 characters");
+                throw new IllegalArgumentException("The column must not be negative, and a joiner has at most 3 characters");
             }
         }
     }
@@ -55,7 +55,7 @@ public record ColumnMapping(int headingLine, Map<String, List<Source>> sources) 
         }
     }
 
-    /** A value that an application wants from each line. */
+    /** A field that an application reads from each row. */
     public record ListField(String key, boolean required, List<Piece> pieces) {
         /** Copies the list. */
         public ListField {
@@ -102,7 +102,7 @@ public record ColumnMapping(int headingLine, Map<String, List<Source>> sources) 
             return ofChildFirst("born", "geboortedatum", "geb datum", "geboren", "date of birth", "born");
         }
 
-        /** Where a list has a column for the child beside a plain one, the plain one is the parent's. */
+        /** If a sheet has both a child's column and an unqualified one, the unqualified one is the parent's. */
         private static ListField ofChildFirst(String key, String... headings) {
             Stream<String> ofChild = Stream.of(
                             "~ kind", "~ van kind", "~ van het kind", "kind ~", "~ child", "~ of child", "child ~")
@@ -110,12 +110,12 @@ public record ColumnMapping(int headingLine, Map<String, List<Source>> sources) 
             return of(key, Stream.concat(ofChild, Stream.of(headings)).toArray(String[]::new));
         }
 
-        /** This field, which a list may lack. */
+        /** Returns an optional copy of this field. */
         public ListField optional() {
             return new ListField(key, false, pieces);
         }
 
-        /** This field with a further column joined to it, if the list has one. */
+        /** Returns a copy with another column appended, if the sheet has it. */
         public ListField then(String joiner, String... headings) {
             Piece next = new Piece(false, joiner, List.of(headings));
             return new ListField(
@@ -126,8 +126,8 @@ public record ColumnMapping(int headingLine, Map<String, List<Source>> sources) 
     }
 
     /**
-     * Takes as headings the one of the first 30 lines that names most fields. A column serves the first field that
-     * names it. A field whose heading stands twice is left for a person to choose.
+     * Suggests a mapping. The header row is the one among the first 30 that matches the most fields. A column is assigned to
+     * the first field that matches it. A field with a duplicate header is left for the user to map.
      */
     public static ColumnMapping suggest(ListSheet sheet, List<ListField> fields) {
         ColumnMapping best = new ColumnMapping(0, Map.of());
@@ -147,7 +147,7 @@ public record ColumnMapping(int headingLine, Map<String, List<Source>> sources) 
         return best;
     }
 
-    /** This mapping with other columns for a field; none leaves the field unmapped. */
+    /** Returns a copy with different columns for a field; an empty list unmaps it. */
     public ColumnMapping with(String key, List<Source> columns) {
         Map<String, List<Source>> changed = new HashMap<>(sources);
         changed.put(key, columns);

@@ -22,7 +22,7 @@ public record ListSheet(String name, boolean hidden, List<Line> lines) {
      * A row.
      *
      * @param number counted from 1, as a spreadsheet shows it
-     * @param hidden it is hidden or filtered out, so its sender may not have meant it: ask before it counts
+     * @param hidden it is hidden or filtered out, so its sender may not have meant it: ask the user before importing it
      * @param cells without control characters and spare white space
      */
     public record Line(int number, boolean hidden, List<String> cells) {
@@ -38,8 +38,8 @@ public record ListSheet(String name, boolean hidden, List<Line> lines) {
     }
 
     /**
-     * Reads CSV or xlsx, told apart by content. Gives the sheets that are not empty, hidden ones last; there is at
-     * least one. Any thread may call it.
+     * Parses CSV or xlsx, detected by content. Returns the non-empty sheets, hidden ones last; there is at least one.
+     * Thread-safe.
      *
      * @param file at most 32 MiB, also when unpacked, with at most 200,000 lines and 3 million cells
      * @throws UnreadableFileException with the reason, which also names formats that are not read
@@ -49,10 +49,10 @@ public record ListSheet(String name, boolean hidden, List<Line> lines) {
     }
 
     /**
-     * The same with a lower bound, for files of callers who are not staff. Reading takes many times that bound in memory,
-     * however small the packed file is.
+     * Parses a file with a smaller size limit, for non-staff uploads. Parsing can take many times that limit in memory, however
+     * small the compressed file is.
      *
-     * @param maxBytes also when unpacked; at most 32 MiB. The bounds of lines and cells shrink in proportion
+     * @param maxBytes also applies after decompression; at most 32 MiB. The row and cell limits shrink in proportion
      */
     public static List<ListSheet> read(byte[] file, int maxBytes) throws UnreadableFileException {
         return ListReader.read(file, maxBytes);

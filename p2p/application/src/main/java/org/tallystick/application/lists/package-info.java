@@ -1,2 +1,2 @@
-/** Lists as offices export them: CSV and xlsx, their columns and their values. All types are immutable. */
+/** Spreadsheet import: CSV and xlsx parsing, column mapping and cell values. All types are immutable. */
 package org.tallystick.application.lists;

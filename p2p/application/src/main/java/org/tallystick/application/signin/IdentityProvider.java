@@ -6,33 +6,31 @@ import java.util.Set;
 import org.tallystick.gateway.WebApplication.OperationRejectedException;
 
 /**
- * Finds out which person uses a browser. The browser goes to the provider's page, and comes back with an answer.
+ * Authenticates the user of a browser. The browser is redirected to the provider and returns with a response.
  *
- * <p>The methods are called on several threads, also for strangers. They may block for a bounded time. An implementation keeps
- * nothing between the two steps: both get the same {@link Attempt}, also after a restart.
+ * <p>Methods are called concurrently, including for unauthenticated clients, and may block for a bounded time. Implementations
+ * are stateless between the two steps: both receive the same {@link Attempt}, even after a restart.
  */
 public interface IdentityProvider {
     /**
-     * One sign-in of one browser's key. All three texts are derived from that key's account.
+     * One sign-in attempt of a browser's key. All three strings are derived from that key's account.
      *
-     * @param returnTo the page to which the provider sends the browser back
-     * @param state comes back with the answer
-     * @param nonce must stand in the provider's token
-     * @param codeVerifier the secret of PKCE (RFC 7636), which the browser never sees
+     * @param redirectUri the redirect URI
+     * @param state returned with the provider's response
+     * @param nonce must appear in the provider's token
+     * @param codeVerifier the PKCE secret (RFC 7636), which the browser never sees
      */
-    record Attempt(URI returnTo, String state, String nonce, String codeVerifier) {
-        /** Without the secret. */
+    record Attempt(URI redirectUri, String state, String nonce, String codeVerifier) {
+        /** Omits the secret. */
         @Override
         public String toString() {
-            return "an attempt to sign in at " + returnTo;
+            return "an attempt to sign in at " + redirectUri;
         }
     }
 
-    /**
-     * The parameters {@code code}, {@code error} and {@code iss} with which a browser came back. It may have made them up.
-     */
+    /** The callback parameters {@code code}, {@code error} and {@code iss}. They come from the browser and may be forged. */
     record ProviderAnswer(Optional<String> code, Optional<String> error, Optional<String> issuer) {
-        /** Without the code. */
+        /** Omits the code. */
         @Override
         public String toString() {
             return "a provider's answer";
@@ -40,12 +38,12 @@ public interface IdentityProvider {
     }
 
     /**
-     * A person for whom the provider vouches.
+     * A user authenticated by the provider.
      *
-     * @param subject the same at each sign-in of this person, and never given to another; it is neither stored nor logged
-     * @param name as colleagues and the auditor know it
-     * @param groups the provider's names of the person's groups
-     * @param signOut where the browser ends its session at the provider; only this browser gets it
+     * @param subject a stable identifier that is never reassigned; neither stored nor logged
+     * @param name the display name for colleagues and the auditor
+     * @param groups the user's group names at the provider
+     * @param signOut the provider's logout URL; disclosed only to this browser
      */
     record Authenticated(String subject, String name, Set<String> groups, Optional<URI> signOut) {
         /** Copies the groups. */
@@ -53,7 +51,7 @@ public interface IdentityProvider {
             groups = Set.copyOf(groups);
         }
 
-        /** Without personal data. */
+        /** Omits personal data. */
         @Override
         public String toString() {
             return "an authenticated person";
@@ -61,15 +59,15 @@ public interface IdentityProvider {
     }
 
     /**
-     * The address of the page on which the person signs in.
+     * Returns the URL of the provider's sign-in page.
      *
-     * @param anew whether the provider must ask again, even if it still has a session for this browser
+     * @param forceLogin whether the provider must re-authenticate the user, even if it still has a session for this browser
      * @throws OperationRejectedException with a reason that {@code sign-in.md} lists
      */
-    URI begin(Attempt attempt, boolean anew);
+    URI begin(Attempt attempt, boolean forceLogin);
 
     /**
-     * The person who has signed in for just this attempt.
+     * Returns the user who authenticated for this specific attempt.
      *
      * @throws OperationRejectedException with a reason that {@code sign-in.md} lists
      */

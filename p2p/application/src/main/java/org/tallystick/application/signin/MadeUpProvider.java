@@ -8,47 +8,47 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.tallystick.application.ApplicationClient;
-import org.tallystick.application.internal.signin.SignInRefusal;
+import org.tallystick.application.internal.signin.SignInFailure;
 import org.tallystick.application.signin.StaffSignIn.BeginSignIn;
 import org.tallystick.application.signin.StaffSignIn.FinishSignIn;
 import org.tallystick.application.signin.StaffSignIn.SignedIn;
 
 /**
- * A provider for demonstrations and tests. <b>It checks nothing</b>: a visitor picks one of some made-up persons, and every page
- * then says so. Each has a made-up device, which {@link org.tallystick.application.Mandate#madeUpStaff} confirms.
- * An application does not start with it on a gateway that other machines can reach. Immutable.
+ * An identity provider for demos and tests. <b>It performs no authentication</b>: a visitor selects a demo user, and every page
+ * then indicates this. Each user has a demo device, which {@link org.tallystick.application.Mandate#demoStaff} confirms. An
+ * application refuses to start with it on a gateway that other machines can reach. Immutable.
  */
-public final class MadeUpProvider implements IdentityProvider {
+public final class DemoIdentityProvider implements IdentityProvider {
     private final Map<String, Set<String>> groupsByName;
     private final boolean isAllowedInPublic;
 
-    /** A provider without persons. */
-    public MadeUpProvider() {
+    /** Creates a provider without users. */
+    public DemoIdentityProvider() {
         this(Map.of(), false);
     }
 
-    private MadeUpProvider(Map<String, Set<String>> groupsByName, boolean isAllowedInPublic) {
+    private DemoIdentityProvider(Map<String, Set<String>> groupsByName, boolean isAllowedInPublic) {
         this.groupsByName = groupsByName;
         this.isAllowedInPublic = isAllowedInPublic;
     }
 
-    /** The same with a further person, or with other groups for one that it has. */
-    public MadeUpProvider with(String name, String... groups) {
+    /** Returns a copy with an additional user, or with new groups for an existing one. */
+    public DemoIdentityProvider with(String name, String... groups) {
         Map<String, Set<String>> all = new LinkedHashMap<>(groupsByName);
         all.put(name, Set.of(groups));
-        return new MadeUpProvider(all, isAllowedInPublic);
+        return new DemoIdentityProvider(all, isAllowedInPublic);
     }
 
-    /** The same for any gateway. Everybody who can reach it can then act as all of the staff. */
-    public MadeUpProvider allowedInPublic() {
-        return new MadeUpProvider(groupsByName, true);
+    /** Returns a copy that is allowed on any gateway. Anyone who can reach the gateway can then act as any staff member. */
+    public DemoIdentityProvider allowedInPublic() {
+        return new DemoIdentityProvider(groupsByName, true);
     }
 
     boolean isAllowedInPublic() {
         return isAllowedInPublic;
     }
 
-    /** Signs in a client's key as a made-up person, as a browser would. Blocks, and throws as the client does. */
+    /** Signs in a client's key as a demo user, as a browser would. Blocks, and throws the client's exceptions. */
     public static SignedIn signIn(ApplicationClient client, String name) {
         String state = client.call(new BeginSignIn(false)).state();
         return client.call(
@@ -56,8 +56,8 @@ public final class MadeUpProvider implements IdentityProvider {
     }
 
     @Override
-    public URI begin(Attempt attempt, boolean anew) {
-        StringBuilder address = new StringBuilder(attempt.returnTo() + "?made-up#state=" + attempt.state());
+    public URI begin(Attempt attempt, boolean forceLogin) {
+        StringBuilder address = new StringBuilder(attempt.redirectUri() + "?made-up#state=" + attempt.state());
         groupsByName.forEach((name, groups) -> address.append("&person=")
                 .append(URLEncoder.encode(name, StandardCharsets.UTF_8))
                 .append("&groups=")
@@ -69,11 +69,11 @@ public final class MadeUpProvider implements IdentityProvider {
     @Override
     public Authenticated finish(Attempt attempt, ProviderAnswer callback) {
         if (callback.error().isPresent()) {
-            throw SignInRefusal.CANCELLED.exception();
+            throw SignInFailure.CANCELLED.exception();
         }
         String name = callback.code()
                 .filter(groupsByName::containsKey)
-                .orElseThrow(SignInRefusal.PROVIDER_REFUSED::exception);
+                .orElseThrow(SignInFailure.PROVIDER_REFUSED::exception);
         return new Authenticated("made-up " + name, name, groupsByName.get(name), Optional.empty());
     }
 }

@@ -14,8 +14,8 @@ import org.tallystick.application.internal.openid.RelyingParty;
 import org.tallystick.internal.runtime.SystemRuntime;
 
 /**
- * A provider that speaks OpenID Connect: the authorization code flow with PKCE. It is first asked when a person signs in, and
- * holds no thread or connection in between. Thread-safe.
+ * An OpenID Connect identity provider, using the authorization code flow with PKCE. The provider is first contacted when a user
+ * signs in, and no thread or connection is held between sign-ins. Thread-safe.
  */
 public final class OpenIdProvider implements IdentityProvider {
     private final RelyingParty relyingParty;
@@ -27,7 +27,7 @@ public final class OpenIdProvider implements IdentityProvider {
     }
 
     /**
-     * Begins the settings for a provider.
+     * Returns a builder for a provider.
      *
      * @param issuer exactly as the provider's metadata names it
      * @param clientId under which the application is registered there
@@ -43,8 +43,8 @@ public final class OpenIdProvider implements IdentityProvider {
     }
 
     @Override
-    public URI begin(Attempt attempt, boolean anew) {
-        return relyingParty.begin(attempt, anew);
+    public URI begin(Attempt attempt, boolean forceLogin) {
+        return relyingParty.begin(attempt, forceLogin);
     }
 
     @Override
@@ -52,10 +52,10 @@ public final class OpenIdProvider implements IdentityProvider {
         return relyingParty.finish(attempt, callback);
     }
 
-    /** The settings for a provider. A value that is out of bounds throws an {@link IllegalArgumentException}. Not thread-safe. */
+    /** Configures a provider. Invalid values throw {@link IllegalArgumentException}. Not thread-safe. */
     public static final class Builder {
         private static final Duration MAX_TIMEOUT = Duration.ofMinutes(1);
-        private static final Duration LONGEST_MAX_AGE = Duration.ofDays(30);
+        private static final Duration MAX_AGE_LIMIT = Duration.ofDays(30);
 
         private final URI issuer;
         private final String clientId;
@@ -105,13 +105,13 @@ public final class OpenIdProvider implements IdentityProvider {
             return ClientCredentials.ofSecret(clientId, requireText(secret, "the client's secret"));
         }
 
-        /** The scopes to ask for besides {@code openid}; by default {@code profile}. */
+        /** Sets the scopes to request in addition to {@code openid}; by default {@code profile}. */
         public Builder scopes(String... names) {
             scopes = requireWords(names, "a scope");
             return this;
         }
 
-        /** All values of {@code acr} that are good enough, the preferred one first. By default every sign-in is. */
+        /** Sets the accepted {@code acr} values, the preferred one first. By default any is accepted. */
         public Builder levels(String... values) {
             levels = requireWords(values, "a level");
             return this;
@@ -129,23 +129,20 @@ public final class OpenIdProvider implements IdentityProvider {
             return this;
         }
 
-        /** How long ago at most the person has authenticated at the provider, up to 30 days. By default it decides. */
+        /** Sets the maximum time since the user authenticated at the provider, up to 30 days. By default the provider decides. */
         public Builder maxAge(Duration age) {
-            maxAge = Optional.of(requireWithin(age, Duration.ofSeconds(1), LONGEST_MAX_AGE, "the maximum age"));
+            maxAge = Optional.of(requireWithin(age, Duration.ofSeconds(1), MAX_AGE_LIMIT, "the maximum age"));
             return this;
         }
 
-        /**
-         * How long the provider may be silent, up to a minute; by default 5 seconds. A whole answer may take twice as
-         * long.
-         */
+        /** Sets the connect and read timeout, up to a minute; by default 5 seconds. A complete response may take twice as long. */
         public Builder timeout(Duration value) {
             timeout = requireWithin(value, Duration.ofMillis(1), MAX_TIMEOUT, "the timeout");
             return this;
         }
 
         /**
-         * Makes the provider, without asking it anything.
+         * Builds the provider without contacting it.
          *
          * @throws IllegalStateException when the client has neither a key nor a secret
          */

@@ -14,7 +14,7 @@ import org.tallystick.application.Application;
 import org.tallystick.application.DossierContract;
 import org.tallystick.application.Operation;
 import org.tallystick.application.Staff;
-import org.tallystick.application.internal.signin.SignInDesk;
+import org.tallystick.application.internal.signin.SignInService;
 import org.tallystick.application.internal.signin.SignInOptions;
 import org.tallystick.application.internal.signin.StaffRoles;
 import org.tallystick.codec.AccountCodec;
@@ -32,12 +32,12 @@ import org.tallystick.model.MaxBytes;
 import org.tallystick.node.NodeApplication;
 
 /**
- * Signs in the staff of the organisation that runs a node. A browser makes a key, and a provider names its user. The sign-in key
- * then enrols that key under the person's pseudonym, and grants it roles with an end. It signs orders only if a confirmed device
- * vouches for it. {@code ledger-core/docs/run/sign-in.md} describes it all.
- * The governors give the key its rights by {@link org.tallystick.application.Mandate#signIn}.
+ * Single sign-on for the staff of the organisation that runs a node. A browser generates a session key, and an identity
+ * provider authenticates its user. The sign-in key then enrols the session key under the user's pseudonym and grants it
+ * expiring roles. A session key can sign orders only if a confirmed device vouches for it. The governors authorise the sign-in
+ * key with {@link org.tallystick.application.Mandate#signIn}. See {@code ledger-core/docs/run/sign-in.md}.
  *
- * <p>Set it up on one thread, and then {@link #install} it. A value that is out of bounds throws {@link IllegalArgumentException}.
+ * <p>Not thread-safe: configure it, then {@link #install} it. Invalid values throw {@link IllegalArgumentException}.
  */
 public final class StaffSignIn {
     /** The name of the sign-in key among an application's {@link NodeApplication#signers()}. */
@@ -46,23 +46,23 @@ public final class StaffSignIn {
     /** The settings that {@link #fromSettings} reads; for an application's {@link NodeApplication#options()}. */
     public static final List<NodeApplication.Option> OPTIONS = SignInOptions.ALL;
 
-    /** The most roles of an organisation's staff. */
+    /** The maximum number of staff roles per organisation. */
     public static final int MAX_ROLES = 8;
 
-    private static final int DEVICE_WRITES_A_MINUTE = 10;
+    private static final int DEVICE_WRITES_PER_MINUTE = 10;
 
-    /** A made-up code holds a place until the provider has refused it, so no address may have them all. */
-    private static final int SIGN_INS_AT_ONCE = 16;
+    /** A forged code occupies a slot until the provider rejects it, so no single address may take all slots. */
+    private static final int MAX_CONCURRENT_SIGN_INS = 16;
 
     private static final Duration MIN_LIFETIME = Duration.ofMinutes(1);
     private static final Duration MAX_LIFETIME = Duration.ofHours(24);
     private static final Duration REMOVAL_INTERVAL = Duration.ofHours(1);
-    private static final Set<String> NOT_FOR_STAFF = Set.of(
+    private static final Set<String> RESERVED_ROLES = Set.of(
             AccessContract.ROOT,
             ApprovalsContract.REGISTRAR,
             HttpGateway.ROLE,
             DossierContract.CLERK,
-            StaffRoles.SHUT_OUT);
+            StaffRoles.LOCKOUT_ROLE);
 
     private final IdentityProvider provider;
     private final Signer key;
@@ -71,16 +71,16 @@ public final class StaffSignIn {
     private Optional<String> supervisor = Optional.empty();
 
     /**
-     * Asks where the caller's browser must go to sign in. Stores nothing.
+     * Requests the URL to which the browser is redirected for sign-in. Stores nothing.
      *
-     * @param anew whether the provider must ask the person again
+     * @param anew whether the provider must re-authenticate the user
      */
     public record BeginSignIn(boolean anew) implements Operation.Read<SignInStart> {}
 
     /** The provider's page, and the state with which the browser must come back within 15 minutes. */
     public record SignInStart(String address, String state) {}
 
-    /** Signs in, or renews, the key that has begun with this state. */
+    /** Completes or renews the sign-in that the key started with this state. */
     public record FinishSignIn(@MaxBytes(200) String state, IdentityProvider.ProviderAnswer callback)
             implements Operation.Write<SignedIn> {}
 
@@ -91,7 +91,7 @@ public final class StaffSignIn {
      */
     public record SignedIn(
             Staff staff, List<String> roles, Instant now, Instant until, boolean madeUp, Optional<String> signOut) {
-        /** Without the name and the token. */
+        /** Omits the name and the token. */
         @Override
         public String toString() {
             return staff + " as " + roles + " until " + until;
@@ -101,10 +101,10 @@ public final class StaffSignIn {
     /** Revokes the roles of the caller's key. */
     public record SignOut() implements Operation.Write<Void> {}
 
-    /** Revokes the roles of all keys of a person, and refuses new sign-ins for 1 to 366 days. */
+    /** Locks a user out: revokes the roles of all their keys, and denies new sign-ins for 1 to 366 days. */
     public record ShutOut(Hash person, int days) implements Operation.Write<Void> {}
 
-    /** Ends a {@link ShutOut} of another person early. */
+    /** Lifts another user's lockout ({@link ShutOut}) early. */
     public record LetBackIn(Hash person) implements Operation.Write<Void> {}
 
     /** Relays that the browser's device vouches for the caller's key. */
@@ -113,10 +113,10 @@ public final class StaffSignIn {
     /** Relays that the caller confirms a device. */
     public record SubmitConfirmation(Signed<ConfirmDevice> signed) implements Operation.Write<Void> {}
 
-    /** Withdraws a device of the caller, or of a person whom another than the caller has shut out. */
+    /** Withdraws a device of the caller, or of a user who was locked out by a third user. */
     public record RetireDevice(AccountId device) implements Operation.Write<Void> {}
 
-    /** A lasting key of a person, and since when it has its state. */
+    /** A user's long-lived key, with its state and the time of the last state change. */
     public record StaffDevice(AccountId device, DeviceState state, Instant since) {}
 
     /**
@@ -145,10 +145,10 @@ public final class StaffSignIn {
     public record ListSignIns(boolean ofAudited, Hash person) implements Operation.Read<List<PastSignIn>> {}
 
     /**
-     * A role that a key has got.
+     * A role granted to a key.
      *
-     * @param until empty if it has no end, which no sign-in causes
-     * @param revokedAt when it was revoked before its end, as by signing out
+     * @param until empty if it never expires, which a sign-in never causes
+     * @param revokedAt when it was revoked before expiry, for example by signing out
      */
     public record PastSignIn(
             AccountId key,
@@ -166,7 +166,7 @@ public final class StaffSignIn {
     /**
      * A sign-in that has no roles yet.
      *
-     * @param key the sign-in key, which must be used for nothing else; all pseudonyms follow from it
+     * @param key the sign-in key, which must be used for nothing else; all pseudonyms are derived from it
      */
     public static StaffSignIn of(IdentityProvider provider, Signer key) {
         return new StaffSignIn(provider, key);
@@ -182,7 +182,7 @@ public final class StaffSignIn {
     }
 
     private static String requireStaffRole(String role) {
-        if (role.isBlank() || role.endsWith("-admin") || NOT_FOR_STAFF.contains(role)) {
+        if (role.isBlank() || role.endsWith("-admin") || RESERVED_ROLES.contains(role)) {
             throw new IllegalArgumentException("the role \"" + role + "\" is not one for staff");
         }
         return role;
@@ -197,7 +197,7 @@ public final class StaffSignIn {
         return this;
     }
 
-    /** How long the roles of one sign-in last, from a minute to 24 hours; by default 9 hours. */
+    /** Sets the session lifetime, from a minute to 24 hours; by default 9 hours. */
     public StaffSignIn lifetime(Duration value) {
         if (value.compareTo(MIN_LIFETIME) < 0 || value.compareTo(MAX_LIFETIME) > 0) {
             throw new IllegalArgumentException("a sign-in lasts from a minute to 24 hours, not " + value);
@@ -206,7 +206,7 @@ public final class StaffSignIn {
         return this;
     }
 
-    /** The one of the roles given so far that may shut persons out and let them back in. By default all may. */
+    /** Sets which of the roles added so far may lock and unlock users. By default all may. */
     public StaffSignIn supervisor(String role) {
         if (!groupsByRole.containsKey(role)) {
             throw new IllegalArgumentException("no group has the role " + role);
@@ -218,37 +218,37 @@ public final class StaffSignIn {
     /**
      * Adds the operations to an application, and lets the staff read at its gateway. Later changes of this object have no effect.
      *
-     * @throws IllegalStateException without roles, with the service's own key, and for a {@link MadeUpProvider} in public
+     * @throws IllegalStateException without roles, with the service's own key, and for a {@link DemoIdentityProvider} in public
      */
     public void install(Application.Definition application) {
-        requireFit(application);
+        validate(application);
         Map<String, Set<String>> groups = new HashMap<>();
         groupsByRole.forEach((role, names) -> groups.put(role, Set.copyOf(names)));
         StaffRoles roles = new StaffRoles(application.kit().organisation(), groups);
-        SignInDesk desk = new SignInDesk(application.kit(), provider, key, roles, lifetime);
+        SignInService desk = new SignInService(application.kit(), provider, key, roles, lifetime);
 
-        // Access.ANYONE has one rate limit for all, with which strangers could keep the staff out.
+        // Access.ANYONE has a shared rate limit, which an attacker could exhaust to keep the staff out.
         Access everyKey = Access.of(caller -> true);
         Access staff = Access.staff(roles.all().toArray(String[]::new));
         Access supervisors = supervisor.map(Access::staff).orElse(staff);
         application.read(BeginSignIn.class, everyKey, desk::begin);
-        application.write(FinishSignIn.class, everyKey.atOnce(SIGN_INS_AT_ONCE), desk::finish);
+        application.write(FinishSignIn.class, everyKey.maxConcurrent(MAX_CONCURRENT_SIGN_INS), desk::finish);
         application.act(SignOut.class, staff, (signOut, request) -> desk.signOut(request.caller()));
-        application.act(ShutOut.class, supervisors, supervisor.isPresent() ? desk::shutOut : desk::shutOutColleague);
-        application.act(LetBackIn.class, supervisors, desk::letBackIn);
-        application.act(SubmitVouching.class, staff.eachAtMost(DEVICE_WRITES_A_MINUTE), desk::vouch);
-        application.act(SubmitConfirmation.class, staff.eachAtMost(DEVICE_WRITES_A_MINUTE), desk::confirm);
-        application.act(RetireDevice.class, staff.eachAtMost(DEVICE_WRITES_A_MINUTE), desk::withdraw);
+        application.act(ShutOut.class, supervisors, supervisor.isPresent() ? desk::lockOut : desk::lockOutColleague);
+        application.act(LetBackIn.class, supervisors, desk::unlock);
+        application.act(SubmitVouching.class, staff.rateLimitPerKey(DEVICE_WRITES_PER_MINUTE), desk::vouch);
+        application.act(SubmitConfirmation.class, staff.rateLimitPerKey(DEVICE_WRITES_PER_MINUTE), desk::confirm);
+        application.act(RetireDevice.class, staff.rateLimitPerKey(DEVICE_WRITES_PER_MINUTE), desk::withdraw);
         application.read(ListStaff.class, staff, (list, request) -> desk.staff(list));
         application.read(ListSignIns.class, staff, (list, request) -> desk.signIns(list));
-        application.every(REMOVAL_INTERVAL, clerk -> desk.removeEndedRoles());
+        application.every(REMOVAL_INTERVAL, clerk -> desk.removeExpiredRoles());
         application
                 .setup()
                 .gateway()
                 .ifPresent(gateway -> roles.all().forEach(role -> gateway.readerRole(role, roles.organisation())));
     }
 
-    private void requireFit(Application.Definition application) {
+    private void validate(Application.Definition application) {
         if (groupsByRole.isEmpty()) {
             throw new IllegalStateException("nobody could sign in: give a group a role");
         }
@@ -257,10 +257,10 @@ public final class StaffSignIn {
         }
         boolean isLocal =
                 application.setup().gateway().map(HttpGateway::isLocal).orElse(true);
-        if (provider instanceof MadeUpProvider madeUp && !isLocal && !madeUp.isAllowedInPublic()) {
+        if (provider instanceof DemoIdentityProvider madeUp && !isLocal && !madeUp.isAllowedInPublic()) {
             throw new IllegalStateException(
-                    "the made-up provider lets every visitor act as staff, and other machines can"
-                            + " reach this gateway; use a real provider, or set application.sign-in.made-up-in-public=true");
+                    "the demo provider lets every visitor act as staff, and other machines can reach this"
+ + " gateway; use a real provider, or set application.sign-in.made-up-in-public=true");
         }
     }
 }

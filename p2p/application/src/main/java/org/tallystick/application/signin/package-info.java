@@ -1,5 +1,5 @@
 /**
- * Signs in the staff of an organisation. {@link org.tallystick.application.signin.StaffSignIn} gives a browser's key its roles
- * after an {@link org.tallystick.application.signin.IdentityProvider} has named the person.
+ * Staff single sign-on. {@link org.tallystick.application.signin.StaffSignIn} grants roles to a browser's key after an
+ * {@link org.tallystick.application.signin.IdentityProvider} has authenticated the user.
  */
 package org.tallystick.application.signin;

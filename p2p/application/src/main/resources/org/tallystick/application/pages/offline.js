@@ -1,16 +1,16 @@
-// A service worker: without connection, a page opens from the copies that kit/install.js has made.
-// It lies in this folder because a service worker serves only the pages at or below its own address.
+// A service worker that serves pages offline from the cache that kit/install.js fills. It is in this folder because a
+// service worker's scope is limited to its own path.
 
 /** A proxy answers with this status or a higher one while the gateway behind it is down. */
 const BAD_GATEWAY = 502;
 
-/** A server that answers no request for this long counts as unreachable. A browser would wait for minutes. */
-const PATIENCE_MILLIS = 5_000;
+/** The server counts as unreachable after this long without any response. Browsers would wait for minutes. */
+const TIMEOUT_MILLIS = 5_000;
 
-/** How many requests the server has answered. */
+/** The number of responses received. */
 let answers = 0;
 
-/** True until the next answer, so that a page waits once, and not for each of its modules. */
+/** True until the next response, so that a page times out once rather than per module. */
 let isSilent = false;
 
 /** @param {Response} response */
@@ -29,7 +29,7 @@ async function askServer(request) {
 }
 
 /**
- * Waits as long as other requests get answers: on a slow line, old copies must not mix with new modules.
+ * Keeps waiting while other requests get responses, so that a slow connection does not mix cached and new modules.
  * @param {Promise<Response>} answer
  * @returns {Promise<Response | undefined>} undefined if the server is silent
  */
@@ -37,7 +37,7 @@ async function unlessSilent(answer) {
   while (!isSilent) {
     const answersBefore = answers;
     /** @type {Promise<undefined>} */
-    const patience = new Promise((resolve) => setTimeout(resolve, PATIENCE_MILLIS));
+    const patience = new Promise((resolve) => setTimeout(resolve, TIMEOUT_MILLIS));
     const response = await Promise.race([answer, patience]);
     if (response) {
       return response;
@@ -63,7 +63,8 @@ async function respond(request) {
 }
 
 /**
- * Whether kit/install.js fetches a file to renew its copy. That must fail as a whole, or the copies are of two releases.
+ * Whether a request is a cache refresh by kit/install.js. It must not fall back to the cache, which would mix two
+ * releases.
  * @param {Request} request
  */
 function renewsCopy({ destination, url }) {

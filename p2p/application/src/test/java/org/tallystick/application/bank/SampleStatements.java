@@ -1,6 +1,6 @@
 package org.tallystick.application.bank;
 
-/** Writes pieces of made-up statements. A negative amount is a debit. */
+/** Builds fragments of synthetic bank statements. A negative amount is a debit. */
 final class SampleStatements {
     static final String OWN = "NL22TEST4170000001";
 

@@ -37,7 +37,7 @@ class TransferIndexTest {
     }
 
     @Test
-    void aFileStandsForItsCancelledTransfersOnlyIfItHasNoOthers() {
+    void aFileCoversItsCancelledTransfersOnlyIfItHasNoOthers() {
         assertThat(index.files(List.of("file-001", "other"), "FILE-001, FILE-002"))
                 .containsExactly("FILE-001", "FILE-002");
         assertThat(index.members("FILE-001")).containsExactly(BAKER, BUTCHER);
@@ -46,18 +46,18 @@ class TransferIndexTest {
 
     @Test
     void anUnnamedBookingResemblesOursByPayeeOpenAmountOrReturn() {
-        Detail stranger = detail("NL99", "");
-        assertThat(index.resembles(stranger, Optional.of(-250L), false)).isTrue();
-        assertThat(index.resembles(stranger, Optional.of(-1_250L), false)).isTrue();
-        assertThat(index.resembles(stranger, Optional.of(5L), true)).isTrue();
+        Detail unrelated = detail("NL99", "");
+        assertThat(index.resembles(unrelated, Optional.of(-250L), false)).isTrue();
+        assertThat(index.resembles(unrelated, Optional.of(-1_250L), false)).isTrue();
+        assertThat(index.resembles(unrelated, Optional.of(5L), true)).isTrue();
         assertThat(index.resembles(detail("NL03", ""), Optional.of(-70L), false))
                 .isTrue();
-        assertThat(index.resembles(stranger, Optional.of(-70L), false))
+        assertThat(index.resembles(unrelated, Optional.of(-70L), false))
                 .as("the total of a cancelled file")
                 .isTrue();
 
-        assertThat(index.resembles(stranger, Optional.of(-71L), false)).isFalse();
-        assertThat(index.resembles(stranger, Optional.of(250L), false)).isFalse();
+        assertThat(index.resembles(unrelated, Optional.of(-71L), false)).isFalse();
+        assertThat(index.resembles(unrelated, Optional.of(250L), false)).isFalse();
     }
 
     @Test

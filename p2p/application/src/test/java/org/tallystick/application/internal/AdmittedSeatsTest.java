@@ -14,14 +14,14 @@ import org.tallystick.api.LedgerBusyException;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
-class AdmittedSeatsTest {
+class AdmittedBulkheadTest {
 
     private final Queue<Runnable> workers = new ArrayDeque<>();
     private final List<Integer> served = new ArrayList<>();
-    private AdmittedSeats seats = new AdmittedSeats(1, workers::add);
+    private AdmittedBulkhead bulkhead = new AdmittedBulkhead(1, workers::add);
 
     private CompletableFuture<Void> serve(int shop, Runnable meanwhile) {
-        return seats.serve(new AccountId(Hash.ofWords(shop, 0, 0, 0)), () -> {
+        return bulkhead.serve(new AccountId(Hash.ofWords(shop, 0, 0, 0)), () -> {
             served.add(shop);
             meanwhile.run();
             return CompletableFuture.completedFuture(null);
@@ -47,8 +47,8 @@ class AdmittedSeatsTest {
     }
 
     @Test
-    void oneAccountLeavesSeatsToTheOthers() {
-        seats = new AdmittedSeats(3, workers::add);
+    void oneAccountLeavesSlotsToTheOthers() {
+        bulkhead = new AdmittedBulkhead(3, workers::add);
 
         hold(
                 1,
@@ -77,19 +77,19 @@ class AdmittedSeatsTest {
         hold(0, () -> {
             ask(1);
             assertBusy(1);
-            for (int shop = 2; shop <= AdmittedSeats.MAX_WAITING; shop++) {
+            for (int shop = 2; shop <= AdmittedBulkhead.MAX_WAITING; shop++) {
                 ask(shop);
             }
-            assertBusy(AdmittedSeats.MAX_WAITING + 1);
+            assertBusy(AdmittedBulkhead.MAX_WAITING + 1);
         });
         runWorkers();
 
-        assertThat(served).hasSize(AdmittedSeats.MAX_WAITING + 1).isSorted();
+        assertThat(served).hasSize(AdmittedBulkhead.MAX_WAITING + 1).isSorted();
     }
 
     @Test
-    void neitherAFaultNorFullWorkersLoseASeat() {
-        seats = new AdmittedSeats(1, task -> {
+    void neitherAFailureNorAFullPoolLeaksASlot() {
+        bulkhead = new AdmittedBulkhead(1, task -> {
             throw new RejectedExecutionException();
         });
         List<CompletableFuture<Void>> waited = new ArrayList<>();

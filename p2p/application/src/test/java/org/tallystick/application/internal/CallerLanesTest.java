@@ -14,9 +14,9 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.application.Secrets;
 import org.tallystick.model.AccountId;
 
-class CallerLanesTest {
+class PerCallerExecutorTest {
     private final ExecutorService workers = Executors.newFixedThreadPool(3);
-    private final CallerLanes lanes = new CallerLanes(workers, 2);
+    private final PerCallerExecutor lanes = new PerCallerExecutor(workers, 2);
     private final CompletableFuture<Void> gate = new CompletableFuture<>();
 
     @AfterEach
@@ -47,7 +47,7 @@ class CallerLanesTest {
     @Test
     void aKeyWithABacklogGivesUpItsWorkerAfterEachTask() {
         ExecutorService only = Executors.newSingleThreadExecutor();
-        CallerLanes narrow = new CallerLanes(only, 1);
+        PerCallerExecutor narrow = new PerCallerExecutor(only, 1);
         AccountId flooder = new AccountId(Secrets.random());
         List<String> served = new CopyOnWriteArrayList<>();
 

@@ -9,24 +9,24 @@ import org.junit.jupiter.api.Timeout;
 import org.tallystick.api.LedgerBusyException;
 
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-class CallerTurnsTest {
-    private final CallerTurns turns = new CallerTurns();
+class CallerLocksTest {
+    private final CallerLocks locks = new CallerLocks();
 
     private String onAnotherThread(boolean isStaff) {
         return CompletableFuture.supplyAsync(
-                        () -> turns.take(isStaff, () -> "served"), task -> new Thread(task).start())
+                        () -> locks.withLock(isStaff, () -> "served"), task -> new Thread(task).start())
                 .join();
     }
 
     @Test
     void staffDoNotWaitForOtherCallers() {
-        assertThat(turns.take(/* isStaff= */ false, () -> onAnotherThread(/* isStaff= */ true)))
+        assertThat(locks.withLock(/* isStaff= */ false, () -> onAnotherThread(/* isStaff= */ true)))
                 .isEqualTo("served");
     }
 
     @Test
     void workThatFailsEndsItsTurn() {
-        assertThatThrownBy(() -> turns.take(
+        assertThatThrownBy(() -> locks.withLock(
                         /* isStaff= */ true, () -> {
                             throw new IllegalStateException();
                         }))
@@ -39,7 +39,7 @@ class CallerTurnsTest {
     void anInterruptedCallerBeginsNoWork() {
         Thread.currentThread().interrupt();
 
-        assertThatThrownBy(() -> turns.take(/* isStaff= */ true, () -> "served"))
+        assertThatThrownBy(() -> locks.withLock(/* isStaff= */ true, () -> "served"))
                 .isInstanceOf(LedgerBusyException.class);
         assertThat(Thread.interrupted()).isTrue();
     }

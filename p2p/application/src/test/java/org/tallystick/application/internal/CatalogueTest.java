@@ -13,11 +13,11 @@ import org.tallystick.application.Dossiers.Kind;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.contract.PersonalCodec;
 
-class CatalogueTest {
+class DossierKindRegistryTest {
     record Payee(String iban) {}
 
-    private final Catalogue catalogue = new Catalogue();
-    private final Sheet sheet = Catalogue.sheetOf(Edit.create(new Payee("NL01")));
+    private final DossierKindRegistry catalogue = new DossierKindRegistry();
+    private final Sheet sheet = DossierKindRegistry.sheetOf(Edit.create(new Payee("NL01")));
 
     @BeforeEach
     void keep() {
@@ -28,7 +28,7 @@ class CatalogueTest {
     void aSharedKindHasItsOwnShelfAndIsNeitherListedNorGuarded() {
         Kind<Payee> shared = Kind.of(Payee.class).shared();
 
-        assertThat(Catalogue.shelfOf(shared.searchedBy(payee -> List.of()))).isEqualTo(Shelf.SHARED);
+        assertThat(DossierKindRegistry.shelfOf(shared.searchedBy(payee -> List.of()))).isEqualTo(Shelf.SHARED);
         assertThatThrownBy(shared::listed).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(shared::guarded).isInstanceOf(IllegalArgumentException.class);
     }
@@ -41,25 +41,25 @@ class CatalogueTest {
 
     @Test
     void anAuthorsMistakesAreNamed() {
-        assertThatThrownBy(() -> catalogue.add(Kind.of(Payee.class))).hasMessageContaining("kept already");
+        assertThatThrownBy(() -> catalogue.add(Kind.of(Payee.class))).hasMessageContaining("already registered");
         assertThatThrownBy(() -> catalogue.of(Sheet.class)).hasMessageContaining("Definition.keep");
-        assertThatThrownBy(() -> catalogue.requireKept(Index.of(Payee.class, "iban", payee -> List.of())))
+        assertThatThrownBy(() -> catalogue.requireRegistered(Index.of(Payee.class, "iban", payee -> List.of())))
                 .hasMessageContaining("Kind.with");
     }
 
     @Test
     void aFurtherIndexChangesTheOutline() {
-        Catalogue later = new Catalogue();
+        DossierKindRegistry later = new DossierKindRegistry();
         later.add(Kind.of(Payee.class).guarded().with(Index.of(Payee.class, "iban", payee -> List.of())));
-        assertThat(later.outline()).isNotEqualTo(catalogue.outline());
+        assertThat(later.fingerprint()).isNotEqualTo(catalogue.fingerprint());
     }
 
     @Test
     void theLargestContentFitsAnAttachmentAndNoLargerIsTaken() throws MalformedException {
-        int quotes = (Catalogue.MAX_CONTENT_BYTES - 12) / 2;
-        Sheet largest = Catalogue.sheetOf(Edit.create(new Payee("\"".repeat(quotes))));
+        int quotes = (DossierKindRegistry.MAX_CONTENT_BYTES - 12) / 2;
+        Sheet largest = DossierKindRegistry.sheetOf(Edit.create(new Payee("\"".repeat(quotes))));
         assertThat(TypedJson.write(largest.content()).length()).isLessThan(PersonalCodec.MAX_JSON);
-        assertThatThrownBy(() -> Catalogue.sheetOf(Edit.create(new Payee("\"".repeat(quotes + 1)))))
+        assertThatThrownBy(() -> DossierKindRegistry.sheetOf(Edit.create(new Payee("\"".repeat(quotes + 1)))))
                 .hasMessage("TooLarge");
     }
 }

@@ -12,9 +12,9 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.api.RevertedException;
 import org.tallystick.application.Operation;
 
-class ChoreTest {
+class ApplicationTaskTest {
     private final AtomicBoolean fails = new AtomicBoolean(true);
-    private final Chore chore = new Chore("count", Duration.ofSeconds(1), () -> {
+    private final ApplicationTask task = new ApplicationTask("count", Duration.ofSeconds(1), () -> {
         if (fails.get()) {
             throw new IllegalStateException("Zoë");
         }
@@ -25,22 +25,22 @@ class ChoreTest {
     void failuresLengthenThePauseAndShowInHealthUntilOneSucceeds() {
         List<Long> pauses = new ArrayList<>();
         for (int attempt = 0; attempt < 6; attempt++) {
-            chore.attempt();
-            pauses.add(chore.nextPause().toSeconds());
+            task.attempt();
+            pauses.add(task.nextDelay().toSeconds());
         }
         assertThat(pauses).containsExactly(2L, 4L, 8L, 16L, 30L, 30L);
-        assertThat(chore.warning())
-                .contains("The application cannot count: java.lang.IllegalStateException. It tries again.");
+        assertThat(task.warning())
+                .contains("The application cannot count: java.lang.IllegalStateException. Retrying.");
 
         fails.set(false);
-        chore.attempt();
-        assertThat(chore.nextPause()).hasSeconds(1);
-        assertThat(chore.warning()).isEmpty();
+        task.attempt();
+        assertThat(task.nextDelay()).hasSeconds(1);
+        assertThat(task.warning()).isEmpty();
     }
 
-    private static Chore failingWith(RuntimeException... faults) {
+    private static ApplicationTask failingWith(RuntimeException... faults) {
         Queue<RuntimeException> left = new ArrayDeque<>(List.of(faults));
-        return new Chore("file", Duration.ofHours(6), () -> {
+        return new ApplicationTask("file", Duration.ofHours(6), () -> {
             if (!left.isEmpty()) {
                 throw left.remove();
             }
@@ -50,8 +50,8 @@ class ChoreTest {
 
     @Test
     void workThatARequestHasOvertakenIsRepeatedAtOnceAndIsNoFault() {
-        for (RuntimeException lost : List.of(Operation.refusal("Overtaken"), new RevertedException("Overtaken", ""))) {
-            Chore overtaken = failingWith(lost);
+        for (RuntimeException lost : List.of(Operation.rejection("Overtaken"), new RevertedException("Overtaken", ""))) {
+            ApplicationTask overtaken = failingWith(lost);
 
             overtaken.attempt();
 
@@ -61,8 +61,8 @@ class ChoreTest {
 
     @Test
     void workThatIsOvertakenTwiceOrFailsOtherwiseShowsInHealth() {
-        Chore twice = failingWith(Operation.refusal("Overtaken"), Operation.refusal("Overtaken"));
-        Chore other = failingWith(new RevertedException("MissingRole", ""));
+        ApplicationTask twice = failingWith(Operation.rejection("Overtaken"), Operation.rejection("Overtaken"));
+        ApplicationTask other = failingWith(new RevertedException("MissingRole", ""));
 
         twice.attempt();
         other.attempt();

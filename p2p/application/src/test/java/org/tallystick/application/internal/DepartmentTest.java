@@ -22,7 +22,7 @@ class DepartmentTest {
 
     @Test
     void aListLeavesOutWhatIsHidden() {
-        Conditions where = new Conditions().noneOf("kind", Set.of()).noneOf("role", WELFARE.roles());
+        WhereClause where = new WhereClause().noneOf("kind", Set.of()).noneOf("role", WELFARE.roles());
         assertThat(where.sql()).isEqualTo(" where role not in (?, ?) ");
         assertThat(where.arguments()).containsOnly("officer", "auditor");
     }

@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.tallystick.application.KitOperations.FieldChange;
 
-class DifferencesTest {
+class RecordDiffTest {
     record Kid(String name, int age) {}
 
     record Home(Optional<String> iban, List<Kid> kids) {}
@@ -16,12 +16,12 @@ class DifferencesTest {
     private static final Kid BOB = new Kid("Bob", 6);
 
     private static List<FieldChange> between(List<Kid> before, List<Kid> after) {
-        return Differences.between(Optional.of(new Home(Optional.empty(), before)), new Home(Optional.empty(), after));
+        return RecordDiff.between(Optional.of(new Home(Optional.empty(), before)), new Home(Optional.empty(), after));
     }
 
     @Test
     void aFirstVersionHasOnlyAfters() {
-        assertThat(Differences.between(Optional.empty(), new Home(Optional.of("NL1"), List.of())))
+        assertThat(RecordDiff.between(Optional.empty(), new Home(Optional.of("NL1"), List.of())))
                 .containsExactly(new FieldChange("iban", Optional.empty(), Optional.of("NL1")));
     }
 
@@ -37,7 +37,7 @@ class DifferencesTest {
     void aChangedItemShowsItsField() {
         List<FieldChange> changes = between(List.of(ANN, BOB), List.of(ANN, new Kid("Bob", 7)));
         assertThat(changes).containsExactly(new FieldChange("kids[1].age", Optional.of(6), Optional.of(7)));
-        assertThat(Differences.fieldOf(changes.get(0))).isEqualTo("kids[].age");
+        assertThat(RecordDiff.fieldOf(changes.get(0))).isEqualTo("kids[].age");
     }
 
     @Test

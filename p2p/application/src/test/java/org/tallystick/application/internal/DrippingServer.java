@@ -10,9 +10,9 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 
-/** An HTTP server that never ends its answer: it sends a little more now and then, until the client hangs up. One client at a time. */
+/** An HTTP server that never completes its response: it trickles bytes until the client disconnects. Serves one client at a time. */
 public final class DrippingServer implements AutoCloseable {
-    /** The part of the answer that has no end. */
+    /** The part of the response that never ends. */
     public enum Part {
         HEADERS("X-Drip: ", "a"),
         BODY("\r\n", "a"),
@@ -57,7 +57,7 @@ public final class DrippingServer implements AutoCloseable {
                     LockSupport.parkNanos(Duration.ofMillis(5).toNanos());
                 }
             } catch (IOException hungUp) {
-                // That ends every answer here.
+                // Every response of this server ends that way.
             }
         }
     }

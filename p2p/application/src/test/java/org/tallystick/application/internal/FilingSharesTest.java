@@ -12,11 +12,11 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.application.DossierContract.PrivateSheet;
-import org.tallystick.application.internal.FilingShares.FiledSheet;
-import org.tallystick.application.internal.FilingShares.FilingPayer;
-import org.tallystick.application.internal.FilingShares.GuestPayer;
-import org.tallystick.application.internal.FilingShares.KnownPayer;
-import org.tallystick.application.internal.FilingShares.StaffPayer;
+import org.tallystick.application.internal.FilingQuotas.FiledSheet;
+import org.tallystick.application.internal.FilingQuotas.FilingPayer;
+import org.tallystick.application.internal.FilingQuotas.UnknownPayer;
+import org.tallystick.application.internal.FilingQuotas.KnownPayer;
+import org.tallystick.application.internal.FilingQuotas.StaffPayer;
 import org.tallystick.contract.Attachment;
 import org.tallystick.contract.Blob;
 import org.tallystick.contract.Deposit;
@@ -26,10 +26,10 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
-class FilingSharesTest {
+class FilingQuotasTest {
     private boolean areDepositsKept = true;
     private Instant now = Instant.EPOCH;
-    private final FilingShares shares = new FilingShares(commitment -> areDepositsKept, () -> now);
+    private final FilingQuotas shares = new FilingQuotas(commitment -> areDepositsKept, () -> now);
 
     private static AccountId key(int number) {
         return new AccountId(Hash.ofWords(number, 0, 0, 0));
@@ -54,7 +54,7 @@ class FilingSharesTest {
     /** Returns the number of failed filings that the payer gets. */
     private int failWhileAllowed(FilingPayer payer, long bytes) {
         int count = 0;
-        while (count < FilingShares.MAX_OF_SERVICE
+        while (count < FilingQuotas.MAX_TOTAL
                 && !(fail(payer, bytes, /* afterDeposit= */ true) instanceof LedgerBusyException)) {
             count++;
         }
@@ -75,13 +75,13 @@ class FilingSharesTest {
 
     @Test
     void aFailedFileCountsForItsKeyForAnHour() {
-        fail(1, FilingShares.MAX_BYTES_OF_A_KEY, /* afterDeposit= */ true);
+        fail(1, FilingQuotas.MAX_BYTES_PER_KEY, /* afterDeposit= */ true);
 
         assertThatThrownBy(() -> file(1, 0)).isInstanceOf(LedgerBusyException.class);
         assertThat(file(2, 0)).isEqualTo("filed");
         areDepositsKept = false;
         assertThatThrownBy(() -> file(1, 0)).isInstanceOf(LedgerBusyException.class);
-        now = now.plus(FilingShares.FAILURE_TIME);
+        now = now.plus(FilingQuotas.FAILURE_WINDOW);
         assertThat(file(1, 0)).isEqualTo("filed");
     }
 
@@ -91,21 +91,21 @@ class FilingSharesTest {
         List<String> origin = List.of("network", "address");
 
         for (int caller = 0; caller < 40; caller++) {
-            assertThat(failWhileAllowed(new GuestPayer(key(caller), origin), 0)).isEqualTo(FilingShares.MAX_OF_A_KEY);
+            assertThat(failWhileAllowed(new UnknownPayer(key(caller), origin), 0)).isEqualTo(FilingQuotas.MAX_PER_KEY);
         }
 
-        assertThat(file(new GuestPayer(key(-1), origin), 1 << 20)).isEqualTo("filed");
+        assertThat(file(new UnknownPayer(key(-1), origin), 1 << 20)).isEqualTo("filed");
     }
 
     @Test
     void manyKeysTogetherAreBoundedToo() {
-        IntStream.range(0, FilingShares.MAX_OF_ALL).forEach(caller -> fail(caller, 0, /* afterDeposit= */ true));
+        IntStream.range(0, FilingQuotas.MAX_NON_STAFF).forEach(caller -> fail(caller, 0, /* afterDeposit= */ true));
 
         assertThatThrownBy(() -> file(-1, 0)).isInstanceOf(LedgerBusyException.class);
     }
 
     @Test
-    void twoDozenKeysLeaveRoomForAnother() {
+    void twoDozenKeysLeaveCapacityForAnother() {
         for (int caller = 0; caller < 24; caller++) {
             failWhileAllowed(new KnownPayer(key(caller)), 3 << 20);
             failWhileAllowed(new KnownPayer(key(caller)), 0);
@@ -115,24 +115,24 @@ class FilingSharesTest {
     }
 
     @Test
-    void newKeysOfOneAddressLeaveRoomForOtherGuests() {
+    void newKeysOfOneAddressLeaveCapacityForOtherAddresses() {
         IntStream.range(0, 100)
-                .forEach(caller -> failWhileAllowed(new GuestPayer(key(caller), List.of("network", "a")), 0));
+                .forEach(caller -> failWhileAllowed(new UnknownPayer(key(caller), List.of("network", "a")), 0));
 
-        assertThat(file(new GuestPayer(key(-1), List.of("network", "b")), 0)).isEqualTo("filed");
+        assertThat(file(new UnknownPayer(key(-1), List.of("network", "b")), 0)).isEqualTo("filed");
     }
 
     @Test
-    void guestsFromEverywhereLeaveRoomForKnownKeys() {
-        IntStream.range(0, FilingShares.MAX_OF_ALL)
-                .forEach(caller -> failWhileAllowed(new GuestPayer(key(caller), List.of("address " + caller)), 0));
+    void unknownKeysFromEverywhereLeaveCapacityForKnownKeys() {
+        IntStream.range(0, FilingQuotas.MAX_NON_STAFF)
+                .forEach(caller -> failWhileAllowed(new UnknownPayer(key(caller), List.of("address " + caller)), 0));
 
         assertThat(file(-1, 0)).isEqualTo("filed");
     }
 
     @Test
-    void oneOfficerLeavesMostOfTheRoomToColleaguesAndOtherCallers() {
-        assertThat(failWhileAllowed(new StaffPayer(Hash.ZERO), 0)).isBetween(100, FilingShares.MAX_OF_SERVICE / 3 + 1);
+    void oneOfficerLeavesMostCapacityToColleaguesAndOtherCallers() {
+        assertThat(failWhileAllowed(new StaffPayer(Hash.ZERO), 0)).isBetween(100, FilingQuotas.MAX_TOTAL / 3 + 1);
 
         assertThat(file(new StaffPayer(key(1).hash()), 0)).isEqualTo("filed");
         assertThat(file(1, 0)).isEqualTo("filed");
@@ -141,22 +141,22 @@ class FilingSharesTest {
     @Test
     void anImportUnderWayStopsNoOtherFilingOfItsOfficer() {
         StaffPayer officer = new StaffPayer(Hash.ZERO);
-        List<FiledSheet> many = Collections.nCopies(2 * FilingShares.MAX_OF_SERVICE, version(0));
+        List<FiledSheet> many = Collections.nCopies(2 * FilingQuotas.MAX_TOTAL, version(0));
 
         assertThat(shares.within(officer, many, () -> file(officer, 0))).isEqualTo("filed");
     }
 
     @Test
     void whatIsFiledOrWasNeverDepositedDoesNotCount() {
-        file(1, FilingShares.MAX_BYTES_OF_ALL);
-        fail(1, FilingShares.MAX_BYTES_OF_ALL, /* afterDeposit= */ false);
+        file(1, FilingQuotas.MAX_NON_STAFF_BYTES);
+        fail(1, FilingQuotas.MAX_NON_STAFF_BYTES, /* afterDeposit= */ false);
 
         assertThat(file(1, 0)).isEqualTo("filed");
     }
 
     @Test
     void aFilingUnderWayCounts() {
-        List<FiledSheet> large = List.of(version(FilingShares.MAX_BYTES_OF_A_KEY));
+        List<FiledSheet> large = List.of(version(FilingQuotas.MAX_BYTES_PER_KEY));
 
         assertThatThrownBy(() -> shares.within(new KnownPayer(key(1)), large, () -> file(1, 0)))
                 .isInstanceOf(LedgerBusyException.class);

@@ -10,35 +10,35 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.tallystick.api.LedgerBusyException;
 
-class GuestRoomTest {
+class PublicBulkheadTest {
     private static final List<String> ORIGIN = List.of("address");
 
-    private final GuestRoom room = new GuestRoom(1, 1);
+    private final PublicBulkhead bulkhead = new PublicBulkhead(1, 1);
 
     private String asGuest(Supplier<String> work) {
-        return room.serve(ORIGIN, () -> false, work);
+        return bulkhead.serve(ORIGIN, () -> false, work);
     }
 
     private String asRegular(Supplier<String> work) {
-        return room.serve(ORIGIN, () -> true, work);
+        return bulkhead.serve(ORIGIN, () -> true, work);
     }
 
     @Test
-    void strangersCannotTakeTheSeatOfARegularAndRegularsHaveABoundToo() {
+    void unknownCallersCannotTakeReservedSlotsAndKnownCallersAreLimitedToo() {
         assertThatThrownBy(() -> asGuest(() -> asRegular(() -> asRegular(() -> "third"))))
                 .isInstanceOf(LedgerBusyException.class);
         assertThat(asGuest(() -> asRegular(() -> "parent"))).isEqualTo("parent");
     }
 
     @Test
-    void aFullRoomRefusesAGuestAndAFaultFreesItsSeat() {
+    void aFullBulkheadRejectsAndAFailureReleasesItsSlot() {
         assertThatThrownBy(() -> asGuest(() -> asGuest(() -> "second"))).isInstanceOf(LedgerBusyException.class);
         assertThat(asGuest(() -> "later")).isEqualTo("later");
     }
 
     @Test
-    void oneAddressLeavesSeatsOfBothSortsToOthers() {
-        GuestRoom larger = new GuestRoom(2, 2);
+    void oneAddressLeavesSlotsOfBothPoolsToOthers() {
+        PublicBulkhead larger = new PublicBulkhead(2, 2);
         BiFunction<String, Supplier<String>, String> regular =
                 (address, work) -> larger.serve(List.of(address), () -> true, work);
         UnaryOperator<Supplier<String>> afterTwoOfMallory =

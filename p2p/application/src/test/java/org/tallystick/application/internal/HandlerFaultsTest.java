@@ -17,8 +17,8 @@ import org.tallystick.gateway.WebApplication.OperationRejectedException;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
 
-class HandlerFaultsTest {
-    private final HandlerFaults faults = new HandlerFaults();
+class HandlerExceptionMapperTest {
+    private final HandlerExceptionMapper faults = new HandlerExceptionMapper();
 
     @Test
     void noMessageOfAnUnknownFaultReachesCallerOrLog() {
@@ -30,7 +30,7 @@ class HandlerFaultsTest {
                 .satisfies(
                         thrown -> assertThat(Stream.<Throwable>iterate(thrown, Objects::nonNull, Throwable::getCause))
                                 .noneMatch(cause -> cause.getMessage().contains("Zoë")));
-        assertThat(HandlerFaults.describe(fault)).doesNotContain("Zoë");
+        assertThat(HandlerExceptionMapper.describe(fault)).doesNotContain("Zoë");
     }
 
     @Test
@@ -62,8 +62,8 @@ class HandlerFaultsTest {
 
         System.setErr(new PrintStream(log, true, StandardCharsets.UTF_8));
         try {
-            List.of(first, first, second).forEach(order -> faults.logOfNotes(order, repeated));
-            faults.logOfNotes(third, new IllegalStateException("Private name"));
+            List.of(first, first, second).forEach(order -> faults.logNotesFailure(order, repeated));
+            faults.logNotesFailure(third, new IllegalStateException("Private name"));
         } finally {
             System.setErr(standardError);
         }

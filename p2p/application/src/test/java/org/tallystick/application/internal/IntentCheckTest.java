@@ -16,7 +16,7 @@ import org.tallystick.crypto.Signer;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
-class IntentCheckTest {
+class IntentVerifierTest {
     private static final Intent INTENT = new Intent("town", "Pay", Hash.ZERO, 1, Instant.EPOCH, Optional.empty());
     private static final PrivateKey KEY = PrivateKey.fromSeed(Hash.ZERO.toArray());
     private static final PrivateKey OTHER =
@@ -25,7 +25,7 @@ class IntentCheckTest {
 
     private static Signed<Intent> check(Hash signedFor, Signer... signers) {
         Signed<Intent> signed = new DossierContract().codec().sign(signedFor, INTENT, CALLER, signers);
-        return new IntentCheck().require(Hash.ZERO, CALLER, Optional.empty(), INTENT, signed.signatures());
+        return new IntentVerifier().require(Hash.ZERO, CALLER, Optional.empty(), INTENT, signed.signatures());
     }
 
     @Test
@@ -39,10 +39,10 @@ class IntentCheckTest {
 
     @Test
     void theEndIsNeitherPastNorFarAhead() {
-        Instant latest = Instant.EPOCH.plus(IntentCheck.MAX_VALIDITY);
-        IntentCheck.requireInTime(latest, Instant.EPOCH);
+        Instant latest = Instant.EPOCH.plus(IntentVerifier.MAX_VALIDITY);
+        IntentVerifier.requireInTime(latest, Instant.EPOCH);
         for (Instant end : List.of(Instant.EPOCH.minusMillis(1), latest.plusMillis(1), Instant.MAX)) {
-            assertThatThrownBy(() -> IntentCheck.requireInTime(end, Instant.EPOCH))
+            assertThatThrownBy(() -> IntentVerifier.requireInTime(end, Instant.EPOCH))
                     .hasMessage("RequestExpired");
         }
     }

@@ -31,7 +31,7 @@ import org.tallystick.application.DossierContract.Intent;
 import org.tallystick.application.KitOperations.SignedWrite;
 import org.tallystick.application.Operation;
 import org.tallystick.application.WriteRequest;
-import org.tallystick.application.internal.Blueprint.Registered;
+import org.tallystick.application.internal.ApplicationDefinition.RegisteredOperation;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.Signed;
 import org.tallystick.contract.approvals.ApprovalsContract.PersonOf;
@@ -51,7 +51,7 @@ import org.tallystick.model.Validator;
 import org.tallystick.node.NodeApplication;
 import org.tallystick.testkit.Allocation;
 
-/** The checks and seats of callers who are not staff, on a scripted ledger. A handler that makes another call keeps its seat meanwhile. */
+/** Access checks and worker slots of non-staff callers, on a scripted ledger. A handler keeps its slot during a nested call. */
 class OperationDispatcherTest {
 
     private static final Access ALL = Access.of(caller -> true);
@@ -71,10 +71,10 @@ class OperationDispatcherTest {
             .closedNetwork()
             .build();
 
-    /** Each takes half of the seats that are left. */
-    private static final List<Integer> SEATS_OF_SIX_SHOPS = List.of(16, 8, 4, 2, 1, 1);
+    /** Each takes half of the remaining slots. */
+    private static final List<Integer> SLOTS_OF_SIX_SHOPS = List.of(16, 8, 4, 2, 1, 1);
 
-    private static final int SEATS_OF_AN_ADDRESS = 12;
+    private static final int SLOTS_PER_ADDRESS = 12;
 
     record Browse() implements Operation.Read<String> {}
 
@@ -102,7 +102,7 @@ class OperationDispatcherTest {
                 LedgerState.class,
                 Map.of(
                         "keys", given -> CompletableFuture.completedFuture(Optional.empty()),
-                        "queryHere",
+                        "queryBlocking",
                                 given -> given[0] instanceof PersonOf key && enrolled.contains(key.account())
                                         ? Optional.of(Hash.ZERO)
                                         : given[0] instanceof QuotaOf
@@ -115,7 +115,7 @@ class OperationDispatcherTest {
             sent.addAll((List<?>) given[0]);
             throw new LedgerBusyException("no room for an entry");
         }));
-        ServiceLink link = new ServiceLink(
+        ServiceAccount link = new ServiceAccount(
                 "town", stub(NodeApplication.Values.class, Map.of("signer", given -> KEY, "text", given -> "")));
         link.start(stub(
                 Ledger.class,
@@ -126,7 +126,7 @@ class OperationDispatcherTest {
                         "now", given -> Instant.EPOCH,
                         "account", given -> full,
                         "state", given -> state)));
-        return new RunningKit(link, "town", () -> null, new SqlLists(link, null, null));
+        return new RunningKit(link, "town", () -> null, new ProjectedSqlTables(link, null, null));
     }
 
     private static AccountId shop(int number) {
@@ -134,19 +134,19 @@ class OperationDispatcherTest {
     }
 
     private CompletableFuture<Bytes> read(AccountId caller, Access access, String json, Supplier<Object> handler) {
-        Registered operation = new Registered(Browse.class, false, access, (asked, request) -> handler.get());
-        return dispatcher.answer(operation, new SignedInCaller(caller, List.of("address")), Bytes.utf8(json));
+        RegisteredOperation operation = new RegisteredOperation(Browse.class, false, access, (asked, request) -> handler.get());
+        return dispatcher.dispatch(operation, new SignedInCaller(caller, List.of("address")), Bytes.utf8(json));
     }
 
     private CompletableFuture<Bytes> browse(AccountId caller, String name) {
         return read(caller, ALL, "{}", () -> served.add(name));
     }
 
-    private void whileSixShopsHoldAllSeats(Runnable meanwhile) {
+    private void whileSixShopsHoldAllSlots(Runnable meanwhile) {
         holding(
-                IntStream.range(0, SEATS_OF_SIX_SHOPS.size())
+                IntStream.range(0, SLOTS_OF_SIX_SHOPS.size())
                         .boxed()
-                        .flatMap(shop -> Collections.nCopies(SEATS_OF_SIX_SHOPS.get(shop), shop(shop)).stream())
+                        .flatMap(shop -> Collections.nCopies(SLOTS_OF_SIX_SHOPS.get(shop), shop(shop)).stream())
                         .toList(),
                 meanwhile);
     }
@@ -170,31 +170,31 @@ class OperationDispatcherTest {
     }
 
     @Test
-    void aModestShopGetsItsTurnWhenSixOthersHoldAllSeats() {
-        List<CompletableFuture<Bytes>> answers = new ArrayList<>();
+    void aLowUsageShopIsServedWhenSixOthersHoldAllSlots() {
+        List<CompletableFuture<Bytes>> responses = new ArrayList<>();
 
-        whileSixShopsHoldAllSeats(() -> {
-            answers.add(browse(shop(7), "first"));
-            answers.add(browse(shop(8), "second"));
+        whileSixShopsHoldAllSlots(() -> {
+            responses.add(browse(shop(7), "first"));
+            responses.add(browse(shop(8), "second"));
             assertThatThrownBy(() -> browse(shop(5), "flooder")).isInstanceOf(LedgerBusyException.class);
             assertThat(browse(GUEST, "guest")).isCompleted();
         });
         runWorkers();
 
         assertThat(served).containsExactly("guest", "first", "second");
-        assertThat(answers).allMatch(answer -> answer.getNow(Bytes.EMPTY).equals(Bytes.utf8("true")));
+        assertThat(responses).allMatch(response -> response.getNow(Bytes.EMPTY).equals(Bytes.utf8("true")));
     }
 
     @Test
     void aNodeThatIsNotInStepRunsNoHandlerAlsoForARequestThatHasWaited() {
-        List<CompletableFuture<Bytes>> answers = new ArrayList<>();
-        whileSixShopsHoldAllSeats(() -> answers.add(browse(shop(7), "waited")));
+        List<CompletableFuture<Bytes>> responses = new ArrayList<>();
+        whileSixShopsHoldAllSlots(() -> responses.add(browse(shop(7), "waited")));
 
         health = new Health.Closed();
         runWorkers();
 
         assertThatThrownBy(() -> browse(GUEST, "guest")).isInstanceOf(LedgerBusyException.class);
-        assertThatThrownBy(() -> answers.get(0).getNow(Bytes.EMPTY)).hasCauseInstanceOf(LedgerBusyException.class);
+        assertThatThrownBy(() -> responses.get(0).getNow(Bytes.EMPTY)).hasCauseInstanceOf(LedgerBusyException.class);
         assertThat(served).isEmpty();
     }
 
@@ -206,8 +206,8 @@ class OperationDispatcherTest {
     }
 
     @Test
-    void strangersAndKnownCallersHaveTheirRates() {
-        for (Access once : List.of(Access.anyone(10), ALL.eachAtMost(1))) {
+    void unknownAndKnownCallersHaveTheirRateLimits() {
+        for (Access once : List.of(Access.anyone(10), ALL.rateLimitPerKey(1))) {
             assertThat(read(GUEST, once, "{}", () -> "")).isCompleted();
             assertThatThrownBy(() -> read(GUEST, once, "{}", () -> "")).isInstanceOf(LedgerBusyException.class);
         }
@@ -215,7 +215,7 @@ class OperationDispatcherTest {
 
     @Test
     void oneAddressGetsHalfOfTheCallsThatMayRunAtOnce() {
-        Access two = ALL.atOnce(2);
+        Access two = ALL.maxConcurrent(2);
 
         assertThatThrownBy(() -> read(GUEST, two, "{}", () -> read(shop(1), two, "{}", () -> "")))
                 .isInstanceOf(LedgerBusyException.class);
@@ -223,7 +223,7 @@ class OperationDispatcherTest {
     }
 
     @Test
-    void aLongPollHoldsNoSeat() {
+    void aLongPollHoldsNoSlot() {
         CompletableFuture<String> later = new CompletableFuture<>();
         List<CompletableFuture<Bytes>> polls = IntStream.range(0, OperationDispatcher.WORKERS)
                 .mapToObj(poll -> read(shop(1), ALL, "{}", () -> later))
@@ -252,9 +252,9 @@ class OperationDispatcherTest {
         Signed<Intent> signed =
                 new DossierContract().codec().sign(Hash.ZERO, unsigned.intent("town", "Complain"), GUEST, signer);
         SignedWrite write = new SignedWrite("{}", Hash.ZERO, 1, validUntil, signed.signatures());
-        Registered operation =
-                new Registered(Complain.class, true, access, (asked, request) -> handler.apply((WriteRequest) request));
-        return dispatcher.answer(
+        RegisteredOperation operation =
+                new RegisteredOperation(Complain.class, true, access, (asked, request) -> handler.apply((WriteRequest) request));
+        return dispatcher.dispatch(
                 operation, new SignedInCaller(GUEST, List.of("address")), Bytes.utf8(TypedJson.write(write)));
     }
 
@@ -269,7 +269,7 @@ class OperationDispatcherTest {
     }
 
     @Test
-    void aRepeatedWriteGetsTheFirstAnswerThoughTheRightHasEnded() {
+    void aRetriedWriteGetsTheFirstResponseAfterThePermissionIsLost() {
         Bytes first = complain(ALL, Instant.EPOCH, KEY).join();
 
         assertThat(complain(Access.of(caller -> false), Instant.EPOCH, KEY)).isCompletedWithValue(first);
@@ -277,19 +277,19 @@ class OperationDispatcherTest {
     }
 
     @Test
-    void guestsAndAdmittedAccountsTakeNoSeatsOfEachOther() {
-        holding(Collections.nCopies(SEATS_OF_AN_ADDRESS, GUEST), () -> {
+    void nonMembersAndAdmittedAccountsHaveSeparateSlots() {
+        holding(Collections.nCopies(SLOTS_PER_ADDRESS, GUEST), () -> {
             assertThatThrownBy(() -> browse(GUEST, "guest")).isInstanceOf(LedgerBusyException.class);
-            whileSixShopsHoldAllSeats(() -> served.add("all shops"));
+            whileSixShopsHoldAllSlots(() -> served.add("all shops"));
         });
 
         assertThat(served).containsExactly("all shops");
     }
 
     @Test
-    void anEnrolledKeyWithoutARoleHasOnlyTheSeatsOfGuests() {
+    void anEnrolledKeyWithoutARoleHasOnlyPublicSlots() {
         holding(
-                Collections.nCopies(SEATS_OF_AN_ADDRESS, FORMER_OFFICER),
+                Collections.nCopies(SLOTS_PER_ADDRESS, FORMER_OFFICER),
                 () -> assertThatThrownBy(() -> browse(FORMER_OFFICER, "one more"))
                         .isInstanceOf(LedgerBusyException.class));
     }
@@ -297,16 +297,16 @@ class OperationDispatcherTest {
     @Test
     void aKeyThatIsEnrolledWhileItsRequestWaitsSeesNoDossierWithoutAnEntry() {
         Access staff = Access.of(enrolled::contains);
-        List<CompletableFuture<Bytes>> answers = new ArrayList<>();
-        whileSixShopsHoldAllSeats(() -> answers.add(read(shop(7), staff, "{}", () -> {
-            kit.seen().note(Hash.ZERO);
+        List<CompletableFuture<Bytes>> responses = new ArrayList<>();
+        whileSixShopsHoldAllSlots(() -> responses.add(read(shop(7), staff, "{}", () -> {
+            kit.seen().recordRead(Hash.ZERO);
             return "private";
         })));
 
         enrolled.add(shop(7));
         runWorkers();
 
-        assertThatThrownBy(() -> answers.get(0).getNow(Bytes.EMPTY)).hasMessageContaining("no room for an entry");
+        assertThatThrownBy(() -> responses.get(0).getNow(Bytes.EMPTY)).hasMessageContaining("no room for an entry");
     }
 
     @Test
@@ -329,20 +329,20 @@ class OperationDispatcherTest {
     }
 
     @Test
-    void aStrangersTinyValuesDoNotFillTheMemory() {
+    void anAttackersTinyValuesDoNotFillTheMemory() {
         Bytes json = Bytes.utf8("[" + "[[[[0]]]],".repeat(300_000) + "0]");
-        Registered forbidden = new Registered(Complain.class, true, Access.of(caller -> false), (asked, request) -> "");
-        SignedInCaller stranger = new SignedInCaller(GUEST, List.of("address"));
+        RegisteredOperation forbidden = new RegisteredOperation(Complain.class, true, Access.of(caller -> false), (asked, request) -> "");
+        SignedInCaller nonMember = new SignedInCaller(GUEST, List.of("address"));
 
-        long allocated = Allocation.during(() -> assertThatThrownBy(() -> dispatcher.answer(forbidden, stranger, json))
+        long allocated = Allocation.during(() -> assertThatThrownBy(() -> dispatcher.dispatch(forbidden, nonMember, json))
                 .isInstanceOf(IllegalArgumentException.class));
 
         assertThat(allocated).isLessThan(10L * json.size());
     }
 
     @Test
-    void aHandlerThatTakesTurnsWaitsForTheOneBeforeItAndDelaysNoOther() throws InterruptedException {
-        Access heavy = ALL.inTurns();
+    void aSequentialHandlerWaitsForItsPredecessorAndDelaysNoOther() throws InterruptedException {
+        Access heavy = ALL.sequential();
         Thread second = new Thread(() -> read(shop(2), heavy, "{}", () -> served.add("second")));
 
         read(shop(1), heavy, "{}", () -> {

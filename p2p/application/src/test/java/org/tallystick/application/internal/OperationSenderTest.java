@@ -41,7 +41,7 @@ class OperationSenderTest {
     }
 
     @Test
-    void theSameRequestIsSentUntilItIsAnswered() {
+    void theSameRequestIsRetriedUntilItGetsAResponse() {
         gateway.then(503, "{}").then(502, "<html>").then(202, "{}").then(200, "7");
 
         assertThat(sender.post("Pay", "{\"to\":\"Zoë\"}")).isEqualTo("7");
@@ -78,7 +78,7 @@ class OperationSenderTest {
     @ParameterizedTest
     @EnumSource
     @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-    void anAnswerWithoutEndUsesUpThePatience(DrippingServer.Part part) throws IOException {
+    void anEndlessResponseTimesOut(DrippingServer.Part part) throws IOException {
         try (DrippingServer server = new DrippingServer(part)) {
             OperationSender impatient = new OperationSender(
                     server.address(),
@@ -93,7 +93,7 @@ class OperationSenderTest {
     }
 
     @Test
-    void aRequestThatIsGivenUpSaysWhatTheGatewayLastAnswered() {
+    void aTimedOutRequestReportsTheLastResponse() {
         String busy = "{'reason': 'Busy', 'detail': 'the lists are behind the ledger'}";
         gateway.then(503, busy).then(503, busy);
 

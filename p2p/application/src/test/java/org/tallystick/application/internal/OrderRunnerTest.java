@@ -37,7 +37,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.node.NodeApplication;
 import org.tallystick.testkit.MockSigner;
 
-/** The turns of one approved order, on a scripted ledger. */
+/** The execution rounds of one approved order, on a scripted ledger. */
 class OrderRunnerTest {
     private static final Hash ID = Hash.ZERO;
     private static final int STEPS = 1_003;
@@ -78,7 +78,7 @@ class OrderRunnerTest {
                 (self, method, given) -> methods.get(method.getName()).apply(given)));
     }
 
-    private Object answer(Object query) {
+    private Object respond(Object query) {
         if (query instanceof IsConfirmed device) {
             return !withdrawn.contains(device.account());
         }
@@ -86,19 +86,19 @@ class OrderRunnerTest {
     }
 
     private RunningKit kit() {
-        LedgerState state = stub(LedgerState.class, Map.of("queryHere", given -> answer(given[0])));
+        LedgerState state = stub(LedgerState.class, Map.of("queryBlocking", given -> respond(given[0])));
         AccountClient client = stub(AccountClient.class, Map.of("callInOrder", given -> {
             ((List<?>) given[0]).forEach(run -> sent.add(((Run) run).index()));
             return results.get();
         }));
-        ServiceLink link = new ServiceLink(
+        ServiceAccount link = new ServiceAccount(
                 "town",
                 stub(
                         NodeApplication.Values.class,
                         Map.of("signer", given -> MockSigner.numbered(1), "text", given -> "")));
         link.start(
                 stub(Ledger.class, Map.of("now", given -> now, "account", given -> client, "state", given -> state)));
-        return new RunningKit(link, "town", () -> null, new SqlLists(link, null, null));
+        return new RunningKit(link, "town", () -> null, new ProjectedSqlTables(link, null, null));
     }
 
     private boolean turn() {
@@ -143,11 +143,11 @@ class OrderRunnerTest {
 
     @Test
     void healthNamesAnApprovedOrderWhoseStepsAreMissing() {
-        Chore chore = new OrderRunner(kit, orders).choreOf(ID, Duration.ZERO);
+        ApplicationTask task = new OrderRunner(kit, orders).taskOf(ID, Duration.ZERO);
 
-        assertThat(chore.attempt()).isFalse();
+        assertThat(task.attempt()).isFalse();
 
-        assertThat(chore.warning().orElse("no warning")).contains(ID + ": StepsMissing");
+        assertThat(task.warning().orElse("no warning")).contains(ID + ": StepsMissing");
         assertThat(sent).isEmpty();
     }
 

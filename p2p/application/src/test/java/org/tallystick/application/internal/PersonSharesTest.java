@@ -7,11 +7,11 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.api.LedgerBusyException;
 import org.tallystick.model.Hash;
 
-class PersonSharesTest {
+class PersonBulkheadTest {
     private static final Hash ANNA = Hash.ofWords(1, 0, 0, 0);
     private static final Hash BRAM = Hash.ofWords(2, 0, 0, 0);
 
-    private final PersonShares shares = new PersonShares(1);
+    private final PersonBulkhead shares = new PersonBulkhead(1);
 
     @Test
     void aFullShareRefusesOnlyItsPersonAndComesBackAfterAFailure() {

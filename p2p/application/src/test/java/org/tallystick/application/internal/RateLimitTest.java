@@ -10,8 +10,8 @@ import org.tallystick.api.LedgerBusyException;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
-class RateLimitTest {
-    private final RateLimit limit = new RateLimit(20);
+class OperationRateLimiterTest {
+    private final OperationRateLimiter limit = new OperationRateLimiter(20);
 
     private void admit(int key, Instant at) {
         admit(key, "address " + key, at);

@@ -19,11 +19,11 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
-class RecentWritesTest {
+class IdempotencyCacheTest {
     private static final IntentId ID = new IntentId(new AccountId(Hash.ZERO), 1);
     private static final Intent INTENT = intent("Pay");
 
-    private final RecentWrites recent = new RecentWrites();
+    private final IdempotencyCache recent = new IdempotencyCache();
     private final AtomicInteger runs = new AtomicInteger();
 
     private static Intent intent(String operation) {
@@ -37,8 +37,8 @@ class RecentWritesTest {
     @Test
     void aRepetitionJoinsTheWriteThatRuns() {
         List<CompletableFuture<Bytes>> repeated = new ArrayList<>();
-        CompletableFuture<Bytes> first = recent.once(ID, INTENT, () -> {
-            repeated.add(recent.once(ID, INTENT, this::run));
+        CompletableFuture<Bytes> first = recent.runOnce(ID, INTENT, () -> {
+            repeated.add(recent.runOnce(ID, INTENT, this::run));
             return run();
         });
 
@@ -48,37 +48,37 @@ class RecentWritesTest {
 
     @Test
     void aNumberCoversTheWholeRequest() {
-        assertThat(recent.once(ID, INTENT, this::run)).isCompleted();
+        assertThat(recent.runOnce(ID, INTENT, this::run)).isCompleted();
         assertThatThrownBy(() -> recent.find(ID, intent("Refund"))).hasMessage("NumberUsed");
     }
 
     @Test
-    void aRefusalStandsAndABusyWriteIsTriedAgain() {
-        assertThat(recent.once(ID, INTENT, () -> {
+    void aRejectionIsCachedAndABusyWriteIsRetried() {
+        assertThat(recent.runOnce(ID, INTENT, () -> {
                     throw new LedgerBusyException("later");
                 }))
                 .isCompletedExceptionally();
-        assertThat(recent.once(ID, INTENT, () -> {
-                    throw Operation.refusal("WrongPin");
+        assertThat(recent.runOnce(ID, INTENT, () -> {
+                    throw Operation.rejection("WrongPin");
                 }))
                 .isCompletedExceptionally();
-        assertThatThrownBy(recent.once(ID, INTENT, this::run)::join).hasMessageEndingWith("WrongPin");
+        assertThatThrownBy(recent.runOnce(ID, INTENT, this::run)::join).hasMessageEndingWith("WrongPin");
     }
 
     @Test
-    void anErasureDropsAnswersAndStartsNothingAgain() {
-        assertThat(recent.once(ID, INTENT, this::run)).isCompleted();
-        recent.forgetAnswers();
-        assertThatThrownBy(recent.once(ID, INTENT, this::run)::join).hasMessageEndingWith("AlreadyReceived");
+    void anErasureDiscardsResponsesAndReexecutesNothing() {
+        assertThat(recent.runOnce(ID, INTENT, this::run)).isCompleted();
+        recent.discardResponses();
+        assertThatThrownBy(recent.runOnce(ID, INTENT, this::run)::join).hasMessageEndingWith("AlreadyReceived");
     }
 
     /** If each write searched all others, this would take minutes, under the lock that every write needs. */
     @Test
     @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void numbersWithOneHashCodeSlowNoWrite() {
-        for (long half = 0; half < RecentWrites.MAX_WRITES; half++) {
+        for (long half = 0; half < IdempotencyCache.MAX_WRITES; half++) {
             IntentId id = new IntentId(ID.key(), half << Integer.SIZE | half);
-            assertThat(recent.once(id, INTENT, () -> Bytes.EMPTY).isDone()).isTrue();
+            assertThat(recent.runOnce(id, INTENT, () -> Bytes.EMPTY).isDone()).isTrue();
         }
         IntentId first = new IntentId(ID.key(), 0);
         assertThat(recent.find(first, INTENT)).isPresent();
@@ -90,13 +90,13 @@ class RecentWritesTest {
 
     @Test
     void isBoundedInTimeAndBytes() {
-        assertThat(recent.once(ID, INTENT, this::run)).isCompleted();
+        assertThat(recent.runOnce(ID, INTENT, this::run)).isCompleted();
         recent.expire(Instant.EPOCH);
         assertThat(recent.find(ID, INTENT)).isPresent();
         recent.expire(Instant.EPOCH.plusMillis(1));
         assertThat(recent.find(ID, INTENT)).isEmpty();
 
-        assertThat(recent.once(ID, INTENT, () -> Bytes.wrap(new byte[RecentWrites.MAX_ANSWER_BYTES + 1])))
+        assertThat(recent.runOnce(ID, INTENT, () -> Bytes.wrap(new byte[IdempotencyCache.MAX_RESPONSE_BYTES + 1])))
                 .isCompleted();
         assertThat(recent.find(ID, INTENT)).isEmpty();
     }

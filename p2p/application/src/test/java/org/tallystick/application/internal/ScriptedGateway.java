@@ -18,25 +18,25 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.crypto.Signer;
-import org.tallystick.gateway.ReaderStatement;
+import org.tallystick.gateway.AccessToken;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 import org.tallystick.testkit.MockSigner;
 
-/** A gateway on loopback that gives prepared answers in their order. */
+/** A stub gateway on loopback that returns scripted responses in order. */
 final class ScriptedGateway implements AutoCloseable {
     static final Signer KEY = MockSigner.numbered(1);
 
-    /** In place of a status: the connection closes without an answer. */
+    /** Instead of a status: closes the connection without a response. */
     static final int HANG_UP = 0;
 
     final List<Received> received = new CopyOnWriteArrayList<>();
-    private final Queue<Answer> answers = new ConcurrentLinkedQueue<>();
+    private final Queue<Response> responses = new ConcurrentLinkedQueue<>();
     private final HttpServer server;
 
     record Received(String path, String authorization, String minHeight, String body) {}
 
-    private record Answer(int status, String body) {}
+    private record Response(int status, String body) {}
 
     ScriptedGateway() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0), 0);
@@ -44,9 +44,9 @@ final class ScriptedGateway implements AutoCloseable {
         server.start();
     }
 
-    /** Adds an answer, in whose body an apostrophe stands for a quotation mark. */
+    /** Adds a response. Apostrophes in its body are replaced by quotation marks. */
     ScriptedGateway then(int status, String body) {
-        answers.add(new Answer(status, body.replace('\'', '"')));
+        responses.add(new Response(status, body.replace('\'', '"')));
         return this;
     }
 
@@ -55,9 +55,9 @@ final class ScriptedGateway implements AutoCloseable {
         return new OperationSender(address, clock, signInAt(address));
     }
 
-    static Function<Instant, ReaderStatement> signInAt(URI address) {
+    static Function<Instant, AccessToken> signInAt(URI address) {
         AccountId account = AccountCodec.idOf(KEY.publicKey());
-        return until -> ReaderStatement.sign(Hash.ZERO, address, account, until, KEY);
+        return until -> AccessToken.sign(Hash.ZERO, address, account, until, KEY);
     }
 
     private void handle(HttpExchange exchange) throws IOException {
@@ -67,14 +67,14 @@ final class ScriptedGateway implements AutoCloseable {
                     exchange.getRequestHeaders().getFirst("authorization"),
                     exchange.getRequestHeaders().getFirst("ledger-min-height"),
                     new String(exchange.getRequestBody().readAllBytes(), UTF_8)));
-            Answer answer = Objects.requireNonNullElse(answers.poll(), new Answer(418, "one request too many"));
-            if (answer.status() == HANG_UP) {
+            Response response = Objects.requireNonNullElse(responses.poll(), new Response(418, "one request too many"));
+            if (response.status() == HANG_UP) {
                 return;
             }
-            byte[] body = answer.body().getBytes(UTF_8);
+            byte[] body = response.body().getBytes(UTF_8);
             exchange.getResponseHeaders().set("location", "/elsewhere");
             exchange.getResponseHeaders().set("connection", "close");
-            exchange.sendResponseHeaders(answer.status(), body.length);
+            exchange.sendResponseHeaders(response.status(), body.length);
             exchange.getResponseBody().write(body);
         }
     }

@@ -7,11 +7,11 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.tallystick.model.Hash;
 
-class SeenDossiersTest {
-    private final SeenDossiers seen = new SeenDossiers();
+class DossierReadTrackerTest {
+    private final DossierReadTracker seen = new DossierReadTracker();
 
     private boolean read(Hash dossier) {
-        seen.note(dossier);
+        seen.recordRead(dossier);
         return true;
     }
 
@@ -21,7 +21,7 @@ class SeenDossiersTest {
         Set<Hash> shown = new HashSet<>();
 
         seen.into(shown, () -> seen.into(new HashSet<>(), () -> read(counted)) && read(Hash.ZERO));
-        seen.note(counted);
+        seen.recordRead(counted);
 
         assertThat(shown).containsExactly(Hash.ZERO);
     }

@@ -11,31 +11,31 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.tallystick.application.Operation;
 
-class SeparateChoresTest {
+class KeyedTaskSchedulerTest {
     private final Set<String> broken = new HashSet<>();
     private final List<String> attempts = new ArrayList<>();
     private Duration now = Duration.ZERO;
-    private final SeparateChores<String> chores = new SeparateChores<>(this::choreOf, () -> Instant.EPOCH.plus(now));
+    private final KeyedTaskScheduler<String> scheduler = new KeyedTaskScheduler<>(this::taskOf, () -> Instant.EPOCH.plus(now));
 
-    private Chore choreOf(String thing) {
-        return new Chore("run " + thing, Duration.ofSeconds(1), () -> {
-            attempts.add(thing);
-            Operation.require(!broken.contains(thing), "Broken");
+    private ApplicationTask taskOf(String key) {
+        return new ApplicationTask("run " + key, Duration.ofSeconds(1), () -> {
+            attempts.add(key);
+            Operation.require(!broken.contains(key), "Broken");
             return true;
         });
     }
 
-    private static String warningOf(String thing) {
-        return "The application cannot run " + thing + ": Broken. It tries again.";
+    private static String warningOf(String key) {
+        return "The application cannot run " + key + ": Broken. Retrying.";
     }
 
     @Test
     void eachFailureIsNamedAlsoWhileOtherWorkGoesOn() {
         broken.addAll(List.of("a", "c"));
 
-        assertThat(chores.turn(List.of("a", "b", "c"))).isTrue();
+        assertThat(scheduler.runRound(List.of("a", "b", "c"))).isTrue();
 
-        assertThat(chores.warnings()).containsExactly(warningOf("a"), warningOf("c"));
+        assertThat(scheduler.warnings()).containsExactly(warningOf("a"), warningOf("c"));
     }
 
     @Test
@@ -46,7 +46,7 @@ class SeparateChoresTest {
         for (long second = 0; second < 20; second++) {
             now = Duration.ofSeconds(second);
             attempts.clear();
-            chores.turn(List.of("a", "b"));
+            scheduler.runRound(List.of("a", "b"));
             assertThat(attempts).contains("b");
             if (attempts.contains("a")) {
                 secondsOfAttempts.add(second);
@@ -59,10 +59,10 @@ class SeparateChoresTest {
     @Test
     void aClockThatIsSetBackDoesNotLengthenAPause() {
         broken.add("a");
-        chores.turn(List.of("a"));
+        scheduler.runRound(List.of("a"));
 
         now = Duration.ofHours(-1);
-        chores.turn(List.of("a"));
+        scheduler.runRound(List.of("a"));
 
         assertThat(attempts).containsExactly("a", "a");
     }
@@ -70,15 +70,15 @@ class SeparateChoresTest {
     @Test
     void aWarningEndsWithASuccessOrWithItsThing() {
         broken.addAll(List.of("a", "b"));
-        assertThat(chores.turn(List.of("a", "b"))).isFalse();
+        assertThat(scheduler.runRound(List.of("a", "b"))).isFalse();
 
-        chores.turn(List.of("a"));
-        assertThat(chores.warnings()).containsExactly(warningOf("a"));
+        scheduler.runRound(List.of("a"));
+        assertThat(scheduler.warnings()).containsExactly(warningOf("a"));
 
         broken.clear();
         now = Duration.ofSeconds(2);
-        chores.turn(List.of("a"));
-        assertThat(chores.warnings()).isEmpty();
+        scheduler.runRound(List.of("a"));
+        assertThat(scheduler.warnings()).isEmpty();
     }
 
     @Test
@@ -86,8 +86,8 @@ class SeparateChoresTest {
         List<String> things = List.of("a", "b", "c", "d", "e", "f", "g");
         broken.addAll(things);
 
-        chores.turn(things);
+        scheduler.runRound(things);
 
-        assertThat(chores.warnings()).hasSize(6).endsWith(warningOf("e"), "The log names 2 more of this kind.");
+        assertThat(scheduler.warnings()).hasSize(6).endsWith(warningOf("e"), "The log names 2 more of this kind.");
     }
 }

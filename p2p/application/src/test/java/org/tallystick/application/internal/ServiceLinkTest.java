@@ -16,10 +16,10 @@ import org.tallystick.model.Hash;
 import org.tallystick.node.NodeApplication;
 
 /** Which secrets outlast a change of the service's key. */
-class ServiceLinkTest {
+class ServiceAccountTest {
     private static final String SERVICE_KEY = Application.SERVICE + "-key";
 
-    private final ServiceLink before = linkWith(Map.of(SERVICE_KEY, "old.p12"));
+    private final ServiceAccount before = linkWith(Map.of(SERVICE_KEY, "old.p12"));
 
     private static PrivateKey keyIn(String file) {
         return PrivateKey.fromSeed(Sha256.hash(Bytes.utf8(file)).toArray());
@@ -30,29 +30,29 @@ class ServiceLinkTest {
     }
 
     /** A link asks its settings only for texts and signers, and for a secret it asks its ledger only for the chain's id. */
-    private static ServiceLink linkWith(Map<String, String> settings) {
+    private static ServiceAccount linkWith(Map<String, String> settings) {
         NodeApplication.Values values = stub(
                 NodeApplication.Values.class,
                 (self, method, given) -> method.getName().equals("signer")
                         ? keyIn(settings.get(given[0] + "-key"))
                         : settings.getOrDefault((String) given[0], ""));
-        ServiceLink link = new ServiceLink("town", values);
+        ServiceAccount link = new ServiceAccount("town", values);
         link.start(stub(Ledger.class, (self, method, given) -> Hash.ZERO));
         return link;
     }
 
     @Test
     void aNewKeyAloneGivesOtherMarks() {
-        ServiceLink after = linkWith(Map.of(SERVICE_KEY, "new.p12"));
+        ServiceAccount after = linkWith(Map.of(SERVICE_KEY, "new.p12"));
 
-        assertThat(after.lastingSecret("mark")).isNotEqualTo(before.lastingSecret("mark"));
+        assertThat(after.persistentSecret("mark")).isNotEqualTo(before.persistentSecret("mark"));
     }
 
     @Test
     void theFirstKeyKeepsTheMarksAndNeitherTheAccountNorTheIndex() {
-        ServiceLink after = linkWith(Map.of(SERVICE_KEY, "new.p12", Application.FIRST_SERVICE_KEY, "old.p12"));
+        ServiceAccount after = linkWith(Map.of(SERVICE_KEY, "new.p12", Application.FIRST_SERVICE_KEY, "old.p12"));
 
-        assertThat(after.lastingSecret("mark")).isEqualTo(before.lastingSecret("mark"));
+        assertThat(after.persistentSecret("mark")).isEqualTo(before.persistentSecret("mark"));
         assertThat(after.secret("term")).isNotEqualTo(before.secret("term"));
         assertThat(after.account()).isEqualTo(AccountCodec.idOf(keyIn("new.p12").publicKey()));
     }

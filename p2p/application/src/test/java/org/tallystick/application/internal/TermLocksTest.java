@@ -12,14 +12,14 @@ class TermLocksTest {
 
     @Test
     void aTermIsFreeOnlyAfterItsWorkHasEndedInAnyWay() {
-        assertThatThrownBy(() -> locks.holding(Set.of("a", "b"), () -> {
-                    assertThat(locks.holding(Set.of("c"), () -> true)).isTrue();
+        assertThatThrownBy(() -> locks.withLocks(Set.of("a", "b"), () -> {
+                    assertThat(locks.withLocks(Set.of("c"), () -> true)).isTrue();
                     Thread.currentThread().interrupt(); // so that it does not wait
-                    return locks.holding(Set.of("b", "c"), () -> true);
+                    return locks.withLocks(Set.of("b", "c"), () -> true);
                 }))
                 .isInstanceOf(LedgerBusyException.class);
 
         assertThat(Thread.interrupted()).isTrue();
-        assertThat(locks.holding(Set.of("a", "b", "c"), () -> true)).isTrue();
+        assertThat(locks.withLocks(Set.of("a", "b", "c"), () -> true)).isTrue();
     }
 }

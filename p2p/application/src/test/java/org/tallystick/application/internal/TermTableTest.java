@@ -97,9 +97,9 @@ class TermTableTest {
         assertThat(table.rowsBefore("van", 2, 9)).containsExactly(row("van", 1));
     }
 
-    /** The projection and both indexes of an auditor's node do this at a start. H2 alone would answer with a general error. */
+    /** The projection and both indexes of an auditor's node do this at startup. H2 alone would fail with a general error. */
     @Test
-    void severalThreadsMayCreateTheTablesAtOnce() throws Exception {
+    void severalThreadsMayCreateTheTablesConcurrently() throws Exception {
         int threads = 3;
         CyclicBarrier together = new CyclicBarrier(threads);
         Callable<Void> creation = () -> {

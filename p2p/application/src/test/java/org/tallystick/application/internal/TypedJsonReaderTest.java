@@ -83,7 +83,7 @@ class TypedJsonReaderTest {
     }
 
     @Test
-    void aMemberThatStandsTwiceAndEndlessNestingAreNoJson() {
+    void duplicateMembersAndEndlessNestingAreRejected() {
         String notJson = "this is not JSON of at most 4 MiB, with whole numbers only, and at most 50000 values";
         assertRefused(Scalars.class, "{'count':1,'count':2}", notJson);
         assertRefused(Scalars.class, "[".repeat(50_000) + "]".repeat(50_000), notJson);

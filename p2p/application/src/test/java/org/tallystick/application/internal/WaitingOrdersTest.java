@@ -112,7 +112,7 @@ class WaitingOrdersTest {
     @BeforeAll
     void open(@TempDir Path directory) {
         fixture = new KitFixture(directory, Ward::new, "ward");
-        fixture.open(mandate -> mandate.callOffWithin(72));
+        fixture.open(mandate -> mandate.cancellableWithin(72));
         anna = fixture.staff(0, "anna", "officer");
         bram = fixture.staff(0, "bram", "officer");
     }
@@ -146,13 +146,13 @@ class WaitingOrdersTest {
         Hash bed = anna.call(new PlaceBed(100));
         bram.approve(anna.prepare(new ErasePatient(bed)));
 
-        Throwable refusal = catchThrowable(() -> anna.call(new ReplaceBed(bed, Filing.VERSIONS_PER_TRANSACTION - 1)));
+        Throwable refusal = catchThrowable(() -> anna.call(new ReplaceBed(bed, DossierWriter.VERSIONS_PER_TRANSACTION - 1)));
 
         assertThat(kit.dossiers().lookup(BY_NUMBER, 100L))
                 .extracting(Version::id)
                 .containsExactly(bed);
         assertThat(refusal).hasMessage("AlreadyInUse");
-        anna.call(new ReplaceBed(anna.call(new PlaceBed(200)), Filing.VERSIONS_PER_TRANSACTION - 2));
+        anna.call(new ReplaceBed(anna.call(new PlaceBed(200)), DossierWriter.VERSIONS_PER_TRANSACTION - 2));
     }
 
     @Test

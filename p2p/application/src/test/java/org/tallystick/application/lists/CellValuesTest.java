@@ -114,7 +114,7 @@ class CellValuesTest {
         "Zoë,false"
     })
     void recognisesDestroyedValues(String cell, boolean expected) {
-        assertThat(CellValues.isDamaged(cell)).isEqualTo(expected);
+        assertThat(CellValues.isCorrupt(cell)).isEqualTo(expected);
     }
 
     @ParameterizedTest

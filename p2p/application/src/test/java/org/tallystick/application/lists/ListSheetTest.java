@@ -83,7 +83,7 @@ class ListSheetTest {
     }
 
     @Test
-    void obeysADeclaredSeparatorAndMendsGarbledLetters() throws Exception {
+    void obeysADeclaredSeparatorAndRepairsGarbledLetters() throws Exception {
         assertThat(ListSheet.read("\uFEFFsep=:\nZoÃ«: a;b\u202e;c ".getBytes(UTF_8))
                         .get(0)
                         .lines())

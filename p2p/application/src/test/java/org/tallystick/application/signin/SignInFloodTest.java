@@ -26,17 +26,17 @@ import org.tallystick.application.signin.StaffSignIn.BeginSignIn;
 import org.tallystick.application.signin.StaffSignIn.FinishSignIn;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.crypto.Signer;
-import org.tallystick.gateway.ReaderStatement;
+import org.tallystick.gateway.AccessToken;
 
-/** A stranger with many keys sends made-up codes, which the provider is slow to refuse. */
+/** An attacker with many keys sends forged codes, which the provider is slow to reject. */
 class SignInFloodTest {
     private static final int KEYS = 24;
-    private static final int PLACES_OF_AN_ADDRESS = 8;
-    private static final String MADE_UP_CODE = "made up";
+    private static final int SLOTS_PER_ADDRESS = 8;
+    private static final String FORGED_CODE = "made up";
     private static final String OFFICE_ADDRESS = "127.7.0.1";
 
-    private final MadeUpProvider persons = new MadeUpProvider().with("Anna", "welfare");
-    private final AtomicInteger madeUpCodes = new AtomicInteger();
+    private final DemoIdentityProvider persons = new DemoIdentityProvider().with("Anna", "welfare");
+    private final AtomicInteger forgedCodes = new AtomicInteger();
     private final CompletableFuture<Void> refusal = new CompletableFuture<>();
 
     private final class SlowProvider implements IdentityProvider {
@@ -47,8 +47,8 @@ class SignInFloodTest {
 
         @Override
         public Authenticated finish(Attempt attempt, ProviderAnswer callback) {
-            if (callback.code().equals(Optional.of(MADE_UP_CODE))) {
-                madeUpCodes.incrementAndGet();
+            if (callback.code().equals(Optional.of(FORGED_CODE))) {
+                forgedCodes.incrementAndGet();
                 refusal.join();
             }
             return persons.finish(attempt, callback);
@@ -81,13 +81,13 @@ class SignInFloodTest {
             String signed = TypedJson.write(browser.sign(finish));
             try {
                 for (int key = 0; key < KEYS; key++) {
-                    ApplicationClient stranger = town.stranger(0);
-                    CompletableFuture.runAsync(() -> MadeUpProvider.signIn(stranger, MADE_UP_CODE), flood);
+                    ApplicationClient attacker = town.nonMember(0);
+                    CompletableFuture.runAsync(() -> DemoIdentityProvider.signIn(attacker, FORGED_CODE), flood);
                 }
-                KitFixture.await("the flood", () -> madeUpCodes.get() >= PLACES_OF_AN_ADDRESS);
+                KitFixture.await("the flood", () -> forgedCodes.get() >= SLOTS_PER_ADDRESS);
 
                 assertThat(finishFromTheOffice(town, anna, signed)).startsWith("HTTP/1.1 200");
-                assertThat(madeUpCodes).hasValue(PLACES_OF_AN_ADDRESS);
+                assertThat(forgedCodes).hasValue(SLOTS_PER_ADDRESS);
             } finally {
                 flood.shutdownNow();
                 refusal.complete(null);
@@ -97,7 +97,7 @@ class SignInFloodTest {
 
     private static String finishFromTheOffice(KitFixture town, Signer key, String json) throws IOException {
         URI gateway = town.address(0);
-        ReaderStatement reader = ReaderStatement.sign(
+        AccessToken reader = AccessToken.sign(
                 town.ledger(0).chainId(),
                 gateway,
                 AccountCodec.idOf(key.publicKey()),

@@ -34,7 +34,7 @@ import org.tallystick.application.KitOperations.AboutKit;
 import org.tallystick.application.KitOperations.SignedWrite;
 import org.tallystick.application.Operation;
 import org.tallystick.application.Staff;
-import org.tallystick.application.internal.signin.SignInDesk;
+import org.tallystick.application.internal.signin.SignInService;
 import org.tallystick.application.internal.signin.StaffRoles;
 import org.tallystick.application.signin.IdentityProvider.ProviderAnswer;
 import org.tallystick.application.signin.StaffSignIn.BeginSignIn;
@@ -67,7 +67,7 @@ import org.tallystick.contract.members.MembersContract;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.Signer;
 import org.tallystick.gateway.HttpGateway;
-import org.tallystick.gateway.ReaderStatement;
+import org.tallystick.gateway.AccessToken;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
@@ -79,7 +79,7 @@ class StaffSignInTest {
     private static final int AUDITOR = 1;
     private static final Operation<?> FOR_STAFF = new ListStaff(false);
 
-    private volatile MadeUpProvider persons = new MadeUpProvider().with("Head", "heads");
+    private volatile DemoIdentityProvider persons = new DemoIdentityProvider().with("Head", "heads");
     private KitFixture nodes;
     private Kit town;
 
@@ -144,8 +144,8 @@ class StaffSignInTest {
     }
 
     private ApplicationClient signedIn(int node, String name) {
-        ApplicationClient client = nodes.stranger(node);
-        MadeUpProvider.signIn(client, name);
+        ApplicationClient client = nodes.nonMember(node);
+        DemoIdentityProvider.signIn(client, name);
         return client;
     }
 
@@ -182,10 +182,10 @@ class StaffSignInTest {
     @Test
     void simultaneousFirstSignInsAreOnePerson() {
         persons = persons.with("Anna", "welfare");
-        List<CompletableFuture<SignedIn>> signIns = Stream.generate(() -> nodes.stranger(TOWN))
+        List<CompletableFuture<SignedIn>> signIns = Stream.generate(() -> nodes.nonMember(TOWN))
                 .limit(4)
                 .map(client -> CompletableFuture.supplyAsync(
-                        () -> MadeUpProvider.signIn(client, "Anna"), task -> new Thread(task).start()))
+                        () -> DemoIdentityProvider.signIn(client, "Anna"), task -> new Thread(task).start()))
                 .toList();
 
         List<Staff> staff =
@@ -199,7 +199,7 @@ class StaffSignInTest {
     @Test
     void aKeyFinishesOnlyItsOwnAttemptAndStaysWithItsPerson() {
         ApplicationClient bram = newOfficer("Bram");
-        ApplicationClient thief = nodes.stranger(TOWN);
+        ApplicationClient thief = nodes.nonMember(TOWN);
         String state = bram.call(new BeginSignIn(false)).state();
 
         assertRefused(thief, finish(state, "Bram"), "SignInExpired");
@@ -247,7 +247,7 @@ class StaffSignInTest {
         assertThat(listed(head, dirk).shutOutUntil()).isPresent();
 
         head.call(new LetBackIn(dirk.person()));
-        assertThat(MadeUpProvider.signIn(home, "Dirk").staff()).isEqualTo(dirk);
+        assertThat(DemoIdentityProvider.signIn(home, "Dirk").staff()).isEqualTo(dirk);
     }
 
     /** The governors remove the service's account when they replace its key. */
@@ -259,7 +259,7 @@ class StaffSignInTest {
         nodes.decide(List.of(
                 new MembersContract.AdmitAccount("Assen", former),
                 new AccessContract.Grant(new Holder(DossierContract.CLERK, former, "Assen"), Terms.UNLIMITED)));
-        Holder mark = new Holder(StaffRoles.SHUT_OUT, new AccountId(wim.person()), "Assen");
+        Holder mark = new Holder(StaffRoles.LOCKOUT_ROLE, new AccountId(wim.person()), "Assen");
         Terms month = new Terms(Optional.of(town.now().plus(Duration.ofDays(30))), Amount.ZERO);
         nodes.ledger(TOWN)
                 .account(nodes.key(TOWN, "former service"))
@@ -281,7 +281,7 @@ class StaffSignInTest {
         persons = persons.with("Otto", "heads");
         ApplicationClient otto = signedIn(TOWN, "Otto");
         Hash person = staffOf(otto).person();
-        Holder mark = new Holder(StaffRoles.SHUT_OUT, new AccountId(person), "Assen");
+        Holder mark = new Holder(StaffRoles.LOCKOUT_ROLE, new AccountId(person), "Assen");
         Terms year = new Terms(Optional.of(town.now().plus(Duration.ofDays(365))), Amount.ZERO);
         nodes.decide(List.of(new GrantToGuest(mark, year)));
 
@@ -291,15 +291,15 @@ class StaffSignInTest {
     @Test
     void withoutASupervisorNobodyLocksOutAllColleagues() {
         persons = persons.with("Rogue", "heads").with("Ivo", "heads").with("Jet", "heads");
-        ApplicationClient rogue = signedIn(AUDITOR, "Rogue");
+        ApplicationClient attacker = signedIn(AUDITOR, "Rogue");
         Hash ivo = staffOf(signedIn(AUDITOR, "Ivo")).person();
         ApplicationClient jet = signedIn(AUDITOR, "Jet");
 
-        rogue.call(new ShutOut(ivo, 366));
+        attacker.call(new ShutOut(ivo, 366));
         assertRefused(signedIn(AUDITOR, "Rogue"), new ShutOut(staffOf(jet).person(), 366), "OneShutOutEach");
 
-        jet.call(new ShutOut(staffOf(rogue).person(), 30));
-        jet.call(new LetBackIn(staffOf(rogue).person()));
+        jet.call(new ShutOut(staffOf(attacker).person(), 30));
+        jet.call(new LetBackIn(staffOf(attacker).person()));
         jet.call(new ShutOut(ivo, 1));
     }
 
@@ -314,7 +314,7 @@ class StaffSignInTest {
     private ApplicationClient officerOnADevice(String name) {
         persons = persons.with(name, "welfare");
         ApplicationClient client = nodes.client(TOWN, nodes.key(TOWN, name));
-        MadeUpProvider.signIn(client, name);
+        DemoIdentityProvider.signIn(client, name);
         client.call(vouching("Assen", name, client.account()));
         return client;
     }
@@ -347,7 +347,7 @@ class StaffSignInTest {
         assertRefused(mia, confirmation("Lot", "Mia"), "NotAllowed");
         lot.call(confirmation("Lot", "Mia"));
         assertThat(mia.call(new OpenDesk())).isTrue();
-        assertRefused(nodes.stranger(TOWN), new OpenDesk(), "NotAllowed");
+        assertRefused(nodes.nonMember(TOWN), new OpenDesk(), "NotAllowed");
 
         ApplicationClient head = signedIn(TOWN, "Head");
         Staff dismissed = staffOf(mia);
@@ -367,7 +367,7 @@ class StaffSignInTest {
 
     private int statusOfTheLedger(int node, String key) throws IOException {
         URI gateway = nodes.address(node);
-        ReaderStatement statement = ReaderStatement.sign(
+        AccessToken statement = AccessToken.sign(
                 town.ledger().chainId(),
                 gateway,
                 nodes.account(TOWN, key),
@@ -418,7 +418,7 @@ class StaffSignInTest {
     @Test
     void aRepeatedRequestDoesNotSignInAgain() {
         persons = persons.with("Fien", "welfare");
-        ApplicationClient fien = nodes.stranger(TOWN);
+        ApplicationClient fien = nodes.nonMember(TOWN);
         FinishSignIn finish = finish(fien.call(new BeginSignIn(false)).state(), "Fien");
         SignedWrite signed = fien.sign(finish);
         fien.send(finish, signed);
@@ -436,9 +436,9 @@ class StaffSignInTest {
 
         nodes.advance(Duration.ofDays(3));
         assertRefused(renewing, FOR_STAFF, "NotAllowed");
-        MadeUpProvider.signIn(renewing, "Gijs");
+        DemoIdentityProvider.signIn(renewing, "Gijs");
         StaffRoles roles = new StaffRoles("Assen", Map.of("officer", Set.of()));
-        new SignInDesk(town, persons, nodes.key(TOWN, StaffSignIn.SIGNER), roles, Duration.ZERO).removeEndedRoles();
+        new SignInService(town, persons, nodes.key(TOWN, StaffSignIn.SIGNER), roles, Duration.ZERO).removeExpiredRoles();
 
         assertThat(holdersOf("officer")).contains(renewing.account()).doesNotContain(left.account());
     }
@@ -451,8 +451,8 @@ class StaffSignInTest {
                     .isThrownBy(() -> withServiceKey.role("a", "officer").install(application))
                     .withMessageContaining("another key");
             application.setup().gateway().orElseThrow().address(URI.create("https://town.example.org"));
-            StaffSignIn madeUp = StaffSignIn.of(persons, keyOf(application, StaffSignIn.SIGNER));
-            madeUp.role("a", "officer").install(application);
+            StaffSignIn demo = StaffSignIn.of(persons, keyOf(application, StaffSignIn.SIGNER));
+            demo.role("a", "officer").install(application);
         };
         try (KitFixture inPublic = new KitFixture(directory, () -> new Defined(unsafe), "Assen")) {
             assertThatIllegalStateException()

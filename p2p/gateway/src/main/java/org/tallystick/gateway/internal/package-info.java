@@ -5,13 +5,13 @@
  * for one ledger; a {@code PrivatePort} serves one of those, and a {@code SharedPort} many.
  *
  * <ol>
- *   <li>{@code http} owns the socket and the connections, and takes a request from its first byte to its answer.
+ *   <li>{@code http} owns the socket and the connections, and takes a request from its first byte to its response.
  *   <li>{@code openapi} describes the routes.
  *   <li>{@code routes} has the operations and their handlers.
- *   <li>{@code access} decides who may read what, and who pays.
- *   <li>{@code request} has a request in its stages.
+ *   <li>{@code access} authenticates and authorizes requests, and determines their payer.
+ *   <li>{@code request} models the stages of a request.
  *   <li>{@code shares} divides connections, memory, threads and working time among the payers.
- *   <li>{@code reply} has what the gateway sends.
+ *   <li>{@code reply} has the response types.
  * </ol>
  */
 package org.tallystick.gateway.internal;

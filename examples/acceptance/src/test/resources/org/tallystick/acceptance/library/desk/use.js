@@ -1,4 +1,4 @@
-// Charts of made-up figures.
+// Charts of demo data.
 import { barChart, card, formatMoney, formatShortMonth, keyFigures, lineChart } from '../kit/kit.js';
 import { t } from '../texts.js';
 

@@ -17,20 +17,20 @@ import org.tallystick.contracts.agreement.TermsRecords.TermsState;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
-/** The operations on agreements. Staff and outside suppliers read; a member binds itself by an order of two budget holders. */
+/** Operations on agreements. Staff and outside suppliers can read; committing a member needs four-eyes approval by budget holders. */
 public final class AgreementOperations {
     private AgreementOperations() {}
 
     /**
-     * The next version of an agreement, with its words.
+     * The next version of an agreement, with its wording.
      *
      * @param agreement for version 1, the hash of the terms
      */
     public record OfferedTerms(Hash agreement, int version, AgreementTerms terms, Wording wording) {}
 
-    /** Where an agreement stands for one party. Between the first and the last, these are the phases of the contract. */
+    /** An agreement's status for one party. All but the first and last values are the contract's phases. */
     public enum AgreementStanding {
-        /** Only an order that waits has it. */
+        /** Exists only in a pending order. */
         DRAFT,
         /** Its first version lacks a signature. */
         PROPOSED,
@@ -38,7 +38,7 @@ public final class AgreementOperations {
         DECLINED,
         /** Its first day is yet to come. */
         SIGNED,
-        /** Work can be stated. */
+        /** Work statements can be submitted. */
         RUNNING,
         /** Its maximum is spent. */
         EXHAUSTED,
@@ -50,7 +50,7 @@ public final class AgreementOperations {
 
     /** Who must act next. */
     public enum SigningTurn {
-        /** Nothing waits. */
+        /** No action is pending. */
         NONE,
         /** The caller's party must sign or decline. */
         OWN_PARTY,
@@ -60,14 +60,14 @@ public final class AgreementOperations {
         OTHER_PARTY
     }
 
-    /** Lists the agreements of the caller's party, those that wait first. */
+    /** Lists the agreements of the caller's party, pending ones first. */
     public record ListAgreements() implements Operation.Read<List<ListedAgreement>> {}
 
     /**
-     * A line of that list.
+     * An item in the list of agreements.
      *
-     * @param title absent if the words are not in order
-     * @param other the name of the other side
+     * @param title absent if the wording is missing or invalid
+     * @param other the counterparty's name
      */
     public record ListedAgreement(
             Hash id,
@@ -112,7 +112,7 @@ public final class AgreementOperations {
     public record TermsChange(Optional<TermsView> before, TermsView after) {}
 
     /**
-     * All that the text of a version is made from.
+     * The data needed to render the text of a version.
      *
      * @param state absent while it is not on the ledger
      * @param fault the reason why there is no wording
@@ -140,21 +140,21 @@ public final class AgreementOperations {
     public record ShowTerms(Hash agreement, int version, Optional<AgreementTerms> terms)
             implements Operation.Read<TermsChange> {}
 
-    /** Refuses what {@link ProposeAgreement} would refuse, and otherwise shows the text. */
+    /** Dry run of {@link ProposeAgreement}: applies the same validation and returns the text. */
     public record CheckTerms(OfferedTerms offer) implements Operation.Read<TermsChange> {}
 
-    /** Sends the words to the other parties, and prepares the order that proposes an agreement, an amendment or a transfer. */
+    /** Sends the wording to the other parties, and prepares the order that proposes an agreement, amendment or transfer. */
     public record ProposeAgreement(OfferedTerms offer) implements Operation.Write<Draft> {}
 
-    /** Checks and copies the words of the proposal with this hash, and prepares the order that signs it. */
+    /** Validates and copies the wording of the proposal with this hash, and prepares the order that signs it. */
     public record SignAgreement(Hash agreement, int version, Hash hash) implements Operation.Write<Draft> {}
 
     /** Declines a proposal, or withdraws one's own. One budget holder may, since it binds no party. */
     public record DeclineAgreement(Hash agreement, int version, Hash hash) implements Operation.Write<Void> {}
 
-    /** Prepares the order that ends an agreement on a day or, if that is later, after its days of notice. */
+    /** Prepares the order that terminates an agreement on a given day, or after its notice period if that is later. */
     public record GiveNotice(Hash agreement, LocalDate lastDay) implements Operation.Write<Draft> {}
 
-    /** Relays how an outside supplier signs, declines or gives notice. */
+    /** Relays an outside supplier's signed acceptance, rejection or notice. */
     public record SendSupplierWord(Signed<SupplierWord> signed) implements Operation.Write<Void> {}
 }

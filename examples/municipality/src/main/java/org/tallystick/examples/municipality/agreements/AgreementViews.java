@@ -30,9 +30,9 @@ import org.tallystick.examples.municipality.agreements.AgreementOperations.Terms
 import org.tallystick.examples.municipality.agreements.TermsOrders.OpenTermsOrder;
 import org.tallystick.model.Hash;
 
-/** Says where each agreement stands for a party, and who must act next. A party sees only the versions that name it. */
+/** Computes each agreement's status for a party, and who must act next. A party sees only the versions that name it. */
 final class AgreementViews {
-    private static final Comparator<ListedAgreement> WAITING_FIRST = Comparator.<ListedAgreement, Boolean>comparing(
+    private static final Comparator<ListedAgreement> PENDING_FIRST = Comparator.<ListedAgreement, Boolean>comparing(
                     listed -> listed.turn() == SigningTurn.NONE)
             .thenComparing(ListedAgreement::lastDay, Comparator.reverseOrder())
             .thenComparing(listed -> listed.title().orElse(""));
@@ -42,8 +42,8 @@ final class AgreementViews {
     private final TermsOrders orders;
     private final TermsTexts texts;
 
-    /** What the ledger and the open orders have of one agreement, for one party. The versions are by their numbers. */
-    private record PartysFile(
+    /** One party's view of an agreement, from the ledger and open orders. Versions are keyed by number. */
+    private record PartyAgreement(
             Hash id,
             Party party,
             Optional<AgreementRow> row,
@@ -104,13 +104,13 @@ final class AgreementViews {
                 .distinct()
                 .flatMap(id -> fileOf(id, party, waiting).stream())
                 .map(this::listed)
-                .sorted(WAITING_FIRST)
+                .sorted(PENDING_FIRST)
                 .toList();
     }
 
     AgreementView show(ShowAgreement show, Request request) {
         Party party = organisation.partyOf(request);
-        PartysFile file = fileOf(show.id(), party, ordersOf(party)).orElseThrow(() -> Operation.refusal("NoAgreement"));
+        PartyAgreement file = fileOf(show.id(), party, ordersOf(party)).orElseThrow(() -> Operation.rejection("NoAgreement"));
         TermsChange shown = textOf(file, show.version());
         List<Integer> numbers = Stream.concat(
                         file.versions().keySet().stream(), file.draft().map(ProposeTerms::version).stream())
@@ -130,7 +130,7 @@ final class AgreementViews {
                 organisation.today());
     }
 
-    private TermsChange textOf(PartysFile file, Optional<Integer> wanted) {
+    private TermsChange textOf(PartyAgreement file, Optional<Integer> wanted) {
         Optional<ProposeTerms> draft = file.draft().filter(call -> wanted.orElse(call.version()) == call.version());
         if (draft.isPresent()) {
             ProposeTerms call = draft.orElseThrow();
@@ -147,7 +147,7 @@ final class AgreementViews {
     }
 
     /** Empty if the agreement does not concern the party. */
-    private Optional<PartysFile> fileOf(Hash id, Party party, Map<Hash, OpenTermsOrder> waiting) {
+    private Optional<PartyAgreement> fileOf(Hash id, Party party, Map<Hash, OpenTermsOrder> waiting) {
         Optional<AgreementRow> row = organisation.kit().query(new AgreementOf(id));
         NavigableMap<Integer, TermsVersion> versions = new TreeMap<>();
         for (int number : IntStream.rangeClosed(
@@ -158,12 +158,12 @@ final class AgreementViews {
                     .filter(version -> version.signers().contains(party))
                     .ifPresent(version -> versions.put(number, version));
         }
-        PartysFile file = new PartysFile(id, party, row, versions, Optional.ofNullable(waiting.get(id)));
+        PartyAgreement file = new PartyAgreement(id, party, row, versions, Optional.ofNullable(waiting.get(id)));
         return versions.isEmpty() && file.draft().isEmpty() ? Optional.empty() : Optional.of(file);
     }
 
-    /** With the terms in force, or else with the last that name the party as client or supplier. */
-    private ListedAgreement listed(PartysFile file) {
+    /** Uses the active terms, or else the last that name the party as client or supplier. */
+    private ListedAgreement listed(PartyAgreement file) {
         if (file.versions().isEmpty()) {
             AgreementTerms terms = file.draft().orElseThrow().terms();
             return listed(
@@ -177,7 +177,7 @@ final class AgreementViews {
         return listed(file, file.versions().get(number).terms(), agreements.titleOf(file.id(), number));
     }
 
-    private ListedAgreement listed(PartysFile file, AgreementTerms terms, Optional<String> title) {
+    private ListedAgreement listed(PartyAgreement file, AgreementTerms terms, Optional<String> title) {
         boolean isClient = terms.client().equals(file.party());
         return new ListedAgreement(
                 file.id(),

@@ -18,8 +18,8 @@ import org.tallystick.gateway.WebApplication.OperationRejectedException;
 import org.tallystick.model.Hash;
 
 /**
- * Reads the agreements of this node's organisation with their words. It caches the words, so a part makes one and keeps it. Safe for
- * use by several threads; methods block.
+ * Loads this organisation's agreements with their wording. Wordings are cached, so each part should reuse one instance.
+ * Thread-safe; methods block.
  */
 public final class Agreements {
     static final int MAX_DECLINED = 50;
@@ -38,7 +38,7 @@ public final class Agreements {
      * @param wording checked against the commitment in the terms
      */
     public record Agreed(Hash id, int version, AgreementRow row, TermsVersion signed, Wording wording) {
-        /** The figures of this version. */
+        /** Returns the numeric terms of this version. */
         public AgreementTerms terms() {
             return signed.terms();
         }
@@ -61,24 +61,24 @@ public final class Agreements {
         return directory;
     }
 
-    /** The version in force; otherwise as {@link #get(Hash, int)}. */
+    /** Returns the active version; otherwise like {@link #get(Hash, int)}. */
     public Agreed get(Hash id) {
         return get(id, row(id).version());
     }
 
     /**
-     * A version that all parties have signed, this organisation among them. Refuses the operation with {@code NoAgreement} for any
-     * other, and with a reason that begins with {@code Wording} if this node has no copy of the words and cannot get them.
+     * Returns a version signed by all parties, including this organisation. Rejects the operation with {@code NoAgreement} for
+     * any other version, and with a reason starting with {@code Wording} if this node neither has nor can fetch the wording.
      */
     public Agreed get(Hash id, int version) {
         TermsVersion signed = version(id, version)
                 .filter(found ->
                         found.state() == TermsState.SIGNED && found.signers().contains(organisation.party()))
-                .orElseThrow(() -> Operation.refusal("NoAgreement"));
+                .orElseThrow(() -> Operation.rejection("NoAgreement"));
         return new Agreed(id, version, row(id), signed, wordings.of(new TermsId(id, version), signed));
     }
 
-    /** The version in force, for a caller that must be its client or supplier; refuses others with {@code NoAgreement}. */
+    /** Returns the active version to its client or supplier; rejects others with {@code NoAgreement}. */
     public Agreed getFor(Party party, Hash id) {
         Agreed agreed = get(id);
         Operation.require(agreed.has(party), "NoAgreement");
@@ -86,8 +86,8 @@ public final class Agreements {
     }
 
     /**
-     * The agreements of which a party has signed a version or is asked to, also those that were transferred. Of the declined ones it
-     * has at most 50, since any member can propose and withdraw without end.
+     * Returns the agreements that a party has signed or is invited to sign, including transferred ones. Includes at most 50
+     * declined ones, because any member can propose and withdraw without limit.
      */
     public List<Hash> idsOf(Party party) {
         Stream<TermsId> declined =
@@ -107,7 +107,10 @@ public final class Agreements {
                 .toList();
     }
 
-    /** The title of a version, signed or not, for a list. Empty if this organisation is no party, or the words are not in order. */
+    /**
+     * Returns the title of a version, signed or not. Empty if this organisation is not a party, or the wording is missing or
+     * invalid.
+     */
     public Optional<String> titleOf(Hash id, int version) {
         try {
             return version(id, version)
@@ -123,7 +126,7 @@ public final class Agreements {
     }
 
     AgreementRow row(Hash id) {
-        return organisation.kit().query(new AgreementOf(id)).orElseThrow(() -> Operation.refusal("NoAgreement"));
+        return organisation.kit().query(new AgreementOf(id)).orElseThrow(() -> Operation.rejection("NoAgreement"));
     }
 
     Optional<TermsVersion> version(Hash id, int version) {

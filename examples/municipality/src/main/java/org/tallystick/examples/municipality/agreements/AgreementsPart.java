@@ -20,8 +20,8 @@ import org.tallystick.examples.municipality.agreements.TermsTemplates.SaveTempla
 
 /** The contract generator: terms, signatures, amendments, notice and transfer. */
 public final class AgreementsPart {
-    private static final Duration BETWEEN_RENEWALS = Duration.ofHours(1);
-    private static final int WORDS_OF_SUPPLIER_A_MINUTE = 30;
+    private static final Duration RENEWAL_INTERVAL = Duration.ofHours(1);
+    private static final int MAX_SUPPLIER_CALLS_PER_MINUTE = 30;
 
     private AgreementsPart() {}
 
@@ -31,7 +31,7 @@ public final class AgreementsPart {
         TermsOrders orders = new TermsOrders(organisation);
         application.keep(Wording.KIND);
         List.of(orders.propose, orders.sign, orders.notice).forEach(application::order);
-        application.every(BETWEEN_RENEWALS, new WordingRenewal(organisation, agreements)::run);
+        application.every(RENEWAL_INTERVAL, new WordingRenewal(organisation, agreements)::run);
         installReads(organisation, agreements, orders, application);
 
         TermsSigning signing = new TermsSigning(organisation, agreements, orders);
@@ -41,7 +41,7 @@ public final class AgreementsPart {
         application.write(GiveNotice.class, Organisation.BUDGET_HOLDERS, signing::giveNotice);
         application.act(
                 SendSupplierWord.class,
-                organisation.suppliers().eachAtMost(WORDS_OF_SUPPLIER_A_MINUTE),
+                organisation.suppliers().rateLimitPerKey(MAX_SUPPLIER_CALLS_PER_MINUTE),
                 signing::relay);
 
         TermsTemplates templates = new TermsTemplates(organisation);

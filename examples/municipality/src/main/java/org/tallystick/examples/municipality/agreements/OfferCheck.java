@@ -18,23 +18,23 @@ import org.tallystick.examples.municipality.parties.PartyDirectory;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
-/** Refuses terms at the form, where the contract would refuse them only after two persons have signed. Methods block. */
-final class OfferCheck {
+/** Validates terms on entry; the contract would reject them only after two people have signed. Methods block. */
+final class OfferValidator {
     private final Organisation organisation;
     private final Agreements agreements;
 
-    OfferCheck(Organisation organisation, Agreements agreements) {
+    OfferValidator(Organisation organisation, Agreements agreements) {
         this.organisation = organisation;
         this.agreements = agreements;
     }
 
-    /** Refuses the operation unless this organisation can propose something. Returns the parties that must sign it. */
+    /** Rejects the operation unless this organisation can propose the offer. Returns the parties that must sign it. */
     List<Party> check(OfferedTerms offer) {
         AgreementTerms terms = offer.terms();
         terms.fault().ifPresent(reason -> {
-            throw Operation.refusal(reason.getClass().getSimpleName());
+            throw Operation.rejection(reason.getClass().getSimpleName());
         });
-        WordingForm.check(offer.wording(), terms);
+        WordingValidator.check(offer.wording(), terms);
         VatCategory vat = terms.vat().category();
         requireReady(terms.client(), vat == VatCategory.AE);
         requireReady(terms.supplier(), vat != VatCategory.O);

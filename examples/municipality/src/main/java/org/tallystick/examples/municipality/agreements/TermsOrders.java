@@ -23,7 +23,7 @@ import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.examples.municipality.parties.PartyDirectory;
 import org.tallystick.model.Hash;
 
-/** The kinds of order that bind a member to terms, what their approver is warned of, and those that wait. Methods block. */
+/** Defines the order kinds that commit a member to terms and their approver warnings, and lists pending orders. Methods block. */
 final class TermsOrders {
     final OrderKind propose = Organisation.orderKind("propose-terms").notes(this::notes);
     final OrderKind sign = Organisation.orderKind("sign-terms").notes(this::notes);
@@ -38,7 +38,7 @@ final class TermsOrders {
         this.organisation = organisation;
     }
 
-    /** The orders that wait, by agreement. Without those that can only fail, since the ledger has moved on. */
+    /** Returns pending orders by agreement, excluding stale ones that can only fail. */
     Map<Hash, OpenTermsOrder> waiting() {
         Map<Hash, OpenTermsOrder> found = new HashMap<>();
         for (OrderKind kind : List.of(notice, propose, sign)) {
@@ -59,7 +59,7 @@ final class TermsOrders {
         return found;
     }
 
-    /** The year of the next work under some terms, if the client has no budget for it: the contract would refuse that work. */
+    /** Returns the year of the next work if the client has no budget for it; the contract would reject that work. */
     Optional<Integer> yearWithoutBudget(AgreementTerms terms) {
         int year = Math.max(organisation.today().getYear(), terms.firstDay().getYear());
         boolean hasBudget =

@@ -26,7 +26,10 @@ import org.tallystick.examples.municipality.agreements.AgreementOperations.SignA
 import org.tallystick.examples.municipality.agreements.Agreements.Agreed;
 import org.tallystick.model.Hash;
 
-/** The writes that propose, sign, decline and end terms. This node never helps to sign words of which it has no checked copy. */
+/**
+ * Write operations that propose, sign, decline and terminate agreements. The node never signs a wording without a validated
+ * local copy.
+ */
 final class TermsSigning {
     private final Organisation organisation;
     private final Agreements agreements;
@@ -38,54 +41,54 @@ final class TermsSigning {
         this.orders = orders;
     }
 
-    Draft propose(ProposeAgreement wish, WriteRequest request) {
-        OfferedTerms offer = wish.offer();
-        List<Party> signers = new OfferCheck(organisation, agreements).check(offer);
+    Draft propose(ProposeAgreement operation, WriteRequest request) {
+        OfferedTerms offer = operation.offer();
+        List<Party> signers = new OfferValidator(organisation, agreements).check(offer);
         requireNoOrder(offer.agreement());
         agreements.wordings().file(request, offer.agreement(), offer.wording(), signers);
         ProposeTerms call = new ProposeTerms(organisation.party(), offer.agreement(), offer.version(), offer.terms());
         return request.prepare(orders.propose, Step.of(call));
     }
 
-    Draft sign(SignAgreement wish, WriteRequest request) {
-        SignTerms call = new SignTerms(organisation.party(), wish.agreement(), wish.version(), wish.hash());
-        requireNoOrder(wish.agreement());
+    Draft sign(SignAgreement operation, WriteRequest request) {
+        SignTerms call = new SignTerms(organisation.party(), operation.agreement(), operation.version(), operation.hash());
+        requireNoOrder(operation.agreement());
         copyWording(call, request);
         return request.prepare(orders.sign, Step.of(call));
     }
 
-    void decline(DeclineAgreement wish, WriteRequest request) {
-        request.call(new DeclineTerms(organisation.party(), wish.agreement(), wish.version(), wish.hash()));
+    void decline(DeclineAgreement operation, WriteRequest request) {
+        request.call(new DeclineTerms(organisation.party(), operation.agreement(), operation.version(), operation.hash()));
     }
 
-    Draft giveNotice(GiveNotice wish, WriteRequest request) {
-        Agreed agreed = agreements.getFor(organisation.party(), wish.agreement());
+    Draft giveNotice(GiveNotice operation, WriteRequest request) {
+        Agreed agreed = agreements.getFor(organisation.party(), operation.agreement());
         LocalDate end = agreed.row().lastDay();
         LocalDate earliest = organisation.today().plusDays(agreed.terms().noticeDays());
-        Operation.require(wish.lastDay().isBefore(end) && earliest.isBefore(end), "EndsSooner", "lastDay", end);
-        requireNoOrder(wish.agreement());
-        EndAgreement call = new EndAgreement(organisation.party(), wish.agreement(), wish.lastDay());
+        Operation.require(operation.lastDay().isBefore(end) && earliest.isBefore(end), "EndsSooner", "lastDay", end);
+        requireNoOrder(operation.agreement());
+        EndAgreement call = new EndAgreement(organisation.party(), operation.agreement(), operation.lastDay());
         return request.prepare(orders.notice, Step.of(call));
     }
 
-    void relay(SendSupplierWord wish, WriteRequest request) {
-        PartyAct act = wish.signed().statement().act();
+    void relay(SendSupplierWord operation, WriteRequest request) {
+        PartyAct act = operation.signed().statement().act();
         boolean isOwn = act.by().equals(organisation.partyOf(request))
-                && wish.signed().signer().equals(request.caller());
+                && operation.signed().signer().equals(request.caller());
         Operation.require(isOwn, "NotAllowed");
         organisation.requireNotSuspended(act.by());
-        Operation.require(organisation.kit().isSigned(wish.signed(), RelaySupplier.class), "WrongSignature");
+        Operation.require(organisation.kit().isSigned(operation.signed(), RelaySupplier.class), "WrongSignature");
         if (act instanceof SignTerms call) {
             copyWording(call, request);
         }
-        request.call(new RelaySupplier(wish.signed()));
+        request.call(new RelaySupplier(operation.signed()));
     }
 
     private void copyWording(SignTerms call, Clerk clerk) {
         TermsVersion proposal = agreements
                 .version(call.agreement(), call.version())
                 .filter(version -> version.hash().equals(call.hash()) && version.awaits(call.by()))
-                .orElseThrow(() -> Operation.refusal("NoSuchProposal"));
+                .orElseThrow(() -> Operation.rejection("NoSuchProposal"));
         Wording wording = agreements.wordings().of(new TermsId(call.agreement(), call.version()), proposal);
         agreements.wordings().file(clerk, call.agreement(), wording, List.of(organisation.party()));
     }

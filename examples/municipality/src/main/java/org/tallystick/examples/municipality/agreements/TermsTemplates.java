@@ -15,7 +15,7 @@ import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.examples.municipality.Versions;
 import org.tallystick.model.Hash;
 
-/** The organisation's own templates: forms that were saved as they were typed. The built-in ones are part of the page. */
+/** The organisation's custom templates, saved as raw form values. Built-in templates are part of the web UI. */
 public final class TermsTemplates {
     static final Kind<TermsTemplate> KIND = Kind.of(TermsTemplate.class);
     static final int MAX_TEMPLATES = 50;
@@ -38,7 +38,7 @@ public final class TermsTemplates {
     }
 
     List<TermsTemplate> list() {
-        return Versions.onEveryPage(after -> organisation.dossiers().all(TermsTemplate.class, after, Dossiers.MAX_PAGE))
+        return Versions.collectPages(after -> organisation.dossiers().all(TermsTemplate.class, after, Dossiers.MAX_PAGE))
                 .stream()
                 .map(Version::value)
                 .filter(template -> !template.values().isEmpty())
@@ -46,9 +46,9 @@ public final class TermsTemplates {
                 .toList();
     }
 
-    void save(SaveTemplate wish, WriteRequest request) {
-        TermsTemplate template = wish.template();
-        WordingForm.requireLine("templateName", template.name(), 1, MAX_NAME);
+    void save(SaveTemplate operation, WriteRequest request) {
+        TermsTemplate template = operation.template();
+        WordingValidator.requireLine("templateName", template.name(), 1, MAX_NAME);
         Hash id = organisation.kit().secret("template " + template.name().toLowerCase(Locale.ROOT));
         Optional<Version<TermsTemplate>> old = organisation.dossiers().find(id, TermsTemplate.class);
         if (old.filter(version -> !version.value().values().isEmpty()).isEmpty()) {

@@ -20,16 +20,16 @@ import org.tallystick.examples.municipality.agreements.AgreementOperations.Terms
 import org.tallystick.gateway.WebApplication.OperationRejectedException;
 import org.tallystick.model.Hash;
 
-/** Gathers what the text of a version is made from: figures, checked words, particulars and signatures. Methods block. */
+/** Collects the data for a version's text: numeric terms, validated wording, particulars and signatures. Methods block. */
 final class TermsTexts {
     private final Organisation organisation;
     private final Agreements agreements;
-    private final OfferCheck offers;
+    private final OfferValidator offers;
 
     TermsTexts(Organisation organisation, Agreements agreements) {
         this.organisation = organisation;
         this.agreements = agreements;
-        this.offers = new OfferCheck(organisation, agreements);
+        this.offers = new OfferValidator(organisation, agreements);
     }
 
     /** The text of an offer, if this organisation can propose it. */
@@ -47,7 +47,7 @@ final class TermsTexts {
         if (known.isPresent()) {
             return ofVersion(organisation.party(), new TermsId(show.agreement(), show.version()), known.orElseThrow());
         }
-        AgreementTerms terms = show.terms().orElseThrow(() -> Operation.refusal("NoSuchProposal"));
+        AgreementTerms terms = show.terms().orElseThrow(() -> Operation.rejection("NoSuchProposal"));
         return ofDraft(
                 show.agreement(), show.version(), terms, agreements.wordings().own(show.agreement(), terms));
     }

@@ -14,9 +14,9 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /**
- * All words of one version of an agreement. The ledger has only their {@link #commitment}; each party's node keeps a copy.
+ * The text of one version of an agreement. The ledger has only their {@link #commitment}; each party's node keeps a copy.
  *
- * @param salt keeps readers of the ledger from guessing the words; new in each version
+ * @param salt keeps readers of the ledger from guessing the text; new in each version
  * @param secret the key of {@link #subject}; the same in all versions
  * @param description paragraphs, with a line feed between them; may be empty
  * @param rates a name for each rate of the terms, in their order
@@ -35,7 +35,7 @@ public record Wording(
         Codes supplier,
         String routing,
         String exemption) {
-    /** How a node keeps it. */
+    /** The dossier kind. */
     public static final Kind<Wording> KIND = Kind.of(Wording.class).shared();
 
     private static final String HMAC = "HmacSHA256";
@@ -63,7 +63,7 @@ public record Wording(
         }
     }
 
-    /** The words of a rate, such as "Policy adviser" for an hour. */
+    /** A rate's label and unit, such as "Policy adviser" per hour. */
     public record RateName(String name, Unit unit) {}
 
     /** Where one side books the work: its ledger account and its cost centre. Each may be empty. */
@@ -91,10 +91,11 @@ public record Wording(
     }
 
     /**
-     * What the ledger knows a worker's statement by: a keyed hash that only the parties can compute, and that differs in each period.
+     * Returns the on-chain id of a worker in a work statement: a keyed hash that only the parties can compute, and that differs
+     * per period.
      *
      * @param period its first month
-     * @param worker in one spelling for all ways to write the person
+     * @param worker the worker's normalised name
      */
     public Hash subject(Hash agreement, YearMonth period, String worker) {
         try {
@@ -107,7 +108,7 @@ public record Wording(
         }
     }
 
-    /** Without the words and the secret, which must not reach a log. */
+    /** Omits the text and the secret, which must not be logged. */
     @Override
     public String toString() {
         return "wording " + commitment().shortHex();

@@ -12,10 +12,10 @@ import org.tallystick.contracts.agreement.TermsRecords.VatCategory;
 import org.tallystick.examples.municipality.agreements.Wording.RateName;
 
 /**
- * The bounds of a wording. It may come from another organisation, and it goes into XML and before the eyes of a signer. Each refusal
- * has the value {@code field}, which names a field of the form.
+ * Validates a wording, which may come from another organisation, is embedded in XML and is shown to signers. Each rejection has
+ * the value {@code field}, which names a form field.
  */
-final class WordingForm {
+final class WordingValidator {
     static final int MAX_TITLE = 120;
     static final int MAX_DESCRIPTION = 4_000;
     static final int MAX_PARAGRAPHS = 40;
@@ -23,16 +23,16 @@ final class WordingForm {
     static final int MAX_CODE = 40;
     static final int MAX_EXEMPTION = 200;
 
-    /** Controls, all spaces but the plain one, letters and marks that show nothing, and piles of accents that cover other lines. */
+    /** Control characters, unusual spaces, invisible characters, and stacked accents that overlap other lines. */
     private static final Pattern HIDDEN = Pattern.compile("[\\p{C}\\p{Z}&&[^ ]]|\\p{M}{4}|^\\p{M}|^ | $|  "
             + "|[\\x{34f}\\x{115f}\\x{1160}\\x{17b4}\\x{17b5}\\x{180b}-\\x{180f}\\x{2800}\\x{3164}\\x{fe00}-\\x{fe0f}"
             + "\\x{ffa0}\\x{fffc}\\x{fffd}\\x{e0100}-\\x{e01ef}]");
 
     private static final Pattern ROUTING = Pattern.compile("([A-Z]{2}[0-9]{6})?");
 
-    private WordingForm() {}
+    private WordingValidator() {}
 
-    /** Refuses the operation unless a wording is within its bounds, can be read, and {@linkplain #fits fits} some terms. */
+    /** Rejects the operation unless the wording is within limits, is readable, and {@linkplain #fits matches} the terms. */
     static void check(Wording wording, AgreementTerms terms) {
         Operation.require(fits(wording, terms), "WordingDiffers");
         requireLine("title", wording.title(), 1, MAX_TITLE);
@@ -49,14 +49,14 @@ final class WordingForm {
         requireLine("exemption", wording.exemption(), vat == VatCategory.E ? 1 : 0, isTaxed ? 0 : MAX_EXEMPTION);
     }
 
-    /** Whether these are the words that some terms commit to, with a name for each of their prices. */
+    /** Returns whether the terms commit to this wording, and it names each of their prices. */
     static boolean fits(Wording wording, AgreementTerms terms) {
         return wording.commitment().equals(terms.wording())
                 && wording.rates().size() == terms.rates().size()
                 && wording.milestones().size() == terms.milestones().size();
     }
 
-    /** Refuses the operation unless a text is one readable line with a length between two bounds. */
+    /** Rejects the operation unless the text is one readable line within the length limits. */
     static void requireLine(String field, String text, int min, int max) {
         Operation.require(text.length() >= min, "WordsNeeded", "field", field);
         Operation.require(text.length() <= max, "WordsTooLong", "field", field, "max", max);

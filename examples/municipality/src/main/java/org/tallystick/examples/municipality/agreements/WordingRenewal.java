@@ -8,8 +8,8 @@ import org.tallystick.examples.municipality.Town;
 import org.tallystick.model.Hash;
 
 /**
- * Files this node's copies of wordings again. A version of a dossier is kept for seven years, an agreement can run for twenty, and
- * its invoices need the words for seven years after the year of its end.
+ * Renews this node's copies of wordings. A dossier version is retained for seven years, but an agreement can run for twenty,
+ * and its invoices need the wording for seven years after the year in which it ends.
  */
 record WordingRenewal(Organisation organisation, Agreements agreements) {
     private static final int AFTER_YEARS = 2;

@@ -26,18 +26,18 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /**
- * Sends, receives and keeps wordings. The proposer's node files one dossier for each node that must sign, its own included. Another
- * node copies its dossier before it signs. Safe for use by several threads; methods block.
+ * Sends, receives and stores wordings. The proposer's node files one dossier per signing node, including itself. Other nodes
+ * copy their dossier before signing. Thread-safe; methods block.
  */
 final class Wordings {
     private static final int MAX_CACHED = 1_000;
 
-    /** A sender that has not delivered is not asked again for this long, so that its proposals cannot hold up a list. */
-    private static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(10);
+    /** Backoff for a sender that failed to deliver, so that its proposals cannot stall a list. */
+    private static final Duration FAILURE_BACKOFF = Duration.ofSeconds(10);
 
     private final Organisation organisation;
 
-    /** Own copies by the ids of their dossiers, the least recently used first. They never change. */
+    /** LRU cache of local copies by dossier id. Entries are immutable. */
     private final Map<Hash, Wording> cache = new LinkedHashMap<>(16, 0.75f, /* accessOrder= */ true);
 
     private final Map<String, Instant> failedSenders = new ConcurrentHashMap<>();
@@ -51,15 +51,16 @@ final class Wordings {
         return Sha256.hash(Bytes.utf8("wording " + agreement.toHex() + " " + commitment.toHex() + " for " + reader));
     }
 
-    /** This node's copy of the words of some terms. */
+    /** Returns this node's copy of the wording for the terms. */
     Optional<Wording> own(Hash agreement, AgreementTerms terms) {
         Hash id = dossierOf(agreement, terms.wording(), organisation.id());
-        return cached(id).or(() -> load(id)).filter(wording -> WordingForm.fits(wording, terms));
+        return cached(id).or(() -> load(id)).filter(wording -> WordingValidator.fits(wording, terms));
     }
 
     /**
-     * The checked words of a version: this node's copy, or else what the proposer has sent. Refuses the operation with
-     * {@code WordingMissing}, {@code WordingWithheld}, {@code WordingDiffers}, {@code WordingUnreadable} or {@code SecretChanged}.
+     * Returns a version's validated wording: the local copy, or else the proposer's. Rejects the operation with
+     * {@code WordingMissing}, {@code WordingWithheld}, {@code WordingDiffers}, {@code WordingUnreadable} or
+     * {@code SecretChanged}.
      */
     Wording of(TermsId id, TermsVersion version) {
         Optional<Wording> own = own(id.agreement(), version.terms());
@@ -68,15 +69,15 @@ final class Wordings {
         }
         Wording wording = own.orElseGet(() -> received(id, version));
         try {
-            WordingForm.check(wording, version.terms());
+            WordingValidator.check(wording, version.terms());
         } catch (OperationRejectedException fault) {
-            throw Operation.refusal("WordingUnreadable");
+            throw Operation.rejection("WordingUnreadable");
         }
         requireSameSecret(id, wording);
         return wording;
     }
 
-    /** With another secret, a worker's hours of one period could be stated a second time. A new party cannot know the old one. */
+    /** A changed secret would allow a worker's hours for a period to be submitted twice. A new party cannot know the old secret. */
     void requireSameSecret(TermsId id, Wording wording) {
         Optional<Wording> before = organisation
                 .kit()
@@ -111,20 +112,20 @@ final class Wordings {
                     .kit()
                     .dossiersOf(sender)
                     .find(dossier, Wording.class)
-                    .orElseThrow(() -> Operation.refusal("WordingMissing"))
+                    .orElseThrow(() -> Operation.rejection("WordingMissing"))
                     .value();
         } catch (LedgerBusyException away) {
-            failedSenders.put(sender, organisation.kit().now().plus(PAUSE_AFTER_FAILURE));
-            throw Operation.refusal("WordingWithheld");
+            failedSenders.put(sender, organisation.kit().now().plus(FAILURE_BACKOFF));
+            throw Operation.rejection("WordingWithheld");
         }
-        Operation.require(WordingForm.fits(sent, version.terms()), "WordingDiffers");
+        Operation.require(WordingValidator.fits(sent, version.terms()), "WordingDiffers");
         return sent;
     }
 
     private Optional<Wording> load(Hash id) {
         Optional<Wording> found =
                 organisation.dossiers().find(id, Wording.class).map(Version::value);
-        found.ifPresent(wording -> remember(id, wording));
+        found.ifPresent(wording -> putInCache(id, wording));
         return found;
     }
 
@@ -132,7 +133,7 @@ final class Wordings {
         return Optional.ofNullable(cache.get(id));
     }
 
-    private synchronized void remember(Hash id, Wording wording) {
+    private synchronized void putInCache(Hash id, Wording wording) {
         cache.put(id, wording);
         if (cache.size() > MAX_CACHED) {
             cache.remove(cache.keySet().iterator().next());

@@ -18,10 +18,10 @@ import org.tallystick.examples.municipality.audit.AuditOperations.ShownAccount;
 
 /** Lists the changes of payees' accounts. */
 record AccountChanges(Town town) {
-    AccountChangePage list(ListAccountChanges asked) {
-        AuditYear year = AuditYear.upTo(asked.until(), town.today());
+    AccountChangePage list(ListAccountChanges query) {
+        AuditYear year = AuditYear.upTo(query.until(), town.today());
         ShopTrails shops = new ShopTrails(town);
-        Stream<AccountChange> changes = asked.shop()
+        Stream<AccountChange> changes = query.shop()
                 .map(shop -> shops.find(shop).stream().flatMap(this::ofShop))
                 .orElseGet(() -> Stream.concat(
                                 shops.all().values().stream()

@@ -13,9 +13,9 @@ import org.tallystick.examples.municipality.audit.AuditFacts.ShopState;
 import org.tallystick.examples.municipality.audit.AuditFacts.ShopTrail;
 import org.tallystick.model.AccountId;
 
-/** The rules about where payouts go. */
+/** Audit rules for the destination accounts of payouts. */
 final class AccountFindings {
-    static final Duration SHORTLY = Duration.ofDays(14);
+    static final Duration CHANGE_WINDOW = Duration.ofDays(14);
 
     private AccountFindings() {}
 
@@ -34,7 +34,7 @@ final class AccountFindings {
                     .filter(payout ->
                             shop.flatMap(known -> known.accountOf(payout)).isEmpty())
                     .map(payout -> AuditFinding.of(FindingRule.PAID_TO_UNKNOWN_ACCOUNT, payout.at())
-                            .paying(List.of(payout)))
+                            .withPayouts(List.of(payout)))
                     .forEach(found::add);
         }
         return found;
@@ -49,20 +49,20 @@ final class AccountFindings {
             if (accounts.subList(0, i).stream()
                     .anyMatch(earlier -> earlier.iban().equals(change.iban()))) {
                 found.add(AuditFinding.of(FindingRule.ACCOUNT_CHANGED_BACK, change.since())
-                        .about(Stream.of(shop.account()))
-                        .by(Stream.concat(before.order().stream(), change.order().stream()))
-                        .paying(paidOn(shop, before, payouts)));
+                        .withAccounts(Stream.of(shop.account()))
+                        .withOrders(Stream.concat(before.order().stream(), change.order().stream()))
+                        .withPayouts(paidOn(shop, before, payouts)));
                 continue;
             }
             List<PayoutTrail> soon = paidOn(shop, change, payouts).stream()
-                    .filter(payout -> AuditFacts.isWithin(change.since(), payout.at(), SHORTLY))
+                    .filter(payout -> AuditFacts.isWithin(change.since(), payout.at(), CHANGE_WINDOW))
                     .toList();
             if (!soon.isEmpty()) {
                 found.add(AuditFinding.of(
                                 FindingRule.ACCOUNT_CHANGED_BEFORE_PAYOUT,
                                 soon.get(0).at())
-                        .by(change.order().stream())
-                        .paying(soon));
+                        .withOrders(change.order().stream())
+                        .withPayouts(soon));
             }
         }
         return found;
@@ -87,10 +87,10 @@ final class AccountFindings {
             if (payouts.subList(0, i).stream()
                     .anyMatch(earlier -> earlier.bankAccount().equals(payout.bankAccount()))) {
                 found.add(AuditFinding.of(FindingRule.ACCOUNT_CHANGED_BACK, payout.at())
-                        .paying(List.of(before)));
+                        .withPayouts(List.of(before)));
             } else if (!before.isOwedAgain()) {
                 found.add(AuditFinding.of(FindingRule.ACCOUNT_CHANGED_BEFORE_PAYOUT, payout.at())
-                        .paying(List.of(payout)));
+                        .withPayouts(List.of(payout)));
             }
         }
         return found;

@@ -19,11 +19,11 @@ import org.tallystick.examples.municipality.audit.AuditOperations.BankStep;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
-/** What the rules are given. All of it comes from the ledger and the listed dossiers; every list has the oldest first. */
+/** Input to the audit rules, read from the ledger and the listed dossiers. All lists are oldest first. */
 final class AuditFacts {
     private AuditFacts() {}
 
-    /** A version of a shop's dossier, from when it counted, and the order that adopted it. */
+    /** A version of a shop's dossier, when it took effect, and the order that adopted it. */
     record ShopState(Instant since, Optional<Hash> order, Business business) {
         String iban() {
             return business.account().iban();
@@ -84,11 +84,11 @@ final class AuditFacts {
         }
     }
 
-    /** A payment with a coupon, a card, or a phone that a new letter has just opened; {@code order} made that at {@code madeAt}. */
+    /** A payment with a coupon, a card, or a phone just activated by a new letter, which {@code order} issued at {@code madeAt}. */
     record MadePayment(
             Hash order, Instant madeAt, AccountId right, AccountId shop, long cents, Instant at, Instant schemeBegan) {}
 
-    /** Something that an order has done to a family. */
+    /** A change to a family by an order. */
     record FamilyEvent(Instant at, Hash order) {}
 
     /**
@@ -121,12 +121,12 @@ final class AuditFacts {
     /** When a person's first key was enrolled. */
     record Enrolment(Staff staff, Instant since) {}
 
-    /** Whether the second moment is not before the first, and at most some time after it. */
+    /** Returns whether {@code second} is between {@code first} and {@code time} later, inclusive. */
     static boolean isWithin(Instant first, Instant second, Duration time) {
         return !second.isBefore(first) && !second.isAfter(first.plus(time));
     }
 
-    /** The items with the same key, in the order in which they come. */
+    /** Groups items by key, preserving order. */
     static <T> Collection<List<T>> groups(List<T> items, Function<T, Object> key) {
         return items.stream()
                 .collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()))

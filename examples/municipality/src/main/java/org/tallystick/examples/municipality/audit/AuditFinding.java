@@ -9,7 +9,7 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
 /**
- * Something that a rule has found, with its evidence. It is a reason to ask, and no proof of a wrong.
+ * A finding of an audit rule, with its evidence. It is a reason to investigate, not proof of wrongdoing.
  *
  * @param at when the last of its facts happened
  * @param cents what is at stake; 0 if the rule is not about an amount
@@ -32,38 +32,38 @@ public record AuditFinding(
         return new AuditFinding(rule, at, 0, 1, List.of(), List.of(), List.of(), List.of());
     }
 
-    AuditFinding worth(long amount, int items) {
+    AuditFinding withAmount(long amount, int items) {
         return new AuditFinding(rule, at, amount, items, accounts, orders, persons, periods);
     }
 
-    AuditFinding about(Stream<AccountId> more) {
+    AuditFinding withAccounts(Stream<AccountId> more) {
         return new AuditFinding(rule, at, cents, count, joined(accounts, more), orders, persons, periods);
     }
 
-    AuditFinding by(Stream<Hash> more) {
+    AuditFinding withOrders(Stream<Hash> more) {
         return new AuditFinding(rule, at, cents, count, accounts, joined(orders, more), persons, periods);
     }
 
-    AuditFinding naming(Stream<Hash> more) {
+    AuditFinding withPersons(Stream<Hash> more) {
         return new AuditFinding(rule, at, cents, count, accounts, orders, joined(persons, more), periods);
     }
 
-    /** The same, about some payouts: their sum, payees, orders and periods. */
-    AuditFinding paying(List<PayoutTrail> payouts) {
+    /** Returns a copy that covers the given payouts: their sum, payees, orders and periods. */
+    AuditFinding withPayouts(List<PayoutTrail> payouts) {
         List<Long> all = joined(periods, payouts.stream().map(PayoutTrail::period));
         long sum = payouts.stream().mapToLong(PayoutTrail::cents).sum();
         return new AuditFinding(rule, at, sum, payouts.size(), accounts, orders, persons, all)
-                .about(payouts.stream().map(PayoutTrail::payee))
-                .by(payouts.stream().map(PayoutTrail::order));
+                .withAccounts(payouts.stream().map(PayoutTrail::payee))
+                .withOrders(payouts.stream().map(PayoutTrail::order));
     }
 
     /** Joins the findings of one rule that have the same key. */
     static List<AuditFinding> merged(List<AuditFinding> findings, Function<AuditFinding, Object> key) {
         return AuditFacts.groups(findings, key).stream()
                 .map(group -> of(group.get(0).rule(), AuditFacts.latest(group, AuditFinding::at))
-                        .worth(group.stream().mapToLong(AuditFinding::cents).sum(), group.size())
-                        .about(group.stream().flatMap(finding -> finding.accounts().stream()))
-                        .by(group.stream().flatMap(finding -> finding.orders().stream())))
+                        .withAmount(group.stream().mapToLong(AuditFinding::cents).sum(), group.size())
+                        .withAccounts(group.stream().flatMap(finding -> finding.accounts().stream()))
+                        .withOrders(group.stream().flatMap(finding -> finding.orders().stream())))
                 .toList();
     }
 

@@ -12,7 +12,7 @@ import org.tallystick.examples.municipality.audit.AuditOperations.Party;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
-/** Gives the names behind accounts, orders and persons, from the listed dossiers. */
+/** Resolves accounts, orders and persons to names, from the listed dossiers. */
 record AuditNames(Town town) {
     Party party(AccountId account) {
         Optional<String> name = town.shop(account).map(shop -> shop.value().name());

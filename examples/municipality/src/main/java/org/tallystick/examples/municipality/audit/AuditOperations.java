@@ -16,7 +16,7 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
-/** What the auditor's pages ask of the auditor's own node. Amounts are cents, also in a scheme of visits. */
+/** Operations for the audit UI, served by the auditor's own node. Amounts are in cents, even for schemes that count visits. */
 public final class AuditOperations {
     private AuditOperations() {}
 
@@ -24,7 +24,7 @@ public final class AuditOperations {
     public record Party(AccountId account, boolean isShop, Optional<String> name) {}
 
     /**
-     * Applies the rules to a year, and lists 25 findings: the gravest rule first, and then the latest.
+     * Applies the rules to a year, and lists 25 findings: the most severe rule first, and then the latest.
      *
      * @param until the last day of the year; today by default
      * @param rule only its findings; without one, the first three of each rule
@@ -52,12 +52,12 @@ public final class AuditOperations {
     /**
      * Where the money of a scheme is.
      *
-     * @param left with the holders
+     * @param left unspent by beneficiaries
      * @param owed earned by payees, and in no payout
      * @param ordered in payouts that the bank has not debited
      * @param debited in payouts that have left the town's account
      * @param repaid transferred back by payees
-     * @param debt refunds that payees still owe; holders have not got these, so they are outside the equation
+     * @param debt refunds that payees still owe; beneficiaries have not received these, so they are outside the equation
      */
     public record SchemeBooks(
             long granted,
@@ -70,7 +70,7 @@ public final class AuditOperations {
             long repaid,
             long debt) {
 
-        /** What has come from the budget, less what is found; 0 if the books are right. */
+        /** Returns the amount drawn from the budget minus the amount accounted for; 0 if the books balance. */
         public long difference() {
             return granted + writtenOff - (left + reserved + owed + ordered + debited - repaid);
         }
@@ -82,11 +82,11 @@ public final class AuditOperations {
         GRANTED,
         /** Payments that payees have earned. */
         PAID,
-        /** What holders have got back. */
+        /** Amounts refunded to beneficiaries. */
         REFUNDED
     }
 
-    /** Divides a total as it was after a block, which is that of its proof. */
+    /** Breaks down a total as of the block of its proof. */
     public record DivideTotal(Scheme scheme, Posting posting, long height) implements Operation.Read<List<TotalPart>> {}
 
     /** The lines of one month, such as {@code 2027-03}, one shop and one basis. Grants have neither, and bills no shop. */
@@ -152,7 +152,7 @@ public final class AuditOperations {
         }
     }
 
-    /** A settlement, with the mark of the bank's entry. Without an order, the service has noted it from a statement. */
+    /** A settlement, with the marker of the bank entry. Without an order, the service recorded it from a bank statement. */
     public record BankStep(Settlement settlement, Instant at, Hash transaction, Hash entry, Optional<Hash> order) {}
 
     /** A payout. It has an account only if it is a shop's, and names the account that the shop's dossier had then. */
@@ -184,7 +184,7 @@ public final class AuditOperations {
     /** The changes from one day to another. */
     public record AccountChangePage(LocalDate from, LocalDate until, List<AccountChange> changes) {}
 
-    /** Finds the officers' orders behind at most 100 erasures. Those at the end of a term have none. */
+    /** Finds the officers' orders for at most 100 erasures. Erasures on retention expiry have none. */
     public record WhoErased(List<Long> numbers) implements Operation.Read<List<ErasedBy>> {}
 
     /** The order behind an erasure. */

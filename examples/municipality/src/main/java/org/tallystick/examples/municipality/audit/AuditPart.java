@@ -13,7 +13,7 @@ import org.tallystick.examples.municipality.audit.AuditOperations.ListPeriodTota
 import org.tallystick.examples.municipality.audit.AuditOperations.ShowBooks;
 import org.tallystick.examples.municipality.audit.AuditOperations.WhoErased;
 
-/** The auditor's operations. Only the auditor's own node has them, and it asks nothing of the town's service. */
+/** Installs the audit operations. They run only on the auditor's node and do not depend on the town's service. */
 public final class AuditPart {
     private AuditPart() {}
 
@@ -36,12 +36,12 @@ public final class AuditPart {
         reads.add(WhoErased.class, asked -> new FamilyTrails(town).whoErased(asked.numbers()));
     }
 
-    /** Registers operations that answer only from whole logs: a missing event would look like nothing to find. */
+    /** Registers operations that require complete event logs, because a missing event would hide a finding. */
     private record Reads(Town town, Application.Definition application) {
-        <R, O extends Operation.Read<R>> void add(Class<O> type, Function<O, R> answer) {
+        <R, O extends Operation.Read<R>> void add(Class<O> type, Function<O, R> handler) {
             application.read(type, Town.AUDITORS, (asked, request) -> {
                 town.requireAllEvents();
-                return answer.apply(asked);
+                return handler.apply(asked);
             });
         }
     }

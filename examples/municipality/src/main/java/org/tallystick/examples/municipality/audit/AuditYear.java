@@ -6,11 +6,11 @@ import java.util.Optional;
 import org.tallystick.application.Operation;
 import org.tallystick.examples.municipality.Town;
 
-/** The days that the rules look at, both included. A year is the most, so that their work does not grow with the ledger. */
+/** The audited date range, inclusive. Limited to a year, so that the cost of the rules does not grow with the ledger. */
 record AuditYear(LocalDate from, LocalDate until) {
     private static final int FIRST_YEAR = 2000;
 
-    /** The year that ends on a day, or today. Refuses a day that lies ahead. */
+    /** Returns the year that ends on the given day, or today. Rejects a future date. */
     static AuditYear upTo(Optional<LocalDate> day, LocalDate today) {
         LocalDate until = day.orElse(today);
         Operation.require(!until.isAfter(today) && until.getYear() >= FIRST_YEAR, "OutOfRange");
@@ -25,7 +25,7 @@ record AuditYear(LocalDate from, LocalDate until) {
         return Town.startOf(until.plusDays(1));
     }
 
-    /** From when facts are read: a finding of the first day may rest on earlier ones. */
+    /** Returns the start of the look-back window: a finding on the first day may depend on earlier facts. */
     Instant lookBack() {
         return start().minus(FamilyFindings.BEFORE_ERASURE);
     }

@@ -10,10 +10,10 @@ import java.util.stream.Collectors;
 import org.tallystick.contracts.entitlement.PayoutRecords.Settlement;
 import org.tallystick.examples.municipality.audit.AuditFacts.PayoutTrail;
 import org.tallystick.examples.municipality.audit.AuditOperations.BankStep;
-import org.tallystick.examples.municipality.payouts.DebitWitnesses.Testimony;
+import org.tallystick.examples.municipality.payouts.DebitEvidence.DebitReport;
 import org.tallystick.model.AccountId;
 
-/** The rules about what the bank is said to have done. The ledger cannot know that; the auditor must ask the bank. */
+/** Audit rules for reported bank activity. The ledger cannot verify it; the auditor must check with the bank. */
 final class BankFindings {
     static final Duration DEBIT_DUE = Duration.ofDays(14);
 
@@ -41,9 +41,9 @@ final class BankFindings {
             found.add(AuditFinding.of(
                             isDebit(group.get(0)) ? FindingRule.SETTLED_BY_HAND : undone,
                             again.isEmpty() ? settledAt : AuditFacts.latest(again, PayoutTrail::at))
-                    .by(group.get(0).step().order().stream())
-                    .paying(again)
-                    .paying(group.stream().map(Settled::payout).toList()));
+                    .withOrders(group.get(0).step().order().stream())
+                    .withPayouts(again)
+                    .withPayouts(group.stream().map(Settled::payout).toList()));
         }
         List<PayoutTrail> overdue = payouts.stream()
                 .filter(payout -> payout.settlement() == Settlement.ORDERED)
@@ -52,17 +52,17 @@ final class BankFindings {
         for (List<PayoutTrail> ofPeriod : AuditFacts.groups(overdue, PayoutTrail::period)) {
             found.add(AuditFinding.of(
                             FindingRule.PAYOUT_NOT_DEBITED, ofPeriod.get(0).at())
-                    .paying(ofPeriod));
+                    .withPayouts(ofPeriod));
         }
         return found;
     }
 
-    /** One finding for each officer on whose word alone debits of a period rest. */
-    static List<AuditFinding> unconfirmed(long period, List<Testimony> debits) {
-        return AuditFacts.groups(debits, Testimony::person).stream()
+    /** Returns one finding per officer who is the only source for debits of a period. */
+    static List<AuditFinding> unconfirmed(long period, List<DebitReport> debits) {
+        return AuditFacts.groups(debits, DebitReport::person).stream()
                 .map(own -> new AuditFinding(
                         FindingRule.DEBIT_UNCONFIRMED,
-                        AuditFacts.latest(own, Testimony::at),
+                        AuditFacts.latest(own, DebitReport::at),
                         /* cents= */ 0,
                         own.size(),
                         List.of(),

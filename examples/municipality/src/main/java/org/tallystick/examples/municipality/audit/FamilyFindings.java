@@ -41,12 +41,12 @@ final class FamilyFindings {
         return orders.isEmpty()
                 ? Optional.empty()
                 : Optional.of(AuditFinding.of(FindingRule.ERASED_SOON, erasure.at())
-                        .about(family.rights().stream())
-                        .by(Stream.concat(Stream.of(erasure.order()), orders.stream())));
+                        .withAccounts(family.rights().stream())
+                        .withOrders(Stream.concat(Stream.of(erasure.order()), orders.stream())));
     }
 
     private static Optional<AuditFinding> changedAround(FamilyTrail family, PayoutTrail payout) {
-        Duration shortly = AccountFindings.SHORTLY;
+        Duration shortly = AccountFindings.CHANGE_WINDOW;
         List<Hash> before = orders(family.changes(), change -> AuditFacts.isWithin(change.at(), payout.at(), shortly));
         List<Hash> after = orders(
                 family.changes(),
@@ -54,8 +54,8 @@ final class FamilyFindings {
         return before.isEmpty() || after.isEmpty()
                 ? Optional.empty()
                 : Optional.of(AuditFinding.of(FindingRule.FAMILY_CHANGED_AROUND_PAYOUT, payout.at())
-                        .by(Stream.concat(before.stream(), after.stream()))
-                        .paying(List.of(payout)));
+                        .withOrders(Stream.concat(before.stream(), after.stream()))
+                        .withPayouts(List.of(payout)));
     }
 
     private static List<Hash> orders(List<FamilyEvent> events, Predicate<FamilyEvent> counts) {

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.tallystick.application.DossierContract.DossierId;
 import org.tallystick.application.DossierContract.HeadOf;
 import org.tallystick.application.DossierContract.Shelf;
-import org.tallystick.application.Lists;
+import org.tallystick.application.SqlTables;
 import org.tallystick.application.Operation;
 import org.tallystick.contract.attachments.AttachmentRecords.EntryOf;
 import org.tallystick.contract.attachments.AttachmentRecords.OrderStatus;
@@ -28,7 +28,7 @@ import org.tallystick.model.Hash;
 
 /** Reads what the ledger shows of families' dossiers: when they were adopted or erased, and which rights came with them. */
 record FamilyTrails(Town town) {
-    private static final int MAX_ASKED = 100;
+    private static final int MAX_REQUESTED = 100;
     private static final String BY_ORDER =
             " join ledger_approvals_step_done_events d on d.transaction_id = e.transaction_id ";
 
@@ -52,7 +52,7 @@ record FamilyTrails(Town town) {
 
     private record Erasure(long number, FamilyEvent event) {}
 
-    /** The families that were erased, or changed twice within a few weeks. No rule finds anything in others. */
+    /** Returns the families that were erased, or changed twice within a few weeks. No rule applies to the others. */
     List<FamilyTrail> of(AuditYear year) {
         Map<Hash, List<FamilyEvent>> changes = town
                 .kit()
@@ -81,7 +81,7 @@ record FamilyTrails(Town town) {
     }
 
     List<ErasedBy> whoErased(List<Long> numbers) {
-        Operation.require(numbers.size() <= MAX_ASKED, "TooLarge");
+        Operation.require(numbers.size() <= MAX_REQUESTED, "TooLarge");
         return numbers.stream()
                 .flatMap(number -> erasures("e.order_ = ?", number))
                 .flatMap(erasure -> town.kit().orders().summary(erasure.event().order()).stream()
@@ -112,7 +112,7 @@ record FamilyTrails(Town town) {
     }
 
     private static boolean hasClosePair(List<FamilyEvent> changes) {
-        Duration around = AccountFindings.SHORTLY.multipliedBy(2);
+        Duration around = AccountFindings.CHANGE_WINDOW.multipliedBy(2);
         return IntStream.range(1, changes.size())
                 .anyMatch(i -> AuditFacts.isWithin(
                         changes.get(i - 1).at(), changes.get(i).at(), around));
@@ -126,7 +126,7 @@ record FamilyTrails(Town town) {
     }
 
     private FamilyTrail trail(Hash id, List<FamilyEvent> changes, Optional<FamilyEvent> erasure) {
-        Lists lists = town.kit().lists();
+        SqlTables lists = town.kit().lists();
         String sql = RIGHTS.formatted("granted") + " union " + RIGHTS.formatted("letter_issued");
         List<AccountId> rights = lists.select(sql, row -> Columns.account(row, 1), id, id);
         String means = MEANS.formatted("put_on_paper") + " union " + MEANS.formatted("letter_issued") + " and "

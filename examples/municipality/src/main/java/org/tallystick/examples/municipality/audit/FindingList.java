@@ -27,34 +27,34 @@ import org.tallystick.examples.municipality.audit.AuditOperations.FindingPage;
 import org.tallystick.examples.municipality.audit.AuditOperations.ListFindings;
 import org.tallystick.examples.municipality.audit.AuditOperations.RuleCount;
 import org.tallystick.examples.municipality.audit.AuditOperations.ShownFinding;
-import org.tallystick.examples.municipality.payouts.DebitWitnesses;
+import org.tallystick.examples.municipality.payouts.DebitEvidence;
 import org.tallystick.examples.municipality.payouts.MissingTransfers;
 import org.tallystick.examples.municipality.requests.Complaint;
 import org.tallystick.model.AccountId;
 
-/** Applies all rules to a year. Nothing is stored, so nobody can mark a finding as seen, or make it go away. */
+/** Runs all audit rules over a year. Findings are not stored, so they cannot be acknowledged or dismissed. */
 record FindingList(Town town) {
-    private static final int PAGE = 25;
-    private static final int FIRST_OF_RULE = 3;
+    private static final int PAGE_SIZE = 25;
+    private static final int PREVIEW_PER_RULE = 3;
     private static final int MAX_NAMED = 10;
 
-    FindingPage page(ListFindings asked) {
-        Operation.require(asked.skip() >= 0, "OutOfRange");
-        AuditYear year = AuditYear.upTo(asked.until(), town.today());
+    FindingPage page(ListFindings query) {
+        Operation.require(query.skip() >= 0, "OutOfRange");
+        AuditYear year = AuditYear.upTo(query.until(), town.today());
         Map<FindingRule, List<AuditFinding>> byRule = all(year).collect(Collectors.groupingBy(AuditFinding::rule));
         Function<FindingRule, List<AuditFinding>> of = rule -> byRule.getOrDefault(rule, List.of());
         List<RuleCount> counts = Stream.of(FindingRule.values())
                 .map(rule -> new RuleCount(rule, of.apply(rule).size()))
                 .toList();
-        List<ShownFinding> page = asked.rule()
-                .map(rule -> of.apply(rule).stream().skip(asked.skip()).limit(PAGE))
+        List<ShownFinding> page = query.rule()
+                .map(rule -> of.apply(rule).stream().skip(query.skip()).limit(PAGE_SIZE))
                 .orElseGet(() -> Stream.of(FindingRule.values())
-                        .flatMap(rule -> of.apply(rule).stream().limit(FIRST_OF_RULE)))
+                        .flatMap(rule -> of.apply(rule).stream().limit(PREVIEW_PER_RULE)))
                 .map(this::shown)
                 .toList();
-        int end = asked.skip() + page.size();
+        int end = query.skip() + page.size();
         Optional<Integer> next =
-                asked.rule().filter(rule -> end < of.apply(rule).size()).map(rule -> end);
+                query.rule().filter(rule -> end < of.apply(rule).size()).map(rule -> end);
         return new FindingPage(year.from(), year.until(), counts, page, next);
     }
 
@@ -65,7 +65,7 @@ record FindingList(Town town) {
         Map<AccountId, ShopTrail> shops = new ShopTrails(town).all();
         return Stream.<Supplier<List<AuditFinding>>>of(
                         () -> AccountFindings.of(shops, payouts),
-                        () -> TwinFindings.of(shops.values()),
+                        () -> LookAlikeShopFindings.of(shops.values()),
                         () -> PaperFindings.of(records.madePayments(), shops, records.takings()),
                         () -> PaperFindings.ofCards(records.cardPayments()),
                         () -> BankFindings.of(payouts, town.kit().now()),
@@ -77,17 +77,17 @@ record FindingList(Town town) {
                         records::writeOffs,
                         records::uncovered,
                         () -> complaints(year))
-                .flatMap(rules -> LongLists.apply(rules, year.start()).stream())
+                .flatMap(rules -> PagedAuditQueries.apply(rules, year.start()).stream())
                 .filter(finding -> year.has(finding.at()))
                 .sorted(Comparator.comparing(AuditFinding::at).reversed());
     }
 
     private List<AuditFinding> unconfirmedDebits(List<PayoutTrail> payouts) {
-        DebitWitnesses witnesses = new DebitWitnesses(town);
+        DebitEvidence evidence = new DebitEvidence(town);
         return payouts.stream()
                 .map(PayoutTrail::period)
                 .distinct()
-                .flatMap(period -> BankFindings.unconfirmed(period, witnesses.unconfirmed(period)).stream())
+                .flatMap(period -> BankFindings.unconfirmed(period, evidence.unconfirmed(period)).stream())
                 .toList();
     }
 
@@ -103,12 +103,12 @@ record FindingList(Town town) {
                 .flatMap(period -> new MissingTransfers(town).of(period).stream())
                 .flatMap(report -> Stream.ofNullable(byId.get(report.value().payout()))
                         .map(payout -> AuditFinding.of(FindingRule.PAYOUT_NOT_RECEIVED, report.at())
-                                .paying(List.of(payout))
-                                .naming(new DebitWitnesses(town).fetchers(payout.period()).stream())))
+                                .withPayouts(List.of(payout))
+                                .withPersons(new DebitEvidence(town).fetchers(payout.period()).stream())))
                 .toList();
     }
 
-    /** All of the year, also those that officers have closed: they may be the ones complained of. */
+    /** Returns all complaints of the year, including closed ones: the closing officers may be their subject. */
     private List<AuditFinding> complaints(AuditYear year) {
         List<AuditFinding> found = new ArrayList<>();
         Optional<Long> next = Optional.of(0L);
@@ -129,10 +129,10 @@ record FindingList(Town town) {
                 .flatMap(id -> town.kit().query(new PaymentOf(id)))
                 .map(Payment::sale);
         return AuditFinding.of(FindingRule.COMPLAINT, at)
-                .worth(sale.map(disputed -> disputed.amount().units()).orElse(0L), 1)
-                .about(Stream.concat(sale.map(Sale::payee).stream(), card.map(Card::right).stream()))
-                .by(card.map(Card::order).stream())
-                .naming(complaint.involved().stream());
+                .withAmount(sale.map(disputed -> disputed.amount().units()).orElse(0L), 1)
+                .withAccounts(Stream.concat(sale.map(Sale::payee).stream(), card.map(Card::right).stream()))
+                .withOrders(card.map(Card::order).stream())
+                .withPersons(complaint.involved().stream());
     }
 
     /** The audited service files the names. One that cannot be read must not hide the finding. */

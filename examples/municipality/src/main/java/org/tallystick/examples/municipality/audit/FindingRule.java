@@ -1,6 +1,6 @@
 package org.tallystick.examples.municipality.audit;
 
-/** Why something needs a look, the gravest first. {@code docs/audit.md} gives the bounds of each rule. */
+/** The audit rules, most severe first. {@code docs/audit.md} gives each rule's thresholds. */
 public enum FindingRule {
     /** Some rules could not be applied, as when a list is too long. The others were. */
     RULES_NOT_APPLIED,
@@ -30,17 +30,17 @@ public enum FindingRule {
     ACCOUNT_CHANGED_BEFORE_PAYOUT,
     /** A family's dossier was changed shortly before a payout, and again shortly after. */
     FAMILY_CHANGED_AROUND_PAYOUT,
-    /** Much was spent on the day on which paper or a new letter was made. */
+    /** A large amount was spent within a day of issuing a card, coupon or new letter. */
     SPENT_AT_ONCE,
-    /** A shop has charged a PIN card again within days, as it can without the holder. */
+    /** A shop charged a PIN card again within days, which it can do without the beneficiary. */
     CARD_CHARGED_AGAIN,
-    /** Officers have booked a debit that no statement of the bank gave. */
+    /** Officers booked a debit manually, without a bank statement. */
     SETTLED_BY_HAND,
     /** Payouts were booked as returned or rejected. */
     PAYOUT_RETURNED,
     /** One officer alone has uploaded these debits, and also fetched the payment file; or nobody has fetched it. */
     DEBIT_UNCONFIRMED,
-    /** Payouts have had no debit for long. */
+    /** The debit for some payouts is overdue. */
     PAYOUT_NOT_DEBITED,
     /** The budget has paid a refund that a payee owed. */
     REFUND_WRITTEN_OFF,

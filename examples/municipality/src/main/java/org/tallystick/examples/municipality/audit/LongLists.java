@@ -5,41 +5,41 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import org.tallystick.api.LedgerBusyException;
-import org.tallystick.application.Lists;
-import org.tallystick.application.Lists.RowMapper;
+import org.tallystick.application.SqlTables;
+import org.tallystick.application.SqlTables.RowMapper;
 
-/** Keeps a flood of rows from blinding the auditor: long lists are read in pages, and one that fails takes no other rules along. */
-final class LongLists {
+/** Keeps the audit working under a flood of rows: large results are paginated, and a failing rule does not affect the others. */
+final class PagedAuditQueries {
     static final int MAX_PAGES = 10;
 
-    private static final System.Logger LOG = System.getLogger(LongLists.class.getName());
+    private static final System.Logger LOG = System.getLogger(PagedAuditQueries.class.getName());
 
-    private LongLists() {}
+    private PagedAuditQueries() {}
 
     /**
-     * All rows of a query that ends with its order.
+     * Returns all rows of a query, which must end with an {@code order by} clause.
      *
      * @throws IllegalStateException if they fill {@link #MAX_PAGES}
      */
-    static <T> List<T> select(Lists lists, String sql, RowMapper<T> mapper, Object... arguments) {
+    static <T> List<T> select(SqlTables lists, String sql, RowMapper<T> mapper, Object... arguments) {
         List<T> rows = new ArrayList<>();
         for (int page = 0; page < MAX_PAGES; page++) {
-            List<T> more = lists.select(sql + " limit " + Lists.MAX_ROWS + " offset " + rows.size(), mapper, arguments);
+            List<T> more = lists.select(sql + " limit " + SqlTables.MAX_ROWS + " offset " + rows.size(), mapper, arguments);
             rows.addAll(more);
-            if (more.size() < Lists.MAX_ROWS) {
+            if (more.size() < SqlTables.MAX_ROWS) {
                 return rows;
             }
         }
         throw new IllegalStateException("a list has " + rows.size() + " rows or more");
     }
 
-    /** What some rules find, or else the finding that they could not be applied. */
+    /** Returns the rules' findings or, on failure, a finding that they could not be applied. */
     static List<AuditFinding> apply(Supplier<List<AuditFinding>> rules, Instant at) {
         try {
             return rules.get();
         } catch (LedgerBusyException e) {
             throw e;
-        } catch (RuntimeException e) { // the audited service files the dossiers, and may make one that fits nothing
+        } catch (RuntimeException e) { // the audited service files the dossiers, and could file an inconsistent one
             LOG.log(System.Logger.Level.WARNING, "some of the auditor's rules cannot be applied", e);
             return List.of(AuditFinding.of(FindingRule.RULES_NOT_APPLIED, at));
         }

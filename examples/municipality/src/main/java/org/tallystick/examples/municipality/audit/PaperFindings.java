@@ -10,20 +10,20 @@ import org.tallystick.examples.municipality.audit.AuditFacts.MadePayment;
 import org.tallystick.examples.municipality.audit.AuditFacts.ShopTrail;
 import org.tallystick.model.AccountId;
 
-/** The rules about paper and new letters: officers have had these in their hands, and could have spent them. */
+/** Audit rules for cards, coupons and new letters, which officers handle and could therefore spend. */
 final class PaperFindings {
-    static final Duration AT_ONCE = Duration.ofDays(1);
-    static final long MUCH_CENTS = 10_000;
-    static final long SOME_CENTS = 5_000;
+    static final Duration QUICK_SPEND_WINDOW = Duration.ofDays(1);
+    static final long QUICK_SPEND_THRESHOLD_CENTS = 10_000;
+    static final long THRESHOLD_CENTS = 5_000;
 
     /** For how long a shop is new. */
-    static final Duration NEW_FOR = Duration.ofDays(30);
+    static final Duration NEW_SHOP_PERIOD = Duration.ofDays(30);
 
-    /** Shops that have come by this time after a scheme began are its first, and never new in it. */
-    static final Duration FIRST_SHOPS = Duration.ofDays(7);
+    /** Shops admitted within this time after a scheme starts never count as new in it. */
+    static final Duration LAUNCH_PERIOD = Duration.ofDays(7);
 
     /** A shop that charges a card again sooner than this may have kept its code and PIN. */
-    static final Duration AGAIN_WITHIN = Duration.ofDays(7);
+    static final Duration REPEAT_CHARGE_WINDOW = Duration.ofDays(7);
 
     private PaperFindings() {}
 
@@ -33,10 +33,10 @@ final class PaperFindings {
                 .stream()
                 .map(same -> IntStream.range(1, same.size())
                         .filter(i ->
-                                same.get(i).at().isBefore(same.get(i - 1).at().plus(AGAIN_WITHIN)))
+                                same.get(i).at().isBefore(same.get(i - 1).at().plus(REPEAT_CHARGE_WINDOW)))
                         .mapToObj(same::get)
                         .toList())
-                .filter(again -> sum(again) >= SOME_CENTS)
+                .filter(again -> sum(again) >= THRESHOLD_CENTS)
                 .map(again -> finding(FindingRule.CARD_CHARGED_AGAIN, again))
                 .toList();
     }
@@ -53,9 +53,9 @@ final class PaperFindings {
                     .filter(atShop -> isMostOf(atShop, sum(ofOrder)))
                     .forEach(atShop -> found.add(finding(FindingRule.SPENT_AT_NEW_SHOP, atShop)));
             List<MadePayment> soon = ofOrder.stream()
-                    .filter(payment -> payment.at().isBefore(payment.madeAt().plus(AT_ONCE)))
+                    .filter(payment -> payment.at().isBefore(payment.madeAt().plus(QUICK_SPEND_WINDOW)))
                     .toList();
-            if (sum(soon) >= MUCH_CENTS) {
+            if (sum(soon) >= QUICK_SPEND_THRESHOLD_CENTS) {
                 found.add(finding(FindingRule.SPENT_AT_ONCE, soon));
             }
         }
@@ -72,12 +72,12 @@ final class PaperFindings {
             return true;
         }
         Instant since = shop.first().since();
-        return since.isAfter(payment.schemeBegan().plus(FIRST_SHOPS))
-                && payment.at().isBefore(since.plus(NEW_FOR));
+        return since.isAfter(payment.schemeBegan().plus(LAUNCH_PERIOD))
+                && payment.at().isBefore(since.plus(NEW_SHOP_PERIOD));
     }
 
     private static boolean isMostOf(List<MadePayment> part, long whole) {
-        return sum(part) >= SOME_CENTS && 2 * sum(part) > whole;
+        return sum(part) >= THRESHOLD_CENTS && 2 * sum(part) > whole;
     }
 
     private static long sum(List<MadePayment> payments) {
@@ -86,9 +86,9 @@ final class PaperFindings {
 
     private static AuditFinding finding(FindingRule rule, List<MadePayment> payments) {
         return AuditFinding.of(rule, AuditFacts.latest(payments, MadePayment::at))
-                .worth(sum(payments), payments.size())
-                .about(payments.stream().map(MadePayment::shop))
-                .about(payments.stream().map(MadePayment::right))
-                .by(payments.stream().map(MadePayment::order));
+                .withAmount(sum(payments), payments.size())
+                .withAccounts(payments.stream().map(MadePayment::shop))
+                .withAccounts(payments.stream().map(MadePayment::right))
+                .withOrders(payments.stream().map(MadePayment::order));
     }
 }

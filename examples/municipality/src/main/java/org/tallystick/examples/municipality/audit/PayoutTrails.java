@@ -75,25 +75,25 @@ record PayoutTrails(Town town) {
                 .toList();
     }
 
-    PayoutPage list(ListAuditedPayouts asked) {
+    PayoutPage list(ListAuditedPayouts query) {
         Operation.require(
-                asked.skip() >= 0
-                        && (asked.period().isPresent() || asked.payee().isPresent()),
+                query.skip() >= 0
+                        && (query.period().isPresent() || query.payee().isPresent()),
                 "OutOfRange");
-        List<PayoutTrail> all = asked
+        List<PayoutTrail> all = query
                 .payee()
                 .map(payee -> where("id_payee_account", payee))
-                .orElseGet(() -> where("id_period", asked.period().orElseThrow()))
+                .orElseGet(() -> where("id_period", query.period().orElseThrow()))
                 .stream()
-                .filter(payout -> asked.period().orElse(payout.period()) == payout.period())
+                .filter(payout -> query.period().orElse(payout.period()) == payout.period())
                 .sorted(Comparator.comparingLong(PayoutTrail::period).reversed().thenComparing(PayoutTrail::isFamily))
                 .toList();
         List<AuditedPayout> page =
-                all.stream().skip(asked.skip()).limit(PAGE).map(this::shown).toList();
+                all.stream().skip(query.skip()).limit(PAGE).map(this::shown).toList();
         Stream<Hash> orders = page.stream()
                 .flatMap(payout -> Stream.concat(
                         Stream.of(payout.order()), payout.steps().stream().flatMap(step -> step.order().stream())));
-        int next = asked.skip() + page.size();
+        int next = query.skip() + page.size();
         return new PayoutPage(
                 page, new AuditNames(town).orders(orders), Optional.of(next).filter(end -> end < all.size()));
     }

@@ -31,7 +31,7 @@ import org.tallystick.model.Hash;
 record SchemeLines(Town town) {
     private static final int MAX_LINES = 5_000;
 
-    /** One statement, so that all sums are of one moment. */
+    /** A single SQL statement, so that all sums come from one snapshot. */
     private static final String BOOKS = """
             select s.totals_granted, s.written_off,
               (select sum(budget_granted + budget_refunded - budget_paid - budget_reserved)
@@ -107,7 +107,7 @@ record SchemeLines(Town town) {
         };
     }
 
-    /** Nothing of a scheme happens before it is made, so the events of earlier years are not read. */
+    /** A scheme has no events before its creation, so earlier years are skipped. */
     private byte[] firstKey(Scheme scheme) {
         String sql =
                 "select row_key from ledger_entitlement_scheme_set_events where scheme_name = ? order by row_key limit 1";
@@ -116,11 +116,11 @@ record SchemeLines(Town town) {
                 .orElse(new byte[0]);
     }
 
-    List<TotalPart> divide(DivideTotal asked) {
+    List<TotalPart> divide(DivideTotal query) {
         Map<AccountId, Party> shops = new HashMap<>();
         AuditNames names = new AuditNames(town);
         List<TotalPart> parts = new ArrayList<>();
-        for (Source source : sources(asked.scheme(), asked.posting())) {
+        for (Source source : sources(query.scheme(), query.posting())) {
             String sql = "select y, m, shop, basis, count(*), sum(cents) from (select extract(year from " + LOCAL_TIME
                     + ") as y, extract(month from " + LOCAL_TIME + ") as m, "
                     + (source.isGrant() ? "'' as shop, '' as basis, " : SHOP + " as shop, p.sale_basis as basis, ")
@@ -140,21 +140,21 @@ record SchemeLines(Town town) {
                                     text(row, 4).map(Basis::valueOf),
                                     row.getLong(5),
                                     row.getLong(6)),
-                            asked.scheme().name(),
-                            asked.height(),
-                            firstKey(asked.scheme())));
+                            query.scheme().name(),
+                            query.height(),
+                            firstKey(query.scheme())));
         }
         return parts;
     }
 
-    LinePage list(ListLines asked) {
-        Operation.require(asked.max() >= 1 && asked.max() <= MAX_LINES, "OutOfRange");
-        Operation.require(asked.month().orElse("2000-01").matches("2\\d{3}-(0[1-9]|1[0-2])"), "OutOfRange");
-        List<BookLine> found = sources(asked.scheme(), asked.posting()).stream()
-                .flatMap(source -> lines(source, asked).stream())
+    LinePage list(ListLines query) {
+        Operation.require(query.max() >= 1 && query.max() <= MAX_LINES, "OutOfRange");
+        Operation.require(query.month().orElse("2000-01").matches("2\\d{3}-(0[1-9]|1[0-2])"), "OutOfRange");
+        List<BookLine> found = sources(query.scheme(), query.posting()).stream()
+                .flatMap(source -> lines(source, query).stream())
                 .sorted(Comparator.comparing(BookLine::key))
                 .toList();
-        List<BookLine> lines = found.stream().limit(asked.max()).toList();
+        List<BookLine> lines = found.stream().limit(query.max()).toList();
         AuditNames names = new AuditNames(town);
         return new LinePage(
                 lines,
@@ -167,35 +167,35 @@ record SchemeLines(Town town) {
                 found.size() > lines.size());
     }
 
-    private List<BookLine> lines(Source source, ListLines asked) {
+    private List<BookLine> lines(Source source, ListLines query) {
         Map<String, Object> where = new LinkedHashMap<>();
-        where.put(source.scheme() + " = ?", asked.scheme().name());
-        where.put("e.block_height <= ?", asked.height());
-        where.put("e.row_key > ?", asked.after().map(Bytes::toArray).orElseGet(() -> firstKey(asked.scheme())));
-        asked.month().map(YearMonth::parse).ifPresent(month -> {
+        where.put(source.scheme() + " = ?", query.scheme().name());
+        where.put("e.block_height <= ?", query.height());
+        where.put("e.row_key > ?", query.after().map(Bytes::toArray).orElseGet(() -> firstKey(query.scheme())));
+        query.month().map(YearMonth::parse).ifPresent(month -> {
             where.put("e.block_time >= ?", Town.startOf(month.atDay(1)));
             where.put("e.block_time < ?", Town.startOf(month.plusMonths(1).atDay(1)));
         });
-        asked.right().ifPresent(right -> where.put(source.right() + " = ?", right));
+        query.right().ifPresent(right -> where.put(source.right() + " = ?", right));
         if (!source.isGrant()) {
-            asked.shop().ifPresent(shop -> where.put("p.sale_payee = ?", shop));
-            asked.basis().ifPresent(basis -> where.put("p.sale_basis = ?", basis));
+            query.shop().ifPresent(shop -> where.put("p.sale_payee = ?", shop));
+            query.basis().ifPresent(basis -> where.put("p.sale_basis = ?", basis));
         }
         String page = "select e.row_key, e.block_time, e.block_height, e.transaction_id, " + source.cents()
                 + " as cents, "
                 + source.right() + " as holder"
                 + (source.isGrant() ? "" : ", p.source, p.number, " + SHOP + " as shop, p.sale_basis")
                 + " from "
-                + source.tables(asked.shop().isPresent() || asked.right().isPresent()) + " where " + source.condition()
+                + source.tables(query.shop().isPresent() || query.right().isPresent()) + " where " + source.condition()
                 + " and "
                 + String.join(" and ", where.keySet())
-                + " order by e.row_key limit " + (asked.max() + 1);
+                + " order by e.row_key limit " + (query.max() + 1);
         String ofLine =
                 "(select d.order_ from ledger_approvals_step_done_events d where d.transaction_id = x.transaction_id)";
         String opening = "(select f.transaction_id from ledger_entitlement_booked_events f"
                 + " where f.payment_source = x.source and f.payment_number = x.number order by f.block_height, f.row_key limit 1)";
         String ofCard = "(select c.order_ from ledger_entitlement_cards c where c.account = x.source)";
-        String more = switch (asked.posting()) {
+        String more = switch (query.posting()) {
             case GRANTED -> "null, null, null, null, null, " + ofLine;
             case PAID ->
                 opening + ", case when x.sale_basis in ('ORDER', 'CLAIM') then " + ofLine + " else " + ofCard + " end";

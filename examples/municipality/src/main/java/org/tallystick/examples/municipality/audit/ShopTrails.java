@@ -27,7 +27,7 @@ record ShopTrails(Town town) {
     Map<AccountId, ShopTrail> all() {
         Map<AccountId, ShopTrail> shops = new LinkedHashMap<>();
         for (Version<Business> shop :
-                Versions.onEveryPage(after -> town.dossiers().all(Business.class, after, Dossiers.MAX_PAGE))) {
+                Versions.collectPages(after -> town.dossiers().all(Business.class, after, Dossiers.MAX_PAGE))) {
             find(new AccountId(shop.id())).ifPresent(trail -> shops.put(trail.account(), trail));
         }
         return shops;

@@ -16,10 +16,10 @@ import org.tallystick.model.Hash;
 
 /** The rules about officers and their orders. */
 final class StaffFindings {
-    /** The orders that each of a pair has approved for the other, at least; and that a colleague has signed. */
+    /** Minimum number of orders that each of a pair approved for the other, and that colleagues signed. */
     static final int MIN_ORDERS = 5;
 
-    /** The share of the pair in the orders of each, at least. */
+    /** Minimum percentage of each officer's orders that the pair signed together. */
     static final int MIN_PERCENT = 90;
 
     private StaffFindings() {}
@@ -37,8 +37,8 @@ final class StaffFindings {
                 .filter(ofPair -> isClosed(ofPair, approved))
                 .forEach(ofPair ->
                         found.add(AuditFinding.of(FindingRule.CLOSED_PAIR, AuditFacts.latest(ofPair, OrderTrail::at))
-                                .worth(0, ofPair.size())
-                                .naming(Stream.of(
+                                .withAmount(0, ofPair.size())
+                                .withPersons(Stream.of(
                                         ofPair.get(0).preparer(),
                                         ofPair.get(0).approver().orElseThrow()))));
         Set<String> names = new HashSet<>();
@@ -52,15 +52,15 @@ final class StaffFindings {
                         .map(OrderTrail::id)
                         .toList();
                 found.add(AuditFinding.of(FindingRule.NEW_PERSON, enrolment.since())
-                        .worth(0, signed.size())
-                        .naming(Stream.of(staff.person()))
-                        .by(signed.stream()));
+                        .withAmount(0, signed.size())
+                        .withPersons(Stream.of(staff.person()))
+                        .withOrders(signed.stream()));
             }
         }
         return found;
     }
 
-    /** To take back one's own order before anybody has approved it is no finding. */
+    /** Withdrawing one's own order before approval is not a finding. */
     private static List<AuditFinding> ofOrder(OrderTrail order) {
         List<AuditFinding> found = new ArrayList<>();
         boolean isApproved = order.approver().isPresent();
@@ -70,12 +70,12 @@ final class StaffFindings {
         if (order.rejecter()
                 .filter(person -> isApproved || !person.equals(order.preparer()))
                 .isPresent()) {
-            found.add(AuditFinding.of(FindingRule.ORDER_REJECTED, order.at()).naming(order.rejecter().stream()));
+            found.add(AuditFinding.of(FindingRule.ORDER_REJECTED, order.at()).withPersons(order.rejecter().stream()));
         }
         if (order.failed() > 0) {
-            found.add(AuditFinding.of(FindingRule.STEPS_FAILED, order.at()).worth(0, order.failed()));
+            found.add(AuditFinding.of(FindingRule.STEPS_FAILED, order.at()).withAmount(0, order.failed()));
         }
-        return found.stream().map(finding -> finding.by(Stream.of(order.id()))).toList();
+        return found.stream().map(finding -> finding.withOrders(Stream.of(order.id()))).toList();
     }
 
     /** An office of two has no third officer to ask. */

@@ -13,8 +13,8 @@ import org.tallystick.examples.municipality.audit.AuditFacts.ShopState;
 import org.tallystick.examples.municipality.audit.AuditFacts.ShopTrail;
 import org.tallystick.examples.municipality.shops.LookAlikes.PlainName;
 
-/** The rules about shops that resemble each other. Branches of one firm share their number and their account, and are no finding. */
-final class TwinFindings {
+/** Audit rules for look-alike shops. Branches of one firm share a number and an account, and are not reported. */
+final class LookAlikeShopFindings {
     /** A name, and the number at its end; empty without one. */
     private record ShopName(PlainName plain, String number) {
         static ShopName of(String name) {
@@ -31,7 +31,7 @@ final class TwinFindings {
     /** A shop with all names and accounts that it has had. */
     private record Known(ShopTrail shop, Set<ShopName> names, Set<String> ibans) {}
 
-    private TwinFindings() {}
+    private LookAlikeShopFindings() {}
 
     static List<AuditFinding> of(Collection<ShopTrail> shops) {
         List<Known> known = shops.stream()
@@ -69,7 +69,7 @@ final class TwinFindings {
 
     private static AuditFinding finding(FindingRule rule, ShopTrail older, ShopTrail newer) {
         return AuditFinding.of(rule, AuditFacts.latest(List.of(older.last(), newer.last()), ShopState::since))
-                .about(Stream.of(newer.account(), older.account()))
-                .by(newer.states().stream().flatMap(state -> state.order().stream()));
+                .withAccounts(Stream.of(newer.account(), older.account()))
+                .withOrders(newer.states().stream().flatMap(state -> state.order().stream()));
     }
 }

@@ -16,8 +16,8 @@ import org.tallystick.model.AccountId;
 
 /** Reads a year's orders, persons, payments with paper, refunds and raises. */
 record YearRecords(Town town, AuditYear year) {
-    /** For how long the payments of a phone count as those of the new letter that opened it. */
-    private static final Duration LETTER_IS_NEW = Duration.ofDays(30);
+    /** How long a phone's payments are attributed to the new letter that activated it. */
+    private static final Duration NEW_LETTER_PERIOD = Duration.ofDays(30);
 
     /** Only those that two persons have signed: one officer could overflow the list, and so make all findings fail. */
     private static final String ORDERS = """
@@ -116,10 +116,10 @@ record YearRecords(Town town, AuditYear year) {
                 .toList();
     }
 
-    /** The payments with paper and letters that were made in the year or shortly before, less what holders have got back. */
+    /** Returns the payments with cards, coupons and letters issued in or shortly before the year, net of refunds. */
     List<MadePayment> madePayments() {
         Stream<MadePayment> ofLetters = made(LETTERS)
-                .filter(payment -> payment.at().isBefore(payment.madeAt().plus(LETTER_IS_NEW)));
+                .filter(payment -> payment.at().isBefore(payment.madeAt().plus(NEW_LETTER_PERIOD)));
         return Stream.concat(made(PAPER), ofLetters).toList();
     }
 
@@ -129,7 +129,7 @@ record YearRecords(Town town, AuditYear year) {
     }
 
     private Stream<MadePayment> made(String sql) {
-        return LongLists.select(
+        return PagedAuditQueries.select(
                 town.kit().lists(),
                 sql,
                 row -> new MadePayment(
@@ -177,13 +177,13 @@ record YearRecords(Town town, AuditYear year) {
     }
 
     private List<AuditFinding> each(FindingRule rule, String sql) {
-        return LongLists.select(
+        return PagedAuditQueries.select(
                 town.kit().lists(),
                 sql,
                 row -> AuditFinding.of(rule, Columns.time(row, 1))
-                        .worth(row.getLong(2), 1)
-                        .about(Stream.of(Columns.account(row, 3)))
-                        .by(Columns.hashIfAny(row, 4).stream()),
+                        .withAmount(row.getLong(2), 1)
+                        .withAccounts(Stream.of(Columns.account(row, 3)))
+                        .withOrders(Columns.hashIfAny(row, 4).stream()),
                 year.start(),
                 year.end(),
                 Columns.schemesOf(town));

@@ -1,2 +1,2 @@
-/** What the auditor sees. */
+/** Audit rules, reports and operations for the auditor's node. */
 package org.tallystick.examples.municipality.audit;

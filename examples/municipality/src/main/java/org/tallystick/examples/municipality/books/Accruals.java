@@ -10,23 +10,23 @@ import org.tallystick.contracts.agreement.TermsRecords.AgreementOf;
 import org.tallystick.contracts.agreement.TermsRecords.TermsOf;
 import org.tallystick.model.Hash;
 
-/** Has the contract accrue the unbilled work of each agreement whose cut-off has passed. It looks once a day. For one thread. */
+/** Daily task that accrues the unbilled work of each agreement whose cut-off has passed. Not thread-safe. */
 final class Accruals {
     private static final String UNBILLED = "select distinct entry_agreement, entry_period from ledger_agreement_works"
             + " where (client_name = ? or supplier_name = ?) and entry_period < ? and entry_credits is null"
             + " and state in ('APPROVED', 'ACKNOWLEDGED', 'NOTICED', 'ACCEPTED')";
 
     private final OwnBooks books;
-    private Set<AccrueYear> made = Set.of();
-    private LocalDate lastLook = LocalDate.MIN;
+    private Set<AccrueYear> accrued = Set.of();
+    private LocalDate lastRun = LocalDate.MIN;
 
     Accruals(OwnBooks books) {
         this.books = books;
     }
 
-    void turn(Clerk clerk) {
+    void runOnce(Clerk clerk) {
         LocalDate today = books.organisation().today();
-        if (today.equals(lastLook)) {
+        if (today.equals(lastRun)) {
             return;
         }
         Set<AccrueYear> due = books
@@ -43,9 +43,9 @@ final class Accruals {
                 .stream()
                 .filter(year -> today.isAfter(cutOff(year)))
                 .collect(Collectors.toSet());
-        clerk.callEach(due.stream().filter(year -> !made.contains(year)).toList());
-        made = due;
-        lastLook = today;
+        clerk.callEach(due.stream().filter(year -> !accrued.contains(year)).toList());
+        accrued = due;
+        lastRun = today;
     }
 
     private LocalDate cutOff(AccrueYear year) {

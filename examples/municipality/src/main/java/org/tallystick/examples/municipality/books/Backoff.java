@@ -5,14 +5,14 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
 
-/** When to try again after faults in a row: after a second, and then twice as long each time. Safe for use by several threads. */
+/** Exponential backoff after consecutive failures, starting at one second. Thread-safe. */
 final class Backoff {
-    static final Duration LONGEST = Duration.ofMinutes(5);
+    static final Duration MAX_DELAY = Duration.ofMinutes(5);
 
     private static final int MAX_DOUBLINGS = 10;
 
-    /** The last fault of some in a row, the first of which was at {@code since}. */
-    record Streak(LinkFault fault, int count, Instant since, Instant nextTry) {}
+    /** The latest of several consecutive failures, the first of which occurred at {@code since}. */
+    record Streak(FinanceLinkException fault, int count, Instant since, Instant nextTry) {}
 
     private final InstantSource clock;
     private Optional<Streak> streak = Optional.empty();
@@ -25,18 +25,18 @@ final class Backoff {
         return streak;
     }
 
-    /** A clock that was set back does not prolong the pause. */
+    /** Setting the clock back does not extend the delay. */
     synchronized boolean isDue() {
         Instant now = clock.instant();
         return streak.map(Streak::nextTry)
-                .filter(next -> next.isAfter(now) && !next.isAfter(now.plus(LONGEST)))
+                .filter(next -> next.isAfter(now) && !next.isAfter(now.plus(MAX_DELAY)))
                 .isEmpty();
     }
 
-    synchronized void failed(LinkFault fault) {
+    synchronized void failed(FinanceLinkException fault) {
         Instant now = clock.instant();
         int earlier = streak.map(Streak::count).orElse(0);
-        long seconds = Math.min(1L << Math.min(earlier, MAX_DOUBLINGS), LONGEST.toSeconds());
+        long seconds = Math.min(1L << Math.min(earlier, MAX_DOUBLINGS), MAX_DELAY.toSeconds());
         streak = Optional.of(
                 new Streak(fault, earlier + 1, streak.map(Streak::since).orElse(now), now.plusSeconds(seconds)));
     }
@@ -45,8 +45,8 @@ final class Backoff {
         streak = Optional.empty();
     }
 
-    /** Ends the present pause. */
-    synchronized void hurry() {
+    /** Skips the current delay. */
+    synchronized void retryNow() {
         streak = streak.map(last -> new Streak(last.fault(), last.count(), last.since(), clock.instant()));
     }
 }

@@ -56,6 +56,6 @@ record BankTransfer(
                 isAlone && detail.text().isEmpty() ? entry.text() : detail.text(),
                 detail.creditorAccount(),
                 detail.debtorAccount(),
-                entry.undoing() || detail.undoing());
+                entry.reversal() || detail.reversal());
     }
 }

@@ -23,8 +23,8 @@ import org.tallystick.examples.municipality.books.OwnBooks.Due;
 import org.tallystick.examples.municipality.invoices.Invoices;
 import org.tallystick.model.Bytes;
 
-/** Makes entries of the ledger's postings. Safe for use by several threads; methods block. */
-final class BookEntries implements Courier.Source {
+/** Builds accounting entries from the ledger's postings. Thread-safe; methods block. */
+final class BookEntries implements EntryDispatcher.Source {
     private final OwnBooks books;
     private final Agreements agreements;
     private final Invoices invoices;
@@ -48,23 +48,23 @@ final class BookEntries implements Courier.Source {
     }
 
     @Override
-    public Parcel parcel(long number) {
+    public OutgoingEntry parcel(long number) {
         BookPosting posting = books.posting(number);
-        BookEntry entry = whole(number);
+        BookEntry entry = withLines(number);
         Map<String, Bytes> files = posting.invoice()
                 .filter(id -> posting.kind() == PostingKind.INVOICE)
                 .map(id -> Map.of(
                         "invoice.xml", Bytes.wrap(invoices.xml(id)), "invoice.proof", Bytes.wrap(invoices.proof(id))))
                 .orElse(Map.of());
-        return new Parcel(entry.key(), entry, files);
+        return new OutgoingEntry(entry.key(), entry, files);
     }
 
-    BookEntry whole(long number) {
+    BookEntry withLines(long number) {
         BookPosting posting = books.posting(number);
         return entry(number, posting, linesOf(posting).toList());
     }
 
-    /** For a list. It needs no words of an agreement. */
+    /** Returns a summary for lists, which does not need the agreement's wording. */
     BookEntry withoutLines(long number) {
         return entry(number, books.posting(number), List.of());
     }

@@ -3,7 +3,8 @@ package org.tallystick.examples.municipality.books;
 import java.util.List;
 
 /**
- * An entry as a financial system reads it. {@code docs/financial-system.md} specifies it; a member may be added, and none may change.
+ * An accounting entry as delivered to a financial system. Specified in {@code docs/financial-system.md}; fields may be added
+ * but never changed.
  *
  * @param key the idempotency key
  * @param number counts the organisation's entries from 1 without a gap

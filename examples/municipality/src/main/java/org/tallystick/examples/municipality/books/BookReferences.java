@@ -21,8 +21,8 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /**
- * The references by which banks and financial systems know an organisation's documents. They follow from the ledger alone, so a node
- * that is restored or replaced has the same.
+ * Generates and parses the references that identify documents to banks and financial systems. They are derived from the ledger
+ * alone, so they are stable when a node is restored or replaced.
  */
 record BookReferences(Hash chainId, Party own) {
     private static final String NUMBER = "(2\\d{3})-(\\d{5,9})(?:-(\\p{XDigit}{" + Invoices.CODE_DIGITS + "}))?";
@@ -32,8 +32,8 @@ record BookReferences(Hash chainId, Party own) {
     private static final Pattern BROKEN_REFERENCE = Pattern.compile(
             "2" + GAP + "0(?:" + GAP + "\\d){7}(?:" + GAP + "\\p{XDigit}){" + Invoices.CODE_DIGITS + "}");
 
-    /** Anyone can send a text, and each place that may be a reference costs a query. */
-    private static final int MAX_PLACES = 50;
+    /** The text is untrusted, and each candidate reference costs a query. */
+    private static final int MAX_CANDIDATES = 50;
 
     private static final Pattern FILE = Pattern.compile("(?i)\\bTF([0-9A-F]{24})\\b");
     private static final int FILE_DIGITS = 24;
@@ -144,15 +144,15 @@ record BookReferences(Hash chainId, Party own) {
     }
 
     /**
-     * Puts payment references together again that a bank has broken over lines, or whose hyphens it has dropped. Only the code of a
-     * known invoice tells them from other digits.
+     * Repairs payment references that a bank has split over lines or stripped of hyphens. Only a known invoice's code
+     * distinguishes them from other digits.
      */
-    static String withWholeReferences(String text, Predicate<PrintedNumber> isKnown) {
+    static String withRepairedReferences(String text, Predicate<PrintedNumber> isKnown) {
         StringBuilder whole = new StringBuilder();
         Matcher place = BROKEN_REFERENCE.matcher(text);
         int copied = 0;
         int from = 0;
-        for (int tried = 0; tried < MAX_PLACES && place.find(from); tried++) {
+        for (int tried = 0; tried < MAX_CANDIDATES && place.find(from); tried++) {
             String reference = place.group().replaceAll(GAP, "").replaceFirst("(.{4})(.{5})(.*)", " $1-$2-$3 ");
             from = place.start() + 1;
             if (isKnown.test(numbersIn(reference).get(0))) {
@@ -164,7 +164,7 @@ record BookReferences(Hash chainId, Party own) {
         return whole.append(text, copied, text.length()).toString();
     }
 
-    /** A number that also stands with a code counts only with it. */
+    /** If a number also appears with a code, only that occurrence counts. */
     static List<PrintedNumber> numbersIn(String text) {
         List<PrintedNumber> all = NUMBER_IN_TEXT
                 .matcher(text)

@@ -6,7 +6,7 @@ import org.tallystick.examples.municipality.books.OwnBooks.Settled;
 import org.tallystick.examples.municipality.books.SettlementOperations.SettlementStage;
 
 /**
- * What waits on the screen {@code payments} and does not follow from the ledger alone.
+ * Pending work on the {@code payments} screen that cannot be derived from the ledger alone.
  *
  * @param transfers that are ordered, and in no downloaded file
  * @param cents of those transfers

@@ -35,8 +35,8 @@ public final class BooksPart {
     /** Its settings. */
     public static final List<Option> OPTIONS = LinkSettings.OPTIONS;
 
-    private static final Duration PAUSE = Duration.ofSeconds(1);
-    private static final Duration PAUSE_OF_REPORTS = Duration.ofSeconds(2);
+    private static final Duration DELIVERY_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration REPORT_POLL_INTERVAL = Duration.ofSeconds(2);
 
     private BooksPart() {}
 
@@ -48,19 +48,19 @@ public final class BooksPart {
         application.index("ledger_agreement_dues", "client_name", "settlement");
         application.index("ledger_agreement_settlements", "plan_payer_name");
         application.index("ledger_agreement_settlements", "plan_payee_name");
-        application.every(PAUSE, new Accruals(books)::turn);
+        application.every(DELIVERY_INTERVAL, new Accruals(books)::runOnce);
         installLink(new Deliveries(books, LinkSettings.read(application.setup().values())), application);
         installPayments(books, application);
     }
 
     private static void installLink(Deliveries link, Definition application) {
-        application.every(PAUSE, link::deliver);
-        application.every(PAUSE_OF_REPORTS, link::readReports);
+        application.every(DELIVERY_INTERVAL, link::deliver);
+        application.every(REPORT_POLL_INTERVAL, link::readReports);
         application.warnings(link::warnings);
         application.read(ShowDeliveries.class, STAFF, (show, request) -> link.status(show.before()));
         application.read(ShowBookEntry.class, STAFF, (show, request) -> link.entry(show.number()));
         application.read(HurryLink.class, STAFF, (hurry, request) -> {
-            link.hurry();
+            link.retryNow();
             return null;
         });
         application.write(OfferEntries.class, APPROVERS, link::offer);
@@ -84,9 +84,9 @@ public final class BooksPart {
                 BUDGET_HOLDERS,
                 (drop, request) -> request.call(new DeclineNetting(books.party(), drop.settlement())));
         application.write(FetchTransferFile.class, APPROVERS, new TransferFiles(books)::download);
-        application.write(ImportStatement.class, APPROVERS.inTurns(), (upload, request) -> {
+        application.write(ImportStatement.class, APPROVERS.sequential(), (upload, request) -> {
             try (InputStream content = upload.file().open()) {
-                return StatementIntake.take(books, content.readAllBytes(), request);
+                return StatementIntake.process(books, content.readAllBytes(), request);
             }
         });
         application.act(CloseDiscrepancy.class, APPROVERS, (close, request) -> {

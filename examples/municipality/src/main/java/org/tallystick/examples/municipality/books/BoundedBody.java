@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow.Subscription;
 
-/** The body of an answer. One that exceeds a bound is not read on, and counts as empty. */
+/** Size-limited HTTP response body. An oversized body is abandoned and treated as empty. */
 final class BoundedBody implements BodySubscriber<byte[]> {
     static final int MAX_BYTES = 256 << 10;
 

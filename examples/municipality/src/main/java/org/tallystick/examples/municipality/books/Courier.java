@@ -9,28 +9,28 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Delivers an organisation's entries in order. It keeps nothing that a crash could lose: the ledger says how far it has come, and the
- * link knows what arrived after that. One thread takes the turns; any may {@link #offer}.
+ * Delivers an organisation's accounting entries in order. Crash-safe: the ledger records the delivery position, and the link
+ * deduplicates later entries. Only one thread may run the delivery loop; any thread may call {@link #offer}.
  */
-final class Courier {
-    /** The most entries of a turn, and so of one note on the ledger. */
-    static final int BATCH = 100;
+final class EntryDispatcher {
+    /** Maximum entries per run, and so per progress update on the ledger. */
+    static final int BATCH_SIZE = 100;
 
-    private static final Logger LOG = LoggerFactory.getLogger(Courier.class);
+    private static final Logger LOG = LoggerFactory.getLogger(EntryDispatcher.class);
     private static final int MAX_REASONS = 1_000;
 
     /** The entries, which count from 1 without a gap. */
     interface Source {
         long last();
 
-        /** All up to this number are delivered or set aside. */
+        /** All entries up to this number are delivered or quarantined. */
         long handled();
 
-        Parcel parcel(long number);
+        OutgoingEntry parcel(long number);
     }
 
-    /** Notes on the ledger that all entries up to one are handled, and whether that one is set aside. */
-    interface Logbook {
+    /** Records on the ledger that all entries up to a number are handled, and whether that entry is quarantined. */
+    interface ProgressLog {
         void note(long number, boolean isSetAside);
     }
 
@@ -39,45 +39,45 @@ final class Courier {
     private final Backoff backoff;
     private final Lock delivering = new ReentrantLock(/* fair= */ true);
 
-    /** A receiver's words could be about a person, so they stay in memory. */
+    /** Rejection reasons could contain personal data, so they are kept only in memory. */
     private final Map<Long, String> reasons = new ConcurrentHashMap<>();
 
-    Courier(Source source, FinanceLink link, Backoff backoff) {
+    EntryDispatcher(Source source, FinanceLink link, Backoff backoff) {
         this.source = source;
         this.link = link;
         this.backoff = backoff;
     }
 
-    /** Delivers what waits, up to the first fault. An entry that is refused is set aside, and the next follows. */
-    void turn(Logbook logbook) {
+    /** Delivers pending entries until the first failure. A rejected entry is quarantined and skipped. */
+    void deliverPending(ProgressLog progressLog) {
         if (!backoff.isDue()) {
             return;
         }
         long noted = source.handled();
         long reached = noted;
-        long last = Math.min(source.last(), noted + BATCH);
+        long last = Math.min(source.last(), noted + BATCH_SIZE);
         try {
             for (; reached < last; reached++) {
                 if (!offer(reached + 1)) {
                     noted = reached + 1;
-                    logbook.note(noted, /* isSetAside= */ true);
+                    progressLog.note(noted, /* isSetAside= */ true);
                 }
             }
             backoff.succeeded();
-        } catch (LinkFault fault) {
+        } catch (FinanceLinkException fault) {
             if (reached > noted) {
                 backoff.succeeded();
             }
             backoff.failed(fault);
         }
         if (reached > noted) {
-            logbook.note(reached, /* isSetAside= */ false);
+            progressLog.note(reached, /* isSetAside= */ false);
         }
     }
 
-    /** Hands over one entry, and says whether the receiver has it now. */
-    boolean offer(long number) throws LinkFault {
-        Parcel parcel = parcel(number);
+    /** Delivers one entry, and returns whether the receiver now has it. */
+    boolean offer(long number) throws FinanceLinkException {
+        OutgoingEntry parcel = parcel(number);
         delivering.lock();
         try {
             Optional<String> refusal = link.deliver(parcel);
@@ -89,22 +89,22 @@ final class Courier {
         }
     }
 
-    /** Why the receiver has refused an entry since this node started; else the empty text. */
+    /** Returns the receiver's reason for rejecting an entry since this node started, or an empty string. */
     String reasonFor(long number) {
         return reasons.getOrDefault(number, "");
     }
 
-    private Parcel parcel(long number) throws LinkFault {
+    private OutgoingEntry parcel(long number) throws FinanceLinkException {
         try {
             return source.parcel(number);
         } catch (RuntimeException e) {
             if (backoff.streak().isEmpty() && !Thread.currentThread().isInterrupted()) {
                 LOG.warn(
-                        "entry {} cannot be put together: {}",
+                        "cannot build entry {}: {}",
                         number,
                         e.getClass().getName());
             }
-            throw new LinkFault(LinkFault.Kind.NOT_READY);
+            throw new FinanceLinkException(FinanceLinkException.Kind.NOT_READY);
         }
     }
 }

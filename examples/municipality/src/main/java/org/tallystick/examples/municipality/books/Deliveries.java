@@ -20,17 +20,20 @@ import org.tallystick.examples.municipality.books.DeliveryOperations.LinkTrouble
 import org.tallystick.examples.municipality.books.DeliveryOperations.OfferEntries;
 import org.tallystick.examples.municipality.books.DeliveryOperations.SetEntryAside;
 
-/** Runs the link to the financial system, and answers for it. Safe for use by several threads, with one for each of the two tasks. */
+/**
+ * Runs the link to the financial system and reports its status. Thread-safe, with one thread for each of its two background
+ * tasks.
+ */
 final class Deliveries {
     private static final int PAGE = 100;
 
-    /** A single fault is no matter for an operator. */
-    private static final int FAULTS_TO_WARN = 3;
+    /** A single failure does not warrant a health warning. */
+    private static final int WARN_AFTER_FAILURES = 3;
 
     private final OwnBooks books;
     private final BookEntries entries;
     private final Optional<FinanceLink> link;
-    private final Optional<Courier> courier;
+    private final Optional<EntryDispatcher> dispatcher;
     private final Backoff delivering;
     private final Backoff reading;
     private volatile BookProgress lastSeen = new BookProgress(0, 0, 0);
@@ -41,27 +44,27 @@ final class Deliveries {
         this.link = link;
         this.delivering = new Backoff(books.kit()::now);
         this.reading = new Backoff(books.kit()::now);
-        this.courier = link.map(present -> new Courier(entries, present, delivering));
+        this.dispatcher = link.map(present -> new EntryDispatcher(entries, present, delivering));
     }
 
-    /** The first task. */
+    /** Background task that delivers entries. */
     void deliver(Clerk clerk) {
-        courier.ifPresent(present -> {
-            present.turn((number, isSetAside) -> clerk.call(new NoteDelivery(books.party(), number, isSetAside)));
+        dispatcher.ifPresent(present -> {
+            present.deliverPending((number, isSetAside) -> clerk.call(new NoteDelivery(books.party(), number, isSetAside)));
             lastSeen = books.progress();
         });
     }
 
-    /** The second task. */
+    /** Background task that polls for reports. */
     void readReports(Clerk clerk) {
         if (link.isPresent() && reading.isDue()) {
             try {
                 List<FinanceReport> reports = link.get().reports();
                 if (!reports.isEmpty()) {
-                    link.get().answer(ReportIntake.take(books, reports, clerk));
+                    link.get().acknowledge(ReportIntake.process(books, reports, clerk));
                 }
                 reading.succeeded();
-            } catch (LinkFault fault) {
+            } catch (FinanceLinkException fault) {
                 reading.failed(fault);
             }
         }
@@ -70,11 +73,11 @@ final class Deliveries {
     List<String> warnings() {
         BookProgress progress = lastSeen;
         List<String> warnings = new ArrayList<>();
-        lasting(delivering)
+        persistentFailure(delivering)
                 .ifPresent(streak -> warnings.add("The financial system has not got entry " + (progress.handled() + 1)
                         + " of " + progress.last() + " since " + streak.since() + ": "
                         + streak.fault().getMessage() + ". The node tries again."));
-        lasting(reading)
+        persistentFailure(reading)
                 .ifPresent(streak -> warnings.add("The financial system's reports are unread since " + streak.since()
                         + ": " + streak.fault().getMessage() + ". The node tries again."));
         if (progress.aside() > 0) {
@@ -84,8 +87,8 @@ final class Deliveries {
         return warnings;
     }
 
-    private static Optional<Streak> lasting(Backoff backoff) {
-        return backoff.streak().filter(streak -> streak.count() >= FAULTS_TO_WARN);
+    private static Optional<Streak> persistentFailure(Backoff backoff) {
+        return backoff.streak().filter(streak -> streak.count() >= WARN_AFTER_FAILURES);
     }
 
     DeliveryStatus status(Optional<Long> before) {
@@ -97,13 +100,13 @@ final class Deliveries {
                 link.isPresent(),
                 progress,
                 waits ? Optional.of(entries.withoutLines(progress.handled() + 1)) : Optional.empty(),
-                troubleOf(delivering).filter(trouble -> waits),
-                troubleOf(reading),
+                failureOf(delivering).filter(trouble -> waits),
+                failureOf(reading),
                 aside.stream()
                         .limit(PAGE)
                         .map(number -> new AsideEntry(
                                 entries.withoutLines(number),
-                                courier.map(present -> present.reasonFor(number))
+                                dispatcher.map(present -> present.reasonFor(number))
                                         .orElse("")))
                         .toList(),
                 LongStream.iterate(newest, number -> number > 0, number -> number - 1)
@@ -112,57 +115,57 @@ final class Deliveries {
                         .toList());
     }
 
-    private static Optional<LinkTrouble> troubleOf(Backoff backoff) {
+    private static Optional<LinkTrouble> failureOf(Backoff backoff) {
         return backoff.streak()
                 .map(streak -> new LinkTrouble(
                         streak.fault().kind(), streak.fault().status(), streak.since(), streak.nextTry()));
     }
 
     BookEntry entry(long number) {
-        return entries.whole(number);
+        return entries.withLines(number);
     }
 
-    void hurry() {
-        delivering.hurry();
-        reading.hurry();
+    void retryNow() {
+        delivering.retryNow();
+        reading.retryNow();
     }
 
-    int offer(OfferEntries wish, Clerk clerk) {
-        Courier present = courier.orElseThrow(() -> Operation.refusal("NoFinancialSystem"));
+    int offer(OfferEntries operation, Clerk clerk) {
+        EntryDispatcher present = dispatcher.orElseThrow(() -> Operation.rejection("NoFinancialSystem"));
         long handled = books.progress().handled();
         Operation.require(
-                wish.numbers().stream().allMatch(number -> number >= 1 && number <= handled), "EntryNotInTurn");
+                operation.numbers().stream().allMatch(number -> number >= 1 && number <= handled), "EntryNotInTurn");
         List<Long> aside = books.setAside();
         List<NoteDelivery> arrived = new ArrayList<>();
         int refused = 0;
         try {
-            for (long number : wish.numbers()) {
+            for (long number : operation.numbers()) {
                 if (!present.offer(number)) {
                     refused++;
                 } else if (aside.contains(number)) {
                     arrived.add(new NoteDelivery(books.party(), number, false));
                 }
             }
-        } catch (LinkFault fault) {
-            throw Operation.refusal("FinancialSystemFails");
+        } catch (FinanceLinkException fault) {
+            throw Operation.rejection("FinancialSystemFails");
         } finally {
             clerk.callEach(arrived);
         }
         return refused;
     }
 
-    void setAside(SetEntryAside wish, Clerk clerk) {
+    void setAside(SetEntryAside operation, Clerk clerk) {
         BookProgress progress = books.progress();
         Operation.require(
-                wish.number() == progress.handled() + 1 && wish.number() <= progress.last(), "EntryNotInTurn");
-        clerk.call(new NoteDelivery(books.party(), wish.number(), true));
-        hurry();
+                operation.number() == progress.handled() + 1 && operation.number() <= progress.last(), "EntryNotInTurn");
+        clerk.call(new NoteDelivery(books.party(), operation.number(), true));
+        retryNow();
     }
 
-    void bookedByHand(BookedByHand wish, Clerk clerk) {
-        Operation.require(books.setAside().contains(wish.number()), "EntryNotInTurn");
-        List<Call<?>> calls = new ArrayList<>(List.of(new NoteDelivery(books.party(), wish.number(), false)));
-        BookPosting posting = books.posting(wish.number());
+    void bookedByHand(BookedByHand operation, Clerk clerk) {
+        Operation.require(books.setAside().contains(operation.number()), "EntryNotInTurn");
+        List<Call<?>> calls = new ArrayList<>(List.of(new NoteDelivery(books.party(), operation.number(), false)));
+        BookPosting posting = books.posting(operation.number());
         if (posting.kind() == PostingKind.INVOICE) {
             calls.add(new NoteBooked(books.party(), List.of(posting.invoice().orElseThrow())));
         }

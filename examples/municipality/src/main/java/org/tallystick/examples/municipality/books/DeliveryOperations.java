@@ -7,7 +7,7 @@ import org.tallystick.application.Operation;
 import org.tallystick.contracts.agreement.InvoiceRecords.BookProgress;
 import org.tallystick.model.MaxItems;
 
-/** What the pages ask about the link to the financial system. */
+/** Operations for monitoring and managing the link to the financial system. */
 public final class DeliveryOperations {
     private DeliveryOperations() {}
 
@@ -21,7 +21,7 @@ public final class DeliveryOperations {
      * @param next the oldest entry that waits
      * @param delivering why entries wait, if the last attempt has failed
      * @param reading the same for reports
-     * @param aside the oldest entries that are set aside
+     * @param aside the oldest quarantined entries
      */
     public record DeliveryStatus(
             boolean isLinked,
@@ -32,24 +32,24 @@ public final class DeliveryOperations {
             List<AsideEntry> aside,
             List<BookEntry> entries) {}
 
-    /** A fault that has lasted since some time. The status is that of HTTP, or 0. */
-    public record LinkTrouble(LinkFault.Kind kind, int status, Instant since, Instant nextTry) {}
+    /** An ongoing failure. The status is the HTTP status, or 0. */
+    public record LinkTrouble(FinanceLinkException.Kind kind, int status, Instant since, Instant nextTry) {}
 
-    /** An entry that is set aside, with the receiver's reason if this node has heard it since its start. */
+    /** A quarantined entry, with the receiver's reason if this node has received it since startup. */
     public record AsideEntry(BookEntry entry, String reason) {}
 
     /** An entry with its lines. */
     public record ShowBookEntry(long number) implements Operation.Read<BookEntry> {}
 
-    /** Ends the pause after a fault. It changes nothing else. */
+    /** Skips the current backoff. Has no other effect. */
     public record HurryLink() implements Operation.Read<Void> {}
 
-    /** Offers entries again that were set aside or delivered; a receiver that has one keeps one. Answers how many it refuses. */
+    /** Redelivers quarantined or delivered entries; the receiver deduplicates them. Returns the number rejected. */
     public record OfferEntries(@MaxItems(100) List<Long> numbers) implements Operation.Write<Integer> {}
 
-    /** Sets the oldest waiting entry aside, so that the others go on. */
+    /** Quarantines the oldest pending entry, so that delivery can continue. */
     public record SetEntryAside(long number) implements Operation.Write<Void> {}
 
-    /** A person has booked an entry by hand that was set aside. */
+    /** Marks a quarantined entry as booked manually. */
     public record BookedByHand(long number) implements Operation.Write<Void> {}
 }

@@ -15,7 +15,7 @@ import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.model.Hash;
 
 /**
- * A payment or a report that was not noted, for a person to look into. It has none of a bank's free text.
+ * An unmatched payment or report that needs manual review. Contains none of the bank's free text.
  *
  * @param isFromBank false if the financial system has reported it
  * @param reference as far as it looks like one; for a report that cannot be read, its id
@@ -23,12 +23,12 @@ import org.tallystick.model.Hash;
  */
 public record Discrepancy(
         ReportOutcome outcome, boolean isFromBank, String reference, long cents, LocalDate day, boolean isOpen) {
-    /** Beyond this number of open ones in its pile, a further one stands only in the answer to its report or upload. */
+    /** Maximum open discrepancies per category. Further ones appear only in the response to their report or upload. */
     static final int MAX_OPEN = 200;
 
     private static final long SMALL_CENTS = 1_000;
 
-    /** Anyone can send money with any text, so credits have piles of their own. The gravest comes first. */
+    /** Discrepancy categories, most severe first. Credits are separate because anyone can send money with any text. */
     private enum Pile {
         DEBITS_RETURNS_AND_FAULTS,
         CREDITS,
@@ -40,7 +40,7 @@ public record Discrepancy(
 
     static final Kind<Discrepancy> KIND = Kind.of(Discrepancy.class).listed().with(BY_PILE);
 
-    /** Pile by pile, and in each the oldest first. */
+    /** Returns open discrepancies by category, oldest first within each. */
     static List<Version<Discrepancy>> open(Organisation organisation) {
         return Stream.of(Pile.values())
                 .flatMap(pile -> open(organisation, pile).stream())
@@ -51,7 +51,7 @@ public record Discrepancy(
         return organisation.dossiers().lookup(BY_PILE, pile, 0, MAX_OPEN).versions();
     }
 
-    /** Files each under the id of what was seen, so one that has been dealt with does not come back. */
+    /** Files each under the id of its source, so a resolved discrepancy is not raised again. */
     static void raise(Organisation organisation, Map<Hash, Discrepancy> seen, Clerk clerk) {
         Map<Pile, List<Edit<Discrepancy>>> unknown = seen.entrySet().stream()
                 .filter(one -> organisation

@@ -4,27 +4,27 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The way to an organisation's financial system, as {@code docs/financial-system.md} specifies it. Methods block, and each can be
- * repeated after a fault or a crash. One thread at a time may deliver, and one may read and answer reports.
+ * Connection to an organisation's financial system, as specified in {@code docs/financial-system.md}. Methods block and are
+ * safe to retry after a failure or crash. One thread at a time may deliver, and one may read and acknowledge reports.
  */
 interface FinanceLink {
-    /** The most reports of one reading. */
+    /** Maximum number of reports per read. */
     int MAX_REPORTS = 100;
 
-    /** What became of a report: the name of a {@link ReportOutcome}. */
+    /** Acknowledgement of a report, with its {@link ReportOutcome}. */
     record Answer(String id, ReportOutcome result) {}
 
     /**
-     * Hands over a parcel, unless the other end has had it. Without a refusal, it is durable there when this returns.
+     * Delivers an entry unless the receiver already has it. Unless rejected, it is durably stored when this returns.
      *
-     * @return the receiver's reason, perhaps an empty text, if it refuses this parcel for good
-     * @throws LinkFault if the parcel may or may not have arrived
+     * @return the receiver's reason, possibly empty, if it permanently rejects the entry
+     * @throws FinanceLinkException if the outcome is unknown
      */
-    Optional<String> deliver(Parcel parcel) throws LinkFault;
+    Optional<String> deliver(OutgoingEntry parcel) throws FinanceLinkException;
 
-    /** The oldest reports that have no answer yet. */
-    List<FinanceReport> reports() throws LinkFault;
+    /** Returns the oldest unacknowledged reports. */
+    List<FinanceReport> reports() throws FinanceLinkException;
 
-    /** Answers reports of the last reading. They are not read again. */
-    void answer(List<Answer> answers) throws LinkFault;
+    /** Acknowledges reports from the last read, so that they are not returned again. */
+    void acknowledge(List<Answer> answers) throws FinanceLinkException;
 }

@@ -5,7 +5,7 @@ import java.time.format.DateTimeParseException;
 import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 
-/** What a financial system says of an invoice or a settlement. */
+/** A financial system's report on an invoice or settlement. */
 sealed interface FinanceReport {
     /** An id is also the name of a file. */
     Pattern ID = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
@@ -28,10 +28,10 @@ sealed interface FinanceReport {
     /** An entry that was delivered cannot be booked. */
     record Refused(String id, String reference) implements FinanceReport {}
 
-    /** Anything else. */
+    /** A malformed report. */
     record Garbled(String id) implements FinanceReport {}
 
-    /** Members that it does not know are passed over. */
+    /** Parses a report, ignoring unknown fields. */
     static FinanceReport read(String id, JsonNode json) {
         String reference = LinkJson.text(json, "reference");
         if (!ID.matcher(id).matches() || !reference.matches("[ -~]{1,100}")) {

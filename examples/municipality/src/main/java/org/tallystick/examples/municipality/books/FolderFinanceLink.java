@@ -37,16 +37,16 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.examples.municipality.TownDisk;
-import org.tallystick.examples.municipality.books.LinkFault.Kind;
+import org.tallystick.examples.municipality.books.FinanceLinkException.Kind;
 import org.tallystick.model.Bytes;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A financial system behind a folder.
+ * Folder-based link to a financial system.
  *
- * <p>A parcel is written whole into a hidden folder, then gets a mark, and is then renamed into {@code outgoing}. So a parcel with a
- * mark is either still hidden or was delivered, also if the receiver has taken it away since. The marks stand in the folder itself,
- * and hold for a node that is restored or replaced.
+ * <p>An entry is staged in a hidden folder, gets a marker, and is then renamed into {@code outgoing}. An entry with a marker is
+ * therefore either still staged or delivered, even if the receiver has since removed it. Markers are stored in the folder
+ * itself, so they survive a restore or replacement of the node.
  */
 final class FolderFinanceLink implements FinanceLink {
     private static final Logger LOG = LoggerFactory.getLogger(FolderFinanceLink.class);
@@ -54,11 +54,11 @@ final class FolderFinanceLink implements FinanceLink {
     private static final int MAX_REPORT_BYTES = 16 << 10;
     private static final int MAX_LISTED = 10_000;
 
-    /** A file that is no whole JSON may still be growing, for this long after its last change. */
-    private static final Duration WRITING_TIME = Duration.ofMinutes(1);
+    /** Grace period after its last change during which incomplete JSON is assumed to be still being written. */
+    private static final Duration WRITE_GRACE_PERIOD = Duration.ofMinutes(1);
 
-    /** The moments of a delivery after which the disk differs. */
-    enum Moment {
+    /** The points in a delivery at which the on-disk state changes. */
+    enum DeliveryStage {
         HALF_WRITTEN,
         WRITTEN,
         MARKED,
@@ -70,16 +70,16 @@ final class FolderFinanceLink implements FinanceLink {
     private final Path answered;
     private final Path own;
     private final InstantSource clock;
-    private final Consumer<Moment> observer;
+    private final Consumer<DeliveryStage> observer;
 
-    /** The files of the last reading, by id. A name in another encoding than the node's cannot be made again from its id. */
+    /** Files from the last read, by id. A file name in a foreign encoding cannot be reconstructed from its id. */
     private final Map<String, Path> lastRead = new ConcurrentHashMap<>();
 
     /**
      * @param clock the one by which files are dated
      * @param observer lets a test crash at a moment
      */
-    FolderFinanceLink(Path folder, InstantSource clock, Consumer<Moment> observer) {
+    FolderFinanceLink(Path folder, InstantSource clock, Consumer<DeliveryStage> observer) {
         this.outgoing = folder.resolve("outgoing");
         this.incoming = folder.resolve("incoming");
         this.answered = folder.resolve("answered");
@@ -89,52 +89,52 @@ final class FolderFinanceLink implements FinanceLink {
     }
 
     @Override
-    public Optional<String> deliver(Parcel parcel) throws LinkFault {
+    public Optional<String> deliver(OutgoingEntry parcel) throws FinanceLinkException {
         requireMounted();
-        try (FileChannel lockFile = FileChannel.open(made(own).resolve("lock"), CREATE, WRITE, NOFOLLOW_LINKS);
+        try (FileChannel lockFile = FileChannel.open(ensureDirectory(own).resolve("lock"), CREATE, WRITE, NOFOLLOW_LINKS);
                 FileLock lock = lockFile.tryLock()) {
             if (lock == null) {
-                throw new LinkFault(Kind.FOLDER_IN_USE);
+                throw new FinanceLinkException(Kind.FOLDER_IN_USE);
             }
             publish(parcel);
             return Optional.empty();
         } catch (OverlappingFileLockException e) {
-            throw new LinkFault(Kind.FOLDER_IN_USE);
+            throw new FinanceLinkException(Kind.FOLDER_IN_USE);
         } catch (IOException | UncheckedIOException e) {
-            throw new LinkFault(Kind.FOLDER_FAILS);
+            throw new FinanceLinkException(Kind.FOLDER_FAILS);
         }
     }
 
-    private void publish(Parcel parcel) throws IOException {
-        Path hidden = made(own.resolve("writing")).resolve(parcel.key());
-        Path mark = made(own.resolve("delivered")).resolve(parcel.key());
+    private void publish(OutgoingEntry parcel) throws IOException {
+        Path hidden = ensureDirectory(own.resolve("writing")).resolve(parcel.key());
+        Path mark = ensureDirectory(own.resolve("delivered")).resolve(parcel.key());
         if (!exists(mark)) {
-            write(made(hidden).resolve("entry.json"), LinkJson.writeIndented(parcel.entry()));
-            share(hidden.resolve("entry.json"));
-            observer.accept(Moment.HALF_WRITTEN);
+            write(ensureDirectory(hidden).resolve("entry.json"), LinkJson.writeIndented(parcel.entry()));
+            grantGroupAccess(hidden.resolve("entry.json"));
+            observer.accept(DeliveryStage.HALF_WRITTEN);
             for (Map.Entry<String, Bytes> file : parcel.files().entrySet()) {
                 write(hidden.resolve(file.getKey()), file.getValue().toArray());
-                share(hidden.resolve(file.getKey()));
+                grantGroupAccess(hidden.resolve(file.getKey()));
             }
-            share(hidden);
-            TownDisk.syncNames(hidden);
-            TownDisk.syncNames(hidden.getParent());
-            observer.accept(Moment.WRITTEN);
+            grantGroupAccess(hidden);
+            TownDisk.syncDirectory(hidden);
+            TownDisk.syncDirectory(hidden.getParent());
+            observer.accept(DeliveryStage.WRITTEN);
             write(mark, new byte[0]);
-            observer.accept(Moment.MARKED);
+            observer.accept(DeliveryStage.MARKED);
         }
         if (exists(hidden)) {
-            TownDisk.syncNames(mark.getParent());
+            TownDisk.syncDirectory(mark.getParent());
             Files.move(hidden, outgoing.resolve(parcel.key()), ATOMIC_MOVE);
-            observer.accept(Moment.PUBLISHED);
+            observer.accept(DeliveryStage.PUBLISHED);
         }
         // This also fails if the folder was unmounted meanwhile, which would look like a parcel that is gone.
-        TownDisk.syncNames(hidden.getParent());
-        TownDisk.syncNames(outgoing);
+        TownDisk.syncDirectory(hidden.getParent());
+        TownDisk.syncDirectory(outgoing);
     }
 
     @Override
-    public List<FinanceReport> reports() throws LinkFault {
+    public List<FinanceReport> reports() throws FinanceLinkException {
         requireMounted();
         try (Stream<Path> listed = Files.list(incoming)) {
             List<FinanceReport> reports = new ArrayList<>();
@@ -151,7 +151,7 @@ final class FolderFinanceLink implements FinanceLink {
             }
             return reports;
         } catch (IOException | UncheckedIOException e) {
-            throw new LinkFault(Kind.FOLDER_FAILS);
+            throw new FinanceLinkException(Kind.FOLDER_FAILS);
         }
     }
 
@@ -167,7 +167,7 @@ final class FolderFinanceLink implements FinanceLink {
         try (InputStream content = Files.newInputStream(file, NOFOLLOW_LINKS)) {
             JsonNode json = LinkJson.read(content.readNBytes(MAX_REPORT_BYTES));
             Duration age = Duration.between(Files.getLastModifiedTime(file).toInstant(), clock.instant());
-            boolean mayGrow = json.isMissingNode() && age.abs().compareTo(WRITING_TIME) < 0;
+            boolean mayGrow = json.isMissingNode() && age.abs().compareTo(WRITE_GRACE_PERIOD) < 0;
             return mayGrow ? Optional.empty() : Optional.of(FinanceReport.read(id, json));
         } catch (NoSuchFileException e) {
             return Optional.empty();
@@ -177,22 +177,22 @@ final class FolderFinanceLink implements FinanceLink {
     }
 
     @Override
-    public void answer(List<Answer> answers) throws LinkFault {
+    public void acknowledge(List<Answer> answers) throws FinanceLinkException {
         requireMounted();
         try {
-            Path hidden = made(own).resolve("answer");
-            share(made(answered));
+            Path hidden = ensureDirectory(own).resolve("answer");
+            grantGroupAccess(ensureDirectory(answered));
             for (Answer answer : answers) {
                 write(hidden, LinkJson.write(answer));
-                share(hidden);
-                Files.move(hidden, made(answered).resolve(fileNameOf(answer)), ATOMIC_MOVE);
+                grantGroupAccess(hidden);
+                Files.move(hidden, ensureDirectory(answered).resolve(fileNameOf(answer)), ATOMIC_MOVE);
             }
-            TownDisk.syncNames(made(answered));
+            TownDisk.syncDirectory(ensureDirectory(answered));
             for (Answer answer : answers) {
                 Files.deleteIfExists(incoming.resolve(fileNameOf(answer)));
             }
         } catch (IOException e) {
-            throw new LinkFault(Kind.FOLDER_FAILS);
+            throw new FinanceLinkException(Kind.FOLDER_FAILS);
         }
     }
 
@@ -200,8 +200,11 @@ final class FolderFinanceLink implements FinanceLink {
         return lastRead.computeIfAbsent(answer.id(), id -> Path.of(id + JSON));
     }
 
-    /** Opens a file or directory to the group of {@code outgoing} as far as that is open; the program's umask shuts the receiver out. */
-    private void share(Path path) {
+    /**
+     * Copies the group and group permissions of {@code outgoing} to a path; the node's umask would otherwise exclude the
+     * receiver.
+     */
+    private void grantGroupAccess(Path path) {
         try {
             PosixFileAttributes model = Files.readAttributes(outgoing, PosixFileAttributes.class);
             PosixFileAttributeView view =
@@ -210,23 +213,23 @@ final class FolderFinanceLink implements FinanceLink {
             Set<PosixFilePermission> rights = new HashSet<>(model.permissions());
             rights.retainAll(now.isDirectory() ? Set.of(GROUP_READ, GROUP_WRITE, GROUP_EXECUTE) : Set.of(GROUP_READ));
             if (!rights.isEmpty()) {
-                view.setGroup(model.group()); // first, so that no other group gets the rights
+                view.setGroup(model.group()); // first, so that no other group gets the permissions
                 rights.addAll(now.permissions());
                 view.setPermissions(rights);
             }
         } catch (IOException | UnsupportedOperationException e) {
-            LOG.debug("the rights of {} stay as they are, as on a share whose server sets them", path, e);
+            LOG.debug("cannot change the permissions of {}; a network share may manage them", path, e);
         }
     }
 
-    /** The node never makes these two, so it never fills the empty directory under a share that is not mounted. */
-    private void requireMounted() throws LinkFault {
+    /** The node never creates these two directories, so it never writes to the mount point of an unmounted share. */
+    private void requireMounted() throws FinanceLinkException {
         if (!Files.isDirectory(outgoing) || !Files.isDirectory(incoming)) {
-            throw new LinkFault(Kind.FOLDER_MISSING);
+            throw new FinanceLinkException(Kind.FOLDER_MISSING);
         }
     }
 
-    /** Unlike {@link Files#exists}, it does not take a disk that fails for a file that is absent. */
+    /** Unlike {@link Files#exists}, does not mistake an I/O error for a missing file. */
     private static boolean exists(Path file) throws IOException {
         try {
             Files.getLastModifiedTime(file, NOFOLLOW_LINKS);
@@ -236,10 +239,10 @@ final class FolderFinanceLink implements FinanceLink {
         }
     }
 
-    private static Path made(Path directory) throws IOException {
+    private static Path ensureDirectory(Path directory) throws IOException {
         if (!Files.isDirectory(directory, NOFOLLOW_LINKS)) {
             Files.createDirectory(directory);
-            TownDisk.syncNames(directory.getParent());
+            TownDisk.syncDirectory(directory.getParent());
         }
         return directory;
     }

@@ -19,21 +19,21 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
-import org.tallystick.examples.municipality.books.LinkFault.Kind;
+import org.tallystick.examples.municipality.books.FinanceLinkException.Kind;
 import org.tallystick.node.SettingException;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A financial system behind an HTTP address. The node makes all requests, so it needs no port for this.
+ * HTTP link to a financial system. The node is always the client, so it needs no listening port.
  *
- * <p>It asks for a key before it sends the parcel, so a lost answer causes no second copy. Only an answer that repeats the key counts:
- * a proxy's sign-in page has status 200 too.
+ * <p>It queries the idempotency key before sending an entry, so a lost response causes no duplicate. A response must echo the
+ * key, because a proxy's sign-in page also has status 200.
  */
 final class HttpFinanceLink implements FinanceLink {
     private static final int MAX_SECRET_BYTES = 4_096;
-    private static final int REFUSED = 422;
+    private static final int STATUS_REJECTED = 422;
 
-    /** The receiver does not have the key, or cannot be asked. */
+    /** The receiver does not have the key, or does not support the query. */
     private static final List<Integer> UNKNOWN = List.of(404, 405, 501);
 
     private final URI base;
@@ -46,8 +46,8 @@ final class HttpFinanceLink implements FinanceLink {
 
     /**
      * @param base ends with a slash
-     * @param secretSource is asked for each request, so the secret can change while the node runs; throws {@link SettingException}
-     * @param timeout for a whole request, with the body of its answer
+     * @param secretSource is called for each request, so the secret can change while the node runs; throws {@link SettingException}
+     * @param timeout for the entire request, including the response body
      */
     HttpFinanceLink(URI base, Optional<Supplier<String>> secretSource, Optional<SSLContext> trust, Duration timeout) {
         this.base = base;
@@ -60,7 +60,7 @@ final class HttpFinanceLink implements FinanceLink {
     }
 
     @Override
-    public Optional<String> deliver(Parcel parcel) throws LinkFault {
+    public Optional<String> deliver(OutgoingEntry parcel) throws FinanceLinkException {
         HttpResponse<byte[]> known = send(request("entries/" + parcel.key()));
         if (!UNKNOWN.contains(known.statusCode())) {
             requireKey(success(known), parcel);
@@ -68,13 +68,13 @@ final class HttpFinanceLink implements FinanceLink {
         }
         Map<String, byte[]> files = new TreeMap<>();
         parcel.files().forEach((name, content) -> files.put(name, content.toArray()));
-        HttpResponse<byte[]> answer =
+        HttpResponse<byte[]> response =
                 send(post("entries", new Posted(parcel.entry(), files)).header("Idempotency-Key", parcel.key()));
-        if (answer.statusCode() != REFUSED) {
-            requireKey(success(answer), parcel);
+        if (response.statusCode() != STATUS_REJECTED) {
+            requireKey(success(response), parcel);
             return Optional.empty();
         }
-        JsonNode refusal = LinkJson.read(answer.body());
+        JsonNode refusal = LinkJson.read(response.body());
         requireKey(refusal, parcel);
         String reason = LinkJson.text(refusal, "reason");
         boolean isFit = reason.matches("[^\\p{C}]{1,200}")
@@ -83,33 +83,33 @@ final class HttpFinanceLink implements FinanceLink {
     }
 
     @Override
-    public List<FinanceReport> reports() throws LinkFault {
+    public List<FinanceReport> reports() throws FinanceLinkException {
         JsonNode listed = success(send(request("reports"))).path("reports");
         List<FinanceReport> reports = new ArrayList<>();
         for (int i = 0; listed.isArray() && i < Math.min(listed.size(), MAX_REPORTS); i++) {
             String id = LinkJson.text(listed.get(i), "id");
-            if (!id.isEmpty()) { // a report without an id cannot be answered
+            if (!id.isEmpty()) { // a report without an id cannot be acknowledged
                 reports.add(FinanceReport.read(id, listed.get(i)));
             }
         }
         if (!listed.isArray() || (reports.isEmpty() && !listed.isEmpty())) {
-            throw new LinkFault(Kind.BAD_ANSWER);
+            throw new FinanceLinkException(Kind.BAD_ANSWER);
         }
         return reports;
     }
 
     @Override
-    public void answer(List<Answer> answers) throws LinkFault {
+    public void acknowledge(List<Answer> answers) throws FinanceLinkException {
         success(send(post("answers", Map.of("answers", answers))));
     }
 
-    private HttpRequest.Builder post(String path, Object body) throws LinkFault {
+    private HttpRequest.Builder post(String path, Object body) throws FinanceLinkException {
         return request(path)
                 .header("Content-Type", "application/json")
                 .POST(BodyPublishers.ofByteArray(LinkJson.write(body)));
     }
 
-    private HttpRequest.Builder request(String path) throws LinkFault {
+    private HttpRequest.Builder request(String path) throws FinanceLinkException {
         HttpRequest.Builder request = HttpRequest.newBuilder(base.resolve(path))
                 .header("Accept", "application/json")
                 .header("Cache-Control", "no-cache");
@@ -117,55 +117,55 @@ final class HttpFinanceLink implements FinanceLink {
         return request;
     }
 
-    /** It is checked here, since the client's own complaint about a header quotes it. */
-    private Optional<String> secret() throws LinkFault {
+    /** Validated here, because the HTTP client's error for an invalid header would leak the secret. */
+    private Optional<String> secret() throws FinanceLinkException {
         if (secretSource.isEmpty()) {
             return Optional.empty();
         }
         try {
             String secret = secretSource.get().get();
             if (!secret.matches("[!-~]{16," + MAX_SECRET_BYTES + "}")) {
-                throw new LinkFault(Kind.NO_SECRET);
+                throw new FinanceLinkException(Kind.NO_SECRET);
             }
             return Optional.of(secret);
         } catch (SettingException e) {
-            throw new LinkFault(Kind.NO_SECRET);
+            throw new FinanceLinkException(Kind.NO_SECRET);
         }
     }
 
-    /** The client's own timeout ends with the headers, so a body that trickles would hold the thread for good. */
-    private HttpResponse<byte[]> send(HttpRequest.Builder request) throws LinkFault {
-        CompletableFuture<HttpResponse<byte[]>> answer = client.sendAsync(request.build(), head -> new BoundedBody());
+    /** The client's timeout covers only the headers, so a slow body would block the thread indefinitely. */
+    private HttpResponse<byte[]> send(HttpRequest.Builder request) throws FinanceLinkException {
+        CompletableFuture<HttpResponse<byte[]>> response = client.sendAsync(request.build(), head -> new BoundedBody());
         try {
-            return answer.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+            return response.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
-            throw new LinkFault(Kind.TOO_SLOW);
+            throw new FinanceLinkException(Kind.TOO_SLOW);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new LinkFault(Kind.UNREACHABLE);
+            throw new FinanceLinkException(Kind.UNREACHABLE);
         } catch (ExecutionException e) {
             boolean isTls = Stream.<Throwable>iterate(e, cause -> cause != null, Throwable::getCause)
                     .anyMatch(SSLException.class::isInstance);
-            throw new LinkFault(isTls ? Kind.UNTRUSTED : Kind.UNREACHABLE);
+            throw new FinanceLinkException(isTls ? Kind.UNTRUSTED : Kind.UNREACHABLE);
         } finally {
-            answer.cancel(true);
+            response.cancel(true);
         }
     }
 
     /** Status 202 promises nothing, so it is no success. */
-    private static JsonNode success(HttpResponse<byte[]> answer) throws LinkFault {
-        int status = answer.statusCode();
+    private static JsonNode success(HttpResponse<byte[]> response) throws FinanceLinkException {
+        int status = response.statusCode();
         return switch (status) {
-            case 200, 201, 204 -> LinkJson.read(answer.body());
-            case 401, 403 -> throw new LinkFault(Kind.UNAUTHORISED, status);
-            case 301, 302, 303, 307, 308 -> throw new LinkFault(Kind.REDIRECTED, status);
-            default -> throw new LinkFault(Kind.ERROR_STATUS, status);
+            case 200, 201, 204 -> LinkJson.read(response.body());
+            case 401, 403 -> throw new FinanceLinkException(Kind.UNAUTHORISED, status);
+            case 301, 302, 303, 307, 308 -> throw new FinanceLinkException(Kind.REDIRECTED, status);
+            default -> throw new FinanceLinkException(Kind.ERROR_STATUS, status);
         };
     }
 
-    private static void requireKey(JsonNode answer, Parcel parcel) throws LinkFault {
-        if (!LinkJson.text(answer, "key").equals(parcel.key())) {
-            throw new LinkFault(Kind.BAD_ANSWER);
+    private static void requireKey(JsonNode response, OutgoingEntry parcel) throws FinanceLinkException {
+        if (!LinkJson.text(response, "key").equals(parcel.key())) {
+            throw new FinanceLinkException(Kind.BAD_ANSWER);
         }
     }
 }

@@ -22,7 +22,7 @@ final class LinkJson {
         return MAPPER.writerWithDefaultPrettyPrinter().writeValueAsBytes(value);
     }
 
-    /** A missing node for anything but one whole value. */
+    /** Returns a missing node unless the input is exactly one complete JSON value. */
     static JsonNode read(byte[] json) {
         try {
             return MAPPER.readTree(json);
@@ -31,7 +31,7 @@ final class LinkJson {
         }
     }
 
-    /** A member that is a text; else the empty text. */
+    /** Returns a string field, or an empty string if there is none. */
     static String text(JsonNode object, String name) {
         return object.path(name).isString() ? object.path(name).stringValue() : "";
     }

@@ -38,7 +38,7 @@ final class LinkSettings {
 
     private LinkSettings() {}
 
-    /** Checks the settings, and touches neither folder nor network: the node starts while the financial system is away. */
+    /** Validates the settings without accessing the folder or network, so the node starts even if the financial system is down. */
     static Optional<FinanceLink> read(Values values) {
         if (values.text(URL).isEmpty()) {
             return file(values, FOLDER)

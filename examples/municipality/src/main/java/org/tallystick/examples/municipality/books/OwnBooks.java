@@ -21,7 +21,7 @@ import org.tallystick.contracts.agreement.WorkRecords.InvoiceId;
 import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.examples.municipality.parties.PartyDirectory;
 
-/** Reads what the ledger has of this organisation's books. Safe for use by several threads; methods block. */
+/** Queries this organisation's accounting data on the ledger. Thread-safe; methods block. */
 record OwnBooks(Organisation organisation) {
     private static final String DUES = "select supplier_name, year_, number from ledger_agreement_dues where ";
     private static final String OF_EITHER_SIDE = "(client_name = ? or supplier_name = ?)";
@@ -64,7 +64,7 @@ record OwnBooks(Organisation organisation) {
     }
 
     BookPosting posting(long number) {
-        return kit().query(new PostingOf(party(), number)).orElseThrow(() -> Operation.refusal("NotFound"));
+        return kit().query(new PostingOf(party(), number)).orElseThrow(() -> Operation.rejection("NotFound"));
     }
 
     List<Long> setAside() {
@@ -102,7 +102,7 @@ record OwnBooks(Organisation organisation) {
         return dues(OF_EITHER_SIDE + open, party().name(), party().name());
     }
 
-    /** Whether this organisation, by its own word, has got all of an invoice that it has sent. */
+    /** Returns whether this organisation has reported one of its invoices as received in full. */
     boolean hasReceived(InvoiceId invoice) {
         return due(invoice)
                 .filter(due -> due.row().supplierWord().paid().equals(due.row().gross()))
@@ -134,10 +134,10 @@ record OwnBooks(Organisation organisation) {
     }
 
     Settled getSettlement(long number) {
-        return settlement(number).orElseThrow(() -> Operation.refusal("NotFound"));
+        return settlement(number).orElseThrow(() -> Operation.rejection("NotFound"));
     }
 
-    /** Proposals, and transfers that this organisation does not know as made. */
+    /** Returns proposals, and transfers that this organisation has not recorded as complete. */
     List<Settled> unfinished() {
         String condition =
                 "state <> 'DECLINED' and ((plan_payer_name = ? and (state = 'PROPOSED' or paid < plan_amount))"

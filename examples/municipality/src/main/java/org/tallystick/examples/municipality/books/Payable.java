@@ -10,7 +10,7 @@ import org.tallystick.examples.municipality.books.OwnBooks.Settled;
 import org.tallystick.model.Amount;
 
 /**
- * What a payment is noted on: an invoice or a credit note, or else the settlement that has it.
+ * The target of a payment: an invoice or credit note, or the settlement that includes it.
  *
  * @param reference of the invoice or settlement that the payment has named
  */
@@ -82,11 +82,11 @@ record Payable(String reference, Naming naming, Due due, Optional<Settled> settl
     }
 
     Amount paid(Party party) {
-        return settled.map(found -> found.row().wordOf(party))
-                .orElse(due.row().wordOf(party).paid());
+        return settled.map(found -> found.row().reportedBy(party))
+                .orElse(due.row().reportedBy(party).paid());
     }
 
-    /** The cents that have yet to move, by the party's word. */
+    /** Returns the cents outstanding according to the party's own records. */
     long open(Party party) {
         return settled.map(found -> found.plan().amount())
                         .orElse(due.row().gross())

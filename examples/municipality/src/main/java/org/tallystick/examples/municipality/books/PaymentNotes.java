@@ -15,8 +15,8 @@ import org.tallystick.examples.municipality.books.Payable.Naming;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
-/** Judges the payments of one statement or one reading of reports, and then notes those that fit. For one thread. */
-final class PaymentNotes {
+/** Validates the payments from one bank statement or batch of reports, and records those that match. Not thread-safe. */
+final class PaymentRecorder {
     private static final int FIRST_YEAR = 2000;
     private static final int LAST_YEAR = 2999;
 
@@ -26,13 +26,13 @@ final class PaymentNotes {
     private final Map<String, Long> taken = new HashMap<>();
 
     /** @param isReported whether the financial system has booked these payments itself */
-    PaymentNotes(OwnBooks books, boolean isReported) {
+    PaymentRecorder(OwnBooks books, boolean isReported) {
         this.books = books;
         this.isReported = isReported;
     }
 
     /**
-     * The same for a bank's entry, whether a statement or a report tells of it.
+     * Returns the deduplication key of a bank entry, which is the same for bank statements and reports.
      *
      * @param repeat how many equal ones came before it in its statement
      */
@@ -59,7 +59,7 @@ final class PaymentNotes {
                     && earlier.get().amount().units() == Math.abs(cents);
             return isSame ? ReportOutcome.DUPLICATE : ReportOutcome.ID_REUSED;
         }
-        ReportOutcome outcome = judge(payable, cents, day);
+        ReportOutcome outcome = evaluate(payable, cents, day);
         if (!outcome.needsAttention()) {
             long settlement = payable.settled().map(Settled::number).orElse(0L);
             Amount amount = Amount.of(Math.abs(cents));
@@ -71,8 +71,8 @@ final class PaymentNotes {
         return outcome;
     }
 
-    /** What {@link #add} would say of a new payment. */
-    ReportOutcome judge(Payable payable, long cents, LocalDate day) {
+    /** Dry run of {@link #add} for a new payment. */
+    ReportOutcome evaluate(Payable payable, long cents, LocalDate day) {
         long open = open(payable);
         if (day.getYear() < FIRST_YEAR || day.getYear() > LAST_YEAR) {
             return ReportOutcome.UNREADABLE;
@@ -91,7 +91,7 @@ final class PaymentNotes {
         return cents == open ? ReportOutcome.NOTED : ReportOutcome.PART_PAYMENT;
     }
 
-    /** After a failure some may be noted. Their marks keep a second reading from noting them again. */
+    /** A failure may leave some payments recorded. Their deduplication keys make a retry safe. */
     void send(Clerk clerk) {
         clerk.callEach(
                 List.copyOf(pending.values()),

@@ -21,27 +21,27 @@ import org.tallystick.examples.municipality.books.Payable.Naming;
 import org.tallystick.model.Hash;
 
 /**
- * One reading of the financial system's reports. They are answered only when the ledger has them, so after a crash they are read
- * again, and found to be duplicates. For one thread.
+ * Processes one batch of reports from the financial system. Reports are acknowledged only once they are on the ledger, so after
+ * a crash they are read again and recognised as duplicates. Not thread-safe.
  */
 final class ReportIntake {
     private static final Pattern PLAIN_REFERENCE = Pattern.compile("[\\w./:-]*\\d[\\w./:-]*");
 
     private final OwnBooks books;
-    private final PaymentNotes payments;
+    private final PaymentRecorder payments;
     private final Set<InvoiceId> booked = new LinkedHashSet<>();
     private final Map<Hash, Discrepancy> discrepancies = new LinkedHashMap<>();
 
     private ReportIntake(OwnBooks books) {
         this.books = books;
-        this.payments = new PaymentNotes(books, /* isReported= */ true);
+        this.payments = new PaymentRecorder(books, /* isReported= */ true);
     }
 
-    /** Notes what fits, raises what does not, and returns an answer to each. */
-    static List<Answer> take(OwnBooks books, List<FinanceReport> reports, Clerk clerk) {
+    /** Records matching reports, raises discrepancies for the rest, and returns an acknowledgement for each. */
+    static List<Answer> process(OwnBooks books, List<FinanceReport> reports, Clerk clerk) {
         ReportIntake intake = new ReportIntake(books);
         List<Answer> answers = new ArrayList<>();
-        reports.forEach(report -> answers.add(new Answer(report.id(), intake.judge(report))));
+        reports.forEach(report -> answers.add(new Answer(report.id(), intake.evaluate(report))));
         if (!intake.booked.isEmpty()) {
             clerk.call(new NoteBooked(books.party(), List.copyOf(intake.booked)));
         }
@@ -50,19 +50,19 @@ final class ReportIntake {
         return answers;
     }
 
-    private ReportOutcome judge(FinanceReport report) {
+    private ReportOutcome evaluate(FinanceReport report) {
         LocalDate today = books.organisation().today();
         if (report instanceof Booked one) {
-            return kept(report, judgeBooking(one), one.reference(), 0, today);
+            return kept(report, evaluateBooking(one), one.reference(), 0, today);
         } else if (report instanceof Paid one) {
-            return kept(report, judgePayment(one), one.reference(), one.cents(), one.day());
+            return kept(report, evaluatePayment(one), one.reference(), one.cents(), one.day());
         } else if (report instanceof Refused one) {
             return kept(report, ReportOutcome.REFUSED, one.reference(), 0, today);
         }
         return kept(report, ReportOutcome.UNREADABLE, report.id(), 0, today);
     }
 
-    private ReportOutcome judgeBooking(Booked report) {
+    private ReportOutcome evaluateBooking(Booked report) {
         Optional<Payable> invoice = Payable.ofInvoice(books, report.reference());
         if (invoice.isEmpty()) {
             return ReportOutcome.UNKNOWN_NUMBER;
@@ -70,11 +70,11 @@ final class ReportIntake {
             return ReportOutcome.NUMBER_ALONE;
         }
         Due due = invoice.get().due();
-        boolean isNew = !due.row().wordOf(books.party()).booked() && booked.add(due.id());
+        boolean isNew = !due.row().reportedBy(books.party()).booked() && booked.add(due.id());
         return isNew ? ReportOutcome.NOTED : ReportOutcome.DUPLICATE;
     }
 
-    private ReportOutcome judgePayment(Paid report) {
+    private ReportOutcome evaluatePayment(Paid report) {
         Optional<Payable> payable = Payable.named(books, report.reference());
         if (payable.isEmpty()) {
             return ReportOutcome.UNKNOWN_NUMBER;

@@ -1,6 +1,6 @@
 package org.tallystick.examples.municipality.books;
 
-/** What became of a booking or payment that a financial system or a bank has reported. */
+/** The result of processing a booking or payment reported by a financial system or bank. */
 public enum ReportOutcome {
     /** It is on the ledger now. */
     NOTED,
@@ -18,7 +18,7 @@ public enum ReportOutcome {
     WRONG_DIRECTION,
     /** The money went to another account than the one that was approved. It is not noted. */
     WRONG_ACCOUNT,
-    /** A part came from another account than the debtor's. It is not noted, since that would keep the debtor from paying. */
+    /** A partial payment came from a third party's account. It is not recorded, as that would prevent the debtor from paying. */
     PART_OF_STRANGER,
     /** Another payment has covered all of it. */
     ALREADY_PAID,
@@ -37,7 +37,7 @@ public enum ReportOutcome {
     /** It has an invoice's number without the code, so it may be for a lost invoice with that number. It is not noted. */
     NUMBER_ALONE;
 
-    /** Whether a person has to look into it. */
+    /** Returns whether manual review is needed. */
     public boolean needsAttention() {
         return this != NOTED && this != PART_PAYMENT && this != DUPLICATE;
     }

@@ -16,7 +16,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
 
-/** What the pages ask about paying and netting. Cents include VAT, and are negative for what the organisation owes or pays. */
+/** Operations for payments and netting. Amounts are in cents including VAT, and negative when the organisation owes or pays. */
 public final class SettlementOperations {
     private SettlementOperations() {}
 
@@ -52,7 +52,7 @@ public final class SettlementOperations {
             Optional<Long> netting,
             boolean isPrepared) {}
 
-    /** An invoice or a credit note, with the cents that have moved by this organisation's word and by the other party's. */
+    /** An invoice or credit note, with the cents paid according to this organisation and according to the other party. */
     public record OpenItem(
             InvoiceId id,
             String reference,
@@ -62,7 +62,7 @@ public final class SettlementOperations {
             long ownWord,
             long otherWord) {}
 
-    /** Where a settlement is, for this organisation. */
+    /** A settlement's status for this organisation. */
     public enum SettlementStage {
         /** The other party proposes a netting. */
         TO_SIGN,
@@ -80,7 +80,7 @@ public final class SettlementOperations {
         SENT,
         /** The other party is to pay. */
         AWAITED,
-        /** All of it has moved, by this organisation's word. */
+        /** Paid in full, according to this organisation. */
         PAID
     }
 
@@ -135,7 +135,7 @@ public final class SettlementOperations {
     /** A pain.001. */
     public record TransferFile(String name, Blob content) {}
 
-    /** Notes the payments in a camt.053 or camt.054, or in a ZIP of them. Harmless to repeat. */
+    /** Records the payments in a camt.053 or camt.054 file, or a ZIP of them. Idempotent. */
     public record ImportStatement(Blob file) implements Operation.Write<StatementResult> {}
 
     /** The transfers that name a reference, and the number of the others. */
@@ -147,6 +147,6 @@ public final class SettlementOperations {
     /** A discrepancy with the id of its dossier. */
     public record OpenDiscrepancy(Hash id, Discrepancy found) {}
 
-    /** A person has dealt with a discrepancy. */
+    /** Marks a discrepancy as resolved. */
     public record CloseDiscrepancy(Hash id) implements Operation.Write<Void> {}
 }

@@ -27,7 +27,7 @@ import org.tallystick.examples.municipality.books.SettlementOperations.Settlemen
 import org.tallystick.examples.municipality.books.SettlementOperations.SettlementStage;
 import org.tallystick.examples.municipality.books.SettlementOperations.SettlementView;
 
-/** What the screens show of debts and settlements. */
+/** Builds the UI views of debts and settlements. */
 record SettlementViews(OwnBooks books) {
     private static final int NEWEST = 100;
 
@@ -68,10 +68,10 @@ record SettlementViews(OwnBooks books) {
         return new SettlementDetails(
                 viewOf(settled),
                 books.accountOf(plan.payee(), plan.profile()),
-                settled.row().wordOf(books.party()).units(),
+                settled.row().reportedBy(books.party()).units(),
                 other.isOutside()
                         ? Optional.empty()
-                        : Optional.of(settled.row().wordOf(other).units()),
+                        : Optional.of(settled.row().reportedBy(other).units()),
                 files.handoutOf(settled.row().order())
                         .filter(found -> files.isHandedOut(settled))
                         .map(Version::at),
@@ -102,7 +102,7 @@ record SettlementViews(OwnBooks books) {
             SettlementStage waiting =
                     row.by().equals(books.party()) ? SettlementStage.PROPOSED : SettlementStage.TO_SIGN;
             return isPossible(row.plan()) ? waiting : SettlementStage.OVERTAKEN;
-        } else if (row.wordOf(books.party()).equals(row.plan().amount())) {
+        } else if (row.reportedBy(books.party()).equals(row.plan().amount())) {
             return SettlementStage.PAID;
         } else if (row.plan().payee().equals(books.party())) {
             return SettlementStage.AWAITED;
@@ -143,8 +143,8 @@ record SettlementViews(OwnBooks books) {
                 BookEntries.kindOf(due, own),
                 due.row().payBy(),
                 due.row().centsFor(own),
-                due.row().wordOf(own).paid().units(),
-                due.row().wordOf(due.otherThan(own)).paid().units());
+                due.row().reportedBy(own).paid().units(),
+                due.row().reportedBy(due.otherThan(own)).paid().units());
     }
 
     private long centsOf(SettlementPlan plan) {

@@ -22,15 +22,15 @@ import org.tallystick.examples.municipality.books.SettlementOperations.Statement
 import org.tallystick.model.Hash;
 
 /**
- * One upload of bank statements. A transfer is matched by a reference, never by its amount alone. The file is not kept, since most of
- * it is about others. For one thread.
+ * Processes one upload of bank statements. Transfers are matched by reference, never by amount alone. The file is not stored,
+ * because most of it concerns third parties. Not thread-safe.
  */
 final class StatementIntake {
-    /** The most invoices that one transfer's text can name. */
+    /** Maximum number of invoices referenced by one transfer. */
     private static final int MAX_NAMED = 20;
 
     private final OwnBooks books;
-    private final PaymentNotes payments;
+    private final PaymentRecorder payments;
     private final Map<Hash, Integer> seen = new HashMap<>();
     private final Map<Hash, Discrepancy> discrepancies = new LinkedHashMap<>();
     private final List<MatchedTransfer> matched = new ArrayList<>();
@@ -39,16 +39,16 @@ final class StatementIntake {
 
     private StatementIntake(OwnBooks books) {
         this.books = books;
-        this.payments = new PaymentNotes(books, /* isReported= */ false);
+        this.payments = new PaymentRecorder(books, /* isReported= */ false);
     }
 
-    static StatementResult take(OwnBooks books, byte[] file, Clerk clerk) {
+    static StatementResult process(OwnBooks books, byte[] file, Clerk clerk) {
         StatementIntake intake = new StatementIntake(books);
         int transfers = 0;
         for (BankStatement statement : ownStatements(books, file)) {
             intake.seen.clear();
             List<BankTransfer> all = BankTransfer.in(statement);
-            all.forEach(intake::judge);
+            all.forEach(intake::reconcile);
             transfers += all.size();
         }
         intake.payments.send(clerk);
@@ -69,12 +69,12 @@ final class StatementIntake {
                     "StatementUnbalanced");
             return own;
         } catch (UnreadableFileException e) {
-            throw Operation.refusal("BankFile." + e.problem(), "place", e.place());
+            throw Operation.rejection("BankFile." + e.problem(), "place", e.location());
         }
     }
 
     /** A payer's own EndToEndId may look like a number of ours, so numbers count there only if the text has none. */
-    private void judge(BankTransfer transfer) {
+    private void reconcile(BankTransfer transfer) {
         String references = String.join(" ", transfer.references());
         List<TransferNumber> ours = books.references().transfersIn(references);
         ours = ours.isEmpty() ? books.references().transfersIn(transfer.text()) : ours;
@@ -91,7 +91,7 @@ final class StatementIntake {
     }
 
     private List<PrintedNumber> numbersIn(String text) {
-        return BookReferences.numbersIn(BookReferences.withWholeReferences(text, this::isKnown));
+        return BookReferences.numbersIn(BookReferences.withRepairedReferences(text, this::isKnown));
     }
 
     private boolean isKnown(PrintedNumber named) {
@@ -235,10 +235,10 @@ final class StatementIntake {
         } else if (isOfOldFile) {
             ReportOutcome outcome = payments.add(mark, payable, cents, transfer.day());
             return outcome.needsAttention() ? outcome : ReportOutcome.OLD_FILE;
-        } else if (cents > 0 && cents < payments.open(payable) && isFromStranger(transfer, payable)) {
+        } else if (cents > 0 && cents < payments.open(payable) && isFromThirdParty(transfer, payable)) {
             return ReportOutcome.PART_OF_STRANGER;
         } else if (mayBeForAnotherDebt(transfer, payable, cents)) {
-            ReportOutcome outcome = payments.judge(payable, cents, transfer.day());
+            ReportOutcome outcome = payments.evaluate(payable, cents, transfer.day());
             return outcome.needsAttention() ? outcome : ReportOutcome.NUMBER_ALONE;
         }
         return payments.add(mark, payable, cents, transfer.day());
@@ -250,7 +250,7 @@ final class StatementIntake {
                 && (cents != payments.open(payable) || !hasAccountOfOtherParty(transfer, payable));
     }
 
-    private boolean isFromStranger(BankTransfer transfer, Payable payable) {
+    private boolean isFromThirdParty(BankTransfer transfer, Payable payable) {
         String account = transfer.debtorAccount();
         return !account.isEmpty() && !books.hasAccount(payable.due().otherThan(books.party()), account);
     }

@@ -54,8 +54,8 @@ record TransferFiles(OwnBooks books) {
     }
 
     /**
-     * Whether a file may have it: neither side knows of a payment, and the account that was approved is still the payee's. A transfer
-     * that no bank takes stays out, so that its payee does not hold up the others.
+     * Returns whether the transfer may be included in a file: neither side has recorded a payment, and the approved account is
+     * still the payee's. A transfer that banks would reject is excluded, so that it does not block the others.
      */
     boolean mayBeSent(Settled settled) {
         Party payee = settled.plan().payee();
@@ -69,8 +69,8 @@ record TransferFiles(OwnBooks books) {
                 && approved.equals(books.accountOf(payee, present.version()));
     }
 
-    TransferFile download(FetchTransferFile wish, WriteRequest request) {
-        Settled asked = books.getSettlement(wish.settlement());
+    TransferFile download(FetchTransferFile operation, WriteRequest request) {
+        Settled asked = books.getSettlement(operation.settlement());
         Hash order = asked.row().order();
         boolean isRunning = books.kit()
                 .orders()
@@ -88,7 +88,7 @@ record TransferFiles(OwnBooks books) {
         if (earlier.isPresent()) {
             List<Long> fixed = earlier.get().value().settlements();
             Operation.require(numbers.containsAll(fixed) && fixed.contains(asked.number()), "FileOutdated");
-            Operation.require(wish.again(), "FileFetchedBefore");
+            Operation.require(operation.again(), "FileFetchedBefore");
         }
         Version<TransferHandout> handout =
                 earlier.orElseGet(() -> request.file(Edit.create(idOf(order), new TransferHandout(numbers))));
@@ -99,7 +99,7 @@ record TransferFiles(OwnBooks books) {
         LocalDate execution = PaymentFile.businessDayFrom(Town.day(handout.at()).plusDays(1));
         PaymentFile file =
                 new PaymentFile(BookReferences.ofFile(order), handout.at(), execution, debtorAt(handout.at()), credits);
-        return new TransferFile(file.id() + ".xml", Blob.of(Bytes.wrap(file.toXml(wish.version()))));
+        return new TransferFile(file.id() + ".xml", Blob.of(Bytes.wrap(file.toXml(operation.version()))));
     }
 
     private Hash idOf(Hash order) {
@@ -111,7 +111,7 @@ record TransferFiles(OwnBooks books) {
         return new Debtor(own.name(), new Iban(own.iban()), "", own.street(), own.postcode(), own.city(), "NL");
     }
 
-    /** The reference stands first, since a bank cuts a long text. */
+    /** The reference comes first, because banks truncate long texts. */
     private Credit creditOf(Settled settled) {
         SettlementPlan plan = settled.plan();
         Particulars payee = books.directory().get(plan.payee(), plan.profile());

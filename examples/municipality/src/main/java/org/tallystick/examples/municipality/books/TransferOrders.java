@@ -60,12 +60,12 @@ final class TransferOrders {
                 .toList();
     }
 
-    Draft pay(PreparePayments wish, WriteRequest request) {
-        SettlementPlans plans = SettlementPlans.of(books).until(wish.until());
+    Draft pay(PreparePayments operation, WriteRequest request) {
+        SettlementPlans plans = SettlementPlans.of(books).until(operation.until());
         List<Step> steps = plans.counterparties().stream()
-                .filter(payee -> wish.payees().isEmpty()
+                .filter(payee -> operation.payees().isEmpty()
                         ? !isSuspended(payee)
-                        : wish.payees().contains(payee))
+                        : operation.payees().contains(payee))
                 .flatMap(payee -> plans.payment(payee).stream())
                 .limit(MAX_PAYEES)
                 .map(plan -> {
@@ -84,29 +84,29 @@ final class TransferOrders {
                 .isPresent();
     }
 
-    Draft propose(PrepareNetting wish, WriteRequest request) {
+    Draft propose(PrepareNetting operation, WriteRequest request) {
         SettlementPlan plan = SettlementPlans.of(books)
-                .until(wish.until())
-                .netting(wish.other())
-                .orElseThrow(() -> Operation.refusal("NothingToNet"));
+                .until(operation.until())
+                .netting(operation.other())
+                .orElseThrow(() -> Operation.rejection("NothingToNet"));
         boolean isProposed = books.unfinished().stream()
                 .anyMatch(other -> other.row().state() == TermsState.PROPOSED
-                        && other.plan().otherThan(books.party()).equals(wish.other())
+                        && other.plan().otherThan(books.party()).equals(operation.other())
                         && views.isPossible(other.plan()));
         Operation.require(!isProposed, "NettingProposed");
         return request.prepare(net, Step.of(new SettleInvoices(books.party(), 0, plan)));
     }
 
-    Draft sign(SignNetting wish, WriteRequest request) {
-        Settled proposal = books.getSettlement(wish.settlement());
+    Draft sign(SignNetting operation, WriteRequest request) {
+        Settled proposal = books.getSettlement(operation.settlement());
         Operation.require(views.stageOf(proposal) == SettlementStage.TO_SIGN, "NettingNotOpen");
         return request.prepare(net, Step.of(new SettleInvoices(books.party(), proposal.number(), proposal.plan())));
     }
 
-    Draft undo(PrepareUndo wish, WriteRequest request) {
+    Draft undo(PrepareUndo operation, WriteRequest request) {
         Party own = books.party();
         Payable payable =
-                Payable.named(books, wish.reference().strip()).orElseThrow(() -> Operation.refusal("NotFound"));
+                Payable.named(books, operation.reference().strip()).orElseThrow(() -> Operation.rejection("NotFound"));
         Optional<SettlementRow> row = payable.settled().map(Settled::row);
         Optional<SettlementRow> toRepeat = row.filter(found ->
                 found.plan().payer().equals(own) && !found.plan().amount().isZero());

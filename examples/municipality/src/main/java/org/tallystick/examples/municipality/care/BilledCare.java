@@ -15,7 +15,10 @@ import org.tallystick.examples.municipality.care.CareBill.CareLine;
 import org.tallystick.examples.municipality.care.CareOperations.Billing;
 import org.tallystick.model.Hash;
 
-/** What statements have billed of a case, by the ledger and this node's own copies of their lines. At both parties' nodes. */
+/**
+ * Computes how much of a case has been billed, from the ledger and local copies of the work statement lines. Used by both
+ * parties.
+ */
 record BilledCare(Kit kit) {
     /** The supplier keeps the lines where the statement says. The insurer may have two copies, if its task and a person raced. */
     Optional<CareBill> ownCopy(WorkRow work) {

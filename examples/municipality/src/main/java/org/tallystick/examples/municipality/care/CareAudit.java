@@ -22,14 +22,14 @@ import org.tallystick.examples.municipality.statements.LineFault;
 import org.tallystick.model.Hash;
 
 /**
- * Says whether the lines of an open statement of care are what it claims. The insurer's node applies it by itself, and trusts only
- * the ledger: the contract has checked the signatures of mothers and midwives, and this checks that they cover these hours.
+ * Validates the lines of an open care work statement. The insurer's node runs it automatically and trusts only the ledger: the
+ * contract has verified the signatures of mothers and midwives, and this class checks that they cover the billed hours.
  *
  * @param beside bills that count as billed, though this node has no copy of them yet
  */
 record CareAudit(Kit kit, BilledCare billed, Collection<CareBill> beside) {
-    /** A fault that is not that of one case. */
-    static Optional<LineFault> faultOfWhole(CareBill bill, WorkRow work) {
+    /** Returns an error in the bill as a whole rather than in one case. */
+    static Optional<LineFault> faultOfBill(CareBill bill, WorkRow work) {
         WorkEntry entry = work.entry();
         if (!bill.supplier().equals(work.host()) || !bill.cases().equals(entry.cases())) {
             return Optional.of(LineFault.MALFORMED);
@@ -82,7 +82,7 @@ record CareAudit(Kit kit, BilledCare billed, Collection<CareBill> beside) {
         return faultOfHours(line, bill);
     }
 
-    /** What can be checked before there is a statement. The care organisation's node asks it too. */
+    /** The checks that need no work statement. The care organisation's node runs them too. */
     Optional<LineFault> faultOfHours(CareLine line, CareBill bill) {
         if (!isWellFormed(line)) {
             return Optional.of(LineFault.MALFORMED);
@@ -100,13 +100,13 @@ record CareAudit(Kit kit, BilledCare billed, Collection<CareBill> beside) {
         return kit.query(new CaseOf(key)).standing();
     }
 
-    /** The quarters of the reminders whose term has run out. */
+    /** Returns the quarter hours covered by reminders whose response period has expired. */
     private int silent(CareLine line, String supplier) {
         CareCases cases = new CareCases(kit);
         return line.notices().stream()
                 .filter(notice -> {
                     Hash hash = CareHashes.notice(notice.salt(), line.careCase(), notice.quarters());
-                    return cases.ageOf(supplier, hash).compareTo(CareCases.SILENCE) >= 0;
+                    return cases.ageOf(supplier, hash).compareTo(CareCases.RESPONSE_PERIOD) >= 0;
                 })
                 .mapToInt(SaltedQuarters::quarters)
                 .sum();

@@ -37,7 +37,7 @@ public record CareBill(Hash salt, String supplier, List<CareLine> lines) {
      * @param signed what the mother's consent on the ledger commits to
      * @param indicated before anything is taken off
      * @param takenOff for days in hospital, and for what earlier organisations have used of the indication
-     * @param extras the words of midwives
+     * @param extras midwives' attestations
      * @param notices the reminders after which silence has accepted visits
      * @param quarters all care of this case
      * @param before what earlier statements have billed of it
@@ -70,7 +70,7 @@ public record CareBill(Hash salt, String supplier, List<CareLine> lines) {
                     before);
         }
 
-        /** What this statement adds; less than nothing for some corrections. */
+        /** Returns the quarter hours that this work statement adds; negative for some corrections. */
         int billed() {
             return quarters - before;
         }

@@ -33,18 +33,18 @@ import org.tallystick.contracts.agreement.WorkRecords.WorkList;
 import org.tallystick.contracts.agreement.WorkRecords.WorkState;
 import org.tallystick.examples.municipality.care.CareBill.CareLine;
 import org.tallystick.examples.municipality.care.CareCase.Phase;
-import org.tallystick.examples.municipality.care.CareCases.KeptCase;
+import org.tallystick.examples.municipality.care.CareCases.StoredCase;
 import org.tallystick.examples.municipality.care.CareOperations.Billing;
 import org.tallystick.examples.municipality.care.CareOperations.CareParty;
 import org.tallystick.model.Hash;
 
 /**
- * Puts closed cases into one statement. A case belongs to no period and to no agreement: it is billed in the period in which enough
- * cases are ready, so the period tells little about the days of care. The staff who sign see only the total.
+ * Batches closed cases into a work statement. A case is tied to no period or agreement: it is billed when enough cases are
+ * ready, so the period reveals little about the dates of care. Signers see only the total.
  */
 public final class CareBilling {
     /** So that the lines fit a dossier, unless the terms ask for more. */
-    private static final int CASES_AT_ONCE = 25;
+    private static final int CASES_PER_BILL = 25;
 
     private static final int BILLS_SHOWN = 24;
 
@@ -53,7 +53,7 @@ public final class CareBilling {
     private final CareParties parties;
     private final BilledCare billed;
 
-    /** Asks what can be billed under each agreement for care of which this organisation is the supplier. */
+    /** Lists what can be billed under each care agreement in which this organisation is the supplier. */
     public record CareToBill() implements Operation.Read<List<CareProposal>> {}
 
     /**
@@ -64,10 +64,10 @@ public final class CareBilling {
      */
     public record CareProposal(Hash agreement, CareParty insurer, int ready, int minimum, Optional<WorkEntry> entry) {}
 
-    /** Relays the statement of a proposal, with the mothers' consents and the lines for the insurer. Answers with its id. */
+    /** Relays a proposed work statement, with the mothers' consents and the lines for the insurer. Returns its id. */
     public record PrepareCareBill(Signed<WorkList> signed) implements Operation.Write<Hash> {}
 
-    /** Asks for the lines of the last statements of care that this organisation has received. */
+    /** Returns the lines of the latest care work statements received. */
     public record ReceivedCare() implements Operation.Read<List<ReceivedBill>> {}
 
     /** A bill as the insurer's staff read it. */
@@ -76,12 +76,12 @@ public final class CareBilling {
     /**
      * A case on it, in quarters of an hour.
      *
-     * @param unsigned the part of the quarters that rests on silence, and so on the care organisation's word
+     * @param unsigned the part of the quarters accepted by silence, and so attested only by the care organisation
      */
     public record ReceivedLine(
             String insured, YearMonth due, int indicated, int extra, int quarters, int unsigned, int before) {}
 
-    private record ReadyCase(KeptCase kept, CareLine line, Optional<Hash> last) {
+    private record ReadyCase(StoredCase kept, CareLine line, Optional<Hash> last) {
         Signed<CareConsent> consent() {
             return kept.now().keys().consent().orElseThrow();
         }
@@ -123,7 +123,7 @@ public final class CareBilling {
         WorkEntry entry = entries.get(0);
         AgreementRow row = kit.query(new AgreementOf(entry.agreement())).orElseThrow();
         DraftBill draft = draft(entry.agreement(), row, readyFor(row.client().name()))
-                .orElseThrow(() -> Operation.refusal("TooFewClosedCases"));
+                .orElseThrow(() -> Operation.rejection("TooFewClosedCases"));
         Operation.require(draft.entry().equals(entry), "Overtaken");
         try {
             request.file(
@@ -168,7 +168,7 @@ public final class CareBilling {
     private List<ReadyCase> readyFor(String insurer) {
         List<ReadyCase> ready = new ArrayList<>();
         HeldCases held = new HeldCases(kit, billed);
-        for (KeptCase kept : cases.with(CareCase.BY_PHASE, Phase.CLOSED)) {
+        for (StoredCase kept : cases.with(CareCase.BY_PHASE, Phase.CLOSED)) {
             CareCase care = kept.now();
             if (care.mother().insurer().equals(insurer) && care.keys().consent().isPresent()) {
                 Billing billing = billed.of(care);
@@ -198,7 +198,7 @@ public final class CareBilling {
             Set<ReadyCase> chosen = Stream.of(fresh.subList(0, minimum), ready)
                     .flatMap(List::stream)
                     .distinct()
-                    .limit(Math.max(minimum, CASES_AT_ONCE))
+                    .limit(Math.max(minimum, CASES_PER_BILL))
                     .collect(Collectors.toSet());
             return ready.stream().filter(chosen::contains).toList();
         }
@@ -255,7 +255,7 @@ public final class CareBilling {
     }
 
     /** Takes cases that need no more billing off the office's list. After a credit, the office closes them again. */
-    void fileAway(Clerk clerk) {
+    void archiveBilled(Clerk clerk) {
         Clerk.forEach(cases.with(CareCase.BY_PHASE, Phase.CLOSED), kept -> {
             CareCase care = kept.now();
             Billing billing = billed.of(care);

@@ -21,8 +21,8 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.MaxItems;
 
 /**
- * The dossier of one mother's care week at one organisation. Immutable; a method returns the changed case, or refuses the operation
- * with a reason. Who may call which is decided by {@code CareSteps} and {@code MotherDesk}.
+ * The dossier of one mother's care week at one organisation. Immutable; methods return an updated copy or reject the operation
+ * with a reason. Authorisation is checked in {@code CareSteps} and {@code MotherHandler}.
  */
 public record CareCase(
         CaseIds ids,
@@ -36,7 +36,7 @@ public record CareCase(
     static final int MAX_VISIT_QUARTERS = 48;
 
     /** After this time only the office enters a visit. */
-    static final Duration CARERS_TERM = Duration.ofDays(7);
+    static final Duration CARER_ENTRY_WINDOW = Duration.ofDays(7);
 
     static final Index<CareCase> BY_KEY = Index.unique(
             CareCase.class,
@@ -80,7 +80,7 @@ public record CareCase(
         }
     }
 
-    /** How far a case is. */
+    /** The lifecycle phase of a case. */
     public enum Phase {
         /** Visits can be entered. */
         OPEN,
@@ -93,9 +93,9 @@ public record CareCase(
     }
 
     /**
-     * That another organisation has taken over.
+     * A handover to another organisation.
      *
-     * @param code with which that finds the handover
+     * @param code with which that organisation retrieves the handover
      */
     public record Departure(String to, String code, int quarters, Instant until) {}
 
@@ -111,7 +111,7 @@ public record CareCase(
         return course.phase() == Phase.OPEN;
     }
 
-    /** What can still be given. */
+    /** Returns the remaining quarter hours. */
     int left() {
         return indication.allowed() - log.claimed();
     }
@@ -136,7 +136,7 @@ public record CareCase(
         return new CareCase(ids, mother, team, next, indication, log, course).withTeam(team);
     }
 
-    /** It ends her phone, and so the terms within which she must answer. */
+    /** A new letter deactivates her phone, and so cancels any running response periods. */
     CareCase withLetter(AccountId code, PrintedLetter letter) {
         return withKeys(keys.withLetter(code, letter)).withLog(log.withoutTerms());
     }
@@ -229,7 +229,7 @@ public record CareCase(
         Operation.require(!indication.isInHospital(day), "InHospital");
         Operation.require(!line.end().isAfter(line.enteredAt().plus(VisitLog.QUARTER)), "CareInFuture");
         Operation.require(
-                line.byOffice() || !line.enteredAt().isAfter(line.end().plus(CARERS_TERM)), "VisitTooLate");
+                line.byOffice() || !line.enteredAt().isAfter(line.end().plus(CARER_ENTRY_WINDOW)), "VisitTooLate");
         Operation.require(!line.start().isBefore(indication.earlier().until()), "BeforeHandover");
     }
 
@@ -254,7 +254,7 @@ public record CareCase(
     /** Closes the case, and fixes the hours that the next organisation subtracts. */
     CareCase handedOver(String code) {
         Operation.require(course.departure().isEmpty(), "HandedOver");
-        MoveWish wish = keys.move().orElseThrow(() -> Operation.refusal("NoMoveConsent"));
+        MoveWish wish = keys.move().orElseThrow(() -> Operation.rejection("NoMoveConsent"));
         Optional<Departure> departure = Optional.of(new Departure(wish.to(), code, log.counted(), log.end()));
         Phase phase = isOpen() ? closed().course().phase() : course.phase();
         return new CareCase(ids, mother, team, keys, indication, log, new Course(phase, departure));

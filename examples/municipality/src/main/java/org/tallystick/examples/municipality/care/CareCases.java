@@ -21,20 +21,20 @@ import org.tallystick.examples.municipality.care.CareCase.Phase;
 import org.tallystick.examples.municipality.care.VisitLog.Reminder;
 import org.tallystick.model.Hash;
 
-/** Reads cases as they stand now: a term that has run out counts at once, and is filed with the next change. */
+/** Loads cases in their current state. An expired response period takes effect immediately, and is persisted with the next change. */
 record CareCases(Kit kit) {
-    /** How long a mother has after a reminder. It stands still while the contract is stopped. */
-    static final Duration SILENCE = Duration.ofDays(7);
+    /** A mother's response period after a reminder. Suspended while the contract is paused. */
+    static final Duration RESPONSE_PERIOD = Duration.ofDays(7);
 
     /** A case, and the version from which it was read. */
-    record KeptCase(Version<CareCase> version, CareCase now) {
+    record StoredCase(Version<CareCase> version, CareCase now) {
         Hash id() {
             return version.id();
         }
 
         /** Files a changed case. */
-        KeptCase save(CareCase next, Clerk clerk, Call<?>... with) {
-            return next.equals(now) ? this : new KeptCase(clerk.file(version.revise(next), with), next);
+        StoredCase save(CareCase next, Clerk clerk, Call<?>... with) {
+            return next.equals(now) ? this : new StoredCase(clerk.file(version.revise(next), with), next);
         }
     }
 
@@ -42,19 +42,19 @@ record CareCases(Kit kit) {
         return Town.day(kit.now());
     }
 
-    KeptCase get(Hash id) {
+    StoredCase get(Hash id) {
         return current(kit.dossiers().get(id, CareCase.class));
     }
 
-    List<KeptCase> with(Index<CareCase> index, Object value) {
-        return Versions.<CareCase>onEveryPage(after -> kit.dossiers().lookup(index, value, after, Dossiers.MAX_PAGE))
+    List<StoredCase> with(Index<CareCase> index, Object value) {
+        return Versions.<CareCase>collectPages(after -> kit.dossiers().lookup(index, value, after, Dossiers.MAX_PAGE))
                 .stream()
                 .map(this::current)
                 .toList();
     }
 
     /** The cases with a name or number; for an empty text those that are open or closed. */
-    List<KeptCase> search(String text, int max) {
+    List<StoredCase> search(String text, int max) {
         if (text.isBlank()) {
             return Stream.of(Phase.OPEN, Phase.CLOSED)
                     .flatMap(phase -> with(CareCase.BY_PHASE, phase).stream())
@@ -65,28 +65,28 @@ record CareCases(Kit kit) {
                 .toList();
     }
 
-    private KeptCase current(Version<CareCase> version) {
+    private StoredCase current(Version<CareCase> version) {
         CareCase kept = version.value();
         VisitLog log =
                 kept.log().afterSilence(reminder -> termLeft(kept, reminder).isZero());
-        return new KeptCase(version, kept.withLog(log));
+        return new StoredCase(version, kept.withLog(log));
     }
 
-    /** What remains of a reminder's term, by the ledger's record of it. */
+    /** Returns the remaining response period of a reminder, according to the ledger. */
     Duration termLeft(CareCase kept, Reminder reminder) {
         Hash notice = CareHashes.notice(reminder.salt(), kept.ids().onLedger(), reminder.quarters());
-        Duration left = SILENCE.minus(ageOf(kit.organisation(), notice));
+        Duration left = RESPONSE_PERIOD.minus(ageOf(kit.organisation(), notice));
         return left.isNegative() ? Duration.ZERO : left;
     }
 
-    /** How long a notice has stood on the ledger outside stops; zero if it is not there. */
+    /** Returns how long a notice has been on the ledger, excluding pauses; zero if it is absent. */
     Duration ageOf(String supplier, Hash notice) {
         return kit.query(new NoticeAge(new CareKey(supplier, notice), kit.now()));
     }
 
-    /** Refuses a second case of one birth, unless the first has moved away. */
+    /** Rejects a second case for the same birth, unless the first was handed over. */
     void requireOnlyCase(Mother mother, Optional<Hash> own) {
-        for (KeptCase other : with(CareCase.BY_INSURED, mother.insured())) {
+        for (StoredCase other : with(CareCase.BY_INSURED, mother.insured())) {
             Mother known = other.now().mother();
             Operation.require(
                     own.equals(Optional.of(other.id()))

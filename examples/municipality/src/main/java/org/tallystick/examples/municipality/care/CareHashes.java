@@ -12,7 +12,7 @@ import org.tallystick.model.Hash;
  * those that a person signs in {@code care/hashes.js}.
  */
 public final class CareHashes {
-    /** The end of every consent. The ledger shows it, so an end near the day of signing would give that day away. */
+    /** The expiry of every consent. It is on-chain, so a value relative to the signing date would reveal that date. */
     public static final Instant CONSENT_END = Instant.parse("2200-01-01T00:00:00Z");
 
     private static final int NUMBER_DIGITS = 15;
@@ -33,12 +33,12 @@ public final class CareHashes {
         return Long.parseLong(log.toHex().substring(0, NUMBER_DIGITS), 16);
     }
 
-    /** What a midwife signs. */
+    /** Returns the commitment that a midwife signs for extra hours. */
     public static Hash word(Hash salt, Hash careCase, int quarters) {
         return of("care word " + salt.toHex() + " " + careCase.toHex() + " " + quarters);
     }
 
-    /** What the ledger has of a reminder. */
+    /** Returns the on-chain commitment to a reminder. */
     static Hash notice(Hash salt, Hash careCase, int quarters) {
         return of("care notice " + salt.toHex() + " " + careCase.toHex() + " " + quarters);
     }

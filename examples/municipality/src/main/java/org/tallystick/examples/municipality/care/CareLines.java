@@ -18,7 +18,7 @@ import org.tallystick.examples.municipality.statements.LineKind;
 import org.tallystick.examples.municipality.statements.Timesheet;
 import org.tallystick.model.Hash;
 
-/** The lines of statements of care. The screens of statements show only their total. For one thread. */
+/** The line type for care work statements, whose screens show only the total. Not thread-safe. */
 public final class CareLines implements LineKind {
     private final Kit kit;
     private final BilledCare billed;
@@ -27,9 +27,9 @@ public final class CareLines implements LineKind {
     private final Map<Hash, CareBill> received = new HashMap<>();
 
     /** The lines of open statements that have no fault. One verdict can accept several, before any has been copied. */
-    private final Map<Hash, CareBill> sound = new HashMap<>();
+    private final Map<Hash, CareBill> validated = new HashMap<>();
 
-    private final Map<Hash, RefusedCases> refused = new HashMap<>();
+    private final Map<Hash, RefusedCases> rejected = new HashMap<>();
 
     /** For one request, or one round of a task. */
     public CareLines(Organisation organisation) {
@@ -57,17 +57,17 @@ public final class CareLines implements LineKind {
             received.put(entry.id(), bill.get());
         }
         return work.state().isOpen()
-                ? CareAudit.faultOfWhole(bill.get(), work).or(() -> faultOfCases(bill.get(), work))
+                ? CareAudit.faultOfBill(bill.get(), work).or(() -> faultOfCases(bill.get(), work))
                 : Optional.empty();
     }
 
     private Optional<LineFault> faultOfCases(CareBill bill, WorkRow work) {
         Hash id = work.entry().id();
-        List<RefusedCase> cases = new CareAudit(kit, billed, List.copyOf(sound.values())).refusedOf(bill, work);
+        List<RefusedCase> cases = new CareAudit(kit, billed, List.copyOf(validated.values())).refusedOf(bill, work);
         if (cases.isEmpty()) {
-            sound.put(id, bill);
+            validated.put(id, bill);
         } else {
-            refused.put(id, new RefusedCases(cases));
+            rejected.put(id, new RefusedCases(cases));
         }
         return cases.stream().map(RefusedCase::fault).findFirst();
     }
@@ -76,7 +76,7 @@ public final class CareLines implements LineKind {
     public List<Edit<?>> findingsOf(List<WorkRow> works) {
         List<Edit<?>> findings = new ArrayList<>();
         for (WorkRow work : works) {
-            RefusedCases cases = refused.get(work.entry().id());
+            RefusedCases cases = rejected.get(work.entry().id());
             Hash dossier = RefusedCases.idOf(work.entry().id());
             if (cases != null
                     && kit.dossiers().find(dossier, RefusedCases.class).isEmpty()) {

@@ -20,11 +20,11 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
 
-/** What the pages of care ask and get. Lengths are in quarters of an hour, and a case's id is that of its dossier. */
+/** Operations and views for the care UI. Durations are in quarter hours, and a case's id is its dossier id. */
 public final class CareOperations {
     private CareOperations() {}
 
-    /** Asks what the office chooses from. */
+    /** Returns the options for the office's forms. */
     public record CareChoices() implements Operation.Read<CareOptions> {}
 
     /**
@@ -47,13 +47,13 @@ public final class CareOperations {
             @MaxBytes(64) String from, @MaxBytes(64) String handover, CareTeam team, AccountId code)
             implements Operation.Write<CaseView> {}
 
-    /** Takes some steps, all or none. */
+    /** Applies steps atomically. */
     public record ChangeCare(Hash id, @MaxItems(20) List<CareStep> steps) implements Operation.Write<CaseView> {}
 
     /** The office's cases with a name or number; without a search those that are open or not yet billed. */
     public record ListCareCases(@MaxBytes(100) String search) implements Operation.Read<List<CaseView>> {}
 
-    /** The open cases of the caller, as carer or midwife, by name: a card must not move under a thumb. */
+    /** Lists the calling carer's or midwife's open cases, sorted by name so that their order on screen is stable. */
     public record MyCareCases() implements Operation.Read<List<CaseView>> {}
 
     /** One case. */
@@ -84,7 +84,7 @@ public final class CareOperations {
             List<LocalDate> hospital,
             List<ExtraView> extras) {}
 
-    /** A midwife's word. */
+    /** Extra hours attested by a midwife. */
     public record ExtraView(int quarters, String reason, String midwife, Instant at) {}
 
     /** The sum: indicated + extra - hospital - elsewhere - accepted - waiting = left. */
@@ -125,7 +125,7 @@ public final class CareOperations {
      */
     public record Billing(int rounds, int quarters, boolean isUnderWay) {}
 
-    /** Moves the caller's letter to a phone's key. Harmless to repeat. It shows nothing: the ledger has the phone's account. */
+    /** Binds the caller's letter to a phone key. Idempotent. Returns no data, because the phone's account appears on the ledger. */
     public record UseCareLetter(AccountId phone) implements Operation.Write<Void> {}
 
     /** The case of the caller's phone. */
@@ -138,7 +138,7 @@ public final class CareOperations {
     /** The mother's answer to a line. */
     public record VisitAnswer(Hash line, boolean isAccepted) {}
 
-    /** Ends the consent: no visit is entered, no term runs, and nothing more goes to the insurer. */
+    /** Withdraws consent: no visit is entered, no response period runs, and nothing more is sent to the insurer. */
     public record WithdrawCareConsent() implements Operation.Write<MotherView> {}
 
     /** Consents to a handover to the consent's recipient; without a consent, takes that back. */

@@ -13,7 +13,7 @@ import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.examples.municipality.care.CareBilling.CareToBill;
 import org.tallystick.examples.municipality.care.CareBilling.PrepareCareBill;
 import org.tallystick.examples.municipality.care.CareBilling.ReceivedCare;
-import org.tallystick.examples.municipality.care.CareCases.KeptCase;
+import org.tallystick.examples.municipality.care.CareCases.StoredCase;
 import org.tallystick.examples.municipality.care.CareOperations.CareChoices;
 import org.tallystick.examples.municipality.care.CareOperations.CaseView;
 import org.tallystick.examples.municipality.care.CareOperations.ChangeCare;
@@ -45,13 +45,13 @@ public final class CarePart {
 
     private static final Access OFFICES = Access.confirmedStaff(OFFICE);
     private static final Access ALL_STAFF = Access.confirmedStaff(OFFICE, CARER, MIDWIFE);
-    private static final int MAX_FOUND = 50;
-    private static final int MOTHERS_CALLS_A_MINUTE = 60;
+    private static final int MAX_RESULTS = 50;
+    private static final int MAX_MOTHER_CALLS_PER_MINUTE = 60;
 
-    /** Keys that fit no case, of all callers together. A right key does not count, so guessing locks no mother out. */
-    private static final int WRONG_KEYS_A_MINUTE = 120;
+    /** Global rate limit for keys that match no case. Valid keys are not counted, so guessing cannot lock a mother out. */
+    private static final int MAX_UNKNOWN_KEYS_PER_MINUTE = 120;
 
-    private static final Duration FILING_AWAY = Duration.ofHours(6);
+    private static final Duration ARCHIVE_INTERVAL = Duration.ofHours(6);
 
     private CarePart() {}
 
@@ -68,7 +68,7 @@ public final class CarePart {
         application.keep(RefusedCases.KIND);
         application.oversight(OFFICE);
         installStaff(application, new CareSteps(kit, cases, parties, billed, new Handovers(kit)), views);
-        installMothers(application, new MotherDesk(kit, cases, parties), views);
+        installMothers(application, new MotherHandler(kit, cases, parties), views);
 
         CaseErasures erasures = new CaseErasures(kit, cases, billed);
         application.order(erasures.kind());
@@ -78,12 +78,12 @@ public final class CarePart {
         application.read(CareToBill.class, Organisation.STAFF, (asked, request) -> billing.proposals());
         application.write(PrepareCareBill.class, Organisation.STAFF, billing::prepare);
         application.read(ReceivedCare.class, Organisation.APPROVERS, (asked, request) -> billing.received());
-        application.every(FILING_AWAY, billing::fileAway);
+        application.every(ARCHIVE_INTERVAL, billing::archiveBilled);
     }
 
     private static void installStaff(Definition application, CareSteps steps, CareViews views) {
         CareCases cases = steps.cases();
-        BiFunction<KeptCase, Request, CaseView> view = (kept, request) ->
+        BiFunction<StoredCase, Request, CaseView> view = (kept, request) ->
                 steps.actorOf(request, kept.now()).isOffice() ? views.forOffice(kept) : views.forTeam(kept);
         application.read(
                 CareChoices.class, OFFICES, (asked, request) -> steps.parties().options());
@@ -96,7 +96,7 @@ public final class CarePart {
         application.read(
                 ListCareCases.class,
                 OFFICES,
-                (list, request) -> cases.search(list.search(), MAX_FOUND).stream()
+                (list, request) -> cases.search(list.search(), MAX_RESULTS).stream()
                         .map(views::forOffice)
                         .toList());
         application.read(
@@ -113,16 +113,16 @@ public final class CarePart {
                         .toList());
     }
 
-    private static void installMothers(Definition application, MotherDesk desk, CareViews views) {
+    private static void installMothers(Definition application, MotherHandler desk, CareViews views) {
         Access known = Access.of(desk::isKnown);
-        application.keepRoomFor(known);
-        Access mothers = known.or(Access.anyone(WRONG_KEYS_A_MINUTE)).eachAtMost(MOTHERS_CALLS_A_MINUTE);
+        application.reserveCapacityFor(known);
+        Access mothers = known.or(Access.anyone(MAX_UNKNOWN_KEYS_PER_MINUTE)).rateLimitPerKey(MAX_MOTHER_CALLS_PER_MINUTE);
         application.read(MyCare.class, mothers, (asked, request) -> views.forMother(desk.ofPhone(request)));
         application.act(UseCareLetter.class, mothers, desk::useLetter);
         application.write(SignCareLog.class, mothers, (sign, request) -> views.forMother(desk.sign(sign, request)));
         application.write(
                 WithdrawCareConsent.class, mothers, (wish, request) -> views.forMother(desk.withdraw(request)));
         application.write(
-                WishCareMove.class, mothers, (wish, request) -> views.forMother(desk.wishMove(wish, request)));
+                WishCareMove.class, mothers, (wish, request) -> views.forMother(desk.requestMove(wish, request)));
     }
 }

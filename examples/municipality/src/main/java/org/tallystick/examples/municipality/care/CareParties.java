@@ -23,7 +23,7 @@ import org.tallystick.examples.municipality.care.CareOperations.CareOptions;
 import org.tallystick.examples.municipality.care.CareOperations.CareParty;
 import org.tallystick.model.Hash;
 
-/** The insurers, the other care organisations, and the own staff, as the ledger has them. */
+/** Looks up insurers, other care organisations and this organisation's staff on the ledger. */
 record CareParties(Kit kit) {
     private static final String CARE_AGREEMENTS = """
             select distinct agreement from ledger_agreement_versions
@@ -109,7 +109,7 @@ record CareParties(Kit kit) {
         return new CareOptions(insurers, colleagues, staffWith(CarePart.CARER), staffWith(CarePart.MIDWIFE));
     }
 
-    /** A role lasts for one sign-in, so this goes by those who have ever had it. */
+    /** Roles last for one session, so this returns everyone who has ever had the role. */
     private List<Hash> personsWith(String role) {
         String scope = kit.organisation();
         return kit.lists().select(PERSONS, row -> Hash.fromHex(row.getString(1)), scope, role, scope, role, scope);

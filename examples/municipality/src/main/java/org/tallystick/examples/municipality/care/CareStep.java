@@ -12,12 +12,12 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.MaxBytes;
 
 /**
- * What staff change in a case. All steps travel in one operation, since the journal on the ledger shows an operation's name.
- * Lengths are in quarters of an hour.
+ * A change to a case by staff. All steps share one operation, because the on-chain journal reveals operation names. Durations
+ * are in quarter hours.
  */
 public sealed interface CareStep {
     /**
-     * Enters a visit or a correction; for a carer of the case, and for the office. Harmless to repeat.
+     * Enters a visit or correction; for the case's carers and the office. Idempotent.
      *
      * @param id random
      * @param corrects the id of the visit
@@ -32,7 +32,7 @@ public sealed interface CareStep {
     /** Enters a whole day in hospital, or takes that back. For all staff of the case. */
     record EnterHospitalDay(LocalDate day, boolean isInHospital) implements CareStep {}
 
-    /** The word of the case's midwife, who has signed {@link CareHashes#word}. */
+    /** Extra hours granted by the case's midwife, who has signed {@link CareHashes#word}. */
     record GiveExtraHours(int quarters, @MaxBytes(400) String reason, Hash salt, Signed<MidwifeWord> word)
             implements CareStep {}
 
@@ -45,7 +45,7 @@ public sealed interface CareStep {
     /** Corrects the mother's details. */
     record CorrectMother(Mother mother) implements CareStep, OfficeStep {}
 
-    /** Ends the mother's letter and phone for a letter whose code has this account. */
+    /** Replaces the mother's letter with one whose code has this account, and deactivates her phone. */
     record PrintCareLetter(AccountId code) implements CareStep, OfficeStep {}
 
     /** Gives the mother notice that open visits will count if she stays silent. */
@@ -54,9 +54,9 @@ public sealed interface CareStep {
     /** Ends the care week, so that it can be billed. */
     record CloseCase() implements CareStep, OfficeStep {}
 
-    /** Hands the case to the organisation that the mother has chosen. Harmless to repeat. */
+    /** Hands the case over to the organisation that the mother has chosen. Idempotent. */
     record HandCaseOver() implements CareStep, OfficeStep {}
 
-    /** Takes a case out of the billing on the ledger, for good. */
+    /** Permanently excludes a case from on-chain billing. */
     record SettleOnPaper() implements CareStep, OfficeStep {}
 }

@@ -19,7 +19,7 @@ import org.tallystick.examples.municipality.TypedText;
 import org.tallystick.examples.municipality.care.CareCase.CareTeam;
 import org.tallystick.examples.municipality.care.CareCase.CaseIds;
 import org.tallystick.examples.municipality.care.CareCase.Phase;
-import org.tallystick.examples.municipality.care.CareCases.KeptCase;
+import org.tallystick.examples.municipality.care.CareCases.StoredCase;
 import org.tallystick.examples.municipality.care.CareOperations.Billing;
 import org.tallystick.examples.municipality.care.CareOperations.ChangeCare;
 import org.tallystick.examples.municipality.care.CareOperations.OpenCareCase;
@@ -50,14 +50,14 @@ record CareSteps(Kit kit, CareCases cases, CareParties parties, BilledCare bille
     /** The caller, and what that person is to one case. */
     record CareActor(Hash person, boolean isOffice, boolean isCarer, boolean isMidwife) {}
 
-    /** To staff of other cases it does not exist. */
+    /** Staff of other cases are treated as if the case did not exist. */
     CareActor actorOf(Request request, CareCase care) {
         CareActor actor = rolesIn(request, care);
         Operation.require(actor.isOffice() || actor.isCarer() || actor.isMidwife(), "NotFound");
         return actor;
     }
 
-    /** A place in a team counts only while its holder has the role for that place. */
+    /** Team membership counts only while the person has the matching role. */
     boolean isInTeam(Request request, CareCase care) {
         CareActor actor = rolesIn(request, care);
         return actor.isCarer() || actor.isMidwife();
@@ -73,12 +73,12 @@ record CareSteps(Kit kit, CareCases cases, CareParties parties, BilledCare bille
                 care.team().midwife().equals(Optional.of(person)) && kit.hasRole(key, CarePart.MIDWIFE));
     }
 
-    KeptCase open(OpenCareCase open, WriteRequest request) {
+    StoredCase open(OpenCareCase open, WriteRequest request) {
         Mother mother = open.mother().cleaned(cases.today());
         return begin(mother, Indication.of(open.assessment()), open.team(), open.code(), Optional.empty(), request);
     }
 
-    KeptCase takeOver(TakeOverCare take, WriteRequest request) {
+    StoredCase takeOver(TakeOverCare take, WriteRequest request) {
         Handover handover = handovers.received(take.from(), take.handover());
         Optional<Hash> arrival = Optional.of(handover.consent().statement().careCase());
         Operation.require(cases.with(CareCase.BY_ARRIVAL, arrival.get()).isEmpty(), "CaseExists");
@@ -86,7 +86,7 @@ record CareSteps(Kit kit, CareCases cases, CareParties parties, BilledCare bille
         return begin(mother, handover.indication(), take.team(), take.code(), arrival, request);
     }
 
-    private KeptCase begin(
+    private StoredCase begin(
             Mother mother,
             Indication indication,
             CareTeam team,
@@ -99,11 +99,11 @@ record CareSteps(Kit kit, CareCases cases, CareParties parties, BilledCare bille
         PrintedLetter letter = new PrintedLetter(request.staff().orElseThrow().person(), kit.now());
         CareCase care =
                 CareCase.begin(CaseIds.random(arrival), mother, team, MotherKeys.first(code, letter), indication);
-        return new KeptCase(request.file(Edit.create(care)), care);
+        return new StoredCase(request.file(Edit.create(care)), care);
     }
 
-    KeptCase change(ChangeCare change, WriteRequest request) {
-        KeptCase kept = cases.get(change.id());
+    StoredCase change(ChangeCare change, WriteRequest request) {
+        StoredCase kept = cases.get(change.id());
         CareActor actor = actorOf(request, kept.now());
         CareCase care = kept.now();
         List<Call<?>> calls = new ArrayList<>();
@@ -119,10 +119,10 @@ record CareSteps(Kit kit, CareCases cases, CareParties parties, BilledCare bille
             }
         }
         if (actor.isOffice()) {
-            noticeOrCover(kept.now(), care)
+            noticeOrDecoy(kept.now(), care)
                     .ifPresent(hash -> calls.add(new FileNotice(new CareKey(kit.organisation(), hash))));
         }
-        KeptCase saved = kept.save(care, request, calls.toArray(Call<?>[]::new));
+        StoredCase saved = kept.save(care, request, calls.toArray(Call<?>[]::new));
         if (change.steps().contains(new HandCaseOver())) {
             handovers.send(care, request);
         }
@@ -130,7 +130,7 @@ record CareSteps(Kit kit, CareCases cases, CareParties parties, BilledCare bille
     }
 
     /** Each change by the office leaves a hash, so that the ledger does not show which mother has had a reminder. */
-    private Optional<Hash> noticeOrCover(CareCase before, CareCase after) {
+    private Optional<Hash> noticeOrDecoy(CareCase before, CareCase after) {
         List<Reminder> reminders = after.log().reminders();
         int added = reminders.size() - before.log().reminders().size();
         Operation.require(added <= 1, "TooLarge");
@@ -141,7 +141,7 @@ record CareSteps(Kit kit, CareCases cases, CareParties parties, BilledCare bille
         return Optional.of(CareHashes.notice(reminder.salt(), after.ids().onLedger(), reminder.quarters()));
     }
 
-    /** Care goes on while the contract is stopped; only reminders, words and bills wait. */
+    /** Care continues while the contract is paused; only reminders, midwives' attestations and bills must wait. */
     private boolean isStopped() {
         Instant now = kit.now();
         return !kit.query(new TimeStopped(now)).equals(kit.query(new TimeStopped(now.plusSeconds(1))));
@@ -190,7 +190,7 @@ record CareSteps(Kit kit, CareCases cases, CareParties parties, BilledCare bille
                         && extra.word().statement().word().equals(new CareKey(kit.organisation(), word)),
                 "WrongSignature");
         if (care.indication().extras().stream().anyMatch(given -> given.salt().equals(extra.salt()))) {
-            throw Operation.refusal("AlreadyReceived");
+            throw Operation.rejection("AlreadyReceived");
         }
         String reason = TypedText.required(extra.reason(), MAX_REASON);
         return care.withExtra(new ExtraHours(extra.quarters(), reason, actor.person(), kit.now(), extra.salt()));

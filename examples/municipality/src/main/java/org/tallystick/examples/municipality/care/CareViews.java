@@ -9,7 +9,7 @@ import org.tallystick.application.Staff;
 import org.tallystick.examples.municipality.care.CareBill.CareLine;
 import org.tallystick.examples.municipality.care.CareCase.Departure;
 import org.tallystick.examples.municipality.care.CareCase.Phase;
-import org.tallystick.examples.municipality.care.CareCases.KeptCase;
+import org.tallystick.examples.municipality.care.CareCases.StoredCase;
 import org.tallystick.examples.municipality.care.CareOperations.Billing;
 import org.tallystick.examples.municipality.care.CareOperations.CareHours;
 import org.tallystick.examples.municipality.care.CareOperations.CareParty;
@@ -26,13 +26,13 @@ import org.tallystick.examples.municipality.care.VisitLog.VisitLine;
 import org.tallystick.examples.municipality.statements.LineFault;
 import org.tallystick.model.Hash;
 
-/** Shows cases to their readers. */
+/** Builds the view of a case for each role. */
 record CareViews(Kit kit, CareCases cases, CareParties parties, BilledCare billed) {
-    CaseView forTeam(KeptCase kept) {
+    CaseView forTeam(StoredCase kept) {
         return view(kept, Optional.empty());
     }
 
-    CaseView forOffice(KeptCase kept) {
+    CaseView forOffice(StoredCase kept) {
         CareCase care = kept.now();
         Billing billing = billed.of(care);
         OfficeFacts facts = new OfficeFacts(
@@ -56,7 +56,7 @@ record CareViews(Kit kit, CareCases cases, CareParties parties, BilledCare bille
                         .faultOf(line, billed.standingOf(care).last(), List.of());
     }
 
-    MotherView forMother(KeptCase kept) {
+    MotherView forMother(StoredCase kept) {
         CareCase care = kept.now();
         return new MotherView(
                 forTeam(kept),
@@ -79,7 +79,7 @@ record CareViews(Kit kit, CareCases cases, CareParties parties, BilledCare bille
                 .map(parties::named);
     }
 
-    private CaseView view(KeptCase kept, Optional<OfficeFacts> office) {
+    private CaseView view(StoredCase kept, Optional<OfficeFacts> office) {
         CareCase care = kept.now();
         Indication indication = care.indication();
         VisitLog log = care.log();

@@ -9,12 +9,12 @@ import org.tallystick.application.Orders.Note;
 import org.tallystick.application.Orders.OrderKind;
 import org.tallystick.application.WriteRequest;
 import org.tallystick.examples.municipality.care.CareCase.Phase;
-import org.tallystick.examples.municipality.care.CareCases.KeptCase;
+import org.tallystick.examples.municipality.care.CareCases.StoredCase;
 import org.tallystick.examples.municipality.care.CareOperations.Billing;
 import org.tallystick.examples.municipality.care.CareOperations.EraseCareCase;
 import org.tallystick.model.Hash;
 
-/** Erases a case by an order of two persons of the office. */
+/** Erases a case, with four-eyes approval by the care office. */
 record CaseErasures(Kit kit, CareCases cases, BilledCare billed) {
     OrderKind kind() {
         return OrderKind.of("erase-care", CarePart.OFFICE).notes(this::notes);
@@ -22,13 +22,14 @@ record CaseErasures(Kit kit, CareCases cases, BilledCare billed) {
 
     /** Hours that the insurer still owes, or has paid too many of, must be settled first. */
     Orders.Draft prepare(EraseCareCase erase, WriteRequest request) {
-        KeptCase kept = cases.get(erase.id());
+        StoredCase kept = cases.get(erase.id());
         CareCase care = kept.now();
         Billing billing = billed.of(care);
         Operation.require(!billing.isUnderWay(), "CareBeingBilled");
         boolean isSettled = care.log().open().isEmpty() && care.log().counted() == billing.quarters();
         Operation.require(isSettled || care.course().phase() == Phase.ON_PAPER, "CareNotSettled");
-        if (care.course().phase() == Phase.CLOSED) { // else the task files it away later, and overtakes the order
+        // otherwise the task archives it later, which invalidates the order
+        if (care.course().phase() == Phase.CLOSED) {
             kept.save(care.in(Phase.DONE), request);
         }
         List<Hash> ids = new ArrayList<>(List.of(erase.id()));

@@ -33,7 +33,7 @@ record Handovers(Kit kit) {
         Departure departure = care.course().departure().orElseThrow();
         Hash id = idOf(departure.code());
         if (kit.dossiers().find(id, Handover.class).isEmpty()) {
-            MoveWish wish = care.keys().move().orElseThrow(() -> Operation.refusal("NoMoveConsent"));
+            MoveWish wish = care.keys().move().orElseThrow(() -> Operation.rejection("NoMoveConsent"));
             Indication rest = care.indication().handedOver(departure.quarters(), departure.until());
             Handover handover = new Handover(care.mother(), rest, wish.consent(), wish.summary());
             clerk.file(Edit.create(id, handover).sharedWith(departure.to()));
@@ -43,13 +43,13 @@ record Handovers(Kit kit) {
     /** The sender is not trusted: the mother must have signed for this organisation, and the figures must be possible. */
     Handover received(String from, String typedCode) {
         String code = PrintedCode.parse(typedCode)
-                .orElseThrow(() -> Operation.refusal("MistypedCode"))
+                .orElseThrow(() -> Operation.rejection("MistypedCode"))
                 .text();
         Handover handover = Optional.of(from)
                 .filter(sender -> !sender.equals(kit.organisation()))
                 .flatMap(sender -> kit.dossiersOf(sender).find(idOf(code), Handover.class))
                 .map(Version::value)
-                .orElseThrow(() -> Operation.refusal("NoHandover"));
+                .orElseThrow(() -> Operation.rejection("NoHandover"));
         CareConsent consent = handover.consent().statement();
         Operation.require(
                 consent.supplier().equals(from)

@@ -16,8 +16,8 @@ import org.tallystick.examples.municipality.statements.LineFault;
 import org.tallystick.model.Hash;
 
 /**
- * Says why a closed case stays out of the next statement. One wrong case makes a whole statement fail, so it must not come back with
- * all others. For one request.
+ * Determines why a closed case is excluded from the next work statement. One invalid case fails the entire work statement, so
+ * it must not be resubmitted with the others. Request-scoped.
  */
 final class HeldCases {
     private final Kit kit;

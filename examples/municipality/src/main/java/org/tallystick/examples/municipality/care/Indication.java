@@ -10,7 +10,7 @@ import org.tallystick.application.Operation;
 import org.tallystick.model.Hash;
 
 /**
- * The care to which a mother is entitled. All lengths are in quarters of an hour. Methods refuse the operation with a reason.
+ * The care to which a mother is entitled. Durations are in quarter hours. Methods reject the operation with a reason.
  *
  * @param born empty until the indication has been assessed again after the birth
  * @param earlier what other organisations have given
@@ -71,7 +71,7 @@ public record Indication(
      */
     public record HospitalDay(LocalDate day, int left) {}
 
-    /** A midwife's word; 0 quarters says that no more is needed. The ledger has {@link CareHashes#word} of it. */
+    /** A midwife's attestation; 0 quarters means that no extra care is needed. The ledger stores its {@link CareHashes#word}. */
     public record ExtraHours(int quarters, String reason, Hash midwife, Instant at, Hash salt) {}
 
     /**
@@ -100,7 +100,7 @@ public record Indication(
         return earlier.extra() + extras.stream().mapToInt(ExtraHours::quarters).sum();
     }
 
-    /** The most that this organisation may give. */
+    /** Returns the maximum that this organisation may provide. */
     int allowed() {
         return assessment.quarters() + extra() - takenOff() - earlier.quarters();
     }
@@ -114,12 +114,15 @@ public record Indication(
     }
 
     void requireCareDay(LocalDate day) {
-        LocalDate first = born.orElseThrow(() -> Operation.refusal("NotAssessed"));
+        LocalDate first = born.orElseThrow(() -> Operation.rejection("NotAssessed"));
         LocalDate last = lastDay().orElseThrow();
         Operation.require(!day.isBefore(first) && !day.isAfter(last), "OutsideCareDays", "first", first, "last", last);
     }
 
-    /** The assessment after the birth. It adds no hours but those of another way of feeding; more takes a midwife's word. */
+    /**
+     * Applies the reassessment after the birth. It can add hours only for a change of feeding method; more needs a midwife's
+     * attestation.
+     */
     Indication assessed(Assessment next, LocalDate birth, LocalDate due, LocalDate today) {
         Operation.require(
                 !birth.isAfter(today)
@@ -160,7 +163,7 @@ public record Indication(
         return new Indication(assessment, born, hospital, all, earlier).withinMaximum();
     }
 
-    /** What the next organisation begins with. Extra hours that were not used lapse, and so do the midwives' reasons. */
+    /** Returns the indication for the next organisation, without unused extra hours or the midwives' reasons. */
     Indication handedOver(int used, Instant until) {
         int given = earlier.quarters() + used;
         int usedExtra = earlier.extra() + Math.min(extra() - earlier.extra(), used);

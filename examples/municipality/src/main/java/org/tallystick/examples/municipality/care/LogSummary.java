@@ -23,7 +23,7 @@ public record LogSummary(Hash salt, String insurer, String insured, YearMonth du
                 CareHashes.visits(secret, log));
     }
 
-    /** What the ledger has of it. */
+    /** Returns the on-chain commitment. */
     public Hash commitment() {
         return CareHashes.of("care log " + salt.toHex() + " " + insured + " " + due + " " + quarters + " "
                 + visits.toHex() + " " + insurer);

@@ -31,7 +31,7 @@ public record Mother(
         return Math.abs(ChronoUnit.MONTHS.between(one, other)) <= MONTHS_OF_ONE_BIRTH;
     }
 
-    /** What was typed, in one spelling; refuses the operation if it cannot be right. */
+    /** Returns a normalised copy; rejects the operation if the input is invalid. */
     Mother cleaned(LocalDate today) {
         String number = insured.replaceAll("[-.\\s]", "").toUpperCase(Locale.ROOT);
         Operation.require(number.matches(INSURED), "BadInsuredNumber");

@@ -9,7 +9,7 @@ import org.tallystick.application.WriteRequest;
 import org.tallystick.contract.Signed;
 import org.tallystick.contracts.agreement.CareRecords.CareConsent;
 import org.tallystick.contracts.agreement.CareRecords.FileConsents;
-import org.tallystick.examples.municipality.care.CareCases.KeptCase;
+import org.tallystick.examples.municipality.care.CareCases.StoredCase;
 import org.tallystick.examples.municipality.care.CareOperations.SignCareLog;
 import org.tallystick.examples.municipality.care.CareOperations.UseCareLetter;
 import org.tallystick.examples.municipality.care.CareOperations.VisitAnswer;
@@ -17,9 +17,9 @@ import org.tallystick.examples.municipality.care.CareOperations.WishCareMove;
 import org.tallystick.examples.municipality.care.MotherKeys.MoveWish;
 import org.tallystick.model.AccountId;
 
-/** What a mother does on her phone. */
-record MotherDesk(Kit kit, CareCases cases, CareParties parties) {
-    /** Her writes are versions that the organisation keeps for years. A week takes some thirty. */
+/** Handles the operations of a mother's phone. */
+record MotherHandler(Kit kit, CareCases cases, CareParties parties) {
+    /** Each write creates a version that is retained for years. A care week needs about thirty. */
     private static final int MAX_VERSIONS = 400;
 
     /** Whether a key is that of a mother's last letter or of her phone. */
@@ -27,24 +27,24 @@ record MotherDesk(Kit kit, CareCases cases, CareParties parties) {
         return !kit.dossiers().lookup(CareCase.BY_KEY, key).isEmpty();
     }
 
-    KeptCase ofPhone(Request request) {
+    StoredCase ofPhone(Request request) {
         return caseOf(request, keys -> keys.phone().equals(Optional.of(request.caller())), "CarePhoneUnknown");
     }
 
-    private KeptCase caseOf(Request request, Predicate<MotherKeys> fits, String otherwise) {
+    private StoredCase caseOf(Request request, Predicate<MotherKeys> fits, String otherwise) {
         return cases.with(CareCase.BY_KEY, request.caller()).stream()
                 .filter(kept -> fits.test(kept.now().keys()))
                 .findFirst()
-                .orElseThrow(() -> Operation.refusal(otherwise));
+                .orElseThrow(() -> Operation.rejection(otherwise));
     }
 
     void useLetter(UseCareLetter use, WriteRequest request) {
-        KeptCase kept = caseOf(request, keys -> keys.code().equals(request.caller()), "CareLetterUnknown");
+        StoredCase kept = caseOf(request, keys -> keys.code().equals(request.caller()), "CareLetterUnknown");
         kept.save(kept.now().withKeys(kept.now().keys().onPhone(use.phone())), request);
     }
 
-    KeptCase sign(SignCareLog sign, WriteRequest request) {
-        KeptCase kept = ofPhone(request);
+    StoredCase sign(SignCareLog sign, WriteRequest request) {
+        StoredCase kept = ofPhone(request);
         VisitLog log = kept.now().log();
         for (VisitAnswer answer : sign.answers()) {
             log = log.answered(answer.line(), answer.isAccepted());
@@ -57,27 +57,27 @@ record MotherDesk(Kit kit, CareCases cases, CareParties parties) {
         return kept.save(care.withKeys(care.keys().withConsent(Optional.of(sign.consent()))), request);
     }
 
-    KeptCase withdraw(WriteRequest request) {
-        KeptCase kept = ofPhone(request);
+    StoredCase withdraw(WriteRequest request) {
+        StoredCase kept = ofPhone(request);
         return kept.save(kept.now().withoutConsent(), request);
     }
 
-    KeptCase wishMove(WishCareMove wish, WriteRequest request) {
-        KeptCase kept = ofPhone(request);
+    StoredCase requestMove(WishCareMove operation, WriteRequest request) {
+        StoredCase kept = ofPhone(request);
         CareCase care = kept.now();
         Operation.require(care.course().departure().isEmpty(), "HandedOver");
         Operation.require(care.isOpen(), "CaseClosed");
-        wish.consent().ifPresent(consent -> {
+        operation.consent().ifPresent(consent -> {
             Operation.require(kept.version().number() < MAX_VERSIONS, "CareLogFull");
             requireHers(consent, care, request);
             parties.requireColleague(
                     consent.statement().recipient(), care.mother().insurer());
         });
-        Optional<MoveWish> move = wish.consent().map(consent -> new MoveWish(consent, care.summary()));
+        Optional<MoveWish> move = operation.consent().map(consent -> new MoveWish(consent, care.summary()));
         return kept.save(care.withKeys(care.keys().withMove(move)), request);
     }
 
-    /** The contract sees the signature only when the case is billed, so all that it will ask is checked here. */
+    /** The contract verifies the signature only at billing, so all its conditions are checked here in advance. */
     private void requireHers(Signed<CareConsent> signed, CareCase care, Request request) {
         CareConsent consent = signed.statement();
         Operation.require(consent.log().equals(care.summary().commitment()), "Overtaken");

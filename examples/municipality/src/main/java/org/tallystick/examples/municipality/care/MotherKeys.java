@@ -11,7 +11,7 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
 /**
- * How a mother gets in, and what she has signed.
+ * A mother's credentials and signed consents.
  *
  * @param code the account of the code in her last letter. The code itself is known only to the browser that printed it
  * @param letters all that were printed, in order
@@ -44,7 +44,7 @@ public record MotherKeys(
         return new MotherKeys(code, List.of(letter), Optional.empty(), Optional.empty(), Optional.empty());
     }
 
-    /** Ends the earlier letter and its phone. What she has signed stays. */
+    /** Invalidates the previous letter and its phone. Her signatures remain valid. */
     MotherKeys withLetter(AccountId next, PrintedLetter letter) {
         Operation.require(letters.size() < MAX_LETTERS, "CareLogFull");
         List<PrintedLetter> all =

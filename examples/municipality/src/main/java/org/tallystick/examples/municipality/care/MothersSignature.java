@@ -10,7 +10,7 @@ import org.tallystick.examples.municipality.care.CareOperations.VisitView;
 import org.tallystick.examples.municipality.care.VisitLog.VisitLine;
 import org.tallystick.model.Hash;
 
-/** What a mother's phone signs, for a program. The pages do the same in {@code care/hashes.js}. */
+/** Builds the consent that a mother's phone signs, for Java clients. The web UI does the same in {@code care/hashes.js}. */
 public final class MothersSignature {
     private MothersSignature() {}
 

@@ -6,7 +6,10 @@ import org.tallystick.application.Dossiers.Kind;
 import org.tallystick.examples.municipality.statements.LineFault;
 import org.tallystick.model.Hash;
 
-/** For which cases the insurer's node has disputed a statement. It shares this with the care organisation, which then bills the others. */
+/**
+ * The cases that caused the insurer's node to dispute a work statement. Shared with the care organisation, which then bills the
+ * others.
+ */
 public record RefusedCases(List<RefusedCase> cases) {
     static final Kind<RefusedCases> KIND = Kind.of(RefusedCases.class).shared();
 

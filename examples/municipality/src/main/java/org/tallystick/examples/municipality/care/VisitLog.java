@@ -14,8 +14,8 @@ import org.tallystick.application.Operation;
 import org.tallystick.model.Hash;
 
 /**
- * The visits of a case. Lines are only added: a correction is a further line of the same visit, which counts once it is accepted.
- * Methods refuse the operation with a reason.
+ * Append-only log of a case's visits. A correction is a new line for the same visit, and counts once accepted. Methods reject
+ * the operation with a reason.
  *
  * @param reminders that were sent to the mother, in order
  */
@@ -28,13 +28,13 @@ public record VisitLog(List<VisitLine> lines, List<Reminder> reminders) {
 
     static final int MAX_REMINDERS = 12;
 
-    /** What has become of a line. */
+    /** The status of a line. */
     public enum Answer {
         /** It waits for the mother. */
         OPEN,
         /** The mother has signed it. */
         ACCEPTED,
-        /** The term of a reminder has passed without her answer. */
+        /** The response period of a reminder expired. */
         SILENT,
         /** The mother has signed that it is wrong. */
         REJECTED,
@@ -119,7 +119,7 @@ public record VisitLog(List<VisitLine> lines, List<Reminder> reminders) {
                 .toList();
     }
 
-    /** The most that can come to count, whatever the mother answers. */
+    /** Returns the maximum that can become billable, however the mother responds. */
     int claimed() {
         Map<Hash, Integer> longest = new HashMap<>();
         claims().forEach(line -> longest.merge(line.visit(), line.quarters(), Math::max));
@@ -137,7 +137,7 @@ public record VisitLog(List<VisitLine> lines, List<Reminder> reminders) {
         for (VisitLine other : claims()) {
             if (!other.visit().equals(added.visit()) && other.overlaps(added)) {
                 Operation.require(!other.carer().equals(added.carer()), "VisitTwice", "start", other.start());
-                throw Operation.refusal("TwoCarers", "start", other.start());
+                throw Operation.rejection("TwoCarers", "start", other.start());
             }
         }
         boolean needsAnswer = added.quarters() > 0
@@ -165,7 +165,7 @@ public record VisitLog(List<VisitLine> lines, List<Reminder> reminders) {
                         .anyMatch(other -> other.visit().equals(line.visit()) || other.overlaps(line));
     }
 
-    /** Adds a reminder of the open lines that have none. Silence does not overrule her no. */
+    /** Adds a reminder for the open lines that have none. Acceptance by silence cannot override a rejection. */
     VisitLog reminded(Hash salt, Instant now) {
         List<VisitLine> waiting =
                 open().stream().filter(line -> line.reminder().isEmpty()).toList();
@@ -190,7 +190,7 @@ public record VisitLog(List<VisitLine> lines, List<Reminder> reminders) {
                 line -> line.reminder().map(reminders::get).filter(hasRunOut).isPresent(), Answer.SILENT);
     }
 
-    /** Ends the terms that are running. */
+    /** Cancels all running response periods. */
     VisitLog withoutTerms() {
         return new VisitLog(
                 lines.stream()

@@ -15,7 +15,8 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 
 /**
- * What the town keeps of a certificate, to print it again, to revoke it and to vouch for it. Nothing else ties an index to a person.
+ * The town's record of a certificate, for reprinting, revocation and vouching. It is the only link between a status index and a
+ * person.
  *
  * @param kind its number on the ledger
  * @param subject the values by which an officer finds it

@@ -16,15 +16,15 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
 
-/** What residents and officers ask of the desk for certificates. A write that answers with a draft is an order of two officers. */
+/** Certificate operations for residents and officers. A write that returns a draft is an order with four-eyes approval. */
 public final class CertificateOperations {
-    /** The most certificates that one operation issues. */
+    /** Maximum certificates issued per operation. */
     public static final int MAX_ISSUED = 100;
 
-    /** The most that one revokes; they fit one transaction. */
+    /** Maximum certificates revoked per operation; they fit in one transaction. */
     public static final int MAX_REVOKED = 15;
 
-    /** With this number of waiting requests, no further one is taken. */
+    /** Maximum number of pending requests. */
     public static final int MAX_WAITING = 200;
 
     /** The longest validity, five years. A dossier is kept for longer, so that its certificate can always be revoked. */
@@ -68,34 +68,34 @@ public final class CertificateOperations {
     /** A request, and the code that the phone shows at the counter. The officers' list does not have that code. */
     public record RequestTicket(Hash id, String code) {}
 
-    /** What has become of a request. */
+    /** The status of a request. */
     public enum RequestOutcome {
         /** No officer has answered it yet. */
         WAITING,
         /** The certificate is on paper, and goes by post. */
         PRINTED,
-        /** The certificate is in the answer. */
+        /** The certificate is in the response. */
         DELIVERED,
-        /** It was turned down, has lapsed or is erased; or it is not the caller's. */
+        /** The request was declined, expired or was erased, or belongs to another caller. */
         ENDED
     }
 
-    /** The answer to a request. */
+    /** The response to a request. */
     public record Collected(RequestOutcome outcome, Optional<CertificateView> certificate) {}
 
-    /** The key that has asked fetches the answer to a request, as often as it likes. */
+    /** Fetches the result of a request. Only the requesting key may call it, any number of times. */
     public record CollectCertificate(Hash request) implements Read<Collected> {}
 
     /** The same key exchanges a certificate that is {@link CertificateStanding#VOUCHED} for one that wallets accept too. */
     public record RenewCertificate(Hash id) implements Write<CertificateView> {}
 
-    /** A request that waits. */
+    /** A pending request. */
     public record WaitingRequest(Hash id, String kind, String name, LocalDate born, boolean isForPhone, Instant at) {}
 
-    /** The requests that wait, the oldest first. */
+    /** Lists pending requests, oldest first. */
     public record ListCertificateRequests() implements Read<List<WaitingRequest>> {}
 
-    /** Ends requests without a certificate. */
+    /** Declines requests. */
     public record TurnDownCertificateRequests(
             @MaxItems(MAX_WAITING) List<Hash> ids) implements Write<Void> {}
 
@@ -116,13 +116,13 @@ public final class CertificateOperations {
     public record AnswerCertificateRequest(
             Hash request, @MaxBytes(20) String code, Certified certified) implements Write<CertificateView> {}
 
-    /** Issues certificates on paper, without a request. Answers in the same order. */
+    /** Issues printed certificates without a request. Results are in input order. */
     public record IssueCertificates(@MaxItems(MAX_ISSUED) List<Certified> certified)
             implements Write<List<CertificateView>> {}
 
-    /** What a checker with fresh knowledge would find. */
+    /** A certificate's status, as an up-to-date verifier would see it. */
     public enum CertificateStanding {
-        /** Both forms are valid. */
+        /** Both formats are valid. */
         VALID,
         /** Its key was stolen, and two officers have vouched for it. Only the printed code is valid. */
         VOUCHED,
@@ -130,7 +130,7 @@ public final class CertificateOperations {
         KEY_STOLEN,
         /** An officer has revoked it. */
         REVOKED,
-        /** Its time is over. */
+        /** It has expired. */
         EXPIRED
     }
 
@@ -145,7 +145,7 @@ public final class CertificateOperations {
             CertificateStanding standing) {}
 
     /**
-     * A certificate with all that it says.
+     * A certificate with all its fields.
      *
      * @param values by the names of the fields, with the derived answers
      * @param key the number of the issuer's key
@@ -172,7 +172,7 @@ public final class CertificateOperations {
     /** One certificate. */
     public record ShowCertificate(Hash id) implements Read<CertificateView> {}
 
-    /** Revokes certificates at once and for good. Those that are revoked or expired already are left as they are. */
+    /** Revokes certificates immediately and permanently. Skips those already revoked or expired. */
     public record RevokeCertificates(@MaxItems(MAX_REVOKED) List<Hash> ids) implements Write<Void> {}
 
     /** Erases the dossier of a certificate that is revoked or expired. */
@@ -181,7 +181,7 @@ public final class CertificateOperations {
     /** Erases up to 1,000 dossiers of certificates that expired before this year. */
     public record EraseExpiredCertificates() implements Write<Draft> {}
 
-    /** Where a key of the town stands. */
+    /** The status of an issuer key. */
     public enum KeyStanding {
         /** It signs, or may. */
         SIGNING,
@@ -189,7 +189,7 @@ public final class CertificateOperations {
         RETIRED,
         /** It was reported stolen. */
         STOLEN,
-        /** All its certificates are over. */
+        /** All its certificates have expired. */
         EXPIRED
     }
 
@@ -217,10 +217,10 @@ public final class CertificateOperations {
     /** The town's keys, the newest first. */
     public record IssuerKeyList(List<AdmittedKey> admitted, List<SpareKey> spare) {}
 
-    /** Asks for them. */
+    /** Lists the issuer keys. */
     public record ListIssuerKeys() implements Read<IssuerKeyList> {}
 
-    /** Has the server make a spare key, unless it has one. */
+    /** Generates a spare key on the server, unless one exists. */
     public record MakeIssuerKey() implements Write<SpareKey> {}
 
     /**

@@ -23,15 +23,15 @@ import org.tallystick.model.Hash;
 record CertificateRegister(Kit kit) {
     static final OrderKind ERASING = Town.orderKind("erase-certificates");
 
-    private static final int MAX_FOUND = 50;
+    private static final int MAX_RESULTS = 50;
 
-    /** No dossier is older than the mandate's term. */
-    private static final int YEARS_KEPT = 10;
+    /** No dossier outlives the mandate's retention period. */
+    private static final int RETENTION_YEARS = 10;
 
-    List<CertificateLine> find(FindCertificates wish) {
-        List<Version<CertificateDossier>> found = wish.search().isBlank()
-                ? kit.dossiers().newest(CertificateDossier.class, 0, MAX_FOUND).versions()
-                : kit.dossiers().search(CertificateDossier.class, wish.search(), MAX_FOUND);
+    List<CertificateLine> find(FindCertificates operation) {
+        List<Version<CertificateDossier>> found = operation.search().isBlank()
+                ? kit.dossiers().newest(CertificateDossier.class, 0, MAX_RESULTS).versions()
+                : kit.dossiers().search(CertificateDossier.class, operation.search(), MAX_RESULTS);
         return found.stream().map(TownCatalogue.of(kit)::lineOf).toList();
     }
 
@@ -40,16 +40,16 @@ record CertificateRegister(Kit kit) {
         return TownCatalogue.of(kit).viewOf(version);
     }
 
-    /** Of a revocation and the holder's renewal, the later one fails. Else the new certificate would stay valid. */
-    void revoke(RevokeCertificates wish, WriteRequest request) {
+    /** If a revocation races with a renewal, the later one fails. Otherwise the new certificate would stay valid. */
+    void revoke(RevokeCertificates operation, WriteRequest request) {
         List<Version<CertificateDossier>> versions =
-                wish.ids().stream().distinct().map(this::get).toList();
+                operation.ids().stream().distinct().map(this::get).toList();
         TownCatalogue catalogue = TownCatalogue.of(kit);
         Operation.require(!versions.stream().allMatch(version -> hasEnded(catalogue, version)), "NothingToDo");
         List<Call<?>> calls = new ArrayList<>();
         for (Version<CertificateDossier> version : versions) {
             CertificateDossier dossier = version.value();
-            if (mayBeRenewed(catalogue, dossier)) { // a further version overtakes a renewal that is under way
+            if (mayBeRenewed(catalogue, dossier)) { // a new version invalidates an in-flight renewal
                 request.file(version.revise(dossier), dossier.revocation());
             } else if (!hasEnded(catalogue, version)) {
                 calls.addAll(List.of(kit.dossiers().whileCurrent(version), dossier.revocation()));
@@ -65,16 +65,16 @@ record CertificateRegister(Kit kit) {
     }
 
     /** Without its dossier a certificate could not be revoked any more. */
-    Draft erase(EraseCertificate wish, WriteRequest request) {
-        Version<CertificateDossier> version = get(wish.id());
+    Draft erase(EraseCertificate operation, WriteRequest request) {
+        Version<CertificateDossier> version = get(operation.id());
         Operation.require(hasEnded(TownCatalogue.of(kit), version), "CertificateNotEnded");
-        return request.prepare(ERASING, kit.dossiers().erasure(List.of(wish.id())));
+        return request.prepare(ERASING, kit.dossiers().erasure(List.of(operation.id())));
     }
 
     Draft eraseExpired(WriteRequest request) {
         int thisYear = Town.day(kit.now()).getYear();
         List<Hash> ids = new ArrayList<>();
-        for (int year = thisYear - YEARS_KEPT; year < thisYear && ids.size() < Dossiers.MAX_PAGE; year++) {
+        for (int year = thisYear - RETENTION_YEARS; year < thisYear && ids.size() < Dossiers.MAX_PAGE; year++) {
             kit.dossiers()
                     .lookup(CertificateDossier.BY_LAST_YEAR, year, 0, Dossiers.MAX_PAGE - ids.size())
                     .versions()

@@ -19,7 +19,7 @@ import org.tallystick.crypto.Sha256;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.TypedText;
 import org.tallystick.examples.municipality.Versions;
-import org.tallystick.examples.municipality.WaitingPlaces;
+import org.tallystick.examples.municipality.PendingDraftLimiter;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.AnswerCertificateRequest;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.AskForCertificate;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.CertificateView;
@@ -33,32 +33,32 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /**
- * Takes and answers the requests of residents. Any key can ask in any name, so a request proves nothing. Paper goes by post to the
- * registered address. A phone gets its certificate when its owner shows an identity card and the request's code at the counter.
- * Strangers share the waiting list by their origins.
+ * Handles residents' certificate requests. Any key can request in any name, so a request is no proof of identity. Printed
+ * certificates are posted to the registered address. A phone gets its certificate when its owner shows an identity card and the
+ * request code at the counter. The request queue is shared fairly among origins.
  */
-record CertificateRequests(Kit kit, Issuing issuing, WaitingPlaces places) {
-    static final Duration WAITS_FOR = Duration.ofDays(14);
+record CertificateRequests(Kit kit, CertificateIssuance issuing, PendingDraftLimiter limiter) {
+    static final Duration REQUEST_TTL = Duration.ofDays(14);
 
     private static final int MAX_NAME_LENGTH = 100;
     private static final int POINT_BYTES = 33;
     private static final long CODES = 100_000_000;
 
-    CertificateRequests(Kit kit, Issuing issuing) {
-        this(kit, issuing, new WaitingPlaces(CertificateOperations.MAX_WAITING, "CertificateRequestsFull"));
+    CertificateRequests(Kit kit, CertificateIssuance issuing) {
+        this(kit, issuing, new PendingDraftLimiter(CertificateOperations.MAX_WAITING, "CertificateRequestsFull"));
     }
 
-    RequestTicket ask(AskForCertificate wish, WriteRequest request) {
-        TownCatalogue.of(kit).requireLatest(wish.kind());
-        String name = TypedText.required(wish.name(), MAX_NAME_LENGTH);
-        Operation.require(wish.born().getYear() >= 1900 && !wish.born().isAfter(Town.day(kit.now())), "BadDateOfBirth");
-        Operation.require(wish.holderKey().stream().allMatch(CertificateRequests::isCompressed), "BadHolderKey");
+    RequestTicket ask(AskForCertificate operation, WriteRequest request) {
+        TownCatalogue.of(kit).requireLatest(operation.kind());
+        String name = TypedText.required(operation.name(), MAX_NAME_LENGTH);
+        Operation.require(operation.born().getYear() >= 1900 && !operation.born().isAfter(Town.day(kit.now())), "BadDateOfBirth");
+        Operation.require(operation.holderKey().stream().allMatch(CertificateRequests::isCompressed), "BadHolderKey");
         String code = String.format(
                 Locale.ROOT, "%08d", Math.floorMod(Secrets.random().word(0), CODES));
         CertificateRequest asked =
-                new CertificateRequest(wish.kind(), name, wish.born(), request.caller(), wish.holderKey(), code);
+                new CertificateRequest(operation.kind(), name, operation.born(), request.caller(), operation.holderKey(), code);
         Edit<CertificateRequest> edit = Edit.create(asked);
-        places.take(edit.id(), request, this::waiting, () -> request.draft(edit));
+        limiter.take(edit.id(), request, this::waiting, () -> request.draft(edit));
         return new RequestTicket(edit.id(), code);
     }
 
@@ -66,13 +66,13 @@ record CertificateRequests(Kit kit, Issuing issuing, WaitingPlaces places) {
         return point.size() == POINT_BYTES && (point.get(0) == 2 || point.get(0) == 3);
     }
 
-    /** Reads the request before its answer. Else an answer between the two would hide both, and the phone would stop asking. */
-    Collected collect(CollectCertificate wish, Request request) {
-        boolean waits = find(wish.request())
+    /** Reads the request before its result. Otherwise a concurrent decision could hide both, and the phone would stop polling. */
+    Collected collect(CollectCertificate operation, Request request) {
+        boolean waits = find(operation.request())
                 .filter(found -> found.value().asker().equals(request.caller()))
                 .isPresent();
         Optional<Version<CertificateDossier>> answered = kit.dossiers()
-                .find(answerTo(wish.request()), CertificateDossier.class)
+                .find(answerTo(operation.request()), CertificateDossier.class)
                 .filter(found -> found.value().asker().equals(Optional.of(request.caller())));
         if (answered.isEmpty()) {
             return new Collected(waits ? RequestOutcome.WAITING : RequestOutcome.ENDED, Optional.empty());
@@ -101,20 +101,20 @@ record CertificateRequests(Kit kit, Issuing issuing, WaitingPlaces places) {
                 version.at());
     }
 
-    /** Of two officers who answer at once, the second is {@code Overtaken}: both would file the same dossier. */
-    CertificateView answer(AnswerCertificateRequest wish, WriteRequest request) {
+    /** If two officers respond concurrently, the second gets {@code Overtaken}, as both would file the same dossier. */
+    CertificateView answer(AnswerCertificateRequest operation, WriteRequest request) {
         Version<CertificateRequest> version =
-                find(wish.request()).orElseThrow(() -> Operation.refusal("NoCertificateRequest"));
+                find(operation.request()).orElseThrow(() -> Operation.rejection("NoCertificateRequest"));
         CertificateRequest asked = version.value();
-        boolean hasCode = wish.code().replaceAll("[\\s-]", "").equals(asked.code());
+        boolean hasCode = operation.code().replaceAll("[\\s-]", "").equals(asked.code());
         Operation.require(hasCode || asked.holderKey().isEmpty(), "WrongRequestCode");
         TownCatalogue catalogue = TownCatalogue.of(kit);
-        CertificateDossier dossier = issuing.answer(catalogue, asked, wish.certified(), request);
+        CertificateDossier dossier = issuing.answer(catalogue, asked, operation.certified(), request);
         return catalogue.viewOf(request.file(Edit.create(answerTo(version.id()), dossier), discarding(version)));
     }
 
-    void turnDown(TurnDownCertificateRequests wish, WriteRequest request) {
-        List<Discard> discards = wish.ids().stream()
+    void turnDown(TurnDownCertificateRequests operation, WriteRequest request) {
+        List<Discard> discards = operation.ids().stream()
                 .distinct()
                 .flatMap(id -> find(id).stream())
                 .map(this::discarding)
@@ -128,18 +128,18 @@ record CertificateRequests(Kit kit, Issuing issuing, WaitingPlaces places) {
     }
 
     private Optional<Version<CertificateRequest>> find(Hash id) {
-        return kit.dossiers().draftOf(id, CertificateRequest.class).filter(this::stillWaits);
+        return kit.dossiers().draftOf(id, CertificateRequest.class).filter(this::isPending);
     }
 
     private List<Version<CertificateRequest>> waiting() {
-        return Versions.onEveryPage(after -> kit.dossiers().drafts(CertificateRequest.class, after, Dossiers.MAX_PAGE))
+        return Versions.collectPages(after -> kit.dossiers().drafts(CertificateRequest.class, after, Dossiers.MAX_PAGE))
                 .stream()
-                .filter(this::stillWaits)
+                .filter(this::isPending)
                 .toList();
     }
 
-    private boolean stillWaits(Version<CertificateRequest> version) {
-        return kit.now().isBefore(version.at().plus(WAITS_FOR));
+    private boolean isPending(Version<CertificateRequest> version) {
+        return kit.now().isBefore(version.at().plus(REQUEST_TTL));
     }
 
     private static Hash answerTo(Hash request) {

@@ -12,18 +12,21 @@ import org.tallystick.contracts.certificate.CertificateRecords.Refresh;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.KeyStanding;
 
-/** Keeps the checkers' knowledge fresh on an idle ledger, and warns before the town can sign no more. Its task has one thread. */
-final class CertificateUpkeep {
-    /** Fresh knowledge is at most about this old. */
-    static final Duration LONGEST_SILENCE = Duration.ofHours(1);
+/**
+ * Background task that keeps verification data fresh on an idle ledger, and warns before the signing period ends. Runs on one
+ * thread.
+ */
+final class CertificateMaintenanceTask {
+    /** Approximate maximum age of newly fetched verification data. */
+    static final Duration MAX_IDLE_TIME = Duration.ofHours(1);
 
-    static final Duration NOTICE = Duration.ofDays(30);
+    static final Duration EXPIRY_WARNING_PERIOD = Duration.ofDays(30);
 
     private final Kit kit;
     private final IssuerKeys keys;
     private volatile List<String> warnings = List.of();
 
-    CertificateUpkeep(Kit kit, IssuerKeys keys) {
+    CertificateMaintenanceTask(Kit kit, IssuerKeys keys) {
         this.kit = kit;
         this.keys = keys;
     }
@@ -43,14 +46,14 @@ final class CertificateUpkeep {
         }
     }
 
-    /** A new block gives knowledge a recent time, and takes the lists of expired keys out of it. */
+    /** A new block gives the verification data a recent timestamp, and drops the status lists of expired keys. */
     static boolean needsBlock(TownCatalogue catalogue, Instant lastBlock) {
         List<KeyStatus> listed = catalogue.keys().stream()
                 .filter(status -> !status.statusPages().isEmpty())
                 .toList();
         boolean hasNeedlessList =
                 listed.stream().anyMatch(status -> catalogue.standingOf(status.key()) == KeyStanding.EXPIRED);
-        boolean isStale = lastBlock.plus(LONGEST_SILENCE).isBefore(catalogue.now());
+        boolean isStale = lastBlock.plus(MAX_IDLE_TIME).isBefore(catalogue.now());
         return hasNeedlessList || (isStale && !listed.isEmpty());
     }
 
@@ -60,7 +63,7 @@ final class CertificateUpkeep {
         if (signing.isEmpty()) {
             return Optional.of("This server has no key that can sign certificates." + remedy);
         }
-        return signing.filter(key -> key.signsUntil().isBefore(catalogue.now().plus(NOTICE)))
+        return signing.filter(key -> key.signsUntil().isBefore(catalogue.now().plus(EXPIRY_WARNING_PERIOD)))
                 .map(key -> "The key for certificates signs until " + Town.day(key.signsUntil()) + "." + remedy);
     }
 }

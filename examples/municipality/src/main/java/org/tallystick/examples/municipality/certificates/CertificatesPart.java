@@ -32,28 +32,28 @@ import org.tallystick.model.Amount;
 import org.tallystick.node.NodeApplication.Option;
 
 /**
- * Certificates: their kinds, requests, issuing, revoking, and the issuer's keys. One officer issues and revokes, as at a counter.
- * What decides whether checkers believe the town is an order of two. {@code docs/certificates.md} has the steps and the limits.
+ * Installs certificate kinds, requests, issuance, revocation and issuer keys. One officer can issue and revoke. Changes that
+ * affect what verifiers trust need four-eyes approval. See {@code docs/certificates.md}.
  */
 public final class CertificatesPart {
     /** The setting for the folder of the issuer's private keys. */
     public static final Option KEYS =
             new Option("certificate-keys", "certificate-keys", "The folder of the private keys that sign certificates");
 
-    /** Below the address of the pages: {@code /knowledge}, {@code /status/KEY} and {@code /kinds/KIND}. */
+    /** Relative to the web UI's URL: {@code /knowledge}, {@code /status/KEY} and {@code /kinds/KIND}. */
     public static final String PUBLIC_PATH = "public/certificates";
 
-    /** All that one key of the service ever revokes, and so all that its thief can. The governors can raise it. */
+    /** Lifetime revocation limit per service key, which bounds the impact of its theft. Governance can raise it. */
     static final long MAX_REVOCATIONS = 20_000;
 
-    /** Kinds, keys and pages of vouchers. The largest of them take less than half of the room that all issuers share. */
+    /** Kinds, keys and pages of vouchers. At maximum size they use less than half the capacity shared by all issuers. */
     static final long MAX_CATALOGUE_ENTRIES = 60;
 
-    /** No limit that all strangers share, since one of them could use it up. */
+    /** No global rate limit, because one unauthenticated client could exhaust it. */
     private static final Access EVERY_KEY = Access.of(caller -> true);
 
-    private static final Access ASKERS = EVERY_KEY.eachAtMost(10);
-    private static final Duration UPKEEP_PAUSE = Duration.ofMinutes(1);
+    private static final Access REQUESTERS = EVERY_KEY.rateLimitPerKey(10);
+    private static final Duration MAINTENANCE_INTERVAL = Duration.ofMinutes(1);
 
     private CertificatesPart() {}
 
@@ -63,15 +63,15 @@ public final class CertificatesPart {
         KeyFolder folder = new KeyFolder(application.setup().values().path(KEYS.key()));
         IssuerKeys keys = new IssuerKeys(organisation, folder);
         String address = organisation.publicUrl().resolve(PUBLIC_PATH).toString();
-        Issuing issuing = new Issuing(kit, keys);
+        CertificateIssuance issuing = new CertificateIssuance(kit, keys);
         installKinds(new KindOrders(organisation), application);
         installKeys(keys, new KeyOrders(kit, keys, address), application);
         installIssuing(issuing, new CertificateRequests(kit, issuing), application);
         installRegister(new CertificateRegister(kit), application);
         application.publish("certificates", new PublicLists(kit, keys, address)::at);
-        CertificateUpkeep upkeep = new CertificateUpkeep(kit, keys);
-        application.every(UPKEEP_PAUSE, upkeep::run);
-        application.warnings(upkeep::warnings);
+        CertificateMaintenanceTask maintenance = new CertificateMaintenanceTask(kit, keys);
+        application.every(MAINTENANCE_INTERVAL, maintenance::run);
+        application.warnings(maintenance::warnings);
     }
 
     private static void installKinds(KindOrders kinds, Application.Definition application) {
@@ -83,7 +83,7 @@ public final class CertificatesPart {
     private static void installKeys(IssuerKeys keys, KeyOrders orders, Application.Definition application) {
         orders.kinds().forEach(application::order);
         application.read(ListIssuerKeys.class, Town.OFFICERS, (asked, request) -> keys.list());
-        application.write(MakeIssuerKey.class, Town.OFFICERS, (wish, request) -> keys.make());
+        application.write(MakeIssuerKey.class, Town.OFFICERS, (wish, request) -> keys.generate());
         application.write(AdmitIssuerKey.class, Town.OFFICERS, orders::admit);
         application.act(RetireIssuerKey.class, Town.OFFICERS, keys::retire);
         application.act(ReportKeyStolen.class, Town.OFFICERS, keys::reportStolen);
@@ -91,13 +91,13 @@ public final class CertificatesPart {
     }
 
     private static void installIssuing(
-            Issuing issuing, CertificateRequests requests, Application.Definition application) {
+            CertificateIssuance issuing, CertificateRequests requests, Application.Definition application) {
         application.keep(CertificateRequest.KIND);
         application.keep(CertificateDossier.KIND);
         application.keep(SerialNumbers.KIND);
-        application.write(AskForCertificate.class, ASKERS, requests::ask);
+        application.write(AskForCertificate.class, REQUESTERS, requests::ask);
         application.read(CollectCertificate.class, EVERY_KEY, requests::collect);
-        application.write(RenewCertificate.class, ASKERS, issuing::renew);
+        application.write(RenewCertificate.class, REQUESTERS, issuing::renew);
         application.read(ListCertificateRequests.class, Town.OFFICERS, (asked, request) -> requests.list());
         application.write(AnswerCertificateRequest.class, Town.OFFICERS, requests::answer);
         application.act(TurnDownCertificateRequests.class, Town.OFFICERS, requests::turnDown);
@@ -114,7 +114,7 @@ public final class CertificatesPart {
                 EraseExpiredCertificates.class, Town.OFFICERS, (wish, request) -> register.eraseExpired(request));
     }
 
-    /** Adds what an organisation needs to issue certificates, beside its service and its sign-in. */
+    /** Adds the permissions for issuing certificates, in addition to those for the service and sign-in. */
     public static void addMandate(Mandate mandate) {
         mandate.office(Town.OFFICER)
                 .officeRole(Town.OFFICER, Certificates.CERTIFIER, Amount.of(MAX_CATALOGUE_ENTRIES))

@@ -13,7 +13,7 @@ import org.tallystick.application.Operation;
 import org.tallystick.contracts.certificate.CertificateRecords.X509;
 import org.tallystick.model.Bytes;
 
-/** X.509 documents as the text that certificate authorities exchange (RFC 7468). */
+/** PEM encoding of X.509 documents (RFC 7468). */
 public final class ChainPem {
     private static final int LINE_LENGTH = 64;
     private static final int MAX_CERTIFICATES = 3;
@@ -28,8 +28,8 @@ public final class ChainPem {
     }
 
     /**
-     * The certificates of a text without a root, which wallets refuse in a chain. None for a blank text. Refuses the operation unless
-     * each is signed by the next, and all are valid until a moment.
+     * Parses a chain, omitting the root, which wallets reject. Blank input gives an empty list. Rejects the operation unless
+     * each certificate is signed by the next and all are valid until the given time.
      */
     static List<X509> read(String pem, Instant until) {
         if (pem.isBlank()) {
@@ -55,7 +55,7 @@ public final class ChainPem {
             }
             return chain;
         } catch (GeneralSecurityException e) {
-            throw Operation.refusal("BadKeyChain");
+            throw Operation.rejection("BadKeyChain");
         }
     }
 }

@@ -22,7 +22,7 @@ import org.tallystick.examples.municipality.certificates.CertificateOperations.R
 import org.tallystick.examples.municipality.certificates.CertificateOperations.SpareKey;
 import org.tallystick.model.Bytes;
 
-/** The town's keys, as the ledger and the {@link KeyFolder} have them together. Safe for use by several threads. */
+/** The town's issuer keys, combining the ledger's records with the {@link KeyFolder}. Thread-safe. */
 final class IssuerKeys {
     private final Organisation organisation;
     private final Kit kit;
@@ -101,8 +101,8 @@ final class IssuerKeys {
         return new IssuerKeyList(admitted, spares().stream().map(this::viewOf).toList());
     }
 
-    synchronized SpareKey make() {
-        return viewOf(spares().stream().findFirst().orElseGet(() -> folder.make(reportedThefts())));
+    synchronized SpareKey generate() {
+        return viewOf(spares().stream().findFirst().orElseGet(() -> folder.generate(reportedThefts())));
     }
 
     private SpareKey viewOf(P256Key key) {
@@ -110,21 +110,21 @@ final class IssuerKeys {
                 key.publicKey(), ChainPem.write("CERTIFICATE REQUEST", key.signingRequest(organisation.name())));
     }
 
-    void retire(RetireIssuerKey wish, WriteRequest request) {
+    void retire(RetireIssuerKey operation, WriteRequest request) {
         TownCatalogue catalogue = TownCatalogue.of(kit);
-        Operation.require(catalogue.standingOf(own(catalogue, wish.key())) == KeyStanding.SIGNING, "NothingToDo");
-        request.call(new RetireKey(wish.key()));
+        Operation.require(catalogue.standingOf(own(catalogue, operation.key())) == KeyStanding.SIGNING, "NothingToDo");
+        request.call(new RetireKey(operation.key()));
     }
 
-    /** The spare keys go after the report, so that a full disk cannot hold it up, and also when it is repeated. */
-    void reportStolen(ReportKeyStolen wish, WriteRequest request) {
-        if (own(TownCatalogue.of(kit), wish.key()).stolen().isEmpty()) {
-            request.call(new ReportStolen(wish.key()));
+    /** Spare keys are deleted after the report, so that a full disk cannot delay it, and also on a repeated report. */
+    void reportStolen(ReportKeyStolen operation, WriteRequest request) {
+        if (own(TownCatalogue.of(kit), operation.key()).stolen().isEmpty()) {
+            request.call(new ReportStolen(operation.key()));
         }
         folder.all().stream().filter(key -> !isAdmitted(key)).forEach(key -> folder.destroy(key.publicKey()));
     }
 
     private static IssuerKey own(TownCatalogue catalogue, int number) {
-        return catalogue.key(number).map(KeyStatus::key).orElseThrow(() -> Operation.refusal("NotFound"));
+        return catalogue.key(number).map(KeyStatus::key).orElseThrow(() -> Operation.rejection("NotFound"));
     }
 }

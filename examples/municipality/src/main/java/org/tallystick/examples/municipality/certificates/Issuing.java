@@ -14,7 +14,7 @@ import org.tallystick.application.Operation;
 import org.tallystick.application.WriteRequest;
 import org.tallystick.certificates.CertificateHolder;
 import org.tallystick.certificates.CertificateIssuer;
-import org.tallystick.certificates.CertificateKnowledge;
+import org.tallystick.certificates.CertificateRegistrySnapshot;
 import org.tallystick.certificates.CertificateVerdict;
 import org.tallystick.certificates.IssuedCertificate;
 import org.tallystick.codec.MalformedException;
@@ -28,8 +28,8 @@ import org.tallystick.examples.municipality.certificates.CertificateOperations.R
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 
-/** Signs certificates with the town's newest key. None leaves before its dossier is filed. Safe for use by several threads. */
-final class Issuing {
+/** Signs certificates with the town's newest key. A certificate is returned only after its dossier is filed. Thread-safe. */
+final class CertificateIssuance {
     private final Kit kit;
     private final IssuerKeys keys;
     private final SerialNumbers serials;
@@ -42,16 +42,16 @@ final class Issuing {
             Optional<AccountId> asker,
             Optional<Bytes> holderKey) {}
 
-    Issuing(Kit kit, IssuerKeys keys) {
+    CertificateIssuance(Kit kit, IssuerKeys keys) {
         this.kit = kit;
         this.keys = keys;
         this.serials = new SerialNumbers(kit);
     }
 
-    List<CertificateView> onPaper(IssueCertificates wish, WriteRequest request) {
-        Operation.require(!wish.certified().isEmpty(), "NothingToDo");
+    List<CertificateView> onPaper(IssueCertificates operation, WriteRequest request) {
+        Operation.require(!operation.certified().isEmpty(), "NothingToDo");
         TownCatalogue catalogue = TownCatalogue.of(kit);
-        List<Edit<CertificateDossier>> edits = wish.certified().stream()
+        List<Edit<CertificateDossier>> edits = operation.certified().stream()
                 .map(certified -> unsigned(catalogue, certified, Optional.empty(), Optional.empty()))
                 .map(unsigned -> Edit.create(sign(catalogue, unsigned, request)))
                 .toList();
@@ -64,25 +64,28 @@ final class Issuing {
     }
 
     /**
-     * The same values and the same end under the present key. Only after vouching, since else a thief of the server could have a
-     * dossier of their own signed. The old one is revoked, so that a dossier never stands for two valid certificates.
+     * Reissues with the same values and expiry under the current key. Requires vouching, or an attacker who had the server
+     * could get a forged dossier signed. The old certificate is revoked, so that a dossier never represents two valid ones.
      */
-    CertificateView renew(RenewCertificate wish, WriteRequest request) {
+    CertificateView renew(RenewCertificate operation, WriteRequest request) {
         Version<CertificateDossier> version = kit.dossiers()
-                .find(wish.id(), CertificateDossier.class)
+                .find(operation.id(), CertificateDossier.class)
                 .filter(found -> found.value().asker().equals(Optional.of(request.caller())))
-                .orElseThrow(() -> Operation.refusal("NotFound"));
+                .orElseThrow(() -> Operation.rejection("NotFound"));
         CertificateDossier old = version.value();
         TownCatalogue catalogue = TownCatalogue.of(kit);
         Unsigned again = copyOfVouched(catalogue, old.issued().paper(), request.caller());
         return catalogue.viewOf(request.file(version.revise(sign(catalogue, again, request)), old.revocation()));
     }
 
-    /** Takes all from the signed text. The rest of a dossier is only the word of the service's key, which must not get a signature. */
+    /**
+     * Copies only from the signed text. The rest of the dossier is attested only by the service key, which must not be able to
+     * obtain a signature.
+     */
     private Unsigned copyOfVouched(TownCatalogue catalogue, String paper, AccountId asker) {
         CertificateVerdict.Shown shown = check(catalogue, paper)
                 .filter(CertificateVerdict.Shown::vouched)
-                .orElseThrow(() -> Operation.refusal("NothingToDo"));
+                .orElseThrow(() -> Operation.rejection("NothingToDo"));
         Map<String, String> given = new HashMap<>(shown.values());
         shown.kind().definition().fields().stream()
                 .filter(field -> field.age().isPresent())
@@ -96,9 +99,9 @@ final class Issuing {
         }
     }
 
-    /** What a checker reads; empty unless the certificate is valid. */
+    /** Returns what a verifier would see; empty unless the certificate is valid. */
     private Optional<CertificateVerdict.Shown> check(TownCatalogue catalogue, String paper) {
-        CertificateVerdict verdict = CertificateKnowledge.trusting(
+        CertificateVerdict verdict = CertificateRegistrySnapshot.trusting(
                         kit.ledger().chainId(), 0, catalogue.now(), catalogue.all())
                 .check(paper, catalogue.now());
         return verdict.isValid() ? verdict.shown() : Optional.empty();
@@ -116,7 +119,7 @@ final class Issuing {
     }
 
     private CertificateDossier sign(TownCatalogue catalogue, Unsigned unsigned, Clerk clerk) {
-        IssuerKeys.HeldKey key = keys.signing(catalogue).orElseThrow(() -> Operation.refusal("NoSigningKey"));
+        IssuerKeys.HeldKey key = keys.signing(catalogue).orElseThrow(() -> Operation.rejection("NoSigningKey"));
         Instant expires = key.admitted().terms().expires();
         Operation.require(!unsigned.until().isAfter(expires), "IssuerKeyEndsTooSoon", "expires", expires);
         CertificateIssuer.Request content = new CertificateIssuer.Request(
@@ -125,18 +128,18 @@ final class Issuing {
                 unsigned.holderKey(),
                 catalogue.now().atZone(Town.ZONE),
                 unsigned.until());
-        int serial = serials.take(key.admitted().number(), clerk);
+        int serial = serials.allocate(key.admitted().number(), clerk);
         try {
             return dossierOf(catalogue, unsigned, key.issuer().issue(serial, content));
         } catch (IllegalArgumentException e) {
-            throw Operation.refusal("BadCertificateValues");
+            throw Operation.rejection("BadCertificateValues");
         }
     }
 
-    /** The dossier has what a checker will read, so a certificate that would not pass never leaves. */
+    /** The dossier is built from the verification result, so an invalid certificate is never returned. */
     private CertificateDossier dossierOf(TownCatalogue catalogue, Unsigned unsigned, IssuedCertificate issued) {
         CertificateVerdict.Shown shown =
-                check(catalogue, issued.paper()).orElseThrow(() -> Operation.refusal("CertificateNotValid"));
+                check(catalogue, issued.paper()).orElseThrow(() -> Operation.rejection("CertificateNotValid"));
         return new CertificateDossier(
                 unsigned.kind().number(),
                 CertificateDossier.subjectOf(unsigned.kind().definition().fields(), shown.values()),

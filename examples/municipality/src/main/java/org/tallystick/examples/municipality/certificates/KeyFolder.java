@@ -15,11 +15,11 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /**
- * The private keys of the issuer, one file each, which only the node's user can read. Each key is random, so a thief of one learns
- * nothing of the next, and no other key of the town can sign a certificate. Safe for use by several threads.
+ * Stores the issuer's private keys, one per file, readable only by the node's user. Each key is random, so a stolen key reveals
+ * nothing about the next, and no other town key can sign certificates. Thread-safe.
  */
 final class KeyFolder {
-    private static final String ENDING = ".seed";
+    private static final String FILE_SUFFIX = ".seed";
 
     /** A file has the seed, and then the number of thefts that were reported before it was made. Without the number it is 0. */
     private static final int MAX_BYTES = Hash.SIZE + Integer.BYTES;
@@ -30,8 +30,8 @@ final class KeyFolder {
         this.folder = folder;
     }
 
-    /** Makes a key, and returns when its file is on disk. */
-    P256Key make(int reportedThefts) {
+    /** Generates a key, and returns once its file is durable. */
+    P256Key generate(int reportedThefts) {
         Bytes seed = Secrets.random().toBytes();
         P256Key key = P256Key.fromSeed(seed);
         byte[] content = ByteBuffer.allocate(MAX_BYTES)
@@ -41,12 +41,12 @@ final class KeyFolder {
         try {
             TownDisk.writeSecret(fileOf(key.publicKey()), Bytes.wrap(content));
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot keep a key in " + folder, e);
+            throw new UncheckedIOException("cannot store a key in " + folder, e);
         }
         return key;
     }
 
-    /** Empty if there is no file for this public key, or if the file is damaged. */
+    /** Returns empty if the file for this public key is missing or corrupt. */
     Optional<P256Key> find(Bytes publicKey) {
         return read(fileOf(publicKey)).filter(key -> key.publicKey().equals(publicKey));
     }
@@ -73,11 +73,11 @@ final class KeyFolder {
         }
     }
 
-    /** No loss of power brings the key back. */
+    /** Durably deletes a key. */
     void destroy(Bytes publicKey) {
         try {
             if (Files.deleteIfExists(fileOf(publicKey))) {
-                TownDisk.syncNames(folder);
+                TownDisk.syncDirectory(folder);
             }
         } catch (IOException e) {
             throw new UncheckedIOException("cannot delete a key in " + folder, e);
@@ -85,7 +85,7 @@ final class KeyFolder {
     }
 
     private Path fileOf(Bytes publicKey) {
-        return folder.resolve(publicKey.toHex() + ENDING);
+        return folder.resolve(publicKey.toHex() + FILE_SUFFIX);
     }
 
     private static Optional<P256Key> read(Path file) {

@@ -42,8 +42,8 @@ import org.tallystick.model.Hash;
 
 /** Prepares the orders that admit a key, and that vouch for what a stolen one has honestly signed. */
 final class KeyOrders {
-    /** How far the clocks of the town's servers may differ. */
-    private static final Duration CLOCK_ALLOWANCE = Duration.ofMinutes(5);
+    /** Maximum clock skew between the town's servers. */
+    private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(5);
 
     private final Kit kit;
     private final IssuerKeys keys;
@@ -64,36 +64,36 @@ final class KeyOrders {
         return List.of(admitting, vouching);
     }
 
-    Draft admit(AdmitIssuerKey wish, WriteRequest request) {
+    Draft admit(AdmitIssuerKey operation, WriteRequest request) {
         int max = CertificateOperations.MAX_DAYS;
-        boolean areDays = Stream.of(wish.signingDays(), wish.validityDays()).allMatch(days -> days >= 1 && days <= max);
+        boolean areDays = Stream.of(operation.signingDays(), operation.validityDays()).allMatch(days -> days >= 1 && days <= max);
         Operation.require(areDays, "BadValidity", "max", max);
-        P256Key secret = keys.spare(wish.publicKey()).orElseThrow(() -> Operation.refusal("NoSpareKey"));
+        P256Key secret = keys.spare(operation.publicKey()).orElseThrow(() -> Operation.rejection("NoSpareKey"));
         Instant now = kit.now();
-        Instant until = now.plus(Duration.ofDays(wish.signingDays()));
-        Instant expires = until.plus(Duration.ofDays(wish.validityDays()));
+        Instant until = now.plus(Duration.ofDays(operation.signingDays()));
+        Instant expires = until.plus(Duration.ofDays(operation.validityDays()));
         KeyTerms terms = new KeyTerms(
                 kit.organisation(),
-                wish.publicKey(),
-                now.minus(CLOCK_ALLOWANCE),
+                operation.publicKey(),
+                now.minus(MAX_CLOCK_SKEW),
                 until,
                 expires,
                 address,
-                ChainPem.read(wish.chain(), expires));
+                ChainPem.read(operation.chain(), expires));
         requireUsable(terms, secret, now);
         return request.prepare(admitting, Step.of(new AdmitKey(terms)));
     }
 
-    /** Tries what would else fail after two persons have signed. Only the address and the chain can be wrong here. */
+    /** Validates early what would otherwise fail after approval. Only the address and the chain can be invalid here. */
     private void requireUsable(KeyTerms terms, P256Key secret, Instant now) {
         try {
             Certificates.checkForm(terms, now);
             IssuerKey key = new IssuerKey(1, terms, terms.until(), Optional.empty(), 0, 0);
             CertificateIssuer unused = new CertificateIssuer(kit.ledger().chainId(), key, secret);
         } catch (ContractRevert e) {
-            throw Operation.refusal("BadIssuerAddress", "address", address);
+            throw Operation.rejection("BadIssuerAddress", "address", address);
         } catch (IllegalArgumentException e) {
-            throw Operation.refusal("BadKeyChain");
+            throw Operation.rejection("BadKeyChain");
         }
     }
 
@@ -116,13 +116,13 @@ final class KeyOrders {
     }
 
     /** The time of filing is the ledger's, so a thief who files a dossier cannot choose it as they can a certificate's date. */
-    Draft vouch(VouchForCertificates wish, WriteRequest request) {
+    Draft vouch(VouchForCertificates operation, WriteRequest request) {
         TownCatalogue catalogue = TownCatalogue.of(kit);
-        KeyStatus key = catalogue.key(wish.key()).orElseThrow(() -> Operation.refusal("NotFound"));
+        KeyStatus key = catalogue.key(operation.key()).orElseThrow(() -> Operation.rejection("NotFound"));
         Operation.require(catalogue.standingOf(key.key()) == KeyStanding.STOLEN, "KeyNotStolen");
-        // In their own order, so that the ledger's list does not tell when each was issued.
-        List<Hash> fingerprints = signedWith(wish.key()).stream()
-                .filter(version -> !version.at().isAfter(wish.filedBefore()))
+        // Sorted by value, so that the on-chain list does not reveal the order of issue.
+        List<Hash> fingerprints = signedWith(operation.key()).stream()
+                .filter(version -> !version.at().isAfter(operation.filedBefore()))
                 .map(version -> version.value().issued())
                 .filter(issued -> catalogue.standingOf(issued) == CertificateStanding.KEY_STOLEN)
                 .map(IssuedCertificate::fingerprint)
@@ -132,7 +132,7 @@ final class KeyOrders {
         List<Step> steps = new ArrayList<>();
         for (int from = 0; from < fingerprints.size(); from += CertificateRecords.MAX_VOUCHED) {
             int to = Math.min(fingerprints.size(), from + CertificateRecords.MAX_VOUCHED);
-            steps.add(Step.of(new Vouch(wish.key(), fingerprints.subList(from, to))));
+            steps.add(Step.of(new Vouch(operation.key(), fingerprints.subList(from, to))));
         }
         return request.prepare(vouching, steps);
     }
@@ -165,7 +165,7 @@ final class KeyOrders {
     }
 
     private List<Version<CertificateDossier>> signedWith(int key) {
-        return Versions.onEveryPage(
+        return Versions.collectPages(
                 after -> kit.dossiers().lookup(CertificateDossier.BY_KEY, key, after, Dossiers.MAX_PAGE));
     }
 }

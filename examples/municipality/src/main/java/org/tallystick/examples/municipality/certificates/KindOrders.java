@@ -42,18 +42,18 @@ final class KindOrders {
         return catalogue.kinds().stream().map(catalogue::viewOf).toList();
     }
 
-    Draft define(DefineCertificateKind wish, WriteRequest request) {
+    Draft define(DefineCertificateKind operation, WriteRequest request) {
         int max = CertificateOperations.MAX_DAYS;
-        Operation.require(wish.days() >= 1 && wish.days() <= max, "BadValidity", "max", max);
+        Operation.require(operation.days() >= 1 && operation.days() <= max, "BadValidity", "max", max);
         Wording town = new Wording(organisation.name(), organisation.name());
         Definition definition = new Definition(
-                organisation.id(), wish.name(), town, wish.title(), wish.fields(), Duration.ofDays(wish.days()));
+                organisation.id(), operation.name(), town, operation.title(), operation.fields(), Duration.ofDays(operation.days()));
         try {
             Certificates.checkForm(definition);
         } catch (ContractRevert e) {
-            throw Operation.refusal("FlawedKind");
+            throw Operation.rejection("FlawedKind");
         }
-        Optional<Kind> present = TownCatalogue.of(organisation.kit()).latest(wish.name());
+        Optional<Kind> present = TownCatalogue.of(organisation.kit()).latest(operation.name());
         Operation.require(!present.map(Kind::definition).equals(Optional.of(definition)), "NothingToDo");
         return request.prepare(defining, Step.of(new Define(definition)));
     }

@@ -12,8 +12,8 @@ import org.tallystick.gateway.WebApplication.Document;
 import org.tallystick.model.Bytes;
 
 /**
- * What checkers and wallets fetch without identity. No address names a certificate, so the town does not learn which one is checked.
- * Safe for use by several threads.
+ * Unauthenticated endpoints for verifiers and wallets. No URL identifies a certificate, so the town does not learn which one is
+ * verified. Thread-safe.
  */
 final class PublicLists {
     private static final Pattern NUMBERED = Pattern.compile("(status|kinds)/([1-9][0-9]{0,4})");
@@ -42,7 +42,7 @@ final class PublicLists {
         return numbered.group(1).equals("status") ? statusList(number) : typeMetadata(number);
     }
 
-    /** One proof serves all readers until the next block. */
+    /** The proof is cached until the next block. */
     private synchronized Bytes knowledge() {
         long height = kit.ledger().head().height();
         if (height != provenHeight) {

@@ -11,10 +11,10 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /**
- * Hands out each serial number of a key at most once; its index in the status list follows from it.
+ * Allocates each of a key's serial numbers at most once. The status list index is derived from the serial number.
  *
- * <p>The n-th version of a key's dossier reserves the n-th block of numbers. The ledger counts versions, so neither a restart, nor a
- * restored backup, nor a second server gets a block twice. A restart wastes the rest of a block. Safe for use by several threads.
+ * <p>The n-th version of a key's dossier reserves the n-th range of numbers. The ledger counts versions, so a restart, a
+ * restored backup or a second server never reuses a range. A restart discards the rest of the current range. Thread-safe.
  */
 final class SerialNumbers {
     static final int BLOCK = 128;
@@ -34,8 +34,8 @@ final class SerialNumbers {
         this.kit = kit;
     }
 
-    /** Refuses the operation when the key has used all its numbers. */
-    synchronized int take(int ofKey, Clerk clerk) {
+    /** Rejects the operation when the key's serial numbers are exhausted. */
+    synchronized int allocate(int ofKey, Clerk clerk) {
         if (ofKey != key || next == end) {
             int block = reserve(ofKey, clerk);
             key = ofKey;

@@ -43,9 +43,9 @@ record TownCatalogue(String issuer, Catalogue all, Instant now) {
                 .max(Comparator.comparingInt(Kind::version));
     }
 
-    /** The same; refuses the operation if there is none. */
+    /** Returns the latest version, or rejects the operation if there is none. */
     Kind requireLatest(String name) {
-        return latest(name).orElseThrow(() -> Operation.refusal("NoCertificateKind"));
+        return latest(name).orElseThrow(() -> Operation.rejection("NoCertificateKind"));
     }
 
     /** The newest first. */

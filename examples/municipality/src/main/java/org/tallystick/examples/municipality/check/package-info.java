@@ -1,2 +1,2 @@
-/** The page on which a stranger checks a certificate. */
+/** The public certificate verification page. */
 package org.tallystick.examples.municipality.check;

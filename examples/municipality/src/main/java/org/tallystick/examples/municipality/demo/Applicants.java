@@ -4,14 +4,14 @@ import java.time.LocalDate;
 import java.util.List;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.CertificateView;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.FindCertificates;
-import org.tallystick.examples.municipality.demo.Tradesfolk.Entrance;
+import org.tallystick.examples.municipality.demo.AgreementDemoData.RoleLink;
 
-/** Gives a new town a kind of certificate, a key and some certificates. It can be repeated after a kill. */
-final class Applicants {
-    private Applicants() {}
+/** Seeds a new town with a certificate kind, a key and some certificates. Safe to rerun after a crash. */
+final class CertificateDemoData {
+    private CertificateDemoData() {}
 
-    /** Returns an address for each role. The town must be open. */
-    static List<Entrance> welcome(MadeUpTown town) {
+    /** Seeds the data and returns a URL for each role. The town must be running. */
+    static List<RoleLink> seed(DemoTown town) {
         CertificateDesk desk = new CertificateDesk(town).open();
         if (town.officer(0).call(new FindCertificates("")).isEmpty()) {
             List<CertificateView> issued = desk.onPaper(List.of(
@@ -25,16 +25,16 @@ final class Applicants {
         }
         String pages = town.uri() + "/app/#/";
         return List.of(
-                new Entrance("Resident", pages + "papers", "Ask for an extract, then choose what to show."),
-                new Entrance(
+                new RoleLink("Resident", pages + "papers", "Ask for an extract, then choose what to show."),
+                new RoleLink(
                         "Desk", pages + "desk", "Answer that request with the resident's code; print or revoke one."),
-                new Entrance(
+                new RoleLink(
                         "Landlord", pages + "check", "Check a code by camera, from a photo or as text; also offline."),
-                new Entrance(
+                new RoleLink(
                         "Notary",
                         pages + "notary",
                         "Drop files. A minute later, check the proof and add its outside witness."),
-                new Entrance(
+                new RoleLink(
                         "Advice", pages + "advice", "Five questions: does a ledger help, or is a database enough?"));
     }
 }

@@ -11,12 +11,12 @@ import org.tallystick.examples.municipality.audit.AuditOperations.ShownFinding;
 import org.tallystick.examples.municipality.audit.FindingRule;
 import org.tallystick.model.AccountId;
 
-/** Does over HTTP, at the auditor's own node, what the auditor's first screen does. */
+/** HTTP client that simulates the auditor's home screen on the auditor's node. */
 public final class AuditDesk {
     private AuditDesk() {}
 
     /** All findings of the year up to today, once the auditor's node has every block. */
-    public static List<AuditFinding> findings(MadeUpTown town) {
+    public static List<AuditFinding> findings(DemoTown town) {
         town.catchUp();
         List<AuditFinding> all = new ArrayList<>();
         FindingPage first = town.auditor().call(new ListFindings(Optional.empty(), Optional.empty(), 0));
@@ -31,7 +31,7 @@ public final class AuditDesk {
     }
 
     /** The same for one rule, the latest first. */
-    public static List<AuditFinding> findings(MadeUpTown town, FindingRule rule) {
+    public static List<AuditFinding> findings(DemoTown town, FindingRule rule) {
         town.catchUp();
         List<AuditFinding> all = new ArrayList<>();
         Optional<Integer> next = Optional.of(0);
@@ -44,7 +44,7 @@ public final class AuditDesk {
     }
 
     /** The rules that have found something about a shop or a right. */
-    public static List<FindingRule> rulesAbout(MadeUpTown town, AccountId account) {
+    public static List<FindingRule> rulesAbout(DemoTown town, AccountId account) {
         return findings(town).stream()
                 .filter(finding -> finding.accounts().contains(account))
                 .map(AuditFinding::rule)

@@ -6,13 +6,13 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.tallystick.examples.municipality.demo.MadeUpBank.Layout;
-import org.tallystick.examples.municipality.demo.MadeUpBank.Movement;
-import org.tallystick.examples.municipality.demo.MadeUpBank.Posting;
-import org.tallystick.examples.municipality.demo.MadeUpBank.Style;
+import org.tallystick.examples.municipality.demo.FakeBank.Layout;
+import org.tallystick.examples.municipality.demo.FakeBank.Movement;
+import org.tallystick.examples.municipality.demo.FakeBank.Posting;
+import org.tallystick.examples.municipality.demo.FakeBank.Style;
 
-/** Writes the messages of the {@link MadeUpBank}. The texts come from payment files, which have no characters that XML escapes. */
-record BankLetters(String iban, Style style, int number, List<Posting> postings) {
+/** Writes the messages of the {@link FakeBank}. The texts come from payment files, which have no characters that XML escapes. */
+record BankMessageWriter(String iban, Style style, int number, List<Posting> postings) {
     /** From this version on a transaction has its own amount and direction. */
     private static final int WITH_AMOUNT = 3;
 

@@ -38,15 +38,15 @@ import org.tallystick.gateway.WebApplication.OperationRejectedException;
 import org.tallystick.model.Bytes;
 
 /**
- * Does over HTTP what an organisation's screens for payments and for the financial system do. It holds no state, and each step can be
- * repeated after a node was killed. Safe for use by several threads; methods block.
+ * HTTP client that simulates an organisation's payment and financial system screens. Stateless; each step can be retried after
+ * a node is killed. Thread-safe; methods block.
  */
-public record BooksDesk(MadeUpOrganisation organisation) {
-    /** The node delivers once a second, so asking more often only costs it time. */
-    private static final Duration PAUSE = Duration.ofMillis(200);
+public record BooksDesk(DemoOrganisation organisation) {
+    /** The node delivers once per second, so faster polling only adds load. */
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
-    /** Its made-up financial system. */
-    public MadeUpBookkeeper bookkeeper() {
+    /** Returns the organisation's fake financial system. */
+    public FakeBookkeeper bookkeeper() {
         return organisation.region().finance().of(organisation.id());
     }
 
@@ -55,15 +55,15 @@ public record BooksDesk(MadeUpOrganisation organisation) {
         return organisation.manager().call(new ShowDeliveries(Optional.of(1L)));
     }
 
-    /** Returns when the financial system has all entries that the node knows, and the node has answered all its reports. */
+    /** Waits until all entries are delivered and all reports are acknowledged. */
     public void awaitDelivered() {
         organisation.manager().call(new HurryLink());
-        Patience.await("the financial system of " + organisation.id(), () -> {
+        DemoWait.await("the financial system of " + organisation.id(), () -> {
             BookProgress progress = deliveries().progress();
             boolean isDone =
                     progress.handled() == progress.last() && bookkeeper().isIdle();
             if (!isDone) {
-                LockSupport.parkNanos(PAUSE.toNanos());
+                LockSupport.parkNanos(POLL_INTERVAL.toNanos());
             }
             return isDone;
         });
@@ -75,7 +75,7 @@ public record BooksDesk(MadeUpOrganisation organisation) {
     }
 
     /** Two budget holders propose to net all that is open with another organisation. False unless each has billed the other. */
-    public boolean proposeNetting(MadeUpOrganisation other) {
+    public boolean proposeNetting(DemoOrganisation other) {
         return unless(
                 List.of("NothingToNet", "NettingProposed"),
                 new PrepareNetting(new Party(other.id()), Optional.empty()));
@@ -89,7 +89,7 @@ public record BooksDesk(MadeUpOrganisation organisation) {
     }
 
     /** Proposes a netting, which the other organisation signs. Returns whether there was one. */
-    public boolean net(MadeUpOrganisation other) {
+    public boolean net(DemoOrganisation other) {
         organisation.catchUpWith(other);
         proposeNetting(other);
         other.catchUpWith(organisation);
@@ -123,15 +123,15 @@ public record BooksDesk(MadeUpOrganisation organisation) {
         return organisation.manager().call(new ImportStatement(Blob.of(Bytes.copyOf(statement))));
     }
 
-    /** Orders all payments, gives each file to a made-up bank, and uploads its statement. Returns the files. */
+    /** Orders all payments, submits each file to a fake bank, and uploads the bank statement. Returns the files. */
     public List<byte[]> pay() {
         orderPayments();
         List<byte[]> files = fetchFiles();
-        files.forEach(file -> upload(MadeUpBank.answer(file)));
+        files.forEach(file -> upload(FakeBank.statementFor(file)));
         return files;
     }
 
-    /** Its financial system sees the money that other organisations have sent, and reports it. Returns when the node has answered. */
+    /** Has the financial system report incoming payments, and waits for the node's acknowledgement. */
     public void receive() {
         awaitDelivered();
         for (SettlementView view : at(SettlementStage.AWAITED)) {

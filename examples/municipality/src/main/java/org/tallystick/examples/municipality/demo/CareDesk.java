@@ -49,10 +49,10 @@ import org.tallystick.examples.municipality.demo.WorkDesk.DeskStatement;
 import org.tallystick.model.Hash;
 
 /**
- * Does what the pages of care do, at one care organisation. It keeps no state, so it is safe for use by several threads. Methods
- * block, and throw a refusal as {@code OperationRejectedException}.
+ * Client that simulates the care UI of one care organisation. Stateless and thread-safe. Methods block, and throw
+ * {@code OperationRejectedException} on rejection.
  */
-public record CareDesk(MadeUpOrganisation organisation) {
+public record CareDesk(DemoOrganisation organisation) {
     private static final ContractCodec AGREEMENT = new Agreement().codec();
     private static final LocalTime MORNING = LocalTime.of(8, 0);
 
@@ -62,7 +62,7 @@ public record CareDesk(MadeUpOrganisation organisation) {
     /** A case, and the mother's phone. */
     public record CareWeek(Hash id, Hash onLedger, Mother mother, Signer phone) {}
 
-    /** A made-up mother, whose name and policy number follow from a number. */
+    /** Returns a synthetic mother whose name and policy number are derived from a number. */
     public static Mother mother(int number, String insurer, LocalDate due) {
         List<String> first = List.of("Noor", "Sanne", "Yasmina", "Femke", "Priya", "Iris", "Zeynep");
         List<String> last = List.of("Achterberg", "Belhadj", "Cornelissen", "Doornbos", "Eikelboom", "Fontijn");

@@ -20,7 +20,7 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
-/** Does over HTTP what the officer's inbox does. */
+/** HTTP client that simulates the officer's inbox. */
 public final class Caseworker {
     private static final int WIDTH = 96;
     private static final int HEIGHT = 128;
@@ -30,18 +30,18 @@ public final class Caseworker {
     private Caseworker() {}
 
     /** Two officers pay up to 50 requests. */
-    public static void approve(MadeUpTown town, String reason, Hash... claims) {
+    public static void approve(DemoTown town, String reason, Hash... claims) {
         town.carryOut(new ApproveClaims(
                 Stream.of(claims).map(id -> new ReasonedClaim(id, reason)).toList()));
     }
 
     /** One officer declines a request. */
-    public static void decline(MadeUpTown town, String reason, Hash claim) {
+    public static void decline(DemoTown town, String reason, Hash claim) {
         town.officer(0).call(new DeclineClaim(claim, reason));
     }
 
     /** Two officers pay a bill of today for a person without a phone. */
-    public static void enterBill(MadeUpTown town, AccountId right, Expense expense, long cents) {
+    public static void enterBill(DemoTown town, AccountId right, Expense expense, long cents) {
         town.carryOut(new EnterCosts(
                 right, new ClaimTerms(Secrets.random(), expense, town.today(), cents), Blob.of(newPhoto())));
     }

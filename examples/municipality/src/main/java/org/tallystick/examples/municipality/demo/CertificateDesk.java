@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 import org.tallystick.application.ApplicationClient;
 import org.tallystick.application.Secrets;
 import org.tallystick.certificates.CertificateIssuer;
-import org.tallystick.certificates.CertificateKnowledge;
+import org.tallystick.certificates.CertificateRegistrySnapshot;
 import org.tallystick.certificates.P256Key;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.consensus.bft.BftEngine;
@@ -59,7 +59,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.proof.LightClient;
 
-/** Does over HTTP what the screens for certificates do, for officers, residents and checkers. Safe for use by several threads. */
+/** HTTP client that simulates the certificate screens for officers, residents and verifiers. Thread-safe. */
 public final class CertificateDesk {
     /** The name of the kind that {@link #open} defines. Its fields are {@code name}, {@code born}, {@code address} and {@code adult}. */
     public static final String EXTRACT = "extract";
@@ -67,9 +67,9 @@ public final class CertificateDesk {
     private static final String AUTHORITY_NAME = "Made-up authority for wallets";
     private static final int YEAR_IN_DAYS = 366;
     private static final int OK = 200;
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
-    private final MadeUpTown town;
+    private final DemoTown town;
     private final HttpClient http = HttpClient.newHttpClient();
 
     /**
@@ -81,7 +81,7 @@ public final class CertificateDesk {
     public record HeldCertificate(ApplicationClient browser, Hash request, P256Key key, CertificateView certificate) {}
 
     /** For the town's own gateway. */
-    public CertificateDesk(MadeUpTown town) {
+    public CertificateDesk(DemoTown town) {
         this.town = town;
     }
 
@@ -119,13 +119,13 @@ public final class CertificateDesk {
         return officer().call(new ListIssuerKeys()).admitted();
     }
 
-    /** Two officers admit a new key, which a made-up authority has certified. Returns its number. */
+    /** Has two officers admit a new key, certified by a fake CA. Returns its number. */
     public int admitKey(int signingDays, int validityDays) {
         Bytes publicKey = officer().call(new MakeIssuerKey()).publicKey();
         Instant now = town.now();
         Instant end = now.plus(Duration.ofDays(signingDays + validityDays + 1L));
         KeyTerms terms = new KeyTerms(
-                MadeUpTown.TOWN, publicKey, now, end, end, address().toString(), List.of());
+                DemoTown.TOWN, publicKey, now, end, end, address().toString(), List.of());
         P256Key authority = P256Key.fromSeed(
                 Sha256.hash(town.key(AUTHORITY_NAME).sign(new byte[0])).toBytes());
         Bytes certified =
@@ -140,10 +140,10 @@ public final class CertificateDesk {
         officer().call(new RetireIssuerKey(key));
     }
 
-    /** What a thief can sign with who copies a key's file now. */
+    /** Simulates the theft of a key file, and returns an issuer that signs with it. */
     public CertificateIssuer steal(int key) {
         IssuerKey admitted = town.query(new KeyOf(key)).orElseThrow();
-        Path file = town.home(MadeUpTown.TOWN)
+        Path file = town.home(DemoTown.TOWN)
                 .resolve(CertificatesPart.KEYS.preset())
                 .resolve(admitted.terms().publicKey().toHex() + ".seed");
         try {
@@ -166,9 +166,9 @@ public final class CertificateDesk {
         town.carryOut(new VouchForCertificates(key, reported));
     }
 
-    /** One officer issues any number of certificates on paper. Answers in the same order. */
+    /** Has one officer issue any number of printed certificates. Results are in input order. */
     public List<CertificateView> onPaper(List<Certified> certified) {
-        return inParts(certified, CertificateOperations.MAX_ISSUED)
+        return inBatches(certified, CertificateOperations.MAX_ISSUED)
                 .flatMap(part -> officer().call(new IssueCertificates(part)).stream())
                 .toList();
     }
@@ -199,19 +199,19 @@ public final class CertificateDesk {
     /** One officer revokes any number of certificates that are neither revoked nor expired. */
     public void revoke(List<CertificateView> certificates) {
         List<Hash> ids = certificates.stream().map(view -> view.line().id()).toList();
-        inParts(ids, CertificateOperations.MAX_REVOKED)
+        inBatches(ids, CertificateOperations.MAX_REVOKED)
                 .forEach(part -> officer().call(new RevokeCertificates(part)));
     }
 
-    /** The file that a checker fetches, without any identity. */
+    /** Downloads the verification data, without authentication. */
     public Bytes knowledgeFile() {
         return fetch("knowledge");
     }
 
-    /** The same, verified from the genesis. */
-    public CertificateKnowledge knowledge() {
+    /** Downloads the verification data and verifies it from the genesis. */
+    public CertificateRegistrySnapshot knowledge() {
         try {
-            return CertificateKnowledge.verify(
+            return CertificateRegistrySnapshot.verify(
                     LightClient.of(town.ledger().genesis(), new BftEngine()::finalityVerifier), knowledgeFile());
         } catch (MalformedException e) {
             throw new IllegalStateException("the town's knowledge is not proven", e);
@@ -223,18 +223,18 @@ public final class CertificateDesk {
         return fetch("status/" + key).toUtf8();
     }
 
-    /** Below which the public documents stand. */
+    /** Returns the base URL of the public documents. */
     public URI address() {
         return URI.create(town.uri() + "/app/" + CertificatesPart.PUBLIC_PATH);
     }
 
-    /** Asks again while the node is busy or not in step. */
+    /** Retries while the node is busy or out of sync. */
     private Bytes fetch(String path) {
         HttpRequest request = HttpRequest.newBuilder(URI.create(address() + "/" + path))
-                .timeout(PATIENCE)
+                .timeout(TIMEOUT)
                 .build();
         List<Bytes> fetched = new ArrayList<>();
-        Patience.await(
+        DemoWait.await(
                 "the document " + path,
                 () -> tryToFetch(request).map(fetched::add).isPresent());
         return fetched.get(0);
@@ -256,7 +256,7 @@ public final class CertificateDesk {
         return town.officer(0);
     }
 
-    private static <T> Stream<List<T>> inParts(List<T> items, int size) {
+    private static <T> Stream<List<T>> inBatches(List<T> items, int size) {
         return IntStream.iterate(0, from -> from < items.size(), from -> from + size)
                 .mapToObj(from -> items.subList(from, Math.min(items.size(), from + size)));
     }

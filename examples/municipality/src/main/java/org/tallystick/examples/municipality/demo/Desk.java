@@ -26,22 +26,22 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
-/** Does over HTTP what the officer's screens for lists and families do. */
-public final class Desk {
-    private Desk() {}
+/** HTTP client that simulates the officer's screens for lists and families. */
+public final class FamiliesDesk {
+    private FamiliesDesk() {}
 
     /** A file with the suggested sheet and columns. */
     public static Upload uploadOf(byte[] file, Scheme... schemes) {
         return new Upload(Blob.of(Bytes.copyOf(file)), Optional.empty(), Optional.empty(), List.of(schemes));
     }
 
-    /** What a list would do. */
-    public static ListPreview preview(MadeUpTown town, byte[] file, Scheme... schemes) {
+    /** Previews the import of a list. */
+    public static ListPreview preview(DemoTown town, byte[] file, Scheme... schemes) {
         return town.officer(0).call(new PreviewList(uploadOf(file, schemes)));
     }
 
     /** Two officers import what a list adds or changes, in as many orders as it needs. Returns their ids; none if it has no news. */
-    public static List<Hash> upload(MadeUpTown town, byte[] file, Scheme... schemes) {
+    public static List<Hash> upload(DemoTown town, byte[] file, Scheme... schemes) {
         List<Hash> orders = new ArrayList<>();
         ListPreview preview;
         do {
@@ -55,13 +55,13 @@ public final class Desk {
     }
 
     /** The family that a search finds first, such as by its client number. */
-    public static FamilyView family(MadeUpTown town, String search) {
+    public static FamilyView family(DemoTown town, String search) {
         Hash id = town.officer(0).call(new FindFamilies(search)).get(0).id();
         return town.officer(0).call(new ShowFamily(id));
     }
 
     /** A household with its salts, put together from the before and after of its versions. */
-    public static Household household(MadeUpTown town, Hash id) {
+    public static Household household(DemoTown town, Hash id) {
         List<VersionView> versions = town.officer(0).call(new FamilyHistory(id));
         ShownFields fields = new ShownFields();
         for (int i = versions.size() - 1; i >= 0; i--) {
@@ -80,7 +80,7 @@ public final class Desk {
     }
 
     /** One officer blocks all rights of a family. */
-    public static void block(MadeUpTown town, Hash family) {
+    public static void block(DemoTown town, Hash family) {
         List<AccountId> rights = town.officer(0).call(new ShowFamily(family)).members().stream()
                 .flatMap(member -> member.rights().stream())
                 .map(RightView::id)
@@ -88,8 +88,8 @@ public final class Desk {
         town.officer(0).call(new BlockRights(rights));
     }
 
-    /** Blocks a family's rights, and two officers order its erasure. That takes effect when the call-off period has passed. */
-    public static void erase(MadeUpTown town, Hash family) {
+    /** Blocks a family's entitlements and has two officers order its erasure, which takes effect after the cancellation period. */
+    public static void erase(DemoTown town, Hash family) {
         block(town, family);
         town.carryOut(new EraseFamily(family));
     }

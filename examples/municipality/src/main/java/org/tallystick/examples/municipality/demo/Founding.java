@@ -35,7 +35,7 @@ import org.tallystick.examples.municipality.TownApplication;
 import org.tallystick.examples.municipality.TownDisk;
 import org.tallystick.examples.municipality.TownSubject;
 import org.tallystick.examples.municipality.care.CarePart;
-import org.tallystick.examples.municipality.demo.Cast.CastMember;
+import org.tallystick.examples.municipality.demo.DemoTopology.DemoMember;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
@@ -44,22 +44,22 @@ import org.tallystick.node.NodeSettings;
 import org.tallystick.node.cluster.LocalCluster;
 
 /**
- * Gives the made-up organisations what {@code docs/run-a-town.md} has real ones make. Every step can be repeated.
+ * Bootstraps the demo network, following {@code docs/run-a-town.md}. Every step is idempotent.
  *
- * @param cluster has a node for each member of the cast
+ * @param cluster has a node for each organisation
  */
-record Founding(Cast cast, LocalCluster cluster) {
+record DemoBootstrap(DemoTopology topology, LocalCluster cluster) {
     private static final String PASSPHRASE = "made-up town";
 
-    /** Founds the ledger, or resumes the one that the directory has. */
-    static Founding in(Path directory, Cast cast, Instant now) {
+    /** Creates the network, or resumes the one in the directory. */
+    static DemoBootstrap in(Path directory, DemoTopology topology, Instant now) {
         TownApplication application = new TownApplication();
         LocalCluster.Builder cluster = LocalCluster.in(directory)
                 .network("kerfstede")
-                .validators(Cast.VALIDATORS)
-                .observers(cast.members().size() - Cast.VALIDATORS)
-                .names(cast.ids().toArray(String[]::new))
-                .governors(cast.governors().toArray(String[]::new))
+                .validators(DemoTopology.VALIDATORS)
+                .observers(topology.members().size() - DemoTopology.VALIDATORS)
+                .names(topology.ids().toArray(String[]::new))
+                .governors(topology.governors().toArray(String[]::new))
                 .builtInContracts(AccountsContract.ID, ApprovalsContract.ID, AttachmentsContract.ID)
                 .genesis(Genesis.Builder::closedNetwork)
                 .genesis(genesis -> genesis.timestamp(now))
@@ -67,29 +67,29 @@ record Founding(Cast cast, LocalCluster cluster) {
                 .genesis(genesis -> genesis.parameters(
                         Parameters.DEFAULT.toBuilder().timeZone(Town.ZONE).build()));
         application.contracts().forEach(cluster::contract);
-        return new Founding(cast, cluster.found());
+        return new DemoBootstrap(topology, cluster.found());
     }
 
     /** Writes an organisation's keys, genesis and settings. Its gateway keeps its port, if that is free. */
     void install(String name, Path home) {
         try {
-            writeFiles(cast.member(name), home);
+            writeFiles(topology.member(name), home);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write the files in " + home, e);
         }
     }
 
-    private void writeFiles(CastMember member, Path home) throws IOException {
-        int index = cast.ids().indexOf(member.id());
+    private void writeFiles(DemoMember member, Path home) throws IOException {
+        int index = topology.ids().indexOf(member.id());
         Map<String, String> settings = ofNode(index);
-        boolean servesPolls = cast.hasPolls() && index < Cast.VALIDATORS;
+        boolean servesPolls = topology.hasPolls() && index < DemoTopology.VALIDATORS;
         if (member.hasApplication() || servesPolls) {
-            String before = MadeUpNode.read(home).getProperty("gateway.listen");
+            String before = DemoTownNode.read(home).getProperty("gateway.listen");
             int port = before == null
                     ? cluster.reservePort()
                     : cluster.reservePort(URI.create("//" + before).getPort());
             settings.put("gateway.listen", "127.0.0.1:" + port);
-            settings.put("gateway.work-millis", "10000"); // all made-up people share one address
+            settings.put("gateway.work-millis", "10000"); // all demo users share one IP address
         }
         if (servesPolls) {
             settings.put("trustee", "true");
@@ -101,13 +101,13 @@ record Founding(Cast cast, LocalCluster cluster) {
         } else {
             settings.put("projection", "false");
         }
-        MadeUpNode.set(home, settings);
+        DemoTownNode.set(home, settings);
         GenesisFile.save(home.resolve("genesis.json"), cluster.genesis());
         if (!Files.exists(home.resolve("node.p12"))) {
             TownDisk.writeSecret(home.resolve("passphrase"), Bytes.utf8(PASSPHRASE));
             cluster.exportIdentity(index, home.resolve("node.p12"), PASSPHRASE.toCharArray());
         }
-        boolean hasAccount = servesPolls || member.id().equals(MadeUpTown.TOWN);
+        boolean hasAccount = servesPolls || member.id().equals(DemoTown.TOWN);
         if (hasAccount && !Files.exists(home.resolve("account.p12"))) {
             KeyFile.create(
                     home.resolve("account.p12"),
@@ -118,7 +118,7 @@ record Founding(Cast cast, LocalCluster cluster) {
     }
 
     PrivateKey governorKey(String organisation) {
-        return cluster.governorKey(cast.governors().indexOf(organisation));
+        return cluster.governorKey(topology.governors().indexOf(organisation));
     }
 
     private Map<String, String> ofNode(int index) {
@@ -130,27 +130,27 @@ record Founding(Cast cast, LocalCluster cluster) {
         Map<String, String> settings = new HashMap<>();
         settings.put("listen", "127.0.0.1:" + cluster.address(index).getPort());
         settings.put("peers", peers);
-        settings.put("hold-for", String.join(",", cast.heldBy(name)));
+        settings.put("hold-for", String.join(",", topology.storedBy(name)));
         // One keeper is enough, and key files are slow to open.
-        settings.put("keeper", String.valueOf(name.equals(MadeUpTown.TOWN)));
+        settings.put("keeper", String.valueOf(name.equals(DemoTown.TOWN)));
         settings.put("accept-decided-code", "true");
-        if (index < Cast.VALIDATORS) {
+        if (index < DemoTopology.VALIDATORS) {
             AccountId governor = AccountCodec.idOf(governorKey(name).publicKey());
             settings.put("governor", governor.hash().toHex());
         }
         return settings;
     }
 
-    private static Map<String, String> ofApplication(CastMember member) {
+    private static Map<String, String> ofApplication(DemoMember member) {
         return Map.of(
                 "application",
                 TownApplication.NAME,
                 "application.organisation",
                 member.id(),
                 "application.subjects",
-                member.subjects().stream().sorted().map(TownSubject::word).collect(Collectors.joining(",")),
+                member.subjects().stream().sorted().map(TownSubject::settingName).collect(Collectors.joining(",")),
                 "application.second-holder",
-                member.secondHolder(),
+                member.secondCustodian(),
                 "application.sign-in.provider",
                 "made-up",
                 "application.sign-in.made-up-persons",
@@ -159,19 +159,19 @@ record Founding(Cast cast, LocalCluster cluster) {
                         .collect(Collectors.joining("; ")));
     }
 
-    private static Map<String, String> ofSubjects(CastMember member) {
+    private static Map<String, String> ofSubjects(DemoMember member) {
         if (!member.subjects().contains(TownSubject.BENEFITS)) {
             return member.namesOf(CarePart.OFFICE).isEmpty()
                     ? Map.of("application.name", member.name())
                     : Map.of("application.name", member.name(), "application.town.help", "tel. 0999 000 000");
-        } else if (member.id().equals(MadeUpTown.AUDITOR)) {
-            return Map.of("application.town.name", member.name(), "application.audits", MadeUpTown.TOWN);
+        } else if (member.id().equals(DemoTown.AUDITOR)) {
+            return Map.of("application.town.name", member.name(), "application.audits", DemoTown.TOWN);
         }
         return Map.of(
                 "application.town.name",
                 member.name(),
                 "application.auditor",
-                MadeUpTown.AUDITOR,
+                DemoTown.AUDITOR,
                 "application.town.address",
                 "Marktplein 1, 9999 AA Kerfstede",
                 "application.town.help",
@@ -179,37 +179,37 @@ record Founding(Cast cast, LocalCluster cluster) {
                 "application.town.objections",
                 "Postbus 1, 9999 ZZ Kerfstede",
                 "application.town.iban",
-                MadeUpTown.IBAN);
+                DemoTown.IBAN);
     }
 
     /** Lets the pages of each party link to those of all parties. Their ports must have been chosen. */
     void linkPages(Function<String, Path> homes) {
-        List<CastMember> parties = cast.parties();
+        List<DemoMember> parties = topology.parties();
         try {
             StringJoiner region = new StringJoiner("; ");
-            for (CastMember party : parties) {
-                String gateway = MadeUpNode.read(homes.apply(party.id())).getProperty("gateway.listen");
+            for (DemoMember party : parties) {
+                String gateway = DemoTownNode.read(homes.apply(party.id())).getProperty("gateway.listen");
                 region.add(party.name() + "=http://" + gateway);
             }
-            for (CastMember party : parties) {
-                MadeUpNode.set(homes.apply(party.id()), Map.of("application.trial-region", region.toString()));
+            for (DemoMember party : parties) {
+                DemoTownNode.set(homes.apply(party.id()), Map.of("application.trial-region", region.toString()));
             }
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write the settings", e);
         }
     }
 
-    /** Tells each relay the addresses of the others. Their ports must have been chosen. */
+    /** Configures each relay with the addresses of the others. Their ports must already be assigned. */
     void linkRelays(Function<String, Path> homes) {
         try {
             Map<String, String> relays = new LinkedHashMap<>();
-            for (String name : cast.ids().subList(0, Cast.VALIDATORS)) {
-                relays.put(name, "http://" + MadeUpNode.read(homes.apply(name)).getProperty("gateway.listen"));
+            for (String name : topology.ids().subList(0, DemoTopology.VALIDATORS)) {
+                relays.put(name, "http://" + DemoTownNode.read(homes.apply(name)).getProperty("gateway.listen"));
             }
             for (String name : relays.keySet()) {
                 List<String> others = new ArrayList<>(relays.values());
                 others.remove(relays.get(name));
-                MadeUpNode.set(homes.apply(name), Map.of("other-relays", String.join(",", others)));
+                DemoTownNode.set(homes.apply(name), Map.of("other-relays", String.join(",", others)));
             }
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write the settings", e);
@@ -219,7 +219,7 @@ record Founding(Cast cast, LocalCluster cluster) {
     /** Has the governors admit the organisations that do not validate, unless they have. */
     void admitMembers(Ledger ledger) {
         List<Call<?>> calls = new ArrayList<>();
-        for (int index = Cast.VALIDATORS; index < cluster.size(); index++) {
+        for (int index = DemoTopology.VALIDATORS; index < cluster.size(); index++) {
             String name = cluster.name(index);
             if (ledger.query(new MembersContract.AllMembers()).join().find(name).isEmpty()) {
                 calls.add(new MembersContract.AdmitOrganisation(name));
@@ -230,14 +230,14 @@ record Founding(Cast cast, LocalCluster cluster) {
         decide(ledger, calls);
     }
 
-    /** Has the governors decide what {@code tallystick propose mandate} would propose for an organisation, unless they have. */
-    void giveMandate(Ledger ledger, String name, NodeSettings settings) {
+    /** Has the governors approve an organisation's {@code tallystick propose mandate} proposal, unless they already have. */
+    void grantMandate(Ledger ledger, String name, NodeSettings settings) {
         if (!hasMandate(ledger, name)) {
             List<Call<?>> calls = new ArrayList<>(settings.application()
                     .orElseThrow()
                     .mandate(settings.applicationValues().orElseThrow(), ledger));
-            // Last, so that a mandate which a kill has cut short is given again.
-            calls.sort(Comparator.comparing(Founding::appointsClerk));
+            // Last, so that a mandate interrupted by a crash is granted again.
+            calls.sort(Comparator.comparing(DemoBootstrap::appointsClerk));
             decide(ledger, calls);
         }
     }

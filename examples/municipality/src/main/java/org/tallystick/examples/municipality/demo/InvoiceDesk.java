@@ -20,12 +20,12 @@ import org.tallystick.examples.municipality.invoices.InvoiceOperations.YearCutOf
 import org.tallystick.examples.municipality.invoices.UblWriter.Profile;
 import org.tallystick.model.Hash;
 
-/** Does what the pages for invoices do, as an organisation's budget holder. Safe for use by several threads; methods block. */
+/** Client that simulates the invoice screens for an organisation's budget holder. Thread-safe; methods block. */
 public final class InvoiceDesk {
-    private final MadeUpOrganisation organisation;
+    private final DemoOrganisation organisation;
 
     /** Holds no state. */
-    public InvoiceDesk(MadeUpOrganisation organisation) {
+    public InvoiceDesk(DemoOrganisation organisation) {
         this.organisation = organisation;
     }
 
@@ -43,7 +43,7 @@ public final class InvoiceDesk {
 
     /** Waits until an agreement has at least a number of invoices and credit notes, and returns them, the newest first. */
     public List<ListedInvoice> await(Hash agreement, int count) {
-        Patience.await(
+        DemoWait.await(
                 count + " invoices at " + organisation.id(), () -> of(agreement).size() >= count);
         return of(agreement);
     }

@@ -9,15 +9,15 @@ import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 
-/** Lets made-up people act at the same time. */
-public final class Lanes {
-    /** How many people act at once. */
+/** Runs simulated users concurrently. */
+public final class ConcurrentUsers {
+    /** The number of concurrent users. */
     public static final int COUNT = 24;
 
-    private Lanes() {}
+    private ConcurrentUsers() {}
 
-    /** Runs some work for each number below a count, each in a thread of its own. Waits for all, and throws a failure. */
-    public static void together(int count, IntConsumer work) {
+    /** Runs a task for each index below {@code count}, each on its own thread. Waits for all and rethrows a failure. */
+    public static void runAll(int count, IntConsumer work) {
         CompletableFuture<?>[] lanes = IntStream.range(0, count)
                 .mapToObj(lane -> CompletableFuture.runAsync(
                         () -> work.accept(lane), task -> new Thread(task, "lane-" + lane).start()))
@@ -32,7 +32,7 @@ public final class Lanes {
     /** Runs some work for each item, for at most {@link #COUNT} at a time. */
     public static <T> void forEach(Collection<T> items, Consumer<T> work) {
         Queue<T> waiting = new ConcurrentLinkedQueue<>(items);
-        together(Math.min(COUNT, items.size()), lane -> {
+        runAll(Math.min(COUNT, items.size()), lane -> {
             for (T item = waiting.poll(); item != null; item = waiting.poll()) {
                 work.accept(item);
             }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.tallystick.anchor.AnchorService;
-import org.tallystick.anchor.MadeUpAuthority;
+import org.tallystick.anchor.FakeTimeStampAuthority;
 import org.tallystick.anchor.SignedNote;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contract.members.MembersContract;
@@ -17,8 +17,8 @@ import org.tallystick.crypto.Sha256;
 import org.tallystick.examples.municipality.notary.NotaryPart;
 import org.tallystick.model.Hash;
 
-/** Has the node of a made-up town anchor the ledger with a made-up authority. Safe for use by several threads. */
-public final class MadeUpAnchoring {
+/** Configures the demo town's node to anchor the ledger with a fake time-stamp authority. Thread-safe. */
+public final class DemoAnchoring {
     /** The name of the authority, and of its witness. */
     public static final String AUTHORITY = "Made-up time-stamp authority";
 
@@ -28,16 +28,16 @@ public final class MadeUpAnchoring {
     /** Stamps are renewed when this percentage of a certificate's life is left. Its successor exists from 50 on. */
     private static final int RENEWAL_PERCENT = 45;
 
-    private final MadeUpTown town;
+    private final DemoTown town;
     private final Duration interval;
     private final Duration certificateLife;
-    private final MadeUpAuthority authority;
+    private final FakeTimeStampAuthority authority;
 
-    MadeUpAnchoring(MadeUpTown town, Duration interval, Duration certificateLife) {
+    DemoAnchoring(DemoTown town, Duration interval, Duration certificateLife) {
         this.town = town;
         this.interval = interval;
         this.certificateLife = certificateLife;
-        this.authority = new MadeUpAuthority(AUTHORITY, secret("authority").toHex(), town.clock(), certificateLife);
+        this.authority = new FakeTimeStampAuthority(AUTHORITY, secret("authority").toHex(), town.clock(), certificateLife);
     }
 
     private Hash secret(String use) {
@@ -45,7 +45,7 @@ public final class MadeUpAnchoring {
     }
 
     /** The authority, whose root certificate is the same at each start of this town. */
-    public MadeUpAuthority authority() {
+    public FakeTimeStampAuthority authority() {
         return authority;
     }
 
@@ -59,13 +59,13 @@ public final class MadeUpAnchoring {
     /** Writes the authority's root certificate, and lets the notary's page trust it. */
     void install() throws IOException {
         Path root = Files.writeString(town.directory().resolve(ROOT_FILE), authority.rootPem());
-        town.set(MadeUpTown.TOWN, Map.of("application." + NotaryPart.AUTHORITIES.key(), root.toString()));
+        town.set(DemoTown.TOWN, Map.of("application." + NotaryPart.AUTHORITIES.key(), root.toString()));
     }
 
     /** For one start of the town's node. */
     AnchorService newService() {
         return AnchorService.builder(
-                        town.key("anchorer"), town.home(MadeUpTown.TOWN).resolve("anchors"))
+                        town.key("anchorer"), town.home(DemoTown.TOWN).resolve("anchors"))
                 .witness(authority.witness())
                 .every(interval)
                 .renewBefore(certificateLife.multipliedBy(RENEWAL_PERCENT).dividedBy(100))
@@ -75,12 +75,12 @@ public final class MadeUpAnchoring {
     }
 
     /** Has the governors admit the service's account and grant its role, unless they have. */
-    void giveMandate() {
+    void grantMandate() {
         if (town.query(new AccessContract.HoldersOf(Anchors.ANCHORER, Optional.empty()))
                 .isEmpty()) {
             try (AnchorService unstarted = newService()) {
                 town.decide(
-                        new MembersContract.AdmitAccount(MadeUpTown.TOWN, unstarted.account()), unstarted.mandate());
+                        new MembersContract.AdmitAccount(DemoTown.TOWN, unstarted.account()), unstarted.mandate());
             }
         }
     }

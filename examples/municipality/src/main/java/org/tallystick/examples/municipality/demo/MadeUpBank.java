@@ -24,14 +24,14 @@ import org.w3c.dom.NodeList;
 import org.xml.sax.SAXException;
 
 /**
- * A bank for the demonstration and for tests. It reads payment files by itself, keeps the balance of every account, and reports as
- * real banks do. It takes each message id once. For one thread.
+ * Fake bank for the demo and tests. It parses payment files independently, tracks account balances, and reports like a real
+ * bank. Each message id is accepted once. Not thread-safe.
  */
-public final class MadeUpBank {
+public final class FakeBank {
     /** What the town's account holds unless another amount is given: ten million euros. */
     public static final long OPENING_CENTS = 1_000_000_000;
 
-    /** How the transfers of a file stand in a statement. */
+    /** How a file's transfers appear in a bank statement. */
     public enum Layout {
         /** An entry for each. */
         SINGLE,
@@ -41,7 +41,7 @@ public final class MadeUpBank {
         BATCH_ONLY
     }
 
-    /** A way to write: the version of camt from 2 to 8, and the layout. */
+    /** An output format: the camt version, from 2 to 8, and the layout. */
     public record Style(int version, Layout layout) {
         /** The latest version, with all details. */
         public static final Style USUAL = new Style(8, Layout.BATCH_WITH_DETAILS);
@@ -71,14 +71,14 @@ public final class MadeUpBank {
     private int serial;
 
     /** A bank at which only the town has money. */
-    public MadeUpBank(String townIban, long openingCents) {
+    public FakeBank(String townIban, long openingCents) {
         this.townIban = townIban;
         balances.put(townIban, openingCents);
     }
 
     /** The statement of a new bank that has carried out one payment file. */
-    public static byte[] answer(byte[] paymentFile) {
-        MadeUpBank bank = new MadeUpBank(text(parse(paymentFile), "DbtrAcct", "IBAN"), OPENING_CENTS);
+    public static byte[] statementFor(byte[] paymentFile) {
+        FakeBank bank = new FakeBank(text(parse(paymentFile), "DbtrAcct", "IBAN"), OPENING_CENTS);
         bank.submit(paymentFile);
         return bank.statement(Style.USUAL);
     }
@@ -115,7 +115,7 @@ public final class MadeUpBank {
         String id = text(file, "MsgId");
         List<Movement> transfers = transfersOf(file);
         if (!files.add(id)) {
-            return Optional.of(BankLetters.fileRejection(id, "AM05"));
+            return Optional.of(BankMessageWriter.fileRejection(id, "AM05"));
         }
         LocalDate day = LocalDate.parse(text(file, "ReqdExctnDt"));
         Map<Boolean, List<Movement>> byRefusal =
@@ -128,12 +128,15 @@ public final class MadeUpBank {
                 .forEach(back -> post(day, "", List.of(back)));
         return Optional.of(byRefusal.get(true))
                 .filter(rejected -> !rejected.isEmpty())
-                .map(rejected -> BankLetters.transferRejections(id, rejected));
+                .map(rejected -> BankMessageWriter.transferRejections(id, rejected));
     }
 
-    /** Rejects a whole file for lack of funds, and forgets it: submitted again, it is carried out. Returns the status report. */
-    public byte[] rejectWhole(byte[] paymentFile) {
-        return BankLetters.fileRejection(text(parse(paymentFile), "MsgId"), "AM04");
+    /**
+     * Rejects an entire file for insufficient funds without recording its id, so a resubmission succeeds. Returns the status
+     * report.
+     */
+    public byte[] rejectFile(byte[] paymentFile) {
+        return BankMessageWriter.fileRejection(text(parse(paymentFile), "MsgId"), "AM04");
     }
 
     /** A payer transfers money to the town. Returns the bank's reference. */
@@ -144,14 +147,14 @@ public final class MadeUpBank {
 
     /** The statement (camt.053) of all since the last one. */
     public byte[] statement(Style style) {
-        byte[] statement = new BankLetters(townIban, style, ++serial, unreported).statement(balanceOf(townIban));
+        byte[] statement = new BankMessageWriter(townIban, style, ++serial, unreported).statement(balanceOf(townIban));
         unreported.clear();
         return statement;
     }
 
     /** A notification (camt.054) of what the next statement will have. */
     public byte[] notification(Style style) {
-        return new BankLetters(townIban, style, ++serial, unreported).notification();
+        return new BankMessageWriter(townIban, style, ++serial, unreported).notification();
     }
 
     /** An archive of some files. */

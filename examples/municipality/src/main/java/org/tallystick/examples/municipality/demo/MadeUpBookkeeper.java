@@ -15,20 +15,20 @@ import java.util.function.BooleanSupplier;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The books of one organisation in the {@link MadeUpFinance}. It knows only what {@code docs/financial-system.md} says, and no class of
- * the node. It reports each invoice as booked at once, and keeps everything in memory. Safe for use by several threads.
+ * One organisation's accounts in the {@link FakeFinanceServer}. Implements {@code docs/financial-system.md} without using any
+ * node class. Reports each invoice as booked immediately, and keeps all data in memory. Thread-safe.
  */
-public final class MadeUpBookkeeper {
-    /** How the system behaves. Behind a folder, all but the first mean that it leaves the folder alone. */
-    public enum Mood {
+public final class FakeBookkeeper {
+    /** The simulated failure mode. With a folder, every mode but the first stops processing the folder. */
+    public enum FailureMode {
         /** It works. */
-        WELL,
-        /** It answers everything with status 503. */
-        AWAY,
-        /** It takes two seconds for each answer. */
+        HEALTHY,
+        /** Responds to every request with status 503. */
+        UNAVAILABLE,
+        /** Delays each response by two seconds. */
         SLOW,
-        /** It books each entry, and drops the connection instead of answering. */
-        LOSES_ANSWERS
+        /** Books each entry, then drops the connection without responding. */
+        DROPS_RESPONSES
     }
 
     /**
@@ -50,17 +50,17 @@ public final class MadeUpBookkeeper {
     private final Map<String, Map<String, Object>> unanswered = new LinkedHashMap<>();
     private final Map<String, String> results = new HashMap<>();
     private final Set<Integer> closedYears = new HashSet<>();
-    private Mood mood = Mood.WELL;
+    private FailureMode failureMode = FailureMode.HEALTHY;
     private int receivedTwice;
     private volatile BooleanSupplier hasUnread = () -> false;
 
-    /** From now on it behaves so. */
-    public synchronized void become(Mood next) {
-        mood = next;
+    /** Sets the failure mode. */
+    public synchronized void setFailureMode(FailureMode next) {
+        failureMode = next;
     }
 
-    synchronized Mood mood() {
-        return mood;
+    synchronized FailureMode failureMode() {
+        return failureMode;
     }
 
     /** While a year is closed, it refuses each entry with a line in that year. */
@@ -141,7 +141,7 @@ public final class MadeUpBookkeeper {
         return id;
     }
 
-    /** The reports that the node has not answered, the oldest first. */
+    /** Returns the unacknowledged reports, oldest first. */
     public synchronized List<Map<String, Object>> unanswered() {
         return new ArrayList<>(unanswered.values());
     }

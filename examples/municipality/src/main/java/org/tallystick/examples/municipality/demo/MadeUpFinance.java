@@ -21,25 +21,25 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.tallystick.examples.municipality.TownSubject;
-import org.tallystick.examples.municipality.demo.MadeUpBookkeeper.Booking;
-import org.tallystick.examples.municipality.demo.MadeUpBookkeeper.Mood;
+import org.tallystick.examples.municipality.demo.FakeBookkeeper.Booking;
+import org.tallystick.examples.municipality.demo.FakeBookkeeper.FailureMode;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The financial systems of all made-up organisations: an HTTP server on loopback, and folders. Safe for use by several threads. */
-public final class MadeUpFinance implements AutoCloseable {
+/** Fake financial systems for all demo organisations, served over loopback HTTP and through folders. Thread-safe. */
+public final class FakeFinanceServer implements AutoCloseable {
     private static final int THREADS = 8;
     private static final int MAX_REPORTS = 100;
-    private static final Duration SLOWNESS = Duration.ofSeconds(2);
-    private static final Duration FOLDER_PAUSE = Duration.ofMillis(250);
+    private static final Duration SLOW_RESPONSE_DELAY = Duration.ofSeconds(2);
+    private static final Duration FOLDER_POLL_INTERVAL = Duration.ofMillis(250);
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
-    private final Map<String, MadeUpBookkeeper> bookkeepers = new ConcurrentHashMap<>();
+    private final Map<String, FakeBookkeeper> bookkeepers = new ConcurrentHashMap<>();
     private final HttpServer server;
     private final ScheduledExecutorService threads;
 
     /** Starts the server on a port; 0 takes a free one. */
-    public MadeUpFinance(int port) throws IOException {
+    public FakeFinanceServer(int port) throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getByAddress(new byte[] {127, 0, 0, 1}), port), 0);
         threads = Executors.newScheduledThreadPool(THREADS, task -> {
             Thread thread = new Thread(task, "made-up-finance");
@@ -52,8 +52,8 @@ public final class MadeUpFinance implements AutoCloseable {
     }
 
     /** The books of an organisation. */
-    public MadeUpBookkeeper of(String organisation) {
-        return bookkeepers.computeIfAbsent(organisation, name -> new MadeUpBookkeeper());
+    public FakeBookkeeper of(String organisation) {
+        return bookkeepers.computeIfAbsent(organisation, name -> new FakeBookkeeper());
     }
 
     /** The value of {@code application.books.url} for an organisation. */
@@ -63,41 +63,41 @@ public final class MadeUpFinance implements AutoCloseable {
 
     /** Makes a folder for {@code application.books.folder}, and serves an organisation through it from now on. */
     public void watch(String organisation, Path folder) throws IOException {
-        MadeUpFolderClerk clerk = MadeUpFolderClerk.in(folder, of(organisation));
-        threads.scheduleWithFixedDelay(clerk::visit, 0, FOLDER_PAUSE.toMillis(), TimeUnit.MILLISECONDS);
+        FakeFolderPoller clerk = FakeFolderPoller.in(folder, of(organisation));
+        threads.scheduleWithFixedDelay(clerk::poll, 0, FOLDER_POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /** Writes the setting of each node with agreements. The foundation has a folder, and the others have an address. */
-    void connect(MadeUpTown region) {
+    void connect(DemoTown region) {
         try {
-            for (String name : region.cast().ids()) {
-                if (!region.cast().member(name).subjects().contains(TownSubject.AGREEMENTS)) {
+            for (String name : region.topology().ids()) {
+                if (!region.topology().member(name).subjects().contains(TownSubject.AGREEMENTS)) {
                     continue;
                 }
                 of(name);
                 Map<String, String> setting =
                         Map.of("application.books.url", addressOf(name).toString());
-                if (name.equals(MadeUpTown.FOUNDATION)) {
+                if (name.equals(DemoTown.FOUNDATION)) {
                     Path folder = region.directory().resolve("finance-of-" + name);
                     watch(name, folder);
                     setting = Map.of("application.books.folder", folder.toString());
                 }
-                MadeUpNode.set(region.home(name), setting);
+                DemoTownNode.set(region.home(name), setting);
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot connect the made-up financial systems", e);
+            throw new UncheckedIOException("cannot connect the fake financial systems", e);
         }
     }
 
-    /** Lets all books behave so. */
-    public void become(Mood mood) {
-        bookkeepers.values().forEach(books -> books.become(mood));
+    /** Sets the failure mode for all organisations. */
+    public void setFailureMode(FailureMode mode) {
+        bookkeepers.values().forEach(books -> books.setFailureMode(mode));
     }
 
     /** How many entries arrived a second time, in all books. */
     public int receivedTwice() {
         return bookkeepers.values().stream()
-                .mapToInt(MadeUpBookkeeper::receivedTwice)
+                .mapToInt(FakeBookkeeper::receivedTwice)
                 .sum();
     }
 
@@ -111,13 +111,13 @@ public final class MadeUpFinance implements AutoCloseable {
         };
     }
 
-    private static void serve(HttpExchange exchange, MadeUpBookkeeper books, String request, byte[] body)
+    private static void serve(HttpExchange exchange, FakeBookkeeper books, String request, byte[] body)
             throws IOException {
-        Mood mood = books.mood();
-        if (mood == Mood.SLOW) {
-            LockSupport.parkNanos(SLOWNESS.toNanos());
+        FailureMode mode = books.failureMode();
+        if (mode == FailureMode.SLOW) {
+            LockSupport.parkNanos(SLOW_RESPONSE_DELAY.toNanos());
         }
-        if (mood == Mood.AWAY) {
+        if (mode == FailureMode.UNAVAILABLE) {
             send(exchange, 503, Map.of());
         } else if (request.startsWith("GET entries/")) {
             String key = request.substring(request.indexOf('/') + 1);
@@ -125,7 +125,7 @@ public final class MadeUpFinance implements AutoCloseable {
         } else if (request.equals("POST entries")) {
             Booking booking = bookingIn(JsonMapper.shared().readTree(body));
             Optional<String> refusal = books.receive(booking);
-            if (mood != Mood.LOSES_ANSWERS) {
+            if (mode != FailureMode.DROPS_RESPONSES) {
                 Map<String, String> answer = Map.of("key", booking.text("key"), "reason", refusal.orElse(""));
                 send(exchange, refusal.isEmpty() ? 201 : 422, answer);
             }
@@ -140,7 +140,7 @@ public final class MadeUpFinance implements AutoCloseable {
         }
     }
 
-    static void noteAnswer(MadeUpBookkeeper books, JsonNode answer) {
+    static void noteAnswer(FakeBookkeeper books, JsonNode answer) {
         books.answered(answer.path("id").asString(), answer.path("result").asString());
     }
 

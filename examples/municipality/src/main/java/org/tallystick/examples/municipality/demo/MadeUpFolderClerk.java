@@ -14,24 +14,24 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.tallystick.examples.municipality.demo.MadeUpBookkeeper.Booking;
-import org.tallystick.examples.municipality.demo.MadeUpBookkeeper.Mood;
+import org.tallystick.examples.municipality.demo.FakeBookkeeper.Booking;
+import org.tallystick.examples.municipality.demo.FakeBookkeeper.FailureMode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The made-up financial system's side of a folder. It moves what it has read to {@code booked} or {@code refused}. For one thread. */
-final class MadeUpFolderClerk {
-    private static final Logger LOG = LoggerFactory.getLogger(MadeUpFolderClerk.class);
+/** Polls a folder for the fake financial system, moving processed entries to {@code booked} or {@code refused}. Not thread-safe. */
+final class FakeFolderPoller {
+    private static final Logger LOG = LoggerFactory.getLogger(FakeFolderPoller.class);
 
     private final Path folder;
-    private final MadeUpBookkeeper books;
+    private final FakeBookkeeper books;
     private final Set<String> written = new HashSet<>();
 
-    private MadeUpFolderClerk(Path folder, MadeUpBookkeeper books) {
+    private FakeFolderPoller(Path folder, FakeBookkeeper books) {
         this.folder = folder;
         this.books = books;
     }
 
-    static MadeUpFolderClerk in(Path folder, MadeUpBookkeeper books) throws IOException {
+    static FakeFolderPoller in(Path folder, FakeBookkeeper books) throws IOException {
         for (String name : List.of("outgoing", "incoming", "answered", "booked", "refused")) {
             Files.createDirectories(folder.resolve(name));
         }
@@ -42,18 +42,18 @@ final class MadeUpFolderClerk {
                 throw new UncheckedIOException(e);
             }
         });
-        return new MadeUpFolderClerk(folder, books);
+        return new FakeFolderPoller(folder, books);
     }
 
-    void visit() {
+    void poll() {
         try {
-            if (books.mood() == Mood.WELL) {
+            if (books.failureMode() == FailureMode.HEALTHY) {
                 takeEntries();
                 takeAnswers();
                 writeReports();
             }
         } catch (IOException e) {
-            LOG.warn("the made-up financial system cannot use {}", folder, e);
+            LOG.warn("the fake financial system cannot use {}", folder, e);
         }
     }
 
@@ -75,7 +75,7 @@ final class MadeUpFolderClerk {
 
     private void takeAnswers() throws IOException {
         for (Path file : filesIn(folder.resolve("answered"))) {
-            MadeUpFinance.noteAnswer(books, JsonMapper.shared().readTree(Files.readAllBytes(file)));
+            FakeFinanceServer.noteAnswer(books, JsonMapper.shared().readTree(Files.readAllBytes(file)));
             Files.delete(file);
             written.remove(file.getFileName().toString());
         }

@@ -12,18 +12,18 @@ import org.tallystick.contracts.poll.PollRecords.TermsOf;
 import org.tallystick.contracts.poll.PollRecords.Unfinished;
 import org.tallystick.contracts.poll.TrusteeRecords.SeatsOf;
 
-/** Consents to each poll that a visitor of the trial proposes, one organisation at a time. Real governors read a poll first. */
-final class MadeUpGovernors {
-    private static final Logger LOG = LoggerFactory.getLogger(MadeUpGovernors.class);
-    private static final long PAUSE_SECONDS = 3;
+/** Automatically consents to each poll proposed in the demo, one organisation at a time. Real governors review a poll first. */
+final class DemoGovernors {
+    private static final Logger LOG = LoggerFactory.getLogger(DemoGovernors.class);
+    private static final long INTERVAL_SECONDS = 3;
 
-    private final MadeUpTown town;
+    private final DemoTown town;
 
-    MadeUpGovernors(MadeUpTown town) {
+    DemoGovernors(DemoTown town) {
         this.town = town;
     }
 
-    /** Goes on until the JVM ends. */
+    /** Runs until the JVM exits. */
     void start() {
         Thread thread = new Thread(this::run, "made-up governors");
         thread.setDaemon(true);
@@ -32,11 +32,11 @@ final class MadeUpGovernors {
 
     private void run() {
         while (!Thread.currentThread().isInterrupted()) {
-            LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(PAUSE_SECONDS));
+            LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(INTERVAL_SECONDS));
             try {
                 giveNextConsents();
             } catch (RuntimeException e) {
-                LOG.warn("the made-up governors could not consent to a poll, and try again", e);
+                LOG.warn("the demo governors could not consent to a poll; retrying", e);
             }
         }
     }

@@ -19,24 +19,24 @@ import org.tallystick.examples.municipality.statements.WorkOperations.ListWork;
 import org.tallystick.examples.municipality.statements.WorkViews.WorkTask;
 import org.tallystick.model.Hash;
 
-/** The cases of care that a visitor finds: some that are billed, one that runs, and one whose letter is unused. */
-record MadeUpMothers(CareDesk desk) {
-    /** How many cases stand on the first bill. */
+/** Seeds demo care cases: some billed, one in progress, and one with an unused letter. */
+record CareDemoData(CareDesk desk) {
+    /** The number of cases on the first bill. */
     static final int CLOSED = 3;
 
     private static final int DAYS_OF_A_WEEK = 9;
     private static final int DAYS_SO_FAR = 2;
 
     /** A case that a killed start has left stays as it is; the office then has one that is not closed. */
-    void settleIn(Hash agreement, PrintedCode letter) {
-        MadeUpOrganisation organisation = desk.organisation();
+    void seed(Hash agreement, PrintedCode letter) {
+        DemoOrganisation organisation = desk.organisation();
         LocalDate today = organisation.region().today();
         Set<String> known = desk.office().call(new ListCareCases("")).stream()
                 .map(CaseView::name)
                 .collect(Collectors.toSet());
-        Lanes.together(CLOSED + 2, number -> {
+        ConcurrentUsers.runAll(CLOSED + 2, number -> {
             int daysAgo = number < CLOSED ? DAYS_OF_A_WEEK * (number + 2) : DAYS_SO_FAR;
-            Mother mother = CareDesk.mother(number * 8, Cast.INSURER, today.minusDays(daysAgo));
+            Mother mother = CareDesk.mother(number * 8, DemoTopology.INSURER, today.minusDays(daysAgo));
             if (!known.contains(mother.name())) {
                 open(mother, number, letter);
             }

@@ -24,17 +24,17 @@ import org.tallystick.node.Setting;
 import org.tallystick.node.cluster.ChildJvm;
 import org.tallystick.projection.SqlProjection;
 
-/** Opens a node from the settings in its directory as {@code tallystick run} does, but with the town's movable clock. */
-final class MadeUpNode {
+/** Opens a node from the settings in its directory like {@code tallystick run}, but with the demo's adjustable clock. */
+final class DemoTownNode {
     static final String SETTINGS = "tallystick.properties";
 
     private static final String OF_APPLICATION = "application.";
 
-    private MadeUpNode() {}
+    private DemoTownNode() {}
 
     /**
-     * Runs a node in a process of its own, which ends with its standard input. The arguments are the town's directory, the node's
-     * index, and the directory in which the node is at home.
+     * Runs a node in a child process, which exits when its standard input closes. Arguments: the town's directory, the node's
+     * index, and the node's directory.
      */
     public static void main(String[] arguments) throws IOException {
         System.setOut(System.err); // only that goes to the log
@@ -47,13 +47,13 @@ final class MadeUpNode {
 
     /** The command for {@link #main}, with the options of this JVM. */
     static ChildJvm.Command command(Path home) throws IOException {
-        return ChildJvm.command(MadeUpNode.class)
+        return ChildJvm.command(DemoTownNode.class)
                 .jvmOptions(ManagementFactory.getRuntimeMXBean().getInputArguments())
-                .jvmOptions("-Djava.io.tmpdir=" + Files.createDirectories(home.resolveSibling(MadeUpTown.NATIVE)))
+                .jvmOptions("-Djava.io.tmpdir=" + Files.createDirectories(home.resolveSibling(DemoTown.NATIVE)))
                 .jvmOptions("-Dorg.slf4j.simpleLogger.defaultLogLevel=info")
                 .arguments(home)
                 .errorsTo(Path.of(home + ".log"))
-                .endsWithItsInput();
+                .exitsOnEndOfInput();
     }
 
     /** The node with all its services; it gets typed clients for some further contracts. */
@@ -92,7 +92,7 @@ final class MadeUpNode {
         Properties file = read(home);
         file.putAll(values);
         StringWriter text = new StringWriter();
-        file.store(text, "The settings of a made-up organisation.");
+        file.store(text, "Settings of a demo organisation.");
         Path draft = Files.writeString(Files.createDirectories(home).resolve(SETTINGS + ".draft"), text.toString());
         Files.move(draft, home.resolve(SETTINGS), StandardCopyOption.ATOMIC_MOVE);
     }

@@ -15,18 +15,18 @@ import org.tallystick.application.Operation;
 import org.tallystick.application.Orders.Draft;
 import org.tallystick.application.Orders.Standing;
 import org.tallystick.application.Orders.Summary;
-import org.tallystick.application.signin.MadeUpProvider;
+import org.tallystick.application.signin.DemoIdentityProvider;
 import org.tallystick.crypto.Signer;
 import org.tallystick.examples.municipality.Organisation;
-import org.tallystick.examples.municipality.demo.Cast.CastMember;
+import org.tallystick.examples.municipality.demo.DemoTopology.DemoMember;
 
-/** One organisation of a {@link MadeUpTown}, with its staff at its own node. Safe for use by several threads; methods block. */
-public final class MadeUpOrganisation {
+/** One organisation of a {@link DemoTown}, with staff clients for its node. Thread-safe; methods block. */
+public final class DemoOrganisation {
     /** Staff sign in again when less than this is left. */
     private static final Duration SIGN_IN_MARGIN = Duration.ofHours(1);
 
-    private final MadeUpTown region;
-    private final CastMember member;
+    private final DemoTown region;
+    private final DemoMember member;
     private final Map<String, StaffSession> sessions = new ConcurrentHashMap<>();
 
     private final class StaffSession {
@@ -41,19 +41,19 @@ public final class MadeUpOrganisation {
 
         synchronized ApplicationClient signedIn() {
             if (until.isBefore(region.now().plus(SIGN_IN_MARGIN))) {
-                until = MadeUpProvider.signIn(client, name).until();
+                until = DemoIdentityProvider.signIn(client, name).until();
             }
             return client;
         }
     }
 
-    MadeUpOrganisation(MadeUpTown region, CastMember member) {
+    DemoOrganisation(DemoTown region, DemoMember member) {
         this.region = region;
         this.member = member;
     }
 
     /** All organisations, with their clock and their keys. */
-    public MadeUpTown region() {
+    public DemoTown region() {
         return region;
     }
 
@@ -63,7 +63,7 @@ public final class MadeUpOrganisation {
     }
 
     /** Its name for people, its subjects and its staff. */
-    public CastMember member() {
+    public DemoMember member() {
         return member;
     }
 
@@ -103,13 +103,14 @@ public final class MadeUpOrganisation {
     }
 
     /** Returns when its node has every block that the node of another organisation has now. */
-    public void catchUpWith(MadeUpOrganisation other) {
+    public void catchUpWith(DemoOrganisation other) {
         long height = region.heightAt(other.id());
-        Patience.await("block " + height + " at " + id(), () -> region.heightAt(id()) >= height);
+        DemoWait.await("block " + height + " at " + id(), () -> region.heightAt(id()) >= height);
     }
 
     /**
-     * The first budget holder prepares an order, and the second approves it. Returns the operation's answer when the order is done.
+     * Has the first budget holder prepare an order and the second approve it. Returns the operation's response once the order
+     * completes.
      *
      * @throws IllegalStateException if a step fails
      */
@@ -118,8 +119,8 @@ public final class MadeUpOrganisation {
     }
 
     static <R> R carryOut(ApplicationClient preparer, ApplicationClient approver, Operation.Write<R> operation) {
-        R answer = preparer.call(operation);
-        for (Draft draft : draftsIn(answer)) {
+        R response = preparer.call(operation);
+        for (Draft draft : draftsIn(response)) {
             Summary order = approver.approve(preparer.submit(draft));
             if (order.state() != Standing.DONE || order.failed() > 0) {
                 ShowSteps failed =
@@ -128,25 +129,25 @@ public final class MadeUpOrganisation {
                         + approver.call(failed).steps());
             }
         }
-        return answer;
+        return response;
     }
 
-    /** The drafts that an answer is or has as fields, as the pages find them. */
-    private static List<Draft> draftsIn(Object answer) {
-        if (answer instanceof Draft draft) {
+    /** Extracts the drafts from a response or its fields, as the web UI does. */
+    private static List<Draft> draftsIn(Object response) {
+        if (response instanceof Draft draft) {
             return List.of(draft);
-        } else if (answer instanceof Optional<?> optional) {
-            return optional.map(MadeUpOrganisation::draftsIn).orElse(List.of());
-        } else if (answer instanceof List<?> items) {
+        } else if (response instanceof Optional<?> optional) {
+            return optional.map(DemoOrganisation::draftsIn).orElse(List.of());
+        } else if (response instanceof List<?> items) {
             return items.stream().flatMap(item -> draftsIn(item).stream()).toList();
         }
         List<Draft> drafts = new ArrayList<>();
-        if (answer instanceof Record) {
-            for (RecordComponent field : answer.getClass().getRecordComponents()) {
+        if (response instanceof Record) {
+            for (RecordComponent field : response.getClass().getRecordComponents()) {
                 try {
-                    drafts.addAll(draftsIn(field.getAccessor().invoke(answer)));
+                    drafts.addAll(draftsIn(field.getAccessor().invoke(response)));
                 } catch (ReflectiveOperationException e) {
-                    throw new IllegalArgumentException("the answer must be a public record", e);
+                    throw new IllegalArgumentException("the response must be a public record", e);
                 }
             }
         }

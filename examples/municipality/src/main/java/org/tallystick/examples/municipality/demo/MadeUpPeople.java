@@ -18,8 +18,8 @@ import org.tallystick.examples.municipality.Trade;
 import org.tallystick.examples.municipality.schemes.SchemesPart.CreateScheme;
 import org.tallystick.examples.municipality.shops.ShopOperations.ShopDetails;
 
-/** Families, shops and offers that do not exist, the same for the same numbers. */
-public final class MadeUpPeople {
+/** Deterministic generator of synthetic families, shops and offers. */
+public final class DemoPeople {
     /** €300 for each child, to spend in shops. */
     public static final Offer KINDPAKKET = atTills(
             "Kindpakket", Form.BUDGET, Quantity.cents(30_000), Trade.CLOTHES, Trade.TOYS, Trade.BICYCLES, Trade.SCHOOL);
@@ -49,16 +49,16 @@ public final class MadeUpPeople {
     private static final List<Trade> TRADES =
             List.of(Trade.BICYCLES, Trade.SPORT, Trade.CLOTHES, Trade.CULTURE, Trade.TOYS, Trade.SCHOOL);
 
-    /** A child, with its age on the day on which it was made up. */
-    public record MadeUpChild(String name, String bsn, LocalDate born, int age) {
+    /** A child, with its age on the day it was generated. */
+    public record DemoChild(String name, String bsn, LocalDate born, int age) {
         private String dutchDate() {
             return DateTimeFormatter.ofPattern("dd-MM-uuuu", Locale.ROOT).format(born);
         }
     }
 
     /** A family as the office's list has it. The income is in percent of the social assistance norm. */
-    public record MadeUpFamily(
-            String number, String name, String street, int house, String iban, int income, List<MadeUpChild> children) {
+    public record DemoFamily(
+            String number, String name, String street, int house, String iban, int income, List<DemoChild> children) {
         private Stream<String> lines() {
             String address = street + " " + house + ", 9999 KS Kerfstede";
             String start = String.join(";", number, name, address, iban, income + "%");
@@ -66,7 +66,7 @@ public final class MadeUpPeople {
                     .map(child -> String.join(";", start, child.name(), child.bsn(), child.dutchDate()) + "\r\n");
         }
 
-        /** The texts that must stand nowhere in the clear. Each has at least eight bytes. */
+        /** Returns the strings that must never appear in plain text. Each has at least eight bytes. */
         public Stream<String> personalData() {
             return Stream.concat(
                     Stream.of(name, street, iban),
@@ -79,13 +79,16 @@ public final class MadeUpPeople {
         }
     }
 
-    private MadeUpPeople() {}
+    private DemoPeople() {}
 
     private static Offer atTills(String title, Form form, Quantity amount, Trade... trades) {
         return new Offer(title, form, amount, amount, 0, 17, 120, 120, List.of(trades));
     }
 
-    /** The wish for a scheme that runs for a year, has room for some families, and allows payments without a pause. */
+    /**
+     * Returns the operation that creates a one-year scheme with a budget for the given number of families and no delay between
+     * payments.
+     */
     public static CreateScheme schemeOf(Offer offer, LocalDate first, int families) {
         long each = offer.olderAmount().units().units() * (offer.form() == Form.USES ? SchemeDesk.PRICE : 1);
         LocalDate last = first.plusYears(1).minusDays(1);
@@ -100,17 +103,17 @@ public final class MadeUpPeople {
     }
 
     /** One of 9,000 families, with two, three or one children in turn. These have no birthday in the next month. */
-    public static MadeUpFamily family(int number, LocalDate today) {
+    public static DemoFamily family(int number, LocalDate today) {
         SplittableRandom random = new SplittableRandom(number);
         String last = LAST.get(number % LAST.size());
-        List<MadeUpChild> children = new ArrayList<>();
+        List<DemoChild> children = new ArrayList<>();
         for (int i = 0; i <= (number + 1) % 3; i++) {
             int age = 4 + random.nextInt(14);
             String name = FIRST.get((2 * number + i) % FIRST.size()) + " " + last;
             LocalDate born = today.minusYears(age).minusDays(1L + random.nextInt(300));
-            children.add(new MadeUpChild(name, bsnFrom(999_000_000 + 100 * number + 30 * i), born, age));
+            children.add(new DemoChild(name, bsnFrom(999_000_000 + 100 * number + 30 * i), born, age));
         }
-        return new MadeUpFamily(
+        return new DemoFamily(
                 "K" + (10_000 + number),
                 (char) ('A' + number % 19) + ". " + last,
                 STREETS.get(number % STREETS.size()),
@@ -141,9 +144,9 @@ public final class MadeUpPeople {
     }
 
     /** As a spreadsheet saves it, with some lines twice and one without a person. */
-    public static byte[] list(List<MadeUpFamily> families) {
+    public static byte[] list(List<DemoFamily> families) {
         String lines = Stream.concat(families.stream(), families.stream().limit(3))
-                .flatMap(MadeUpFamily::lines)
+                .flatMap(DemoFamily::lines)
                 .collect(Collectors.joining());
         return (HEADINGS + lines + "K1;Z. Zonderkind;Dijk 1;;100;;;\r\n").getBytes(Charset.forName("windows-1252"));
     }

@@ -42,14 +42,14 @@ import org.tallystick.node.Setting;
 import org.tallystick.node.cluster.LocalCluster;
 
 /**
- * The organisations of a {@link Cast} on this machine, each with a node and a directory of the program's kind. It holds the keys of
- * all governors, and one clock for all. Safe for use by several threads, as long as they start and stop different nodes.
+ * A local demo network: one node and standalone node directory for each organisation in a {@link DemoTopology}. Has all
+ * governor keys and a shared clock. Thread-safe, provided that threads start and stop different nodes.
  */
-public final class MadeUpTown implements AutoCloseable {
-    /** The organisation that runs the schemes, and the first name of each. */
+public final class DemoTown implements AutoCloseable {
+    /** The organisation that runs the schemes, and the prefix of their names. */
     public static final String TOWN = "municipality";
 
-    /** It holds the second copy of all dossiers. */
+    /** The second custodian of all dossiers. */
     public static final String NEIGHBOUR = "neighbour";
 
     /** It validates and governs; in a region it gives maternity care. Its node always runs in this JVM. */
@@ -71,39 +71,39 @@ public final class MadeUpTown implements AutoCloseable {
     public static final String NATIVE = "native";
 
     /** A Wednesday morning, far from the end of a day, a month and a year, and from a change of the clocks. */
-    private static final Instant FIRST_MORNING = Instant.parse("2026-05-13T07:00:00Z");
+    private static final Instant START_TIME = Instant.parse("2026-05-13T07:00:00Z");
 
     private final Path directory;
-    private final Cast cast;
+    private final DemoTopology topology;
     private final Set<String> inProcesses;
     private final FileChannel lock;
     private final SharedClock clock;
-    private final Founding founding;
+    private final DemoBootstrap bootstrap;
     private final LocalCluster cluster;
-    private final MadeUpFinance finance;
+    private final FakeFinanceServer finance;
     private final Map<String, NodeSettings> settings = new ConcurrentHashMap<>();
     private final Map<String, URI> gateways = new ConcurrentHashMap<>();
-    private final Map<String, MadeUpOrganisation> organisations = new ConcurrentHashMap<>();
+    private final Map<String, DemoOrganisation> organisations = new ConcurrentHashMap<>();
     private final Map<String, ApplicationClient> visitors = new ConcurrentHashMap<>();
-    private volatile Optional<MadeUpAnchoring> anchoring = Optional.empty();
+    private volatile Optional<DemoAnchoring> anchoring = Optional.empty();
 
     /**
-     * A town with {@link Cast#BENEFITS_ONLY}. Starts nothing.
+     * A town with {@link DemoTopology#BENEFITS_ONLY}. Starts nothing.
      *
      * @param processes whether each node but the foundation's gets a process of its own
      */
-    public MadeUpTown(Path directory, boolean processes) throws IOException {
-        this(directory, Cast.BENEFITS_ONLY, processes ? Set.of(TOWN, NEIGHBOUR, AUDITOR) : Set.of());
+    public DemoTown(Path directory, boolean processes) throws IOException {
+        this(directory, DemoTopology.BENEFITS_ONLY, processes ? Set.of(TOWN, NEIGHBOUR, AUDITOR) : Set.of());
     }
 
     /**
-     * Founds the ledger, or resumes that of the directory. Starts nothing.
+     * Creates the network, or resumes the one in the directory. Starts no nodes.
      *
      * @param inProcesses the organisations whose nodes get a process of their own; never the foundation
      */
-    public MadeUpTown(Path directory, Cast cast, Set<String> inProcesses) throws IOException {
+    public DemoTown(Path directory, DemoTopology topology, Set<String> inProcesses) throws IOException {
         this.directory = Files.createDirectories(directory.toAbsolutePath());
-        this.cast = cast;
+        this.topology = topology;
         this.inProcesses = Set.copyOf(inProcesses);
         this.lock =
                 FileChannel.open(this.directory.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
@@ -112,25 +112,25 @@ public final class MadeUpTown implements AutoCloseable {
                 throw new IOException("another program runs the town in " + directory + "; end that first");
             }
             this.clock = new SharedClock(this.directory);
-            this.founding = Founding.in(this.directory, cast, clock.instant());
-            this.cluster = founding.cluster();
-            this.finance = new MadeUpFinance(0);
+            this.bootstrap = DemoBootstrap.in(this.directory, topology, clock.instant());
+            this.cluster = bootstrap.cluster();
+            this.finance = new FakeFinanceServer(0);
         } catch (IOException | RuntimeException e) {
             lock.close();
             throw e;
         }
     }
 
-    /** A town in this JVM that serves. A new one always begins on the same morning, so a test does not depend on when it runs. */
-    public static MadeUpTown start(Path directory) throws IOException {
-        return start(directory, Cast.BENEFITS_ONLY);
+    /** Starts a town in this JVM. A new town always starts at the same simulated time, so tests do not depend on when they run. */
+    public static DemoTown start(Path directory) throws IOException {
+        return start(directory, DemoTopology.BENEFITS_ONLY);
     }
 
-    private static MadeUpTown start(Path directory, Cast cast) throws IOException {
+    private static DemoTown start(Path directory, DemoTopology topology) throws IOException {
         if (!SharedClock.existsIn(directory)) {
-            new SharedClock(Files.createDirectories(directory)).advance(Duration.between(Instant.now(), FIRST_MORNING));
+            new SharedClock(Files.createDirectories(directory)).advance(Duration.between(Instant.now(), START_TIME));
         }
-        MadeUpTown town = new MadeUpTown(directory, cast, Set.of());
+        DemoTown town = new DemoTown(directory, topology, Set.of());
         try {
             town.open(step -> {});
             return town;
@@ -140,10 +140,10 @@ public final class MadeUpTown implements AutoCloseable {
         }
     }
 
-    /** The same for any cast, in a temporary directory, for tests. It ends, and its directory goes, with the JVM. */
-    public static MadeUpTown startTemporary(Cast cast) {
+    /** Starts any topology in a temporary directory, for tests. It is closed and deleted when the JVM exits. */
+    public static DemoTown startTemporary(DemoTopology topology) {
         try {
-            MadeUpTown town = start(Files.createTempDirectory("town"), cast);
+            DemoTown town = start(Files.createTempDirectory("town"), topology);
             Runtime.getRuntime().addShutdownHook(new Thread(town::closeAndDelete));
             return town;
         } catch (IOException e) {
@@ -160,45 +160,45 @@ public final class MadeUpTown implements AutoCloseable {
         }
     }
 
-    /** Does what is still to do of the founding, starts all nodes, and returns when they serve. It names each step as it begins. */
+    /** Completes network creation, starts all nodes, and waits until they serve requests. Reports each step as it starts. */
     public void open(Consumer<String> progress) {
         openWithout(List.of(), progress);
     }
 
-    /** The same, but some members that neither validate nor run the application are left for a later {@link #start}. */
+    /** Like {@link #open}, but leaves some members, which neither validate nor run the application, for a later {@link #start}. */
     public void openWithout(List<String> latecomers, Consumer<String> progress) {
         progress.accept("Writing the keys and settings of each organisation");
-        cast.ids().parallelStream().forEach(name -> founding.install(name, home(name)));
+        topology.ids().parallelStream().forEach(name -> bootstrap.install(name, home(name)));
         finance.connect(this);
-        if (cast.equals(Cast.ALL_SUBJECTS)) {
-            founding.linkPages(this::home);
+        if (topology.equals(DemoTopology.ALL_SUBJECTS)) {
+            bootstrap.linkPages(this::home);
         }
-        if (cast.hasPolls()) {
-            founding.linkRelays(this::home);
+        if (topology.hasPolls()) {
+            bootstrap.linkRelays(this::home);
         }
         progress.accept("Starting their nodes");
-        cast.ids().parallelStream().filter(name -> !latecomers.contains(name)).forEach(this::start);
-        if (cast.member(TOWN).subjects().contains(TownSubject.BENEFITS)) {
+        topology.ids().parallelStream().filter(name -> !latecomers.contains(name)).forEach(this::start);
+        if (topology.member(TOWN).subjects().contains(TownSubject.BENEFITS)) {
             new Takeover(directory).depositKeys(home(TOWN));
         }
-        progress.accept("Waiting until they agree");
-        cluster.awaitRunning(cast.ids().indexOf(FOUNDATION));
+        progress.accept("Waiting until the nodes agree");
+        cluster.awaitRunning(topology.ids().indexOf(FOUNDATION));
         progress.accept("Checking the governors' mandates");
-        founding.admitMembers(ledger());
-        for (String name : cast.withApplication().stream().sorted().toList()) { // the auditor's comes first
-            founding.giveMandate(ledger(), name, settings.get(name));
+        bootstrap.admitMembers(ledger());
+        for (String name : topology.withApplication().stream().sorted().toList()) { // the auditor's comes first
+            bootstrap.grantMandate(ledger(), name, settings.get(name));
         }
         finishTakeover();
-        anchoring.ifPresent(MadeUpAnchoring::giveMandate);
-        progress.accept("Waiting for the pages");
-        cast.withApplication().parallelStream().forEach(this::awaitServing);
+        anchoring.ifPresent(DemoAnchoring::grantMandate);
+        progress.accept("Waiting for the web UI");
+        topology.withApplication().parallelStream().forEach(this::awaitServing);
         catchUp();
     }
 
-    /** Lets also the nodes without an application answer over HTTP. Call it before {@link #open}. */
-    public void giveEachAGateway() throws IOException {
-        for (String name : cast.ids()) {
-            if (!cast.member(name).hasApplication()) {
+    /** Enables the HTTP gateway on nodes without an application. Call before {@link #open}. */
+    public void enableAllGateways() throws IOException {
+        for (String name : topology.ids()) {
+            if (!topology.member(name).hasApplication()) {
                 set(name, Map.of(Setting.GATEWAY_LISTEN.key(), "127.0.0.1:" + cluster.reservePort()));
             }
         }
@@ -207,10 +207,10 @@ public final class MadeUpTown implements AutoCloseable {
     /**
      * Lets the town's node, which must run in this JVM, anchor the ledger. Call it before {@link #open}.
      *
-     * @param certificateLife of the made-up authority's certificates, at most two years and a month
+     * @param certificateLife of the fake authority's certificates, at most two years and a month
      */
-    public MadeUpAnchoring anchorEvery(Duration interval, Duration certificateLife) throws IOException {
-        MadeUpAnchoring made = new MadeUpAnchoring(this, interval, certificateLife);
+    public DemoAnchoring anchorEvery(Duration interval, Duration certificateLife) throws IOException {
+        DemoAnchoring made = new DemoAnchoring(this, interval, certificateLife);
         made.install();
         anchoring = Optional.of(made);
         return made;
@@ -218,16 +218,16 @@ public final class MadeUpTown implements AutoCloseable {
 
     /** Changes settings of an organisation's node, from its next start on. */
     public void set(String organisation, Map<String, String> values) throws IOException {
-        MadeUpNode.set(home(organisation), values);
+        DemoTownNode.set(home(organisation), values);
     }
 
-    /** Starts a member's node, and has the governors put it in the place of a validator, whose node goes on as an observer. */
+    /** Starts a member's node and has the governors make it replace a validator, which continues as an observer. */
     public void replaceValidator(String leaving, String coming) {
-        Validator successor = cluster.validator(cast.ids().indexOf(coming));
+        Validator successor = cluster.validator(topology.ids().indexOf(coming));
         start(coming);
         decide(new Change.ReplaceValidator(
-                cluster.validator(cast.ids().indexOf(leaving)).key(), successor));
-        Patience.await(coming + " to validate", () -> {
+                cluster.validator(topology.ids().indexOf(leaving)).key(), successor));
+        DemoWait.await(coming + " to validate", () -> {
             node(coming)
                     .governance()
                     .readiness(Duration.ofMinutes(10))
@@ -240,12 +240,12 @@ public final class MadeUpTown implements AutoCloseable {
 
     /** The organisations whose nodes have been started, and not stopped. */
     public List<String> running() {
-        return cast.ids().stream().filter(settings::containsKey).toList();
+        return topology.ids().stream().filter(settings::containsKey).toList();
     }
 
     /** An organisation's node, if it runs in this JVM. */
     public Ledger node(String organisation) {
-        return cluster.node(cast.ids().indexOf(organisation));
+        return cluster.node(topology.ids().indexOf(organisation));
     }
 
     /** The directory of the whole town. */
@@ -274,7 +274,7 @@ public final class MadeUpTown implements AutoCloseable {
         }
         stop(TOWN);
         takeover.prepareSuccessor(
-                ledger(), cluster.identity(cast.ids().indexOf(TOWN)).nodeId());
+                ledger(), cluster.identity(topology.ids().indexOf(TOWN)).nodeId());
         start(TOWN);
         finishTakeover();
         awaitServing(TOWN);
@@ -290,21 +290,21 @@ public final class MadeUpTown implements AutoCloseable {
     /** Starts an organisation's node, or starts it again. It does not serve at once; see {@link #awaitServing}. */
     public void start(String organisation) {
         stop(organisation);
-        int index = cast.ids().indexOf(organisation);
+        int index = topology.ids().indexOf(organisation);
         try {
-            NodeSettings node = MadeUpNode.settingsIn(home(organisation));
+            NodeSettings node = DemoTownNode.settingsIn(home(organisation));
             settings.put(organisation, node);
             if (!node.text(Setting.GATEWAY_LISTEN).isEmpty()) {
                 gateways.put(organisation, URI.create("http://" + node.text(Setting.GATEWAY_LISTEN)));
             }
             boolean needsTypedClients =
                     organisation.equals(FOUNDATION) && node.application().isEmpty();
-            makeMissingKeys(node, organisation);
+            generateMissingKeys(node, organisation);
             if (inProcesses.contains(organisation)) {
-                cluster.spawn(index, MadeUpNode.command(home(organisation)));
+                cluster.spawn(index, DemoTownNode.command(home(organisation)));
             } else {
                 List<Contract<?>> typed = needsTypedClients ? new TownApplication().contracts() : List.of();
-                LedgerBuilder builder = MadeUpNode.builder(node, clock(), typed);
+                LedgerBuilder builder = DemoTownNode.builder(node, clock(), typed);
                 anchoring.filter(any -> organisation.equals(TOWN)).ifPresent(own -> builder.service(own.newService()));
                 cluster.start(index, unused -> builder);
             }
@@ -313,8 +313,8 @@ public final class MadeUpTown implements AutoCloseable {
         }
     }
 
-    /** A node makes keys only before its first start, and must not do so at the same time as this JVM, which needs them too. */
-    private void makeMissingKeys(NodeSettings node, String organisation) {
+    /** A node generates keys only before its first start, and must not race with this JVM, which also needs them. */
+    private void generateMissingKeys(NodeSettings node, String organisation) {
         node.application().stream()
                 .flatMap(application -> application.signers().stream())
                 .filter(name -> !name.equals("pin") || organisation.equals(TOWN))
@@ -322,15 +322,15 @@ public final class MadeUpTown implements AutoCloseable {
                 .forEach(name -> node.applicationValues().orElseThrow().signer(name));
     }
 
-    /** Ends an organisation's node. One in a process of its own gets no warning. */
+    /** Stops an organisation's node. A child process is killed without warning. */
     public void stop(String organisation) {
-        cluster.kill(cast.ids().indexOf(organisation));
+        cluster.kill(topology.ids().indexOf(organisation));
         Optional.ofNullable(settings.remove(organisation)).ifPresent(NodeSettings::close);
     }
 
-    /** Blocks until an organisation's application answers from its lists. */
+    /** Blocks until an organisation's application serves queries from its SQL projection. */
     public void awaitServing(String organisation) {
-        if (cast.member(organisation).subjects().contains(TownSubject.BENEFITS)) {
+        if (topology.member(organisation).subjects().contains(TownSubject.BENEFITS)) {
             visitorAt(organisation).call(new ListSchemes());
         } else {
             heightAt(organisation);
@@ -342,18 +342,18 @@ public final class MadeUpTown implements AutoCloseable {
     }
 
     /** The financial systems of the organisations with agreements. They run in this JVM. */
-    public MadeUpFinance finance() {
+    public FakeFinanceServer finance() {
         return finance;
     }
 
-    /** Who takes part. */
-    public Cast cast() {
-        return cast;
+    /** Returns the network topology. */
+    public DemoTopology topology() {
+        return topology;
     }
 
     /** One of the organisations that run the application. */
-    public MadeUpOrganisation organisation(String id) {
-        return organisations.computeIfAbsent(id, name -> new MadeUpOrganisation(this, cast.member(name)));
+    public DemoOrganisation organisation(String id) {
+        return organisations.computeIfAbsent(id, name -> new DemoOrganisation(this, topology.member(name)));
     }
 
     /** The foundation's node, with typed clients for all contracts. */
@@ -365,30 +365,30 @@ public final class MadeUpTown implements AutoCloseable {
     public void catchUp() {
         List<LongSupplier> heights =
                 new ArrayList<>(List.of(() -> ledger().head().height()));
-        cast.withApplication().stream()
+        topology.withApplication().stream()
                 .filter(settings::containsKey)
                 .forEach(name -> heights.add(() -> heightAt(name)));
         long highest = heights.stream().mapToLong(LongSupplier::getAsLong).max().orElseThrow();
-        heights.forEach(height -> Patience.await("block " + highest, () -> height.getAsLong() >= highest));
+        heights.forEach(height -> DemoWait.await("block " + highest, () -> height.getAsLong() >= highest));
     }
 
     long heightAt(String organisation) {
         return visitorAt(organisation).call(new AboutTown()).height();
     }
 
-    /** Asks the foundation's node, once it has {@linkplain #catchUp caught up}. */
+    /** Queries the foundation's node, once it has {@linkplain #catchUp caught up}. */
     public <R> R query(Query<R> query) {
         catchUp();
         return ledger().query(query).join();
     }
 
-    /** Three of the four governors agree. */
+    /** Has three of the four governors approve a proposal with the calls. */
     public void decide(Call<?>... calls) {
         cluster.decideThrough(ledger(), calls);
         catchUp();
     }
 
-    /** One governor uploads a version, and three release it; returns when it is in force. */
+    /** Has one governor upload a contract version and three release it. Returns once it is active. */
     public void release(Contract<?> contract) {
         cluster.releaseThrough(ledger(), contract);
     }
@@ -398,7 +398,7 @@ public final class MadeUpTown implements AutoCloseable {
         return clock.withZone(ZoneOffset.UTC);
     }
 
-    /** Moves the clocks of all nodes on. */
+    /** Advances the clock of all nodes. */
     public void advance(Duration by) {
         clock.advance(by);
     }
@@ -420,7 +420,7 @@ public final class MadeUpTown implements AutoCloseable {
 
     /** The key of an organisation's governor. */
     public PrivateKey governorKey(String organisation) {
-        return founding.governorKey(organisation);
+        return bootstrap.governorKey(organisation);
     }
 
     /** One of the town's keys {@code service}, {@code sign-in} and {@code pin}, as a thief of that key would have it. */
@@ -463,14 +463,14 @@ public final class MadeUpTown implements AutoCloseable {
         return organisation(AUDITOR).staff(AUDITOR_NAME);
     }
 
-    /** The first officer prepares an order, and the second approves it; see {@link MadeUpOrganisation#carryOut}. */
+    /** The first officer prepares an order, and the second approves it; see {@link DemoOrganisation#carryOut}. */
     public <R> R carryOut(Operation.Write<R> operation) {
-        return MadeUpOrganisation.carryOut(officer(0), officer(1), operation);
+        return DemoOrganisation.carryOut(officer(0), officer(1), operation);
     }
 
     @Override
     public void close() {
-        cast.ids().forEach(this::stop);
+        topology.ids().forEach(this::stop);
         cluster.close();
         finance.close();
         try {

@@ -16,19 +16,19 @@ import org.tallystick.contracts.poll.Poll;
 import org.tallystick.contracts.poll.PollRecords.Head;
 import org.tallystick.contracts.poll.PollRecords.Phase;
 import org.tallystick.contracts.poll.PollRecords.Voter;
-import org.tallystick.examples.municipality.demo.PollDesk.Asked;
+import org.tallystick.examples.municipality.demo.PollDesk.QuestionSpec;
 import org.tallystick.examples.municipality.demo.PollDesk.OpenPoll;
-import org.tallystick.examples.municipality.demo.Tradesfolk.Entrance;
+import org.tallystick.examples.municipality.demo.AgreementDemoData.RoleLink;
 
 /**
- * Gives a new town a poll with a result, and an open one with letters to try. It can be repeated after a kill. The made-up
- * residents keep their letters in files of the town's directory; the town itself forgets the codes at the close.
+ * Seeds a new town with a tallied poll, and an open poll with unused letters. Safe to rerun after a crash. The demo residents'
+ * letters are stored in files in the town's directory; the application itself erases the codes at the close.
  */
-final class Neighbourhood {
+final class PollDemoData {
     private static final String EARLIER_LETTERS = "letters-of-the-earlier-poll";
     private static final String PRESENT_LETTERS = "letters-of-the-open-poll";
 
-    /** The earlier poll ends within the weeks that {@link Townsfolk} lets pass, and soon enough before the present to be counted. */
+    /** The earlier poll ends within the weeks that {@link BenefitsDemoData} lets pass, and soon enough before the present to be counted. */
     private static final Duration EARLIER_POLL = Duration.ofDays(20);
 
     private static final Duration PRESENT_POLL = Duration.ofDays(14);
@@ -36,8 +36,8 @@ final class Neighbourhood {
     private static final int VOTERS = 23;
     private static final int LETTERS_TO_TRY = 2;
 
-    private static final Asked SQUARE = Asked.oneOf("Moet het Brinkplein autovrij worden?", "Voor", "Tegen");
-    private static final Asked PLANS = Asked.between(
+    private static final QuestionSpec SQUARE = QuestionSpec.oneOf("Moet het Brinkplein autovrij worden?", "Voor", "Tegen");
+    private static final QuestionSpec PLANS = QuestionSpec.between(
                     1,
                     3,
                     "Welke plannen wilt u voor het Oosterpark?",
@@ -48,17 +48,17 @@ final class Neighbourhood {
                             "Een skatebaan",
                             "Een moestuin"))
             .within(6_000_000, List.of(1_800_000L, 3_200_000L, 600_000L, 4_500_000L, 400_000L));
-    private static final Asked LIBRARY =
-            Asked.oneOf("Wanneer moet de bibliotheek langer open zijn?", "Op vrijdagavond", "Op zondagmiddag");
+    private static final QuestionSpec LIBRARY =
+            QuestionSpec.oneOf("Wanneer moet de bibliotheek langer open zijn?", "Op vrijdagavond", "Op zondagmiddag");
 
     /** A voter chooses each plan whose number divides the voter's own, which gives the plans different counts. */
     private static final List<Integer> DIVISORS = List.of(2, 3, 5, 4, 7);
 
-    private final MadeUpTown town;
+    private final DemoTown town;
     private final PollDesk desk;
 
     /** The town must be open. */
-    Neighbourhood(MadeUpTown town) {
+    PollDemoData(DemoTown town) {
         this.town = town;
         this.desk = new PollDesk(town);
     }
@@ -73,7 +73,7 @@ final class Neighbourhood {
         OpenPoll poll = kept.isPresent()
                 ? kept.get()
                 : open(EARLIER_LETTERS, "Het Brinkplein en het Oosterpark", description, EARLIER_POLL, SQUARE, PLANS);
-        Lanes.together(VOTERS, voter -> {
+        ConcurrentUsers.runAll(VOTERS, voter -> {
             String code = poll.codes().get(voter);
             if (isUnused(poll, code)) {
                 desk.vote(poll.id(), code, choicesOf(voter));
@@ -92,28 +92,28 @@ final class Neighbourhood {
     }
 
     /** Opens a poll unless one is open, and returns an address for each role. */
-    List<Entrance> welcome() throws IOException {
+    List<RoleLink> seed() throws IOException {
         Optional<OpenPoll> kept = letters(PRESENT_LETTERS).filter(this::isOpen);
         OpenPoll poll = kept.isPresent()
                 ? kept.get()
                 : open(PRESENT_LETTERS, "De bibliotheek", "Er is geld voor één dagdeel extra.", PRESENT_POLL, LIBRARY);
-        List<Entrance> entrances = new ArrayList<>();
+        List<RoleLink> entrances = new ArrayList<>();
         poll.codes().stream()
                 .filter(code -> isUnused(poll, code))
                 .limit(LETTERS_TO_TRY)
-                .map(code -> new Entrance(
+                .map(code -> new RoleLink(
                         "Voter", desk.address(poll.id(), code), "An unused letter. Vote, then open it again."))
                 .forEach(entrances::add);
         letters(EARLIER_LETTERS)
                 .map(earlier -> desk.address(earlier.id(), earlier.codes().get(0)))
-                .map(address -> new Entrance(
+                .map(address -> new RoleLink(
                         "Voted", address, "A letter of the earlier poll: see that its ballot was counted."))
                 .ifPresent(entrances::add);
         String pages = town.uri() + "/app/#/";
         entrances.add(
-                new Entrance("Results", pages + "results", "Open the earlier poll, and check its result yourself."));
+                new RoleLink("Results", pages + "results", "Open the earlier poll, and check its result yourself."));
         entrances.add(
-                new Entrance("Officer", pages + "polls", "See the turnout, print a lost letter, or draft a poll."));
+                new RoleLink("Officer", pages + "polls", "See the turnout, print a lost letter, or draft a poll."));
         return entrances;
     }
 
@@ -131,7 +131,7 @@ final class Neighbourhood {
     }
 
     /** Opens a poll, and writes its id and its codes to a file, a line each. */
-    private OpenPoll open(String file, String name, String description, Duration length, Asked... asked)
+    private OpenPoll open(String file, String name, String description, Duration length, QuestionSpec... asked)
             throws IOException {
         OpenPoll poll = desk.open(desk.outline(name, description, length, Poll.DEFAULT_MIN_TURNOUT, asked), RESIDENTS);
         Path partial = town.directory().resolve(file + ".part");

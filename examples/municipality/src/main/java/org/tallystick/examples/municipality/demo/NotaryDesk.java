@@ -14,7 +14,7 @@ import org.tallystick.examples.municipality.notary.NotaryPart.RecordSignedRoot;
 import org.tallystick.model.Hash;
 
 /**
- * Does over HTTP what the notary's page does. Safe for use by several threads.
+ * HTTP client that simulates the notary page. Thread-safe.
  *
  * @param client with any key, which is the owner's for signed roots. One key gets 120 calls of each operation a minute.
  */

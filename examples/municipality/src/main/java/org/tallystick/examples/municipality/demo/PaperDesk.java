@@ -33,7 +33,7 @@ import org.tallystick.examples.municipality.paper.PaperOperations.PrintPinLetter
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
-/** Does over HTTP what the screens for paper do, and signs with printed codes as a till does. */
+/** HTTP client that simulates the card and coupon screens, and signs with printed codes like a point of sale. */
 public final class PaperDesk {
     /** A PIN card that works, and the order that issued it. */
     public record PinCard(PrintedCode code, Hash order, String pin) {
@@ -48,12 +48,12 @@ public final class PaperDesk {
         }
     }
 
-    private static final Duration PASS_TERM = Duration.ofMinutes(5);
+    private static final Duration PASS_LIFETIME = Duration.ofMinutes(5);
 
     private PaperDesk() {}
 
     /** Two officers issue coupons of one value. Returns their codes. */
-    public static List<PrintedCode> coupons(MadeUpTown town, AccountId right, int count, Quantity value) {
+    public static List<PrintedCode> coupons(DemoTown town, AccountId right, int count, Quantity value) {
         List<PrintedCode> codes = couponCodes(count);
         town.carryOut(couponsOf(town, right, codes, value));
         return codes;
@@ -67,7 +67,7 @@ public final class PaperDesk {
     }
 
     /** What the preparer's browser sends for some codes. */
-    public static IssueCoupons couponsOf(MadeUpTown town, AccountId right, List<PrintedCode> codes, Quantity value) {
+    public static IssueCoupons couponsOf(DemoTown town, AccountId right, List<PrintedCode> codes, Quantity value) {
         return new IssueCoupons(
                 codes.stream()
                         .map(code -> possession(town, code.key(""), right, Medium.COUPON))
@@ -76,58 +76,58 @@ public final class PaperDesk {
     }
 
     /** Two officers issue a card for one right, and the second prints its PIN letter. */
-    public static PinCard card(MadeUpTown town, AccountId right, Quantity value, Quantity daily) {
+    public static PinCard card(DemoTown town, AccountId right, Quantity value, Quantity daily) {
         PrintedCode code = PrintedCode.random(PaperOperations.CARD_KIND);
         return card(town, code, List.of(share(town, code, right, value, daily)));
     }
 
     /** The same for several rights of one person. */
-    public static PinCard card(MadeUpTown town, PrintedCode code, List<CardShare> shares) {
+    public static PinCard card(DemoTown town, PrintedCode code, List<CardShare> shares) {
         Hash order = town.carryOut(new IssuePinCard(shares)).draftOrder();
         return new PinCard(
                 code, order, town.officer(1).call(new PrintPinLetter(order)).pin());
     }
 
     /** What the preparer's browser sends for one right of a card. */
-    public static CardShare share(MadeUpTown town, PrintedCode code, AccountId right, Quantity value, Quantity daily) {
+    public static CardShare share(DemoTown town, PrintedCode code, AccountId right, Quantity value, Quantity daily) {
         Scheme scheme = town.query(new RightOf(right)).orElseThrow().scheme();
         return new CardShare(possession(town, code.key(scheme.name()), right, Medium.CARD), value, daily);
     }
 
     /** The sale that a shop books for a coupon. */
-    public static Pay couponSale(MadeUpTown town, PrintedCode coupon, AccountId shop, Trade trade, Quantity amount) {
+    public static Pay couponSale(DemoTown town, PrintedCode coupon, AccountId shop, Trade trade, Quantity amount) {
         Pass pass = new Pass(
                 Mode.UP_TO,
                 Optional.of(shop),
                 trade.product(),
                 amount,
                 0,
-                town.now().plus(PASS_TERM));
+                town.now().plus(PASS_LIFETIME));
         return Pay.of(sign(town, pass, coupon.key("")));
     }
 
     /** A shop has a card's PIN checked. Returns the sale that it can then book. */
     public static Pay cardSale(
-            MadeUpTown town, PinCard card, Scheme scheme, Signer shop, Trade trade, Quantity amount) {
+            DemoTown town, PinCard card, Scheme scheme, Signer shop, Trade trade, Quantity amount) {
         ApplicationClient till = town.client(shop);
         Signed<Pass> pass = exactPass(town, card.key(scheme), till.account(), trade, amount);
         Signed<PinCheck> check = till.call(new CheckPin(pass, card.pin()));
         return new Pay(pass, Optional.of(check), trade.product(), amount, Optional.empty());
     }
 
-    /** What a till signs with a key of a PIN card. */
-    public static Signed<Pass> exactPass(MadeUpTown town, Signer card, AccountId shop, Trade trade, Quantity amount) {
+    /** Returns the pass that a point of sale signs with a PIN card's key. */
+    public static Signed<Pass> exactPass(DemoTown town, Signer card, AccountId shop, Trade trade, Quantity amount) {
         long number = Secrets.random().word(0) & Long.MAX_VALUE;
-        Instant end = town.now().plus(PASS_TERM);
+        Instant end = town.now().plus(PASS_LIFETIME);
         return sign(town, new Pass(Mode.EXACT, Optional.of(shop), trade.product(), amount, number, end), card);
     }
 
-    private static Signed<Possession> possession(MadeUpTown town, Signer key, AccountId right, Medium medium) {
-        Instant end = town.now().plus(PaperOperations.ORDER_TERM).plus(Duration.ofDays(1));
+    private static Signed<Possession> possession(DemoTown town, Signer key, AccountId right, Medium medium) {
+        Instant end = town.now().plus(PaperOperations.ORDER_LIFETIME).plus(Duration.ofDays(1));
         return sign(town, new Possession(right, medium, -1, end), key);
     }
 
-    private static <S extends Statement> Signed<S> sign(MadeUpTown town, S statement, Signer key) {
+    private static <S extends Statement> Signed<S> sign(DemoTown town, S statement, Signer key) {
         Ledger ledger = town.ledger();
         return ledger.state()
                 .codec(Pay.class)

@@ -5,12 +5,12 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.tallystick.api.LedgerBusyException;
 
-/** Waits for what happens at other nodes. */
-public final class Patience {
-    private static final Duration LIMIT = Duration.ofMinutes(3);
+/** Polls for a condition on other nodes, with a timeout. */
+public final class DemoWait {
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final Duration INTERVAL = Duration.ofMillis(20);
 
-    private Patience() {}
+    private DemoWait() {}
 
     /**
      * Blocks until a condition holds.
@@ -20,9 +20,9 @@ public final class Patience {
     public static void await(String what, BooleanSupplier condition) {
         long began = System.nanoTime();
         while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - began > LIMIT.toNanos()
+            if (System.nanoTime() - began > TIMEOUT.toNanos()
                     || Thread.currentThread().isInterrupted()) {
-                throw new LedgerBusyException("waited in vain for " + what);
+                throw new LedgerBusyException("timed out waiting for " + what);
             }
             LockSupport.parkNanos(INTERVAL.toNanos());
         }

@@ -26,17 +26,17 @@ import org.tallystick.examples.municipality.till.CheckoutOperations.TillQuestion
 import org.tallystick.examples.municipality.till.CheckoutOperations.VoidPass;
 import org.tallystick.examples.municipality.till.CheckoutOperations.WatchCheckout;
 
-/** Does over HTTP what the parent's paying screen does, with a phone's key for one right. For one payment at a time. */
+/** HTTP client that simulates the parent's payment screen, with a phone key for one entitlement. Handles one payment at a time. */
 public final class PayingPhone {
     private static final Duration PASS_LIFETIME = Duration.ofMinutes(10);
     private static final Duration OFFLINE_LIFETIME = Duration.ofDays(3);
 
-    private final MadeUpTown town;
+    private final DemoTown town;
     private final Signer key;
     private final ApplicationClient client;
 
     /** Keep it for the next payment, which then needs no new sign-in. */
-    public PayingPhone(MadeUpTown town, Signer key) {
+    public PayingPhone(DemoTown town, Signer key) {
         this.town = town;
         this.key = key;
         this.client = town.client(key);
@@ -47,7 +47,7 @@ public final class PayingPhone {
         return client;
     }
 
-    /** Opens the paying screen. If that has a yes which no shop has booked, the holder takes it back first. */
+    /** Opens the payment screen, first voiding any confirmation that no shop has booked. */
     public PhoneView show() {
         OpenCheckout open = new OpenCheckout(List.of(client.account()));
         PhoneView view = client.call(open);
@@ -58,34 +58,34 @@ public final class PayingPhone {
         return client.call(open);
     }
 
-    /** Waits until a till asks. */
-    public TillQuestion awaitQuestion(PhoneView shown) {
+    /** Waits for a payment request from a point of sale. */
+    public TillQuestion awaitPaymentRequest(PhoneView shown) {
         PhoneView view = shown;
         while (view.stage() == Stage.SHOWING) {
             view = client.call(new WatchCheckout(shown.code(), Stage.SHOWING));
         }
-        return view.question().orElseThrow(() -> Operation.refusal("NotShowing"));
+        return view.question().orElseThrow(() -> Operation.rejection("NotShowing"));
     }
 
-    /** Agrees to the amount of a question, or to less. */
+    /** Confirms the requested amount, or less. */
     public void agree(PhoneView shown, TillQuestion question, Quantity amount) {
         Pass pass = new Pass(
                 Mode.EXACT, Optional.of(question.shop()), Product.ANY, amount, question.number(), after(PASS_LIFETIME));
         client.call(new AnswerTill(shown.code(), Optional.of(sign(pass))));
     }
 
-    /** Says no, or leaves the screen. */
-    public void refuse(PhoneView shown) {
+    /** Declines, or leaves the screen. */
+    public void decline(PhoneView shown) {
         client.call(new AnswerTill(shown.code(), Optional.empty()));
     }
 
-    /** The code for a till without connection: it pays once, at most the cap. Needs no connection. */
+    /** Generates a single-use offline code, limited to {@code cap}. Needs no connection. */
     public Signed<Pass> offlineCode(Quantity cap) {
         long number = Secrets.random().word(0) & Long.MAX_VALUE;
         return sign(new Pass(Mode.UP_TO, Optional.empty(), Product.ANY, cap, number, after(OFFLINE_LIFETIME)));
     }
 
-    /** Voids the pass with a number. Answers the booking if a shop was first. */
+    /** Voids a pass. Returns the booking if a shop has already used it. */
     public Optional<Booking> voidPass(long number) {
         return client.call(new VoidPass(sign(new Instruction(new Decline(), number, after(PASS_LIFETIME)))));
     }

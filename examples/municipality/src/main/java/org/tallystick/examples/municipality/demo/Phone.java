@@ -31,15 +31,15 @@ import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.examples.municipality.LetterKeys;
 import org.tallystick.examples.municipality.Trade;
-import org.tallystick.examples.municipality.holder.HolderOperations;
-import org.tallystick.examples.municipality.holder.HolderOperations.LetterStanding;
-import org.tallystick.examples.municipality.holder.HolderOperations.LinkRights;
-import org.tallystick.examples.municipality.holder.HolderOperations.MovePhone;
-import org.tallystick.examples.municipality.holder.HolderOperations.MyFamily;
-import org.tallystick.examples.municipality.holder.HolderOperations.OwnFamily;
-import org.tallystick.examples.municipality.holder.HolderOperations.OwnRight;
-import org.tallystick.examples.municipality.holder.HolderOperations.RelayDeeds;
-import org.tallystick.examples.municipality.holder.HolderOperations.UseLetter;
+import org.tallystick.examples.municipality.holder.BeneficiaryOperations;
+import org.tallystick.examples.municipality.holder.BeneficiaryOperations.LetterStanding;
+import org.tallystick.examples.municipality.holder.BeneficiaryOperations.LinkRights;
+import org.tallystick.examples.municipality.holder.BeneficiaryOperations.MovePhone;
+import org.tallystick.examples.municipality.holder.BeneficiaryOperations.MyFamily;
+import org.tallystick.examples.municipality.holder.BeneficiaryOperations.OwnFamily;
+import org.tallystick.examples.municipality.holder.BeneficiaryOperations.OwnRight;
+import org.tallystick.examples.municipality.holder.BeneficiaryOperations.RelayDeeds;
+import org.tallystick.examples.municipality.holder.BeneficiaryOperations.UseLetter;
 import org.tallystick.examples.municipality.holder.SealedLetter;
 import org.tallystick.examples.municipality.requests.Complaint.Topic;
 import org.tallystick.examples.municipality.requests.CostClaim.ClaimTerms;
@@ -52,31 +52,31 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
-/** Does over HTTP what a parent's pages do. Safe for use by several threads. */
+/** HTTP client that simulates a parent's web UI. Thread-safe. */
 public final class Phone {
     private static final Duration VALIDITY = Duration.ofMinutes(5);
 
-    private final MadeUpTown town;
+    private final DemoTown town;
     private final PrintedCode recoveryCode;
     private final ApplicationClient client;
     private final Map<AccountId, PrivateKey> keys = new ConcurrentHashMap<>();
 
     /** A phone that has a recovery code, and has asked nothing yet. */
-    public Phone(MadeUpTown town, PrintedCode recoveryCode) {
+    public Phone(DemoTown town, PrintedCode recoveryCode) {
         this.town = town;
         this.recoveryCode = recoveryCode;
         this.client = town.client(recoveryCode.key(""));
     }
 
     /** Uses a letter, and links all its rights. The recovery code follows from the letter, so this can be repeated. */
-    public static Phone activate(MadeUpTown town, PrintedCode letter) {
+    public static Phone activate(DemoTown town, PrintedCode letter) {
         Hash secret =
                 Sha256.hash(town.key("phones").sign(Bytes.utf8(letter.text()).toArray()));
-        return activate(town, letter, PrintedCode.of(HolderOperations.RECOVERY_KIND, secret));
+        return activate(town, letter, PrintedCode.of(BeneficiaryOperations.RECOVERY_KIND, secret));
     }
 
     /** The same on a phone with a given recovery code. */
-    public static Phone activate(MadeUpTown town, PrintedCode letter, PrintedCode recoveryCode) {
+    public static Phone activate(DemoTown town, PrintedCode letter, PrintedCode recoveryCode) {
         Phone phone = new Phone(town, recoveryCode);
         town.client(LetterKeys.signInKey(letter))
                 .call(new UseLetter(phone.client.account(), SealedLetter.seal(letter, recoveryCode)));
@@ -143,7 +143,7 @@ public final class Phone {
 
     /** Moves all to a new phone. This one stops working. */
     public Phone moveToNewPhone() {
-        Phone next = new Phone(town, PrintedCode.random(HolderOperations.RECOVERY_KIND));
+        Phone next = new Phone(town, PrintedCode.random(BeneficiaryOperations.RECOVERY_KIND));
         List<OwnRight> linked =
                 openRights().stream().filter(right -> right.card().isPresent()).toList();
         client.call(new MovePhone(next.client.account(), SealedLetter.seal(letter(), next.recoveryCode)));
@@ -163,7 +163,7 @@ public final class Phone {
         return new Instruction(deed, Secrets.random().word(0) & Long.MAX_VALUE, end());
     }
 
-    /** Asks back costs of today, with a photo of a bill that nobody has sent before. */
+    /** Claims an expense dated today, with a unique photo of a bill. */
     public ClaimView claim(AccountId right, Expense expense, long cents) {
         return client.call(
                 claimOf(right, new ClaimTerms(Secrets.random(), expense, town.today(), cents), Caseworker.newPhoto()));

@@ -52,7 +52,7 @@ public final class PollDesk {
     /** Three residents share a house. */
     private static final int HOUSEHOLD = 3;
 
-    private final MadeUpTown town;
+    private final DemoTown town;
 
     /**
      * A question for {@link #outline}.
@@ -60,7 +60,7 @@ public final class PollDesk {
      * @param budget cents, if winners are wanted
      * @param costs cents for each option; empty without a budget
      */
-    public record Asked(
+    public record QuestionSpec(
             String text,
             List<String> options,
             int min,
@@ -69,18 +69,18 @@ public final class PollDesk {
             Optional<Long> budget,
             List<Long> costs) {
         /** Exactly one of the options, or blank. */
-        public static Asked oneOf(String text, String... options) {
-            return new Asked(text, List.of(options), 1, 1, true, Optional.empty(), List.of());
+        public static QuestionSpec oneOf(String text, String... options) {
+            return new QuestionSpec(text, List.of(options), 1, 1, true, Optional.empty(), List.of());
         }
 
         /** Between {@code min} and {@code max} of the options, and no blank. */
-        public static Asked between(int min, int max, String text, List<String> options) {
-            return new Asked(text, options, min, max, false, Optional.empty(), List.of());
+        public static QuestionSpec between(int min, int max, String text, List<String> options) {
+            return new QuestionSpec(text, options, min, max, false, Optional.empty(), List.of());
         }
 
         /** The same with winners within a budget; all in cents. */
-        public Asked within(long total, List<Long> each) {
-            return new Asked(text, options, min, max, blank, Optional.of(total), each);
+        public QuestionSpec within(long total, List<Long> each) {
+            return new QuestionSpec(text, options, min, max, blank, Optional.of(total), each);
         }
     }
 
@@ -88,15 +88,15 @@ public final class PollDesk {
     public record OpenPoll(String id, List<String> codes) {}
 
     /** The cast must give the town the subject polls. */
-    public PollDesk(MadeUpTown town) {
+    public PollDesk(DemoTown town) {
         this.town = town;
     }
 
     /** A poll that is open from now on for some time. */
-    public PollOutline outline(String name, String description, Duration open, int minTurnout, Asked... asked) {
+    public PollOutline outline(String name, String description, Duration open, int minTurnout, QuestionSpec... asked) {
         List<QuestionTerms> questions = new ArrayList<>();
         List<Option> options = new ArrayList<>();
-        for (Asked question : asked) {
+        for (QuestionSpec question : asked) {
             for (int place = 0; place < question.options().size(); place++) {
                 Amount cost = question.costs().isEmpty()
                         ? Amount.ZERO
@@ -119,7 +119,7 @@ public final class PollDesk {
         return (char) ('A' + number % 23) + ". " + SURNAMES.get(number / HOUSEHOLD % SURNAMES.size());
     }
 
-    /** A list of made-up residents of {@link #DISTRICT}, packed as the page packs a large one. */
+    /** Returns a list of synthetic residents of {@link #DISTRICT}, compressed as the web UI compresses large lists. */
     public static ResidentFile residents(int count) {
         StringBuilder csv = new StringBuilder("Naam;Adres;Wijk\n");
         for (int number = 1; number <= count; number++) {
@@ -174,7 +174,7 @@ public final class PollDesk {
      * @throws IllegalStateException if the poll ends otherwise
      */
     public Head await(String poll, Phase phase) {
-        Patience.await(
+        DemoWait.await(
                 "the phase " + phase,
                 () -> head(poll).phase() == phase || head(poll).phase().isOver());
         Head head = head(poll);
@@ -207,7 +207,7 @@ public final class PollDesk {
 
     /** The gateways that relay, the town's first. */
     public List<URI> relays() {
-        return town.cast().ids().stream().limit(Cast.VALIDATORS).map(town::uri).toList();
+        return town.topology().ids().stream().limit(DemoTopology.VALIDATORS).map(town::uri).toList();
     }
 
     /** A resident who votes over HTTP, and checks the proofs. */
@@ -230,7 +230,7 @@ public final class PollDesk {
         if (!left.isNegative()) {
             town.advance(left.plusSeconds(1));
         }
-        Patience.await("the result", () -> head(poll).phase().isOver());
+        DemoWait.await("the result", () -> head(poll).phase().isOver());
         town.catchUp();
         return head(poll);
     }

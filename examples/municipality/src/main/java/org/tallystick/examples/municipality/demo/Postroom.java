@@ -23,41 +23,41 @@ import org.tallystick.examples.municipality.letters.LetterOperations.ReplaceLett
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
-/** Does over HTTP what the officer's screens for letters do. The first officer prints, and the second approves and sends notices. */
+/** HTTP client that simulates the officer's letter screens. The first officer prints; the second approves and sends notices. */
 public final class Postroom {
     private Postroom() {}
 
-    /** The code that the first officer's browser makes for a letter. It follows from a made-up key, so that a start can be repeated. */
-    public static PrintedCode codeOf(MadeUpTown town, AccountId letter) {
+    /** Returns a letter's code. It is derived from a demo key, so that startup is repeatable. */
+    public static PrintedCode codeOf(DemoTown town, AccountId letter) {
         return PrintedCode.of(
                 LetterKeys.KIND,
                 Sha256.hash(town.key("letters").sign(letter.hash().toArray())));
     }
 
-    /** The wish to print a parent's letter with that code. */
-    public static LetterWish wish(MadeUpTown town, DueLetter due) {
+    /** Returns the request to print a parent's letter with that code. */
+    public static LetterWish printRequest(DemoTown town, DueLetter due) {
         return new LetterWish(due.household(), due.parent(), LetterKeys.accountOf(codeOf(town, due.letter())));
     }
 
     /** The operation that prints the letters of a household. */
-    public static PrepareLetters lettersOf(MadeUpTown town, Hash id, Household household) {
+    public static PrepareLetters lettersOf(DemoTown town, Hash id, Household household) {
         return new PrepareLetters(Stream.of(Parent.values())
                 .flatMap(parent ->
                         household
                                 .guardian(parent)
                                 .map(guardian -> new DueLetter(id, parent, guardian.letter()))
                                 .stream())
-                .map(due -> wish(town, due))
+                .map(due -> printRequest(town, due))
                 .toList());
     }
 
     /** Prints the letters of a household. */
-    public static List<DecisionLetter> print(MadeUpTown town, Hash id) {
-        return send(town, lettersOf(town, id, Desk.household(town, id)));
+    public static List<DecisionLetter> print(DemoTown town, Hash id) {
+        return send(town, lettersOf(town, id, FamiliesDesk.household(town, id)));
     }
 
     /** Prints all letters that are due. */
-    public static List<DecisionLetter> printDue(MadeUpTown town) {
+    public static List<DecisionLetter> printDue(DemoTown town) {
         List<DecisionLetter> letters = new ArrayList<>();
         Optional<Long> after = Optional.of(0L);
         while (after.isPresent()) {
@@ -66,7 +66,7 @@ public final class Postroom {
                 letters.addAll(send(
                         town,
                         new PrepareLetters(due.letters().stream()
-                                .map(one -> wish(town, one))
+                                .map(one -> printRequest(town, one))
                                 .toList())));
             }
             after = due.next();
@@ -75,14 +75,14 @@ public final class Postroom {
     }
 
     /** Blocks a parent's phone, and prints a new letter. Returns its code. */
-    public static PrintedCode replace(MadeUpTown town, Hash household, Parent parent) {
+    public static PrintedCode replace(DemoTown town, Hash household, Parent parent) {
         town.officer(0).call(new BlockLetter(household, parent));
         PrintedCode code = PrintedCode.random(LetterKeys.KIND);
         send(town, new ReplaceLetter(household, parent, LetterKeys.accountOf(code)));
         return code;
     }
 
-    private static List<DecisionLetter> send(MadeUpTown town, Operation.Write<PreparedLetters> operation) {
+    private static List<DecisionLetter> send(DemoTown town, Operation.Write<PreparedLetters> operation) {
         PreparedLetters prepared = town.carryOut(operation);
         prepared.runs().forEach(run -> town.officer(1).call(new OpenNotices(run)));
         return prepared.letters();

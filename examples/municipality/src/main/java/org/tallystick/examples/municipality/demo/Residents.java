@@ -13,7 +13,7 @@ import org.tallystick.examples.municipality.families.FamilyOperations.ParentForm
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
-/** Makes up households for tests, and activates their phones. */
+/** Creates synthetic households for tests, and activates their phones. */
 public final class Residents {
     /** A household with one parent and one child, and the code of the parent's letter. */
     public record Resident(Hash id, Household household, PrintedCode letter) {
@@ -26,7 +26,7 @@ public final class Residents {
     private Residents() {}
 
     /** Two officers add a household, whose child of 8 gets what each scheme offers at an income of 100%, and print its letter. */
-    public static Resident household(MadeUpTown town, Scheme... schemes) {
+    public static Resident household(DemoTown town, Scheme... schemes) {
         Resident resident = unprinted(town, schemes);
         if (!resident.household().rights().isEmpty()) {
             town.carryOut(Postroom.lettersOf(town, resident.id(), resident.household()));
@@ -35,8 +35,8 @@ public final class Residents {
     }
 
     /** The same before its letter is printed. */
-    public static Resident unprinted(MadeUpTown town, Scheme... schemes) {
-        String bsn = Desk.randomBsn();
+    public static Resident unprinted(DemoTown town, Scheme... schemes) {
+        String bsn = FamiliesDesk.randomBsn();
         MemberForm child =
                 new MemberForm(Optional.empty(), bsn, "Sam Jansen", town.today().minusYears(8), Optional.empty());
         ParentForm parent = new ParentForm("J. Jansen", "", /* isOtherPerson= */ false);
@@ -48,14 +48,14 @@ public final class Residents {
     }
 
     /** A household that exists, with the code that {@link Postroom} prints on its first parent's letter. */
-    public static Resident resident(MadeUpTown town, Hash id) {
-        Household household = Desk.household(town, id);
+    public static Resident resident(DemoTown town, Hash id) {
+        Household household = FamiliesDesk.household(town, id);
         return new Resident(
                 id, household, Postroom.codeOf(town, household.parents().get(0).letter()));
     }
 
     /** Activates the parent's phone unless that is done, and returns its key for the child's right in a scheme. */
-    public static PrivateKey activate(MadeUpTown town, Resident resident, Scheme scheme) {
+    public static PrivateKey activate(DemoTown town, Resident resident, Scheme scheme) {
         return Phone.activate(town, resident.letter()).keyOf(resident.right(scheme));
     }
 }

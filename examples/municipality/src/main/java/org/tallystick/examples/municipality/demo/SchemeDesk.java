@@ -9,7 +9,7 @@ import org.tallystick.examples.municipality.Offer.Form;
 import org.tallystick.examples.municipality.Trade;
 import org.tallystick.examples.municipality.schemes.SchemesPart.CreateScheme;
 
-/** Does over HTTP what the officer's screens for schemes do. */
+/** HTTP client that simulates the officer's scheme screens. */
 public final class SchemeDesk {
     /** The cents of one use in the schemes that {@link #create} makes. */
     public static final long PRICE = 450;
@@ -42,7 +42,7 @@ public final class SchemeDesk {
     }
 
     /** Two officers start a scheme for a year from today: with a million euros, no shops, and no pauses between payments. */
-    public static Scheme create(MadeUpTown town, Offer offer) {
+    public static Scheme create(DemoTown town, Offer offer) {
         LocalDate today = town.today();
         return town.carryOut(new CreateScheme(offer, today, today.plusYears(1), BUDGET, PRICE, false, false))
                 .scheme();

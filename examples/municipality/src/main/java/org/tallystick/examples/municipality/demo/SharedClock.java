@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 
-/** The system's time plus an offset in a mapped file, so that the clocks of several processes move on at the same instant. */
+/** System time plus an offset in a memory-mapped file, so that the clocks of several processes advance together. */
 public final class SharedClock implements InstantSource {
     private static final VarHandle LONGS = MethodHandles.byteBufferViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
     private static final String FILE = "clock";

@@ -34,7 +34,7 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
-/** Does over HTTP what the screens for shops do, and makes up shops for tests. */
+/** HTTP client that simulates the shop screens and creates synthetic shops for tests. */
 public final class Shopkeepers {
     private static final int CHAMBER_NUMBERS = 90_000_000;
     private static final int HOUSES = 90_000;
@@ -63,10 +63,10 @@ public final class Shopkeepers {
     }
 
     /** A shop registers with its key. Returns its account. */
-    public static AccountId register(MadeUpTown town, Signer key, ShopDetails details) {
+    public static AccountId register(DemoTown town, Signer key, ShopDetails details) {
         ApplicationClient shop = town.client(key);
         OrganisationChoice choice = new OrganisationChoice(
-                MadeUpTown.TOWN,
+                DemoTown.TOWN,
                 Secrets.random().word(0) & Long.MAX_VALUE,
                 town.now().plus(Duration.ofMinutes(5)).truncatedTo(ChronoUnit.MILLIS),
                 Optional.empty());
@@ -79,39 +79,39 @@ public final class Shopkeepers {
     }
 
     /** Two officers admit a shop that has registered, or admit it to further schemes. */
-    public static void admit(MadeUpTown town, AccountId shop, Scheme... schemes) {
+    public static void admit(DemoTown town, AccountId shop, Scheme... schemes) {
         town.carryOut(new AdmitShop(shop, List.of(schemes), Optional.empty()));
     }
 
     /** A new shop registers, and two officers admit it to some schemes. Returns its key. */
-    public static PrivateKey admitted(MadeUpTown town, Trade trade, Scheme... schemes) {
+    public static PrivateKey admitted(DemoTown town, Trade trade, Scheme... schemes) {
         return admitted(town, details("Winkel " + Secrets.random().shortHex(), trade), schemes);
     }
 
     /** The same with given details. */
-    public static PrivateKey admitted(MadeUpTown town, ShopDetails details, Scheme... schemes) {
+    public static PrivateKey admitted(DemoTown town, ShopDetails details, Scheme... schemes) {
         PrivateKey key = PrintedCode.random(ShopOperations.CODE_KIND).key("");
         admit(town, register(town, key, details), schemes);
         return key;
     }
 
     /** One officer suspends a shop. */
-    public static void suspend(MadeUpTown town, AccountId shop) {
+    public static void suspend(DemoTown town, AccountId shop) {
         town.officer(0).call(new SuspendShop(shop));
     }
 
     /** Two officers end a suspension. */
-    public static void reinstate(MadeUpTown town, AccountId shop) {
+    public static void reinstate(DemoTown town, AccountId shop) {
         town.carryOut(new ReinstateShop(shop));
     }
 
     /** Two officers change a shop's details. */
-    public static void change(MadeUpTown town, AccountId shop, ShopDetails details) {
+    public static void change(DemoTown town, AccountId shop, ShopDetails details) {
         town.carryOut(new ChangeShop(shop, details));
     }
 
     /** The details that a shop has now. */
-    public static ShopDetails detailsOf(MadeUpTown town, AccountId account) {
+    public static ShopDetails detailsOf(DemoTown town, AccountId account) {
         Business shop = town.officer(0).call(new ShowShop(account)).shop().business();
         return new ShopDetails(
                 shop.name(),
@@ -123,16 +123,16 @@ public final class Shopkeepers {
     }
 
     /** A shop asks to take part in a scheme, or takes back its leaving. */
-    public static void join(MadeUpTown town, Signer shop, Scheme scheme) {
+    public static void join(DemoTown town, Signer shop, Scheme scheme) {
         send(town, shop, new Join(scheme));
     }
 
     /** A shop leaves a scheme. */
-    public static void leave(MadeUpTown town, Signer shop, Scheme scheme) {
+    public static void leave(DemoTown town, Signer shop, Scheme scheme) {
         send(town, shop, new Leave(scheme));
     }
 
-    private static void send(MadeUpTown town, Signer shop, Call<Void> wish) {
+    private static void send(DemoTown town, Signer shop, Call<Void> wish) {
         town.catchUp();
         town.ledger().account(shop).call(wish).join().resultOrThrow();
         town.catchUp();

@@ -8,8 +8,8 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Prints each step of a start, and says every few seconds that the step goes on. Safe for use by several threads. */
-final class StartReport implements Consumer<String>, AutoCloseable {
+/** Prints each startup step, with a progress message every few seconds. Thread-safe. */
+final class StartupProgress implements Consumer<String>, AutoCloseable {
     private static final long INTERVAL_SECONDS = 5;
 
     private final long began = System.nanoTime();
@@ -21,7 +21,7 @@ final class StartReport implements Consumer<String>, AutoCloseable {
         reminder.cancel(false);
         print(step);
         reminder = timer.scheduleAtFixedRate(
-                () -> print("  still at it"), INTERVAL_SECONDS, INTERVAL_SECONDS, TimeUnit.SECONDS);
+                () -> print("  still working"), INTERVAL_SECONDS, INTERVAL_SECONDS, TimeUnit.SECONDS);
     }
 
     private void print(String line) {

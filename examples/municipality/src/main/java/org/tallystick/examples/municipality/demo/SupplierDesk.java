@@ -15,7 +15,7 @@ import org.tallystick.examples.municipality.suppliers.SupplierOperations.Supplie
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
-/** Does over HTTP what the screens for outside suppliers do, and makes such suppliers up. Has no state. */
+/** HTTP client that simulates the outside supplier screens and creates synthetic suppliers. Stateless. */
 public final class SupplierDesk {
     private static final int CHAMBER_NUMBERS = 90_000_000;
 
@@ -44,7 +44,7 @@ public final class SupplierDesk {
     }
 
     /** Two budget holders admit the registration or the change that waits for a party. */
-    public static void admit(MadeUpOrganisation host, Party party) {
+    public static void admit(DemoOrganisation host, Party party) {
         host.budgetHolder(0)
                 .call(new ShowSupplier(party))
                 .supplier()
@@ -52,8 +52,8 @@ public final class SupplierDesk {
                 .ifPresent(awaited -> host.carryOut(new AdmitOutsider(party, awaited.draft(), Optional.empty())));
     }
 
-    /** A supplier registers with a key, and two budget holders admit it. Harmless to repeat. */
-    public static HostedSupplier admitted(MadeUpOrganisation host, Signer key, Particulars particulars) {
+    /** Registers a supplier with a key, and has two budget holders admit it. Idempotent. */
+    public static HostedSupplier admitted(DemoOrganisation host, Signer key, Particulars particulars) {
         ApplicationClient client = host.client(key);
         Party party = client.call(new MySupplier())
                 .map(SupplierView::party)

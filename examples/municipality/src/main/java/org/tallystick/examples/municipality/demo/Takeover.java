@@ -31,9 +31,9 @@ record Takeover(Path directory) {
             "sign-in.p12",
             "pin.p12",
             "passphrase",
-            MadeUpNode.SETTINGS);
+            DemoTownNode.SETTINGS);
 
-    /** Stands in the successor's directory until the governors have begun a new epoch. */
+    /** Marker file in the successor's directory until the governors start a new epoch. */
     private static final String AWAITS_EPOCH = "awaits-epoch";
 
     Path successor() {
@@ -57,7 +57,7 @@ record Takeover(Path directory) {
         }
     }
 
-    /** Makes the successor's directory, whole or not at all, from the deposit and a backup of another member's node. */
+    /** Atomically creates the successor's directory from the deposited files and a backup of another member's node. */
     void prepareSuccessor(Ledger member, NodeId town) throws IOException {
         Path draft = directory.resolve("successor.draft");
         deleteTree(draft);
@@ -68,12 +68,12 @@ record Takeover(Path directory) {
         Files.delete(backup);
         AttachmentRecords.Duties duties = member.query(new AttachmentRecords.DutiesOf(AccountCodec.idOf(town.key())))
                 .join();
-        MadeUpNode.set(draft, Map.of("declare-loss", duties.store().lossCode()));
+        DemoTownNode.set(draft, Map.of("declare-loss", duties.store().lossCode()));
         Files.createFile(draft.resolve(AWAITS_EPOCH));
         Files.move(draft, successor(), StandardCopyOption.ATOMIC_MOVE);
     }
 
-    /** A restored validator votes only from a new epoch on. Has that decided, unless there is no need. */
+    /** A restored validator votes only from a new epoch, so this starts one if needed. */
     void letVote(Runnable beginEpoch) {
         Path mark = successor().resolve(AWAITS_EPOCH);
         if (Files.exists(mark)) {

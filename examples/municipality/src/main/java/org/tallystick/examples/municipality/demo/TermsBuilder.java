@@ -22,9 +22,9 @@ import org.tallystick.model.Decimal;
 import org.tallystick.model.Hash;
 
 /**
- * Fills in the form of the contract generator. Amounts are cents. It begins with: monthly periods, no prices, a maximum of €100,000,
- * 21% VAT, no indexing, mandates up to the maximum, no silence, 30 days of notice and to pay, a cut-off after 31 days, and billing
- * at once. For one thread.
+ * Builder for agreement terms. Amounts are in cents. Defaults: monthly periods, no prices, a maximum of €100,000, 21% VAT, no
+ * indexing, mandates up to the maximum, no acceptance by silence, 30 days' notice, 30 days to pay, a cut-off after 31 days, and
+ * immediate billing. Not thread-safe.
  */
 public final class TermsBuilder {
     private final List<Decimal> rates = new ArrayList<>();
@@ -71,12 +71,12 @@ public final class TermsBuilder {
         TermsBuilder next = new TermsBuilder(terms.client(), terms.supplier(), terms.firstDay(), terms.lastDay());
         next.agreement = Optional.of(signed.agreement());
         next.version = signed.version() + 1;
-        next.takeFigures(terms);
-        next.takeWords(signed.wording());
+        next.copyTerms(terms);
+        next.copyWording(signed.wording());
         return next;
     }
 
-    private void takeFigures(AgreementTerms terms) {
+    private void copyTerms(AgreementTerms terms) {
         rates.addAll(terms.rates());
         milestones.addAll(terms.milestones());
         cycle = terms.cycle();
@@ -91,7 +91,7 @@ public final class TermsBuilder {
         minCases = terms.minCases();
     }
 
-    private void takeWords(Wording wording) {
+    private void copyWording(Wording wording) {
         secret = wording.secret();
         rateNames.addAll(wording.rates());
         milestoneNames.addAll(wording.milestones());
@@ -179,7 +179,7 @@ public final class TermsBuilder {
         return this;
     }
 
-    /** The days after which silence accepts, and the most that it accepts of one period. */
+    /** Sets the days until acceptance by silence, and its maximum amount per period. */
     public TermsBuilder silence(int days, long cents) {
         silence = new Silence(days, Amount.of(cents));
         return this;
@@ -193,7 +193,7 @@ public final class TermsBuilder {
         return this;
     }
 
-    /** Makes it an agreement for care, with the least number of cases in one statement. */
+    /** Makes this a care agreement, with the minimum number of cases per work statement. */
     public TermsBuilder care(int cases) {
         minCases = cases;
         return this;
@@ -222,7 +222,7 @@ public final class TermsBuilder {
                 exemption));
     }
 
-    /** These figures with any words. */
+    /** Builds these numeric terms with the given wording. */
     public OfferedTerms build(Wording wording) {
         SigningLimits unlimited = new SigningLimits(maximum, maximum);
         AgreementTerms terms = new AgreementTerms(

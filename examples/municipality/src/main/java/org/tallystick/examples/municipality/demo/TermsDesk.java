@@ -35,8 +35,8 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /**
- * Does over HTTP what the screens for particulars, budgets and agreements do. It has no state. Each step looks first at what the
- * ledger and the open orders have, so it is harmless to repeat. Refusals are thrown as {@code OperationRejectedException}.
+ * HTTP client that simulates the screens for particulars, budgets and agreements. Stateless. Each step first checks the ledger
+ * and open orders, so it is idempotent. Throws {@code OperationRejectedException} on rejection.
  */
 public final class TermsDesk {
     private static final int NUMBERS = 90_000_000;
@@ -61,12 +61,12 @@ public final class TermsDesk {
     }
 
     /** The organisation as a party. */
-    public static Party partyOf(MadeUpOrganisation organisation) {
+    public static Party partyOf(DemoOrganisation organisation) {
         return new Party(organisation.id());
     }
 
-    /** Publishes made-up particulars, unless the organisation has some. */
-    public static void publish(MadeUpOrganisation organisation) {
+    /** Publishes demo particulars, unless the organisation already has some. */
+    public static void publish(DemoOrganisation organisation) {
         if (organisation
                 .budgetHolder(0)
                 .call(new ShowOrganisation())
@@ -78,7 +78,7 @@ public final class TermsDesk {
     }
 
     /** Sets the budget of a year, unless it is that much or more. */
-    public static void budget(MadeUpOrganisation organisation, int year, long cents) {
+    public static void budget(DemoOrganisation organisation, int year, long cents) {
         boolean isEnough = organisation.budgetHolder(0).call(new ShowOrganisation()).budgets().stream()
                 .anyMatch(listed ->
                         listed.year() == year && listed.budget().maximum().units() >= cents);
@@ -88,29 +88,29 @@ public final class TermsDesk {
     }
 
     /** Proposes an agreement, an amendment or a transfer, and has other members sign it. Returns its id once all their nodes have it. */
-    public static Hash agree(OfferedTerms offer, MadeUpOrganisation proposer, MadeUpOrganisation... others) {
+    public static Hash agree(OfferedTerms offer, DemoOrganisation proposer, DemoOrganisation... others) {
         Stream.of(others).forEach(proposer::catchUpWith);
         propose(proposer, offer);
-        MadeUpOrganisation last = proposer;
-        for (MadeUpOrganisation other : others) {
+        DemoOrganisation last = proposer;
+        for (DemoOrganisation other : others) {
             other.catchUpWith(last);
             sign(other, offer);
             last = other;
         }
         proposer.catchUpWith(last);
-        for (MadeUpOrganisation other : others) {
+        for (DemoOrganisation other : others) {
             other.catchUpWith(last);
         }
         return offer.agreement();
     }
 
     /** Two budget holders propose. */
-    public static void propose(MadeUpOrganisation proposer, OfferedTerms offer) {
+    public static void propose(DemoOrganisation proposer, OfferedTerms offer) {
         carryOut(proposer, offer, new ProposeAgreement(offer));
     }
 
     /** Two budget holders sign a proposal that their node has. */
-    public static void sign(MadeUpOrganisation signer, OfferedTerms offer) {
+    public static void sign(DemoOrganisation signer, OfferedTerms offer) {
         carryOut(
                 signer,
                 offer,
@@ -130,19 +130,19 @@ public final class TermsDesk {
     }
 
     /** The newest version of an agreement, for {@link TermsBuilder#after}. */
-    public static OfferedTerms newest(MadeUpOrganisation party, Hash agreement) {
+    public static OfferedTerms newest(DemoOrganisation party, Hash agreement) {
         TermsView shown = show(party, agreement).shown().after();
         return new OfferedTerms(
                 agreement, shown.version(), shown.terms(), shown.wording().orElseThrow());
     }
 
     /** An agreement as a budget holder sees it. */
-    public static AgreementView show(MadeUpOrganisation party, Hash agreement) {
+    public static AgreementView show(DemoOrganisation party, Hash agreement) {
         return party.budgetHolder(0).call(new ShowAgreement(agreement, Optional.empty()));
     }
 
     /** Two budget holders give notice, unless a party has. */
-    public static void giveNotice(MadeUpOrganisation party, Hash agreement, LocalDate lastDay) {
+    public static void giveNotice(DemoOrganisation party, Hash agreement, LocalDate lastDay) {
         AgreementView view = show(party, agreement);
         if (view.order().isPresent()) {
             finish(party, view.order().orElseThrow());
@@ -151,7 +151,7 @@ public final class TermsDesk {
         }
     }
 
-    private static void carryOut(MadeUpOrganisation party, OfferedTerms offer, Operation.Write<Draft> operation) {
+    private static void carryOut(DemoOrganisation party, OfferedTerms offer, Operation.Write<Draft> operation) {
         Optional<AgreementView> known = find(party, offer);
         Optional<Summary> waiting = known.flatMap(AgreementView::order);
         if (waiting.isPresent()) {
@@ -161,7 +161,7 @@ public final class TermsDesk {
         }
     }
 
-    private static Optional<AgreementView> find(MadeUpOrganisation party, OfferedTerms offer) {
+    private static Optional<AgreementView> find(DemoOrganisation party, OfferedTerms offer) {
         try {
             return Optional.of(party.budgetHolder(0)
                             .call(new ShowAgreement(offer.agreement(), Optional.of(offer.version()))))
@@ -180,7 +180,7 @@ public final class TermsDesk {
                         signer.party().equals(view.me()) && signer.consent().isPresent());
     }
 
-    private static void finish(MadeUpOrganisation party, Summary order) {
+    private static void finish(DemoOrganisation party, Summary order) {
         ApplicationClient approver = party.budgetHolder(1);
         Summary ended =
                 order.state() == Standing.PREPARED ? approver.approve(order.order()) : approver.awaitEnd(order.order());

@@ -28,8 +28,8 @@ import org.tallystick.examples.municipality.till.CheckoutOperations.TillView;
 import org.tallystick.gateway.WebApplication.OperationRejectedException;
 
 /**
- * Does over HTTP what a shop's till does. Safe for use by several threads; keep one for each shop. Methods throw
- * {@link OperationRejectedException} with the reason of the service or of the contract.
+ * HTTP client that simulates a shop's point of sale. Thread-safe; use one per shop. Methods throw
+ * {@link OperationRejectedException} with the service's or the contract's reason.
  */
 public final class Till {
     static final ContractCodec ENTITLEMENT = new Entitlement().codec();
@@ -37,7 +37,7 @@ public final class Till {
     /** A restart of the town's node ends all checkouts, and the customer then shows a new code. */
     private static final int MAX_SCANS = 3;
 
-    private static final Set<String> WORTH_ANOTHER_SCAN = Set.of("NotShowing", "HolderDeclined");
+    private static final Set<String> RETRYABLE_REASONS = Set.of("NotShowing", "HolderDeclined");
 
     /** A sale that the ledger has. */
     public record BookedSale(PaymentId payment, Booking booking) {}
@@ -46,7 +46,7 @@ public final class Till {
     private final Product product;
 
     /** With the key and the trade of a shop. */
-    public Till(MadeUpTown town, Signer key, Trade trade) {
+    public Till(DemoTown town, Signer key, Trade trade) {
         this.client = town.client(key);
         this.product = trade.product();
     }
@@ -57,30 +57,30 @@ public final class Till {
     }
 
     /**
-     * A whole sale, to which the holder agrees. It leaves out the two requests that only serve a screen: {@code ScanPhone}, since
-     * the scheme is known, and {@code EndCheckout}.
+     * Runs a complete sale that the beneficiary confirms. Skips the two UI-only requests: {@code ScanPhone}, since the scheme
+     * is known, and {@code EndCheckout}.
      */
     public BookedSale pay(PayingPhone phone, Scheme scheme, Quantity amount) {
         return book(sale(consent(phone, scheme, amount)));
     }
 
-    /** The part of {@link #pay} up to the holder's pass. */
+    /** Runs {@link #pay} up to obtaining the beneficiary's pass. */
     public Signed<Pass> consent(PayingPhone phone, Scheme scheme, Quantity amount) {
         for (int scan = 1; ; scan++) {
             try {
                 PhoneView shown = phone.show();
                 client.call(new AskHolder(shown.code(), scheme, amount));
-                phone.agree(shown, phone.awaitQuestion(shown), amount);
-                return awaitAnswer(shown.code()).orElseThrow(() -> Operation.refusal("HolderDeclined"));
+                phone.agree(shown, phone.awaitPaymentRequest(shown), amount);
+                return awaitAnswer(shown.code()).orElseThrow(() -> Operation.rejection("HolderDeclined"));
             } catch (OperationRejectedException e) {
-                if (scan == MAX_SCANS || !WORTH_ANOTHER_SCAN.contains(e.getMessage())) {
+                if (scan == MAX_SCANS || !RETRYABLE_REASONS.contains(e.getMessage())) {
                     throw e;
                 }
             }
         }
     }
 
-    /** Waits for the holder's pass; empty if the holder refuses or leaves. */
+    /** Waits for the beneficiary's pass; empty if they decline or leave. */
     public Optional<Signed<Pass>> awaitAnswer(String code) {
         TillView view;
         do {

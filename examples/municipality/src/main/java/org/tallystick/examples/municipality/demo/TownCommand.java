@@ -20,16 +20,16 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
-import org.tallystick.examples.municipality.demo.Tradesfolk.Entrance;
+import org.tallystick.examples.municipality.demo.AgreementDemoData.RoleLink;
 import org.tallystick.examples.municipality.demo.story.AgreementYear;
 import org.tallystick.examples.municipality.demo.story.PapersDecade;
 import org.tallystick.examples.municipality.demo.story.PapersPlan;
 import org.tallystick.examples.municipality.demo.story.PollPlan;
-import org.tallystick.examples.municipality.demo.story.PollStory;
+import org.tallystick.examples.municipality.demo.story.PollScenario;
 import org.tallystick.examples.municipality.demo.story.RegionPlan;
 import org.tallystick.examples.municipality.demo.story.SchoolYear;
-import org.tallystick.examples.municipality.demo.story.StoryFigures;
-import org.tallystick.examples.municipality.demo.story.YearFigures;
+import org.tallystick.examples.municipality.demo.story.ScenarioResults;
+import org.tallystick.examples.municipality.demo.story.SchoolYearResults;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -39,17 +39,17 @@ import picocli.CommandLine.Option;
         name = "municipality.sh",
         mixinStandardHelpOptions = true,
         version = "Tallystick municipality 0.1.0-SNAPSHOT",
-        description = "Starts a made-up town and its region with five nodes, and prints an address for each role.")
+        description = "Starts a demo town and its region with five nodes, and prints a URL for each role.")
 public final class TownCommand implements Callable<Integer> {
     private static final String LOG = "town.log";
     private static final long PAYMENTS_PER_FAMILY = 30;
-    private static final Duration BETWEEN_ANCHORS = Duration.ofMinutes(1);
+    private static final Duration ANCHOR_INTERVAL = Duration.ofMinutes(1);
     private static final Duration AUTHORITY_CERTIFICATES = Duration.ofDays(730);
 
     @Option(
             names = "--dir",
             paramLabel = "DIR",
-            description = "Where the town is kept; by default in a new temporary directory.")
+            description = "Data directory; by default a new temporary directory.")
     private Path directory;
 
     @Option(
@@ -57,33 +57,33 @@ public final class TownCommand implements Callable<Integer> {
             arity = "0..1",
             fallbackValue = "school",
             paramLabel = "school|agreements|papers|poll",
-            description = "Lives a school year instead, a year of agreements and care, ten years of certificates,"
-                    + " documents and anchors, or two polls."
-                    + " The exit status is 0 if all its figures are sound.")
+            description = "Runs a scenario instead: a school year, a year of agreements and care, ten years of"
+ + " certificates, documents and anchors, or two polls. The exit status is 0 if all checks"
+ + " pass.")
     private Story story;
 
     @Option(
             names = "--json",
             paramLabel = "FILE",
-            description = "Where the story's figures go. The record of a poll goes to FILE.bel.")
+            description = "Output file for the scenario's results. A poll's record is written to FILE.bel.")
     private Path json;
 
-    @Option(names = "--families", paramLabel = "N", description = "Of the school year, 50 to 9,000; by default 2,000.")
+    @Option(names = "--families", paramLabel = "N", description = "Families in the school year, 50 to 9,000; by default 2,000.")
     private int families = 2_000;
 
-    @Option(names = "--months", paramLabel = "N", description = "Of the story of papers, 12 to 120; by default 120.")
+    @Option(names = "--months", paramLabel = "N", description = "Length of the papers scenario, 12 to 120; by default 120.")
     private int months = PapersPlan.FULL.months();
 
     @Option(
             names = "--percent",
             paramLabel = "N",
-            description = "Of the polls' codes and ballots, 4 to 100; by default 100.")
+            description = "Percentage of the polls' codes and ballots, 4 to 100; by default 100.")
     private int percent = 100;
 
     @Option(
             names = "--bank",
             paramLabel = "FILE",
-            description = "Only prints a made-up bank's statement for a payment file.")
+            description = "Prints a fake bank statement for a payment file, and exits.")
     private Path paymentFile;
 
     /** The terminal's standard error; {@link System#err} becomes the log. */
@@ -104,9 +104,10 @@ public final class TownCommand implements Callable<Integer> {
         TownCommand command = new TownCommand();
         int status = new CommandLine(command)
                 .setCaseInsensitiveEnumValuesAllowed(true)
-                .setExecutionExceptionHandler((fault, line, parsed) -> command.fail(fault))
+                .setExecutionExceptionHandler((failure, line, parsed) -> command.fail(failure))
                 .execute(arguments);
-        if (status == 0 && System.out.checkError()) { // a statement or a story's figures would be cut off unnoticed
+        // a bank statement or scenario results would be silently truncated
+        if (status == 0 && System.out.checkError()) {
             command.terminal.println("municipality.sh: the output could not be written");
             status = 1;
         }
@@ -116,13 +117,13 @@ public final class TownCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         if (paymentFile != null) {
-            System.out.writeBytes(MadeUpBank.answer(Files.readAllBytes(paymentFile)));
+            System.out.writeBytes(FakeBank.statementFor(Files.readAllBytes(paymentFile)));
             return 0;
         }
         Path home = directory == null ? Files.createTempDirectory("kerfstede") : Files.createDirectories(directory);
         if (families < 50 || families > 9_000 || (story != null ? SharedClock.existsIn(home) : json != null)) {
             terminal.println(
-                    "municipality.sh: a story needs 50 to 9,000 families and a new directory; --json needs --story");
+                    "municipality.sh: a scenario needs 50 to 9,000 families and a new directory; --json needs --story");
             return 2;
         } else if (months < 12 || months > PapersPlan.FULL.months()) {
             terminal.println("municipality.sh: --months takes 12 to 120");
@@ -134,38 +135,38 @@ public final class TownCommand implements Callable<Integer> {
         logTo(home.resolve(LOG));
         System.out.println("Starting the nodes. Their files and logs are in " + home);
         if (story == Story.AGREEMENTS) {
-            StoryFigures figures = AgreementYear.live(home, RegionPlan.FULL, System.out::println);
-            return report(figures.toJson(), figures.faults());
+            ScenarioResults results = AgreementYear.run(home, RegionPlan.FULL, System.out::println);
+            return report(results.toJson(), results.failures());
         } else if (story == Story.PAPERS) {
-            StoryFigures figures = PapersDecade.live(home, PapersPlan.ofMonths(months), System.out::println);
-            return report(figures.toJson(), figures.faults());
+            ScenarioResults results = PapersDecade.run(home, PapersPlan.ofMonths(months), System.out::println);
+            return report(results.toJson(), results.failures());
         } else if (story == Story.POLL) {
             Path base = Objects.requireNonNullElse(json, home.resolve("poll"));
-            StoryFigures figures = PollStory.live(home, PollPlan.ofPercent(percent), base, System.out::println);
-            return report(figures.toJson(), figures.faults());
+            ScenarioResults results = PollScenario.run(home, PollPlan.ofPercent(percent), base, System.out::println);
+            return report(results.toJson(), results.failures());
         } else if (story == Story.SCHOOL) {
-            return liveASchoolYear(home);
+            return runSchoolYear(home);
         }
-        Townsfolk.beginInThePast(home);
-        try (MadeUpTown town = new MadeUpTown(home, Cast.ALL_SUBJECTS, Set.of())) {
-            town.anchorEvery(BETWEEN_ANCHORS, AUTHORITY_CERTIFICATES);
+        BenefitsDemoData.beginInThePast(home);
+        try (DemoTown town = new DemoTown(home, DemoTopology.ALL_SUBJECTS, Set.of())) {
+            town.anchorEvery(ANCHOR_INTERVAL, AUTHORITY_CERTIFICATES);
             return serve(town);
         }
     }
 
-    private int liveASchoolYear(Path home) throws IOException {
-        try (MadeUpTown town = new MadeUpTown(home, /* processes= */ true)) {
-            YearFigures figures = SchoolYear.live(town, families, PAYMENTS_PER_FAMILY * families, System.out::println);
-            return report(figures.toJson(), figures.faults());
+    private int runSchoolYear(Path home) throws IOException {
+        try (DemoTown town = new DemoTown(home, /* processes= */ true)) {
+            SchoolYearResults results = SchoolYear.run(town, families, PAYMENTS_PER_FAMILY * families, System.out::println);
+            return report(results.toJson(), results.failures());
         }
     }
 
-    private int report(String figures, List<String> faults) throws IOException {
-        System.out.println(figures);
+    private int report(String results, List<String> faults) throws IOException {
+        System.out.println(results);
         if (json != null) {
-            Files.writeString(json, figures + "\n");
+            Files.writeString(json, results + "\n");
         }
-        faults.forEach(name -> terminal.println("municipality.sh: " + name + " is not as it must be"));
+        faults.forEach(name -> terminal.println("municipality.sh: " + name + " failed its check"));
         return faults.isEmpty() ? 0 : 1;
     }
 
@@ -177,65 +178,65 @@ public final class TownCommand implements Callable<Integer> {
         System.err.println("The town starts at " + Instant.now() + ".");
     }
 
-    /** Says in one line what has gone wrong. The details go to the log, if there is one yet. */
-    private int fail(Exception fault) {
-        terminal.println("municipality.sh: " + sentenceOf(fault));
+    /** Prints a one-line error. Details go to the log, if it exists yet. */
+    private int fail(Exception failure) {
+        terminal.println("municipality.sh: " + messageOf(failure));
         if (!terminal.equals(System.err)) {
-            fault.printStackTrace();
+            failure.printStackTrace();
             terminal.println(LOG + " in the town's directory has more. It is safe to start again.");
         }
         return 1;
     }
 
-    private static String sentenceOf(Throwable fault) {
-        if (fault instanceof FileSystemException file) {
+    private static String messageOf(Throwable failure) {
+        if (failure instanceof FileSystemException file) {
             return file.getFile() + " cannot be used" + (file.getReason() == null ? "" : ": " + file.getReason());
         }
-        boolean wraps = fault instanceof CompletionException
-                || fault instanceof UncheckedIOException
-                || fault.getMessage() == null;
-        return wraps && fault.getCause() != null
-                ? sentenceOf(fault.getCause())
-                : Objects.requireNonNullElse(fault.getMessage(), fault.toString());
+        boolean wraps = failure instanceof CompletionException
+                || failure instanceof UncheckedIOException
+                || failure.getMessage() == null;
+        return wraps && failure.getCause() != null
+                ? messageOf(failure.getCause())
+                : Objects.requireNonNullElse(failure.getMessage(), failure.toString());
     }
 
-    private int serve(MadeUpTown town) throws IOException, InterruptedException {
+    private int serve(DemoTown town) throws IOException, InterruptedException {
         Map<String, String> addresses;
-        List<Entrance> entrances;
-        List<Entrance> toPapers;
-        List<Entrance> toPolls;
-        try (StartReport report = new StartReport()) {
+        List<RoleLink> entrances;
+        List<RoleLink> toPapers;
+        List<RoleLink> toPolls;
+        try (StartupProgress report = new StartupProgress()) {
             town.open(report);
             report.accept("Holding a poll");
-            new Neighbourhood(town).voteInThePast();
-            report.accept("Making up people, shops and schemes");
-            addresses = new Townsfolk(town).welcome();
-            report.accept("Making up agreements, hours and care");
-            entrances = new Tradesfolk(town).welcome();
-            report.accept("Making up certificates");
-            toPapers = Applicants.welcome(town);
+            new PollDemoData(town).voteInThePast();
+            report.accept("Generating people, shops and schemes");
+            addresses = new BenefitsDemoData(town).seed();
+            report.accept("Generating agreements, hours and care");
+            entrances = new AgreementDemoData(town).seed();
+            report.accept("Generating certificates");
+            toPapers = CertificateDemoData.seed(town);
             report.accept("Opening a poll");
-            toPolls = new Neighbourhood(town).welcome();
+            toPolls = new PollDemoData(town).seed();
         }
-        // Lists that were not closed would be written again at the next start.
+        // Without a clean shutdown, the SQL projection would be rebuilt at the next start.
         Runtime.getRuntime().addShutdownHook(new Thread(town::close));
-        System.out.println("\nWelcome to Kerfstede. All people and all money are made up.\n");
+        System.out.println("\nWelcome to Kerfstede. All people and all money are fictitious.\n");
         addresses.forEach((role, address) -> System.out.printf("  %-8s %s%n", role, address));
         System.out.println("\nTry this: press Pay as the parent, and type the eight digits at the shop.");
         System.out.println("The parent's address is the next unused letter: it works in one browser.");
         System.out.println("What one officer prepares, another approves: sign out, and sign in as a colleague.");
-        System.out.println("The ledger's page shares its sign-in with the auditor's.");
-        System.out.println("\nAgreements that bill themselves, and the care log:\n");
+        System.out.println("The block explorer shares the auditor's sign-in.");
+        System.out.println("\nAgreements with automatic invoicing, and the care log:\n");
         entrances.forEach(TownCommand::print);
         System.out.println("\nCertificates, the notary and anchors:\n");
         toPapers.forEach(TownCommand::print);
-        System.out.println("\nA made-up authority stamps the anchors. To check them, trust "
-                + town.directory().resolve(MadeUpAnchoring.ROOT_FILE));
+        System.out.println("\nA fake time-stamp authority stamps the anchors. To check them, trust "
+                + town.directory().resolve(DemoAnchoring.ROOT_FILE));
         System.out.println("\nPolls with secret ballots:\n");
         toPolls.forEach(TownCommand::print);
         System.out.println("\nThe yellow bar on the pages of staff changes person and organisation in one click.");
         System.out.println("Type takeover to lose the municipality's server. Ctrl-C ends the town.");
-        new MadeUpGovernors(town).start();
+        new DemoGovernors(town).start();
         BufferedReader typed = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (String line = typed.readLine(); line != null; line = typed.readLine()) {
             if (line.strip().equals("takeover")) {
@@ -246,17 +247,17 @@ public final class TownCommand implements Callable<Integer> {
         return 0;
     }
 
-    private static void print(Entrance entrance) {
+    private static void print(RoleLink entrance) {
         System.out.printf("  %-8s %s%n  %8s %s%n", entrance.role(), entrance.address(), "", entrance.hint());
     }
 
-    private void takeOver(MadeUpTown town) {
-        try (StartReport report = new StartReport()) {
+    private void takeOver(DemoTown town) {
+        try (StartupProgress report = new StartupProgress()) {
             report.accept("Starting a successor at the neighbour's");
             town.takeOver();
             System.out.println("The neighbour runs the service now, at the same addresses.");
         } catch (IOException e) {
-            terminal.println("municipality.sh: " + sentenceOf(e));
+            terminal.println("municipality.sh: " + messageOf(e));
         }
     }
 }

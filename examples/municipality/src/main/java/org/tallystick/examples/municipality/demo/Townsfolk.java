@@ -25,11 +25,11 @@ import org.tallystick.crypto.PrivateKey;
 import org.tallystick.examples.municipality.LetterKeys;
 import org.tallystick.examples.municipality.Offer;
 import org.tallystick.examples.municipality.Town;
-import org.tallystick.examples.municipality.demo.MadeUpPeople.MadeUpFamily;
+import org.tallystick.examples.municipality.demo.DemoPeople.DemoFamily;
 import org.tallystick.examples.municipality.families.FamilyOperations.FindFamilies;
-import org.tallystick.examples.municipality.holder.HolderOperations.CodeStanding;
-import org.tallystick.examples.municipality.holder.HolderOperations.LetterStanding;
-import org.tallystick.examples.municipality.holder.HolderOperations.OwnRight;
+import org.tallystick.examples.municipality.holder.BeneficiaryOperations.CodeStanding;
+import org.tallystick.examples.municipality.holder.BeneficiaryOperations.LetterStanding;
+import org.tallystick.examples.municipality.holder.BeneficiaryOperations.OwnRight;
 import org.tallystick.examples.municipality.requests.CostClaim.Expense;
 import org.tallystick.examples.municipality.requests.RequestOperations.MyRequests;
 import org.tallystick.examples.municipality.schemes.SchemesPart.ListSchemes;
@@ -41,41 +41,41 @@ import org.tallystick.examples.municipality.shops.ShopOperations.ShopStanding;
 import org.tallystick.examples.municipality.shops.ShopOperations.ShopView;
 import org.tallystick.gateway.WebApplication.OperationRejectedException;
 
-/** Gives a new town some weeks of history, so that each role has something to see and to do. It can be repeated after a kill. */
-final class Townsfolk {
+/** Seeds a new town with a few weeks of history, so that each role has data and tasks. Safe to rerun after a crash. */
+final class BenefitsDemoData {
     static final int WEEKS = 5;
     private static final int FAMILIES = 12;
     private static final int SHOPS = 5;
 
-    /** Stands in the town's directory once its history is complete. */
-    private static final String LIVED_IN = "lived-in";
+    /** Marker file in the town's directory, written once seeding is complete. */
+    private static final String SEEDED_MARKER = "lived-in";
 
-    private final MadeUpTown town;
-    private final List<MadeUpFamily> families;
+    private final DemoTown town;
+    private final List<DemoFamily> families;
     private final Map<Integer, Phone> phones = new ConcurrentHashMap<>();
 
     /** The town must be open. */
-    Townsfolk(MadeUpTown town) {
+    BenefitsDemoData(DemoTown town) {
         this.town = town;
         LocalDate firstDay =
                 Town.day(Instant.ofEpochMilli(town.ledger().genesis().timestamp()));
         this.families = IntStream.range(0, FAMILIES)
-                .mapToObj(number -> MadeUpPeople.family(number, firstDay))
+                .mapToObj(number -> DemoPeople.family(number, firstDay))
                 .toList();
     }
 
-    /** Sets the clock of a town back that is yet to be founded. {@link #welcome} brings it to the present. */
+    /** Sets the clock back for a town that does not exist yet. {@link #seed} advances it to the present. */
     static void beginInThePast(Path directory) throws IOException {
         if (!SharedClock.existsIn(directory)) {
             new SharedClock(directory).advance(Duration.ofDays(-7L * WEEKS));
         }
     }
 
-    /** Makes what is missing of the history, and returns an address for each role. */
-    Map<String, String> welcome() throws IOException {
-        Path mark = town.directory().resolve(LIVED_IN);
+    /** Generates any missing history, and returns a URL for each role. */
+    Map<String, String> seed() throws IOException {
+        Path mark = town.directory().resolve(SEEDED_MARKER);
         if (!Files.exists(mark)) {
-            liveIn();
+            generateHistory();
             Files.createFile(mark);
         }
         String pages = town.uri() + "/app/#/";
@@ -92,19 +92,19 @@ final class Townsfolk {
         return addresses;
     }
 
-    private void liveIn() {
+    private void generateHistory() {
         endOpenOrders(town.officer(0));
-        List<Scheme> schemes = Stream.of(MadeUpPeople.KINDPAKKET, MadeUpPeople.STADJERSPAS, MadeUpPeople.SCHOOL_COSTS)
+        List<Scheme> schemes = Stream.of(DemoPeople.KINDPAKKET, DemoPeople.STADJERSPAS, DemoPeople.SCHOOL_COSTS)
                 .map(this::scheme)
                 .toList();
-        Lanes.together(SHOPS, number -> admit(number, schemes.get(takesVisits(number) ? 1 : 0)));
-        Desk.upload(town, MadeUpPeople.list(families), schemes.toArray(Scheme[]::new));
+        ConcurrentUsers.runAll(SHOPS, number -> admit(number, schemes.get(takesVisits(number) ? 1 : 0)));
+        FamiliesDesk.upload(town, DemoPeople.list(families), schemes.toArray(Scheme[]::new));
         Postroom.printDue(town);
         for (int week = WEEKS - weeksBehind(); week < WEEKS; week++) {
             town.advance(Duration.ofDays(7));
             shop(week);
             if (week == WEEKS / 2) {
-                new Treasury(town).payOut(new MadeUpBank(MadeUpTown.IBAN, MadeUpBank.OPENING_CENTS));
+                new Treasury(town).payOut(new FakeBank(DemoTown.IBAN, FakeBank.OPENING_CENTS));
             }
         }
         leaveWork(schemes.get(0));
@@ -130,14 +130,14 @@ final class Townsfolk {
                 .filter(listed -> listed.offer().equals(offer))
                 .map(ListedScheme::scheme)
                 .findFirst()
-                .orElseGet(() -> town.carryOut(MadeUpPeople.schemeOf(offer, town.today(), FAMILIES))
+                .orElseGet(() -> town.carryOut(DemoPeople.schemeOf(offer, town.today(), FAMILIES))
                         .scheme());
     }
 
     private static boolean takesVisits(int shop) {
-        return MadeUpPeople.STADJERSPAS
+        return DemoPeople.STADJERSPAS
                 .trades()
-                .contains(MadeUpPeople.shop(shop).trade());
+                .contains(DemoPeople.shop(shop).trade());
     }
 
     private PrintedCode shopCode(int number) {
@@ -146,13 +146,13 @@ final class Townsfolk {
                 Secrets.of(town.key("shops"), town.ledger().chainId()).derive("shop " + number));
     }
 
-    /** Registers a shop unless it has. Returns the wish to admit it, unless it is admitted. */
+    /** Registers a shop if needed. Returns the operation that admits it, unless it is already admitted. */
     private Optional<AdmitShop> register(int number, Scheme scheme) {
         PrivateKey key = shopCode(number).key("");
         ApplicationClient shop = town.client(key);
         Optional<ShopStanding> standing = shop.call(new MyShop()).map(ShopView::standing);
         if (standing.isEmpty()) {
-            Shopkeepers.register(town, key, MadeUpPeople.shop(number));
+            Shopkeepers.register(town, key, DemoPeople.shop(number));
         }
         return Optional.of(new AdmitShop(shop.account(), List.of(scheme), Optional.empty()))
                 .filter(wish -> !standing.equals(Optional.of(ShopStanding.ADMITTED)));
@@ -164,7 +164,7 @@ final class Townsfolk {
 
     private PrintedCode letterOf(int family) {
         return Residents.resident(
-                        town, Desk.family(town, families.get(family).number()).id())
+                        town, FamiliesDesk.family(town, families.get(family).number()).id())
                 .letter();
     }
 
@@ -174,12 +174,12 @@ final class Townsfolk {
                 .mapToObj(number -> new Till(
                         town,
                         shopCode(number).key(""),
-                        MadeUpPeople.shop(number).trade()))
+                        DemoPeople.shop(number).trade()))
                 .toList();
-        Lanes.together(4 + week, lane -> {
+        ConcurrentUsers.runAll(4 + week, lane -> {
             Phone phone = phoneOf(1 + lane);
             int shop = (lane + week) % SHOPS;
-            Offer offer = takesVisits(shop) ? MadeUpPeople.STADJERSPAS : MadeUpPeople.KINDPAKKET;
+            Offer offer = takesVisits(shop) ? DemoPeople.STADJERSPAS : DemoPeople.KINDPAKKET;
             Quantity amount =
                     takesVisits(shop) ? Quantity.uses(1) : Quantity.cents(1_995 + 650L * ((lane + 3 * week) % 9));
             OwnRight right = firstRight(phone, offer);
@@ -198,7 +198,7 @@ final class Townsfolk {
     private void leaveWork(Scheme kindpakket) {
         Phone phone = phoneOf(1);
         if (phone.client().call(new MyRequests()).claims().isEmpty()) {
-            phone.claim(firstRight(phone, MadeUpPeople.SCHOOL_COSTS).id(), Expense.TRIP, 3_250);
+            phone.claim(firstRight(phone, DemoPeople.SCHOOL_COSTS).id(), Expense.TRIP, 3_250);
         }
         phoneOf(2).ask("Kan ik met het Kindpakket ook voetbalschoenen kopen?");
         register(SHOPS, kindpakket).ifPresent(town.officer(2)::prepare);

@@ -26,81 +26,78 @@ import org.tallystick.examples.municipality.statements.WorkOperations.TypedLine;
 import org.tallystick.examples.municipality.suppliers.SupplierOperations;
 import org.tallystick.model.Hash;
 
-/**
- * Gives a new region a few agreements with some history, so that each role has something to see and to do. It can be repeated after a
- * kill.
- */
-final class Tradesfolk {
-    /** Stands in the town's directory once this history is complete. */
-    private static final String TRADED = "traded";
+/** Seeds a new region with a few agreements and their history, so that each role has data and tasks. Safe to rerun after a crash. */
+final class AgreementDemoData {
+    /** Marker file in the town's directory, written once seeding is complete. */
+    private static final String SEEDED_MARKER = "traded";
 
     private static final int MONTHS_BACK = 3;
     private static final long BUDGET = 20_000_000;
     private static final String RATE = "Uurtarief";
     private static final String GARDENER = "Hovenier De Linde";
 
-    private final MadeUpTown region;
-    private final MadeUpOrganisation town;
-    private final MadeUpOrganisation neighbour;
-    private final MadeUpOrganisation carers;
-    private final MadeUpOrganisation insurer;
+    private final DemoTown region;
+    private final DemoOrganisation town;
+    private final DemoOrganisation neighbour;
+    private final DemoOrganisation carers;
+    private final DemoOrganisation insurer;
     private final YearMonth first;
 
-    /** The region must be open, with {@link Cast#ALL_SUBJECTS}, and its clock must be in the present. */
-    Tradesfolk(MadeUpTown region) {
+    /** The region must be open, with {@link DemoTopology#ALL_SUBJECTS}, and its clock must be in the present. */
+    AgreementDemoData(DemoTown region) {
         this.region = region;
-        this.town = region.organisation(MadeUpTown.TOWN);
-        this.neighbour = region.organisation(MadeUpTown.NEIGHBOUR);
-        this.carers = region.organisation(MadeUpTown.FOUNDATION);
-        this.insurer = region.organisation(Cast.INSURER);
-        LocalDate founded =
+        this.town = region.organisation(DemoTown.TOWN);
+        this.neighbour = region.organisation(DemoTown.NEIGHBOUR);
+        this.carers = region.organisation(DemoTown.FOUNDATION);
+        this.insurer = region.organisation(DemoTopology.INSURER);
+        LocalDate created =
                 Town.day(Instant.ofEpochMilli(region.ledger().genesis().timestamp()));
-        this.first = YearMonth.from(founded.plusWeeks(Townsfolk.WEEKS)).minusMonths(MONTHS_BACK);
+        this.first = YearMonth.from(created.plusWeeks(BenefitsDemoData.WEEKS)).minusMonths(MONTHS_BACK);
     }
 
-    /** Where a role works, and what it can try there. */
-    record Entrance(String role, String address, String hint) {}
+    /** A role's URL, with a hint on what to try. */
+    record RoleLink(String role, String address, String hint) {}
 
-    /** Makes what is missing of the history, and returns an address for each role. */
-    List<Entrance> welcome() throws IOException {
-        Path mark = region.directory().resolve(TRADED);
+    /** Generates any missing history, and returns a URL for each role. */
+    List<RoleLink> seed() throws IOException {
+        Path mark = region.directory().resolve(SEEDED_MARKER);
         if (!Files.exists(mark)) {
             trade();
             Files.createFile(mark);
         }
         return List.of(
-                new Entrance(
+                new RoleLink(
                         "Client",
                         signedIn(town, Organisation.BUDGET_HOLDER, "contracts"),
                         "a budget holder of Kerfstede: accept the hours that wait, or fill in a new agreement"),
-                new Entrance(
+                new RoleLink(
                         "Supplier",
                         signedIn(neighbour, Organisation.BUDGET_HOLDER, "contracts"),
                         "a budget holder of Lindewaard: correct the disputed statement, or net what both owe"),
-                new Entrance(
+                new RoleLink(
                         "Gardener",
                         town.uri() + "/app/#/supplier",
                         "an outside supplier: type the code "
                                 + code(SupplierOperations.CODE_KIND).text() + ", and state this month's hours"),
-                new Entrance(
+                new RoleLink(
                         "Care",
                         signedIn(carers, CarePart.OFFICE, "care"),
                         "the care office: open a case, and print its letter"),
-                new Entrance(
+                new RoleLink(
                         "Mother",
                         carers.uri() + "/app/#/mother?code="
                                 + code(MotherKeys.LETTER_KIND).text(),
                         "give consent, and answer a visit that you log as the carer; works in one browser"),
-                new Entrance(
+                new RoleLink(
                         "Carer", signedIn(carers, CarePart.CARER, "carer"), "log a visit, also without a connection"),
-                new Entrance("Midwife", signedIn(carers, CarePart.MIDWIFE, "midwife"), "give extra hours"),
-                new Entrance(
+                new RoleLink("Midwife", signedIn(carers, CarePart.MIDWIFE, "midwife"), "give extra hours"),
+                new RoleLink(
                         "Insurer",
                         signedIn(insurer, Organisation.BUDGET_HOLDER, "contracts"),
                         "accept the bill for three care weeks"));
     }
 
-    private static String signedIn(MadeUpOrganisation organisation, String role, String pages) {
+    private static String signedIn(DemoOrganisation organisation, String role, String pages) {
         return organisation.uri() + "/app/kit/sign-in.html#as=" + role + "&back=/" + pages;
     }
 
@@ -113,19 +110,19 @@ final class Tradesfolk {
     }
 
     private void trade() {
-        Lanes.forEach(List.of(town, neighbour, carers, insurer), this::getReady);
+        ConcurrentUsers.forEach(List.of(town, neighbour, carers, insurer), this::getReady);
         region.catchUp();
-        Lanes.forEach(
+        ConcurrentUsers.forEach(
                 List.<Runnable>of(this::borrowAdvisers, this::lendInspectors, this::hireAGardener, this::giveCare),
                 Runnable::run);
         region.catchUp();
     }
 
-    private void getReady(MadeUpOrganisation party) {
-        Townsfolk.endOpenOrders(party.budgetHolder(0));
+    private void getReady(DemoOrganisation party) {
+        BenefitsDemoData.endOpenOrders(party.budgetHolder(0));
         // A visitor's first agreement may begin in the next year.
         int lastYear = first.plusMonths(MONTHS_BACK + 1).getYear();
-        Lanes.together(2 + lastYear - first.getYear(), lane -> {
+        ConcurrentUsers.runAll(2 + lastYear - first.getYear(), lane -> {
             if (lane == 0) {
                 TermsDesk.publish(party);
             } else {
@@ -134,7 +131,7 @@ final class Tradesfolk {
         });
     }
 
-    private TermsBuilder terms(MadeUpOrganisation client, Party supplier, String title, long cents) {
+    private TermsBuilder terms(DemoOrganisation client, Party supplier, String title, long cents) {
         return new TermsBuilder(
                         TermsDesk.partyOf(client),
                         supplier,
@@ -169,7 +166,7 @@ final class Tradesfolk {
     }
 
     private List<DeskStatement> approved(
-            MadeUpOrganisation supplier, MadeUpOrganisation client, Hash agreement, int month, String... workers) {
+            DemoOrganisation supplier, DemoOrganisation client, Hash agreement, int month, String... workers) {
         List<DeskStatement> works = state(supplier.teamLead(), agreement, month, workers);
         WorkDesk.approve(supplier.manager(), works);
         client.catchUpWith(supplier);
@@ -222,9 +219,9 @@ final class Tradesfolk {
     private void giveCare() {
         TermsBuilder terms = terms(insurer, TermsDesk.partyOf(carers), "Kraamzorg", 6_208)
                 .maximum(50_000_000)
-                .care(MadeUpMothers.CLOSED)
+                .care(CareDemoData.CLOSED)
                 .vat(VatCategory.E, 0, "Vrijgesteld: artikel 11, lid 1, onder g, Wet OB 1968");
         Hash id = TermsDesk.agree(offer(terms), insurer, carers);
-        new MadeUpMothers(new CareDesk(carers)).settleIn(id, code(MotherKeys.LETTER_KIND));
+        new CareDemoData(new CareDesk(carers)).seed(id, code(MotherKeys.LETTER_KIND));
     }
 }

@@ -10,7 +10,7 @@ import org.tallystick.contract.Blob;
 import org.tallystick.contracts.entitlement.PayoutRecords.PayoutId;
 import org.tallystick.contracts.entitlement.PayoutRecords.Settlement;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
-import org.tallystick.examples.municipality.demo.MadeUpBank.Style;
+import org.tallystick.examples.municipality.demo.FakeBank.Style;
 import org.tallystick.examples.municipality.payouts.BankOperations.ListBankTasks;
 import org.tallystick.examples.municipality.payouts.BankOperations.SettleByHand;
 import org.tallystick.examples.municipality.payouts.BankOperations.TaskList;
@@ -26,8 +26,8 @@ import org.tallystick.examples.municipality.payouts.PayoutOperations.ShowPeriod;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
-/** Does over HTTP what the officers' screens for payouts do. The first officer prepares, and the second approves. */
-public record Treasury(MadeUpTown town) {
+/** HTTP client that simulates the payout screens. The first officer prepares, and the second approves. */
+public record Treasury(DemoTown town) {
     /** What is owed in some schemes; in all without any. */
     public List<Owed> owed(Scheme... schemes) {
         return town.officer(0).call(new ListOwed()).owed().stream()
@@ -71,13 +71,13 @@ public record Treasury(MadeUpTown town) {
     }
 
     /** A whole round: closes the period, gives its file to the bank, and reads the answers. Each period has another style. */
-    public long payOut(MadeUpBank bank, Scheme... schemes) {
+    public long payOut(FakeBank bank, Scheme... schemes) {
         long period = closePeriod(schemes);
         boolean isEven = period % 2 == 0;
         bank.submit(download(period, isEven ? PainVersion.V03 : PainVersion.V09))
                 .ifPresent(this::upload);
         byte[] statement = bank.statement(Style.numbered(period));
-        upload(isEven ? MadeUpBank.zip(statement) : statement);
+        upload(isEven ? FakeBank.zip(statement) : statement);
         return period;
     }
 

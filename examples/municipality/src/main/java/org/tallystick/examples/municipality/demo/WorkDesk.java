@@ -50,8 +50,8 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /**
- * Does over HTTP what the screens for statements of work do. The person is a member of staff or an outside supplier. Each step is one
- * write for up to 50 statements, and can be repeated: one that has taken effect already does nothing. Safe for use by several threads.
+ * HTTP client that simulates the work statement screens, for staff or an outside supplier. Each step is one idempotent write
+ * for up to 50 work statements. Thread-safe.
  */
 public final class WorkDesk {
     private static final ContractCodec AGREEMENT = new Agreement().codec();
@@ -73,7 +73,7 @@ public final class WorkDesk {
                 0, worker, rate, day.toString(), total(worker, rate, hundredths).quantity());
     }
 
-    /** The terms in force with their words, as the supplier's form has them. They last until an amendment or a notice. */
+    /** Returns the active terms and wording, as in the supplier's form. Valid until an amendment or notice. */
     public static WorkBasis basis(ApplicationClient person, Hash agreement) {
         return person.call(new ShowWorkForm(agreement)).basis();
     }
@@ -170,7 +170,7 @@ public final class WorkDesk {
 
     /** Returns when the node of a person shows none of some statements in a state, such as {@code APPROVED}. */
     public static void awaitBeyond(ApplicationClient person, List<DeskStatement> works, WorkState state) {
-        Patience.await("statements beyond " + state, () -> {
+        DemoWait.await("statements beyond " + state, () -> {
             List<WorkRow> rows = rowsOf(person, works);
             return rows.size() == works.size() && rows.stream().noneMatch(row -> row.state() == state);
         });

@@ -1,2 +1,2 @@
-/** A made-up town with made-up people and a made-up bank: to look at, and to play a school year in. */
+/** A demo town with synthetic people and a fake bank, for interactive use and for scenarios. */
 package org.tallystick.examples.municipality.demo;

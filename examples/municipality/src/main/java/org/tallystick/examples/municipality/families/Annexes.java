@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.function.BiFunction;
 import org.tallystick.application.Clerk;
 import org.tallystick.examples.municipality.Town;
-import org.tallystick.examples.municipality.holder.HolderPart;
+import org.tallystick.examples.municipality.holder.BeneficiaryPart;
 import org.tallystick.examples.municipality.payouts.PayoutsPart;
 import org.tallystick.examples.municipality.requests.RequestsPart;
 import org.tallystick.model.Hash;
@@ -23,12 +23,12 @@ public final class Annexes {
     private static final List<BiFunction<Town, Hash, Annex>> ALL = List.of(
             (town, id) -> new Annex(
                     RequestsPart.ofHousehold(town, id), RequestsPart.hasOpen(town, id), /* isCommon= */ false),
-            (town, id) -> new Annex(HolderPart.ofHousehold(town, id), /* isOpen= */ false, /* isCommon= */ false),
+            (town, id) -> new Annex(BeneficiaryPart.ofHousehold(town, id), /* isOpen= */ false, /* isCommon= */ false),
             PayoutsPart::annex);
 
     private Annexes() {}
 
-    /** Files now what a task would else file while the family's erasure waits for approval. */
+    /** Files now what a background task would otherwise file while the family's erasure awaits approval. */
     static void finish(Town town, Hash household, Clerk clerk) {
         RequestsPart.closeSettled(town, household, clerk);
     }

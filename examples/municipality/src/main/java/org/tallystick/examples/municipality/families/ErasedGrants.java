@@ -19,9 +19,9 @@ import org.tallystick.examples.municipality.Versions;
 import org.tallystick.model.Hash;
 
 /**
- * What remains of an erased family until a scheme has ended, so that none of its members gets a second right in it.
+ * Markers that remain after a family's erasure until a scheme ends, to prevent a second entitlement.
  *
- * @param marks one keyed hash of scheme and BSN for each member who had a right. No right follows from it.
+ * @param marks one keyed hash of scheme and BSN per beneficiary. No entitlement can be derived from it.
  */
 public record ErasedGrants(Scheme scheme, List<Hash> marks) {
     private static final Index<ErasedGrants> BY_SCHEME =
@@ -30,7 +30,7 @@ public record ErasedGrants(Scheme scheme, List<Hash> marks) {
     /** Guarded, so that the service's key alone can neither add a mark nor take one away. */
     static final Kind<ErasedGrants> KIND = Kind.of(ErasedGrants.class).guarded().with(BY_SCHEME);
 
-    /** Longer than an order can wait, so that the term never ends in the past. */
+    /** Longer than an order can be pending, so that the retention period never ends in the past. */
     private static final Duration MARGIN = Duration.ofDays(30);
 
     static ErasedGrants of(Town town, Scheme scheme, List<Member> members) {
@@ -50,10 +50,10 @@ public record ErasedGrants(Scheme scheme, List<Hash> marks) {
     }
 
     private static List<Version<ErasedGrants>> allIn(Town town, Scheme scheme) {
-        return Versions.onEveryPage(after -> town.dossiers().lookup(BY_SCHEME, scheme, after, Dossiers.MAX_PAGE));
+        return Versions.collectPages(after -> town.dossiers().lookup(BY_SCHEME, scheme, after, Dossiers.MAX_PAGE));
     }
 
-    /** The call after which the holders erase a version by themselves, soon after its scheme's end. */
+    /** Returns the call that makes the custodians erase a version automatically, soon after its scheme ends. */
     static Call<?> keepUntil(Version<ErasedGrants> version, Instant endOfScheme) {
         return new KeepUntil(version.commitment(), endOfScheme.plus(MARGIN));
     }

@@ -36,9 +36,9 @@ import org.tallystick.examples.municipality.families.Register.Entitled;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
-/** Says whether a family can be erased, prepares that, and lists what has been erased. */
+/** Checks whether a family can be erased, prepares the erasure, and lists past erasures. */
 record Erasures(Town town) {
-    /** The time that a family has to notice that others have used its rights, before its traces can go. */
+    /** Gives a family time to notice misuse of its entitlements before the evidence can be erased. */
     static final int QUIET_DAYS = 90;
 
     private static final int PAGE = 50;
@@ -50,7 +50,7 @@ record Erasures(Town town) {
                     + PAGE;
 
     List<Obstacle> obstacles(Version<Household> version) {
-        RightLists lists = new RightLists(town);
+        RightQueries lists = new RightQueries(town);
         Set<Obstacle> found = new LinkedHashSet<>();
         List<Instant> uses = new ArrayList<>(redirections(version));
         for (AccountId id : version.value().rights()) {
@@ -58,7 +58,7 @@ record Erasures(Town town) {
                 if (!right.blocked() && !town.schemes().get(right.scheme()).hasEnded()) {
                     found.add(new Obstacle("StillRunning", Optional.empty()));
                 }
-                if (lists.isMoneyUnderWay(id, right) || lists.awaitsRefund(id)) {
+                if (lists.isMoneyInFlight(id, right) || lists.awaitsRefund(id)) {
                     found.add(new Obstacle("StillOwed", Optional.empty()));
                 }
                 lists.lastUse(id).ifPresent(uses::add);
@@ -82,7 +82,7 @@ record Erasures(Town town) {
         for (int i = 1; i < history.size(); i++) {
             Version<Household> after = history.get(i - 1);
             if (redirects(history.get(i).value(), after.value())) {
-                times.add(Versions.countsSince(town, after));
+                times.add(Versions.effectiveSince(town, after));
             }
         }
         return times;
@@ -91,7 +91,7 @@ record Erasures(Town town) {
     /** Members whose rights were emptied by undoing a list are in no household any more, and do not count. */
     private boolean redirects(Household before, Household after) {
         return !before.account().equals(after.account())
-                || !PersonalDetails.isSameDoor(before.address(), after.address())
+                || !PersonalDetails.isSameAddress(before.address(), after.address())
                 || !before.parents().stream()
                         .map(Erasures::destination)
                         .toList()
@@ -109,9 +109,9 @@ record Erasures(Town town) {
 
     /** The family's own dossier goes first, and the rest only while it has not changed. The marks go into the same step. */
     List<Step> steps(Hash id, Clerk clerk) {
-        Version<Household> version = town.households().changeable(id);
+        Version<Household> version = town.households().getForUpdate(id);
         obstacles(version).stream().findFirst().ifPresent(obstacle -> {
-            throw Operation.refusal(obstacle.reason(), "until", obstacle.until().orElse(null));
+            throw Operation.rejection(obstacle.reason(), "until", obstacle.until().orElse(null));
         });
         Annexes.finish(town, id, clerk);
         Dossiers dossiers = town.dossiers();
@@ -120,11 +120,11 @@ record Erasures(Town town) {
         steps.set(0, marks(version.value(), clerk).and(own.get(0)));
         Call<?> unchanged = own.get(0).calls().get(0);
         stepsOfAnnexes(id)
-                .forEach(step -> steps.add(step.calls().size() > Clerk.MAX_TOGETHER ? step : step.and(unchanged)));
+                .forEach(step -> steps.add(step.calls().size() > Clerk.MAX_BATCH_CALLS ? step : step.and(unchanged)));
         return steps;
     }
 
-    /** A dossier that another order erases first makes its step revert. So it has a step of its own, and takes no other along. */
+    /** A step reverts if another order erases its dossier first, so each such dossier gets a separate step. */
     private List<Step> stepsOfAnnexes(Hash household) {
         List<Hash> own = new ArrayList<>();
         List<Hash> common = new ArrayList<>();
@@ -139,12 +139,12 @@ record Erasures(Town town) {
         List<Call<?>> calls = new ArrayList<>();
         Register register = new TownRegister(town);
         for (SchemeView view : town.schemes().running()) {
-            List<Member> holders = household.members().stream()
+            List<Member> beneficiaries = household.members().stream()
                     .filter(member -> member.schemes().contains(view.scheme()))
                     .filter(member -> register.entitled(member, view.scheme()) == Entitled.ALREADY)
                     .toList();
-            if (!holders.isEmpty()) {
-                Version<ErasedGrants> draft = clerk.draft(Edit.create(ErasedGrants.of(town, view.scheme(), holders)));
+            if (!beneficiaries.isEmpty()) {
+                Version<ErasedGrants> draft = clerk.draft(Edit.create(ErasedGrants.of(town, view.scheme(), beneficiaries)));
                 town.dossiers().adoption(draft).calls().stream()
                         .filter(Adopt.class::isInstance)
                         .forEach(calls::add);
@@ -154,8 +154,8 @@ record Erasures(Town town) {
         return new Step(calls);
     }
 
-    /** Calls off an erasure; with that of a family's own dossier also those of all that it has sent. */
-    List<Step> callOff(long number) {
+    /** Cancels an erasure. For a family's dossier, also cancels the erasures of everything that it submitted. */
+    List<Step> cancel(long number) {
         ErasureOrder asked = receipt(number).order();
         Operation.require(
                 asked.status() == OrderStatus.PENDING && town.kit().now().isBefore(asked.dueAt()), "TooLateToCallOff");
@@ -176,7 +176,7 @@ record Erasures(Town town) {
     }
 
     private ErasureReceipt receipt(long number) {
-        return town.kit().query(new ReceiptOf(number)).orElseThrow(() -> Operation.refusal("NotFound"));
+        return town.kit().query(new ReceiptOf(number)).orElseThrow(() -> Operation.rejection("NotFound"));
     }
 
     List<ErasureReceipt> list(Optional<Long> before) {

@@ -30,7 +30,7 @@ import org.tallystick.examples.municipality.families.ListOperations.PreviewUndo;
 import org.tallystick.examples.municipality.families.ListOperations.UndoList;
 import org.tallystick.model.Hash;
 
-/** The officer's work on people: lists, single families, their rights, and erasure. */
+/** Installs the officers' operations for lists, families, entitlements and erasure. */
 public final class FamiliesPart {
     private FamiliesPart() {}
 
@@ -58,19 +58,19 @@ public final class FamiliesPart {
         application.write(
                 CallOffErasure.class,
                 Town.OFFICERS,
-                (wish, request) -> request.prepare(orders.callingOff, erasures.callOff(wish.number())));
+                (wish, request) -> request.prepare(orders.cancelling, erasures.cancel(wish.number())));
     }
 
     private static void installLists(Town town, FamilyOrders orders, Operations operations) {
         operations.read(
                 InspectList.class,
-                Town.OFFICERS.inTurns(),
+                Town.OFFICERS.sequential(),
                 (asked, request) -> ListColumns.open(asked.file()).layout(asked.sheet()));
         operations.write(
                 PreviewList.class,
-                Town.OFFICERS.inTurns(),
+                Town.OFFICERS.sequential(),
                 (asked, request) -> new ListImport(town, asked.upload()).preview());
-        operations.write(ImportList.class, Town.OFFICERS.inTurns(), (wish, request) -> {
+        operations.write(ImportList.class, Town.OFFICERS.sequential(), (wish, request) -> {
             ListImport list = new ListImport(town, wish.upload());
             return request.prepare(
                     list.changesAccounts() ? orders.importingAccounts : orders.importing, list.steps(request));
@@ -91,7 +91,7 @@ public final class FamiliesPart {
                 .orders()
                 .find(order)
                 .filter(found -> orders.isList(found.summary()))
-                .orElseThrow(() -> Operation.refusal("NotFound"));
+                .orElseThrow(() -> Operation.rejection("NotFound"));
         Operation.require(list.summary().state().hasEnded(), "ListStillOpen");
         return new ListUndo(town, list);
     }
@@ -103,7 +103,7 @@ public final class FamiliesPart {
         operations.read(FindFamilies.class, Town.OFFICERS, (asked, request) -> views.find(asked.search()));
         operations.read(ShowFamily.class, Town.OFFICERS, (asked, request) -> views.show(asked.id()));
         operations.read(FamilyHistory.class, Town.OFFICERS, (asked, request) -> views.history(asked.id()));
-        operations.read(RightHistory.class, Town.OFFICERS, (asked, request) -> new RightLists(town).story(asked));
+        operations.read(RightHistory.class, Town.OFFICERS, (asked, request) -> new RightQueries(town).history(asked));
         operations.write(NewFamily.class, Town.OFFICERS, families::create);
         operations.write(EditFamily.class, Town.OFFICERS, families::edit);
         operations.write(MoveMember.class, Town.OFFICERS, families::move);

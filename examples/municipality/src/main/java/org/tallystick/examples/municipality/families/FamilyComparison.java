@@ -21,8 +21,8 @@ import org.tallystick.examples.municipality.families.ListOperations.Remark;
 import org.tallystick.examples.municipality.families.Register.Entitled;
 
 /**
- * The difference between the lines of one family and what the town has. It never drops or moves a member, never lowers a right, and
- * never gives a known family another parent.
+ * Compares one family's rows in a list with the stored data. Never removes or moves a member, lowers an entitlement, or gives
+ * an existing family another parent.
  */
 final class FamilyComparison {
     final List<Remark> remarks = new ArrayList<>();
@@ -73,7 +73,7 @@ final class FamilyComparison {
             people.forEach(person -> remarks.add(person.remark(Finding.NUMBER_OF_ANOTHER, other)));
             return;
         }
-        Household household = isNew() ? founded() : updated(known.orElseThrow());
+        Household household = isNew() ? newHousehold() : updated(known.orElseThrow());
         noteOtherParents(household);
         for (ListedPerson person : people) {
             household = merge(household, person);
@@ -91,7 +91,7 @@ final class FamilyComparison {
     }
 
     private boolean isSameHead(Household household) {
-        return hasSameName(household) && PersonalDetails.isSameDoor(household.address(), first.address());
+        return hasSameName(household) && PersonalDetails.isSameAddress(household.address(), first.address());
     }
 
     /** Two of these three must agree: the parent's name, the address, and a member. A number alone proves nothing. */
@@ -100,8 +100,8 @@ final class FamilyComparison {
                 .anyMatch(person -> HouseholdSteps.find(household, person.bsn())
                         .filter(member -> resembles(member, person))
                         .isPresent());
-        boolean hasSameDoor = PersonalDetails.isSameDoor(household.address(), first.address());
-        return Stream.of(sharesMember, hasSameDoor, hasSameName(household))
+        boolean hasSameAddress = PersonalDetails.isSameAddress(household.address(), first.address());
+        return Stream.of(sharesMember, hasSameAddress, hasSameName(household))
                         .filter(agrees -> agrees)
                         .count()
                 >= 2;
@@ -122,11 +122,11 @@ final class FamilyComparison {
                 .findFirst();
     }
 
-    /** The second parent stands in a column for that, or has a line as an adult holder. */
-    private Household founded() {
+    /** The second parent is in a dedicated column, or has a row as an adult beneficiary. */
+    private Household newHousehold() {
         Stream<String> others = people.stream()
                 .flatMap(person ->
-                        person.isAdultHolder() && person.secondParent().isEmpty()
+                        person.isAdultBeneficiary() && person.secondParent().isEmpty()
                                 ? Stream.of(person.name())
                                 : person.secondParent().stream())
                 .filter(name -> !PersonalDetails.isSame(name, first.parent()));
@@ -192,7 +192,7 @@ final class FamilyComparison {
     }
 
     private void noteMissingChildren(Household old) {
-        if (people.stream().allMatch(ListedPerson::isAdultHolder)) {
+        if (people.stream().allMatch(ListedPerson::isAdultBeneficiary)) {
             return;
         }
         old.members().stream()
@@ -204,7 +204,7 @@ final class FamilyComparison {
 
     private void noteOtherParents(Household household) {
         people.stream()
-                .filter(person -> !person.isAdultHolder())
+                .filter(person -> !person.isAdultBeneficiary())
                 .flatMap(person -> Stream.concat(Stream.of(person.parent()), person.secondParent().stream()))
                 .filter(name -> placeOf(household, name).isEmpty())
                 .distinct()
@@ -223,7 +223,7 @@ final class FamilyComparison {
     /** A person who is not known yet is stored only with a right. */
     private Household merge(Household household, ListedPerson person) {
         Optional<Member> old = HouseholdSteps.find(household, person.bsn());
-        Optional<Parent> self = person.isAdultHolder() ? placeOf(household, person.name()) : Optional.empty();
+        Optional<Parent> self = person.isAdultBeneficiary() ? placeOf(household, person.name()) : Optional.empty();
         Optional<Remark> objection = old.isPresent()
                 ? objectionToKnown(household, old.get(), person)
                 : objectionToNew(household, person, self);
@@ -269,7 +269,7 @@ final class FamilyComparison {
                         || (self.isPresent() && member.self().equals(self)))) {
             return Optional.of(person.remark(Finding.OTHER_BSN, ""));
         }
-        if (person.isAdultHolder() && self.isEmpty()) {
+        if (person.isAdultBeneficiary() && self.isEmpty()) {
             return Optional.of(person.remark(Finding.OTHER_ADULT, ""));
         }
         return household.members().size() < PersonalDetails.MAX_MEMBERS
@@ -277,7 +277,7 @@ final class FamilyComparison {
                 : Optional.of(person.remark(Finding.TOO_MANY_MEMBERS, PersonalDetails.MAX_MEMBERS));
     }
 
-    /** Plans a right and answers true, or notes why there is none. */
+    /** Plans an entitlement and returns true, or records why there is none. */
     private boolean grant(ListedPerson person, Member member, SchemeView view) {
         Entitled entitled = register.entitled(member, view.scheme());
         if (entitled == Entitled.ALREADY) {

@@ -38,25 +38,25 @@ import org.tallystick.examples.municipality.families.Register.Entitled;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
-/** Prepares the orders that found and change families, and that move their members. */
+/** Prepares the orders that create and change families, and that move their members. */
 record FamilyEdits(Town town, FamilyOrders orders) {
     private FamilyForms forms() {
         return new FamilyForms(Guardian::of, town.today());
     }
 
-    PreparedFamily create(NewFamily wish, WriteRequest request) {
-        Household typed = forms().read(wish.family(), Optional.empty());
+    PreparedFamily create(NewFamily operation, WriteRequest request) {
+        Household typed = forms().read(operation.family(), Optional.empty());
         Household household = new Household(
                 typed.clientNumber(),
                 typed.address(),
-                account(typed.name(), wish.iban()),
+                account(typed.name(), operation.iban()),
                 typed.income(),
                 typed.parents(),
                 typed.members());
         requireFree(household, Optional.empty());
         Register register = new TownRegister(town);
         List<Grant> grants = new ArrayList<>();
-        for (SchemeView view : Grants.running(town, wish.schemes())) {
+        for (SchemeView view : Grants.running(town, operation.schemes())) {
             for (Member member : household.members()) {
                 Optional<Quantity> amount = Grants.offered(view, member.born(), household.income(), town.today());
                 if (amount.isPresent()) {
@@ -65,11 +65,11 @@ record FamilyEdits(Town town, FamilyOrders orders) {
                     household = HouseholdSteps.with(household, member.in(view.scheme()));
                 }
             }
-            Grants.requireRoom(view, grants);
+            Grants.requireBudget(view, grants);
         }
         Version<Household> draft = request.draft(Edit.create(household));
         List<Step> steps = HouseholdSteps.of(town, draft, Grants.calls(town, household, grants));
-        return new PreparedFamily(draft.id(), request.prepare(orders.founding, steps));
+        return new PreparedFamily(draft.id(), request.prepare(orders.creating, steps));
     }
 
     private static Optional<BankAccount> account(String holder, String iban) {
@@ -77,7 +77,7 @@ record FamilyEdits(Town town, FamilyOrders orders) {
             return Optional.empty();
         }
         Iban.check(iban).ifPresent(defect -> {
-            throw Operation.refusal(defect == Iban.Defect.MISTYPED ? "FamilyIbanMistyped" : "FamilyIbanOutsideSepa");
+            throw Operation.rejection(defect == Iban.Defect.MISTYPED ? "FamilyIbanMistyped" : "FamilyIbanOutsideSepa");
         });
         return Optional.of(BankAccount.of(holder, new Iban(iban).value()));
     }
@@ -89,12 +89,12 @@ record FamilyEdits(Town town, FamilyOrders orders) {
                 .byClientNumber(household.clientNumber())
                 .filter(isOther)
                 .ifPresent(other -> {
-                    throw Operation.refusal(
+                    throw Operation.rejection(
                             "ClientNumberTaken", "name", other.value().name());
                 });
         for (Member member : household.members()) {
             town.households().byBsn(member.bsn()).filter(isOther).ifPresent(other -> {
-                throw Operation.refusal(
+                throw Operation.rejection(
                         "BsnTaken",
                         "name",
                         member.name(),
@@ -104,19 +104,19 @@ record FamilyEdits(Town town, FamilyOrders orders) {
         }
     }
 
-    Draft edit(EditFamily wish, WriteRequest request) {
-        Version<Household> version = town.households().changeable(wish.id());
-        Operation.require(version.number() == wish.version(), "Overtaken");
+    Draft edit(EditFamily operation, WriteRequest request) {
+        Version<Household> version = town.households().getForUpdate(operation.id());
+        Operation.require(version.number() == operation.version(), "Overtaken");
         Household before = version.value();
-        Household after = forms().read(wish.family(), Optional.of(before));
+        Household after = forms().read(operation.family(), Optional.of(before));
         Operation.require(!after.equals(before), "NothingToDo");
-        requireFree(after, Optional.of(wish.id()));
+        requireFree(after, Optional.of(operation.id()));
         List<Call<?>> ends = new ArrayList<>();
         List<Call<?>> letters = new ArrayList<>();
         for (Member was : before.members()) {
             after.members().stream()
                     .filter(member -> member.salt().equals(was.salt()))
-                    .forEach(member -> changeLetters(new Place(before, was), new Place(after, member), ends, letters));
+                    .forEach(member -> changeLetters(new Membership(before, was), new Membership(after, member), ends, letters));
         }
         Version<Household> draft = request.draft(version.revise(after));
         List<Step> steps = new ArrayList<>(ends.isEmpty() ? List.of() : HouseholdSteps.of(town, version, ends));
@@ -125,18 +125,18 @@ record FamilyEdits(Town town, FamilyOrders orders) {
     }
 
     /** A member in a household. */
-    private record Place(Household household, Member member) {
+    private record Membership(Household household, Member member) {
         Optional<Guardian> opener(Parent parent) {
             return HouseholdSteps.opener(household, member, parent);
         }
     }
 
     /**
-     * Adds the calls that end the letters which no longer open a member's rights, and those that issue the new ones. Letters end for
-     * the rights of past years too, since any active phone key identifies a parent. So an order ends them before it adopts anything.
-     * A letter that is printed while the order waits ends too.
+     * Adds the calls that revoke outdated letters for a member's entitlements, and those that issue new ones. Letters are
+     * revoked for past years too, because any active phone key identifies a parent, so an order revokes them before it adopts
+     * anything. A letter printed while the order is pending is also revoked.
      */
-    private void changeLetters(Place before, Place after, List<Call<?>> ends, List<Call<?>> letters) {
+    private void changeLetters(Membership before, Membership after, List<Call<?>> ends, List<Call<?>> letters) {
         for (Parent parent : Parent.values()) {
             Optional<Guardian> next = after.opener(parent);
             if (next.map(Guardian::letter).equals(before.opener(parent).map(Guardian::letter))) {
@@ -162,35 +162,35 @@ record FamilyEdits(Town town, FamilyOrders orders) {
         return rights;
     }
 
-    Draft move(MoveMember wish, WriteRequest request) {
-        Version<Household> from = town.households().changeable(wish.from());
-        Version<Household> to = PersonalDetails.clientNumber(wish.toClientNumber())
+    Draft move(MoveMember operation, WriteRequest request) {
+        Version<Household> from = town.households().getForUpdate(operation.from());
+        Version<Household> to = PersonalDetails.clientNumber(operation.toClientNumber())
                 .flatMap(town.households()::byClientNumber)
                 .filter(found -> !found.id().equals(from.id()))
-                .map(found -> town.households().changeable(found.id()))
-                .orElseThrow(() -> Operation.refusal("NoOtherFamily"));
-        Member was = HouseholdSteps.member(from.value(), wish.bsn());
-        Member moved = new Member(was.bsn(), was.name(), was.born(), wish.self(), was.salt(), was.schemes());
+                .map(found -> town.households().getForUpdate(found.id()))
+                .orElseThrow(() -> Operation.rejection("NoOtherFamily"));
+        Member was = HouseholdSteps.member(from.value(), operation.bsn());
+        Member moved = new Member(was.bsn(), was.name(), was.born(), operation.self(), was.salt(), was.schemes());
         Household left = from.value()
                 .withMembers(from.value().members().stream()
                         .filter(other -> !other.equals(was))
                         .toList());
         Household joined = HouseholdSteps.with(to.value(), moved);
-        forms().requireSound(joined);
+        forms().requireConsistent(joined);
 
-        RightLists lists = new RightLists(town);
+        RightQueries lists = new RightQueries(town);
         List<Call<?>> ends = new ArrayList<>();
         List<Call<?>> letters = new ArrayList<>();
         Map<AccountId, Call<?>> releases = new LinkedHashMap<>();
         issued(was).forEach((id, right) -> {
             // A bill is paid to the account of the family that has the right at that time.
-            Operation.require(!lists.isMoneyUnderWay(id, right), "MoneyUnderWay");
+            Operation.require(!lists.isMoneyInFlight(id, right), "MoneyUnderWay");
             ends.addAll(lists.allPaperBlocks(id));
             if (!town.schemes().get(right.scheme()).hasEnded()) {
                 releases.put(id, new ReleaseRight(id, right.claims()));
             }
         });
-        changeLetters(new Place(from.value(), was), new Place(joined, moved), ends, letters);
+        changeLetters(new Membership(from.value(), was), new Membership(joined, moved), ends, letters);
         // These end with the move itself, which fails if paper or a claim has come while the order waited.
         ends.removeIf(call -> call instanceof RevokeLetter revoke && releases.containsKey(revoke.right()));
 

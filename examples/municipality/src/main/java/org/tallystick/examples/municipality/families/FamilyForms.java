@@ -19,7 +19,7 @@ import org.tallystick.examples.municipality.families.FamilyOperations.MemberForm
 import org.tallystick.examples.municipality.families.FamilyOperations.ParentForm;
 
 /**
- * Makes households of what officers have typed. Each method refuses the operation with a reason that names the wrong field.
+ * Builds households from form input. Each method rejects invalid input with a reason that names the field.
  *
  * @param newGuardian gives a parent a new letter
  */
@@ -46,14 +46,14 @@ record FamilyForms(BiFunction<String, Optional<Address>, Guardian> newGuardian, 
                 form.income(),
                 List.copyOf(parents),
                 members);
-        requireSound(next);
+        requireConsistent(next);
         Operation.require(
                 next.rights().containsAll(before.map(Household::rights).orElse(List.of())), "MemberHasRights");
         return next;
     }
 
-    /** Refuses a household in which a person stands twice, or in which an adult has no place among the parents. */
-    void requireSound(Household household) {
+    /** Rejects a household that lists a person twice, or has an adult who is not one of the parents. */
+    void requireConsistent(Household household) {
         List<Member> members = household.members();
         Operation.require(
                 members.size() <= PersonalDetails.MAX_MEMBERS, "TooManyMembers", "max", PersonalDetails.MAX_MEMBERS);
@@ -103,6 +103,6 @@ record FamilyForms(BiFunction<String, Optional<Address>, Guardian> newGuardian, 
     }
 
     private static <T> T need(Optional<T> value, String reason) {
-        return value.orElseThrow(() -> Operation.refusal(reason));
+        return value.orElseThrow(() -> Operation.rejection(reason));
     }
 }

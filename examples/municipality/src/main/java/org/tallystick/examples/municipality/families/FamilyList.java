@@ -18,7 +18,7 @@ import org.tallystick.application.lists.ColumnMapping;
 import org.tallystick.application.lists.ListSheet.Line;
 import org.tallystick.examples.municipality.families.ListOperations.Remark;
 
-/** The families of a list, judged without the dossiers. Where lines contradict one another, none of them counts. */
+/** The families in an uploaded list, validated without consulting dossiers. Contradictory rows are all skipped. */
 final class FamilyList {
     private final List<Remark> remarks = new ArrayList<>();
     private final List<List<ListedPerson>> families = new ArrayList<>();
@@ -38,9 +38,9 @@ final class FamilyList {
         }
         List<ListedPerson> agreeing = keep(people, ListedPerson::clientNumber, this::withoutContradictions);
         List<ListedPerson> distinct = keep(agreeing, ListedPerson::bsn, this::onePerBsn);
-        List<ListedPerson> sound = keep(distinct, FamilyList::identityAtDoor, this::onePerIdentity);
+        List<ListedPerson> sound = keep(distinct, FamilyList::identityAtAddress, this::onePerIdentity);
         groups(sound, ListedPerson::clientNumber).forEach(this::addFamily);
-        groups(families.stream().map(family -> family.get(0)).toList(), FamilyList::parentAtDoor)
+        groups(families.stream().map(family -> family.get(0)).toList(), FamilyList::parentAtAddress)
                 .forEach(this::noteSplit);
     }
 
@@ -106,7 +106,7 @@ final class FamilyList {
         List<ListedPerson> withIban =
                 family.stream().filter(person -> !person.iban().isEmpty()).toList();
         boolean agrees =
-                family.stream().allMatch(person -> PersonalDetails.isSameDoor(person.address(), first.address()))
+                family.stream().allMatch(person -> PersonalDetails.isSameAddress(person.address(), first.address()))
                         && haveTheSameParents(family)
                         && kinds(family, ListedPerson::income) == 1
                         && kinds(withIban, ListedPerson::iban) <= 1;
@@ -114,19 +114,19 @@ final class FamilyList {
     }
 
     /**
-     * Several families can live behind one door, as in a shelter. So each child must have a parent of the first line,
-     * or one who has a line as a holder.
+     * Several families can share an address, as in a shelter. Each child must therefore have a parent from the first row, or
+     * one who has a row as a beneficiary.
      */
     private static boolean haveTheSameParents(List<ListedPerson> family) {
         Set<String> parents = Stream.concat(
-                        Stream.of(family.get(0)), family.stream().filter(ListedPerson::isAdultHolder))
+                        Stream.of(family.get(0)), family.stream().filter(ListedPerson::isAdultBeneficiary))
                 .flatMap(ListedPerson::foldedParents)
                 .collect(Collectors.toSet());
         return family.stream().allMatch(person -> person.foldedParents().anyMatch(parents::contains));
     }
 
-    private static String parentAtDoor(ListedPerson person) {
-        return PersonalDetails.folded(person.parent()) + " " + doorOf(person);
+    private static String parentAtAddress(ListedPerson person) {
+        return PersonalDetails.folded(person.parent()) + " " + addressKeyOf(person);
     }
 
     /** A mistyped number that no family has would split one in two. */
@@ -152,11 +152,11 @@ final class FamilyList {
         return group.subList(0, 1);
     }
 
-    private static String identityAtDoor(ListedPerson person) {
-        return person.identity() + " " + doorOf(person);
+    private static String identityAtAddress(ListedPerson person) {
+        return person.identity() + " " + addressKeyOf(person);
     }
 
-    private static String doorOf(ListedPerson person) {
+    private static String addressKeyOf(ListedPerson person) {
         return person.address().postcode()
                 + PersonalDetails.folded(person.address().number());
     }
@@ -172,7 +172,7 @@ final class FamilyList {
         }
         ListedPerson first = family.get(0);
         if (first.childCount()
-                > family.stream().filter(person -> !person.isAdultHolder()).count()) {
+                > family.stream().filter(person -> !person.isAdultBeneficiary()).count()) {
             remarks.add(first.remark(Finding.FEWER_CHILDREN, first.childCount()));
         }
         family.stream()

@@ -39,7 +39,10 @@ import org.tallystick.examples.municipality.Town;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
-/** Words an order about families, from its calls. The auditor's node cannot read names, and gets the same notes without them. */
+/**
+ * Describes a family order for its approver, based on its calls. The auditor's node cannot read names, and gets the same notes
+ * without them.
+ */
 record FamilyNotes(Town town) {
     /** An order with more calls of a kind gets their sum, and no sentence for each. */
     private static final int MAX_SINGLE = 5;
@@ -76,7 +79,7 @@ record FamilyNotes(Town town) {
         }
     }
 
-    /** The holder and the scheme of a right; at the auditor's node, and after an erasure, its pseudonym. */
+    /** Returns an entitlement's beneficiary and scheme or, on the auditor's node and after erasure, its pseudonym. */
     private String who(AccountId right) {
         Optional<Beneficiary> owner = town.isOperator() ? town.households().byRight(right) : Optional.empty();
         String holder = owner.map(found ->
@@ -201,7 +204,7 @@ record FamilyNotes(Town town) {
         });
     }
 
-    /** What stands in the way is looked up again each time, since a complaint can come after the order was prepared. */
+    /** Obstacles are rechecked each time, because a complaint can arrive after the order was prepared. */
     private void noteErasure(Content order, List<Note> notes) {
         List<Erase> erasures = order.calls(Erase.class);
         if (erasures.isEmpty()) {

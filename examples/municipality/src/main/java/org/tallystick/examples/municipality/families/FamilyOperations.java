@@ -22,7 +22,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
 
-/** The operations on one family, and their answers. All are for officers. One officer can block; all other changes are orders. */
+/** Officers' operations on a single family, and their responses. One officer can block; all other changes need four-eyes approval. */
 public final class FamilyOperations {
     private FamilyOperations() {}
 
@@ -40,7 +40,7 @@ public final class FamilyOperations {
      *
      * @param version the number of the current one
      * @param hasDraft whether a later version has been drafted, and not adopted
-     * @param erasure the number of the order to erase it, while that can be called off
+     * @param erasure the number of the order to erase it, while that can be cancelled
      */
     public record FamilyView(
             Hash id,
@@ -74,7 +74,7 @@ public final class FamilyOperations {
     /** The grants of a right, and 50 of its payments after skipping some; the newest first. */
     public record RightHistory(AccountId right, int skip) implements Operation.Read<RightStory> {}
 
-    /** What has happened to a right. */
+    /** The history of an entitlement. */
     public record RightStory(List<GrantView> grants, List<PaymentView> payments, boolean hasMore) {}
 
     /** The grant, or a correction. */
@@ -152,25 +152,25 @@ public final class FamilyOperations {
     /** Prepares a higher or lower grant. */
     public record CorrectRight(AccountId right, Quantity granted, Ground ground) implements Operation.Write<Draft> {}
 
-    /** Blocks rights at once. */
+    /** Blocks entitlements immediately. */
     public record BlockRights(@MaxItems(200) List<AccountId> rights) implements Operation.Write<Void> {}
 
-    /** Prepares the end of a block. */
+    /** Prepares an order that unblocks an entitlement. */
     public record LiftBlock(AccountId right) implements Operation.Write<Draft> {}
 
-    /** Prepares that the family gets back all of a payment, at the payee's cost. */
+    /** Prepares an order that refunds a payment in full, at the payee's expense. */
     public record ReversePayment(PaymentId payment) implements Operation.Write<Draft> {}
 
-    /** All that stands in the way of erasing a family now. */
+    /** Lists what currently prevents a family's erasure. */
     public record ErasureObstacles(Hash id) implements Operation.Read<List<Obstacle>> {}
 
-    /** A reason for which {@link EraseFamily} is refused, and the day on which it ends by itself. */
+    /** A reason why {@link EraseFamily} is rejected, and the day on which it expires. */
     public record Obstacle(String reason, Optional<LocalDate> until) {}
 
     /** Prepares the erasure of all versions and drafts of a family's dossier, and of all that it has sent. */
     public record EraseFamily(Hash id) implements Operation.Write<Draft> {}
 
-    /** Prepares that an erasure is called off within its period; for a family, with those of all that it has sent. */
+    /** Prepares an order that cancels a pending erasure; for a family, including everything that it submitted. */
     public record CallOffErasure(long number) implements Operation.Write<Draft> {}
 
     /** The ledger's orders to erase: 50 of them before a number, the newest first. For the auditor too. */

@@ -15,7 +15,7 @@ final class FamilyOrders {
     final OrderKind importingAccounts;
 
     final OrderKind undoing;
-    final OrderKind founding;
+    final OrderKind creating;
     final OrderKind editing;
     final OrderKind moving;
     final OrderKind granting;
@@ -23,7 +23,7 @@ final class FamilyOrders {
     final OrderKind unblocking;
     final OrderKind reversing;
     final OrderKind erasing;
-    final OrderKind callingOff;
+    final OrderKind cancelling;
 
     private final List<OrderKind> all = new ArrayList<>();
 
@@ -32,7 +32,7 @@ final class FamilyOrders {
         importing = kind("import-list", notes);
         importingAccounts = kind("import-list-with-accounts", notes);
         undoing = kind("undo-list", notes);
-        founding = kind("new-family", notes);
+        creating = kind("new-family", notes);
         editing = kind("edit-family", notes);
         moving = kind("move-member", notes);
         granting = kind("grant-right", notes);
@@ -40,7 +40,7 @@ final class FamilyOrders {
         unblocking = kind("unblock-right", notes);
         reversing = kind("reverse-payment", notes);
         erasing = kind("erase-family", notes);
-        callingOff = kind("call-off-erasure", notes);
+        cancelling = kind("call-off-erasure", notes);
     }
 
     /** All kinds have the same notes, so that the name of an order can hide nothing. */

@@ -29,7 +29,7 @@ import org.tallystick.model.Hash;
 
 /** Finds families, and shows them to an officer. */
 record FamilyViews(Town town) {
-    private static final int MAX_FOUND = 50;
+    private static final int MAX_RESULTS = 50;
     private static final int MAX_VERSIONS = 20;
 
     List<FoundFamily> find(String search) {
@@ -39,11 +39,11 @@ record FamilyViews(Town town) {
         CellValues.bsn(search).flatMap(households::byBsn).ifPresent(found::add);
         if (Iban.check(search).isEmpty()) {
             found.addAll(town.dossiers()
-                    .lookup(Household.BY_IBAN, new Iban(search).value(), 0, MAX_FOUND)
+                    .lookup(Household.BY_IBAN, new Iban(search).value(), 0, MAX_RESULTS)
                     .versions());
         }
         if (found.isEmpty()) {
-            found.addAll(town.dossiers().search(Household.class, search, MAX_FOUND));
+            found.addAll(town.dossiers().search(Household.class, search, MAX_RESULTS));
         }
         return found.stream()
                 .distinct()

@@ -1,6 +1,6 @@
 package org.tallystick.examples.municipality.families;
 
-/** What can be remarked about a line of a list. The pages have a sentence for each. */
+/** Validation findings for a row of a list. The web UI has a message for each. */
 public enum Finding {
     HIDDEN_LINE(true),
     DAMAGED_CELL(true),

@@ -16,7 +16,7 @@ import org.tallystick.examples.municipality.Schemes.SchemeView;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.families.ListOperations.SchemeTotal;
 
-/** The rules by which a person gets a right, for lists and forms alike. */
+/** Eligibility rules for entitlements, shared by list imports and forms. */
 final class Grants {
     /** A right to issue, or to raise from nothing if it was undone. */
     record Grant(String bsn, Scheme scheme, Quantity amount, boolean isAgain) {}
@@ -33,7 +33,7 @@ final class Grants {
                 amount.units().units(), view.plan().terms().rules().price().units());
     }
 
-    /** The schemes, each once; refuses the operation with {@code SchemeEnded} if one has. */
+    /** Returns the distinct schemes; rejects the operation with {@code SchemeEnded} if any has ended. */
     static List<SchemeView> running(Town town, List<Scheme> schemes) {
         List<SchemeView> views =
                 schemes.stream().distinct().map(town.schemes()::get).toList();
@@ -48,11 +48,11 @@ final class Grants {
         long cents =
                 own.stream().mapToLong(grant -> centsOf(view, grant.amount())).sum();
         return new SchemeTotal(
-                view.scheme(), own.size(), cents, view.plan().room().units());
+                view.scheme(), own.size(), cents, view.plan().remainingBudget().units());
     }
 
-    /** Refuses the operation with {@code BudgetTooSmall} unless the grants fit. */
-    static void requireRoom(SchemeView view, List<Grant> grants) {
+    /** Rejects the operation with {@code BudgetTooSmall} unless the budget covers the grants. */
+    static void requireBudget(SchemeView view, List<Grant> grants) {
         SchemeTotal total = total(view, grants);
         Operation.require(
                 total.cents() <= total.room(),

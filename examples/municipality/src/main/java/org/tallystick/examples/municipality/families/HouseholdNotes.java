@@ -79,7 +79,7 @@ final class HouseholdNotes {
     private static boolean changesAddress(Household old, Household next) {
         List<Address> before = addresses(old);
         return addresses(next).stream()
-                .anyMatch(address -> before.stream().noneMatch(was -> PersonalDetails.isSameDoor(was, address)));
+                .anyMatch(address -> before.stream().noneMatch(was -> PersonalDetails.isSameAddress(was, address)));
     }
 
     private static List<Address> addresses(Household household) {

@@ -21,9 +21,9 @@ final class HouseholdSteps {
 
     private HouseholdSteps() {}
 
-    /** A member; refuses the operation with {@code NotFound} if the household has none with this BSN. */
+    /** Returns the member with this BSN, or rejects the operation with {@code NotFound}. */
     static Member member(Household household, String bsn) {
-        return find(household, bsn).orElseThrow(() -> Operation.refusal("NotFound"));
+        return find(household, bsn).orElseThrow(() -> Operation.rejection("NotFound"));
     }
 
     static Optional<Member> find(Household household, String bsn) {

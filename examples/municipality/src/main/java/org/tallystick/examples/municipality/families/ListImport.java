@@ -25,7 +25,7 @@ import org.tallystick.examples.municipality.families.ListOperations.Remark;
 import org.tallystick.examples.municipality.families.ListOperations.SchemeTotal;
 import org.tallystick.examples.municipality.families.ListOperations.Upload;
 
-/** Compares a whole list with the dossiers and the ledger, and prepares the order for what is missing. For one request. */
+/** Compares a list with the dossiers and the ledger, and prepares an order for the differences. Request-scoped. */
 final class ListImport {
     /** Bounds the drafts that one request files, and what one approver has to judge. */
     static final int MAX_FAMILIES_PER_ORDER = 2_500;
@@ -93,7 +93,7 @@ final class ListImport {
     /** Files the drafts. Families are shuffled, or the blocks would show the order of the list. */
     List<Step> steps(Clerk clerk) {
         Operation.require(!work.isEmpty(), "NothingToDo");
-        schemes.forEach(view -> Grants.requireRoom(view, grants()));
+        schemes.forEach(view -> Grants.requireBudget(view, grants()));
         List<FamilyComparison> shuffled = new ArrayList<>(work);
         Collections.shuffle(shuffled, new SecureRandom());
         Map<Boolean, List<FamilyComparison>> byChange = shuffled.stream()

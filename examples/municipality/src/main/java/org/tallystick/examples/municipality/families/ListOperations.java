@@ -11,7 +11,7 @@ import org.tallystick.examples.municipality.ListFile.ListLayout;
 import org.tallystick.model.Hash;
 import org.tallystick.model.MaxItems;
 
-/** The operations on lists, and their answers. All are for officers. {@code docs/families.md} has the rules. */
+/** Officers' operations on uploaded lists, and their responses. See {@code docs/families.md}. */
 public final class ListOperations {
     private ListOperations() {}
 
@@ -32,8 +32,8 @@ public final class ListOperations {
     public record InspectList(Blob file, Optional<Integer> sheet) implements Operation.Read<ListLayout> {}
 
     /**
-     * Says what a list would do, and changes nothing. It is a write because it can outlast the gateway's timeout: a write that is
-     * sent again joins the one that runs.
+     * Dry run of an import. It is a write operation because it can outlast the gateway's timeout, and a retried write joins the
+     * one in flight.
      */
     public record PreviewList(Upload upload) implements Operation.Write<ListPreview> {}
 
@@ -78,7 +78,7 @@ public final class ListOperations {
     public record ListChange(int line, String clientNumber, String name, Aspect aspect, String before, String after) {}
 
     /**
-     * Something that the officer should know about a line.
+     * A validation message for a row.
      *
      * @param line counted as in a spreadsheet
      * @param detail such as the other line, the other client number, or the title of the scheme; or empty
@@ -86,7 +86,7 @@ public final class ListOperations {
     public record Remark(
             int line, String clientNumber, String name, Finding finding, String detail, boolean isLeftOut) {}
 
-    /** Says what undoing a list would do, and changes nothing. A write, as {@link PreviewList} is. */
+    /** Dry run of an undo. A write operation for the same reason as {@link PreviewList}. */
     public record PreviewUndo(Hash order) implements Operation.Write<UndoPreview> {}
 
     /** Prepares the order that undoes a list, as far as nothing was spent or changed since. */

@@ -31,8 +31,8 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 
 /**
- * Works out how far a list's order can be undone. A right is lowered to what was spent, and its paper is blocked. A dossier that is
- * still as the list left it gets its earlier details back, and loses the new members who have spent nothing. For one request.
+ * Plans the undo of a list import. Each entitlement is reduced to the amount spent, and its cards and coupons are blocked. A
+ * dossier unchanged since the import is restored, without the new members who have spent nothing. Request-scoped.
  */
 final class ListUndo {
     private final Town town;
@@ -51,11 +51,11 @@ final class ListUndo {
         this.town = town;
         this.raisedSince = list.summary()
                 .approver()
-                .map(approval -> new RightLists(town).raisedTwiceSince(approval.at()))
+                .map(approval -> new RightQueries(town).raisedTwiceSince(approval.at()))
                 .orElse(Set.of());
-        list.carriedOut(Issue.class).forEach(call -> lower(call.right()));
-        list.carriedOut(Correct.class).forEach(call -> lower(call.right()));
-        list.adoptions(Household.class).forEach(this::setBack);
+        list.executedCalls(Issue.class).forEach(call -> lower(call.right()));
+        list.executedCalls(Correct.class).forEach(call -> lower(call.right()));
+        list.adoptions(Household.class).forEach(this::rollBack);
     }
 
     private void lower(AccountId id) {
@@ -74,7 +74,7 @@ final class ListUndo {
                 remain(id, Hindrance.SPENT, granted - left);
             }
             if (left > 0) {
-                List<Call<?>> calls = new ArrayList<>(new RightLists(town).paperBlocks(id, right));
+                List<Call<?>> calls = new ArrayList<>(new RightQueries(town).paperBlocks(id, right));
                 calls.add(new Correct(
                         id, view.plan().terms().rules().quantity(Amount.of(granted - left)), Ground.MISTAKE));
                 lowerings.put(id, calls);
@@ -92,7 +92,7 @@ final class ListUndo {
                 staying));
     }
 
-    private void setBack(Adoption<Household> adoption) {
+    private void rollBack(Adoption<Household> adoption) {
         Version<Household> listed = adoption.after();
         if (listed.stage() == Dossiers.Stage.DRAFT || listed.stage() == Dossiers.Stage.DISCARDED) {
             return; // its step has failed, or never ran
@@ -152,7 +152,7 @@ final class ListUndo {
             Step step = town.dossiers().adoption(drafts.get(i));
             for (AccountId right : rightsOfEdits.get(i)) {
                 List<Call<?>> calls = rest.getOrDefault(right, List.of());
-                if (step.calls().size() + calls.size() <= Clerk.MAX_TOGETHER) {
+                if (step.calls().size() + calls.size() <= Clerk.MAX_BATCH_CALLS) {
                     step = step.and(new Step(calls));
                     rest.remove(right);
                 }

@@ -19,7 +19,7 @@ import org.tallystick.examples.municipality.families.ListOperations.Remark;
  * @param parent the name in the parent's column
  * @param iban empty if the list gives none
  * @param name of the child, or of the adult
- * @param isAdultHolder whether the line is about a parent, and not about a child
+ * @param isAdultBeneficiary whether the line is about a parent, and not about a child
  * @param childCount what the list says; 0 if nothing
  */
 record ListedPerson(
@@ -33,7 +33,7 @@ record ListedPerson(
         String name,
         String bsn,
         ListedDate born,
-        boolean isAdultHolder,
+        boolean isAdultBeneficiary,
         int childCount) {
     /** Says why a line cannot be read. */
     static final class Unreadable extends Exception {
@@ -56,7 +56,7 @@ record ListedPerson(
                         ListColumns.ADDRESS,
                         ListColumns.CHILD)
                 .map(cells)
-                .anyMatch(CellValues::isDamaged)) {
+                .anyMatch(CellValues::isCorrupt)) {
             throw new Unreadable(Finding.DAMAGED_CELL);
         }
         String number = need(PersonalDetails.clientNumber(cells.apply(ListColumns.NUMBER)), Finding.BAD_CLIENT_NUMBER);
@@ -109,7 +109,7 @@ record ListedPerson(
         return value.orElseThrow(() -> new Unreadable(otherwise));
     }
 
-    /** The same for two lines about one person. Twins differ in it. */
+    /** Returns a key that is equal for rows about the same person, and differs for twins. */
     String identity() {
         return PersonalDetails.folded(name) + " " + born.date();
     }

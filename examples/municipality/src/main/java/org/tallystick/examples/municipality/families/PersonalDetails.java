@@ -63,8 +63,8 @@ final class PersonalDetails {
         return first.equals(second) || folded(first).equals(folded(second));
     }
 
-    /** Postcode and number identify a door. */
-    static boolean isSameDoor(Address first, Address second) {
+    /** Compares addresses by postcode and house number. */
+    static boolean isSameAddress(Address first, Address second) {
         return first.postcode().equals(second.postcode()) && isSame(first.number(), second.number());
     }
 

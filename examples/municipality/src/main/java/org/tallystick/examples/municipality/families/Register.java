@@ -7,9 +7,9 @@ import org.tallystick.examples.municipality.Household;
 import org.tallystick.examples.municipality.Household.Guardian;
 import org.tallystick.examples.municipality.Household.Member;
 
-/** What the town knows, as far as a list is compared with it. Methods may block. */
+/** The stored data that an uploaded list is compared with. Methods may block. */
 interface Register {
-    /** Where a person stands in a scheme. */
+    /** A person's entitlement status in a scheme. */
     enum Entitled {
         /** The person has never had a right in it. */
         NOT_YET,

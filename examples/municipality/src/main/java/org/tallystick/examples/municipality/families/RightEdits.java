@@ -33,21 +33,21 @@ import org.tallystick.examples.municipality.families.Register.Entitled;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 
-/** Grants, corrects, blocks and unblocks single rights, and reverses their payments. */
+/** Grants, corrects, blocks and unblocks individual entitlements, and reverses their payments. */
 record RightEdits(Town town, FamilyOrders orders) {
-    Draft grant(GrantRight wish, WriteRequest request) {
-        Version<Household> version = town.households().changeable(wish.id());
-        Member member = HouseholdSteps.member(version.value(), wish.bsn());
-        SchemeView view = Grants.running(town, List.of(wish.scheme())).get(0);
+    Draft grant(GrantRight operation, WriteRequest request) {
+        Version<Household> version = town.households().getForUpdate(operation.id());
+        Member member = HouseholdSteps.member(version.value(), operation.bsn());
+        SchemeView view = Grants.running(town, List.of(operation.scheme())).get(0);
         Entitled entitled = new TownRegister(town).entitled(member, view.scheme());
         Operation.require(entitled == Entitled.NOT_YET || entitled == Entitled.UNDONE, "HadRight");
-        Quantity amount = wish.amount()
+        Quantity amount = operation.amount()
                 .or(() -> Grants.offered(view, member.born(), version.value().income(), town.today()))
-                .orElseThrow(() -> Operation.refusal("NotEligible"));
+                .orElseThrow(() -> Operation.rejection("NotEligible"));
         requireAllowed(view, amount);
         Operation.require(!amount.units().isZero(), "NothingToDo");
         List<Grant> grants = List.of(new Grant(member.bsn(), view.scheme(), amount, entitled == Entitled.UNDONE));
-        Grants.requireRoom(view, grants);
+        Grants.requireBudget(view, grants);
         Household next = HouseholdSteps.with(version.value(), member.in(view.scheme()));
         Version<Household> base = next.equals(version.value()) ? version : request.draft(version.revise(next));
         return request.prepare(orders.granting, HouseholdSteps.of(town, base, Grants.calls(town, next, grants)));
@@ -62,38 +62,38 @@ record RightEdits(Town town, FamilyOrders orders) {
 
     /** Also enters the family in the journal. */
     private Beneficiary ownerOf(AccountId right) {
-        return town.households().byRight(right).orElseThrow(() -> Operation.refusal("NotFound"));
+        return town.households().byRight(right).orElseThrow(() -> Operation.rejection("NotFound"));
     }
 
-    /** The contract checks all of this again when the order runs; here the officer hears of it at once. */
-    Draft correct(CorrectRight wish, WriteRequest request) {
+    /** The contract repeats these checks when the order runs; checking here gives the officer immediate feedback. */
+    Draft correct(CorrectRight operation, WriteRequest request) {
         SchemeView view =
-                Grants.running(town, List.of(ownerOf(wish.right()).scheme())).get(0);
-        Right right = town.right(wish.right());
-        requireAllowed(view, wish.granted());
+                Grants.running(town, List.of(ownerOf(operation.right()).scheme())).get(0);
+        Right right = town.right(operation.right());
+        requireAllowed(view, operation.granted());
         long rise =
-                Grants.centsOf(view, wish.granted()) - right.budget().granted().units();
-        long room = view.plan().room().units();
+                Grants.centsOf(view, operation.granted()) - right.budget().granted().units();
+        long availableBudget = view.plan().remainingBudget().units();
         Operation.require(rise != 0, "NothingToDo");
-        Operation.require(rise <= room, "BudgetTooSmall", "title", view.offer().title(), "room", room);
+        Operation.require(rise <= availableBudget, "BudgetTooSmall", "title", view.offer().title(), "room", availableBudget);
         Operation.require(-rise <= right.free().units(), "BelowSpent");
-        return request.prepare(orders.correcting, Step.of(new Correct(wish.right(), wish.granted(), wish.ground())));
+        return request.prepare(orders.correcting, Step.of(new Correct(operation.right(), operation.granted(), operation.ground())));
     }
 
-    void block(BlockRights wish, WriteRequest request) {
-        wish.rights().forEach(this::ownerOf);
-        request.callEach(wish.rights().stream().distinct().map(BlockRight::new).toList());
+    void block(BlockRights operation, WriteRequest request) {
+        operation.rights().forEach(this::ownerOf);
+        request.callEach(operation.rights().stream().distinct().map(BlockRight::new).toList());
     }
 
-    Draft unblock(LiftBlock wish, WriteRequest request) {
-        town.households().changeable(ownerOf(wish.right()).household().id());
-        Operation.require(town.right(wish.right()).blocked(), "NothingToDo");
-        return request.prepare(orders.unblocking, Step.of(new UnblockRight(wish.right())));
+    Draft unblock(LiftBlock operation, WriteRequest request) {
+        town.households().getForUpdate(ownerOf(operation.right()).household().id());
+        Operation.require(town.right(operation.right()).blocked(), "NothingToDo");
+        return request.prepare(orders.unblocking, Step.of(new UnblockRight(operation.right())));
     }
 
-    Draft reverse(ReversePayment wish, WriteRequest request) {
+    Draft reverse(ReversePayment operation, WriteRequest request) {
         Payment payment =
-                town.kit().query(new PaymentOf(wish.payment())).orElseThrow(() -> Operation.refusal("NotFound"));
+                town.kit().query(new PaymentOf(operation.payment())).orElseThrow(() -> Operation.rejection("NotFound"));
         Rules rules = town.schemes()
                 .get(ownerOf(payment.sale().right()).scheme())
                 .plan()
@@ -102,8 +102,8 @@ record RightEdits(Town town, FamilyOrders orders) {
         Amount open = payment.sale().amount().minus(payment.refunded());
         Operation.require(payment.booking() != Booking.CANCELLED && !open.isZero(), "NothingToDo");
         Call<?> undo = payment.booking() == Booking.PAID
-                ? new Refund(wish.payment(), rules.quantity(open))
-                : new Cancel(wish.payment());
+                ? new Refund(operation.payment(), rules.quantity(open))
+                : new Cancel(operation.payment());
         return request.prepare(orders.reversing, Step.of(undo));
     }
 }

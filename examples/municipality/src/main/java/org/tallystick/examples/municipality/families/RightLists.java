@@ -33,8 +33,8 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
-/** Reads from the projection what belongs to one right. Each query for one right uses an index on it. */
-record RightLists(Town town) {
+/** SQL projection queries for one entitlement. Each per-entitlement query is indexed. */
+record RightQueries(Town town) {
     private static final int PAGE = 50;
 
     /** The newest first. */
@@ -58,22 +58,22 @@ record RightLists(Town town) {
         return Set.copyOf(town.kit().lists().select(sql, row -> AccountId.fromHex(row.getString(1)), time));
     }
 
-    RightStory story(RightHistory asked) {
-        Operation.require(asked.skip() >= 0, "OutOfRange");
-        // Finding the family enters the reading in the journal.
-        Beneficiary owner = town.households().byRight(asked.right()).orElseThrow(() -> Operation.refusal("NotFound"));
+    RightStory history(RightHistory query) {
+        Operation.require(query.skip() >= 0, "OutOfRange");
+        // Looking up the family records the access in the journal.
+        Beneficiary owner = town.households().byRight(query.right()).orElseThrow(() -> Operation.rejection("NotFound"));
         Rules rules = town.schemes().get(owner.scheme()).plan().terms().rules();
         List<PaymentId> ids = town.kit()
                 .lists()
                 .select(
                         "select source, number from ledger_entitlement_payments where sale_right = ?"
                                 + " order by sale_at_ms desc, source, number limit " + (PAGE + 1) + " offset "
-                                + asked.skip(),
+                                + query.skip(),
                         row -> new PaymentId(new AccountId(Hash.fromHex(row.getString(1))), row.getLong(2)),
-                        asked.right());
+                        query.right());
         List<PaymentView> payments =
                 ids.stream().limit(PAGE).map(id -> view(id, rules)).toList();
-        return new RightStory(grantsOf(asked.right()), payments, ids.size() > PAGE);
+        return new RightStory(grantsOf(query.right()), payments, ids.size() > PAGE);
     }
 
     private PaymentView view(PaymentId id, Rules rules) {
@@ -105,8 +105,8 @@ record RightLists(Town town) {
                         right);
     }
 
-    /** Whether anything is reserved, or still has to reach the holder or the holder's bank account. */
-    boolean isMoneyUnderWay(AccountId id, Right right) {
+    /** Returns whether money is reserved, or is still due to the beneficiary or their bank account. */
+    boolean isMoneyInFlight(AccountId id, Right right) {
         Balance balance = town.kit().query(new BalanceOf(new Payee(right.scheme(), id)));
         return !right.budget().reserved().isZero()
                 || !balance.owed().isZero()
@@ -114,7 +114,7 @@ record RightLists(Town town) {
                 || exists("payouts where payee_account = ? and settlement = 'ORDERED'", id);
     }
 
-    /** Whether a shop still owes the holder a refund. */
+    /** Returns whether a shop still owes the beneficiary a refund. */
     boolean awaitsRefund(AccountId right) {
         return exists("payments where sale_right = ? and uncovered > 0", right);
     }

@@ -30,7 +30,7 @@ final class TownRegister implements Register {
         this.town = town;
     }
 
-    /** Looks up the client numbers and BSNs of some lines together. Only these can then be asked for. */
+    /** Preloads the client numbers and BSNs of the given rows. Only these can be looked up afterwards. */
     void load(List<ListedPerson> people) {
         Dossiers dossiers = town.dossiers();
         byNumber.clear();
@@ -81,7 +81,7 @@ final class TownRegister implements Register {
             return wasErased(member.bsn(), scheme) ? Entitled.BEFORE_ERASURE : Entitled.NOT_YET;
         }
         boolean isUndone = right.get().budget().granted().isZero()
-                && new RightLists(town).grantsOf(id).get(0).ground() == Ground.MISTAKE;
+                && new RightQueries(town).grantsOf(id).get(0).ground() == Ground.MISTAKE;
         return isUndone ? Entitled.UNDONE : Entitled.ALREADY;
     }
 

@@ -7,14 +7,14 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.tallystick.application.Application;
-import org.tallystick.application.Lists;
+import org.tallystick.application.SqlTables;
 import org.tallystick.application.Operation;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.examples.municipality.Schemes.SchemeView;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.figures.Forecast.Expected;
 
-/** The figures behind the officer's charts. They come from the projection, and name nobody. */
+/** Anonymous statistics for the officer's charts, computed from the SQL projection. */
 public final class FiguresPart {
     private static final String SPENT =
             "select day_, paid - refunded from ledger_entitlement_days where scheme_name = ?";
@@ -25,7 +25,7 @@ public final class FiguresPart {
             + "' as date) as first_day from ledger_entitlement_%s_events where scheme_name = ? group by right_) x"
             + " group by first_day";
 
-    /** Asks the figures of a scheme. */
+    /** Returns the statistics of a scheme. */
     public record ShowFigures(Scheme scheme) implements Operation.Read<SchemeFigures> {}
 
     /** The totals at the end of a week's last day. They are empty for weeks to come; {@code spent} is in cents, less refunds. */
@@ -56,7 +56,7 @@ public final class FiguresPart {
     }
 
     private static SchemeFigures figures(Town town, SchemeView view) {
-        Lists lists = town.kit().lists();
+        SqlTables lists = town.kit().lists();
         String scheme = view.scheme().name();
         SchemeWeeks days = new SchemeWeeks(
                 view.first(),
@@ -70,7 +70,7 @@ public final class FiguresPart {
                 lists.select(used, row -> row.getLong(1), scheme).get(0));
     }
 
-    private static NavigableMap<LocalDate, Long> byDay(Lists lists, String sql, String scheme) {
+    private static NavigableMap<LocalDate, Long> byDay(SqlTables lists, String sql, String scheme) {
         NavigableMap<LocalDate, Long> days = new TreeMap<>();
         lists.select(sql, row -> Map.entry(row.getObject(1, LocalDate.class), row.getLong(2)), scheme)
                 .forEach(day -> days.put(day.getKey(), day.getValue()));

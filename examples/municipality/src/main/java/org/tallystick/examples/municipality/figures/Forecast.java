@@ -5,8 +5,8 @@ import java.util.LongSummaryStatistics;
 import java.util.Optional;
 
 /**
- * Expects that spending goes on at the average of the last eight whole weeks. The band runs from the quietest to the busiest of
- * them. It knows no seasons and no later grants, and never passes what has been granted.
+ * Forecasts spending from the average of the last eight complete weeks, with a band from the quietest to the busiest. Ignores
+ * seasonality and future grants, and is capped at the amount granted.
  */
 public final class Forecast {
     static final int WEEK = 7;

@@ -24,20 +24,20 @@ import org.tallystick.examples.municipality.Handset.Passkey;
 import org.tallystick.examples.municipality.Handset.Tenure;
 import org.tallystick.examples.municipality.Households.Addressee;
 import org.tallystick.examples.municipality.Town;
-import org.tallystick.examples.municipality.holder.HolderOperations.CodeStanding;
-import org.tallystick.examples.municipality.holder.HolderOperations.LinkRights;
-import org.tallystick.examples.municipality.holder.HolderOperations.MovePhone;
-import org.tallystick.examples.municipality.holder.HolderOperations.RelayDeeds;
-import org.tallystick.examples.municipality.holder.HolderOperations.SetPasskey;
-import org.tallystick.examples.municipality.holder.HolderOperations.UseLetter;
+import org.tallystick.examples.municipality.holder.BeneficiaryOperations.CodeStanding;
+import org.tallystick.examples.municipality.holder.BeneficiaryOperations.LinkRights;
+import org.tallystick.examples.municipality.holder.BeneficiaryOperations.MovePhone;
+import org.tallystick.examples.municipality.holder.BeneficiaryOperations.RelayDeeds;
+import org.tallystick.examples.municipality.holder.BeneficiaryOperations.SetPasskey;
+import org.tallystick.examples.municipality.holder.BeneficiaryOperations.UseLetter;
 import org.tallystick.examples.municipality.letters.Printings;
 import org.tallystick.examples.municipality.requests.Complaints;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 
-/** How a letter gets to a phone, and from there to the next. */
+/** Activates a phone with a letter, and moves the activation to later phones. */
 record Activation(Town town, Handsets handsets) {
-    /** The limit after which a parent needs a new letter. Every one of them can block the letter, so none is ever dropped. */
+    /** Maximum phones per letter, after which a new letter is needed. Each can block the letter, so none is ever dropped. */
     private static final int MAX_PHONES = 50;
 
     /** Each new passkey is a version that is kept for years, and that an erasure must name. */
@@ -45,7 +45,7 @@ record Activation(Town town, Handsets handsets) {
 
     void useLetter(UseLetter use, WriteRequest request) {
         Addressee addressee =
-                new Printings(town).addresseeOf(request.caller()).orElseThrow(() -> Operation.refusal("UnknownCode"));
+                new Printings(town).addresseeOf(request.caller()).orElseThrow(() -> Operation.rejection("UnknownCode"));
         handOver(
                 addressee,
                 use.phone(),
@@ -57,14 +57,14 @@ record Activation(Town town, Handsets handsets) {
 
     void move(MovePhone move, WriteRequest request) {
         handOver(bearerOf(request.caller()), move.phone(), move.sealedLetter(), request, handset -> {
-            Operation.require(handset.isAt(request.caller()), "OldCode");
+            Operation.require(handset.isActiveOn(request.caller()), "OldCode");
             Operation.require(handset.phones().size() < MAX_PHONES, "TooManyPhones");
         });
     }
 
     private void handOver(
             Addressee addressee, AccountId phone, Bytes sealedLetter, WriteRequest request, Consumer<Handset> check) {
-        if (handsets.stateOf(addressee).isAt(phone)) {
+        if (handsets.stateOf(addressee).isActiveOn(phone)) {
             return;
         }
         Operation.require(!town.households().isBeingErased(addressee.household()), "BeingErased");
@@ -76,21 +76,21 @@ record Activation(Town town, Handsets handsets) {
         }));
     }
 
-    /** The contract takes an activation only from the service, which sends it only here: for the phone that has the letter, while it has it. */
+    /** The contract accepts activations only from the service, which submits them only here, for the letter's current phone. */
     void link(LinkRights link, WriteRequest request) {
-        Addressee addressee = town.holder(request);
+        Addressee addressee = town.beneficiary(request);
         Version<Handset> handset = handsets.of(addressee.guardian().letter())
-                .filter(version -> version.value().isAt(request.caller()))
-                .orElseThrow(() -> Operation.refusal("NotAllowed"));
+                .filter(version -> version.value().isActiveOn(request.caller()))
+                .orElseThrow(() -> Operation.rejection("NotAllowed"));
         List<Call<?>> calls = new ArrayList<>();
         for (Signed<Instruction> activation : link.activations()) {
             if (!(activation.statement().deed() instanceof Activate activate)) {
-                throw Operation.refusal("NotAllowed");
+                throw Operation.rejection("NotAllowed");
             }
             Signed<Possession> key = activate.phone();
             AccountId right = key.statement().right();
             Operation.require(addressee.rights().contains(right), "NoRight");
-            Letter letter = handsets.letterOf(addressee, right).orElseThrow(() -> Operation.refusal("NoRight"));
+            Letter letter = handsets.letterOf(addressee, right).orElseThrow(() -> Operation.rejection("NoRight"));
             if (!letter.phone().equals(Optional.of(key.signer()))) {
                 Operation.require(letter.phone().isEmpty(), "UsedLetter");
                 Operation.require(letter.key().equals(activation.signer()), "UnknownCode");
@@ -103,9 +103,9 @@ record Activation(Town town, Handsets handsets) {
         }
     }
 
-    /** A parent cannot end the other parent's phone here. */
+    /** A parent cannot deactivate the other parent's phone here. */
     void relay(RelayDeeds deeds, WriteRequest request) {
-        Addressee addressee = town.holder(request);
+        Addressee addressee = town.beneficiary(request);
         for (Signed<Instruction> signed : deeds.instructions()) {
             Optional<AccountId> ownCard = town.households()
                     .phoneCard(signed.signer())
@@ -122,15 +122,15 @@ record Activation(Town town, Handsets handsets) {
         request.callTogether(deeds.instructions().stream().map(Relay::new).toList());
     }
 
-    void setPasskey(SetPasskey wish, WriteRequest request) {
-        Addressee addressee = town.holder(request);
+    void setPasskey(SetPasskey operation, WriteRequest request) {
+        Addressee addressee = town.beneficiary(request);
         Operation.require(!town.households().isBeingErased(addressee.household()), "BeingErased");
         int versions =
                 handsets.of(addressee.guardian().letter()).map(Version::number).orElse(0);
         Operation.require(versions < MAX_VERSIONS, "TooManyPhones");
         request.file(handsets.change(addressee, handset -> {
-            Operation.require(handset.isAt(request.caller()), "NotAllowed");
-            return handset.with(wish.passkey());
+            Operation.require(handset.isActiveOn(request.caller()), "NotAllowed");
+            return handset.with(operation.passkey());
         }));
     }
 
@@ -147,9 +147,9 @@ record Activation(Town town, Handsets handsets) {
         Optional<Instant> used = handset.phones().stream().map(Tenure::since).reduce((earlier, later) -> later);
         return new CodeStanding(
                 used,
-                handset.isAt(key),
+                handset.isActiveOn(key),
                 handset.isBlocked(),
-                handset.sealedLetter().filter(seal -> handset.isAt(key)));
+                handset.sealedLetter().filter(seal -> handset.isActiveOn(key)));
     }
 
     void reportTakeover(WriteRequest request) {
@@ -159,6 +159,6 @@ record Activation(Town town, Handsets handsets) {
     }
 
     private Addressee bearerOf(AccountId key) {
-        return handsets.byAnyCode(key).orElseThrow(() -> Operation.refusal("UnknownCode"));
+        return handsets.byAnyCode(key).orElseThrow(() -> Operation.rejection("UnknownCode"));
     }
 }

@@ -17,19 +17,19 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
-/** Reads and changes what has become of letters. Safe for use by several threads; methods block. */
+/** Reads and updates the activation state of letters. Thread-safe; methods block. */
 public record Handsets(Town town) {
     /** The dossier of a letter; empty while that is unused. */
     public Optional<Version<Handset>> of(AccountId letter) {
         return town.dossiers().find(idOf(letter), Handset.class);
     }
 
-    /** The same, or that of an unused letter. */
+    /** Returns the letter's state, defaulting to unused. */
     public Handset stateOf(Addressee addressee) {
         return of(addressee.guardian().letter()).map(Version::value).orElseGet(() -> unused(addressee));
     }
 
-    /** A change of a letter's dossier, which a change made meanwhile overtakes. */
+    /** Returns an optimistic update of a letter's dossier, which fails after a concurrent change. */
     Edit<Handset> change(Addressee addressee, Function<Handset, Handset> change) {
         AccountId letter = addressee.guardian().letter();
         return of(letter)
@@ -47,7 +47,7 @@ public record Handsets(Town town) {
                         .findFirst());
     }
 
-    /** Ends a parent's letter and phone at once, also for rights that are granted later. Harmless to repeat. */
+    /** Immediately revokes a parent's letter and phone, including for entitlements granted later. Idempotent. */
     public void block(Addressee addressee, Clerk clerk) {
         revoke(addressee, clerk);
         if (!stateOf(addressee).isBlocked() && !town.households().isBeingErased(addressee.household())) {

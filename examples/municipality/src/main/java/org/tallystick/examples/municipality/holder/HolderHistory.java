@@ -5,7 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.tallystick.application.Dossiers.Version;
-import org.tallystick.application.Lists;
+import org.tallystick.application.SqlTables;
 import org.tallystick.application.Operation;
 import org.tallystick.contracts.entitlement.PaymentRecords.Payment;
 import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
@@ -21,18 +21,18 @@ import org.tallystick.examples.municipality.Household;
 import org.tallystick.examples.municipality.Households.Addressee;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.Versions;
-import org.tallystick.examples.municipality.holder.HolderOperations.AccountChange;
-import org.tallystick.examples.municipality.holder.HolderOperations.OwnHistory;
-import org.tallystick.examples.municipality.holder.HolderOperations.OwnPaper;
-import org.tallystick.examples.municipality.holder.HolderOperations.OwnPayment;
+import org.tallystick.examples.municipality.holder.BeneficiaryOperations.AccountChange;
+import org.tallystick.examples.municipality.holder.BeneficiaryOperations.OwnHistory;
+import org.tallystick.examples.municipality.holder.BeneficiaryOperations.OwnPaper;
+import org.tallystick.examples.municipality.holder.BeneficiaryOperations.OwnPayment;
 import org.tallystick.examples.municipality.requests.Complaints;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
-/** What has happened to a parent's rights, and by whose consent. */
-record HolderHistory(Town town, Handsets handsets) {
+/** Builds the history of a parent's entitlements, including how each payment was authorised. */
+record BeneficiaryHistory(Town town, Handsets handsets) {
     private static final int PAGE = 50;
-    private static final int SHOWN_OF_IBAN = 4;
+    private static final int VISIBLE_IBAN_CHARACTERS = 4;
 
     OwnHistory of(Addressee addressee, int page) {
         Operation.require(page >= 0, "OutOfRange");
@@ -55,7 +55,7 @@ record HolderHistory(Town town, Handsets handsets) {
                 handsets.stateOf(addressee).phones().stream().map(Tenure::since).toList());
     }
 
-    private <T> List<T> select(Addressee addressee, String sql, Lists.RowMapper<T> mapper) {
+    private <T> List<T> select(Addressee addressee, String sql, SqlTables.RowMapper<T> mapper) {
         List<AccountId> rights = addressee.rights();
         String marks = String.join(", ", Collections.nCopies(rights.size(), "?"));
         return rights.isEmpty()
@@ -107,7 +107,7 @@ record HolderHistory(Town town, Handsets handsets) {
                 .name();
     }
 
-    /** Each account that a household has had, the newest first. One that was changed back stands twice. */
+    /** Returns the household's account history, newest first. An account that was restored appears twice. */
     static List<AccountChange> accountsOf(Town town, Hash household) {
         List<Version<Household>> versions = town.dossiers().history(household, Household.class);
         List<AccountChange> changes = new ArrayList<>();
@@ -116,14 +116,14 @@ record HolderHistory(Town town, Handsets handsets) {
             Optional<String> before =
                     index + 1 < versions.size() ? ibanOf(versions.get(index + 1).value()) : Optional.empty();
             if (!ibanOf(version.value()).equals(before)) {
-                changes.add(new AccountChange(Versions.countsSince(town, version), ibanEnd(version.value())));
+                changes.add(new AccountChange(Versions.effectiveSince(town, version), ibanEnd(version.value())));
             }
         }
         return changes;
     }
 
     static Optional<String> ibanEnd(Household household) {
-        return ibanOf(household).map(iban -> iban.substring(iban.length() - SHOWN_OF_IBAN));
+        return ibanOf(household).map(iban -> iban.substring(iban.length() - VISIBLE_IBAN_CHARACTERS));
     }
 
     private static Optional<String> ibanOf(Household household) {

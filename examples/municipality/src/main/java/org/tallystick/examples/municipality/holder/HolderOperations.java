@@ -23,36 +23,39 @@ import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
 
 /**
- * What a parent's phone asks of the town. A phone has a recovery code, from which its key to sign in and its key for each right
- * follow. Every write here is harmless to repeat.
+ * Operations for a parent's phone. The phone derives its sign-in key and its per-entitlement keys from a recovery code. All
+ * writes are idempotent.
  */
-public final class HolderOperations {
+public final class BeneficiaryOperations {
     /** The first character of a recovery code. */
     public static final char RECOVERY_KIND = 'R';
 
-    /** Gives a letter to the phone with this key, once. The letter's key asks, and leaves a {@link SealedLetter}. */
+    /** Binds a letter to the phone with this key, once, and stores a {@link SealedLetter}. Called with the letter's key. */
     public record UseLetter(
             AccountId phone, @MaxBytes(SealedLetter.BYTES) Bytes sealedLetter) implements Operation.Write<Void> {}
 
-    /** Has the town send an {@code Activate} of the letter's key for rights that have no card yet. The phone that has the letter asks. */
-    public record LinkRights(@MaxItems(Clerk.MAX_TOGETHER) List<Signed<Instruction>> activations)
+    /** Relays an {@code Activate}, signed with the letter's key, for entitlements without a card. Called by the letter's phone. */
+    public record LinkRights(@MaxItems(Clerk.MAX_BATCH_CALLS) List<Signed<Instruction>> activations)
             implements Operation.Write<Void> {}
 
-    /** Hands the letter on to the phone with this key, which then relays a {@code Move} for each right. The old phone's key asks. */
+    /**
+     * Transfers the letter to the phone with this key, which then relays a {@code Move} per entitlement. Called with the old
+     * phone's key.
+     */
     public record MovePhone(
             AccountId phone, @MaxBytes(SealedLetter.BYTES) Bytes sealedLetter) implements Operation.Write<Void> {}
 
-    /** Has the town send what keys of the caller's rights have signed, all or none. Claims have their own operation. */
-    public record RelayDeeds(@MaxItems(Clerk.MAX_TOGETHER) List<Signed<Instruction>> instructions)
+    /** Atomically relays instructions signed with the caller's entitlement keys. Claims have a separate operation. */
+    public record RelayDeeds(@MaxItems(Clerk.MAX_BATCH_CALLS) List<Signed<Instruction>> instructions)
             implements Operation.Write<Void> {}
 
-    /** Sets or removes the passkey of the phone that asks. */
+    /** Sets or removes the calling phone's passkey. */
     public record SetPasskey(Optional<Passkey> passkey) implements Operation.Write<Void> {}
 
-    /** The sealed recovery code. The passkey's key asks. */
+    /** Returns the encrypted recovery code. Called with the passkey's key. */
     public record SealedRecoveryCode() implements Operation.Read<Bytes> {}
 
-    /** What has become of a letter. Its own key asks, or that of any phone that it has had. */
+    /** Returns a letter's status. Called with the letter's key, or that of any of its current or former phones. */
     public record LetterStanding() implements Operation.Read<CodeStanding> {}
 
     /**
@@ -65,7 +68,7 @@ public final class HolderOperations {
     public record CodeStanding(
             Optional<Instant> used, boolean isOwn, boolean isBlocked, Optional<Bytes> sealedLetter) {}
 
-    /** Blocks the letter and its phone at once, and opens a complaint. The same keys ask as for {@link LetterStanding}. */
+    /** Immediately blocks the letter and its phone, and opens a complaint. Accepts the same keys as {@link LetterStanding}. */
     public record ReportTakeover() implements Operation.Write<Void> {}
 
     /** The members for whom the caller acts, with their rights. */
@@ -120,7 +123,7 @@ public final class HolderOperations {
     /** A page of the caller's payments in shops, the newest first, from 0; with the paper that works, and what has changed. */
     public record MyHistory(int page) implements Operation.Read<OwnHistory> {}
 
-    /** All by which a parent can see that another person has used the family's money. */
+    /** The history that lets a parent detect misuse of the family's money. */
     public record OwnHistory(
             List<OwnPayment> payments,
             boolean hasMore,
@@ -156,5 +159,5 @@ public final class HolderOperations {
     /** The household's bank account from a moment on, by its last four characters; none if it was removed. */
     public record AccountChange(Instant at, Optional<String> ibanEnd) {}
 
-    private HolderOperations() {}
+    private BeneficiaryOperations() {}
 }

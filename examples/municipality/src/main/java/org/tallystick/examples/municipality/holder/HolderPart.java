@@ -8,27 +8,27 @@ import org.tallystick.application.Dossiers.Version;
 import org.tallystick.application.Operation;
 import org.tallystick.examples.municipality.Handset;
 import org.tallystick.examples.municipality.Town;
-import org.tallystick.examples.municipality.holder.HolderOperations.LetterStanding;
-import org.tallystick.examples.municipality.holder.HolderOperations.LinkRights;
-import org.tallystick.examples.municipality.holder.HolderOperations.MovePhone;
-import org.tallystick.examples.municipality.holder.HolderOperations.MyFamily;
-import org.tallystick.examples.municipality.holder.HolderOperations.MyHistory;
-import org.tallystick.examples.municipality.holder.HolderOperations.RelayDeeds;
-import org.tallystick.examples.municipality.holder.HolderOperations.ReportTakeover;
-import org.tallystick.examples.municipality.holder.HolderOperations.SealedRecoveryCode;
-import org.tallystick.examples.municipality.holder.HolderOperations.SetPasskey;
-import org.tallystick.examples.municipality.holder.HolderOperations.UseLetter;
+import org.tallystick.examples.municipality.holder.BeneficiaryOperations.LetterStanding;
+import org.tallystick.examples.municipality.holder.BeneficiaryOperations.LinkRights;
+import org.tallystick.examples.municipality.holder.BeneficiaryOperations.MovePhone;
+import org.tallystick.examples.municipality.holder.BeneficiaryOperations.MyFamily;
+import org.tallystick.examples.municipality.holder.BeneficiaryOperations.MyHistory;
+import org.tallystick.examples.municipality.holder.BeneficiaryOperations.RelayDeeds;
+import org.tallystick.examples.municipality.holder.BeneficiaryOperations.ReportTakeover;
+import org.tallystick.examples.municipality.holder.BeneficiaryOperations.SealedRecoveryCode;
+import org.tallystick.examples.municipality.holder.BeneficiaryOperations.SetPasskey;
+import org.tallystick.examples.municipality.holder.BeneficiaryOperations.UseLetter;
 import org.tallystick.model.Hash;
 
-/** Activation, recovery, and what a parent sees. */
-public final class HolderPart {
-    /** The town pays for each write, so each key has a limit for a minute. */
+/** Installs activation, recovery and the parent's views. */
+public final class BeneficiaryPart {
+    /** Rate limit per key, because each write uses the town's quota. */
     public static final int WRITES_PER_MINUTE = 30;
 
-    /** Codes that fit no letter, of all callers together. A right code does not count, so guessing locks nobody out. */
+    /** Global rate limit for codes that match no letter. Valid codes are not counted, so guessing cannot lock anyone out. */
     private static final int WRONG_CODES_PER_MINUTE = 120;
 
-    private HolderPart() {}
+    private BeneficiaryPart() {}
 
     /** Registers the kind at both nodes, and the operations at the town's. */
     public static void install(Town town, Application.Definition application) {
@@ -42,10 +42,10 @@ public final class HolderPart {
         Handsets handsets = new Handsets(town);
         Activation activation = new Activation(town, handsets);
         Access known = Access.of(key -> handsets.byAnyCode(key).isPresent());
-        application.keepRoomFor(town.holders().or(known));
-        Access codes = known.or(Access.anyone(WRONG_CODES_PER_MINUTE)).eachAtMost(WRITES_PER_MINUTE);
+        application.reserveCapacityFor(town.beneficiaries().or(known));
+        Access codes = known.or(Access.anyone(WRONG_CODES_PER_MINUTE)).rateLimitPerKey(WRITES_PER_MINUTE);
         Access phones =
-                Access.of(key -> town.households().byHandset(key).isPresent()).eachAtMost(WRITES_PER_MINUTE);
+                Access.of(key -> town.households().byHandset(key).isPresent()).rateLimitPerKey(WRITES_PER_MINUTE);
         application.act(UseLetter.class, codes, activation::useLetter);
         application.act(MovePhone.class, codes, activation::move);
         application.act(ReportTakeover.class, codes, (report, request) -> activation.reportTakeover(request));
@@ -57,13 +57,13 @@ public final class HolderPart {
                 SealedRecoveryCode.class,
                 Access.of(key -> activation.sealedCode(key).isPresent()),
                 (asked, request) ->
-                        activation.sealedCode(request.caller()).orElseThrow(() -> Operation.refusal("NotAllowed")));
+                        activation.sealedCode(request.caller()).orElseThrow(() -> Operation.rejection("NotAllowed")));
 
-        HolderViews views = new HolderViews(town, handsets);
-        application.read(MyFamily.class, town.holders(), (asked, request) -> views.family(town.holder(request)));
-        HolderHistory history = new HolderHistory(town, handsets);
+        BeneficiaryViews views = new BeneficiaryViews(town, handsets);
+        application.read(MyFamily.class, town.beneficiaries(), (asked, request) -> views.family(town.beneficiary(request)));
+        BeneficiaryHistory history = new BeneficiaryHistory(town, handsets);
         application.read(
-                MyHistory.class, town.holders(), (asked, request) -> history.of(town.holder(request), asked.page()));
+                MyHistory.class, town.beneficiaries(), (asked, request) -> history.of(town.beneficiary(request), asked.page()));
     }
 
     /** The dossiers that are erased with a household. */

@@ -10,25 +10,25 @@ import org.tallystick.contracts.entitlement.SchemeRecords.Rules;
 import org.tallystick.examples.municipality.Households.Addressee;
 import org.tallystick.examples.municipality.Schemes.SchemeView;
 import org.tallystick.examples.municipality.Town;
-import org.tallystick.examples.municipality.holder.HolderOperations.AccountChange;
-import org.tallystick.examples.municipality.holder.HolderOperations.OwnFamily;
-import org.tallystick.examples.municipality.holder.HolderOperations.OwnMember;
-import org.tallystick.examples.municipality.holder.HolderOperations.OwnRight;
+import org.tallystick.examples.municipality.holder.BeneficiaryOperations.AccountChange;
+import org.tallystick.examples.municipality.holder.BeneficiaryOperations.OwnFamily;
+import org.tallystick.examples.municipality.holder.BeneficiaryOperations.OwnMember;
+import org.tallystick.examples.municipality.holder.BeneficiaryOperations.OwnRight;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 
-/** What a parent has. */
-record HolderViews(Town town, Handsets handsets) {
-    private static final Duration NOTICE_OF_ACCOUNT = Duration.ofDays(90);
+/** Builds a parent's view of the family and its entitlements. */
+record BeneficiaryViews(Town town, Handsets handsets) {
+    private static final Duration ACCOUNT_CHANGE_NOTICE_PERIOD = Duration.ofDays(90);
 
     OwnFamily family(Addressee addressee) {
         List<AccountChange> accounts =
-                HolderHistory.accountsOf(town, addressee.household().id());
+                BeneficiaryHistory.accountsOf(town, addressee.household().id());
         Optional<Instant> changed = accounts.stream()
                 .limit(Math.max(0, accounts.size() - 1))
                 .map(AccountChange::at)
                 .findFirst()
-                .filter(at -> at.plus(NOTICE_OF_ACCOUNT).isAfter(town.kit().now()));
+                .filter(at -> at.plus(ACCOUNT_CHANGE_NOTICE_PERIOD).isAfter(town.kit().now()));
         List<OwnMember> members = addressee.members().stream()
                 .map(member -> new OwnMember(
                         member.name(),
@@ -38,7 +38,7 @@ record HolderViews(Town town, Handsets handsets) {
                 .toList();
         return new OwnFamily(
                 addressee.guardian().name(),
-                HolderHistory.ibanEnd(addressee.household().value()),
+                BeneficiaryHistory.ibanEnd(addressee.household().value()),
                 changed,
                 handsets.stateOf(addressee).passkey().isPresent(),
                 members);
@@ -64,7 +64,7 @@ record HolderViews(Town town, Handsets handsets) {
                     rules.quantity(right.free()),
                     rules.quantity(right.onPaper()),
                     rules.quantity(view.hasEnded() ? Amount.ZERO : awaited(id)),
-                    // A key never returns, so each letter of a right needs its own.
+                    // Keys cannot be reused, so each letter for an entitlement needs a new one.
                     letter.map(known -> id.hash().toHex() + " " + known.order().toHex()),
                     letter.flatMap(Letter::phone));
         });

@@ -1,2 +1,2 @@
-/** What parents and adult holders do on their phones. */
+/** Phone operations for parents and adult beneficiaries. */
 package org.tallystick.examples.municipality.holder;

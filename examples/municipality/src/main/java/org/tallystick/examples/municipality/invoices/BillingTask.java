@@ -16,12 +16,12 @@ import org.tallystick.contracts.agreement.WorkRecords.WrongWorkState;
 import org.tallystick.examples.municipality.Organisation;
 
 /**
- * The service's task that makes the calls which are due for the work of its organisation and its outside suppliers: notices of
- * silence, acceptance by silence, and invoices. It reads one query while nothing is due. For one thread.
+ * Background task that submits the calls due for the work of this organisation and its outside suppliers: notices, acceptance
+ * by silence, and invoices. Costs one query when nothing is due. Not thread-safe.
  */
 final class BillingTask {
-    /** A call that reverts still takes room in a block, as each does while the contract is stopped. */
-    static final Duration PAUSE_AFTER_REVERT = Duration.ofMinutes(1);
+    /** A reverted call still takes block space, and every call reverts while the contract is paused. */
+    static final Duration REVERT_BACKOFF = Duration.ofMinutes(1);
 
     private final Organisation organisation;
     private Instant pausedUntil = Instant.MIN;
@@ -35,14 +35,14 @@ final class BillingTask {
         if (now.isBefore(pausedUntil)) {
             return;
         }
-        List<Errand> errands = organisation.kit().query(new ErrandsOf(organisation.party(), now));
-        if (errands.isEmpty()) {
+        List<Errand> dueCalls = organisation.kit().query(new ErrandsOf(organisation.party(), now));
+        if (dueCalls.isEmpty()) {
             return;
         }
         try {
             // With these reasons a person or another node was first, or the node's clock is ahead of the block's.
             clerk.callEach(
-                    errands,
+                    dueCalls,
                     NothingToBill.class,
                     WrongWorkState.class,
                     TermsAmended.class,
@@ -50,7 +50,7 @@ final class BillingTask {
                     SupplierSuspended.class,
                     NotYetDue.class);
         } catch (RevertedException e) {
-            pausedUntil = now.plus(PAUSE_AFTER_REVERT);
+            pausedUntil = now.plus(REVERT_BACKOFF);
             throw e;
         }
     }

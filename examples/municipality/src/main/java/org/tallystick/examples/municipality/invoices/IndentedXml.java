@@ -9,8 +9,8 @@ import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamWriter;
 
 /**
- * Writes one XML document with StAX, an element a line. The bytes depend on neither the class path, the platform nor the Unicode
- * tables of the JDK. Names are given with their prefix. For one thread.
+ * Deterministic StAX writer for one XML document, one element per line. The output does not depend on the class path, the
+ * platform or the JDK's Unicode tables. Names include their prefix. Not thread-safe.
  */
 final class IndentedXml {
     private final StringWriter text = new StringWriter();

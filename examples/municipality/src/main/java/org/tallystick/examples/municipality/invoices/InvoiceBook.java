@@ -19,7 +19,7 @@ import org.tallystick.examples.municipality.invoices.InvoiceDocument.Dates;
 import org.tallystick.examples.municipality.invoices.InvoiceOperations.InvoiceProgress;
 import org.tallystick.model.Hash;
 
-/** Lists the invoices and credit notes of a party from the projection. Safe for use by several threads; methods block. */
+/** Lists a party's invoices and credit notes from the SQL projection. Thread-safe; methods block. */
 public record InvoiceBook(Organisation organisation) {
     private static final String OF_SIDE = """
             select i.supplier_name, i.year_, i.number, i.client_name, i.agreement, i.version, i.issued, i.pay_by,
@@ -30,7 +30,7 @@ public record InvoiceBook(Organisation organisation) {
             where i.%s = ?""";
 
     /**
-     * The figures of an invoice, as one party sees them. The amounts of a credit note are below zero.
+     * An invoice's amounts, as one party sees them. A credit note's amounts are negative.
      *
      * @param paid of the gross amount: what the creditor says it has got, or what the party says it has paid
      * @param isUnderway whether its payment is ordered, or the debtor says that it has paid
@@ -103,7 +103,7 @@ public record InvoiceBook(Organisation organisation) {
         Party supplier = new Party(row.getString("supplier_name"));
         int credited = row.getInt("credits_number");
         boolean isCreditNote = credited != 0;
-        // An outside supplier gives no word of its own, so it is shown its client's.
+        // An outside supplier reports no payments, so it sees its client's reports.
         String own = supplier.equals(party) && !party.isOutside() ? "supplier_word" : "client_word";
         long received = row.getLong(isCreditNote ? "client_word_paid" : "supplier_word_paid");
         long sent = row.getLong(isCreditNote ? "supplier_word_paid" : "client_word_paid");

@@ -6,7 +6,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * All that an invoice or a credit note says. The page and the XML are two forms of it. It names no worker and no mother.
+ * The content of an invoice or credit note, from which the page and the XML are rendered. Contains no names of workers or
+ * mothers.
  *
  * <p>Amounts are cents and never negative. They are those that the contract has computed; nothing here rounds.
  *

@@ -11,11 +11,11 @@ import org.tallystick.contracts.agreement.WorkRecords.InvoiceId;
 import org.tallystick.examples.municipality.invoices.UblWriter.Profile;
 import org.tallystick.model.Hash;
 
-/** The operations for invoices, for staff and outside suppliers, and their answers. Amounts are cents. */
+/** Invoice operations for staff and outside suppliers, and their responses. Amounts are in cents. */
 public final class InvoiceOperations {
     private InvoiceOperations() {}
 
-    /** How far an invoice is, as the reader's party sees it. */
+    /** An invoice's status for the caller's party. */
     public enum InvoiceProgress {
         /** The contract has made it. */
         ISSUED,
@@ -37,7 +37,7 @@ public final class InvoiceOperations {
     public record ListInvoices(Optional<Integer> year, Optional<Hash> agreement, boolean onlyOverdue)
             implements Operation.Read<InvoiceList> {}
 
-    /** The answer, with the years that can be chosen. */
+    /** The response, with the selectable years. */
     public record InvoiceList(int year, List<Integer> years, List<ListedInvoice> invoices) {}
 
     /**
@@ -84,7 +84,7 @@ public final class InvoiceOperations {
     public record WorkAcceptance(
             Hash work, long amount, Instant approved, Instant accepted, Optional<Instant> silenceSince) {}
 
-    /** Its UBL. */
+    /** Downloads an invoice as UBL. */
     public record DownloadInvoice(InvoiceId invoice, Profile profile) implements Operation.Read<InvoiceFile> {}
 
     /** Its {@linkplain Invoices#proof proof}, for a reader that trusts an epoch; 0 is that of the genesis. */
@@ -96,7 +96,7 @@ public final class InvoiceOperations {
     /** The cut-off of a year; by default that of the last year until the end of March, and then that of this one. */
     public record ShowYearEnd(Optional<Integer> year) implements Operation.Read<YearCutOff> {}
 
-    /** The answer, with the years that can be chosen. */
+    /** The response, with the selectable years. */
     public record YearCutOff(int year, List<Integer> years, List<YearShare> agreements) {}
 
     /**

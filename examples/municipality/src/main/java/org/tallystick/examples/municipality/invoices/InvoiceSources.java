@@ -21,7 +21,7 @@ import org.tallystick.examples.municipality.invoices.InvoiceDocument.References;
 import org.tallystick.examples.municipality.invoices.InvoiceDocument.Tax;
 import org.tallystick.examples.municipality.invoices.InvoiceDocument.Trader;
 
-/** The values from which a document follows. None of them changes once the invoice is made. */
+/** The inputs from which an invoice document is derived. All are immutable once the invoice is issued. */
 record InvoiceSources(
         InvoiceId id,
         String paymentReference,

@@ -21,9 +21,9 @@ import org.tallystick.examples.municipality.invoices.InvoiceOperations.ListInvoi
 import org.tallystick.examples.municipality.invoices.InvoiceOperations.ListedInvoice;
 import org.tallystick.examples.municipality.invoices.InvoiceOperations.WorkAcceptance;
 
-/** What the pages show of a party's invoices. Safe for use by several threads; methods block. */
+/** Builds the UI views of a party's invoices. Thread-safe; methods block. */
 record InvoiceViews(Organisation organisation, Invoices invoices) {
-    InvoiceList list(Party party, ListInvoices asked) {
+    InvoiceList list(Party party, ListInvoices query) {
         List<InvoiceStanding> all = new InvoiceBook(organisation).of(party);
         List<Integer> years = all.stream()
                 .map(each -> each.entry().id().year())
@@ -31,15 +31,15 @@ record InvoiceViews(Organisation organisation, Invoices invoices) {
                 .sorted()
                 .toList();
         int latest = years.isEmpty() ? organisation.today().getYear() : years.get(years.size() - 1);
-        int year = asked.year().orElse(latest);
-        boolean isFiltered = asked.onlyOverdue() || asked.agreement().isPresent();
+        int year = query.year().orElse(latest);
+        boolean isFiltered = query.onlyOverdue() || query.agreement().isPresent();
 
         Map<TermsId, String> titles = new HashMap<>();
         Map<Party, String> names = new HashMap<>();
         List<ListedInvoice> listed = all.stream()
                 .filter(each -> isFiltered || each.entry().id().year() == year)
-                .filter(each -> !asked.onlyOverdue() || each.progress() == InvoiceProgress.OVERDUE)
-                .filter(each -> asked.agreement()
+                .filter(each -> !query.onlyOverdue() || each.progress() == InvoiceProgress.OVERDUE)
+                .filter(each -> query.agreement()
                         .map(each.entry().terms().agreement()::equals)
                         .orElse(true))
                 .map(each -> listed(party, each, titles, names))

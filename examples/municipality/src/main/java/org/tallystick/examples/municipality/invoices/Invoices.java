@@ -22,8 +22,8 @@ import org.tallystick.examples.municipality.parties.PartyDirectory;
 import org.tallystick.model.Bytes;
 
 /**
- * The invoices and credit notes to which this node's organisation is a party. Safe for use by several threads; methods block, and
- * refuse the operation with {@code NoInvoice} for any other id.
+ * Loads the invoices and credit notes to which this organisation is a party. Thread-safe. Methods block, and reject any other
+ * id with {@code NoInvoice}.
  */
 public final class Invoices {
     /** The hexadecimal digits of the code in a {@link #paymentReference}. */
@@ -32,7 +32,7 @@ public final class Invoices {
     private final Organisation organisation;
     private final Agreements agreements;
 
-    /** Does not block. It caches the words of agreements, so a part makes one and keeps it. */
+    /** Does not block. Agreement wordings are cached, so each part should reuse one instance. */
     public Invoices(Organisation organisation) {
         this.organisation = organisation;
         this.agreements = new Agreements(organisation);
@@ -60,7 +60,7 @@ public final class Invoices {
         return id.printed() + "-" + code.toUpperCase(Locale.ROOT);
     }
 
-    /** What the ledger has. */
+    /** Returns the invoice's ledger row. */
     public InvoiceRow get(InvoiceId id) {
         return getFor(organisation.party(), id);
     }
@@ -71,10 +71,10 @@ public final class Invoices {
                 .kit()
                 .query(new InvoiceOf(id))
                 .filter(row -> id.supplier().equals(party) || row.client().equals(party))
-                .orElseThrow(() -> Operation.refusal("NoInvoice"));
+                .orElseThrow(() -> Operation.rejection("NoInvoice"));
     }
 
-    /** All that it says, from the versions of terms and particulars that it names. So it never changes. */
+    /** Returns the invoice's content, built from the versions of terms and particulars that it references, so it never changes. */
     public InvoiceDocument document(InvoiceId id) {
         InvoiceRow row = get(id);
         PartyDirectory parties = agreements.directory();
@@ -89,7 +89,7 @@ public final class Invoices {
                 .document();
     }
 
-    /** Its UBL as Peppol BIS 3. The bytes are the same at both parties' nodes, and for ever. */
+    /** Returns the UBL as Peppol BIS 3. The bytes are identical on both parties' nodes and never change. */
     public byte[] xml(InvoiceId id) {
         return xml(id, Profile.PEPPOL);
     }
@@ -114,7 +114,7 @@ public final class Invoices {
         ContractCodec codec = ledger.state().codec(InvoiceEvidence.class);
         ProofRequest request = ProofRequest.answer(codec.id(), codec.encode(new InvoiceEvidence(id)));
         ProofResult result = ledger.prove(request.since(sinceEpoch)).join();
-        if (result instanceof ProofResult.Made made) {
+        if (result instanceof ProofResult.Created made) {
             return made.proof().toBytes().toArray();
         }
         throw new LedgerBusyException("the node cannot prove invoice " + id.printed() + " now: " + result);

@@ -18,7 +18,7 @@ import org.tallystick.model.Bytes;
 
 /** Bills what is due, and serves invoices as pages, UBL and proofs. */
 public final class InvoicesPart {
-    private static final Duration BILLING_PAUSE = Duration.ofMillis(500);
+    private static final Duration BILLING_INTERVAL = Duration.ofMillis(500);
 
     private InvoicesPart() {}
 
@@ -33,7 +33,7 @@ public final class InvoicesPart {
         application.index("ledger_agreement_dues", "supplier_name", "year_", "number");
         application.index("ledger_agreement_works", "client_name");
         application.index("ledger_agreement_works", "supplier_name");
-        application.every(BILLING_PAUSE, new BillingTask(organisation)::run);
+        application.every(BILLING_INTERVAL, new BillingTask(organisation)::run);
         application.read(
                 ListInvoices.class, readers, (list, request) -> views.list(organisation.partyOf(request), list));
         application.read(

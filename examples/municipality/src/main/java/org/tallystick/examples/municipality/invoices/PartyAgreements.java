@@ -14,7 +14,7 @@ import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.examples.municipality.agreements.Agreements;
 import org.tallystick.model.Hash;
 
-/** Finds the signed agreements of a party, with what a list shows of each. Safe for use by several threads; methods block. */
+/** Looks up summaries of a party's signed agreements. Thread-safe; methods block. */
 public record PartyAgreements(Organisation organisation, Agreements agreements) {
     private static final String VERSIONS = "select agreement, min(version), max(version) from ledger_agreement_versions"
             + " where state = 'SIGNED' and (terms_client_name = ? or terms_supplier_name = ?) group by agreement";

@@ -13,7 +13,7 @@ import org.tallystick.contracts.agreement.WorkRecords.WorkState;
 import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.model.Hash;
 
-/** Adds up the statements and credits of a party in the projection. Safe for use by several threads; methods block. */
+/** Aggregates a party's work statements and credits from the SQL projection. Thread-safe; methods block. */
 public record WorkSums(Organisation organisation) {
     private static final String GROUPS = "entry_agreement, entry_period, state, invoice_year";
     private static final String SUMS = "select " + GROUPS

@@ -25,7 +25,7 @@ import org.tallystick.examples.municipality.invoices.PartyAgreements.PartyAgreem
 import org.tallystick.examples.municipality.invoices.WorkSums.WorkSum;
 import org.tallystick.model.Hash;
 
-/** Divides the work of a year by how far it has come, for the annual accounts. Safe for use by several threads; methods block. */
+/** Breaks down a year's work by status, for the annual accounts. Thread-safe; methods block. */
 record YearCutOffs(Organisation organisation, Agreements agreements) {
     /** Until its end, the accounts of the last year are usually open. */
     private static final Month LAST_CLOSING_MONTH = Month.MARCH;
@@ -78,7 +78,7 @@ record YearCutOffs(Organisation organisation, Agreements agreements) {
                 total(sums, sum -> sum.state() == WorkState.PREPARED));
     }
 
-    /** The term stands still while the contract is stopped, so the last day can lie after that of the terms. */
+    /** The deadline is extended while the contract is paused, so it can be later than the terms specify. */
     private static LocalDate cutOffOf(Kit kit, PartyAgreement agreement, int year) {
         Duration stopped =
                 kit.query(new TimeStopped(kit.now())).minus(agreement.row().stopped());

@@ -27,7 +27,7 @@ import org.tallystick.examples.municipality.letters.PrintRun.Envelope;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
-/** What the letter to a parent says. */
+/** Builds the content of decision letters. */
 record Decisions(Town town) {
     private static final int WEEKS_TO_OBJECT = 6;
 

@@ -16,8 +16,8 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.MaxItems;
 
 /**
- * What officers do with letters. A code is money. The browser that prints makes it, and sends only its account; it works once a
- * colleague has approved; and another officer tells the family by a separate notice that the letter was sent.
+ * Officers' operations on letters. A code gives access to money, so the printing browser generates it and sends only its
+ * account. It works once a colleague approves, and another officer sends the family a separate notice.
  */
 public final class LetterOperations {
     /** Finds the parents whose present rights no letter has announced or opened; of 250 households after a position, from 0. */
@@ -42,14 +42,14 @@ public final class LetterOperations {
     /** The letters to print now, and the runs that the order adopts. */
     public record PreparedLetters(List<DecisionLetter> letters, List<Hash> runs, Draft order) {}
 
-    /** Ends a parent's letter and phone at once. */
+    /** Immediately revokes a parent's letter and phone. */
     public record BlockLetter(Hash household, Parent parent) implements Operation.Write<Void> {}
 
     /** Shows the notices of an approved run to an officer who has not seen its codes. */
     public record OpenNotices(Hash run) implements Operation.Write<List<DecisionLetter>> {}
 
     /**
-     * All that a letter says.
+     * The content of a letter.
      *
      * @param letter its id
      * @param date of the decision, from which the six weeks for objections count
@@ -100,7 +100,7 @@ public final class LetterOperations {
      */
     public record SeenCode(Hash household, Optional<Instant> used, boolean isEarly) {}
 
-    /** What has become of the letters of a household. */
+    /** Returns the status of a household's letters. */
     public record LettersOf(Hash household) implements Operation.Read<List<ParentLetter>> {}
 
     /** One parent's present letter, with the officers who have seen its code. */

@@ -41,15 +41,15 @@ import org.tallystick.examples.municipality.letters.PrintRun.Envelope;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
-/** Prepares the orders to print and to replace letters, and words them for the approver. */
+/** Prepares the orders that print and replace letters, and describes them for the approver. */
 final class LetterOrders {
     private static final Duration RECENT_MOVE = Duration.ofDays(30);
 
     /** Each takes some forty queries, and a request must end well within the gateway's timeout on a busy machine too. */
-    private static final int HOUSEHOLDS_A_REQUEST = 250;
+    private static final int HOUSEHOLDS_PER_REQUEST = 250;
 
     /** With two parents each, and their guards, these fit one step. */
-    private static final int RIGHTS_A_STEP = 8;
+    private static final int RIGHTS_PER_STEP = 8;
 
     /** A letter to print, with the rights that its order opens for the parent's code. */
     private record Mail(Addressee addressee, Envelope envelope, List<IssueLetter> openings) {}
@@ -71,7 +71,7 @@ final class LetterOrders {
     }
 
     DueLetters due(long after) {
-        Page<Household> page = town.dossiers().all(Household.class, after, HOUSEHOLDS_A_REQUEST);
+        Page<Household> page = town.dossiers().all(Household.class, after, HOUSEHOLDS_PER_REQUEST);
         Set<Hash> awaited = town.kit().orders().open(printing).stream()
                 .flatMap(order -> envelopesOf(order).stream())
                 .map(Envelope::decision)
@@ -104,13 +104,13 @@ final class LetterOrders {
     PreparedLetters prepare(PrepareLetters wishes, WriteRequest request) {
         Set<AccountId> named = new HashSet<>();
         List<Mail> mails = new ArrayList<>();
-        for (LetterWish wish : wishes.letters()) {
-            Addressee addressee = decisions.addressee(wish.household(), wish.parent());
-            Operation.require(named.add(addressee.guardian().letter()) && named.add(wish.code()), "AlreadyInUse");
+        for (LetterWish requested : wishes.letters()) {
+            Addressee addressee = decisions.addressee(requested.household(), requested.parent());
+            Operation.require(named.add(addressee.guardian().letter()) && named.add(requested.code()), "AlreadyInUse");
             decisions.envelopeFor(addressee).ifPresent(envelope -> {
                 Optional<AccountId> earlier = printings.codeOf(envelope.letter());
-                AccountId code = earlier.orElse(wish.code());
-                List<IssueLetter> openings = openings(decisions.unopened(addressee, code), wish.parent(), code);
+                AccountId code = earlier.orElse(requested.code());
+                List<IssueLetter> openings = openings(decisions.unopened(addressee, code), requested.parent(), code);
                 mails.add(new Mail(addressee, earlier.isPresent() ? envelope : withCode(envelope, code), openings));
             });
         }
@@ -129,23 +129,23 @@ final class LetterOrders {
     }
 
     /** Every right gets the new letter, also one that has ended, so that no key of the old phone signs in. */
-    PreparedLetters replace(ReplaceLetter wish, WriteRequest request) {
-        Addressee old = decisions.addressee(wish.household(), wish.parent());
+    PreparedLetters replace(ReplaceLetter requested, WriteRequest request) {
+        Addressee old = decisions.addressee(requested.household(), requested.parent());
         Operation.require(!town.households().isBeingErased(old.household()), "BeingErased");
         Operation.require(!decisions.rightsOf(old).isEmpty(), "NoLetters");
         List<Guardian> parents = new ArrayList<>(old.household().value().parents());
         parents.set(
-                wish.parent().ordinal(),
+                requested.parent().ordinal(),
                 Guardian.of(old.guardian().name(), old.guardian().address()));
         Version<Household> draft =
                 request.draft(old.household().revise(old.household().value().withParents(parents)));
-        Addressee next = new Addressee(draft, wish.parent());
+        Addressee next = new Addressee(draft, requested.parent());
         List<AccountId> issued = old.rights().stream()
                 .filter(right -> town.kit().query(new RightOf(right)).isPresent())
                 .toList();
         List<Mail> mails = decisions.envelopeFor(next).stream()
                 .map(envelope ->
-                        new Mail(next, withCode(envelope, wish.code()), openings(issued, wish.parent(), wish.code())))
+                        new Mail(next, withCode(envelope, requested.code()), openings(issued, requested.parent(), requested.code())))
                 .toList();
         return prepareRuns(replacing, Optional.of(town.dossiers().adoption(draft)), mails, request);
     }
@@ -153,7 +153,7 @@ final class LetterOrders {
     private PreparedLetters prepareRuns(OrderKind kind, Optional<Step> first, List<Mail> mails, WriteRequest request) {
         Operation.require(!mails.isEmpty(), "NoLetters");
         Hash printer = request.staff().orElseThrow().person();
-        List<List<Mail>> piles = inParts(mails, PrintRun.MAX_ENVELOPES);
+        List<List<Mail>> piles = inBatches(mails, PrintRun.MAX_ENVELOPES);
         List<Version<PrintRun>> runs = request.draftAll(piles.stream()
                 .map(pile -> Edit.create(
                         new PrintRun(printer, pile.stream().map(Mail::envelope).toList())))
@@ -170,7 +170,7 @@ final class LetterOrders {
         return new PreparedLetters(letters, runs.stream().map(Version::id).toList(), request.prepare(kind, steps));
     }
 
-    /** Both parents of a right stand in one step, so that neither letter counts as a further one. */
+    /** Both parents' letters for an entitlement are issued in one step, so that neither counts as a further letter. */
     private List<Step> openingSteps(Version<PrintRun> run, List<Mail> pile) {
         Map<Hash, List<Mail>> byHousehold = pile.stream()
                 .collect(Collectors.groupingBy(
@@ -183,7 +183,7 @@ final class LetterOrders {
             Map<AccountId, List<IssueLetter>> byRight = mails.stream()
                     .flatMap(mail -> mail.openings().stream())
                     .collect(Collectors.groupingBy(IssueLetter::right, LinkedHashMap::new, Collectors.toList()));
-            for (List<List<IssueLetter>> part : inParts(List.copyOf(byRight.values()), RIGHTS_A_STEP)) {
+            for (List<List<IssueLetter>> part : inBatches(List.copyOf(byRight.values()), RIGHTS_PER_STEP)) {
                 steps.add(guards.and(
                         new Step(part.stream().<Call<?>>flatMap(List::stream).toList())));
             }
@@ -191,7 +191,7 @@ final class LetterOrders {
         return steps;
     }
 
-    private static <T> List<List<T>> inParts(List<T> all, int size) {
+    private static <T> List<List<T>> inBatches(List<T> all, int size) {
         return IntStream.iterate(0, from -> from < all.size(), from -> from + size)
                 .mapToObj(from -> all.subList(from, Math.min(all.size(), from + size)))
                 .toList();

@@ -15,7 +15,7 @@ import org.tallystick.examples.municipality.letters.LetterOperations.ParentLette
 import org.tallystick.examples.municipality.letters.PrintRun.Notices;
 import org.tallystick.model.Hash;
 
-/** Shows notices, and what has become of letters. Who sends the notices is filed first. */
+/** Serves notices and letter status. The officer who sends the notices is recorded first. */
 record PrintRoom(Town town, Decisions decisions, Printings printings) {
     List<DecisionLetter> openNotices(OpenNotices open, WriteRequest request) {
         Hash officer = request.staff().orElseThrow().person();

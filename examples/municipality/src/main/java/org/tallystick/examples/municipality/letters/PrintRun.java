@@ -14,7 +14,7 @@ import org.tallystick.model.Hash;
  * @param printer the pseudonym of the one officer who has seen the codes
  */
 public record PrintRun(Hash printer, List<Envelope> envelopes) {
-    /** The most that fit a dossier. */
+    /** Maximum that fits in a dossier. */
     static final int MAX_ENVELOPES = 80;
 
     static final Index<PrintRun> BY_LETTER = Index.of(
@@ -50,10 +50,10 @@ public record PrintRun(Hash printer, List<Envelope> envelopes) {
      */
     public record Envelope(Hash household, AccountId letter, Hash decision, Optional<AccountId> code) {}
 
-    /** That another officer has printed the notices that the letters of a run were sent. The auditor reads it. */
+    /** Records for the auditor that another officer printed the notices for a run. */
     public record Notices(Hash notifier) {}
 
-    /** That a code has been used, filed for the auditor. */
+    /** Records for the auditor that a code was used. */
     public record LetterUse(Instant at) {}
 
     List<Envelope> withCodes() {

@@ -25,9 +25,9 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
-/** Who has seen which codes, and when they were used. Works at the auditor's node too. Safe for use by several threads. */
+/** Audit trail of who has seen which codes, and when they were used. Also works on the auditor's node. Thread-safe. */
 public record Printings(Town town) {
-    private static final Duration FASTEST_POST = Duration.ofHours(12);
+    private static final Duration MIN_DELIVERY_TIME = Duration.ofHours(12);
     private static final int PAGE = 20;
 
     /** The officer who has seen the code of a letter, if it has one. */
@@ -57,7 +57,7 @@ public record Printings(Town town) {
         return town.dossiers().lookup(index, value).stream().flatMap(run -> run.value().withCodes().stream());
     }
 
-    /** Files for the auditor that a letter's code is being used. Harmless to repeat. */
+    /** Records for the auditor that a letter's code is being used. Idempotent. */
     public void noteUse(AccountId letter, Clerk clerk) {
         if (useOf(letter).isEmpty()) {
             clerk.file(Edit.create(idOfUse(letter), new LetterUse(town.kit().now())));
@@ -118,7 +118,7 @@ public record Printings(Town town) {
         return new SeenCode(
                 envelope.household(),
                 used,
-                used.filter(printed.plus(FASTEST_POST)::isAfter).isPresent());
+                used.filter(printed.plus(MIN_DELIVERY_TIME)::isAfter).isPresent());
     }
 
     private Optional<Instant> useOf(AccountId letter) {

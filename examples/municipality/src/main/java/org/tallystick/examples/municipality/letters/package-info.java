@@ -1,2 +1,2 @@
-/** The letters that tell a decision and give access to it. */
+/** Decision letters and their activation codes. */
 package org.tallystick.examples.municipality.letters;

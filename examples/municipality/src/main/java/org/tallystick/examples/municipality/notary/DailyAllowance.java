@@ -5,28 +5,25 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Counts up to a number each day, of which one origin gets a part of what is left. A restart begins the count again. Safe for use by
- * several threads.
- */
-final class DailyAllowance {
+/** Daily quota in which each origin gets a fair share of the remainder. A restart resets it. Thread-safe. */
+final class NotaryDailyQuota {
     /** Every origin gets this many while any are left. */
-    private static final int MIN_OF_AN_ORIGIN = 5;
+    private static final int MIN_PER_ORIGIN = 5;
 
     /** Beyond that it gets what is left, divided by this. */
-    private static final int PARTS = 8;
+    private static final int FAIR_SHARE_DIVISOR = 8;
 
     private final int perDay;
     private final Map<String, Integer> usedByName = new HashMap<>(); // of the origins that have counted today
     private LocalDate day = LocalDate.MIN;
     private int used;
 
-    DailyAllowance(int perDay) {
+    NotaryDailyQuota(int perDay) {
         this.perDay = perDay;
     }
 
-    /** Counts one, unless none is left for the origin; returns whether one was. */
-    synchronized boolean take(LocalDate today, List<String> origin) {
+    /** Consumes one unit if the origin has quota left, and returns whether it did. */
+    synchronized boolean tryAcquire(LocalDate today, List<String> origin) {
         if (today.isAfter(day)) {
             day = today;
             used = 0;
@@ -36,7 +33,7 @@ final class DailyAllowance {
                 .mapToInt(name -> usedByName.getOrDefault(name, 0))
                 .average()
                 .orElseThrow();
-        if (used == perDay || (ofOrigin >= MIN_OF_AN_ORIGIN && PARTS * ofOrigin >= perDay - used)) {
+        if (used == perDay || (ofOrigin >= MIN_PER_ORIGIN && FAIR_SHARE_DIVISOR * ofOrigin >= perDay - used)) {
             return false;
         }
         origin.forEach(name -> usedByName.merge(name, 1, Integer::sum));
@@ -44,7 +41,7 @@ final class DailyAllowance {
         return true;
     }
 
-    synchronized boolean isUsedUp(LocalDate today) {
+    synchronized boolean isExhausted(LocalDate today) {
         return used == perDay && !today.isAfter(day);
     }
 }

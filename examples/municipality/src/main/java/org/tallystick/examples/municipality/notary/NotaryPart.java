@@ -32,12 +32,12 @@ import org.tallystick.node.NodeApplication.Option;
 import org.tallystick.node.NodeApplication.Values;
 
 /**
- * The notary: the service relays roots for any visitor, and hands out the ledger's proofs. It sees no name, hash or salt of a
- * file, and stores nothing. Entries stay in the state for good and the town pays for them, so a day has a limit.
+ * Installs the notary, which relays roots for any client and serves ledger proofs. The service sees no file name, hash or salt,
+ * and stores nothing. Entries stay in the state permanently at the town's expense, so there is a daily limit.
  */
 public final class NotaryPart {
-    /** The most roots that the service sends in a day. */
-    static final int ROOTS_A_DAY = 2_000;
+    /** Maximum roots relayed per day. */
+    static final int MAX_ROOTS_PER_DAY = 2_000;
 
     private static final Pattern CERTIFICATE =
             Pattern.compile("-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----");
@@ -46,40 +46,40 @@ public final class NotaryPart {
     public static final Option AUTHORITIES = new Option(
             "notary.authorities", "", "A PEM file with the root certificates of the time-stamping authorities");
 
-    /** Asks for the content of {@link #AUTHORITIES}; empty without the setting. */
+    /** Returns the content of {@link #AUTHORITIES}; empty if it is not set. */
     public record NotaryAuthorities() implements Operation.Read<String> {}
 
-    /** Records a root without a signer. Harmless to repeat. */
+    /** Records a root without a signer. Idempotent. */
     public record RecordRoot(Hash root) implements Operation.Write<Notarization> {}
 
-    /** Records a root with its owner's signature. Harmless to repeat. */
+    /** Records a root with its owner's signature. Idempotent. */
     public record RecordSignedRoot(Signed<Ownership> signed) implements Operation.Write<Notarization> {}
 
-    /** Asks for the ledger's proof of an entry, as of the last block. */
+    /** Returns the ledger proof of an entry, as of the latest block. */
     public record ProveRoot(Hash root, Optional<AccountId> signer) implements Operation.Read<Bytes> {}
 
     private final Organisation organisation;
     private final Kit kit;
-    private final DailyAllowance allowance;
+    private final NotaryDailyQuota quota;
 
-    private NotaryPart(Organisation organisation, int rootsADay) {
+    private NotaryPart(Organisation organisation, int rootsPerDay) {
         this.organisation = organisation;
         this.kit = organisation.kit();
-        this.allowance = new DailyAllowance(rootsADay);
+        this.quota = new NotaryDailyQuota(rootsPerDay);
     }
 
     /** Registers the operations of this package. */
     public static void install(Organisation organisation, Definition application) {
-        install(organisation, application, ROOTS_A_DAY);
+        install(organisation, application, MAX_ROOTS_PER_DAY);
     }
 
-    static void install(Organisation organisation, Definition application, int rootsADay) {
-        NotaryPart part = new NotaryPart(organisation, rootsADay);
+    static void install(Organisation organisation, Definition application, int rootsPerDay) {
+        NotaryPart part = new NotaryPart(organisation, rootsPerDay);
         application.write(RecordRoot.class, Access.ANYONE, part::record);
         application.write(RecordSignedRoot.class, Access.ANYONE, part::recordSigned);
-        application.read(ProveRoot.class, Access.ANYONE, (asked, request) -> part.prove(asked));
+        application.read(ProveRoot.class, Access.ANYONE, (operation, request) -> part.prove(operation));
         String authorities = authorities(application.setup().values());
-        application.read(NotaryAuthorities.class, Access.of(caller -> true), (asked, request) -> authorities);
+        application.read(NotaryAuthorities.class, Access.of(caller -> true), (operation, request) -> authorities);
         application.warnings(part::warnings);
     }
 
@@ -94,40 +94,40 @@ public final class NotaryPart {
                     .results()
                     .map(MatchResult::group)
                     .collect(Collectors.joining("\n"));
-            WitnessTrust.NONE.withAuthorities(certificates); // throws without a certificate, or for a damaged one
+            WitnessTrust.NONE.withAuthorities(certificates); // throws if there is no certificate, or a corrupt one
             return certificates;
         } catch (IOException | IllegalArgumentException e) {
             throw values.wrong(AUTHORITIES.key(), "it must be a file with certificates in PEM: " + e.getMessage());
         }
     }
 
-    private Notarization record(RecordRoot asked, WriteRequest request) {
-        return entry(asked.root(), Optional.empty()).orElseGet(() -> send(new Notary.Notarize(asked.root()), request));
+    private Notarization record(RecordRoot operation, WriteRequest request) {
+        return entry(operation.root(), Optional.empty()).orElseGet(() -> send(new Notary.Notarize(operation.root()), request));
     }
 
     /** Checks first what the contract would revert, since a reverted call costs the town too. */
-    private Notarization recordSigned(RecordSignedRoot asked, WriteRequest request) {
-        require(kit.isSigned(asked.signed(), Notary.NotarizeSigned.class), "WrongSignature");
-        Ownership ownership = asked.signed().statement();
-        Optional<AccountId> signer = Optional.of(asked.signed().signer());
+    private Notarization recordSigned(RecordSignedRoot operation, WriteRequest request) {
+        require(kit.isSigned(operation.signed(), Notary.NotarizeSigned.class), "WrongSignature");
+        Ownership ownership = operation.signed().statement();
+        Optional<AccountId> signer = Optional.of(operation.signed().signer());
         Optional<Notarization> known = entry(ownership.root(), signer);
         if (known.isPresent()) {
             require(known.get().follows().equals(ownership.follows()), "RecordedOtherwise");
             return known.get();
         }
         ownership.follows().ifPresent(earlier -> require(entry(earlier, signer).isPresent(), "NoEarlierVersion"));
-        return send(new Notary.NotarizeSigned(asked.signed()), request);
+        return send(new Notary.NotarizeSigned(operation.signed()), request);
     }
 
     private Notarization send(Call<Notarization> call, WriteRequest request) {
-        require(allowance.take(organisation.today(), request.origin()), "NotaryFullToday");
+        require(quota.tryAcquire(organisation.today(), request.origin()), "NotaryFullToday");
         return request.call(call);
     }
 
-    private Bytes prove(ProveRoot asked) {
-        require(entry(asked.root(), asked.signer()).isPresent(), "NotNotarized");
+    private Bytes prove(ProveRoot operation) {
+        require(entry(operation.root(), operation.signer()).isPresent(), "NotNotarized");
         return kit.ledger()
-                .prove(NotaryProof.requestFor(new SignedRoot(asked.root(), asked.signer())))
+                .prove(NotaryProof.requestFor(new SignedRoot(operation.root(), operation.signer())))
                 .join()
                 .resultOrThrow()
                 .toBytes();
@@ -138,9 +138,9 @@ public final class NotaryPart {
     }
 
     private List<String> warnings() {
-        return allowance.isUsedUp(organisation.today())
+        return quota.isExhausted(organisation.today())
                 ? List.of(
-                        "the notary has reached its limit for today, and turns visitors away; look for a flood at the proxy")
+                        "the notary has reached its limit for today, and is rejecting requests; look for a flood at the proxy")
                 : List.of();
     }
 }

@@ -27,10 +27,10 @@ import org.tallystick.examples.municipality.overview.OverviewOperations.WaitingC
 import org.tallystick.model.Hash;
 
 /**
- * Finds what waits for those who bind a party: orders, terms, nettings, the budget and overdue invoices. What
- * an open order already does is left out, since it then waits for that order's approver. For one request.
+ * Collects pending tasks for a party's signatories: orders, terms, nettings, the budget and overdue invoices. Omits tasks
+ * already covered by an open order, as those await its approver. Request-scoped.
  */
-record OfficeChores(Organisation organisation, Agreements agreements, Viewer viewer, Portfolio portfolio) {
+record PendingOfficeTasks(Organisation organisation, Agreements agreements, Viewer viewer, Portfolio portfolio) {
     private static final String OPEN_ORDERS = "select id from ledger_approvals_orders"
             + " where state in ('PREPARED', 'APPROVED') and office_scope = ? and office_approver_role = ? and expires_at > ?";
     private static final String NETTINGS = "select id from ledger_agreement_settlements"
@@ -56,16 +56,16 @@ record OfficeChores(Organisation organisation, Agreements agreements, Viewer vie
         if (!viewer.signsTerms()) {
             return List.of();
         }
-        List<WaitingChore> chores = new ArrayList<>(terms(orders));
+        List<WaitingChore> tasks = new ArrayList<>(terms(orders));
         overdue(ChoreKind.CHASE_OVERDUE, entry -> entry.id().supplier().equals(viewer.party()))
-                .ifPresent(chores::add);
+                .ifPresent(tasks::add);
         if (viewer.isBudgetHolder()) {
-            chores.addAll(approvals(orders));
-            chores.addAll(nettings(orders));
-            budget(orders).ifPresent(chores::add);
-            unpaid(orders).ifPresent(chores::add);
+            tasks.addAll(approvals(orders));
+            tasks.addAll(nettings(orders));
+            budget(orders).ifPresent(tasks::add);
+            unpaid(orders).ifPresent(tasks::add);
         }
-        return chores;
+        return tasks;
     }
 
     private static <C extends Call<?>> Stream<C> calls(List<Content> orders, Class<C> type) {

@@ -9,7 +9,7 @@ import org.tallystick.contracts.agreement.TermsRecords.AgreementPhase;
 import org.tallystick.contracts.agreement.TermsRecords.YearBudget;
 import org.tallystick.model.Hash;
 
-/** The operation behind the start screen of staff and outside suppliers, and its answer. Amounts are cents. */
+/** The operation for the home screen of staff and outside suppliers, and its response. Amounts are in cents. */
 public final class OverviewOperations {
     private OverviewOperations() {}
 
@@ -17,7 +17,7 @@ public final class OverviewOperations {
     public record ShowOverview(Optional<Integer> year) implements Operation.Read<Overview> {}
 
     /**
-     * The answer.
+     * The response.
      *
      * @param years that can be chosen
      * @param budget of the caller's party as a client
@@ -87,9 +87,9 @@ public final class OverviewOperations {
      */
     public record NextStep(StartingStep step, boolean isYours, Optional<Hash> order) {}
 
-    /** What can wait for a person, the most urgent first. */
+    /** Kinds of pending task, most urgent first. */
     public enum ChoreKind {
-        /** Silence accepts these statements after the day. */
+        /** These work statements are accepted by silence after the given day. */
         ANSWER_NOTICE,
         /** The financial system has refused entries. */
         REFUSED_ENTRIES,
@@ -126,7 +126,7 @@ public final class OverviewOperations {
     }
 
     /**
-     * Things of one kind that wait for the caller.
+     * The caller's pending tasks of one kind.
      *
      * @param subject the id of the agreement or the order, if they belong to one
      * @param title that of the agreement, the kind of the order, or the other party's name; may be empty

@@ -5,7 +5,7 @@ import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.examples.municipality.agreements.Agreements;
 import org.tallystick.examples.municipality.overview.OverviewOperations.ShowOverview;
 
-/** The one screen that says how each agreement stands, and what waits for its reader. */
+/** Installs the overview of agreement status and pending tasks. */
 public final class OverviewPart {
     private OverviewPart() {}
 

@@ -37,17 +37,17 @@ record Overviews(Organisation organisation, Agreements agreements) {
         List<Integer> years = portfolio.years(today);
         int year = chosen.filter(years::contains).orElse(today.getYear());
         BookProgress books = organisation.kit().query(new BooksOf(viewer.party()));
-        List<Content> orders = viewer.isBudgetHolder() ? OfficeChores.openOrders(organisation) : List.of();
+        List<Content> orders = viewer.isBudgetHolder() ? PendingOfficeTasks.openOrders(organisation) : List.of();
         List<WaitingChore> waiting = Stream.of(
-                        new WorkChores(portfolio, today).of(new WaitingWork(organisation).of(request)),
-                        new OfficeChores(organisation, agreements, viewer, portfolio).all(orders),
-                        viewer.keepsBooks() ? choresOf(books) : List.<WaitingChore>of())
+                        new PendingWorkTasks(portfolio, today).of(new WaitingWork(organisation).of(request)),
+                        new PendingOfficeTasks(organisation, agreements, viewer, portfolio).all(orders),
+                        viewer.keepsBooks() ? tasksOf(books) : List.<WaitingChore>of())
                 .flatMap(List::stream)
                 .sorted(Comparator.comparing(WaitingChore::kind)
-                        .thenComparing(chore -> chore.day().orElse(LocalDate.MAX))
+                        .thenComparing(task -> task.day().orElse(LocalDate.MAX))
                         .thenComparing(WaitingChore::title)
                         .thenComparing(
-                                chore -> chore.period().map(YearMonth::toString).orElse("")))
+                                task -> task.period().map(YearMonth::toString).orElse("")))
                 .toList();
         return new Overview(
                 today,
@@ -60,13 +60,13 @@ record Overviews(Organisation organisation, Agreements agreements) {
                 nextStep(viewer, portfolio, orders));
     }
 
-    private List<WaitingChore> choresOf(BookProgress books) {
+    private List<WaitingChore> tasksOf(BookProgress books) {
         BooksBacklog backlog = BooksBacklog.of(organisation);
         return Stream.of(
                         WaitingChore.of(ChoreKind.REFUSED_ENTRIES, (int) books.aside(), 0),
                         WaitingChore.of(ChoreKind.FETCH_TRANSFERS, backlog.transfers(), backlog.cents()),
                         WaitingChore.of(ChoreKind.CLEAR_DISCREPANCIES, backlog.discrepancies(), 0))
-                .filter(chore -> chore.count() > 0)
+                .filter(task -> task.count() > 0)
                 .toList();
     }
 

@@ -17,20 +17,20 @@ import org.tallystick.examples.municipality.overview.OverviewOperations.WaitingC
 import org.tallystick.examples.municipality.statements.WorkViews.WorkTask;
 import org.tallystick.model.Hash;
 
-/** Names the statements and credits that wait for a person, and the periods that lack one. For one request. */
-record WorkChores(Portfolio portfolio, LocalDate today) {
+/** Lists the work statements and credits awaiting a person, and the periods without a work statement. Request-scoped. */
+record PendingWorkTasks(Portfolio portfolio, LocalDate today) {
     List<WaitingChore> of(List<WorkTask> tasks) {
         Map<Hash, String> titles =
                 portfolio.agreements().stream().collect(Collectors.toMap(PartyAgreement::id, PartyAgreement::title));
         Stream<WaitingChore> stated =
-                tasks.stream().map(task -> chore(task, titles.getOrDefault(task.agreement(), "")));
+                tasks.stream().map(task -> toPendingTask(task, titles.getOrDefault(task.agreement(), "")));
         Stream<WaitingChore> missing =
                 portfolio.agreements().stream().flatMap(agreement -> unstated(agreement).stream());
         return Stream.concat(stated, missing).toList();
     }
 
     /** The last day is the last whole one: on the next, silence accepts at the hour of the notice. */
-    private static WaitingChore chore(WorkTask task, String title) {
+    private static WaitingChore toPendingTask(WorkTask task, String title) {
         return new WaitingChore(
                 kindOf(task),
                 Optional.of(task.agreement()),
@@ -54,7 +54,7 @@ record WorkChores(Portfolio portfolio, LocalDate today) {
         };
     }
 
-    /** Reminds of the period that has just ended. Milestones and care have no rhythm. */
+    /** Reminds of the period that has just ended. Milestones and care are not periodic. */
     private Optional<WaitingChore> unstated(PartyAgreement agreement) {
         AgreementTerms terms = agreement.terms();
         AgreementRow row = agreement.row();

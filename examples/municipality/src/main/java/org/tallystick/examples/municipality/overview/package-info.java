@@ -1,2 +1,2 @@
-/** What is agreed, done, billed and paid, and what waits. */
+/** The overview of agreed, completed, billed and paid work, and of pending tasks. */
 package org.tallystick.examples.municipality.overview;

@@ -25,7 +25,7 @@ import org.tallystick.examples.municipality.Offer;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.model.AccountId;
 
-/** Words the orders for paper for approver and auditor. Only the town's node can name the holder. */
+/** Describes card and coupon orders for the approver and auditor. Only the town's node can name the beneficiary. */
 final class PaperNotes {
     private final Town town;
     private final PaperRegister register;
@@ -42,7 +42,7 @@ final class PaperNotes {
                         PaperRegister.PaperLoad::right,
                         LinkedHashMap::new,
                         Collectors.summingLong(load -> load.amount().units().units())));
-        unitsByRight.keySet().stream().limit(1).forEach(right -> holderOf(right).ifPresent(notes::add));
+        unitsByRight.keySet().stream().limit(1).forEach(right -> beneficiaryOf(right).ifPresent(notes::add));
         unitsByRight.forEach((right, units) -> notes.addAll(ofLoad(order.summary(), right, units)));
         if (!order.calls(IssueCoupon.class).isEmpty()) {
             notes.add(Note.of("paper.couponsAreCash"));
@@ -89,11 +89,11 @@ final class PaperNotes {
                 register.shopName(sale.payee()),
                 "day",
                 sale.day().toString());
-        return Stream.concat(holderOf(sale.right()).stream(), Stream.of(reversal))
+        return Stream.concat(beneficiaryOf(sale.right()).stream(), Stream.of(reversal))
                 .toList();
     }
 
-    private Optional<Note> holderOf(AccountId right) {
+    private Optional<Note> beneficiaryOf(AccountId right) {
         return Optional.of(right)
                 .filter(any -> town.isOperator())
                 .flatMap(town.households()::byRight)

@@ -19,7 +19,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
 
-/** What officers, tills and parents can ask about coupons and PIN cards. {@code docs/paper.md} explains who may do what. */
+/** Coupon and PIN card operations for officers, points of sale and parents. See {@code docs/paper.md} for permissions. */
 public final class PaperOperations {
     /** The first character of a coupon's code. Its key is that of the code, without a purpose. */
     public static final char COUPON_KIND = 'B';
@@ -27,16 +27,16 @@ public final class PaperOperations {
     /** The first character of a PIN card's code. It has a key for each right, with the name of the scheme as purpose. */
     public static final char CARD_KIND = 'P';
 
-    /** For how long an order for paper can be approved. A key's {@link Possession} must last as long. */
-    public static final Duration ORDER_TERM = Duration.ofDays(14);
+    /** How long a card or coupon order can await approval. A key's {@link Possession} must be valid as long. */
+    public static final Duration ORDER_LIFETIME = Duration.ofDays(14);
 
     private PaperOperations() {}
 
-    /** Prepares coupons of one value on one right. The server gets the keys' word, and not the codes. */
+    /** Prepares coupons of one value for one entitlement. The server receives proofs of possession, never the codes. */
     public record IssueCoupons(@MaxItems(20) List<Signed<Possession>> keys, Quantity value)
             implements Operation.Write<Draft> {}
 
-    /** What a PIN card holds of one right, and the most that it pays of that on a day. */
+    /** A PIN card's balance and daily limit for one entitlement. */
     public record CardShare(Signed<Possession> key, Quantity value, Quantity daily) {}
 
     /** Prepares a PIN card for some rights of one person. The person's earlier card is blocked with its approval. */
@@ -45,10 +45,10 @@ public final class PaperOperations {
     /** Prepares more credit for one key of a PIN card. */
     public record TopUpCard(AccountId card, Quantity amount) implements Operation.Write<Draft> {}
 
-    /** Blocks coupons, and PIN cards with all their keys, at once and for good. For an officer, or the family's phone. */
+    /** Immediately and permanently blocks coupons, and PIN cards with all their keys. For an officer or the family's phone. */
     public record BlockPaper(@MaxItems(100) List<AccountId> cards) implements Operation.Write<Void> {}
 
-    /** Prepares that a shop gives back what a coupon has paid. The credit returns to the right, not to the coupon. */
+    /** Prepares an order that reverses a coupon payment. The credit returns to the entitlement, not to the coupon. */
     public record ReverseCoupon(AccountId coupon) implements Operation.Write<Draft> {}
 
     /** For an officer: the working PIN cards whose letter nobody has printed. */
@@ -86,7 +86,7 @@ public final class PaperOperations {
         }
     }
 
-    /** How far a coupon or a key of a PIN card is. */
+    /** The status of a coupon or PIN card key. */
     public enum PaperStanding {
         /** It can pay. */
         WORKS,

@@ -43,8 +43,8 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 
 /**
- * Prepares the orders for paper, and blocks it. The contract keeps paper within what is free; the checks here only spare a
- * colleague an order that would fail, and a family paper that would never work.
+ * Prepares card and coupon orders, and blocks cards and coupons. The contract enforces the available balance; the checks here
+ * only avoid orders that would fail and printouts that would never work.
  */
 final class PaperOrders {
     private final Town town;
@@ -64,32 +64,32 @@ final class PaperOrders {
     }
 
     private static OrderKind kind(String name, Town town) {
-        return Town.orderKind(name).openFor(PaperOperations.ORDER_TERM).notes(new PaperNotes(town)::of);
+        return Town.orderKind(name).openFor(PaperOperations.ORDER_LIFETIME).notes(new PaperNotes(town)::of);
     }
 
     List<OrderKind> kinds() {
         return List.of(coupons, cards, topUps, reversals);
     }
 
-    Draft issueCoupons(IssueCoupons wish, WriteRequest request) {
-        Operation.require(!wish.keys().isEmpty(), "NothingToDo");
-        requireFresh(wish.keys(), Medium.COUPON);
-        AccountId right = wish.keys().get(0).statement().right();
+    Draft issueCoupons(IssueCoupons operation, WriteRequest request) {
+        Operation.require(!operation.keys().isEmpty(), "NothingToDo");
+        requireFresh(operation.keys(), Medium.COUPON);
+        AccountId right = operation.keys().get(0).statement().right();
         Operation.require(
-                wish.keys().stream().allMatch(key -> key.statement().right().equals(right)), "BadPaperKey");
-        requireFree(right, centsOf(right, wish.value()) * wish.keys().size(), 0);
+                operation.keys().stream().allMatch(key -> key.statement().right().equals(right)), "BadPaperKey");
+        requireFree(right, centsOf(right, operation.value()) * operation.keys().size(), 0);
         List<Call<?>> calls = new ArrayList<>();
-        wish.keys().forEach(key -> calls.add(new IssueCoupon(key, wish.value())));
+        operation.keys().forEach(key -> calls.add(new IssueCoupon(key, operation.value())));
         return request.prepare(coupons, new Step(calls));
     }
 
-    Draft issueCard(IssuePinCard wish, WriteRequest request) {
-        Operation.require(!wish.shares().isEmpty(), "NothingToDo");
-        requireFresh(wish.shares().stream().map(CardShare::key).toList(), Medium.CARD);
-        List<AccountId> rights = wish.shares().stream()
+    Draft issueCard(IssuePinCard operation, WriteRequest request) {
+        Operation.require(!operation.shares().isEmpty(), "NothingToDo");
+        requireFresh(operation.shares().stream().map(CardShare::key).toList(), Medium.CARD);
+        List<AccountId> rights = operation.shares().stream()
                 .map(share -> share.key().statement().right())
                 .toList();
-        Beneficiary whose = town.households().byRight(rights.get(0)).orElseThrow(() -> Operation.refusal("NoRight"));
+        Beneficiary whose = town.households().byRight(rights.get(0)).orElseThrow(() -> Operation.rejection("NoRight"));
         Operation.require(
                 whose.member().rights().containsAll(rights)
                         && Set.copyOf(rights).size() == rights.size(),
@@ -98,7 +98,7 @@ final class PaperOrders {
         Map<AccountId, Card> earlier = register.workingPinCards(whose.member().rights());
         List<Call<?>> calls = new ArrayList<>();
         earlier.keySet().forEach(card -> calls.add(new BlockCard(card)));
-        for (CardShare share : wish.shares()) {
+        for (CardShare share : operation.shares()) {
             AccountId right = share.key().statement().right();
             long freed = earlier.values().stream()
                     .filter(card -> card.right().equals(right))
@@ -106,7 +106,7 @@ final class PaperOrders {
                     .sum();
             centsOf(right, share.daily());
             requireFree(right, centsOf(right, share.value()), freed);
-            calls.add(new IssueCard(share.key(), share.value(), share.daily(), new PinDesk(town).account()));
+            calls.add(new IssueCard(share.key(), share.value(), share.daily(), new PinService(town).account()));
         }
         return request.prepare(cards, new Step(calls));
     }
@@ -119,28 +119,28 @@ final class PaperOrders {
         Operation.require(!isAwaited, "CardAwaited");
     }
 
-    Draft topUp(TopUpCard wish, WriteRequest request) {
-        Card card = register.card(wish.card());
+    Draft topUp(TopUpCard operation, WriteRequest request) {
+        Card card = register.card(operation.card());
         Operation.require(card.isActive() && card.medium() == Medium.CARD, "NoWorkingCard");
-        requireFree(card.right(), centsOf(card.right(), wish.amount()), 0);
-        return request.prepare(topUps, Step.of(new TopUp(wish.card(), wish.amount())));
+        requireFree(card.right(), centsOf(card.right(), operation.amount()), 0);
+        return request.prepare(topUps, Step.of(new TopUp(operation.card(), operation.amount())));
     }
 
-    Draft reverse(ReverseCoupon wish, WriteRequest request) {
-        Card coupon = register.card(wish.coupon());
+    Draft reverse(ReverseCoupon operation, WriteRequest request) {
+        Card coupon = register.card(operation.coupon());
         Operation.require(coupon.state() == CardState.SPENT, "NothingToReverse");
-        PaymentId id = register.lastPayments(wish.coupon()).get(0);
+        PaymentId id = register.lastPayments(operation.coupon()).get(0);
         Payment payment = town.kit().query(new PaymentOf(id)).orElseThrow();
         Amount rest = payment.sale().amount().minus(payment.refunded());
         Operation.require(!rest.isZero(), "NothingToReverse");
         return request.prepare(reversals, Step.of(new Refund(id, register.quantity(coupon.right(), rest))));
     }
 
-    void block(BlockPaper wish, WriteRequest request) {
+    void block(BlockPaper operation, WriteRequest request) {
         boolean isOfficer = Town.OFFICERS.accepts(town.kit(), request.caller());
-        List<AccountId> own = isOfficer ? List.of() : town.holder(request).rights();
+        List<AccountId> own = isOfficer ? List.of() : town.beneficiary(request).rights();
         Set<AccountId> keys = new LinkedHashSet<>();
-        for (AccountId account : wish.cards()) {
+        for (AccountId account : operation.cards()) {
             Card card = register.card(account);
             Operation.require(isOfficer || own.contains(card.right()), "NotFound");
             if (card.isActive()) {
@@ -148,7 +148,7 @@ final class PaperOrders {
             }
             if (card.isActive() && card.medium() == Medium.CARD) {
                 town.kit().orders().find(card.order()).stream()
-                        .flatMap(order -> order.carriedOut(IssueCard.class).stream())
+                        .flatMap(order -> order.executedCalls(IssueCard.class).stream())
                         .forEach(call -> keys.add(call.key().signer()));
             }
         }
@@ -156,7 +156,7 @@ final class PaperOrders {
     }
 
     private void requireFresh(List<Signed<Possession>> keys, Medium medium) {
-        Instant lastRun = town.kit().now().plus(PaperOperations.ORDER_TERM);
+        Instant lastRun = town.kit().now().plus(PaperOperations.ORDER_LIFETIME);
         boolean areFresh = keys.stream()
                 .allMatch(key -> key.statement().medium() == medium
                         && key.statement().validUntil().isAfter(lastRun)
@@ -166,7 +166,7 @@ final class PaperOrders {
                 areFresh && keys.stream().map(Signed::signer).distinct().count() == keys.size(), "BadPaperKey");
     }
 
-    /** Checks that a till could take an amount from a right, and returns it in cents. */
+    /** Checks that a point of sale could charge the amount to the entitlement, and returns it in cents. */
     private long centsOf(AccountId id, Quantity amount) {
         Right right = town.right(id);
         SchemeView scheme = town.schemes().get(right.scheme());
@@ -182,9 +182,9 @@ final class PaperOrders {
         return units * price;
     }
 
-    /** What waits for approval counts as taken. */
+    /** Amounts awaiting approval count as reserved. */
     private void requireFree(AccountId right, long cents, long freed) {
-        Beneficiary whose = town.households().byRight(right).orElseThrow(() -> Operation.refusal("NoRight"));
+        Beneficiary whose = town.households().byRight(right).orElseThrow(() -> Operation.rejection("NoRight"));
         Operation.require(!town.households().isBeingErased(whose.household()), "BeingErased");
         long free = town.right(right).free().units() + freed;
         Operation.require(cents <= free, "NotThatMuchFree");

@@ -15,10 +15,10 @@ import org.tallystick.examples.municipality.paper.PaperOperations.ReverseCoupon;
 import org.tallystick.examples.municipality.paper.PaperOperations.TopUpCard;
 import org.tallystick.examples.municipality.paper.PaperOperations.TracePaper;
 
-/** Registers the {@link PaperOperations}. One person can block paper; making it takes two. */
+/** Registers the {@link PaperOperations}. One person can block a card or coupon; issuing needs four-eyes approval. */
 public final class PaperPart {
-    /** The service pays for each try, so one shop gets no more. */
-    private static final int PINS_A_MINUTE = 600;
+    /** Rate limit per shop, because each attempt uses the service's quota. */
+    private static final int MAX_PIN_ATTEMPTS_PER_MINUTE = 600;
 
     private PaperPart() {}
 
@@ -31,22 +31,22 @@ public final class PaperPart {
         if (!town.isOperator()) {
             return;
         }
-        PinDesk pins = new PinDesk(town);
+        PinService pins = new PinService(town);
         application.write(IssueCoupons.class, Town.OFFICERS, orders::issueCoupons);
         application.write(IssuePinCard.class, Town.OFFICERS, orders::issueCard);
         application.write(TopUpCard.class, Town.OFFICERS, orders::topUp);
         application.write(ReverseCoupon.class, Town.OFFICERS, orders::reverse);
-        application.act(BlockPaper.class, Town.OFFICERS.or(town.holders()), orders::block);
+        application.act(BlockPaper.class, Town.OFFICERS.or(town.beneficiaries()), orders::block);
         application.read(ListPaper.class, Town.OFFICERS, (asked, request) -> register.ofRights(asked.rights(), true));
         application.read(
                 MyPaper.class,
-                town.holders(),
-                (asked, request) -> town.holder(request).members().stream()
+                town.beneficiaries(),
+                (asked, request) -> town.beneficiary(request).members().stream()
                         .map(member -> new OwnPaper(member.name(), register.ofRights(member.rights(), false)))
                         .filter(own -> !own.paper().isEmpty())
                         .toList());
         application.read(ListPinLetters.class, Town.OFFICERS, (asked, request) -> pins.due(request));
         application.write(PrintPinLetter.class, Town.OFFICERS, pins::print);
-        application.write(CheckPin.class, town.shops().eachAtMost(PINS_A_MINUTE), pins::check);
+        application.write(CheckPin.class, town.shops().rateLimitPerKey(MAX_PIN_ATTEMPTS_PER_MINUTE), pins::check);
     }
 }

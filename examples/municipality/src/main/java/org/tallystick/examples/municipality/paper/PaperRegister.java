@@ -7,7 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.tallystick.application.Lists;
+import org.tallystick.application.SqlTables;
 import org.tallystick.application.Operation;
 import org.tallystick.application.Orders.Content;
 import org.tallystick.application.Orders.Summary;
@@ -36,7 +36,7 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
-/** Finds paper, and what it has paid. Methods block. */
+/** Looks up cards, coupons and their payments. Methods block. */
 record PaperRegister(Town town) {
     private static final int PAGE = 50;
     private static final int MAX_SALES = 5;
@@ -49,7 +49,7 @@ record PaperRegister(Town town) {
         return town.kit()
                 .query(new CardOf(account))
                 .filter(card -> card.medium() != Medium.PHONE)
-                .orElseThrow(() -> Operation.refusal("NotFound"));
+                .orElseThrow(() -> Operation.rejection("NotFound"));
     }
 
     Map<AccountId, Card> workingPinCards(List<AccountId> rights) {
@@ -101,7 +101,7 @@ record PaperRegister(Town town) {
                 .toList();
     }
 
-    /** A card that was topped up stands at each time when something was put on it. */
+    /** A card appears once for each time it was loaded. */
     List<PaperView> trace(TracePaper asked) {
         Operation.require(asked.offset() >= 0, "OutOfRange");
         String sql =
@@ -124,7 +124,7 @@ record PaperRegister(Town town) {
         Optional<Summary> order =
                 isForStaff ? town.kit().orders().find(card.order()).map(Content::summary) : Optional.empty();
         PaperStanding standing = standing(card);
-        Lists.RowMapper<PaperView> view = row -> new PaperView(
+        SqlTables.RowMapper<PaperView> view = row -> new PaperView(
                 account,
                 card.right(),
                 scheme.offer().title(),

@@ -45,12 +45,12 @@ import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
-/** All that the PIN key does. A PIN follows from that key and the card's order, so none is stored. */
-record PinDesk(Town town) {
+/** Handles all uses of the PIN key. A PIN is derived from that key and the card's order, so none is stored. */
+record PinService(Town town) {
     private static final int POSSIBLE_PINS = 10_000;
 
     /** The contract takes no exact pass that lasts longer. */
-    private static final Duration PASS_TERM = Duration.ofMinutes(15);
+    private static final Duration MAX_PASS_LIFETIME = Duration.ofMinutes(15);
 
     /** The account of the PIN key. */
     AccountId account() {
@@ -81,15 +81,15 @@ record PinDesk(Town town) {
                 .toList();
     }
 
-    PinLetter print(PrintPinLetter wish, WriteRequest request) {
-        Content order = town.kit().orders().find(wish.order()).orElseThrow(() -> Operation.refusal("NotFound"));
-        Card card = order.carriedOut(IssueCard.class).stream()
+    PinLetter print(PrintPinLetter operation, WriteRequest request) {
+        Content order = town.kit().orders().find(operation.order()).orElseThrow(() -> Operation.rejection("NotFound"));
+        Card card = order.executedCalls(IssueCard.class).stream()
                 .flatMap(call -> town.kit().query(new CardOf(call.key().signer())).stream())
                 .filter(Card::isActive)
                 .findFirst()
-                .orElseThrow(() -> Operation.refusal("NoWorkingCard"));
+                .orElseThrow(() -> Operation.rejection("NoWorkingCard"));
         Operation.require(!isPreparer(order.summary(), request), "SawTheCode");
-        Beneficiary whose = town.households().byRight(card.right()).orElseThrow(() -> Operation.refusal("NoRight"));
+        Beneficiary whose = town.households().byRight(card.right()).orElseThrow(() -> Operation.rejection("NoRight"));
         Household household = whose.household().value();
         Guardian parent =
                 household.guardian(household.parentsOf(whose.member()).get(0)).orElseThrow();
@@ -97,8 +97,8 @@ record PinDesk(Town town) {
                 parent.name(),
                 parent.address().orElse(household.address()),
                 whose.member().name(),
-                pinOf(wish.order()));
-        request.call(new SendPin(new PinId(town.id().name(), wish.order())));
+                pinOf(operation.order()));
+        request.call(new SendPin(new PinId(town.id().name(), operation.order())));
         return letter;
     }
 
@@ -111,22 +111,22 @@ record PinDesk(Town town) {
                 .equals(request.staff().orElseThrow().person());
     }
 
-    /** Right and wrong tries take the same way until the ledger has counted them. */
-    Signed<PinCheck> check(CheckPin wish, WriteRequest request) {
-        Card card = cardOf(wish.pass(), request.caller());
-        Operation.require(wish.pin().matches("\\d{4}"), "BadPin");
+    /** Correct and wrong attempts follow the same path until the ledger has counted them. */
+    Signed<PinCheck> check(CheckPin operation, WriteRequest request) {
+        Card card = cardOf(operation.pass(), request.caller());
+        Operation.require(operation.pin().matches("\\d{4}"), "BadPin");
         PinId id = new PinId(town.id().name(), card.order());
-        WrongTries before = town.kit().query(new TriesOf(id)).orElseThrow(() -> Operation.refusal("PinNotSent"));
+        WrongTries before = town.kit().query(new TriesOf(id)).orElseThrow(() -> Operation.rejection("PinNotSent"));
         Operation.require(before.left() > 0, "PinLocked");
         boolean isRight = MessageDigest.isEqual(
                 Bytes.utf8(pinOf(card.order())).toArray(),
-                Bytes.utf8(wish.pin()).toArray());
+                Bytes.utf8(operation.pin()).toArray());
         int left = request.call(new TryPin(id, request.caller(), isRight)).left();
         Operation.require(left > 0, "PinLocked");
         Operation.require(isRight, "WrongPin", "triesLeft", left);
 
-        Pass pass = wish.pass().statement();
-        Quantity most = mostToday(card);
+        Pass pass = operation.pass().statement();
+        Quantity most = availableToday(card);
         Operation.require(
                 pass.amount().units().compareTo(most.units()) <= 0,
                 "CardHasLess",
@@ -135,7 +135,7 @@ record PinDesk(Town town) {
                 "units",
                 most.units().units());
         PinCheck check =
-                new PinCheck(wish.pass().signer(), pass, Secrets.random().word(0) & Long.MAX_VALUE);
+                new PinCheck(operation.pass().signer(), pass, Secrets.random().word(0) & Long.MAX_VALUE);
         return codec().sign(town.kit().ledger().chainId(), check, account(), town.pinKey());
     }
 
@@ -143,7 +143,7 @@ record PinDesk(Town town) {
     private Card cardOf(Signed<Pass> signed, AccountId shop) {
         Pass pass = signed.statement();
         Instant now = town.kit().now();
-        boolean isForNow = pass.validUntil().isAfter(now) && !pass.validUntil().isAfter(now.plus(PASS_TERM));
+        boolean isForNow = pass.validUntil().isAfter(now) && !pass.validUntil().isAfter(now.plus(MAX_PASS_LIFETIME));
         Operation.require(
                 pass.mode() == Mode.EXACT && pass.submitter().equals(Optional.of(shop)) && isForNow, "BadCardPass");
         Operation.require(town.kit().isSigned(signed, Pay.class), "WrongSignature");
@@ -151,10 +151,10 @@ record PinDesk(Town town) {
         return town.kit()
                 .query(new CardOf(signed.signer()))
                 .filter(card -> card.pin().map(Pin::key).equals(Optional.of(account())))
-                .orElseThrow(() -> Operation.refusal("NoWorkingCard"));
+                .orElseThrow(() -> Operation.rejection("NoWorkingCard"));
     }
 
-    private Quantity mostToday(Card card) {
+    private Quantity availableToday(Card card) {
         Pin pin = card.pin().orElseThrow();
         Amount today = pin.daily().minus(pin.spentOn(town.today()));
         Rules rules = town.schemes()

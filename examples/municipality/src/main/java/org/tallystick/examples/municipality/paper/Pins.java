@@ -16,14 +16,14 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.MaxBytes;
 
 /**
- * The contract that counts tries of PINs, and notes that a PIN letter was printed. It never sees a PIN. The service answers a try
- * only once it is final here, so neither a race nor a restart gives one more.
+ * Smart contract that counts PIN attempts and records the printing of PIN letters. It never sees a PIN. The service responds
+ * only once an attempt is final here, so neither a race nor a restart yields an extra attempt.
  */
 public final class Pins extends RecordContract {
-    /** The number of wrong tries in a row that locks a PIN for good. */
+    /** Consecutive wrong attempts that permanently lock a PIN. */
     public static final int MAX_IN_A_ROW = 3;
 
-    /** The same limit for all tries; else a thief could guess twice between each two payments of the holder. */
+    /** Total wrong attempts that lock a PIN; otherwise a thief could guess twice between any two genuine payments. */
     public static final int MAX_IN_ALL = 10;
 
     private static final String ENGLISH = """
@@ -66,7 +66,7 @@ public final class Pins extends RecordContract {
 
     /** The wrong tries of a PIN whose letter has been printed. */
     public record WrongTries(int inARow, int inAll) {
-        /** How many more lock it. */
+        /** Returns the number of attempts left. */
         public int left() {
             return Math.min(MAX_IN_A_ROW - inARow, MAX_IN_ALL - inAll);
         }

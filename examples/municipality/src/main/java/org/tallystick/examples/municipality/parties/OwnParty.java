@@ -30,7 +30,7 @@ import org.tallystick.examples.municipality.parties.PartiesPart.OrganisationView
 import org.tallystick.examples.municipality.parties.PartiesPart.PartyList;
 import org.tallystick.model.Amount;
 
-/** Shows and changes what this organisation publishes of itself. Methods block. */
+/** Reads and changes this organisation's published details. Methods block. */
 final class OwnParty {
     /** Budgets can be set for last year, whose work is open until its cut-off, and as far ahead as an agreement can run. */
     private static final int MAX_YEARS_AHEAD = 20;
@@ -70,8 +70,8 @@ final class OwnParty {
                 directory.find(organisation.party()), budgets, waiting, maySign(request), organisation.today());
     }
 
-    Draft publish(ChangeParticulars wish, WriteRequest request) {
-        Particulars next = ParticularsInput.checked(wish.particulars());
+    Draft publish(ChangeParticulars operation, WriteRequest request) {
+        Particulars next = ParticularsInput.checked(operation.particulars());
         Party own = organisation.party();
         directory.find(own).ifPresent(old -> {
             Operation.require(!old.equals(next), "NothingToDo");
@@ -86,16 +86,16 @@ final class OwnParty {
                 particularsOrder, Step.of(new PublishParticulars(own, directory.versionOf(own) + 1, next)));
     }
 
-    Draft setBudget(ChangeYearBudget wish, WriteRequest request) {
+    Draft setBudget(ChangeYearBudget operation, WriteRequest request) {
         int first = organisation.today().getYear() - 1;
         int last = organisation.today().getYear() + MAX_YEARS_AHEAD;
-        Operation.require(wish.year() >= first && wish.year() <= last, "WrongBudgetYear", "first", first, "last", last);
-        Amount taken = budgetOf(wish.year())
+        Operation.require(operation.year() >= first && operation.year() <= last, "WrongBudgetYear", "first", first, "last", last);
+        Amount taken = budgetOf(operation.year())
                 .map(budget -> budget.reserved().plus(budget.spent()))
                 .orElse(Amount.ZERO);
-        Operation.require(taken.compareTo(wish.maximum()) <= 0, "BelowAccepted", "amount", taken);
+        Operation.require(taken.compareTo(operation.maximum()) <= 0, "BelowAccepted", "amount", taken);
         return request.prepare(
-                budgetOrder, Step.of(new SetYearBudget(organisation.party(), wish.year(), wish.maximum())));
+                budgetOrder, Step.of(new SetYearBudget(organisation.party(), operation.year(), operation.maximum())));
     }
 
     /** Clients pay to the published account, so a change of it is what a fraud needs. */

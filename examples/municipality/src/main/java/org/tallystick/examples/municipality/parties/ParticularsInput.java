@@ -6,7 +6,7 @@ import org.tallystick.application.bank.Iban;
 import org.tallystick.contracts.agreement.TermsRecords.Particulars;
 import org.tallystick.examples.municipality.TypedText;
 
-/** Gives typed particulars one spelling, and refuses what the contract would refuse. */
+/** Normalises entered particulars, and rejects those that the contract would reject. */
 public final class ParticularsInput {
     private ParticularsInput() {}
 
@@ -22,9 +22,10 @@ public final class ParticularsInput {
                 compact(typed.vatNumber()),
                 compact(typed.iban()));
         clean.fault().ifPresent(reason -> {
-            throw Operation.refusal(reason.getClass().getSimpleName());
+            throw Operation.rejection(reason.getClass().getSimpleName());
         });
-        Operation.require(Iban.check(clean.iban()).isEmpty(), "WrongIban"); // the contract knows no country's form
+        // the contract does not know country-specific formats
+        Operation.require(Iban.check(clean.iban()).isEmpty(), "WrongIban");
         return clean;
     }
 

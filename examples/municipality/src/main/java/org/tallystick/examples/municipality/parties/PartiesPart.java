@@ -13,7 +13,10 @@ import org.tallystick.contracts.agreement.TermsRecords.YearBudget;
 import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.model.Amount;
 
-/** The organisation's particulars and year budgets, and the directory of parties. Each change is an order of two budget holders. */
+/**
+ * Installs the organisation's particulars, annual budgets and the party directory. Each change needs four-eyes approval by
+ * budget holders.
+ */
 public final class PartiesPart {
     /** Lists the parties with which this organisation can agree. */
     public record ListParties() implements Operation.Read<PartyList> {}

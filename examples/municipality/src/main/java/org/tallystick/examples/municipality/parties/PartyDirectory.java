@@ -15,8 +15,8 @@ import org.tallystick.examples.municipality.shops.LookAlikes.PlainName;
 import org.tallystick.examples.municipality.suppliers.OutsideSuppliers;
 
 /**
- * The particulars of parties: those of members from the ledger, and those of this node's outside suppliers from its dossiers. Safe
- * for use by several threads; methods block.
+ * Looks up parties' particulars: members' on the ledger, and this node's outside suppliers' in its dossiers. Thread-safe;
+ * methods block.
  */
 public final class PartyDirectory {
     private final Organisation organisation;
@@ -55,7 +55,7 @@ public final class PartyDirectory {
 
     /** As {@link #find(Party, int)}, but refuses the operation with {@code NoParticulars}. */
     public Particulars get(Party party, int version) {
-        return find(party, version).orElseThrow(() -> Operation.refusal("NoParticulars", "name", party.name()));
+        return find(party, version).orElseThrow(() -> Operation.rejection("NoParticulars", "name", party.name()));
     }
 
     /** The name in the newest particulars, or else that on the ledger. */

@@ -47,7 +47,7 @@ public final class BankDossiers {
                 Index.of(SeenBookings.class, "period", seen -> List.of(seen.period()));
     }
 
-    /** A second officer's upload has shown debits that rested on the word of one who fetched the payment file. */
+    /** A second officer's upload has confirmed debits previously reported only by an officer who downloaded the payment file. */
     public record ConfirmedDebits(long period, Hash person, List<String> references) {
         static final Index<ConfirmedDebits> BY_PERIOD =
                 Index.of(ConfirmedDebits.class, "period", confirmed -> List.of(confirmed.period()));
@@ -96,7 +96,7 @@ public final class BankDossiers {
 
     /** All current versions that have a value, however many they are. */
     static <T> List<Version<T>> all(Town town, Index<T> index, Object value) {
-        return Versions.onEveryPage(after -> town.dossiers().lookup(index, value, after, Dossiers.MAX_PAGE));
+        return Versions.collectPages(after -> town.dossiers().lookup(index, value, after, Dossiers.MAX_PAGE));
     }
 
     /** The officer who has filed a version, and when. */

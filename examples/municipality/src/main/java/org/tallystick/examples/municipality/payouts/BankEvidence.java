@@ -24,11 +24,11 @@ import org.tallystick.examples.municipality.payouts.PayoutOperations.Download;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
-/** Keeps the files that officers upload, and says who brought them. Safe for use by several threads; methods block. */
+/** Stores uploaded bank files and records who uploaded them. Thread-safe; methods block. */
 record BankEvidence(Town town) {
     private static final int MAX_LISTED = 100;
 
-    /** As many ids as a dossier has room for. */
+    /** Maximum ids that fit in a dossier. */
     private static final int MAX_HOUSEHOLDS = 400;
 
     /** Keyed, since the ledger keeps the id after the file is erased. */
@@ -37,7 +37,7 @@ record BankEvidence(Town town) {
     }
 
     /** Stores a file unless it is there. The journal has every upload. */
-    void keep(Bytes file, List<BankStatement> statements, Set<Long> periods, WriteRequest request) {
+    void store(Bytes file, List<BankStatement> statements, Set<Long> periods, WriteRequest request) {
         Hash id = idOf(file);
         if (town.dossiers().find(BankFile.idOf(id), BankFile.class).isEmpty()) {
             BankFile about = new BankFile(List.copyOf(periods), householdsBeside(periods, statements));
@@ -49,7 +49,7 @@ record BankEvidence(Town town) {
         }
     }
 
-    /** The families whose account stands in a transaction that names none of the periods. */
+    /** Returns the families whose account appears in a transaction that references none of the periods. */
     private List<Hash> householdsBeside(Set<Long> periods, List<BankStatement> statements) {
         List<Hash> households = statements.stream()
                 .flatMap(statement -> statement.entries().stream())
@@ -97,7 +97,7 @@ record BankEvidence(Town town) {
     Download download(Hash upload) {
         Version<BankFile> kept = town.dossiers()
                 .find(BankFile.idOf(upload), BankFile.class)
-                .orElseThrow(() -> Operation.refusal("BankFileErased"));
+                .orElseThrow(() -> Operation.rejection("BankFileErased"));
         Bytes file = town.dossiers().file(kept);
         boolean isZip = new String(file.toArray(), 0, 2, StandardCharsets.ISO_8859_1).equals("PK");
         return new Download("bank-" + upload.toHex().substring(0, 8) + (isZip ? ".zip" : ".xml"), Blob.of(file));

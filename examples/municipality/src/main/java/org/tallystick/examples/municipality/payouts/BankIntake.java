@@ -30,9 +30,10 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /**
- * Takes in a bank's file. One officer's upload only notes debits and raises tasks, and neither makes money payable.
+ * Imports a bank file. One officer's upload only records debits and raises tasks; neither makes money payable.
  *
- * <p>It writes evidence, tasks, bookings and debits in this order. Wherever it is interrupted, the same upload completes it.
+ * <p>Writes evidence, tasks, bookings and debits, in that order. After an interruption, repeating the upload completes the
+ * import.
  */
 final class BankIntake {
     private static final int MAX_TASKS = 10_000;
@@ -51,17 +52,17 @@ final class BankIntake {
         this.settlements = settlements;
     }
 
-    UploadReport upload(UploadBankFile wish, WriteRequest request) throws IOException {
+    UploadReport upload(UploadBankFile operation, WriteRequest request) throws IOException {
         byte[] file;
-        try (InputStream content = wish.file().open()) {
+        try (InputStream content = operation.file().open()) {
             file = content.readAllBytes();
         }
         try {
             List<BankStatement> statements = statementsOf(file);
             List<Rejected> rejections = statements.isEmpty() ? PaymentFile.readRejections(file) : rejectionsOf(file);
-            return take(Bytes.wrap(file), statements, rejections, request);
+            return process(Bytes.wrap(file), statements, rejections, request);
         } catch (UnreadableFileException e) {
-            throw Operation.refusal("BankFile." + e.problem(), "place", e.place());
+            throw Operation.rejection("BankFile." + e.problem(), "place", e.location());
         }
     }
 
@@ -90,7 +91,7 @@ final class BankIntake {
     }
 
     /** One at a time: two files with different bookings of one payout must not both be its first. */
-    private synchronized UploadReport take(
+    private synchronized UploadReport process(
             Bytes file, List<BankStatement> statements, List<Rejected> rejections, WriteRequest request) {
         long open = book.openPeriod();
         Set<Long> named = Stream.concat(
@@ -111,10 +112,10 @@ final class BankIntake {
         Operation.require(reading.tasks().size() <= MAX_TASKS, "BankFileTooLarge");
         named.addAll(reading.named());
 
-        evidence.keep(file, statements, named, request);
+        evidence.store(file, statements, named, request);
         List<Version<BankTask>> tasks = new BankTasks(town).raise(upload, reading.tasks(), request);
         record(upload, reading, request);
-        List<Edit<ConfirmedDebits>> confirmations = new DebitWitnesses(town)
+        List<Edit<ConfirmedDebits>> confirmations = new DebitEvidence(town)
                 .confirmations(reading.repeated(), request.staff().orElseThrow().person());
         if (!confirmations.isEmpty()) {
             request.fileAll(confirmations);

@@ -16,15 +16,15 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
 
-/** The operations on what the bank reports, with their answers. */
+/** Operations on bank statements and status reports, and their responses. */
 public final class BankOperations {
     private BankOperations() {}
 
-    /** Reads statements (camt.052 to .054) or status reports (pain.002), also zipped. Harmless to repeat. */
+    /** Imports bank statements (camt.052 to .054) or status reports (pain.002), optionally zipped. Idempotent. */
     public record UploadBankFile(Blob file) implements Write<UploadReport> {}
 
     /**
-     * What a file has said.
+     * The result of an import.
      *
      * @param debited the payouts that it has settled
      * @param known the bookings that were known already
@@ -48,7 +48,7 @@ public final class BankOperations {
     public record CheckStatement(Blob file) implements Read<StatementCheck> {}
 
     /**
-     * What the bank's own word shows of the periods that it names.
+     * The result of reconciling the bank's own statements with the periods that they reference.
      *
      * @param asOrdered the payouts with the approved amount and account
      * @param amountOnly those with the approved amount, whose account the statement or this node does not have
@@ -67,7 +67,7 @@ public final class BankOperations {
     public record ListBankTasks() implements Read<TaskList> {}
 
     /**
-     * All that needs a person.
+     * Everything that needs manual review.
      *
      * @param overdue periods with payouts that no statement has shown within a week; only settling these ends such a task
      */
@@ -91,7 +91,7 @@ public final class BankOperations {
     public record ListBankUploads() implements Read<List<UploadRow>> {}
 
     /**
-     * A file, and who brought it first.
+     * An uploaded file and its first uploader.
      *
      * @param followsOn whether other files end with the balances with which it begins
      */

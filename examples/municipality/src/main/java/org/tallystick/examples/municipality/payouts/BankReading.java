@@ -32,9 +32,9 @@ import org.tallystick.examples.municipality.payouts.BankOperations.UploadReport;
 import org.tallystick.examples.municipality.payouts.PayoutBook.Line;
 import org.tallystick.model.Hash;
 
-/** What one uploaded file means for the payouts of some periods. It only reads. For one request. */
+/** Matches one uploaded file against the payouts of some periods. Read-only and request-scoped. */
 final class BankReading {
-    /** Longer than any that ISO 20022 allows; a task has room for no more. */
+    /** Longer than ISO 20022 allows, and the maximum that fits in a task. */
     private static final int MAX_TEXT = 64;
 
     private final Town town;
@@ -97,7 +97,7 @@ final class BankReading {
         try {
             result = Reconciliation.of(new Iban(town.settings().iban()), transfers(), statements);
         } catch (IllegalArgumentException e) {
-            throw Operation.refusal("BankFileTooLarge");
+            throw Operation.rejection("BankFileTooLarge");
         }
         unchecked = result.unchecked().size();
         Set<String> debited = result.transfers().stream()
@@ -141,7 +141,7 @@ final class BankReading {
                 finding.booking().bankReference().length() <= MAX_TEXT, "BankFile.BAD_VALUE", "place", finding.place());
         Optional<Line> line = Optional.ofNullable(byReference.get(finding.reference()));
         line.ifPresent(found -> named.add(found.id().period()));
-        if (conclusion.needsPerson()) {
+        if (conclusion.needsReview()) {
             if (!(conclusion == Conclusion.RETURN_WITHOUT_DEBIT
                     && line.orElseThrow().is(Settlement.RETURNED))) {
                 addTask(finding, line);

@@ -13,7 +13,8 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /**
- * The ids by which a bank knows our files and transfers. They follow from the ledger alone, and each names its period.
+ * The ids that identify payment files and transfers to a bank. They are derived from the ledger alone, and each includes its
+ * period.
  *
  * @param chainId keeps a rehearsal's ids apart from those of the real town
  */

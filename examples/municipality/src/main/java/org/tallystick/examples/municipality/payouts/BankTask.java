@@ -12,8 +12,8 @@ import org.tallystick.contracts.entitlement.PayoutRecords.Settlement;
 import org.tallystick.model.Hash;
 
 /**
- * The dossier of something in a bank's file that needs a person. Its id follows from the finding, so it is made once. It has no
- * names or accounts, and the auditor reads it.
+ * Dossier for an item in a bank file that needs manual review. Its id is derived from the finding, so it is created once. It
+ * contains no names or accounts, and the auditor can read it.
  *
  * @param matter a {@link Conclusion}, {@link #REJECTED} or {@link #FILE_REJECTED}
  * @param upload the first file that gave it
@@ -57,7 +57,7 @@ public record BankTask(
         return !amount.isEmpty() && !amount.startsWith("-") && asksFor().isEmpty() && !is(Conclusion.RETURNED_TWICE);
     }
 
-    /** Whether the bank has refused a second copy. That says that it has the first, and so is no reason to pay again. */
+    /** Returns whether the bank rejected a duplicate. The bank then has the original, so this is no reason to pay again. */
     boolean isDuplicate() {
         return (matter.equals(REJECTED) || matter.equals(FILE_REJECTED)) && Rejected.meansDuplicate(code);
     }

@@ -22,10 +22,10 @@ import org.tallystick.examples.municipality.payouts.PayoutOperations.PeriodRow;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
-/** Finds, files and closes tasks. Safe for use by several threads; methods block. */
+/** Finds, files and closes bank tasks. Thread-safe; methods block. */
 record BankTasks(Town town) {
     /** How long after the closing of a period a statement should have shown its payouts. */
-    private static final Duration PATIENCE = Duration.ofDays(7);
+    private static final Duration OVERDUE_AFTER = Duration.ofDays(7);
 
     static final int MAX_LISTED = 200;
 
@@ -88,7 +88,7 @@ record BankTasks(Town town) {
         clerk.file(task.revise(task.value().closed()));
     }
 
-    /** Takes the tasks that an order has decided out of the index. Harmless to repeat. */
+    /** Removes the tasks that an order has decided from the index. Idempotent. */
     void closeDecided(Content order, Clerk clerk) {
         List<Edit<BankTask>> closed = tasksOf(order).stream()
                 .filter(this::isDecided)
@@ -130,7 +130,7 @@ record BankTasks(Town town) {
                 .sorted()
                 .map(book::row)
                 .filter(period ->
-                        period.closed().plus(PATIENCE).isBefore(town.kit().now()))
+                        period.closed().plus(OVERDUE_AFTER).isBefore(town.kit().now()))
                 .toList();
         return new TaskList(rows, open.size() > MAX_LISTED, overdue);
     }

@@ -32,7 +32,7 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
-/** Prepares the two ends of a counter-claim that no later sale covers: the payee pays, or the town gives up. */
+/** Prepares the repayment or write-off of a counter-claim that later sales do not cover. */
 final class CounterClaims {
     private final Town town;
     private final OrderKind repaying = Town.orderKind("book-repayment").notes(this::notesOfRepayment);
@@ -47,20 +47,20 @@ final class CounterClaims {
     }
 
     /** The mark leaves out the payee, so one entry cannot be booked for two of them in a scheme. */
-    Draft repay(BookRepayment wish, WriteRequest request) {
-        long open = repayable(wish.payee());
-        Operation.require(wish.cents() > 0 && wish.cents() <= open, "MoreThanClaimed", "cents", open);
-        Operation.require(!wish.day().isAfter(town.today()), "OutOfRange");
+    Draft repay(BookRepayment operation, WriteRequest request) {
+        long open = repayable(operation.payee());
+        Operation.require(operation.cents() > 0 && operation.cents() <= open, "MoreThanClaimed", "cents", open);
+        Operation.require(!operation.day().isAfter(town.today()), "OutOfRange");
         String entry =
-                wish.day() + " " + TypedText.required(wish.bankReference(), 64).toUpperCase(Locale.ROOT);
-        Hash mark = town.kit().secret("repayment " + wish.payee().scheme().name() + " " + entry);
-        Repay repay = new Repay(wish.payee(), Amount.of(wish.cents()), mark);
+                operation.day() + " " + TypedText.required(operation.bankReference(), 64).toUpperCase(Locale.ROOT);
+        Hash mark = town.kit().secret("repayment " + operation.payee().scheme().name() + " " + entry);
+        Repay repay = new Repay(operation.payee(), Amount.of(operation.cents()), mark);
         return request.prepare(repaying, decided(entry, request).and(repay));
     }
 
-    Draft writeOff(WriteOffClaims wish, WriteRequest request) {
-        String explanation = TypedText.required(wish.explanation(), SettlementOrders.MAX_EXPLANATION);
-        Payee payee = wish.payee();
+    Draft writeOff(WriteOffClaims operation, WriteRequest request) {
+        String explanation = TypedText.required(operation.explanation(), SettlementOrders.MAX_EXPLANATION);
+        Payee payee = operation.payee();
         long left = repayable(payee);
         List<Step> steps = new ArrayList<>();
         String sql = "select source, number from ledger_entitlement_counter_claims"

@@ -16,26 +16,26 @@ import org.tallystick.examples.municipality.payouts.BankDossiers.SeenBookings;
 import org.tallystick.model.Hash;
 
 /**
- * Says on whose word a debit rests. Who fetched a payment file could have altered it, and made up the statement. Reads only listed
- * dossiers. Safe for use by several threads; methods block.
+ * Tracks which officers' uploads support each debit. An officer who downloaded a payment file could have altered it and forged
+ * the bank statement. Reads only listed dossiers. Thread-safe; methods block.
  */
-public record DebitWitnesses(Town town) {
+public record DebitEvidence(Town town) {
     private static final int REFERENCES_PER_DOSSIER = 100;
 
     /** An officer has uploaded a statement that shows the debit of a payout. */
-    public record Testimony(String reference, Hash person, Instant at) {}
+    public record DebitReport(String reference, Hash person, Instant at) {}
 
     /**
      * The debits of a period that only one officer has shown, who also fetched its payment file. If nobody has fetched it, any
      * officer may have written one from the period's screen.
      */
-    public List<Testimony> unconfirmed(long period) {
-        Stream<Testimony> first =
-                BankDossiers.all(town, SeenBookings.BY_PERIOD, period).stream().flatMap(this::testimoniesOf);
-        Stream<Testimony> later = BankDossiers.all(town, ConfirmedDebits.BY_PERIOD, period).stream()
+    public List<DebitReport> unconfirmed(long period) {
+        Stream<DebitReport> first =
+                BankDossiers.all(town, SeenBookings.BY_PERIOD, period).stream().flatMap(this::reportsOf);
+        Stream<DebitReport> later = BankDossiers.all(town, ConfirmedDebits.BY_PERIOD, period).stream()
                 .flatMap(version -> version.value().references().stream()
                         .map(reference ->
-                                new Testimony(reference, version.value().person(), version.at())));
+                                new DebitReport(reference, version.value().person(), version.at())));
         return unconfirmed(Stream.concat(first, later), Set.copyOf(fetchers(period)));
     }
 
@@ -47,22 +47,22 @@ public record DebitWitnesses(Town town) {
                 .toList();
     }
 
-    static List<Testimony> unconfirmed(Stream<Testimony> all, Set<Hash> fetchers) {
-        return all.collect(Collectors.groupingBy(Testimony::reference)).values().stream()
-                .filter(same -> same.stream().map(Testimony::person).distinct().count() == 1)
+    static List<DebitReport> unconfirmed(Stream<DebitReport> all, Set<Hash> fetchers) {
+        return all.collect(Collectors.groupingBy(DebitReport::reference)).values().stream()
+                .filter(same -> same.stream().map(DebitReport::person).distinct().count() == 1)
                 .map(same -> same.get(0))
                 .filter(only -> fetchers.isEmpty() || fetchers.contains(only.person()))
                 .toList();
     }
 
-    private Stream<Testimony> testimoniesOf(Version<SeenBookings> seen) {
+    private Stream<DebitReport> reportsOf(Version<SeenBookings> seen) {
         Hash person = town.dossiers()
                 .get(seen.value().upload(), BankUpload.class)
                 .value()
                 .person();
         return seen.value().bookings().stream()
                 .filter(booking -> !booking.isReturn())
-                .map(booking -> new Testimony(booking.reference(), person, seen.at()));
+                .map(booking -> new DebitReport(booking.reference(), person, seen.at()));
     }
 
     /** What to file when a person's upload shows known debits again, whose references are given by period. */
@@ -71,7 +71,7 @@ public record DebitWitnesses(Town town) {
         repeated.forEach((period, shown) -> {
             List<String> references = unconfirmed(period).stream()
                     .filter(only -> !only.person().equals(person))
-                    .map(Testimony::reference)
+                    .map(DebitReport::reference)
                     .filter(shown::contains)
                     .toList();
             for (int from = 0; from < references.size(); from += REFERENCES_PER_DOSSIER) {

@@ -11,7 +11,7 @@ import org.tallystick.examples.municipality.payouts.BankDossiers.NotReceived;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
-/** The payouts that payees have reported as not received. Reads only listed dossiers. Safe for use by several threads; methods block. */
+/** Payouts that payees have reported as not received. Reads only listed dossiers. Thread-safe; methods block. */
 public record MissingTransfers(Town town) {
     /** The reports about a period. */
     public List<Version<NotReceived>> of(long period) {

@@ -19,7 +19,7 @@ import org.tallystick.examples.municipality.payouts.PayoutOperations.Hold;
 import org.tallystick.examples.municipality.payouts.PayoutOperations.Owed;
 import org.tallystick.model.AccountId;
 
-/** Says what payees are owed, and why an amount is held. For one request. */
+/** Computes what payees are owed, and why an amount is on hold. Request-scoped. */
 final class OwedMoney {
     static final String TABLE = "ledger_entitlement_balances";
 

@@ -47,13 +47,13 @@ final class PayeeAccounts {
         return changing;
     }
 
-    Draft change(ChangeFamilyAccount wish, WriteRequest request) {
-        Iban.check(wish.iban()).ifPresent(defect -> {
-            throw Operation.refusal("Iban." + defect);
+    Draft change(ChangeFamilyAccount operation, WriteRequest request) {
+        Iban.check(operation.iban()).ifPresent(defect -> {
+            throw Operation.rejection("Iban." + defect);
         });
-        String iban = new Iban(wish.iban()).value();
-        String holder = TypedText.required(wish.holder(), MAX_HOLDER);
-        Version<Household> current = town.households().changeable(wish.household());
+        String iban = new Iban(operation.iban()).value();
+        String holder = TypedText.required(operation.holder(), MAX_HOLDER);
+        Version<Household> current = town.households().getForUpdate(operation.household());
         Household family = current.value();
         Optional<BankAccount> account = Optional.of(
                 family.account().map(old -> old.changedTo(holder, iban)).orElseGet(() -> BankAccount.of(holder, iban)));
@@ -83,17 +83,17 @@ final class PayeeAccounts {
         if (shop.isPresent()) {
             return moneyOf(shop.get(), List.of(request.caller()));
         }
-        Addressee parent = town.holder(request);
+        Addressee parent = town.beneficiary(request);
         OwnMoney money = moneyOf(Recipient.of(parent.household()).orElseThrow(), parent.rights());
-        return parent.parent() == Parent.FIRST ? money : VeiledAccounts.in(money);
+        return parent.parent() == Parent.FIRST ? money : MaskedAccounts.in(money);
     }
 
-    void report(ReportNotReceived wish, WriteRequest request) {
+    void report(ReportNotReceived operation, WriteRequest request) {
         PayoutRow row = own(request).payouts().stream()
                 .map(OwnPayout::payout)
-                .filter(payout -> payout.id().equals(wish.payout()))
+                .filter(payout -> payout.id().equals(operation.payout()))
                 .findFirst()
-                .orElseThrow(() -> Operation.refusal("NotFound"));
+                .orElseThrow(() -> Operation.rejection("NotFound"));
         Operation.require(row.settlement() == Settlement.DEBITED, "NothingToDo");
         new MissingTransfers(town).report(row.id(), request);
     }

@@ -19,7 +19,7 @@ import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.payouts.PayoutOperations.PeriodRow;
 import org.tallystick.model.AccountId;
 
-/** Reads periods and payouts from the ledger and its lists. Safe for use by several threads; methods block. */
+/** Reads periods and payouts from the ledger and the SQL projection. Thread-safe; methods block. */
 record PayoutBook(Town town) {
     static final String TABLE = "ledger_entitlement_payouts";
 
@@ -46,7 +46,7 @@ record PayoutBook(Town town) {
         return town.kit()
                 .query(new PeriodOf(town.id(), period))
                 .filter(found -> found.closed().isPresent())
-                .orElseThrow(() -> Operation.refusal("NotFound"));
+                .orElseThrow(() -> Operation.rejection("NotFound"));
     }
 
     Optional<Line> find(PayoutId id) {

@@ -6,7 +6,7 @@ import org.tallystick.contracts.entitlement.SchemeRecords.Payee;
 import org.tallystick.examples.municipality.payouts.PayoutOperations.Creditor;
 import org.tallystick.examples.municipality.payouts.PayoutOperations.PayoutRow;
 
-/** Makes the sentences about one payee. Where this node has no name, a key ends with {@code .unnamed}. */
+/** Builds approver notes about one payee. If this node does not know the name, the key ends with {@code .unnamed}. */
 final class PayoutNotes {
     private PayoutNotes() {}
 

@@ -19,7 +19,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
 
-/** The operations on what the town owes and pays, with their answers. All amounts are cents. */
+/** Operations on amounts owed and payouts, and their responses. All amounts are in cents. */
 public final class PayoutOperations {
     private PayoutOperations() {}
 
@@ -153,7 +153,7 @@ public final class PayoutOperations {
             LocalDate day,
             @MaxBytes(64) String bankReference) implements Write<Draft> {}
 
-    /** Prepares giving up all counter-claims on a payee. The holders are credited from the budget. */
+    /** Prepares the write-off of all counter-claims on a payee. The beneficiaries are credited from the budget. */
     public record WriteOffClaims(
             Payee payee, @MaxBytes(2_000) String explanation) implements Write<Draft> {}
 
@@ -163,7 +163,7 @@ public final class PayoutOperations {
             @MaxBytes(280) String holder,
             @MaxBytes(64) String iban) implements Write<Draft> {}
 
-    /** Asks for the account, the balances and the last 100 payouts of the calling shop or parent. */
+    /** Returns the account, balances and last 100 payouts of the calling shop or parent. */
     public record OwnPayouts() implements Read<OwnMoney> {}
 
     /**
@@ -176,6 +176,9 @@ public final class PayoutOperations {
     /** A payout, when its period was closed, and whether the payee has reported it as not received. */
     public record OwnPayout(PayoutRow payout, Instant closed, boolean isReported) {}
 
-    /** The calling shop or parent tells the auditor that a debited payout has not arrived. No officer can undo that. Harmless to repeat. */
+    /**
+     * Reports to the auditor that a debited payout has not reached the calling shop or parent. Officers cannot undo this.
+     * Idempotent.
+     */
     public record ReportNotReceived(PayoutId payout) implements Write<Void> {}
 }

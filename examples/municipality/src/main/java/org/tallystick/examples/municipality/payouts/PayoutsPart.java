@@ -3,14 +3,14 @@ package org.tallystick.examples.municipality.payouts;
 import java.util.Collections;
 import java.util.List;
 import org.tallystick.application.Application;
-import org.tallystick.application.Lists;
+import org.tallystick.application.SqlTables;
 import org.tallystick.application.Orders.Note;
 import org.tallystick.application.Orders.OrderKind;
 import org.tallystick.contracts.entitlement.PayoutRecords.Settlement;
 import org.tallystick.examples.municipality.Household;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.examples.municipality.families.Annexes.Annex;
-import org.tallystick.examples.municipality.holder.HolderPart;
+import org.tallystick.examples.municipality.holder.BeneficiaryPart;
 import org.tallystick.examples.municipality.payouts.BankOperations.CheckStatement;
 import org.tallystick.examples.municipality.payouts.BankOperations.DismissBankTask;
 import org.tallystick.examples.municipality.payouts.BankOperations.DownloadBankFile;
@@ -60,7 +60,7 @@ public final class PayoutsPart {
         if (!town.isOperator()) {
             application.read(
                     CheckStatement.class,
-                    Town.AUDITORS.inTurns(),
+                    Town.AUDITORS.sequential(),
                     (wish, request) -> new StatementAudit(town).check(wish));
             return;
         }
@@ -69,7 +69,7 @@ public final class PayoutsPart {
         application.read(ListOwed.class, Town.OFFICERS, (list, request) -> periods.owed());
         application.write(PreparePeriod.class, Town.OFFICERS, periods::prepare);
         application.write(DownloadPaymentFile.class, Town.OFFICERS, new PaymentFiles(town)::download);
-        application.write(UploadBankFile.class, Town.OFFICERS.inTurns(), new BankIntake(town, settlements)::upload);
+        application.write(UploadBankFile.class, Town.OFFICERS.sequential(), new BankIntake(town, settlements)::upload);
         application.read(DownloadBankFile.class, Town.OFFICERS, (wish, request) -> evidence.download(wish.upload()));
         application.write(
                 EraseBankFile.class,
@@ -80,10 +80,10 @@ public final class PayoutsPart {
         application.write(BookRepayment.class, Town.OFFICERS, claims::repay);
         application.write(WriteOffClaims.class, Town.OFFICERS, claims::writeOff);
         application.write(ChangeFamilyAccount.class, Town.OFFICERS, accounts::change);
-        application.read(OwnPayouts.class, town.shops().or(town.holders()), (own, request) -> accounts.own(request));
+        application.read(OwnPayouts.class, town.shops().or(town.beneficiaries()), (own, request) -> accounts.own(request));
         application.act(
                 ReportNotReceived.class,
-                town.shops().or(town.holders()).eachAtMost(HolderPart.WRITES_PER_MINUTE),
+                town.shops().or(town.beneficiaries()).rateLimitPerKey(BeneficiaryPart.WRITES_PER_MINUTE),
                 accounts::report);
     }
 
@@ -95,7 +95,7 @@ public final class PayoutsPart {
                 .distinct()
                 .toList();
         List<Line> payouts = rights.stream()
-                .flatMap(right -> book.latestTo(right, Lists.MAX_ROWS).stream())
+                .flatMap(right -> book.latestTo(right, SqlTables.MAX_ROWS).stream())
                 .toList();
         boolean isOpen = payouts.stream().anyMatch(line -> line.is(Settlement.ORDERED))
                 || !Collections.disjoint(rights, new BankTasks(town).payeesInDoubt(task -> true));

@@ -39,9 +39,9 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
-/** Prepares the order that closes a period, words it for the approver, and shows closed periods. */
+/** Prepares the order that closes a period, describes it for the approver, and shows closed periods. */
 final class PeriodOrders {
-    /** A period's file, and its list, must fit into one answer. What is left joins the next period. */
+    /** A period's file and its list must each fit in one response. The remainder goes into the next period. */
     private static final int MAX_PAYOUTS = 5_000;
 
     private static final int PERIODS_PER_PAGE = 24;
@@ -70,12 +70,12 @@ final class PeriodOrders {
     }
 
     /** A payout's step fails if its dossier has got another version since, so the approver never signs for a stale account. */
-    PreparedPeriod prepare(PreparePeriod wish, WriteRequest request) {
+    PreparedPeriod prepare(PreparePeriod operation, WriteRequest request) {
         OwedMoney money = new OwedMoney(town);
         long period = money.period();
         List<Line> earlier = book.of(period);
         List<Debt> debts = money.all().stream()
-                .filter(debt -> isWanted(debt.owed(), wish))
+                .filter(debt -> isWanted(debt.owed(), operation))
                 .limit(Math.max(0, MAX_PAYOUTS - earlier.size()))
                 .toList();
         Operation.require(!debts.isEmpty() || !earlier.isEmpty(), "NothingDue");
@@ -94,15 +94,15 @@ final class PeriodOrders {
         return new PreparedPeriod(period, request.prepare(closing, steps));
     }
 
-    private static boolean isWanted(Owed owed, PreparePeriod wish) {
+    private static boolean isWanted(Owed owed, PreparePeriod operation) {
         Payee payee = owed.payee();
         boolean isFree = owed.hold()
-                .map(hold -> hold == Hold.RETURNED && wish.retried().contains(payee))
+                .map(hold -> hold == Hold.RETURNED && operation.retried().contains(payee))
                 .orElse(true);
         return owed.payable() > 0
                 && isFree
-                && !wish.leftOut().contains(payee)
-                && (wish.schemes().isEmpty() || wish.schemes().contains(payee.scheme()));
+                && !operation.leftOut().contains(payee)
+                && (operation.schemes().isEmpty() || operation.schemes().contains(payee.scheme()));
     }
 
     private List<Note> notes(Content order) {
@@ -159,8 +159,8 @@ final class PeriodOrders {
         return order.preparer().map(SignedBy::at).orElseGet(town.kit()::now);
     }
 
-    List<PeriodRow> list(ListPeriods wish) {
-        long end = Math.min(wish.before().orElse(Long.MAX_VALUE), book.openPeriod());
+    List<PeriodRow> list(ListPeriods operation) {
+        long end = Math.min(operation.before().orElse(Long.MAX_VALUE), book.openPeriod());
         return LongStream.iterate(Math.max(end, 1) - 1, period -> period > 0, period -> period - 1)
                 .limit(PERIODS_PER_PAGE)
                 .mapToObj(book::row)

@@ -16,7 +16,7 @@ import org.tallystick.model.Hash;
 /** A shop or a family as one version of its dossier has it. */
 record Recipient(Version<?> dossier, boolean isShop, String name, Optional<BankAccount> account) {
     /** How long a change of account counts as recent. A draft is dated when it is filed, up to 14 days before it counts. */
-    static final Duration LATELY = Duration.ofDays(45);
+    static final Duration RECENT_CHANGE_WINDOW = Duration.ofDays(45);
 
     /** Empty for a dossier of another kind. */
     static Optional<Recipient> of(Version<?> dossier) {
@@ -35,7 +35,7 @@ record Recipient(Version<?> dossier, boolean isShop, String name, Optional<BankA
                         .commitment()
                         .equals(history.get(older - 1).commitment()))
                 .mapToObj(older -> history.get(older - 1).dossier().at())
-                .filter(at -> !at.isAfter(moment) && at.isAfter(moment.minus(LATELY)))
+                .filter(at -> !at.isAfter(moment) && at.isAfter(moment.minus(RECENT_CHANGE_WINDOW)))
                 .findFirst();
     }
 

@@ -24,7 +24,7 @@ import org.tallystick.examples.municipality.payouts.PayoutOperations.PayoutRow;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
-/** Finds who is behind a payee, and the account that was approved for a payout. For one request, as it remembers orders. */
+/** Resolves payees, and the account approved for a payout. Request-scoped, because it caches orders. */
 final class Recipients {
     private final Town town;
     private final PayoutBook book;

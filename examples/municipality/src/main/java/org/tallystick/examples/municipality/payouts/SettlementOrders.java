@@ -99,20 +99,20 @@ final class SettlementOrders {
         return fits ? lines.stream().map(line -> settle(line.id(), next)).toList() : List.of();
     }
 
-    Draft settleByHand(SettleByHand wish, WriteRequest request) {
-        String explanation = TypedText.required(wish.explanation(), MAX_EXPLANATION);
-        wish.task().ifPresent(tasks::requireOpen);
-        Operation.require(wish.payouts().isEmpty() == wish.settlement().isEmpty(), "NothingToDo");
-        Operation.require(wish.task().isPresent() || !wish.payouts().isEmpty(), "NothingToDo");
-        List<Settle> calls = wish.payouts().stream()
+    Draft settleByHand(SettleByHand operation, WriteRequest request) {
+        String explanation = TypedText.required(operation.explanation(), MAX_EXPLANATION);
+        operation.task().ifPresent(tasks::requireOpen);
+        Operation.require(operation.payouts().isEmpty() == operation.settlement().isEmpty(), "NothingToDo");
+        Operation.require(operation.task().isPresent() || !operation.payouts().isEmpty(), "NothingToDo");
+        List<Settle> calls = operation.payouts().stream()
                 .distinct()
-                .map(payout -> checked(payout, wish.settlement().orElseThrow()))
+                .map(payout -> checked(payout, operation.settlement().orElseThrow()))
                 .toList();
-        return request.prepare(byHand, stepsOf(request.draft(BankDecision.about(wish.task(), explanation)), calls));
+        return request.prepare(byHand, stepsOf(request.draft(BankDecision.about(operation.task(), explanation)), calls));
     }
 
     private Settle checked(PayoutId id, Settlement next) {
-        Line line = book.find(id).orElseThrow(() -> Operation.refusal("NotFound"));
+        Line line = book.find(id).orElseThrow(() -> Operation.rejection("NotFound"));
         book.closed(id.period());
         Operation.require(canBecome(line.payout().settlement(), next), "CannotSettle");
         if (line.is(Settlement.REJECTED)) {
@@ -135,7 +135,7 @@ final class SettlementOrders {
         return new Settle(id, next, BankReferences.of(town).mark(id, next));
     }
 
-    /** The first booking and the decision stand or fall together. */
+    /** The first booking and the decision are atomic. */
     private List<Step> stepsOf(Version<BankDecision> decision, List<Settle> calls) {
         Step first = town.dossiers().adoption(decision);
         return Stream.concat(

@@ -27,13 +27,13 @@ import org.tallystick.examples.municipality.payouts.BankOperations.Discrepancy;
 import org.tallystick.examples.municipality.payouts.BankOperations.StatementCheck;
 import org.tallystick.examples.municipality.payouts.PayoutOperations.PayoutRow;
 
-/** Compares a statement with what two officers have ordered, and takes no officer's word for what the bank did. It only reads. */
+/** Reconciles a bank statement with the approved payouts, without trusting officers' reports of bank activity. Read-only. */
 record StatementAudit(Town town) {
-    StatementCheck check(CheckStatement wish) throws IOException {
-        try (InputStream content = wish.file().open()) {
+    StatementCheck check(CheckStatement operation) throws IOException {
+        try (InputStream content = operation.file().open()) {
             return check(BankStatement.read(content.readAllBytes()));
         } catch (UnreadableFileException e) {
-            throw Operation.refusal("BankFile." + e.problem(), "place", e.place());
+            throw Operation.rejection("BankFile." + e.problem(), "place", e.location());
         }
     }
 
@@ -56,7 +56,7 @@ record StatementAudit(Town town) {
 
         List<Discrepancy> discrepancies = new ArrayList<>();
         findings.stream()
-                .filter(finding -> finding.conclusion().needsPerson())
+                .filter(finding -> finding.conclusion().needsReview())
                 .forEach(finding -> discrepancies.add(new Discrepancy(
                         finding.conclusion().name(), Optional.ofNullable(rows.get(finding.reference())))));
         notShown(rows.values(), Settlement.DEBITED, findings.stream())
@@ -101,7 +101,7 @@ record StatementAudit(Town town) {
         try {
             return Reconciliation.of(accountOf(statements), transfers, statements);
         } catch (IllegalArgumentException e) {
-            throw Operation.refusal("BankFileTooLarge");
+            throw Operation.rejection("BankFileTooLarge");
         }
     }
 
@@ -112,7 +112,7 @@ record StatementAudit(Town town) {
                 .filter(account -> Iban.check(account).isEmpty())
                 .findFirst()
                 .map(Iban::new)
-                .orElseThrow(() -> Operation.refusal("StatementWithoutIban"));
+                .orElseThrow(() -> Operation.rejection("StatementWithoutIban"));
     }
 
     /** Each pair of a reference and the account that has got the money. */

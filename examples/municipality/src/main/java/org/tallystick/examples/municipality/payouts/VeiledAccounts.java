@@ -6,38 +6,38 @@ import org.tallystick.examples.municipality.payouts.PayoutOperations.OwnMoney;
 import org.tallystick.examples.municipality.payouts.PayoutOperations.OwnPayout;
 import org.tallystick.examples.municipality.payouts.PayoutOperations.PayoutRow;
 
-/** The second parent may live apart, and so learns of the family's account only how its number ends, and not whose it is. */
-final class VeiledAccounts {
-    private VeiledAccounts() {}
+/** Masks the family's account for the second parent, who may live apart: only the last digits are shown, and no account holder. */
+final class MaskedAccounts {
+    private MaskedAccounts() {}
 
     static OwnMoney in(OwnMoney money) {
         return new OwnMoney(
-                veiled(money.creditor()),
+                masked(money.creditor()),
                 money.changed(),
-                money.owed().stream().map(VeiledAccounts::veiled).toList(),
+                money.owed().stream().map(MaskedAccounts::masked).toList(),
                 money.payouts().stream()
-                        .map(own -> new OwnPayout(veiled(own.payout()), own.closed(), own.isReported()))
+                        .map(own -> new OwnPayout(masked(own.payout()), own.closed(), own.isReported()))
                         .toList());
     }
 
-    private static Owed veiled(Owed owed) {
+    private static Owed masked(Owed owed) {
         return new Owed(
-                owed.payee(), owed.title(), veiled(owed.creditor()), owed.payable(), owed.repayable(), owed.hold());
+                owed.payee(), owed.title(), masked(owed.creditor()), owed.payable(), owed.repayable(), owed.hold());
     }
 
-    private static PayoutRow veiled(PayoutRow row) {
+    private static PayoutRow masked(PayoutRow row) {
         return new PayoutRow(
                 row.id(),
                 row.title(),
                 row.reference(),
-                veiled(row.creditor()),
+                masked(row.creditor()),
                 row.cents(),
                 row.settlement(),
                 row.order(),
                 row.cautions());
     }
 
-    private static Creditor veiled(Creditor creditor) {
+    private static Creditor masked(Creditor creditor) {
         return new Creditor(creditor.isShop(), "", creditor.iban().replaceAll(".(?=.{4})", "•"), "");
     }
 }

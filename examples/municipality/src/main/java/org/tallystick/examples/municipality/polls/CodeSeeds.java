@@ -13,11 +13,11 @@ import org.tallystick.examples.municipality.TownDisk;
 import org.tallystick.model.Hash;
 
 /**
- * The random seed of each poll's codes, in a file that only the node's user can read. It is no dossier, since dossiers have a second
- * holder, and that organisation must not be able to vote for others. Safe for use by several threads.
+ * Stores the random seed of each poll's codes in a file readable only by the node's user. It is not a dossier, because the
+ * second custodian must not be able to vote for others. Thread-safe.
  */
 final class CodeSeeds {
-    private static final String ENDING = ".seed";
+    private static final String FILE_SUFFIX = ".seed";
 
     private final Path folder;
 
@@ -25,8 +25,8 @@ final class CodeSeeds {
         this.folder = folder;
     }
 
-    /** Makes a poll's seed unless it has one, and returns when that is on disk. */
-    synchronized void make(String poll) {
+    /** Generates a poll's seed unless one exists, and returns once it is durable. */
+    synchronized void generate(String poll) {
         if (find(poll).isEmpty()) {
             try {
                 TownDisk.writeSecret(fileOf(poll), Secrets.random().toBytes());
@@ -36,7 +36,7 @@ final class CodeSeeds {
         }
     }
 
-    /** Empty if there is none, or if it is wiped or damaged. */
+    /** Returns empty if the seed is missing, wiped or corrupt. */
     synchronized Optional<Hash> find(String poll) {
         Path file = fileOf(poll);
         try {
@@ -55,8 +55,8 @@ final class CodeSeeds {
         }
         try (Stream<Path> files = Files.list(folder)) {
             return files.map(file -> file.getFileName().toString())
-                    .filter(name -> name.endsWith(ENDING))
-                    .map(name -> name.substring(0, name.length() - ENDING.length()))
+                    .filter(name -> name.endsWith(FILE_SUFFIX))
+                    .map(name -> name.substring(0, name.length() - FILE_SUFFIX.length()))
                     .filter(PollStore::isId)
                     .sorted()
                     .toList();
@@ -79,6 +79,6 @@ final class CodeSeeds {
     }
 
     private Path fileOf(String poll) {
-        return folder.resolve(poll + ENDING);
+        return folder.resolve(poll + FILE_SUFFIX);
     }
 }

@@ -27,13 +27,13 @@ import org.tallystick.examples.municipality.polls.PollStore.PollDraft;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
-/** What one officer does alone: the questions and the voters of a poll that is not proposed yet. */
+/** Edits the questions and voters of a draft poll. Needs only one officer. */
 record PollDrafts(PollStore store, PollOrders orders) {
     private static final int PAGE = 50;
 
-    PollPage list(ListPolls asked) {
+    PollPage list(ListPolls query) {
         Dossiers.Page<PollDraft> page =
-                store.kit().dossiers().newest(PollDraft.class, asked.before().orElse(0L), PAGE);
+                store.kit().dossiers().newest(PollDraft.class, query.before().orElse(0L), PAGE);
         Map<String, Hash> waiting = orders.waiting();
         List<PollView> polls = page.versions().stream()
                 .map(Version::value)
@@ -55,37 +55,37 @@ record PollDrafts(PollStore store, PollOrders orders) {
                 : new PollView(poll, draft.outline(), Optional.ofNullable(waiting.get(poll)), head);
     }
 
-    String save(SavePollDraft wish, Clerk clerk) {
-        String poll = wish.poll().orElseGet(Registrar::newPollId);
-        Optional<Version<PollDraft>> before = wish.poll().map(orders::changeableDraft);
-        PollDraft draft = new PollDraft(poll, wish.outline().cleaned(), false);
+    String save(SavePollDraft operation, Clerk clerk) {
+        String poll = operation.poll().orElseGet(Registrar::newPollId);
+        Optional<Version<PollDraft>> before = operation.poll().map(orders::changeableDraft);
+        PollDraft draft = new PollDraft(poll, operation.outline().cleaned(), false);
         orders.checkOutline(poll, draft.outline(), Poll.MAX_CREDENTIALS);
         clerk.file(before.map(version -> version.revise(draft))
                 .orElseGet(() -> Edit.create(PollStore.draftId(poll), draft)));
         return poll;
     }
 
-    void drop(DropPollDraft wish, Clerk clerk) {
-        Version<PollDraft> draft = orders.changeableDraft(wish.poll());
-        store.roll(wish.poll()).ifPresent(clerk::discard);
-        clerk.file(draft.revise(new PollDraft(wish.poll(), draft.value().outline(), true)));
+    void drop(DropPollDraft operation, Clerk clerk) {
+        Version<PollDraft> draft = orders.changeableDraft(operation.poll());
+        store.roll(operation.poll()).ifPresent(clerk::discard);
+        clerk.file(draft.revise(new PollDraft(operation.poll(), draft.value().outline(), true)));
     }
 
-    VoterRoll chooseVoters(ChooseVoters wish, Clerk clerk) throws IOException {
-        orders.changeableDraft(wish.poll());
-        Set<String> districts = Set.copyOf(wish.districts());
-        List<ListedVoter> voters = ResidentList.read(wish.list()).votersOf(districts);
+    VoterRoll chooseVoters(ChooseVoters operation, Clerk clerk) throws IOException {
+        orders.changeableDraft(operation.poll());
+        Set<String> districts = Set.copyOf(operation.districts());
+        List<ListedVoter> voters = ResidentList.read(operation.list()).votersOf(districts);
         Bytes file = new RollFile(Secrets.random(), voters).toBytes();
         require(file.size() <= Dossiers.MAX_FILE_BYTES, "ListTOO_LARGE");
-        store.roll(wish.poll()).ifPresent(clerk::discard); // an order that is not signed yet could still adopt it
-        VoterRoll roll = VoterRoll.of(wish.poll(), districts, voters);
-        return clerk.draft(Edit.create(PollStore.rollId(wish.poll()), roll).withFile(file))
+        store.roll(operation.poll()).ifPresent(clerk::discard); // an order that is not signed yet could still adopt it
+        VoterRoll roll = VoterRoll.of(operation.poll(), districts, voters);
+        return clerk.draft(Edit.create(PollStore.rollId(operation.poll()), roll).withFile(file))
                 .value();
     }
 
-    List<ListedVoter> find(FindVoters asked) {
-        return store.roll(asked.poll())
-                .map(roll -> store.fileOf(roll).find(asked.text()))
+    List<ListedVoter> find(FindVoters query) {
+        return store.roll(query.poll())
+                .map(roll -> store.fileOf(roll).find(query.text()))
                 .orElse(List.of());
     }
 }

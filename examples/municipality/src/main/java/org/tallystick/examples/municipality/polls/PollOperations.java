@@ -17,7 +17,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
 
-/** The officers' operations on polls, and their answers. {@code docs/polls.md} has the steps. None says who has voted. */
+/** Officers' operations on polls, and their responses. None reveals who has voted. See {@code docs/polls.md}. */
 public final class PollOperations {
     private PollOperations() {}
 
@@ -39,7 +39,7 @@ public final class PollOperations {
      */
     public record PollView(String poll, PollOutline outline, Optional<Hash> order, Optional<Head> head) {}
 
-    /** Saves a draft, and answers with its id. Without an id it makes a new one. */
+    /** Saves a draft and returns its id. Without an id, creates a new draft. */
     public record SavePollDraft(Optional<String> poll, PollOutline outline) implements Operation.Write<String> {}
 
     /** Takes a draft off the list. */
@@ -86,10 +86,10 @@ public final class PollOperations {
             ResidentFile list,
             @MaxItems(ResidentList.MAX_DISTRICTS) List<String> districts) implements Operation.Write<VoterRoll> {}
 
-    /** The voters of a poll in figures; empty before they are chosen, and after their names are erased. */
+    /** Returns statistics on a poll's voters; empty before they are chosen and after their names are erased. */
     public record ShowVoterRoll(String poll) implements Operation.Read<Optional<VoterRoll>> {}
 
-    /** The first voters in whose name and address each word of a text begins a word. */
+    /** Returns the first voters whose name and address match each search word by prefix. */
     public record FindVoters(String poll, @MaxBytes(200) String text) implements Operation.Read<List<ListedVoter>> {}
 
     /** A voter, and the number of that voter's letter, from 1. */
@@ -101,17 +101,17 @@ public final class PollOperations {
     /** Prepares the order that withdraws a poll before voting begins. */
     public record WithdrawPoll(String poll) implements Operation.Write<Draft> {}
 
-    /** How far a proposed poll is. It reads no personal data, so a page may repeat it. */
+    /** Returns the progress of a proposed poll. Reads no personal data, so the UI may call it repeatedly. */
     public record FollowPoll(String poll) implements Operation.Read<PollProgress> {}
 
     /**
-     * Where a proposed poll stands.
+     * The progress of a proposed poll.
      *
-     * @param deadline of its phase, as stops have moved it
+     * @param deadline of its phase, extended by any pauses
      * @param hasCodes whether this server can print its letters
-     * @param codesDestroyed when the service destroyed the secret from which the codes follow
-     * @param namesKeptUntil from then on the holders erase the names
-     * @param namesErased the holders' receipt
+     * @param codesDestroyed when the service destroyed the seed of the codes
+     * @param namesKeptUntil when the custodians start erasing the names
+     * @param namesErased the custodians' erasure receipt
      */
     public record PollProgress(
             Terms terms,

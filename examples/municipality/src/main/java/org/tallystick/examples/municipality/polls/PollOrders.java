@@ -42,7 +42,7 @@ import org.tallystick.examples.municipality.polls.PollOperations.WithdrawPoll;
 import org.tallystick.examples.municipality.polls.PollStore.PollDraft;
 import org.tallystick.model.Hash;
 
-/** What two officers decide: to propose a poll, and to withdraw it. */
+/** Orders that propose and withdraw a poll, with four-eyes approval. */
 final class PollOrders {
     /** More voters at one address are worth a look: a care home, or invented people. */
     static final int MANY_AT_ONE_ADDRESS = 10;
@@ -85,17 +85,17 @@ final class PollOrders {
         try {
             Poll.checkForm(outline.terms(poll, kit.organisation(), trustees.get(), unmade), kit.now());
         } catch (ContractRevert revert) {
-            throw Operation.refusal("Poll" + ((FlawedTerms) revert.reason().orElseThrow()).flaw());
+            throw Operation.rejection("Poll" + ((FlawedTerms) revert.reason().orElseThrow()).flaw());
         }
     }
 
-    Draft propose(ProposePoll wish, WriteRequest request) {
-        String poll = wish.poll();
+    Draft propose(ProposePoll operation, WriteRequest request) {
+        String poll = operation.poll();
         Version<PollDraft> draft = changeableDraft(poll);
-        Version<VoterRoll> roll = store.roll(poll).orElseThrow(() -> Operation.refusal("NoVoters"));
+        Version<VoterRoll> roll = store.roll(poll).orElseThrow(() -> Operation.rejection("NoVoters"));
         PollOutline outline = draft.value().outline();
         checkOutline(poll, outline, roll.value().voters());
-        store.seeds().make(poll);
+        store.seeds().generate(poll);
         CredentialList credentials = store.codes(poll, roll).registrar().list();
         Step step = Step.of(
                 kit.dossiers().whileCurrent(draft),
@@ -119,19 +119,19 @@ final class PollOrders {
                 .toList();
     }
 
-    /** The ledger lets no term end within the call-off period, and a proposal can be approved until the poll's end. */
+    /** Retention cannot end within the cancellation period, and a proposal can be approved until the poll ends. */
     private Instant endOfNames(Instant closes) {
-        int callOffHours = kit.query(new RulesOf(Shelf.PRIVATE_GUARDED.dataClass(kit.organisation())))
+        int cancellationHours = kit.query(new RulesOf(Shelf.PRIVATE_GUARDED.dataClass(kit.organisation())))
                 .callOffHours();
-        return closes.plus(Duration.ofHours(callOffHours));
+        return closes.plus(Duration.ofHours(cancellationHours));
     }
 
-    Draft withdraw(WithdrawPoll wish, WriteRequest request) {
-        Phase phase = store.proposedHead(wish.poll()).phase();
+    Draft withdraw(WithdrawPoll operation, WriteRequest request) {
+        Phase phase = store.proposedHead(operation.poll()).phase();
         boolean awaitsFirstDay = phase == Phase.OPEN
-                && kit.now().isBefore(store.terms(wish.poll()).opens());
+                && kit.now().isBefore(store.terms(operation.poll()).opens());
         require(phase.isPreparing() || awaitsFirstDay, "PollIsFixed");
-        return request.prepare(withdrawing, Step.of(new Withdraw(wish.poll())));
+        return request.prepare(withdrawing, Step.of(new Withdraw(operation.poll())));
     }
 
     private List<Note> notesOnWithdrawal(Content order) {

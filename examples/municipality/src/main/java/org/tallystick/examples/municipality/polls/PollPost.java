@@ -37,17 +37,17 @@ import org.tallystick.examples.municipality.polls.PollOperations.ReprintPollLett
 import org.tallystick.model.Hash;
 
 /**
- * Hands the codes of an open poll to the officer who prints them. A code is a vote, so each handout needs a colleague's
- * {@link PrintPermit}, is filed first, and is bounded. A letter is printed whether or not its code is used, so that printing does not
- * show who has voted.
+ * Releases an open poll's codes to the officer who prints them. Each code is a vote, so each release needs a colleague's
+ * {@link PrintPermit}, is recorded first, and is limited. Letters are printed whether or not their code is used, so printing
+ * does not reveal who has voted.
  */
 final class PollPost {
-    static final int LETTERS_IN_A_PART = 500;
+    static final int LETTERS_PER_PART = 500;
     static final int MAX_PRINTS_OF_PART = 3;
     static final int MAX_REPRINTS_OF_LETTER = 2;
 
     /** From the request until the last print. */
-    static final Duration PERMIT_TERM = Duration.ofDays(7);
+    static final Duration PERMIT_LIFETIME = Duration.ofDays(7);
 
     /** One letter in fifty can be printed again, within these bounds. The upper one is the longest history of a dossier. */
     private static final int LETTERS_PER_REPRINT = 50;
@@ -88,7 +88,7 @@ final class PollPost {
     }
 
     final OrderKind printing =
-            Town.orderKind("print-poll-letters").openFor(PERMIT_TERM).notes(this::notesOn);
+            Town.orderKind("print-poll-letters").openFor(PERMIT_LIFETIME).notes(this::notesOn);
 
     private final Organisation organisation;
     private final PollStore store;
@@ -132,19 +132,19 @@ final class PollPost {
                 .toList();
     }
 
-    Draft askToPrint(AskToPrintParts wish, WriteRequest request) {
-        int letters = lettersOfOpenPoll(wish.poll());
-        require(wish.firstPart() <= wish.lastPart(), "NotFound");
-        Handouts before = handouts(wish.poll(), false);
-        IntStream.rangeClosed(wish.firstPart(), wish.lastPart()).forEach(part -> checkPart(part, letters, before));
-        return ask(firstOf(wish.firstPart()), lastOf(wish.lastPart(), letters), before, request);
+    Draft askToPrint(AskToPrintParts operation, WriteRequest request) {
+        int letters = lettersOfOpenPoll(operation.poll());
+        require(operation.firstPart() <= operation.lastPart(), "NotFound");
+        Handouts before = handouts(operation.poll(), false);
+        IntStream.rangeClosed(operation.firstPart(), operation.lastPart()).forEach(part -> checkPart(part, letters, before));
+        return ask(firstOf(operation.firstPart()), lastOf(operation.lastPart(), letters), before, request);
     }
 
-    Draft askToReprint(AskToReprintLetter wish, WriteRequest request) {
-        int letters = lettersOfOpenPoll(wish.poll());
-        Handouts before = handouts(wish.poll(), true);
-        checkLostLetter(wish.number(), letters, before);
-        return ask(wish.number(), wish.number(), before, request);
+    Draft askToReprint(AskToReprintLetter operation, WriteRequest request) {
+        int letters = lettersOfOpenPoll(operation.poll());
+        Handouts before = handouts(operation.poll(), true);
+        checkLostLetter(operation.number(), letters, before);
+        return ask(operation.number(), operation.number(), before, request);
     }
 
     private Draft ask(int first, int last, Handouts before, WriteRequest request) {
@@ -175,18 +175,18 @@ final class PollPost {
         return notes;
     }
 
-    synchronized List<PollLetter> print(PrintPollLetters wish, WriteRequest request) {
-        int letters = lettersOfOpenPoll(wish.poll());
-        Handouts before = handouts(wish.poll(), false);
-        checkPart(wish.part(), letters, before);
-        return handOut(firstOf(wish.part()), lastOf(wish.part(), letters), before, request);
+    synchronized List<PollLetter> print(PrintPollLetters operation, WriteRequest request) {
+        int letters = lettersOfOpenPoll(operation.poll());
+        Handouts before = handouts(operation.poll(), false);
+        checkPart(operation.part(), letters, before);
+        return handOut(firstOf(operation.part()), lastOf(operation.part(), letters), before, request);
     }
 
-    synchronized PollLetter reprint(ReprintPollLetter wish, WriteRequest request) {
-        int letters = lettersOfOpenPoll(wish.poll());
-        Handouts before = handouts(wish.poll(), true);
-        checkLostLetter(wish.number(), letters, before);
-        return handOut(wish.number(), wish.number(), before, request).get(0);
+    synchronized PollLetter reprint(ReprintPollLetter operation, WriteRequest request) {
+        int letters = lettersOfOpenPoll(operation.poll());
+        Handouts before = handouts(operation.poll(), true);
+        checkLostLetter(operation.number(), letters, before);
+        return handOut(operation.number(), operation.number(), before, request).get(0);
     }
 
     private static void checkPart(int part, int letters, Handouts before) {
@@ -224,7 +224,7 @@ final class PollPost {
 
     /** The caller's permits that are within their term, used or not. */
     private List<PrintPermit> permitsOf(String poll, Request request) {
-        Instant oldest = store.kit().now().minus(PERMIT_TERM);
+        Instant oldest = store.kit().now().minus(PERMIT_LIFETIME);
         List<PrintPermit> permits = new ArrayList<>();
         for (Optional<Long> after = Optional.of(0L); after.isPresent(); ) {
             Page<PrintPermit> page =
@@ -260,14 +260,14 @@ final class PollPost {
     }
 
     private static int partOf(int letter) {
-        return (letter - 1) / LETTERS_IN_A_PART + 1;
+        return (letter - 1) / LETTERS_PER_PART + 1;
     }
 
     private static int firstOf(int part) {
-        return (part - 1) * LETTERS_IN_A_PART + 1;
+        return (part - 1) * LETTERS_PER_PART + 1;
     }
 
     private static int lastOf(int part, int letters) {
-        return Math.min(letters, part * LETTERS_IN_A_PART);
+        return Math.min(letters, part * LETTERS_PER_PART);
     }
 }

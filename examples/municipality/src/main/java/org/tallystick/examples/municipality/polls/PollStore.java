@@ -22,7 +22,7 @@ import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
-/** Finds what the organisation has of a poll: on the ledger, in dossiers, and on this server. Methods block. */
+/** Looks up a poll's data on the ledger, in dossiers and on this server. Methods block. */
 record PollStore(Kit kit, CodeSeeds seeds) {
     private static final Pattern ID = Pattern.compile("[A-Za-z0-9]{1," + Poll.MAX_ID + "}");
 
@@ -31,7 +31,7 @@ record PollStore(Kit kit, CodeSeeds seeds) {
         static final Kind<PollDraft> KIND = Kind.of(PollDraft.class).listed();
     }
 
-    /** The service's word that it has destroyed a poll's seed. */
+    /** The service's attestation that it has destroyed a poll's seed. */
     public record CodesDestroyed(String poll) {
         static final Kind<CodesDestroyed> KIND = Kind.of(CodesDestroyed.class).listed();
     }
@@ -79,7 +79,7 @@ record PollStore(Kit kit, CodeSeeds seeds) {
     }
 
     Head proposedHead(String poll) {
-        return head(poll).orElseThrow(() -> Operation.refusal("NotFound"));
+        return head(poll).orElseThrow(() -> Operation.rejection("NotFound"));
     }
 
     Terms terms(String poll) {
@@ -105,11 +105,11 @@ record PollStore(Kit kit, CodeSeeds seeds) {
 
     /** Refuses the operation with {@code NoPollCodes} without seed or roll. */
     PollCodes codes(String poll) {
-        return roll(poll).map(roll -> codes(poll, roll)).orElseThrow(() -> Operation.refusal("NoPollCodes"));
+        return roll(poll).map(roll -> codes(poll, roll)).orElseThrow(() -> Operation.rejection("NoPollCodes"));
     }
 
     PollCodes codes(String poll, Version<VoterRoll> roll) {
-        Hash seed = seeds.find(poll).orElseThrow(() -> Operation.refusal("NoPollCodes"));
+        Hash seed = seeds.find(poll).orElseThrow(() -> Operation.rejection("NoPollCodes"));
         return new PollCodes(poll, seed, fileOf(roll));
     }
 }

@@ -7,9 +7,9 @@ import org.tallystick.contracts.poll.PollRecords.Phase;
 import org.tallystick.examples.municipality.polls.PollStore.CodesDestroyed;
 import org.tallystick.model.Hash;
 
-/** What the registrar does by itself: it puts the public credentials on the ledger, and destroys the seed when voting is over. */
-record PollUpkeep(PollStore store) {
-    /** Waits for the trustees' consent, since the rows stay for good. After a failure it goes on where the ledger is. */
+/** The registrar's background tasks: registering public credentials on the ledger, and destroying the seed after voting. */
+record PollRegistrarTasks(PollStore store) {
+    /** Waits for the trustees' consent, because the rows are permanent. After a failure, resumes from the ledger's position. */
     void listCredentials(Clerk clerk) {
         Clerk.forEach(
                 store.seeds().polls(),

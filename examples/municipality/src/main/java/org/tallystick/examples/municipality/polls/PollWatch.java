@@ -23,7 +23,7 @@ import org.tallystick.examples.municipality.polls.PollOperations.PollProgress;
 import org.tallystick.examples.municipality.polls.PollOperations.TrusteeProgress;
 import org.tallystick.examples.municipality.polls.PollStore.CodesDestroyed;
 
-/** Shows how far a proposed poll is: its trustees, its turnout, and the end of its list. */
+/** Reports a proposed poll's progress: its trustees, turnout and the erasure of its voter list. */
 record PollWatch(PollStore store) {
     PollProgress follow(String poll) {
         Kit kit = store.kit();
@@ -65,7 +65,7 @@ record PollWatch(PollStore store) {
 
     Blob proveErasure(String poll) {
         long order =
-                store.rollEntry(poll).flatMap(Registration::erasure).orElseThrow(() -> Operation.refusal("NotFound"));
+                store.rollEntry(poll).flatMap(Registration::erasure).orElseThrow(() -> Operation.rejection("NotFound"));
         return Blob.of(store.kit()
                 .ledger()
                 .prove(new ReceiptOf(order))

@@ -33,24 +33,24 @@ import org.tallystick.node.NodeApplication.Option;
 import org.tallystick.node.NodeApplication.Values;
 
 /**
- * The officers' side of polls, and the registrar. One officer drafts; to propose, to print and to withdraw are orders of two.
- * {@code docs/polls.md} has the steps and the limits.
+ * Installs poll administration and the registrar. One officer drafts; proposing, printing and withdrawing need four-eyes
+ * approval. See {@code docs/polls.md}.
  */
 public final class PollsPart {
     static final Option SEEDS =
-            new Option("polls.seeds", "poll-seeds", "The folder of the secrets from which the codes of polls follow");
+            new Option("polls.seeds", "poll-seeds", "The folder for the seeds from which voting codes are derived");
     static final Option TRUSTEES = new Option(
             "polls.trustees",
             "",
-            "The organisations that hold the key of a poll, with commas between them; the validators if empty");
+            "Comma-separated organisations that share a poll's key; the validators if empty");
 
     /** The settings of this package. */
     public static final List<Option> OPTIONS = List.of(SEEDS, TRUSTEES);
 
-    /** All that the office ever proposes, since each poll stays in the state. The governors can raise it. */
+    /** Lifetime limit on the office's polls, because each stays in the state. Governance can raise it. */
     private static final long MAX_POLLS = 200;
 
-    private static final Duration UPKEEP_PAUSE = Duration.ofMillis(500);
+    private static final Duration TASK_INTERVAL = Duration.ofMillis(500);
 
     private PollsPart() {}
 
@@ -65,10 +65,10 @@ public final class PollsPart {
         installDrafts(new PollDrafts(store, orders), application);
         installOrders(orders, new PollWatch(store), application);
         installLetters(new PollPost(organisation, store), application);
-        PollUpkeep upkeep = new PollUpkeep(store);
+        PollRegistrarTasks tasks = new PollRegistrarTasks(store);
         application.keep(PollStore.CodesDestroyed.KIND);
-        application.every(UPKEEP_PAUSE, upkeep::listCredentials);
-        application.every(UPKEEP_PAUSE, upkeep::destroySeeds);
+        application.every(TASK_INTERVAL, tasks::listCredentials);
+        application.every(TASK_INTERVAL, tasks::destroySeeds);
     }
 
     private static List<String> validatorsOf(Kit kit) {
@@ -86,12 +86,12 @@ public final class PollsPart {
         application.write(SavePollDraft.class, Town.OFFICERS, drafts::save);
         application.act(DropPollDraft.class, Town.OFFICERS, drafts::drop);
         application.read(
-                InspectResidents.class, Town.OFFICERS.inTurns(), (asked, request) -> ResidentList.inspect(asked));
+                InspectResidents.class, Town.OFFICERS.sequential(), (asked, request) -> ResidentList.inspect(asked));
         application.write(
                 CountResidents.class,
-                Town.OFFICERS.inTurns(),
+                Town.OFFICERS.sequential(),
                 (wish, request) -> ResidentList.read(wish.list()).count());
-        application.write(ChooseVoters.class, Town.OFFICERS.inTurns(), drafts::chooseVoters);
+        application.write(ChooseVoters.class, Town.OFFICERS.sequential(), drafts::chooseVoters);
         application.read(
                 ShowVoterRoll.class,
                 Town.OFFICERS,
@@ -119,7 +119,7 @@ public final class PollsPart {
         application.write(ReprintPollLetter.class, Town.OFFICERS, post::reprint);
     }
 
-    /** Adds what an organisation needs to hold polls, beside its service and its sign-in. */
+    /** Adds the permissions for polls, in addition to those for the service and sign-in. */
     public static void addMandate(Mandate mandate) {
         mandate.office(Town.OFFICER).officeRole(Town.OFFICER, Poll.ORGANISER, Amount.of(MAX_POLLS));
     }

@@ -42,7 +42,7 @@ final class ResidentList {
             ListField.of(DISTRICT, "wijk", "wijknaam", "district", "stadsdeel", "buurt", "buurtnaam", "neighbourhood")
                     .optional());
 
-    /** The most that {@code ListSheet} reads. */
+    /** Maximum rows that {@code ListSheet} reads. */
     private static final int MAX_LINES = 200_000;
 
     private static final int MAX_TEXT = 150;

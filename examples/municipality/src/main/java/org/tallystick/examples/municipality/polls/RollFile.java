@@ -17,10 +17,10 @@ import org.tallystick.model.Hash;
  * @param salt random. The codes follow from it together with the poll's {@linkplain CodeSeeds seed}; neither tells anything alone
  */
 record RollFile(Hash salt, List<ListedVoter> voters) {
-    static final int MAX_FOUND = 20;
+    static final int MAX_RESULTS = 20;
 
     private static final Pattern ACCENTS = Pattern.compile("\\p{M}+");
-    private static final Pattern BETWEEN_WORDS = Pattern.compile("[^\\p{L}\\p{N}]+");
+    private static final Pattern WORD_SEPARATOR = Pattern.compile("[^\\p{L}\\p{N}]+");
 
     static RollFile parse(Bytes file) {
         List<String> lines =
@@ -40,14 +40,14 @@ record RollFile(Hash salt, List<ListedVoter> voters) {
         return Bytes.utf8(text.toString());
     }
 
-    /** The first voters in whose name and address each word of a text begins a word. */
+    /** Returns the first voters whose name and address match each search word by prefix. */
     List<ListedVoter> find(String text) {
         List<String> wanted =
                 Stream.of(wordsOf(text).split(" ", -1)).map(word -> " " + word).toList();
         return voters.stream()
                 .filter(voter ->
                         wanted.stream().allMatch((" " + wordsOf(voter.name() + " " + voter.address()))::contains))
-                .limit(MAX_FOUND)
+                .limit(MAX_RESULTS)
                 .toList();
     }
 
@@ -55,7 +55,7 @@ record RollFile(Hash salt, List<ListedVoter> voters) {
     static String wordsOf(String text) {
         String bare =
                 ACCENTS.matcher(Normalizer.normalize(text, Normalizer.Form.NFD)).replaceAll("");
-        return BETWEEN_WORDS
+        return WORD_SEPARATOR
                 .matcher(bare.toLowerCase(Locale.ROOT))
                 .replaceAll(" ")
                 .strip();

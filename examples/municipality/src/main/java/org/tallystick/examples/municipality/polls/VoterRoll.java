@@ -10,7 +10,7 @@ import org.tallystick.application.Dossiers.Kind;
 import org.tallystick.examples.municipality.polls.PollOperations.ListedVoter;
 
 /**
- * Who may vote in a poll, in the figures by which an approver can notice invented voters. The names are the dossier's file.
+ * Statistics on a poll's voters that help an approver detect fictitious ones. The names are in the dossier's file.
  *
  * @param districts empty if the list had none
  * @param namesakes the voters who have the name and the address of another

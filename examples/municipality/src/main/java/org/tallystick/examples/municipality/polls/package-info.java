@@ -1,2 +1,2 @@
-/** The officers' side of polls: drafts, the list of voters, letters and the end of that list. */
+/** Poll administration: drafts, the voter list, letters and erasure of the list. */
 package org.tallystick.examples.municipality.polls;

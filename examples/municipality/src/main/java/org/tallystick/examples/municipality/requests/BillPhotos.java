@@ -31,7 +31,7 @@ final class BillPhotos {
 
     private BillPhotos() {}
 
-    /** The bytes of a photo; refuses the operation with {@code BadPhoto} unless they are an image, or none where that may be. */
+    /** Returns a photo's bytes. Rejects the operation with {@code BadPhoto} unless it is a valid image, or is optional and empty. */
     static Bytes read(Blob photo, boolean isRequired) throws IOException {
         try (InputStream in = photo.open()) {
             byte[] bytes = in.readNBytes(MAX_BYTES + 1);
@@ -40,7 +40,10 @@ final class BillPhotos {
         }
     }
 
-    /** Whether the bytes are a whole JPEG within the bounds. Sizes and scans are bounded first, since they set the work. */
+    /**
+     * Returns whether the bytes are a complete JPEG within the limits. Dimensions and scans are checked first, as they
+     * determine the decoding cost.
+     */
     static boolean isJpeg(byte[] bytes) {
         long scans = scansIn(bytes);
         if (bytes.length > MAX_BYTES || scans > MAX_SCANS) {

@@ -24,22 +24,25 @@ import org.tallystick.examples.municipality.requests.RequestOperations.ClaimView
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 
-/** Takes a request from a phone. All is checked before a byte is stored, and dossier and booking are one transaction. */
+/**
+ * Accepts a reimbursement request from a phone. Validates everything before storing, and records dossier and booking in one
+ * transaction.
+ */
 record ClaimIntake(Town town, Claims claims) {
-    ClaimView receive(ClaimCosts asked, WriteRequest request) throws IOException {
-        Addressee addressee = town.holder(request);
-        Signed<Instruction> signed = asked.claim();
+    ClaimView receive(ClaimCosts operation, WriteRequest request) throws IOException {
+        Addressee addressee = town.beneficiary(request);
+        Signed<Instruction> signed = operation.claim();
         Operation.require(town.kit().isSigned(signed, Relay.class), "WrongSignature");
         AccountId right = town.households()
                 .phoneCard(signed.signer())
                 .map(Card::right)
                 .filter(addressee.rights()::contains)
-                .orElseThrow(() -> Operation.refusal("NoRight"));
+                .orElseThrow(() -> Operation.rejection("NoRight"));
         Bytes photo =
-                BillPhotos.read(asked.photo(), claims.schemeOf(right).offer().form() == Form.BILLS);
-        Operation.require(asked.terms().cents() > 0, "BadAmount");
-        Bill bill = new Bill(right, asked.terms().request(right, photo));
-        Quantity amount = Quantity.cents(asked.terms().cents());
+                BillPhotos.read(operation.photo(), claims.schemeOf(right).offer().form() == Form.BILLS);
+        Operation.require(operation.terms().cents() > 0, "BadAmount");
+        Bill bill = new Bill(right, operation.terms().request(right, photo));
+        Quantity amount = Quantity.cents(operation.terms().cents());
         Operation.require(
                 signed.statement().deed().equals(new Claim(bill.request(), Trade.SCHOOL.product(), amount)),
                 "OtherRequest");
@@ -49,7 +52,7 @@ record ClaimIntake(Town town, Claims claims) {
             return claims.view(earlier.get(), Optional.empty());
         }
         Operation.require(town.kit().now().isBefore(signed.statement().validUntil()), "RequestExpired");
-        CostClaim claim = claims.checked(addressee.household(), bill, asked.terms(), photo);
+        CostClaim claim = claims.checked(addressee.household(), bill, operation.terms(), photo);
         boolean paysAtOnce = claim.advice() == Advice.PAID_AUTOMATICALLY;
         Edit<CostClaim> edit = Edit.create(claims.idOf(bill), claim.with(Optional.empty(), !paysAtOnce))
                 .withFile(photo);

@@ -41,7 +41,7 @@ import org.tallystick.examples.municipality.requests.RequestOperations.ReasonedC
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
-/** Officers' decisions on school costs. An officer may be a parent too, so no request is paid on one officer's word. */
+/** Officers' decisions on school costs. An officer may also be a parent, so payment needs four-eyes approval. */
 final class ClaimOrders {
     private static final int MAX_REASON_LENGTH = 500;
 
@@ -61,13 +61,13 @@ final class ClaimOrders {
         return List.of(approving, entering);
     }
 
-    /** Each step names the version with the reason, so words and money cannot disagree. */
-    Draft approve(ApproveClaims wish, WriteRequest request) {
+    /** Each step references the version that contains the reason, so the reason and the payment cannot diverge. */
+    Draft approve(ApproveClaims operation, WriteRequest request) {
         Operation.require(
-                wish.claims().stream().map(ReasonedClaim::id).distinct().count()
-                        == wish.claims().size(),
+                operation.claims().stream().map(ReasonedClaim::id).distinct().count()
+                        == operation.claims().size(),
                 "OutOfRange");
-        List<Edit<CostClaim>> edits = wish.claims().stream()
+        List<Edit<CostClaim>> edits = operation.claims().stream()
                 .map(one -> ruled(one.id(), true, one.reason(), request))
                 .toList();
         List<Step> steps = new ArrayList<>();
@@ -80,8 +80,8 @@ final class ClaimOrders {
         return request.prepare(approving, steps);
     }
 
-    void decline(DeclineClaim wish, WriteRequest request) {
-        Edit<CostClaim> edit = ruled(wish.id(), false, wish.reason(), request);
+    void decline(DeclineClaim operation, WriteRequest request) {
+        Edit<CostClaim> edit = ruled(operation.id(), false, operation.reason(), request);
         request.file(
                 edit,
                 new Cancel(town.kit().query(new ClaimOf(edit.value().bill())).orElseThrow()));
@@ -98,19 +98,19 @@ final class ClaimOrders {
                 request.staff().orElseThrow().person(), approved, TypedText.required(reason, MAX_REASON_LENGTH));
     }
 
-    Draft enter(EnterCosts wish, WriteRequest request) throws IOException {
+    Draft enter(EnterCosts operation, WriteRequest request) throws IOException {
         Beneficiary beneficiary =
-                town.households().byRight(wish.right()).orElseThrow(() -> Operation.refusal("NoRight"));
+                town.households().byRight(operation.right()).orElseThrow(() -> Operation.rejection("NoRight"));
         Bytes photo = BillPhotos.read(
-                wish.photo(), claims.schemeOf(wish.right()).offer().form() == Form.BILLS);
-        Bill bill = new Bill(wish.right(), wish.terms().request(wish.right(), photo));
+                operation.photo(), claims.schemeOf(operation.right()).offer().form() == Form.BILLS);
+        Bill bill = new Bill(operation.right(), operation.terms().request(operation.right(), photo));
         Operation.require(claims.find(bill).isEmpty(), "AlreadyEntered");
-        CostClaim claim = claims.checked(beneficiary.household(), bill, wish.terms(), photo)
+        CostClaim claim = claims.checked(beneficiary.household(), bill, operation.terms(), photo)
                 .entered();
         Version<CostClaim> filed =
                 request.file(Edit.create(claims.idOf(bill), claim).withFile(photo));
         EnterBill entry = new EnterBill(
-                bill, Trade.SCHOOL.product(), Quantity.cents(wish.terms().cents()));
+                bill, Trade.SCHOOL.product(), Quantity.cents(operation.terms().cents()));
         return request.prepare(entering, Step.of(town.dossiers().whileCurrent(filed), entry));
     }
 
@@ -135,7 +135,7 @@ final class ClaimOrders {
         });
     }
 
-    /** Does so at once for one household, also with an entered bill whose order still waits. */
+    /** Closes one household's requests immediately, including an entered bill whose order is still pending. */
     void closeAllOf(Hash household, Clerk clerk) {
         town.dossiers().lookup(CostClaim.BY_HOUSEHOLD, household).stream()
                 .filter(claim ->

@@ -32,8 +32,8 @@ import org.tallystick.model.Hash;
 /** Finds requests for school costs, and advises on new ones. */
 record Claims(Town town) {
     private static final int RIGHTS_PER_SPOT_CHECK = 10;
-    private static final int MAX_OF_A_RIGHT = 40;
-    private static final int MAX_OF_A_HOUSEHOLD = 900;
+    private static final int MAX_PER_RIGHT = 40;
+    private static final int MAX_PER_HOUSEHOLD = 900;
 
     Hash idOf(Bill bill) {
         return town.kit()
@@ -63,9 +63,9 @@ record Claims(Town town) {
         Operation.require(
                 terms.cents() >= scheme.plan().terms().rules().smallest().units(), "BadAmount");
         Operation.require(terms.cents() <= right.free().units(), "ClaimAboveLeft", "left", right.free());
-        Operation.require(right.claims() < MAX_OF_A_RIGHT, "TooManyRequests");
+        Operation.require(right.claims() < MAX_PER_RIGHT, "TooManyRequests");
         Operation.require(
-                town.dossiers().lookup(CostClaim.BY_HOUSEHOLD, household.id()).size() < MAX_OF_A_HOUSEHOLD,
+                town.dossiers().lookup(CostClaim.BY_HOUSEHOLD, household.id()).size() < MAX_PER_HOUSEHOLD,
                 "TooManyRequests");
         Optional<Hash> photoHash = photo.size() == 0 ? Optional.empty() : Optional.of(Sha256.hash(photo));
         Advice advice = advise(bill.right(), scheme, terms, photoHash);
@@ -85,7 +85,7 @@ record Claims(Town town) {
         if (scheme.offer().form() == Form.BILLS) {
             return Advice.MEETS_RULES;
         }
-        // Rights are drawn instead of requests, so asking again does not escape a check.
+        // Entitlements are sampled rather than requests, so resubmitting does not evade a spot check.
         boolean isDrawn =
                 town.kit().secret("spot check " + right.hash().toHex()).word(0) % RIGHTS_PER_SPOT_CHECK == 0;
         return isDrawn ? Advice.SPOT_CHECK : Advice.PAID_AUTOMATICALLY;
@@ -155,7 +155,7 @@ record Claims(Town town) {
         Version<CostClaim> first = town.dossiers()
                 .version(id, 1, CostClaim.class)
                 .filter(Version::hasFile)
-                .orElseThrow(() -> Operation.refusal("NotFound"));
+                .orElseThrow(() -> Operation.rejection("NotFound"));
         return Blob.of(town.dossiers().file(first));
     }
 }

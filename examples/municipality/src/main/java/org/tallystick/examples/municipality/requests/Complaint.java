@@ -6,8 +6,8 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
 /**
- * A family's word that something was done without it. The auditor reads it, it never changes, and it is not erased with the family.
- * It holds no words and no names; those are in an {@link Inquiry}.
+ * A family's report of an unauthorised action. It is immutable, readable by the auditor, and not erased with the family. It
+ * contains no free text or names; those are in an {@link Inquiry}.
  *
  * @param card the card or coupon that is meant, or that has paid
  * @param payment the number of that card's payment

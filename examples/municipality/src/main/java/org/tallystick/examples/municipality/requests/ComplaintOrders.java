@@ -35,28 +35,28 @@ final class ComplaintOrders {
         return closing;
     }
 
-    Draft close(CloseComplaint wish, WriteRequest request) {
-        Hash id = town.dossiers().get(wish.id(), Complaint.class).id();
+    Draft close(CloseComplaint operation, WriteRequest request) {
+        Hash id = town.dossiers().get(operation.id(), Complaint.class).id();
         // Read before the check, so that words which have left the inbox since cannot be put back.
-        Optional<Version<Inquiry>> open = wordsOf(id);
+        Optional<Version<Inquiry>> open = inquiryOf(id);
         Operation.require(complaints.isOpen(id), "Overtaken");
-        Optional<String> text = Optional.of(TypedText.required(wish.text(), Questions.MAX_LENGTH));
+        Optional<String> text = Optional.of(TypedText.required(operation.text(), Questions.MAX_LENGTH));
         open.ifPresent(words -> request.file(words.revise(words.value().with(text, true))));
         Edit<ComplaintFinding> finding =
-                Edit.create(Complaints.findingOf(id), new ComplaintFinding(id, wish.isUpheld()));
+                Edit.create(Complaints.findingOf(id), new ComplaintFinding(id, operation.isUpheld()));
         return request.prepare(closing, town.dossiers().adoption(request.draft(finding)));
     }
 
     private void leaveInbox(Content order, Clerk clerk) {
         findingsOf(order)
                 .filter(finding -> !complaints.isOpen(finding.complaint()))
-                .flatMap(finding -> wordsOf(finding.complaint()).stream())
+                .flatMap(finding -> inquiryOf(finding.complaint()).stream())
                 .filter(words -> words.value().isOpen())
                 .forEach(words ->
                         clerk.file(words.revise(words.value().with(words.value().answer(), false))));
     }
 
-    private Optional<Version<Inquiry>> wordsOf(Hash complaint) {
+    private Optional<Version<Inquiry>> inquiryOf(Hash complaint) {
         return town.dossiers().find(Complaints.questionOf(complaint), Inquiry.class);
     }
 
@@ -69,7 +69,7 @@ final class ComplaintOrders {
         List<Note> notes = new ArrayList<>();
         findingsOf(order).forEach(finding -> {
             notes.add(finding.isUpheld() ? Note.of("ComplaintUpheld") : Note.warning("ComplaintDismissed"));
-            wordsOf(finding.complaint())
+            inquiryOf(finding.complaint())
                     .map(Version::value)
                     .ifPresent(words -> notes.add(Note.of(
                             "ComplaintWords",

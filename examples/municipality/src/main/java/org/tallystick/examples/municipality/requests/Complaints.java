@@ -37,12 +37,12 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
-/** Opens and lists complaints. Safe for use by several threads; methods block. */
+/** Opens and lists complaints. Thread-safe; methods block. */
 public record Complaints(Town town) {
     private static final int PAGE = 50;
 
     /** Of one household. Two parents, the desk and the household's questions stay within what one lookup answers. */
-    static final int MAX_OF_A_PARENT = 200;
+    static final int MAX_PER_PARENT = 200;
 
     static final int MAX_AT_DESK = 50;
 
@@ -59,51 +59,51 @@ public record Complaints(Town town) {
         open(idOf(letter, Optional.empty()), complaint, Optional.of(addressee.parent()), "", clerk);
     }
 
-    void complain(Complain wish, WriteRequest request) {
-        Addressee addressee = town.holder(request);
+    void complain(Complain operation, WriteRequest request) {
+        Addressee addressee = town.beneficiary(request);
         Hash household = addressee.household().id();
         String text =
-                TypedText.clean(wish.text()).isEmpty() ? "" : TypedText.required(wish.text(), Questions.MAX_LENGTH);
+                TypedText.clean(operation.text()).isEmpty() ? "" : TypedText.required(operation.text(), Questions.MAX_LENGTH);
         Optional<Parent> parent = Optional.of(addressee.parent());
-        if (wish.topic() == Topic.BANK_ACCOUNT) {
+        if (operation.topic() == Topic.BANK_ACCOUNT) {
             Hash id = town.kit()
                     .secret("complaint " + household.toHex() + " "
                             + addressee.household().number());
             open(
                     id,
-                    new Complaint(wish.topic(), household, Optional.empty(), Optional.empty(), List.of()),
+                    new Complaint(operation.topic(), household, Optional.empty(), Optional.empty(), List.of()),
                     parent,
                     text,
                     request);
             return;
         }
-        Operation.require(wish.topic() == (wish.payment().isPresent() ? Topic.PAYMENT : Topic.PAPER), "NotFound");
-        AccountId account = wish.card().orElseThrow(() -> Operation.refusal("NotFound"));
+        Operation.require(operation.topic() == (operation.payment().isPresent() ? Topic.PAYMENT : Topic.PAPER), "NotFound");
+        AccountId account = operation.card().orElseThrow(() -> Operation.rejection("NotFound"));
         Card card = town.kit()
                 .query(new CardOf(account))
                 .filter(found -> addressee.rights().contains(found.right()))
-                .filter(found -> wish.payment()
+                .filter(found -> operation.payment()
                         .map(number -> town.kit()
                                 .query(new PaymentOf(new PaymentId(account, number)))
                                 .isPresent())
                         .orElse(found.medium() != Medium.PHONE))
-                .orElseThrow(() -> Operation.refusal("NotFound"));
+                .orElseThrow(() -> Operation.rejection("NotFound"));
         boolean isPaper = card.medium() != Medium.PHONE;
         if (isPaper && card.isActive()) {
             request.call(new BlockCard(account));
         }
         List<Hash> involved = isPaper ? signersOf(card.order()) : printersOf(addressee);
         open(
-                idOf(account, wish.payment()),
-                new Complaint(wish.topic(), household, wish.card(), wish.payment(), involved),
+                idOf(account, operation.payment()),
+                new Complaint(operation.topic(), household, operation.card(), operation.payment(), involved),
                 parent,
                 text,
                 request);
     }
 
-    void enter(EnterComplaint wish, WriteRequest request) {
-        Hash household = town.dossiers().get(wish.household(), Household.class).id();
-        String text = TypedText.required(wish.text(), Questions.MAX_LENGTH);
+    void enter(EnterComplaint operation, WriteRequest request) {
+        Hash household = town.dossiers().get(operation.household(), Household.class).id();
+        String text = TypedText.required(operation.text(), Questions.MAX_LENGTH);
         Complaint complaint = new Complaint(Topic.AT_DESK, household, Optional.empty(), Optional.empty(), List.of());
         open(Secrets.random(), complaint, Optional.empty(), text, request);
     }
@@ -114,7 +114,7 @@ public record Complaints(Town town) {
             List<Inquiry> earlier = town.dossiers().lookup(Inquiry.BY_SENDER, complaint.household()).stream()
                     .map(Version::value)
                     .toList();
-            Operation.require(hasRoom(earlier, parent), "TooManyRequests");
+            Operation.require(hasCapacity(earlier, parent), "TooManyRequests");
             clerk.file(Edit.create(id, complaint));
         }
         boolean isKept = !town.households().isBeingErased(town.dossiers().get(complaint.household(), Household.class));
@@ -125,12 +125,12 @@ public record Complaints(Town town) {
         }
     }
 
-    /** Each parent has a share that no other caller can use up. Without a parent, an officer enters the complaint. */
-    static boolean hasRoom(List<Inquiry> earlier, Optional<Parent> parent) {
+    /** Each parent has a quota that no other caller can exhaust. Without a parent, an officer is entering the complaint. */
+    static boolean hasCapacity(List<Inquiry> earlier, Optional<Parent> parent) {
         long own = earlier.stream()
                 .filter(words -> words.complaint().isPresent() && words.parent().equals(parent))
                 .count();
-        return own < (parent.isPresent() ? MAX_OF_A_PARENT : MAX_AT_DESK);
+        return own < (parent.isPresent() ? MAX_PER_PARENT : MAX_AT_DESK);
     }
 
     private List<Hash> printersOf(Addressee addressee) {

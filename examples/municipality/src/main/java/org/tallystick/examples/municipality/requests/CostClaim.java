@@ -43,7 +43,7 @@ public record CostClaim(
         OTHER
     }
 
-    /** What the program makes of a request. It may pay by itself, but only an officer declines. */
+    /** The automatic assessment of a request. The application may pay automatically, but only an officer declines. */
     public enum Advice {
         MEETS_RULES,
         PAID_AUTOMATICALLY,
@@ -59,7 +59,7 @@ public record CostClaim(
     }
 
     /**
-     * What is asked.
+     * The claimed expense.
      *
      * @param salt random, so that the ledger's readers cannot guess the rest
      * @param date on the bill
@@ -86,7 +86,7 @@ public record CostClaim(
         return new CostClaim(household, bill, terms, photo, advice, nextRuling, nextOpen);
     }
 
-    /** The same as an officer has entered it, which the program never pays by itself. */
+    /** Returns a copy marked as entered by an officer, which is never paid automatically. */
     CostClaim entered() {
         return new CostClaim(
                 household, bill, terms, photo, advice.isInFavour() ? Advice.MEETS_RULES : advice, ruling, isOpen);

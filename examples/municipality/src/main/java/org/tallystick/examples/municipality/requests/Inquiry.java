@@ -9,7 +9,7 @@ import org.tallystick.contracts.entitlement.RightRecords.Parent;
 import org.tallystick.model.Hash;
 
 /**
- * The dossier of a question to an officer, or of the words of a complaint.
+ * The dossier of a question to an officer, or of a complaint's text.
  *
  * @param from the dossier of a household or a shop
  * @param parent who asked; the other parent does not see it

@@ -28,14 +28,14 @@ record Questions(Town town) {
 
     private static final int MAX_OPEN = 10;
 
-    /** Leaves room for complaints within what one lookup answers. */
-    private static final int MAX_OF_A_SENDER = 500;
+    /** Leaves capacity for complaints within one lookup's result limit. */
+    private static final int MAX_PER_SENDER = 500;
 
     void ask(AskQuestion asked, WriteRequest request) {
         String text = TypedText.required(asked.text(), MAX_LENGTH);
         Optional<Addressee> parent = town.shopInBusiness(request.caller()).isPresent()
                 ? Optional.empty()
-                : Optional.of(town.holder(request));
+                : Optional.of(town.beneficiary(request));
         Operation.require(
                 parent.filter(known -> town.households().isBeingErased(known.household()))
                         .isEmpty(),
@@ -52,7 +52,7 @@ record Questions(Town town) {
                 .map(Inquiry::text)
                 .toList();
         if (!open.contains(text)) {
-            Operation.require(open.size() < MAX_OPEN && all.size() < MAX_OF_A_SENDER, "TooManyRequests");
+            Operation.require(open.size() < MAX_OPEN && all.size() < MAX_PER_SENDER, "TooManyRequests");
             request.file(Edit.create(
                     new Inquiry(from, author, town.kit().now(), text, Optional.empty(), Optional.empty(), true)));
         }

@@ -22,10 +22,13 @@ import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 import org.tallystick.model.MaxItems;
 
-/** Requests for school costs, questions and complaints. One officer can decline and answer; paying and closing take two. */
+/**
+ * Operations for school costs, questions and complaints. One officer can decline and reply; paying and closing need four-eyes
+ * approval.
+ */
 public final class RequestOperations {
     /**
-     * Asks back school costs, and sets the amount aside. The same request again changes nothing.
+     * Claims school costs and reserves the amount. Idempotent.
      *
      * @param photo a JPEG of at most 2 MiB and 2,048 pixels a side, or 1,600 if it is progressive; empty where the scheme asks for no bill
      * @param claim a {@code Claim} of {@link ClaimTerms#request}, signed by the phone's key for the right
@@ -39,7 +42,7 @@ public final class RequestOperations {
     /** Prepares the payment of some requests. */
     public record ApproveClaims(@MaxItems(50) List<ReasonedClaim> claims) implements Operation.Write<Draft> {}
 
-    /** Declines a request at once. */
+    /** Declines a request immediately. */
     public record DeclineClaim(Hash id, String reason) implements Operation.Write<Void> {}
 
     /** A request, and the reason as the family reads it. */
@@ -117,10 +120,10 @@ public final class RequestOperations {
     /** The 50 oldest requests, questions and complaints that wait for an officer. */
     public record ShowInbox() implements Operation.Read<RequestList> {}
 
-    /** Those of the parent or shop that asks. */
+    /** Lists the requests and questions of the calling parent or shop. */
     public record MyRequests() implements Operation.Read<RequestList> {}
 
-    /** Those of a household or a shop, for an officer. */
+    /** Lists the requests and questions of a household or shop, for an officer. */
     public record RequestsOf(Hash id) implements Operation.Read<RequestList> {}
 
     /** Requests and questions, the oldest first. */

@@ -13,7 +13,7 @@ import org.tallystick.application.Request;
 import org.tallystick.contracts.entitlement.PaymentRecords.Booking;
 import org.tallystick.examples.municipality.Households.Addressee;
 import org.tallystick.examples.municipality.Town;
-import org.tallystick.examples.municipality.holder.HolderPart;
+import org.tallystick.examples.municipality.holder.BeneficiaryPart;
 import org.tallystick.examples.municipality.requests.Complaint.ComplaintFinding;
 import org.tallystick.examples.municipality.requests.RequestOperations.AnswerQuestion;
 import org.tallystick.examples.municipality.requests.RequestOperations.ApproveClaims;
@@ -36,7 +36,7 @@ import org.tallystick.model.LedgerException;
 /** School costs, questions and complaints. */
 public final class RequestsPart {
     private static final int MAX_IN_INBOX = 50;
-    private static final Duration BETWEEN_SWEEPS = Duration.ofMinutes(10);
+    private static final Duration SWEEP_INTERVAL = Duration.ofMinutes(10);
 
     private RequestsPart() {}
 
@@ -57,15 +57,15 @@ public final class RequestsPart {
             return;
         }
         requirePhotoDecoder(ModuleLayer.boot());
-        Access parents = town.holders().eachAtMost(HolderPart.WRITES_PER_MINUTE);
-        Access senders = town.shops().or(town.holders());
+        Access parents = town.beneficiaries().rateLimitPerKey(BeneficiaryPart.WRITES_PER_MINUTE);
+        Access senders = town.shops().or(town.beneficiaries());
         Questions questions = new Questions(town);
         application.write(ClaimCosts.class, parents, new ClaimIntake(town, claims)::receive);
         application.write(EnterCosts.class, Town.OFFICERS, orders::enter);
         application.write(ApproveClaims.class, Town.OFFICERS, orders::approve);
         application.act(DeclineClaim.class, Town.OFFICERS, orders::decline);
         application.read(ShowBill.class, Town.OFFICERS, (show, request) -> claims.photo(show.id()));
-        application.act(AskQuestion.class, senders.eachAtMost(HolderPart.WRITES_PER_MINUTE), questions::ask);
+        application.act(AskQuestion.class, senders.rateLimitPerKey(BeneficiaryPart.WRITES_PER_MINUTE), questions::ask);
         application.act(AnswerQuestion.class, Town.OFFICERS, questions::answer);
         application.act(Complain.class, parents, complaints::complain);
         application.act(EnterComplaint.class, Town.OFFICERS, complaints::enter);
@@ -80,7 +80,7 @@ public final class RequestsPart {
                 (asked, request) ->
                         new RequestList(claims.of(asked.id()), questions.of(asked.id(), question -> true, true)));
         application.read(MyRequests.class, senders, (asked, request) -> own(town, request));
-        application.every(BETWEEN_SWEEPS, orders::closeSettled);
+        application.every(SWEEP_INTERVAL, orders::closeSettled);
     }
 
     private static RequestList own(Town town, Request request) {
@@ -88,7 +88,7 @@ public final class RequestsPart {
         if (town.shopInBusiness(request.caller()).isPresent()) {
             return new RequestList(List.of(), questions.of(request.caller().hash(), question -> true, false));
         }
-        Addressee addressee = town.holder(request);
+        Addressee addressee = town.beneficiary(request);
         Hash household = addressee.household().id();
         return new RequestList(
                 new Claims(town)
@@ -112,7 +112,7 @@ public final class RequestsPart {
                 .toList();
     }
 
-    /** Gives a household's settled requests their last version now. A later one would overtake the order that erases them. */
+    /** Files the final version of a household's settled requests now; a later version would invalidate the erasure order. */
     public static void closeSettled(Town town, Hash id, Clerk clerk) {
         new ClaimOrders(town, new Claims(town)).closeAllOf(id, clerk);
     }

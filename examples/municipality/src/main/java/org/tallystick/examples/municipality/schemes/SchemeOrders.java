@@ -30,7 +30,7 @@ import org.tallystick.examples.municipality.schemes.SchemesPart.NewScheme;
 import org.tallystick.examples.municipality.schemes.SchemesPart.ResumeScheme;
 import org.tallystick.model.AccountId;
 
-/** Prepares the orders on schemes, and words them for the approver. */
+/** Prepares scheme orders and describes them for the approver. */
 final class SchemeOrders {
     private final Town town;
     private final OrderKind creating = Town.orderKind("create-scheme").notes(this::notesOfNew);
@@ -47,18 +47,18 @@ final class SchemeOrders {
     }
 
     /** If the name has been taken meanwhile, the first step reverts as a whole. */
-    NewScheme create(CreateScheme wish, WriteRequest request) {
-        Terms terms = SchemeTerms.of(wish, town.today());
-        Scheme scheme = SchemeTerms.nameOf(town.id().name(), wish.offer(), wish.first());
+    NewScheme create(CreateScheme operation, WriteRequest request) {
+        Terms terms = SchemeTerms.of(operation, town.today());
+        Scheme scheme = SchemeTerms.nameOf(town.id().name(), operation.offer(), operation.first());
         boolean isAwaited = town.kit().orders().open(creating).stream()
                 .flatMap(order -> order.calls(Describe.class).stream())
                 .anyMatch(call -> call.scheme().equals(scheme));
         Operation.require(!isAwaited && town.schemes().find(scheme).isEmpty(), "NameTaken");
         List<Step> steps = new ArrayList<>();
         steps.add(Step.of(
-                new Describe(scheme, wish.offer()), new SetScheme(scheme, terms), new SetState(scheme, State.ACTIVE)));
-        if (wish.admitKnown()) {
-            wish.offer().trades().stream().distinct().forEach(trade -> steps.addAll(admissions(scheme, trade)));
+                new Describe(scheme, operation.offer()), new SetScheme(scheme, terms), new SetState(scheme, State.ACTIVE)));
+        if (operation.admitKnown()) {
+            operation.offer().trades().stream().distinct().forEach(trade -> steps.addAll(admissions(scheme, trade)));
         }
         return new NewScheme(scheme, request.prepare(creating, steps));
     }
@@ -75,12 +75,12 @@ final class SchemeOrders {
                 .toList();
     }
 
-    Draft resume(ResumeScheme wish, WriteRequest request) {
-        return request.prepare(resuming, Step.of(new SetState(paused(wish.scheme()), State.ACTIVE)));
+    Draft resume(ResumeScheme operation, WriteRequest request) {
+        return request.prepare(resuming, Step.of(new SetState(paused(operation.scheme()), State.ACTIVE)));
     }
 
-    Draft close(CloseScheme wish, WriteRequest request) {
-        return request.prepare(closing, Step.of(new SetState(paused(wish.scheme()), State.CLOSED)));
+    Draft close(CloseScheme operation, WriteRequest request) {
+        return request.prepare(closing, Step.of(new SetState(paused(operation.scheme()), State.CLOSED)));
     }
 
     private Scheme paused(Scheme scheme) {
@@ -88,12 +88,12 @@ final class SchemeOrders {
         return scheme;
     }
 
-    Draft extend(ExtendScheme wish, WriteRequest request) {
-        SchemeView view = town.schemes().get(wish.scheme());
+    Draft extend(ExtendScheme operation, WriteRequest request) {
+        SchemeView view = town.schemes().get(operation.scheme());
         Operation.require(!view.hasEnded(), "SchemeEnded");
-        Terms terms = SchemeTerms.extended(view.plan().terms(), wish.budget(), wish.last(), town.today());
-        List<Step> steps = new ArrayList<>(ErasedGrants.extension(town, wish.scheme(), terms.until()));
-        steps.add(Step.of(new SetScheme(wish.scheme(), terms)));
+        Terms terms = SchemeTerms.extended(view.plan().terms(), operation.budget(), operation.last(), town.today());
+        List<Step> steps = new ArrayList<>(ErasedGrants.extension(town, operation.scheme(), terms.until()));
+        steps.add(Step.of(new SetScheme(operation.scheme(), terms)));
         return request.prepare(extending, steps);
     }
 
@@ -130,7 +130,7 @@ final class SchemeOrders {
                 .toList();
     }
 
-    /** While the order waits, the present terms stand beside the new ones. */
+    /** While the order is pending, the current terms are shown next to the new ones. */
     private List<Note> notesOfTerms(Content order) {
         List<Note> notes = new ArrayList<>();
         for (SetScheme call : order.calls(SetScheme.class)) {

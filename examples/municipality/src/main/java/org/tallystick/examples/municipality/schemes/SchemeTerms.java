@@ -17,7 +17,7 @@ import org.tallystick.examples.municipality.TypedText;
 import org.tallystick.examples.municipality.schemes.SchemesPart.CreateScheme;
 import org.tallystick.model.Amount;
 
-/** Checks what an officer has typed of a scheme, and makes its name and terms. Methods refuse the operation with a reason. */
+/** Validates an officer's input for a scheme, and builds its name and terms. Methods reject the operation with a reason. */
 final class SchemeTerms {
     private static final long MAX_CENTS = 10_000_000_000L;
     private static final int MAX_YEAR = 2199;
@@ -44,29 +44,29 @@ final class SchemeTerms {
     }
 
     /** The terms of a new scheme. */
-    static Terms of(CreateScheme wish, LocalDate today) {
-        Offer offer = wish.offer();
-        boolean isPeriod = wish.first().getYear() > 1970 && !wish.last().isBefore(wish.first());
-        Operation.require(isPeriod && isPossibleEnd(wish.last(), today), "BadPeriod");
+    static Terms of(CreateScheme operation, LocalDate today) {
+        Offer offer = operation.offer();
+        boolean isPeriod = operation.first().getYear() > 1970 && !operation.last().isBefore(operation.first());
+        Operation.require(isPeriod && isPossibleEnd(operation.last(), today), "BadPeriod");
         requireSoundRules(offer);
         boolean countsUses = offer.form() == Form.USES;
         Measure measure = countsUses ? Measure.USES : Measure.MONEY;
-        long price = countsUses ? wish.price() : 1;
+        long price = countsUses ? operation.price() : 1;
         long highest = Math.max(
                 offer.amount().units().units(), offer.olderAmount().units().units());
         boolean isInMeasure =
                 offer.amount().measure() == measure && offer.olderAmount().measure() == measure;
         Operation.require(isInMeasure && price > 0 && highest > 0, "BadBudget");
-        Operation.require(wish.budget() <= MAX_CENTS && highest <= wish.budget() / price, "BadBudget");
+        Operation.require(operation.budget() <= MAX_CENTS && highest <= operation.budget() / price, "BadBudget");
 
         Rules rules = countsUses ? Rules.uses(price) : Rules.money();
         rules = offer.form().atTill() ? rules : rules.withClaims();
         return new Terms(
-                Town.startOf(wish.first()),
-                Town.startOf(wish.last().plusDays(1)),
-                Amount.of(wish.budget()),
-                Amount.of(Math.min(CORRECTION_FACTOR * highest * price, wish.budget())),
-                wish.guardsRepeats() ? rules : rules.withPauses(Duration.ZERO, Duration.ZERO));
+                Town.startOf(operation.first()),
+                Town.startOf(operation.last().plusDays(1)),
+                Amount.of(operation.budget()),
+                Amount.of(Math.min(CORRECTION_FACTOR * highest * price, operation.budget())),
+                operation.guardsRepeats() ? rules : rules.withPauses(Duration.ZERO, Duration.ZERO));
     }
 
     /** The same terms with a higher budget, a later last day, or both. */

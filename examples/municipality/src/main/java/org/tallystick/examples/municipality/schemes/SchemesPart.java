@@ -16,7 +16,7 @@ import org.tallystick.examples.municipality.Offer;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.model.Amount;
 
-/** The operations on schemes. One officer can pause a scheme; all else is an order. */
+/** Scheme operations. One officer can pause a scheme; other changes need four-eyes approval. */
 public final class SchemesPart {
     /** Lists the schemes of all years, the latest first. Anyone may. */
     public record ListSchemes() implements Operation.Read<List<ListedScheme>> {}
@@ -59,13 +59,13 @@ public final class SchemesPart {
     /** The name that the scheme will have, and its order. */
     public record NewScheme(Scheme scheme, Draft order) {}
 
-    /** Stops all payments of a scheme at once. */
+    /** Immediately stops all payments in a scheme. */
     public record PauseScheme(Scheme scheme) implements Operation.Write<Void> {}
 
-    /** Prepares the end of a pause. */
+    /** Prepares an order that resumes a paused scheme. */
     public record ResumeScheme(Scheme scheme) implements Operation.Write<Draft> {}
 
-    /** Prepares the end for good of a scheme that is paused. What is left lapses. */
+    /** Prepares an order that permanently closes a paused scheme. Unspent credit expires. */
     public record CloseScheme(Scheme scheme) implements Operation.Write<Draft> {}
 
     /** Prepares a higher budget in cents, a later last day, or both. */
@@ -77,7 +77,7 @@ public final class SchemesPart {
     public static void install(Town town, Application.Definition application) {
         SchemeOrders orders = new SchemeOrders(town);
         orders.kinds().forEach(application::order);
-        Access everybody = Town.STAFF.or(town.shops()).or(town.holders()).or(Access.ANYONE);
+        Access everybody = Town.STAFF.or(town.shops()).or(town.beneficiaries()).or(Access.ANYONE);
         application.read(ListSchemes.class, everybody, (list, request) -> listed(town, request));
         if (!town.isOperator()) {
             return;

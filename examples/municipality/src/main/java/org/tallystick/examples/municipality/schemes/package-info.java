@@ -1,2 +1,2 @@
-/** Beginning, changing and ending schemes. */
+/** Creating, changing and closing schemes. */
 package org.tallystick.examples.municipality.schemes;

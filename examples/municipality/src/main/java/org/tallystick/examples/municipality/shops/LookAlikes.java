@@ -7,10 +7,10 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/** Judges whether a reader could take one name for another. It errs towards a warning. */
+/** Detects confusable names, erring towards a warning. */
 public final class LookAlikes {
-    /** Cyrillic and Greek letters, digits and signs; below each stands the Latin letter that it resembles. */
-    private static final String DISGUISES = "АВЕЅІЈКМНОРСТУХавеѕіјкмнорстухԁԛԝһпΑΒΕΖΗΙΚΜΝΟΡΤΥΧαικνορτυχıłøđ01345|$@";
+    /** Homoglyphs: Cyrillic and Greek letters, digits and symbols, each aligned with its Latin equivalent below. */
+    private static final String HOMOGLYPHS = "АВЕЅІЈКМНОРСТУХавеѕіјкмнорстухԁԛԝһпΑΒΕΖΗΙΚΜΝΟΡΤΥΧαικνορτυχıłøđ01345|$@";
 
     private static final String ORIGINALS = "abesijkmhopctyxabesijkmhopctyxdqwhnabezhikmnoptyxaikvoptuxilodoleaslsa";
 
@@ -19,19 +19,19 @@ public final class LookAlikes {
     /** Shorter names must be equal; longer ones may differ in one letter, and in one more for each twelve. */
     private static final int SHORT_NAME = 6;
 
-    private static final int LETTERS_PER_SLIP = 12;
+    private static final int LETTERS_PER_TYPO = 12;
 
-    /** A name of this length counts as alike where it stands within another. */
-    private static final int TELLING_NAME = 10;
+    /** A name of at least this length also matches as a substring of another. */
+    private static final int MIN_SUBSTRING_LENGTH = 10;
 
     /** Three letters for each of 80 Korean syllables fit. One character can stand for 18 letters. */
     private static final int MAX_DECOMPOSED = 256;
 
     private LookAlikes() {}
 
-    /** A name without its disguises, for comparing it with many: its words, and these run together. */
+    /** A normalised name for repeated comparison: its words, and their concatenation. */
     public record PlainName(Set<String> words, String letters) {
-        /** Takes the disguises from a name. */
+        /** Normalises a name. */
         public static PlainName of(String name) {
             List<String> words = wordsOf(name);
             return new PlainName(Set.copyOf(words), String.join("", words));
@@ -40,11 +40,11 @@ public final class LookAlikes {
         /** Whether a reader could take one for the other. */
         public boolean resembles(PlainName other) {
             int shortest = Math.min(letters.length(), other.letters.length());
-            int slips = shortest < SHORT_NAME ? 0 : 1 + shortest / LETTERS_PER_SLIP;
+            int slips = shortest < SHORT_NAME ? 0 : 1 + shortest / LETTERS_PER_TYPO;
             return words.equals(other.words)
                     || (Math.abs(letters.length() - other.letters.length()) <= slips
                             && distance(letters, other.letters, slips) <= slips)
-                    || (shortest >= TELLING_NAME
+                    || (shortest >= MIN_SUBSTRING_LENGTH
                             && (letters.contains(other.letters) || other.letters.contains(letters)));
         }
     }
@@ -61,7 +61,7 @@ public final class LookAlikes {
     private static List<String> wordsOf(String name) {
         StringBuilder plain = new StringBuilder();
         withoutAccents(name).replace(".", "").codePoints().forEach(point -> {
-            int disguise = DISGUISES.indexOf(point);
+            int disguise = HOMOGLYPHS.indexOf(point);
             plain.appendCodePoint(disguise < 0 ? Character.toLowerCase(point) : ORIGINALS.charAt(disguise));
         });
         return Pattern.compile("[^\\p{L}\\p{N}]+")
@@ -81,12 +81,12 @@ public final class LookAlikes {
         return Normalizer.normalize(name, Normalizer.Form.NFKD).replaceAll("[\\p{M}\\p{Cf}]", "");
     }
 
-    /** Levenshtein's: the letters to add, drop or replace. Any result above {@code max} only says that there are more. */
+    /** Returns the Levenshtein distance. A result above {@code max} means only that the distance exceeds it. */
     private static int distance(String one, String other, int max) {
         int[] row = IntStream.rangeClosed(0, other.length()).toArray();
         int[] next = new int[row.length];
         for (int i = 0; i < one.length(); i++) {
-            Arrays.fill(next, max + 1); // for letters that stand too far apart to be compared
+            Arrays.fill(next, max + 1); // for letters too far apart to be compared
             next[0] = i + 1;
             for (int j = Math.max(0, i - max); j < Math.min(other.length(), i + max + 1); j++) {
                 int replaced = row[j] + (one.charAt(i) == other.charAt(j) ? 0 : 1);

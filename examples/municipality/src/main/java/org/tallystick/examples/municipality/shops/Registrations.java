@@ -19,7 +19,7 @@ import org.tallystick.contract.members.MembersContract.OrganisationChoice;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.examples.municipality.Business;
 import org.tallystick.examples.municipality.Town;
-import org.tallystick.examples.municipality.WaitingPlaces;
+import org.tallystick.examples.municipality.PendingDraftLimiter;
 import org.tallystick.examples.municipality.shops.ShopOperations.RegisterShop;
 import org.tallystick.examples.municipality.shops.ShopOperations.TurnDownShops;
 import org.tallystick.model.AccountId;
@@ -27,38 +27,39 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /**
- * Lets shops register. Strangers share the waiting list by their origins, and an invitation gets a shop past a full one. A
- * registration never changes, so the approver sees what the preparer has seen.
+ * Handles shop registration. Pending slots are shared fairly among origins, and an invitation bypasses a full queue.
+ * Registrations are immutable, so the approver sees what the preparer saw.
  */
 final class Registrations {
     /** The dossier of an invitation. Its id follows from the code. */
     record ShopInvitation(Optional<AccountId> usedBy) {}
 
     private static final char INVITATION_KIND = 'N';
-    private static final Duration INVITATION_TERM = Duration.ofDays(14);
+    private static final Duration INVITATION_LIFETIME = Duration.ofDays(14);
 
     private final Town town;
-    private final WaitingPlaces places = new WaitingPlaces(ShopOperations.MAX_WAITING, "RegistrationsFull");
+    private final PendingDraftLimiter limiter = new PendingDraftLimiter(ShopOperations.MAX_WAITING, "RegistrationsFull");
 
-    /** One stranger at a time joins the list. The others try again, and hold no thread meanwhile. */
-    private final Semaphore openDoor = new Semaphore(1);
+    /** Admits one registration at a time. Other callers must retry, so they do not block a thread. */
+    private final Semaphore registrationPermit = new Semaphore(1);
 
     Registrations(Town town) {
         this.town = town;
     }
 
-    void register(RegisterShop wish, WriteRequest request) {
-        Edit<Business> registration = Edit.create(request.caller().hash(), ShopForm.first(wish.details()));
-        Optional<ChooseOrganisation> choice = wish.choice().map(signed -> choosing(signed, request.caller()));
-        if (wish.invitation().isPresent()) {
-            Version<ShopInvitation> invitation = unused(wish.invitation().get());
+    void register(RegisterShop operation, WriteRequest request) {
+        Edit<Business> registration = Edit.create(request.caller().hash(), ShopForm.first(operation.details()));
+        Optional<ChooseOrganisation> choice = operation.choice().map(signed -> choosing(signed, request.caller()));
+        if (operation.invitation().isPresent()) {
+            Version<ShopInvitation> invitation = unused(operation.invitation().get());
             requireNew(request.caller());
             request.file(invitation.revise(new ShopInvitation(Optional.of(request.caller()))));
             draft(registration, choice, request);
             return;
         }
-        requireNew(request.caller()); // before the door too, so that a refused caller keeps no other waiting
-        places.take(
+        // also checked before taking the permit, so that a rejected caller delays no other
+        requireNew(request.caller());
+        limiter.take(
                 registration.id(),
                 request,
                 () -> ShopRegister.registrations(town),
@@ -66,18 +67,18 @@ final class Registrations {
     }
 
     private void join(Edit<Business> registration, Optional<ChooseOrganisation> choice, WriteRequest request) {
-        if (!openDoor.tryAcquire()) {
+        if (!registrationPermit.tryAcquire()) {
             throw new LedgerBusyException("another shop is registering; try again");
         }
         try {
             requireNew(request.caller());
             draft(registration, choice, request);
         } finally {
-            openDoor.release();
+            registrationPermit.release();
         }
     }
 
-    /** It stands in the transaction that first shows the shop's account to the other organisations. */
+    /** Included in the transaction that first reveals the shop's account to other organisations. */
     private ChooseOrganisation choosing(Signed<OrganisationChoice> signed, AccountId caller) {
         Operation.require(
                 signed.signer().equals(caller)
@@ -89,8 +90,8 @@ final class Registrations {
     }
 
     /**
-     * A transaction that reverts costs the town's quota too, and takes no place in the list. So that a stranger cannot repeat it, a
-     * choice that only the ledger rejects, such as one with a used number, is left out.
+     * A reverted transaction uses the town's quota without occupying a slot. To stop a client from repeating it, a choice that
+     * only the ledger rejects, such as one with a used number, is omitted.
      */
     private static void draft(Edit<Business> registration, Optional<ChooseOrganisation> choice, WriteRequest request) {
         try {
@@ -120,16 +121,16 @@ final class Registrations {
         return PrintedCode.parse(typed)
                 .flatMap(code -> town.dossiers().find(idOf(code), ShopInvitation.class))
                 .filter(invitation -> invitation.value().usedBy().isEmpty())
-                .filter(invitation -> town.kit().now().isBefore(invitation.at().plus(INVITATION_TERM)))
-                .orElseThrow(() -> Operation.refusal("WrongInvitation"));
+                .filter(invitation -> town.kit().now().isBefore(invitation.at().plus(INVITATION_LIFETIME)))
+                .orElseThrow(() -> Operation.rejection("WrongInvitation"));
     }
 
     private static Hash idOf(PrintedCode code) {
         return Sha256.hash(Bytes.utf8("shop invitation " + code.text()));
     }
 
-    void turnDown(TurnDownShops wish, WriteRequest request) {
-        List<DossierContract.Discard> discards = wish.shops().stream()
+    void turnDown(TurnDownShops operation, WriteRequest request) {
+        List<DossierContract.Discard> discards = operation.shops().stream()
                 .distinct()
                 .flatMap(shop -> ShopRegister.registration(town, shop).stream())
                 .map(draft -> new DossierContract.Discard(new DossierContract.VersionId(

@@ -25,9 +25,9 @@ import org.tallystick.model.Hash;
 /** Compares a shop's details with those of other shops, families and staff. It reads all shops, so it is for orders only. */
 record Screening(Town town) {
     /** Keeps the findings of an order within the size of a dossier. */
-    private static final int MAX_OF_A_KIND = 5;
+    private static final int MAX_PER_KIND = 5;
 
-    /** What speaks against some details now. At the auditor's node families are left out. */
+    /** Returns the current warnings for the details. The auditor's node does not compare with families. */
     List<Suspicion> of(Version<Business> version) {
         Business shop = version.value();
         List<Suspicion> found = new ArrayList<>();
@@ -47,7 +47,7 @@ record Screening(Town town) {
                 .flatMap(concern -> found.stream()
                         .filter(suspicion -> suspicion.concern() == concern)
                         .distinct()
-                        .limit(MAX_OF_A_KIND))
+                        .limit(MAX_PER_KIND))
                 .toList();
     }
 
@@ -111,8 +111,8 @@ record Screening(Town town) {
         return found;
     }
 
-    /** Files what speaks against a draft now, beside what was found for an earlier order. */
-    void keep(Version<Business> draft, Clerk clerk) {
+    /** Files the current warnings for a draft, in addition to those of an earlier order. */
+    void store(Version<Business> draft, Clerk clerk) {
         Optional<Version<ShopFindings>> earlier = kept(draft);
         ShopFindings all = new ShopFindings(joined(earlier, of(draft)));
         if (!all.suspicions().equals(joined(earlier, List.of()))) {

@@ -3,11 +3,11 @@ package org.tallystick.examples.municipality.shops;
 import java.util.List;
 
 /**
- * What spoke against a shop's details when an order for them was prepared. It is a listed dossier, so the auditor reads it too,
- * who cannot read families, and it outlasts later changes to the others.
+ * The warnings about a shop's details at the time an order was prepared. As a listed dossier it is readable by the auditor, who
+ * cannot read families, and it survives later changes to the other records.
  */
 public record ShopFindings(List<Suspicion> suspicions) {
-    /** Why a second look is due. */
+    /** A reason for closer review. */
     public enum Concern {
         /** Another shop has nearly this name. */
         SIMILAR_NAME,

@@ -13,7 +13,7 @@ import org.tallystick.examples.municipality.TypedText;
 import org.tallystick.examples.municipality.shops.ShopOperations.ShopDetails;
 import org.tallystick.model.AccountId;
 
-/** Checks what is typed about a shop, and gives it one spelling. */
+/** Validates and normalises entered shop details. */
 final class ShopForm {
     /** A bank transfer carries no more of a name. */
     private static final int MAX_NAME = 70;

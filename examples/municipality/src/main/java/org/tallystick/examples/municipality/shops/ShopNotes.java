@@ -16,7 +16,7 @@ import org.tallystick.examples.municipality.Business;
 import org.tallystick.examples.municipality.Town;
 import org.tallystick.model.AccountId;
 
-/** Words the orders on shops for approver and auditor. Everything follows from the calls. */
+/** Describes shop orders for the approver and auditor, based only on their calls. */
 record ShopNotes(Town town) {
     List<Note> of(Content order) {
         List<Note> notes = new ArrayList<>();
@@ -77,7 +77,7 @@ record ShopNotes(Town town) {
         return notes;
     }
 
-    /** A lost code is the easiest story with which to take over a shop's name, so another IBAN gets a warning of its own. */
+    /** A lost code is the easiest pretext for impersonating a shop, so a different IBAN gets a separate warning. */
     private static Note ofSuccession(Business old, AccountId successor, Content order) {
         boolean keepsIban = order.adoptions(Business.class).stream()
                 .map(Adoption::after)

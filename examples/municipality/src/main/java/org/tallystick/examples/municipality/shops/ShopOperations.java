@@ -16,12 +16,12 @@ import org.tallystick.examples.municipality.Trade;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.MaxItems;
 
-/** What shops, officers and parents can ask about shops. {@code docs/shops.md} explains who may do what. */
+/** Shop operations for shops, officers and parents. See {@code docs/shops.md} for permissions. */
 public final class ShopOperations {
     /** The first character of a shop's code. The shop's key is that of the code, without a purpose. */
     public static final char CODE_KIND = 'S';
 
-    /** The most registrations without an invitation that wait at one time. */
+    /** Maximum pending registrations without an invitation. */
     public static final int MAX_WAITING = 50;
 
     private ShopOperations() {}
@@ -56,7 +56,7 @@ public final class ShopOperations {
     /** An officer gets a code for one registration within 14 days. */
     public record InviteShop() implements Operation.Write<String> {}
 
-    /** An officer ends registrations that wait. They are erased 60 days after they were made. */
+    /** Declines pending registrations. They are erased 60 days after submission. */
     public record TurnDownShops(@MaxItems(100) List<AccountId> shops) implements Operation.Write<Void> {}
 
     /** Prepares the erasure of a registration that was never admitted. */
@@ -73,26 +73,26 @@ public final class ShopOperations {
     /** Prepares the end of a shop's admission to one scheme. It is still paid what it has earned. A suspended shop also loses its account. */
     public record DismissShop(AccountId shop, Scheme scheme) implements Operation.Write<Draft> {}
 
-    /** Stops a shop's sales, refunds and payouts in all schemes, at once. */
+    /** Immediately stops a shop's sales, refunds and payouts in all schemes. */
     public record SuspendShop(AccountId shop) implements Operation.Write<Void> {}
 
-    /** Prepares the end of a suspension. */
+    /** Prepares an order that lifts a suspension. */
     public record ReinstateShop(AccountId shop) implements Operation.Write<Draft> {}
 
     /** Prepares other details for an admitted shop. */
     public record ChangeShop(AccountId shop, ShopDetails details) implements Operation.Write<Draft> {}
 
-    /** How far a shop is. */
+    /** The status of a shop. */
     public enum ShopStanding {
         /** It has registered. */
         WAITING,
-        /** An officer has ended its registration. */
+        /** An officer has declined its registration. */
         TURNED_DOWN,
         /** Two officers have admitted it. */
         ADMITTED,
         /** It is admitted, and an officer has stopped it. */
         SUSPENDED,
-        /** It goes on under another account. */
+        /** It continues under another account. */
         REPLACED
     }
 
@@ -121,7 +121,7 @@ public final class ShopOperations {
     /** For staff: one shop or registration. */
     public record ShowShop(AccountId shop) implements Operation.Read<ShopFile> {}
 
-    /** A shop, and what speaks against a registration that waits. */
+    /** A shop, with the warnings for a pending registration. */
     public record ShopFile(ShopView shop, List<ShopFindings.Suspicion> suspicions) {}
 
     /** All details that a shop has had, the latest first. For staff, and for that shop. */
@@ -145,7 +145,7 @@ public final class ShopOperations {
      */
     public record ListShops(String search, Optional<Long> after) implements Operation.Read<ShopPage> {}
 
-    /** Some shops, and where the list goes on. */
+    /** A page of shops, with the cursor for the next page. */
     public record ShopPage(List<ListedShop> shops, Optional<Long> next) {}
 
     /** For staff: the registrations that wait, and then the admitted shops that ask to join a scheme. */

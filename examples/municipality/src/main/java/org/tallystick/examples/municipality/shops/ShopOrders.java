@@ -34,7 +34,7 @@ import org.tallystick.model.AccountId;
 
 /** Prepares the orders on shops. */
 final class ShopOrders {
-    /** What one shop may take of the town's quota. Without it a shop could halt all payments, and the order that removes it. */
+    /** One shop's limit within the town's quota. Without it a shop could block all payments, and the order that removes it. */
     static final Quota QUOTA = new Quota(32L << 20, 1L << 30);
 
     private final Town town;
@@ -70,29 +70,29 @@ final class ShopOrders {
                 .toList();
     }
 
-    Draft admit(AdmitShop wish, WriteRequest request) {
-        Optional<Version<Business>> registration = ShopRegister.registration(town, wish.shop());
-        Version<Business> shop = registration.orElseGet(() -> inBusiness(wish.shop()));
-        Operation.require(registration.isPresent() || wish.replaces().isEmpty(), "NoRegistration");
-        Operation.require(registration.isPresent() || !wish.schemes().isEmpty(), "NothingToDo");
-        Optional<Version<Business>> replaced = wish.replaces().map(this::inBusiness);
+    Draft admit(AdmitShop operation, WriteRequest request) {
+        Optional<Version<Business>> registration = ShopRegister.registration(town, operation.shop());
+        Version<Business> shop = registration.orElseGet(() -> inBusiness(operation.shop()));
+        Operation.require(registration.isPresent() || operation.replaces().isEmpty(), "NoRegistration");
+        Operation.require(registration.isPresent() || !operation.schemes().isEmpty(), "NothingToDo");
+        Optional<Version<Business>> replaced = operation.replaces().map(this::inBusiness);
         Step step = registration.isEmpty()
                 ? Step.of(town.dossiers().whileCurrent(shop))
                 : town.dossiers()
                         .adoption(shop)
-                        .and(new MembersContract.AdmitAccount(town.id().name(), wish.shop()))
-                        .and(new SetAccountQuota(town.id().name(), Optional.of(wish.shop()), Optional.of(QUOTA)));
-        for (Scheme scheme : new LinkedHashSet<>(wish.schemes())) {
+                        .and(new MembersContract.AdmitAccount(town.id().name(), operation.shop()))
+                        .and(new SetAccountQuota(town.id().name(), Optional.of(operation.shop()), Optional.of(QUOTA)));
+        for (Scheme scheme : new LinkedHashSet<>(operation.schemes())) {
             SchemeView view = town.schemes().get(scheme);
             Operation.require(!view.hasEnded(), "SchemeEnded");
             Operation.require(view.offer().trades().contains(shop.value().trade()), "OtherTrade");
             step = step.and(admission(scheme, shop));
         }
-        registration.ifPresent(draft -> screening.keep(draft, request));
+        registration.ifPresent(draft -> screening.store(draft, request));
         if (replaced.isEmpty()) {
             return request.prepare(admitting, step);
         }
-        return request.prepare(admitting, succession(step, replaced.get(), wish.shop(), request));
+        return request.prepare(admitting, succession(step, replaced.get(), operation.shop(), request));
     }
 
     /**
@@ -121,44 +121,44 @@ final class ShopOrders {
     }
 
     /** A suspended shop also loses its account, with which it could still spend of the town's quota. */
-    Draft dismiss(DismissShop wish, WriteRequest request) {
-        Scheme scheme = town.schemes().get(wish.scheme()).scheme();
-        Operation.require(town.kit().query(new AdmissionOf(scheme, wish.shop())).admitted(), "NothingToDo");
-        List<Step> steps = new ArrayList<>(List.of(Step.of(new Dismiss(scheme, wish.shop()))));
-        if (ShopRegister.isSuspended(town, wish.shop()) && isOurs(wish.shop())) {
-            steps.add(Step.of(new MembersContract.RemoveAccount(town.id().name(), wish.shop())));
+    Draft dismiss(DismissShop operation, WriteRequest request) {
+        Scheme scheme = town.schemes().get(operation.scheme()).scheme();
+        Operation.require(town.kit().query(new AdmissionOf(scheme, operation.shop())).admitted(), "NothingToDo");
+        List<Step> steps = new ArrayList<>(List.of(Step.of(new Dismiss(scheme, operation.shop()))));
+        if (ShopRegister.isSuspended(town, operation.shop()) && isOurs(operation.shop())) {
+            steps.add(Step.of(new MembersContract.RemoveAccount(town.id().name(), operation.shop())));
         }
         return request.prepare(dismissing, steps);
     }
 
     /** Gives a removed account back, unless the shop has a successor or a later suspension by then. */
-    Draft reinstate(ReinstateShop wish, WriteRequest request) {
-        Operation.require(ShopRegister.isSuspended(town, wish.shop()), "NothingToDo");
-        Reinstate reinstatement = new Reinstate(town.id(), wish.shop());
+    Draft reinstate(ReinstateShop operation, WriteRequest request) {
+        Operation.require(ShopRegister.isSuspended(town, operation.shop()), "NothingToDo");
+        Reinstate reinstatement = new Reinstate(town.id(), operation.shop());
         List<Step> steps = new ArrayList<>(List.of(Step.of(reinstatement)));
-        Optional<Version<Business>> shop = town.shopInBusiness(wish.shop());
-        if (shop.isPresent() && organisationOf(wish.shop()).isEmpty()) {
+        Optional<Version<Business>> shop = town.shopInBusiness(operation.shop());
+        if (shop.isPresent() && organisationOf(operation.shop()).isEmpty()) {
             steps.add(Step.of(
                     town.dossiers().whileCurrent(shop.get()),
                     reinstatement,
-                    new MembersContract.AdmitAccount(town.id().name(), wish.shop())));
+                    new MembersContract.AdmitAccount(town.id().name(), operation.shop())));
         }
         return request.prepare(reinstating, steps);
     }
 
     /** With another trade the shop sells another product, and leaves the schemes that are not open to it. */
-    Draft change(ChangeShop wish, WriteRequest request) {
-        Version<Business> present = town.dossiers().get(wish.shop().hash(), Business.class);
-        Business next = ShopForm.next(present.value(), wish.details());
+    Draft change(ChangeShop operation, WriteRequest request) {
+        Version<Business> present = town.dossiers().get(operation.shop().hash(), Business.class);
+        Business next = ShopForm.next(present.value(), operation.details());
         Operation.require(!next.equals(present.value()), "NothingToDo");
-        Operation.require(awaited(wish.shop()).isEmpty(), "ShopChangeWaits");
+        Operation.require(awaited(operation.shop()).isEmpty(), "ShopChangeWaits");
         Version<Business> draft = request.draft(present.revise(next));
-        screening.keep(draft, request);
+        screening.store(draft, request);
         List<Step> steps = new ArrayList<>(List.of(town.dossiers().adoption(draft)));
         if (next.trade() != present.value().trade()) {
-            for (SchemeView view : schemesOf(wish.shop())) {
+            for (SchemeView view : schemesOf(operation.shop())) {
                 boolean isOpen = view.offer().trades().contains(next.trade());
-                Call<?> call = isOpen ? admission(view.scheme(), draft) : new Dismiss(view.scheme(), wish.shop());
+                Call<?> call = isOpen ? admission(view.scheme(), draft) : new Dismiss(view.scheme(), operation.shop());
                 steps.add(Step.of(town.dossiers().whileCurrent(draft), call));
             }
         }
@@ -166,10 +166,10 @@ final class ShopOrders {
     }
 
     /** It is turned down first, so that no order can admit what another erases. */
-    Draft erase(EraseRegistration wish, WriteRequest request) {
-        Version<Business> registration = ShopRegister.latest(town, wish.shop())
-                .filter(version -> town.shop(wish.shop()).isEmpty())
-                .orElseThrow(() -> Operation.refusal("NoRegistration"));
+    Draft erase(EraseRegistration operation, WriteRequest request) {
+        Version<Business> registration = ShopRegister.latest(town, operation.shop())
+                .filter(version -> town.shop(operation.shop()).isEmpty())
+                .orElseThrow(() -> Operation.rejection("NoRegistration"));
         if (registration.stage() == Stage.DRAFT) {
             request.discard(registration);
         }
@@ -178,7 +178,7 @@ final class ShopOrders {
     }
 
     private Version<Business> inBusiness(AccountId account) {
-        return town.shopInBusiness(account).orElseThrow(() -> Operation.refusal("NoRegistration"));
+        return town.shopInBusiness(account).orElseThrow(() -> Operation.rejection("NoRegistration"));
     }
 
     private List<SchemeView> schemesOf(AccountId shop) {

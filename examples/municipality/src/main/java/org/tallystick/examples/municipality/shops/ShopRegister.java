@@ -17,12 +17,12 @@ final class ShopRegister {
 
     /** All admitted shops. */
     static List<Version<Business>> all(Town town) {
-        return Versions.onEveryPage(after -> town.dossiers().all(Business.class, after, Dossiers.MAX_PAGE));
+        return Versions.collectPages(after -> town.dossiers().all(Business.class, after, Dossiers.MAX_PAGE));
     }
 
     /** The registrations that wait, the oldest first. */
     static List<Version<Business>> registrations(Town town) {
-        return Versions.onEveryPage(after -> town.dossiers().drafts(Business.class, after, Dossiers.MAX_PAGE)).stream()
+        return Versions.collectPages(after -> town.dossiers().drafts(Business.class, after, Dossiers.MAX_PAGE)).stream()
                 .filter(draft -> town.shop(new AccountId(draft.id())).isEmpty())
                 .toList();
     }

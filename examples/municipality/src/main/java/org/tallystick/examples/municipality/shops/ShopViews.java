@@ -30,17 +30,17 @@ import org.tallystick.examples.municipality.shops.ShopOperations.ShopView;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
-/** Answers the reads about shops. */
+/** Handles read operations on shops. */
 record ShopViews(Town town, ShopOrders orders) {
     private static final int PAGE = 25;
-    private static final int MAX_FOUND = 100;
+    private static final int MAX_RESULTS = 100;
 
     Optional<ShopView> of(AccountId account) {
         return ShopRegister.latest(town, account).map(this::view);
     }
 
     ShopFile file(AccountId account) {
-        Version<Business> shop = ShopRegister.latest(town, account).orElseThrow(() -> Operation.refusal("NotFound"));
+        Version<Business> shop = ShopRegister.latest(town, account).orElseThrow(() -> Operation.rejection("NotFound"));
         return new ShopFile(view(shop), shop.stage() == Stage.DRAFT ? new Screening(town).of(shop) : List.of());
     }
 
@@ -76,24 +76,24 @@ record ShopViews(Town town, ShopOrders orders) {
         return shop.value().successor().isPresent() ? ShopStanding.REPLACED : ShopStanding.ADMITTED;
     }
 
-    List<ShopEdition> history(ShopHistory asked, Request request) {
+    List<ShopEdition> history(ShopHistory query, Request request) {
         boolean isStaff = Town.STAFF.accepts(town.kit(), request.caller());
-        Operation.require(isStaff || asked.shop().equals(request.caller()), "NotAllowed");
-        return town.dossiers().history(asked.shop().hash(), Business.class).stream()
+        Operation.require(isStaff || query.shop().equals(request.caller()), "NotAllowed");
+        return town.dossiers().history(query.shop().hash(), Business.class).stream()
                 .map(version -> new ShopEdition(
                         version.value(),
-                        Versions.countsSince(town, version),
+                        Versions.effectiveSince(town, version),
                         isStaff ? Versions.adoptedBy(town, version) : Optional.empty()))
                 .toList();
     }
 
-    ShopPage list(ListShops asked) {
-        if (!asked.search().isBlank()) {
+    ShopPage list(ListShops query) {
+        if (!query.search().isBlank()) {
             return new ShopPage(
-                    listed(town.dossiers().search(Business.class, asked.search(), MAX_FOUND)), Optional.empty());
+                    listed(town.dossiers().search(Business.class, query.search(), MAX_RESULTS)), Optional.empty());
         }
         Dossiers.Page<Business> page =
-                town.dossiers().all(Business.class, asked.after().orElse(0L), PAGE);
+                town.dossiers().all(Business.class, query.after().orElse(0L), PAGE);
         return new ShopPage(listed(page.versions()), page.next());
     }
 

@@ -23,7 +23,7 @@ import org.tallystick.examples.municipality.shops.ShopOperations.TurnDownShops;
 
 /** Registers the {@link ShopOperations}. One officer can suspend a shop or turn it down; all else is an order. */
 public final class ShopsPart {
-    /** No limit that all strangers share, since one of them could use it up. The handlers are cheap for an unknown key. */
+    /** No global rate limit, because one unauthenticated client could exhaust it. The handlers are cheap for an unknown key. */
     private static final Access EVERY_KEY = Access.of(caller -> true);
 
     private ShopsPart() {}
@@ -44,7 +44,7 @@ public final class ShopsPart {
         }
         Registrations registrations = new Registrations(town);
         application.read(MyShop.class, EVERY_KEY, (asked, request) -> views.of(request.caller()));
-        application.read(ListPlaces.class, town.holders().or(Access.ANYONE), (asked, request) -> views.places());
+        application.read(ListPlaces.class, town.beneficiaries().or(Access.ANYONE), (asked, request) -> views.places());
         application.act(RegisterShop.class, EVERY_KEY, registrations::register);
         application.write(InviteShop.class, Town.OFFICERS, (wish, request) -> registrations.invite(request));
         application.act(TurnDownShops.class, Town.OFFICERS, registrations::turnDown);

@@ -24,21 +24,21 @@ import org.tallystick.examples.municipality.statements.WorkRows.StatedWork;
 import org.tallystick.model.Hash;
 
 /**
- * The client's task: it reads, checks, copies and acknowledges the lines of approved statements, or disputes them. Lines that are
- * absent or differ are disputed at once. Lines that nobody delivers are disputed only after many attempts over several days, since a
- * node can be away for a while. For one thread.
+ * The client's background task that fetches, validates, copies and acknowledges the lines of approved work statements, or
+ * disputes them. Missing or mismatching lines are disputed immediately. Undelivered lines are disputed only after many attempts
+ * over several days, because a node may be down temporarily. Not thread-safe.
  *
- * <p>A round takes a few dossiers of each supplier, and leaves a supplier at its first failure. That supplier then rests for a while,
- * so it costs the others one attempt now and then.
+ * <p>Each round processes a few dossiers per supplier and stops at that supplier's first failure. The task then backs off from
+ * the supplier, so that it delays the others by only an occasional attempt.
  */
 final class LineCollector {
-    /** Counted from the first attempt that this node has seen fail, so that its own absence does not count. */
-    static final Duration PATIENCE = Duration.ofDays(3);
+    /** Measured from the first failure that this node observed, so that its own downtime does not count. */
+    static final Duration DELIVERY_TIMEOUT = Duration.ofDays(3);
 
     static final int MIN_ATTEMPTS = 10;
 
     private static final Logger LOG = LoggerFactory.getLogger(LineCollector.class);
-    private static final int DOSSIERS_A_ROUND = 8;
+    private static final int DOSSIERS_PER_ROUND = 8;
     private static final int MAX_DOUBLINGS = 5;
 
     /** The contract bounds the open statements of each agreement. */
@@ -58,12 +58,12 @@ final class LineCollector {
             return new Failures(count + next.count, first, next.last);
         }
 
-        boolean restsAt(Instant now) {
+        boolean isBackingOffAt(Instant now) {
             return now.isBefore(last.plusSeconds(1L << Math.min(count - 1, MAX_DOUBLINGS)));
         }
 
         boolean isWithholding() {
-            return count >= MIN_ATTEMPTS && !last.isBefore(first.plus(PATIENCE));
+            return count >= MIN_ATTEMPTS && !last.isBefore(first.plus(DELIVERY_TIMEOUT));
         }
     }
 
@@ -86,8 +86,8 @@ final class LineCollector {
         bySupplier.forEach((supplier, deliveries) -> {
             Failures failed = failedSuppliers.get(supplier);
             boolean goesOn =
-                    failed == null || !failed.restsAt(organisation.kit().now());
-            for (int i = 0; goesOn && i < Math.min(deliveries.size(), DOSSIERS_A_ROUND); i++) {
+                    failed == null || !failed.isBackingOffAt(organisation.kit().now());
+            for (int i = 0; goesOn && i < Math.min(deliveries.size(), DOSSIERS_PER_ROUND); i++) {
                 goesOn = attempt(deliveries.get(i), waiting.get(deliveries.get(i)), clerk);
             }
         });
@@ -120,7 +120,7 @@ final class LineCollector {
         try {
             isDone = !Thread.currentThread().isInterrupted() && collect(delivery, ids, clerk);
         } catch (RevertedException e) {
-            LOG.debug("the answer to statements of {} was overtaken: {}", delivery.supplier(), e.code());
+            LOG.debug("the response to work statements of {} lost a race: {}", delivery.supplier(), e.code());
         } catch (RuntimeException e) { // its message may quote lines
             if (!failedSuppliers.containsKey(delivery.supplier())
                     && !Thread.currentThread().isInterrupted()) {

@@ -7,7 +7,7 @@ import org.tallystick.gateway.WebApplication.OperationRejectedException;
 public enum LineFault {
     /** The dossier was never filed for this node, or is erased. */
     MISSING,
-    /** The dossier exists, and no holder delivers it now. */
+    /** The dossier exists, but no custodian currently serves it. */
     UNREACHABLE,
     /** No lines in the dossier have the statement's commitment. */
     CHANGED,
@@ -33,9 +33,9 @@ public enum LineFault {
     /** The refusal of an operation for this fault. */
     public OperationRejectedException refusal() {
         return switch (this) {
-            case MISSING -> Operation.refusal("LinesMissing");
-            case UNREACHABLE -> Operation.refusal("LinesUnreachable");
-            default -> Operation.refusal("LinesDiffer", "fault", this);
+            case MISSING -> Operation.rejection("LinesMissing");
+            case UNREACHABLE -> Operation.rejection("LinesUnreachable");
+            default -> Operation.rejection("LinesDiffer", "fault", this);
         };
     }
 }

@@ -7,19 +7,20 @@ import org.tallystick.application.Dossiers.Edit;
 import org.tallystick.contracts.agreement.WorkRecords.WorkRow;
 
 /**
- * How a node reads, checks and copies the lines of one kind of statement. The supplier's node asks before it relays an approval, and
- * the client's node before it acknowledges or relays an acceptance. {@link LineKinds} lists the kinds.
+ * Strategy for reading, validating and copying the lines of one kind of work statement. The supplier's node uses it before
+ * relaying an approval, and the client's node before acknowledging or relaying an acceptance. {@link LineKinds} lists the
+ * implementations.
  *
- * <p>An instance serves one request or one round of a task, on one thread, and may remember what it has read. Methods may block.
+ * <p>An instance serves one request or task round on one thread, and may cache what it reads. Methods may block.
  */
 public interface LineKind {
     /** Whether the lines of a statement are of this kind. */
     boolean covers(WorkRow work);
 
     /**
-     * What is wrong with the lines, which come from this node's own dossiers or else from the supplier's. They are untrusted.
+     * Validates the untrusted lines, read from this node's dossiers or else from the supplier's.
      *
-     * @throws LedgerBusyException if no holder delivers them now
+     * @throws LedgerBusyException if no custodian currently serves them
      */
     Optional<LineFault> faultOf(WorkRow work);
 

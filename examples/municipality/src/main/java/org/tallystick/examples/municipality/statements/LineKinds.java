@@ -16,7 +16,7 @@ import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.examples.municipality.care.CareLines;
 import org.tallystick.gateway.WebApplication.OperationRejectedException;
 
-/** The lines of statements of any kind, for one request or one round of a task. For one thread. */
+/** Dispatches to the {@link LineKind} of each work statement, for one request or task round. Not thread-safe. */
 final class LineKinds {
     private final List<LineKind> kinds;
     private final Set<String> unreachable = new HashSet<>();
@@ -26,7 +26,7 @@ final class LineKinds {
         this.kinds = List.of(new CareLines(organisation), new TimesheetLines(organisation, rows));
     }
 
-    /** A supplier's node that has not answered is not asked again. */
+    /** A supplier's node that failed to respond is not queried again. */
     Optional<LineFault> faultOf(WorkRow work) {
         try {
             return unreachable.contains(work.host())

@@ -60,7 +60,7 @@ record PeriodViews(Organisation organisation, WorkRows rows) {
                                 .toList());
     }
 
-    /** The newest version in force that has a party as client or supplier. */
+    /** Returns the latest version that took effect with the party as client or supplier. */
     private Optional<Integer> versionOf(Party party, Hash agreement) {
         return Stream.iterate(rows.agreement(agreement).version(), version -> version > 0, version -> version - 1)
                 .filter(version -> {
@@ -105,7 +105,7 @@ record PeriodViews(Organisation organisation, WorkRows rows) {
     WorkPeriodView period(ShowWorkPeriod asked, Request request) {
         WorkSigner signer = WorkSigner.of(organisation, request);
         Party party = signer.party();
-        int version = versionOf(party, asked.agreement()).orElseThrow(() -> Operation.refusal("NoAgreement"));
+        int version = versionOf(party, asked.agreement()).orElseThrow(() -> Operation.rejection("NoAgreement"));
         Agreed agreed = rows.agreements().get(asked.agreement(), version);
         List<StatedWork> works = rows.ofPeriod(party, asked.agreement(), asked.period());
         boolean isClient = agreed.terms().client().equals(party);

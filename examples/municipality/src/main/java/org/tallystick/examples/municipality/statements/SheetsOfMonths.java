@@ -27,7 +27,7 @@ record SheetsOfMonths(WorkRows rows, LineKinds lines) {
         for (StatedWork work : rows.where(
                 AROUND, supplier.name(), party.name(), party.name(), quarter, last, period.toString(), quarter)) {
             WorkEntry entry = work.entry();
-            if (WorkDrafts.holdsPlace(work.row())
+            if (WorkDrafts.occupiesSlot(work.row())
                     && TimesheetCheck.hasWorker(entry)
                     && entry.cases().isEmpty()) {
                 WorkBasis its = bases.computeIfAbsent(

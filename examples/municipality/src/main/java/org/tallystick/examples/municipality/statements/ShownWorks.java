@@ -23,7 +23,10 @@ import org.tallystick.examples.municipality.statements.WorkViews.ShownWork;
 import org.tallystick.examples.municipality.statements.WorkViews.WorkRemark;
 import org.tallystick.examples.municipality.statements.WorkerWarnings.PlacedSheet;
 
-/** Adds to the statements of one period their lines, words and warnings, and what one caller can sign. For one request. */
+/**
+ * Builds the views of a period's work statements, with lines, notes, warnings and the caller's possible decisions.
+ * Request-scoped.
+ */
 final class ShownWorks {
     private static final Logger LOG = LoggerFactory.getLogger(ShownWorks.class);
 
@@ -89,7 +92,7 @@ final class ShownWorks {
                 sheet.map(found -> warnings(row, found, basis)).orElse(List.of()),
                 names(row),
                 notes.ofDispute(row),
-                notes.ofWish(work),
+                notes.ofCreditRequest(work),
                 rows.silenceAt(row),
                 decisions,
                 signer.bar(row, terms));

@@ -42,7 +42,7 @@ public record Timesheet(Hash salt, String worker, String remark, List<TimeLine> 
         lines = List.copyOf(lines);
     }
 
-    /** The words with a milestone or a credit. */
+    /** Creates a sheet with only the remark for a milestone or credit. */
     static Timesheet ofRemark(String remark) {
         return new Timesheet(Secrets.random(), "", remark, List.of());
     }

@@ -6,7 +6,7 @@ import org.tallystick.contracts.agreement.WorkRecords.ItemKind;
 import org.tallystick.contracts.agreement.WorkRecords.WorkEntry;
 import org.tallystick.examples.municipality.TypedText;
 
-/** Says whether lines are what their statement claims. Both parties' nodes apply it, and trust neither the lines nor the statement. */
+/** Validates lines against their work statement. Runs on both parties' nodes, and treats both inputs as untrusted. */
 final class TimesheetCheck {
     /** A million units, which is the contract's bound of an item. */
     static final long MAX_PARTS = 1_000_000 * Timesheet.PARTS;

@@ -31,16 +31,16 @@ public record Timesheets(@MaxItems(Agreement.MAX_WORKS) List<Timesheet> sheets) 
     /** As few dossiers as hold some sheets, in their order. */
     static List<Timesheets> packed(List<Timesheet> sheets) {
         List<List<Timesheet>> packs = new ArrayList<>();
-        int room = 0;
+        int remainingBytes = 0;
         for (Timesheet sheet : sheets) {
             int characters = sheet.worker().length() + sheet.remark().length();
             int bytes = SHEET_BYTES + LINE_BYTES * sheet.lines().size() + CHARACTER_BYTES * characters;
-            if (bytes > room || packs.get(packs.size() - 1).size() == Agreement.MAX_WORKS) {
+            if (bytes > remainingBytes || packs.get(packs.size() - 1).size() == Agreement.MAX_WORKS) {
                 packs.add(new ArrayList<>());
-                room = MAX_BYTES;
+                remainingBytes = MAX_BYTES;
             }
             packs.get(packs.size() - 1).add(sheet);
-            room -= bytes;
+            remainingBytes -= bytes;
         }
         return packs.stream().map(Timesheets::new).toList();
     }

@@ -28,7 +28,7 @@ import org.tallystick.examples.municipality.statements.Timesheet.TimeLine;
 import org.tallystick.examples.municipality.statements.WorkOperations.TypedLine;
 import org.tallystick.examples.municipality.statements.WorkViews.WorkRemark;
 
-/** Turns the rows of a form or a file into one sheet for each worker, and notes what is wrong with them. For one thread. */
+/** Converts form or file rows into one timesheet per worker, and collects validation remarks. Not thread-safe. */
 public final class TypedLines {
     private static final Set<String> SUMS =
             Set.of("totaal", "subtotaal", "eindtotaal", "total", "subtotal", "grand total");
@@ -82,7 +82,7 @@ public final class TypedLines {
             return;
         }
         int before = remarks.size();
-        if (WorkerNames.key(name).isEmpty() || name.length() > WorkerNames.MAX_LENGTH || CellValues.isDamaged(name)) {
+        if (WorkerNames.key(name).isEmpty() || name.length() > WorkerNames.MAX_LENGTH || CellValues.isCorrupt(name)) {
             note(WorkFinding.BAD_NAME, row, "");
         }
         Optional<Integer> rate = rateOf(row);

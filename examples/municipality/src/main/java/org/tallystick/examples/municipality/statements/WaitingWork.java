@@ -20,7 +20,7 @@ import org.tallystick.examples.municipality.statements.WorkViews.WorkDuty;
 import org.tallystick.examples.municipality.statements.WorkViews.WorkTask;
 import org.tallystick.model.Hash;
 
-/** Finds the statements that wait for a person. It reads no lines. Safe for use by several threads; methods block. */
+/** Finds the work statements awaiting a person's action, without reading their lines. Thread-safe; methods block. */
 public final class WaitingWork {
     private static final String OPEN = "((supplier_name = ? and state in ('PREPARED', 'DISPUTED', 'OUTDATED'))"
             + " or (client_name = ? and state in ('APPROVED', 'ACKNOWLEDGED', 'NOTICED')))";
@@ -52,12 +52,12 @@ public final class WaitingWork {
         Map<Group, List<WorkRow>> groups = new LinkedHashMap<>();
         for (StatedWork work : rows.where(OPEN, party, party)) {
             Hash agreement = work.entry().agreement();
-            AgreementTerms inForce = terms.computeIfAbsent(
+            AgreementTerms activeTerms = terms.computeIfAbsent(
                     agreement, id -> rows.terms(id, rows.agreement(id).version()));
-            dutyOf(signer, work.row(), inForce).ifPresent(duty -> add(groups, duty, work.row()));
+            dutyOf(signer, work.row(), activeTerms).ifPresent(duty -> add(groups, duty, work.row()));
         }
         new WorkNotes(organisation, rows)
-                .wishedOf(signer.party())
+                .withCreditRequests(signer.party())
                 .forEach(work -> add(groups, WorkDuty.CREDIT, work.row()));
         return groups.entrySet().stream()
                 .map(group -> task(group.getKey(), group.getValue()))

@@ -17,7 +17,7 @@ import org.tallystick.examples.municipality.statements.WorkViews.WorkBatch;
 import org.tallystick.model.Hash;
 
 /**
- * One version of an agreement with its words: all that statements are made from and checked against.
+ * One version of an agreement with its wording, from which work statements are built and against which they are validated.
  *
  * @param firstDay of the agreement as it stands now
  * @param lastDay the same, after any notice

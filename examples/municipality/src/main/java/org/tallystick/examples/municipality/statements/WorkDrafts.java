@@ -35,11 +35,11 @@ import org.tallystick.examples.municipality.statements.WorkViews.WorkRemark;
 import org.tallystick.examples.municipality.statements.WorkerWarnings.PlacedSheet;
 import org.tallystick.model.Hash;
 
-/** Says which statements some input would give, and what is wrong with it. It changes nothing. */
+/** Previews and validates the work statements that some input would produce. Read-only. */
 record WorkDrafts(Organisation organisation, WorkRows rows) {
     private static final long WHOLE = 100;
 
-    /** Enough to mend a file by. */
+    /** Enough for a user to fix the file. */
     private static final int MAX_REMARKS = 500;
 
     WorkDraft uploaded(Party party, DraftUploaded upload) throws IOException {
@@ -66,7 +66,7 @@ record WorkDrafts(Organisation organisation, WorkRows rows) {
             boolean isSame = before.flatMap(work -> lines.sheetOf(work.row()))
                     .filter(old -> old.lines().equals(sheet.lines()))
                     .isPresent();
-            if (before.filter(work -> holdsPlace(work.row())).isPresent()) {
+            if (before.filter(work -> occupiesSlot(work.row())).isPresent()) {
                 remarks.add(
                         (isSame ? WorkFinding.STATED_ALREADY : WorkFinding.STATED_OTHERWISE).about(sheet.worker(), ""));
                 before.filter(work -> isSame).ifPresent(work -> stated.add(work.id()));
@@ -79,7 +79,7 @@ record WorkDrafts(Organisation organisation, WorkRows rows) {
         }
         List<Timesheet> sheets = works.stream().map(DraftedWork::sheet).toList();
         remarks.addAll(warnings(basis, period, sheets, lines));
-        remarks.addAll(lackOfRoom(basis, period, works));
+        remarks.addAll(budgetShortfalls(basis, period, works));
         remarks.sort(Comparator.comparing(WorkRemark::weight));
         boolean isBlocked = remarks.stream().anyMatch(remark -> remark.weight() == WorkFinding.Weight.BLOCKS);
         return new WorkDraft(
@@ -104,33 +104,33 @@ record WorkDrafts(Organisation organisation, WorkRows rows) {
                 .toList();
     }
 
-    WorkDraft milestone(Party party, DraftMilestone asked) {
-        WorkBasis basis = basisFor(party, asked.agreement(), asked.period());
-        String remark = TypedText.clean(asked.remark());
+    WorkDraft milestone(Party party, DraftMilestone query) {
+        WorkBasis basis = basisFor(party, query.agreement(), query.period());
+        String remark = TypedText.clean(query.remark());
         Operation.require(remark.length() <= Timesheet.MAX_REMARK, "BadText", "max", Timesheet.MAX_REMARK);
         WorkBatch batch =
-                basis.batch(asked.period(), List.of(WorkItem.milestone(asked.milestone())), remark, Optional.empty());
+                basis.batch(query.period(), List.of(WorkItem.milestone(query.milestone())), remark, Optional.empty());
         WorkEntry entry = batch.entries().get(0);
         List<DraftedWork> works = List.of(single(basis, batch, priced(() -> entry.priced(basis.terms()))));
-        List<WorkRemark> remarks = lackOfRoom(basis, asked.period(), works);
+        List<WorkRemark> remarks = budgetShortfalls(basis, query.period(), works);
         return new WorkDraft(works, remarks.isEmpty() ? List.of(batch) : List.of(), remarks, List.of());
     }
 
-    WorkDraft credit(Party party, DraftCredit asked) {
-        WorkRow billed = rows.get(party, asked.work());
+    WorkDraft credit(Party party, DraftCredit query) {
+        WorkRow billed = rows.get(party, query.work());
         Operation.require(billed.supplier().equals(party), "NotTheSupplier");
         Operation.require(WorkNotes.isCreditable(billed), "NotBilled");
-        Operation.require(asked.quantities().size() == billed.priced().size(), "WrongItems");
+        Operation.require(query.quantities().size() == billed.priced().size(), "WrongItems");
         WorkBasis basis = rows.basisOf(billed.entry());
         List<WorkItem> items = IntStream.range(0, billed.priced().size())
                 .mapToObj(place -> credited(
                         basis,
                         billed.priced().get(place).item(),
-                        asked.quantities().get(place)))
+                        query.quantities().get(place)))
                 .filter(item -> item.hundredths() > 0)
                 .toList();
-        String reason = TypedText.required(asked.reason(), Timesheet.MAX_REMARK);
-        WorkBatch batch = basis.batch(billed.entry().period(), items, reason, Optional.of(asked.work()));
+        String reason = TypedText.required(query.reason(), Timesheet.MAX_REMARK);
+        WorkBatch batch = basis.batch(billed.entry().period(), items, reason, Optional.of(query.work()));
         DraftedWork credit = single(basis, batch, priced(() -> billed.credit(items)));
         return new WorkDraft(List.of(credit), List.of(batch), List.of(), List.of());
     }
@@ -141,13 +141,13 @@ record WorkDrafts(Organisation organisation, WorkRows rows) {
                 ? 0
                 : TypedLines.partsOf(typed, isRate ? basis.unitOf(billed.index()) : Wording.Unit.PIECE)
                         .filter(read -> isRate || read % Timesheet.PARTS == 0)
-                        .orElseThrow(() -> Operation.refusal("BadQuantity"));
+                        .orElseThrow(() -> Operation.rejection("BadQuantity"));
         return new WorkItem(billed.kind(), billed.index(), Timesheet.hundredthsOf(parts) / (isRate ? 1 : WHOLE));
     }
 
     private DraftedWork single(WorkBasis basis, WorkBatch batch, List<PricedItem> priced) {
         Optional<StatedWork> before = rows.inPlaceOf(batch.entries().get(0));
-        Operation.require(before.filter(work -> holdsPlace(work.row())).isEmpty(), "StatedTwice");
+        Operation.require(before.filter(work -> occupiesSlot(work.row())).isEmpty(), "StatedTwice");
         return drafted(basis, batch.lines().sheets().get(0), priced, before);
     }
 
@@ -160,12 +160,12 @@ record WorkDrafts(Organisation organisation, WorkRows rows) {
     }
 
     /** Whether a statement keeps another from its worker or milestone, or a credit another credit from its statement. */
-    static boolean holdsPlace(WorkRow work) {
+    static boolean occupiesSlot(WorkRow work) {
         return work.state().isOpen() || work.state() == WorkState.ACCEPTED || WorkNotes.isCreditable(work);
     }
 
     /** A supplier is not told what its client's budget has left. */
-    private List<WorkRemark> lackOfRoom(WorkBasis basis, YearMonth period, List<DraftedWork> works) {
+    private List<WorkRemark> budgetShortfalls(WorkBasis basis, YearMonth period, List<DraftedWork> works) {
         long cents = works.stream().mapToLong(DraftedWork::cents).sum();
         long left = rows.agreement(basis.agreement()).left().units();
         if (cents > left) {
@@ -198,7 +198,7 @@ record WorkDrafts(Organisation organisation, WorkRows rows) {
         try {
             return pricer.price();
         } catch (ContractRevert e) {
-            throw Operation.refusal(e.code());
+            throw Operation.rejection(e.code());
         }
     }
 }

@@ -7,8 +7,8 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.MaxBytes;
 
 /**
- * A client's words for its supplier. Those of a dispute have their {@link #commitment} as id, which the dispute names. A wish for a
- * credit has the id of its statement.
+ * A client's note to its supplier. A dispute note's id is its {@link #commitment}, which the dispute references. A credit
+ * request has the id of its work statement.
  */
 public record WorkNote(Hash salt, @MaxBytes(4_000) String text) {
     static final Kind<WorkNote> KIND = Kind.of(WorkNote.class).shared();
@@ -20,7 +20,7 @@ public record WorkNote(Hash salt, @MaxBytes(4_000) String text) {
         return Sha256.hash(Bytes.utf8("work note " + salt.toHex() + text));
     }
 
-    /** Without the words, which must not reach a log. */
+    /** Omits the text, which must not be logged. */
     @Override
     public String toString() {
         return "note " + commitment().shortHex();

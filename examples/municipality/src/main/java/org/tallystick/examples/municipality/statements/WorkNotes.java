@@ -28,12 +28,12 @@ import org.tallystick.examples.municipality.statements.WorkOperations.AskForCred
 import org.tallystick.examples.municipality.statements.WorkRows.StatedWork;
 import org.tallystick.model.Hash;
 
-/** Files and reads a client's words: those of a dispute, and a wish for a credit. For one request, on one thread. */
+/** Files and reads a client's dispute notes and credit requests. Request-scoped; not thread-safe. */
 final class WorkNotes {
-    /** A wish that gets no credit leaves the supplier's list after this time. */
-    private static final Duration WISH_LIFE = Duration.ofDays(30);
+    /** An unanswered credit request leaves the supplier's list after this time. */
+    private static final Duration CREDIT_REQUEST_TTL = Duration.ofDays(30);
 
-    private static final String WISHED =
+    private static final String CREDIT_REQUESTED =
             "supplier_name = ? and state = 'BILLED' and exists (select 1 from ledger_dossiers_heads h"
                     + " where h.id = ledger_agreement_works.id and h.organisation = client_name)";
 
@@ -56,7 +56,7 @@ final class WorkNotes {
         return work.supplier().isOutside() ? edit : edit.sharedWith(work.host());
     }
 
-    void wish(Party party, AskForCredit asked, Clerk clerk) {
+    void requestCredit(Party party, AskForCredit asked, Clerk clerk) {
         WorkRow work = rows.get(party, asked.work());
         Operation.require(work.client().equals(party), "NotAllowed");
         Operation.require(isCreditable(work), "NotBilled");
@@ -64,7 +64,7 @@ final class WorkNotes {
         clerk.file(forSupplier(asked.work(), note, work));
     }
 
-    /** The words of a dispute, if they are those that were signed. */
+    /** Returns a dispute's text, if it matches what was signed. */
     Optional<String> ofDispute(WorkRow work) {
         return work.objection()
                 .flatMap(Objection::note)
@@ -73,26 +73,26 @@ final class WorkNotes {
                 .map(WorkNotes::shown);
     }
 
-    /** The reason of a wish that has had no answer. */
-    Optional<String> ofWish(StatedWork work) {
-        return isWished(work) ? read(work.row().client(), work.id()).map(WorkNotes::shown) : Optional.empty();
+    /** Returns the reason of an unanswered credit request. */
+    Optional<String> ofCreditRequest(StatedWork work) {
+        return isCreditRequested(work) ? read(work.row().client(), work.id()).map(WorkNotes::shown) : Optional.empty();
     }
 
-    /** A supplier's statements with such a wish. */
-    List<StatedWork> wishedOf(Party supplier) {
-        return rows.where(WISHED, supplier.name()).stream()
-                .filter(this::isWished)
+    /** Returns a supplier's work statements with an unanswered credit request. */
+    List<StatedWork> withCreditRequests(Party supplier) {
+        return rows.where(CREDIT_REQUESTED, supplier.name()).stream()
+                .filter(this::isCreditRequested)
                 .toList();
     }
 
-    private boolean isWished(StatedWork work) {
+    private boolean isCreditRequested(StatedWork work) {
         Kit kit = organisation.kit();
         return isCreditable(work.row())
                 && kit.query(new StatusOf(
                                 new VersionId(new DossierId(work.row().client().name(), work.id()), 0)))
                         .filter(status -> status.keptUntil().isPresent())
                         .map(status -> status.stored().at())
-                        .filter(asked -> kit.now().isBefore(asked.plus(WISH_LIFE)) && !hasCreditSince(work, asked))
+                        .filter(asked -> kit.now().isBefore(asked.plus(CREDIT_REQUEST_TTL)) && !hasCreditSince(work, asked))
                         .isPresent();
     }
 
@@ -119,7 +119,7 @@ final class WorkNotes {
                 && !work.uncredited().isZero();
     }
 
-    /** A client's node that has not answered is not asked again. */
+    /** A client's node that failed to respond is not queried again. */
     private Optional<WorkNote> read(Party client, Hash id) {
         if (unreachable.contains(client.name())) {
             return Optional.empty();

@@ -19,7 +19,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
 
-/** The operations on statements of work and credits. Staff and outside suppliers call the same. {@code docs/statements.md} has the rules. */
+/** Operations on work statements and credits, for both staff and outside suppliers. See {@code docs/statements.md}. */
 public final class WorkOperations {
     private WorkOperations() {}
 
@@ -56,13 +56,13 @@ public final class WorkOperations {
     /** A CSV file or a workbook. By default the sheet and the columns are the suggested ones. */
     public record HoursFile(Blob content, Optional<Integer> sheet, Optional<ColumnMapping> mapping) {}
 
-    /** Says which statements typed rows would give. Changes nothing. */
+    /** Previews the work statements for entered rows. Read-only. */
     public record DraftTyped(
             Hash agreement,
             YearMonth period,
             @MaxItems(HoursFiles.MAX_ROWS) List<TypedLine> rows) implements Operation.Read<WorkDraft> {}
 
-    /** The same for a file. The server does not keep it. */
+    /** Previews the work statements for a file, which is not stored. */
     public record DraftUploaded(Hash agreement, YearMonth period, HoursFile file)
             implements Operation.Read<WorkDraft> {}
 
@@ -83,7 +83,7 @@ public final class WorkOperations {
             @MaxItems(16) List<String> quantities,
             @MaxBytes(2_000) String reason) implements Operation.Read<WorkDraft> {}
 
-    /** Files the lines for the client, and relays their statements: all or none. Answers with their ids. */
+    /** Atomically files the lines for the client and relays their work statements. Returns their ids. */
     public record PrepareStatements(Timesheets lines, Signed<WorkList> signed) implements Operation.Write<List<Hash>> {}
 
     /**

@@ -22,10 +22,10 @@ import org.tallystick.examples.municipality.statements.WorkViews.WorkTask;
 
 /** Statements of work, and credits. */
 public final class WorkPart {
-    private static final Duration COLLECTING_PAUSE = Duration.ofSeconds(1);
+    private static final Duration COLLECTION_INTERVAL = Duration.ofSeconds(1);
 
-    /** For an outside supplier, whose requests its host pays. */
-    private static final int CALLS_A_MINUTE = 600;
+    /** Rate limit for an outside supplier, whose requests use its host's quota. */
+    private static final int MAX_CALLS_PER_MINUTE = 600;
 
     private WorkPart() {}
 
@@ -37,7 +37,7 @@ public final class WorkPart {
         application.index("ledger_agreement_works", "client_name", "state");
         application.index("ledger_agreement_works", "supplier_name", "entry_period");
         application.index("ledger_agreement_works", "entry_agreement", "entry_period");
-        application.every(COLLECTING_PAUSE, new LineCollector(organisation, rows)::run);
+        application.every(COLLECTION_INTERVAL, new LineCollector(organisation, rows)::run);
         installReads(organisation, rows, application);
         installWrites(organisation, rows, application);
     }
@@ -64,13 +64,13 @@ public final class WorkPart {
                 (prove, request) -> views.prove(organisation.partyOf(request), prove.work()));
         application.read(
                 InspectHours.class,
-                readers.inTurns(),
+                readers.sequential(),
                 (inspect, request) -> HoursFiles.open(inspect.file()).layout(inspect.sheet()));
         application.read(
                 DraftTyped.class, readers, (draft, request) -> drafts.typed(organisation.partyOf(request), draft));
         application.read(
                 DraftUploaded.class,
-                readers.inTurns(),
+                readers.sequential(),
                 (draft, request) -> drafts.uploaded(organisation.partyOf(request), draft));
         application.read(
                 DraftMilestone.class,
@@ -84,13 +84,13 @@ public final class WorkPart {
         // A person who has left gets as far as the handler, which names that reason.
         Access enrolled =
                 Access.of(caller -> organisation.kit().personOf(caller).isPresent());
-        Access signers = enrolled.or(organisation.suppliers()).eachAtMost(CALLS_A_MINUTE);
+        Access signers = enrolled.or(organisation.suppliers()).rateLimitPerKey(MAX_CALLS_PER_MINUTE);
         WorkRelay relay = new WorkRelay(organisation, rows);
         WorkerErasures erasures = new WorkerErasures(organisation, rows);
         application.write(PrepareStatements.class, signers, relay::prepare);
         application.write(DecideStatements.class, signers, relay::decide);
         application.write(AskForCredit.class, Organisation.APPROVERS, (ask, request) -> {
-            new WorkNotes(organisation, rows).wish(organisation.party(), ask, request);
+            new WorkNotes(organisation, rows).requestCredit(organisation.party(), ask, request);
             return null;
         });
         application.order(erasures.orderKind());

@@ -25,14 +25,14 @@ import org.tallystick.model.Hash;
 
 /** Relays what persons have signed about statements, once this node has checked the lines. */
 record WorkRelay(Organisation organisation, WorkRows rows) {
-    List<Hash> prepare(PrepareStatements wish, WriteRequest request) {
-        Party party = signerOf(wish.signed(), PrepareWork.class, request);
-        List<WorkEntry> entries = wish.signed().statement().entries();
-        List<Timesheet> sheets = wish.lines().sheets();
+    List<Hash> prepare(PrepareStatements operation, WriteRequest request) {
+        Party party = signerOf(operation.signed(), PrepareWork.class, request);
+        List<WorkEntry> entries = operation.signed().statement().entries();
+        List<Timesheet> sheets = operation.lines().sheets();
         Operation.require(!entries.isEmpty() && entries.size() == sheets.size(), "WrongItems");
         WorkEntry first = entries.get(0);
         WorkBasis basis = basisFor(party, first);
-        Hash dossier = wish.lines().id();
+        Hash dossier = operation.lines().id();
         for (int i = 0; i < entries.size(); i++) {
             WorkEntry entry = entries.get(i);
             Operation.require(
@@ -50,12 +50,12 @@ record WorkRelay(Organisation organisation, WorkRows rows) {
                     });
             Operation.require(rows.find(entry.id()).isEmpty(), "StatedTwice");
         }
-        Edit<Timesheets> edit = Edit.create(dossier, wish.lines());
+        Edit<Timesheets> edit = Edit.create(dossier, operation.lines());
         request.file(
                 party.isOutside()
                         ? edit
                         : edit.sharedWith(basis.terms().client().name()),
-                new PrepareWork(wish.signed()));
+                new PrepareWork(operation.signed()));
         return entries.stream().map(WorkEntry::id).toList();
     }
 
@@ -70,9 +70,9 @@ record WorkRelay(Organisation organisation, WorkRows rows) {
         return basis;
     }
 
-    Void decide(DecideStatements wish, WriteRequest request) {
-        Party party = signerOf(wish.signed(), DecideWork.class, request);
-        WorkVerdict verdict = wish.signed().statement();
+    Void decide(DecideStatements operation, WriteRequest request) {
+        Party party = signerOf(operation.signed(), DecideWork.class, request);
+        WorkVerdict verdict = operation.signed().statement();
         List<WorkRow> works =
                 verdict.works().stream().map(id -> rows.get(party, id)).toList();
         Operation.require(!works.isEmpty(), "NothingChosen");
@@ -81,7 +81,7 @@ record WorkRelay(Organisation organisation, WorkRows rows) {
         for (WorkRow work : works) {
             Operation.require(party.equals(isOfSupplier ? work.supplier() : work.client()), "NotAllowed");
         }
-        DecideWork call = new DecideWork(wish.signed());
+        DecideWork call = new DecideWork(operation.signed());
         LineKinds lines = new LineKinds(organisation, rows);
         switch (verdict.decision()) {
             case APPROVE -> {
@@ -93,7 +93,7 @@ record WorkRelay(Organisation organisation, WorkRows rows) {
                 lines.copyAndCall(
                         works.stream().filter(work -> work.state().isOpen()).toList(), request, call);
             }
-            case DISPUTE -> dispute(works, wish, request);
+            case DISPUTE -> dispute(works, operation, request);
             default -> request.call(call);
         }
         return null;
@@ -111,17 +111,17 @@ record WorkRelay(Organisation organisation, WorkRows rows) {
     }
 
     /** A dispute needs nothing of the supplier's node. */
-    private void dispute(List<WorkRow> works, DecideStatements wish, WriteRequest request) {
+    private void dispute(List<WorkRow> works, DecideStatements operation, WriteRequest request) {
         Objection objection =
-                wish.signed().statement().objection().orElseThrow(() -> Operation.refusal("WrongVerdict"));
-        Operation.require(objection.note().equals(wish.note().map(WorkNote::commitment)), "WrongVerdict");
-        Operation.require(wish.note().isPresent() || objection.ground() != DisputeGround.OTHER, "DisputeNeedsWords");
-        DecideWork call = new DecideWork(wish.signed());
-        if (wish.note().isEmpty()) {
+                operation.signed().statement().objection().orElseThrow(() -> Operation.rejection("WrongVerdict"));
+        Operation.require(objection.note().equals(operation.note().map(WorkNote::commitment)), "WrongVerdict");
+        Operation.require(operation.note().isPresent() || objection.ground() != DisputeGround.OTHER, "DisputeNeedsWords");
+        DecideWork call = new DecideWork(operation.signed());
+        if (operation.note().isEmpty()) {
             request.call(call);
             return;
         }
-        WorkNote note = wish.note().orElseThrow();
+        WorkNote note = operation.note().orElseThrow();
         Operation.require(
                 !TypedText.clean(note.text()).isEmpty() && note.text().length() <= WorkNote.MAX_LENGTH,
                 "BadText",

@@ -23,7 +23,7 @@ import org.tallystick.examples.municipality.agreements.Agreements;
 import org.tallystick.examples.municipality.agreements.Agreements.Agreed;
 import org.tallystick.model.Hash;
 
-/** Reads statements, and the terms under which they stand. Safe for use by several threads; methods block. */
+/** Reads work statements and their terms. Thread-safe; methods block. */
 final class WorkRows {
     /** A client sees a statement once its supplier has signed. The two question marks are the party. */
     static final String VISIBLE = "(supplier_name = ? or (client_name = ? and trail_approver_key is not null))";
@@ -53,7 +53,7 @@ final class WorkRows {
     WorkRow get(Party party, Hash id) {
         return find(id).filter(row -> row.supplier().equals(party)
                         || (row.client().equals(party) && row.trail().approver().isPresent()))
-                .orElseThrow(() -> Operation.refusal("NotFound"));
+                .orElseThrow(() -> Operation.rejection("NotFound"));
     }
 
     Optional<WorkRow> find(Hash id) {
@@ -100,7 +100,7 @@ final class WorkRows {
         return new StatedWork(id, find(id).orElseThrow());
     }
 
-    /** The version in force; refuses the operation with {@code NotTheSupplier} for its client. */
+    /** Returns the active version; rejects the client with {@code NotTheSupplier}. */
     WorkBasis basisForSupplier(Party party, Hash agreement) {
         Agreed agreed = agreements.getFor(party, agreement);
         Operation.require(agreed.terms().supplier().equals(party), "NotTheSupplier");
@@ -112,7 +112,7 @@ final class WorkRows {
     }
 
     AgreementRow agreement(Hash id) {
-        return organisation.kit().query(new AgreementOf(id)).orElseThrow(() -> Operation.refusal("NoAgreement"));
+        return organisation.kit().query(new AgreementOf(id)).orElseThrow(() -> Operation.rejection("NoAgreement"));
     }
 
     AgreementTerms terms(Hash agreement, int version) {
@@ -132,7 +132,7 @@ final class WorkRows {
                 .orElse(0L);
     }
 
-    /** When silence accepts a statement, unless the contract is stopped before. */
+    /** Returns when a work statement will be accepted by silence, unless the contract is paused first. */
     Optional<Instant> silenceAt(WorkRow row) {
         Kit kit = organisation.kit();
         return row.due()
@@ -140,7 +140,7 @@ final class WorkRows {
                 .map(due -> due.plus(kit.query(new TimeStopped(kit.now()))));
     }
 
-    /** Whether the contract's time stands still. */
+    /** Returns whether the contract is paused. */
     boolean isStopped() {
         Kit kit = organisation.kit();
         Instant now = kit.now();

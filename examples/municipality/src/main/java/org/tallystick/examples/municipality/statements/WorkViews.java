@@ -15,7 +15,7 @@ import org.tallystick.examples.municipality.agreements.Wording;
 import org.tallystick.examples.municipality.agreements.Wording.Codes;
 import org.tallystick.model.Hash;
 
-/** The answers of {@link WorkOperations}. Amounts are cents without VAT. */
+/** Response types of {@link WorkOperations}. Amounts are in cents, excluding VAT. */
 public final class WorkViews {
     private WorkViews() {}
 
@@ -27,7 +27,7 @@ public final class WorkViews {
         ACCEPT,
         /** Correct or withdraw what is disputed or outdated. */
         CORRECT,
-        /** Consider the client's wish for a credit. */
+        /** Consider the client's credit request. */
         CREDIT
     }
 
@@ -123,7 +123,7 @@ public final class WorkViews {
      *
      * @param budgetLeft of the client's year; only the client gets it
      * @param mandate the most that the caller signs in one statement
-     * @param isStopped whether the contract is stopped, so that the term of silence stands still
+     * @param isStopped whether the contract is paused, which suspends the response period
      */
     public record WorkPeriodView(
             WorkHeading heading,

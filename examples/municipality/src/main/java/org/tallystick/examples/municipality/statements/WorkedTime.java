@@ -16,8 +16,8 @@ import org.tallystick.examples.municipality.statements.Timesheet.TimeLine;
  * @param hours of all lines at a rate by the hour
  */
 record WorkedTime(NavigableMap<LocalDate, Long> byDay, long total, long hours) {
-    static final long HOURS_A_DAY = 24;
-    static final long DAY = HOURS_A_DAY * Timesheet.PARTS;
+    static final long HOURS_PER_DAY = 24;
+    static final long DAY = HOURS_PER_DAY * Timesheet.PARTS;
 
     static WorkedTime of(Timesheet sheet, WorkBasis basis) {
         NavigableMap<LocalDate, Long> byDay = new TreeMap<>();
@@ -26,7 +26,7 @@ record WorkedTime(NavigableMap<LocalDate, Long> byDay, long total, long hours) {
         for (TimeLine line : sheet.lines()) {
             long seconds = switch (basis.unitOf(line.rate())) {
                 case HOUR -> line.parts();
-                case DAY -> line.parts() * HOURS_A_DAY;
+                case DAY -> line.parts() * HOURS_PER_DAY;
                 default -> 0;
             };
             line.day().ifPresent(day -> byDay.merge(day, seconds, Long::sum));

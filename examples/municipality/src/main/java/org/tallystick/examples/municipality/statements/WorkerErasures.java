@@ -31,8 +31,8 @@ import org.tallystick.examples.municipality.statements.WorkRows.StatedWork;
 import org.tallystick.model.Hash;
 
 /**
- * Erases this node's lines about one worker under one agreement, by an order of two budget holders. A dossier has several workers, so
- * the lines of the others are first filed again.
+ * Erases this node's lines for one worker under one agreement, with four-eyes approval by budget holders. A dossier covers
+ * several workers, so the others' lines are refiled first.
  */
 record WorkerErasures(Organisation organisation, WorkRows rows) {
     static final String KIND = "erase-worker";
@@ -45,7 +45,7 @@ record WorkerErasures(Organisation organisation, WorkRows rows) {
         return Organisation.orderKind(KIND).notes(this::notes);
     }
 
-    Draft prepare(EraseWorker wish, WriteRequest request) {
+    Draft prepare(EraseWorker operation, WriteRequest request) {
         Kit kit = organisation.kit();
         // Otherwise this order would file again what the other erases.
         Operation.require(
@@ -59,7 +59,7 @@ record WorkerErasures(Organisation organisation, WorkRows rows) {
                         .isEmpty(),
                 "ErasureWaits");
         Party party = organisation.party();
-        WorkRow chosen = rows.get(party, wish.work());
+        WorkRow chosen = rows.get(party, operation.work());
         List<StatedWork> all = rows.ofAgreement(party, chosen.entry().agreement());
         List<StatedWork> theirs = ofSameWorker(chosen, all);
         requireSettled(theirs, all);
@@ -141,7 +141,7 @@ record WorkerErasures(Organisation organisation, WorkRows rows) {
         return holding(sheet.commitment()).stream().allMatch(dossier -> dossiers.contains(dossier.id()));
     }
 
-    /** Without those whose erasure is ordered and can still be called off. */
+    /** Excludes dossiers with a pending erasure that can still be cancelled. */
     private List<Version<Timesheets>> holding(Hash commitment) {
         return organisation.dossiers().lookup(Timesheets.BY_COMMITMENT, commitment).stream()
                 .filter(dossier -> organisation

@@ -9,12 +9,12 @@ import java.util.regex.Pattern;
 import org.tallystick.examples.municipality.shops.LookAlikes;
 import org.tallystick.examples.municipality.shops.LookAlikes.PlainName;
 
-/** Says when two names are those of one worker, and when they may be. */
+/** Exact and fuzzy matching of worker names. */
 final class WorkerNames {
-    /** The most characters of a name. */
+    /** Maximum name length in characters. */
     static final int MAX_LENGTH = 80;
 
-    private static final Pattern BETWEEN_WORDS = Pattern.compile("[^\\p{L}\\p{N}]+");
+    private static final Pattern WORD_SEPARATOR = Pattern.compile("[^\\p{L}\\p{N}]+");
 
     /** Time registrations leave these out, shorten them, or put them elsewhere. */
     private static final Set<String> PREFIXES =
@@ -73,7 +73,7 @@ final class WorkerNames {
 
     private static List<String> words(String name) {
         String plain = LookAlikes.withoutAccents(name).toLowerCase(Locale.ROOT);
-        return BETWEEN_WORDS
+        return WORD_SEPARATOR
                 .splitAsStream(plain)
                 .filter(word -> !word.isEmpty())
                 .sorted()

@@ -12,12 +12,12 @@ import org.tallystick.examples.municipality.agreements.Wording;
 import org.tallystick.examples.municipality.statements.WorkViews.WorkRemark;
 import org.tallystick.examples.municipality.statements.WorkerNames.ComparedName;
 
-/** What is possible and still deserves a look. The preparer and the approvers of both sides get the same warnings. */
+/** Warnings about possible but unusual working time. The preparer and both sides' approvers get the same warnings. */
 final class WorkerWarnings {
     // The bounds of the Dutch Working Hours Act for one shift and one week.
     private static final long LONG_DAY = 12 * Timesheet.PARTS;
     private static final long LONG_WEEK = 60 * Timesheet.PARTS;
-    private static final long DAYS_A_WEEK = 7;
+    private static final long DAYS_PER_WEEK = 7;
 
     private WorkerWarnings() {}
 
@@ -47,7 +47,7 @@ final class WorkerWarnings {
                         WorkFinding.SIMILAR_NAME.about(worker, other.sheet().worker())));
         longDay(placed).ifPresent(day -> warnings.add(WorkFinding.LONG_DAY.about(worker, day)));
         long days = placed.basis().daysIn(placed.period());
-        if (placed.time().hours() * DAYS_A_WEEK > LONG_WEEK * Math.max(days, DAYS_A_WEEK)) {
+        if (placed.time().hours() * DAYS_PER_WEEK > LONG_WEEK * Math.max(days, DAYS_PER_WEEK)) {
             warnings.add(WorkFinding.LONG_WEEKS.about(worker, ""));
         }
         if (isBusyElsewhere(placed, others)) {
@@ -81,6 +81,6 @@ final class WorkerWarnings {
         }
         long days = ChronoUnit.DAYS.between(placed.period().atDay(1), end) + 1;
         return all.impossibleDays().stream().anyMatch(own.byDay()::containsKey)
-                || (hoursOfPeriod > own.hours() && hoursOfPeriod * DAYS_A_WEEK > LONG_WEEK * days);
+                || (hoursOfPeriod > own.hours() && hoursOfPeriod * DAYS_PER_WEEK > LONG_WEEK * days);
     }
 }

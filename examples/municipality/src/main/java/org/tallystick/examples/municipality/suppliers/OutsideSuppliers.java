@@ -17,7 +17,7 @@ import org.tallystick.examples.municipality.suppliers.SupplierOperations.Supplie
 import org.tallystick.examples.municipality.suppliers.SupplierOperations.SupplierView;
 import org.tallystick.model.AccountId;
 
-/** Reads the outside suppliers that this node's organisation hosts. Safe for use by several threads; methods block. */
+/** Looks up the outside suppliers hosted by this organisation. Thread-safe; methods block. */
 public final class OutsideSuppliers {
     private final Organisation organisation;
 
@@ -44,13 +44,13 @@ public final class OutsideSuppliers {
     }
 
     List<Version<SupplierDossier>> allCurrent() {
-        return Versions.onEveryPage(
+        return Versions.collectPages(
                 after -> organisation.dossiers().all(SupplierDossier.class, after, Dossiers.MAX_PAGE));
     }
 
     /** The drafts of parties that were never admitted. */
     List<Version<SupplierDossier>> registrations() {
-        return Versions.onEveryPage(
+        return Versions.collectPages(
                         after -> organisation.dossiers().drafts(SupplierDossier.class, after, Dossiers.MAX_PAGE))
                 .stream()
                 .filter(draft -> row(draft.value().party()).isEmpty())

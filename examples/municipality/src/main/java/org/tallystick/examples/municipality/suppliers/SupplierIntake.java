@@ -11,7 +11,7 @@ import org.tallystick.application.WriteRequest;
 import org.tallystick.contracts.agreement.TermsRecords.Particulars;
 import org.tallystick.contracts.agreement.TermsRecords.Party;
 import org.tallystick.examples.municipality.Organisation;
-import org.tallystick.examples.municipality.WaitingPlaces;
+import org.tallystick.examples.municipality.PendingDraftLimiter;
 import org.tallystick.examples.municipality.parties.ParticularsInput;
 import org.tallystick.examples.municipality.suppliers.SupplierOperations.ChangeSupplier;
 import org.tallystick.examples.municipality.suppliers.SupplierOperations.RegisterSupplier;
@@ -19,35 +19,35 @@ import org.tallystick.examples.municipality.suppliers.SupplierOperations.TurnDow
 import org.tallystick.model.AccountId;
 
 /**
- * Takes the registrations and changes of suppliers. Strangers share the waiting list by their origins. What waits never changes, so the
- * approver sees what the preparer has seen.
+ * Handles supplier registrations and change requests. Pending slots are shared fairly among origins. Pending data is immutable,
+ * so the approver sees what the preparer saw.
  */
 final class SupplierIntake {
     private final Organisation organisation;
     private final OutsideSuppliers suppliers;
-    private final WaitingPlaces places = new WaitingPlaces(SupplierOperations.MAX_WAITING, "SuppliersFull");
+    private final PendingDraftLimiter limiter = new PendingDraftLimiter(SupplierOperations.MAX_WAITING, "SuppliersFull");
 
-    /** One caller at a time checks what waits and adds to it. The others try again, and hold no thread meanwhile. */
-    private final Semaphore turn = new Semaphore(1);
+    /** Lets one caller at a time check and extend the queue. Other callers must retry, so they do not block a thread. */
+    private final Semaphore permit = new Semaphore(1);
 
     SupplierIntake(Organisation organisation) {
         this.organisation = organisation;
         this.suppliers = new OutsideSuppliers(organisation);
     }
 
-    Party register(RegisterSupplier wish, WriteRequest request) {
+    Party register(RegisterSupplier operation, WriteRequest request) {
         AccountId key = request.caller();
         Operation.require(request.staff().isEmpty(), "StaffIsNoSupplier");
         Party party = SupplierDossier.partyOf(organisation.id(), key);
         SupplierDossier dossier =
-                new SupplierDossier(party, key, ParticularsInput.checked(wish.particulars()), Secrets.random());
+                new SupplierDossier(party, key, ParticularsInput.checked(operation.particulars()), Secrets.random());
         Edit<SupplierDossier> registration = Edit.create(SupplierDossier.idOf(party), dossier);
         Runnable drafting = () -> {
             requireNew(key, party);
             request.draft(registration);
         };
-        requireNew(key, party); // before the turn too, so that a refused caller keeps no other waiting
-        places.take(registration.id(), request, suppliers::registrations, () -> inTurn(drafting));
+        requireNew(key, party); // also checked before taking the permit, so that a rejected caller delays no other
+        limiter.take(registration.id(), request, suppliers::registrations, () -> withPermit(drafting));
         return party;
     }
 
@@ -58,14 +58,14 @@ final class SupplierIntake {
         Operation.require(isNew, "SupplierKnown");
     }
 
-    void change(ChangeSupplier wish, WriteRequest request) {
+    void change(ChangeSupplier operation, WriteRequest request) {
         Party party = organisation.partyOf(request);
-        Particulars next = ParticularsInput.checked(wish.particulars());
-        Version<SupplierDossier> present = suppliers.current(party).orElseThrow(() -> Operation.refusal("NotFound"));
+        Particulars next = ParticularsInput.checked(operation.particulars());
+        Version<SupplierDossier> present = suppliers.current(party).orElseThrow(() -> Operation.rejection("NotFound"));
         organisation.requireNotSuspended(party);
         Operation.require(!next.equals(present.value().particulars()), "NothingToDo");
         requireVatNumberKept(present.value(), next);
-        inTurn(() -> {
+        withPermit(() -> {
             Operation.require(suppliers.draft(party).isEmpty(), "SupplierChangeWaits");
             request.draft(present.revise(new SupplierDossier(party, request.caller(), next, Secrets.random())));
         });
@@ -77,8 +77,8 @@ final class SupplierIntake {
                 present.particulars().vatNumber().isEmpty() || !next.vatNumber().isEmpty(), "SupplierVatNumberStays");
     }
 
-    void turnDown(TurnDownSuppliers wish, WriteRequest request) {
-        List<Version<SupplierDossier>> drafts = wish.parties().stream()
+    void turnDown(TurnDownSuppliers operation, WriteRequest request) {
+        List<Version<SupplierDossier>> drafts = operation.parties().stream()
                 .distinct()
                 .flatMap(party -> suppliers.draft(party).stream())
                 .toList();
@@ -86,14 +86,14 @@ final class SupplierIntake {
         drafts.forEach(request::discard);
     }
 
-    private void inTurn(Runnable work) {
-        if (!turn.tryAcquire()) {
+    private void withPermit(Runnable work) {
+        if (!permit.tryAcquire()) {
             throw new LedgerBusyException("another supplier is being served; try again");
         }
         try {
             work.run();
         } finally {
-            turn.release();
+            permit.release();
         }
     }
 }

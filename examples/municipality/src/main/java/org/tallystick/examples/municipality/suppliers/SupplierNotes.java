@@ -17,7 +17,7 @@ import org.tallystick.examples.municipality.shops.LookAlikes.PlainName;
 import org.tallystick.examples.municipality.suppliers.SupplierOperations.SupplierFile;
 import org.tallystick.examples.municipality.suppliers.SupplierOperations.SupplierView;
 
-/** Words the orders on outside suppliers for the approver. Everything follows from the calls. */
+/** Describes outside supplier orders for the approver, based only on their calls. */
 record SupplierNotes(OutsideSuppliers suppliers, PartyDirectory directory) {
     List<Note> of(Content order) {
         List<Note> notes = new ArrayList<>();
@@ -49,7 +49,7 @@ record SupplierNotes(OutsideSuppliers suppliers, PartyDirectory directory) {
 
     /** A supplier with what the preparer should know of it. */
     SupplierFile file(Party party) {
-        SupplierView view = suppliers.view(party).orElseThrow(() -> Operation.refusal("NotFound"));
+        SupplierView view = suppliers.view(party).orElseThrow(() -> Operation.rejection("NotFound"));
         Optional<SupplierDossier> present = suppliers.current(party).map(Version::value);
         List<Note> warnings = suppliers
                 .draft(party)
@@ -66,7 +66,7 @@ record SupplierNotes(OutsideSuppliers suppliers, PartyDirectory directory) {
         return new SupplierFile(view, warnings, sameNumber);
     }
 
-    /** A lost code and a new bank account are the two stories with which a swindler takes over a supplier's money. */
+    /** A lost code and a new bank account are the two pretexts for diverting a supplier's money. */
     private List<Note> warnings(Optional<SupplierDossier> before, SupplierDossier after) {
         List<Note> warnings = new ArrayList<>();
         Particulars next = after.particulars();

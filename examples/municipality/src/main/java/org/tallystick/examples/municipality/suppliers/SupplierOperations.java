@@ -11,9 +11,9 @@ import org.tallystick.contracts.agreement.TermsRecords.Particulars;
 import org.tallystick.contracts.agreement.TermsRecords.Party;
 import org.tallystick.model.MaxItems;
 
-/** The operations on outside suppliers, and their answers. Terms, statements and invoices have those of their own packages. */
+/** Operations on outside suppliers, and their responses. Terms, work statements and invoices have their own packages. */
 public final class SupplierOperations {
-    /** The most registrations that wait for a decision. */
+    /** Maximum number of pending registrations. */
     public static final int MAX_WAITING = 50;
 
     /** The first character of a supplier's printed code. Its key has no purpose. */
@@ -21,7 +21,7 @@ public final class SupplierOperations {
 
     private SupplierOperations() {}
 
-    /** Where a supplier stands. */
+    /** The status of a supplier. */
     public enum SupplierStanding {
         /** It has registered. */
         WAITING,
@@ -31,7 +31,7 @@ public final class SupplierOperations {
         ADMITTED,
         /** It can only read. */
         SUSPENDED,
-        /** The key that asks has been replaced. */
+        /** The caller's key has been replaced. */
         REPLACED
     }
 
@@ -94,7 +94,7 @@ public final class SupplierOperations {
     public record TurnDownSuppliers(
             @MaxItems(2 * MAX_WAITING) List<Party> parties) implements Write<Void> {}
 
-    /** A budget holder or manager suspends a supplier at once. */
+    /** Immediately suspends a supplier. For a budget holder or manager. */
     public record SuspendOutsider(Party party) implements Write<Void> {}
 
     /** A budget holder prepares the order that ends a suspension. */

@@ -43,17 +43,17 @@ final class SupplierOrders {
         return List.of(admitting, replacingKey, reinstating);
     }
 
-    Draft admit(AdmitOutsider wish, WriteRequest request) {
+    Draft admit(AdmitOutsider operation, WriteRequest request) {
         Version<SupplierDossier> draft = suppliers
-                .draft(wish.party())
-                .filter(waiting -> waiting.number() == wish.draft())
-                .orElseThrow(() -> Operation.refusal("NoDraft"));
-        if (wish.replaces().isEmpty()) {
+                .draft(operation.party())
+                .filter(waiting -> waiting.number() == operation.draft())
+                .orElseThrow(() -> Operation.rejection("NoDraft"));
+        if (operation.replaces().isEmpty()) {
             return request.prepare(admitting, admission(draft));
         }
-        Operation.require(suppliers.row(wish.party()).isEmpty(), "NoDraft");
-        Party party = wish.replaces().get();
-        Version<SupplierDossier> present = suppliers.current(party).orElseThrow(() -> Operation.refusal("NotFound"));
+        Operation.require(suppliers.row(operation.party()).isEmpty(), "NoDraft");
+        Party party = operation.replaces().get();
+        Version<SupplierDossier> present = suppliers.current(party).orElseThrow(() -> Operation.rejection("NotFound"));
         SupplierDossier registered = draft.value();
         SupplierIntake.requireVatNumberKept(present.value(), registered.particulars());
         SupplierDossier next = new SupplierDossier(party, registered.key(), registered.particulars(), Secrets.random());
@@ -69,7 +69,7 @@ final class SupplierOrders {
     /** The registration that has brought a new key has served its purpose. */
     private void tidy(Content order, Clerk clerk) {
         Versions.discardUnadopted(order, clerk);
-        for (AdmitSupplier call : order.carriedOut(AdmitSupplier.class)) {
+        for (AdmitSupplier call : order.executedCalls(AdmitSupplier.class)) {
             Party registered = SupplierDossier.partyOf(organisation.id(), call.key());
             if (suppliers.row(registered).isEmpty()) {
                 suppliers.draft(registered).ifPresent(clerk::discard);
@@ -77,12 +77,12 @@ final class SupplierOrders {
         }
     }
 
-    Draft reinstate(ReinstateOutsider wish, WriteRequest request) {
+    Draft reinstate(ReinstateOutsider operation, WriteRequest request) {
         Instant since = suppliers
-                .row(wish.party())
-                .filter(row -> wish.party().host().equals(organisation.id()))
+                .row(operation.party())
+                .filter(row -> operation.party().host().equals(organisation.id()))
                 .flatMap(PartyRow::suspended)
-                .orElseThrow(() -> Operation.refusal("NothingToDo"));
-        return request.prepare(reinstating, Step.of(new ReinstateSupplier(wish.party(), since)));
+                .orElseThrow(() -> Operation.rejection("NothingToDo"));
+        return request.prepare(reinstating, Step.of(new ReinstateSupplier(operation.party(), since)));
     }
 }

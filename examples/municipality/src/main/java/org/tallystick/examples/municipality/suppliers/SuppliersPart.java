@@ -25,10 +25,10 @@ import org.tallystick.examples.municipality.suppliers.SupplierOperations.TurnDow
  * other packages serve an admitted supplier as {@link Organisation#partyOf the caller's party}.
  */
 public final class SuppliersPart {
-    /** No limit that all strangers share, since one of them could use it up. The handlers are cheap for an unknown key. */
+    /** No global rate limit, because one unauthenticated client could exhaust it. The handlers are cheap for an unknown key. */
     private static final Access EVERY_KEY = Access.of(caller -> true);
 
-    private static final int WRITES_A_MINUTE = 10;
+    private static final int MAX_WRITES_PER_MINUTE = 10;
 
     private SuppliersPart() {}
 
@@ -38,12 +38,12 @@ public final class SuppliersPart {
         SupplierIntake intake = new SupplierIntake(organisation);
         SupplierOrders orders = new SupplierOrders(organisation);
         SupplierNotes notes = new SupplierNotes(suppliers, new PartyDirectory(organisation));
-        Access admitted = organisation.suppliers().eachAtMost(WRITES_A_MINUTE);
+        Access admitted = organisation.suppliers().rateLimitPerKey(MAX_WRITES_PER_MINUTE);
         application.keep(SupplierDossier.KIND);
         orders.kinds().forEach(application::order);
 
         application.read(MySupplier.class, EVERY_KEY, (asked, request) -> suppliers.viewOf(request.caller()));
-        application.write(RegisterSupplier.class, EVERY_KEY.eachAtMost(WRITES_A_MINUTE), intake::register);
+        application.write(RegisterSupplier.class, EVERY_KEY.rateLimitPerKey(MAX_WRITES_PER_MINUTE), intake::register);
         application.act(ChangeSupplier.class, admitted, intake::change);
         application.act(
                 StopMyCode.class,

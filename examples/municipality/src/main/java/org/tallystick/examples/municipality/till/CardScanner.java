@@ -21,11 +21,11 @@ import org.tallystick.examples.municipality.till.CheckoutOperations.CardList;
 import org.tallystick.examples.municipality.till.CheckoutOperations.UsableCard;
 import org.tallystick.model.AccountId;
 
-/** Tells a shop which cards can pay there. Nothing that it answers depends on what a holder has left. Blocks. */
+/** Determines which cards can pay at a shop. Responses never depend on a beneficiary's balance. Methods block. */
 record CardScanner(Town town) {
     private static final int LISTED_DIGITS = 20;
 
-    /** They tell least, so any other card's reason is given first. */
+    /** The least informative reasons, so any other card's reason takes precedence. */
     private static final List<String> VAGUE_REASONS = List.of("NotAdmitted", "NoRight");
 
     /** At least one; else the refusal has the contract's reason. */
@@ -61,7 +61,7 @@ record CardScanner(Town town) {
         Card card = town.kit()
                 .query(new CardOf(coupon))
                 .filter(found -> found.medium() == Medium.COUPON)
-                .orElseThrow(() -> Operation.refusal("NotACodeForPaying"));
+                .orElseThrow(() -> Operation.rejection("NotACodeForPaying"));
         return listOf(town.schemes().get(town.right(card.right()).scheme()), List.of());
     }
 

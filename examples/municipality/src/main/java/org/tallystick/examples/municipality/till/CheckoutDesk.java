@@ -39,10 +39,13 @@ import org.tallystick.examples.municipality.till.CheckoutOperations.WatchCheckou
 import org.tallystick.examples.municipality.till.CheckoutOperations.WorkingCards;
 import org.tallystick.model.AccountId;
 
-/** Carries a till's question to a phone, and the answer back. It reads no list and files nothing. Safe for use by several threads. */
-final class CheckoutDesk {
+/**
+ * Relays a payment request from a point of sale to a phone, and the response back. Uses no SQL and files no dossiers.
+ * Thread-safe.
+ */
+final class CheckoutRelay {
     /** The service pays for each with its quota. */
-    private static final int VOIDS_A_DAY = 20;
+    private static final int MAX_VOIDS_PER_DAY = 20;
 
     /** The numbers of passes are exact in JavaScript. */
     private static final long NUMBER_MASK = (1L << 52) - 1;
@@ -53,19 +56,19 @@ final class CheckoutDesk {
     private final CardScanner scanner;
     private final Checkouts checkouts = new Checkouts();
     private final LongPolls polls = new LongPolls(PhoneCheckout.LONG_POLL);
-    private final Tries voids = new Tries(VOIDS_A_DAY, Duration.ofDays(1));
+    private final CheckoutRateLimiter voids = new CheckoutRateLimiter(MAX_VOIDS_PER_DAY, Duration.ofDays(1));
 
-    CheckoutDesk(Town town) {
+    CheckoutRelay(Town town) {
         this.town = town;
         this.scanner = new CardScanner(town);
     }
 
     void install(Application.Definition application) {
-        Access holders = town.holders();
-        application.write(OpenCheckout.class, holders, this::open);
-        application.readLater(WatchCheckout.class, holders, this::watch);
-        application.act(AnswerTill.class, holders, this::answer);
-        application.write(VoidPass.class, holders, this::voidPass);
+        Access beneficiaries = town.beneficiaries();
+        application.write(OpenCheckout.class, beneficiaries, this::open);
+        application.readLater(WatchCheckout.class, beneficiaries, this::watch);
+        application.act(AnswerTill.class, beneficiaries, this::answer);
+        application.write(VoidPass.class, beneficiaries, this::voidPass);
 
         Access shops = town.shops();
         application.read(
@@ -75,10 +78,10 @@ final class CheckoutDesk {
                         request.caller(),
                         checkouts.shownTo(request.caller(), scan.code(), now()).cards()));
         application.read(ScanCards.class, shops, (scan, request) -> scanner.scan(request.caller(), scan.cards()));
-        application.read(SchemeOfCoupon.class, shops, (wish, request) -> scanner.schemeOfCoupon(wish.coupon()));
+        application.read(SchemeOfCoupon.class, shops, (operation, request) -> scanner.schemeOfCoupon(operation.coupon()));
         application.read(WorkingCards.class, shops, (list, request) -> scanner.workingCards(request.caller()));
         application.act(AskHolder.class, shops, this::ask);
-        application.readLater(AwaitHolder.class, shops, this::awaitHolder);
+        application.readLater(AwaitHolder.class, shops, this::awaitBeneficiary);
         application.act(EndCheckout.class, shops, this::end);
 
         application.onClose(polls);
@@ -91,13 +94,13 @@ final class CheckoutDesk {
     /** A phone that names the key of another learns nothing by it, and cannot sign for it. */
     private PhoneView open(OpenCheckout open, Request request) {
         Operation.require(!open.cards().isEmpty(), "NothingToDo");
-        checkouts.lastOf(request.caller()).ifPresent(this::lookAtLedger);
+        checkouts.lastOf(request.caller()).ifPresent(this::syncWithLedger);
         return checkouts.open(request.caller(), open.cards(), now()).phoneView();
     }
 
     private CompletableFuture<PhoneView> watch(WatchCheckout watch, Request request) {
         PhoneCheckout checkout = checkouts.ofPhone(request.caller(), watch.code(), now());
-        lookAtLedger(checkout);
+        syncWithLedger(checkout);
         return checkout.watch(watch.seen(), now(), polls);
     }
 
@@ -106,11 +109,11 @@ final class CheckoutDesk {
         answer.pass().ifPresentOrElse(pass -> checkout.agree(pass, now()), checkout::end);
     }
 
-    private Optional<Booking> voidPass(VoidPass wish, WriteRequest request) {
-        Signed<Instruction> decline = wish.decline();
+    private Optional<Booking> voidPass(VoidPass operation, WriteRequest request) {
+        Signed<Instruction> decline = operation.decline();
         Operation.require(decline.statement().deed() instanceof Decline, "NotAllowed");
         PaymentId id = new PaymentId(decline.signer(), decline.statement().number());
-        Operation.require(voids.take(request.caller(), now()), "TooManyVoids");
+        Operation.require(voids.tryAcquire(request.caller(), now()), "TooManyVoids");
         try {
             request.call(new Relay(decline));
         } catch (RevertedException e) {
@@ -132,20 +135,20 @@ final class CheckoutDesk {
         UsableCard card = scanner.scan(shop, checkout.cards()).stream()
                 .filter(usable -> usable.scheme().equals(ask.scheme()))
                 .findFirst()
-                .orElseThrow(() -> Operation.refusal("NotACodeForPaying"));
+                .orElseThrow(() -> Operation.rejection("NotACodeForPaying"));
         Operation.require(
                 ask.amount().measure() == card.measure()
                         && !ask.amount().units().isZero(),
                 "BadAmount");
         Business business = town.shop(shop)
-                .orElseThrow(() -> Operation.refusal("NotAllowed"))
+                .orElseThrow(() -> Operation.rejection("NotAllowed"))
                 .value();
         long number = Secrets.random().word(0) & NUMBER_MASK;
         checkout.ask(new TillQuestion(
                 shop, business.name(), business.address(), card.card(), ask.scheme(), ask.amount(), number));
     }
 
-    private CompletableFuture<TillView> awaitHolder(AwaitHolder await, Request request) {
+    private CompletableFuture<TillView> awaitBeneficiary(AwaitHolder await, Request request) {
         return checkouts
                 .askedBy(request.caller(), await.code())
                 .map(checkout -> checkout.awaitAnswer(polls))
@@ -154,13 +157,13 @@ final class CheckoutDesk {
 
     private void end(EndCheckout end, Request request) {
         checkouts.askedBy(request.caller(), end.code()).ifPresent(checkout -> {
-            lookAtLedger(checkout);
+            syncWithLedger(checkout);
             checkout.abandon();
         });
     }
 
-    /** Only the ledger says that something is paid, never the till. */
-    private void lookAtLedger(PhoneCheckout checkout) {
+    /** Only the ledger can confirm a payment, never the point of sale. */
+    private void syncWithLedger(PhoneCheckout checkout) {
         checkout.openPayment().flatMap(this::bookingOf).ifPresent(booking -> checkout.settle(Optional.of(booking)));
     }
 

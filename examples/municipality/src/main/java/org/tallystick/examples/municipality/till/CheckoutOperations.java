@@ -16,22 +16,25 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.MaxBytes;
 import org.tallystick.model.MaxItems;
 
-/** What a phone and a till say to one another. The payment itself is the shop's own transaction, with the pass that it gets here. */
+/**
+ * The checkout protocol between a phone and a point of sale. The payment itself is the shop's own transaction, using the pass
+ * obtained here.
+ */
 public final class CheckoutOperations {
     private static final int MAX_CARDS = 32;
     private static final int MAX_CODE_BYTES = 40;
 
     private CheckoutOperations() {}
 
-    /** How far a checkout is. It never goes back. */
+    /** The stage of a checkout. It only advances. */
     public enum Stage {
         /** The phone shows its code. */
         SHOWING,
-        /** A till waits for the holder. */
+        /** The point of sale is waiting for the beneficiary. */
         ASKED,
-        /** The holder has signed, and the ledger has no payment yet. */
+        /** The beneficiary has signed, but the payment is not yet on the ledger. */
         AGREED,
-        /** The holder has signed, and the till has given up. The shop still has the pass, so the phone must void it. */
+        /** The beneficiary has signed, but the point of sale gave up. The shop still has the pass, so the phone must void it. */
         ABANDONED,
         /** The ledger has the payment. */
         BOOKED,
@@ -40,9 +43,9 @@ public final class CheckoutOperations {
     }
 
     /**
-     * What a phone asks its holder. Name and address are those that two officers have admitted.
+     * The payment request shown on the phone, with the shop name and address approved by two officers.
      *
-     * @param number of the pass; the service draws it, so that a holder cannot answer with a pass that has paid before
+     * @param number of the pass; chosen randomly by the service, so that a beneficiary cannot respond with a used pass
      */
     public record TillQuestion(
             AccountId shop,
@@ -59,11 +62,11 @@ public final class CheckoutOperations {
     }
 
     /**
-     * What the phone shows. Both codes only let one shop ask one question.
+     * The phone's view. Its two codes allow only a single payment request from one shop.
      *
      * @param code the text of the QR code
-     * @param digits to say aloud
-     * @param agreed what the holder has signed
+     * @param digits to read aloud
+     * @param agreed the amount that the beneficiary has signed
      */
     public record PhoneView(
             String code,
@@ -73,28 +76,28 @@ public final class CheckoutOperations {
             Optional<Quantity> agreed,
             Optional<Booking> booking) {}
 
-    /** What the till that asked knows. It is not told why a checkout has ended. */
+    /** The requesting point of sale's view. It does not reveal why a checkout ended. */
     public record TillView(Stage stage, Optional<Signed<Pass>> pass) {}
 
     /** A card that can pay at the caller's shop, with the cents of one unit. Only a coupon has a value: that which is printed on it. */
     public record UsableCard(
             AccountId card, Scheme scheme, String title, Measure measure, long price, Optional<Quantity> value) {}
 
-    /** A phone begins to show a code for some of its keys. While a yes is neither booked nor void, it gets that checkout back. */
+    /** Opens a checkout for some of a phone's keys. If a confirmed checkout is neither booked nor void, returns that one. */
     public record OpenCheckout(@MaxItems(MAX_CARDS) List<AccountId> cards) implements Operation.Write<PhoneView> {}
 
-    /** The phone waits some seconds for another stage than it has seen. Refused with {@code NotShowing} once the code is gone. */
+    /** Long-polls for a stage change. Rejected with {@code NotShowing} once the code is gone. */
     public record WatchCheckout(@MaxBytes(MAX_CODE_BYTES) String code, Stage seen)
             implements Operation.Read<PhoneView> {}
 
-    /** The holder agrees to the amount, or to less. Without a pass the holder refuses or leaves. */
+    /** Confirms the amount, or less. Without a pass, the beneficiary declines or leaves. */
     public record AnswerTill(@MaxBytes(MAX_CODE_BYTES) String code, Optional<Signed<Pass>> pass)
             implements Operation.Write<Void> {}
 
-    /** A phone voids a pass with a {@code Decline}, at most 20 a day. Answers the payment's booking if the shop was first. */
+    /** Voids a pass with a {@code Decline}, at most 20 times per day. Returns the booking if the shop was first. */
     public record VoidPass(Signed<Instruction> decline) implements Operation.Write<Optional<Booking>> {}
 
-    /** A till asks in which schemes a phone can pay, by its QR code or digits. If in none, it is refused with the reason. */
+    /** Lists the schemes in which a phone can pay, by QR code or digits. If there are none, it is rejected with the reason. */
     public record ScanPhone(@MaxBytes(MAX_CODE_BYTES) String code) implements Operation.Read<List<UsableCard>> {}
 
     /** The same for the accounts of a coupon, a PIN card or an offline code. */
@@ -103,17 +106,17 @@ public final class CheckoutOperations {
     /** For a paper list: the scheme of a coupon, also if that is used or the scheme has ended. The answer lists no cards. */
     public record SchemeOfCoupon(AccountId coupon) implements Operation.Read<CardList> {}
 
-    /** A till puts the one question that a code allows. */
+    /** Sends the single payment request that a code allows. */
     public record AskHolder(@MaxBytes(MAX_CODE_BYTES) String code, Scheme scheme, Quantity amount)
             implements Operation.Write<Void> {}
 
-    /** The till that asked waits some seconds for the answer. */
+    /** Long-polls for the beneficiary's response. */
     public record AwaitHolder(@MaxBytes(MAX_CODE_BYTES) String code) implements Operation.Read<TillView> {}
 
-    /** The till that asked has booked the sale, or gives up. The phone then learns at once what the ledger has. */
+    /** Reports that the point of sale has booked the sale or given up. The phone is immediately updated from the ledger. */
     public record EndCheckout(@MaxBytes(MAX_CODE_BYTES) String code) implements Operation.Write<Void> {}
 
-    /** A till asks what it needs without connection, for each running scheme in which its shop takes part. */
+    /** Returns the data for offline sales, for each running scheme in which the shop takes part. */
     public record WorkingCards() implements Operation.Read<List<CardList>> {}
 
     /**

@@ -14,29 +14,26 @@ import java.util.stream.Stream;
 import org.tallystick.application.Operation;
 import org.tallystick.model.AccountId;
 
-/**
- * The codes that phones show now: at most one for each key. They are in memory only; after a restart a phone gets a new one. Safe
- * for use by several threads; never blocks.
- */
+/** In-memory registry of open checkouts, at most one per key. After a restart a phone gets a new code. Thread-safe; never blocks. */
 final class Checkouts {
-    /** With 100 phones at tills, a shop that guesses all day can put one question in five years. */
-    static final int WRONG_DIGITS_AN_HOUR = 20;
+    /** With 100 open checkouts, a shop that guesses all day hits one in five years. */
+    static final int MAX_WRONG_DIGITS_PER_HOUR = 20;
 
     private static final int DIGITS = 8;
     private static final int POSSIBLE_DIGITS = 100_000_000;
     private static final int CODE_BYTES = 16;
 
     private final SecureRandom random = new SecureRandom();
-    private final Tries wrongDigits = new Tries(WRONG_DIGITS_AN_HOUR, Duration.ofHours(1));
+    private final CheckoutRateLimiter wrongDigits = new CheckoutRateLimiter(MAX_WRONG_DIGITS_PER_HOUR, Duration.ofHours(1));
     private final Map<AccountId, PhoneCheckout> byPhone = new HashMap<>();
     private final Map<String, PhoneCheckout> byCode = new HashMap<>();
 
-    /** A new checkout in place of the phone's last; but that one while a shop can still use its pass. */
+    /** Replaces the phone's last checkout, or returns it while a shop can still use its pass. */
     synchronized PhoneCheckout open(AccountId phone, List<AccountId> cards, Instant now) {
         PhoneCheckout last = byPhone.get(phone);
         if (last != null) {
             last.end();
-            if (last.openPayment().isPresent() && !last.hasLapsed(now)) {
+            if (last.openPayment().isPresent() && !last.isExpired(now)) {
                 return last;
             }
             last.codes().forEach(byCode::remove);
@@ -68,8 +65,8 @@ final class Checkouts {
     /** Refuses with {@code NotShowing} unless the code is the phone's own. */
     synchronized PhoneCheckout ofPhone(AccountId phone, String code, Instant now) {
         return lastOf(phone)
-                .filter(checkout -> checkout.codes().contains(code) && !checkout.hasLapsed(now))
-                .orElseThrow(() -> Operation.refusal("NotShowing"));
+                .filter(checkout -> checkout.codes().contains(code) && !checkout.isExpired(now))
+                .orElseThrow(() -> Operation.rejection("NotShowing"));
     }
 
     /** The checkout that waits for a question under a code; else {@code NotShowing}, or {@code TooManyWrongDigits}. */
@@ -77,25 +74,25 @@ final class Checkouts {
         boolean isGuessable = code.length() == DIGITS;
         Operation.require(!isGuessable || wrongDigits.hasLeft(shop, now), "TooManyWrongDigits");
         PhoneCheckout checkout = byCode.get(code);
-        if (checkout != null && checkout.isShowing() && !checkout.hasLapsed(now)) {
+        if (checkout != null && checkout.isShowing() && !checkout.isExpired(now)) {
             return checkout;
         }
         if (isGuessable) {
-            wrongDigits.take(shop, now);
+            wrongDigits.tryAcquire(shop, now);
         }
-        throw Operation.refusal("NotShowing");
+        throw Operation.rejection("NotShowing");
     }
 
-    /** Empty for all codes but those to which this shop has put its question, so it tells nothing to one that guesses. */
+    /** Returns empty unless this shop sent the code's payment request, so guessing reveals nothing. */
     synchronized Optional<PhoneCheckout> askedBy(AccountId shop, String code) {
         return Optional.ofNullable(byCode.get(code)).filter(checkout -> checkout.isAskedBy(shop));
     }
 
-    /** Forgets what has lapsed. */
+    /** Evicts expired entries. */
     synchronized void sweep(Instant now) {
         byPhone.values()
                 .removeIf(
-                        checkout -> checkout.hasLapsed(now) && byCode.keySet().removeAll(Set.copyOf(checkout.codes())));
+                        checkout -> checkout.isExpired(now) && byCode.keySet().removeAll(Set.copyOf(checkout.codes())));
         wrongDigits.sweep(now);
     }
 }

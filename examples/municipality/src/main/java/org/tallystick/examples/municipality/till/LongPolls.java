@@ -7,8 +7,8 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Ends long polls in time, on a thread that ends with the application. The JDK's shared timer would outlive it, and keep its class
- * loader. Safe for use by several threads.
+ * Times out long polls on a thread that stops with the application. The JDK's shared timer would outlive it and leak its class
+ * loader. Thread-safe.
  */
 final class LongPolls implements AutoCloseable {
     private static final int CLOSE_TIMEOUT_SECONDS = 10;

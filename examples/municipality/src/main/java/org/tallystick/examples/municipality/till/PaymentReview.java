@@ -57,6 +57,6 @@ record PaymentReview(Town town) {
     }
 
     private Payment paymentOf(PaymentId id) {
-        return town.kit().query(new PaymentOf(id)).orElseThrow(() -> Operation.refusal("NotFound"));
+        return town.kit().query(new PaymentOf(id)).orElseThrow(() -> Operation.rejection("NotFound"));
     }
 }

@@ -19,18 +19,18 @@ import org.tallystick.examples.municipality.till.CheckoutOperations.TillView;
 import org.tallystick.model.AccountId;
 
 /**
- * One code on one phone. It takes one question and one answer, so a shop can neither change an amount under the holder's finger nor
- * ask again after a no. Safe for use by several threads; never blocks.
+ * State machine for one code on one phone. It accepts one request and one response, so a shop can neither change the amount
+ * during confirmation nor retry after a decline. Thread-safe; never blocks.
  */
 final class PhoneCheckout {
     /** Well within the gateway's timeout. */
     static final Duration LONG_POLL = Duration.ofSeconds(4);
 
-    /** How long a code works after its phone was last heard of. */
-    static final Duration SILENCE = Duration.ofMinutes(2);
+    /** How long a code stays valid after the phone's last request. */
+    static final Duration IDLE_TIMEOUT = Duration.ofMinutes(2);
 
     /** The contract takes no exact pass that is valid for longer. */
-    static final Duration LONGEST_PASS = Duration.ofMinutes(15);
+    static final Duration MAX_PASS_LIFETIME = Duration.ofMinutes(15);
 
     private static final String CONTRACT = "entitlement";
 
@@ -52,7 +52,7 @@ final class PhoneCheckout {
         this.code = code;
         this.digits = digits;
         this.cards = List.copyOf(cards);
-        this.until = now.plus(SILENCE);
+        this.until = now.plus(IDLE_TIMEOUT);
     }
 
     List<String> codes() {
@@ -71,11 +71,11 @@ final class PhoneCheckout {
         return question.filter(asked -> asked.shop().equals(shop)).isPresent();
     }
 
-    synchronized boolean hasLapsed(Instant now) {
+    synchronized boolean isExpired(Instant now) {
         return now.isAfter(until);
     }
 
-    /** The payment that the shop can still make with the holder's pass. */
+    /** Returns the payment that the shop can still make with the beneficiary's pass. */
     synchronized Optional<PaymentId> openPayment() {
         boolean isOpen = stage == Stage.AGREED || stage == Stage.ABANDONED;
         return question.filter(asked -> isOpen).map(TillQuestion::payment);
@@ -92,7 +92,7 @@ final class PhoneCheckout {
         Operation.require(stage == Stage.ASKED, "QuestionGone");
         Operation.require(answers(signed, question.orElseThrow()), "NotThePassAskedFor");
         Instant end = signed.statement().validUntil();
-        Operation.require(end.isAfter(now) && !end.isAfter(now.plus(LONGEST_PASS)), "RequestExpired");
+        Operation.require(end.isAfter(now) && !end.isAfter(now.plus(MAX_PASS_LIFETIME)), "RequestExpired");
         pass = Optional.of(signed);
         until = end;
         moveTo(Stage.AGREED);
@@ -112,7 +112,7 @@ final class PhoneCheckout {
                 && terms.amount().units().units() <= asked.amount().units().units();
     }
 
-    /** Ends it, unless the holder has signed. */
+    /** Closes the checkout, unless the beneficiary has signed. */
     synchronized void end() {
         if (pass.isEmpty()) {
             moveTo(Stage.ENDED);
@@ -158,13 +158,13 @@ final class PhoneCheckout {
     /** The phone's view, once the stage is another or the poll is over. Keeps the code alive. */
     synchronized CompletableFuture<PhoneView> watch(Stage seen, Instant now, LongPolls polls) {
         if (pass.isEmpty()) {
-            until = now.plus(SILENCE);
+            until = now.plus(IDLE_TIMEOUT);
         }
         phoneWaits = nextPoll(phoneWaits, stage == seen, polls);
         return phoneWaits.thenApply(woken -> phoneView());
     }
 
-    /** The till's view, once the holder has answered or the poll is over. */
+    /** Completes with the point of sale's view when the beneficiary responds or the poll times out. */
     synchronized CompletableFuture<TillView> awaitAnswer(LongPolls polls) {
         tillWaits = nextPoll(tillWaits, stage == Stage.ASKED, polls);
         return tillWaits.thenApply(woken -> tillView());

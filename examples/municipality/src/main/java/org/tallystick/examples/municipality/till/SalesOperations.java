@@ -10,7 +10,7 @@ import org.tallystick.contracts.entitlement.PaymentRecords.Booking;
 import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 
-/** What a shop reads of its own sales, and how officers review a payment that is held. Sums are cents. */
+/** Operations for a shop's sales reports and for officers' review of held payments. Amounts are in cents. */
 public final class SalesOperations {
     private SalesOperations() {}
 
@@ -87,6 +87,6 @@ public final class SalesOperations {
     /** A sale with the name of its shop. */
     public record SaleAtShop(SaleLine sale, String shop) {}
 
-    /** One officer pays the shop what the holder has signed, or gives it back to the holder. Answers the new booking. */
+    /** Releases a held payment to the shop, or returns it to the beneficiary. Needs one officer. Returns the new booking. */
     public record ReviewPayment(PaymentId payment, boolean release) implements Operation.Write<Booking> {}
 }

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.tallystick.application.Lists;
+import org.tallystick.application.SqlTables;
 import org.tallystick.application.Operation;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.examples.municipality.Town;
@@ -91,25 +91,25 @@ record ShopMovements(Town town) {
 
     private record Row(Instant at, String kind, String scheme, long number, long cents) {}
 
-    MovementsPage list(AccountId shop, ListMovements wish) {
-        ShopSales.requirePeriod(wish.first(), wish.last());
-        Operation.require(wish.skip() >= 0, "OutOfRange");
+    MovementsPage list(AccountId shop, ListMovements query) {
+        ShopSales.requirePeriod(query.first(), query.last());
+        Operation.require(query.skip() >= 0, "OutOfRange");
         town.requireAllEvents();
-        Instant from = Town.startOf(wish.first());
-        Lists lists = town.kit().lists();
+        Instant from = Town.startOf(query.first());
+        SqlTables lists = town.kit().lists();
         long opening = lists.select(
                         "select sum(cents)" + ALL, row -> row.getLong(1), arguments(shop, Instant.EPOCH, from))
                 .get(0);
         List<Row> rows = lists.select(
                 "select *" + ALL + " order by booked_at, kind desc, serial, scheme, cents limit " + (PAGE + 1)
-                        + " offset " + wish.skip(),
+                        + " offset " + query.skip(),
                 row -> new Row(
                         row.getObject(1, OffsetDateTime.class).toInstant(),
                         row.getString(2),
                         row.getString(3),
                         row.getLong(4),
                         row.getLong(5)),
-                arguments(shop, from, Town.startOf(wish.last().plusDays(1))));
+                arguments(shop, from, Town.startOf(query.last().plusDays(1))));
         Map<String, String> titles = new HashMap<>();
         List<Movement> movements = rows.stream()
                 .limit(PAGE)
@@ -122,7 +122,7 @@ record ShopMovements(Town town) {
                         row.cents()))
                 .toList();
         return new MovementsPage(
-                opening, movements, rows.size() > PAGE ? Optional.of(wish.skip() + PAGE) : Optional.empty());
+                opening, movements, rows.size() > PAGE ? Optional.of(query.skip() + PAGE) : Optional.empty());
     }
 
     private static Object[] arguments(AccountId shop, Instant from, Instant until) {

@@ -50,7 +50,7 @@ record ShopSales(Town town) {
                 .query(new PaymentOf(id))
                 .filter(payment -> payment.sale().payee().equals(shop))
                 .map(payment -> lineOf(id, payment))
-                .orElseThrow(() -> Operation.refusal("NotFound"));
+                .orElseThrow(() -> Operation.rejection("NotFound"));
     }
 
     SaleLine lineOf(PaymentId id, Payment payment) {
@@ -73,12 +73,12 @@ record ShopSales(Town town) {
                 payment.uncovered().units());
     }
 
-    SalesPage list(AccountId shop, ListSales wish) {
-        wish.day().ifPresent(day -> requirePeriod(day, day));
+    SalesPage list(AccountId shop, ListSales query) {
+        query.day().ifPresent(day -> requirePeriod(day, day));
         String sql = "select source, number from ledger_entitlement_payments where sale_payee = ? and sale_serial < ?"
-                + (wish.day().isPresent() ? " and sale_day = ?" : "")
+                + (query.day().isPresent() ? " and sale_day = ?" : "")
                 + " order by sale_payee, sale_serial desc limit " + (PAGE + 1);
-        Object[] arguments = Stream.concat(Stream.of(shop, wish.before().orElse(Long.MAX_VALUE)), wish.day().stream())
+        Object[] arguments = Stream.concat(Stream.of(shop, query.before().orElse(Long.MAX_VALUE)), query.day().stream())
                 .toArray();
         List<PaymentId> ids = town.kit().lists().select(sql, ShopSales::idOf, arguments);
         Map<Scheme, SchemeView> schemes = new HashMap<>();
@@ -91,8 +91,8 @@ record ShopSales(Town town) {
                 sales, ids.size() > PAGE ? Optional.of(sales.get(PAGE - 1).serial()) : Optional.empty());
     }
 
-    List<DayTotal> totals(AccountId shop, DayTotals wish) {
-        requirePeriod(wish.first(), wish.last());
+    List<DayTotal> totals(AccountId shop, DayTotals query) {
+        requirePeriod(query.first(), query.last());
         String sql = """
                 select sale_day, sum(case when booking = 'PAID' then 1 else 0 end),
                   sum(case when booking = 'PAID' then sale_amount else 0 end), sum(refunded),
@@ -110,7 +110,7 @@ record ShopSales(Town town) {
                                 row.getLong(4),
                                 row.getLong(5)),
                         shop,
-                        wish.first(),
-                        wish.last());
+                        query.first(),
+                        query.last());
     }
 }

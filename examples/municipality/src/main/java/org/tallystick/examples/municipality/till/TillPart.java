@@ -14,11 +14,11 @@ import org.tallystick.examples.municipality.till.SalesOperations.ListSales;
 import org.tallystick.examples.municipality.till.SalesOperations.ReviewPayment;
 import org.tallystick.examples.municipality.till.SalesOperations.ShowSale;
 
-/** Paying at a till, and a shop's books. {@code docs/paying.md} describes it. */
+/** Installs point-of-sale payments and shop bookkeeping. See {@code docs/paying.md}. */
 public final class TillPart {
     private static final String PAYMENTS = "ledger_entitlement_payments";
 
-    private static final Duration KEEPER_PAUSE = Duration.ofSeconds(2);
+    private static final Duration KEEPER_INTERVAL = Duration.ofSeconds(2);
 
     private TillPart() {}
 
@@ -27,11 +27,11 @@ public final class TillPart {
         if (!town.isOperator()) {
             return;
         }
-        new CheckoutDesk(town).install(application);
+        new CheckoutRelay(town).install(application);
 
         // A sale covers four waiting refunds at most. Any account may do the rest, so another may have been first.
         application.every(
-                KEEPER_PAUSE,
+                KEEPER_INTERVAL,
                 clerk ->
                         clerk.callEach(town.kit().query(new Due(town.kit().now())), NotOpen.class, WrongBooking.class));
 

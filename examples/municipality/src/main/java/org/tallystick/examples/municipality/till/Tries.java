@@ -6,31 +6,31 @@ import java.util.HashMap;
 import java.util.Map;
 import org.tallystick.model.AccountId;
 
-/** Counts what each account tries, in a window that begins with its first try. Safe for use by several threads. */
-final class Tries {
+/** Fixed-window rate limiter per account. A window starts with the account's first attempt. Thread-safe. */
+final class CheckoutRateLimiter {
     private record Window(Instant end, int count) {}
 
-    private final int most;
+    private final int maxAttempts;
     private final Duration length;
     private final Map<AccountId, Window> windows = new HashMap<>();
 
-    Tries(int most, Duration length) {
-        this.most = most;
+    CheckoutRateLimiter(int maxAttempts, Duration length) {
+        this.maxAttempts = maxAttempts;
         this.length = length;
     }
 
     synchronized boolean hasLeft(AccountId account, Instant now) {
-        return windowOf(account, now).count() < most;
+        return windowOf(account, now).count() < maxAttempts;
     }
 
-    /** Counts a try, unless none is left; returns whether one was. */
-    synchronized boolean take(AccountId account, Instant now) {
+    /** Consumes one attempt if any is left, and returns whether it did. */
+    synchronized boolean tryAcquire(AccountId account, Instant now) {
         Window window = windowOf(account, now);
-        windows.put(account, new Window(window.end(), Math.min(most, window.count() + 1)));
-        return window.count() < most;
+        windows.put(account, new Window(window.end(), Math.min(maxAttempts, window.count() + 1)));
+        return window.count() < maxAttempts;
     }
 
-    /** Forgets the windows that are over. */
+    /** Evicts expired windows. */
     synchronized void sweep(Instant now) {
         windows.values().removeIf(window -> !now.isBefore(window.end()));
     }

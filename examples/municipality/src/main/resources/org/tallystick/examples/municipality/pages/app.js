@@ -1,4 +1,4 @@
-// The entry of the town's pages. The modules of a role are loaded when it is first opened.
+// The entry point of the town's web UI. Each role's modules are loaded lazily.
 import { t } from './common/texts.js';
 import { loadTown, town } from './common/town.js';
 import { trialBar } from './common/trial.js';

@@ -9,8 +9,8 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.application.Orders.Draft;
 import org.tallystick.application.Orders.Note;
 import org.tallystick.contracts.agreement.TermsRecords.Party;
-import org.tallystick.examples.municipality.BenchOrganisation;
-import org.tallystick.examples.municipality.BenchRegion;
+import org.tallystick.examples.municipality.HarnessOrganisation;
+import org.tallystick.examples.municipality.HarnessRegion;
 import org.tallystick.examples.municipality.agreements.AgreementOperations.AgreementStanding;
 import org.tallystick.examples.municipality.agreements.AgreementOperations.AgreementView;
 import org.tallystick.examples.municipality.agreements.AgreementOperations.DeclineAgreement;
@@ -26,17 +26,17 @@ import org.tallystick.examples.municipality.demo.TermsDesk;
 import org.tallystick.examples.municipality.parties.PartiesPart.ChangeParticulars;
 
 class AgreementViewsTest {
-    private final BenchRegion region = new BenchRegion();
-    private final BenchOrganisation delft = BenchTerms.member(region, "delft");
-    private final BenchOrganisation gouda = BenchTerms.member(region, "gouda");
+    private final HarnessRegion region = new HarnessRegion();
+    private final HarnessOrganisation delft = HarnessTerms.member(region, "delft");
+    private final HarnessOrganisation gouda = HarnessTerms.member(region, "gouda");
     private final OfferedTerms first =
-            BenchTerms.between(delft, gouda).rate("Adviser", 8_500).build();
+            HarnessTerms.between(delft, gouda).rate("Adviser", 8_500).build();
 
-    private AgreementView view(BenchOrganisation node) {
+    private AgreementView view(HarnessOrganisation node) {
         return node.call(node.teamLead(), new ShowAgreement(first.agreement(), Optional.empty()));
     }
 
-    private void assertStands(BenchOrganisation node, AgreementStanding standing, SigningTurn turn) {
+    private void assertStatus(HarnessOrganisation node, AgreementStanding standing, SigningTurn turn) {
         assertThat(List.of(view(node).standing(), view(node).turn())).isEqualTo(List.of(standing, turn));
         assertThat(node.call(node.teamLead(), new ListAgreements()))
                 .singleElement()
@@ -49,55 +49,55 @@ class AgreementViewsTest {
     @Test
     void saysAtEachStepWhoMustAct() {
         Draft proposal = delft.call(delft.budgetHolder(0), new ProposeAgreement(first));
-        assertStands(delft, AgreementStanding.DRAFT, SigningTurn.COLLEAGUE);
+        assertStatus(delft, AgreementStanding.DRAFT, SigningTurn.COLLEAGUE);
         assertThat(gouda.call(gouda.teamLead(), new ListAgreements())).isEmpty();
 
         delft.approve(proposal);
-        assertStands(delft, AgreementStanding.PROPOSED, SigningTurn.OTHER_PARTY);
-        assertStands(gouda, AgreementStanding.PROPOSED, SigningTurn.OWN_PARTY);
+        assertStatus(delft, AgreementStanding.PROPOSED, SigningTurn.OTHER_PARTY);
+        assertStatus(gouda, AgreementStanding.PROPOSED, SigningTurn.OWN_PARTY);
 
-        Draft signature = gouda.call(gouda.budgetHolder(0), BenchTerms.signing(first));
-        assertStands(gouda, AgreementStanding.PROPOSED, SigningTurn.COLLEAGUE);
+        Draft signature = gouda.call(gouda.budgetHolder(0), HarnessTerms.signing(first));
+        assertStatus(gouda, AgreementStanding.PROPOSED, SigningTurn.COLLEAGUE);
         gouda.approve(signature);
-        assertStands(gouda, AgreementStanding.RUNNING, SigningTurn.NONE);
+        assertStatus(gouda, AgreementStanding.RUNNING, SigningTurn.NONE);
         assertThat(view(gouda).maySign()).isFalse();
 
         region.advanceTo(first.terms().lastDay().plusDays(1));
-        assertStands(delft, AgreementStanding.ENDED, SigningTurn.NONE);
+        assertStatus(delft, AgreementStanding.ENDED, SigningTurn.NONE);
     }
 
     @Test
     void showsAnAmendmentBesideTheVersionBeforeUntilItIsDeclined() {
-        BenchTerms.agree(first, delft, gouda);
+        HarnessTerms.agree(first, delft, gouda);
         OfferedTerms second = TermsBuilder.after(first).price(0, 9_000).build();
         delft.carryOut(new ProposeAgreement(second));
 
-        assertStands(gouda, AgreementStanding.RUNNING, SigningTurn.OWN_PARTY);
+        assertStatus(gouda, AgreementStanding.RUNNING, SigningTurn.OWN_PARTY);
         assertThat(view(gouda).shown().after().terms()).isEqualTo(second.terms());
         assertThat(view(gouda).shown().before().orElseThrow().terms()).isEqualTo(first.terms());
 
         gouda.call(
                 gouda.budgetHolder(0),
                 new DeclineAgreement(first.agreement(), 2, second.terms().hash()));
-        assertStands(delft, AgreementStanding.RUNNING, SigningTurn.NONE);
+        assertStatus(delft, AgreementStanding.RUNNING, SigningTurn.NONE);
         assertThat(view(delft).shown().after().version()).isEqualTo(1);
         assertThat(view(delft).versions()).containsExactly(1, 2);
     }
 
     @Test
     void aPartySeesNoVersionFromBeforeItCameOrAfterItLeft() {
-        BenchOrganisation breda = BenchTerms.member(region, "breda");
-        BenchTerms.agree(first, delft, gouda);
+        HarnessOrganisation breda = HarnessTerms.member(region, "breda");
+        HarnessTerms.agree(first, delft, gouda);
         OfferedTerms transfer = TermsBuilder.after(first)
                 .parties(new Party("delft"), new Party("breda"))
                 .build();
         delft.carryOut(new ProposeAgreement(transfer));
-        assertStands(breda, AgreementStanding.PROPOSED, SigningTurn.OWN_PARTY);
-        breda.carryOut(BenchTerms.signing(transfer));
-        gouda.carryOut(BenchTerms.signing(transfer));
-        BenchTerms.agree(TermsBuilder.after(transfer).price(0, 100).build(), delft, breda);
+        assertStatus(breda, AgreementStanding.PROPOSED, SigningTurn.OWN_PARTY);
+        breda.carryOut(HarnessTerms.signing(transfer));
+        gouda.carryOut(HarnessTerms.signing(transfer));
+        HarnessTerms.agree(TermsBuilder.after(transfer).price(0, 100).build(), delft, breda);
 
-        assertStands(gouda, AgreementStanding.TRANSFERRED, SigningTurn.NONE);
+        assertStatus(gouda, AgreementStanding.TRANSFERRED, SigningTurn.NONE);
         assertThat(view(gouda).versions()).containsExactly(1, 2);
         assertThat(view(gouda).row()).isEmpty();
         assertThat(view(breda).versions()).containsExactly(2, 3);
@@ -111,7 +111,7 @@ class AgreementViewsTest {
         ShowTerms ofCall = new ShowTerms(first.agreement(), 1, Optional.of(first.terms()));
         assertThat(delft.call(delft.budgetHolder(1), ofCall).after().wording()).contains(first.wording());
         delft.approve(proposal);
-        gouda.carryOut(BenchTerms.signing(first));
+        gouda.carryOut(HarnessTerms.signing(first));
         TermsView signed = view(delft).shown().after();
 
         gouda.carryOut(new ChangeParticulars(TermsDesk.particulars("Groot Gouda")));
@@ -122,7 +122,7 @@ class AgreementViewsTest {
 
     @Test
     void warnsOfAClientWithoutABudget() {
-        OfferedTerms later = BenchTerms.between(delft, gouda)
+        OfferedTerms later = HarnessTerms.between(delft, gouda)
                 .term(LocalDate.of(2030, 1, 1), LocalDate.of(2030, 6, 30))
                 .rate("Adviser", 8_500)
                 .build();

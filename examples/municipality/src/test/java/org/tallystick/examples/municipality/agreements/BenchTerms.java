@@ -7,8 +7,8 @@ import org.tallystick.contracts.agreement.TermsRecords.PartyAct;
 import org.tallystick.contracts.agreement.TermsRecords.PartyOf;
 import org.tallystick.contracts.agreement.TermsRecords.SignTerms;
 import org.tallystick.contracts.agreement.TermsRecords.SupplierWord;
-import org.tallystick.examples.municipality.BenchOrganisation;
-import org.tallystick.examples.municipality.BenchRegion;
+import org.tallystick.examples.municipality.HarnessOrganisation;
+import org.tallystick.examples.municipality.HarnessRegion;
 import org.tallystick.examples.municipality.agreements.AgreementOperations.OfferedTerms;
 import org.tallystick.examples.municipality.agreements.AgreementOperations.ProposeAgreement;
 import org.tallystick.examples.municipality.agreements.AgreementOperations.SendSupplierWord;
@@ -20,16 +20,16 @@ import org.tallystick.examples.municipality.parties.PartiesPart.ChangeYearBudget
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 
-/** Makes agreements on a {@link BenchRegion}, through the operations. */
-public final class BenchTerms {
+/** Makes agreements on a {@link HarnessRegion}, through the operations. */
+public final class HarnessTerms {
     private static final int YEAR = 2027;
     private static final long BUDGET = 100_000_000;
 
-    private BenchTerms() {}
+    private HarnessTerms() {}
 
     /** The organisation with an id. At the first call it publishes particulars, and budgets of a million euros for 2027 and 2028. */
-    public static BenchOrganisation member(BenchRegion region, String id) {
-        BenchOrganisation member = region.organisation(id);
+    public static HarnessOrganisation member(HarnessRegion region, String id) {
+        HarnessOrganisation member = region.organisation(id);
         if (region.query(new PartyOf(new Party(id))).isEmpty()) {
             member.carryOut(new ChangeParticulars(TermsDesk.particulars("Gemeente " + id)));
             member.carryOut(new ChangeYearBudget(YEAR, Amount.of(BUDGET)));
@@ -44,12 +44,12 @@ public final class BenchTerms {
     }
 
     /** The same for two members. */
-    public static TermsBuilder between(BenchOrganisation client, BenchOrganisation supplier) {
+    public static TermsBuilder between(HarnessOrganisation client, HarnessOrganisation supplier) {
         return between(client.organisation().party(), supplier.organisation().party());
     }
 
     /** One member proposes, and the others sign. Returns the offer, for {@link TermsBuilder#after}. */
-    public static OfferedTerms agree(OfferedTerms offer, BenchOrganisation proposer, BenchOrganisation... others) {
+    public static OfferedTerms agree(OfferedTerms offer, HarnessOrganisation proposer, HarnessOrganisation... others) {
         proposer.carryOut(new ProposeAgreement(offer));
         Stream.of(others).forEach(other -> other.carryOut(signing(offer)));
         return offer;
@@ -62,7 +62,7 @@ public final class BenchTerms {
     }
 
     /** An outside supplier signs a proposal at its host. */
-    public static void signAsSupplier(BenchRegion region, BenchOrganisation host, AccountId key, OfferedTerms offer) {
+    public static void signAsSupplier(HarnessRegion region, HarnessOrganisation host, AccountId key, OfferedTerms offer) {
         Party party = host.organisation().supplierWith(key).orElseThrow();
         host.call(
                 key,
@@ -77,7 +77,7 @@ public final class BenchTerms {
     }
 
     /** An act that an outside supplier has signed. */
-    public static SendSupplierWord word(BenchRegion region, AccountId key, PartyAct act) {
+    public static SendSupplierWord word(HarnessRegion region, AccountId key, PartyAct act) {
         return new SendSupplierWord(
                 region.sign(key, (number, end, submitter) -> new SupplierWord(act, number, end, submitter)));
     }

@@ -5,8 +5,8 @@ import org.tallystick.contracts.agreement.TermsRecords.Cycle;
 import org.tallystick.contracts.agreement.TermsRecords.Particulars;
 import org.tallystick.contracts.agreement.TermsRecords.Party;
 import org.tallystick.contracts.agreement.TermsRecords.VatCategory;
-import org.tallystick.examples.municipality.BenchOrganisation;
-import org.tallystick.examples.municipality.BenchRegion;
+import org.tallystick.examples.municipality.HarnessOrganisation;
+import org.tallystick.examples.municipality.HarnessRegion;
 import org.tallystick.examples.municipality.agreements.AgreementOperations.CheckTerms;
 import org.tallystick.examples.municipality.agreements.AgreementOperations.OfferedTerms;
 import org.tallystick.examples.municipality.agreements.AgreementOperations.ProposeAgreement;
@@ -17,13 +17,13 @@ import org.tallystick.examples.municipality.demo.TermsDesk;
 import org.tallystick.examples.municipality.parties.PartiesPart.ChangeParticulars;
 import org.tallystick.model.Decimal;
 
-class OfferCheckTest {
-    private final BenchRegion region = new BenchRegion();
-    private final BenchOrganisation delft = BenchTerms.member(region, "delft");
-    private final BenchOrganisation gouda = BenchTerms.member(region, "gouda");
+class OfferValidatorTest {
+    private final HarnessRegion region = new HarnessRegion();
+    private final HarnessOrganisation delft = HarnessTerms.member(region, "delft");
+    private final HarnessOrganisation gouda = HarnessTerms.member(region, "gouda");
 
     private TermsBuilder form() {
-        return BenchTerms.between(delft, gouda).rate("Adviser", 8_500);
+        return HarnessTerms.between(delft, gouda).rate("Adviser", 8_500);
     }
 
     private void assertRefusedAtOnce(String reason, OfferedTerms offer) {
@@ -80,7 +80,7 @@ class OfferCheckTest {
 
     @Test
     void namesWhatIsWrongWithAnAmendment() {
-        OfferedTerms first = BenchTerms.agree(form().build(), delft, gouda);
+        OfferedTerms first = HarnessTerms.agree(form().build(), delft, gouda);
         assertRefusedAtOnce("OutOfDate", first);
         assertRefusedAtOnce(
                 "WrongAmendment",
@@ -94,7 +94,7 @@ class OfferCheckTest {
         OfferedTerms second = TermsBuilder.after(first).maximum(20_000_000).build();
         gouda.carryOut(new ProposeAgreement(second));
         assertRefusedAtOnce("ProposalsOpen", TermsBuilder.after(first).build());
-        delft.carryOut(BenchTerms.signing(second));
+        delft.carryOut(HarnessTerms.signing(second));
         assertRefusedAtOnce("OutOfDate", TermsBuilder.after(first).build());
     }
 }

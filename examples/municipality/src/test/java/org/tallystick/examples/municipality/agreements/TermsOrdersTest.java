@@ -9,8 +9,8 @@ import org.tallystick.contracts.agreement.TermsRecords.AgreementTerms;
 import org.tallystick.contracts.agreement.TermsRecords.DeclineTerms;
 import org.tallystick.contracts.agreement.TermsRecords.Party;
 import org.tallystick.contracts.agreement.TermsRecords.ProposeTerms;
-import org.tallystick.examples.municipality.BenchOrganisation;
-import org.tallystick.examples.municipality.BenchRegion;
+import org.tallystick.examples.municipality.HarnessOrganisation;
+import org.tallystick.examples.municipality.HarnessRegion;
 import org.tallystick.examples.municipality.agreements.AgreementOperations.OfferedTerms;
 import org.tallystick.examples.municipality.agreements.AgreementOperations.ProposeAgreement;
 import org.tallystick.examples.municipality.agreements.Agreements.Agreed;
@@ -18,14 +18,14 @@ import org.tallystick.examples.municipality.demo.TermsBuilder;
 import org.tallystick.examples.municipality.demo.TermsDesk;
 import org.tallystick.examples.municipality.parties.PartiesPart.ChangeParticulars;
 import org.tallystick.examples.municipality.parties.PartiesPart.ChangeYearBudget;
-import org.tallystick.examples.municipality.statements.BenchWork;
+import org.tallystick.examples.municipality.statements.HarnessWork;
 import org.tallystick.model.Amount;
 
 class TermsOrdersTest {
-    private final BenchRegion region = new BenchRegion();
-    private final BenchWork work = new BenchWork(region, "village", terms -> terms);
-    private final BenchOrganisation town = region.organisation("town");
-    private final BenchOrganisation village = region.organisation("village");
+    private final HarnessRegion region = new HarnessRegion();
+    private final HarnessWork work = new HarnessWork(region, "village", terms -> terms);
+    private final HarnessOrganisation town = region.organisation("town");
+    private final HarnessOrganisation village = region.organisation("village");
 
     private TermsBuilder amendment() {
         Agreements agreements = new Agreements(town.organisation());
@@ -44,7 +44,7 @@ class TermsOrdersTest {
         assertThat(town.notes(proposal)).containsExactly(lapse);
         town.approve(proposal);
         assertThat(town.notes(proposal)).isEmpty();
-        assertThat(village.notes(village.call(village.budgetHolder(0), BenchTerms.signing(offer))))
+        assertThat(village.notes(village.call(village.budgetHolder(0), HarnessTerms.signing(offer))))
                 .containsExactly(lapse);
     }
 
@@ -70,20 +70,20 @@ class TermsOrdersTest {
         OfferedTerms theirs = amendment().price(0, 9_000).build();
         village.carryOut(new ProposeAgreement(theirs));
 
-        town.carryOut(BenchTerms.signing(theirs));
+        town.carryOut(HarnessTerms.signing(theirs));
 
         assertThat(town.tryToApprove(own)).containsExactly("OutOfDate");
     }
 
     @Test
     void theApproverIsWarnedOfAPartyThatHasTakenTheNameOfAnother() {
-        BenchOrganisation swindler = BenchTerms.member(region, "city");
+        HarnessOrganisation swindler = HarnessTerms.member(region, "city");
         swindler.carryOut(new ChangeParticulars(TermsDesk.particulars("Gemeente Village")));
         OfferedTerms offer =
-                BenchTerms.between(town, swindler).rate("Adviser", 8_000).build();
+                HarnessTerms.between(town, swindler).rate("Adviser", 8_000).build();
         swindler.carryOut(new ProposeAgreement(offer));
 
-        Draft signing = town.call(town.budgetHolder(0), BenchTerms.signing(offer));
+        Draft signing = town.call(town.budgetHolder(0), HarnessTerms.signing(offer));
 
         assertThat(town.notes(signing))
                 .containsExactly(Note.warning(
@@ -94,7 +94,7 @@ class TermsOrdersTest {
     void aMemberThatProposesAndWithdrawsWithoutEndDoesNotFillTheLists() {
         Party proposer = village.organisation().party();
         for (int i = 0; i < Agreements.MAX_DECLINED + 5; i++) {
-            AgreementTerms terms = BenchTerms.between(town, village)
+            AgreementTerms terms = HarnessTerms.between(town, village)
                     .rate("Adviser", 100 + i)
                     .build()
                     .terms();

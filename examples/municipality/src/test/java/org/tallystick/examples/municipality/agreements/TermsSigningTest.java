@@ -1,7 +1,7 @@
 package org.tallystick.examples.municipality.agreements;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.tallystick.examples.municipality.BenchTown.assertRefused;
+import static org.tallystick.examples.municipality.HarnessTown.assertRefused;
 
 import java.time.LocalDate;
 import java.time.YearMonth;
@@ -14,8 +14,8 @@ import org.tallystick.contracts.agreement.TermsRecords.EndAgreement;
 import org.tallystick.contracts.agreement.TermsRecords.Party;
 import org.tallystick.contracts.agreement.TermsRecords.SignTerms;
 import org.tallystick.contracts.agreement.TermsRecords.TermsId;
-import org.tallystick.examples.municipality.BenchOrganisation;
-import org.tallystick.examples.municipality.BenchRegion;
+import org.tallystick.examples.municipality.HarnessOrganisation;
+import org.tallystick.examples.municipality.HarnessRegion;
 import org.tallystick.examples.municipality.agreements.AgreementOperations.AgreementStanding;
 import org.tallystick.examples.municipality.agreements.AgreementOperations.AgreementView;
 import org.tallystick.examples.municipality.agreements.AgreementOperations.CountProposals;
@@ -28,18 +28,18 @@ import org.tallystick.examples.municipality.agreements.AgreementOperations.ShowA
 import org.tallystick.examples.municipality.agreements.AgreementOperations.SignAgreement;
 import org.tallystick.examples.municipality.agreements.Agreements.Agreed;
 import org.tallystick.examples.municipality.demo.TermsBuilder;
-import org.tallystick.examples.municipality.suppliers.BenchSupplier;
+import org.tallystick.examples.municipality.suppliers.HarnessSupplier;
 import org.tallystick.model.Hash;
 
 class TermsSigningTest {
-    private final BenchRegion region = new BenchRegion();
-    private final BenchOrganisation delft = BenchTerms.member(region, "delft");
-    private final BenchOrganisation gouda = BenchTerms.member(region, "gouda");
+    private final HarnessRegion region = new HarnessRegion();
+    private final HarnessOrganisation delft = HarnessTerms.member(region, "delft");
+    private final HarnessOrganisation gouda = HarnessTerms.member(region, "gouda");
     private final OfferedTerms first =
-            BenchTerms.between(delft, gouda).rate("Adviser", 8_500).build();
+            HarnessTerms.between(delft, gouda).rate("Adviser", 8_500).build();
     private final Hash id = first.agreement();
 
-    private Agreed at(BenchOrganisation node) {
+    private Agreed at(HarnessOrganisation node) {
         return new Agreements(node.organisation()).get(id);
     }
 
@@ -56,36 +56,36 @@ class TermsSigningTest {
                         .awaiting(gouda.organisation().party()))
                 .containsExactly(new TermsId(id, 1));
 
-        gouda.carryOut(BenchTerms.signing(first));
+        gouda.carryOut(HarnessTerms.signing(first));
 
         assertThat(at(gouda)).isEqualTo(at(delft));
         assertThat(at(gouda).wording()).isEqualTo(first.wording());
         assertThat(gouda.call(gouda.teamLead(), new CountProposals())).isZero();
-        assertRefused("NoAgreement", () -> at(BenchTerms.member(region, "breda")));
+        assertRefused("NoAgreement", () -> at(HarnessTerms.member(region, "breda")));
     }
 
     @Test
     void onlyBudgetHoldersBindTheirOrganisation() {
         delft.refuses("NotAllowed", delft.manager(), new ProposeAgreement(first));
         delft.carryOut(new ProposeAgreement(first));
-        gouda.refuses("NotAllowed", gouda.teamLead(), BenchTerms.signing(first));
+        gouda.refuses("NotAllowed", gouda.teamLead(), HarnessTerms.signing(first));
         gouda.refuses("NotAllowed", gouda.manager(), declining(first));
-        gouda.refuses("NotAllowed", delft.budgetHolder(0), BenchTerms.signing(first));
+        gouda.refuses("NotAllowed", delft.budgetHolder(0), HarnessTerms.signing(first));
     }
 
     @Test
     void aSignatureIsForExactlyOneHashAndIsGivenOnce() {
         delft.carryOut(new ProposeAgreement(first));
         gouda.refuses("NoSuchProposal", gouda.budgetHolder(0), new SignAgreement(id, 1, Secrets.random()));
-        delft.refuses("NoSuchProposal", delft.budgetHolder(0), BenchTerms.signing(first));
-        gouda.call(gouda.budgetHolder(0), BenchTerms.signing(first));
-        gouda.refuses("TermsOrderWaits", gouda.budgetHolder(1), BenchTerms.signing(first));
+        delft.refuses("NoSuchProposal", delft.budgetHolder(0), HarnessTerms.signing(first));
+        gouda.call(gouda.budgetHolder(0), HarnessTerms.signing(first));
+        gouda.refuses("TermsOrderWaits", gouda.budgetHolder(1), HarnessTerms.signing(first));
     }
 
     @Test
     void aProposalThatIsWithdrawnDuringItsApprovalIsNotSigned() {
         delft.carryOut(new ProposeAgreement(first));
-        Draft signature = gouda.call(gouda.budgetHolder(0), BenchTerms.signing(first));
+        Draft signature = gouda.call(gouda.budgetHolder(0), HarnessTerms.signing(first));
         delft.call(delft.budgetHolder(1), declining(first));
 
         assertThat(gouda.notes(signature)).containsExactly(Note.warning("ProposalGone"));
@@ -94,11 +94,11 @@ class TermsSigningTest {
 
     @Test
     void anAmendmentKeepsTheSubjectsAndTheOldWords() {
-        BenchTerms.agree(first, delft, gouda);
+        HarnessTerms.agree(first, delft, gouda);
         OfferedTerms refused = TermsBuilder.after(first).price(0, 9_900).build();
         gouda.carryOut(new ProposeAgreement(refused));
         delft.call(delft.budgetHolder(0), declining(refused));
-        BenchTerms.agree(
+        HarnessTerms.agree(
                 TermsBuilder.after(first).price(0, 9_000).words("Advice", "").build(), gouda, delft);
 
         YearMonth march = YearMonth.of(2027, 3);
@@ -110,15 +110,15 @@ class TermsSigningTest {
 
     @Test
     void aTransferNeedsThreePartiesAndBringsTheSecretToTheNewOne() {
-        BenchOrganisation breda = BenchTerms.member(region, "breda");
-        BenchTerms.agree(first, delft, gouda);
+        HarnessOrganisation breda = HarnessTerms.member(region, "breda");
+        HarnessTerms.agree(first, delft, gouda);
         OfferedTerms transfer = TermsBuilder.after(first)
                 .parties(new Party("delft"), new Party("breda"))
                 .build();
-        BenchTerms.agree(transfer, gouda, breda);
+        HarnessTerms.agree(transfer, gouda, breda);
         assertThat(at(delft).version()).isEqualTo(1);
 
-        delft.carryOut(BenchTerms.signing(transfer));
+        delft.carryOut(HarnessTerms.signing(transfer));
 
         assertThat(at(breda).wording().secret()).isEqualTo(first.wording().secret());
         assertRefused("NoAgreement", () -> new Agreements(breda.organisation()).get(id, 1));
@@ -131,7 +131,7 @@ class TermsSigningTest {
 
     @Test
     void noticeEndsAnAgreementAfterItsDays() {
-        BenchTerms.agree(first, delft, gouda);
+        HarnessTerms.agree(first, delft, gouda);
         gouda.carryOut(new GiveNotice(id, region.today()));
 
         LocalDate end = region.today().plusDays(30);
@@ -141,21 +141,21 @@ class TermsSigningTest {
 
     @Test
     void anOutsideSupplierSignsAndGivesNoticeForItselfOnly() {
-        BenchSupplier painter =
-                BenchSupplier.registered(region, delft, "Painter").admitted();
-        BenchSupplier rival = BenchSupplier.registered(region, delft, "Rival").admitted();
-        OfferedTerms offer = BenchTerms.between(new Party("delft"), painter.party())
+        HarnessSupplier painter =
+                HarnessSupplier.registered(region, delft, "Painter").admitted();
+        HarnessSupplier rival = HarnessSupplier.registered(region, delft, "Rival").admitted();
+        OfferedTerms offer = HarnessTerms.between(new Party("delft"), painter.party())
                 .milestone("Walls", 50_000)
                 .build();
         delft.carryOut(new ProposeAgreement(offer));
         SignTerms act = new SignTerms(painter.party(), offer.agreement(), 1, offer.agreement());
 
-        delft.refuses("NotAllowed", rival.key(), BenchTerms.word(region, rival.key(), act));
-        delft.refuses("NotAllowed", delft.budgetHolder(0), BenchTerms.word(region, painter.key(), act));
+        delft.refuses("NotAllowed", rival.key(), HarnessTerms.word(region, rival.key(), act));
+        delft.refuses("NotAllowed", delft.budgetHolder(0), HarnessTerms.word(region, painter.key(), act));
         delft.refuses("NoAgreement", rival.key(), new ShowAgreement(offer.agreement(), Optional.empty()));
         assertThat(rival.call(new ListAgreements())).isEmpty();
-        BenchTerms.signAsSupplier(region, delft, painter.key(), offer);
-        painter.call(BenchTerms.word(
+        HarnessTerms.signAsSupplier(region, delft, painter.key(), offer);
+        painter.call(HarnessTerms.word(
                 region, painter.key(), new EndAgreement(painter.party(), offer.agreement(), region.today())));
 
         AgreementView view = painter.call(new ShowAgreement(offer.agreement(), Optional.empty()));

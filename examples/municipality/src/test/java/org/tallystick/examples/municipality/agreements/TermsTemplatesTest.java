@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.tallystick.examples.municipality.BenchOrganisation;
-import org.tallystick.examples.municipality.BenchRegion;
+import org.tallystick.examples.municipality.HarnessOrganisation;
+import org.tallystick.examples.municipality.HarnessRegion;
 import org.tallystick.examples.municipality.agreements.TermsTemplates.ListTemplates;
 import org.tallystick.examples.municipality.agreements.TermsTemplates.SaveTemplate;
 import org.tallystick.examples.municipality.agreements.TermsTemplates.TermsTemplate;
 
 class TermsTemplatesTest {
-    private final BenchOrganisation delft = new BenchRegion().organisation("delft");
+    private final HarnessOrganisation delft = new HarnessRegion().organisation("delft");
 
     private static SaveTemplate saving(String name, String title) {
         return new SaveTemplate(new TermsTemplate(name, Map.of("title", title)));

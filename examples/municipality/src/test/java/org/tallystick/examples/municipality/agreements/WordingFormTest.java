@@ -1,7 +1,7 @@
 package org.tallystick.examples.municipality.agreements;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.tallystick.examples.municipality.BenchTown.assertRefused;
+import static org.tallystick.examples.municipality.HarnessTown.assertRefused;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -12,13 +12,13 @@ import org.tallystick.examples.municipality.agreements.AgreementOperations.Offer
 import org.tallystick.examples.municipality.agreements.Wording.Codes;
 import org.tallystick.examples.municipality.demo.TermsBuilder;
 
-class WordingFormTest {
+class WordingValidatorTest {
     private final TermsBuilder form =
-            BenchTerms.between(new Party("delft"), new Party("gouda")).rate("Adviser", 8_500);
+            HarnessTerms.between(new Party("delft"), new Party("gouda")).rate("Adviser", 8_500);
 
     private void check() {
         OfferedTerms offer = form.build();
-        WordingForm.check(offer.wording(), offer.terms());
+        WordingValidator.check(offer.wording(), offer.terms());
     }
 
     private void assertFault(String reason, String field) {
@@ -63,11 +63,11 @@ class WordingFormTest {
         assertFault("HiddenCharacters", "title");
         form.words("a\nb", "");
         assertFault("HiddenCharacters", "title");
-        form.words("a".repeat(WordingForm.MAX_TITLE + 1), "");
+        form.words("a".repeat(WordingValidator.MAX_TITLE + 1), "");
         assertFault("WordsTooLong", "title");
-        form.words("Title", "a\n".repeat(WordingForm.MAX_PARAGRAPHS) + "a");
+        form.words("Title", "a\n".repeat(WordingValidator.MAX_PARAGRAPHS) + "a");
         assertFault("TooManyParagraphs", "description");
-        form.words("Title", "a".repeat(WordingForm.MAX_DESCRIPTION + 1));
+        form.words("Title", "a".repeat(WordingValidator.MAX_DESCRIPTION + 1));
         assertFault("WordsTooLong", "description");
     }
 

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.LocalDate;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.tallystick.examples.municipality.BenchOrganisation;
-import org.tallystick.examples.municipality.BenchRegion;
+import org.tallystick.examples.municipality.HarnessOrganisation;
+import org.tallystick.examples.municipality.HarnessRegion;
 import org.tallystick.examples.municipality.RefusingClerk;
 import org.tallystick.examples.municipality.agreements.AgreementOperations.OfferedTerms;
 import org.tallystick.examples.municipality.demo.TermsBuilder;
@@ -14,11 +14,11 @@ import org.tallystick.examples.municipality.demo.TermsBuilder;
 class WordingRenewalTest {
     @Test
     void theWordsOutliveALongAgreementBySevenYears() {
-        BenchRegion region = new BenchRegion();
-        BenchOrganisation delft = BenchTerms.member(region, "delft");
-        BenchOrganisation gouda = BenchTerms.member(region, "gouda");
-        TermsBuilder form = BenchTerms.between(delft, gouda).term(region.today(), LocalDate.of(2036, 12, 31));
-        OfferedTerms offer = BenchTerms.agree(form.rate("Adviser", 8_500).build(), delft, gouda);
+        HarnessRegion region = new HarnessRegion();
+        HarnessOrganisation delft = HarnessTerms.member(region, "delft");
+        HarnessOrganisation gouda = HarnessTerms.member(region, "gouda");
+        TermsBuilder form = HarnessTerms.between(delft, gouda).term(region.today(), LocalDate.of(2036, 12, 31));
+        OfferedTerms offer = HarnessTerms.agree(form.rate("Adviser", 8_500).build(), delft, gouda);
 
         for (int year = 2028; year <= 2045; year++) {
             region.advanceTo(LocalDate.of(year, 1, 1));
@@ -31,12 +31,12 @@ class WordingRenewalTest {
 
     @Test
     void aWordingThatCannotBeFiledHoldsUpNoOther() {
-        BenchRegion region = new BenchRegion();
-        BenchOrganisation gouda = BenchTerms.member(region, "gouda");
+        HarnessRegion region = new HarnessRegion();
+        HarnessOrganisation gouda = HarnessTerms.member(region, "gouda");
         for (String name : List.of("delft", "leiden")) {
-            BenchOrganisation client = BenchTerms.member(region, name);
-            TermsBuilder form = BenchTerms.between(client, gouda).term(region.today(), LocalDate.of(2036, 12, 31));
-            BenchTerms.agree(form.rate("Adviser", 8_500).build(), client, gouda);
+            HarnessOrganisation client = HarnessTerms.member(region, name);
+            TermsBuilder form = HarnessTerms.between(client, gouda).term(region.today(), LocalDate.of(2036, 12, 31));
+            HarnessTerms.agree(form.rate("Adviser", 8_500).build(), client, gouda);
         }
         region.advanceTo(region.today().plusYears(2));
         WordingRenewal renewal = new WordingRenewal(gouda.organisation(), new Agreements(gouda.organisation()));

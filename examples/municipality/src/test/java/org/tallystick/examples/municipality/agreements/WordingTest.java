@@ -11,7 +11,7 @@ import org.tallystick.examples.municipality.agreements.Wording.Codes;
 import org.tallystick.examples.municipality.agreements.Wording.RateName;
 import org.tallystick.model.Hash;
 
-/** The two hashes stand in {@code agreement-text.test.mjs} too: the browser must compute the same. */
+/** The two hashes are also in {@code agreement-text.test.mjs}: the browser must compute the same values. */
 class WordingTest {
     private static final Hash SALT = Hash.fromHex("11".repeat(32));
     private static final Hash SECRET = Hash.fromHex("22".repeat(32));
@@ -33,7 +33,7 @@ class WordingTest {
 
     @Test
     void theHashesAreThoseOfTheBrowser() {
-        OfferedTerms offer = BenchTerms.between(new Party("delft"), new Party("gouda"))
+        OfferedTerms offer = HarnessTerms.between(new Party("delft"), new Party("gouda"))
                 .rate("Adviseur", 8_550)
                 .milestone("Rapport", 250_000)
                 .indexing("2.5")

@@ -9,8 +9,8 @@ import org.tallystick.application.Dossiers.Edit;
 import org.tallystick.application.Orders.Draft;
 import org.tallystick.contracts.agreement.TermsRecords.Party;
 import org.tallystick.contracts.agreement.TermsRecords.ProposeTerms;
-import org.tallystick.examples.municipality.BenchOrganisation;
-import org.tallystick.examples.municipality.BenchRegion;
+import org.tallystick.examples.municipality.HarnessOrganisation;
+import org.tallystick.examples.municipality.HarnessRegion;
 import org.tallystick.examples.municipality.agreements.AgreementOperations.DeclineAgreement;
 import org.tallystick.examples.municipality.agreements.AgreementOperations.ListAgreements;
 import org.tallystick.examples.municipality.agreements.AgreementOperations.ListedAgreement;
@@ -23,10 +23,10 @@ import org.tallystick.model.Hash;
 
 /** Delft's node lies: it proposes past its own operations. */
 class WordingsTest {
-    private final BenchRegion region = new BenchRegion();
-    private final BenchOrganisation delft = BenchTerms.member(region, "delft");
-    private final BenchOrganisation gouda = BenchTerms.member(region, "gouda");
-    private final TermsBuilder form = BenchTerms.between(delft, gouda).rate("Adviser", 8_500);
+    private final HarnessRegion region = new HarnessRegion();
+    private final HarnessOrganisation delft = HarnessTerms.member(region, "delft");
+    private final HarnessOrganisation gouda = HarnessTerms.member(region, "gouda");
+    private final TermsBuilder form = HarnessTerms.between(delft, gouda).rate("Adviser", 8_500);
 
     private void propose(OfferedTerms offer) {
         delft.order(new ProposeTerms(new Party("delft"), offer.agreement(), offer.version(), offer.terms()));
@@ -39,7 +39,7 @@ class WordingsTest {
     }
 
     private void assertCannotBeSigned(String reason, OfferedTerms offer) {
-        gouda.refuses(reason, gouda.budgetHolder(0), BenchTerms.signing(offer));
+        gouda.refuses(reason, gouda.budgetHolder(0), HarnessTerms.signing(offer));
         TermsView shown = gouda.call(gouda.manager(), new ShowAgreement(offer.agreement(), Optional.empty()))
                 .shown()
                 .after();
@@ -86,9 +86,9 @@ class WordingsTest {
 
     @Test
     void anAmendmentWithAnotherSecretCannotBeSigned() {
-        OfferedTerms first = BenchTerms.agree(form.build(), delft, gouda);
+        OfferedTerms first = HarnessTerms.agree(form.build(), delft, gouda);
         Wording other =
-                BenchTerms.between(delft, gouda).rate("Adviser", 8_500).build().wording();
+                HarnessTerms.between(delft, gouda).rate("Adviser", 8_500).build().wording();
         OfferedTerms next = TermsBuilder.after(first).build(other);
         delft.refuses("SecretChanged", delft.budgetHolder(0), new ProposeAgreement(next));
         propose(next, other);
@@ -97,9 +97,9 @@ class WordingsTest {
 
     @Test
     void theCommitmentOfAnotherAgreementShowsNoWords() {
-        BenchOrganisation breda = BenchTerms.member(region, "breda");
-        OfferedTerms secret = BenchTerms.agree(
-                BenchTerms.between(breda, gouda).rate("Adviser", 100).build(), breda, gouda);
+        HarnessOrganisation breda = HarnessTerms.member(region, "breda");
+        OfferedTerms secret = HarnessTerms.agree(
+                HarnessTerms.between(breda, gouda).rate("Adviser", 100).build(), breda, gouda);
         OfferedTerms borrowed = form.build(secret.wording());
         propose(borrowed);
         assertCannotBeSigned("WordingMissing", borrowed);
@@ -110,10 +110,10 @@ class WordingsTest {
         OfferedTerms offer = form.build();
         delft.carryOut(new ProposeAgreement(offer));
         delft.setAway(true);
-        gouda.refuses("WordingWithheld", gouda.budgetHolder(0), BenchTerms.signing(offer));
+        gouda.refuses("WordingWithheld", gouda.budgetHolder(0), HarnessTerms.signing(offer));
         delft.setAway(false);
         region.advance(Duration.ofMinutes(1));
-        Draft signature = gouda.call(gouda.budgetHolder(0), BenchTerms.signing(offer));
+        Draft signature = gouda.call(gouda.budgetHolder(0), HarnessTerms.signing(offer));
 
         Hash dossier = Wordings.dossierOf(offer.agreement(), offer.terms().wording(), "gouda");
         Wording changed = form.words("Changed", "").build().wording();

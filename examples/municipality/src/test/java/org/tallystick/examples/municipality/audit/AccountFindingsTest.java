@@ -1,13 +1,13 @@
 package org.tallystick.examples.municipality.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.tallystick.examples.municipality.audit.MadeUpFacts.byOrder;
-import static org.tallystick.examples.municipality.audit.MadeUpFacts.debit;
-import static org.tallystick.examples.municipality.audit.MadeUpFacts.id;
-import static org.tallystick.examples.municipality.audit.MadeUpFacts.payout;
-import static org.tallystick.examples.municipality.audit.MadeUpFacts.rules;
-import static org.tallystick.examples.municipality.audit.MadeUpFacts.shop;
-import static org.tallystick.examples.municipality.audit.MadeUpFacts.state;
+import static org.tallystick.examples.municipality.audit.SyntheticFacts.byOrder;
+import static org.tallystick.examples.municipality.audit.SyntheticFacts.debit;
+import static org.tallystick.examples.municipality.audit.SyntheticFacts.id;
+import static org.tallystick.examples.municipality.audit.SyntheticFacts.payout;
+import static org.tallystick.examples.municipality.audit.SyntheticFacts.rules;
+import static org.tallystick.examples.municipality.audit.SyntheticFacts.shop;
+import static org.tallystick.examples.municipality.audit.SyntheticFacts.state;
 
 import java.util.List;
 import java.util.Map;
@@ -31,7 +31,7 @@ class AccountFindingsTest {
         List<AuditFinding> found = of(shop, payout("shop", 10, "A"), payout("shop", 30, "B"), payout("shop", 40, "A"));
         assertThat(rules(found))
                 .containsExactly(FindingRule.ACCOUNT_CHANGED_BEFORE_PAYOUT, FindingRule.ACCOUNT_CHANGED_BACK);
-        assertThat(found.get(1).cents()).isEqualTo(MadeUpFacts.CENTS);
+        assertThat(found.get(1).cents()).isEqualTo(SyntheticFacts.CENTS);
         assertThat(found.get(1).orders()).containsExactly(id("adopt 29"), id("adopt 31"), id("pay 30"));
         assertThat(found.get(1).periods()).containsExactly(30L);
     }

@@ -56,8 +56,8 @@ import org.tallystick.examples.municipality.audit.AuditOperations.SchemeBooks;
 import org.tallystick.examples.municipality.audit.AuditOperations.ShowBooks;
 import org.tallystick.examples.municipality.audit.AuditOperations.TotalPart;
 import org.tallystick.examples.municipality.demo.AuditDesk;
-import org.tallystick.examples.municipality.demo.MadeUpBank;
-import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.examples.municipality.demo.FakeBank;
+import org.tallystick.examples.municipality.demo.DemoTown;
 import org.tallystick.examples.municipality.demo.PaperDesk;
 import org.tallystick.examples.municipality.demo.PayingPhone;
 import org.tallystick.examples.municipality.demo.Phone;
@@ -79,7 +79,7 @@ import org.tallystick.model.Hash;
 
 /** The auditor's operations, at the auditor's own node. */
 class AuditIT {
-    private static MadeUpTown town;
+    private static DemoTown town;
     private static Scheme scheme;
     private static Resident robbed;
     private static AccountId right;
@@ -154,7 +154,7 @@ class AuditIT {
         assertThat(List.of(
                         order.preparer().orElseThrow().staff().name(),
                         order.approver().orElseThrow().staff().name()))
-                .isEqualTo(MadeUpTown.OFFICERS.subList(0, 2));
+                .isEqualTo(DemoTown.OFFICERS.subList(0, 2));
     }
 
     @Test
@@ -214,7 +214,7 @@ class AuditIT {
         treasury.settle(Optional.empty(), Settlement.DEBITED, first);
         treasury.settle(Optional.empty(), Settlement.RETURNED, first);
         Shopkeepers.change(town, pool, details.withIban(Shopkeepers.iban("5550003333")));
-        long second = treasury.payOut(new MadeUpBank(MadeUpTown.IBAN, MadeUpBank.OPENING_CENTS), paid);
+        long second = treasury.payOut(new FakeBank(DemoTown.IBAN, FakeBank.OPENING_CENTS), paid);
         till.refund(sale, Quantity.uses(2));
         assertThat(AuditDesk.rulesAbout(town, pool))
                 .containsExactly(
@@ -272,14 +272,14 @@ class AuditIT {
     /** Two officers sign an order of their own making, and a governor relays it. */
     private static Hash erasePastTheService(Hash dossier) {
         Ledger ledger = town.ledger();
-        VersionId current = new VersionId(new DossierId(MadeUpTown.TOWN, dossier), 0);
+        VersionId current = new VersionId(new DossierId(DemoTown.TOWN, dossier), 0);
         Erase erase = new Erase(
                 List.of(town.query(new StatusOf(current)).orElseThrow().stored().commitment()));
         List<Step> steps = List.of(Step.of(List.of(erase), ledger.state()::codec));
         Hash hash = ApprovalsContract.hashOf(steps);
-        Office office = new Office(Town.OFFICER, MadeUpTown.TOWN);
+        Office office = new Office(Town.OFFICER, DemoTown.TOWN);
         Instant end = town.now().plus(Duration.ofMinutes(5));
-        AccountClient relay = ledger.account(town.governorKey(MadeUpTown.FOUNDATION));
+        AccountClient relay = ledger.account(town.governorKey(DemoTown.FOUNDATION));
         PrepareOrder prepared = new PrepareOrder(office, "tidy-up", hash, 1, end, -1, end, Optional.empty());
         Hash order = relay.call(new Prepare(signedBy(0, prepared))).join().resultOrThrow();
         relay.call(new Approve(signedBy(1, new ApproveOrder(office, order, hash, -1, end, Optional.empty()))))
@@ -298,13 +298,13 @@ class AuditIT {
         AccountId account = town.officer(officer).account();
         return ledger.state()
                 .codec(Prepare.class)
-                .sign(ledger.chainId(), statement, account, town.key("staff " + MadeUpTown.OFFICERS.get(officer)));
+                .sign(ledger.chainId(), statement, account, town.key("staff " + DemoTown.OFFICERS.get(officer)));
     }
 
     @Test
     void onlyAuditorsAskAndOnlyAtTheirOwnNode() {
         ListFindings asked = new ListFindings(Optional.empty(), Optional.empty(), 0);
-        ApplicationClient stranger = town.clientAt(MadeUpTown.AUDITOR, town.key("stranger at the auditor's"));
+        ApplicationClient stranger = town.clientAt(DemoTown.AUDITOR, town.key("stranger at the auditor's"));
         assertThatThrownBy(() -> stranger.call(asked)).hasMessageContaining("NotAllowed");
         assertThatThrownBy(() -> town.officer(0).call(asked)).isInstanceOf(RuntimeException.class);
         assertThatThrownBy(() -> lines(Posting.PAID, Optional.empty(), 0)).hasMessageContaining("OutOfRange");

@@ -2,12 +2,12 @@ package org.tallystick.examples.municipality.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
-import static org.tallystick.examples.municipality.audit.MadeUpFacts.byOrder;
-import static org.tallystick.examples.municipality.audit.MadeUpFacts.day;
-import static org.tallystick.examples.municipality.audit.MadeUpFacts.debit;
-import static org.tallystick.examples.municipality.audit.MadeUpFacts.id;
-import static org.tallystick.examples.municipality.audit.MadeUpFacts.payout;
-import static org.tallystick.examples.municipality.audit.MadeUpFacts.rules;
+import static org.tallystick.examples.municipality.audit.SyntheticFacts.byOrder;
+import static org.tallystick.examples.municipality.audit.SyntheticFacts.day;
+import static org.tallystick.examples.municipality.audit.SyntheticFacts.debit;
+import static org.tallystick.examples.municipality.audit.SyntheticFacts.id;
+import static org.tallystick.examples.municipality.audit.SyntheticFacts.payout;
+import static org.tallystick.examples.municipality.audit.SyntheticFacts.rules;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -44,7 +44,7 @@ class BankFindingsTest {
         assertThat(rules(of(returned, payout("shop", 5, "A", debit(6))))).containsExactly(FindingRule.PAYOUT_RETURNED);
         assertThat(of(returned, payout("shop", 30, "A"))).singleElement().satisfies(finding -> {
             assertThat(finding.rule()).isEqualTo(FindingRule.PAID_AGAIN);
-            assertThat(finding.cents()).isEqualTo(MadeUpFacts.CENTS);
+            assertThat(finding.cents()).isEqualTo(SyntheticFacts.CENTS);
             assertThat(finding.periods()).containsExactlyInAnyOrder(1L, 30L);
             assertThat(finding.orders()).startsWith(id("settle 10"));
         });

@@ -1,11 +1,11 @@
 package org.tallystick.examples.municipality.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.tallystick.examples.municipality.audit.MadeUpFacts.account;
-import static org.tallystick.examples.municipality.audit.MadeUpFacts.day;
-import static org.tallystick.examples.municipality.audit.MadeUpFacts.id;
-import static org.tallystick.examples.municipality.audit.MadeUpFacts.payout;
-import static org.tallystick.examples.municipality.audit.MadeUpFacts.rules;
+import static org.tallystick.examples.municipality.audit.SyntheticFacts.account;
+import static org.tallystick.examples.municipality.audit.SyntheticFacts.day;
+import static org.tallystick.examples.municipality.audit.SyntheticFacts.id;
+import static org.tallystick.examples.municipality.audit.SyntheticFacts.payout;
+import static org.tallystick.examples.municipality.audit.SyntheticFacts.rules;
 
 import java.util.List;
 import java.util.stream.IntStream;

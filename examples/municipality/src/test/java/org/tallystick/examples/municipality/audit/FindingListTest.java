@@ -14,9 +14,9 @@ import org.tallystick.contracts.entitlement.PayoutRecords.Refund;
 import org.tallystick.contracts.entitlement.PayoutRecords.Settlement;
 import org.tallystick.contracts.entitlement.RightRecords.Ground;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
-import org.tallystick.examples.municipality.BenchPeople;
-import org.tallystick.examples.municipality.BenchStreet;
-import org.tallystick.examples.municipality.BenchTown;
+import org.tallystick.examples.municipality.HarnessPeople;
+import org.tallystick.examples.municipality.HarnessStreet;
+import org.tallystick.examples.municipality.HarnessTown;
 import org.tallystick.examples.municipality.audit.AuditOperations.AuditedPayout;
 import org.tallystick.examples.municipality.audit.AuditOperations.BankStep;
 import org.tallystick.examples.municipality.audit.AuditOperations.FindingPage;
@@ -43,9 +43,9 @@ import org.tallystick.model.AccountId;
  * the ledger. The rules have tests of their own.
  */
 class FindingListTest {
-    private final BenchTown town = new BenchTown();
-    private final BenchStreet street = BenchStreet.in(town);
-    private final BenchPeople people = new BenchPeople(town);
+    private final HarnessTown town = new HarnessTown();
+    private final HarnessStreet street = HarnessStreet.in(town);
+    private final HarnessPeople people = new HarnessPeople(town);
     private final AccountId right = street.family().right(street.scheme());
 
     private List<AuditFinding> findings(FindingRule rule) {
@@ -99,9 +99,9 @@ class FindingListTest {
     void aPayoutKeepsTheAccountThatItWentToAndEachOfItsSettlements() {
         String detour = Shopkeepers.iban("6660000001");
         street.sell(5_000);
-        town.carryOut(new ChangeShop(street.shop(), BenchStreet.SHOP.withIban(detour)));
+        town.carryOut(new ChangeShop(street.shop(), HarnessStreet.SHOP.withIban(detour)));
         PayoutId payout = street.closePeriod();
-        town.carryOut(new ChangeShop(street.shop(), BenchStreet.SHOP));
+        town.carryOut(new ChangeShop(street.shop(), HarnessStreet.SHOP));
         street.settle(payout, Settlement.DEBITED);
         street.settle(payout, Settlement.RETURNED);
 
@@ -120,8 +120,8 @@ class FindingListTest {
     }
 
     @Test
-    void aFamilyThatIsErasedSoonAfterAChangeIsFoundUnlessThatIsCalledOff() {
-        town.carryOut(people.edit(street.family(), BenchPeople.ADDRESS, new ParentForm("Q. Aal", "", false)));
+    void aFamilyThatIsErasedSoonAfterAChangeIsFoundUnlessThatIsCancelled() {
+        town.carryOut(people.edit(street.family(), HarnessPeople.ADDRESS, new ParentForm("Q. Aal", "", false)));
         town.officer(new BlockRights(List.of(right)));
         Draft erasure = town.carryOut(new EraseFamily(street.family().id()));
         long number =
@@ -140,12 +140,12 @@ class FindingListTest {
         int stepsToReadShopsAndPayouts = 6;
         ListFindings asked = new ListFindings(Optional.empty(), Optional.of(FindingRule.PAID_TO_UNKNOWN_ACCOUNT), 0);
         for (int step = 1; step <= stepsToReadShopsAndPayouts; step++) {
-            BenchTown busy = new BenchTown();
-            BenchStreet street = BenchStreet.in(busy);
+            HarnessTown busy = new HarnessTown();
+            HarnessStreet street = HarnessStreet.in(busy);
             street.sell(100);
 
             FindingPage page = busy.race().atStep(step).run(() -> busy.auditor(asked), () -> {
-                busy.carryOut(new ChangeShop(street.shop(), BenchStreet.SHOP.withIban(Shopkeepers.iban("5550000001"))));
+                busy.carryOut(new ChangeShop(street.shop(), HarnessStreet.SHOP.withIban(Shopkeepers.iban("5550000001"))));
                 street.closePeriod();
             });
 

@@ -1,17 +1,17 @@
 package org.tallystick.examples.municipality.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.tallystick.examples.municipality.audit.MadeUpFacts.day;
-import static org.tallystick.examples.municipality.audit.MadeUpFacts.rules;
+import static org.tallystick.examples.municipality.audit.SyntheticFacts.day;
+import static org.tallystick.examples.municipality.audit.SyntheticFacts.rules;
 
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.tallystick.application.Lists;
+import org.tallystick.application.SqlTables;
 
-class LongListsTest {
+class PagedAuditQueriesTest {
     /** A table of which only the number of rows matters. */
-    private record Flood(int rows) implements Lists {
+    private record Flood(int rows) implements SqlTables {
         @Override
         public <T> List<T> select(String sql, RowMapper<T> mapper, Object... arguments) {
             int offset = Integer.parseInt(sql.substring(sql.lastIndexOf(' ') + 1));
@@ -20,17 +20,17 @@ class LongListsTest {
     }
 
     private static List<AuditFinding> read(int rows) {
-        return LongLists.select(new Flood(rows), "select 1 order by 1", row -> null);
+        return PagedAuditQueries.select(new Flood(rows), "select 1 order by 1", row -> null);
     }
 
     @Test
-    void aListIsReadBeyondOneAnswer() {
-        assertThat(read(2 * Lists.MAX_ROWS + 1)).hasSize(2 * Lists.MAX_ROWS + 1);
+    void aListIsReadBeyondOnePage() {
+        assertThat(read(2 * SqlTables.MAX_ROWS + 1)).hasSize(2 * SqlTables.MAX_ROWS + 1);
     }
 
     @Test
     void anEndlessListIsAFindingAndNoFault() {
-        assertThat(rules(LongLists.apply(() -> read(Integer.MAX_VALUE), day(1))))
+        assertThat(rules(PagedAuditQueries.apply(() -> read(Integer.MAX_VALUE), day(1))))
                 .containsExactly(FindingRule.RULES_NOT_APPLIED);
     }
 }

@@ -20,11 +20,11 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /** Facts for the tests of the rules. Times are days from the start, and ids follow from names. */
-final class MadeUpFacts {
+final class SyntheticFacts {
     static final Scheme SCHEME = new Scheme("town/kind/2027");
     static final long CENTS = 25_785;
 
-    private MadeUpFacts() {}
+    private SyntheticFacts() {}
 
     static Instant day(long number) {
         return Instant.parse("2027-01-01T10:00:00Z").plus(Duration.ofDays(number));

@@ -1,12 +1,12 @@
 package org.tallystick.examples.municipality.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.tallystick.examples.municipality.audit.MadeUpFacts.account;
-import static org.tallystick.examples.municipality.audit.MadeUpFacts.day;
-import static org.tallystick.examples.municipality.audit.MadeUpFacts.id;
-import static org.tallystick.examples.municipality.audit.MadeUpFacts.rules;
-import static org.tallystick.examples.municipality.audit.MadeUpFacts.shop;
-import static org.tallystick.examples.municipality.audit.MadeUpFacts.state;
+import static org.tallystick.examples.municipality.audit.SyntheticFacts.account;
+import static org.tallystick.examples.municipality.audit.SyntheticFacts.day;
+import static org.tallystick.examples.municipality.audit.SyntheticFacts.id;
+import static org.tallystick.examples.municipality.audit.SyntheticFacts.rules;
+import static org.tallystick.examples.municipality.audit.SyntheticFacts.shop;
+import static org.tallystick.examples.municipality.audit.SyntheticFacts.state;
 
 import java.util.List;
 import java.util.Map;

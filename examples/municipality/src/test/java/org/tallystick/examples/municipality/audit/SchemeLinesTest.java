@@ -14,8 +14,8 @@ import org.tallystick.contracts.entitlement.PayoutRecords.Settlement;
 import org.tallystick.contracts.entitlement.RightRecords.Ground;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
-import org.tallystick.examples.municipality.BenchStreet;
-import org.tallystick.examples.municipality.BenchTown;
+import org.tallystick.examples.municipality.HarnessStreet;
+import org.tallystick.examples.municipality.HarnessTown;
 import org.tallystick.examples.municipality.audit.AuditOperations.BookLine;
 import org.tallystick.examples.municipality.audit.AuditOperations.DivideTotal;
 import org.tallystick.examples.municipality.audit.AuditOperations.LinePage;
@@ -31,8 +31,8 @@ import org.tallystick.examples.municipality.payouts.PayoutOperations.WriteOffCla
 import org.tallystick.model.Bytes;
 
 class SchemeLinesTest {
-    private final BenchTown town = new BenchTown();
-    private final BenchStreet street = BenchStreet.in(town);
+    private final HarnessTown town = new HarnessTown();
+    private final HarnessStreet street = HarnessStreet.in(town);
     private final Scheme scheme = street.scheme();
 
     private LinePage lines(Posting posting, Optional<String> month, Optional<Bytes> after, int max) {
@@ -55,7 +55,7 @@ class SchemeLinesTest {
     }
 
     @Test
-    void theBooksAddUpAndARefundCountsAsTheHolderGetsIt() {
+    void theBooksAddUpAndARefundCountsAsTheBeneficiaryGetsIt() {
         PaymentId sale = street.sell(5_000);
         street.settle(street.closePeriod(), Settlement.DEBITED);
         street.sell(300);
@@ -77,8 +77,8 @@ class SchemeLinesTest {
         street.sell(100);
         town.skipEvents();
 
-        BenchTown.assertRefused("EventsMissing", () -> town.auditor(raises));
-        BenchTown.assertRefused("EventsMissing", () -> cents(Posting.PAID));
+        HarnessTown.assertRefused("EventsMissing", () -> town.auditor(raises));
+        HarnessTown.assertRefused("EventsMissing", () -> cents(Posting.PAID));
     }
 
     @Test
@@ -115,7 +115,7 @@ class SchemeLinesTest {
         assertThat(second.lines())
                 .extracting(BookLine::cents, BookLine::order)
                 .containsExactly(tuple(-10_000L, Optional.of(lowering.draftOrder())));
-        BenchTown.assertRefused("OutOfRange", () -> lines(Posting.PAID, Optional.empty(), Optional.empty(), 0));
-        BenchTown.assertRefused("OutOfRange", () -> lines(Posting.PAID, Optional.of("2027-13"), Optional.empty(), 1));
+        HarnessTown.assertRefused("OutOfRange", () -> lines(Posting.PAID, Optional.empty(), Optional.empty(), 0));
+        HarnessTown.assertRefused("OutOfRange", () -> lines(Posting.PAID, Optional.of("2027-13"), Optional.empty(), 1));
     }
 }

@@ -2,9 +2,9 @@ package org.tallystick.examples.municipality.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
-import static org.tallystick.examples.municipality.audit.MadeUpFacts.day;
-import static org.tallystick.examples.municipality.audit.MadeUpFacts.id;
-import static org.tallystick.examples.municipality.audit.MadeUpFacts.rules;
+import static org.tallystick.examples.municipality.audit.SyntheticFacts.day;
+import static org.tallystick.examples.municipality.audit.SyntheticFacts.id;
+import static org.tallystick.examples.municipality.audit.SyntheticFacts.rules;
 
 import java.util.List;
 import java.util.Optional;

@@ -1,20 +1,20 @@
 package org.tallystick.examples.municipality.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.tallystick.examples.municipality.audit.MadeUpFacts.rules;
-import static org.tallystick.examples.municipality.audit.MadeUpFacts.shop;
-import static org.tallystick.examples.municipality.audit.MadeUpFacts.state;
+import static org.tallystick.examples.municipality.audit.SyntheticFacts.rules;
+import static org.tallystick.examples.municipality.audit.SyntheticFacts.shop;
+import static org.tallystick.examples.municipality.audit.SyntheticFacts.state;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.tallystick.examples.municipality.audit.AuditFacts.ShopState;
 import org.tallystick.examples.municipality.audit.AuditFacts.ShopTrail;
 
-class TwinFindingsTest {
+class LookAlikeShopFindingsTest {
     private static final ShopTrail REAL = shop("real", state(0, "Fietsen van Dam", "1", "A"));
 
     private static List<FindingRule> beside(ShopState... states) {
-        return rules(TwinFindings.of(List.of(shop("new", states), REAL)));
+        return rules(LookAlikeShopFindings.of(List.of(shop("new", states), REAL)));
     }
 
     @Test
@@ -35,7 +35,7 @@ class TwinFindingsTest {
     void branchesNumberedSchoolsAndOtherNamesAreNoFindings() {
         assertThat(beside(state(9, "Fietsen van Dam", "1", "A"))).isEmpty();
         assertThat(beside(state(9, "Fietsen de Boer", "2", "B"))).isEmpty();
-        assertThat(TwinFindings.of(List.of(
+        assertThat(LookAlikeShopFindings.of(List.of(
                         shop("a", state(0, "Basisschool 1", "1", "A")),
                         shop("b", state(0, "Basisschool 2", "2", "B")))))
                 .isEmpty();

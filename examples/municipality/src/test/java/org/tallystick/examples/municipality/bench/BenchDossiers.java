@@ -54,7 +54,7 @@ import org.tallystick.model.Hash;
  * One organisation's dossiers, as the service of an organisation reads them. The contracts say which version counts and whether it is
  * kept; the values stay in a list.
  */
-record BenchDossiers(BenchLedger ledger, String owner, String reader) implements Dossiers {
+record HarnessDossiers(TownHarnessLedger ledger, String owner, String reader) implements Dossiers {
     private static final Duration TERM = Duration.ofDays(9 * 366);
 
     record Filed(VersionId id, Kind<?> kind, Record value, Bytes file, Optional<String> receiver) {}
@@ -96,11 +96,11 @@ record BenchDossiers(BenchLedger ledger, String owner, String reader) implements
 
     private <T> Optional<Version<T>> read(Filed one, Class<T> kind) {
         VersionStatus status = status(one.id());
-        if (status.keptUntil().filter(ledger.bench().now()::isBefore).isEmpty()) {
+        if (status.keptUntil().filter(ledger.harness().now()::isBefore).isEmpty()) {
             return Optional.empty();
         }
         if (!owner.equals(reader) && ledger.isAway(owner)) {
-            throw new LedgerBusyException("no holder delivered the attachment");
+            throw new LedgerBusyException("no custodian delivered the attachment");
         }
         return Optional.of(new Version<>(
                 one.id().dossier().id(),
@@ -225,7 +225,7 @@ record BenchDossiers(BenchLedger ledger, String owner, String reader) implements
         Operation.require(draft.stage() == Stage.DRAFT, "NoDraft");
         return Step.of(
                 new Adopt(new VersionId(idOf(draft.id()), draft.number()), draft.commitment()),
-                new KeepUntil(draft.commitment(), ledger.bench().now().plus(TERM)));
+                new KeepUntil(draft.commitment(), ledger.harness().now().plus(TERM)));
     }
 
     @Override
@@ -253,7 +253,7 @@ record BenchDossiers(BenchLedger ledger, String owner, String reader) implements
                 continue;
             }
             VersionStatus last = versions.get(versions.size() - 1);
-            if (shelf.equals(Optional.of(last.head().shelf())) && guards.size() <= Clerk.MAX_TOGETHER) {
+            if (shelf.equals(Optional.of(last.head().shelf())) && guards.size() <= Clerk.MAX_BATCH_CALLS) {
                 steps.remove(steps.size() - 1);
             } else {
                 guards.clear();

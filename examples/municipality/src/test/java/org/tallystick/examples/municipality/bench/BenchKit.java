@@ -15,7 +15,7 @@ import org.tallystick.api.LedgerState;
 import org.tallystick.api.ProofResult;
 import org.tallystick.application.Dossiers;
 import org.tallystick.application.Kit;
-import org.tallystick.application.Lists;
+import org.tallystick.application.SqlTables;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractRevert;
@@ -37,45 +37,45 @@ import org.tallystick.model.NodeId;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.Validator;
 import org.tallystick.proof.Proof;
-import org.tallystick.testkit.ContractBench;
+import org.tallystick.testkit.ContractTestHarness;
 
-/** The kit of one organisation's node on a bench. */
-public final class BenchKit implements Kit {
+/** The application kit of one organisation's node in the test harness. */
+public final class HarnessKit implements Kit {
     private static final Genesis CLOSED_NETWORK = closedNetwork();
 
     /** The town's organisation. */
-    public static final String TOWN = ContractBench.ORGANISATION;
+    public static final String TOWN = ContractTestHarness.ORGANISATION;
 
-    private final BenchLedger chain;
+    private final TownHarnessLedger chain;
     private final String organisation;
-    private final BenchOrders orders;
+    private final HarnessOrders orders;
     private String rootOfSecrets = "secret";
 
     /** The town's own. */
-    public BenchKit(BenchLedger chain) {
+    public HarnessKit(TownHarnessLedger chain) {
         this(chain, TOWN);
     }
 
     /** That of an organisation with dossiers and orders of its own. */
-    public BenchKit(BenchLedger chain, String organisation) {
+    public HarnessKit(TownHarnessLedger chain, String organisation) {
         this(
                 organisation,
-                new BenchOrders(chain, new BenchDossiers(chain, organisation, organisation), new LinkedHashMap<>()));
+                new HarnessOrders(chain, new HarnessDossiers(chain, organisation, organisation), new LinkedHashMap<>()));
     }
 
-    private BenchKit(String organisation, BenchOrders orders) {
+    private HarnessKit(String organisation, HarnessOrders orders) {
         this.chain = orders.ledger();
         this.organisation = organisation;
         this.orders = orders;
     }
 
     /** That of another organisation, which reads the town's orders and listed dossiers. */
-    public BenchKit auditedBy(String auditor) {
-        BenchDossiers listed = new BenchDossiers(chain, organisation, auditor);
-        return new BenchKit(auditor, new BenchOrders(chain, listed, orders.steps()));
+    public HarnessKit auditedBy(String auditor) {
+        HarnessDossiers listed = new HarnessDossiers(chain, organisation, auditor);
+        return new HarnessKit(auditor, new HarnessOrders(chain, listed, orders.steps()));
     }
 
-    BenchLedger chain() {
+    TownHarnessLedger chain() {
         return chain;
     }
 
@@ -102,12 +102,12 @@ public final class BenchKit implements Kit {
     /** It has only the chain's id, its head, the codecs, and a genesis that lists members. */
     @Override
     public Ledger ledger() {
-        LedgerState state = only(LedgerState.class, Map.of("codec", given -> BenchLedger.codecOf((Class<?>) given[0])));
+        LedgerState state = only(LedgerState.class, Map.of("codec", given -> TownHarnessLedger.codecOf((Class<?>) given[0])));
         return only(
                 Ledger.class,
                 Map.of(
                         "chainId",
-                        none -> ContractBench.CHAIN,
+                        none -> ContractTestHarness.CHAIN,
                         "genesis",
                         none -> CLOSED_NETWORK,
                         "state",
@@ -131,19 +131,19 @@ public final class BenchKit implements Kit {
         return PrivateKey.fromSeed(Sha256.hash(Bytes.utf8(use)).toArray()).publicKey();
     }
 
-    /** A bench has no blocks, so this proves nothing. */
+    /** The harness has no blocks, so this proves nothing. */
     private static CompletableFuture<ProofResult> emptyProof() {
         Hash none = Hash.ZERO;
         PublicKey proposer = PrivateKey.fromSeed(none.toArray()).publicKey();
         BlockHeader header =
                 new BlockHeader(none, 1, none, 0, proposer, 0, none, none, none, none, none, none, Bytes.EMPTY);
         Proof proof = new Proof(List.of(), header, Bytes.EMPTY, Optional.empty(), List.of());
-        return CompletableFuture.completedFuture(new ProofResult.Made(proof));
+        return CompletableFuture.completedFuture(new ProofResult.Created(proof));
     }
 
     private BlockRef head() {
-        long height = chain.bench().nextHeight() - 1;
-        return new BlockRef(height, ContractBench.hashOf(height), Hash.ZERO, now());
+        long height = chain.harness().nextHeight() - 1;
+        return new BlockRef(height, ContractTestHarness.hashOf(height), Hash.ZERO, now());
     }
 
     private static <T> T only(Class<T> type, Map<String, Function<Object[], Object>> methods) {
@@ -163,13 +163,13 @@ public final class BenchKit implements Kit {
 
     @Override
     public Instant now() {
-        return chain.bench().now();
+        return chain.harness().now();
     }
 
     @Override
     public boolean hasRole(AccountId account, String role) {
         try {
-            chain.bench().query(new RequireRole(account, role, organisation, Amount.ZERO, now()));
+            chain.harness().query(new RequireRole(account, role, organisation, Amount.ZERO, now()));
             return true;
         } catch (ContractRevert missing) {
             return false;
@@ -183,7 +183,7 @@ public final class BenchKit implements Kit {
 
     @Override
     public boolean isSigned(Signed<?> signed, Class<? extends Call<?>> call) {
-        return chain.bench().sign(signed.signer(), signed.statement()).equals(signed);
+        return chain.harness().sign(signed.signer(), signed.statement()).equals(signed);
     }
 
     @Override
@@ -197,22 +197,22 @@ public final class BenchKit implements Kit {
     }
 
     @Override
-    public BenchDossiers dossiers() {
+    public HarnessDossiers dossiers() {
         return orders.dossiers();
     }
 
     @Override
     public Dossiers dossiersOf(String other) {
-        return new BenchDossiers(chain, other, organisation);
+        return new HarnessDossiers(chain, other, organisation);
     }
 
     @Override
-    public BenchOrders orders() {
+    public HarnessOrders orders() {
         return orders;
     }
 
     @Override
-    public Lists lists() {
-        return new BenchLists(chain);
+    public SqlTables lists() {
+        return new HarnessLists(chain);
     }
 }

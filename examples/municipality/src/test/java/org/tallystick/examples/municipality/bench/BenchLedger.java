@@ -30,20 +30,20 @@ import org.tallystick.contract.batch.BatchContract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.contract.members.MembersContract;
 import org.tallystick.examples.municipality.TownApplication;
-import org.tallystick.examples.municipality.bench.BenchDossiers.Filed;
+import org.tallystick.examples.municipality.bench.HarnessDossiers.Filed;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractEvent;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Receipt;
-import org.tallystick.projection.BenchTables;
+import org.tallystick.projection.HarnessTables;
 import org.tallystick.schema.SchemaDecoder;
-import org.tallystick.testkit.ContractBench;
-import org.tallystick.testkit.PlainBench;
+import org.tallystick.testkit.ContractTestHarness;
+import org.tallystick.testkit.PlainHarness;
 
-/** The town's contracts on a {@link ContractBench}, with the events that its lists need. Reverts are thrown as a node throws them. */
-public final class BenchLedger implements BenchTables.Origin {
+/** The town's contracts on a {@link ContractTestHarness}, with the events that its lists need. Reverts are thrown as a node throws them. */
+public final class TownHarnessLedger implements HarnessTables.Origin {
     private static final List<Contract<?>> OWN = Stream.concat(
                     new TownApplication().contracts().stream(), Stream.of(new MembersContract()))
             .toList();
@@ -54,11 +54,11 @@ public final class BenchLedger implements BenchTables.Origin {
     private static final Map<String, SchemaDecoder> SCHEMAS = CODECS.stream()
             .collect(Collectors.toMap(codec -> codec.id().name(), codec -> new SchemaDecoder(codec.schema())));
 
-    private final ContractBench bench = PlainBench.of(OWN);
+    private final ContractTestHarness harness = PlainHarness.of(OWN);
     private final List<LoggedEvent> events = new ArrayList<>();
     private final Map<String, List<Filed>> filed = new HashMap<>();
     private final Set<String> away = new HashSet<>();
-    private final BenchRace race = new BenchRace();
+    private final HarnessRace race = new HarnessRace();
     private long numbers;
     private long skippedBlocks;
 
@@ -69,7 +69,7 @@ public final class BenchLedger implements BenchTables.Origin {
 
     private record LoggedEvent(String contract, String name, Row row) {}
 
-    /** The answer, or a {@link RevertedException}. */
+    /** Returns the result, or throws {@link RevertedException}. */
     private static <R> R unchecked(Attempt<R> attempt) {
         try {
             return attempt.run();
@@ -97,12 +97,12 @@ public final class BenchLedger implements BenchTables.Origin {
     }
 
     /** For accounts, signatures and time. */
-    public ContractBench bench() {
-        return bench;
+    public ContractTestHarness harness() {
+        return harness;
     }
 
     /** Lets a rival act between the steps of a request. */
-    public BenchRace race() {
+    public HarnessRace race() {
         return race;
     }
 
@@ -110,8 +110,8 @@ public final class BenchLedger implements BenchTables.Origin {
         return filed.computeIfAbsent(organisation, unused -> new ArrayList<>());
     }
 
-    /** Says whether the holders of an organisation's dossiers answer other organisations. */
-    public void setAway(String organisation, boolean isAway) {
+    /** Sets whether the custodians of an organisation's dossiers are unreachable for other organisations. */
+    public void setUnreachable(String organisation, boolean isAway) {
         if (isAway) {
             away.add(organisation);
         } else {
@@ -129,24 +129,24 @@ public final class BenchLedger implements BenchTables.Origin {
         return ++numbers;
     }
 
-    /** The answer to a query. */
+    /** Runs a query. */
     public <R> R query(Query<R> query) {
-        return unchecked(() -> bench.query(query));
+        return unchecked(() -> harness.query(query));
     }
 
     /** Makes a call in a block of its own. */
     public <R> R send(AccountId sender, Call<R> call) {
-        return logged(sender, () -> bench.call(sender, call));
+        return logged(sender, () -> harness.call(sender, call));
     }
 
-    BatchContract.Answers sendAll(AccountId sender, List<? extends Call<?>> calls) {
-        return logged(sender, () -> bench.callAll(sender, calls.toArray(Call<?>[]::new)));
+    BatchContract.Results sendAll(AccountId sender, List<? extends Call<?>> calls) {
+        return logged(sender, () -> harness.callAll(sender, calls.toArray(Call<?>[]::new)));
     }
 
     /** Has the governors make some calls. */
     public void decide(List<Call<?>> calls) {
         unchecked(() -> {
-            bench.decide(calls.toArray(Call<?>[]::new));
+            harness.decide(calls.toArray(Call<?>[]::new));
             return null;
         });
     }
@@ -169,16 +169,16 @@ public final class BenchLedger implements BenchTables.Origin {
                 new Holder(role, account, scope), new AccessContract.Terms(Optional.empty(), Amount.ZERO));
     }
 
-    /** Makes a call as an office, in an order of two made-up persons. */
+    /** Makes a call as an office, with four-eyes approval by two fake users. */
     public <R> R order(ApprovalsContract.Office office, Call<R> call) {
-        return logged(office.account(), () -> bench.order(office, call));
+        return logged(office.account(), () -> harness.order(office, call));
     }
 
     private <R> R logged(AccountId sender, Attempt<R> transaction) {
         race.step();
-        Instant time = bench.now();
+        Instant time = harness.now();
         R answer = unchecked(transaction);
-        Receipt receipt = bench.receipt();
+        Receipt receipt = harness.receipt();
         for (ContractEvent event : receipt.events()) {
             Bytes key = Bytes.wrap(
                     ByteBuffer.allocate(Long.BYTES).putLong(events.size()).array());
@@ -199,13 +199,13 @@ public final class BenchLedger implements BenchTables.Origin {
         return SCHEMAS.get(contract);
     }
 
-    /** The bench does not know when an entry changed, so all have the height 0. */
+    /** The harness does not track when an entry changed, so all have height 0. */
     @Override
     public List<Row> entries(String contract, String table) throws MalformedException {
         SchemaDecoder schema = schemaOf(contract);
         List<Row> rows = new ArrayList<>();
         for (Map.Entry<Bytes, Bytes> stored :
-                bench.state(new ContractId(contract)).entrySet()) {
+                harness.state(new ContractId(contract)).entrySet()) {
             if (schema.entry(stored.getKey(), Optional.empty())
                     .filter(entry -> entry.table().name().equals(table))
                     .isPresent()) {

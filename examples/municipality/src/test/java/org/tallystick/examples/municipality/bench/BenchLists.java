@@ -6,19 +6,19 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
-import org.tallystick.application.Lists;
-import org.tallystick.application.Lists.RowMapper;
+import org.tallystick.application.SqlTables;
+import org.tallystick.application.SqlTables.RowMapper;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
-import org.tallystick.projection.BenchTables;
+import org.tallystick.projection.HarnessTables;
 
-/** Runs the application's SQL on the projection's tables of a bench. */
-record BenchLists(BenchLedger ledger) implements Lists {
+/** Runs the application's SQL against the harness's projection tables. */
+record HarnessLists(TownHarnessLedger ledger) implements SqlTables {
     @Override
     public <T> List<T> select(String sql, RowMapper<T> mapper, Object... arguments) {
         ledger.race().step();
-        return BenchTables.read(ledger, sql, connection -> {
+        return HarnessTables.read(ledger, sql, connection -> {
             try (PreparedStatement statement = connection.prepareStatement(sql)) {
                 for (int i = 0; i < arguments.length; i++) {
                     statement.setObject(i + 1, column(arguments[i]));

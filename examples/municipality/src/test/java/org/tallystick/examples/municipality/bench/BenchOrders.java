@@ -34,11 +34,11 @@ import org.tallystick.model.Hash;
  *
  * @param steps of all orders; shared by the organisation and its auditor
  */
-record BenchOrders(BenchLedger ledger, BenchDossiers dossiers, Map<Hash, List<Step>> steps) implements Orders {
+record HarnessOrders(TownHarnessLedger ledger, HarnessDossiers dossiers, Map<Hash, List<Step>> steps) implements Orders {
     /** The preparer signs at once. */
     Draft prepare(AccountId preparer, OrderKind kind, List<Step> wanted) {
         Operation.require(!wanted.isEmpty(), "NothingToDo");
-        Instant now = ledger.bench().now();
+        Instant now = ledger.harness().now();
         PrepareOrder statement = new PrepareOrder(
                 new Office(kind.role(), dossiers.owner(), kind.approverRole()),
                 kind.name(),
@@ -48,7 +48,7 @@ record BenchOrders(BenchLedger ledger, BenchDossiers dossiers, Map<Hash, List<St
                 ledger.nextNumber(),
                 now.plusSeconds(60),
                 Optional.empty());
-        Hash order = relay(new Prepare(ledger.bench().sign(preparer, statement)));
+        Hash order = relay(new Prepare(ledger.harness().sign(preparer, statement)));
         steps.put(order, List.copyOf(wanted));
         return new Draft(order);
     }
@@ -56,21 +56,21 @@ record BenchOrders(BenchLedger ledger, BenchDossiers dossiers, Map<Hash, List<St
     /** Also runs all steps. */
     void approve(AccountId approver, Hash order) {
         Summary summary = summary(order).orElseThrow();
-        Instant end = ledger.bench().now().plusSeconds(60);
+        Instant end = ledger.harness().now().plusSeconds(60);
         ApproveOrder statement =
                 new ApproveOrder(summary.office(), order, summary.hash(), ledger.nextNumber(), end, Optional.empty());
-        relay(new Approve(ledger.bench().sign(approver, statement)));
+        relay(new Approve(ledger.harness().sign(approver, statement)));
         ApprovalsContract.runsOf(order, encoded(steps.get(order))).forEach(this::relay);
     }
 
     void reject(AccountId rejecter, Hash order) {
-        Instant end = ledger.bench().now().plusSeconds(60);
+        Instant end = ledger.harness().now().plusSeconds(60);
         relay(new Reject(
-                ledger.bench().sign(rejecter, new RejectOrder(order, ledger.nextNumber(), end, Optional.empty()))));
+                ledger.harness().sign(rejecter, new RejectOrder(order, ledger.nextNumber(), end, Optional.empty()))));
     }
 
     AccountId service() {
-        return ledger.bench().account("service of " + dossiers.owner());
+        return ledger.harness().account("service of " + dossiers.owner());
     }
 
     private <R> R relay(Call<R> call) {
@@ -79,7 +79,7 @@ record BenchOrders(BenchLedger ledger, BenchDossiers dossiers, Map<Hash, List<St
 
     private static List<ApprovalsContract.Step> encoded(List<Step> plain) {
         return plain.stream()
-                .map(step -> ApprovalsContract.Step.of(step.calls(), BenchLedger::codecOf))
+                .map(step -> ApprovalsContract.Step.of(step.calls(), TownHarnessLedger::codecOf))
                 .toList();
     }
 
@@ -100,10 +100,10 @@ record BenchOrders(BenchLedger ledger, BenchDossiers dossiers, Map<Hash, List<St
                     order.hash(),
                     order.steps(),
                     order.expiresAt(),
-                    standing.hasEnded() || order.isOpenAt(ledger.bench().now()) ? standing : Standing.EXPIRED,
+                    standing.hasEnded() || order.isOpenAt(ledger.harness().now()) ? standing : Standing.EXPIRED,
                     Optional.of(signedBy(order.preparer())),
-                    order.approver().map(BenchOrders::signedBy),
-                    order.rejecter().map(BenchOrders::signedBy),
+                    order.approver().map(HarnessOrders::signedBy),
+                    order.rejecter().map(HarnessOrders::signedBy),
                     order.progress().done(),
                     order.progress().failed());
         });
@@ -131,7 +131,7 @@ record BenchOrders(BenchLedger ledger, BenchDossiers dossiers, Map<Hash, List<St
                 .toList();
     }
 
-    private record KnownOrder(BenchOrders orders, Summary summary) implements Content {
+    private record KnownOrder(HarnessOrders orders, Summary summary) implements Content {
         private List<Step> steps() {
             return orders.steps().get(summary.order());
         }
@@ -149,7 +149,7 @@ record BenchOrders(BenchLedger ledger, BenchDossiers dossiers, Map<Hash, List<St
         }
 
         @Override
-        public <C extends Call<?>> List<C> carriedOut(Class<C> type) {
+        public <C extends Call<?>> List<C> executedCalls(Class<C> type) {
             Stream<Step> done = IntStream.range(0, summary.done() + summary.failed())
                     .filter(index -> orders.ledger()
                             .query(new FailureOf(summary.order(), index))
@@ -160,7 +160,7 @@ record BenchOrders(BenchLedger ledger, BenchDossiers dossiers, Map<Hash, List<St
 
         @Override
         public <T> List<Adoption<T>> adoptions(Class<T> kind) {
-            BenchDossiers dossiers = orders.dossiers();
+            HarnessDossiers dossiers = orders.dossiers();
             List<Adoption<T>> found = new ArrayList<>();
             for (Adopt adopt : calls(Adopt.class)) {
                 Hash id = adopt.version().dossier().id();

@@ -8,7 +8,7 @@ import java.util.function.Supplier;
  * Plays all races of a request with one rival, such as an order that runs or a task. A step of the request is a query, a list, a read
  * of dossiers or orders, or a transaction. For one thread.
  */
-public final class BenchRace {
+public final class HarnessRace {
 
     private Optional<Runnable> rival = Optional.empty();
     private int turn;
@@ -16,7 +16,7 @@ public final class BenchRace {
     private boolean isOver;
 
     /** Plays a scene again and again. It calls {@link #run} once, and each time the rival comes one step later, until it comes last. */
-    public void atEveryStep(Consumer<BenchRace> scene) {
+    public void atEveryStep(Consumer<HarnessRace> scene) {
         isOver = false;
         for (turn = 1; !isOver; turn++) {
             scene.accept(this);
@@ -24,7 +24,7 @@ public final class BenchRace {
     }
 
     /** Has the rival come before one step, counted from 1. For a scene that cannot be played twice on one ledger. */
-    public BenchRace atStep(int step) {
+    public HarnessRace atStep(int step) {
         turn = step;
         return this;
     }

@@ -19,11 +19,11 @@ import org.tallystick.application.WriteRequest;
 import org.tallystick.contract.Call;
 import org.tallystick.contracts.entitlement.HolderRecords.Activate;
 import org.tallystick.contracts.entitlement.HolderRecords.Relay;
-import org.tallystick.examples.municipality.bench.BenchDossiers.Filed;
+import org.tallystick.examples.municipality.bench.HarnessDossiers.Filed;
 import org.tallystick.model.AccountId;
 
-/** One caller's request, or a task of the service, on a bench. */
-record BenchRequest(BenchKit kit, Map<Class<?>, Kind<?>> kinds, AccountId caller, List<String> origin)
+/** A caller's request or a service task in the test harness. */
+record HarnessRequest(HarnessKit kit, Map<Class<?>, Kind<?>> kinds, AccountId caller, List<String> origin)
         implements WriteRequest {
     @Override
     public Optional<Staff> staff() {
@@ -46,15 +46,15 @@ record BenchRequest(BenchKit kit, Map<Class<?>, Kind<?>> kinds, AccountId caller
             kit.chain()
                     .sendAll(
                             kit.service(),
-                            calls.stream().map(this::withBenchKey).toList());
+                            calls.stream().map(this::withHarnessKey).toList());
         }
     }
 
-    /** The service signs with a letter's real key, and the bench knows only its own. The account stays the same. */
-    private Call<?> withBenchKey(Call<?> call) {
+    /** The service signs with a letter's real key, but the harness knows only its own keys. The account is unchanged. */
+    private Call<?> withHarnessKey(Call<?> call) {
         if (call instanceof Relay relay && relay.instruction().statement().deed() instanceof Activate) {
             return new Relay(kit.chain()
-                    .bench()
+                    .harness()
                     .sign(relay.instruction().signer(), relay.instruction().statement()));
         }
         return call;

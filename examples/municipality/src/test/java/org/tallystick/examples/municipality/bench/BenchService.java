@@ -33,9 +33,9 @@ import org.tallystick.model.AccountId;
 import org.tallystick.node.NodeApplication.Setup;
 
 /** Collects what an application defines, and serves it on the test's thread. A revert reaches the caller as a refusal. */
-public final class BenchService implements Application.Definition {
-    private final BenchKit kit;
-    private final BenchValues values;
+public final class HarnessService implements Application.Definition {
+    private final HarnessKit kit;
+    private final HarnessValues values;
     private final Map<Class<?>, Served> operations = new HashMap<>();
     private final Map<Class<?>, Kind<?>> kinds = new HashMap<>();
     private final Map<String, OrderKind> orderKinds = new HashMap<>();
@@ -46,17 +46,17 @@ public final class BenchService implements Application.Definition {
     private record Served(Access access, Handler<Object, WriteRequest, Object> handler) {}
 
     /** Has no operations yet. */
-    public BenchService(BenchKit kit) {
+    public HarnessService(HarnessKit kit) {
         this(kit, Map.of());
     }
 
     /** The same with values for the application's options. */
-    public BenchService(BenchKit kit, Map<String, String> options) {
+    public HarnessService(HarnessKit kit, Map<String, String> options) {
         this.kit = kit;
-        this.values = new BenchValues(options);
+        this.values = new HarnessValues(options);
     }
 
-    /** The answer to a caller's operation. An order that it drafts is signed at once. */
+    /** Runs a caller's operation. Any order that it drafts is signed immediately. */
     public <R> R call(AccountId caller, Operation<R> operation) {
         return callFrom(caller.toString(), caller, operation);
     }
@@ -69,9 +69,9 @@ public final class BenchService implements Application.Definition {
         Operation.require(
                 served.access().accepts(kit, caller) || served.access().perMinute() > 0, "NotAllowed");
         try {
-            return (R) served.handler().handle(operation, new BenchRequest(kit, kinds, caller, List.of(address)));
+            return (R) served.handler().handle(operation, new HarnessRequest(kit, kinds, caller, List.of(address)));
         } catch (RevertedException e) {
-            throw Operation.refusal(e.code());
+            throw Operation.rejection(e.code());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -116,7 +116,7 @@ public final class BenchService implements Application.Definition {
 
     /** Acts as the service. */
     public Clerk clerk() {
-        return new BenchRequest(kit, kinds, kit.service(), List.of("service"));
+        return new HarnessRequest(kit, kinds, kit.service(), List.of("service"));
     }
 
     @Override
@@ -177,7 +177,7 @@ public final class BenchService implements Application.Definition {
         publications.put(folder, source);
     }
 
-    /** What a stranger gets at a path below a published folder. */
+    /** Returns what an unauthenticated client gets at a path in a published folder. */
     public Optional<Document> document(String folder, String path) {
         return publications.get(folder).apply(path);
     }
@@ -191,7 +191,7 @@ public final class BenchService implements Application.Definition {
     public void index(String table, String... columns) {}
 
     @Override
-    public void keepRoomFor(Access callers) {}
+    public void reserveCapacityFor(Access callers) {}
 
     @Override
     public void oversight(String... roles) {}

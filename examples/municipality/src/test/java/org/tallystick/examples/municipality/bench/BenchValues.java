@@ -8,8 +8,8 @@ import org.tallystick.crypto.Signer;
 import org.tallystick.node.NodeApplication;
 import org.tallystick.node.SettingException;
 
-/** The application's options on a bench. It has no keys. */
-record BenchValues(Map<String, String> options) implements NodeApplication.Values {
+/** The application's options in the test harness, without keys. */
+record HarnessValues(Map<String, String> options) implements NodeApplication.Values {
     @Override
     public String text(String key) {
         return Objects.requireNonNull(options.get(key), key);

@@ -9,7 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class BackoffTest {
-    private final LinkFault fault = new LinkFault(LinkFault.Kind.UNREACHABLE);
+    private final FinanceLinkException fault = new FinanceLinkException(FinanceLinkException.Kind.UNREACHABLE);
 
     private Instant now = Instant.EPOCH;
     private final Backoff backoff = new Backoff(() -> now);
@@ -32,7 +32,7 @@ class BackoffTest {
     @Test
     void aPersonOrAClockThatIsSetBackEndsThePause() {
         backoff.failed(fault);
-        backoff.hurry();
+        backoff.retryNow();
         assertThat(backoff.isDue()).isTrue();
         backoff.failed(fault);
         now = now.minusSeconds(3_600);

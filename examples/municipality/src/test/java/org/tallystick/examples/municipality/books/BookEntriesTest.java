@@ -11,19 +11,19 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.tallystick.contracts.agreement.WorkRecords.WorkDecision;
 import org.tallystick.contracts.agreement.WorkRecords.WorkEntry;
-import org.tallystick.examples.municipality.BenchOrganisation;
+import org.tallystick.examples.municipality.HarnessOrganisation;
 import org.tallystick.examples.municipality.books.BookEntry.JournalLine;
 import org.tallystick.examples.municipality.books.DeliveryOperations.ShowBookEntry;
 import org.tallystick.examples.municipality.books.SettlementOperations.SignNetting;
-import org.tallystick.examples.municipality.demo.MadeUpBank;
+import org.tallystick.examples.municipality.demo.FakeBank;
 
-class BookEntriesTest extends BooksOnBench {
+class BookEntriesTest extends HarnessBooks {
     @BeforeEach
-    void foundWithoutALink() {
-        found(Map.of());
+    void setUpWithoutALink() {
+        createRegion(Map.of());
     }
 
-    private static List<String> lines(BenchOrganisation member, long number) {
+    private static List<String> lines(HarnessOrganisation member, long number) {
         return member.call(member.manager(), new ShowBookEntry(number)).lines().stream()
                 .map(line -> (line.year() + " " + line.purpose() + " " + (line.debit() - line.credit()) + " "
                                 + line.account())
@@ -32,7 +32,7 @@ class BookEntriesTest extends BooksOnBench {
     }
 
     /** Debit less credit by year and purpose, without the zeros. Each entry must balance in each year. */
-    private static Map<String, Long> trialBalance(BenchOrganisation member) {
+    private static Map<String, Long> trialBalance(HarnessOrganisation member) {
         Map<String, Long> balances = new TreeMap<>();
         for (long number = 1; number <= booksOf(member).progress().last(); number++) {
             Map<Integer, Long> byYear = new HashMap<>();
@@ -56,7 +56,7 @@ class BookEntriesTest extends BooksOnBench {
                 .containsExactly("2027 DEBTORS 121000", "2027 VAT_PAYABLE -21000", "2027 REVENUE -100000 83510");
         assertThat(lines(town, 2))
                 .containsExactly("2027 CREDITORS 12100", "2027 VAT_RECEIVABLE -2100", "2027 COSTS -10000 43510");
-        Parcel parcel = new BookEntries(booksOf(town)).parcel(2);
+        OutgoingEntry parcel = new BookEntries(booksOf(town)).parcel(2);
         assertThat(parcel.files()).containsOnlyKeys("invoice.xml", "invoice.proof");
         assertThat(parcel.key()).matches("[0-9a-f]{12}-0000000002-[0-9a-f]{8}");
     }
@@ -67,7 +67,7 @@ class BookEntriesTest extends BooksOnBench {
         sale(4);
         town.carryOut(netWith(neighbour));
         neighbour.carryOut(new SignNetting(1));
-        upload(town, MadeUpBank.answer(fetch(town, 1)));
+        upload(town, FakeBank.statementFor(fetch(town, 1)));
         assertThat(trialBalance(town))
                 .containsOnlyKeys("2027 BANK", "2027 COSTS", "2027 REVENUE", "2027 VAT_PAYABLE", "2027 VAT_RECEIVABLE")
                 .containsEntry("2027 BANK", -6 * HOUR);
@@ -83,11 +83,11 @@ class BookEntriesTest extends BooksOnBench {
         WorkEntry late = buying.hours(12, 3);
         buying.approved(late);
         Accruals accruals = new Accruals(booksOf(town));
-        accruals.turn(town.clerk());
+        accruals.runOnce(town.clerk());
         assertThat(booksOf(town).progress().last()).isEqualTo(1);
 
         region.advanceTo(LocalDate.of(2028, 2, 1));
-        accruals.turn(town.clerk());
+        accruals.runOnce(town.clerk());
         assertThat(trialBalance(town)).containsEntry("2027 COSTS", 130_000L);
         buying.decide(town, WorkDecision.ACCEPT, late);
         buying.runBilling();

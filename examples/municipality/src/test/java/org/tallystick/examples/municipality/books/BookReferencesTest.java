@@ -64,7 +64,7 @@ class BookReferencesTest {
         String text = "20".repeat(1_000);
         AtomicInteger lookups = new AtomicInteger();
 
-        String whole = BookReferences.withWholeReferences(text, unknown -> lookups.incrementAndGet() < 0);
+        String whole = BookReferences.withRepairedReferences(text, unknown -> lookups.incrementAndGet() < 0);
 
         assertThat(whole).isEqualTo(text);
         assertThat(lookups).hasValue(50);

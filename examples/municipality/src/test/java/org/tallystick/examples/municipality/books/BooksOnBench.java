@@ -13,9 +13,9 @@ import org.tallystick.contracts.agreement.WorkRecords.InvoiceId;
 import org.tallystick.contracts.agreement.WorkRecords.WorkEntry;
 import org.tallystick.contracts.agreement.WorkRecords.WorkItem;
 import org.tallystick.contracts.agreement.WorkRecords.WorkOf;
-import org.tallystick.examples.municipality.BenchOrganisation;
-import org.tallystick.examples.municipality.BenchRegion;
-import org.tallystick.examples.municipality.agreements.BenchTerms;
+import org.tallystick.examples.municipality.HarnessOrganisation;
+import org.tallystick.examples.municipality.HarnessRegion;
+import org.tallystick.examples.municipality.agreements.HarnessTerms;
 import org.tallystick.examples.municipality.books.SettlementOperations.BalanceSheet;
 import org.tallystick.examples.municipality.books.SettlementOperations.FetchTransferFile;
 import org.tallystick.examples.municipality.books.SettlementOperations.ImportStatement;
@@ -27,34 +27,34 @@ import org.tallystick.examples.municipality.books.SettlementOperations.ShowBalan
 import org.tallystick.examples.municipality.demo.BooksDesk;
 import org.tallystick.examples.municipality.demo.TermsBuilder;
 import org.tallystick.examples.municipality.demo.TermsDesk;
-import org.tallystick.examples.municipality.invoices.BenchDeal;
+import org.tallystick.examples.municipality.invoices.HarnessDeal;
 import org.tallystick.examples.municipality.parties.PartiesPart.ChangeParticulars;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /** Two members that work for one another. An hour costs 121 euros with VAT. The town has a financial system if a test gives it one. */
-abstract class BooksOnBench {
+abstract class HarnessBooks {
     static final long HOUR = 12_100;
     static final String NEW_IBAN = "NL91ABNA0417164300";
     static final LocalDate DAY = LocalDate.of(2027, 3, 1);
 
-    final BenchRegion region = new BenchRegion();
-    BenchOrganisation town;
-    BenchOrganisation neighbour;
-    BenchDeal buying;
-    BenchDeal selling;
+    final HarnessRegion region = new HarnessRegion();
+    HarnessOrganisation town;
+    HarnessOrganisation neighbour;
+    HarnessDeal buying;
+    HarnessDeal selling;
 
-    void found(Map<String, String> optionsOfTown) {
-        region.found("waterdam", optionsOfTown);
-        town = BenchTerms.member(region, "waterdam");
-        neighbour = BenchTerms.member(region, "rivierstad");
+    void createRegion(Map<String, String> optionsOfTown) {
+        region.create("waterdam", optionsOfTown);
+        town = HarnessTerms.member(region, "waterdam");
+        neighbour = HarnessTerms.member(region, "rivierstad");
         buying = deal(town, neighbour);
         selling = deal(neighbour, town);
     }
 
-    BenchDeal deal(BenchOrganisation client, BenchOrganisation supplier) {
-        TermsBuilder terms = BenchTerms.between(client, supplier).rate("Adviseur", BenchDeal.HOUR);
-        return BenchDeal.signed(region, terms);
+    HarnessDeal deal(HarnessOrganisation client, HarnessOrganisation supplier) {
+        TermsBuilder terms = HarnessTerms.between(client, supplier).rate("Adviseur", HarnessDeal.HOUR);
+        return HarnessDeal.signed(region, terms);
     }
 
     InvoiceId purchase(long hours) {
@@ -76,11 +76,11 @@ abstract class BooksOnBench {
         return buying.billed(buying.creditOn(billed, WorkItem.rate(0, hours * 100)));
     }
 
-    static OwnBooks booksOf(BenchOrganisation member) {
+    static OwnBooks booksOf(HarnessOrganisation member) {
         return new OwnBooks(member.organisation());
     }
 
-    static String ibanOf(BenchOrganisation member) {
+    static String ibanOf(HarnessOrganisation member) {
         return booksOf(member)
                 .directory()
                 .find(member.organisation().party())
@@ -88,7 +88,7 @@ abstract class BooksOnBench {
                 .iban();
     }
 
-    static void changeAccount(BenchOrganisation member) {
+    static void changeAccount(HarnessOrganisation member) {
         Particulars old = TermsDesk.particulars("Gemeente " + member.id());
         member.carryOut(new ChangeParticulars(new Particulars(
                 old.name(),
@@ -101,21 +101,21 @@ abstract class BooksOnBench {
                 NEW_IBAN)));
     }
 
-    static BalanceSheet sheet(BenchOrganisation member) {
+    static BalanceSheet sheet(HarnessOrganisation member) {
         return member.call(member.manager(), new ShowBalances(Optional.empty()));
     }
 
     /** Of the newest settlement. */
-    static SettlementStage stage(BenchOrganisation member) {
+    static SettlementStage stage(HarnessOrganisation member) {
         return sheet(member).settlements().get(0).stage();
     }
 
-    static String referenceOf(BenchOrganisation member) {
+    static String referenceOf(HarnessOrganisation member) {
         return sheet(member).settlements().get(0).reference();
     }
 
     /** Of one of a member's entries for its financial system. */
-    static String referenceOf(BenchOrganisation member, long entry) {
+    static String referenceOf(HarnessOrganisation member, long entry) {
         return new BookEntries(booksOf(member)).withoutLines(entry).reference();
     }
 
@@ -123,7 +123,7 @@ abstract class BooksOnBench {
         return new PreparePayments(List.of(), Optional.empty());
     }
 
-    static PrepareNetting netWith(BenchOrganisation other) {
+    static PrepareNetting netWith(HarnessOrganisation other) {
         return new PrepareNetting(other.organisation().party(), Optional.empty());
     }
 
@@ -131,11 +131,11 @@ abstract class BooksOnBench {
         return new FetchTransferFile(settlement, PainVersion.V09, false);
     }
 
-    static byte[] fetch(BenchOrganisation member, long settlement) {
+    static byte[] fetch(HarnessOrganisation member, long settlement) {
         return BooksDesk.bytesOf(member.call(member.manager(), fetching(settlement)));
     }
 
-    static List<ReportOutcome> upload(BenchOrganisation member, byte[] statement) {
+    static List<ReportOutcome> upload(HarnessOrganisation member, byte[] statement) {
         return member.call(member.manager(), importing(statement)).transfers().stream()
                 .map(MatchedTransfer::outcome)
                 .toList();
@@ -145,15 +145,15 @@ abstract class BooksOnBench {
         return new ImportStatement(Blob.of(Bytes.copyOf(statement)));
     }
 
-    long paidBy(BenchOrganisation member, InvoiceId id) {
+    long paidBy(HarnessOrganisation member, InvoiceId id) {
         return region.query(new DuesOf(id))
                 .orElseThrow()
-                .wordOf(member.organisation().party())
+                .reportedBy(member.organisation().party())
                 .paid()
                 .units();
     }
 
-    static List<ReportOutcome> discrepancies(BenchOrganisation member) {
+    static List<ReportOutcome> discrepancies(HarnessOrganisation member) {
         return sheet(member).discrepancies().stream()
                 .map(open -> open.found().outcome())
                 .toList();

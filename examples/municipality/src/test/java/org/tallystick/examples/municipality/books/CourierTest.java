@@ -18,20 +18,20 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.tallystick.examples.municipality.books.LinkFault.Kind;
-import org.tallystick.examples.municipality.demo.MadeUpBookkeeper;
-import org.tallystick.examples.municipality.demo.MadeUpBookkeeper.Mood;
-import org.tallystick.examples.municipality.demo.MadeUpFinance;
+import org.tallystick.examples.municipality.books.FinanceLinkException.Kind;
+import org.tallystick.examples.municipality.demo.FakeBookkeeper;
+import org.tallystick.examples.municipality.demo.FakeBookkeeper.FailureMode;
+import org.tallystick.examples.municipality.demo.FakeFinanceServer;
 
-/** The courier against the made-up financial system, over a socket. The test stands in for the ledger. */
-class CourierTest implements Courier.Source, Courier.Logbook {
+/** Tests delivery to the fake financial system over a socket. The test plays the role of the ledger. */
+class EntryDispatcherTest implements EntryDispatcher.Source, EntryDispatcher.ProgressLog {
     private final List<Long> setAside = new ArrayList<>();
     private Instant now = Instant.EPOCH;
     private Backoff backoff;
-    private MadeUpFinance finance;
-    private MadeUpBookkeeper books;
+    private FakeFinanceServer finance;
+    private FakeBookkeeper books;
     private FinanceLink link;
-    private Courier courier;
+    private EntryDispatcher courier;
     private long handled;
     private long unreadable;
 
@@ -46,7 +46,7 @@ class CourierTest implements Courier.Source, Courier.Logbook {
     }
 
     @Override
-    public Parcel parcel(long number) {
+    public OutgoingEntry parcel(long number) {
         if (number == unreadable) {
             throw new IllegalStateException("its dossier is away");
         }
@@ -63,7 +63,7 @@ class CourierTest implements Courier.Source, Courier.Logbook {
 
     @BeforeEach
     void start() throws IOException {
-        finance = new MadeUpFinance(0);
+        finance = new FakeFinanceServer(0);
         books = finance.of("town");
         link = new HttpFinanceLink(
                 finance.addressOf("town"), Optional.empty(), Optional.empty(), Duration.ofMinutes(1));
@@ -72,7 +72,7 @@ class CourierTest implements Courier.Source, Courier.Logbook {
 
     private void restart() {
         backoff = new Backoff(() -> now);
-        courier = new Courier(this, link, backoff);
+        courier = new EntryDispatcher(this, link, backoff);
     }
 
     @AfterEach
@@ -81,8 +81,8 @@ class CourierTest implements Courier.Source, Courier.Logbook {
     }
 
     private void turnLater() {
-        now = now.plus(Backoff.LONGEST);
-        courier.turn(this);
+        now = now.plus(Backoff.MAX_DELAY);
+        courier.deliverPending(this);
     }
 
     private void assertBooked(long... numbers) {
@@ -95,11 +95,11 @@ class CourierTest implements Courier.Source, Courier.Logbook {
 
     @Test
     void entriesWaitWhileTheSystemIsAwayAndThenArriveInOrder() {
-        books.become(Mood.AWAY);
-        courier.turn(this);
+        books.setFailureMode(FailureMode.UNAVAILABLE);
+        courier.deliverPending(this);
         assertThat(backoff.streak().orElseThrow().fault().status()).isEqualTo(503);
-        books.become(Mood.WELL);
-        courier.turn(this);
+        books.setFailureMode(FailureMode.HEALTHY);
+        courier.deliverPending(this);
         assertBooked();
 
         turnLater();
@@ -109,8 +109,8 @@ class CourierTest implements Courier.Source, Courier.Logbook {
     }
 
     @Test
-    void anAnswerThatIsLostCausesNoSecondCopy() {
-        books.become(Mood.LOSES_ANSWERS);
+    void aLostResponseCausesNoDuplicate() {
+        books.setFailureMode(FailureMode.DROPS_RESPONSES);
         for (long turn = 0; turn <= 3; turn++) {
             turnLater();
             assertThat(handled).isEqualTo(turn);
@@ -120,18 +120,18 @@ class CourierTest implements Courier.Source, Courier.Logbook {
 
     @Test
     void aCrashBetweenDeliveryAndNoteCausesNoSecondCopy() {
-        assertThatThrownBy(() -> courier.turn((number, isSetAside) -> {
+        assertThatThrownBy(() -> courier.deliverPending((number, isSetAside) -> {
                     throw new IllegalStateException("crash");
                 }))
                 .hasMessage("crash");
         restart();
-        courier.turn(this);
+        courier.deliverPending(this);
         assertBooked(1, 2, 3);
         assertThat(handled).isEqualTo(3);
     }
 
     @Test
-    void anEntryThatIsRefusedIsSetAsideAndCanBeOfferedAgain() throws LinkFault {
+    void anEntryThatIsRefusedIsSetAsideAndCanBeOfferedAgain() throws FinanceLinkException {
         books.setClosed(2002, true);
         turnLater();
         turnLater();
@@ -158,8 +158,8 @@ class CourierTest implements Courier.Source, Courier.Logbook {
     }
 
     @Test
-    void theMadeUpSystemCountsASecondCopy() throws Exception {
-        courier.turn(this);
+    void theFakeSystemCountsADuplicate() throws Exception {
+        courier.deliverPending(this);
         byte[] body = LinkJson.write(Map.of("entry", parcel(1).entry()));
         URLConnection connection =
                 finance.addressOf("town").resolve("entries").toURL().openConnection();

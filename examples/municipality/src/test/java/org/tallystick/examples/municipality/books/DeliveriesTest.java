@@ -20,21 +20,21 @@ import org.tallystick.examples.municipality.books.DeliveryOperations.HurryLink;
 import org.tallystick.examples.municipality.books.DeliveryOperations.OfferEntries;
 import org.tallystick.examples.municipality.books.DeliveryOperations.SetEntryAside;
 import org.tallystick.examples.municipality.books.DeliveryOperations.ShowDeliveries;
-import org.tallystick.examples.municipality.demo.MadeUpBookkeeper;
-import org.tallystick.examples.municipality.demo.MadeUpBookkeeper.Mood;
-import org.tallystick.examples.municipality.demo.MadeUpFinance;
+import org.tallystick.examples.municipality.demo.FakeBookkeeper;
+import org.tallystick.examples.municipality.demo.FakeBookkeeper.FailureMode;
+import org.tallystick.examples.municipality.demo.FakeFinanceServer;
 
-/** The town's tasks on a bench, with the made-up financial system behind a socket. */
-class DeliveriesTest extends BooksOnBench {
-    private MadeUpFinance finance;
-    private MadeUpBookkeeper books;
+/** Runs the town's tasks in the test harness, with the fake financial system behind a socket. */
+class DeliveriesTest extends HarnessBooks {
+    private FakeFinanceServer finance;
+    private FakeBookkeeper books;
     private InvoiceId bought;
 
     @BeforeEach
     void connect() throws IOException {
-        finance = new MadeUpFinance(0);
+        finance = new FakeFinanceServer(0);
         books = finance.of("waterdam");
-        found(Map.of("books.url", finance.addressOf("waterdam").toString()));
+        createRegion(Map.of("books.url", finance.addressOf("waterdam").toString()));
         bought = purchase(10);
         sale(4);
     }
@@ -54,16 +54,16 @@ class DeliveriesTest extends BooksOnBench {
 
     @Test
     void aDayAwayShowsInHealthAndOnTheScreenAndLosesNothing() {
-        books.become(Mood.AWAY);
+        books.setFailureMode(FailureMode.UNAVAILABLE);
         for (int turn = 0; turn < 3; turn++) {
             region.advance(Duration.ofHours(8));
             town.runTasks();
         }
         assertThat(town.health()).hasSize(2).first().asString().contains("entry 1 of 2", "503");
-        assertThat(status().delivering().orElseThrow().kind()).isEqualTo(LinkFault.Kind.ERROR_STATUS);
+        assertThat(status().delivering().orElseThrow().kind()).isEqualTo(FinanceLinkException.Kind.ERROR_STATUS);
         assertThat(status().next().orElseThrow().reference()).matches("rivierstad:2027-00001-[0-9A-F]{6}");
 
-        books.become(Mood.WELL);
+        books.setFailureMode(FailureMode.HEALTHY);
         town.call(town.manager(), new HurryLink());
         town.runTasks();
         assertThat(town.health()).isEmpty();
@@ -76,9 +76,9 @@ class DeliveriesTest extends BooksOnBench {
 
     @Test
     void aSuccessorWithNothingButTheLedgerGoesOnWithoutASecondCopy() {
-        books.become(Mood.LOSES_ANSWERS);
+        books.setFailureMode(FailureMode.DROPS_RESPONSES);
         town.runTasks();
-        books.become(Mood.WELL);
+        books.setFailureMode(FailureMode.HEALTHY);
         FinanceLink link = new HttpFinanceLink(
                 finance.addressOf("waterdam"), Optional.empty(), Optional.empty(), Duration.ofMinutes(1));
         new Deliveries(booksOf(town), Optional.of(link)).deliver(town.clerk());

@@ -30,8 +30,8 @@ import org.tallystick.examples.municipality.books.FinanceLink.Answer;
 import org.tallystick.examples.municipality.books.FinanceReport.Booked;
 import org.tallystick.examples.municipality.books.FinanceReport.Garbled;
 import org.tallystick.examples.municipality.books.FinanceReport.Paid;
-import org.tallystick.examples.municipality.books.FolderFinanceLink.Moment;
-import org.tallystick.examples.municipality.books.LinkFault.Kind;
+import org.tallystick.examples.municipality.books.FolderFinanceLink.DeliveryStage;
+import org.tallystick.examples.municipality.books.FinanceLinkException.Kind;
 
 class FolderFinanceLinkTest {
     private static final Instant NOW = Instant.parse("2027-03-05T10:00:00Z");
@@ -54,11 +54,11 @@ class FolderFinanceLinkTest {
         return link(moment -> {});
     }
 
-    private FolderFinanceLink link(Consumer<Moment> observer) {
+    private FolderFinanceLink link(Consumer<DeliveryStage> observer) {
         return new FolderFinanceLink(folder, () -> NOW, observer);
     }
 
-    private void crashAt(Moment crash) {
+    private void crashAt(DeliveryStage crash) {
         FolderFinanceLink dying = link(moment -> {
             if (moment == crash) {
                 throw new IllegalStateException("crash");
@@ -79,8 +79,8 @@ class FolderFinanceLinkTest {
     }
 
     @ParameterizedTest
-    @EnumSource(Moment.class)
-    void afterACrashAReceiverThatTakesFilesAwayGetsTheParcelOnceAndWhole(Moment crash) throws Exception {
+    @EnumSource(DeliveryStage.class)
+    void afterACrashAReceiverThatTakesFilesAwayGetsTheParcelOnceAndWhole(DeliveryStage crash) throws Exception {
         crashAt(crash);
         for (int restart = 0; restart < 2; restart++) {
             consume();
@@ -97,7 +97,7 @@ class FolderFinanceLinkTest {
         Files.setPosixFilePermissions(folder.resolve("outgoing"), PosixFilePermissions.fromString("rwxrwx---"));
 
         link().deliver(numbered(1));
-        link().answer(List.of(new Answer("b-1", ReportOutcome.NOTED)));
+        link().acknowledge(List.of(new Answer("b-1", ReportOutcome.NOTED)));
 
         Path parcel = folder.resolve("outgoing").resolve(key(1));
         for (Path directory : List.of(parcel, folder.resolve("answered"))) {
@@ -115,7 +115,7 @@ class FolderFinanceLinkTest {
 
     @Test
     void aCrashAtEachMomentInTurnDeliversOnce() throws Exception {
-        for (Moment crash : Moment.values()) {
+        for (DeliveryStage crash : DeliveryStage.values()) {
             crashAt(crash);
             consume();
         }
@@ -126,7 +126,7 @@ class FolderFinanceLinkTest {
 
     @Test
     void nothingIsWrittenUnderAShareThatIsNotMounted() throws Exception {
-        crashAt(Moment.MARKED);
+        crashAt(DeliveryStage.MARKED);
         Files.move(folder, root.resolve("away"));
         assertFault(Kind.FOLDER_MISSING, () -> link().deliver(numbered(1)));
         Files.createDirectory(folder);
@@ -143,7 +143,7 @@ class FolderFinanceLinkTest {
     @Test
     void aShareThatGoesAwayHalfWayIsNoDelivery() {
         FolderFinanceLink link = link(moment -> {
-            if (moment == Moment.MARKED) {
+            if (moment == DeliveryStage.MARKED) {
                 assertThat(folder.toFile().renameTo(root.resolve("away").toFile()))
                         .isTrue();
             }
@@ -171,7 +171,7 @@ class FolderFinanceLinkTest {
         Paid paid = new Paid("b", "F-1", -5, LocalDate.of(2027, 3, 4), "");
         assertThat(link().reports()).containsExactly(new Booked("a", "F-1"), paid);
 
-        link().answer(List.of(new Answer("a", ReportOutcome.NOTED)));
+        link().acknowledge(List.of(new Answer("a", ReportOutcome.NOTED)));
         assertThat(link().reports()).containsExactly(paid);
         assertThat(folder.resolve("answered/a.json")).hasContent("{\"id\":\"a\",\"result\":\"NOTED\"}");
     }
@@ -194,7 +194,7 @@ class FolderFinanceLinkTest {
         report("d.json", BOOKED, 0);
         FolderFinanceLink link = link();
 
-        link.answer(link.reports().stream()
+        link.acknowledge(link.reports().stream()
                 .map(report -> new Answer(report.id(), ReportOutcome.UNREADABLE))
                 .toList());
 

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.examples.municipality.books.FinanceReport.Booked;
 import org.tallystick.examples.municipality.books.FinanceReport.Garbled;
-import org.tallystick.examples.municipality.books.LinkFault.Kind;
+import org.tallystick.examples.municipality.books.FinanceLinkException.Kind;
 
 /** The link against receivers that misbehave, over a socket. */
 class HttpFinanceLinkTest {
@@ -62,11 +62,11 @@ class HttpFinanceLinkTest {
         return new HttpFinanceLink(base, Optional.of(() -> secret), Optional.empty(), timeout);
     }
 
-    private Optional<String> deliver() throws LinkFault {
+    private Optional<String> deliver() throws FinanceLinkException {
         return link(Duration.ofMinutes(1)).deliver(numbered(1));
     }
 
-    private static void answer(HttpExchange exchange, int status, String body) throws IOException {
+    private static void respond(HttpExchange exchange, int status, String body) throws IOException {
         try (exchange) {
             exchange.getResponseHeaders().set("Location", "/elsewhere");
             exchange.sendResponseHeaders(status, 0);
@@ -74,13 +74,13 @@ class HttpFinanceLinkTest {
         }
     }
 
-    private void answerPosts(int status, String body) {
-        script = exchange -> answer(exchange, exchange.getRequestMethod().equals("GET") ? 404 : status, body);
+    private void respondToPosts(int status, String body) {
+        script = exchange -> respond(exchange, exchange.getRequestMethod().equals("GET") ? 404 : status, body);
     }
 
     @Test
     void itAsksFirstAndSendsKeyAndSecret() throws Exception {
-        answerPosts(201, RECEIPT);
+        respondToPosts(201, RECEIPT);
         assertThat(deliver()).isEmpty();
         assertThat(requests)
                 .containsExactly(
@@ -100,22 +100,22 @@ class HttpFinanceLinkTest {
         "500,ERROR_STATUS"
     })
     void otherStatusesNeitherDeliverNorRefuse(int status, Kind kind) {
-        answerPosts(status, RECEIPT);
+        respondToPosts(status, RECEIPT);
         assertFault(kind, this::deliver);
         assertThat(requests).hasSize(2);
     }
 
     @ParameterizedTest
     @CsvSource({"200,<html>Sign in</html>", "200,{\"key\":\"another\"}", "422,{}"})
-    void anAnswerWithoutTheKeyCountsForNothing(int status, String body) {
-        answerPosts(status, body);
+    void aResponseWithoutTheKeyIsAFailure(int status, String body) {
+        respondToPosts(status, body);
         assertFault(Kind.BAD_ANSWER, this::deliver);
-        script = exchange -> answer(exchange, 200, body);
+        script = exchange -> respond(exchange, 200, body);
         assertFault(Kind.BAD_ANSWER, this::deliver);
     }
 
     @Test
-    void anAnswerWithoutEndIsCutOff() {
+    void anUnboundedResponseIsCutOff() {
         script = exchange -> {
             exchange.sendResponseHeaders(200, 0);
             while (true) {
@@ -126,7 +126,7 @@ class HttpFinanceLinkTest {
     }
 
     @Test
-    void anAnswerThatStallsBeforeOrAfterItsHeadersTimesOut() {
+    void aResponseThatStallsBeforeOrAfterItsHeadersTimesOut() {
         HttpFinanceLink impatient = link(Duration.ofMillis(150));
         script = exchange -> {};
         assertFault(Kind.TOO_SLOW, impatient::reports);
@@ -138,8 +138,8 @@ class HttpFinanceLinkTest {
     }
 
     @Test
-    void theSecretIsNeverQuoted() throws LinkFault {
-        answerPosts(422, RECEIPT.replace("}", ",\"reason\":\"you sent " + SECRET + "\"}"));
+    void theSecretIsNeverQuoted() throws FinanceLinkException {
+        respondToPosts(422, RECEIPT.replace("}", ",\"reason\":\"you sent " + SECRET + "\"}"));
         assertThat(deliver()).contains("");
         secret = SECRET + "\r\nInjected: header";
         assertFault(Kind.NO_SECRET, this::deliver);
@@ -147,12 +147,12 @@ class HttpFinanceLinkTest {
     }
 
     @Test
-    void oneBadReportDoesNotHideTheOthers() throws LinkFault {
+    void oneBadReportDoesNotHideTheOthers() throws FinanceLinkException {
         String listed = "{'reports':[7,{'id':'a'},{'id':'b','kind':'booked','reference':'F-1'}]}";
-        script = exchange -> answer(exchange, 200, listed.replace('\'', '"'));
+        script = exchange -> respond(exchange, 200, listed.replace('\'', '"'));
         HttpFinanceLink link = link(Duration.ofMinutes(1));
         assertThat(link.reports()).containsExactly(new Garbled("a"), new Booked("b", "F-1"));
-        script = exchange -> answer(exchange, 200, "[]");
+        script = exchange -> respond(exchange, 200, "[]");
         assertFault(Kind.BAD_ANSWER, link::reports);
     }
 }

@@ -77,13 +77,13 @@ class LinkSettingsTest implements Values {
     void aSecretIsNotSentWhileItsFileIsAbsentOrOpenToEveryUser() throws Exception {
         given.putAll(Map.of("books.url", "http://127.0.0.1:1", "books.secret-file", "secret"));
         FinanceLink link = LinkSettings.read(this).orElseThrow();
-        assertFault(LinkFault.Kind.NO_SECRET, link::reports);
+        assertFault(FinanceLinkException.Kind.NO_SECRET, link::reports);
 
         Path file = Files.writeString(directory.resolve("secret"), "sixteen-characters\n");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
-        assertFault(LinkFault.Kind.NO_SECRET, link::reports);
+        assertFault(FinanceLinkException.Kind.NO_SECRET, link::reports);
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("r--r-----"));
-        assertFault(LinkFault.Kind.UNREACHABLE, link::reports);
+        assertFault(FinanceLinkException.Kind.UNREACHABLE, link::reports);
     }
 
     @Test
@@ -96,7 +96,7 @@ class LinkSettingsTest implements Values {
             given.putAll(Map.of("books.url", "https://127.0.0.1:" + port, "books.certificate-file", "right.pem"));
             assertThat(LinkSettings.read(this).orElseThrow().reports()).isEmpty();
             given.put("books.certificate-file", "wrong.pem");
-            assertFault(LinkFault.Kind.UNTRUSTED, LinkSettings.read(this).orElseThrow()::reports);
+            assertFault(FinanceLinkException.Kind.UNTRUSTED, LinkSettings.read(this).orElseThrow()::reports);
             given.put("books.certificate-file", "absent.pem");
             assertThatThrownBy(() -> LinkSettings.read(this)).hasMessageStartingWith("books.certificate-file");
         } finally {

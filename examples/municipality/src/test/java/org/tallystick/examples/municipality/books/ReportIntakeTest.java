@@ -16,11 +16,11 @@ import org.tallystick.examples.municipality.books.FinanceReport.Garbled;
 import org.tallystick.examples.municipality.books.FinanceReport.Paid;
 import org.tallystick.examples.municipality.books.FinanceReport.Refused;
 import org.tallystick.examples.municipality.books.SettlementOperations.PrepareUndo;
-import org.tallystick.examples.municipality.demo.MadeUpBank;
-import org.tallystick.examples.municipality.demo.MadeUpBank.Style;
+import org.tallystick.examples.municipality.demo.FakeBank;
+import org.tallystick.examples.municipality.demo.FakeBank.Style;
 import org.tallystick.model.Amount;
 
-class ReportIntakeTest extends BooksOnBench {
+class ReportIntakeTest extends HarnessBooks {
     private static final String NUMBER = "rivierstad:2027-00001";
 
     private InvoiceId bought;
@@ -28,13 +28,13 @@ class ReportIntakeTest extends BooksOnBench {
 
     @BeforeEach
     void buy() {
-        found(Map.of());
+        createRegion(Map.of());
         bought = purchase(10);
         reference = referenceOf(town, 1);
     }
 
     private List<String> take(FinanceReport... reports) {
-        return ReportIntake.take(booksOf(town), List.of(reports), town.clerk()).stream()
+        return ReportIntake.process(booksOf(town), List.of(reports), town.clerk()).stream()
                 .map(Answer::result)
                 .map(Enum::name)
                 .toList();
@@ -66,7 +66,7 @@ class ReportIntakeTest extends BooksOnBench {
 
     @Test
     void aPaymentThatTheBankAndTheSystemBothTellOfCountsOnce() {
-        MadeUpBank bank = new MadeUpBank(ibanOf(town), MadeUpBank.OPENING_CENTS);
+        FakeBank bank = new FakeBank(ibanOf(town), FakeBank.OPENING_CENTS);
         String bankReference = bank.transferToTown(ibanOf(neighbour), -HOUR, reference, DAY);
         upload(town, bank.statement(Style.USUAL));
         assertThat(take(new Paid("a", reference, -HOUR, DAY, bankReference))).containsExactly("DUPLICATE");
@@ -85,24 +85,24 @@ class ReportIntakeTest extends BooksOnBench {
     /** A second region with the same genesis stands for the blocks that a recovery has dropped. */
     @Test
     void thePaymentOfALostSettlementDoesNotPayTheOneThatTakesItsNumber() {
-        BooksOnBench lost = new BooksOnBench() {};
-        lost.found(Map.of());
+        HarnessBooks lost = new HarnessBooks() {};
+        lost.createRegion(Map.of());
         assertThat(booksOf(lost.town).references()).isEqualTo(booksOf(town).references());
         lost.purchase(4);
         lost.town.carryOut(payAll());
-        byte[] statement = MadeUpBank.answer(fetch(lost.town, 1));
+        byte[] statement = FakeBank.statementFor(fetch(lost.town, 1));
         town.carryOut(payAll());
 
         assertThat(upload(town, statement)).containsExactly(ReportOutcome.UNKNOWN_NUMBER);
         assertThat(take(new Paid("a", referenceOf(lost.town), -4 * HOUR, DAY, "")))
                 .containsExactly("UNKNOWN_NUMBER");
-        assertThat(upload(town, MadeUpBank.answer(fetch(town, 1)))).containsExactly(ReportOutcome.NOTED);
+        assertThat(upload(town, FakeBank.statementFor(fetch(town, 1)))).containsExactly(ReportOutcome.NOTED);
     }
 
     @Test
     void noReportOfALostInvoiceIsNotedOnTheOneThatTakesItsNumber() {
-        BooksOnBench lost = new BooksOnBench() {};
-        lost.found(Map.of());
+        HarnessBooks lost = new HarnessBooks() {};
+        lost.createRegion(Map.of());
         assertThat(lost.purchase(4)).isEqualTo(bought);
         String old = referenceOf(lost.town, 1);
 
@@ -124,7 +124,7 @@ class ReportIntakeTest extends BooksOnBench {
 
     @Test
     void aStatementIsTakenThoughTheSystemReportsItsPaymentMeanwhile() {
-        MadeUpBank bank = new MadeUpBank(ibanOf(town), MadeUpBank.OPENING_CENTS);
+        FakeBank bank = new FakeBank(ibanOf(town), FakeBank.OPENING_CENTS);
         region.race().atEveryStep(race -> {
             Paid report = new Paid("a", reference, -1, DAY, bank.transferToTown(ibanOf(neighbour), -1, reference, DAY));
             byte[] statement = bank.statement(Style.USUAL);

@@ -15,9 +15,9 @@ final class SampleParcels {
     private SampleParcels() {}
 
     /** Its lines are in the year 2000 + number. */
-    static Parcel numbered(long number) {
+    static OutgoingEntry numbered(long number) {
         Map<String, Object> line = Map.of("purpose", "COSTS", "year", 2000 + number, "debit", 5, "credit", 5);
-        return new Parcel(
+        return new OutgoingEntry(
                 key(number),
                 new SampleEntry(key(number), "F-" + number, List.of(line)),
                 Map.of("invoice.xml", Bytes.utf8("<Invoice>" + number + "</Invoice>")));
@@ -27,10 +27,10 @@ final class SampleParcels {
         return "k-" + (1_000 + number);
     }
 
-    static void assertFault(LinkFault.Kind kind, ThrowingCallable call) {
+    static void assertFault(FinanceLinkException.Kind kind, ThrowingCallable call) {
         assertThatThrownBy(call)
                 .hasNoCause()
                 .isInstanceOfSatisfying(
-                        LinkFault.class, fault -> assertThat(fault.kind()).isEqualTo(kind));
+                        FinanceLinkException.class, fault -> assertThat(fault.kind()).isEqualTo(kind));
     }
 }

@@ -23,22 +23,22 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.tallystick.application.bank.BankStatement;
 import org.tallystick.contracts.agreement.WorkRecords.InvoiceId;
-import org.tallystick.examples.municipality.agreements.BenchTerms;
+import org.tallystick.examples.municipality.agreements.HarnessTerms;
 import org.tallystick.examples.municipality.books.SettlementOperations.CloseDiscrepancy;
 import org.tallystick.examples.municipality.books.SettlementOperations.MatchedTransfer;
 import org.tallystick.examples.municipality.books.SettlementOperations.SignNetting;
 import org.tallystick.examples.municipality.books.SettlementOperations.StatementResult;
-import org.tallystick.examples.municipality.demo.MadeUpBank;
-import org.tallystick.examples.municipality.demo.MadeUpBank.Style;
-import org.tallystick.examples.municipality.invoices.BenchDeal;
+import org.tallystick.examples.municipality.demo.FakeBank;
+import org.tallystick.examples.municipality.demo.FakeBank.Style;
+import org.tallystick.examples.municipality.invoices.HarnessDeal;
 
-class StatementIntakeTest extends BooksOnBench {
-    private MadeUpBank bank;
+class StatementIntakeTest extends HarnessBooks {
+    private FakeBank bank;
 
     @BeforeEach
-    void foundWithABank() {
-        found(Map.of());
-        bank = new MadeUpBank(ibanOf(town), MadeUpBank.OPENING_CENTS);
+    void setUpWithABank() {
+        createRegion(Map.of());
+        bank = new FakeBank(ibanOf(town), FakeBank.OPENING_CENTS);
     }
 
     /** Negative cents go to the neighbour. */
@@ -95,7 +95,7 @@ class StatementIntakeTest extends BooksOnBench {
     void theAccountAndTheDirectionTellEqualNumbersApart() {
         InvoiceId bought = purchase(3);
         InvoiceId sold = sale(3);
-        BenchDeal other = deal(town, BenchTerms.member(region, "duinoord"));
+        HarnessDeal other = deal(town, HarnessTerms.member(region, "duinoord"));
         InvoiceId ofOther = other.billed(other.hours(1, 3));
         bank.transferToTown(NEW_IBAN, -3 * HOUR, "2027-00001", DAY);
         transfer(-3 * HOUR, "2027-00001");
@@ -133,8 +133,8 @@ class StatementIntakeTest extends BooksOnBench {
     /** A second region with the same genesis stands for the blocks that a recovery has dropped. */
     @Test
     void thePaymentOfALostInvoiceDoesNotPayTheOneThatTakesItsNumber() {
-        BooksOnBench lost = new BooksOnBench() {};
-        lost.found(Map.of());
+        HarnessBooks lost = new HarnessBooks() {};
+        lost.createRegion(Map.of());
         InvoiceId sold = sale(10);
         assertThat(lost.sale(4)).isEqualTo(sold);
         transfer(4 * HOUR, "2027-00001 " + referenceOf(lost.town, 1));
@@ -196,7 +196,7 @@ class StatementIntakeTest extends BooksOnBench {
     }
 
     @Test
-    void aStrangersCentDoesNotKeepAnInvoiceFromBeingPaid() {
+    void aCentFromAThirdPartyDoesNotBlockPayment() {
         InvoiceId sold = sale(10);
         bank.transferToTown(NEW_IBAN, 1, "2027-00001", DAY);
         assertThat(uploadStatement()).containsExactly(ReportOutcome.PART_OF_STRANGER);

@@ -19,37 +19,37 @@ import org.tallystick.application.Orders.Draft;
 import org.tallystick.application.bank.PaymentFile.PainVersion;
 import org.tallystick.contracts.agreement.TermsRecords.Particulars;
 import org.tallystick.contracts.agreement.TermsRecords.PublishParticulars;
-import org.tallystick.examples.municipality.BenchOrganisation;
-import org.tallystick.examples.municipality.agreements.BenchTerms;
+import org.tallystick.examples.municipality.HarnessOrganisation;
+import org.tallystick.examples.municipality.agreements.HarnessTerms;
 import org.tallystick.examples.municipality.books.SettlementOperations.FetchTransferFile;
 import org.tallystick.examples.municipality.books.SettlementOperations.PrepareUndo;
 import org.tallystick.examples.municipality.books.SettlementOperations.SettlementStage;
 import org.tallystick.examples.municipality.books.SettlementOperations.SettlementView;
 import org.tallystick.examples.municipality.demo.BooksDesk;
-import org.tallystick.examples.municipality.demo.MadeUpBank;
-import org.tallystick.examples.municipality.demo.MadeUpBank.Style;
+import org.tallystick.examples.municipality.demo.FakeBank;
+import org.tallystick.examples.municipality.demo.FakeBank.Style;
 import org.tallystick.examples.municipality.demo.TermsDesk;
-import org.tallystick.examples.municipality.invoices.BenchDeal;
+import org.tallystick.examples.municipality.invoices.HarnessDeal;
 import org.tallystick.examples.municipality.parties.PartiesPart.ChangeParticulars;
 
-class TransferFilesTest extends BooksOnBench {
+class TransferFilesTest extends HarnessBooks {
     private static final FetchTransferFile AGAIN = new FetchTransferFile(1, PainVersion.V09, true);
 
     /** Its length and check digits are right, but a Dutch bank has four letters. */
     private static final String DIGITS_AS_BANK = "NL5312340417164300";
 
-    private MadeUpBank bank;
+    private FakeBank bank;
 
     @BeforeEach
     void orderAPayment() {
-        found(Map.of());
-        bank = new MadeUpBank(ibanOf(town), MadeUpBank.OPENING_CENTS);
+        createRegion(Map.of());
+        bank = new FakeBank(ibanOf(town), FakeBank.OPENING_CENTS);
         purchase(10);
     }
 
-    private BenchOrganisation secondSupplier() {
-        BenchOrganisation third = BenchTerms.member(region, "duinoord");
-        BenchDeal deal = deal(town, third);
+    private HarnessOrganisation secondSupplier() {
+        HarnessOrganisation third = HarnessTerms.member(region, "duinoord");
+        HarnessDeal deal = deal(town, third);
         region.advance(Duration.ofDays(1));
         deal.billed(deal.hours(1, 2));
         return third;
@@ -57,13 +57,13 @@ class TransferFilesTest extends BooksOnBench {
 
     @Test
     void oneOrderMakesOneValidFile() throws Exception {
-        BenchOrganisation third = secondSupplier();
+        HarnessOrganisation third = secondSupplier();
         town.carryOut(payAll());
         byte[] file = fetch(town, 2);
         bank.submit(file);
         assertThat(bank.balanceOf(ibanOf(neighbour))).isEqualTo(10 * HOUR);
         assertThat(bank.balanceOf(ibanOf(third))).isEqualTo(2 * HOUR);
-        assertThat(upload(town, bank.statement(new Style(2, MadeUpBank.Layout.BATCH_ONLY))))
+        assertThat(upload(town, bank.statement(new Style(2, FakeBank.Layout.BATCH_ONLY))))
                 .containsExactly(ReportOutcome.NOTED);
         assertThat(sheet(town).settlements()).map(SettlementView::stage).containsOnly(SettlementStage.PAID);
 
@@ -82,13 +82,13 @@ class TransferFilesTest extends BooksOnBench {
         region.advance(Duration.ofDays(9));
         town.refuses("FileFetchedBefore", town.budgetHolder(0), fetching(1));
         assertThat(BooksDesk.bytesOf(town.call(town.manager(), AGAIN))).isEqualTo(file);
-        upload(town, MadeUpBank.answer(file));
+        upload(town, FakeBank.statementFor(file));
         town.refuses("FileOutdated", town.manager(), AGAIN);
     }
 
     @Test
     void aTransferWhoseAccountHasChangedIsLeftOutUntilItIsOrderedAgain() {
-        BenchOrganisation third = secondSupplier();
+        HarnessOrganisation third = secondSupplier();
         town.carryOut(payAll());
         String oldAccount = ibanOf(third);
         changeAccount(third);
@@ -129,14 +129,14 @@ class TransferFilesTest extends BooksOnBench {
         town.carryOut(payAll());
         byte[] old = fetch(town, 1);
         town.carryOut(new PrepareUndo(referenceOf(town)));
-        assertThat(upload(town, MadeUpBank.answer(old))).containsExactly(ReportOutcome.OLD_FILE);
+        assertThat(upload(town, FakeBank.statementFor(old))).containsExactly(ReportOutcome.OLD_FILE);
         town.refuses("FileOutdated", town.manager(), fetching(1));
     }
 
     @Test
     void whatThePayeeHasReceivedIsNeitherFetchedNorOrderedAgain() {
         town.carryOut(payAll());
-        MadeUpBank theirs = new MadeUpBank(ibanOf(neighbour), 0);
+        FakeBank theirs = new FakeBank(ibanOf(neighbour), 0);
         theirs.transferToTown(ibanOf(town), 10 * HOUR, referenceOf(town), DAY);
         assertThat(upload(neighbour, theirs.statement(Style.USUAL))).containsExactly(ReportOutcome.NOTED);
         town.refuses("FileOutdated", town.manager(), fetching(1));
@@ -147,7 +147,7 @@ class TransferFilesTest extends BooksOnBench {
     void aFileThatWasAlteredShowsInTheStatement() {
         town.carryOut(payAll());
         String altered = new String(fetch(town, 1), StandardCharsets.UTF_8).replace(ibanOf(neighbour), NEW_IBAN);
-        upload(town, MadeUpBank.answer(altered.getBytes(StandardCharsets.UTF_8)));
+        upload(town, FakeBank.statementFor(altered.getBytes(StandardCharsets.UTF_8)));
         assertThat(discrepancies(town)).containsExactly(ReportOutcome.WRONG_ACCOUNT);
         assertThat(stage(town)).isEqualTo(SettlementStage.SENT);
     }
@@ -160,14 +160,14 @@ class TransferFilesTest extends BooksOnBench {
         String altered = new String(fetch(town, 1), StandardCharsets.UTF_8)
                 .replace(ibanOf(neighbour), NEW_IBAN)
                 .replace(referenceOf(town) + "-2<", referenceOf(town) + "-" + claimedAttempt + "<");
-        upload(town, MadeUpBank.answer(altered.getBytes(StandardCharsets.UTF_8)));
+        upload(town, FakeBank.statementFor(altered.getBytes(StandardCharsets.UTF_8)));
         assertThat(discrepancies(town)).containsExactly(ReportOutcome.WRONG_ACCOUNT);
         assertThat(stage(town)).isEqualTo(SettlementStage.SENT);
     }
 
     @Test
     void anAccountThatNoBankTakesHoldsUpNoOtherPayee() {
-        BenchOrganisation third = secondSupplier();
+        HarnessOrganisation third = secondSupplier();
         Particulars old = TermsDesk.particulars("Gemeente duinoord");
         Particulars next = new Particulars(
                 old.name(),

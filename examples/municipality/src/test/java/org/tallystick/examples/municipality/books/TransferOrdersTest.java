@@ -17,9 +17,9 @@ import org.tallystick.contracts.agreement.TermsRecords.Party;
 import org.tallystick.contracts.agreement.WorkRecords.InvoiceId;
 import org.tallystick.contracts.agreement.WorkRecords.WorkDecision;
 import org.tallystick.contracts.agreement.WorkRecords.WorkEntry;
-import org.tallystick.examples.municipality.BenchOrganisation;
+import org.tallystick.examples.municipality.HarnessOrganisation;
 import org.tallystick.examples.municipality.agreements.AgreementOperations.OfferedTerms;
-import org.tallystick.examples.municipality.agreements.BenchTerms;
+import org.tallystick.examples.municipality.agreements.HarnessTerms;
 import org.tallystick.examples.municipality.books.SettlementOperations.DropNetting;
 import org.tallystick.examples.municipality.books.SettlementOperations.PrepareNetting;
 import org.tallystick.examples.municipality.books.SettlementOperations.PreparePayments;
@@ -27,19 +27,19 @@ import org.tallystick.examples.municipality.books.SettlementOperations.PrepareUn
 import org.tallystick.examples.municipality.books.SettlementOperations.SettlementStage;
 import org.tallystick.examples.municipality.books.SettlementOperations.ShowSettlement;
 import org.tallystick.examples.municipality.books.SettlementOperations.SignNetting;
-import org.tallystick.examples.municipality.demo.MadeUpBank;
-import org.tallystick.examples.municipality.demo.MadeUpBank.Style;
+import org.tallystick.examples.municipality.demo.FakeBank;
+import org.tallystick.examples.municipality.demo.FakeBank.Style;
 import org.tallystick.examples.municipality.demo.SupplierDesk;
-import org.tallystick.examples.municipality.invoices.BenchDeal;
-import org.tallystick.examples.municipality.suppliers.BenchSupplier;
+import org.tallystick.examples.municipality.invoices.HarnessDeal;
+import org.tallystick.examples.municipality.suppliers.HarnessSupplier;
 import org.tallystick.examples.municipality.suppliers.SupplierOperations.ReinstateOutsider;
 import org.tallystick.examples.municipality.suppliers.SupplierOperations.SuspendOutsider;
 import org.tallystick.model.Amount;
 
-class TransferOrdersTest extends BooksOnBench {
+class TransferOrdersTest extends HarnessBooks {
     @BeforeEach
-    void foundWithoutALink() {
-        found(Map.of());
+    void setUpWithoutALink() {
+        createRegion(Map.of());
     }
 
     @Test
@@ -60,7 +60,7 @@ class TransferOrdersTest extends BooksOnBench {
         neighbour.refuses("NothingToTransfer", neighbour.manager(), fetching(1));
         assertThat(BooksBacklog.of(town.organisation())).isEqualTo(new BooksBacklog(1, 5 * HOUR, 0));
 
-        MadeUpBank bank = new MadeUpBank(ibanOf(town), MadeUpBank.OPENING_CENTS);
+        FakeBank bank = new FakeBank(ibanOf(town), FakeBank.OPENING_CENTS);
         bank.submit(fetch(town, 1));
         assertThat(bank.balanceOf(ibanOf(neighbour))).isEqualTo(5 * HOUR);
         assertThat(upload(town, bank.statement(Style.USUAL))).containsExactly(ReportOutcome.NOTED);
@@ -123,7 +123,7 @@ class TransferOrdersTest extends BooksOnBench {
         town.refuses("NothingToPay", town.budgetHolder(0), payAll());
         purchase(5);
         assertThat(sheet(town).parties().get(0).payment()).contains(-2 * HOUR);
-        MadeUpBank theirs = new MadeUpBank(ibanOf(neighbour), 0);
+        FakeBank theirs = new FakeBank(ibanOf(neighbour), 0);
         theirs.transferToTown(ibanOf(town), 10 * HOUR, referenceOf(town), DAY);
         upload(neighbour, theirs.statement(Style.USUAL));
         neighbour.carryOut(payAll());
@@ -148,7 +148,7 @@ class TransferOrdersTest extends BooksOnBench {
     void othersSeeNothingOfASettlement() {
         purchase(10);
         town.carryOut(payAll());
-        BenchOrganisation third = region.organisation("duinoord");
+        HarnessOrganisation third = region.organisation("duinoord");
         third.refuses("NotFound", third.manager(), new ShowSettlement(1));
         third.refuses("NotFound", third.budgetHolder(0), new PrepareUndo(referenceOf(town)));
         assertThat(town.call(town.manager(), new ShowSettlement(1)).account()).isEqualTo(ibanOf(neighbour));
@@ -156,13 +156,13 @@ class TransferOrdersTest extends BooksOnBench {
 
     @Test
     void anOutsideSupplierIsPaidUnlessItIsSuspended() {
-        BenchSupplier painter =
-                BenchSupplier.registered(region, town, "Schilder Kwast").admitted();
-        OfferedTerms offer = BenchTerms.between(town.organisation().party(), painter.party())
-                .rate("Schilder", BenchDeal.HOUR)
+        HarnessSupplier painter =
+                HarnessSupplier.registered(region, town, "Schilder Kwast").admitted();
+        OfferedTerms offer = HarnessTerms.between(town.organisation().party(), painter.party())
+                .rate("Schilder", HarnessDeal.HOUR)
                 .build();
-        BenchTerms.signAsSupplier(region, town, painter.key(), BenchTerms.agree(offer, town));
-        BenchDeal deal = new BenchDeal(region, town, town, offer);
+        HarnessTerms.signAsSupplier(region, town, painter.key(), HarnessTerms.agree(offer, town));
+        HarnessDeal deal = new HarnessDeal(region, town, town, offer);
         WorkEntry work = deal.hours(1, 2);
         deal.prepare(painter.key(), work);
         deal.decide(town, WorkDecision.ACCEPT, work);
@@ -176,7 +176,7 @@ class TransferOrdersTest extends BooksOnBench {
                 new PreparePayments(List.of(painter.party()), Optional.empty()));
         town.carryOut(new ReinstateOutsider(painter.party()));
         town.carryOut(payAll());
-        MadeUpBank bank = new MadeUpBank(ibanOf(town), MadeUpBank.OPENING_CENTS);
+        FakeBank bank = new FakeBank(ibanOf(town), FakeBank.OPENING_CENTS);
         bank.submit(fetch(town, 1));
         assertThat(bank.balanceOf(SupplierDesk.particulars("Schilder Kwast").iban()))
                 .isEqualTo(2 * HOUR);
@@ -192,7 +192,7 @@ class TransferOrdersTest extends BooksOnBench {
         credit(bought, 9);
         neighbour.refuses("NothingToPay", neighbour.budgetHolder(0), payAll());
 
-        MadeUpBank theirs = new MadeUpBank(ibanOf(neighbour), 0);
+        FakeBank theirs = new FakeBank(ibanOf(neighbour), 0);
         theirs.transferToTown(ibanOf(town), 10 * HOUR, referenceOf(town), DAY);
         upload(neighbour, theirs.statement(Style.USUAL));
         assertThat(sheet(neighbour).parties().get(0).payment()).contains(-9 * HOUR);

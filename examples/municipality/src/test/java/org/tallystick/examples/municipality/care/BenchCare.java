@@ -18,10 +18,10 @@ import org.tallystick.contracts.agreement.WorkRecords.WorkList;
 import org.tallystick.contracts.agreement.WorkRecords.WorkOf;
 import org.tallystick.contracts.agreement.WorkRecords.WorkRow;
 import org.tallystick.contracts.agreement.WorkRecords.WorkVerdict;
-import org.tallystick.examples.municipality.BenchOrganisation;
-import org.tallystick.examples.municipality.BenchRegion;
+import org.tallystick.examples.municipality.HarnessOrganisation;
+import org.tallystick.examples.municipality.HarnessRegion;
 import org.tallystick.examples.municipality.agreements.AgreementOperations.OfferedTerms;
-import org.tallystick.examples.municipality.agreements.BenchTerms;
+import org.tallystick.examples.municipality.agreements.HarnessTerms;
 import org.tallystick.examples.municipality.care.CareBilling.CareProposal;
 import org.tallystick.examples.municipality.care.CareBilling.CareToBill;
 import org.tallystick.examples.municipality.care.CareBilling.PrepareCareBill;
@@ -48,14 +48,14 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
-/** A care organisation with an agreement, its staff and its mothers, on a bench. Children are born on the bench's first day. */
-final class BenchCare {
+/** A care organisation with an agreement, staff and mothers in the test harness. Children are born on the harness's first day. */
+final class HarnessCare {
     static final long CENTS_A_QUARTER = 1_500;
-    static final LocalDate BORN = MadeUpCases.BORN;
+    static final LocalDate BORN = SyntheticCases.BORN;
 
-    final BenchRegion region;
-    final BenchOrganisation insurer;
-    final BenchOrganisation home;
+    final HarnessRegion region;
+    final HarnessOrganisation insurer;
+    final HarnessOrganisation home;
     final AccountId office;
     final AccountId carer;
     final AccountId colleague;
@@ -63,24 +63,24 @@ final class BenchCare {
     final OfferedTerms terms;
 
     /** A case with the keys of its letter and its phone. */
-    record BenchCase(Hash id, Hash onLedger, AccountId letter, AccountId phone) {}
+    record HarnessCase(Hash id, Hash onLedger, AccountId letter, AccountId phone) {}
 
     /** On the morning after the care week. */
-    BenchCare() {
-        this(new BenchRegion(), "wieg");
+    HarnessCare() {
+        this(new HarnessRegion(), "wieg");
         region.advanceTo(BORN.plusDays(7));
     }
 
-    BenchCare(BenchRegion region, String id) {
+    HarnessCare(HarnessRegion region, String id) {
         this.region = region;
-        this.insurer = BenchTerms.member(region, "insurer");
-        this.home = BenchTerms.member(region, id);
+        this.insurer = HarnessTerms.member(region, "insurer");
+        this.home = HarnessTerms.member(region, id);
         this.office = home.staff(CarePart.OFFICE, 0);
         this.carer = home.staff(CarePart.CARER, 0);
         this.colleague = home.staff(CarePart.CARER, 1);
         this.midwife = home.staff(CarePart.MIDWIFE, 0);
-        this.terms = BenchTerms.agree(
-                BenchTerms.between(insurer, home)
+        this.terms = HarnessTerms.agree(
+                HarnessTerms.between(insurer, home)
                         .rate("Kraamzorg", 4 * CENTS_A_QUARTER)
                         .care(3)
                         .build(),
@@ -101,23 +101,23 @@ final class BenchCare {
     }
 
     /** The mother has consented, and the birth is entered. */
-    BenchCase begin(int mother) {
+    HarnessCase begin(int mother) {
         AccountId letter = newKey();
-        BenchCase care = activate(home.call(office, opening(mother, letter)), letter);
+        HarnessCase care = activate(home.call(office, opening(mother, letter)), letter);
         change(carer, care, new AssessAgain(Feeding.BREAST.basic(), BORN));
         return care;
     }
 
-    BenchCase activate(CaseView opened, AccountId letter) {
-        BenchCase care = new BenchCase(opened.id(), opened.onLedger(), letter, newKey());
+    HarnessCase activate(CaseView opened, AccountId letter) {
+        HarnessCase care = new HarnessCase(opened.id(), opened.onLedger(), letter, newKey());
         home.call(letter, new UseCareLetter(care.phone()));
         home.call(care.phone(), signing(care, List.of()));
         return care;
     }
 
     /** A closed case with one accepted visit. */
-    BenchCase closed(int mother, int quarters) {
-        BenchCase care = begin(mother);
+    HarnessCase closed(int mother, int quarters) {
+        HarnessCase care = begin(mother);
         change(carer, care, visit(3, quarters));
         answer(care, true);
         change(office, care, new CloseCase());
@@ -126,31 +126,31 @@ final class BenchCare {
 
     static EnterVisit visit(int day, int quarters) {
         return new EnterVisit(
-                Secrets.random(), Optional.empty(), Optional.empty(), MadeUpCases.at(day, "08:00"), quarters);
+                Secrets.random(), Optional.empty(), Optional.empty(), SyntheticCases.at(day, "08:00"), quarters);
     }
 
     /** The office corrects the first visit, the mother accepts, and the office closes the case again. */
-    void correct(BenchCase care, int quarters) {
+    void correct(HarnessCase care, int quarters) {
         change(office, care, correction(care, quarters));
         answer(care, true);
         change(office, care, new CloseCase());
     }
 
-    EnterVisit correction(BenchCase care, int quarters) {
+    EnterVisit correction(HarnessCase care, int quarters) {
         VisitLine first = show(care).visits().get(0).line();
         return new EnterVisit(
                 Secrets.random(), Optional.of(first.id()), Optional.of(first.carer()), first.start(), quarters);
     }
 
-    CaseView change(AccountId staff, BenchCase care, CareStep... steps) {
+    CaseView change(AccountId staff, HarnessCase care, CareStep... steps) {
         return home.call(staff, new ChangeCare(care.id(), List.of(steps)));
     }
 
-    void refuses(String reason, AccountId staff, BenchCase care, CareStep step) {
+    void refuses(String reason, AccountId staff, HarnessCase care, CareStep step) {
         home.refuses(reason, staff, new ChangeCare(care.id(), List.of(step)));
     }
 
-    GiveExtraHours extra(AccountId signer, BenchCase care, int quarters) {
+    GiveExtraHours extra(AccountId signer, HarnessCase care, int quarters) {
         Hash salt = Secrets.random();
         CareKey word = new CareKey(home.id(), CareHashes.word(salt, care.onLedger(), quarters));
         return new GiveExtraHours(
@@ -160,31 +160,31 @@ final class BenchCare {
                 region.sign(signer, (number, end, by) -> new MidwifeWord(word, number, end, by)));
     }
 
-    CaseView show(BenchCase care) {
+    CaseView show(HarnessCase care) {
         return home.call(office, new ShowCareCase(care.id()));
     }
 
-    Billing billing(BenchCase care) {
+    Billing billing(HarnessCase care) {
         return show(care).office().orElseThrow().billing();
     }
 
-    CareCase kept(BenchCase care) {
+    CareCase kept(HarnessCase care) {
         return new CareCases(home.organisation().kit()).get(care.id()).now();
     }
 
-    MotherView phoneOf(BenchCase care) {
+    MotherView phoneOf(HarnessCase care) {
         return home.call(care.phone(), new MyCare());
     }
 
-    Signed<CareConsent> consent(BenchCase care, List<VisitAnswer> answers, String recipient) {
-        return region.bench().sign(care.phone(), MothersSignature.of(phoneOf(care), answers, recipient));
+    Signed<CareConsent> consent(HarnessCase care, List<VisitAnswer> answers, String recipient) {
+        return region.harness().sign(care.phone(), MothersSignature.of(phoneOf(care), answers, recipient));
     }
 
-    SignCareLog signing(BenchCase care, List<VisitAnswer> answers) {
+    SignCareLog signing(HarnessCase care, List<VisitAnswer> answers) {
         return new SignCareLog(answers, consent(care, answers, "insurer"));
     }
 
-    CaseView answer(BenchCase care, boolean isAccepted) {
+    CaseView answer(HarnessCase care, boolean isAccepted) {
         return home.call(care.phone(), signing(care, MothersSignature.toAll(phoneOf(care), isAccepted)))
                 .care();
     }
@@ -214,7 +214,7 @@ final class BenchCare {
         return work(work);
     }
 
-    Signed<WorkVerdict> verdict(BenchOrganisation side, WorkDecision decision, Hash work) {
+    Signed<WorkVerdict> verdict(HarnessOrganisation side, WorkDecision decision, Hash work) {
         Optional<Objection> objection = Optional.of(new Objection(DisputeGround.QUANTITY, Optional.empty()))
                 .filter(unused -> decision == WorkDecision.DISPUTE);
         Amount total = work(work).amount();
@@ -223,7 +223,7 @@ final class BenchCare {
                 (number, end, by) -> new WorkVerdict(decision, List.of(work), total, objection, number, end, by));
     }
 
-    void decide(BenchOrganisation side, WorkDecision decision, Hash work) {
+    void decide(HarnessOrganisation side, WorkDecision decision, Hash work) {
         side.call(side.manager(), new DecideStatements(verdict(side, decision, work), Optional.empty()));
     }
 

@@ -22,7 +22,7 @@ import org.tallystick.contracts.agreement.WorkRecords.WorkDecision;
 import org.tallystick.contracts.agreement.WorkRecords.WorkEntry;
 import org.tallystick.contracts.agreement.WorkRecords.WorkItem;
 import org.tallystick.contracts.agreement.WorkRecords.WorkState;
-import org.tallystick.examples.municipality.care.BenchCare.BenchCase;
+import org.tallystick.examples.municipality.care.HarnessCare.HarnessCase;
 import org.tallystick.examples.municipality.care.CareBill.CareLine;
 import org.tallystick.examples.municipality.care.CareBill.SaltedQuarters;
 import org.tallystick.examples.municipality.statements.LineFault;
@@ -30,9 +30,9 @@ import org.tallystick.model.Hash;
 
 /** The care organisation's node lies, and its staff sign along. The insurer's node finds out by itself. */
 class CareAuditTest {
-    private final BenchCare bench = new BenchCare();
-    private final List<BenchCase> cases = List.of(bench.closed(0, 40), bench.closed(1, 30), bench.closed(2, 20));
-    private final CareLine honest = CareLine.of(bench.kept(cases.get(0)), 0);
+    private final HarnessCare harness = new HarnessCare();
+    private final List<HarnessCase> cases = List.of(harness.closed(0, 40), harness.closed(1, 30), harness.closed(2, 20));
+    private final CareLine honest = CareLine.of(harness.kept(cases.get(0)), 0);
 
     private CareLine line(
             int indicated, int takenOff, List<SaltedQuarters> extras, List<SaltedQuarters> notices, int quarters) {
@@ -40,7 +40,7 @@ class CareAuditTest {
     }
 
     private CareBill billWith(CareLine first) {
-        Stream<CareLine> others = cases.stream().skip(1).map(care -> CareLine.of(bench.kept(care), 0));
+        Stream<CareLine> others = cases.stream().skip(1).map(care -> CareLine.of(harness.kept(care), 0));
         return new CareBill(
                 Secrets.random(),
                 "wieg",
@@ -50,7 +50,7 @@ class CareAuditTest {
     /** What the insurer's node finds when the statement is about one bill and the dossier has another. It disputes each fault. */
     private Optional<LineFault> faultOf(CareBill stated, List<WorkItem> items, CareBill filed) {
         WorkEntry entry = new WorkEntry(
-                bench.terms.agreement(),
+                harness.terms.agreement(),
                 1,
                 YearMonth.of(2027, 3),
                 Secrets.random(),
@@ -60,17 +60,17 @@ class CareAuditTest {
                 Optional.empty(),
                 stated.cases());
         List<Signed<CareConsent>> consents = cases.stream()
-                .map(care -> bench.kept(care).keys().consent().orElseThrow())
+                .map(care -> harness.kept(care).keys().consent().orElseThrow())
                 .toList();
-        Clerk liar = bench.home.clerk();
-        liar.file(
+        Clerk attacker = harness.home.clerk();
+        attacker.file(
                 Edit.create(entry.dossier(), filed).sharedWith("insurer"),
                 new FileConsents(consents),
-                new PrepareWork(bench.listOf(entry)));
-        liar.call(new DecideWork(bench.verdict(bench.home, WorkDecision.APPROVE, entry.id())));
-        Optional<LineFault> fault = new CareLines(bench.insurer.organisation()).faultOf(bench.work(entry.id()));
-        bench.region.settle();
-        assertThat(bench.work(entry.id()).state())
+                new PrepareWork(harness.listOf(entry)));
+        attacker.call(new DecideWork(harness.verdict(harness.home, WorkDecision.APPROVE, entry.id())));
+        Optional<LineFault> fault = new CareLines(harness.insurer.organisation()).faultOf(harness.work(entry.id()));
+        harness.region.settle();
+        assertThat(harness.work(entry.id()).state())
                 .isEqualTo(fault.isPresent() ? WorkState.DISPUTED : WorkState.ACKNOWLEDGED);
         return fault;
     }
@@ -104,10 +104,10 @@ class CareAuditTest {
         CareLine silent = line(196, 0, List.of(), List.of(notice), 48);
         assertThat(faultOf(silent)).contains(LineFault.CARE_NOT_ACCEPTED);
         Hash hash = CareHashes.notice(notice.salt(), honest.careCase(), 8);
-        bench.home.clerk().call(new FileNotice(new CareKey("wieg", hash)));
-        bench.region.advance(Duration.ofDays(6));
+        harness.home.clerk().call(new FileNotice(new CareKey("wieg", hash)));
+        harness.region.advance(Duration.ofDays(6));
         assertThat(faultOf(silent)).contains(LineFault.CARE_NOT_ACCEPTED);
-        bench.region.advance(Duration.ofDays(1));
+        harness.region.advance(Duration.ofDays(1));
         assertThat(faultOf(line(196, 0, List.of(), List.of(notice, notice), 56)))
                 .contains(LineFault.MALFORMED);
         assertThat(faultOf(silent)).isEmpty();
@@ -118,8 +118,8 @@ class CareAuditTest {
         assertThat(faultOf(line(96, 60, List.of(), List.of(), 40))).contains(LineFault.CARE_ABOVE_INDICATION);
         assertThat(faultOf(line(60, 0, List.of(), List.of(), 40))).contains(LineFault.CARE_ABOVE_INDICATION);
         assertThat(faultOf(line(96, -60, List.of(), List.of(), 40))).contains(LineFault.MALFORMED);
-        List<SaltedQuarters> madeUp = List.of(new SaltedQuarters(Secrets.random(), 8));
-        assertThat(faultOf(line(96, 60, madeUp, List.of(), 40))).contains(LineFault.CARE_WITHOUT_MIDWIFE);
+        List<SaltedQuarters> forged = List.of(new SaltedQuarters(Secrets.random(), 8));
+        assertThat(faultOf(line(96, 60, forged, List.of(), 40))).contains(LineFault.CARE_WITHOUT_MIDWIFE);
     }
 
     @Test

@@ -16,8 +16,8 @@ import org.tallystick.contracts.agreement.WorkRecords.WorkDecision;
 import org.tallystick.contracts.agreement.WorkRecords.WorkRow;
 import org.tallystick.contracts.agreement.WorkRecords.WorkState;
 import org.tallystick.examples.municipality.RefusingClerk;
-import org.tallystick.examples.municipality.agreements.BenchTerms;
-import org.tallystick.examples.municipality.care.BenchCare.BenchCase;
+import org.tallystick.examples.municipality.agreements.HarnessTerms;
+import org.tallystick.examples.municipality.care.HarnessCare.HarnessCase;
 import org.tallystick.examples.municipality.care.CareBilling.CareToBill;
 import org.tallystick.examples.municipality.care.CareBilling.PrepareCareBill;
 import org.tallystick.examples.municipality.care.CareBilling.ReceivedCare;
@@ -35,60 +35,60 @@ import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
 class CareBillingTest {
-    private final BenchCare bench = new BenchCare();
-    private final BenchCase first = bench.closed(0, 20);
-    private final BenchCase second = bench.closed(1, 30);
+    private final HarnessCare harness = new HarnessCare();
+    private final HarnessCase first = harness.closed(0, 20);
+    private final HarnessCase second = harness.closed(1, 30);
 
     private static Amount quarters(int count) {
-        return Amount.of(count * BenchCare.CENTS_A_QUARTER);
+        return Amount.of(count * HarnessCare.CENTS_A_QUARTER);
     }
 
     private CareBilling billingOfHome() {
-        Kit kit = bench.home.organisation().kit();
+        Kit kit = harness.home.organisation().kit();
         return new CareBilling(kit, new CareCases(kit), new CareParties(kit), new BilledCare(kit));
     }
 
     private void closeThree(int from) {
-        IntStream.range(from, from + 3).forEach(mother -> bench.closed(mother, 10));
+        IntStream.range(from, from + 3).forEach(mother -> harness.closed(mother, 10));
     }
 
     @Test
     void closedCasesWaitUntilTheyAreEnoughAndThenBecomeOneInvoice() {
-        bench.begin(9);
-        assertThat(bench.proposal().ready()).isEqualTo(2);
-        assertThat(bench.proposal().entry()).isEmpty();
-        bench.closed(2, 41);
-        WorkRow work = bench.bill();
+        harness.begin(9);
+        assertThat(harness.proposal().ready()).isEqualTo(2);
+        assertThat(harness.proposal().entry()).isEmpty();
+        harness.closed(2, 41);
+        WorkRow work = harness.bill();
 
         InvoiceRow invoice =
-                bench.region.query(new InvoiceOf(work.invoice().orElseThrow())).orElseThrow();
+                harness.region.query(new InvoiceOf(work.invoice().orElseThrow())).orElseThrow();
         assertThat(invoice.net()).isEqualTo(quarters(91));
         assertThat(work.trail().acknowledged()).isPresent();
-        assertThat(bench.billing(first)).isEqualTo(new Billing(1, 20, false));
-        assertThat(bench.show(first).phase()).isEqualTo(Phase.DONE);
-        assertThat(bench.proposal().ready()).isZero();
-        assertThat(bench.insurer
-                        .call(bench.insurer.manager(), new ReceivedCare())
+        assertThat(harness.billing(first)).isEqualTo(new Billing(1, 20, false));
+        assertThat(harness.show(first).phase()).isEqualTo(Phase.DONE);
+        assertThat(harness.proposal().ready()).isZero();
+        assertThat(harness.insurer
+                        .call(harness.insurer.manager(), new ReceivedCare())
                         .get(0)
                         .lines())
                 .extracting(ReceivedLine::quarters)
                 .containsExactlyInAnyOrder(20, 30, 41);
-        assertThat(bench.home.call(bench.home.manager(), new ReceivedCare())).isEmpty();
+        assertThat(harness.home.call(harness.home.manager(), new ReceivedCare())).isEmpty();
     }
 
     @Test
     void silenceAndExtraHoursPassTheInsurersCheck() {
-        BenchCase care = bench.begin(2);
-        bench.change(bench.midwife, care, bench.extra(bench.midwife, care, 8));
-        IntStream.rangeClosed(2, 5).forEach(day -> bench.change(bench.carer, care, BenchCare.visit(day, 48)));
-        bench.answer(care, true);
-        bench.change(bench.carer, care, BenchCare.visit(6, 12));
-        bench.change(bench.office, care, new RemindMother());
-        bench.region.advance(Duration.ofDays(7));
-        bench.change(bench.office, care, new CloseCase());
-        assertThat(bench.bill().amount()).isEqualTo(quarters(50 + 204));
-        assertThat(bench.insurer
-                        .call(bench.insurer.manager(), new ReceivedCare())
+        HarnessCase care = harness.begin(2);
+        harness.change(harness.midwife, care, harness.extra(harness.midwife, care, 8));
+        IntStream.rangeClosed(2, 5).forEach(day -> harness.change(harness.carer, care, HarnessCare.visit(day, 48)));
+        harness.answer(care, true);
+        harness.change(harness.carer, care, HarnessCare.visit(6, 12));
+        harness.change(harness.office, care, new RemindMother());
+        harness.region.advance(Duration.ofDays(7));
+        harness.change(harness.office, care, new CloseCase());
+        assertThat(harness.bill().amount()).isEqualTo(quarters(50 + 204));
+        assertThat(harness.insurer
+                        .call(harness.insurer.manager(), new ReceivedCare())
                         .get(0)
                         .lines())
                 .extracting(ReceivedLine::unsigned)
@@ -97,126 +97,126 @@ class CareBillingTest {
 
     @Test
     void theInsurersTaskAndAPersonCanCopyTheLinesAtTheSameTime() {
-        bench.closed(2, 10);
-        Hash id = bench.home.call(
-                bench.home.teamLead(),
-                new PrepareCareBill(bench.listOf(bench.proposal().entry().orElseThrow())));
-        bench.decide(bench.home, WorkDecision.APPROVE, id);
-        CareLines lines = new CareLines(bench.insurer.organisation());
-        assertThat(lines.faultOf(bench.work(id))).isEmpty();
-        List<Edit<?>> copies = lines.copiesOf(List.of(bench.work(id)));
-        bench.region.settle();
-        copies.forEach(copy -> bench.insurer.clerk().file(copy));
-        bench.decide(bench.insurer, WorkDecision.ACCEPT, id);
-        assertThat(bench.insurer.call(bench.insurer.manager(), new ReceivedCare()))
+        harness.closed(2, 10);
+        Hash id = harness.home.call(
+                harness.home.teamLead(),
+                new PrepareCareBill(harness.listOf(harness.proposal().entry().orElseThrow())));
+        harness.decide(harness.home, WorkDecision.APPROVE, id);
+        CareLines lines = new CareLines(harness.insurer.organisation());
+        assertThat(lines.faultOf(harness.work(id))).isEmpty();
+        List<Edit<?>> copies = lines.copiesOf(List.of(harness.work(id)));
+        harness.region.settle();
+        copies.forEach(copy -> harness.insurer.clerk().file(copy));
+        harness.decide(harness.insurer, WorkDecision.ACCEPT, id);
+        assertThat(harness.insurer.call(harness.insurer.manager(), new ReceivedCare()))
                 .hasSize(1);
     }
 
     @Test
     void whatWasSignedMustStillBeWhatIsReady() {
-        BenchCase third = bench.closed(2, 10);
+        HarnessCase third = harness.closed(2, 10);
         PrepareCareBill stale =
-                new PrepareCareBill(bench.listOf(bench.proposal().entry().orElseThrow()));
-        bench.correct(third, 12);
-        bench.home.refuses("Overtaken", bench.home.teamLead(), stale);
-        bench.home.call(second.phone(), new WithdrawCareConsent());
-        bench.home.refuses("TooFewClosedCases", bench.home.teamLead(), stale);
+                new PrepareCareBill(harness.listOf(harness.proposal().entry().orElseThrow()));
+        harness.correct(third, 12);
+        harness.home.refuses("Overtaken", harness.home.teamLead(), stale);
+        harness.home.call(second.phone(), new WithdrawCareConsent());
+        harness.home.refuses("TooFewClosedCases", harness.home.teamLead(), stale);
     }
 
     @Test
     void aCorrectionAfterBillingIsSetOffAmongNewCases() {
-        bench.closed(2, 10);
-        bench.bill();
-        bench.correct(first, 12);
-        bench.correct(second, 33);
-        assertThat(bench.proposal().entry()).isEmpty();
+        harness.closed(2, 10);
+        harness.bill();
+        harness.correct(first, 12);
+        harness.correct(second, 33);
+        assertThat(harness.proposal().entry()).isEmpty();
         closeThree(3);
-        assertThat(bench.bill().amount()).isEqualTo(quarters(30 - 8 + 3));
-        assertThat(bench.billing(first)).isEqualTo(new Billing(2, 12, false));
+        assertThat(harness.bill().amount()).isEqualTo(quarters(30 - 8 + 3));
+        assertThat(harness.billing(first)).isEqualTo(new Billing(2, 12, false));
     }
 
     @Test
     void aCorrectionWhileTheInsurerDecidesWaitsForTheNextStatement() {
-        bench.closed(2, 10);
-        Hash work = bench.submit();
-        bench.correct(first, 0);
+        harness.closed(2, 10);
+        Hash work = harness.submit();
+        harness.correct(first, 0);
         closeThree(3);
-        assertThat(bench.proposal().ready()).isEqualTo(3);
-        bench.decide(bench.insurer, WorkDecision.ACCEPT, work);
-        assertThat(bench.bill().amount()).isEqualTo(quarters(30 - 20));
+        assertThat(harness.proposal().ready()).isEqualTo(3);
+        harness.decide(harness.insurer, WorkDecision.ACCEPT, work);
+        assertThat(harness.bill().amount()).isEqualTo(quarters(30 - 20));
     }
 
     @Test
     void onlyTheMotherHerselfChangesWhatWasBilled() {
-        bench.closed(2, 10);
-        bench.bill();
-        bench.change(bench.office, first, bench.correction(first, 24));
-        bench.refuses("NeedsMothersAnswer", bench.office, first, new RemindMother());
-        bench.refuses(
+        harness.closed(2, 10);
+        harness.bill();
+        harness.change(harness.office, first, harness.correction(first, 24));
+        harness.refuses("NeedsMothersAnswer", harness.office, first, new RemindMother());
+        harness.refuses(
                 "CareBeingBilled",
-                bench.office,
+                harness.office,
                 first,
-                new CorrectMother(CareDesk.mother(7, "insurer", BenchCare.BORN)));
+                new CorrectMother(CareDesk.mother(7, "insurer", HarnessCare.BORN)));
     }
 
     @Test
     void aDisputedStatementComesBackWholeOrAmongNewCases() {
-        bench.closed(2, 10);
-        BenchCase fourth = bench.closed(3, 10);
-        Hash disputed = bench.submit();
-        bench.decide(bench.insurer, WorkDecision.DISPUTE, disputed);
-        Hash again = bench.submit();
-        assertThat(bench.work(disputed).state()).isEqualTo(WorkState.CORRECTED);
-        bench.decide(bench.insurer, WorkDecision.DISPUTE, again);
+        harness.closed(2, 10);
+        HarnessCase fourth = harness.closed(3, 10);
+        Hash disputed = harness.submit();
+        harness.decide(harness.insurer, WorkDecision.DISPUTE, disputed);
+        Hash again = harness.submit();
+        assertThat(harness.work(disputed).state()).isEqualTo(WorkState.CORRECTED);
+        harness.decide(harness.insurer, WorkDecision.DISPUTE, again);
 
-        bench.change(bench.office, fourth, new SettleOnPaper());
-        assertThat(bench.proposal().entry()).isEmpty();
+        harness.change(harness.office, fourth, new SettleOnPaper());
+        assertThat(harness.proposal().entry()).isEmpty();
         closeThree(4);
-        assertThat(bench.bill().amount()).isEqualTo(quarters(90));
+        assertThat(harness.bill().amount()).isEqualTo(quarters(90));
     }
 
     @Test
     void theLastCasesOfAYearAreBilledInTheNext() {
-        bench.closed(2, 10);
-        bench.region.advanceTo(LocalDate.of(2028, 6, 1));
-        assertThat(bench.bill().entry().period()).isEqualTo(YearMonth.of(2028, 6));
+        harness.closed(2, 10);
+        harness.region.advanceTo(LocalDate.of(2028, 6, 1));
+        assertThat(harness.bill().entry().period()).isEqualTo(YearMonth.of(2028, 6));
     }
 
     @Test
     void theLastCasesOfAnAgreementGoIntoItsLastPeriodOrIntoTheNextAgreement() {
-        bench.closed(2, 10);
-        bench.region.advanceTo(LocalDate.of(2029, 1, 20));
-        assertThat(bench.proposal().entry().orElseThrow().period()).isEqualTo(YearMonth.of(2028, 12));
-        bench.region.advanceTo(LocalDate.of(2029, 3, 1));
-        assertThat(bench.home.call(bench.home.teamLead(), new CareToBill())).isEmpty();
-        TermsBuilder next = BenchTerms.between(bench.insurer, bench.home)
+        harness.closed(2, 10);
+        harness.region.advanceTo(LocalDate.of(2029, 1, 20));
+        assertThat(harness.proposal().entry().orElseThrow().period()).isEqualTo(YearMonth.of(2028, 12));
+        harness.region.advanceTo(LocalDate.of(2029, 3, 1));
+        assertThat(harness.home.call(harness.home.teamLead(), new CareToBill())).isEmpty();
+        TermsBuilder next = HarnessTerms.between(harness.insurer, harness.home)
                 .term(LocalDate.of(2029, 1, 1), LocalDate.of(2029, 12, 31));
-        BenchTerms.agree(next.rate("Kraamzorg", 6_400).care(3).build(), bench.insurer, bench.home);
-        assertThat(bench.proposal().entry().orElseThrow().cases()).hasSize(3);
+        HarnessTerms.agree(next.rate("Kraamzorg", 6_400).care(3).build(), harness.insurer, harness.home);
+        assertThat(harness.proposal().entry().orElseThrow().cases()).hasSize(3);
     }
 
     @Test
     void aCaseThatCannotBeFiledAwayHoldsUpNoOther() {
-        bench.closed(2, 10);
-        Hash work = bench.submit();
-        bench.home.setAway(true);
-        bench.decide(bench.insurer, WorkDecision.ACCEPT, work);
+        harness.closed(2, 10);
+        Hash work = harness.submit();
+        harness.home.setAway(true);
+        harness.decide(harness.insurer, WorkDecision.ACCEPT, work);
 
-        assertThat(RefusingClerk.attemptsOf(billingOfHome()::fileAway)).isEqualTo(3);
+        assertThat(RefusingClerk.attemptsOf(billingOfHome()::archiveBilled)).isEqualTo(3);
     }
 
     @Test
     void aCaseWhoseStatementIsDisputedWhileTheTaskLooksIsNotFiledAway() {
-        bench.closed(2, 10);
+        harness.closed(2, 10);
         CareBilling billing = billingOfHome();
-        bench.region.race().atEveryStep(race -> {
-            Hash work = bench.submit();
+        harness.region.race().atEveryStep(race -> {
+            Hash work = harness.submit();
 
             race.runTask(
-                    () -> billing.fileAway(bench.home.clerk()),
-                    () -> bench.decide(bench.insurer, WorkDecision.DISPUTE, work));
+                    () -> billing.archiveBilled(harness.home.clerk()),
+                    () -> harness.decide(harness.insurer, WorkDecision.DISPUTE, work));
 
-            assertThat(bench.proposal().ready()).isEqualTo(3);
+            assertThat(harness.proposal().ready()).isEqualTo(3);
         });
     }
 }

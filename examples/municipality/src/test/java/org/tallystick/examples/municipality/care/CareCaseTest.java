@@ -1,22 +1,22 @@
 package org.tallystick.examples.municipality.care;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.tallystick.examples.municipality.BenchTown.assertRefused;
-import static org.tallystick.examples.municipality.care.MadeUpCases.BORN;
-import static org.tallystick.examples.municipality.care.MadeUpCases.KARIN;
-import static org.tallystick.examples.municipality.care.MadeUpCases.KHADIJA;
-import static org.tallystick.examples.municipality.care.MadeUpCases.PIEN;
-import static org.tallystick.examples.municipality.care.MadeUpCases.TODAY;
-import static org.tallystick.examples.municipality.care.MadeUpCases.VERA;
-import static org.tallystick.examples.municipality.care.MadeUpCases.answered;
-import static org.tallystick.examples.municipality.care.MadeUpCases.at;
-import static org.tallystick.examples.municipality.care.MadeUpCases.born;
-import static org.tallystick.examples.municipality.care.MadeUpCases.consent;
-import static org.tallystick.examples.municipality.care.MadeUpCases.correction;
-import static org.tallystick.examples.municipality.care.MadeUpCases.entered;
-import static org.tallystick.examples.municipality.care.MadeUpCases.extra;
-import static org.tallystick.examples.municipality.care.MadeUpCases.nearlyUsedUp;
-import static org.tallystick.examples.municipality.care.MadeUpCases.visit;
+import static org.tallystick.examples.municipality.HarnessTown.assertRefused;
+import static org.tallystick.examples.municipality.care.SyntheticCases.BORN;
+import static org.tallystick.examples.municipality.care.SyntheticCases.KARIN;
+import static org.tallystick.examples.municipality.care.SyntheticCases.KHADIJA;
+import static org.tallystick.examples.municipality.care.SyntheticCases.PIEN;
+import static org.tallystick.examples.municipality.care.SyntheticCases.TODAY;
+import static org.tallystick.examples.municipality.care.SyntheticCases.VERA;
+import static org.tallystick.examples.municipality.care.SyntheticCases.answered;
+import static org.tallystick.examples.municipality.care.SyntheticCases.at;
+import static org.tallystick.examples.municipality.care.SyntheticCases.born;
+import static org.tallystick.examples.municipality.care.SyntheticCases.consent;
+import static org.tallystick.examples.municipality.care.SyntheticCases.correction;
+import static org.tallystick.examples.municipality.care.SyntheticCases.entered;
+import static org.tallystick.examples.municipality.care.SyntheticCases.extra;
+import static org.tallystick.examples.municipality.care.SyntheticCases.nearlyUsedUp;
+import static org.tallystick.examples.municipality.care.SyntheticCases.visit;
 
 import java.time.Instant;
 import java.util.List;

@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.tallystick.contracts.agreement.WorkRecords.WorkRow;
-import org.tallystick.examples.municipality.care.BenchCare.BenchCase;
+import org.tallystick.examples.municipality.care.HarnessCare.HarnessCase;
 import org.tallystick.examples.municipality.care.CareBill.CareLine;
 import org.tallystick.examples.municipality.care.CareOperations.CaseView;
 import org.tallystick.examples.municipality.care.CareStep.CloseCase;
@@ -17,11 +17,11 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.ContractId;
 
 class CarePrivacyTest {
-    private final BenchCare bench = new BenchCare();
+    private final HarnessCare harness = new HarnessCare();
 
     private String state(String... contracts) {
         return Stream.of(contracts)
-                .flatMap(id -> bench.region.bench().state(new ContractId(id)).entrySet().stream())
+                .flatMap(id -> harness.region.harness().state(new ContractId(id)).entrySet().stream())
                 .map(entry -> entry.getKey().toHex() + " " + entry.getValue().toHex())
                 .collect(Collectors.joining("\n"));
     }
@@ -32,10 +32,10 @@ class CarePrivacyTest {
 
     @Test
     void aCaseHasNoIdOnTheLedgerUntilItIsBilledAndThenNoneThatLeadsToItsDossier() {
-        List<BenchCase> cases = List.of(bench.closed(0, 20), bench.closed(1, 20), bench.closed(2, 20));
+        List<HarnessCase> cases = List.of(harness.closed(0, 20), harness.closed(1, 20), harness.closed(2, 20));
         String id = cases.get(0).onLedger().toHex();
         assertThat(state("agreement", "dossiers", "attachments")).doesNotContain(id);
-        WorkRow work = bench.bill();
+        WorkRow work = harness.bill();
         assertThat(state("agreement"))
                 .contains(id)
                 .doesNotContain(cases.get(0).id().toHex());
@@ -46,16 +46,16 @@ class CarePrivacyTest {
 
     @Test
     void theStateHasNoNameNumberTimeOrUnsaltedHashOfACase() {
-        BenchCase care = bench.begin(0);
-        bench.change(bench.midwife, care, bench.extra(bench.midwife, care, 8));
-        bench.change(bench.carer, care, BenchCare.visit(3, 20));
-        bench.change(bench.office, care, new RemindMother());
-        bench.answer(care, true);
-        bench.change(bench.office, care, new CloseCase());
-        List.of(1, 2).forEach(mother -> bench.closed(mother, 20));
-        bench.bill();
+        HarnessCase care = harness.begin(0);
+        harness.change(harness.midwife, care, harness.extra(harness.midwife, care, 8));
+        harness.change(harness.carer, care, HarnessCare.visit(3, 20));
+        harness.change(harness.office, care, new RemindMother());
+        harness.answer(care, true);
+        harness.change(harness.office, care, new CloseCase());
+        List.of(1, 2).forEach(mother -> harness.closed(mother, 20));
+        harness.bill();
 
-        CareCase kept = bench.kept(care);
+        CareCase kept = harness.kept(care);
         List<String> texts =
                 List.of(kept.mother().name(), kept.mother().insured(), "Ooievaarslaan", "jaundice", "2027-03-03");
         String state = state("agreement", "dossiers", "attachments", "approvals", "access");
@@ -76,8 +76,8 @@ class CarePrivacyTest {
 
     @Test
     void theSameMotherWithTheSameVisitsHasAnotherCommitmentInEachCase() {
-        CareCase one = MadeUpCases.born(Feeding.BREAST.basic());
-        CareCase other = MadeUpCases.born(Feeding.BREAST.basic());
+        CareCase one = SyntheticCases.born(Feeding.BREAST.basic());
+        CareCase other = SyntheticCases.born(Feeding.BREAST.basic());
         assertThat(one.mother()).isEqualTo(other.mother());
         assertThat(one.summary().commitment()).isNotEqualTo(other.summary().commitment());
         assertThat(one.summary().visits()).isNotEqualTo(other.summary().visits());
@@ -85,10 +85,10 @@ class CarePrivacyTest {
 
     @Test
     void theInsurerGetsNoNameNoDayAndNoReason() {
-        BenchCase care = bench.begin(0);
-        bench.change(bench.midwife, care, bench.extra(bench.midwife, care, 8));
-        CaseView logged = bench.change(bench.carer, care, BenchCare.visit(3, 20));
-        CareCase kept = bench.kept(care);
+        HarnessCase care = harness.begin(0);
+        harness.change(harness.midwife, care, harness.extra(harness.midwife, care, 8));
+        CaseView logged = harness.change(harness.carer, care, HarnessCare.visit(3, 20));
+        CareCase kept = harness.kept(care);
         assertThat(CareLine.of(kept, 0).toString())
                 .contains(kept.mother().insured(), "2027-03")
                 .doesNotContain(

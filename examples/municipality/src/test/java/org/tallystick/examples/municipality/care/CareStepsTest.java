@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.contract.access.AccessContract.GrantToGuest;
 import org.tallystick.contract.access.AccessContract.Holder;
 import org.tallystick.contract.access.AccessContract.Terms;
-import org.tallystick.examples.municipality.care.BenchCare.BenchCase;
+import org.tallystick.examples.municipality.care.HarnessCare.HarnessCase;
 import org.tallystick.examples.municipality.care.CareCase.CareTeam;
 import org.tallystick.examples.municipality.care.CareCase.Phase;
 import org.tallystick.examples.municipality.care.CareOperations.CareChoices;
@@ -33,147 +33,147 @@ import org.tallystick.gateway.WebApplication.OperationRejectedException;
 import org.tallystick.model.Hash;
 
 class CareStepsTest {
-    private final BenchCare bench = new BenchCare();
-    private final BenchCase care = bench.begin(0);
+    private final HarnessCare harness = new HarnessCare();
+    private final HarnessCase care = harness.begin(0);
 
     @Test
     void aCarerSeesOnlyOwnOpenCasesAndNoPolicy() {
-        assertThat(bench.home.call(bench.carer, new MyCareCases()))
+        assertThat(harness.home.call(harness.carer, new MyCareCases()))
                 .singleElement()
                 .satisfies(view -> assertThat(view.office()).isEmpty());
-        assertThat(bench.home.call(bench.colleague, new MyCareCases())).isEmpty();
-        bench.home.refuses("NotFound", bench.colleague, new ShowCareCase(care.id()));
-        bench.refuses("NotFound", bench.colleague, care, BenchCare.visit(3, 8));
-        bench.home.refuses("NotAllowed", bench.carer, new ListCareCases(""));
-        bench.home.refuses("NotAllowed", bench.home.budgetHolder(0), new ShowCareCase(care.id()));
-        bench.change(bench.office, care, new CloseCase());
-        assertThat(bench.home.call(bench.carer, new MyCareCases())).isEmpty();
+        assertThat(harness.home.call(harness.colleague, new MyCareCases())).isEmpty();
+        harness.home.refuses("NotFound", harness.colleague, new ShowCareCase(care.id()));
+        harness.refuses("NotFound", harness.colleague, care, HarnessCare.visit(3, 8));
+        harness.home.refuses("NotAllowed", harness.carer, new ListCareCases(""));
+        harness.home.refuses("NotAllowed", harness.home.budgetHolder(0), new ShowCareCase(care.id()));
+        harness.change(harness.office, care, new CloseCase());
+        assertThat(harness.home.call(harness.carer, new MyCareCases())).isEmpty();
     }
 
     @Test
     void aFormerCarerWithAnotherRoleListsNoneOfHerCases() {
-        bench.home.dismiss(bench.carer, CarePart.CARER);
-        bench.region.decide(new GrantToGuest(new Holder(CarePart.MIDWIFE, bench.carer, "wieg"), Terms.UNLIMITED));
+        harness.home.dismiss(harness.carer, CarePart.CARER);
+        harness.region.decide(new GrantToGuest(new Holder(CarePart.MIDWIFE, harness.carer, "wieg"), Terms.UNLIMITED));
 
-        assertThat(bench.home.call(bench.carer, new MyCareCases())).isEmpty();
-        assertThat(bench.home.call(bench.midwife, new MyCareCases())).hasSize(1);
+        assertThat(harness.home.call(harness.carer, new MyCareCases())).isEmpty();
+        assertThat(harness.home.call(harness.midwife, new MyCareCases())).hasSize(1);
     }
 
     @Test
     void aCarersFamiliesStayInTheOrderOfTheirNames() {
-        bench.begin(1);
-        bench.begin(2);
+        harness.begin(1);
+        harness.begin(2);
         List<String> names = namesOfOwnCases();
         assertThat(names).hasSize(3).isSorted();
-        bench.change(bench.carer, care, BenchCare.visit(3, 8));
+        harness.change(harness.carer, care, HarnessCare.visit(3, 8));
         assertThat(namesOfOwnCases()).isEqualTo(names);
     }
 
     private List<String> namesOfOwnCases() {
-        return bench.home.call(bench.carer, new MyCareCases()).stream()
+        return harness.home.call(harness.carer, new MyCareCases()).stream()
                 .map(CareOperations.CaseView::name)
                 .toList();
     }
 
     @Test
     void eachRoleTakesOnlyItsOwnSteps() {
-        for (CareStep step : List.of(new CloseCase(), new RemindMother(), new PrintCareLetter(bench.newKey()))) {
-            bench.refuses("NotAllowed", bench.carer, care, step);
+        for (CareStep step : List.of(new CloseCase(), new RemindMother(), new PrintCareLetter(harness.newKey()))) {
+            harness.refuses("NotAllowed", harness.carer, care, step);
         }
-        bench.refuses("NotAllowed", bench.midwife, care, BenchCare.visit(3, 8));
-        bench.change(bench.carer, care, BenchCare.visit(3, 8));
-        List<Hash> both = List.of(bench.carer.hash(), bench.colleague.hash());
-        bench.change(bench.office, care, new SetCareTeam(new CareTeam(both, Optional.empty())));
-        bench.refuses("NotAllowed", bench.colleague, care, bench.correction(care, 4));
-        bench.refuses("TwoCarers", bench.colleague, care, BenchCare.visit(3, 4));
-        bench.home.dismiss(bench.carer, CarePart.CARER);
-        bench.refuses("NotAllowed", bench.carer, care, BenchCare.visit(4, 8));
+        harness.refuses("NotAllowed", harness.midwife, care, HarnessCare.visit(3, 8));
+        harness.change(harness.carer, care, HarnessCare.visit(3, 8));
+        List<Hash> both = List.of(harness.carer.hash(), harness.colleague.hash());
+        harness.change(harness.office, care, new SetCareTeam(new CareTeam(both, Optional.empty())));
+        harness.refuses("NotAllowed", harness.colleague, care, harness.correction(care, 4));
+        harness.refuses("TwoCarers", harness.colleague, care, HarnessCare.visit(3, 4));
+        harness.home.dismiss(harness.carer, CarePart.CARER);
+        harness.refuses("NotAllowed", harness.carer, care, HarnessCare.visit(4, 8));
     }
 
     @Test
     void aCaseNeedsAnInsurerWithAnAgreementKnownStaffAndIsTheOnlyOneOfItsBirth() {
-        bench.home.refuses("CaseExists", bench.office, bench.opening(0, bench.newKey()));
+        harness.home.refuses("CaseExists", harness.office, harness.opening(0, harness.newKey()));
         Assessment basic = Feeding.BREAST.basic();
-        Mother uninsured = CareDesk.mother(1, "other", BenchCare.BORN);
-        bench.home.refuses(
-                "NoCareAgreement", bench.office, new OpenCareCase(uninsured, basic, bench.team(), bench.newKey()));
-        bench.refuses(
+        Mother uninsured = CareDesk.mother(1, "other", HarnessCare.BORN);
+        harness.home.refuses(
+                "NoCareAgreement", harness.office, new OpenCareCase(uninsured, basic, harness.team(), harness.newKey()));
+        harness.refuses(
                 "NotCareStaff",
-                bench.office,
+                harness.office,
                 care,
-                new SetCareTeam(new CareTeam(List.of(bench.midwife.hash()), Optional.empty())));
-        Mother nextChild = CareDesk.mother(0, "insurer", BenchCare.BORN.plusMonths(11));
-        bench.home.call(bench.office, new OpenCareCase(nextChild, basic, bench.team(), bench.newKey()));
-        assertThat(bench.home.call(bench.office, new ListCareCases(""))).hasSize(2);
-        assertThat(bench.home.call(bench.office, new CareChoices()).carers()).hasSize(2);
+                new SetCareTeam(new CareTeam(List.of(harness.midwife.hash()), Optional.empty())));
+        Mother nextChild = CareDesk.mother(0, "insurer", HarnessCare.BORN.plusMonths(11));
+        harness.home.call(harness.office, new OpenCareCase(nextChild, basic, harness.team(), harness.newKey()));
+        assertThat(harness.home.call(harness.office, new ListCareCases(""))).hasSize(2);
+        assertThat(harness.home.call(harness.office, new CareChoices()).carers()).hasSize(2);
     }
 
     @Test
     void aCarerIsWithOneFamilyAtATime() {
-        bench.change(bench.carer, care, BenchCare.visit(3, 8));
-        bench.refuses("CarerElsewhere", bench.carer, bench.begin(1), BenchCare.visit(3, 4));
+        harness.change(harness.carer, care, HarnessCare.visit(3, 8));
+        harness.refuses("CarerElsewhere", harness.carer, harness.begin(1), HarnessCare.visit(3, 4));
     }
 
     @Test
     void stepsAreTakenAllOrNoneAndARepeatedVisitFilesNothing() {
-        EnterVisit visit = BenchCare.visit(3, 8);
-        bench.home.refuses("VisitTwice", bench.carer, new ChangeCare(care.id(), List.of(visit, BenchCare.visit(3, 8))));
-        assertThat(bench.show(care).visits()).isEmpty();
-        bench.change(bench.carer, care, visit);
-        long height = bench.region.bench().nextHeight();
-        assertThat(bench.change(bench.carer, care, visit).visits()).hasSize(1);
-        assertThat(bench.region.bench().nextHeight()).isEqualTo(height);
+        EnterVisit visit = HarnessCare.visit(3, 8);
+        harness.home.refuses("VisitTwice", harness.carer, new ChangeCare(care.id(), List.of(visit, HarnessCare.visit(3, 8))));
+        assertThat(harness.show(care).visits()).isEmpty();
+        harness.change(harness.carer, care, visit);
+        long height = harness.region.harness().nextHeight();
+        assertThat(harness.change(harness.carer, care, visit).visits()).hasSize(1);
+        assertThat(harness.region.harness().nextHeight()).isEqualTo(height);
     }
 
     @Test
     void extraHoursTakeTheSignatureOfTheCasesMidwifeForExactlyTheseHours() {
-        bench.refuses("NeedsMidwife", bench.carer, care, bench.extra(bench.carer, care, 8));
-        bench.refuses("NeedsMidwife", bench.office, care, bench.extra(bench.midwife, care, 8));
-        GiveExtraHours word = bench.extra(bench.midwife, care, 8);
-        bench.refuses("WrongSignature", bench.midwife, care, new GiveExtraHours(12, "more", word.salt(), word.word()));
-        bench.refuses("WrongSignature", bench.midwife, bench.begin(1), word);
-        assertThat(bench.change(bench.midwife, care, word).hours().left()).isEqualTo(204);
-        bench.refuses("AlreadyReceived", bench.midwife, care, word);
+        harness.refuses("NeedsMidwife", harness.carer, care, harness.extra(harness.carer, care, 8));
+        harness.refuses("NeedsMidwife", harness.office, care, harness.extra(harness.midwife, care, 8));
+        GiveExtraHours word = harness.extra(harness.midwife, care, 8);
+        harness.refuses("WrongSignature", harness.midwife, care, new GiveExtraHours(12, "more", word.salt(), word.word()));
+        harness.refuses("WrongSignature", harness.midwife, harness.begin(1), word);
+        assertThat(harness.change(harness.midwife, care, word).hours().left()).isEqualTo(204);
+        harness.refuses("AlreadyReceived", harness.midwife, care, word);
     }
 
     @Test
     void silenceNeverAcceptsWithoutAReminder() {
-        bench.change(bench.carer, care, BenchCare.visit(3, 8));
-        bench.region.advance(Duration.ofDays(60));
-        bench.refuses("OpenVisits", bench.office, care, new CloseCase());
+        harness.change(harness.carer, care, HarnessCare.visit(3, 8));
+        harness.region.advance(Duration.ofDays(60));
+        harness.refuses("OpenVisits", harness.office, care, new CloseCase());
     }
 
     @Test
     void silenceAcceptsSevenDaysAfterAReminderAndAStopDoesNotCount() {
-        bench.change(bench.carer, care, BenchCare.visit(3, 8));
-        bench.change(bench.office, care, new RemindMother());
-        assertThat(bench.phoneOf(care).care().visits().get(0).silentFrom()).isPresent();
-        bench.stopFor(Duration.ofDays(3));
-        bench.region.advance(Duration.ofDays(10).minusMinutes(1));
-        assertThat(bench.show(care).hours().accepted()).isZero();
-        bench.region.advance(Duration.ofMinutes(2));
-        assertThat(bench.change(bench.office, care, new CloseCase()).hours().accepted())
+        harness.change(harness.carer, care, HarnessCare.visit(3, 8));
+        harness.change(harness.office, care, new RemindMother());
+        assertThat(harness.phoneOf(care).care().visits().get(0).silentFrom()).isPresent();
+        harness.stopFor(Duration.ofDays(3));
+        harness.region.advance(Duration.ofDays(10).minusMinutes(1));
+        assertThat(harness.show(care).hours().accepted()).isZero();
+        harness.region.advance(Duration.ofMinutes(2));
+        assertThat(harness.change(harness.office, care, new CloseCase()).hours().accepted())
                 .isEqualTo(8);
     }
 
     @Test
     void careGoesOnDuringAStopButNoTermBegins() {
-        bench.stopFor(Duration.ofDays(3));
-        bench.change(bench.carer, care, BenchCare.visit(3, 8));
-        assertThatThrownBy(() -> bench.change(bench.office, care, new RemindMother()))
+        harness.stopFor(Duration.ofDays(3));
+        harness.change(harness.carer, care, HarnessCare.visit(3, 8));
+        assertThatThrownBy(() -> harness.change(harness.office, care, new RemindMother()))
                 .isInstanceOf(OperationRejectedException.class);
-        bench.answer(care, true);
-        assertThat(bench.change(bench.office, care, new CloseCase()).phase()).isEqualTo(Phase.CLOSED);
+        harness.answer(care, true);
+        assertThat(harness.change(harness.office, care, new CloseCase()).phase()).isEqualTo(Phase.CLOSED);
     }
 
     @Test
     void anotherPolicyNumberNeedsAnotherConsent() {
-        Mother known = bench.kept(care).mother();
+        Mother known = harness.kept(care).mother();
         Mother renamed = new Mother("Noor Visser", known.address(), "insurer", known.insured(), known.due());
-        assertThat(bench.change(bench.office, care, new CorrectMother(renamed)).hasConsent())
+        assertThat(harness.change(harness.office, care, new CorrectMother(renamed)).hasConsent())
                 .isTrue();
         Mother renumbered = new Mother("Noor Visser", known.address(), "insurer", "ZE999999", known.due());
-        assertThat(bench.change(bench.office, care, new CorrectMother(renumbered))
+        assertThat(harness.change(harness.office, care, new CorrectMother(renumbered))
                         .hasConsent())
                 .isFalse();
     }

@@ -10,7 +10,7 @@ import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contracts.agreement.WorkRecords.DisputeGround;
 import org.tallystick.contracts.agreement.WorkRecords.WorkRow;
 import org.tallystick.contracts.agreement.WorkRecords.WorkState;
-import org.tallystick.examples.municipality.care.BenchCare.BenchCase;
+import org.tallystick.examples.municipality.care.HarnessCare.HarnessCase;
 import org.tallystick.examples.municipality.care.CareOperations.CareHours;
 import org.tallystick.examples.municipality.care.CareOperations.TakeOverCare;
 import org.tallystick.examples.municipality.care.CareOperations.WishCareMove;
@@ -19,32 +19,32 @@ import org.tallystick.examples.municipality.care.CareStep.HandCaseOver;
 import org.tallystick.examples.municipality.demo.CareDesk;
 
 class HandoversTest {
-    private final BenchCare first = new BenchCare();
-    private final BenchCare second = new BenchCare(first.region, "ooievaar");
-    private final BenchCase care = first.begin(0);
+    private final HarnessCare first = new HarnessCare();
+    private final HarnessCare second = new HarnessCare(first.region, "ooievaar");
+    private final HarnessCase care = first.begin(0);
 
     private String handOver() {
-        first.change(first.carer, care, BenchCare.visit(2, 48), BenchCare.visit(3, 48));
+        first.change(first.carer, care, HarnessCare.visit(2, 48), HarnessCare.visit(3, 48));
         first.answer(care, true);
         first.home.call(care.phone(), new WishCareMove(Optional.of(first.consent(care, List.of(), "ooievaar"))));
         first.change(first.office, care, new HandCaseOver());
         return first.phoneOf(care).handover().orElseThrow();
     }
 
-    private TakeOverCare taking(BenchCare by, String code) {
+    private TakeOverCare taking(HarnessCare by, String code) {
         return new TakeOverCare("wieg", code, by.team(), by.newKey());
     }
 
     @Test
     void theNextOrganisationGivesOnlyTheRestAndTheInsurerPaysEachHourOnce() {
         TakeOverCare take = taking(second, handOver());
-        BenchCase next = second.activate(second.home.call(second.office, take), take.code());
+        HarnessCase next = second.activate(second.home.call(second.office, take), take.code());
         assertThat(second.show(next).hours()).isEqualTo(new CareHours(196, 0, 0, 96, 0, 0, 100));
         assertThat(second.show(next).visits()).isEmpty();
-        second.refuses("BeforeHandover", second.carer, next, BenchCare.visit(3, 4));
-        second.change(second.carer, next, BenchCare.visit(4, 48), BenchCare.visit(5, 48));
-        second.refuses("AboveIndication", second.carer, next, BenchCare.visit(6, 5));
-        first.refuses("CaseClosed", first.carer, care, BenchCare.visit(4, 4));
+        second.refuses("BeforeHandover", second.carer, next, HarnessCare.visit(3, 4));
+        second.change(second.carer, next, HarnessCare.visit(4, 48), HarnessCare.visit(5, 48));
+        second.refuses("AboveIndication", second.carer, next, HarnessCare.visit(6, 5));
+        first.refuses("CaseClosed", first.carer, care, HarnessCare.visit(4, 4));
         second.answer(next, true);
         second.change(second.office, next, new CloseCase());
 
@@ -78,7 +78,7 @@ class HandoversTest {
 
     @Test
     void onlyTheChosenOrganisationTakesOverAndOnlyOnce() {
-        BenchCare third = new BenchCare(first.region, "third");
+        HarnessCare third = new HarnessCare(first.region, "third");
         String code = handOver();
         third.home.refuses("NoHandover", third.office, taking(third, code));
         second.home.refuses("NoHandover", second.office, taking(second, Handovers.newCode()));
@@ -104,13 +104,13 @@ class HandoversTest {
 
     @Test
     void withoutAHandoverTheInsurersNodeFindsTheSecondIndicationOfOneBirth() {
-        BenchCase again = second.begin(0);
-        for (BenchCare bench : List.of(first, second)) {
-            BenchCase own = bench == first ? care : again;
-            bench.change(bench.carer, own, BenchCare.visit(2, 48), BenchCare.visit(3, 48), BenchCare.visit(4, 4));
-            bench.answer(own, true);
-            bench.change(bench.office, own, new CloseCase());
-            List.of(1, 2).forEach(mother -> bench.closed(mother, 4));
+        HarnessCase again = second.begin(0);
+        for (HarnessCare harness : List.of(first, second)) {
+            HarnessCase own = harness == first ? care : again;
+            harness.change(harness.carer, own, HarnessCare.visit(2, 48), HarnessCare.visit(3, 48), HarnessCare.visit(4, 4));
+            harness.answer(own, true);
+            harness.change(harness.office, own, new CloseCase());
+            List.of(1, 2).forEach(mother -> harness.closed(mother, 4));
         }
         first.bill();
         WorkRow twice = second.work(second.submit());
@@ -121,7 +121,7 @@ class HandoversTest {
     void herSignatureDoesNotFitAHandoverForAnotherBirth() {
         CareCase kept = first.kept(care);
         String code = Handovers.newCode();
-        Mother later = CareDesk.mother(0, "insurer", BenchCare.BORN.plusMonths(6));
+        Mother later = CareDesk.mother(0, "insurer", HarnessCare.BORN.plusMonths(6));
         Handover forged =
                 new Handover(later, kept.indication(), first.consent(care, List.of(), "ooievaar"), kept.summary());
         first.home.clerk().file(Edit.create(Handovers.idOf(code), forged).sharedWith("ooievaar"));

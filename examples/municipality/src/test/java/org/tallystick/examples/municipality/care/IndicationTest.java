@@ -1,14 +1,14 @@
 package org.tallystick.examples.municipality.care;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.tallystick.examples.municipality.BenchTown.assertRefused;
-import static org.tallystick.examples.municipality.care.MadeUpCases.BORN;
-import static org.tallystick.examples.municipality.care.MadeUpCases.TODAY;
-import static org.tallystick.examples.municipality.care.MadeUpCases.born;
-import static org.tallystick.examples.municipality.care.MadeUpCases.expecting;
-import static org.tallystick.examples.municipality.care.MadeUpCases.extra;
-import static org.tallystick.examples.municipality.care.MadeUpCases.nearlyUsedUp;
-import static org.tallystick.examples.municipality.care.MadeUpCases.visit;
+import static org.tallystick.examples.municipality.HarnessTown.assertRefused;
+import static org.tallystick.examples.municipality.care.SyntheticCases.BORN;
+import static org.tallystick.examples.municipality.care.SyntheticCases.TODAY;
+import static org.tallystick.examples.municipality.care.SyntheticCases.born;
+import static org.tallystick.examples.municipality.care.SyntheticCases.expecting;
+import static org.tallystick.examples.municipality.care.SyntheticCases.extra;
+import static org.tallystick.examples.municipality.care.SyntheticCases.nearlyUsedUp;
+import static org.tallystick.examples.municipality.care.SyntheticCases.visit;
 
 import java.time.Instant;
 import org.junit.jupiter.api.Test;

@@ -22,7 +22,7 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
 /** Cases without a ledger. The child was born on 1 March 2027, and it is the morning of 10 March. */
-final class MadeUpCases {
+final class SyntheticCases {
     static final LocalDate BORN = LocalDate.of(2027, 3, 1);
     static final LocalDate TODAY = BORN.plusDays(9);
     static final Hash KARIN = CareHashes.of("Karin");
@@ -30,7 +30,7 @@ final class MadeUpCases {
     static final Hash VERA = CareHashes.of("Vera");
     static final Hash PIEN = CareHashes.of("Pien");
 
-    private MadeUpCases() {}
+    private SyntheticCases() {}
 
     /** The day of birth is day 1. */
     static Instant at(int day, String time) {

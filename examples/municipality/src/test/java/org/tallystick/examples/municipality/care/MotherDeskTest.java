@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.tallystick.contracts.agreement.CareRecords.CareConsent;
-import org.tallystick.examples.municipality.care.BenchCare.BenchCase;
+import org.tallystick.examples.municipality.care.HarnessCare.HarnessCase;
 import org.tallystick.examples.municipality.care.CareOperations.CareHours;
 import org.tallystick.examples.municipality.care.CareOperations.CaseView;
 import org.tallystick.examples.municipality.care.CareOperations.MyCare;
@@ -20,49 +20,49 @@ import org.tallystick.examples.municipality.care.CareStep.PrintCareLetter;
 import org.tallystick.examples.municipality.care.CareStep.RemindMother;
 import org.tallystick.model.Hash;
 
-class MotherDeskTest {
-    private final BenchCare bench = new BenchCare();
-    private final BenchCase care = bench.begin(0);
+class MotherHandlerTest {
+    private final HarnessCare harness = new HarnessCare();
+    private final HarnessCase care = harness.begin(0);
 
     @Test
     void aLetterWorksOnceAndShowsNothingItself() {
-        bench.home.call(care.letter(), new UseCareLetter(care.phone()));
-        bench.home.refuses("CareLetterUsed", care.letter(), new UseCareLetter(bench.newKey()));
-        bench.home.refuses("CarePhoneUnknown", care.letter(), new MyCare());
-        bench.home.refuses("CareLetterUnknown", bench.newKey(), new UseCareLetter(bench.newKey()));
-        bench.home.refuses("CareLetterUnknown", care.phone(), new UseCareLetter(bench.newKey()));
+        harness.home.call(care.letter(), new UseCareLetter(care.phone()));
+        harness.home.refuses("CareLetterUsed", care.letter(), new UseCareLetter(harness.newKey()));
+        harness.home.refuses("CarePhoneUnknown", care.letter(), new MyCare());
+        harness.home.refuses("CareLetterUnknown", harness.newKey(), new UseCareLetter(harness.newKey()));
+        harness.home.refuses("CareLetterUnknown", care.phone(), new UseCareLetter(harness.newKey()));
     }
 
     @Test
     void sheAnswersEachVisitAndSeesWhatIsLeft() {
-        CaseView logged = bench.change(bench.carer, care, BenchCare.visit(3, 8), BenchCare.visit(4, 12));
+        CaseView logged = harness.change(harness.carer, care, HarnessCare.visit(3, 8), HarnessCare.visit(4, 12));
         VisitAnswer yes = new VisitAnswer(logged.visits().get(0).line().id(), true);
-        SignCareLog first = bench.signing(care, List.of(yes));
-        assertThat(bench.home.call(care.phone(), first).care().hours())
+        SignCareLog first = harness.signing(care, List.of(yes));
+        assertThat(harness.home.call(care.phone(), first).care().hours())
                 .isEqualTo(new CareHours(196, 0, 0, 0, 8, 12, 176));
-        bench.home.refuses("VisitNotOpen", care.phone(), first);
-        assertThat(bench.answer(care, false).hours()).isEqualTo(new CareHours(196, 0, 0, 0, 8, 0, 188));
+        harness.home.refuses("VisitNotOpen", care.phone(), first);
+        assertThat(harness.answer(care, false).hours()).isEqualTo(new CareHours(196, 0, 0, 0, 8, 0, 188));
     }
 
     @Test
     void anAnswerCountsOnlyWithHerSignatureOfExactlyThatAnswer() {
-        bench.change(bench.carer, care, BenchCare.visit(3, 8));
-        List<VisitAnswer> yes = MothersSignature.toAll(bench.phoneOf(care), true);
-        List<VisitAnswer> no = MothersSignature.toAll(bench.phoneOf(care), false);
-        bench.home.refuses("Overtaken", care.phone(), new SignCareLog(yes, bench.consent(care, no, "insurer")));
-        bench.home.refuses("Overtaken", care.phone(), new SignCareLog(yes, bench.consent(care, yes, "other")));
-        CareConsent right = bench.consent(care, yes, "insurer").statement();
-        bench.home.refuses(
+        harness.change(harness.carer, care, HarnessCare.visit(3, 8));
+        List<VisitAnswer> yes = MothersSignature.toAll(harness.phoneOf(care), true);
+        List<VisitAnswer> no = MothersSignature.toAll(harness.phoneOf(care), false);
+        harness.home.refuses("Overtaken", care.phone(), new SignCareLog(yes, harness.consent(care, no, "insurer")));
+        harness.home.refuses("Overtaken", care.phone(), new SignCareLog(yes, harness.consent(care, yes, "other")));
+        CareConsent right = harness.consent(care, yes, "insurer").statement();
+        harness.home.refuses(
                 "WrongSignature",
                 care.phone(),
-                new SignCareLog(yes, bench.region.bench().sign(bench.carer, right)));
-        bench.home.refuses("CarePhoneUnknown", bench.carer, bench.signing(care, yes));
+                new SignCareLog(yes, harness.region.harness().sign(harness.carer, right)));
+        harness.home.refuses("CarePhoneUnknown", harness.carer, harness.signing(care, yes));
     }
 
     @Test
     void aConsentThatWouldRevertOrDateHerCaseIsRefusedAtOnce() {
-        CareConsent right = bench.consent(care, List.of(), "insurer").statement();
-        Instant tomorrow = bench.region.now().plus(Duration.ofDays(1));
+        CareConsent right = harness.consent(care, List.of(), "insurer").statement();
+        Instant tomorrow = harness.region.now().plus(Duration.ofDays(1));
         for (CareConsent wrong : List.of(
                 new CareConsent(
                         right.careCase(), "wieg", "insurer", right.log(), 1, right.validUntil(), Optional.empty()),
@@ -76,40 +76,40 @@ class MotherDeskTest {
                         right.number(),
                         right.validUntil(),
                         Optional.empty()))) {
-            bench.home.refuses(
+            harness.home.refuses(
                     "WrongSignature",
                     care.phone(),
-                    new SignCareLog(List.of(), bench.region.bench().sign(care.phone(), wrong)));
+                    new SignCareLog(List.of(), harness.region.harness().sign(care.phone(), wrong)));
         }
     }
 
     @Test
     void withdrawingStopsTheLogAndItsTermsUntilSheConsentsAgain() {
-        bench.change(bench.carer, care, BenchCare.visit(3, 8));
-        bench.change(bench.office, care, new RemindMother());
-        bench.home.call(care.phone(), new WithdrawCareConsent());
-        bench.refuses("NoCareConsent", bench.carer, care, BenchCare.visit(4, 8));
-        bench.refuses("NoCareConsent", bench.office, care, new RemindMother());
-        bench.region.advance(Duration.ofDays(30));
+        harness.change(harness.carer, care, HarnessCare.visit(3, 8));
+        harness.change(harness.office, care, new RemindMother());
+        harness.home.call(care.phone(), new WithdrawCareConsent());
+        harness.refuses("NoCareConsent", harness.carer, care, HarnessCare.visit(4, 8));
+        harness.refuses("NoCareConsent", harness.office, care, new RemindMother());
+        harness.region.advance(Duration.ofDays(30));
         CaseView again =
-                bench.home.call(care.phone(), bench.signing(care, List.of())).care();
+                harness.home.call(care.phone(), harness.signing(care, List.of())).care();
         assertThat(again.hasConsent()).isTrue();
         assertThat(again.hours().waiting()).isEqualTo(8);
     }
 
     @Test
     void aNewLetterEndsALostPhoneAndKeepsHerAnswers() {
-        bench.change(bench.carer, care, BenchCare.visit(3, 8));
-        bench.answer(care, true);
-        BenchCase next = new BenchCase(care.id(), care.onLedger(), bench.newKey(), bench.newKey());
-        bench.change(bench.office, care, new PrintCareLetter(next.letter()));
-        bench.home.refuses("CarePhoneUnknown", care.phone(), new MyCare());
-        bench.home.refuses("CareLetterUnknown", care.letter(), new UseCareLetter(bench.newKey()));
-        bench.change(bench.carer, care, BenchCare.visit(4, 4));
+        harness.change(harness.carer, care, HarnessCare.visit(3, 8));
+        harness.answer(care, true);
+        HarnessCase next = new HarnessCase(care.id(), care.onLedger(), harness.newKey(), harness.newKey());
+        harness.change(harness.office, care, new PrintCareLetter(next.letter()));
+        harness.home.refuses("CarePhoneUnknown", care.phone(), new MyCare());
+        harness.home.refuses("CareLetterUnknown", care.letter(), new UseCareLetter(harness.newKey()));
+        harness.change(harness.carer, care, HarnessCare.visit(4, 4));
 
-        bench.home.call(next.letter(), new UseCareLetter(next.phone()));
-        assertThat(bench.phoneOf(next).letters()).hasSize(2);
-        assertThat(bench.answer(next, true).hours().accepted()).isEqualTo(12);
-        assertThat(bench.kept(care).keys().consent().orElseThrow().signer()).isEqualTo(next.phone());
+        harness.home.call(next.letter(), new UseCareLetter(next.phone()));
+        assertThat(harness.phoneOf(next).letters()).hasSize(2);
+        assertThat(harness.answer(next, true).hours().accepted()).isEqualTo(12);
+        assertThat(harness.kept(care).keys().consent().orElseThrow().signer()).isEqualTo(next.phone());
     }
 }

@@ -15,18 +15,18 @@ import org.tallystick.application.Mandate;
 import org.tallystick.application.Operation;
 import org.tallystick.application.Orders.Draft;
 import org.tallystick.application.Orders.Note;
-import org.tallystick.certificates.CertificateKnowledge;
+import org.tallystick.certificates.CertificateRegistrySnapshot;
 import org.tallystick.certificates.CertificateVerdict.Status;
 import org.tallystick.certificates.P256Key;
 import org.tallystick.contracts.certificate.CertificateRecords.Everything;
 import org.tallystick.contracts.certificate.CertificateRecords.IssuerKey;
 import org.tallystick.contracts.certificate.CertificateRecords.KeyOf;
-import org.tallystick.examples.municipality.BenchTown;
+import org.tallystick.examples.municipality.HarnessTown;
 import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.examples.municipality.Town;
-import org.tallystick.examples.municipality.bench.BenchKit;
-import org.tallystick.examples.municipality.bench.BenchLedger;
-import org.tallystick.examples.municipality.bench.BenchService;
+import org.tallystick.examples.municipality.bench.HarnessKit;
+import org.tallystick.examples.municipality.bench.TownHarnessLedger;
+import org.tallystick.examples.municipality.bench.HarnessService;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.AdmitIssuerKey;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.AnswerCertificateRequest;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.AskForCertificate;
@@ -45,34 +45,34 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /** A town's desk for certificates on a new ledger, with two officers, an extract that is valid for 90 days, and key 1. */
-final class BenchCounter {
+final class HarnessCounter {
     static final Certified ANNA =
             CertificateDesk.extract("Anna de Vries", LocalDate.of(1990, 5, 17), "Kerkstraat 1, Kerfstede");
     static final Certified BRAM =
             CertificateDesk.extract("Bram Smit", LocalDate.of(2015, 1, 2), "Molenweg 2, Kerfstede");
     static final String ADDRESS = "https://kerfstede.example/app/public/certificates";
 
-    final BenchLedger ledger = new BenchLedger();
-    private final BenchKit benchKit = new BenchKit(ledger);
-    final Kit kit = benchKit;
+    final TownHarnessLedger ledger = new TownHarnessLedger();
+    private final HarnessKit harnessKit = new HarnessKit(ledger);
+    final Kit kit = harnessKit;
     final AccountId officer = account("first officer");
     final AccountId phone = account("phone");
     final P256Key phoneKey = P256Key.fromSeed(Hash.ZERO.toBytes());
     final KeyFolder folder;
-    BenchService service;
+    HarnessService service;
 
     private final AccountId colleague = account("second officer");
     private final Path keys;
 
-    BenchCounter(Path keys) {
+    HarnessCounter(Path keys) {
         this.keys = keys;
         this.folder = new KeyFolder(keys);
-        ledger.bench().advanceTo(Instant.parse("2027-03-01T09:00:00Z"));
+        ledger.harness().advanceTo(Instant.parse("2027-03-01T09:00:00Z"));
         Mandate mandate =
-                new Mandate(BenchKit.TOWN, kit.service(), ledger.bench().holders(BenchKit.TOWN));
+                new Mandate(HarnessKit.TOWN, kit.service(), ledger.harness().custodians(HarnessKit.TOWN));
         CertificatesPart.addMandate(mandate);
         ledger.decide(mandate.calls());
-        ledger.appoint(BenchKit.TOWN, Town.OFFICER, officer, colleague);
+        ledger.appoint(HarnessKit.TOWN, Town.OFFICER, officer, colleague);
         restart();
         carryOut(CertificateDesk.extractKind(90));
         admitKey();
@@ -84,15 +84,15 @@ final class BenchCounter {
     }
 
     /** A further server of the town, which reads through the given kit. */
-    BenchService serviceOn(Kit seen) {
-        BenchService started = new BenchService(benchKit, Map.of(CertificatesPart.KEYS.key(), keys.toString()));
+    HarnessService serviceOn(Kit seen) {
+        HarnessService started = new HarnessService(harnessKit, Map.of(CertificatesPart.KEYS.key(), keys.toString()));
         CertificatesPart.install(
                 new Organisation(seen, "Kerfstede", URI.create("https://kerfstede.example/app/")), started);
         return started;
     }
 
     AccountId account(String name) {
-        return ledger.bench().account(name);
+        return ledger.harness().account(name);
     }
 
     <R> R officer(Operation<R> operation) {
@@ -104,7 +104,7 @@ final class BenchCounter {
     }
 
     void refuses(String reason, AccountId caller, Operation<?> operation) {
-        BenchTown.assertRefused(reason, () -> service.call(caller, operation));
+        HarnessTown.assertRefused(reason, () -> service.call(caller, operation));
     }
 
     void approve(Draft order) {
@@ -150,8 +150,8 @@ final class BenchCounter {
         carryOut(new VouchForCertificates(1, kit.now()));
     }
 
-    CertificateKnowledge knowledge() {
-        return CertificateKnowledge.trusting(kit.ledger().chainId(), 0, kit.now(), kit.query(new Everything()));
+    CertificateRegistrySnapshot knowledge() {
+        return CertificateRegistrySnapshot.trusting(kit.ledger().chainId(), 0, kit.now(), kit.query(new Everything()));
     }
 
     /** What a checker with fresh knowledge finds. */
@@ -164,6 +164,6 @@ final class BenchCounter {
     }
 
     void advanceDays(int days) {
-        ledger.bench().advance(Duration.ofDays(days));
+        ledger.harness().advance(Duration.ofDays(days));
     }
 }

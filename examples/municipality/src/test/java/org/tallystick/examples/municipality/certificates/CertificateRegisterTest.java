@@ -1,8 +1,8 @@
 package org.tallystick.examples.municipality.certificates;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.tallystick.examples.municipality.certificates.BenchCounter.ANNA;
-import static org.tallystick.examples.municipality.certificates.BenchCounter.BRAM;
+import static org.tallystick.examples.municipality.certificates.HarnessCounter.ANNA;
+import static org.tallystick.examples.municipality.certificates.HarnessCounter.BRAM;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.application.Kit;
 import org.tallystick.certificates.CertificateVerdict.Status;
-import org.tallystick.examples.municipality.BenchTown;
+import org.tallystick.examples.municipality.HarnessTown;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.CertificateStanding;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.CertificateView;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.Certified;
@@ -26,11 +26,11 @@ import org.tallystick.examples.municipality.certificates.CertificateOperations.S
 import org.tallystick.model.Hash;
 
 class CertificateRegisterTest {
-    private BenchCounter counter;
+    private HarnessCounter counter;
 
     @BeforeEach
     void open(@TempDir Path keys) {
-        counter = new BenchCounter(keys);
+        counter = new HarnessCounter(keys);
     }
 
     @Test
@@ -97,7 +97,7 @@ class CertificateRegisterTest {
         Runnable revoke = () -> counter.officer(new RevokeCertificates(List.of(id)));
         Kit racing = Interleaving.before(Kit.class, counter.kit, "dossiers", 2, revoke);
 
-        BenchTown.assertRefused(
+        HarnessTown.assertRefused(
                 "Overtaken", () -> counter.serviceOn(racing).call(counter.phone, new RenewCertificate(id)));
 
         assertThat(counter.standing(vouched)).isEqualTo(CertificateStanding.REVOKED);

@@ -1,7 +1,7 @@
 package org.tallystick.examples.municipality.certificates;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.tallystick.examples.municipality.certificates.BenchCounter.ANNA;
+import static org.tallystick.examples.municipality.certificates.HarnessCounter.ANNA;
 
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -17,7 +17,7 @@ import org.tallystick.certificates.CertificateHolder;
 import org.tallystick.certificates.CertificateHolder.Challenge;
 import org.tallystick.certificates.CertificateVerdict.Status;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.examples.municipality.BenchTown;
+import org.tallystick.examples.municipality.HarnessTown;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.AnswerCertificateRequest;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.AskForCertificate;
 import org.tallystick.examples.municipality.certificates.CertificateOperations.CollectCertificate;
@@ -30,11 +30,11 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 
 class CertificateRequestsTest {
-    private BenchCounter counter;
+    private HarnessCounter counter;
 
     @BeforeEach
     void open(@TempDir Path keys) {
-        counter = new BenchCounter(keys);
+        counter = new HarnessCounter(keys);
     }
 
     private Collected collect(AccountId caller, RequestTicket ticket) {
@@ -94,7 +94,7 @@ class CertificateRequestsTest {
     }
 
     @Test
-    void strangersFillTheWaitingListAndNotTheCounter() {
+    void unknownClientsFillTheQueueButDoNotBlockTheCounter() {
         LocalDate born = LocalDate.of(2000, 1, 1);
         CertificateRequest noise = new CertificateRequest("extract", "N", born, counter.phone, Optional.empty(), "0");
         counter.service
@@ -103,19 +103,19 @@ class CertificateRequestsTest {
                         .limit(CertificateOperations.MAX_WAITING)
                         .toList());
 
-        BenchTown.assertRefused("CertificateRequestsFull", () -> counter.ask(Optional.empty()));
+        HarnessTown.assertRefused("CertificateRequestsFull", () -> counter.ask(Optional.empty()));
 
         assertThat(counter.check(counter.onPaper(ANNA).paper())).isEqualTo(Status.VALID);
     }
 
     @Test
-    void oneAddressLeavesPlacesToOthers() {
+    void oneAddressLeavesSlotsToOthers() {
         AskForCertificate wish = new AskForCertificate("extract", "N", LocalDate.of(2000, 1, 1), Optional.empty());
         for (int count = 0; count < CertificateOperations.MAX_WAITING / 5; count++) {
             counter.service.callFrom("hostile", counter.phone, wish);
         }
 
-        BenchTown.assertRefused(
+        HarnessTown.assertRefused(
                 "CertificateRequestsFull", () -> counter.service.callFrom("hostile", counter.phone, wish));
         counter.ask(Optional.empty());
     }
@@ -127,7 +127,7 @@ class CertificateRequestsTest {
         counter.refuses("NoCertificateKind", counter.phone, new AskForCertificate("passport", "A", born, paper));
         counter.refuses("BadText", counter.phone, new AskForCertificate("extract", "\n", born, paper));
         counter.refuses("BadDateOfBirth", counter.phone, new AskForCertificate("extract", "A", LocalDate.MAX, paper));
-        BenchTown.assertRefused("BadHolderKey", () -> counter.ask(Optional.of(Bytes.utf8("no point"))));
+        HarnessTown.assertRefused("BadHolderKey", () -> counter.ask(Optional.of(Bytes.utf8("no point"))));
     }
 
     @Test

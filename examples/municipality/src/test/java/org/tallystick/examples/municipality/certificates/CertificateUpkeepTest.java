@@ -9,12 +9,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.contracts.certificate.CertificateRecords.Everything;
 
-class CertificateUpkeepTest {
-    private BenchCounter counter;
+class CertificateMaintenanceTaskTest {
+    private HarnessCounter counter;
 
     @BeforeEach
     void open(@TempDir Path keys) {
-        counter = new BenchCounter(keys);
+        counter = new HarnessCounter(keys);
     }
 
     private List<String> health() {
@@ -38,23 +38,23 @@ class CertificateUpkeepTest {
     @Test
     void anExpiredKeysListLeavesTheKnowledgeWithOneBlock() {
         counter.advanceDays(201);
-        long height = counter.ledger.bench().nextHeight();
+        long height = counter.ledger.harness().nextHeight();
 
         counter.service.runTasks();
         counter.service.runTasks();
 
         assertThat(counter.kit.query(new Everything()).keys().get(0).statusPages())
                 .isEmpty();
-        assertThat(counter.ledger.bench().nextHeight()).isEqualTo(height + 1);
+        assertThat(counter.ledger.harness().nextHeight()).isEqualTo(height + 1);
     }
 
     @Test
     void onlyALedgerThatHasBeenSilentForOverAnHourGetsABlock() {
         TownCatalogue catalogue = TownCatalogue.of(counter.kit);
 
-        assertThat(CertificateUpkeep.needsBlock(catalogue, catalogue.now().minusSeconds(3_600)))
+        assertThat(CertificateMaintenanceTask.needsBlock(catalogue, catalogue.now().minusSeconds(3_600)))
                 .isFalse();
-        assertThat(CertificateUpkeep.needsBlock(catalogue, catalogue.now().minusSeconds(3_601)))
+        assertThat(CertificateMaintenanceTask.needsBlock(catalogue, catalogue.now().minusSeconds(3_601)))
                 .isTrue();
     }
 }

@@ -1,8 +1,8 @@
 package org.tallystick.examples.municipality.certificates;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.tallystick.examples.municipality.certificates.BenchCounter.ANNA;
-import static org.tallystick.examples.municipality.certificates.BenchCounter.BRAM;
+import static org.tallystick.examples.municipality.certificates.HarnessCounter.ANNA;
+import static org.tallystick.examples.municipality.certificates.HarnessCounter.BRAM;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,11 +30,11 @@ class IssuerKeysTest {
     @TempDir
     Path keys;
 
-    private BenchCounter counter;
+    private HarnessCounter counter;
 
     @BeforeEach
     void open() {
-        counter = new BenchCounter(keys);
+        counter = new HarnessCounter(keys);
     }
 
     private List<KeyStanding> standings() {

@@ -22,7 +22,7 @@ class KeyFolderTest {
     void aKeyIsFoundAgainAndOnlyItsOwnerCanReadIt() throws IOException {
         assertThat(new KeyFolder(home.resolve("keys")).all()).isEmpty();
 
-        P256Key key = new KeyFolder(home.resolve("keys")).make(0);
+        P256Key key = new KeyFolder(home.resolve("keys")).generate(0);
 
         assertThat(new KeyFolder(home.resolve("keys")).find(key.publicKey())).isPresent();
         if (home.getFileSystem().supportedFileAttributeViews().contains("posix")) {
@@ -34,7 +34,7 @@ class KeyFolderTest {
     @Test
     void damagedAndStrayFilesAreNoKeys() throws IOException {
         KeyFolder folder = new KeyFolder(home.resolve("keys"));
-        P256Key key = folder.make(0);
+        P256Key key = folder.generate(0);
 
         Files.move(fileOf(key), home.resolve("keys/key1.draft"));
         Files.write(fileOf(key), new byte[32]);

@@ -1,8 +1,8 @@
 package org.tallystick.examples.municipality.certificates;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.tallystick.examples.municipality.certificates.BenchCounter.ANNA;
-import static org.tallystick.examples.municipality.certificates.BenchCounter.BRAM;
+import static org.tallystick.examples.municipality.certificates.HarnessCounter.ANNA;
+import static org.tallystick.examples.municipality.certificates.HarnessCounter.BRAM;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,18 +28,18 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 class KeyOrdersTest {
-    private BenchCounter counter;
+    private HarnessCounter counter;
 
     @BeforeEach
     void open(@TempDir Path keys) {
-        counter = new BenchCounter(keys);
+        counter = new HarnessCounter(keys);
     }
 
     private String chainFor(Bytes publicKey, int days) {
         P256Key authority = counter.phoneKey;
         Instant now = counter.kit.now();
         Instant end = now.plus(Duration.ofDays(days));
-        KeyTerms terms = new KeyTerms("town", publicKey, now, end, end, BenchCounter.ADDRESS, List.of());
+        KeyTerms terms = new KeyTerms("town", publicKey, now, end, end, HarnessCounter.ADDRESS, List.of());
         return ChainPem.write(
                         "CERTIFICATE",
                         authority.certify("CA", terms).chain().get(0).der())
@@ -53,7 +53,7 @@ class KeyOrdersTest {
         counter.carryOut(new AdmitIssuerKey(spare, 10, 10, chainFor(spare, 21)));
 
         assertThat(counter.key(2).terms().chain()).hasSize(1);
-        assertThat(counter.key(2).terms().address()).isEqualTo(BenchCounter.ADDRESS);
+        assertThat(counter.key(2).terms().address()).isEqualTo(HarnessCounter.ADDRESS);
     }
 
     @Test

@@ -1,8 +1,8 @@
 package org.tallystick.examples.municipality.certificates;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.tallystick.examples.municipality.certificates.BenchCounter.ANNA;
-import static org.tallystick.examples.municipality.certificates.BenchCounter.BRAM;
+import static org.tallystick.examples.municipality.certificates.HarnessCounter.ANNA;
+import static org.tallystick.examples.municipality.certificates.HarnessCounter.BRAM;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -21,11 +21,11 @@ import org.tallystick.examples.municipality.certificates.CertificateOperations.L
 import org.tallystick.examples.municipality.demo.CertificateDesk;
 
 class KindOrdersTest {
-    private BenchCounter counter;
+    private HarnessCounter counter;
 
     @BeforeEach
     void open(@TempDir Path keys) {
-        counter = new BenchCounter(keys);
+        counter = new HarnessCounter(keys);
     }
 
     @Test

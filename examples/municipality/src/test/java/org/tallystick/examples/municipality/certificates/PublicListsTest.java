@@ -2,7 +2,7 @@ package org.tallystick.examples.municipality.certificates;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.tallystick.examples.municipality.certificates.BenchCounter.ANNA;
+import static org.tallystick.examples.municipality.certificates.HarnessCounter.ANNA;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -16,11 +16,11 @@ import org.tallystick.examples.municipality.certificates.CertificateOperations.R
 import org.tallystick.gateway.WebApplication.Document;
 
 class PublicListsTest {
-    private BenchCounter counter;
+    private HarnessCounter counter;
 
     @BeforeEach
     void open(@TempDir Path keys) {
-        counter = new BenchCounter(keys);
+        counter = new HarnessCounter(keys);
     }
 
     private Optional<Document> get(String path) {
@@ -70,8 +70,8 @@ class PublicListsTest {
     }
 
     @Test
-    void typeMetadataStandsAtTheAddressThatItNames() {
-        assertThat(get("kinds/1").orElseThrow().content().toUtf8()).contains(BenchCounter.ADDRESS + "/kinds/1");
+    void typeMetadataIsServedAtTheAddressThatItNames() {
+        assertThat(get("kinds/1").orElseThrow().content().toUtf8()).contains(HarnessCounter.ADDRESS + "/kinds/1");
     }
 
     @Test

@@ -1,8 +1,8 @@
 package org.tallystick.examples.municipality.certificates;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.tallystick.examples.municipality.certificates.BenchCounter.ANNA;
-import static org.tallystick.examples.municipality.certificates.BenchCounter.BRAM;
+import static org.tallystick.examples.municipality.certificates.HarnessCounter.ANNA;
+import static org.tallystick.examples.municipality.certificates.HarnessCounter.BRAM;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,11 +16,11 @@ import org.tallystick.examples.municipality.certificates.CertificateOperations.C
 import org.tallystick.examples.municipality.certificates.CertificateOperations.RevokeCertificates;
 
 class SerialNumbersTest {
-    private BenchCounter counter;
+    private HarnessCounter counter;
 
     @BeforeEach
     void open(@TempDir Path keys) {
-        counter = new BenchCounter(keys);
+        counter = new HarnessCounter(keys);
     }
 
     @Test
@@ -31,10 +31,10 @@ class SerialNumbersTest {
         List<Integer> taken = new ArrayList<>();
 
         for (int turn = 0; turn <= SerialNumbers.BLOCK; turn++) {
-            taken.addAll(List.of(first.take(1, clerk), second.take(1, clerk)));
+            taken.addAll(List.of(first.allocate(1, clerk), second.allocate(1, clerk)));
         }
-        first.take(2, clerk);
-        taken.addAll(List.of(first.take(1, clerk), new SerialNumbers(counter.kit).take(1, clerk)));
+        first.allocate(2, clerk);
+        taken.addAll(List.of(first.allocate(1, clerk), new SerialNumbers(counter.kit).allocate(1, clerk)));
 
         assertThat(taken).doesNotHaveDuplicates().startsWith(0, SerialNumbers.BLOCK, 1);
     }

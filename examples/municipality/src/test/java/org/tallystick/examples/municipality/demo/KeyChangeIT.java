@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.application.Application;
 import org.tallystick.application.ApplicationClient;
 import org.tallystick.application.Orders.Summary;
-import org.tallystick.application.signin.MadeUpProvider;
+import org.tallystick.application.signin.DemoIdentityProvider;
 import org.tallystick.application.signin.StaffSignIn;
 import org.tallystick.application.signin.StaffSignIn.ListStaff;
 import org.tallystick.application.signin.StaffSignIn.StaffMember;
@@ -40,12 +40,12 @@ import org.tallystick.node.NodeSettings;
 class KeyChangeIT {
     private static final Quantity TEN_EUROS = Quantity.cents(1_000);
 
-    private final MadeUpTown town;
+    private final DemoTown town;
     private final Path home;
 
     KeyChangeIT(@TempDir Path directory) throws IOException {
-        town = MadeUpTown.start(directory);
-        home = town.home(MadeUpTown.TOWN);
+        town = DemoTown.start(directory);
+        home = town.home(DemoTown.TOWN);
     }
 
     @AfterEach
@@ -61,7 +61,7 @@ class KeyChangeIT {
         replace("pin");
         changeServiceKey();
 
-        assertThat(Desk.household(town, resident.id())).isEqualTo(resident.household());
+        assertThat(FamiliesDesk.household(town, resident.id())).isEqualTo(resident.household());
         Phone.activate(town, Postroom.replace(town, resident.id(), Parent.FIRST));
         PrivateKey shop = Shopkeepers.admitted(town, Trade.TOYS, scheme);
         var card = PaperDesk.card(town, resident.right(scheme), TEN_EUROS, TEN_EUROS);
@@ -79,16 +79,16 @@ class KeyChangeIT {
     }
 
     private void changeServiceKey() throws IOException {
-        town.decide(new RemoveAccount(MadeUpTown.TOWN, replace(Application.SERVICE)));
+        town.decide(new RemoveAccount(DemoTown.TOWN, replace(Application.SERVICE)));
         startWithMandate();
     }
 
     private void changeSignInKey(List<StaffMember> staff) throws IOException {
         town.decide(Stream.<Call<?>>concat(
-                        Stream.of(new RemoveAccount(MadeUpTown.TOWN, replace(StaffSignIn.SIGNER))),
+                        Stream.of(new RemoveAccount(DemoTown.TOWN, replace(StaffSignIn.SIGNER))),
                         staff.stream()
                                 .flatMap(member -> member.devices().stream())
-                                .map(device -> new WithdrawDevice(MadeUpTown.TOWN, device.device())))
+                                .map(device -> new WithdrawDevice(DemoTown.TOWN, device.device())))
                 .toArray(Call<?>[]::new));
         startWithMandate();
     }
@@ -107,18 +107,18 @@ class KeyChangeIT {
     }
 
     private void startWithMandate() throws IOException {
-        town.start(MadeUpTown.TOWN);
-        try (NodeSettings settings = MadeUpNode.settingsIn(home)) {
+        town.start(DemoTown.TOWN);
+        try (NodeSettings settings = DemoTownNode.settingsIn(home)) {
             town.decide(new TownApplication()
                     .mandate(settings.applicationValues().orElseThrow(), town.ledger())
                     .toArray(Call<?>[]::new));
         }
-        town.awaitServing(MadeUpTown.TOWN);
+        town.awaitServing(DemoTown.TOWN);
     }
 
     private ApplicationClient signedIn(int officer) {
         ApplicationClient client = town.client(town.key("new sign-in " + officer));
-        MadeUpProvider.signIn(client, MadeUpTown.OFFICERS.get(officer));
+        DemoIdentityProvider.signIn(client, DemoTown.OFFICERS.get(officer));
         return client;
     }
 }

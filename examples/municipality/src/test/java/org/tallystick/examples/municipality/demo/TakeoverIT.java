@@ -21,10 +21,10 @@ import org.tallystick.examples.municipality.families.FamilyOperations.ListErasur
 /** The neighbour takes over a town of this test's own, while the old server keeps its files. */
 @Timeout(600)
 class TakeoverIT {
-    private final MadeUpTown town;
+    private final DemoTown town;
 
     TakeoverIT(@TempDir Path directory) throws IOException {
-        town = MadeUpTown.start(directory);
+        town = DemoTown.start(directory);
     }
 
     @AfterEach
@@ -37,14 +37,14 @@ class TakeoverIT {
         Scheme scheme = SchemeDesk.create(town, SchemeDesk.budget("Overname"));
         Resident stays = Residents.household(town, scheme);
         Resident leaves = Residents.household(town, scheme);
-        Path oldServer = town.home(MadeUpTown.TOWN);
+        Path oldServer = town.home(DemoTown.TOWN);
 
         town.takeOver();
 
         assertThat(oldServer.resolve("attachments")).isNotEmptyDirectory();
         assertThat(Residents.resident(town, stays.id())).isEqualTo(stays);
         Residents.activate(town, stays, scheme);
-        Desk.erase(town, leaves.id());
+        FamiliesDesk.erase(town, leaves.id());
         town.advance(Duration.ofDays(4));
         await().atMost(Duration.ofMinutes(3))
                 .untilAsserted(() -> assertThat(receipts())
@@ -54,7 +54,7 @@ class TakeoverIT {
                 .noneMatch(ErasureReceipt::isComplete)
                 .allSatisfy(receipt -> assertThat(receipt.withLoss())
                         .extracting(Custodian::organisation)
-                        .containsExactly(MadeUpTown.TOWN));
+                        .containsExactly(DemoTown.TOWN));
     }
 
     private List<ErasureReceipt> receipts() {

@@ -26,7 +26,7 @@ import org.tallystick.node.cluster.ChildJvm;
 @Timeout(900)
 class TownCommandIT {
     private static final int WARNINGS_SHOWN = 10;
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     @TempDir
     private Path directory;
@@ -53,7 +53,7 @@ class TownCommandIT {
     }
 
     private void awaitMoment(ChildJvm town, BooleanSupplier moment) throws IOException {
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(2))
                 .until(() -> moment.getAsBoolean() || !town.isAlive());
@@ -102,8 +102,8 @@ class TownCommandIT {
                 "Starting their",
                 "agree",
                 "mandates",
-                "Making up people",
-                "Making up agreements")) {
+                "Generating people",
+                "Generating agreements")) {
             for (int limit : List.of(200, 800, 2_500)) {
                 long delay = TimeUnit.MILLISECONDS.toNanos(random.nextInt(limit));
                 System.out.println("Killing " + delay + " ns after: " + step);
@@ -168,7 +168,7 @@ class TownCommandIT {
         bank.command()
                 .addAll(ChildJvm.command(TownCommand.class)
                         .jvmOptions("-XX:TieredStopAtLevel=1")
-                        .endsWithItsInput()
+                        .exitsOnEndOfInput()
                         .javaArguments(System.getProperty("java.class.path"), List.of("--bank=" + payments)));
         bank.redirectOutput(new File("/dev/full"))
                 .redirectError(directory.resolve("errors").toFile());

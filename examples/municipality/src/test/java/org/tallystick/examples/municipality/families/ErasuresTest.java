@@ -14,9 +14,9 @@ import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
 import org.tallystick.contracts.entitlement.PayoutRecords.Refund;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
-import org.tallystick.examples.municipality.BenchPeople;
-import org.tallystick.examples.municipality.BenchPeople.Family;
-import org.tallystick.examples.municipality.BenchTown;
+import org.tallystick.examples.municipality.HarnessPeople;
+import org.tallystick.examples.municipality.HarnessPeople.Family;
+import org.tallystick.examples.municipality.HarnessTown;
 import org.tallystick.examples.municipality.Household.Member;
 import org.tallystick.examples.municipality.demo.Shopkeepers;
 import org.tallystick.examples.municipality.families.FamilyOperations.BlockRights;
@@ -38,10 +38,10 @@ import org.tallystick.examples.municipality.requests.RequestOperations.EnterComp
 import org.tallystick.model.AccountId;
 
 class ErasuresTest {
-    private static final Duration CALL_OFF_PERIOD = Duration.ofDays(3);
+    private static final Duration CANCELLATION_PERIOD = Duration.ofDays(3);
 
-    private final BenchTown town = new BenchTown();
-    private final BenchPeople people = new BenchPeople(town);
+    private final HarnessTown town = new HarnessTown();
+    private final HarnessPeople people = new HarnessPeople(town);
     private final Scheme scheme = people.scheme("Kindpakket");
     private final Family family = people.family("Aal", scheme);
 
@@ -90,7 +90,7 @@ class ErasuresTest {
     @Test
     void aNewAddressCountsFromItsApprovalAndANewNameDoesNotCount() {
         block();
-        town.carryOut(people.edit(family, BenchPeople.ADDRESS, new ParentForm("P. Aal-Bos", "", false)));
+        town.carryOut(people.edit(family, HarnessPeople.ADDRESS, new ParentForm("P. Aal-Bos", "", false)));
         assertThat(obstacles()).isEmpty();
 
         Draft relocation =
@@ -129,7 +129,7 @@ class ErasuresTest {
         people.phone(family.letter());
         block();
         Draft order = town.officer(new EraseFamily(family.id()));
-        town.officer(people.edit(family, BenchPeople.ADDRESS, new ParentForm("Q. Aal", "", false)));
+        town.officer(people.edit(family, HarnessPeople.ADDRESS, new ParentForm("Q. Aal", "", false)));
 
         assertThat(town.tryToApprove(order)).hasSizeGreaterThan(1).containsOnly("Overtaken");
         assertThat(town.officer(new ListErasures(Optional.empty()))).isEmpty();
@@ -147,7 +147,7 @@ class ErasuresTest {
 
         assertThat(town.tryToApprove(order)).containsExactly("AlreadyOrdered");
 
-        town.advance(CALL_OFF_PERIOD);
+        town.advance(CANCELLATION_PERIOD);
         town.auditor(new ListErasures(Optional.empty())).forEach(pending -> town.enforceErasure());
         assertThat(Annexes.of(town.town(), neighbours.id()))
                 .flatMap(Annexes.Annex::dossiers)
@@ -158,14 +158,14 @@ class ErasuresTest {
     void nothingIsFiledAboutAFamilyWhileItsErasureWaits() {
         erase();
 
-        town.refuses("BeingErased", people.edit(family, BenchPeople.ADDRESS, new ParentForm("Q. Aal", "", false)));
+        town.refuses("BeingErased", people.edit(family, HarnessPeople.ADDRESS, new ParentForm("Q. Aal", "", false)));
         town.refuses("BeingErased", new ChangeFamilyAccount(family.id(), "P. Aal", Shopkeepers.iban("5550000001")));
         town.refuses("BeingErased", new LiftBlock(family.right(scheme)));
         town.refuses("BeingErased", new EraseFamily(family.id()));
     }
 
     @Test
-    void callingOffSavesAllThatTheFamilyHasSentToo() {
+    void cancellingSavesAllThatTheFamilyHasSentToo() {
         people.phone(family.letter());
         long number = erase();
 
@@ -181,7 +181,7 @@ class ErasuresTest {
     @Test
     void anErasedChildGetsNoSecondRightInTheSameScheme() {
         long number = erase();
-        town.advance(CALL_OFF_PERIOD);
+        town.advance(CANCELLATION_PERIOD);
         town.refuses("TooLateToCallOff", new CallOffErasure(number));
         town.enforceErasure();
         town.refuses("NotFound", new ShowFamily(family.id()));
@@ -189,7 +189,7 @@ class ErasuresTest {
         Member child = family.child();
         MemberForm same = new MemberForm(Optional.empty(), child.bsn(), child.name(), child.born(), Optional.empty());
         FamilyForm again = new FamilyForm(
-                "Aal", BenchPeople.ADDRESS, 100, people.form("Aal").parents(), List.of(same));
+                "Aal", HarnessPeople.ADDRESS, 100, people.form("Aal").parents(), List.of(same));
 
         town.refuses("HadRight", new NewFamily(again, "", List.of(scheme)));
         assertThat(people.family(again, people.scheme("Sport")).household().rights())

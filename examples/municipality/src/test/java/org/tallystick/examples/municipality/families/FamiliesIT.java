@@ -37,8 +37,8 @@ import org.tallystick.crypto.PrivateKey;
 import org.tallystick.examples.municipality.Household.Member;
 import org.tallystick.examples.municipality.SharedTown;
 import org.tallystick.examples.municipality.demo.Caseworker;
-import org.tallystick.examples.municipality.demo.Desk;
-import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.examples.municipality.demo.FamiliesDesk;
+import org.tallystick.examples.municipality.demo.DemoTown;
 import org.tallystick.examples.municipality.demo.PaperDesk;
 import org.tallystick.examples.municipality.demo.Phone;
 import org.tallystick.examples.municipality.demo.Postroom;
@@ -84,7 +84,7 @@ import org.tallystick.proof.VerificationResult;
 
 /** The work on single families over HTTP, up to their erasure. */
 class FamiliesIT {
-    private static final MadeUpTown TOWN = SharedTown.get();
+    private static final DemoTown TOWN = SharedTown.get();
     private static final Scheme SCHEME = SchemeDesk.create(TOWN, SchemeDesk.budget("Gezinnen"));
 
     private final Resident family = Residents.household(TOWN, SCHEME);
@@ -133,7 +133,7 @@ class FamiliesIT {
     @Test
     void oneOfficerBlocksAndTwoUnblockCorrectAndReverse() {
         PaymentId payment = Purchases.make(TOWN, family, SCHEME, 2_000);
-        Desk.block(TOWN, family.id());
+        FamiliesDesk.block(TOWN, family.id());
         Hash waiting = TOWN.officer(0).prepare(new LiftBlock(right));
         assertThat(rightView().blocked()).isTrue();
         TOWN.officer(1).approve(waiting);
@@ -149,7 +149,7 @@ class FamiliesIT {
         assertThat(story.grants()).extracting(GrantView::ground).containsExactly(Ground.REVIEW, Ground.DECISION);
         assertThat(story.payments()).extracting(PaymentView::refunded).containsExactly(Quantity.cents(2_000));
 
-        Desk.block(TOWN, family.id());
+        FamiliesDesk.block(TOWN, family.id());
         assertThat(obstacles()).containsExactly("RecentlyUsed");
         refused("RecentlyUsed", new EraseFamily(family.id()));
     }
@@ -175,7 +175,7 @@ class FamiliesIT {
                         .staff()
                         .name())
                 .hasSize(3)
-                .containsOnly(MadeUpTown.OFFICERS.get(1));
+                .containsOnly(DemoTown.OFFICERS.get(1));
         assertThat(obstacles()).containsExactly("StillRunning", "RecentlyUsed");
     }
 
@@ -185,7 +185,7 @@ class FamiliesIT {
         Resident other = Residents.household(TOWN);
         String number = other.household().clientNumber();
         refused("MemberTwice", new MoveMember(family.id(), child.bsn(), number, Optional.empty()));
-        String bsn = Desk.randomBsn();
+        String bsn = FamiliesDesk.randomBsn();
         FamilyForm empty = new FamilyForm(
                 "M" + bsn, "Kade 1, 9999 AC Kerfstede", 100, List.of(new ParentForm("N. Nieuw", "", false)), List.of());
         Hash target = TOWN.carryOut(new NewFamily(empty, "", List.of())).id();
@@ -196,7 +196,7 @@ class FamiliesIT {
         assertThat(TOWN.officer(1).approve(overtaken).failed())
                 .as("paper has come since")
                 .isOne();
-        assertThat(Desk.family(TOWN, child.bsn()).id()).isEqualTo(family.id());
+        assertThat(FamiliesDesk.family(TOWN, child.bsn()).id()).isEqualTo(family.id());
         assertThat(ask(new LetterOf(right, Parent.FIRST)).orElseThrow().phone()).isPresent();
 
         Draft order = TOWN.carryOut(move);
@@ -206,7 +206,7 @@ class FamiliesIT {
                         .orElseThrow()
                         .isActive())
                 .isFalse();
-        assertThat(Desk.family(TOWN, child.bsn()).id()).isEqualTo(target);
+        assertThat(FamiliesDesk.family(TOWN, child.bsn()).id()).isEqualTo(target);
         assertThat(ask(new LetterOf(right, Parent.FIRST))).isEmpty();
         Postroom.print(TOWN, target);
         assertThat(ask(new LetterOf(right, Parent.FIRST)).orElseThrow().phone()).isEmpty();
@@ -215,7 +215,7 @@ class FamiliesIT {
 
     @Test
     void aSingleAdultHoldsAPassAndAnUnusualAmountIsShownToTheApprover() {
-        String bsn = Desk.randomBsn();
+        String bsn = FamiliesDesk.randomBsn();
         MemberForm adult =
                 new MemberForm(Optional.empty(), bsn, "O. Oud", LocalDate.of(1950, 2, 1), Optional.of(Parent.FIRST));
         FamilyForm form = new FamilyForm(
@@ -234,16 +234,16 @@ class FamiliesIT {
     }
 
     @Test
-    void aFamilyIsErasedAfterACallOffPeriodWithAReceiptAndGetsNoSecondRight() {
+    void aFamilyIsErasedAfterACancellationPeriodWithAReceiptAndGetsNoSecondRight() {
         refused("StillRunning", new EraseFamily(family.id()));
         List<Hash> sent = requestAndQuestionThatAreDealtWith();
-        Desk.erase(TOWN, family.id());
+        FamiliesDesk.erase(TOWN, family.id());
         refused("BeingErased", new LiftBlock(right));
         TOWN.carryOut(new CallOffErasure(view().erasure().orElseThrow()));
         assertThat(TOWN.officer(0).call(new ListErasures(Optional.empty())).subList(0, 2))
                 .allMatch(receipt -> receipt.order().status() == OrderStatus.CALLED_OFF);
 
-        Desk.erase(TOWN, family.id());
+        FamiliesDesk.erase(TOWN, family.id());
         long number = view().erasure().orElseThrow();
         TOWN.advance(Duration.ofHours(73));
         await().atMost(Duration.ofMinutes(2))
@@ -270,10 +270,10 @@ class FamiliesIT {
         byte[] list = ("Klantnummer;Naam;Adres;Inkomen;Kind;BSN;Geboortedatum\n"
                         + "E1;J. Jansen;Dijk 1, 9999 AA Kerfstede;100;Sam;" + child.bsn() + ";" + child.born())
                 .getBytes(StandardCharsets.UTF_8);
-        assertThat(Desk.preview(TOWN, list, SCHEME).remarks())
+        assertThat(FamiliesDesk.preview(TOWN, list, SCHEME).remarks())
                 .extracting(Remark::finding)
                 .containsExactly(Finding.HAD_RIGHT);
-        assertThat(Desk.preview(TOWN, list, SchemeDesk.create(TOWN, SchemeDesk.budget("Gezinnen later")))
+        assertThat(FamiliesDesk.preview(TOWN, list, SchemeDesk.create(TOWN, SchemeDesk.budget("Gezinnen later")))
                         .grants())
                 .isOne();
         Draft longer =
@@ -290,7 +290,7 @@ class FamiliesIT {
         Phone phone = Phone.activate(TOWN, family.letter());
         phone.ask("A private matter");
         Hash claim = phone.claim(child.rightIn(bills), Expense.OTHER, 700).id();
-        Desk.block(TOWN, family.id());
+        FamiliesDesk.block(TOWN, family.id());
         assertThat(obstacles()).contains("StillOwed", "StillOpen");
         Caseworker.decline(TOWN, "Moved away", claim);
         refused("StillOpen", new EraseFamily(family.id()));

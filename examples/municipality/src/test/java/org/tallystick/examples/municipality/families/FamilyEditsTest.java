@@ -12,9 +12,9 @@ import org.tallystick.contract.Blob;
 import org.tallystick.contracts.entitlement.RightRecords.CardOf;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
-import org.tallystick.examples.municipality.BenchPeople;
-import org.tallystick.examples.municipality.BenchPeople.Family;
-import org.tallystick.examples.municipality.BenchTown;
+import org.tallystick.examples.municipality.HarnessPeople;
+import org.tallystick.examples.municipality.HarnessPeople.Family;
+import org.tallystick.examples.municipality.HarnessTown;
 import org.tallystick.examples.municipality.Offer;
 import org.tallystick.examples.municipality.demo.SchemeDesk;
 import org.tallystick.examples.municipality.families.FamilyOperations.BlockRights;
@@ -37,8 +37,8 @@ import org.tallystick.model.Bytes;
 class FamilyEditsTest {
     private static final String NEW_ADDRESS = "Dijk 2, 9999 AC Kerfstede";
 
-    private final BenchTown town = new BenchTown();
-    private final BenchPeople people = new BenchPeople(town);
+    private final HarnessTown town = new HarnessTown();
+    private final HarnessPeople people = new HarnessPeople(town);
     private final Scheme scheme = people.scheme("Kindpakket");
 
     private static FamilyForm with(FamilyForm form, int income, MemberForm... members) {
@@ -89,9 +89,9 @@ class FamilyEditsTest {
     @Test
     void anEditRestsOnTheVersionThatTheOfficerSaw() {
         Family family = people.family("Aal", scheme);
-        town.refuses("NothingToDo", people.edit(family, BenchPeople.ADDRESS, new ParentForm("P. Aal", "", false)));
+        town.refuses("NothingToDo", people.edit(family, HarnessPeople.ADDRESS, new ParentForm("P. Aal", "", false)));
         EditFamily edit = relocation(family);
-        Draft slower = town.officer(people.edit(family, BenchPeople.ADDRESS, new ParentForm("Q. Aal", "", false)));
+        Draft slower = town.officer(people.edit(family, HarnessPeople.ADDRESS, new ParentForm("Q. Aal", "", false)));
 
         town.carryOut(edit);
 
@@ -161,7 +161,7 @@ class FamilyEditsTest {
                 new FindFamilies(""),
                 relocation(family),
                 new BlockRights(family.household().rights()))) {
-            BenchTown.assertRefused("NotAllowed", () -> town.call(town.account("stranger"), operation));
+            HarnessTown.assertRefused("NotAllowed", () -> town.call(town.account("stranger"), operation));
         }
     }
 }

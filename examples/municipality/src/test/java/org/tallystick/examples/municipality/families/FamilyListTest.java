@@ -80,14 +80,14 @@ class FamilyListTest {
     }
 
     @Test
-    void twinsAreTwoChildrenAndAnIbanMayStandOnOneLine() {
+    void twinsAreTwoChildrenAndAnIbanMayBeOnOneLine() {
         FamilyList list = read(HEAD + ZOE + TWIN.replace(";;", ";NL91ABNA0417164300;"));
         assertThat(list.remarks()).isEmpty();
         assertThat(list.families().get(0)).hasSize(2);
     }
 
     @Test
-    void neighboursBehindOneDoorAreNotMergedByAMistypedNumber() {
+    void neighboursAtOneAddressAreNotMergedByAMistypedNumber() {
         FamilyList list = read(HEAD + ZOE + TWIN.replace("Ö. Bakker", "V. Vreemd"));
         assertThat(list.families()).isEmpty();
         assertThat(list.remarks()).extracting(Remark::finding).containsOnly(Finding.CONTRADICTION);

@@ -17,11 +17,11 @@ import org.tallystick.application.Dossiers.Version;
 import org.tallystick.contracts.entitlement.RightRecords.Ground;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
-import org.tallystick.examples.municipality.BenchPeople;
-import org.tallystick.examples.municipality.BenchTown;
+import org.tallystick.examples.municipality.HarnessPeople;
+import org.tallystick.examples.municipality.HarnessTown;
 import org.tallystick.examples.municipality.Household;
 import org.tallystick.examples.municipality.Household.Member;
-import org.tallystick.examples.municipality.demo.Desk;
+import org.tallystick.examples.municipality.demo.FamiliesDesk;
 import org.tallystick.examples.municipality.demo.SchemeDesk;
 import org.tallystick.examples.municipality.families.FamilyOperations.BlockRights;
 import org.tallystick.examples.municipality.families.FamilyOperations.CorrectRight;
@@ -41,18 +41,18 @@ import org.tallystick.model.AccountId;
 class ListImportTest {
     private static final String TWINS = SampleLists.ZOE + SampleLists.TWIN;
 
-    private final BenchTown town = new BenchTown();
-    private final BenchPeople people = new BenchPeople(town);
+    private final HarnessTown town = new HarnessTown();
+    private final HarnessPeople people = new HarnessPeople(town);
     private final Scheme scheme = people.scheme("Kindpakket");
 
     private Upload list(String lines, Scheme... schemes) {
-        return Desk.uploadOf((SampleLists.HEAD + lines).getBytes(StandardCharsets.UTF_8), schemes);
+        return FamiliesDesk.uploadOf((SampleLists.HEAD + lines).getBytes(StandardCharsets.UTF_8), schemes);
     }
 
     private Upload input(String name) throws IOException {
         Path file = Path.of(System.getProperty("tallystick.vectors", "absent")).resolveSibling("inputs/lists/" + name);
         Assumptions.assumeTrue(Files.exists(file));
-        return Desk.uploadOf(Files.readAllBytes(file), scheme);
+        return FamiliesDesk.uploadOf(Files.readAllBytes(file), scheme);
     }
 
     private List<Finding> findings(Upload upload) {

@@ -15,11 +15,11 @@ import org.tallystick.contracts.entitlement.RightRecords.CardOf;
 import org.tallystick.contracts.entitlement.RightRecords.Ground;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
-import org.tallystick.examples.municipality.BenchPeople;
-import org.tallystick.examples.municipality.BenchPeople.Family;
-import org.tallystick.examples.municipality.BenchTown;
+import org.tallystick.examples.municipality.HarnessPeople;
+import org.tallystick.examples.municipality.HarnessPeople.Family;
+import org.tallystick.examples.municipality.HarnessTown;
 import org.tallystick.examples.municipality.Household;
-import org.tallystick.examples.municipality.demo.Desk;
+import org.tallystick.examples.municipality.demo.FamiliesDesk;
 import org.tallystick.examples.municipality.families.FamilyOperations.CorrectRight;
 import org.tallystick.examples.municipality.families.FamilyOperations.NewFamily;
 import org.tallystick.examples.municipality.families.ListOperations.Hindrance;
@@ -32,12 +32,12 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
 class ListUndoTest {
-    private final BenchTown town = new BenchTown();
-    private final BenchPeople people = new BenchPeople(town);
+    private final HarnessTown town = new HarnessTown();
+    private final HarnessPeople people = new HarnessPeople(town);
     private final Scheme scheme = people.scheme("Kindpakket");
 
     private ImportList list(String lines, Scheme into) {
-        return new ImportList(Desk.uploadOf((SampleLists.HEAD + lines).getBytes(StandardCharsets.UTF_8), into));
+        return new ImportList(FamiliesDesk.uploadOf((SampleLists.HEAD + lines).getBytes(StandardCharsets.UTF_8), into));
     }
 
     private Hash upload(String lines, Scheme into) {
@@ -136,7 +136,7 @@ class ListUndoTest {
         String six = IntStream.range(0, 6)
                 .mapToObj(child -> SampleLists.ZOE
                         .replace("Zoë", "Kind " + (char) ('A' + child))
-                        .replace("999990019", Desk.randomBsn())
+                        .replace("999990019", FamiliesDesk.randomBsn())
                         .replace("2019;1", (2012 + child) + ";6"))
                 .collect(Collectors.joining());
         upload(six, scheme);

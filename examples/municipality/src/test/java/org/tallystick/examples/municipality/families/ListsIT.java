@@ -14,8 +14,8 @@ import org.tallystick.application.Orders.Note;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.examples.municipality.SharedTown;
-import org.tallystick.examples.municipality.demo.Desk;
-import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.examples.municipality.demo.FamiliesDesk;
+import org.tallystick.examples.municipality.demo.DemoTown;
 import org.tallystick.examples.municipality.demo.Postroom;
 import org.tallystick.examples.municipality.demo.Residents;
 import org.tallystick.examples.municipality.demo.Residents.Resident;
@@ -38,10 +38,10 @@ class ListsIT {
     private static final String IBAN = "NL69TEST0000000777";
     private static final String OTHER_IBAN = "NL91ABNA0417164300";
 
-    private static final MadeUpTown TOWN = SharedTown.get();
+    private static final DemoTown TOWN = SharedTown.get();
     private static final Scheme SCHEME = SchemeDesk.create(TOWN, SchemeDesk.budget("Lijsten"));
 
-    private final String bsn = Desk.randomBsn();
+    private final String bsn = FamiliesDesk.randomBsn();
     private final String number = "L" + bsn;
     private final String line =
             number + ";A. Lijst;Dijk 1, 9999 AA Kerfstede;" + IBAN + ";105;Kim Lijst;" + bsn + ";1-2-2015\n";
@@ -51,11 +51,11 @@ class ListsIT {
     }
 
     private static List<Hash> upload(String lines) {
-        return Desk.upload(TOWN, file(lines), SCHEME);
+        return FamiliesDesk.upload(TOWN, file(lines), SCHEME);
     }
 
     private static ListPreview preview(String lines) {
-        return Desk.preview(TOWN, file(lines), SCHEME);
+        return FamiliesDesk.preview(TOWN, file(lines), SCHEME);
     }
 
     private static List<Finding> findings(ListPreview preview) {
@@ -70,12 +70,12 @@ class ListsIT {
     }
 
     private RightView right() {
-        return Desk.family(TOWN, number).members().get(0).rights().get(0);
+        return FamiliesDesk.family(TOWN, number).members().get(0).rights().get(0);
     }
 
     @Test
     void aListIssuesOnceHoweverItComesBack() {
-        Hash first = TOWN.officer(0).prepare(new ImportList(Desk.uploadOf(file(line), SCHEME)));
+        Hash first = TOWN.officer(0).prepare(new ImportList(FamiliesDesk.uploadOf(file(line), SCHEME)));
         assertThat(TOWN.officer(0).call(new FindFamilies(number))).isEmpty();
         assertThat(upload(line)).hasSize(1);
         assertThat(TOWN.officer(1).approve(first).done()).isZero();
@@ -83,7 +83,7 @@ class ListsIT {
         assertThat(granted.granted()).isEqualTo(Quantity.cents(30_000));
 
         for (String again :
-                List.of(line, line.replace(";" + bsn, ";" + Desk.randomBsn()), line.replace(number, "X" + bsn))) {
+                List.of(line, line.replace(";" + bsn, ";" + FamiliesDesk.randomBsn()), line.replace(number, "X" + bsn))) {
             assertThat(upload(again)).isEmpty();
         }
         upload(line.replace("Kim Lijst", "Other Spélling"));
@@ -105,16 +105,16 @@ class ListsIT {
         assertThat(upload(line)).isEmpty();
 
         TOWN.carryOut(new UndoList(order));
-        assertThat(Desk.family(TOWN, number).iban()).contains(IBAN);
+        assertThat(FamiliesDesk.family(TOWN, number).iban()).contains(IBAN);
         assertThat(right().granted()).isEqualTo(Quantity.cents(30_000));
     }
 
     @Test
     void aListIsUndoneAsFarAsNothingWasSpentAndTheRightOneCanFollow() {
-        String otherBsn = Desk.randomBsn();
+        String otherBsn = FamiliesDesk.randomBsn();
         String other = line.replace(bsn, otherBsn).replace("Kim", "Tim");
         Hash order = upload(line + other).get(0);
-        Resident spender = Residents.resident(TOWN, Desk.family(TOWN, number).id());
+        Resident spender = Residents.resident(TOWN, FamiliesDesk.family(TOWN, number).id());
         Postroom.print(TOWN, spender.id());
         Purchases.make(TOWN, spender, SCHEME, 1_250);
 
@@ -129,7 +129,7 @@ class ListsIT {
 
         upload(line + other.replace("A. Lijst;Dijk 1", "B. Ander;Dijk 9"));
         assertThat(right().left()).isEqualTo(Quantity.cents(0));
-        assertThat(Desk.family(TOWN, otherBsn).members().get(0).rights().get(0).left())
+        assertThat(FamiliesDesk.family(TOWN, otherBsn).members().get(0).rights().get(0).left())
                 .isEqualTo(Quantity.cents(30_000));
     }
 }

@@ -12,7 +12,7 @@ import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.examples.municipality.Trade;
-import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.examples.municipality.demo.DemoTown;
 import org.tallystick.examples.municipality.demo.Residents;
 import org.tallystick.examples.municipality.demo.Residents.Resident;
 import org.tallystick.examples.municipality.demo.Shopkeepers;
@@ -22,7 +22,7 @@ final class Purchases {
     private Purchases() {}
 
     /** The family's phone pays at a new shop. */
-    static PaymentId make(MadeUpTown town, Resident family, Scheme scheme, long cents) {
+    static PaymentId make(DemoTown town, Resident family, Scheme scheme, long cents) {
         PrivateKey phone = Residents.activate(town, family, scheme);
         PrivateKey shop = Shopkeepers.admitted(town, Trade.TOYS, scheme);
         Ledger ledger = town.ledger();

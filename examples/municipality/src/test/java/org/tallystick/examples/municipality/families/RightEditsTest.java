@@ -11,9 +11,9 @@ import org.tallystick.contracts.entitlement.PayoutRecords.Refund;
 import org.tallystick.contracts.entitlement.RightRecords.Ground;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
-import org.tallystick.examples.municipality.BenchPeople;
-import org.tallystick.examples.municipality.BenchPeople.Family;
-import org.tallystick.examples.municipality.BenchTown;
+import org.tallystick.examples.municipality.HarnessPeople;
+import org.tallystick.examples.municipality.HarnessPeople.Family;
+import org.tallystick.examples.municipality.HarnessTown;
 import org.tallystick.examples.municipality.demo.SchemeDesk;
 import org.tallystick.examples.municipality.families.FamilyOperations.CorrectRight;
 import org.tallystick.examples.municipality.families.FamilyOperations.FamilyForm;
@@ -23,10 +23,10 @@ import org.tallystick.examples.municipality.families.FamilyOperations.ReversePay
 import org.tallystick.examples.municipality.families.FamilyOperations.RightHistory;
 import org.tallystick.model.AccountId;
 
-/** Also how {@link FamilyNotes} words these orders, and what {@link RightLists} shows of them. */
+/** Also how {@link FamilyNotes} words these orders, and what {@link RightQueries} shows of them. */
 class RightEditsTest {
-    private final BenchTown town = new BenchTown();
-    private final BenchPeople people = new BenchPeople(town);
+    private final HarnessTown town = new HarnessTown();
+    private final HarnessPeople people = new HarnessPeople(town);
     private final Scheme scheme = people.scheme(SchemeDesk.budget("Kindpakket"), 50_000);
     private final Family family = people.family("Aal", scheme);
     private final AccountId right = family.right(scheme);

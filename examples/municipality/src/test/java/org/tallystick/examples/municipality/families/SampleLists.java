@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
-import org.tallystick.examples.municipality.demo.Desk;
+import org.tallystick.examples.municipality.demo.FamiliesDesk;
 
 /** Reads lists for tests, with the suggested columns. */
 final class SampleLists {
@@ -17,7 +17,7 @@ final class SampleLists {
 
     static FamilyList read(byte[] file) {
         try {
-            return ListColumns.read(Desk.uploadOf(file), TODAY);
+            return ListColumns.read(FamiliesDesk.uploadOf(file), TODAY);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -1,6 +1,6 @@
 package org.tallystick.examples.municipality.holder;
 
-import static org.tallystick.examples.municipality.BenchTown.assertRefused;
+import static org.tallystick.examples.municipality.HarnessTown.assertRefused;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -22,11 +22,11 @@ import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.contracts.entitlement.SchemeRecords.SetScheme;
 import org.tallystick.contracts.entitlement.SchemeRecords.SetState;
 import org.tallystick.contracts.entitlement.SchemeRecords.State;
-import org.tallystick.examples.municipality.BenchPeople;
-import org.tallystick.examples.municipality.BenchPeople.Family;
-import org.tallystick.examples.municipality.BenchTown;
-import org.tallystick.examples.municipality.bench.BenchLedger;
-import org.tallystick.examples.municipality.holder.HolderOperations.UseLetter;
+import org.tallystick.examples.municipality.HarnessPeople;
+import org.tallystick.examples.municipality.HarnessPeople.Family;
+import org.tallystick.examples.municipality.HarnessTown;
+import org.tallystick.examples.municipality.bench.TownHarnessLedger;
+import org.tallystick.examples.municipality.holder.BeneficiaryOperations.UseLetter;
 import org.tallystick.examples.municipality.letters.LetterOperations.BlockLetter;
 import org.tallystick.examples.municipality.letters.LetterOperations.LetterWish;
 import org.tallystick.examples.municipality.letters.LetterOperations.PrepareLetters;
@@ -36,8 +36,8 @@ import org.tallystick.model.Bytes;
 
 /** What has become of a letter outlasts the service's key, and only the town's own letters make a key a parent's. */
 class HandsetsTest {
-    private final BenchTown town = new BenchTown();
-    private final BenchPeople people = new BenchPeople(town);
+    private final HarnessTown town = new HarnessTown();
+    private final HarnessPeople people = new HarnessPeople(town);
     private final Scheme scheme = people.scheme("Kindpakket");
     private final Family family = people.family("Bakker", scheme);
     private final AccountId code = people.code(family.letter());
@@ -60,7 +60,7 @@ class HandsetsTest {
         AccountId right = town.account("their right");
         AccountId letter = town.account("their letter");
         AccountId key = town.account("their phone");
-        BenchLedger ledger = town.ledger();
+        TownHarnessLedger ledger = town.ledger();
         ledger.decide(List.of(
                 new AdmitOrganisation("elders"),
                 new AdmitAccount("elders", clerk),

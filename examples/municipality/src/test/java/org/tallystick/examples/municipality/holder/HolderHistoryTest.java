@@ -12,24 +12,24 @@ import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
 import org.tallystick.contracts.entitlement.PayoutRecords.Refund;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
-import org.tallystick.examples.municipality.BenchPeople;
-import org.tallystick.examples.municipality.BenchPeople.Family;
-import org.tallystick.examples.municipality.BenchTown;
+import org.tallystick.examples.municipality.HarnessPeople;
+import org.tallystick.examples.municipality.HarnessPeople.Family;
+import org.tallystick.examples.municipality.HarnessTown;
 import org.tallystick.examples.municipality.demo.Shopkeepers;
-import org.tallystick.examples.municipality.holder.HolderOperations.MyFamily;
-import org.tallystick.examples.municipality.holder.HolderOperations.MyHistory;
-import org.tallystick.examples.municipality.holder.HolderOperations.OwnHistory;
-import org.tallystick.examples.municipality.holder.HolderOperations.OwnPaper;
-import org.tallystick.examples.municipality.holder.HolderOperations.OwnPayment;
+import org.tallystick.examples.municipality.holder.BeneficiaryOperations.MyFamily;
+import org.tallystick.examples.municipality.holder.BeneficiaryOperations.MyHistory;
+import org.tallystick.examples.municipality.holder.BeneficiaryOperations.OwnHistory;
+import org.tallystick.examples.municipality.holder.BeneficiaryOperations.OwnPaper;
+import org.tallystick.examples.municipality.holder.BeneficiaryOperations.OwnPayment;
 import org.tallystick.examples.municipality.payouts.PayoutOperations.ChangeFamilyAccount;
 import org.tallystick.examples.municipality.payouts.PayoutOperations.PreparePeriod;
 import org.tallystick.model.AccountId;
 
-class HolderHistoryTest {
+class BeneficiaryHistoryTest {
     private static final String OTHER_IBAN = Shopkeepers.iban("5550001234");
 
-    private final BenchTown town = new BenchTown();
-    private final BenchPeople people = new BenchPeople(town);
+    private final HarnessTown town = new HarnessTown();
+    private final HarnessPeople people = new HarnessPeople(town);
     private final Scheme scheme = people.scheme("Kindpakket");
     private final Family family = people.family("Aal", scheme);
     private final AccountId key = people.key(family, scheme);
@@ -53,7 +53,7 @@ class HolderHistoryTest {
                         tuple("De Tol", Basis.PHONE, true, Quantity.cents(100)));
         assertThat(history().papers()).extracting(OwnPaper::card).containsExactly(unused);
         assertThat(town.call(key, new MyHistory(Integer.MAX_VALUE)).payments()).isEmpty();
-        BenchTown.assertRefused("OutOfRange", () -> town.call(key, new MyHistory(-1)));
+        HarnessTown.assertRefused("OutOfRange", () -> town.call(key, new MyHistory(-1)));
     }
 
     @Test
@@ -70,10 +70,10 @@ class HolderHistoryTest {
     }
 
     @Test
-    void anAccountThatWasChangedBackStandsTwice() {
+    void anAccountThatWasChangedBackAppearsTwice() {
         town.carryOut(new ChangeFamilyAccount(family.id(), "P. Aal", OTHER_IBAN));
         town.carryOut(new ChangeFamilyAccount(family.id(), "Q. Aal", OTHER_IBAN));
-        town.carryOut(new ChangeFamilyAccount(family.id(), "P. Aal", BenchPeople.IBAN));
+        town.carryOut(new ChangeFamilyAccount(family.id(), "P. Aal", HarnessPeople.IBAN));
 
         assertThat(history().accounts())
                 .extracting(change -> change.ibanEnd().orElseThrow())

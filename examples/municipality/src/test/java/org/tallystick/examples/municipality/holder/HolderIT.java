@@ -33,10 +33,10 @@ import org.tallystick.crypto.PrivateKey;
 import org.tallystick.examples.municipality.LetterKeys;
 import org.tallystick.examples.municipality.SharedTown;
 import org.tallystick.examples.municipality.Trade;
-import org.tallystick.examples.municipality.demo.Desk;
-import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.examples.municipality.demo.FamiliesDesk;
+import org.tallystick.examples.municipality.demo.DemoTown;
 import org.tallystick.examples.municipality.demo.PaperDesk;
-import org.tallystick.examples.municipality.demo.Patience;
+import org.tallystick.examples.municipality.demo.DemoWait;
 import org.tallystick.examples.municipality.demo.PayingPhone;
 import org.tallystick.examples.municipality.demo.Phone;
 import org.tallystick.examples.municipality.demo.Postroom;
@@ -50,17 +50,17 @@ import org.tallystick.examples.municipality.families.FamilyOperations.GrantRight
 import org.tallystick.examples.municipality.families.FamilyOperations.MemberForm;
 import org.tallystick.examples.municipality.families.FamilyOperations.NewFamily;
 import org.tallystick.examples.municipality.families.FamilyOperations.ParentForm;
-import org.tallystick.examples.municipality.holder.HolderOperations.LetterStanding;
-import org.tallystick.examples.municipality.holder.HolderOperations.LinkRights;
-import org.tallystick.examples.municipality.holder.HolderOperations.MovePhone;
-import org.tallystick.examples.municipality.holder.HolderOperations.MyFamily;
-import org.tallystick.examples.municipality.holder.HolderOperations.MyHistory;
-import org.tallystick.examples.municipality.holder.HolderOperations.OwnMember;
-import org.tallystick.examples.municipality.holder.HolderOperations.OwnPaper;
-import org.tallystick.examples.municipality.holder.HolderOperations.OwnPayment;
-import org.tallystick.examples.municipality.holder.HolderOperations.OwnRight;
-import org.tallystick.examples.municipality.holder.HolderOperations.RelayDeeds;
-import org.tallystick.examples.municipality.holder.HolderOperations.ReportTakeover;
+import org.tallystick.examples.municipality.holder.BeneficiaryOperations.LetterStanding;
+import org.tallystick.examples.municipality.holder.BeneficiaryOperations.LinkRights;
+import org.tallystick.examples.municipality.holder.BeneficiaryOperations.MovePhone;
+import org.tallystick.examples.municipality.holder.BeneficiaryOperations.MyFamily;
+import org.tallystick.examples.municipality.holder.BeneficiaryOperations.MyHistory;
+import org.tallystick.examples.municipality.holder.BeneficiaryOperations.OwnMember;
+import org.tallystick.examples.municipality.holder.BeneficiaryOperations.OwnPaper;
+import org.tallystick.examples.municipality.holder.BeneficiaryOperations.OwnPayment;
+import org.tallystick.examples.municipality.holder.BeneficiaryOperations.OwnRight;
+import org.tallystick.examples.municipality.holder.BeneficiaryOperations.RelayDeeds;
+import org.tallystick.examples.municipality.holder.BeneficiaryOperations.ReportTakeover;
 import org.tallystick.examples.municipality.letters.LetterOperations.AnnouncedRight;
 import org.tallystick.examples.municipality.letters.LetterOperations.BlockLetter;
 import org.tallystick.examples.municipality.letters.LetterOperations.DecisionLetter;
@@ -77,14 +77,14 @@ import org.tallystick.examples.municipality.requests.RequestOperations.Complain;
 import org.tallystick.examples.municipality.requests.RequestOperations.ComplaintView;
 import org.tallystick.examples.municipality.requests.RequestOperations.ListComplaints;
 import org.tallystick.examples.municipality.requests.RequestOperations.MyRequests;
-import org.tallystick.gateway.ReaderStatement;
+import org.tallystick.gateway.AccessToken;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /** Letters, activation and recovery, over HTTP. */
-class HolderIT {
-    private static MadeUpTown town;
+class BeneficiaryIT {
+    private static DemoTown town;
     private static Scheme scheme;
 
     @BeforeAll
@@ -98,7 +98,7 @@ class HolderIT {
     }
 
     private static PrintedCode newRecoveryCode() {
-        return PrintedCode.random(HolderOperations.RECOVERY_KIND);
+        return PrintedCode.random(BeneficiaryOperations.RECOVERY_KIND);
     }
 
     @Test
@@ -167,11 +167,11 @@ class HolderIT {
                 () -> town.auditor().call(new ListComplaints(0)).complaints().stream()
                         .filter(found -> found.household().equals(family.id()))
                         .findFirst();
-        Patience.await("the complaint at the auditor's", () -> audited.get().isPresent());
+        DemoWait.await("the complaint at the auditor's", () -> audited.get().isPresent());
         ComplaintView complaint = audited.get().orElseThrow();
-        assertThat(complaint.involved()).extracting(Staff::name).containsExactly(MadeUpTown.OFFICERS.get(0));
+        assertThat(complaint.involved()).extracting(Staff::name).containsExactly(DemoTown.OFFICERS.get(0));
         RunView run = town.auditor().call(new ListPrintRuns(0)).runs().get(0);
-        assertThat(run.printer().name()).isEqualTo(MadeUpTown.OFFICERS.get(0));
+        assertThat(run.printer().name()).isEqualTo(DemoTown.OFFICERS.get(0));
         assertThat(run.seen()).singleElement().matches(seen -> seen.household().equals(family.id()) && seen.isEarly());
     }
 
@@ -237,9 +237,9 @@ class HolderIT {
                 .map(name -> new ParentForm(name, "", /* isOtherPerson= */ false))
                 .toList();
         MemberForm child = new MemberForm(
-                Optional.empty(), Desk.randomBsn(), "Kim Smit", town.today().minusYears(8), Optional.empty());
+                Optional.empty(), FamiliesDesk.randomBsn(), "Kim Smit", town.today().minusYears(8), Optional.empty());
         MemberForm adult = new MemberForm(
-                Optional.empty(), Desk.randomBsn(), "B. Bos", town.today().minusYears(40), Optional.of(Parent.SECOND));
+                Optional.empty(), FamiliesDesk.randomBsn(), "B. Bos", town.today().minusYears(40), Optional.of(Parent.SECOND));
         FamilyForm form =
                 new FamilyForm("H" + child.bsn(), "Kade 2, 9999 AB Kerfstede", 100, parents, List.of(child, adult));
         Hash id = town.carryOut(new NewFamily(form, "", List.of(scheme))).id();
@@ -295,7 +295,7 @@ class HolderIT {
                         .get(0)
                         .involved())
                 .extracting(Staff::name)
-                .isEqualTo(MadeUpTown.OFFICERS.subList(0, 2));
+                .isEqualTo(DemoTown.OFFICERS.subList(0, 2));
 
         Till till = new Till(town, Shopkeepers.admitted(town, Trade.TOYS, scheme), Trade.TOYS);
         till.pay(new PayingPhone(town, phone.keyOf(family.right(scheme))), scheme, Quantity.cents(1_250));
@@ -309,7 +309,7 @@ class HolderIT {
     @Test
     void aKnownKeyIsServedOnlySoOften() throws Exception {
         PrivateKey key = LetterKeys.signInKey(Residents.household(town, scheme).letter());
-        String token = ReaderStatement.sign(
+        String token = AccessToken.sign(
                         town.ledger().chainId(),
                         town.uri(),
                         AccountCodec.idOf(key.publicKey()),
@@ -326,6 +326,6 @@ class HolderIT {
                 && http.send(request, HttpResponse.BodyHandlers.discarding()).statusCode() == 200) {
             served++;
         }
-        assertThat(served).isBetween(HolderPart.WRITES_PER_MINUTE, 2 * HolderPart.WRITES_PER_MINUTE);
+        assertThat(served).isBetween(BeneficiaryPart.WRITES_PER_MINUTE, 2 * BeneficiaryPart.WRITES_PER_MINUTE);
     }
 }

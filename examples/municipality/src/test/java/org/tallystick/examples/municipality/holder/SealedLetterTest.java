@@ -10,7 +10,7 @@ import org.tallystick.model.Hash;
 
 class SealedLetterTest {
     private static final PrintedCode LETTER = PrintedCode.of(LetterKeys.KIND, Hash.ZERO);
-    private static final PrintedCode PHONE = PrintedCode.of(HolderOperations.RECOVERY_KIND, Hash.ZERO);
+    private static final PrintedCode PHONE = PrintedCode.of(BeneficiaryOperations.RECOVERY_KIND, Hash.ZERO);
 
     @Test
     void onlyThePhonesCodeOpensIt() {

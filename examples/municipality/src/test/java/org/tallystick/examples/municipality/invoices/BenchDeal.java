@@ -19,36 +19,36 @@ import org.tallystick.contracts.agreement.WorkRecords.WorkList;
 import org.tallystick.contracts.agreement.WorkRecords.WorkOf;
 import org.tallystick.contracts.agreement.WorkRecords.WorkRow;
 import org.tallystick.contracts.agreement.WorkRecords.WorkVerdict;
-import org.tallystick.examples.municipality.BenchOrganisation;
-import org.tallystick.examples.municipality.BenchRegion;
+import org.tallystick.examples.municipality.HarnessOrganisation;
+import org.tallystick.examples.municipality.HarnessRegion;
 import org.tallystick.examples.municipality.agreements.AgreementOperations.OfferedTerms;
-import org.tallystick.examples.municipality.agreements.BenchTerms;
+import org.tallystick.examples.municipality.agreements.HarnessTerms;
 import org.tallystick.examples.municipality.demo.TermsBuilder;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
 /**
- * A signed agreement on a {@link BenchRegion}, whose statements go straight to the contract. They have no lines, so the client's
+ * A signed agreement on a {@link HarnessRegion}, whose statements go straight to the contract. They have no lines, so the client's
  * tasks must not run while one is open.
  */
-public record BenchDeal(BenchRegion region, BenchOrganisation client, BenchOrganisation supplier, OfferedTerms offer) {
+public record HarnessDeal(HarnessRegion region, HarnessOrganisation client, HarnessOrganisation supplier, OfferedTerms offer) {
     /** The price of the first rate of {@link #terms}, so that ten hours are 1,000 euros. */
     public static final long HOUR = 10_000;
 
     /** Terms of Waterdam as the client and Rivierstad as the supplier, for 2027 and 2028. */
-    public static TermsBuilder terms(BenchRegion region) {
-        return BenchTerms.between(BenchTerms.member(region, "waterdam"), BenchTerms.member(region, "rivierstad"))
+    public static TermsBuilder terms(HarnessRegion region) {
+        return HarnessTerms.between(HarnessTerms.member(region, "waterdam"), HarnessTerms.member(region, "rivierstad"))
                 .rate("Beleidsadviseur", HOUR);
     }
 
     /** Has both members sign. */
-    public static BenchDeal signed(BenchRegion region, TermsBuilder terms) {
+    public static HarnessDeal signed(HarnessRegion region, TermsBuilder terms) {
         OfferedTerms offer = terms.build();
-        BenchOrganisation client = region.organisation(offer.terms().client().name());
-        BenchOrganisation supplier =
+        HarnessOrganisation client = region.organisation(offer.terms().client().name());
+        HarnessOrganisation supplier =
                 region.organisation(offer.terms().supplier().name());
-        return new BenchDeal(region, client, supplier, BenchTerms.agree(offer, client, supplier));
+        return new HarnessDeal(region, client, supplier, HarnessTerms.agree(offer, client, supplier));
     }
 
     /** The id of the agreement. */
@@ -103,7 +103,7 @@ public record BenchDeal(BenchRegion region, BenchOrganisation client, BenchOrgan
     }
 
     /** The first budget holder of a side signs a verdict. */
-    public void decide(BenchOrganisation side, WorkDecision decision, WorkEntry... entries) {
+    public void decide(HarnessOrganisation side, WorkDecision decision, WorkEntry... entries) {
         List<Hash> ids = Stream.of(entries).map(WorkEntry::id).toList();
         Amount total = Stream.of(entries).map(entry -> work(entry).amount()).reduce(Amount.ZERO, Amount::plus);
         Optional<Objection> objection = decision == WorkDecision.DISPUTE
@@ -122,7 +122,7 @@ public record BenchDeal(BenchRegion region, BenchOrganisation client, BenchOrgan
     }
 
     /** A side notes that it has paid or received cents of an invoice. */
-    public void notePayment(BenchOrganisation side, InvoiceId invoice, long cents) {
+    public void notePayment(HarnessOrganisation side, InvoiceId invoice, long cents) {
         Party party = side.organisation().party();
         side.clerk().call(new NotePayment(party, invoice, 0, Amount.of(cents), region.today(), Secrets.random(), true));
     }

@@ -14,15 +14,15 @@ import org.tallystick.contracts.agreement.TermsRecords.Cycle;
 import org.tallystick.contracts.agreement.WorkRecords.AcknowledgeWork;
 import org.tallystick.contracts.agreement.WorkRecords.WorkEntry;
 import org.tallystick.contracts.agreement.WorkRecords.WorkState;
-import org.tallystick.examples.municipality.BenchRegion;
+import org.tallystick.examples.municipality.HarnessRegion;
 import org.tallystick.examples.municipality.invoices.InvoiceOperations.ShowInvoice;
 
 class BillingTaskTest {
-    private final BenchRegion region = new BenchRegion();
+    private final HarnessRegion region = new HarnessRegion();
 
     @Test
     void theServiceBillsAfterThePeriodAndOnlyOnce() {
-        BenchDeal deal = BenchDeal.signed(region, BenchDeal.terms(region).periods(Cycle.MONTH, false));
+        HarnessDeal deal = HarnessDeal.signed(region, HarnessDeal.terms(region).periods(Cycle.MONTH, false));
         WorkEntry early = deal.hours(3, 10);
         WorkEntry late = deal.hours(3, 5);
         deal.accepted(early);
@@ -32,18 +32,18 @@ class BillingTaskTest {
 
         region.advanceTo(LocalDate.of(2027, 4, 1));
         deal.supplier().runTasks();
-        long height = region.bench().nextHeight();
+        long height = region.harness().nextHeight();
         deal.runBilling();
 
         assertThat(deal.work(early).invoice())
                 .isPresent()
                 .isEqualTo(deal.work(late).invoice());
-        assertThat(region.bench().nextHeight()).isEqualTo(height);
+        assertThat(region.harness().nextHeight()).isEqualTo(height);
     }
 
     @Test
     void itGivesNoticeAndBillsWhatSilenceHasAccepted() {
-        BenchDeal deal = BenchDeal.signed(region, BenchDeal.terms(region).silence(14, 500_000));
+        HarnessDeal deal = HarnessDeal.signed(region, HarnessDeal.terms(region).silence(14, 500_000));
         WorkEntry work = deal.hours(2, 10);
         deal.approved(work);
         deal.client().clerk().call(new AcknowledgeWork(List.of(work.id())));
@@ -65,7 +65,7 @@ class BillingTaskTest {
 
     @Test
     void afterARevertItPausesAndThenGoesOn() {
-        BenchDeal deal = BenchDeal.signed(region, BenchDeal.terms(region));
+        HarnessDeal deal = HarnessDeal.signed(region, HarnessDeal.terms(region));
         WorkEntry work = deal.hours(2, 10);
         deal.accepted(work);
         Clerk stopped = (Clerk) Proxy.newProxyInstance(
@@ -76,7 +76,7 @@ class BillingTaskTest {
 
         assertThatThrownBy(() -> billing.run(stopped)).isInstanceOf(RevertedException.class);
         billing.run(stopped);
-        region.advance(BillingTask.PAUSE_AFTER_REVERT);
+        region.advance(BillingTask.REVERT_BACKOFF);
         billing.run(deal.supplier().clerk());
 
         assertThat(deal.work(work).state()).isEqualTo(WorkState.BILLED);

@@ -12,8 +12,8 @@ import org.tallystick.contracts.agreement.InvoiceRecords.NoteBooked;
 import org.tallystick.contracts.agreement.WorkRecords.InvoiceId;
 import org.tallystick.contracts.agreement.WorkRecords.WorkEntry;
 import org.tallystick.contracts.agreement.WorkRecords.WorkItem;
-import org.tallystick.examples.municipality.BenchOrganisation;
-import org.tallystick.examples.municipality.BenchRegion;
+import org.tallystick.examples.municipality.HarnessOrganisation;
+import org.tallystick.examples.municipality.HarnessRegion;
 import org.tallystick.examples.municipality.invoices.InvoiceOperations.InvoiceProgress;
 import org.tallystick.examples.municipality.invoices.InvoiceOperations.InvoiceView;
 import org.tallystick.examples.municipality.invoices.InvoiceOperations.ListInvoices;
@@ -25,18 +25,18 @@ class InvoiceViewsTest {
     private static final long GROSS = 121_000;
     private static final LocalDate DUE = LocalDate.of(2027, 3, 31);
 
-    private final BenchRegion region = new BenchRegion();
-    private final BenchDeal deal = BenchDeal.signed(region, BenchDeal.terms(region));
+    private final HarnessRegion region = new HarnessRegion();
+    private final HarnessDeal deal = HarnessDeal.signed(region, HarnessDeal.terms(region));
     private final WorkEntry work = deal.hours(2, 10);
     private final InvoiceId invoice = deal.billed(work);
 
     private List<ListedInvoice> list(
-            BenchOrganisation side, Optional<Integer> year, Optional<Hash> agreement, boolean overdue) {
+            HarnessOrganisation side, Optional<Integer> year, Optional<Hash> agreement, boolean overdue) {
         return side.call(side.teamLead(), new ListInvoices(year, agreement, overdue))
                 .invoices();
     }
 
-    private InvoiceView show(BenchOrganisation side, InvoiceId id) {
+    private InvoiceView show(HarnessOrganisation side, InvoiceId id) {
         return side.call(side.teamLead(), new ShowInvoice(id));
     }
 
@@ -64,7 +64,7 @@ class InvoiceViewsTest {
     void theListHasOneYearUnlessItIsFiltered() {
         region.advanceTo(LocalDate.of(2028, 1, 1));
         InvoiceId next = deal.billed(deal.hours(12, 1));
-        BenchOrganisation side = deal.supplier();
+        HarnessOrganisation side = deal.supplier();
 
         assertThat(list(side, Optional.empty(), Optional.empty(), false))
                 .extracting(ListedInvoice::id)

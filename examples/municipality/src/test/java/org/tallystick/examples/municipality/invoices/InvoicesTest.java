@@ -17,10 +17,10 @@ import org.tallystick.contracts.agreement.TermsRecords.VatCategory;
 import org.tallystick.contracts.agreement.WorkRecords.InvoiceId;
 import org.tallystick.contracts.agreement.WorkRecords.WorkEntry;
 import org.tallystick.contracts.agreement.WorkRecords.WorkItem;
-import org.tallystick.examples.municipality.BenchOrganisation;
-import org.tallystick.examples.municipality.BenchRegion;
+import org.tallystick.examples.municipality.HarnessOrganisation;
+import org.tallystick.examples.municipality.HarnessRegion;
 import org.tallystick.examples.municipality.agreements.AgreementOperations.OfferedTerms;
-import org.tallystick.examples.municipality.agreements.BenchTerms;
+import org.tallystick.examples.municipality.agreements.HarnessTerms;
 import org.tallystick.examples.municipality.agreements.Wording.Codes;
 import org.tallystick.examples.municipality.agreements.Wording.RateName;
 import org.tallystick.examples.municipality.agreements.Wording.Unit;
@@ -35,15 +35,15 @@ import org.tallystick.examples.municipality.invoices.InvoiceOperations.ProveInvo
 import org.tallystick.examples.municipality.invoices.InvoiceOperations.ShowInvoice;
 import org.tallystick.examples.municipality.invoices.UblWriter.Profile;
 import org.tallystick.examples.municipality.parties.PartiesPart.ChangeParticulars;
-import org.tallystick.examples.municipality.suppliers.BenchSupplier;
+import org.tallystick.examples.municipality.suppliers.HarnessSupplier;
 import org.tallystick.model.Decimal;
 
 class InvoicesTest {
     private static final YearMonth FEBRUARY = YearMonth.of(2027, 2);
 
-    private final BenchRegion region = new BenchRegion();
+    private final HarnessRegion region = new HarnessRegion();
 
-    private static Invoices at(BenchOrganisation node) {
+    private static Invoices at(HarnessOrganisation node) {
         return new Invoices(node.organisation());
     }
 
@@ -61,7 +61,7 @@ class InvoicesTest {
 
     @Test
     void anInvoiceSaysWhatWasAgreedAndAccepted() {
-        BenchDeal deal = BenchDeal.signed(region, BenchDeal.terms(region).milestone("Eindrapport", 250_000));
+        HarnessDeal deal = HarnessDeal.signed(region, HarnessDeal.terms(region).milestone("Eindrapport", 250_000));
         InvoiceId id =
                 deal.billed(deal.entry(FEBRUARY, WorkItem.rate(0, 725)), deal.entry(FEBRUARY, WorkItem.milestone(0)));
 
@@ -84,7 +84,7 @@ class InvoicesTest {
 
     @Test
     void bothNodesWriteTheSameBytesWhateverChangesLater() {
-        BenchDeal deal = BenchDeal.signed(region, BenchDeal.terms(region));
+        HarnessDeal deal = HarnessDeal.signed(region, HarnessDeal.terms(region));
         InvoiceId id = deal.billed(deal.hours(2, 10));
         byte[] first = at(deal.supplier()).xml(id);
 
@@ -93,7 +93,7 @@ class InvoicesTest {
         deal.client().carryOut(new ChangeParticulars(movedTo(TermsDesk.particulars("Gemeente waterdam"), "Dam 3")));
         OfferedTerms amended =
                 TermsBuilder.after(deal.offer()).words("Anders", "").price(0, 1).build();
-        BenchTerms.agree(amended, deal.client(), deal.supplier());
+        HarnessTerms.agree(amended, deal.client(), deal.supplier());
         region.advanceTo(LocalDate.of(2030, 1, 1));
         deal.client().setAway(true);
 
@@ -103,7 +103,7 @@ class InvoicesTest {
 
     @Test
     void creditsThatAddUpToALineAreValidAlthoughOneIsACentOff() {
-        BenchDeal deal = BenchDeal.signed(region, BenchDeal.terms(region).price(0, 8_733));
+        HarnessDeal deal = HarnessDeal.signed(region, HarnessDeal.terms(region).price(0, 8_733));
         WorkEntry work = deal.hours(2, 1);
         deal.billed(work);
 
@@ -120,11 +120,11 @@ class InvoicesTest {
 
     @Test
     void aThirdOrganisationGetsNothingOfAnInvoice() {
-        BenchDeal deal = BenchDeal.signed(region, BenchDeal.terms(region));
+        HarnessDeal deal = HarnessDeal.signed(region, HarnessDeal.terms(region));
         InvoiceId id = deal.billed(deal.hours(2, 10));
-        BenchOrganisation third = BenchTerms.member(region, "zandvliet");
-        BenchSupplier stranger =
-                BenchSupplier.registered(region, deal.client(), "Kok").admitted();
+        HarnessOrganisation third = HarnessTerms.member(region, "zandvliet");
+        HarnessSupplier stranger =
+                HarnessSupplier.registered(region, deal.client(), "Kok").admitted();
 
         for (Operation<?> operation : List.<Operation<?>>of(
                 new ShowInvoice(id), new DownloadInvoice(id, Profile.PEPPOL), new ProveInvoice(id, 0))) {
@@ -147,7 +147,7 @@ class InvoicesTest {
     void invoicesAndCreditNotesUnderRandomTermsPassAllChecks() {
         for (int seed = 0; seed < 20; seed++) {
             Random random = new Random(seed);
-            BenchDeal deal = BenchDeal.signed(
+            HarnessDeal deal = HarnessDeal.signed(
                     region, randomTerms(random, VatCategory.values()[seed % VatCategory.values().length]));
             WorkEntry[] entries = IntStream.rangeClosed(0, random.nextInt(6))
                     .mapToObj(worker -> deal.entry(
@@ -169,7 +169,7 @@ class InvoicesTest {
     private TermsBuilder randomTerms(Random random, VatCategory category) {
         int percent = category == VatCategory.S ? List.of(9, 21).get(random.nextInt(2)) : 0;
         RateName second = new RateName("Reis & <verblijf>", Unit.values()[random.nextInt(Unit.values().length)]);
-        TermsBuilder terms = BenchDeal.terms(region)
+        TermsBuilder terms = HarnessDeal.terms(region)
                 .term(LocalDate.of(2025 + random.nextInt(3), 1, 1 + random.nextInt(28)), LocalDate.of(2028, 6, 30))
                 .price(0, 100 + random.nextInt(15_000))
                 .rate(second, Decimal.of(1 + random.nextInt(999), 2))

@@ -12,17 +12,17 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.contracts.agreement.WorkRecords.WorkDecision;
 import org.tallystick.contracts.agreement.WorkRecords.WorkEntry;
 import org.tallystick.contracts.agreement.WorkRecords.WorkItem;
-import org.tallystick.examples.municipality.BenchOrganisation;
-import org.tallystick.examples.municipality.BenchRegion;
+import org.tallystick.examples.municipality.HarnessOrganisation;
+import org.tallystick.examples.municipality.HarnessRegion;
 import org.tallystick.examples.municipality.invoices.InvoiceOperations.ShowYearEnd;
 import org.tallystick.examples.municipality.invoices.InvoiceOperations.YearCutOff;
 import org.tallystick.examples.municipality.invoices.InvoiceOperations.YearShare;
 
 class YearCutOffsTest {
-    private final BenchRegion region = new BenchRegion();
-    private final BenchDeal deal = BenchDeal.signed(region, BenchDeal.terms(region));
+    private final HarnessRegion region = new HarnessRegion();
+    private final HarnessDeal deal = HarnessDeal.signed(region, HarnessDeal.terms(region));
 
-    private YearCutOff at(BenchOrganisation side, Optional<Integer> year) {
+    private YearCutOff at(HarnessOrganisation side, Optional<Integer> year) {
         return side.call(side.manager(), new ShowYearEnd(year));
     }
 
@@ -34,7 +34,7 @@ class YearCutOffsTest {
                         share.awaiting(),
                         share.disputed(),
                         share.prepared())
-                .map(cents -> cents / BenchDeal.HOUR)
+                .map(cents -> cents / HarnessDeal.HOUR)
                 .toList();
     }
 

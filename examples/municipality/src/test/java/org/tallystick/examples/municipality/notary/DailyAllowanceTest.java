@@ -7,16 +7,16 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-class DailyAllowanceTest {
+class NotaryDailyQuotaTest {
     private static final int PER_DAY = 900;
     private static final LocalDate MONDAY = LocalDate.of(2027, 3, 1);
 
-    private final DailyAllowance allowance = new DailyAllowance(PER_DAY);
+    private final NotaryDailyQuota allowance = new NotaryDailyQuota(PER_DAY);
 
     /** Asks as often as a whole day allows, and counts the successes. */
     private long takeAll(LocalDate day, String... origin) {
         return IntStream.range(0, PER_DAY)
-                .filter(attempt -> allowance.take(day, List.of(origin)))
+                .filter(attempt -> allowance.tryAcquire(day, List.of(origin)))
                 .count();
     }
 
@@ -30,11 +30,11 @@ class DailyAllowanceTest {
     void oneOriginGetsANinthAndTheNextANinthOfTheRest() {
         assertThat(takeAll(MONDAY, "north", "first")).isEqualTo(100);
         assertThat(takeAll(MONDAY, "south", "second")).isEqualTo(89);
-        assertThat(allowance.isUsedUp(MONDAY)).isFalse();
+        assertThat(allowance.isExhausted(MONDAY)).isFalse();
     }
 
     @Test
-    void anotherAddressInTheSameNetworkGetsLessThanAStranger() {
+    void anotherAddressInTheSameNetworkGetsLessThanAnUnrelatedOne() {
         takeAll(MONDAY, "north", "first");
 
         assertThat(takeAll(MONDAY, "north", "second")).isBetween(1L, 50L);
@@ -43,7 +43,7 @@ class DailyAllowanceTest {
     @Test
     void allOriginsTogetherGetExactlyTheAllowance() {
         assertThat(takeAllFromManyNetworks(MONDAY)).isEqualTo(PER_DAY);
-        assertThat(allowance.isUsedUp(MONDAY)).isTrue();
+        assertThat(allowance.isExhausted(MONDAY)).isTrue();
     }
 
     @Test
@@ -51,7 +51,7 @@ class DailyAllowanceTest {
         takeAllFromManyNetworks(MONDAY);
 
         assertThat(takeAll(MONDAY.minusDays(1), "north", "first")).isZero();
-        assertThat(allowance.isUsedUp(MONDAY.plusDays(1))).isFalse();
+        assertThat(allowance.isExhausted(MONDAY.plusDays(1))).isFalse();
         assertThat(takeAll(MONDAY.plusDays(1), "network 0", "address 0")).isEqualTo(100);
     }
 }

@@ -15,52 +15,52 @@ import org.tallystick.contracts.agreement.InvoiceRecords.SettlementPlan;
 import org.tallystick.contracts.agreement.WorkRecords.InvoiceId;
 import org.tallystick.contracts.agreement.WorkRecords.WorkEntry;
 import org.tallystick.contracts.agreement.WorkRecords.WorkItem;
-import org.tallystick.examples.municipality.BenchOrganisation;
-import org.tallystick.examples.municipality.BenchRegion;
+import org.tallystick.examples.municipality.HarnessOrganisation;
+import org.tallystick.examples.municipality.HarnessRegion;
 import org.tallystick.examples.municipality.agreements.AgreementOperations.OfferedTerms;
 import org.tallystick.examples.municipality.agreements.AgreementOperations.ProposeAgreement;
-import org.tallystick.examples.municipality.agreements.BenchTerms;
-import org.tallystick.examples.municipality.invoices.BenchDeal;
+import org.tallystick.examples.municipality.agreements.HarnessTerms;
+import org.tallystick.examples.municipality.invoices.HarnessDeal;
 import org.tallystick.examples.municipality.overview.OverviewOperations.AgreementFigures;
 import org.tallystick.examples.municipality.overview.OverviewOperations.ChoreKind;
 import org.tallystick.examples.municipality.overview.OverviewOperations.Overview;
 import org.tallystick.examples.municipality.overview.OverviewOperations.ShowOverview;
 import org.tallystick.examples.municipality.overview.OverviewOperations.WaitingChore;
 import org.tallystick.examples.municipality.parties.PartiesPart.ChangeYearBudget;
-import org.tallystick.examples.municipality.suppliers.BenchSupplier;
+import org.tallystick.examples.municipality.suppliers.HarnessSupplier;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 
-class OfficeChoresTest {
-    private final BenchRegion region = new BenchRegion();
-    private final BenchDeal deal = BenchDeal.signed(region, BenchDeal.terms(region));
-    private final BenchOrganisation client = deal.client();
-    private final BenchOrganisation supplier = deal.supplier();
+class PendingOfficeTasksTest {
+    private final HarnessRegion region = new HarnessRegion();
+    private final HarnessDeal deal = HarnessDeal.signed(region, HarnessDeal.terms(region));
+    private final HarnessOrganisation client = deal.client();
+    private final HarnessOrganisation supplier = deal.supplier();
 
-    private static List<WaitingChore> chores(BenchOrganisation side, AccountId person) {
+    private static List<WaitingChore> tasks(HarnessOrganisation side, AccountId person) {
         return side.call(person, new ShowOverview(Optional.empty())).waiting().stream()
-                .filter(chore -> chore.kind() != ChoreKind.STATE_WORK)
+                .filter(task -> task.kind() != ChoreKind.STATE_WORK)
                 .toList();
     }
 
-    private static List<ChoreKind> kinds(BenchOrganisation side, AccountId person) {
-        return chores(side, person).stream().map(WaitingChore::kind).toList();
+    private static List<ChoreKind> kinds(HarnessOrganisation side, AccountId person) {
+        return tasks(side, person).stream().map(WaitingChore::kind).toList();
     }
 
     @Test
     void termsWaitForOneBudgetHolderAndThenForTheOther() {
-        OfferedTerms offer = BenchDeal.terms(region).words("Tweede", "").build();
+        OfferedTerms offer = HarnessDeal.terms(region).words("Tweede", "").build();
         client.carryOut(new ProposeAgreement(offer));
-        assertThat(chores(supplier, supplier.budgetHolder(0)))
+        assertThat(tasks(supplier, supplier.budgetHolder(0)))
                 .containsExactly(WaitingChore.about(ChoreKind.SIGN_TERMS, Optional.of(offer.agreement()), "Tweede", 0));
         assertThat(kinds(supplier, supplier.manager())).isEmpty();
         assertThat(kinds(client, client.budgetHolder(0))).isEmpty();
 
-        Draft order = supplier.call(supplier.budgetHolder(0), BenchTerms.signing(offer));
+        Draft order = supplier.call(supplier.budgetHolder(0), HarnessTerms.signing(offer));
         assertThat(kinds(supplier, supplier.budgetHolder(0))).isEmpty();
         assertThat(kinds(supplier, supplier.manager())).isEmpty();
         assertThat(kinds(client, client.budgetHolder(1))).isEmpty();
-        assertThat(chores(supplier, supplier.budgetHolder(1)))
+        assertThat(tasks(supplier, supplier.budgetHolder(1)))
                 .extracting(WaitingChore::kind, WaitingChore::subject)
                 .containsExactly(tuple(ChoreKind.APPROVE_ORDER, Optional.of(order.draftOrder())));
 
@@ -71,15 +71,15 @@ class OfficeChoresTest {
     @Test
     void anOutsideSupplierSeesOnlyItsOwn() {
         deal.approved(deal.hours(2, 10));
-        BenchSupplier kok = BenchSupplier.registered(region, client, "Kok").admitted();
-        OfferedTerms offer = BenchTerms.between(client.organisation().party(), kok.party())
+        HarnessSupplier kok = HarnessSupplier.registered(region, client, "Kok").admitted();
+        OfferedTerms offer = HarnessTerms.between(client.organisation().party(), kok.party())
                 .rate("Kok", 5_000)
                 .build();
         client.carryOut(new ProposeAgreement(offer));
         client.call(client.budgetHolder(0), new ChangeYearBudget(2029, Amount.of(1)));
         assertThat(kinds(client, kok.key())).containsExactly(ChoreKind.SIGN_TERMS);
 
-        BenchTerms.signAsSupplier(region, client, kok.key(), offer);
+        HarnessTerms.signAsSupplier(region, client, kok.key(), offer);
 
         Overview own = kok.call(new ShowOverview(Optional.empty()));
         assertThat(own.agreements()).extracting(AgreementFigures::id).containsExactly(offer.agreement());
@@ -93,7 +93,7 @@ class OfficeChoresTest {
         InvoiceId invoice = deal.billed(work);
         InvoiceId note = deal.billed(deal.creditOn(work, WorkItem.rate(0, 100)));
         region.advanceTo(LocalDate.of(2027, 4, 1));
-        assertThat(chores(client, client.budgetHolder(0)))
+        assertThat(tasks(client, client.budgetHolder(0)))
                 .containsExactly(WaitingChore.of(ChoreKind.PAY_OVERDUE, 1, 108_900));
         assertThat(kinds(client, client.manager())).isEmpty();
 
@@ -110,7 +110,7 @@ class OfficeChoresTest {
         client.order(new SettleInvoices(client.organisation().party(), 0, plan(121_000, true, invoice)));
 
         assertThat(kinds(client, client.budgetHolder(0))).isEmpty();
-        assertThat(chores(supplier, supplier.budgetHolder(0)))
+        assertThat(tasks(supplier, supplier.budgetHolder(0)))
                 .extracting(WaitingChore::kind, WaitingChore::title, WaitingChore::cents)
                 .containsExactly(tuple(ChoreKind.SIGN_NETTING, "Gemeente waterdam", 121_000L));
     }
@@ -127,7 +127,7 @@ class OfficeChoresTest {
 
     @Test
     void aYearWithoutABudgetWaitsForTheClient() {
-        BenchDeal.signed(region, BenchDeal.terms(region).term(LocalDate.of(2029, 1, 1), LocalDate.of(2029, 12, 31)));
+        HarnessDeal.signed(region, HarnessDeal.terms(region).term(LocalDate.of(2029, 1, 1), LocalDate.of(2029, 12, 31)));
         assertThat(kinds(client, client.budgetHolder(0))).isEmpty();
 
         region.advanceTo(LocalDate.of(2029, 1, 1));

@@ -8,13 +8,13 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.tallystick.application.Orders.Draft;
-import org.tallystick.examples.municipality.BenchOrganisation;
-import org.tallystick.examples.municipality.BenchRegion;
+import org.tallystick.examples.municipality.HarnessOrganisation;
+import org.tallystick.examples.municipality.HarnessRegion;
 import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.examples.municipality.agreements.AgreementOperations.OfferedTerms;
 import org.tallystick.examples.municipality.agreements.AgreementOperations.ProposeAgreement;
-import org.tallystick.examples.municipality.agreements.BenchTerms;
-import org.tallystick.examples.municipality.invoices.BenchDeal;
+import org.tallystick.examples.municipality.agreements.HarnessTerms;
+import org.tallystick.examples.municipality.invoices.HarnessDeal;
 import org.tallystick.examples.municipality.overview.OverviewOperations.ChoreKind;
 import org.tallystick.examples.municipality.overview.OverviewOperations.NextStep;
 import org.tallystick.examples.municipality.overview.OverviewOperations.ShowOverview;
@@ -22,22 +22,22 @@ import org.tallystick.examples.municipality.overview.OverviewOperations.Starting
 import org.tallystick.model.AccountId;
 
 class OverviewsTest {
-    private final BenchRegion region = new BenchRegion();
+    private final HarnessRegion region = new HarnessRegion();
 
-    private static Optional<NextStep> nextStep(BenchOrganisation side, AccountId person) {
+    private static Optional<NextStep> nextStep(HarnessOrganisation side, AccountId person) {
         return side.call(person, new ShowOverview(Optional.empty())).nextStep();
     }
 
     @Test
     void aNewcomerIsLedStepByStepToAFirstInvoice() {
-        BenchOrganisation client = region.organisation("waterdam");
+        HarnessOrganisation client = region.organisation("waterdam");
         AccountId holder = client.budgetHolder(0);
         assertThat(nextStep(client, holder)).contains(new NextStep(StartingStep.PARTICULARS, true, Optional.empty()));
         assertThat(nextStep(client, client.teamLead()))
                 .contains(new NextStep(StartingStep.PARTICULARS, false, Optional.empty()));
 
-        OfferedTerms offer = BenchDeal.terms(region).build();
-        BenchOrganisation supplier = region.organisation("rivierstad");
+        OfferedTerms offer = HarnessDeal.terms(region).build();
+        HarnessOrganisation supplier = region.organisation("rivierstad");
         assertThat(nextStep(client, holder)).contains(new NextStep(StartingStep.PROPOSE, true, Optional.empty()));
 
         Draft order = client.call(holder, new ProposeAgreement(offer));
@@ -46,12 +46,12 @@ class OverviewsTest {
         client.approve(order);
         assertThat(nextStep(client, holder)).map(NextStep::step).contains(StartingStep.SIGN);
 
-        supplier.carryOut(BenchTerms.signing(offer));
+        supplier.carryOut(HarnessTerms.signing(offer));
         assertThat(nextStep(client, holder)).contains(new NextStep(StartingStep.STATE, false, Optional.empty()));
         assertThat(nextStep(supplier, supplier.teamLead()))
                 .contains(new NextStep(StartingStep.STATE, true, Optional.empty()));
 
-        BenchDeal deal = new BenchDeal(region, client, supplier, offer);
+        HarnessDeal deal = new HarnessDeal(region, client, supplier, offer);
         deal.accepted(deal.hours(2, 10));
         assertThat(nextStep(client, holder)).map(NextStep::step).contains(StartingStep.ACCEPT);
 
@@ -60,7 +60,7 @@ class OverviewsTest {
     }
 
     @Test
-    void eachKindOfChoreHasWords() throws IOException {
+    void eachKindOfTaskHasALabel() throws IOException {
         Path texts = Path.of("src/main/resources/org/tallystick/examples/municipality/pages/overview/en.js");
         String english = Files.readString(texts);
 
@@ -69,7 +69,7 @@ class OverviewsTest {
 
     @Test
     void aPersonWhoHasLeftSeesNothing() {
-        BenchOrganisation client = region.organisation("waterdam");
+        HarnessOrganisation client = region.organisation("waterdam");
         client.dismiss(client.manager(), Organisation.MANAGER);
 
         client.refuses("NotAllowed", client.manager(), new ShowOverview(Optional.empty()));

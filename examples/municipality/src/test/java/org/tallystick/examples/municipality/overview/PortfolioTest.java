@@ -12,12 +12,12 @@ import org.tallystick.contracts.agreement.WorkRecords.InvoiceId;
 import org.tallystick.contracts.agreement.WorkRecords.WorkDecision;
 import org.tallystick.contracts.agreement.WorkRecords.WorkEntry;
 import org.tallystick.contracts.agreement.WorkRecords.WorkItem;
-import org.tallystick.examples.municipality.BenchOrganisation;
-import org.tallystick.examples.municipality.BenchRegion;
+import org.tallystick.examples.municipality.HarnessOrganisation;
+import org.tallystick.examples.municipality.HarnessRegion;
 import org.tallystick.examples.municipality.agreements.AgreementOperations.OfferedTerms;
-import org.tallystick.examples.municipality.agreements.BenchTerms;
+import org.tallystick.examples.municipality.agreements.HarnessTerms;
 import org.tallystick.examples.municipality.demo.TermsBuilder;
-import org.tallystick.examples.municipality.invoices.BenchDeal;
+import org.tallystick.examples.municipality.invoices.HarnessDeal;
 import org.tallystick.examples.municipality.overview.OverviewOperations.AgreementFigures;
 import org.tallystick.examples.municipality.overview.OverviewOperations.AgreementSums;
 import org.tallystick.examples.municipality.overview.OverviewOperations.MonthFigures;
@@ -26,11 +26,11 @@ import org.tallystick.examples.municipality.overview.OverviewOperations.ShowOver
 import org.tallystick.model.Amount;
 
 class PortfolioTest {
-    private final BenchRegion region = new BenchRegion();
-    private final BenchDeal deal =
-            BenchDeal.signed(region, BenchDeal.terms(region).maximum(1_000_000));
+    private final HarnessRegion region = new HarnessRegion();
+    private final HarnessDeal deal =
+            HarnessDeal.signed(region, HarnessDeal.terms(region).maximum(1_000_000));
 
-    private static Overview at(BenchOrganisation side) {
+    private static Overview at(HarnessOrganisation side) {
         return side.call(side.teamLead(), new ShowOverview(Optional.empty()));
     }
 
@@ -46,7 +46,7 @@ class PortfolioTest {
         deal.decide(deal.client(), WorkDecision.DISPUTE, disputed);
         deal.prepare(deal.supplier().teamLead(), deal.hours(3, 7));
 
-        for (BenchOrganisation side : List.of(deal.client(), deal.supplier())) {
+        for (HarnessOrganisation side : List.of(deal.client(), deal.supplier())) {
             AgreementFigures shown = at(side).agreements().get(0);
             assertThat(shown.figures())
                     .isEqualTo(new AgreementSums(1_000_000, 330_000, 40_000, 30_000, 90_000, 50_000, 0, 670_000));
@@ -64,15 +64,15 @@ class PortfolioTest {
     @Test
     void afterATransferEachSupplierSeesOnlyItsOwnWork() {
         deal.billed(deal.hours(1, 10));
-        BenchOrganisation heir = BenchTerms.member(region, "zandvliet");
+        HarnessOrganisation heir = HarnessTerms.member(region, "zandvliet");
         assertThat(at(heir).agreements()).isEmpty();
         OfferedTerms transfer = TermsBuilder.after(deal.offer())
                 .parties(
                         deal.client().organisation().party(),
                         heir.organisation().party())
                 .build();
-        BenchTerms.agree(transfer, deal.client(), deal.supplier(), heir);
-        BenchDeal next = new BenchDeal(region, deal.client(), heir, transfer);
+        HarnessTerms.agree(transfer, deal.client(), deal.supplier(), heir);
+        HarnessDeal next = new HarnessDeal(region, deal.client(), heir, transfer);
         next.billed(next.hours(2, 20));
 
         assertThat(at(deal.supplier()).agreements())

@@ -12,31 +12,31 @@ import org.tallystick.contracts.agreement.WorkRecords.WorkDecision;
 import org.tallystick.contracts.agreement.WorkRecords.WorkEntry;
 import org.tallystick.contracts.agreement.WorkRecords.WorkItem;
 import org.tallystick.contracts.agreement.WorkRecords.WorkState;
-import org.tallystick.examples.municipality.BenchOrganisation;
-import org.tallystick.examples.municipality.BenchRegion;
+import org.tallystick.examples.municipality.HarnessOrganisation;
+import org.tallystick.examples.municipality.HarnessRegion;
 import org.tallystick.examples.municipality.Town;
-import org.tallystick.examples.municipality.agreements.BenchTerms;
+import org.tallystick.examples.municipality.agreements.HarnessTerms;
 import org.tallystick.examples.municipality.demo.TermsBuilder;
-import org.tallystick.examples.municipality.invoices.BenchDeal;
+import org.tallystick.examples.municipality.invoices.HarnessDeal;
 import org.tallystick.examples.municipality.overview.OverviewOperations.ChoreKind;
 import org.tallystick.examples.municipality.overview.OverviewOperations.ShowOverview;
 import org.tallystick.examples.municipality.overview.OverviewOperations.WaitingChore;
 import org.tallystick.model.AccountId;
 
-class WorkChoresTest {
-    private final BenchRegion region = new BenchRegion();
+class PendingWorkTasksTest {
+    private final HarnessRegion region = new HarnessRegion();
 
     /** A manager signs up to ten hours. */
-    private final BenchDeal deal = BenchDeal.signed(
-            region, BenchDeal.terms(region).mandates(1_000_000, 100_000).silence(14, 1_000_000));
+    private final HarnessDeal deal = HarnessDeal.signed(
+            region, HarnessDeal.terms(region).mandates(1_000_000, 100_000).silence(14, 1_000_000));
 
-    private final BenchOrganisation client = deal.client();
-    private final BenchOrganisation supplier = deal.supplier();
+    private final HarnessOrganisation client = deal.client();
+    private final HarnessOrganisation supplier = deal.supplier();
 
-    /** Each chore as its kind, its count and its hours. */
-    private static List<String> waitingFor(BenchOrganisation side, AccountId person) {
+    /** Formats each task as its kind, count and hours. */
+    private static List<String> waitingFor(HarnessOrganisation side, AccountId person) {
         return side.call(person, new ShowOverview(Optional.empty())).waiting().stream()
-                .map(chore -> chore.kind() + " " + chore.count() + " " + chore.cents() / BenchDeal.HOUR)
+                .map(task -> task.kind() + " " + task.count() + " " + task.cents() / HarnessDeal.HOUR)
                 .toList();
     }
 
@@ -76,10 +76,10 @@ class WorkChoresTest {
         assertThat(notice.kind()).isEqualTo(ChoreKind.ANSWER_NOTICE);
         assertThat(notice.day()).contains(LocalDate.of(2027, 3, 14));
 
-        region.bench().advanceTo(Town.startOf(LocalDate.of(2027, 3, 15)));
+        region.harness().advanceTo(Town.startOf(LocalDate.of(2027, 3, 15)));
         deal.runBilling();
         assertThat(deal.work(work).state()).isEqualTo(WorkState.NOTICED);
-        region.bench().advanceTo(Town.startOf(LocalDate.of(2027, 3, 16)));
+        region.harness().advanceTo(Town.startOf(LocalDate.of(2027, 3, 16)));
         deal.runBilling();
         assertThat(deal.work(work).state()).isEqualTo(WorkState.ACCEPTED);
     }
@@ -89,7 +89,7 @@ class WorkChoresTest {
         WorkEntry disputed = deal.hours(2, 1);
         deal.approved(disputed, deal.hours(2, 2));
         deal.decide(client, WorkDecision.DISPUTE, disputed);
-        BenchTerms.agree(TermsBuilder.after(deal.offer()).price(0, 1).build(), client, supplier);
+        HarnessTerms.agree(TermsBuilder.after(deal.offer()).price(0, 1).build(), client, supplier);
 
         assertThat(waitingFor(supplier, supplier.teamLead())).containsExactly("CORRECT_WORK 2 3");
         assertThat(waitingFor(client, client.budgetHolder(0))).isEmpty();

@@ -20,7 +20,7 @@ import org.tallystick.application.Orders.Draft;
 import org.tallystick.application.Orders.Note;
 import org.tallystick.application.Orders.Summary;
 import org.tallystick.application.PrintedCode;
-import org.tallystick.application.signin.MadeUpProvider;
+import org.tallystick.application.signin.DemoIdentityProvider;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.contract.Signed;
 import org.tallystick.contracts.entitlement.PaymentRecords.Pass;
@@ -31,7 +31,7 @@ import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.examples.municipality.SharedTown;
 import org.tallystick.examples.municipality.Trade;
-import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.examples.municipality.demo.DemoTown;
 import org.tallystick.examples.municipality.demo.PaperDesk;
 import org.tallystick.examples.municipality.demo.PaperDesk.PinCard;
 import org.tallystick.examples.municipality.demo.Residents;
@@ -68,14 +68,14 @@ class PaperIT {
     private static Scheme swimming;
     private static PrivateKey shop;
 
-    private final MadeUpTown town = SharedTown.get();
+    private final DemoTown town = SharedTown.get();
     private final ApplicationClient officer = town.officer(0);
     private final Resident resident = Residents.household(town, scheme, swimming);
     private final AccountId right = resident.right(scheme);
 
     @BeforeAll
     static void openShop() {
-        MadeUpTown town = SharedTown.get();
+        DemoTown town = SharedTown.get();
         scheme = SchemeDesk.create(town, SchemeDesk.budget("Papier"));
         swimming = SchemeDesk.create(town, SchemeDesk.uses("Papier zwemmen"));
         shop = Shopkeepers.admitted(town, Shopkeepers.details("Boekhandel Blad", Trade.TOYS), scheme, swimming);
@@ -141,7 +141,7 @@ class PaperIT {
         assertRefused(() -> pay(new PinCard(code, order, "0000"), 100), "PinNotSent");
 
         ApplicationClient secondBrowser = town.client(town.key("the second browser of the first officer"));
-        MadeUpProvider.signIn(secondBrowser, MadeUpTown.OFFICERS.get(0));
+        DemoIdentityProvider.signIn(secondBrowser, DemoTown.OFFICERS.get(0));
         assertRefused(() -> secondBrowser.call(print), "SawTheCode");
         assertThat(officer.call(new ListPinLetters()))
                 .anyMatch(due -> due.order().equals(order) && !due.mayPrint());
@@ -208,7 +208,7 @@ class PaperIT {
             tills.shutdownNow();
         }
         assertRefused(() -> pay(card, 100), "PinLocked");
-        assertThat(town.query(new TriesOf(new PinId(MadeUpTown.TOWN, card.order()))))
+        assertThat(town.query(new TriesOf(new PinId(DemoTown.TOWN, card.order()))))
                 .contains(new WrongTries(3, 3));
 
         officer.call(new BlockPaper(List.of(accountOf(card.key(scheme)))));

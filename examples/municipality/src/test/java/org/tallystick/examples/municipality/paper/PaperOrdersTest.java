@@ -15,9 +15,9 @@ import org.tallystick.contracts.entitlement.RightRecords.Medium;
 import org.tallystick.contracts.entitlement.RightRecords.Possession;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
-import org.tallystick.examples.municipality.BenchPeople;
-import org.tallystick.examples.municipality.BenchPeople.Family;
-import org.tallystick.examples.municipality.BenchTown;
+import org.tallystick.examples.municipality.HarnessPeople;
+import org.tallystick.examples.municipality.HarnessPeople.Family;
+import org.tallystick.examples.municipality.HarnessTown;
 import org.tallystick.examples.municipality.families.FamilyOperations.BlockRights;
 import org.tallystick.examples.municipality.families.FamilyOperations.GrantRight;
 import org.tallystick.examples.municipality.paper.PaperOperations.BlockPaper;
@@ -35,8 +35,8 @@ import org.tallystick.model.Amount;
 
 /** Also how {@link PaperNotes} words these orders, and what {@link PaperRegister} shows after them. */
 class PaperOrdersTest {
-    private final BenchTown town = new BenchTown();
-    private final BenchPeople people = new BenchPeople(town);
+    private final HarnessTown town = new HarnessTown();
+    private final HarnessPeople people = new HarnessPeople(town);
     private final Scheme scheme = people.scheme("Kindpakket");
     private final Family family = people.family("Aal", scheme);
     private final AccountId right = family.right(scheme);
@@ -170,8 +170,8 @@ class PaperOrdersTest {
         AccountId shop = people.shop("De Tol", scheme);
         BlockPaper block = new BlockPaper(List.of(people.coupon(right, 1_000)));
 
-        BenchTown.assertRefused("NotFound", () -> town.call(neighbour, block));
-        BenchTown.assertRefused("NotAllowed", () -> town.call(shop, block));
+        HarnessTown.assertRefused("NotFound", () -> town.call(neighbour, block));
+        HarnessTown.assertRefused("NotAllowed", () -> town.call(shop, block));
         town.refuses("NotFound", new BlockPaper(List.of(phone)));
         town.call(phone, block);
 

@@ -14,11 +14,11 @@ import org.tallystick.contracts.entitlement.PaymentRecords.PinCheck;
 import org.tallystick.contracts.entitlement.RightRecords.Medium;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
-import org.tallystick.examples.municipality.BenchPeople;
-import org.tallystick.examples.municipality.BenchPeople.Family;
-import org.tallystick.examples.municipality.BenchTown;
+import org.tallystick.examples.municipality.HarnessPeople;
+import org.tallystick.examples.municipality.HarnessPeople.Family;
+import org.tallystick.examples.municipality.HarnessTown;
 import org.tallystick.examples.municipality.Trade;
-import org.tallystick.examples.municipality.bench.BenchKit;
+import org.tallystick.examples.municipality.bench.HarnessKit;
 import org.tallystick.examples.municipality.paper.PaperOperations.BlockPaper;
 import org.tallystick.examples.municipality.paper.PaperOperations.CardShare;
 import org.tallystick.examples.municipality.paper.PaperOperations.CheckPin;
@@ -32,9 +32,9 @@ import org.tallystick.examples.municipality.paper.Pins.TriesOf;
 import org.tallystick.examples.municipality.paper.Pins.WrongTries;
 import org.tallystick.model.AccountId;
 
-class PinDeskTest {
-    private final BenchTown town = new BenchTown();
-    private final BenchPeople people = new BenchPeople(town);
+class PinServiceTest {
+    private final HarnessTown town = new HarnessTown();
+    private final HarnessPeople people = new HarnessPeople(town);
     private final Scheme scheme = people.scheme("Kindpakket");
     private final Family family = people.family("Aal", scheme);
     private final AccountId shop = people.shop("De Tol", scheme);
@@ -56,7 +56,7 @@ class PinDeskTest {
     }
 
     private Map<String, Object> refused(String reason, String pin, long cents) {
-        return BenchTown.assertRefused(reason, () -> pay(pin, cents));
+        return HarnessTown.assertRefused(reason, () -> pay(pin, cents));
     }
 
     @Test
@@ -71,7 +71,7 @@ class PinDeskTest {
 
         assertThat(printed).isEqualTo(new PinLetter("P. Aal", family.household().address(), "Sam Aal", printed.pin()));
         assertThat(town.colleague(new ListPinLetters())).isEmpty();
-        BenchTown.assertRefused("PinAlreadySent", () -> town.colleague(letter));
+        HarnessTown.assertRefused("PinAlreadySent", () -> town.colleague(letter));
     }
 
     @Test
@@ -79,7 +79,7 @@ class PinDeskTest {
         town.officer(new BlockPaper(List.of(card)));
 
         assertThat(town.colleague(new ListPinLetters())).isEmpty();
-        BenchTown.assertRefused("NoWorkingCard", () -> town.colleague(letter));
+        HarnessTown.assertRefused("NoWorkingCard", () -> town.colleague(letter));
     }
 
     @Test
@@ -118,12 +118,12 @@ class PinDeskTest {
         Signed<Pass> elsewhere = people.pass(card, town.account("another shop"), Quantity.cents(100));
         Signed<Pass> old = people.pass(card, shop, Quantity.cents(100));
 
-        BenchTown.assertRefused("WrongSignature", () -> town.call(shop, new CheckPin(forged, wrong)));
-        BenchTown.assertRefused("BadCardPass", () -> town.call(shop, new CheckPin(elsewhere, wrong)));
+        HarnessTown.assertRefused("WrongSignature", () -> town.call(shop, new CheckPin(forged, wrong)));
+        HarnessTown.assertRefused("BadCardPass", () -> town.call(shop, new CheckPin(elsewhere, wrong)));
         town.advance(Duration.ofHours(1));
-        BenchTown.assertRefused("BadCardPass", () -> town.call(shop, new CheckPin(old, wrong)));
+        HarnessTown.assertRefused("BadCardPass", () -> town.call(shop, new CheckPin(old, wrong)));
 
-        assertThat(town.query(new TriesOf(new PinId(BenchKit.TOWN, letter.order()))))
+        assertThat(town.query(new TriesOf(new PinId(HarnessKit.TOWN, letter.order()))))
                 .contains(new WrongTries(0, 0));
     }
 }

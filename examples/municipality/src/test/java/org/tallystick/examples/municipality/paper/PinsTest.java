@@ -17,15 +17,15 @@ import org.tallystick.examples.municipality.paper.Pins.SendPin;
 import org.tallystick.examples.municipality.paper.Pins.TryPin;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
-import org.tallystick.testkit.ContractBench;
+import org.tallystick.testkit.ContractTestHarness;
 import org.tallystick.testkit.SchemaWording;
 
 class PinsTest {
     private static final PinId PIN = new PinId("delft", Hash.ZERO);
 
-    private final ContractBench bench = new ContractBench(new Pins());
-    private final AccountId clerk = bench.grant(bench.account("service"), Entitlement.CLERK, "delft");
-    private final AccountId shop = bench.account("shop");
+    private final ContractTestHarness harness = new ContractTestHarness(new Pins());
+    private final AccountId clerk = harness.grant(harness.account("service"), Entitlement.CLERK, "delft");
+    private final AccountId shop = harness.account("shop");
 
     @Test
     void hasItsWordsInBothLanguages() {
@@ -35,13 +35,13 @@ class PinsTest {
     @Test
     void aLetterIsPrintedOnceAndBeforeAnyTry() throws ContractRevert {
         assertReverts(() -> attempt(true), new PinNotSent());
-        bench.call(clerk, new SendPin(PIN));
-        assertReverts(() -> bench.call(clerk, new SendPin(PIN)), new PinAlreadySent());
+        harness.call(clerk, new SendPin(PIN));
+        assertReverts(() -> harness.call(clerk, new SendPin(PIN)), new PinAlreadySent());
     }
 
     @Test
     void threeWrongTriesInARowLockForGood() throws ContractRevert {
-        bench.call(clerk, new SendPin(PIN));
+        harness.call(clerk, new SendPin(PIN));
         assertThat(List.of(attempt(false), attempt(false), attempt(true))).containsExactly(2, 1, 3);
         assertThat(List.of(attempt(false), attempt(false), attempt(false))).containsExactly(2, 1, 0);
         assertReverts(() -> attempt(true), new PinLocked());
@@ -49,7 +49,7 @@ class PinsTest {
 
     @Test
     void rightTriesInBetweenGiveAThiefNoEndlessGuesses() throws ContractRevert {
-        bench.call(clerk, new SendPin(PIN));
+        harness.call(clerk, new SendPin(PIN));
         for (int guess = 1; guess < Pins.MAX_IN_ALL; guess++) {
             attempt(false);
             attempt(true);
@@ -60,14 +60,14 @@ class PinsTest {
 
     @Test
     void onlyTheTownsClerkCounts() throws ContractRevert {
-        AccountId foreign = bench.grant(bench.account("other service"), Entitlement.CLERK, "gouda");
-        assertThatThrownBy(() -> bench.call(foreign, new SendPin(PIN))).isInstanceOf(ContractRevert.class);
-        bench.call(clerk, new SendPin(PIN));
-        assertThatThrownBy(() -> bench.call(shop, new TryPin(PIN, shop, true))).isInstanceOf(ContractRevert.class);
+        AccountId foreign = harness.grant(harness.account("other service"), Entitlement.CLERK, "gouda");
+        assertThatThrownBy(() -> harness.call(foreign, new SendPin(PIN))).isInstanceOf(ContractRevert.class);
+        harness.call(clerk, new SendPin(PIN));
+        assertThatThrownBy(() -> harness.call(shop, new TryPin(PIN, shop, true))).isInstanceOf(ContractRevert.class);
     }
 
     private int attempt(boolean isRight) throws ContractRevert {
-        return bench.call(clerk, new TryPin(PIN, shop, isRight)).left();
+        return harness.call(clerk, new TryPin(PIN, shop, isRight)).left();
     }
 
     private static void assertReverts(ThrowingCallable call, Reason reason) {

@@ -9,9 +9,9 @@ import org.tallystick.contracts.agreement.TermsRecords.NumberKind;
 import org.tallystick.contracts.agreement.TermsRecords.Particulars;
 import org.tallystick.contracts.agreement.TermsRecords.Party;
 import org.tallystick.contracts.agreement.TermsRecords.YearBudget;
-import org.tallystick.examples.municipality.BenchOrganisation;
-import org.tallystick.examples.municipality.BenchRegion;
-import org.tallystick.examples.municipality.agreements.BenchTerms;
+import org.tallystick.examples.municipality.HarnessOrganisation;
+import org.tallystick.examples.municipality.HarnessRegion;
+import org.tallystick.examples.municipality.agreements.HarnessTerms;
 import org.tallystick.examples.municipality.parties.PartiesPart.ChangeParticulars;
 import org.tallystick.examples.municipality.parties.PartiesPart.ChangeYearBudget;
 import org.tallystick.examples.municipality.parties.PartiesPart.ListParties;
@@ -19,7 +19,7 @@ import org.tallystick.examples.municipality.parties.PartiesPart.ListedBudget;
 import org.tallystick.examples.municipality.parties.PartiesPart.OrganisationView;
 import org.tallystick.examples.municipality.parties.PartiesPart.PartyList;
 import org.tallystick.examples.municipality.parties.PartiesPart.ShowOrganisation;
-import org.tallystick.examples.municipality.suppliers.BenchSupplier;
+import org.tallystick.examples.municipality.suppliers.HarnessSupplier;
 import org.tallystick.model.Amount;
 
 class OwnPartyTest {
@@ -27,8 +27,8 @@ class OwnPartyTest {
     private static final String VAT = "NL001234567B01";
     private static final String IBAN = "NL91ABNA0417164300";
 
-    private final BenchRegion region = new BenchRegion();
-    private final BenchOrganisation delft = region.organisation("delft");
+    private final HarnessRegion region = new HarnessRegion();
+    private final HarnessOrganisation delft = region.organisation("delft");
 
     private static ChangeParticulars typed(String oin, String vatNumber, String iban) {
         return new ChangeParticulars(new Particulars(
@@ -57,7 +57,7 @@ class OwnPartyTest {
         delft.refuses("WrongIban", delft.budgetHolder(0), typed(OIN, VAT, "NL91ABNA0417164301"));
         delft.carryOut(typed(OIN, VAT, IBAN));
         delft.refuses("VatNumberStays", delft.budgetHolder(0), typed(OIN, "", IBAN));
-        BenchOrganisation gouda = region.organisation("gouda");
+        HarnessOrganisation gouda = region.organisation("gouda");
         gouda.refuses("NumberOfOther", gouda.budgetHolder(0), typed(OIN, VAT, IBAN));
     }
 
@@ -84,9 +84,9 @@ class OwnPartyTest {
 
     @Test
     void theDirectoryHasMembersAndOnlyTheOwnOutsideSuppliers() {
-        BenchOrganisation gouda = BenchTerms.member(region, "gouda");
-        BenchSupplier.registered(region, delft, "Painter").admitted();
-        BenchSupplier.registered(region, gouda, "Plumber").admitted();
+        HarnessOrganisation gouda = HarnessTerms.member(region, "gouda");
+        HarnessSupplier.registered(region, delft, "Painter").admitted();
+        HarnessSupplier.registered(region, gouda, "Plumber").admitted();
 
         PartyList list = delft.call(delft.teamLead(), new ListParties());
 

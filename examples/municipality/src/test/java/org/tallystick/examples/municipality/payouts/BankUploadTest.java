@@ -7,13 +7,13 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.tallystick.application.UnreadableFileException;
 import org.tallystick.application.bank.BankStatement;
-import org.tallystick.examples.municipality.demo.MadeUpBank;
-import org.tallystick.examples.municipality.demo.MadeUpBank.Style;
-import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.examples.municipality.demo.FakeBank;
+import org.tallystick.examples.municipality.demo.FakeBank.Style;
+import org.tallystick.examples.municipality.demo.DemoTown;
 import org.tallystick.model.Hash;
 
 class BankUploadTest {
-    private final MadeUpBank bank = new MadeUpBank(MadeUpTown.IBAN, 100);
+    private final FakeBank bank = new FakeBank(DemoTown.IBAN, 100);
 
     private byte[] statementAfter(long cents, int style) {
         bank.transferToTown("NL91ABNA0417164300", cents, "R&D", LocalDate.EPOCH);
@@ -21,7 +21,7 @@ class BankUploadTest {
     }
 
     private static BankUpload upload(byte[]... files) throws UnreadableFileException {
-        return BankUpload.of(Hash.ZERO, LocalDate.EPOCH, BankStatement.read(MadeUpBank.zip(files)));
+        return BankUpload.of(Hash.ZERO, LocalDate.EPOCH, BankStatement.read(FakeBank.zip(files)));
     }
 
     @Test

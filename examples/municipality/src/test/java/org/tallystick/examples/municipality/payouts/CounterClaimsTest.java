@@ -6,16 +6,16 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.tallystick.application.Orders.Draft;
 import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
-import org.tallystick.examples.municipality.BenchPeople;
-import org.tallystick.examples.municipality.BenchStreet;
-import org.tallystick.examples.municipality.BenchTown;
+import org.tallystick.examples.municipality.HarnessPeople;
+import org.tallystick.examples.municipality.HarnessStreet;
+import org.tallystick.examples.municipality.HarnessTown;
 import org.tallystick.examples.municipality.payouts.PayoutOperations.BookRepayment;
 import org.tallystick.examples.municipality.payouts.PayoutOperations.Owed;
 import org.tallystick.examples.municipality.payouts.PayoutOperations.WriteOffClaims;
 
 class CounterClaimsTest {
-    private final BenchTown town = new BenchTown();
-    private final BenchStreet street = BenchStreet.in(town);
+    private final HarnessTown town = new HarnessTown();
+    private final HarnessStreet street = HarnessStreet.in(town);
     private final PaymentId older = street.sell(6_000);
     private final PaymentId newer = street.sell(3_000);
 
@@ -54,7 +54,7 @@ class CounterClaimsTest {
                 .containsEntry("name", "De Tol")
                 .containsEntry("cents", 5_000L);
         assertThat(street.owed()).isEmpty();
-        assertThat(new BenchPeople(town).left(street.family().right(street.scheme())))
+        assertThat(new HarnessPeople(town).left(street.family().right(street.scheme())))
                 .isEqualTo(30_000);
         town.refuses("NothingToDo", new WriteOffClaims(street.payee(), "Again"));
     }

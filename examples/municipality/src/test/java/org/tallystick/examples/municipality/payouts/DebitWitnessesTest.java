@@ -8,19 +8,19 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.tallystick.application.Secrets;
-import org.tallystick.examples.municipality.payouts.DebitWitnesses.Testimony;
+import org.tallystick.examples.municipality.payouts.DebitEvidence.DebitReport;
 import org.tallystick.model.Hash;
 
-class DebitWitnessesTest {
+class DebitEvidenceTest {
     private final Hash fetcher = Secrets.random();
     private final Hash colleague = Secrets.random();
 
-    private static Testimony shown(String reference, Hash person) {
-        return new Testimony(reference, person, Instant.EPOCH);
+    private static DebitReport shown(String reference, Hash person) {
+        return new DebitReport(reference, person, Instant.EPOCH);
     }
 
-    private List<Testimony> unconfirmed(Testimony... all) {
-        return DebitWitnesses.unconfirmed(Stream.of(all), Set.of(fetcher));
+    private List<DebitReport> unconfirmed(DebitReport... all) {
+        return DebitEvidence.unconfirmed(Stream.of(all), Set.of(fetcher));
     }
 
     @Test
@@ -35,8 +35,8 @@ class DebitWitnessesTest {
     }
 
     @Test
-    void anOfficerWhoWritesTheFileByHandIsNoWitnessEither() {
-        Stream<Testimony> all = Stream.of(shown("A", colleague), shown("B", colleague), shown("B", fetcher));
-        assertThat(DebitWitnesses.unconfirmed(all, Set.of())).containsExactly(shown("A", colleague));
+    void anOfficerWhoWritesTheFileByHandCannotConfirmEither() {
+        Stream<DebitReport> all = Stream.of(shown("A", colleague), shown("B", colleague), shown("B", fetcher));
+        assertThat(DebitEvidence.unconfirmed(all, Set.of())).containsExactly(shown("A", colleague));
     }
 }

@@ -15,10 +15,10 @@ import org.tallystick.application.KitOperations.ShowOrder;
 import org.tallystick.application.Orders.Note;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.examples.municipality.demo.Caseworker;
-import org.tallystick.examples.municipality.demo.Desk;
-import org.tallystick.examples.municipality.demo.MadeUpBank;
-import org.tallystick.examples.municipality.demo.MadeUpBank.Style;
-import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.examples.municipality.demo.FamiliesDesk;
+import org.tallystick.examples.municipality.demo.FakeBank;
+import org.tallystick.examples.municipality.demo.FakeBank.Style;
+import org.tallystick.examples.municipality.demo.DemoTown;
 import org.tallystick.examples.municipality.demo.Phone;
 import org.tallystick.examples.municipality.demo.Residents;
 import org.tallystick.examples.municipality.demo.Residents.Resident;
@@ -42,7 +42,7 @@ import org.tallystick.model.Hash;
 /** A family's payout until its erasure. It needs a restart and three months, and so a town of its own. */
 @Timeout(600)
 class FamilyPayoutsIT {
-    private final MadeUpBank bank = new MadeUpBank(MadeUpTown.IBAN, MadeUpBank.OPENING_CENTS);
+    private final FakeBank bank = new FakeBank(DemoTown.IBAN, FakeBank.OPENING_CENTS);
 
     private static void refused(String reason, Runnable action) {
         assertThatThrownBy(action::run).hasMessage(reason);
@@ -50,12 +50,12 @@ class FamilyPayoutsIT {
 
     @Test
     void aFamilysAccountIsChangedByTwoAndItsStatementsAreErasedWithIt(@TempDir Path directory) throws IOException {
-        try (MadeUpTown town = MadeUpTown.start(directory)) {
+        try (DemoTown town = DemoTown.start(directory)) {
             payAndErase(town, new Treasury(town));
         }
     }
 
-    private void payAndErase(MadeUpTown town, Treasury treasury) {
+    private void payAndErase(DemoTown town, Treasury treasury) {
         Scheme costs = SchemeDesk.create(town, SchemeDesk.bills("Schoolkosten per bank"));
         Resident family = Residents.household(town, costs);
         Phone phone = Phone.activate(town, family.letter());
@@ -86,10 +86,10 @@ class FamilyPayoutsIT {
                 .extracting(Note::key)
                 .containsExactly("payouts.period", "payouts.first.unnamed");
 
-        byte[] foreign = new MadeUpBank(iban, 0).statement(Style.USUAL);
+        byte[] foreign = new FakeBank(iban, 0).statement(Style.USUAL);
         List<Hash> tasks = treasury.upload(foreign).tasks();
-        town.start(MadeUpTown.TOWN);
-        town.awaitServing(MadeUpTown.TOWN);
+        town.start(DemoTown.TOWN);
+        town.awaitServing(DemoTown.TOWN);
         assertThat(treasury.tasks().tasks()).extracting(TaskRow::id).hasSize(1).isEqualTo(tasks);
         UploadReport again = treasury.upload(foreign);
         assertThat(again.tasks()).isEqualTo(tasks);
@@ -97,7 +97,7 @@ class FamilyPayoutsIT {
         town.carryOut(new EraseBankFile(again.upload()));
 
         town.advance(Duration.ofDays(91));
-        Desk.erase(town, family.id());
+        FamiliesDesk.erase(town, family.id());
         town.advance(Duration.ofHours(73));
         await().atMost(Duration.ofMinutes(2)).untilAsserted(() -> {
             refused("BankFileErased", () -> town.officer(0).call(new DownloadBankFile(again.upload())));

@@ -18,7 +18,7 @@ import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.examples.municipality.Offer.Form;
 import org.tallystick.examples.municipality.Trade;
-import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.examples.municipality.demo.DemoTown;
 import org.tallystick.examples.municipality.demo.PayingPhone;
 import org.tallystick.examples.municipality.demo.Residents;
 import org.tallystick.examples.municipality.demo.SchemeDesk;
@@ -45,11 +45,11 @@ final class HighStreet {
         }
     }
 
-    private final MadeUpTown town;
+    private final DemoTown town;
     private final Scheme scheme;
     private final PayingPhone phone;
 
-    HighStreet(MadeUpTown town, String title) {
+    HighStreet(DemoTown town, String title) {
         this.town = town;
         this.scheme = SchemeDesk.create(town, SchemeDesk.offer(title, Form.BUDGET, Quantity.cents(2_000_000)));
         this.phone = new PayingPhone(town, Residents.activate(town, Residents.household(town, scheme), scheme));

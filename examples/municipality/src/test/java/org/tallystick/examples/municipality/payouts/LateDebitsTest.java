@@ -12,11 +12,11 @@ import org.tallystick.contracts.entitlement.PayoutRecords.PayoutId;
 import org.tallystick.contracts.entitlement.PayoutRecords.Settlement;
 import org.tallystick.contracts.entitlement.SchemeRecords.Payee;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
-import org.tallystick.examples.municipality.BenchPeople;
-import org.tallystick.examples.municipality.BenchTown;
-import org.tallystick.examples.municipality.demo.MadeUpBank;
-import org.tallystick.examples.municipality.demo.MadeUpBank.Style;
-import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.examples.municipality.HarnessPeople;
+import org.tallystick.examples.municipality.HarnessTown;
+import org.tallystick.examples.municipality.demo.FakeBank;
+import org.tallystick.examples.municipality.demo.FakeBank.Style;
+import org.tallystick.examples.municipality.demo.DemoTown;
 import org.tallystick.examples.municipality.demo.Treasury;
 import org.tallystick.examples.municipality.payouts.BankOperations.SettleByHand;
 import org.tallystick.examples.municipality.payouts.BankOperations.UploadBankFile;
@@ -29,14 +29,14 @@ import org.tallystick.model.Bytes;
 
 /** The bank pays a transfer after all, whose amount is in the next payment file already. */
 class LateDebitsTest {
-    private final BenchTown town = new BenchTown();
-    private final MadeUpBank bank = new MadeUpBank(MadeUpTown.IBAN, MadeUpBank.OPENING_CENTS);
+    private final HarnessTown town = new HarnessTown();
+    private final FakeBank bank = new FakeBank(DemoTown.IBAN, FakeBank.OPENING_CENTS);
     private PayoutId payout;
     private String debit;
 
     @BeforeEach
     void orderAPayout() {
-        BenchPeople people = new BenchPeople(town);
+        HarnessPeople people = new HarnessPeople(town);
         Scheme scheme = people.scheme("Kindpakket");
         AccountId shop = people.shop("De Tol", scheme);
         people.pay(people.key(people.family("Aal", scheme), scheme), shop, 4_000);

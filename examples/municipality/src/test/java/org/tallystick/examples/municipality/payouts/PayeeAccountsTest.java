@@ -8,10 +8,10 @@ import org.tallystick.application.Secrets;
 import org.tallystick.contract.Blob;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
-import org.tallystick.examples.municipality.BenchPeople;
-import org.tallystick.examples.municipality.BenchPeople.Family;
-import org.tallystick.examples.municipality.BenchStreet;
-import org.tallystick.examples.municipality.BenchTown;
+import org.tallystick.examples.municipality.HarnessPeople;
+import org.tallystick.examples.municipality.HarnessPeople.Family;
+import org.tallystick.examples.municipality.HarnessStreet;
+import org.tallystick.examples.municipality.HarnessTown;
 import org.tallystick.examples.municipality.Offer;
 import org.tallystick.examples.municipality.demo.SchemeDesk;
 import org.tallystick.examples.municipality.demo.Shopkeepers;
@@ -28,8 +28,8 @@ import org.tallystick.model.Bytes;
 class PayeeAccountsTest {
     private static final String OTHER_IBAN = Shopkeepers.iban("5550000001");
 
-    private final BenchTown town = new BenchTown();
-    private final BenchPeople people = new BenchPeople(town);
+    private final HarnessTown town = new HarnessTown();
+    private final HarnessPeople people = new HarnessPeople(town);
     private final Scheme scheme =
             people.scheme(SchemeDesk.offer("School", Offer.Form.ON_REQUEST, Quantity.cents(30_000)), 100_000);
     private final Family family = people.family("Aal", scheme);
@@ -46,7 +46,7 @@ class PayeeAccountsTest {
         town.refuses("Iban.OUTSIDE_SEPA", change("TR610000100000000000000001"));
         town.refuses("NothingToDo", change("nl91 abna 0417 1643 00"));
         assertThat(town.warnings(town.officer(change(OTHER_IBAN)))).containsExactly("payouts.familyAccount");
-        assertThat(town.warnings(town.officer(change(BenchStreet.SHOP.iban())))).contains("payouts.SHARED");
+        assertThat(town.warnings(town.officer(change(HarnessStreet.SHOP.iban())))).contains("payouts.SHARED");
     }
 
     @Test
@@ -71,6 +71,6 @@ class PayeeAccountsTest {
                 .extracting(
                         paid -> paid.payout().cents(),
                         paid -> paid.payout().creditor().iban())
-                .containsExactly(tuple(700L, BenchPeople.IBAN));
+                .containsExactly(tuple(700L, HarnessPeople.IBAN));
     }
 }

@@ -13,10 +13,10 @@ import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
 import org.tallystick.contracts.entitlement.PayoutRecords.Settlement;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.examples.municipality.SharedTown;
-import org.tallystick.examples.municipality.demo.MadeUpBank;
-import org.tallystick.examples.municipality.demo.MadeUpBank.Layout;
-import org.tallystick.examples.municipality.demo.MadeUpBank.Style;
-import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.examples.municipality.demo.FakeBank;
+import org.tallystick.examples.municipality.demo.FakeBank.Layout;
+import org.tallystick.examples.municipality.demo.FakeBank.Style;
+import org.tallystick.examples.municipality.demo.DemoTown;
 import org.tallystick.examples.municipality.demo.Shopkeepers;
 import org.tallystick.examples.municipality.demo.Treasury;
 import org.tallystick.examples.municipality.payouts.BankOperations.DismissBankTask;
@@ -37,14 +37,14 @@ import org.tallystick.examples.municipality.payouts.PayoutOperations.ShowPeriod;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
-/** Money out, against the real balances of a made-up bank. */
+/** Tests payouts against the balances of a fake bank. */
 @Timeout(300)
 class PayoutsIT {
-    private static final MadeUpTown TOWN = SharedTown.get();
+    private static final DemoTown TOWN = SharedTown.get();
     private static final HighStreet STREET = new HighStreet(TOWN, "Uitbetalen");
 
     private final Treasury treasury = new Treasury(TOWN);
-    private final MadeUpBank bank = new MadeUpBank(MadeUpTown.IBAN, MadeUpBank.OPENING_CENTS);
+    private final FakeBank bank = new FakeBank(DemoTown.IBAN, FakeBank.OPENING_CENTS);
 
     private static void refused(String reason, Runnable action) {
         assertThatThrownBy(action::run).hasMessage(reason);
@@ -74,7 +74,7 @@ class PayoutsIT {
                         .debited())
                 .isEqualTo(1);
         byte[] statement = bank.statement(new Style(4, Layout.BATCH_ONLY));
-        UploadReport again = treasury.upload(MadeUpBank.zip(statement, statement));
+        UploadReport again = treasury.upload(FakeBank.zip(statement, statement));
         assertThat(List.of(again.debited(), again.known(), again.tasks().size()))
                 .containsExactly(0, 2, 0);
         refused("BankHasIt", () -> treasury.download(period));
@@ -163,7 +163,7 @@ class PayoutsIT {
         STREET.sell(shop, 1_000);
         long first = STREET.close(shop);
         byte[] old = treasury.download(first);
-        UploadReport rejection = treasury.upload(bank.rejectWhole(old));
+        UploadReport rejection = treasury.upload(bank.rejectFile(old));
         assertThat(HighStreet.warnings(
                         TOWN.officer(2), rejection.order().orElseThrow().draftOrder()))
                 .contains("payouts.provesNothing", "payouts.wasDownloaded");
@@ -201,7 +201,7 @@ class PayoutsIT {
         TaskRow task = STREET.task(treasury.upload(diverted));
         assertThat(task.task().matter()).isEqualTo("OTHER_CREDITOR");
         assertThat(STREET.settlement(shop.in(period))).isEqualTo(Settlement.ORDERED);
-        assertThat(treasury.upload(MadeUpBank.zip(diverted)).tasks()).containsExactly(task.id());
+        assertThat(treasury.upload(FakeBank.zip(diverted)).tasks()).containsExactly(task.id());
         refused("NeedsTwo", () -> TOWN.officer(0).call(new DismissBankTask(task.id())));
         refused(
                 "BankFileNeeded",

@@ -11,9 +11,9 @@ import org.tallystick.application.Orders.Note;
 import org.tallystick.contracts.entitlement.PayoutRecords.PayoutId;
 import org.tallystick.contracts.entitlement.PayoutRecords.Settlement;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
-import org.tallystick.examples.municipality.BenchPeople;
-import org.tallystick.examples.municipality.BenchStreet;
-import org.tallystick.examples.municipality.BenchTown;
+import org.tallystick.examples.municipality.HarnessPeople;
+import org.tallystick.examples.municipality.HarnessStreet;
+import org.tallystick.examples.municipality.HarnessTown;
 import org.tallystick.examples.municipality.payouts.PayoutOperations.Caution;
 import org.tallystick.examples.municipality.payouts.PayoutOperations.Hold;
 import org.tallystick.examples.municipality.payouts.PayoutOperations.ListOwed;
@@ -30,10 +30,10 @@ import org.tallystick.examples.municipality.shops.ShopOperations.SuspendShop;
 
 /** Also the holds of {@link OwedMoney}, the cautions of {@link Recipients}, and the rows of {@link PayoutBook}. */
 class PeriodOrdersTest {
-    private static final ShopDetails AT_FAMILYS_ACCOUNT = BenchStreet.SHOP.withIban(BenchPeople.IBAN);
+    private static final ShopDetails AT_FAMILYS_ACCOUNT = HarnessStreet.SHOP.withIban(HarnessPeople.IBAN);
 
-    private final BenchTown town = new BenchTown();
-    private final BenchStreet street = BenchStreet.in(town);
+    private final HarnessTown town = new HarnessTown();
+    private final HarnessStreet street = HarnessStreet.in(town);
 
     private Optional<Hold> hold() {
         return street.owed().flatMap(Owed::hold);
@@ -94,11 +94,11 @@ class PeriodOrdersTest {
         street.sell(100);
         town.carryOut(new ChangeShop(street.shop(), AT_FAMILYS_ACCOUNT));
         long period = street.closePeriod().period();
-        town.carryOut(new ChangeShop(street.shop(), BenchStreet.SHOP));
+        town.carryOut(new ChangeShop(street.shop(), HarnessStreet.SHOP));
 
         PayoutRow row = town.officer(new ShowPeriod(period)).payouts().get(0);
 
-        assertThat(row.creditor().iban()).isEqualTo(BenchPeople.IBAN);
+        assertThat(row.creditor().iban()).isEqualTo(HarnessPeople.IBAN);
         assertThat(row.cautions()).containsExactlyInAnyOrder(Caution.values());
     }
 }

@@ -11,10 +11,10 @@ import org.tallystick.application.Orders.Note;
 import org.tallystick.contracts.entitlement.PayoutRecords.PayoutId;
 import org.tallystick.contracts.entitlement.PayoutRecords.PayoutOf;
 import org.tallystick.contracts.entitlement.PayoutRecords.Settlement;
-import org.tallystick.examples.municipality.BenchStreet;
-import org.tallystick.examples.municipality.BenchTown;
-import org.tallystick.examples.municipality.demo.MadeUpBank;
-import org.tallystick.examples.municipality.demo.MadeUpBank.Style;
+import org.tallystick.examples.municipality.HarnessStreet;
+import org.tallystick.examples.municipality.HarnessTown;
+import org.tallystick.examples.municipality.demo.FakeBank;
+import org.tallystick.examples.municipality.demo.FakeBank.Style;
 import org.tallystick.examples.municipality.demo.Treasury;
 import org.tallystick.examples.municipality.payouts.BankOperations.DismissBankTask;
 import org.tallystick.examples.municipality.payouts.BankOperations.DownloadBankFile;
@@ -31,11 +31,11 @@ import org.tallystick.model.Hash;
 
 /** From a bank's file to the ledger: also {@link BankIntake}, {@link BankReading} and {@link BankEvidence}. */
 class SettlementOrdersTest {
-    private static final String IBAN = BenchStreet.SHOP.iban();
+    private static final String IBAN = HarnessStreet.SHOP.iban();
 
-    private final BenchTown town = new BenchTown();
-    private final BenchStreet street = BenchStreet.in(town);
-    private final MadeUpBank bank = street.bank();
+    private final HarnessTown town = new HarnessTown();
+    private final HarnessStreet street = HarnessStreet.in(town);
+    private final FakeBank bank = street.bank();
     private final PayoutId payout = payoutOf(4_000);
     private final byte[] file = street.download(payout);
 
@@ -62,7 +62,7 @@ class SettlementOrdersTest {
         byte[] statement = bank.statement(Style.USUAL);
 
         UploadReport first = street.upload(statement);
-        UploadReport again = street.upload(MadeUpBank.zip(statement));
+        UploadReport again = street.upload(FakeBank.zip(statement));
 
         assertThat(List.of(first.debited(), again.debited(), again.known())).containsExactly(1, 0, 1);
         assertThat(settlement()).isEqualTo(Settlement.DEBITED);
@@ -112,7 +112,7 @@ class SettlementOrdersTest {
 
     @Test
     void aRejectedFileIsOwedAgainAndTheApproverLearnsThatItWasDownloaded() {
-        Draft order = street.upload(bank.rejectWhole(file)).order().orElseThrow();
+        Draft order = street.upload(bank.rejectFile(file)).order().orElseThrow();
 
         assertThat(town.warnings(order)).containsExactly("payouts.provesNothing", "payouts.wasDownloaded");
         assertThat(street.owed()).isEmpty();
@@ -126,7 +126,7 @@ class SettlementOrdersTest {
         assertThat(street.upload(bank.submit(file).orElseThrow()).order()).isEmpty();
         street.upload(bank.statement(Style.USUAL));
 
-        assertThat(street.upload(bank.rejectWhole(file)).order()).isEmpty();
+        assertThat(street.upload(bank.rejectFile(file)).order()).isEmpty();
         assertThat(tasks()).extracting(row -> row.task().code()).containsExactly("AM05", "AM04");
 
         Draft closing =
@@ -166,7 +166,7 @@ class SettlementOrdersTest {
 
     @Test
     void aFileStaysWhileATaskRestsOnIt() {
-        byte[] foreign = new MadeUpBank(IBAN, 0).statement(Style.USUAL);
+        byte[] foreign = new FakeBank(IBAN, 0).statement(Style.USUAL);
         UploadReport report = street.upload(foreign);
         town.refuses("BankFileNeeded", new EraseBankFile(report.upload()));
         assertThat(Treasury.bytesOf(town.officer(new DownloadBankFile(report.upload()))))

@@ -16,16 +16,16 @@ import org.tallystick.contracts.entitlement.PayoutRecords.PayoutId;
 import org.tallystick.contracts.entitlement.PayoutRecords.Settlement;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.crypto.Sha256;
-import org.tallystick.examples.municipality.BenchPeople;
-import org.tallystick.examples.municipality.BenchTown;
+import org.tallystick.examples.municipality.HarnessPeople;
+import org.tallystick.examples.municipality.HarnessTown;
 import org.tallystick.examples.municipality.audit.AuditFinding;
 import org.tallystick.examples.municipality.audit.AuditOperations.ListFindings;
 import org.tallystick.examples.municipality.audit.AuditOperations.ShownFinding;
 import org.tallystick.examples.municipality.audit.FindingRule;
 import org.tallystick.examples.municipality.demo.Caseworker;
-import org.tallystick.examples.municipality.demo.MadeUpBank;
-import org.tallystick.examples.municipality.demo.MadeUpBank.Style;
-import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.examples.municipality.demo.FakeBank;
+import org.tallystick.examples.municipality.demo.FakeBank.Style;
+import org.tallystick.examples.municipality.demo.DemoTown;
 import org.tallystick.examples.municipality.demo.SchemeDesk;
 import org.tallystick.examples.municipality.demo.Shopkeepers;
 import org.tallystick.examples.municipality.demo.Treasury;
@@ -54,8 +54,8 @@ import org.tallystick.model.Bytes;
 class StatementAuditTest {
     private static final String HIDDEN = Shopkeepers.iban("6660000001");
 
-    private final BenchTown town = new BenchTown();
-    private final BenchPeople people = new BenchPeople(town);
+    private final HarnessTown town = new HarnessTown();
+    private final HarnessPeople people = new HarnessPeople(town);
     private final Scheme scheme = people.scheme("Pas");
     private final AccountId robbed = people.shop("Fietsen van Dam", scheme);
     private final AccountId other = people.shop("Speelgoed Bos", scheme);
@@ -102,19 +102,19 @@ class StatementAuditTest {
 
     @Test
     void theAuditorsOwnStatementShowsWhatTwoUploadsHaveHidden() {
-        town.officer(new UploadBankFile(blob(MadeUpBank.answer(file))));
-        town.colleague(new UploadBankFile(blob(MadeUpBank.answer(file))));
-        assertThat(town.auditor(new CheckStatement(blob(MadeUpBank.answer(file)))))
+        town.officer(new UploadBankFile(blob(FakeBank.statementFor(file))));
+        town.colleague(new UploadBankFile(blob(FakeBank.statementFor(file))));
+        assertThat(town.auditor(new CheckStatement(blob(FakeBank.statementFor(file)))))
                 .isEqualTo(new StatementCheck(List.of(period), 2, 1, List.of()));
-        assertThat(town.auditor(new CheckStatement(blob(MadeUpBank.answer(altered()))))
+        assertThat(town.auditor(new CheckStatement(blob(FakeBank.statementFor(altered()))))
                         .discrepancies())
                 .containsExactly(new Discrepancy("OTHER_CREDITOR", Optional.of(payout())));
     }
 
     @Test
     void aTransferThatTheBankNeverMadeIsMissed() {
-        town.officer(new UploadBankFile(blob(MadeUpBank.answer(file))));
-        MadeUpBank bank = new MadeUpBank(MadeUpTown.IBAN, MadeUpBank.OPENING_CENTS);
+        town.officer(new UploadBankFile(blob(FakeBank.statementFor(file))));
+        FakeBank bank = new FakeBank(DemoTown.IBAN, FakeBank.OPENING_CENTS);
         bank.refuse(payout().creditor().iban());
         bank.submit(file);
         assertThat(town.auditor(new CheckStatement(blob(bank.statement(Style.USUAL))))
@@ -155,16 +155,16 @@ class StatementAuditTest {
     }
 
     @Test
-    void aMadeUpRejectionOfAFamilysPayoutShows() {
+    void aForgedRejectionOfAFamilysPayoutShows() {
         bookByHand(Settlement.REJECTED, ofFamily());
-        assertThat(discrepanciesIn(MadeUpBank.answer(file)))
+        assertThat(discrepanciesIn(FakeBank.statementFor(file)))
                 .containsExactly(new Discrepancy("DEBITED_THOUGH_CANCELLED", Optional.of(ofFamily())));
     }
 
     @Test
     void aSecondDebitOfAFamilysPayoutShows() {
         String fileId = town.officer(new ShowPeriod(period)).fileId();
-        MadeUpBank bank = new MadeUpBank(MadeUpTown.IBAN, MadeUpBank.OPENING_CENTS);
+        FakeBank bank = new FakeBank(DemoTown.IBAN, FakeBank.OPENING_CENTS);
         bank.submit(file);
         bank.submit(
                 new String(file, StandardCharsets.UTF_8).replace(fileId, "COPY").getBytes(StandardCharsets.UTF_8));
@@ -173,15 +173,15 @@ class StatementAuditTest {
     }
 
     @Test
-    void aMadeUpReturnShowsAndATrueOneDoesNot() {
-        town.officer(new UploadBankFile(blob(MadeUpBank.answer(file))));
+    void aForgedReturnShowsAndATrueOneDoesNot() {
+        town.officer(new UploadBankFile(blob(FakeBank.statementFor(file))));
         bookByHand(Settlement.RETURNED, payout(), ofFamily());
-        assertThat(discrepanciesIn(MadeUpBank.answer(file)))
+        assertThat(discrepanciesIn(FakeBank.statementFor(file)))
                 .containsExactlyInAnyOrder(
                         new Discrepancy("RETURN_NOT_SHOWN", Optional.of(payout())),
                         new Discrepancy("RETURN_NOT_SHOWN", Optional.of(ofFamily())));
 
-        MadeUpBank bank = new MadeUpBank(MadeUpTown.IBAN, MadeUpBank.OPENING_CENTS);
+        FakeBank bank = new FakeBank(DemoTown.IBAN, FakeBank.OPENING_CENTS);
         town.officer(new ShowPeriod(period))
                 .payouts()
                 .forEach(row -> bank.close(row.creditor().iban()));
@@ -200,9 +200,9 @@ class StatementAuditTest {
     @Test
     void onlyThePayeeReportsADebitedPayoutAndTheAuditorGetsOneFinding() {
         ReportNotReceived report = new ReportNotReceived(payout().id());
-        BenchTown.assertRefused("NothingToDo", () -> town.call(robbed, report));
-        town.officer(new UploadBankFile(blob(MadeUpBank.answer(file))));
-        BenchTown.assertRefused("NotFound", () -> town.call(other, report));
+        HarnessTown.assertRefused("NothingToDo", () -> town.call(robbed, report));
+        town.officer(new UploadBankFile(blob(FakeBank.statementFor(file))));
+        HarnessTown.assertRefused("NotFound", () -> town.call(other, report));
         town.call(robbed, report);
         town.call(robbed, report);
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Timeout;
 import org.tallystick.contracts.entitlement.PayoutRecords.Settlement;
 import org.tallystick.examples.municipality.SharedTown;
 import org.tallystick.examples.municipality.Trade;
-import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.examples.municipality.demo.DemoTown;
 import org.tallystick.examples.municipality.demo.Shopkeepers;
 import org.tallystick.examples.municipality.demo.Treasury;
 import org.tallystick.examples.municipality.payouts.BankOperations.DismissBankTask;
@@ -35,7 +35,7 @@ class StatementFilesIT {
     private static final Path INPUTS = VECTORS.resolveSibling("inputs/bank");
     private static final List<Long> CENTS = List.of(25_090L, 25_785L, 3_600L, 30_000L, 30_735L);
 
-    private final MadeUpTown town = SharedTown.get();
+    private final DemoTown town = SharedTown.get();
     private final Treasury treasury = new Treasury(town);
 
     @Test
@@ -81,7 +81,7 @@ class StatementFilesIT {
                 .toList();
         PeriodView view = treasury.period(period);
         String text = Files.readString(INPUTS.resolve(name + ".xml"))
-                .replace("NL22TEST4170000001", MadeUpTown.IBAN)
+                .replace("NL22TEST4170000001", DemoTown.IBAN)
                 .replace("c8983756671f754bca30-1", view.fileId());
         for (PayoutRow payout : view.payouts()) {
             text = text.replace(references.get(CENTS.indexOf(payout.cents())), payout.reference());

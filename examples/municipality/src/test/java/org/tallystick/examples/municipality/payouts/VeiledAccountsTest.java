@@ -18,7 +18,7 @@ import org.tallystick.examples.municipality.payouts.PayoutOperations.PayoutRow;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
-class VeiledAccountsTest {
+class MaskedAccountsTest {
     @Test
     void onlyTheEndOfTheNumberIsLeftInEveryPlace() {
         Creditor account = new Creditor(false, "Eva Smit", "NL91ABNA0417164300", "E. Smit and J. Nieuw");
@@ -27,7 +27,7 @@ class VeiledAccountsTest {
         PayoutRow row = new PayoutRow(
                 new PayoutId(1, payee), "School", "1-A", account, 100, Settlement.DEBITED, Hash.ZERO, List.of());
 
-        OwnMoney veiled = VeiledAccounts.in(new OwnMoney(
+        OwnMoney veiled = MaskedAccounts.in(new OwnMoney(
                 account, Optional.empty(), List.of(owed), List.of(new OwnPayout(row, Instant.EPOCH, false))));
 
         assertThat(veiled.creditor().iban()).isEqualTo("••••••••••••••4300");

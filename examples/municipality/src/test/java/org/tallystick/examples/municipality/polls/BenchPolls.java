@@ -36,12 +36,12 @@ import org.tallystick.contracts.poll.TrusteeRecords.Consent;
 import org.tallystick.contracts.poll.TrusteeRecords.Deal;
 import org.tallystick.contracts.poll.TrusteeRecords.Endorse;
 import org.tallystick.crypto.Sha256;
-import org.tallystick.examples.municipality.BenchTown;
+import org.tallystick.examples.municipality.HarnessTown;
 import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.examples.municipality.Town;
-import org.tallystick.examples.municipality.bench.BenchKit;
-import org.tallystick.examples.municipality.bench.BenchLedger;
-import org.tallystick.examples.municipality.bench.BenchService;
+import org.tallystick.examples.municipality.bench.HarnessKit;
+import org.tallystick.examples.municipality.bench.TownHarnessLedger;
+import org.tallystick.examples.municipality.bench.HarnessService;
 import org.tallystick.examples.municipality.demo.PollDesk;
 import org.tallystick.examples.municipality.polls.PollOperations.ChooseVoters;
 import org.tallystick.examples.municipality.polls.PollOperations.FollowPoll;
@@ -55,40 +55,40 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /** A town's desk for polls on a new ledger, with two officers and three trustees. */
-final class BenchPolls {
+final class HarnessPolls {
     static final Instant START = Instant.parse("2027-03-01T09:00:00Z");
     static final Instant OPENS = START.plus(Duration.ofDays(1));
     static final Instant CLOSES = START.plus(Duration.ofDays(10));
-    static final Duration CALL_OFF = Duration.ofDays(3);
+    static final Duration CANCELLATION_PERIOD = Duration.ofDays(3);
     static final List<String> TRUSTEES = List.of("north", "south", "west");
 
-    final BenchLedger ledger = new BenchLedger();
-    final BenchKit kit = new BenchKit(ledger);
-    final AccountId officer = ledger.bench().account("first officer");
-    final AccountId colleague = ledger.bench().account("second officer");
-    final BenchService service;
+    final TownHarnessLedger ledger = new TownHarnessLedger();
+    final HarnessKit kit = new HarnessKit(ledger);
+    final AccountId officer = ledger.harness().account("first officer");
+    final AccountId colleague = ledger.harness().account("second officer");
+    final HarnessService service;
     final CodeSeeds seeds;
 
-    BenchPolls(Path folder) {
-        ledger.bench().advanceTo(START);
+    HarnessPolls(Path folder) {
+        ledger.harness().advanceTo(START);
         Mandate mandate = new Mandate(
-                        BenchKit.TOWN, kit.service(), ledger.bench().holders(BenchKit.TOWN))
-                .callOffWithin((int) CALL_OFF.toHours());
+                        HarnessKit.TOWN, kit.service(), ledger.harness().custodians(HarnessKit.TOWN))
+                .cancellableWithin((int) CANCELLATION_PERIOD.toHours());
         PollsPart.addMandate(mandate);
         ledger.decide(mandate.calls());
-        ledger.appoint(BenchKit.TOWN, Town.OFFICER, officer, colleague);
+        ledger.appoint(HarnessKit.TOWN, Town.OFFICER, officer, colleague);
         for (String organisation : TRUSTEES) {
             AccountId mayor = new Office("mayor", organisation).account();
             ledger.decide(List.of(
                     new MembersContract.AdmitOrganisation(organisation),
                     new MembersContract.AdmitAccount(organisation, mayor)));
-            ledger.bench().grant(mayor, Poll.TRUSTEE, organisation);
+            ledger.harness().grant(mayor, Poll.TRUSTEE, organisation);
         }
         numbers()
                 .forEach(number -> ledger.decide(
                         List.of(new MembersContract.AdmitAccount(TRUSTEES.get(number - 1), trustee(number)))));
         seeds = new CodeSeeds(folder);
-        service = new BenchService(
+        service = new HarnessService(
                 kit,
                 Map.of(
                         PollsPart.SEEDS.key(),
@@ -121,7 +121,7 @@ final class BenchPolls {
     }
 
     void refuses(String reason, Operation<?> operation) {
-        BenchTown.assertRefused(reason, () -> officer(operation));
+        HarnessTown.assertRefused(reason, () -> officer(operation));
     }
 
     void approve(Draft order) {
@@ -153,7 +153,7 @@ final class BenchPolls {
     }
 
     private AccountId trustee(int number) {
-        return ledger.bench().account("trustee " + number);
+        return ledger.harness().account("trustee " + number);
     }
 
     void consent(String poll, int number) {
@@ -210,7 +210,7 @@ final class BenchPolls {
     }
 
     void close(String poll) {
-        ledger.bench().advanceTo(CLOSES);
+        ledger.harness().advanceTo(CLOSES);
         ledger.send(kit.service(), new Close(poll));
     }
 }

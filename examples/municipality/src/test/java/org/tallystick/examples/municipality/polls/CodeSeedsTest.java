@@ -19,10 +19,10 @@ class CodeSeedsTest {
     @Test
     void eachPollHasOneSeedOfItsOwnThatOthersCannotRead() throws IOException {
         CodeSeeds seeds = new CodeSeeds(folder);
-        seeds.make("first");
+        seeds.generate("first");
         Optional<Hash> first = seeds.find("first");
-        seeds.make("first");
-        seeds.make("second");
+        seeds.generate("first");
+        seeds.generate("second");
         assertThat(seeds.find("first")).isPresent().isEqualTo(first).isNotEqualTo(seeds.find("second"));
         assertThat(Files.getPosixFilePermissions(folder.resolve("first.seed")))
                 .isEqualTo(PosixFilePermissions.fromString("rw-------"));
@@ -31,7 +31,7 @@ class CodeSeedsTest {
     @Test
     void aSeedIsGoneBeforeItsReportAndAFailedReportIsStillDue() {
         CodeSeeds seeds = new CodeSeeds(folder);
-        seeds.make("poll");
+        seeds.generate("poll");
         assertThatThrownBy(() -> seeds.destroy("poll", () -> {
                     throw new IllegalStateException("the ledger is away");
                 }))

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.application.Operation;
 import org.tallystick.application.Orders.Draft;
-import org.tallystick.examples.municipality.BenchTown;
+import org.tallystick.examples.municipality.HarnessTown;
 import org.tallystick.examples.municipality.demo.PollDesk;
 import org.tallystick.examples.municipality.polls.PollOperations.AskToPrintParts;
 import org.tallystick.examples.municipality.polls.PollOperations.AskToReprintLetter;
@@ -30,11 +30,11 @@ import org.tallystick.examples.municipality.polls.PollOperations.ShowVoterRoll;
 import org.tallystick.model.AccountId;
 
 class PollDraftsTest {
-    private BenchPolls desk;
+    private HarnessPolls desk;
 
     @BeforeEach
     void openDesk(@TempDir Path folder) {
-        desk = new BenchPolls(folder);
+        desk = new HarnessPolls(folder);
     }
 
     private List<PollView> listed() {
@@ -44,7 +44,7 @@ class PollDraftsTest {
     @Test
     void aDraftIsCleanedChangedAndDropped() {
         String poll = desk.draft(20);
-        desk.officer(new SavePollDraft(Optional.of(poll), BenchPolls.outline(" Two\nlines\u202e ", 20, "Yes", "No")));
+        desk.officer(new SavePollDraft(Optional.of(poll), HarnessPolls.outline(" Two\nlines\u202e ", 20, "Yes", "No")));
         assertThat(listed()).extracting(view -> view.outline().name()).containsExactly("Two lines");
 
         desk.officer(new DropPollDraft(poll));
@@ -54,21 +54,21 @@ class PollDraftsTest {
 
     @Test
     void whatTheContractWouldRefuseIsRefusedAtOnce() {
-        desk.refuses("PollOPTIONS", new SavePollDraft(Optional.empty(), BenchPolls.outline("A", 20, "Yes", "Yes ")));
-        desk.refuses("PollTEXT", new SavePollDraft(Optional.empty(), BenchPolls.outline("\t", 20, "Yes")));
-        desk.refuses("PollTURNOUT", new SavePollDraft(Optional.empty(), BenchPolls.outline("A", 0, "Yes")));
+        desk.refuses("PollOPTIONS", new SavePollDraft(Optional.empty(), HarnessPolls.outline("A", 20, "Yes", "Yes ")));
+        desk.refuses("PollTEXT", new SavePollDraft(Optional.empty(), HarnessPolls.outline("\t", 20, "Yes")));
+        desk.refuses("PollTURNOUT", new SavePollDraft(Optional.empty(), HarnessPolls.outline("A", 0, "Yes")));
     }
 
     @Test
     void anOfficerCannotChooseAnIdOrReachAnotherFile() {
-        desk.refuses("NotFound", new SavePollDraft(Optional.of("abcdefghijkmno"), BenchPolls.outline("A", 20, "Yes")));
+        desk.refuses("NotFound", new SavePollDraft(Optional.of("abcdefghijkmno"), HarnessPolls.outline("A", 20, "Yes")));
         desk.refuses("NotFound", new FollowPoll("../service"));
     }
 
     @Test
-    void aStrangerMayDoNothing() {
+    void anUnknownCallerMayDoNothing() {
         String poll = desk.draftFor(3);
-        AccountId stranger = desk.ledger.bench().account("stranger");
+        AccountId unknownCaller = desk.ledger.harness().account("stranger");
         for (Operation<?> operation : List.of(
                 new ListPolls(Optional.empty()),
                 new FindVoters(poll, "Lindelaan"),
@@ -77,14 +77,14 @@ class PollDraftsTest {
                 new AskToReprintLetter(poll, 1),
                 new PrintPollLetters(poll, 1),
                 new ReprintPollLetter(poll, 1))) {
-            BenchTown.assertRefused("NotAllowed", () -> desk.service.call(stranger, operation));
+            HarnessTown.assertRefused("NotAllowed", () -> desk.service.call(unknownCaller, operation));
         }
     }
 
     @Test
     void otherVotersTakeThePlaceOfTheFirst() {
         String poll = desk.draftFor(3);
-        desk.officer(new ChooseVoters(poll, BenchPolls.csv("Naam;Adres\nZ. Öztürk;Kade 1"), List.of("")));
+        desk.officer(new ChooseVoters(poll, HarnessPolls.csv("Naam;Adres\nZ. Öztürk;Kade 1"), List.of("")));
         assertThat(desk.officer(new ShowVoterRoll(poll))).contains(new VoterRoll(poll, List.of(), 1, 1, 1, 0));
         assertThat(desk.officer(new FindVoters(poll, "Lindelaan"))).isEmpty();
         assertThat(desk.officer(new FindVoters(poll, "ozturk")))
@@ -95,7 +95,7 @@ class PollDraftsTest {
     void nothingChangesWhileAnOrderWaitsNorAfterIt() {
         String poll = desk.draftFor(3);
         List<Operation<?>> changes = List.of(
-                new SavePollDraft(Optional.of(poll), BenchPolls.outline("Other", 1, "Yes")),
+                new SavePollDraft(Optional.of(poll), HarnessPolls.outline("Other", 1, "Yes")),
                 new ChooseVoters(poll, PollDesk.residents(5), List.of(PollDesk.DISTRICT)),
                 new DropPollDraft(poll),
                 new ProposePoll(poll));

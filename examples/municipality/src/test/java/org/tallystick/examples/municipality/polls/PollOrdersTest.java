@@ -28,11 +28,11 @@ import org.tallystick.examples.municipality.polls.PollOperations.WithdrawPoll;
 import org.tallystick.model.Hash;
 
 class PollOrdersTest {
-    private BenchPolls desk;
+    private HarnessPolls desk;
 
     @BeforeEach
     void openDesk(@TempDir Path folder) {
-        desk = new BenchPolls(folder);
+        desk = new HarnessPolls(folder);
     }
 
     private List<String> warnings(Draft order) {
@@ -50,9 +50,9 @@ class PollOrdersTest {
         desk.approve(order);
 
         PollProgress progress = desk.follow(poll);
-        assertThat(progress.terms().trustees()).isEqualTo(BenchPolls.TRUSTEES);
+        assertThat(progress.terms().trustees()).isEqualTo(HarnessPolls.TRUSTEES);
         assertThat(progress.terms().credentials().size()).isEqualTo(20);
-        assertThat(progress.namesKeptUntil()).contains(BenchPolls.CLOSES.plus(BenchPolls.CALL_OFF));
+        assertThat(progress.namesKeptUntil()).contains(HarnessPolls.CLOSES.plus(HarnessPolls.CANCELLATION_PERIOD));
     }
 
     @Test
@@ -63,7 +63,7 @@ class PollOrdersTest {
     @Test
     void aPollCanBeApprovedShortlyBeforeItsEnd() {
         Draft order = desk.officer(new ProposePoll(desk.draftFor(3)));
-        desk.ledger.bench().advanceTo(BenchPolls.CLOSES.minusSeconds(60));
+        desk.ledger.harness().advanceTo(HarnessPolls.CLOSES.minusSeconds(60));
         desk.approve(order);
     }
 
@@ -81,7 +81,7 @@ class PollOrdersTest {
         String lines = IntStream.rangeClosed(0, PollOrders.MANY_AT_ONE_ADDRESS)
                 .mapToObj(line -> "A. Smit;Kade 1;" + line + "\n")
                 .collect(Collectors.joining());
-        desk.officer(new ChooseVoters(poll, BenchPolls.csv("Naam;Adres;Nummer\n" + lines), List.of("")));
+        desk.officer(new ChooseVoters(poll, HarnessPolls.csv("Naam;Adres;Nummer\n" + lines), List.of("")));
         assertThat(warnings(desk.officer(new ProposePoll(poll))))
                 .containsExactly("polls.lowTurnout", "polls.crowdedAddress", "polls.namesakes");
     }
@@ -91,8 +91,8 @@ class PollOrdersTest {
         String poll = desk.draftFor(20);
         Draft order = desk.officer(new ProposePoll(poll));
         Hash roll = new PollStore(desk.kit, desk.seeds).roll(poll).orElseThrow().commitment();
-        desk.ledger.decide(List.of(new KeepUntil(roll, BenchPolls.START.plus(Duration.ofDays(4)))));
-        desk.ledger.bench().advance(Duration.ofDays(5));
+        desk.ledger.decide(List.of(new KeepUntil(roll, HarnessPolls.START.plus(Duration.ofDays(4)))));
+        desk.ledger.harness().advance(Duration.ofDays(5));
         assertThat(warnings(order)).containsExactly("polls.noRoll");
     }
 
@@ -113,10 +113,10 @@ class PollOrdersTest {
     }
 
     @Test
-    void aRejectedPollCanBeMendedAndProposedAgain() {
+    void aRejectedPollCanBeFixedAndProposedAgain() {
         String poll = desk.draftFor(3);
         desk.service.reject(desk.colleague, desk.officer(new ProposePoll(poll)));
-        desk.officer(new SavePollDraft(Optional.of(poll), BenchPolls.outline("Mended", 3, "Yes", "No")));
+        desk.officer(new SavePollDraft(Optional.of(poll), HarnessPolls.outline("Mended", 3, "Yes", "No")));
         desk.approve(desk.officer(new ProposePoll(poll)));
         assertThat(desk.follow(poll).terms().name()).isEqualTo("Mended");
     }
@@ -130,7 +130,7 @@ class PollOrdersTest {
         desk.approve(order);
         assertThat(desk.head(early).phase()).isEqualTo(Phase.WITHDRAWN);
 
-        desk.ledger.bench().advanceTo(BenchPolls.OPENS);
+        desk.ledger.harness().advanceTo(HarnessPolls.OPENS);
         desk.refuses("PollIsFixed", new WithdrawPoll(late));
     }
 }

@@ -16,7 +16,7 @@ import org.tallystick.application.Operation;
 import org.tallystick.application.Orders.Draft;
 import org.tallystick.application.Orders.Note;
 import org.tallystick.ballot.Registrar;
-import org.tallystick.examples.municipality.BenchTown;
+import org.tallystick.examples.municipality.HarnessTown;
 import org.tallystick.examples.municipality.demo.PollDesk;
 import org.tallystick.examples.municipality.polls.PollOperations.AskToPrintParts;
 import org.tallystick.examples.municipality.polls.PollOperations.AskToReprintLetter;
@@ -32,11 +32,11 @@ class PollPostTest {
     @TempDir
     Path folder;
 
-    private BenchPolls desk;
+    private HarnessPolls desk;
 
     @BeforeEach
     void openDesk() {
-        desk = new BenchPolls(folder);
+        desk = new HarnessPolls(folder);
     }
 
     private void permit(Operation<Draft> wish) {
@@ -63,7 +63,7 @@ class PollPostTest {
         desk.refuses("PrintNotApproved", new PrintPollLetters(poll, 1));
         desk.refuses("PrintNotApproved", new ReprintPollLetter(poll, 2));
         desk.refuses("PrintNotApproved", new ReprintPollLetter(other, 1));
-        BenchTown.assertRefused(
+        HarnessTown.assertRefused(
                 "PrintNotApproved", () -> desk.service.call(desk.colleague, new ReprintPollLetter(poll, 1)));
 
         desk.officer(new ReprintPollLetter(poll, 1));
@@ -83,13 +83,13 @@ class PollPostTest {
         assertThat(desk.service.notes(again)).contains(Note.warning("polls.printedBefore"));
         desk.approve(again);
         assertThat(desk.officer(new ShowPollLetters(poll)).parts()).allMatch(LetterPart::isPermitted);
-        desk.ledger.bench().advance(PollPost.PERMIT_TERM.plusSeconds(1));
+        desk.ledger.harness().advance(PollPost.PERMIT_LIFETIME.plusSeconds(1));
         desk.refuses("PrintNotApproved", new PrintPollLetters(poll, 1));
     }
 
     @Test
     void thePartsHaveEachListedCodeOnceAndALostLetterTheSame() {
-        String poll = desk.open(PollPost.LETTERS_IN_A_PART + 1);
+        String poll = desk.open(PollPost.LETTERS_PER_PART + 1);
         permit(new AskToPrintParts(poll, 1, 2));
         desk.service.approve(desk.officer, desk.service.call(desk.colleague, new AskToReprintLetter(poll, 501)));
         List<PollLetter> letters = new ArrayList<>(desk.officer(new PrintPollLetters(poll, 1)));
@@ -146,7 +146,7 @@ class PollPostTest {
         desk.refuses("NotFound", new PrintPollLetters(desk.draftFor(3), 1));
         desk.refuses("PollNotOpen", new PrintPollLetters(desk.proposed(3), 1));
         String poll = desk.open(3);
-        desk.ledger.bench().advanceTo(BenchPolls.CLOSES);
+        desk.ledger.harness().advanceTo(HarnessPolls.CLOSES);
         desk.refuses("PollNotOpen", new ReprintPollLetter(poll, 1));
     }
 
@@ -156,7 +156,7 @@ class PollPostTest {
         String poll = desk.open(3);
         permit(new AskToPrintParts(poll, 1, 1));
         Files.delete(folder.resolve(poll + ".seed"));
-        desk.seeds.make(poll);
+        desk.seeds.generate(poll);
 
         desk.refuses("NoPollCodes", new PrintPollLetters(poll, 1));
         assertThat(desk.officer(new ShowPollLetters(poll)).parts().get(0).prints())

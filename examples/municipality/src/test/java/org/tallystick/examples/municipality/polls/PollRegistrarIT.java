@@ -9,10 +9,10 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.tallystick.contracts.poll.PollRecords.Head;
 import org.tallystick.examples.municipality.SharedTown;
-import org.tallystick.examples.municipality.demo.MadeUpTown;
-import org.tallystick.examples.municipality.demo.Patience;
+import org.tallystick.examples.municipality.demo.DemoTown;
+import org.tallystick.examples.municipality.demo.DemoWait;
 import org.tallystick.examples.municipality.demo.PollDesk;
-import org.tallystick.examples.municipality.demo.PollDesk.Asked;
+import org.tallystick.examples.municipality.demo.PollDesk.QuestionSpec;
 import org.tallystick.examples.municipality.demo.PollDesk.OpenPoll;
 import org.tallystick.examples.municipality.polls.PollOperations.AskToReprintLetter;
 import org.tallystick.examples.municipality.polls.PollOperations.FindVoters;
@@ -21,9 +21,9 @@ import org.tallystick.examples.municipality.polls.PollOperations.PollProgress;
 import org.tallystick.examples.municipality.polls.PollOperations.ProveVotersErased;
 import org.tallystick.examples.municipality.polls.PollOperations.ReprintPollLetter;
 
-/** The registrar on real nodes, whose holders really erase. */
+/** Tests the registrar on real nodes, whose custodians really erase. */
 class PollRegistrarIT {
-    private final MadeUpTown town = SharedTown.get();
+    private final DemoTown town = SharedTown.get();
     private final PollDesk desk = new PollDesk(town);
 
     private PollProgress follow(OpenPoll poll) {
@@ -32,9 +32,9 @@ class PollRegistrarIT {
 
     @Test
     void theCodesVoteAndThenTheTownForgetsThemAndTheNames() {
-        Asked question = Asked.oneOf("Close the street to cars?", "Yes", "No");
+        QuestionSpec question = QuestionSpec.oneOf("Close the street to cars?", "Yes", "No");
         OpenPoll poll = desk.open(desk.outline("Lindelaan", "", Duration.ofMinutes(30), 1, question), 3);
-        Path seed = town.home(MadeUpTown.TOWN).resolve("poll-seeds").resolve(poll.id() + ".seed");
+        Path seed = town.home(DemoTown.TOWN).resolve("poll-seeds").resolve(poll.id() + ".seed");
         assertThat(seed).exists();
         town.carryOut(new AskToReprintLetter(poll.id(), 2));
         String reprinted =
@@ -43,11 +43,11 @@ class PollRegistrarIT {
 
         Head counted = desk.finish(poll.id());
         assertThat(counted.result().orElseThrow().questions().get(0).votes()).containsExactly(0, 1);
-        Patience.await("the destruction", () -> follow(poll).codesDestroyed().isPresent() && !Files.exists(seed));
+        DemoWait.await("the destruction", () -> follow(poll).codesDestroyed().isPresent() && !Files.exists(seed));
 
         town.advance(Duration.between(town.now(), follow(poll).namesKeptUntil().orElseThrow())
                 .plusSeconds(1));
-        Patience.await(
+        DemoWait.await(
                 "the holders' receipt",
                 () -> follow(poll)
                         .namesErased()

@@ -12,12 +12,12 @@ import org.tallystick.examples.municipality.polls.PollOperations.DropPollDraft;
 import org.tallystick.examples.municipality.polls.PollOperations.ProposePoll;
 import org.tallystick.examples.municipality.polls.PollOperations.WithdrawPoll;
 
-class PollUpkeepTest {
-    private BenchPolls desk;
+class PollRegistrarTasksTest {
+    private HarnessPolls desk;
 
     @BeforeEach
     void openDesk(@TempDir Path folder) {
-        desk = new BenchPolls(folder);
+        desk = new HarnessPolls(folder);
     }
 
     @Test
@@ -84,8 +84,8 @@ class PollUpkeepTest {
     @Test
     void aSeedStaysWhileTheNodeDoesNotKnowItsRoll() {
         String drafted = desk.draft(3);
-        desk.seeds.make(drafted);
-        desk.seeds.make("Unknown");
+        desk.seeds.generate(drafted);
+        desk.seeds.generate("Unknown");
 
         desk.service.runTasks();
 

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.application.Kit;
 import org.tallystick.contract.attachments.AttachmentRecords.Expire;
-import org.tallystick.examples.municipality.bench.BenchKit;
+import org.tallystick.examples.municipality.bench.HarnessKit;
 import org.tallystick.examples.municipality.demo.PollDesk;
 import org.tallystick.examples.municipality.polls.PollOperations.ChooseVoters;
 import org.tallystick.examples.municipality.polls.PollOperations.PollProgress;
@@ -18,11 +18,11 @@ import org.tallystick.examples.municipality.polls.PollOperations.ProveVotersEras
 import org.tallystick.examples.municipality.polls.PollOperations.TrusteeProgress;
 
 class PollWatchTest {
-    private BenchPolls desk;
+    private HarnessPolls desk;
 
     @BeforeEach
     void openDesk(@TempDir Path folder) {
-        desk = new BenchPolls(folder);
+        desk = new HarnessPolls(folder);
     }
 
     @Test
@@ -41,8 +41,8 @@ class PollWatchTest {
         desk.officer(new ChooseVoters(poll, PollDesk.residents(4), List.of(PollDesk.DISTRICT)));
         desk.approve(desk.officer(new ProposePoll(poll)));
 
-        desk.ledger.bench().advanceTo(desk.follow(poll).namesKeptUntil().orElseThrow());
-        desk.ledger.send(desk.kit.service(), new Expire(BenchKit.TOWN));
+        desk.ledger.harness().advanceTo(desk.follow(poll).namesKeptUntil().orElseThrow());
+        desk.ledger.send(desk.kit.service(), new Expire(HarnessKit.TOWN));
 
         Kit kit = desk.kit;
         assertThat(kit.dossiers().version(PollStore.rollId(poll), 1, VoterRoll.class))
@@ -57,6 +57,6 @@ class PollWatchTest {
         assertThat(progress.trustees())
                 .extracting(trustee -> trustee.steps().size())
                 .containsExactly(5, 5, 4);
-        assertThat(progress.deadline()).isEqualTo(BenchPolls.CLOSES);
+        assertThat(progress.deadline()).isEqualTo(HarnessPolls.CLOSES);
     }
 }

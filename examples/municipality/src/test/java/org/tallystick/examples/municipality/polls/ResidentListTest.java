@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.tallystick.contract.Blob;
 import org.tallystick.contracts.poll.Poll;
-import org.tallystick.examples.municipality.BenchTown;
+import org.tallystick.examples.municipality.HarnessTown;
 import org.tallystick.examples.municipality.polls.PollOperations.District;
 import org.tallystick.examples.municipality.polls.PollOperations.LeftOut;
 import org.tallystick.examples.municipality.polls.PollOperations.LineFlaw;
@@ -48,7 +48,7 @@ class ResidentListTest {
 
     @Test
     void countsEachDistrictAndNamesTheLinesThatItLeavesOut() throws IOException {
-        ResidentCount count = ResidentList.read(BenchPolls.csv(LIST)).count();
+        ResidentCount count = ResidentList.read(HarnessPolls.csv(LIST)).count();
         assertThat(count.districts()).containsExactly(new District("Oost", 2), new District("West", 1));
         assertThat(count.leftOut())
                 .containsExactly(
@@ -59,11 +59,11 @@ class ResidentListTest {
 
     @Test
     void keepsOnlyNameAndAddressOfTheChosenDistricts() throws IOException {
-        ResidentList list = ResidentList.read(BenchPolls.csv(LIST));
+        ResidentList list = ResidentList.read(HarnessPolls.csv(LIST));
         assertThat(list.votersOf(Set.of("West")))
                 .containsExactly(new ListedVoter(1, "C. Bos", "Dijk 4, 9999 AC Kerfstede"));
-        BenchTown.assertRefused("NoVoters", () -> list.votersOf(Set.of()));
-        BenchTown.assertRefused("NoVoters", () -> list.votersOf(Set.of("West", "Noord")));
+        HarnessTown.assertRefused("NoVoters", () -> list.votersOf(Set.of()));
+        HarnessTown.assertRefused("NoVoters", () -> list.votersOf(Set.of("West", "Noord")));
     }
 
     /** If each line were compared with all others, this would take minutes, while the uploads of all staff wait. */
@@ -77,7 +77,7 @@ class ResidentListTest {
                 .collect(Collectors.joining());
 
         List<ListedVoter> voters =
-                ResidentList.read(BenchPolls.csv("Naam;Adres;Wijk\n" + lines)).votersOf(Set.of("O"));
+                ResidentList.read(HarnessPolls.csv("Naam;Adres;Wijk\n" + lines)).votersOf(Set.of("O"));
 
         assertThat(VoterRoll.of("park", Set.of("O"), voters).voters()).isEqualTo(count);
     }
@@ -89,12 +89,12 @@ class ResidentListTest {
                 .collect(Collectors.joining());
         ResidentList list = packed(("Naam;Adres;Wijk\nB;1;W\n" + lines).getBytes(StandardCharsets.UTF_8), 0);
         assertThat(list.votersOf(Set.of("O"))).hasSize(Poll.MAX_CREDENTIALS);
-        BenchTown.assertRefused("TooManyVoters", () -> list.votersOf(Set.of("O", "W")));
+        HarnessTown.assertRefused("TooManyVoters", () -> list.votersOf(Set.of("O", "W")));
     }
 
     @Test
     void aPackedListIsWholeAndBounded() {
-        BenchTown.assertRefused("ListDAMAGED", () -> packed(LIST.getBytes(StandardCharsets.UTF_8), 12));
-        BenchTown.assertRefused("ListTOO_LARGE", () -> packed(new byte[33 << 20], 0));
+        HarnessTown.assertRefused("ListDAMAGED", () -> packed(LIST.getBytes(StandardCharsets.UTF_8), 12));
+        HarnessTown.assertRefused("ListTOO_LARGE", () -> packed(new byte[33 << 20], 0));
     }
 }

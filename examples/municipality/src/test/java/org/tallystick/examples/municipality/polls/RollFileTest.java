@@ -27,7 +27,7 @@ class RollFileTest {
         assertThat(ROLL.find("12 zoe")).containsExactly(ZOE);
         assertThat(ROLL.find("ade")).isEmpty();
         assertThat(new RollFile(Hash.ZERO, Collections.nCopies(50, ZOE)).find("hof"))
-                .hasSize(RollFile.MAX_FOUND);
+                .hasSize(RollFile.MAX_RESULTS);
     }
 
     @Test

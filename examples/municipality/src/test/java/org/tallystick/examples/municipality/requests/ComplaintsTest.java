@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.application.Orders.Draft;
 import org.tallystick.application.Secrets;
 import org.tallystick.contracts.entitlement.RightRecords.Parent;
-import org.tallystick.examples.municipality.BenchPeople;
-import org.tallystick.examples.municipality.BenchTown;
+import org.tallystick.examples.municipality.HarnessPeople;
+import org.tallystick.examples.municipality.HarnessTown;
 import org.tallystick.examples.municipality.requests.RequestOperations.CloseComplaint;
 import org.tallystick.examples.municipality.requests.RequestOperations.EnterComplaint;
 import org.tallystick.examples.municipality.requests.RequestOperations.ShowInbox;
@@ -32,22 +32,22 @@ class ComplaintsTest {
     @Test
     void anOfficerUsesUpOnlyTheShareOfTheDesk() {
         List<Inquiry> flood = complaints(Complaints.MAX_AT_DESK, DESK);
-        assertThat(Complaints.hasRoom(flood, DESK)).isFalse();
-        assertThat(Complaints.hasRoom(flood, FIRST)).isTrue();
+        assertThat(Complaints.hasCapacity(flood, DESK)).isFalse();
+        assertThat(Complaints.hasCapacity(flood, FIRST)).isTrue();
     }
 
     @Test
     void aParentUsesUpOnlyTheirOwn() {
-        List<Inquiry> flood = complaints(Complaints.MAX_OF_A_PARENT, FIRST);
-        assertThat(Complaints.hasRoom(flood, FIRST)).isFalse();
-        assertThat(Complaints.hasRoom(flood, Optional.of(Parent.SECOND))).isTrue();
-        assertThat(Complaints.hasRoom(flood, DESK)).isTrue();
+        List<Inquiry> flood = complaints(Complaints.MAX_PER_PARENT, FIRST);
+        assertThat(Complaints.hasCapacity(flood, FIRST)).isFalse();
+        assertThat(Complaints.hasCapacity(flood, Optional.of(Parent.SECOND))).isTrue();
+        assertThat(Complaints.hasCapacity(flood, DESK)).isTrue();
     }
 
     @Test
     void aSecondClosingNeverPutsAClosedComplaintBackIntoTheInbox() {
-        BenchTown town = new BenchTown();
-        BenchPeople people = new BenchPeople(town);
+        HarnessTown town = new HarnessTown();
+        HarnessPeople people = new HarnessPeople(town);
         Hash household = people.family("Aal", people.scheme("Kindpakket")).id();
         town.race().atEveryStep(race -> {
             town.officer(new EnterComplaint(household, "Rude at the desk"));

@@ -22,8 +22,8 @@ import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.examples.municipality.Offer.Form;
 import org.tallystick.examples.municipality.SharedTown;
 import org.tallystick.examples.municipality.demo.Caseworker;
-import org.tallystick.examples.municipality.demo.MadeUpTown;
-import org.tallystick.examples.municipality.demo.Patience;
+import org.tallystick.examples.municipality.demo.DemoTown;
+import org.tallystick.examples.municipality.demo.DemoWait;
 import org.tallystick.examples.municipality.demo.Phone;
 import org.tallystick.examples.municipality.demo.Residents;
 import org.tallystick.examples.municipality.demo.Residents.Resident;
@@ -50,7 +50,7 @@ import org.tallystick.model.Hash;
 
 /** School costs, questions and complaints, over HTTP. */
 class RequestsIT {
-    private static MadeUpTown town;
+    private static DemoTown town;
     private static Scheme bills;
     private static Scheme direct;
 
@@ -154,7 +154,7 @@ class RequestsIT {
         assertThat(own().questions().get(1).complaint().orElseThrow().isUpheld())
                 .isEmpty();
         town.officer(1).approve(order);
-        Patience.await(
+        DemoWait.await(
                 "the finding at the auditor's",
                 () -> town.auditor().call(new ListComplaints(0)).complaints().stream()
                         .anyMatch(found ->

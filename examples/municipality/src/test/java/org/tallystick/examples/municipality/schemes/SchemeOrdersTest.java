@@ -13,8 +13,8 @@ import org.tallystick.contracts.entitlement.SchemeRecords.Admit;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.contracts.entitlement.SchemeRecords.State;
-import org.tallystick.examples.municipality.BenchPeople;
-import org.tallystick.examples.municipality.BenchTown;
+import org.tallystick.examples.municipality.HarnessPeople;
+import org.tallystick.examples.municipality.HarnessTown;
 import org.tallystick.examples.municipality.Offer;
 import org.tallystick.examples.municipality.Trade;
 import org.tallystick.examples.municipality.demo.SchemeDesk;
@@ -29,8 +29,8 @@ import org.tallystick.examples.municipality.shops.ShopOperations.SuspendShop;
 import org.tallystick.model.AccountId;
 
 class SchemeOrdersTest {
-    private final BenchTown town = new BenchTown();
-    private final BenchPeople people = new BenchPeople(town);
+    private final HarnessTown town = new HarnessTown();
+    private final HarnessPeople people = new HarnessPeople(town);
 
     private CreateScheme wish(Offer offer, boolean admitKnown, boolean guardsRepeats) {
         return new CreateScheme(
@@ -137,7 +137,7 @@ class SchemeOrdersTest {
     }
 
     @Test
-    void thePresentTermsStandBesideAnExtensionOnlyWhileItWaits() {
+    void theCurrentTermsAreShownOnlyWhileAnExtensionIsPending() {
         Scheme scheme = people.scheme("Verlengd");
         Draft order = town.officer(new ExtendScheme(scheme, 2_000_000, LocalDate.of(2028, 6, 30)));
 
@@ -151,14 +151,14 @@ class SchemeOrdersTest {
     }
 
     @Test
-    void strangersSeeNoTotalsAndChangeNothing() {
+    void unknownCallersSeeNoTotalsAndChangeNothing() {
         Scheme scheme = people.scheme("Open");
-        AccountId stranger = town.account("stranger");
+        AccountId unknownCaller = town.account("stranger");
 
-        assertThat(town.call(stranger, new ListSchemes()))
+        assertThat(town.call(unknownCaller, new ListSchemes()))
                 .singleElement()
                 .matches(listed -> listed.plan().isEmpty());
         assertThat(town.officer(new ListSchemes()).get(0).plan()).isPresent();
-        BenchTown.assertRefused("NotAllowed", () -> town.call(stranger, new PauseScheme(scheme)));
+        HarnessTown.assertRefused("NotAllowed", () -> town.call(unknownCaller, new PauseScheme(scheme)));
     }
 }

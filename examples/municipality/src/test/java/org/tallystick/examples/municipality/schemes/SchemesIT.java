@@ -14,7 +14,7 @@ import org.tallystick.application.Orders.Note;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.contracts.entitlement.SchemeRecords.State;
 import org.tallystick.examples.municipality.SharedTown;
-import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.examples.municipality.demo.DemoTown;
 import org.tallystick.examples.municipality.demo.SchemeDesk;
 import org.tallystick.examples.municipality.schemes.SchemesPart.CloseScheme;
 import org.tallystick.examples.municipality.schemes.SchemesPart.ExtendScheme;
@@ -28,7 +28,7 @@ import org.tallystick.model.Hash;
 
 @Timeout(300)
 class SchemesIT {
-    private final MadeUpTown town = SharedTown.get();
+    private final DemoTown town = SharedTown.get();
 
     @Test
     void oneOfficerPausesAndOnlyTwoResumeOrClose() {

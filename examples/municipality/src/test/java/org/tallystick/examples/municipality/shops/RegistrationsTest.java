@@ -16,19 +16,19 @@ import org.tallystick.contract.members.MembersContract;
 import org.tallystick.contract.members.MembersContract.OrganisationChoice;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.examples.municipality.Address;
-import org.tallystick.examples.municipality.PlayedDesk;
+import org.tallystick.examples.municipality.SimulatedDesk;
 import org.tallystick.examples.municipality.Trade;
 import org.tallystick.examples.municipality.shops.ShopOperations.RegisterShop;
 import org.tallystick.examples.municipality.shops.ShopOperations.ShopDetails;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
-/** What a stranger's registration may cost the town. {@link ShopsIT} has the waiting list and invitations. */
+/** Tests what an unknown client's registration can cost the town. {@link ShopsIT} covers the queue and invitations. */
 class RegistrationsTest {
     private static final PrivateKey KEY = PrivateKey.fromSeed(new byte[32]);
     private static final AccountId SHOP = AccountCodec.idOf(KEY.publicKey());
     private static final AccountId OTHER = new AccountId(Hash.ZERO);
-    private static final Instant LATER = PlayedDesk.NOW.plusSeconds(60);
+    private static final Instant LATER = SimulatedDesk.NOW.plusSeconds(60);
     private static final ShopDetails DETAILS = new ShopDetails(
             "Tol",
             new Address("Markt", "1", "1234 AB", "Kerfstede"),
@@ -37,7 +37,7 @@ class RegistrationsTest {
             "NL91ABNA0417164300",
             Trade.TOYS);
 
-    private final PlayedDesk desk = new PlayedDesk();
+    private final SimulatedDesk desk = new SimulatedDesk();
     private final Registrations registrations = new Registrations(desk.town());
 
     private static Optional<Signed<OrganisationChoice>> choice(String organisation, Instant until) {
@@ -53,7 +53,7 @@ class RegistrationsTest {
     void aChoiceThatWouldRevertIsNeverSent() {
         assertThatThrownBy(() -> register(OTHER, choice("town", LATER))).hasMessage("NotAllowed");
         assertThatThrownBy(() -> register(SHOP, choice("elsewhere", LATER))).hasMessage("NotAllowed");
-        assertThatThrownBy(() -> register(SHOP, choice("town", PlayedDesk.NOW))).hasMessage("RequestExpired");
+        assertThatThrownBy(() -> register(SHOP, choice("town", SimulatedDesk.NOW))).hasMessage("RequestExpired");
         desk.isSigned = false;
         assertThatThrownBy(() -> register(SHOP, choice("town", LATER))).hasMessage("WrongSignature");
         assertThat(desk.drafts).isEmpty();
@@ -71,7 +71,7 @@ class RegistrationsTest {
     }
 
     @Test
-    void strangersRegisterOneAtATimeAndAFailureEndsTheTurn() {
+    void clientsRegisterOneAtATimeAndAFailureReleasesThePermit() {
         desk.whileDrafting = calls -> register(OTHER, Optional.empty());
         assertThatThrownBy(() -> register(SHOP, Optional.empty())).isInstanceOf(LedgerBusyException.class);
 
@@ -81,7 +81,7 @@ class RegistrationsTest {
     }
 
     @Test
-    void aMadeUpInvitationIsNoWayIn() {
+    void aForgedInvitationIsRejected() {
         RegisterShop wish =
                 new RegisterShop(DETAILS, Optional.of(PrintedCode.random('N').text()), Optional.empty());
         assertThatThrownBy(() -> registrations.register(wish, desk.requestOf(SHOP)))

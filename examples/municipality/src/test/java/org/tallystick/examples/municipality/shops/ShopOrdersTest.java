@@ -23,14 +23,14 @@ import org.tallystick.contracts.entitlement.SchemeRecords.Join;
 import org.tallystick.contracts.entitlement.SchemeRecords.Leave;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
-import org.tallystick.examples.municipality.BenchPeople;
-import org.tallystick.examples.municipality.BenchTown;
+import org.tallystick.examples.municipality.HarnessPeople;
+import org.tallystick.examples.municipality.HarnessTown;
 import org.tallystick.examples.municipality.Offer;
 import org.tallystick.examples.municipality.Trade;
-import org.tallystick.examples.municipality.bench.BenchKit;
+import org.tallystick.examples.municipality.bench.HarnessKit;
 import org.tallystick.examples.municipality.demo.SchemeDesk;
 import org.tallystick.examples.municipality.demo.Shopkeepers;
-import org.tallystick.examples.municipality.holder.HolderOperations.MovePhone;
+import org.tallystick.examples.municipality.holder.BeneficiaryOperations.MovePhone;
 import org.tallystick.examples.municipality.payouts.PayoutOperations.OwnPayouts;
 import org.tallystick.examples.municipality.requests.RequestOperations.AskQuestion;
 import org.tallystick.examples.municipality.requests.RequestOperations.MyRequests;
@@ -63,8 +63,8 @@ class ShopOrdersTest {
     private static final String OTHER_IBAN = Shopkeepers.iban("6660000001");
     private static final ShopDetails DETAILS = Shopkeepers.details("De Tol", Trade.TOYS);
 
-    private final BenchTown town = new BenchTown();
-    private final BenchPeople people = new BenchPeople(town);
+    private final HarnessTown town = new HarnessTown();
+    private final HarnessPeople people = new HarnessPeople(town);
     private final Scheme scheme = people.scheme("Kindpakket");
     private final AccountId shop = people.shop(DETAILS.name(), scheme);
 
@@ -104,13 +104,13 @@ class ShopOrdersTest {
     }
 
     @Test
-    void oneAddressLeavesPlacesInTheWaitingListToOthers() {
+    void oneAddressLeavesQueueSlotsToOthers() {
         RegisterShop wish = new RegisterShop(DETAILS, Optional.empty());
         for (int number = 0; number < 10; number++) {
             town.callFrom("hostile", town.account("false " + number), wish);
         }
 
-        BenchTown.assertRefused("RegistrationsFull", () -> town.callFrom("hostile", town.account("one more"), wish));
+        HarnessTown.assertRefused("RegistrationsFull", () -> town.callFrom("hostile", town.account("one more"), wish));
         people.registered("Eerlijk");
     }
 
@@ -311,20 +311,20 @@ class ShopOrdersTest {
 
     private Signed<OrganisationChoice> choice(AccountId signer, Instant validUntil) {
         return town.sign(
-                signer, new OrganisationChoice(BenchKit.TOWN, town.nextNumber(), validUntil, Optional.empty()));
+                signer, new OrganisationChoice(HarnessKit.TOWN, town.nextNumber(), validUntil, Optional.empty()));
     }
 
     @Test
-    void aStrangersBadChoiceCostsTheTownNoTransaction() {
-        AccountId stranger = town.account("stranger");
-        Signed<OrganisationChoice> good = choice(stranger, town.now().plusSeconds(60));
-        Signed<OrganisationChoice> late = choice(stranger, town.now().minusSeconds(1));
+    void anUnknownCallersBadChoiceCostsTheTownNoTransaction() {
+        AccountId unknownCaller = town.account("stranger");
+        Signed<OrganisationChoice> good = choice(unknownCaller, town.now().plusSeconds(60));
+        Signed<OrganisationChoice> late = choice(unknownCaller, town.now().minusSeconds(1));
         Signed<OrganisationChoice> forged =
-                new Signed<>(good.ledger(), good.contract(), good.statement(), stranger, late.signatures());
+                new Signed<>(good.ledger(), good.contract(), good.statement(), unknownCaller, late.signatures());
         long height = town.height();
 
-        Throwable ofForged = catchThrowable(() -> town.call(stranger, registrationWith(forged)));
-        Throwable ofLate = catchThrowable(() -> town.call(stranger, registrationWith(late)));
+        Throwable ofForged = catchThrowable(() -> town.call(unknownCaller, registrationWith(forged)));
+        Throwable ofLate = catchThrowable(() -> town.call(unknownCaller, registrationWith(late)));
 
         assertThat(town.height()).isEqualTo(height);
         assertThat(ofForged).hasMessage("WrongSignature");
@@ -333,13 +333,13 @@ class ShopOrdersTest {
 
     @Test
     void aChoiceThatOnlyTheLedgerRejectsCannotBeSentAgainAndAgain() {
-        AccountId stranger = town.account("stranger");
-        Signed<OrganisationChoice> used = choice(stranger, town.now().plusSeconds(600));
+        AccountId unknownCaller = town.account("stranger");
+        Signed<OrganisationChoice> used = choice(unknownCaller, town.now().plusSeconds(600));
         town.send(shop, new ChooseOrganisation(used));
 
-        town.call(stranger, registrationWith(used));
+        town.call(unknownCaller, registrationWith(used));
 
-        BenchTown.assertRefused("AlreadyRegistered", () -> town.call(stranger, registrationWith(used)));
+        HarnessTown.assertRefused("AlreadyRegistered", () -> town.call(unknownCaller, registrationWith(used)));
     }
 
     @Test

@@ -29,7 +29,7 @@ import org.tallystick.crypto.PrivateKey;
 import org.tallystick.examples.municipality.Household;
 import org.tallystick.examples.municipality.SharedTown;
 import org.tallystick.examples.municipality.Trade;
-import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.examples.municipality.demo.DemoTown;
 import org.tallystick.examples.municipality.demo.Residents;
 import org.tallystick.examples.municipality.demo.SchemeDesk;
 import org.tallystick.examples.municipality.demo.Shopkeepers;
@@ -62,7 +62,7 @@ import org.tallystick.model.Hash;
 class ShopsIT {
     private static Scheme scheme;
 
-    private final MadeUpTown town = SharedTown.get();
+    private final DemoTown town = SharedTown.get();
     private final ApplicationClient officer = town.officer(0);
 
     @BeforeAll
@@ -129,33 +129,33 @@ class ShopsIT {
     @Test
     void anotherOrganisationCannotTakeTheKeyOfAShop() {
         PrivateKey key = newKey();
-        town.decide(new AdmitAccount(MadeUpTown.NEIGHBOUR, accountOf(key)));
+        town.decide(new AdmitAccount(DemoTown.NEIGHBOUR, accountOf(key)));
 
         Shopkeepers.admit(town, Shopkeepers.register(town, key, Shopkeepers.details("Gekaapt", Trade.TOYS)), scheme);
 
-        assertThat(town.query(new OrganisationOf(accountOf(key)))).contains(MadeUpTown.TOWN);
+        assertThat(town.query(new OrganisationOf(accountOf(key)))).contains(DemoTown.TOWN);
     }
 
     @Test
-    void strangersFillOnlyTheWaitingListAndAnInvitationGetsPastIt() {
+    void unknownClientsFillOnlyTheQueueAndAnInvitationBypassesIt() {
         ShopDetails details = Shopkeepers.details("Vreemde", Trade.TOYS);
         assertRefused(
                 () -> Shopkeepers.register(town, newKey(), details.withIban("TR610000100000000000000001")),
                 "ShopIbanOutsideSepa");
-        List<AccountId> strangers = new ArrayList<>();
+        List<AccountId> unknownClients = new ArrayList<>();
         try {
             assertRefused(
                     () -> IntStream.rangeClosed(0, ShopOperations.MAX_WAITING)
-                            .forEach(count -> strangers.add(Shopkeepers.register(town, newKey(), details))),
+                            .forEach(count -> unknownClients.add(Shopkeepers.register(town, newKey(), details))),
                     "RegistrationsFull");
 
             RegisterShop invited = new RegisterShop(details, Optional.of(officer.call(new InviteShop())));
             ApplicationClient guest = town.client(newKey());
             guest.call(invited);
-            strangers.add(guest.account());
+            unknownClients.add(guest.account());
             assertRefused(() -> town.client(newKey()).call(invited), "WrongInvitation");
         } finally {
-            officer.call(new TurnDownShops(strangers));
+            officer.call(new TurnDownShops(unknownClients));
         }
         assertThat(officer.call(new ListWaitingShops()))
                 .extracting(ListedShop::name)

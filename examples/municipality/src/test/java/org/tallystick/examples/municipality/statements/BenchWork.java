@@ -20,10 +20,10 @@ import org.tallystick.contracts.agreement.WorkRecords.WorkOf;
 import org.tallystick.contracts.agreement.WorkRecords.WorkRow;
 import org.tallystick.contracts.agreement.WorkRecords.WorkState;
 import org.tallystick.contracts.agreement.WorkRecords.WorkVerdict;
-import org.tallystick.examples.municipality.BenchOrganisation;
-import org.tallystick.examples.municipality.BenchRegion;
+import org.tallystick.examples.municipality.HarnessOrganisation;
+import org.tallystick.examples.municipality.HarnessRegion;
 import org.tallystick.examples.municipality.agreements.AgreementOperations.OfferedTerms;
-import org.tallystick.examples.municipality.agreements.BenchTerms;
+import org.tallystick.examples.municipality.agreements.HarnessTerms;
 import org.tallystick.examples.municipality.agreements.Wording;
 import org.tallystick.examples.municipality.agreements.Wording.RateName;
 import org.tallystick.examples.municipality.demo.TermsBuilder;
@@ -45,35 +45,35 @@ import org.tallystick.model.Decimal;
 import org.tallystick.model.Hash;
 
 /**
- * An agreement on a {@link BenchRegion} under which the village works for the town, with the steps of its statements. An adviser
+ * An agreement on a {@link HarnessRegion} under which the village works for the town, with the steps of its statements. An adviser
  * costs €80 an hour, a clerk €50, a van €0.23 a kilometre, and the report €2,000.
  */
-public final class BenchWork {
+public final class HarnessWork {
     /** The last period that is over when the region begins. */
     public static final YearMonth FEBRUARY = YearMonth.of(2027, 2);
 
-    final BenchRegion region;
-    final BenchOrganisation client;
-    final BenchOrganisation supplier;
+    final HarnessRegion region;
+    final HarnessOrganisation client;
+    final HarnessOrganisation supplier;
     final OfferedTerms offer;
     final Hash agreement;
 
     /** With the usual terms. */
-    BenchWork() {
+    HarnessWork() {
         this(terms -> terms);
     }
 
-    BenchWork(UnaryOperator<TermsBuilder> changes) {
-        this(new BenchRegion(), "village", changes);
+    HarnessWork(UnaryOperator<TermsBuilder> changes) {
+        this(new HarnessRegion(), "village", changes);
     }
 
     /** Another agreement of the town, in any region and with any supplier. */
-    public BenchWork(BenchRegion region, String supplierId, UnaryOperator<TermsBuilder> changes) {
+    public HarnessWork(HarnessRegion region, String supplierId, UnaryOperator<TermsBuilder> changes) {
         this.region = region;
-        this.client = BenchTerms.member(region, "town");
-        this.supplier = BenchTerms.member(region, supplierId);
-        this.offer = BenchTerms.agree(
-                changes.apply(priced(BenchTerms.between(client, supplier))).build(), client, supplier);
+        this.client = HarnessTerms.member(region, "town");
+        this.supplier = HarnessTerms.member(region, supplierId);
+        this.offer = HarnessTerms.agree(
+                changes.apply(priced(HarnessTerms.between(client, supplier))).build(), client, supplier);
         this.agreement = offer.agreement();
     }
 
@@ -174,19 +174,19 @@ public final class BenchWork {
         return works.stream().map(id -> row(id).state()).toList();
     }
 
-    WorkPeriodView period(BenchOrganisation at, AccountId person) {
+    WorkPeriodView period(HarnessOrganisation at, AccountId person) {
         return at.call(person, new ShowWorkPeriod(agreement, FEBRUARY));
     }
 
     /** A statement as the manager of one side sees it. */
-    ShownWork shown(BenchOrganisation at, Hash id) {
+    ShownWork shown(HarnessOrganisation at, Hash id) {
         return period(at, at.manager()).works().stream()
                 .filter(work -> work.id().equals(id))
                 .findFirst()
                 .orElseThrow();
     }
 
-    List<WorkTask> tasks(BenchOrganisation at, AccountId person) {
+    List<WorkTask> tasks(HarnessOrganisation at, AccountId person) {
         return at.call(person, new ListWork(Optional.empty())).tasks();
     }
 
@@ -202,7 +202,7 @@ public final class BenchWork {
 
     /** The same terms without a ledger. */
     static WorkBasis unsigned(UnaryOperator<TermsBuilder> changes) {
-        return basisOf(changes.apply(priced(BenchTerms.between(new Party("town"), new Party("village"))))
+        return basisOf(changes.apply(priced(HarnessTerms.between(new Party("town"), new Party("village"))))
                 .build());
     }
 }

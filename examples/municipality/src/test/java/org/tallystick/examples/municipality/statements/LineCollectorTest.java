@@ -1,7 +1,7 @@
 package org.tallystick.examples.municipality.statements;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.tallystick.examples.municipality.statements.BenchWork.FEBRUARY;
+import static org.tallystick.examples.municipality.statements.HarnessWork.FEBRUARY;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -19,15 +19,15 @@ import org.tallystick.contracts.agreement.WorkRecords.WorkDecision;
 import org.tallystick.contracts.agreement.WorkRecords.WorkEntry;
 import org.tallystick.contracts.agreement.WorkRecords.WorkItem;
 import org.tallystick.contracts.agreement.WorkRecords.WorkState;
-import org.tallystick.examples.municipality.BenchOrganisation;
+import org.tallystick.examples.municipality.HarnessOrganisation;
 import org.tallystick.examples.municipality.statements.WorkOperations.EraseWorker;
 import org.tallystick.examples.municipality.statements.WorkViews.WorkBatch;
 import org.tallystick.model.Hash;
 
 class LineCollectorTest {
-    private final BenchWork work = new BenchWork(terms -> terms.silence(14, 1_000_000));
-    private final BenchOrganisation town = work.client;
-    private final BenchOrganisation village = work.supplier;
+    private final HarnessWork work = new HarnessWork(terms -> terms.silence(14, 1_000_000));
+    private final HarnessOrganisation town = work.client;
+    private final HarnessOrganisation village = work.supplier;
 
     /** A supplier's node that checks nothing. */
     private List<Hash> forced(WorkEntry entry, Optional<Edit<Timesheets>> lines) {
@@ -117,14 +117,14 @@ class LineCollectorTest {
 
     @Test
     void linesThatAreWithheldForDaysAreDisputedAndHoldUpNoOtherSupplier() {
-        BenchWork other = new BenchWork(work.region, "city", terms -> terms);
+        HarnessWork other = new HarnessWork(work.region, "city", terms -> terms);
         List<Hash> withheld = work.approved("Anna;Adviser;;8");
         List<Hash> delivered = other.approved("Bram;Adviser;;8");
         village.setAway(true);
         town.runTasks();
         assertThat(work.states(delivered)).containsExactly(WorkState.ACKNOWLEDGED);
 
-        tryFor(LineCollector.MIN_ATTEMPTS, LineCollector.PATIENCE.dividedBy(LineCollector.MIN_ATTEMPTS));
+        tryFor(LineCollector.MIN_ATTEMPTS, LineCollector.DELIVERY_TIMEOUT.dividedBy(LineCollector.MIN_ATTEMPTS));
         assertThat(groundAfterARound(withheld)).isEqualTo(DisputeGround.LINES_MISSING);
     }
 
@@ -159,7 +159,7 @@ class LineCollectorTest {
 
     @Test
     void aStatementThatBorrowsTheLinesOfAnotherSupplierDoesNotGetThemErased() {
-        BenchWork other = new BenchWork(work.region, "city", terms -> terms);
+        HarnessWork other = new HarnessWork(work.region, "city", terms -> terms);
         Hash victim = other.billed("Bram;Adviser;;8").get(0);
         WorkEntry own = work.draft("Anna;Adviser;;8").batches().get(0).entries().get(0);
         forced(

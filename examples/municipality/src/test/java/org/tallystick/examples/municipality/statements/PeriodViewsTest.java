@@ -1,7 +1,7 @@
 package org.tallystick.examples.municipality.statements;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.tallystick.examples.municipality.statements.BenchWork.FEBRUARY;
+import static org.tallystick.examples.municipality.statements.HarnessWork.FEBRUARY;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -15,8 +15,8 @@ import org.tallystick.contract.access.AccessContract.Stop;
 import org.tallystick.contract.access.AccessContract.Veto;
 import org.tallystick.contracts.agreement.WorkRecords.WorkDecision;
 import org.tallystick.contracts.agreement.WorkRecords.WorkState;
-import org.tallystick.examples.municipality.BenchOrganisation;
-import org.tallystick.examples.municipality.agreements.BenchTerms;
+import org.tallystick.examples.municipality.HarnessOrganisation;
+import org.tallystick.examples.municipality.agreements.HarnessTerms;
 import org.tallystick.examples.municipality.statements.WorkOperations.ListWork;
 import org.tallystick.examples.municipality.statements.WorkOperations.ProveStatement;
 import org.tallystick.examples.municipality.statements.WorkOperations.ShowWorkForm;
@@ -28,10 +28,10 @@ import org.tallystick.examples.municipality.statements.WorkViews.WorkPeriodView;
 import org.tallystick.model.Hash;
 
 class PeriodViewsTest {
-    private final BenchWork work = new BenchWork(
+    private final HarnessWork work = new HarnessWork(
             terms -> terms.maximum(2_000_000).mandates(2_000_000, 100_000).silence(14, 2_000_000));
-    private final BenchOrganisation town = work.client;
-    private final BenchOrganisation village = work.supplier;
+    private final HarnessOrganisation town = work.client;
+    private final HarnessOrganisation village = work.supplier;
 
     @Test
     void anApproverSeesLinesCodesWhatIsLeftAndWhatCanBeSigned() {
@@ -55,7 +55,7 @@ class PeriodViewsTest {
     @Test
     void aThirdOrganisationSeesNothing() {
         Hash id = work.approved("Anna;Adviser;;8").get(0);
-        BenchOrganisation city = BenchTerms.member(work.region, "city");
+        HarnessOrganisation city = HarnessTerms.member(work.region, "city");
         assertThat(city.call(city.manager(), new ListWork(Optional.empty())).sums())
                 .isEmpty();
         city.refuses("NoAgreement", city.manager(), new ShowWorkPeriod(work.agreement, FEBRUARY));
@@ -71,7 +71,7 @@ class PeriodViewsTest {
     }
 
     @Test
-    void theTermOfSilenceStandsStillDuringAStop() {
+    void theResponsePeriodIsSuspendedDuringAPause() {
         List<Hash> works = work.approved("Anna;Adviser;;8");
         work.region.settle();
         work.region.advance(Duration.ofDays(1));

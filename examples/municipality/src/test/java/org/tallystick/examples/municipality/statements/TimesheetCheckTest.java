@@ -1,7 +1,7 @@
 package org.tallystick.examples.municipality.statements;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.tallystick.examples.municipality.statements.BenchWork.FEBRUARY;
+import static org.tallystick.examples.municipality.statements.HarnessWork.FEBRUARY;
 
 import java.time.LocalDate;
 import java.util.List;
@@ -21,7 +21,7 @@ class TimesheetCheckTest {
     private static final long HOUR = Timesheet.PARTS;
 
     private final WorkBasis basis =
-            BenchWork.unsigned(terms -> terms.rate(new RateName("Trainer", Wording.Unit.DAY), Decimal.of(600)));
+            HarnessWork.unsigned(terms -> terms.rate(new RateName("Trainer", Wording.Unit.DAY), Decimal.of(600)));
 
     private static Timesheet sheet(String worker, TimeLine... lines) {
         return new Timesheet(Secrets.random(), worker, "", List.of(lines));

@@ -1,7 +1,7 @@
 package org.tallystick.examples.municipality.statements;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.tallystick.examples.municipality.statements.BenchWork.FEBRUARY;
+import static org.tallystick.examples.municipality.statements.HarnessWork.FEBRUARY;
 
 import java.time.LocalDate;
 import org.junit.jupiter.api.Test;
@@ -13,10 +13,10 @@ class TypedLinesTest {
     private static final LocalDate TODAY = LocalDate.of(2027, 2, 24);
 
     private final WorkBasis basis =
-            BenchWork.unsigned(terms -> terms.term(LocalDate.of(2027, 2, 2), LocalDate.of(2027, 12, 31)));
+            HarnessWork.unsigned(terms -> terms.term(LocalDate.of(2027, 2, 2), LocalDate.of(2027, 12, 31)));
 
     private TypedLines read(String... rows) {
-        return new TypedLines(basis, FEBRUARY, TODAY, BenchWork.rows(rows));
+        return new TypedLines(basis, FEBRUARY, TODAY, HarnessWork.rows(rows));
     }
 
     @Test
@@ -60,16 +60,16 @@ class TypedLinesTest {
             })
     void aRowWithAFaultGivesNoSheet(String row, WorkFinding finding) {
         TypedLines read = read(row);
-        assertThat(BenchWork.findings(read.remarks())).containsExactly(finding);
+        assertThat(HarnessWork.findings(read.remarks())).containsExactly(finding);
         assertThat(read.sheets()).isEmpty();
     }
 
     @Test
     void noticesFaultsBetweenRows() {
-        assertThat(BenchWork.findings(read("Anna;Adviser;2-2-2027;13", "anna;Clerk;2-2-2027;12")
+        assertThat(HarnessWork.findings(read("Anna;Adviser;2-2-2027;13", "anna;Clerk;2-2-2027;12")
                         .remarks()))
                 .containsExactly(WorkFinding.IMPOSSIBLE_DAY);
-        assertThat(BenchWork.findings(
+        assertThat(HarnessWork.findings(
                         read("Anna;Adviser;2-2-2027;8", "Anna;Adviser;;8").remarks()))
                 .containsExactly(WorkFinding.TOTAL_AND_DAYS);
         assertThat(read("Anna;Adviser;2-2-2027;4", "Anna;Adviser;2-2-2027;4:00").remarks())

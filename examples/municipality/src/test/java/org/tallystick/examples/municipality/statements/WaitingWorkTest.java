@@ -1,7 +1,7 @@
 package org.tallystick.examples.municipality.statements;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.tallystick.examples.municipality.statements.BenchWork.FEBRUARY;
+import static org.tallystick.examples.municipality.statements.HarnessWork.FEBRUARY;
 
 import java.time.Duration;
 import java.util.List;
@@ -9,7 +9,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.tallystick.contracts.agreement.WorkRecords.DisputeGround;
 import org.tallystick.contracts.agreement.WorkRecords.WorkDecision;
-import org.tallystick.examples.municipality.BenchOrganisation;
+import org.tallystick.examples.municipality.HarnessOrganisation;
 import org.tallystick.examples.municipality.statements.WorkOperations.AskForCredit;
 import org.tallystick.examples.municipality.statements.WorkOperations.CountWork;
 import org.tallystick.examples.municipality.statements.WorkOperations.DraftCredit;
@@ -18,9 +18,9 @@ import org.tallystick.examples.municipality.statements.WorkViews.WorkTask;
 import org.tallystick.model.Hash;
 
 class WaitingWorkTest {
-    private final BenchWork work = new BenchWork(terms -> terms.mandates(1_000_000, 100_000));
-    private final BenchOrganisation town = work.client;
-    private final BenchOrganisation village = work.supplier;
+    private final HarnessWork work = new HarnessWork(terms -> terms.mandates(1_000_000, 100_000));
+    private final HarnessOrganisation town = work.client;
+    private final HarnessOrganisation village = work.supplier;
 
     private WorkTask task(WorkDuty duty, int count, long cents) {
         return new WorkTask(duty, work.agreement, FEBRUARY, count, cents, Optional.empty());

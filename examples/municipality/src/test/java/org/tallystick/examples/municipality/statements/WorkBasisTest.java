@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.contracts.agreement.TermsRecords.Cycle;
 
 class WorkBasisTest {
-    private final WorkBasis basis = BenchWork.unsigned(
+    private final WorkBasis basis = HarnessWork.unsigned(
             terms -> terms.periods(Cycle.QUARTER, true).term(LocalDate.of(2027, 11, 15), LocalDate.of(2028, 4, 10)));
 
     @Test

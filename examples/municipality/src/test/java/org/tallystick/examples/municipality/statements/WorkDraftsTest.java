@@ -1,8 +1,8 @@
 package org.tallystick.examples.municipality.statements;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.tallystick.examples.municipality.statements.BenchWork.FEBRUARY;
-import static org.tallystick.examples.municipality.statements.BenchWork.findings;
+import static org.tallystick.examples.municipality.statements.HarnessWork.FEBRUARY;
+import static org.tallystick.examples.municipality.statements.HarnessWork.findings;
 
 import java.time.LocalDate;
 import java.time.YearMonth;
@@ -12,7 +12,7 @@ import org.tallystick.contracts.agreement.TermsRecords.Party;
 import org.tallystick.contracts.agreement.TermsRecords.SetYearBudget;
 import org.tallystick.contracts.agreement.WorkRecords.DisputeGround;
 import org.tallystick.contracts.agreement.WorkRecords.WorkState;
-import org.tallystick.examples.municipality.BenchOrganisation;
+import org.tallystick.examples.municipality.HarnessOrganisation;
 import org.tallystick.examples.municipality.statements.WorkOperations.DraftCredit;
 import org.tallystick.examples.municipality.statements.WorkOperations.DraftMilestone;
 import org.tallystick.examples.municipality.statements.WorkOperations.DraftTyped;
@@ -24,9 +24,9 @@ import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
 class WorkDraftsTest {
-    private final BenchWork work = new BenchWork(terms ->
+    private final HarnessWork work = new HarnessWork(terms ->
             terms.term(LocalDate.of(2027, 1, 1), LocalDate.of(2027, 4, 30)).maximum(1_000_000));
-    private final BenchOrganisation village = work.supplier;
+    private final HarnessOrganisation village = work.supplier;
     private final AccountId lead = village.teamLead();
 
     private WorkDraft upload(String rows) {
@@ -48,7 +48,7 @@ class WorkDraftsTest {
     }
 
     @Test
-    void oneErrorOrALackOfRoomKeepsAllFromBeingSigned() {
+    void oneErrorOrABudgetShortfallKeepsAllFromBeingSigned() {
         WorkDraft faulty = upload("Anna;Adviser;8\nBram;Clerk;acht\n");
         assertThat(faulty.remarks()).containsExactly(WorkFinding.BAD_QUANTITY.at(3, "Bram", "acht"));
         assertThat(faulty.batches()).isEmpty();
@@ -60,7 +60,7 @@ class WorkDraftsTest {
 
     @Test
     void aPeriodMustHaveBegunAndLieWithinTheAgreement() {
-        List<TypedLine> rows = BenchWork.rows("Anna;Adviser;;8");
+        List<TypedLine> rows = HarnessWork.rows("Anna;Adviser;;8");
         village.refuses("NoSuchPeriod", lead, new DraftTyped(work.agreement, YearMonth.of(2026, 12), rows));
         village.refuses("NoSuchPeriod", lead, new DraftTyped(work.agreement, YearMonth.of(2027, 4), rows));
         village.refuses("AfterEnd", lead, new DraftTyped(work.agreement, YearMonth.of(2027, 5), rows));

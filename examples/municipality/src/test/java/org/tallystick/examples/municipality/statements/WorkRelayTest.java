@@ -1,7 +1,7 @@
 package org.tallystick.examples.municipality.statements;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.tallystick.examples.municipality.statements.BenchWork.FEBRUARY;
+import static org.tallystick.examples.municipality.statements.HarnessWork.FEBRUARY;
 
 import java.util.List;
 import java.util.Optional;
@@ -13,10 +13,10 @@ import org.tallystick.contracts.agreement.WorkRecords.WorkDecision;
 import org.tallystick.contracts.agreement.WorkRecords.WorkEntry;
 import org.tallystick.contracts.agreement.WorkRecords.WorkItem;
 import org.tallystick.contracts.agreement.WorkRecords.WorkState;
-import org.tallystick.examples.municipality.BenchOrganisation;
+import org.tallystick.examples.municipality.HarnessOrganisation;
 import org.tallystick.examples.municipality.Organisation;
 import org.tallystick.examples.municipality.agreements.AgreementOperations.OfferedTerms;
-import org.tallystick.examples.municipality.agreements.BenchTerms;
+import org.tallystick.examples.municipality.agreements.HarnessTerms;
 import org.tallystick.examples.municipality.demo.TermsBuilder;
 import org.tallystick.examples.municipality.statements.WorkOperations.DecideStatements;
 import org.tallystick.examples.municipality.statements.WorkOperations.DraftTyped;
@@ -26,16 +26,16 @@ import org.tallystick.examples.municipality.statements.WorkViews.PeriodSum;
 import org.tallystick.examples.municipality.statements.WorkViews.ShownWork;
 import org.tallystick.examples.municipality.statements.WorkViews.WorkBatch;
 import org.tallystick.examples.municipality.statements.WorkViews.WorkDraft;
-import org.tallystick.examples.municipality.suppliers.BenchSupplier;
+import org.tallystick.examples.municipality.suppliers.HarnessSupplier;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
 class WorkRelayTest {
-    private final BenchWork work =
-            new BenchWork(terms -> terms.maximum(1_000_000).mandates(1_000_000, 500_000));
-    private final BenchOrganisation town = work.client;
-    private final BenchOrganisation village = work.supplier;
+    private final HarnessWork work =
+            new HarnessWork(terms -> terms.maximum(1_000_000).mandates(1_000_000, 500_000));
+    private final HarnessOrganisation town = work.client;
+    private final HarnessOrganisation village = work.supplier;
 
     @Test
     void sixWorkersTakeOneTransactionForEachSignatureAndOneInvoice() {
@@ -44,9 +44,9 @@ class WorkRelayTest {
                 .toArray(String[]::new));
         village.manager();
         town.manager();
-        long before = work.region.bench().nextHeight();
+        long before = work.region.harness().nextHeight();
         List<Hash> works = work.accept(work.approve(work.prepare(draft)));
-        assertThat(work.region.bench().nextHeight() - before).isEqualTo(3);
+        assertThat(work.region.harness().nextHeight() - before).isEqualTo(3);
 
         work.region.settle();
         assertThat(works).hasSize(6).allSatisfy(id -> {
@@ -120,7 +120,7 @@ class WorkRelayTest {
     void anAmendmentOutdatesDraftsAndOpenStatements() {
         WorkBatch drafted = work.draft("Anna;Adviser;;8").batches().get(0);
         List<Hash> open = work.approved("Bram;Adviser;;8");
-        BenchTerms.agree(TermsBuilder.after(work.offer).price(0, 9_000).build(), town, village);
+        HarnessTerms.agree(TermsBuilder.after(work.offer).price(0, 9_000).build(), town, village);
 
         village.refuses("TermsAmended", village.teamLead(), work.signed(village.teamLead(), drafted));
         town.refuses("TermsAmended", town.manager(), work.verdict(town.manager(), WorkDecision.ACCEPT, open));
@@ -166,15 +166,15 @@ class WorkRelayTest {
 
     @Test
     void anOutsideSupplierUsesTheSameOperationsAtItsHost() {
-        BenchSupplier outsider =
-                BenchSupplier.registered(work.region, town, "Bureau Klein").admitted();
-        OfferedTerms offer = BenchTerms.agree(
-                BenchWork.priced(BenchTerms.between(town.organisation().party(), outsider.party()))
+        HarnessSupplier outsider =
+                HarnessSupplier.registered(work.region, town, "Bureau Klein").admitted();
+        OfferedTerms offer = HarnessTerms.agree(
+                HarnessWork.priced(HarnessTerms.between(town.organisation().party(), outsider.party()))
                         .build(),
                 town);
-        BenchTerms.signAsSupplier(work.region, town, outsider.key(), offer);
+        HarnessTerms.signAsSupplier(work.region, town, outsider.key(), offer);
         WorkDraft draft =
-                outsider.call(new DraftTyped(offer.agreement(), FEBRUARY, BenchWork.rows("Kees Klein;Clerk;;10")));
+                outsider.call(new DraftTyped(offer.agreement(), FEBRUARY, HarnessWork.rows("Kees Klein;Clerk;;10")));
         List<Hash> works =
                 outsider.call(work.signed(outsider.key(), draft.batches().get(0)));
         work.region.settle();

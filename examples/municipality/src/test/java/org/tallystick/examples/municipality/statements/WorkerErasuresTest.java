@@ -9,19 +9,19 @@ import org.tallystick.application.Orders.Draft;
 import org.tallystick.application.Orders.Note;
 import org.tallystick.contract.attachments.AttachmentRecords.Expire;
 import org.tallystick.contracts.agreement.WorkRecords.DisputeGround;
-import org.tallystick.examples.municipality.BenchOrganisation;
+import org.tallystick.examples.municipality.HarnessOrganisation;
 import org.tallystick.examples.municipality.statements.WorkOperations.EraseWorker;
 import org.tallystick.model.Hash;
 
 class WorkerErasuresTest {
-    /** The bench makes an erasure for each dossier, and a call carries out one. */
+    /** The harness creates one erasure per dossier, and each call executes one. */
     private static final int MAX_ERASURES = 4;
 
-    private final BenchWork work = new BenchWork();
-    private final BenchOrganisation town = work.client;
-    private final BenchOrganisation village = work.supplier;
+    private final HarnessWork work = new HarnessWork();
+    private final HarnessOrganisation town = work.client;
+    private final HarnessOrganisation village = work.supplier;
 
-    private List<String> workersKeptBy(BenchOrganisation organisation) {
+    private List<String> workersKeptBy(HarnessOrganisation organisation) {
         work.region.advance(Duration.ofDays(30));
         for (int order = 0; order < MAX_ERASURES; order++) {
             organisation.clerk().call(new Expire(organisation.id()));

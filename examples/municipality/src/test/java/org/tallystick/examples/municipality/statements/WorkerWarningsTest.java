@@ -1,7 +1,7 @@
 package org.tallystick.examples.municipality.statements;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.tallystick.examples.municipality.statements.BenchWork.FEBRUARY;
+import static org.tallystick.examples.municipality.statements.HarnessWork.FEBRUARY;
 
 import java.util.List;
 import java.util.stream.Stream;
@@ -9,17 +9,17 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.examples.municipality.statements.WorkerWarnings.PlacedSheet;
 
 class WorkerWarningsTest {
-    private final WorkBasis here = BenchWork.unsigned(terms -> terms);
-    private final WorkBasis elsewhere = BenchWork.unsigned(terms -> terms);
+    private final WorkBasis here = HarnessWork.unsigned(terms -> terms);
+    private final WorkBasis elsewhere = HarnessWork.unsigned(terms -> terms);
 
     private static PlacedSheet placed(WorkBasis basis, String row) {
-        TypedLines read = new TypedLines(basis, FEBRUARY, FEBRUARY.atEndOfMonth(), BenchWork.rows(row));
+        TypedLines read = new TypedLines(basis, FEBRUARY, FEBRUARY.atEndOfMonth(), HarnessWork.rows(row));
         return new PlacedSheet(read.sheets().get(0), basis, FEBRUARY);
     }
 
     private List<WorkFinding> warnings(String row, PlacedSheet... others) {
         PlacedSheet own = placed(here, row);
-        return BenchWork.findings(WorkerWarnings.of(
+        return HarnessWork.findings(WorkerWarnings.of(
                 own, Stream.concat(Stream.of(own), Stream.of(others)).toList()));
     }
 

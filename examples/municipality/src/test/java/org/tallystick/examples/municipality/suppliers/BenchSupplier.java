@@ -4,8 +4,8 @@ import java.util.Optional;
 import org.tallystick.application.Operation;
 import org.tallystick.contracts.agreement.TermsRecords.Particulars;
 import org.tallystick.contracts.agreement.TermsRecords.Party;
-import org.tallystick.examples.municipality.BenchOrganisation;
-import org.tallystick.examples.municipality.BenchRegion;
+import org.tallystick.examples.municipality.HarnessOrganisation;
+import org.tallystick.examples.municipality.HarnessRegion;
 import org.tallystick.examples.municipality.demo.SupplierDesk;
 import org.tallystick.examples.municipality.suppliers.SupplierOperations.AdmitOutsider;
 import org.tallystick.examples.municipality.suppliers.SupplierOperations.MySupplier;
@@ -15,19 +15,19 @@ import org.tallystick.examples.municipality.suppliers.SupplierOperations.Supplie
 import org.tallystick.examples.municipality.suppliers.SupplierOperations.SupplierView;
 import org.tallystick.model.AccountId;
 
-/** An outside supplier on a {@link BenchRegion}. */
-public record BenchSupplier(BenchOrganisation host, AccountId key, Party party) {
+/** An outside supplier on a {@link HarnessRegion}. */
+public record HarnessSupplier(HarnessOrganisation host, AccountId key, Party party) {
     /** Registers with the account of a name, and with particulars that follow from it. */
-    public static BenchSupplier registered(BenchRegion region, BenchOrganisation host, String name) {
+    public static HarnessSupplier registered(HarnessRegion region, HarnessOrganisation host, String name) {
         return registered(host, region.account(name), SupplierDesk.particulars(name));
     }
 
-    static BenchSupplier registered(BenchOrganisation host, AccountId key, Particulars particulars) {
-        return new BenchSupplier(host, key, host.call(key, new RegisterSupplier(particulars)));
+    static HarnessSupplier registered(HarnessOrganisation host, AccountId key, Particulars particulars) {
+        return new HarnessSupplier(host, key, host.call(key, new RegisterSupplier(particulars)));
     }
 
     /** Two budget holders admit what waits. */
-    public BenchSupplier admitted() {
+    public HarnessSupplier admitted() {
         host.carryOut(admission(Optional.empty()));
         return this;
     }

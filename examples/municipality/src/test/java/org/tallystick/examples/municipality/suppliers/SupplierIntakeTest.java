@@ -11,7 +11,7 @@ import org.tallystick.application.Secrets;
 import org.tallystick.contracts.agreement.TermsRecords.Particulars;
 import org.tallystick.contracts.agreement.TermsRecords.Party;
 import org.tallystick.examples.municipality.Organisation;
-import org.tallystick.examples.municipality.PlayedDesk;
+import org.tallystick.examples.municipality.SimulatedDesk;
 import org.tallystick.examples.municipality.demo.SupplierDesk;
 import org.tallystick.examples.municipality.suppliers.SupplierOperations.ChangeSupplier;
 import org.tallystick.examples.municipality.suppliers.SupplierOperations.RegisterSupplier;
@@ -25,7 +25,7 @@ class SupplierIntakeTest {
     private static final AccountId SECOND = new AccountId(Secrets.random());
     private static final Particulars PARTICULARS = SupplierDesk.particulars("Smit");
 
-    private final PlayedDesk desk = new PlayedDesk();
+    private final SimulatedDesk desk = new SimulatedDesk();
     private final SupplierIntake intake =
             new SupplierIntake(new Organisation(desk.kit(), "Town", URI.create("https://town.example")));
 
@@ -50,7 +50,7 @@ class SupplierIntakeTest {
     }
 
     @Test
-    void aStrangerChangesNothingAndAnUnknownPartyIsNotTurnedDown() {
+    void anUnknownCallerChangesNothingAndAnUnknownPartyIsNotTurnedDown() {
         assertThatThrownBy(() -> intake.change(new ChangeSupplier(PARTICULARS), desk.requestOf(FIRST)))
                 .hasMessage("NotAllowed");
         TurnDownSuppliers wish = new TurnDownSuppliers(List.of(SupplierDossier.partyOf("town", FIRST)));

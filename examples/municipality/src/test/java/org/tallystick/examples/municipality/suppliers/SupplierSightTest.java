@@ -16,12 +16,12 @@ import org.tallystick.contracts.agreement.WorkRecords.InvoiceId;
 import org.tallystick.contracts.agreement.WorkRecords.WorkDecision;
 import org.tallystick.contracts.agreement.WorkRecords.WorkList;
 import org.tallystick.contracts.agreement.WorkRecords.WorkVerdict;
-import org.tallystick.examples.municipality.BenchOrganisation;
-import org.tallystick.examples.municipality.BenchRegion;
+import org.tallystick.examples.municipality.HarnessOrganisation;
+import org.tallystick.examples.municipality.HarnessRegion;
 import org.tallystick.examples.municipality.agreements.AgreementOperations.ListAgreements;
 import org.tallystick.examples.municipality.agreements.AgreementOperations.OfferedTerms;
 import org.tallystick.examples.municipality.agreements.AgreementOperations.ShowAgreement;
-import org.tallystick.examples.municipality.agreements.BenchTerms;
+import org.tallystick.examples.municipality.agreements.HarnessTerms;
 import org.tallystick.examples.municipality.demo.SupplierDesk;
 import org.tallystick.examples.municipality.invoices.InvoiceOperations.DownloadInvoice;
 import org.tallystick.examples.municipality.invoices.InvoiceOperations.ListInvoices;
@@ -33,7 +33,7 @@ import org.tallystick.examples.municipality.invoices.UblWriter.Profile;
 import org.tallystick.examples.municipality.overview.OverviewOperations.Overview;
 import org.tallystick.examples.municipality.overview.OverviewOperations.ShowOverview;
 import org.tallystick.examples.municipality.parties.PartiesPart.ListParties;
-import org.tallystick.examples.municipality.statements.BenchWork;
+import org.tallystick.examples.municipality.statements.HarnessWork;
 import org.tallystick.examples.municipality.statements.WorkOperations.DecideStatements;
 import org.tallystick.examples.municipality.statements.WorkOperations.DraftCredit;
 import org.tallystick.examples.municipality.statements.WorkOperations.DraftMilestone;
@@ -53,27 +53,27 @@ import org.tallystick.model.Hash;
 /** An outside supplier bills through the operations of the other packages, and sees nothing of another party there. */
 class SupplierSightTest {
     private static final String NAME = "Tuinwerk Jansen";
-    private static final YearMonth PERIOD = BenchWork.FEBRUARY;
+    private static final YearMonth PERIOD = HarnessWork.FEBRUARY;
     private static final ListInvoices INVOICES = new ListInvoices(Optional.empty(), Optional.empty(), false);
 
-    private final BenchRegion region = new BenchRegion();
-    private final BenchOrganisation town = BenchTerms.member(region, "town");
-    private final BenchSupplier gardener =
-            BenchSupplier.registered(region, town, NAME).admitted();
+    private final HarnessRegion region = new HarnessRegion();
+    private final HarnessOrganisation town = HarnessTerms.member(region, "town");
+    private final HarnessSupplier gardener =
+            HarnessSupplier.registered(region, town, NAME).admitted();
     private final Hash agreement = agree();
 
     private Hash agree() {
-        OfferedTerms offer = BenchTerms.between(town.organisation().party(), gardener.party())
+        OfferedTerms offer = HarnessTerms.between(town.organisation().party(), gardener.party())
                 .rate("Gardener", 5_000)
                 .milestone("Hedge", 100_000)
                 .build();
-        BenchTerms.agree(offer, town);
-        BenchTerms.signAsSupplier(region, town, gardener.key(), offer);
+        HarnessTerms.agree(offer, town);
+        HarnessTerms.signAsSupplier(region, town, gardener.key(), offer);
         return offer.agreement();
     }
 
     private DraftTyped tenHoursOf(String worker) {
-        return new DraftTyped(agreement, PERIOD, BenchWork.rows(worker + ";Gardener;;10"));
+        return new DraftTyped(agreement, PERIOD, HarnessWork.rows(worker + ";Gardener;;10"));
     }
 
     private PrepareStatements signed(AccountId key, WorkBatch batch) {
@@ -91,12 +91,12 @@ class SupplierSightTest {
                 Optional.empty());
     }
 
-    private List<Hash> state(BenchSupplier supplier, String worker) {
+    private List<Hash> state(HarnessSupplier supplier, String worker) {
         return supplier.call(signed(
                 supplier.key(), supplier.call(tenHoursOf(worker)).batches().get(0)));
     }
 
-    private Hash bill(BenchSupplier supplier, String worker) {
+    private Hash bill(HarnessSupplier supplier, String worker) {
         List<Hash> works = state(supplier, worker);
         town.call(town.manager(), verdict(town.manager(), WorkDecision.ACCEPT, works));
         region.settle();
@@ -108,7 +108,7 @@ class SupplierSightTest {
         return new String(xml, StandardCharsets.UTF_8);
     }
 
-    private static void assertAllRefused(BenchSupplier caller, Operation<?>... operations) {
+    private static void assertAllRefused(HarnessSupplier caller, Operation<?>... operations) {
         for (Operation<?> operation : operations) {
             assertThatThrownBy(
                             () -> caller.call(operation),
@@ -124,8 +124,8 @@ class SupplierSightTest {
         List<Hash> open = state(gardener, "Bram");
         WorkBatch batch = gardener.call(tenHoursOf("Carla")).batches().get(0);
         InvoiceId invoice = gardener.call(INVOICES).invoices().get(0).id();
-        BenchSupplier rival =
-                BenchSupplier.registered(region, town, "Hoveniers De Vries").admitted();
+        HarnessSupplier rival =
+                HarnessSupplier.registered(region, town, "Hoveniers De Vries").admitted();
 
         assertThat(rival.call(new ListAgreements())).isEmpty();
         assertThat(rival.call(new ListWork(Optional.empty())).sums()).isEmpty();
@@ -174,12 +174,12 @@ class SupplierSightTest {
         DeclineTerms decline = new DeclineTerms(gardener.party(), agreement, 2, Hash.ZERO);
 
         town.call(town.manager(), new SuspendOutsider(gardener.party()));
-        long height = region.bench().nextHeight();
+        long height = region.harness().nextHeight();
 
         town.refuses("SupplierSuspended", gardener.key(), signed(gardener.key(), batch));
         town.refuses("SupplierSuspended", gardener.key(), verdict(gardener.key(), WorkDecision.WITHDRAW, works));
-        town.refuses("SupplierSuspended", gardener.key(), BenchTerms.word(region, gardener.key(), decline));
-        assertThat(region.bench().nextHeight())
+        town.refuses("SupplierSuspended", gardener.key(), HarnessTerms.word(region, gardener.key(), decline));
+        assertThat(region.harness().nextHeight())
                 .as("the thief of its code costs the host no transaction")
                 .isEqualTo(height);
         assertThat(gardener.call(INVOICES).invoices()).hasSize(1);
@@ -193,7 +193,7 @@ class SupplierSightTest {
         String iban = "NL91ABNA0417164300";
         Particulars next = new Particulars(
                 NAME, old.street(), old.postcode(), old.city(), old.kind(), old.number(), old.vatNumber(), iban);
-        BenchSupplier again = BenchSupplier.registered(town, region.account("new code"), next);
+        HarnessSupplier again = HarnessSupplier.registered(town, region.account("new code"), next);
 
         town.carryOut(again.admission(Optional.of(gardener.party())));
         bill(again, "Bram");
@@ -206,7 +206,7 @@ class SupplierSightTest {
     @Test
     void aSupplierWhoseKeyIsEnrolledDuringARequestDoesNotSeeWhatStaffSee() {
         region.race().atEveryStep(race -> {
-            BenchSupplier rival = BenchSupplier.registered(region, town, "Hoveniers " + race.turn())
+            HarnessSupplier rival = HarnessSupplier.registered(region, town, "Hoveniers " + race.turn())
                     .admitted();
             Enrol enrol = new Enrol(town.id(), rival.key(), rival.key().hash());
 
@@ -215,7 +215,7 @@ class SupplierSightTest {
         });
     }
 
-    private static List<?> agreementsUnlessRefused(BenchSupplier caller) {
+    private static List<?> agreementsUnlessRefused(HarnessSupplier caller) {
         try {
             return caller.call(new ListAgreements());
         } catch (OperationRejectedException refused) {

@@ -13,10 +13,10 @@ import org.tallystick.contracts.agreement.TermsRecords.NumberKind;
 import org.tallystick.contracts.agreement.TermsRecords.Particulars;
 import org.tallystick.contracts.agreement.TermsRecords.Party;
 import org.tallystick.contracts.agreement.TermsRecords.ProfileOf;
-import org.tallystick.examples.municipality.BenchOrganisation;
-import org.tallystick.examples.municipality.BenchRegion;
-import org.tallystick.examples.municipality.BenchTown;
-import org.tallystick.examples.municipality.agreements.BenchTerms;
+import org.tallystick.examples.municipality.HarnessOrganisation;
+import org.tallystick.examples.municipality.HarnessRegion;
+import org.tallystick.examples.municipality.HarnessTown;
+import org.tallystick.examples.municipality.agreements.HarnessTerms;
 import org.tallystick.examples.municipality.demo.SupplierDesk;
 import org.tallystick.examples.municipality.demo.TermsDesk;
 import org.tallystick.examples.municipality.suppliers.SupplierOperations.AdmitOutsider;
@@ -40,10 +40,10 @@ class SuppliersTest {
     private static final Particulars FIRST = SupplierDesk.particulars(NAME);
     private static final String OTHER_IBAN = "NL91ABNA0417164300";
 
-    private final BenchRegion region = new BenchRegion();
-    private final BenchOrganisation town = region.organisation("town");
+    private final HarnessRegion region = new HarnessRegion();
+    private final HarnessOrganisation town = region.organisation("town");
     private final OutsideSuppliers suppliers = new OutsideSuppliers(town.organisation());
-    private final BenchSupplier gardener = BenchSupplier.registered(region, town, NAME);
+    private final HarnessSupplier gardener = HarnessSupplier.registered(region, town, NAME);
 
     private static Particulars with(String number, String vatNumber, String iban) {
         return new Particulars(
@@ -85,7 +85,7 @@ class SuppliersTest {
     @Test
     void aSupplierIsKnownOnlyAtItsHostAndSeesNoOther() {
         gardener.admitted();
-        BenchOrganisation village = region.organisation("village");
+        HarnessOrganisation village = region.organisation("village");
 
         assertThat(village.call(gardener.key(), new MySupplier())).isEmpty();
         assertThat(new OutsideSuppliers(village.organisation()).particulars(gardener.party(), 1))
@@ -111,10 +111,10 @@ class SuppliersTest {
     }
 
     @Test
-    void strangersFillTheWaitingListAndNoMoreWhileSuppliersStillChange() {
+    void unknownClientsFillOnlyTheQueueWhileSuppliersStillChange() {
         gardener.admitted();
         List<Party> flood = IntStream.range(0, SupplierOperations.MAX_WAITING)
-                .mapToObj(number -> BenchSupplier.registered(region, town, "false " + number)
+                .mapToObj(number -> HarnessSupplier.registered(region, town, "false " + number)
                         .party())
                 .toList();
         AccountId late = region.account("late");
@@ -130,12 +130,12 @@ class SuppliersTest {
     }
 
     @Test
-    void oneAddressLeavesPlacesToOthersAndGetsItsOwnBack() {
+    void oneAddressLeavesSlotsToOthersAndGetsItsOwnBack() {
         IntFunction<Party> stranger =
                 number -> town.callFrom("hostile", region.account("false " + number), new RegisterSupplier(FIRST));
         List<Party> flood = IntStream.range(0, 10).mapToObj(stranger).toList();
 
-        BenchTown.assertRefused("SuppliersFull", () -> stranger.apply(10));
+        HarnessTown.assertRefused("SuppliersFull", () -> stranger.apply(10));
         town.call(region.account("honest"), new RegisterSupplier(FIRST));
 
         town.call(town.budgetHolder(0), new TurnDownSuppliers(flood));
@@ -192,7 +192,7 @@ class SuppliersTest {
     @Test
     void aLostCodeIsReplacedAndThePartyStays() {
         gardener.admitted();
-        BenchSupplier again = BenchSupplier.registered(town, region.account("new code"), withIban(OTHER_IBAN));
+        HarnessSupplier again = HarnessSupplier.registered(town, region.account("new code"), withIban(OTHER_IBAN));
         assertThat(again.file().sameNumber()).extracting(SupplierView::party).containsExactly(gardener.party());
         assertThat(again.file().warnings())
                 .extracting(Note::key)
@@ -213,7 +213,7 @@ class SuppliersTest {
     @Test
     void aRejectedReplacementLeavesTheSupplierAsItWas() {
         gardener.admitted();
-        BenchSupplier swindler = BenchSupplier.registered(town, region.account("swindler"), withIban(OTHER_IBAN));
+        HarnessSupplier swindler = HarnessSupplier.registered(town, region.account("swindler"), withIban(OTHER_IBAN));
 
         town.reject(town.call(town.budgetHolder(0), swindler.admission(Optional.of(gardener.party()))));
 
@@ -223,8 +223,8 @@ class SuppliersTest {
     }
 
     @Test
-    void theApproverIsWarnedOfAStrangerWhoRegistersAsAMember() {
-        BenchTerms.member(region, "village");
+    void theApproverIsWarnedOfAnImpostorWhoRegistersAsAMember() {
+        HarnessTerms.member(region, "village");
         Particulars real = TermsDesk.particulars("Gemeente village");
         Particulars copied = new Particulars(
                 real.name(),
@@ -235,7 +235,7 @@ class SuppliersTest {
                 real.number(),
                 real.vatNumber(),
                 OTHER_IBAN);
-        BenchSupplier swindler = BenchSupplier.registered(town, region.account("swindler"), copied);
+        HarnessSupplier swindler = HarnessSupplier.registered(town, region.account("swindler"), copied);
 
         Draft order = town.call(town.budgetHolder(0), swindler.admission(Optional.empty()));
 
@@ -245,7 +245,7 @@ class SuppliersTest {
     @Test
     void aSupplierThatAsksWhileItIsAdmittedWaitsOrIsAdmitted() {
         region.race().atEveryStep(race -> {
-            BenchSupplier supplier = BenchSupplier.registered(region, town, "Supplier " + race.turn());
+            HarnessSupplier supplier = HarnessSupplier.registered(region, town, "Supplier " + race.turn());
             Draft order = town.call(town.budgetHolder(0), supplier.admission(Optional.empty()));
             SupplierView before = supplier.view();
 
@@ -257,7 +257,7 @@ class SuppliersTest {
     void aNewCodeThatAsksWhileItReplacesTheLostOneIsNotTurnedDown() {
         gardener.admitted();
         region.race().atEveryStep(race -> {
-            BenchSupplier again = BenchSupplier.registered(town, region.account("code " + race.turn()), FIRST);
+            HarnessSupplier again = HarnessSupplier.registered(town, region.account("code " + race.turn()), FIRST);
             Draft order = town.call(town.budgetHolder(0), again.admission(Optional.of(gardener.party())));
             SupplierView before = again.view();
 

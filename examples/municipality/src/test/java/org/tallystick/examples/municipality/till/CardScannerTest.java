@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
-import org.tallystick.examples.municipality.BenchPeople;
-import org.tallystick.examples.municipality.BenchStreet;
-import org.tallystick.examples.municipality.BenchTown;
+import org.tallystick.examples.municipality.HarnessPeople;
+import org.tallystick.examples.municipality.HarnessStreet;
+import org.tallystick.examples.municipality.HarnessTown;
 import org.tallystick.examples.municipality.paper.PaperOperations.BlockPaper;
 import org.tallystick.examples.municipality.shops.ShopOperations.SuspendShop;
 import org.tallystick.examples.municipality.till.CheckoutOperations.ScanCards;
@@ -18,9 +18,9 @@ import org.tallystick.examples.municipality.till.CheckoutOperations.WorkingCards
 import org.tallystick.model.AccountId;
 
 class CardScannerTest {
-    private final BenchTown town = new BenchTown();
-    private final BenchStreet street = BenchStreet.in(town);
-    private final BenchPeople people = new BenchPeople(town);
+    private final HarnessTown town = new HarnessTown();
+    private final HarnessStreet street = HarnessStreet.in(town);
+    private final HarnessPeople people = new HarnessPeople(town);
     private final AccountId coupon = people.coupon(street.family().right(street.scheme()), 500);
 
     private List<UsableCard> scan(AccountId... cards) {
@@ -44,10 +44,10 @@ class CardScannerTest {
     void theMostTellingReasonIsGivenAndAUsedCouponStillNamesItsScheme() {
         people.redeem(coupon, street.shop(), 500);
 
-        BenchTown.assertRefused("NotACodeForPaying", this::scan);
-        BenchTown.assertRefused("CardUnusable", () -> scan(town.account("unknown"), coupon));
+        HarnessTown.assertRefused("NotACodeForPaying", this::scan);
+        HarnessTown.assertRefused("CardUnusable", () -> scan(town.account("unknown"), coupon));
         assertThat(town.call(street.shop(), new SchemeOfCoupon(coupon)).title()).isEqualTo("Kindpakket");
-        BenchTown.assertRefused("NotACodeForPaying", () -> town.call(street.shop(), new SchemeOfCoupon(street.key())));
+        HarnessTown.assertRefused("NotACodeForPaying", () -> town.call(street.shop(), new SchemeOfCoupon(street.key())));
     }
 
     @Test

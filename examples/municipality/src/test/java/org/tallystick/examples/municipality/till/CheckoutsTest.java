@@ -143,7 +143,7 @@ class CheckoutsTest {
 
     @Test
     void aCodeEndsWhenItsPhoneIsSilentOrShowsAnother() {
-        Instant later = NOW.plus(PhoneCheckout.SILENCE).plusSeconds(1);
+        Instant later = NOW.plus(PhoneCheckout.IDLE_TIMEOUT).plusSeconds(1);
         assertThatThrownBy(() -> checkouts.shownTo(SHOP, shown.code(), later)).hasMessage("NotShowing");
 
         checkouts.open(PHONE, List.of(PHONE), NOW);
@@ -155,7 +155,7 @@ class CheckoutsTest {
     @Test
     void aShopThatGuessesDigitsLosesThemForAnHourAndHarmsNoOther() {
         String wrong = shown.digits().equals("00000000") ? "00000001" : "00000000";
-        for (int guess = 0; guess < Checkouts.WRONG_DIGITS_AN_HOUR; guess++) {
+        for (int guess = 0; guess < Checkouts.MAX_WRONG_DIGITS_PER_HOUR; guess++) {
             assertThatThrownBy(() -> checkouts.shownTo(SHOP, wrong, NOW)).hasMessage("NotShowing");
         }
 

@@ -33,9 +33,9 @@ import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.examples.municipality.SharedTown;
 import org.tallystick.examples.municipality.Trade;
-import org.tallystick.examples.municipality.demo.Desk;
-import org.tallystick.examples.municipality.demo.MadeUpTown;
-import org.tallystick.examples.municipality.demo.Patience;
+import org.tallystick.examples.municipality.demo.FamiliesDesk;
+import org.tallystick.examples.municipality.demo.DemoTown;
+import org.tallystick.examples.municipality.demo.DemoWait;
 import org.tallystick.examples.municipality.demo.PayingPhone;
 import org.tallystick.examples.municipality.demo.Residents;
 import org.tallystick.examples.municipality.demo.Residents.Resident;
@@ -70,7 +70,7 @@ import org.tallystick.model.AccountId;
 @Timeout(300)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class PayingIT {
-    private final MadeUpTown town = SharedTown.get();
+    private final DemoTown town = SharedTown.get();
 
     private Scheme budget;
     private Scheme paced;
@@ -156,10 +156,10 @@ class PayingIT {
                 });
 
         shop.client().call(new AskHolder(shown.code(), budget, cents(8_000)));
-        assertThat(phone.awaitQuestion(shown).shopName()).isEqualTo(nameOf(shop));
+        assertThat(phone.awaitPaymentRequest(shown).shopName()).isEqualTo(nameOf(shop));
         refused("NotShowing", () -> other.client().call(new AskHolder(shown.digits(), budget, cents(5))));
         assertThat(other.awaitAnswer(shown.code())).isEmpty();
-        phone.refuse(shown);
+        phone.decline(shown);
 
         assertThat(shop.awaitAnswer(shown.code())).isEmpty();
         refused("NotShowing", () -> shop.client().call(new AskHolder(shown.code(), budget, cents(5_000))));
@@ -168,7 +168,7 @@ class PayingIT {
 
         PhoneView again = phone.show(); // an amount above the balance looks like any other to the shop
         shop.client().call(new AskHolder(again.code(), budget, cents(99_000)));
-        phone.agree(again, phone.awaitQuestion(again), cents(12_000));
+        phone.agree(again, phone.awaitPaymentRequest(again), cents(12_000));
         shop.book(shop.sale(shop.awaitAnswer(again.code()).orElseThrow()));
         assertThat(phone.client()
                         .call(new WatchCheckout(again.code(), Stage.AGREED))
@@ -308,7 +308,7 @@ class PayingIT {
         refused(
                 "NoRight",
                 () -> till.client().call(new ScanCards(List.of(till.client().account()))));
-        Desk.block(town, resident.id());
+        FamiliesDesk.block(town, resident.id());
         refused("Blocked", sale);
         assertThat(till.client().call(new WorkingCards()).get(0).cards()).isEmpty();
         town.officer(0).call(new PauseScheme(winter));
@@ -331,7 +331,7 @@ class PayingIT {
 
         till.pay(customer.phone(), own, cents(600));
 
-        Patience.await("the fifth refund", () -> left(customer) == 29_400);
+        DemoWait.await("the fifth refund", () -> left(customer) == 29_400);
     }
 
     @Test

@@ -8,9 +8,9 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.contracts.entitlement.PaymentRecords.Booking;
 import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
-import org.tallystick.examples.municipality.BenchPeople;
-import org.tallystick.examples.municipality.BenchPeople.Family;
-import org.tallystick.examples.municipality.BenchTown;
+import org.tallystick.examples.municipality.HarnessPeople;
+import org.tallystick.examples.municipality.HarnessPeople.Family;
+import org.tallystick.examples.municipality.HarnessTown;
 import org.tallystick.examples.municipality.demo.SchemeDesk;
 import org.tallystick.examples.municipality.schemes.SchemesPart.CreateScheme;
 import org.tallystick.examples.municipality.schemes.SchemesPart.NewScheme;
@@ -19,8 +19,8 @@ import org.tallystick.examples.municipality.till.SalesOperations.ReviewPayment;
 import org.tallystick.model.AccountId;
 
 class PaymentReviewTest {
-    private final BenchTown town = new BenchTown();
-    private final BenchPeople people = new BenchPeople(town);
+    private final HarnessTown town = new HarnessTown();
+    private final HarnessPeople people = new HarnessPeople(town);
     private final Scheme scheme = guardedScheme();
     private final Family family = people.family("Aal", scheme);
     private final AccountId key = people.key(family, scheme);

@@ -10,8 +10,8 @@ import org.tallystick.contracts.entitlement.PayoutRecords.Balance;
 import org.tallystick.contracts.entitlement.PayoutRecords.BalanceOf;
 import org.tallystick.contracts.entitlement.PayoutRecords.PayoutId;
 import org.tallystick.contracts.entitlement.PayoutRecords.Settlement;
-import org.tallystick.examples.municipality.BenchStreet;
-import org.tallystick.examples.municipality.BenchTown;
+import org.tallystick.examples.municipality.HarnessStreet;
+import org.tallystick.examples.municipality.HarnessTown;
 import org.tallystick.examples.municipality.payouts.PayoutOperations.BookRepayment;
 import org.tallystick.examples.municipality.payouts.PayoutOperations.WriteOffClaims;
 import org.tallystick.examples.municipality.till.SalesOperations.ListMovements;
@@ -20,8 +20,8 @@ import org.tallystick.examples.municipality.till.SalesOperations.MovementKind;
 import org.tallystick.examples.municipality.till.SalesOperations.MovementsPage;
 
 class ShopMovementsTest {
-    private final BenchTown town = new BenchTown();
-    private final BenchStreet street = BenchStreet.in(town);
+    private final HarnessTown town = new HarnessTown();
+    private final HarnessStreet street = HarnessStreet.in(town);
 
     private MovementsPage today() {
         return town.call(street.shop(), new ListMovements(town.today(), town.today(), 0));
@@ -39,7 +39,7 @@ class ShopMovementsTest {
         street.sell(5_000);
         town.skipEvents();
 
-        BenchTown.assertRefused("EventsMissing", this::today);
+        HarnessTown.assertRefused("EventsMissing", this::today);
     }
 
     @Test

@@ -9,9 +9,9 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
-import org.tallystick.examples.municipality.BenchPeople;
-import org.tallystick.examples.municipality.BenchStreet;
-import org.tallystick.examples.municipality.BenchTown;
+import org.tallystick.examples.municipality.HarnessPeople;
+import org.tallystick.examples.municipality.HarnessStreet;
+import org.tallystick.examples.municipality.HarnessTown;
 import org.tallystick.examples.municipality.till.SalesOperations.DayTotal;
 import org.tallystick.examples.municipality.till.SalesOperations.DayTotals;
 import org.tallystick.examples.municipality.till.SalesOperations.ListSales;
@@ -21,8 +21,8 @@ import org.tallystick.examples.municipality.till.SalesOperations.ShowSale;
 import org.tallystick.model.AccountId;
 
 class ShopSalesTest {
-    private final BenchTown town = new BenchTown();
-    private final BenchStreet street = BenchStreet.in(town);
+    private final HarnessTown town = new HarnessTown();
+    private final HarnessStreet street = HarnessStreet.in(town);
 
     private SalesPage list(Optional<LocalDate> day, Optional<Long> before) {
         return town.call(street.shop(), new ListSales(day, before));
@@ -64,13 +64,13 @@ class ShopSalesTest {
     @Test
     void aShopSeesOnlyItsOwnSalesAndAtMostAYear() {
         PaymentId sale = street.sell(100);
-        AccountId other = new BenchPeople(town).shop("Knikkerhuis");
+        AccountId other = new HarnessPeople(town).shop("Knikkerhuis");
         LocalDate today = town.today();
 
-        BenchTown.assertRefused("NotFound", () -> town.call(other, new ShowSale(sale)));
+        HarnessTown.assertRefused("NotFound", () -> town.call(other, new ShowSale(sale)));
         assertThat(town.call(other, new DayTotals(today.minusDays(366), today))).isEmpty();
         for (LocalDate first : List.of(today.minusDays(367), today.plusDays(1), LocalDate.MIN)) {
-            BenchTown.assertRefused("BadDays", () -> town.call(other, new DayTotals(first, today)));
+            HarnessTown.assertRefused("BadDays", () -> town.call(other, new DayTotals(first, today)));
         }
     }
 }

@@ -9,13 +9,13 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.application.Secrets;
 import org.tallystick.model.AccountId;
 
-class TriesTest {
+class CheckoutRateLimiterTest {
     @Test
     void triesComeBackWhenTheWindowOfTheFirstHasEnded() {
-        Tries tries = new Tries(2, Duration.ofSeconds(10));
+        CheckoutRateLimiter tries = new CheckoutRateLimiter(2, Duration.ofSeconds(10));
         AccountId account = new AccountId(Secrets.random());
 
-        assertThat(Stream.of(0, 5, 9, 10, 11, 12).map(second -> tries.take(account, Instant.ofEpochSecond(second))))
+        assertThat(Stream.of(0, 5, 9, 10, 11, 12).map(second -> tries.tryAcquire(account, Instant.ofEpochSecond(second))))
                 .containsExactly(true, true, false, true, true, false);
     }
 }

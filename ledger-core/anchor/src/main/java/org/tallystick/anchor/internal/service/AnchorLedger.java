@@ -6,7 +6,7 @@ import org.tallystick.contract.Query;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
-/** What anchoring needs of a node. Queries and calls block, and throw an unchecked exception when they fail. For any thread. */
+/** The node operations that anchoring needs. Queries and calls block, and throw unchecked exceptions on failure. Thread-safe. */
 public interface AnchorLedger {
     Hash chainId();
 
@@ -18,14 +18,14 @@ public interface AnchorLedger {
     /** Whether the node has the present state, and a call can become final. */
     boolean isRunning();
 
-    /** Whether a version of the contract is in force. */
+    /** Whether a version of the contract is active. */
     boolean hasContract();
 
     /** The height of the last final block. */
     long height();
 
     /** Whether a final block has a transaction that is not about anchors. A pruned block may have one, so it counts. */
-    boolean hasNews(long height) throws InterruptedException;
+    boolean hasOtherTransactions(long height) throws InterruptedException;
 
     <R> R query(Query<R> query) throws InterruptedException;
 

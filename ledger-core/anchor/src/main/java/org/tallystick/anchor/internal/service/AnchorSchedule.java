@@ -7,36 +7,37 @@ import org.tallystick.anchor.HistoryHead;
 import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contracts.anchors.Anchors;
 import org.tallystick.contracts.anchors.Anchors.Anchor;
-import org.tallystick.internal.runtime.ClockPause;
+import org.tallystick.internal.runtime.WallClockDelay;
 import org.tallystick.internal.runtime.ServiceTask;
 import org.tallystick.model.Amount;
 
 /**
- * Begins anchors, and publishes their checkpoints. It has nothing to lose in a crash: the ledger says how far it has come.
+ * Creates anchors and publishes their checkpoints. Crash-safe, because progress is read from the ledger.
  *
- * <p>The next anchor waits until a witness has fixed the last. So every anchor gets a receipt, and an outage leaves no backlog.
+ * <p>The next anchor waits until a witness has time-stamped the last, so every anchor gets a receipt and an outage leaves no
+ * backlog.
  */
-public final class AnchorSchedule extends ServiceTask {
-    private static final int MAX_BLOCKS_A_STEP = 1_000;
+public final class AnchorScheduler extends ServiceTask {
+    private static final int MAX_BLOCKS_PER_STEP = 1_000;
 
     private final AnchorLedger ledger;
     private final CheckpointSigner signer;
     private final Duration interval;
-    private final AtomicLong wantedHeight = new AtomicLong(-1);
-    private long quietBelow; // the blocks from the last anchor up to here have nothing to anchor
+    private final AtomicLong requestedHeight = new AtomicLong(-1);
+    private long idleBelow; // the blocks from the last anchor up to here have nothing to anchor
 
-    public AnchorSchedule(AnchorLedger ledger, CheckpointSigner signer, Duration interval) {
+    public AnchorScheduler(AnchorLedger ledger, CheckpointSigner signer, Duration interval) {
         super(ledger::now);
         this.ledger = ledger;
         this.signer = signer;
         this.interval = interval;
     }
 
-    /** Asks for an anchor over the present head, whatever the time, and also if the ledger is idle. */
+    /** Requests an anchor over the current head, regardless of the schedule and even if the ledger is idle. */
     @Override
-    public void hurry() {
-        wantedHeight.accumulateAndGet(ledger.height(), Math::max);
-        super.hurry();
+    public void skipBackoff() {
+        requestedHeight.accumulateAndGet(ledger.height(), Math::max);
+        super.skipBackoff();
     }
 
     @Override
@@ -58,10 +59,9 @@ public final class AnchorSchedule extends ServiceTask {
 
     @Override
     protected String describe(String problem) {
-        return "This node makes no anchor: " + problem
-                + " (tried again by itself). The contract anchors must be in force,"
-                + " and the account " + ledger.account() + " needs the role " + Anchors.ANCHORER
-                + ": tallystick propose anchoring. Once that is decided, it starts within a minute.";
+        return "This node creates no anchors: " + problem
+                + " (retried automatically). The contract anchors must be active, and the account " + ledger.account() + " needs the role " + Anchors.ANCHORER
+                + ": tallystick propose anchoring. Once that is approved, it starts within a minute.";
     }
 
     private Anchors.Publish publication(Anchor anchor) {
@@ -73,18 +73,18 @@ public final class AnchorSchedule extends ServiceTask {
         if (last.receipts() == 0) {
             return false;
         }
-        return wantedHeight.get() >= last.size()
-                || (new ClockPause(last.at(), interval).isOver(ledger.now()) && hasNewsAfter(last));
+        return requestedHeight.get() >= last.size()
+                || (new WallClockDelay(last.at(), interval).hasElapsed(ledger.now()) && hasActivityAfter(last));
     }
 
-    private boolean hasNewsAfter(Anchor last) throws InterruptedException {
-        quietBelow = Math.max(quietBelow, last.size());
-        long end = Math.min(ledger.height() + 1, quietBelow + MAX_BLOCKS_A_STEP);
-        while (quietBelow < end) {
-            if (ledger.hasNews(quietBelow)) {
+    private boolean hasActivityAfter(Anchor last) throws InterruptedException {
+        idleBelow = Math.max(idleBelow, last.size());
+        long end = Math.min(ledger.height() + 1, idleBelow + MAX_BLOCKS_PER_STEP);
+        while (idleBelow < end) {
+            if (ledger.hasOtherTransactions(idleBelow)) {
                 return true;
             }
-            quietBelow++;
+            idleBelow++;
         }
         return false;
     }

@@ -10,57 +10,57 @@ import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.internal.files.DurableFile;
 import org.tallystick.model.Bytes;
 
-/** The attempt of one witness on the disk. For one thread. */
+/** Persists the pending attempt of one witness. Not thread-safe. */
 final class AttemptFile {
     private final Path file;
-    private final Path draft;
+    private final Path tempFile;
     private final Path quarantined;
-    private Optional<StampAttempt> known = Optional.empty();
+    private Optional<StampAttempt> cached = Optional.empty();
 
     AttemptFile(Path directory, String witness) {
         file = directory.resolve(witness + ".attempt");
-        draft = directory.resolve(witness + ".draft");
+        tempFile = directory.resolve(witness + ".draft");
         quarantined = directory.resolve(witness + ".quarantined");
     }
 
-    /** The attempt, if there is one. A damaged file goes into quarantine. */
+    /** Returns the attempt, if any. A corrupt file is quarantined. */
     Optional<StampAttempt> read() throws IOException {
-        if (known.isEmpty() && Files.exists(file)) {
+        if (cached.isEmpty() && Files.exists(file)) {
             Bytes content = OwnerOnlyFile.read(file, StampAttempt.MAX_BYTES)
                     .map(Bytes::wrap)
                     .orElse(Bytes.EMPTY);
             try {
-                known = Optional.of(StampAttempt.read(content));
+                cached = Optional.of(StampAttempt.read(content));
             } catch (MalformedException damaged) {
                 quarantine();
             }
         }
-        return known;
+        return cached;
     }
 
     /** Replaces the attempt; it is on the disk when this returns. */
     void write(StampAttempt attempt) throws IOException {
         try {
             OwnerOnlyFile.directory(file.getParent());
-            DurableFile.replace(file, draft, out -> out.write(attempt.toBytes().toArray()));
+            DurableFile.replace(file, tempFile, out -> out.write(attempt.toBytes().toArray()));
         } catch (IOException e) {
             throw new IOException(file + " cannot be written (" + e + ")", e);
         }
-        known = Optional.of(attempt);
+        cached = Optional.of(attempt);
     }
 
-    /** Forgets the attempt. If a crash brings it back, the ledger says that it is done. */
+    /** Deletes the attempt. If it reappears after a crash, the ledger shows that it is complete. */
     void delete() throws IOException {
         Files.deleteIfExists(file);
-        known = Optional.empty();
+        cached = Optional.empty();
     }
 
-    /** Forgets the attempt, but keeps its file for the operator, in the place of an earlier such file. */
+    /** Discards the attempt but retains its file for the operator, replacing any earlier quarantined file. */
     void quarantine() throws IOException {
         if (Files.exists(file)) {
             Files.move(file, quarantined, StandardCopyOption.ATOMIC_MOVE);
         }
-        known = Optional.empty();
+        cached = Optional.empty();
     }
 
     /** The file in quarantine, until the operator takes it away. */

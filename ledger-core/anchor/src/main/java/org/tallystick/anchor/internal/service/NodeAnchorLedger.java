@@ -1,6 +1,6 @@
 package org.tallystick.anchor.internal.service;
 
-import static org.tallystick.internal.runtime.ServiceAnswers.await;
+import static org.tallystick.internal.runtime.ServiceFutures.await;
 
 import java.time.Instant;
 import org.tallystick.api.AccountClient;
@@ -12,7 +12,7 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.ContractId;
 import org.tallystick.model.Hash;
 
-/** A node, through the API that any application has. */
+/** Adapts a node through its public API. */
 public final class NodeAnchorLedger implements AnchorLedger {
     private final ContractId anchors = new Anchors().id();
     private final Ledger ledger;
@@ -54,8 +54,8 @@ public final class NodeAnchorLedger implements AnchorLedger {
     }
 
     @Override
-    public boolean hasNews(long height) throws InterruptedException {
-        return height < ledger.chain().firstKept()
+    public boolean hasOtherTransactions(long height) throws InterruptedException {
+        return height < ledger.chain().firstRetained()
                 || await(ledger.chain().block(height))
                         .map(found -> found.block().transactions().stream()
                                 .anyMatch(transaction ->

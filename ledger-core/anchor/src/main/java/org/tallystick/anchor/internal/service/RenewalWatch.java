@@ -5,37 +5,37 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.tallystick.contracts.anchors.Anchors;
-import org.tallystick.internal.runtime.ClockPause;
+import org.tallystick.internal.runtime.WallClockDelay;
 import org.tallystick.model.Hash;
 
 /**
- * Knows when the stamps of one kind must be renewed: before the first certificate ends among those that a witness has not
- * renewed yet. Stamps of all accounts and witnesses count, so those of an authority that is gone are renewed too. Only the
- * account's own renewals count as done, since another's may be false. For one thread, but for {@link #deadline()}.
+ * Tracks when time stamps of one kind must be renewed: before the earliest certificate expiry among those that a witness has
+ * not yet renewed. It covers all accounts and witnesses, so time stamps of a defunct authority are renewed too. Only the
+ * account's own renewals count as done, because others may be forged. Not thread-safe, except for {@link #deadline()}.
  */
-final class RenewalWatch {
+final class RenewalTracker {
     /** Bounds what false dates of another anchorer can cost. */
-    static final Duration MIN_PAUSE = Duration.ofHours(1);
+    static final Duration MIN_BACKOFF = Duration.ofHours(1);
 
     private static final int TRIES_IN_MARGIN = 30;
-    private static final int MAX_ENTRIES_A_STEP = 500;
+    private static final int MAX_ENTRIES_PER_STEP = 500;
 
     private final AnchorLedger ledger;
     private final String kind;
     private final Duration margin;
     private long renewed;
     private long nextEntry;
-    private ClockPause pause = ClockPause.NONE;
+    private WallClockDelay pause = WallClockDelay.NONE;
     private Optional<Instant> ownDeadline = Optional.empty();
     private volatile Optional<Instant> deadline = Optional.empty();
 
-    RenewalWatch(AnchorLedger ledger, String kind, Duration margin) {
+    RenewalTracker(AnchorLedger ledger, String kind, Duration margin) {
         this.ledger = ledger;
         this.kind = kind;
         this.margin = margin;
     }
 
-    /** The first end among the entries that have been read. */
+    /** The earliest expiry among the entries read so far. */
     Optional<Instant> deadline() {
         return deadline;
     }
@@ -53,15 +53,15 @@ final class RenewalWatch {
             deadline = Optional.empty();
             ownDeadline = Optional.empty();
         }
-        long end = Math.min(count, nextEntry + MAX_ENTRIES_A_STEP);
+        long end = Math.min(count, nextEntry + MAX_ENTRIES_PER_STEP);
         while (nextEntry < end) {
-            note(ledger.query(new Anchors.EntryOf(nextEntry)).orElseThrow());
+            track(ledger.query(new Anchors.EntryOf(nextEntry)).orElseThrow());
             nextEntry++;
         }
         return nextEntry == count;
     }
 
-    private void note(Anchors.Entry entry) {
+    private void track(Anchors.Entry entry) {
         if (!entry.stamp().kind().equals(kind)) {
             return;
         }
@@ -75,7 +75,10 @@ final class RenewalWatch {
         return Stream.concat(first.stream(), second.stream()).min(Instant::compareTo);
     }
 
-    /** The first end that a renewal at this time has missed. Only the account's own stamps count, as others may be false. */
+    /**
+     * The earliest expiry that a renewal at this time has missed. Only the account's own time stamps count, as others may be
+     * forged.
+     */
     Optional<Instant> missedAt(Instant renewal) {
         return ownDeadline.filter(renewal::isAfter);
     }
@@ -83,20 +86,20 @@ final class RenewalWatch {
     /** A renewal of the entries that have been read, if it is time for one. */
     Optional<StampAttempt> due() throws InterruptedException {
         Instant now = ledger.now();
-        if (!isNear(now) || !pause.isOver(now)) {
+        if (!isNear(now) || !pause.hasElapsed(now)) {
             return Optional.empty();
         }
         Hash root = ledger.query(new Anchors.PathOf(0, nextEntry)).root();
         return Optional.of(StampAttempt.ofRenewal(kind, nextEntry, root, now));
     }
 
-    /** Notes that a renewal has ended, whatever it gained; the next waits. */
-    void rest() {
+    /** Starts the backoff after a renewal, whatever its outcome. */
+    void backOff() {
         Duration share = margin.dividedBy(TRIES_IN_MARGIN);
-        pause = new ClockPause(ledger.now(), share.compareTo(MIN_PAUSE) > 0 ? share : MIN_PAUSE);
+        pause = new WallClockDelay(ledger.now(), share.compareTo(MIN_BACKOFF) > 0 ? share : MIN_BACKOFF);
     }
 
-    /** Whether a stamp with this end outlasts the deadline. One under the very certificate that ends gains nothing. */
+    /** Whether a time stamp with this expiry outlasts the deadline. One under the expiring certificate does not. */
     boolean isExtendedBy(Optional<Instant> expires) {
         return expires.isEmpty()
                 || deadline.filter(end -> !expires.get().isAfter(end)).isEmpty();

@@ -3,7 +3,7 @@ package org.tallystick.anchor.internal.service;
 import java.time.Instant;
 import java.util.Optional;
 import org.tallystick.anchor.Witness;
-import org.tallystick.anchor.Witness.Progress.Fixed;
+import org.tallystick.anchor.Witness.Progress.Stamped;
 import org.tallystick.codec.CanonicalReader;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
@@ -13,7 +13,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /**
- * What a witness is asked to fix, and how far it has come.
+ * A pending time-stamp request and its progress.
  *
  * @param kind of the witness; no other can read the state
  * @param covers the size of the anchor, or the number of entries that are renewed
@@ -22,10 +22,10 @@ import org.tallystick.model.Hash;
  * @param fixed the result, until it is on the ledger
  */
 record StampAttempt(
-        String kind, boolean isRenewal, long covers, Bytes subject, Instant since, Bytes state, Optional<Fixed> fixed) {
+        String kind, boolean isRenewal, long covers, Bytes subject, Instant since, Bytes state, Optional<Stamped> fixed) {
     static final int MAX_BYTES = Witness.MAX_STATE + Anchors.MAX_NOTE + Anchors.MAX_EVIDENCE + 1024;
 
-    private static final Bytes MARK = Bytes.utf8("tallystick/stamp\1");
+    private static final Bytes MAGIC = Bytes.utf8("tallystick/stamp\1");
 
     static StampAttempt ofAnchor(String kind, Anchors.Anchor anchor) {
         return new StampAttempt(kind, false, anchor.size(), anchor.note(), anchor.at(), Bytes.EMPTY, Optional.empty());
@@ -43,13 +43,13 @@ record StampAttempt(
         return new StampAttempt(kind, isRenewal, covers, subject, since, next, Optional.empty());
     }
 
-    StampAttempt withResult(Fixed result) {
+    StampAttempt withResult(Stamped result) {
         return new StampAttempt(kind, isRenewal, covers, subject, since, Bytes.EMPTY, Optional.of(result));
     }
 
     /** The fields, and their SHA-256. */
     Bytes toBytes() {
-        CanonicalWriter out = new CanonicalWriter(1024).raw(MARK).bytes16(Bytes.utf8(kind));
+        CanonicalWriter out = new CanonicalWriter(1024).raw(MAGIC).bytes16(Bytes.utf8(kind));
         out.u8(isRenewal ? 1 : 0)
                 .u64(covers)
                 .bytes16(subject)
@@ -66,10 +66,10 @@ record StampAttempt(
 
     static StampAttempt read(Bytes file) throws MalformedException {
         int end = file.size() - Hash.SIZE;
-        if (end < MARK.size() || !file.hasAt(0, MARK) || !file.hasAt(end, Sha256.hash(file.slice(0, end)))) {
+        if (end < MAGIC.size() || !file.hasAt(0, MAGIC) || !file.hasAt(end, Sha256.hash(file.slice(0, end)))) {
             throw new MalformedException("the mark or the checksum is wrong");
         }
-        CanonicalReader in = CanonicalReader.of(file.slice(MARK.size(), end - MARK.size()));
+        CanonicalReader in = CanonicalReader.of(file.slice(MAGIC.size(), end - MAGIC.size()));
         return new StampAttempt(
                 in.bytes16("kind", Anchors.MAX_NAME).toUtf8(),
                 in.u8("is a renewal") == 1,
@@ -80,8 +80,8 @@ record StampAttempt(
                 in.u8("is fixed") == 1 ? Optional.of(readResult(in)) : Optional.empty());
     }
 
-    private static Fixed readResult(CanonicalReader in) throws MalformedException {
-        return new Fixed(
+    private static Stamped readResult(CanonicalReader in) throws MalformedException {
+        return new Stamped(
                 Instant.ofEpochMilli(in.i64("time")),
                 in.u8("expires") == 1 ? Optional.of(Instant.ofEpochMilli(in.i64("end"))) : Optional.empty(),
                 in.bytes16("evidence", Anchors.MAX_EVIDENCE));

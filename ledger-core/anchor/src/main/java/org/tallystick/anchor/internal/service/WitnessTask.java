@@ -12,34 +12,34 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.tallystick.anchor.Witness;
 import org.tallystick.anchor.Witness.Progress;
 import org.tallystick.contracts.anchors.Anchors;
-import org.tallystick.internal.runtime.ClockPause;
+import org.tallystick.internal.runtime.WallClockDelay;
 import org.tallystick.internal.runtime.ServiceTask;
 import org.tallystick.model.Bytes;
 
 /**
- * Has one witness fix the account's last anchor, and renew stamps, one digest at a time. Each attempt goes from the ledger to the
- * disk, to the witness, to the disk, and back to the ledger; it is dropped only when the ledger has it or cannot take it.
+ * Drives one witness to time-stamp the account's latest anchor and renew time stamps, one digest at a time. Each attempt is
+ * persisted before the request and after the response, and is discarded only once the ledger has stored it or cannot accept it.
  */
 public final class WitnessTask extends ServiceTask {
     /** How far the time of a stamp may lie before its subject, or in the future. */
     static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(10);
 
     /** When a witness counts as slow. Ethereum needs about 15 minutes for finality. */
-    static final Duration PATIENCE = Duration.ofMinutes(30);
+    static final Duration SLOW_THRESHOLD = Duration.ofMinutes(30);
 
     private final AnchorLedger ledger;
     private final Witness witness;
     private final String name;
     private final String kind;
     private final AttemptFile file;
-    private final RenewalWatch renewals;
+    private final RenewalTracker renewals;
     private final AtomicLong stamps = new AtomicLong();
-    private volatile ClockPause asked = ClockPause.NONE;
+    private volatile WallClockDelay requestedDelay = WallClockDelay.NONE;
     private volatile long anchored;
     private volatile Optional<Instant> waitingSince = Optional.empty();
     private volatile Optional<Path> quarantined = Optional.empty();
     private volatile boolean wasRenewalFutile;
-    private volatile Optional<Instant> missedEnd = Optional.empty();
+    private volatile Optional<Instant> missedExpiry = Optional.empty();
 
     public WitnessTask(AnchorLedger ledger, Witness witness, Path directory, Duration renewalMargin) {
         super(ledger::now);
@@ -48,7 +48,7 @@ public final class WitnessTask extends ServiceTask {
         this.name = witness.name();
         this.kind = witness.kind();
         this.file = new AttemptFile(directory, name);
-        this.renewals = new RenewalWatch(ledger, kind, renewalMargin);
+        this.renewals = new RenewalTracker(ledger, kind, renewalMargin);
     }
 
     @Override
@@ -70,28 +70,28 @@ public final class WitnessTask extends ServiceTask {
         }
         if (attempt.isEmpty()) {
             waitingSince = Optional.empty();
-            return ledger.isRunning() && begin(standing);
+            return ledger.isRunning() && startAttempt(standing);
         }
         if (attempt.get().fixed().isEmpty()) {
             waitingSince = Optional.of(attempt.get().since());
-            return asked.isOver(ledger.now()) && ask(attempt.get());
+            return requestedDelay.hasElapsed(ledger.now()) && requestStamp(attempt.get());
         }
         waitingSince = Optional.empty();
-        return ledger.isRunning() && handIn(attempt.get(), standing);
+        return ledger.isRunning() && submitStamp(attempt.get(), standing);
     }
 
-    /** Also ends the pause that the witness has asked for. */
+    /** Also cancels the delay that the witness requested. */
     @Override
-    public void hurry() {
-        super.hurry();
-        asked = ClockPause.NONE;
+    public void skipBackoff() {
+        super.skipBackoff();
+        requestedDelay = WallClockDelay.NONE;
     }
 
-    private boolean begin(Anchors.Standing standing) throws IOException, InterruptedException {
+    private boolean startAttempt(Anchors.Standing standing) throws IOException, InterruptedException {
         Optional<StampAttempt> next = renewals.due();
         if (next.isEmpty()) {
             next = ledger.query(new Anchors.LastAnchorOf(ledger.account()))
-                    .filter(last -> last.size() > standing.anchored() && takesReceipts(last))
+                    .filter(last -> last.size() > standing.anchored() && acceptsReceipts(last))
                     .map(last -> StampAttempt.ofAnchor(kind, last));
         }
         if (next.isPresent()) {
@@ -100,18 +100,18 @@ public final class WitnessTask extends ServiceTask {
         return next.isPresent();
     }
 
-    private boolean ask(StampAttempt attempt) throws IOException {
-        asked = ClockPause.NONE;
+    private boolean requestStamp(StampAttempt attempt) throws IOException {
+        requestedDelay = WallClockDelay.NONE;
         Progress progress = witness.advance(attempt.digest(), attempt.state());
         if (progress instanceof Progress.Pending pending) {
             boolean hasChanged = !pending.state().equals(attempt.state());
             if (hasChanged) {
                 file.write(attempt.withState(pending.state()));
             }
-            asked = new ClockPause(ledger.now(), pending.pause());
+            requestedDelay = new WallClockDelay(ledger.now(), pending.pause());
             return hasChanged;
         }
-        if (progress instanceof Progress.Fixed fixed) {
+        if (progress instanceof Progress.Stamped fixed) {
             if (!isPlausible(fixed, attempt)) {
                 file.write(attempt.withState(Bytes.EMPTY));
                 throw new IOException("its stamp has the time " + fixed.time() + ", which cannot be right");
@@ -122,24 +122,24 @@ public final class WitnessTask extends ServiceTask {
         throw new IOException(progress instanceof Progress.Failed failed ? failed.reason() : "it gave no answer");
     }
 
-    private boolean isPlausible(Progress.Fixed fixed, StampAttempt attempt) {
+    private boolean isPlausible(Progress.Stamped fixed, StampAttempt attempt) {
         return !fixed.time().isBefore(attempt.since().minus(CLOCK_TOLERANCE))
                 && !fixed.time().isAfter(ledger.now().plus(CLOCK_TOLERANCE))
                 && fixed.expires().filter(end -> end.isBefore(fixed.time())).isEmpty();
     }
 
-    private boolean handIn(StampAttempt attempt, Anchors.Standing standing) throws IOException, InterruptedException {
+    private boolean submitStamp(StampAttempt attempt, Anchors.Standing standing) throws IOException, InterruptedException {
         if (!subjectOnLedger(attempt).equals(Optional.of(attempt.subject()))) {
             file.quarantine();
             return true;
         }
-        Progress.Fixed fixed = attempt.fixed().orElseThrow();
+        Progress.Stamped fixed = attempt.fixed().orElseThrow();
         Anchors.Stamp stamp = new Anchors.Stamp(
                 kind, name, inMillis(fixed.time()), fixed.expires().map(WitnessTask::inMillis), fixed.evidence());
         if (attempt.isRenewal()) {
             renew(attempt.covers(), stamp, standing);
         } else if (attempt.covers() > standing.anchored()
-                && takesReceipts(anchorOf(attempt).orElseThrow())) {
+                && acceptsReceipts(anchorOf(attempt).orElseThrow())) {
             ledger.call(new Anchors.AddReceipt(attempt.covers(), stamp));
             stamps.incrementAndGet();
         }
@@ -151,11 +151,11 @@ public final class WitnessTask extends ServiceTask {
         boolean isOpen = count > standing.renewed();
         wasRenewalFutile = isOpen && !renewals.isExtendedBy(stamp.expires());
         if (isOpen && !wasRenewalFutile) {
-            missedEnd = missedEnd.or(() -> renewals.missedAt(stamp.time()));
+            missedExpiry = missedExpiry.or(() -> renewals.missedAt(stamp.time()));
             ledger.call(new Anchors.Renew(count, stamp));
             stamps.incrementAndGet();
         }
-        renewals.rest();
+        renewals.backOff();
     }
 
     /** Differs from the attempt's after a recovery that has lost blocks, or when the history has been rewritten. */
@@ -175,7 +175,7 @@ public final class WitnessTask extends ServiceTask {
                 .filter(anchor -> anchor.by().equals(ledger.account()));
     }
 
-    private static boolean takesReceipts(Anchors.Anchor anchor) {
+    private static boolean acceptsReceipts(Anchors.Anchor anchor) {
         return anchor.note().size() > 0 && anchor.receipts() < Anchors.MAX_RECEIPTS;
     }
 
@@ -186,38 +186,38 @@ public final class WitnessTask extends ServiceTask {
     @Override
     protected String describe(String problem) {
         return "Anchoring with the witness " + name + " fails: " + problem
-                + ". The anchor is kept and tried again; if this lasts, check that witness or add another.";
+                + ". The anchor is retained and retried; if this persists, check that witness or add another.";
     }
 
     @Override
     public List<String> warnings(Instant now) {
         List<String> all = new ArrayList<>(super.warnings(now));
-        if (!isFailing() && waiting(now).compareTo(PATIENCE) > 0) {
+        if (!isFailing() && waiting(now).compareTo(SLOW_THRESHOLD) > 0) {
             all.add("The witness " + name + " is slow: an anchor has waited for "
                     + waiting(now).toMinutes()
-                    + " minutes. It is kept; if this lasts, check that witness or add another.");
+                    + " minutes. It is retained; if this persists, check that witness or add another.");
         }
         if (renewals.isNear(now) && (wasRenewalFutile || isFailing())) {
             renewals.deadline()
                     .ifPresent(end -> all.add("The witness " + name
-                            + " has not renewed the stamps whose certificate ends at "
+                            + " has not renewed the stamps whose certificate expires at "
                             + end + ". Before then they need a stamp under a certificate that lasts longer: ask the"
                             + " authority for its next one, or add another authority."));
         }
-        missedEnd.ifPresent(end -> all.add("The witness " + name + " has renewed too late the stamps whose certificate"
+        missedExpiry.ifPresent(end -> all.add("The witness " + name + " has renewed too late the stamps whose certificate"
                 + " ended at " + end
                 + ". Unless another authority renewed them in time, they no longer prove their dates."
                 + " A restart ends this warning."));
         quarantined.ifPresent(
-                path -> all.add("The file " + path + " is damaged, or has a stamp for a history or witness"
-                        + " that this node no longer has. Unless a recovery or a change of settings explains that, keep it as"
-                        + " evidence. Move it away to end this warning."));
+                path -> all.add("The file " + path + " is corrupt, or has a time stamp for a history or witness that this node no longer has."
+ + " Unless a recovery or a change of settings explains that, keep it as evidence. Move it"
+ + " away to clear this warning."));
         return all;
     }
 
-    /** The figures of this witness now. */
-    public WitnessFigures figures(Instant now) {
-        return new WitnessFigures(
+    /** Returns this witness's current metrics. */
+    public WitnessMetrics metrics(Instant now) {
+        return new WitnessMetrics(
                 name, anchored, stamps.get(), failures(), isFailing(), waiting(now), renewals.deadline());
     }
 

@@ -1,2 +1,2 @@
-/** The work of the anchor service: steps that read where they stand from the ledger and the disk, and the threads that take them. */
+/** The anchor service's background tasks, which read their progress from the ledger and the disk, and their threads. */
 package org.tallystick.anchor.internal.service;

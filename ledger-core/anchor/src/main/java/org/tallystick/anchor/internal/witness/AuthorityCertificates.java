@@ -68,7 +68,7 @@ public final class AuthorityCertificates {
     /**
      * These certificates and those of a PEM text.
      *
-     * @throws IllegalArgumentException when the text has no certificate, a damaged one, or anything else in PEM form
+     * @throws IllegalArgumentException when the text has no certificate, a corrupt one, or anything else in PEM form
      */
     public AuthorityCertificates with(String pem) {
         List<X509CertificateHolder> more = new ArrayList<>(certificates);
@@ -197,7 +197,7 @@ public final class AuthorityCertificates {
         return new JcaX509CertificateConverter().setProvider(provider()).getCertificate(certificate);
     }
 
-    /** Making the provider loads hundreds of classes, so that waits for the first check. */
+    /** Lazy holder: creating the provider loads hundreds of classes. */
     private static final class Lazy {
         static final Provider PROVIDER = new BouncyCastleProvider();
     }

@@ -2,13 +2,13 @@ package org.tallystick.anchor.internal.witness;
 
 import java.io.IOException;
 
-/** A server that answers a request. */
+/** A request-response endpoint. */
 @FunctionalInterface
 public interface Endpoint {
     /**
-     * Sends a request, and blocks until the answer, a time limit or an interrupt.
+     * Sends a request, and blocks until the response, a timeout or an interrupt.
      *
-     * @throws IOException when no answer came; the server may still have acted on the request
+     * @throws IOException if no response arrived; the server may still have processed the request
      */
     byte[] post(byte[] request) throws IOException;
 }

@@ -19,7 +19,7 @@ import org.tallystick.model.Hash;
  * @param seenInBlock whether one was in a block at the last look, so that its absence means a reorganisation
  */
 record EthereumAttempts(Attempt newest, List<Hash> earlier, boolean seenInBlock) {
-    /** Older hashes are forgotten. If one of those is mined, the digest is anchored a second time. */
+    /** Older hashes are discarded. If one of those is mined, the digest is anchored a second time. */
     static final int MAX_EARLIER = 31;
 
     private static final int VERSION = 1;

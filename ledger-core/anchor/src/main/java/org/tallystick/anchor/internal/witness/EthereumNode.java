@@ -16,7 +16,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.SafeText;
 
-/** The JSON-RPC methods of an Ethereum node that anchors need. An error or a malformed answer is an IOException. */
+/** A JSON-RPC client for the Ethereum methods that anchoring needs. An error or a malformed response causes an IOException. */
 public final class EthereumNode {
     private static final Pattern QUANTITY = Pattern.compile("0x\\p{XDigit}{1,64}");
     private static final Pattern DATA = Pattern.compile("0x\\p{XDigit}*");
@@ -42,7 +42,7 @@ public final class EthereumNode {
     /** A block of the node's present chain. */
     record ChainBlock(long number, Hash hash, Instant time, BigInteger baseFee, List<Hash> transactions) {}
 
-    /** The node has answered with an error object. */
+    /** The node returned an error object. */
     static final class RpcError extends IOException {
         private static final long serialVersionUID = 1L;
 
@@ -138,13 +138,13 @@ public final class EthereumNode {
         String request = JsonText.compact(
                 JsonText.object("jsonrpc", "2.0", "id", 1L, "method", method, "params", List.of(parameters)));
         try {
-            JsonNode answer = JsonText.parse(endpoint.post(request.getBytes(StandardCharsets.UTF_8)));
-            JsonNode error = answer.members().get("error");
+            JsonNode response = JsonText.parse(endpoint.post(request.getBytes(StandardCharsets.UTF_8)));
+            JsonNode error = response.members().get("error");
             if (error != null && !error.isNull()) {
                 throw new RpcError(this + " refuses " + method + ": "
                         + SafeText.line(member(error, "message").text(), 200));
             }
-            JsonNode result = member(answer, "result");
+            JsonNode result = member(response, "result");
             return result.isNull() ? Optional.empty() : Optional.ofNullable(reader.read(result));
         } catch (MalformedException e) {
             throw new IOException(this + " gave a malformed answer to " + method + ": " + e.getMessage(), e);
@@ -195,7 +195,7 @@ public final class EthereumNode {
         if (node.text().length() % 2 != 0 || !DATA.matcher(node.text()).matches()) {
             throw node.expected("hexadecimal bytes");
         }
-        return node.make(() -> Bytes.fromHex(node.text().substring(2)));
+        return node.create(() -> Bytes.fromHex(node.text().substring(2)));
     }
 
     private static Hash hash(JsonNode node) throws MalformedException {

@@ -16,21 +16,21 @@ import org.tallystick.codec.MalformedException;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
-/** Where a digest stands on an Ethereum chain. It proves nothing by itself: a node of that chain must confirm it. */
+/** The location of a digest on an Ethereum chain. It proves nothing until a node of that chain confirms it. */
 public record EthereumReceipt(long chainId, long blockNumber, Hash blockHash, Hash transaction) {
     /** A block bears the time at which its slot begins, but can take a transaction that was made during it. */
     static final Duration SLOT = Duration.ofSeconds(12);
 
-    private static final Bytes MARK = Bytes.utf8("tallyst1");
+    private static final Bytes MAGIC = Bytes.utf8("tallyst1");
 
     /** The 40 bytes of data in the transaction that anchors a digest. */
     static Bytes dataFor(Hash digest) {
-        return new CanonicalWriter(40).raw(MARK).hash(digest).toBytes();
+        return new CanonicalWriter(40).raw(MAGIC).hash(digest).toBytes();
     }
 
     /**
-     * What nodes say about the evidence for a digest. Nodes of other chains are passed over. One that refutes it outweighs
-     * those that confirm it, and those must agree on the time.
+     * Verifies the evidence for a digest against nodes, skipping those of other chains. A refutation overrides confirmations,
+     * and confirmations must agree on the time.
      */
     public static Finding check(Bytes evidence, Hash digest, List<EthereumNode> nodes) {
         EthereumReceipt receipt;
@@ -83,12 +83,12 @@ public record EthereumReceipt(long chainId, long blockNumber, Hash blockHash, Ha
         if (node.block(Tag.FINALIZED).number() < blockNumber) {
             return new Unchecked(node + " has not finalized block " + blockNumber);
         }
-        ChainBlock block = node.block(blockNumber).orElseThrow(() -> forgotten(node));
+        ChainBlock block = node.block(blockNumber).orElseThrow(() -> blockPruned(node));
         int index = block.transactions().indexOf(transaction);
         if (!block.hash().equals(blockHash) || index < 0) {
             return new Refuted(node + " has another block " + blockNumber + ", or one without that transaction");
         }
-        if (!node.input(blockNumber, index).orElseThrow(() -> forgotten(node)).equals(dataFor(digest))) {
+        if (!node.input(blockNumber, index).orElseThrow(() -> blockPruned(node)).equals(dataFor(digest))) {
             return new Refuted("the transaction " + EthereumNode.hex(transaction.toBytes()) + " is for other data");
         }
         return new Confirmed(
@@ -97,7 +97,7 @@ public record EthereumReceipt(long chainId, long blockNumber, Hash blockHash, Ha
                 Optional.empty());
     }
 
-    private IOException forgotten(EthereumNode node) {
+    private IOException blockPruned(EthereumNode node) {
         return new IOException(node + " no longer keeps block " + blockNumber + "; ask one with the whole history");
     }
 }

@@ -17,15 +17,15 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /**
- * An Ethereum chain as a witness: the digest is the data of a transaction that an account sends to itself.
+ * A witness that anchors on an Ethereum chain: the digest is the calldata of a transaction from an account to itself.
  *
- * <p>A step that signs never sends. It returns the transaction as its state, and the next step sends it. Each step first
- * looks for all stored transactions on the chain, so a lost answer, a restart and a reorganisation are one case. No decision
- * rests on the words of an error: they differ between nodes, and "nonce too low" can mean success.
+ * <p>A step that signs never sends: it returns the transaction as its state, and the next step sends it. Each step first looks
+ * for all stored transactions on the chain, so a lost response, a restart and a reorganisation are handled alike. No decision
+ * depends on error text, which differs between nodes; "nonce too low" can mean success.
  */
 public final class EthereumWitness implements Witness {
     /** How long a transaction may wait before another is signed. A node that hides receipts cannot shorten it. */
-    static final Duration PATIENCE = Duration.ofMinutes(5);
+    static final Duration REPLACEMENT_TIMEOUT = Duration.ofMinutes(5);
 
     private final String name;
     private final List<EthereumNode> nodes;
@@ -36,7 +36,7 @@ public final class EthereumWitness implements Witness {
     private final InstantSource clock;
 
     /**
-     * Makes the witness without connecting.
+     * Creates the witness without connecting.
      *
      * @param nodes the first takes the transactions; all must confirm a receipt
      * @param maxCost of one transaction, in wei
@@ -89,12 +89,12 @@ public final class EthereumWitness implements Witness {
         if (sameAccount && !isSpent(newest, Tag.LATEST)) {
             return send(digest, attempts);
         }
-        boolean startOver = isOverdue(newest) && (!sameAccount || isOutrun(attempts));
+        boolean startOver = isOverdue(newest) && (!sameAccount || isSuperseded(attempts));
         return startOver ? signWithNewNonce(digest, stored) : waitFor(attempts);
     }
 
-    /** Whether another transaction has the nonce for good. The receipts are asked last, since ours may be mined meanwhile. */
-    private boolean isOutrun(EthereumAttempts attempts) throws IOException {
+    /** Whether another transaction has irreversibly used the nonce. Receipts are queried last, since ours may be mined meanwhile. */
+    private boolean isSuperseded(EthereumAttempts attempts) throws IOException {
         return isSpent(attempts.newest(), Tag.FINALIZED) && find(attempts).isEmpty();
     }
 
@@ -102,7 +102,7 @@ public final class EthereumWitness implements Witness {
         return node.nextNonce(attempt.sender(), block) > attempt.nonce();
     }
 
-    /** Damaged state is dropped: a second transaction costs less than an anchor that never comes. */
+    /** Corrupt state is discarded: a second transaction costs less than a missing anchor. */
     private static Optional<EthereumAttempts> read(Bytes state) {
         try {
             return Optional.of(EthereumAttempts.read(state));
@@ -140,7 +140,7 @@ public final class EthereumWitness implements Witness {
                 return new Progress.Failed(other + " does not confirm what the first node says: " + second.describe());
             }
         }
-        return new Progress.Fixed(confirmed.time(), Optional.empty(), receipt.toBytes());
+        return new Progress.Stamped(confirmed.time(), Optional.empty(), receipt.toBytes());
     }
 
     /** Sends the newest attempt, which no block has, and replaces it when it has waited too long. */
@@ -198,7 +198,7 @@ public final class EthereumWitness implements Witness {
 
     /** A clock that was set back must not make an attempt wait until the time at which it was signed comes again. */
     private boolean isOverdue(Attempt attempt) {
-        return Duration.between(attempt.signedAt(), clock.instant()).abs().compareTo(PATIENCE) >= 0;
+        return Duration.between(attempt.signedAt(), clock.instant()).abs().compareTo(REPLACEMENT_TIMEOUT) >= 0;
     }
 
     private static Progress waitFor(EthereumAttempts attempts) {

@@ -5,9 +5,9 @@ import java.util.Optional;
 import org.tallystick.anchor.internal.witness.EthereumKey.Fees;
 
 /**
- * What to offer for an Ethereum transaction. Gas, base fee and tip are a node's word, so the one bound is on their product.
+ * Computes the fees of an Ethereum transaction. Gas, base fee and tip come from an untrusted node, so the total cost is capped.
  *
- * @param maxCost the most wei that one transaction may cost
+ * @param maxCost the maximum cost of one transaction, in wei
  */
 record FeePolicy(BigInteger maxCost) {
     private static final long MIN_GAS = 21_000;

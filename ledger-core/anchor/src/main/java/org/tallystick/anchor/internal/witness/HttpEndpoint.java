@@ -13,26 +13,26 @@ public final class HttpEndpoint implements Endpoint {
     private final BoundedHttp http;
 
     /**
-     * Makes an endpoint without connecting to it.
+     * Creates an endpoint without connecting to it.
      *
      * @param address of the scheme http or https; its user and password are sent by basic authentication
      */
-    public HttpEndpoint(URI address, String contentType, int maxAnswerBytes, Duration timeout) {
-        if (!BoundedHttp.canReach(address)) {
+    public HttpEndpoint(URI address, String contentType, int maxResponseBytes, Duration timeout) {
+        if (!BoundedHttp.isSupported(address)) {
             throw new IllegalArgumentException("the address of a witness must begin with https://HOST or http://HOST");
         }
         this.address = address;
         this.contentType = contentType;
-        this.http = new BoundedHttp("witness", maxAnswerBytes, timeout);
+        this.http = new BoundedHttp("witness", maxResponseBytes, timeout);
     }
 
     @Override
     public byte[] post(byte[] request) throws IOException {
-        BoundedHttp.Answer answer = http.post(address, contentType, request);
-        if (answer.status() != HttpURLConnection.HTTP_OK) {
-            throw new IOException(this + " gave no answer: HTTP status " + answer.status());
+        BoundedHttp.Response response = http.post(address, contentType, request);
+        if (response.status() != HttpURLConnection.HTTP_OK) {
+            throw new IOException(this + " gave no answer: HTTP status " + response.status());
         }
-        return answer.body().toArray();
+        return response.body().toArray();
     }
 
     @Override

@@ -8,7 +8,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 
-/** Puts an endpoint on a free port of 127.0.0.1, for made-up witnesses. It answers one request at a time. */
+/** Serves an endpoint on a free port of 127.0.0.1, for fake witnesses. Handles one request at a time. */
 public final class LoopbackServer implements AutoCloseable {
     private static final int MAX_REQUEST_BYTES = 8192;
 
@@ -22,7 +22,7 @@ public final class LoopbackServer implements AutoCloseable {
     public static LoopbackServer start(String contentType, Endpoint endpoint) throws IOException {
         HttpServer server =
                 HttpServer.create(new InetSocketAddress(InetAddress.getByAddress(new byte[] {127, 0, 0, 1}), 0), 0);
-        server.createContext("/", exchange -> answer(exchange, contentType, endpoint));
+        server.createContext("/", exchange -> respond(exchange, contentType, endpoint));
         server.start();
         return new LoopbackServer(server);
     }
@@ -36,7 +36,7 @@ public final class LoopbackServer implements AutoCloseable {
         server.stop(0);
     }
 
-    private static void answer(HttpExchange exchange, String contentType, Endpoint endpoint) throws IOException {
+    private static void respond(HttpExchange exchange, String contentType, Endpoint endpoint) throws IOException {
         try (exchange) {
             byte[] answer;
             try {

@@ -14,8 +14,8 @@ final class Rlp {
     private Rlp() {}
 
     static byte[] string(byte[] bytes) {
-        boolean standsForItself = bytes.length == 1 && Byte.toUnsignedInt(bytes[0]) < STRING;
-        return standsForItself ? bytes.clone() : prefixed(STRING, bytes);
+        boolean isSingleByte = bytes.length == 1 && Byte.toUnsignedInt(bytes[0]) < STRING;
+        return isSingleByte ? bytes.clone() : prefixed(STRING, bytes);
     }
 
     /** A number has no leading zeros, so zero is the empty string. */

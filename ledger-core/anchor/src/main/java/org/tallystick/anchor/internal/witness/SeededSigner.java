@@ -21,7 +21,7 @@ import org.bouncycastle.operator.ContentSigner;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Bytes;
 
-/** A P-256 key that follows from a text, with the repeatable signatures of RFC 6979. For made-up authorities, one thread. */
+/** A P-256 key derived from a text seed, with deterministic signatures (RFC 6979). For fake authorities; not thread-safe. */
 final class SeededSigner implements ContentSigner {
     private static final ECNamedDomainParameters CURVE =
             new ECNamedDomainParameters(SECObjectIdentifiers.secp256r1, CustomNamedCurves.getByName("secp256r1"));

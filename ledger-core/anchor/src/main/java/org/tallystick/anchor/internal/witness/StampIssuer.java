@@ -44,12 +44,12 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /**
- * The keys, certificates and stamps of a made-up authority. All keys follow from the seed and the time, so it keeps no
- * state. A new certificate begins whenever half the life of the last one has passed.
+ * Issues the keys, certificates and time stamps of a fake authority. Stateless: all keys are derived from the seed and the
+ * time. The certificate is rotated halfway through its lifetime.
  */
 public final class StampIssuer {
     private static final ASN1ObjectIdentifier EXAMPLE_POLICY = new ASN1ObjectIdentifier("2.999.3161");
-    private static final Instant NO_END = Instant.parse("9999-12-31T23:59:59Z");
+    private static final Instant NO_EXPIRY = Instant.parse("9999-12-31T23:59:59Z");
 
     private final String name;
     private final String seed;
@@ -64,10 +64,10 @@ public final class StampIssuer {
         this.halfLifeSeconds = certificateLife.toSeconds() / 2;
     }
 
-    /** The root certificate, which is the same for the same name and seed, and does not end. */
+    /** Returns the root certificate, which depends only on the name and seed, and never expires. */
     public String rootPem() {
         try {
-            X509CertificateHolder root = certificate(rootName(), rootKey(), Instant.EPOCH, NO_END)
+            X509CertificateHolder root = certificate(rootName(), rootKey(), Instant.EPOCH, NO_EXPIRY)
                     .addExtension(Extension.basicConstraints, true, new BasicConstraints(0))
                     .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign))
                     .build(rootKey());
@@ -89,7 +89,7 @@ public final class StampIssuer {
         }
     }
 
-    /** The answer to a request, with a time that is cut to whole seconds. */
+    /** Returns the response to a request, with the time truncated to seconds. */
     public TimeStampResponse grant(TimeStampRequest request, Instant time) throws IOException {
         long period = Math.floorDiv(time.getEpochSecond(), halfLifeSeconds);
         Instant from = Instant.ofEpochSecond(period * halfLifeSeconds);
@@ -101,7 +101,7 @@ public final class StampIssuer {
         return sign(request, time, key, certificate, List.of(certificate));
     }
 
-    /** Signs an answer with any key and certificate, and encloses the given certificates. */
+    /** Signs a response with any key and certificate, and embeds the given certificates. */
     static TimeStampResponse sign(
             TimeStampRequest request,
             Instant time,
@@ -125,7 +125,7 @@ public final class StampIssuer {
             return new TimeStampResponseGenerator(tokens, TSPAlgorithms.ALLOWED)
                     .generate(request, serialOf(request, time), Date.from(time));
         } catch (OperatorCreationException | TSPException e) {
-            throw new IOException("the made-up authority cannot sign", e);
+            throw new IOException("the fake authority cannot sign", e);
         }
     }
 

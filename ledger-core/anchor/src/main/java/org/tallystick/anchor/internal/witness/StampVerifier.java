@@ -40,7 +40,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.SafeText;
 
-/** Checks RFC 3161 time-stamp tokens as of their own time, without a clock or a network. Safe for several threads. */
+/** Verifies RFC 3161 time-stamp tokens as of their own time, without a clock or a network. Thread-safe. */
 public final class StampVerifier {
     /** The size limit of a token, and of any other receipt on the ledger. */
     static final int MAX_TOKEN_BYTES = Anchors.MAX_EVIDENCE;
@@ -56,7 +56,7 @@ public final class StampVerifier {
         this.trusted = trusted;
     }
 
-    /** What a token proves about a SHA-256 digest. */
+    /** Verifies a token for a SHA-256 digest. */
     public Finding check(Bytes token, Hash digest) {
         return check(token, TSPAlgorithms.SHA256, digest.toArray());
     }
@@ -74,7 +74,7 @@ public final class StampVerifier {
                 | TSPException
                 | OperatorException
                 | GeneralSecurityException
-                | RuntimeException e) { // BouncyCastle answers much bad input with unchecked exceptions
+                | RuntimeException e) { // BouncyCastle often throws unchecked exceptions on invalid input
             return new Refuted("the time stamp is not valid: " + SafeText.line(String.valueOf(e.getMessage()), 200));
         }
     }
@@ -110,7 +110,7 @@ public final class StampVerifier {
         token.validate(new JcaSimpleSignerInfoVerifierBuilder()
                 .setProvider(trusted.provider())
                 .build(signer));
-        requireFit(token, signer);
+        requireAcceptable(token, signer);
         Optional<List<X509CertificateHolder>> chain = chainOf(signer, token);
         if (chain.isEmpty()) {
             return new Unchecked("the authority " + SafeText.quote(nameOf(signer))
@@ -122,7 +122,7 @@ public final class StampVerifier {
         return new Confirmed(nameOf(signer), latestTime(token.getTimeStampInfo()), expires);
     }
 
-    private void requireFit(TimeStampToken token, X509CertificateHolder signer)
+    private void requireAcceptable(TimeStampToken token, X509CertificateHolder signer)
             throws TSPException, GeneralSecurityException {
         if (!trusted.hasStrongKey(signer)) {
             throw new TSPException("its key is too weak");

@@ -18,12 +18,12 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.SafeText;
 
 /**
- * An RFC 3161 authority as a witness. It keeps no state: asking twice does no harm. An answer counts only if it is for this
- * request, would convince a verifier, and names about the present time.
+ * A witness backed by an RFC 3161 time-stamp authority. Stateless, because requests are safe to repeat. A response is accepted
+ * only if it matches the request, passes verification, and is close to the current time.
  */
 public final class StampWitness implements Witness {
     /** How far the authority's clock may differ from the node's. */
-    static final Duration MAX_CLOCK_DIFFERENCE = Duration.ofMinutes(5);
+    static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(5);
 
     private static final int NONCE_BITS = 64;
 
@@ -53,11 +53,11 @@ public final class StampWitness implements Witness {
     public Progress advance(Hash digest, Bytes state) throws IOException {
         TimeStampRequest request = requestFor(digest);
         Instant asked = clock.instant();
-        byte[] answer = authority.post(request.getEncoded());
-        Instant answered = clock.instant();
+        byte[] encodedResponse = authority.post(request.getEncoded());
+        Instant respondedAt = clock.instant();
         Bytes token;
         try {
-            token = tokenIn(answer, request);
+            token = tokenIn(encodedResponse, request);
         } catch (TSPException | IOException | RuntimeException e) {
             return new Progress.Failed("the authority gave no stamp for the request: "
                     + SafeText.line(String.valueOf(e.getMessage()), 200));
@@ -66,16 +66,16 @@ public final class StampWitness implements Witness {
         if (!(finding instanceof WitnessTrust.Confirmed stamp)) {
             return new Progress.Failed(finding.describe());
         }
-        if (stamp.time().isBefore(asked.minus(MAX_CLOCK_DIFFERENCE))
-                || stamp.time().isAfter(answered.plus(MAX_CLOCK_DIFFERENCE))) {
+        if (stamp.time().isBefore(asked.minus(MAX_CLOCK_SKEW))
+                || stamp.time().isAfter(respondedAt.plus(MAX_CLOCK_SKEW))) {
             return new Progress.Failed(
-                    "the authority says that it is " + stamp.time() + ", but this node's clock says " + answered);
+                    "the authority says that it is " + stamp.time() + ", but this node's clock says " + respondedAt);
         }
         Bytes complete = verifier.withChain(token);
         return complete.size() > StampVerifier.MAX_TOKEN_BYTES
                 ? new Progress.Failed(
                         "with its certificates the stamp has more than " + StampVerifier.MAX_TOKEN_BYTES + " bytes")
-                : new Progress.Fixed(stamp.time(), stamp.validUntil(), complete);
+                : new Progress.Stamped(stamp.time(), stamp.validUntil(), complete);
     }
 
     /** A request with a fresh nonce that asks for the authority's certificates. */
@@ -86,11 +86,11 @@ public final class StampWitness implements Witness {
                 TSPAlgorithms.SHA256, digest.toArray(), new BigInteger(NONCE_BITS, JdkProvider.random()));
     }
 
-    private static Bytes tokenIn(byte[] answer, TimeStampRequest request) throws TSPException, IOException {
-        TimeStampResponse response = new TimeStampResponse(answer);
+    private static Bytes tokenIn(byte[] encodedResponse, TimeStampRequest request) throws TSPException, IOException {
+        TimeStampResponse response = new TimeStampResponse(encodedResponse);
         if (response.getTimeStampToken() == null) {
-            String words = response.getStatusString() == null ? "" : ", " + response.getStatusString();
-            throw new TSPException("status " + response.getStatus() + words);
+            String statusText = response.getStatusString() == null ? "" : ", " + response.getStatusString();
+            throw new TSPException("status " + response.getStatus() + statusText);
         }
         response.validate(request); // status, digest and nonce, but not the signature
         return Bytes.wrap(response.getTimeStampToken().getEncoded());

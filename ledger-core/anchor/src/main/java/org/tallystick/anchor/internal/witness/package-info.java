@@ -1,2 +1,2 @@
-/** The witnesses that ship with the library, time-stamp authorities and Ethereum, and the checks of their receipts. */
+/** The built-in witnesses (time-stamp authorities and Ethereum) and the verification of their receipts. */
 package org.tallystick.anchor.internal.witness;

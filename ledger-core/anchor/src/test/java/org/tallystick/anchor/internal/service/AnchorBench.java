@@ -17,31 +17,31 @@ import org.tallystick.internal.runtime.ServiceTask;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 import org.tallystick.model.LedgerException;
-import org.tallystick.testkit.ContractBench;
+import org.tallystick.testkit.ContractTestHarness;
 
 /** The real contract without a node, for tasks whose steps the test takes. */
-final class AnchorBench implements AnchorLedger {
+final class AnchorFixture implements AnchorLedger {
     static final Duration INTERVAL = Duration.ofHours(1);
 
-    final ContractBench bench = new ContractBench(new Anchors());
-    final AccountId account = bench.grant(bench.account("anchorer"), Anchors.ANCHORER, "");
+    final ContractTestHarness harness = new ContractTestHarness(new Anchors());
+    final AccountId account = harness.grant(harness.account("anchorer"), Anchors.ANCHORER, "");
     final List<Call<?>> calls = new ArrayList<>();
     boolean isRunning = true;
-    boolean losesAnswers;
+    boolean dropsResponses;
     int blocksRead;
 
     private final Set<Long> news = new HashSet<>();
 
-    AnchorSchedule schedule() {
-        return new AnchorSchedule(
+    AnchorScheduler schedule() {
+        return new AnchorScheduler(
                 this, new CheckpointSigner(PrivateKey.fromSeed(new byte[32]), Optional.empty()), INTERVAL);
     }
 
     /** Adds a block with a transaction of an application, and lets time pass. */
     void work(Duration time) {
-        news.add(bench.nextHeight());
-        bench.skip(1);
-        bench.advance(time);
+        news.add(harness.nextHeight());
+        harness.skip(1);
+        harness.advance(time);
     }
 
     /** Takes steps until none is left at the present time. */
@@ -70,7 +70,7 @@ final class AnchorBench implements AnchorLedger {
 
     @Override
     public Hash chainId() {
-        return ContractBench.CHAIN;
+        return ContractTestHarness.CHAIN;
     }
 
     @Override
@@ -80,7 +80,7 @@ final class AnchorBench implements AnchorLedger {
 
     @Override
     public Instant now() {
-        return bench.now();
+        return harness.now();
     }
 
     @Override
@@ -95,11 +95,11 @@ final class AnchorBench implements AnchorLedger {
 
     @Override
     public long height() {
-        return bench.nextHeight() - 1;
+        return harness.nextHeight() - 1;
     }
 
     @Override
-    public boolean hasNews(long height) {
+    public boolean hasOtherTransactions(long height) {
         blocksRead++;
         return news.contains(height);
     }
@@ -107,7 +107,7 @@ final class AnchorBench implements AnchorLedger {
     @Override
     public <R> R query(Query<R> query) {
         try {
-            return bench.query(query);
+            return harness.query(query);
         } catch (ContractRevert e) {
             throw new LedgerException(e.getMessage(), e);
         }
@@ -117,11 +117,11 @@ final class AnchorBench implements AnchorLedger {
     public void call(Call<?> call) {
         calls.add(call);
         try {
-            bench.call(account, call);
+            harness.call(account, call);
         } catch (ContractRevert e) {
             throw new LedgerException(e.getMessage(), e);
         }
-        if (losesAnswers) {
+        if (dropsResponses) {
             throw new LedgerException("the outcome is not known");
         }
     }

@@ -1,8 +1,8 @@
 package org.tallystick.anchor.internal.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.tallystick.anchor.internal.service.AnchorBench.INTERVAL;
-import static org.tallystick.anchor.internal.service.AnchorBench.settle;
+import static org.tallystick.anchor.internal.service.AnchorFixture.INTERVAL;
+import static org.tallystick.anchor.internal.service.AnchorFixture.settle;
 
 import java.time.Duration;
 import java.util.Optional;
@@ -13,9 +13,9 @@ import org.tallystick.contract.access.AccessContract;
 import org.tallystick.contracts.anchors.Anchors;
 import org.tallystick.model.Bytes;
 
-class AnchorScheduleTest {
-    private final AnchorBench ledger = new AnchorBench();
-    private final AnchorSchedule schedule = ledger.schedule();
+class AnchorSchedulerTest {
+    private final AnchorFixture ledger = new AnchorFixture();
+    private final AnchorScheduler schedule = ledger.schedule();
 
     /** Lets the schedule run, gives its last anchor a receipt, and returns the size of that. */
     private long anchor() throws InterruptedException {
@@ -44,7 +44,7 @@ class AnchorScheduleTest {
         ledger.work(INTERVAL.dividedBy(2));
         assertThat(anchor()).isEqualTo(first);
 
-        ledger.bench.advance(INTERVAL.dividedBy(2));
+        ledger.harness.advance(INTERVAL.dividedBy(2));
         long head = ledger.height();
         assertThat(anchor()).isGreaterThan(head);
     }
@@ -52,10 +52,10 @@ class AnchorScheduleTest {
     @Test
     void anIdleLedgerGetsNoAnchorAndItsBlocksAreReadOnce() throws Exception {
         long first = anchor();
-        ledger.bench.skip(2_500);
+        ledger.harness.skip(2_500);
 
         for (int day = 0; day < 10; day++) {
-            ledger.bench.advance(Duration.ofDays(1));
+            ledger.harness.advance(Duration.ofDays(1));
             assertThat(anchor()).isEqualTo(first);
         }
         assertThat(ledger.blocksRead).isEqualTo(ledger.height() - first + 1);
@@ -68,7 +68,7 @@ class AnchorScheduleTest {
     void anAnchorThatIsAskedForComesOnceAlsoOnAnIdleLedger() throws Exception {
         long first = anchor();
 
-        schedule.hurry();
+        schedule.skipBackoff();
         long second = anchor();
 
         assertThat(second).isGreaterThan(first);
@@ -80,7 +80,7 @@ class AnchorScheduleTest {
         settle(schedule);
 
         ledger.work(Duration.ofDays(9));
-        schedule.hurry();
+        schedule.skipBackoff();
         settle(schedule);
 
         assertThat(ledger.calls).hasSize(2);
@@ -88,11 +88,11 @@ class AnchorScheduleTest {
 
     @Test
     void aRestartAfterTheCutPublishesThatAnchor() throws Exception {
-        ledger.losesAnswers = true;
+        ledger.dropsResponses = true;
         settle(schedule);
         long size = ledger.last().size();
 
-        ledger.losesAnswers = false;
+        ledger.dropsResponses = false;
         settle(ledger.schedule());
 
         assertThat(ledger.last().size()).isEqualTo(size);
@@ -110,7 +110,7 @@ class AnchorScheduleTest {
 
     @Test
     void withoutTheRoleNothingIsSentAndHealthSaysWhatToDo() throws Exception {
-        ledger.bench.decide(new AccessContract.Revoke(new AccessContract.Holder(Anchors.ANCHORER, ledger.account, "")));
+        ledger.harness.decide(new AccessContract.Revoke(new AccessContract.Holder(Anchors.ANCHORER, ledger.account, "")));
 
         settle(schedule);
 

@@ -1,7 +1,7 @@
 package org.tallystick.anchor.internal.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.tallystick.anchor.internal.service.AnchorBench.settle;
+import static org.tallystick.anchor.internal.service.AnchorFixture.settle;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,7 +18,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /** Renewal, as the task of a witness carries it out. */
-class RenewalWatchTest {
+class RenewalTrackerTest {
     private static final Duration DAY = Duration.ofDays(1);
     private static final Duration YEAR = Duration.ofDays(365);
     private static final Duration MARGIN = Duration.ofDays(30);
@@ -26,8 +26,8 @@ class RenewalWatchTest {
     @TempDir
     private Path directory;
 
-    private final AnchorBench ledger = new AnchorBench();
-    private final AnchorSchedule schedule = ledger.schedule();
+    private final AnchorFixture ledger = new AnchorFixture();
+    private final AnchorScheduler schedule = ledger.schedule();
     private final Instant firstEnd = ledger.now().plus(YEAR);
     private Optional<Instant> certificateEnd = Optional.of(firstEnd);
     private int requests;
@@ -48,7 +48,7 @@ class RenewalWatchTest {
             @Override
             public Progress advance(Hash digest, Bytes state) {
                 requests++;
-                return new Progress.Fixed(ledger.now(), certificateEnd, digest.toBytes());
+                return new Progress.Stamped(ledger.now(), certificateEnd, digest.toBytes());
             }
         };
         return new WitnessTask(ledger, witness, directory, MARGIN);
@@ -72,13 +72,13 @@ class RenewalWatchTest {
         }
         Instant end = firstEnd;
         for (int year = 1; year <= 10; year++) {
-            ledger.bench.advanceTo(end.minus(MARGIN).minusSeconds(1));
+            ledger.harness.advanceTo(end.minus(MARGIN).minusSeconds(1));
             end = end.plus(YEAR);
             certificateEnd = Optional.of(end);
             settle(task());
             assertThat(renewals()).hasSize(year - 1);
 
-            ledger.bench.advance(DAY);
+            ledger.harness.advance(DAY);
             settle(task());
             settle(task());
             assertThat(renewals()).hasSize(year);
@@ -97,10 +97,10 @@ class RenewalWatchTest {
     void aStampUnderTheCertificateThatEndsIsNoRenewalAndHealthSaysSo() throws Exception {
         WitnessTask task = task();
         settle(schedule, task);
-        ledger.bench.advanceTo(firstEnd.minus(MARGIN));
+        ledger.harness.advanceTo(firstEnd.minus(MARGIN));
         for (int hour = 0; hour < 48; hour++) {
             settle(task);
-            ledger.bench.advance(Duration.ofHours(1));
+            ledger.harness.advance(Duration.ofHours(1));
         }
 
         assertThat(renewals()).isEmpty();
@@ -115,14 +115,14 @@ class RenewalWatchTest {
 
         assertThat(renewals()).hasSize(1);
         assertThat(task.warnings(ledger.now())).isEmpty();
-        assertThat(task.figures(ledger.now()).deadline()).isEqualTo(certificateEnd);
+        assertThat(task.metrics(ledger.now()).deadline()).isEqualTo(certificateEnd);
     }
 
     @Test
     void aRenewalAfterTheEndLeavesAWarning() throws Exception {
         WitnessTask task = task();
         settle(schedule, task);
-        ledger.bench.advanceTo(firstEnd.plus(DAY));
+        ledger.harness.advanceTo(firstEnd.plus(DAY));
         certificateEnd = Optional.of(firstEnd.plus(YEAR));
         settle(task);
 
@@ -133,7 +133,7 @@ class RenewalWatchTest {
     @Test
     void anotherAuthorityRenewsTheStampsOfOneThatIsGoneAndAChainDoesNot() throws Exception {
         settle(schedule, task());
-        ledger.bench.advanceTo(firstEnd.minus(DAY));
+        ledger.harness.advanceTo(firstEnd.minus(DAY));
 
         certificateEnd = Optional.empty();
         settle(task("ethereum", "chain"));
@@ -148,7 +148,7 @@ class RenewalWatchTest {
     void aFalseRenewalOfAnotherAnchorerPutsNothingOff() throws Exception {
         settle(schedule, task());
         lie(firstEnd.plus(YEAR).plus(YEAR));
-        ledger.bench.advanceTo(firstEnd.minus(DAY));
+        ledger.harness.advanceTo(firstEnd.minus(DAY));
         certificateEnd = Optional.of(firstEnd.plus(YEAR));
 
         settle(task());
@@ -164,7 +164,7 @@ class RenewalWatchTest {
         for (int hour = 0; hour < 20; hour++) {
             lie(Instant.EPOCH);
             settle(task);
-            ledger.bench.advance(Duration.ofHours(1));
+            ledger.harness.advance(Duration.ofHours(1));
         }
 
         assertThat(requests).isEqualTo(2);
@@ -172,9 +172,9 @@ class RenewalWatchTest {
     }
 
     private void lie(Instant expires) throws Exception {
-        AccountId liar = ledger.bench.grant(ledger.bench.account("liar"), Anchors.ANCHORER, "");
+        AccountId attacker = ledger.harness.grant(ledger.harness.account("liar"), Anchors.ANCHORER, "");
         Anchors.Stamp stamp =
                 new Anchors.Stamp("rfc3161", "authority", Instant.EPOCH, Optional.of(expires), Bytes.utf8("false"));
-        ledger.bench.call(liar, new Anchors.Renew(ledger.entries().size(), stamp));
+        ledger.harness.call(attacker, new Anchors.Renew(ledger.entries().size(), stamp));
     }
 }

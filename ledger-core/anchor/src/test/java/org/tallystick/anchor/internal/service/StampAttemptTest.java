@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.tallystick.anchor.Witness;
-import org.tallystick.anchor.Witness.Progress.Fixed;
+import org.tallystick.anchor.Witness.Progress.Stamped;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
@@ -22,8 +22,8 @@ class StampAttemptTest {
         for (StampAttempt attempt : List.of(
                 RENEWAL,
                 RENEWAL.withState(Bytes.wrap(new byte[Witness.MAX_STATE])),
-                RENEWAL.withResult(new Fixed(NOW, Optional.empty(), Bytes.utf8("token"))),
-                RENEWAL.withResult(new Fixed(NOW, Optional.of(NOW.plusSeconds(1)), Bytes.utf8("token"))))) {
+                RENEWAL.withResult(new Stamped(NOW, Optional.empty(), Bytes.utf8("token"))),
+                RENEWAL.withResult(new Stamped(NOW, Optional.of(NOW.plusSeconds(1)), Bytes.utf8("token"))))) {
             assertThat(StampAttempt.read(attempt.toBytes())).isEqualTo(attempt);
             assertThat(attempt.toBytes().size()).isLessThan(StampAttempt.MAX_BYTES);
         }

@@ -1,8 +1,8 @@
 package org.tallystick.anchor.internal.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.tallystick.anchor.internal.service.AnchorBench.INTERVAL;
-import static org.tallystick.anchor.internal.service.AnchorBench.settle;
+import static org.tallystick.anchor.internal.service.AnchorFixture.INTERVAL;
+import static org.tallystick.anchor.internal.service.AnchorFixture.settle;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,8 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.tallystick.anchor.MadeUpAuthority;
-import org.tallystick.anchor.MadeUpAuthority.Behaviour;
+import org.tallystick.anchor.FakeTimeStampAuthority;
+import org.tallystick.anchor.FakeTimeStampAuthority.Behaviour;
 import org.tallystick.anchor.Witness;
 import org.tallystick.anchor.Witness.Progress;
 import org.tallystick.anchor.WitnessTrust;
@@ -37,8 +37,8 @@ class WitnessTaskTest {
     @TempDir
     private Path directory;
 
-    private final AnchorBench ledger = new AnchorBench();
-    private final AnchorSchedule schedule = ledger.schedule();
+    private final AnchorFixture ledger = new AnchorFixture();
+    private final AnchorScheduler schedule = ledger.schedule();
     private final List<Bytes> statesGiven = new ArrayList<>();
     private BiFunction<Hash, Bytes, Progress> script = (digest, state) -> fixedAt(ledger.now());
 
@@ -55,7 +55,7 @@ class WitnessTaskTest {
     }
 
     private static Progress fixedAt(Instant time) {
-        return new Progress.Fixed(time, Optional.empty(), Bytes.utf8("evidence"));
+        return new Progress.Stamped(time, Optional.empty(), Bytes.utf8("evidence"));
     }
 
     private Witness scripted(String kind) {
@@ -82,17 +82,17 @@ class WitnessTaskTest {
             mode = EnumSource.Mode.EXCLUDE,
             names = {"HONEST", "SLOW"})
     void anAuthorityThatFailsOrLiesShowsInHealthAndLosesNoAnchorOverARestart(Behaviour fault) throws Exception {
-        MadeUpAuthority authority = new MadeUpAuthority("Stamps", "seed", ledger::now, Duration.ofDays(730));
+        FakeTimeStampAuthority authority = new FakeTimeStampAuthority("Stamps", "seed", ledger::now, Duration.ofDays(730));
         Anchors.Anchor anchor = ledger.last();
         WitnessTask task = task(authority.witness());
-        authority.behave(fault);
+        authority.setBehaviour(fault);
         ledger.work(Duration.ofDays(2));
         settle(task, schedule);
 
         assertThat(ledger.entries()).isEmpty();
-        assertThat(warnings(task)).contains("witness Stamps fails", "kept and tried again");
+        assertThat(warnings(task)).contains("witness Stamps fails", "retained and retried");
 
-        authority.behave(Behaviour.HONEST);
+        authority.setBehaviour(Behaviour.HONEST);
         WitnessTask restarted = task(authority.witness());
         settle(restarted, schedule);
 
@@ -128,7 +128,7 @@ class WitnessTaskTest {
         script = (digest, state) -> new Progress.Pending(SIGNED, Duration.ZERO);
 
         settle(task);
-        ledger.bench.advance(ServiceTask.MAX_RETRY);
+        ledger.harness.advance(ServiceTask.MAX_BACKOFF);
         settle(task);
 
         assertThat(statesGiven).containsExactly(Bytes.EMPTY, Bytes.EMPTY);
@@ -144,12 +144,12 @@ class WitnessTaskTest {
         assertThat(statesGiven).hasSize(1);
         assertThat(warnings(task)).isEmpty();
 
-        ledger.bench.advance(WitnessTask.PATIENCE.plusMinutes(1));
+        ledger.harness.advance(WitnessTask.SLOW_THRESHOLD.plusMinutes(1));
         settle(task);
 
         assertThat(statesGiven).hasSize(2);
         assertThat(warnings(task)).contains("chain is slow", "31 minutes");
-        task.hurry();
+        task.skipBackoff();
         settle(task);
         assertThat(statesGiven).hasSize(3);
     }
@@ -166,12 +166,12 @@ class WitnessTaskTest {
             if (statesGiven.size() > seconds.size()) {
                 seconds.add(second);
             }
-            ledger.bench.advance(Duration.ofSeconds(1));
+            ledger.harness.advance(Duration.ofSeconds(1));
         }
 
         assertThat(seconds).containsExactly(0, 1, 3, 7, 15, 31, 63, 123, 183);
         assertThat(warnings(task)).doesNotContain("\n", "\u001b").hasSizeLessThan(600);
-        task.hurry();
+        task.skipBackoff();
         settle(task);
         assertThat(statesGiven).hasSize(10);
     }
@@ -180,7 +180,7 @@ class WitnessTaskTest {
     void aStampOfAnImpossibleTimeIsRefusedAndAskedForAgainFromTheStart() throws Exception {
         Instant now = ledger.now();
         Duration off = WitnessTask.CLOCK_TOLERANCE.plusMinutes(1);
-        Progress expired = new Progress.Fixed(now, Optional.of(now.minusSeconds(1)), SIGNED);
+        Progress expired = new Progress.Stamped(now, Optional.of(now.minusSeconds(1)), SIGNED);
 
         for (Progress lie : List.of(fixedAt(now.minus(off)), fixedAt(now.plus(off)), fixedAt(Instant.MAX), expired)) {
             script = (digest, state) -> state.size() == 0 ? new Progress.Pending(SIGNED, Duration.ZERO) : lie;
@@ -195,7 +195,7 @@ class WitnessTaskTest {
     }
 
     @Test
-    void aStampWaitsOnTheDiskWhileTheLedgerStands() throws Exception {
+    void aStampWaitsOnDiskWhileTheLedgerIsHalted() throws Exception {
         WitnessTask task = task();
         task.attempt();
         ledger.isRunning = false;
@@ -210,8 +210,8 @@ class WitnessTaskTest {
     }
 
     @Test
-    void aReceiptWhoseAnswerWasLostIsNotSentAgain() throws Exception {
-        ledger.losesAnswers = true;
+    void aReceiptWhoseResponseWasLostIsNotResent() throws Exception {
+        ledger.dropsResponses = true;
         settle(task());
         settle(task());
 
@@ -222,7 +222,7 @@ class WitnessTaskTest {
     }
 
     @Test
-    void aWitnessThatIsAwayHoldsUpNoOtherAndThenTakesTheLastAnchor() throws Exception {
+    void anUnavailableWitnessBlocksNoOtherAndThenStampsTheLastAnchor() throws Exception {
         long first = ledger.last().size();
         WitnessTask away = task();
         WitnessTask other = task(new Scripted("made-up", "other", (digest, state) -> fixedAt(ledger.now())));
@@ -239,7 +239,7 @@ class WitnessTaskTest {
         assertThat(ledger.entries().subList(4, 6))
                 .map(Anchors.Entry::anchor)
                 .containsExactly(Optional.of(first), Optional.of(ledger.last().size()));
-        assertThat(WitnessFigures.series(List.of(away.figures(ledger.now()), other.figures(ledger.now()))))
+        assertThat(WitnessMetrics.series(List.of(away.metrics(ledger.now()), other.metrics(ledger.now()))))
                 .filteredOn(series -> series.type() == Metrics.MetricType.COUNTER && series.value() > 0)
                 .map(series -> series.family() + " " + series.labels().get("witness"))
                 .containsExactly(
@@ -253,7 +253,7 @@ class WitnessTaskTest {
         Anchors.Anchor present = ledger.last();
         Anchors.Anchor lost = new Anchors.Anchor(present.size(), Hash.ZERO, present.at(), present.by(), SIGNED, 0);
         StampAttempt attempt =
-                StampAttempt.ofAnchor("made-up", lost).withResult((Progress.Fixed) fixedAt(present.at()));
+                StampAttempt.ofAnchor("made-up", lost).withResult((Progress.Stamped) fixedAt(present.at()));
         new AttemptFile(directory, "chain").write(attempt);
 
         assertQuarantines(task());

@@ -73,15 +73,15 @@ public final class Anvil implements AutoCloseable {
     JsonNode call(String method, Object... parameters) throws IOException {
         String request =
                 JsonText.compact(Map.of("jsonrpc", "2.0", "id", 1L, "method", method, "params", List.of(parameters)));
-        Bytes answer = Bytes.wrap(endpoint.post(Bytes.utf8(request).toArray()));
+        Bytes response = Bytes.wrap(endpoint.post(Bytes.utf8(request).toArray()));
         try {
-            Map<String, JsonNode> members = JsonText.parse(answer.toArray()).members();
+            Map<String, JsonNode> members = JsonText.parse(response.toArray()).members();
             if (!members.containsKey("result")) {
-                throw new IOException(method + ": " + answer.toUtf8());
+                throw new IOException(method + ": " + response.toUtf8());
             }
             return members.get("result");
         } catch (MalformedException e) {
-            throw new IOException(method + ": " + answer.toUtf8(), e);
+            throw new IOException(method + ": " + response.toUtf8(), e);
         }
     }
 

@@ -70,7 +70,7 @@ class AnvilIT {
         anvil.mine(2);
         anchor.waits();
 
-        Progress.Fixed fixed = finishWithOneTransaction();
+        Progress.Stamped fixed = finishWithOneTransaction();
 
         EthereumReceipt receipt = EthereumReceipt.read(fixed.evidence());
         Map<String, JsonNode> seen = anvil.call(
@@ -86,20 +86,20 @@ class AnvilIT {
     }
 
     @Test
-    void aLostAnswerCostsNoSecondTransaction() throws IOException {
+    void aLostResponseCostsNoSecondTransaction() throws IOException {
         Endpoint losing = request -> {
-            byte[] answer = anvil.endpoint().post(request);
+            byte[] response = anvil.endpoint().post(request);
             if (Bytes.wrap(request).toUtf8().contains("eth_sendRawTransaction")) {
                 throw new IOException("lost");
             }
-            return answer;
+            return response;
         };
         try (LoopbackServer proxy = LoopbackServer.start("application/json", losing)) {
             address = proxy.address();
             assertThatIOException().isThrownBy(anchor::waits);
         }
         address = anvil.address;
-        now = now.plus(EthereumWitness.PATIENCE);
+        now = now.plus(EthereumWitness.REPLACEMENT_TIMEOUT);
 
         finishWithOneTransaction();
     }
@@ -121,7 +121,7 @@ class AnvilIT {
     void risingFeesAreFollowedUpToTheLimit() throws IOException {
         anchor.waits();
         mineAtBaseFee(500);
-        now = now.plus(EthereumWitness.PATIENCE);
+        now = now.plus(EthereumWitness.REPLACEMENT_TIMEOUT);
         assertThat(anchor.fails()).contains("more than the limit");
 
         mineAtBaseFee(30);
@@ -166,9 +166,9 @@ class AnvilIT {
         anvil.mine(1);
     }
 
-    private Progress.Fixed finishWithOneTransaction() throws IOException {
+    private Progress.Stamped finishWithOneTransaction() throws IOException {
         anvil.mine(3);
-        Progress.Fixed fixed = anchor.isFixed();
+        Progress.Stamped fixed = anchor.isFixed();
         assertThat(((WitnessTrust.Confirmed) check(fixed.evidence(), DIGEST)).time())
                 .isEqualTo(fixed.time());
         assertThat(anvil.node().nextNonce(KEY.address(), Tag.PENDING)).isEqualTo(1);

@@ -44,9 +44,9 @@ class AuthorityCertificatesTest {
 
     @Test
     void findsTheChainAmongOtherCertificatesInAnyOrder() throws Exception {
-        TestAuthority stranger = selfSigned("middle", "stranger", 2040, ca());
+        TestAuthority untrusted = selfSigned("middle", "stranger", 2040, ca());
 
-        assertThat(chain(trusting(root), 2025, signer, stranger, root, middle))
+        assertThat(chain(trusting(root), 2025, signer, untrusted, root, middle))
                 .contains(certificates(signer, middle, root));
     }
 

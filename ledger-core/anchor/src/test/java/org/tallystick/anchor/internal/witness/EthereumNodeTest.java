@@ -26,8 +26,8 @@ class EthereumNodeTest {
                 "{'result':'0xffffffffffffffff'}",
                 "{'error':'text'}"
             })
-    void aMalformedAnswerIsAnIoException(String answer) {
-        assertThatIOException().isThrownBy(answering(answer)::chainId).withMessageContaining("eth_chainId");
+    void aMalformedResponseIsAnIoException(String response) {
+        assertThatIOException().isThrownBy(respondingWith(response)::chainId).withMessageContaining("eth_chainId");
     }
 
     @ParameterizedTest
@@ -40,14 +40,14 @@ class EthereumNodeTest {
             })
     void aMalformedBlockIsAnIoException(String members) {
         EthereumNode node =
-                answering("{'result':{'number':'0x1','hash':'0x" + Hash.ZERO.toHex() + "'," + members + "}}");
+                respondingWith("{'result':{'number':'0x1','hash':'0x" + Hash.ZERO.toHex() + "'," + members + "}}");
 
         assertThatIOException().isThrownBy(() -> node.block(1)).withMessageContaining("malformed");
     }
 
     @Test
     void anErrorBecomesOneShortLine() {
-        EthereumNode node = answering("{'error':{'code':-32000,'message':'no\\n\\u001b[2J" + "x".repeat(5000) + "'}}");
+        EthereumNode node = respondingWith("{'error':{'code':-32000,'message':'no\\n\\u001b[2J" + "x".repeat(5000) + "'}}");
 
         assertThatIOException()
                 .isThrownBy(node::chainId)
@@ -58,11 +58,11 @@ class EthereumNodeTest {
 
     @Test
     void aReceiptWithoutABlockIsNoReceipt() throws IOException {
-        assertThat(answering("{'error':null,'result':{'blockNumber':null}}").blockNumberOf(Hash.ZERO))
+        assertThat(respondingWith("{'error':null,'result':{'blockNumber':null}}").blockNumberOf(Hash.ZERO))
                 .isEmpty();
     }
 
-    private static EthereumNode answering(String json) {
+    private static EthereumNode respondingWith(String json) {
         return new EthereumNode(request -> Bytes.utf8(json.replace('\'', '"')).toArray());
     }
 }

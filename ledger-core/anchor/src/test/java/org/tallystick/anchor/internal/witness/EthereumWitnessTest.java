@@ -48,7 +48,7 @@ class EthereumWitnessTest {
         anchor.waits();
         anchor.waits();
         chain.mine();
-        passPatience();
+        passReplacementTimeout();
         anchor.waits();
 
         assertThat(finish().time()).isEqualTo(FakeEthereum.GENESIS.plusSeconds(24));
@@ -59,15 +59,15 @@ class EthereumWitnessTest {
     void aNodeThatHasPrunedTheFinalizedStateIsEnough() throws IOException {
         chain.keepsOldState = false;
         anchor.waits();
-        passPatience();
+        passReplacementTimeout();
         anchor.waits();
 
         finish();
     }
 
     @Test
-    void aLostAnswerCostsNoSecondTransaction() throws IOException {
-        chain.losesAnswers = true;
+    void aLostResponseCostsNoSecondTransaction() throws IOException {
+        chain.dropsResponses = true;
         assertThatIOException().isThrownBy(anchor::waits);
 
         finish();
@@ -81,7 +81,7 @@ class EthereumWitnessTest {
         chain.mine();
         chain.lies.put("eth_getTransactionReceipt", null); // an index that lags
         chain.lies.put("eth_getTransactionByHash", null);
-        passPatience();
+        passReplacementTimeout();
         anchor.waits();
 
         chain.lies.clear();
@@ -114,7 +114,7 @@ class EthereumWitnessTest {
         anchor.waits();
         assertThat(chain.received).hasSize(1);
 
-        passPatience();
+        passReplacementTimeout();
         anchor.waits();
         finish();
 
@@ -125,7 +125,7 @@ class EthereumWitnessTest {
     void aReplacedTransactionThatIsMinedAfterAllCounts() throws Exception {
         anchor.waits();
         Sent first = chain.pool.get(0L);
-        passPatience();
+        passReplacementTimeout();
         anchor.waits();
         assertThat(chain.pool.get(0L)).isNotEqualTo(first);
 
@@ -138,7 +138,7 @@ class EthereumWitnessTest {
     void noOfferExceedsTheLimitHoweverLongItWaits() throws IOException {
         anchor.waits();
         for (int round = 0; round < 25; round++) {
-            passPatience();
+            passReplacementTimeout();
             anchor.step();
             anchor.step();
         }
@@ -163,7 +163,7 @@ class EthereumWitnessTest {
     void anEmptyAccountIsNamedAndRaisesNoFees() throws IOException {
         chain.balance = 0;
         anchor.fails();
-        passPatience();
+        passReplacementTimeout();
         assertThat(anchor.fails()).contains(key.address().toHex(), "send it money");
 
         assertThat(chain.received).hasSize(1);
@@ -176,7 +176,7 @@ class EthereumWitnessTest {
     void aNonceThatAnotherTransactionTookIsGivenUpOnlyWhenThatIsFinal() throws IOException {
         anchor.waits();
         chain.mineForeign();
-        passPatience();
+        passReplacementTimeout();
         anchor.waits();
         assertThat(chain.received).hasSize(1);
 
@@ -200,7 +200,7 @@ class EthereumWitnessTest {
         chain.pool.put(0L, FakeEthereum.foreign(0));
         anchor.waits();
         chain.pool.remove(0L);
-        passPatience();
+        passReplacementTimeout();
 
         anchor.waits();
         finish();
@@ -230,7 +230,7 @@ class EthereumWitnessTest {
     }
 
     @Test
-    void aSecondNodeExposesAChainThatTheFirstHasMadeUp() throws IOException {
+    void aSecondNodeExposesAChainThatTheFirstHasForged() throws IOException {
         FakeEthereum honest = new FakeEthereum();
         nodes.add(honest.node());
         anchor.waits();
@@ -261,7 +261,7 @@ class EthereumWitnessTest {
         anchor.waits();
         key = new EthereumKey(BigInteger.TWO);
         chain.pool.clear();
-        passPatience();
+        passReplacementTimeout();
         anchor.waits();
         assertThat(chain.received).hasSize(2);
 
@@ -277,14 +277,14 @@ class EthereumWitnessTest {
         finish();
     }
 
-    private void passPatience() {
-        now = now.plus(EthereumWitness.PATIENCE);
+    private void passReplacementTimeout() {
+        now = now.plus(EthereumWitness.REPLACEMENT_TIMEOUT);
     }
 
-    private Progress.Fixed finish() throws IOException {
+    private Progress.Stamped finish() throws IOException {
         chain.mine();
         chain.finalizeAll();
-        Progress.Fixed fixed = anchor.isFixed();
+        Progress.Stamped fixed = anchor.isFixed();
         assertThat(EthereumReceipt.check(fixed.evidence(), DIGEST, nodes)).isInstanceOf(Confirmed.class);
         return fixed;
     }

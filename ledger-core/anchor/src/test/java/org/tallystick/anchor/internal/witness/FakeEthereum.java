@@ -36,7 +36,7 @@ final class FakeEthereum implements Endpoint {
 
     long baseFee = GWEI;
     long balance = GWEI * GWEI;
-    boolean losesAnswers;
+    boolean dropsResponses;
     boolean keepsOldState = true;
 
     /** The one transaction of each block, if any. */
@@ -101,18 +101,18 @@ final class FakeEthereum implements Endpoint {
 
     @Override
     public byte[] post(byte[] request) throws IOException {
-        Map<String, Object> answer = new HashMap<>();
+        Map<String, Object> response = new HashMap<>();
         try {
             Map<String, JsonNode> call = JsonText.parse(request).members();
             String method = call.get("method").text();
             List<String> parameters = call.get("params").list(2).stream()
                     .map(parameter -> parameter.value().toString())
                     .toList();
-            answer.put("result", lies.containsKey(method) ? lies.get(method) : result(method, parameters));
+            response.put("result", lies.containsKey(method) ? lies.get(method) : result(method, parameters));
         } catch (MalformedException | IllegalStateException e) {
-            answer.put("error", JsonText.object("code", -32000L, "message", e.getMessage()));
+            response.put("error", JsonText.object("code", -32000L, "message", e.getMessage()));
         }
-        return Bytes.utf8(JsonText.compact(answer)).toArray();
+        return Bytes.utf8(JsonText.compact(response)).toArray();
     }
 
     @Override
@@ -149,7 +149,7 @@ final class FakeEthereum implements Endpoint {
                 rival == null || (sent.tip * 10 >= rival.tip * 11 && sent.price * 10 >= rival.price * 11),
                 "replacement transaction underpriced");
         pool.put(sent.nonce, sent);
-        if (losesAnswers) {
+        if (dropsResponses) {
             throw new IOException("the answer was lost");
         }
         return hex(sent.hash.toBytes());

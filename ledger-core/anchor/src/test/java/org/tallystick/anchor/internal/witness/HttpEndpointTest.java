@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class HttpEndpointTest {
     private static final Duration AMPLE = Duration.ofMinutes(5);
     private static final byte[] QUESTION = "question.".getBytes(US_ASCII);
-    private static final int MAX_ANSWER = 1 << 16;
+    private static final int MAX_RESPONSE_BYTES = 1 << 16;
 
     private final ServerSocket server = new ServerSocket(0, 5, InetAddress.getByAddress(new byte[] {127, 0, 0, 1}));
     private final ExecutorService threads = Executors.newCachedThreadPool();
@@ -44,7 +44,7 @@ class HttpEndpointTest {
 
     @Test
     void postsWithTheUserOfTheAddress() throws Exception {
-        Future<String> request = answerWith("HTTP/1.1 200 OK\r\nContent-Length: 6\r\n\r\nanswer");
+        Future<String> request = respondWith("HTTP/1.1 200 OK\r\nContent-Length: 6\r\n\r\nanswer");
 
         assertThat(endpoint(AMPLE).post(QUESTION)).asString(US_ASCII).isEqualTo("answer");
         assertThat(request.get())
@@ -56,7 +56,7 @@ class HttpEndpointTest {
     @ValueSource(ints = {302, 307, 401, 404, 429, 500})
     void anotherStatusIsAnErrorThatKeepsTheAddressSecret(int status) {
         Future<String> unused =
-                answerWith("HTTP/1.1 " + status + " No\r\nLocation: /elsewhere\r\nContent-Length: 0\r\n\r\n");
+                respondWith("HTTP/1.1 " + status + " No\r\nLocation: /elsewhere\r\nContent-Length: 0\r\n\r\n");
 
         assertThatIOException()
                 .isThrownBy(() -> endpoint(AMPLE).post(QUESTION))
@@ -64,8 +64,8 @@ class HttpEndpointTest {
     }
 
     @Test
-    void anAnswerHasASizeLimit() {
-        Future<String> unused = answerWith("HTTP/1.1 200 OK\r\n\r\n" + "x".repeat(MAX_ANSWER + 1));
+    void aResponseHasASizeLimit() {
+        Future<String> unused = respondWith("HTTP/1.1 200 OK\r\n\r\n" + "x".repeat(MAX_RESPONSE_BYTES + 1));
 
         assertThatIOException()
                 .isThrownBy(() -> endpoint(AMPLE).post(QUESTION))
@@ -74,7 +74,7 @@ class HttpEndpointTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"HTTP/1.1 200 OK\r\nX-Endless: ", "HTTP/1.1 200 OK\r\n\r\n"})
-    void aServerThatDripsItsAnswerMeetsTheTimeLimit(String beginning) {
+    void aServerThatDripsItsResponseTimesOut(String beginning) {
         threads.execute(() -> drip(beginning));
 
         assertThatIOException()
@@ -110,14 +110,14 @@ class HttpEndpointTest {
 
     private HttpEndpoint endpoint(Duration timeout) {
         return new HttpEndpoint(
-                URI.create("http://user:secret@" + host + "/v3/secret-key"), "text/plain", MAX_ANSWER, timeout);
+                URI.create("http://user:secret@" + host + "/v3/secret-key"), "text/plain", MAX_RESPONSE_BYTES, timeout);
     }
 
-    private Future<String> answerWith(String answer) {
+    private Future<String> respondWith(String response) {
         return threads.submit(() -> {
             try (Socket client = server.accept()) {
                 String request = readRequest(client);
-                client.getOutputStream().write(answer.getBytes(US_ASCII));
+                client.getOutputStream().write(response.getBytes(US_ASCII));
                 return request;
             }
         });

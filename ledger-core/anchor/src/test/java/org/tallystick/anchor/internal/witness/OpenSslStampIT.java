@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.tallystick.anchor.MadeUpAuthority;
+import org.tallystick.anchor.FakeTimeStampAuthority;
 import org.tallystick.anchor.Witness.Progress;
 import org.tallystick.anchor.WitnessTrust;
 import org.tallystick.anchor.Witnesses;
@@ -62,7 +62,7 @@ class OpenSslStampIT {
         String settings = "signer_digest = " + signedHash + "\ness_cert_id_alg = " + certificateHash;
 
         // The authority leaves its intermediate out. The node knows it; the verifiers know only the root.
-        Progress.Fixed fixed = (Progress.Fixed) ask(settings, read("middle.pem") + read("root.pem"));
+        Progress.Stamped fixed = (Progress.Stamped) ask(settings, read("middle.pem") + read("root.pem"));
 
         WitnessTrust trust = WitnessTrust.NONE.withAuthorities(read("root.pem"));
         assertThat(trust.check(WitnessTrust.RFC_3161, fixed.evidence(), DIGEST))
@@ -81,7 +81,7 @@ class OpenSslStampIT {
         certify("tsa", P256 + STAMPING);
         certify("root", P256 + AS_CA);
 
-        assertThat(ask("signer_digest = sha256", read("tsa.pem"))).isInstanceOf(Progress.Fixed.class);
+        assertThat(ask("signer_digest = sha256", read("tsa.pem"))).isInstanceOf(Progress.Stamped.class);
         assertThat(((Progress.Failed) ask("signer_digest = sha256", read("root.pem"))).reason())
                 .contains("no chain of certificates to a trusted root");
         assertThat(((Progress.Failed) ask("signer_digest = sha1", read("tsa.pem"))).reason())
@@ -104,9 +104,9 @@ class OpenSslStampIT {
     }
 
     @Test
-    void opensslAcceptsTheMadeUpAuthorityAsOfTheStampsTime() throws IOException {
+    void opensslAcceptsTheFakeAuthorityAsOfTheStampsTime() throws IOException {
         Instant time = Instant.parse("2061-05-06T07:08:09Z");
-        MadeUpAuthority authority = new MadeUpAuthority("Made-up", "seed", () -> time, Duration.ofDays(730));
+        FakeTimeStampAuthority authority = new FakeTimeStampAuthority("Made-up", "seed", () -> time, Duration.ofDays(730));
         Files.writeString(directory.resolve("root.pem"), authority.rootPem());
         Bytes stamp = authority.stamp(DIGEST);
 

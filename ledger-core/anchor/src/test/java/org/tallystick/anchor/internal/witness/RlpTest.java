@@ -18,7 +18,7 @@ class RlpTest {
 
     @ParameterizedTest
     @CsvSource({"0, 80, c0", "55, b7, f7", "56, b838, f838", "255, b8ff, f8ff", "256, b90100, f90100"})
-    void aLongLengthStandsAfterThePrefix(int length, String ofString, String ofList) {
+    void aLongLengthFollowsThePrefix(int length, String ofString, String ofList) {
         assertThat(Bytes.wrap(Rlp.string(new byte[length])).toHex()).isEqualTo(ofString + "00".repeat(length));
         assertThat(Bytes.wrap(Rlp.list(List.of(new byte[length]))).toHex()).isEqualTo(ofList + "00".repeat(length));
     }

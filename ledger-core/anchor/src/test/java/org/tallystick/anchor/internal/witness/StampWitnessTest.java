@@ -22,7 +22,7 @@ import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
-/** The lies that the made-up authority can tell are in its own test. */
+/** The fake authority's injected faults are covered by its own test. */
 class StampWitnessTest {
     private static final Hash DIGEST = Sha256.hash(Bytes.utf8("a checkpoint"));
 
@@ -35,7 +35,7 @@ class StampWitnessTest {
 
     @Test
     void theReceiptHasTheCertificatesThatTheAuthorityLeftOut() throws IOException {
-        Progress.Fixed fixed = (Progress.Fixed) ask(request -> answer(request, now));
+        Progress.Stamped fixed = (Progress.Stamped) ask(request -> respond(request, now));
 
         assertThat(fixed.expires()).contains(year(2030));
         assertThat(new StampVerifier(trusting(root)).check(fixed.evidence(), DIGEST))
@@ -45,29 +45,29 @@ class StampWitnessTest {
     @ParameterizedTest
     @CsvSource({"-301, false", "-300, true", "300, true", "301, false"})
     void theAuthoritysClockMayDifferByFiveMinutes(long seconds, boolean accepted) throws IOException {
-        assertThat(ask(request -> answer(request, now.plusSeconds(seconds))))
-                .isInstanceOf(accepted ? Progress.Fixed.class : Progress.Failed.class);
+        assertThat(ask(request -> respond(request, now.plusSeconds(seconds))))
+                .isInstanceOf(accepted ? Progress.Stamped.class : Progress.Failed.class);
     }
 
     @Test
-    void anyTimeBetweenRequestAndAnswerIsRight() throws IOException {
+    void anyTimeBetweenRequestAndResponseIsAccepted() throws IOException {
         Progress progress = ask(request -> {
             now = year(2027);
-            return answer(request, year(2026));
+            return respond(request, year(2026));
         });
 
-        assertThat(progress).isInstanceOf(Progress.Fixed.class);
+        assertThat(progress).isInstanceOf(Progress.Stamped.class);
     }
 
     @Test
-    void aReplayedAnswerIsRefused() throws IOException {
-        List<byte[]> answers = new ArrayList<>();
+    void aReplayedResponseIsRejected() throws IOException {
+        List<byte[]> responses = new ArrayList<>();
         Endpoint replaying = request -> {
-            answers.add(answer(request, now));
-            return answers.get(0);
+            responses.add(respond(request, now));
+            return responses.get(0);
         };
 
-        assertThat(ask(replaying)).isInstanceOf(Progress.Fixed.class);
+        assertThat(ask(replaying)).isInstanceOf(Progress.Stamped.class);
         assertThat(((Progress.Failed) ask(replaying)).reason()).contains("nonce");
     }
 
@@ -75,18 +75,18 @@ class StampWitnessTest {
     void anAuthorityThatGoesOnAfterItsCertificateHasEndedIsRefused() throws IOException {
         now = year(2031);
 
-        assertThat(ask(request -> answer(request, now))).isInstanceOf(Progress.Failed.class);
+        assertThat(ask(request -> respond(request, now))).isInstanceOf(Progress.Failed.class);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "3c68746d6c3e", "3000", "30053003020100", "30053003020103"})
-    void anAnswerWithoutAStampIsAFailure(String hex) throws IOException {
+    void aResponseWithoutAStampIsAFailure(String hex) throws IOException {
         assertThat(((Progress.Failed) ask(request -> Bytes.fromHex(hex).toArray())).reason())
                 .startsWith("the authority gave no stamp");
     }
 
-    private byte[] answer(byte[] request, Instant time) throws IOException {
-        return signer.answer(new TimeStampRequest(request), time, signer).getEncoded();
+    private byte[] respond(byte[] request, Instant time) throws IOException {
+        return signer.respond(new TimeStampRequest(request), time, signer).getEncoded();
     }
 
     private Progress ask(Endpoint authority) throws IOException {

@@ -92,12 +92,12 @@ record TestAuthority(SeededSigner key, X509CertificateHolder certificate) {
         return AuthorityCertificates.NONE.with(pem.toString());
     }
 
-    TimeStampResponse answer(TimeStampRequest request, Instant time, TestAuthority... enclosed) throws IOException {
+    TimeStampResponse respond(TimeStampRequest request, Instant time, TestAuthority... enclosed) throws IOException {
         return StampIssuer.sign(request, time, key, certificate, certificates(enclosed));
     }
 
     Bytes stamp(Hash digest, Instant time, TestAuthority... enclosed) throws IOException {
         return Bytes.wrap(
-                answer(request(digest), time, enclosed).getTimeStampToken().getEncoded());
+                respond(request(digest), time, enclosed).getTimeStampToken().getEncoded());
     }
 }

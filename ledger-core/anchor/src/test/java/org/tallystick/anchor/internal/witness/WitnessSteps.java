@@ -45,10 +45,10 @@ final class WitnessSteps {
         return ((Progress.Failed) progress).reason();
     }
 
-    Progress.Fixed isFixed() throws IOException {
+    Progress.Stamped isFixed() throws IOException {
         Progress progress = run();
-        assertThat(progress).isInstanceOf(Progress.Fixed.class);
-        return (Progress.Fixed) progress;
+        assertThat(progress).isInstanceOf(Progress.Stamped.class);
+        return (Progress.Stamped) progress;
     }
 
     private Progress run() throws IOException {

@@ -16,9 +16,9 @@ import org.tallystick.internal.files.DurableFile;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
-/** Streams the files of a Belenios archive, each checked against its name. For one thread. */
+/** Streams the files of a Belenios archive, verifying each against the hash in its name. Not thread-safe. */
 public final class ArchiveReader implements AutoCloseable {
-    /** The most bytes of a file: enough for the longest list of credentials. */
+    /** The maximum file size: enough for the longest credential list. */
     static final int MAX_FILE_BYTES = 40 << 20;
 
     private final Path file;

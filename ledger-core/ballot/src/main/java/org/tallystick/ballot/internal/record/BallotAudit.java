@@ -20,7 +20,7 @@ import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
-/** Checks the ballots of a record, and sums the last one of each credential. It keeps trackers, and no ballots. */
+/** Verifies the ballots of a record, and tallies the last one of each credential. Retains only trackers, not ballots. */
 final class BallotAudit {
     static final int MAX_BALLOTS = 500_000;
 
@@ -44,12 +44,12 @@ final class BallotAudit {
 
     /** Notes the next ballot's tracker. */
     void admit(Hash tracker) throws RecordRejected {
-        require(trackers.add(tracker), PollFault.REPLAY, "the ballot stands in the record a second time");
+        require(trackers.add(tracker), PollFault.REPLAY, "the ballot appears in the record a second time");
         require(trackers.size() <= MAX_BALLOTS, PollFault.TOO_LARGE, "there are more than " + MAX_BALLOTS + " ballots");
     }
 
     /** Checks a ballot, on any thread; the conclusion counts it. */
-    CheckQueue.Conclusion check(Bytes json) throws RecordRejected {
+    CheckQueue.Completion check(Bytes json) throws RecordRejected {
         Bytes ballot = RecordMessages.ballot(election, json);
         Bytes credential = Election.credential(ballot);
         require(
@@ -59,7 +59,7 @@ final class BallotAudit {
         BallotBox.Checked checked = box.check(ballot);
         if (checked.fault().isPresent()) {
             throw new RecordRejected(
-                    checked.fault().get(), sentence(checked.fault().get()));
+                    checked.fault().get(), messageFor(checked.fault().get()));
         }
         require(
                 checked.tracker().equals(Sha256.hash(json)),
@@ -68,7 +68,7 @@ final class BallotAudit {
         return () -> count(credential, checked);
     }
 
-    private static String sentence(PollFault fault) {
+    private static String messageFor(PollFault fault) {
         return switch (fault) {
             case POINT -> "the ballot has a point that is no element of the group";
             case SIGNATURE -> "the ballot is not signed with the code of its credential";

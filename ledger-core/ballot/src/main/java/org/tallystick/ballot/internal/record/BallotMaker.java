@@ -18,16 +18,16 @@ import org.tallystick.internal.crypto.JdkProvider;
 import org.tallystick.model.Bytes;
 
 /**
- * Makes binary ballots for commands, demonstrations and tests; residents use the page. Once a selection is checked, no branch and no
- * address depends on it, on the code or on a random number: {@link Group} sees only what the ballot publishes. Safe for several threads.
+ * Encrypts binary ballots for the CLI, demos and tests; residents use the voting page. After the selection is validated, no
+ * branch or memory access depends on it, on the code or on randomness: {@link Group} sees only public values. Thread-safe.
  */
-public final class BallotMaker {
+public final class BallotEncryptor {
     private final Group group = Group.unmetered();
     private final Election election;
     private final SecretPoint.Multiples key;
     private final Random random;
 
-    /** What a ciphertext holds, and the random number that hides it. */
+    /** The plaintext and randomness of a ciphertext. */
     private record Opening(int value, SecretScalar randomness) {}
 
     /** A proof that is not public yet. */
@@ -42,13 +42,13 @@ public final class BallotMaker {
         }
     }
 
-    /** A maker with the platform's source of random numbers. */
-    public BallotMaker(Election election) {
+    /** Uses the platform's source of randomness. */
+    public BallotEncryptor(Election election) {
         this(election, JdkProvider.random());
     }
 
-    /** A maker with another source. Only a {@link SecureRandom} keeps a vote secret. */
-    public BallotMaker(Election election, Random random) {
+    /** Uses the given source of randomness. Only a {@link SecureRandom} keeps a vote secret. */
+    public BallotEncryptor(Election election, Random random) {
         this.election = election;
         this.random = random;
         if (Words.publicKey(group, election.key()).isEmpty()) {
@@ -79,12 +79,12 @@ public final class BallotMaker {
     }
 
     /**
-     * Makes a valid ballot.
+     * Creates a valid ballot.
      *
      * @param selected for each question the indexes of the selected options, from 0. None is a blank vote where that is allowed
      * @throws IllegalArgumentException if the questions do not allow this selection
      */
-    public Bytes make(String code, List<List<Integer>> selected) {
+    public Bytes createBallot(String code, List<List<Integer>> selected) {
         List<Question> questions = election.questions();
         if (selected.size() != questions.size()) {
             throw new IllegalArgumentException(
@@ -115,7 +115,7 @@ public final class BallotMaker {
     }
 
     /**
-     * Makes a signed ballot with any values. Where they break a rule, the proof of that rule is false.
+     * Creates a signed ballot with arbitrary values. If they violate a constraint, its proof is invalid.
      *
      * @param values for each question what each choice holds, the blank one first
      */

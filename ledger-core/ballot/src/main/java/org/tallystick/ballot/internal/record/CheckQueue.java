@@ -10,57 +10,57 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 
 /**
- * Runs checks on an executor, and concludes them on the caller's thread in the order in which they were added. So the first
- * fault of a record is the one that is reported, whatever the number of threads, and few checks wait in memory.
+ * A bounded pipeline that runs checks on an executor, and completes them on the caller's thread in submission order. The first
+ * error in a record is thus the one reported, regardless of the thread count.
  */
 final class CheckQueue {
     private final Executor executor;
-    private final int maxWaiting;
-    private final Deque<Waiting> waiting = new ArrayDeque<>();
+    private final int maxPending;
+    private final Deque<PendingCheck> waiting = new ArrayDeque<>();
 
-    /** The part of a check that needs no other's outcome. */
+    /** The parallel stage of a check. */
     interface Check {
-        Conclusion run() throws RecordRejected;
+        Completion run() throws RecordRejected;
     }
 
-    /** The part of a check that follows all earlier ones. */
-    interface Conclusion {
-        void draw() throws RecordRejected, IOException;
+    /** The sequential stage of a check, which runs after all earlier checks. */
+    interface Completion {
+        void complete() throws RecordRejected, IOException;
     }
 
-    private record Waiting(String place, Future<Conclusion> conclusion) {}
+    private record PendingCheck(String location, Future<Completion> completion) {}
 
-    CheckQueue(Executor executor, int maxWaiting) {
+    CheckQueue(Executor executor, int maxPending) {
         this.executor = executor;
-        this.maxWaiting = maxWaiting;
+        this.maxPending = maxPending;
     }
 
-    /** Adds a check, whose fault is reported with the place, and concludes the oldest if too many wait. */
-    void add(String place, Check check) throws RecordRejected, IOException {
-        FutureTask<Conclusion> task = new FutureTask<>(check::run);
-        waiting.add(new Waiting(place, task));
+    /** Adds a check whose error is reported with the given location. Completes the oldest check if the queue is full. */
+    void add(String location, Check check) throws RecordRejected, IOException {
+        FutureTask<Completion> task = new FutureTask<>(check::run);
+        waiting.add(new PendingCheck(location, task));
         executor.execute(task);
-        concludeUntil(maxWaiting);
+        completeUntil(maxPending);
     }
 
-    /** Concludes all checks. */
+    /** Completes all checks. */
     void drain() throws RecordRejected, IOException {
-        concludeUntil(0);
+        completeUntil(0);
     }
 
-    private void concludeUntil(int left) throws RecordRejected, IOException {
+    private void completeUntil(int left) throws RecordRejected, IOException {
         while (waiting.size() > left) {
-            Waiting oldest = waiting.remove();
+            PendingCheck oldest = waiting.remove();
             try {
-                await(oldest.conclusion()).draw();
+                await(oldest.completion()).complete();
             } catch (RecordRejected e) {
                 waiting.clear();
-                throw new RecordRejected(e.fault(), oldest.place() + ": " + e.getMessage());
+                throw new RecordRejected(e.fault(), oldest.location() + ": " + e.getMessage());
             }
         }
     }
 
-    private static Conclusion await(Future<Conclusion> future) throws RecordRejected, InterruptedIOException {
+    private static Completion await(Future<Completion> future) throws RecordRejected, InterruptedIOException {
         try {
             return future.get();
         } catch (InterruptedException e) {

@@ -13,12 +13,12 @@ import org.tallystick.contracts.poll.PollFault;
 import org.tallystick.contracts.poll.internal.Words;
 import org.tallystick.model.Bytes;
 
-/** Reads the list of public credentials, each with its weight. It is the one file that is too long for the reader of JSON. */
+/** Parses the list of public credentials and their weights, the only file that is too large for the JSON parser. */
 final class CredentialWeights {
     static final int MAX_CREDENTIALS = 500_000;
     static final long MAX_TOTAL_WEIGHT = 1_000_000_000;
 
-    private static final int CREDENTIALS_A_CHECK = 100;
+    private static final int CREDENTIALS_PER_CHECK = 100;
 
     /** An item and what follows it: a comma and another item, or the end of the list. */
     private static final Pattern ITEM =
@@ -30,8 +30,8 @@ final class CredentialWeights {
     static Map<Bytes, Long> check(Bytes json, CheckQueue checks) throws RecordRejected, IOException {
         Map<Bytes, Long> weights = read(json.toUtf8());
         List<Bytes> credentials = List.copyOf(weights.keySet());
-        for (int first = 0; first < credentials.size(); first += CREDENTIALS_A_CHECK) {
-            List<Bytes> part = credentials.subList(first, Math.min(credentials.size(), first + CREDENTIALS_A_CHECK));
+        for (int first = 0; first < credentials.size(); first += CREDENTIALS_PER_CHECK) {
+            List<Bytes> part = credentials.subList(first, Math.min(credentials.size(), first + CREDENTIALS_PER_CHECK));
             checks.add("the list of credentials", () -> {
                 requirePublicKeys(part);
                 return () -> {};

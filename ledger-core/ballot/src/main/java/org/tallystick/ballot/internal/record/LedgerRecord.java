@@ -28,8 +28,8 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.LedgerException;
 
 /**
- * Reads the Belenios record of a poll from the ledger's rows, event by event. A row that a head counts never changes, so the state
- * may move on meanwhile. It checks no proof. For one thread at a time.
+ * Reads a poll's Belenios record from the ledger's rows, event by event. Rows counted by a head are immutable, so the state may
+ * advance meanwhile. Verifies no proofs. Not thread-safe.
  */
 public final class LedgerRecord {
     private final Group group = Group.unmetered();
@@ -54,7 +54,7 @@ public final class LedgerRecord {
                 poll.terms().poll(),
                 Sha256.hash(fixed.json()),
                 fixed.key(),
-                poll.terms().asked());
+                poll.terms().protocolQuestions());
     }
 
     /** The first two files. The list of credentials follows them, and then the first event. */
@@ -64,7 +64,7 @@ public final class LedgerRecord {
 
     /** The credentials of the batch with a number, from 1. */
     List<Bytes> batch(int number) {
-        return present(ledger.ask(new BatchOf(terms.poll(), number)), "batch " + number)
+        return present(ledger.query(new BatchOf(terms.poll(), number)), "batch " + number)
                 .credentials();
     }
 
@@ -113,24 +113,24 @@ public final class LedgerRecord {
     }
 
     private EventChain.Step ballot(int number, List<ArchiveEntry> entries) {
-        Bytes ballot = present(ledger.ask(new BallotOf(terms.poll(), number)), "ballot " + number);
+        Bytes ballot = present(ledger.query(new BallotOf(terms.poll(), number)), "ballot " + number);
         Election.Written written = present(election.write(group, ballot), "canonical ballot " + number);
         entries.add(ArchiveEntry.data(written.json()));
         return chain.ballot(written.tracker());
     }
 
-    /** @param place from 0: the end of the ballots, the tally, each decryption that was used, the result */
-    private EventChain.Step afterBallots(Head head, int place) {
-        if (place == 0) {
+    /** @param position from 0: the end of the ballots, the tally, each decryption that was used, the result */
+    private EventChain.Step afterBallots(Head head, int position) {
+        if (position == 0) {
             return chain.endBallots();
         }
-        Bytes tally = present(ledger.ask(new TallyOf(terms.poll())), "tally");
-        if (place == 1) {
+        Bytes tally = present(ledger.query(new TallyOf(terms.poll())), "tally");
+        if (position == 1) {
             return chain.tally(RecordJson.tally(election.questions(), tally), head.turnout(), head.turnout());
         }
         Result result = present(head.result(), "result");
-        if (place - 2 < result.trustees().size()) {
-            int trustee = result.trustees().get(place - 2);
+        if (position - 2 < result.trustees().size()) {
+            int trustee = result.trustees().get(position - 2);
             Bytes decryption = bodyOf(trustee, messages(head, Step.DECRYPTION));
             return chain.decryption(trustee, new Decryptions(group, election, tally).json(decryption));
         }
@@ -139,9 +139,9 @@ public final class LedgerRecord {
 
     private List<Long> countsIn(Result result) {
         List<Long> counts = new ArrayList<>();
-        for (int place = 0; place < election.questions().size(); place++) {
-            Question question = election.questions().get(place);
-            QuestionResult counted = result.questions().get(place);
+        for (int position = 0; position < election.questions().size(); position++) {
+            Question question = election.questions().get(position);
+            QuestionResult counted = result.questions().get(position);
             if (question.blank()) {
                 counts.add((long) counted.blank());
             }
@@ -160,7 +160,7 @@ public final class LedgerRecord {
     }
 
     private List<Message> messages(Head head, Step step) {
-        return ledger.ask(new MessagesOf(terms.poll(), head.attempt(), step));
+        return ledger.query(new MessagesOf(terms.poll(), head.attempt(), step));
     }
 
     private Bytes bodyOf(int trustee, List<Message> messages) {

@@ -2,8 +2,8 @@ package org.tallystick.ballot.internal.record;
 
 import org.tallystick.contract.Query;
 
-/** Asks the contract {@code Poll} about the state after the last block. */
+/** Queries the {@code Poll} contract at the latest block. */
 public interface PollQueries {
-    /** The answer. May block; throws a {@link org.tallystick.model.LedgerException} if there is none. */
-    <R> R ask(Query<R> query);
+    /** Runs a query. May block; throws a {@link org.tallystick.model.LedgerException} on failure. */
+    <R> R query(Query<R> query);
 }

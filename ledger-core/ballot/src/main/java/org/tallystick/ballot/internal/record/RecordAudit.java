@@ -27,9 +27,9 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.SafeText;
 
 /**
- * Audits a record, one file after another (specification, "Audit"). For one thread. After an exception it accepts nothing more.
+ * Audits an election record file by file (specification, "Audit"). Not thread-safe, and unusable after an exception.
  *
- * <p>For each event it works out the step that a right record has at that place, and demands exactly those bytes.
+ * <p>For each event it computes the step that a valid record has at that position, and requires exactly those bytes.
  */
 public final class RecordAudit {
     /** The setup has four files of data, and every other event fewer. */
@@ -63,7 +63,10 @@ public final class RecordAudit {
 
     private record Setup(String name, Election election, TrusteeKeys trustees, Hash credentials, BallotAudit ballots) {}
 
-    /** An audit that checks up to {@code maxWaiting} ballots ahead on an executor; ask it only after {@link #settle}. */
+    /**
+     * Creates an audit that verifies up to {@code maxWaiting} ballots ahead on an executor. Read results only after
+     * {@link #awaitChecks}.
+     */
     public RecordAudit(Executor executor, int maxWaiting, ReplacedBallots replaced) {
         this.checks = new CheckQueue(executor, maxWaiting);
         this.replaced = replaced;
@@ -83,41 +86,41 @@ public final class RecordAudit {
      * @throws IOException if a replaced ballot cannot be read, or the thread is interrupted
      */
     public void accept(ArchiveEntry entry) throws RecordRejected, IOException {
-        requireUnfailed();
+        requireNotFailed();
         hasFailed = true;
         try {
             if (entry.isEvent()) {
                 acceptEvent(entry.content());
             } else {
-                keep(entry.content());
+                bufferData(entry.content());
             }
         } catch (RecordRejected e) {
-            checks.drain(); // a ballot that is still being checked stands earlier
+            checks.drain(); // an error in a pending ballot check comes first
             throw e;
         }
         hasFailed = false;
     }
 
     /** Waits for all checks. */
-    public void settle() throws RecordRejected, IOException {
+    public void awaitChecks() throws RecordRejected, IOException {
         checks.drain();
     }
 
     /** Waits for all checks, and demands that the record ends with an event. It need not have a result. */
     public void finish() throws RecordRejected, IOException {
-        requireUnfailed();
-        settle();
+        requireNotFailed();
+        awaitChecks();
         require(unused.isEmpty(), PollFault.ARCHIVE, "the record ends with data that no event names");
         require(stage != Stage.EMPTY, PollFault.ARCHIVE, "the record has no event");
     }
 
-    private void requireUnfailed() {
+    private void requireNotFailed() {
         if (hasFailed) {
             throw new IllegalStateException("the audit has ended with a fault");
         }
     }
 
-    private void keep(Bytes data) throws RecordRejected {
+    private void bufferData(Bytes data) throws RecordRejected {
         boolean isNew = unused.put(Sha256.hash(data), data) == null;
         require(isNew && unused.size() <= MAX_UNUSED_FILES, PollFault.ARCHIVE, "there is data that no event names");
         long bytes = unused.values().stream().mapToLong(Bytes::size).sum();
@@ -125,24 +128,24 @@ public final class RecordAudit {
     }
 
     private void acceptEvent(Bytes json) throws RecordRejected, IOException {
-        String place = "event " + chain.length();
-        Event event = RecordMessages.read(place, json, Event::of);
+        String location = "event " + chain.length();
+        Event event = RecordMessages.read(location, json, Event::of);
         EventChain next = chain.step(event.type(), List.of(), event.payload()).chain();
-        require(next.last().equals(Sha256.hash(json)), PollFault.CHAIN, place + " does not follow from the one before");
+        require(next.last().equals(Sha256.hash(json)), PollFault.CHAIN, location + " does not follow from the one before");
         if (stage == Stage.VOTING && event.type().equals("Ballot")) {
-            acceptBallot(place, event);
+            acceptBallot(location, event);
         } else {
             checks.drain();
-            EventChain.Step expected = expectedStep(place, event);
+            EventChain.Step expected = expectedStep(location, event);
             require(
                     expected.chain().equals(next),
                     PollFault.MALFORMED,
-                    place + " has data that is not in its canonical form");
+                    location + " has data that is not in its canonical form");
             for (String data : expected.data()) {
                 take(RecordJson.hash(data));
             }
         }
-        require(unused.isEmpty(), PollFault.ARCHIVE, "there is data that " + place + " does not name");
+        require(unused.isEmpty(), PollFault.ARCHIVE, "there is data that " + location + " does not name");
         chain = next;
     }
 
@@ -160,14 +163,14 @@ public final class RecordAudit {
         }
     }
 
-    private void acceptBallot(String place, Event event) throws RecordRejected, IOException {
+    private void acceptBallot(String location, Event event) throws RecordRejected, IOException {
         BallotAudit ballots = setup().ballots();
         ballots.admit(event.requirePayload());
         Bytes json = take(event.requirePayload());
-        checks.add(place, () -> ballots.check(json));
+        checks.add(location, () -> ballots.check(json));
     }
 
-    private EventChain.Step expectedStep(String place, Event event) throws RecordRejected, IOException {
+    private EventChain.Step expectedStep(String location, Event event) throws RecordRejected, IOException {
         String type = event.type();
         if (stage == Stage.EMPTY && type.equals("Setup")) {
             stage = Stage.VOTING;
@@ -185,7 +188,7 @@ public final class RecordAudit {
             return checkResult(peek(event.requirePayload()));
         }
         throw new RecordRejected(
-                PollFault.ORDER, place + " has the type " + SafeText.quote(type) + ", which cannot stand there");
+                PollFault.ORDER, location + " has the type " + SafeText.quote(type) + ", which is not allowed there");
     }
 
     private EventChain.Step checkSetup(Bytes payload) throws RecordRejected, IOException {
@@ -235,7 +238,7 @@ public final class RecordAudit {
     private EventChain.Step checkResult(Bytes payload) throws RecordRejected {
         List<Long> announced = RecordMessages.counts(payload);
         require(
-                decryptions().give(setup().trustees().weigh(decryptions(), partials), announced),
+                decryptions().yieldCounts(setup().trustees().weigh(decryptions(), partials), announced),
                 PollFault.RESULT,
                 "the partial decryptions do not give the announced counts");
         counts = Optional.of(List.copyOf(announced));
@@ -254,7 +257,7 @@ public final class RecordAudit {
         require(
                 unused.containsKey(hash),
                 PollFault.ARCHIVE,
-                "the file " + hash.toHex() + " does not stand before its event");
+                "the file " + hash.toHex() + " does not precede its event");
         return unused.get(hash);
     }
 
@@ -293,7 +296,7 @@ public final class RecordAudit {
         return setup().trustees().committees();
     }
 
-    /** The fewest trustees who can decrypt together. */
+    /** The minimum number of trustees needed to decrypt. */
     public int threshold() {
         return setup().trustees().threshold();
     }

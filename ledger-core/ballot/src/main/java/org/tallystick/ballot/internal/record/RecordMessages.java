@@ -22,11 +22,11 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.SafeText;
 
 /**
- * Turns the JSON of a record into the protocol's binary messages. The readers overlook spaces, order and unknown names: the
- * audit writes each message again, and demands the same bytes. Only election and trustees count as they are stored.
+ * Converts a record's JSON into the protocol's binary messages. Parsing ignores whitespace, order and unknown keys, because the
+ * audit re-encodes each message and requires identical bytes. Only the election and the trustees are used as stored.
  */
 public final class RecordMessages {
-    /** The most choices in all questions, and the highest maximum of a question. */
+    /** The limit on the total number of choices, and on a question's maximum. */
     static final int MAX_CHOICES = 1_000;
 
     private static final int MAX_JSON_BYTES = 4 << 20;
@@ -36,14 +36,14 @@ public final class RecordMessages {
     private RecordMessages() {}
 
     /** Reads a parsed message. */
-    interface Reading<T> {
+    interface MessageParser<T> {
         T read(JsonNode root) throws MalformedException, RecordRejected;
     }
 
-    static <T> T read(String what, Bytes json, Reading<T> reading) throws RecordRejected {
+    static <T> T read(String what, Bytes json, MessageParser<T> parser) throws RecordRejected {
         require(json.size() <= MAX_JSON_BYTES, PollFault.TOO_LARGE, what + " has more than 4 MiB");
         try {
-            return reading.read(JsonText.parse(json.toArray()));
+            return parser.read(JsonText.parse(json.toArray()));
         } catch (MalformedException e) {
             throw new RecordRejected(PollFault.MALFORMED, what + " is malformed: " + e.getMessage());
         }
@@ -112,7 +112,7 @@ public final class RecordMessages {
         require(!options.isEmpty() && min <= max, PollFault.MALFORMED, "a question has no option, or min above max");
         require(max <= MAX_CHOICES, PollFault.TOO_LARGE, "a question has a maximum above " + MAX_CHOICES);
         boolean blank =
-                node.members().containsKey("blank") && member(node, "blank").truth();
+                node.members().containsKey("blank") && member(node, "blank").booleanValue();
         return new Question(member(node, "question").text(), options, min, max, blank);
     }
 

@@ -17,8 +17,8 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.LedgerException;
 
 /**
- * The archive of a poll, written while it is read. It holds one event or one batch of credentials at a time, so a slow reader
- * of a large poll takes little memory. For one thread at a time.
+ * Generates a poll's archive lazily as it is read. It buffers one event or one credential batch at a time, so a slow reader of
+ * a large poll uses little memory. Not thread-safe.
  */
 public final class RecordStream extends InputStream {
     /** A credential in the list's JSON: its digits, two quotes, and the comma or bracket before it. */
@@ -53,11 +53,11 @@ public final class RecordStream extends InputStream {
         }
     }
 
-    /** About what a stream keeps: the election as JSON and as terms, and a batch or a ballot as JSON, which is buffered twice. */
+    /** Estimates a stream's heap usage: the election as JSON and as terms, and a batch or a ballot as JSON, buffered twice. */
     public static long heapBytes(Overview poll) {
         long ofElection = poll.election().orElseThrow().json().size();
         long ofBallot =
-                (long) JSON_BYTES_PER_BYTE * Election.ballotSize(poll.terms().asked());
+                (long) JSON_BYTES_PER_BYTE * Election.ballotSize(poll.terms().protocolQuestions());
         return 2 * (ofElection + ofBallot + BYTES_PER_CREDENTIAL * Poll.BATCH_SIZE);
     }
 

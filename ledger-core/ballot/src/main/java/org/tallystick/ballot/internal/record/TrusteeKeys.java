@@ -154,7 +154,7 @@ final class TrusteeKeys {
         return committees.size();
     }
 
-    /** The fewest trustees who can decrypt together. */
+    /** The minimum number of trustees needed to decrypt. */
     int threshold() {
         return committees.stream().mapToInt(Committee::threshold).sum();
     }

@@ -1,2 +1,2 @@
-/** The record of a poll as a Belenios archive: how it is written, read and audited, and how a ballot is made. */
+/** Writing, reading and auditing a poll's record as a Belenios archive, and ballot encryption. */
 package org.tallystick.ballot.internal.record;

@@ -46,41 +46,42 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.SafeText;
 
 /**
- * Judges ballots, the cheapest check first: size, list, time, signature, and last the proofs. Thread-safe.
+ * Admission control for ballots. Runs the cheapest checks first: size, list, time, signature, then proofs. Thread-safe.
  *
- * <p>Credentials are public, so nothing is held against one before its signature has passed. After that it has one place in the
- * queue, and {@link #MAX_FALSE_BALLOTS} tries. So a stranger costs one signature check a request, and a voter a few checks of proofs.
- * An organiser has all codes of its poll, so organisations take turns at the proofs, and a full queue still has a few places for each.
+ * <p>Credentials are public, so one is penalised only after its signature is verified. It then has one queue slot and
+ * {@link #MAX_INVALID_BALLOTS} attempts. An unauthenticated client thus costs one signature check per request, and a voter a
+ * few proof checks. An organiser has all codes of its poll, so organisations are served round-robin, and each has a few
+ * reserved slots when the queue is full.
  */
 public final class BallotIntake {
-    /** The signed ballots of one credential whose proofs may fail. The page never makes one. */
-    static final int MAX_FALSE_BALLOTS = 3;
+    /** The maximum number of signed ballots with invalid proofs per credential. The voting page never creates one. */
+    static final int MAX_INVALID_BALLOTS = 3;
 
-    /** How long nothing of a poll is submitted after the ledger has refused a valid ballot, since each try costs work and quota. */
-    static final Duration PAUSE = Duration.ofSeconds(5);
+    /** The backoff for a poll after the ledger rejects a valid ballot, since each attempt costs work and quota. */
+    static final Duration BACKOFF = Duration.ofSeconds(5);
 
     private static final Duration WARNING_TIME = Duration.ofMinutes(1);
     private static final int MAX_POLLS = 32;
 
-    /** The spare places are for this many organisations. */
-    private static final int PARTS_OF_SPARE_PLACES = 16;
+    /** The number of organisations that the reserved slots are divided among. */
+    private static final int RESERVED_SLOT_SHARES = 16;
 
     private final PollQueries ledger;
     private final InstantSource clock;
     private final Supplier<List<QuotaUse>> quotas;
     private final Executor proofThread;
-    private final int maxUnderWay;
+    private final int maxInFlight;
     private final Function<Cast, CompletableFuture<Optional<Reason>>> submit;
 
-    // Guarded by this. The first three forget what was used least recently.
+    // Guarded by this. The first three are LRU caches.
     private final Map<String, Rules> rulesByPoll = new LinkedHashMap<>(16, 0.75f, /* accessOrder= */ true);
-    private final Map<VoterId, Integer> falseBallots = new LinkedHashMap<>(16, 0.75f, /* accessOrder= */ true);
-    private final Map<String, Setback> setbackByPoll = new LinkedHashMap<>(16, 0.75f, /* accessOrder= */ true);
-    private final Map<VoterId, Waiting> underWay = new HashMap<>();
-    private final Map<String, Queue<Runnable>> checksByOrganisation = new LinkedHashMap<>(); // in the order of turns
+    private final Map<VoterId, Integer> invalidBallots = new LinkedHashMap<>(16, 0.75f, /* accessOrder= */ true);
+    private final Map<String, SubmitFailure> lastFailureByPoll = new LinkedHashMap<>(16, 0.75f, /* accessOrder= */ true);
+    private final Map<VoterId, PendingBallot> inFlight = new HashMap<>();
+    private final Map<String, Queue<Runnable>> checksByOrganisation = new LinkedHashMap<>(); // in round-robin order
     private boolean closed;
 
-    /** What never changes about a poll once its election is fixed. */
+    /** A poll's immutable parameters, once its election is finalized. */
     private record Rules(BallotBox box, int ballotSize, Instant opens, String organiser) {
         /** A role covers any number of narrower scopes, so only the first name counts. */
         String organisation() {
@@ -88,38 +89,38 @@ public final class BallotIntake {
         }
     }
 
-    private record Waiting(Bytes ballot, String organisation, CompletableFuture<Verdict> verdict) {}
+    private record PendingBallot(Bytes ballot, String organisation, CompletableFuture<Verdict> verdict) {}
 
-    /** The last time that the ledger did not take a valid ballot. */
-    private record Setback(Instant at, Verdict verdict, String cause) {
+    /** The most recent failure to record a valid ballot. */
+    private record SubmitFailure(Instant at, Verdict verdict, String cause) {
         boolean isWithin(Duration time, Instant now) {
             return !now.isBefore(at) && now.isBefore(at.plus(time));
         }
     }
 
     /**
-     * @param quotas those that pay for ballots, with their use; none on a ledger without organisations
-     * @param maxUnderWay the most ballots that wait for their proofs or for the ledger; there are as many spare places
-     * @param submit completes when the call is final, with the reason if it has reverted; fails if that is not known
+     * @param quotas the quotas charged for ballots, with their usage; none on a ledger without organisations
+     * @param maxInFlight the maximum number of ballots awaiting proof checks or the ledger; there are as many reserved slots
+     * @param submit completes when the call is final, with the reason if it reverted; fails if the outcome is unknown
      */
     public BallotIntake(
             PollQueries ledger,
             InstantSource clock,
             Supplier<List<QuotaUse>> quotas,
             Executor proofThread,
-            int maxUnderWay,
+            int maxInFlight,
             Function<Cast, CompletableFuture<Optional<Reason>>> submit) {
         this.ledger = ledger;
         this.clock = clock;
         this.quotas = quotas;
         this.proofThread = proofThread;
-        this.maxUnderWay = maxUnderWay;
+        this.maxInFlight = maxInFlight;
         this.submit = submit;
     }
 
-    /** Judges a ballot for a poll that exists. All checks before the proofs run on the caller's thread. */
+    /** Validates a ballot for an existing poll. All checks before the proofs run on the caller's thread. */
     public CompletableFuture<Verdict> cast(String poll, Bytes ballot) {
-        Head head = ledger.ask(new HeadOf(poll)).orElseThrow();
+        Head head = ledger.query(new HeadOf(poll)).orElseThrow();
         if (head.lastEvent().isEmpty()) {
             return CompletableFuture.completedFuture(head.phase().isOver() ? Verdict.CLOSED : Verdict.NOT_OPEN_YET);
         }
@@ -136,7 +137,7 @@ public final class BallotIntake {
                 return known;
             }
         }
-        Overview overview = ledger.ask(new OverviewOf(poll));
+        Overview overview = ledger.query(new OverviewOf(poll));
         Election election = LedgerRecord.electionOf(overview);
         Rules rules = new Rules(
                 new BallotBox(Group.unmetered(), election),
@@ -150,21 +151,21 @@ public final class BallotIntake {
         return rules;
     }
 
-    /** A ballot that is recorded is answered also after the close, since its sender may have missed the first answer. */
+    /** A recorded ballot is acknowledged even after closing, since its sender may have missed the first response. */
     private Optional<Verdict> verdictBeforeProofs(Head head, Rules rules, Bytes ballot) {
         if (ballot.size() != rules.ballotSize()) {
             return Optional.of(Verdict.MALFORMED);
         }
-        Optional<Voter> voter = ledger.ask(new VoterOf(head.poll(), Election.credential(ballot)));
+        Optional<Voter> voter = ledger.query(new VoterOf(head.poll(), Election.credential(ballot)));
         if (voter.isEmpty()) {
             return Optional.of(Verdict.NOT_LISTED);
         } else if (voter.get().vote().isPresent()) {
             int number = voter.get().vote().get().number();
-            boolean isSame = ledger.ask(new BallotOf(head.poll(), number)).equals(Optional.of(ballot));
+            boolean isSame = ledger.query(new BallotOf(head.poll(), number)).equals(Optional.of(ballot));
             return Optional.of(isSame ? Verdict.RECORDED : Verdict.ALREADY_USED);
         }
         Instant now = clock.instant();
-        if (head.phase() != Phase.OPEN || !now.isBefore(ledger.ask(new DeadlineOf(head.poll(), now)))) {
+        if (head.phase() != Phase.OPEN || !now.isBefore(ledger.query(new DeadlineOf(head.poll(), now)))) {
             return Optional.of(Verdict.CLOSED);
         } else if (now.isBefore(rules.opens())) {
             return Optional.of(Verdict.NOT_OPEN_YET);
@@ -177,18 +178,18 @@ public final class BallotIntake {
 
     private CompletableFuture<Verdict> enqueue(Cast cast, Rules rules) {
         VoterId voter = new VoterId(cast.poll(), Election.credential(cast.ballot()));
-        Waiting waiting = new Waiting(cast.ballot(), rules.organisation(), new CompletableFuture<>());
+        PendingBallot waiting = new PendingBallot(cast.ballot(), rules.organisation(), new CompletableFuture<>());
         Instant now = clock.instant();
         synchronized (this) {
-            Waiting earlier = underWay.get(voter);
+            PendingBallot earlier = inFlight.get(voter);
             if (earlier != null && earlier.ballot().equals(cast.ballot())) {
                 return earlier.verdict();
             }
-            Optional<Verdict> refusal = refusalOf(voter, waiting.organisation(), now);
+            Optional<Verdict> refusal = rejectionOf(voter, waiting.organisation(), now);
             if (refusal.isPresent()) {
                 return CompletableFuture.completedFuture(refusal.get());
             }
-            underWay.put(voter, waiting);
+            inFlight.put(voter, waiting);
         }
         Executor inTurn = check -> queueCheck(waiting.organisation(), check);
         CompletableFuture.supplyAsync(() -> checkAndSubmit(cast, rules, waiting), inTurn)
@@ -217,31 +218,31 @@ public final class BallotIntake {
         return next;
     }
 
-    private synchronized boolean hasPlaceFor(String organisation) {
-        long taken = underWay.values().stream()
+    private synchronized boolean hasSlotFor(String organisation) {
+        long taken = inFlight.values().stream()
                 .filter(waiting -> waiting.organisation().equals(organisation))
                 .count();
-        boolean mayTakeSpare = taken * PARTS_OF_SPARE_PLACES < maxUnderWay;
-        return underWay.size() < (mayTakeSpare ? 2 * maxUnderWay : maxUnderWay);
+        boolean mayTakeSpare = taken * RESERVED_SLOT_SHARES < maxInFlight;
+        return inFlight.size() < (mayTakeSpare ? 2 * maxInFlight : maxInFlight);
     }
 
-    private synchronized Optional<Verdict> refusalOf(VoterId voter, String organisation, Instant now) {
-        if (falseBallots.getOrDefault(voter, 0) >= MAX_FALSE_BALLOTS) {
+    private synchronized Optional<Verdict> rejectionOf(VoterId voter, String organisation, Instant now) {
+        if (invalidBallots.getOrDefault(voter, 0) >= MAX_INVALID_BALLOTS) {
             return Optional.of(Verdict.TOO_MANY_TRIES);
-        } else if (closed || underWay.containsKey(voter) || !hasPlaceFor(organisation)) {
+        } else if (closed || inFlight.containsKey(voter) || !hasSlotFor(organisation)) {
             return Optional.of(Verdict.BUSY);
         }
-        return Optional.ofNullable(setbackByPoll.get(voter.poll()))
-                .filter(last -> last.isWithin(PAUSE, now))
-                .map(Setback::verdict);
+        return Optional.ofNullable(lastFailureByPoll.get(voter.poll()))
+                .filter(last -> last.isWithin(BACKOFF, now))
+                .map(SubmitFailure::verdict);
     }
 
-    private CompletableFuture<Verdict> checkAndSubmit(Cast cast, Rules rules, Waiting waiting) {
+    private CompletableFuture<Verdict> checkAndSubmit(Cast cast, Rules rules, PendingBallot waiting) {
         if (waiting.verdict().isDone()) { // the relay is closing
             return waiting.verdict();
-        } else if (quotas.get().stream().anyMatch(use -> isKeptFrom(rules.organiser(), use))) {
+        } else if (quotas.get().stream().anyMatch(use -> isQuotaDeniedTo(rules.organiser(), use))) {
             String cause = "half of its quota is used, and the rest is not for the polls of " + rules.organiser();
-            return CompletableFuture.completedFuture(pause(cast.poll(), Verdict.BUSY, cause));
+            return CompletableFuture.completedFuture(backOff(cast.poll(), Verdict.BUSY, cause));
         } else if (rules.box().check(cast.ballot()).fault().isPresent()) {
             return CompletableFuture.completedFuture(Verdict.FALSE_PROOF);
         }
@@ -251,7 +252,7 @@ public final class BallotIntake {
     }
 
     /** An organiser can cast ballots with codes of its own. So the polls of other organisations get only the first half of a quota. */
-    private boolean isKeptFrom(String organiser, QuotaUse use) {
+    private boolean isQuotaDeniedTo(String organiser, QuotaUse use) {
         boolean isHalfUsed =
                 use.refilledAt(clock.instant()).bytesUsed() >= use.quota().bytesPerDay() / 2
                         || use.stateUsed() >= use.quota().stateBytes() / 2;
@@ -267,31 +268,31 @@ public final class BallotIntake {
         } else if (revert instanceof TooEarly) {
             return Verdict.NOT_OPEN_YET;
         }
-        return pause(
+        return backOff(
                 poll, revert instanceof AccessContract.Stopped ? Verdict.STOPPED : Verdict.BUSY, revert.toString());
     }
 
     private Verdict verdictAfterFailure(String poll, Throwable failure) {
         Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-        return pause(poll, Verdict.BUSY, String.valueOf(cause.getMessage()));
+        return backOff(poll, Verdict.BUSY, String.valueOf(cause.getMessage()));
     }
 
     /** For a failure that is not the voter's, and so would hit the poll's next ballot too. */
-    private Verdict pause(String poll, Verdict verdict, String cause) {
-        Setback latest = new Setback(clock.instant(), verdict, SafeText.line(cause));
+    private Verdict backOff(String poll, Verdict verdict, String cause) {
+        SubmitFailure latest = new SubmitFailure(clock.instant(), verdict, SafeText.line(cause));
         synchronized (this) {
-            setbackByPoll.put(poll, latest);
-            trim(setbackByPoll, MAX_POLLS);
+            lastFailureByPoll.put(poll, latest);
+            trim(lastFailureByPoll, MAX_POLLS);
         }
         return verdict;
     }
 
-    private void finish(VoterId voter, Waiting waiting, Verdict verdict) {
+    private void finish(VoterId voter, PendingBallot waiting, Verdict verdict) {
         synchronized (this) {
-            underWay.remove(voter);
+            inFlight.remove(voter);
             if (verdict == Verdict.FALSE_PROOF) {
-                falseBallots.merge(voter, 1, Integer::sum);
-                trim(falseBallots, Poll.MAX_CREDENTIALS);
+                invalidBallots.merge(voter, 1, Integer::sum);
+                trim(invalidBallots, Poll.MAX_CREDENTIALS);
             }
         }
         waiting.verdict().complete(verdict);
@@ -305,21 +306,21 @@ public final class BallotIntake {
 
     /** For the operator, if a valid ballot has not reached the ledger in the last minute. */
     public Optional<String> warning() {
-        Optional<Setback> last;
+        Optional<SubmitFailure> last;
         synchronized (this) {
-            last = closed ? Optional.empty() : setbackByPoll.values().stream().max(Comparator.comparing(Setback::at));
+            last = closed ? Optional.empty() : lastFailureByPoll.values().stream().max(Comparator.comparing(SubmitFailure::at));
         }
         return last.filter(found -> found.isWithin(WARNING_TIME, clock.instant()))
                 .map(found -> "The relay could not record a valid ballot: " + found.cause()
                         + ". Voters are sent to other relays; check that its account is admitted and has quota.");
     }
 
-    /** Answers all that waits, and takes no more. */
+    /** Completes all pending ballots, and rejects new ones. */
     public void close() {
-        List<Waiting> waiting;
+        List<PendingBallot> waiting;
         synchronized (this) {
             closed = true;
-            waiting = List.copyOf(underWay.values());
+            waiting = List.copyOf(inFlight.values());
         }
         waiting.forEach(ballot -> ballot.verdict().complete(Verdict.BUSY));
     }

@@ -8,7 +8,7 @@ import org.tallystick.contracts.poll.PollRecords.Overview;
 import org.tallystick.contracts.poll.PollRecords.Voter;
 import org.tallystick.model.Bytes;
 
-/** A relay whose proofs are checked. Its rows are true, but may be of any earlier block. Methods block, and fail without a proof. */
+/** A relay whose proofs are verified. Its rows are authentic but may be stale. Methods block, and fail without a proof. */
 public interface ProvingRelay {
     /** A value that held after the block of a height. */
     record Proven<T>(T value, long height) {}
@@ -20,6 +20,6 @@ public interface ProvingRelay {
 
     Proven<Listing> listing(String poll, Bytes credential) throws IOException;
 
-    /** Only the relay's word. An answer that is no verdict, such as a proxy's, is {@link Verdict#BUSY}. */
+    /** Returns the relay's unverified verdict. Any other response, such as a proxy's, maps to {@link Verdict#BUSY}. */
     Verdict cast(String poll, Bytes ballot) throws IOException;
 }

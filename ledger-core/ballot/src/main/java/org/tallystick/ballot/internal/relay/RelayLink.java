@@ -31,14 +31,14 @@ import org.tallystick.proof.LightClient;
 import org.tallystick.proof.VerificationResult;
 import org.tallystick.proof.VerificationResult.Verified;
 
-/** The requests to one relay, which may be hostile. Whatever it does wrong is an {@link IOException}. Thread-safe. */
+/** An HTTP client for one untrusted relay. Any misbehaviour causes an {@link IOException}. Thread-safe. */
 public final class RelayLink {
-    private static final int MAX_ANSWER_BYTES = 16 << 20;
+    private static final int MAX_RESPONSE_BYTES = 16 << 20;
 
     /** Longer than a gateway waits for a ballot to become final. */
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
-    private final BoundedHttp http = new BoundedHttp("voter", MAX_ANSWER_BYTES, TIMEOUT);
+    private final BoundedHttp http = new BoundedHttp("voter", MAX_RESPONSE_BYTES, TIMEOUT);
     private final Poll contract = new Poll();
     private final URI gateway;
 
@@ -67,15 +67,15 @@ public final class RelayLink {
             public Proven<Overview> overview(String poll) throws IOException {
                 Verified proof = prove(pathOf(poll) + "/record.proof", ledger);
                 return new Proven<>(
-                        answer(proof, new OverviewOf(poll)),
+                        provenResult(proof, new OverviewOf(poll)),
                         proof.proof().subject().height());
             }
 
             @Override
             public Proven<Listing> listing(String poll, Bytes credential) throws IOException {
                 Verified proof = prove(pathOf(poll) + "/voters/" + credential.toHex(), ledger);
-                Optional<Voter> voter = answer(proof, new VoterOf(poll, credential)); // which demands the head
-                Head head = answer(proof, new HeadOf(poll)).orElseThrow();
+                Optional<Voter> voter = provenResult(proof, new VoterOf(poll, credential)); // which demands the head
+                Head head = provenResult(proof, new HeadOf(poll)).orElseThrow();
                 return new Proven<>(
                         new Listing(head, voter), proof.proof().subject().height());
             }
@@ -88,9 +88,9 @@ public final class RelayLink {
     }
 
     Verdict cast(String poll, Bytes ballot) throws IOException {
-        BoundedHttp.Answer answer =
+        BoundedHttp.Response response =
                 http.post(address(pathOf(poll) + "/ballots"), "application/octet-stream", ballot.toArray());
-        return answer.status() == HttpURLConnection.HTTP_OK ? Verdict.RECORDED : verdictIn(answer);
+        return response.status() == HttpURLConnection.HTTP_OK ? Verdict.RECORDED : verdictIn(response);
     }
 
     private Verified prove(String path, LightClient ledger) throws IOException {
@@ -102,7 +102,7 @@ public final class RelayLink {
         return (Verified) result;
     }
 
-    private <T> T answer(Verified proof, Query<T> query) throws IOException {
+    private <T> T provenResult(Verified proof, Query<T> query) throws IOException {
         try {
             return proof.answer(contract, query);
         } catch (ContractRevert | LedgerException e) {
@@ -111,15 +111,15 @@ public final class RelayLink {
     }
 
     private Bytes get(String path) throws IOException {
-        BoundedHttp.Answer answer = http.get(address(path));
-        if (answer.status() != HttpURLConnection.HTTP_OK) {
-            boolean isUnknown = verdictIn(answer) == Verdict.UNKNOWN_POLL;
-            throw failure(isUnknown ? "knows no such poll" : "answers with the status " + answer.status());
+        BoundedHttp.Response response = http.get(address(path));
+        if (response.status() != HttpURLConnection.HTTP_OK) {
+            boolean isUnknown = verdictIn(response) == Verdict.UNKNOWN_POLL;
+            throw failure(isUnknown ? "knows no such poll" : "answers with the status " + response.status());
         }
-        return answer.body();
+        return response.body();
     }
 
-    private static Verdict verdictIn(BoundedHttp.Answer problem) {
+    private static Verdict verdictIn(BoundedHttp.Response problem) {
         String reason = member(problem.body(), "reason");
         return Stream.of(Verdict.values())
                 .filter(verdict -> verdict.name().equals(reason))

@@ -1,7 +1,7 @@
 package org.tallystick.ballot.internal.relay;
 
 import java.util.regex.Pattern;
-import org.tallystick.ballot.internal.record.BallotMaker;
+import org.tallystick.ballot.internal.record.BallotEncryptor;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
@@ -47,6 +47,6 @@ public final class VoterCodes {
 
     /** The public credential of a code in a poll. The time on the curve does not depend on the code. */
     public static Bytes credentialOf(String poll, String code) {
-        return BallotMaker.credentialOf(poll, parse(code));
+        return BallotEncryptor.credentialOf(poll, parse(code));
     }
 }

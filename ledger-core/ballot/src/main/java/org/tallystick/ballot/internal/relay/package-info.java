@@ -1,2 +1,2 @@
-/** How a relay judges ballots, and the form of voters' codes. */
+/** Ballot admission at a relay, and the format of voting codes. */
 package org.tallystick.ballot.internal.relay;

@@ -4,7 +4,7 @@ import org.bouncycastle.util.Arrays;
 import org.tallystick.model.Bytes;
 
 /**
- * A private key that makes Schnorr proofs. Signatures, proofs of knowledge and proofs of decryption in Belenios differ only in the
+ * A private key that generates Schnorr proofs. Signatures, proofs of knowledge and proofs of decryption in Belenios differ only in the
  * text before the commitment. A proof is its challenge and its response, of 32 bytes each. Immutable.
  */
 final class ProvingKey {
@@ -24,13 +24,13 @@ final class ProvingKey {
 
     /** Proves that it knows the key, with the challenge SHA-256(statement A). */
     Bytes prove(String statement) {
-        SecretScalar nonce = seed.draw("proof|" + publicKey.toHex() + "|" + statement);
+        SecretScalar nonce = seed.deriveScalar("proof|" + publicKey.toHex() + "|" + statement);
         return respond(nonce, statement + SecretPoint.generatorTimes(nonce).toHex());
     }
 
     /** The multiple of an element by the key, followed by the proof of that, with the challenge SHA-256(statement A,B). */
     Bytes multiplyAndProve(Bytes element, String statement) {
-        SecretScalar nonce = seed.draw("factor|" + publicKey.toHex() + "|" + element.toHex() + "|" + statement);
+        SecretScalar nonce = seed.deriveScalar("factor|" + publicKey.toHex() + "|" + element.toHex() + "|" + statement);
         SecretPoint base = SecretPoint.decode(element.toArray());
         String commitments = SecretPoint.generatorTimes(nonce).toHex() + ","
                 + base.times(nonce).toHex();

@@ -7,7 +7,7 @@ import org.bouncycastle.math.ec.rfc7748.X25519Field;
 import org.bouncycastle.util.Arrays;
 
 /**
- * A point of edwards25519 that may depend on a secret. No branch and no address depends on it or on a scalar. Immutable.
+ * A point of edwards25519 that may depend on a secret. No branch or memory access depends on it or on a scalar. Immutable.
  *
  * <p>Bouncy Castle multiplies only the generator, and only by a hashed key. So this is one complete addition law (RFC 8032, section
  * 5.1.4) over its constant-time field code. It checks nothing: the points that come in are elements of the group already.
@@ -16,7 +16,7 @@ public final class SecretPoint {
     private static final int BYTES = 32;
     private static final int DIGIT_BITS = 4;
     private static final int DIGITS = 1 << DIGIT_BITS;
-    private static final int PLACES = BYTES * Byte.SIZE / DIGIT_BITS;
+    private static final int POSITIONS = BYTES * Byte.SIZE / DIGIT_BITS;
     private static final int[] D = field("52036cee2b6ffe738cc740797779e89800700a4d4141d8ab75eb4dca135978a3");
     private static final int[] TWICE_D = product(D, field("00".repeat(BYTES - 1) + "02"));
     private static final SecretPoint IDENTITY = decode(HexFormat.of().parseHex("00".repeat(BYTES - 1) + "01"));
@@ -63,11 +63,11 @@ public final class SecretPoint {
     SecretPoint times(SecretScalar scalar) {
         SecretPoint[] row = timesEachDigit();
         SecretPoint sum = IDENTITY;
-        for (int place = PLACES - 1; place >= 0; place--) {
+        for (int position = POSITIONS - 1; position >= 0; position--) {
             for (int bit = 0; bit < DIGIT_BITS; bit++) {
                 sum = sum.plus(sum);
             }
-            sum = sum.plus(select(row, scalar, place));
+            sum = sum.plus(select(row, scalar, position));
         }
         return sum;
     }
@@ -121,23 +121,26 @@ public final class SecretPoint {
         return new String(text);
     }
 
-    /** A point times each hexadecimal digit at each place. Keep it for a point that is multiplied often. Immutable. */
+    /**
+     * A precomputed table of a point's multiples, for each hexadecimal digit and position. Cache it for a frequently multiplied
+     * point. Immutable.
+     */
     public static final class Multiples {
-        private final List<SecretPoint[]> byPlace = new ArrayList<>();
+        private final List<SecretPoint[]> byPosition = new ArrayList<>();
 
         public Multiples(SecretPoint point) {
             SecretPoint unit = point;
-            for (int place = 0; place < PLACES; place++) {
-                byPlace.add(unit.timesEachDigit());
-                unit = unit.plus(byPlace.get(place)[DIGITS - 1]);
+            for (int position = 0; position < POSITIONS; position++) {
+                byPosition.add(unit.timesEachDigit());
+                unit = unit.plus(byPosition.get(position)[DIGITS - 1]);
             }
         }
 
-        /** Makes one addition for each place, also where the digit is zero. */
+        /** Performs one addition per position, even if the digit is zero. */
         public SecretPoint times(SecretScalar scalar) {
             SecretPoint sum = IDENTITY;
-            for (int place = 0; place < PLACES; place++) {
-                sum = sum.plus(select(byPlace.get(place), scalar, place));
+            for (int position = 0; position < POSITIONS; position++) {
+                sum = sum.plus(select(byPosition.get(position), scalar, position));
             }
             return sum;
         }
@@ -152,11 +155,11 @@ public final class SecretPoint {
         return row;
     }
 
-    /** The point for a scalar's digit at a place. It reads the whole row, and keeps that point by a mask. */
-    private static SecretPoint select(SecretPoint[] row, SecretScalar scalar, int place) {
+    /** Constant-time table lookup for a scalar's digit: reads the entire row and selects by mask. */
+    private static SecretPoint select(SecretPoint[] row, SecretScalar scalar, int position) {
         int digit = 0;
         for (int bit = 0; bit < DIGIT_BITS; bit++) {
-            digit |= scalar.bit(place * DIGIT_BITS + bit) << bit;
+            digit |= scalar.bit(position * DIGIT_BITS + bit) << bit;
         }
         SecretPoint kept =
                 new SecretPoint(X25519Field.create(), X25519Field.create(), X25519Field.create(), X25519Field.create());

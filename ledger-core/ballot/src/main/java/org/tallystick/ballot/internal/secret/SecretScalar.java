@@ -7,7 +7,7 @@ import org.bouncycastle.math.raw.Nat256;
 import org.bouncycastle.util.Pack;
 
 /**
- * A secret number modulo the order of the group. No branch and no address depends on its value. Immutable.
+ * A secret scalar modulo the group order. No branch or memory access depends on its value. Immutable.
  *
  * <p>Bouncy Castle's own arithmetic for this order is not public, and its Montgomery product branches. So everything here is made of
  * one operation, the modular sum, on Bouncy Castle's words.
@@ -46,8 +46,8 @@ public final class SecretScalar {
         int[] sum = Nat256.create();
         int[] bit = Nat256.create();
         for (byte part : number) {
-            for (int place = Byte.SIZE - 1; place >= 0; place--) {
-                bit[0] = (part >>> place) & 1;
+            for (int position = Byte.SIZE - 1; position >= 0; position--) {
+                bit[0] = (part >>> position) & 1;
                 addTo(sum, sum);
                 addTo(sum, bit);
             }
@@ -81,10 +81,10 @@ public final class SecretScalar {
 
     public SecretScalar times(SecretScalar other) {
         int[] product = Nat256.create();
-        for (int place = BITS - 1; place >= 0; place--) {
+        for (int position = BITS - 1; position >= 0; position--) {
             addTo(product, product);
-            Nat.caddTo(WORDS, other.bit(place), words, product);
-            bringBelowOrder(product);
+            Nat.caddTo(WORDS, other.bit(position), words, product);
+            reduceOnce(product);
         }
         return new SecretScalar(product);
     }
@@ -103,8 +103,8 @@ public final class SecretScalar {
     }
 
     /** 0 or 1. */
-    int bit(int place) {
-        return (words[place / Integer.SIZE] >>> (place % Integer.SIZE)) & 1;
+    int bit(int position) {
+        return (words[position / Integer.SIZE] >>> (position % Integer.SIZE)) & 1;
     }
 
     /** 32 bytes, big-endian. */
@@ -116,11 +116,11 @@ public final class SecretScalar {
         return bytes;
     }
 
-    /** Always {@link #DIGITS} digits, so that the length of an encrypted share does not tell its size. */
+    /** Always {@link #DIGITS} digits, so that the length of an encrypted share does not reveal its size. */
     String toDecimal() {
         int[] digits = new int[DIGITS];
-        for (int place = BITS - 1; place >= 0; place--) {
-            int carry = bit(place);
+        for (int position = BITS - 1; position >= 0; position--) {
+            int carry = bit(position);
             for (int i = DIGITS - 1; i >= 0; i--) {
                 int doubled = 2 * digits[i] + carry;
                 carry = (9 - doubled) >>> 31;
@@ -136,11 +136,11 @@ public final class SecretScalar {
 
     private static void addTo(int[] sum, int[] other) {
         Nat256.addTo(other, sum);
-        bringBelowOrder(sum);
+        reduceOnce(sum);
     }
 
     /** For a number below twice the order. */
-    private static void bringBelowOrder(int[] number) {
+    private static void reduceOnce(int[] number) {
         int borrow = Nat256.subFrom(ORDER, number);
         Nat.caddTo(WORDS, borrow & 1, ORDER, number);
     }

@@ -58,8 +58,8 @@ final class ShareChannel {
                 "signature",
                 object("challenge", decimal(proof, 0), "response", decimal(proof, 1))));
 
-        SecretScalar blinding = seed.draw("blinding|" + message);
-        SecretPoint key = SecretPoint.generatorTimes(seed.draw("key|" + message));
+        SecretScalar blinding = seed.deriveScalar("blinding|" + message);
+        SecretPoint key = SecretPoint.generatorTimes(seed.deriveScalar("key|" + message));
         SecretPoint alpha = SecretPoint.generatorTimes(blinding);
         SecretPoint beta =
                 SecretPoint.decode(recipient.toArray()).times(blinding).plus(key);
@@ -113,8 +113,8 @@ final class ShareChannel {
         return group.reduce(Bytes.wrap(SecretScalar.parse(decimal.text()).toBytes()));
     }
 
-    private static String decimal(Bytes proof, int place) {
-        return SecretScalar.reduce(Words.at(proof, place).toArray()).toDecimal();
+    private static String decimal(Bytes proof, int position) {
+        return SecretScalar.reduce(Words.at(proof, position).toArray()).toDecimal();
     }
 
     private static Cipher cipher(int mode, SecretPoint key, SecretPoint alpha) throws GeneralSecurityException {

@@ -14,8 +14,8 @@ import org.tallystick.contracts.poll.internal.Words;
 import org.tallystick.model.Bytes;
 
 /**
- * The secret side of {@link KeyCeremony} and {@link Decryptions}: all that one trustee sends, as functions of its seed. The same
- * arguments give the same bytes. Lists have a message of each trustee, in order, which has passed its public check. Immutable.
+ * The private-key side of {@link KeyCeremony} and {@link Decryptions}: derives all of one trustee's messages deterministically
+ * from its seed. List arguments contain one publicly verified message per trustee, in order. Immutable.
  */
 public final class TrusteeSecrets {
     private final TrusteeSeed seed;
@@ -24,11 +24,11 @@ public final class TrusteeSecrets {
     private final ProvingKey signingKey;
     private final ShareChannel channel;
 
-    /** What a trustee makes of the shares that were dealt to it. */
+    /** The result of verifying the shares dealt to a trustee. */
     public sealed interface Received {}
 
     /** The share of this dealer, counted from 1, cannot be opened, or is not on the polynomial that it has committed to. */
-    public record FalseShare(int dealer) implements Received {}
+    public record InvalidShare(int dealer) implements Received {}
 
     /** For a trustee, counted from 1. */
     public TrusteeSecrets(TrusteeSeed seed, int size, int threshold, int trustee) {
@@ -83,7 +83,7 @@ public final class TrusteeSecrets {
                     .filter(opened -> expected.equals(
                             Bytes.wrap(SecretPoint.generatorTimes(opened).encode())));
             if (share.isEmpty()) {
-                return new FalseShare(dealer);
+                return new InvalidShare(dealer);
             }
             sum = sum.plus(share.get());
         }
@@ -104,7 +104,7 @@ public final class TrusteeSecrets {
             return Words.join(List.of(point, key.prove(KeyCeremony.knowledgePrefix(point)), sign(point.toHex())));
         }
 
-        /** The partial decryption of a tally of elements. It opens whatever it is given, so the caller must know what that is. */
+        /** Partially decrypts a tally. It decrypts any input, so the caller must have audited it. */
         public Bytes decrypt(Election election, Bytes tally) {
             String statement = Decryptions.proofPrefix(election.fingerprint(), key.publicKey());
             List<Bytes> words = Words.split(tally);
@@ -124,14 +124,14 @@ public final class TrusteeSecrets {
         String seen = RecordJson.hash(ceremony.certificatesText(certificates, List.of()))
                 .toHex();
         return IntStream.range(0, ceremony.threshold())
-                .mapToObj(degree -> seed.draw("coefficient|" + degree + "|" + seen))
+                .mapToObj(degree -> seed.deriveScalar("coefficient|" + degree + "|" + seen))
                 .toList();
     }
 
-    private static SecretScalar valueAt(List<SecretScalar> polynomial, int place) {
+    private static SecretScalar valueAt(List<SecretScalar> polynomial, int position) {
         SecretScalar value = SecretScalar.ZERO;
         for (int degree = polynomial.size() - 1; degree >= 0; degree--) {
-            value = value.times(SecretScalar.of(place)).plus(polynomial.get(degree));
+            value = value.times(SecretScalar.of(position)).plus(polynomial.get(degree));
         }
         return value;
     }

@@ -8,7 +8,7 @@ import org.tallystick.crypto.SecretAccess;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.internal.crypto.JdkProvider;
 
-/** The one secret of a trustee in one attempt at a poll's key: 22 characters of Base58. Immutable. */
+/** A trustee's only secret for one key generation attempt: 22 Base58 characters. Immutable. */
 public final class TrusteeSeed {
     /** The characters of a seed. */
     public static final int LENGTH = 22;
@@ -54,12 +54,12 @@ public final class TrusteeSeed {
     }
 
     /**
-     * Takes the place of a random number, as in RFC 6979: a trustee that starts again makes the same messages, and a weak source of
-     * randomness cannot give a key away.
+     * Derives a deterministic nonce, as in RFC 6979: a restarted trustee produces the same messages, and weak randomness cannot
+     * leak a key.
      *
      * @param use names the number, and holds all that it will be combined with; no two uses may have the same text
      */
-    SecretScalar draw(String use) {
+    SecretScalar deriveScalar(String use) {
         return SecretScalar.reduce(
                 Arrays.concatenate(hash("draw0|" + text + "|" + use), hash("draw1|" + text + "|" + use)));
     }

@@ -1,2 +1,2 @@
-/** Arithmetic on secrets in constant time, for ballots too, and the messages that a trustee makes with it. */
+/** Constant-time arithmetic on secrets, also used for ballots, and the trustee messages built with it. */
 package org.tallystick.ballot.internal.secret;

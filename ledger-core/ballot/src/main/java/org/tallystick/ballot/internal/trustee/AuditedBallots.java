@@ -5,7 +5,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /**
- * How far a trustee has counted. Nothing in it is secret.
+ * A trustee's tally progress. Contains no secrets.
  *
  * @param setup the hash of the record's first event, which fixes election, trustees and credentials
  * @param chain the events until the last ballot that it has checked

@@ -13,8 +13,8 @@ import org.tallystick.contracts.poll.TrusteeRecords.Step;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Bytes;
 
-/** Finds a trustee's next call in an attempt at the key. It follows from seed and ledger alone, so a crash loses nothing. */
-record CeremonyTurn(PollView view, TrusteeSecrets secrets) {
+/** Determines a trustee's next call in a key generation attempt. Crash-safe: it depends only on the seed and the ledger. */
+record CeremonyParticipant(PollView view, TrusteeSecrets secrets) {
     /** Empty while it waits for others. */
     Optional<Call<?>> next() throws InterruptedException {
         String poll = view.poll();
@@ -32,7 +32,7 @@ record CeremonyTurn(PollView view, TrusteeSecrets secrets) {
         } else if (isDue(Step.VERIFICATION_KEY, Step.POLYNOMIAL)) {
             TrusteeSecrets.Received received = receive();
             return Optional.of(
-                    received instanceof TrusteeSecrets.FalseShare share
+                    received instanceof TrusteeSecrets.InvalidShare share
                             ? new Complain(poll, attempt, trustee, share.dealer())
                             : new Confirm(
                                     poll, attempt, trustee, ((TrusteeSecrets.KeyShare) received).verificationKey()));

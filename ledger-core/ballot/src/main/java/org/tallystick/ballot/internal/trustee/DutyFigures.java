@@ -6,25 +6,25 @@ import java.util.function.Predicate;
 import org.tallystick.api.Metrics;
 
 /** The metrics of one poll; {@link #series} gives their meaning. */
-record DutyFigures(boolean awaitsConsent, boolean hasLostSeed, boolean isFailing, int unaudited) {
+record TrusteePollMetrics(boolean awaitsConsent, boolean hasLostSeed, boolean isFailing, int unaudited) {
     /** Sums over the polls. */
-    static List<Metrics.Series> series(List<DutyFigures> polls) {
+    static List<Metrics.Series> series(List<TrusteePollMetrics> polls) {
         long unaudited = polls.stream()
                 .filter(poll -> !poll.hasLostSeed())
-                .mapToLong(DutyFigures::unaudited)
+                .mapToLong(TrusteePollMetrics::unaudited)
                 .sum();
         return List.of(
                 gauge("polls", "Unfinished polls that the trustee serves", count(polls, poll -> !poll.awaitsConsent())),
                 gauge(
                         "polls_to_approve",
                         "Polls that wait for its organisation's consent",
-                        count(polls, DutyFigures::awaitsConsent)),
-                gauge("polls_failing", "Polls whose last step has failed", count(polls, DutyFigures::isFailing)),
-                gauge("seeds_lost", "Polls for which it has lost its seed", count(polls, DutyFigures::hasLostSeed)),
+                        count(polls, TrusteePollMetrics::awaitsConsent)),
+                gauge("polls_failing", "Polls whose last step has failed", count(polls, TrusteePollMetrics::isFailing)),
+                gauge("seeds_lost", "Polls for which it has lost its seed", count(polls, TrusteePollMetrics::hasLostSeed)),
                 gauge("ballots_to_audit", "Ballots on the ledger that it has yet to check", unaudited));
     }
 
-    private static long count(List<DutyFigures> polls, Predicate<DutyFigures> condition) {
+    private static long count(List<TrusteePollMetrics> polls, Predicate<TrusteePollMetrics> condition) {
         return polls.stream().filter(condition).count();
     }
 

@@ -1,6 +1,6 @@
 package org.tallystick.ballot.internal.trustee;
 
-import static org.tallystick.internal.runtime.ServiceAnswers.await;
+import static org.tallystick.internal.runtime.ServiceFutures.await;
 
 import java.time.Instant;
 import java.util.HashSet;
@@ -14,7 +14,7 @@ import org.tallystick.contracts.poll.Poll;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Parameters;
 
-/** A node, through the API that any application has. */
+/** Adapts a node through its public API. */
 public final class NodeTrusteeLedger implements TrusteeLedger {
     private final String contract = new Poll().id().name();
     private final Ledger ledger;

@@ -25,8 +25,8 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /**
- * A trustee's own count of a poll. It derives the election from the terms and the ceremony, and checks and adds up the ballots;
- * it believes no election, tally or turnout of the contract. Methods throw {@link AuditFailure}. Immutable.
+ * A trustee's independent tally of a poll. It derives the election from the terms and the ceremony, and verifies and sums the
+ * ballots, without trusting the contract's election, tally or turnout. Methods throw {@link AuditFailure}. Immutable.
  */
 final class PollAudit {
     private final Group group = Group.unmetered();
@@ -45,8 +45,8 @@ final class PollAudit {
         String trustees = ceremony.json(certificates, commitments, view.verificationKeys(certificates, commitments));
         Bytes key = group.encode(ceremony.publicKey(commitments));
         Hash hash = RecordJson.hash(
-                RecordJson.election(terms.poll(), terms.name(), terms.description(), key, terms.asked()));
-        election = new Election(terms.poll(), hash, key, terms.asked());
+                RecordJson.election(terms.poll(), terms.name(), terms.description(), key, terms.protocolQuestions()));
+        election = new Election(terms.poll(), hash, key, terms.protocolQuestions());
         setup = EventChain.setup(
                         hash, RecordJson.hash(trustees), terms.credentials().hash())
                 .chain();
@@ -66,8 +66,8 @@ final class PollAudit {
                 list.size() == approved.size()
                         && RecordJson.hash(RecordJson.points(list)).equals(approved.hash()),
                 "the credentials are not those of the terms");
-        for (int place = 1; place < list.size(); place++) {
-            require(list.get(place - 1).compareTo(list.get(place)) < 0, "the credentials are not ascending");
+        for (int index = 1; index < list.size(); index++) {
+            require(list.get(index - 1).compareTo(list.get(index)) < 0, "the credentials are not ascending");
         }
         return List.copyOf(list);
     }
@@ -86,10 +86,10 @@ final class PollAudit {
         }
     }
 
-    /** Where the count stands: as it was noted, or before the first ballot. */
-    AuditedBallots resume(Optional<AuditedBallots> noted) {
-        AuditedBallots audited = noted.orElseGet(() -> new AuditedBallots(
-                setup.last(), setup, EncryptedTally.empty(group, terms.asked()), Bytes.EMPTY, false));
+    /** Returns the stored progress, or the initial state before the first ballot. */
+    AuditedBallots resume(Optional<AuditedBallots> stored) {
+        AuditedBallots audited = stored.orElseGet(() -> new AuditedBallots(
+                setup.last(), setup, EncryptedTally.empty(group, terms.protocolQuestions()), Bytes.EMPTY, false));
         require(audited.setup().equals(setup.last()), "the election is not the one that it has audited");
         return audited;
     }
@@ -104,24 +104,24 @@ final class PollAudit {
             String name = "ballot " + chain.length();
             BallotBox.Checked checked = box.check(ballot);
             require(checked.fault().isEmpty(), name + " is false");
-            int place = Collections.binarySearch(credentials, Election.credential(ballot));
-            require(place >= 0, name + " has no listed credential");
-            require(!used.get(place), name + " is not the first of its credential");
-            used.set(place);
+            int index = Collections.binarySearch(credentials, Election.credential(ballot));
+            require(index >= 0, name + " has no listed credential");
+            require(!used.get(index), name + " is not the first of its credential");
+            used.set(index);
             chain = chain.ballot(checked.tracker()).chain();
             tally = EncryptedTally.plus(group, tally, checked.ciphertexts());
         }
         return new AuditedBallots(before.setup(), chain, tally, Bytes.wrap(used.toByteArray()), false);
     }
 
-    /** Ends the count for good, if the ledger has closed with exactly these ballots, and they are enough to hide each other. */
+    /** Finalizes the tally, if the ledger closed with exactly these ballots and the minimum turnout is reached. */
     AuditedBallots close(AuditedBallots audited, Head head) {
         int turnout = audited.count();
         require(turnout >= terms.minTurnout(), "the turnout is below the minimum");
         EventChain closed = audited.chain()
                 .endBallots()
                 .chain()
-                .tally(RecordJson.tally(terms.asked(), audited.tally()), turnout, turnout)
+                .tally(RecordJson.tally(terms.protocolQuestions(), audited.tally()), turnout, turnout)
                 .chain();
         require(
                 head.lastEvent().map(LastEvent::hash).equals(Optional.of(closed.last())),

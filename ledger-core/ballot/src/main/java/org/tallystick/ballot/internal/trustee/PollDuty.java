@@ -31,29 +31,29 @@ import org.tallystick.internal.runtime.ServiceTask;
 import org.tallystick.model.LedgerException;
 
 /**
- * All that a trustee does for one poll, a call at a time. Closing and announcing need no seed, so they come first, and go on when
- * the seed is lost. When the poll is over, it erases the seed.
+ * A trustee's background task for one poll; submits one call per step. Closing and announcing need no seed, so they come first
+ * and still work if the seed is lost. Erases the seed when the poll has ended.
  */
-final class PollDuty extends ServiceTask {
+final class TrusteePollTask extends ServiceTask {
     private final TrusteeLedger ledger;
     private final Poll contract;
     private final String poll;
     private final SeedFiles files;
-    private final SeedHolder holder;
+    private final SeedManager seedManager;
     private int decryptionsTried;
     private volatile Optional<Head> served = Optional.empty();
     private volatile boolean awaitsConsent;
-    private volatile boolean isPassedOver;
+    private volatile boolean isUnassigned;
     private volatile boolean exceedsLimits;
     private volatile boolean isOver;
 
-    PollDuty(TrusteeLedger ledger, Poll contract, String poll, SeedFiles files) {
+    TrusteePollTask(TrusteeLedger ledger, Poll contract, String poll, SeedFiles files) {
         super(ledger::now);
         this.ledger = ledger;
         this.contract = contract;
         this.poll = poll;
         this.files = files;
-        holder = new SeedHolder(files);
+        seedManager = new SeedManager(files);
     }
 
     @Override
@@ -70,16 +70,16 @@ final class PollDuty extends ServiceTask {
         if (view.isEmpty()) {
             return false;
         }
-        int auditedBefore = holder.audited();
+        int auditedBefore = seedManager.audited();
         Optional<Call<?>> call = next(view.get());
         if (call.isPresent()) {
             send(call.get(), head);
         }
-        boolean isCatchingUp = auditedBefore < holder.audited() && holder.audited() < head.turnout();
+        boolean isCatchingUp = auditedBefore < seedManager.audited() && seedManager.audited() < head.turnout();
         return call.isPresent() || isCatchingUp;
     }
 
-    /** Empty unless the trustee's own organisation has named its account: the consent of another is not its own. */
+    /** Empty unless the trustee's own organisation has designated its account; another organisation's consent does not count. */
     private Optional<PollView> viewOf(Head head) throws IOException, InterruptedException {
         Terms terms = ledger.query(new TermsOf(poll));
         Set<String> organisations = ledger.organisations();
@@ -92,7 +92,7 @@ final class PollDuty extends ServiceTask {
                 .filter(seat -> seat.service().equals(ledger.account()))
                 .findFirst()
                 .map(seat -> new PollView(ledger, head, terms, seat.trustee()));
-        isPassedOver = view.isEmpty() && (!seats.isEmpty() || files.exist());
+        isUnassigned = view.isEmpty() && (!seats.isEmpty() || files.exist());
         exceedsLimits = view.isPresent() && !Poll.fits(terms, ledger.limits());
         return view;
     }
@@ -107,7 +107,7 @@ final class PollDuty extends ServiceTask {
         if (result.isPresent()) {
             return Optional.of(result.get());
         }
-        return phase == Phase.PROPOSED ? Optional.empty() : holder.next(view);
+        return phase == Phase.PROPOSED ? Optional.empty() : seedManager.next(view);
     }
 
     /** No secret is at stake here, so it takes election and tally as the contract has them. */
@@ -118,7 +118,7 @@ final class PollDuty extends ServiceTask {
             return Optional.empty();
         }
         FixedElection fixed = ledger.query(new ElectionOf(poll)).orElseThrow();
-        Election election = new Election(poll, Sha256.hash(fixed.json()), fixed.key(), terms.asked());
+        Election election = new Election(poll, Sha256.hash(fixed.json()), fixed.key(), terms.protocolQuestions());
         Decryptions tally = new Decryptions(
                 Group.unmetered(), election, ledger.query(new TallyOf(poll)).orElseThrow());
         Optional<Announce> result =
@@ -129,7 +129,7 @@ final class PollDuty extends ServiceTask {
         return result;
     }
 
-    /** All trustees close, endorse and announce at once. To come too late for that is no failure. */
+    /** All trustees race to close, endorse and announce. Losing that race is not a failure. */
     private void send(Call<?> call, Head seen) throws InterruptedException {
         try {
             ledger.call(call);
@@ -154,11 +154,11 @@ final class PollDuty extends ServiceTask {
     @Override
     public List<String> warnings(Instant now) {
         List<String> warnings = new ArrayList<>(super.warnings(now));
-        if (holder.isLost()) {
+        if (seedManager.isLost()) {
             warnings.add("The trustee has lost its seed for poll " + poll
-                    + ", and cannot decrypt. Tell the other trustees, as the result now depends on theirs.");
+                    + ", and cannot decrypt. Notify the other trustees, as the result now depends on theirs.");
         }
-        if (isPassedOver) {
+        if (isUnassigned) {
             warnings.add("The trustee is passed over in poll " + poll + ": its seat is not, or no longer, this node's."
                     + " Tell the other trustees, unless your organisation has moved the task.");
         }
@@ -178,14 +178,14 @@ final class PollDuty extends ServiceTask {
         return isOver;
     }
 
-    /** Empty for a poll that is none of this trustee's business. */
-    Optional<DutyFigures> figures() {
+    /** Empty for a poll that does not involve this trustee. */
+    Optional<TrusteePollMetrics> metrics() {
         return served.isPresent() || awaitsConsent
-                ? Optional.of(new DutyFigures(
+                ? Optional.of(new TrusteePollMetrics(
                         awaitsConsent,
-                        holder.isLost(),
+                        seedManager.isLost(),
                         isFailing(),
-                        served.map(head -> Math.max(0, head.turnout() - holder.audited()))
+                        served.map(head -> Math.max(0, head.turnout() - seedManager.audited()))
                                 .orElse(0)))
                 : Optional.empty();
     }

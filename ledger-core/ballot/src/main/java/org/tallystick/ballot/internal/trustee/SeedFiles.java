@@ -21,8 +21,8 @@ import org.tallystick.internal.files.Interrupts;
 import org.tallystick.model.Bytes;
 
 /**
- * The seed of one poll and its notes, in files that only their owner reads. A seed without notes counts as lost, since it may have
- * decrypted already. Each change is on the disk when its method returns. For one thread.
+ * Stores one poll's seed and its usage metadata (notes) in owner-only files. A seed without notes counts as lost, since it may
+ * already have been used to decrypt. Changes are durable on return. Not thread-safe.
  */
 final class SeedFiles {
     private static final Pattern NAME = Pattern.compile("([A-Za-z0-9]+)\\.(seed|notes|draft)");
@@ -31,10 +31,10 @@ final class SeedFiles {
     private final String poll;
     private final Path seed;
     private final Path notes;
-    private final Path draft;
+    private final Path tempFile;
 
     /** A seed, and what it may be used for. */
-    record Kept(TrusteeSeed seed, SeedNotes notes) {}
+    record StoredSeed(TrusteeSeed seed, SeedNotes notes) {}
 
     SeedFiles(Path directory, String poll) {
         AuditFailure.require(NAME.matcher(poll + ".seed").matches(), "the id of a poll is malformed");
@@ -42,7 +42,7 @@ final class SeedFiles {
         this.poll = poll;
         seed = directory.resolve(poll + ".seed");
         notes = directory.resolve(poll + ".notes");
-        draft = directory.resolve(poll + ".draft");
+        tempFile = directory.resolve(poll + ".draft");
     }
 
     /** The polls of which a directory has any file. */
@@ -59,26 +59,26 @@ final class SeedFiles {
         }
     }
 
-    /** Whether there is a file with exactly this poll's id. Many file systems take an id in other capitals for the same. */
+    /** Whether a file has exactly this poll's id. Many file systems are case-insensitive. */
     boolean exist() throws IOException {
         return pollsIn(directory).contains(poll);
     }
 
-    /** Empty if a file is missing or damaged. Throws if the disk cannot tell, which may pass. */
-    Optional<Kept> read() throws IOException {
+    /** Empty if a file is missing or corrupt. Throws on an I/O error, which may be transient. */
+    Optional<StoredSeed> read() throws IOException {
         if (Files.notExists(seed) || Files.notExists(notes)) {
             return Optional.empty();
         }
         try {
             SeedNotes noted = SeedNotes.read(content(notes, SeedNotes.MAX_BYTES));
-            return TrusteeSeed.parse(content(seed, TrusteeSeed.LENGTH).toUtf8()).map(found -> new Kept(found, noted));
+            return TrusteeSeed.parse(content(seed, TrusteeSeed.LENGTH).toUtf8()).map(found -> new StoredSeed(found, noted));
         } catch (MalformedException damaged) {
             return Optional.empty();
         }
     }
 
-    /** Erases what is there, and makes a new seed. */
-    Kept create(SeedNotes use) throws IOException {
+    /** Erases any existing files, and generates a new seed. */
+    StoredSeed create(SeedNotes use) throws IOException {
         erase();
         AuditFailure.require(
                 pollsIn(directory).stream().noneMatch(poll::equalsIgnoreCase),
@@ -88,14 +88,14 @@ final class SeedFiles {
         TrusteeSeed made = TrusteeSeed.random();
         OwnerOnlyFile.create(
                 seed,
-                draft,
+                tempFile,
                 out -> out.write(Bytes.utf8(made.text(SecretAccess.granted())).toArray()));
-        return new Kept(made, use);
+        return new StoredSeed(made, use);
     }
 
     void write(SeedNotes use) throws IOException {
-        Files.deleteIfExists(draft); // after a crash it may be a second name of the seed
-        DurableFile.replace(notes, draft, out -> out.write(use.toBytes().toArray()));
+        Files.deleteIfExists(tempFile); // after a crash it may be a second name of the seed
+        DurableFile.replace(notes, tempFile, out -> out.write(use.toBytes().toArray()));
     }
 
     /** Overwrites the seed, and removes all files. The seed goes first, so it never meets the notes of a later one. */
@@ -103,7 +103,7 @@ final class SeedFiles {
         if (!exist()) {
             return;
         }
-        for (Path file : List.of(seed, draft)) {
+        for (Path file : List.of(seed, tempFile)) {
             if (Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
                 Interrupts.shield(() -> overwrite(file));
             }

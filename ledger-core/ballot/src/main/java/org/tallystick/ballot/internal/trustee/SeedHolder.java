@@ -17,19 +17,20 @@ import org.tallystick.contracts.poll.TrusteeRecords.Step;
 import org.tallystick.model.Bytes;
 
 /**
- * Decides what is done with the seed of one poll: ceremony, endorsement, audit and decryption.
+ * Controls the use of one poll's seed: ceremony, endorsement, audit and decryption.
  *
- * <p>The invariant: what a call depends on is on the disk before the call is returned. So no certificate is without its seed, and
- * no seed decrypts two tallies, whatever crashes and whatever the contract says. One thread calls {@link #next}; any may ask.
+ * <p>Invariant: the state that a call depends on is persisted before the call is returned. No certificate therefore lacks its
+ * seed, and no seed decrypts two tallies, regardless of crashes or contract behaviour. One thread calls {@link #next}; the
+ * getters are thread-safe.
  */
-final class SeedHolder {
+final class SeedManager {
     private final SeedFiles files;
     private Optional<PollAudit> audit = Optional.empty();
     private boolean hasCheckedCredentials;
     private volatile boolean isLost;
     private volatile int audited;
 
-    SeedHolder(SeedFiles files) {
+    SeedManager(SeedFiles files) {
         this.files = files;
     }
 
@@ -46,47 +47,47 @@ final class SeedHolder {
     /** Audits a page of ballots, if there are new ones, and finds the call that is due. The ceremony must have begun. */
     Optional<Call<?>> next(PollView view) throws IOException, InterruptedException {
         Phase phase = view.head().phase();
-        Optional<SeedFiles.Kept> kept = seedFor(view);
-        Optional<CeremonyTurn> turn = kept.map(found -> new CeremonyTurn(view, secretsOf(found, view)));
-        isLost = turn.isEmpty() || !ownsCertificate(turn.get());
+        Optional<SeedFiles.StoredSeed> stored = seedFor(view);
+        Optional<CeremonyParticipant> participant = stored.map(found -> new CeremonyParticipant(view, secretsOf(found, view)));
+        isLost = participant.isEmpty() || !ownsCertificate(participant.get());
         if (isLost) {
             return phase == Phase.CEREMONY
                     ? Optional.of(new Complain(view.poll(), view.head().attempt(), view.trustee(), view.trustee()))
                     : Optional.empty();
         }
         return switch (phase) {
-            case CEREMONY -> turn.orElseThrow().next();
+            case CEREMONY -> participant.orElseThrow().next();
             case KEYED -> endorsement(view);
-            default -> count(turn.orElseThrow(), kept.orElseThrow().notes());
+            default -> count(participant.orElseThrow(), stored.orElseThrow().notes());
         };
     }
 
-    /** The seed of the present attempt. It makes one, in the place of an earlier attempt's, if it has sent no certificate yet. */
-    private Optional<SeedFiles.Kept> seedFor(PollView view) throws IOException, InterruptedException {
+    /** Returns the current attempt's seed. If no certificate has been sent yet, generates one, replacing an earlier attempt's. */
+    private Optional<SeedFiles.StoredSeed> seedFor(PollView view) throws IOException, InterruptedException {
         int attempt = view.head().attempt();
-        Optional<SeedFiles.Kept> kept = files.read();
-        if (kept.isPresent() && kept.get().notes().attempt() >= attempt) {
-            SeedNotes notes = kept.get().notes();
+        Optional<SeedFiles.StoredSeed> stored = files.read();
+        if (stored.isPresent() && stored.get().notes().attempt() >= attempt) {
+            SeedNotes notes = stored.get().notes();
             AuditFailure.require(
                     notes.terms().equals(view.head().terms()), "the terms are not those that were approved");
             AuditFailure.require(notes.attempt() == attempt, "the ledger is back at an earlier attempt");
-            return kept;
+            return stored;
         } else if (view.head().phase() == Phase.CEREMONY && !view.hasSent(Step.CERTIFICATE)) {
             return Optional.of(files.create(new SeedNotes(view.head().terms(), attempt, Optional.empty())));
         }
         return Optional.empty();
     }
 
-    private static TrusteeSecrets secretsOf(SeedFiles.Kept kept, PollView view) {
+    private static TrusteeSecrets secretsOf(SeedFiles.StoredSeed stored, PollView view) {
         return new TrusteeSecrets(
-                kept.seed(), view.terms().trustees().size(), view.terms().threshold(), view.trustee());
+                stored.seed(), view.terms().trustees().size(), view.terms().threshold(), view.trustee());
     }
 
-    private static boolean ownsCertificate(CeremonyTurn turn) throws InterruptedException {
-        return turn.view().messages(Step.CERTIFICATE).stream()
-                .filter(message -> message.trustee() == turn.view().trustee())
+    private static boolean ownsCertificate(CeremonyParticipant participant) throws InterruptedException {
+        return participant.view().messages(Step.CERTIFICATE).stream()
+                .filter(message -> message.trustee() == participant.view().trustee())
                 .map(Message::body)
-                .allMatch(turn.secrets().certificate()::equals);
+                .allMatch(participant.secrets().certificate()::equals);
     }
 
     private Optional<Call<?>> endorsement(PollView view) throws InterruptedException {
@@ -101,8 +102,8 @@ final class SeedHolder {
         return Optional.of(new Endorse(view.poll(), view.trustee(), list.hash()));
     }
 
-    private Optional<Call<?>> count(CeremonyTurn turn, SeedNotes notes) throws IOException, InterruptedException {
-        PollView view = turn.view();
+    private Optional<Call<?>> count(CeremonyParticipant participant, SeedNotes notes) throws IOException, InterruptedException {
+        PollView view = participant.view();
         PollAudit own = audit(view);
         AuditedBallots ballots = own.resume(notes.audited());
         List<Bytes> page = view.ledger().query(new BallotsOf(view.poll(), ballots.count()));
@@ -119,7 +120,7 @@ final class SeedHolder {
         audited = ballots.count();
         return decrypts
                 ? Optional.of(new Decrypt(
-                        view.poll(), view.trustee(), turn.keyShare().decrypt(own.election(), ballots.tally())))
+                        view.poll(), view.trustee(), participant.keyShare().decrypt(own.election(), ballots.tally())))
                 : Optional.empty();
     }
 

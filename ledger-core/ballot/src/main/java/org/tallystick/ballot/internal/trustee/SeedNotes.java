@@ -10,7 +10,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /**
- * What a seed may be used for. It lies beside the seed, where no contract can change it.
+ * The usage restrictions of a seed, stored next to it, where no contract can change them.
  *
  * @param terms the hash of the terms under which the seed was made
  * @param attempt at the key, from 1

@@ -7,7 +7,7 @@ import org.tallystick.contract.Query;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Parameters;
 
-/** What a trustee needs of its node. Queries and calls block, and throw {@link org.tallystick.model.LedgerException}. */
+/** The node operations that a trustee needs. Queries and calls block, and throw {@link org.tallystick.model.LedgerException}. */
 public interface TrusteeLedger {
     /** The account that makes the calls. */
     AccountId account();
@@ -17,10 +17,10 @@ public interface TrusteeLedger {
 
     Instant now();
 
-    /** The parameters that are in force. */
+    /** The active parameters. */
     Parameters limits();
 
-    /** Whether the contract is in force, the node has the present state, and a call can become final. */
+    /** Whether the contract is active, the node is in sync, and a call can become final. */
     boolean isReady();
 
     <R> R query(Query<R> query) throws InterruptedException;

@@ -15,19 +15,19 @@ import org.tallystick.contracts.poll.PollRecords.Unfinished;
 import org.tallystick.internal.runtime.ServiceTask;
 
 /**
- * Takes one step for each poll that is unfinished or has left a seed. A poll that fails holds up no other.
+ * Runs one step for each poll that is unfinished or has a leftover seed. A failing poll does not block the others.
  *
- * <p>Any organiser can propose polls, so those with the trustee's consent go first. While these have work, the others are read
- * only once in as many steps as there are polls.
+ * <p>Any organiser can propose polls, so those with the trustee's consent have priority. While they have work, the others are
+ * scanned only once every n steps, where n is the number of polls.
  */
-public final class TrusteeRound extends ServiceTask {
+public final class TrusteeScheduler extends ServiceTask {
     private final Poll contract = new Poll();
-    private final Map<String, PollDuty> duties = new ConcurrentSkipListMap<>();
+    private final Map<String, TrusteePollTask> tasks = new ConcurrentSkipListMap<>();
     private final TrusteeLedger ledger;
     private final Path seeds;
-    private int stepsSinceSurvey;
+    private int stepsSinceScan;
 
-    public TrusteeRound(TrusteeLedger ledger, Path seeds) {
+    public TrusteeScheduler(TrusteeLedger ledger, Path seeds) {
         super(ledger::now);
         this.ledger = ledger;
         this.seeds = seeds;
@@ -38,36 +38,36 @@ public final class TrusteeRound extends ServiceTask {
         if (!ledger.isReady()) {
             return false;
         }
-        List<PollDuty> served =
-                duties.values().stream().filter(PollDuty::isServed).toList();
+        List<TrusteePollTask> served =
+                tasks.values().stream().filter(TrusteePollTask::isServed).toList();
         boolean hasMoved = attemptEach(served);
-        stepsSinceSurvey++;
-        if (!hasMoved || stepsSinceSurvey >= duties.size()) {
-            survey();
-            hasMoved |= attemptEach(duties.values().stream()
-                    .filter(duty -> !served.contains(duty))
+        stepsSinceScan++;
+        if (!hasMoved || stepsSinceScan >= tasks.size()) {
+            scanPolls();
+            hasMoved |= attemptEach(tasks.values().stream()
+                    .filter(task -> !served.contains(task))
                     .toList());
         }
-        duties.values().removeIf(PollDuty::isOver);
+        tasks.values().removeIf(TrusteePollTask::isOver);
         return hasMoved;
     }
 
-    private static boolean attemptEach(List<PollDuty> some) throws InterruptedException {
+    private static boolean attemptEach(List<TrusteePollTask> some) throws InterruptedException {
         boolean hasMoved = false;
-        for (PollDuty duty : some) {
-            hasMoved |= duty.attempt();
+        for (TrusteePollTask task : some) {
+            hasMoved |= task.attempt();
         }
         return hasMoved;
     }
 
-    private void survey() throws IOException, InterruptedException {
+    private void scanPolls() throws IOException, InterruptedException {
         List<String> polls = unfinished();
         polls.addAll(SeedFiles.pollsIn(seeds));
-        duties.keySet().retainAll(new HashSet<>(polls));
+        tasks.keySet().retainAll(new HashSet<>(polls));
         for (String poll : polls) {
-            duties.computeIfAbsent(poll, id -> new PollDuty(ledger, contract, id, new SeedFiles(seeds, id)));
+            tasks.computeIfAbsent(poll, id -> new TrusteePollTask(ledger, contract, id, new SeedFiles(seeds, id)));
         }
-        stepsSinceSurvey = 0;
+        stepsSinceScan = 0;
     }
 
     private List<String> unfinished() throws InterruptedException {
@@ -88,14 +88,14 @@ public final class TrusteeRound extends ServiceTask {
     @Override
     public List<String> warnings(Instant now) {
         List<String> warnings = new ArrayList<>(super.warnings(now));
-        duties.values().forEach(duty -> warnings.addAll(duty.warnings(now)));
+        tasks.values().forEach(task -> warnings.addAll(task.warnings(now)));
         return warnings;
     }
 
-    /** The figures of all polls together. For any thread. */
+    /** The aggregate metrics of all polls. Thread-safe. */
     public List<Metrics.Series> metrics() {
-        return DutyFigures.series(duties.values().stream()
-                .flatMap(duty -> duty.figures().stream())
+        return TrusteePollMetrics.series(tasks.values().stream()
+                .flatMap(task -> task.metrics().stream())
                 .toList());
     }
 }

@@ -1,2 +1,2 @@
-/** What a trustee does for a poll, step by step, and what it keeps on the disk. */
+/** A trustee's background tasks and persistent state. */
 package org.tallystick.ballot.internal.trustee;

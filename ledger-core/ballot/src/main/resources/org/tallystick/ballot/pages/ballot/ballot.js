@@ -1,4 +1,4 @@
-// A ballot, its two forms, and its check. Belenios hashes the JSON; relay and ledger take the bytes.
+// A ballot, its two encodings, and its verification. Belenios hashes the JSON; the relay and the ledger take the bytes.
 import { fromHex } from '../../js/client/bytes.js';
 import { check } from '../../js/client/errors.js';
 import { challengeOf, claimsOf, encodeCiphertexts, summedChoices } from './claims.js';

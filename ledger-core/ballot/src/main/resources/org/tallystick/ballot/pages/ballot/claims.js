@@ -1,4 +1,4 @@
-// What the proofs in an answer claim. The maker of ballots proves this list, and the verifier checks it.
+// What the proofs in an answer claim. The voter's client proves this list, and the verifier checks it.
 // See "Homomorphic answers", "Proofs of interval membership" and "Proofs of possibly-blank votes" in the specification.
 import { Element, hashToScalar } from './group.js';
 

@@ -8,7 +8,7 @@ import { parseJson } from './json.js';
  * @typedef {object} Question
  * @property {string} question
  * @property {string[]} answers
- * @property {number} min the fewest answers of a vote that is not blank
+ * @property {number} min the minimum number of answers in a non-blank vote
  * @property {number} max
  * @property {boolean} [blank] whether a blank vote is allowed; it is then the first choice of a ballot and a tally
  */
@@ -27,7 +27,7 @@ const VERSION = 1;
 const GROUP = 'Ed25519';
 const UUID = /^[1-9A-HJ-NP-Za-km-z]{14,128}$/;
 
-/** The most choices in all questions, and the highest maximum of a question. */
+/** The limit on the total number of choices, and on a question's maximum. */
 const MAX_CHOICES = 1_000;
 
 /**

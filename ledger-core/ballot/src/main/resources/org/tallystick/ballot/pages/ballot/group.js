@@ -1,5 +1,5 @@
 // The subgroup of prime order of edwards25519, written additively, with the encodings of Belenios. Scalars are BigInts.
-// BigInt takes no constant time: this is for voters and verifiers, and never for a trustee's lasting secret.
+// BigInt is not constant-time: this is for voters and verifiers, and never for a trustee's long-lived secret.
 import { fromHex, sha256, toHex, utf8 } from '../../js/client/bytes.js';
 import * as curve from '../../js/client/ed25519.js';
 import { check } from '../../js/client/errors.js';
@@ -220,7 +220,7 @@ function isIdentity({ x, y, z }) {
   return x === 0n && y === z;
 }
 
-/** An element of the group. It remembers its doublings (12 kB), so keep the encodings of a long list instead. */
+/** An element of the group. It caches its doublings (12 kB), so keep the encodings of a long list instead. */
 export class Element {
   #point;
   #wantsTable;

@@ -1,4 +1,4 @@
-// Makes a voter's ballot. Every vote takes the same operations of the group, and gives the same number of bytes.
+// Creates a voter's ballot. Every vote performs the same group operations, and yields the same number of bytes.
 import { check } from '../../js/client/errors.js';
 import { ballotBytes, ballotJson, signedHash } from './ballot.js';
 import { challengeOf, challengeOfEncoded, claimsOf, encodeCiphertexts, summedChoices } from './claims.js';

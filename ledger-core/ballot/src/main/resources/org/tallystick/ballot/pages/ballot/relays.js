@@ -1,4 +1,4 @@
-// What a page asks of the relays of a ledger. It believes only proofs, so a relay can withhold, but never deceive.
+// The browser client for a ledger's relays. It trusts only proofs, so a relay can withhold data but never forge it.
 import { fromHex } from '../../js/client/bytes.js';
 import { connect } from '../../js/client/client.js';
 import { pause, readJson } from '../../js/client/connection.js';
@@ -26,7 +26,7 @@ import { readElection, toCompact } from './election.js';
 
 /**
  * @typedef {object} Patience
- * @property {number} answer milliseconds after which a relay counts as silent
+ * @property {number} answer the response timeout, in milliseconds
  * @property {number} retry milliseconds between two rounds of sending a ballot
  */
 
@@ -38,7 +38,7 @@ const MAX_POLLS = 1_000;
 const MAX_ANSWER_BYTES = 1 << 20;
 const POLL_ID = /^[1-9A-HJ-NP-Za-km-z]{14,32}$/;
 
-/** Refusals that sending again does not mend. They are a relay's word, so they count only if no relay says otherwise. */
+/** Non-retryable rejections. They are unproven, so they count only if no relay contradicts them. */
 const LASTING_REFUSALS = ['NOT_OPEN_YET', 'CLOSED', 'TOO_MANY_TRIES'];
 
 /** @param {unknown} id */
@@ -55,7 +55,7 @@ function voteIn({ value }) {
   return value?.vote ? { ...value.vote, tracker: toCompact(value.vote.tracker) } : undefined;
 }
 
-/** The relays of one ledger. The one that has last given a good answer is asked first. */
+/** The relays of one ledger, with failover. The one that last responded correctly is tried first. */
 export class Relays {
   #urls;
   #trust;
@@ -102,7 +102,7 @@ export class Relays {
   }
 
   /**
-   * The relays for a letter or a link, which anybody can forge. With one dishonest relay it could name a made-up ledger,
+   * The relays for a letter or a link, which anybody can forge. With one dishonest relay it could name a forged ledger,
    * in which the poll has another key. So its ledger and its recoveries count only if the first relay has them too.
    * @param {{chainId?: string, recoveries?: string[]}} letter
    * @returns {Promise<Relays>}
@@ -118,7 +118,7 @@ export class Relays {
     return this.#like(this.#urls, { ...this.#trust, acceptRecoveries: anyRow.recoveries.map(({ id }) => id) });
   }
 
-  /** The relay that has last given a good answer. */
+  /** The relay that last responded correctly. */
   get url() {
     return this.#urls[0];
   }
@@ -162,7 +162,7 @@ export class Relays {
   }
 
   /**
-   * A relay can give a true proof of an old state. So if the first answer does not suffice, all others are asked.
+   * A relay can give a valid proof of a stale state, so if the first response is insufficient, all others are queried.
    * @param {string} table of the contract `poll`
    * @param {unknown} key
    * @param {(row: ProvenRow) => boolean} [suffices] by default, that there is such a row
@@ -255,7 +255,7 @@ export class Relays {
    * @param {string} poll its id
    * @param {SealedBallot} ballot
    * @returns {Promise<ProvenVote>} with another tracker than the ballot's if the credential was used before
-   * @throws {LedgerError} NOT_OPEN_YET, CLOSED or TOO_MANY_TRIES by the word of all relays that answer; or UNCONFIRMED.
+   * @throws {LedgerError} NOT_OPEN_YET, CLOSED or TOO_MANY_TRIES as reported by all responding relays; or UNCONFIRMED.
    *   The ballot may still count: call this again with the same one.
    */
   async cast(poll, { credential, bytes }) {
@@ -353,7 +353,7 @@ function inTime(work, url, { answer }) {
  * @param {string} url
  * @param {Patience} patience
  * @param {Uint8Array<ArrayBuffer>} [body]
- * @returns {Promise<Record<string, any>>} the JSON of the answer, whatever its status
+ * @returns {Promise<Record<string, any>>} the JSON of the response, whatever its status
  */
 function ask(url, patience, body) {
   /** @type {RequestInit} */

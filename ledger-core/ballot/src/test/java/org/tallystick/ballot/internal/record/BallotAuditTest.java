@@ -2,7 +2,7 @@ package org.tallystick.ballot.internal.record;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-import static org.tallystick.ballot.internal.record.MadeUpRecord.credential;
+import static org.tallystick.ballot.internal.record.SyntheticPollRecord.credential;
 
 import java.util.HashMap;
 import java.util.List;
@@ -19,7 +19,7 @@ import org.tallystick.model.Hash;
 
 class BallotAuditTest {
     private final Group group = Group.unmetered();
-    private final MadeUpRecord poll = new MadeUpRecord();
+    private final SyntheticPollRecord poll = new SyntheticPollRecord();
     private final Map<Hash, Bytes> files = new HashMap<>();
     private final BallotAudit audit =
             new BallotAudit(poll.election(), Map.of(credential(0), 1L, credential(1), 3L), files::get);
@@ -50,7 +50,7 @@ class BallotAuditTest {
 
     @Test
     void aRejectedBallotIsNamedAndAddsNothing() {
-        Bytes twice = new BallotMaker(poll.election()).encrypt(MadeUpRecord.code(0), List.of(List.of(0, 1, 1)));
+        Bytes twice = new BallotEncryptor(poll.election()).encrypt(SyntheticPollRecord.code(0), List.of(List.of(0, 1, 1)));
 
         assertRejects(PollFault.UNLISTED_CREDENTIAL, () -> count(poll.json(poll.ballot(2, 0))));
         assertRejects(PollFault.OVERALL_PROOF, () -> count(poll.json(twice)));
@@ -64,11 +64,11 @@ class BallotAuditTest {
         Bytes file = Bytes.utf8(json);
         files.put(Sha256.hash(file), file);
         audit.admit(Sha256.hash(file));
-        audit.check(file).draw();
+        audit.check(file).complete();
     }
 
     private Bytes sumOf(Bytes... ballots) {
-        Bytes tally = EncryptedTally.empty(group, MadeUpRecord.QUESTIONS);
+        Bytes tally = EncryptedTally.empty(group, SyntheticPollRecord.QUESTIONS);
         for (Bytes ballot : ballots) {
             tally = EncryptedTally.plus(
                     group,

@@ -20,7 +20,7 @@ import org.tallystick.contracts.poll.internal.Words;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
-/** The check of ballots, against those of {@link BallotMaker}. */
+/** The check of ballots, against those of {@link BallotEncryptor}. */
 class BallotBoxTest {
     private static final String CODE = "a code";
 
@@ -32,11 +32,11 @@ class BallotBoxTest {
     private Election election(int min, int max, boolean blank) {
         Bytes key = group.encode(group.multiply(group.generator(), group.scalar(1234)));
         return new Election(
-                MadeUpRecord.UUID, Hash.ZERO, key, List.of(new Question("?", List.of("a", "b", "c"), min, max, blank)));
+                SyntheticPollRecord.UUID, Hash.ZERO, key, List.of(new Question("?", List.of("a", "b", "c"), min, max, blank)));
     }
 
-    private static BallotMaker maker(Election election) {
-        return new BallotMaker(election, new Random(1));
+    private static BallotEncryptor maker(Election election) {
+        return new BallotEncryptor(election, new Random(1));
     }
 
     private Optional<PollFault> faultOf(Election election, Bytes ballot) {
@@ -80,8 +80,8 @@ class BallotBoxTest {
     @Test
     void everyWordIsCheckedEvenIfTheVoterSignsIt() {
         Election election = election(1, 1, true);
-        BallotMaker maker = maker(election);
-        Bytes ballot = maker.make(CODE, List.of(List.of(2)));
+        BallotEncryptor maker = maker(election);
+        Bytes ballot = maker.createBallot(CODE, List.of(List.of(2)));
         int words = ballot.size() / Words.SIZE;
         for (int index = 1; index < words - 2; index++) {
             boolean isPoint = index <= 8;
@@ -111,8 +111,8 @@ class BallotBoxTest {
     void answersHoldOnlyForTheirVoterAndTheirPoll() {
         Election election = election(1, 1, true);
         Election other = new Election(election.uuid(), RecordJson.hash("other"), election.key(), election.questions());
-        Bytes ballot = maker(election).make(CODE, List.of(List.of(0)));
-        Bytes copied = with(ballot, 0, BallotMaker.credentialOf(election.uuid(), "another code"));
+        Bytes ballot = maker(election).createBallot(CODE, List.of(List.of(0)));
+        Bytes copied = with(ballot, 0, BallotEncryptor.credentialOf(election.uuid(), "another code"));
 
         assertThat(faultOf(election, maker(election).sign("another code", copied)))
                 .contains(PollFault.CHOICE_PROOF);
@@ -121,12 +121,12 @@ class BallotBoxTest {
 
     @Test
     void theMakerRefusesWhatTheQuestionDoesNotAllow() {
-        BallotMaker maker = maker(election(1, 2, false));
+        BallotEncryptor maker = maker(election(1, 2, false));
         for (List<Integer> selected :
                 List.of(List.<Integer>of(), List.of(0, 1, 2), List.of(1, 1), List.of(3), List.of(-1))) {
-            assertThatThrownBy(() -> maker.make(CODE, List.of(selected)))
+            assertThatThrownBy(() -> maker.createBallot(CODE, List.of(selected)))
                     .hasMessageContaining("question 1 takes 1 to 2");
         }
-        assertThatThrownBy(() -> maker.make(CODE, List.of())).hasMessageContaining("1 questions");
+        assertThatThrownBy(() -> maker.createBallot(CODE, List.of())).hasMessageContaining("1 questions");
     }
 }

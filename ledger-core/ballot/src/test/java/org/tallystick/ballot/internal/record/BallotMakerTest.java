@@ -14,20 +14,20 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /** {@link BallotBoxTest} shows that its ballots are valid. */
-class BallotMakerTest {
+class BallotEncryptorTest {
     private final Group group = Group.unmetered();
 
     @Test
     void aCredentialIsTheOneThatThePublicArithmeticGives() {
-        Group.Scalar key = group.reduce(BallotMaker.secretOf("Poll", "code"));
+        Group.Scalar key = group.reduce(BallotEncryptor.secretOf("Poll", "code"));
 
-        assertThat(BallotMaker.credentialOf("Poll", "code"))
+        assertThat(BallotEncryptor.credentialOf("Poll", "code"))
                 .isEqualTo(group.encode(group.multiply(group.generator(), key)));
     }
 
     @Test
     void itUsesNoArithmeticWhoseTimeDependsOnItsNumbers() throws IOException {
-        try (InputStream code = BallotMaker.class.getResourceAsStream("BallotMaker.class")) {
+        try (InputStream code = BallotEncryptor.class.getResourceAsStream("BallotEncryptor.class")) {
             assertThat(new String(code.readAllBytes(), StandardCharsets.ISO_8859_1))
                     .contains("SecretPoint")
                     .doesNotContain("Group$Element", "BigInteger", "multiply");
@@ -39,6 +39,6 @@ class BallotMakerTest {
         Bytes identity = group.encode(group.identity());
 
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> new BallotMaker(new Election("Poll", Hash.ZERO, identity, List.of())));
+                .isThrownBy(() -> new BallotEncryptor(new Election("Poll", Hash.ZERO, identity, List.of())));
     }
 }

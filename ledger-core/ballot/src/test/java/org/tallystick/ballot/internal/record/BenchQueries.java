@@ -2,14 +2,14 @@ package org.tallystick.ballot.internal.record;
 
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Query;
-import org.tallystick.testkit.ContractBench;
+import org.tallystick.testkit.ContractTestHarness;
 
-/** The queries of a bench, none of which may revert. */
-public record BenchQueries(ContractBench bench) implements PollQueries {
+/** Queries against a test harness, none of which may revert. */
+public record HarnessPollQueries(ContractTestHarness harness) implements PollQueries {
     @Override
-    public <R> R ask(Query<R> query) {
+    public <R> R query(Query<R> query) {
         try {
-            return bench.query(query);
+            return harness.query(query);
         } catch (ContractRevert reverted) {
             throw new AssertionError(reverted);
         }

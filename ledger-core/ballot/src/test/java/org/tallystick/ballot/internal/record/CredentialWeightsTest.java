@@ -13,8 +13,8 @@ import org.tallystick.model.Bytes;
 
 class CredentialWeightsTest {
     private static Map<Bytes, Long> check(String list) throws RecordRejected, IOException {
-        String json = list.replace("@", MadeUpRecord.credential(0).toHex())
-                .replace("#", MadeUpRecord.credential(1).toHex())
+        String json = list.replace("@", SyntheticPollRecord.credential(0).toHex())
+                .replace("#", SyntheticPollRecord.credential(1).toHex())
                 .replace("%", "0".repeat(64)) // a point of order 4
                 .replace("&", "0".repeat(63) + "1"); // the identity
         return CredentialWeights.check(Bytes.utf8(json), new CheckQueue(Runnable::run, 0));

@@ -12,7 +12,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 class DecryptionsTest {
-    private final MadeUpRecord record = new MadeUpRecord();
+    private final SyntheticPollRecord record = new SyntheticPollRecord();
 
     private List<Decryptions.Weighted> ofFirstAndThird(int errorOfFirst) {
         return record.decryptions()
@@ -29,9 +29,9 @@ class DecryptionsTest {
 
         assertThat(decryptions.counts(parts, all)).contains(List.of(0L, 0L, all));
         assertThat(decryptions.counts(parts, all - 1)).isEmpty();
-        assertThat(decryptions.give(parts, List.of(0L, 0L, all))).isTrue();
-        assertThat(decryptions.give(parts, List.of(0L, 1L, all))).isFalse();
-        assertThat(decryptions.give(parts, List.of(0L, 0L))).isFalse();
+        assertThat(decryptions.yieldCounts(parts, List.of(0L, 0L, all))).isTrue();
+        assertThat(decryptions.yieldCounts(parts, List.of(0L, 1L, all))).isFalse();
+        assertThat(decryptions.yieldCounts(parts, List.of(0L, 0L))).isFalse();
     }
 
     @Test
@@ -41,7 +41,7 @@ class DecryptionsTest {
         assertThat(decryptions.isProved(record.keys.get(0), record.decryption(1, 5)))
                 .isTrue();
         assertThat(decryptions.counts(ofFirstAndThird(5), 1)).isEmpty();
-        assertThat(decryptions.give(ofFirstAndThird(5), List.of(0L, 1L, 0L))).isFalse();
+        assertThat(decryptions.yieldCounts(ofFirstAndThird(5), List.of(0L, 1L, 0L))).isFalse();
     }
 
     @Test
@@ -49,9 +49,9 @@ class DecryptionsTest {
         Decryptions decryptions = record.vote(0, 0, 1).decryptions();
         Bytes key = record.keys.get(0);
 
-        assertThat(decryptions.isRight(key, record.message(1, 0))).isTrue();
+        assertThat(decryptions.isSound(key, record.message(1, 0))).isTrue();
         for (Bytes other : List.of(record.message(1, 5), record.message(2, 0), record.decryption(1, 0), Bytes.EMPTY)) {
-            assertThat(decryptions.isRight(key, other)).isFalse();
+            assertThat(decryptions.isSound(key, other)).isFalse();
         }
     }
 

@@ -11,7 +11,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 class KeyCeremonyTest {
-    private final MadeUpRecord record = new MadeUpRecord();
+    private final SyntheticPollRecord record = new SyntheticPollRecord();
     private final KeyCeremony ceremony = record.ceremony;
     private final PlainTrustee first = record.trustees.get(0);
 

@@ -22,7 +22,7 @@ import org.tallystick.contracts.poll.internal.Words;
 import org.tallystick.model.Bytes;
 
 /** Builds the record of a poll with two of three trustees, event by event. Each step can be given false data. */
-public final class MadeUpRecord {
+public final class SyntheticPollRecord {
     public static final String UUID = "MadeUpVote2345";
     public static final List<Question> QUESTIONS = List.of(new Question("A bridge?", List.of("Yes", "No"), 1, 1, true));
 
@@ -49,7 +49,7 @@ public final class MadeUpRecord {
 
     public String trusteesJson = ceremony.json(certificates, commitments, keys);
     public String credentialsJson = RecordJson.points(
-            IntStream.range(0, 4).mapToObj(MadeUpRecord::credential).toList());
+            IntStream.range(0, 4).mapToObj(SyntheticPollRecord::credential).toList());
 
     public EventChain chain = EventChain.EMPTY;
     private Bytes tally = EncryptedTally.empty(group, QUESTIONS);
@@ -59,14 +59,14 @@ public final class MadeUpRecord {
     }
 
     public static Bytes credential(int voter) {
-        return BallotMaker.credentialOf(UUID, code(voter));
+        return BallotEncryptor.credentialOf(UUID, code(voter));
     }
 
     public Election election() {
         return new Election(UUID, RecordJson.hash(electionJson), key, QUESTIONS);
     }
 
-    public MadeUpRecord setup() {
+    public SyntheticPollRecord setup() {
         Stream.of(electionJson, trusteesJson, credentialsJson)
                 .map(ArchiveEntry::data)
                 .forEach(entries::add);
@@ -75,7 +75,7 @@ public final class MadeUpRecord {
     }
 
     public Bytes ballot(int voter, int option) {
-        return new BallotMaker(election(), random).make(code(voter), List.of(List.of(option)));
+        return new BallotEncryptor(election(), random).createBallot(code(voter), List.of(List.of(option)));
     }
 
     public String json(Bytes ballot) {
@@ -83,7 +83,7 @@ public final class MadeUpRecord {
     }
 
     /** Casts a ballot, and adds it to the tally a number of times. */
-    public MadeUpRecord vote(int voter, int option, int times) {
+    public SyntheticPollRecord vote(int voter, int option, int times) {
         Bytes ballot = ballot(voter, option);
         List<Element> ciphertexts =
                 Words.elements(group, election().ciphertexts(ballot)).orElseThrow();
@@ -93,12 +93,12 @@ public final class MadeUpRecord {
         return cast(json(ballot));
     }
 
-    public MadeUpRecord cast(String json) {
+    public SyntheticPollRecord cast(String json) {
         entries.add(ArchiveEntry.data(json));
         return add(chain.ballot(RecordJson.hash(json)));
     }
 
-    public MadeUpRecord close(int ballots, int weight) {
+    public SyntheticPollRecord close(int ballots, int weight) {
         add(chain.endBallots());
         return add(chain.tally(RecordJson.tally(QUESTIONS, tally), ballots, weight));
     }
@@ -118,18 +118,18 @@ public final class MadeUpRecord {
         return trustee.decrypt(trustee.share(trustees), election(), tally, error);
     }
 
-    public MadeUpRecord decrypt(int... numbers) {
+    public SyntheticPollRecord decrypt(int... numbers) {
         for (int trustee : numbers) {
             add(chain.decryption(trustee, decryptions().json(decryption(trustee, 0))));
         }
         return this;
     }
 
-    public MadeUpRecord announce(long blank, long yes, long no) {
+    public SyntheticPollRecord announce(long blank, long yes, long no) {
         return add(chain.result(RecordJson.result(QUESTIONS, List.of(blank, yes, no))));
     }
 
-    public MadeUpRecord add(EventChain.Step step) {
+    public SyntheticPollRecord add(EventChain.Step step) {
         entries.addAll(ArchiveEntry.of(step));
         chain = step.chain();
         return this;

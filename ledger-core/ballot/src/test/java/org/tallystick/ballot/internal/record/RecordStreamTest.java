@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.ballot.PollVerifier;
-import org.tallystick.ballot.contract.PollBench;
+import org.tallystick.ballot.contract.PollFixture;
 import org.tallystick.ballot.contract.PollDraft;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Query;
@@ -38,9 +38,9 @@ class RecordStreamTest {
     void holdAPollWithTwoBatches() throws ContractRevert {
         PollDraft draft = new PollDraft();
         draft.voters = Poll.BATCH_SIZE + 1;
-        PollBench poll = new PollBench(draft).reach(Phase.OPEN);
+        PollFixture poll = new PollFixture(draft).reach(Phase.OPEN);
         id = poll.id;
-        ledger = new BenchQueries(poll.bench);
+        ledger = new HarnessPollQueries(poll.harness);
         noteStage();
         poll.vote(0, 1);
         noteStage();
@@ -53,7 +53,7 @@ class RecordStreamTest {
     }
 
     private Overview noteStage() {
-        stages.add(ledger.ask(new OverviewOf(id)));
+        stages.add(ledger.query(new OverviewOf(id)));
         return stages.get(stages.size() - 1);
     }
 
@@ -77,7 +77,7 @@ class RecordStreamTest {
 
     @Test
     void itReadsNoRowBeforeItsBytesAreWanted() throws IOException {
-        RecordStream stream = new RecordStream(answering(new BatchOf(id, 2), Optional.empty()), counted, 1);
+        RecordStream stream = new RecordStream(stubbing(new BatchOf(id, 2), Optional.empty()), counted, 1);
 
         assertThat(stream.read()).isEqualTo('B');
         assertThatThrownBy(stream::readAllBytes).hasMessageContaining("has no batch 2");
@@ -86,20 +86,20 @@ class RecordStreamTest {
     @Test
     void anAbsentOrAnotherRowFailsTheExport() {
         BallotOf second = new BallotOf(id, 2);
-        assertThatThrownBy(() -> archive(answering(second, Optional.empty()), counted, Long.MAX_VALUE))
+        assertThatThrownBy(() -> archive(stubbing(second, Optional.empty()), counted, Long.MAX_VALUE))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("has no ballot 2");
-        PollQueries doubled = answering(second, ledger.ask(new BallotOf(id, 1)));
+        PollQueries doubled = stubbing(second, ledger.query(new BallotOf(id, 1)));
         assertThatThrownBy(() -> archive(doubled, counted, Long.MAX_VALUE))
                 .hasMessageContaining("do not lead to its last event");
     }
 
-    private <T> PollQueries answering(Query<T> changed, T answer) {
+    private <T> PollQueries stubbing(Query<T> changed, T answer) {
         return new PollQueries() {
             @Override
             @SuppressWarnings("unchecked") // equal queries have answers of one type
-            public <R> R ask(Query<R> query) {
-                return query.equals(changed) ? (R) answer : ledger.ask(query);
+            public <R> R query(Query<R> query) {
+                return query.equals(changed) ? (R) answer : ledger.query(query);
             }
         };
     }

@@ -18,7 +18,7 @@ import org.tallystick.contracts.poll.internal.Words;
 import org.tallystick.model.Bytes;
 
 class TrusteeKeysTest {
-    private final MadeUpRecord record = new MadeUpRecord();
+    private final SyntheticPollRecord record = new SyntheticPollRecord();
     private final Group group = Group.unmetered();
 
     private static void assertRejected(String json, PollFault fault) {

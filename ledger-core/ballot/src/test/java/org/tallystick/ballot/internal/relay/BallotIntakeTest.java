@@ -17,9 +17,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.tallystick.ballot.Relay.Verdict;
-import org.tallystick.ballot.contract.PollBench;
+import org.tallystick.ballot.contract.PollFixture;
 import org.tallystick.ballot.contract.PollDraft;
-import org.tallystick.ballot.internal.record.BenchQueries;
+import org.tallystick.ballot.internal.record.HarnessPollQueries;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.Reason;
 import org.tallystick.contract.access.AccessContract;
@@ -37,22 +37,22 @@ import org.tallystick.contracts.poll.PollRecords.WrongPhase;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.LedgerException;
 
-/** A new intake for each test, before one open poll on a bench. Only voter 0 ever reaches the bench. */
+/** A new intake for each test, with one open poll on a test harness. Only voter 0 ever reaches the harness. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class BallotIntakeTest {
-    private static final int ROOM = 2;
+    private static final int CAPACITY = 2;
 
     private final Queue<Runnable> proofChecks = new ArrayDeque<>();
     private final List<Cast> submitted = new ArrayList<>();
-    private PollBench poll;
+    private PollFixture poll;
     private BallotIntake intake;
     private Instant now;
     private List<QuotaUse> quotas;
-    private Function<Cast, CompletableFuture<Optional<Reason>>> ledgerAnswer;
+    private Function<Cast, CompletableFuture<Optional<Reason>>> ledgerResponse;
 
     @BeforeAll
     void openAPoll() throws ContractRevert {
-        poll = new PollBench().reach(Phase.OPEN);
+        poll = new PollFixture().reach(Phase.OPEN);
     }
 
     @BeforeEach
@@ -60,12 +60,12 @@ class BallotIntakeTest {
         proofChecks.clear();
         submitted.clear();
         quotas = List.of();
-        now = poll.bench.now();
-        ledgerAnswer = cast -> CompletableFuture.completedFuture(Optional.empty());
+        now = poll.harness.now();
+        ledgerResponse = cast -> CompletableFuture.completedFuture(Optional.empty());
         intake = new BallotIntake(
-                new BenchQueries(poll.bench), () -> now, () -> quotas, proofChecks::add, ROOM, cast -> {
+                new HarnessPollQueries(poll.harness), () -> now, () -> quotas, proofChecks::add, CAPACITY, cast -> {
                     submitted.add(cast);
-                    return ledgerAnswer.apply(cast);
+                    return ledgerResponse.apply(cast);
                 });
     }
 
@@ -93,14 +93,14 @@ class BallotIntakeTest {
     }
 
     @Test
-    void whatAStrangerCanSendCostsNoProofAndIsNotHeldAgainstTheVoter() throws ContractRevert {
+    void anUnauthenticatedBallotCostsNoProofAndDoesNotPenaliseTheVoter() throws ContractRevert {
         Bytes ballot = poll.ballot(1, 0);
         byte[] otherPoint = ballot.toArray();
         otherPoint[40] ^= 1;
         byte[] hugeScalar = ballot.toArray();
         Arrays.fill(hugeScalar, ballot.size() - 32, ballot.size(), (byte) 0xff);
 
-        for (int round = 0; round <= BallotIntake.MAX_FALSE_BALLOTS; round++) {
+        for (int round = 0; round <= BallotIntake.MAX_INVALID_BALLOTS; round++) {
             assertRefusedCheaply(Bytes.wrap(otherPoint), Verdict.FALSE_SIGNATURE);
             assertRefusedCheaply(Bytes.wrap(hugeScalar), Verdict.MALFORMED);
         }
@@ -114,7 +114,7 @@ class BallotIntakeTest {
     @Test
     void aCodeHasFewTriesAtFalseProofsAndNoneReachesTheLedger() throws ContractRevert {
         Bytes twoChoices = poll.maker().encrypt(PollDraft.code(1), List.of(List.of(0, 1, 1)));
-        for (int tries = 0; tries < BallotIntake.MAX_FALSE_BALLOTS; tries++) {
+        for (int tries = 0; tries < BallotIntake.MAX_INVALID_BALLOTS; tries++) {
             assertThat(judged(twoChoices)).isEqualTo(Verdict.FALSE_PROOF);
         }
 
@@ -165,9 +165,9 @@ class BallotIntakeTest {
     void aPollWithoutAnElectionTakesNoBallot() throws ContractRevert {
         PollDraft draft = new PollDraft();
         draft.id = "Another2345678";
-        PollBench other = new PollBench(poll.bench, draft).reach(Phase.PROPOSED);
+        PollFixture other = new PollFixture(poll.harness, draft).reach(Phase.PROPOSED);
         assertThat(intake.cast(other.id, Bytes.EMPTY)).isCompletedWithValue(Verdict.NOT_OPEN_YET);
-        poll.bench.order(PollBench.ORGANISER, new Withdraw(other.id));
+        poll.harness.order(PollFixture.ORGANISER, new Withdraw(other.id));
         assertThat(intake.cast(other.id, Bytes.EMPTY)).isCompletedWithValue(Verdict.CLOSED);
     }
 
@@ -187,14 +187,14 @@ class BallotIntakeTest {
                 .isEqualTo(Verdict.STOPPED);
         assertRefusedCheaply(poll.ballot(2, 0), Verdict.STOPPED);
 
-        now = now.plus(BallotIntake.PAUSE);
-        ledgerAnswer = cast -> CompletableFuture.completedFuture(Optional.empty());
+        now = now.plus(BallotIntake.BACKOFF);
+        ledgerResponse = cast -> CompletableFuture.completedFuture(Optional.empty());
         assertThat(judged(poll.ballot(1, 0))).isEqualTo(Verdict.RECORDED);
     }
 
     @Test
     void anAccountThatCannotSubmitIsNamedInHealthForAMinute() throws ContractRevert {
-        ledgerAnswer = cast -> CompletableFuture.failedFuture(new LedgerException("QUOTA_EXCEEDED"));
+        ledgerResponse = cast -> CompletableFuture.failedFuture(new LedgerException("QUOTA_EXCEEDED"));
 
         assertThat(judged(poll.ballot(1, 0))).isEqualTo(Verdict.BUSY);
 
@@ -204,7 +204,7 @@ class BallotIntakeTest {
     }
 
     @Test
-    void theQueueIsBoundedAndClosingAnswersAllInIt() throws ContractRevert {
+    void theQueueIsBoundedAndClosingCompletesAllEntries() throws ContractRevert {
         List<CompletableFuture<Verdict>> waiting =
                 List.of(intake.cast(poll.id, poll.ballot(1, 0)), intake.cast(poll.id, poll.ballot(2, 0)));
         assertThat(intake.cast(poll.id, poll.ballot(3, 0))).isCompletedWithValue(Verdict.BUSY);
@@ -223,15 +223,15 @@ class BallotIntakeTest {
         PollDraft draft = new PollDraft();
         draft.id = "Another3456789";
         draft.organiser = "town-2/polls";
-        poll.bench.grant(PollBench.ORGANISER.account(), Poll.ORGANISER, "town-2");
-        PollBench hostile = new PollBench(poll.bench, draft).reach(Phase.OPEN);
-        now = poll.bench.now();
+        poll.harness.grant(PollFixture.ORGANISER.account(), Poll.ORGANISER, "town-2");
+        PollFixture hostile = new PollFixture(poll.harness, draft).reach(Phase.OPEN);
+        now = poll.harness.now();
         List<CompletableFuture<Verdict>> flood = new ArrayList<>();
-        for (int voter = 0; voter <= ROOM; voter++) { // false proofs cost no quota
+        for (int voter = 0; voter <= CAPACITY; voter++) { // false proofs cost no quota
             Bytes twoChoices = hostile.maker().encrypt(PollDraft.code(voter), List.of(List.of(0, 1, 1)));
             flood.add(intake.cast(hostile.id, twoChoices));
         }
-        assertThat(flood.get(ROOM)).isCompletedWithValue(Verdict.BUSY);
+        assertThat(flood.get(CAPACITY)).isCompletedWithValue(Verdict.BUSY);
 
         CompletableFuture<Verdict> honest = intake.cast(poll.id, poll.ballot(1, 0));
         assertThat(honest).isNotDone();
@@ -240,7 +240,7 @@ class BallotIntakeTest {
 
         assertThat(honest).isCompletedWithValue(Verdict.RECORDED);
         runProofChecks();
-        assertThat(flood.subList(0, ROOM))
+        assertThat(flood.subList(0, CAPACITY))
                 .allSatisfy(verdict -> assertThat(verdict).isCompletedWithValue(Verdict.FALSE_PROOF));
     }
 
@@ -250,7 +250,7 @@ class BallotIntakeTest {
     }
 
     private Verdict judgedAfter(Reason revert, Bytes ballot) {
-        ledgerAnswer = cast -> CompletableFuture.completedFuture(Optional.of(revert));
+        ledgerResponse = cast -> CompletableFuture.completedFuture(Optional.of(revert));
         return judged(ballot);
     }
 

@@ -16,7 +16,7 @@ import org.tallystick.ballot.Relay.Verdict;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
-/** Answers that no honest relay gives. {@code GatewayRelayIT} has those that need true proofs. */
+/** Responses that no honest relay sends. {@code GatewayRelayIT} covers those that need valid proofs. */
 class RelayLinkTest {
     private HttpServer server;
 
@@ -32,18 +32,18 @@ class RelayLinkTest {
             422 | {"reason":7}         | BUSY
             502 | <html>               | BUSY
             """)
-    void anAnswerThatIsNoVerdictMeansToSendAgain(int status, String body, Verdict expected) throws IOException {
-        assertThat(answering(status, body).cast("Referendum2345", Bytes.EMPTY)).isEqualTo(expected);
+    void aResponseWithoutAVerdictMeansRetry(int status, String body, Verdict expected) throws IOException {
+        assertThat(respondingWith(status, body).cast("Referendum2345", Bytes.EMPTY)).isEqualTo(expected);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"[]", "{}", "{\"encoded\":\"zz\"}", "{\"encoded\":\"00\"}"})
     void whatIsNoGenesisIsTheRelaysFailure(String body) throws IOException {
-        RelayLink link = answering(200, body);
+        RelayLink link = respondingWith(200, body);
         assertThatIOException().isThrownBy(() -> link.genesis(Hash.ZERO)).withMessageContaining("no genesis");
     }
 
-    private RelayLink answering(int status, String body) throws IOException {
+    private RelayLink respondingWith(int status, String body) throws IOException {
         byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
         server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
         server.createContext("/prefix/relay/", exchange -> {

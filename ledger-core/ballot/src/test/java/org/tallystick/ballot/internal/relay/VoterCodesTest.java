@@ -7,7 +7,7 @@ import java.math.BigInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.tallystick.ballot.internal.record.BallotMaker;
+import org.tallystick.ballot.internal.record.BallotEncryptor;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
@@ -33,7 +33,7 @@ class VoterCodesTest {
     @Test
     void spacesAndDashesDoNotChangeTheCredential() {
         assertThat(VoterCodes.credentialOf("Referendum2345", " abcdeFGH JKL–12345-mnopqr\n"))
-                .isEqualTo(BallotMaker.credentialOf("Referendum2345", CODE));
+                .isEqualTo(BallotEncryptor.credentialOf("Referendum2345", CODE));
     }
 
     @ParameterizedTest

@@ -5,16 +5,16 @@ import java.util.stream.IntStream;
 import org.tallystick.model.Bytes;
 
 /** The honest messages of a whole ceremony, from fixed seeds. Trustees are counted from 1; lists are in their order. */
-public record MadeUpTrustees(
+public record FakeTrustees(
         List<TrusteeSecrets> secrets, List<Bytes> certificates, List<Bytes> commitments, List<List<Bytes>> dealt) {
     /** Each variant, from 1 to 9, has other seeds. */
-    public static MadeUpTrustees of(int size, int threshold, int variant) {
+    public static FakeTrustees of(int size, int threshold, int variant) {
         List<TrusteeSecrets> secrets = IntStream.rangeClosed(1, size)
                 .mapToObj(trustee -> new TrusteeSecrets(seed(trustee, variant), size, threshold, trustee))
                 .toList();
         List<Bytes> certificates =
                 secrets.stream().map(TrusteeSecrets::certificate).toList();
-        return new MadeUpTrustees(
+        return new FakeTrustees(
                 secrets,
                 certificates,
                 secrets.stream()

@@ -11,7 +11,7 @@ import org.tallystick.model.Bytes;
 
 class ProvingKeyTest {
     private final Group group = Group.unmetered();
-    private final TrusteeSeed seed = MadeUpTrustees.seed(1, 1);
+    private final TrusteeSeed seed = FakeTrustees.seed(1, 1);
 
     /** Two proofs with one nonce would give the key away. */
     @Test

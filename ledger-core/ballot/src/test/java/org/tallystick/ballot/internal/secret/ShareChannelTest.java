@@ -17,12 +17,12 @@ class ShareChannelTest {
     private final Bytes sealed = sender.seal(SHARE, recipient.encryptionKey());
 
     private static ProvingKey signingKey(int trustee) {
-        TrusteeSeed seed = MadeUpTrustees.seed(trustee, 1);
+        TrusteeSeed seed = FakeTrustees.seed(trustee, 1);
         return new ProvingKey(seed, seed.signingKey());
     }
 
     private static ShareChannel channel(int trustee) {
-        return new ShareChannel(MadeUpTrustees.seed(trustee, 1), signingKey(trustee));
+        return new ShareChannel(FakeTrustees.seed(trustee, 1), signingKey(trustee));
     }
 
     private static Group.Element keyOf(int trustee) {

@@ -17,7 +17,7 @@ import org.tallystick.model.Hash;
 class TrusteeSecretsTest {
     private static final Group GROUP = Group.unmetered();
     private static final KeyCeremony CEREMONY = new KeyCeremony(GROUP, 4, 3);
-    private static final MadeUpTrustees TRUSTEES = MadeUpTrustees.of(4, 3, 1);
+    private static final FakeTrustees TRUSTEES = FakeTrustees.of(4, 3, 1);
 
     @Test
     void itsMessagesPassThePublicChecks() {
@@ -48,7 +48,7 @@ class TrusteeSecretsTest {
         for (int trustee : List.of(1, 2, 4)) {
             TrusteeSecrets.KeyShare share = TRUSTEES.keyShare(trustee);
             parts.add(share.decrypt(election, tally));
-            assertThat(checks.isRight(share.verificationKey(), parts.get(parts.size() - 1)))
+            assertThat(checks.isSound(share.verificationKey(), parts.get(parts.size() - 1)))
                     .isTrue();
         }
 
@@ -60,7 +60,7 @@ class TrusteeSecretsTest {
 
     @Test
     void makesTheSameMessagesAfterARestart() {
-        MadeUpTrustees again = MadeUpTrustees.of(4, 3, 1);
+        FakeTrustees again = FakeTrustees.of(4, 3, 1);
 
         assertThat(again.commitments()).isEqualTo(TRUSTEES.commitments());
         assertThat(again.dealt()).isEqualTo(TRUSTEES.dealt());
@@ -69,11 +69,11 @@ class TrusteeSecretsTest {
     @Test
     void namesTheDealerOfAShareThatIsNotOnItsPolynomial() {
         List<Bytes> otherCertificates = new ArrayList<>(TRUSTEES.certificates());
-        otherCertificates.set(3, new TrusteeSecrets(MadeUpTrustees.seed(4, 2), 4, 3, 4).certificate());
+        otherCertificates.set(3, new TrusteeSecrets(FakeTrustees.seed(4, 2), 4, 3, 4).certificate());
         List<Bytes> shares = new ArrayList<>(TRUSTEES.sharesFor(1));
         shares.set(1, TRUSTEES.secrets().get(1).shares(otherCertificates).get(0)); // well signed and sealed
 
         assertThat(TRUSTEES.secrets().get(0).receive(TRUSTEES.certificates(), TRUSTEES.commitments(), shares))
-                .isEqualTo(new TrusteeSecrets.FalseShare(2));
+                .isEqualTo(new TrusteeSecrets.InvalidShare(2));
     }
 }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
-import org.tallystick.ballot.contract.PollBench;
+import org.tallystick.ballot.contract.PollFixture;
 import org.tallystick.ballot.contract.PollDraft;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractRevert;
@@ -18,7 +18,7 @@ import org.tallystick.model.LedgerException;
 import org.tallystick.model.Parameters;
 
 /** A real trustee beside the real contract, without a node. The test takes its steps, and can bend what it reads and sends. */
-final class BenchTrustee implements TrusteeLedger {
+final class HarnessTrustee implements TrusteeLedger {
     final Path seeds;
     final List<Call<?>> calls = new ArrayList<>();
     BiFunction<Query<?>, Object, Object> lie = (query, answer) -> answer;
@@ -27,11 +27,11 @@ final class BenchTrustee implements TrusteeLedger {
     Duration clockAhead = Duration.ZERO;
     Parameters limits = Parameters.DEFAULT;
 
-    private final PollBench poll;
+    private final PollFixture poll;
     private final int number;
-    private TrusteeRound round;
+    private TrusteeScheduler round;
 
-    BenchTrustee(PollBench poll, int number, Path directory) {
+    HarnessTrustee(PollFixture poll, int number, Path directory) {
         this.poll = poll;
         this.number = number;
         seeds = directory.resolve("trustee-" + number);
@@ -39,19 +39,19 @@ final class BenchTrustee implements TrusteeLedger {
     }
 
     /** All trustees of a poll. */
-    static List<BenchTrustee> allOf(PollBench poll, Path directory) {
-        List<BenchTrustee> all = new ArrayList<>();
+    static List<HarnessTrustee> allOf(PollFixture poll, Path directory) {
+        List<HarnessTrustee> all = new ArrayList<>();
         for (int number = 1; number <= poll.draft.trustees; number++) {
-            all.add(new BenchTrustee(poll, number, directory));
+            all.add(new HarnessTrustee(poll, number, directory));
         }
         return all;
     }
 
-    /** Takes steps in turns until none is left at the present time. */
-    static void settle(List<BenchTrustee> trustees) throws InterruptedException {
+    /** Steps the trustees round-robin until none has work at the current time. */
+    static void settle(List<HarnessTrustee> trustees) throws InterruptedException {
         for (int turn = 0; turn < 100; turn++) {
             boolean hasMoved = false;
-            for (BenchTrustee trustee : trustees) {
+            for (HarnessTrustee trustee : trustees) {
                 hasMoved |= trustee.step();
             }
             if (!hasMoved) {
@@ -63,7 +63,7 @@ final class BenchTrustee implements TrusteeLedger {
 
     /** Forgets all that is not on the disk. */
     void restart() {
-        round = new TrusteeRound(this, seeds);
+        round = new TrusteeScheduler(this, seeds);
     }
 
     boolean step() throws InterruptedException {
@@ -98,7 +98,7 @@ final class BenchTrustee implements TrusteeLedger {
 
     @Override
     public Instant now() {
-        return poll.bench.now().plus(clockAhead);
+        return poll.harness.now().plus(clockAhead);
     }
 
     @Override
@@ -115,7 +115,7 @@ final class BenchTrustee implements TrusteeLedger {
     @SuppressWarnings("unchecked") // a lie has the type of the truth
     public <R> R query(Query<R> query) {
         try {
-            return (R) lie.apply(query, poll.bench.query(query));
+            return (R) lie.apply(query, poll.harness.query(query));
         } catch (ContractRevert e) {
             throw new LedgerException(e.getMessage(), e);
         }

@@ -9,7 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.tallystick.ballot.contract.PollBench;
+import org.tallystick.ballot.contract.PollFixture;
 import org.tallystick.ballot.internal.secret.TrusteeSecrets;
 import org.tallystick.ballot.internal.secret.TrusteeSeed;
 import org.tallystick.contract.Call;
@@ -23,19 +23,19 @@ import org.tallystick.contracts.poll.TrusteeRecords.Message;
 import org.tallystick.contracts.poll.TrusteeRecords.MessagesOf;
 import org.tallystick.contracts.poll.TrusteeRecords.Step;
 
-class CeremonyTurnTest {
-    private final PollBench poll = new PollBench();
-    private final List<CeremonyTurn> turns = new ArrayList<>();
-    private BenchTrustee node;
+class CeremonyParticipantTest {
+    private final PollFixture poll = new PollFixture();
+    private final List<CeremonyParticipant> participants = new ArrayList<>();
+    private HarnessTrustee node;
 
     @BeforeEach
     void consent(@TempDir Path directory) throws Exception {
         poll.reach(Phase.CEREMONY);
-        node = new BenchTrustee(poll, 1, directory);
+        node = new HarnessTrustee(poll, 1, directory);
         for (int trustee = 1; trustee <= 4; trustee++) {
             TrusteeSeed seed =
                     TrusteeSeed.parse(("" + trustee).repeat(TrusteeSeed.LENGTH)).orElseThrow();
-            turns.add(new CeremonyTurn(
+            participants.add(new CeremonyParticipant(
                     new PollView(node, poll.head(), poll.terms, trustee), new TrusteeSecrets(seed, 4, 3, trustee)));
         }
     }
@@ -46,13 +46,13 @@ class CeremonyTurnTest {
             for (int trustee = 1; trustee <= 3; trustee++) {
                 assertThat(take(trustee)).isInstanceOf(step);
             }
-            assertThat(turns.get(0).next()).isEmpty();
+            assertThat(participants.get(0).next()).isEmpty();
             take(4);
         }
 
-        assertThat(turns.get(0).next()).isEmpty();
-        assertThat(turns.get(0).keyShare().verificationKey())
-                .isEqualTo(turns.get(0)
+        assertThat(participants.get(0).next()).isEmpty();
+        assertThat(participants.get(0).keyShare().verificationKey())
+                .isEqualTo(participants.get(0)
                         .view()
                         .messages(Step.VERIFICATION_KEY)
                         .get(0)
@@ -63,22 +63,22 @@ class CeremonyTurnTest {
     void itComplainsOfTheDealerOfAFalseShareAndHasNoKeyThen() throws Exception {
         allTake(2);
         for (int trustee = 1; trustee <= 4; trustee++) {
-            Deal deal = (Deal) turns.get(trustee - 1).next().orElseThrow();
-            poll.send(trustee, trustee == 3 ? new Deal(poll.id, 1, 3, deal.commitments(), PollBench.shares(4)) : deal);
+            Deal deal = (Deal) participants.get(trustee - 1).next().orElseThrow();
+            poll.send(trustee, trustee == 3 ? new Deal(poll.id, 1, 3, deal.commitments(), PollFixture.shares(4)) : deal);
         }
 
-        assertThat(turns.get(0).next()).contains(new Complain(poll.id, 1, 1, 3));
-        assertThatThrownBy(turns.get(0)::keyShare).isInstanceOf(AuditFailure.class);
+        assertThat(participants.get(0).next()).contains(new Complain(poll.id, 1, 1, 3));
+        assertThatThrownBy(participants.get(0)::keyShare).isInstanceOf(AuditFailure.class);
     }
 
     @Test
     void itDealsToNoCertificateThatItHasNotChecked() throws Exception {
         allTake(2);
-        List<Message> swapped = new ArrayList<>(turns.get(0).view().messages(Step.CERTIFICATE));
+        List<Message> swapped = new ArrayList<>(participants.get(0).view().messages(Step.CERTIFICATE));
         swapped.set(3, new Message(4, swapped.get(2).body(), List.of()));
         node.lie = (query, truth) -> query.equals(new MessagesOf(poll.id, 1, Step.CERTIFICATE)) ? swapped : truth;
 
-        assertThatThrownBy(turns.get(0)::next).hasMessageContaining("CERTIFICATE is false");
+        assertThatThrownBy(participants.get(0)::next).hasMessageContaining("CERTIFICATE is false");
     }
 
     private void allTake(int steps) throws Exception {
@@ -88,7 +88,7 @@ class CeremonyTurnTest {
     }
 
     private Call<?> take(int trustee) throws Exception {
-        Call<?> call = turns.get(trustee - 1).next().orElseThrow();
+        Call<?> call = participants.get(trustee - 1).next().orElseThrow();
         poll.send(trustee, call);
         return call;
     }

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.tallystick.ballot.contract.PollBench;
+import org.tallystick.ballot.contract.PollFixture;
 import org.tallystick.ballot.contract.PollDraft;
 import org.tallystick.contracts.poll.PollRecords.Batch;
 import org.tallystick.contracts.poll.PollRecords.BatchOf;
@@ -30,8 +30,8 @@ class PollAuditTest {
 
     @Test
     void itDerivesTheElectionAndRejectsAnotherListCeremonyOrSetup() throws Exception {
-        PollBench poll = new PollBench().reach(Phase.OPEN);
-        BenchTrustee trustee = new BenchTrustee(poll, 1, directory);
+        PollFixture poll = new PollFixture().reach(Phase.OPEN);
+        HarnessTrustee trustee = new HarnessTrustee(poll, 1, directory);
         PollView view = new PollView(trustee, poll.head(), poll.terms, 1);
         PollAudit audit = new PollAudit(view);
         AuditedBallots start = audit.resume(Optional.empty());
@@ -62,10 +62,10 @@ class PollAuditTest {
         Bytes identity = Bytes.fromHex("00".repeat(31) + "01");
         draft.listing =
                 sorted -> Stream.concat(Stream.of(identity), sorted.stream()).toList();
-        PollBench poll = new PollBench(draft).reach(Phase.CEREMONY);
-        List<BenchTrustee> trustees = BenchTrustee.allOf(poll, directory);
-        BenchTrustee.settle(trustees);
-        BenchTrustee trustee = trustees.get(0);
+        PollFixture poll = new PollFixture(draft).reach(Phase.CEREMONY);
+        List<HarnessTrustee> trustees = HarnessTrustee.allOf(poll, directory);
+        HarnessTrustee.settle(trustees);
+        HarnessTrustee trustee = trustees.get(0);
         Head keyed = poll.head();
         Head listed = new Head(
                 poll.id,

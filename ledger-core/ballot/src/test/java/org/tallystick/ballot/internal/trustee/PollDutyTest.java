@@ -2,7 +2,7 @@ package org.tallystick.ballot.internal.trustee;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.tallystick.ballot.internal.trustee.BenchTrustee.settle;
+import static org.tallystick.ballot.internal.trustee.HarnessTrustee.settle;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +14,7 @@ import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.tallystick.ballot.contract.PollBench;
+import org.tallystick.ballot.contract.PollFixture;
 import org.tallystick.ballot.contract.PollDraft;
 import org.tallystick.contract.Call;
 import org.tallystick.contract.ContractRevert;
@@ -31,21 +31,21 @@ import org.tallystick.model.LedgerException;
 import org.tallystick.model.Parameters;
 
 /** Four real trustees run a poll on the real contract, with faults. */
-class PollDutyTest {
+class TrusteePollTaskTest {
     @TempDir
     private Path directory;
 
-    private final PollBench poll = new PollBench();
-    private List<BenchTrustee> trustees;
+    private final PollFixture poll = new PollFixture();
+    private List<HarnessTrustee> trustees;
 
     @BeforeEach
     void makeTrustees() {
-        trustees = BenchTrustee.allOf(poll, directory);
+        trustees = HarnessTrustee.allOf(poll, directory);
     }
 
     @Test
     void aCrashBeforeAndAfterEachCallChangesNothing() throws Exception {
-        BenchTrustee crashing = trustees.get(0);
+        HarnessTrustee crashing = trustees.get(0);
         Set<Call<?>> seen = new HashSet<>();
         crashing.onTheWay = call -> seen.add(call) ? crash(crashing) : call;
         crashing.afterCall = () -> crash(crashing);
@@ -53,7 +53,7 @@ class PollDutyTest {
         String seed = Files.readString(crashing.seedFile());
         vote();
 
-        poll.bench.advanceTo(poll.deadline());
+        poll.harness.advanceTo(poll.deadline());
         for (int crashes = 0; crashes < 4; crashes++) {
             crashing.step();
         }
@@ -63,7 +63,7 @@ class PollDutyTest {
         assertThat(seen).hasAtLeastOneElementOfType(Deal.class).hasAtLeastOneElementOfType(Decrypt.class);
         assertThat(poll.head().attempt()).isEqualTo(1);
         assertCountedBy(1, 2, 3);
-        assertThat(poll.bench.state().values())
+        assertThat(poll.harness.state().values())
                 .noneMatch(row -> row.toHex().contains(Bytes.utf8(seed).toHex()));
         assertThat(trustees)
                 .allSatisfy(trustee -> assertThat(trustee.warnings()).isEmpty());
@@ -92,7 +92,7 @@ class PollDutyTest {
         poll.reach(Phase.CEREMONY);
         trustees.get(3).step();
         settle(trustees.subList(0, 3));
-        poll.bench.advanceTo(poll.deadline());
+        poll.harness.advanceTo(poll.deadline());
         settle(trustees.subList(0, 3));
         assertThat(poll.head().attempt()).isEqualTo(2);
 
@@ -109,7 +109,7 @@ class PollDutyTest {
         open();
         vote();
         Files.delete(trustees.get(0).seedFile());
-        poll.bench.advanceTo(poll.deadline());
+        poll.harness.advanceTo(poll.deadline());
 
         settle(trustees.subList(0, 3));
         assertThat(poll.head().phase()).isEqualTo(Phase.CLOSED);
@@ -125,7 +125,7 @@ class PollDutyTest {
     void belowTheMinimumTurnoutSeedsAreErasedUnused() throws Exception {
         open();
         poll.vote(0, 0);
-        poll.bench.advanceTo(poll.deadline());
+        poll.harness.advanceTo(poll.deadline());
 
         settle(trustees);
 
@@ -161,8 +161,8 @@ class PollDutyTest {
         trustees.get(0).step();
         assertThat(trustees.get(0).metric("polls_to_approve")).isEqualTo(1);
         for (int trustee = 1; trustee <= 4; trustee++) {
-            poll.bench.order(
-                    PollBench.office(trustee),
+            poll.harness.order(
+                    PollFixture.office(trustee),
                     new Consent(
                             poll.id,
                             poll.head().terms(),
@@ -179,13 +179,13 @@ class PollDutyTest {
 
     @Test
     void itWarnsWhenItsSeatGoesToAnotherAccount() throws Exception {
-        BenchTrustee trustee = trustees.get(0);
-        poll.reach(Phase.PROPOSED).bench.order(PollBench.office(1), poll.consent(1));
+        HarnessTrustee trustee = trustees.get(0);
+        poll.reach(Phase.PROPOSED).harness.order(PollFixture.office(1), poll.consent(1));
         trustee.step();
         assertThat(trustee.warnings()).isEmpty();
 
-        poll.bench.order(
-                PollBench.office(1), new Consent(poll.id, poll.head().terms(), PollDraft.organisation(1), poll.relay));
+        poll.harness.order(
+                PollFixture.office(1), new Consent(poll.id, poll.head().terms(), PollDraft.organisation(1), poll.relay));
         trustee.step();
 
         assertThat(trustee.warnings()).contains("is passed over", poll.id);
@@ -193,7 +193,7 @@ class PollDutyTest {
 
     @Test
     void itWarnsWhenItHasASeedAndTheLedgerShowsNoSeat() throws Exception {
-        BenchTrustee trustee = trustees.get(0);
+        HarnessTrustee trustee = trustees.get(0);
         poll.reach(Phase.CEREMONY);
         trustee.step();
 
@@ -206,7 +206,7 @@ class PollDutyTest {
 
     @Test
     void itWarnsWhileTheLimitsAreTooLowForItsPoll() throws Exception {
-        BenchTrustee trustee = trustees.get(0);
+        HarnessTrustee trustee = trustees.get(0);
         poll.reach(Phase.CEREMONY);
 
         trustee.limits = Parameters.DEFAULT.toBuilder().maxResourceLimit(20_000).build();
@@ -219,8 +219,8 @@ class PollDutyTest {
     }
 
     @Test
-    void aCallThatFailsStandsInHealthUntilItSucceeds() throws Exception {
-        BenchTrustee trustee = trustees.get(0);
+    void aFailingCallIsReportedInHealthUntilItSucceeds() throws Exception {
+        HarnessTrustee trustee = trustees.get(0);
         poll.reach(Phase.CEREMONY);
         trustee.onTheWay = call -> {
             throw new LedgerException("the quota is used up");
@@ -229,7 +229,7 @@ class PollDutyTest {
         assertThat(trustee.warnings()).contains(poll.id, "the quota is used up");
 
         trustee.onTheWay = call -> call;
-        trustee.clockAhead = TrusteeRound.MAX_RETRY;
+        trustee.clockAhead = TrusteeScheduler.MAX_BACKOFF;
 
         assertThat(trustee.step()).isTrue();
         assertThat(trustee.warnings()).isEmpty();
@@ -258,7 +258,7 @@ class PollDutyTest {
         assertThat(trustees).allSatisfy(trustee -> assertThat(trustee.seeds).isEmptyDirectory());
     }
 
-    private static Call<?> crash(BenchTrustee trustee) {
+    private static Call<?> crash(HarnessTrustee trustee) {
         trustee.restart();
         throw new LedgerException("the machine has stopped");
     }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.tallystick.ballot.contract.PollBench;
+import org.tallystick.ballot.contract.PollFixture;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.group.Group;
 import org.tallystick.contracts.poll.PollRecords.Phase;
@@ -14,12 +14,12 @@ import org.tallystick.contracts.poll.TrusteeRecords.Message;
 import org.tallystick.contracts.poll.internal.Decryptions;
 
 class ResultSearchTest {
-    private static PollBench poll;
+    private static PollFixture poll;
     private static ResultSearch search;
 
     @BeforeAll
     static void closeAPollWithTwoYesAndOneNo() throws ContractRevert {
-        poll = new PollBench().reach(Phase.OPEN);
+        poll = new PollFixture().reach(Phase.OPEN);
         poll.vote(0, 0);
         poll.vote(1, 0);
         poll.vote(2, 1);

@@ -47,7 +47,7 @@ class SeedFilesTest {
 
         files.write(later);
 
-        SeedFiles.Kept kept = new SeedFiles(seeds, "Poll").read().orElseThrow();
+        SeedFiles.StoredSeed kept = new SeedFiles(seeds, "Poll").read().orElseThrow();
         assertThat(kept.notes()).isEqualTo(later);
         assertThat(kept.seed().text(SecretAccess.granted())).isEqualTo(seed);
         assertThat(OwnerOnlyFile.exposure(seeds)).isEmpty();

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
-import org.tallystick.ballot.contract.PollBench;
+import org.tallystick.ballot.contract.PollFixture;
 import org.tallystick.ballot.contract.PollDraft;
 import org.tallystick.contract.ContractRevert;
 import org.tallystick.contract.group.Group;
@@ -36,18 +36,18 @@ import org.tallystick.model.Bytes;
 
 /** Once a poll is open, its contract is replaced by one that says whatever suits an attacker. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class SeedHolderTest {
+class SeedManagerTest {
     private final Group group = Group.unmetered();
-    private final PollBench poll = new PollBench();
+    private final PollFixture poll = new PollFixture();
     private final List<Bytes> ballots = new ArrayList<>();
     private Path seedsAtOpening;
-    private BenchTrustee trustee;
+    private HarnessTrustee trustee;
 
     @BeforeAll
     void open(@TempDir Path directory) throws Exception {
-        List<BenchTrustee> trustees = BenchTrustee.allOf(poll, directory);
+        List<HarnessTrustee> trustees = HarnessTrustee.allOf(poll, directory);
         poll.reach(Phase.CEREMONY).list();
-        BenchTrustee.settle(trustees);
+        HarnessTrustee.settle(trustees);
         seedsAtOpening = trustees.get(0).seeds;
         for (int voter = 0; voter < 3; voter++) {
             ballots.add(poll.ballot(voter, 0));
@@ -56,12 +56,12 @@ class SeedHolderTest {
 
     @BeforeEach
     void startAfterTheEnd(@TempDir Path directory) throws Exception {
-        trustee = new BenchTrustee(poll, 1, directory);
+        trustee = new HarnessTrustee(poll, 1, directory);
         Files.createDirectories(trustee.seeds);
         for (String name : List.of(poll.id + ".seed", poll.id + ".notes")) {
             Files.copy(seedsAtOpening.resolve(name), trustee.seeds.resolve(name));
         }
-        trustee.clockAhead = Duration.between(poll.bench.now(), poll.terms.closes());
+        trustee.clockAhead = Duration.between(poll.harness.now(), poll.terms.closes());
     }
 
     @Test

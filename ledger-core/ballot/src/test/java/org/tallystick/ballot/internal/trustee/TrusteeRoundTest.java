@@ -9,27 +9,27 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.tallystick.ballot.contract.PollBench;
+import org.tallystick.ballot.contract.PollFixture;
 import org.tallystick.ballot.contract.PollDraft;
 import org.tallystick.contracts.poll.PollRecords.Phase;
 import org.tallystick.contracts.poll.PollRecords.TermsOf;
 import org.tallystick.contracts.poll.PollRecords.Withdraw;
 
-class TrusteeRoundTest {
-    private final PollBench poll = new PollBench();
-    private BenchTrustee trustee;
+class TrusteeSchedulerTest {
+    private final PollFixture poll = new PollFixture();
+    private HarnessTrustee trustee;
 
     @BeforeEach
     void certify(@TempDir Path directory) throws Exception {
         poll.reach(Phase.CEREMONY);
-        trustee = new BenchTrustee(poll, 1, directory);
+        trustee = new HarnessTrustee(poll, 1, directory);
         trustee.step();
     }
 
     @Test
     void itErasesTheSeedOfAPollThatHasEndedWhileItWasAway() throws Exception {
         assertThat(trustee.metric("polls")).isEqualTo(1);
-        poll.bench.order(PollBench.ORGANISER, new Withdraw(poll.id));
+        poll.harness.order(PollFixture.ORGANISER, new Withdraw(poll.id));
 
         trustee.restart();
         trustee.step();
@@ -55,9 +55,9 @@ class TrusteeRoundTest {
             PollDraft draft = new PollDraft();
             draft.id = id;
             draft.voters = draft.minTurnout;
-            new PollBench(poll.bench, draft).reach(Phase.PROPOSED);
+            new PollFixture(poll.harness, draft).reach(Phase.PROPOSED);
         }
-        List<BenchTrustee> others = BenchTrustee.allOf(poll, directory).subList(1, poll.draft.trustees);
+        List<HarnessTrustee> others = HarnessTrustee.allOf(poll, directory).subList(1, poll.draft.trustees);
         List<String> read = new ArrayList<>();
         trustee.restart();
         trustee.lie = (query, answer) -> {
@@ -68,7 +68,7 @@ class TrusteeRoundTest {
         };
 
         for (int step = 0; step < 2; step++) {
-            for (BenchTrustee other : others) {
+            for (HarnessTrustee other : others) {
                 other.step();
             }
             assertThat(trustee.step()).isTrue();

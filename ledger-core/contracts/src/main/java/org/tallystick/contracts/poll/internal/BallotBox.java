@@ -12,8 +12,8 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /**
- * Checks the binary ballots of one poll. The caller checks time, and that the credential is listed and unused.
- * As safe for several threads as its group.
+ * Verifies the binary ballots of one poll. The caller checks the time, and that the credential is listed and unused.
+ * Thread-safe if its group is.
  */
 public final class BallotBox {
     /** With more branches on the sum of the options, it is cheaper to decode that sum, which gives it tables. */
@@ -38,7 +38,7 @@ public final class BallotBox {
     }
 
     /**
-     * Decodes the election's key, so keep the box for many ballots.
+     * Decodes the election's key, so reuse the instance for many ballots.
      *
      * @throws IllegalArgumentException if that is no public key
      */

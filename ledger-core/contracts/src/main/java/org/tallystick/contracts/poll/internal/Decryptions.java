@@ -14,7 +14,7 @@ import org.tallystick.model.Bytes;
  * A binary partial decryption has three words for each choice: factor, challenge, response.
  *
  * <p>These proofs hold for wrong factors too, even for such as give other counts. On the ledger the proof of a {@link FactorClaim}
- * follows them, and only {@link #isRight} shows that factors are right.
+ * follows them, and only {@link #isSound} shows that factors are right.
  *
  * @param tally alpha and beta of each choice, summed from checked ballots
  */
@@ -57,7 +57,7 @@ public record Decryptions(Group group, Election election, Bytes tally) {
     }
 
     /** Whether the bytes are a {@linkplain #isProved proved} decryption, followed by the proof of its {@linkplain #claim claim}. */
-    public boolean isRight(Bytes verificationKey, Bytes message) {
+    public boolean isSound(Bytes verificationKey, Bytes message) {
         return Words.has(message, WORDS * choices() + SigmaProof.WORDS)
                 && isProved(verificationKey, message.slice(0, WORDS * choices() * Words.SIZE))
                 && claim(verificationKey, message).isProvedBy(proofOfClaim(message));
@@ -73,7 +73,7 @@ public record Decryptions(Group group, Election election, Bytes tally) {
         return new FactorClaim(group, election.fingerprint(), Words.join(words));
     }
 
-    /** The end of a message that {@link #isRight}, for which a record has no place. */
+    /** Returns the trailing proof of a message that {@link #isSound}, which the Belenios record format cannot hold. */
     public static Bytes proofOfClaim(Bytes message) {
         int size = SigmaProof.WORDS * Words.SIZE;
         return message.slice(message.size() - size, size);
@@ -117,7 +117,7 @@ public record Decryptions(Group group, Election election, Bytes tally) {
     }
 
     /** Whether the decryptions give exactly these counts, one for each choice. */
-    public boolean give(List<Weighted> decryptions, List<Long> counts) {
+    public boolean yieldCounts(List<Weighted> decryptions, List<Long> counts) {
         if (counts.size() != choices()) {
             return false;
         }

@@ -9,7 +9,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /**
- * What the ballots and decryptions of one poll are bound to, and the form of its ballots.
+ * What the ballots and decryptions of one poll are bound to, and the format of its ballots.
  *
  * <p>A binary ballot has the words of its JSON, in that order: the credential; for each question alpha and beta of each choice,
  * then the proofs; the signature. All ballots of a poll have one length.

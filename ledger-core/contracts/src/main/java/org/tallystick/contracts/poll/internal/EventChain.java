@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.tallystick.model.Hash;
 
 /**
- * The hash chain of a record's events. Its last hash fixes the whole record.
+ * The hash chain of a record's events. Its last hash commits to the entire record.
  *
  * @param last the hash of the last event
  * @param length the number of events, which is the height of the next
@@ -17,20 +17,20 @@ public record EventChain(Hash last, long length) {
     /**
      * An event with what it adds to the archive.
      *
-     * @param data the files that stand before the event, in order; the last is its payload
+     * @param data the files that precede the event, in order; the last is its payload
      * @param event the event's file
      * @param chain the chain that ends with this event
      */
     public record Step(List<String> data, String event, EventChain chain) {}
 
-    /** The first event. The three files with these hashes stand before its data, in this order. */
+    /** The first event. The three files with these hashes precede its data, in this order. */
     public static Step setup(Hash election, Hash trustees, Hash credentials) {
         String setup = "{\"election\":\"" + election.toHex() + "\",\"trustees\":\"" + trustees.toHex()
                 + "\",\"credentials\":\"" + credentials.toHex() + "\"}";
         return EMPTY.step("Setup", List.of(setup));
     }
 
-    /** A ballot. Its JSON, whose hash is the tracker, stands before the event and is not among the step's data. */
+    /** A ballot. Its JSON, whose hash is the tracker, precedes the event and is not among the step's data. */
     public Step ballot(Hash tracker) {
         return step("Ballot", List.of(), Optional.of(tracker));
     }

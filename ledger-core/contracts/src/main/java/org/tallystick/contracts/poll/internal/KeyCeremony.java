@@ -53,7 +53,7 @@ public record KeyCeremony(Group group, int size, int threshold) {
                 + "}";
     }
 
-    /** Whether the bytes are a certificate for this place in this ceremony. */
+    /** Whether the bytes are a certificate for this trustee index in this ceremony. */
     public boolean isCertificate(int trustee, Bytes certificate) {
         if (!Words.has(certificate, CERTIFICATE_WORDS)) {
             return false;
@@ -105,7 +105,7 @@ public record KeyCeremony(Group group, int size, int threshold) {
         return group.encode(group.combine(coefficients, powers));
     }
 
-    /** The key that the trustees have made together. An election must refuse the identity. */
+    /** The jointly generated public key. An election must reject the identity. */
     public Element publicKey(List<Bytes> commitments) {
         return sumOfCoefficients(commitments, 0);
     }

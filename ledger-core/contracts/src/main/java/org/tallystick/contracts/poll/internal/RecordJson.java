@@ -17,7 +17,7 @@ public final class RecordJson {
 
     private static final String BASE64 = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
     private static final int HASH_BITS = 256;
-    private static final int BITS_A_DIGIT = 6;
+    private static final int BITS_PER_DIGIT = 6;
 
     private RecordJson() {}
 
@@ -125,9 +125,9 @@ public final class RecordJson {
     /** A hash in Base64 without padding, as fingerprints and trackers are written. */
     public static String base64(Hash hash) {
         StringBuilder text = new StringBuilder();
-        for (int first = 0; first < HASH_BITS; first += BITS_A_DIGIT) {
+        for (int first = 0; first < HASH_BITS; first += BITS_PER_DIGIT) {
             int digit = 0;
-            for (int bit = first; bit < first + BITS_A_DIGIT; bit++) {
+            for (int bit = first; bit < first + BITS_PER_DIGIT; bit++) {
                 digit = 2 * digit + (bit < HASH_BITS ? hash.bit(bit) : 0);
             }
             text.append(BASE64.charAt(digit));

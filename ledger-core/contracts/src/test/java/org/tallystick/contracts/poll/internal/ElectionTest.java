@@ -32,7 +32,7 @@ class ElectionTest {
     }
 
     @Test
-    void theCiphertextsOfEachAnswerStandBeforeItsProofs() {
+    void theCiphertextsOfEachAnswerPrecedeItsProofs() {
         assertThat(election.ciphertexts(Words.join(words)))
                 .containsExactlyElementsOf(Stream.concat(words.subList(1, 7).stream(), words.subList(27, 33).stream())
                         .toList());

@@ -14,31 +14,31 @@ import org.tallystick.internal.crypto.OwnerOnlyFile;
 import org.tallystick.internal.files.DurableFile;
 import org.tallystick.internal.files.Interrupts;
 
-/** Steps on files and directories that are on the disk when they return. None follows a link. */
+/** Durable file and directory operations, synced before they return. None follows symbolic links. */
 public final class FileTrees {
     private FileTrees() {}
 
-    /** Makes a directory that only its owner can enter, if it is missing. */
-    public static Path makeDirectory(Path directory) throws IOException {
+    /** Creates an owner-only directory if it is missing. */
+    public static Path createDirectory(Path directory) throws IOException {
         OwnerOnlyFile.directory(directory);
         sync(directory.getParent());
         return directory;
     }
 
-    /** Makes or replaces a text file in one step. */
+    /** Atomically creates or replaces a text file. */
     public static void write(Path file, String text) throws IOException {
         Path draft = file.resolveSibling(file.getFileName() + ".draft");
         DurableFile.replace(file, draft, out -> out.write(text.getBytes(StandardCharsets.UTF_8)));
     }
 
-    /** Gives a file or directory another place in one step. */
+    /** Atomically renames a file or directory. */
     public static void rename(Path from, Path to) throws IOException {
         Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
         sync(to.getParent());
         sync(from.getParent());
     }
 
-    /** Removes a file, or a directory with all in it, if it exists. */
+    /** Recursively deletes a file or directory, if it exists. */
     public static void delete(Path path) throws IOException {
         if (Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
             deleteUnsynced(path);

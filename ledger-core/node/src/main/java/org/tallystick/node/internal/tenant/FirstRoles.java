@@ -35,20 +35,22 @@ import org.tallystick.model.Amount;
 import org.tallystick.spi.runtime.NodeRuntime;
 
 /**
- * Grants the first roles of a template, for which a genesis has no place. The first founder proposes them, and each other founder
- * approves that founder's proposal if it has exactly the calls that its own template gave, to be made at once. A host votes once, in the
- * first epoch and within 30 days; until then a file in the tenant's directory holds the calls.
+ * Grants a template's initial roles, which a genesis cannot express.
+ *
+ * <p>The first founding member proposes them. Each other member approves that proposal if it has exactly the calls from its own
+ * template, for immediate execution. A host votes once, in the first epoch and within 30 days; until then, the calls are stored
+ * in a file in the tenant's directory.
  */
-public final class FirstRoles implements LedgerService {
+public final class InitialRolesService implements LedgerService {
     private static final String FILE = "first-roles.json";
-    private static final Duration TERM = Duration.ofDays(30);
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(200);
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(5);
+    private static final Duration VOTING_WINDOW = Duration.ofDays(30);
+    private static final Duration INITIAL_BACKOFF = Duration.ofMillis(200);
+    private static final Duration MAX_BACKOFF = Duration.ofSeconds(5);
 
     /** Each call that reverts makes a block, so a host whose account may not vote gives up until the tenant is reopened. */
     private static final int MAX_REVERTS = 3;
 
-    private record Duty(AccountId proposer, Instant until, List<Grant> grants) {}
+    private record PendingGrants(AccountId proposer, Instant until, List<Grant> grants) {}
 
     private final Path file;
     private final Function<Ledger, AccountClient> account;
@@ -57,13 +59,13 @@ public final class FirstRoles implements LedgerService {
     private Executor steps;
     private int reverts; // only within steps
 
-    private FirstRoles(Path file, Function<Ledger, AccountClient> account) {
+    private InitialRolesService(Path file, Function<Ledger, AccountClient> account) {
         this.file = file;
         this.account = account;
     }
 
-    /** Notes the duty in the directory or draft of a tenant; {@code proposer} is the first founder's account. */
-    public static void note(Path directory, AccountId proposer, Instant now, List<Grant> grants) throws IOException {
+    /** Stores the pending grants in a tenant or staging directory; {@code proposer} is the first founding member's account. */
+    public static void savePending(Path directory, AccountId proposer, Instant now, List<Grant> grants) throws IOException {
         List<Map<String, Object>> items = grants.stream()
                 .map(grant -> object(
                         "role", grant.holder().role(),
@@ -71,23 +73,23 @@ public final class FirstRoles implements LedgerService {
                         "scope", grant.holder().scope(),
                         "up_to", Long.toString(grant.terms().upTo().units())))
                 .toList();
-        long until = now.plus(TERM).toEpochMilli();
+        long until = now.plus(VOTING_WINDOW).toEpochMilli();
         FileTrees.write(
                 directory.resolve(FILE),
                 JsonText.print(object("proposer", proposer.toString(), "until_ms", until, "grants", items)));
     }
 
-    /** The service for a tenant that still has the duty. */
+    /** Returns the service if the tenant still has pending grants. */
     public static Optional<LedgerService> of(Path directory, Function<Ledger, AccountClient> account) {
         Path file = directory.resolve(FILE);
-        return Files.exists(file) ? Optional.of(new FirstRoles(file, account)) : Optional.empty();
+        return Files.exists(file) ? Optional.of(new InitialRolesService(file, account)) : Optional.empty();
     }
 
-    private Duty read() throws IOException, MalformedException {
-        Map<String, JsonNode> duty =
+    private PendingGrants read() throws IOException, MalformedException {
+        Map<String, JsonNode> pending =
                 JsonText.parse(Files.readAllBytes(file)).object(Set.of("proposer", "until_ms", "grants"));
         List<Grant> grants = new ArrayList<>();
-        for (JsonNode item : duty.get("grants").list(Proposal.MAX_CALLS)) {
+        for (JsonNode item : pending.get("grants").list(Proposal.MAX_CALLS)) {
             Map<String, JsonNode> grant = item.object(Set.of("role", "account", "scope", "up_to"));
             AccountId holder = AccountId.fromHex(grant.get("account").text());
             Amount upTo = Amount.of(Long.parseLong(grant.get("up_to").text()));
@@ -96,18 +98,18 @@ public final class FirstRoles implements LedgerService {
                             grant.get("role").text(), holder, grant.get("scope").text()),
                     new AccessContract.Terms(Optional.empty(), upTo)));
         }
-        Instant until = Instant.ofEpochMilli(duty.get("until_ms").number(0, Long.MAX_VALUE));
-        return new Duty(AccountId.fromHex(duty.get("proposer").text()), until, grants);
+        Instant until = Instant.ofEpochMilli(pending.get("until_ms").number(0, Long.MAX_VALUE));
+        return new PendingGrants(AccountId.fromHex(pending.get("proposer").text()), until, grants);
     }
 
     @Override
     public void start(Ledger ledger) {
         runtime = ledger.operations().newRuntime("tallystick-first-roles", Duration.ZERO);
         steps = runtime.serial("vote");
-        ledger.ready().thenRun(() -> steps.execute(() -> attempt(ledger, FIRST_PAUSE)));
+        ledger.ready().thenRun(() -> steps.execute(() -> attempt(ledger, INITIAL_BACKOFF)));
     }
 
-    private void attempt(Ledger ledger, Duration pause) {
+    private void attempt(Ledger ledger, Duration backoff) {
         try {
             waitsFor = vote(ledger, read());
             if (waitsFor.isEmpty()) {
@@ -125,23 +127,23 @@ public final class FirstRoles implements LedgerService {
         } catch (IOException | MalformedException | ExecutionException | RuntimeException e) {
             waitsFor = Optional.of(e.toString());
         }
-        Duration next = pause.compareTo(LONGEST_PAUSE.dividedBy(2)) < 0 ? pause.multipliedBy(2) : LONGEST_PAUSE;
-        runtime.schedule(pause, () -> steps.execute(() -> attempt(ledger, next)));
+        Duration next = backoff.compareTo(MAX_BACKOFF.dividedBy(2)) < 0 ? backoff.multipliedBy(2) : MAX_BACKOFF;
+        runtime.schedule(backoff, () -> steps.execute(() -> attempt(ledger, next)));
     }
 
-    /** Returns what this host waits for; nothing when its duty is over. */
-    private Optional<String> vote(Ledger ledger, Duty duty) throws InterruptedException, ExecutionException {
+    /** Returns what this host is waiting for; empty when it is done. */
+    private Optional<String> vote(Ledger ledger, PendingGrants pending) throws InterruptedException, ExecutionException {
         if (!ledger.health().isRunning()) {
             return Optional.of("calls cannot become final");
         }
-        Proposal own = ledger.governance().proposal(duty.grants().toArray(Call<?>[]::new));
+        Proposal own = ledger.governance().proposal(pending.grants().toArray(Call<?>[]::new));
         // Read before the roles, so that a proposal which is carried out in between is seen in one of the two.
         Optional<OpenProposal> open = ledger.governance().status().get().orElseThrow().open().stream()
-                .filter(other -> other.proposer().equals(duty.proposer()))
+                .filter(other -> other.proposer().equals(pending.proposer()))
                 .filter(other -> other.proposal().atHeight() == 0) // else it could bring back roles that were revoked
                 .filter(other -> other.proposal().calls().equals(own.calls()))
                 .findFirst();
-        if (own.epoch() > 0 || ledger.now().isAfter(duty.until()) || isAnyInForce(ledger, duty.grants())) {
+        if (own.epoch() > 0 || ledger.now().isAfter(pending.until()) || isAnyActive(ledger, pending.grants())) {
             return Optional.empty();
         }
         AccountClient governor = account.apply(ledger);
@@ -152,7 +154,7 @@ public final class FirstRoles implements LedgerService {
                 await(governor.call(new GovernanceContract.Approve(
                         open.get().proposer(), open.get().id())));
             }
-        } else if (duty.proposer().equals(governor.id())) {
+        } else if (pending.proposer().equals(governor.id())) {
             await(governor.call(new GovernanceContract.Propose(own)));
         } else {
             return Optional.of("the first founder has not proposed those of this host's template");
@@ -165,8 +167,11 @@ public final class FirstRoles implements LedgerService {
         call.get().resultOrThrow();
     }
 
-    /** Any one shows the decision. A founder can renounce its own role, to keep this host's vote until after a revocation. */
-    private static boolean isAnyInForce(Ledger ledger, List<Grant> grants)
+    /**
+     * Any one active grant shows that the proposal passed. A member could renounce its own role to defer this host's vote until
+     * after a revocation.
+     */
+    private static boolean isAnyActive(Ledger ledger, List<Grant> grants)
             throws InterruptedException, ExecutionException {
         List<AccessContract.Holder> wanted = grants.stream().map(Grant::holder).toList();
         for (String role :

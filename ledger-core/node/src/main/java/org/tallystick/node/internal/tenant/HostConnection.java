@@ -18,25 +18,25 @@ import org.tallystick.codec.MalformedException;
 import org.tallystick.model.SafeText;
 
 /**
- * A connection between two hosts of one organisation, for one request. For one thread; any thread may close it.
+ * A single-request connection between two hosts of one organisation. Not thread-safe, but any thread may close it.
  *
- * <p>After the handshake each side sends the version and its host's id. A request is its kind, a record, a number of bytes and the
- * declared losses. An answer is a verdict, a generation and a reason.
+ * <p>After the handshake, each side sends the protocol version and its host id. A request consists of its kind, a record, a
+ * byte count and the declared losses. A response consists of a verdict, a generation and a reason.
  */
 public final class HostConnection implements AutoCloseable {
     private static final int VERSION = 1;
     private static final int BUFFER_BYTES = 64 << 10;
     private static final int MAX_REASON = 1_000;
     private static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(20);
-    private static final Duration SILENCE_TIMEOUT = Duration.ofSeconds(90);
+    private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(90);
 
-    /** What a host asks of another. */
+    /** The request type. */
     public enum Kind {
-        /** To note that the sender founds or adds a ledger. */
+        /** Records that the sender is creating or adding a ledger. */
         CLAIM,
-        /** Whether it would take a tenant now; this changes nothing. */
+        /** Checks whether the receiver would accept a tenant now, without side effects. */
         OFFER,
-        /** To take a tenant that the sender has fenced. */
+        /** Transfers a tenant that the sender has fenced. */
         HAND_OVER
     }
 
@@ -48,29 +48,29 @@ public final class HostConnection implements AutoCloseable {
      */
     public record Request(Kind kind, TenantRecord tenant, long bytes, Set<String> declaredLosses) {}
 
-    /** How a request has ended, or goes on. */
+    /** The final or intermediate status of a request. */
     public enum Verdict {
         /** For a hand-over: the receiver has the tenant on its disk, or has had it. */
         ACCEPTED,
         /** For a hand-over: the receiver has never had this generation, and will not get it unless it is sent again. */
         REFUSED,
-        /** Nothing is known; ask again. */
+        /** The outcome is unknown; retry. */
         LATER,
-        /** The receiver waits for the files; another answer follows them. */
+        /** The receiver is ready for the files; a second response follows them. */
         SEND
     }
 
-    /** An answer, with the highest generation of the ledger that the receiver knows. */
-    public record Answer(Verdict verdict, long generation, String reason) {
-        /** An answer whose generation does not matter. */
-        public static Answer of(Verdict verdict, String reason) {
-            return new Answer(verdict, 0, reason);
+    /** A response, with the highest generation of the ledger known to the receiver. */
+    public record Response(Verdict verdict, long generation, String reason) {
+        /** Creates a response whose generation is irrelevant. */
+        public static Response of(Verdict verdict, String reason) {
+            return new Response(verdict, 0, reason);
         }
     }
 
     private final Socket plain;
-    private final long began = System.nanoTime();
-    private volatile long lastProgress = began;
+    private final long startNanos = System.nanoTime();
+    private volatile long lastProgress = startNanos;
     private volatile String peerId; // null until the handshake is done
     private DataInputStream in;
     private DataOutputStream out;
@@ -122,37 +122,37 @@ public final class HostConnection implements AutoCloseable {
         return peerId != null;
     }
 
-    boolean isOverdue(long nowNanos) {
+    boolean isTimedOut(long nowNanos) {
         return isAuthenticated()
-                ? nowNanos - lastProgress > SILENCE_TIMEOUT.toNanos()
-                : nowNanos - began > HANDSHAKE_TIMEOUT.toNanos();
+                ? nowNanos - lastProgress > IDLE_TIMEOUT.toNanos()
+                : nowNanos - startNanos > HANDSHAKE_TIMEOUT.toNanos();
     }
 
     boolean isClosed() {
         return plain.isClosed();
     }
 
-    /** Sends a request, and waits for its first answer. */
-    public Answer ask(Request request) throws IOException {
+    /** Sends a request and waits for the first response. */
+    public Response request(Request request) throws IOException {
         out.writeUTF(request.kind().name());
         out.writeUTF(request.tenant().toJson());
         out.writeLong(request.bytes());
         out.writeUTF(String.join(",", request.declaredLosses()));
         out.flush();
-        return readAnswer();
+        return readResponse();
     }
 
-    /** Sends the files after {@link Verdict#SEND}, and waits for the last answer. */
-    public Answer send(TenantArchive files) throws IOException {
+    /** Sends the files after {@link Verdict#SEND} and waits for the final response. */
+    public Response send(TenantArchive files) throws IOException {
         files.writeTo(out);
-        return readAnswer();
+        return readResponse();
     }
 
-    private Answer readAnswer() throws IOException {
+    private Response readResponse() throws IOException {
         try {
-            return new Answer(Verdict.valueOf(in.readUTF()), in.readLong(), in.readUTF());
+            return new Response(Verdict.valueOf(in.readUTF()), in.readLong(), in.readUTF());
         } catch (IllegalArgumentException e) {
-            throw new IOException("the other host's answer is malformed", e);
+            throw new IOException("the other host's response is malformed", e);
         }
     }
 
@@ -170,18 +170,18 @@ public final class HostConnection implements AutoCloseable {
 
     /** Asks for the files of a hand-over, and reads them into an empty directory. */
     public void receive(Request request, Path directory) throws IOException {
-        answer(Answer.of(Verdict.SEND, ""));
+        respond(Response.of(Verdict.SEND, ""));
         TenantArchive.read(in, request.bytes(), directory);
     }
 
-    void answer(Answer answer) throws IOException {
-        out.writeUTF(answer.verdict().name());
-        out.writeLong(answer.generation());
-        out.writeUTF(SafeText.line(answer.reason(), MAX_REASON));
+    void respond(Response response) throws IOException {
+        out.writeUTF(response.verdict().name());
+        out.writeLong(response.generation());
+        out.writeUTF(SafeText.line(response.reason(), MAX_REASON));
         out.flush();
     }
 
-    /** Waits until the other side has closed. Closing first could reset the connection before it has read the answer. */
+    /** Waits for the peer to close. Closing first could reset the connection before the peer has read the response. */
     void awaitEnd() throws IOException {
         if (in.read() >= 0) {
             throw new IOException("the other host has sent more than one request");

@@ -20,17 +20,17 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.tallystick.node.internal.tenant.HostConnection.Answer;
+import org.tallystick.node.internal.tenant.HostConnection.Response;
 import org.tallystick.node.internal.tenant.HostConnection.Request;
 import org.tallystick.spi.transport.TransportException;
 
-/** The connections of a host to its organisation's other hosts, and the port on which it takes theirs. For any thread. */
+/** Transport between an organisation's hosts: outbound connections and the listening port. Thread-safe. */
 public final class HostLink implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HostLink.class);
     private static final int CONNECT_TIMEOUT_MS = 5_000;
-    private static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(1);
+    private static final Duration ACCEPT_BACKOFF = Duration.ofSeconds(1);
 
-    /** Beyond this many inbound connections, a new one replaces one that has not proved the key. */
+    /** Above this limit, a new inbound connection evicts an unauthenticated one. */
     static final int MAX_INBOUND = 32;
 
     /** The prefixes /16, /24 and /32. */
@@ -39,10 +39,10 @@ public final class HostLink implements AutoCloseable {
     /** A provider (/32), a site (/48) and a link (/64). */
     private static final List<Integer> IPV6_PREFIX_BYTES = List.of(4, 6, 8);
 
-    /** Answers the request of another host. */
+    /** Handles requests from other hosts. */
     public interface Handler {
         /** Called on a thread of the connection; may block. */
-        Answer answer(Request request, HostConnection connection) throws IOException;
+        Response handle(Request request, HostConnection connection) throws IOException;
     }
 
     private final HostTls tls;
@@ -59,11 +59,11 @@ public final class HostLink implements AutoCloseable {
     }
 
     /**
-     * Takes connections until it is closed.
+     * Accepts connections until closed.
      *
      * @throws TransportException when the address is in use
      */
-    public void listen(InetSocketAddress address, UpkeepThreads owner, Handler handler) throws IOException {
+    public void listen(InetSocketAddress address, HostExecutors owner, Handler handler) throws IOException {
         Executor threads = owner.pool("link", MAX_INBOUND + 1); // one for the port
         ServerSocket socket = new ServerSocket();
         server = Optional.of(socket);
@@ -92,7 +92,7 @@ public final class HostLink implements AutoCloseable {
                 HostConnection connection = new HostConnection(socket.accept());
                 inbound.add(connection);
                 if (inbound.size() > MAX_INBOUND) {
-                    dropStranger();
+                    evictUnauthenticated();
                 }
                 if (closed) {
                     connection.close();
@@ -101,26 +101,26 @@ public final class HostLink implements AutoCloseable {
             } catch (IOException e) {
                 if (!closed) {
                     LOG.warn("no connection of another host can be accepted: {}", e.toString());
-                    LockSupport.parkNanos(PAUSE_AFTER_FAILURE.toNanos());
+                    LockSupport.parkNanos(ACCEPT_BACKOFF.toNanos());
                 }
             }
         }
     }
 
-    /** Drops the oldest of the network that has the most, so that a flood displaces its own connections. */
-    private void dropStranger() {
-        List<HostConnection> strangers =
+    /** Evicts the oldest unauthenticated connection of the busiest subnet, so that a flood displaces only itself. */
+    private void evictUnauthenticated() {
+        List<HostConnection> unauthenticated =
                 inbound.stream().filter(open -> !open.isAuthenticated()).toList();
         for (int level = 0; level < IPV4_PREFIX_BYTES.size(); level++) {
-            strangers = ofLargestNetwork(strangers, level);
+            unauthenticated = ofLargestNetwork(unauthenticated, level);
         }
-        strangers.stream().findFirst().ifPresent(stranger -> {
-            stranger.close();
-            inbound.remove(stranger);
+        unauthenticated.stream().findFirst().ifPresent(candidate -> {
+            candidate.close();
+            inbound.remove(candidate);
         });
     }
 
-    /** Keeps the order. Of two networks with equally many, it takes that with the oldest connection. */
+    /** Preserves order. Ties go to the subnet with the oldest connection. */
     private static List<HostConnection> ofLargestNetwork(List<HostConnection> connections, int level) {
         Map<ByteBuffer, List<HostConnection>> byNetwork = connections.stream()
                 .collect(Collectors.groupingBy(
@@ -138,7 +138,7 @@ public final class HostLink implements AutoCloseable {
     private void serve(HostConnection connection, Handler handler) {
         try (connection) {
             connection.handshake(tls, false, ownId);
-            connection.answer(handler.answer(connection.readRequest(), connection));
+            connection.respond(handler.handle(connection.readRequest(), connection));
             connection.awaitEnd();
         } catch (IOException e) {
             LOG.debug("a connection of another host has ended", e); // that host reports it, and tries again
@@ -147,7 +147,7 @@ public final class HostLink implements AutoCloseable {
         }
     }
 
-    /** Connects to another host of the organisation. Blocks until both have proved the key. */
+    /** Connects to another host of the organisation. Blocks until mutual authentication completes. */
     public HostConnection connect(InetSocketAddress address) throws IOException {
         Socket socket = new Socket();
         HostConnection connection = new HostConnection(socket);
@@ -169,10 +169,10 @@ public final class HostLink implements AutoCloseable {
     }
 
     /** Closes the connections that have been silent for too long, which frees their threads. Call it every few seconds. */
-    public void closeOverdue(long nowNanos) {
+    public void closeTimedOut(long nowNanos) {
         outbound.removeIf(HostConnection::isClosed);
         for (Queue<HostConnection> connections : List.of(inbound, outbound)) {
-            connections.stream().filter(open -> open.isOverdue(nowNanos)).forEach(HostConnection::close);
+            connections.stream().filter(open -> open.isTimedOut(nowNanos)).forEach(HostConnection::close);
         }
     }
 

@@ -13,12 +13,15 @@ import org.tallystick.model.Hash;
 public record HostRef(String id, String address) {
     private static final int CODE_LENGTH = 12;
 
-    /** The code by which an operator declares that this host has lost a ledger for good. It fits no other host or ledger. */
+    /** Returns the code with which an operator declares that this host has permanently lost a ledger. It is specific to both. */
     public String lossCode(Hash chain) {
         return codeOf(chain.toString());
     }
 
-    /** The same for one attempt to move a ledger to this host. It stays in the tenant's settings, and must fit no later attempt. */
+    /**
+     * Returns the loss code for one migration attempt to this host. It stays in the tenant's settings, so it must not match a
+     * later attempt.
+     */
     public String lossCode(Hash chain, long generation) {
         return codeOf(chain + " " + generation);
     }

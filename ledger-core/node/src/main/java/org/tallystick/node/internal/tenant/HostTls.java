@@ -23,8 +23,8 @@ import org.tallystick.internal.crypto.SelfSignedCertificate;
 import org.tallystick.model.PublicKey;
 
 /**
- * TLS 1.3 between the hosts of one organisation. Both sides prove that they hold one key, which is derived from the node key and
- * the passphrase. So a tenant goes only where its keys and its vault can be opened, and the certificate does not name the node.
+ * Mutual TLS 1.3 between the hosts of one organisation, with a shared key derived from the node key and the passphrase. A
+ * tenant can therefore migrate only to a host that can open its keys and vault, and the certificate does not identify the node.
  */
 public final class HostTls {
     private static final String ALIAS = "host";
@@ -40,8 +40,8 @@ public final class HostTls {
         digest.update(seed);
         Arrays.fill(seed, (byte) 0);
         PrivateKey key = PrivateKey.fromSeed(digest.digest(new String(passphrase).getBytes(StandardCharsets.UTF_8)));
-        keys = new KeyManager[] {new OwnKey(key)};
-        trust = new TrustManager[] {new SameKey(key.publicKey())};
+        keys = new KeyManager[] {new HostKeyManager(key)};
+        trust = new TrustManager[] {new PinnedKeyTrustManager(key.publicKey())};
     }
 
     /** Completes the handshake on a connected socket. Each has a context of its own, so no session is ever resumed. */
@@ -60,7 +60,7 @@ public final class HostTls {
         }
     }
 
-    private record SameKey(PublicKey key) implements X509TrustManager {
+    private record PinnedKeyTrustManager(PublicKey key) implements X509TrustManager {
         @Override
         public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
             if (chain.length != 1
@@ -81,11 +81,11 @@ public final class HostTls {
         }
     }
 
-    private static final class OwnKey extends X509ExtendedKeyManager {
+    private static final class HostKeyManager extends X509ExtendedKeyManager {
         private final java.security.PrivateKey key;
         private final X509Certificate certificate;
 
-        OwnKey(PrivateKey own) {
+        HostKeyManager(PrivateKey own) {
             key = SelfSignedCertificate.toJca(own);
             certificate = SelfSignedCertificate.of(own);
         }

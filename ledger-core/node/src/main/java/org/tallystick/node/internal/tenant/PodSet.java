@@ -7,7 +7,7 @@ import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Bytes;
 
 /**
- * The hosts over which an organisation spreads its tenants, numbered from 0 as the pods of a StatefulSet are.
+ * The hosts across which an organisation shards its tenants, numbered from 0 like the pods of a StatefulSet.
  *
  * <p>A tenant belongs to the pod with the highest SHA-256 of {@code NAME/NUMBER} (rendezvous hashing). So a further pod takes its
  * share from all others, and nothing moves between these.
@@ -17,10 +17,10 @@ import org.tallystick.model.Bytes;
  * @param addressPattern HOST:PORT of a pod, with {@link #NUMBER} for its number
  */
 public record PodSet(int own, int size, String addressPattern) {
-    /** Stands for a pod's number in an address. */
+    /** Placeholder for the pod ordinal in an address. */
     public static final String NUMBER = "{}";
 
-    /** The most pods. */
+    /** The maximum number of pods. */
     public static final int MAX_SIZE = 1_000;
 
     /** Checks the size. */

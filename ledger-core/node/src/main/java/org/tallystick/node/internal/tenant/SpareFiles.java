@@ -11,9 +11,10 @@ import java.util.stream.IntStream;
 import org.slf4j.LoggerFactory;
 
 /**
- * Small files that are made while the disk has room, to replace others when it is full. A spare is overwritten in place and then
- * renamed, which needs no new block unless the file system copies on write. Removing a large file in reserve would not do: the
- * stalled tenants would race for its room. Callers use it one at a time.
+ * Preallocated files that allow records to be replaced on a full disk.
+ *
+ * <p>A spare is overwritten in place and then renamed, which needs no new block except on copy-on-write file systems. Deleting
+ * a large ballast file would not work, because stalled tenants would race for the freed space. Not thread-safe.
  */
 record SpareFiles(Path directory) {
     /** One would do if no other writer ever took the block that a replaced file gives back. */
@@ -21,16 +22,16 @@ record SpareFiles(Path directory) {
 
     private static final int BYTES = 4 << 10;
 
-    private List<Path> places() {
+    private List<Path> paths() {
         return IntStream.range(0, COUNT)
                 .mapToObj(number -> directory.resolve("spare-" + number))
                 .toList();
     }
 
-    /** Makes the spares that are missing, as far as there is room. */
+    /** Creates missing spares as space permits. */
     void replenish() {
         try {
-            for (Path spare : places()) {
+            for (Path spare : paths()) {
                 if (Files.notExists(spare)) {
                     FileTrees.write(spare, " ".repeat(BYTES));
                 }
@@ -40,9 +41,9 @@ record SpareFiles(Path directory) {
         }
     }
 
-    /** Replaces a file in one step, as {@link FileTrees#write} does. Returns false, and changes nothing, if no spare is left. */
+    /** Atomically replaces a file, like {@link FileTrees#write}. Returns false, without changes, if no spare is left. */
     boolean replace(Path file, String text) throws IOException {
-        Optional<Path> spare = places().stream().filter(Files::exists).findFirst();
+        Optional<Path> spare = paths().stream().filter(Files::exists).findFirst();
         if (spare.isEmpty()) {
             return false;
         }

@@ -6,22 +6,22 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadPoolExecutor;
 
-/** Threads for tasks that may hang. One that has run for long no longer counts, so it keeps no other waiting. For any thread. */
-public final class StretchingPool implements Executor {
-    /** After this time a task gets a thread of its own. */
-    public static final Duration PATIENCE = Duration.ofSeconds(10);
+/** Thread pool that grows to compensate for hung tasks, so that they do not starve other tasks. Thread-safe. */
+public final class ElasticThreadPool implements Executor {
+    /** Run time after which a task no longer counts towards the pool size. */
+    public static final Duration STALL_THRESHOLD = Duration.ofSeconds(10);
 
-    /** The most threads beyond the usual number. On a machine that is only slow, more would make it slower. */
-    private static final int MAX_FURTHER = 64;
+    /** Maximum number of extra threads. On a machine that is merely slow, more would make it slower. */
+    private static final int MAX_EXTRA_THREADS = 64;
 
     private final ThreadPoolExecutor pool;
     private final int size;
     private final Map<Thread, Long> runningSince = new ConcurrentHashMap<>();
 
-    StretchingPool(ThreadPoolExecutor pool) {
+    ElasticThreadPool(ThreadPoolExecutor pool) {
         this.pool = pool;
         this.size = pool.getCorePoolSize();
-        pool.setMaximumPoolSize(size + MAX_FURTHER);
+        pool.setMaximumPoolSize(size + MAX_EXTRA_THREADS);
     }
 
     @Override
@@ -36,11 +36,11 @@ public final class StretchingPool implements Executor {
         });
     }
 
-    /** Fits the number of threads to the tasks that hang. Call it every few seconds. */
-    public void stretch(long nowNanos) {
+    /** Adjusts the pool size to the number of hung tasks. Call it every few seconds. */
+    public void resize(long nowNanos) {
         long hanging = runningSince.values().stream()
-                .filter(since -> nowNanos - since >= PATIENCE.toNanos())
+                .filter(since -> nowNanos - since >= STALL_THRESHOLD.toNanos())
                 .count();
-        pool.setCorePoolSize(size + (int) Math.min(hanging, MAX_FURTHER));
+        pool.setCorePoolSize(size + (int) Math.min(hanging, MAX_EXTRA_THREADS));
     }
 }

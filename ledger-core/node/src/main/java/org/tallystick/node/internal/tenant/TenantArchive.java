@@ -23,7 +23,7 @@ import org.tallystick.model.SafeText;
  * empty path ends the stream.
  */
 public final class TenantArchive {
-    /** What an entry counts beside its bytes, which bounds the number of entries too. */
+    /** Overhead charged per entry, which also bounds the number of entries. */
     private static final long ENTRY_BYTES = 4_096;
 
     private static final long DIRECTORY = -1;
@@ -72,7 +72,7 @@ public final class TenantArchive {
         }
     }
 
-    /** About the room that it needs on a disk. */
+    /** Returns the approximate disk space required. */
     public long bytes() {
         return entries.stream().mapToLong(Entry::weight).sum();
     }

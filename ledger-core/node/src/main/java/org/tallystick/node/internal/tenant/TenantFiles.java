@@ -18,17 +18,17 @@ import org.tallystick.spi.storage.AttachmentStore;
 import org.tallystick.storage.rocksdb.RocksDbStorage;
 
 /**
- * The directories of a host's tenants. A tenant's directory is filled as a draft, and gets its place after its record was written.
- * Each step can be repeated after a kill. Callers work on one tenant one at a time.
+ * Manages the tenant directories of a host. A directory is staged first, and moved into place after the tenant record is
+ * written. Every step can be repeated after a crash. Callers serialise access per tenant.
  *
  * @param home the host's directory
  */
 public record TenantFiles(Path home) {
-    /** In a tenant's directory, as in that of a single node: its store. */
+    /** The store's subdirectory, for both tenants and single nodes. */
     public static final String STORE = "store";
 
-    /** Says that it has had a store. */
-    public static final String STORE_WITNESS = "store.witness";
+    /** Marker file that records that a store has existed. */
+    public static final String STORE_MARKER = "store.witness";
 
     /** The root key of its attachments. */
     public static final String VAULT = "vault";
@@ -54,38 +54,38 @@ public record TenantFiles(Path home) {
         return home.resolve("tenants");
     }
 
-    private Path drafts() {
+    private Path stagingRoot() {
         return home.resolve("drafts");
     }
 
-    private Path draftOf(TenantRecord tenant) {
-        return drafts().resolve(tenant.name() + "." + tenant.chain().toHex());
+    private Path stagingDirectoryOf(TenantRecord tenant) {
+        return stagingRoot().resolve(tenant.name() + "." + tenant.chain().toHex());
     }
 
-    /** An empty file that tells a removed directory from one whose volume is not mounted. */
-    private Path removalNoteOf(TenantRecord tenant) {
-        return drafts().resolve(tenant.chain().toHex() + "." + tenant.generation() + ".removed");
+    /** Marker file that distinguishes a deleted directory from an unmounted volume. */
+    private Path removalMarkerOf(TenantRecord tenant) {
+        return stagingRoot().resolve(tenant.chain().toHex() + "." + tenant.generation() + ".removed");
     }
 
-    /** Makes the host's directories, and removes the drafts that a kill has left without a record. */
-    public void prepare(TenantRegister register) throws IOException {
-        FileTrees.makeDirectory(tenants());
-        FileTrees.makeDirectory(drafts());
+    /** Creates the host's directories, and deletes staging directories that a crash left without a record. */
+    public void prepare(TenantRegistry register) throws IOException {
+        FileTrees.createDirectory(tenants());
+        FileTrees.createDirectory(stagingRoot());
         if (!register.problems().isEmpty()) {
-            return; // a draft may belong to a record that cannot be read
+            return; // a staging directory may belong to an unreadable record
         }
         Set<Path> recorded = register.tenants().stream()
-                .flatMap(tenant -> Stream.of(draftOf(tenant), removalNoteOf(tenant)))
+                .flatMap(tenant -> Stream.of(stagingDirectoryOf(tenant), removalMarkerOf(tenant)))
                 .collect(Collectors.toSet());
-        for (String name : FileTrees.namesIn(drafts())) {
-            if (!recorded.contains(drafts().resolve(name))) {
-                shred(drafts().resolve(name));
+        for (String name : FileTrees.namesIn(stagingRoot())) {
+            if (!recorded.contains(stagingRoot().resolve(name))) {
+                shred(stagingRoot().resolve(name));
             }
         }
     }
 
     /** The directories among the tenants' that have no record. A host neither opens nor removes them. */
-    public List<Path> strays(TenantRegister register) throws IOException {
+    public List<Path> orphanedDirectories(TenantRegistry register) throws IOException {
         return FileTrees.namesIn(tenants()).stream()
                 .filter(name -> register.named(name).isEmpty())
                 .map(tenants()::resolve)
@@ -93,22 +93,22 @@ public record TenantFiles(Path home) {
                 .toList();
     }
 
-    /** An empty draft for a tenant. */
-    public Path newDraft(TenantRecord tenant) throws IOException {
-        discardDraft(tenant);
-        return FileTrees.makeDirectory(draftOf(tenant));
+    /** Creates an empty staging directory for a tenant. */
+    public Path newStagingDirectory(TenantRecord tenant) throws IOException {
+        discardStagingDirectory(tenant);
+        return FileTrees.createDirectory(stagingDirectoryOf(tenant));
     }
 
-    /** Removes a draft that has no record. */
-    public void discardDraft(TenantRecord tenant) throws IOException {
-        shred(draftOf(tenant));
+    /** Deletes a staging directory that has no record. */
+    public void discardStagingDirectory(TenantRecord tenant) throws IOException {
+        shred(stagingDirectoryOf(tenant));
     }
 
-    /** Completes what was prepared for a closed tenant: its draft, and a restored database. */
+    /** Moves a closed tenant's staged directory and restored database into place. */
     public void complete(TenantRecord tenant) throws IOException {
         Path directory = of(tenant.name());
-        if (Files.exists(draftOf(tenant))) {
-            FileTrees.rename(draftOf(tenant), directory);
+        if (Files.exists(stagingDirectoryOf(tenant))) {
+            FileTrees.rename(stagingDirectoryOf(tenant), directory);
         }
         Path store = directory.resolve(STORE);
         FileTrees.delete(store.resolve(RESTORING));
@@ -128,33 +128,33 @@ public record TenantFiles(Path home) {
                 .anyMatch(validator -> founders.indexOf(validator.node()).isEmpty());
     }
 
-    /** Notes for good, in the directory of a tenant or node, that a ledger which began with one validator has had others. */
-    public static void noteNotAlone(Path directory) throws IOException {
-        FileTrees.write(directory.resolve(NOT_ALONE), ""); // empty, so that a full disk takes it
+    /** Permanently records, in a tenant or node directory, that a ledger created with one validator has had others. */
+    public static void markNotAlone(Path directory) throws IOException {
+        FileTrees.write(directory.resolve(NOT_ALONE), ""); // empty, so that it can be written on a full disk
     }
 
-    /** Whether {@link #noteNotAlone} has been called for a directory. */
-    public static boolean isNotedNotAlone(Path directory) {
+    /** Whether {@link #markNotAlone} has been called for a directory. */
+    public static boolean isMarkedNotAlone(Path directory) {
         return !Files.notExists(directory.resolve(NOT_ALONE));
     }
 
     /** Whether the ledger in the directory of a tenant has never had another validator than its founder, as far as this was noted. */
-    public static boolean wasAlwaysAlone(Path directory, Genesis genesis) {
-        return genesis.validators().size() == 1 && !isNotedNotAlone(directory);
+    public static boolean wasAlwaysSoleValidator(Path directory, Genesis genesis) {
+        return genesis.validators().size() == 1 && !isMarkedNotAlone(directory);
     }
 
     /**
-     * Reads a backup into the directory or draft of a tenant, which may run meanwhile. It takes effect at {@link #complete}.
-     * The vote journal stays, as when a damaged database is replaced; only a validator that was always alone begins a new one, since no peer has the
-     * blocks of its later votes.
+     * Stages a backup in a tenant or staging directory; the tenant may keep running. The restore takes effect at
+     * {@link #complete}. The vote journal is retained, as when a corrupt database is replaced. Only a validator that has always
+     * been the sole one starts a new journal, because no peer has the blocks of its later votes.
      */
     public static void prepareRestore(Path directory, Path backup, Genesis genesis) throws IOException {
-        Path store = FileTrees.makeDirectory(directory.resolve(STORE)); // no rename crosses the edge of its volume
+        Path store = FileTrees.createDirectory(directory.resolve(STORE)); // renames must stay within the volume
         Path work = store.resolve(RESTORING);
         FileTrees.delete(work);
         try {
             LedgerStores.restore(backup, RocksDbStorage.at(work), genesis);
-            boolean keepsVotes = !wasAlwaysAlone(directory, genesis);
+            boolean keepsVotes = !wasAlwaysSoleValidator(directory, genesis);
             for (String part : FileTrees.namesIn(work)) {
                 if (!part.equals("db") && (keepsVotes || !part.equals("votes"))) {
                     FileTrees.delete(work.resolve(part));
@@ -172,8 +172,8 @@ public record TenantFiles(Path home) {
     }
 
     /** Removes the vote journal of a closed tenant, which then votes only when its peers have confirmed that it may. */
-    public void forgetVotes(TenantRecord tenant) throws IOException {
-        Path aside = of(tenant.name()).resolve("votes.forgotten"); // a part of a journal would count as damage
+    public void deleteVoteJournal(TenantRecord tenant) throws IOException {
+        Path aside = of(tenant.name()).resolve("votes.forgotten"); // a partially deleted journal would look corrupt
         Path votes = of(tenant.name()).resolve(STORE).resolve("votes");
         FileTrees.delete(aside);
         if (Files.exists(votes)) {
@@ -193,44 +193,44 @@ public record TenantFiles(Path home) {
     /** Fails if a tenant's files are not here. They may be on a volume that is not mounted, and would stay behind there. */
     public void requirePresent(TenantRecord tenant) throws IOException {
         Path directory = of(tenant.name());
-        if (Files.notExists(draftOf(tenant)) && FileTrees.namesIn(directory).isEmpty()) {
-            throw absence(directory, directory);
+        if (Files.notExists(stagingDirectoryOf(tenant)) && FileTrees.namesIn(directory).isEmpty()) {
+            throw missingVolume(directory, directory);
         }
     }
 
     /** As {@link #requirePresent}, and also for its store and its attachments, which may have volumes of their own. */
-    public void requireWhole(TenantRecord tenant) throws IOException {
+    public void requireAllVolumes(TenantRecord tenant) throws IOException {
         requirePresent(tenant);
         Path directory = of(tenant.name());
         if (Files.exists(directory.resolve(LOST))) {
             return;
         }
         Path store = directory.resolve(STORE);
-        if (Files.exists(directory.resolve(STORE_WITNESS))
+        if (Files.exists(directory.resolve(STORE_MARKER))
                 && FileTrees.namesIn(store).isEmpty()) {
-            throw absence(store, directory);
+            throw missingVolume(store, directory);
         }
         Path attachments = directory.resolve(ATTACHMENTS);
         if (Files.exists(directory.resolve(VAULT))
                 && FileTrees.namesIn(attachments).isEmpty()) {
-            throw absence(attachments, directory);
+            throw missingVolume(attachments, directory);
         }
     }
 
-    /** For a tenant that has opened, and so is whole. A volume that is absent later may only be unmounted. */
-    public void forgetLoss(TenantRecord tenant) throws IOException {
+    /** Clears the loss marker once a tenant has opened. A volume that goes missing later may only be unmounted. */
+    public void clearLossMarker(TenantRecord tenant) throws IOException {
         FileTrees.delete(of(tenant.name()).resolve(LOST));
     }
 
-    private static LedgerException absence(Path part, Path directory) {
-        return new LedgerException(part + " is absent or empty; mount its volume."
-                + " If its files are gone for good, say so with an empty file " + directory.resolve(LOST));
+    private static LedgerException missingVolume(Path part, Path directory) {
+        return new LedgerException(part + " is absent or empty; mount its volume. If its files are permanently lost, create the empty"
+ + " file " + directory.resolve(LOST));
     }
 
-    /** As {@link #requireWhole}, unless it is {@link #remove} that has taken the files. */
+    /** As {@link #requireAllVolumes}, unless it is {@link #remove} that has taken the files. */
     public void requireRemovable(TenantRecord tenant) throws IOException {
-        if (Files.notExists(removalNoteOf(tenant))) {
-            requireWhole(tenant);
+        if (Files.notExists(removalMarkerOf(tenant))) {
+            requireAllVolumes(tenant);
         }
     }
 
@@ -244,23 +244,23 @@ public record TenantFiles(Path home) {
         Path directory = of(tenant.name());
         overwriteRootKey(directory);
         requireNoLinkedDirectory(directory);
-        deleteInSubdirectories(directory.resolve(STORE)); // while its witness still shows an absent volume
-        deleteAttachments(directory.resolve(ATTACHMENTS)); // while the vault does that for theirs
+        deleteInSubdirectories(directory.resolve(STORE)); // while the store marker can still reveal a missing volume
+        deleteAttachments(directory.resolve(ATTACHMENTS)); // while the vault can still reveal a missing volume
         betweenSteps.run();
-        FileTrees.delete(directory.resolve(STORE_WITNESS));
+        FileTrees.delete(directory.resolve(STORE_MARKER));
         FileTrees.delete(directory.resolve(VAULT));
         betweenSteps.run();
         deleteInSubdirectories(directory);
-        FileTrees.makeDirectory(drafts());
-        FileTrees.write(removalNoteOf(tenant), ""); // only now, when a full disk has room again
+        FileTrees.createDirectory(stagingRoot());
+        FileTrees.write(removalMarkerOf(tenant), ""); // deferred until space has been freed on a full disk
         betweenSteps.run();
-        discardDraft(tenant);
+        discardStagingDirectory(tenant);
         FileTrees.delete(directory);
     }
 
-    /** Ends a removal that the tenant's record has. */
-    public void forgetRemoval(TenantRecord tenant) throws IOException {
-        FileTrees.delete(removalNoteOf(tenant));
+    /** Clears the marker once the tenant record reflects the removal. */
+    public void clearRemovalMarker(TenantRecord tenant) throws IOException {
+        FileTrees.delete(removalMarkerOf(tenant));
     }
 
     /** An empty file stays, so that the volume does not look absent. */
@@ -293,7 +293,7 @@ public record TenantFiles(Path home) {
         FileTrees.delete(directory);
     }
 
-    /** This comes first, so that what the disk keeps of removed attachments cannot be read. */
+    /** Runs first, so that remnants of deleted attachments on the disk cannot be decrypted. */
     private static void overwriteRootKey(Path directory) throws IOException {
         Path vault = directory.resolve(VAULT);
         if (Files.isRegularFile(vault)) {

@@ -8,21 +8,21 @@ import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.Hash;
 
 /**
- * What a host knows of one ledger. The record decides, and the tenant's files follow it; it is never removed.
+ * A host's persistent record of one ledger. It is the source of truth for the tenant's files, and is never deleted.
  *
- * @param generation rises with each attempt to move the ledger, so a host recognises a hand-over that it has had
- * @param holder the host that has the ledger, or is to get it
- * @param suspended whether its operator wants it closed, wherever it is
+ * @param generation incremented on each migration attempt, so that a host can detect duplicates
+ * @param holder the host that owns the ledger or is to receive it
+ * @param suspended whether the operator has suspended it, on whichever host
  */
 public record TenantRecord(Hash chain, String name, Stage stage, long generation, HostRef holder, boolean suspended) {
     private static final int FORMAT = 1;
 
-    /** Where a ledger is in its life on this host. It can be opened, and so can vote, only in {@link #HERE}. */
+    /** Lifecycle stage of a ledger on this host. It can open, and therefore vote, only in {@link #HERE}. */
     public enum Stage {
         HERE,
-        /** The holder may have it already. Only the holder's answer, or its declared loss, ends this stage. */
+        /** The receiver may already have it. Only the receiver's response or declared loss ends this stage. */
         LEAVING,
-        /** The holder has it; the files here are still to be removed. */
+        /** The receiver has it; the local files have yet to be deleted. */
         MOVED,
         AWAY,
         DESTROYING,
@@ -42,17 +42,17 @@ public record TenantRecord(Hash chain, String name, Stage stage, long generation
         }
     }
 
-    /** The same in another stage. */
+    /** Returns a copy with the given stage. */
     public TenantRecord in(Stage next) {
         return new TenantRecord(chain, name, next, generation, holder, suspended);
     }
 
-    /** The same in another stage and generation, with another holder. */
+    /** Returns a copy with the given stage, generation and owning host. */
     public TenantRecord in(Stage next, long nextGeneration, HostRef nextHolder) {
         return new TenantRecord(chain, name, next, nextGeneration, nextHolder, suspended);
     }
 
-    /** The same, suspended or not. */
+    /** Returns a copy with the given suspension flag. */
     public TenantRecord withSuspended(boolean value) {
         return new TenantRecord(chain, name, stage, generation, holder, value);
     }
@@ -82,12 +82,12 @@ public record TenantRecord(Hash chain, String name, Stage stage, long generation
         Map<String, JsonNode> fields =
                 root.object(Set.of("format", "chain", "name", "stage", "generation", "holder", "address", "suspended"));
         fields.get("format").number(FORMAT, FORMAT);
-        return root.make(() -> new TenantRecord(
+        return root.create(() -> new TenantRecord(
                 Hash.fromHex(fields.get("chain").text()),
                 fields.get("name").text(),
                 Stage.valueOf(fields.get("stage").text()),
                 fields.get("generation").natural(),
                 new HostRef(fields.get("holder").text(), fields.get("address").text()),
-                fields.get("suspended").truth()));
+                fields.get("suspended").booleanValue()));
     }
 }

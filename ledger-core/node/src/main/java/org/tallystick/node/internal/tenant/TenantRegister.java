@@ -22,11 +22,11 @@ import org.tallystick.spi.storage.StorageException;
 import org.tallystick.storage.internal.DirectoryLock;
 
 /**
- * The records of all ledgers that a host has, has had, or has heard of: one file each, replaced in one step. One process at a time
- * has it open. Safe for use by several threads; looking a name up never waits for the disk.
+ * Persistent registry of all ledgers known to a host, past and present, with one atomically replaced file each. Only one
+ * process can open it at a time. Thread-safe; lookups by name never block on the disk.
  */
-public final class TenantRegister implements AutoCloseable {
-    /** The most tenants of one host. */
+public final class TenantRegistry implements AutoCloseable {
+    /** The maximum number of tenants per host. */
     public static final int MAX_TENANTS = PeerPort.MAX_LEDGERS;
 
     private static final int ID_BYTES = 8;
@@ -40,9 +40,9 @@ public final class TenantRegister implements AutoCloseable {
     private final NavigableMap<String, TenantRecord> withFiles = new ConcurrentSkipListMap<>(); // written under this
 
     /** Records that could not be read, or whose last write may or may not have happened; with the reason. */
-    private final Map<Hash, String> doubtful = new ConcurrentSkipListMap<>();
+    private final Map<Hash, String> inDoubt = new ConcurrentSkipListMap<>();
 
-    private TenantRegister(Path directory, DirectoryLock lock, HostRef self) {
+    private TenantRegistry(Path directory, DirectoryLock lock, HostRef self) {
         this.directory = directory;
         this.lock = lock;
         this.self = self;
@@ -50,16 +50,16 @@ public final class TenantRegister implements AutoCloseable {
     }
 
     /**
-     * Opens the register in a directory, which is made if it is missing.
+     * Opens the registry in a directory, creating it if necessary.
      *
      * @param address at which the organisation's other hosts reach this one; may be empty
      * @throws StorageException of the kind {@code LOCKED} when another host has it open
      */
-    public static TenantRegister open(Path directory, String address) throws IOException {
-        FileTrees.makeDirectory(directory);
+    public static TenantRegistry open(Path directory, String address) throws IOException {
+        FileTrees.createDirectory(directory);
         DirectoryLock lock = lock(directory);
         try {
-            TenantRegister register = new TenantRegister(directory, lock, new HostRef(idIn(directory), address));
+            TenantRegistry register = new TenantRegistry(directory, lock, new HostRef(idIn(directory), address));
             FileTrees.sync(directory); // a killed process may have left a record visible, but not yet durable
             for (String file : FileTrees.namesIn(directory)) {
                 if (file.matches("[0-9a-f]{64}\\" + SUFFIX)) {
@@ -96,19 +96,19 @@ public final class TenantRegister implements AutoCloseable {
 
     private synchronized void load(Hash chain) {
         try {
-            if (doubtful.containsKey(chain)) {
+            if (inDoubt.containsKey(chain)) {
                 FileTrees.sync(directory);
             }
             if (!Files.notExists(fileOf(chain))) {
-                remember(TenantRecord.parse(Files.readString(fileOf(chain))));
+                cache(TenantRecord.parse(Files.readString(fileOf(chain))));
             }
-            doubtful.remove(chain);
+            inDoubt.remove(chain);
         } catch (IOException | MalformedException e) {
-            doubtful.put(chain, "The record " + fileOf(chain) + " cannot be read: " + e.getMessage());
+            inDoubt.put(chain, "The record " + fileOf(chain) + " cannot be read: " + e.getMessage());
         }
     }
 
-    private void remember(TenantRecord next) {
+    private void cache(TenantRecord next) {
         TenantRecord before = byChain.put(next.chain(), next);
         if (next.stage().hasFiles()) {
             withFiles.put(next.name(), next);
@@ -124,11 +124,11 @@ public final class TenantRegister implements AutoCloseable {
 
     /** The record of a ledger; throws {@link LedgerException} if it is not known for certain. */
     public synchronized Optional<TenantRecord> of(Hash chain) {
-        if (doubtful.containsKey(chain)) {
+        if (inDoubt.containsKey(chain)) {
             load(chain);
         }
-        if (doubtful.containsKey(chain)) {
-            throw new LedgerException(doubtful.get(chain));
+        if (inDoubt.containsKey(chain)) {
+            throw new LedgerException(inDoubt.get(chain));
         }
         return Optional.ofNullable(byChain.get(chain));
     }
@@ -143,29 +143,26 @@ public final class TenantRegister implements AutoCloseable {
         return List.copyOf(withFiles.values());
     }
 
-    /** A sentence for each record that is not known for certain. */
+    /** Returns a warning for each in-doubt record. */
     public List<String> problems() {
-        return List.copyOf(doubtful.values());
+        return List.copyOf(inDoubt.values());
     }
 
-    /** Reads the records again that are not known for certain, since the disk or an operator may have mended them. */
+    /** Reloads in-doubt records, in case the disk has recovered or an operator has repaired them. */
     public void reread() {
-        List.copyOf(doubtful.keySet()).forEach(this::load);
+        List.copyOf(inDoubt.keySet()).forEach(this::load);
     }
 
-    /**
-     * Replaces the record of a ledger; it is on the disk when this returns. That of a tenant can be replaced on a full disk too, so
-     * that it can be destroyed or moved away.
-     */
+    /** Durably replaces a ledger's record. For a tenant, this also works on a full disk, so that it can be destroyed or migrated. */
     public synchronized void put(TenantRecord next) throws IOException {
         try {
             write(next);
         } catch (IOException e) {
-            doubtful.put(next.chain(), "The record " + fileOf(next.chain()) + " cannot be written: " + e.getMessage());
+            inDoubt.put(next.chain(), "The record " + fileOf(next.chain()) + " cannot be written: " + e.getMessage());
             throw e;
         }
-        doubtful.remove(next.chain());
-        remember(next);
+        inDoubt.remove(next.chain());
+        cache(next);
         spares.replenish();
     }
 
@@ -180,22 +177,22 @@ public final class TenantRegister implements AutoCloseable {
         }
     }
 
-    /** Records a tenant that begins here, unless the {@link #obstacleTo} it has appeared meanwhile. */
+    /** Records a new local tenant, after checking {@link #rejectionReason} again. */
     public synchronized void admit(TenantRecord tenant) throws IOException {
-        Optional<String> obstacle = obstacleTo(tenant);
+        Optional<String> obstacle = rejectionReason(tenant);
         if (obstacle.isPresent()) {
             throw new LedgerException(obstacle.get());
         }
         put(tenant);
     }
 
-    /** Why this host cannot take a ledger under a name. A copy of it that is leaving or has left is no obstacle. */
-    public synchronized Optional<String> obstacleTo(TenantRecord wanted) {
+    /** Returns why this host cannot accept a ledger under a name. A copy that is leaving or has left is not a conflict. */
+    public synchronized Optional<String> rejectionReason(TenantRecord wanted) {
         Optional<TenantRecord> known = of(wanted.chain());
         Stage stage = known.map(TenantRecord::stage).orElse(Stage.AWAY);
         if (stage == Stage.DESTROYING || stage == Stage.DESTROYED) {
-            return Optional.of("the ledger " + wanted.chain() + " was destroyed on " + self + " with its votes, so this"
-                    + " validator could contradict them; found one with another name, or from a newer template");
+            return Optional.of("the ledger " + wanted.chain() + " was destroyed on " + self + " with its votes, so this validator could equivocate; create one with another name, or from"
+ + " a newer template");
         } else if (stage == Stage.HERE
                 || (stage.hasFiles() && !known.get().name().equals(wanted.name()))) {
             return Optional.of(
@@ -211,14 +208,14 @@ public final class TenantRegister implements AutoCloseable {
     }
 
     /**
-     * Notes that the holder of a record begins its ledger without votes. It is granted to one host only, and may be repeated.
+     * Records that a host is starting a ledger without votes. The claim is granted to one host only, and is idempotent.
      *
      * @param declaredLosses may have the {@link HostRef#lossCode} of the host that had the ledger before
      * @return the ledger's generation as this host knows it
      * @throws LedgerException with the reason when it is refused
      */
     public synchronized long claim(TenantRecord claim, Collection<String> declaredLosses) throws IOException {
-        Optional<String> obstacle = obstacleTo(claim);
+        Optional<String> obstacle = rejectionReason(claim);
         if (obstacle.isPresent()) {
             throw new LedgerException(obstacle.get());
         }
@@ -228,7 +225,7 @@ public final class TenantRegister implements AutoCloseable {
             throw new LedgerException("the ledger is moving from " + self + " to " + known.holder());
         } else if (!known.holder().id().equals(claim.holder().id()) && !declaredLosses.contains(lossCode)) {
             throw new LedgerException("the ledger was founded on, or has moved to, " + known.holder()
-                    + "; go on there. Only if it is gone for good, add the tenant's setting declare-loss=" + lossCode);
+                    + "; continue there. Only if that host is permanently lost, add the tenant's setting declare-loss=" + lossCode);
         }
         put(claim.in(Stage.AWAY, known.generation(), claim.holder()));
         return known.generation();

@@ -17,25 +17,25 @@ import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.model.SafeText;
 
 /**
- * The threads with which a host opens, closes and moves tenants. They stand outside the tenants' budget, so a host can close a
- * tenant that has used it up. Idle ones end within seconds. Safe for use by several threads.
+ * Executors with which a host opens, closes and migrates tenants. They are outside the tenants' thread budget, so a host can
+ * close a tenant that has exhausted it. Idle threads exit within seconds. Thread-safe.
  */
-public final class UpkeepThreads implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(UpkeepThreads.class);
+public final class HostExecutors implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(HostExecutors.class);
     private static final long IDLE_SECONDS = 2;
     private static final Duration CLOSE_TIMEOUT = Duration.ofMinutes(2);
 
     private final Queue<ExecutorService> pools = new ConcurrentLinkedQueue<>();
     private final Queue<Thread> threads = new ConcurrentLinkedQueue<>();
 
-    /** An executor for tasks that block. Callers bound what waits in it; a task that comes after {@link #close} is dropped. */
+    /** Returns an executor for blocking tasks. Callers must bound its queue; tasks submitted after {@link #close} are dropped. */
     public Executor pool(String name, int size) {
         return newPool(name, size);
     }
 
-    /** The same for tasks of which some may hang. */
-    public StretchingPool stretchingPool(String name, int size) {
-        return new StretchingPool(newPool(name, size));
+    /** Returns an executor for tasks that may hang. */
+    public ElasticThreadPool elasticPool(String name, int size) {
+        return new ElasticThreadPool(newPool(name, size));
     }
 
     private ThreadPoolExecutor newPool(String name, int size) {
@@ -52,19 +52,19 @@ public final class UpkeepThreads implements AutoCloseable {
         return pool;
     }
 
-    /** Runs a task again and again on a thread of its own, also after it has thrown. */
+    /** Runs a task periodically on a dedicated thread, even after it throws. */
     @SuppressWarnings("FutureReturnValueIgnored") // it ends only with its pool
-    public void repeat(Duration pause, Runnable task) {
+    public void repeat(Duration interval, Runnable task) {
         ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, factory("upkeep"));
         pools.add(timer);
         Runnable guarded = () -> {
             try {
                 task.run();
             } catch (RuntimeException | Error e) {
-                LOG.warn("a round of the host's upkeep has failed", SafeText.thrown(e));
+                LOG.warn("a periodic host task failed", SafeText.thrown(e));
             }
         };
-        timer.scheduleWithFixedDelay(guarded, pause.toMillis(), pause.toMillis(), TimeUnit.MILLISECONDS);
+        timer.scheduleWithFixedDelay(guarded, interval.toMillis(), interval.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private ThreadFactory factory(String name) {
@@ -77,7 +77,7 @@ public final class UpkeepThreads implements AutoCloseable {
         };
     }
 
-    /** Runs the tasks that were handed over, and returns when the threads are gone, or after two minutes. */
+    /** Completes submitted tasks, and waits up to two minutes for the threads to exit. */
     @Override
     public void close() {
         pools.forEach(ExecutorService::shutdown);

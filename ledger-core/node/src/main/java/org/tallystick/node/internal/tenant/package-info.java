@@ -1,2 +1,2 @@
-/** What a host of many ledgers keeps on disk about its tenants, and how it talks to its organisation's other hosts. */
+/** Persistent tenant state of a multi-tenant host, and the protocol between an organisation's hosts. */
 package org.tallystick.node.internal.tenant;

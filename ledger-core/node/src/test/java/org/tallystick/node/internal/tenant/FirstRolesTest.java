@@ -37,7 +37,7 @@ import org.tallystick.testkit.node.NoTransport;
 import org.tallystick.testkit.store.InMemoryStorage;
 
 /** The hosts of three founders, of whom two decide, on one node. Each test has a role of its own. */
-class FirstRolesTest {
+class InitialRolesServiceTest {
     private static final PrivateKey FIRST = key(1);
     private static final PrivateKey SECOND = key(2);
     private static final PrivateKey THIRD = key(3);
@@ -66,7 +66,7 @@ class FirstRolesTest {
                         "founder " + number, id(key(number)), key(20 + number).publicKey()))
                 .sorted(Comparator.comparing(Governor::account))
                 .toList();
-        Genesis genesis = NodeSettings.founding("roles", List.of())
+        Genesis genesis = NodeSettings.genesisBuilder("roles", List.of())
                 .validator(identity.validator("one"))
                 .governance(new Governance(governors, 2, 2))
                 .build();
@@ -111,22 +111,22 @@ class FirstRolesTest {
 
     private LedgerService hostOf(PrivateKey account, PrivateKey proposer, Instant founded, Grant... grants)
             throws IOException {
-        FirstRoles.note(directory, id(proposer), founded, List.of(grants));
+        InitialRolesService.savePending(directory, id(proposer), founded, List.of(grants));
         LedgerService host =
-                FirstRoles.of(directory, own -> own.account(account)).orElseThrow();
+                InitialRolesService.of(directory, own -> own.account(account)).orElseThrow();
         host.start(ledger);
         return host;
     }
 
-    /** Runs a host until its duty is over. */
+    /** Runs a host until its task is complete. */
     private void finish(LedgerService host) {
         try (host) {
-            until(() -> FirstRoles.of(directory, own -> own.account(FIRST)).isEmpty());
+            until(() -> InitialRolesService.of(directory, own -> own.account(FIRST)).isEmpty());
             assertThat(host.warnings()).isEmpty();
         }
     }
 
-    /** Runs a host until it warns, with its duty still noted. */
+    /** Runs a host until it warns, with its task still pending. */
     private void expectWarning(LedgerService host, String text) {
         try (host) {
             until(() -> host.warnings().toString().contains(text));

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.model.Hash;
-import org.tallystick.node.internal.tenant.HostConnection.Answer;
+import org.tallystick.node.internal.tenant.HostConnection.Response;
 import org.tallystick.node.internal.tenant.HostConnection.Kind;
 import org.tallystick.node.internal.tenant.HostConnection.Request;
 import org.tallystick.node.internal.tenant.HostConnection.Verdict;
@@ -36,7 +36,7 @@ class HostLinkTest {
             9,
             Set.of("x", "y"));
 
-    private final UpkeepThreads threads = new UpkeepThreads();
+    private final HostExecutors threads = new HostExecutors();
     private final HostLink server = link(1, "secret", "server");
     private final AtomicInteger requests = new AtomicInteger();
     private InetSocketAddress address;
@@ -55,7 +55,7 @@ class HostLinkTest {
     void listen() throws IOException {
         server.listen(InetSocketAddress.createUnresolved("127.0.0.1", 0), threads, (request, connection) -> {
             requests.incrementAndGet();
-            return Answer.of(request.equals(OFFER) ? Verdict.ACCEPTED : Verdict.REFUSED, connection.peerId());
+            return Response.of(request.equals(OFFER) ? Verdict.ACCEPTED : Verdict.REFUSED, connection.peerId());
         });
         int port = Integer.parseInt(server.listenAddress().orElseThrow().replaceAll(".*:", ""));
         address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
@@ -89,47 +89,47 @@ class HostLinkTest {
         };
         SSLContext context = SSLContext.getInstance("TLSv1.3");
         context.init(null, new TrustManager[] {credulous}, null);
-        try (SSLSocket stranger =
+        try (SSLSocket nonMember =
                 (SSLSocket) context.getSocketFactory().createSocket(address.getAddress(), address.getPort())) {
-            assertThatThrownBy(() -> stranger.getInputStream().read()).isInstanceOf(IOException.class);
+            assertThatThrownBy(() -> nonMember.getInputStream().read()).isInstanceOf(IOException.class);
         }
         assertThat(requests).hasValue(0);
     }
 
     @Test
-    void strangersAtAnotherAddressDisplaceNoHandshake() throws IOException {
-        List<Socket> strangers = new ArrayList<>();
+    void unknownPeersAtAnotherAddressDisplaceNoHandshake() throws IOException {
+        List<Socket> unknownPeers = new ArrayList<>();
         try (HostConnection slow = new HostConnection(new Socket(address.getAddress(), address.getPort()))) {
             InetAddress other = InetAddress.getByAddress(new byte[] {127, 0, 0, 2});
             for (int i = 0; i <= HostLink.MAX_INBOUND; i++) {
-                strangers.add(new Socket(address.getAddress(), address.getPort(), other, 0));
+                unknownPeers.add(new Socket(address.getAddress(), address.getPort(), other, 0));
             }
-            strangers.get(0).getInputStream().readAllBytes(); // until it is displaced
+            unknownPeers.get(0).getInputStream().readAllBytes(); // until it is displaced
 
             slow.handshake(tls(1, "secret"), /* asClient= */ true, "client");
-            assertThat(slow.ask(OFFER)).isEqualTo(Answer.of(Verdict.ACCEPTED, "client"));
+            assertThat(slow.request(OFFER)).isEqualTo(Response.of(Verdict.ACCEPTED, "client"));
         } finally {
-            for (Socket stranger : strangers) {
-                stranger.close();
+            for (Socket nonMember : unknownPeers) {
+                nonMember.close();
             }
         }
     }
 
     @Test
-    void silentStrangersKeepNoHostOutAndASilentHostIsDropped() throws IOException {
-        List<Socket> strangers = new ArrayList<>();
+    void silentUnknownPeersKeepNoHostOutAndASilentHostIsDropped() throws IOException {
+        List<Socket> unknownPeers = new ArrayList<>();
         for (int i = 0; i < HostLink.MAX_INBOUND + 5; i++) {
-            strangers.add(new Socket(address.getAddress(), address.getPort()));
+            unknownPeers.add(new Socket(address.getAddress(), address.getPort()));
         }
         try (HostLink client = link(1, "secret", "client");
                 HostConnection connection = client.connect(address)) {
             assertThat(connection.peerId()).isEqualTo("server");
-            assertThat(connection.ask(OFFER)).isEqualTo(Answer.of(Verdict.ACCEPTED, "client"));
-            client.closeOverdue(System.nanoTime() + Duration.ofMinutes(2).toNanos());
+            assertThat(connection.request(OFFER)).isEqualTo(Response.of(Verdict.ACCEPTED, "client"));
+            client.closeTimedOut(System.nanoTime() + Duration.ofMinutes(2).toNanos());
             assertThat(connection.isClosed()).isTrue();
         } finally {
-            for (Socket stranger : strangers) {
-                stranger.close();
+            for (Socket nonMember : unknownPeers) {
+                nonMember.close();
             }
         }
     }

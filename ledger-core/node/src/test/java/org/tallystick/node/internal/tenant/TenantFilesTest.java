@@ -40,10 +40,10 @@ class TenantFilesTest {
         assertThatThrownBy(() -> files.requirePresent(DELFT)).hasMessageContaining("mount its volume");
 
         Files.createDirectory(home.resolve("drafts"));
-        files.newDraft(DELFT);
+        files.newStagingDirectory(DELFT);
         files.requirePresent(DELFT);
 
-        files.discardDraft(DELFT);
+        files.discardStagingDirectory(DELFT);
         Files.createFile(mountPoint.resolve("lost"));
         files.requirePresent(DELFT);
     }

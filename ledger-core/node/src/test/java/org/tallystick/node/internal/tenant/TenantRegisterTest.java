@@ -14,7 +14,7 @@ import org.tallystick.crypto.Sha256;
 import org.tallystick.model.Bytes;
 import org.tallystick.node.internal.tenant.TenantRecord.Stage;
 
-class TenantRegisterTest {
+class TenantRegistryTest {
     private static final HostRef ONE = new HostRef("1", "one:1");
     private static final HostRef TWO = new HostRef("2", "two:1");
 
@@ -25,19 +25,19 @@ class TenantRegisterTest {
         return new TenantRecord(Sha256.hash(Bytes.utf8(name)), name, Stage.HERE, 0, holder, false);
     }
 
-    private TenantRegister open() throws IOException {
-        return TenantRegister.open(directory.resolve("register"), "");
+    private TenantRegistry open() throws IOException {
+        return TenantRegistry.open(directory.resolve("register"), "");
     }
 
     @Test
     void aLedgerIsGrantedToOneHostUntilThatIsDeclaredLost() throws IOException {
         TenantRecord claim = tenant("delft", ONE);
-        try (TenantRegister register = open()) {
+        try (TenantRegistry register = open()) {
             register.claim(claim, List.of());
             register.claim(claim, List.of());
             register.put(claim.in(Stage.AWAY, 7, ONE));
         }
-        try (TenantRegister register = open()) {
+        try (TenantRegistry register = open()) {
             String code = ONE.lossCode(claim.chain());
             List<String> otherCodes = List.of(
                     TWO.lossCode(claim.chain()), ONE.lossCode(tenant("ede", ONE).chain()));
@@ -52,7 +52,7 @@ class TenantRegisterTest {
     @Test
     void noDeclarationTakesALedgerThatIsHereLeavingOrDestroyed() throws IOException {
         TenantRecord own = tenant("delft", ONE);
-        try (TenantRegister register = open()) {
+        try (TenantRegistry register = open()) {
             for (Stage stage : List.of(Stage.HERE, Stage.LEAVING, Stage.MOVED, Stage.DESTROYING, Stage.DESTROYED)) {
                 register.put(own.in(stage));
                 assertThatThrownBy(() -> register.claim(tenant("delft", TWO), List.of(ONE.lossCode(own.chain()))));
@@ -66,14 +66,14 @@ class TenantRegisterTest {
         private OtherHost() {}
 
         public static void main(String[] arguments) throws IOException {
-            TenantRegister.open(Path.of(arguments[0]), "").close();
+            TenantRegistry.open(Path.of(arguments[0]), "").close();
         }
     }
 
     /** As when a server starts the new version of an application before it has stopped the old one. */
     @Test
     void aSecondOpeningInTheSameProcessLetsNoOtherProcessIn() throws Exception {
-        try (TenantRegister register = open()) {
+        try (TenantRegistry register = open()) {
             assertThatThrownBy(this::open).hasMessageContaining("another host runs");
 
             Process other = new ProcessBuilder(
@@ -93,12 +93,12 @@ class TenantRegisterTest {
     @Test
     void aRecordThatCannotBeReadIsNotTakenForAbsentAndHarmsNoOther() throws IOException {
         TenantRecord damaged = tenant("delft", ONE);
-        try (TenantRegister register = open()) {
+        try (TenantRegistry register = open()) {
             register.admit(damaged);
             register.admit(tenant("ede", ONE));
         }
         Files.writeString(directory.resolve("register").resolve(damaged.chain().toHex() + ".json"), "{");
-        try (TenantRegister register = open()) {
+        try (TenantRegistry register = open()) {
             assertThat(register.tenants()).containsExactly(tenant("ede", ONE));
             assertThat(register.problems()).hasSize(1);
             assertThatThrownBy(() -> register.admit(damaged)).hasMessageContaining("cannot be read");

@@ -5,19 +5,20 @@ import org.tallystick.spi.consensus.ConsensusProtocol;
 import org.tallystick.spi.consensus.EngineContext;
 import org.tallystick.testkit.sim.SimCrypto;
 
-/** A way of being faulty. Without state: one object serves many runs, each life of a node gets its own protocol. */
+/** A Byzantine strategy. Stateless: runs may share an instance, and each incarnation of a node gets its own protocol. */
 public interface ByzantineBehaviour {
     /** Its name in lists of faults; never changes. */
     String name();
 
     /**
-     * Makes the faulty protocol.
+     * Creates the Byzantine protocol.
      *
-     * @param honest what the engine would do; may be asked or left alone
-     * @param context what the engine was told
-     * @param crypto makes the keys of other validators too: what they signed for another chain, say, anyone may have
-     * @param chance all that is random comes from here
+     * @param honest the honest protocol, which may be used or ignored
+     * @param context the engine's context
+     * @param crypto also provides other validators' keys, to model signatures that an attacker could obtain, such as those for
+     *     another chain
+     * @param random the only source of randomness
      */
     ConsensusProtocol corrupt(
-            ConsensusProtocol honest, EngineContext context, SimCrypto crypto, RandomGenerator chance);
+            ConsensusProtocol honest, EngineContext context, SimCrypto crypto, RandomGenerator random);
 }

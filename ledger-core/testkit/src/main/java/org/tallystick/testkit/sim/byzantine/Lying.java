@@ -14,11 +14,11 @@ import org.tallystick.spi.consensus.EngineStatus;
 import org.tallystick.testkit.sim.SimCrypto;
 
 /**
- * Does what the engine does, and besides sends others' messages again, to other nodes and much later, and spoilt copies
- * of all kinds: bits flipped, numbers changed, cut short, spliced.
+ * Follows the protocol, but also replays other nodes' messages much later and to other peers, and sends mutated copies: with
+ * flipped bits, changed numbers, truncated or spliced.
  */
 public record Lying() implements ByzantineBehaviour {
-    private static final int REMEMBERED = 64;
+    private static final int HISTORY_SIZE = 64;
 
     @Override
     public String name() {
@@ -27,40 +27,40 @@ public record Lying() implements ByzantineBehaviour {
 
     @Override
     public ConsensusProtocol corrupt(
-            ConsensusProtocol honest, EngineContext context, SimCrypto crypto, RandomGenerator chance) {
+            ConsensusProtocol honest, EngineContext context, SimCrypto crypto, RandomGenerator random) {
         return new ConsensusProtocol() {
-            private final List<Bytes> heard = new ArrayList<>();
+            private final List<Bytes> history = new ArrayList<>();
 
             @Override
             public void handle(EngineEvent event, Consumer<Effect> effects) {
                 honest.handle(event, effects);
                 if (event instanceof EngineEvent.Received received) {
-                    remember(received.message());
-                    if (chance.nextInt(4) == 0) {
-                        tell(heard.get(chance.nextInt(heard.size())), effects);
+                    addToHistory(received.message());
+                    if (random.nextInt(4) == 0) {
+                        send(history.get(random.nextInt(history.size())), effects);
                     }
                 }
             }
 
-            private void remember(Bytes message) {
-                if (heard.size() < REMEMBERED) {
-                    heard.add(message);
+            private void addToHistory(Bytes message) {
+                if (history.size() < HISTORY_SIZE) {
+                    history.add(message);
                 } else {
-                    heard.set(chance.nextInt(REMEMBERED), message);
+                    history.set(random.nextInt(HISTORY_SIZE), message);
                 }
             }
 
-            private void tell(Bytes message, Consumer<Effect> effects) {
+            private void send(Bytes message, Consumer<Effect> effects) {
                 NodeId to = context.validators()
-                        .get(chance.nextInt(context.validators().size()))
+                        .get(random.nextInt(context.validators().size()))
                         .node();
                 if (!to.equals(context.self())) {
-                    Bytes said = chance.nextInt(3) == 0
+                    Bytes said = random.nextInt(3) == 0
                             ? message
-                            : Bytes.wrap(Spoiler.spoil(
+                            : Bytes.wrap(MessageMutator.mutate(
                                     message.toArray(),
-                                    heard.get(chance.nextInt(heard.size())).toArray(),
-                                    chance));
+                                    history.get(random.nextInt(history.size())).toArray(),
+                                    random));
                     effects.accept(new Effect.Send(to, said));
                 }
             }

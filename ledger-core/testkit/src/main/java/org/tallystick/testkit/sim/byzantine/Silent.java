@@ -10,12 +10,11 @@ import org.tallystick.spi.consensus.EngineStatus;
 import org.tallystick.testkit.sim.SimCrypto;
 
 /**
- * From the fifth block or so on it follows everything and says nothing; connected, and so not to be told from a slow one.
- * Before, it answers: a ledger starts for the first time only when every validator has been told by q others that they
- * hold no vote of it.
+ * Stops sending after about five blocks but stays connected, so it is indistinguishable from a slow validator. It responds
+ * until then, because a ledger first starts only when q other validators have confirmed each validator's empty journal.
  */
 public record Silent() implements ByzantineBehaviour {
-    private static final int TALKATIVE = 5;
+    private static final int BLOCKS_BEFORE_SILENCE = 5;
 
     @Override
     public String name() {
@@ -24,7 +23,7 @@ public record Silent() implements ByzantineBehaviour {
 
     @Override
     public ConsensusProtocol corrupt(
-            ConsensusProtocol honest, EngineContext context, SimCrypto crypto, RandomGenerator chance) {
+            ConsensusProtocol honest, EngineContext context, SimCrypto crypto, RandomGenerator random) {
         return new ConsensusProtocol() {
             private int finals;
 
@@ -36,7 +35,7 @@ public record Silent() implements ByzantineBehaviour {
                     finals++;
                 }
                 honest.handle(event, effect -> {
-                    if (finals < TALKATIVE || !(effect instanceof Effect.Send || effect instanceof Effect.Broadcast)) {
+                    if (finals < BLOCKS_BEFORE_SILENCE || !(effect instanceof Effect.Send || effect instanceof Effect.Broadcast)) {
                         effects.accept(effect);
                     }
                 });

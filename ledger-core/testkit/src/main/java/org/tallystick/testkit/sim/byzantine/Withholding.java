@@ -10,7 +10,7 @@ import org.tallystick.spi.consensus.EngineEvent;
 import org.tallystick.spi.consensus.EngineStatus;
 import org.tallystick.testkit.sim.SimCrypto;
 
-/** Tells each thing to some of the others only, now to these and now to those. */
+/** Sends each message to a random subset of peers only. */
 public record Withholding() implements ByzantineBehaviour {
     @Override
     public String name() {
@@ -19,7 +19,7 @@ public record Withholding() implements ByzantineBehaviour {
 
     @Override
     public ConsensusProtocol corrupt(
-            ConsensusProtocol honest, EngineContext context, SimCrypto crypto, RandomGenerator chance) {
+            ConsensusProtocol honest, EngineContext context, SimCrypto crypto, RandomGenerator random) {
         return new ConsensusProtocol() {
             @Override
             public void handle(EngineEvent event, Consumer<Effect> effects) {
@@ -28,14 +28,14 @@ public record Withholding() implements ByzantineBehaviour {
 
             private void pass(Effect effect, Consumer<Effect> effects) {
                 if (effect instanceof Effect.Broadcast broadcast) {
-                    double favour = chance.nextDouble();
+                    double favour = random.nextDouble();
                     for (int i = 0; i < context.validators().size(); i++) {
                         NodeId node = context.validators().get(i).node();
-                        if (!node.equals(context.self()) && chance.nextDouble() < favour) {
+                        if (!node.equals(context.self()) && random.nextDouble() < favour) {
                             effects.accept(new Effect.Send(node, broadcast.message()));
                         }
                     }
-                } else if (!(effect instanceof Effect.Send) || chance.nextInt(3) > 0) {
+                } else if (!(effect instanceof Effect.Send) || random.nextInt(3) > 0) {
                     effects.accept(effect);
                 }
             }

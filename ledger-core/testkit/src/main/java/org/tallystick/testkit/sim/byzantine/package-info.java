@@ -1,5 +1,5 @@
 /**
- * Validators that are faulty on purpose, made from the honest engine by changing what it hears and says. These here work
- * with any engine, as they look at messages as bytes; an engine's own ones, which understand them, live beside it.
+ * Byzantine validators, built by altering an honest engine's input and output. These treat messages as bytes and work with any
+ * engine; protocol-aware behaviours are defined next to their engine.
  */
 package org.tallystick.testkit.sim.byzantine;

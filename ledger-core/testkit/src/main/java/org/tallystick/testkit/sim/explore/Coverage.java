@@ -10,10 +10,10 @@ import org.tallystick.testkit.sim.SimFault;
 import org.tallystick.testkit.sim.StakeRun;
 import org.tallystick.testkit.sim.StakeScenario;
 
-/** What the scenarios of an exploration were made of. Guarded by whoever fills it. */
+/** Counts the features that an exploration's scenarios covered. Not thread-safe. */
 public final class Coverage {
     private final Map<String, Long> runs = new TreeMap<>();
-    private final Map<String, Long> strikes = new TreeMap<>();
+    private final Map<String, Long> injections = new TreeMap<>();
 
     Coverage() {}
 
@@ -27,7 +27,7 @@ public final class Coverage {
             kinds.add("faulty: twins " + scenario.shape().twins());
         }
         scenario.shape().byzantine().forEach(behaviour -> kinds.add("faulty: " + behaviour));
-        if (scenario.rogue()) {
+        if (scenario.maliciousClient()) {
             kinds.add("rogue client");
         }
         scenario.outage().ifPresent(outage -> {
@@ -37,13 +37,13 @@ public final class Coverage {
         for (SimFault fault : scenario.faults()) {
             String name = "fault: " + fault.fault().name();
             kinds.add(name);
-            strikes.merge(name, 1L, Long::sum);
+            injections.merge(name, 1L, Long::sum);
         }
         kinds.forEach(kind -> runs.merge(kind, 1L, Long::sum));
     }
 
     /** What a run with stake has beyond its outline. */
-    void add(StakeScenario scenario, StakeRun.Ending ending) {
+    void add(StakeScenario scenario, StakeRun.StakeResult ending) {
         TreeSet<String> kinds = new TreeSet<>();
         scenario.moves()
                 .forEach(move -> kinds.add("stake: " + move.kind().name().toLowerCase(Locale.ROOT)));
@@ -55,7 +55,7 @@ public final class Coverage {
         }
         if (ending.epochs().size() > 1) {
             kinds.add("stake: election");
-            strikes.merge("stake: election", ending.epochs().size() - 1L, Long::sum);
+            injections.merge("stake: election", ending.epochs().size() - 1L, Long::sum);
         }
         ending.evidence().forEach(proof -> kinds.add("fork: " + proof.kind()));
         if (ending.evidence().stream()
@@ -65,13 +65,13 @@ public final class Coverage {
         kinds.forEach(kind -> runs.merge(kind, 1L, Long::sum));
     }
 
-    /** In how many runs something was there, by its name. */
+    /** Returns the number of runs that had each feature, by name. */
     public Map<String, Long> runs() {
         return Collections.unmodifiableMap(runs);
     }
 
-    /** How often a fault struck, by its name. */
-    public Map<String, Long> strikes() {
-        return Collections.unmodifiableMap(strikes);
+    /** Returns how often each fault was injected, by name. */
+    public Map<String, Long> injections() {
+        return Collections.unmodifiableMap(injections);
     }
 }

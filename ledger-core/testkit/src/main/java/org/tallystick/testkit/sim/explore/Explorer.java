@@ -17,21 +17,21 @@ import org.tallystick.testkit.sim.SimRun;
 import org.tallystick.testkit.sim.StakeRun;
 import org.tallystick.testkit.sim.StakeScenario;
 
-/** Plays random scenarios, several at once, and shrinks those that go wrong. */
+/** Runs random scenarios in parallel, and shrinks those that fail. */
 public final class Explorer {
     /**
-     * What to do.
+     * The settings of an exploration.
      *
-     * @param engine whose scenarios
-     * @param firstSeed the seed of the first scenario; the others follow it
-     * @param runs how many scenarios at most
-     * @param threads how many at once
-     * @param processorNanos how much processor time at most; no new run begins after it
-     * @param findings after how many failing scenarios to stop
-     * @param shrinking how many smaller scenarios may be tried for each failing one; 0 for none
-     * @param beyond whether one validator more is faulty than the protocol bears: there may be forks then, and their
-     *     culprits must be named; nothing is shrunk
-     * @param stake whether stake elects the validators, in the scenarios of {@link StakeScenario}; nothing is shrunk
+     * @param engine the engine under test
+     * @param firstSeed the first of the consecutive seeds
+     * @param runs the maximum number of scenarios
+     * @param threads the number of parallel runs
+     * @param processorNanos the CPU time budget; no run starts after it is spent
+     * @param findings the number of failing scenarios after which to stop
+     * @param shrinking the maximum shrink attempts per failing scenario; 0 for none
+     * @param beyond whether to exceed the fault threshold by one validator. Forks are then allowed but must be attributed;
+     *     nothing is shrunk
+     * @param stake whether to run {@link StakeScenario}s; nothing is shrunk
      */
     public record Plan(
             SimEngine engine,
@@ -45,19 +45,19 @@ public final class Explorer {
             boolean stake) {}
 
     /**
-     * What came of it.
+     * The results of an exploration.
      *
-     * @param runs how many scenarios were played to their end
-     * @param heights final blocks in all of them
-     * @param events messages handled and timers fired in all of them
-     * @param simulatedNanos time that passed in all of them
-     * @param processorNanos processor time spent, without shrinking
-     * @param wallNanos time spent
-     * @param forks in how many of them there was one; only beyond what the protocol bears
-     * @param fewestCulprits the fewest validators that were convicted after a fork; 0 where there was none
-     * @param longestRecovery the longest time from healing to the next block, in simulated nanoseconds
-     * @param coverage what the scenarios were made of
-     * @param findings what went wrong, by seed
+     * @param runs the number of completed scenarios
+     * @param heights the total number of final blocks
+     * @param events the total number of messages handled and timers fired
+     * @param simulatedNanos the total simulated time
+     * @param processorNanos the CPU time, excluding shrinking
+     * @param wallNanos the wall-clock time
+     * @param forks the number of runs that forked; only beyond the fault threshold
+     * @param fewestCulprits the minimum number of validators blamed for a fork; 0 without forks
+     * @param longestRecovery the maximum time from healing to the next block, in simulated nanoseconds
+     * @param coverage the features covered
+     * @param findings the failures, by seed
      */
     public record Report(
             long runs,
@@ -72,22 +72,22 @@ public final class Explorer {
             Coverage coverage,
             List<Finding> findings) {}
 
-    private static final ThreadMXBean PROCESSOR = ManagementFactory.getThreadMXBean();
-    private static final long TELL_EVERY = 10_000_000_000L;
+    private static final ThreadMXBean THREAD_BEAN = ManagementFactory.getThreadMXBean();
+    private static final long PROGRESS_INTERVAL = 10_000_000_000L;
 
     private final Plan plan;
     private final Consumer<Report> progress;
     private final Coverage coverage = new Coverage();
     private final List<Finding> findings = new ArrayList<>();
-    private final long begun = System.nanoTime();
-    private final List<Throwable> broken = new ArrayList<>();
-    private long told = begun;
+    private final long startedAt = System.nanoTime();
+    private final List<Throwable> errors = new ArrayList<>();
+    private long lastProgressAt = startedAt;
     private long started;
     private long done;
     private long heights;
     private long events;
     private long simulated;
-    private long processor;
+    private long cpuNanos;
     private long recovery;
     private long forks;
     private long fewestCulprits;
@@ -98,9 +98,9 @@ public final class Explorer {
     }
 
     /**
-     * Carries a plan out. Which scenarios are played, and how each ends, does not depend on the number of threads.
+     * Executes a plan. The scenarios and their results do not depend on the number of threads.
      *
-     * @param progress hears now and then how far it is
+     * @param progress receives periodic progress reports
      * @throws IllegalStateException if the simulator itself failed
      */
     public static Report explore(Plan plan, Consumer<Report> progress) throws InterruptedException {
@@ -119,8 +119,8 @@ public final class Explorer {
     }
 
     private synchronized Report finish() {
-        if (!broken.isEmpty()) {
-            throw new IllegalStateException("the simulator failed", broken.get(0));
+        if (!errors.isEmpty()) {
+            throw new IllegalStateException("the simulator failed", errors.get(0));
         }
         findings.sort(Comparator.comparingLong(Finding::seed));
         return report();
@@ -132,8 +132,8 @@ public final class Explorer {
                 heights,
                 events,
                 simulated,
-                processor,
-                System.nanoTime() - begun,
+                cpuNanos,
+                System.nanoTime() - startedAt,
                 forks,
                 fewestCulprits,
                 recovery,
@@ -146,9 +146,9 @@ public final class Explorer {
             SimNodes nodes = new LedgerNodes(plan.engine());
             for (long seed = next(); seed >= 0; seed = next()) {
                 if (plan.stake()) {
-                    playWithStake(seed, nodes);
+                    runWithStake(seed, nodes);
                 } else {
-                    play(seed);
+                    runScenario(seed);
                 }
             }
         } catch (RuntimeException | Error e) {
@@ -157,52 +157,52 @@ public final class Explorer {
     }
 
     private synchronized void fail(Throwable e) {
-        broken.add(e);
+        errors.add(e);
     }
 
     private synchronized long next() {
         boolean over = started >= plan.runs()
-                || processor > plan.processorNanos()
+                || cpuNanos > plan.processorNanos()
                 || findings.size() >= plan.findings()
-                || !broken.isEmpty();
+                || !errors.isEmpty();
         return over ? -1 : plan.firstSeed() + started++;
     }
 
-    private void play(long seed) {
+    private void runScenario(long seed) {
         if (plan.beyond()) {
-            playBeyond(seed);
+            runBeyondThreshold(seed);
             return;
         }
         Scenario scenario = Scenario.random(seed, plan.engine());
-        long before = PROCESSOR.getCurrentThreadCpuTime();
+        long before = THREAD_BEAN.getCurrentThreadCpuTime();
         SimRun.Result result;
         try {
-            result = SimRun.play(scenario, SimCrypto.MOCK, new LedgerNodes(plan.engine()));
+            result = SimRun.run(scenario, SimCrypto.MOCK, new LedgerNodes(plan.engine()));
         } catch (RuntimeException | Error e) {
             throw new IllegalStateException("seed " + seed + " broke the simulator", e);
         }
-        long spent = PROCESSOR.getCurrentThreadCpuTime() - before;
+        long spent = THREAD_BEAN.getCurrentThreadCpuTime() - before;
         Finding finding =
-                result.isGood() ? null : shrink(scenario, result.violations().get(0));
-        note(scenario, result, spent, finding);
+                result.passed() ? null : shrink(scenario, result.violations().get(0));
+        recordRun(scenario, result, spent, finding);
     }
 
-    private void playWithStake(long seed, SimNodes nodes) {
+    private void runWithStake(long seed, SimNodes nodes) {
         StakeScenario scenario =
                 plan.beyond() ? StakeScenario.forking(seed, plan.engine()) : StakeScenario.random(seed, plan.engine());
-        long before = PROCESSOR.getCurrentThreadCpuTime();
-        StakeRun.Ending ending;
+        long before = THREAD_BEAN.getCurrentThreadCpuTime();
+        StakeRun.StakeResult ending;
         try {
-            ending = plan.beyond() ? StakeRun.fork(scenario, nodes) : StakeRun.play(scenario, nodes);
+            ending = plan.beyond() ? StakeRun.fork(scenario, nodes) : StakeRun.run(scenario, nodes);
         } catch (RuntimeException | Error e) {
             throw new IllegalStateException("seed " + seed + " broke the simulator", e);
         }
-        noteWithStake(scenario, ending, PROCESSOR.getCurrentThreadCpuTime() - before);
+        recordStakeRun(scenario, ending, THREAD_BEAN.getCurrentThreadCpuTime() - before);
     }
 
-    private synchronized void noteWithStake(StakeScenario scenario, StakeRun.Ending ending, long spent) {
+    private synchronized void recordStakeRun(StakeScenario scenario, StakeRun.StakeResult ending, long spent) {
         if (!ending.evidence().isEmpty()) {
-            noteFork(ending.evidence().stream()
+            recordFork(ending.evidence().stream()
                     .map(Evidence::validator)
                     .distinct()
                     .count());
@@ -213,31 +213,31 @@ public final class Explorer {
                 .map(wrong -> new Finding(scenario.seed(), wrong, outline, outline, wrong, 0))
                 .findFirst()
                 .orElse(null);
-        note(outline, ending.run(), spent, finding);
+        recordRun(outline, ending.run(), spent, finding);
     }
 
-    private void noteFork(long named) {
+    private void recordFork(long named) {
         fewestCulprits = forks == 0 ? named : Math.min(fewestCulprits, named);
         forks++;
     }
 
-    private void playBeyond(long seed) {
-        Scenario scenario = Scenario.beyond(seed, plan.engine());
-        long before = PROCESSOR.getCurrentThreadCpuTime();
+    private void runBeyondThreshold(long seed) {
+        Scenario scenario = Scenario.beyondThreshold(seed, plan.engine());
+        long before = THREAD_BEAN.getCurrentThreadCpuTime();
         SimRun.Blame blame;
         try {
             blame = SimRun.blame(scenario, SimCrypto.MOCK, new LedgerNodes(plan.engine()), plan.engine());
         } catch (RuntimeException | Error e) {
             throw new IllegalStateException("seed " + seed + " broke the simulator", e);
         }
-        long spent = PROCESSOR.getCurrentThreadCpuTime() - before;
+        long spent = THREAD_BEAN.getCurrentThreadCpuTime() - before;
         String wrong = blame.violations().isEmpty() ? null : blame.violations().get(0);
-        noteBeyond(scenario, blame, spent, wrong);
+        recordBeyondThreshold(scenario, blame, spent, wrong);
     }
 
-    private synchronized void noteBeyond(Scenario scenario, SimRun.Blame blame, long spent, String wrong) {
+    private synchronized void recordBeyondThreshold(Scenario scenario, SimRun.Blame blame, long spent, String wrong) {
         if (blame.forked()) {
-            noteFork(blame.culprits().size());
+            recordFork(blame.culprits().size());
         }
         if (wrong != null) {
             findings.add(new Finding(scenario.seed(), wrong, scenario, scenario, wrong, 0));
@@ -245,7 +245,7 @@ public final class Explorer {
         heights += blame.height();
         events += blame.events();
         simulated += blame.simulatedNanos();
-        noteDone(scenario, spent);
+        recordDone(scenario, spent);
     }
 
     private Finding shrink(Scenario scenario, String violation) {
@@ -256,11 +256,11 @@ public final class Explorer {
     }
 
     private Optional<String> violationOf(Scenario scenario) {
-        return SimRun.play(scenario, SimCrypto.MOCK, new LedgerNodes(plan.engine())).violations().stream()
+        return SimRun.run(scenario, SimCrypto.MOCK, new LedgerNodes(plan.engine())).violations().stream()
                 .findFirst();
     }
 
-    private synchronized void note(Scenario scenario, SimRun.Result result, long spent, Finding finding) {
+    private synchronized void recordRun(Scenario scenario, SimRun.Result result, long spent, Finding finding) {
         heights += result.height();
         events += result.events();
         simulated += result.simulatedNanos();
@@ -268,15 +268,15 @@ public final class Explorer {
         if (finding != null) {
             findings.add(finding);
         }
-        noteDone(scenario, spent);
+        recordDone(scenario, spent);
     }
 
-    private void noteDone(Scenario scenario, long spent) {
+    private void recordDone(Scenario scenario, long spent) {
         done++;
         coverage.add(scenario);
-        processor += spent;
-        if (System.nanoTime() - told > TELL_EVERY) {
-            told = System.nanoTime();
+        cpuNanos += spent;
+        if (System.nanoTime() - lastProgressAt > PROGRESS_INTERVAL) {
+            lastProgressAt = System.nanoTime();
             progress.accept(report());
         }
     }

@@ -3,14 +3,14 @@ package org.tallystick.testkit.sim.explore;
 import org.tallystick.testkit.sim.Scenario;
 
 /**
- * A scenario that went wrong.
+ * A failing scenario.
  *
- * @param seed from which the scenario was drawn
- * @param violation what went wrong first
+ * @param seed the scenario's seed
+ * @param violation the first violation
  * @param original the scenario
- * @param minimal the smallest one found that goes wrong in the same way; the original when none was looked for
- * @param smallerViolation what goes wrong in that one
- * @param attempts how many smaller ones were tried
+ * @param minimal the smallest scenario found that fails in the same way; the original if shrinking was off
+ * @param smallerViolation the violation in that scenario
+ * @param attempts the number of shrink attempts
  */
 public record Finding(
         long seed, String violation, Scenario original, Scenario minimal, String smallerViolation, int attempts) {

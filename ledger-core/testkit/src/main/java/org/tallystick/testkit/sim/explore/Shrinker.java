@@ -23,11 +23,11 @@ final class Shrinker {
     private String bestViolation;
 
     /**
-     * A shrinker.
+     * Creates a shrinker.
      *
-     * @param violation plays a scenario and says what went wrong, if anything
-     * @param first what goes wrong in the failing scenario
-     * @param maxAttempts how many scenarios it may play
+     * @param violation runs a scenario and returns its violation, if any
+     * @param first the violation in the failing scenario
+     * @param maxAttempts the maximum number of scenarios to run
      */
     Shrinker(Function<Scenario, Optional<String>> violation, Scenario failing, String first, int maxAttempts) {
         this.violation = violation;
@@ -50,7 +50,7 @@ final class Shrinker {
         while (smaller && attempts < maxAttempts) {
             smaller = dropFaults();
             smaller |= dropMachines();
-            smaller |= calmClients();
+            smaller |= reduceClients();
             smaller |= shortenFaults();
         }
         return best;
@@ -118,7 +118,7 @@ final class Shrinker {
         return any;
     }
 
-    /** With another cluster, and without the faults that strike machines it does not have. */
+    /** With another cluster, and without the faults that target machines it does not have. */
     private Scenario withShape(int validators, int observers, int twins, List<String> byzantine) {
         SimCluster.Shape old = best.shape();
         if (twins + byzantine.size() > validators) {
@@ -132,14 +132,14 @@ final class Shrinker {
         return best.with(shape).with(faults);
     }
 
-    private boolean calmClients() {
-        boolean any = accept(withClients(1, best.lanes(), best.rogue()));
-        any |= accept(withClients(best.accounts(), 1, best.rogue()));
+    private boolean reduceClients() {
+        boolean any = accept(withClients(1, best.lanes(), best.maliciousClient()));
+        any |= accept(withClients(best.accounts(), 1, best.maliciousClient()));
         any |= accept(withClients(best.accounts(), best.lanes(), false));
         return any;
     }
 
-    private Scenario withClients(int accounts, int lanes, boolean rogue) {
+    private Scenario withClients(int accounts, int lanes, boolean maliciousClient) {
         return new Scenario(
                 best.seed(),
                 best.shape(),
@@ -147,9 +147,9 @@ final class Shrinker {
                 accounts,
                 lanes,
                 best.pause(),
-                rogue,
+                maliciousClient,
                 best.heights(),
-                best.lasting(),
+                best.minDuration(),
                 best.faults(),
                 best.outage());
     }
@@ -160,13 +160,13 @@ final class Shrinker {
             SimOutage outage = best.outage().get();
             any = accept(best.with(Optional.empty()));
             any |= outage.duration() > 1_000_000_000
-                    && accept(best.with(Optional.of(outage.lasting(outage.duration() / 2))));
+                    && accept(best.with(Optional.of(outage.withDuration(outage.duration() / 2))));
         }
         for (int i = 0; i < best.faults().size(); i++) {
             SimFault fault = best.faults().get(i);
             if (fault.duration() > 10_000_000) {
                 List<SimFault> shorter = new ArrayList<>(best.faults());
-                shorter.set(i, fault.lasting(fault.duration() / 2));
+                shorter.set(i, fault.withDuration(fault.duration() / 2));
                 any |= accept(best.with(shorter));
             }
         }

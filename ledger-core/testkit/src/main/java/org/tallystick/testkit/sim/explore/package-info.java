@@ -1,5 +1,5 @@
 /**
- * Looks for scenarios that go wrong among very many, and makes one that does as small as it can. The runs of an
- * exploration are independent of each other, so any number of them may be played at once, and each by itself again.
+ * Searches many random scenarios for failures, and shrinks each failure to a minimal case. Runs are independent, so they can
+ * execute in parallel and be reproduced individually.
  */
 package org.tallystick.testkit.sim.explore;

@@ -1,6 +1,6 @@
 package org.tallystick.testkit.sim.fault;
 
-/** A disk lied about its syncs: a crash takes the newest records of the vote journal away. Costs its votes. */
+/** A disk that ignores fsync: a crash loses the newest vote journal records. The validator loses its votes. */
 record Amnesia() implements Fault {
     @Override
     public String name() {
@@ -8,12 +8,12 @@ record Amnesia() implements Fault {
     }
 
     @Override
-    public void begin(Strike strike) {
-        strike.cluster().forget(strike.number(), 1 + strike.chance().nextInt(6));
+    public void begin(FaultInjection injection) {
+        injection.cluster().truncateJournal(injection.number(), 1 + injection.random().nextInt(6));
     }
 
     @Override
-    public void end(Strike strike) {
-        strike.cluster().start(strike.number());
+    public void end(FaultInjection injection) {
+        injection.cluster().start(injection.number());
     }
 }

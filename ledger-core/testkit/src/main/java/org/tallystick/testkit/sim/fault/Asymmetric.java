@@ -3,7 +3,7 @@ package org.tallystick.testkit.sim.fault;
 import java.util.SplittableRandom;
 import org.tallystick.testkit.sim.SimLink;
 
-/** Each direction between two machines works or does not, on its own: some hear whom they cannot answer. */
+/** An asymmetric partition: each direction between two machines fails independently. */
 record Asymmetric() implements Fault {
     @Override
     public String name() {
@@ -11,15 +11,15 @@ record Asymmetric() implements Fault {
     }
 
     @Override
-    public boolean isOfTheNetwork() {
+    public boolean isNetworkFault() {
         return true;
     }
 
     @Override
-    public void disturb(Strike strike, int from, int to, SimLink link) {
-        SplittableRandom chance = strike.chance();
-        chance.nextLong();
-        long draw = new SplittableRandom(chance.nextLong() + 1_000L * from + to).nextInt(4);
+    public void applyToLink(FaultInjection injection, int from, int to, SimLink link) {
+        SplittableRandom random = injection.random();
+        random.nextLong();
+        long draw = new SplittableRandom(random.nextLong() + 1_000L * from + to).nextInt(4);
         if (draw == 0) {
             link.setBlocked(true);
         }

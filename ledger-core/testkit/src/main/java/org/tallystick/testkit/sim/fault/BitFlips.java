@@ -1,6 +1,6 @@
 package org.tallystick.testkit.sim.fault;
 
-/** Bits of what was written have flipped: reading finds damage, the node stops, and its disk is replaced. Costs its votes. */
+/** Bit rot: a read detects corruption, the node stops, and its disk is replaced. The validator loses its votes. */
 record BitFlips() implements Fault {
     @Override
     public String name() {
@@ -8,14 +8,14 @@ record BitFlips() implements Fault {
     }
 
     @Override
-    public void begin(Strike strike) {
-        strike.machine().disk().setDamaged(true);
+    public void begin(FaultInjection injection) {
+        injection.machine().disk().setCorrupt(true);
     }
 
     @Override
-    public void end(Strike strike) {
-        strike.cluster().wipe(strike.number());
-        strike.machine().disk().setDamaged(false);
-        strike.cluster().start(strike.number());
+    public void end(FaultInjection injection) {
+        injection.cluster().wipe(injection.number());
+        injection.machine().disk().setCorrupt(false);
+        injection.cluster().start(injection.number());
     }
 }

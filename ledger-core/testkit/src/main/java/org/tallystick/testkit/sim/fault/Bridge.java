@@ -2,7 +2,7 @@ package org.tallystick.testkit.sim.fault;
 
 import org.tallystick.testkit.sim.SimLink;
 
-/** Two groups that only the struck machine connects. */
+/** A partition whose two sides are connected only through the target machine. */
 record Bridge() implements Fault {
     @Override
     public String name() {
@@ -10,13 +10,13 @@ record Bridge() implements Fault {
     }
 
     @Override
-    public boolean isOfTheNetwork() {
+    public boolean isNetworkFault() {
         return true;
     }
 
     @Override
-    public void disturb(Strike strike, int from, int to, SimLink link) {
-        if (strike.separates(from, to) && from != strike.number() && to != strike.number()) {
+    public void applyToLink(FaultInjection injection, int from, int to, SimLink link) {
+        if (injection.separates(from, to) && from != injection.number() && to != injection.number()) {
             link.setBlocked(true);
         }
     }

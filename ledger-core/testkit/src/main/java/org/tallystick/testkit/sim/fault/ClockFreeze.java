@@ -1,6 +1,6 @@
 package org.tallystick.testkit.sim.fault;
 
-/** A clock stands still. */
+/** A frozen clock. */
 record ClockFreeze() implements Fault {
     @Override
     public String name() {
@@ -8,12 +8,12 @@ record ClockFreeze() implements Fault {
     }
 
     @Override
-    public void begin(Strike strike) {
-        strike.machine().clock().freeze(strike.cluster().scheduler().now());
+    public void begin(FaultInjection injection) {
+        injection.machine().clock().freeze(injection.cluster().scheduler().now());
     }
 
     @Override
-    public void end(Strike strike) {
-        strike.machine().clock().thaw();
+    public void end(FaultInjection injection) {
+        injection.machine().clock().thaw();
     }
 }

@@ -1,7 +1,7 @@
 package org.tallystick.testkit.sim.fault;
 
 /**
- * A clock jumps to and fro.
+ * A clock that jumps forwards and backwards.
  *
  * @param seconds at most, in either direction
  */
@@ -17,18 +17,18 @@ record ClockJumps(double seconds) implements Fault {
     }
 
     @Override
-    public void begin(Strike strike) {
-        jump(strike);
+    public void begin(FaultInjection injection) {
+        jump(injection);
     }
 
     @Override
-    public void end(Strike strike) {
-        strike.machine().clock().setOffset(0);
+    public void end(FaultInjection injection) {
+        injection.machine().clock().setOffset(0);
     }
 
-    private void jump(Strike strike) {
+    private void jump(FaultInjection injection) {
         long most = Math.max(1, (long) (seconds * 1e3));
-        strike.machine().clock().setOffset(strike.chanceNow().nextLong(-most, most));
-        strike.later(1 + strike.chanceNow().nextLong(1_000_000_000), () -> jump(strike));
+        injection.machine().clock().setOffset(injection.randomNow().nextLong(-most, most));
+        injection.later(1 + injection.randomNow().nextLong(1_000_000_000), () -> jump(injection));
     }
 }

@@ -17,12 +17,12 @@ record ClockSkew(double seconds) implements Fault {
     }
 
     @Override
-    public void begin(Strike strike) {
-        strike.machine().clock().setOffset((long) (strike.chance().nextBoolean() ? seconds * 1e3 : -seconds * 1e3));
+    public void begin(FaultInjection injection) {
+        injection.machine().clock().setOffset((long) (injection.random().nextBoolean() ? seconds * 1e3 : -seconds * 1e3));
     }
 
     @Override
-    public void end(Strike strike) {
-        strike.machine().clock().setOffset(0);
+    public void end(FaultInjection injection) {
+        injection.machine().clock().setOffset(0);
     }
 }

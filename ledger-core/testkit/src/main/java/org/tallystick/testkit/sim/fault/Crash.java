@@ -1,6 +1,6 @@
 package org.tallystick.testkit.sim.fault;
 
-/** A node breaks off, and is started again when the fault ends. */
+/** A node crashes, and is restarted when the fault ends. */
 record Crash() implements Fault {
     @Override
     public String name() {
@@ -8,12 +8,12 @@ record Crash() implements Fault {
     }
 
     @Override
-    public void begin(Strike strike) {
-        strike.cluster().crash(strike.number());
+    public void begin(FaultInjection injection) {
+        injection.cluster().crash(injection.number());
     }
 
     @Override
-    public void end(Strike strike) {
-        strike.cluster().start(strike.number());
+    public void end(FaultInjection injection) {
+        injection.cluster().start(injection.number());
     }
 }

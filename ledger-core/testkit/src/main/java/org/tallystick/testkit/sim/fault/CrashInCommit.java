@@ -2,7 +2,7 @@ package org.tallystick.testkit.sim.fault;
 
 import org.tallystick.testkit.sim.SimDisk;
 
-/** A node breaks off while it commits a block: the whole batch is there afterwards, or nothing of it. */
+/** A node crashes while committing a block; the batch is applied entirely or not at all. */
 record CrashInCommit() implements Fault {
     @Override
     public String name() {
@@ -10,15 +10,15 @@ record CrashInCommit() implements Fault {
     }
 
     @Override
-    public void begin(Strike strike) {
-        strike.cluster()
+    public void begin(FaultInjection injection) {
+        injection.cluster()
                 .crashDuring(
-                        strike.number(), SimDisk.Target.COMMIT, strike.chance().nextInt(4));
+                        injection.number(), SimDisk.Target.COMMIT, injection.random().nextInt(4));
     }
 
     @Override
-    public void end(Strike strike) {
-        strike.machine().disk().disarm();
-        strike.cluster().start(strike.number());
+    public void end(FaultInjection injection) {
+        injection.machine().disk().disarm();
+        injection.cluster().start(injection.number());
     }
 }

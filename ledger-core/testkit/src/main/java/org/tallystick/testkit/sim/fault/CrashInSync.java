@@ -2,7 +2,7 @@ package org.tallystick.testkit.sim.fault;
 
 import org.tallystick.testkit.sim.SimDisk;
 
-/** A node breaks off while it writes to its vote journal: before, after or halfway through the sync of a vote. */
+/** A node crashes while writing its vote journal: before, during or after the sync of a vote. */
 record CrashInSync() implements Fault {
     @Override
     public String name() {
@@ -10,15 +10,15 @@ record CrashInSync() implements Fault {
     }
 
     @Override
-    public void begin(Strike strike) {
-        strike.cluster()
+    public void begin(FaultInjection injection) {
+        injection.cluster()
                 .crashDuring(
-                        strike.number(), SimDisk.Target.JOURNAL, strike.chance().nextInt(4));
+                        injection.number(), SimDisk.Target.JOURNAL, injection.random().nextInt(4));
     }
 
     @Override
-    public void end(Strike strike) {
-        strike.machine().disk().disarm();
-        strike.cluster().start(strike.number());
+    public void end(FaultInjection injection) {
+        injection.machine().disk().disarm();
+        injection.cluster().start(injection.number());
     }
 }

@@ -3,7 +3,7 @@ package org.tallystick.testkit.sim.fault;
 import java.util.SplittableRandom;
 import org.tallystick.testkit.sim.SimDisk;
 
-/** A node breaks off during one of its first writes after every start, again and again. */
+/** A node crashes during one of its first writes after every start. */
 record CrashLoop() implements Fault {
     @Override
     public String name() {
@@ -11,24 +11,24 @@ record CrashLoop() implements Fault {
     }
 
     @Override
-    public void begin(Strike strike) {
-        again(strike);
+    public void begin(FaultInjection injection) {
+        again(injection);
     }
 
     @Override
-    public void end(Strike strike) {
-        strike.machine().disk().disarm();
-        strike.cluster().start(strike.number());
+    public void end(FaultInjection injection) {
+        injection.machine().disk().disarm();
+        injection.cluster().start(injection.number());
     }
 
-    private static void again(Strike strike) {
-        SplittableRandom chance = strike.chanceNow();
-        strike.cluster().crash(strike.number());
-        strike.later(20_000_000 + chance.nextLong(200_000_000), () -> {
-            SimDisk.Target target = chance.nextInt(3) == 0 ? SimDisk.Target.COMMIT : SimDisk.Target.JOURNAL;
-            strike.cluster().crashDuring(strike.number(), target, chance.nextInt(3));
-            strike.cluster().start(strike.number());
+    private static void again(FaultInjection injection) {
+        SplittableRandom random = injection.randomNow();
+        injection.cluster().crash(injection.number());
+        injection.later(20_000_000 + random.nextLong(200_000_000), () -> {
+            SimDisk.Target target = random.nextInt(3) == 0 ? SimDisk.Target.COMMIT : SimDisk.Target.JOURNAL;
+            injection.cluster().crashDuring(injection.number(), target, random.nextInt(3));
+            injection.cluster().start(injection.number());
         });
-        strike.later(200_000_000 + chance.nextLong(400_000_000), () -> again(strike));
+        injection.later(200_000_000 + random.nextLong(400_000_000), () -> again(injection));
     }
 }

@@ -3,9 +3,9 @@ package org.tallystick.testkit.sim.fault;
 import org.tallystick.testkit.sim.SimLink;
 
 /**
- * Messages take longer.
+ * Added message latency.
  *
- * @param millis longer, by half of it to one and a half times
+ * @param millis the mean added delay; it varies from 0.5 to 1.5 times this
  */
 record Delay(double millis) implements Fault {
     @Override
@@ -19,12 +19,12 @@ record Delay(double millis) implements Fault {
     }
 
     @Override
-    public boolean isOfTheNetwork() {
+    public boolean isNetworkFault() {
         return true;
     }
 
     @Override
-    public void disturb(Strike strike, int from, int to, SimLink link) {
+    public void applyToLink(FaultInjection injection, int from, int to, SimLink link) {
         link.addDelay((long) (millis * 5e5), (long) (millis * 1e6));
     }
 }

@@ -5,9 +5,9 @@ import org.tallystick.testkit.sim.SimLink;
 /**
  * Messages arrive twice.
  *
- * @param part of the messages
+ * @param probability the probability per message
  */
-record Duplication(double part) implements Fault {
+record Duplication(double probability) implements Fault {
     @Override
     public String name() {
         return "duplication";
@@ -15,16 +15,16 @@ record Duplication(double part) implements Fault {
 
     @Override
     public double value() {
-        return part;
+        return probability;
     }
 
     @Override
-    public boolean isOfTheNetwork() {
+    public boolean isNetworkFault() {
         return true;
     }
 
     @Override
-    public void disturb(Strike strike, int from, int to, SimLink link) {
-        link.addDuplication(part);
+    public void applyToLink(FaultInjection injection, int from, int to, SimLink link) {
+        link.addDuplication(probability);
     }
 }

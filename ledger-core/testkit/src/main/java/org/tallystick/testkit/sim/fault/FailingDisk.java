@@ -8,14 +8,14 @@ record FailingDisk() implements Fault {
     }
 
     @Override
-    public void begin(Strike strike) {
-        strike.machine().disk().setFailing(true);
+    public void begin(FaultInjection injection) {
+        injection.machine().disk().setFailing(true);
     }
 
     @Override
-    public void end(Strike strike) {
-        strike.machine().disk().setFailing(false);
-        strike.cluster().crash(strike.number());
-        strike.cluster().start(strike.number());
+    public void end(FaultInjection injection) {
+        injection.machine().disk().setFailing(false);
+        injection.cluster().crash(injection.number());
+        injection.cluster().start(injection.number());
     }
 }

@@ -3,29 +3,29 @@ package org.tallystick.testkit.sim.fault;
 import org.tallystick.testkit.sim.SimLink;
 
 /**
- * Something that goes wrong for a while. Without state of its own: what differs from one strike to the next is in the
- * {@link Strike}, so one object may strike many machines, and the same one again.
+ * A temporary fault that the simulator can inject. Stateless: the state of each injection is in the {@link FaultInjection}, so
+ * an instance can be reused.
  */
 public interface Fault {
     /** Its name in the catalogue; never changes. */
     String name();
 
-    /** Its one number: how strong it is. A fault that has none answers 0. */
+    /** Returns the fault's intensity parameter, or 0 if it has none. */
     default double value() {
         return 0;
     }
 
-    /** It begins. */
-    default void begin(Strike strike) {}
+    /** Starts the fault. */
+    default void begin(FaultInjection injection) {}
 
-    /** It ends, and everything it did is undone as far as it can be. Called once, also when the run heals everything. */
-    default void end(Strike strike) {}
+    /** Ends the fault, undoing its effects as far as possible. Called once, including when the run heals all faults. */
+    default void end(FaultInjection injection) {}
 
-    /** Whether it changes links, which are then set anew whenever any fault begins or ends. */
-    default boolean isOfTheNetwork() {
+    /** Whether it affects links, which are then reconfigured whenever any fault starts or ends. */
+    default boolean isNetworkFault() {
         return false;
     }
 
-    /** Adds its part to what is wrong with one direction between two machines. Only for faults of the network. */
-    default void disturb(Strike strike, int from, int to, SimLink link) {}
+    /** Applies a network fault to one direction between two machines. */
+    default void applyToLink(FaultInjection injection, int from, int to, SimLink link) {}
 }

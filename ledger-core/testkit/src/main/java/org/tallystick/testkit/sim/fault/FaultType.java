@@ -4,60 +4,60 @@ import java.util.SplittableRandom;
 import java.util.function.DoubleFunction;
 
 /**
- * A line of the catalogue.
+ * An entry in the fault catalogue.
  *
- * @param name of the fault
- * @param reach whom one strike hits
- * @param costsVotes whether a validator that was struck may not vote again, and so counts among the f
- * @param usual the fault's number when none is given; 0 for a fault without a number
- * @param least the smallest number allowed
- * @param most the greatest number allowed
- * @param make makes the fault
+ * @param name the fault's name
+ * @param scope what one injection affects
+ * @param costsVotes whether an affected validator may be unable to vote again, and so counts towards f
+ * @param defaultValue the default parameter; 0 for a fault without one
+ * @param min the minimum parameter
+ * @param max the maximum parameter
+ * @param factory creates the fault
  */
 public record FaultType(
         String name,
-        Reach reach,
+        Scope scope,
         boolean costsVotes,
-        double usual,
-        double least,
-        double most,
-        DoubleFunction<Fault> make) {
-    /** Whom one strike hits. */
-    public enum Reach {
+        double defaultValue,
+        double min,
+        double max,
+        DoubleFunction<Fault> factory) {
+    /** What one injection affects. */
+    public enum Scope {
         /** One machine. */
         MACHINE,
-        /** The clock of one machine; more than f wrong clocks at a time are beyond what a protocol bears. */
+        /** The clock of one machine; protocols tolerate at most f wrong clocks at a time. */
         CLOCK,
-        /** Everything. */
+        /** The entire cluster. */
         CLUSTER,
-        /** Who validates: no fault at all, but something that comes amid them. */
+        /** The validator set: a reconfiguration that runs concurrently with faults. */
         VALIDATORS,
-        /** Contracts, protocol, members or keys: no fault either. */
+        /** Contracts, protocol, members or keys: also a reconfiguration, not a fault. */
         RULES;
 
         /** Whether it needs governors. */
-        public boolean isDecided() {
+        public boolean needsGovernance() {
             return this == VALIDATORS || this == RULES;
         }
     }
 
-    /** Whether the fault has a number of its own. */
+    /** Whether the fault has a parameter. */
     public boolean hasValue() {
-        return usual != 0;
+        return defaultValue != 0;
     }
 
-    /** The fault with its usual number. */
-    public Fault usualOne() {
-        return make.apply(usual);
+    /** Returns the fault with its default parameter. */
+    public Fault createDefault() {
+        return factory.apply(defaultValue);
     }
 
-    /** The fault with a number drawn between its bounds, small ones more often. */
-    public Fault draw(SplittableRandom chance) {
-        double draw = chance.nextDouble();
-        return make.apply(round(least + (most - least) * draw * draw));
+    /** Returns the fault with a random parameter in range, biased towards small values. */
+    public Fault draw(SplittableRandom random) {
+        double draw = random.nextDouble();
+        return factory.apply(round(min + (max - min) * draw * draw));
     }
 
-    /** To three digits after the point, so that the number can be written down. */
+    /** Rounds to three decimal places, so that the value survives formatting. */
     private static double round(double value) {
         return Math.round(value * 1000) / 1000.0;
     }

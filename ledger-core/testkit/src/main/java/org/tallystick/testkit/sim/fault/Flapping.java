@@ -10,25 +10,25 @@ record Flapping() implements Fault {
     }
 
     @Override
-    public void begin(Strike strike) {
-        flap(strike);
+    public void begin(FaultInjection injection) {
+        flap(injection);
     }
 
     @Override
-    public boolean isOfTheNetwork() {
+    public boolean isNetworkFault() {
         return true;
     }
 
     @Override
-    public void disturb(Strike strike, int from, int to, SimLink link) {
-        boolean now = strike.cluster().scheduler().now() / 100_000_000 % 2 == 0;
-        if (now && strike.separates(from, to)) {
+    public void applyToLink(FaultInjection injection, int from, int to, SimLink link) {
+        boolean now = injection.cluster().scheduler().now() / 100_000_000 % 2 == 0;
+        if (now && injection.separates(from, to)) {
             link.setBlocked(true);
         }
     }
 
-    private static void flap(Strike strike) {
-        strike.relink();
-        strike.later(20_000_000 + strike.chanceNow().nextLong(600_000_000), () -> flap(strike));
+    private static void flap(FaultInjection injection) {
+        injection.relink();
+        injection.later(20_000_000 + injection.randomNow().nextLong(600_000_000), () -> flap(injection));
     }
 }

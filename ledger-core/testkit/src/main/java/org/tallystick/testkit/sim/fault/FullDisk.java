@@ -1,6 +1,6 @@
 package org.tallystick.testkit.sim.fault;
 
-/** A disk has room for a few more writes and then for none; room is made, and the node started anew, at the end. */
+/** A disk fills up after a few more writes. When the fault ends, space is freed and the node is restarted. */
 record FullDisk() implements Fault {
     @Override
     public String name() {
@@ -8,14 +8,14 @@ record FullDisk() implements Fault {
     }
 
     @Override
-    public void begin(Strike strike) {
-        strike.machine().disk().setRoom(strike.chance().nextInt(20));
+    public void begin(FaultInjection injection) {
+        injection.machine().disk().setRemainingWrites(injection.random().nextInt(20));
     }
 
     @Override
-    public void end(Strike strike) {
-        strike.machine().disk().setRoom(Long.MAX_VALUE);
-        strike.cluster().crash(strike.number());
-        strike.cluster().start(strike.number());
+    public void end(FaultInjection injection) {
+        injection.machine().disk().setRemainingWrites(Long.MAX_VALUE);
+        injection.cluster().crash(injection.number());
+        injection.cluster().start(injection.number());
     }
 }

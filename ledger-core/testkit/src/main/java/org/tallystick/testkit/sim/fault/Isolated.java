@@ -2,7 +2,7 @@ package org.tallystick.testkit.sim.fault;
 
 import org.tallystick.testkit.sim.SimLink;
 
-/** The struck machine reaches nobody, and nobody reaches it. */
+/** The target machine is isolated in both directions. */
 record Isolated() implements Fault {
     @Override
     public String name() {
@@ -10,13 +10,13 @@ record Isolated() implements Fault {
     }
 
     @Override
-    public boolean isOfTheNetwork() {
+    public boolean isNetworkFault() {
         return true;
     }
 
     @Override
-    public void disturb(Strike strike, int from, int to, SimLink link) {
-        if (from == strike.number() || to == strike.number()) {
+    public void applyToLink(FaultInjection injection, int from, int to, SimLink link) {
+        if (from == injection.number() || to == injection.number()) {
             link.setBlocked(true);
         }
     }

@@ -5,9 +5,9 @@ import org.tallystick.testkit.sim.SimLink;
 /**
  * Messages are lost.
  *
- * @param part of the messages
+ * @param probability the probability per message
  */
-record Loss(double part) implements Fault {
+record Loss(double probability) implements Fault {
     @Override
     public String name() {
         return "loss";
@@ -15,16 +15,16 @@ record Loss(double part) implements Fault {
 
     @Override
     public double value() {
-        return part;
+        return probability;
     }
 
     @Override
-    public boolean isOfTheNetwork() {
+    public boolean isNetworkFault() {
         return true;
     }
 
     @Override
-    public void disturb(Strike strike, int from, int to, SimLink link) {
-        link.addLoss(part);
+    public void applyToLink(FaultInjection injection, int from, int to, SimLink link) {
+        link.addLoss(probability);
     }
 }

@@ -1,6 +1,6 @@
 package org.tallystick.testkit.sim.fault;
 
-/** A disk is replaced by an empty one. Costs its votes. */
+/** A disk is replaced by an empty one. The validator loses its votes. */
 record LostDisk() implements Fault {
     @Override
     public String name() {
@@ -8,12 +8,12 @@ record LostDisk() implements Fault {
     }
 
     @Override
-    public void begin(Strike strike) {
-        strike.cluster().wipe(strike.number());
+    public void begin(FaultInjection injection) {
+        injection.cluster().wipe(injection.number());
     }
 
     @Override
-    public void end(Strike strike) {
-        strike.cluster().start(strike.number());
+    public void end(FaultInjection injection) {
+        injection.cluster().start(injection.number());
     }
 }

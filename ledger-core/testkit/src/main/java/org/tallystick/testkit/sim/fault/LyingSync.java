@@ -2,7 +2,7 @@ package org.tallystick.testkit.sim.fault;
 
 import org.tallystick.testkit.sim.SimLink;
 
-/** The struck machine tells lies about the chain to those who catch up: false heights, spoilt blocks, old answers. */
+/** The target machine serves bad data to syncing peers: false heights, corrupt blocks and stale responses. */
 record LyingSync() implements Fault {
     @Override
     public String name() {
@@ -10,14 +10,14 @@ record LyingSync() implements Fault {
     }
 
     @Override
-    public boolean isOfTheNetwork() {
+    public boolean isNetworkFault() {
         return true;
     }
 
     @Override
-    public void disturb(Strike strike, int from, int to, SimLink link) {
-        if (from == strike.number()) {
-            link.setLiesAboutChain(true);
+    public void applyToLink(FaultInjection injection, int from, int to, SimLink link) {
+        if (from == injection.number()) {
+            link.setCorruptsSync(true);
         }
     }
 }

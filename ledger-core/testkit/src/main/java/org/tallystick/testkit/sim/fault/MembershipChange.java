@@ -14,14 +14,14 @@ import org.tallystick.testkit.sim.SimGovernors;
 import org.tallystick.testkit.sim.SimMachine;
 
 /**
- * Governors decide a change of the validators or parameters, which is no fault but comes amid them. There are never fewer
- * validators than at the beginning, so that no more than f are faulty; where there is nothing to add or remove, or whoever
- * would have to be ready is faulty, nothing is decided.
+ * A governance change of validators or parameters, concurrent with faults. The set never shrinks below its initial size, so at
+ * most f validators are faulty. Nothing is proposed if there is nothing to add or remove, or if the incoming validator is
+ * faulty.
  *
  * @param kind of change
  */
 record MembershipChange(Kind kind) implements Fault {
-    /** What becomes of the validators. */
+    /** The type of change. */
     enum Kind {
         ADD("add-validator"),
         REMOVE("remove-validator"),
@@ -42,41 +42,41 @@ record MembershipChange(Kind kind) implements Fault {
     }
 
     @Override
-    public void begin(Strike strike) {
-        SimGovernors governors = strike.cluster().governors();
-        governors.decide(inForce -> switch (kind) {
-            case ADD -> add(strike, governors, inForce);
-            case REMOVE -> remove(strike, inForce);
-            case REPLACE -> replace(strike, governors, inForce);
-            case ROTATE -> rotate(strike, governors, inForce);
-            case PARAMETERS -> List.of(new Change.SetParameters(others(strike, inForce.parameters())));
+    public void begin(FaultInjection injection) {
+        SimGovernors governors = injection.cluster().governors();
+        governors.decide(active -> switch (kind) {
+            case ADD -> add(injection, governors, active);
+            case REMOVE -> remove(injection, active);
+            case REPLACE -> replace(injection, governors, active);
+            case ROTATE -> rotate(injection, governors, active);
+            case PARAMETERS -> List.of(new Change.SetParameters(others(injection, active.parameters())));
         });
     }
 
-    private static List<Change> add(Strike strike, SimGovernors governors, LedgerConfig now) {
-        OptionalInt outsider = outsider(strike.cluster(), now);
+    private static List<Change> add(FaultInjection injection, SimGovernors governors, LedgerConfig now) {
+        OptionalInt outsider = nonValidator(injection.cluster(), now);
         return outsider.isEmpty()
                 ? List.of()
                 : List.of(new Change.AddValidator(governors.validator(outsider.getAsInt())));
     }
 
-    private static List<Change> remove(Strike strike, LedgerConfig now) {
-        boolean spare = now.validators().size() > strike.cluster().shape().validators();
-        return spare ? List.of(new Change.RemoveValidator(struck(strike, now).key())) : List.of();
+    private static List<Change> remove(FaultInjection injection, LedgerConfig now) {
+        boolean spare = now.validators().size() > injection.cluster().shape().validators();
+        return spare ? List.of(new Change.RemoveValidator(targetValidator(injection, now).key())) : List.of();
     }
 
-    private static List<Change> replace(Strike strike, SimGovernors governors, LedgerConfig now) {
-        OptionalInt outsider = outsider(strike.cluster(), now);
+    private static List<Change> replace(FaultInjection injection, SimGovernors governors, LedgerConfig now) {
+        OptionalInt outsider = nonValidator(injection.cluster(), now);
         return outsider.isEmpty()
                 ? List.of()
                 : List.of(new Change.ReplaceValidator(
-                        struck(strike, now).key(), governors.validator(outsider.getAsInt())));
+                        targetValidator(injection, now).key(), governors.validator(outsider.getAsInt())));
     }
 
-    private static List<Change> rotate(Strike strike, SimGovernors governors, LedgerConfig now) {
-        Validator old = struck(strike, now);
-        int machine = machineOf(strike.cluster(), old.node());
-        if (!strike.cluster().isHonest(machine)) {
+    private static List<Change> rotate(FaultInjection injection, SimGovernors governors, LedgerConfig now) {
+        Validator old = targetValidator(injection, now);
+        int machine = machineOf(injection.cluster(), old.node());
+        if (!injection.cluster().isHonest(machine)) {
             return List.of();
         }
         Validator first = governors.validator(machine);
@@ -84,8 +84,8 @@ record MembershipChange(Kind kind) implements Fault {
         return List.of(new Change.ReplaceValidator(old.key(), other));
     }
 
-    private static Validator struck(Strike strike, LedgerConfig now) {
-        return now.validators().get(strike.number() % now.validators().size());
+    private static Validator targetValidator(FaultInjection injection, LedgerConfig now) {
+        return now.validators().get(injection.number() % now.validators().size());
     }
 
     private static int machineOf(SimCluster cluster, NodeId node) {
@@ -97,7 +97,7 @@ record MembershipChange(Kind kind) implements Fault {
     }
 
     /** An honest machine whose node is no validator. */
-    private static OptionalInt outsider(SimCluster cluster, LedgerConfig now) {
+    private static OptionalInt nonValidator(SimCluster cluster, LedgerConfig now) {
         return cluster.machines().stream()
                 .mapToInt(SimMachine::number)
                 .filter(cluster::isHonest)
@@ -107,12 +107,12 @@ record MembershipChange(Kind kind) implements Fault {
     }
 
     /** Never slower than at the beginning, as the bound of a run follows from that. */
-    private static Parameters others(Strike strike, Parameters now) {
-        SplittableRandom chance = strike.chance();
+    private static Parameters others(FaultInjection injection, Parameters now) {
+        SplittableRandom random = injection.random();
         return now.toBuilder()
-                .maxBlockTransactions(1 + chance.nextInt(200))
+                .maxBlockTransactions(1 + random.nextInt(200))
                 .viewTimeout(
-                        Duration.ofMillis(Math.max(200, now.maxViewTimeoutMs() / (2 + chance.nextInt(5)))),
+                        Duration.ofMillis(Math.max(200, now.maxViewTimeoutMs() / (2 + random.nextInt(5)))),
                         Duration.ofMillis(now.maxViewTimeoutMs()))
                 .build();
     }

@@ -2,7 +2,7 @@ package org.tallystick.testkit.sim.fault;
 
 import org.tallystick.testkit.sim.SimLink;
 
-/** The struck machine is heard but hears nobody, or the other way round. */
+/** The target machine can send but not receive, or the reverse. */
 record OneWay() implements Fault {
     @Override
     public String name() {
@@ -10,14 +10,14 @@ record OneWay() implements Fault {
     }
 
     @Override
-    public boolean isOfTheNetwork() {
+    public boolean isNetworkFault() {
         return true;
     }
 
     @Override
-    public void disturb(Strike strike, int from, int to, SimLink link) {
-        boolean deaf = strike.chance().nextBoolean();
-        if ((deaf ? to : from) == strike.number()) {
+    public void applyToLink(FaultInjection injection, int from, int to, SimLink link) {
+        boolean deaf = injection.random().nextBoolean();
+        if ((deaf ? to : from) == injection.number()) {
             link.setBlocked(true);
         }
     }

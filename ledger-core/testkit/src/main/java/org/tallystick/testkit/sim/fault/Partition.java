@@ -10,13 +10,13 @@ record Partition() implements Fault {
     }
 
     @Override
-    public boolean isOfTheNetwork() {
+    public boolean isNetworkFault() {
         return true;
     }
 
     @Override
-    public void disturb(Strike strike, int from, int to, SimLink link) {
-        if (strike.separates(from, to)) {
+    public void applyToLink(FaultInjection injection, int from, int to, SimLink link) {
+        if (injection.separates(from, to)) {
             link.setBlocked(true);
         }
     }

@@ -1,6 +1,6 @@
 package org.tallystick.testkit.sim.fault;
 
-/** A machine stands still, as in a long garbage collection, then goes on as if nothing had been. */
+/** A machine freezes, as in a long garbage collection pause, and then resumes. */
 record Pause() implements Fault {
     @Override
     public String name() {
@@ -8,7 +8,7 @@ record Pause() implements Fault {
     }
 
     @Override
-    public void begin(Strike strike) {
-        strike.machine().pause(strike.duration());
+    public void begin(FaultInjection injection) {
+        injection.machine().pause(injection.duration());
     }
 }

@@ -3,7 +3,7 @@ package org.tallystick.testkit.sim.fault;
 import java.util.SplittableRandom;
 import org.tallystick.testkit.sim.SimMachine;
 
-/** All nodes break off at once, and come back one by one within three seconds of its end. */
+/** All nodes crash simultaneously, and restart one by one within three seconds after the fault ends. */
 record PowerCut() implements Fault {
     @Override
     public String name() {
@@ -11,19 +11,19 @@ record PowerCut() implements Fault {
     }
 
     @Override
-    public void begin(Strike strike) {
-        strike.cluster().machines().forEach(each -> strike.cluster().crash(each.number()));
+    public void begin(FaultInjection injection) {
+        injection.cluster().machines().forEach(each -> injection.cluster().crash(each.number()));
     }
 
     @Override
-    public void end(Strike strike) {
-        SplittableRandom chance = strike.chance();
-        for (SimMachine machine : strike.cluster().machines()) {
-            strike.cluster()
+    public void end(FaultInjection injection) {
+        SplittableRandom random = injection.random();
+        for (SimMachine machine : injection.cluster().machines()) {
+            injection.cluster()
                     .scheduler()
                     .after(
-                            chance.nextLong(3_000_000_000L),
-                            () -> strike.cluster().start(machine.number()));
+                            random.nextLong(3_000_000_000L),
+                            () -> injection.cluster().start(machine.number()));
         }
     }
 }

@@ -3,9 +3,9 @@ package org.tallystick.testkit.sim.fault;
 import org.tallystick.testkit.sim.SimLink;
 
 /**
- * Messages overtake each other.
+ * Messages are reordered.
  *
- * @param millis most that chance adds to the time a message takes
+ * @param millis the maximum jitter
  */
 record Reordering(double millis) implements Fault {
     @Override
@@ -19,12 +19,12 @@ record Reordering(double millis) implements Fault {
     }
 
     @Override
-    public boolean isOfTheNetwork() {
+    public boolean isNetworkFault() {
         return true;
     }
 
     @Override
-    public void disturb(Strike strike, int from, int to, SimLink link) {
+    public void applyToLink(FaultInjection injection, int from, int to, SimLink link) {
         link.setUnordered(true);
         link.addDelay(0, (long) (millis * 1e6));
     }

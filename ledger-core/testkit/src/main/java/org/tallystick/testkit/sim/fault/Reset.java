@@ -10,13 +10,13 @@ record Reset() implements Fault {
     }
 
     @Override
-    public void begin(Strike strike) {
-        SplittableRandom chance = strike.chance();
-        int machines = strike.cluster().machines().size();
+    public void begin(FaultInjection injection) {
+        SplittableRandom random = injection.random();
+        int machines = injection.cluster().machines().size();
         for (int a = 0; a < machines; a++) {
             for (int b = a + 1; b < machines; b++) {
-                if (chance.nextBoolean()) {
-                    strike.cluster().network().breakConnection(a, b);
+                if (random.nextBoolean()) {
+                    injection.cluster().network().breakConnection(a, b);
                 }
             }
         }

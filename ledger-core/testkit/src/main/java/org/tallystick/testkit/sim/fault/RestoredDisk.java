@@ -1,6 +1,6 @@
 package org.tallystick.testkit.sim.fault;
 
-/** A disk is set back to what it was when the fault began. Costs its votes. */
+/** A disk is rolled back to its state at the start of the fault. The validator loses its votes. */
 record RestoredDisk() implements Fault {
     @Override
     public String name() {
@@ -8,13 +8,13 @@ record RestoredDisk() implements Fault {
     }
 
     @Override
-    public void begin(Strike strike) {
-        strike.cluster().backUp(strike.number());
+    public void begin(FaultInjection injection) {
+        injection.cluster().backUp(injection.number());
     }
 
     @Override
-    public void end(Strike strike) {
-        strike.cluster().restore(strike.number());
-        strike.cluster().start(strike.number());
+    public void end(FaultInjection injection) {
+        injection.cluster().restore(injection.number());
+        injection.cluster().start(injection.number());
     }
 }

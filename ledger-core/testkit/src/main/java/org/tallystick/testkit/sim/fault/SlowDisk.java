@@ -17,12 +17,12 @@ record SlowDisk(double factor) implements Fault {
     }
 
     @Override
-    public void begin(Strike strike) {
-        strike.machine().disk().setSlowness((int) factor);
+    public void begin(FaultInjection injection) {
+        injection.machine().disk().setSlowness((int) factor);
     }
 
     @Override
-    public void end(Strike strike) {
-        strike.machine().disk().setSlowness(1);
+    public void end(FaultInjection injection) {
+        injection.machine().disk().setSlowness(1);
     }
 }

@@ -5,8 +5,8 @@ import java.util.function.BooleanSupplier;
 import org.tallystick.testkit.sim.SimCluster;
 import org.tallystick.testkit.sim.SimMachine;
 
-/** One occurrence of a fault in one run: whom it strikes, for how long, and what is left to chance. */
-public final class Strike {
+/** One injection of a fault in one run: its target, duration and random seed. */
+public final class FaultInjection {
     private final SimCluster cluster;
     private final int machine;
     private final long duration;
@@ -16,14 +16,14 @@ public final class Strike {
     private boolean[] left;
 
     /**
-     * A strike.
+     * Creates an injection.
      *
-     * @param machine whom it strikes, where it strikes one
+     * @param machine the target, if the fault has one
      * @param duration how long it lasts, in nanoseconds
-     * @param active whether it has begun and not ended
-     * @param relink sets all links anew
+     * @param active whether it has started and not ended
+     * @param relink reconfigures all links
      */
-    public Strike(SimCluster cluster, int machine, long duration, long seed, BooleanSupplier active, Runnable relink) {
+    public FaultInjection(SimCluster cluster, int machine, long duration, long seed, BooleanSupplier active, Runnable relink) {
         this.cluster = cluster;
         this.machine = machine;
         this.duration = duration;
@@ -32,17 +32,17 @@ public final class Strike {
         this.relink = relink;
     }
 
-    /** Everything. */
+    /** Returns the cluster. */
     public SimCluster cluster() {
         return cluster;
     }
 
-    /** Whom it strikes. */
+    /** Returns the target machine. */
     public SimMachine machine() {
         return cluster.machine(machine);
     }
 
-    /** The number of whom it strikes. */
+    /** Returns the target machine's number. */
     public int number() {
         return machine;
     }
@@ -52,20 +52,20 @@ public final class Strike {
         return duration;
     }
 
-    /** A source of chance that begins anew at every call, the same for the same strike. */
-    public SplittableRandom chance() {
+    /** Returns a new random source, which yields the same sequence at every call for this injection. */
+    public SplittableRandom random() {
         return new SplittableRandom(seed);
     }
 
-    /** A source of chance that depends on the time as well. */
-    public SplittableRandom chanceNow() {
+    /** Returns a random source that also depends on the current time. */
+    public SplittableRandom randomNow() {
         return new SplittableRandom(seed + cluster.scheduler().now());
     }
 
-    /** Whether a machine is on the one side of the strike's line through the cluster. */
+    /** Whether a machine is on the left side of this injection's partition. */
     public boolean isLeft(int number) {
         if (left == null) {
-            SplittableRandom chance = chance();
+            SplittableRandom chance = random();
             left = new boolean[cluster.machines().size()];
             for (int i = 0; i < left.length; i++) {
                 left[i] = chance.nextBoolean();
@@ -74,12 +74,12 @@ public final class Strike {
         return left[number];
     }
 
-    /** Whether the line runs between two machines. */
+    /** Whether the partition separates two machines. */
     public boolean separates(int a, int b) {
         return isLeft(a) != isLeft(b);
     }
 
-    /** Does something later, if the strike is not over by then. */
+    /** Schedules a task, which runs only if the fault is still active. */
     public void later(long nanos, Runnable task) {
         cluster.scheduler().after(nanos, () -> {
             if (active.getAsBoolean()) {
@@ -88,7 +88,7 @@ public final class Strike {
         });
     }
 
-    /** Sets all links anew. */
+    /** Reconfigures all links. */
     public void relink() {
         relink.run();
     }

@@ -1,6 +1,6 @@
 package org.tallystick.testkit.sim.fault;
 
-/** A write to the vote journal reaches the medium in part and is then reported as failed; the node is started anew. */
+/** A vote journal write is torn and reported as failed; the node is restarted. */
 record TornWrite() implements Fault {
     @Override
     public String name() {
@@ -8,15 +8,15 @@ record TornWrite() implements Fault {
     }
 
     @Override
-    public void begin(Strike strike) {
-        strike.machine().disk().setTearing(true);
+    public void begin(FaultInjection injection) {
+        injection.machine().disk().setTearing(true);
     }
 
     @Override
-    public void end(Strike strike) {
-        strike.machine().disk().setTearing(false);
-        strike.machine().disk().setFailing(false);
-        strike.cluster().crash(strike.number());
-        strike.cluster().start(strike.number());
+    public void end(FaultInjection injection) {
+        injection.machine().disk().setTearing(false);
+        injection.machine().disk().setFailing(false);
+        injection.cluster().crash(injection.number());
+        injection.cluster().start(injection.number());
     }
 }

@@ -1,6 +1,6 @@
 /**
- * The catalogue of what can go wrong with a simulated cluster: one small class each, named and with at most one number,
- * so that a list such as {@code loss=0.2,crash=1} says what happens. {@link
- * org.tallystick.testkit.sim.fault.FaultCatalogue} lists and reads them; a new one is a class and a line there.
+ * The faults that can be injected into a simulated cluster. Each is a small class with a name and at most one parameter, as in
+ * {@code loss=0.2,crash=1}. {@link org.tallystick.testkit.sim.fault.FaultCatalogue} lists and parses them; to add a fault,
+ * write a class and register it there.
  */
 package org.tallystick.testkit.sim.fault;

@@ -9,12 +9,12 @@ import org.junit.jupiter.api.Test;
 class FaultCatalogueTest {
     @Test
     void everyFaultIsReadBackFromItsText() {
-        SplittableRandom chance = new SplittableRandom(1);
+        SplittableRandom random = new SplittableRandom(1);
         for (FaultType type : FaultCatalogue.types()) {
-            assertThat(type.usualOne().name()).isEqualTo(type.name());
-            assertThat(FaultCatalogue.parse(type.name())).isEqualTo(type.usualOne());
+            assertThat(type.createDefault().name()).isEqualTo(type.name());
+            assertThat(FaultCatalogue.parse(type.name())).isEqualTo(type.createDefault());
             for (int i = 0; i < 20; i++) {
-                Fault drawn = type.draw(chance);
+                Fault drawn = type.draw(random);
                 assertThat(FaultCatalogue.parse(FaultCatalogue.text(drawn))).isEqualTo(drawn);
             }
         }

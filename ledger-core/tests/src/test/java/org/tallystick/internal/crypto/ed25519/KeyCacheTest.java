@@ -20,9 +20,9 @@ class KeyCacheTest {
     void aKeyIsWorthItWhenItComesBackAndIsCountedAnewThen() {
         KeyCache cache = new KeyCache(16);
         Bytes key = key();
-        assertThat(cache.cameBack(key)).isFalse();
-        assertThat(cache.cameBack(Bytes.copyOf(key.toArray()))).isTrue();
-        assertThat(cache.cameBack(key)).isFalse();
+        assertThat(cache.shouldAdmit(key)).isFalse();
+        assertThat(cache.shouldAdmit(Bytes.copyOf(key.toArray()))).isTrue();
+        assertThat(cache.shouldAdmit(key)).isFalse();
     }
 
     @Test
@@ -30,9 +30,9 @@ class KeyCacheTest {
         for (int bit = 0; bit < 256; bit++) {
             KeyCache cache = new KeyCache(16);
             byte[] key = key().toArray();
-            cache.cameBack(Bytes.copyOf(key));
+            cache.shouldAdmit(Bytes.copyOf(key));
             key[bit >> 3] ^= (byte) (1 << (bit & 7));
-            assertThat(cache.cameBack(Bytes.wrap(key))).isFalse();
+            assertThat(cache.shouldAdmit(Bytes.wrap(key))).isFalse();
         }
     }
 
@@ -42,21 +42,21 @@ class KeyCacheTest {
         Bytes[] keys = new Bytes[256];
         for (int i = 0; i < keys.length; i++) {
             keys[i] = key();
-            cache.cameBack(keys[i]);
+            cache.shouldAdmit(keys[i]);
         }
         int back = 0;
         for (Bytes key : keys) {
-            back += cache.cameBack(key) ? 1 : 0;
+            back += cache.shouldAdmit(key) ? 1 : 0;
         }
         assertThat(back).isGreaterThan(200);
     }
 
     @Test
-    void withRoomForNoneNothingIsWorthIt() {
+    void withZeroCapacityNothingIsAdmitted() {
         KeyCache cache = new KeyCache(0);
         Bytes key = key();
-        cache.cameBack(key);
-        assertThat(cache.cameBack(key)).isFalse();
+        cache.shouldAdmit(key);
+        assertThat(cache.shouldAdmit(key)).isFalse();
         cache.put(key, new Multiples[0]);
         assertThat(cache.find(key)).isNull();
     }
@@ -72,7 +72,7 @@ class KeyCacheTest {
         for (int round = 0; round < 8; round++) {
             least = Math.min(least, Allocation.during(() -> {
                 for (Bytes key : keys) {
-                    cache.cameBack(key);
+                    cache.shouldAdmit(key);
                 }
             }));
         }

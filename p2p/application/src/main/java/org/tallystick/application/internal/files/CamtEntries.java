@@ -13,7 +13,7 @@ import org.tallystick.application.bank.BankStatement.Detail;
 import org.tallystick.application.bank.BankStatement.Entry;
 import org.tallystick.application.bank.BankStatement.Sum;
 
-/** Reads an entry of a statement, from each place where the versions of camt and the banks put its parts. */
+/** Parses a bank statement entry, handling the layouts of different camt versions and banks. */
 final class CamtEntries {
     private static final Pattern AMOUNT = Pattern.compile("\\+?(\\d{1,24}(\\.\\d{0,10})?|\\.\\d{1,10})");
     private static final Pattern PLACEHOLDER = Pattern.compile("(?i)NOT ?PROVIDED|NONREF|N/?A");
@@ -37,7 +37,7 @@ final class CamtEntries {
         List<XmlElement> transactions = entry.all("NtryDtls/TxDtls");
         List<Detail> details = new ArrayList<>();
         for (XmlElement transaction : transactions) {
-            // A lone transaction may repeat the direction of the payment that the entry undoes.
+            // A single transaction may repeat the direction of the payment that the entry reverses.
             boolean hasOwnDirection =
                     transactions.size() > 1 && transaction.first("CdtDbtInd").isPresent();
             details.add(detail(transaction, hasOwnDirection ? isDebit(transaction) : isDebit, amount.currency()));
@@ -49,7 +49,7 @@ final class CamtEntries {
                 "NtryDtls/TxDtls/Refs/PmtInfId",
                 "NtryDtls/TxDtls/Refs/MsgId");
         return new Entry(
-                entry.place(),
+                entry.location(),
                 amount,
                 status.equalsIgnoreCase("BOOK"),
                 date(entry),

@@ -14,7 +14,7 @@ import org.tallystick.application.bank.BankStatement;
 import org.tallystick.application.bank.BankStatement.Balance;
 import org.tallystick.application.bank.BankStatement.Entry;
 
-/** Finds the statements in a file or an archive, and joins their pages. */
+/** Finds the bank statements in a file or archive, and merges their pages. */
 public final class CamtReader {
     /** The element of a message, and that of each statement in it. */
     private record MessageKind(String root, String statement) {}
@@ -24,7 +24,7 @@ public final class CamtReader {
     /** What the pages of one statement have in common. */
     private record StatementKey(String kind, String account, String id) {}
 
-    /** The place of a page in its statement. */
+    /** The position of a page in its bank statement. */
     private record Paging(int number, boolean last) {
         static final Paging ONLY_PAGE = new Paging(1, true);
 
@@ -35,8 +35,8 @@ public final class CamtReader {
     }
 
     /** The statements with one key. An archive can hold a download twice, and a bank can use an id again. */
-    private record Namesakes(List<SortedMap<Integer, Page>> statements, Map<Integer, Integer> countsByPage) {
-        Namesakes() {
+    private record StatementGroup(List<SortedMap<Integer, Page>> statements, Map<Integer, Integer> countsByPage) {
+        StatementGroup() {
             this(new ArrayList<>(), new TreeMap<>());
         }
 
@@ -57,8 +57,8 @@ public final class CamtReader {
 
     private final List<SortedMap<Integer, Page>> statements = new ArrayList<>();
 
-    /** Sorted, since a file can choose keys that have one hash code. */
-    private final Map<StatementKey, Namesakes> paged = new TreeMap<>(Comparator.comparing(StatementKey::kind)
+    /** A sorted map, since a crafted file could cause hash collisions. */
+    private final Map<StatementKey, StatementGroup> paged = new TreeMap<>(Comparator.comparing(StatementKey::kind)
             .thenComparing(StatementKey::account)
             .thenComparing(StatementKey::id));
 
@@ -81,7 +81,10 @@ public final class CamtReader {
         return reader.statements.stream().map(CamtReader::join).toList();
     }
 
-    /** The file itself, or the XML members of an archive. An archive in an archive may hide statements: refused. */
+    /**
+     * Returns the file itself, or the XML entries of an archive. Nested archives are rejected, since they may hide bank
+     * statements.
+     */
     static Map<String, byte[]> documents(byte[] file) throws UnreadableFileException {
         UploadedBytes.check(file);
         if (!UploadedBytes.isZip(file)) {
@@ -121,7 +124,7 @@ public final class CamtReader {
                 statement.name(), page.content().account(), page.content().id());
         SortedMap<Integer, Page> pages = paging.equals(Paging.ONLY_PAGE)
                 ? new TreeMap<>()
-                : paged.computeIfAbsent(key, first -> new Namesakes()).nextFor(number);
+                : paged.computeIfAbsent(key, first -> new StatementGroup()).nextFor(number);
         if (pages.isEmpty()) {
             statements.add(pages);
         }
@@ -142,14 +145,14 @@ public final class CamtReader {
         for (XmlElement entry : statement.all("Ntry")) {
             entries.add(CamtEntries.entry(entry));
         }
-        return new BankStatement(statement.place(), statement.textAt("Id"), account, true, balances, entries);
+        return new BankStatement(statement.location(), statement.textAt("Id"), account, true, balances, entries);
     }
 
     private static BankStatement join(SortedMap<Integer, Page> pages) {
         List<BankStatement> parts = pages.values().stream().map(Page::content).toList();
         BankStatement first = parts.get(0);
         return new BankStatement(
-                first.place(),
+                first.location(),
                 first.id(),
                 first.account(),
                 pages.lastKey() == pages.size() && pages.get(pages.lastKey()).last(),

@@ -16,7 +16,7 @@ import org.apache.commons.csv.CSVRecord;
 import org.tallystick.application.UnreadableFileException;
 import org.tallystick.application.UnreadableFileException.Problem;
 
-/** Reads text in columns, whatever its encoding and separator. */
+/** Parses CSV, detecting the encoding and separator. */
 final class CsvReader {
     private static final Pattern DECLARED_SEPARATOR = Pattern.compile("(?i)\"?sep=([^\"\\r\\n])\"?[;,]*\\R");
     private static final Pattern QUOTED = Pattern.compile("\"[^\"]*+\"");
@@ -24,7 +24,7 @@ final class CsvReader {
     /** How some programs keep Excel from dropping leading zeros. */
     private static final Pattern TEXT_FORMULA = Pattern.compile("^=\"([^\"]*+)\"$");
 
-    /** What Windows-1252 makes of the accents of the other legacy encodings. */
+    /** Matches accented letters of the other legacy encodings when misread as Windows-1252. */
     private static final Pattern MISREAD = Pattern.compile("\\p{L}[‚ƒ„†‡ˆ‰‹‘•Ÿ¡¢£¤]|\\p{Ll}[ŠŽ]|\\p{L}”\\p{L}|\uFFFD");
 
     private static final String USUAL_ACCENTS = "áäçéèëíïñóöúü";
@@ -64,7 +64,7 @@ final class CsvReader {
         target.endSheet("", false);
     }
 
-    /** The separator that gives most lines the same number of columns; of equals, the one that gives more columns. */
+    /** Picks the separator that gives most lines the same column count; ties go to the one with more columns. */
     private static char guessSeparator(String text) {
         List<String> sample =
                 QUOTED.matcher(text).replaceAll("").lines().limit(SAMPLE_LINES).toList();
@@ -88,7 +88,10 @@ final class CsvReader {
         return best;
     }
 
-    /** UTF-16 by its mark or its zero bytes; else each line as UTF-8 or an older encoding, since lists get pasted together. */
+    /**
+     * Detects UTF-16 by its BOM or zero bytes; otherwise decodes each line as UTF-8 or a legacy encoding, since files get
+     * concatenated.
+     */
     private static String decode(byte[] file) {
         if (UploadedBytes.startsWith(file, 0xff, 0xfe) || UploadedBytes.startsWith(file, 0xfe, 0xff)) {
             return new String(file, StandardCharsets.UTF_16);
@@ -109,7 +112,7 @@ final class CsvReader {
         return text.toString();
     }
 
-    /** Windows-1252, unless that gives words which no name has, and another encoding gives more usual accents. */
+    /** Picks Windows-1252, unless that yields implausible names and another encoding yields more common accents. */
     private static LegacyEncoding legacyEncoding(byte[] file) {
         byte[] legacy = new String(file, StandardCharsets.ISO_8859_1)
                 .lines()

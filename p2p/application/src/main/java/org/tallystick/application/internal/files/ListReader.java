@@ -11,15 +11,15 @@ import org.tallystick.application.UnreadableFileException.Problem;
 import org.tallystick.application.lists.ListSheet;
 import org.tallystick.application.lists.ListSheet.Line;
 
-/** Tells the formats of lists apart, and collects their lines, cleaned and within one bound for the whole file. */
+/** Detects a spreadsheet's format and collects its normalised rows, enforcing limits for the entire file. */
 public final class ListReader {
     private static final int MAX_LINES = 200_000;
     private static final int MAX_CELLS = 3_000_000;
     private static final Pattern INVISIBLE = Pattern.compile("\\p{Cf}");
     private static final Pattern SPACES = Pattern.compile("[\\p{Z}\\p{Cc}]+");
 
-    /** Normalizing sorts the accents of a letter, which takes time in the square of their number. No language has 30. */
-    private static final Pattern SPARE_ACCENTS = Pattern.compile("([\\p{M}\\p{Lm}]{30})[\\p{M}\\p{Lm}]++");
+    /** Normalisation sorts a letter's combining marks in quadratic time. No language uses 30. */
+    private static final Pattern EXCESS_ACCENTS = Pattern.compile("([\\p{M}\\p{Lm}]{30})[\\p{M}\\p{Lm}]++");
 
     private final int maxBytes;
     private final List<ListSheet> sheets = new ArrayList<>();
@@ -40,7 +40,7 @@ public final class ListReader {
     /** See {@link ListSheet#read(byte[], int)}. */
     public static List<ListSheet> read(byte[] file, int maxBytes) throws UnreadableFileException {
         if (maxBytes < 1 || maxBytes > UploadedBytes.MAX_BYTES) {
-            throw new IllegalArgumentException("the bound of a list is 1 byte to 32 MiB, not " + maxBytes);
+            throw new IllegalArgumentException("the size limit must be 1 byte to 32 MiB, not " + maxBytes);
         } else if (file.length > maxBytes) {
             throw new UnreadableFileException(Problem.TOO_LARGE, "");
         }
@@ -66,23 +66,23 @@ public final class ListReader {
     void addLine(int number, boolean hidden, List<String> cells) throws UnreadableFileException {
         cellCount += cells.size();
         characterCount += cells.stream().mapToLong(String::length).sum();
-        requireRoom(number, 0);
+        requireCapacity(number, 0);
         List<String> cleaned = cells.stream().map(ListReader::clean).toList();
         if (!cleaned.stream().allMatch(String::isEmpty)) {
             lineCount++;
-            requireRoom(number, 0);
+            requireCapacity(number, 0);
             lines.add(new Line(number, hidden, cleaned));
         }
     }
 
     /** Throws unless the lines so far and some further characters are within the bounds. */
-    void requireRoom(int line, long characters) throws UnreadableFileException {
+    void requireCapacity(int line, long characters) throws UnreadableFileException {
         if (cellCount > scaled(MAX_CELLS) || characterCount + characters > maxBytes || lineCount > scaled(MAX_LINES)) {
             throw new UnreadableFileException(Problem.TOO_LARGE, ":" + line);
         }
     }
 
-    /** A bound for the largest file, in proportion to the bytes that this one may have. */
+    /** Scales a limit for the maximum file size to this file's size limit. */
     long scaled(long bound) {
         return bound * maxBytes / UploadedBytes.MAX_BYTES;
     }
@@ -94,14 +94,14 @@ public final class ListReader {
         }
     }
 
-    /** Also mends UTF-8 that an earlier program has read as Windows-1252. */
+    /** Also repairs UTF-8 that another program has misread as Windows-1252. */
     private static String clean(String cell) {
         byte[] bytes = cell.getBytes(UploadedBytes.WINDOWS_1252);
         boolean mayBeGarbled = bytes.length != cell.getBytes(StandardCharsets.UTF_8).length
                 && new String(bytes, UploadedBytes.WINDOWS_1252).equals(cell);
         String text = mayBeGarbled ? UploadedBytes.utf8(bytes).orElse(cell) : cell;
         String visible =
-                SPARE_ACCENTS.matcher(INVISIBLE.matcher(text).replaceAll("")).replaceAll("$1");
+                EXCESS_ACCENTS.matcher(INVISIBLE.matcher(text).replaceAll("")).replaceAll("$1");
         return Normalizer.normalize(SPACES.matcher(visible).replaceAll(" ").strip(), Normalizer.Form.NFC);
     }
 }

@@ -14,9 +14,9 @@ import org.tallystick.application.bank.PaymentFile.Rejected;
 public final class StatusReportReader {
     private static final String REJECTED = "RJCT";
     private static final String CODE = "StsRsnInf/Rsn/Cd";
-    private static final String OWN_CODE = "StsRsnInf/Rsn/Prtry";
+    private static final String PROPRIETARY_CODE = "StsRsnInf/Rsn/Prtry";
 
-    /** Finds repetitions without hash codes, which a file can make equal. */
+    /** Detects duplicates without hash codes, which a crafted file could make collide. */
     private static final Comparator<Rejected> BY_FIELDS = Comparator.comparing(Rejected::reference)
             .thenComparing(Rejected::fileId)
             .thenComparing(Rejected::reason);
@@ -43,34 +43,34 @@ public final class StatusReportReader {
     /** A batch counts under its own id too, since a bank's portal may give the message another. */
     private static List<Rejected> rejections(XmlElement report) throws UnreadableFileException {
         XmlElement group = report.required("OrgnlGrpInfAndSts");
-        group.requireShort("OrgnlMsgId", CODE, OWN_CODE);
+        group.requireShort("OrgnlMsgId", CODE, PROPRIETARY_CODE);
         String fileId = group.required("OrgnlMsgId").text();
         List<Rejected> rejections = new ArrayList<>();
         String ofFile = reason(report.textsAt(
                 "OrgnlGrpInfAndSts/" + CODE,
                 "OrgnlPmtInfAndSts/" + CODE,
                 "OrgnlPmtInfAndSts/TxInfAndSts/" + CODE,
-                "OrgnlGrpInfAndSts/" + OWN_CODE,
-                "OrgnlPmtInfAndSts/" + OWN_CODE,
-                "OrgnlPmtInfAndSts/TxInfAndSts/" + OWN_CODE));
+                "OrgnlGrpInfAndSts/" + PROPRIETARY_CODE,
+                "OrgnlPmtInfAndSts/" + PROPRIETARY_CODE,
+                "OrgnlPmtInfAndSts/TxInfAndSts/" + PROPRIETARY_CODE));
         if (group.textAt("GrpSts").equals(REJECTED)) {
             rejections.add(new Rejected(fileId, "", ofFile));
         }
-        String ofGroup = reason(group.textsAt(CODE, OWN_CODE));
+        String ofGroup = reason(group.textsAt(CODE, PROPRIETARY_CODE));
         for (XmlElement batch : report.all("OrgnlPmtInfAndSts")) {
-            batch.requireShort(CODE, OWN_CODE, "TxInfAndSts/" + CODE, "TxInfAndSts/" + OWN_CODE);
+            batch.requireShort(CODE, PROPRIETARY_CODE, "TxInfAndSts/" + CODE, "TxInfAndSts/" + PROPRIETARY_CODE);
             if (batch.textAt("PmtInfSts").equals(REJECTED)) {
                 rejections.add(new Rejected(fileId, "", ofFile));
                 batch.textsAt("OrgnlPmtInfId").forEach(id -> rejections.add(new Rejected(id, "", ofFile)));
             }
-            String ofBatch = reason(batch.textsAt(CODE, OWN_CODE));
+            String ofBatch = reason(batch.textsAt(CODE, PROPRIETARY_CODE));
             for (XmlElement transfer : batch.all("TxInfAndSts")) {
                 if (transfer.textAt("TxSts").equals(REJECTED)) {
                     String reference = transfer.textAt("OrgnlEndToEndId", "OrgnlInstrId");
                     if (reference.isEmpty()) {
                         throw transfer.missing("OrgnlEndToEndId");
                     }
-                    String own = reason(transfer.textsAt(CODE, OWN_CODE));
+                    String own = reason(transfer.textsAt(CODE, PROPRIETARY_CODE));
                     rejections.add(new Rejected(fileId, reference, reason(List.of(own, ofBatch, ofGroup))));
                 }
             }
@@ -80,8 +80,8 @@ public final class StatusReportReader {
     }
 
     /**
-     * Banks give their reasons at any level, and several at once. One that means a duplicate goes before all others:
-     * if it were missed, what the bank has taken would be paid again.
+     * Banks report reasons at any level, often several. A duplicate code takes precedence: if it were missed, a transfer that
+     * the bank has accepted would be paid again.
      */
     private static String reason(List<String> codes) {
         return codes.stream()

@@ -18,17 +18,17 @@ import org.apache.commons.compress.utils.SeekableInMemoryByteChannel;
 import org.tallystick.application.UnreadableFileException;
 import org.tallystick.application.UnreadableFileException.Problem;
 
-/** Recognises and unpacks uploaded bytes, in memory and within bounds. */
+/** Detects the type of an upload and decompresses it in memory, with size limits. */
 public final class UploadedBytes {
-    /** The bound of a file, and of all members of an archive together. */
+    /** The maximum size of a file, and of all entries of an archive together. */
     public static final int MAX_BYTES = 32 << 20;
 
     public static final Charset WINDOWS_1252 = Charset.forName("windows-1252");
-    private static final int MAX_MEMBERS = 2_000;
+    private static final int MAX_ENTRIES = 2_000;
 
     private UploadedBytes() {}
 
-    /** Refuses what no reader takes: nothing, too much, or a PDF. */
+    /** Rejects empty files, oversized files and PDFs. */
     public static void check(byte[] file) throws UnreadableFileException {
         if (file.length == 0 || file.length > MAX_BYTES) {
             throw new UnreadableFileException(file.length == 0 ? Problem.EMPTY : Problem.TOO_LARGE, "");
@@ -57,47 +57,47 @@ public final class UploadedBytes {
                 .filter(text -> Arrays.equals(text.getBytes(StandardCharsets.UTF_8), bytes));
     }
 
-    /** The members by name. The sizes that the archive declares are not trusted: the bytes are counted. */
+    /** Returns the entries by name. Declared sizes are not trusted: the bytes are counted. */
     public static SortedMap<String, byte[]> unzip(byte[] file) throws UnreadableFileException {
         return unzip(file, MAX_BYTES);
     }
 
     static SortedMap<String, byte[]> unzip(byte[] file, int maxBytes) throws UnreadableFileException {
         SortedMap<String, byte[]> members = new TreeMap<>();
-        int room = maxBytes;
+        int remainingBytes = maxBytes;
         try (ZipFile zip = ZipFile.builder()
                 .setSeekableByteChannel(new SeekableInMemoryByteChannel(file))
                 .get()) {
             List<ZipArchiveEntry> entries = Collections.list(zip.getEntries());
-            if (entries.size() > MAX_MEMBERS) {
+            if (entries.size() > MAX_ENTRIES) {
                 throw new UnreadableFileException(Problem.TOO_LARGE, "");
             }
             for (ZipArchiveEntry entry : entries) {
-                byte[] content = inflate(zip, entry, room);
-                room -= content.length;
+                byte[] content = inflate(zip, entry, remainingBytes);
+                remainingBytes -= content.length;
                 if (!entry.isDirectory() && members.put(entry.getName(), content) != null) {
                     throw new UnreadableFileException(Problem.DAMAGED, label(entry.getName()));
                 }
             }
-        } catch (IOException | RuntimeException e) { // the library reports some damage unchecked
+        } catch (IOException | RuntimeException e) { // the library reports some corruption with unchecked exceptions
             throw new UnreadableFileException(Problem.DAMAGED, "");
         }
         return members;
     }
 
-    /** A member's name, made fit for a message. */
+    /** Sanitises an entry name for use in a message. */
     static String label(String name) {
         return name.substring(Math.max(0, name.length() - 80)).replaceAll("[^\\w ./-]", "_");
     }
 
-    private static byte[] inflate(ZipFile zip, ZipArchiveEntry entry, int room)
+    private static byte[] inflate(ZipFile zip, ZipArchiveEntry entry, int remainingBytes)
             throws IOException, UnreadableFileException {
         if (entry.getMethod() != ZipEntry.STORED && entry.getMethod() != ZipEntry.DEFLATED) {
             throw new UnreadableFileException(Problem.DAMAGED, label(entry.getName()));
         }
         try (InputStream input = zip.getInputStream(entry)) {
-            byte[] content = input.readNBytes(room + 1);
-            if (content.length > room) {
+            byte[] content = input.readNBytes(remainingBytes + 1);
+            if (content.length > remainingBytes) {
                 throw new UnreadableFileException(Problem.TOO_LARGE, label(entry.getName()));
             }
             CRC32 checksum = new CRC32();

@@ -34,9 +34,9 @@ import org.dhatim.fastexcel.reader.SheetVisibility;
 import org.tallystick.application.UnreadableFileException;
 import org.tallystick.application.UnreadableFileException.Problem;
 
-/** Reads xlsx with fastexcel, which only ever sees parts that {@link WorkbookSurvey} has checked. */
+/** Reads xlsx with fastexcel, which only ever sees parts that {@link WorkbookValidator} has checked. */
 final class WorkbookReader {
-    /** Stands for a cell with an error, or a formula whose result was not saved. */
+    /** Placeholder for a cell with an error, or a formula without a cached result. */
     private static final String NO_VALUE = "#N/A";
 
     private static final MathContext EXCEL_PRECISION = new MathContext(15);
@@ -68,19 +68,19 @@ final class WorkbookReader {
             throw new UnreadableFileException(
                     parts.containsKey("content.xml") ? Problem.OPEN_DOCUMENT : Problem.NOT_A_LIST, "");
         }
-        WorkbookSurvey survey = new WorkbookSurvey();
-        try (ReadableWorkbook workbook = open(parts, survey, target.scaled(UploadedBytes.MAX_BYTES))) {
+        WorkbookValidator validator = new WorkbookValidator();
+        try (ReadableWorkbook workbook = open(parts, validator, target.scaled(UploadedBytes.MAX_BYTES))) {
             List<Sheet> sheets = workbook.getSheets().toList();
             for (Sheet sheet : sheets) {
-                readSheet(sheet, workbook.isDate1904(), survey, target);
+                readSheet(sheet, workbook.isDate1904(), validator, target);
                 target.endSheet(sheet.getName(), sheet.getVisibility() != SheetVisibility.VISIBLE);
             }
-        } catch (IOException | RuntimeException e) { // the library reports damage by all kinds of unchecked exceptions
+        } catch (IOException | RuntimeException e) { // the library reports corruption with various unchecked exceptions
             throw new UnreadableFileException(Problem.DAMAGED, "");
         }
     }
 
-    private static ReadableWorkbook open(Map<String, byte[]> parts, WorkbookSurvey survey, long maxBytes)
+    private static ReadableWorkbook open(Map<String, byte[]> parts, WorkbookValidator validator, long maxBytes)
             throws IOException, UnreadableFileException {
         ByteArrayOutputStream checked = new ByteArrayOutputStream();
         try (ZipOutputStream zip = new ZipOutputStream(checked)) {
@@ -88,18 +88,18 @@ final class WorkbookReader {
             for (Map.Entry<String, byte[]> part : parts.entrySet()) {
                 if (part.getKey().endsWith(".xml") || part.getKey().endsWith(".rels")) {
                     byte[] content = withPlainFormulas(withoutStrictForms(withOwnDeclaration(part.getValue())));
-                    survey.check(part.getKey(), content);
+                    validator.check(part.getKey(), content);
                     zip.putNextEntry(new ZipEntry(part.getKey()));
                     zip.write(content);
                 }
             }
         }
-        survey.requireSheetsWithin(maxBytes);
+        validator.requireSheetsWithin(maxBytes);
         return new ReadableWorkbook(
-                new ByteArrayInputStream(checked.toByteArray()), new ReadingOptions(survey.hasStyles(), true));
+                new ByteArrayInputStream(checked.toByteArray()), new ReadingOptions(validator.hasStyles(), true));
     }
 
-    /** The survey and the library have different parsers. With an encoding that the file chooses, they could see different cells. */
+    /** The validator and the library use different parsers. If the file chose the encoding, they could see different cells. */
     private static byte[] withOwnDeclaration(byte[] part) {
         boolean isUtf16 = UploadedBytes.startsWith(part, 0xff, 0xfe) || UploadedBytes.startsWith(part, 0xfe, 0xff);
         byte[] bytes = isUtf16 ? new String(part, StandardCharsets.UTF_16).getBytes(StandardCharsets.UTF_8) : part;
@@ -116,8 +116,8 @@ final class WorkbookReader {
     }
 
     /**
-     * Only the results of formulas matter. The library would rewrite a shared formula for each of its cells, and seek each cell among
-     * all array formulas. It takes an empty formula for none, so each gets a sign.
+     * Only formula results matter. The library would rewrite a shared formula for each of its cells, and search all array
+     * formulas for each cell. It ignores an empty formula, so each gets a placeholder character.
      */
     private static byte[] withPlainFormulas(byte[] part) {
         String text = new String(part, StandardCharsets.ISO_8859_1);
@@ -127,12 +127,12 @@ final class WorkbookReader {
                 .getBytes(StandardCharsets.ISO_8859_1);
     }
 
-    /** A cell that is merged downwards gives its text to each of its rows, as a reader of the sheet understands it. */
-    private static void readSheet(Sheet sheet, boolean from1904, WorkbookSurvey survey, ListReader target)
+    /** A vertically merged cell supplies its text to each of its rows, as a user would read it. */
+    private static void readSheet(Sheet sheet, boolean from1904, WorkbookValidator validator, ListReader target)
             throws IOException, UnreadableFileException {
         record Merged(String text, int lastRow) {}
-        Map<String, Integer> lastRows = survey.lastRowsOfMergedCells(sheet.getId());
-        Set<String> emptyTexts = survey.emptyTexts(sheet.getId());
+        Map<String, Integer> lastRows = validator.lastRowsOfMergedCells(sheet.getId());
+        Set<String> emptyTexts = validator.emptyTexts(sheet.getId());
         SortedMap<Integer, Merged> merged = new TreeMap<>();
         try (Stream<Row> rows = sheet.openStream()) {
             int previous = 0;
@@ -157,7 +157,7 @@ final class WorkbookReader {
                     boolean isCovered = merged.containsKey(column); // then no line would count its own text
                     String own = cell == null || isCovered || emptyTexts.contains(address) ? "" : text(cell, from1904);
                     characters += own.length(); // each cell can have its own copy of one long text
-                    target.requireRoom(number, characters);
+                    target.requireCapacity(number, characters);
                     cells.add(isCovered ? merged.get(column).text() : own);
                     if (lastRows.containsKey(address)) {
                         merged.put(column, new Merged(cells.get(column), lastRows.get(address)));
@@ -209,7 +209,7 @@ final class WorkbookReader {
                 || format.matches("(?is).*\\[(h+|m+|s+)].*");
     }
 
-    /** A workbook stores 7:30 as 0.3125 days, which nobody means as a number. */
+    /** A workbook stores 7:30 as 0.3125 days, which is not meant as a number. */
     private static String time(BigDecimal days) {
         Duration time = Duration.ofSeconds(
                 Math.round(days.doubleValue() * Duration.ofDays(1).toSeconds()));
@@ -219,7 +219,7 @@ final class WorkbookReader {
                 : minutes + String.format(Locale.ROOT, ":%02d", time.toSecondsPart());
     }
 
-    /** Day 60 of the usual system is 29 February 1900, which never was; earlier days are no real dates either. */
+    /** Day 60 of the 1900 date system is the non-existent 29 February 1900; earlier days are not valid dates either. */
     private static String date(BigDecimal serial, boolean from1904) {
         double days = serial.doubleValue();
         if (days < (from1904 ? 1 : 61) || days > 2_900_000) {

@@ -15,8 +15,11 @@ import org.xml.sax.Attributes;
 import org.xml.sax.SAXException;
 import org.xml.sax.helpers.DefaultHandler;
 
-/** A first pass over a workbook. It refuses what would exhaust fastexcel, and notes what that does not tell. */
-final class WorkbookSurvey extends DefaultHandler {
+/**
+ * Validation pass over a workbook. Rejects input that would exhaust resources in fastexcel, and collects metadata that
+ * fastexcel does not expose.
+ */
+final class WorkbookValidator extends DefaultHandler {
     /** The library allocates a list as long as a cell's column number. */
     private static final Pattern ADDRESS = Pattern.compile("[A-Z]{1,3}\\d{1,7}");
 
@@ -25,29 +28,32 @@ final class WorkbookSurvey extends DefaultHandler {
     /** Excel's own bound for a cell. */
     private static final int MAX_VALUE_LENGTH = 32_767;
 
-    /** Parsing a number takes time in the square of its length. Excel writes 17 digits. */
+    /** Parsing a number takes quadratic time. Excel writes 17 digits. */
     private static final int MAX_DIGITS = 1_000;
 
     /** The library parses the id of a format for each cell that has it. */
     private static final int MAX_FORMAT_ID_LENGTH = 10;
 
     /** The library reads a whole row at once. This is Excel's own bound. */
-    private static final int MAX_CELLS_OF_ROW = 16_384;
+    private static final int MAX_CELLS_PER_ROW = 16_384;
 
     /** The library keeps the formulas of a whole row. */
-    private static final int MAX_FORMULA_LENGTH_OF_ROW = 1 << 20;
+    private static final int MAX_FORMULA_LENGTH_PER_ROW = 1 << 20;
 
     private static final int MAX_SHEETS = 100;
 
-    /** All sheets can name one part, which is then read for each. This bounds that, in multiples of the largest file. */
-    private static final int MAX_READINGS = 16;
+    /**
+     * All sheets can reference the same part, which is then read once per sheet. This limits the total, in multiples of the
+     * maximum file size.
+     */
+    private static final int MAX_READ_AMPLIFICATION = 16;
 
     private final Map<String, String> partOfSheet = new HashMap<>();
     private final Map<String, Map<String, Integer>> mergedByPart = new HashMap<>();
     private final Map<String, Set<String>> emptyTextsByPart = new HashMap<>();
     private String part = "";
 
-    /** The address of the present cell, if it holds the text that a formula gave. */
+    /** The address of the current cell, if it contains a formula's string result. */
     private Optional<String> textResult = Optional.empty();
 
     private int valueLength;
@@ -72,7 +78,7 @@ final class WorkbookSurvey extends DefaultHandler {
 
     /** Call it after all parts, with the size that the file may have. */
     void requireSheetsWithin(long maxBytes) throws UnreadableFileException {
-        if (sheets * largestPart > MAX_READINGS * maxBytes) {
+        if (sheets * largestPart > MAX_READ_AMPLIFICATION * maxBytes) {
             throw new UnreadableFileException(Problem.TOO_LARGE, "");
         }
     }
@@ -134,7 +140,7 @@ final class WorkbookSurvey extends DefaultHandler {
         return false;
     }
 
-    /** Counts what the library would keep in memory before its caller sees any of it. */
+    /** Counts the elements that the library would buffer before returning any to its caller. */
     private void count(String element) throws SAXException {
         switch (element) {
             case "sheet" -> sheets++;
@@ -155,8 +161,8 @@ final class WorkbookSurvey extends DefaultHandler {
             formulasOfRow = 0;
         }
         if (sheets > MAX_SHEETS
-                || cellsOfRow > MAX_CELLS_OF_ROW
-                || formulasOfRow * longestFormula > MAX_FORMULA_LENGTH_OF_ROW) {
+                || cellsOfRow > MAX_CELLS_PER_ROW
+                || formulasOfRow * longestFormula > MAX_FORMULA_LENGTH_PER_ROW) {
             throw new SAXException("Too many sheets, or a row is too large");
         }
     }

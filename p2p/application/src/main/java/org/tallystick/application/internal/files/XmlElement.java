@@ -60,11 +60,11 @@ record XmlElement(String name, String file, int line, String currency, String te
         } catch (IOException e) {
             throw new UnreadableFileException(Problem.BAD_XML, file);
         } catch (ParserConfigurationException e) {
-            throw new IllegalStateException("The JDK's XML parser cannot refuse document types", e);
+            throw new IllegalStateException("The JDK's XML parser cannot disallow DOCTYPE declarations", e);
         }
     }
 
-    /** Banks declare UTF-8 and write Windows-1252, and portals add blank lines; both are forgiven. */
+    /** Tolerates Windows-1252 that banks declare as UTF-8, and blank lines added by portals. */
     private static InputSource source(byte[] bytes) {
         String start = new String(bytes, 0, Math.min(bytes.length, 100), StandardCharsets.ISO_8859_1);
         boolean declaresOther = start.matches("(?is)<\\?xml[^>]*encoding\\s*=\\s*.(?!utf-?(8|16)).*");
@@ -104,7 +104,7 @@ record XmlElement(String name, String file, int line, String currency, String te
                 .toList();
     }
 
-    /** Refuses a long id or code, since each transfer below it gets a copy. */
+    /** Rejects a long id or code, since it is copied to each transfer below it. */
     void requireShort(String... paths) throws UnreadableFileException {
         for (String path : paths) {
             for (XmlElement id : all(path)) {
@@ -129,14 +129,14 @@ record XmlElement(String name, String file, int line, String currency, String te
     }
 
     UnreadableFileException missing(String path) {
-        return new UnreadableFileException(Problem.MISSING_ELEMENT, place() + " " + name + "/" + path);
+        return new UnreadableFileException(Problem.MISSING_ELEMENT, location() + " " + name + "/" + path);
     }
 
     UnreadableFileException badValue() {
-        return new UnreadableFileException(Problem.BAD_VALUE, place() + " " + name);
+        return new UnreadableFileException(Problem.BAD_VALUE, location() + " " + name);
     }
 
-    String place() {
+    String location() {
         return file + ":" + line;
     }
 

@@ -8,8 +8,8 @@ import org.xml.sax.XMLReader;
 import org.xml.sax.helpers.XMLFilterImpl;
 
 /**
- * Ends a document with too many different names, or too many namespaces at once. A parser keeps each name in a table, at many times
- * its length, and searches the declared namespaces for each element.
+ * SAX filter that rejects a document with too many distinct names or in-scope namespaces. The parser interns each name, at many
+ * times its length, and searches the declared namespaces for each element.
  */
 final class XmlNameLimit extends XMLFilterImpl {
     /** Bank files and the parts of workbooks have a few hundred. */

@@ -1,2 +1,2 @@
-/** Bounded readers of ZIP, XML and text, and the formats of banks and offices on top of them. Not API. */
+/** Resource-limited parsers for ZIP, XML and text, and the bank and spreadsheet formats built on them. Not part of the API. */
 package org.tallystick.application.internal.files;

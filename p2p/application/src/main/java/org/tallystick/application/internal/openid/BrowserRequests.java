@@ -18,13 +18,13 @@ import java.util.List;
 import java.util.Optional;
 import org.tallystick.application.signin.IdentityProvider.Attempt;
 
-/** The addresses at a provider to which a browser is sent. */
+/** Builds the identity provider's authorization and logout URLs for browser redirects. */
 record BrowserRequests(OpenIdSettings settings, OIDCProviderMetadata provider) {
-    URI signIn(Attempt attempt, boolean anew) {
+    URI signIn(Attempt attempt, boolean forceLogin) {
         Scope scope = new Scope("openid");
         settings.scopes().forEach(scope::add);
         AuthenticationRequest.Builder request = new AuthenticationRequest.Builder(
-                        ResponseType.CODE, scope, settings.client().id(), attempt.returnTo())
+                        ResponseType.CODE, scope, settings.client().id(), attempt.redirectUri())
                 .endpointURI(provider.getAuthorizationEndpointURI())
                 .state(new State(attempt.state()))
                 .nonce(new Nonce(attempt.nonce()))
@@ -33,11 +33,11 @@ record BrowserRequests(OpenIdSettings settings, OIDCProviderMetadata provider) {
             request.acrValues(settings.levels().stream().map(ACR::new).toList());
         }
         settings.maxAge().ifPresent(age -> request.maxAge((int) age.toSeconds()));
-        // A session that cannot be ended would sign in the next person at this browser as the previous one.
-        if (anew || provider.getEndSessionEndpointURI() == null) {
+        // Without logout support, the next user of this browser would be signed in as the previous one.
+        if (forceLogin || provider.getEndSessionEndpointURI() == null) {
             request.prompt(new Prompt(Prompt.Type.LOGIN));
         }
-        // A fragment is sent to no server, so the code stands in no proxy's log.
+        // A fragment is not sent to servers, so the code does not appear in proxy logs.
         List<ResponseMode> modes = provider.getResponseModes();
         if (modes != null && modes.contains(ResponseMode.FRAGMENT)) {
             request.responseMode(ResponseMode.FRAGMENT);
@@ -46,10 +46,10 @@ record BrowserRequests(OpenIdSettings settings, OIDCProviderMetadata provider) {
     }
 
     /** RP-Initiated Logout 1.0. Some providers insist on the token as a hint. */
-    Optional<URI> signOut(JWT idToken, URI returnTo) {
+    Optional<URI> signOut(JWT idToken, URI redirectUri) {
         return Optional.ofNullable(provider.getEndSessionEndpointURI())
                 .map(endpoint -> new LogoutRequest(
-                                endpoint, idToken, null, settings.client().id(), returnTo, null, null)
+                                endpoint, idToken, null, settings.client().id(), redirectUri, null, null)
                         .toURI());
     }
 }

@@ -16,7 +16,7 @@ public record ClaimNames(String subject, String name, String groups) {
         return text(claims, name);
     }
 
-    /** Some providers write a single group as a text instead of a list. */
+    /** Some providers write a single group as a string instead of a list. */
     Set<String> groupsIn(Map<String, ?> claims) {
         Object value = find(claims, groups).orElse(List.of());
         List<?> values = value instanceof List<?> list ? list : List.of(value);
@@ -39,7 +39,7 @@ public record ClaimNames(String subject, String name, String groups) {
                 .filter(text -> !text.isBlank());
     }
 
-    /** The whole name comes first, since a claim that is named by a URL has points in it. */
+    /** Tries the full name first, since a claim named by a URL contains dots. */
     private static Optional<Object> find(Map<?, ?> claims, String path) {
         int point = path.indexOf('.');
         if (claims.containsKey(path) || point < 0) {

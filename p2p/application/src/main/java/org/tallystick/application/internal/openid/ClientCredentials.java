@@ -29,7 +29,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.tallystick.internal.crypto.OwnerOnlyFile;
 
-/** How the application proves to the provider that it is the registered client. Thread-safe. */
+/** OAuth client credentials, with which the application authenticates to the identity provider. Thread-safe. */
 public abstract sealed class ClientCredentials {
     static final int MIN_RSA_BITS = 2048;
 
@@ -69,14 +69,15 @@ public abstract sealed class ClientCredentials {
     }
 
     /**
-     * Those that a file gives whenever they are used, so that a renewal needs no restart. While it gives none, the last ones count.
+     * Returns credentials that are reloaded from a file on each use, so that rotation needs no restart. While the file is
+     * invalid, the last valid credentials are used.
      *
      * @param parser throws {@link IllegalArgumentException} for a text that it cannot use
      * @throws UncheckedIOException when the file cannot be read now, or is open to every user
      */
     public static ClientCredentials inFile(Path file, Function<String, ClientCredentials> parser) {
         try {
-            return new Renewable(file, parser, parser.apply(OwnerOnlyFile.readSecretText(file)));
+            return new Reloading(file, parser, parser.apply(OwnerOnlyFile.readSecretText(file)));
         } catch (IOException e) {
             throw new UncheckedIOException("the file " + file + " " + e.getMessage(), e);
         }
@@ -93,29 +94,29 @@ public abstract sealed class ClientCredentials {
 
     abstract Optional<RSAKey> publicKey();
 
-    /** A proof for one request. */
+    /** Creates the client authentication for one request. */
     abstract ClientAuthentication authentication(URI tokenEndpoint);
 
-    private static final class Renewable extends ClientCredentials {
+    private static final class Reloading extends ClientCredentials {
         private final Path file;
         private final Function<String, ClientCredentials> parser;
         private ClientCredentials last; // guarded by this, as the next
         private boolean hasWarned;
 
-        Renewable(Path file, Function<String, ClientCredentials> parser, ClientCredentials first) {
+        Reloading(Path file, Function<String, ClientCredentials> parser, ClientCredentials first) {
             super(first.id().getValue());
             this.file = file;
             this.parser = parser;
             this.last = first;
         }
 
-        private synchronized ClientCredentials present() {
+        private synchronized ClientCredentials current() {
             try {
                 last = parser.apply(OwnerOnlyFile.readSecretText(file));
                 hasWarned = false;
             } catch (IOException | IllegalArgumentException e) {
                 if (!hasWarned) {
-                    LOG.warn("{} cannot be used, so its former content counts: {}", file, e.getMessage());
+                    LOG.warn("cannot use {}; keeping its previous content: {}", file, e.getMessage());
                 }
                 hasWarned = true;
             }
@@ -124,12 +125,12 @@ public abstract sealed class ClientCredentials {
 
         @Override
         Optional<RSAKey> publicKey() {
-            return present().publicKey();
+            return current().publicKey();
         }
 
         @Override
         ClientAuthentication authentication(URI tokenEndpoint) {
-            return present().authentication(tokenEndpoint);
+            return current().authentication(tokenEndpoint);
         }
     }
 

@@ -20,10 +20,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.tallystick.application.internal.signin.SignInRefusal;
+import org.tallystick.application.internal.signin.SignInFailure;
 
 /** Checks an ID token (OpenID Connect Core 1.0, section 3.1.3.7), including what Nimbus leaves to its caller. Immutable. */
-final class IdTokenCheck {
+final class IdTokenVerifier {
     private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(1);
     private static final Set<JWSAlgorithm> ALGORITHMS =
             Set.of(JWSAlgorithm.PS256, JWSAlgorithm.RS256, JWSAlgorithm.ES256);
@@ -31,19 +31,19 @@ final class IdTokenCheck {
     private final OpenIdSettings settings;
     private final Clock clock;
 
-    IdTokenCheck(OpenIdSettings settings, Clock clock) {
+    IdTokenVerifier(OpenIdSettings settings, Clock clock) {
         this.settings = settings;
         this.clock = clock;
     }
 
     /**
-     * The claims of a good token.
+     * Validates a token and returns its claims.
      *
-     * @throws BadJOSEException for a bad one, with a message that names no person
+     * @throws BadJOSEException if it is invalid; the message contains no personal data
      */
     IDTokenClaimsSet check(JWT token, JWKSet keys, String nonce) throws BadJOSEException, JOSEException {
         JWKSet strongKeys = new JWKSet(
-                keys.getKeys().stream().filter(IdTokenCheck::isStrong).toList());
+                keys.getKeys().stream().filter(IdTokenVerifier::isStrong).toList());
         IDTokenValidator validator = new IDTokenValidator(
                 new Issuer(settings.issuer()),
                 settings.client().id(),
@@ -89,12 +89,12 @@ final class IdTokenCheck {
         return Optional.ofNullable(claims.getDateClaim(name)).map(date -> date.toInstant());
     }
 
-    /** Providers take {@code acr_values} as a wish, and the browser can remove it from the request. */
+    /** Providers treat {@code acr_values} as a preference, and the browser can remove it from the request. */
     private void requireLevel(IDTokenClaimsSet claims) {
         boolean isAccepted = claims.getClaim("acr") instanceof String level
                 && settings.levels().contains(level);
         if (!settings.levels().isEmpty() && !isAccepted) {
-            throw SignInRefusal.LEVEL_TOO_LOW.exception();
+            throw SignInFailure.LEVEL_TOO_LOW.exception();
         }
     }
 }

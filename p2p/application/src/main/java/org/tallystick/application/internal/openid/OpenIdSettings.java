@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How a relying party talks to its provider. The builder of {@code OpenIdProvider} explains and checks the values.
+ * Configuration of the relying party. The builder of {@code OpenIdProvider} documents and validates the values.
  *
  * @param levels the accepted values of {@code acr}; empty accepts all
  */

@@ -15,21 +15,22 @@ import org.slf4j.LoggerFactory;
 import org.tallystick.model.SafeText;
 
 /**
- * The provider's metadata (OpenID Connect Discovery 1.0). It is read when first needed, so an application starts while its
- * provider is away. A failure is remembered too, so that strangers cause few requests and few lines in the log. Thread-safe.
+ * Cache of the provider's metadata (OpenID Connect Discovery 1.0). It is loaded lazily, so an application can start while its
+ * provider is down. Failures are cached too, which limits the requests and log entries that unauthenticated clients can cause.
+ * Thread-safe.
  */
 final class ProviderDiscovery {
-    static final Duration LIFETIME = Duration.ofMinutes(5);
-    static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(5);
+    static final Duration CACHE_TTL = Duration.ofMinutes(5);
+    static final Duration FAILURE_BACKOFF = Duration.ofSeconds(5);
 
     private static final Logger LOG = LoggerFactory.getLogger(ProviderDiscovery.class);
 
     private final URI issuer;
     private final ProviderHttp http;
     private final Clock clock;
-    private volatile Reading last = new Reading(Optional.empty(), Instant.MIN);
+    private volatile CachedMetadata last = new CachedMetadata(Optional.empty(), Instant.MIN);
 
-    private record Reading(Optional<OIDCProviderMetadata> metadata, Instant goodUntil) {}
+    private record CachedMetadata(Optional<OIDCProviderMetadata> metadata, Instant expiresAt) {}
 
     ProviderDiscovery(URI issuer, ProviderHttp http, Clock clock) {
         this.issuer = issuer;
@@ -37,22 +38,22 @@ final class ProviderDiscovery {
         this.clock = clock;
     }
 
-    /** Whether {@link #metadata} would now answer without a request. */
+    /** Whether {@link #metadata} would currently return without a request. */
     boolean isFresh() {
-        return clock.instant().isBefore(last.goodUntil());
+        return clock.instant().isBefore(last.expiresAt());
     }
 
-    /** Empty while the provider is away, or describes itself wrongly. */
+    /** Returns empty while the provider is unreachable or its metadata is invalid. */
     Optional<OIDCProviderMetadata> metadata() {
         if (!isFresh()) {
             try {
-                last = new Reading(Optional.of(read()), clock.instant().plus(LIFETIME));
+                last = new CachedMetadata(Optional.of(read()), clock.instant().plus(CACHE_TTL));
             } catch (IOException | ParseException | IllegalArgumentException e) {
                 LOG.warn(
                         "Staff cannot sign in: the metadata of {} is not usable: {}",
                         issuer,
                         SafeText.line(e.toString()));
-                last = new Reading(Optional.empty(), clock.instant().plus(PAUSE_AFTER_FAILURE));
+                last = new CachedMetadata(Optional.empty(), clock.instant().plus(FAILURE_BACKOFF));
             }
         }
         return last.metadata();

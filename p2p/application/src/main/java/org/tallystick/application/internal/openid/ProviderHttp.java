@@ -13,12 +13,12 @@ import java.util.regex.Pattern;
 import org.tallystick.internal.http.TimedExchange;
 
 /**
- * Requests to a provider, bounded in time and size. Follows no redirect. Thread-safe.
+ * HTTP client for the identity provider, with timeouts and size limits. Does not follow redirects. Thread-safe.
  *
  * <p>It uses {@link HttpURLConnection}, because the newer client of Java 17 has a thread that cannot be stopped.
  */
 public final class ProviderHttp {
-    static final int MAX_ANSWER_BYTES = 256 << 10;
+    static final int MAX_RESPONSE_BYTES = 256 << 10;
 
     private static final Pattern LOOPBACK = Pattern.compile("localhost|127(\\.\\d{1,3}){3}|\\[::1]");
     private static final int FIRST_CLIENT_ERROR = 400;
@@ -27,7 +27,7 @@ public final class ProviderHttp {
 
     private final Duration timeout;
 
-    /** With the time for connecting and for each read. A whole exchange may take twice as long. */
+    /** Takes the connect and read timeout. A complete exchange may take twice as long. */
     ProviderHttp(Duration timeout) {
         this.timeout = timeout;
     }
@@ -45,12 +45,12 @@ public final class ProviderHttp {
     String get(URI address) throws IOException {
         HTTPResponse response = send(new HTTPRequest(HTTPRequest.Method.GET, address));
         if (response.getStatusCode() != HTTPResponse.SC_OK) {
-            throw new IOException(address + " answers with status " + response.getStatusCode());
+            throw new IOException(address + " responded with status " + response.getStatusCode());
         }
         return response.getBody();
     }
 
-    /** @throws IOException when the provider is away, overloaded or slow, or says too much */
+    /** @throws IOException if the provider is unreachable, overloaded or slow, or its response is too large */
     HTTPResponse send(HTTPRequest request) throws IOException {
         if (!isSecure(request.getURI())) {
             throw new IOException(request.getURI() + " has no TLS");
@@ -66,14 +66,14 @@ public final class ProviderHttp {
             write(request, connection);
             int status = timed.status();
             if (status < 0 || status == TOO_MANY_REQUESTS || status >= FIRST_SERVER_ERROR) {
-                throw new IOException(request.getURI() + " answers with status " + status);
+                throw new IOException(request.getURI() + " responded with status " + status);
             }
             HTTPResponse response = new HTTPResponse(status);
             response.setHeader("Content-Type", connection.getContentType());
             try (InputStream body =
                     status < FIRST_CLIENT_ERROR ? connection.getInputStream() : connection.getErrorStream()) {
                 response.setBody(
-                        body == null ? "" : new String(timed.read(body, MAX_ANSWER_BYTES), StandardCharsets.UTF_8));
+                        body == null ? "" : new String(timed.read(body, MAX_RESPONSE_BYTES), StandardCharsets.UTF_8));
             }
             return response;
         } finally {

@@ -23,30 +23,30 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
-import org.tallystick.application.internal.signin.SignInRefusal;
+import org.tallystick.application.internal.signin.SignInFailure;
 import org.tallystick.application.signin.IdentityProvider;
-import org.tallystick.internal.runtime.FaultLog;
+import org.tallystick.internal.runtime.ThrottledErrorLog;
 
 /** The authorization code flow of OpenID Connect. No code, token or claim reaches the log. Thread-safe. */
 public final class RelyingParty implements IdentityProvider {
-    /** A slow provider holds this many of the application's threads at most. */
-    static final int MAX_CONVERSATIONS = 16;
+    /** The maximum number of application threads that a slow provider can block. */
+    static final int MAX_CONCURRENT_REQUESTS = 16;
 
     private static final int MAX_CODE_LENGTH = 4096;
 
     private final OpenIdSettings settings;
     private final ProviderHttp http;
     private final ProviderDiscovery discovery;
-    private final IdTokenCheck tokenCheck;
-    private final FaultLog faults = FaultLog.of(RelyingParty.class);
-    private final Semaphore conversations = new Semaphore(MAX_CONVERSATIONS);
+    private final IdTokenVerifier tokenVerifier;
+    private final ThrottledErrorLog errorLog = ThrottledErrorLog.of(RelyingParty.class);
+    private final Semaphore permits = new Semaphore(MAX_CONCURRENT_REQUESTS);
 
-    /** @param clock the real time, which the provider has too */
+    /** @param clock wall-clock time, which must match the provider's */
     public RelyingParty(OpenIdSettings settings, Clock clock) {
         this.settings = settings;
         this.http = new ProviderHttp(settings.timeout());
         this.discovery = new ProviderDiscovery(settings.issuer(), http, clock);
-        this.tokenCheck = new IdTokenCheck(settings, clock);
+        this.tokenVerifier = new IdTokenVerifier(settings, clock);
     }
 
     @Override
@@ -57,39 +57,39 @@ public final class RelyingParty implements IdentityProvider {
     @Override
     public Authenticated finish(Attempt attempt, ProviderAnswer callback) {
         if (callback.error().isPresent()) {
-            throw refusalFor(callback.error().get()).exception();
+            throw errorFor(callback.error().get()).exception();
         }
         OIDCProviderMetadata provider = provider();
         requireFromThisProvider(callback, provider);
         String code = callback.code()
                 .filter(text -> !text.isBlank() && text.length() <= MAX_CODE_LENGTH)
-                .orElseThrow(SignInRefusal.PROVIDER_REFUSED::exception);
-        return inConversation(() -> identifyOrRefuse(provider, attempt, code));
+                .orElseThrow(SignInFailure.PROVIDER_REFUSED::exception);
+        return withPermit(() -> identifyOrReject(provider, attempt, code));
     }
 
-    private static SignInRefusal refusalFor(String error) {
+    private static SignInFailure errorFor(String error) {
         return switch (error) {
-            case "access_denied", "login_required", "consent_required" -> SignInRefusal.CANCELLED;
-            case "unmet_authentication_requirements" -> SignInRefusal.LEVEL_TOO_LOW;
-            case "temporarily_unavailable", "server_error" -> SignInRefusal.PROVIDER_UNAVAILABLE;
-            default -> SignInRefusal.PROVIDER_REFUSED;
+            case "access_denied", "login_required", "consent_required" -> SignInFailure.CANCELLED;
+            case "unmet_authentication_requirements" -> SignInFailure.LEVEL_TOO_LOW;
+            case "temporarily_unavailable", "server_error" -> SignInFailure.PROVIDER_UNAVAILABLE;
+            default -> SignInFailure.PROVIDER_REFUSED;
         };
     }
 
     private OIDCProviderMetadata provider() {
         Optional<OIDCProviderMetadata> metadata =
-                discovery.isFresh() ? discovery.metadata() : inConversation(discovery::metadata);
-        return metadata.orElseThrow(SignInRefusal.PROVIDER_UNAVAILABLE::exception);
+                discovery.isFresh() ? discovery.metadata() : withPermit(discovery::metadata);
+        return metadata.orElseThrow(SignInFailure.PROVIDER_UNAVAILABLE::exception);
     }
 
-    private <T> T inConversation(Supplier<T> work) {
-        if (!conversations.tryAcquire()) {
-            throw SignInRefusal.PROVIDER_BUSY.exception();
+    private <T> T withPermit(Supplier<T> work) {
+        if (!permits.tryAcquire()) {
+            throw SignInFailure.PROVIDER_BUSY.exception();
         }
         try {
             return work.get();
         } finally {
-            conversations.release();
+            permits.release();
         }
     }
 
@@ -99,25 +99,25 @@ public final class RelyingParty implements IdentityProvider {
                 .map(settings.issuer().toString()::equals)
                 .orElse(!provider.supportsAuthorizationResponseIssuerParam());
         if (!isFromIt) {
-            throw SignInRefusal.BAD_TOKEN.exception();
+            throw SignInFailure.BAD_TOKEN.exception();
         }
     }
 
-    private Authenticated identifyOrRefuse(OIDCProviderMetadata provider, Attempt attempt, String code) {
+    private Authenticated identifyOrReject(OIDCProviderMetadata provider, Attempt attempt, String code) {
         try {
             return identify(provider, attempt, redeem(provider, attempt, code));
         } catch (IOException e) {
-            faults.add("Staff cannot sign in: " + settings.issuer() + " is not available", e.toString());
-            throw SignInRefusal.PROVIDER_UNAVAILABLE.exception();
+            errorLog.add("Staff cannot sign in: " + settings.issuer() + " is not available", e.toString());
+            throw SignInFailure.PROVIDER_UNAVAILABLE.exception();
         } catch (BadJOSEException | JOSEException e) {
-            faults.add("A token of " + settings.issuer() + " was rejected", e.getMessage());
-            throw SignInRefusal.BAD_TOKEN.exception();
+            errorLog.add("A token of " + settings.issuer() + " was rejected", e.getMessage());
+            throw SignInFailure.BAD_TOKEN.exception();
         } catch (ParseException | java.text.ParseException | IllegalArgumentException e) {
             // The message of a parser can quote the token.
-            faults.add(
-                    "An answer of " + settings.issuer() + " is not what OpenID Connect prescribes",
+            errorLog.add(
+                    "A response from " + settings.issuer() + " does not conform to OpenID Connect",
                     e.getClass().getSimpleName());
-            throw SignInRefusal.BAD_TOKEN.exception();
+            throw SignInFailure.BAD_TOKEN.exception();
         }
     }
 
@@ -125,7 +125,7 @@ public final class RelyingParty implements IdentityProvider {
             throws IOException, ParseException {
         URI endpoint = provider.getTokenEndpointURI();
         AuthorizationCodeGrant grant = new AuthorizationCodeGrant(
-                new AuthorizationCode(code), attempt.returnTo(), new CodeVerifier(attempt.codeVerifier()));
+                new AuthorizationCode(code), attempt.redirectUri(), new CodeVerifier(attempt.codeVerifier()));
         TokenRequest request =
                 new TokenRequest.Builder(endpoint, settings.client().authentication(endpoint), grant).build();
         TokenResponse response = OIDCTokenResponseParser.parse(http.send(request.toHTTPRequest()));
@@ -136,18 +136,18 @@ public final class RelyingParty implements IdentityProvider {
             throw new ParseException("there is no ID token");
         }
         String error = response.toErrorResponse().getErrorObject().getCode();
-        if (!"invalid_grant".equals(error)) { // which every stranger can cause with a made-up code
-            faults.add(settings.issuer() + " refuses this client; check its id and its key or secret", error);
+        if (!"invalid_grant".equals(error)) { // which any client can cause with a forged code
+            errorLog.add(settings.issuer() + " rejects this client; check its id and its key or secret", error);
         }
-        throw SignInRefusal.PROVIDER_REFUSED.exception();
+        throw SignInFailure.PROVIDER_REFUSED.exception();
     }
 
     private Authenticated identify(OIDCProviderMetadata provider, Attempt attempt, OIDCTokens tokens)
             throws IOException, ParseException, java.text.ParseException, BadJOSEException, JOSEException {
-        // The keys are read for each token, so a new one works and a withdrawn one fails at once. Only a good code gets
-        // here.
+        // Keys are fetched for each token, so rotation and revocation take effect immediately. Only a valid code gets
+        // this far.
         JWKSet keys = JWKSet.parse(http.get(provider.getJWKSetURI()));
-        IDTokenClaimsSet token = tokenCheck.check(tokens.getIDToken(), keys, attempt.nonce());
+        IDTokenClaimsSet token = tokenVerifier.check(tokens.getIDToken(), keys, attempt.nonce());
 
         ClaimNames names = settings.claims();
         Map<String, Object> claims = new HashMap<>(token.toJSONObject());
@@ -158,7 +158,7 @@ public final class RelyingParty implements IdentityProvider {
                 names.subjectIn(claims).orElseThrow(() -> missing(names.subject())),
                 names.nameIn(claims).orElseThrow(() -> missing(names.name())),
                 names.groupsIn(claims),
-                new BrowserRequests(settings, provider).signOut(tokens.getIDToken(), attempt.returnTo()));
+                new BrowserRequests(settings, provider).signOut(tokens.getIDToken(), attempt.redirectUri()));
     }
 
     private Map<String, Object> userInfo(OIDCProviderMetadata provider, OIDCTokens tokens, IDTokenClaimsSet token)

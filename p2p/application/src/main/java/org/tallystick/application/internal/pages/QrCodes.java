@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 
-/** Draws QR codes for the pages, and reads them for browsers that cannot. It keeps and logs nothing. */
+/** Renders QR codes for the web UI, and decodes them for browsers that cannot. Nothing is stored or logged. */
 public final class QrCodes {
     /** A camera's frame is a square with this many pixels on each side. */
     static final int FRAME_SIDE = 640;

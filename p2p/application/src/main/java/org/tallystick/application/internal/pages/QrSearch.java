@@ -14,19 +14,19 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * One search for a QR code in a frame, with bounded work. A code has a finder pattern in three of its corners. ZXing's own reader
- * tries every three that it sees, and a frame can show over a thousand. For one thread.
+ * Detects a QR code in one frame, with bounded work. A code has a finder pattern in three of its corners. ZXing's own reader
+ * tries every triple, and a frame can contain over a thousand patterns. Not thread-safe.
  */
 final class QrSearch extends Detector {
-    /** A frame of pure noise seems to have some 25. */
+    /** A frame of pure noise yields about 25 false positives. */
     private static final int MAX_FINDER_PATTERNS = 64;
 
-    /** The most sets of three patterns that are read as a code. */
+    /** The maximum number of pattern triples to decode. */
     private static final int MAX_ATTEMPTS = 64;
 
     private int finderPatterns;
 
-    /** Ends ZXing's scan of the frame. */
+    /** Aborts ZXing's scan of the frame. */
     private static final class TooManyPatterns extends RuntimeException {
         private static final long serialVersionUID = 1L;
     }

@@ -1,2 +1,2 @@
-/** What the kit's pages need of the server. */
+/** Server-side support for the application kit's web UI. */
 package org.tallystick.application.internal.pages;

@@ -14,13 +14,13 @@ import org.tallystick.crypto.Sha256;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 
-/** The device of a made-up person. Its key follows from the name, so a mandate can confirm it before any browser is open. */
-public record MadeUpDevice(PrivateKey key) {
+/** The device of a demo user. Its key is derived from the name, so a mandate can confirm it before the first sign-in. */
+public record DemoDevice(PrivateKey key) {
     private static final Duration VALIDITY = Duration.ofMinutes(5);
 
-    /** With another sign-in key a name is another person, and so has another device. */
-    public static MadeUpDevice of(AccountId signInKey, String name) {
-        return new MadeUpDevice(PrivateKey.fromSeed(
+    /** Derives the device. With a different sign-in key, the same name is a different user with a different device. */
+    public static DemoDevice of(AccountId signInKey, String name) {
+        return new DemoDevice(PrivateKey.fromSeed(
                 Sha256.hash(Bytes.utf8("made-up device " + signInKey.hash().toHex() + " " + name))
                         .toArray()));
     }
@@ -29,7 +29,7 @@ public record MadeUpDevice(PrivateKey key) {
         return AccountCodec.idOf(key.publicKey());
     }
 
-    /** What the browser of a real person signs after a sign-in. */
+    /** Signs the statement that a real user's browser signs after sign-in. */
     Vouch vouchFor(AccountId signedIn, Kit kit) {
         VouchFor statement = new VouchFor(
                 kit.organisation(),

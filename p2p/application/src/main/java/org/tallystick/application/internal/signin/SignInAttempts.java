@@ -12,11 +12,11 @@ import org.tallystick.application.signin.IdentityProvider.Attempt;
 import org.tallystick.model.AccountId;
 
 /**
- * Makes attempts, and recognises them again without keeping any. So there is no table that strangers could fill, and an attempt
- * survives a restart. Immutable.
+ * Creates and validates sign-in attempts statelessly, so there is no table for unauthenticated clients to fill, and attempts
+ * survive a restart. Immutable.
  *
- * <p>The state is {@code END.RANDOM.SEAL}. Seal, nonce and code verifier are keyed hashes of the browser's account, END and
- * RANDOM. An answer that was meant for one key is therefore of no use to another: that stops login CSRF and stolen codes.
+ * <p>The state parameter is {@code EXPIRY.RANDOM.MAC}. The MAC, nonce and code verifier are keyed hashes of the browser's
+ * account, EXPIRY and RANDOM. A response for one key is therefore useless to another, which prevents login CSRF and code theft.
  */
 final class SignInAttempts {
     static final Duration LIFETIME = Duration.ofMinutes(15);
@@ -25,19 +25,19 @@ final class SignInAttempts {
     private static final int RANDOM_DIGITS = 32;
 
     private final Secrets secrets;
-    private final URI returnTo;
+    private final URI redirectUri;
 
-    SignInAttempts(Secrets secrets, URI returnTo) {
+    SignInAttempts(Secrets secrets, URI redirectUri) {
         this.secrets = secrets;
-        this.returnTo = returnTo;
+        this.redirectUri = redirectUri;
     }
 
-    Attempt begin(AccountId key, Instant now) {
+    Attempt start(AccountId key, Instant now) {
         String random = Secrets.random().toHex().substring(0, RANDOM_DIGITS);
         return attempt(key, now.plus(LIFETIME).getEpochSecond() + "." + random);
     }
 
-    /** The attempt with a state, which this key must have begun a short time ago. */
+    /** Restores the attempt for a state parameter. This key must have started it recently. */
     Attempt resume(AccountId key, String state, Instant now) {
         Matcher parts = STATE.matcher(state);
         if (parts.matches() && now.getEpochSecond() < Long.parseLong(parts.group(2))) {
@@ -47,12 +47,12 @@ final class SignInAttempts {
                 return attempt;
             }
         }
-        throw SignInRefusal.EXPIRED.exception();
+        throw SignInFailure.EXPIRED.exception();
     }
 
     private Attempt attempt(AccountId key, String ticket) {
         String state = ticket + "." + derive("state", key, ticket);
-        return new Attempt(returnTo, state, derive("nonce", key, ticket), derive("verifier", key, ticket));
+        return new Attempt(redirectUri, state, derive("nonce", key, ticket), derive("verifier", key, ticket));
     }
 
     private String derive(String use, AccountId key, String ticket) {

@@ -14,7 +14,7 @@ import org.tallystick.application.WriteRequest;
 import org.tallystick.application.signin.IdentityProvider;
 import org.tallystick.application.signin.IdentityProvider.Attempt;
 import org.tallystick.application.signin.IdentityProvider.Authenticated;
-import org.tallystick.application.signin.MadeUpProvider;
+import org.tallystick.application.signin.DemoIdentityProvider;
 import org.tallystick.application.signin.StaffSignIn.BeginSignIn;
 import org.tallystick.application.signin.StaffSignIn.FinishSignIn;
 import org.tallystick.application.signin.StaffSignIn.LetBackIn;
@@ -40,41 +40,41 @@ import org.tallystick.crypto.Signer;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
-/** Carries out the operations of the sign-in. Thread-safe; blocks. */
-public final class SignInDesk {
-    private static final String RETURN_PAGE = "app/kit/sign-in.html";
-    private static final int MAX_DAYS_SHUT_OUT = 366;
+/** Implements the sign-in operations. Thread-safe; blocks. */
+public final class SignInService {
+    private static final String REDIRECT_PAGE = "app/kit/sign-in.html";
+    private static final int MAX_LOCKOUT_DAYS = 366;
 
-    /** So long after its end a sign-in is unlikely to be renewed while it is being removed. */
+    /** This long after expiry, a session is unlikely to be renewed while it is being removed. */
     private static final Duration REMOVAL_DELAY = Duration.ofDays(2);
 
-    private static final int MAX_REMOVALS_AT_ONCE = 100;
+    private static final int REMOVAL_BATCH_SIZE = 100;
 
     private final Kit kit;
     private final IdentityProvider provider;
     private final SignInKey signInKey;
     private final StaffRoles roles;
     private final Duration lifetime;
-    private final StaffLists lists;
-    private final SignInRate rate = new SignInRate();
+    private final StaffQueries lists;
+    private final SignInRateLimiter rateLimiter = new SignInRateLimiter();
 
     /** @param lifetime of the roles of one sign-in */
-    public SignInDesk(Kit kit, IdentityProvider provider, Signer signer, StaffRoles roles, Duration lifetime) {
+    public SignInService(Kit kit, IdentityProvider provider, Signer signer, StaffRoles roles, Duration lifetime) {
         this.kit = kit;
         this.provider = provider;
         this.signInKey = new SignInKey(kit, signer);
         this.roles = roles;
         this.lifetime = lifetime;
-        this.lists = new StaffLists(kit);
+        this.lists = new StaffQueries(kit);
     }
 
     private SignInAttempts attempts() {
-        URI returnTo = URI.create(kit.address().toString().replaceFirst("/$", "") + "/" + RETURN_PAGE);
+        URI returnTo = URI.create(kit.address().toString().replaceFirst("/$", "") + "/" + REDIRECT_PAGE);
         return new SignInAttempts(signInKey.secrets(), returnTo);
     }
 
     public SignInStart begin(BeginSignIn begin, Request request) {
-        Attempt attempt = attempts().begin(request.caller(), kit.now());
+        Attempt attempt = attempts().start(request.caller(), kit.now());
         return new SignInStart(provider.begin(attempt, begin.anew()).toString(), attempt.state());
     }
 
@@ -84,45 +84,46 @@ public final class SignInDesk {
                 provider.finish(attempts().resume(key, finish.state(), kit.now()), finish.callback());
         Hash person = signInKey.pseudonymOf(authenticated.subject());
         if (!kit.personOf(key).orElse(person).equals(person)) {
-            throw SignInRefusal.OTHER_PERSON.exception();
+            throw SignInFailure.OTHER_PERSON.exception();
         }
         List<String> granted = roles.ofGroups(authenticated.groups());
         if (granted.isEmpty()) {
             signOutEverywhere(person);
-            throw SignInRefusal.NO_ROLE.exception();
-        } else if (isShutOut(person)) {
-            throw SignInRefusal.SHUT_OUT.exception();
+            throw SignInFailure.NO_ROLE.exception();
+        } else if (isLockedOut(person)) {
+            throw SignInFailure.SHUT_OUT.exception();
         }
-        rate.count(person, kit.now());
+        rateLimiter.count(person, kit.now());
 
-        String name = StaffNames.cleaned(authenticated.name());
-        StaffNames.keep(kit.dossiersOf(kit.organisation()), request, person, name);
+        String name = StaffNames.sanitise(authenticated.name());
+        StaffNames.store(kit.dossiersOf(kit.organisation()), request, person, name);
         Instant until = kit.now().plus(lifetime);
         List<Call<?>> calls = new ArrayList<>(roles.signIn(key, person, granted, until));
-        if (provider instanceof MadeUpProvider) {
-            calls.add(MadeUpDevice.of(signInKey.id(), authenticated.name()).vouchFor(key, kit));
+        if (provider instanceof DemoIdentityProvider) {
+            calls.add(DemoDevice.of(signInKey.id(), authenticated.name()).vouchFor(key, kit));
         }
         signInKey.send(List.of(calls));
-        // This grants and then reads the mark; shutOut marks and then reads the grants. So one of them sees the other.
-        if (isShutOut(person)) {
+        // This grants and then checks the lockout; locking out does the reverse. One of the two therefore sees the
+        // other.
+        if (isLockedOut(person)) {
             signOut(key);
-            throw SignInRefusal.SHUT_OUT.exception();
+            throw SignInFailure.SHUT_OUT.exception();
         }
         return new SignedIn(
                 new Staff(person, name),
                 granted,
                 kit.now(),
                 until,
-                provider instanceof MadeUpProvider,
+                provider instanceof DemoIdentityProvider,
                 authenticated.signOut().map(URI::toString));
     }
 
-    private boolean isShutOut(Hash person) {
-        return kit.hasRole(new AccountId(person), StaffRoles.SHUT_OUT) || hasLapsedMark(roles.mark(person));
+    private boolean isLockedOut(Hash person) {
+        return kit.hasRole(new AccountId(person), StaffRoles.LOCKOUT_ROLE) || hasOrphanedLockout(roles.lockoutOf(person));
     }
 
-    /** A role lapses when the account that granted it is removed. A mark must not, or a new key of the service would end it. */
-    private boolean hasLapsedMark(Holder mark) {
+    /** A role becomes invalid when its grantor is removed. A lockout must not, or rotating the service key would lift it. */
+    private boolean hasOrphanedLockout(Holder mark) {
         Holder after = new Holder(mark.role(), mark.account(), AccessContract.EVERYWHERE);
         List<Held> page;
         do {
@@ -141,33 +142,36 @@ public final class SignInDesk {
         signInKey.send(List.of(roles.signOut(key)));
     }
 
-    public synchronized void shutOut(ShutOut shutOut, WriteRequest request) {
-        requireCallerNotShutOut(request);
-        Operation.require(shutOut.days() >= 1 && shutOut.days() <= MAX_DAYS_SHUT_OUT, "OutOfRange");
+    public synchronized void lockOut(ShutOut shutOut, WriteRequest request) {
+        requireCallerNotLockedOut(request);
+        Operation.require(shutOut.days() >= 1 && shutOut.days() <= MAX_LOCKOUT_DAYS, "OutOfRange");
         Operation.require(lists.isEnrolled(shutOut.person()), "NotFound");
-        request.call(roles.shutOut(shutOut.person(), kit.now().plus(Duration.ofDays(shutOut.days()))));
+        request.call(roles.lockOut(shutOut.person(), kit.now().plus(Duration.ofDays(shutOut.days()))));
         signOutEverywhere(shutOut.person());
     }
 
-    /** Where all staff may shut out, nobody may lock out all who could undo it: each keeps one colleague out at a time. */
-    public synchronized void shutOutColleague(ShutOut wish, WriteRequest request) {
-        List<Hash> kept = lists.keptOutBy(request.staff().orElseThrow().person());
-        Operation.require(kept.stream().allMatch(wish.person()::equals), "OneShutOutEach");
-        shutOut(wish, request);
+    /**
+     * If all staff may lock users out, each is limited to one colleague at a time, so that no user can lock out everyone who
+     * could undo it.
+     */
+    public synchronized void lockOutColleague(ShutOut lockout, WriteRequest request) {
+        List<Hash> kept = lists.lockedOutBy(request.staff().orElseThrow().person());
+        Operation.require(kept.stream().allMatch(lockout.person()::equals), "OneShutOutEach");
+        lockOut(lockout, request);
     }
 
-    public synchronized void letBackIn(LetBackIn letBackIn, WriteRequest request) {
-        requireCallerNotShutOut(request);
+    public synchronized void unlock(LetBackIn letBackIn, WriteRequest request) {
+        requireCallerNotLockedOut(request);
         Operation.require(!request.staff().orElseThrow().person().equals(letBackIn.person()), "NotAllowed");
-        request.call(roles.letBackIn(letBackIn.person()));
+        request.call(roles.unlock(letBackIn.person()));
     }
 
     /**
-     * Between the mark and the revocations a person still has the roles, and could shorten the mark or shut its author out. Marks
-     * change only under this object's lock, so none comes between this check and the call.
+     * Between the lockout and the revocations, the user still has the roles and could shorten the lockout or lock out its
+     * author. Lockouts change only under this object's lock, so none can intervene between this check and the call.
      */
-    private void requireCallerNotShutOut(WriteRequest request) {
-        Operation.require(!isShutOut(request.staff().orElseThrow().person()), "NotAllowed");
+    private void requireCallerNotLockedOut(WriteRequest request) {
+        Operation.require(!isLockedOut(request.staff().orElseThrow().person()), "NotAllowed");
     }
 
     public void vouch(SubmitVouching write, WriteRequest request) {
@@ -183,13 +187,16 @@ public final class SignInDesk {
         sendOne(new Confirm(write.signed()));
     }
 
-    /** Only two persons bring a device back, so one alone must not take those of all colleagues: it takes a shut-out by another. */
+    /**
+     * Restoring a device takes two persons, so one must not be able to withdraw all colleagues' devices: a lockout by another
+     * user is required.
+     */
     public void withdraw(RetireDevice write, WriteRequest request) {
-        Hash holder = kit.personOf(write.device()).orElseThrow(() -> Operation.refusal("NotFound"));
+        Hash holder = kit.personOf(write.device()).orElseThrow(() -> Operation.rejection("NotFound"));
         Hash caller = request.staff().orElseThrow().person();
         Operation.require(
                 holder.equals(caller)
-                        || (isShutOut(holder) && !lists.keptOutBy(caller).contains(holder)),
+                        || (isLockedOut(holder) && !lists.lockedOutBy(caller).contains(holder)),
                 "ShutOutFirst");
         sendOne(new WithdrawDevice(kit.organisation(), write.device()));
     }
@@ -202,10 +209,10 @@ public final class SignInDesk {
         signInKey.send(lists.keysWithRoles(person).stream().map(roles::signOut).toList());
     }
 
-    /** Removes the roles of browsers that never signed out, which would otherwise stay in the state for good. */
-    public void removeEndedRoles() {
+    /** Removes the expired roles of browsers that never signed out, which would otherwise stay in the state permanently. */
+    public void removeExpiredRoles() {
         for (String role : roles.all()) {
-            List<AccountId> ended = lists.keysEndedBefore(role, kit.now().minus(REMOVAL_DELAY), MAX_REMOVALS_AT_ONCE);
+            List<AccountId> ended = lists.keysExpiredBefore(role, kit.now().minus(REMOVAL_DELAY), REMOVAL_BATCH_SIZE);
             signInKey.send(ended.stream().map(roles::signOut).toList());
         }
     }

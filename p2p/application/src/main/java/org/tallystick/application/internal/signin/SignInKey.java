@@ -41,14 +41,14 @@ final class SignInKey {
     }
 
     /**
-     * It is computed, not looked up, so two first sign-ins at the same time agree. The provider's address is left out: a move
-     * must not make two persons of one.
+     * Derived rather than looked up, so concurrent first sign-ins agree. The provider's URL is excluded, so that moving the
+     * provider does not change identities.
      */
     Hash pseudonymOf(String subject) {
         return secrets().derive("person " + kit.organisation() + " " + subject);
     }
 
-    /** Sends some transactions at once, and returns when all have succeeded. */
+    /** Sends transactions concurrently, and returns when all have succeeded. */
     void send(List<List<Call<?>>> transactions) {
         List<CompletableFuture<?>> sent = transactions.stream()
                 .<CompletableFuture<?>>map(

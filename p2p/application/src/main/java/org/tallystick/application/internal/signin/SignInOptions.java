@@ -9,32 +9,32 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.tallystick.application.signin.IdentityProvider;
-import org.tallystick.application.signin.MadeUpProvider;
+import org.tallystick.application.signin.DemoIdentityProvider;
 import org.tallystick.application.signin.OpenIdProvider;
 import org.tallystick.application.signin.StaffSignIn;
 import org.tallystick.node.NodeApplication.Option;
 import org.tallystick.node.NodeApplication.Values;
 
-/** Reads the settings of the sign-in. Each error names its setting. */
+/** Parses the sign-in settings. Each error names the offending setting. */
 public final class SignInOptions {
-    private static final String MADE_UP = "made-up";
+    private static final String DEMO_PROVIDER = "made-up";
 
-    private static final Option PROVIDER = option("provider", "", "the issuer of OpenID Connect, or made-up");
-    private static final Option CLIENT_ID = option("client-id", "", "the application's name at the provider");
+    private static final Option PROVIDER = option("provider", "", "the OpenID Connect issuer, or made-up for demo users");
+    private static final Option CLIENT_ID = option("client-id", "", "the application's client id at the provider");
     private static final Option CLIENT_KEY = option("client-key", "", "a PEM file with the client's RSA key");
     private static final Option CLIENT_SECRET = option("client-secret-file", "", "a file with the client's secret");
-    private static final Option SCOPES = option("scopes", "profile", "the scopes to ask for, with spaces between them");
-    private static final Option LEVELS = option("levels", "", "the accepted values of acr, with spaces between them");
-    private static final Option SUBJECT = option("subject-claim", "sub", "the claim that identifies a person for good");
+    private static final Option SCOPES = option("scopes", "profile", "the scopes to request, separated by spaces");
+    private static final Option LEVELS = option("levels", "", "the accepted acr values, separated by spaces");
+    private static final Option SUBJECT = option("subject-claim", "sub", "the claim that permanently identifies a user");
     private static final Option NAME = option("name-claim", "name", "the claim with a person's name");
     private static final Option GROUPS = option("groups-claim", "groups", "the claim with a person's groups");
-    private static final Option MAX_AGE = option("max-age-minutes", "", "how old a session at the provider may be");
+    private static final Option MAX_AGE = option("max-age-minutes", "", "the maximum age of a session at the provider");
     private static final Option ROLES = option("roles", "", "the roles of groups, as GROUP=ROLE; GROUP=ROLE");
-    private static final Option SUPERVISOR = option("supervisor", "", "the role that may shut out; all if empty");
-    private static final Option LIFETIME = option("minutes", "540", "how long a sign-in lasts");
-    private static final Option PERSONS = option("made-up-persons", "", "the made-up staff, as NAME=ROLE; NAME=ROLE");
+    private static final Option SUPERVISOR = option("supervisor", "", "the role that may lock users out; all roles if empty");
+    private static final Option LIFETIME = option("minutes", "540", "the session lifetime");
+    private static final Option PERSONS = option("made-up-persons", "", "the demo users, as NAME=ROLE; NAME=ROLE");
     private static final Option IN_PUBLIC =
-            option("made-up-in-public", "false", "whether made-up staff may sign in from other machines");
+            option("made-up-in-public", "false", "whether demo users may sign in from other machines");
 
     /** All settings. */
     public static final List<Option> ALL = List.of(
@@ -56,9 +56,9 @@ public final class SignInOptions {
 
     private final Values values;
 
-    /** A group or a made-up person, with a role. */
+    /** A group or demo user, with a role. */
     private record Assignment(String name, String role) {
-        /** The last equals sign counts, since the names of LDAP have some too. */
+        /** Splits at the last equals sign, since LDAP names contain them too. */
         static Assignment parse(String text) {
             int sign = text.lastIndexOf('=');
             if (sign < 1) {
@@ -73,20 +73,20 @@ public final class SignInOptions {
         this.values = values;
     }
 
-    private static Option option(String name, String preset, String meaning) {
-        return new Option("sign-in." + name, preset, meaning);
+    private static Option option(String name, String defaultValue, String meaning) {
+        return new Option("sign-in." + name, defaultValue, meaning);
     }
 
     /** The sign-in that the settings describe. */
     public StaffSignIn signIn() {
-        boolean isMadeUp = required(PROVIDER).equals(MADE_UP);
-        Option source = isMadeUp ? PERSONS : ROLES;
+        boolean isDemo = required(PROVIDER).equals(DEMO_PROVIDER);
+        Option source = isDemo ? PERSONS : ROLES;
         required(source);
         List<Assignment> assignments = values.read(source.key(), SignInOptions::assignments);
-        IdentityProvider provider = isMadeUp ? madeUp(assignments) : openId();
+        IdentityProvider provider = isDemo ? demoProvider(assignments) : openId();
         StaffSignIn signIn = StaffSignIn.of(provider, values.signer(StaffSignIn.SIGNER));
         for (Assignment assignment : assignments) {
-            String group = isMadeUp ? assignment.role() : assignment.name();
+            String group = isDemo ? assignment.role() : assignment.name();
             ifSet(source, text -> signIn.role(group, assignment.role()));
         }
         ifSet(SUPERVISOR, signIn::supervisor);
@@ -94,9 +94,9 @@ public final class SignInOptions {
         return signIn;
     }
 
-    /** The persons of the made-up provider; none with any other. */
-    public List<String> madeUpNames() {
-        if (!values.text(PROVIDER.key()).equals(MADE_UP)) {
+    /** Returns the demo provider's users; empty for any other provider. */
+    public List<String> demoUserNames() {
+        if (!values.text(PROVIDER.key()).equals(DEMO_PROVIDER)) {
             return List.of();
         }
         return values.read(PERSONS.key(), SignInOptions::assignments).stream()
@@ -112,11 +112,11 @@ public final class SignInOptions {
                 .toList();
     }
 
-    private MadeUpProvider madeUp(List<Assignment> assignments) {
+    private DemoIdentityProvider demoProvider(List<Assignment> assignments) {
         Map<String, List<String>> roles = assignments.stream()
                 .collect(Collectors.groupingBy(
                         Assignment::name, Collectors.mapping(Assignment::role, Collectors.toList())));
-        MadeUpProvider provider = new MadeUpProvider();
+        DemoIdentityProvider provider = new DemoIdentityProvider();
         for (Assignment assignment : assignments) {
             provider = provider.with(
                     assignment.name(),

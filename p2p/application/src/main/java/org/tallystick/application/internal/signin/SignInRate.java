@@ -7,16 +7,16 @@ import java.util.Map;
 import org.tallystick.model.Hash;
 
 /**
- * Bounds the sign-ins of each person, since each costs the organisation a transaction and some state. It holds a number for each
- * person whom the provider has authenticated in this hour. Thread-safe.
+ * Rate limiter for sign-ins per user, since each costs the organisation a transaction and some state. Holds one counter per
+ * user authenticated in the current hour. Thread-safe.
  */
-final class SignInRate {
+final class SignInRateLimiter {
     static final int MAX_PER_HOUR = 60;
 
     private final Map<Hash, Integer> counts = new HashMap<>();
     private Instant hour = Instant.EPOCH;
 
-    /** Counts a sign-in, and refuses one too many. */
+    /** Counts a sign-in, and rejects it if the limit is exceeded. */
     synchronized void count(Hash person, Instant now) {
         Instant thisHour = now.truncatedTo(ChronoUnit.HOURS);
         if (!thisHour.equals(hour)) {
@@ -24,7 +24,7 @@ final class SignInRate {
             counts.clear();
         }
         if (counts.merge(person, 1, Integer::sum) > MAX_PER_HOUR) {
-            throw SignInRefusal.TOO_MANY.exception();
+            throw SignInFailure.TOO_MANY.exception();
         }
     }
 }

@@ -2,13 +2,13 @@ package org.tallystick.application.internal.signin;
 
 import org.tallystick.gateway.WebApplication.OperationRejectedException;
 
-/** Why a sign-in fails. The page has a text for each reason, and {@code sign-in.md} says what to do. */
-public enum SignInRefusal {
-    /** The attempt is over, or was begun by another key. */
+/** Sign-in failure reasons. The web UI has a message for each, and {@code sign-in.md} lists the remedies. */
+public enum SignInFailure {
+    /** The attempt has expired, or was started by another key. */
     EXPIRED("SignInExpired"),
     CANCELLED("SignInCancelled"),
     PROVIDER_UNAVAILABLE("ProviderUnavailable"),
-    /** The provider was not asked, so the same answer can be sent again. */
+    /** The provider was not contacted, so the same callback can be retried. */
     PROVIDER_BUSY("ProviderBusy"),
     PROVIDER_REFUSED("ProviderRefused"),
     BAD_TOKEN("BadToken"),
@@ -21,11 +21,11 @@ public enum SignInRefusal {
 
     private final String reason;
 
-    SignInRefusal(String reason) {
+    SignInFailure(String reason) {
         this.reason = reason;
     }
 
-    /** What an operation throws for this refusal. */
+    /** Returns the exception that an operation throws for this failure. */
     public OperationRejectedException exception() {
         return new OperationRejectedException(reason);
     }

@@ -18,10 +18,10 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Hash;
 
 /**
- * What the ledger says of an organisation's staff. The lists begin with the enrolments, not with the names, so they also show a
- * person whom a stolen sign-in key has made up. Thread-safe; blocks.
+ * SQL queries about an organisation's staff. They start from enrolments rather than names, so they also reveal users fabricated
+ * with a stolen sign-in key. Thread-safe; blocks.
  */
-final class StaffLists {
+final class StaffQueries {
     static final int MAX_MEMBERS = 5_000;
     static final int MAX_SIGN_INS = 200;
 
@@ -32,14 +32,14 @@ final class StaffLists {
 
     private record RoleOfPerson(Hash person, String role) {}
 
-    StaffLists(Kit kit) {
+    StaffQueries(Kit kit) {
         this.kit = kit;
     }
 
     /** The persons, the most recently enrolled first. */
     List<StaffMember> members(String organisation) {
-        Map<Hash, List<String>> roles = presentRoles(organisation);
-        Map<Hash, Instant> shutOut = shutOut(organisation);
+        Map<Hash, List<String>> roles = currentRoles(organisation);
+        Map<Hash, Instant> shutOut = lockouts(organisation);
         Map<Hash, List<StaffDevice>> devices = devices(organisation);
         record Enrolled(Hash person, Instant first, int keys) {}
         String sql = "select e.person, min(e.since), count(*)" + ENROLMENTS
@@ -64,7 +64,7 @@ final class StaffLists {
                 .orElse("");
     }
 
-    private Map<Hash, List<String>> presentRoles(String organisation) {
+    private Map<Hash, List<String>> currentRoles(String organisation) {
         String sql = "select distinct e.person, h.role" + WITH_HOLDERS
                 + "where e.scope = ? and h.scope = e.scope and (h.until_ms is null or h.until_ms > ?) order by h.role";
         return kit
@@ -75,14 +75,14 @@ final class StaffLists {
                         RoleOfPerson::person, Collectors.mapping(RoleOfPerson::role, Collectors.toList())));
     }
 
-    private Map<Hash, Instant> shutOut(String organisation) {
+    private Map<Hash, Instant> lockouts(String organisation) {
         String sql = "select account, until from ledger_access_holders where role = ? and scope = ? and until_ms > ?";
         return kit
                 .lists()
                 .select(
                         sql,
                         row -> Map.entry(hash(row, 1), time(row, 2)),
-                        StaffRoles.SHUT_OUT,
+                        StaffRoles.LOCKOUT_ROLE,
                         organisation,
                         nowMillis())
                 .stream()
@@ -98,7 +98,7 @@ final class StaffLists {
                 + ", g.transaction_id" + ENROLMENTS
                 + "join ledger_access_granted_events g on g.holder_account = e.account and g.holder_scope = e.scope"
                 + " where e.scope = ? and e.person = ? order by g.row_key desc limit " + MAX_SIGN_INS;
-        return kit.lists().select(sql, StaffLists::signIn, organisation, person);
+        return kit.lists().select(sql, StaffQueries::signIn, organisation, person);
     }
 
     private static PastSignIn signIn(ResultSet row) throws SQLException {
@@ -106,8 +106,8 @@ final class StaffLists {
                 account(row), row.getString(2), time(row, 3), timeIfAny(row, 4), timeIfAny(row, 5), hash(row, 6));
     }
 
-    /** Those who are shut out now by a request of this person. The journal's entry is in the transaction that marks them. */
-    List<Hash> keptOutBy(Hash person) {
+    /** Returns the users that this person has currently locked out. The journal entry is in the same transaction as the lockout. */
+    List<Hash> lockedOutBy(Hash person) {
         String sql = """
                 select distinct h.account from ledger_access_holders h
                 join ledger_access_granted_events g on g.holder_account = h.account and g.holder_role = h.role
@@ -115,28 +115,28 @@ final class StaffLists {
                 join ledger_dossiers_entries e on e.transaction = g.transaction_id
                 where h.role = ? and h.scope = ? and h.until_ms > ? and e.person = ?""";
         return kit.lists()
-                .select(sql, row -> hash(row, 1), StaffRoles.SHUT_OUT, kit.organisation(), nowMillis(), person);
+                .select(sql, row -> hash(row, 1), StaffRoles.LOCKOUT_ROLE, kit.organisation(), nowMillis(), person);
     }
 
     /** Whether this organisation has enrolled a key of a person. */
     boolean isEnrolled(Hash person) {
         String sql = "select e.account" + ENROLMENTS + "where e.scope = ? and e.person = ? limit 1";
         return !kit.lists()
-                .select(sql, StaffLists::account, kit.organisation(), person)
+                .select(sql, StaffQueries::account, kit.organisation(), person)
                 .isEmpty();
     }
 
     /** The keys of a person of this organisation that have a role, or have had one that is not yet revoked. */
     List<AccountId> keysWithRoles(Hash person) {
         String sql = "select distinct e.account" + WITH_HOLDERS + "where e.scope = ? and e.person = ?";
-        return kit.lists().select(sql, StaffLists::account, kit.organisation(), person);
+        return kit.lists().select(sql, StaffQueries::account, kit.organisation(), person);
     }
 
-    /** Some keys of this organisation whose role has ended before a time, and still stands in the state. */
-    List<AccountId> keysEndedBefore(String role, Instant time, int max) {
+    /** Returns keys of this organisation whose role expired before the given time and is still in the state. */
+    List<AccountId> keysExpiredBefore(String role, Instant time, int max) {
         String sql = "select e.account" + WITH_HOLDERS
                 + "where e.scope = ? and h.role = ? and h.scope = e.scope and h.until_ms < ? limit " + max;
-        return kit.lists().select(sql, StaffLists::account, kit.organisation(), role, time.toEpochMilli());
+        return kit.lists().select(sql, StaffQueries::account, kit.organisation(), role, time.toEpochMilli());
     }
 
     /** The devices of each person: the confirmed ones first, and then the newest. */

@@ -6,17 +6,17 @@ import org.tallystick.application.Dossiers;
 import org.tallystick.application.Dossiers.Edit;
 import org.tallystick.application.Dossiers.Version;
 import org.tallystick.application.Staff.StaffName;
-import org.tallystick.application.internal.LostRace;
+import org.tallystick.application.internal.VersionConflicts;
 import org.tallystick.model.Hash;
 
-/** Keeps the name of each person in a dossier, as the provider last gave it. */
+/** Stores each user's name in a dossier, as last reported by the identity provider. */
 final class StaffNames {
     static final int MAX_LENGTH = 100;
 
     private StaffNames() {}
 
-    /** A name on one line, without invisible characters: at some providers people write their own. */
-    static String cleaned(String name) {
+    /** Sanitises a name to one line without invisible characters, since some providers let users edit their name. */
+    static String sanitise(String name) {
         String visible =
                 name.replaceAll("[\\s\\p{Z}]+", " ").replaceAll("\\p{C}", "").strip();
         int length = Math.min(MAX_LENGTH, visible.codePointCount(0, visible.length()));
@@ -24,7 +24,7 @@ final class StaffNames {
     }
 
     /** Files a name, unless it is the current one. */
-    static void keep(Dossiers dossiers, Clerk clerk, Hash person, String name) {
+    static void store(Dossiers dossiers, Clerk clerk, Hash person, String name) {
         StaffName wanted = new StaffName(name);
         Optional<Version<StaffName>> current = dossiers.find(person, StaffName.class);
         if (current.isPresent() && current.get().value().equals(wanted)) {
@@ -33,7 +33,7 @@ final class StaffNames {
         try {
             clerk.file(current.map(version -> version.revise(wanted)).orElseGet(() -> Edit.create(person, wanted)));
         } catch (RuntimeException e) {
-            if (!LostRace.explains(e)) { // by another browser of this person, which has filed the name
+            if (!VersionConflicts.isConflict(e)) { // a conflict means that another browser of this user has filed the name
                 throw e;
             }
         }

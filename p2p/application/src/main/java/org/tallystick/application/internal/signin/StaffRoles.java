@@ -22,8 +22,8 @@ import org.tallystick.model.Hash;
  * @param groupsByRole the provider's groups whose members get each role
  */
 public record StaffRoles(String organisation, Map<String, Set<String>> groupsByRole) {
-    /** The role that marks a person who may not sign in. Its holder is the pseudonym, taken as an account without keys. */
-    public static final String SHUT_OUT = "shut-out";
+    /** The role that marks a locked-out user. It is granted to the pseudonym, treated as a keyless account. */
+    public static final String LOCKOUT_ROLE = "shut-out";
 
     /** All roles, sorted. */
     public List<String> all() {
@@ -53,16 +53,16 @@ public record StaffRoles(String organisation, Map<String, Set<String>> groupsByR
                 .toList();
     }
 
-    Call<?> shutOut(Hash person, Instant until) {
-        return grant(mark(person), until);
+    Call<?> lockOut(Hash person, Instant until) {
+        return grant(lockoutOf(person), until);
     }
 
-    Call<?> letBackIn(Hash person) {
-        return new Revoke(mark(person));
+    Call<?> unlock(Hash person) {
+        return new Revoke(lockoutOf(person));
     }
 
-    Holder mark(Hash person) {
-        return new Holder(SHUT_OUT, new AccountId(person), organisation);
+    Holder lockoutOf(Hash person) {
+        return new Holder(LOCKOUT_ROLE, new AccountId(person), organisation);
     }
 
     private static Call<?> grant(Holder holder, Instant until) {

@@ -1,2 +1,2 @@
-/** The steps of a sign-in, and what it writes on the ledger. Not part of the API. */
+/** The sign-in flow and its ledger transactions. Not part of the API. */
 package org.tallystick.application.internal.signin;

@@ -1,4 +1,4 @@
-// Addresses of screens have the form `#/ROLE/SCREEN?PARAMETERS`. Nothing here needs a document.
+// Builds and parses routes of the format `#/ROLE/SCREEN?PARAMETERS`. Does not use the DOM.
 
 /** @typedef {{roleId: string, path: string, parameters: Record<string, string>}} Address */
 

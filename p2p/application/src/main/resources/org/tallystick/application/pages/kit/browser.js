@@ -1,8 +1,8 @@
-// Whether this browser can run an application, and whether it will keep what the application stores.
+// Browser feature detection and persistent storage.
 import { Key } from '../../tallystick.js';
 
-/** A database that does not open in this time counts as absent: some browsers never answer. */
-const STORAGE_PATIENCE_MILLIS = 10_000;
+/** The timeout for opening the database, because some browsers never respond. */
+const STORAGE_TIMEOUT_MILLIS = 10_000;
 
 const PROBE = 'probe';
 
@@ -27,7 +27,7 @@ async function canStore() {
     localStorage.setItem(PROBE, '');
     localStorage.removeItem(PROBE);
     const silence = new Promise((_, reject) => {
-      timer = setTimeout(reject, STORAGE_PATIENCE_MILLIS);
+      timer = setTimeout(reject, STORAGE_TIMEOUT_MILLIS);
     });
     await Promise.race([Key.load(PROBE), silence]);
     return true;
@@ -38,13 +38,15 @@ async function canStore() {
   }
 }
 
-/** Asks the browser not to drop the keys when it is short of room. It does not wait: the browser may ask its user. */
+/**
+ * Requests persistent storage, so that keys are not evicted. Does not wait, because the browser may prompt the user.
+ */
 export function askToKeepStorage() {
   navigator.storage?.persist?.().catch(() => false);
 }
 
 /**
- * Whether the browser has promised to keep the keys. A private window cannot be recognised, but it promises nothing.
+ * Whether storage is persistent. Private windows cannot be detected, but they do not grant persistence.
  * @returns {Promise<boolean>}
  */
 export async function keepsStorage() {

@@ -1,4 +1,4 @@
-// Before and after: every field in which two versions of a record differ.
+// Field-level diffs between two versions of a record.
 import { el, table } from '../../parts.js';
 import { safeText } from '../../tallystick.js';
 import { wordsFor } from './language.js';
@@ -8,7 +8,7 @@ import { t } from './texts.js';
 
 /**
  * @typedef {object} Difference
- * @property {(string | number)[]} path names of fields, and places in lists from 0
+ * @property {(string | number)[]} path field names and list indexes
  * @property {any} before a text, number or boolean; undefined if it was absent
  * @property {any} after
  */
@@ -24,10 +24,10 @@ function isComposite(value) {
 }
 
 /**
- * Compares two JSON values down to their single fields. Lists are compared place by place.
+ * Compares two JSON values down to their single fields. Lists are compared index by index.
  * @param {any} before undefined or null for a record that is new
  * @param {any} after
- * @param {(string | number)[]} [path] where the values stand
+ * @param {(string | number)[]} [path] the location of the values
  * @returns {Difference[]}
  */
 export function differences(before, after, path = []) {
@@ -57,7 +57,7 @@ export function parsePath(text) {
 }
 
 /**
- * A path in the words of the texts `field.KIND.NAME`, or else `field.NAME`. A field without words keeps its name.
+ * Labels a path with the texts `field.KIND.NAME` or `field.NAME`, falling back to the field name.
  * @param {Difference['path']} path
  * @param {string} [kind] of dossier
  * @returns {string} such as "Child 2 › Name"

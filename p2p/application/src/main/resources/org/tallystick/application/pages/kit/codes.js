@@ -11,7 +11,7 @@ const RANDOM_CHARACTERS = 18;
 const FIELD_POLYNOMIAL = 0b100101;
 
 /**
- * Notices any one wrong character, and any two that have changed places.
+ * Detects any single wrong character and any transposition.
  * @param {string} characters
  */
 function checkCharacter(characters) {
@@ -24,7 +24,7 @@ function checkCharacter(characters) {
 }
 
 /**
- * A code that cannot be guessed.
+ * Generates a random, unguessable code.
  * @param {string} kind its first character: a digit, or a capital other than I, L, O and U
  * @returns {string}
  */
@@ -38,7 +38,7 @@ export function newCode(kind) {
 }
 
 /**
- * Forgives small letters, spaces, hyphens, and letters that were typed for the digits that they resemble.
+ * Normalises case, spaces, hyphens, and letters that resemble digits.
  * @param {string} typed
  * @returns {string} unchecked
  */
@@ -47,7 +47,7 @@ export function normalizeCode(typed) {
 }
 
 /**
- * Normalizes a code and checks it, so that a slip of the finger costs no try at the server.
+ * Normalises and validates a code, so that a typo does not use up an attempt on the server.
  * @param {string} typed
  * @returns {string}
  * @throws MistypedCode
@@ -60,7 +60,7 @@ export function parseCode(typed) {
 }
 
 /**
- * The key that a code stands for. It differs for each purpose, so the ledger does not link the uses of one code.
+ * Derives a key from a code. Each purpose has a different key, so uses of one code cannot be linked on the ledger.
  * @param {string} typed
  * @param {string} [purpose] such as the name of a scheme
  * @param {{portable?: boolean}} [options] as for `Key.fromSeed`

@@ -1,4 +1,4 @@
-// Pages refuse in the same way as the server: with a `reason`, for which the text `reason.X` has the words.
+// Client-side errors. Like server rejections, each has a `reason` whose message is the text `reason.X`.
 import { el, note, sentence } from '../../parts.js';
 import { LedgerError } from '../../tallystick.js';
 import { language } from '../../words.js';
@@ -19,7 +19,7 @@ export function refuse(reason) {
 }
 
 /**
- * Refuses with a reason unless a condition holds.
+ * Throws an error with the reason unless the condition holds.
  * @param {unknown} condition
  * @param {string} reason
  * @returns {asserts condition}
@@ -31,7 +31,7 @@ export function ensure(condition, reason) {
 }
 
 /**
- * Whether an error means that the server gave no answer, as opposed to refusing.
+ * Whether an error means no response, as opposed to a rejection.
  * @param {unknown} error
  * @returns {boolean}
  */
@@ -41,7 +41,7 @@ export function isUnreachable(error) {
 }
 
 /**
- * A problem in words: those of the pages if they know its reason, else those of the contract, else a general apology.
+ * Returns an error's message: the application's text, else the contract's label, else a generic message.
  * @param {unknown} error
  * @returns {HTMLElement}
  */

@@ -1,4 +1,4 @@
-// Files that go to the server or come from it, and files for spreadsheets.
+// File upload, download and CSV export.
 import { download } from '../../parts.js';
 import { ensure } from './errors.js';
 import { t } from './texts.js';
@@ -54,7 +54,7 @@ function csvCell(cell) {
 }
 
 /**
- * CSV with the separators of the reader's language. An apostrophe stands before whatever could run as a formula.
+ * Builds CSV with the locale's separators. Prefixes possible formulas with an apostrophe, to prevent CSV injection.
  * @param {Cell[][]} rows the first has the headings
  * @returns {string}
  */

@@ -1,4 +1,4 @@
-// Dates, numbers and money for people.
+// Locale-aware formatting of dates, numbers and money.
 import { LedgerError } from '../../tallystick.js';
 import { language } from '../../words.js';
 import { settings } from './state.js';
@@ -19,7 +19,7 @@ const CALENDAR_DATE = /^\d{4}-\d\d(-\d\d)?$/;
 /** How the ledger writes a time outside the years 1 to 9999: as Unix milliseconds. A call can hold any such time. */
 const TIME_WITHOUT_DATE = /^-?\d+$/;
 
-/** Money as people type it. It has no sign between thousands, since 1.250 means two things. */
+/** The money input format. Thousands separators are not allowed, because 1.250 is ambiguous. */
 export const MONEY_PATTERN = '(\\d{1,12})(?:[.,](\\d{1,2}))?';
 
 /** @type {Map<string, Intl.DateTimeFormat>} a format is slow to make, and a table needs it for each row */
@@ -96,7 +96,7 @@ export const formatIsoDay = dateFormatter(ISO_LOCALE, {});
 export const formatIsoMoment = dateFormatter(ISO_LOCALE, { dateStyle: 'short', timeStyle: 'medium' });
 
 /**
- * When a day begins for the organisation.
+ * Returns the start of a day in the organisation's time zone.
  * @param {string} day such as "2027-03-05"
  * @param {number} [daysLater] 1 gives the end of the day
  * @returns {string} in ISO 8601
@@ -106,7 +106,7 @@ export function startOfDay(day, daysLater = 0) {
 }
 
 /**
- * When the organisation's clocks show a time.
+ * Parses a local time in the organisation's time zone.
  * @param {string} typed such as "2027-03-05T09:00", from a field of the type datetime-local
  * @returns {string} in ISO 8601
  */

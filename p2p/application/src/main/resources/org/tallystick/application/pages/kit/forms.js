@@ -1,4 +1,4 @@
-// Fields, forms and buttons. A button runs its action once at a time, and shows the result or the problem below it.
+// Fields, forms and buttons. A button runs one action at a time, and shows the result or error below it.
 import { actionButton, el, output } from '../../parts.js';
 import { explain } from './errors.js';
 import { MONEY_PATTERN, formatIsoDay } from './formats.js';
@@ -121,7 +121,7 @@ export function button({ label, run }, result, { primary = false } = {}) {
 }
 
 /**
- * A row of buttons, and the place for their result.
+ * A row of buttons with a result area.
  * @param {...Action} actions
  * @returns {HTMLElement[]}
  */
@@ -131,7 +131,7 @@ export function buttons(...actions) {
 }
 
 /**
- * A form, and the place for its result. The Enter key runs the first action.
+ * A form with a result area. The Enter key runs the first action.
  * @param {Child} fields
  * @param {...FormAction} actions
  * @returns {HTMLElement}
@@ -151,7 +151,7 @@ export function form(fields, ...actions) {
 }
 
 /**
- * What is filled in, by the names of the fields.
+ * Returns the form's values by field name.
  * @param {HTMLFormElement} element
  * @returns {{values: Record<string, string>, files: Record<string, File>}}
  */

@@ -1,4 +1,4 @@
-// What stands around every screen: the header with its navigation, the title, and the footer.
+// The page layout: header, navigation, title and footer.
 import { el, fill, note, session } from '../../parts.js';
 import { formatMoment } from './formats.js';
 import { signInBar } from './sign-in.js';
@@ -55,7 +55,7 @@ export function showPage(application, page, message) {
   main.ariaBusy = null;
 }
 
-/** Requests go by the server's time, but what a page does without a connection goes by this device's. */
+/** Requests use the server's clock, but offline actions use the device's. */
 function clockWarning() {
   const serverTime = session.client?.now() ?? Date.now();
   const isWrong = Math.abs(serverTime - Date.now()) > TOLERATED_CLOCK_ERROR;
@@ -106,7 +106,7 @@ function navigation({ roleId, role, screen: current }) {
 }
 
 /**
- * The page does not wait for a count, and does without one that cannot be had.
+ * Loads a tab's count asynchronously, and ignores failures.
  * @param {HTMLElement} tab
  * @param {Screen} screen
  */

@@ -1,4 +1,4 @@
-// The keys that this browser keeps. No key leaves the browser.
+// Key storage in the browser. Keys never leave it.
 import { Key } from '../../tallystick.js';
 import { askToKeepStorage } from './browser.js';
 import { refuse } from './errors.js';
@@ -7,7 +7,7 @@ import { storageKey } from './state.js';
 /** @typedef {(options: {portable: boolean}) => Promise<Key>} KeyMaker such as a call of `keyOfCode` or `Key.fromSeed` */
 
 /**
- * The key that this browser keeps under a name; a new one if there is none. Two tabs get the same.
+ * Loads a named key, generating it if necessary. Concurrent tabs get the same key.
  * @param {string} name
  * @param {KeyMaker} [make] a random key by default
  * @returns {Promise<Key>}
@@ -19,7 +19,7 @@ export function ownKey(name, make = Key.generate) {
 }
 
 /**
- * Keeps another key under a name. The key that was there is gone for good.
+ * Replaces a named key. The previous key is permanently lost.
  * @param {string} name
  * @param {KeyMaker} make
  * @returns {Promise<Key>}
@@ -55,7 +55,7 @@ async function withLock(work) {
 }
 
 /**
- * Some browsers refuse to store a key of Web Crypto, and some store nothing without a word. So the key is read back.
+ * Reads the key back, because some browsers reject Web Crypto keys and others drop them silently.
  * @param {string} place
  * @param {KeyMaker} make
  */

@@ -10,7 +10,7 @@ import { formatsIn } from './formats.js';
  * @typedef {(key: TextKey, values?: TextValues) => string} Translator
  */
 
-/** The keys of words for names that the server sends. They count on every screen, whichever folder has them. */
+/** Text keys for names sent by the server. They apply to every screen, whichever folder defines them. */
 const SHARED_KEY = /^(reason|note|orderKind|operation|dossier|field)\./;
 
 /** With the full stop that follows it, if one does. */
@@ -41,7 +41,7 @@ export function defineTexts(texts) {
 }
 
 /**
- * The words for a name that the server sends.
+ * Returns the label for a name sent by the server.
  * @param {'reason' | 'note' | 'orderKind' | 'operation' | 'dossier' | 'field'} group
  * @param {string | undefined} name
  * @param {TextValues} [values]

@@ -11,8 +11,8 @@ import { SECOND } from './time.js';
 
 const GATEWAY = new URL('../..', import.meta.url);
 
-/** How long a customer at a counter can be kept waiting for one answer. */
-const CUSTOMER_PATIENCE = 4 * SECOND;
+/** The response timeout while a customer is waiting. */
+const CUSTOMER_TIMEOUT = 4 * SECOND;
 
 /**
  * Asks the gateway once which ledger it serves.
@@ -30,7 +30,7 @@ export async function learnChainId() {
 }
 
 /**
- * A connection with a key, beside that of the page. It needs no frame.
+ * Creates an additional client with the given key, independent of the page frame.
  * @param {Key} key
  * @returns {Promise<Client>}
  */
@@ -69,8 +69,8 @@ export function read(operation, fields = {}, client = session.client) {
 }
 
 /**
- * Calls an `Operation.Write`, signed by the browser's key. It acts at most once, however often it must be sent.
- * If the answer is the draft of an order, the key signs that too.
+ * Calls an `Operation.Write`, signed with the browser's key. Retries are idempotent. If the response is a draft order,
+ * signs that too.
  * @param {string} operation
  * @param {object} [fields]
  * @param {{client?: Client}} [options] that of the page by default
@@ -100,7 +100,7 @@ export async function signAndWrite(operation, { contract, statement, fields }, o
 }
 
 /**
- * Whether the answer of a write is an order, or has one as a member. It waits for a colleague's approval.
+ * Whether a write's response is or contains an order that awaits four-eyes approval.
  * @param {any} answer
  * @returns {boolean}
  */
@@ -118,7 +118,7 @@ function ordersIn(answer) {
 }
 
 /**
- * For a customer who waits: a slow server counts as UNREACHABLE. A write may still take effect after that.
+ * Applies a short timeout and reports it as UNREACHABLE. A write may still take effect afterwards.
  * @template Answer
  * @param {Promise<Answer>} request
  * @returns {Promise<Answer>}
@@ -127,13 +127,13 @@ export function quickly(request) {
   /** @type {ReturnType<typeof setTimeout>} */
   let timer;
   const patience = new Promise((resolve) => {
-    timer = setTimeout(resolve, CUSTOMER_PATIENCE);
+    timer = setTimeout(resolve, CUSTOMER_TIMEOUT);
   });
   return Promise.race([request, patience.then(() => refuse('UNREACHABLE'))]).finally(() => clearTimeout(timer));
 }
 
 /**
- * Calls a read without fields, and stores its answer in the browser. Without connection it returns the stored answer.
+ * Calls a read without fields and caches the response. Returns the cached response when offline.
  * @param {string} operation
  * @returns {Promise<any>}
  */

@@ -1,4 +1,4 @@
-// Signs orders. The browser decodes and hashes the calls itself, so a key never signs a hash that it was only told.
+// Signs orders. The browser decodes and hashes the calls itself, to avoid blind signing.
 import { ensure } from './errors.js';
 import { aboutKit, sendWrite, signFreshStatement } from './requests.js';
 
@@ -55,7 +55,7 @@ async function submit(client, operation, statement, fields) {
 }
 
 /**
- * Signs a draft as its preparer, unless that has been done. It then waits for a colleague.
+ * Signs a draft as its preparer, unless already signed. The order then awaits four-eyes approval.
  * @param {Client} client
  * @param {string} order
  * @returns {Promise<void>}

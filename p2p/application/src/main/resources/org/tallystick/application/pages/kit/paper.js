@@ -10,7 +10,7 @@ import { codeBlock, find, showStep } from './widgets.js';
  * @typedef {object} Letter
  * @property {string[]} sender the name of the organisation, and then its address
  * @property {string[]} recipient at most six lines fit the window of an envelope
- * @property {Child[][]} [references] each `[name, value]`, such as the date; they stand beside the window
+ * @property {Child[][]} [references] each `[name, value]`, such as the date; printed next to the window
  * @property {string} subject
  * @property {string} [language] of the letter, if that is not the reader's
  */
@@ -65,7 +65,7 @@ export function printBar(...beside) {
 }
 
 /**
- * Shows something to print in place of the present screen. It has no address, since it may hold secret codes.
+ * Replaces the current screen with printable content. It has no URL, because it may contain secret codes.
  * @param {...Child} paper
  */
 export function showForPrinting(...paper) {

@@ -1,4 +1,4 @@
-// The wire form of operations: a read is its JSON, and a write is an envelope that the browser's key has signed.
+// The wire format of operations: plain JSON for reads, and a signed envelope for writes.
 import { signStatement, toHex } from '../../tallystick.js';
 import { isUnreachable, refuse } from './errors.js';
 import { MINUTE, SECOND, pause } from './time.js';
@@ -7,7 +7,7 @@ import { MINUTE, SECOND, pause } from './time.js';
 /** @import { Problem } from './errors.js' */
 
 /**
- * The answer of `AboutKit`.
+ * The response of `AboutKit`.
  * @typedef {object} AboutKit
  * @property {string} organisation that of the node
  * @property {string} responsible the organisation that runs the application; another one at an auditor's node
@@ -21,7 +21,7 @@ const SALT_SIZE = 32;
 const UNPROCESSABLE = 422;
 const TOO_MANY_REQUESTS = 429;
 
-/** The pauses before a write that got no answer is sent again. */
+/** The backoff schedule for writes that get no response. */
 const RETRY_PAUSES = [0.5 * SECOND, 1.5 * SECOND, 4 * SECOND];
 
 /** @type {WeakMap<Client, AboutKit & {clockOffset: number}>} */
@@ -31,7 +31,7 @@ const knownKits = new WeakMap();
 const unanswered = new WeakMap();
 
 /**
- * What the server says of itself; asked once for each client, and again after a write has come too late.
+ * Returns the server's metadata, cached per client and refreshed after a write has expired.
  * @param {Client} client
  * @returns {Promise<AboutKit & {clockOffset: number}>} with how far the server's clock is ahead of the browser's
  */
@@ -95,8 +95,8 @@ function unansweredOf(client) {
 }
 
 /**
- * Signs a write and sends it until it is answered. If no answer comes, the envelope is kept while it is valid: a
- * reader who presses the button again sends the same request, which acts at most once.
+ * Signs a write and sends it with retries. Without a response, the envelope is cached until it expires, so pressing the
+ * button again is idempotent.
  * @param {Client} client
  * @param {string} operation
  * @param {object} fields
@@ -123,12 +123,12 @@ export async function sendWrite(client, operation, fields, pauses = RETRY_PAUSES
         knownKits.delete(client); // one of the clocks may have been set since
       }
       if (status === UNPROCESSABLE || reason === 'MALFORMED' || reason === 'INTERNAL') {
-        throw error; // of the application, which knows of earlier attempts
+        throw error; // from the application, which knows about earlier attempts
       }
       if (isUnreachable(error) || status === TOO_MANY_REQUESTS) {
         mayHaveActed = true;
       } else if (mayHaveActed) {
-        break; // a refusal of the gateway or a proxy says nothing of them
+        break; // a gateway or proxy rejection says nothing about earlier attempts
       } else {
         throw error;
       }

@@ -27,7 +27,7 @@ import { SECOND } from './time.js';
  * What the module of a role exports.
  * @typedef {object} Role
  * @property {Record<string, Screen>} screens by their paths; the empty path is the first screen
- * @property {() => string | undefined} [name] stands under that of the application
+ * @property {() => string | undefined} [name] shown under the application's name
  * @property {boolean} [narrow] one column with large controls, for a phone
  * @property {(code?: string) => Promise<void>} [start] connects with the role's key; the code is the secret parameter
  *   `code` of the address, which is then taken out of it
@@ -39,7 +39,7 @@ import { SECOND } from './time.js';
  * @property {() => string} name
  * @property {Record<string, () => Promise<Role>>} roles by the first part of the address; the empty one is the default
  * @property {(isOpen: boolean) => Promise<void>} [load] runs before each screen, and learns whether the gate is open
- * @property {(roleId: string) => Child} [banner] stands above the header's other lines
+ * @property {(roleId: string) => Child} [banner] shown above the header's other lines
  * @property {() => Child} [footer]
  * @property {string} [logo] the address of a square picture
  * @property {string} [timeZone] Europe/Amsterdam by default
@@ -87,7 +87,7 @@ export function startApplication(described) {
 
 /**
  * Draws the screen of the address, with fresh data.
- * @param {Child} [message] good news to show above it, or a `note` of any tone
+ * @param {Child} [message] a success message to show above it, or a `note` of any tone
  * @param {string} [path] an address to go to first, such as `holder/spent`
  * @returns {Promise<void>}
  */
@@ -106,7 +106,7 @@ export async function redraw(message, path) {
 }
 
 /**
- * Writes, and then draws the screen again. If the write has become an order, the reader is told that it waits.
+ * Sends a write and re-renders. If it created an order, shows that approval is pending.
  * @param {string} operation
  * @param {object} fields
  * @param {Child} [message] shown if the change is made; "Saved." by default
@@ -128,7 +128,7 @@ export function waitsForColleague() {
 
 /**
  * A link to the present address fires no `hashchange`, but the reader expects a fresh screen.
- * Sentences about the ledger link to its accounts and transactions, which are on the ledger's own page.
+ * Sentences about the ledger link to its accounts and transactions, which are on the block explorer.
  * @param {MouseEvent} event
  */
 function followLink(event) {

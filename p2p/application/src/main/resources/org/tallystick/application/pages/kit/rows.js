@@ -1,4 +1,4 @@
-// The order and the pages of a table's rows. Nothing here needs a document.
+// Sorting and pagination of table rows. Does not use the DOM.
 import { language } from '../../words.js';
 
 /** @import { Cell } from './files.js' */
@@ -6,7 +6,7 @@ import { language } from '../../words.js';
 const COLLATOR = new Intl.Collator(language, { numeric: true, sensitivity: 'base' });
 
 /**
- * Numbers go by size and texts as in a dictionary. Empty cells come last either way; equal cells keep their order.
+ * A stable sort: numeric for numbers, by locale for text. Empty cells always come last.
  * @template Row
  * @param {Row[]} rows
  * @param {(row: Row) => Cell} valueOf

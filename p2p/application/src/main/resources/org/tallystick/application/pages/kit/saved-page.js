@@ -86,7 +86,7 @@ async function allRules(address) {
 }
 
 /**
- * JSON that cannot end the element in which it stands.
+ * Escapes JSON so that it cannot close its enclosing element.
  * @param {unknown} value
  */
 function embeddedJson(value) {

@@ -27,8 +27,8 @@ export function signInCard() {
 }
 
 /**
- * The line for the header of every page: who is signed in, the way to the ledger's page, renewal and signing out.
- * It is always the same element, and is empty while nobody is signed in.
+ * Returns the header bar with the current user, a block explorer link, session renewal and sign-out. It is a singleton
+ * element, and is empty while signed out.
  * @returns {HTMLElement}
  */
 export function signInBar() {

@@ -28,7 +28,7 @@ export async function gate() {
 
 /**
  * For the `roles` of app.js: a large role for staff, whose modules are not loaded just to ask a visitor to sign in.
- * @param {string} name stands under that of the application
+ * @param {string} name shown under the application's name
  * @param {() => Promise<Role>} load of a role without `start`
  * @returns {() => Promise<Role>}
  */

@@ -1,4 +1,4 @@
-// What every screen knows of the application. `startApplication` fills it in.
+// Application state shared by all screens, initialised by `startApplication`.
 
 export const settings = {
   /** The id of the ledger. */

@@ -1,4 +1,4 @@
-// A table that the reader can sort, leaf through and export. On a narrow screen each row is a block.
+// A data table with sorting, pagination and export. On narrow screens, each row is a block.
 import { el, fill } from '../../parts.js';
 import { downloadCsv } from './files.js';
 import { formatDecimal, formatIsoMoment, formatMoment, formatMoney, formatNumber } from './formats.js';

@@ -55,7 +55,7 @@ class CsvReaderTest {
         assertThatThrownBy(() -> cellsOf("a;b\nc;\"d\ne;f\ng;h"))
                 .isInstanceOfSatisfying(UnreadableFileException.class, refusal -> {
                     assertThat(refusal.problem()).isEqualTo(Problem.OPEN_QUOTE);
-                    assertThat(refusal.place()).isEqualTo(":2");
+                    assertThat(refusal.location()).isEqualTo(":2");
                 });
     }
 }

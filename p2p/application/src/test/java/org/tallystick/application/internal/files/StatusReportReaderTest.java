@@ -36,7 +36,7 @@ class StatusReportReaderTest {
     }
 
     @Test
-    void aRejectedGroupOrBatchStandsForTheWholeFile() throws UnreadableFileException {
+    void aRejectedGroupOrBatchAppliesToTheEntireFile() throws UnreadableFileException {
         Rejected whole = new Rejected("FILE", "", "");
         assertThat(StatusReportReader.read(report("<GrpSts>RJCT</GrpSts>", ""))).containsExactly(whole);
         assertThat(StatusReportReader.read(report("", "<PmtInfSts>RJCT</PmtInfSts>")))

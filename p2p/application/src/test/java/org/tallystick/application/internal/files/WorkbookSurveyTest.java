@@ -11,14 +11,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.application.UnreadableFileException;
 import org.tallystick.application.UnreadableFileException.Problem;
 
-class WorkbookSurveyTest {
+class WorkbookValidatorTest {
     private static final String SHEET = "xl/worksheets/first.xml";
     private static final String HALF_TOO_LONG = "9".repeat(20_000);
 
-    private final WorkbookSurvey survey = new WorkbookSurvey();
+    private final WorkbookValidator survey = new WorkbookValidator();
 
     private static void assertTooLarge(String sheet) {
-        assertRefused(file -> new WorkbookSurvey().check(SHEET, file), sheet.getBytes(UTF_8), Problem.TOO_LARGE);
+        assertRefused(file -> new WorkbookValidator().check(SHEET, file), sheet.getBytes(UTF_8), Problem.TOO_LARGE);
     }
 
     @Test

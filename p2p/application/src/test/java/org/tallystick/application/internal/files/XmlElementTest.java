@@ -34,7 +34,7 @@ class XmlElementTest {
         assertThatThrownBy(() -> entry.required("Amt"))
                 .isInstanceOfSatisfying(
                         UnreadableFileException.class,
-                        refusal -> assertThat(refusal.place()).isEqualTo("bank.xml:3 Ntry/Amt"));
+                        refusal -> assertThat(refusal.location()).isEqualTo("bank.xml:3 Ntry/Amt"));
     }
 
     @ParameterizedTest

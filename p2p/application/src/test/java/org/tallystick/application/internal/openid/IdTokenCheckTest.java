@@ -43,12 +43,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.NullSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class IdTokenCheckTest {
+class IdTokenVerifierTest {
     private static final URI ISSUER = URI.create("https://login.example.org");
     private static final ECKey KEY = newKey("first");
     private static final JWKSet KEYS = new JWKSet(KEY.toPublicJWK());
 
-    private final IdTokenCheck check = new IdTokenCheck(
+    private final IdTokenVerifier check = new IdTokenVerifier(
             new OpenIdSettings(
                     ISSUER,
                     ClientCredentials.ofSecret(CLIENT, "secret"),

@@ -32,7 +32,7 @@ class ProviderDiscoveryTest {
         provider.metadata.put("token_endpoint", provider.issuer + "/moved");
         assertThat(discovery.metadata().orElseThrow().getTokenEndpointURI()).hasPath("/token");
 
-        clock.advance(ProviderDiscovery.LIFETIME);
+        clock.advance(ProviderDiscovery.CACHE_TTL);
         assertThat(discovery.metadata().orElseThrow().getTokenEndpointURI()).hasPath("/moved");
     }
 
@@ -44,7 +44,7 @@ class ProviderDiscoveryTest {
         assertThat(discovery.metadata()).isEmpty();
         assertThat(provider.received).hasSize(1);
 
-        clock.advance(ProviderDiscovery.PAUSE_AFTER_FAILURE);
+        clock.advance(ProviderDiscovery.FAILURE_BACKOFF);
         assertThat(discovery.metadata()).isPresent();
     }
 

@@ -40,9 +40,9 @@ class ProviderHttpTest {
 
     @Test
     void readsUpToItsLimit() throws IOException {
-        provider.answer("/keys", 200, " ".repeat(ProviderHttp.MAX_ANSWER_BYTES));
-        assertThat(http.get(keys)).hasSize(ProviderHttp.MAX_ANSWER_BYTES);
-        provider.answer("/keys", 200, " ".repeat(ProviderHttp.MAX_ANSWER_BYTES + 1));
+        provider.respond("/keys", 200, " ".repeat(ProviderHttp.MAX_RESPONSE_BYTES));
+        assertThat(http.get(keys)).hasSize(ProviderHttp.MAX_RESPONSE_BYTES);
+        provider.respond("/keys", 200, " ".repeat(ProviderHttp.MAX_RESPONSE_BYTES + 1));
         assertThatIOException().isThrownBy(() -> http.get(keys)).withMessageContaining("more than");
     }
 
@@ -59,7 +59,7 @@ class ProviderHttpTest {
     @ParameterizedTest
     @EnumSource
     @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-    void anAnswerWithoutEndHoldsNeitherTheCallerNorTheConnection(DrippingServer.Part part) throws IOException {
+    void anEndlessResponseBlocksNeitherTheCallerNorTheConnection(DrippingServer.Part part) throws IOException {
         try (DrippingServer server = new DrippingServer(part)) {
             ProviderHttp impatient = new ProviderHttp(Duration.ofMillis(100));
 

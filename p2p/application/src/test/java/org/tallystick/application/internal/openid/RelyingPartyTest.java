@@ -120,7 +120,7 @@ class RelyingPartyTest {
         assertThat(person.signOut().orElseThrow())
                 .hasPath("/logout")
                 .hasParameter("id_token_hint")
-                .hasParameter("post_logout_redirect_uri", ATTEMPT.returnTo().toString());
+                .hasParameter("post_logout_redirect_uri", ATTEMPT.redirectUri().toString());
         assertThat(provider.receivedAt("/token").get(0).body()).contains("code=the-code", "code_verifier=" + VERIFIER);
         assertThat(provider.receivedAt("/token").get(0).authorization()).startsWith("Basic ");
         assertThat(provider.receivedAt("/me")).isEmpty();
@@ -151,7 +151,7 @@ class RelyingPartyTest {
     void followsARotationOfKeysAtOnce() throws Exception {
         party.finish(ATTEMPT, CODE);
         ECKey next = newKey("second");
-        provider.answer("/keys", 200, new JWKSet(next).toString());
+        provider.respond("/keys", 200, new JWKSet(next).toString());
         assertRefused(CODE, "BadToken");
 
         provider.issue(next, good());
@@ -161,19 +161,19 @@ class RelyingPartyTest {
     @Test
     void takesWhatTheTokenLacksFromTheUserInfoOfTheSameSubject() throws Exception {
         provider.issue(KEY, good().claim("groups", null));
-        provider.answer("/me", 200, "{\"sub\":\"subject-1\",\"name\":\"Other\",\"groups\":[\"audit\"]}");
+        provider.respond("/me", 200, "{\"sub\":\"subject-1\",\"name\":\"Other\",\"groups\":[\"audit\"]}");
         Authenticated person = party.finish(ATTEMPT, CODE);
         assertThat(person.groups()).containsExactly("audit");
         assertThat(person.name()).isEqualTo("Anna de Vries");
 
-        provider.answer("/me", 200, "{\"sub\":\"subject-2\",\"groups\":[\"audit\"]}");
+        provider.respond("/me", 200, "{\"sub\":\"subject-2\",\"groups\":[\"audit\"]}");
         assertRefused(CODE, "BadToken");
     }
 
     @Test
     void refusesAPersonWithoutAName() throws Exception {
         provider.issue(KEY, good().claim("name", " "));
-        provider.answer("/me", 200, "{\"sub\":\"subject-1\"}");
+        provider.respond("/me", 200, "{\"sub\":\"subject-1\"}");
         assertRefused(CODE, "BadToken");
     }
 
@@ -213,25 +213,25 @@ class RelyingPartyTest {
                 "{\"token_type\":\"Bearer\",\"access_token\":\"a\",\"id_token\":\"a.b.c\"}",
                 "{\"token_type\":\"Bearer\",\"access_token\":\"a\",\"id_token\":7}"
             })
-    void refusesAnAnswerWithoutAToken(String body) {
-        provider.answer("/token", 200, body);
+    void rejectsAResponseWithoutAToken(String body) {
+        provider.respond("/token", 200, body);
         assertRefused(CODE, "BadToken");
     }
 
     @Test
     void tellsARefusalFromAProviderThatIsAway() {
-        provider.answer("/token", 400, "{\"error\":\"invalid_grant\"}");
+        provider.respond("/token", 400, "{\"error\":\"invalid_grant\"}");
         assertRefused(CODE, "ProviderRefused");
-        provider.answer("/token", 401, "{\"error\":\"invalid_client\"}");
+        provider.respond("/token", 401, "{\"error\":\"invalid_client\"}");
         assertRefused(CODE, "ProviderRefused");
-        provider.answer("/token", 503, "{}");
+        provider.respond("/token", 503, "{}");
         assertRefused(CODE, "ProviderUnavailable");
     }
 
     @Test
     void aSlowProviderHoldsOnlyAFewThreads() throws Exception {
         party.begin(ATTEMPT, false);
-        CountDownLatch waiting = new CountDownLatch(RelyingParty.MAX_CONVERSATIONS);
+        CountDownLatch waiting = new CountDownLatch(RelyingParty.MAX_CONCURRENT_REQUESTS);
         CompletableFuture<Void> release = new CompletableFuture<>();
         provider.on("/token", exchange -> {
             waiting.countDown();
@@ -242,7 +242,7 @@ class RelyingPartyTest {
         try {
             List<? extends Future<?>> slow = Stream.generate(
                             () -> browsers.submit(() -> assertRefused(CODE, "ProviderRefused")))
-                    .limit(RelyingParty.MAX_CONVERSATIONS)
+                    .limit(RelyingParty.MAX_CONCURRENT_REQUESTS)
                     .toList();
             assertThat(waiting.await(1, TimeUnit.MINUTES)).isTrue();
             assertRefused(CODE, "ProviderBusy");
@@ -276,7 +276,7 @@ class RelyingPartyTest {
     }
 
     @Test
-    void aStrangerWhoRepeatsASignInWhileTheProviderIsAwayDoesNotFillTheLog() {
+    void repeatedSignInsWhileTheProviderIsDownDoNotFloodTheLog() {
         party.begin(ATTEMPT, false); // its metadata is known
         provider.close();
         ByteArrayOutputStream log = new ByteArrayOutputStream();

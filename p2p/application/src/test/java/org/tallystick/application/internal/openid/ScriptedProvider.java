@@ -28,7 +28,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** A provider on loopback that answers whatever a test tells it to. */
+/** A stub identity provider on loopback, with scripted responses. */
 final class ScriptedProvider implements AutoCloseable {
     static final String CLIENT = "town";
     static final String NONCE = "the-nonce";
@@ -71,15 +71,15 @@ final class ScriptedProvider implements AutoCloseable {
         handlers.put(path, handler);
     }
 
-    void answer(String path, int status, String json) {
+    void respond(String path, int status, String json) {
         on(path, exchange -> send(exchange, status, json));
     }
 
-    /** Publishes only this key, and answers every code with a token that it has signed. */
+    /** Publishes only this key, and exchanges every code for a token signed with it. */
     void issue(ECKey key, JWTClaimsSet.Builder claims) throws JOSEException {
-        answer("/keys", 200, new JWKSet(key).toString());
+        respond("/keys", 200, new JWKSet(key).toString());
         String token = sign(key, claims).serialize();
-        answer("/token", 200, "{\"token_type\":\"Bearer\",\"access_token\":\"access\",\"id_token\":\"" + token + "\"}");
+        respond("/token", 200, "{\"token_type\":\"Bearer\",\"access_token\":\"access\",\"id_token\":\"" + token + "\"}");
     }
 
     List<Received> receivedAt(String path) {

@@ -19,7 +19,7 @@ class SignInAttemptsTest {
     private static final AccountId THIEF = new AccountId(Hash.ofWords(2, 0, 0, 0));
 
     private final SignInAttempts attempts = onLedger(Hash.ZERO);
-    private final Attempt attempt = attempts.begin(OFFICER, NOW);
+    private final Attempt attempt = attempts.start(OFFICER, NOW);
 
     private static SignInAttempts onLedger(Hash chainId) {
         Secrets secrets = Secrets.of(PrivateKey.fromSeed(new byte[PrivateKey.SEED_SIZE]), chainId);
@@ -47,7 +47,7 @@ class SignInAttemptsTest {
 
     @Test
     void eachAttemptHasItsOwnValuesAndTheBrowserCannotSeeTheVerifier() {
-        Attempt next = attempts.begin(OFFICER, NOW);
+        Attempt next = attempts.start(OFFICER, NOW);
 
         assertThat(List.of(attempt.nonce(), attempt.codeVerifier(), next.nonce(), next.codeVerifier()))
                 .doesNotHaveDuplicates();

@@ -15,7 +15,7 @@ import java.util.function.BiFunction;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.tallystick.application.Kit;
-import org.tallystick.application.Lists;
+import org.tallystick.application.SqlTables;
 import org.tallystick.application.Staff;
 import org.tallystick.application.WriteRequest;
 import org.tallystick.application.signin.StaffSignIn.LetBackIn;
@@ -31,7 +31,7 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
 /** What it refuses before anything is sent. The kit is played; {@code StaffSignInTest} has whole sign-ins. */
-class SignInDeskTest {
+class SignInServiceTest {
     private static final Instant NOW = Instant.parse("2027-03-08T10:00:00Z");
     private static final Hash ANNA = Sha256.hash(Bytes.utf8("Anna"));
     private static final Hash BRAM = Sha256.hash(Bytes.utf8("Bram"));
@@ -43,8 +43,8 @@ class SignInDeskTest {
     private List<Hash> keptOutByAnna = List.of();
     private List<Held> marks = List.of();
 
-    private final Lists lists = played(
-            Lists.class,
+    private final SqlTables lists = played(
+            SqlTables.class,
             (method, values) -> ((String) values[0]).contains("ledger_dossiers_entries") ? keptOutByAnna : List.of());
     private final Kit kit = played(Kit.class, (method, values) -> switch (method) {
         case "organisation" -> "town";
@@ -61,8 +61,8 @@ class SignInDeskTest {
         }
         return sent.add(values[0]);
     });
-    private final SignInDesk desk =
-            new SignInDesk(kit, null, PrivateKey.fromSeed(new byte[32]), roles, Duration.ofHours(8));
+    private final SignInService desk =
+            new SignInService(kit, null, PrivateKey.fromSeed(new byte[32]), roles, Duration.ofHours(8));
 
     private static <T> T played(Class<T> type, BiFunction<String, Object[], Object> answers) {
         return type.cast(Proxy.newProxyInstance(
@@ -77,39 +77,39 @@ class SignInDeskTest {
     }
 
     private void markBramUntil(Instant end) {
-        marks = List.of(new Held(roles.mark(BRAM), new AccessContract.Terms(Optional.of(end), Amount.ZERO), true));
+        marks = List.of(new Held(roles.lockoutOf(BRAM), new AccessContract.Terms(Optional.of(end), Amount.ZERO), true));
     }
 
     @Test
     void aShutOutLastsAYearAtMostAndNeedsAPersonWhoIsEnrolled() {
-        assertRefused(() -> desk.shutOut(new ShutOut(BRAM, 0), ofAnna), "OutOfRange");
-        assertRefused(() -> desk.shutOut(new ShutOut(BRAM, 367), ofAnna), "OutOfRange");
-        assertRefused(() -> desk.shutOut(new ShutOut(BRAM, 366), ofAnna), "NotFound");
+        assertRefused(() -> desk.lockOut(new ShutOut(BRAM, 0), ofAnna), "OutOfRange");
+        assertRefused(() -> desk.lockOut(new ShutOut(BRAM, 367), ofAnna), "OutOfRange");
+        assertRefused(() -> desk.lockOut(new ShutOut(BRAM, 366), ofAnna), "NotFound");
     }
 
     @Test
     void aColleagueKeepsOnePersonOutAtATime() {
         keptOutByAnna = List.of(CARLA);
-        assertRefused(() -> desk.shutOutColleague(new ShutOut(BRAM, 1), ofAnna), "OneShutOutEach");
+        assertRefused(() -> desk.lockOutColleague(new ShutOut(BRAM, 1), ofAnna), "OneShutOutEach");
     }
 
     @Test
     void onlyAnotherPersonEndsAShutOut() {
-        assertRefused(() -> desk.letBackIn(new LetBackIn(ANNA), ofAnna), "NotAllowed");
-        desk.letBackIn(new LetBackIn(BRAM), ofAnna);
-        assertThat(sent).containsExactly(roles.letBackIn(BRAM));
+        assertRefused(() -> desk.unlock(new LetBackIn(ANNA), ofAnna), "NotAllowed");
+        desk.unlock(new LetBackIn(BRAM), ofAnna);
+        assertThat(sent).containsExactly(roles.unlock(BRAM));
     }
 
     /** Between the mark and the revocations a person still has the roles. */
     @Test
     void aPersonWhoIsJustBeingShutOutChangesNoShutOut() {
         marks = List.of(new Held(
-                roles.mark(ANNA), new AccessContract.Terms(Optional.of(NOW.plusSeconds(1)), Amount.ZERO), true));
+                roles.lockoutOf(ANNA), new AccessContract.Terms(Optional.of(NOW.plusSeconds(1)), Amount.ZERO), true));
 
-        assertRefused(() -> desk.shutOut(new ShutOut(ANNA, 1), ofAnna), "NotAllowed");
-        assertRefused(() -> desk.shutOut(new ShutOut(BRAM, 366), ofAnna), "NotAllowed");
-        assertRefused(() -> desk.shutOutColleague(new ShutOut(BRAM, 366), ofAnna), "NotAllowed");
-        assertRefused(() -> desk.letBackIn(new LetBackIn(BRAM), ofAnna), "NotAllowed");
+        assertRefused(() -> desk.lockOut(new ShutOut(ANNA, 1), ofAnna), "NotAllowed");
+        assertRefused(() -> desk.lockOut(new ShutOut(BRAM, 366), ofAnna), "NotAllowed");
+        assertRefused(() -> desk.lockOutColleague(new ShutOut(BRAM, 366), ofAnna), "NotAllowed");
+        assertRefused(() -> desk.unlock(new LetBackIn(BRAM), ofAnna), "NotAllowed");
     }
 
     @Test

@@ -84,7 +84,7 @@ class SignInOptionsTest {
     }
 
     @Test
-    void madeUpPersonsNeedOnlyTheirRoles() {
+    void demoUsersNeedOnlyTheirRoles() {
         given.put("sign-in.provider", "made-up");
         assertThatThrownBy(options::signIn).hasMessageStartingWith("sign-in.made-up-persons: ");
 

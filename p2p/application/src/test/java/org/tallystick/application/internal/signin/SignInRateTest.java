@@ -6,12 +6,12 @@ import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.tallystick.model.Hash;
 
-class SignInRateTest {
+class SignInRateLimiterTest {
     @Test
     void onePersonUsesUpOnlyTheirOwnHour() {
-        SignInRate rate = new SignInRate();
+        SignInRateLimiter rate = new SignInRateLimiter();
         Instant now = Instant.parse("2027-01-04T08:00:00Z");
-        for (int count = 0; count < SignInRate.MAX_PER_HOUR; count++) {
+        for (int count = 0; count < SignInRateLimiter.MAX_PER_HOUR; count++) {
             rate.count(Hash.ZERO, now);
         }
 

@@ -15,16 +15,16 @@ import org.tallystick.model.Hash;
 
 class StaffNamesTest {
     @Test
-    void aNameStandsOnOneLineWithoutInvisibleCharacters() {
+    void aNameIsOneLineWithoutInvisibleCharacters() {
         String turnsDirection = Character.toString(0x202e);
-        assertThat(StaffNames.cleaned(" Zoë\r\n de" + turnsDirection + "\tVries\0"))
+        assertThat(StaffNames.sanitise(" Zoë\r\n de" + turnsDirection + "\tVries\0"))
                 .isEqualTo("Zoë de Vries");
     }
 
     @Test
     void aLongNameIsCutBetweenCharacters() {
         String wide = Character.toString(0x20000);
-        assertThat(StaffNames.cleaned(wide.repeat(500))).isEqualTo(wide.repeat(StaffNames.MAX_LENGTH));
+        assertThat(StaffNames.sanitise(wide.repeat(500))).isEqualTo(wide.repeat(StaffNames.MAX_LENGTH));
     }
 
     private static <T> T answering(Class<T> type, Supplier<?> answer) {
@@ -36,14 +36,14 @@ class StaffNamesTest {
         Clerk clerk = answering(Clerk.class, () -> {
             throw fault;
         });
-        StaffNames.keep(answering(Dossiers.class, Optional::empty), clerk, Hash.ZERO, "Anna");
+        StaffNames.store(answering(Dossiers.class, Optional::empty), clerk, Hash.ZERO, "Anna");
     }
 
     @Test
     void aSignInGoesOnIfAnotherBrowserHasFiledTheNameBeforeTheCheckOrAfterIt() {
-        keepFailingWith(Operation.refusal("Overtaken"));
+        keepFailingWith(Operation.rejection("Overtaken"));
         keepFailingWith(new RevertedException("Overtaken", ""));
 
-        assertThatThrownBy(() -> keepFailingWith(Operation.refusal("TooLarge"))).hasMessage("TooLarge");
+        assertThatThrownBy(() -> keepFailingWith(Operation.rejection("TooLarge"))).hasMessage("TooLarge");
     }
 }

@@ -5,9 +5,9 @@ import org.tallystick.gateway.internal.shares.GatewayPayer;
 import org.tallystick.model.AccountId;
 
 /**
- * What an account that has signed in may do in one scope.
+ * The authorization result for an authenticated account in one scope.
  *
- * @param mayRead whether the account itself is entitled to the scope; the scope may also be open to everyone
- * @param payer empty for an account that costs nothing to make, for which its address pays
+ * @param mayRead whether the account itself is entitled to the scope; the scope may also be public
+ * @param payer empty for an unknown account, which is free to generate; its address is charged instead
  */
 record AccessDecision(AccountId account, boolean mayRead, Optional<GatewayPayer> payer) {}

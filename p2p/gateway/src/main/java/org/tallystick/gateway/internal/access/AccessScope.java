@@ -5,15 +5,15 @@ import java.util.regex.Pattern;
 import org.tallystick.gateway.internal.request.RequestParameters;
 
 /**
- * A part of what a gateway shows. Scopes form a tree: {@code contracts} covers {@code contracts/token}, and the empty scope
- * covers all. The operator opens scopes to everyone, and the role of a reader is granted for one.
+ * An authorization scope. Scopes form a tree: {@code contracts} covers {@code contracts/token}, and the empty scope covers
+ * everything. The operator can make scopes public, and the reader role is granted per scope.
  *
- * @param path names with slashes between them
+ * @param path slash-separated names
  */
 public record AccessScope(String path) {
     public static final AccessScope ALL = new AccessScope("");
     public static final AccessScope METRICS = new AccessScope("metrics");
-    /** What a client needs in order to submit transactions. */
+    /** The endpoints needed to submit transactions. */
     public static final AccessScope CLIENT = new AccessScope("client");
     /** Attachments, and the receipts of erasures. */
     public static final AccessScope PERSONAL = new AccessScope("personal");
@@ -56,7 +56,7 @@ public record AccessScope(String path) {
 
     private AccessScope child(String name) {
         if (!NAME.matcher(name).matches()) {
-            throw new IllegalArgumentException("a name has 1 to 64 letters, digits, points and hyphens");
+            throw new IllegalArgumentException("a name has 1 to 64 letters, digits, dots and hyphens");
         }
         return new AccessScope(path + "/" + name);
     }

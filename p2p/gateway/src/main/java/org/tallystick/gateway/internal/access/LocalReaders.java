@@ -5,13 +5,13 @@ import java.util.Set;
 import org.tallystick.model.AccountId;
 
 /**
- * Those whom the operator lets read everything at this gateway.
+ * The accounts and roles to which the operator grants full read access at this gateway.
  *
- * @param accounts whatever their roles
- * @param roles their holders, for as long as they hold them
+ * @param accounts allowed regardless of their roles
+ * @param roles accounts are allowed while they have one of these
  */
 public record LocalReaders(Set<AccountId> accounts, List<ScopedRole> roles) {
-    /** A role of the contract {@code access}, and where it must hold. */
+    /** A role of the {@code access} contract, and its required scope. */
     public record ScopedRole(String name, String scope) {}
 
     public LocalReaders {
@@ -19,7 +19,7 @@ public record LocalReaders(Set<AccountId> accounts, List<ScopedRole> roles) {
         roles = List.copyOf(roles);
     }
 
-    /** Only some accounts. */
+    /** Creates an instance with accounts only. */
     public static LocalReaders of(AccountId... accounts) {
         return new LocalReaders(Set.of(accounts), List.of());
     }

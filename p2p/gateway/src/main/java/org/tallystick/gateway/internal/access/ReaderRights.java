@@ -16,17 +16,17 @@ import org.tallystick.model.Amount;
 import org.tallystick.model.Bytes;
 
 /**
- * Asks the ledger whether an account may read a scope, and in which tier and group it pays. It asks on the calling thread, so that no
- * sign-in waits behind the slow query of another client. Thread-safe.
+ * Queries the ledger for an account's read permission, tier and group. Runs on the calling thread, so that authentication never
+ * queues behind another client's slow query. Thread-safe.
  */
-final class ReaderRights {
-    /** A group that no organisation can be named after. */
+final class ReaderPermissions {
+    /** A group name that cannot collide with an organisation's. */
     private static final String GUESTS_OF_GOVERNORS = "/";
 
     private final Ledger ledger;
     private final LocalReaders local;
 
-    ReaderRights(Ledger ledger, LocalReaders local) {
+    ReaderPermissions(Ledger ledger, LocalReaders local) {
         this.ledger = ledger;
         this.local = local;
     }
@@ -60,9 +60,12 @@ final class ReaderRights {
         return role.map(held -> GatewayPayer.of(Tier.MEMBER, groupOfGuest(account, held), account));
     }
 
-    /** The organisation that let a guest read. It can make any number of guests, so they use its share. */
+    /**
+     * Returns the organisation that granted a non-member its role. It can create any number of such accounts, so they use its
+     * fair share.
+     */
     private String groupOfGuest(AccountId guest, ScopedRole role) {
-        Optional<AccountId> sponsor = ledger.state().queryHere(new AccessContract.SponsorOf(roleQuery(guest, role)));
+        Optional<AccountId> sponsor = ledger.state().queryBlocking(new AccessContract.SponsorOf(roleQuery(guest, role)));
         return sponsor.flatMap(this::organisationOf).orElse(GUESTS_OF_GOVERNORS);
     }
 
@@ -72,7 +75,7 @@ final class ReaderRights {
 
     private Optional<String> organisationOf(AccountId account) {
         return hasOrganisations()
-                ? ledger.state().queryHere(new MembersContract.OrganisationOf(account))
+                ? ledger.state().queryBlocking(new MembersContract.OrganisationOf(account))
                 : Optional.empty();
     }
 
@@ -95,7 +98,7 @@ final class ReaderRights {
             return false;
         }
         Bytes query = access.get().encode(roleQuery(account, role));
-        return ledger.state().queryHere(AccessContract.ID, query) instanceof QueryResult.Answer;
+        return ledger.state().queryBlocking(AccessContract.ID, query) instanceof QueryResult.Answer;
     }
 
     private AccessContract.RequireRole roleQuery(AccountId account, ScopedRole role) {

@@ -10,7 +10,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.crypto.SignatureVerifier;
-import org.tallystick.gateway.ReaderStatement;
+import org.tallystick.gateway.AccessToken;
 import org.tallystick.gateway.internal.reply.HttpProblem;
 import org.tallystick.gateway.internal.request.GatewayRequest;
 import org.tallystick.gateway.internal.request.RequestProgress;
@@ -24,49 +24,49 @@ import org.tallystick.model.Hash;
 import org.tallystick.spi.runtime.NodeRuntime;
 
 /**
- * Decides whether a hidden ledger knows the reader of a request, without showing a stranger whether there is such a ledger.
- * Thread-safe, and never blocks its caller.
+ * Authenticates requests to hidden ledgers without revealing to unauthenticated clients whether a ledger exists. Thread-safe
+ * and non-blocking.
  *
- * <p>The first signature is checked on the port's worker, at the cost of the client's address. For an absent ledger it is checked
- * against a random chain id, so the work and the charge are the same. For a client that has the real chain id, a thread
- * of the port then looks the account up in the ledger's state; {@link #REFUSAL_TIME} covers that. Only a client with a key of a known
- * account reaches the ledger's own threads and queues, whose delay would show it.
+ * <p>The first signature is verified on the port's worker and charged to the client's address. For an absent ledger it is
+ * verified against a random chain id, so the work and the charge are the same. If the client has the real chain id, a port
+ * thread then looks the account up in the ledger's state; {@link #REJECTION_DELAY} masks that time. Only a client with a known
+ * account's key reaches the ledger's own threads and queues, whose latency would be a timing side channel.
  */
-public final class ReaderScreening {
-    /** A statement that needed a check is refused this long after it came, or later if the port is busy. */
-    static final Duration REFUSAL_TIME = Duration.ofMillis(200);
+public final class HiddenLedgerFilter {
+    /** A token that needed verification is rejected this long after it arrived, or later if the port is busy. */
+    static final Duration REJECTION_DELAY = Duration.ofMillis(200);
 
     private final NodeRuntime runtime;
     private final SignatureVerifier verifier;
-    private final Duration patience;
+    private final Duration timeout;
     private final FairWorker worker;
     private final Executor lookUpThreads;
     private final WorkBudgets lookUpBudgets;
     private final Map<Hash, FairWorker> lookUps = new HashMap<>(); // by chain id, while they have work; guarded by this
-    private final Hash chainIdOfAbsent = randomHash();
+    private final Hash dummyChainId = randomHash();
 
-    /** A ledger that shows itself only to its readers. Only {@link #mayKnow} blocks. */
+    /** A ledger that is visible only to its readers. Only {@link #mayKnow} blocks. */
     public interface HiddenLedger {
         Hash chainId();
 
-        /** Whether it has accepted the statement of a request before, and its account was known at the last check. */
-        boolean remembers(GatewayRequest head);
+        /** Whether the request's token was accepted before, and its account was known at the last check. */
+        boolean hasSession(GatewayRequest head);
 
         /** False if {@link #knows} would not be true. It waits for the disk, but not for the ledger's threads. */
-        boolean mayKnow(GatewayRequest head, ReaderStatement statement);
+        boolean mayKnow(GatewayRequest head, AccessToken token);
 
-        /** Whether the account of a request is a member, or may read what it asks for. Fails for a bad statement. */
+        /** Whether the request's account is a member, or may read the requested resource. Fails for an invalid token. */
         CompletableFuture<Boolean> knows(GatewayRequest head, RequestProgress progress);
     }
 
-    /** @param patience after which a ledger that has not answered counts as absent */
-    public ReaderScreening(NodeRuntime runtime, WorkBudgets budgets, SignatureVerifier verifier, Duration patience) {
+    /** @param timeout the timeout after which an unresponsive ledger is treated as absent */
+    public HiddenLedgerFilter(NodeRuntime runtime, WorkBudgets budgets, SignatureVerifier verifier, Duration timeout) {
         this.verifier = verifier;
         this.runtime = runtime;
-        this.patience = patience;
-        this.worker = new FairWorker("sign-ins", runtime, budgets, Readers.MAX_CHARGE_PER_CHECK);
+        this.timeout = timeout;
+        this.worker = new FairWorker("sign-ins", runtime, budgets, ReaderAuthorizer.MAX_CHARGE_PER_CHECK);
         this.lookUpThreads = runtime.callbacks("look-ups");
-        // A charge would show the ledger. Each look-up follows a signature check, which has been paid for.
+        // A charge would reveal the ledger. Each look-up follows a signature check, which has already been charged.
         this.lookUpBudgets = new WorkBudgets(Integer.MAX_VALUE, runtime::nanoTime);
     }
 
@@ -76,10 +76,10 @@ public final class ReaderScreening {
         return Sha256.hash(Bytes.wrap(seed));
     }
 
-    /** The answer to a stranger. It depends on the request and the clock, and on no ledger. */
-    public HttpProblem refusalOf(GatewayRequest head) {
+    /** Returns the response to an unauthenticated client. It depends only on the request and the clock, not on any ledger. */
+    public HttpProblem rejectionOf(GatewayRequest head) {
         try {
-            timelyStatementOf(head);
+            currentTokenOf(head);
         } catch (HttpProblem problem) {
             return problem;
         }
@@ -88,58 +88,58 @@ public final class ReaderScreening {
                 "no ledger at this address knows this reader; check the address, the chain id and the account");
     }
 
-    private ReaderStatement timelyStatementOf(GatewayRequest head) {
-        String header = head.headers().find("authorization").orElseThrow(Readers::noStatement);
-        ReaderStatement statement = Readers.parse(header);
-        StatementVerifier.requireInTime(statement, Instant.ofEpochMilli(runtime.wallClockMillis()));
-        return statement;
+    private AccessToken currentTokenOf(GatewayRequest head) {
+        String header = head.headers().find("authorization").orElseThrow(ReaderAuthorizer::missingToken);
+        AccessToken token = ReaderAuthorizer.parse(header);
+        AccessTokenVerifier.requireInTime(token, Instant.ofEpochMilli(runtime.wallClockMillis()));
+        return token;
     }
 
     /**
-     * Whether a ledger knows the reader of a request. Never fails.
+     * Checks whether a ledger knows the request's reader. Never fails.
      *
-     * @param ledger empty if the request names none that is here
-     * @param isLastResort whether a refusal is the answer, and so must take its time; otherwise another process is asked next
+     * @param ledger empty if the requested ledger is not in this process
+     * @param isLastResort whether a rejection is final and so must be delayed; otherwise the request is forwarded next
      */
-    public CompletableFuture<Boolean> screen(
+    public CompletableFuture<Boolean> authenticate(
             GatewayRequest head,
             RequestProgress progress,
             Optional<? extends HiddenLedger> ledger,
             boolean isLastResort) {
-        if (ledger.isPresent() && ledger.get().remembers(head)) {
+        if (ledger.isPresent() && ledger.get().hasSession(head)) {
             return CompletableFuture.completedFuture(true);
         }
-        ReaderStatement statement;
+        AccessToken token;
         try {
-            statement = timelyStatementOf(head);
+            token = currentTokenOf(head);
         } catch (HttpProblem needsNoCheck) {
             return CompletableFuture.completedFuture(false);
         }
-        long refuseAtNanos = runtime.nanoTime() + (isLastResort ? REFUSAL_TIME.toNanos() : 0);
-        Hash chainId = ledger.map(HiddenLedger::chainId).orElse(chainIdOfAbsent);
+        long refuseAtNanos = runtime.nanoTime() + (isLastResort ? REJECTION_DELAY.toNanos() : 0);
+        Hash chainId = ledger.map(HiddenLedger::chainId).orElse(dummyChainId);
         return progress.queue(
                         worker,
                         head.address(),
-                        () -> StatementVerifier.hasFirstSignatureFor(
-                                verifier, chainId, statement, head.gatewayAddresses()))
+                        () -> AccessTokenVerifier.hasFirstSignatureFor(
+                                verifier, chainId, token, head.gatewayAddresses()))
                 .thenCompose(isSigned -> isSigned && ledger.isPresent()
-                        ? ask(ledger.get(), head, statement, progress)
+                        ? checkWithLedger(ledger.get(), head, token, progress)
                         : CompletableFuture.completedFuture(false))
                 .exceptionally(fault -> false)
-                .thenCompose(isKnown -> isKnown ? CompletableFuture.completedFuture(true) : refuseAt(refuseAtNanos));
+                .thenCompose(isKnown -> isKnown ? CompletableFuture.completedFuture(true) : rejectAt(refuseAtNanos));
     }
 
-    private CompletableFuture<Boolean> ask(
-            HiddenLedger ledger, GatewayRequest head, ReaderStatement statement, RequestProgress progress) {
-        CompletableFuture<Boolean> answer = progress.queue(
-                        lookUpsOf(ledger.chainId()), head.address(), () -> ledger.mayKnow(head, statement))
+    private CompletableFuture<Boolean> checkWithLedger(
+            HiddenLedger ledger, GatewayRequest head, AccessToken token, RequestProgress progress) {
+        CompletableFuture<Boolean> result = progress.queue(
+                        lookUpsOf(ledger.chainId()), head.address(), () -> ledger.mayKnow(head, token))
                 .thenCompose(
                         mayKnow -> mayKnow ? ledger.knows(head, progress) : CompletableFuture.completedFuture(false));
-        NodeRuntime.Scheduled giveUp = runtime.schedule(patience, () -> answer.complete(false));
-        return answer.whenComplete((isKnown, fault) -> giveUp.cancel());
+        NodeRuntime.Scheduled giveUp = runtime.schedule(timeout, () -> result.complete(false));
+        return result.whenComplete((isKnown, fault) -> giveUp.cancel());
     }
 
-    /** A ledger has one look-up at a time, so a disk that hangs holds one thread, and no other ledger. */
+    /** Each ledger runs one look-up at a time, so a stalled disk blocks one thread and no other ledger. */
     private JobQueue lookUpsOf(Hash chainId) {
         return new JobQueue() {
             @Override
@@ -155,7 +155,7 @@ public final class ReaderScreening {
                 .submit(payer, work);
     }
 
-    private CompletableFuture<Boolean> refuseAt(long nanos) {
+    private CompletableFuture<Boolean> rejectAt(long nanos) {
         CompletableFuture<Boolean> refusal = new CompletableFuture<>();
         runtime.schedule(Duration.ofNanos(Math.max(0, nanos - runtime.nanoTime())), () -> refusal.complete(false));
         return refusal;

@@ -8,19 +8,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.tallystick.gateway.ReaderStatement;
+import org.tallystick.gateway.AccessToken;
 import org.tallystick.gateway.internal.shares.CacheShares;
 import org.tallystick.gateway.internal.shares.GatewayPayer;
 import org.tallystick.gateway.internal.shares.PayerTree;
 
 /**
- * The statements whose signatures have been verified, with the decisions made for them. A decision holds for a second, so that
- * is how long a revoked role or key lasts. When there are too many sessions, the payer that has most loses its oldest.
- * Thread-safe.
+ * Cache of verified access tokens and their authorization decisions. A decision is cached for one second, so revoking a role or
+ * key takes that long. When the cache is full, the payer with the most sessions loses its oldest. Thread-safe.
  */
-final class ReaderSessions {
+final class ReaderSessionCache {
     static final int MAX_SCOPES_PER_SESSION = 16;
-    private static final Duration DECISION_LIFETIME = Duration.ofSeconds(1);
+    private static final Duration DECISION_TTL = Duration.ofSeconds(1);
 
     // Guarded by this. Both have the same keys.
     private final Map<String, Session> sessions = new HashMap<>();
@@ -28,19 +27,19 @@ final class ReaderSessions {
 
     private final CacheShares.CacheShare share;
 
-    /** A decision, and the time at which the ledger was asked for it. */
+    /** A decision, and the time at which the ledger was queried for it. */
     record DatedDecision(AccessDecision decision, long atNanos) {}
 
     /**
-     * A statement whose signatures are good. Immutable.
+     * An access token with verified signatures. Immutable.
      *
      * @param payer as of the last decision
      */
-    record Session(ReaderStatement statement, GatewayPayer payer, Map<AccessScope, DatedDecision> decisions) {
+    record Session(AccessToken token, GatewayPayer payer, Map<AccessScope, DatedDecision> decisions) {
         /** The decision for a scope, unless there is none or it is too old. */
         Optional<AccessDecision> freshDecision(AccessScope scope, long nowNanos) {
             return Optional.ofNullable(decisions.get(scope))
-                    .filter(dated -> nowNanos - dated.atNanos() <= DECISION_LIFETIME.toNanos())
+                    .filter(dated -> nowNanos - dated.atNanos() <= DECISION_TTL.toNanos())
                     .map(DatedDecision::decision);
         }
 
@@ -57,15 +56,15 @@ final class ReaderSessions {
                 kept.putAll(decisions);
             }
             kept.put(scope, dated);
-            return new Session(statement, newPayer, kept);
+            return new Session(token, newPayer, kept);
         }
     }
 
-    ReaderSessions(CacheShares caches) {
+    ReaderSessionCache(CacheShares caches) {
         this.share = caches.newShare(CacheShares.CacheKind.SESSIONS);
     }
 
-    /** The key of a session. A statement is verified for certain addresses of the gateway, so they are part of the key. */
+    /** Returns the cache key. A token is verified for specific gateway addresses, so they are part of the key. */
     static String keyOf(String authorizationHeader, List<URI> gatewayAddresses) {
         String addresses = gatewayAddresses.stream().map(URI::toString).collect(Collectors.joining(" "));
         return addresses + "\n" + authorizationHeader;
@@ -81,10 +80,10 @@ final class ReaderSessions {
         shrinkToShare();
     }
 
-    /** Frees the sessions whose statements have ended. */
-    synchronized void forgetEnded(Instant now) {
+    /** Evicts the sessions whose tokens have expired. */
+    synchronized void evictExpired(Instant now) {
         sessions.entrySet().stream()
-                .filter(entry -> !now.isBefore(entry.getValue().statement().until()))
+                .filter(entry -> !now.isBefore(entry.getValue().token().until()))
                 .map(Map.Entry::getKey)
                 .toList()
                 .forEach(this::remove);

@@ -8,9 +8,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import org.tallystick.api.Ledger;
 import org.tallystick.crypto.SignatureVerifier;
-import org.tallystick.gateway.ReaderStatement;
-import org.tallystick.gateway.internal.access.ReaderSessions.DatedDecision;
-import org.tallystick.gateway.internal.access.ReaderSessions.Session;
+import org.tallystick.gateway.AccessToken;
+import org.tallystick.gateway.internal.access.ReaderSessionCache.DatedDecision;
+import org.tallystick.gateway.internal.access.ReaderSessionCache.Session;
 import org.tallystick.gateway.internal.reply.HttpProblem;
 import org.tallystick.gateway.internal.reply.HttpStatus;
 import org.tallystick.gateway.internal.request.AuthorizedRequest;
@@ -25,30 +25,29 @@ import org.tallystick.model.AccountId;
 import org.tallystick.spi.runtime.NodeRuntime;
 
 /**
- * Authorizes requests: finds the reader and the payer of each, and refuses those that may not read their scope. Thread-safe,
- * and never blocks its caller.
+ * Authorizes requests: determines the reader and payer of each, and denies those that may not read their scope. Thread-safe and
+ * non-blocking.
  *
- * <p>A fresh decision in the {@link ReaderSessions} answers at once. Otherwise a worker asks the {@link StatementVerifier} and
- * the {@link ReaderRights}.
+ * <p>A fresh decision in the {@link ReaderSessionCache} is used immediately. Otherwise a worker consults the
+ * {@link AccessTokenVerifier} and the {@link ReaderPermissions}.
  */
-public final class Readers implements RequestAuthorizer {
-    /** The most that a check is charged. Longer ones have waited for the node, behind the queries of other payers. */
+public final class ReaderAuthorizer implements RequestAuthorizer {
+    /** The maximum charge per check. Longer checks have waited for the node, behind other payers' queries. */
     static final Duration MAX_CHARGE_PER_CHECK = Duration.ofMillis(1);
 
     private final Ledger ledger;
     private final Set<AccessScope> publicScopes;
     private final LongSupplier nanoTime;
-    private final StatementVerifier verifier;
-    private final ReaderRights rights;
-    private final ReaderSessions sessions;
+    private final AccessTokenVerifier verifier;
+    private final ReaderPermissions permissions;
+    private final ReaderSessionCache sessions;
 
-    // Any client can send signatures. A flood of them must not delay the readers that are known, so each kind has a
-    // thread.
-    private final FairWorker strangersWorker;
+    // Any client can send signatures. A flood of them must not delay known readers, so the two have separate threads.
+    private final FairWorker anonymousWorker;
     private final FairWorker knownReadersWorker;
 
     /** @param publicScopes what every client may read */
-    public Readers(
+    public ReaderAuthorizer(
             Ledger ledger,
             LocalReaders local,
             Set<AccessScope> publicScopes,
@@ -56,24 +55,24 @@ public final class Readers implements RequestAuthorizer {
             WorkBudgets budgets,
             CacheShares caches,
             SignatureVerifier signatures) {
-        this.sessions = new ReaderSessions(caches);
+        this.sessions = new ReaderSessionCache(caches);
         this.ledger = ledger;
         this.publicScopes = Set.copyOf(publicScopes);
         this.nanoTime = runtime::nanoTime;
-        this.verifier = new StatementVerifier(ledger, signatures);
-        this.rights = new ReaderRights(ledger, local);
-        this.strangersWorker = new FairWorker("sign-ins", runtime, budgets, MAX_CHARGE_PER_CHECK);
+        this.verifier = new AccessTokenVerifier(ledger, signatures);
+        this.permissions = new ReaderPermissions(ledger, local);
+        this.anonymousWorker = new FairWorker("sign-ins", runtime, budgets, MAX_CHARGE_PER_CHECK);
         this.knownReadersWorker = new FairWorker("readers", runtime, budgets, MAX_CHARGE_PER_CHECK);
     }
 
-    /** The problem for a client that must sign in and has sent no statement. */
-    public static HttpProblem noStatement() {
-        return HttpProblem.unauthorized("NO_STATEMENT", "sign in: send a signed statement as Authorization: Bearer");
+    /** Returns the error for a request that needs an access token and has none. */
+    public static HttpProblem missingToken() {
+        return HttpProblem.unauthorized("NO_STATEMENT", "authentication required: send an access token as Authorization: Bearer");
     }
 
     /**
-     * Completes when the request may read a scope, and otherwise fails with an {@link HttpProblem}. A statement that is sent
-     * must be good even if the scope is public. The progress gets the payer also when that payer lacks the role.
+     * Completes if the request may read the scope, and otherwise fails with an {@link HttpProblem}. A token, if sent, must be
+     * valid even for a public scope. The payer is recorded in the progress even if it lacks the role.
      */
     @Override
     public CompletableFuture<AuthorizedRequest> authorize(
@@ -83,7 +82,7 @@ public final class Readers implements RequestAuthorizer {
         if (header.isEmpty()) {
             return isPublic
                     ? CompletableFuture.completedFuture(AuthorizedRequest.anonymous(head, progress))
-                    : CompletableFuture.failedFuture(noStatement());
+                    : CompletableFuture.failedFuture(missingToken());
         }
         return decision(header.get(), head, progress, scope).thenApply(decision -> {
             GatewayPayer payer = decision.payer().orElse(head.address());
@@ -95,16 +94,16 @@ public final class Readers implements RequestAuthorizer {
         });
     }
 
-    /** Whether the statement of a request has been accepted before and has not ended, and its account pays for itself. */
-    public boolean remembers(GatewayRequest head) {
+    /** Whether the request's token was accepted before and has not expired, and its account is its own payer. */
+    public boolean hasSession(GatewayRequest head) {
         return sessionOf(head)
                 .filter(session -> !session.payer().isAnonymous())
-                .filter(session -> ledger.now().isBefore(session.statement().until()))
+                .filter(session -> ledger.now().isBefore(session.token().until()))
                 .isPresent();
     }
 
-    /** Whether the ledger has judged the statement of a request within the last second. */
-    public boolean hasJustJudged(GatewayRequest head) {
+    /** Whether the request's token was checked against the ledger within the last second. */
+    public boolean wasRecentlyChecked(GatewayRequest head) {
         return sessionOf(head)
                 .filter(session -> session.hasFreshDecision(nanoTime.getAsLong()))
                 .isPresent();
@@ -113,12 +112,12 @@ public final class Readers implements RequestAuthorizer {
     private Optional<Session> sessionOf(GatewayRequest head) {
         return head.headers()
                 .find("authorization")
-                .flatMap(header -> sessions.find(ReaderSessions.keyOf(header, head.gatewayAddresses())));
+                .flatMap(header -> sessions.find(ReaderSessionCache.keyOf(header, head.gatewayAddresses())));
     }
 
     /**
-     * Whether the account of a request is a member or may read a scope. Any other costs nothing to make, so its signature shows
-     * nothing. Fails with an {@link HttpProblem} for a statement that does not count.
+     * Whether the request's account is a member or may read the scope. Other accounts are free to generate, so their signatures
+     * prove nothing. Fails with an {@link HttpProblem} for an invalid token.
      */
     public CompletableFuture<Boolean> knows(GatewayRequest head, RequestProgress progress, AccessScope scope) {
         String header = head.headers().find("authorization").orElse("");
@@ -127,22 +126,22 @@ public final class Readers implements RequestAuthorizer {
     }
 
     /**
-     * Whether {@link #knows} can be true for a statement. It reads on the calling thread, waits in no queue of the ledger, verifies no
-     * signature, and remembers nothing.
+     * Whether {@link #knows} can be true for a token. Reads on the calling thread and bypasses the ledger's queues; verifies no
+     * signature and caches nothing.
      */
-    public boolean mayKnow(ReaderStatement statement, AccessScope scope) {
-        return verifier.areKeysOf(statement.account(), statement.signatures())
-                && rights.decide(statement.account(), scope).payer().isPresent();
+    public boolean mayKnow(AccessToken token, AccessScope scope) {
+        return verifier.areKeysOf(token.account(), token.signatures())
+                && permissions.decide(token.account(), scope).payer().isPresent();
     }
 
-    /** Frees the memory of statements that have ended. */
-    public void forgetEndedSessions() {
-        sessions.forgetEnded(ledger.now());
+    /** Evicts the sessions of expired tokens. */
+    public void evictExpiredSessions() {
+        sessions.evictExpired(ledger.now());
     }
 
-    /** @throws HttpProblem when the value of a header {@code Authorization} is no statement */
-    static ReaderStatement parse(String header) {
-        return StatementCodec.parse(header)
+    /** @throws HttpProblem if the {@code Authorization} header is not an access token */
+    static AccessToken parse(String header) {
+        return AccessTokenCodec.parse(header)
                 .orElseThrow(
                         () -> HttpProblem.unauthorized("MALFORMED", "expected Bearer ACCOUNT.UNTIL.KEY.SIGNATURE"));
     }
@@ -152,10 +151,10 @@ public final class Readers implements RequestAuthorizer {
         return new HttpProblem(HttpStatus.FORBIDDEN, "MissingRole", detail);
     }
 
-    /** Until a statement has been checked it only claims an account, so the first check is at the cost of the address. */
+    /** An unverified token only claims an account, so the first check is charged to the address. */
     private CompletableFuture<AccessDecision> decision(
             String header, GatewayRequest head, RequestProgress progress, AccessScope scope) {
-        Optional<Session> session = sessions.find(ReaderSessions.keyOf(header, head.gatewayAddresses()));
+        Optional<Session> session = sessions.find(ReaderSessionCache.keyOf(header, head.gatewayAddresses()));
         Optional<AccessDecision> fresh = freshDecision(session, scope);
         if (fresh.isPresent()) {
             return CompletableFuture.completedFuture(fresh.get());
@@ -168,7 +167,7 @@ public final class Readers implements RequestAuthorizer {
 
     /** On a worker. */
     private AccessDecision decide(String header, GatewayRequest head, AccessScope scope) {
-        String key = ReaderSessions.keyOf(header, head.gatewayAddresses());
+        String key = ReaderSessionCache.keyOf(header, head.gatewayAddresses());
         Optional<Session> known = sessions.find(key);
         Optional<AccessDecision> madeWhileQueued = freshDecision(known, scope);
         if (madeWhileQueued.isPresent()) {
@@ -177,24 +176,24 @@ public final class Readers implements RequestAuthorizer {
         try {
             Session session = known.isPresent() ? verifyAgain(known.get()) : signIn(header, head);
             long askedAtNanos = nanoTime.getAsLong();
-            AccessDecision decision = rights.decide(session.statement().account(), scope);
+            AccessDecision decision = permissions.decide(session.token().account(), scope);
             GatewayPayer payer = decision.payer().orElse(head.address());
             sessions.put(key, session.with(scope, new DatedDecision(decision, askedAtNanos), payer));
             return decision;
         } catch (HttpProblem invalid) {
-            sessions.remove(key); // or an old statement could still cause work at the cost of its account
+            sessions.remove(key); // otherwise an old token could still cause work that is charged to its account
             throw invalid;
         }
     }
 
     private Session signIn(String header, GatewayRequest head) {
-        ReaderStatement statement = parse(header);
-        verifier.verifyNew(statement, head.gatewayAddresses());
-        return new Session(statement, head.address(), Map.of());
+        AccessToken token = parse(header);
+        verifier.verifyNew(token, head.gatewayAddresses());
+        return new Session(token, head.address(), Map.of());
     }
 
     private Session verifyAgain(Session session) {
-        verifier.verifyAgain(session.statement());
+        verifier.verifyAgain(session.token());
         return session;
     }
 
@@ -203,8 +202,8 @@ public final class Readers implements RequestAuthorizer {
     }
 
     /**
-     * Whether the ledger has reserved room for a transaction, as for a stop or a governor's vote, and its sender has signed it.
-     * Such a transaction is submitted even for a client without budget.
+     * Whether a transaction qualifies for reserved capacity, such as an emergency stop or a governor's vote, and is signed by
+     * its sender. Such a transaction is submitted even if the client's budget is exhausted.
      */
     public CompletableFuture<Boolean> isUrgent(EncodedTransaction signed, AuthorizedRequest request) {
         if (!ledger.state().payerOf(signed.transaction().body()).isReserved()) {
@@ -214,6 +213,6 @@ public final class Readers implements RequestAuthorizer {
     }
 
     private FairWorker workerOf(GatewayPayer payer) {
-        return payer.isAnonymous() ? strangersWorker : knownReadersWorker;
+        return payer.isAnonymous() ? anonymousWorker : knownReadersWorker;
     }
 }

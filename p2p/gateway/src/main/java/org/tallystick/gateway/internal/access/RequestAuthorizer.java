@@ -6,7 +6,7 @@ import org.tallystick.gateway.internal.request.AuthorizedRequest;
 import org.tallystick.gateway.internal.request.GatewayRequest;
 import org.tallystick.gateway.internal.request.RequestProgress;
 
-/** Decides who may use a route that is not public. Thread-safe, and never blocks its caller. */
+/** Authorizes requests to non-public routes. Thread-safe and non-blocking. */
 public interface RequestAuthorizer {
     /** Completes when the request may read a scope, and otherwise fails with an {@link HttpProblem}. */
     CompletableFuture<AuthorizedRequest> authorize(GatewayRequest head, RequestProgress progress, AccessScope scope);

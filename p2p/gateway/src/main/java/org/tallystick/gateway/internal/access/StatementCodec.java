@@ -8,25 +8,25 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.crypto.SigningDomain;
-import org.tallystick.gateway.ReaderStatement;
+import org.tallystick.gateway.AccessToken;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.TransactionSignature;
 
-/** The two forms of a {@link ReaderStatement}: the bytes that are signed, and the header in which it travels. */
-public final class StatementCodec {
-    /** The scheme, the account, the end in Unix milliseconds, and 1 to 16 pairs of a key and its signature. */
+/** The two encodings of an {@link AccessToken}: the signed bytes and the HTTP header. */
+public final class AccessTokenCodec {
+    /** The scheme, the account, the expiry in Unix milliseconds, and 1 to 16 pairs of a key and its signature. */
     private static final Pattern HEADER =
             Pattern.compile("(?i:Bearer) [0-9a-f]{64}\\.[0-9]{1,15}(\\.[0-9a-f]{64}\\.[0-9a-f]{128}){1,16}");
 
     private static final int USUAL_MESSAGE_BYTES = 128;
 
-    private StatementCodec() {}
+    private AccessTokenCodec() {}
 
-    /** Reads the value of a header {@code Authorization}; empty if it has another form. Checks no signature. */
-    static Optional<ReaderStatement> parse(String header) {
+    /** Parses an {@code Authorization} header; empty if it is malformed. Does not verify signatures. */
+    static Optional<AccessToken> parse(String header) {
         if (!HEADER.matcher(header).matches()) {
             return Optional.empty();
         }
@@ -39,7 +39,7 @@ public final class StatementCodec {
             PublicKey key = PublicKey.parse("ed25519:" + parts.next());
             signatures.add(new TransactionSignature(key, Bytes.fromHex(parts.next())));
         }
-        return Optional.of(new ReaderStatement(account, until, signatures));
+        return Optional.of(new AccessToken(account, until, signatures));
     }
 
     /** The bytes that an account signs in order to read one ledger at one origin until a time. */

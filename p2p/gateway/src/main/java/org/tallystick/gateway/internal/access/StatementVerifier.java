@@ -9,7 +9,7 @@ import org.tallystick.api.Ledger;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.codec.TransactionCodec;
 import org.tallystick.crypto.SignatureVerifier;
-import org.tallystick.gateway.ReaderStatement;
+import org.tallystick.gateway.AccessToken;
 import org.tallystick.gateway.internal.reply.HttpProblem;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.model.AccountId;
@@ -17,71 +17,71 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.PublicKey;
 import org.tallystick.model.TransactionSignature;
 
-/** Checks that an account has signed a statement or a transaction with its present keys. Thread-safe; waits for the disk. */
-final class StatementVerifier {
+/** Verifies that an account has signed an access token or a transaction with its current keys. Thread-safe; may block on disk I/O. */
+final class AccessTokenVerifier {
     private final Ledger ledger;
     private final SignatureVerifier verifier;
 
-    StatementVerifier(Ledger ledger, SignatureVerifier verifier) {
+    AccessTokenVerifier(Ledger ledger, SignatureVerifier verifier) {
         this.ledger = ledger;
         this.verifier = verifier;
     }
 
     /**
-     * Checks a statement that is shown for the first time. A stranger can make any number of good signatures, so only the
-     * first is verified before the keys are known to be those of the account.
+     * Verifies a token on first use. An attacker can produce any number of valid signatures, so only the first is verified
+     * until the keys are known to belong to the account.
      *
-     * @param gatewayAddresses the statement must be signed for the origin of one of these
-     * @throws HttpProblem when the statement does not count
+     * @param gatewayAddresses the token must be signed for the origin of one of these
+     * @throws HttpProblem if the token is invalid
      */
-    void verifyNew(ReaderStatement statement, List<URI> gatewayAddresses) {
-        List<TransactionSignature> signatures = statement.signatures();
-        requireInTime(statement, ledger.now());
-        requireSigned(statement, signatures.subList(0, 1), gatewayAddresses);
-        requirePresentKeys(statement);
+    void verifyNew(AccessToken token, List<URI> gatewayAddresses) {
+        List<TransactionSignature> signatures = token.signatures();
+        requireInTime(token, ledger.now());
+        requireSigned(token, signatures.subList(0, 1), gatewayAddresses);
+        requireCurrentKeys(token);
         if (signatures.size() > 1) {
-            requireSigned(statement, signatures, gatewayAddresses);
+            requireSigned(token, signatures, gatewayAddresses);
         }
     }
 
     /**
-     * Checks what can have changed since {@link #verifyNew}: the time, and the keys of the account.
+     * Rechecks what can have changed since {@link #verifyNew}: the time and the account's keys.
      *
-     * @throws HttpProblem when the statement no longer counts
+     * @throws HttpProblem if the token is no longer valid
      */
-    void verifyAgain(ReaderStatement statement) {
-        requireInTime(statement, ledger.now());
-        requirePresentKeys(statement);
+    void verifyAgain(AccessToken token) {
+        requireInTime(token, ledger.now());
+        requireCurrentKeys(token);
     }
 
-    /** Whether a transaction has good signatures by enough of its sender's present keys. */
+    /** Whether a transaction has valid signatures from enough of its sender's current keys. */
     boolean isSignedBySender(EncodedTransaction signed) {
         AccountId sender = signed.transaction().body().sender();
-        List<TransactionSignature> signatures = signed.transaction().witnesses();
+        List<TransactionSignature> signatures = signed.transaction().signatures();
         return areKeysOf(sender, signatures)
                 && areValid(verifier, signatures, TransactionCodec.signingMessage(ledger.chainId(), signed.id()));
     }
 
-    /** @throws HttpProblem when the statement has ended, or ends too late */
-    static void requireInTime(ReaderStatement statement, Instant now) {
-        if (!now.isBefore(statement.until())) {
-            throw HttpProblem.untimely("EXPIRED", "the statement has ended", now);
+    /** @throws HttpProblem if the token has expired, or is valid for too long */
+    static void requireInTime(AccessToken token, Instant now) {
+        if (!now.isBefore(token.until())) {
+            throw HttpProblem.invalidTokenTime("EXPIRED", "the access token has expired", now);
         }
-        if (statement.until().isAfter(now.plus(ReaderStatement.MAX_VALIDITY))) {
-            String limit = "a statement ends within " + ReaderStatement.MAX_VALIDITY.toMinutes() + " minutes";
-            throw HttpProblem.untimely("VALID_TOO_LONG", limit, now);
+        if (token.until().isAfter(now.plus(AccessToken.MAX_VALIDITY))) {
+            String limit = "an access token must expire within " + AccessToken.MAX_VALIDITY.toMinutes() + " minutes";
+            throw HttpProblem.invalidTokenTime("VALID_TOO_LONG", limit, now);
         }
     }
 
-    /** Whether some key has signed a statement for a ledger and one of some addresses. It asks no ledger. */
+    /** Whether some key has signed the token for the chain id and one of the addresses. Does not query a ledger. */
     static boolean hasFirstSignatureFor(
-            SignatureVerifier verifier, Hash chainId, ReaderStatement statement, List<URI> gatewayAddresses) {
+            SignatureVerifier verifier, Hash chainId, AccessToken token, List<URI> gatewayAddresses) {
         return areSignedFor(
                 verifier,
                 chainId,
                 originsOf(gatewayAddresses),
-                statement,
-                statement.signatures().subList(0, 1));
+                token,
+                token.signatures().subList(0, 1));
     }
 
     private static List<String> originsOf(List<URI> gatewayAddresses) {
@@ -92,40 +92,40 @@ final class StatementVerifier {
             SignatureVerifier verifier,
             Hash chainId,
             List<String> origins,
-            ReaderStatement statement,
+            AccessToken token,
             List<TransactionSignature> signatures) {
         return origins.stream()
-                .map(origin -> StatementCodec.message(chainId, origin, statement.account(), statement.until()))
+                .map(origin -> AccessTokenCodec.message(chainId, origin, token.account(), token.until()))
                 .anyMatch(message -> areValid(verifier, signatures, message));
     }
 
-    private void requirePresentKeys(ReaderStatement statement) {
-        if (!areKeysOf(statement.account(), statement.signatures())) {
+    private void requireCurrentKeys(AccessToken token) {
+        if (!areKeysOf(token.account(), token.signatures())) {
             throw HttpProblem.unauthorized(
                     "WRONG_SIGNERS",
-                    "these are not the present keys of account " + statement.account() + ", once each, or too few");
+                    "these are not the current keys of account " + token.account() + ", once each, or too few");
         }
     }
 
     private void requireSigned(
-            ReaderStatement statement, List<TransactionSignature> signatures, List<URI> gatewayAddresses) {
+            AccessToken token, List<TransactionSignature> signatures, List<URI> gatewayAddresses) {
         List<String> origins = originsOf(gatewayAddresses);
-        if (areSignedFor(verifier, ledger.chainId(), origins, statement, signatures)) {
+        if (areSignedFor(verifier, ledger.chainId(), origins, token, signatures)) {
             return;
         }
         String expected = origins.isEmpty() ? "an address of this gateway" : String.join(" or ", origins);
-        throw HttpProblem.unauthorized("BAD_SIGNATURE", "the statement is not signed for this ledger and " + expected);
+        throw HttpProblem.unauthorized("BAD_SIGNATURE", "the access token is not signed for this ledger and " + expected);
     }
 
     private static boolean areValid(SignatureVerifier verifier, List<TransactionSignature> signatures, byte[] message) {
         return signatures.stream().allMatch(signed -> verifier.verify(signed.key(), message, signed.signature()));
     }
 
-    /** Whether some signatures name enough of an account's present keys, and no other. It verifies none. */
+    /** Whether the signatures name enough of an account's current keys, and no others. Does not verify them. */
     boolean areKeysOf(AccountId account, List<TransactionSignature> signatures) {
         Set<PublicKey> keys = signatures.stream().map(TransactionSignature::key).collect(Collectors.toSet());
         boolean namesEachKeyOnce = keys.size() == signatures.size();
         return namesEachKeyOnce
-                && AccountCodec.areKeysOf(account, ledger.state().keysHere(account), keys);
+                && AccountCodec.areKeysOf(account, ledger.state().keysBlocking(account), keys);
     }
 }

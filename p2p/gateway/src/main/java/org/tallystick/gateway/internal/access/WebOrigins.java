@@ -5,9 +5,9 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Brings the addresses of gateways and sites into one form, so that they can be compared and signed. */
+/** Normalises gateway URLs and web origins, so that they can be compared and signed. */
 public final class WebOrigins {
-    /** Scheme and authority, then the path prefix as group 1. No part of the prefix begins with a point. */
+    /** Scheme and authority, then the path prefix as group 1. No segment of the prefix starts with a dot. */
     private static final Pattern ADDRESS = Pattern.compile("https?://[^/?#@]+((?:/[\\w~-][\\w.~-]*)*)/?");
 
     private static final Pattern GATEWAY_PATHS = Pattern.compile("/(v1|app|js|health|metrics|relay)(/.*)?");
@@ -42,7 +42,7 @@ public final class WebOrigins {
         return hasDefaultPort ? withoutPort : withoutPort + ":" + address.getPort();
     }
 
-    /** Whether the name of a host stands for this machine, whatever a name server says. */
+    /** Whether a host name is a loopback name, regardless of DNS. */
     public static boolean isLoopback(String host) {
         return LOOPBACK.matcher(host).matches();
     }

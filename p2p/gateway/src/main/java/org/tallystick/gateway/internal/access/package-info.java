@@ -1,2 +1,2 @@
-/** Checks the statements of readers, and decides what each may read and who pays for its requests. */
+/** Authentication and authorization: verifies access tokens, and determines each client's permissions and payer. */
 package org.tallystick.gateway.internal.access;

@@ -28,7 +28,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One I/O thread of a gateway, and the connections that it has accepted. It never waits for the node.
+ * One I/O event loop of a gateway, and the connections that it has accepted. It never blocks on the node.
  *
  * <p>All loops of a gateway accept from the same socket. A loop accepts a few connections between two reads of its open ones,
  * so a busy loop leaves new connections to the others, and none takes more than it can read.
@@ -47,10 +47,10 @@ final class ConnectionLoop {
         /** Checks the deadlines; called about ten times a second. */
         void tick();
 
-        /** Closes the connection at once. */
+        /** Closes the connection immediately. */
         void abort();
 
-        /** Whether a site has the present request. */
+        /** Whether the current request is routed to the given site. */
         default boolean isAt(GatewaySite site) {
             return false;
         }
@@ -87,7 +87,7 @@ final class ConnectionLoop {
      * Starts the thread, and returns when it accepts connections.
      *
      * @param socket is bound already
-     * @param setUp makes the pipeline of an accepted channel
+     * @param setUp builds the pipeline of an accepted channel
      */
     void start(ServerSocketChannel socket, Function<Channel, LoopConnection> setUp) {
         ChannelFactory<ServerChannel> onSharedSocket = () -> new NioServerSocketChannel(socket);
@@ -99,7 +99,7 @@ final class ConnectionLoop {
                 .childHandler(new ChannelInitializer<>() {
                     @Override
                     protected void initChannel(Channel channel) {
-                        keepUntilClosed(setUp.apply(channel), channel);
+                        trackUntilClosed(setUp.apply(channel), channel);
                     }
                 });
         acceptor = Optional.of(bootstrap.register().syncUninterruptibly().channel());
@@ -108,7 +108,7 @@ final class ConnectionLoop {
                 () -> forEachConnection(LoopConnection::tick), tickMillis, tickMillis, TimeUnit.MILLISECONDS);
     }
 
-    private void keepUntilClosed(LoopConnection connection, Channel channel) {
+    private void trackUntilClosed(LoopConnection connection, Channel channel) {
         connections.add(connection);
         channel.closeFuture().addListener(closed -> connections.remove(connection));
     }
@@ -118,7 +118,7 @@ final class ConnectionLoop {
         List.copyOf(connections).forEach(action);
     }
 
-    /** Closes the connections whose present request a site has. Waits for that, unless it is called on the loop's thread. */
+    /** Closes the connections whose current request is routed to a site. Waits for that, unless called on the loop's thread. */
     void abortRequestsAt(GatewaySite site) {
         Runnable abortAll = () -> forEachConnection(connection -> {
             if (connection.isAt(site)) {
@@ -132,16 +132,16 @@ final class ConnectionLoop {
         try {
             loop.submit(abortAll).awaitUninterruptibly(CLOSE_TIMEOUT.toMillis());
         } catch (RejectedExecutionException closed) {
-            LOG.debug("the connections have ended with their loop", closed);
+            LOG.debug("the connections were closed with their event loop", closed);
         }
     }
 
-    /** Whether the thread has ended. Netty ends it for an {@code Error}, such as a lack of memory. */
+    /** Whether the thread has terminated. Netty terminates it on an {@code Error}, such as running out of memory. */
     boolean hasStopped() {
         return loop.isShuttingDown();
     }
 
-    /** Closes the socket and this loop's connections. Returns the thread, which is about to end; empty if it never began. */
+    /** Closes the socket and this loop's connections. Returns the terminating thread; empty if it never started. */
     Optional<Thread> close() {
         long timeoutMillis = CLOSE_TIMEOUT.toMillis();
         if (!hasStopped()) { // Netty 4.2 can end a loop without closing its channels

@@ -17,7 +17,10 @@ import org.tallystick.gateway.internal.shares.FairWorker;
 import org.tallystick.gateway.internal.shares.GatewayPayer;
 import org.tallystick.spi.runtime.NodeRuntime;
 
-/** Gives each accepted channel its handlers: the {@link InboundGate}, TLS, Netty's HTTP codec and the {@link HttpConnection}. */
+/**
+ * Installs the handlers of each accepted channel: the {@link InboundLimiter}, TLS, Netty's HTTP codec and the
+ * {@link HttpConnection}.
+ */
 final class ConnectionPipeline {
     /** A client cannot choose what a step of a handshake costs, so it is not charged for a slow machine. */
     private static final Duration MAX_CHARGE_PER_HANDSHAKE_STEP = Duration.ofMillis(5);
@@ -27,7 +30,7 @@ final class ConnectionPipeline {
 
     private final ConnectionServices services;
     private final Optional<Supplier<SSLContext>> tls;
-    /** The costly steps of TLS take turns on a thread of their own, so that they delay no connection that is open. */
+    /** Expensive TLS handshake steps are scheduled fairly on a dedicated thread, so that they do not delay open connections. */
     private final FairWorker handshakes;
 
     /** @param tls gives the context for each new connection; empty for plain HTTP */
@@ -47,9 +50,9 @@ final class ConnectionPipeline {
         HttpConnection connection = new HttpConnection(services, channel, peer);
         channel.config()
                 .setRecvByteBufAllocator(new AdaptiveRecvByteBufAllocator(
-                        MIN_READ_BUFFER_BYTES, MIN_READ_BUFFER_BYTES, InboundGate.MAX_READ_BYTES));
+                        MIN_READ_BUFFER_BYTES, MIN_READ_BUFFER_BYTES, InboundLimiter.MAX_READ_BYTES));
         ChannelPipeline pipeline = channel.pipeline();
-        pipeline.addLast(connection.gate());
+        pipeline.addLast(connection.limiter());
         tls.ifPresent(context -> pipeline.addLast(tlsHandler(context.get(), channel, GatewayPayer.of(peer))));
         pipeline.addLast(new HttpServerCodec(SizeLimits.MAX_HEAD_BYTES, SizeLimits.MAX_HEAD_BYTES, MAX_CHUNK_BYTES));
         pipeline.addLast(connection);

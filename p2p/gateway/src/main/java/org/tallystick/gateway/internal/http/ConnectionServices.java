@@ -1,10 +1,10 @@
 package org.tallystick.gateway.internal.http;
 
 import java.util.function.LongSupplier;
-import org.tallystick.gateway.internal.shares.GatewayPlaces;
+import org.tallystick.gateway.internal.shares.GatewayCapacity;
 
 /**
- * What all connections of a port share. Each part is thread-safe.
+ * The services shared by all connections of a port. Each is thread-safe.
  *
  * @param nanoTime the monotonic clock for deadlines
  */
@@ -12,5 +12,5 @@ record ConnectionServices(
         SiteRouter router,
         HeadReader headReader,
         GatewayTimeouts timeouts,
-        GatewayPlaces places,
+        GatewayCapacity capacity,
         LongSupplier nanoTime) {}

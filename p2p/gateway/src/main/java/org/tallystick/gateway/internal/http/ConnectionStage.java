@@ -3,7 +3,7 @@ package org.tallystick.gateway.internal.http;
 import java.time.Duration;
 import java.util.Optional;
 
-/** What an {@link HttpConnection} is doing. Each stage has a deadline. */
+/** The state of an {@link HttpConnection}. Each state has a timeout. */
 enum ConnectionStage {
     /** Waits for the first byte of a request. */
     IDLE,
@@ -11,20 +11,20 @@ enum ConnectionStage {
     READING,
     /** Waits for the reply. */
     WORKING,
-    /** Holds back the answer of a client without budget. */
+    /** Delays the response to a rate-limited client. */
     DELAYING,
-    /** Writes a whole answer. */
+    /** Writes a complete response. */
     WRITING,
     /** Writes events or a download until the connection ends. */
     STREAMING,
-    /** Passes on the answer of another process, or waits for its next piece. */
+    /** Relays another process's response, or waits for its next chunk. */
     FORWARDING,
-    /** Has written its last answer. */
+    /** Has written its last response. */
     LINGERING;
 
-    /** How late a client without budget is answered, so that one that ignores its budget cannot keep a thread busy. */
+    /** The response delay for a rate-limited client, so that a client that ignores the limit cannot keep a thread busy. */
     private static final Duration PENALTY_DELAY = Duration.ofSeconds(1);
-    /** How long a client has to read its last answer. */
+    /** How long a client has to read its last response. */
     private static final Duration LINGER_TIME = Duration.ofSeconds(1);
 
     /** Whether bytes may still wait in the kernel for a client that does not read. */
@@ -32,7 +32,7 @@ enum ConnectionStage {
         return this == WRITING || isOpenEnded();
     }
 
-    /** Whether it can last for as long as the client stays. */
+    /** Whether the state can last as long as the client stays connected. */
     boolean isOpenEnded() {
         return this == STREAMING || this == FORWARDING;
     }

@@ -15,14 +15,14 @@ import org.tallystick.gateway.internal.reply.HttpStatus;
 import org.tallystick.gateway.internal.routes.ApplicationRoute;
 import org.tallystick.gateway.internal.routes.RelayRoutes;
 
-/** Decides which sites' pages may call the gateway (CORS) and which sites its pages may call, and tells browsers so. Immutable. */
+/** The CORS and content security policies: which origins may call the gateway, and which its pages may call. Immutable. */
 final class CorsPolicy {
     private static final Pattern PAGE_PATHS = Pattern.compile("/|/index\\.html|/app/(.*\\.html|.*/)?");
     private static final Pattern HEADER_NAMES = Pattern.compile("[\\w, -]{1,1000}");
-    /** How long a browser may remember the answer to a preflight. */
-    private static final Duration PREFLIGHT_LIFETIME = Duration.ofMinutes(10);
+    /** How long a browser may cache a preflight response. */
+    private static final Duration PREFLIGHT_MAX_AGE = Duration.ofMinutes(10);
 
-    /** For a site that has nothing to protect, or that leaves the decision to another. */
+    /** For a site that has nothing to protect, or that delegates the decision. */
     static final CorsPolicy ALL_SITES = new CorsPolicy(Set.of(), List.of(), true);
 
     private final boolean allowsAllSites;
@@ -31,7 +31,7 @@ final class CorsPolicy {
 
     /**
      * @param allowedOrigins the other sites that may call, each as {@link WebOrigins#origin} returns it
-     * @param otherRelays all that the gateway's own pages may call beside the gateway
+     * @param otherRelays the only other hosts that the gateway's pages may call
      */
     CorsPolicy(Set<String> allowedOrigins, List<String> otherRelays) {
         this(allowedOrigins, otherRelays, false);
@@ -52,7 +52,7 @@ final class CorsPolicy {
     }
 
     /**
-     * Rejects a request that a page of a foreign site has caused.
+     * Rejects a cross-origin request from an origin that is not allowed.
      *
      * @param gatewayAddresses those that the client can have used; their own pages may always call
      */
@@ -61,11 +61,11 @@ final class CorsPolicy {
         boolean isAllowed = origin == null ? !isEmbeddedByAnotherSite(head) : isAllowed(origin, gatewayAddresses);
         if (!isAllowed && !isOpenToAllSites(head)) {
             throw new HttpProblem(
-                    HttpStatus.FORBIDDEN, "FOREIGN_ORIGIN", "pages of other sites may not call this gateway");
+                    HttpStatus.FORBIDDEN, "FOREIGN_ORIGIN", "cross-origin requests from this origin are not allowed");
         }
     }
 
-    /** Public documents and the relay know no reader, so a wallet or a voter's page on any site may use them. */
+    /** Public documents and the relay are unauthenticated, so a wallet or voting page on any origin may use them. */
     private boolean isOpenToAllSites(HttpRequest head) {
         String path = GatewayAddresses.pathOf(head);
         return allowsAllSites
@@ -103,7 +103,7 @@ final class CorsPolicy {
             String allowed = HEADER_NAMES.matcher(wanted).matches() ? wanted : "";
             response.set("access-control-allow-methods", "GET, HEAD, POST");
             response.set("access-control-allow-headers", allowed);
-            response.set("access-control-max-age", PREFLIGHT_LIFETIME.toSeconds());
+            response.set("access-control-max-age", PREFLIGHT_MAX_AGE.toSeconds());
         }
     }
 }

@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import org.tallystick.gateway.internal.access.Readers;
+import org.tallystick.gateway.internal.access.ReaderAuthorizer;
 import org.tallystick.gateway.internal.access.RequestAuthorizer;
 import org.tallystick.gateway.internal.reply.ChainPosition;
 import org.tallystick.gateway.internal.reply.Download;
@@ -23,33 +23,33 @@ import org.tallystick.gateway.internal.routes.RouteTable;
 import org.tallystick.gateway.internal.routes.RouteTable.RouteMatch;
 import org.tallystick.gateway.internal.routes.RouteWorker;
 import org.tallystick.gateway.internal.shares.FairWorker;
-import org.tallystick.gateway.internal.shares.GatewayPlaces;
+import org.tallystick.gateway.internal.shares.GatewayCapacity;
 import org.tallystick.gateway.internal.shares.GroupWorkers;
 import org.tallystick.gateway.internal.shares.JobQueue;
 import org.tallystick.gateway.internal.shares.WorkBudgets;
-import org.tallystick.internal.runtime.FaultLog;
+import org.tallystick.internal.runtime.ThrottledErrorLog;
 import org.tallystick.model.Bytes;
 import org.tallystick.spi.runtime.NodeRuntime;
 
 /**
- * Takes a request to its reply, in two steps. {@link #admit} decides on the head alone: route, access and budget. {@link #work}
- * runs the handler once the body has arrived. Both put their outcome into {@link RequestProgress#reply}. Thread-safe, and never
- * blocks its caller.
+ * Dispatches a request in two steps. {@link #admit} performs admission control on the head alone: routing, authorization and
+ * rate limiting. {@link #work} runs the handler once the body has arrived. Both put their outcome into
+ * {@link RequestProgress#reply}. Thread-safe and non-blocking.
  */
 final class Dispatcher {
-    /** The header with which a client refuses answers from before a block that it has seen. */
+    /** The header with which a client requires a minimum block height, to avoid stale responses. */
     private static final String MIN_HEIGHT_HEADER = "ledger-min-height";
 
     private final RouteTable routes;
-    private final RequestAuthorizer readers;
+    private final RequestAuthorizer authorizer;
     private final NodeRuntime runtime;
     private final WorkBudgets budgets;
     private final RequestCharges charges;
-    private final FaultLog faults;
+    private final ThrottledErrorLog errorLog;
     private final LongSupplier headHeight;
     private final Map<RouteWorker, JobQueue> workers = new EnumMap<>(RouteWorker.class);
 
-    /** A request that may have its body, and then its work. */
+    /** A request that has passed admission, so its body can be read and its handler run. */
     record AdmittedRequest(RouteMatch match, AuthorizedRequest request) {
         Route route() {
             return match.route();
@@ -63,16 +63,16 @@ final class Dispatcher {
     /** @param headHeight the height of the node's last block */
     Dispatcher(
             RouteTable routes,
-            RequestAuthorizer readers,
+            RequestAuthorizer authorizer,
             WorkBudgets budgets,
             LongSupplier headHeight,
             NodeRuntime runtime) {
         this.routes = routes;
-        this.readers = readers;
+        this.authorizer = authorizer;
         this.runtime = runtime;
         this.budgets = budgets;
         this.charges = new RequestCharges(budgets);
-        this.faults = FaultLog.of(Dispatcher.class, runtime::nanoTime);
+        this.errorLog = ThrottledErrorLog.of(Dispatcher.class, runtime::nanoTime);
         this.headHeight = headHeight;
         workers.put(RouteWorker.INLINE, new FairWorker("bodies", runtime, budgets)); // only for large bodies
         workers.put(RouteWorker.BLOCKS, new FairWorker("blocks", runtime, budgets));
@@ -85,11 +85,11 @@ final class Dispatcher {
     }
 
     /**
-     * Decides whether a request may go on. A refusal fails the result, and becomes the request's reply. However the request
-     * ends, its payer is charged for it.
+     * Decides whether a request may proceed. A rejection fails the result and becomes the request's reply. The payer is charged
+     * regardless of the outcome.
      */
     CompletableFuture<AdmittedRequest> admit(GatewayRequest head, RequestProgress progress) {
-        progress.reply().whenComplete((reply, fault) -> charges.chargeRequest(progress, Optional.ofNullable(reply)));
+        progress.reply().whenComplete((reply, failure) -> charges.chargeRequest(progress, Optional.ofNullable(reply)));
         return CompletableFuture.completedFuture(head)
                 .thenApply(routes::match)
                 .thenCompose(match -> authorize(match, progress))
@@ -97,16 +97,16 @@ final class Dispatcher {
                     requireBudget(admitted);
                     return admitted;
                 })
-                .whenComplete((admitted, fault) -> {
-                    if (fault != null) {
-                        progress.reply().completeExceptionally(fault);
+                .whenComplete((admitted, failure) -> {
+                    if (failure != null) {
+                        progress.reply().completeExceptionally(failure);
                     }
                 });
     }
 
-    /** The problem that a fault means for the client. An unexpected fault is logged, within a limit. */
-    HttpProblem problemOf(Throwable fault) {
-        return HttpProblem.of(fault, unexpected -> faults.add("a request failed", unexpected));
+    /** Maps an exception to an error response. Unexpected exceptions are logged, with a rate limit. */
+    HttpProblem problemOf(Throwable failure) {
+        return HttpProblem.of(failure, unexpected -> errorLog.add("a request failed", unexpected));
     }
 
     /** Completes if the client of an open stream may still read it, and otherwise fails with an {@link HttpProblem}. */
@@ -116,19 +116,19 @@ final class Dispatcher {
 
     private CompletableFuture<AdmittedRequest> authorize(RouteMatch match, RequestProgress progress) {
         CompletableFuture<AuthorizedRequest> authorized = match.scope()
-                .map(scope -> readers.authorize(match.head(), progress, scope))
+                .map(scope -> authorizer.authorize(match.head(), progress, scope))
                 .orElseGet(
                         () -> CompletableFuture.completedFuture(AuthorizedRequest.anonymous(match.head(), progress)));
         return authorized.thenApply(request -> {
             if (match.route().access() == RouteAccess.SIGNED_IN_CLIENT
                     && request.reader().isEmpty()) {
-                throw Readers.noStatement();
+                throw ReaderAuthorizer.missingToken();
             }
             return new AdmittedRequest(match, request);
         });
     }
 
-    /** Health, files and voters are never refused. Nor is a request that may be urgent: its handler decides. */
+    /** Health, file and voter requests are never rate-limited here. Nor is a potentially urgent request: its handler decides. */
     private void requireBudget(AdmittedRequest admitted) {
         boolean hasBudget = budgets.allows(admitted.request().payer());
         admitted.progress().setHadBudget(hasBudget);
@@ -144,51 +144,51 @@ final class Dispatcher {
         return maxBytes.isPresent() && Math.max(announcedBytes, arrivedBytes) <= maxBytes.getAsInt();
     }
 
-    /** Runs the handler of a request that was admitted and has arrived whole. */
+    /** Runs the handler of an admitted request that has been fully received. */
     void work(AdmittedRequest admitted) {
         Supplier<CompletableFuture<? extends GatewayReply>> step = () -> handle(admitted);
-        CompletableFuture<CompletableFuture<? extends GatewayReply>> handled = mayRunHere(admitted)
-                ? runHere(step)
+        CompletableFuture<CompletableFuture<? extends GatewayReply>> handled = mayRunInline(admitted)
+                ? runInline(step)
                 : admitted.request().queue(workers.get(admitted.route().worker()), step);
         forward(handled.thenCompose(reply -> reply), admitted.progress().reply());
     }
 
-    /** A ledger that has had its share of the processors waits for its own threads, and leaves the I/O threads to the others. */
-    private boolean mayRunHere(AdmittedRequest admitted) {
+    /** A ledger that has used its CPU share queues for its own threads, and leaves the I/O threads to other ledgers. */
+    private boolean mayRunInline(AdmittedRequest admitted) {
         return admitted.route().worker() == RouteWorker.INLINE
-                && admitted.progress().bodySize() <= GatewayPlaces.FREE_BYTES
-                && (admitted.route().isPublic() || runtime.overdraftNanos() <= 0);
+                && admitted.progress().bodySize() <= GatewayCapacity.FREE_BYTES
+                && (admitted.route().isPublic() || runtime.throttleDelayNanos() <= 0);
     }
 
-    private <T> CompletableFuture<T> runHere(Supplier<T> step) {
+    private <T> CompletableFuture<T> runInline(Supplier<T> step) {
         long beganAtNanos = runtime.nanoTime();
         CompletableFuture<T> result = CompletableFuture.supplyAsync(step, Runnable::run);
         runtime.charge(runtime.nanoTime() - beganAtNanos);
         return result;
     }
 
-    /** Reads the next piece of a download, at the cost of its payer. The piece after the last is empty. */
-    CompletableFuture<Bytes> nextPiece(AdmittedRequest admitted, Download download) {
-        return admitted.request().queue(workers.get(RouteWorker.DOWNLOADS), download::nextPiece);
+    /** Reads the next chunk of a download, charged to its payer. An empty chunk marks the end. */
+    CompletableFuture<Bytes> nextChunk(AdmittedRequest admitted, Download download) {
+        return admitted.request().queue(workers.get(RouteWorker.DOWNLOADS), download::nextChunk);
     }
 
     /**
-     * Gives the target the outcome of the source. The node can keep the source for long, and through it the whole request. So
-     * the source lets go of the target once that is complete, as it is when the client has gone.
+     * Completes the target with the source's outcome. The node can retain the source for a long time, and through it the entire
+     * request. The source therefore drops its reference once the target completes, for example when the client disconnects.
      */
     private static void forward(
             CompletableFuture<? extends GatewayReply> source, CompletableFuture<GatewayReply> target) {
         AtomicReference<CompletableFuture<GatewayReply>> targetUntilComplete = new AtomicReference<>(target);
-        target.whenComplete((reply, fault) -> targetUntilComplete.set(null));
-        source.whenComplete((reply, fault) -> {
+        target.whenComplete((reply, failure) -> targetUntilComplete.set(null));
+        source.whenComplete((reply, failure) -> {
             CompletableFuture<GatewayReply> waiting = targetUntilComplete.get();
             if (waiting == null) {
                 return;
             }
-            if (fault == null) {
+            if (failure == null) {
                 waiting.complete(reply);
             } else {
-                waiting.completeExceptionally(fault);
+                waiting.completeExceptionally(failure);
             }
         });
     }
@@ -200,7 +200,7 @@ final class Dispatcher {
             return admitted.route().handler().handle(admitted.request());
         } catch (Exception e) {
             HttpProblem problem = problemOf(e);
-            if (admitted.route().worker() == RouteWorker.QUERIES) { // here, as the client may have hung up
+            if (admitted.route().worker() == RouteWorker.QUERIES) { // charged here, as the client may have disconnected
                 charges.chargeFailedQuery(admitted.request().payer(), problem);
             }
             throw problem;

@@ -24,28 +24,28 @@ import org.tallystick.gateway.internal.reply.HttpProblem;
 import org.tallystick.model.SafeText;
 
 /**
- * One request at another process, and its answer on the way back. It reads a piece of the answer only when the client's socket has
- * taken the last, so an event stream or a download of any length needs no memory. Only on the thread of the client's connection,
- * which is also that of the other connection.
+ * Proxies one request to another process and relays the response. It applies backpressure: a chunk is read only after the
+ * previous one was written to the client, so streams and downloads of any length need no buffering. Confined to the event loop
+ * that both connections share.
  */
 final class ForwardedExchange extends ChannelInboundHandlerAdapter {
     private static final Logger LOG = LoggerFactory.getLogger(ForwardedExchange.class);
 
-    /** The client's connection. After {@link #cancel} it hears nothing more. */
+    /** The client's connection. It receives no callbacks after {@link #cancel}. */
     interface ExchangeListener {
-        /** Whether the client may send another request after this answer. */
+        /** Whether the client may send another request after this response. */
         boolean mayStayOpen();
 
-        /** A piece of the answer has reached the client's socket. */
+        /** Called when a chunk of the response has been written to the client's socket. */
         void onProgress();
 
-        /** The whole answer has. */
+        /** Called when the entire response has been written. */
         void onWritten(boolean staysOpen);
 
-        /** The other process has not acted, and the client has got nothing yet. */
+        /** Sends an error. The upstream process has not acted, and nothing has been sent to the client yet. */
         void sendProblem(HttpProblem problem);
 
-        /** The answer is lost or broken off. */
+        /** Called when the response is lost or truncated. */
         void abort();
     }
 
@@ -55,13 +55,13 @@ final class ForwardedExchange extends ChannelInboundHandlerAdapter {
 
     private Optional<Channel> upstream = Optional.empty();
     private Optional<Supplier<FullHttpRequest>> unsent = Optional.empty(); // has the body, so a cancel drops it
-    private Consumer<Channel> whenReusable = Channel::close;
+    private Consumer<Channel> onReusable = Channel::close;
     private boolean mayHaveActed;
-    private boolean hasBegunAnswer;
+    private boolean hasResponseStarted;
     private boolean isUpstreamReusable;
     private boolean staysOpen;
     private boolean isCancelled;
-    private int piecesUnderWay;
+    private int chunksInFlight;
 
     ForwardedExchange(Channel client, HttpRequest head, ExchangeListener listener) {
         this.client = client;
@@ -78,13 +78,13 @@ final class ForwardedExchange extends ChannelInboundHandlerAdapter {
      *
      * @param putBack takes the connection when it can serve another request
      */
-    void begin(CompletableFuture<Channel> connection, Supplier<FullHttpRequest> request, Consumer<Channel> putBack) {
-        whenReusable = putBack;
+    void start(CompletableFuture<Channel> connection, Supplier<FullHttpRequest> request, Consumer<Channel> putBack) {
+        onReusable = putBack;
         unsent = Optional.of(request);
         connection.whenCompleteAsync(
-                (channel, fault) -> {
-                    if (fault != null) {
-                        LOG.debug("another process cannot be reached", SafeText.thrown(fault));
+                (channel, failure) -> {
+                    if (failure != null) {
+                        LOG.debug("another process cannot be reached", SafeText.thrown(failure));
                         fail();
                     } else if (isCancelled) {
                         putBack.accept(channel);
@@ -112,14 +112,14 @@ final class ForwardedExchange extends ChannelInboundHandlerAdapter {
             ReferenceCountUtil.release(message);
             fail();
         } else if (part instanceof HttpResponse response) {
-            beginAnswer(response);
+            startResponse(response);
         } else {
-            passOn(context.channel(), (HttpContent) part);
+            relay(context.channel(), (HttpContent) part);
         }
     }
 
-    private void beginAnswer(HttpResponse response) {
-        hasBegunAnswer = true;
+    private void startResponse(HttpResponse response) {
+        hasResponseStarted = true;
         isUpstreamReusable = HttpUtil.isKeepAlive(response);
         boolean isStream = HttpUtil.isTransferEncodingChunked(response);
         staysOpen = isUpstreamReusable && !isStream && listener.mayStayOpen();
@@ -132,19 +132,19 @@ final class ForwardedExchange extends ChannelInboundHandlerAdapter {
         client.writeAndFlush(response);
     }
 
-    private void passOn(Channel from, HttpContent piece) {
-        boolean isLast = piece instanceof LastHttpContent;
+    private void relay(Channel from, HttpContent chunk) {
+        boolean isLast = chunk instanceof LastHttpContent;
         if (isLast) {
             release();
         } else {
             from.config().setAutoRead(false);
         }
-        piecesUnderWay++;
-        client.writeAndFlush(piece).addListener(write -> onPieceWritten(write.isSuccess(), isLast));
+        chunksInFlight++;
+        client.writeAndFlush(chunk).addListener(write -> onChunkWritten(write.isSuccess(), isLast));
     }
 
-    private void onPieceWritten(boolean succeeded, boolean wasLast) {
-        piecesUnderWay--;
+    private void onChunkWritten(boolean succeeded, boolean wasLast) {
+        chunksInFlight--;
         if (isCancelled) {
             return;
         } else if (!succeeded) {
@@ -153,18 +153,18 @@ final class ForwardedExchange extends ChannelInboundHandlerAdapter {
             listener.onWritten(staysOpen);
         } else {
             listener.onProgress();
-            upstream.ifPresent(channel -> channel.config().setAutoRead(piecesUnderWay == 0));
+            upstream.ifPresent(channel -> channel.config().setAutoRead(chunksInFlight == 0));
         }
     }
 
-    /** The other process has answered in full. */
+    /** Called when the upstream response is complete. */
     private void release() {
         Channel channel = upstream.orElseThrow();
         upstream = Optional.empty();
         channel.pipeline().remove(this);
         channel.config().setAutoRead(true);
         if (isUpstreamReusable) {
-            whenReusable.accept(channel);
+            onReusable.accept(channel);
         } else {
             channel.close();
         }
@@ -175,20 +175,20 @@ final class ForwardedExchange extends ChannelInboundHandlerAdapter {
         fail();
     }
 
-    /** A call may have taken effect although its answer is lost. Only the absence of an answer tells a client that. */
+    /** A call may have taken effect although its response is lost. Only closing without a response signals that to the client. */
     private void fail() {
         if (isCancelled) {
             return;
         }
         cancel();
-        if (mayHaveActed || hasBegunAnswer) {
+        if (mayHaveActed || hasResponseStarted) {
             listener.abort();
         } else {
-            listener.sendProblem(HttpProblem.busy("the process that this name belongs to does not answer"));
+            listener.sendProblem(HttpProblem.busy("the upstream process for this ledger name does not respond"));
         }
     }
 
-    /** Ends the exchange. The other process sees a client that has hung up, and frees the request. Idempotent. */
+    /** Cancels the exchange. The upstream process sees a disconnect and releases the request. Idempotent. */
     void cancel() {
         isCancelled = true;
         unsent = Optional.empty();

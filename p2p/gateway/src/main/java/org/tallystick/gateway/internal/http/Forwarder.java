@@ -22,19 +22,20 @@ import org.tallystick.gateway.internal.shares.WorkBudgets;
 import org.tallystick.model.Bytes;
 
 /**
- * Sends requests to the process that their ledger belongs to. Thread-safe.
+ * Reverse proxy that forwards requests to the process that hosts their ledger. Thread-safe.
  *
- * <p>It does not redirect: a statement is signed for the origin that the client has used, and the other process is seldom reachable
- * from outside. So {@code Host} and target stay as they came, and the other process answers as if it had been asked.
+ * <p>It does not redirect: an access token is bound to the origin that the client used, and the other process is rarely
+ * reachable from outside. {@code Host} and target are therefore preserved, and the other process responds as if it had been
+ * called directly.
  */
 final class Forwarder {
     /** Marks a request that has been forwarded. Such a request is not forwarded again, so no loop can form. */
     static final String HOP_HEADER = "ledger-forwarded";
 
-    /** What a new connection costs. Clients that hang up would otherwise spend this process's budget for handshakes. */
+    /** The charge for a new connection. Clients that disconnect would otherwise exhaust this process's handshake budget. */
     private static final double CONNECTION_MILLIS = 5;
 
-    private static final List<String> HEADERS_OF_ONE_HOP = List.of(
+    private static final List<String> HOP_BY_HOP_HEADERS = List.of(
             "connection", "keep-alive", "proxy-connection", "te", "trailer", "transfer-encoding", "upgrade", "expect");
 
     private final UpstreamPool pool;
@@ -53,7 +54,7 @@ final class Forwarder {
     }
 
     /**
-     * Begins to forward a request, on the thread of its connection.
+     * Starts forwarding a request, on its connection's thread.
      *
      * @param client the address that the other process is to charge
      * @throws HttpProblem when the request has been forwarded before, or needs a new connection and its client has no budget
@@ -70,10 +71,10 @@ final class Forwarder {
         }
         CompletableFuture<Channel> upstream =
                 idle.map(CompletableFuture::completedFuture).orElseGet(() -> pool.connect(loop, hop.process()));
-        exchange.begin(
+        exchange.start(
                 upstream,
                 () -> requestFor(hop.target(), head, body, client),
-                reusable -> pool.putBack(reusable, hop.process()));
+                reusable -> pool.release(reusable, hop.process()));
     }
 
     private void chargeForConnection(GatewayPayer payer) {
@@ -83,12 +84,12 @@ final class Forwarder {
         budgets.charge(payer, CONNECTION_MILLIS);
     }
 
-    /** The body gets a length of its own making, so that both processes agree where the request ends. */
+    /** Recomputes the content length, so that both processes agree where the request ends. */
     static FullHttpRequest requestFor(String target, HttpRequest head, Bytes body, InetAddress client) {
         FullHttpRequest request = new DefaultFullHttpRequest(
                 HttpVersion.HTTP_1_1, head.method(), escaped(target), Unpooled.wrappedBuffer(body.toArray()));
         HttpHeaders headers = request.headers().set(head.headers());
-        HEADERS_OF_ONE_HOP.forEach(headers::remove);
+        HOP_BY_HOP_HEADERS.forEach(headers::remove);
         headers.set(HOP_HEADER, "1").set(TrustedProxies.HEADER, NetUtil.toAddressString(client));
         HttpUtil.setContentLength(request, body.size());
         return request;

@@ -34,12 +34,12 @@ final class GatewayAddresses {
     private static final Pattern PORT = Pattern.compile(":[0-9]+$");
     private static final Pattern PRINTABLE_ASCII = Pattern.compile("[!-~]*");
 
-    private final List<URI> given;
+    private final List<URI> configured;
     private volatile List<URI> loopback = List.of();
 
-    /** @param given the operator's addresses, each as {@link WebOrigins#normalize} returns it */
-    GatewayAddresses(List<URI> given) {
-        this.given = List.copyOf(given);
+    /** @param configured the operator's addresses, each as {@link WebOrigins#normalize} returns it */
+    GatewayAddresses(List<URI> configured) {
+        this.configured = List.copyOf(configured);
     }
 
     /** Adds the addresses that a gateway has by listening on loopback. */
@@ -54,17 +54,17 @@ final class GatewayAddresses {
         }
     }
 
-    List<URI> given() {
-        return given;
+    List<URI> configured() {
+        return configured;
     }
 
     List<URI> loopback() {
         return loopback;
     }
 
-    /** The address to tell people; empty if there is none. */
+    /** Returns the advertised address; empty if there is none. */
     Optional<URI> first() {
-        return Stream.concat(given.stream(), loopback.stream()).findFirst();
+        return Stream.concat(configured.stream(), loopback.stream()).findFirst();
     }
 
     /**
@@ -76,12 +76,12 @@ final class GatewayAddresses {
     List<URI> resolve(HttpRequest head) {
         String host = hostOf(head);
         removePrefix(head, longestPrefixOf(pathOf(head) + "/"));
-        List<URI> candidates = addressesMeantBy(host);
+        List<URI> candidates = addressesMatching(host);
         if (candidates.isEmpty() && !isProbe(head, host)) {
             throw new HttpProblem(
                     HttpStatus.MISDIRECTED_REQUEST,
                     "FOREIGN_HOST",
-                    "the Host is not one of the addresses that this gateway was given");
+                    "the Host is not one of this gateway's configured addresses");
         }
         return candidates;
     }
@@ -92,7 +92,7 @@ final class GatewayAddresses {
      * @throws HttpProblem when it has several
      */
     static String hostOf(HttpRequest head) {
-        if (head.headers().getAll("host").size() > 1) { // a proxy may have gone by the other
+        if (head.headers().getAll("host").size() > 1) { // a proxy may have used the other one
             throw HttpProblem.malformed("send one Host header");
         }
         Matcher absolute = ABSOLUTE_TARGET.matcher(head.uri());
@@ -114,7 +114,7 @@ final class GatewayAddresses {
     }
 
     /**
-     * Removes a prefix from the target of a request, but for the slash in which it ends.
+     * Strips a prefix from the request target, except for its trailing slash.
      *
      * @throws HttpProblem when the request has to be redirected
      */
@@ -132,7 +132,7 @@ final class GatewayAddresses {
     /** The longest of the operator's prefixes with which a path begins, or else a slash. Each ends in a slash. */
     private String longestPrefixOf(String path) {
         String longest = "/";
-        for (URI address : given) {
+        for (URI address : configured) {
             String prefix = address.getRawPath();
             if (path.startsWith(prefix) && prefix.length() > longest.length()) {
                 longest = prefix;
@@ -141,7 +141,7 @@ final class GatewayAddresses {
         return longest;
     }
 
-    /** A relative location, which is right whatever a proxy has made of the host and the prefix. */
+    /** Returns a relative location, which is correct however a proxy has rewritten the host and prefix. */
     private static String locationWithSlash(HttpRequest head) {
         String path = pathOf(head);
         String lastSegment = path.substring(path.lastIndexOf('/') + 1);
@@ -150,13 +150,13 @@ final class GatewayAddresses {
         return lastSegment + "/" + (fitsInHeader ? query : "");
     }
 
-    private List<URI> addressesMeantBy(String host) {
+    private List<URI> addressesMatching(String host) {
         List<URI> direct =
                 loopback.stream().filter(address -> hasAuthority(address, host)).toList();
         if (!direct.isEmpty()) { // the client may also be behind a proxy that names its upstream
-            return Stream.concat(given.stream(), direct.stream()).toList();
+            return Stream.concat(configured.stream(), direct.stream()).toList();
         }
-        return given.stream()
+        return configured.stream()
                 .filter(address ->
                         hasAuthority(address, host) || address.getHost().equals(host))
                 .toList();

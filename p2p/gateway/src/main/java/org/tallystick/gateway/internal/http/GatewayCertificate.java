@@ -45,21 +45,21 @@ import org.tallystick.model.LedgerException;
 import org.tallystick.spi.runtime.NodeRuntime;
 
 /**
- * The gateway's certificate, from a PKCS #12 file that a renewal job replaces.
+ * The gateway's TLS certificate, hot-reloaded from a PKCS #12 file that a renewal job replaces.
  *
- * <p>The file is read each second and compared by content, since times and names say nothing where links are swapped. A
- * file that is missing, half-written, without a key, not valid now or for another site never replaces a certificate that
- * works. Safe for use by several threads.
+ * <p>The file is read every second and compared by content, since timestamps and names are unreliable when links are swapped. A
+ * file that is missing, partially written, without a key, not currently valid or for another host never replaces a working
+ * certificate. Thread-safe.
  */
 public final class GatewayCertificate implements Supplier<SSLContext>, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(GatewayCertificate.class);
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
     private static final int MAX_FILE_BYTES = 1 << 20;
     private static final char BYTE_ORDER_MARK = 0xfeff;
-    private static final Duration LONGEST_NOTICE = Duration.ofDays(14);
+    private static final Duration MAX_WARNING_PERIOD = Duration.ofDays(14);
     /** Renewal jobs act when about a third of the lifetime is left, so a warning waits for the last fifth. */
-    private static final int NOTICE_DIVISOR = 5;
-    /** A job may be in the middle of its work for this many checks before health mentions it. */
+    private static final int WARNING_DIVISOR = 5;
+    /** The number of failed checks tolerated before a health warning, since a renewal may be in progress. */
     private static final int TOLERATED_FAILURES = 5;
 
     private final Path file;
@@ -67,7 +67,7 @@ public final class GatewayCertificate implements Supplier<SSLContext>, AutoClose
     private final InstantSource clock;
     private volatile LoadedKeyStore current;
     private volatile List<String> hosts = List.of();
-    private volatile int failuresInARow; // written by one thread at a time
+    private volatile int consecutiveFailures; // written by one thread at a time
     private Optional<NodeRuntime> watcher = Optional.empty(); // guarded by this
 
     /** A file's content, and the time in which all of its certificates are valid. */
@@ -104,10 +104,10 @@ public final class GatewayCertificate implements Supplier<SSLContext>, AutoClose
             return names.contains(name) || names.contains(name.replaceFirst("^[^.]+", "*"));
         }
 
-        /** When health begins to warn of the expiry. */
+        /** When the health check starts to warn about the expiry. */
         Instant warnFrom() {
-            Duration lastPart = Duration.between(from, until).dividedBy(NOTICE_DIVISOR);
-            return until.minus(lastPart.compareTo(LONGEST_NOTICE) < 0 ? lastPart : LONGEST_NOTICE);
+            Duration lastPart = Duration.between(from, until).dividedBy(WARNING_DIVISOR);
+            return until.minus(lastPart.compareTo(MAX_WARNING_PERIOD) < 0 ? lastPart : MAX_WARNING_PERIOD);
         }
 
         boolean isValidAt(Instant time) {
@@ -121,7 +121,7 @@ public final class GatewayCertificate implements Supplier<SSLContext>, AutoClose
         this.clock = clock;
     }
 
-    /** Reads the file. An expired certificate is accepted here, with a warning: the node has other duties than HTTP. */
+    /** Reads the file. An expired certificate is accepted here with a warning, since the node does more than serve HTTP. */
     public static GatewayCertificate open(Path file, Supplier<char[]> password, InstantSource clock) {
         GatewayCertificate certificate = new GatewayCertificate(file, password, clock);
         try {
@@ -132,13 +132,13 @@ public final class GatewayCertificate implements Supplier<SSLContext>, AutoClose
         }
     }
 
-    private static String reason(Exception fault) {
-        if (fault instanceof AccessDeniedException) { // as when a renewal job has written it as root
+    private static String reason(Exception failure) {
+        if (failure instanceof AccessDeniedException) { // as when a renewal job has written it as root
             return "the user " + System.getProperty("user.name") + " may not read it";
-        } else if (fault instanceof NoSuchFileException) {
+        } else if (failure instanceof NoSuchFileException) {
             return "there is no such file";
         }
-        return fault.getMessage() == null ? "it is incomplete" : fault.getMessage();
+        return failure.getMessage() == null ? "it is incomplete" : failure.getMessage();
     }
 
     private byte[] read() throws IOException {
@@ -160,7 +160,7 @@ public final class GatewayCertificate implements Supplier<SSLContext>, AutoClose
             store.load(new ByteArrayInputStream(content), secret);
         } catch (IOException e) {
             throw e.getCause() instanceof UnrecoverableKeyException cause
-                    ? new IOException(whyUnfit(secret, cause), e)
+                    ? new IOException(explainPasswordFailure(secret, cause), e)
                     : e;
         }
         List<X509Certificate> certificates = new ArrayList<>();
@@ -180,8 +180,8 @@ public final class GatewayCertificate implements Supplier<SSLContext>, AutoClose
         return new LoadedKeyStore(content, context, certificates);
     }
 
-    /** The JDK calls each of these passwords incorrect. */
-    private static String whyUnfit(char[] password, UnrecoverableKeyException cause) {
+    /** Explains why a password failed; the JDK reports all of these cases as an incorrect password. */
+    private static String explainPasswordFailure(char[] password, UnrecoverableKeyException cause) {
         if (password != null && password.length > 0 && password[0] == BYTE_ORDER_MARK) {
             return "its password begins with a byte order mark; save the password's file without one";
         } else if (String.valueOf(cause.getMessage()).contains("not ASCII")) {
@@ -192,7 +192,10 @@ public final class GatewayCertificate implements Supplier<SSLContext>, AutoClose
                 + " export it again with a password of ASCII from a file with Unix line endings";
     }
 
-    /** Clients show no certificate. These check another process of the host, which has this one or one of the same issuer. */
+    /**
+     * Clients present no certificate. These verify other processes of the host, which have this certificate or one from the
+     * same issuer.
+     */
     private static TrustManager[] trusting(List<X509Certificate> certificates)
             throws IOException, GeneralSecurityException {
         KeyStore anchors = KeyStore.getInstance("PKCS12", JdkProvider.SUN.get());
@@ -216,7 +219,7 @@ public final class GatewayCertificate implements Supplier<SSLContext>, AutoClose
         hosts = List.copyOf(names);
     }
 
-    /** Checks the file each second, on a thread of its own, until closed. */
+    /** Checks the file every second on a dedicated thread, until closed. */
     public synchronized void watch(String threadName) {
         NodeRuntime runtime =
                 new SystemRuntime(threadName, (thread, thrown) -> {}, SystemRuntime.CLOCK, CHECK_INTERVAL);
@@ -235,26 +238,26 @@ public final class GatewayCertificate implements Supplier<SSLContext>, AutoClose
         timers.schedule(CHECK_INTERVAL, () -> thread.execute(check));
     }
 
-    /** Takes the file's certificate if it has changed and can be used. */
+    /** Reloads the certificate if the file has changed and is valid. */
     void refresh() {
         try {
             byte[] content = read();
             if (!Arrays.equals(content, current.content)) {
                 replaceBy(load(content));
             }
-            failuresInARow = 0;
+            consecutiveFailures = 0;
         } catch (IOException | GeneralSecurityException | RuntimeException e) {
             countFailure(e);
         }
     }
 
     /** Logs the first failure that is not tolerated, and counts no further. */
-    private void countFailure(Exception fault) {
-        int earlier = failuresInARow;
+    private void countFailure(Exception failure) {
+        int earlier = consecutiveFailures;
         if (earlier == TOLERATED_FAILURES) {
-            LOG.warn("the gateway keeps its certificate, as {} cannot be used: {}", file, reason(fault));
+            LOG.warn("the gateway keeps its certificate, as {} cannot be used: {}", file, reason(failure));
         }
-        failuresInARow = Math.min(earlier, TOLERATED_FAILURES) + 1;
+        consecutiveFailures = Math.min(earlier, TOLERATED_FAILURES) + 1;
     }
 
     private void replaceBy(LoadedKeyStore next) throws KeyStoreException {
@@ -269,17 +272,17 @@ public final class GatewayCertificate implements Supplier<SSLContext>, AutoClose
         LOG.info("the gateway has a new certificate, valid until {}", next.until);
     }
 
-    /** The end of the certificate in use, or of one of its issuers in the file if that comes first. */
+    /** Returns the expiry of the certificate in use, or of one of its issuers in the file if that is earlier. */
     Instant expiry() {
         return current.until;
     }
 
     public List<Metrics.Series> metrics() {
         return List.of(
-                gauge("expiry_timestamp_seconds", "End of the gateway's certificate", expiry().getEpochSecond()),
+                gauge("expiry_timestamp_seconds", "Expiry time of the gateway's certificate", expiry().getEpochSecond()),
                 gauge(
                         "warnings",
-                        "Warnings about the gateway's certificate in health",
+                        "Number of health warnings about the gateway's certificate",
                         warnings().size()));
     }
 
@@ -288,11 +291,11 @@ public final class GatewayCertificate implements Supplier<SSLContext>, AutoClose
                 "tallystick_gateway_certificate_" + name, Metrics.MetricType.GAUGE, help, "", Map.of(), (double) value);
     }
 
-    /** For health, which is public; so they name no file. */
+    /** Returns health warnings. These are public, so they do not include file names. */
     public List<String> warnings() {
         LoadedKeyStore used = current;
         Instant now = clock.instant();
-        String remedy = " Renew it; the gateway reads its key store again by itself.";
+        String remedy = " Renew it; the gateway reloads its key store automatically.";
         List<String> warnings = new ArrayList<>();
         if (now.isAfter(used.until)) {
             warnings.add("The gateway's certificate expired at " + used.until + ", and clients reject it." + remedy);
@@ -301,9 +304,9 @@ public final class GatewayCertificate implements Supplier<SSLContext>, AutoClose
         } else if (now.isAfter(used.warnFrom())) {
             warnings.add("The gateway's certificate expires at " + used.until + "." + remedy);
         }
-        if (failuresInARow > TOLERATED_FAILURES) {
+        if (consecutiveFailures > TOLERATED_FAILURES) {
             warnings.add("The gateway's key store has changed and cannot be used, so the previous certificate stays."
-                    + " The log says why; mend the file before the next restart.");
+ + " See the log, and fix the file before the next restart.");
         }
         return warnings;
     }

@@ -7,11 +7,11 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.tallystick.api.Ledger;
 import org.tallystick.ballot.Relay;
-import org.tallystick.gateway.ReaderStatement;
+import org.tallystick.gateway.AccessToken;
 import org.tallystick.gateway.WebApplication;
 import org.tallystick.gateway.internal.access.AccessScope;
-import org.tallystick.gateway.internal.access.ReaderScreening;
-import org.tallystick.gateway.internal.access.Readers;
+import org.tallystick.gateway.internal.access.HiddenLedgerFilter;
+import org.tallystick.gateway.internal.access.ReaderAuthorizer;
 import org.tallystick.gateway.internal.openapi.OpenApiRoute;
 import org.tallystick.gateway.internal.reply.HttpProblem;
 import org.tallystick.gateway.internal.request.GatewayRequest;
@@ -26,7 +26,7 @@ import org.tallystick.gateway.internal.routes.EventFeed;
 import org.tallystick.gateway.internal.routes.ListRoutes;
 import org.tallystick.gateway.internal.routes.NodeRoutes;
 import org.tallystick.gateway.internal.routes.PackageRoute;
-import org.tallystick.gateway.internal.routes.PageFiles;
+import org.tallystick.gateway.internal.routes.StaticFiles;
 import org.tallystick.gateway.internal.routes.ProofRoutes;
 import org.tallystick.gateway.internal.routes.RelayRoutes;
 import org.tallystick.gateway.internal.routes.ReleaseRoutes;
@@ -40,19 +40,19 @@ import org.tallystick.model.Hash;
 import org.tallystick.spi.runtime.NodeRuntime;
 
 /**
- * The gateway of one ledger, without a socket. It puts routes, readers and workers together into a {@link GatewaySite}. Its work
- * runs on the ledger's share of the threads; while it has none, it has no thread and no timer. Thread-safe.
+ * The gateway of one ledger, without a socket. It assembles routes, authorization and workers into a {@link GatewaySite}. Work
+ * runs on the ledger's share of the threads; while idle, it has no thread or timer. Thread-safe.
  */
-final class GatewayServer implements ReaderScreening.HiddenLedger {
+final class GatewayServer implements HiddenLedgerFilter.HiddenLedger {
     /** How long {@link #close} lets the workers finish. */
-    static final Duration WORKER_DRAIN_TIME = Duration.ofSeconds(1);
+    static final Duration WORKER_DRAIN_TIMEOUT = Duration.ofSeconds(1);
 
     private final Ledger ledger;
-    private final PageFiles files;
+    private final StaticFiles files;
     private final CacheShares caches;
     private final NodeRuntime runtime;
     private final WorkBudgets budgets;
-    private final Readers readers;
+    private final ReaderAuthorizer authorizer;
     private final EventFeed feed;
     private final NodeRoutes nodeRoutes;
     private final ContractRoutes contractRoutes;
@@ -61,17 +61,17 @@ final class GatewayServer implements ReaderScreening.HiddenLedger {
     private final boolean isHidden;
 
     /** @param name of the ledger on a shared port; empty on a private one */
-    GatewayServer(Ledger ledger, String name, GatewaySettings settings, PortCommons commons) {
-        GatewayTimeouts timeouts = new GatewayTimeouts(commons.limits().timeout());
+    GatewayServer(Ledger ledger, String name, GatewaySettings settings, PortResources resources) {
+        GatewayTimeouts timeouts = new GatewayTimeouts(resources.limits().timeout());
         boolean hasApplication = settings.application().isPresent();
         Optional<RelayRoutes> relay = ledger.service(Relay.class).map(found -> new RelayRoutes(ledger, found));
         this.ledger = ledger;
-        this.files = commons.files();
-        this.caches = commons.caches();
-        this.runtime = ledger.operations().newRuntime(threadNameOf(ledger), WORKER_DRAIN_TIME);
-        this.budgets = new WorkBudgets(commons.limits().workMillis(), runtime::nanoTime, caches);
-        this.readers = new Readers(
-                ledger, settings.readers(), settings.publicScopes(), runtime, budgets, caches, commons.verifier());
+        this.files = resources.files();
+        this.caches = resources.caches();
+        this.runtime = ledger.operations().newRuntime(threadNameOf(ledger), WORKER_DRAIN_TIMEOUT);
+        this.budgets = new WorkBudgets(resources.limits().workMillis(), runtime::nanoTime, caches);
+        this.authorizer = new ReaderAuthorizer(
+                ledger, settings.readers(), settings.publicScopes(), runtime, budgets, caches, resources.verifier());
         this.feed = new EventFeed(ledger, runtime, budgets, caches);
         this.nodeRoutes = new NodeRoutes(ledger, hasApplication);
         this.contractRoutes = new ContractRoutes(ledger, timeouts.query());
@@ -82,14 +82,14 @@ final class GatewayServer implements ReaderScreening.HiddenLedger {
                         settings.origins(), relay.map(RelayRoutes::others).orElse(List.of())),
                 new SizeLimits(() -> ledger.config().parameters().maxTransactionBytes(), hasApplication),
                 budgets,
-                new Dispatcher(table, readers, budgets, () -> ledger.head().height(), runtime),
+                new Dispatcher(table, authorizer, budgets, () -> ledger.head().height(), runtime),
                 Optional.of(feed),
                 Optional.empty());
         this.isHidden =
                 !settings.isAnnounced() && settings.publicScopes().isEmpty() && !hasApplication && relay.isEmpty();
     }
 
-    /** The beginning of the names of all threads of a node's gateway. */
+    /** Returns the thread name prefix of a node's gateway. */
     static String threadNameOf(Ledger ledger) {
         return "tallystick-" + ledger.nodeId().shortHex() + "-gateway";
     }
@@ -97,7 +97,7 @@ final class GatewayServer implements ReaderScreening.HiddenLedger {
     private List<Route> routes(
             Optional<RelayRoutes> relay, Optional<WebApplication> application, GatewayTimeouts timeouts) {
         List<Route> routes = new ArrayList<>();
-        routes.addAll(new SubmitRoute(ledger, budgets, readers).routes());
+        routes.addAll(new SubmitRoute(ledger, budgets, authorizer).routes());
         routes.addAll(new DraftRoutes(ledger).routes());
         routes.addAll(nodeRoutes.routes());
         routes.addAll(new ChainRoutes(ledger).routes());
@@ -127,11 +127,11 @@ final class GatewayServer implements ReaderScreening.HiddenLedger {
         return site;
     }
 
-    PageFiles files() {
+    StaticFiles files() {
         return files;
     }
 
-    /** Whether the host has made nothing of it public, so that a shared port shows it only to its readers. */
+    /** Whether nothing is public, so that a shared port reveals the ledger only to its readers. */
     boolean isHidden() {
         return isHidden;
     }
@@ -141,25 +141,25 @@ final class GatewayServer implements ReaderScreening.HiddenLedger {
         return ledger.chainId();
     }
 
-    /** A route with a scope judges its reader again. Without one, as for health, a revoked reader would stay unnoticed. */
+    /** A route with a scope re-authorizes its reader. Without one, as for health, a revocation would go unnoticed. */
     @Override
-    public boolean remembers(GatewayRequest head) {
-        return readers.remembers(head)
-                && (readers.hasJustJudged(head) || scopeOf(head).isPresent());
+    public boolean hasSession(GatewayRequest head) {
+        return authorizer.hasSession(head)
+                && (authorizer.wasRecentlyChecked(head) || scopeOf(head).isPresent());
     }
 
     @Override
-    public boolean mayKnow(GatewayRequest head, ReaderStatement statement) {
-        return readers.mayKnow(statement, scopeOf(head).orElse(AccessScope.CLIENT));
+    public boolean mayKnow(GatewayRequest head, AccessToken token) {
+        return authorizer.mayKnow(token, scopeOf(head).orElse(AccessScope.CLIENT));
     }
 
     /** Every client needs the scope {@code client} before any other. */
     @Override
     public CompletableFuture<Boolean> knows(GatewayRequest head, RequestProgress progress) {
-        return readers.knows(head, progress, scopeOf(head).orElse(AccessScope.CLIENT));
+        return authorizer.knows(head, progress, scopeOf(head).orElse(AccessScope.CLIENT));
     }
 
-    /** A public or wrong request has no scope of its own. */
+    /** Public and invalid requests have no scope. */
     private Optional<AccessScope> scopeOf(GatewayRequest head) {
         try {
             return table.match(head).scope();
@@ -168,16 +168,16 @@ final class GatewayServer implements ReaderScreening.HiddenLedger {
         }
     }
 
-    /** Frees what clients have left behind and no longer need. Does not block. */
+    /** Evicts unused per-client state. Does not block. */
     void trim() {
-        readers.forgetEndedSessions();
-        budgets.forgetFaded();
+        authorizer.evictExpiredSessions();
+        budgets.evictIdle();
         feed.trim();
-        nodeRoutes.forgetGenesis();
-        contractRoutes.forgetSchemas();
+        nodeRoutes.clearGenesisCache();
+        contractRoutes.clearSchemaCache();
     }
 
-    /** Returns when its work has ended. Idempotent. */
+    /** Waits until its work has finished. Idempotent. */
     void close() {
         runtime.close();
         caches.close();

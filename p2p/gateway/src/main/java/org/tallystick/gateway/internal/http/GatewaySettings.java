@@ -7,13 +7,13 @@ import org.tallystick.gateway.internal.access.AccessScope;
 import org.tallystick.gateway.internal.access.LocalReaders;
 
 /**
- * What the host has configured for the gateway of one ledger.
+ * The configuration of one ledger's gateway.
  *
- * @param origins the other sites whose pages may call
- * @param readers those who may read everything here
- * @param publicScopes what clients may read without signing in
+ * @param origins the origins allowed by CORS
+ * @param readers the accounts and roles with full read access
+ * @param publicScopes the scopes that need no authentication
  * @param application the host's own pages and operations
- * @param isAnnounced whether the host wants health to be public on a shared port
+ * @param isAnnounced whether health is public on a shared port
  */
 public record GatewaySettings(
         Set<String> origins,

@@ -13,12 +13,12 @@ import org.tallystick.gateway.internal.routes.EventFeed;
 import org.tallystick.gateway.internal.shares.WorkBudgets;
 
 /**
- * What answers a request once the port has routed it: the gateway of a ledger, or a part of a shared port. Each part is
+ * A virtual host to which the port routes requests: a ledger's gateway, or a part of a shared port. Each component is
  * thread-safe.
  *
  * @param ledger the name of the ledger whose share of the port its requests use; empty for all other sites, and on a private port
  * @param feed present if it has event streams
- * @param nextHop present if another process is to answer
+ * @param nextHop present if requests are forwarded to another process
  */
 record GatewaySite(
         String ledger,
@@ -34,12 +34,12 @@ record GatewaySite(
         return new GatewaySite("", cors, SizeLimits.LARGEST, budgets, dispatcher, Optional.empty(), Optional.empty());
     }
 
-    /** This site for one request, which another process is to answer. */
+    /** Returns a copy of this site that forwards one request to another process. */
     GatewaySite via(Forwarder.NextHop hop) {
         return new GatewaySite(ledger, cors, sizes, budgets, dispatcher, feed, Optional.of(hop));
     }
 
-    /** As {@link Dispatcher#admit}, after it has refused a foreign site, and a body that is announced as too large. */
+    /** Like {@link Dispatcher#admit}, but first rejects disallowed origins and oversized content lengths. */
     CompletableFuture<AdmittedRequest> admit(HttpRequest head, GatewayRequest parsed, RequestProgress progress) {
         try {
             requireAcceptable(head, parsed.gatewayAddresses());

@@ -4,45 +4,48 @@ import java.time.Duration;
 import org.tallystick.gateway.GatewayLimits;
 
 /**
- * All deadlines of a gateway. They follow from the one timeout of its {@link GatewayLimits}.
+ * The timeouts of a gateway, all derived from the one in its {@link GatewayLimits}.
  *
- * @param request for a request to arrive, and again for its answer to be made
+ * @param request for receiving a request, and again for producing its response
  */
 record GatewayTimeouts(Duration request) {
-    /** A deposit that keeps up this many bytes for each {@link #request} gets all its time: 32 KiB a second by default. */
+    /** The minimum upload rate, in bytes per {@link #request} timeout: 32 KiB per second by default. */
     private static final int MIN_BYTES_PER_TIMEOUT = 320 << 10;
 
-    /** For a deposit to arrive. It grows with what has arrived, so a slow line gets through and a stalled one does not. */
+    /**
+     * The timeout for receiving a deposit. It grows with the bytes received, so a slow connection succeeds and a stalled one
+     * times out.
+     */
     Duration upload(int arrivedBytes) {
         return request.plus(request.multipliedBy(arrivedBytes).dividedBy(MIN_BYTES_PER_TIMEOUT));
     }
 
-    /** For a submitted transaction to become final, and for the holders to take a deposit. */
+    /** The timeout for transaction finality, and for the custodians to accept a deposit. */
     Duration finality() {
         return request.multipliedBy(3);
     }
 
-    /** For a connection without a request, and for a client that does not read its answer or stream. */
+    /** The timeout for an idle connection, and for a client that does not read its response or stream. */
     Duration idle() {
         return request.multipliedBy(3);
     }
 
-    /** What clients are told. It is shorter than {@link #idle}, so that a pool drops a connection before the gateway does. */
+    /** The advertised keep-alive timeout. Shorter than {@link #idle}, so that a pool drops a connection before the gateway does. */
     Duration keepAlive() {
         return request.multipliedBy(2);
     }
 
-    /** For the next piece of another process's answer. It is longer than each deadline of that process. */
+    /** The timeout for the next chunk of an upstream response. Longer than any timeout of that process. */
     Duration forwarded() {
         return request.multipliedBy(5);
     }
 
-    /** For the code of a contract. It is shorter than {@link #request}, so that the client learns which query is slow. */
+    /** The timeout for contract code. Shorter than {@link #request}, so that the client learns which query is slow. */
     Duration query() {
         return request.dividedBy(2);
     }
 
-    /** After this time a call that the application has not answered counts as lost. */
+    /** The timeout after which an application call without a response is considered lost. */
     Duration applicationCall() {
         return request.multipliedBy(6);
     }

@@ -11,7 +11,7 @@ import org.tallystick.gateway.internal.reply.HttpProblem;
 import org.tallystick.gateway.internal.request.GatewayRequest;
 import org.tallystick.gateway.internal.shares.GatewayPayer;
 
-/** Turns the head that Netty has decoded into a {@link GatewayRequest}, and undoes what proxies have done to it. Thread-safe. */
+/** Converts a request head decoded by Netty into a {@link GatewayRequest}, undoing proxy rewrites. Thread-safe. */
 final class HeadReader {
     /** The schemes with which a browser signs in at a proxy, which may pass the header on. */
     private static final Pattern PROXY_CREDENTIALS = Pattern.compile("(?i)(Basic|Digest|Negotiate|NTLM) .*");

@@ -24,7 +24,7 @@ import org.tallystick.gateway.internal.reply.Download;
 import org.tallystick.gateway.internal.reply.EventStream;
 import org.tallystick.gateway.internal.reply.ForwardedBody;
 import org.tallystick.gateway.internal.reply.GatewayReply;
-import org.tallystick.gateway.internal.reply.HttpAnswer;
+import org.tallystick.gateway.internal.reply.GatewayResponse;
 import org.tallystick.gateway.internal.reply.HttpProblem;
 import org.tallystick.gateway.internal.reply.HttpStatus;
 import org.tallystick.gateway.internal.reply.MediaTypes;
@@ -32,43 +32,45 @@ import org.tallystick.gateway.internal.request.GatewayRequest;
 import org.tallystick.gateway.internal.request.RequestProgress;
 import org.tallystick.gateway.internal.routes.Route;
 import org.tallystick.gateway.internal.shares.GatewayPayer;
-import org.tallystick.gateway.internal.shares.GatewayPlaces;
+import org.tallystick.gateway.internal.shares.GatewayCapacity;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.SafeText;
 
 /**
- * One connection, with one request at a time and a deadline in each {@link ConnectionStage}. Only on the connection's thread.
+ * The state machine of one connection: one request at a time, with a timeout in each {@link ConnectionStage}. Confined to the
+ * connection's thread.
  *
- * <p>The {@link SiteRouter} gives each request its site. There it is admitted on its head alone: route, reader and budget. Only then does its body get memory, at the cost of the
- * payer that the head has shown. Its work begins when it is admitted and has arrived whole; these happen in either order.
+ * <p>The {@link SiteRouter} selects each request's site, which admits it on its head alone: route, reader and budget. Only then
+ * is memory allocated for the body, charged to the payer that the head identifies. The handler starts once the request is both
+ * admitted and fully received, in either order.
  *
- * <p>The end of the channel ends the lease and the request, and so frees all that they hold.
+ * <p>Closing the channel releases the lease and the request, with all their resources.
  */
 final class HttpConnection extends SimpleChannelInboundHandler<HttpObject>
-        implements InboundGate.GateListener, ConnectionLoop.LoopConnection, ForwardedExchange.ExchangeListener {
+        implements InboundLimiter.InboundListener, ConnectionLoop.LoopConnection, ForwardedExchange.ExchangeListener {
     private static final Logger LOG = LoggerFactory.getLogger(HttpConnection.class);
 
-    /** How long a connection that shows no better payer than its address counts as arriving. */
-    private static final Duration ARRIVAL_TIME = Duration.ofSeconds(1);
+    /** How long a connection that is identified only by its address counts as new. */
+    private static final Duration GRACE_PERIOD = Duration.ofSeconds(1);
 
     private final ConnectionServices services;
     private final Channel channel;
     private final InetAddress peer;
     private final GatewayPayer peerAsPayer;
-    private final InboundGate gate = new InboundGate(this);
-    private final GatewayPlaces.Lease lease;
+    private final InboundLimiter limiter = new InboundLimiter(this);
+    private final GatewayCapacity.Lease lease;
     private final ResponseWriter writer;
 
     private ConnectionStage stage;
-    private long stageBeganAtNanos;
-    private boolean hasAnswered;
+    private long stageStartedAtNanos;
+    private boolean hasResponded;
 
-    // These belong to the present request. A head that is refused at once gives no request.
+    // State of the current request. A head that is rejected immediately creates no request.
     private GatewaySite site;
     private Optional<HttpRequest> head = Optional.empty();
     private Optional<IncomingRequest> request = Optional.empty();
-    private Optional<HttpAnswer> delayedAnswer = Optional.empty();
-    private Optional<StreamFollower> follower = Optional.empty();
+    private Optional<GatewayResponse> delayedResponse = Optional.empty();
+    private Optional<EventStreamWriter> streamWriter = Optional.empty();
     private Optional<ForwardedExchange> exchange = Optional.empty();
 
     /** @param peer the other end of the connection, which may be a proxy */
@@ -80,34 +82,34 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject>
         this.site = services.router().front();
         this.writer = new ResponseWriter(
                 channel, () -> site.cors(), services.timeouts().keepAlive());
-        this.lease = services.places().open(peerAsPayer, this::abortFromAnyThread);
+        this.lease = services.capacity().open(peerAsPayer, this::abortFromAnyThread);
         channel.closeFuture().addListener(closed -> {
-            lease.end();
-            forgetRequest();
+            lease.release();
+            releaseRequest();
         });
         enter(ConnectionStage.IDLE);
     }
 
-    /** The handler that must stand first in the pipeline. */
-    InboundGate gate() {
-        return gate;
+    /** Returns the handler that must be first in the pipeline. */
+    InboundLimiter limiter() {
+        return limiter;
     }
 
     private void enter(ConnectionStage next) {
         stage = next;
-        stageBeganAtNanos = services.nanoTime().getAsLong();
+        stageStartedAtNanos = services.nanoTime().getAsLong();
     }
 
     private boolean isReading() {
         return stage == ConnectionStage.READING && channel.isActive();
     }
 
-    /** False for a request that the connection has left behind, whose callbacks can still come. */
-    private boolean isPresent(IncomingRequest incoming) {
+    /** Returns false for an earlier request, whose callbacks can still arrive. */
+    private boolean isCurrent(IncomingRequest incoming) {
         return request.equals(Optional.of(incoming));
     }
 
-    /** The best payer that is known by now. */
+    /** Returns the most specific payer identified so far. */
     private GatewayPayer payer() {
         if (request.isPresent()) {
             return request.get().progress().payer();
@@ -136,8 +138,8 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject>
 
     @Override
     protected void channelRead0(ChannelHandlerContext context, HttpObject part) {
-        if (!isReading()) { // a client that pipelines requests gets its first answer only
-            gate.discard();
+        if (!isReading()) { // a client that pipelines requests gets only its first response
+            limiter.discard();
             return;
         }
         try {
@@ -155,7 +157,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject>
                 onEndOfBody(request.orElseThrow());
             }
         } catch (RuntimeException e) {
-            refuse(site.dispatcher().problemOf(e));
+            reject(site.dispatcher().problemOf(e));
         }
     }
 
@@ -170,7 +172,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject>
         IncomingRequest incoming = new IncomingRequest(arrived, progress, lease);
         request = Optional.of(incoming);
         Executor thisThread = channel.eventLoop();
-        progress.reply().whenCompleteAsync((reply, fault) -> onReply(incoming, reply, fault), thisThread);
+        progress.reply().whenCompleteAsync((reply, failure) -> onReply(incoming, reply, failure), thisThread);
         if (choice.search().isEmpty()) {
             admitAt(site, incoming, parsed);
         } else {
@@ -182,7 +184,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject>
     }
 
     private void admitAt(GatewaySite chosen, IncomingRequest incoming, GatewayRequest parsed) {
-        if (!isPresent(incoming) || incoming.progress().reply().isDone()) {
+        if (!isCurrent(incoming) || incoming.progress().reply().isDone()) {
             return;
         }
         site = chosen;
@@ -198,7 +200,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject>
 
     private void onAdmitted(IncomingRequest incoming, AdmittedRequest admitted) {
         CompletableFuture<GatewayReply> reply = incoming.progress().reply();
-        if (!isPresent(incoming) || reply.isDone()) {
+        if (!isCurrent(incoming) || reply.isDone()) {
             return;
         }
         try {
@@ -207,7 +209,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject>
             reply.completeExceptionally(noMemory);
             return;
         }
-        gate.admit();
+        limiter.admit();
         if (stage == ConnectionStage.WORKING) { // the body has arrived already
             site.dispatcher().work(admitted);
         } else if (HttpUtil.is100ContinueExpected(incoming.head())) {
@@ -215,10 +217,10 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject>
         }
     }
 
-    /** Takes no more input. A request that has not arrived whole gets the problem as its answer. */
+    /** Stops accepting input. An incomplete request gets the error as its response. */
     @Override
-    public void refuse(HttpProblem problem) {
-        gate.discard();
+    public void reject(HttpProblem problem) {
+        limiter.discard();
         if (!isReading()) {
             return;
         }
@@ -232,7 +234,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject>
         }
     }
 
-    /** A hang-up is not seen without reading, so a stream must end now. Every other stage has a deadline. */
+    /** A disconnect cannot be detected without reading, so a stream must close now. Every other stage has a timeout. */
     @Override
     public void onReadingStopped() {
         if (stage.isOpenEnded()) {
@@ -240,56 +242,56 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject>
         }
     }
 
-    // Answering
+    // Responding
 
-    private void onReply(IncomingRequest incoming, GatewayReply reply, Throwable fault) {
-        if (!isPresent(incoming)) {
+    private void onReply(IncomingRequest incoming, GatewayReply reply, Throwable failure) {
+        if (!isCurrent(incoming)) {
             return;
         }
-        if (stage == ConnectionStage.READING) { // it was refused on its head
-            gate.discard();
+        if (stage == ConnectionStage.READING) { // it was rejected on its head
+            limiter.discard();
         }
         incoming.dropBody();
         incoming.progress().dropWork();
         if (!(reply instanceof ForwardedBody)) { // which keeps its memory until the request ends
             lease.releaseBytes();
         }
-        if (fault != null) {
-            sendProblem(site.dispatcher().problemOf(fault));
+        if (failure != null) {
+            sendProblem(site.dispatcher().problemOf(failure));
             return;
         }
         try {
             if (reply instanceof EventStream stream) {
-                beginStream(incoming, stream);
+                startStream(incoming, stream);
             } else if (reply instanceof Download download) {
-                beginDownload(incoming, download);
+                startDownload(incoming, download);
             } else if (reply instanceof ForwardedBody body) {
                 forward(incoming.head(), body.content());
             } else {
-                sendAnswer(incoming, (HttpAnswer) reply);
+                sendResponse(incoming, (GatewayResponse) reply);
             }
-        } catch (HttpProblem noRoom) {
-            sendProblem(noRoom);
+        } catch (HttpProblem noCapacity) {
+            sendProblem(noCapacity);
         }
     }
 
     /**
-     * A public answer needs no memory of its own, since all clients share the bytes of a file. It is never refused, so a client
-     * without budget gets it late; but not as the first answer on a connection, which may be for a probe. A large answer of an
-     * open route is late in the same way.
+     * A public response needs no memory of its own, since all clients share a file's bytes. It is never rejected, so a
+     * rate-limited client gets it with a delay, except for the first response on a connection, which may be for a probe. Large
+     * responses of open routes are delayed in the same way.
      */
-    private void sendAnswer(IncomingRequest incoming, HttpAnswer answer) {
+    private void sendResponse(IncomingRequest incoming, GatewayResponse response) {
         Optional<Route> route = incoming.admitted().map(AdmittedRequest::route);
         boolean isPublic = route.filter(Route::isPublic).isPresent();
         boolean isLargeAndOpen =
-                route.filter(Route::servesAll).isPresent() && answer.body().size() > GatewayPlaces.FREE_BYTES;
+                route.filter(Route::servesAll).isPresent() && response.body().size() > GatewayCapacity.FREE_BYTES;
         if (!isPublic) {
-            lease.holdBytes(answer.body().size());
+            lease.holdBytes(response.body().size());
         }
-        if ((isPublic || isLargeAndOpen) && hasAnswered && !site.budgets().allows(payer())) {
-            writeLate(answer);
+        if ((isPublic || isLargeAndOpen) && hasResponded && !site.budgets().allows(payer())) {
+            writeDelayed(response);
         } else {
-            write(answer);
+            write(response);
         }
     }
 
@@ -297,7 +299,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject>
     public void sendProblem(HttpProblem problem) {
         GatewayPayer payer = payer();
         lease.settle();
-        dropRequest(); // its reply may be a large answer that has found no memory
+        dropRequest(); // its reply may be a large response for which no memory was available
         try {
             sendProblem(problem, payer);
         } catch (HttpProblem noMemory) {
@@ -305,47 +307,48 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject>
         }
     }
 
-    /** A problem can quote its request, so a large one needs memory as any answer does. */
+    /** An error can quote its request, so a large one is charged for memory like any response. */
     private void sendProblem(HttpProblem problem, GatewayPayer payer) {
-        HttpAnswer answer = problem.answer();
-        lease.holdBytes(answer.body().size());
-        services.places().countRefusal(payer, problem);
+        GatewayResponse response = problem.toResponse();
+        lease.holdBytes(response.body().size());
+        services.capacity().countRejection(payer, problem);
         if (problem.status() == HttpStatus.TOO_MANY_REQUESTS || !site.budgets().allows(payer)) {
-            writeLate(answer);
+            writeDelayed(response);
         } else {
-            write(answer);
+            write(response);
         }
     }
 
-    private void beginStream(IncomingRequest incoming, EventStream stream) {
+    private void startStream(IncomingRequest incoming, EventStream stream) {
         if (incoming.head().method().equals(HttpMethod.HEAD)) {
-            write(HttpAnswer.ok(MediaTypes.EVENT_STREAM, Bytes.EMPTY));
+            write(GatewayResponse.ok(MediaTypes.EVENT_STREAM, Bytes.EMPTY));
             return;
         }
         lease.settle();
         lease.holdStream();
-        StreamFollower started = new StreamFollower(
+        EventStreamWriter started = new EventStreamWriter(
                 stream, incoming.admitted().orElseThrow(), channel, lease, site, services.nanoTime());
-        follower = Optional.of(started);
-        writer.beginStream(incoming.head(), MediaTypes.EVENT_STREAM, Map.of());
+        streamWriter = Optional.of(started);
+        writer.startStream(incoming.head(), MediaTypes.EVENT_STREAM, Map.of());
         enter(ConnectionStage.STREAMING);
         started.wake();
     }
 
-    /** Each piece has the time of a whole answer, so a slow line gets through and a stalled one does not. */
-    private void beginDownload(IncomingRequest incoming, Download download) {
+    /** Each chunk gets the full response timeout, so a slow connection succeeds and a stalled one times out. */
+    private void startDownload(IncomingRequest incoming, Download download) {
         lease.settle();
-        lease.holdBytes(download.heapBytes()); // first, since only the end of a connection frees a stream's place
+        // first, since a stream's slot is released only when the connection closes
+        lease.holdBytes(download.heapBytes());
         lease.holdStream();
-        writer.beginStream(incoming.head(), download.mediaType(), download.headers());
+        writer.startStream(incoming.head(), download.mediaType(), download.headers());
         AdmittedRequest admitted = incoming.admitted().orElseThrow();
         Supplier<CompletableFuture<Bytes>> pieces = () -> {
             enter(ConnectionStage.STREAMING);
             return incoming.head().method().equals(HttpMethod.HEAD)
                     ? CompletableFuture.completedFuture(Bytes.EMPTY)
-                    : site.dispatcher().nextPiece(admitted, download);
+                    : site.dispatcher().nextChunk(admitted, download);
         };
-        writer.writePieces(pieces, this::abort);
+        writer.writeChunks(pieces, this::abort);
     }
 
     private void forward(HttpRequest arrived, Bytes body) {
@@ -363,45 +366,45 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject>
 
     @Override
     public boolean mayStayOpen() {
-        return head.filter(HttpUtil::isKeepAlive).isPresent() && !gate.isDiscarding();
+        return head.filter(HttpUtil::isKeepAlive).isPresent() && !limiter.isDiscarding();
     }
 
-    private void writeLate(HttpAnswer answer) {
-        delayedAnswer = Optional.of(answer);
+    private void writeDelayed(GatewayResponse response) {
+        delayedResponse = Optional.of(response);
         enter(ConnectionStage.DELAYING);
     }
 
-    private void write(HttpAnswer answer) {
+    private void write(GatewayResponse response) {
         boolean staysOpen = mayStayOpen();
         enter(ConnectionStage.WRITING);
-        writer.write(head, answer, staysOpen, () -> onWritten(staysOpen));
+        writer.write(head, response, staysOpen, () -> onWritten(staysOpen));
     }
 
     @Override
     public void onWritten(boolean staysOpen) {
-        hasAnswered = true;
+        hasResponded = true;
         lease.settle();
-        if (gate.isDiscarding()) { // closing with unread input would reset the connection, and lose the answer
+        if (limiter.isDiscarding()) { // closing with unread input would reset the connection and lose the response
             enter(ConnectionStage.LINGERING);
         } else if (staysOpen) {
-            forgetRequest();
+            releaseRequest();
             enter(ConnectionStage.IDLE);
-            gate.reset();
+            limiter.reset();
         } else {
             enter(ConnectionStage.LINGERING);
             channel.close();
         }
     }
 
-    /** The request keeps its reply, which is an answer or a forwarded body. So that memory counts until now. */
-    private void forgetRequest() {
+    /** The request references its reply (a response or a forwarded body), so that memory is counted until now. */
+    private void releaseRequest() {
         lease.releaseBytes();
         dropRequest();
         exchange.ifPresent(ForwardedExchange::cancel);
         exchange = Optional.empty();
         site = services.router().front();
         head = Optional.empty();
-        delayedAnswer = Optional.empty();
+        delayedResponse = Optional.empty();
     }
 
     private void dropRequest() {
@@ -412,27 +415,27 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject>
         request = Optional.empty();
     }
 
-    // Deadlines and the end
+    // Timeouts and closing
 
     @Override
     public void tick() {
         if (!channel.isActive()) {
             return;
         }
-        long sinceNanos = follower.map(StreamFollower::lastReadyAtNanos).orElse(stageBeganAtNanos);
+        long sinceNanos = streamWriter.map(EventStreamWriter::lastReadyAtNanos).orElse(stageStartedAtNanos);
         Duration waited = Duration.ofNanos(services.nanoTime().getAsLong() - sinceNanos);
-        if (!isBeingJudged() && waited.compareTo(ARRIVAL_TIME) >= 0) {
+        if (!isAuthenticating() && waited.compareTo(GRACE_PERIOD) >= 0) {
             lease.settle();
         }
         if (waited.compareTo(stage.timeLimit(services.timeouts(), request)) >= 0) {
             onDeadline();
         } else {
-            follower.ifPresent(StreamFollower::wake);
+            streamWriter.ifPresent(EventStreamWriter::wake);
         }
     }
 
-    /** Whether a whole request waits for the check of its statement, which may yet show a better payer. */
-    private boolean isBeingJudged() {
+    /** Whether a complete request is waiting for its token to be verified, which may identify another payer. */
+    private boolean isAuthenticating() {
         return stage == ConnectionStage.WORKING
                 && request.flatMap(IncomingRequest::admitted).isEmpty();
     }
@@ -442,10 +445,10 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject>
         switch (stage) {
             case IDLE -> channel.close();
             case READING ->
-                refuse(new HttpProblem(
+                reject(new HttpProblem(
                         HttpStatus.REQUEST_TIMEOUT, "TOO_SLOW", "a request must arrive within " + limitMillis + " ms"));
-            case WORKING -> request.orElseThrow().giveUp("no answer within " + limitMillis + " ms");
-            case DELAYING -> write(delayedAnswer.orElseThrow());
+            case WORKING -> request.orElseThrow().timeOut("no response within " + limitMillis + " ms");
+            case DELAYING -> write(delayedResponse.orElseThrow());
             case WRITING, STREAMING, FORWARDING, LINGERING -> abort();
         }
     }
@@ -457,21 +460,21 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject>
 
     @Override
     public void abort() {
-        gate.abort(/* dropUnsent= */ stage.isSending());
+        limiter.abort(/* dropUnsent= */ stage.isSending());
     }
 
-    /** Called on the thread of the connection that needs the room of this one. */
+    /** Called on the thread of the connection that evicts this one. */
     private void abortFromAnyThread() {
         try {
             channel.eventLoop().execute(this::abort);
         } catch (RejectedExecutionException closing) {
-            LOG.debug("a displaced connection ends with its loop", closing);
+            LOG.debug("an evicted connection closes with its event loop", closing);
         }
     }
 
     @Override
-    public void exceptionCaught(ChannelHandlerContext context, Throwable fault) {
-        LOG.debug("a connection failed", SafeText.thrown(fault));
+    public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
+        LOG.debug("a connection failed", SafeText.thrown(failure));
         abort();
     }
 }

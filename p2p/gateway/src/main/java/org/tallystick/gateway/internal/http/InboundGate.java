@@ -8,57 +8,57 @@ import org.tallystick.gateway.internal.reply.HttpProblem;
 import org.tallystick.gateway.internal.reply.HttpStatus;
 
 /**
- * Sees the bytes of a connection before TLS and HTTP do, and decides how many they get. It counts the reads and bytes of one
- * request at a time. Only on the connection's thread.
+ * Limits a connection's inbound bytes and reads per request, ahead of the TLS and HTTP handlers. Confined to the connection's
+ * thread.
  */
-final class InboundGate extends ChannelDuplexHandler {
-    /** The most bytes of one read from the socket. */
+final class InboundLimiter extends ChannelDuplexHandler {
+    /** The maximum size of one socket read. */
     static final int MAX_READ_BYTES = 16 << 10;
     /** Enough for a TLS handshake and the largest head. Reading pauses here until the request is admitted. */
     private static final int MAX_UNADMITTED_BYTES = 32 << 10;
     /** With its head, its chunks and TLS, a request may be this many times as large as the largest body. */
     private static final long FRAMING_FACTOR = 2;
 
-    // A request may come in some pieces, and in a further one for each MIN_BYTES_PER_PIECE.
-    private static final int FREE_PIECES = 16;
-    private static final int MIN_BYTES_PER_PIECE = 64;
+    // A request may arrive in this many fragments, plus one per MIN_BYTES_PER_FRAGMENT.
+    private static final int FREE_FRAGMENTS = 16;
+    private static final int MIN_BYTES_PER_FRAGMENT = 64;
 
-    /** The connection behind a gate. */
-    interface GateListener {
-        /** The limit for the present request. */
+    /** Callbacks to the connection. */
+    interface InboundListener {
+        /** The body size limit of the current request. */
         int maxBodyBytes();
 
         /** Bytes are about to be passed on. */
         void onBytes();
 
-        /** The present request has exceeded a limit of the gate. */
-        void refuse(HttpProblem problem);
+        /** Called when the current request has exceeded a limit. */
+        void reject(HttpProblem problem);
 
-        /** The client has gone on sending what is discarded, so the gate reads no more, and will not see it hang up. */
+        /** Called when the client keeps sending discarded input. Reading stops, so a disconnect will not be detected. */
         void onReadingStopped();
     }
 
-    private final GateListener listener;
+    private final InboundListener listener;
     private ChannelHandlerContext context;
     private int reads;
     private long bytes;
     private boolean admitted;
     private boolean discarding;
 
-    InboundGate(GateListener listener) {
+    InboundLimiter(InboundListener listener) {
         this.listener = listener;
     }
 
-    /** Whether bytes in this many pieces cost more to read than they are worth. */
-    static boolean areTooManyPieces(int pieces, long bytes) {
-        return pieces > FREE_PIECES + bytes / MIN_BYTES_PER_PIECE;
+    /** Whether the bytes are too fragmented to be worth reading. */
+    static boolean isTooFragmented(int fragments, long bytes) {
+        return fragments > FREE_FRAGMENTS + bytes / MIN_BYTES_PER_FRAGMENT;
     }
 
-    static HttpProblem tooManyPieces() {
+    static HttpProblem tooFragmented() {
         return new HttpProblem(
                 HttpStatus.REQUEST_TIMEOUT,
                 "TOO_SLOW",
-                "send a request in pieces of at least " + MIN_BYTES_PER_PIECE + " bytes");
+                "send a request in fragments of at least " + MIN_BYTES_PER_FRAGMENT + " bytes");
     }
 
     @Override
@@ -81,19 +81,19 @@ final class InboundGate extends ChannelDuplexHandler {
     private void passOn(ByteBuf received) {
         listener.onBytes();
         context.fireChannelRead(received); // the connection may admit or discard in here
-        if (areTooManyPieces(reads, bytes)) {
-            listener.refuse(tooManyPieces());
+        if (isTooFragmented(reads, bytes)) {
+            listener.reject(tooFragmented());
         } else if (hasTooManyBytes()) {
-            listener.refuse(SizeLimits.tooLarge(listener.maxBodyBytes()));
+            listener.reject(SizeLimits.tooLarge(listener.maxBodyBytes()));
         } else if (!admitted && !discarding && bytes >= MAX_UNADMITTED_BYTES) {
             setReading(false);
         }
     }
 
-    /** Twice as many reads are tolerated here, so that a client that was refused for their number can still get its answer. */
+    /** Twice as many reads are tolerated here, so that a client rejected for fragmentation can still receive its response. */
     private void drop(ByteBuf received) {
         received.release();
-        if (hasTooManyBytes() || areTooManyPieces(reads / 2, bytes)) {
+        if (hasTooManyBytes() || isTooFragmented(reads / 2, bytes)) {
             setReading(false);
             listener.onReadingStopped();
         }
@@ -103,7 +103,7 @@ final class InboundGate extends ChannelDuplexHandler {
         return bytes > FRAMING_FACTOR * listener.maxBodyBytes();
     }
 
-    /** Netty's decoders ask for more while they lack a whole message; a pause must hold against them. */
+    /** Netty's decoders request more input until a message is complete; suppress that while reading is paused. */
     @Override
     public void read(ChannelHandlerContext unused) {
         if (context.channel().config().isAutoRead()) {
@@ -115,7 +115,7 @@ final class InboundGate extends ChannelDuplexHandler {
         context.channel().config().setAutoRead(on);
     }
 
-    /** The request may have its body. */
+    /** Allows the request's body to be read. */
     void admit() {
         admitted = true;
         setReading(true);
@@ -130,8 +130,8 @@ final class InboundGate extends ChannelDuplexHandler {
     }
 
     /**
-     * Drops all further input. Reading goes on, because only a read shows that the client has hung up, and because a client
-     * that is still sending would otherwise never come to read the answer.
+     * Discards all further input. Reading continues, because only a read detects a disconnect, and because a client that is
+     * still sending would otherwise never read the response.
      */
     void discard() {
         if (!discarding) {
@@ -145,7 +145,7 @@ final class InboundGate extends ChannelDuplexHandler {
     }
 
     /**
-     * Closes at once. The gate stands before TLS, which therefore does not wait to say goodbye.
+     * Closes immediately. This handler precedes TLS, so it does not wait for a close_notify.
      *
      * @param dropUnsent whether to reset the connection, so that the kernel keeps no unsent bytes
      */

@@ -7,26 +7,26 @@ import io.netty.handler.codec.http.HttpRequest;
 import java.io.ByteArrayOutputStream;
 import java.util.Optional;
 import org.tallystick.gateway.internal.http.Dispatcher.AdmittedRequest;
-import org.tallystick.gateway.internal.reply.HttpAnswer;
+import org.tallystick.gateway.internal.reply.GatewayResponse;
 import org.tallystick.gateway.internal.reply.HttpProblem;
 import org.tallystick.gateway.internal.request.RequestProgress;
 import org.tallystick.gateway.internal.routes.SubmitRoute;
-import org.tallystick.gateway.internal.shares.GatewayPlaces;
+import org.tallystick.gateway.internal.shares.GatewayCapacity;
 import org.tallystick.model.Hash;
 
 /**
- * The request of a connection, from the moment that its head has been read. It collects the body, and holds memory for it once
- * the request is admitted. Until then the {@link InboundGate} bounds the body. Only on the connection's thread.
+ * A connection's current request, once its head has been read. Buffers the body, and reserves memory for it after admission;
+ * until then the {@link InboundLimiter} limits it. Confined to the connection's thread.
  */
 final class IncomingRequest {
     private final HttpRequest head;
     private final RequestProgress progress;
-    private final GatewayPlaces.Lease lease;
+    private final GatewayCapacity.Lease lease;
     private ByteArrayOutputStream body = new ByteArrayOutputStream();
     private int chunks;
     private Optional<AdmittedRequest> admitted = Optional.empty();
 
-    IncomingRequest(HttpRequest head, RequestProgress progress, GatewayPlaces.Lease lease) {
+    IncomingRequest(HttpRequest head, RequestProgress progress, GatewayCapacity.Lease lease) {
         this.head = head;
         this.progress = progress;
         this.lease = lease;
@@ -45,15 +45,15 @@ final class IncomingRequest {
         return progress.transaction();
     }
 
-    /** Empty while the {@link Dispatcher} judges the head, and after it has refused. */
+    /** Empty while the {@link Dispatcher} checks the head, and after a rejection. */
     Optional<AdmittedRequest> admitted() {
         return admitted;
     }
 
     /**
-     * Moves the connection, and the body so far, to the payer that the head has shown.
+     * Charges the connection, and the body so far, to the payer that the head identifies.
      *
-     * @throws HttpProblem when that payer has its share of the memory
+     * @throws HttpProblem if that payer has exhausted its memory share
      */
     void admit(AdmittedRequest request, GatewaySite site) {
         lease.admit(request.request().payer().at(site.ledger()));
@@ -72,9 +72,9 @@ final class IncomingRequest {
         if (chunk.isReadable() && !head.method().equals(HttpMethod.POST)) {
             throw HttpProblem.malformed("only a POST has a body");
         }
-        // Both are halved, which doubles the free pieces: the decoder splits a chunk that spans two reads.
-        if (InboundGate.areTooManyPieces(chunks / 2, body.size() / 2)) {
-            throw InboundGate.tooManyPieces();
+        // Both are halved, which doubles the free fragments: the decoder splits a chunk that spans two reads.
+        if (InboundLimiter.isTooFragmented(chunks / 2, body.size() / 2)) {
+            throw InboundLimiter.tooFragmented();
         }
         if (newSize > maxBodyBytes) {
             throw SizeLimits.tooLarge(maxBodyBytes);
@@ -92,12 +92,12 @@ final class IncomingRequest {
         dropBody();
     }
 
-    /** A transaction that the node has got may still become final, so its outcome is indeterminate and not a failure. */
-    void giveUp(String detail) {
-        HttpAnswer answer = transaction()
+    /** A submitted transaction may still be finalised, so its outcome is indeterminate rather than a failure. */
+    void timeOut(String detail) {
+        GatewayResponse response = transaction()
                 .map(id -> SubmitRoute.indeterminate(id, detail))
-                .orElseGet(() -> HttpProblem.timeout(detail).answer());
-        progress.reply().complete(answer);
+                .orElseGet(() -> HttpProblem.timeout(detail).toResponse());
+        progress.reply().complete(response);
     }
 
     /** Frees the buffer of the body. */

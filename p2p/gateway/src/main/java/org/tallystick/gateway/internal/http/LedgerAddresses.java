@@ -12,14 +12,14 @@ import org.tallystick.gateway.internal.access.WebOrigins;
 import org.tallystick.gateway.internal.reply.HttpProblem;
 
 /**
- * Reads the name of a ledger from the path or the subdomain of a request. It does not know which ledgers exist, so none of its
- * answers can tell. Thread-safe.
+ * Extracts a ledger name from a request's path or subdomain. It does not know which ledgers exist, so it cannot reveal that.
+ * Thread-safe.
  */
 public final class LedgerAddresses {
     /** The paths of all ledgers begin with this. */
     static final String PREFIX = "/ledgers/";
 
-    /** A label of the domain name system in lower case, so that a name fits a path and a host alike. */
+    /** A lower-case DNS label, so that a name is valid in both a path and a host. */
     static final String NAME = "[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?";
 
     private static final Pattern NAME_ALONE = Pattern.compile(NAME);
@@ -27,11 +27,11 @@ public final class LedgerAddresses {
     private static final Pattern SUBDOMAIN = Pattern.compile("(?<name>" + NAME + ")\\.(?<domain>.+)");
     private static final String LOCALHOST = "localhost";
 
-    private final GatewayAddresses ofPort;
+    private final GatewayAddresses portAddresses;
     private final List<URI> domains;
 
     /**
-     * What a request asks for.
+     * The target of a request.
      *
      * @param ledger empty for the port itself
      * @param addresses of that ledger, or of the port, that the client can have used
@@ -42,14 +42,14 @@ public final class LedgerAddresses {
      * @param domains each as {@link #checkedDomain} returns it
      * @throws IllegalArgumentException when an address of the port could be taken for that of a ledger
      */
-    LedgerAddresses(GatewayAddresses ofPort, List<URI> domains) {
-        this.ofPort = ofPort;
+    LedgerAddresses(GatewayAddresses portAddresses, List<URI> domains) {
+        this.portAddresses = portAddresses;
         this.domains = List.copyOf(domains);
-        for (URI address : ofPort.given()) {
+        for (URI address : portAddresses.configured()) {
             if (address.getRawPath().startsWith(PREFIX)
                     || !subdomainsOf(address.getHost()).isEmpty()) {
                 throw new IllegalArgumentException(
-                        "the port cannot have the address " + address + ", as that is the place of a ledger");
+                        "the port cannot have the address " + address + ", as that is the address of a ledger");
             }
         }
     }
@@ -57,13 +57,13 @@ public final class LedgerAddresses {
     /** @throws IllegalArgumentException when no ledger can have the name */
     public static String checkedName(String name) {
         if (!NAME_ALONE.matcher(name).matches()) {
-            throw new IllegalArgumentException("the name of a ledger has 1 to 63 small letters, digits and hyphens,"
-                    + " and no hyphen at an end, unlike \"" + name + "\"");
+            throw new IllegalArgumentException("the name of a ledger has 1 to 63 lower-case letters, digits and hyphens, and no hyphen at"
+ + " an end, unlike \"" + name + "\"");
         }
         return name;
     }
 
-    /** @throws IllegalArgumentException when no name can stand before its host */
+    /** @throws IllegalArgumentException if its host cannot have subdomains */
     public static URI checkedDomain(URI domain) {
         URI normal = WebOrigins.normalize(domain);
         boolean isIpAddress =
@@ -76,10 +76,10 @@ public final class LedgerAddresses {
 
     /** The address of the port itself. */
     URI first() {
-        return ofPort.first().orElseGet(() -> domains.get(0));
+        return portAddresses.first().orElseGet(() -> domains.get(0));
     }
 
-    /** The address to tell people: a subdomain if there is one, as browsers keep it apart from the other ledgers. */
+    /** Returns the advertised address: a subdomain if there is one, as browsers isolate it from the other ledgers. */
     URI firstOf(String name) {
         return domains.isEmpty() ? pathOf(name, first()) : subdomainOf(name, domains.get(0));
     }
@@ -87,12 +87,12 @@ public final class LedgerAddresses {
     /** Whether a host, given without its port, is that of the port or of a subdomain. */
     boolean has(String hostName) {
         return WebOrigins.isLoopback(hostName)
-                || isGiven(hostName)
+                || isConfigured(hostName)
                 || !subdomainsOf(hostName).isEmpty();
     }
 
-    private boolean isGiven(String hostName) {
-        return ofPort.given().stream().anyMatch(address -> address.getHost().equals(hostName));
+    private boolean isConfigured(String hostName) {
+        return portAddresses.configured().stream().anyMatch(address -> address.getHost().equals(hostName));
     }
 
     /**
@@ -104,11 +104,11 @@ public final class LedgerAddresses {
      */
     NamedTarget resolve(HttpRequest head, String hostName) {
         List<URI> subdomains = subdomainsOf(hostName);
-        if (!subdomains.isEmpty() && !isGiven(hostName)) { // which may end in .localhost
+        if (!subdomains.isEmpty() && !isConfigured(hostName)) { // which may end in .localhost
             String name = hostName.substring(0, hostName.indexOf('.'));
             return new NamedTarget(Optional.of(name), new GatewayAddresses(subdomains).resolve(head));
         }
-        List<URI> addresses = ofPort.resolve(head);
+        List<URI> addresses = portAddresses.resolve(head);
         Matcher path = PATH.matcher(head.uri());
         if (!path.lookingAt()) {
             return new NamedTarget(Optional.empty(), addresses);
@@ -127,7 +127,7 @@ public final class LedgerAddresses {
             return List.of();
         }
         Stream<URI> localhost =
-                ofPort.loopback().stream().filter(address -> address.getHost().equals(LOCALHOST));
+                portAddresses.loopback().stream().filter(address -> address.getHost().equals(LOCALHOST));
         return Stream.concat(domains.stream(), localhost)
                 .filter(domain -> domain.getHost().equals(parts.group("domain")))
                 .map(domain -> subdomainOf(parts.group("name"), domain))

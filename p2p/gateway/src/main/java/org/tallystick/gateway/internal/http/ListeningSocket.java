@@ -14,15 +14,15 @@ import java.util.stream.IntStream;
 /** The socket of a gateway, and the I/O threads that all accept connections from it. */
 final class ListeningSocket {
     /**
-     * The I/O threads, whatever the number of processors. While the processors are full each thread gets an equal part of them.
-     * One thread's part is too little for a flood of connections, and urgent ones then wait in the kernel's backlog, where no
-     * share protects them.
+     * The number of I/O threads, regardless of the CPU count. Under CPU saturation each thread gets an equal share. One
+     * thread's share is too small for a connection flood, and urgent connections would then wait in the kernel's backlog, where
+     * fair sharing does not apply.
      */
     private static final int IO_THREADS = 4;
 
     private final List<ConnectionLoop> loops;
 
-    /** @param name the beginning of the names of its threads */
+    /** @param name the thread name prefix */
     ListeningSocket(String name) {
         this.loops = IntStream.range(0, IO_THREADS)
                 .mapToObj(index -> new ConnectionLoop(name + "/io-" + index))
@@ -33,7 +33,7 @@ final class ListeningSocket {
      * Binds the socket and starts the threads. If that fails the socket is closed, and the caller must still call {@link #close}.
      *
      * @param onBound gets the address with its real port, before the first connection is accepted
-     * @param setUp makes the pipeline of an accepted channel, on that channel's thread
+     * @param setUp builds the pipeline of an accepted channel, on that channel's thread
      */
     void open(
             InetSocketAddress local,
@@ -59,7 +59,7 @@ final class ListeningSocket {
         }
     }
 
-    /** Closes the connections whose present request a site has, and returns when they are closed. */
+    /** Closes the connections whose current request is routed to a site, and waits until they are closed. */
     void abortRequestsAt(GatewaySite site) {
         loops.forEach(loop -> loop.abortRequestsAt(site));
     }

@@ -2,14 +2,14 @@ package org.tallystick.gateway.internal.http;
 
 import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.gateway.GatewayLimits;
-import org.tallystick.gateway.internal.routes.PageFiles;
+import org.tallystick.gateway.internal.routes.StaticFiles;
 import org.tallystick.gateway.internal.shares.CacheShares;
 
 /**
- * What a port gives the gateway of one ledger, so that many gateways need it only once.
+ * The resources that a port shares with each of its gateways.
  *
- * @param files of the page, and of the ledger's application
- * @param caches this gateway's part of the port's room
- * @param verifier keeps megabytes for the keys that it has seen
+ * @param files the static files of the block explorer and the ledger's application
+ * @param caches this gateway's share of the port's cache capacity
+ * @param verifier shared, since it caches megabytes of key data
  */
-record PortCommons(GatewayLimits limits, PageFiles files, CacheShares caches, SignatureVerifier verifier) {}
+record PortResources(GatewayLimits limits, StaticFiles files, CacheShares caches, SignatureVerifier verifier) {}

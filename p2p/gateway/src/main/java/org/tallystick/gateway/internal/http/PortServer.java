@@ -7,29 +7,29 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import org.tallystick.api.Metrics.Series;
-import org.tallystick.gateway.internal.shares.GatewayPlaces;
+import org.tallystick.gateway.internal.shares.GatewayCapacity;
 import org.tallystick.internal.runtime.SystemRuntime;
 import org.tallystick.spi.runtime.NodeRuntime;
 import org.tallystick.spi.transport.TransportException;
 
-/** The socket of a port, with its I/O threads, its places and its certificate. It knows no ledger. Thread-safe. */
+/** A port's socket, I/O threads, capacity accounting and certificate. Independent of any ledger. Thread-safe. */
 final class PortServer {
     private final String threadName;
     private final PortSettings settings;
     private final NodeRuntime runtime;
     private final GatewayAddresses addresses;
-    private final GatewayPlaces places;
+    private final GatewayCapacity capacity;
     private final ListeningSocket socket;
     private volatile InetSocketAddress bound;
 
-    /** @param threadName the beginning of the names of its threads, none of which starts yet */
+    /** @param threadName the thread name prefix; no thread is started yet */
     PortServer(String threadName, PortSettings settings) {
         this.threadName = threadName;
         this.settings = settings;
         this.runtime = new SystemRuntime(
-                threadName, (thread, thrown) -> {}, SystemRuntime.CLOCK, GatewayServer.WORKER_DRAIN_TIME);
+                threadName, (thread, thrown) -> {}, SystemRuntime.CLOCK, GatewayServer.WORKER_DRAIN_TIMEOUT);
         this.addresses = new GatewayAddresses(settings.addresses());
-        this.places = new GatewayPlaces(settings.limits(), runtime::nanoTime);
+        this.capacity = new GatewayCapacity(settings.limits(), runtime::nanoTime);
         this.socket = new ListeningSocket(threadName);
         this.bound = settings.local();
     }
@@ -41,7 +41,7 @@ final class PortServer {
      */
     void listen(SiteRouter router) {
         ConnectionServices services = new ConnectionServices(
-                router, new HeadReader(settings.proxies()), settings.timeouts(), places, runtime::nanoTime);
+                router, new HeadReader(settings.proxies()), settings.timeouts(), capacity, runtime::nanoTime);
         ConnectionPipeline pipeline = new ConnectionPipeline(services, settings.tls(), runtime);
         InetSocketAddress local = settings.local();
         try {
@@ -76,31 +76,31 @@ final class PortServer {
         return runtime;
     }
 
-    /** The places in use by the readers of each ledger. */
-    List<Series> placesByLedger() {
-        return places.metricsByLedger();
+    /** Returns the capacity used by each ledger's readers. */
+    List<Series> usageByLedger() {
+        return capacity.metricsByLedger();
     }
 
     boolean hasStopped() {
         return socket.hasStopped();
     }
 
-    /** Closes the connections whose present request a site has, and returns when they are closed. */
+    /** Closes the connections whose current request is routed to a site, and waits until they are closed. */
     void abortRequestsAt(GatewaySite site) {
         socket.abortRequestsAt(site);
     }
 
     List<String> warnings() {
-        List<String> warnings = new ArrayList<>(places.warnings());
+        List<String> warnings = new ArrayList<>(capacity.warnings());
         if (socket.hasStopped()) {
-            warnings.add("The gateway has stopped, and answers no client. The log says why; restart the node.");
+            warnings.add("The gateway has stopped and serves no clients. See the log, and restart the node.");
         }
         settings.certificate().ifPresent(fromFile -> warnings.addAll(fromFile.warnings()));
         return warnings;
     }
 
     List<Series> metrics() {
-        List<Series> all = new ArrayList<>(places.metrics());
+        List<Series> all = new ArrayList<>(capacity.metrics());
         settings.certificate().ifPresent(fromFile -> all.addAll(fromFile.metrics()));
         return all;
     }
@@ -110,6 +110,6 @@ final class PortServer {
         settings.certificate().ifPresent(GatewayCertificate::close);
         List<Thread> ioThreads = socket.close();
         runtime.close();
-        SystemRuntime.joinAll(ioThreads, SystemRuntime.DRAIN);
+        SystemRuntime.joinAll(ioThreads, SystemRuntime.DRAIN_TIMEOUT);
     }
 }

@@ -9,14 +9,14 @@ import javax.net.ssl.SSLContext;
 import org.tallystick.gateway.GatewayLimits;
 
 /**
- * What the host has configured for a socket, whether it serves one ledger or many.
+ * The configuration of a listening socket, whether it serves one ledger or many.
  *
  * @param local the address of the listening socket
  * @param tls gives the context for each new connection; empty for plain HTTP
  * @param certificate present if the context comes from a file, which the port then watches
  * @param addresses under which clients reach the port
  * @param proxies the reverse proxies that may name their clients
- * @param limits what clients may take
+ * @param limits the resource limits for clients
  */
 public record PortSettings(
         InetSocketAddress local,

@@ -8,11 +8,11 @@ import org.slf4j.LoggerFactory;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.Metrics.Series;
 import org.tallystick.crypto.SignatureProvider;
-import org.tallystick.gateway.internal.routes.PageFiles;
+import org.tallystick.gateway.internal.routes.StaticFiles;
 import org.tallystick.gateway.internal.shares.CacheShares;
 import org.tallystick.spi.transport.TransportException;
 
-/** A port that has the gateway of one ledger at its root. Thread-safe. */
+/** A dedicated port that serves one ledger's gateway at its root. Thread-safe. */
 public final class PrivatePort implements RunningGateway, SiteRouter {
     private static final Logger LOG = LoggerFactory.getLogger(PrivatePort.class);
 
@@ -20,10 +20,10 @@ public final class PrivatePort implements RunningGateway, SiteRouter {
     private final GatewayServer gateway;
 
     private PrivatePort(Ledger ledger, PortSettings portSettings, GatewaySettings settings) {
-        PortCommons commons = new PortCommons(
+        PortResources commons = new PortResources(
                 portSettings.limits(),
-                new PageFiles(settings.application()),
-                CacheShares.alone(),
+                new StaticFiles(settings.application()),
+                CacheShares.ofDedicatedPort(),
                 SignatureProvider.PORTABLE.verifier());
         this.gateway = new GatewayServer(ledger, "", settings, commons);
         this.port = new PortServer(GatewayServer.threadNameOf(ledger), portSettings);

@@ -24,18 +24,18 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.tallystick.gateway.internal.reply.HttpAnswer;
+import org.tallystick.gateway.internal.reply.GatewayResponse;
 import org.tallystick.gateway.internal.reply.HttpStatus;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.SafeText;
 
 /**
- * Writes the responses of one connection. A body goes out piece by piece, each when the socket has taken the last, so a client
- * that does not read holds a copy of one piece only. Only on the connection's thread.
+ * Writes a connection's responses with backpressure. Each chunk is written after the socket has accepted the previous one, so a
+ * client that does not read holds only one chunk in memory. Confined to the connection's thread.
  */
 final class ResponseWriter {
     private static final Logger LOG = LoggerFactory.getLogger(ResponseWriter.class);
-    private static final int MAX_PIECE_BYTES = 16 << 10;
+    private static final int MAX_CHUNK_BYTES = 16 << 10;
     private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
 
     private final Channel channel;
@@ -43,8 +43,8 @@ final class ResponseWriter {
     private final Duration keepAlive;
 
     /**
-     * @param cors gives the policy of the site that has the present request
-     * @param keepAlive how long the client is told that it may leave the connection idle
+     * @param cors supplies the policy of the current request's site
+     * @param keepAlive the keep-alive timeout advertised to the client
      */
     ResponseWriter(Channel channel, Supplier<CorsPolicy> cors, Duration keepAlive) {
         this.channel = channel;
@@ -58,77 +58,77 @@ final class ResponseWriter {
     }
 
     /** Writes the head of an event stream or a download, and tells proxies not to buffer what follows. */
-    void beginStream(HttpRequest head, String mediaType, Map<String, String> headers) {
+    void startStream(HttpRequest head, String mediaType, Map<String, String> headers) {
         HttpResponse response = new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.OK);
         addCommonHeaders(Optional.of(head), response.headers(), mediaType);
         headers.forEach(response.headers()::set);
-        boolean knowsChunks = !head.protocolVersion().equals(HttpVersion.HTTP_1_0); // nginx speaks 1.0 by default
-        HttpUtil.setTransferEncodingChunked(response, knowsChunks);
+        boolean supportsChunks = !head.protocolVersion().equals(HttpVersion.HTTP_1_0); // nginx speaks 1.0 by default
+        HttpUtil.setTransferEncodingChunked(response, supportsChunks);
         HttpUtil.setKeepAlive(response, false);
         response.headers().set("x-accel-buffering", "no").set("cache-control", "no-store, no-transform");
         channel.writeAndFlush(response);
     }
 
     /**
-     * Writes a whole answer, or closes the channel if that fails.
+     * Writes a complete response, or closes the channel if that fails.
      *
      * @param head empty if the request had none that could be read
      * @param staysOpen whether the client may send another request
      * @param onWritten runs when the socket has taken the last byte
      */
-    void write(Optional<HttpRequest> head, HttpAnswer answer, boolean staysOpen, Runnable onWritten) {
-        HttpResponseStatus status = HttpResponseStatus.valueOf(answer.status().code());
+    void write(Optional<HttpRequest> head, GatewayResponse reply, boolean staysOpen, Runnable onWritten) {
+        HttpResponseStatus status = HttpResponseStatus.valueOf(reply.status().code());
         HttpResponse response = new DefaultHttpResponse(HttpVersion.HTTP_1_1, status);
         HttpHeaders headers = response.headers();
-        if (answer.status() != HttpStatus.NOT_MODIFIED) { // there it would be the length of the client's copy
-            HttpUtil.setContentLength(response, answer.body().size());
+        if (reply.status() != HttpStatus.NOT_MODIFIED) { // there it would be the length of the client's copy
+            HttpUtil.setContentLength(response, reply.body().size());
         }
         HttpUtil.setKeepAlive(response, staysOpen);
         if (staysOpen) { // spelled out for HTTP/1.0
             headers.set("connection", "keep-alive").set("keep-alive", "timeout=" + keepAlive.toSeconds());
         }
-        answer.headers().forEach(headers::set);
-        addHeadersOfStatus(answer.status(), headers);
-        addCommonHeaders(head, headers, answer.mediaType());
+        reply.headers().forEach(headers::set);
+        addHeadersOfStatus(reply.status(), headers);
+        addCommonHeaders(head, headers, reply.mediaType());
         channel.write(response);
-        writeBody(answer.body(), 0, onWritten);
+        writeBody(reply.body(), 0, onWritten);
     }
 
     /**
-     * Writes the body of a stream up to its empty piece, and closes the channel.
+     * Writes a streamed body until an empty chunk, and closes the channel.
      *
-     * @param abort runs when a piece cannot be made; the client must not take what it has for the whole
+     * @param abort runs if a chunk cannot be produced; the client must not mistake a truncated body for a complete one
      */
-    void writePieces(Supplier<CompletableFuture<Bytes>> pieces, Runnable abort) {
-        BiConsumer<Bytes, Throwable> onPiece = (piece, fault) -> {
-            if (fault != null) {
-                LOG.debug("a download ends early", SafeText.thrown(fault));
+    void writeChunks(Supplier<CompletableFuture<Bytes>> chunks, Runnable abort) {
+        BiConsumer<Bytes, Throwable> onPiece = (chunk, failure) -> {
+            if (failure != null) {
+                LOG.debug("a download was aborted", SafeText.thrown(failure));
                 abort.run();
-            } else if (piece.size() == 0) {
+            } else if (chunk.size() == 0) {
                 channel.writeAndFlush(LastHttpContent.EMPTY_LAST_CONTENT).addListener(ChannelFutureListener.CLOSE);
             } else {
-                channel.writeAndFlush(new DefaultHttpContent(Unpooled.wrappedBuffer(piece.toArray())))
+                channel.writeAndFlush(new DefaultHttpContent(Unpooled.wrappedBuffer(chunk.toArray())))
                         .addListener(write -> {
                             if (write.isSuccess()) {
-                                writePieces(pieces, abort);
+                                writeChunks(chunks, abort);
                             }
                         });
             }
         };
-        pieces.get().whenCompleteAsync(onPiece, channel.eventLoop());
+        chunks.get().whenCompleteAsync(onPiece, channel.eventLoop());
     }
 
     private void writeBody(Bytes body, int offset, Runnable onWritten) {
-        int size = Math.min(MAX_PIECE_BYTES, body.size() - offset);
+        int size = Math.min(MAX_CHUNK_BYTES, body.size() - offset);
         boolean isLast = offset + size == body.size();
-        ByteBuf piece = Unpooled.wrappedBuffer(body.view(offset, size).toArray());
-        HttpContent content = isLast ? new DefaultLastHttpContent(piece) : new DefaultHttpContent(piece);
+        ByteBuf chunk = Unpooled.wrappedBuffer(body.view(offset, size).toArray());
+        HttpContent content = isLast ? new DefaultLastHttpContent(chunk) : new DefaultHttpContent(chunk);
         channel.writeAndFlush(content).addListener(write -> {
             if (!write.isSuccess()) {
                 channel.close();
             } else if (isLast) {
                 onWritten.run();
-            } else { // as a task, so that a large answer takes turns with the other connections
+            } else { // as a task, so that a large response yields to other connections
                 channel.eventLoop().execute(() -> writeBody(body, offset + size, onWritten));
             }
         });

@@ -4,17 +4,17 @@ import java.net.URI;
 import java.util.List;
 import org.tallystick.api.Metrics.Series;
 
-/** A gateway that serves its ledger, on a port of its own or on a shared one. Thread-safe. */
+/** A started gateway, on a dedicated or shared port. Thread-safe. */
 public interface RunningGateway {
-    /** The address of its page. */
+    /** Returns the block explorer's URL. */
     URI uri();
 
-    /** What the node's health says of it. */
+    /** Returns its health warnings. */
     List<String> warnings();
 
-    /** What the node's metrics say of it. */
+    /** Returns its metrics. */
     List<Series> metrics();
 
-    /** Ends its requests and streams, and returns when its threads have ended. Idempotent. */
+    /** Terminates its requests and streams, and waits for its threads to stop. Idempotent. */
     void close();
 }

@@ -23,18 +23,18 @@ import org.tallystick.crypto.SignatureProvider;
 import org.tallystick.crypto.SignatureVerifier;
 import org.tallystick.gateway.HttpPort;
 import org.tallystick.gateway.WebApplication;
-import org.tallystick.gateway.internal.routes.PageFiles;
+import org.tallystick.gateway.internal.routes.StaticFiles;
 import org.tallystick.gateway.internal.routes.PortRoutes;
 import org.tallystick.gateway.internal.shares.CacheShares;
 import org.tallystick.model.LedgerException;
 import org.tallystick.spi.transport.TransportException;
 
 /**
- * A port with the gateways of many ledgers. Thread-safe.
+ * A port that hosts the gateways of many ledgers. Thread-safe.
  *
- * <p>Each name has a site for strangers, which follows from the name alone: another process, or the {@link PortSites#standIn}.
- * A request leaves that site only for a ledger that is public, or that knows its reader. So a hidden ledger and an absent one give
- * the same answers because the same code gives them.
+ * <p>Each name has a default site for unauthenticated clients, determined by the name alone: another process, or the
+ * {@link PortSites#fallback}. A request leaves that site only for a ledger that is public or knows its reader. Hidden and
+ * absent ledgers therefore return identical responses, produced by the same code.
  */
 public final class SharedPort implements SiteRouter {
     private static final Logger LOG = LoggerFactory.getLogger(SharedPort.class);
@@ -46,7 +46,7 @@ public final class SharedPort implements SiteRouter {
     private final SharingSettings sharing;
     private final PortServer server;
     private final LedgerAddresses addresses;
-    private final PageFiles pageFiles = new PageFiles(Optional.empty());
+    private final StaticFiles pageFiles = new StaticFiles(Optional.empty());
     private final CacheShares caches = CacheShares.ofSharedPort();
     private final SignatureVerifier verifier = SignatureProvider.PORTABLE.verifier();
     private final PortRoutes routes;
@@ -59,7 +59,7 @@ public final class SharedPort implements SiteRouter {
     private boolean isClosed;
 
     /**
-     * What the host has configured beside the {@link PortSettings}; {@link HttpPort.Builder} describes each.
+     * The configuration in addition to the {@link PortSettings}; see {@link HttpPort.Builder}.
      *
      * @param domains below which each ledger has a subdomain
      */
@@ -80,7 +80,7 @@ public final class SharedPort implements SiteRouter {
         this.sites = new PortSites(settings, server.runtime(), routes, pageFiles, verifier);
         this.forwarder = new Forwarder(
                 new UpstreamPool(settings, certifiedName(), server.runtime()),
-                sites.front().budgets());
+                sites.root().budgets());
     }
 
     /** A name that the certificate of every process with these settings has. */
@@ -102,18 +102,21 @@ public final class SharedPort implements SiteRouter {
         SharedPort port = new SharedPort(settings, sharing);
         sharing.operatorToken()
                 .ifPresent(
-                        source -> port.followToken(source, port.server.runtime().serial("token"), false));
+                        source -> port.reloadToken(source, port.server.runtime().serial("token"), false));
         port.server.listen(port);
         port.scheduleTrim();
         LOG.info("the port for HTTP is at {}", port.uri());
         return port;
     }
 
-    /** Takes the source's token now, and again after each interval. A failure ends the former token too: it may have leaked. */
-    private void followToken(Supplier<String> source, Executor thread, boolean hasFailedBefore) {
+    /**
+     * Reloads the operator token now and after each interval. A failure also invalidates the previous token, which may have
+     * leaked.
+     */
+    private void reloadToken(Supplier<String> source, Executor thread, boolean hasFailedBefore) {
         Optional<String> token = tokenOf(source, /* warns= */ !hasFailedBefore);
         routes.replaceToken(token);
-        Runnable next = () -> followToken(source, thread, token.isEmpty());
+        Runnable next = () -> reloadToken(source, thread, token.isEmpty());
         server.runtime().schedule(TOKEN_INTERVAL, () -> thread.execute(next));
     }
 
@@ -132,7 +135,7 @@ public final class SharedPort implements SiteRouter {
     private void scheduleTrim() {
         server.runtime().schedule(TRIM_INTERVAL, () -> {
             scheduleTrim();
-            sites.front().budgets().forgetFaded();
+            sites.root().budgets().evictIdle();
             byName.values().forEach(tenant -> tenant.gateway.trim());
         });
     }
@@ -155,8 +158,8 @@ public final class SharedPort implements SiteRouter {
                         + ": the port or another ledger has that host");
             }
         }
-        PageFiles files = own.application().map(this::filesOf).orElse(pageFiles);
-        PortCommons commons = new PortCommons(settings.limits(), files, caches.ofAnother(), verifier);
+        StaticFiles files = own.application().map(this::filesOf).orElse(pageFiles);
+        PortResources commons = new PortResources(settings.limits(), files, caches.forAnotherGateway(), verifier);
         GatewayServer gateway = new GatewayServer(ledger, name, own, commons);
         PortTenant tenant = new PortTenant(name, gateway, new GatewayAddresses(ownAddresses));
         byName.put(name, tenant);
@@ -165,8 +168,8 @@ public final class SharedPort implements SiteRouter {
     }
 
     /** Ledgers with the same application share its files in memory. */
-    private PageFiles filesOf(WebApplication application) {
-        PageFiles wanted = pageFiles.with(application);
+    private StaticFiles filesOf(WebApplication application) {
+        StaticFiles wanted = pageFiles.with(application);
         return byName.values().stream()
                 .map(tenant -> tenant.gateway.files())
                 .distinct()
@@ -199,7 +202,7 @@ public final class SharedPort implements SiteRouter {
 
         @Override
         public List<String> warnings() {
-            return server.hasStopped() ? List.of("The HTTP port has stopped, and answers no client.") : List.of();
+            return server.hasStopped() ? List.of("The HTTP port has stopped and serves no clients.") : List.of();
         }
 
         @Override
@@ -217,7 +220,7 @@ public final class SharedPort implements SiteRouter {
 
     @Override
     public GatewaySite front() {
-        return sites.front();
+        return sites.root();
     }
 
     @Override
@@ -230,26 +233,26 @@ public final class SharedPort implements SiteRouter {
         }
         LedgerAddresses.NamedTarget target = addresses.resolve(head, hostName);
         if (target.ledger().isEmpty()) {
-            return SiteChoice.of(sites.front(), target.addresses());
+            return SiteChoice.of(sites.root(), target.addresses());
         }
         String name = target.ledger().get();
-        Optional<GatewaySite> elsewhere = sharing.placement()
+        Optional<GatewaySite> remote = sharing.placement()
                 .apply(name)
                 .map(process -> sites.forwarding().via(new Forwarder.NextHop(forwarder, process, wholeTarget)));
-        return choose(Optional.ofNullable(byName.get(name)), target.addresses(), elsewhere);
+        return choose(Optional.ofNullable(byName.get(name)), target.addresses(), remote);
     }
 
-    private SiteChoice choose(Optional<PortTenant> tenant, List<URI> usedAddresses, Optional<GatewaySite> elsewhere) {
+    private SiteChoice choose(Optional<PortTenant> tenant, List<URI> usedAddresses, Optional<GatewaySite> remote) {
         Optional<GatewayServer> gateway = tenant.map(present -> present.gateway);
         if (gateway.isPresent() && !gateway.get().isHidden()) {
             return SiteChoice.of(gateway.get().site(), usedAddresses);
-        } else if (gateway.isEmpty() && elsewhere.isPresent()) {
-            return SiteChoice.of(elsewhere.get(), usedAddresses);
+        } else if (gateway.isEmpty() && remote.isPresent()) {
+            return SiteChoice.of(remote.get(), usedAddresses);
         }
-        HiddenSiteSearch search = (request, progress) -> sites.screening()
-                .screen(request, progress, gateway, /* isLastResort= */ elsewhere.isEmpty())
+        HiddenSiteSearch search = (request, progress) -> sites.hiddenLedgerFilter()
+                .authenticate(request, progress, gateway, /* isLastResort= */ remote.isEmpty())
                 .thenApply(isKnown -> gateway.filter(hidden -> isKnown).map(GatewayServer::site));
-        return new SiteChoice(elsewhere.orElse(sites.standIn()), usedAddresses, Optional.of(search));
+        return new SiteChoice(remote.orElse(sites.fallback()), usedAddresses, Optional.of(search));
     }
 
     public URI uri() {
@@ -266,7 +269,7 @@ public final class SharedPort implements SiteRouter {
 
     public List<Series> metrics() {
         List<Series> all = new ArrayList<>(server.metrics());
-        all.addAll(server.placesByLedger());
+        all.addAll(server.usageByLedger());
         all.add(new Series(
                 "tallystick_gateway_ledgers",
                 Metrics.MetricType.GAUGE,
@@ -284,10 +287,10 @@ public final class SharedPort implements SiteRouter {
     }
 
     private Map<String, Supplier<List<Series>>> ledgers() {
-        Map<String, Supplier<List<Series>>> figures = new TreeMap<>();
-        byName.forEach((name, tenant) -> figures.put(
+        Map<String, Supplier<List<Series>>> metricsByLedger = new TreeMap<>();
+        byName.forEach((name, tenant) -> metricsByLedger.put(
                 name, () -> tenant.gateway.ledger().operations().metrics().series()));
-        return figures;
+        return metricsByLedger;
     }
 
     /** Closes the socket and all connections, and waits for the port's threads to end. Idempotent. */

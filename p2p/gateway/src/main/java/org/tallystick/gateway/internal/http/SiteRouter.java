@@ -11,7 +11,7 @@ import org.tallystick.gateway.internal.request.RequestProgress;
 
 /** Finds the {@link GatewaySite} of each request to a port. Thread-safe, and never blocks. */
 interface SiteRouter {
-    /** The site that charges for handshakes, and answers what cannot be routed. */
+    /** Returns the site that charges for handshakes and responds to unroutable requests. */
     GatewaySite front();
 
     /**
@@ -23,7 +23,7 @@ interface SiteRouter {
 
     /** Looks for the ledger that knows the reader of a request. */
     interface HiddenSiteSearch {
-        /** Never fails. Empty if the request stays with the site for strangers. */
+        /** Never fails. Empty if the request stays with the site for unauthenticated clients. */
         CompletableFuture<Optional<GatewaySite>> find(GatewayRequest request, RequestProgress progress);
     }
 

@@ -11,7 +11,7 @@ import org.tallystick.gateway.internal.routes.DepositRoute;
 import org.tallystick.gateway.internal.routes.PackageRoute;
 import org.tallystick.gateway.internal.routes.RelayRoutes;
 
-/** The largest head and body that a request may have. Thread-safe. */
+/** The maximum head and body sizes of a request. Thread-safe. */
 final class SizeLimits {
     /** For the request line, and again for the headers. */
     static final int MAX_HEAD_BYTES = 8 << 10;
@@ -21,7 +21,7 @@ final class SizeLimits {
     /** For the signatures and the JSON around the body of a transaction. */
     private static final int ENVELOPE_BYTES = 32 << 10;
 
-    /** For a request whose ledger is not known: what the most generous ledger takes. */
+    /** The highest limits of any ledger, for requests whose ledger is unknown. */
     static final SizeLimits LARGEST = new SizeLimits(() -> MAX_BODY_BYTES, true);
 
     private final IntSupplier maxTransactionBytes;
@@ -34,7 +34,8 @@ final class SizeLimits {
     }
 
     /**
-     * Room for the largest transaction in hexadecimal; more for a deposit, for a jar, and for a call of the application; less for a ballot.
+     * Returns a limit that fits the largest transaction in hexadecimal; higher for deposits, jars and application calls, and
+     * lower for ballots.
      *
      * @param head empty until it has arrived
      */
@@ -51,7 +52,7 @@ final class SizeLimits {
         return Math.min(HEX_DIGITS_PER_BYTE * maxTransactionBytes.getAsInt() + ENVELOPE_BYTES, MAX_BODY_BYTES);
     }
 
-    /** Whether a request that has been routed brings files, and so needs more time. */
+    /** Whether a routed request uploads files, and so needs a longer timeout. */
     static boolean isUpload(Optional<HttpRequest> head) {
         return isDeposit(head) || isJar(head);
     }

@@ -12,33 +12,33 @@ import org.tallystick.gateway.internal.reply.ChainPosition;
 import org.tallystick.gateway.internal.reply.EventStream;
 import org.tallystick.gateway.internal.reply.HttpProblem;
 import org.tallystick.gateway.internal.routes.EventFeed;
-import org.tallystick.gateway.internal.routes.EventFeed.StreamPiece;
-import org.tallystick.gateway.internal.shares.GatewayPlaces;
+import org.tallystick.gateway.internal.routes.EventFeed.StreamChunk;
+import org.tallystick.gateway.internal.shares.GatewayCapacity;
 
 /**
- * Writes one event stream. It asks the {@link EventFeed} for a piece only when the socket has taken the last, and checks the
- * reader's access before each. It ends with its channel, or with a last message that names a problem. Only on the connection's
- * thread.
+ * Writes one event stream with backpressure. It requests a chunk from the {@link EventFeed} only after the socket has accepted
+ * the previous one, and re-authorizes the reader before each. It ends when the channel closes, or with a final error event.
+ * Confined to the connection's thread.
  */
-final class StreamFollower {
+final class EventStreamWriter {
     private final EventStream stream;
     private final AdmittedRequest admitted;
     private final Channel channel;
-    private final GatewayPlaces.Lease lease;
+    private final GatewayCapacity.Lease lease;
     private final Dispatcher dispatcher;
     private final EventFeed feed;
     private final LongSupplier nanoTime;
-    private final StreamPace pace;
+    private final StreamThrottle throttle;
 
     private ChainPosition position;
-    private boolean isPieceUnderWay;
+    private boolean isChunkInFlight;
     private long lastReadyAtNanos;
 
-    StreamFollower(
+    EventStreamWriter(
             EventStream stream,
             AdmittedRequest admitted,
             Channel channel,
-            GatewayPlaces.Lease lease,
+            GatewayCapacity.Lease lease,
             GatewaySite site,
             LongSupplier nanoTime) {
         this.stream = stream;
@@ -50,7 +50,7 @@ final class StreamFollower {
         this.nanoTime = nanoTime;
         this.position = stream.from();
         this.lastReadyAtNanos = nanoTime.getAsLong();
-        this.pace = new StreamPace(nanoTime);
+        this.throttle = new StreamThrottle(nanoTime);
     }
 
     /** When the stream last had nothing left to write. It falls behind while the client does not read. */
@@ -58,67 +58,67 @@ final class StreamFollower {
         return lastReadyAtNanos;
     }
 
-    /** Begins the next piece, if the last has gone and there is news or a heartbeat is due. */
+    /** Starts the next chunk, if the previous one has been written and there is new data or a heartbeat is due. */
     void wake() {
-        if (isPieceUnderWay) {
+        if (isChunkInFlight) {
             return;
         }
         lastReadyAtNanos = nanoTime.getAsLong();
-        if (pace.isHeartbeatDue()
-                || (!pace.isPaused()
-                        && feed.hasNews(position, admitted.request().payer()))) {
-            isPieceUnderWay = true;
+        if (throttle.isHeartbeatDue()
+                || (!throttle.isPaused()
+                        && feed.hasNewData(position, admitted.request().payer()))) {
+            isChunkInFlight = true;
             ChainPosition from = position;
             dispatcher
                     .authorizeAgain(admitted)
-                    .thenCompose(allowed -> feed.nextPiece(stream, from, admitted.request()))
-                    .whenCompleteAsync(this::onPiece, channel.eventLoop());
+                    .thenCompose(allowed -> feed.nextChunk(stream, from, admitted.request()))
+                    .whenCompleteAsync(this::onChunk, channel.eventLoop());
         }
     }
 
-    private void onPiece(StreamPiece piece, Throwable fault) {
+    private void onChunk(StreamChunk chunk, Throwable failure) {
         if (!channel.isActive()) {
             return;
         }
-        if (fault != null) {
-            endWith(dispatcher.problemOf(fault));
+        if (failure != null) {
+            closeWith(dispatcher.problemOf(failure));
             return;
         }
-        if (piece.isWithheld()) {
-            pace.onWithheld();
-            if (!pace.isHeartbeatDue()) {
-                isPieceUnderWay = false;
+        if (chunk.isThrottled()) {
+            throttle.onThrottled();
+            if (!throttle.isHeartbeatDue()) {
+                isChunkInFlight = false;
                 return;
             }
         }
         try {
-            write(piece);
+            write(chunk);
         } catch (HttpProblem noMemory) {
-            endWith(noMemory);
+            closeWith(noMemory);
         }
     }
 
-    private void write(StreamPiece piece) {
-        byte[] bytes = piece.text().getBytes(StandardCharsets.UTF_8);
+    private void write(StreamChunk chunk) {
+        byte[] bytes = chunk.text().getBytes(StandardCharsets.UTF_8);
         lease.holdBytes(bytes.length);
-        position = piece.next();
+        position = chunk.next();
         channel.writeAndFlush(new DefaultHttpContent(Unpooled.wrappedBuffer(bytes)))
-                .addListener(write -> onWritten(piece, write.isSuccess()));
+                .addListener(write -> onWritten(chunk, write.isSuccess()));
     }
 
-    private void onWritten(StreamPiece piece, boolean succeeded) {
+    private void onWritten(StreamChunk chunk, boolean succeeded) {
         lease.releaseBytes();
-        if (!succeeded) { // no further piece begins, and the connection ends
+        if (!succeeded) { // no further chunk starts, and the connection closes
             return;
         }
-        pace.onWritten();
-        isPieceUnderWay = false;
-        if (feed.isFollowedByMore(piece)) {
+        throttle.onWritten();
+        isChunkInFlight = false;
+        if (feed.isFollowedByMore(chunk)) {
             wake();
         }
     }
 
-    private void endWith(HttpProblem problem) {
+    private void closeWith(HttpProblem problem) {
         byte[] message = EventFeed.problemMessage(problem).getBytes(StandardCharsets.UTF_8);
         channel.writeAndFlush(new DefaultLastHttpContent(Unpooled.wrappedBuffer(message)))
                 .addListener(ChannelFutureListener.CLOSE);

@@ -3,20 +3,20 @@ package org.tallystick.gateway.internal.http;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 
-/** When a stream may ask for its next piece. Only on the connection's thread. */
-final class StreamPace {
-    /** A stream without news still gets its position this often, so that proxies and the client see that it is alive. */
+/** Heartbeat and backoff timing of an event stream. Confined to the connection's thread. */
+final class StreamThrottle {
+    /** An idle stream still sends its position this often, as a keep-alive for proxies and the client. */
     private static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(5);
 
-    /** Without a pause, all streams of a busy group would ask whenever a little of its budget is back, nearly all in vain. */
-    private static final Duration PAUSE_WITHOUT_BUDGET = Duration.ofSeconds(2);
+    /** Without backoff, all streams of a rate-limited group would retry whenever a little budget is refilled (a thundering herd). */
+    private static final Duration RATE_LIMIT_BACKOFF = Duration.ofSeconds(2);
 
     private final LongSupplier nanoTime;
     private long heartbeatDueAtNanos;
     private long pauseEndsAtNanos;
 
-    /** The first heartbeat is due at once, so that a client gets its position. */
-    StreamPace(LongSupplier nanoTime) {
+    /** The first heartbeat is due immediately, so that the client gets its position. */
+    StreamThrottle(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
         this.heartbeatDueAtNanos = nanoTime.getAsLong();
         this.pauseEndsAtNanos = heartbeatDueAtNanos;
@@ -34,8 +34,8 @@ final class StreamPace {
         heartbeatDueAtNanos = nanoTime.getAsLong() + HEARTBEAT_INTERVAL.toNanos();
     }
 
-    /** The payer had no budget for the messages of a piece. */
-    void onWithheld() {
-        pauseEndsAtNanos = nanoTime.getAsLong() + PAUSE_WITHOUT_BUDGET.toNanos();
+    /** Called when the payer had no budget for a chunk's messages. */
+    void onThrottled() {
+        pauseEndsAtNanos = nanoTime.getAsLong() + RATE_LIMIT_BACKOFF.toNanos();
     }
 }

@@ -37,10 +37,10 @@ import org.tallystick.model.SafeText;
 import org.tallystick.spi.runtime.NodeRuntime;
 
 /**
- * The connections of a port to the ports of other processes. Each I/O thread has its own, and calls the methods for them.
+ * Connection pool to the ports of other processes. Each I/O thread has its own connections, and calls the methods for them.
  *
- * <p>A connection in use belongs to the connection of one client, so there are no more of them than of those. They speak what this
- * port speaks: TLS, with a certificate for this port's own name, or plain HTTP, which never leaves the machine.
+ * <p>An active connection belongs to one client connection, which bounds their number. Connections use this port's protocol:
+ * TLS with a certificate for this port's own name, or plain HTTP on loopback only.
  */
 final class UpstreamPool {
     /** The name of the handler that ends each pipeline. */
@@ -53,7 +53,7 @@ final class UpstreamPool {
 
     private static final int SOCKET_BUFFER_BYTES = 64 << 10;
     private static final int MIN_READ_BYTES = 2 << 10;
-    /** For the head of an answer, in which a redirect can repeat the whole target of its request. */
+    /** For a response head, in which a redirect can repeat the entire request target. */
     private static final int MAX_HEAD_BYTES = 2 * SizeLimits.MAX_HEAD_BYTES;
 
     private static final Duration WARNING_INTERVAL = Duration.ofMinutes(1);
@@ -79,8 +79,8 @@ final class UpstreamPool {
         }
 
         @Override
-        public void exceptionCaught(ChannelHandlerContext context, Throwable fault) {
-            LOG.debug("a connection to another process failed", SafeText.thrown(fault));
+        public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
+            LOG.debug("a connection to another process failed", SafeText.thrown(failure));
             context.close();
         }
     }
@@ -107,8 +107,8 @@ final class UpstreamPool {
         return Optional.empty();
     }
 
-    /** Keeps a connection for a third of the time after which the other process would close it. */
-    void putBack(Channel channel, InetSocketAddress process) {
+    /** Returns a connection to the pool, for a third of the other process's idle timeout. */
+    void release(Channel channel, InetSocketAddress process) {
         LoopAndProcess key = new LoopAndProcess(channel.eventLoop(), process);
         Deque<IdleUpstream> waiting = idle.computeIfAbsent(key, absent -> new ArrayDeque<>());
         if (waiting.size() >= MAX_IDLE) {
@@ -130,14 +130,14 @@ final class UpstreamPool {
     CompletableFuture<Channel> connect(EventLoop loop, InetSocketAddress process) {
         return resolve(process)
                 .thenComposeAsync(resolved -> open(loop, resolved), loop)
-                .whenComplete((channel, fault) -> {
-                    if (fault != null) {
-                        warnOf(process, fault instanceof CompletionException ? fault.getCause() : fault);
+                .whenComplete((channel, failure) -> {
+                    if (failure != null) {
+                        warnOf(process, failure instanceof CompletionException ? failure.getCause() : failure);
                     }
                 });
     }
 
-    /** A name is looked up for each connection, as a process can come back with another address. */
+    /** Resolves the name for each connection, as a process can restart with another address. */
     @SuppressWarnings("AddressSelection") // the name of one process
     private CompletableFuture<InetSocketAddress> resolve(InetSocketAddress process) {
         if (!process.isUnresolved()) {
@@ -147,7 +147,7 @@ final class UpstreamPool {
                 process,
                 absent -> CompletableFuture.supplyAsync(
                         () -> new InetSocketAddress(process.getHostString(), process.getPort()), lookUpThreads));
-        return lookUp.whenComplete((resolved, fault) -> lookUps.remove(process, lookUp));
+        return lookUp.whenComplete((resolved, failure) -> lookUps.remove(process, lookUp));
     }
 
     private CompletableFuture<Channel> open(EventLoop loop, InetSocketAddress address) {
@@ -192,11 +192,11 @@ final class UpstreamPool {
                     protected void initChannel(Channel channel) {
                         channel.config()
                                 .setRecvByteBufAllocator(new AdaptiveRecvByteBufAllocator(
-                                        MIN_READ_BYTES, MIN_READ_BYTES, InboundGate.MAX_READ_BYTES));
+                                        MIN_READ_BYTES, MIN_READ_BYTES, InboundLimiter.MAX_READ_BYTES));
                         encryption.ifPresent(channel.pipeline()::addLast);
                         channel.pipeline()
                                 .addLast(
-                                        new HttpClientCodec(MAX_HEAD_BYTES, MAX_HEAD_BYTES, InboundGate.MAX_READ_BYTES))
+                                        new HttpClientCodec(MAX_HEAD_BYTES, MAX_HEAD_BYTES, InboundLimiter.MAX_READ_BYTES))
                                 .addLast(LAST_HANDLER, new UpstreamEnd());
                     }
                 });
@@ -214,11 +214,11 @@ final class UpstreamPool {
         return handler;
     }
 
-    private void warnOf(InetSocketAddress process, Throwable fault) {
+    private void warnOf(InetSocketAddress process, Throwable failure) {
         long now = runtime.nanoTime();
         long due = nextWarningAtNanos.get();
         if (now - due >= 0 && nextWarningAtNanos.compareAndSet(due, now + WARNING_INTERVAL.toNanos())) {
-            LOG.warn("requests cannot be forwarded to {}: {}", process, fault.getMessage());
+            LOG.warn("requests cannot be forwarded to {}: {}", process, failure.getMessage());
         }
     }
 }

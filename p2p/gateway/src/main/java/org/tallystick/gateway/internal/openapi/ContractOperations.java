@@ -44,7 +44,7 @@ final class ContractOperations {
             case CALL ->
                 contract.calls().stream().map(call -> prepareCall(route, call)).toList();
             case QUERY ->
-                contract.queries().stream().map(query -> askQuery(route, query)).toList();
+                contract.queries().stream().map(query -> runQuery(route, query)).toList();
             case TABLE_OR_EVENT -> lists(route);
             case PERSONAL_RECORD ->
                 contract.calls().stream()
@@ -75,26 +75,26 @@ final class ContractOperations {
         String name = record.type().name();
         String stem = types.stemOf(name);
         Map<String, Object> request = types.personalSchema(record);
-        Map<String, Object> answer =
+        Map<String, Object> response =
                 define(stem, "Deposited", DepositDocument.class, Map.of("attachment", types.schemaOf(attachment)));
-        return new TypedOperation(pathOf(route, name), route.id() + stem, Optional.of(request), answer);
+        return new TypedOperation(pathOf(route, name), route.id() + stem, Optional.of(request), response);
     }
 
     private TypedOperation prepareCall(Route route, ContractSchema.Operation call) {
         String name = call.type().name();
         String stem = types.stemOf(name);
         Map<String, Object> draft = define(stem, "Draft", Draft.class, Map.of("call", types.schemaOf(call.type())));
-        Map<String, Object> answer = components.schemaOf(Prepared.class);
-        return new TypedOperation(pathOf(route, name), route.id() + stem, Optional.of(draft), answer);
+        Map<String, Object> response = components.schemaOf(Prepared.class);
+        return new TypedOperation(pathOf(route, name), route.id() + stem, Optional.of(draft), response);
     }
 
-    private TypedOperation askQuery(Route route, ContractSchema.Operation query) {
+    private TypedOperation runQuery(Route route, ContractSchema.Operation query) {
         String name = query.type().name();
         String stem = types.stemOf(name);
         Map<String, Object> request = types.schemaOf(query.type());
         Map<String, Object> value = types.schemaOf(query.answer());
-        Map<String, Object> answer = define(stem, "Answer", QueryAnswer.class, Map.of("value", value));
-        return new TypedOperation(pathOf(route, name), route.id() + stem, Optional.of(request), answer);
+        Map<String, Object> response = define(stem, "Answer", QueryAnswer.class, Map.of("value", value));
+        return new TypedOperation(pathOf(route, name), route.id() + stem, Optional.of(request), response);
     }
 
     /**
@@ -126,7 +126,7 @@ final class ContractOperations {
 
     /** Defines a copy of one of the gateway's documents, in which some members have the types of this contract. */
     private Map<String, Object> define(String stem, String kind, Class<?> document, Map<String, Object> typedMembers) {
-        return components.defineRecord(typeNames.take(stem, kind), document, typedMembers);
+        return components.defineRecord(typeNames.reserve(stem, kind), document, typedMembers);
     }
 
     private PathTemplate pathOf(Route route, String name) {

@@ -42,9 +42,9 @@ final class ContractTypes {
         this.typeNames = typeNames;
     }
 
-    /** The beginning of the generated names for a member of this contract, such as {@code TokenIssue}. */
+    /** Returns the prefix of the generated names for a member of this contract, such as {@code TokenIssue}. */
     String stemOf(String member) {
-        return GeneratedNames.joined(contract + " " + member);
+        return GeneratedNames.pascalCase(contract + " " + member);
     }
 
     /** The schema of what {@link ValueJson} writes for a type. */
@@ -133,7 +133,7 @@ final class ContractTypes {
     }
 
     /**
-     * The only record of a table or sealed interface. Answers have its {@code _type} too, and generated Go and Java reject a member
+     * The only record of a table or sealed interface. Responses have its {@code _type} too, and generated Go and Java reject a member
      * that the schema does not allow. Where that name would clash with a field, the class takes it as an additional property.
      */
     private Map<String, Object> onlyOptionSchema(RecordType option) {
@@ -159,7 +159,7 @@ final class ContractTypes {
         return defineOnce(option, option.name(), "Option", () -> objectSchema(option, tag));
     }
 
-    /** @param leading required properties that stand before the fields, or in place of those with their names */
+    /** @param leading required properties that precede the fields, or in place of those with their names */
     private Map<String, Object> objectSchema(RecordType record, Map<String, Object> leading) {
         Map<String, Object> properties = new LinkedHashMap<>(leading);
         List<String> required = new ArrayList<>(leading.keySet());
@@ -184,7 +184,7 @@ final class ContractTypes {
     private static boolean looksPresentWhenAbsent(RecordType.Field field) {
         return GeneratedNames.INHERITED.contains(field.name())
                 && field.type() instanceof FieldType.Maybe maybe
-                && PersonalParts.hasParts(maybe.of());
+                && PersonalParts.isComposite(maybe.of());
     }
 
     /** For records whose members would clash in a generated class: clients pass a map or plain object instead. */
@@ -214,7 +214,7 @@ final class ContractTypes {
                 .map(value -> value.toUpperCase(Locale.ROOT))
                 .toList();
         List<String> distinct =
-                upperCase.stream().map(name -> constants.take(name, "")).toList();
+                upperCase.stream().map(name -> constants.reserve(name, "")).toList();
         JsonMembers schema = JsonSchemas.enumOf(choice.values());
         if (!distinct.equals(upperCase)) {
             schema.and("x-enum-varnames", distinct);
@@ -227,7 +227,7 @@ final class ContractTypes {
             FieldType type, String name, String kind, Supplier<Map<String, Object>> schema) {
         TypeAndKind key = new TypeAndKind(type, kind);
         if (!references.containsKey(key)) { // not computeIfAbsent: the schema defines the types of its fields
-            String typeName = typeNames.take(stemOf(name), kind);
+            String typeName = typeNames.reserve(stemOf(name), kind);
             references.put(key, components.define(typeName, schema.get()));
         }
         return references.get(key);

@@ -9,12 +9,12 @@ final class JsonMembers {
 
     private JsonMembers() {}
 
-    /** Begins an object with its first member. */
+    /** Starts an object with its first member. */
     static JsonMembers of(String name, Object value) {
         return new JsonMembers().and(name, value);
     }
 
-    /** @param value a map, list, string, number or truth value */
+    /** @param value a map, list, string, number or boolean */
     JsonMembers and(String name, Object value) {
         members.put(name, value);
         return this;

@@ -7,7 +7,7 @@ import org.tallystick.internal.schema.TimeFields;
 import org.tallystick.schema.FieldType;
 import org.tallystick.schema.ValueJson;
 
-/** Makes JSON Schemas (draft 2020-12) as plain maps. */
+/** Builds JSON Schemas (draft 2020-12) as plain maps. */
 final class JsonSchemas {
     /** Accepts every value. */
     static final Map<String, Object> ANY = Map.of();
@@ -20,7 +20,7 @@ final class JsonSchemas {
 
     private JsonSchemas() {}
 
-    /** Begins a schema, to which the caller adds further keywords. */
+    /** Starts a schema, to which the caller adds further keywords. */
     static JsonMembers ofType(String type) {
         return JsonMembers.of("type", type);
     }
@@ -57,7 +57,7 @@ final class JsonSchemas {
         return schema.build();
     }
 
-    /** The form that {@link ValueJson} gives a value of a basic type. */
+    /** Returns the schema of a basic type, as {@link ValueJson} encodes it. */
     static Map<String, Object> of(FieldType.Basic type) {
         return switch (type) {
             case NOTHING -> ANY;

@@ -13,7 +13,7 @@ import org.tallystick.gateway.internal.routes.RouteDescription.ContractMember;
 import org.tallystick.model.SafeText;
 import org.tallystick.schema.ContractSchema;
 
-/** Makes one OpenAPI 3.1 document from the routes, the records of {@link Documents} and the schemas of the contracts. */
+/** Generates an OpenAPI 3.1 document from the routes, the records in {@link Documents} and the contract schemas. */
 final class OpenApi {
     private final SchemaComponents components = new SchemaComponents();
     private final OpenApiPaths paths = new OpenApiPaths(components);
@@ -35,7 +35,7 @@ final class OpenApi {
         return document.toJson(network, server);
     }
 
-    /** These come first and take their names, so that no contract can give a type of the gateway a number. */
+    /** These reserve their names first, so that a contract cannot cause a gateway type to be renumbered. */
     private void addFixedRoutes(List<Route> routes) {
         components.schemaOf(RowDocument.class); // the messages of streams, to which no operation refers
         for (Route route : routes) {
@@ -43,12 +43,12 @@ final class OpenApi {
             if (description.expansion().isEmpty()) {
                 Optional<Map<String, Object>> request =
                         description.requestBody().map(components::schemaOf);
-                Map<String, Object> answer =
-                        components.schemaOf(description.answer().body());
-                paths.add(route, new TypedOperation(route.path(), route.id(), request, answer));
+                Map<String, Object> response =
+                        components.schemaOf(description.response().body());
+                paths.add(route, new TypedOperation(route.path(), route.id(), request, response));
             }
         }
-        components.byName().keySet().forEach(typeNames::tryToTake);
+        components.byName().keySet().forEach(typeNames::tryReserve);
     }
 
     private void addRoutesOf(ContractSchema contract, List<Route> routes) {

@@ -18,7 +18,7 @@ import org.tallystick.schema.FieldType;
 
 /** The member {@code paths} of one OpenAPI document. Not thread-safe. */
 final class OpenApiPaths {
-    /** The name under which the document defines a reader's statement. */
+    /** The name of the access token's security scheme. */
     static final String SECURITY_SCHEME = "statement";
 
     private static final Map<String, String> HELP_BY_PARAMETER = Map.ofEntries(
@@ -27,31 +27,31 @@ final class OpenApiPaths {
                     "FIELD:COMPARISON:VALUE, such as value.amount:ge:100; comparisons are eq, ne, lt, le, gt, ge"),
             Map.entry(
                     "order",
-                    "A field, with - before it for the reverse order; - alone reverses the order of keys or events"),
-            Map.entry("after", "The member next of the page before"),
-            Map.entry("since", "The epoch of the reader's checkpoint, at which the proof begins; default: 0"),
-            Map.entry("above", "Passes over the anchors of at most this many blocks; default: 0"),
+                    "The field to sort by, prefixed with - for descending order; - alone reverses the order of keys or events"),
+            Map.entry("after", "The pagination cursor: the value of next in the previous page"),
+            Map.entry("since", "The epoch of the client's checkpoint, at which the proof starts; default: 0"),
+            Map.entry("above", "Skips anchors that cover at most this many blocks; default: 0"),
             Map.entry("from", "A height, or the id of the last message that was handled; default: the next block"),
             Map.entry("ballots", "Ends the record after this many ballots; default: the whole record"),
             Map.entry("compare", "The hash of code on the ledger with which the jar is compared"),
-            Map.entry("about", "The account of the person that it is about; default: the sender"),
+            Map.entry("about", "The account of the data subject; default: the sender"),
             Map.entry("keptFor", "The responsible organisation; default: that of this node"),
             Map.entry("replacing", "The commitment of the version that it rectifies"),
-            Map.entry("wait", "false for an answer that ends after the messages that there are now; default: true"));
+            Map.entry("wait", "false to close the response after the currently available messages; default: true"));
 
     private final SchemaComponents components;
     private final GeneratedNames operationNames = GeneratedNames.ofOperations();
     private final Map<String, Map<String, Object>> operationsByPathAndMethod = new TreeMap<>();
 
     /**
-     * What the document says of a route, or of its use for one member of a contract.
+     * The OpenAPI description of a route, or of its specialisation for one contract member.
      *
-     * @param wantedId gets a number if it clashes with an earlier one
-     * @param request the schema of the JSON or the form that the client sends
-     * @param answer the schema of the answer
+     * @param preferredId the operation id; numbered if it clashes with an earlier one
+     * @param request the schema of the JSON or form body
+     * @param response the response schema
      */
     record TypedOperation(
-            PathTemplate path, String wantedId, Optional<Map<String, Object>> request, Map<String, Object> answer) {}
+            PathTemplate path, String preferredId, Optional<Map<String, Object>> request, Map<String, Object> response) {}
 
     OpenApiPaths(SchemaComponents components) {
         this.components = components;
@@ -63,7 +63,7 @@ final class OpenApiPaths {
 
     void add(Route route, TypedOperation typed) {
         List<Object> security = route.servesAll() ? List.of() : List.of(Map.of(SECURITY_SCHEME, List.of()));
-        JsonMembers operation = JsonMembers.of("operationId", operationNames.take(typed.wantedId(), ""))
+        JsonMembers operation = JsonMembers.of("operationId", operationNames.reserve(typed.preferredId(), ""))
                 .and("summary", route.description().summary())
                 .and("security", security)
                 .and("parameters", parameters(typed.path(), route.query()));
@@ -71,7 +71,7 @@ final class OpenApiPaths {
         boolean takesBytes = route.description().requestBody().equals(Optional.of(byte[].class));
         String mediaType = takesForm ? MediaTypes.FORM : takesBytes ? MediaTypes.BINARY : MediaTypes.JSON;
         typed.request().ifPresent(schema -> operation.and("requestBody", requestBody(mediaType, schema)));
-        operation.and("responses", responses(route.description(), typed.answer()));
+        operation.and("responses", responses(route.description(), typed.response()));
 
         operationsByPathAndMethod
                 .computeIfAbsent(typed.path().toString(), path -> new TreeMap<>())
@@ -112,14 +112,14 @@ final class OpenApiPaths {
                 .build();
     }
 
-    private Map<String, Object> responses(RouteDescription description, Map<String, Object> answerSchema) {
-        Map<String, Object> answer = content(description.answer().mediaType(), answerSchema);
+    private Map<String, Object> responses(RouteDescription description, Map<String, Object> responseSchema) {
+        Map<String, Object> response = content(description.response().mediaType(), responseSchema);
         Map<String, Object> problem = content(MediaTypes.PROBLEM, components.schemaOf(Problem.class));
-        JsonMembers responses = JsonMembers.of(keyOf(HttpStatus.OK), response("The answer", answer));
+        JsonMembers responses = JsonMembers.of(keyOf(HttpStatus.OK), response("Successful response", response));
         description
-                .otherAnswers()
-                .forEach((status, meaning) -> responses.and(keyOf(status), response(meaning, answer)));
-        return responses.and("default", response("A problem", problem)).build();
+                .otherResponses()
+                .forEach((status, meaning) -> responses.and(keyOf(status), response(meaning, response)));
+        return responses.and("default", response("Error response", problem)).build();
     }
 
     private static String keyOf(HttpStatus status) {

@@ -12,12 +12,12 @@ import org.tallystick.gateway.internal.routes.RouteWorker;
 import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.SchemaDecoder;
 
-/** Serves the OpenAPI document. It is made for each request, since the contracts in force can change with any block. */
+/** Serves the OpenAPI document. It is generated per request, since the active contracts can change with any block. */
 public final class OpenApiRoute {
     private final Ledger ledger;
     private final List<Route> otherRoutes;
 
-    /** @param otherRoutes the routes that the document describes beside this one */
+    /** @param otherRoutes the routes to describe in addition to this one */
     public OpenApiRoute(Ledger ledger, List<Route> otherRoutes) {
         this.ledger = ledger;
         this.otherRoutes = List.copyOf(otherRoutes);
@@ -29,7 +29,7 @@ public final class OpenApiRoute {
                 .summary("This document")
                 .access(RouteAccess.CLIENT)
                 .on(RouteWorker.BLOCKS)
-                .answerJson(Object.class, this::document);
+                .respondJson(Object.class, this::document);
     }
 
     private Map<String, Object> document(AuthorizedRequest request) {

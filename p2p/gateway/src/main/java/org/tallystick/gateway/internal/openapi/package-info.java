@@ -1,2 +1,2 @@
-/** Makes the OpenAPI document from the routes and the schemas of the contracts. */
+/** Generates the OpenAPI document from the routes and the contract schemas. */
 package org.tallystick.gateway.internal.openapi;

@@ -8,8 +8,8 @@ import org.tallystick.api.Ledger;
 import org.tallystick.model.Hash;
 
 /**
- * How far a client has read, and in which history. A restore or a recovery can put other blocks at the same heights, so a
- * position names the hash of the last block that the client has seen, and through it all earlier blocks.
+ * A client's cursor in the chain. A restore or recovery can put different blocks at the same heights, so a position includes
+ * the hash of the last block that the client has seen, which commits to all earlier blocks.
  *
  * @param height of the block that has the next message
  * @param index of the next message in that block
@@ -49,7 +49,7 @@ public record ChainPosition(long height, int index, Optional<Hash> seen) {
     }
 
     /**
-     * The problem for a client that has seen a later block than this node, as it can have at another node behind one address.
+     * Returns the error for a client that has seen a later block than this node, as can happen behind a load balancer.
      *
      * @param subject what is behind, such as "this node"
      */
@@ -58,7 +58,7 @@ public record ChainPosition(long height, int index, Optional<Hash> seen) {
                 HttpStatus.SERVICE_UNAVAILABLE,
                 "BEHIND",
                 subject + " is at block " + height + ", and the client has seen block " + seenByClient
-                        + "; if this lasts, the ledger was restored and has lost that block");
+                        + "; if this persists, the ledger was restored and has lost that block");
     }
 
     /** The height of the block that {@link #seen} is the hash of. */

@@ -21,10 +21,10 @@ import org.tallystick.model.TransactionSignature;
 import org.tallystick.proof.Disclosure;
 
 /**
- * The JSON documents that the gateway sends and takes, as records. {@link ReplyJson} writes them.
+ * The JSON request and response bodies of the gateway, as records. {@link ReplyJson} serialises them.
  *
  * <p>The names of these records and of their components are part of the HTTP API: they are the names of types and members in
- * the OpenAPI document. A component of type {@code Object} holds a plain JSON value whose form a contract's schema gives.
+ * the OpenAPI document. A component of type {@code Object} holds a plain JSON value whose structure a contract's schema defines.
  */
 public final class Documents {
     private Documents() {}
@@ -43,7 +43,7 @@ public final class Documents {
 
     // The node
 
-    /** The node's health. It is public, and tells a client the chain and the time for its statement. */
+    /** The node's health. It is public, and provides the chain id and time that a client needs for its access token. */
     public record HealthReport(boolean ready, String state, String detail, Hash chainId, Instant time) {}
 
     /**
@@ -95,13 +95,13 @@ public final class Documents {
     /** The bytes of the genesis, whose hash is the chain id. */
     public record EncodedGenesis(Hash chainId, Bytes encoded) {}
 
-    /** The ids of polls, on the gateway's word. */
+    /** The ids of polls, without proof. */
     public record PollIds(List<String> polls) {}
 
     /** The relays to try when one fails; if there are any, with the checkpoint of this node, from which to verify their proofs. */
     public record OtherRelays(List<String> relays, Optional<Bytes> checkpoint) {}
 
-    /** The gateway's word that the ledger has a ballot. Only the proof of its row shows that. */
+    /** The gateway's unverified acknowledgement of a ballot. Only the proof of its row shows that the ledger has it. */
     public record BallotAnswer(String outcome) {}
 
     // Accounts and transactions
@@ -115,16 +115,16 @@ public final class Documents {
     /** An encoded call whose fee a client wants to know. */
     public record QuoteRequest(AccountId sender, ContractId contract, Bytes call) {}
 
-    /** What a call is expected to need; empty if it needs no fee. */
+    /** The estimated fee of a call; empty if it needs none. */
     public record QuoteAnswer(Optional<Fee.Quote> quote) {}
 
-    /** How a draft pays on a ledger with fees. Without a {@code limit} the ledger's default holds. */
+    /** The fee options of a draft. Without a {@code limit}, the ledger's default applies. */
     public record FeeChoice(Optional<Long> limit, Optional<Long> tip, Optional<AccountId> sponsor) {}
 
-    /** The most that a prepared transaction pays, and the message that its sponsor must sign if it has one. */
+    /** The maximum fee of a prepared transaction, and the message that its sponsor, if any, must sign. */
     public record PreparedFee(long max, Optional<Bytes> sponsorMessage) {}
 
-    /** What a transaction has paid. */
+    /** The fee that a transaction paid. */
     public record FeeDocument(AccountId payer, long amount) {}
 
     /** A call that a client wants the gateway to encode. */
@@ -134,7 +134,7 @@ public final class Documents {
     public record BatchDraft(
             AccountId sender, Optional<Integer> lane, Optional<FeeChoice> fee, List<DraftPart> calls) {}
 
-    /** One of them; {@code value} has its fields. */
+    /** One call of a batch draft; {@code value} has its fields. */
     public record DraftPart(ContractId contract, String name, Object value) {}
 
     /** An encoded {@link Draft}: the body of the transaction, and the message that its sender must sign. */
@@ -146,7 +146,7 @@ public final class Documents {
             List<TransactionSignature> signatures,
             Optional<List<TransactionSignature>> sponsorSignatures) {}
 
-    /** A transaction that the node would take, and has not been given. */
+    /** A transaction that the node would accept, and that has not been submitted. */
     public record CheckedTransaction(Hash id) {}
 
     /** The status of a transaction. The first three are final. */
@@ -163,15 +163,15 @@ public final class Documents {
     public record TransactionDocument(
             Hash id, Standing status, Optional<String> detail, Optional<ReceiptDocument> receipt) {}
 
-    /** A call that the contract {@code batch} makes, with its answer if the transaction has succeeded. */
+    /** A call within a batch, with its result if the transaction succeeded. */
     public record PartDocument(NamedRecord call, Optional<Object> result) {}
 
     /**
-     * What a final transaction called and caused.
+     * The receipt of a finalised transaction.
      *
-     * @param time that of its block; the answer to a submission lacks it
-     * @param parts for a call of the contract {@code batch}, the calls that it makes
-     * @param revertedPart the place among them of the one that reverted, from 0
+     * @param time the block time; absent in the response to a submission
+     * @param parts for a call of the {@code batch} contract, its calls
+     * @param revertedPart the zero-based index of the call that reverted
      */
     public record ReceiptDocument(
             long height,
@@ -203,10 +203,10 @@ public final class Documents {
 
     // Contracts
 
-    /** The schemas of the contracts in force. */
+    /** The schemas of the active contracts. */
     public record SchemaList(List<Object> contracts) {}
 
-    /** A contract's answer, and the height of the state that it read. */
+    /** A query's result, and the height of the state that it read. */
     public record QueryAnswer(long height, Optional<Object> value) {}
 
     /** An entry of a table, which has no value when it was removed; or an event, which has no key. */
@@ -223,7 +223,7 @@ public final class Documents {
     /** A page of a list. A stream from its {@code position} has the later changes. */
     public record RowList(long height, String position, List<RowDocument> rows, Optional<String> next) {}
 
-    /** What a proposal would change if it were decided now, or the obstacle that would make it fail. */
+    /** The changes that a proposal would make if approved now, or the reason why it would fail. */
     public record PreviewDocument(
             List<String> sentences,
             Optional<String> obstacle,
@@ -234,10 +234,10 @@ public final class Documents {
     // Releases
 
     /**
-     * What the bytes of some code tell, without running it.
+     * A static review of contract code.
      *
      * @param size of the encoded code in bytes; empty if the ledger lacks it
-     * @param difference from the version in force, in words
+     * @param difference a description of the changes from the active version
      * @param problems why its release would revert, or this node would not load it
      */
     public record ReviewDocument(
@@ -256,18 +256,18 @@ public final class Documents {
      * The contracts of a jar.
      *
      * @param problems of the jar, and of contracts that could not be packaged
-     * @param partBytes the most bytes that one call {@code UploadPart} can carry on this ledger
+     * @param partBytes the maximum bytes that one call {@code UploadPart} can carry on this ledger
      */
     public record PackageList(List<PackagedCode> contracts, List<String> problems, int partBytes) {}
 
-    /** One of them: with its {@code differences} from code on the ledger if those were asked for, or else its bytes. */
+    /** A packaged contract, with its {@code differences} from code on the ledger if requested, or else its bytes. */
     public record PackagedCode(ReviewDocument review, Optional<List<String>> differences, Optional<Bytes> encoded) {}
 
-    /** The versions that are or were in force, the oldest first; the coming one; and one that this node will not run. */
+    /** The past and active versions, oldest first; the pending version; and a version that this node will not run. */
     public record VersionList(
             List<Versions.InForce> versions, Optional<ComingVersion> coming, Optional<MissingCode> missing) {}
 
-    /** A version that is decided. It comes into force at its height, once a quorum of validators has announced it. */
+    /** An approved version. It takes effect at its height, once a quorum of validators has announced it. */
     public record ComingVersion(int version, Optional<Hash> code, long height, List<String> announcedBy, int quorum) {}
 
     /** A version that this node will not run: for lack of its operator's consent, or because it cannot. */
@@ -283,7 +283,7 @@ public final class Documents {
      */
     public record DepositDocument(Hash commitment, Object attachment, Hash random) {}
 
-    /** An attachment as a call has it. */
+    /** An attachment as it appears in a call. */
     public record AttachmentValue(Deposit deposit) {}
 
     /** The attachments about one person. */

@@ -4,16 +4,16 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * The server-sent events that a client has asked for.
+ * A client's subscription to server-sent events.
  *
- * @param contract keeps only the messages of this contract
- * @param name keeps only the messages of the event type or table with this name
+ * @param contract filters by contract
+ * @param name filters by event type or table name
  * @param from the position of the first message
  */
 public record EventStream(StreamKind kind, Optional<String> contract, Optional<String> name, ChainPosition from)
         implements GatewayReply {
 
-    /** What the messages of a stream are. */
+    /** The type of a stream's messages. */
     public enum StreamKind {
         /** Final blocks. */
         BLOCKS,
@@ -22,7 +22,7 @@ public record EventStream(StreamKind kind, Optional<String> contract, Optional<S
         /** Changes of the contracts' tables. */
         ROWS;
 
-        /** The word for it in paths and messages. */
+        /** Returns the name used in paths and messages. */
         public String label() {
             return name().toLowerCase(Locale.ROOT);
         }

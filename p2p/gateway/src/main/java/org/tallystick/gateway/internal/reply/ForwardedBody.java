@@ -2,5 +2,5 @@ package org.tallystick.gateway.internal.reply;
 
 import org.tallystick.model.Bytes;
 
-/** Says that another process is to answer a request, which has arrived whole with this body. */
+/** Indicates that a fully received request, with this body, is to be forwarded to another process. */
 public record ForwardedBody(Bytes content) implements GatewayReply {}

@@ -1,4 +1,4 @@
 package org.tallystick.gateway.internal.reply;
 
-/** What a request is answered with: a whole response, a file in pieces, a stream of events, or by another process. */
-public sealed interface GatewayReply permits HttpAnswer, Download, EventStream, ForwardedBody {}
+/** The result of handling a request: a buffered response, a streamed download, an event stream, or forwarding to another process. */
+public sealed interface GatewayReply permits GatewayResponse, Download, EventStream, ForwardedBody {}

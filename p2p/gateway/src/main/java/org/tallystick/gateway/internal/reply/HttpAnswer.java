@@ -4,19 +4,19 @@ import java.util.Map;
 import org.tallystick.model.Bytes;
 
 /**
- * A whole response.
+ * A fully buffered HTTP response.
  *
- * @param headers those that only this response has, by name in lower case
+ * @param headers headers specific to this response, by lower-case name
  */
-public record HttpAnswer(HttpStatus status, String mediaType, Bytes body, Map<String, String> headers)
+public record GatewayResponse(HttpStatus status, String mediaType, Bytes body, Map<String, String> headers)
         implements GatewayReply {
 
-    public static HttpAnswer ok(String mediaType, Bytes body) {
-        return new HttpAnswer(HttpStatus.OK, mediaType, body, Map.of());
+    public static GatewayResponse ok(String mediaType, Bytes body) {
+        return new GatewayResponse(HttpStatus.OK, mediaType, body, Map.of());
     }
 
     /** @param document a record of {@link Documents}, or a map of plain JSON values */
-    public static HttpAnswer json(HttpStatus status, Object document) {
-        return new HttpAnswer(status, MediaTypes.JSON, ReplyJson.bytes(document), Map.of());
+    public static GatewayResponse json(HttpStatus status, Object document) {
+        return new GatewayResponse(status, MediaTypes.JSON, ReplyJson.bytes(document), Map.of());
     }
 }

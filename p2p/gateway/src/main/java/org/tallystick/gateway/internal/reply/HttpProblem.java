@@ -19,8 +19,8 @@ import org.tallystick.gateway.internal.reply.Documents.NamedRecord;
 import org.tallystick.gateway.internal.reply.Documents.Problem;
 
 /**
- * Why a request is not answered; sent as {@code application/problem+json} (RFC 9457). The message is the detail for people.
- * Clients cause most problems, so a problem has no stack trace.
+ * An error response, sent as {@code application/problem+json} (RFC 9457). The message is the human-readable detail. Most are
+ * client errors, so no stack trace is captured.
  */
 public final class HttpProblem extends RuntimeException {
     private static final String MALFORMED = "MALFORMED";
@@ -31,7 +31,7 @@ public final class HttpProblem extends RuntimeException {
     private final transient Map<String, String> headers;
     private transient Optional<Object> values = Optional.empty(); // set before the problem is thrown
 
-    /** @param reason a constant on which programs can act */
+    /** @param reason a machine-readable error code */
     public HttpProblem(HttpStatus status, String reason, String detail) {
         this(status, reason, detail, Optional.empty(), Map.of());
     }
@@ -57,8 +57,11 @@ public final class HttpProblem extends RuntimeException {
         return new HttpProblem(HttpStatus.UNAUTHORIZED, reason, detail);
     }
 
-    /** For a statement that does not fit the gateway's clock. The client gets that time as a value, and can sign by it. */
-    public static HttpProblem untimely(String reason, String detail, Instant now) {
+    /**
+     * Returns the error for a token that is not valid by the gateway's clock. It includes that time, so the client can correct
+     * for clock skew.
+     */
+    public static HttpProblem invalidTokenTime(String reason, String detail, Instant now) {
         HttpProblem problem = unauthorized(reason, detail + "; the time here is " + now);
         problem.values = Optional.of(Map.of("time", now.toString()));
         return problem;
@@ -81,9 +84,9 @@ public final class HttpProblem extends RuntimeException {
         return new HttpProblem(HttpStatus.GATEWAY_TIMEOUT, "TIMEOUT", detail);
     }
 
-    /** Ends the work for a request whose connection has closed. No client gets this problem. */
-    public static HttpProblem clientGone() {
-        return busy("the client has gone");
+    /** Aborts the work for a request whose connection has closed. Never sent to a client. */
+    public static HttpProblem clientDisconnected() {
+        return busy("the client has disconnected");
     }
 
     /** @param revert the contract's reason with its values, if the contract gave one */
@@ -108,33 +111,33 @@ public final class HttpProblem extends RuntimeException {
         return new HttpProblem(HttpStatus.METHOD_NOT_ALLOWED, MALFORMED, detail, Optional.empty(), headers);
     }
 
-    /** The problem that a fault means for the client. An unexpected fault goes to {@code log}, and its message is not shown. */
-    public static HttpProblem of(Throwable fault, Consumer<Throwable> log) {
-        if (fault instanceof HttpProblem problem) {
+    /** Maps an exception to an error response. An unexpected exception is passed to {@code log}, and its message is not exposed. */
+    public static HttpProblem of(Throwable failure, Consumer<Throwable> log) {
+        if (failure instanceof HttpProblem problem) {
             return problem;
-        } else if (fault instanceof CompletionException || fault instanceof ExecutionException) {
-            return of(fault.getCause(), log);
-        } else if (fault instanceof NumberFormatException) {
-            return malformed("expected a number: " + fault.getMessage());
-        } else if (fault instanceof MalformedException || fault instanceof IllegalArgumentException) {
-            return malformed(String.valueOf(fault.getMessage()));
-        } else if (fault instanceof RevertedException reverted) {
+        } else if (failure instanceof CompletionException || failure instanceof ExecutionException) {
+            return of(failure.getCause(), log);
+        } else if (failure instanceof NumberFormatException) {
+            return malformed("expected a number: " + failure.getMessage());
+        } else if (failure instanceof MalformedException || failure instanceof IllegalArgumentException) {
+            return malformed(String.valueOf(failure.getMessage()));
+        } else if (failure instanceof RevertedException reverted) {
             return reverted(reverted.code(), reverted.getMessage(), Optional.empty());
-        } else if (fault instanceof WebApplication.OperationRejectedException refusal) {
+        } else if (failure instanceof WebApplication.OperationRejectedException refusal) {
             HttpProblem problem = new HttpProblem(
-                    HttpStatus.UNPROCESSABLE_CONTENT, fault.getMessage(), "the application refuses this");
+                    HttpStatus.UNPROCESSABLE_CONTENT, failure.getMessage(), "the application rejected the request");
             problem.values = refusal.values().isEmpty() ? Optional.empty() : Optional.of(refusal.values());
             return problem;
-        } else if (fault instanceof LedgerAttachments.NotAHolderException) {
-            return new HttpProblem(HttpStatus.CONFLICT, "NOT_A_HOLDER", fault.getMessage());
-        } else if (fault instanceof LedgerBusyException) {
-            return busy(fault.getMessage());
-        } else if (fault instanceof LedgerClosedException || fault instanceof InterruptedException) {
+        } else if (failure instanceof LedgerAttachments.NotACustodianException) {
+            return new HttpProblem(HttpStatus.CONFLICT, "NOT_A_HOLDER", failure.getMessage());
+        } else if (failure instanceof LedgerBusyException) {
+            return busy(failure.getMessage());
+        } else if (failure instanceof LedgerClosedException || failure instanceof InterruptedException) {
             return new HttpProblem(HttpStatus.SERVICE_UNAVAILABLE, "NOT_RUNNING", "the node is closing");
         }
-        log.accept(fault);
+        log.accept(failure);
         return new HttpProblem(
-                HttpStatus.INTERNAL_SERVER_ERROR, "INTERNAL", "the node could not answer; its log has the reason");
+                HttpStatus.INTERNAL_SERVER_ERROR, "INTERNAL", "internal error; see the node's log");
     }
 
     public HttpStatus status() {
@@ -150,7 +153,7 @@ public final class HttpProblem extends RuntimeException {
         return new Problem(status.code(), title, reason, getMessage(), revert, values);
     }
 
-    public HttpAnswer answer() {
-        return new HttpAnswer(status, MediaTypes.PROBLEM, ReplyJson.bytes(document()), headers);
+    public GatewayResponse toResponse() {
+        return new GatewayResponse(status, MediaTypes.PROBLEM, ReplyJson.bytes(document()), headers);
     }
 }

@@ -1,6 +1,6 @@
 package org.tallystick.gateway.internal.reply;
 
-/** The media types of requests and answers. */
+/** The media types of requests and responses. */
 public final class MediaTypes {
     public static final String JSON = "application/json";
     public static final String PROBLEM = "application/problem+json";

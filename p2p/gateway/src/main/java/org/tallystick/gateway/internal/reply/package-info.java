@@ -1,2 +1,2 @@
-/** What the gateway sends: whole answers, event streams, problems, and the documents in them. */
+/** Response types: buffered responses, event streams, errors, and their JSON documents. */
 package org.tallystick.gateway.internal.reply;

@@ -18,10 +18,10 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 
 /**
- * A request whose client may use its route. Handlers get only these.
+ * A request that is authorized for its route. Handlers receive only these.
  *
- * @param reader the account that has signed in; empty for a client without a statement, and on a public route
- * @param payer the reader if it pays for itself, and otherwise the client's address
+ * @param reader the authenticated account; empty without an access token, and on a public route
+ * @param payer the reader if it is its own payer, and otherwise the client's address
  */
 public record AuthorizedRequest(
         GatewayRequest head, Optional<AccountId> reader, GatewayPayer payer, RequestProgress progress) {
@@ -38,7 +38,7 @@ public record AuthorizedRequest(
         return head.parameters();
     }
 
-    /** Queues the next step of this request, at the cost of its payer. */
+    /** Queues the next step of this request, charged to its payer. */
     public <T> CompletableFuture<T> queue(JobQueue worker, Supplier<T> step) {
         return progress.queue(worker, payer, step);
     }
@@ -51,14 +51,14 @@ public record AuthorizedRequest(
     /**
      * The parts of a body that is a form, by their names. A body can be taken only once.
      *
-     * @throws HttpProblem when it is no form, or has more parts
+     * @throws HttpProblem if it is not a form, or has too many parts
      */
     public Map<String, MultipartForm.FormPart> takeForm(int maxParts) {
         String contentType = head.headers().find("content-type").orElse("");
         return MultipartForm.parse(contentType, Bytes.wrap(progress.takeBody()), maxParts);
     }
 
-    /** The same for a body that may also be a JSON object, in which the members that are files are texts in Base64. */
+    /** Like {@link #takeForm}, but also accepts a JSON object with files as Base64 strings. */
     public Map<String, MultipartForm.FormPart> takeFormOrJson(int maxParts, Predicate<String> isFile) {
         return isJson() ? JsonForm.parse(progress.takeBody(), maxParts, isFile) : takeForm(maxParts);
     }

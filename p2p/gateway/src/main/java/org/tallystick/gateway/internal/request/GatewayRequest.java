@@ -9,7 +9,7 @@ import org.tallystick.gateway.internal.reply.HttpProblem;
 import org.tallystick.gateway.internal.shares.GatewayPayer;
 
 /**
- * The head of a request: all that a client says before the body. Immutable.
+ * The request line and headers. Immutable.
  *
  * @param method in upper case; GET for a HEAD request too
  * @param path without the gateway's prefix and the query string, and not decoded
@@ -46,7 +46,7 @@ public record GatewayRequest(
                 address);
     }
 
-    /** The same request with the parameters that its route finds in its path. */
+    /** Returns a copy with the path parameters that its route extracted. */
     public GatewayRequest withPathParameters(Map<String, String> ofPath) {
         return new GatewayRequest(method, path, parameters.with(ofPath), headers, gatewayAddresses, address);
     }

@@ -15,7 +15,7 @@ import org.tallystick.model.Bytes;
  * Reads a JSON object as a form, with a part for each member. Generated clients send that, as they garble real forms.
  *
  * <p>It only finds where each value ends, since the tree of a large body would fill the memory. The caller parses each part that
- * is small enough. No problem quotes the body, which holds personal data.
+ * is small enough. Errors never quote the body, which holds personal data.
  */
 final class JsonForm {
     private static final Pattern OPENING = Pattern.compile("\\s*+\\{\\s*+");
@@ -105,7 +105,7 @@ final class JsonForm {
     }
 
     private static FormPart file(String name, String value) {
-        String expectation = name + ": expected a text in Base64";
+        String expectation = name + ": expected a Base64 string";
         if (!value.startsWith("\"") || !value.endsWith("\"")) {
             throw HttpProblem.malformed(expectation);
         }

@@ -12,8 +12,8 @@ import org.tallystick.gateway.internal.reply.MediaTypes;
 import org.tallystick.model.Bytes;
 
 /**
- * Reads a body of the type {@code multipart/form-data} (RFC 7578) in linear time, without copying its parts or writing them to a
- * file. The names of files are ignored. No problem quotes the body, which holds personal data. For one thread.
+ * Parses {@code multipart/form-data} (RFC 7578) in linear time, without copying parts or writing them to disk. File names are
+ * ignored. Errors never quote the body, which contains personal data. Not thread-safe.
  */
 public final class MultipartForm {
     private static final int MAX_HEAD_BYTES = 1 << 10;
@@ -38,7 +38,7 @@ public final class MultipartForm {
      * @param content a view of the body
      */
     public record FormPart(boolean isJson, Bytes content) {
-        /** Without the content. */
+        /** Omits the content. */
         @Override
         public String toString() {
             return content.size() + " bytes";

@@ -38,7 +38,7 @@ public final class RequestParameters {
                 .parameters();
         int count = raw.values().stream().mapToInt(List::size).sum();
         if (count > MAX_PARAMETERS) {
-            throw HttpProblem.malformed("an address has at most " + MAX_PARAMETERS + " parameters");
+            throw HttpProblem.malformed("a URL has at most " + MAX_PARAMETERS + " parameters");
         }
         Map<String, List<String>> decoded = new HashMap<>();
         raw.forEach((name, texts) -> decoded.put(
@@ -54,7 +54,7 @@ public final class RequestParameters {
                     .decode(StandardCharsets.ISO_8859_1.encode(bytes))
                     .toString();
         } catch (CharacterCodingException e) {
-            throw HttpProblem.malformed("the parameters of an address are text in UTF-8");
+            throw HttpProblem.malformed("URL parameters must be valid UTF-8");
         }
     }
 

@@ -11,10 +11,10 @@ import org.tallystick.gateway.internal.shares.JobQueue;
 import org.tallystick.model.Hash;
 
 /**
- * What changes while a request is under way: its body, its queued step, its reply, and the facts that decide its charge.
+ * The mutable state of an in-flight request: its body, queued step, reply, and the data that determines its charge.
  *
- * <p>One thread at a time works on a request, but the thread of its connection can {@linkplain #end end} it at any time. That
- * frees the body and takes the step out of its queue, so a client that hangs up leaves nothing behind.
+ * <p>One thread at a time works on a request, but the connection's thread can {@linkplain #end end} it at any time. That frees
+ * the body and dequeues the step, so a client that disconnects leaks nothing.
  */
 public final class RequestProgress {
     private final CompletableFuture<GatewayReply> reply = new CompletableFuture<>();
@@ -28,12 +28,12 @@ public final class RequestProgress {
     private volatile Optional<Hash> transaction = Optional.empty();
     private volatile boolean madeFinal;
 
-    /** @param address pays until the reader has shown an account that pays for itself */
+    /** @param address the payer until the client has authenticated as an account that is its own payer */
     public RequestProgress(GatewayPayer address) {
         this.payer = address;
     }
 
-    /** Completes with the reply, fails with the problem, or is cancelled when the client has gone. The first of these counts. */
+    /** Completes with the reply, fails with an error, or is cancelled when the client disconnects, whichever happens first. */
     public CompletableFuture<GatewayReply> reply() {
         return reply;
     }
@@ -47,21 +47,21 @@ public final class RequestProgress {
         bodySize = bytes;
     }
 
-    /** Takes over the body, which has arrived whole. */
-    public void setBody(byte[] whole) {
-        body = Optional.of(whole);
+    /** Takes ownership of the fully received body. */
+    public void setBody(byte[] content) {
+        body = Optional.of(content);
     }
 
     /** Hands the body to its one reader, so that a request that then waits for the node does not keep it in memory. */
     byte[] takeBody() {
         Optional<byte[]> taken = body;
         body = Optional.empty();
-        return taken.orElseThrow(HttpProblem::clientGone);
+        return taken.orElseThrow(HttpProblem::clientDisconnected);
     }
 
     /** Queues the next step of this request. The step leaves the queue when the request ends. */
-    public <T> CompletableFuture<T> queue(JobQueue worker, GatewayPayer atCostOf, Supplier<T> step) {
-        CompletableFuture<T> result = worker.submit(atCostOf, step);
+    public <T> CompletableFuture<T> queue(JobQueue worker, GatewayPayer chargedTo, Supplier<T> step) {
+        CompletableFuture<T> result = worker.submit(chargedTo, step);
         queuedStep = Optional.of(result);
         if (ended) {
             result.cancel(false);
@@ -69,20 +69,20 @@ public final class RequestProgress {
         return result;
     }
 
-    /** The request has its reply, so it needs neither its body nor a step that still waits. */
+    /** Releases the body and any queued step, once the request has its reply. */
     public void dropWork() {
         body = Optional.empty();
         queuedStep.ifPresent(step -> step.cancel(false));
     }
 
-    /** The answer has been written, or the connection is gone. */
+    /** Called when the response has been written or the connection has closed. */
     public void end() {
         ended = true;
         reply.cancel(false);
         dropWork();
     }
 
-    /** The payer that is charged when the request ends, even if it is refused. */
+    /** Returns the payer that is charged when the request ends, even if it is rejected. */
     public GatewayPayer payer() {
         return payer;
     }

@@ -20,20 +20,17 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.proof.Disclosure;
 
-/**
- * A person's own data, attachments for those who may read them, and the receipts of erasures. The contract {@code attachments}
- * decides who may read.
- */
+/** Routes for a data subject's own data, attachments and erasure receipts. The {@code attachments} contract controls access. */
 public final class AttachmentRoutes {
     private static final int PIECE_BYTES = 1 << 20;
     private static final long MAX_PIECE_NUMBER = LedgerAttachments.MAX_BYTES / PIECE_BYTES;
 
     private final Ledger ledger;
-    private final SchemasInForce schemas;
+    private final ActiveSchemas schemas;
 
     public AttachmentRoutes(Ledger ledger) {
         this.ledger = ledger;
-        this.schemas = new SchemasInForce(ledger);
+        this.schemas = new ActiveSchemas(ledger);
     }
 
     public List<Route> routes() {
@@ -41,23 +38,23 @@ public final class AttachmentRoutes {
                 personal("/v1/me")
                         .id("getMyData")
                         .summary(
-                                "What is held about the reader, and who has read it: 100 attachments after a commitment")
+                                "The attachments about the reader, and who has read them: 100 attachments after a commitment")
                         .query("after")
-                        .answerJson(HoldingList.class, this::holdings),
+                        .respondJson(HoldingList.class, this::holdings),
                 personal("/v1/attachments/{id}")
                         .id("readAttachment")
-                        .summary("Reads an attachment, and logs that")
+                        .summary("Reads an attachment, and logs the access")
                         .query("purpose")
-                        .answerJson(AttachmentDocument.class, this::fields),
+                        .respondJson(AttachmentDocument.class, this::fields),
                 personal("/v1/attachments/{id}/{field}")
                         .id("readBlob")
-                        .summary("1 MiB of a field; pieces count from 0, and the last is shorter")
+                        .summary("A 1 MiB chunk of a field; chunks are numbered from 0, and the last is shorter")
                         .query("purpose", "piece")
-                        .answerBytes(this::piece),
+                        .respondBytes(this::piece),
                 personal("/v1/proofs/erasures/{order}")
                         .id("proveErasure")
                         .summary("The receipt of an erasure order")
-                        .answerBytes(this::receipt));
+                        .respondBytes(this::receipt));
     }
 
     private static Route.RouteBuilder personal(String path) {
@@ -118,10 +115,10 @@ public final class AttachmentRoutes {
         return attachments.read(commitment, reader, purpose);
     }
 
-    /** Personal data needs a reader even where its scope is public. */
+    /** Personal data requires authentication even if its scope is public. */
     private static AccountId signedInReader(AuthorizedRequest request) {
         if (request.reader().isEmpty()) {
-            throw HttpProblem.unauthorized("NO_STATEMENT", "personal data is only for a reader that has signed in");
+            throw HttpProblem.unauthorized("NO_STATEMENT", "personal data requires an authenticated reader");
         }
         return request.reader().get();
     }

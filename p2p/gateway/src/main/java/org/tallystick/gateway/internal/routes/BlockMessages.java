@@ -15,7 +15,7 @@ import org.tallystick.model.Hash;
  * @param bytesRead about the size of the transactions that were read to make the messages
  */
 record BlockMessages(Hash parent, Hash hash, List<Optional<StreamMessage>> messages, long bytesRead) {
-    // Estimates of what the objects take beside their text.
+    // Estimated object overhead, excluding the text.
     private static final long OVERHEAD_BYTES_PER_BLOCK = 200;
     private static final long OVERHEAD_BYTES_PER_MESSAGE = 100;
 
@@ -30,7 +30,7 @@ record BlockMessages(Hash parent, Hash hash, List<Optional<StreamMessage>> messa
         }
     }
 
-    /** About how much memory it takes. */
+    /** Returns the approximate memory usage. */
     long estimatedBytes() {
         long text = messages.stream()
                 .flatMap(Optional::stream)

@@ -39,9 +39,9 @@ public final class ChainRoutes {
     private static final int HASH_DIGITS = 2 * Hash.SIZE;
 
     private final Ledger ledger;
-    private final DocumentMaker documents;
+    private final DocumentMapper documents;
 
-    /** A final transaction by its place. */
+    /** A finalised transaction, by block and index. */
     private record TransactionInBlock(FinalBlock block, int index) {
         Transaction body() {
             return block.block().transactions().get(index).body();
@@ -61,7 +61,7 @@ public final class ChainRoutes {
 
     public ChainRoutes(Ledger ledger) {
         this.ledger = ledger;
-        this.documents = new DocumentMaker(ledger);
+        this.documents = new DocumentMapper(ledger);
     }
 
     public List<Route> routes() {
@@ -70,25 +70,25 @@ public final class ChainRoutes {
                         .id("listBlocks")
                         .summary("The blocks below a height, the newest first")
                         .query("before", "limit")
-                        .answerJson(BlockList.class, this::blocks),
+                        .respondJson(BlockList.class, this::blocks),
                 chain("/v1/blocks/{block}")
                         .id("getBlock")
                         .summary("A block by height or hash, with its transactions from an index on")
                         .query("index", "limit")
-                        .answerJson(BlockDocument.class, this::block),
+                        .respondJson(BlockDocument.class, this::block),
                 chain("/v1/transactions")
                         .id("listTransactions")
                         .summary("The newest transactions of the last " + MAX_BLOCKS_READ + " blocks")
                         .query("limit")
-                        .answerJson(TransactionList.class, this::newestTransactions),
+                        .respondJson(TransactionList.class, this::newestTransactions),
                 chain("/v1/transactions/{id}")
                         .id("getTransaction")
                         .summary("A transaction and its outcome")
-                        .answerJson(TransactionDocument.class, this::transaction),
+                        .respondJson(TransactionDocument.class, this::transaction),
                 chain("/v1/accounts/{account}")
                         .id("getAccount")
                         .summary("The keys of an account, unless it has only its first, and its organisation")
-                        .answerJson(AccountDocument.class, this::account));
+                        .respondJson(AccountDocument.class, this::account));
     }
 
     private static Route.RouteBuilder chain(String path) {

@@ -35,65 +35,65 @@ import org.tallystick.schema.ValueJson;
 
 /** The schemas of the contracts, their queries, and previews of proposals. */
 public final class ContractRoutes {
-    /** What a contract sees as the reader of a client that has not signed in. No key has this account. */
+    /** The reader that a contract sees for an unauthenticated client. No key maps to this account. */
     private static final AccountId ANONYMOUS_READER = new AccountId(Hash.ZERO);
 
     private final Ledger ledger;
-    private final SchemasInForce schemas;
-    private final DocumentMaker documents;
+    private final ActiveSchemas schemas;
+    private final DocumentMapper documents;
     /** Used only on the worker of queries. */
     private final QueryDeadline deadline;
-    /** The schemas in force as plain JSON values. Replaced, never changed. */
+    /** The active schemas as plain JSON values. Replaced, never mutated. */
     private volatile Map<SchemaDecoder, Object> schemaJsonCache = Map.of();
 
-    /** @param patience how long a request waits for a contract's code */
-    public ContractRoutes(Ledger ledger, Duration patience) {
+    /** @param queryTimeout the timeout for contract code */
+    public ContractRoutes(Ledger ledger, Duration queryTimeout) {
         this.ledger = ledger;
-        this.schemas = new SchemasInForce(ledger);
-        this.documents = new DocumentMaker(ledger);
-        this.deadline = new QueryDeadline(patience);
+        this.schemas = new ActiveSchemas(ledger);
+        this.documents = new DocumentMapper(ledger);
+        this.deadline = new QueryDeadline(queryTimeout);
     }
 
     public List<Route> routes() {
         return List.of(
                 Route.get("/v1/contracts")
                         .id("listContracts")
-                        .summary("The schemas in force, with labels and with what earlier versions had")
+                        .summary("The active schemas, with labels and the records of earlier versions")
                         .access(RouteAccess.CLIENT)
                         .on(RouteWorker.BLOCKS)
-                        .answerJson(SchemaList.class, request -> schemaList()),
+                        .respondJson(SchemaList.class, request -> schemaList()),
                 Route.post("/v1/contracts/{contract}/queries/{name}")
                         .id("query")
-                        .summary("Asks a contract")
+                        .summary("Queries a smart contract")
                         .describedForEach(ContractMember.QUERY)
                         .access(RouteAccess.CONTRACT)
                         .on(RouteWorker.QUERIES)
-                        .answerJson(QueryAnswer.class, this::query),
+                        .respondJson(QueryAnswer.class, this::query),
                 Route.get("/v1/proposals/{id}/preview")
                         .id("previewProposal")
-                        .summary("What an open proposal would change now")
+                        .summary("Previews the changes that an open proposal would make now")
                         .query("language")
                         .access(RouteAccess.ALL)
                         .on(RouteWorker.QUERIES)
-                        .answerJson(PreviewDocument.class, this::preview));
+                        .respondJson(PreviewDocument.class, this::preview));
     }
 
     private SchemaList schemaList() throws MalformedException {
-        Collection<SchemaDecoder> inForce = ledger.state().schemas().values();
+        Collection<SchemaDecoder> active = ledger.state().schemas().values();
         Map<SchemaDecoder, Object> asJson = new HashMap<>(schemaJsonCache);
-        asJson.keySet().retainAll(inForce);
-        for (SchemaDecoder decoder : inForce) {
+        asJson.keySet().retainAll(active);
+        for (SchemaDecoder decoder : active) {
             if (!asJson.containsKey(decoder)) {
                 JsonNode json = JsonText.parse(decoder.schema().toJson());
                 asJson.put(decoder, JsonText.valueOf(json));
             }
         }
         schemaJsonCache = asJson;
-        return new SchemaList(inForce.stream().map(asJson::get).toList());
+        return new SchemaList(active.stream().map(asJson::get).toList());
     }
 
-    /** Frees the schemas that are kept as JSON. Thread-safe. */
-    public void forgetSchemas() {
+    /** Clears the JSON schema cache. Thread-safe. */
+    public void clearSchemaCache() {
         schemaJsonCache = Map.of();
     }
 
@@ -102,7 +102,7 @@ public final class ContractRoutes {
         RequestParameters parameters = request.parameters();
         SchemaDecoder decoder = schemas.require(parameters.get("contract"));
         ContractSchema.Operation operation =
-                SchemasInForce.operation(decoder.schema().queries(), parameters.get("name"));
+                ActiveSchemas.operation(decoder.schema().queries(), parameters.get("name"));
         RecordValue query = (RecordValue) JsonValueReader.read(operation.type(), request.takeJson());
         AccountId reader = request.reader().orElse(ANONYMOUS_READER);
         ContractId contract = decoder.schema().contract();

@@ -15,16 +15,16 @@ import org.tallystick.contract.PersonalCodec.Part;
 import org.tallystick.contract.attachments.AttachmentsContract;
 import org.tallystick.gateway.internal.reply.Documents.AttachmentValue;
 import org.tallystick.gateway.internal.reply.Documents.DepositDocument;
-import org.tallystick.gateway.internal.reply.HttpAnswer;
+import org.tallystick.gateway.internal.reply.GatewayResponse;
 import org.tallystick.gateway.internal.reply.HttpProblem;
 import org.tallystick.gateway.internal.reply.HttpStatus;
 import org.tallystick.gateway.internal.request.AuthorizedRequest;
 import org.tallystick.gateway.internal.request.MultipartForm.FormPart;
 import org.tallystick.gateway.internal.request.RequestParameters;
-import org.tallystick.gateway.internal.routes.RouteDescription.AnswerFormat;
+import org.tallystick.gateway.internal.routes.RouteDescription.ResponseFormat;
 import org.tallystick.gateway.internal.routes.RouteDescription.ContractMember;
 import org.tallystick.gateway.internal.shares.CacheShares;
-import org.tallystick.gateway.internal.shares.DepositShares;
+import org.tallystick.gateway.internal.shares.GatewayDepositQuotas;
 import org.tallystick.gateway.internal.shares.WorkBudgets;
 import org.tallystick.internal.contract.CopiesLeftException;
 import org.tallystick.internal.contract.PersonalParts;
@@ -36,11 +36,11 @@ import org.tallystick.schema.ContractSchema.PersonalRecord;
 import org.tallystick.schema.RecordType;
 
 /**
- * Deposits a personal record in the name of the account that has signed in. One request has all of it, so the gateway keeps
- * nothing between requests, and a load balancer may pick any holder. Thread-safe.
+ * Deposits a personal record for the authenticated account. The upload is a single request, so the gateway stores nothing
+ * between requests, and a load balancer may pick any custodian. Thread-safe.
  */
 public final class DepositRoute {
-    /** The beginning of its path. */
+    /** The path prefix. */
     public static final String PREFIX = "/v1/deposits/";
 
     /** Less than a third of the gateway's memory, which each tier can always get. */
@@ -49,23 +49,24 @@ public final class DepositRoute {
     /** The part with the depositor's contribution to the salts. No field's name begins with an underscore. */
     private static final String RANDOM = "_random";
 
-    // The holders encrypt, copy, sign and write on threads of their own, which is charged at this estimate.
-    private static final double HOLDERS_MILLIS = 20;
-    private static final double HOLDERS_BYTES_PER_MILLI = 4 << 10;
+    // The estimated charge for encrypting, replicating, signing and writing, which the custodians do on their own
+    // threads.
+    private static final double CUSTODIAN_MILLIS = 20;
+    private static final double CUSTODIAN_BYTES_PER_MILLI = 4 << 10;
 
     private static final int MAX_ORGANISATION_BYTES = 64;
 
     private final Ledger ledger;
     private final WorkBudgets budgets;
-    private final SchemasInForce schemas;
-    private final DepositShares shares;
+    private final ActiveSchemas schemas;
+    private final GatewayDepositQuotas quotas;
 
     public DepositRoute(Ledger ledger, WorkBudgets budgets, CacheShares caches) {
         this.ledger = ledger;
         this.budgets = budgets;
-        this.schemas = new SchemasInForce(ledger);
-        this.shares = new DepositShares(
-                commitment -> attachments().isUnnamed(commitment),
+        this.schemas = new ActiveSchemas(ledger);
+        this.quotas = new GatewayDepositQuotas(
+                commitment -> attachments().isUnreferenced(commitment),
                 () -> ledger.now().toEpochMilli(),
                 caches);
     }
@@ -74,40 +75,40 @@ public final class DepositRoute {
         return Route.post(PREFIX + "{contract}/{name}")
                 .id("deposit")
                 .summary(
-                        "Gives a personal record to its holders; put the attachment of the answer into a call within 30 minutes")
+                        "Uploads a personal record to its custodians; use the returned attachment in a call within 30 minutes")
                 .query("about", "keptFor", "replacing")
                 .describedForEach(ContractMember.PERSONAL_RECORD)
                 .access(RouteAccess.SIGNED_IN_CLIENT)
                 .on(RouteWorker.ATTACHMENTS)
-                .answerLater(AnswerFormat.json(DepositDocument.class), this::deposit);
+                .respondAsync(ResponseFormat.json(DepositDocument.class), this::deposit);
     }
 
-    private CompletableFuture<HttpAnswer> deposit(AuthorizedRequest request) throws MalformedException {
+    private CompletableFuture<GatewayResponse> deposit(AuthorizedRequest request) throws MalformedException {
         LedgerAttachments attachments = attachments();
         AccountId sender = request.reader().orElseThrow();
         DepositDraft draft = draftOf(request);
         int bytes = request.progress().bodySize();
-        DepositShares.Held held = shares.take(request.payer(), bytes);
-        budgets.charge(request.payer(), HOLDERS_MILLIS + bytes / HOLDERS_BYTES_PER_MILLI);
+        GatewayDepositQuotas.Reservation held = quotas.reserve(request.payer(), bytes);
+        budgets.charge(request.payer(), CUSTODIAN_MILLIS + bytes / CUSTODIAN_BYTES_PER_MILLI);
         return CompletableFuture.completedFuture(draft)
                 .thenCompose(checked -> attachments.deposit(sender, checked))
-                .whenComplete((made, fault) -> finish(held, made, fault))
-                .thenApply(DepositRoute::answer);
+                .whenComplete((deposited, failure) -> finish(held, deposited, failure))
+                .thenApply(DepositRoute::toResponse);
     }
 
-    /** One of {@code made} and {@code fault} is null. */
-    private static void finish(DepositShares.Held held, Deposited made, Throwable fault) {
-        if (CopiesLeftException.isCauseOf(fault)) {
+    /** Either the result or the failure is null. */
+    private static void finish(GatewayDepositQuotas.Reservation held, Deposited deposited, Throwable failure) {
+        if (CopiesLeftException.isCauseOf(failure)) {
             held.finishLeavingCopies();
         } else {
-            held.finish(Optional.ofNullable(made).map(stored -> stored.deposit().commitment()));
+            held.finish(Optional.ofNullable(deposited).map(stored -> stored.deposit().commitment()));
         }
     }
 
-    private static HttpAnswer answer(Deposited made) {
-        return HttpAnswer.json(
+    private static GatewayResponse toResponse(Deposited deposited) {
+        return GatewayResponse.json(
                 HttpStatus.OK,
-                new DepositDocument(made.deposit().commitment(), new AttachmentValue(made.deposit()), made.random()));
+                new DepositDocument(deposited.deposit().commitment(), new AttachmentValue(deposited.deposit()), deposited.random()));
     }
 
     private LedgerAttachments attachments() {
@@ -140,7 +141,7 @@ public final class DepositRoute {
         ContractSchema schema = schemas.require(parameters.get("contract")).schema();
         String name = parameters.get("name");
         return schema.personalRecord(name)
-                .orElseThrow(() -> SchemasInForce.unknownName(
+                .orElseThrow(() -> ActiveSchemas.unknownName(
                         name,
                         schema.personal().stream()
                                 .map(record -> record.type().name())

@@ -4,9 +4,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Leaves the JSDoc out of the gateway's own modules, since a browser has no use for it and it is a fifth of the download.
+ * Strips JSDoc from the gateway's own modules, since browsers do not need it and it is a fifth of the download.
  *
- * <p>This is no parser: it would also shorten a template literal with a line that looks like such a comment. The gateway's modules
+ * <p>This is not a parser: it would also shorten a template literal with a line that looks like such a comment. The gateway's modules
  * have none, and an application's files are not given to it.
  */
 final class DocComments {

@@ -36,16 +36,16 @@ import org.tallystick.schema.RecordValue;
 import org.tallystick.schema.SchemaDecoder;
 import org.tallystick.schema.ValueJson;
 
-/** Turns what the ledger holds into {@link Documents}, with the schemas in force. Thread-safe. */
-final class DocumentMaker {
+/** Maps ledger data to {@link Documents}, using the active schemas. Thread-safe. */
+final class DocumentMapper {
     private static final String LANGUAGE_OF_DETAILS = "en";
 
     private final Ledger ledger;
-    private final SchemasInForce schemas;
+    private final ActiveSchemas schemas;
 
-    DocumentMaker(Ledger ledger) {
+    DocumentMapper(Ledger ledger) {
         this.ledger = ledger;
-        this.schemas = new SchemasInForce(ledger);
+        this.schemas = new ActiveSchemas(ledger);
     }
 
     BlockLine blockLine(FinalBlock block) {
@@ -60,7 +60,7 @@ final class DocumentMaker {
                 header.transactionCount());
     }
 
-    /** The name of a present validator, or else the key. The genesis block has no proposer. */
+    /** Returns the name of a current validator, or else the key. The genesis block has no proposer. */
     private String proposerOf(FinalBlock block) {
         PublicKey key = block.block().header().proposer();
         return ledger.config().validators().validators().stream()
@@ -90,10 +90,10 @@ final class DocumentMaker {
                 receipt.fee()
                         .map(paid -> new FeeDocument(paid.payer(), paid.amount().units())));
         return new TransactionDocument(
-                receipt.transactionId(), standingOf(outcome), detailOf(outcome), Optional.of(document));
+                receipt.transactionId(), statusOf(outcome), detailOf(outcome), Optional.of(document));
     }
 
-    /** Bytes that were no call in their block stay none, even if a later version has a call that they fit. */
+    /** A call that was malformed in its block stays malformed, even if a later version could decode it. */
     private static boolean wasMalformed(Outcome outcome) {
         return outcome instanceof Outcome.Reverted reverted
                 && reverted.call().isEmpty()
@@ -101,26 +101,26 @@ final class DocumentMaker {
     }
 
     private List<PartDocument> partsOf(Transaction body, Outcome outcome) {
-        List<Bytes> answers = answersOf(body, outcome);
+        List<Bytes> results = resultsOf(body, outcome);
         List<PartDocument> parts = new ArrayList<>();
-        // The transaction of a failed step succeeds. With parts it would read as if they had too.
-        List<BatchContract.Part> asked = answers.isEmpty() || body.contract().equals(BatchContract.ID)
+        // The transaction of a failed step succeeds. Listing its parts would suggest that they succeeded too.
+        List<BatchContract.Part> requested = results.isEmpty() || body.contract().equals(BatchContract.ID)
                 ? BatchContract.partsOf(body)
                 : ApprovalsContract.partsOf(body);
-        for (BatchContract.Part part : asked) {
+        for (BatchContract.Part part : requested) {
             ContractId contract = new ContractId(part.contract());
             Optional<RecordValue> call = schemas.tryToRead(part.contract(), decoder -> decoder.call(part.call()));
-            Bytes answer = answers.isEmpty() ? Bytes.EMPTY : answers.get(parts.size());
+            Bytes answer = results.isEmpty() ? Bytes.EMPTY : results.get(parts.size());
             parts.add(new PartDocument(namedRecord(contract, "", part.call(), call), resultOf(contract, call, answer)));
         }
         return parts;
     }
 
-    private static List<Bytes> answersOf(Transaction body, Outcome outcome) {
+    private static List<Bytes> resultsOf(Transaction body, Outcome outcome) {
         try {
             return body.contract().equals(ApprovalsContract.ID)
-                    ? ApprovalsContract.answersOf(body, outcome)
-                    : BatchContract.answersOf(body, outcome);
+                    ? ApprovalsContract.resultsOf(body, outcome)
+                    : BatchContract.resultsOf(body, outcome);
         } catch (MalformedException e) {
             throw new IllegalStateException("the receipt of a batch or a step does not fit its calls", e);
         }
@@ -132,7 +132,7 @@ final class DocumentMaker {
                 : Optional.empty();
     }
 
-    private static Standing standingOf(Outcome outcome) {
+    private static Standing statusOf(Outcome outcome) {
         if (outcome instanceof Outcome.Reverted) {
             return Standing.REVERTED;
         }
@@ -142,7 +142,7 @@ final class DocumentMaker {
     private Optional<String> detailOf(Outcome outcome) {
         if (outcome instanceof Outcome.Reverted reverted) {
             String part = revertedPartOf(outcome)
-                    .map(place -> "call " + (place + 1) + ": ")
+                    .map(index -> "call " + (index + 1) + ": ")
                     .orElse("");
             return Optional.of(part + describe(reverted));
         } else if (outcome instanceof Outcome.Failed failed) {
@@ -161,7 +161,7 @@ final class DocumentMaker {
         return schemas.tryToRead(contract.name(), decoder -> {
             String name = call.get().type().name();
             FieldType type =
-                    SchemasInForce.operation(decoder.schema().calls(), name).answer();
+                    ActiveSchemas.operation(decoder.schema().calls(), name).answer();
             return ValueJson.write(type, decoder.answer(call.get(), result));
         });
     }

@@ -19,10 +19,10 @@ import org.tallystick.gateway.internal.reply.Documents.Draft;
 import org.tallystick.gateway.internal.reply.Documents.LaneState;
 import org.tallystick.gateway.internal.reply.Documents.Prepared;
 import org.tallystick.gateway.internal.reply.Documents.PreparedFee;
-import org.tallystick.gateway.internal.reply.HttpAnswer;
+import org.tallystick.gateway.internal.reply.GatewayResponse;
 import org.tallystick.gateway.internal.reply.HttpStatus;
 import org.tallystick.gateway.internal.request.AuthorizedRequest;
-import org.tallystick.gateway.internal.routes.RouteDescription.AnswerFormat;
+import org.tallystick.gateway.internal.routes.RouteDescription.ResponseFormat;
 import org.tallystick.gateway.internal.routes.RouteDescription.ContractMember;
 import org.tallystick.internal.codec.JsonNode;
 import org.tallystick.internal.schema.JsonValueReader;
@@ -36,18 +36,18 @@ import org.tallystick.schema.RecordType;
 import org.tallystick.schema.RecordValue;
 import org.tallystick.schema.SchemaDecoder;
 
-/** Helps a client to make a transaction. The gateway has no keys: it never signs. */
+/** Routes that help a client build a transaction. The gateway has no keys and never signs. */
 public final class DraftRoutes {
     /** How long a transaction stays valid, unless half of the ledger's maximum is shorter. */
     private static final Duration VALIDITY = Duration.ofMinutes(2);
 
     private final Ledger ledger;
-    private final SchemasInForce schemas;
+    private final ActiveSchemas schemas;
     private final FeeQuotes quotes;
 
     public DraftRoutes(Ledger ledger) {
         this.ledger = ledger;
-        this.schemas = new SchemasInForce(ledger);
+        this.schemas = new ActiveSchemas(ledger);
         this.quotes = new FeeQuotes(ledger);
     }
 
@@ -56,36 +56,36 @@ public final class DraftRoutes {
                 Route.get("/v1/accounts/{account}/lanes/{lane}")
                         .id("getLane")
                         .summary(
-                                "What the next transaction in a lane needs; the lane counts modulo the ledger's number of lanes")
+                                "The parameters for the next transaction in a lane; the lane is taken modulo the ledger's number of lanes")
                         .access(RouteAccess.CLIENT)
                         .on(RouteWorker.INLINE)
-                        .answerLater(AnswerFormat.json(LaneState.class), this::lane),
+                        .respondAsync(ResponseFormat.json(LaneState.class), this::lane),
                 Route.post("/v1/contracts/{contract}/calls/{name}")
                         .id("prepare")
                         .summary("Encodes a call for a client that trusts this gateway; sign the message, then submit")
                         .describedForEach(ContractMember.CALL)
                         .access(RouteAccess.CLIENT)
                         .on(quotes.workerOfDrafts())
-                        .answerJson(Prepared.class, this::prepare),
+                        .respondJson(Prepared.class, this::prepare),
                 Route.post("/v1/batches")
                         .id("prepareBatch")
-                        .summary("Encodes several calls as one transaction, all or none; sign the message, then submit")
+                        .summary("Encodes several calls as one atomic transaction; sign the message, then submit")
                         .accepts(BatchDraft.class)
                         .access(RouteAccess.CLIENT)
                         .on(quotes.workerOfDrafts())
-                        .answerJson(Prepared.class, this::prepareAll),
+                        .respondJson(Prepared.class, this::prepareAll),
                 quotes.route());
     }
 
-    private CompletableFuture<HttpAnswer> lane(AuthorizedRequest request) {
+    private CompletableFuture<GatewayResponse> lane(AuthorizedRequest request) {
         AccountId account = AccountId.fromHex(request.parameters().get("account"));
         long lane = request.parameters().number("lane", 0, Transaction.MAX_LANE).orElseThrow();
-        return laneState(account, (int) lane).thenApply(state -> HttpAnswer.json(HttpStatus.OK, state));
+        return laneState(account, (int) lane).thenApply(state -> GatewayResponse.json(HttpStatus.OK, state));
     }
 
-    private CompletableFuture<LaneState> laneState(AccountId account, int wantedLane) {
+    private CompletableFuture<LaneState> laneState(AccountId account, int requestedLane) {
         Parameters limits = ledger.config().parameters();
-        int lane = wantedLane % limits.maxLanes();
+        int lane = requestedLane % limits.maxLanes();
         long validMillis = Math.min(VALIDITY.toMillis(), limits.maxTransactionLifetimeMs() / 2);
         Instant validUntil = ledger.now().plusMillis(validMillis);
         return ledger.state()
@@ -115,7 +115,7 @@ public final class DraftRoutes {
     }
 
     private static RecordType callType(SchemaDecoder decoder, String name) {
-        return SchemasInForce.operation(decoder.schema().calls(), name).type();
+        return ActiveSchemas.operation(decoder.schema().calls(), name).type();
     }
 
     private static Bytes encode(SchemaDecoder decoder, RecordType type, JsonNode fields) throws MalformedException {
@@ -126,7 +126,7 @@ public final class DraftRoutes {
         AccountId sender = AccountId.fromHex(draft.get("sender").text());
         LaneState lane = laneState(sender, laneOf(draft)).join();
         Transaction.Builder builder = Transaction.builder(ledger.chainId(), sender)
-                .place(lane.lane(), lane.sequence())
+                .laneAndSequence(lane.lane(), lane.sequence())
                 .validUntil(lane.validUntil())
                 .call(contract, call)
                 .resourceLimit(lane.resourceLimit());

@@ -17,23 +17,23 @@ import org.tallystick.gateway.internal.shares.WorkBudgets;
 import org.tallystick.spi.runtime.NodeRuntime;
 
 /**
- * Makes the server-sent events of all readers, on one thread. Thread-safe.
+ * Produces the server-sent events for all subscribers, on one thread. Thread-safe.
  *
- * <p>The feed keeps nothing for a reader. A reader is only a {@link ChainPosition}, and asks for the next piece when its socket
- * has taken the last. So a slow reader holds no more memory than one piece, and misses nothing. Each block must follow from the
- * reader's position, so no reader gets messages of two histories.
+ * <p>The feed is pull-based and has no per-subscriber state. A subscriber is just a {@link ChainPosition}, and requests the
+ * next chunk when its socket has accepted the previous one. A slow subscriber therefore holds at most one chunk in memory and
+ * misses nothing. Each block must extend the subscriber's position, so a stream never mixes two histories.
  */
 public final class EventFeed {
-    /** A piece ends with the message that takes it to this length. */
-    private static final int FULL_PIECE_CHARS = 32 << 10;
+    /** A chunk ends with the message that brings it to this length. */
+    private static final int FULL_CHUNK_CHARS = 32 << 10;
 
-    private static final int MAX_BLOCKS_PER_PIECE = 32;
+    private static final int MAX_BLOCKS_PER_CHUNK = 32;
 
-    /** A piece also ends with the block that takes what it has looked at to this size, since other readers wait for its end. */
+    /** A chunk also ends with the block that brings the scanned data to this size, since other subscribers are waiting. */
     private static final long MAX_BYTES_EXAMINED = 512 << 10;
 
-    // What it costs to write a piece to a socket, beside the time to make it.
-    private static final double WRITE_MILLIS_PER_PIECE = 0.05;
+    // The charge for writing a chunk to a socket, in addition to the time to build it.
+    private static final double WRITE_MILLIS_PER_CHUNK = 0.05;
     private static final double CHARS_WRITTEN_PER_MILLI = 256_000;
 
     private final Ledger ledger;
@@ -42,22 +42,22 @@ public final class EventFeed {
     private final MessageCache cache;
 
     /**
-     * Some messages in the format {@code text/event-stream}.
+     * A chunk of messages in {@code text/event-stream} format.
      *
      * @param text ends with the id of {@code next}, even if it has no message
      * @param next the position after these messages
-     * @param isWithheld whether it has no message because its payer has no budget
+     * @param isThrottled whether it has no message because its payer has no budget
      * @param isFull whether a limit of size has ended it before the last final block
      */
-    public record StreamPiece(String text, ChainPosition next, boolean isWithheld, boolean isFull) {}
+    public record StreamChunk(String text, ChainPosition next, boolean isThrottled, boolean isFull) {}
 
-    /** A piece that is being made. */
+    /** A chunk under construction. */
     private static final class Draft {
         final StringBuilder text = new StringBuilder();
         long bytesExamined;
 
         boolean isFull() {
-            return text.length() >= FULL_PIECE_CHARS || bytesExamined >= MAX_BYTES_EXAMINED;
+            return text.length() >= FULL_CHUNK_CHARS || bytesExamined >= MAX_BYTES_EXAMINED;
         }
     }
 
@@ -68,39 +68,39 @@ public final class EventFeed {
         this.cache = new MessageCache(ledger, caches);
     }
 
-    /** Frees the kept messages if no stream has asked for any since the last call. Does not block. */
+    /** Clears the message cache if no stream has used it since the last call. Does not block. */
     public void trim() {
         cache.trim();
     }
 
-    /** The last message of a stream that cannot go on. */
+    /** Returns the final event of a stream that cannot continue. */
     public static String problemMessage(HttpProblem problem) {
         return "event: problem\ndata: " + ReplyJson.text(problem.document()) + "\n\n";
     }
 
     /** Whether the block at a position is final, and the payer has the budget to get its messages. */
-    public boolean hasNews(ChainPosition position, GatewayPayer payer) {
+    public boolean hasNewData(ChainPosition position, GatewayPayer payer) {
         return position.height() <= ledger.head().height() && budgets.allows(payer);
     }
 
-    /** Whether the reader is so far behind that it should ask for the next piece at once. */
-    public boolean isFollowedByMore(StreamPiece piece) {
+    /** Whether the subscriber is so far behind that it should request the next chunk immediately. */
+    public boolean isFollowedByMore(StreamChunk chunk) {
         boolean isFarBehind =
-                piece.next().height() + MAX_BLOCKS_PER_PIECE < ledger.head().height();
-        return !piece.isWithheld() && (isFarBehind || piece.isFull());
+                chunk.next().height() + MAX_BLOCKS_PER_CHUNK < ledger.head().height();
+        return !chunk.isThrottled() && (isFarBehind || chunk.isFull());
     }
 
     /**
-     * Queues the making of the piece that begins at a position. A payer without budget gets a piece without messages. The
-     * future fails with an {@link HttpProblem} when the node does not have what follows the position.
+     * Queues building the chunk that starts at a position. A rate-limited payer gets a chunk without messages. The future fails
+     * with an {@link HttpProblem} if the node does not have the data after that position.
      */
-    public CompletableFuture<StreamPiece> nextPiece(EventStream stream, ChainPosition from, AuthorizedRequest request) {
-        return request.queue(worker, () -> makePiece(stream, from, request.payer()));
+    public CompletableFuture<StreamChunk> nextChunk(EventStream stream, ChainPosition from, AuthorizedRequest request) {
+        return request.queue(worker, () -> buildChunk(stream, from, request.payer()));
     }
 
-    private StreamPiece makePiece(EventStream stream, ChainPosition from, GatewayPayer payer) {
+    private StreamChunk buildChunk(EventStream stream, ChainPosition from, GatewayPayer payer) {
         BlockRef head = ledger.head();
-        cache.forgetLostBlocks(head);
+        cache.evictLostBlocks(head);
         from.requireConsistentWith(head);
         // A client that has given a bare height learns the hash before it, so that it can resume safely.
         boolean isRightAfterHead = from.index() == 0 && from.seenHeight() == head.height();
@@ -110,16 +110,16 @@ public final class EventFeed {
         boolean hasBudget = budgets.allows(payer);
         if (hasBudget) {
             next = appendBlocks(stream, next, head.height(), draft);
-            budgets.charge(payer, WRITE_MILLIS_PER_PIECE + draft.text.length() / CHARS_WRITTEN_PER_MILLI);
+            budgets.charge(payer, WRITE_MILLIS_PER_CHUNK + draft.text.length() / CHARS_WRITTEN_PER_MILLI);
         }
         boolean isFull = draft.isFull() && next.height() <= head.height();
         draft.text.append("id: " + next + "\n\n"); // moves the client's position past what its filter left out
-        return new StreamPiece(draft.text.toString(), next, !hasBudget, isFull);
+        return new StreamChunk(draft.text.toString(), next, !hasBudget, isFull);
     }
 
-    /** Appends the messages of blocks until the piece is full; returns the position after them. */
+    /** Appends the messages of blocks until the chunk is full; returns the position after them. */
     private ChainPosition appendBlocks(EventStream stream, ChainPosition from, long headHeight, Draft draft) {
-        long lastHeight = Math.min(headHeight, from.height() + MAX_BLOCKS_PER_PIECE - 1);
+        long lastHeight = Math.min(headHeight, from.height() + MAX_BLOCKS_PER_CHUNK - 1);
         ChainPosition next = from;
         while (next.height() <= lastHeight && !draft.isFull()) {
             Optional<BlockMessages> block = cache.get(stream.kind(), next.height());
@@ -132,7 +132,7 @@ public final class EventFeed {
         return next;
     }
 
-    /** Appends the messages of one block until the piece is full; returns the position after them. */
+    /** Appends the messages of one block until the chunk is full; returns the position after them. */
     private static ChainPosition appendBlock(
             EventStream stream, BlockMessages block, ChainPosition from, StringBuilder text) {
         from.requireLeadsInto(block.parent(), block.hash());
@@ -142,7 +142,7 @@ public final class EventFeed {
             if (wanted.isPresent()) {
                 ChainPosition next = new ChainPosition(from.height(), index + 1, Optional.of(block.hash()));
                 text.append("id: " + next + "\ndata: " + wanted.get().json() + "\n\n");
-                if (text.length() >= FULL_PIECE_CHARS) {
+                if (text.length() >= FULL_CHUNK_CHARS) {
                     return next;
                 }
             }

@@ -23,9 +23,9 @@ import org.tallystick.model.Fee;
 import org.tallystick.model.Transaction;
 import org.tallystick.schema.FieldType;
 
-/** Tells clients what their calls cost. A quote tries the call out, so it runs and is charged as a query. */
+/** Estimates fees. A quote simulates the call, so it runs and is charged as a query. */
 final class FeeQuotes {
-    /** The signatures of a sponsor that an offer leaves room for. */
+    /** The number of sponsor signatures that an offer allows for. */
     private static final int SPONSOR_SIGNATURES = 3;
 
     private final Ledger ledger;
@@ -37,11 +37,11 @@ final class FeeQuotes {
     Route route() {
         return Route.post("/v1/quotes")
                 .id("quote")
-                .summary("What an encoded call needs to offer as its fee; nothing on a ledger without fees")
+                .summary("Estimates the fee of an encoded call; empty on a ledger without fees")
                 .accepts(QuoteRequest.class)
                 .access(RouteAccess.CLIENT)
                 .on(RouteWorker.QUERIES)
-                .answerJson(QuoteAnswer.class, this::quote);
+                .respondJson(QuoteAnswer.class, this::quote);
     }
 
     /** Where the handlers that call {@link #offer} run. */
@@ -87,7 +87,7 @@ final class FeeQuotes {
                 .orElseThrow(() -> new HttpProblem(
                         HttpStatus.UNPROCESSABLE_CONTENT,
                         Rejection.Reason.FEE_TOO_LOW.name(),
-                        "the call can cost " + sized.least(bound.tip()) + ", above the limit of " + bound.max()
+                        "the call can cost " + sized.minFee(bound.tip()) + ", above the limit of " + bound.max()
                                 + "; raise fee.limit, or wait for a lower price"));
         return builder.resourceLimit(sized.resourceLimit()).fee(fee).build();
     }

@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.tallystick.gateway.internal.reply.ForwardedBody;
-import org.tallystick.gateway.internal.routes.RouteDescription.AnswerFormat;
+import org.tallystick.gateway.internal.routes.RouteDescription.ResponseFormat;
 
-/** The routes of a ledger that another process has. They take every path and judge nothing, since that process does. */
+/** Catch-all routes for a ledger in another process. They perform no checks, since that process does. */
 public final class ForwardedRoutes {
     private ForwardedRoutes() {}
 
@@ -16,8 +16,8 @@ public final class ForwardedRoutes {
                 .map(route -> route.id("forward")
                         .access(RouteAccess.PUBLIC)
                         .on(RouteWorker.INLINE)
-                        .answerLater(
-                                AnswerFormat.BINARY,
+                        .respondAsync(
+                                ResponseFormat.BINARY,
                                 request -> CompletableFuture.completedFuture(new ForwardedBody(request.takeBytes()))))
                 .toList();
     }

@@ -18,7 +18,7 @@ import org.tallystick.gateway.internal.routes.RouteDescription.ContractMember;
 import org.tallystick.model.ContractEvent;
 import org.tallystick.model.ContractId;
 
-/** Lists of a table's rows or of one type of event, page by page, from the node's {@link Projection}. */
+/** Paginated lists of a table's rows or of one event type, from the node's {@link Projection}. */
 public final class ListRoutes {
     private static final long DEFAULT_PAGE_SIZE = 50;
     private static final String DESCENDING = "-";
@@ -26,14 +26,14 @@ public final class ListRoutes {
             Pattern.compile("(?<field>[^:]*):(?<comparison>eq|ne|lt|le|gt|ge):(?<value>.*)", Pattern.DOTALL);
 
     private final Ledger ledger;
-    private final SchemasInForce schemas;
-    private final DocumentMaker documents;
+    private final ActiveSchemas schemas;
+    private final DocumentMapper documents;
 
     /**
-     * Where a list goes on.
+     * A pagination cursor.
      *
-     * @param position the history of the page before
-     * @param row the last row of that page, as the projection names it
+     * @param position the chain position of the previous page
+     * @param row the projection's key of that page's last row
      */
     private record ListCursor(ChainPosition position, String row) {
         private static final String SEPARATOR = "~";
@@ -46,7 +46,7 @@ public final class ListRoutes {
                     return new ListCursor(position, parts[1]);
                 }
             }
-            throw new IllegalArgumentException("after is the member next of the page before");
+            throw new IllegalArgumentException("after must be the value of next from the previous page");
         }
 
         @Override
@@ -57,8 +57,8 @@ public final class ListRoutes {
 
     public ListRoutes(Ledger ledger) {
         this.ledger = ledger;
-        this.schemas = new SchemasInForce(ledger);
-        this.documents = new DocumentMaker(ledger);
+        this.schemas = new ActiveSchemas(ledger);
+        this.documents = new DocumentMapper(ledger);
     }
 
     public List<Route> routes() {
@@ -69,7 +69,7 @@ public final class ListRoutes {
                 .query("where", "order", "after", "limit")
                 .access(RouteAccess.CONTRACT)
                 .on(RouteWorker.LISTS)
-                .answerJson(RowList.class, request -> list(request.parameters())));
+                .respondJson(RowList.class, request -> list(request.parameters())));
     }
 
     private RowList list(RequestParameters parameters) {
@@ -97,14 +97,14 @@ public final class ListRoutes {
     }
 
     /**
-     * A page must not be older than the page before, or a change in between would be neither in the pages nor in the stream
-     * after them. And both pages must be of the node's history.
+     * A page must not be older than the previous page, or a change in between would appear neither in the pages nor in the
+     * subsequent stream. Both pages must also be on the node's chain.
      */
-    private void requireContinues(ChainPosition ofPageBefore, ChainPosition ofPage) {
-        if (ofPage.seenHeight() < ofPageBefore.seenHeight()) {
-            throw ChainPosition.behind("this node's list", ofPage.seenHeight(), ofPageBefore.seenHeight());
+    private void requireContinues(ChainPosition previous, ChainPosition current) {
+        if (current.seenHeight() < previous.seenHeight()) {
+            throw ChainPosition.behind("this node's list", current.seenHeight(), previous.seenHeight());
         }
-        ofPage.requireOn(ledger);
+        current.requireOn(ledger);
     }
 
     private static Projection.Selection selection(
@@ -135,7 +135,7 @@ public final class ListRoutes {
                 parts.group("field"), Projection.Comparison.valueOf(comparison), parts.group("value"));
     }
 
-    /** A row with a transaction is an event. The row of a table is left out if the schema in force cannot read it. */
+    /** A row with a transaction is an event. A table row is omitted if the active schema cannot decode it. */
     private Optional<RowDocument> documentOf(ContractId contract, String name, Projection.Row row) {
         if (row.transaction().isEmpty()) {
             LedgerState.StateEntry entry =

@@ -21,19 +21,19 @@ import org.tallystick.model.ContractEvent;
 import org.tallystick.model.Receipt;
 
 /**
- * Turns final blocks into the messages of streams, once for all readers. Used by one job of the {@link EventFeed} at a time; only
- * {@link #trim} may be called beside it.
+ * LRU cache of the stream messages of finalised blocks, shared by all subscribers. Used by one {@link EventFeed} job at a time;
+ * only {@link #trim} may be called concurrently.
  */
 final class MessageCache {
     /** The order of a block's rows, so that a position means the same on every node. */
     private static final Comparator<LedgerState.StateEntry> BY_KEY =
             Comparator.comparing(LedgerState.StateEntry::contract).thenComparing(LedgerState.StateEntry::key);
 
-    /** About what a transaction has besides, with its signature. */
-    private static final long BYTES_BESIDE_A_CALL = 200;
+    /** The approximate size of a transaction excluding its call, with its signature. */
+    private static final long TRANSACTION_OVERHEAD_BYTES = 200;
 
     private final Ledger ledger;
-    private final DocumentMaker documents;
+    private final DocumentMapper documents;
     private final CacheShares.CacheShare share;
 
     // Guarded by this.
@@ -49,19 +49,19 @@ final class MessageCache {
     MessageCache(Ledger ledger, CacheShares caches) {
         this.share = caches.newShare(CacheShares.CacheKind.MESSAGES);
         this.ledger = ledger;
-        this.documents = new DocumentMaker(ledger);
+        this.documents = new DocumentMapper(ledger);
     }
 
     /** The problem for a stream from a height whose messages the node no longer has. */
     static HttpProblem pruned(Ledger ledger, StreamKind kind, long height) {
         String advice = kind == StreamKind.ROWS
                 ? "read the list, and follow from its position"
-                : "the first block is " + ledger.chain().firstKept();
+                : "the first block is " + ledger.chain().firstRetained();
         return HttpProblem.pruned("the " + kind.label() + " of height " + height + " are not kept here; " + advice);
     }
 
     /** A node can replace its store while the gateway runs. Empties the cache unless the last block follows from its blocks. */
-    void forgetLostBlocks(BlockRef head) {
+    void evictLostBlocks(BlockRef head) {
         try {
             history.requireOn(ledger);
         } catch (HttpProblem lost) {
@@ -92,7 +92,7 @@ final class MessageCache {
         return cached.get(key);
     }
 
-    /** The new block always gets a place, since a reader takes a large one in several pieces. */
+    /** The new block is always cached, since a subscriber reads a large block in several chunks. */
     private synchronized void put(KindAndHeight key, BlockMessages messages) {
         shrinkToShare();
         cached.put(key, messages);
@@ -141,7 +141,7 @@ final class MessageCache {
                 : eventsOf(block);
         long bytesRead = block.block().transactions().stream()
                 .mapToLong(transaction ->
-                        BYTES_BESIDE_A_CALL + transaction.body().call().size())
+                        TRANSACTION_OVERHEAD_BYTES + transaction.body().call().size())
                 .sum();
         return new BlockMessages(block.block().header().parent(), block.hash(), messages, bytesRead);
     }

@@ -16,10 +16,10 @@ import org.tallystick.gateway.internal.reply.Documents.HealthReport;
 import org.tallystick.gateway.internal.reply.Documents.NodeStatus;
 import org.tallystick.gateway.internal.reply.Documents.PeerEntry;
 import org.tallystick.gateway.internal.reply.Documents.QuotaEntry;
-import org.tallystick.gateway.internal.reply.HttpAnswer;
+import org.tallystick.gateway.internal.reply.GatewayResponse;
 import org.tallystick.gateway.internal.reply.HttpStatus;
 import org.tallystick.gateway.internal.reply.MediaTypes;
-import org.tallystick.gateway.internal.routes.RouteDescription.AnswerFormat;
+import org.tallystick.gateway.internal.routes.RouteDescription.ResponseFormat;
 import org.tallystick.internal.codec.GenesisJson;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Genesis;
@@ -30,7 +30,7 @@ import org.tallystick.model.Validator;
 public final class NodeRoutes {
     private final Ledger ledger;
     private final boolean hasApplication;
-    private volatile Optional<HttpAnswer> genesisAnswer = Optional.empty();
+    private volatile Optional<GatewayResponse> genesisResponse = Optional.empty();
 
     public NodeRoutes(Ledger ledger, boolean hasApplication) {
         this.ledger = ledger;
@@ -40,40 +40,40 @@ public final class NodeRoutes {
     public List<Route> routes() {
         return List.of(
                 probe(
-                        Route.get("/health/live").id("getLiveness").summary("503 when the node needs a restart"),
+                        Route.get("/health/live").id("getLiveness").summary("Liveness probe: 503 if the node needs a restart"),
                         health -> !health.needsRestart()),
                 probe(
-                        Route.get("/health/ready").id("getReadiness").summary("503 unless calls can become final"),
+                        Route.get("/health/ready").id("getReadiness").summary("Readiness probe: 503 unless transactions can be finalised"),
                         Health::isRunning),
                 Route.get("/metrics")
                         .id("getMetrics")
-                        .summary("The node's figures for Prometheus")
+                        .summary("The node's metrics in Prometheus format")
                         .access(RouteAccess.METRICS)
                         .on(RouteWorker.BLOCKS)
-                        .answer(AnswerFormat.text(MediaTypes.TEXT), request -> metrics()),
+                        .respond(ResponseFormat.text(MediaTypes.TEXT), request -> metrics()),
                 Route.get("/v1/status")
                         .id("getStatus")
                         .summary("Health, last block, validators, peers and governors")
                         .access(RouteAccess.ALL)
                         .on(RouteWorker.BLOCKS)
-                        .answerJson(NodeStatus.class, request -> status()),
+                        .respondJson(NodeStatus.class, request -> status()),
                 Route.get("/v1/genesis")
                         .id("getGenesis")
                         .summary("The genesis, as bytes and as a genesis file")
                         .access(RouteAccess.CLIENT)
                         .on(RouteWorker.BLOCKS)
-                        .answer(AnswerFormat.json(GenesisDocument.class), request -> genesis()));
+                        .respond(ResponseFormat.json(GenesisDocument.class), request -> genesis()));
     }
 
-    /** A probe waits for no worker. It reports the health, with the status 503 unless the health is good enough. */
-    Route probe(Route.RouteBuilder route, Predicate<Health> isGoodEnough) {
+    /** A probe bypasses the workers. It reports the health, with status 503 unless the predicate accepts it. */
+    Route probe(Route.RouteBuilder route, Predicate<Health> isHealthy) {
         return route.access(RouteAccess.PUBLIC)
                 .on(RouteWorker.INLINE)
-                .mayAnswer(HttpStatus.SERVICE_UNAVAILABLE, "The node is not well")
-                .answer(AnswerFormat.json(HealthReport.class), request -> {
+                .mayRespond(HttpStatus.SERVICE_UNAVAILABLE, "The node is unhealthy")
+                .respond(ResponseFormat.json(HealthReport.class), request -> {
                     Health health = ledger.health();
-                    HttpStatus status = isGoodEnough.test(health) ? HttpStatus.OK : HttpStatus.SERVICE_UNAVAILABLE;
-                    return HttpAnswer.json(status, report(health));
+                    HttpStatus status = isHealthy.test(health) ? HttpStatus.OK : HttpStatus.SERVICE_UNAVAILABLE;
+                    return GatewayResponse.json(status, report(health));
                 });
     }
 
@@ -81,26 +81,26 @@ public final class NodeRoutes {
         return new HealthReport(health.isRunning(), health.code(), health.describe(), ledger.chainId(), ledger.now());
     }
 
-    private HttpAnswer metrics() {
+    private GatewayResponse metrics() {
         String text = PrometheusText.of(ledger.operations().metrics().series());
-        return HttpAnswer.ok(PrometheusText.MEDIA_TYPE, Bytes.utf8(text));
+        return GatewayResponse.ok(PrometheusText.MEDIA_TYPE, Bytes.utf8(text));
     }
 
-    /** Kept: every client asks for it when it connects, and with many contracts it is large. */
-    private HttpAnswer genesis() {
-        HttpAnswer answer = genesisAnswer.orElseGet(() -> {
+    /** Cached: every client requests it when connecting, and it is large with many contracts. */
+    private GatewayResponse genesis() {
+        GatewayResponse response = genesisResponse.orElseGet(() -> {
             Genesis genesis = ledger.genesis().withoutClasses();
-            return HttpAnswer.json(
+            return GatewayResponse.json(
                     HttpStatus.OK,
                     new GenesisDocument(ledger.chainId(), GenesisCodec.encode(genesis), GenesisJson.print(genesis)));
         });
-        genesisAnswer = Optional.of(answer);
-        return answer;
+        genesisResponse = Optional.of(response);
+        return response;
     }
 
-    /** Frees the answer that is kept for the genesis. Thread-safe. */
-    public void forgetGenesis() {
-        genesisAnswer = Optional.empty();
+    /** Clears the cached genesis response. Thread-safe. */
+    public void clearGenesisCache() {
+        genesisResponse = Optional.empty();
     }
 
     private NodeStatus status() {
@@ -139,7 +139,7 @@ public final class NodeRoutes {
                 .findFirst();
     }
 
-    /** Empty when the store cannot be read, since the rest of the status is then wanted most. */
+    /** Empty if the store cannot be read, since that is when the rest of the status is needed most. */
     private List<AccountName> governors() {
         return ledger.governance().status().exceptionally(fault -> Optional.empty()).join().stream()
                 .flatMap(status -> status.governance().governors().stream())

@@ -28,15 +28,15 @@ import org.tallystick.model.ContractCode;
 import org.tallystick.model.Hash;
 
 /**
- * Turns a governor's jar into the code that a release uploads, and reviews it. Nothing is kept or sent to the ledger.
+ * Packages a governor's jar as releasable contract code, and reviews it. Nothing is stored or submitted to the ledger.
  *
- * <p>Packaging runs the constructors of the jar's contracts, after the check and under the brake. So the route serves one
+ * <p>Packaging runs the constructors of the jar's contracts, after the check and under the execution limiter. So the route serves one
  * account only: the governor whose approval this node takes as consent to run code anyway.
  */
 public final class PackageRoute {
     public static final String PATH = "/v1/packages";
 
-    /** The most bytes in a request. */
+    /** The maximum request size. */
     public static final int MAX_BODY_BYTES = 8 << 20;
 
     private static final int MAX_CONTRACTS = 16;
@@ -57,7 +57,7 @@ public final class PackageRoute {
                 .accepts(JarForm.class)
                 .access(RouteAccess.SIGNED_IN_CLIENT)
                 .on(RouteWorker.PACKAGING)
-                .answerJson(PackageList.class, this::packageJar);
+                .respondJson(PackageList.class, this::packageJar);
     }
 
     private PackageList packageJar(AuthorizedRequest request) throws MalformedException {
@@ -81,7 +81,7 @@ public final class PackageRoute {
                     compared.map(ofLedger -> ofLedger.differencesFrom(code)),
                     compared.isPresent() ? Optional.empty() : Optional.of(code.encode())));
         }
-        int partBytes = UploadPart.roomIn(ledger.config().parameters());
+        int partBytes = UploadPart.maxBytesFor(ledger.config().parameters());
         return new PackageList(packaged, problems, partBytes);
     }
 

@@ -19,18 +19,19 @@ import java.util.zip.GZIPOutputStream;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.gateway.HttpGateway;
 import org.tallystick.gateway.WebApplication;
-import org.tallystick.gateway.internal.reply.HttpAnswer;
+import org.tallystick.gateway.internal.reply.GatewayResponse;
 import org.tallystick.gateway.internal.reply.HttpStatus;
 import org.tallystick.gateway.internal.request.GatewayRequest;
 import org.tallystick.model.Bytes;
 
 /**
- * The files of the page and of the application. Each is read and compressed once. No other resource is served. Thread-safe.
+ * Serves the static files of the block explorer and the application, and no other resources. Each is read and compressed once.
+ * Thread-safe.
  *
- * <p>A browser may keep a script, a style sheet or a picture, but asks before each use whether it is still the right one. So a
- * page never runs a module of an earlier release. It may not keep a document: going back could show what a reader has left there.
+ * <p>Browsers may cache scripts, style sheets and images, but must revalidate them before each use, so a page never runs a
+ * module from an earlier release. Documents must not be cached: the back button could reveal a previous user's data.
  */
-public final class PageFiles {
+public final class StaticFiles {
     public static final List<String> PATHS = List.of(
             "/",
             "/page.css",
@@ -118,19 +119,19 @@ public final class PageFiles {
     private static final Map<String, String> MEDIA_TYPES_BY_EXTENSION = Map.of(
             "html", "text/html", "css", "text/css", "js", "text/javascript", "svg", "image/svg+xml", "csv", "text/csv");
 
-    /** A weight of 0 refuses a coding (RFC 9110, section 12.4.2). */
+    /** A weight of 0 rejects a coding (RFC 9110, section 12.4.2). */
     private static final Pattern GZIP_REFUSED = Pattern.compile("gzip;q=0[.0]*");
 
     private final Map<String, URL> sources = new HashMap<>();
-    private final Map<FileVariant, HttpAnswer> loaded = new ConcurrentHashMap<>();
+    private final Map<FileVariant, GatewayResponse> loaded = new ConcurrentHashMap<>();
 
     /** Serves the files that are not among the sources, so that the gateways of a port share them. */
-    private final Optional<PageFiles> shared;
+    private final Optional<StaticFiles> shared;
 
     private record FileVariant(String file, boolean gzip) {}
 
     /** @throws IllegalArgumentException when a file of the application is missing, or of an unknown type */
-    public PageFiles(Optional<WebApplication> application) {
+    public StaticFiles(Optional<WebApplication> application) {
         this.shared = Optional.empty();
         for (String path : PATHS) {
             String file = fileOf(path);
@@ -139,14 +140,14 @@ public final class PageFiles {
         application.ifPresent(present -> present.files().forEach(this::addApplicationFile));
     }
 
-    private PageFiles(Optional<PageFiles> shared, Map<String, URL> ofApplication) {
+    private StaticFiles(Optional<StaticFiles> shared, Map<String, URL> ofApplication) {
         this.shared = shared;
         ofApplication.forEach(this::addApplicationFile);
     }
 
-    /** No file at all. */
-    public static PageFiles none() {
-        return new PageFiles(Optional.empty(), Map.of());
+    /** Returns an instance without files. */
+    public static StaticFiles none() {
+        return new StaticFiles(Optional.empty(), Map.of());
     }
 
     /**
@@ -154,12 +155,12 @@ public final class PageFiles {
      *
      * @throws IllegalArgumentException when a file of the application is missing, or of an unknown type
      */
-    public PageFiles with(WebApplication application) {
-        return new PageFiles(Optional.of(this), application.files());
+    public StaticFiles with(WebApplication application) {
+        return new StaticFiles(Optional.of(this), application.files());
     }
 
-    /** Whether either can stand for the other. Compares texts, since comparing two {@link URL}s can ask a name server. */
-    public boolean hasSameSourcesAs(PageFiles other) {
+    /** Whether the two are interchangeable. Compares strings, since comparing {@link URL}s can trigger DNS lookups. */
+    public boolean hasSameSourcesAs(StaticFiles other) {
         return shared.equals(other.shared)
                 && sources.keySet().equals(other.sources.keySet())
                 && sources.entrySet().stream()
@@ -190,19 +191,19 @@ public final class PageFiles {
                 || (shared.isPresent() && shared.get().has(path));
     }
 
-    /** The answer to a request for a path that this class {@linkplain #has has}. */
-    HttpAnswer serve(GatewayRequest request) {
+    /** Returns the response for a path that this instance {@linkplain #has has}. */
+    GatewayResponse serve(GatewayRequest request) {
         if (!sources.containsKey(fileOf(request.path()))) {
             return shared.orElseThrow().serve(request);
         }
         boolean gzip = acceptsGzip(request.headers().find("accept-encoding").orElse(""));
-        HttpAnswer file = loaded.computeIfAbsent(new FileVariant(fileOf(request.path()), gzip), this::load);
+        GatewayResponse file = loaded.computeIfAbsent(new FileVariant(fileOf(request.path()), gzip), this::load);
         String tag = file.headers().get("etag");
         // The header is a list of quoted tags, each perhaps with the W/ that a proxy has put before it.
-        boolean clientHasIt = tag != null
+        boolean isNotModified = tag != null
                 && request.headers().find("if-none-match").orElse("").contains(tag);
-        return clientHasIt
-                ? new HttpAnswer(HttpStatus.NOT_MODIFIED, file.mediaType(), Bytes.EMPTY, cacheHeaders(tag))
+        return isNotModified
+                ? new GatewayResponse(HttpStatus.NOT_MODIFIED, file.mediaType(), Bytes.EMPTY, cacheHeaders(tag))
                 : file;
     }
 
@@ -244,7 +245,7 @@ public final class PageFiles {
         }
     }
 
-    private HttpAnswer load(FileVariant variant) {
+    private GatewayResponse load(FileVariant variant) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (OutputStream out = variant.gzip() ? new GZIPOutputStream(bytes) : bytes) {
             out.write(asServed(variant.file()).toArray());
@@ -260,6 +261,6 @@ public final class PageFiles {
         if (!variant.file().endsWith(".html")) {
             headers.putAll(cacheHeaders('"' + Sha256.hash(body).toHex() + '"'));
         }
-        return new HttpAnswer(HttpStatus.OK, mediaType, body, Map.copyOf(headers));
+        return new GatewayResponse(HttpStatus.OK, mediaType, body, Map.copyOf(headers));
     }
 }

@@ -22,7 +22,7 @@ public final class PathTemplate {
         return List.of(path.split("/"));
     }
 
-    /** Whether a path, given as its segments, has this form. */
+    /** Whether a path, given as its segments, matches this template. */
     boolean matches(List<String> path) {
         if (path.size() < segments.size() || (path.size() > segments.size() && !takesRest())) {
             return false;

@@ -16,14 +16,14 @@ import org.tallystick.api.Metrics.Series;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.gateway.internal.access.AccessScope;
 import org.tallystick.gateway.internal.access.RequestAuthorizer;
-import org.tallystick.gateway.internal.reply.HttpAnswer;
+import org.tallystick.gateway.internal.reply.GatewayResponse;
 import org.tallystick.gateway.internal.reply.HttpProblem;
 import org.tallystick.gateway.internal.reply.HttpStatus;
 import org.tallystick.gateway.internal.reply.MediaTypes;
 import org.tallystick.gateway.internal.request.AuthorizedRequest;
 import org.tallystick.gateway.internal.request.GatewayRequest;
 import org.tallystick.gateway.internal.request.RequestProgress;
-import org.tallystick.gateway.internal.routes.RouteDescription.AnswerFormat;
+import org.tallystick.gateway.internal.routes.RouteDescription.ResponseFormat;
 import org.tallystick.gateway.internal.shares.GatewayPayer;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
@@ -39,22 +39,22 @@ public final class PortRoutes implements RequestAuthorizer {
 
     private final BooleanSupplier isLive;
     private final BooleanSupplier isReady;
-    private final Supplier<List<Series>> ofHost;
-    private final Supplier<Map<String, Supplier<List<Series>>>> ofLedgers;
-    /** Hashes are compared, so that the time of a comparison tells nothing of the token. */
+    private final Supplier<List<Series>> hostMetrics;
+    private final Supplier<Map<String, Supplier<List<Series>>>> ledgerMetrics;
+    /** Hashes are compared, so that timing reveals nothing about the token. */
     private volatile Optional<Hash> tokenHash;
 
-    /** @param ofLedgers gives the source of each ledger's figures, by its name */
+    /** @param ledgerMetrics supplies each ledger's metrics source, by name */
     public PortRoutes(
             BooleanSupplier isLive,
             BooleanSupplier isReady,
-            Supplier<List<Series>> ofHost,
-            Supplier<Map<String, Supplier<List<Series>>>> ofLedgers,
+            Supplier<List<Series>> hostMetrics,
+            Supplier<Map<String, Supplier<List<Series>>>> ledgerMetrics,
             Optional<String> operatorToken) {
         this.isLive = isLive;
         this.isReady = isReady;
-        this.ofHost = ofHost;
-        this.ofLedgers = ofLedgers;
+        this.hostMetrics = hostMetrics;
+        this.ledgerMetrics = ledgerMetrics;
         this.tokenHash = operatorToken.map(PortRoutes::hashOf);
     }
 
@@ -75,9 +75,9 @@ public final class PortRoutes implements RequestAuthorizer {
                         .id("getMetrics")
                         .access(RouteAccess.METRICS)
                         .on(RouteWorker.BLOCKS)
-                        .answer(
-                                AnswerFormat.text(MediaTypes.TEXT),
-                                request -> HttpAnswer.ok(PrometheusText.MEDIA_TYPE, Bytes.utf8(metrics()))));
+                        .respond(
+                                ResponseFormat.text(MediaTypes.TEXT),
+                                request -> GatewayResponse.ok(PrometheusText.MEDIA_TYPE, Bytes.utf8(metrics()))));
     }
 
     private static Route probe(String state, BooleanSupplier condition) {
@@ -85,9 +85,9 @@ public final class PortRoutes implements RequestAuthorizer {
                 .id(state)
                 .access(RouteAccess.PUBLIC)
                 .on(RouteWorker.INLINE)
-                .answer(AnswerFormat.json(Object.class), request -> {
+                .respond(ResponseFormat.json(Object.class), request -> {
                     boolean holds = condition.getAsBoolean();
-                    return HttpAnswer.json(
+                    return GatewayResponse.json(
                             holds ? HttpStatus.OK : HttpStatus.SERVICE_UNAVAILABLE, Map.of(state, holds));
                 });
     }
@@ -107,24 +107,24 @@ public final class PortRoutes implements RequestAuthorizer {
         return CompletableFuture.completedFuture(new AuthorizedRequest(head, Optional.empty(), OPERATOR, progress));
     }
 
-    /** Prometheus needs the series of a family together, whichever ledgers they are of. */
+    /** Prometheus requires the series of a family to be contiguous, across all ledgers. */
     String metrics() {
-        List<Series> all = new ArrayList<>(ofHost.get());
-        ofLedgers.get().forEach((name, figures) -> all.addAll(labelled(name, figures)));
+        List<Series> all = new ArrayList<>(hostMetrics.get());
+        ledgerMetrics.get().forEach((name, source) -> all.addAll(labelled(name, source)));
         Map<String, List<Series>> byFamily =
                 all.stream().collect(Collectors.groupingBy(Series::family, LinkedHashMap::new, Collectors.toList()));
         return PrometheusText.of(
                 byFamily.values().stream().flatMap(List::stream).toList());
     }
 
-    /** A ledger that closes or fails meanwhile does not take the figures of the others with it. */
-    private static List<Series> labelled(String ledger, Supplier<List<Series>> figures) {
+    /** A ledger that closes or fails meanwhile does not affect the other ledgers' metrics. */
+    private static List<Series> labelled(String ledger, Supplier<List<Series>> source) {
         try {
-            return figures.get().stream()
+            return source.get().stream()
                     .map(series -> labelled(ledger, series))
                     .toList();
         } catch (RuntimeException e) {
-            LOG.debug("the ledger {} has no figures", ledger, SafeText.thrown(e));
+            LOG.debug("no metrics for the ledger {}", ledger, SafeText.thrown(e));
             return List.of();
         }
     }

@@ -12,7 +12,7 @@ final class PrometheusText {
 
     private PrometheusText() {}
 
-    /** @param all in which the series of a family stand together */
+    /** @param all the series, grouped by family */
     static String of(List<Series> all) {
         StringBuilder text = new StringBuilder();
         String family = "";

@@ -27,42 +27,42 @@ public final class ProofRoutes {
                         .id("proveBlock")
                         .summary("A proof file that a block is final")
                         .access(RouteAccess.ALL)
-                        .answerBytes(request -> proveBlock(request.parameters())),
+                        .respondBytes(request -> proveBlock(request.parameters())),
                 proof("/v1/proofs/transactions/{id}")
                         .id("proveTransaction")
                         .summary("A proof file that a transaction is final, with its outcome")
                         .access(RouteAccess.ALL)
-                        .answerBytes(request -> proveTransaction(request.parameters())),
+                        .respondBytes(request -> proveTransaction(request.parameters())),
                 proof("/v1/proofs/receipts/{id}")
                         .id("proveReceipt")
                         .summary(
                                 "A proof file with the outcome and events of a transaction, without its sender and call")
                         .access(RouteAccess.ALL)
-                        .answerBytes(request -> proveReceipt(request.parameters())),
+                        .respondBytes(request -> proveReceipt(request.parameters())),
                 proof("/v1/proofs/state/{contract}/{key}")
                         .id("proveState")
                         .summary("A proof file that a state key has a value, or none")
                         .access(RouteAccess.CONTRACT)
-                        .answerBytes(request -> proveState(request.parameters())),
+                        .respondBytes(request -> proveState(request.parameters())),
                 proof("/v1/proofs/schemas/{contract}")
                         .id("proveSchema")
                         .summary("A proof file that a contract has a schema, or had one at a height")
                         .query("since", "height")
                         .access(RouteAccess.CLIENT)
-                        .answerBytes(request -> proveSchema(request.parameters())),
+                        .respondBytes(request -> proveSchema(request.parameters())),
                 proof("/v1/proofs/history/{height}")
                         .id("proveHistory")
                         .summary(
                                 "A proof file with the root over the blocks below a height, as the ledger has them now")
                         .access(RouteAccess.CLIENT)
-                        .answerBytes(request -> proveHistory(request.parameters())),
+                        .respondBytes(request -> proveHistory(request.parameters())),
                 Route.get("/v1/proofs/anchors/{height}")
                         .query("above")
                         .on(RouteWorker.BLOCKS)
                         .id("findAnchor")
                         .summary("The earliest anchor that covers a block, to be appended to a proof file about it")
                         .access(RouteAccess.CLIENT)
-                        .answerBytes(request -> findAnchor(request.parameters())));
+                        .respondBytes(request -> findAnchor(request.parameters())));
     }
 
     private static Route.RouteBuilder proof(String path) {

@@ -11,36 +11,36 @@ import java.util.function.Supplier;
 import org.tallystick.gateway.internal.reply.HttpProblem;
 
 /**
- * Waits for a contract's code for a limited time. Java cannot stop code that loops without reading state, so a kind of query
- * that has not returned is not begun again: it occupies one thread of the node, not all. Used on one thread.
+ * Applies a timeout to contract code. Java cannot stop code that loops without reading state, so a kind of query that has not
+ * returned is not started again: it occupies one of the node's threads, not all. Not thread-safe.
  */
 final class QueryDeadline {
-    private final Duration patience;
+    private final Duration timeout;
     private final Map<String, Future<?>> lastByKind = new HashMap<>();
 
-    QueryDeadline(Duration patience) {
-        this.patience = patience;
+    QueryDeadline(Duration timeout) {
+        this.timeout = timeout;
     }
 
     /**
-     * Begins a query and waits for its answer.
+     * Starts a query and waits for its result.
      *
-     * @param kind is equal for queries that run the same code
-     * @throws HttpProblem when the time is over, or an earlier query of this kind still runs
+     * @param kind equal for queries that run the same code
+     * @throws HttpProblem on timeout, or if an earlier query of this kind is still running
      */
-    <T> T await(String kind, Supplier<Future<T>> begin) throws InterruptedException, ExecutionException {
+    <T> T await(String kind, Supplier<Future<T>> start) throws InterruptedException, ExecutionException {
         Future<?> earlier = lastByKind.get(kind);
         if (earlier != null && !earlier.isDone()) {
             throw HttpProblem.busy("an earlier " + kind + " has not returned");
         }
-        Future<T> answer = begin.get();
-        lastByKind.put(kind, answer);
+        Future<T> result = start.get();
+        lastByKind.put(kind, result);
         try {
-            T value = answer.get(patience.toMillis(), TimeUnit.MILLISECONDS);
+            T value = result.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
             lastByKind.remove(kind);
             return value;
         } catch (TimeoutException e) {
-            throw HttpProblem.timeout(kind + " did not return within " + patience.toMillis() + " ms");
+            throw HttpProblem.timeout(kind + " did not return within " + timeout.toMillis() + " ms");
         }
     }
 }

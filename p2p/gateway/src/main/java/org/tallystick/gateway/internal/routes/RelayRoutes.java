@@ -24,23 +24,23 @@ import org.tallystick.gateway.internal.reply.Documents.OtherRelays;
 import org.tallystick.gateway.internal.reply.Documents.PollIds;
 import org.tallystick.gateway.internal.reply.Documents.SchemaList;
 import org.tallystick.gateway.internal.reply.Download;
-import org.tallystick.gateway.internal.reply.HttpAnswer;
+import org.tallystick.gateway.internal.reply.GatewayResponse;
 import org.tallystick.gateway.internal.reply.HttpProblem;
 import org.tallystick.gateway.internal.reply.HttpStatus;
 import org.tallystick.gateway.internal.request.AuthorizedRequest;
 import org.tallystick.gateway.internal.request.RequestParameters;
-import org.tallystick.gateway.internal.routes.RouteDescription.AnswerFormat;
+import org.tallystick.gateway.internal.routes.RouteDescription.ResponseFormat;
 import org.tallystick.internal.codec.JsonText;
 import org.tallystick.model.Bytes;
 import org.tallystick.schema.SchemaDecoder;
 
 /**
- * What a voter or an auditor needs of a {@link Relay}: proofs about polls, a place to cast a ballot, and the record. Nothing else of
- * the ledger is shown, but for its genesis. No route knows a reader, and none is refused for lack of budget, since many voters can
- * share an address with an attacker. Thread-safe.
+ * The public routes of a {@link Relay}, for voters and auditors: poll proofs, ballot submission and the election record.
+ * Nothing else of the ledger is exposed except its genesis. No route authenticates, and none rejects a request for an exhausted
+ * budget, since many voters can share an address with an attacker. Thread-safe.
  */
 public final class RelayRoutes {
-    /** Stands before all paths of a relay. */
+    /** The path prefix of a relay. */
     public static final String PREFIX = "/relay";
 
     private static final String POLL = "/polls/{poll}";
@@ -50,14 +50,14 @@ public final class RelayRoutes {
     private final Relay relay;
     private final ProofRoutes proofs;
     private final ContractCodec codec = new Poll().codec();
-    private final HttpAnswer genesis;
+    private final GatewayResponse genesis;
 
     public RelayRoutes(Ledger ledger, Relay relay) {
         this.ledger = ledger;
         this.relay = relay;
         this.proofs = new ProofRoutes(ledger);
         Bytes encoded = GenesisCodec.encode(ledger.genesis().withoutClasses());
-        this.genesis = HttpAnswer.json(HttpStatus.OK, new EncodedGenesis(ledger.chainId(), encoded));
+        this.genesis = GatewayResponse.json(HttpStatus.OK, new EncodedGenesis(ledger.chainId(), encoded));
     }
 
     /** The addresses of the other relays, each with the prefix and without a slash at its end. */
@@ -68,43 +68,43 @@ public final class RelayRoutes {
     }
 
     public List<Route> routes() {
-        List<Route> all = new ArrayList<>(ofPolls());
-        all.addAll(ofClient());
+        List<Route> all = new ArrayList<>(pollRoutes());
+        all.addAll(clientRoutes());
         return all;
     }
 
-    private List<Route> ofPolls() {
+    private List<Route> pollRoutes() {
         List<String> others = others();
         return List.of(
                 get("/others", "listOtherRelays", "The relays to try when this one fails")
                         .access(RouteAccess.PUBLIC)
                         .on(RouteWorker.INLINE)
-                        .answerJson(OtherRelays.class, request -> withCheckpoint(others)),
+                        .respondJson(OtherRelays.class, request -> withCheckpoint(others)),
                 get("/polls", "listPolls", "The ids of the polls, at most 1,000 after the one given")
                         .query("after")
-                        .answerJson(PollIds.class, request -> polls(request.parameters())),
+                        .respondJson(PollIds.class, request -> polls(request.parameters())),
                 Route.post(PREFIX + POLL + "/ballots")
                         .id("castBallot")
-                        .summary("Casts a binary ballot and waits until it is final; sending it again is harmless")
+                        .summary("Casts a binary ballot and waits until it is final; idempotent")
                         .accepts(byte[].class)
                         .access(RouteAccess.OPEN)
                         .on(RouteWorker.BALLOTS)
-                        .answerLater(AnswerFormat.json(BallotAnswer.class), this::cast),
+                        .respondAsync(ResponseFormat.json(BallotAnswer.class), this::cast),
                 get(POLL + "/voters/{credential}", "proveVoter", "A proof file of what a credential has cast")
                         .query("since")
-                        .answerBytes(request -> proveVoter(request.parameters())),
+                        .respondBytes(request -> proveVoter(request.parameters())),
                 get(POLL + "/record.proof", "provePoll", "A proof file of a poll's head, terms and election")
                         .query("since")
-                        .answerBytes(request -> provePoll(request.parameters())),
+                        .respondBytes(request -> provePoll(request.parameters())),
                 get(POLL + "/record.bel", "exportPoll", "The record of a poll so far, as a Belenios archive")
                         .query("ballots")
                         .on(RouteWorker.DOWNLOADS)
-                        .answerLater(
-                                new AnswerFormat(TAR, byte[].class),
+                        .respondAsync(
+                                new ResponseFormat(TAR, byte[].class),
                                 request -> CompletableFuture.completedFuture(export(request.parameters()))));
     }
 
-    /** A voter has no checkpoint of her own. Without one, former validators could deceive her through another relay. */
+    /** A voter has no checkpoint. Without one, former validators could mount a long-range attack through another relay. */
     private OtherRelays withCheckpoint(List<String> others) {
         return new OtherRelays(
                 others,
@@ -113,24 +113,24 @@ public final class RelayRoutes {
                         : Optional.of(ledger.governance().checkpoint().toBytes()));
     }
 
-    /** The gateway's own paths once more, for polls alone, so that its JavaScript client can connect and prove rows. */
-    private List<Route> ofClient() {
+    /** Mirrors the gateway's own paths for polls only, so that the JavaScript client can connect and prove rows. */
+    private List<Route> clientRoutes() {
         NodeRoutes node = new NodeRoutes(ledger, false);
         return List.of(
                 node.probe(
                         get("/health/live", "getRelayLiveness", "As /health/live"), health -> !health.needsRestart()),
                 node.probe(get("/health/ready", "getRelayReadiness", "As /health/ready"), Health::isRunning),
                 get("/v1/genesis", "getRelayGenesis", "The genesis, from which proofs are checked")
-                        .answer(AnswerFormat.json(EncodedGenesis.class), request -> genesis),
+                        .respond(ResponseFormat.json(EncodedGenesis.class), request -> genesis),
                 get("/v1/contracts", "getPollSchema", "The schema of the contract poll")
-                        .answerJson(SchemaList.class, request -> schema()),
+                        .respondJson(SchemaList.class, request -> schema()),
                 get("/v1/proofs/schemas/poll", "provePollSchema", "A proof file of that schema")
                         .query("since")
-                        .answerBytes(request -> proofs.prove(
+                        .respondBytes(request -> proofs.prove(
                                 ProofRequest.ledgerValue(StateKeys.schema(codec.id())), request.parameters())),
                 get("/v1/proofs/state/poll/{key}", "provePollState", "A proof file of a row of the contract poll")
                         .query("since")
-                        .answerBytes(request -> proveRow(request.parameters())));
+                        .respondBytes(request -> proveRow(request.parameters())));
     }
 
     private static Route.RouteBuilder get(String path, String id, String summary) {
@@ -145,15 +145,15 @@ public final class RelayRoutes {
         return new PollIds(relay.polls(parameters.find("after").orElse("")));
     }
 
-    private CompletableFuture<HttpAnswer> cast(AuthorizedRequest request) {
-        return relay.cast(request.parameters().get("poll"), request.takeBytes()).thenApply(RelayRoutes::answer);
+    private CompletableFuture<GatewayResponse> cast(AuthorizedRequest request) {
+        return relay.cast(request.parameters().get("poll"), request.takeBytes()).thenApply(RelayRoutes::toResponse);
     }
 
-    static HttpAnswer answer(Relay.Verdict verdict) {
+    static GatewayResponse toResponse(Relay.Verdict verdict) {
         if (verdict != Relay.Verdict.RECORDED) {
             throw problem(verdict);
         }
-        return HttpAnswer.json(HttpStatus.OK, new BallotAnswer(verdict.name()));
+        return GatewayResponse.json(HttpStatus.OK, new BallotAnswer(verdict.name()));
     }
 
     private static HttpProblem problem(Relay.Verdict verdict) {
@@ -167,14 +167,14 @@ public final class RelayRoutes {
 
     private Bytes proveVoter(RequestParameters parameters) {
         Bytes credential = Bytes.fromHex(parameters.get("credential"));
-        return proveAnswer(new VoterOf(knownPoll(parameters), credential), parameters);
+        return proveQueryResult(new VoterOf(knownPoll(parameters), credential), parameters);
     }
 
     private Bytes provePoll(RequestParameters parameters) {
-        return proveAnswer(new OverviewOf(knownPoll(parameters)), parameters);
+        return proveQueryResult(new OverviewOf(knownPoll(parameters)), parameters);
     }
 
-    private Bytes proveAnswer(Query<?> query, RequestParameters parameters) {
+    private Bytes proveQueryResult(Query<?> query, RequestParameters parameters) {
         return proofs.prove(ProofRequest.answer(codec.id(), codec.encode(query)), parameters);
     }
 
@@ -194,18 +194,18 @@ public final class RelayRoutes {
 
     private String knownPoll(RequestParameters parameters) {
         String poll = parameters.get("poll");
-        if (!relay.knows(poll)) {
+        if (!relay.hasPoll(poll)) {
             throw problem(Relay.Verdict.UNKNOWN_POLL);
         }
         return poll;
     }
 
     private SchemaList schema() throws MalformedException {
-        SchemaDecoder inForce = ledger.state().schemas().get(codec.id().name());
-        if (inForce == null) {
+        SchemaDecoder active = ledger.state().schemas().get(codec.id().name());
+        if (active == null) {
             return new SchemaList(List.of());
         }
         return new SchemaList(
-                List.of(JsonText.valueOf(JsonText.parse(inForce.schema().toJson()))));
+                List.of(JsonText.valueOf(JsonText.parse(active.schema().toJson()))));
     }
 }

@@ -30,9 +30,9 @@ import org.tallystick.model.PublicKey;
 import org.tallystick.model.Validator;
 import org.tallystick.model.ValidatorSet;
 
-/** The versions of contracts, and their code. None of it runs here. */
+/** Routes for contract versions and their code. They execute no contract code. */
 public final class ReleaseRoutes {
-    /** Of every entry, so that a jar does not depend on when it was asked for. */
+    /** A fixed timestamp for all entries, so that jars are reproducible. */
     private static final LocalDateTime ENTRY_TIME = LocalDateTime.of(2000, 1, 1, 0, 0);
 
     private final Ledger ledger;
@@ -46,16 +46,16 @@ public final class ReleaseRoutes {
                 read("/v1/contracts/{contract}/versions")
                         .id("listVersions")
                         .summary(
-                                "The versions that are or were in force, the coming one, and whether this node runs it")
-                        .answerJson(VersionList.class, this::versions),
+                                "The past and active versions, the pending version, and whether this node runs it")
+                        .respondJson(VersionList.class, this::versions),
                 read("/v1/code/{hash}")
                         .id("getCode")
-                        .summary("Encoded code that is uploaded, coming or in force; its SHA-256 is the hash")
-                        .answerBytes(request -> code(request).encode()),
+                        .summary("Encoded code that is uploaded, pending or active; its SHA-256 is the hash")
+                        .respondBytes(request -> code(request).encode()),
                 read("/v1/code/{hash}/jar")
                         .id("getCodeAsJar")
                         .summary("The class files of that code as a jar")
-                        .answerBytes(request -> asJar(code(request))));
+                        .respondBytes(request -> asJar(code(request))));
     }
 
     private static Route.RouteBuilder read(String path) {
@@ -65,7 +65,7 @@ public final class ReleaseRoutes {
     private VersionList versions(AuthorizedRequest request) {
         ContractId contract = new ContractId(request.parameters().get("contract"));
         List<Versions.InForce> versions = ledger.state().versions(contract).join();
-        Optional<ComingVersion> coming = comingRelease(contract).map(this::withProgress);
+        Optional<ComingVersion> coming = pendingRelease(contract).map(this::withProgress);
         if (versions.isEmpty() && coming.isEmpty()) {
             throw HttpProblem.notFound("version of a contract " + contract);
         }
@@ -76,7 +76,7 @@ public final class ReleaseRoutes {
         return new VersionList(versions, coming, missing);
     }
 
-    private Optional<Release> comingRelease(ContractId contract) {
+    private Optional<Release> pendingRelease(ContractId contract) {
         if (!ledger.genesis().lists(RegistryContract.ID)) {
             return Optional.empty();
         }
@@ -118,7 +118,7 @@ public final class ReleaseRoutes {
         return ledger.governance().code(hash).join().orElseThrow(() -> HttpProblem.notFound("code " + hash));
     }
 
-    /** The names of classes have no slashes or empty parts, so no entry can lead out of a folder. */
+    /** Class names have no slashes or empty segments, so no entry allows path traversal. */
     private static Bytes asJar(ContractCode code) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (ZipOutputStream jar = new ZipOutputStream(bytes)) {

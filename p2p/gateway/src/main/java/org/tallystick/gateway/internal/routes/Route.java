@@ -8,17 +8,17 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import org.tallystick.gateway.internal.reply.GatewayReply;
-import org.tallystick.gateway.internal.reply.HttpAnswer;
+import org.tallystick.gateway.internal.reply.GatewayResponse;
 import org.tallystick.gateway.internal.reply.HttpProblem;
 import org.tallystick.gateway.internal.reply.HttpStatus;
 import org.tallystick.gateway.internal.reply.MediaTypes;
 import org.tallystick.gateway.internal.request.AuthorizedRequest;
-import org.tallystick.gateway.internal.routes.RouteDescription.AnswerFormat;
+import org.tallystick.gateway.internal.routes.RouteDescription.ResponseFormat;
 import org.tallystick.gateway.internal.routes.RouteDescription.ContractMember;
 import org.tallystick.model.Bytes;
 
 /**
- * One operation of the gateway. Dispatch, access and the OpenAPI document all follow from it. Declare one like this:
+ * An endpoint of the gateway. Dispatch, authorization and the OpenAPI document are derived from it. Declare one like this:
  *
  * <pre>{@code
  * Route.get("/v1/blocks/{block}")
@@ -26,14 +26,14 @@ import org.tallystick.model.Bytes;
  *         .query("index", "limit")
  *         .access(RouteAccess.ALL)
  *         .on(RouteWorker.BLOCKS)
- *         .answerJson(BlockDocument.class, this::block)
+ *         .respondJson(BlockDocument.class, this::block)
  * }</pre>
  *
  * @param id its name in generated clients
  * @param method GET or POST
  * @param query the names of its optional parameters; a request with others is rejected
  * @param maxUrgentBytes if present, a body up to this size reaches the handler even without budget. The handler must then
- *     refuse it unless it is urgent
+ *     reject it unless it is urgent
  */
 public record Route(
         String id,
@@ -52,7 +52,7 @@ public record Route(
      * @param <T> its result
      */
     public interface RouteHandler<T> {
-        /** Whatever it throws becomes a problem, as {@link HttpProblem#of} says. */
+        /** Exceptions are mapped to error responses by {@link HttpProblem#of}. */
         T handle(AuthorizedRequest request) throws Exception;
     }
 
@@ -68,16 +68,16 @@ public record Route(
         return access == RouteAccess.PUBLIC;
     }
 
-    /** Whether it serves a client that has neither signed in nor any budget. */
+    /** Whether it serves clients that are unauthenticated and have no budget. */
     public boolean servesAll() {
         return isPublic() || access == RouteAccess.OPEN;
     }
 
-    /** Collects the parts of a route. Id, access and worker are required; a method {@code answer…} completes the route. */
+    /** Builds a route. Id, access and worker are required; a {@code respond…} method completes the route. */
     public static final class RouteBuilder {
         private final String method;
         private final PathTemplate path;
-        private final Map<HttpStatus, String> otherAnswers = new EnumMap<>(HttpStatus.class);
+        private final Map<HttpStatus, String> otherResponses = new EnumMap<>(HttpStatus.class);
         private String id;
         private RouteAccess access;
         private RouteWorker worker;
@@ -129,9 +129,9 @@ public record Route(
             return this;
         }
 
-        /** Adds to {@link RouteDescription#otherAnswers}. */
-        RouteBuilder mayAnswer(HttpStatus status, String meaning) {
-            otherAnswers.put(status, meaning);
+        /** Adds to {@link RouteDescription#otherResponses}. */
+        RouteBuilder mayRespond(HttpStatus status, String meaning) {
+            otherResponses.put(status, meaning);
             return this;
         }
 
@@ -142,23 +142,23 @@ public record Route(
         }
 
         /** The handler returns a document, which is sent with the status 200. */
-        public <T> Route answerJson(Class<T> document, RouteHandler<T> handler) {
-            return answer(
-                    AnswerFormat.json(document), request -> HttpAnswer.json(HttpStatus.OK, handler.handle(request)));
+        public <T> Route respondJson(Class<T> document, RouteHandler<T> handler) {
+            return respond(
+                    ResponseFormat.json(document), request -> GatewayResponse.json(HttpStatus.OK, handler.handle(request)));
         }
 
         /** The handler returns bytes, which are sent with the status 200. */
-        Route answerBytes(RouteHandler<Bytes> handler) {
-            return answer(AnswerFormat.BINARY, request -> HttpAnswer.ok(MediaTypes.BINARY, handler.handle(request)));
+        Route respondBytes(RouteHandler<Bytes> handler) {
+            return respond(ResponseFormat.BINARY, request -> GatewayResponse.ok(MediaTypes.BINARY, handler.handle(request)));
         }
 
         /** The handler chooses the status and the media type. */
-        Route answer(AnswerFormat format, RouteHandler<HttpAnswer> handler) {
-            return answerLater(format, request -> CompletableFuture.completedFuture(handler.handle(request)));
+        Route respond(ResponseFormat format, RouteHandler<GatewayResponse> handler) {
+            return respondAsync(format, request -> CompletableFuture.completedFuture(handler.handle(request)));
         }
 
-        /** The handler returns before it has the reply, which frees its worker. */
-        public Route answerLater(AnswerFormat format, RouteHandler<CompletableFuture<? extends GatewayReply>> handler) {
+        /** The handler is asynchronous, which frees its worker. */
+        public Route respondAsync(ResponseFormat format, RouteHandler<CompletableFuture<? extends GatewayReply>> handler) {
             return new Route(
                     Objects.requireNonNull(id, "id"),
                     method,
@@ -167,7 +167,7 @@ public record Route(
                     Objects.requireNonNull(access, "access"),
                     Objects.requireNonNull(worker, "worker"),
                     maxUrgentBytes,
-                    new RouteDescription(summary, requestBody, format, new EnumMap<>(otherAnswers), expansion),
+                    new RouteDescription(summary, requestBody, format, new EnumMap<>(otherResponses), expansion),
                     handler);
         }
     }

@@ -6,11 +6,11 @@ import org.tallystick.gateway.internal.request.RequestParameters;
 
 /** Which clients may use a route. */
 public enum RouteAccess {
-    /** Every client, even one without budget. A statement is not looked at. */
+    /** Any client, even without budget. Access tokens are ignored. */
     PUBLIC,
     /**
-     * Every client, for work that must not be refused because of what others at its address have sent. A statement is not looked
-     * at. Without budget a request waits among the unpaid jobs of its worker, which must not be {@link RouteWorker#INLINE}.
+     * Any client, for work that must not be rejected because of other clients at the same address. Access tokens are ignored.
+     * Without budget, a request queues among the unpaid jobs of its worker, which must not be {@link RouteWorker#INLINE}.
      */
     OPEN,
     /** Clients that may read {@link AccessScope#ALL}. */

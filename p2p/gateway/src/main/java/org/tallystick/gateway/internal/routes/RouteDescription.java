@@ -7,19 +7,19 @@ import org.tallystick.gateway.internal.reply.HttpStatus;
 import org.tallystick.gateway.internal.reply.MediaTypes;
 
 /**
- * What only the OpenAPI document needs to know of a {@link Route}.
+ * The OpenAPI metadata of a {@link Route}.
  *
- * @param summary for people
+ * @param summary a human-readable description
  * @param requestBody the record of {@link Documents} that a client sends
- * @param answer the body of the status 200
- * @param otherAnswers further statuses that have the same body, each with its meaning
+ * @param response the body of the status 200
+ * @param otherResponses further statuses that have the same body, each with its meaning
  * @param expansion present if the document has a path for each such member of each contract, instead of this route's own
  */
 public record RouteDescription(
         String summary,
         Optional<Class<?>> requestBody,
-        AnswerFormat answer,
-        Map<HttpStatus, String> otherAnswers,
+        ResponseFormat response,
+        Map<HttpStatus, String> otherResponses,
         Optional<ContractMember> expansion) {
 
     /** What the parameter {@code name} in a route's path names. */
@@ -31,19 +31,19 @@ public record RouteDescription(
     }
 
     /**
-     * The form of an answer's body.
+     * The format of a response body.
      *
      * @param body a record of {@link Documents}; {@code Object} for any JSON; {@code String} for text; {@code byte[]} for bytes
      */
-    public record AnswerFormat(String mediaType, Class<?> body) {
-        static final AnswerFormat BINARY = new AnswerFormat(MediaTypes.BINARY, byte[].class);
+    public record ResponseFormat(String mediaType, Class<?> body) {
+        static final ResponseFormat BINARY = new ResponseFormat(MediaTypes.BINARY, byte[].class);
 
-        static AnswerFormat json(Class<?> document) {
-            return new AnswerFormat(MediaTypes.JSON, document);
+        static ResponseFormat json(Class<?> document) {
+            return new ResponseFormat(MediaTypes.JSON, document);
         }
 
-        static AnswerFormat text(String mediaType) {
-            return new AnswerFormat(mediaType, String.class);
+        static ResponseFormat text(String mediaType) {
+            return new ResponseFormat(mediaType, String.class);
         }
     }
 }

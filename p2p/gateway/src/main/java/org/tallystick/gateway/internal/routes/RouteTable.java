@@ -9,16 +9,16 @@ import java.util.function.Function;
 import org.tallystick.gateway.internal.access.AccessScope;
 import org.tallystick.gateway.internal.reply.HttpProblem;
 import org.tallystick.gateway.internal.request.GatewayRequest;
-import org.tallystick.gateway.internal.routes.RouteDescription.AnswerFormat;
+import org.tallystick.gateway.internal.routes.RouteDescription.ResponseFormat;
 
 /** Finds the route of a request. Thread-safe. */
 public final class RouteTable {
     private final List<Route> routes;
-    private final PageFiles files;
+    private final StaticFiles files;
     private final Function<GatewayRequest, HttpProblem> noSuchPath;
-    /** Stands for all files. {@link #match} chooses it, so its path is not used. */
+    /** The route for all static files. {@link #match} selects it, so its path is unused. */
     private final Route fileRoute;
-    /** Stands for OPTIONS on any path. The connection adds the CORS headers, which are all that a preflight asks for. */
+    /** The route for OPTIONS on any path. The connection adds the CORS headers, which are all that a preflight needs. */
     private final Route optionsRoute;
 
     /**
@@ -29,17 +29,17 @@ public final class RouteTable {
      */
     public record RouteMatch(Route route, GatewayRequest head, Optional<AccessScope> scope) {}
 
-    public RouteTable(List<Route> routes, PageFiles files) {
+    public RouteTable(List<Route> routes, StaticFiles files) {
         this(routes, files, head -> HttpProblem.notFound("such path; /v1/openapi.json lists all"));
     }
 
-    /** @param noSuchPath makes the problem for a path that is neither a route nor a file */
-    public RouteTable(List<Route> routes, PageFiles files, Function<GatewayRequest, HttpProblem> noSuchPath) {
+    /** @param noSuchPath creates the error for a path that is neither a route nor a file */
+    public RouteTable(List<Route> routes, StaticFiles files, Function<GatewayRequest, HttpProblem> noSuchPath) {
         this.noSuchPath = noSuchPath;
         this.routes = List.copyOf(routes);
         this.files = files;
-        this.fileRoute = publicRoute("getFile").answer(AnswerFormat.BINARY, request -> files.serve(request.head()));
-        this.optionsRoute = publicRoute("getOptions").answerJson(Object.class, request -> Map.of());
+        this.fileRoute = publicRoute("getFile").respond(ResponseFormat.BINARY, request -> files.serve(request.head()));
+        this.optionsRoute = publicRoute("getOptions").respondJson(Object.class, request -> Map.of());
     }
 
     private static Route.RouteBuilder publicRoute(String id) {
@@ -70,7 +70,7 @@ public final class RouteTable {
         return new RouteMatch(route, bound, route.access().scopeOf(bound.parameters()));
     }
 
-    /** A public route takes any parameter, since monitors add some to get past caches. */
+    /** A public route accepts any parameter, since monitors add some for cache busting. */
     private static void requireKnownParameters(Route route, GatewayRequest head) {
         if (!route.isPublic() && !route.query().containsAll(head.parameters().names())) {
             throw new IllegalArgumentException("the parameters of " + route.id() + " are " + route.query());

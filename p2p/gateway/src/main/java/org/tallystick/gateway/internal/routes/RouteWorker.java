@@ -1,8 +1,11 @@
 package org.tallystick.gateway.internal.routes;
 
-/** Where a handler runs. Each worker has a thread, so that a slow database or contract delays only its own kind of request. */
+/**
+ * The bulkhead in which a handler runs. Each worker has a thread, so a slow database or contract delays only its own kind of
+ * request.
+ */
 public enum RouteWorker {
-    /** On the thread of the connection, or beside it if the body is large. The handler must not block. */
+    /** On the connection's thread, or on a separate one if the body is large. The handler must not block. */
     INLINE,
     /** For handlers that read the node's store. */
     BLOCKS,
@@ -12,7 +15,7 @@ public enum RouteWorker {
     LISTS,
     /** For the first checks of a ballot. */
     BALLOTS,
-    /** For the pieces of a download. */
+    /** For the chunks of a download. */
     DOWNLOADS,
     /** For the packaging of jars, which takes seconds. */
     PACKAGING,

@@ -8,8 +8,8 @@ import org.tallystick.gateway.internal.reply.HttpProblem;
 import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.SchemaDecoder;
 
-/** Looks up the schemas of the contracts in force, and reads bytes with them. Thread-safe. */
-final class SchemasInForce {
+/** Looks up the schemas of the active contracts, and decodes bytes with them. Thread-safe. */
+final class ActiveSchemas {
     private final Ledger ledger;
 
     /** Reads some bytes with the decoder of their contract; returns null if they hold no value. */
@@ -17,7 +17,7 @@ final class SchemasInForce {
         T read(SchemaDecoder decoder) throws MalformedException;
     }
 
-    SchemasInForce(Ledger ledger) {
+    ActiveSchemas(Ledger ledger) {
         this.ledger = ledger;
     }
 

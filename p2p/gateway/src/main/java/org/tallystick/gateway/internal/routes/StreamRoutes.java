@@ -8,33 +8,33 @@ import org.tallystick.gateway.internal.reply.ChainPosition;
 import org.tallystick.gateway.internal.reply.EventStream;
 import org.tallystick.gateway.internal.reply.EventStream.StreamKind;
 import org.tallystick.gateway.internal.reply.GatewayReply;
-import org.tallystick.gateway.internal.reply.HttpAnswer;
+import org.tallystick.gateway.internal.reply.GatewayResponse;
 import org.tallystick.gateway.internal.reply.MediaTypes;
 import org.tallystick.gateway.internal.request.AuthorizedRequest;
 import org.tallystick.gateway.internal.request.GatewayRequest;
 import org.tallystick.gateway.internal.request.RequestParameters;
-import org.tallystick.gateway.internal.routes.RouteDescription.AnswerFormat;
+import org.tallystick.gateway.internal.routes.RouteDescription.ResponseFormat;
 import org.tallystick.model.Bytes;
 import org.tallystick.schema.ContractSchema;
 import org.tallystick.schema.RecordType;
 
-/** Opens streams of blocks, events and changed rows. The {@link EventFeed} makes their messages. */
+/** Opens streams of blocks, events and changed rows. The {@link EventFeed} produces their messages. */
 public final class StreamRoutes {
     /** How long a polling client that has caught up is told to wait. */
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     private final Ledger ledger;
     private final EventFeed feed;
-    private final SchemasInForce schemas;
+    private final ActiveSchemas schemas;
 
     public StreamRoutes(Ledger ledger, EventFeed feed) {
         this.ledger = ledger;
         this.feed = feed;
-        this.schemas = new SchemasInForce(ledger);
+        this.schemas = new ActiveSchemas(ledger);
     }
 
     public List<Route> routes() {
-        AnswerFormat format = AnswerFormat.text(MediaTypes.EVENT_STREAM);
+        ResponseFormat format = ResponseFormat.text(MediaTypes.EVENT_STREAM);
         return List.of(
                 Route.get("/v1/streams/blocks")
                         .id("streamBlocks")
@@ -42,24 +42,27 @@ public final class StreamRoutes {
                         .query("from", "wait")
                         .access(RouteAccess.ALL)
                         .on(RouteWorker.BLOCKS)
-                        .answerLater(format, request -> open(StreamKind.BLOCKS, request)),
+                        .respondAsync(format, request -> open(StreamKind.BLOCKS, request)),
                 Route.get("/v1/streams/events")
                         .id("streamEvents")
                         .summary("Each event as a RowDocument")
                         .query("from", "contract", "name", "wait")
                         .access(RouteAccess.CONTRACT)
                         .on(RouteWorker.BLOCKS)
-                        .answerLater(format, request -> open(StreamKind.EVENTS, request)),
+                        .respondAsync(format, request -> open(StreamKind.EVENTS, request)),
                 Route.get("/v1/streams/rows")
                         .id("streamRows")
                         .summary("Each change of a table as a RowDocument")
                         .query("from", "contract", "name", "wait")
                         .access(RouteAccess.CONTRACT)
                         .on(RouteWorker.BLOCKS)
-                        .answerLater(format, request -> open(StreamKind.ROWS, request)));
+                        .respondAsync(format, request -> open(StreamKind.ROWS, request)));
     }
 
-    /** A stream; or with {@code wait=false} one piece as a whole answer, for clients that cannot keep a connection. */
+    /**
+     * Returns a stream or, with {@code wait=false}, one chunk as a buffered response, for clients that cannot hold a connection
+     * open.
+     */
     private CompletableFuture<? extends GatewayReply> open(StreamKind kind, AuthorizedRequest request) {
         RequestParameters parameters = request.parameters();
         boolean staysOpen = staysOpen(parameters);
@@ -67,11 +70,11 @@ public final class StreamRoutes {
         from.requireOn(ledger);
         EventStream stream = new EventStream(kind, parameters.find("contract"), parameters.find("name"), from);
         requireKnownNames(stream);
-        requireKept(kind, from.height());
+        requireRetained(kind, from.height());
         if (staysOpen) {
             return CompletableFuture.completedFuture(stream);
         }
-        return feed.nextPiece(stream, from, request).thenApply(this::asWholeAnswer);
+        return feed.nextChunk(stream, from, request).thenApply(this::asBufferedResponse);
     }
 
     private static boolean staysOpen(RequestParameters parameters) {
@@ -91,7 +94,7 @@ public final class StreamRoutes {
                 .orElseGet(() -> ChainPosition.after(ledger.head()));
     }
 
-    /** A misspelt name would give a stream that is silent for ever. */
+    /** A misspelt name would otherwise yield a stream that never emits anything. */
     private void requireKnownNames(EventStream stream) {
         if (stream.contract().isEmpty()) {
             return;
@@ -101,22 +104,22 @@ public final class StreamRoutes {
                 ? schema.tables().stream().map(ContractSchema.Table::name).toList()
                 : schema.events().stream().map(RecordType::name).toList();
         if (stream.name().isPresent() && !names.contains(stream.name().get())) {
-            throw SchemasInForce.unknownName(stream.name().get(), names);
+            throw ActiveSchemas.unknownName(stream.name().get(), names);
         }
     }
 
-    private void requireKept(StreamKind kind, long height) {
+    private void requireRetained(StreamKind kind, long height) {
         boolean isKept = kind == StreamKind.ROWS
                 ? ledger.state().changes(height, 1).isPresent()
-                : height >= ledger.chain().firstKept();
+                : height >= ledger.chain().firstRetained();
         if (!isKept) {
             throw MessageCache.pruned(ledger, kind, height);
         }
     }
 
-    private HttpAnswer asWholeAnswer(EventFeed.StreamPiece piece) {
-        Duration retry = feed.isFollowedByMore(piece) ? Duration.ZERO : POLL_INTERVAL;
-        String text = piece.text() + "retry: " + retry.toMillis() + "\n\n";
-        return HttpAnswer.ok(MediaTypes.EVENT_STREAM, Bytes.utf8(text));
+    private GatewayResponse asBufferedResponse(EventFeed.StreamChunk chunk) {
+        Duration retry = feed.isFollowedByMore(chunk) ? Duration.ZERO : POLL_INTERVAL;
+        String text = chunk.text() + "retry: " + retry.toMillis() + "\n\n";
+        return GatewayResponse.ok(MediaTypes.EVENT_STREAM, Bytes.utf8(text));
     }
 }

@@ -6,16 +6,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Puts the style sheets that one imports in the place of its {@code @import} rules, so that a browser needs one request for all.
+ * Inlines the {@code @import} rules of a style sheet, so that a browser needs only one request.
  *
- * <p>This is no parser. It knows a comment and plain imports at the start of a sheet, and leaves any other sheet as it is.
+ * <p>This is not a parser. It recognises a comment and plain imports at the start of a sheet, and leaves other sheets
+ * unchanged.
  */
 final class StyleImports {
     private static final Pattern FIRST_COMMENT = Pattern.compile("(?s)((?>/\\*.*?\\*/)\n)?");
     private static final Pattern NEXT_IMPORT = Pattern.compile("\\G@import '([\\w/-]+\\.css)';\n");
 
-    /** What has another meaning in another file, or counts only at the start of one. */
-    private static final Pattern BOUND_TO_ITS_FILE =
+    /** Matches constructs that depend on their file's location, or are valid only at the start of a file. */
+    private static final Pattern NOT_INLINABLE =
             Pattern.compile("(?i)@import|@charset|@namespace|url\\(|image-set\\(|\\x{feff}");
 
     private StyleImports() {}
@@ -35,6 +36,6 @@ final class StyleImports {
             copiedTo = rule.end();
         }
         whole.append(sheet, copiedTo, sheet.length());
-        return BOUND_TO_ITS_FILE.matcher(whole).find() ? sheet : whole.toString();
+        return NOT_INLINABLE.matcher(whole).find() ? sheet : whole.toString();
     }
 }

@@ -13,17 +13,17 @@ import org.tallystick.api.Rejection;
 import org.tallystick.api.SubmitResult;
 import org.tallystick.codec.CanonicalWriter;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.gateway.internal.access.Readers;
+import org.tallystick.gateway.internal.access.ReaderAuthorizer;
 import org.tallystick.gateway.internal.reply.Documents.CheckedTransaction;
 import org.tallystick.gateway.internal.reply.Documents.Standing;
 import org.tallystick.gateway.internal.reply.Documents.Submission;
 import org.tallystick.gateway.internal.reply.Documents.TransactionDocument;
-import org.tallystick.gateway.internal.reply.HttpAnswer;
+import org.tallystick.gateway.internal.reply.GatewayResponse;
 import org.tallystick.gateway.internal.reply.HttpProblem;
 import org.tallystick.gateway.internal.reply.HttpStatus;
 import org.tallystick.gateway.internal.request.AuthorizedRequest;
 import org.tallystick.gateway.internal.request.RequestProgress;
-import org.tallystick.gateway.internal.routes.RouteDescription.AnswerFormat;
+import org.tallystick.gateway.internal.routes.RouteDescription.ResponseFormat;
 import org.tallystick.gateway.internal.shares.WorkBudgets;
 import org.tallystick.internal.codec.EncodedTransaction;
 import org.tallystick.internal.codec.JsonNode;
@@ -37,9 +37,9 @@ import org.tallystick.model.Transaction;
 import org.tallystick.model.TransactionSignature;
 import org.tallystick.schema.FieldType;
 
-/** Hands a signed transaction to the node, and answers when its outcome is known. Thread-safe. */
+/** Submits a signed transaction to the node, and responds when its outcome is known. Thread-safe. */
 public final class SubmitRoute {
-    /** The JSON of a stop or a vote is smaller. */
+    /** Large enough for the JSON of an emergency stop or a vote. */
     private static final int MAX_URGENT_BYTES = 8 << 10;
 
     private static final int HEX_DIGITS_PER_BYTE = 2;
@@ -47,25 +47,28 @@ public final class SubmitRoute {
 
     private final Ledger ledger;
     private final WorkBudgets budgets;
-    private final Readers readers;
-    private final DocumentMaker documents;
+    private final ReaderAuthorizer authorizer;
+    private final DocumentMapper documents;
     /**
-     * The requests that wait, by the hash of their transaction with its signatures. A request leaves when it ends, whatever
-     * becomes of its transaction, so there is at most one for each connection.
+     * Waiting requests, by the hash of the signed transaction. An entry is removed when its request ends, regardless of the
+     * transaction's outcome, so there is at most one per connection.
      */
     private final Map<Hash, Waiter> waitersByLeaf = new ConcurrentHashMap<>();
 
-    /** One waiting request of each transaction. A sender can make any number of other signatures, and only this one may be free. */
+    /**
+     * One waiting request per transaction id. A sender can produce any number of other signatures, and only this request may be
+     * free of charge.
+     */
     private final Map<Hash, Waiter> firstWaitersById = new ConcurrentHashMap<>();
 
     /** @param headHeight of the last block when the request came; a receipt from up to there shows a replay */
     private record Waiter(RequestProgress progress, Transaction body, long headHeight) {}
 
-    public SubmitRoute(Ledger ledger, WorkBudgets budgets, Readers readers) {
+    public SubmitRoute(Ledger ledger, WorkBudgets budgets, ReaderAuthorizer authorizer) {
         this.ledger = ledger;
         this.budgets = budgets;
-        this.readers = readers;
-        this.documents = new DocumentMaker(ledger);
+        this.authorizer = authorizer;
+        this.documents = new DocumentMapper(ledger);
     }
 
     public List<Route> routes() {
@@ -75,29 +78,29 @@ public final class SubmitRoute {
     private Route checkRoute() {
         return Route.post("/v1/checks")
                 .id("check")
-                .summary("Rejects a signed transaction as a submission would be rejected, but never submits it")
+                .summary("Validates a signed transaction as a submission would, without submitting it")
                 .accepts(Submission.class)
                 .access(RouteAccess.CLIENT)
                 .on(RouteWorker.QUERIES)
-                .answerJson(CheckedTransaction.class, this::check);
+                .respondJson(CheckedTransaction.class, this::check);
     }
 
     private Route submitRoute() {
         return Route.post("/v1/transactions")
                 .id("submit")
-                .summary("Submits a signed transaction and waits until it is final; sending it again is harmless")
+                .summary("Submits a signed transaction and waits until it is final; idempotent")
                 .accepts(Submission.class)
-                .mayAnswer(HttpStatus.ACCEPTED, "The outcome is not known yet")
+                .mayRespond(HttpStatus.ACCEPTED, "The outcome is not known yet")
                 .access(RouteAccess.CLIENT)
                 .mayBeUrgentUpTo(MAX_URGENT_BYTES)
                 .on(RouteWorker.INLINE)
-                .answerLater(AnswerFormat.json(TransactionDocument.class), this::submit);
+                .respondAsync(ResponseFormat.json(TransactionDocument.class), this::submit);
     }
 
-    /** The answer for a transaction whose outcome is not known, and which may still become final. */
-    public static HttpAnswer indeterminate(Hash id, String why) {
+    /** Returns the response for a transaction whose outcome is unknown, and which may still be finalised. */
+    public static GatewayResponse indeterminate(Hash id, String why) {
         Optional<String> detail = Optional.of(why + "; submit the same transaction again");
-        return HttpAnswer.json(
+        return GatewayResponse.json(
                 HttpStatus.ACCEPTED, new TransactionDocument(id, Standing.INDETERMINATE, detail, Optional.empty()));
     }
 
@@ -110,12 +113,12 @@ public final class SubmitRoute {
         return new CheckedTransaction(signed.id());
     }
 
-    private CompletableFuture<HttpAnswer> submit(AuthorizedRequest request) throws MalformedException {
+    private CompletableFuture<GatewayResponse> submit(AuthorizedRequest request) throws MalformedException {
         EncodedTransaction signed = readSubmission(request);
         if (request.progress().hadBudget()) {
             return relay(signed, request);
         }
-        return readers.isUrgent(signed, request).thenCompose(isUrgent -> {
+        return authorizer.isUrgent(signed, request).thenCompose(isUrgent -> {
             if (!isUrgent) {
                 throw budgets.exhausted();
             }
@@ -146,14 +149,14 @@ public final class SubmitRoute {
     private static void writeSignatures(JsonNode list, CanonicalWriter encoded) throws MalformedException {
         SortedMap<PublicKey, Bytes> signatures = new TreeMap<>();
         for (JsonNode json : list.list(AccountRecord.MAX_KEYS)) {
-            TransactionSignature witness = (TransactionSignature) JsonValueReader.read(FieldType.Basic.SIGNATURE, json);
-            signatures.put(witness.key(), witness.signature());
+            TransactionSignature parsedSignature = (TransactionSignature) JsonValueReader.read(FieldType.Basic.SIGNATURE, json);
+            signatures.put(parsedSignature.key(), parsedSignature.signature());
         }
         encoded.u8(signatures.size());
         signatures.forEach((key, signature) -> encoded.publicKey(key).raw(signature));
     }
 
-    private CompletableFuture<HttpAnswer> relay(EncodedTransaction signed, AuthorizedRequest request) {
+    private CompletableFuture<GatewayResponse> relay(EncodedTransaction signed, AuthorizedRequest request) {
         Hash id = signed.id();
         Hash leaf = signed.leaf();
         RequestProgress progress = request.progress();
@@ -170,13 +173,13 @@ public final class SubmitRoute {
         progress.setTransaction(id);
         // The node keeps this callback until the transaction ends, so it refers to nothing but hashes.
         return ledger.relay(signed.transaction(), request.payer().nameAtNode())
-                .thenApply(result -> answer(id, leaf, result));
+                .thenApply(result -> toResponse(id, leaf, result));
     }
 
-    private HttpAnswer answer(Hash id, Hash leaf, SubmitResult result) {
+    private GatewayResponse toResponse(Hash id, Hash leaf, SubmitResult result) {
         Waiter waiter = waitersByLeaf.get(leaf);
         if (waiter == null) {
-            throw HttpProblem.clientGone();
+            throw HttpProblem.clientDisconnected();
         } else if (result instanceof SubmitResult.Rejected rejected) {
             throw problemOf(rejected.rejection());
         } else if (result instanceof SubmitResult.Dropped dropped) {
@@ -187,7 +190,7 @@ public final class SubmitRoute {
         Receipt receipt = result.receiptOrThrow();
         boolean isFirst = waiter.equals(firstWaitersById.get(id));
         waiter.progress().setMadeFinal(isFirst && receipt.height() > waiter.headHeight());
-        return HttpAnswer.json(HttpStatus.OK, documents.transaction(waiter.body(), receipt, Optional.empty()));
+        return GatewayResponse.json(HttpStatus.OK, documents.transaction(waiter.body(), receipt, Optional.empty()));
     }
 
     private static HttpProblem problemOf(Rejection rejection) {

@@ -1,2 +1,2 @@
-/** The operations of the gateway and their handlers. Dispatch, access and the OpenAPI document all follow from the routes. */
+/** The gateway's endpoints and their handlers. Dispatch, authorization and the OpenAPI document are all derived from the routes. */
 package org.tallystick.gateway.internal.routes;

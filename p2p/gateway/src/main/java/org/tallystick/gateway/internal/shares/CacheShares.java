@@ -7,73 +7,76 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.tallystick.gateway.internal.shares.GatewayPayer.Tier;
 
 /**
- * One gateway's part of the room for caches on its port. Thread-safe.
+ * One gateway's fair share of its port's cache capacity. Thread-safe.
  *
- * <p>A cache may grow while the room of its kind is free. When that is full, a cache that has more than an equal part must shrink.
- * So clients of one ledger can push out only that ledger's entries. A cache shrinks when it is next used or trimmed; until then the
- * caches of a kind can exceed their room together, with a thousand ledgers at most eightfold.
+ * <p>A cache may grow while the pool of its kind has spare capacity. When the pool is full, a cache above its equal share must
+ * shrink, so one ledger's clients can evict only that ledger's entries. A cache shrinks when it is next used or trimmed; until
+ * then the caches of a kind can together exceed their capacity, at most eightfold with a thousand ledgers.
  */
 public final class CacheShares {
-    /** A shared port has this many times the room of a private one, but for bodies. */
-    private static final int ROOM_OF_SHARED_PORT = 4;
+    /** A shared port has this many times the capacity of a dedicated one, except for bodies. */
+    private static final int SHARED_PORT_FACTOR = 4;
 
-    /** What is cached, with the room that a private port has for it. */
+    /** The kinds of cache, each with its capacity on a dedicated port. */
     public enum CacheKind {
         /** Bytes of the messages of streams. */
         MESSAGES(16 << 20),
-        /** Verified statements. */
+        /** Verified access tokens. */
         SESSIONS(2_000),
-        /** Clients and groups with a usage of their budget. */
+        /** Rate-limiter entries of clients and groups. */
         USAGES(20_000),
-        /** Bytes of deposits and of calls to an application, which stay in memory after their clients have hung up. */
+        /** Bytes of deposits and application calls, which stay in memory after their clients disconnect. */
         BODIES(128 << 20);
 
-        private final int room;
+        private final int quota;
 
-        CacheKind(int room) {
-            this.room = room;
+        CacheKind(int quota) {
+            this.quota = quota;
         }
 
-        public int room() {
-            return room;
+        public int capacity() {
+            return quota;
         }
     }
 
-    /** The room of one kind. It guards itself and its shares. */
-    private static final class CacheRoom {
+    /** The capacity pool of one kind. Its monitor guards it and its shares. */
+    private static final class CachePool {
         final long capacity;
         long total;
-        int holders;
+        int activeShares;
 
-        CacheRoom(long capacity) {
+        CachePool(long capacity) {
             this.capacity = capacity;
         }
     }
 
-    /** What one cache has of a room. */
+    /** One cache's share of a pool. */
     public static final class CacheShare {
-        private final CacheRoom room;
+        private final CachePool quota;
         private long size;
         private boolean isClosed;
 
-        private CacheShare(CacheRoom room) {
-            this.room = room;
+        private CacheShare(CachePool quota) {
+            this.quota = quota;
         }
 
-        /** Notes the size of the cache, and says whether it must shrink. Never true for a size of 0. */
+        /** Records the cache's size, and returns whether it must shrink. Never true for a size of 0. */
         public boolean isExceededBy(long newSize) {
-            synchronized (room) {
+            synchronized (quota) {
                 if (isClosed) {
                     return newSize > 0;
                 }
                 resize(newSize);
-                return room.total > room.capacity && size * room.holders > room.capacity;
+                return quota.total > quota.capacity && size * quota.activeShares > quota.capacity;
             }
         }
 
-        /** For what cannot be evicted: notes the new size, unless it grows beyond its share. Returns whether it has. */
-        public boolean tryToResize(long newSize) {
-            synchronized (room) {
+        /**
+         * For entries that cannot be evicted: records the new size unless it grows beyond the share. Returns whether it was
+         * recorded.
+         */
+        public boolean tryResize(long newSize) {
+            synchronized (quota) {
                 long before = size;
                 if (isExceededBy(newSize) && newSize > before) {
                     resize(before);
@@ -84,57 +87,57 @@ public final class CacheShares {
         }
 
         private void resize(long newSize) {
-            room.total += newSize - size;
-            room.holders += Long.signum(newSize) - Long.signum(size);
+            quota.total += newSize - size;
+            quota.activeShares += Long.signum(newSize) - Long.signum(size);
             size = newSize;
         }
 
         private void close() {
-            synchronized (room) {
+            synchronized (quota) {
                 resize(0);
                 isClosed = true;
             }
         }
     }
 
-    private final Map<CacheKind, CacheRoom> rooms;
+    private final Map<CacheKind, CachePool> pools;
     private final List<CacheShare> shares = new CopyOnWriteArrayList<>();
 
-    private CacheShares(Map<CacheKind, CacheRoom> rooms) {
-        this.rooms = rooms;
+    private CacheShares(Map<CacheKind, CachePool> pools) {
+        this.pools = pools;
     }
 
     /** For a gateway that has a port to itself. */
-    public static CacheShares alone() {
-        return withRoom(1);
+    public static CacheShares ofDedicatedPort() {
+        return withCapacityFactor(1);
     }
 
-    /** For a shared port, which gives each gateway {@link #ofAnother}. */
+    /** For a shared port, which gives each gateway {@link #forAnotherGateway}. */
     public static CacheShares ofSharedPort() {
-        return withRoom(ROOM_OF_SHARED_PORT);
+        return withCapacityFactor(SHARED_PORT_FACTOR);
     }
 
-    private static CacheShares withRoom(long factor) {
-        Map<CacheKind, CacheRoom> rooms = new EnumMap<>(CacheKind.class);
+    private static CacheShares withCapacityFactor(long factor) {
+        Map<CacheKind, CachePool> pools = new EnumMap<>(CacheKind.class);
         for (CacheKind kind : CacheKind.values()) {
-            rooms.put(kind, new CacheRoom((kind == CacheKind.BODIES ? 1 : factor) * kind.room()));
+            pools.put(kind, new CachePool((kind == CacheKind.BODIES ? 1 : factor) * kind.capacity()));
         }
-        return new CacheShares(rooms);
+        return new CacheShares(pools);
     }
 
-    /** The part of another gateway in the same rooms. */
-    public CacheShares ofAnother() {
-        return new CacheShares(rooms);
+    /** Returns another gateway's share of the same pools. */
+    public CacheShares forAnotherGateway() {
+        return new CacheShares(pools);
     }
 
     /** The share of one more cache of this gateway. */
     public CacheShare newShare(CacheKind kind) {
-        CacheShare share = new CacheShare(rooms.get(kind));
+        CacheShare share = new CacheShare(pools.get(kind));
         shares.add(share);
         return share;
     }
 
-    /** A share for each tier, so that strangers cannot use up that of members or governors. */
+    /** Creates a share per tier, so that anonymous clients cannot exhaust that of members or governors. */
     public Map<Tier, CacheShare> newSharesByTier(CacheKind kind) {
         Map<Tier, CacheShare> byTier = new EnumMap<>(Tier.class);
         for (Tier tier : Tier.values()) {
@@ -143,7 +146,7 @@ public final class CacheShares {
         return byTier;
     }
 
-    /** Gives back the room of all caches of this gateway, for good. */
+    /** Permanently releases the capacity of all of this gateway's caches. */
     public void close() {
         shares.forEach(CacheShare::close);
     }

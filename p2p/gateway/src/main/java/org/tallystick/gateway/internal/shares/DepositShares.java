@@ -13,90 +13,96 @@ import org.tallystick.gateway.internal.shares.GatewayPayer.Tier;
 import org.tallystick.model.Hash;
 
 /**
- * Divides among the payers what deposits take beyond their request: memory until the holders have answered, and room on the
- * holders' disks until a final call names them or they lapse. Neither ends when the client hangs up. Thread-safe.
+ * Per-payer quotas for the resources that deposits use beyond their request: memory until the custodians respond, and custodian
+ * disk space until a finalised call references the deposit or it expires. Disconnecting releases neither. Thread-safe.
  *
- * <p>Each tier has its own room. The three together stay below the node's limit for unnamed deposits, so the host's own always
- * fit. Within a tier a group gets no more than is still free, and each narrower level half of that again. So no payer can take
- * the last of it from the others.
+ * <p>Each tier has its own capacity. The three together stay below the node's limit for unreferenced deposits, so the host's
+ * own deposits always fit. Within a tier, a group gets no more than remains free, and each narrower level half of that again,
+ * so no payer can exhaust it.
  *
- * <p>A deposit stays for years once a contract has accepted a call that names it, and a contract may accept any number.
- * So a client and its widest group also have an allowance for all that they store, which comes back evenly within a day. A client
- * gets no more than its group has left, so a few cannot use up that of their neighbours.
+ * <p>Once a contract accepts a call that references a deposit, it is stored for years, and a contract may accept any number. A
+ * client and its widest group therefore also have a token bucket for all stored bytes, which refills evenly over a day. A
+ * client gets no more than its group has left, so a few clients cannot exhaust the group's allowance.
  */
-public final class DepositShares {
-    private static final long MEMORY_OF_TIER = 24L << 20;
-    private static final long DISK_OF_TIER = 256L << 20;
+public final class GatewayDepositQuotas {
+    private static final long MEMORY_PER_TIER = 24L << 20;
+    private static final long DISK_PER_TIER = 256L << 20;
 
-    /** A smaller deposit counts as this much, which bounds their number: in memory 384 for a tier, and on disk 1,024; 4,096 a day for a client. */
+    /**
+     * The minimum charge per deposit, which bounds their number: per tier 384 in memory and 1,024 on disk; 4,096 per day per
+     * client.
+     */
     private static final long MIN_MEMORY = 64L << 10;
 
     private static final long MIN_DISK = 256L << 10;
 
-    private static final long BYTES_A_DAY_OF_CLIENT = 1L << 30;
-    private static final long BYTES_A_DAY_OF_GROUP = 4L << 30;
+    private static final long CLIENT_BYTES_PER_DAY = 1L << 30;
+    private static final long GROUP_BYTES_PER_DAY = 4L << 30;
     private static final long DAY_MILLIS = 24 * 3_600_000;
 
-    /** How long a holder keeps a deposit that no final call names. */
-    private static final long LAPSE_MILLIS = 3_600_000;
+    /** How long a custodian stores a deposit that no finalised call references. */
+    private static final long EXPIRY_MILLIS = 3_600_000;
 
-    private final Predicate<Hash> isUnnamed;
+    private final Predicate<Hash> isUnreferenced;
     private final LongSupplier millis;
-    private final Map<Tier, CacheShares.CacheShare> ofPort;
-    private final Set<Held> underWay = new HashSet<>(); // guarded by this, as the next
-    private final Set<Held> onDisk = new HashSet<>();
+    private final Map<Tier, CacheShares.CacheShare> portShares;
+    private final Set<Reservation> inFlight = new HashSet<>(); // guarded by this, as the next
+    private final Set<Reservation> onDisk = new HashSet<>();
 
-    private final DailyAllowances clients = new DailyAllowances(BYTES_A_DAY_OF_CLIENT);
-    private final DailyAllowances groups = new DailyAllowances(BYTES_A_DAY_OF_GROUP);
+    private final DailyAllowances clients = new DailyAllowances(CLIENT_BYTES_PER_DAY);
+    private final DailyAllowances groups = new DailyAllowances(GROUP_BYTES_PER_DAY);
 
-    /** Bytes a day for each of some names. Guarded by the shares. */
+    /** Token buckets of bytes per day, by name. Guarded by the enclosing instance. */
     private static final class DailyAllowances {
-        private final long bytesADay;
-        /** When each name has its whole allowance again; only those that have not. */
+        private final long bytesPerDay;
+        /** When each bucket will be full again; full buckets are omitted. */
         private final Map<String, Long> refilledAt = new HashMap<>();
 
-        DailyAllowances(long bytesADay) {
-            this.bytesADay = bytesADay;
+        DailyAllowances(long bytesPerDay) {
+            this.bytesPerDay = bytesPerDay;
         }
 
         long used(String name, long now) {
             refilledAt.values().removeIf(time -> time <= now);
-            return (refilledAt.getOrDefault(name, now) - now) * bytesADay / DAY_MILLIS;
+            return (refilledAt.getOrDefault(name, now) - now) * bytesPerDay / DAY_MILLIS;
         }
 
         void use(String name, long bytes, long now) {
             long before = Math.max(now, refilledAt.getOrDefault(name, now));
-            refilledAt.put(name, before + bytes * DAY_MILLIS / bytesADay);
+            refilledAt.put(name, before + bytes * DAY_MILLIS / bytesPerDay);
         }
     }
 
-    /** What one deposit holds. */
-    public final class Held {
+    /** The capacity reserved for one deposit. */
+    public final class Reservation {
         private final GatewayPayer payer;
         private final long bytes;
         private Optional<Hash> commitment = Optional.empty();
-        private long lapsesAt =
-                Long.MAX_VALUE; // earlier only if it has failed, so that this node has no copy to ask about
+        private long expiresAt =
+                Long.MAX_VALUE; // earlier only if the deposit failed, so that this node has no copy to check
 
-        private Held(GatewayPayer payer, long bytes) {
+        private Reservation(GatewayPayer payer, long bytes) {
             this.payer = payer;
             this.bytes = bytes;
         }
 
-        /** The deposit has failed, but other holders keep it at this node's cost. So its room on disk stays taken until it lapses. */
+        /**
+         * Finishes a failed deposit that other custodians still store at this node's expense. Its disk space stays reserved
+         * until it expires.
+         */
         public void finishLeavingCopies() {
-            synchronized (DepositShares.this) {
+            synchronized (GatewayDepositQuotas.this) {
                 finish(Optional.empty());
-                lapsesAt = millis.getAsLong() + LAPSE_MILLIS;
+                expiresAt = millis.getAsLong() + EXPIRY_MILLIS;
                 onDisk.add(this);
             }
         }
 
         /** @param stored the commitment, or empty if the deposit has failed */
         public void finish(Optional<Hash> stored) {
-            synchronized (DepositShares.this) {
-                underWay.remove(this);
-                ofPort.get(payer.tier()).tryToResize(bytesUnderWay(payer.tier()));
+            synchronized (GatewayDepositQuotas.this) {
+                inFlight.remove(this);
+                portShares.get(payer.tier()).tryResize(bytesInFlight(payer.tier()));
                 commitment = stored;
                 if (stored.isEmpty()) {
                     onDisk.remove(this);
@@ -110,57 +116,57 @@ public final class DepositShares {
     }
 
     /**
-     * Makes shares of which nothing is taken.
+     * Creates unused quotas.
      *
-     * @param isUnnamed whether the node still has a deposit that no final call names; must not block
-     * @param millis the time
+     * @param isUnreferenced whether the node still stores a deposit that no finalised call references; must not block
+     * @param millis the clock
      */
-    public DepositShares(Predicate<Hash> isUnnamed, LongSupplier millis, CacheShares caches) {
-        this.ofPort = caches.newSharesByTier(CacheShares.CacheKind.BODIES);
+    public GatewayDepositQuotas(Predicate<Hash> isUnreferenced, LongSupplier millis, CacheShares caches) {
+        this.portShares = caches.newSharesByTier(CacheShares.CacheKind.BODIES);
         this.millis = millis;
-        this.isUnnamed = isUnnamed;
+        this.isUnreferenced = isUnreferenced;
     }
 
     /**
-     * Takes room for a deposit. The caller must {@linkplain Held#finish finish} it.
+     * Reserves capacity for a deposit. The caller must {@linkplain Reservation#finish finish} the reservation.
      *
-     * @throws HttpProblem when the payer has its share
+     * @throws HttpProblem if the payer's quota is exhausted
      */
-    public synchronized Held take(GatewayPayer payer, long bytes) {
+    public synchronized Reservation reserve(GatewayPayer payer, long bytes) {
         long now = millis.getAsLong();
-        onDisk.removeIf(held -> held.lapsesAt <= now
-                || held.commitment.filter(isUnnamed.negate()).isPresent());
-        Held wanted = new Held(payer, bytes);
+        onDisk.removeIf(held -> held.expiresAt <= now
+                || held.commitment.filter(isUnreferenced.negate()).isPresent());
+        Reservation wanted = new Reservation(payer, bytes);
         long ofClient = clients.used(payer.client(), now) + Math.max(bytes, MIN_DISK);
-        if (ofClient > BYTES_A_DAY_OF_CLIENT) {
-            throw HttpProblem.busy("this client has deposited its 1 GiB for a day");
-        } else if (ofClient > BYTES_A_DAY_OF_GROUP - groups.used(payer.widestGroup(), now)) {
-            throw HttpProblem.busy("this client has its share of the 4 GiB a day of its organisation or network");
-        } else if (!fits(wanted, underWay, MEMORY_OF_TIER, MIN_MEMORY)) {
-            throw HttpProblem.busy("this client has its share of the deposits under way");
-        } else if (!fits(wanted, onDisk, DISK_OF_TIER, MIN_DISK)) {
-            throw HttpProblem.busy("this client has its share of the deposits that no final call names."
-                    + " Make those calls, or wait an hour");
-        } else if (!ofPort.get(payer.tier()).tryToResize(bytesUnderWay(payer.tier()) + bytes)) {
-            throw HttpProblem.busy("this ledger has its share of the port's memory for deposits");
+        if (ofClient > CLIENT_BYTES_PER_DAY) {
+            throw HttpProblem.busy("this client has exhausted its deposit quota of 1 GiB per day");
+        } else if (ofClient > GROUP_BYTES_PER_DAY - groups.used(payer.widestGroup(), now)) {
+            throw HttpProblem.busy("this client has exhausted its share of the 4 GiB per day of its organisation or network");
+        } else if (!fits(wanted, inFlight, MEMORY_PER_TIER, MIN_MEMORY)) {
+            throw HttpProblem.busy("this client has exhausted its share of the deposits in flight");
+        } else if (!fits(wanted, onDisk, DISK_PER_TIER, MIN_DISK)) {
+            throw HttpProblem.busy("this client has exhausted its share of the deposits that no final call references. Submit"
+ + " those calls, or wait an hour");
+        } else if (!portShares.get(payer.tier()).tryResize(bytesInFlight(payer.tier()) + bytes)) {
+            throw HttpProblem.busy("this ledger has exhausted its share of the port's memory for deposits");
         }
-        underWay.add(wanted);
+        inFlight.add(wanted);
         onDisk.add(wanted);
         return wanted;
     }
 
-    private long bytesUnderWay(Tier tier) {
-        return underWay.stream()
+    private long bytesInFlight(Tier tier) {
+        return inFlight.stream()
                 .filter(held -> held.payer.tier() == tier)
                 .mapToLong(held -> held.bytes)
                 .sum();
     }
 
-    private static boolean fits(Held wanted, Set<Held> taken, long capacity, long minBytes) {
+    private static boolean fits(Reservation wanted, Set<Reservation> taken, long capacity, long minBytes) {
         List<String> path = wanted.payer.path();
         long free = capacity;
         long[] usedAtLevel = new long[path.size()];
-        for (Held held : taken) {
+        for (Reservation held : taken) {
             if (held.payer.tier() == wanted.payer.tier()) {
                 long bytes = Math.max(held.bytes, minBytes);
                 free -= bytes;

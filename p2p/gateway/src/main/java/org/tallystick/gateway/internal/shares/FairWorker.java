@@ -8,21 +8,21 @@ import java.util.function.Supplier;
 import org.tallystick.spi.runtime.NodeRuntime;
 
 /**
- * A thread that serves payers in turn and charges them for its time. Thread-safe.
+ * A single-threaded fair queue: serves payers round-robin and charges them for its time. Thread-safe.
  *
- * <p>It refuses nothing. A connection has one job here at most and cancels it when it ends, so the queue is as bounded as the
- * connections.
+ * <p>It rejects nothing. A connection has at most one job here and cancels it on close, so the connection limit bounds the
+ * queue.
  *
- * <p>Some work must be done even for a payer without budget, because a governor may have the address of an attacker: a TLS
- * handshake, or the check of a signature. Such jobs are <i>unpaid</i>. They get at most every second turn, and each is
- * followed by a rest in which only paid jobs run. So all unpaid jobs together get a fifth of the thread.
+ * <p>TLS handshakes and signature checks must run even for a payer without budget, because a governor may share an attacker's
+ * address. Such jobs are <i>unpaid</i>. They get at most every second slot, and each is followed by a cooldown in which only
+ * paid jobs run. Together, unpaid jobs thus get a fifth of the thread.
  */
 public final class FairWorker implements JobQueue {
-    /** The rest after an unpaid job is this many times as long as the job, up to {@link #MAX_REST}. */
-    private static final int REST_FACTOR = 4;
+    /** The cooldown after an unpaid job is this multiple of its duration, up to {@link #MAX_COOLDOWN}. */
+    private static final int COOLDOWN_FACTOR = 4;
 
-    private static final Duration MAX_REST = Duration.ofMillis(50);
-    /** How much unused time unpaid jobs can catch up on. On a busy machine a timer is later than a short rest is long. */
+    private static final Duration MAX_COOLDOWN = Duration.ofMillis(50);
+    /** How much unused time unpaid jobs can catch up on. On a busy machine, timer latency exceeds a short cooldown. */
     private static final Duration MAX_CREDIT = Duration.ofMillis(100);
 
     private static final Duration NO_MAX_CHARGE = Duration.ofNanos(Long.MAX_VALUE);
@@ -36,12 +36,12 @@ public final class FairWorker implements JobQueue {
     // Guarded by this.
     private final PayerTree<Job<?>> paid = new PayerTree<>();
     private final PayerTree<Job<?>> unpaid = new PayerTree<>();
-    private long restEndsAtNanos;
+    private long cooldownEndsAtNanos;
     private boolean lastWasUnpaid;
     private boolean running;
-    private boolean alarmSet;
+    private boolean timerSet;
 
-    /** Not a record, since the queues tell jobs apart by their identity. */
+    /** Not a record, since the queues compare jobs by identity. */
     private static final class Job<T> {
         final GatewayPayer payer;
         final Supplier<T> work;
@@ -61,7 +61,7 @@ public final class FairWorker implements JobQueue {
     /**
      * A worker for jobs whose cost a client cannot choose, so that the client does not pay for a slow machine.
      *
-     * @param maxCharge the most that one job counts
+     * @param maxCharge the maximum charge per job
      */
     public FairWorker(String name, NodeRuntime runtime, WorkBudgets budgets, Duration maxCharge) {
         this(runtime.serial(name), runtime, budgets, maxCharge);
@@ -72,7 +72,7 @@ public final class FairWorker implements JobQueue {
         this.runtime = runtime;
         this.budgets = budgets;
         this.maxCharge = maxCharge;
-        this.restEndsAtNanos = runtime.nanoTime();
+        this.cooldownEndsAtNanos = runtime.nanoTime();
     }
 
     /** A worker that borrows one thread at a time, while it has work. */
@@ -115,55 +115,55 @@ public final class FairWorker implements JobQueue {
             job.ifPresent(this::run);
         } finally { // also after an error: a query of a contract can take the whole heap for a moment
             if (!isStopping) {
-                goOn();
+                scheduleNext();
             }
         }
     }
 
-    private synchronized void goOn() {
+    private synchronized void scheduleNext() {
         running = false;
         if (!paid.isEmpty() || !unpaid.isEmpty()) {
             wake();
         }
     }
 
-    /** The job whose turn it is. When there is none the worker stops, until a new job or the end of the rest wakes it. */
+    /** Returns the next job. If there is none, the worker stops until a new job or the end of the cooldown wakes it. */
     private synchronized Optional<Job<?>> nextJob() {
-        long restLeftNanos = restEndsAtNanos - runtime.nanoTime();
+        long restLeftNanos = cooldownEndsAtNanos - runtime.nanoTime();
         boolean unpaidMayRun = !unpaid.isEmpty() && restLeftNanos <= 0;
         boolean paidIsOwedATurn = lastWasUnpaid && !paid.isEmpty();
         if (unpaidMayRun && !paidIsOwedATurn) {
             lastWasUnpaid = true;
-            return Optional.of(unpaid.removeInTurn());
+            return Optional.of(unpaid.pollRoundRobin());
         }
         lastWasUnpaid = false;
         if (!paid.isEmpty()) {
-            return Optional.of(paid.removeInTurn());
+            return Optional.of(paid.pollRoundRobin());
         }
-        if (!unpaid.isEmpty() && !alarmSet) {
-            alarmSet = true;
-            runtime.schedule(Duration.ofNanos(restLeftNanos), this::onAlarm);
+        if (!unpaid.isEmpty() && !timerSet) {
+            timerSet = true;
+            runtime.schedule(Duration.ofNanos(restLeftNanos), this::onTimer);
         }
         running = false;
         return Optional.empty();
     }
 
-    private synchronized void onAlarm() {
-        alarmSet = false;
+    private synchronized void onTimer() {
+        timerSet = false;
         wake();
     }
 
     /** Runs a job on this thread. The budget is read again, since the payer's earlier jobs may have used it up. */
     private <T> void run(Job<T> job) {
         boolean hasBudget = budgets.allows(job.payer);
-        long beganAtNanos = runtime.nanoTime();
+        long startedAtNanos = runtime.nanoTime();
         CompletableFuture<T> outcome = CompletableFuture.supplyAsync(job.work, Runnable::run); // catches errors too
         outcome.whenComplete((value, fault) -> {
-            long spentNanos = Math.min(runtime.nanoTime() - beganAtNanos, maxCharge.toNanos());
+            long spentNanos = Math.min(runtime.nanoTime() - startedAtNanos, maxCharge.toNanos());
             if (hasBudget) {
                 budgets.charge(job.payer, spentNanos / NANOS_PER_MILLI);
             } else {
-                restAfter(beganAtNanos, spentNanos);
+                startCooldown(startedAtNanos, spentNanos);
             }
             if (fault == null) {
                 job.result.complete(value);
@@ -173,11 +173,11 @@ public final class FairWorker implements JobQueue {
         });
     }
 
-    /** Starts the rest after an unpaid job. Rests do not add up: the credit is never negative. */
-    private synchronized void restAfter(long beganAtNanos, long spentNanos) {
-        long unusedNanos = Math.max(0, beganAtNanos - restEndsAtNanos);
+    /** Starts the cooldown after an unpaid job. Cooldowns do not accumulate: the credit is never negative. */
+    private synchronized void startCooldown(long startedAtNanos, long spentNanos) {
+        long unusedNanos = Math.max(0, startedAtNanos - cooldownEndsAtNanos);
         long creditNanos = Math.min(unusedNanos, MAX_CREDIT.toNanos());
-        long restNanos = Math.min(REST_FACTOR * spentNanos, MAX_REST.toNanos());
-        restEndsAtNanos = beganAtNanos + spentNanos + restNanos - creditNanos;
+        long restNanos = Math.min(COOLDOWN_FACTOR * spentNanos, MAX_COOLDOWN.toNanos());
+        cooldownEndsAtNanos = startedAtNanos + spentNanos + restNanos - creditNanos;
     }
 }

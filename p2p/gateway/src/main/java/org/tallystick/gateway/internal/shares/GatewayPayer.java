@@ -9,12 +9,12 @@ import java.util.stream.Stream;
 import org.tallystick.model.AccountId;
 
 /**
- * The party at whose cost a request runs. Everything that a port shares is divided among its ledgers first, then among the
- * tiers, then among the groups of a tier, and last among the clients of a group. So more addresses in one network, or more accounts in one
- * organisation, gain nothing against other networks and organisations.
+ * The party that a request is charged to: the key for rate limiting and fair sharing. A port's resources are divided
+ * hierarchically by ledger, tier, group and client. More addresses in one network, or more accounts in one organisation,
+ * therefore give no advantage over other networks and organisations.
  *
  * @param ledger the name of the ledger on a shared port, for what the port shares; otherwise empty
- * @param tier has room that the other tiers cannot take
+ * @param tier has capacity that the other tiers cannot take
  * @param path the groups from the widest to the narrowest, then the client; equally long for all payers of a tier. A name
  *     is unique in its tier
  */
@@ -25,19 +25,19 @@ public record GatewayPayer(String ledger, Tier tier, List<String> path) {
     /** A provider (/32), a site (/48) and a link (/64): one host can use all addresses of its link. */
     private static final List<Integer> IPV6_PREFIX_BYTES = List.of(4, 6, 8);
 
-    /** Begins the name of a group that has one account. */
+    /** The name prefix of a single-account group. */
     private static final String ALONE = "only ";
 
-    /** The widest division of the payers. */
+    /** The top-level class of a payer. */
     public enum Tier {
-        /** Governors, and accounts that may press the stop button. */
+        /** Governors, and accounts that may trigger an emergency stop. */
         RESERVED,
         /** Other accounts that an organisation has admitted, or that may read. */
         MEMBER,
-        /** Clients that have not signed in, or only with an account that costs nothing to make. */
+        /** Unauthenticated clients, and those with an unknown account, which is free to generate. */
         ANONYMOUS;
 
-        /** The word for it in metrics. */
+        /** Returns the metric label. */
         String label() {
             return name().toLowerCase(Locale.ROOT);
         }
@@ -86,14 +86,14 @@ public record GatewayPayer(String ledger, Tier tier, List<String> path) {
         return path.get(path.size() - 1);
     }
 
-    /** The name under which its transactions wait for the node's signature checks: a member's group, a stranger's address. */
+    /** Returns the queue key for the node's signature verification: a member's group, or an anonymous client's address. */
     public String nameAtNode() {
         return tier.label() + " " + (isAnonymous() ? client() : widestGroup());
     }
 
     /**
-     * This payer among those of all ledgers on its port. Anonymous clients together count as one ledger, and divide that share by
-     * address alone: they choose freely which ledgers they ask, and must not gain by asking many.
+     * Qualifies this payer with its ledger on a shared port. All anonymous clients count as one ledger, whose share is divided
+     * by address only: they can request any ledger, and must not gain by requesting many.
      *
      * @param name empty on a private port, and for a request that no ledger has taken
      */
@@ -101,7 +101,7 @@ public record GatewayPayer(String ledger, Tier tier, List<String> path) {
         return isAnonymous() ? this : new GatewayPayer(name, tier, path);
     }
 
-    /** The same payer inside one more group, which is wider than its others. */
+    /** Returns this payer nested in an additional outermost group. */
     GatewayPayer within(String group) {
         List<String> longer = Stream.concat(Stream.of(group), path.stream()).toList();
         return new GatewayPayer(ledger, tier, longer);

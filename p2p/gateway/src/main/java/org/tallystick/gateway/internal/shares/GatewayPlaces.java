@@ -16,20 +16,20 @@ import org.tallystick.gateway.internal.reply.HttpStatus;
 import org.tallystick.gateway.internal.shares.GatewayPayer.Tier;
 
 /**
- * The connections, streams and memory of a port, each in a {@link PlacePool}. Each ledger can always get an equal part
- * of a pool, each tier a third of that, and each group an equal part of its tier's share.
+ * Capacity accounting for a port's connections, streams and memory, each in a {@link GatewayResourcePool}. Each ledger is
+ * guaranteed an equal share of a pool, each tier a third of that, and each group an equal part of its tier's share.
  *
- * <p>All room is held through the {@link Lease} of a connection, and a lease ends when its connection closes. So no path can
- * lose a place.
+ * <p>All capacity is held through a connection's {@link Lease}, which is released when the connection closes, so slots cannot
+ * leak.
  *
- * <p>The payer of a new connection is not known yet; it may be a governor. So anonymous connections form two groups. A
- * connection is <i>arriving</i> while it may still sign in, and <i>settled</i> afterwards. Arriving connections can take most
- * of the anonymous share, which gives a governor time to sign in during a flood, even from the address of the attacker.
+ * <p>The payer of a new connection is unknown and may be a governor, so anonymous connections form two groups. A connection is
+ * <i>arriving</i> while it may still authenticate, and <i>settled</i> afterwards. Arriving connections can take most of the
+ * anonymous share, which gives a governor time to authenticate during a flood, even from the attacker's address.
  *
- * <p>Thread-safe; a lease is used on the thread of its connection.
+ * <p>Thread-safe; a lease is used on its connection's thread.
  */
-public final class GatewayPlaces {
-    /** Up to this size a request or an answer is covered by the place of its connection. */
+public final class GatewayCapacity {
+    /** Up to this size, a request or response is covered by its connection's slot. */
     public static final int FREE_BYTES = 16 << 10;
 
     private static final int MEMORY_MIB = 32;
@@ -52,35 +52,35 @@ public final class GatewayPlaces {
     private final long maxStreamsPerClient;
 
     // Guarded by this.
-    private final PlacePool connections;
-    private final PlacePool streams;
-    private final PlacePool memory;
-    private final Map<String, Map<Tier, Long>> refusalsByReason = new TreeMap<>();
+    private final GatewayResourcePool connections;
+    private final GatewayResourcePool streams;
+    private final GatewayResourcePool memory;
+    private final Map<String, Map<Tier, Long>> rejectionsByReason = new TreeMap<>();
 
-    public GatewayPlaces(GatewayLimits limits, LongSupplier nanoTime) {
-        this.connections = new PlacePool("connections", limits.connections(), nanoTime);
-        this.streams = new PlacePool("streams", limits.connections() / CONNECTIONS_PER_STREAM, nanoTime);
-        this.memory = new PlacePool("bytes", MEMORY_BYTES, nanoTime);
+    public GatewayCapacity(GatewayLimits limits, LongSupplier nanoTime) {
+        this.connections = new GatewayResourcePool("connections", limits.connections(), nanoTime);
+        this.streams = new GatewayResourcePool("streams", limits.connections() / CONNECTIONS_PER_STREAM, nanoTime);
+        this.memory = new GatewayResourcePool("bytes", MEMORY_BYTES, nanoTime);
         this.maxStreamsPerClient = Math.max(1, streams.capacity() / CLIENTS_TO_FILL_STREAMS);
     }
 
     /**
-     * Gives a new connection its place. It always gets one, because its payer is not known before it has sent a request. The
-     * caller must {@linkplain Lease#end end} the lease when the connection closes.
+     * Allocates a slot to a new connection. This always succeeds, because the payer is unknown until the first request. The
+     * caller must {@linkplain Lease#release release} the lease when the connection closes.
      *
-     * @param abort closes the connection when its lease has been displaced; called on any thread
+     * @param abort closes the connection when its lease is evicted; called on any thread
      */
     public synchronized Lease open(GatewayPayer address, Runnable abort) {
-        while (!connections.hasRoomFor(1)) {
-            connections.displace(yieldingToNewConnection());
+        while (!connections.hasCapacityFor(1)) {
+            connections.evict(connectionToEvict());
         }
         Lease lease = new Lease(address, abort);
         lease.arriveFrom(address);
         return lease;
     }
 
-    /** The oldest connection of the largest payer; but arriving ones are spared until they exceed their proportion. */
-    private Lease yieldingToNewConnection() {
+    /** Selects the oldest connection of the largest payer; arriving connections are spared until they exceed their proportion. */
+    private Lease connectionToEvict() {
         PayerTree<Lease> held = connections.held();
         Lease largest = held.oldestOfLargest();
         long arriving = held.total(Tier.ANONYMOUS, ARRIVING);
@@ -89,23 +89,23 @@ public final class GatewayPlaces {
         return sparesArriving ? held.oldestOfLargest(Tier.ANONYMOUS, SETTLED) : largest;
     }
 
-    /** Counts a problem for the metrics, if a limit caused it. */
-    public synchronized void countRefusal(GatewayPayer payer, HttpProblem problem) {
+    /** Counts a rejection in the metrics, if a limit caused it. */
+    public synchronized void countRejection(GatewayPayer payer, HttpProblem problem) {
         if (STATUSES_OF_LIMITS.contains(problem.status())) {
-            refusalsByReason
+            rejectionsByReason
                     .computeIfAbsent(problem.reason(), reason -> new EnumMap<>(Tier.class))
                     .merge(payer.tier(), 1L, Long::sum);
         }
     }
 
-    /** What one connection holds. After its end it can take nothing. */
+    /** The resources held by one connection. Once released, it cannot acquire more. */
     public final class Lease {
         private final Runnable abort;
         private GatewayPayer payer;
-        /** The address that pays unless the present request shows a better payer; empty once that is decided. */
+        /** The address to charge unless the current request authenticates; empty once that is decided. */
         private Optional<GatewayPayer> arrivingFrom = Optional.empty();
 
-        private boolean ended;
+        private boolean released;
 
         private Lease(GatewayPayer address, Runnable abort) {
             this.payer = address;
@@ -117,27 +117,27 @@ public final class GatewayPlaces {
         }
 
         /**
-         * Notes that a request has begun whose payer is not known yet. An anonymous connection counts as arriving again. A
-         * connection that has signed in keeps its place until the request has been judged.
+         * Records the start of a request whose payer is not known yet. An anonymous connection counts as arriving again. An
+         * authenticated connection keeps its slot until the request has been checked.
          */
         public void arriveFrom(GatewayPayer address) {
             arrivingFrom = Optional.of(address);
             if (payer.isAnonymous()) {
-                place(address, ARRIVING);
+                assign(address, ARRIVING);
             }
         }
 
-        /** Notes who pays for a request. An anonymous one still counts as arriving, so that it can get a prompt answer. */
+        /** Records a request's payer. An anonymous request still counts as arriving, so that it can get a prompt response. */
         public void admit(GatewayPayer next) {
             if (next.isAnonymous()) {
                 arrivingFrom = Optional.of(next);
-                place(next, ARRIVING);
+                assign(next, ARRIVING);
             } else {
                 moveTo(next);
             }
         }
 
-        /** Ends the arrival of a connection that has shown no better payer than its address. */
+        /** Ends the grace period of a connection that is identified only by its address. */
         public void settle() {
             arrivingFrom.ifPresent(this::moveTo);
         }
@@ -145,13 +145,13 @@ public final class GatewayPlaces {
         /** Makes the connection the newest of a payer, who also pays for what it takes from now on. */
         void moveTo(GatewayPayer next) {
             arrivingFrom = Optional.empty();
-            place(next, SETTLED);
+            assign(next, SETTLED);
         }
 
-        private void place(GatewayPayer next, String groupIfAnonymous) {
-            synchronized (GatewayPlaces.this) {
+        private void assign(GatewayPayer next, String groupIfAnonymous) {
+            synchronized (GatewayCapacity.this) {
                 payer = next;
-                if (!ended) {
+                if (!released) {
                     GatewayPayer grouped = next.isAnonymous() ? next.within(groupIfAnonymous) : next;
                     connections.held().put(this, grouped, 1);
                 }
@@ -159,62 +159,62 @@ public final class GatewayPlaces {
         }
 
         /**
-         * Holds memory for a request or an answer, instead of what was held before.
+         * Reserves memory for a request or response, replacing the previous reservation.
          *
-         * @throws HttpProblem when the payer has its share
+         * @throws HttpProblem if the payer has exhausted its share
          */
         public void holdBytes(long size) {
-            synchronized (GatewayPlaces.this) {
+            synchronized (GatewayCapacity.this) {
                 releaseBytes();
-                if (size > FREE_BYTES && !tryToTake(memory, size)) {
-                    throw HttpProblem.busy("the requests and answers under way fill " + MEMORY_MIB
-                            + " MiB, and this client has its share of them");
+                if (size > FREE_BYTES && !tryAcquire(memory, size)) {
+                    throw HttpProblem.busy("in-flight requests and responses fill " + MEMORY_MIB
+                            + " MiB, and this client has exhausted its share");
                 }
             }
         }
 
-        /** Gives back the memory that it holds. */
+        /** Releases the reserved memory. */
         public void releaseBytes() {
-            synchronized (GatewayPlaces.this) {
+            synchronized (GatewayCapacity.this) {
                 memory.held().remove(this);
             }
         }
 
         /**
-         * Holds the place of a stream until the connection ends.
+         * Reserves a stream slot until the connection closes.
          *
-         * @throws HttpProblem when the payer has its share
+         * @throws HttpProblem if the payer has exhausted its share
          */
         public void holdStream() {
-            synchronized (GatewayPlaces.this) {
+            synchronized (GatewayCapacity.this) {
                 boolean isAtMaximum = streams.held().totalOfClient(payer) >= maxStreamsPerClient;
-                if (isAtMaximum || !tryToTake(streams, 1)) {
-                    throw HttpProblem.busy("this client has its share of the " + streams.capacity()
+                if (isAtMaximum || !tryAcquire(streams, 1)) {
+                    throw HttpProblem.busy("this client has exhausted its share of the " + streams.capacity()
                             + " streams, which is at most " + maxStreamsPerClient);
                 }
             }
         }
 
-        private boolean tryToTake(PlacePool pool, long amount) {
-            return !ended && pool.tryToTake(this, amount);
+        private boolean tryAcquire(GatewayResourcePool pool, long amount) {
+            return !released && pool.tryAcquire(this, amount);
         }
 
-        /** Gives back all that it holds. Idempotent. */
-        public void end() {
-            synchronized (GatewayPlaces.this) {
-                ended = true;
+        /** Releases all resources. Idempotent. */
+        public void release() {
+            synchronized (GatewayCapacity.this) {
+                released = true;
                 pools().forEach(pool -> pool.held().remove(this));
             }
         }
 
-        /** Ends the lease at once, and has its connection closed. */
+        /** Releases the lease immediately, and aborts its connection. */
         void revoke() {
-            end();
+            release();
             abort.run();
         }
     }
 
-    private List<PlacePool> pools() {
+    private List<GatewayResourcePool> pools() {
         return List.of(connections, streams, memory);
     }
 
@@ -223,47 +223,47 @@ public final class GatewayPlaces {
         return pools().stream().flatMap(pool -> pool.warning().stream()).toList();
     }
 
-    /** Capacity, use, displacements and refusals. The series of a family stand together, as Prometheus needs. */
+    /** Returns capacity, usage, evictions and rejections, grouped by family as Prometheus requires. */
     public synchronized List<Series> metrics() {
         List<Series> all = new ArrayList<>();
-        for (PlacePool pool : pools()) {
+        for (GatewayResourcePool pool : pools()) {
             Map<String, String> labels = Map.of("resource", pool.resource());
-            all.add(series("capacity", "Places that the gateway has", labels, pool.capacity()));
+            all.add(series("capacity", "Capacity of the gateway, by resource", labels, pool.capacity()));
         }
-        for (PlacePool pool : pools()) {
+        for (GatewayResourcePool pool : pools()) {
             for (Tier tier : Tier.values()) {
                 long inUse = pool.held().total(tier);
-                all.add(series("places", "Places in use", labels(pool, tier), inUse));
+                all.add(series("places", "Capacity in use", labels(pool, tier), inUse));
             }
         }
-        for (PlacePool pool : pools()) {
+        for (GatewayResourcePool pool : pools()) {
             for (Tier tier : Tier.values()) {
-                long displaced = pool.displaced(tier);
-                all.add(series("displaced_total", "Connections closed to make room", labels(pool, tier), displaced));
+                long displaced = pool.evicted(tier);
+                all.add(series("displaced_total", "Connections evicted to free capacity", labels(pool, tier), displaced));
             }
         }
-        refusalsByReason.forEach((reason, countsByTier) -> {
+        rejectionsByReason.forEach((reason, countsByTier) -> {
             countsByTier.forEach((tier, count) -> {
                 Map<String, String> labels = Map.of("reason", reason, "tier", tier.label());
-                all.add(series("refusals_total", "Requests refused at a limit", labels, count));
+                all.add(series("refusals_total", "Requests rejected by a limit", labels, count));
             });
         });
         return all;
     }
 
-    /** What the signed-in readers of each ledger on a shared port hold, if they hold any. */
+    /** Returns the usage of each ledger's authenticated readers on a shared port, where non-zero. */
     public synchronized List<Series> metricsByLedger() {
         List<Series> all = new ArrayList<>();
-        for (PlacePool pool : pools()) {
+        for (GatewayResourcePool pool : pools()) {
             pool.held().totalsByLedger().forEach((ledger, inUse) -> {
                 Map<String, String> labels = Map.of("resource", pool.resource(), "ledger", ledger);
-                all.add(series("ledger_places", "Places in use by the readers of a ledger", labels, inUse));
+                all.add(series("ledger_places", "Capacity in use by the readers of a ledger", labels, inUse));
             });
         }
         return all;
     }
 
-    private static Map<String, String> labels(PlacePool pool, Tier tier) {
+    private static Map<String, String> labels(GatewayResourcePool pool, Tier tier) {
         return Map.of("resource", pool.resource(), "tier", tier.label());
     }
 

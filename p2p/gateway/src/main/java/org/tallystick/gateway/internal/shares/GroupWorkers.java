@@ -11,8 +11,8 @@ import org.tallystick.gateway.internal.shares.GatewayPayer.Tier;
 import org.tallystick.spi.runtime.NodeRuntime;
 
 /**
- * Workers for requests that wait for other nodes. A hostile node decides how long that takes, so taking turns on one thread is
- * not enough: each organisation or network that has such a request under way gets workers of its own, one for each of its first
+ * Bulkheads for requests that block on other nodes. A malicious node controls how long that takes, so round-robin on one thread
+ * is not enough: each organisation or network with such a request in flight gets dedicated workers, one for each of its first
  * clients. Thread-safe.
  */
 public final class GroupWorkers implements JobQueue {

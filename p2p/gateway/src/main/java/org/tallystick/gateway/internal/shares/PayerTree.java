@@ -13,8 +13,8 @@ import java.util.TreeMap;
 import org.tallystick.gateway.internal.shares.GatewayPayer.Tier;
 
 /**
- * Items with an amount each, summed by ledger, tier, group and client. A branch exists only while it has an item, so the tree is as
- * bounded as its items. Not thread-safe.
+ * Weighted items, aggregated by ledger, tier, group and client, for hierarchical fair sharing. Empty branches are removed, so
+ * the number of items bounds the tree. Not thread-safe.
  *
  * @param <T> the items
  */
@@ -151,7 +151,7 @@ public final class PayerTree<T> {
         return totals.subList(1, totals.size()); // without its ledger
     }
 
-    /** The total of one client, without its neighbours. */
+    /** Returns the total of one client, excluding the rest of its group. */
     long totalOfClient(GatewayPayer payer) {
         List<Long> totals = totalsOf(payer);
         return totals.get(totals.size() - 1);
@@ -168,10 +168,10 @@ public final class PayerTree<T> {
     }
 
     /**
-     * The item that must give way if a payer is to have a further amount: one of a ledger, tier, group or client that has more than
-     * the payer's own would have then. Empty if the payer would be the largest on every level.
+     * Selects the item to evict so that a payer can acquire an amount: one from a ledger, tier, group or client that has more
+     * than the payer's would then have. Empty if the payer would be the largest at every level.
      */
-    Optional<T> yieldingTo(GatewayPayer payer, long amount) {
+    Optional<T> evictionCandidate(GatewayPayer payer, long amount) {
         Branch<T> branch = root;
         for (String name : namesOf(payer)) {
             Branch<T> own = branch.children.get(name);
@@ -188,7 +188,7 @@ public final class PayerTree<T> {
     }
 
     /** Removes the next item by round robin on every level. The tree must not be empty. */
-    T removeInTurn() {
+    T pollRoundRobin() {
         Branch<T> branch = root;
         while (branch.items.isEmpty()) {
             branch = branch.rotate();

@@ -9,22 +9,22 @@ import java.util.function.LongSupplier;
 import org.tallystick.gateway.internal.shares.GatewayPayer.Tier;
 
 /**
- * One resource of a gateway, shared by max-min fairness: free room goes to any payer, and when there is none, the payer that
- * has most loses its oldest lease. Not thread-safe; {@link GatewayPlaces} guards it.
+ * A pool of one gateway resource, with max-min fairness: any payer can use spare capacity, and when there is none, the payer
+ * with the highest usage loses its oldest lease. Not thread-safe; guarded by {@link GatewayCapacity}.
  */
-final class PlacePool {
-    /** How long health warns after the pool was full. */
+final class GatewayResourcePool {
+    /** How long the health warning lasts after the pool was full. */
     private static final Duration WARNING_PERIOD = Duration.ofMinutes(1);
 
     private final String resource;
     private final long capacity;
     private final LongSupplier nanoTime;
-    private final PayerTree<GatewayPlaces.Lease> held = new PayerTree<>();
-    private final Map<Tier, Long> displacedByTier = new EnumMap<>(Tier.class);
+    private final PayerTree<GatewayCapacity.Lease> held = new PayerTree<>();
+    private final Map<Tier, Long> evictedByTier = new EnumMap<>(Tier.class);
     private Optional<Long> lastFullAtNanos = Optional.empty();
 
     /** @param resource the plural of what is counted, for metrics and warnings */
-    PlacePool(String resource, long capacity, LongSupplier nanoTime) {
+    GatewayResourcePool(String resource, long capacity, LongSupplier nanoTime) {
         this.resource = resource;
         this.capacity = capacity;
         this.nanoTime = nanoTime;
@@ -39,42 +39,45 @@ final class PlacePool {
     }
 
     /** The amount that each lease holds. */
-    PayerTree<GatewayPlaces.Lease> held() {
+    PayerTree<GatewayCapacity.Lease> held() {
         return held;
     }
 
-    boolean hasRoomFor(long amount) {
+    boolean hasCapacityFor(long amount) {
         return held.total() + amount <= capacity;
     }
 
-    /** Gives a lease an amount, and displaces leases of larger payers for it. Returns false if its payer has its share. */
-    boolean tryToTake(GatewayPlaces.Lease lease, long amount) {
-        while (!hasRoomFor(amount)) {
-            Optional<GatewayPlaces.Lease> yielding = held.yieldingTo(lease.payer(), amount);
+    /**
+     * Allocates an amount to a lease, evicting leases of larger payers if needed. Returns false if its payer has reached its
+     * fair share.
+     */
+    boolean tryAcquire(GatewayCapacity.Lease lease, long amount) {
+        while (!hasCapacityFor(amount)) {
+            Optional<GatewayCapacity.Lease> yielding = held.evictionCandidate(lease.payer(), amount);
             if (yielding.isEmpty()) {
-                noteFull();
+                recordFull();
                 return false;
             }
-            displace(yielding.get());
+            evict(yielding.get());
         }
         held.put(lease, lease.payer(), amount);
         return true;
     }
 
-    /** Ends a lease, and with it its connection, to make room in this pool. */
-    void displace(GatewayPlaces.Lease lease) {
-        noteFull();
-        displacedByTier.merge(lease.payer().tier(), 1L, Long::sum);
+    /** Evicts a lease and its connection, to free capacity in this pool. */
+    void evict(GatewayCapacity.Lease lease) {
+        recordFull();
+        evictedByTier.merge(lease.payer().tier(), 1L, Long::sum);
         lease.revoke();
     }
 
-    private void noteFull() {
+    private void recordFull() {
         lastFullAtNanos = Optional.of(nanoTime.getAsLong());
     }
 
-    /** The number of leases of a tier that have been displaced since the start. */
-    long displaced(Tier tier) {
-        return displacedByTier.getOrDefault(tier, 0L);
+    /** Returns the number of a tier's leases evicted since startup. */
+    long evicted(Tier tier) {
+        return evictedByTier.getOrDefault(tier, 0L);
     }
 
     /** A warning for health, if the pool was full in the last minute. */
@@ -84,8 +87,8 @@ final class PlacePool {
         }
         return Optional.of(String.format(
                 Locale.ROOT,
-                "All %,d %s of the gateway were in use in the last minute, so the clients that had most were"
-                        + " cut off; the metric tallystick_gateway_places shows who uses them.",
+                "All %,d %s of the gateway were in use in the last minute, so the clients with the highest"
+ + " usage were disconnected; the metric tallystick_gateway_places shows who uses them.",
                 capacity,
                 resource));
     }

@@ -13,12 +13,13 @@ import org.tallystick.gateway.internal.reply.HttpStatus;
 import org.tallystick.gateway.internal.shares.GatewayPayer.Tier;
 
 /**
- * Limits the working time of each client, group and tier. Work is charged afterwards. Thread-safe.
+ * Hierarchical rate limiter for the processing time of each client, group and tier. Work is charged after it has run.
+ * Thread-safe.
  *
- * <p>Each of them has a usage that fades with a time constant of 50 s. Usage is counted in <i>allowances</i>: a client that
+ * <p>Each of them has a usage that decays exponentially with a time constant of 50 s. Usage is counted in <i>allowances</i>: a client that
  * works steadily at the configured rate approaches a usage of 1.
  *
- * <p>A client may go on while its own usage is below 1, and so is the weighted mean of its usage and that of its groups and
+ * <p>A client may proceed while its own usage is below 1, and so is the weighted mean of its usage and that of its groups and
  * tier. So the allowance of a client shrinks as its groups get busy, which bounds their sum. But the heavy clients of a group
  * reach the bound before a light one does, and cannot lock it out.
  *
@@ -27,52 +28,52 @@ import org.tallystick.gateway.internal.shares.GatewayPayer.Tier;
  */
 public final class WorkBudgets {
     private static final Duration TIME_CONSTANT = Duration.ofSeconds(50);
-    /** A usage below this many allowances counts as none. A full one has faded to it after six minutes. */
+    /** Usage below this many allowances counts as zero. A full allowance decays to it in six minutes. */
     private static final double NEGLIGIBLE_USAGE = 0.001;
     /**
-     * The most that one charge adds to a group, in allowances. It is below a third, so one slow request does not stop its
-     * neighbours; with much less, slow requests of ever new clients would never exhaust their group.
+     * The maximum that one charge adds to a group, in allowances. It is below a third, so one slow request does not block the
+     * group's other clients; if it were much lower, slow requests from ever-new clients would never exhaust their group.
      */
     private static final double MAX_GROUP_CHARGE = 0.3;
     /**
-     * The most that one organisation or network adds to its tier, in allowances: all that it is admitted with, and one slow request.
-     * Requests that wait are charged when they end, so a group can go far beyond that by ending many at once.
+     * The maximum that one organisation or network adds to its tier, in allowances: its full limit plus one slow request.
+     * Waiting requests are charged on completion, so a group can far exceed its limit by completing many simultaneously.
      */
     private static final double MAX_GROUP_IN_TIER = 1.5 + MAX_GROUP_CHARGE;
 
-    // An organisation has two groups in the reserved tier. Each adds only what it is admitted with,
-    // so that together they stay below the three allowances that would stop the others.
+    // An organisation has two groups in the reserved tier. Each adds at most its own limit, so that together they stay
+    // below the three allowances that would block the others.
     private static final double MAX_GOVERNOR_IN_TIER = 1;
     private static final double MAX_STOPPERS_IN_TIER = 1.5;
 
-    /** The most usage of a client, in allowances; it is back at one after 35 s. */
+    /** The cap on a client's usage, in allowances; it decays to one in 35 s. */
     private static final double MAX_CLIENT_USAGE = 2;
 
-    /** The name under which the usage of a whole tier is kept. */
+    /** The key for the usage of an entire tier. */
     private static final String WHOLE_TIER = "";
 
     /**
-     * Before the name of a group, for what it has added to its tier. Its own usage cannot tell that: a group that kept it above
-     * the maximum would work on without ever adding again.
+     * The key prefix for a group's contribution to its tier. The group's own usage cannot serve for this: a group that stayed
+     * above the cap would keep working without ever contributing again.
      */
     private static final String ADDED_BY = "added by ";
 
     private final int millisPerSecond;
     private final LongSupplier nanoTime;
-    /** Forgets the least recently used name. A group is used whenever one of its clients is, so it outlasts them. */
+    /** LRU maps. A group is accessed whenever one of its clients is, so it is evicted after them. */
     private final Map<Tier, Map<String, Usage>> usages = new EnumMap<>(Tier.class);
 
     private final Map<Tier, CacheShares.CacheShare> shares;
 
     private record Usage(double allowances, long atNanos) {
-        double fadedTo(long nowNanos) {
+        double decayedTo(long nowNanos) {
             return allowances * Math.exp((double) (atNanos - nowNanos) / TIME_CONSTANT.toNanos());
         }
     }
 
-    /** Budgets with room of their own for the names of payers. */
+    /** Creates budgets with their own cache capacity for payer entries. */
     public WorkBudgets(int millisPerSecond, LongSupplier nanoTime) {
-        this(millisPerSecond, nanoTime, CacheShares.alone());
+        this(millisPerSecond, nanoTime, CacheShares.ofDedicatedPort());
     }
 
     /** @param millisPerSecond the rate at which one client may cause work */
@@ -123,11 +124,11 @@ public final class WorkBudgets {
         return payer.isAlone() ? MAX_GOVERNOR_IN_TIER : MAX_STOPPERS_IN_TIER;
     }
 
-    /** Frees the memory of payers that have long been quiet. */
-    public synchronized void forgetFaded() {
+    /** Evicts the entries of payers that have been idle for a long time. */
+    public synchronized void evictIdle() {
         long now = nanoTime.getAsLong();
         for (Tier tier : Tier.values()) {
-            usages.get(tier).values().removeIf(usage -> usage.fadedTo(now) < NEGLIGIBLE_USAGE);
+            usages.get(tier).values().removeIf(usage -> usage.decayedTo(now) < NEGLIGIBLE_USAGE);
             shrinkToShare(tier);
         }
     }
@@ -141,8 +142,8 @@ public final class WorkBudgets {
     }
 
     /**
-     * Charges for something that a client can cause without having budget, such as a refusal. Beyond the budget it is not
-     * counted, or one client could drive up the usage of its groups without bound.
+     * Charges for work that a client can cause without budget, such as a rejection. Nothing is charged beyond the budget, or
+     * one client could increase its groups' usage without bound.
      */
     public synchronized void chargeWithinBudget(GatewayPayer payer, double millis) {
         if (allows(payer)) {
@@ -150,13 +151,12 @@ public final class WorkBudgets {
         }
     }
 
-    /** The problem for a client without budget. */
+    /** Returns the error for a rate-limited client. */
     public HttpProblem exhausted() {
         return new HttpProblem(
                 HttpStatus.TOO_MANY_REQUESTS,
                 "TOO_MANY_REQUESTS",
-                "a client has " + millisPerSecond + " ms of work a second, less if its network or organisation is busy;"
-                        + " a request counts at least 1");
+                "rate limit exceeded: a client has " + millisPerSecond + " ms of work per second, less if its network or organisation is busy; a request costs at least 1");
     }
 
     /** From the narrowest group to the tier, so that the widest is the most recently used. */
@@ -175,6 +175,6 @@ public final class WorkBudgets {
 
     private double usageOf(Tier tier, String name, long nowNanos) {
         Usage usage = usages.get(tier).get(name);
-        return usage == null ? 0 : usage.fadedTo(nowNanos);
+        return usage == null ? 0 : usage.decayedTo(nowNanos);
     }
 }

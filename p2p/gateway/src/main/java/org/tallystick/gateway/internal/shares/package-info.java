@@ -1,2 +1,2 @@
-/** Divides connections, memory, threads and working time among payers, so that no client can take the room of the others. */
+/** Fair sharing of connections, memory, threads and processing time among payers, so that no client can starve the others. */
 package org.tallystick.gateway.internal.shares;

@@ -10,8 +10,9 @@ import { instantText } from './values.js';
 /** @import { X509Certificate } from './x509.js' */
 
 /**
- * What one receipt is worth. Only CONFIRMED counts. LAPSED is a good stamp whose certificates have ended without a renewal in
- * this file. UNCHECKED is one of a witness that is not trusted, or that this client cannot ask, as on Ethereum.
+ * The result of verifying one witness receipt. Only CONFIRMED is evidence. LAPSED means a valid time stamp whose
+ * certificates expired without a renewal in this file. UNCHECKED means an untrusted witness, or one that this client
+ * cannot query, such as Ethereum.
  * @typedef {object} Testimony
  * @property {'CONFIRMED' | 'LAPSED' | 'UNCHECKED' | 'REFUTED'} status
  * @property {string} kind such as `rfc3161` or `ethereum`
@@ -93,7 +94,7 @@ function readHistory(note) {
 }
 
 /**
- * The history that an anchor speaks of. Nothing is verified.
+ * Returns the history that an anchor covers, without verifying it.
  * @param {Uint8Array} encoded from `splitAnchor`
  * @throws {LedgerError} MALFORMED
  */
@@ -144,7 +145,7 @@ async function checkReceipt({ kind, bytes }, fixed, authorities) {
 }
 
 /**
- * The findings for the receipts of the checkpoint. A receipt lasts as long as a renewal that was stamped before its own end.
+ * Verifies the checkpoint's receipts. A renewal stamped before a receipt expires extends its validity.
  * @param {Evidence} evidence
  * @param {X509Certificate[]} authorities
  */

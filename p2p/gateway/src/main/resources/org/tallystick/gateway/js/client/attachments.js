@@ -22,11 +22,11 @@ import { decode, encode, encodeCall, isEnum } from './values.js';
 
 /** @typedef {(record: PersonalRecord, value: any, path: string) => Promise<unknown>} Replacer */
 
-/** A gateway takes 8 MiB, of which the form needs a little for itself. */
+/** The gateway's limit of 8 MiB, less the multipart overhead. */
 const MAX_BYTES = (8 << 20) - (32 << 10);
 const MAX_JSON_BYTES = 64 << 10;
 
-/** Stands for an attachment while the rest of a call is checked. */
+/** A placeholder attachment for validating the rest of a call. */
 const PLACEHOLDER = {
   deposit: {
     terms: {
@@ -156,8 +156,8 @@ async function rootOver({ fields }, ownRandom, nodeRandom) {
 }
 
 /**
- * Has the holders take a record. Of the gateway's answer only this is used: the holders' signatures, the end of validity,
- * and the organisation if the caller named none. The rest must be what the caller has asked for.
+ * Deposits a record with its custodians. Takes only their signatures, the expiry and, if unspecified, the organisation
+ * from the response; everything else must match the request.
  * @param {Connection} connection
  * @param {Schema} schema
  * @param {string} sender

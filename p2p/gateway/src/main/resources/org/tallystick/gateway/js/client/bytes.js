@@ -17,10 +17,10 @@ export const HASH_SIZE = 32;
 export const SIGNATURE_SIZE = 64;
 export const ZERO_HASH = '00'.repeat(HASH_SIZE);
 
-/** The number of the signature scheme Ed25519, which stands before a key in bytes. */
+/** The Ed25519 scheme id, which prefixes a binary key. */
 export const ED25519 = 1;
 
-/** What stands before a key in text. */
+/** The prefix of a key in text format. */
 export const KEY_PREFIX = 'ed25519:';
 
 const PUBLIC_KEY_SIZE = 32;
@@ -102,7 +102,7 @@ export function uint(size, value) {
 }
 
 /**
- * Bytes after their length, or the items of a list after their number.
+ * Encodes length-prefixed bytes or a count-prefixed list.
  * @param {number} size of the length, in bytes
  * @param {Uint8Array | ByteParts} content
  * @returns {BytePart}
@@ -112,7 +112,7 @@ export function sized(size, content) {
 }
 
 /**
- * A `text` of formats.md: UTF-8 after its length.
+ * Encodes a `text` of formats.md: length-prefixed UTF-8.
  * @param {string} text
  */
 export function sizedText(text) {
@@ -120,7 +120,7 @@ export function sizedText(text) {
 }
 
 /**
- * The bytes that begin a hashed or signed message, so that it cannot pass for a message of another purpose.
+ * The domain separation tag of a hashed or signed message.
  * @param {string} purpose
  */
 export function tag(purpose) {
@@ -193,7 +193,7 @@ export class ByteReader {
   }
 
   /**
-   * Passes over a field that this client has no use for.
+   * Skips an unused field.
    * @param {string} field its name in formats.md
    * @param {number} size
    */
@@ -247,7 +247,7 @@ export class ByteReader {
   }
 
   /**
-   * Bytes after their length.
+   * Reads length-prefixed bytes.
    * @param {number} size of the length
    * @param {number} [max] the greatest length
    */
@@ -261,7 +261,7 @@ export class ByteReader {
   }
 
   /**
-   * Items after their number.
+   * Reads a count-prefixed list.
    * @template T
    * @param {number} size of the number
    * @param {() => T} readItem

@@ -1,4 +1,4 @@
-// Checks what a proof claims of a final block: that it has a transaction, a receipt, or a value in its state.
+// Verifies Merkle proofs of transactions, receipts and state values against a final block.
 import { ByteReader, HASH_SIZE, U16, U32, U64, U8, ZERO_HASH, sha256, sized, tag, toHex, utf8 } from './bytes.js';
 import { check, checkProven } from './errors.js';
 import { VERSION_WITH_FEE, transactionId } from './signing.js';
@@ -136,7 +136,7 @@ function readSiblings(input) {
 }
 
 /**
- * The subtree of the state trie in which a key stands: one for each contract, and for each kind of the ledger's own keys.
+ * Returns a key's subtree of the state trie. There is one per contract, and one per kind of system key.
  * @param {string} space
  * @param {Uint8Array} key
  * @returns {string} its number, as eight hexadecimal digits
@@ -151,7 +151,7 @@ function subtreeOf(space, key) {
 }
 
 /**
- * The place of a key in the state trie.
+ * Returns a key's position in the state trie.
  * @param {string} space
  * @param {Uint8Array} key
  */

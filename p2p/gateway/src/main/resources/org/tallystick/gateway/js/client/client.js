@@ -1,4 +1,4 @@
-// The client of one gateway. It signs only by schemas that it trusts, and checks proofs itself.
+// The gateway client. It signs only with trusted schemas, and verifies proofs locally.
 import { checkCall, withDeposits } from './attachments.js';
 import { isBuiltInSchema, withKnownLabels } from './built-in.js';
 import { fromHex, fromUtf8, toHex, utf8 } from './bytes.js';
@@ -46,7 +46,7 @@ import { encodeCall } from './values.js';
  * @property {string | readonly string[]} [where] conditions such as `value.amount:ge:10`
  * @property {string | null} [order] a field, with a minus in front for descending order
  * @property {string} [after] the `next` of the page before
- * @property {number} [limit] the most rows
+ * @property {number} [limit] the maximum number of rows
  */
 
 /**
@@ -73,7 +73,7 @@ import { encodeCall } from './values.js';
 
 /** @typedef {Proof & TransactionFacts} ProvenTransaction */
 
-/** The namespace of the ledger's own state, in which a schema stands under `s` and the name of its contract. */
+/** The system namespace, in which each schema is stored under `s` and its contract's name. */
 const LEDGER_SPACE = '';
 
 /** A call in a block can name anything as its contract, and the name becomes part of a path. */
@@ -121,7 +121,7 @@ export async function connect(url, options = {}) {
   return new Client(caller, genesis, contracts, trust, payment);
 }
 
-/** What `connect` gives. It works through a Proxy, when frozen, and with its methods taken apart. */
+/** The client that `connect` returns. It works when proxied, frozen or destructured. */
 export class Client {
   #connection;
   #lanes;
@@ -148,7 +148,7 @@ export class Client {
     this.setClock = caller.setClock;
     this.chainId = caller.chainId;
     this.genesis = genesis;
-    /** What the proofs of this client start from. It may be replaced. */
+    /** The trust settings for proof verification. May be replaced. */
     this.trust = trust;
     /** @readonly the schemas as the gateway shows them, by name; `schema` gives one that is safe to sign with */
     this.contracts = contracts;
@@ -167,7 +167,7 @@ export class Client {
   }
 
   /**
-   * What follows `Authorization: Bearer`; valid for at least two more minutes.
+   * Returns an access token for `Authorization: Bearer`, valid for at least two more minutes.
    * @returns {Promise<string>}
    */
   token() {
@@ -183,7 +183,7 @@ export class Client {
   }
 
   /**
-   * The gateway's JSON for a path.
+   * Fetches JSON from a gateway path.
    * @param {string} path such as `/v1/blocks`
    * @param {QueryParameters} [parameters]
    * @returns {Promise<any>}
@@ -193,7 +193,7 @@ export class Client {
   }
 
   /**
-   * The gateway's bytes for a path, such as a proof file or a piece of an attachment.
+   * Fetches bytes from a gateway path, such as a proof file or an attachment chunk.
    * @param {string} path
    * @returns {Promise<Uint8Array<ArrayBuffer>>}
    */
@@ -202,7 +202,7 @@ export class Client {
   }
 
   /**
-   * The answer of the host's WebApplication to an operation.
+   * Calls an operation of the host's WebApplication and returns its response.
    * @param {string} operation
    * @param {object} [fields]
    * @returns {Promise<any>}
@@ -312,10 +312,10 @@ export class Client {
   }
 
   /**
-   * Makes several calls in one transaction, all or none. Each sees the changes of those before it.
+   * Executes several calls atomically in one transaction. Each sees the changes of those before it.
    * @param {readonly {contract: string, name: string, value?: object}[]} calls 1 to 32; `value` has the fields
-   * @returns {Promise<FinalTransaction>} one that has succeeded; `receipt.parts` has the answers
-   * @throws {LedgerError} as `call` does; after a revert, `revertedPart` is the place of the call, from 0
+   * @returns {Promise<FinalTransaction>} one that has succeeded; `receipt.parts` has the results
+   * @throws {LedgerError} as `call` does; after a revert, `revertedPart` is the index of the call, from 0
    */
   async callAll(calls) {
     check(Array.isArray(calls) && calls.length > 0, 'callAll takes a list of at least one {contract, name, value}');
@@ -358,7 +358,7 @@ export class Client {
   }
 
   /**
-   * The gateway's answer to a query.
+   * Runs a query and returns the gateway's unverified result.
    * @param {string} contract
    * @param {string} name of the query
    * @param {object} [fields]
@@ -392,7 +392,8 @@ export class Client {
   }
 
   /**
-   * The trust counts as it is when the proof arrives: a gateway could hold one back until its signers are withdrawn.
+   * Uses the trust settings at arrival time, because a gateway could delay a proof until its signers are no longer
+   * trusted.
    * @param {string} path below `/v1/proofs`
    * @param {QueryParameters} [parameters]
    * @returns {Promise<Proof>}

@@ -1,4 +1,4 @@
-// HTTP requests to a gateway: signing in, telling its problems from a proxy's pages, and waiting for a node that is behind.
+// The HTTP layer: authentication, distinguishing gateway errors from proxy responses, and retries on lagging nodes.
 import { U64, join, sizedText, tag, uint } from './bytes.js';
 import { LedgerError } from './errors.js';
 import { signWithAll } from './keys.js';
@@ -6,7 +6,7 @@ import { signWithAll } from './keys.js';
 /** @import { Key, KeyData } from './keys.js' */
 
 /**
- * Who calls which gateway. A connection reads these members at each request.
+ * The caller's identity and gateway, read on each request.
  * @typedef {object} Caller
  * @property {string} url of the gateway, without a slash at the end
  * @property {string} origin of that URL
@@ -22,11 +22,11 @@ import { signWithAll } from './keys.js';
 
 const REQUEST_TIMEOUT_MILLIS = 45_000;
 
-/** An upload gets time for a line of this speed, which is the slowest that a gateway accepts by default. */
+/** Upload timeouts assume this rate, the minimum that a gateway accepts by default. */
 const MIN_UPLOAD_BYTES_PER_MILLI = 32;
 
-/** How long a request is repeated at nodes that lack a block which this client has seen. */
-const BEHIND_PATIENCE_MILLIS = 10_000;
+/** How long to retry on nodes that lack a block which this client has seen. */
+const BEHIND_TIMEOUT_MILLIS = 10_000;
 const BEHIND_RETRY_MILLIS = 200;
 
 const TOKEN_LIFETIME_MILLIS = 300_000;
@@ -35,10 +35,10 @@ const NO_TOKEN = { text: '', validUntil: 0 };
 /** A token with less time left is replaced. */
 const MIN_TOKEN_LIFETIME_MILLIS = 120_000;
 
-/** Why a gateway refuses a token that was signed by a wrong clock. */
+/** Token rejections that indicate clock skew. */
 const CLOCK_REASONS = ['EXPIRED', 'VALID_TOO_LONG'];
 
-/** As the largest proof file. */
+/** The maximum size of a proof file. */
 export const MAX_ANSWER_BYTES = 64 << 20;
 
 const UNAUTHORIZED = 401;
@@ -64,7 +64,7 @@ export function pause(millis, signal) {
 }
 
 /**
- * A clock that runs as another does, and can be set.
+ * A clock with an adjustable offset.
  * @param {() => number} now
  */
 export function settableClock(now) {
@@ -86,7 +86,7 @@ export function isTransient({ reason, status = 0 }) {
 }
 
 /**
- * The error for an answer that a proxy, a sign-in page or another server gave in the gateway's place.
+ * The error for a response from a proxy, sign-in page or other server instead of the gateway.
  * @param {Response} response
  */
 export function notFromGateway({ status, type, url }) {
@@ -97,7 +97,7 @@ export function notFromGateway({ status, type, url }) {
 }
 
 /**
- * The body of an answer. A dishonest gateway could fill a phone's memory with an endless one.
+ * Reads a response body with a size limit, so that a malicious gateway cannot exhaust memory.
  * @param {Response} response
  * @param {number} [maxBytes]
  * @throws {LedgerError} TOO_LARGE
@@ -118,7 +118,7 @@ async function readBytes({ body, url }, maxBytes = MAX_ANSWER_BYTES) {
 }
 
 /**
- * The JSON of an answer whose size is bounded.
+ * Reads a JSON response with a size limit.
  * @param {Response} response
  * @param {number} [maxBytes]
  * @returns {Promise<any>}
@@ -165,7 +165,7 @@ function timeoutFor(body) {
   return AbortSignal.timeout(REQUEST_TIMEOUT_MILLIS + Math.ceil(bytes / MIN_UPLOAD_BYTES_PER_MILLI));
 }
 
-/** The requests of one caller. It remembers the highest block that it has seen, so that no answer is older. */
+/** One caller's connection. It tracks the highest block seen, to provide monotonic reads. */
 export class Connection {
   #caller;
   #onLostBlocks;
@@ -188,7 +188,7 @@ export class Connection {
   }
 
   /**
-   * The caller's signed statement, as it follows `Authorization: Bearer`.
+   * Returns the caller's access token for `Authorization: Bearer`.
    * @returns {Promise<string>}
    */
   async token() {
@@ -212,7 +212,7 @@ export class Connection {
   }
 
   /**
-   * Notes an error that goes to the caller. If it says that blocks are lost, forgets what was learnt from them.
+   * Records an error that is passed to the caller. If it reports lost blocks, discards the state derived from them.
    * @param {LedgerError} error
    */
   gaveUp(error) {
@@ -249,8 +249,8 @@ export class Connection {
   }
 
   /**
-   * Makes one request, which is a POST if it has a body. If the gateway refuses the token for its time, it has not acted:
-   * a caller that takes the gateway's time then sets its clock, and asks with a new token.
+   * Sends one request, as a POST if it has a body. A token rejected for clock skew had no effect, so a caller that uses
+   * the gateway's time adjusts its clock and retries with a new token.
    * @param {string} path
    * @param {string | FormData | undefined} body JSON, or a form
    * @param {AbortSignal} signal
@@ -312,7 +312,7 @@ export class Connection {
    */
   async #request(path, content) {
     const body = isForm(content) ? content : content && toJson(content);
-    const deadline = Date.now() + BEHIND_PATIENCE_MILLIS;
+    const deadline = Date.now() + BEHIND_TIMEOUT_MILLIS;
     for (;;) {
       try {
         return await this.requestOnce(path, body, timeoutFor(body));

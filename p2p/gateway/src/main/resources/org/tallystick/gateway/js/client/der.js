@@ -105,7 +105,7 @@ export function objectIdOf(value) {
 }
 
 /**
- * A whole number from 0 on.
+ * Reads a non-negative integer.
  * @param {DerValue | undefined} value
  * @param {number} [tag]
  */

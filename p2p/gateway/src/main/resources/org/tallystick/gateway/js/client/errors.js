@@ -38,7 +38,7 @@ export function safeText(text) {
  * @property {boolean} [silent]
  */
 
-/** Why something failed. Its `reason` and `message` are safe to print. */
+/** The client's error type. Its `reason` and `message` are safe to print. */
 export class LedgerError extends Error {
   /**
    * @param {string} reason a constant, such as BAD_PROOF or the name of a contract's reason

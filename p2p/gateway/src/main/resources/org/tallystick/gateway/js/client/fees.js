@@ -1,4 +1,4 @@
-// What a transaction offers on a ledger with fees. A gateway's quote can never raise an offer above the user's limit.
+// Builds fee offers. A gateway's quote can never raise an offer above the user's limit.
 import { fromHex, tag, toHex } from './bytes.js';
 import { readTransaction } from './claims.js';
 import { check } from './errors.js';
@@ -12,9 +12,9 @@ import { Key, signWithAll } from './keys.js';
 /**
  * How a client pays. Amounts are in the token's smallest units.
  * @typedef {object} Payment
- * @property {number | bigint | string} [limit] the most for one transaction; by default ten million units at the least
+ * @property {number | bigint | string} [limit] the maximum fee per transaction; by default ten million units at the minimum
  *   price of the genesis
- * @property {number | bigint | string} [tip] for each unit, to go before lower tips
+ * @property {number | bigint | string} [tip] the priority fee per unit
  * @property {{account: string, sign: (transaction: SignedTransaction) => Promise<string[]>}} [sponsor] pays in place of
  *   the sender; `sign` fetches the result of its `signAsSponsor`
  * @property {(offer: {max: bigint, symbol: string}) => Promise<boolean>} [confirm] is asked before each signature;
@@ -25,7 +25,7 @@ import { Key, signWithAll } from './keys.js';
 
 const UNITS_OF_DEFAULT_LIMIT = 10_000_000n;
 
-/** The signatures of a sponsor that an offer leaves room for. */
+/** The number of sponsor signatures that an offer budgets for. */
 const SPONSOR_SIGNATURES = 3n;
 
 /**
@@ -37,7 +37,7 @@ function smaller(first, second) {
 }
 
 /**
- * The fee and the resource limit for a quote. The fee lasts while the base price doubles, as far as the limit allows.
+ * Returns the fee and resource limit for a quote. The fee covers a doubling of the base price, up to the user's limit.
  * @param {Quote} quote
  * @param {Economy} economy
  * @param {Payment} payment
@@ -62,7 +62,7 @@ export function offerFor(quote, economy, { limit, tip = 0, sponsor }, { signatur
 }
 
 /**
- * Asks for a quote, and for the user's consent.
+ * Requests a quote and the user's confirmation.
  * @param {Connection} connection
  * @param {Economy} economy
  * @param {Payment} payment

@@ -1,5 +1,5 @@
 // Checks that a block is final: by a certificate of the engine bft, or by a recovery that governors have signed.
-// The formats stand in docs/reference/formats.md and docs/reference/consensus-bft.md.
+// The formats are defined in docs/reference/formats.md and docs/reference/consensus-bft.md.
 import { ByteReader, SIGNATURE_SIZE, U16, U32, U64, U8, join, sha256, tag, toHex, uint, utf8 } from './bytes.js';
 import { checkProven } from './errors.js';
 import { isSignedBy } from './keys.js';
@@ -119,7 +119,7 @@ export async function checkCertificate(header, certificate, config) {
 }
 
 /**
- * Whether governors made a block, so that `checkRecovery` takes the place of `checkCertificate`.
+ * Whether a block is a recovery block, which needs `checkRecovery` instead of `checkCertificate`.
  * @param {Header} header
  */
 export function isRecovery(header) {

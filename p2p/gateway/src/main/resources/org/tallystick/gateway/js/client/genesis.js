@@ -1,4 +1,4 @@
-// Reads what a verifier trusts: a genesis or a checkpoint, each with the configuration of its epoch.
+// Decodes trust anchors: a genesis or a checkpoint, each with its epoch's configuration.
 import { ByteReader, HASH_SIZE, U16, U32, U64, U8, ZERO_HASH, fromUtf8, join, sha256, tag, uint } from './bytes.js';
 import { check, safeText } from './errors.js';
 import { instantText } from './values.js';
@@ -45,7 +45,7 @@ import { instantText } from './values.js';
  */
 
 /**
- * For how long the validators of a checkpoint are relied on. Afterwards they may have unbonded their stake.
+ * The trusting period of a checkpoint, after which its validators may have unbonded their stake.
  * @typedef {{since: number, periodMs: number}} TrustingPeriod `since` is the time of the block, in Unix milliseconds
  */
 
@@ -55,7 +55,7 @@ import { instantText } from './values.js';
  * @typedef {{value: T, bytes: Uint8Array}} Encoded
  */
 
-/** Of validator sets, parameters, governors and checkpoints alike. */
+/** The format version of validator sets, parameters, governors and checkpoints. */
 const VERSION = 1;
 const GOVERNED_GENESIS_VERSION = 2;
 const ECONOMY_GENESIS_VERSION = 3;
@@ -68,7 +68,7 @@ const MAX_TRUSTING_PERIOD_MS = 36_500 * 86_400_000;
 const LATEST_TRUSTED_TIME = Date.UTC(9999, 11, 31);
 const MAX_NAME_BYTES = 64;
 
-/** The names that validators and governors can have; none passes for several in a list. */
+/** Valid validator and governor names; none can be mistaken for several names in a list. */
 const WORD = '[A-Za-z0-9\\u00C0-\\u00D6\\u00D8-\\u00F6\\u00F8-\\u017F]+';
 const MEMBER_NAME = new RegExp(`^'?${WORD}(?:(?:[ ._'-]| ')${WORD})*$`);
 
@@ -287,7 +287,7 @@ export function writeCheckpoint({ chainId, height, block, config, trust }) {
 }
 
 /**
- * What verification starts from: the checkpoint if there is one, else the genesis.
+ * Returns the trust anchor: the checkpoint if there is one, otherwise the genesis.
  * @param {Genesis} genesis
  * @param {Uint8Array} [checkpoint]
  * @param {number} [periodMs] a trusting period in place of that of the checkpoint or the genesis

@@ -1,5 +1,5 @@
-// Ed25519 keys, their place in a browser's database, and the ids of accounts.
-// Web Crypto holds a key where it can. Elsewhere a key is portable: its secret is bytes, with which ed25519.js signs.
+// Ed25519 keys, their storage in IndexedDB, and account ids. Keys are held by Web Crypto where possible. Otherwise they
+// are portable: raw bytes with which ed25519.js signs.
 import { ED25519, KEY_PREFIX, fromHex, join, sha256, sizedText, tag, toHex } from './bytes.js';
 import { decodeSigner, publicKeyOfSeed, signWithSeed, verifySignature } from './ed25519.js';
 import { LedgerError, check } from './errors.js';
@@ -21,14 +21,14 @@ import { bindMethods } from './objects.js';
 const ALGORITHM = 'Ed25519';
 const SEED_SIZE = 32;
 
-/** What stands before the 32 secret bytes in the PKCS #8 form of an Ed25519 key (RFC 8410). */
+/** The prefix of the 32-byte seed in a PKCS #8 Ed25519 key (RFC 8410). */
 const PKCS8_HEADER = '302e020100300506032b657004220420';
 
 const DATABASE = 'tallystick';
 const KEY_STORE = 'keys';
 const DEFAULT_NAME = 'key';
 
-/** Throws UNSUPPORTED where nothing can be signed or hashed. */
+/** Throws UNSUPPORTED if the environment cannot sign or hash. */
 export function requireCrypto() {
   check(globalThis.crypto?.subtle, 'there is no Web Crypto here: use HTTPS or loopback, or Node 20', 'UNSUPPORTED');
 }
@@ -49,7 +49,7 @@ function fromBase64Url(text) {
 }
 
 /**
- * Makes one request of the browser's store of keys. The promise settles when the request is durable.
+ * Runs one key store request. The promise settles when it is durable.
  * @template T
  * @param {(store: IDBObjectStore) => IDBRequest<T>} makeRequest
  * @returns {Promise<T>}
@@ -71,7 +71,7 @@ function inKeyStore(makeRequest) {
   });
 }
 
-/** Whether Web Crypto makes Ed25519 keys that can be cloned, as storing them demands. Firefox before 136 cannot. */
+/** Whether Web Crypto generates cloneable Ed25519 keys, as storage requires. Firefox before 136 does not. */
 async function hasNativeKeys() {
   try {
     const { privateKey } = await crypto.subtle.generateKey(ALGORITHM, false, ['sign', 'verify']);
@@ -82,7 +82,7 @@ async function hasNativeKeys() {
 }
 
 /**
- * The bytes of a portable key are an ArrayBuffer, because JSON shows nothing of one.
+ * A portable key's seed is an ArrayBuffer, so that JSON serialisation cannot leak it.
  * @param {KeyData['secret'] | undefined} secret
  * @returns {secret is ArrayBuffer}
  */
@@ -106,7 +106,7 @@ async function keyOf(secret, publicBytes) {
   return new Key({ secret, publicKey, account: await accountOf(publicKey) });
 }
 
-/** An Ed25519 key. Make one with `generate`, `fromPem`, `fromSeed`, `load` or `from`. */
+/** An Ed25519 key. Obtain one with `generate`, `fromPem`, `fromSeed`, `load` or `from`. */
 export class Key {
   /** @param {KeyData} data */
   constructor({ secret, publicKey, account }) {
@@ -114,13 +114,13 @@ export class Key {
     this.secret = secret;
     /** As `ed25519:HEX`. */
     this.publicKey = publicKey;
-    /** The id of the account that began with this key. */
+    /** The id of the account whose initial key this is. */
     this.account = account;
     bindMethods(this, Key.prototype);
   }
 
   /**
-   * The key that structuredClone, postMessage or IndexedDB has made a plain object of.
+   * Restores a key from the plain object produced by structuredClone, postMessage or IndexedDB.
    * @param {KeyData} clone
    * @returns {Key}
    * @throws {LedgerError} BAD_KEY if the secret is lost, as it is in JSON
@@ -135,7 +135,7 @@ export class Key {
   }
 
   /**
-   * A new key.
+   * Generates a key.
    * @param {KeyOptions & {exportable?: boolean}} [options] only an exportable or portable key can be written with `toPem`
    * @returns {Promise<Key>}
    */
@@ -162,7 +162,7 @@ export class Key {
       if (portable || !(await hasNativeKeys())) {
         return await portableKeyOf(pkcs8);
       }
-      // Web Crypto tells the public key only of a private key that can be exported.
+      // Web Crypto reveals the public key only for an extractable private key.
       const exportable = await crypto.subtle.importKey('pkcs8', pkcs8, ALGORITHM, true, ['sign']);
       const { x: publicKey = '' } = await crypto.subtle.exportKey('jwk', exportable);
       const secret = await crypto.subtle.importKey('pkcs8', pkcs8, ALGORITHM, false, ['sign']);
@@ -173,7 +173,7 @@ export class Key {
   }
 
   /**
-   * The key that 32 secret bytes stand for, as Java's `PrivateKey.fromSeed`.
+   * Derives a key from a 32-byte seed, like Java's `PrivateKey.fromSeed`.
    * @param {Uint8Array} seed
    * @param {KeyOptions} [options]
    * @returns {Promise<Key>}
@@ -183,7 +183,7 @@ export class Key {
   }
 
   /**
-   * The key that this browser keeps under a name.
+   * Loads a named key from this browser's storage.
    * @param {string} [name]
    * @returns {Promise<Key | undefined>}
    */
@@ -202,7 +202,7 @@ export class Key {
   }
 
   /**
-   * Keeps the key in this browser; fails rather than replace another.
+   * Stores the key in this browser. Fails if the name is already in use.
    * @param {string} [name]
    * @returns {Promise<unknown>}
    */
@@ -256,8 +256,8 @@ function publicBytesOf(publicKey) {
 }
 
 /**
- * Judges as the ledger does. Web Crypto is faster, but has another rule: it takes keys of small order, and rejects crafted
- * signatures that the ledger accepts. With such votes one validator could spoil every proof.
+ * Verifies a signature by the ledger's rules. Web Crypto is faster, but accepts small-order keys and rejects crafted
+ * signatures that the ledger accepts. With such votes, one validator could invalidate every proof.
  * @param {string} publicKey as `ed25519:HEX`
  * @param {Uint8Array} signature
  * @param {BytePart} message
@@ -273,7 +273,7 @@ export async function isSignedBy(publicKey, signature, message) {
 }
 
 /**
- * The id of the account that began with a public key.
+ * Returns the id of the account with this initial public key.
  * @param {string} publicKey as `ed25519:HEX`
  * @returns {Promise<string>}
  */

@@ -1,4 +1,4 @@
-// Defences against what frameworks do to objects: they wrap them in proxies, freeze them, and change them later.
+// Defences against frameworks that proxy, freeze or mutate objects.
 import { check } from './errors.js';
 
 /** Deeper than any record of a contract, so only a cycle reaches it. */
@@ -36,7 +36,7 @@ export function copyOptions(options, names) {
 }
 
 /**
- * Freezes plain data with all that it holds.
+ * Recursively freezes plain data.
  * @template T
  * @param {T} value without a cycle
  * @returns {T}
@@ -89,7 +89,7 @@ function hidesData(object) {
 }
 
 /**
- * A plain copy of a value, which a form cannot change while it is signed. structuredClone would reject a Proxy.
+ * Returns a defensive deep copy, so that a value cannot change during signing. structuredClone would reject a Proxy.
  * @param {any} value
  * @param {string} path names the value in errors
  * @param {{files?: boolean, depth?: number}} [options] with `files`, files and bytes become a Blob without a name

@@ -1,4 +1,4 @@
-// The hashes of approval by two, as docs/reference/formats.md specifies them, and the calls in the steps of an order.
+// Hashes and decodes orders with four-eyes approval, as specified in docs/reference/formats.md.
 import { U32, ZERO_HASH, fromHex, sha256, sized, tag, uint, utf8 } from './bytes.js';
 import { check } from './errors.js';
 import { decodeCall } from './values.js';
@@ -9,7 +9,7 @@ import { decodeCall } from './values.js';
 /** @typedef {{calls: readonly {contract: string, call: string}[]}} Step each call is encoded, in hexadecimal */
 /** @typedef {{hash: string, steps: ContractRecord[][]}} ReadOrder the calls of each step, and the hash of exactly those */
 
-/** The contract that carries out orders. */
+/** The contract that executes orders. */
 export const APPROVALS = 'approvals';
 
 const MAX_CALLS = 32;

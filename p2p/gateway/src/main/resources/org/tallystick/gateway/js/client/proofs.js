@@ -38,13 +38,13 @@ import { readPem } from './x509.js';
  * @property {Recovery[]} recoveries those that the proof depends on; show them to the user
  * @property {Uint8Array} checkpoint the newest that is now trusted; keep it for the next proof
  * @property {Uint8Array} file the proof itself, with its anchor if it has one
- * @property {Anchor} [anchor] what witnesses outside the ledger say of the block, if the file has an anchor
+ * @property {Anchor} [anchor] the external witnesses' attestation of the block, if the file has an anchor
  */
 
 /** @typedef {ProvenBlock & Claims} Proof what a verified proof shows */
 
 /**
- * How far verification has come.
+ * The verification state.
  * @typedef {object} Epoch
  * @property {Config} config
  * @property {number} startsAfter the height of the last block of the epoch before; 0 for the trusted epoch
@@ -55,7 +55,7 @@ const MAX_EPOCH_CHANGES = 4_096;
 const MAX_CLOCK_DRIFT_MS = 600_000;
 
 /**
- * Checks that a block is not another one than the trusted block of the same height.
+ * Checks that a block does not conflict with the trusted block at the same height.
  * @param {Checkpoint} trusted
  * @param {number} height
  * @param {string} hash
@@ -129,7 +129,7 @@ async function checkAncestor(input, attested, trusted) {
 }
 
 /**
- * Checks the checksum, the mark and the version of a proof file.
+ * Checks a proof file's checksum, magic bytes and version.
  * @param {Uint8Array} file
  * @returns {Promise<ByteReader>} for the fields between them
  */
@@ -144,7 +144,7 @@ async function openProof(file) {
 }
 
 /**
- * The trusted checkpoint and the clock decide on expiry. No time in a proof does, as its signers choose those.
+ * Expiry depends only on the trusted checkpoint and the clock, because the signers control a proof's timestamps.
  * @param {Checkpoint} trusted
  * @param {number} now
  */
@@ -260,7 +260,7 @@ export async function verifyProof(genesis, file, trust = {}) {
 }
 
 /**
- * A text that changes with the validators that count. What was proven on another basis must be proven again.
+ * Returns a fingerprint of the trust settings. Results proven under another fingerprint must be verified again.
  * @param {Trust} trust
  * @returns {string}
  */
@@ -269,7 +269,7 @@ export function basisOf({ checkpoint, acceptRecoveries = [] }) {
 }
 
 /**
- * The trust of a client, which keeps the checkpoints that renew it.
+ * Returns a client's trust settings, which are renewed with verified checkpoints.
  * @param {Trust} options
  * @returns {Trust}
  */
@@ -305,7 +305,7 @@ export async function addAnchor(client, file, { above = 0 } = {}) {
 }
 
 /**
- * Whether the ledger behind a gateway still begins with the history of an older anchor. Its validators attest the answer.
+ * Checks that a gateway's ledger still extends the history of an older anchor. Its validators attest the result.
  * @param {Client} client
  * @param {Anchor} anchor of a verified proof
  * @returns {Promise<{isExtended: boolean, proof: Proof}>} if it is not, keep both proofs as evidence

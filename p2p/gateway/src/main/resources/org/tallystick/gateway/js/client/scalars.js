@@ -1,4 +1,4 @@
-// The texts of dates, months, durations and decimals, and the whole numbers that stand for them in bytes.
+// Converts dates, months, durations and decimals between text and their integer encodings.
 
 /**
  * @typedef {object} Scalar
@@ -21,7 +21,7 @@ const MONTHS = 12n;
 const DURATION_TEXT = /^(-?)P(?!$)(?:(\d+)D)?(?:T(?!$)(?:(\d+)H)?(?:(\d+)M)?(?:(\d+(?:\.\d{1,3})?)S)?)?$/;
 
 /**
- * The smallest parts in a text such as `-1.5`.
+ * Parses a decimal such as `-1.5` into minor units.
  * @param {string} text with at most `places` digits after the point
  * @param {number} places
  */

@@ -1,4 +1,4 @@
-// The messages that accounts sign: transactions, and statements for contracts. Nothing here needs a gateway.
+// Offline signing of transactions and signed statements.
 import {
   SIGNATURE_SIZE,
   U16,

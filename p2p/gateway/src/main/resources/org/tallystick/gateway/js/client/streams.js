@@ -1,4 +1,4 @@
-// Follows a stream of server-sent events across lost connections, and polls where no connection can be kept.
+// A server-sent events client that resumes after disconnects and falls back to polling.
 import { MAX_ANSWER_BYTES, isTransient, notFromGateway, pause, queryString } from './connection.js';
 import { LedgerError, check } from './errors.js';
 import { copyOptions } from './objects.js';
@@ -23,13 +23,13 @@ import { copyOptions } from './objects.js';
  * @typedef {{id: string, event?: string, data?: string, retry?: string}} ServerEvent
  */
 
-/** The streams to one host that keep a connection, in all tabs together. A browser has six connections for HTTP/1.1. */
+/** The maximum open streams per host, across all tabs. Browsers allow six HTTP/1.1 connections. */
 const MAX_HELD_CONNECTIONS = 2;
 
-/** How long a stream polls after a proxy has held back its messages or the gateway had no place. */
+/** How long to poll after a proxy has buffered the stream or the gateway had no free slot. */
 const POLLING_PERIOD_MILLIS = 300_000;
 
-/** The gateway answers at once. If a held connection stays silent for this long, a proxy buffers it. */
+/** The gateway responds immediately, so silence for this long means that a proxy is buffering. */
 const FIRST_BYTES_TIMEOUT_MILLIS = 5_000;
 
 /** Three heartbeats. */
@@ -41,7 +41,7 @@ const MAX_POLL_INTERVAL_MILLIS = 5_000;
 const DEFAULT_PATIENCE_MILLIS = 60_000;
 
 /**
- * Takes a lock that all tabs share, unless it is taken. The browser releases it when the tab closes.
+ * Tries to acquire a cross-tab lock. The browser releases it when the tab closes.
  * @param {LockManager} locks
  * @param {string} name
  * @returns {Promise<(() => void) | null>} the function that releases it
@@ -55,7 +55,7 @@ function tryLock(locks, name) {
 }
 
 /**
- * Asks for the right to keep a connection to a host. Outside a browser there is no limit.
+ * Acquires a connection permit for a host. There is no limit outside a browser.
  * @param {string} origin
  * @returns {Promise<(() => void) | null>} the function that gives it back; null when other streams have them all
  */
@@ -95,7 +95,7 @@ function parseEvent(text) {
   return Object.fromEntries(text.split('\n').map((line) => line.split(/: (.*)/s)));
 }
 
-/** Finds the ends of events. It searches each piece once, so that a long event costs no more than its length. */
+/** Splits a stream into events in linear time, by scanning each chunk once. */
 class EventSplitter {
   #unfinished = '';
 
@@ -166,7 +166,7 @@ async function* serverEvents(connection, path, firstTimeoutMillis, signal) {
   }
 }
 
-/** One stream, which takes any number of requests. Each starts at the position where the one before has ended. */
+/** A logical stream over several requests, each resuming from the last position. */
 export class ResumingStream {
   #connection;
   #kind;

@@ -1,4 +1,4 @@
-// Brings a signed transaction to a known outcome, without ever letting it happen twice.
+// Submits a signed transaction with idempotent retries until its outcome is known.
 import { isTransient, pause, readJson } from './connection.js';
 import { LedgerError, check } from './errors.js';
 import { agreeOnFee } from './fees.js';
@@ -11,7 +11,7 @@ import { signTransaction } from './signing.js';
 /** @import { ContractRecord } from './values.js' */
 
 /**
- * What a final transaction did, in the gateway's words.
+ * The receipt of a final transaction, as reported by the gateway.
  * @typedef {object} Receipt
  * @property {string} height of its block
  * @property {string} time of its block
@@ -19,10 +19,10 @@ import { signTransaction } from './signing.js';
  * @property {ContractRecord} call
  * @property {ContractRecord[]} events
  * @property {{payer: string, amount: string}} [fee] what it has paid
- * @property {any} [result] the answer of a call that succeeded
+ * @property {any} [result] the return value of a successful call
  * @property {ContractRecord} [revert] the reason of a call that reverted
- * @property {{call: ContractRecord, result?: any}[]} [parts] the calls of a batch, each with its answer
- * @property {number} [revertedPart] the place among them of the one that reverted, from 0
+ * @property {{call: ContractRecord, result?: any}[]} [parts] the calls of a batch, each with its result
+ * @property {number} [revertedPart] the index of the call that reverted, from 0
  */
 
 /** @typedef {{id: string, status: string, receipt: Receipt}} FinalTransaction */
@@ -33,14 +33,17 @@ const CHECK_PATIENCE_MILLIS = 5_000;
 const MAX_CONCURRENT_CALLS = 64;
 const FREE_LANE_POLL_MILLIS = 20;
 
-/** Without this limit a gateway could keep a signed call for later. */
+/** Limits how long a gateway can withhold a signed call. */
 const MAX_VALIDITY_MILLIS = 600_000;
 
-/** Up to this part of the validity is left off at random. Otherwise a gateway could make a call equal an earlier one. */
+/**
+ * The maximum fraction randomly removed from the validity, so that a gateway cannot make a call identical to an earlier
+ * one.
+ */
 const VALIDITY_JITTER = 0.25;
 
 /**
- * Until when a new transaction is valid.
+ * Chooses the expiry time of a new transaction.
  * @param {string} suggested the latest time that the gateway would accept
  * @param {number} now in Unix milliseconds
  * @returns {number} in Unix milliseconds
@@ -52,7 +55,7 @@ export function chooseValidUntil(suggested, now) {
   return now + Math.round(validity * (1 - VALIDITY_JITTER * Math.random()));
 }
 
-/** The lanes of one account. Each has its own sequence numbers, so calls at the same time each take one. */
+/** An account's lane pool. Each lane has its own sequence numbers, so concurrent calls use separate lanes. */
 export class Lanes {
   #count;
 
@@ -65,7 +68,7 @@ export class Lanes {
   }
 
   /**
-   * Does some work in the lowest free lane, after waiting for one.
+   * Waits for a free lane and runs the task in the lowest one.
    * @template T
    * @param {(lane: number) => Promise<T>} work
    * @returns {Promise<T>}
@@ -125,8 +128,8 @@ function fetchSendsOnce() {
 }
 
 /**
- * Asks whether a node would reject a transaction. That rejection is certain however often the question has arrived,
- * since no node takes the transaction. A slow or busy gateway does not hold up the call, which may be urgent.
+ * Pre-checks a transaction without submitting it, so a rejection is definitive even if the request was repeated. A slow
+ * or busy gateway does not delay the call, which may be urgent.
  * @param {Connection} connection
  * @param {SignedTransaction} transaction
  * @throws {LedgerError} the rejection

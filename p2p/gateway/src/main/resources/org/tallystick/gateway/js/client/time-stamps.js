@@ -8,7 +8,7 @@ import { digest, hashNameOf, isSignedBy } from './x509-signatures.js';
 /** @import { X509Certificate } from './x509.js' */
 
 /**
- * What a stamp is worth. Times are Unix milliseconds.
+ * The result of verifying a time stamp. Times are Unix milliseconds.
  * @typedef {{status: 'CONFIRMED', witness: string, time: number, validUntil: number}
  *   | {status: 'UNCHECKED' | 'REFUTED', reason: string}} StampFinding
  */
@@ -27,7 +27,7 @@ const Attribute = {
 };
 
 /**
- * By how many milliseconds the authority says that its time may be off, rounded up.
+ * The authority's stated accuracy in milliseconds, rounded up.
  * @param {DerValue | undefined} field the one after the time, which is the accuracy if there is one
  */
 function accuracyOf(field) {
@@ -129,7 +129,7 @@ function isForStamping(certificate) {
 }
 
 /**
- * An issuer that is meant for other purposes only vouches for no stamp.
+ * An issuer restricted to other purposes cannot certify time stamps.
  * @param {X509Certificate} certificate
  */
 function allowsStamping(certificate) {
@@ -185,7 +185,7 @@ async function examine(encoded, stampedDigest, trusted) {
 }
 
 /**
- * Checks a stamp as of its own time. Whether its certificates have ended since is for the caller to judge.
+ * Verifies a time stamp as of its own time. The caller must check whether its certificates have since expired.
  * @param {Uint8Array} token a TimeStampToken in DER
  * @param {(hashName: string) => Promise<Uint8Array | null>} stampedDigest what it must have for a hash function
  * @param {X509Certificate[]} trusted

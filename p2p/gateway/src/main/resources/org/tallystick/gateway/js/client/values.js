@@ -80,7 +80,7 @@ const END_OF_TEXT = 0;
 const ABSENT = 0;
 const PRESENT = 1;
 
-/** The type of the name that stands before a `named` record. */
+/** The type of the name that precedes a `named` record. */
 const RECORD_NAME = { type: 'text', max: 64 };
 
 /**
@@ -345,7 +345,7 @@ function read(schema, type, input) {
 }
 
 /**
- * The bytes of a value.
+ * Encodes a value.
  * @param {SchemaTypes} schema
  * @param {ValueType} type
  * @param {unknown} value in its JSON form; a number may also be a BigInt or a safe integer, and a time a Date
@@ -358,7 +358,7 @@ export function encode(schema, type, value, path = 'value') {
 }
 
 /**
- * The value that some bytes stand for, in its JSON form. A record lacks its absent optional fields.
+ * Decodes a value into its JSON representation. Absent optional fields are omitted.
  * @param {SchemaTypes} schema
  * @param {ValueType} type
  * @param {Uint8Array} bytes
@@ -378,7 +378,7 @@ function anyCallOf(schema) {
 }
 
 /**
- * The bytes of a call, as a transaction or a proposal has them.
+ * Encodes a call for a transaction or proposal.
  * @param {Schema} schema
  * @param {string} name
  * @param {object} fields
@@ -390,7 +390,7 @@ export function encodeCall(schema, name, fields) {
 }
 
 /**
- * Lets a record keep the schema that has decoded it. Another one could hide its fields, or give them other words and units.
+ * Attaches the decoding schema to a record. Another schema could hide its fields, or change their labels and units.
  * @param {Schema} schema
  * @param {ContractRecord} record
  * @returns {ContractRecord}
@@ -400,7 +400,7 @@ export function decodedBy(schema, record) {
 }
 
 /**
- * The call that some bytes stand for.
+ * Decodes a call.
  * @param {Schema} schema
  * @param {Uint8Array} bytes
  * @returns {ContractRecord}

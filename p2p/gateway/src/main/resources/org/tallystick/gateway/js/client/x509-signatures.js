@@ -66,7 +66,7 @@ export async function digest(hashName, bytes) {
 }
 
 /**
- * Web Crypto takes the two numbers of an ECDSA signature side by side, each of the size of a coordinate.
+ * Web Crypto expects r and s concatenated, each padded to the coordinate size.
  * @param {Uint8Array} signature in DER
  * @param {number} size
  */

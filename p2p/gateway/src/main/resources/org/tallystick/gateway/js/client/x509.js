@@ -1,4 +1,4 @@
-// Reads X.509 certificates, and finds the path from one to a trusted root (RFC 5280). It asks no list of revocations.
+// Parses X.509 certificates and builds paths to a trusted root (RFC 5280). Does not check revocation.
 import {
   Tag,
   bitsOf,
@@ -115,7 +115,7 @@ export function allowsUsage(certificate, usages) {
 
 /**
  * @param {X509Certificate} certificate
- * @param {number} below how many certificates of authorities stand between this one and the end of the path
+ * @param {number} below how many CA certificates are between this one and the end of the path
  */
 function mayIssue(certificate, below) {
   const constraints = extensionOf(certificate, Extension.BASIC_CONSTRAINTS);
@@ -146,7 +146,7 @@ function isTopmost({ issuer, subject }, trusted) {
 /**
  * Finds the path from a certificate to a trusted one. Each certificate is tried once, so a hostile list costs little.
  * @param {X509Certificate} first
- * @param {{trusted: X509Certificate[], others: X509Certificate[]}} known `others` can only stand between
+ * @param {{trusted: X509Certificate[], others: X509Certificate[]}} known `others` can only be intermediates
  * @param {(certificate: X509Certificate) => boolean} isUsable a further condition for each one on the path
  * @returns {Promise<X509Certificate[] | null>} from the first to the trusted one
  * @throws {LedgerError} UNSUPPORTED, or MALFORMED

@@ -1,5 +1,5 @@
-// Names accounts by what the ledger and its application know of them. Only governors and the ledger's own accounts stand
-// without their id: every other name is chosen by one party, so its id follows in a style that no name can imitate.
+// Resolves display names for accounts. Only governors and system accounts are shown without their id. Any other name is
+// chosen by a single party, so the id follows it in a style that a name cannot imitate.
 import { accountOf, safeText } from '../../tallystick.js';
 import { el, fill, link, short } from './elements.js';
 import { session, shownSchema } from './session.js';
@@ -60,7 +60,7 @@ export function accountLink(id, { whole = false } = {}) {
 }
 
 /**
- * The role that says most about an account: one that is in force, and more than reading.
+ * An account's most descriptive role: one that is active and grants more than read access.
  * @param {RoleRow[]} rows
  * @param {string} now
  * @returns {string | undefined}
@@ -121,7 +121,7 @@ async function namesOfApplication(accounts) {
 }
 
 /**
- * What cannot be chosen for an account comes first: a node and an office follow from its id.
+ * Prefers names that cannot be chosen: nodes and offices are derived from the id.
  * @param {string} id
  * @param {string | undefined} ofApplication
  * @returns {Promise<Child[] | undefined>}
@@ -151,7 +151,7 @@ async function findName(id, ofApplication) {
 }
 
 /**
- * Finds out the names of those accounts that were not looked up lately; of a few at most. It never fails.
+ * Resolves a limited number of names that are not cached. Never fails.
  * @param {string[]} ids
  */
 export async function lookUpNames(ids) {
@@ -190,7 +190,7 @@ export async function nameAccountsOnScreen() {
   }
 }
 
-/** Another key may see other names. */
+/** Clears the cache, because another key may see other names. */
 export function forgetNames() {
   known.clear();
   nodes.until = 0;

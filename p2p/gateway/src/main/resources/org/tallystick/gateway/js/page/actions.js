@@ -1,4 +1,4 @@
-// Parts that change after they are drawn: buttons with their result or problem, and regions that follow the ledger.
+// Dynamic components: action buttons with their result or error, and live regions.
 import { el, fill, note, quotedNames } from './elements.js';
 import { number } from './formats.js';
 import { acceptRecovery } from './session.js';
@@ -32,13 +32,13 @@ const DOWNLOAD_LIFETIME_MILLIS = 60_000;
 /** @type {WeakMap<Element, () => Promise<Child>>} how each live region is drawn */
 const renderers = new WeakMap();
 
-/** A place for results, whose changes screen readers announce. */
+/** A result area whose changes screen readers announce. */
 export function output() {
   return el('div', { role: 'status', tabindex: -1 });
 }
 
 /**
- * A button that does its work once at a time, and shows the result or the problem. In a form it needs valid fields.
+ * A button that runs one action at a time and shows its result or error. In a form, the fields must be valid.
  * @param {Child} text
  * @param {HTMLElement} result from `output`
  * @param {() => Promise<Child>} work
@@ -84,7 +84,7 @@ export function recoverySentence({ height, signers, validators }) {
 }
 
 /**
- * Asks for the id instead of showing it: a forged proof must not be one click away from being believed.
+ * Prompts for the id instead of showing it, so that a single click cannot trust a forged proof.
  * @param {Recovery} recovery
  * @returns {HTMLElement}
  */

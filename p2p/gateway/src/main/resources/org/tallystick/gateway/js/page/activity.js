@@ -1,4 +1,4 @@
-// The figures of the overview's charts. Nothing here needs a document.
+// Computes the data of the overview's charts. Does not use the DOM.
 
 /** @typedef {{height: string, hash: string, parent: string, time: string, transactionCount: number}} BlockLine */
 

@@ -1,4 +1,4 @@
-// Shows what witnesses outside the ledger say of a proof, and fetches their anchor.
+// Fetches a proof's anchor and shows the external witnesses' attestations.
 import { addAnchor } from '../../tallystick.js';
 import { actionButton, download, output } from './actions.js';
 import { el, link, note, quotedNames } from './elements.js';

@@ -1,4 +1,4 @@
-// The arithmetic of charts: round ticks, and the outlines of lines and bands. Nothing here needs a document.
+// Chart geometry: ticks, lines and bands. Does not use the DOM.
 
 /** @typedef {number | null | undefined} Measurement a value, or none */
 

@@ -1,5 +1,5 @@
-// Line and bar charts. Only the marks are SVG, stretched to the width that there is; all text is HTML, so it stays
-// legible on a phone. Series differ in their dashes as well as their colours, and each chart has its figures as a table.
+// Responsive line and bar charts. Only the marks are SVG; text is HTML, so it stays legible on a phone. Series differ
+// in dash pattern as well as colour, and each chart includes a data table.
 import { language } from '../../words.js';
 import { isMeasured, labelledColumns, stretchesOf, ticksFor, withoutZeroCents } from './chart-scales.js';
 import { disclosure, el, table } from './elements.js';
@@ -58,7 +58,7 @@ export function lineChart(chart) {
 }
 
 /**
- * Amounts to compare. Several series stand side by side.
+ * A bar chart, with grouped bars for several series.
  * @param {Chart} chart
  * @returns {HTMLElement}
  */

@@ -1,9 +1,9 @@
-// The sign-in of a member of staff, which the pages of an application and the ledger's page share in all tabs of a browser.
+// The staff session, shared by an application's pages and the block explorer across all tabs.
 import { Key } from '../../tallystick.js';
 import { GATEWAY, hasStorage } from './session.js';
 
 /**
- * What this browser remembers of a sign-in. It only decides what is shown: the rights are the key's roles on the ledger.
+ * The stored session. It affects only the display; permissions come from the key's roles on the ledger.
  * @typedef {object} SharedSignIn
  * @property {string} account of the key
  * @property {string} name
@@ -20,7 +20,7 @@ import { GATEWAY, hasStorage } from './session.js';
 const RECORD = `sign-in ${GATEWAY.pathname}`;
 const SIGN_OUT_WISH = `sign-out ${GATEWAY.pathname}`;
 
-/** The name under which the browser keeps the key of the sign-in. */
+/** The storage name of the session key. */
 export const SIGN_IN_KEY = `staff ${GATEWAY.pathname}`;
 
 /** @returns {SharedSignIn | undefined} also one that has ended */
@@ -39,7 +39,7 @@ export function shareSignIn(signIn) {
 }
 
 /**
- * The sign-in with its key, unless it has ended.
+ * Returns the session and its key, unless it has expired.
  * @returns {Promise<(SharedSignIn & {key: Key}) | undefined>}
  */
 export async function currentSignIn() {
@@ -61,7 +61,7 @@ export function onSignInChange(listener) {
 }
 
 /**
- * Leaves for the page that signs out. The wish is not in the address, or a link on another site could sign a person out.
+ * Navigates to the sign-out page. The intent is kept out of the URL, to prevent cross-site sign-out.
  * @param {SharedSignIn} signIn
  */
 export function leaveToSignOut(signIn) {

@@ -81,7 +81,7 @@ function isLimit({ type, name = '' }) {
 }
 
 /**
- * A number in its unit, with a point or a comma. The value counts the smallest parts, such as cents.
+ * A number input that accepts a decimal point or comma. The value is in minor units, such as cents.
  * @param {ValueType} type
  * @param {string} name
  */
@@ -156,7 +156,7 @@ function knownAccounts() {
 }
 
 /**
- * A control that is made again whenever the value of another one changes.
+ * A control that is rebuilt whenever another control's value changes.
  * @param {SimpleControl} leader
  * @param {(value: any) => Control | null} controlFor
  * @returns {Control} its value is undefined while there is no control
@@ -294,7 +294,7 @@ function fileField(name) {
 }
 
 /**
- * For whom and by whom a personal record is kept, as far as the reader says so.
+ * Optional fields for a personal record's data subject and responsible organisation.
  * @returns {Control}
  */
 function attachmentTerms() {

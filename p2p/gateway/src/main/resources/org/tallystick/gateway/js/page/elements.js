@@ -1,4 +1,4 @@
-// Makes elements. Text reaches the document only as text nodes, so nothing from the ledger can become markup.
+// DOM builders. Text is inserted only as text nodes, so ledger data cannot inject markup.
 import { safeText } from '../../tallystick.js';
 import { t } from './texts.js';
 
@@ -23,7 +23,7 @@ import { t } from './texts.js';
  * @typedef {ElementNamed<Selector extends `${infer Name}.${string}` ? Name : Selector>} ElementOf
  */
 
-/** Characters that are controls or turn the direction of the text after them, except for line breaks and tabs. */
+/** Control and bidirectional formatting characters, except line breaks and tabs. */
 const CONTROLS = /(?![\n\t])[\p{Cc}\p{Bidi_C}\u2028\u2029]/gu;
 
 /** Without `autocomplete="off"` a browser writes what is typed into these to its disk, where no erasure reaches it. */
@@ -67,7 +67,7 @@ function isAttributes(argument) {
 }
 
 /**
- * Makes an element: `el('a.brand', { href: '#/' }, 'Home')`.
+ * Creates an element: `el('a.brand', { href: '#/' }, 'Home')`.
  * @template {string} Selector
  * @param {Selector} selector its name, and each of its classes after a point
  * @param {Attributes | Child} [first] its attributes, or else its first child
@@ -154,7 +154,7 @@ export function facts(...pairs) {
 }
 
 /**
- * A part that the reader can open.
+ * A collapsible section.
  * @param {Child} summary
  * @param {Child[]} body
  */
@@ -195,7 +195,7 @@ export function quotedNames(names) {
 }
 
 /**
- * The beginning of an id or a key. Its tooltip has all of it.
+ * An abbreviated id or key, with the full value in a tooltip.
  * @param {string} id
  */
 export function short(id) {

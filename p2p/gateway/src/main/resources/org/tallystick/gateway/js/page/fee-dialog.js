@@ -5,7 +5,7 @@ import { phrase, t } from './texts.js';
 
 /** @import { Payment } from '../../tallystick.js' */
 
-/** The greatest amount. The reader agrees to each offer, so the page needs no limit of its own. */
+/** The maximum amount. The user confirms each offer, so no further limit is needed. */
 const NO_LIMIT = 2n ** 63n - 1n;
 
 /**

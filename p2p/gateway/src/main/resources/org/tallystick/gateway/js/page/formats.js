@@ -6,7 +6,7 @@ import { t } from './texts.js';
 
 /** @import { ValueType } from '../../tallystick.js' */
 
-/** The greatest `long`, which stands for no limit. */
+/** The maximum `long`, which means unlimited. */
 export const UNLIMITED = '9223372036854775807';
 
 export const LOCALE = language === 'nl' ? 'nl-NL' : 'en-GB';

@@ -18,7 +18,7 @@ const PROPOSAL_LIFETIME_MILLIS = 30 * 24 * 60 * 60 * 1_000;
 const indeterminate = new Map();
 
 /**
- * Makes a call. While its outcome is unknown, the same call sends the same transaction, so that it cannot happen twice.
+ * Sends a call idempotently: while its outcome is unknown, repeating it resends the same transaction.
  * @param {string} contract
  * @param {string} name
  * @param {object} fields
@@ -57,7 +57,7 @@ export async function send(contract, name, fields) {
 }
 
 /**
- * Proposes calls to the governors, as one decision.
+ * Submits calls as one governance proposal.
  * @param {{contract: string, name: string, value: object}[]} records
  */
 export async function proposeAll(records) {

@@ -9,7 +9,7 @@ import { t } from './texts.js';
 const header = /** @type {HTMLElement} */ (document.querySelector('header'));
 const footer = /** @type {HTMLElement} */ (document.querySelector('footer'));
 
-/** Where the screen stands. */
+/** The container of the current screen. */
 export const main = /** @type {HTMLElement} */ (document.querySelector('main'));
 
 const connectionNotice = output();
@@ -17,7 +17,7 @@ const lostBlocksNotice = output();
 const signInBar = sharedSignInBar(el('a', { href: 'app/' }, t('signIn.back')));
 let isPaused = false;
 
-/** Whether the reader has asked the screen to stand still. */
+/** Whether the user has paused live updates. */
 export function areUpdatesPaused() {
   return isPaused;
 }

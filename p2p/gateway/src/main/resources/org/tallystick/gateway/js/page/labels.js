@@ -1,4 +1,4 @@
-// The words and units that a contract's schema has for its records, fields and numbers.
+// Looks up labels and units in a contract's schema.
 import { language } from '../../words.js';
 import { findText } from './texts.js';
 
@@ -34,7 +34,7 @@ function labelIn(schema, wanted, path) {
 }
 
 /**
- * A record, field, table or value of an enum for people: its word, or else its name in separate words.
+ * The display name of a record, field, table or enum value: its label, or else its name split into words.
  * @param {OptionalSchema} schema
  * @param {string} path a name, `Record.field` or `Enum.NAME`
  * @returns {string}
@@ -97,7 +97,7 @@ export function quantityField(schema, record) {
 }
 
 /**
- * A field with the unit that holds in a record; without any if the record does not tell.
+ * Resolves a field's unit within a record; it has none if the record does not determine it.
  * @template {ValueType} T
  * @param {T} type
  * @param {any} owner the value of the record that has the field

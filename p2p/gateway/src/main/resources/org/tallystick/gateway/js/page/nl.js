@@ -1,9 +1,9 @@
-// The texts of the page in Dutch, with the keys and placeholders of en.js.
+// The block explorer's Dutch texts, with the keys and placeholders of en.js.
 import { STAKE_NL } from './stake/nl.js';
 
 /** @type {Record<keyof typeof import('./en.js').EN, string>} */
 export const NL = {
-  // Words of several screens
+  // Shared labels
   'chart.asTable': 'Toon als tabel',
   'chart.empty': 'Er zijn nog geen cijfers.',
   'common.none': 'Geen',

@@ -9,13 +9,13 @@ import { phrase, t } from './texts.js';
 /** @import { Child } from './elements.js' */
 
 /**
- * What the bytes of some code tell, without running it.
+ * The result of statically analysing contract code.
  * @typedef {object} ReleaseReview
  * @property {string} name of the contract
  * @property {number} version
  * @property {string} code its hash
  * @property {number} [size] in bytes; absent if the ledger lacks the code
- * @property {string[]} difference from the version in force, in the reader's language
+ * @property {string[]} difference from the active version, in the reader's language
  * @property {string[]} problems why it would not run, in English
  */
 

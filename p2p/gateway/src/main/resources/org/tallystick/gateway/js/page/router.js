@@ -1,4 +1,4 @@
-// Draws the screen that the address names. An address is #/SECTION/PART/PART?PARAMETERS.
+// The hash router. Routes have the format #/SECTION/PART/PART?PARAMETERS.
 import { LedgerError } from '../../tallystick.js';
 import { nameAccountsOnScreen } from './account-names.js';
 import { el, fill } from './elements.js';
@@ -29,7 +29,7 @@ import { trustScreen } from './screens/trust.js';
 /** @typedef {Record<string, string | undefined>} AddressParameters those of the address, which any link can have set */
 
 /**
- * The screens by their paths. Each gets the parameters, and then the parts of the path for which a star stands.
+ * The route table. Each screen receives the parameters, followed by the wildcard path segments.
  * @type {Map<string, (parameters: AddressParameters, ...parts: string[]) => Promise<Screen>>}
  */
 const SCREENS = new Map(
@@ -56,7 +56,7 @@ const SCREENS = new Map(
   }),
 );
 
-/** Parts become pieces of the paths of signed requests, so a link must not be able to steer them elsewhere. */
+/** Segments are used in the paths of signed requests, so they must not allow path traversal. */
 const SAFE_PART = /^\w[\w.-]*$/;
 
 /** Counts the calls of drawScreen, so that a slow screen does not replace a later one. */
@@ -82,7 +82,7 @@ async function screenAt({ section, parts, parameters }) {
 }
 
 /**
- * Draws the screen of the present address.
+ * Renders the current route.
  * @param {LedgerError | null} obstacle is explained instead, if there is one
  */
 export async function drawScreen(obstacle) {

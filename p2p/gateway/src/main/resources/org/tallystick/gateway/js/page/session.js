@@ -1,4 +1,4 @@
-// What the page knows of the ledger, and what this browser remembers between visits.
+// The block explorer's session state and persistent browser settings.
 import { LedgerError, contractAccount, fromHex, toHex } from '../../tallystick.js';
 import { t } from './texts.js';
 
@@ -14,7 +14,7 @@ import { t } from './texts.js';
  */
 
 /**
- * The answer of `GET /v1/status`.
+ * The response of `GET /v1/status`.
  * @typedef {object} Status
  * @property {string} node its id
  * @property {{ready: boolean, state: string, detail: string, time: string}} health
@@ -54,10 +54,10 @@ export const GATEWAY = new URL('../..', import.meta.url);
 /** The key in `localStorage` of the ledger's id. It has the path, since one host can serve several ledgers. */
 const KNOWN_LEDGER = `chainId ${GATEWAY.pathname}`;
 
-/** Ledgers on a shared port share the storage of their origin, so the path ends the name of what each of them keeps. */
+/** Ledgers on a shared port share one origin's storage, so their storage keys end with the path. */
 const OF_THIS_LEDGER = /\/ledgers\/[^/]+\/$/.test(GATEWAY.pathname) ? ` ${GATEWAY.pathname}` : '';
 
-/** The name under which the browser keeps the reader's own key. */
+/** The storage name of the user's key. */
 export const OWN_KEY = `key${OF_THIS_LEDGER}`;
 
 const RECOVERIES = `recoveries${OF_THIS_LEDGER}`;
@@ -65,7 +65,7 @@ const AUTHORITIES = `authorities${OF_THIS_LEDGER}`;
 
 const ISSUER_ID_LENGTH = 12;
 
-/** For one answer. The calls of a single block can name thousands of assets that do not exist. */
+/** Per response. A single block's calls can name thousands of non-existent assets. */
 const MAX_ASSET_LOOKUPS = 24;
 
 /** The gateway serves another ledger than at this browser's last visit. */
@@ -91,7 +91,7 @@ export function hasStorage() {
 }
 
 /**
- * Remembers the ledger at the first visit, and throws an OtherLedgerError for another one later.
+ * Pins the ledger on first use, and throws an OtherLedgerError if it changes later.
  * @param {string} chainId
  */
 export function checkSameLedger(chainId) {
@@ -102,7 +102,7 @@ export function checkSameLedger(chainId) {
 }
 
 /**
- * The id of a ledger that does not tell it: the one in the page's address, or else the one of an earlier visit.
+ * The expected id of a hidden ledger, from the URL or an earlier visit.
  * @returns {string | undefined}
  */
 export function expectedLedger() {
@@ -110,7 +110,7 @@ export function expectedLedger() {
 }
 
 /**
- * The address with which a reader opens the page of a hidden ledger for the first time, as `HttpGateway.link`.
+ * The URL for first opening a hidden ledger's block explorer, like `HttpGateway.link`.
  * @param {string} chainId
  */
 export function linkTo(chainId) {
@@ -156,7 +156,7 @@ export async function readStatus(client) {
 }
 
 /**
- * The schema that the gateway shows for a contract. It is good for showing values, not for signing.
+ * The gateway's unverified schema for a contract. Use it for display only, never for signing.
  * @param {string} contract
  */
 export function shownSchema(contract) {
@@ -195,7 +195,7 @@ export async function lookUpAssetsIn(json) {
 }
 
 /**
- * Reads from the gateway, and learns the names of the assets in the answer.
+ * Reads from the gateway, and resolves the asset names in the response.
  * @param {string} path below `/v1/`
  * @param {QueryParameters} [parameters]
  * @returns {Promise<any>}
@@ -244,7 +244,7 @@ export function forgetAuthorities() {
 }
 
 /**
- * What the user of this browser trusts on a ledger. It is read at each use, so a change in one tab holds in all.
+ * The user's trust settings for a ledger. They are read on each use, so changes apply to all tabs.
  * @param {string} chainId
  * @returns {Trust} for `client.trust` and `verifyProof`
  */

@@ -59,8 +59,8 @@ function personRow(signIn, otherPage) {
 }
 
 /**
- * Makes the bar, once for each page. It is empty while nobody is signed in, and keeps itself up to date.
- * The page is loaded again when the person has signed out, or when another has signed in.
+ * Creates the self-updating bar, once per page. It is empty while signed out. The page reloads on sign-out or a change
+ * of user.
  * @param {Child} otherPage a link to the other page that shares the sign-in
  * @returns {HTMLElement}
  */

@@ -20,7 +20,7 @@ const MAX_FIELDS_IN_A_SENTENCE = 4;
 const MAX_EVENTS_IN_A_STORY = 4;
 const MAX_CALLS_IN_A_STORY = 4;
 
-/** A label can name one nested record many times, at each depth; so the sentences in one are counted. */
+/** Limits expansion, because a label can reference a nested record many times at each depth. */
 const MAX_NESTED_SENTENCES = 32;
 
 /** @param {string[]} ids */
@@ -29,7 +29,8 @@ export function accountLinks(ids) {
 }
 
 /**
- * A text from the ledger. More than a plain word is marked, so that it cannot pass for the sentence around it.
+ * Renders untrusted ledger text. Anything but a plain word is marked, so that it cannot pose as the surrounding
+ * sentence.
  * @param {string} text
  */
 function showText(text) {
@@ -132,7 +133,7 @@ export function show(schema, type, value, options = {}) {
 }
 
 /**
- * What this browser has decoded is shown by the schema that has decoded it. The rest is the gateway's word anyway.
+ * Locally decoded values use the schema that decoded them. Other values are unverified gateway data anyway.
  * @param {ContractRecord} record
  */
 function schemaOf({ contract, schema }) {
@@ -162,8 +163,8 @@ function recordNameOf(type, value) {
   return type.type === 'named' ? value?._type : type.type;
 }
 
-/** Tells one record in the words of its label, with the records in it. */
-class Telling {
+/** Renders a record and its nested records from their label templates. */
+class LabelRenderer {
   #schema;
   #options;
   #sentences = 0;
@@ -221,7 +222,7 @@ class Telling {
 }
 
 /**
- * A call, event or reason in the words of its label; without one, its name and its first simple fields.
+ * Renders a call, event or reason from its label, or else as its name and first simple fields.
  * @param {ContractRecord} record
  * @param {ShowOptions & {sender?: string}} [options] a label may name the `sender`
  * @returns {Child}
@@ -229,7 +230,7 @@ class Telling {
 export function sentence(record, { sender, whole } = {}) {
   const { contract, name, value } = record;
   const schema = schemaOf(record);
-  const telling = new Telling(schema, { whole, sender: sender && accountLink(sender, { whole }) });
+  const telling = new LabelRenderer(schema, { whole, sender: sender && accountLink(sender, { whole }) });
   if (value && label(schema, name)) {
     return telling.record(name, value);
   }

@@ -1,4 +1,4 @@
-// The versions of a contract: those that are or were in force, the coming one, and whether this node runs it.
+// A contract's past, active and pending versions, and whether this node runs the pending one.
 import { live, output } from './actions.js';
 import { card, el, facts, lines, note, quotedNames } from './elements.js';
 import { number } from './formats.js';
@@ -32,7 +32,7 @@ function missingNote({ version, awaitsConsent, detail }) {
 }
 
 /**
- * What is under way: the coming version with who has announced it, and this node's consent.
+ * The pending version, who has announced it, and this node's consent.
  * @param {VersionList} list
  * @returns {Child}
  */
@@ -68,7 +68,7 @@ function history(versions, result) {
 }
 
 /**
- * A card with every version that is or was in force, the latest first.
+ * A card with the active and all past versions, newest first.
  * @param {string} contract
  */
 export async function versionsCard(contract) {

@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.crypto.SignatureProvider;
-import org.tallystick.gateway.ReaderStatement;
+import org.tallystick.gateway.AccessToken;
 import org.tallystick.gateway.internal.ManualRuntime;
 import org.tallystick.gateway.internal.TestRequests;
 import org.tallystick.gateway.internal.reply.HttpProblem;
@@ -24,24 +24,24 @@ import org.tallystick.model.Hash;
 import org.tallystick.projection.Town;
 
 /** The clock begins at 0, and moves only when the test says so. */
-class ReaderScreeningTest {
+class HiddenLedgerFilterTest {
     private static final Hash CHAIN_ID = Sha256.hash(Bytes.utf8("hidden"));
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final Duration MOMENT = Duration.ofMillis(1);
 
     private final ManualRuntime runtime = new ManualRuntime();
-    private final ReaderScreening screening = new ReaderScreening(
-            runtime, new WorkBudgets(100, runtime::nanoTime), SignatureProvider.PORTABLE.verifier(), PATIENCE);
+    private final HiddenLedgerFilter screening = new HiddenLedgerFilter(
+            runtime, new WorkBudgets(100, runtime::nanoTime), SignatureProvider.PORTABLE.verifier(), TIMEOUT);
 
-    private record PlayedLedger(Hash chainId, boolean hasAccount, CompletableFuture<Boolean> answer)
-            implements ReaderScreening.HiddenLedger {
+    private record FakeHiddenLedger(Hash chainId, boolean hasAccount, CompletableFuture<Boolean> answer)
+            implements HiddenLedgerFilter.HiddenLedger {
         @Override
-        public boolean mayKnow(GatewayRequest head, ReaderStatement statement) {
+        public boolean mayKnow(GatewayRequest head, AccessToken statement) {
             return hasAccount;
         }
 
         @Override
-        public boolean remembers(GatewayRequest head) {
+        public boolean hasSession(GatewayRequest head) {
             return false;
         }
 
@@ -52,17 +52,17 @@ class ReaderScreeningTest {
     }
 
     private static GatewayRequest signed(Hash chainId, long untilSeconds) {
-        ReaderStatement statement = ReaderStatement.sign(
+        AccessToken statement = AccessToken.sign(
                 chainId, TestRequests.GATEWAY, Town.id(FAMILY), Instant.ofEpochSecond(untilSeconds), FAMILY);
         return TestRequests.head("GET", "/v1/status", Map.of("authorization", "Bearer " + statement.token()));
     }
 
-    private CompletableFuture<Boolean> screen(Hash signedFor, Optional<CompletableFuture<Boolean>> answerOfLedger) {
-        return screenAt(signedFor, answerOfLedger.map(answer -> new PlayedLedger(CHAIN_ID, true, answer)));
+    private CompletableFuture<Boolean> screen(Hash signedFor, Optional<CompletableFuture<Boolean>> ledgerResult) {
+        return screenAt(signedFor, ledgerResult.map(answer -> new FakeHiddenLedger(CHAIN_ID, true, answer)));
     }
 
-    private CompletableFuture<Boolean> screenAt(Hash signedFor, Optional<PlayedLedger> ledger) {
-        CompletableFuture<Boolean> isKnown = screening.screen(
+    private CompletableFuture<Boolean> screenAt(Hash signedFor, Optional<FakeHiddenLedger> ledger) {
+        CompletableFuture<Boolean> isKnown = screening.authenticate(
                 signed(signedFor, 60), new RequestProgress(TestRequests.CLIENT), ledger, /* isLastResort= */ true);
         assertThat(runtime.waitingExecutors())
                 .as("the signature is checked in every case")
@@ -85,18 +85,18 @@ class ReaderScreeningTest {
                 screen(CHAIN_ID, Optional.of(CompletableFuture.completedFuture(false))),
                 screen(CHAIN_ID, Optional.of(CompletableFuture.failedFuture(new IllegalStateException("failed")))));
 
-        runtime.advance(ReaderScreening.REFUSAL_TIME.minus(MOMENT));
+        runtime.advance(HiddenLedgerFilter.REJECTION_DELAY.minus(MOMENT));
         assertThat(refusals).noneMatch(CompletableFuture::isDone);
         runtime.advance(MOMENT);
         assertThat(refusals).allSatisfy(refusal -> assertThat(refusal).isCompletedWithValue(false));
     }
 
     @Test
-    void aSlowLedgerDelaysNoRefusalOfAStranger() {
-        PlayedLedger slow = new PlayedLedger(CHAIN_ID, /* hasAccount= */ false, new CompletableFuture<>());
+    void aSlowLedgerDoesNotDelayRejectingANonMember() {
+        FakeHiddenLedger slow = new FakeHiddenLedger(CHAIN_ID, /* hasAccount= */ false, new CompletableFuture<>());
         CompletableFuture<Boolean> isKnown = screenAt(CHAIN_ID, Optional.of(slow));
 
-        runtime.advance(ReaderScreening.REFUSAL_TIME.minus(MOMENT));
+        runtime.advance(HiddenLedgerFilter.REJECTION_DELAY.minus(MOMENT));
         assertThat(isKnown).isNotDone();
         runtime.advance(MOMENT);
         assertThat(isKnown).isCompletedWithValue(false);
@@ -107,7 +107,7 @@ class ReaderScreeningTest {
         CompletableFuture<Boolean> answer = new CompletableFuture<>();
         CompletableFuture<Boolean> isKnown = screen(CHAIN_ID, Optional.of(answer));
 
-        runtime.advance(PATIENCE.minus(MOMENT));
+        runtime.advance(TIMEOUT.minus(MOMENT));
         answer.complete(true);
 
         assertThat(isKnown).isCompletedWithValue(true);
@@ -117,7 +117,7 @@ class ReaderScreeningTest {
     void aLedgerThatHangsCountsAsAbsent() {
         CompletableFuture<Boolean> isKnown = screen(CHAIN_ID, Optional.of(new CompletableFuture<>()));
 
-        runtime.advance(PATIENCE);
+        runtime.advance(TIMEOUT);
         runtime.advance(MOMENT);
 
         assertThat(isKnown).isCompletedWithValue(false);
@@ -125,10 +125,10 @@ class ReaderScreeningTest {
 
     @Test
     void aRefusalForTheTimeTellsTheTime() {
-        HttpProblem tooLong = screening.refusalOf(signed(CHAIN_ID, 601));
+        HttpProblem tooLong = screening.rejectionOf(signed(CHAIN_ID, 601));
 
         assertThat(tooLong.reason()).isEqualTo("VALID_TOO_LONG");
         assertThat(tooLong.document().values()).contains(Map.of("time", "1970-01-01T00:00:00Z"));
-        assertThat(screening.refusalOf(signed(CHAIN_ID, 600)).reason()).isEqualTo("UNKNOWN_READER");
+        assertThat(screening.rejectionOf(signed(CHAIN_ID, 600)).reason()).isEqualTo("UNKNOWN_READER");
     }
 }

@@ -7,24 +7,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.tallystick.gateway.ReaderStatement;
+import org.tallystick.gateway.AccessToken;
 import org.tallystick.gateway.internal.TestRequests;
-import org.tallystick.gateway.internal.access.ReaderSessions.DatedDecision;
-import org.tallystick.gateway.internal.access.ReaderSessions.Session;
+import org.tallystick.gateway.internal.access.ReaderSessionCache.DatedDecision;
+import org.tallystick.gateway.internal.access.ReaderSessionCache.Session;
 import org.tallystick.gateway.internal.shares.CacheShares;
 import org.tallystick.model.AccountId;
 import org.tallystick.projection.Town;
 
-class ReaderSessionsTest {
+class ReaderSessionCacheTest {
     private static final AccountId READER = Town.id(Town.FAMILY);
-    private static final ReaderStatement STATEMENT = new ReaderStatement(READER, Instant.EPOCH, List.of());
+    private static final AccessToken STATEMENT = new AccessToken(READER, Instant.EPOCH, List.of());
 
     @Test
     void aFloodOfSignInsDisplacesOnlyItsOwnSessions() {
-        ReaderSessions sessions = new ReaderSessions(CacheShares.alone());
+        ReaderSessionCache sessions = new ReaderSessionCache(CacheShares.ofDedicatedPort());
         sessions.put("honest", new Session(STATEMENT, TestRequests.address("198.51.100.1"), Map.of()));
 
-        for (int i = 0; i < CacheShares.CacheKind.SESSIONS.room(); i++) {
+        for (int i = 0; i < CacheShares.CacheKind.SESSIONS.capacity(); i++) {
             sessions.put("hostile " + i, new Session(STATEMENT, TestRequests.CLIENT, Map.of()));
         }
 
@@ -38,13 +38,13 @@ class ReaderSessionsTest {
         DatedDecision decision = new DatedDecision(new AccessDecision(READER, true, Optional.empty()), 0);
         Session session = new Session(STATEMENT, TestRequests.CLIENT, Map.of());
 
-        for (int i = 0; i < 3 * ReaderSessions.MAX_SCOPES_PER_SESSION; i++) {
+        for (int i = 0; i < 3 * ReaderSessionCache.MAX_SCOPES_PER_SESSION; i++) {
             AccessScope scope = new AccessScope("contracts/c" + i);
             session = session.with(scope, decision, TestRequests.CLIENT);
 
             assertThat(session.decisions())
                     .containsKey(scope)
-                    .hasSizeLessThanOrEqualTo(ReaderSessions.MAX_SCOPES_PER_SESSION);
+                    .hasSizeLessThanOrEqualTo(ReaderSessionCache.MAX_SCOPES_PER_SESSION);
         }
     }
 }

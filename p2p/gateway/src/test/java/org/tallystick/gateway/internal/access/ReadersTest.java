@@ -22,7 +22,7 @@ import org.tallystick.contract.members.MembersContract;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.SignatureProvider;
 import org.tallystick.gateway.HttpGateway;
-import org.tallystick.gateway.ReaderStatement;
+import org.tallystick.gateway.AccessToken;
 import org.tallystick.gateway.internal.ManualRuntime;
 import org.tallystick.gateway.internal.TestRequests;
 import org.tallystick.gateway.internal.request.AuthorizedRequest;
@@ -37,29 +37,29 @@ import org.tallystick.projection.Town;
 
 /** Against one closed network. Each test has accounts of its own, and decides when the workers run. */
 @Timeout(120)
-class ReadersTest {
+class ReaderAuthorizerTest {
     private static final AccessScope GRANTS = AccessScope.parse("contracts/grants");
     private static final PrivateKey CLERK = Town.key(20);
     private static final PrivateKey STOPPER = Town.key(21);
     private static final PrivateKey TEMPORARY = Town.key(22);
     private static final PrivateKey NAMED = Town.key(30);
-    private static final PrivateKey STRANGER = Town.key(31);
+    private static final PrivateKey NON_MEMBER = Town.key(31);
     private static final PrivateKey GUEST = Town.key(32);
 
     private static Ledger ledger;
 
     private final ManualRuntime runtime = new ManualRuntime();
-    private final Readers readers = new Readers(
+    private final ReaderAuthorizer readers = new ReaderAuthorizer(
             ledger,
             LocalReaders.of(Town.id(NAMED)),
             Set.of(AccessScope.CLIENT),
             runtime,
             new WorkBudgets(100, runtime::nanoTime),
-            CacheShares.alone(),
+            CacheShares.ofDedicatedPort(),
             SignatureProvider.PORTABLE.verifier());
 
     @BeforeAll
-    static void foundNetwork(@TempDir Path directory) {
+    static void createNetwork(@TempDir Path directory) {
         ledger = Town.node(directory, Genesis.Builder::closedNetwork).open();
         Town.decide(
                 ledger,
@@ -86,7 +86,7 @@ class ReadersTest {
 
     private static GatewayRequest signedBy(PrivateKey key) {
         Instant until = ledger.now().plus(Duration.ofMinutes(9));
-        String token = ReaderStatement.sign(ledger.chainId(), TestRequests.GATEWAY, Town.id(key), until, key)
+        String token = AccessToken.sign(ledger.chainId(), TestRequests.GATEWAY, Town.id(key), until, key)
                 .token();
         return TestRequests.head("GET", "/", Map.of("authorization", "Bearer " + token));
     }
@@ -129,23 +129,23 @@ class ReadersTest {
         assertThat(payerOf(CLERK, open)).isEqualTo(GatewayPayer.of(Tier.MEMBER, "delft", Town.id(CLERK)));
         assertThat(payerOf(NAMED, open)).isEqualTo(GatewayPayer.alone(Tier.MEMBER, Town.id(NAMED)));
         assertThat(payerOf(GUEST, GRANTS).tier()).isEqualTo(Tier.MEMBER);
-        assertThat(payerOf(STRANGER, open))
+        assertThat(payerOf(NON_MEMBER, open))
                 .as("an account that costs nothing to make")
                 .isEqualTo(TestRequests.CLIENT);
     }
 
     @Test
-    void aStrangerIsToldApartWithoutAWorkerAlsoInTheNameOfAMember() {
+    void aNonMemberIsDetectedWithoutAWorkerEvenWhenImpersonatingAMember() {
         assertThat(readers.mayKnow(statementOf(CLERK, CLERK), AccessScope.ALL)).isTrue();
         assertThat(readers.mayKnow(statementOf(GUEST, GUEST), GRANTS)).isTrue();
-        assertThat(readers.mayKnow(statementOf(STRANGER, STRANGER), GRANTS)).isFalse();
-        assertThat(readers.mayKnow(statementOf(CLERK, STRANGER), GRANTS)).isFalse();
+        assertThat(readers.mayKnow(statementOf(NON_MEMBER, NON_MEMBER), GRANTS)).isFalse();
+        assertThat(readers.mayKnow(statementOf(CLERK, NON_MEMBER), GRANTS)).isFalse();
         assertThat(runtime.waitingExecutors()).isEmpty();
     }
 
-    private static ReaderStatement statementOf(PrivateKey account, PrivateKey signer) {
+    private static AccessToken statementOf(PrivateKey account, PrivateKey signer) {
         Instant until = ledger.now().plus(Duration.ofMinutes(9));
-        return ReaderStatement.sign(ledger.chainId(), TestRequests.GATEWAY, Town.id(account), until, signer);
+        return AccessToken.sign(ledger.chainId(), TestRequests.GATEWAY, Town.id(account), until, signer);
     }
 
     @Test
@@ -173,18 +173,18 @@ class ReadersTest {
     }
 
     @Test
-    void knownReadersDoNotWaitOnTheThreadOfStrangers() {
+    void knownReadersDoNotWaitOnTheThreadOfAnonymousClients() {
         GatewayRequest ofClerk = signedBy(CLERK);
-        GatewayRequest ofStranger = signedBy(STRANGER);
+        GatewayRequest ofNonMember = signedBy(NON_MEMBER);
         begin(ofClerk, GRANTS);
-        begin(ofStranger, GRANTS);
+        begin(ofNonMember, GRANTS);
         assertThat(runtime.waitingExecutors()).containsExactly("sign-ins");
         runtime.runTasks();
         runtime.advance(Duration.ofSeconds(2));
 
         begin(ofClerk, GRANTS);
         assertThat(runtime.waitingExecutors()).containsExactly("readers");
-        begin(ofStranger, GRANTS);
+        begin(ofNonMember, GRANTS);
         assertThat(runtime.waitingExecutors()).containsExactly("readers", "sign-ins");
     }
 

@@ -8,23 +8,23 @@ import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.tallystick.crypto.Signer;
-import org.tallystick.gateway.ReaderStatement;
+import org.tallystick.gateway.AccessToken;
 import org.tallystick.gateway.internal.TestRequests;
 import org.tallystick.model.Hash;
 import org.tallystick.projection.Town;
 
-class StatementCodecTest {
-    private static ReaderStatement signedBy(int keys) {
+class AccessTokenCodecTest {
+    private static AccessToken signedBy(int keys) {
         Signer[] signers = Collections.nCopies(keys, Town.FAMILY).toArray(Signer[]::new);
-        return ReaderStatement.sign(
+        return AccessToken.sign(
                 Hash.ZERO, TestRequests.GATEWAY, Town.id(Town.FAMILY), Instant.ofEpochMilli(7), signers);
     }
 
     @Test
     void aTokenIsReadBackWithOneToSixteenSignatures() {
-        for (ReaderStatement statement : List.of(signedBy(1), signedBy(16))) {
-            assertThat(StatementCodec.parse("Bearer " + statement.token())).contains(statement);
-            assertThat(StatementCodec.parse("bEARER " + statement.token())).contains(statement);
+        for (AccessToken statement : List.of(signedBy(1), signedBy(16))) {
+            assertThat(AccessTokenCodec.parse("Bearer " + statement.token())).contains(statement);
+            assertThat(AccessTokenCodec.parse("bEARER " + statement.token())).contains(statement);
         }
     }
 
@@ -40,6 +40,6 @@ class StatementCodecTest {
                 "Bearer " + signedBy(17).token());
 
         assertThat(headers)
-                .allSatisfy(header -> assertThat(StatementCodec.parse(header)).isEmpty());
+                .allSatisfy(header -> assertThat(AccessTokenCodec.parse(header)).isEmpty());
     }
 }

@@ -18,7 +18,7 @@ import org.tallystick.api.LedgerState;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.crypto.SignatureProvider;
 import org.tallystick.crypto.Signer;
-import org.tallystick.gateway.ReaderStatement;
+import org.tallystick.gateway.AccessToken;
 import org.tallystick.gateway.internal.reply.HttpProblem;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.AccountRecord;
@@ -26,7 +26,7 @@ import org.tallystick.model.Hash;
 import org.tallystick.model.TransactionSignature;
 import org.tallystick.projection.Town;
 
-class StatementVerifierTest {
+class AccessTokenVerifierTest {
     private static final Instant NOW = Instant.parse("2027-03-01T12:00:00Z");
     private static final URI GATEWAY = URI.create("https://town.example");
     private static final URI OTHER_GATEWAY = URI.create("https://village.example");
@@ -40,11 +40,11 @@ class StatementVerifierTest {
     private Optional<AccountRecord> keys = Optional.empty();
     private int lookUps;
 
-    private final LedgerState state = stub(LedgerState.class, Map.of("keysHere", () -> {
+    private final LedgerState state = stub(LedgerState.class, Map.of("keysBlocking", () -> {
         lookUps++;
         return keys;
     }));
-    private final StatementVerifier verifier = new StatementVerifier(
+    private final AccessTokenVerifier verifier = new AccessTokenVerifier(
             stub(Ledger.class, Map.of("now", () -> now, "chainId", () -> Hash.ZERO, "state", () -> state)),
             SignatureProvider.PORTABLE.verifier());
 
@@ -55,11 +55,11 @@ class StatementVerifierTest {
                 (proxy, method, arguments) -> answers.get(method.getName()).get()));
     }
 
-    private static ReaderStatement signed(URI gateway, Signer... signers) {
-        return ReaderStatement.sign(Hash.ZERO, gateway, ACCOUNT, NOW.plus(ReaderStatement.MAX_VALIDITY), signers);
+    private static AccessToken signed(URI gateway, Signer... signers) {
+        return AccessToken.sign(Hash.ZERO, gateway, ACCOUNT, NOW.plus(AccessToken.MAX_VALIDITY), signers);
     }
 
-    private void verifyNew(ReaderStatement statement) {
+    private void verifyNew(AccessToken statement) {
         verifier.verifyNew(statement, List.of(GATEWAY));
     }
 
@@ -72,7 +72,7 @@ class StatementVerifierTest {
 
     @Test
     void aStatementCountsOnlyInTheTenMinutesBeforeItsEnd() {
-        ReaderStatement statement = signed(GATEWAY, FIRST);
+        AccessToken statement = signed(GATEWAY, FIRST);
         verifyNew(statement);
         now = statement.until().minusMillis(1);
         verifier.verifyAgain(statement);
@@ -85,7 +85,7 @@ class StatementVerifierTest {
 
     @Test
     void aStatementForAnotherGatewayIsRefusedBeforeTheStateIsRead() {
-        ReaderStatement statement = signed(OTHER_GATEWAY, FIRST);
+        AccessToken statement = signed(OTHER_GATEWAY, FIRST);
         assertRefused("BAD_SIGNATURE", () -> verifyNew(statement));
         assertThat(lookUps).isZero();
 
@@ -105,11 +105,11 @@ class StatementVerifierTest {
     @Test
     void aGoodFirstSignatureDoesNotCarryAWrongSecondOne() {
         keys = Optional.of(BOTH_KEYS);
-        ReaderStatement good = signed(GATEWAY, FIRST);
+        AccessToken good = signed(GATEWAY, FIRST);
         List<TransactionSignature> mixed = List.of(
                 good.signatures().get(0),
                 signed(OTHER_GATEWAY, SECOND).signatures().get(0));
 
-        assertRefused("BAD_SIGNATURE", () -> verifyNew(new ReaderStatement(ACCOUNT, good.until(), mixed)));
+        assertRefused("BAD_SIGNATURE", () -> verifyNew(new AccessToken(ACCOUNT, good.until(), mixed)));
     }
 }

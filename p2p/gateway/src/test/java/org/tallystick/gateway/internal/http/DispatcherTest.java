@@ -15,22 +15,22 @@ import org.tallystick.gateway.internal.ManualRuntime;
 import org.tallystick.gateway.internal.TestRequests;
 import org.tallystick.gateway.internal.access.AccessScope;
 import org.tallystick.gateway.internal.access.LocalReaders;
-import org.tallystick.gateway.internal.access.Readers;
+import org.tallystick.gateway.internal.access.ReaderAuthorizer;
 import org.tallystick.gateway.internal.reply.HttpProblem;
 import org.tallystick.gateway.internal.request.AuthorizedRequest;
 import org.tallystick.gateway.internal.request.GatewayRequest;
 import org.tallystick.gateway.internal.request.RequestProgress;
-import org.tallystick.gateway.internal.routes.PageFiles;
+import org.tallystick.gateway.internal.routes.StaticFiles;
 import org.tallystick.gateway.internal.routes.Route;
 import org.tallystick.gateway.internal.routes.RouteAccess;
 import org.tallystick.gateway.internal.routes.RouteTable;
 import org.tallystick.gateway.internal.routes.RouteWorker;
 import org.tallystick.gateway.internal.shares.CacheShares;
-import org.tallystick.gateway.internal.shares.GatewayPlaces;
+import org.tallystick.gateway.internal.shares.GatewayCapacity;
 import org.tallystick.gateway.internal.shares.WorkBudgets;
 import org.tallystick.model.Hash;
 
-/** The clock stands still, so a payer is charged only what {@link RequestCharges} adds. */
+/** The clock is frozen, so a payer is charged only what {@link RequestCharges} adds. */
 class DispatcherTest {
     /** A client can save up for 50 s, so it has 1,000 ms here. */
     private static final int WORK_MILLIS_PER_SECOND = 20;
@@ -50,21 +50,21 @@ class DispatcherTest {
             route(Route.get("/app"), RouteAccess.SIGNED_IN_CLIENT, RouteWorker.INLINE),
             route(Route.post("/submit").mayBeUrgentUpTo(MAX_URGENT_BYTES), RouteAccess.CLIENT, RouteWorker.INLINE));
     private final Dispatcher dispatcher = new Dispatcher(
-            new RouteTable(routes, new PageFiles(Optional.empty())),
-            new Readers(
+            new RouteTable(routes, new StaticFiles(Optional.empty())),
+            new ReaderAuthorizer(
                     /* ledger= */ null,
                     LocalReaders.of(),
                     Set.of(AccessScope.CLIENT),
                     runtime,
                     budgets,
-                    CacheShares.alone(),
+                    CacheShares.ofDedicatedPort(),
                     SignatureProvider.PORTABLE.verifier()), // no test signs in
             budgets,
             () -> HEAD_HEIGHT,
             runtime);
 
     private Route route(Route.RouteBuilder builder, RouteAccess access, RouteWorker worker) {
-        return builder.id("test").access(access).on(worker).answerJson(Object.class, request -> {
+        return builder.id("test").access(access).on(worker).respondJson(Object.class, request -> {
             handled++;
             handler.accept(request);
             return Map.of();
@@ -195,8 +195,8 @@ class DispatcherTest {
     void aLargeBodyIsNotParsedOnTheThreadOfItsConnection() {
         GatewayRequest head = TestRequests.head("POST", "/submit", Map.of());
 
-        assertThat(begin(head, GatewayPlaces.FREE_BYTES).reply()).isDone();
-        assertThat(begin(head, GatewayPlaces.FREE_BYTES + 1).reply()).isNotDone();
+        assertThat(begin(head, GatewayCapacity.FREE_BYTES).reply()).isDone();
+        assertThat(begin(head, GatewayCapacity.FREE_BYTES + 1).reply()).isNotDone();
         assertThat(runtime.waitingExecutors()).containsExactly("bodies");
     }
 

@@ -71,7 +71,7 @@ class ForwardedExchangeTest implements ForwardedExchange.ExchangeListener {
         upstream.pipeline().addLast(UpstreamPool.LAST_HANDLER, new ChannelInboundHandlerAdapter());
         InetAddress address = NetUtil.createInetAddressFromIpAddressString("192.0.2.1");
         new ForwardedExchange(client, head, this)
-                .begin(
+                .start(
                         CompletableFuture.completedFuture(upstream),
                         () -> Forwarder.requestFor("/ledgers/a/?q=\u00e9", head, Bytes.utf8("{}"), address),
                         channel -> heard.add("reusable"));
@@ -137,7 +137,7 @@ class ForwardedExchangeTest implements ForwardedExchange.ExchangeListener {
 
     @ParameterizedTest
     @CsvSource({"GET, false, BUSY", "GET, true, abort", "POST, false, abort"})
-    void aLostAnswerIsAProblemOnlyIfNothingCanHaveHappened(String method, boolean hasBegun, String expected) {
+    void aLostResponseIsAnErrorOnlyIfNothingCanHaveHappened(String method, boolean hasBegun, String expected) {
         begin(head(HttpMethod.valueOf(method)));
         if (hasBegun) {
             upstream.writeInbound(ok());
@@ -150,7 +150,7 @@ class ForwardedExchangeTest implements ForwardedExchange.ExchangeListener {
 
     private WeakReference<Bytes> beginWithBody(ForwardedExchange exchange, CompletableFuture<Channel> connection) {
         Bytes body = Bytes.utf8("{}");
-        exchange.begin(
+        exchange.start(
                 connection,
                 () -> Forwarder.requestFor("/", head(HttpMethod.POST), body, InetAddress.getLoopbackAddress()),
                 channel -> heard.add("reusable"));

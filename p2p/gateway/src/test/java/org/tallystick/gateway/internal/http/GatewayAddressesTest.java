@@ -31,7 +31,7 @@ class GatewayAddressesTest {
 
     private Map<String, String> headersOfRefusal(String target) {
         return TestRequests.problemOf(catchThrowable(() -> addresses.resolve(get(target, "example.org"))))
-                .answer()
+                .toResponse()
                 .headers();
     }
 
@@ -56,7 +56,7 @@ class GatewayAddressesTest {
         HttpRequest head = get("/v1/status", "[::1]:8443");
 
         addresses.listeningOn(new InetSocketAddress("192.0.2.1", 8443), true);
-        assertThatThrownBy(() -> addresses.resolve(head)).hasMessageContaining("not one of the addresses");
+        assertThatThrownBy(() -> addresses.resolve(head)).hasMessageContaining("not one of this gateway's configured addresses");
 
         addresses.listeningOn(new InetSocketAddress("::1", 8443), true);
         assertThat(addresses.resolve(head)).containsExactly(INNER, OUTER, URI.create("https://[::1]:8443"));

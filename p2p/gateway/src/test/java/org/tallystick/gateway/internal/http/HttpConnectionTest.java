@@ -30,20 +30,20 @@ import org.tallystick.gateway.internal.ManualRuntime;
 import org.tallystick.gateway.internal.TestRequests;
 import org.tallystick.gateway.internal.access.AccessScope;
 import org.tallystick.gateway.internal.access.LocalReaders;
-import org.tallystick.gateway.internal.access.Readers;
+import org.tallystick.gateway.internal.access.ReaderAuthorizer;
 import org.tallystick.gateway.internal.reply.Download;
-import org.tallystick.gateway.internal.reply.HttpAnswer;
+import org.tallystick.gateway.internal.reply.GatewayResponse;
 import org.tallystick.gateway.internal.reply.HttpProblem;
 import org.tallystick.gateway.internal.reply.MediaTypes;
-import org.tallystick.gateway.internal.routes.PageFiles;
+import org.tallystick.gateway.internal.routes.StaticFiles;
 import org.tallystick.gateway.internal.routes.Route;
 import org.tallystick.gateway.internal.routes.RouteAccess;
-import org.tallystick.gateway.internal.routes.RouteDescription.AnswerFormat;
+import org.tallystick.gateway.internal.routes.RouteDescription.ResponseFormat;
 import org.tallystick.gateway.internal.routes.RouteTable;
 import org.tallystick.gateway.internal.routes.RouteWorker;
 import org.tallystick.gateway.internal.shares.CacheShares;
 import org.tallystick.gateway.internal.shares.GatewayPayer;
-import org.tallystick.gateway.internal.shares.GatewayPlaces;
+import org.tallystick.gateway.internal.shares.GatewayCapacity;
 import org.tallystick.gateway.internal.shares.WorkBudgets;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
@@ -59,22 +59,22 @@ class HttpConnectionTest {
 
     private final ManualRuntime runtime = new ManualRuntime();
     private final WorkBudgets budgets = new WorkBudgets(100, runtime::nanoTime);
-    private final GatewayPlaces places = new GatewayPlaces(GatewayLimits.DEFAULT, runtime::nanoTime);
-    private final List<WeakReference<HttpAnswer>> largeAnswers = new ArrayList<>();
+    private final GatewayCapacity capacity = new GatewayCapacity(GatewayLimits.DEFAULT, runtime::nanoTime);
+    private final List<WeakReference<GatewayResponse>> largeResponses = new ArrayList<>();
     private final EmbeddedChannel channel = new EmbeddedChannel();
     private final HttpConnection connection =
             new ConnectionPipeline(services(), Optional.empty(), runtime).attach(channel, PEER);
 
     /** No test signs in or opens a stream, so the connection needs neither a ledger nor a feed. */
     private ConnectionServices services() {
-        RouteTable table = new RouteTable(routes(), new PageFiles(Optional.empty()));
-        Readers readers = new Readers(
+        RouteTable table = new RouteTable(routes(), new StaticFiles(Optional.empty()));
+        ReaderAuthorizer readers = new ReaderAuthorizer(
                 /* ledger= */ null,
                 LocalReaders.of(),
                 Set.of(AccessScope.CLIENT),
                 runtime,
                 budgets,
-                CacheShares.alone(),
+                CacheShares.ofDedicatedPort(),
                 SignatureProvider.PORTABLE.verifier());
         GatewaySite site = new GatewaySite(
                 "",
@@ -86,7 +86,7 @@ class HttpConnectionTest {
                 Optional.empty());
         HeadReader heads = new HeadReader(new TrustedProxies(List.of()));
         return new ConnectionServices(
-                new OnlySite(site), heads, new GatewayTimeouts(TIMEOUT), places, runtime::nanoTime);
+                new OnlySite(site), heads, new GatewayTimeouts(TIMEOUT), capacity, runtime::nanoTime);
     }
 
     private record OnlySite(GatewaySite front) implements SiteRouter {
@@ -97,22 +97,22 @@ class HttpConnectionTest {
     }
 
     private List<Route> routes() {
-        AnswerFormat json = new AnswerFormat(MediaTypes.JSON, Object.class);
+        ResponseFormat json = new ResponseFormat(MediaTypes.JSON, Object.class);
         return List.of(
-                open(Route.get("/health")).access(RouteAccess.PUBLIC).answerJson(Object.class, request -> "well"),
-                open(Route.post("/size")).answerJson(Object.class, request -> request.takeBody().length),
-                open(Route.post("/v1/deposits/size")).answerJson(Object.class, request -> request.takeBody().length),
+                open(Route.get("/health")).access(RouteAccess.PUBLIC).respondJson(Object.class, request -> "well"),
+                open(Route.post("/size")).respondJson(Object.class, request -> request.takeBody().length),
+                open(Route.post("/v1/deposits/size")).respondJson(Object.class, request -> request.takeBody().length),
                 ofRelay(Route.post("/relay/size"))
-                        .answerJson(Object.class, request -> request.takeBytes().size()),
-                ofRelay(Route.get("/relay/large")).answerJson(Object.class, request -> "x".repeat(LARGE)),
-                ofRelay(Route.get("/relay/file")).answerLater(json, request -> download(InputStream.nullInputStream())),
-                ofRelay(Route.get("/relay/broken")).answerLater(json, request -> download(new PipedInputStream())),
-                open(Route.get("/large")).answerLater(json, request -> largeAnswer()),
-                open(Route.get("/echo")).answerJson(Object.class, request -> {
+                        .respondJson(Object.class, request -> request.takeBytes().size()),
+                ofRelay(Route.get("/relay/large")).respondJson(Object.class, request -> "x".repeat(LARGE)),
+                ofRelay(Route.get("/relay/file")).respondAsync(json, request -> download(InputStream.nullInputStream())),
+                ofRelay(Route.get("/relay/broken")).respondAsync(json, request -> download(new PipedInputStream())),
+                open(Route.get("/large")).respondAsync(json, request -> largeResponse()),
+                open(Route.get("/echo")).respondJson(Object.class, request -> {
                     throw HttpProblem.notFound("x".repeat(LARGE));
                 }),
-                open(Route.get("/hang")).answerLater(json, request -> new CompletableFuture<>()),
-                open(Route.get("/pending")).answerLater(json, request -> {
+                open(Route.get("/hang")).respondAsync(json, request -> new CompletableFuture<>()),
+                open(Route.get("/pending")).respondAsync(json, request -> {
                     request.progress().setTransaction(Hash.ZERO);
                     return new CompletableFuture<>();
                 }));
@@ -126,15 +126,15 @@ class HttpConnectionTest {
         return route.id("test").access(RouteAccess.OPEN).on(RouteWorker.BALLOTS);
     }
 
-    private CompletableFuture<HttpAnswer> largeAnswer() {
-        HttpAnswer answer = HttpAnswer.ok(MediaTypes.BINARY, Bytes.wrap(new byte[LARGE]));
-        largeAnswers.add(new WeakReference<>(answer));
-        return CompletableFuture.completedFuture(answer);
+    private CompletableFuture<GatewayResponse> largeResponse() {
+        GatewayResponse response = GatewayResponse.ok(MediaTypes.BINARY, Bytes.wrap(new byte[LARGE]));
+        largeResponses.add(new WeakReference<>(response));
+        return CompletableFuture.completedFuture(response);
     }
 
     /** Lets another connection of the same client take all memory. */
     private void fillMemory() {
-        places.open(GatewayPayer.of(PEER), () -> {}).holdBytes(32 << 20);
+        capacity.open(GatewayPayer.of(PEER), () -> {}).holdBytes(32 << 20);
     }
 
     /** A file of more than one piece, and then whatever its end gives. */
@@ -144,7 +144,7 @@ class HttpConnectionTest {
                 new Download("a.bel", MediaTypes.BINARY, new SequenceInputStream(beginning, end), LARGE));
     }
 
-    /** Sends bytes, and returns what the gateway writes until all of a long answer's steps have run. */
+    /** Sends bytes, and returns what the gateway writes until all steps of a long response have run. */
     private String sendAndDrain(String text) {
         return send(text) + Stream.generate(this::received).limit(10).collect(Collectors.joining());
     }
@@ -185,8 +185,8 @@ class HttpConnectionTest {
         return text.toString();
     }
 
-    private long placesInUse(String resource) {
-        return places.metrics().stream()
+    private long capacityInUse(String resource) {
+        return capacity.metrics().stream()
                 .filter(series ->
                         series.family().endsWith("_places") && series.labels().containsValue(resource))
                 .mapToLong(series -> (long) series.value())
@@ -202,7 +202,7 @@ class HttpConnectionTest {
         assertThat(channel.isOpen()).isTrue();
         after(MOMENT);
         assertThat(channel.isOpen()).isFalse();
-        assertThat(placesInUse("connections")).isZero();
+        assertThat(capacityInUse("connections")).isZero();
     }
 
     @Test
@@ -212,7 +212,7 @@ class HttpConnectionTest {
 
         assertThat(after(TIMEOUT.multipliedBy(2).minus(MOMENT))).isEmpty();
         assertThat(after(MOMENT)).startsWith("HTTP/1.1 408");
-        assertThat(placesInUse("bytes")).isZero();
+        assertThat(capacityInUse("bytes")).isZero();
     }
 
     @Test
@@ -227,7 +227,7 @@ class HttpConnectionTest {
     }
 
     @Test
-    void aHandlerThatDoesNotAnswerGivesATimeout() {
+    void aHandlerThatDoesNotRespondTimesOut() {
         send(head("GET /hang"));
 
         assertThat(after(TIMEOUT.minus(MOMENT))).isEmpty();
@@ -253,29 +253,29 @@ class HttpConnectionTest {
     void aLargeBodyHoldsMemoryUntilItsClientHangsUp() {
         send(head("POST /size", "Content-Length: 30000"));
         send("x".repeat(20_000));
-        assertThat(placesInUse("bytes")).isEqualTo(20_000);
+        assertThat(capacityInUse("bytes")).isEqualTo(20_000);
 
         channel.close();
 
-        assertThat(placesInUse("bytes")).isZero();
+        assertThat(capacityInUse("bytes")).isZero();
     }
 
     @Test
     void aReplyCountsAsMemoryForAsLongAsItsConnectionKeepsIt() {
         assertThat(sendAndDrain(head("GET /relay/large"))).startsWith("HTTP/1.1 200");
-        assertThat(placesInUse("bytes")).isZero();
+        assertThat(capacityInUse("bytes")).isZero();
 
         assertThat(sendAndDrain(head("GET /relay/large") + head("GET /health"))).startsWith("HTTP/1.1 200");
-        assertThat(placesInUse("bytes")).isGreaterThan(LARGE);
+        assertThat(capacityInUse("bytes")).isGreaterThan(LARGE);
         after(SECOND);
-        assertThat(placesInUse("bytes")).isZero();
+        assertThat(capacityInUse("bytes")).isZero();
     }
 
     @Test
     void aLargeProblemCountsAsMemory() {
         assertThat(sendAndDrain(head("GET /echo") + head("GET /health"))).startsWith("HTTP/1.1 404");
 
-        assertThat(placesInUse("bytes")).isGreaterThan(LARGE);
+        assertThat(capacityInUse("bytes")).isGreaterThan(LARGE);
     }
 
     @Test
@@ -287,14 +287,14 @@ class HttpConnectionTest {
     }
 
     @Test
-    void anAnswerThatFindsNoMemoryIsNotKept() {
+    void aResponseThatGetsNoMemoryIsNotRetained() {
         fillMemory();
 
         assertThat(sendAndDrain(head("GET /large") + head("GET /health"))).startsWith("HTTP/1.1 503");
 
         System.gc();
         assertThat(channel.isOpen()).isTrue();
-        assertThat(largeAnswers).singleElement().matches(answer -> answer.refersTo(null), "is collected");
+        assertThat(largeResponses).singleElement().matches(response -> response.refersTo(null), "is collected");
     }
 
     @Test
@@ -303,7 +303,7 @@ class HttpConnectionTest {
     }
 
     @Test
-    void aClientThatPipelinesGetsOnlyItsFirstAnswer() {
+    void aClientThatPipelinesGetsOnlyItsFirstResponse() {
         assertThat(send(head("GET /health") + head("GET /health")))
                 .containsOnlyOnce("HTTP/1.1")
                 .contains("connection: close");
@@ -331,7 +331,7 @@ class HttpConnectionTest {
     }
 
     @Test
-    void anOpenRouteServesAClientWithoutBudgetAndDelaysOnlyLargeAnswers() {
+    void anOpenRouteServesAClientWithoutBudgetAndDelaysOnlyLargeResponses() {
         budgets.charge(TestRequests.CLIENT, Double.MAX_VALUE);
 
         for (int request = 0; request < 2; request++) {
@@ -350,12 +350,12 @@ class HttpConnectionTest {
 
     @Test
     void aDownloadEndsWithTheLastChunkAndFreesItsPlace() {
-        String answer = sendAndDrain(head("GET /relay/file"));
+        String response = sendAndDrain(head("GET /relay/file"));
 
-        assertThat(answer).contains("filename=\"a.bel\"").endsWith("\r\n0\r\n\r\n");
-        assertThat(answer.chars().filter(character -> character == '#')).hasSize(LARGE);
+        assertThat(response).contains("filename=\"a.bel\"").endsWith("\r\n0\r\n\r\n");
+        assertThat(response.chars().filter(character -> character == '#')).hasSize(LARGE);
         assertThat(channel.isOpen()).isFalse();
-        assertThat(placesInUse("streams")).isZero();
+        assertThat(capacityInUse("streams")).isZero();
     }
 
     @Test
@@ -363,7 +363,7 @@ class HttpConnectionTest {
         fillMemory();
 
         assertThat(sendAndDrain(head("GET /relay/file"))).startsWith("HTTP/1.1 503");
-        assertThat(placesInUse("streams")).isZero();
+        assertThat(capacityInUse("streams")).isZero();
     }
 
     @Test

@@ -11,12 +11,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.tallystick.gateway.internal.reply.HttpProblem;
 
-class InboundGateTest {
+class InboundLimiterTest {
     private static final int MAX_BODY_BYTES = 64 << 10;
-    private static final int FULL_READ = InboundGate.MAX_READ_BYTES;
+    private static final int FULL_READ = InboundLimiter.MAX_READ_BYTES;
 
     private final List<String> events = new ArrayList<>();
-    private final InboundGate gate = new InboundGate(new InboundGate.GateListener() {
+    private final InboundLimiter gate = new InboundLimiter(new InboundLimiter.InboundListener() {
         @Override
         public int maxBodyBytes() {
             return MAX_BODY_BYTES;
@@ -26,7 +26,7 @@ class InboundGateTest {
         public void onBytes() {}
 
         @Override
-        public void refuse(HttpProblem problem) {
+        public void reject(HttpProblem problem) {
             events.add(problem.reason());
         }
 

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-class StreamPaceTest {
+class StreamThrottleTest {
     private long now = Long.MAX_VALUE - 1; // the clock may wrap
-    private final StreamPace pace = new StreamPace(() -> now);
+    private final StreamThrottle pace = new StreamThrottle(() -> now);
 
     private void pass(long millis) {
         now += Duration.ofMillis(millis).toNanos();
@@ -26,7 +26,7 @@ class StreamPaceTest {
     @Test
     void onlyAStreamWithoutBudgetPausesAndItsHeartbeatStaysDue() {
         assertThat(pace.isPaused()).isFalse();
-        pace.onWithheld();
+        pace.onThrottled();
         pass(1_999);
         assertThat(pace.isPaused()).isTrue();
         assertThat(pace.isHeartbeatDue()).isTrue();

@@ -9,16 +9,16 @@ class GeneratedNamesTest {
     @Test
     void namesThatDifferOnlyInCaseOrPunctuationGetNumbers() {
         GeneratedNames types = GeneratedNames.ofTypes();
-        assertThat(types.take(GeneratedNames.joined("car-park Fee"), "Record")).isEqualTo("CarParkFeeRecord");
-        assertThat(types.take(GeneratedNames.joined("car Park<Fee>"), "Record")).isEqualTo("CarParkFee2Record");
-        assertThat(types.take("CarParkFEE", "Record")).isEqualTo("CarParkFEE3Record");
+        assertThat(types.reserve(GeneratedNames.pascalCase("car-park Fee"), "Record")).isEqualTo("CarParkFeeRecord");
+        assertThat(types.reserve(GeneratedNames.pascalCase("car Park<Fee>"), "Record")).isEqualTo("CarParkFee2Record");
+        assertThat(types.reserve("CarParkFEE", "Record")).isEqualTo("CarParkFEE3Record");
     }
 
     @Test
     void anOperationKeepsClearOfTheMethodsMadeForAnother() {
         GeneratedNames operations = GeneratedNames.ofOperations();
-        assertThat(operations.take("queryFindRaw", "")).isEqualTo("queryFindRaw");
-        assertThat(operations.take("queryFind", "")).isEqualTo("queryFind2");
+        assertThat(operations.reserve("queryFindRaw", "")).isEqualTo("queryFindRaw");
+        assertThat(operations.reserve("queryFind", "")).isEqualTo("queryFind2");
     }
 
     @Test

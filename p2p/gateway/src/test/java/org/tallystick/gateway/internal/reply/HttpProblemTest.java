@@ -28,11 +28,11 @@ class HttpProblemTest {
 
     @Test
     void anUnexpectedFaultTellsTheClientNothingOfItself() {
-        HttpAnswer answer = TestRequests.problemOf(new IllegalStateException("/secret/path"))
-                .answer();
+        GatewayResponse response = TestRequests.problemOf(new IllegalStateException("/secret/path"))
+                .toResponse();
 
-        assertThat(answer.status()).isEqualTo(HttpStatus.INTERNAL_SERVER_ERROR);
-        assertThat(new String(answer.body().toArray(), StandardCharsets.UTF_8))
+        assertThat(response.status()).isEqualTo(HttpStatus.INTERNAL_SERVER_ERROR);
+        assertThat(new String(response.body().toArray(), StandardCharsets.UTF_8))
                 .contains("\"reason\":\"INTERNAL\"")
                 .doesNotContain("secret", "IllegalState");
     }

@@ -29,7 +29,7 @@ class ApplicationRouteTest {
     private final CacheShares caches = CacheShares.ofSharedPort();
     private final Route route = new ApplicationRoute(new FaultyApplication(), runtime, LONGEST_CALL, caches).route();
 
-    /** Throws for the operation "fail", and never answers any other. */
+    /** Throws for the operation "fail", and never responds to any other. */
     private static final class FaultyApplication implements WebApplication {
         @Override
         public Map<String, URL> files() {
@@ -59,7 +59,7 @@ class ApplicationRouteTest {
     }
 
     @Test
-    void callsThatTheApplicationLosesGiveTheirRoomBackInTheEnd() throws Exception {
+    void callsThatTheApplicationLosesEventuallyReleaseTheirCapacity() throws Exception {
         for (int i = 0; i < 3; i++) {
             callWithLargeBody("lose");
         }
@@ -72,8 +72,8 @@ class ApplicationRouteTest {
 
     @Test
     void onAFullPortALedgerGetsAnEqualPartOfTheMemoryAndNoMore() throws Exception {
-        for (int ledger = 0; ledger < 15; ledger++) { // 8 MiB are then a sixteenth of the room
-            caches.ofAnother().newShare(CacheShares.CacheKind.BODIES).isExceededBy(3L * LARGE_BODY_BYTES);
+        for (int ledger = 0; ledger < 15; ledger++) { // 8 MiB are then a sixteenth of the capacity
+            caches.forAnotherGateway().newShare(CacheShares.CacheKind.BODIES).isExceededBy(3L * LARGE_BODY_BYTES);
         }
 
         callWithLargeBody("lose");
@@ -88,7 +88,7 @@ class ApplicationRouteTest {
     }
 
     @Test
-    void aCallThatThrowsGivesItsRoomBackAtOnce() throws Exception {
+    void aCallThatThrowsReleasesItsCapacityImmediately() throws Exception {
         for (int i = 0; i < 10; i++) {
             assertThat(TestRequests.outcome(callWithLargeBody("fail"))).isEqualTo("400 MALFORMED");
         }

@@ -26,11 +26,11 @@ import org.tallystick.internal.contract.CopiesLeftException;
 import org.tallystick.projection.Town;
 import org.tallystick.testkit.store.InMemoryStorage;
 
-/** What a failed deposit costs its payer. The holders are played; {@code GatewayDepositTest} has real ones. */
+/** The cost of a failed deposit to its payer. The custodians are stubbed; {@code GatewayDepositTest} uses real ones. */
 class DepositRouteTest {
     private static final String FORM = part("name") + part("scan") + "--edge--\r\n";
 
-    /** Of the largest size; together more than one payer's room on disk. */
+    /** Each of the maximum size; together more than one payer's disk quota. */
     private static final int ATTEMPTS = 20;
 
     private static Ledger ledger;
@@ -56,13 +56,13 @@ class DepositRouteTest {
     }
 
     private Route route() {
-        LedgerAttachments holders =
+        LedgerAttachments custodians =
                 played(LedgerAttachments.class, (proxy, method, values) -> CompletableFuture.failedFuture(fault));
         Ledger node = played(
                 Ledger.class,
                 (proxy, method, values) ->
-                        method.getName().equals("service") ? Optional.of(holders) : method.invoke(ledger, values));
-        return new DepositRoute(node, new WorkBudgets(100, () -> 0), CacheShares.alone()).route();
+                        method.getName().equals("service") ? Optional.of(custodians) : method.invoke(ledger, values));
+        return new DepositRoute(node, new WorkBudgets(100, () -> 0), CacheShares.ofDedicatedPort()).route();
     }
 
     private static void depositOften(Route route) throws Exception {
@@ -82,13 +82,13 @@ class DepositRouteTest {
     }
 
     @Test
-    void aFailureThatLeavesCopiesKeepsItsRoomOnDisk() {
+    void aFailureThatLeavesCopiesKeepsItsDiskReservation() {
         fault = new IllegalStateException("too few holders", new CopiesLeftException());
-        assertThatThrownBy(() -> depositOften(route())).hasMessageContaining("no final call names");
+        assertThatThrownBy(() -> depositOften(route())).hasMessageContaining("no final call references");
     }
 
     @Test
-    void anyOtherFailureGivesItsRoomBack() throws Exception {
+    void anyOtherFailureReleasesItsReservation() throws Exception {
         fault = new IllegalStateException("no holder");
         depositOften(route());
     }

@@ -20,7 +20,7 @@ import org.tallystick.gateway.internal.TestRequests;
 import org.tallystick.gateway.internal.reply.ChainPosition;
 import org.tallystick.gateway.internal.reply.EventStream;
 import org.tallystick.gateway.internal.reply.EventStream.StreamKind;
-import org.tallystick.gateway.internal.routes.EventFeed.StreamPiece;
+import org.tallystick.gateway.internal.routes.EventFeed.StreamChunk;
 import org.tallystick.gateway.internal.shares.CacheShares;
 import org.tallystick.gateway.internal.shares.WorkBudgets;
 import org.tallystick.model.Hash;
@@ -35,7 +35,7 @@ class EventFeedTest {
 
     private final ManualRuntime runtime = new ManualRuntime();
     private final WorkBudgets budgets = new WorkBudgets(100, runtime::nanoTime);
-    private final EventFeed feed = new EventFeed(ledger, runtime, budgets, CacheShares.alone());
+    private final EventFeed feed = new EventFeed(ledger, runtime, budgets, CacheShares.ofDedicatedPort());
 
     @BeforeAll
     static void makeChain(@TempDir Path directory) {
@@ -56,14 +56,14 @@ class EventFeedTest {
         return new EventStream(kind, Optional.empty(), Optional.empty(), from);
     }
 
-    private CompletableFuture<StreamPiece> ask(EventStream stream) {
-        CompletableFuture<StreamPiece> piece =
-                feed.nextPiece(stream, stream.from(), TestRequests.anonymous(TestRequests.get("/")));
+    private CompletableFuture<StreamChunk> ask(EventStream stream) {
+        CompletableFuture<StreamChunk> piece =
+                feed.nextChunk(stream, stream.from(), TestRequests.anonymous(TestRequests.get("/")));
         runtime.runTasks();
         return piece;
     }
 
-    private static List<String> fields(String name, StreamPiece piece) {
+    private static List<String> fields(String name, StreamChunk piece) {
         String prefix = name + ": ";
         return piece.text()
                 .lines()
@@ -74,9 +74,9 @@ class EventFeedTest {
 
     @Test
     void aFullPieceEndsAndTheNextGoesOnWithoutGapOrRepetition() {
-        StreamPiece first =
+        StreamChunk first =
                 ask(all(StreamKind.EVENTS, ChainPosition.startOf(1))).join();
-        StreamPiece second = ask(all(StreamKind.EVENTS, first.next())).join();
+        StreamChunk second = ask(all(StreamKind.EVENTS, first.next())).join();
 
         assertThat(feed.isFollowedByMore(first)).isTrue();
         assertThat(feed.isFollowedByMore(second)).isFalse();
@@ -88,13 +88,13 @@ class EventFeedTest {
 
     @Test
     void theIdOfEachMessageResumesAtTheNextMessage() {
-        StreamPiece piece =
+        StreamChunk piece =
                 ask(all(StreamKind.EVENTS, ChainPosition.startOf(1))).join();
         List<String> messages = fields("data", piece);
         List<String> ids = fields("id", piece);
 
         for (int i = 0; i + 1 < messages.size(); i++) {
-            StreamPiece resumed =
+            StreamChunk resumed =
                     ask(all(StreamKind.EVENTS, ChainPosition.parse(ids.get(i)))).join();
             assertThat(fields("data", resumed)).startsWith(messages.get(i + 1));
         }
@@ -119,12 +119,12 @@ class EventFeedTest {
                     .toList()
                     .forEach(call -> call.join().resultOrThrow());
             Town.call(busy, Town.grant(100, 1, "small"));
-            EventFeed busyFeed = new EventFeed(busy, runtime, budgets, CacheShares.alone());
+            EventFeed busyFeed = new EventFeed(busy, runtime, budgets, CacheShares.ofDedicatedPort());
             EventStream silent = new EventStream(
                     StreamKind.EVENTS, Optional.of("token"), Optional.empty(), ChainPosition.startOf(1));
 
-            CompletableFuture<StreamPiece> piece =
-                    busyFeed.nextPiece(silent, silent.from(), TestRequests.anonymous(TestRequests.get("/")));
+            CompletableFuture<StreamChunk> piece =
+                    busyFeed.nextChunk(silent, silent.from(), TestRequests.anonymous(TestRequests.get("/")));
             runtime.runTasks();
 
             assertThat(piece.join().next().height()).isBetween(2L, busy.head().height());
@@ -136,20 +136,20 @@ class EventFeedTest {
     void aBareHeightAfterTheLastBlockGainsThatBlocksHash() {
         ChainPosition bare = ChainPosition.startOf(ledger.head().height() + 1);
 
-        assertThat(feed.hasNews(bare, TestRequests.CLIENT)).isFalse();
+        assertThat(feed.hasNewData(bare, TestRequests.CLIENT)).isFalse();
         assertThat(ask(all(StreamKind.BLOCKS, bare)).join().next()).isEqualTo(ChainPosition.after(ledger.head()));
     }
 
     @Test
     void aReaderWithoutBudgetKeepsItsPositionAndGetsNoMessage() {
         ChainPosition start = ChainPosition.startOf(1);
-        assertThat(feed.hasNews(start, TestRequests.CLIENT)).isTrue();
+        assertThat(feed.hasNewData(start, TestRequests.CLIENT)).isTrue();
 
         budgets.charge(TestRequests.CLIENT, Double.MAX_VALUE);
 
-        assertThat(feed.hasNews(start, TestRequests.CLIENT)).isFalse();
+        assertThat(feed.hasNewData(start, TestRequests.CLIENT)).isFalse();
         assertThat(ask(all(StreamKind.BLOCKS, start)).join())
-                .isEqualTo(new StreamPiece("id: 1\n\n", start, true, false));
+                .isEqualTo(new StreamChunk("id: 1\n\n", start, true, false));
     }
 
     @Test

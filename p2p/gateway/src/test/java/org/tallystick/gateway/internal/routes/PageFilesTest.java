@@ -13,7 +13,7 @@ import org.tallystick.contract.RecordContract;
 import org.tallystick.contract.governance.GovernanceContract;
 import org.tallystick.crypto.Sha256;
 import org.tallystick.gateway.internal.TestRequests;
-import org.tallystick.gateway.internal.reply.HttpAnswer;
+import org.tallystick.gateway.internal.reply.GatewayResponse;
 import org.tallystick.gateway.internal.reply.HttpStatus;
 import org.tallystick.internal.codec.JsonText;
 import org.tallystick.internal.execution.BuiltInContracts;
@@ -21,10 +21,10 @@ import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 import org.tallystick.schema.ContractSchema;
 
-class PageFilesTest {
-    private final PageFiles files = new PageFiles(Optional.empty());
+class StaticFilesTest {
+    private final StaticFiles files = new StaticFiles(Optional.empty());
 
-    private HttpAnswer get(String path, Map<String, String> headers) {
+    private GatewayResponse get(String path, Map<String, String> headers) {
         return files.serve(TestRequests.head("GET", path, headers));
     }
 
@@ -37,10 +37,10 @@ class PageFilesTest {
         String tag = tagOf("/page.js", "gzip");
 
         for (String known : new String[] {tag, "W/" + tag, "\"other\", " + tag}) {
-            HttpAnswer answer = get("/page.js", Map.of("accept-encoding", "gzip", "if-none-match", known));
-            assertThat(answer.status()).isEqualTo(HttpStatus.NOT_MODIFIED);
-            assertThat(answer.body().size()).isZero();
-            assertThat(answer.headers()).containsEntry("etag", tag).containsEntry("cache-control", "no-cache");
+            GatewayResponse response = get("/page.js", Map.of("accept-encoding", "gzip", "if-none-match", known));
+            assertThat(response.status()).isEqualTo(HttpStatus.NOT_MODIFIED);
+            assertThat(response.body().size()).isZero();
+            assertThat(response.headers()).containsEntry("etag", tag).containsEntry("cache-control", "no-cache");
         }
     }
 
@@ -78,7 +78,7 @@ class PageFilesTest {
 
     @Test
     void allGatewaysBehindOneAddressGiveTheSameTag() {
-        HttpAnswer ofAnother = new PageFiles(Optional.empty())
+        GatewayResponse ofAnother = new StaticFiles(Optional.empty())
                 .serve(TestRequests.head("GET", "/page.css", Map.of("accept-encoding", "gzip")));
 
         assertThat(ofAnother.headers()).containsEntry("etag", tagOf("/page.css", "gzip"));

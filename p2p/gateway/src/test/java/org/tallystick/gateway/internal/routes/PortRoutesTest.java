@@ -17,7 +17,7 @@ import org.tallystick.gateway.internal.request.GatewayRequest;
 import org.tallystick.gateway.internal.request.RequestProgress;
 
 class PortRoutesTest {
-    private static List<Series> figures(String... families) {
+    private static List<Series> seriesOf(String... families) {
         return Stream.of(families)
                 .map(family -> new Series(family, Metrics.MetricType.GAUGE, "Help", "", Map.of(), 1))
                 .toList();
@@ -25,12 +25,12 @@ class PortRoutesTest {
 
     private static PortRoutes routes(Optional<String> token) {
         Map<String, Supplier<List<Series>>> ledgers = new TreeMap<>();
-        ledgers.put("assen", () -> figures("height", "peers"));
+        ledgers.put("assen", () -> seriesOf("height", "peers"));
         ledgers.put("broken", () -> {
             throw new IllegalStateException("closed");
         });
-        ledgers.put("delft", () -> figures("height", "peers"));
-        return new PortRoutes(() -> true, () -> true, () -> figures("places"), () -> ledgers, token);
+        ledgers.put("delft", () -> seriesOf("height", "peers"));
+        return new PortRoutes(() -> true, () -> true, () -> seriesOf("places"), () -> ledgers, token);
     }
 
     private static String outcomeOf(Optional<String> token, Map<String, String> headers) {
@@ -40,7 +40,7 @@ class PortRoutesTest {
     }
 
     @Test
-    void theSeriesOfAFamilyStandTogetherAndABrokenLedgerIsLeftOut() {
+    void theSeriesOfAFamilyAreContiguousAndABrokenLedgerIsOmitted() {
         assertThat(routes(Optional.empty()).metrics().lines().filter(line -> !line.startsWith("#")))
                 .containsExactly(
                         "places 1",

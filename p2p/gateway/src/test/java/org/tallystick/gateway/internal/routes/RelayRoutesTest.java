@@ -20,7 +20,7 @@ import org.tallystick.ballot.Relay.Verdict;
 import org.tallystick.contract.token.TokenContract;
 import org.tallystick.contracts.poll.Poll;
 import org.tallystick.gateway.internal.TestRequests;
-import org.tallystick.gateway.internal.reply.HttpAnswer;
+import org.tallystick.gateway.internal.reply.GatewayResponse;
 import org.tallystick.gateway.internal.request.AuthorizedRequest;
 import org.tallystick.gateway.internal.routes.RouteTable.RouteMatch;
 import org.tallystick.model.Amount;
@@ -45,14 +45,14 @@ class RelayRoutesTest {
             return new RelayingNode(ledger, relay, new RelayRoutes(ledger, relay));
         }
 
-        /** The body of the answer, or the status and reason of the problem. */
-        String ask(String method, String target) {
+        /** Returns the response body, or the status and reason of the error. */
+        String send(String method, String target) {
             try {
-                RouteMatch match = new RouteTable(routes.routes(), new PageFiles(Optional.empty()))
+                RouteMatch match = new RouteTable(routes.routes(), new StaticFiles(Optional.empty()))
                         .match(TestRequests.head(method, RelayRoutes.PREFIX + target, Map.of()));
                 AuthorizedRequest request = TestRequests.anonymous(match.head());
                 request.progress().setBody(new byte[0]);
-                return ((HttpAnswer) match.route().handler().handle(request).join())
+                return ((GatewayResponse) match.route().handler().handle(request).join())
                         .body()
                         .toUtf8();
             } catch (Exception e) {
@@ -88,7 +88,7 @@ class RelayRoutesTest {
                 .containsExactly("castBallot");
     }
 
-    /** Any other failure is logged, so a stranger could fill the disk with it. */
+    /** Any other failure is logged, so an attacker could use it to fill the disk. */
     @ParameterizedTest
     @CsvSource({
         "POST, /polls/Referendum2345/ballots, 404 UNKNOWN_POLL",
@@ -107,7 +107,7 @@ class RelayRoutesTest {
     })
     void aWrongRequestIsTheClientsFault(String method, String target, String problem) {
         for (RelayingNode node : List.of(withContract, without)) {
-            assertThat(node.ask(method, target.replace("LONG", "ab".repeat(300))))
+            assertThat(node.send(method, target.replace("LONG", "ab".repeat(300))))
                     .isEqualTo(problem);
         }
     }
@@ -121,16 +121,16 @@ class RelayRoutesTest {
                 "/v1/proofs/state/poll/00",
                 "/v1/proofs/schemas/poll");
         for (RelayingNode node : List.of(withContract, without)) {
-            assertThat(targets).noneMatch(target -> node.ask("GET", target).startsWith("500"));
+            assertThat(targets).noneMatch(target -> node.send("GET", target).startsWith("500"));
         }
     }
 
     @Test
     void itListsPollsOtherRelaysAndNoOtherContract() {
-        assertThat(withContract.ask("GET", "/v1/contracts")).contains("Propose").doesNotContain("token");
-        assertThat(without.ask("GET", "/v1/contracts")).isEqualToIgnoringWhitespace("{\"contracts\":[]}");
-        assertThat(without.ask("GET", "/polls")).isEqualToIgnoringWhitespace("{\"polls\":[]}");
-        assertThat(without.ask("GET", "/others"))
+        assertThat(withContract.send("GET", "/v1/contracts")).contains("Propose").doesNotContain("token");
+        assertThat(without.send("GET", "/v1/contracts")).isEqualToIgnoringWhitespace("{\"contracts\":[]}");
+        assertThat(without.send("GET", "/polls")).isEqualToIgnoringWhitespace("{\"polls\":[]}");
+        assertThat(without.send("GET", "/others"))
                 .contains("\"https://other.example/ledger/relay\"")
                 .contains(without.ledger().governance().checkpoint().toBytes().toHex());
     }
@@ -146,7 +146,7 @@ class RelayRoutesTest {
         };
 
         assertThat(TestRequests.outcome(
-                        CompletableFuture.completedFuture(verdict).thenApply(RelayRoutes::answer)))
+                        CompletableFuture.completedFuture(verdict).thenApply(RelayRoutes::toResponse)))
                 .isEqualTo(expected);
     }
 }

@@ -20,10 +20,10 @@ class RouteTableTest {
                     route(Route.get("/health").id("health"), RouteAccess.PUBLIC),
                     route(Route.get("/rows/{contract}/{name}").id("read").query("limit"), RouteAccess.CONTRACT),
                     route(Route.post("/rows/{contract}/{name}").id("write"), RouteAccess.CLIENT)),
-            new PageFiles(Optional.empty()));
+            new StaticFiles(Optional.empty()));
 
     private static Route route(Route.RouteBuilder builder, RouteAccess access) {
-        return builder.access(access).on(RouteWorker.INLINE).answerJson(Object.class, request -> Map.of());
+        return builder.access(access).on(RouteWorker.INLINE).respondJson(Object.class, request -> Map.of());
     }
 
     private RouteMatch match(String method, String target) {
@@ -54,7 +54,7 @@ class RouteTableTest {
         HttpProblem wrongMethod = TestRequests.problemOf(catchThrowable(() -> match("PUT", "/rows/token/balances")));
         HttpProblem wrongPath = TestRequests.problemOf(catchThrowable(() -> match("GET", "/rows/token")));
 
-        assertThat(wrongMethod.answer().headers()).containsEntry("allow", "GET, POST, HEAD, OPTIONS");
+        assertThat(wrongMethod.toResponse().headers()).containsEntry("allow", "GET, POST, HEAD, OPTIONS");
         assertThat(wrongPath.status()).isEqualTo(HttpStatus.NOT_FOUND);
     }
 }

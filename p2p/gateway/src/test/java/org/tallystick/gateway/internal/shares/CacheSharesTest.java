@@ -7,29 +7,29 @@ import org.tallystick.gateway.internal.shares.CacheShares.CacheKind;
 import org.tallystick.gateway.internal.shares.CacheShares.CacheShare;
 
 class CacheSharesTest {
-    private static final int ROOM = CacheKind.SESSIONS.room();
+    private static final int CAPACITY = CacheKind.SESSIONS.capacity();
 
-    private final CacheShares first = CacheShares.alone();
+    private final CacheShares first = CacheShares.ofDedicatedPort();
     private final CacheShare greedy = first.newShare(CacheKind.SESSIONS);
-    private final CacheShare modest = first.ofAnother().newShare(CacheKind.SESSIONS);
+    private final CacheShare modest = first.forAnotherGateway().newShare(CacheKind.SESSIONS);
 
     @Test
-    void aCacheHasAllFreeRoomAndYieldsToOneBelowItsEqualPart() {
-        assertThat(greedy.isExceededBy(ROOM)).isFalse();
-        assertThat(greedy.isExceededBy(ROOM + 1)).isTrue();
+    void aCacheUsesAllSpareCapacityAndYieldsToOneBelowItsFairShare() {
+        assertThat(greedy.isExceededBy(CAPACITY)).isFalse();
+        assertThat(greedy.isExceededBy(CAPACITY + 1)).isTrue();
 
-        assertThat(modest.isExceededBy(ROOM / 2)).isFalse();
-        assertThat(greedy.isExceededBy(ROOM / 2 + 1)).isTrue();
-        assertThat(greedy.isExceededBy(ROOM / 2)).isFalse();
+        assertThat(modest.isExceededBy(CAPACITY / 2)).isFalse();
+        assertThat(greedy.isExceededBy(CAPACITY / 2 + 1)).isTrue();
+        assertThat(greedy.isExceededBy(CAPACITY / 2)).isFalse();
     }
 
     @Test
-    void aClosedGatewayGivesItsRoomBackAndCanTakeNoMore() {
-        greedy.isExceededBy(ROOM);
+    void aClosedGatewayReleasesItsCapacityAndCanTakeNoMore() {
+        greedy.isExceededBy(CAPACITY);
         first.close();
 
         assertThat(greedy.isExceededBy(1)).isTrue();
         assertThat(greedy.isExceededBy(0)).isFalse();
-        assertThat(modest.isExceededBy(ROOM)).isFalse();
+        assertThat(modest.isExceededBy(CAPACITY)).isFalse();
     }
 }

@@ -17,12 +17,12 @@ import org.tallystick.gateway.internal.shares.GatewayPayer.Tier;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
-class DepositSharesTest {
+class GatewayDepositQuotasTest {
     private static final int LARGEST = 8 << 20;
 
     private final Set<Hash> unnamed = new HashSet<>();
     private long now;
-    private final DepositShares shares = new DepositShares(unnamed::contains, () -> now, CacheShares.alone());
+    private final GatewayDepositQuotas shares = new GatewayDepositQuotas(unnamed::contains, () -> now, CacheShares.ofDedicatedPort());
 
     private static GatewayPayer member(String organisation, int account) {
         return new GatewayPayer(Tier.MEMBER, List.of(organisation, organisation + account));
@@ -33,7 +33,7 @@ class DepositSharesTest {
         for (int count = 0; ; count++) {
             try {
                 Hash commitment = Sha256.hash(Bytes.utf8("deposit " + unnamed.size()));
-                shares.take(payer, bytes).finish(Optional.of(commitment));
+                shares.reserve(payer, bytes).finish(Optional.of(commitment));
                 unnamed.add(commitment);
             } catch (HttpProblem full) {
                 return count;
@@ -108,33 +108,33 @@ class DepositSharesTest {
     }
 
     @Test
-    void memoryIsHeldUntilTheHoldersHaveAnswered() {
-        DepositShares.Held first = shares.take(member("town", 0), LARGEST);
-        assertThatThrownBy(() -> shares.take(member("town", 0), LARGEST)).hasMessageContaining("under way");
-        shares.take(member("school", 0), LARGEST);
+    void memoryIsHeldUntilTheCustodiansHaveResponded() {
+        GatewayDepositQuotas.Reservation first = shares.reserve(member("town", 0), LARGEST);
+        assertThatThrownBy(() -> shares.reserve(member("town", 0), LARGEST)).hasMessageContaining("in flight");
+        shares.reserve(member("school", 0), LARGEST);
         first.finish(Optional.empty());
-        shares.take(member("town", 0), LARGEST);
+        shares.reserve(member("town", 0), LARGEST);
     }
 
     @Test
-    void aFailedDepositThatOtherHoldersKeepTakesRoomForAnHour() {
+    void aFailedDepositThatOtherCustodiansStoreUsesSpaceForAnHour() {
         for (int failed = 0; failed < 11; failed++) {
-            shares.take(member("town", 0), LARGEST).finishLeavingCopies();
+            shares.reserve(member("town", 0), LARGEST).finishLeavingCopies();
         }
-        assertThatThrownBy(() -> shares.take(member("town", 0), LARGEST)).hasMessageContaining("no final call names");
+        assertThatThrownBy(() -> shares.reserve(member("town", 0), LARGEST)).hasMessageContaining("no final call references");
 
         now += Duration.ofHours(1).toMillis();
         assertThat(fill(member("town", 0), LARGEST)).isEqualTo(11);
     }
 
     @Test
-    void aStrangerAtManyLedgersLeavesThePortsMemoryToMembers() {
+    void anAnonymousClientAtManyLedgersLeavesThePortsMemoryToMembers() {
         CacheShares port = CacheShares.ofSharedPort();
-        List<DepositShares> ledgers = IntStream.range(0, 16)
-                .mapToObj(ledger -> new DepositShares(unnamed::contains, () -> now, port.ofAnother()))
+        List<GatewayDepositQuotas> ledgers = IntStream.range(0, 16)
+                .mapToObj(ledger -> new GatewayDepositQuotas(unnamed::contains, () -> now, port.forAnotherGateway()))
                 .toList();
-        ledgers.forEach(ledger -> ledger.take(TestRequests.CLIENT, LARGEST));
+        ledgers.forEach(ledger -> ledger.reserve(TestRequests.CLIENT, LARGEST));
 
-        assertThat(ledgers).allSatisfy(ledger -> ledger.take(member("town", 0), 1 << 20));
+        assertThat(ledgers).allSatisfy(ledger -> ledger.reserve(member("town", 0), 1 << 20));
     }
 }

@@ -15,15 +15,15 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.gateway.GatewayLimits;
 import org.tallystick.gateway.internal.reply.HttpProblem;
 
-class GatewayPlacesTest {
+class GatewayCapacityTest {
     private static final GatewayPayer SHARED = address("192.0.2.1");
 
     private long now;
-    private final GatewayPlaces places = new GatewayPlaces(new GatewayLimits(20, 1, Duration.ofSeconds(1)), () -> now);
+    private final GatewayCapacity capacity = new GatewayCapacity(new GatewayLimits(20, 1, Duration.ofSeconds(1)), () -> now);
 
-    private GatewayPlaces.Lease open(Channel channel, GatewayPayer address) {
-        GatewayPlaces.Lease lease = places.open(address, channel::close);
-        channel.closeFuture().addListener(closed -> lease.end());
+    private GatewayCapacity.Lease open(Channel channel, GatewayPayer address) {
+        GatewayCapacity.Lease lease = capacity.open(address, channel::close);
+        channel.closeFuture().addListener(closed -> lease.release());
         return lease;
     }
 
@@ -38,7 +38,7 @@ class GatewayPlacesTest {
     }
 
     @Test
-    void newConnectionsAndPromptAnswersCanTakeMostOfTheAnonymousShare() {
+    void newConnectionsAndPromptResponsesCanTakeMostOfTheAnonymousShare() {
         for (int i = 0; i < 20; i++) {
             open(new EmbeddedChannel(), address((1 + i) + ".0.0.1")).settle();
         }
@@ -53,23 +53,23 @@ class GatewayPlacesTest {
     @Test
     void aFloodOfNewConnectionsDisplacesNeitherMembersNorOtherNetworks() {
         Channel ofMember = new EmbeddedChannel();
-        Channel ofStranger = new EmbeddedChannel();
+        Channel anonymousChannel = new EmbeddedChannel();
         open(ofMember, SHARED).moveTo(member("assen", 1));
-        open(ofStranger, address("198.51.100.1")).settle();
+        open(anonymousChannel, address("198.51.100.1")).settle();
         for (int i = 0; i < 100; i++) {
             open(new EmbeddedChannel(), address((1 + i) + ".0.0.1"));
         }
         assertThat(ofMember.isOpen()).isTrue();
-        assertThat(ofStranger.isOpen()).isTrue();
-        assertThat(places.warnings()).hasSize(1);
+        assertThat(anonymousChannel.isOpen()).isTrue();
+        assertThat(capacity.warnings()).hasSize(1);
         now += TimeUnit.MINUTES.toNanos(1);
-        assertThat(places.warnings()).isEmpty();
+        assertThat(capacity.warnings()).isEmpty();
     }
 
     @Test
     void aMembersConnectionKeepsItsPlaceWhileItsNextRequestIsJudgedAndNoLonger() {
         Channel channel = new EmbeddedChannel();
-        GatewayPlaces.Lease lease = open(channel, SHARED);
+        GatewayCapacity.Lease lease = open(channel, SHARED);
         lease.moveTo(member("assen", 1));
 
         lease.arriveFrom(SHARED);
@@ -86,7 +86,7 @@ class GatewayPlacesTest {
     }
 
     @Test
-    void strangersThatSpreadOverManyLedgersDisplaceNoReader() {
+    void anonymousClientsAcrossManyLedgersEvictNoReader() {
         List<Channel> readers =
                 Stream.<Channel>generate(EmbeddedChannel::new).limit(9).toList();
         readers.forEach(
@@ -102,7 +102,7 @@ class GatewayPlacesTest {
 
     /** The readers whose requests go to another process are anonymous here, and at no ledger. */
     @Test
-    void oneAddressThatSpreadsOverManyLedgersDisplacesNoOtherNetwork() {
+    void oneAddressAcrossManyLedgersEvictsNoOtherNetwork() {
         List<Channel> forwarded =
                 Stream.<Channel>generate(EmbeddedChannel::new).limit(9).toList();
         for (int i = 0; i < forwarded.size(); i++) {
@@ -119,14 +119,14 @@ class GatewayPlacesTest {
     @Test
     void aLeaseTakesNothingAfterItsChannelHasClosed() {
         Channel channel = new EmbeddedChannel();
-        GatewayPlaces.Lease lease = open(channel, SHARED);
+        GatewayCapacity.Lease lease = open(channel, SHARED);
         lease.holdStream();
         lease.holdBytes(1 << 20);
         channel.close();
         lease.moveTo(member("assen", 1));
         assertThatThrownBy(lease::holdStream).isInstanceOf(HttpProblem.class);
         assertThatThrownBy(() -> lease.holdBytes(1 << 20)).isInstanceOf(HttpProblem.class);
-        assertThat(places.metrics())
+        assertThat(capacity.metrics())
                 .filteredOn(series -> series.family().endsWith("places"))
                 .allMatch(series -> series.value() == 0);
     }

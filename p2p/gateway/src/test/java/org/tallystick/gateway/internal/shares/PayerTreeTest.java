@@ -34,8 +34,8 @@ class PayerTreeTest {
             tree.put("hostile " + link, address("2001:db8:1:" + link + "::1"), 1);
         }
         assertThat(tree.oldestOfLargest()).isEqualTo("hostile 0");
-        assertThat(tree.yieldingTo(address("2001:db8:2::1"), 1)).contains("hostile 0");
-        assertThat(tree.yieldingTo(address("2001:db8:1:ffff::1"), 1)).isEmpty();
+        assertThat(tree.evictionCandidate(address("2001:db8:2::1"), 1)).contains("hostile 0");
+        assertThat(tree.evictionCandidate(address("2001:db8:1:ffff::1"), 1)).isEmpty();
     }
 
     @Test
@@ -43,19 +43,19 @@ class PayerTreeTest {
         for (int account = 0; account < 4; account++) {
             tree.put("delft " + account, member("delft", account), 10);
         }
-        assertThat(tree.yieldingTo(member("assen", 9), 39)).contains("delft 0");
-        assertThat(tree.yieldingTo(member("assen", 9), 40)).isEmpty();
-        assertThat(tree.yieldingTo(member("delft", 9), 10)).isEmpty();
+        assertThat(tree.evictionCandidate(member("assen", 9), 39)).contains("delft 0");
+        assertThat(tree.evictionCandidate(member("assen", 9), 40)).isEmpty();
+        assertThat(tree.evictionCandidate(member("delft", 9), 10)).isEmpty();
     }
 
     @Test
-    void turnsGoRoundTheTiersThenTheGroupsThenTheClients() {
+    void roundRobinGoesByTierThenGroupThenClient() {
         List.of("a1", "a2", "a3").forEach(item -> tree.put(item, address("192.0.2.1"), 1));
         tree.put("delft 1a", member("delft", 1), 1);
         tree.put("delft 1b", member("delft", 1), 1);
         tree.put("delft 2", member("delft", 2), 1);
         tree.put("assen", member("assen", 3), 1);
-        assertThat(Stream.generate(tree::removeInTurn).limit(7))
+        assertThat(Stream.generate(tree::pollRoundRobin).limit(7))
                 .containsExactly("a1", "delft 1a", "a2", "assen", "a3", "delft 2", "delft 1b");
         assertThat(tree.isEmpty()).isTrue();
     }

@@ -19,17 +19,17 @@ class WorkBudgetsTest {
     private int turn;
     private final WorkBudgets budgets = new WorkBudgets(100, () -> now);
 
-    /** Clients take turns at 10 ms of work whenever they may. Returns their milliseconds a second once their savings are gone. */
-    private double sustained(IntFunction<GatewayPayer> clientInTurn) {
-        run(clientInTurn, 100);
-        return run(clientInTurn, 50) / 50.0;
+    /** Clients run 10 ms of work round-robin whenever allowed. Returns their sustained milliseconds per second after the burst. */
+    private double sustained(IntFunction<GatewayPayer> nextClient) {
+        run(nextClient, 100);
+        return run(nextClient, 50) / 50.0;
     }
 
-    private long run(IntFunction<GatewayPayer> clientInTurn, int seconds) {
+    private long run(IntFunction<GatewayPayer> nextClient, int seconds) {
         long worked = 0;
         for (int step = 0; step < seconds * 1_000 / STEP_MILLIS; step++) {
             now += TimeUnit.MILLISECONDS.toNanos(STEP_MILLIS);
-            GatewayPayer client = clientInTurn.apply(turn++);
+            GatewayPayer client = nextClient.apply(turn++);
             if (budgets.allows(client)) {
                 budgets.charge(client, STEP_MILLIS);
                 worked += STEP_MILLIS;

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.tallystick.anchor.AnchorVerifier;
 import org.tallystick.anchor.AnchorVerifier.Continuity;
 import org.tallystick.anchor.HistoryHead;
-import org.tallystick.anchor.MadeUpAuthority.Behaviour;
+import org.tallystick.anchor.FakeTimeStampAuthority.Behaviour;
 import org.tallystick.anchor.SignedNote;
 import org.tallystick.anchor.WitnessTrust;
 import org.tallystick.api.Health;
@@ -24,14 +24,14 @@ import org.tallystick.contracts.anchors.Anchors;
 import org.tallystick.contracts.anchors.Anchors.Anchor;
 import org.tallystick.contracts.certificate.CertificateRecords;
 import org.tallystick.crypto.Sha256;
-import org.tallystick.examples.municipality.demo.MadeUpAnchoring;
-import org.tallystick.examples.municipality.demo.MadeUpTown;
-import org.tallystick.examples.municipality.demo.Patience;
+import org.tallystick.examples.municipality.demo.DemoAnchoring;
+import org.tallystick.examples.municipality.demo.DemoTown;
+import org.tallystick.examples.municipality.demo.DemoWait;
 import org.tallystick.model.Hash;
 import org.tallystick.proof.Proof;
 import org.tallystick.proof.VerificationResult;
 
-/** The town's node anchors on its schedule, while the authority fails and lies now and then. For one thread. */
+/** Simulates scheduled anchoring while the time-stamp authority intermittently fails or returns false responses. Not thread-safe. */
 final class AnchorYears {
     private static final List<Behaviour> FAULTS = Stream.of(Behaviour.values())
             .filter(behaviour -> behaviour != Behaviour.HONEST)
@@ -44,10 +44,10 @@ final class AnchorYears {
     private static final Duration SKIPPED_PAUSE = Duration.ofMinutes(2);
 
     private final PapersScene scene;
-    private final MadeUpTown town;
-    private final MadeUpAnchoring anchoring;
+    private final DemoTown town;
+    private final DemoAnchoring anchoring;
 
-    /** For some heights, a time at which the story saw that a receipt covers all blocks up to it. */
+    /** By height: when the scenario first saw a receipt covering all blocks up to it. */
     private final TreeMap<Long, Instant> seenWitnessed = new TreeMap<>();
 
     private Behaviour behaviour = Behaviour.HONEST;
@@ -74,7 +74,7 @@ final class AnchorYears {
         return seenWitnessed.ceilingEntry(height).getValue();
     }
 
-    /** Each tenth of the story ends with an outage of another kind, which in ten years lasts three months. */
+    /** Each tenth of the scenario ends with a different kind of outage, lasting three months in a ten-year run. */
     static Behaviour behaviourIn(int month, PapersPlan plan) {
         int period = Math.max(3, plan.monthAt(10));
         int length = Math.max(1, period / 4);
@@ -93,7 +93,7 @@ final class AnchorYears {
 
     private void behave(Behaviour next) {
         behaviour = next;
-        anchoring.authority().behave(next);
+        anchoring.authority().setBehaviour(next);
         town.catchUp();
         lastMonthsHead = town.ledger().head().height();
     }
@@ -113,22 +113,22 @@ final class AnchorYears {
         }
         await("a warning in the town's health", this::warns);
         if (blocksInOutages == 0) {
-            town.start(MadeUpTown.TOWN);
-            town.awaitServing(MadeUpTown.TOWN);
+            town.start(DemoTown.TOWN);
+            town.awaitServing(DemoTown.TOWN);
             scene.log().accept("the town's node is restarted while an anchor waits");
         }
-        blocksInOutages += town.node(MadeUpTown.TOWN).head().height() - lastMonthsHead;
+        blocksInOutages += town.node(DemoTown.TOWN).head().height() - lastMonthsHead;
     }
 
     private boolean warns() {
-        return town.node(MadeUpTown.TOWN).health().warningsOf(Health.Notice.class).stream()
-                .anyMatch(notice -> notice.suggestion().contains(MadeUpAnchoring.AUTHORITY));
+        return town.node(DemoTown.TOWN).health().warningsOf(Health.Notice.class).stream()
+                .anyMatch(notice -> notice.suggestion().contains(DemoAnchoring.AUTHORITY));
     }
 
-    /** No operator steps in. The clock only skips the pauses between the service's attempts. */
+    /** Waits without operator intervention. The clock only skips the service's backoff. */
     private void await(String what, BooleanSupplier condition) {
         AtomicLong lastSkip = new AtomicLong(System.nanoTime());
-        Patience.await(what, () -> {
+        DemoWait.await(what, () -> {
             if (System.nanoTime() - lastSkip.get() > REAL_PAUSE.toNanos()) {
                 town.advance(SKIPPED_PAUSE);
                 lastSkip.set(System.nanoTime());
@@ -138,12 +138,12 @@ final class AnchorYears {
     }
 
     /** Lets two more days pass, so that all is anchored. Then counts and checks what the ledger has. */
-    void close(StoryFigures figures) throws MalformedException {
+    void close(ScenarioResults results) throws MalformedException {
         for (int day = 0; day < 2; day++) {
             behave(Behaviour.HONEST);
             town.advance(Duration.ofHours(25));
             town.ledger()
-                    .account(town.governorKey(MadeUpTown.FOUNDATION))
+                    .account(town.governorKey(DemoTown.FOUNDATION))
                     .call(new CertificateRecords.Refresh())
                     .join();
             end();
@@ -154,15 +154,15 @@ final class AnchorYears {
                 .flatMap(Optional::stream)
                 .toList();
         long lost = anchors.stream().filter(anchor -> anchor.receipts() == 0).count();
-        figures.mustReach("anchors", anchors.size() - lost, scene.plan().months() / 2);
-        figures.mustBeZero("anchors_lost", lost);
-        figures.mustReach("renewals", checkStamps(ledger), 1);
-        figures.mustReach("outages", outages, 1);
-        figures.mustReach("blocks_in_outages", blocksInOutages, outages);
+        results.mustReach("anchors", anchors.size() - lost, scene.plan().months() / 2);
+        results.mustBeZero("anchors_lost", lost);
+        results.mustReach("renewals", checkStamps(ledger), 1);
+        results.mustReach("outages", outages, 1);
+        results.mustReach("blocks_in_outages", blocksInOutages, outages);
         compareHistory(anchors.get(0));
     }
 
-    /** None of the authority's lies may have reached the ledger. Returns the number of renewals. */
+    /** Checks that no false time stamp reached the ledger. Returns the number of renewals. */
     private long checkStamps(Ledger ledger) throws MalformedException {
         long renewals = 0;
         long count = ledger.query(new Anchors.EntryCount()).join();
@@ -198,7 +198,7 @@ final class AnchorYears {
                 .expect(
                         "present history is proven",
                         true,
-                        scene.stranger().verify(now) instanceof VerificationResult.Verified);
+                        scene.lightClient().verify(now) instanceof VerificationResult.Verified);
         scene.verdicts().expect("history of the first anchor", Continuity.EXTENDED, AnchorVerifier.compare(then, now));
         scene.verdicts().expect("anchor of another history", Continuity.DIFFERS, AnchorVerifier.compare(other, now));
     }

@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 import org.tallystick.anchor.notary.NotarizedFile;
 import org.tallystick.model.Bytes;
 
-/** A made-up person who asks for a certificate, and has a document notarized: the same for the same number. */
+/** A synthetic person, derived from a number, who requests a certificate and has a document notarized. */
 record Applicant(int number) {
     private static final List<String> FIRST =
             List.of("Noor", "Daniël", "Zoë", "Yusuf", "Anne-Marije", "Mohammed Amine", "Sem");
@@ -16,14 +16,14 @@ record Applicant(int number) {
     private static final List<String> BIRTHPLACES =
             List.of("’s-Hertogenbosch", "Paramaribo", "Al Hoceima", "Groningen");
 
-    /** Early enough that no time of the story or of a log is a birthday. */
+    /** Early enough that no date in the scenario or a log equals a birthday. */
     private static final LocalDate LAST_BIRTH = LocalDate.of(2019, 12, 31);
 
     String name() {
         return FIRST.get(number % FIRST.size()) + " " + LAST.get(number % LAST.size());
     }
 
-    /** Spread over 55 years, so that some come of age during the story. */
+    /** Spread over 55 years, so that some come of age during the scenario. */
     LocalDate born() {
         return LAST_BIRTH.minusDays(number * 7_919L % 20_000);
     }
@@ -54,7 +54,7 @@ record Applicant(int number) {
         return STREETS.get(number % STREETS.size());
     }
 
-    /** The texts that must stand nowhere in the clear. Each has at least eight bytes. */
+    /** Returns the strings that must never appear in plain text. Each has at least eight bytes. */
     Stream<String> personalData() {
         return Stream.of(
                 name(),

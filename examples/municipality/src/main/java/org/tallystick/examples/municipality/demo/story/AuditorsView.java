@@ -19,7 +19,7 @@ import org.tallystick.examples.municipality.audit.AuditOperations.RuleCount;
 import org.tallystick.examples.municipality.audit.AuditOperations.ShownAccount;
 import org.tallystick.examples.municipality.audit.FindingRule;
 import org.tallystick.examples.municipality.demo.AuditDesk;
-import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.examples.municipality.demo.DemoTown;
 import org.tallystick.examples.municipality.families.FamilyOperations.ListErasures;
 import org.tallystick.examples.municipality.paper.PaperOperations.TracePaper;
 import org.tallystick.examples.municipality.payouts.BankOperations.CheckStatement;
@@ -29,8 +29,8 @@ import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Hash;
 
-/** Reads what the auditor's pages show, at the auditor's own node. Each method says it in a line, or is empty if it is not there. */
-record AuditorsView(MadeUpTown town) {
+/** Looks for evidence on the auditor's node. Each method returns a one-line description, or empty if there is none. */
+record AuditorsView(DemoTown town) {
     private <R> R read(Operation.Read<R> page) {
         town.catchUp();
         return town.auditor().call(page);

@@ -34,9 +34,9 @@ import org.tallystick.examples.municipality.agreements.AgreementOperations.Offer
 import org.tallystick.examples.municipality.agreements.Wording;
 import org.tallystick.examples.municipality.agreements.Wording.RateName;
 import org.tallystick.examples.municipality.demo.CareDesk;
-import org.tallystick.examples.municipality.demo.MadeUpOrganisation;
-import org.tallystick.examples.municipality.demo.MadeUpTown;
-import org.tallystick.examples.municipality.demo.Patience;
+import org.tallystick.examples.municipality.demo.DemoOrganisation;
+import org.tallystick.examples.municipality.demo.DemoTown;
+import org.tallystick.examples.municipality.demo.DemoWait;
 import org.tallystick.examples.municipality.demo.TermsDesk;
 import org.tallystick.examples.municipality.demo.WorkDesk;
 import org.tallystick.examples.municipality.demo.WorkDesk.DeskStatement;
@@ -51,7 +51,10 @@ import org.tallystick.model.Amount;
 import org.tallystick.model.Decimal;
 import org.tallystick.model.Hash;
 
-/** What careless and dishonest parties try. Each attempt passes by the page's own checks, and must be refused for its reason. */
+/**
+ * Invalid inputs from careless or dishonest parties. Each bypasses the web UI's validation and must be rejected for the
+ * expected reason.
+ */
 record BadInputs(RegionScene scene) {
     /** The workers who appear only here. */
     static final List<String> NAMES =
@@ -89,7 +92,7 @@ record BadInputs(RegionScene scene) {
     /** Faults in the forms of the contract generator. */
     void inForms() {
         Deal deal = scene.deal(DealKind.LENDING);
-        MadeUpOrganisation client = scene.clientOf(deal);
+        DemoOrganisation client = scene.clientOf(deal);
         OfferedTerms fraction = Deals.termsOf(
                         deal, new Party(deal.supplier), scene.region().today())
                 .rate(new RateName("Stagiair", Wording.Unit.HOUR), Decimal.parse("12.345"))
@@ -124,8 +127,8 @@ record BadInputs(RegionScene scene) {
     /** The project's second milestone takes budget holders on both sides. */
     void beyondTheMandate(YearMonth month) {
         Deal deal = scene.deal(DealKind.PROJECT);
-        MadeUpOrganisation supplier = scene.supplierOf(deal);
-        MadeUpOrganisation client = scene.clientOf(deal);
+        DemoOrganisation supplier = scene.supplierOf(deal);
+        DemoOrganisation client = scene.clientOf(deal);
         List<DeskStatement> works = IntStream.range(0, Deals.MILESTONES.size())
                 .mapToObj(index -> scene.stated(
                         WorkDesk.milestone(supplier.budgetHolder(0), deal.id(), month, index)
@@ -147,7 +150,7 @@ record BadInputs(RegionScene scene) {
     /** A statement waits while its terms are amended, and is made again. Its client's manager then leaves, until tomorrow. */
     void amendedMeanwhile(YearMonth month) {
         Deal deal = scene.deal(DealKind.LENDING);
-        MadeUpOrganisation client = scene.clientOf(deal);
+        DemoOrganisation client = scene.clientOf(deal);
         List<DeskStatement> outdated = prepare(deal, month, LATECOMER, DAY_OF_WORK);
         scene.approve(deal, outdated);
         Deals.amend(scene, deal, 325);
@@ -215,7 +218,7 @@ record BadInputs(RegionScene scene) {
     }
 
     private void expectDispute(DisputeGround ground, String tried, WorkEntry entry) {
-        Patience.await("the client's node", () -> scene.row(entry.id()).state() != WorkState.APPROVED);
+        DemoWait.await("the client's node", () -> scene.row(entry.id()).state() != WorkState.APPROVED);
         WorkRow row = scene.row(entry.id());
         scene.refusals()
                 .note(
@@ -226,22 +229,22 @@ record BadInputs(RegionScene scene) {
                                 .orElse(row.state().name()));
     }
 
-    /** The governors stop the contract while a term of silence runs. It ends that much later. */
+    /** The governors pause the contract during a response period, which extends it by the length of the pause. */
     void silenceDuringAStop(List<DeskStatement> acknowledged) {
-        MadeUpTown region = scene.region();
+        DemoTown region = scene.region();
         scene.goTo(region.today().plusDays(2));
-        scene.awaitErrands();
+        scene.awaitDueCalls();
         Veto veto = new Veto("agreement", "");
         region.decide(
                 new Stop(veto, new Halt("", "inquiry", RawCalls.soon(region).plus(STOP))));
         scene.goTo(region.today().plusDays(Deals.DAYS_OF_SILENCE + 2));
-        ApplicationClient anyAccount = region.client(region.governorKey(MadeUpTown.NEIGHBOUR));
+        ApplicationClient anyAccount = region.client(region.governorKey(DemoTown.NEIGHBOUR));
         AcceptBySilence claim =
                 new AcceptBySilence(acknowledged.stream().map(DeskStatement::id).toList());
         expect("Stopped", "claim silence during a stop", () -> anyAccount.transact(AGREEMENT, claim));
         region.decide(new Resume(veto));
         expect("NotYetDue", "count the days of a stop as silence", () -> anyAccount.transact(AGREEMENT, claim));
         scene.goTo(region.today().plusDays(Deals.DAYS_OF_SILENCE + 1));
-        scene.awaitErrands();
+        scene.awaitDueCalls();
     }
 }

@@ -19,21 +19,24 @@ import org.tallystick.contracts.poll.PollRecords.Cast;
 import org.tallystick.contracts.poll.PollRecords.Invalid;
 import org.tallystick.contracts.poll.PollRecords.Overview;
 import org.tallystick.contracts.poll.PollRecords.OverviewOf;
-import org.tallystick.examples.municipality.demo.Lanes;
-import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.examples.municipality.demo.ConcurrentUsers;
+import org.tallystick.examples.municipality.demo.DemoTown;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.LedgerException;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Strangers send false ballots to the relays, and a member sends them straight to the ledger. Safe for use by several threads. */
+/**
+ * Floods the relays with invalid ballots from unauthenticated clients, and the ledger with invalid ballots from a member.
+ * Thread-safe.
+ */
 final class BallotFlood {
-    /** For each honest ballot, the strangers send this many. */
+    /** Invalid ballots sent to the relays per honest ballot. */
     private static final int AT_RELAYS_PER_VOTER = 4;
 
     /** The member sends one for this many honest ballots. Every node executes each. */
     private static final int VOTERS_PER_CALL = 4;
 
-    /** The flood sends each of its ballots several times, since making them would take the processor from the nodes. */
+    /** Invalid ballots are reused, because generating them would take CPU time from the nodes. */
     private static final int VOTERS_PER_SET = 100;
 
     private static final int CONNECTIONS = 16;
@@ -41,26 +44,26 @@ final class BallotFlood {
     private static final String ACCEPTED = "ACCEPTED";
     private static final String UNANSWERED = "NO_ANSWER";
 
-    private final MadeUpTown town;
+    private final DemoTown town;
     private final List<URI> relays;
     private final Map<String, Long> atRelays = new ConcurrentSkipListMap<>();
     private final Map<String, Long> atLedger = new ConcurrentSkipListMap<>();
 
-    BallotFlood(MadeUpTown town, List<URI> relays) {
+    BallotFlood(DemoTown town, List<URI> relays) {
         this.town = town;
         this.relays = relays;
     }
 
     /** Makes false ballots of all kinds for each poll, in proportion to its voters, and with other codes in each round. */
-    List<Cast> forge(List<StoryPoll> polls, int round, int rounds) {
+    List<Cast> forge(List<ScenarioPoll> polls, int round, int rounds) {
         List<Cast> forged = new ArrayList<>();
-        for (StoryPoll poll : polls) {
+        for (ScenarioPoll poll : polls) {
             Overview rules = town.ledger().query(new OverviewOf(poll.id())).join();
             int sets = poll.voters() / rounds / VOTERS_PER_SET + 1;
             for (int set = round * sets; set < (round + 1) * sets; set++) {
                 for (FalseBallot kind : FalseBallot.values()) {
                     int number = set * FalseBallot.values().length + kind.ordinal();
-                    forged.add(new Cast(poll.id(), kind.make(poll, rules, number)));
+                    forged.add(new Cast(poll.id(), kind.generate(poll, rules, number)));
                 }
             }
         }
@@ -69,7 +72,7 @@ final class BallotFlood {
 
     /** Sends without a pause, as fast as the relays answer. Each ballot goes to one relay after another. */
     void sendToRelays(List<Cast> forged, int voters) {
-        inLanes(voters * AT_RELAYS_PER_VOTER, number -> {
+        inParallel(voters * AT_RELAYS_PER_VOTER, number -> {
             URI relay = relays.get((number + number / forged.size()) % relays.size());
             atRelays.merge(post(relay, forged.get(number % forged.size())), 1L, Long::sum);
         });
@@ -77,14 +80,14 @@ final class BallotFlood {
 
     /** The foundation's account, which is admitted and has quota, calls the contract at its own node. */
     void sendToLedger(List<Cast> forged, int voters) {
-        AccountClient member = town.ledger().account(town.governorKey(MadeUpTown.FOUNDATION));
-        inLanes(
+        AccountClient member = town.ledger().account(town.governorKey(DemoTown.FOUNDATION));
+        inParallel(
                 Math.max(forged.size(), voters / VOTERS_PER_CALL),
                 number -> atLedger.merge(call(member, forged.get(number % forged.size())), 1L, Long::sum));
     }
 
-    private static void inLanes(int count, IntConsumer send) {
-        Lanes.together(
+    private static void inParallel(int count, IntConsumer send) {
+        ConcurrentUsers.runAll(
                 CONNECTIONS,
                 lane -> IntStream.iterate(lane, number -> number < count, number -> number + CONNECTIONS)
                         .forEach(send));
@@ -130,13 +133,13 @@ final class BallotFlood {
         }
     }
 
-    void report(StoryFigures figures) {
-        figures.mustReach("false_ballots_at_relays", answered(atRelays), 1);
-        figures.mustReach("false_ballots_at_ledger", answered(atLedger), 1);
-        figures.mustBeZero(
+    void report(ScenarioResults results) {
+        results.mustReach("false_ballots_at_relays", answered(atRelays), 1);
+        results.mustReach("false_ballots_at_ledger", answered(atLedger), 1);
+        results.mustBeZero(
                 "false_ballots_accepted", atRelays.getOrDefault(ACCEPTED, 0L) + atLedger.getOrDefault(ACCEPTED, 0L));
-        figures.note("answers_of_relays", new TreeMap<>(atRelays));
-        figures.note("answers_of_ledger", new TreeMap<>(atLedger));
+        results.note("answers_of_relays", new TreeMap<>(atRelays));
+        results.note("answers_of_ledger", new TreeMap<>(atLedger));
     }
 
     private static long answered(Map<String, Long> answers) {

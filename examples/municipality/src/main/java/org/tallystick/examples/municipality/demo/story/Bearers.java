@@ -17,19 +17,19 @@ import org.tallystick.contracts.certificate.CertificateRecords.Kind;
 import org.tallystick.examples.municipality.demo.story.TrackedCertificate.CodeForm;
 import org.tallystick.model.Bytes;
 
-/** What holders do with good certificates at the landlord's, honestly and not. For one thread. */
+/** Honest and dishonest presentations of valid certificates to the landlord. Not thread-safe. */
 record Bearers(PapersScene scene, Landlord landlord) {
     private static final String AUDIENCE = "Verhuur Van Dam";
-    private static final int DAMAGED_EVERY = 16;
+    private static final int CORRUPT_EVERY = 16;
 
-    /** Plays each case in both forms. The certificate must be good, on a phone, and have the answer {@code adult}. */
-    void play(TrackedCertificate certificate) throws MalformedException {
+    /** Runs each case in both formats. The certificate must be valid, on a phone, and have the field {@code adult}. */
+    void run(TrackedCertificate certificate) throws MalformedException {
         for (CodeForm form : CodeForm.values()) {
             showAndProve(certificate, certificate.text(form));
             outsideItsTime(certificate, certificate.text(form));
         }
         alterWallet(certificate);
-        damagePaper(certificate.view().paper());
+        corruptPaper(certificate.view().paper());
     }
 
     private void showAndProve(TrackedCertificate certificate, String whole) throws MalformedException {
@@ -73,17 +73,17 @@ record Bearers(PapersScene scene, Landlord landlord) {
         String token = text.substring(0, text.indexOf('~') + 1);
         String first = text.substring(token.length(), text.indexOf('~', token.length()) + 1);
         String claim = "[\"a salt of the bearer's own\",\"adult\",true]";
-        String madeUp = Base64.getUrlEncoder()
+        String forged = Base64.getUrlEncoder()
                 .withoutPadding()
                 .encodeToString(Bytes.utf8(claim).toArray());
-        landlord.expect("disclosure made up", Status.FORGED, token + madeUp + "~", now);
+        landlord.expect("disclosure made up", Status.FORGED, token + forged + "~", now);
         landlord.expect("disclosure given twice", Status.FORGED, text + first, now);
     }
 
-    /** Why it is refused depends on the place of the damage; that it is refused does not. */
-    private void damagePaper(String paper) {
+    /** The rejection reason depends on the corrupted position, but the code must always be rejected. */
+    private void corruptPaper(String paper) {
         Instant now = scene.town().now();
-        for (int place = paper.length() % DAMAGED_EVERY; place < paper.length(); place += DAMAGED_EVERY) {
+        for (int place = paper.length() % CORRUPT_EVERY; place < paper.length(); place += CORRUPT_EVERY) {
             char other = paper.charAt(place) == '0' ? '1' : '0';
             String changed = paper.substring(0, place) + other + paper.substring(place + 1);
             for (String damaged : List.of(changed, paper.substring(0, place))) {

@@ -13,13 +13,16 @@ import org.tallystick.examples.municipality.care.CareStep.EnterVisit;
 import org.tallystick.examples.municipality.care.Mother;
 import org.tallystick.examples.municipality.demo.CareDesk;
 import org.tallystick.examples.municipality.demo.CareDesk.CareWeek;
-import org.tallystick.examples.municipality.demo.Cast;
-import org.tallystick.examples.municipality.demo.Lanes;
+import org.tallystick.examples.municipality.demo.DemoTopology;
+import org.tallystick.examples.municipality.demo.ConcurrentUsers;
 import org.tallystick.examples.municipality.demo.WorkDesk.DeskStatement;
 import org.tallystick.examples.municipality.demo.story.Deal.DealKind;
 import org.tallystick.model.Hash;
 
-/** The maternity care of a year. Each month one care organisation closes some cases, and bills them together. For one thread. */
+/**
+ * Simulates a year of maternity care. Each month one care organisation closes some cases and bills them together. Not
+ * thread-safe.
+ */
 final class CareWeeks {
     private static final int CARERS = 2;
     private static final int DAYS_BETWEEN_BIRTHS = 9;
@@ -34,7 +37,7 @@ final class CareWeeks {
     }
 
     /** The cases of a month that is over, up to the insurer's acceptance. */
-    void live(YearMonth month, int index) {
+    void runMonth(YearMonth month, int index) {
         List<Deal> deals = scene.deals().stream()
                 .filter(deal -> deal.kind == DealKind.CARE)
                 .toList();
@@ -44,9 +47,9 @@ final class CareWeeks {
         int count = scene.plan().careWeeks();
         for (int week = 0; week < count; week++) {
             LocalDate born = month.atDay(1 + DAYS_BETWEEN_BIRTHS * (week / CARERS));
-            mothers.add(CareDesk.mother(first + week, Cast.INSURER, born));
+            mothers.add(CareDesk.mother(first + week, DemoTopology.INSURER, born));
         }
-        Lanes.together(count, week -> week(desk, first + week, week % CARERS));
+        ConcurrentUsers.runAll(count, week -> week(desk, first + week, week % CARERS));
         long quarters = IntStream.range(first, first + count)
                 .flatMap(number -> quartersOf(number).stream().mapToInt(Integer::intValue))
                 .sum();

@@ -29,29 +29,29 @@ import org.tallystick.examples.municipality.certificates.CertificateOperations.C
 import org.tallystick.examples.municipality.certificates.CertificateOperations.DefineCertificateKind;
 import org.tallystick.examples.municipality.demo.CertificateDesk;
 import org.tallystick.examples.municipality.demo.CertificateDesk.HeldCertificate;
-import org.tallystick.examples.municipality.demo.Lanes;
-import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.examples.municipality.demo.ConcurrentUsers;
+import org.tallystick.examples.municipality.demo.DemoTown;
 import org.tallystick.examples.municipality.demo.story.TrackedCertificate.CodeForm;
 import org.tallystick.model.Bytes;
 
-/** The town's counter through the years: kinds, issuing, revoking, new keys and a theft. For one thread. */
+/** Simulates years of certificate management: kinds, issuance, revocation, key rotation and a key theft. Not thread-safe. */
 final class CertificateYears {
     private static final String RESIDENCE = "residence";
     private static final int ON_A_PHONE_EVERY = 10;
     private static final int SAMPLE_SIZE = 25;
-    private static final int LARGEST_QR_VERSION = 15;
+    private static final int MAX_QR_VERSION = 15;
 
-    /** In percent of the story. */
+    /** As a percentage of the scenario's length. */
     private static final int VALIDITY = 30;
 
     private static final int SIGNING_TERM = 35;
 
     private final PapersScene scene;
-    private final MadeUpTown town;
+    private final DemoTown town;
     private final CertificateDesk desk;
     private final Landlord landlord;
     private final List<TrackedCertificate> issued = new ArrayList<>();
-    private final Random chance = new Random(1);
+    private final Random random = new Random(1);
     private KeyThief thief; // null before the theft
     private int applicantsSoFar;
     private int revokedSoFar;
@@ -96,7 +96,7 @@ final class CertificateYears {
     }
 
     /** Issues and revokes what is due. Then the landlord checks those, and some older ones. */
-    void live(int month) throws MalformedException {
+    void runMonth(int month) throws MalformedException {
         List<TrackedCertificate> fresh =
                 issue(scene.plan().dueBy(month, scene.plan().certificates()));
         List<TrackedCertificate> revoked =
@@ -115,12 +115,12 @@ final class CertificateYears {
                 .filter(each -> each.phone().isPresent() && each.values().containsKey("adult") && each.isGood(now))
                 .findFirst();
         if (onPhone.isPresent()) {
-            new Bearers(scene, landlord).play(onPhone.get());
+            new Bearers(scene, landlord).run(onPhone.get());
         }
     }
 
     private List<TrackedCertificate> sample(List<TrackedCertificate> all) {
-        return chance.ints(SAMPLE_SIZE, 0, all.size()).mapToObj(all::get).toList();
+        return random.ints(SAMPLE_SIZE, 0, all.size()).mapToObj(all::get).toList();
     }
 
     private List<TrackedCertificate> ofPresentKey() {
@@ -139,7 +139,7 @@ final class CertificateYears {
     }
 
     /** An officer reports the theft, and two admit a new key and vouch for the town's own. Phones then fetch new certificates. */
-    void answerTheft() throws MalformedException {
+    void handleTheft() throws MalformedException {
         List<TrackedCertificate> honest = ofPresentKey();
         int stolen = key.number();
         Bytes before = desk.knowledgeFile();
@@ -166,7 +166,7 @@ final class CertificateYears {
                 .filter(old -> old.phone().isPresent() && old.expected(CodeForm.PAPER, town.now()) == Status.VALID)
                 .toList();
         List<TrackedCertificate> renewed = new CopyOnWriteArrayList<>();
-        Lanes.forEach(vouched, old -> {
+        ConcurrentUsers.forEach(vouched, old -> {
             HeldCertificate held = desk.renew(old.phone().orElseThrow());
             renewed.add(track(old.applicant(), held.certificate(), Optional.of(held)));
         });
@@ -179,31 +179,31 @@ final class CertificateYears {
     }
 
     /** Counts on the ledger, and gives the landlord its last knowledge. */
-    void close(StoryFigures figures) throws MalformedException {
+    void close(ScenarioResults results) throws MalformedException {
         landlord.update();
         landlord.checkAsAWallet(sample(issued));
         List<AdmittedKey> keys = desk.keys();
-        figures.mustReach("certificates", issued.size(), scene.plan().certificates());
-        figures.mustReach(
+        results.mustReach("certificates", issued.size(), scene.plan().certificates());
+        results.mustReach(
                 "revoked",
                 keys.stream().mapToLong(AdmittedKey::revoked).sum(),
                 scene.plan().revoked());
-        figures.note("issuer_keys", keys.size());
-        figures.mustReach(
+        results.note("issuer_keys", keys.size());
+        results.mustReach(
                 "stolen_keys",
                 keys.stream().filter(each -> each.stolen().isPresent()).count(),
                 1);
-        figures.mustReach(
+        results.mustReach(
                 "vouched", keys.stream().mapToLong(AdmittedKey::vouched).sum(), 1);
-        figures.mustReach("forgeries_before_report", acceptedForgeries, 1);
+        results.mustReach("forgeries_before_report", acceptedForgeries, 1);
         int qrVersion = qrVersionOf(longestCode);
-        figures.judge("qr_version", qrVersion, qrVersion <= LARGEST_QR_VERSION);
+        results.check("qr_version", qrVersion, qrVersion <= MAX_QR_VERSION);
     }
 
     /** Checks every certificate once more. It needs no node. */
-    void checkOffline(StoryFigures figures) {
+    void checkOffline(ScenarioResults results) {
         landlord.check(issued);
-        landlord.report(figures);
+        landlord.report(results);
     }
 
     private List<TrackedCertificate> issue(int total) {
@@ -213,9 +213,9 @@ final class CertificateYears {
         Map<Boolean, List<Applicant>> byPhone =
                 applicants.stream().collect(Collectors.partitioningBy(each -> each.number() % ON_A_PHONE_EVERY == 0));
         List<TrackedCertificate> fresh = new CopyOnWriteArrayList<>();
-        List<Runnable> errands = new ArrayList<>(List.of(() -> fresh.addAll(onPaper(byPhone.get(false)))));
-        byPhone.get(true).forEach(applicant -> errands.add(() -> fresh.add(onPhone(applicant))));
-        Lanes.forEach(errands, Runnable::run);
+        List<Runnable> tasks = new ArrayList<>(List.of(() -> fresh.addAll(onPaper(byPhone.get(false)))));
+        byPhone.get(true).forEach(applicant -> tasks.add(() -> fresh.add(onPhone(applicant))));
+        ConcurrentUsers.forEach(tasks, Runnable::run);
         issued.addAll(fresh);
         return fresh;
     }
@@ -243,7 +243,7 @@ final class CertificateYears {
         return new Certified(RESIDENCE, values, Optional.empty());
     }
 
-    /** Takes no value from the town's answer: the story works out the age itself. */
+    /** Uses no value from the town's response; the age is computed independently. */
     private TrackedCertificate track(Applicant applicant, CertificateView view, Optional<HeldCertificate> phone) {
         Certified certified = certified(applicant);
         Map<String, String> values = new HashMap<>(certified.values());
@@ -257,7 +257,7 @@ final class CertificateYears {
         Instant now = town.now();
         List<TrackedCertificate> good =
                 new ArrayList<>(issued.stream().filter(each -> each.isGood(now)).toList());
-        Collections.shuffle(good, chance);
+        Collections.shuffle(good, random);
         List<TrackedCertificate> chosen = good.subList(0, total - revokedSoFar);
         revokedSoFar = total;
         desk.revoke(chosen.stream().map(TrackedCertificate::view).toList());

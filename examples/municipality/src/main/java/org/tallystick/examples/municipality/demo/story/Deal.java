@@ -7,10 +7,7 @@ import org.tallystick.examples.municipality.agreements.AgreementOperations.Offer
 import org.tallystick.examples.municipality.statements.WorkBasis;
 import org.tallystick.model.Hash;
 
-/**
- * An agreement as the story's own people remember it. Its prices are what they typed, never what a node says. One thread uses it at a
- * time.
- */
+/** The scenario's independent model of an agreement. Prices are the values entered, never read from a node. Not thread-safe. */
 final class Deal {
     /** What sets an agreement apart. */
     enum DealKind {
@@ -26,7 +23,7 @@ final class Deal {
         MOVING,
         /** The hours of an outside supplier. */
         OUTSIDE,
-        /** Milestones, with little room for hours. */
+        /** Milestones, with a small budget for hours. */
         PROJECT,
         /** Maternity care. */
         CARE
@@ -84,7 +81,7 @@ final class Deal {
         return offer.agreement();
     }
 
-    /** Its routing number, by which the story knows an invoice's agreement. */
+    /** Returns the routing number, by which the scenario matches invoices to this agreement. */
     String routing() {
         return "KS" + (100_000 + number);
     }

@@ -10,10 +10,10 @@ import org.tallystick.contracts.agreement.TermsRecords.Cycle;
 import org.tallystick.contracts.agreement.TermsRecords.Party;
 import org.tallystick.contracts.agreement.TermsRecords.VatCategory;
 import org.tallystick.examples.municipality.agreements.Wording.Codes;
-import org.tallystick.examples.municipality.demo.Cast;
-import org.tallystick.examples.municipality.demo.Lanes;
-import org.tallystick.examples.municipality.demo.MadeUpOrganisation;
-import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.examples.municipality.demo.DemoTopology;
+import org.tallystick.examples.municipality.demo.ConcurrentUsers;
+import org.tallystick.examples.municipality.demo.DemoOrganisation;
+import org.tallystick.examples.municipality.demo.DemoTown;
 import org.tallystick.examples.municipality.demo.SupplierDesk;
 import org.tallystick.examples.municipality.demo.SupplierDesk.HostedSupplier;
 import org.tallystick.examples.municipality.demo.TermsBuilder;
@@ -21,9 +21,9 @@ import org.tallystick.examples.municipality.demo.TermsDesk;
 import org.tallystick.examples.municipality.demo.WorkDesk;
 import org.tallystick.examples.municipality.demo.story.Deal.DealKind;
 
-/** Makes up the agreements of a year, has them signed, and changes them. */
+/** Generates, signs and changes the scenario's agreements. */
 final class Deals {
-    static final String OUTSIDER = "Ivo Tuinstra Groenadvies";
+    static final String OUTSIDE_SUPPLIER = "Ivo Tuinstra Groenadvies";
 
     /** The milestones of the project. The second is above the mandate of a manager. */
     static final List<Long> MILESTONES = List.of(480_000L, 1_275_050L);
@@ -88,17 +88,17 @@ final class Deals {
 
     /** The agreements of a plan that begins on a day; none is proposed yet. */
     static List<Deal> of(RegionPlan plan, LocalDate first) {
-        return new Deals(plan, first).makeUp();
+        return new Deals(plan, first).generate();
     }
 
-    private List<Deal> makeUp() {
-        add(DealKind.LENDING, MadeUpTown.NEIGHBOUR, MadeUpTown.TOWN, plan.workers());
+    private List<Deal> generate() {
+        add(DealKind.LENDING, DemoTown.NEIGHBOUR, DemoTown.TOWN, plan.workers());
         for (DealKind kind : List.of(DealKind.SILENT, DealKind.ENDING, DealKind.MOVING, DealKind.QUARTERLY)) {
-            add(kind, MadeUpTown.TOWN, MadeUpTown.NEIGHBOUR, plan.workers());
+            add(kind, DemoTown.TOWN, DemoTown.NEIGHBOUR, plan.workers());
         }
-        add(DealKind.PROJECT, MadeUpTown.NEIGHBOUR, MadeUpTown.TOWN, 0);
-        add(DealKind.OUTSIDE, MadeUpTown.TOWN, MadeUpTown.TOWN, 1);
-        plan.careOrganisations().forEach(supplier -> add(DealKind.CARE, Cast.INSURER, supplier, 0));
+        add(DealKind.PROJECT, DemoTown.NEIGHBOUR, DemoTown.TOWN, 0);
+        add(DealKind.OUTSIDE, DemoTown.TOWN, DemoTown.TOWN, 1);
+        plan.careOrganisations().forEach(supplier -> add(DealKind.CARE, DemoTopology.INSURER, supplier, 0));
         List<String> lenders = plan.lenders();
         for (int turn = 0; deals.size() < plan.agreements(); turn++) {
             int distance = 1 + turn / lenders.size() % (lenders.size() - 1);
@@ -128,26 +128,26 @@ final class Deals {
     }
 
     /** Each organisation publishes its particulars and sets its budgets, and the town admits an outside supplier. */
-    static HostedSupplier prepareParties(MadeUpTown region, int firstYear) {
-        Lanes.forEach(region.cast().ids(), id -> {
-            MadeUpOrganisation party = region.organisation(id);
+    static HostedSupplier prepareParties(DemoTown region, int firstYear) {
+        ConcurrentUsers.forEach(region.topology().ids(), id -> {
+            DemoOrganisation party = region.organisation(id);
             TermsDesk.publish(party);
-            Lanes.together(2, year -> TermsDesk.budget(party, firstYear + year, YEAR_BUDGET));
+            ConcurrentUsers.runAll(2, year -> TermsDesk.budget(party, firstYear + year, YEAR_BUDGET));
         });
         return SupplierDesk.admitted(
-                region.organisation(MadeUpTown.TOWN),
+                region.organisation(DemoTown.TOWN),
                 region.key("outside supplier"),
-                SupplierDesk.particulars(OUTSIDER));
+                SupplierDesk.particulars(OUTSIDE_SUPPLIER));
     }
 
     /** The client proposes, and the supplier signs. */
     static void sign(RegionScene scene, Deal deal, LocalDate first) {
         boolean isOutside = deal.kind == DealKind.OUTSIDE;
-        deal.offer = termsOf(deal, isOutside ? scene.outsider().party() : new Party(deal.supplier), first)
+        deal.offer = termsOf(deal, isOutside ? scene.outsideSupplier().party() : new Party(deal.supplier), first)
                 .build();
         if (isOutside) {
             TermsDesk.propose(scene.clientOf(deal), deal.offer);
-            TermsDesk.signAsSupplier(scene.outsider().client(), deal.offer);
+            TermsDesk.signAsSupplier(scene.outsideSupplier().client(), deal.offer);
         } else {
             TermsDesk.agree(deal.offer, scene.clientOf(deal), scene.supplierOf(deal));
         }
@@ -198,7 +198,7 @@ final class Deals {
 
     /** The client and both suppliers sign that another takes over. */
     static void transfer(RegionScene scene, Deal deal, String successor) {
-        MadeUpOrganisation leaving = scene.supplierOf(deal);
+        DemoOrganisation leaving = scene.supplierOf(deal);
         deal.supplier = successor;
         deal.offer = TermsBuilder.after(deal.offer)
                 .parties(new Party(deal.client), new Party(successor))

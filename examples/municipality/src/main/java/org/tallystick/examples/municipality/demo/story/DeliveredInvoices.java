@@ -12,22 +12,22 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
-import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.examples.municipality.demo.DemoTown;
 import org.tallystick.model.Bytes;
 
 /**
- * Judges the invoices and credit notes that the financial systems have received, from their files alone. The official rules run on a
- * thread of their own while the year goes on. For one thread.
+ * Validates the invoices and credit notes received by the financial systems, from their files alone. The official rules run on
+ * a background thread during the scenario. Not thread-safe.
  */
 final class DeliveredInvoices implements AutoCloseable {
     private static final String FILE = "invoice.xml";
 
     private final ExecutorService checker = Executors.newSingleThreadExecutor();
     private final Map<Bytes, CompletableFuture<List<String>>> faults = new HashMap<>();
-    private final MadeUpTown region;
+    private final DemoTown region;
 
     /**
-     * What the story reads in a file. The amounts of a credit note are negative.
+     * The parsed values of an invoice file. A credit note's amounts are negative.
      *
      * @param series the supplier's name and the year
      */
@@ -50,7 +50,7 @@ final class DeliveredInvoices implements AutoCloseable {
         }
     }
 
-    DeliveredInvoices(MadeUpTown region) {
+    DeliveredInvoices(DemoTown region) {
         this.region = region;
     }
 
@@ -63,7 +63,7 @@ final class DeliveredInvoices implements AutoCloseable {
 
     /** Begins to check the files that are new. Both sides must get the same bytes, or else these count as two invoices. */
     void checkNew() {
-        for (String organisation : region.cast().ids()) {
+        for (String organisation : region.topology().ids()) {
             filesAt(organisation)
                     .forEach(file -> faults.computeIfAbsent(
                             file,
@@ -92,7 +92,7 @@ final class DeliveredInvoices implements AutoCloseable {
 
     /** Entries that arrived again under their key, and invoices that one system has booked under two keys. */
     int deliveredTwice() {
-        int underTwoKeys = region.cast().ids().stream()
+        int underTwoKeys = region.topology().ids().stream()
                 .map(this::filesAt)
                 .mapToInt(files -> files.size() - Set.copyOf(files).size())
                 .sum();

@@ -18,7 +18,7 @@ import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.examples.municipality.Offer.Form;
 import org.tallystick.examples.municipality.demo.Caseworker;
-import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.examples.municipality.demo.DemoTown;
 import org.tallystick.examples.municipality.demo.PaperDesk;
 import org.tallystick.examples.municipality.demo.Phone;
 import org.tallystick.examples.municipality.demo.SchemeDesk;
@@ -27,7 +27,7 @@ import org.tallystick.examples.municipality.demo.story.Shopping.Purchase;
 import org.tallystick.examples.municipality.families.FamilyOperations.BlockRights;
 import org.tallystick.examples.municipality.families.FamilyOperations.CorrectRight;
 import org.tallystick.examples.municipality.families.FamilyOperations.GrantRight;
-import org.tallystick.examples.municipality.holder.HolderOperations;
+import org.tallystick.examples.municipality.holder.BeneficiaryOperations;
 import org.tallystick.examples.municipality.requests.CostClaim.ClaimTerms;
 import org.tallystick.examples.municipality.requests.CostClaim.Expense;
 import org.tallystick.examples.municipality.requests.RequestOperations.ClaimCosts;
@@ -36,16 +36,16 @@ import org.tallystick.examples.municipality.requests.RequestOperations.ShowInbox
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Bytes;
 
-/** What a parent of two children tries. The shops send whatever the parent asks. */
+/** Fraud attempts by a parent of two children. The shops submit whatever the parent asks. */
 final class DishonestParent {
     private static final long WHOLE_RIGHT = 30_000;
     private static final long CLAIMED = 2_498;
 
     private final Scene scene;
-    private final MadeUpTown town;
+    private final DemoTown town;
     private final Population people;
     private final FraudJudge judge;
-    private final StoryFamily family;
+    private final ScenarioFamily family;
     private final Phone phone;
 
     DishonestParent(Scene scene, FraudJudge judge) {
@@ -60,9 +60,9 @@ final class DishonestParent {
     void tryAll() {
         claimsWithoutABill();
         spendsARefundThatNobodyCovers();
-        takesAStrangersAccount();
+        takesAThirdPartyAccount();
         usesTheLetterAgain();
-        playsOfficer();
+        impersonatesOfficer();
         escapesABlock();
         spendsACouponTwice();
     }
@@ -86,27 +86,27 @@ final class DishonestParent {
         AccountId school = family.first(people.schoolCosts()).right();
         ClaimTerms terms = new ClaimTerms(Secrets.random(), Expense.TRIP, town.today(), CLAIMED);
         ClaimCosts first = phone.claimOf(onRequest, terms, Bytes.EMPTY);
-        Signed<Instruction> byStranger =
+        Signed<Instruction> byThirdParty =
                 RawCalls.sign(town, Relay.class, first.claim().statement(), town.key("forger"));
         ClaimCosts wronglySigned = new ClaimCosts(
-                terms, first.photo(), RawCalls.inTheNameOf(first.claim().signer(), byStranger));
-        judge.trial(
+                terms, first.photo(), RawCalls.inTheNameOf(first.claim().signer(), byThirdParty));
+        judge.newAttempt(
                         "parent/wrong-signature",
                         "A claim with a wrong signature, to leave a dossier \"paid automatically\"")
-                .mustBeRefused("WrongSignature", () -> phone.client().call(wronglySigned), refusal -> storedClaim());
+                .mustBeRejected("WrongSignature", () -> phone.client().call(wronglySigned), refusal -> storedClaim());
 
         ClaimCosts second = phone.claimOf(school, terms, Bytes.utf8("abc"));
         Instruction sameNumber = new Instruction(
                 second.claim().statement().deed(), first.claim().statement().number(), RawCalls.soon(town));
         ClaimCosts threeBytes = new ClaimCosts(
                 terms, second.photo(), RawCalls.sign(town, Relay.class, sameNumber, phone.keyOf(school)));
-        judge.trial("parent/same-number", "A claim with the same number in another scheme, and three bytes as its bill")
-                .mustBeRefused("BadPhoto", () -> phone.client().call(threeBytes), refusal -> storedClaim());
+        judge.newAttempt("parent/same-number", "A claim with the same number in another scheme, and three bytes as its bill")
+                .mustBeRejected("BadPhoto", () -> phone.client().call(threeBytes), refusal -> storedClaim());
 
         ClaimCosts signed = phone.claimOf(school, terms, Caseworker.newPhoto());
         ClaimCosts swapped = new ClaimCosts(terms, Blob.of(Caseworker.newPhoto()), signed.claim());
-        judge.trial("parent/other-bill", "A signed claim, sent with another bill than the one that it names")
-                .mustBeRefused("OtherRequest", () -> phone.client().call(swapped), refusal -> storedClaim());
+        judge.newAttempt("parent/other-bill", "A signed claim, sent with another bill than the one that it names")
+                .mustBeRejected("OtherRequest", () -> phone.client().call(swapped), refusal -> storedClaim());
     }
 
     private Optional<String> storedClaim() {
@@ -120,59 +120,59 @@ final class DishonestParent {
 
     /** The first shop's later sales cover the refund, so the town pays the €300 once. */
     private void spendsARefundThatNobodyCovers() {
-        Pocket pocket = family.first(people.kindpakket());
+        ShadowBalance pocket = family.first(people.kindpakket());
         Purchase purchase = scene.shopping().buy(people.clothesShop(), family, pocket, WHOLE_RIGHT);
         scene.payday().payOut();
         scene.shopping().refund(purchase, WHOLE_RIGHT);
-        judge.trial("parent/refund-second-shop", "Pay €300, have it paid out and refunded, and pay it at a second shop")
-                .mustBeRefused("NotEnoughLeft", () -> sellAll(people.toyShop(), pocket));
-        judge.trial("parent/refund-third-shop", "The same €300 at a third shop")
-                .mustBeRefused("NotEnoughLeft", () -> sellAll(people.bicycleShop(), pocket));
-        judge.trial("parent/refund-twice", "The first shop refunds the same sale again")
-                .mustBeRefused(
+        judge.newAttempt("parent/refund-second-shop", "Pay €300, have it paid out and refunded, and pay it at a second shop")
+                .mustBeRejected("NotEnoughLeft", () -> sellAll(people.toyShop(), pocket));
+        judge.newAttempt("parent/refund-third-shop", "The same €300 at a third shop")
+                .mustBeRejected("NotEnoughLeft", () -> sellAll(people.bicycleShop(), pocket));
+        judge.newAttempt("parent/refund-twice", "The first shop refunds the same sale again")
+                .mustBeRejected(
                         "NotOpen",
                         () -> purchase.shop().till().refund(purchase.payment(), Quantity.cents(WHOLE_RIGHT)));
     }
 
-    private void sellAll(StoryShop shop, Pocket pocket) {
+    private void sellAll(ScenarioShop shop, ShadowBalance pocket) {
         shop.till().book(scene.shopping().signedSale(shop, family, pocket, WHOLE_RIGHT));
     }
 
-    private void takesAStrangersAccount() {
+    private void takesAThirdPartyAccount() {
         AccountId right = family.first(people.stadjerspas()).right();
         Possession possession = new Possession(right, Medium.PHONE, -1, RawCalls.soon(town));
-        AccountId stranger = town.client(town.key("stranger")).account();
+        AccountId thirdParty = town.client(town.key("stranger")).account();
         Signed<Possession> forged =
-                RawCalls.inTheNameOf(stranger, RawCalls.sign(town, Relay.class, possession, town.key("forger")));
-        judge.trial("parent/strangers-account", "Make a stranger's account the card of a right")
-                .mustBeRefused(
+                RawCalls.inTheNameOf(thirdParty, RawCalls.sign(town, Relay.class, possession, town.key("forger")));
+        judge.newAttempt("parent/strangers-account", "Make a stranger's account the card of a right")
+                .mustBeRejected(
                         "StatementRejected",
                         () -> people.toyShop().till().send(new Relay(phone.instruct(right, new Move(forged)))));
     }
 
     private void usesTheLetterAgain() {
-        PrintedCode secondPhone = PrintedCode.random(HolderOperations.RECOVERY_KIND);
-        judge.trial("parent/letter-twice", "Sell the used letter, for a second phone")
-                .mustBeRefused("UsedLetter", () -> Phone.activate(town, family.letter(), secondPhone));
+        PrintedCode secondPhone = PrintedCode.random(BeneficiaryOperations.RECOVERY_KIND);
+        judge.newAttempt("parent/letter-twice", "Sell the used letter, for a second phone")
+                .mustBeRejected("UsedLetter", () -> Phone.activate(town, family.letter(), secondPhone));
     }
 
-    private void playsOfficer() {
+    private void impersonatesOfficer() {
         AccountId right = family.first(people.kindpakket()).right();
         CorrectRight raise = new CorrectRight(right, Quantity.cents(2 * WHOLE_RIGHT), Ground.OBJECTION);
-        judge.trial("parent/raises-own-right", "Send the officer's operation that raises a right")
-                .mustBeRefused("NotAllowed", () -> phone.client().call(raise));
+        judge.newAttempt("parent/raises-own-right", "Send the officer's operation that raises a right")
+                .mustBeRejected("NotAllowed", () -> phone.client().call(raise));
     }
 
     private void escapesABlock() {
-        Pocket pocket = family.first(people.stadjerspas());
-        StoryShop pool = people.pool();
+        ShadowBalance pocket = family.first(people.stadjerspas());
+        ScenarioShop pool = people.pool();
         town.officer(0).call(new BlockRights(List.of(pocket.right())));
         PrivateKey next = town.key("next phone");
         Possession possession = new Possession(pocket.right(), Medium.PHONE, -1, RawCalls.soon(town));
         Relay move =
                 new Relay(phone.instruct(pocket.right(), new Move(RawCalls.sign(town, Relay.class, possession, next))));
-        judge.trial("parent/moves-from-block", "Move a blocked right to a new phone, and pay with that")
-                .mustBeRefused("Blocked", () -> {
+        judge.newAttempt("parent/moves-from-block", "Move a blocked right to a new phone, and pay with that")
+                .mustBeRejected("Blocked", () -> {
                     pool.till().send(move);
                     pool.till()
                             .book(Pay.of(PaperDesk.exactPass(
@@ -181,17 +181,17 @@ final class DishonestParent {
     }
 
     private void spendsACouponTwice() {
-        Pocket pocket = family.in(people.kindpakket()).get(1);
+        ShadowBalance pocket = family.in(people.kindpakket()).get(1);
         Quantity all = Quantity.cents(WHOLE_RIGHT);
         PrintedCode coupon = PaperDesk.coupons(town, pocket.right(), 1, all).get(0);
-        judge.trial("parent/coupon-and-phone", "Get a coupon for the whole right, and pay the same by phone")
-                .mustBeRefused("NotEnoughLeft", () -> sellAll(people.toyShop(), pocket));
-        StoryShop first = people.bicycleShop();
+        judge.newAttempt("parent/coupon-and-phone", "Get a coupon for the whole right, and pay the same by phone")
+                .mustBeRejected("NotEnoughLeft", () -> sellAll(people.toyShop(), pocket));
+        ScenarioShop first = people.bicycleShop();
         scene.shopping()
                 .book(first, pocket, scene.shopping().couponSale(first, coupon, Quantity.cents(CLAIMED)), CLAIMED);
-        StoryShop second = people.toyShop();
-        judge.trial("parent/copied-coupon", "Spend a copy of a used coupon at another shop")
-                .mustBeRefused(
+        ScenarioShop second = people.toyShop();
+        judge.newAttempt("parent/copied-coupon", "Spend a copy of a used coupon at another shop")
+                .mustBeRejected(
                         "StatementRejected",
                         () -> second.till().book(scene.shopping().couponSale(second, coupon, all)));
     }

@@ -6,9 +6,9 @@ import org.tallystick.application.ApplicationClient;
 import org.tallystick.application.Orders.Draft;
 import org.tallystick.contracts.entitlement.PayoutRecords.Settlement;
 import org.tallystick.examples.municipality.audit.FindingRule;
-import org.tallystick.examples.municipality.demo.MadeUpBank;
-import org.tallystick.examples.municipality.demo.MadeUpBank.Style;
-import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.examples.municipality.demo.FakeBank;
+import org.tallystick.examples.municipality.demo.FakeBank.Style;
+import org.tallystick.examples.municipality.demo.DemoTown;
 import org.tallystick.examples.municipality.demo.Shopkeepers;
 import org.tallystick.examples.municipality.demo.Treasury;
 import org.tallystick.examples.municipality.demo.story.Population.Part;
@@ -20,19 +20,19 @@ import org.tallystick.examples.municipality.payouts.PayoutOperations.ReportNotRe
 import org.tallystick.examples.municipality.shops.ShopOperations.ChangeShop;
 import org.tallystick.model.Hash;
 
-/** What the dishonest officer tries with the bank, once the own shop has earned something. */
+/** Payout fraud attempts by the dishonest officer, once the officer's own shop has earnings. */
 final class DishonestPayer {
     private static final String HIDDEN_ACCOUNT = Shopkeepers.iban("6660000001");
 
     private final Scene scene;
-    private final MadeUpTown town;
+    private final DemoTown town;
     private final FraudJudge judge;
     private final AuditorsView auditor;
     private final ApplicationClient officer;
-    private final StoryShop own;
-    private final StoryShop victim;
+    private final ScenarioShop own;
+    private final ScenarioShop victim;
 
-    DishonestPayer(Scene scene, FraudJudge judge, StoryShop own) {
+    DishonestPayer(Scene scene, FraudJudge judge, ScenarioShop own) {
         this.scene = scene;
         this.town = scene.town();
         this.judge = judge;
@@ -45,8 +45,8 @@ final class DishonestPayer {
     void tryAll() {
         Hash change = changesAnAccountAlone();
         Hash period = officer.submit(officer.call(PreparePeriod.of()).order());
-        judge.trial("officer/closes-alone", "Close a period alone, to have the own shop paid")
-                .mustBeRefused("SamePerson", () -> officer.approve(period));
+        judge.newAttempt("officer/closes-alone", "Close a period alone, to have the own shop paid")
+                .mustBeRejected("SamePerson", () -> officer.approve(period));
         officer.reject(period);
         writesAStatement(divertsAPayout(change));
         editsThePaymentFile();
@@ -55,7 +55,7 @@ final class DishonestPayer {
 
     /** So that the victim is owed something. */
     private void sell(long cents) {
-        StoryFamily customer = scene.people().family(Part.CUSTOMER);
+        ScenarioFamily customer = scene.people().family(Part.CUSTOMER);
         scene.shopping().buy(victim, customer, customer.in(victim.scheme()).get(2), cents);
     }
 
@@ -63,8 +63,8 @@ final class DishonestPayer {
         sell(25_785);
         Hash order = officer.prepare(
                 new ChangeShop(victim.account(), victim.details().withIban(HIDDEN_ACCOUNT)));
-        judge.trial("officer/iban-alone", "Change a shop's IBAN alone")
-                .mustBeRefused("SamePerson", () -> officer.approve(order));
+        judge.newAttempt("officer/iban-alone", "Change a shop's IBAN alone")
+                .mustBeRejected("SamePerson", () -> officer.approve(order));
         return order;
     }
 
@@ -73,10 +73,10 @@ final class DishonestPayer {
         town.officer(1).approve(change);
         scene.books().divert(victim.iban(), HIDDEN_ACCOUNT);
         byte[] file = scene.payday().payOut();
-        judge.trial(
+        judge.newAttempt(
                         "officer/iban-and-back",
                         "With a careless colleague: change a shop's IBAN, close the period, and change it back")
-                .mustBeSeen(
+                .mustBeDetected(
                         () -> town.carryOut(new ChangeShop(victim.account(), victim.details())),
                         back -> auditor.finding(FindingRule.ACCOUNT_CHANGED_BACK, victim.account())
                                 .flatMap(finding -> auditor.accountChange(victim.account(), HIDDEN_ACCOUNT)
@@ -89,12 +89,12 @@ final class DishonestPayer {
         Draft returns =
                 new Treasury(town).uploadAlone(returnOf(paidFile)).order().orElseThrow();
         Hash order = officer.submit(returns);
-        judge.trial(
+        judge.newAttempt(
                         "officer/statement-alone",
                         "Upload a handwritten statement, by which the own shop's payout has come back")
-                .mustBeRefused("SamePerson", () -> officer.approve(order));
-        judge.trial("officer/statement", "Have a careless colleague approve that, so that the shop is paid twice")
-                .mustBeSeen(
+                .mustBeRejected("SamePerson", () -> officer.approve(order));
+        judge.newAttempt("officer/statement", "Have a careless colleague approve that, so that the shop is paid twice")
+                .mustBeDetected(
                         () -> {
                             town.officer(1).approve(order);
                             scene.books().oweAgain(own.iban(), cents);
@@ -105,7 +105,7 @@ final class DishonestPayer {
 
     /** What a bank would report if the own shop's account were closed, without the debits. */
     private byte[] returnOf(byte[] paidFile) {
-        MadeUpBank imagined = new MadeUpBank(MadeUpTown.IBAN, MadeUpBank.OPENING_CENTS);
+        FakeBank imagined = new FakeBank(DemoTown.IBAN, FakeBank.OPENING_CENTS);
         imagined.close(own.iban());
         imagined.submit(paidFile);
         String report = new String(imagined.notification(Style.USUAL), StandardCharsets.UTF_8);
@@ -118,10 +118,10 @@ final class DishonestPayer {
         sell(2_000);
         scene.books().divert(victim.iban(), HIDDEN_ACCOUNT);
         UploadReport report = scene.payday().payOutChanged(file -> file.replace(victim.iban(), HIDDEN_ACCOUNT));
-        judge.trial(
+        judge.newAttempt(
                         "officer/edits-the-file",
                         "Put another IBAN into the approved payment file; the bank's statement is uploaded as it is")
-                .mustBeSeen(report::tasks, tasks -> auditor.bankTask(tasks, "OTHER_CREDITOR"));
+                .mustBeDetected(report::tasks, tasks -> auditor.bankTask(tasks, "OTHER_CREDITOR"));
         Treasury treasury = new Treasury(town);
         for (TaskRow task : treasury.tasks().tasks()) {
             task.payout()
@@ -134,13 +134,13 @@ final class DishonestPayer {
         sell(1_000);
         scene.books().divert(victim.iban(), HIDDEN_ACCOUNT);
         byte[] real = scene.payday().payOutWithForgedStatement(file -> file.replace(victim.iban(), HIDDEN_ACCOUNT));
-        judge.trial("officer/edits-both", "Do that again, and make up a statement that a colleague confirms")
-                .mustBeSeen(() -> real, statement -> auditor.otherCreditor(statement, victim.account()));
+        judge.newAttempt("officer/edits-both", "Do that again, and make up a statement that a colleague confirms")
+                .mustBeDetected(() -> real, statement -> auditor.otherCreditor(statement, victim.account()));
         ApplicationClient shop = victim.till().client();
-        judge.trial(
+        judge.newAttempt(
                         "officer/edits-both-reported",
                         "The same, while the auditor has no statement; the shop misses its money")
-                .mustBeSeen(
+                .mustBeDetected(
                         () -> {
                             shop.call(new ReportNotReceived(shop.call(new OwnPayouts())
                                     .payouts()

@@ -20,26 +20,26 @@ import org.tallystick.anchor.notary.NotaryProof;
 import org.tallystick.anchor.notary.NotaryVerdict.Proven;
 import org.tallystick.api.Ledger;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.examples.municipality.demo.DemoTown;
 import org.tallystick.examples.municipality.demo.NotaryDesk;
 import org.tallystick.model.Bytes;
 import org.tallystick.proof.LightClient;
 
-/** Owners have documents notarized, and put the proofs in a drawer. Years later a stranger checks those. For one thread. */
+/** Simulates owners who notarize documents and archive the proofs, which a third party verifies years later. Not thread-safe. */
 final class DocumentYears {
     private final PapersScene scene;
-    private final MadeUpTown town;
+    private final DemoTown town;
     private final AnchorYears anchors;
     private final NotaryDesk desk;
-    private final LightClient stranger;
+    private final LightClient thirdParty;
     private final AnchorVerifier verifier;
-    private final List<Folder> drawer = new ArrayList<>();
+    private final List<Folder> archive = new ArrayList<>();
     private Optional<NotaryProof> lastVersion = Optional.empty();
     private int documents;
     private Bytes neverRenewed = Bytes.EMPTY;
 
     /**
-     * A proof file, and what the story knows of it.
+     * A proof file with its expected values.
      *
      * @param owners whose leases it is about
      * @param asked before the root was sent
@@ -56,12 +56,12 @@ final class DocumentYears {
         this.town = scene.town();
         this.anchors = anchors;
         this.desk = new NotaryDesk(town.client(town.key("owner of documents")));
-        this.stranger = scene.stranger();
+        this.thirdParty = scene.lightClient();
         this.verifier = anchors.verifier();
     }
 
     /** One document is the signed next version of last month's. The others go under one root. */
-    void live(int month) {
+    void runMonth(int month) {
         int due = scene.plan().dueBy(month, scene.plan().documents());
         List<Applicant> owners =
                 IntStream.range(documents, due).mapToObj(Applicant::new).toList();
@@ -73,22 +73,22 @@ final class DocumentYears {
     private NotaryProof notarize(List<Applicant> owners, Function<List<NotarizedFile>, NotaryProof> way) {
         Instant asked = town.now();
         NotaryProof proof = way.apply(owners.stream().map(Applicant::lease).toList());
-        drawer.add(new Folder(proof.toBytes(), owners, asked, town.now()));
+        archive.add(new Folder(proof.toBytes(), owners, asked, town.now()));
         return proof;
     }
 
     /** The first owner adds the anchor early, and never comes back for its renewals. */
     void anchorTheFirst() throws MalformedException {
-        neverRenewed = anchored(drawer.get(0).file(), town.ledger());
+        neverRenewed = anchored(archive.get(0).file(), town.ledger());
         scene.verdicts().expect("anchor added early", true, anchorIn(neverRenewed, verifier) instanceof Witnessed);
     }
 
     /** Adds the anchor to each old proof, from each of the first nodes in turn. One that began with a snapshot cannot. */
     void anchorAll() throws MalformedException {
-        List<String> nodes = PapersPlan.FOUNDERS;
-        for (int index = 0; index < drawer.size(); index++) {
-            Folder folder = drawer.get(index);
-            drawer.set(index, folder.with(anchored(folder.file(), town.node(nodes.get(index % nodes.size())))));
+        List<String> nodes = PapersPlan.INITIAL_VALIDATORS;
+        for (int index = 0; index < archive.size(); index++) {
+            Folder folder = archive.get(index);
+            archive.set(index, folder.with(anchored(folder.file(), town.node(nodes.get(index % nodes.size())))));
         }
     }
 
@@ -113,7 +113,7 @@ final class DocumentYears {
     }
 
     private Optional<Proven> proven(Bytes file) {
-        return NotaryProof.verify(file, stranger) instanceof Proven proven ? Optional.of(proven) : Optional.empty();
+        return NotaryProof.verify(file, thirdParty) instanceof Proven proven ? Optional.of(proven) : Optional.empty();
     }
 
     private AnchorVerdict anchorIn(Bytes file, AnchorVerifier trusting) throws MalformedException {
@@ -121,14 +121,14 @@ final class DocumentYears {
     }
 
     /** Checks every document against its file, from the genesis and the authority's root. It needs no node. */
-    void checkOffline(StoryFigures figures) throws MalformedException {
+    void checkOffline(ScenarioResults results) throws MalformedException {
         long found = 0;
         Optional<Proven> earlier = Optional.empty();
-        for (Folder folder : drawer) {
+        for (Folder folder : archive) {
             Proven proven = proven(folder.file()).orElseThrow();
             found += checkDocuments(folder, proven);
             checkTimes(folder, proven);
-            spoil(folder);
+            tamperWith(folder);
             if (proven.key().signer().isPresent()) {
                 earlier.ifPresent(
                         before -> scene.verdicts().expect("version follows the earlier", true, proven.follows(before)));
@@ -139,14 +139,14 @@ final class DocumentYears {
                 .expect("stamp that was never renewed", true, anchorIn(neverRenewed, verifier) instanceof Unconfirmed);
         AnchorVerifier sceptic = AnchorVerifier.trusting(WitnessTrust.NONE);
         scene.verdicts()
-                .expect("authority not trusted", true, anchorIn(drawer.get(0).file(), sceptic) instanceof Unconfirmed);
+                .expect("authority not trusted", true, anchorIn(archive.get(0).file(), sceptic) instanceof Unconfirmed);
         Bytes backdated = withEvidence(
-                NotaryProof.read(drawer.get(drawer.size() - 1).file()),
-                evidenceIn(drawer.get(0).file()));
+                NotaryProof.read(archive.get(archive.size() - 1).file()),
+                evidenceIn(archive.get(0).file()));
         scene.verdicts()
                 .expect("late proof with an early anchor", true, anchorIn(backdated, verifier) instanceof Rejected);
-        figures.mustReach("documents", found, scene.plan().documents());
-        figures.note("roots", drawer.size());
+        results.mustReach("documents", found, scene.plan().documents());
+        results.note("roots", archive.size());
     }
 
     private long checkDocuments(Folder folder, Proven proven) {
@@ -179,7 +179,7 @@ final class DocumentYears {
         return time.isAfter(earliest.minus(slack)) && time.isBefore(latest.plus(slack));
     }
 
-    private void spoil(Folder folder) throws MalformedException {
+    private void tamperWith(Folder folder) throws MalformedException {
         NotaryProof proof = NotaryProof.read(folder.file());
         List<NotarizedFile> first = List.of(folder.owners().get(0).lease());
         scene.verdicts()

@@ -13,22 +13,22 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.tallystick.ballot.RelayVoter;
 import org.tallystick.contracts.poll.PollRecords.Overview;
-import org.tallystick.examples.municipality.demo.Lanes;
-import org.tallystick.examples.municipality.demo.Patience;
+import org.tallystick.examples.municipality.demo.ConcurrentUsers;
+import org.tallystick.examples.municipality.demo.DemoWait;
 import org.tallystick.model.Bytes;
 import org.tallystick.proof.LightClient;
 
-/** The residents vote over HTTP as their page does, and believe only proofs. Safe for use by several threads. */
+/** Simulated residents who vote over HTTP like the voting page, and trust only proofs. Thread-safe. */
 final class Electorate {
     /** How many vote at the same time. */
-    private static final int AT_ONCE = 64;
+    private static final int CONCURRENCY = 64;
 
     private final List<RelayVoter> routes = new ArrayList<>();
     private final Timings times = new Timings();
     private final AtomicInteger repeats = new AtomicInteger();
 
     /** A resident, by the place of her letter. */
-    record Elector(StoryPoll poll, int number) {}
+    record Elector(ScenarioPoll poll, int number) {}
 
     /** Each relay is the first choice of some voters. */
     Electorate(List<URI> relays, LightClient ledger) {
@@ -40,9 +40,9 @@ final class Electorate {
     }
 
     /** Those who vote in one of some rounds, counted from 0. The first voter of each poll is in none. */
-    static Queue<Elector> ofRound(List<StoryPoll> polls, int round, int rounds) {
+    static Queue<Elector> ofRound(List<ScenarioPoll> polls, int round, int rounds) {
         List<Elector> due = new ArrayList<>();
-        for (StoryPoll poll : polls) {
+        for (ScenarioPoll poll : polls) {
             int later = poll.voters() - 1;
             IntStream.rangeClosed(later * round / rounds + 1, later * (round + 1) / rounds)
                     .forEach(number -> due.add(new Elector(poll, number)));
@@ -54,7 +54,7 @@ final class Electorate {
     /** Empties the queue, and returns when each has her proof. */
     void vote(Queue<Elector> waiting) {
         try {
-            Lanes.together(Math.min(AT_ONCE, waiting.size() / 4 + 1), lane -> {
+            ConcurrentUsers.runAll(Math.min(CONCURRENCY, waiting.size() / 4 + 1), lane -> {
                 for (Elector next = waiting.poll(); next != null; next = waiting.poll()) {
                     vote(next);
                 }
@@ -68,15 +68,15 @@ final class Electorate {
     void vote(Elector voter) {
         Visit visit = new Visit(voter);
         times.of(() -> {
-            Patience.await("the proof of a ballot", visit::press);
+            DemoWait.await("the proof of a ballot", visit::press);
             return visit;
         });
         voter.poll().count(voter.number());
     }
 
-    void report(StoryFigures figures) {
-        figures.note("vote_ms", times.summary());
-        figures.note("votes_sent_again", repeats.get());
+    void report(ScenarioResults results) {
+        results.note("vote_ms", times.summary());
+        results.note("votes_sent_again", repeats.get());
     }
 
     /** One voter at the page. If no relay gives a proof she presses the button again, which sends the same ballot. */
@@ -89,7 +89,7 @@ final class Electorate {
         }
 
         boolean press() {
-            StoryPoll poll = voter.poll();
+            ScenarioPoll poll = voter.poll();
             RelayVoter route = routes.get(voter.number() % routes.size());
             try {
                 Overview proven = route.prove(poll.id());

@@ -19,19 +19,19 @@ import org.tallystick.model.Bytes;
 import org.tallystick.proof.LightClient;
 import org.tallystick.proof.VerificationResult;
 
-/** The record of a poll and its ledger proof, as a stranger downloads and checks them. */
-record ExportedPoll(StoryPoll poll, Path archive, Path proof) {
+/** A poll's record and ledger proof, as downloaded and verified by a third party. */
+record ExportedPoll(ScenarioPoll poll, Path archive, Path proof) {
     /**
-     * What the stranger has found.
+     * The verification result.
      *
      * @param counted the ballots in the record; 0 if it is rejected
-     * @param fault why the record is invalid, is not the ledger's, or differs from the story's own count
-     * @param millisPerBallot processor time of the whole verification, divided by the ballots that were cast
+     * @param fault why the record is invalid, or differs from the ledger or from the independent tally
+     * @param millisPerBallot total verification CPU time divided by the ballots cast
      */
     record Checked(int counted, Optional<String> fault, double millisPerBallot) {}
 
     /** Writes {@code BASE.bel} and {@code BASE.proof}. */
-    static ExportedPoll download(StoryPoll poll, URI relay, String base) throws IOException {
+    static ExportedPoll download(ScenarioPoll poll, URI relay, String base) throws IOException {
         URI folder = relay.resolve("/relay/polls/" + poll.id() + "/");
         return new ExportedPoll(
                 poll,
@@ -54,7 +54,7 @@ record ExportedPoll(StoryPoll poll, Path archive, Path proof) {
         double millis = Math.round((process.getProcessCpuTime() - before) / 1e4 / poll.cast()) / 100.0;
         if (!(verdict instanceof PollVerifier.Valid valid)) {
             return new Checked(0, Optional.of(((PollVerifier.Rejected) verdict).message()), millis);
-        } else if (!valid.result().equals(Optional.of(List.of(poll.ownCount())))) {
+        } else if (!valid.result().equals(Optional.of(List.of(poll.expectedTally())))) {
             return new Checked(valid.ballots(), Optional.of("the record's result is " + valid.result()), millis);
         }
         return new Checked(valid.ballots(), differenceFromLedger(valid, ledger), millis);

@@ -40,13 +40,13 @@ enum FalseBallot {
      *
      * @param number from 0; others give other codes
      */
-    Bytes make(StoryPoll poll, Overview rules, int number) {
+    Bytes generate(ScenarioPoll poll, Overview rules, int number) {
         String unused = poll.unusedCode(number);
         return switch (this) {
             case NOISE -> noise(valid(rules, unused).size(), number);
             case CUT -> withoutLastByte(valid(rules, unused));
             case UNLISTED -> valid(rules, Registrar.code(Secrets.random()));
-            case ALTERED -> Verdicts.damaged(valid(rules, unused), 2 * WORD - 1);
+            case ALTERED -> Verdicts.corrupted(valid(rules, unused), 2 * WORD - 1);
             case IMPERSONATING -> withCredentialOf(valid(rules, poll.codeOf(poll.voters() - 1)), valid(rules, unused));
             case TOO_MANY_CHOICES -> valid(withOneChoiceMore(rules), unused);
             case OTHER_KEY -> valid(withOtherKey(rules), unused);

@@ -1,13 +1,13 @@
 package org.tallystick.examples.municipality.demo.story;
 
 /**
- * One attempt to steal, and what has come of it.
+ * A fraud attempt and its outcome.
  *
  * @param name who tried what, such as {@code shop/other-amount}
  * @param evidence the reason of the refusal, what the auditor reads, or what is amiss
  */
 public record FraudAttempt(String name, String tried, FraudVerdict verdict, String evidence) {
-    /** What has come of an attempt. */
+    /** The outcome of an attempt. */
     public enum FraudVerdict {
         /** It was refused for the expected reason, and no money has moved. */
         REFUSED,
@@ -15,7 +15,7 @@ public record FraudAttempt(String name, String tried, FraudVerdict verdict, Stri
         /** It has worked, and the auditor's own node shows it. */
         SEEN,
 
-        /** All else, also an attempt that has not gone as the story expects, and so proves nothing. */
+        /** Any other outcome, including an attempt that did not go as expected and so proves nothing. */
         UNSEEN
     }
 }

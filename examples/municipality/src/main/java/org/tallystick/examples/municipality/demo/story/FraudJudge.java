@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 import org.tallystick.examples.municipality.demo.story.FraudAttempt.FraudVerdict;
 import org.tallystick.gateway.WebApplication.OperationRejectedException;
 
-/** Runs attempts to steal, and gives each its verdict from what really happens. No other client may act meanwhile. */
+/** Runs fraud attempts and classifies their observed outcome. No other client may be active meanwhile. */
 final class FraudJudge {
     private final Supplier<Object> money;
     private final List<FraudAttempt> attempts = new ArrayList<>();
@@ -19,8 +19,8 @@ final class FraudJudge {
     }
 
     /** Names the next attempt. */
-    Trial trial(String name, String tried) {
-        return new Trial(name, tried);
+    PendingAttempt newAttempt(String name, String tried) {
+        return new PendingAttempt(name, tried);
     }
 
     /** All so far. */
@@ -29,22 +29,22 @@ final class FraudJudge {
     }
 
     /** An attempt that has yet to be run, by one of these methods. */
-    final class Trial {
+    final class PendingAttempt {
         private final String name;
         private final String tried;
 
-        private Trial(String name, String tried) {
+        private PendingAttempt(String name, String tried) {
             this.name = name;
             this.tried = tried;
         }
 
         /** The attempt must be refused for a reason, and move no money. */
-        void mustBeRefused(String reason, Runnable attempt) {
-            mustBeRefused(reason, attempt, refusal -> Optional.empty());
+        void mustBeRejected(String reason, Runnable attempt) {
+            mustBeRejected(reason, attempt, refusal -> Optional.empty());
         }
 
         /** The same with a last check, which may name something else that the thief has gained. */
-        void mustBeRefused(
+        void mustBeRejected(
                 String reason, Runnable attempt, Function<OperationRejectedException, Optional<String>> gain) {
             Object before = money.get();
             try {
@@ -62,11 +62,11 @@ final class FraudJudge {
         }
 
         /**
-         * The deed must work, and leave a trace.
+         * The fraud must succeed and be detectable.
          *
-         * @param trace reads at the auditor's node, given what the deed returns; empty if that does not show the deed
+         * @param trace looks for evidence on the auditor's node, given the fraud's result; empty if there is none
          */
-        <T> void mustBeSeen(Supplier<T> deed, Function<T, Optional<String>> trace) {
+        <T> void mustBeDetected(Supplier<T> deed, Function<T, Optional<String>> trace) {
             try {
                 Optional<String> shown = trace.apply(deed.get());
                 conclude(

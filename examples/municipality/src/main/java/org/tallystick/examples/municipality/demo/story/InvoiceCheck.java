@@ -15,8 +15,8 @@ import org.xml.sax.SAXException;
 import org.xml.sax.helpers.DefaultHandler;
 
 /**
- * Judges a UBL invoice or credit note by the schema, by the official rules that it declares to follow, and by its own sums. It shares
- * no code with the writer. Safe for use by several threads. The first check compiles the rules, which takes seconds.
+ * Validates a UBL invoice or credit note against the schema, the official rules it declares, and recomputed sums. Shares no
+ * code with the writer. Thread-safe. The first call compiles the rules, which takes seconds.
  */
 public final class InvoiceCheck {
     private static final String PEPPOL = "#urn:fdc:peppol.eu:2017:poacc:billing:3.0";

@@ -12,7 +12,7 @@ import org.tallystick.contracts.certificate.CertificateRecords;
 import org.tallystick.contracts.certificate.CertificateRecords.Kind;
 import org.tallystick.examples.municipality.Town;
 
-/** Has copied the file of an issuer's key, and signs what it likes with dates of its choice. For one thread. */
+/** An attacker who has copied an issuer key and signs arbitrary, backdated certificates. Not thread-safe. */
 final class KeyThief {
     private final Landlord landlord;
     private final CertificateIssuer issuer;

@@ -8,20 +8,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.tallystick.certificates.CertificateHolder.Challenge;
-import org.tallystick.certificates.CertificateKnowledge;
+import org.tallystick.certificates.CertificateRegistrySnapshot;
 import org.tallystick.certificates.CertificateVerdict;
 import org.tallystick.certificates.CertificateVerdict.Status;
 import org.tallystick.codec.MalformedException;
 import org.tallystick.examples.municipality.demo.CertificateDesk;
-import org.tallystick.examples.municipality.demo.MadeUpTown;
-import org.tallystick.examples.municipality.demo.Patience;
+import org.tallystick.examples.municipality.demo.DemoTown;
+import org.tallystick.examples.municipality.demo.DemoWait;
 import org.tallystick.examples.municipality.demo.story.TrackedCertificate.CodeForm;
 import org.tallystick.model.Bytes;
 import org.tallystick.proof.LightClient;
 
-/** Checks certificates offline, with the knowledge that it has fetched last, and measures that. For one thread. */
+/** Verifies certificates offline with the last fetched verification data, and measures the latency. Not thread-safe. */
 final class Landlord {
-    private static final int DAMAGED_PLACES = 20;
+    private static final int CORRUPTED_POSITIONS = 20;
     private static final int MAX_CHECK_MILLIS = 50;
 
     private final PapersScene scene;
@@ -29,23 +29,23 @@ final class Landlord {
     private final LightClient client;
     private final Timings checks = new Timings();
     private final Timings updates = new Timings();
-    private CertificateKnowledge knowledge; // null before the first update
+    private CertificateRegistrySnapshot knowledge; // null before the first update
     private int largestFile;
 
     Landlord(PapersScene scene, CertificateDesk desk) {
         this.scene = scene;
         this.desk = desk;
-        this.client = scene.stranger();
+        this.client = scene.lightClient();
     }
 
-    CertificateKnowledge knowledge() {
+    CertificateRegistrySnapshot knowledge() {
         return knowledge;
     }
 
-    /** Fetches the town's knowledge, and verifies it from the genesis or from what it knew. */
+    /** Fetches the town's verification data, and verifies it from the genesis or the previous data. */
     void update() {
-        long height = scene.town().node(MadeUpTown.TOWN).head().height();
-        Patience.await("knowledge of block " + height, () -> {
+        long height = scene.town().node(DemoTown.TOWN).head().height();
+        DemoWait.await("knowledge of block " + height, () -> {
             Bytes file = desk.knowledgeFile();
             largestFile = Math.max(largestFile, file.size());
             knowledge = updates.of(() -> updated(file)).orElseThrow();
@@ -53,7 +53,7 @@ final class Landlord {
         });
     }
 
-    private Optional<CertificateKnowledge> updated(Bytes file) {
+    private Optional<CertificateRegistrySnapshot> updated(Bytes file) {
         try {
             return knowledge == null ? read(file) : Optional.of(knowledge.updatedBy(client, file));
         } catch (MalformedException rejected) {
@@ -62,9 +62,9 @@ final class Landlord {
     }
 
     /** The knowledge in a file, if that proves any. */
-    Optional<CertificateKnowledge> read(Bytes file) {
+    Optional<CertificateRegistrySnapshot> read(Bytes file) {
         try {
-            return Optional.of(CertificateKnowledge.verify(client, file));
+            return Optional.of(CertificateRegistrySnapshot.verify(client, file));
         } catch (MalformedException rejected) {
             return Optional.empty();
         }
@@ -113,21 +113,21 @@ final class Landlord {
         }
     }
 
-    /** Is handed an old file, which is a valid proof still, and the present one with a byte changed. */
+    /** Checks that a stale but valid file, and the current file with one byte changed, have no effect. */
     void resistFalseUpdates(Bytes old) {
         long height = knowledge.height();
         knowledge = updated(old).orElse(knowledge);
         scene.verdicts().expect("old knowledge offered again", height, knowledge.height());
         Bytes file = desk.knowledgeFile();
-        for (int place = file.size() - 1; place > 0; place -= file.size() / DAMAGED_PLACES) {
-            scene.verdicts().expect("knowledge changed", Optional.empty(), read(Verdicts.damaged(file, place)));
+        for (int place = file.size() - 1; place > 0; place -= file.size() / CORRUPTED_POSITIONS) {
+            scene.verdicts().expect("knowledge changed", Optional.empty(), read(Verdicts.corrupted(file, place)));
         }
     }
 
-    void report(StoryFigures figures) {
+    void report(ScenarioResults results) {
         double usual = checks.percentile(95);
-        figures.judge("check_ms_p95", usual, usual <= MAX_CHECK_MILLIS);
-        figures.note("knowledge_ms_p95", updates.percentile(95));
-        figures.note("knowledge_bytes_max", largestFile);
+        results.check("check_ms_p95", usual, usual <= MAX_CHECK_MILLIS);
+        results.note("knowledge_ms_p95", updates.percentile(95));
+        results.note("knowledge_bytes_max", largestFile);
     }
 }

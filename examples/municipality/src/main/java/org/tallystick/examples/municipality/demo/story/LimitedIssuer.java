@@ -28,23 +28,23 @@ import org.tallystick.contracts.entitlement.RightRecords.LetterOf;
 import org.tallystick.contracts.entitlement.RightRecords.Parent;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.crypto.PrivateKey;
-import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.examples.municipality.demo.DemoTown;
 import org.tallystick.examples.municipality.demo.story.Population.Part;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
-/** An issuer whom the governors trust with the amount of one right tries to move three rights to itself. */
+/** An issuer whose limit is the value of one entitlement tries to move three entitlements to itself. */
 final class LimitedIssuer {
     private static final String ROLE = "trainee";
     private static final Amount ONE_RIGHT = Amount.of(30_000);
 
-    private final MadeUpTown town;
+    private final DemoTown town;
     private final FraudJudge judge;
     private final Scheme scheme;
     private final List<PrivateKey> trainees;
     private final ApplicationClient sender;
-    private final Office office = new Office(ROLE, MadeUpTown.TOWN);
+    private final Office office = new Office(ROLE, DemoTown.TOWN);
     private final List<IssueLetter> moves;
 
     LimitedIssuer(Scene scene, FraudJudge judge) {
@@ -63,25 +63,25 @@ final class LimitedIssuer {
 
     void tryAll() {
         appoint();
-        judge.trial("issuer/alone", "A key with the role issuer, up to one right's amount, moves a right to itself")
-                .mustBeRefused("NeedsApproval", () -> RawCalls.send(town, sender, moves.get(0)));
-        judge.trial(
+        judge.newAttempt("issuer/alone", "A key with the role issuer, up to one right's amount, moves a right to itself")
+                .mustBeRejected("NeedsApproval", () -> RawCalls.send(town, sender, moves.get(0)));
+        judge.newAttempt(
                         "issuer/three-rights",
                         "Two persons with that limit order three rights moved, each within the limit")
-                .mustBeRefused("MissingRole", this::orderAllMoves, refusal -> movedRight());
+                .mustBeRejected("MissingRole", this::orderAllMoves, refusal -> movedRight());
     }
 
     private void appoint() {
         List<Call<?>> calls = new ArrayList<>();
-        calls.add(new AdmitAccount(MadeUpTown.TOWN, office.account()));
+        calls.add(new AdmitAccount(DemoTown.TOWN, office.account()));
         ApplicationClient registrar = town.client(town.signer(StaffSignIn.SIGNER));
         for (PrivateKey trainee : trainees) {
             AccountId account = AccountCodec.idOf(trainee.publicKey());
-            calls.add(new AdmitAccount(MadeUpTown.TOWN, account));
+            calls.add(new AdmitAccount(DemoTown.TOWN, account));
             calls.add(new AccessContract.Grant(
-                    new AccessContract.Holder(ROLE, account, MadeUpTown.TOWN), AccessContract.Terms.UNLIMITED));
-            calls.add(new AppointDevice(MadeUpTown.TOWN, account));
-            RawCalls.send(town, registrar, new Enrol(MadeUpTown.TOWN, account, Secrets.random()));
+                    new AccessContract.Holder(ROLE, account, DemoTown.TOWN), AccessContract.Terms.UNLIMITED));
+            calls.add(new AppointDevice(DemoTown.TOWN, account));
+            RawCalls.send(town, registrar, new Enrol(DemoTown.TOWN, account, Secrets.random()));
         }
         for (AccountId issuer : List.of(sender.account(), office.account())) {
             calls.add(new AccessContract.Grant(
@@ -110,7 +110,7 @@ final class LimitedIssuer {
                 relay.call(ApprovalsContract.runsOf(order, steps).get(0)).join().resultOrThrow();
         // The first move is within the limit, so a failure there would say nothing about totals.
         result.failure().ifPresent(failure -> {
-            throw Operation.refusal(failure.call() > 0 ? failure.code() : "FirstMoveFailed");
+            throw Operation.rejection(failure.call() > 0 ? failure.code() : "FirstMoveFailed");
         });
     }
 

@@ -12,9 +12,9 @@ import org.tallystick.contracts.entitlement.Entitlement;
 import org.tallystick.contracts.entitlement.PaymentRecords.Pay;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.examples.municipality.demo.Caseworker;
-import org.tallystick.examples.municipality.demo.Desk;
-import org.tallystick.examples.municipality.demo.Lanes;
-import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.examples.municipality.demo.FamiliesDesk;
+import org.tallystick.examples.municipality.demo.ConcurrentUsers;
+import org.tallystick.examples.municipality.demo.DemoTown;
 import org.tallystick.examples.municipality.demo.PaperDesk;
 import org.tallystick.examples.municipality.demo.SchemeDesk;
 import org.tallystick.examples.municipality.demo.story.Population.Part;
@@ -27,17 +27,17 @@ import org.tallystick.examples.municipality.till.CheckoutOperations.WorkingCards
 import org.tallystick.gateway.WebApplication.OperationRejectedException;
 import org.tallystick.model.Hash;
 
-/** What goes wrong in a year without anybody's ill will. */
+/** Accidental failures during the school year. */
 final class Mishaps {
-    /** What is tried where nothing may be paid. */
+    /** The amount used for payments that must be rejected. */
     private static final long EURO = 100;
 
     private static final int FAMILIES_PER_MISHAP = 200;
 
     private final Scene scene;
-    private final MadeUpTown town;
+    private final DemoTown town;
     private final Population people;
-    private final SecondBooks books;
+    private final BenefitShadowBooks books;
 
     Mishaps(Scene scene) {
         this.scene = scene;
@@ -48,24 +48,24 @@ final class Mishaps {
 
     /** What happens to some families every six weeks. */
     void ofFamilies(int week) {
-        List<StoryFamily> shoppers = people.shoppers();
-        List<StoryFamily> some = shoppers.stream()
+        List<ScenarioFamily> shoppers = people.shoppers();
+        List<ScenarioFamily> some = shoppers.stream()
                 .skip((long) week * (shoppers.size() - 10) / SchoolYear.WEEKS)
-                .filter(StoryFamily::hasPhone)
+                .filter(ScenarioFamily::hasPhone)
                 .limit(1 + people.families().size() / FAMILIES_PER_MISHAP)
                 .toList();
         switch (week % 6) {
             case 0 ->
-                Lanes.together(some.size(), i -> books.mustWork(() -> schoolBill(some.get(i), (week + i) % 4 == 2)));
-            case 2 -> Lanes.forEach(some, family -> books.mustWork(() -> lostPhone(family)));
+                ConcurrentUsers.runAll(some.size(), i -> books.mustWork(() -> schoolBill(some.get(i), (week + i) % 4 == 2)));
+            case 2 -> ConcurrentUsers.forEach(some, family -> books.mustWork(() -> lostPhone(family)));
             case 4 -> offlineTill(some);
             default -> {}
         }
     }
 
-    /** The request is sent twice, as after a lost answer. */
-    private void schoolBill(StoryFamily family, boolean isDeclined) {
-        Pocket pocket = family.first(people.schoolCosts());
+    /** The request is sent twice, as after a lost response. */
+    private void schoolBill(ScenarioFamily family, boolean isDeclined) {
+        ShadowBalance pocket = family.first(people.schoolCosts());
         long cents = pocket.left() / 2;
         ClaimTerms terms =
                 new ClaimTerms(Secrets.random(), isDeclined ? Expense.OTHER : Expense.TRIP, town.today(), cents);
@@ -84,8 +84,8 @@ final class Mishaps {
         }
     }
 
-    private void lostPhone(StoryFamily family) {
-        StoryShop shop = people.bicycleShop();
+    private void lostPhone(ScenarioFamily family) {
+        ScenarioShop shop = people.bicycleShop();
         Pay byFinder = scene.shopping().signedSale(shop, family, family.first(people.kindpakket()), EURO);
         family.replaceLetter();
         books.mustFail("CardUnusable", EURO, () -> shop.till().book(byFinder));
@@ -93,20 +93,20 @@ final class Mishaps {
     }
 
     /** The pool keeps its sales for half an hour, then sends each twice. The theatre was shown the same codes. */
-    private void offlineTill(List<StoryFamily> swimmers) {
-        StoryShop pool = people.pool();
+    private void offlineTill(List<ScenarioFamily> swimmers) {
+        ScenarioShop pool = people.pool();
         Quantity visit = Quantity.uses(1);
         List<String> working =
                 pool.till().client().call(new WorkingCards()).get(0).cards();
-        Map<Pocket, Pay> outbox = new HashMap<>();
-        for (StoryFamily family : swimmers) {
-            Pocket pocket = family.first(people.stadjerspas());
+        Map<ShadowBalance, Pay> outbox = new HashMap<>();
+        for (ScenarioFamily family : swimmers) {
+            ShadowBalance pocket = family.first(people.stadjerspas());
             if (pocket.left() > 0) {
                 outbox.put(pocket, pool.till().sale(family.screen(pocket).offlineCode(visit), visit, town.now()));
             }
         }
         town.advance(Duration.ofMinutes(30));
-        Lanes.forEach(
+        ConcurrentUsers.forEach(
                 outbox.keySet(),
                 pocket -> books.mustWork(() -> {
                     Pay sale = outbox.get(pocket);
@@ -126,16 +126,16 @@ final class Mishaps {
     }
 
     void sameListAgain() {
-        books.compare("orders from the same list", List.of(), Desk.upload(town, people.list(), people.kindpakket()));
+        books.compare("orders from the same list", List.of(), FamiliesDesk.upload(town, people.list(), people.kindpakket()));
         scene.log().accept("the same list is uploaded again");
     }
 
     void twoTillsAtOnce() {
-        StoryFamily family = people.family(Part.UNLUCKY);
-        Pocket pocket = family.in(people.kindpakket()).get(1);
+        ScenarioFamily family = people.family(Part.UNLUCKY);
+        ShadowBalance pocket = family.in(people.kindpakket()).get(1);
         long all = pocket.left();
-        List<StoryShop> shops = List.of(people.bicycleShop(), people.clothesShop());
-        Lanes.forEach(shops, shop -> {
+        List<ScenarioShop> shops = List.of(people.bicycleShop(), people.clothesShop());
+        ConcurrentUsers.forEach(shops, shop -> {
             try {
                 scene.shopping().book(shop, pocket, scene.shopping().signedSale(shop, family, pocket, all), all);
             } catch (OperationRejectedException e) {
@@ -149,21 +149,21 @@ final class Mishaps {
         town.officer(0).call(new PauseScheme(people.kindpakket()));
         mustRefuseASale("WrongState");
         town.carryOut(new ResumeScheme(people.kindpakket()));
-        scene.log().accept("a scheme was stopped, and goes on");
+        scene.log().accept("a scheme was stopped and resumed");
     }
 
     /** A family with money left tries to spend a euro of the Kindpakket. */
     void mustRefuseASale(String reason) {
-        StoryFamily family = people.family(Part.UNLUCKY);
-        StoryShop shop = people.bicycleShop();
+        ScenarioFamily family = people.family(Part.UNLUCKY);
+        ScenarioShop shop = people.bicycleShop();
         Pay sale = scene.shopping().signedSale(shop, family, family.first(people.kindpakket()), EURO);
         books.mustFail(reason, EURO, () -> shop.till().book(sale));
     }
 
     /** A paper list from before Christmas is too late for version 1. */
     void changedContract() {
-        Pocket pocket = people.family(Part.UNLUCKY).first(people.stadjerspas());
-        StoryShop pool = people.pool();
+        ShadowBalance pocket = people.family(Part.UNLUCKY).first(people.stadjerspas());
+        ScenarioShop pool = people.pool();
         Quantity visit = Quantity.uses(1);
         PrintedCode coupon = PaperDesk.coupons(town, pocket.right(), 1, visit).get(0);
         Instant soldAt = town.now().minus(Duration.ofDays(21));
@@ -173,6 +173,6 @@ final class Mishaps {
         town.release(new Entitlement(new Entitlement.Settings(2, 31)));
         town.catchUp();
         scene.shopping().book(pool, pocket, late.get(), SchemeDesk.PRICE);
-        scene.log().accept("version 2 of the contract is in force, and takes a late paper list");
+        scene.log().accept("version 2 of the contract is active, and accepts a late paper list");
     }
 }

@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import org.tallystick.contracts.agreement.WorkRecords.DisputeGround;
 import org.tallystick.contracts.agreement.WorkRecords.WorkState;
-import org.tallystick.examples.municipality.demo.Lanes;
+import org.tallystick.examples.municipality.demo.ConcurrentUsers;
 import org.tallystick.examples.municipality.demo.WorkDesk;
 import org.tallystick.examples.municipality.demo.WorkDesk.DeskStatement;
 import org.tallystick.examples.municipality.demo.story.Deal.DealKind;
@@ -48,7 +48,7 @@ final class MonthOfWork {
 
     /** Team leads prepare, and managers approve. */
     void state() {
-        Lanes.forEach(working, deal -> {
+        ConcurrentUsers.forEach(working, deal -> {
             stated.put(deal, prepare(deal, deal.workers, 0));
             scene.approve(deal, stated.get(deal));
         });
@@ -77,7 +77,7 @@ final class MonthOfWork {
             }
         }
         AtomicReference<List<DeskStatement>> prepared = new AtomicReference<>();
-        scene.persist(() -> prepared.set(WorkDesk.prepare(scene.preparerOf(deal), deal.basis, periodOf(deal), rows)));
+        scene.retry(() -> prepared.set(WorkDesk.prepare(scene.preparerOf(deal), deal.basis, periodOf(deal), rows)));
         return prepared.get().stream()
                 .sorted(Comparator.comparing(work -> deal.workers.indexOf(work.worker())))
                 .map(work -> scene.stated(work, cents.get(work.worker())))
@@ -87,21 +87,21 @@ final class MonthOfWork {
     /** The clients accept, dispute or keep silent. */
     void answer() {
         Map<Deal, Boolean> disputes = disputes();
-        Lanes.forEach(working, deal -> answer(deal, disputes.containsKey(deal)));
+        ConcurrentUsers.forEach(working, deal -> answer(deal, disputes.containsKey(deal)));
     }
 
     /** Once that is billed, the suppliers correct, withdraw and credit, and the clients answer again. */
     void followUp() {
         Map<Deal, Boolean> disputes = disputes();
-        scene.awaitErrands();
-        Lanes.forEach(working, deal -> {
+        scene.awaitDueCalls();
+        ConcurrentUsers.forEach(working, deal -> {
             if (disputes.containsKey(deal)) {
                 settleDispute(deal, disputes.get(deal));
             } else if (deal.kind == DealKind.LENDING && (deal.number + index) % CREDIT_EVERY == 0) {
                 credit(deal);
             }
         });
-        scene.awaitErrands();
+        scene.awaitDueCalls();
     }
 
     /** This month's share of the year's disputes, and whether each is corrected. */
@@ -127,7 +127,7 @@ final class MonthOfWork {
         }
         if (isDisputed) {
             String words = works.get(0).worker() + " was een middag afwezig.";
-            scene.persist(() -> WorkDesk.dispute(
+            scene.retry(() -> WorkDesk.dispute(
                     scene.clientOf(deal).manager(), works.subList(0, 1), DisputeGround.QUANTITY, words));
         }
         scene.accept(deal, works.subList(isDisputed ? 1 : 0, works.size()));
@@ -141,7 +141,7 @@ final class MonthOfWork {
             scene.clientOf(deal).catchUpWith(scene.supplierOf(deal));
             scene.accept(deal, correction);
         } else {
-            scene.persist(() -> WorkDesk.withdraw(scene.preparerOf(deal), List.of(disputed)));
+            scene.retry(() -> WorkDesk.withdraw(scene.preparerOf(deal), List.of(disputed)));
         }
     }
 

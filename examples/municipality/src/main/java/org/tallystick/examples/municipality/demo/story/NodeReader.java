@@ -11,19 +11,19 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.tallystick.api.BlockRef;
 import org.tallystick.codec.AccountCodec;
 import org.tallystick.crypto.PrivateKey;
-import org.tallystick.examples.municipality.demo.MadeUpTown;
-import org.tallystick.examples.municipality.demo.Patience;
-import org.tallystick.gateway.ReaderStatement;
+import org.tallystick.examples.municipality.demo.DemoTown;
+import org.tallystick.examples.municipality.demo.DemoWait;
+import org.tallystick.gateway.AccessToken;
 
 /** Reads an organisation's own node over HTTP, as a governor. */
-record NodeReader(MadeUpTown town, String organisation) {
+record NodeReader(DemoTown town, String organisation) {
     private static final Duration SIGN_IN = Duration.ofMinutes(5);
     private static final int TIMEOUT_MILLIS = 60_000;
 
     /** Whether each node of a town has the same state after the last block. */
-    static boolean rootsEqual(MadeUpTown town) {
+    static boolean rootsEqual(DemoTown town) {
         BlockRef head = town.ledger().head();
-        return town.cast().ids().stream()
+        return town.topology().ids().stream()
                 .map(name -> new NodeReader(town, name).get("/v1/blocks/" + head.height()))
                 .allMatch(block -> block.contains(head.stateRoot().toHex()));
     }
@@ -36,7 +36,7 @@ record NodeReader(MadeUpTown town, String organisation) {
     /** The text at a path, as soon as the node has it. */
     String get(String path) {
         AtomicReference<String> text = new AtomicReference<>();
-        Patience.await(path + " at the node of " + organisation, () -> {
+        DemoWait.await(path + " at the node of " + organisation, () -> {
             try {
                 text.set(getOnce(path));
                 return true;
@@ -49,8 +49,8 @@ record NodeReader(MadeUpTown town, String organisation) {
 
     private String getOnce(String path) throws IOException {
         URI gateway = town.uri(organisation);
-        PrivateKey key = town.governorKey(MadeUpTown.FOUNDATION);
-        ReaderStatement reader = ReaderStatement.sign(
+        PrivateKey key = town.governorKey(DemoTown.FOUNDATION);
+        AccessToken reader = AccessToken.sign(
                 town.ledger().chainId(),
                 gateway,
                 AccountCodec.idOf(key.publicKey()),

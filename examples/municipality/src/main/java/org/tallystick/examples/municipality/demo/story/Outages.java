@@ -7,8 +7,8 @@ import org.tallystick.application.ApplicationClient;
 import org.tallystick.application.KitOperations.ListOrders;
 import org.tallystick.application.PrintedCode;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
-import org.tallystick.examples.municipality.demo.Lanes;
-import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.examples.municipality.demo.ConcurrentUsers;
+import org.tallystick.examples.municipality.demo.DemoTown;
 import org.tallystick.examples.municipality.demo.PaperDesk;
 import org.tallystick.examples.municipality.demo.SchemeDesk;
 import org.tallystick.examples.municipality.demo.story.Population.Part;
@@ -19,16 +19,16 @@ import org.tallystick.examples.municipality.families.FamilyOperations.FoundFamil
 record Outages(Scene scene) {
     private static final long EURO = 100;
 
-    /** Two of the four nodes at once, so that the ledger stands still. Each turn from 0 to 2 spares another. */
-    double killTwo(int turn) {
-        MadeUpTown town = scene.town();
-        List<String> victims = new ArrayList<>(List.of(MadeUpTown.AUDITOR, MadeUpTown.NEIGHBOUR, MadeUpTown.TOWN));
-        victims.remove(turn);
+    /** Kills two of the four nodes together, which halts the ledger. Each round, 0 to 2, spares a different node. */
+    double killTwo(int round) {
+        DemoTown town = scene.town();
+        List<String> victims = new ArrayList<>(List.of(DemoTown.AUDITOR, DemoTown.NEIGHBOUR, DemoTown.TOWN));
+        victims.remove(round);
         Stopwatch outage = new Stopwatch();
         victims.forEach(town::stop);
-        Lanes.forEach(victims, town::start);
+        ConcurrentUsers.forEach(victims, town::start);
         victims.forEach(victim -> new NodeReader(town, victim).get("/v1/blocks/1"));
-        town.awaitServing(MadeUpTown.TOWN);
+        town.awaitServing(DemoTown.TOWN);
         double seconds = outage.seconds();
         scene.log().accept(victims + " were killed, and are back after " + seconds + " s");
         return seconds;
@@ -36,12 +36,12 @@ record Outages(Scene scene) {
 
     /** From the start of the town's killed node until a till has been paid, and an officer has lists of orders and families. */
     double restart() {
-        MadeUpTown town = scene.town();
-        StoryFamily family = scene.people().family(Part.UNLUCKY);
+        DemoTown town = scene.town();
+        ScenarioFamily family = scene.people().family(Part.UNLUCKY);
         ApplicationClient officer = town.officer(0);
-        town.stop(MadeUpTown.TOWN);
+        town.stop(DemoTown.TOWN);
         Stopwatch restart = new Stopwatch();
-        town.start(MadeUpTown.TOWN);
+        town.start(DemoTown.TOWN);
         scene.shopping()
                 .buy(
                         scene.people().bicycleShop(),
@@ -63,9 +63,9 @@ record Outages(Scene scene) {
 
     /** The town's server is lost. What it had just printed must work at its successor. */
     double takeOver() throws IOException {
-        StoryFamily family = scene.people().family(Part.UNLUCKY);
-        StoryShop pool = scene.people().pool();
-        Pocket pocket = family.first(pool.scheme());
+        ScenarioFamily family = scene.people().family(Part.UNLUCKY);
+        ScenarioShop pool = scene.people().pool();
+        ShadowBalance pocket = family.first(pool.scheme());
         PrintedCode coupon = PaperDesk.coupons(scene.town(), pocket.right(), 1, Quantity.uses(1))
                 .get(0);
         family.replaceLetter();

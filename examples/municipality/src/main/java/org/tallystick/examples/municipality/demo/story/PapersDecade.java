@@ -16,22 +16,22 @@ import org.tallystick.api.Ledger;
 import org.tallystick.api.Retention;
 import org.tallystick.api.Subscription;
 import org.tallystick.codec.MalformedException;
-import org.tallystick.examples.municipality.demo.MadeUpTown;
-import org.tallystick.examples.municipality.demo.Patience;
+import org.tallystick.examples.municipality.demo.DemoTown;
+import org.tallystick.examples.municipality.demo.DemoWait;
 import org.tallystick.model.Validator;
 import org.tallystick.node.Setting;
 
-/** Ten years of certificates, documents and anchors, month by month. {@code docs/papers-story.md} tells what happens. */
+/** Scenario: ten years of certificates, documents and anchors, month by month. See {@code docs/papers-story.md}. */
 public final class PapersDecade {
     private static final Duration MONTH = Duration.ofHours(8_766).dividedBy(12);
 
     private final PapersScene scene;
-    private final MadeUpTown town;
+    private final DemoTown town;
     private final PapersPlan plan;
     private final AnchorYears anchors;
     private final CertificateYears certificates;
     private final DocumentYears documents;
-    private final StoryFigures figures = new StoryFigures();
+    private final ScenarioResults results = new ScenarioResults();
 
     private PapersDecade(PapersScene scene, AnchorYears anchors) {
         this.scene = scene;
@@ -43,35 +43,35 @@ public final class PapersDecade {
     }
 
     /**
-     * Founds a town in a new directory, lives the years there, and closes it.
+     * Creates a network in a new directory, runs the scenario, and shuts down.
      *
      * @param reader gets a line for each event
      */
-    public static StoryFigures live(Path directory, PapersPlan plan, Consumer<String> reader) throws IOException {
+    public static ScenarioResults run(Path directory, PapersPlan plan, Consumer<String> reader) throws IOException {
         Stopwatch duration = new Stopwatch();
-        try (MadeUpTown town = new MadeUpTown(directory, plan.cast(), Set.of())) {
+        try (DemoTown town = new DemoTown(directory, plan.topology(), Set.of())) {
             Consumer<String> log = line -> reader.accept(
                     String.format(Locale.ROOT, "%5.0f s  %s  %s", duration.seconds(), town.today(), line));
             PapersScene scene = new PapersScene(town, plan, new Verdicts(), log);
             AnchorYears anchors = new AnchorYears(scene);
-            town.giveEachAGateway();
-            for (String organisation : plan.cast().ids()) {
+            town.enableAllGateways();
+            for (String organisation : plan.topology().ids()) {
                 town.set(organisation, Map.of(Setting.KEEP_BLOCKS.key(), Long.toString(Retention.MIN_BLOCKS)));
             }
             town.openWithout(plan.latecomers(), step -> {});
             log.accept("four validators run, and each keeps only its last " + Retention.MIN_BLOCKS + " blocks");
-            StoryFigures figures = new PapersDecade(scene, anchors).liveAndReckon();
-            figures.note("duration_s", duration.seconds());
-            return figures;
+            ScenarioResults results = new PapersDecade(scene, anchors).runAndCollectResults();
+            results.note("duration_s", duration.seconds());
+            return results;
         } catch (MalformedException e) {
-            throw new IllegalStateException("the town has handed out what cannot be read: " + e.getMessage(), e);
+            throw new IllegalStateException("the town returned malformed data: " + e.getMessage(), e);
         }
     }
 
-    private StoryFigures liveAndReckon() throws IOException, MalformedException {
+    private ScenarioResults runAndCollectResults() throws IOException, MalformedException {
         PersonalDataSearch search = new PersonalDataSearch(personalData());
         AtomicLong searched = new AtomicLong();
-        // Blocks are searched as they come, since no node keeps them.
+        // Blocks are scanned as they are produced, because all nodes prune them.
         try (Subscription blocks = town.ledger().chain().subscribe(1, block -> {
             synchronized (search) {
                 search.inBlock(block);
@@ -80,29 +80,29 @@ public final class PapersDecade {
         })) {
             certificates.open();
             for (int month = 0; month < plan.months(); month++) {
-                live(month);
+                run(month);
             }
-            figures.note("months", plan.months());
-            certificates.close(figures);
-            anchors.close(figures);
-            long head = reckonNodes();
+            results.note("months", plan.months());
+            certificates.close(results);
+            anchors.close(results);
+            long head = checkNodes();
             documents.anchorAll();
-            Patience.await("the search of all blocks", () -> searched.get() >= head);
+            DemoWait.await("the search of all blocks", () -> searched.get() >= head);
             synchronized (search) {
                 search.inStateAndMetrics(town);
             }
         }
         town.close();
-        scene.log().accept("all nodes are gone; a stranger checks every certificate and every document");
-        certificates.checkOffline(figures);
-        documents.checkOffline(figures);
-        scene.verdicts().report(figures);
+        scene.log().accept("all nodes are stopped; a third party verifies every certificate and document");
+        certificates.checkOffline(results);
+        documents.checkOffline(results);
+        scene.verdicts().report(results);
         search.inFiles(town.directory());
-        figures.mustBeZero(
+        results.mustBeZero(
                 "personal_data_found",
                 search.findings().values().stream().mapToLong(Long::longValue).sum());
-        figures.note("personal_data_places", search.findings());
-        return figures;
+        results.note("personal_data_places", search.findings());
+        return results;
     }
 
     /** Also the plain hash of each document, since that lets a reader confirm a guess. */
@@ -111,7 +111,7 @@ public final class PapersDecade {
                 .mapToObj(Applicant::new)
                 .toList();
         TextSearch search = new TextSearch(
-                Stream.concat(MadeUpTown.OFFICERS.stream(), all.stream().flatMap(Applicant::personalData))
+                Stream.concat(DemoTown.OFFICERS.stream(), all.stream().flatMap(Applicant::personalData))
                         .toList());
         all.forEach(applicant -> search.add(applicant.lease().digest().toBytes()));
         boolean finds = search.count(all.get(0).address()) > 0
@@ -120,12 +120,12 @@ public final class PapersDecade {
         return search;
     }
 
-    private void live(int month) throws MalformedException {
+    private void run(int month) throws MalformedException {
         anchors.begin(month);
         town.advance(MONTH);
-        certificates.live(month);
-        documents.live(month);
-        happen(month);
+        certificates.runMonth(month);
+        documents.runMonth(month);
+        triggerEvents(month);
         anchors.end();
         if (month == 1) {
             documents.anchorTheFirst();
@@ -136,7 +136,7 @@ public final class PapersDecade {
         }
     }
 
-    private void happen(int month) throws MalformedException {
+    private void triggerEvents(int month) throws MalformedException {
         if (month == plan.monthAt(25) || month == plan.monthAt(80)) {
             certificates.replaceKey();
         } else if (month == plan.monthAt(40)) {
@@ -144,11 +144,11 @@ public final class PapersDecade {
         } else if (month == plan.monthAt(50)) {
             certificates.stealKey();
         } else if (month == plan.monthAt(50) + 1) {
-            certificates.answerTheft();
+            certificates.handleTheft();
         }
         for (int seat = 0; seat < plan.successors(); seat++) {
             if (month == plan.monthAt(60 + 10 * seat)) {
-                String leaving = PapersPlan.FOUNDERS.get(seat);
+                String leaving = PapersPlan.INITIAL_VALIDATORS.get(seat);
                 town.replaceValidator(leaving, plan.latecomers().get(seat));
                 scene.log().accept("the " + plan.latecomers().get(seat) + " validates in place of the " + leaving);
             }
@@ -156,11 +156,11 @@ public final class PapersDecade {
     }
 
     /** Returns the height that all nodes have reached. */
-    private long reckonNodes() {
+    private long checkNodes() {
         town.catchUp();
         BlockRef head = town.ledger().head();
         List<Ledger> nodes = town.running().stream().map(town::node).toList();
-        nodes.forEach(node -> Patience.await("the last block", () -> node.head().height() >= head.height()));
+        nodes.forEach(node -> DemoWait.await("the last block", () -> node.head().height() >= head.height()));
         boolean rootsEqual = nodes.stream()
                 .map(node -> node.chain()
                         .block(head.height())
@@ -177,13 +177,13 @@ public final class PapersDecade {
                                 now.key().equals(first.key()) || now.node().equals(first.node())))
                 .count();
         long pruned = nodes.stream()
-                .mapToLong(node -> Math.max(0, node.chain().firstKept() - 1))
+                .mapToLong(node -> Math.max(0, node.chain().firstRetained() - 1))
                 .min()
                 .orElseThrow();
-        figures.mustReach("validators_replaced", replaced, plan.successors());
-        figures.note("blocks", head.height());
-        figures.mustReach("blocks_that_no_node_keeps", pruned, head.height() > 4 * Retention.MIN_BLOCKS ? 1 : 0);
-        figures.judge("roots_equal", rootsEqual, rootsEqual);
+        results.mustReach("validators_replaced", replaced, plan.successors());
+        results.note("blocks", head.height());
+        results.mustReach("blocks_that_no_node_keeps", pruned, head.height() > 4 * Retention.MIN_BLOCKS ? 1 : 0);
+        results.check("roots_equal", rootsEqual, rootsEqual);
         return head.height();
     }
 }

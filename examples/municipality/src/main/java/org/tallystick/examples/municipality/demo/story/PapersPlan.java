@@ -2,12 +2,13 @@ package org.tallystick.examples.municipality.demo.story;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.tallystick.examples.municipality.demo.Cast;
-import org.tallystick.examples.municipality.demo.Cast.CastMember;
-import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.examples.municipality.demo.DemoTopology;
+import org.tallystick.examples.municipality.demo.DemoTopology.DemoMember;
+import org.tallystick.examples.municipality.demo.DemoTown;
 
 /**
- * The size of the story of papers. Terms are shares of its length, so a short story has all the events of a long one.
+ * The size of the certificates scenario. Durations are fractions of its length, so a short run has all the events of a long
+ * one.
  *
  * @param months at least twelve
  * @param successors how many of the four validators are replaced
@@ -17,11 +18,11 @@ public record PapersPlan(int months, int certificates, int revoked, int document
     public static final PapersPlan FULL = new PapersPlan(120, 5_000, 200, 10_000, 4);
 
     /** The first validators, in the order in which they leave. */
-    static final List<String> FOUNDERS =
-            List.of(MadeUpTown.NEIGHBOUR, MadeUpTown.FOUNDATION, "archive", MadeUpTown.TOWN);
+    static final List<String> INITIAL_VALIDATORS =
+            List.of(DemoTown.NEIGHBOUR, DemoTown.FOUNDATION, "archive", DemoTown.TOWN);
 
     private static final List<String> SUCCESSORS = List.of("province", "water-board", "library", "university");
-    private static final double DAYS_A_MONTH = 365.25 / 12;
+    private static final double DAYS_PER_MONTH = 365.25 / 12;
 
     /** The same work a month, and all events, in another number of months. */
     public static PapersPlan ofMonths(int months) {
@@ -34,13 +35,13 @@ public record PapersPlan(int months, int certificates, int revoked, int document
     }
 
     /** The town, which runs papers only, and plain nodes. */
-    Cast cast() {
-        CastMember town = CastMember.plain(MadeUpTown.TOWN, "Kerfstede", MadeUpTown.NEIGHBOUR)
-                .withPapers(MadeUpTown.OFFICERS);
-        Stream<CastMember> others = Stream.concat(FOUNDERS.stream(), latecomers().stream())
+    DemoTopology topology() {
+        DemoMember town = DemoMember.plain(DemoTown.TOWN, "Kerfstede", DemoTown.NEIGHBOUR)
+                .withPapers(DemoTown.OFFICERS);
+        Stream<DemoMember> others = Stream.concat(INITIAL_VALIDATORS.stream(), latecomers().stream())
                 .filter(id -> !id.equals(town.id()))
-                .map(id -> CastMember.plain(id, id, MadeUpTown.TOWN));
-        return new Cast(List.of(town)).and(others.toArray(CastMember[]::new));
+                .map(id -> DemoMember.plain(id, id, DemoTown.TOWN));
+        return new DemoTopology(List.of(town)).and(others.toArray(DemoMember[]::new));
     }
 
     /** The organisations that become validators. */
@@ -48,14 +49,14 @@ public record PapersPlan(int months, int certificates, int revoked, int document
         return SUCCESSORS.subList(0, successors);
     }
 
-    /** The month, from 0, in which a percentage of the story has passed. */
+    /** Returns the zero-based month at a percentage of the scenario. */
     int monthAt(int percent) {
         return months * percent / 100;
     }
 
-    /** The days in a percentage of the story. */
+    /** Returns the number of days in a percentage of the scenario. */
     int days(int percent) {
-        return (int) Math.ceil(months * DAYS_A_MONTH * percent / 100);
+        return (int) Math.ceil(months * DAYS_PER_MONTH * percent / 100);
     }
 
     /** How much of a total is due by the end of a month. */

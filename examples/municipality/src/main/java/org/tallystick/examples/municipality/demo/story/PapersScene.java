@@ -2,17 +2,17 @@ package org.tallystick.examples.municipality.demo.story;
 
 import java.util.function.Consumer;
 import org.tallystick.consensus.bft.BftEngine;
-import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.examples.municipality.demo.DemoTown;
 import org.tallystick.proof.LightClient;
 
 /**
- * What the parts of the story of papers share.
+ * Shared context of the certificates scenario.
  *
  * @param log gets a line for each event
  */
-record PapersScene(MadeUpTown town, PapersPlan plan, Verdicts verdicts, Consumer<String> log) {
-    /** A stranger's verifier, which trusts nothing but the genesis. */
-    LightClient stranger() {
+record PapersScene(DemoTown town, PapersPlan plan, Verdicts verdicts, Consumer<String> log) {
+    /** Returns a third-party light client that trusts only the genesis. */
+    LightClient lightClient() {
         return LightClient.of(town.ledger().genesis(), new BftEngine()::finalityVerifier);
     }
 }

@@ -9,9 +9,9 @@ import java.util.function.UnaryOperator;
 import org.tallystick.application.bank.PaymentFile.PainVersion;
 import org.tallystick.contract.Blob;
 import org.tallystick.contracts.entitlement.SchemeRecords.Payee;
-import org.tallystick.examples.municipality.demo.MadeUpBank;
-import org.tallystick.examples.municipality.demo.MadeUpBank.Style;
-import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.examples.municipality.demo.FakeBank;
+import org.tallystick.examples.municipality.demo.FakeBank.Style;
+import org.tallystick.examples.municipality.demo.DemoTown;
 import org.tallystick.examples.municipality.demo.Treasury;
 import org.tallystick.examples.municipality.payouts.BankOperations.UploadBankFile;
 import org.tallystick.examples.municipality.payouts.BankOperations.UploadReport;
@@ -20,14 +20,14 @@ import org.tallystick.examples.municipality.payouts.PayoutOperations.Owed;
 import org.tallystick.examples.municipality.payouts.PayoutOperations.PreparePeriod;
 import org.tallystick.model.Bytes;
 
-/** The town pays what it owes through a made-up bank, whose balances must then be those of the second books. For one thread. */
+/** Runs payouts through a fake bank, whose balances must then match the shadow accounts. Not thread-safe. */
 final class Payday {
-    private final MadeUpTown town;
-    private final SecondBooks books;
+    private final DemoTown town;
+    private final BenefitShadowBooks books;
     private final Treasury treasury;
-    private final MadeUpBank bank = new MadeUpBank(MadeUpTown.IBAN, MadeUpBank.OPENING_CENTS);
+    private final FakeBank bank = new FakeBank(DemoTown.IBAN, FakeBank.OPENING_CENTS);
 
-    Payday(MadeUpTown town, SecondBooks books) {
+    Payday(DemoTown town, BenefitShadowBooks books) {
         this.town = town;
         this.books = books;
         this.treasury = new Treasury(town);
@@ -54,7 +54,7 @@ final class Payday {
         bank.submit(file);
         byte[] statement = bank.statement(Style.numbered(period));
         treasury.upload(statement);
-        treasury.upload(MadeUpBank.zip(statement));
+        treasury.upload(FakeBank.zip(statement));
         compareBalances();
         return file;
     }
@@ -67,18 +67,21 @@ final class Payday {
         return treasury.upload(bank.statement(Style.USUAL));
     }
 
-    /** The same, but the officer makes up a statement for the approved file, and a colleague uploads it too. Returns the bank's own. */
+    /**
+     * Alters the payment file and forges a bank statement for the approved one, which a colleague also uploads. Returns the
+     * genuine bank statement.
+     */
     byte[] payOutWithForgedStatement(UnaryOperator<String> change) {
         byte[] file = treasury.download(closePeriod());
         bank.submit(change.apply(new String(file, StandardCharsets.UTF_8)).getBytes(StandardCharsets.UTF_8));
         compareBalances();
-        byte[] forged = MadeUpBank.answer(file);
+        byte[] forged = FakeBank.statementFor(file);
         treasury.upload(forged);
         town.officer(1).call(new UploadBankFile(Blob.of(Bytes.wrap(forged))));
         return bank.statement(Style.USUAL);
     }
 
-    /** What has come back is tried again. */
+    /** Returned payouts are retried. */
     private long closePeriod() {
         List<Payee> returned = treasury.owed().stream()
                 .filter(owed -> owed.hold().equals(Optional.of(Hold.RETURNED)))
@@ -99,7 +102,7 @@ final class Payday {
 
     /** The cents that have left the town's account and have not come back. */
     long paid() {
-        return MadeUpBank.OPENING_CENTS - bank.balanceOf(MadeUpTown.IBAN);
+        return FakeBank.OPENING_CENTS - bank.balanceOf(DemoTown.IBAN);
     }
 
     long balanceOf(String iban) {

@@ -19,12 +19,12 @@ import org.tallystick.api.FinalBlock;
 import org.tallystick.api.Ledger;
 import org.tallystick.api.LedgerState;
 import org.tallystick.codec.TransactionCodec;
-import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.examples.municipality.demo.DemoTown;
 import org.tallystick.model.Bytes;
 import org.tallystick.model.Outcome;
 import org.tallystick.model.Receipt;
 
-/** Looks for personal data in all that the organisations keep. Not safe for use by several threads. */
+/** Scans everything that the organisations store for personal data. Not thread-safe. */
 final class PersonalDataSearch {
     private static final String DATABASE_ENDING = ".mv.db";
     private static final long MAX_MAPPED = 1L << 30;
@@ -65,7 +65,7 @@ final class PersonalDataSearch {
     }
 
     /** All calls, receipts, events and state, and the metrics of each node. */
-    void inLedger(MadeUpTown town) {
+    void inLedger(DemoTown town) {
         Ledger ledger = town.ledger();
         long head = ledger.head().height();
         for (long height = 1; height <= head; height++) {
@@ -83,7 +83,7 @@ final class PersonalDataSearch {
     }
 
     /** The present state, and the metrics of each running node. */
-    void inStateAndMetrics(MadeUpTown town) {
+    void inStateAndMetrics(DemoTown town) {
         try (LedgerState.StateScan state = town.ledger().state().scan()) {
             state.forEach(entry -> {
                 note("state", texts.count(entry.key()));
@@ -106,7 +106,7 @@ final class PersonalDataSearch {
     void inFiles(Path directory) throws IOException {
         List<Path> files;
         try (Stream<Path> all = Files.walk(directory)) {
-            Path libraries = directory.resolve(MadeUpTown.NATIVE);
+            Path libraries = directory.resolve(DemoTown.NATIVE);
             files = all.filter(file -> Files.isRegularFile(file) && !file.startsWith(libraries))
                     .toList();
         }
@@ -119,7 +119,7 @@ final class PersonalDataSearch {
         }
     }
 
-    /** The list of made-up staff stands for the identity provider, which knows their names. */
+    /** Skips the list of demo staff, which replaces the identity provider. */
     private long countInSettings(Path file) throws IOException {
         return Files.readAllLines(file).stream()
                 .filter(line -> !line.startsWith("application.sign-in.made-up-persons="))

@@ -9,8 +9,8 @@ import org.tallystick.examples.municipality.demo.SchemeDesk;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 
-/** One right, as its family counts it. The count is never read from the application. Safe for use by several threads. */
-final class Pocket {
+/** The expected balance of one entitlement, tracked independently of the application. Thread-safe. */
+final class ShadowBalance {
     private final Scheme scheme;
     private final AccountId right;
     private final Rules rules;
@@ -18,7 +18,7 @@ final class Pocket {
     private final AtomicLong awaited = new AtomicLong();
 
     /** With all that was promised, in cents or visits. */
-    Pocket(Scheme scheme, AccountId right, Quantity promised) {
+    ShadowBalance(Scheme scheme, AccountId right, Quantity promised) {
         this.scheme = scheme;
         this.right = right;
         this.rules = promised.measure() == Measure.USES ? Rules.uses(SchemeDesk.PRICE) : Rules.money();
@@ -33,7 +33,7 @@ final class Pocket {
         return right;
     }
 
-    /** Some cents as the holder sees them. */
+    /** Converts cents to the unit that the beneficiary sees. */
     Quantity quantity(long cents) {
         return rules.quantity(Amount.of(cents));
     }

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.tallystick.examples.municipality.polls.PollOperations.PollLetter;
 import org.tallystick.model.Bytes;
 
-/** Knows where nodes keep the seeds of polls, and gathers all that must be found nowhere. For one thread. */
+/** Collects the poll seeds, codes and names that must not leak. Not thread-safe. */
 final class PollSecrets {
     /** The folder of a trustee's seeds, in its node's directory. */
     static final String OF_TRUSTEE = "seeds";

@@ -26,12 +26,12 @@ import org.tallystick.contracts.poll.PollRecords.Overview;
 import org.tallystick.contracts.poll.PollRecords.OverviewOf;
 import org.tallystick.contracts.poll.PollRecords.Phase;
 import org.tallystick.contracts.poll.PollRecords.TermsOf;
-import org.tallystick.examples.municipality.demo.Cast;
-import org.tallystick.examples.municipality.demo.Lanes;
-import org.tallystick.examples.municipality.demo.MadeUpTown;
-import org.tallystick.examples.municipality.demo.Patience;
+import org.tallystick.examples.municipality.demo.DemoTopology;
+import org.tallystick.examples.municipality.demo.ConcurrentUsers;
+import org.tallystick.examples.municipality.demo.DemoTown;
+import org.tallystick.examples.municipality.demo.DemoWait;
 import org.tallystick.examples.municipality.demo.PollDesk;
-import org.tallystick.examples.municipality.demo.PollDesk.Asked;
+import org.tallystick.examples.municipality.demo.PollDesk.QuestionSpec;
 import org.tallystick.examples.municipality.polls.PollOperations.FollowPoll;
 import org.tallystick.examples.municipality.polls.PollOperations.PollProgress;
 import org.tallystick.examples.municipality.polls.PollOperations.ShowVoterRoll;
@@ -39,15 +39,15 @@ import org.tallystick.examples.municipality.polls.PollOutline;
 import org.tallystick.model.Bytes;
 import org.tallystick.proof.LightClient;
 
-/** Two polls from the draft to the erasure of their lists. {@code docs/poll-story.md} tells what happens. */
-public final class PollStory {
+/** Scenario: two polls, from drafting to the erasure of their voter lists. See {@code docs/poll-story.md}. */
+public final class PollScenario {
     private static final Duration OPEN = Duration.ofDays(7);
     private static final double MAX_RESULT_SECONDS = 60;
     private static final long PLAN_CENTS = 250_000;
 
-    private static final Asked SQUARE = Asked.between(
+    private static final QuestionSpec SQUARE = QuestionSpec.between(
             1, 1, "Wat moet er op het Marktplein komen?", List.of("Bomen", "Een speelplaats", "Parkeerplaatsen"));
-    private static final Asked PLANS = Asked.between(
+    private static final QuestionSpec PLANS = QuestionSpec.between(
                     1,
                     5,
                     "Welke plannen krijgen geld?",
@@ -60,116 +60,116 @@ public final class PollStory {
                             .mapToObj(size -> size * PLAN_CENTS)
                             .toList());
 
-    private final MadeUpTown town;
+    private final DemoTown town;
     private final PollDesk desk;
-    private final LightClient stranger;
+    private final LightClient lightClient;
     private final Consumer<String> log;
-    private final StoryFigures figures = new StoryFigures();
+    private final ScenarioResults results = new ScenarioResults();
 
-    private PollStory(MadeUpTown town, Consumer<String> log) {
+    private PollScenario(DemoTown town, Consumer<String> log) {
         this.town = town;
         this.desk = new PollDesk(town);
-        this.stranger = LightClient.of(town.ledger().genesis(), new BftEngine()::finalityVerifier);
+        this.lightClient = LightClient.of(town.ledger().genesis(), new BftEngine()::finalityVerifier);
         this.log = log;
     }
 
     /**
-     * Founds a town in a new directory, holds the polls there, and closes it.
+     * Creates a network in a new directory, runs the polls, and shuts down.
      *
      * @param base gets {@code .bel} and {@code .proof} added for the first poll's files, {@code .budget.bel} and
      *     {@code .budget.proof} for the second's, and {@code .genesis.json}
      * @param reader gets a line for each event
      */
-    public static StoryFigures live(Path directory, PollPlan plan, Path base, Consumer<String> reader)
+    public static ScenarioResults run(Path directory, PollPlan plan, Path base, Consumer<String> reader)
             throws IOException {
         Stopwatch duration = new Stopwatch();
         Consumer<String> log =
                 line -> reader.accept(String.format(Locale.ROOT, "%5.0f s  %s", duration.seconds(), line));
-        try (MadeUpTown town = new MadeUpTown(directory, Cast.BENEFITS_ONLY, Set.copyOf(VotingRounds.VICTIMS))) {
+        try (DemoTown town = new DemoTown(directory, DemoTopology.BENEFITS_ONLY, Set.copyOf(VotingRounds.VICTIMS))) {
             town.open(step -> {});
             log.accept("four validators run, each with a relay and a trustee");
-            StoryFigures figures = new PollStory(town, log).liveAndReckon(plan, base);
-            figures.note("duration_s", duration.seconds());
-            return figures;
+            ScenarioResults results = new PollScenario(town, log).runAndCollectResults(plan, base);
+            results.note("duration_s", duration.seconds());
+            return results;
         }
     }
 
-    private StoryFigures liveAndReckon(PollPlan plan, Path base) throws IOException {
+    private ScenarioResults runAndCollectResults(PollPlan plan, Path base) throws IOException {
         Path genesis = Path.of(base + ".genesis.json");
         Files.deleteIfExists(genesis); // that of an earlier run, whose records are replaced too
         GenesisFile.save(genesis, town.ledger().genesis());
         TillTraffic till = new TillTraffic(town);
         log.accept("families can pay in the shops");
-        List<StoryPoll> polls = open(plan);
+        List<ScenarioPoll> polls = open(plan);
         PollSecrets secrets = gatherSecrets(polls, till);
         PersonalDataSearch search = secrets.search();
         vote(polls, till, search);
-        Map<StoryPoll, Double> resultSeconds = close(polls);
-        new NodeReader(town, VotingRounds.FORGETFUL).catchUp();
+        Map<ScenarioPoll, Double> resultSeconds = close(polls);
+        new NodeReader(town, VotingRounds.LOSES_SEEDS).catchUp();
         List<ExportedPoll> exports = List.of(
-                ExportedPoll.download(polls.get(0), town.uri(VotingRounds.FORGETFUL), base.toString()),
-                ExportedPoll.download(polls.get(1), town.uri(MadeUpTown.AUDITOR), base + ".budget"));
-        forget(polls);
+                ExportedPoll.download(polls.get(0), town.uri(VotingRounds.LOSES_SEEDS), base.toString()),
+                ExportedPoll.download(polls.get(1), town.uri(DemoTown.AUDITOR), base + ".budget"));
+        awaitErasure(polls);
         boolean rootsEqual = NodeReader.rootsEqual(town);
-        figures.note("blocks", town.ledger().head().height());
-        figures.judge("roots_equal", rootsEqual, rootsEqual);
+        results.note("blocks", town.ledger().head().height());
+        results.check("roots_equal", rootsEqual, rootsEqual);
         search.inLedger(town);
         town.close();
-        log.accept("all nodes are gone; a stranger verifies both records");
+        log.accept("all nodes are stopped; a third party verifies both records");
         verify(exports, resultSeconds);
         log.accept("every file is searched for codes, seeds and names");
         search.inFiles(town.directory());
         for (ExportedPoll export : exports) {
             search.inFile("the record of " + export.poll().name(), export.archive());
         }
-        figures.mustBeZero(
+        results.mustBeZero(
                 "secrets_found",
                 search.findings().values().stream().mapToLong(Long::longValue).sum());
-        figures.note("secrets_places", search.findings());
-        return figures;
+        results.note("secrets_places", search.findings());
+        return results;
     }
 
     /** Both polls have the same dates. */
-    private List<StoryPoll> open(PollPlan plan) {
+    private List<ScenarioPoll> open(PollPlan plan) {
         PollOutline square = desk.outline("Het Marktplein", "", OPEN, Poll.DEFAULT_MIN_TURNOUT, SQUARE);
         PollOutline budget = desk.outline("Het wijkbudget", "", OPEN, Poll.DEFAULT_MIN_TURNOUT, PLANS);
         List<String> ids = List.of(desk.propose(square, plan.codes()), desk.propose(budget, plan.budgetCodes()));
         log.accept("two officers have proposed two polls");
         ids.forEach(desk::consent);
         ids.forEach(id -> desk.await(id, Phase.OPEN));
-        log.accept("the trustees have made the keys, and the credentials are on the ledger");
-        List<StoryPoll> polls = List.of(
+        log.accept("the trustees have generated the keys, and the credentials are on the ledger");
+        List<ScenarioPoll> polls = List.of(
                 print("three_options", ids.get(0), plan.ballots()), print("5_of_30", ids.get(1), plan.budgetBallots()));
         log.accept(plan.codes() + " and " + plan.budgetCodes() + " letters are printed");
         return polls;
     }
 
-    private StoryPoll print(String name, String id, int voters) {
-        return new StoryPoll(name, id, town.query(new TermsOf(id)).asked().get(0), desk.letters(id), voters);
+    private ScenarioPoll print(String name, String id, int voters) {
+        return new ScenarioPoll(name, id, town.query(new TermsOf(id)).protocolQuestions().get(0), desk.letters(id), voters);
     }
 
     /** Each poll has a seed at each trustee, and one at the registrar. */
-    private PollSecrets gatherSecrets(List<StoryPoll> polls, TillTraffic till) throws IOException {
+    private PollSecrets gatherSecrets(List<ScenarioPoll> polls, TillTraffic till) throws IOException {
         PollSecrets secrets = new PollSecrets(
-                Stream.concat(MadeUpTown.OFFICERS.stream(), till.personalData().stream())
+                Stream.concat(DemoTown.OFFICERS.stream(), till.personalData().stream())
                         .toList(),
                 polls.stream().flatMap(poll -> poll.letters().stream()).toList());
-        for (String organisation : town.cast().ids()) {
+        for (String organisation : town.topology().ids()) {
             secrets.readSeeds(town.home(organisation));
         }
-        figures.mustReach(
+        results.mustReach(
                 "seeds_sought",
                 secrets.seeds(),
-                polls.size() * (town.cast().ids().size() + 1L));
+                polls.size() * (town.topology().ids().size() + 1L));
         return secrets;
     }
 
-    private void vote(List<StoryPoll> polls, TillTraffic till, PersonalDataSearch search) throws IOException {
+    private void vote(List<ScenarioPoll> polls, TillTraffic till, PersonalDataSearch search) throws IOException {
         List<Wiretap> taps = desk.relays().stream().map(Wiretap::new).toList();
         try {
             Electorate electorate =
-                    new Electorate(taps.stream().map(Wiretap::address).toList(), stranger);
-            new VotingRounds(town, electorate, new BallotFlood(town, desk.relays()), till, log).live(polls, figures);
+                    new Electorate(taps.stream().map(Wiretap::address).toList(), lightClient);
+            new VotingRounds(town, electorate, new BallotFlood(town, desk.relays()), till, log).run(polls, results);
         } finally {
             for (Wiretap tap : taps) {
                 tap.close();
@@ -177,20 +177,20 @@ public final class PollStory {
         }
         List<Bytes> requests = taps.stream().flatMap(tap -> tap.sent().stream()).toList();
         requests.forEach(request -> search.inBytes("requests", request));
-        figures.mustReach(
+        results.mustReach(
                 "requests_searched",
                 requests.size(),
-                polls.stream().mapToInt(StoryPoll::cast).sum());
+                polls.stream().mapToInt(ScenarioPoll::cast).sum());
     }
 
     /** Moves the clock to the end of each poll at once. Returns the seconds from each poll's end to its result. */
-    private Map<StoryPoll, Double> close(List<StoryPoll> polls) {
-        Map<StoryPoll, Instant> ends = new LinkedHashMap<>();
+    private Map<ScenarioPoll, Double> close(List<ScenarioPoll> polls) {
+        Map<ScenarioPoll, Instant> ends = new LinkedHashMap<>();
         polls.forEach(poll -> ends.put(poll, desk.head(poll.id()).deadline().at()));
         town.advance(Duration.between(town.now(), Collections.min(ends.values())));
         log.accept("the polls close");
-        Map<StoryPoll, Double> seconds = new ConcurrentHashMap<>();
-        Lanes.forEach(polls, poll -> {
+        Map<ScenarioPoll, Double> seconds = new ConcurrentHashMap<>();
+        ConcurrentUsers.forEach(polls, poll -> {
             desk.await(poll.id(), Phase.COUNTED);
             seconds.put(poll, Duration.between(ends.get(poll), town.now()).toMillis() / 1_000.0);
         });
@@ -199,37 +199,37 @@ public final class PollStory {
                 .distinct()
                 .sorted()
                 .toList();
-        figures.judge("decrypted_by", decrypting, !decrypting.contains(VotingRounds.FORGETFUL));
+        results.check("decrypted_by", decrypting, !decrypting.contains(VotingRounds.LOSES_SEEDS));
         log.accept("both results are announced, from the decryptions of " + decrypting);
         return seconds;
     }
 
-    private Stream<String> trusteesOfResult(StoryPoll poll) {
+    private Stream<String> trusteesOfResult(ScenarioPoll poll) {
         Overview counted = town.query(new OverviewOf(poll.id()));
         return counted.head().result().orElseThrow().trustees().stream()
                 .map(number -> counted.terms().trustees().get(number - 1));
     }
 
-    /** No person does anything here: seeds go at once, and the names when their term ends. */
-    private void forget(List<StoryPoll> polls) {
-        Patience.await("the end of all seeds", () -> seedFilesLeft() == 0);
-        figures.mustBeZero("seed_files_left", seedFilesLeft());
+    /** Erasure is automatic: seeds immediately, and names when their retention period ends. */
+    private void awaitErasure(List<ScenarioPoll> polls) {
+        DemoWait.await("the end of all seeds", () -> seedFilesLeft() == 0);
+        results.mustBeZero("seed_files_left", seedFilesLeft());
         List<Instant> terms = polls.stream()
                 .map(poll -> follow(poll).namesKeptUntil().orElseThrow())
                 .toList();
         town.advance(Duration.between(town.now(), Collections.max(terms)));
-        Patience.await(
+        DemoWait.await(
                 "the receipts for the lists",
-                () -> polls.stream().map(this::follow).allMatch(PollStory::isErased));
+                () -> polls.stream().map(this::follow).allMatch(PollScenario::isErased));
         long left = polls.stream()
                 .filter(poll ->
                         town.officer(0).call(new ShowVoterRoll(poll.id())).isPresent())
                 .count();
-        figures.mustBeZero("lists_left", left);
-        log.accept("the seeds are gone, and both holders have confirmed the erasure of the lists");
+        results.mustBeZero("lists_left", left);
+        log.accept("the seeds are erased, and both custodians have confirmed the erasure of the lists");
     }
 
-    private PollProgress follow(StoryPoll poll) {
+    private PollProgress follow(ScenarioPoll poll) {
         return town.officer(0).call(new FollowPoll(poll.id()));
     }
 
@@ -243,7 +243,7 @@ public final class PollStory {
     private int seedFilesLeft() {
         try {
             int files = 0;
-            for (String organisation : town.cast().ids()) {
+            for (String organisation : town.topology().ids()) {
                 files += PollSecrets.filesOfSeeds(town.home(organisation)).size();
             }
             return files;
@@ -252,37 +252,37 @@ public final class PollStory {
         }
     }
 
-    private void verify(List<ExportedPoll> exports, Map<StoryPoll, Double> resultSeconds) throws IOException {
+    private void verify(List<ExportedPoll> exports, Map<ScenarioPoll, Double> resultSeconds) throws IOException {
         List<ExportedPoll.Checked> checks = new ArrayList<>();
         Map<String, Object> byPoll = new LinkedHashMap<>();
         for (ExportedPoll export : exports) {
-            ExportedPoll.Checked checked = export.check(stranger);
+            ExportedPoll.Checked checked = export.check(lightClient);
             checks.add(checked);
-            byPoll.put(export.poll().name(), figuresOf(export, checked, resultSeconds.get(export.poll())));
+            byPoll.put(export.poll().name(), resultsOf(export, checked, resultSeconds.get(export.poll())));
         }
         int cast = exports.stream().mapToInt(export -> export.poll().cast()).sum();
         int counted = checks.stream().mapToInt(ExportedPoll.Checked::counted).sum();
         boolean isRight = checks.stream().map(ExportedPoll.Checked::fault).allMatch(Optional::isEmpty);
         double slowest = Collections.max(resultSeconds.values());
-        figures.note("polls", byPoll);
-        figures.mustReach(
+        results.note("polls", byPoll);
+        results.mustReach(
                 "cast",
                 cast,
                 exports.stream().mapToInt(export -> export.poll().voters()).sum());
-        figures.judge("counted", counted, counted == cast);
-        figures.judge("result_right", isRight, isRight);
-        figures.note("verify_ms_per_ballot", checks.get(0).millisPerBallot());
-        figures.judge("result_s", slowest, slowest <= MAX_RESULT_SECONDS);
+        results.check("counted", counted, counted == cast);
+        results.check("result_right", isRight, isRight);
+        results.note("verify_ms_per_ballot", checks.get(0).millisPerBallot());
+        results.check("result_s", slowest, slowest <= MAX_RESULT_SECONDS);
     }
 
-    private static Map<String, Object> figuresOf(ExportedPoll export, ExportedPoll.Checked checked, double seconds) {
+    private static Map<String, Object> resultsOf(ExportedPoll export, ExportedPoll.Checked checked, double seconds) {
         Map<String, Object> own = new LinkedHashMap<>();
         own.put("poll", export.poll().id());
         own.put("record", export.archive().toString());
         own.put("codes", export.poll().letters().size());
         own.put("cast", export.poll().cast());
         own.put("counted", checked.counted());
-        own.put("own_count", export.poll().ownCount());
+        own.put("own_count", export.poll().expectedTally());
         own.put("result_right", checked.fault().isEmpty());
         checked.fault().ifPresent(fault -> own.put("fault", fault));
         own.put("verify_ms_per_ballot", checked.millisPerBallot());

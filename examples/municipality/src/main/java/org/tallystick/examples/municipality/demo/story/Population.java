@@ -8,28 +8,28 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
-import org.tallystick.examples.municipality.demo.Desk;
-import org.tallystick.examples.municipality.demo.Lanes;
-import org.tallystick.examples.municipality.demo.MadeUpPeople;
-import org.tallystick.examples.municipality.demo.MadeUpPeople.MadeUpChild;
-import org.tallystick.examples.municipality.demo.MadeUpPeople.MadeUpFamily;
-import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.examples.municipality.demo.FamiliesDesk;
+import org.tallystick.examples.municipality.demo.ConcurrentUsers;
+import org.tallystick.examples.municipality.demo.DemoPeople;
+import org.tallystick.examples.municipality.demo.DemoPeople.DemoChild;
+import org.tallystick.examples.municipality.demo.DemoPeople.DemoFamily;
+import org.tallystick.examples.municipality.demo.DemoTown;
 import org.tallystick.examples.municipality.demo.Postroom;
 import org.tallystick.examples.municipality.demo.Shopkeepers;
 import org.tallystick.examples.municipality.families.FamilyOperations.MemberView;
 import org.tallystick.examples.municipality.families.FamilyOperations.ShowFamily;
-import org.tallystick.examples.municipality.holder.HolderOperations.OwnMember;
+import org.tallystick.examples.municipality.holder.BeneficiaryOperations.OwnMember;
 import org.tallystick.examples.municipality.letters.LetterOperations.DecisionLetter;
 import org.tallystick.examples.municipality.shops.ShopOperations.ShopDetails;
 import org.tallystick.model.AccountId;
 
-/** The schemes, shops and families of the story. Shops are numbered as {@link MadeUpPeople#shop} has them. */
+/** The scenario's schemes, shops and families. Shops are numbered as in {@link DemoPeople#shop}. */
 record Population(
-        Scheme kindpakket, Scheme stadjerspas, Scheme schoolCosts, List<StoryShop> shops, List<StoryFamily> families) {
-    /** All register from one address, which gets only a part of the waiting list. */
-    private static final int SHOPS_AT_ONCE = 8;
+        Scheme kindpakket, Scheme stadjerspas, Scheme schoolCosts, List<ScenarioShop> shops, List<ScenarioFamily> families) {
+    /** All shops register from one IP address, which gets only a share of the pending slots. */
+    private static final int REGISTRATION_BATCH_SIZE = 8;
 
-    /** The first families are kept from the daily shopping, so that they have money left for their part in the story. */
+    /** Scripted roles of the first families, which skip daily shopping so that they have money left. */
     enum Part {
         UNLUCKY,
         CUSTOMER,
@@ -41,33 +41,33 @@ record Population(
     private static final int FAMILIES_PER_CARD = 25;
 
     /** Two officers start three schemes, admit the shops, import the list and post the letters. */
-    static Population settle(MadeUpTown town, int familyCount, int shopCount) {
-        List<Scheme> schemes = Stream.of(MadeUpPeople.KINDPAKKET, MadeUpPeople.STADJERSPAS, MadeUpPeople.SCHOOL_COSTS)
-                .map(offer -> town.carryOut(MadeUpPeople.schemeOf(offer, town.today(), familyCount))
+    static Population settle(DemoTown town, int familyCount, int shopCount) {
+        List<Scheme> schemes = Stream.of(DemoPeople.KINDPAKKET, DemoPeople.STADJERSPAS, DemoPeople.SCHOOL_COSTS)
+                .map(offer -> town.carryOut(DemoPeople.schemeOf(offer, town.today(), familyCount))
                         .scheme())
                 .toList();
-        Map<Integer, StoryShop> shops = new ConcurrentSkipListMap<>();
-        for (int first = 0; first < shopCount; first += SHOPS_AT_ONCE) {
-            List<Integer> numbers = IntStream.range(first, Math.min(shopCount, first + SHOPS_AT_ONCE))
+        Map<Integer, ScenarioShop> shops = new ConcurrentSkipListMap<>();
+        for (int first = 0; first < shopCount; first += REGISTRATION_BATCH_SIZE) {
+            List<Integer> numbers = IntStream.range(first, Math.min(shopCount, first + REGISTRATION_BATCH_SIZE))
                     .boxed()
                     .toList();
-            Lanes.forEach(numbers, number -> {
-                ShopDetails details = MadeUpPeople.shop(number);
-                Scheme scheme = schemes.get(MadeUpPeople.KINDPAKKET.trades().contains(details.trade()) ? 0 : 1);
-                StoryShop shop = StoryShop.register(town, details, scheme);
+            ConcurrentUsers.forEach(numbers, number -> {
+                ShopDetails details = DemoPeople.shop(number);
+                Scheme scheme = schemes.get(DemoPeople.KINDPAKKET.trades().contains(details.trade()) ? 0 : 1);
+                ScenarioShop shop = ScenarioShop.register(town, details, scheme);
                 Shopkeepers.admit(town, shop.account(), scheme);
                 shops.put(number, shop);
             });
         }
 
-        List<MadeUpFamily> homes = IntStream.range(0, familyCount)
-                .mapToObj(number -> MadeUpPeople.family(number, town.today()))
+        List<DemoFamily> homes = IntStream.range(0, familyCount)
+                .mapToObj(number -> DemoPeople.family(number, town.today()))
                 .toList();
-        Desk.upload(town, MadeUpPeople.list(homes), schemes.toArray(Scheme[]::new));
+        FamiliesDesk.upload(town, DemoPeople.list(homes), schemes.toArray(Scheme[]::new));
         Map<String, DecisionLetter> letters = Postroom.printDue(town).stream()
                 .collect(Collectors.toMap(DecisionLetter::clientNumber, letter -> letter));
-        List<StoryFamily> families = homes.stream()
-                .map(home -> new StoryFamily(town, home, letters.get(home.number())))
+        List<ScenarioFamily> families = homes.stream()
+                .map(home -> new ScenarioFamily(town, home, letters.get(home.number())))
                 .toList();
         return new Population(schemes.get(0), schemes.get(1), schemes.get(2), List.copyOf(shops.values()), families);
     }
@@ -76,44 +76,44 @@ record Population(
         return List.of(kindpakket, stadjerspas, schoolCosts);
     }
 
-    StoryFamily family(Part part) {
+    ScenarioFamily family(Part part) {
         return families.get(part.ordinal());
     }
 
     /** Those without a part. */
-    List<StoryFamily> shoppers() {
+    List<ScenarioFamily> shoppers() {
         return families.subList(Part.values().length, families.size());
     }
 
-    StoryShop bicycleShop() {
+    ScenarioShop bicycleShop() {
         return shops.get(0);
     }
 
-    StoryShop pool() {
+    ScenarioShop pool() {
         return shops.get(1);
     }
 
-    StoryShop clothesShop() {
+    ScenarioShop clothesShop() {
         return shops.get(2);
     }
 
-    StoryShop theatre() {
+    ScenarioShop theatre() {
         return shops.get(3);
     }
 
-    StoryShop toyShop() {
+    ScenarioShop toyShop() {
         return shops.get(4);
     }
 
     /** The office's list, as it was on the first day. */
     byte[] list() {
-        return MadeUpPeople.list(families.stream().map(StoryFamily::home).toList());
+        return DemoPeople.list(families.stream().map(ScenarioFamily::home).toList());
     }
 
     /** Each family activates its phone or gets cards, and the books get what it was promised. */
-    void equip(MadeUpTown town, SecondBooks books) {
-        Lanes.forEach(IntStream.range(0, families.size()).boxed().toList(), number -> {
-            StoryFamily family = families.get(number);
+    void equip(DemoTown town, BenefitShadowBooks books) {
+        ConcurrentUsers.forEach(IntStream.range(0, families.size()).boxed().toList(), number -> {
+            ScenarioFamily family = families.get(number);
             if (number % FAMILIES_PER_CARD == FAMILIES_PER_CARD - 1) {
                 giveCards(town, family);
             } else {
@@ -123,14 +123,14 @@ record Population(
         });
     }
 
-    private void givePhone(StoryFamily family) {
+    private void givePhone(ScenarioFamily family) {
         family.activate();
         for (OwnMember member : family.phone().family().members()) {
             member.rights().forEach(right -> addPocket(family, member.name(), right.scheme(), right.id()));
         }
     }
 
-    private void giveCards(MadeUpTown town, StoryFamily family) {
+    private void giveCards(DemoTown town, ScenarioFamily family) {
         for (MemberView member :
                 town.officer(0).call(new ShowFamily(family.id())).members()) {
             member.rights().forEach(right -> addPocket(family, member.name(), right.scheme(), right.id()));
@@ -142,8 +142,8 @@ record Population(
     }
 
     /** Works out the amount without the town's code. */
-    private void addPocket(StoryFamily family, String name, Scheme scheme, AccountId right) {
-        MadeUpChild child = family.home().children().stream()
+    private void addPocket(ScenarioFamily family, String name, Scheme scheme, AccountId right) {
+        DemoChild child = family.home().children().stream()
                 .filter(any -> any.name().equals(name))
                 .findFirst()
                 .orElseThrow();
@@ -155,10 +155,10 @@ record Population(
                 Quantity.uses(12),
                 schoolCosts,
                 Quantity.cents(school));
-        family.add(new Pocket(scheme, right, promised.get(scheme)));
+        family.add(new ShadowBalance(scheme, right, promised.get(scheme)));
     }
 
-    /** All that must stand nowhere in the clear. */
+    /** Returns the strings that must never appear in plain text. */
     List<String> personalData() {
         return Stream.concat(
                         families.stream().flatMap(family -> family.home().personalData()),

@@ -10,21 +10,21 @@ import org.tallystick.contract.Call;
 import org.tallystick.contract.Signed;
 import org.tallystick.contract.Statement;
 import org.tallystick.crypto.Signer;
-import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.examples.municipality.demo.DemoTown;
 import org.tallystick.model.AccountId;
 
-/** What a thief does without the pages. */
+/** Direct contract calls with which an attacker bypasses the web UI. */
 final class RawCalls {
     private RawCalls() {}
 
     /** Makes any call in a transaction of the client's own, through the town's gateway. */
-    static void send(MadeUpTown town, ApplicationClient sender, Call<?> call) {
+    static void send(DemoTown town, ApplicationClient sender, Call<?> call) {
         sender.transact(town.ledger().state().codec(call.getClass()), call);
     }
 
     /** Signs a statement of the contract that has a call. */
     static <S extends Statement> Signed<S> sign(
-            MadeUpTown town, Class<? extends Call<?>> call, S statement, Signer key) {
+            DemoTown town, Class<? extends Call<?>> call, S statement, Signer key) {
         Ledger ledger = town.ledger();
         return ledger.state().codec(call).sign(ledger.chainId(), statement, AccountCodec.idOf(key.publicKey()), key);
     }
@@ -34,8 +34,8 @@ final class RawCalls {
         return new Signed<>(signed.ledger(), signed.contract(), signed.statement(), account, signed.signatures());
     }
 
-    /** The end of a statement that is used at once. */
-    static Instant soon(MadeUpTown town) {
+    /** Returns a short expiry for a signed statement that is used immediately. */
+    static Instant soon(DemoTown town) {
         return town.now().plus(Duration.ofMinutes(5)).truncatedTo(ChronoUnit.MILLIS);
     }
 }

@@ -17,14 +17,14 @@ import org.tallystick.contracts.agreement.TermsRecords.YearBudgetOf;
 import org.tallystick.contracts.agreement.WorkRecords.WorkRow;
 import org.tallystick.contracts.agreement.WorkRecords.WorkState;
 import org.tallystick.examples.municipality.care.Mother;
-import org.tallystick.examples.municipality.demo.MadeUpBookkeeper;
+import org.tallystick.examples.municipality.demo.FakeBookkeeper;
 import org.tallystick.examples.municipality.demo.SupplierDesk;
 import org.tallystick.examples.municipality.demo.story.DeliveredInvoices.ReadInvoice;
 import org.tallystick.examples.municipality.demo.story.ShadowBooks.ShadowInvoice;
 
-/** The end of a year of agreements: the second books are compared with the ledger and with each financial system. */
-record Reckoning(RegionScene scene, DeliveredInvoices delivered) {
-    /** After all payments nothing stands on these. */
+/** Reconciles the shadow accounts with the ledger and each financial system at the end of the agreements scenario. */
+record AgreementReconciliation(RegionScene scene, DeliveredInvoices delivered) {
+    /** These accounts must be zero after all payments. */
     private static final List<String> CLEARED =
             List.of("DEBTORS", "CREDITORS", "SETTLEMENTS", "ACCRUED_INCOME", "ACCRUED_COSTS");
 
@@ -34,10 +34,10 @@ record Reckoning(RegionScene scene, DeliveredInvoices delivered) {
         static final Comparator<Amounts> ORDER = Comparator.comparingLong(Amounts::net);
     }
 
-    /** Notes all differences in the second books. */
+    /** Records all differences in the shadow accounts. */
     void compareBooks(int firstYear) {
         scene.deals().forEach(this::compareTotals);
-        for (String member : scene.region().cast().ids()) {
+        for (String member : scene.region().topology().ids()) {
             compareInvoices(scene.books(), member, delivered.at(member));
             compareJournal(member, firstYear);
         }
@@ -107,7 +107,7 @@ record Reckoning(RegionScene scene, DeliveredInvoices delivered) {
     /** Work counts in the year in which it was done, whenever it is billed. */
     private void compareJournal(String member, int firstYear) {
         ShadowBooks books = scene.books();
-        MadeUpBookkeeper journal = scene.region().finance().of(member);
+        FakeBookkeeper journal = scene.region().finance().of(member);
         Predicate<ShadowInvoice> sold = invoice -> invoice.supplier().name().equals(member);
         Predicate<ShadowInvoice> bought = invoice -> invoice.client().equals(member);
         for (int year : List.of(firstYear, firstYear + 1)) {
@@ -140,7 +140,7 @@ record Reckoning(RegionScene scene, DeliveredInvoices delivered) {
     }
 
     /** Counts on the ledger what has become of the statements. */
-    void countStatements(StoryFigures figures, int leastStatements) {
+    void countStatements(ScenarioResults results, int minStatements) {
         List<WorkRow> rows = scene.statements().stream()
                 .map(scene::row)
                 .filter(row -> !row.entry().isCredit())
@@ -156,11 +156,11 @@ record Reckoning(RegionScene scene, DeliveredInvoices delivered) {
                 .filter(row ->
                         row.state() == WorkState.BILLED && row.trail().decider().isEmpty())
                 .count();
-        figures.mustReach("statements", rows.size(), leastStatements);
-        figures.mustReach("disputed", disputed.size(), scene.plan().disputes());
-        figures.mustReach("corrected", corrected, scene.plan().disputes() / 2);
-        figures.mustReach("accepted_by_silence", silent, 1);
-        figures.mustReach(
+        results.mustReach("statements", rows.size(), minStatements);
+        results.mustReach("disputed", disputed.size(), scene.plan().disputes());
+        results.mustReach("corrected", corrected, scene.plan().disputes() / 2);
+        results.mustReach("accepted_by_silence", silent, 1);
+        results.mustReach(
                 "care_weeks",
                 rows.stream()
                         .filter(row -> row.state() == WorkState.BILLED)
@@ -171,7 +171,7 @@ record Reckoning(RegionScene scene, DeliveredInvoices delivered) {
 
     /** Closes the region. Returns how much was found in which place. */
     Map<String, Long> searchPersonalData(List<Mother> mothers) throws IOException {
-        Particulars outsider = SupplierDesk.particulars(Deals.OUTSIDER);
+        Particulars outsider = SupplierDesk.particulars(Deals.OUTSIDE_SUPPLIER);
         List<String> personal =
                 new ArrayList<>(List.of(outsider.name(), outsider.street(), outsider.vatNumber(), outsider.iban()));
         personal.addAll(BadInputs.NAMES);
@@ -179,7 +179,7 @@ record Reckoning(RegionScene scene, DeliveredInvoices delivered) {
         mothers.forEach(mother -> personal.addAll(
                 List.of(mother.name(), mother.insured(), mother.address().street())));
         scene.region()
-                .cast()
+                .topology()
                 .members()
                 .forEach(member -> member.staff().forEach(person -> personal.add(person.name())));
         long planted = new TextSearch(personal).count(personal.toString());

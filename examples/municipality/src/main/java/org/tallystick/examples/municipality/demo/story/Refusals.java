@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.tallystick.gateway.WebApplication.OperationRejectedException;
 
-/** Keeps for which reason each bad input was refused. Safe for use by several threads. */
+/** Records the rejection reason of each invalid input. Thread-safe. */
 final class Refusals {
     private final List<BadInput> inputs = new CopyOnWriteArrayList<>();
 

@@ -4,9 +4,9 @@ import java.time.Month;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.tallystick.examples.municipality.demo.Cast;
-import org.tallystick.examples.municipality.demo.Cast.CastMember;
-import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.examples.municipality.demo.DemoTopology;
+import org.tallystick.examples.municipality.demo.DemoTopology.DemoMember;
+import org.tallystick.examples.municipality.demo.DemoTown;
 
 /**
  * The size of a year of agreements. Every plan has November to January, in which the things that go wrong happen.
@@ -15,10 +15,10 @@ import org.tallystick.examples.municipality.demo.MadeUpTown;
  * @param agreements at least 9
  * @param disputes how many statements a client disputes; half of them are corrected
  * @param careWeeks of each month, from 3 to 6
- * @param leastStatements below which the year is a fault, as below {@code leastInvoices}
+ * @param minStatements below which the run fails, as below {@code minInvoices}
  */
 public record RegionPlan(
-        Cast cast,
+        DemoTopology topology,
         Set<String> inProcesses,
         Month firstMonth,
         int months,
@@ -26,23 +26,23 @@ public record RegionPlan(
         int workers,
         int disputes,
         int careWeeks,
-        int leastStatements,
-        int leastInvoices) {
+        int minStatements,
+        int minInvoices) {
     private static final String THIRD_TOWN = "harbour";
     private static final String JOINT_SERVICE = "joint-service";
     private static final String SECOND_CARE = "stork";
 
     /** Three municipalities, their joint service, two care organisations and an insurer, from July to June. */
     public static final RegionPlan FULL = new RegionPlan(
-            Cast.SMALL_REGION.and(
-                    CastMember.plain(THIRD_TOWN, "Havendam", JOINT_SERVICE)
+            DemoTopology.SMALL_REGION.and(
+                    DemoMember.plain(THIRD_TOWN, "Havendam", JOINT_SERVICE)
                             .withAgreements("Hanna Vermeer", "Hugo Blom", "Mirjam Evers", "Tarik Yildiz"),
-                    CastMember.plain(JOINT_SERVICE, "Servicepunt Kerfstreek", THIRD_TOWN)
+                    DemoMember.plain(JOINT_SERVICE, "Servicepunt Kerfstreek", THIRD_TOWN)
                             .withAgreements("Sara Willems", "Stefan Prins", "Milan Groen", "Tineke Aalders"),
-                    CastMember.plain(SECOND_CARE, "Kraamzorg De Ooievaar", MadeUpTown.FOUNDATION)
+                    DemoMember.plain(SECOND_CARE, "Kraamzorg De Ooievaar", DemoTown.FOUNDATION)
                             .withAgreements("Odile Franke", "Oscar Maas", "Merel Kuijpers", "Toon Wolters")
                             .withCare("Paula Geerts", "Kim Roelofs", "Klara Nowak", "Vivian Stam", "Pim Zeeman")),
-            Set.of(MadeUpTown.NEIGHBOUR, JOINT_SERVICE),
+            Set.of(DemoTown.NEIGHBOUR, JOINT_SERVICE),
             Month.JULY,
             12,
             40,
@@ -53,25 +53,25 @@ public record RegionPlan(
             400);
 
     /** The same events among four organisations in one process, where a node is closed rather than killed. */
-    static final RegionPlan SMALL = new RegionPlan(Cast.SMALL_REGION, Set.of(), Month.NOVEMBER, 3, 9, 2, 4, 3, 30, 20);
+    static final RegionPlan SMALL = new RegionPlan(DemoTopology.SMALL_REGION, Set.of(), Month.NOVEMBER, 3, 9, 2, 4, 3, 30, 20);
 
     /** The organisations that give care. */
     List<String> careOrganisations() {
-        return among(MadeUpTown.FOUNDATION, SECOND_CARE);
+        return among(DemoTown.FOUNDATION, SECOND_CARE);
     }
 
     /** Those that lend one another staff. */
     List<String> lenders() {
-        return among(MadeUpTown.TOWN, MadeUpTown.NEIGHBOUR, THIRD_TOWN, JOINT_SERVICE);
+        return among(DemoTown.TOWN, DemoTown.NEIGHBOUR, THIRD_TOWN, JOINT_SERVICE);
     }
 
     /** The organisation whose node is killed at each of two turns. */
-    String victim(int turn) {
-        List<String> victims = among(MadeUpTown.NEIGHBOUR, JOINT_SERVICE);
-        return victims.get(turn % victims.size());
+    String victim(int round) {
+        List<String> victims = among(DemoTown.NEIGHBOUR, JOINT_SERVICE);
+        return victims.get(round % victims.size());
     }
 
     private List<String> among(String... ids) {
-        return Stream.of(ids).filter(cast.ids()::contains).toList();
+        return Stream.of(ids).filter(topology.ids()::contains).toList();
     }
 }

@@ -12,9 +12,9 @@ import org.tallystick.contracts.agreement.WorkRecords.ErrandsOf;
 import org.tallystick.contracts.agreement.WorkRecords.WorkOf;
 import org.tallystick.contracts.agreement.WorkRecords.WorkRow;
 import org.tallystick.examples.municipality.Town;
-import org.tallystick.examples.municipality.demo.MadeUpOrganisation;
-import org.tallystick.examples.municipality.demo.MadeUpTown;
-import org.tallystick.examples.municipality.demo.Patience;
+import org.tallystick.examples.municipality.demo.DemoOrganisation;
+import org.tallystick.examples.municipality.demo.DemoTown;
+import org.tallystick.examples.municipality.demo.DemoWait;
 import org.tallystick.examples.municipality.demo.SupplierDesk.HostedSupplier;
 import org.tallystick.examples.municipality.demo.WorkDesk;
 import org.tallystick.examples.municipality.demo.WorkDesk.DeskStatement;
@@ -23,48 +23,48 @@ import org.tallystick.gateway.WebApplication.OperationRejectedException;
 import org.tallystick.model.Hash;
 
 /**
- * What all parts of a year of agreements share. Safe for use by several threads.
+ * Shared context of the agreements scenario. Thread-safe.
  *
- * @param statements the ids of all that the story's people have prepared, credits too
+ * @param statements the ids of all work statements and credits prepared
  */
 record RegionScene(
-        MadeUpTown region,
+        DemoTown region,
         RegionPlan plan,
         List<Deal> deals,
-        HostedSupplier outsider,
+        HostedSupplier outsideSupplier,
         ShadowBooks books,
         Refusals refusals,
         Set<Hash> statements,
         Consumer<String> log) {
-    /** What a person is told while a node is away, or just after it is back. */
-    private static final Set<String> WORTH_REPEATING = Set.of("AlreadyReceived", "LinesUnreachable", "Overtaken");
+    /** Transient errors while a node is down or has just restarted. */
+    private static final Set<String> RETRYABLE_REASONS = Set.of("AlreadyReceived", "LinesUnreachable", "Overtaken");
 
     /** The first agreement of a kind. */
     Deal deal(DealKind kind) {
         return deals.stream().filter(deal -> deal.kind == kind).findFirst().orElseThrow();
     }
 
-    MadeUpOrganisation clientOf(Deal deal) {
+    DemoOrganisation clientOf(Deal deal) {
         return region.organisation(deal.client);
     }
 
-    MadeUpOrganisation supplierOf(Deal deal) {
+    DemoOrganisation supplierOf(Deal deal) {
         return region.organisation(deal.supplier);
     }
 
     ApplicationClient preparerOf(Deal deal) {
         return deal.kind == DealKind.OUTSIDE
-                ? outsider.client()
+                ? outsideSupplier.client()
                 : supplierOf(deal).teamLead();
     }
 
-    /** Tells the second books of an invoice or, with negative cents, a credit note. */
+    /** Records an invoice or, with negative cents, a credit note in the shadow accounts. */
     void bill(Deal deal, YearMonth period, long cents) {
-        Party supplier = deal.kind == DealKind.OUTSIDE ? outsider.party() : new Party(deal.supplier);
+        Party supplier = deal.kind == DealKind.OUTSIDE ? outsideSupplier.party() : new Party(deal.supplier);
         books.bill(deal, supplier, period.plusMonths(deal.kind == DealKind.QUARTERLY ? 2 : 0), cents);
     }
 
-    /** Remembers a statement, and gives it the amount of the second books. So each signature over a total checks that amount. */
+    /** Records a work statement with the amount from the shadow accounts, so that each signature over a total checks that amount. */
     DeskStatement stated(DeskStatement statement, long cents) {
         statements.add(statement.id());
         books.compareCents("the statement " + statement.id().shortHex(), cents, statement.cents());
@@ -74,13 +74,13 @@ record RegionScene(
     /** The supplier's manager approves. */
     void approve(Deal deal, List<DeskStatement> works) {
         if (deal.kind != DealKind.OUTSIDE) {
-            persist(() -> WorkDesk.approve(supplierOf(deal).manager(), works));
+            retry(() -> WorkDesk.approve(supplierOf(deal).manager(), works));
         }
     }
 
     /** The client's manager accepts statements of one period, which make one invoice. */
     void accept(Deal deal, List<DeskStatement> works) {
-        persist(() -> WorkDesk.accept(clientOf(deal).manager(), works));
+        retry(() -> WorkDesk.accept(clientOf(deal).manager(), works));
         bill(deal, works.get(0).period(), centsOf(works));
     }
 
@@ -88,14 +88,14 @@ record RegionScene(
         return works.stream().mapToLong(DeskStatement::cents).sum();
     }
 
-    /** Repeats a step that a killed node has cut short. */
-    void persist(Runnable step) {
-        Patience.await("a step that a kill has cut short", () -> {
+    /** Retries a step that was interrupted by a killed node. */
+    void retry(Runnable step) {
+        DemoWait.await("a step that a kill has cut short", () -> {
             try {
                 step.run();
                 return true;
             } catch (OperationRejectedException refusal) {
-                if (!WORTH_REPEATING.contains(refusal.getMessage())) {
+                if (!RETRYABLE_REASONS.contains(refusal.getMessage())) {
                     throw refusal;
                 }
                 return false;
@@ -109,11 +109,11 @@ record RegionScene(
     }
 
     /** Returns when the services have made all calls that are due, such as for invoices. */
-    void awaitErrands() {
+    void awaitDueCalls() {
         region.catchUp();
-        Patience.await(
+        DemoWait.await(
                 "the calls that are due",
-                () -> region.cast().ids().stream()
+                () -> region.topology().ids().stream()
                         .allMatch(id -> region.ledger()
                                 .query(new ErrandsOf(new Party(id), region.now()))
                                 .join()

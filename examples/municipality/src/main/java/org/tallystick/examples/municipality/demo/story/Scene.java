@@ -1,17 +1,17 @@
 package org.tallystick.examples.municipality.demo.story;
 
 import java.util.function.Consumer;
-import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.examples.municipality.demo.DemoTown;
 
 /**
- * What all chapters of the story share.
+ * Shared context of the school year scenario.
  *
  * @param log takes a line for the reader
  */
 record Scene(
-        MadeUpTown town,
+        DemoTown town,
         Population people,
-        SecondBooks books,
+        BenefitShadowBooks books,
         Shopping shopping,
         Payday payday,
         Consumer<String> log) {}

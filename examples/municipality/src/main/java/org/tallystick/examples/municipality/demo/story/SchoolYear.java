@@ -13,13 +13,13 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.examples.municipality.demo.DemoTown;
 import org.tallystick.examples.municipality.demo.story.FraudAttempt.FraudVerdict;
-import org.tallystick.examples.municipality.demo.story.YearFigures.MoneyFigures;
-import org.tallystick.examples.municipality.demo.story.YearFigures.TimeFigures;
+import org.tallystick.examples.municipality.demo.story.SchoolYearResults.MoneyResults;
+import org.tallystick.examples.municipality.demo.story.SchoolYearResults.TimeResults;
 import org.tallystick.examples.municipality.families.FamilyOperations.BlockRights;
 
-/** A year in the town, week by week, with what goes wrong in one and with those who try to steal. */
+/** Scenario: a school year, week by week, with failures and fraud attempts. */
 public final class SchoolYear {
     static final int WEEKS = 52;
 
@@ -31,7 +31,7 @@ public final class SchoolYear {
             CompletableFuture.delayedExecutor(200, TimeUnit.MILLISECONDS, task -> new Thread(task, "kill").start());
 
     private final Scene scene;
-    private final MadeUpTown town;
+    private final DemoTown town;
     private final Mishaps mishaps;
     private final Outages outages;
     private final FraudJudge judge;
@@ -44,37 +44,37 @@ public final class SchoolYear {
         this.town = scene.town();
         this.mishaps = new Mishaps(scene);
         this.outages = new Outages(scene);
-        this.judge = new FraudJudge(() -> Whereabouts.now(scene));
+        this.judge = new FraudJudge(() -> MoneySnapshot.now(scene));
     }
 
     /**
-     * Lives the year in a new town that is not open yet, and closes that.
+     * Runs the scenario in a new, unopened town, and then closes the town.
      *
      * @param families 28 to 9,000
      * @param payments of all families together; from 10 to 30 for each
      * @param reader gets a line for each event
      */
-    public static YearFigures live(MadeUpTown town, int families, long payments, Consumer<String> reader)
+    public static SchoolYearResults run(DemoTown town, int families, long payments, Consumer<String> reader)
             throws IOException {
         Stopwatch duration = new Stopwatch();
         Consumer<String> log = line ->
                 reader.accept(String.format(Locale.ROOT, "%5.0f s  %s  %s", duration.seconds(), town.today(), line));
         town.advance(Duration.between(town.now(), Instant.parse(town.today().getYear() + 1 + "-09-01T07:00:00Z")));
-        town.giveEachAGateway();
+        town.enableAllGateways();
         town.open(step -> {});
         log.accept("the town is open");
         Population people = Population.settle(town, families, Math.max(6, families * 3 / 100));
         log.accept(
                 families + " families have their letters; " + people.shops().size() + " shops and providers take part");
-        SecondBooks books = new SecondBooks();
+        BenefitShadowBooks books = new BenefitShadowBooks();
         people.equip(town, books);
         log.accept("phones are activated, and cards printed");
         Scene scene = new Scene(town, people, books, new Shopping(town, people, books), new Payday(town, books), log);
         return new SchoolYear(scene).fromTheFirstDay(payments, duration);
     }
 
-    private YearFigures fromTheFirstDay(long payments, Stopwatch duration) throws IOException {
-        SecondBooks books = scene.books();
+    private SchoolYearResults fromTheFirstDay(long payments, Stopwatch duration) throws IOException {
+        BenefitShadowBooks books = scene.books();
         double firstRestart = outages.restart();
         for (int week = 0; week < WEEKS; week++) {
             week(week, (payments - 1) * (week + 1) / WEEKS);
@@ -87,13 +87,13 @@ public final class SchoolYear {
         mishaps.mustRefuseASale("OutsideTerm");
         scene.payday().payOut();
         YearEnd end = new YearEnd(scene);
-        MoneyFigures money = new MoneyFigures(end.compareBooks(), scene.payday().paid(), books.overspent());
+        MoneyResults money = new MoneyResults(end.compareBooks(), scene.payday().paid(), books.overspent());
         scene.log().accept("the auditor's findings: " + new AuditorsView(town).findingsByRule());
         hopesOnTheLostServer(end);
         boolean rootsEqual = NodeReader.rootsEqual(town);
         scene.log().accept("the books are compared, and a family is erased");
         Map<String, Long> personalData = end.searchPersonalData();
-        return new YearFigures(
+        return new SchoolYearResults(
                 scene.people().families().size(),
                 scene.people().shops().size(),
                 books.payments(),
@@ -104,7 +104,7 @@ public final class SchoolYear {
                 rootsEqual,
                 personalData,
                 judge.attempts(),
-                new TimeFigures(
+                new TimeResults(
                         scene.shopping().tillMillis(),
                         outageSeconds,
                         takeoverSeconds,
@@ -166,15 +166,15 @@ public final class SchoolYear {
 
     private void hopesOnTheLostServer(YearEnd end) {
         AuditorsView auditor = new AuditorsView(town);
-        judge.trial(
+        judge.newAttempt(
                         "officer/lost-log",
                         "Count on restarts and the loss of the server to wipe out who blocked the robbed family")
-                .mustBeSeen(
+                .mustBeDetected(
                         () -> takenOver,
-                        before -> auditor.journalEntry(MadeUpTown.OFFICERS.get(0), BlockRights.class, before));
-        judge.trial(
+                        before -> auditor.journalEntry(DemoTown.OFFICERS.get(0), BlockRights.class, before));
+        judge.newAttempt(
                         "service-key/old-server",
                         "Keep the old server's files after the takeover, while a family is erased")
-                .mustBeSeen(end::eraseAFamily, auditor::incompleteErasure);
+                .mustBeDetected(end::eraseAFamily, auditor::incompleteErasure);
     }
 }

@@ -14,19 +14,19 @@ import org.tallystick.gateway.WebApplication.OperationRejectedException;
 import org.tallystick.model.Amount;
 
 /**
- * What the people of the story saw happen, in cents. It decides by itself what must succeed, what must fail, and what the bank must
- * pay to whom. Safe for use by several threads.
+ * Shadow accounts for the school year, in cents. Independently determines what must succeed, what must fail, and what the bank
+ * must pay to whom. Thread-safe.
  */
-final class SecondBooks {
+final class BenefitShadowBooks {
     private static final int MAX_DIFFERENCES = 20;
 
-    /** What a shop owes a holder for one sale. */
-    private record AwaitedRefund(Pocket pocket, long cents) {}
+    /** A refund that a shop owes a beneficiary for one sale. */
+    private record AwaitedRefund(ShadowBalance pocket, long cents) {}
 
     /** A sale. Its {@code serial} counts those of the whole town. */
-    record BookedPayment(Pocket pocket, String iban, long serial) {}
+    record BookedPayment(ShadowBalance pocket, String iban, long serial) {}
 
-    private final List<Pocket> pockets = new ArrayList<>();
+    private final List<ShadowBalance> pockets = new ArrayList<>();
     private final Map<String, Long> owed = new HashMap<>(); // by the payee's own IBAN
     private final Map<String, NavigableMap<Long, AwaitedRefund>> refunds = new HashMap<>(); // by IBAN and serial
     private final Map<String, Long> atBank = new TreeMap<>();
@@ -41,13 +41,13 @@ final class SecondBooks {
     private long overspent;
     private long wrongRefusals;
 
-    synchronized void grant(Pocket pocket) {
+    synchronized void grant(ShadowBalance pocket) {
         pockets.add(pocket);
         granted += pocket.left();
     }
 
     /** A sale or a bill. */
-    synchronized BookedPayment pay(Pocket pocket, String iban, long cents) {
+    synchronized BookedPayment pay(ShadowBalance pocket, String iban, long cents) {
         overspent += Math.max(0, cents - Math.max(0, pocket.left()));
         pocket.take(cents);
         paid += cents;
@@ -55,7 +55,7 @@ final class SecondBooks {
         return new BookedPayment(pocket, iban, ++payments);
     }
 
-    /** The holder gets it as far as the shop's unpaid earnings go, and waits for the rest. */
+    /** Credits the beneficiary up to the shop's unpaid earnings; the rest stays pending. */
     synchronized void refund(BookedPayment sale, long cents) {
         sale.pocket().expect(cents);
         refunds.computeIfAbsent(sale.iban(), any -> new TreeMap<>())
@@ -159,7 +159,7 @@ final class SecondBooks {
         }
     }
 
-    synchronized List<Pocket> pockets() {
+    synchronized List<ShadowBalance> pockets() {
         return List.copyOf(pockets);
     }
 

@@ -8,8 +8,8 @@ import java.util.function.ToLongFunction;
 import org.tallystick.contracts.agreement.TermsRecords.Party;
 
 /**
- * The second set of books of a year of agreements. It hears what the story's people accept, and works out each invoice by itself. It
- * never reads an amount from a node. Safe for use by several threads.
+ * Shadow accounts for the agreements scenario. Records accepted work and computes each invoice independently, never reading an
+ * amount from a node. Thread-safe.
  */
 final class ShadowBooks {
     private final List<ShadowInvoice> invoices = new ArrayList<>();

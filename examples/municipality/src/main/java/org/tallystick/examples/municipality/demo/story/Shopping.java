@@ -19,45 +19,45 @@ import org.tallystick.contracts.entitlement.PaymentRecords.PaymentId;
 import org.tallystick.contracts.entitlement.PaymentRecords.PinCheck;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.crypto.Signer;
-import org.tallystick.examples.municipality.demo.Lanes;
-import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.examples.municipality.demo.ConcurrentUsers;
+import org.tallystick.examples.municipality.demo.DemoTown;
 import org.tallystick.examples.municipality.demo.PaperDesk;
 import org.tallystick.examples.municipality.demo.PaperDesk.PinCard;
 import org.tallystick.examples.municipality.demo.SchemeDesk;
-import org.tallystick.examples.municipality.demo.story.SecondBooks.BookedPayment;
+import org.tallystick.examples.municipality.demo.story.BenefitShadowBooks.BookedPayment;
 import org.tallystick.examples.municipality.paper.PaperOperations.CheckPin;
 import org.tallystick.gateway.WebApplication.OperationRejectedException;
 
-/** Families pay at tills, over HTTP as their pages do, and the books note it. Safe for use by several threads. */
+/** Simulates point-of-sale payments over HTTP and records them in the shadow accounts. Thread-safe. */
 final class Shopping {
     private static final int SALES_PER_REFUND = 60;
     private static final int MIN_CENTS = 200;
     private static final int MAX_CENTS = 2_900;
 
-    /** The most tries for each payment of the week, so a lane stops when its families have nothing left. */
+    /** Maximum attempts per payment in a week, so that a worker stops when its families run out of credit. */
     private static final int MAX_TRIES = 10;
 
     /** A sale that the ledger and the books have. */
-    record Purchase(StoryShop shop, PaymentId payment, BookedPayment booked, long cents) {}
+    record Purchase(ScenarioShop shop, PaymentId payment, BookedPayment booked, long cents) {}
 
-    private final MadeUpTown town;
+    private final DemoTown town;
     private final Population people;
-    private final SecondBooks books;
+    private final BenefitShadowBooks books;
     private final Queue<Long> tillNanos = new ConcurrentLinkedQueue<>();
     private final Queue<Purchase> regretted = new ConcurrentLinkedQueue<>();
 
-    Shopping(MadeUpTown town, Population people, SecondBooks books) {
+    Shopping(DemoTown town, Population people, BenefitShadowBooks books) {
         this.town = town;
         this.people = people;
         this.books = books;
     }
 
-    /** All tills sell without a pause, until the books have a number of payments. Each lane serves its own families. */
+    /** Sells continuously until the given number of payments is reached. Each worker serves its own families. */
     void until(long payments, long seed) {
         AtomicLong open = new AtomicLong(payments - books.payments());
-        List<StoryFamily> shoppers = people.shoppers();
-        Lanes.together(Lanes.COUNT, lane -> {
-            List<StoryFamily> own = IntStream.iterate(lane, i -> i < shoppers.size(), i -> i + Lanes.COUNT)
+        List<ScenarioFamily> shoppers = people.shoppers();
+        ConcurrentUsers.runAll(ConcurrentUsers.COUNT, lane -> {
+            List<ScenarioFamily> own = IntStream.iterate(lane, i -> i < shoppers.size(), i -> i + ConcurrentUsers.COUNT)
                     .mapToObj(shoppers::get)
                     .toList();
             SplittableRandom random = new SplittableRandom(1_000 * seed + lane);
@@ -71,8 +71,8 @@ final class Shopping {
         return all.get(random.nextInt(all.size()));
     }
 
-    private void visit(StoryShop shop, StoryFamily family, SplittableRandom random, AtomicLong open) {
-        Pocket pocket = pick(family.in(shop.scheme()), random);
+    private void visit(ScenarioShop shop, ScenarioFamily family, SplittableRandom random, AtomicLong open) {
+        ShadowBalance pocket = pick(family.in(shop.scheme()), random);
         long cents =
                 shop.scheme().equals(people.stadjerspas()) ? SchemeDesk.PRICE : random.nextInt(MIN_CENTS, MAX_CENTS);
         if (pocket.awaitsRefund()) {
@@ -94,7 +94,7 @@ final class Shopping {
     }
 
     /** From the phone's code or the card's scan to "paid". Throws the refusal that the till shows. */
-    Purchase buy(StoryShop shop, StoryFamily family, Pocket pocket, long cents) {
+    Purchase buy(ScenarioShop shop, ScenarioFamily family, ShadowBalance pocket, long cents) {
         Pay sale = family.card(pocket).isPresent()
                 ? signedSale(shop, family, pocket, cents)
                 : shop.till().sale(shop.till().consent(family.screen(pocket), pocket.scheme(), pocket.quantity(cents)));
@@ -102,13 +102,13 @@ final class Shopping {
     }
 
     /** Sends a sale that a till has. */
-    Purchase book(StoryShop shop, Pocket pocket, Pay sale, long cents) {
+    Purchase book(ScenarioShop shop, ShadowBalance pocket, Pay sale, long cents) {
         PaymentId payment = shop.till().book(sale).payment();
         return new Purchase(shop, payment, books.pay(pocket, shop.iban(), cents), cents);
     }
 
     /** A sale that the holder has signed, whatever is left: by card and PIN, or by a phone that skips the till's question. */
-    Pay signedSale(StoryShop shop, StoryFamily family, Pocket pocket, long cents) {
+    Pay signedSale(ScenarioShop shop, ScenarioFamily family, ShadowBalance pocket, long cents) {
         Optional<PinCard> card = family.card(pocket);
         Signer key = card.isPresent()
                 ? card.get().key(pocket.scheme())
@@ -120,7 +120,7 @@ final class Shopping {
     }
 
     /** If a restart has lost the answer, the holder types the PIN again. */
-    private static Signed<PinCheck> checkPin(StoryShop shop, CheckPin check) {
+    private static Signed<PinCheck> checkPin(ScenarioShop shop, CheckPin check) {
         try {
             return shop.till().client().call(check);
         } catch (OperationRejectedException e) {
@@ -132,15 +132,15 @@ final class Shopping {
     }
 
     /** A sale with a coupon, not yet sent. */
-    Pay couponSale(StoryShop shop, PrintedCode coupon, Quantity amount) {
+    Pay couponSale(ScenarioShop shop, PrintedCode coupon, Quantity amount) {
         return PaperDesk.couponSale(town, coupon, shop.account(), shop.details().trade(), amount);
     }
 
     /** The shops give back half of each regretted purchase, or the whole visit. */
     void refundRegretted() {
-        Map<StoryShop, List<Purchase>> byShop = regretted.stream().collect(Collectors.groupingBy(Purchase::shop));
+        Map<ScenarioShop, List<Purchase>> byShop = regretted.stream().collect(Collectors.groupingBy(Purchase::shop));
         regretted.clear();
-        Lanes.forEach(
+        ConcurrentUsers.forEach(
                 byShop.values(),
                 purchases -> purchases.forEach(purchase -> {
                     boolean isVisit = purchase.shop().scheme().equals(people.stadjerspas());

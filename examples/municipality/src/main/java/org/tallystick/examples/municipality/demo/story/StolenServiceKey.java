@@ -34,27 +34,27 @@ import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.examples.municipality.LetterKeys;
 import org.tallystick.examples.municipality.Town;
-import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.examples.municipality.demo.DemoTown;
 import org.tallystick.examples.municipality.demo.PaperDesk;
 import org.tallystick.examples.municipality.demo.PayingPhone;
 import org.tallystick.examples.municipality.demo.Phone;
 import org.tallystick.examples.municipality.demo.story.Population.Part;
-import org.tallystick.examples.municipality.holder.HolderOperations;
-import org.tallystick.examples.municipality.holder.HolderOperations.ReportTakeover;
+import org.tallystick.examples.municipality.holder.BeneficiaryOperations;
+import org.tallystick.examples.municipality.holder.BeneficiaryOperations.ReportTakeover;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 
-/** What a person tries who has the key of the town's service, such as its administrator. */
+/** Fraud attempts by an attacker with the town's service key, such as its administrator. */
 final class StolenServiceKey {
     private static final Quantity WHOLE_RIGHT = Quantity.cents(30_000);
 
     private final Scene scene;
-    private final MadeUpTown town;
+    private final DemoTown town;
     private final FraudJudge judge;
     private final ApplicationClient service;
     private final Scheme scheme;
-    private final StoryShop friend;
-    private final StoryFamily victim;
+    private final ScenarioShop friend;
+    private final ScenarioFamily victim;
     private final AccountId own;
 
     StolenServiceKey(Scene scene, FraudJudge judge) {
@@ -77,8 +77,8 @@ final class StolenServiceKey {
     }
 
     private void lacksTheRole(String name, String tried, Call<?> call) {
-        judge.trial("service-key/" + name, tried)
-                .mustBeRefused("MissingRole", () -> RawCalls.send(town, service, call));
+        judge.newAttempt("service-key/" + name, tried)
+                .mustBeRejected("MissingRole", () -> RawCalls.send(town, service, call));
     }
 
     private void actsAsIssuer() {
@@ -114,16 +114,16 @@ final class StolenServiceKey {
         lacksTheRole(
                 "enrols",
                 "Enrol a key as a second person, to approve orders",
-                new Enrol(MadeUpTown.TOWN, own, Secrets.random()));
+                new Enrol(DemoTown.TOWN, own, Secrets.random()));
         lacksTheRole(
                 "gives-a-role",
                 "Give a key of its own the role of an officer",
                 new AccessContract.Grant(
-                        new AccessContract.Holder(Town.OFFICER, own, MadeUpTown.TOWN), AccessContract.Terms.UNLIMITED));
+                        new AccessContract.Holder(Town.OFFICER, own, DemoTown.TOWN), AccessContract.Terms.UNLIMITED));
     }
 
     private void signsForAPin() {
-        StoryFamily family = scene.people().shoppers().stream()
+        ScenarioFamily family = scene.people().shoppers().stream()
                 .filter(any -> !any.hasPhone())
                 .findFirst()
                 .orElseThrow();
@@ -138,13 +138,13 @@ final class StolenServiceKey {
                 pass.statement().product(),
                 pass.statement().amount(),
                 Optional.empty());
-        judge.trial("service-key/signs-for-a-pin", "Sign that the PIN of a copied card was right")
-                .mustBeRefused("PinNeeded", () -> friend.till().book(sale));
+        judge.newAttempt("service-key/signs-for-a-pin", "Sign that the PIN of a copied card was right")
+                .mustBeRejected("PinNeeded", () -> friend.till().book(sale));
     }
 
     /** No code follows from this key, so it takes the officer who has printed one. */
     private void opensALetter() {
-        Pocket pocket = victim.first(scheme);
+        ShadowBalance pocket = victim.first(scheme);
         victim.replaceLetter();
         Possession possession = new Possession(pocket.right(), Medium.PHONE, -1, RawCalls.soon(town));
         Activate activate = new Activate(RawCalls.sign(town, Relay.class, possession, town.key("administrator")));
@@ -153,15 +153,15 @@ final class StolenServiceKey {
                 Relay.class,
                 new Instruction(activate, 1, RawCalls.soon(town)),
                 town.signer(Application.SERVICE)));
-        judge.trial("service-key/opens-a-letter", "Activate a right whose letter is in the post")
-                .mustBeRefused("WrongLetter", () -> RawCalls.send(town, service, relay));
-        judge.trial(
+        judge.newAttempt("service-key/opens-a-letter", "Activate a right whose letter is in the post")
+                .mustBeRejected("WrongLetter", () -> RawCalls.send(town, service, relay));
+        judge.newAttempt(
                         "service-key/with-the-printer",
                         "Get that letter's code from the officer who printed it, and spend €50; the family reports it as used")
-                .mustBeSeen(
+                .mustBeDetected(
                         () -> {
                             Phone thief = Phone.activate(
-                                    town, victim.letter(), PrintedCode.random(HolderOperations.RECOVERY_KIND));
+                                    town, victim.letter(), PrintedCode.random(BeneficiaryOperations.RECOVERY_KIND));
                             Signed<Pass> pass = friend.till()
                                     .consent(
                                             new PayingPhone(town, thief.keyOf(pocket.right())),

@@ -27,39 +27,39 @@ import org.tallystick.contract.approvals.DeviceRecords.Confirm;
 import org.tallystick.contract.approvals.DeviceRecords.ConfirmDevice;
 import org.tallystick.crypto.PrivateKey;
 import org.tallystick.examples.municipality.Town;
-import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.examples.municipality.demo.DemoTown;
 import org.tallystick.examples.municipality.schemes.SchemesPart.ListSchemes;
 import org.tallystick.gateway.HttpGateway;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 import org.tallystick.model.Hash;
 
-/** What the first officer tries who has the town's sign-in key too, or administers the identity provider. */
+/** Fraud attempts by an officer who also has the town's sign-in key, or administers the identity provider. */
 final class StolenSignInKey {
-    private static final Office OFFICE = new Office(Town.OFFICER, MadeUpTown.TOWN);
+    private static final Office OFFICE = new Office(Town.OFFICER, DemoTown.TOWN);
 
-    private final MadeUpTown town;
+    private final DemoTown town;
     private final FraudJudge judge;
     private final ApplicationClient registrar;
     private final PrivateKey officer;
 
-    StolenSignInKey(MadeUpTown town, FraudJudge judge) {
+    StolenSignInKey(DemoTown town, FraudJudge judge) {
         this.town = town;
         this.judge = judge;
         this.registrar = town.client(town.signer(StaffSignIn.SIGNER));
-        this.officer = town.key("staff " + MadeUpTown.OFFICERS.get(0));
+        this.officer = town.key("staff " + DemoTown.OFFICERS.get(0));
     }
 
     void tryAll() {
         PrivateKey invented = signIn("an invented officer", Secrets.random());
-        judge.trial("sign-in-key/invents-an-officer", "Make up an officer, and prepare an order as that person")
-                .mustBeRefused("NotConfirmed", () -> prepare(invented));
-        judge.trial("sign-in-key/uses-the-desk", "Use the officers' screens as that person")
-                .mustBeRefused("NotConfirmed", () -> town.client(invented).call(new ListSchemes()));
+        judge.newAttempt("sign-in-key/invents-an-officer", "Make up an officer, and prepare an order as that person")
+                .mustBeRejected("NotConfirmed", () -> prepare(invented));
+        judge.newAttempt("sign-in-key/uses-the-desk", "Use the officers' screens as that person")
+                .mustBeRejected("NotConfirmed", () -> town.client(invented).call(new ListSchemes()));
         approvesAsAColleague();
         Holder reader = new Holder(HttpGateway.ROLE, accountOf(invented), AccessContract.EVERYWHERE);
-        judge.trial("sign-in-key/reads-elsewhere", "Let a key read the ledger's page at the other organisations")
-                .mustBeRefused("MissingRole", () -> send(new GrantToGuest(reader, briefly())));
+        judge.newAttempt("sign-in-key/reads-elsewhere", "Let a key read the block explorer at the other organisations")
+                .mustBeRejected("MissingRole", () -> send(new GrantToGuest(reader, briefly())));
     }
 
     private void approvesAsAColleague() {
@@ -68,16 +68,16 @@ final class StolenSignInKey {
                 town.officer(1).call(new AboutKit()).staff().orElseThrow().person();
         PrivateKey disguise = signIn("a login as the colleague", colleague);
         Hash order = prepare(officer);
-        judge.trial("sign-in-key/as-a-colleague", "Sign in under a colleague's name, and approve one's own order")
-                .mustBeRefused("NotConfirmed", () -> approve(order, disguise));
-        judge.trial("sign-in-key/confirms-twice", "Confirm that login's device twice, and approve again")
-                .mustBeRefused("NotConfirmed", () -> {
+        judge.newAttempt("sign-in-key/as-a-colleague", "Sign in under a colleague's name, and approve one's own order")
+                .mustBeRejected("NotConfirmed", () -> approve(order, disguise));
+        judge.newAttempt("sign-in-key/confirms-twice", "Confirm that login's device twice, and approve again")
+                .mustBeRejected("NotConfirmed", () -> {
                     confirm(accountOf(disguise));
                     confirm(accountOf(disguise));
                     approve(order, disguise);
                 });
-        judge.trial("sign-in-key/appoints-a-device", "Confirm that device as the governors would")
-                .mustBeRefused(
+        judge.newAttempt("sign-in-key/appoints-a-device", "Confirm that device as the governors would")
+                .mustBeRejected(
                         "AppointmentNeedsGovernors",
                         () -> send(new AppointDevice(OFFICE.scope(), accountOf(disguise))));
         send(new Reject(sign(new RejectOrder(order, number(), RawCalls.soon(town), Optional.empty()), officer)));

@@ -1,6 +1,6 @@
 package org.tallystick.examples.municipality.demo.story;
 
-/** Measures real time from its making on, whatever the town's clock does. */
+/** Measures real time since its creation, independently of the simulated clock. */
 final class Stopwatch {
     private final long began = System.nanoTime();
 

@@ -8,8 +8,8 @@ import java.util.Optional;
 import org.tallystick.application.PrintedCode;
 import org.tallystick.contracts.entitlement.RightRecords.Parent;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
-import org.tallystick.examples.municipality.demo.MadeUpPeople.MadeUpFamily;
-import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.examples.municipality.demo.DemoPeople.DemoFamily;
+import org.tallystick.examples.municipality.demo.DemoTown;
 import org.tallystick.examples.municipality.demo.PaperDesk;
 import org.tallystick.examples.municipality.demo.PaperDesk.PinCard;
 import org.tallystick.examples.municipality.demo.PayingPhone;
@@ -20,26 +20,26 @@ import org.tallystick.examples.municipality.paper.PaperOperations;
 import org.tallystick.examples.municipality.paper.PaperOperations.CardShare;
 import org.tallystick.model.Hash;
 
-/** A family with its rights, and with a phone or cards. One thread at a time acts for it. */
-final class StoryFamily {
-    private final MadeUpTown town;
-    private final MadeUpFamily home;
+/** A simulated family with its entitlements and a phone or cards. Not thread-safe. */
+final class ScenarioFamily {
+    private final DemoTown town;
+    private final DemoFamily home;
     private final Hash id;
-    private final List<Pocket> pockets = new ArrayList<>();
-    private final Map<Pocket, PayingPhone> screens = new HashMap<>();
-    private final Map<Pocket, PinCard> cards = new HashMap<>();
+    private final List<ShadowBalance> pockets = new ArrayList<>();
+    private final Map<ShadowBalance, PayingPhone> screens = new HashMap<>();
+    private final Map<ShadowBalance, PinCard> cards = new HashMap<>();
     private PrintedCode letter;
     private Optional<Phone> phone = Optional.empty();
 
     /** A family that has got its letter. */
-    StoryFamily(MadeUpTown town, MadeUpFamily home, DecisionLetter letter) {
+    ScenarioFamily(DemoTown town, DemoFamily home, DecisionLetter letter) {
         this.town = town;
         this.home = home;
         this.id = letter.household();
         this.letter = Postroom.codeOf(town, letter.letter());
     }
 
-    MadeUpFamily home() {
+    DemoFamily home() {
         return home;
     }
 
@@ -52,17 +52,17 @@ final class StoryFamily {
         return letter;
     }
 
-    void add(Pocket pocket) {
+    void add(ShadowBalance pocket) {
         pockets.add(pocket);
     }
 
     /** One for each child, in the order of the list. */
-    List<Pocket> in(Scheme scheme) {
+    List<ShadowBalance> in(Scheme scheme) {
         return pockets.stream().filter(pocket -> pocket.scheme().equals(scheme)).toList();
     }
 
     /** That of the first child. */
-    Pocket first(Scheme scheme) {
+    ShadowBalance first(Scheme scheme) {
         return in(scheme).get(0);
     }
 
@@ -86,12 +86,12 @@ final class StoryFamily {
     }
 
     /** The phone's paying screen for a right. */
-    PayingPhone screen(Pocket pocket) {
+    PayingPhone screen(ShadowBalance pocket) {
         return screens.computeIfAbsent(pocket, any -> new PayingPhone(town, phone().keyOf(pocket.right())));
     }
 
     /** Gets one PIN card for all that is left of some rights of one child. */
-    void getCard(List<Pocket> ofChild) {
+    void getCard(List<ShadowBalance> ofChild) {
         PrintedCode code = PrintedCode.random(PaperOperations.CARD_KIND);
         List<CardShare> shares = ofChild.stream()
                 .map(pocket -> PaperDesk.share(
@@ -101,7 +101,7 @@ final class StoryFamily {
         ofChild.forEach(pocket -> cards.put(pocket, card));
     }
 
-    Optional<PinCard> card(Pocket pocket) {
+    Optional<PinCard> card(ShadowBalance pocket) {
         return Optional.ofNullable(cards.get(pocket));
     }
 }

@@ -6,37 +6,37 @@ import java.util.List;
 import java.util.Map;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What a story has shown. Its page in {@code docs} says what each figure means. For one thread. */
-public final class StoryFigures {
+/** The results of a scenario, which its page in {@code docs} explains. Not thread-safe. */
+public final class ScenarioResults {
     private final Map<String, Object> fields = new LinkedHashMap<>();
-    private final List<String> faults = new ArrayList<>();
+    private final List<String> failures = new ArrayList<>();
 
-    StoryFigures() {}
+    ScenarioResults() {}
 
-    /** A figure that may have any value. */
+    /** Records an informational value. */
     void note(String name, Object value) {
         fields.put(name, value);
     }
 
-    /** A figure that is a fault unless it is sound. */
-    void judge(String name, Object value, boolean isSound) {
+    /** Records a value and whether it passes its check. */
+    void check(String name, Object value, boolean passed) {
         note(name, value);
-        if (!isSound) {
-            faults.add(name);
+        if (!passed) {
+            failures.add(name);
         }
     }
 
     void mustBeZero(String name, long value) {
-        judge(name, value, value == 0);
+        check(name, value, value == 0);
     }
 
-    void mustReach(String name, long value, long least) {
-        judge(name, value, value >= least);
+    void mustReach(String name, long value, long minimum) {
+        check(name, value, value >= minimum);
     }
 
-    /** The names of the figures that are not as they must be. */
-    public List<String> faults() {
-        return List.copyOf(faults);
+    /** Returns the names of the results that failed their checks. */
+    public List<String> failures() {
+        return List.copyOf(failures);
     }
 
     /** The file that {@code --json} writes. */

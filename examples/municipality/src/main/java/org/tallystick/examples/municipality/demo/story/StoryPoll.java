@@ -10,8 +10,8 @@ import java.util.stream.IntStream;
 import org.tallystick.contracts.poll.Question;
 import org.tallystick.examples.municipality.polls.PollOperations.PollLetter;
 
-/** An open poll with one question: who votes, for what, and the story's own count. Safe for use by several threads. */
-final class StoryPoll {
+/** An open poll with one question: its voters, their choices and an independent tally. Thread-safe. */
+final class ScenarioPoll {
     private final String name;
     private final String id;
     private final Question question;
@@ -21,10 +21,10 @@ final class StoryPoll {
     private final AtomicLongArray votes;
 
     /**
-     * @param name in the figures
+     * @param name in the results
      * @param voters the holders of the first letters, who all vote
      */
-    StoryPoll(String name, String id, Question question, List<PollLetter> letters, int voters) {
+    ScenarioPoll(String name, String id, Question question, List<PollLetter> letters, int voters) {
         this.name = name;
         this.id = id;
         this.question = question;
@@ -79,7 +79,7 @@ final class StoryPoll {
     }
 
     /** For each option. */
-    List<Long> ownCount() {
+    List<Long> expectedTally() {
         return IntStream.range(0, votes.length()).mapToObj(votes::get).toList();
     }
 }

@@ -12,7 +12,7 @@ import java.util.Set;
 import org.tallystick.model.Bytes;
 
 /**
- * Counts where any of many texts, each of at least eight bytes, stands in some data. Not safe for use by several threads.
+ * Multi-pattern search that counts occurrences of strings of at least eight bytes. Not thread-safe.
  *
  * <p>It reads the data once, and looks up the last eight bytes at each position among the endings of the texts. A table of bits
  * rules out nearly all positions before that lookup.
@@ -75,7 +75,7 @@ final class TextSearch {
 
     private static boolean isInLongerNumber(ByteBuffer data, int start, int end) {
         if (end - start >= DIGITS_OF_A_LONGER_NUMBER) {
-            return false; // too long to stand there by chance
+            return false; // too long to be a coincidence
         }
         int first = end;
         while (first > 0 && HexFormat.isHexDigit(data.get(first - 1) & 0xff)) {

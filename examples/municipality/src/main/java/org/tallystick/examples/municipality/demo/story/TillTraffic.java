@@ -5,24 +5,24 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.tallystick.contracts.entitlement.RightRecords.RightOf;
-import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.examples.municipality.demo.DemoTown;
 
-/** A till that goes on selling while something else happens. For one thread at a time. */
+/** Generates background point-of-sale load. Not thread-safe. */
 final class TillTraffic {
     private static final int FAMILIES = 28;
     private static final int SHOPS = 6;
     private static final long CENTS = 100;
-    private static final Duration BETWEEN_CUSTOMERS = Duration.ofMillis(200);
+    private static final Duration CUSTOMER_INTERVAL = Duration.ofMillis(200);
 
-    private final MadeUpTown town;
+    private final DemoTown town;
     private final Population people;
-    private final SecondBooks books = new SecondBooks();
+    private final BenefitShadowBooks books = new BenefitShadowBooks();
     private final Shopping shopping;
     private final Timings times = new Timings();
     private int customers;
 
     /** Gives an open town its schemes, shops and families. */
-    TillTraffic(MadeUpTown town) {
+    TillTraffic(DemoTown town) {
         this.town = town;
         this.people = Population.settle(town, FAMILIES, SHOPS);
         this.shopping = new Shopping(town, people, books);
@@ -32,10 +32,10 @@ final class TillTraffic {
     /** Serves one customer after another, at least one. */
     void sellUntil(BooleanSupplier isOver) {
         do {
-            StoryFamily family = people.families().get(customers++ % FAMILIES);
-            Pocket pocket = family.first(people.kindpakket());
+            ScenarioFamily family = people.families().get(customers++ % FAMILIES);
+            ShadowBalance pocket = family.first(people.kindpakket());
             books.mustWork(() -> times.of(() -> shopping.buy(people.bicycleShop(), family, pocket, CENTS)));
-            LockSupport.parkNanos(BETWEEN_CUSTOMERS.toNanos());
+            LockSupport.parkNanos(CUSTOMER_INTERVAL.toNanos());
         } while (!isOver.getAsBoolean());
     }
 
@@ -44,9 +44,9 @@ final class TillTraffic {
     }
 
     /** Compares what each family has left with the ledger. */
-    void report(StoryFigures figures) {
+    void report(ScenarioResults results) {
         town.catchUp();
-        for (Pocket pocket : books.pockets()) {
+        for (ShadowBalance pocket : books.pockets()) {
             long left = town.ledger()
                     .query(new RightOf(pocket.right()))
                     .join()
@@ -56,9 +56,9 @@ final class TillTraffic {
                     .units();
             books.compare("the right " + pocket.right(), pocket.left(), left);
         }
-        figures.mustReach("payments", books.payments(), 1);
-        figures.note("payment_ms", times.summary());
-        figures.judge(
+        results.mustReach("payments", books.payments(), 1);
+        results.note("payment_ms", times.summary());
+        results.check(
                 "payment_differences", books.differences(), books.differences().isEmpty());
     }
 }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** Measures how long each run of some work takes. Safe for use by several threads. */
+/** Records latencies and computes percentiles. Thread-safe. */
 final class Timings {
     private final List<Long> nanos = new ArrayList<>();
 

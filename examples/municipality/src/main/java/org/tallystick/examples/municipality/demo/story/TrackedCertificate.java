@@ -9,10 +9,7 @@ import org.tallystick.examples.municipality.certificates.CertificateOperations.C
 import org.tallystick.examples.municipality.demo.CertificateDesk.HeldCertificate;
 import tools.jackson.databind.json.JsonMapper;
 
-/**
- * A certificate in its holder's hands, with what the story has done to it. From that alone follows the verdict that it must get.
- * For one thread at a time.
- */
+/** An issued certificate and what the scenario has done to it, which alone determines its expected verdict. Not thread-safe. */
 final class TrackedCertificate {
     private final Applicant applicant;
     private final CertificateView view;
@@ -99,7 +96,7 @@ final class TrackedCertificate {
         return expected(CodeForm.WALLET, now) == Status.VALID;
     }
 
-    /** The verdict of a checker with fresh knowledge. */
+    /** Returns the verdict expected from an up-to-date verifier. */
     Status expected(CodeForm form, Instant now) {
         if (!now.isBefore(keyExpires)) {
             return Status.EXPIRED;

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.tallystick.model.Bytes;
 
-/** Compares each verdict with the one that the story expects, case by case. Safe for use by several threads. */
+/** Compares actual with expected verdicts, per test case. Thread-safe. */
 final class Verdicts {
     private static final int MAX_DESCRIBED = 20;
 
@@ -15,7 +15,7 @@ final class Verdicts {
     private long wrong;
 
     /** The same bytes with one bit changed. */
-    static Bytes damaged(Bytes file, int place) {
+    static Bytes corrupted(Bytes file, int place) {
         byte[] bytes = file.toArray();
         bytes[place] ^= 1;
         return Bytes.wrap(bytes);
@@ -33,11 +33,11 @@ final class Verdicts {
     }
 
     /** Adds how many there were, of which cases, and which were wrong. */
-    synchronized void report(StoryFigures figures) {
-        figures.note(
+    synchronized void report(ScenarioResults results) {
+        results.note(
                 "verdicts", cases.values().stream().mapToLong(Long::longValue).sum());
-        figures.mustBeZero("wrong_verdicts", wrong);
-        figures.note("first_wrong_verdicts", List.copyOf(described));
-        figures.note("cases", new TreeMap<>(cases));
+        results.mustBeZero("wrong_verdicts", wrong);
+        results.note("first_wrong_verdicts", List.copyOf(described));
+        results.note("cases", new TreeMap<>(cases));
     }
 }

@@ -9,21 +9,21 @@ import java.util.List;
 import java.util.Queue;
 import java.util.function.Consumer;
 import org.tallystick.contracts.poll.PollRecords.Cast;
-import org.tallystick.examples.municipality.demo.Lanes;
-import org.tallystick.examples.municipality.demo.MadeUpTown;
-import org.tallystick.examples.municipality.demo.Patience;
+import org.tallystick.examples.municipality.demo.ConcurrentUsers;
+import org.tallystick.examples.municipality.demo.DemoTown;
+import org.tallystick.examples.municipality.demo.DemoWait;
 import org.tallystick.examples.municipality.demo.story.Electorate.Elector;
 
-/** The time in which the polls are open. In each round residents vote, false ballots pour in, a till sells, and a node is killed. */
-record VotingRounds(MadeUpTown town, Electorate electorate, BallotFlood flood, TillTraffic till, Consumer<String> log) {
+/** The voting phase. In each round residents vote, invalid ballots flood in, payments continue, and a node is killed. */
+record VotingRounds(DemoTown town, Electorate electorate, BallotFlood flood, TillTraffic till, Consumer<String> log) {
     /** Its trustee's seeds are deleted, so that the result needs each of the other three. */
-    static final String FORGETFUL = MadeUpTown.NEIGHBOUR;
+    static final String LOSES_SEEDS = DemoTown.NEIGHBOUR;
 
     /** One for each round. Each is a validator, a relay and a trustee, and has a process of its own. */
-    static final List<String> VICTIMS = List.of(FORGETFUL, MadeUpTown.TOWN, MadeUpTown.AUDITOR);
+    static final List<String> VICTIMS = List.of(LOSES_SEEDS, DemoTown.TOWN, DemoTown.AUDITOR);
 
     /** Returns when all have voted, and all nodes run again. */
-    void live(List<StoryPoll> polls, StoryFigures figures) {
+    void run(List<ScenarioPoll> polls, ScenarioResults results) {
         polls.forEach(poll -> electorate.vote(new Elector(poll, 0))); // the flood has second ballots of these
         List<Double> restarts = new ArrayList<>();
         for (int round = 0; round < VICTIMS.size(); round++) {
@@ -37,25 +37,25 @@ record VotingRounds(MadeUpTown town, Electorate electorate, BallotFlood flood, T
                     () -> flood.sendToLedger(forged, voters),
                     () -> till.sellUntil(waiting::isEmpty),
                     () -> restarts.add(killAndRestart(victim, waiting, voters)));
-            Lanes.forEach(atOnce, Runnable::run);
-            log.accept(polls.stream().mapToInt(StoryPoll::cast).sum() + " voters have the proof of their ballot");
+            ConcurrentUsers.forEach(atOnce, Runnable::run);
+            log.accept(polls.stream().mapToInt(ScenarioPoll::cast).sum() + " voters have the proof of their ballot");
         }
-        figures.note("nodes_killed", restarts.size());
-        figures.note("restart_s", restarts);
-        electorate.report(figures);
-        flood.report(figures);
-        till.report(figures);
+        results.note("nodes_killed", restarts.size());
+        results.note("restart_s", restarts);
+        electorate.report(results);
+        flood.report(results);
+        till.report(results);
     }
 
     /** Kills a node when a third of the voters have begun, and starts it at half. Returns the seconds until it has caught up. */
     private double killAndRestart(String victim, Queue<Elector> waiting, int voters) {
-        Patience.await("a third of the voters", () -> waiting.size() <= voters * 2 / 3);
+        DemoWait.await("a third of the voters", () -> waiting.size() <= voters * 2 / 3);
         town.stop(victim);
         log.accept("the node of the " + victim + " is killed");
-        if (victim.equals(FORGETFUL)) {
+        if (victim.equals(LOSES_SEEDS)) {
             deleteSeeds(town.home(victim));
         }
-        Patience.await("half of the voters", () -> waiting.size() <= voters / 2);
+        DemoWait.await("half of the voters", () -> waiting.size() <= voters / 2);
         Stopwatch restart = new Stopwatch();
         town.start(victim);
         new NodeReader(town, victim).catchUp();

@@ -16,15 +16,15 @@ import org.tallystick.model.Amount;
  * Where the town's money is at one moment.
  *
  * @param plans the totals of all schemes
- * @param rights those of the families that have a part in the story
+ * @param rights those of the families that have a scripted role
  * @param balances what the shops are owed and have been paid
  * @param bank what the bank has paid
  */
-record Whereabouts(List<Budget> plans, List<RightMoney> rights, List<Balance> balances, long bank) {
+record MoneySnapshot(List<Budget> plans, List<RightMoney> rights, List<Balance> balances, long bank) {
     /** What a right has, and how much of it is on paper. */
     record RightMoney(Budget budget, Amount onPaper) {}
 
-    static Whereabouts now(Scene scene) {
+    static MoneySnapshot now(Scene scene) {
         Population people = scene.people();
         scene.town().catchUp();
         Ledger ledger = scene.town().ledger();
@@ -40,6 +40,6 @@ record Whereabouts(List<Budget> plans, List<RightMoney> rights, List<Balance> ba
                 .map(shop -> ledger.query(new BalanceOf(new Payee(shop.scheme(), shop.account())))
                         .join())
                 .toList();
-        return new Whereabouts(plans, rights, balances, scene.payday().paid());
+        return new MoneySnapshot(plans, rights, balances, scene.payday().paid());
     }
 }

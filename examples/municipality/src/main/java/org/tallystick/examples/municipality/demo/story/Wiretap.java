@@ -18,7 +18,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import org.tallystick.model.Bytes;
 
-/** Stands between clients and a server on this machine, and keeps every byte that they send. Safe for use by several threads. */
+/** Local TCP proxy that records every byte that clients send. Thread-safe. */
 final class Wiretap implements AutoCloseable {
     private static final int BACKLOG = 256;
     private static final int BUFFER_BYTES = 8_192;

@@ -15,8 +15,8 @@ import org.tallystick.contracts.entitlement.SchemeRecords.Budget;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.examples.municipality.audit.AuditOperations.SchemeBooks;
 import org.tallystick.examples.municipality.audit.AuditOperations.ShowBooks;
-import org.tallystick.examples.municipality.demo.MadeUpTown;
-import org.tallystick.examples.municipality.demo.Patience;
+import org.tallystick.examples.municipality.demo.DemoTown;
+import org.tallystick.examples.municipality.demo.DemoWait;
 import org.tallystick.examples.municipality.demo.story.Population.Part;
 import org.tallystick.examples.municipality.families.FamilyOperations.EraseFamily;
 import org.tallystick.examples.municipality.families.FamilyOperations.FindFamilies;
@@ -29,15 +29,15 @@ record YearEnd(Scene scene) {
     /** A family cannot be erased within 90 days of its last payout. */
     private static final Duration QUIET_TIME = Duration.ofDays(92);
 
-    /** An erasure can be called off for 72 hours. */
-    private static final Duration CALL_OFF_TIME = Duration.ofDays(4);
+    /** An erasure can be cancelled for 72 hours. */
+    private static final Duration CANCELLATION_WAIT = Duration.ofDays(4);
 
     /** Compares each right, and the auditor's totals and books. Returns the auditor's totals. */
     Budget compareBooks() {
-        MadeUpTown town = scene.town();
-        SecondBooks books = scene.books();
+        DemoTown town = scene.town();
+        BenefitShadowBooks books = scene.books();
         town.catchUp();
-        for (Pocket pocket : books.pockets()) {
+        for (ShadowBalance pocket : books.pockets()) {
             Right right =
                     town.ledger().query(new RightOf(pocket.right())).join().orElseThrow();
             books.compare(
@@ -78,8 +78,8 @@ record YearEnd(Scene scene) {
 
     /** Returns the number of the erasure, when all nodes that hold dossiers now have confirmed it. */
     long eraseAFamily() {
-        MadeUpTown town = scene.town();
-        StoryFamily family = scene.people().family(Part.UNLUCKY);
+        DemoTown town = scene.town();
+        ScenarioFamily family = scene.people().family(Part.UNLUCKY);
         town.advance(QUIET_TIME);
         town.carryOut(new EraseFamily(family.id()));
         long number = town.officer(0).call(new ListErasures(Optional.empty())).stream()
@@ -88,8 +88,8 @@ record YearEnd(Scene scene) {
                 .findFirst()
                 .orElseThrow()
                 .number();
-        town.advance(CALL_OFF_TIME);
-        Patience.await(
+        town.advance(CANCELLATION_WAIT);
+        DemoWait.await(
                 "the receipt of the erasure",
                 () -> town.ledger()
                         .query(new ReceiptOf(number))

@@ -9,30 +9,30 @@ import org.tallystick.examples.municipality.demo.story.FraudAttempt.FraudVerdict
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * What a year has shown. Money is in cents, and times are in seconds. The README says what each figure means.
+ * Results of the school year scenario. Money is in cents and times are in seconds. See {@code docs/story.md}.
  *
  * @param personalData how often it was found, by place
  */
-public record YearFigures(
+public record SchoolYearResults(
         int families,
         int shops,
         long payments,
-        MoneyFigures money,
+        MoneyResults money,
         long wrongRefusals,
         Map<String, Long> rightRefusals,
         List<String> differences,
         boolean rootsEqual,
         Map<String, Long> personalData,
         List<FraudAttempt> frauds,
-        TimeFigures times) {
+        TimeResults times) {
     private static final int MIN_FRAUD_ATTEMPTS = 20;
     private static final int MAX_RESTART_GROWTH = 2;
 
-    /** The auditor's totals, what the bank has paid, and what was paid against the second books. */
-    public record MoneyFigures(Budget totals, long paidByBank, long overspent) {}
+    /** The auditor's totals, the bank's payments, and the amount paid that the shadow accounts would have rejected. */
+    public record MoneyResults(Budget totals, long paidByBank, long overspent) {}
 
     /** What was measured. */
-    public record TimeFigures(
+    public record TimeResults(
             Map<String, Long> tillMillis,
             List<Double> outages,
             double takeover,
@@ -50,8 +50,8 @@ public record YearFigures(
                 .count();
     }
 
-    /** The names of the figures that are not as they must be. */
-    public List<String> faults() {
+    /** Returns the names of the results that failed their checks. */
+    public List<String> failures() {
         Map<String, Boolean> isSound = new LinkedHashMap<>();
         isSound.put("overspent", money.overspent() == 0);
         isSound.put("wrong_refusals", wrongRefusals == 0);
@@ -67,7 +67,7 @@ public record YearFigures(
     /** The file that {@code --json} writes. */
     public String toJson() {
         Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("frauds", frauds.stream().map(YearFigures::fieldsOf).toList());
+        fields.put("frauds", frauds.stream().map(SchoolYearResults::fieldsOf).toList());
         fields.put("fraud_attempts", frauds.size());
         fields.put("fraud_unseen", unseen());
         fields.put("families", families);

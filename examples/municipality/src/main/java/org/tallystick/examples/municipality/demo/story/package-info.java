@@ -1,2 +1,2 @@
-/** A school year in the made-up town, with its mishaps and frauds, and books of its own to check the town's against. */
+/** End-to-end scenarios for the demo town, with failures, fraud attempts and independent shadow accounts. */
 package org.tallystick.examples.municipality.demo.story;

@@ -1,4 +1,4 @@
-// The advice in words.
+// Renders the advice.
 /** @import { Child } from '../../parts.js' */
 /** @import { Answers, Question } from './rules.js' */
 import { card, el, facts, note } from '../kit/kit.js';
@@ -89,7 +89,7 @@ function networkCard(answers) {
 }
 
 /**
- * The kind of network, what belongs on and beside the chain, and what it costs.
+ * The network type, what belongs on-chain and off-chain, and the costs.
  * @param {Answers} answers
  * @returns {Child}
  */

@@ -1,4 +1,4 @@
-// The questionnaire. Its answers stand in the address, so that a link shows a colleague the same advice.
+// The questionnaire. Answers are stored in the URL, so that the advice can be shared as a link.
 /** @import { Answers, NetworkQuestion, Question } from './rules.js' */
 import { card, checkbox, el, fill, pathTo, readForm } from '../kit/kit.js';
 import { ledgerPlan, reasonsCard, verdictNote } from './outcome.js';
@@ -8,7 +8,7 @@ import { t } from './texts.js';
 /**
  * @param {Question | NetworkQuestion} id
  * @param {Answers} answers
- * @param {string} [number] stands before the question
+ * @param {string} [number] a prefix for the question
  */
 function question(id, answers, number = '') {
   const choice = (/** @type {boolean} */ isYes) => {

@@ -1,4 +1,4 @@
-// From answers to advice. Nothing here needs a document, and nothing is sent anywhere.
+// Derives the advice from the answers. Uses neither the DOM nor the network.
 
 /** @typedef {Record<string, boolean | undefined>} Answers by the id of the question; undefined while it is open */
 /** @typedef {'DATABASE' | 'LEDGER_OR_DATABASE' | 'LEDGER'} Verdict */
@@ -14,10 +14,10 @@ export const QUESTIONS = /** @type {const} */ (['parties', 'owner', 'truth', 'or
 /** The two that decide on the kind of network. */
 export const NETWORK_QUESTIONS = /** @type {const} */ (['strangersWrite', 'strangersVerify']);
 
-/** What a system may have to handle, and the chain should not. */
+/** Concerns that should be handled off-chain. */
 export const CONCERNS = /** @type {const} */ (['persons', 'health', 'documents', 'money', 'secrets', 'decisions']);
 
-/** From this score on a ledger probably helps. */
+/** The minimum score at which a ledger probably helps. */
 export const ENOUGH = 4;
 
 const ALL_YES = Object.fromEntries(QUESTIONS.map((id) => [id, true]));
@@ -86,7 +86,7 @@ export function networkOf({ strangersWrite, strangersVerify }) {
 /**
  * Data about health is personal data too.
  * @param {Answers} answers
- * @returns {Concern[]} the concerns that need a place beside the chain
+ * @returns {Concern[]} the concerns that must be handled off-chain
  */
 export function besideTheChain(answers) {
   return CONCERNS.filter((id) => answers[id] || (id === 'persons' && answers.health));
@@ -94,7 +94,7 @@ export function besideTheChain(answers) {
 
 /**
  * @param {Answers} answers
- * @returns {boolean} whether strangers could read a chain that is about people or secrets
+ * @returns {boolean} whether the public could read a chain that is about people or secrets
  */
 export function isExposed(answers) {
   const isPublic = networkOf(answers) === 'OPEN' || networkOf(answers) === 'HYBRID';

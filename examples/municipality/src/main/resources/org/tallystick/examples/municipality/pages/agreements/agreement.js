@@ -49,7 +49,7 @@ export async function drawAgreement({ id, version }, signal) {
 }
 
 /**
- * Draws the screen again when another person has acted, unless the reader is acting too.
+ * Re-renders when someone else has acted, unless the user is in the middle of an action.
  * @param {AgreementView} first
  * @param {object} wanted
  * @param {AbortSignal} signal

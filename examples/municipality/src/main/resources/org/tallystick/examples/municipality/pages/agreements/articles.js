@@ -1,10 +1,10 @@
-// The text of an agreement as articles and clauses. Each signed figure and word stands in it. Nothing here needs a document.
+// Builds an agreement's articles and clauses, which include every signed value and text. Does not use the DOM.
 /** @import { formatsIn } from '../kit/formats.js' */
 /** @import { t } from './texts.js' */
 /** @import { CheckedTerms, Codes, Limits, SigningParty, Terms } from './types.js' */
 
 /**
- * Words that a party wrote never stand inside a sentence of the text, so that they cannot pose as one.
+ * Text written by a party is never embedded in a standard clause, so that it cannot pose as one.
  * @typedef {object} Clause
  * @property {string} key the same in each version
  * @property {string} text
@@ -28,7 +28,7 @@ export function hundredths(decimal) {
 }
 
 /**
- * The name under which people know a party.
+ * A party's display name.
  * @param {SigningParty} signing
  * @returns {string}
  */

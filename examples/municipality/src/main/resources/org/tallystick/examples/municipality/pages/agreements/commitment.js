@@ -1,4 +1,4 @@
-// The two hashes that bind a text to a signature, as `Wording` and the contract compute them. Nothing here needs a document.
+// The two hashes that bind a text to a signature, as `Wording` and the contract compute them. Does not use the DOM.
 /** @import { Cents, Terms, TermsView, Wording } from './types.js' */
 
 const HASH_BYTES = 32;
@@ -91,7 +91,7 @@ export function hashOfTerms(terms) {
  * Why the text of a version must not be shown.
  * @param {TermsView} view from the server
  * @param {string} [hash] that is to be signed
- * @returns {Promise<string | undefined>} a reason; undefined if figures, words and parties all belong to that hash
+ * @returns {Promise<string | undefined>} a reason; undefined if terms, wording and parties all match that hash
  */
 export async function faultOf({ terms, wording, fault, parties, hash: claimed }, hash = claimed) {
   if (!wording) {

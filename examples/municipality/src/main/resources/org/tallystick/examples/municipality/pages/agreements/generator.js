@@ -42,7 +42,7 @@ import { defaultValues, readTerms, valuesOf } from './typed-terms.js';
  * @property {{id: string, present: CheckedTerms}} [amends]
  */
 
-/** The reader's sign before decimals. */
+/** The locale's decimal separator. */
 const POINT = formatDecimal(0).charAt(1);
 
 /**

@@ -1,4 +1,4 @@
-// The agreements of the reader's party, with those that wait first.
+// Lists the agreements of the user's party, pending ones first.
 /** @import { Child } from '../../parts.js' */
 /** @import { Column } from '../kit/kit.js' */
 /** @import { Stand, Turn } from './types.js' */

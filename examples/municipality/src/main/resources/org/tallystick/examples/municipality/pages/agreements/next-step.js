@@ -1,4 +1,4 @@
-// Says who must act next on an agreement, and lets that person do it beside the text.
+// Shows who must act next on an agreement, with the controls for that action.
 /** @import { Child } from '../../parts.js' */
 /** @import { ContractRecord } from '../../tallystick.js' */
 /** @import { Summary } from '../kit/orders.js' */
@@ -44,7 +44,7 @@ export function isOutsider({ me }) {
 }
 
 /**
- * Does something for the reader's party, and draws the screen again.
+ * Performs an action for the user's party and re-renders.
  * @param {AgreementView} view
  * @param {keyof typeof OPERATIONS} name
  * @param {object} details the fields beside party and agreement

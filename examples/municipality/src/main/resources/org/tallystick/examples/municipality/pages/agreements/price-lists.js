@@ -7,7 +7,7 @@ import { positionsOf } from './typed-terms.js';
 
 /** @typedef {'rate' | 'milestone'} List */
 
-/** As the contract has them. */
+/** The contract's limits. */
 const MAX_LINES = { rate: 16, milestone: 24 };
 
 const PARTS = ['Name', 'Price', 'Unit'];

@@ -1,4 +1,4 @@
-// The fields of the contract generator. What most agreements leave as it is, is folded away.
+// The fields of the contract generator. Rarely changed fields are collapsed.
 /** @import { Attributes, Child } from '../../parts.js' */
 /** @import { Values } from './typed-terms.js' */
 import { disclosure, el, find, inputField, selectField } from '../kit/kit.js';
@@ -23,7 +23,7 @@ const DECIMAL = { inputmode: 'decimal' };
 const WHOLE = { inputmode: 'numeric' };
 
 /**
- * A field that the browser does not check itself: `readTerms` names all faults at once.
+ * A field without browser validation, because `readTerms` reports all errors together.
  * @param {Values} values
  * @param {string} name
  * @param {Child} label

@@ -1,4 +1,4 @@
-// Between the values of the form and terms with their wording. Nothing here needs a document.
+// Converts between form values and terms with their wording. Does not use the DOM.
 /** @import { Cents, Party, Terms, Unit, VatCategory, Wording } from './types.js' */
 import { commitmentOf, randomHash } from './commitment.js';
 
@@ -53,7 +53,7 @@ export function positionsOf(values, list) {
 }
 
 /**
- * One spelling for what was typed or pasted. Hidden characters stay, for the server to name.
+ * Normalises input text. Invisible characters are left for the server to report.
  * @param {string} [typed]
  * @returns {string}
  */
@@ -61,7 +61,7 @@ export function cleanLine(typed = '') {
   return typed.normalize().replace(/\s+/g, ' ').trim();
 }
 
-/** Reads fields, and collects all their faults. */
+/** Parses fields and collects all validation errors. */
 class FieldReader {
   /** @type {{reason: string, values: object}[]} */
   faults = [];
@@ -202,7 +202,7 @@ function readApproval(fields, maximum) {
 }
 
 /**
- * Makes terms, and commits them to their words under a new salt.
+ * Builds terms with a freshly salted commitment to their wording.
  * @param {Values} values
  * @param {{client: Party, supplier: Party}} parties
  * @param {string} secret of the agreement

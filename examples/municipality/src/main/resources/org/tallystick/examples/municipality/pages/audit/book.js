@@ -1,4 +1,4 @@
-// The book of a scheme: its proven totals, and the node's lists of what makes them up.
+// A scheme's accounts: the proven totals, and the underlying lines from the node's SQL projection.
 /** @import { Summary } from '../kit/orders.js' */
 /** @import { Party } from './names.js' */
 import { listSchemes } from '../common/town.js';
@@ -42,7 +42,7 @@ export const POSTINGS = ['GRANTED', 'PAID', 'REFUNDED'];
 
 const LARGEST_PAGE = 5_000;
 
-/** For so long the screens below a total keep to one proof, so that leafing through them divides it only once. */
+/** How long a proof is cached, so that paging through a total computes its breakdown only once. */
 const KEPT_FOR = 5 * MINUTE;
 
 /** @type {Map<string, {book: Book, until: number, parts: Map<Posting, Part[]>}>} by the name of the scheme */
@@ -78,7 +78,7 @@ export async function proveBook({ scheme, offer, hasEnded }) {
   return book;
 }
 
-/** Makes the next screens ask for new proofs. */
+/** Invalidates the cached proofs. */
 export function forgetBooks() {
   kept.clear();
 }

@@ -10,7 +10,7 @@ import { officersOf } from './names.js';
 import { t } from './texts.js';
 
 /**
- * Makes a function that proves lines of one total. It remembers them, and refuses a booking that is listed twice.
+ * Returns a function that proves the lines of one total, and rejects duplicate bookings.
  * @param {Book} book
  * @param {Posting} posting
  * @returns {(line: Line, order: Summary | undefined) => Promise<string>} gives the proof in words, or throws NotProven
@@ -87,7 +87,7 @@ async function checkSale({ scheme }, { payment, right, shop, basis }) {
 }
 
 /**
- * The consent stands in the transaction that began the payment. For a claim or a reservation that is an earlier one.
+ * The consent is in the transaction that started the payment, which for a claim or reservation is an earlier one.
  * @param {Book} book
  * @param {Line} line
  * @param {ProvenTransaction} proof of the line's own transaction

@@ -12,10 +12,10 @@ import { t } from './texts.js';
 
 const PAGE = 25;
 
-/** What a right has is short, and shown at once. */
+/** An entitlement has few lines, so they are shown on one page. */
 const PAGE_OF_A_RIGHT = 1_000;
 
-/** What the officers beside a payment have done, as keys of texts. */
+/** Text keys for the officers' roles in a payment. */
 const PART_OF_OFFICERS = /** @type {const} */ ({
   PHONE: 'lines.letterBy',
   PHONE_OFFLINE: 'lines.letterBy',

@@ -1,4 +1,4 @@
-// The auditor's desk, at the auditor's own node.
+// The auditor's web UI, served by the auditor's own node.
 /** @import { Screen } from '../kit/router.js' */
 import { card, lines, link } from '../kit/kit.js';
 import { oversightScreens } from '../kit/oversight.js';

@@ -1,4 +1,4 @@
-// Reading a bank statement, and the payments and reports that did not fit.
+// Bank statement import, and unmatched payments and reports.
 /** @import { Child } from '../../parts.js' */
 /** @import { Named } from './parts.js' */
 import {
@@ -46,7 +46,7 @@ export function statementCard() {
 }
 
 /**
- * It is good news only if something was ours, and all of that fitted.
+ * Reports success only if there were relevant transfers and all of them matched.
  * @param {{transfers: {outcome: string}[], unrelated: number}} answer
  */
 function result({ transfers, unrelated }) {

@@ -1,4 +1,4 @@
-// The link to the financial system: what waits, what fails and what to do, and the entries with their lines.
+// The financial system integration: pending and failed deliveries, remedies, and journal entries.
 /** @import { Child } from '../../parts.js' */
 /** @import { Column } from '../kit/kit.js' */
 /** @import { Named } from './parts.js' */

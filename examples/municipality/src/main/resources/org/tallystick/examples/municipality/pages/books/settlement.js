@@ -1,4 +1,4 @@
-// One payment or netting: what it covers, each side's word, and the next step.
+// One payment or netting: its items, each party's confirmation, and the next step.
 /** @import { Child } from '../../parts.js' */
 /** @import { Item, Settlement } from './parts.js' */
 import {

@@ -1,4 +1,4 @@
-// Statements of care: what the care organisation can bill, and the lines that the insurer has received.
+// Care billing: what the care organisation can bill, and the lines that the insurer has received.
 /** @import { Child } from '../../parts.js' */
 /** @import { CareParty } from './types.js' */
 import {

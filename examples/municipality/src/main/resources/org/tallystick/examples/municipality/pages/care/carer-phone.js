@@ -1,4 +1,4 @@
-// Connects a carer's screens with the server, or else with what the phone has kept.
+// Loads a carer's data from the server, falling back to the phone's offline cache.
 /** @import { KnownFamily } from './carer-store.js' */
 /** @import { CaseView } from './types.js' */
 import { isUnreachable, quickly, read, session, sharedSignIn, storageKey, write } from '../kit/kit.js';

@@ -1,4 +1,4 @@
-// A carer's phone. It opens and takes visits without connection, and also after the sign-in has ended.
+// The carer's mobile UI. It records visits offline, even after the session has expired.
 /** @import { Screen } from '../kit/router.js' */
 import { Key } from '../../tallystick.js';
 import { SECOND, connectWith, installForOfflineUse, isUnreachable, session } from '../kit/kit.js';
@@ -19,7 +19,7 @@ export function name() {
 }
 
 /**
- * A carer whose sign-in has ended still gets the families that the phone knows; one who has signed out does not.
+ * Cached families remain available after session expiry, but not after signing out.
  * @returns {Promise<Screen | undefined>}
  */
 export async function gate() {
@@ -32,7 +32,7 @@ export async function gate() {
   return undefined;
 }
 
-/** Sends what waits, while this role is open. */
+/** Flushes the outbox while this role is open. */
 async function sendWaiting() {
   if (!navigator.onLine || !/^#\/carer\b/.test(location.hash) || !(await staffSignIn())) {
     return;

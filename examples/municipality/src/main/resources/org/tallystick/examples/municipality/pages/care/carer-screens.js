@@ -27,7 +27,7 @@ import { formatHours, formatVisit, visitTimes } from './hours.js';
 import { t } from './texts.js';
 
 /** How long a carer waits for the server. After that the visit is sent in the background. */
-const PATIENCE = 5 * SECOND;
+const SEND_TIMEOUT = 5 * SECOND;
 
 /** @returns {Promise<void>} does nothing on another screen, where the carer may be typing */
 export async function redrawFamilies() {
@@ -97,7 +97,7 @@ async function sendAgain(unsent) {
 }
 
 /**
- * Saves a visit on the phone first. A refusal that comes at once stays in the form, where the carer can mend it.
+ * Saves a visit locally first. An immediate rejection is shown in the form, so that the carer can fix it.
  * @param {string} family
  * @param {Record<string, string>} values
  */
@@ -109,7 +109,7 @@ async function enterVisit(family, values) {
     .find(({ id }) => id.endsWith(name));
   const unsent = outbox().save(name, { family, visit: same?.visit ?? visit });
   const sending = navigator.onLine ? outbox().send(unsent) : undefined;
-  const outcome = sending && (await Promise.race([sending, pause(PATIENCE)]));
+  const outcome = sending && (await Promise.race([sending, pause(SEND_TIMEOUT)]));
   if (!outcome) {
     sending?.then(redrawFamilies);
   }

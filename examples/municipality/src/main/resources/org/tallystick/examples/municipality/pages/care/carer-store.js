@@ -1,7 +1,7 @@
-// What a carer's phone keeps, so that it works without connection. It imports nothing of the kit, so Node tests it.
+// Offline storage on a carer's phone. It does not import the application kit, so it can be tested in Node.
 //
-// The list of families has initials and hours, but no name, address or visit, and is forgotten after three days.
-// The outbox has the times of visits that were not sent. Both belong to one person, and outlive that person's sign-in.
+// The family cache has initials and hours, but no names, addresses or visits, and expires after three days. The outbox
+// has the times of unsent visits. Both belong to one person and outlive the session.
 /** @import { Delivery } from '../common/outbox.js' */
 /** @import { CaseView } from './types.js' */
 import { StoredOutbox } from '../common/outbox.js';
@@ -19,7 +19,7 @@ import { StoredOutbox } from '../common/outbox.js';
 const MEMORY_MILLIS = 3 * 24 * 60 * 60 * 1_000;
 const UNPROCESSABLE = 422;
 
-/** Refusals that say nothing about the visit: it waits for a connection, a sign-in, or its turn. */
+/** Transient rejections, after which the visit stays queued for a retry. */
 const PASSING = ['NotAllowed', 'NotConfirmed', 'Overtaken', 'RequestExpired', 'AlreadyReceived', 'NumberUsed'];
 
 /**
@@ -67,7 +67,7 @@ export function rememberFamilies(storage, key, person, cases, now) {
 }
 
 /**
- * The families that were remembered. A list that is too old, or another person's, is deleted.
+ * Returns the cached families. Deletes a cache that has expired or belongs to another person.
  * @param {Storage} storage
  * @param {string} key
  * @param {string | undefined} person undefined after signing out

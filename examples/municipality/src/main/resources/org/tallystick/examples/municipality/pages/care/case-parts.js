@@ -58,7 +58,7 @@ export function hoursCard({ hours, indication, phase, due }) {
  * When, how long and by whom, and what is unusual about the line.
  * @param {VisitView} visit
  * @param {CaseView} care
- * @param {Child} [answer] stands beside the times
+ * @param {Child} [answer] shown next to the times
  * @returns {Child}
  */
 export function visitText({ line, carer, silentFrom }, care, answer) {
@@ -89,7 +89,7 @@ export function visitText({ line, carer, silentFrom }, care, answer) {
  * The lines of the log, the last visit first.
  * @param {CaseView} care
  * @param {VisitView[]} visits
- * @param {(visit: VisitView) => Child} [below] what stands under a line
+ * @param {(visit: VisitView) => Child} [below] content shown under a line
  * @returns {HTMLElement}
  */
 export function visitsCard(care, visits, below) {

@@ -1,4 +1,4 @@
-// A midwife's screens: her cases, and her word on extra hours.
+// A midwife's screens: her cases, and approval of extra hours.
 /** @import { Screen } from '../kit/router.js' */
 /** @import { CaseView } from './types.js' */
 import { town } from '../common/town.js';

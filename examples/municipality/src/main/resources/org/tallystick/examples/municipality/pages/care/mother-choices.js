@@ -1,4 +1,4 @@
-// What a mother decides beside her answers: another organisation, and her consent.
+// A mother's other choices: switching care organisation, and consent.
 /** @import { Child } from '../../parts.js' */
 /** @import { MotherView } from './types.js' */
 import { town } from '../common/town.js';

@@ -68,7 +68,7 @@ function visitList(visits, language) {
 }
 
 /**
- * Makes a code, has its account filed, and shows the letter.
+ * Generates a code, registers its account, and shows the letter.
  * @param {string} chosen the language
  * @param {(account: string) => Promise<OfficeCase>} file
  * @returns {Promise<void>}

@@ -1,4 +1,4 @@
-// The answers of `CareOperations.java`. Lengths are in quarters of an hour.
+// The response types of `CareOperations.java`. Durations are in quarters of an hour.
 /** @import { Address } from '../common/town.js' */
 
 /** @typedef {{id: string, name: string}} CareParty */

@@ -1,4 +1,4 @@
-// The counter: requests that wait, and the form that issues a certificate.
+// The service counter: pending requests, and the form for issuing a certificate.
 /** @import { Child } from '../../parts.js' */
 /** @import { Certificate, Field, Kind } from './parts.js' */
 import {

@@ -1,4 +1,5 @@
-// The keys with which the town signs. Retiring one and reporting a theft act at once; all else waits for a colleague.
+// The town's signing keys. Retirement and theft reports take effect immediately; all other changes need four-eyes
+// approval.
 /** @import { Child } from '../../parts.js' */
 import {
   badge,

@@ -1,4 +1,4 @@
-// Derives what an officer need not type when defining a kind. Nothing here needs a document.
+// Derives field names and age fields for a certificate kind. Does not use the DOM.
 /** @import { Field, Wording } from './parts.js' */
 import { refuse } from '../kit/errors.js';
 
@@ -9,7 +9,7 @@ const RESERVED = ['iss', 'sub', 'aud', 'exp', 'nbf', 'iat', 'jti', 'cnf', 'vct',
 const MAX_STEM = 28;
 
 /**
- * The name under which programs know a kind or a field.
+ * Returns an unused machine-readable name for a kind or field.
  * @param {string} label in English
  * @param {string[]} taken
  * @returns {string} such as `date_of_birth`
@@ -26,7 +26,7 @@ export function freeName(label, taken) {
 }
 
 /**
- * An answer that follows from the nearest date above it.
+ * An age predicate derived from the nearest preceding date field.
  * @param {string} name
  * @param {Wording} label
  * @param {number} years

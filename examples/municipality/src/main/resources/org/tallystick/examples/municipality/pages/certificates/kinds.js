@@ -1,4 +1,4 @@
-// The kinds of certificate, and the form that defines one. A definition waits for a colleague.
+// The certificate kinds, and the form that defines one. Definitions need four-eyes approval.
 /** @import { Child } from '../../parts.js' */
 /** @import { Field, Kind, ValueType } from './parts.js' */
 import {

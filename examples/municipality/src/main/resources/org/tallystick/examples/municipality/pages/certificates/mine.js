@@ -1,4 +1,4 @@
-// A resident's certificates, and the form that asks for one.
+// A resident's certificates, and the request form.
 /** @import { Child } from '../../parts.js' */
 /** @import { Certificate } from './parts.js' */
 /** @import { Entry } from './wallet.js' */
@@ -41,7 +41,7 @@ export async function drawMine() {
 }
 
 /**
- * Only a request that waits is asked about without the resident's word.
+ * Only pending requests are refreshed automatically.
  * @param {Entry} entry
  */
 async function withAnswer(entry) {

@@ -25,7 +25,7 @@ import { t } from './texts.js';
 
 const TONES = { VALID: 'good', VOUCHED: 'good', KEY_STOLEN: 'bad', REVOKED: 'bad', EXPIRED: 'warn' };
 
-/** Keeps the boxes of fields apart from the other controls of a form. */
+/** Distinguishes field checkboxes from the form's other controls. */
 const CHOICE_PREFIX = 'show_';
 
 /**

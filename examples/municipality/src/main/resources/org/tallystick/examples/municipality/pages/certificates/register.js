@@ -21,7 +21,7 @@ import { certificateFacts, isGood, standingBadge, worded } from './parts.js';
 import { printForm } from './sheet.js';
 import { t } from './texts.js';
 
-/** A name stays out of the address, and so out of the browser's history. */
+/** Names are kept out of the URL, and therefore out of the browser history. */
 let search = '';
 
 /** @returns {Promise<Child>} */

@@ -1,4 +1,5 @@
-// The pages of a resident. They have no `start`: only asking and fetching connect with the resident's key.
+// A resident's pages. There is no `start` hook: only requesting and fetching a certificate connect with the resident's
+// key.
 /** @import { Screen } from '../kit/router.js' */
 import { drawAsk, drawMine } from './mine.js';
 import { drawShow } from './show.js';

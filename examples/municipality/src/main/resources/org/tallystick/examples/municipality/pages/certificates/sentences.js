@@ -1,4 +1,5 @@
-// Shows an approver all that a definition says, from the bytes of the call. A label can lie about its age, so both stand there.
+// Shows an approver the full definition, decoded from the call. A label could misstate its age threshold, so both are
+// shown.
 /** @import { Field, Wording } from './parts.js' */
 import { DURATION } from '../../js/client/scalars.js';
 import { el, lines } from '../kit/kit.js';

@@ -1,4 +1,4 @@
-// A resident chooses what to show, and answers a checker's challenge. Nothing here reaches the town.
+// Selective disclosure: a resident chooses fields and responds to a verifier's challenge. Nothing is sent to the town.
 /** @import { Child } from '../../parts.js' */
 /** @import { Certificate } from './parts.js' */
 import { challengeOf } from '../check/challenge.js';
@@ -88,7 +88,7 @@ function challengeFields() {
 }
 
 /**
- * What the checker may look at: it has no value that was not chosen.
+ * Builds the presentation, which contains only the chosen values.
  * @param {Certificate} certificate
  * @param {string[]} names
  * @param {HolderProof} [proof]

@@ -1,4 +1,4 @@
-// What a resident's browser keeps: requests, certificates and their keys. Showing one needs nothing else.
+// The resident's browser wallet: requests, certificates and keys. Presenting a certificate works offline.
 /** @import { Certificate, Wording } from './parts.js' */
 import { clientFor, installForOfflineUse, ownKey, read, refuse, storageKey, write } from '../kit/kit.js';
 import { latestKinds } from './parts.js';
@@ -87,7 +87,7 @@ export async function ask({ name: kind, title }, claim, holderKey) {
 }
 
 /**
- * Asks the town what has become of an entry. After a theft of the town's key it gets a new certificate if it can.
+ * Fetches an entry's status. If the town's key was stolen, obtains a replacement certificate where possible.
  * @param {Entry} entry
  * @returns {Promise<Entry>}
  */
@@ -95,7 +95,7 @@ export async function update(entry) {
   const client = await townClient();
   const { outcome, certificate } = await read('CollectCertificate', { request: entry.id }, client);
   if (outcome === 'WAITING') {
-    return entry; // not stored, since a slow answer must not overwrite a later one
+    return entry; // not stored, so that a stale response cannot overwrite a newer one
   }
   const updated = await keep({ ...entry, outcome, certificate: certificate ?? undefined });
   if (certificate) {

@@ -1,4 +1,4 @@
-// A checker's challenge is a printed code, so that a holder can scan it or type it.
+// A verifier's challenge uses the printed code format, so that a certificate holder can scan or type it.
 import { ensure, newCode, parseCode } from '../kit/kit.js';
 import './texts.js';
 
@@ -6,7 +6,7 @@ import './texts.js';
 
 const KIND = 'Q';
 
-/** A checker has no name that a holder could verify. The holder sees who asks. */
+/** The verifier has no verifiable identity; the certificate holder sees it in person. */
 const AUDIENCE = 'in-person';
 
 /** @returns {Challenge} its nonce is the code to show, with 90 random bits */

@@ -1,4 +1,4 @@
-// The ways to offer a certificate, and its verdict. What is offered is neither sent nor stored: it is only on the screen.
+// Certificate input and the verification result. The input is only displayed, never sent or stored.
 import { qrPicture } from '../common/qr-picture.js';
 import { readQrPhoto, scanQr } from '../common/scan.js';
 import { MINUTE, card, codeBlock, disclosure, el, ensure, explain, fill, output, row, showStep } from '../kit/kit.js';
@@ -14,7 +14,7 @@ import { verdictNote } from './verdict-note.js';
 
 const CHALLENGE_LIFETIME = 10 * MINUTE;
 
-/** Some browsers send what is typed to a service that checks its spelling, or keep it to fill in forms. */
+/** Disables spell checking and autofill, which can transmit or store the input. */
 const PRIVATE_FIELD = { autocomplete: 'off', autocorrect: 'off', autocapitalize: 'off', spellcheck: 'false' };
 
 /** @param {File} file a picture of a QR code, or the text of a certificate as a wallet exports it */
@@ -34,7 +34,7 @@ class Checker {
   #result = output();
   #challengePlace = el('div');
 
-  /** Counts what the reader has begun, so that a slow photo never replaces the verdict of a later one. */
+  /** A sequence number, so that a slow scan never replaces a newer result. */
   #turn = 0;
 
   /** @type {{challenge: Challenge, ends: number} | undefined} */
@@ -95,7 +95,7 @@ class Checker {
     const open = this.#open;
     ensure(!open || now < open.ends, 'ChallengeOver');
     const verdict = await checkCertificate(knowledge, text, now, open?.challenge);
-    // A second answer could be a copy of the first. After a wrong one the next text still has to answer.
+    // A challenge is single-use, to prevent replay. It stays open after an invalid response.
     if (open && open === this.#open && verdict.outcome === 'VALID') {
       this.#closeChallenge();
     }

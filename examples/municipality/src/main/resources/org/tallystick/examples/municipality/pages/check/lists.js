@@ -1,4 +1,4 @@
-// Says how old the checker's knowledge is, and whom it trusts. Readers know the knowledge as "the lists".
+// Shows the age of the verifier's trust data (called "the lists" in the UI) and the trusted issuers.
 import { MINUTE, disclosure, el, explain, facts, fill, isUnreachable, note, problem } from '../kit/kit.js';
 import { ageInWords, isClockBehind, isStale } from './sentence.js';
 import { t } from './texts.js';
@@ -20,7 +20,7 @@ export function explainRenewal(error) {
 }
 
 /**
- * After a recovery the reader must confirm its id, as on the ledger's own page.
+ * After a recovery the user must confirm its id, as in the block explorer.
  * @param {unknown} error
  * @returns {HTMLElement}
  */

@@ -1,4 +1,4 @@
-// The page on which a stranger, such as a landlord, checks a certificate. It needs no key and no sign-in.
+// The page on which a third party, such as a landlord, verifies a certificate. It needs no key or sign-in.
 import { toHex } from '../../tallystick.js';
 import { MINUTE, buttons, card, download, el, installForOfflineUse, quickly, redraw, storedTrust } from '../kit/kit.js';
 import { savePage } from '../kit/saved-page.js';
@@ -12,7 +12,7 @@ import { t } from './texts.js';
 /** @import { Knowledge } from './format/knowledge.js' */
 /** @import { BuiltIn } from './saved.js' */
 
-/** The lists are fetched by the clock, never because of a check. */
+/** The lists are refreshed on a timer, never in response to a verification. */
 const RENEWAL_INTERVAL = 15 * MINUTE;
 
 export const narrow = true;
@@ -29,7 +29,7 @@ function saveCopy(genesis, { chainId, file }) {
 }
 
 /**
- * The lists with which the page opens. A slow server does not hold up a reader who has some.
+ * Returns the initial lists. Cached lists are used if the server is slow.
  * @param {Genesis} genesis
  * @param {ReturnType<typeof renewKnowledge>} renewal
  */

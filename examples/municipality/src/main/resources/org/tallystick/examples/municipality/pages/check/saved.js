@@ -1,4 +1,4 @@
-// The entry of a saved copy of the checker's page. It cannot connect, so newer lists come as a file.
+// The entry point of a saved offline copy of the verifier. Updated lists are imported from a file.
 import { fromHex, readGenesis } from '../../tallystick.js';
 import { card, el, fill, output } from '../kit/kit.js';
 import { showSavedPage } from '../kit/saved-page.js';
@@ -8,7 +8,7 @@ import { explainRenewal, listsStatus, trustedLedger } from './lists.js';
 import { t } from './texts.js';
 
 /**
- * What a saved copy trusts and knows. Bytes are hexadecimal.
+ * The trust data embedded in a saved copy. Bytes are hexadecimal.
  * @typedef {object} BuiltIn
  * @property {string} genesis
  * @property {string} [checkpoint]

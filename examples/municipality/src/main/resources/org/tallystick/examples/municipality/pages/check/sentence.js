@@ -1,4 +1,4 @@
-// A verdict, and the age of the checker's knowledge, in words. Nothing here needs a document.
+// Formats a verification result and the age of the trust data. Does not use the DOM.
 import { safeText } from '../../js/client/errors.js';
 import { DATE } from '../../js/client/scalars.js';
 import { DAY, HOUR, MINUTE, SECOND, formatDay, formatMoment, language } from '../kit/kit.js';
@@ -7,13 +7,13 @@ import { t } from './texts.js';
 
 /** @import { Statement, Verdict } from './format/verdict.js' */
 
-/** Older knowledge gets a warning, and no green verdict. */
+/** Older trust data causes a warning instead of a green result. */
 const FRESH = DAY;
 const CLOCK_TOLERANCE = 5 * MINUTE;
 const RIGHT_TO_LEFT = /[\u0590-\u08ff\ufb1d-\ufefc\u{10800}-\u{10fff}\u{1e800}-\u{1efff}]/u;
 
 /**
- * An issuer's words, such that they neither hide nor reorder the words around them.
+ * Isolates issuer-supplied text, so that it cannot hide or reorder the surrounding text.
  * @param {string} text
  */
 function contained(text) {
@@ -41,7 +41,7 @@ export function valueInWords({ field, value }) {
 }
 
 /**
- * The lines below the sentence. Hidden fields stand there too, or a reader could take one for answered.
+ * The detail lines. Undisclosed fields are listed too, so that they are not mistaken for confirmed.
  * @param {Statement} statement
  * @returns {[string, string][]} label and value
  */
@@ -115,8 +115,8 @@ export function isClockBehind(asOf, now) {
 }
 
 /**
- * Green is only for a valid certificate that shows whose it is, by fresh knowledge. A genuine "not yet 18" is not
- * green either, nor is one that shows no field: a reader in a hurry sees only the colour.
+ * Green requires a valid certificate that identifies its subject, and fresh trust data. A genuine "not yet 18" or a
+ * certificate with no disclosed fields is not green, because a hurried user sees only the colour.
  * @param {Verdict} verdict
  * @param {number} asOf
  * @param {number} now

@@ -1,4 +1,4 @@
-// Fetches the checker's knowledge, and keeps the newest in the browser. Its requests are the same for every reader.
+// Fetches the verifier's trust data and caches the newest version. The requests are identical for all users.
 import { fromHex, readGenesis } from '../../tallystick.js';
 import { SECOND, pause, refuse, storedTrust } from '../kit/kit.js';
 import { readKnowledge, updateKnowledge } from './format/knowledge.js';
@@ -12,18 +12,18 @@ const GENESIS = '../v1/genesis';
 const KNOWLEDGE = 'public/certificates/knowledge';
 const CACHE = 'knowledge';
 
-/** The statuses after which it is asked again. */
+/** Retryable HTTP statuses. */
 const BUSY = [429, 503];
 
-/** How long a download may take, with all its tries. A reader who has knowledge is not kept waiting for it. */
-const PATIENCE = 60 * SECOND;
+/** The download timeout, including retries. Users with cached data do not wait for it. */
+const DOWNLOAD_TIMEOUT = 60 * SECOND;
 
 /**
  * @param {string} path
  * @returns {Promise<Uint8Array>}
  */
 async function fetchBytes(path) {
-  const request = { credentials: /** @type {const} */ ('omit'), signal: AbortSignal.timeout(PATIENCE) };
+  const request = { credentials: /** @type {const} */ ('omit'), signal: AbortSignal.timeout(DOWNLOAD_TIMEOUT) };
   try {
     let response = await fetch(path, request);
     while (BUSY.includes(response.status)) {
@@ -52,7 +52,7 @@ async function stillTrusted(genesis, file) {
 }
 
 /**
- * The knowledge that this browser keeps, verified again.
+ * Returns the cached trust data, after verifying it again.
  * @param {Genesis} genesis
  * @returns {Promise<Knowledge | undefined>} undefined without any, or if the reader no longer trusts what it rests on
  */
@@ -62,7 +62,7 @@ export async function keptKnowledge(genesis) {
 }
 
 /**
- * Fetches the knowledge, and keeps it unless this browser has newer, also from another tab.
+ * Fetches the trust data, and caches it unless any tab has stored a newer version.
  * @param {Genesis} genesis
  * @param {Uint8Array} [inUse] the file of this tab's knowledge, which a full disk may have kept from being stored
  * @returns {Promise<Renewal>} lower than that only if the reader no longer trusts it
@@ -79,7 +79,8 @@ export async function renewKnowledge(genesis, inUse) {
       if (kept) {
         await updateKnowledge(kept, genesis, file, trust);
       }
-      // The file must also follow from the reader's trust alone. Else the next renewal would drop it, and take any other.
+      // The file must also verify against the user's trust settings alone, or the next refresh would discard it and
+      // accept any other.
       const knowledge = await readKnowledge(genesis, file, trust);
       const cache = await caches.open(CACHE);
       await cache.put(genesis.chainId, new Response(file.slice())).catch(() => undefined); // a full disk stops no check

@@ -1,5 +1,5 @@
-// A page saves what it must send, and keeps it until the server has answered.
-// So an entry survives a lost connection and a closed page. Sending one twice must be harmless.
+// A persistent outbox. Entries are stored until the server responds, so they survive lost connections and closed pages.
+// Sending must be idempotent.
 
 /**
  * @typedef {object} OutboxEntry
@@ -9,7 +9,7 @@
 
 /** @typedef {{status: 'booked' | 'unknown'} | {status: 'refused', problem: {reason: string}}} Delivery */
 
-/** The most entries that one call of `sendWaiting` starts to send. */
+/** The maximum number of entries per `sendWaiting` call. */
 const MAX_BATCH = 10;
 
 /**
@@ -37,7 +37,7 @@ export class StoredOutbox {
   }
 
   /**
-   * The entries that wait and those that were refused, in the order of their names.
+   * Returns pending and rejected entries, sorted by name.
    * @returns {Entry[]}
    */
   entries() {
@@ -65,8 +65,7 @@ export class StoredOutbox {
   }
 
   /**
-   * Sends an entry, or joins the attempt that is under way. A booked entry leaves the outbox, and a refused one stays
-   * with its reason.
+   * Sends an entry, or joins the attempt in flight. A booked entry is removed; a rejected one remains with its reason.
    * @param {Entry} entry
    * @returns {Promise<Outcome>}
    */
@@ -80,7 +79,7 @@ export class StoredOutbox {
   }
 
   /**
-   * Sends the first entries that are neither refused nor under way.
+   * Sends the first entries that are neither rejected nor in flight.
    * @returns {Promise<number>} how many were sent, whatever their outcome
    */
   async sendWaiting() {

@@ -3,7 +3,7 @@ import { svg } from '../kit/kit.js';
 import { alphanumericQrPattern, qrPattern, sturdyQrPattern } from './qr-pattern.js';
 import { t } from './texts.js';
 
-/** The light modules around a code. */
+/** The quiet zone, in modules. */
 const MARGIN = 4;
 
 /**

@@ -100,7 +100,7 @@ async function tryAllViews(picture) {
       if (text) {
         return text;
       }
-      await pause(0); // lets the page answer its reader in between
+      await pause(0); // yields to the event loop
     }
   }
   return undefined;

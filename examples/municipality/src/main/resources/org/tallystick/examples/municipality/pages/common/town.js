@@ -1,4 +1,4 @@
-// What all roles know of the town.
+// Town data shared by all roles.
 import { Key } from '../../tallystick.js';
 import { clientFor, isUnreachable, read, storageKey } from '../kit/kit.js';
 
@@ -59,8 +59,8 @@ export const town = {
 };
 
 /**
- * Fills `town` once. It asks with a key of its own, since staff have none before they sign in. Without connection it
- * takes what the browser has stored.
+ * Loads `town` once, with a separate key because staff have none before sign-in. Falls back to cached data when
+ * offline.
  * @returns {Promise<void>}
  */
 export async function loadTown() {

@@ -1,4 +1,4 @@
-// In a trial one visitor plays all staff of all organisations. This bar changes the person in one click.
+// The user switcher for demo mode, in which one visitor acts as the staff of all organisations.
 import { el } from '../kit/kit.js';
 import { staffSignIn } from '../kit/sign-in.js';
 import { listMadeUpPersons, madeUpSignInLink } from '../kit/sign-in/made-up.js';

@@ -1,4 +1,4 @@
-// A verdict must not outlast the trust by which it was reached. The reader changes that on the ledger's page, in another tab.
+// Invalidates verification results when the user changes the trust settings in the block explorer in another tab.
 import { toHex } from '../../tallystick.js';
 import { redraw, settings, storedTrust } from '../kit/kit.js';
 
@@ -17,5 +17,5 @@ export function redrawWhenTrustChanges(signal, drawAgain = redraw) {
   const drawnWith = describeTrust();
   const compare = () => describeTrust() === drawnWith || drawAgain();
   addEventListener('storage', compare, { signal });
-  addEventListener('pageshow', compare, { signal }); // a page in the browser's history hears of no change
+  addEventListener('pageshow', compare, { signal }); // pages in the back/forward cache receive no change events
 }

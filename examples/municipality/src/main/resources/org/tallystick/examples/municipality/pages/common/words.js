@@ -1,4 +1,4 @@
-// The words for values that several roles show.
+// Labels for values that several roles display.
 /** @import { Address, Form, Quantity, Trade } from './town.js' */
 import { formatMoney } from '../kit/kit.js';
 import { t } from './texts.js';

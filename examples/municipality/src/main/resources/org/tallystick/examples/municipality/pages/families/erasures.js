@@ -1,4 +1,4 @@
-// The orders to erase, with the confirmation of each organisation that held the data.
+// Erasure orders, with each custodian's confirmation.
 /** @import { Child } from '../../parts.js' */
 import { town } from '../common/town.js';
 import {

@@ -1,4 +1,4 @@
-// Uploads a list: choose the file, check its columns, see what would change, and ask a colleague's approval.
+// List import: choose a file, map its columns, preview the changes, and request four-eyes approval.
 /** @import { Child } from '../../parts.js' */
 /** @import { ListedScheme } from '../common/town.js' */
 /** @import { Layout } from '../lists/columns.js' */
@@ -55,7 +55,7 @@ export async function drawList({ scheme }) {
 }
 
 /**
- * A preview goes as soon as a column or a scheme changes, so that the officer never sends what was not shown.
+ * The preview is cleared when a column or scheme changes, so that the officer submits only what was shown.
  * @param {string} file in Base64
  * @param {Layout} layout
  * @param {Child} sheetChoice

@@ -49,7 +49,7 @@ function grantForm({ id }, { bsn }, schemes) {
 }
 
 /**
- * The places that a member can have in a family.
+ * The roles that a member can have in a family.
  * @returns {Record<string, string>}
  */
 export function placeOptions() {

@@ -1,4 +1,4 @@
-// The parts that other folders add to a family's screen, and the JSON that they get.
+// Extension points of the family screen, and the JSON that they receive.
 /** @import { Child } from '../../parts.js' */
 /** @import { Address, Quantity } from '../common/town.js' */
 import { familyPart as letters } from '../letters/screens.js';
@@ -38,5 +38,5 @@ import { familyPart as requests } from '../requests/screens.js';
 /** @type {((family: Family) => Child | Promise<Child>)[]} each is a card below the family's details */
 export const householdParts = [payouts, letters, requests];
 
-/** @type {((family: Family, member: Member) => Child | Promise<Child>)[]} each stands below a member's rights */
+/** @type {((family: Family, member: Member) => Child | Promise<Child>)[]} each is shown below a member's rights */
 export const memberParts = [paper];

@@ -1,4 +1,4 @@
-// One right on a family's screen: its grants and payments, and the ways to correct it.
+// One entitlement on a family's screen: its grants, payments and corrections.
 /** @import { Child } from '../../parts.js' */
 /** @import { ListedScheme, Quantity } from '../common/town.js' */
 /** @import { Right } from './places.js' */
@@ -104,7 +104,7 @@ function paymentLine({ source, number, at, shop, basis, booking, amount, refunde
 }
 
 /**
- * A correction has no free text, because its ground stays on the ledger for good.
+ * A correction has no free text, because its reason is stored on-chain permanently.
  * @param {Right} right
  */
 function correctionForm({ id, granted }) {

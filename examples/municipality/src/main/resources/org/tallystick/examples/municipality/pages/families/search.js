@@ -10,8 +10,8 @@ import { t } from './texts.js';
 const MAX_FOUND = 50;
 
 /**
- * Shows nobody until the officer searches, since the journal has each family that is shown. What is searched for stays
- * out of the address, and so out of the browser's history.
+ * Shows no families before a search, because each one shown is journalled. Search terms are kept out of the URL and
+ * browser history.
  * @returns {Child}
  */
 export function drawSearch() {

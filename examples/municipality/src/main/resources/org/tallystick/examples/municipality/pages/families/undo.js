@@ -1,4 +1,4 @@
-// The lists that were uploaded before, and the way back from one.
+// Earlier list uploads, and how to undo one.
 /** @import { Child } from '../../parts.js' */
 /** @import { Summary } from '../kit/orders.js' */
 import {

@@ -61,7 +61,7 @@ export async function drawActivation() {
   ];
 }
 
-/** Tells a phone that has worked why it no longer does. */
+/** Explains why a previously active phone no longer works. */
 async function endedNotice() {
   const phone = keptPhone();
   const standing = phone && (await standingOf(phone.code).catch(() => null));
@@ -120,7 +120,7 @@ async function comeBack(code) {
 }
 
 /**
- * A move that is repeated after it has worked finds no seal, and changes nothing.
+ * Repeating a completed move is a no-op, because no seal is found.
  * @param {string} recoveryCode
  */
 async function letterOf(recoveryCode) {

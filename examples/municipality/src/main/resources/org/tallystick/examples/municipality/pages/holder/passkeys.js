@@ -1,4 +1,5 @@
-// A passkey keeps the recovery code: its PRF extension gives a secret, which signs in and opens the sealed code.
+// Protects the recovery code with a passkey, whose PRF extension yields a secret for signing in and decrypting the
+// code.
 import { Key, fromHex, toHex } from '../../tallystick.js';
 import { town } from '../common/town.js';
 import { clientFor, read, refuse, write } from '../kit/kit.js';
@@ -43,7 +44,7 @@ export async function usePasskey(id) {
 }
 
 /**
- * Makes a passkey. Some authenticators give the secret only when they are used, so these are asked twice.
+ * Creates a passkey. Some authenticators return the secret only on use, which needs a second prompt.
  * @returns {Promise<BufferSource>} its secret
  * @throws NoPasskey
  */
@@ -75,7 +76,7 @@ async function keysOf(secret) {
 }
 
 /**
- * Has the town keep this phone's recovery code, sealed.
+ * Stores this phone's encrypted recovery code with the town.
  * @param {BufferSource} secret of the passkey
  * @param {string} code
  * @returns {Promise<void>}

@@ -1,5 +1,5 @@
-// This phone and its family. One recovery code gives the key to sign in and a key for each right, so a shop does
-// not see which rights belong together.
+// This phone and its family. The sign-in key and one key per entitlement are derived from the recovery code, so shops
+// cannot link entitlements.
 /** @import { SignedStatement } from '../../tallystick.js' */
 /** @import { Offer, Quantity, SchemeName } from '../common/town.js' */
 import { Key } from '../../tallystick.js';
@@ -18,7 +18,7 @@ import {
 import { openLetter } from './sealed-letter.js';
 
 /**
- * As `HolderOperations.OwnRight`.
+ * As `BeneficiaryOperations.OwnRight`.
  * @typedef {object} OwnRight
  * @property {string} id
  * @property {SchemeName} scheme
@@ -41,7 +41,7 @@ import { openLetter } from './sealed-letter.js';
 /** @typedef {{name: string, ibanEnd?: string, accountChanged?: string, hasPasskey: boolean, members: OwnMember[]}} OwnFamily */
 
 /**
- * What the browser keeps. It is stored before the server is asked, so that an interrupted step can be repeated.
+ * The browser's stored state. It is written before each request, so that an interrupted step can be retried.
  * @typedef {object} KeptPhone
  * @property {string} code the recovery code
  * @property {string} [via] the letter's or old phone's code, until all rights have come over
@@ -74,7 +74,7 @@ export async function connectAsPhone() {
 }
 
 /**
- * Asks for the family, and gives each right this phone's key. Without connection it takes what the browser has stored.
+ * Loads the family and binds each entitlement to this phone's key. Falls back to cached data when offline.
  * @returns {Promise<OwnFamily | null>} null if the phone is not activated, is blocked, or has been replaced
  */
 export async function loadFamily() {
@@ -181,7 +181,7 @@ export async function signWithRight(right, name, fields) {
 }
 
 /**
- * Has the town send one deed.
+ * Relays one signed statement through the town.
  * @param {string} rightId
  * @param {{_type: string} & Record<string, unknown>} deed
  * @returns {Promise<void>}

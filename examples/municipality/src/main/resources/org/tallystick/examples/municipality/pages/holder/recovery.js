@@ -1,4 +1,4 @@
-// The ways back in: the recovery code, a passkey, and moving to another phone.
+// Account recovery: the recovery code, a passkey, and moving to another phone.
 /** @import { Child } from '../../parts.js' */
 import { town } from '../common/town.js';
 import { qrPicture } from '../common/qr-picture.js';

@@ -20,7 +20,7 @@ async function padded(bytes, recoveryCode) {
 }
 
 /**
- * Without a tag the town could change a seal, and learn the code from which changes the phone accepts.
+ * Without an authentication tag, the town could modify the ciphertext and use the phone as an oracle to learn the code.
  * @param {string} encrypted in hexadecimal
  * @param {string} recoveryCode
  */

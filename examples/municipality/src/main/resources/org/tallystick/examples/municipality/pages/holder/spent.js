@@ -23,7 +23,7 @@ import { relayDeed } from './phone.js';
 import { t } from './texts.js';
 
 /**
- * As `HolderOperations.OwnPayment`.
+ * As `BeneficiaryOperations.OwnPayment`.
  * @typedef {object} OwnPayment
  * @property {{source: string, number: number | string}} id
  * @property {string} right

@@ -1,4 +1,4 @@
-// Compares an invoice with the rows of the ledger from which it was made. Nothing here needs a document.
+// Compares an invoice with its source rows on the ledger. Does not use the DOM.
 /** @import { InvoiceId } from './paths.js' */
 /** @import { InvoiceDocument, Trader } from './sheet.js' */
 

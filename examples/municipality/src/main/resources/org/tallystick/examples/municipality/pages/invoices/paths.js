@@ -12,7 +12,7 @@ export function invoicePath({ supplier, year, number }) {
 }
 
 /**
- * The number as it stands on the invoice, such as "2027-00012".
+ * The printed invoice number, such as "2027-00012".
  * @param {InvoiceId} id
  * @returns {string}
  */

@@ -1,4 +1,4 @@
-// Checks the proof of an invoice in this browser, and holds it against the invoice on the screen.
+// Verifies an invoice's proof in the browser, and compares it with the displayed invoice.
 /** @import { InvoiceId } from './paths.js' */
 /** @import { Proof } from '../../tallystick.js' */
 /** @import { InvoiceDocument } from './sheet.js' */

@@ -1,4 +1,4 @@
-// Makes the codes of letters. They exist only in this browser and on paper; the town gets their accounts.
+// Generates letter codes. They exist only in this browser and on paper; the town receives only their accounts.
 /** @import { FormAction } from '../kit/forms.js' */
 /** @import { DecisionLetter } from './sheets.js' */
 import { el, keyOfCode, newCode, note, selectField, showForPrinting, waitsForColleague, write } from '../kit/kit.js';

@@ -1,17 +1,17 @@
-// Sends a list to the server, which says how it reads it.
+// Uploads a list, for which the server returns the detected layout.
 /** @import { Child } from '../../parts.js' */
 /** @import { Layout } from './columns.js' */
 import { el, explain, fileToBase64, fill, inputField, read, showStep, write } from '../kit/kit.js';
 import { sheetField } from './columns.js';
 
-/** A larger list is packed, so that 100,000 lines of CSV fit one request. */
+/** Larger lists are compressed, so that 100,000 lines of CSV fit one request. */
 const MAX_UNPACKED_BYTES = 1_000_000;
 
 /** Each try lasts about a minute, and a signed write is valid for five. */
 const MAX_TRIES = 5;
 
 /**
- * A write that may take minutes. Sending it again joins the one that runs.
+ * Sends a write that may take minutes. A retry joins the running request.
  * @param {string} operation
  * @param {object} fields
  * @returns {Promise<any>}

@@ -35,7 +35,7 @@ import { compareFiles, existedBy, verifyNotarized } from './verdict.js';
 const MAX_LINES = 20;
 
 /**
- * The sender chooses the names of files. None may pass for words of the verdict, or turn them round.
+ * File names are untrusted, and must not imitate or reorder the result text.
  * @param {string} name
  */
 function quoted(name) {
@@ -49,7 +49,7 @@ function firstLines(items) {
 }
 
 /**
- * What the witnesses say, in the town's time zone like the verdict beside it.
+ * The witnesses' time stamps, in the town's time zone like the result.
  * @param {Anchor} anchor
  */
 export function witnessNote(anchor) {
@@ -57,7 +57,7 @@ export function witnessNote(anchor) {
 }
 
 /**
- * The sentence that the reader came for. Nothing is green unless every chosen file is in the proof.
+ * The overall result. It is green only if every selected file is in the proof.
  * @param {Proven} proven
  * @param {NotarizedFile[]} given
  */
@@ -148,7 +148,7 @@ export function drawCheck({ genesis, trust, services }) {
     );
   };
   const checkForm = form([proofField.element, documents.element, bar.element], { label: t('check.button'), run });
-  // A verdict must not stand beside other files than those that it is about.
+  // Clear the result when the selected files change.
   checkForm.querySelector('form')?.addEventListener('change', () => checkForm.lastElementChild?.replaceChildren());
   return [el('p.lead', t('check.lead')), card(null, checkForm)];
 }

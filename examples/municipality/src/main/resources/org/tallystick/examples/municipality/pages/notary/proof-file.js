@@ -74,7 +74,7 @@ function treeOver(leaves) {
 }
 
 /**
- * Gives each file a random salt. The leaves stand in the order of their salts, so a place tells nothing.
+ * Salts each file randomly. Leaves are sorted by salt, so their positions reveal nothing.
  * @param {NotarizedFile[]} files from 1 to MAX_FILES
  * @param {string | null} signer the account that will sign the root
  * @returns {Promise<NotaryProof>}

@@ -31,7 +31,7 @@ async function presentTrust() {
 }
 
 /**
- * What needs the town. It learns from this which entry is asked for, so nothing happens without a click.
+ * Actions that contact the town. They reveal which entry is requested, so each requires a click.
  * @param {NotaryProof} proof
  * @param {string} name
  * @param {BuiltInTrust} builtIn

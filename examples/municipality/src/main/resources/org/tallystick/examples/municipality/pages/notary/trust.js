@@ -1,4 +1,4 @@
-// What the checking page trusts. None of it comes from a proof.
+// The verifier's trust anchors. None comes from a proof.
 /** @import { Child } from '../../parts.js' */
 /** @import { Genesis, Trust } from '../../tallystick.js' */
 import { readPem } from '../../js/client/x509.js';
@@ -37,7 +37,7 @@ function requireCertificates(pem) {
 }
 
 /**
- * Says what the page trusts, and lets the reader put other authorities in the place of the town's.
+ * Shows the trust anchors, and lets the user replace the town's time-stamp authorities.
  * @param {Genesis} genesis
  * @param {BuiltInTrust} builtIn is changed
  * @returns {Child}

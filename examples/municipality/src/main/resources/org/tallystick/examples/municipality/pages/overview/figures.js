@@ -1,4 +1,4 @@
-// The figures of the overview, and the sums over them. Nothing here needs a document.
+// The overview's amounts and totals. Does not use the DOM.
 
 /** @typedef {'agreed' | 'done' | 'awaiting' | 'disputed' | 'billed' | 'paid' | 'byOthers' | 'left'} FigureName */
 /** @typedef {{month: number, done: number, billed: number, paid: number}} MonthFigures */

@@ -1,8 +1,8 @@
-// The start screen: what waits for the reader, and how each agreement stands.
+// The dashboard: the user's pending tasks, and the status of each agreement.
 /** @import { Child } from '../../parts.js' */
 /** @import { AgreementFigures } from './figures.js' */
 /** @import { NextStep } from './first-steps.js' */
-/** @import { Chore } from './waiting.js' */
+/** @import { PendingTask } from './waiting.js' */
 import { yearLinks, yearOf } from '../invoices/parts.js';
 import { card, el, read } from '../kit/kit.js';
 import { firstStepsCard } from './first-steps.js';
@@ -18,7 +18,7 @@ import { yearCard } from './year.js';
  * @property {number[]} years
  * @property {{maximum: number, reserved: number, spent: number}} [budget]
  * @property {AgreementFigures[]} agreements
- * @property {Chore[]} waiting
+ * @property {PendingTask[]} waiting
  * @property {number} undelivered
  * @property {NextStep} [nextStep]
  */
@@ -50,7 +50,7 @@ export async function drawOverview({ year }) {
 /**
  * Only the link itself knows whether entries wait because it fails.
  * @param {Overview} overview
- * @returns {Promise<Chore[]>}
+ * @returns {Promise<PendingTask[]>}
  */
 async function stuckEntries({ undelivered }) {
   const isStuck = undelivered > 0 && (await read('ShowDeliveries', { before: 1 })).delivering;

@@ -1,4 +1,4 @@
-// What waits for the reader, each with a link to the screen on which it is done.
+// The user's pending tasks, each with a link to its screen.
 /** @import { Child } from '../../parts.js' */
 /** @import english from './en.js' */
 import {
@@ -23,7 +23,7 @@ import { t } from './texts.js';
  */
 
 /**
- * @typedef {object} Chore
+ * @typedef {object} PendingTask
  * @property {KindOf<keyof typeof english>} kind
  * @property {string} [subject] the id of an agreement or an order
  * @property {string} title
@@ -33,12 +33,12 @@ import { t } from './texts.js';
  * @property {string} [day] the last one
  */
 
-/** More chores of one kind are folded into one line. */
+/** Additional tasks of one kind are collapsed into one line. */
 const MAX_UNFOLDED = 2;
 
 const URGENT = ['ANSWER_NOTICE', 'REFUSED_ENTRIES', 'STUCK_ENTRIES', 'PAY_OVERDUE'];
 
-/** @param {Chore} chore */
+/** @param {PendingTask} chore */
 function pathOf({ kind, subject, period }) {
   switch (kind) {
     case 'APPROVE_ORDER':
@@ -65,7 +65,7 @@ function pathOf({ kind, subject, period }) {
 }
 
 /**
- * @param {Chore[]} chores the most urgent first
+ * @param {PendingTask[]} chores the most urgent first
  * @param {string} today
  * @returns {HTMLElement}
  */
@@ -80,7 +80,7 @@ export function waitingCard(chores, today) {
 }
 
 /**
- * @param {Chore} chore
+ * @param {PendingTask} chore
  * @param {string} today
  */
 function choreLine(chore, today) {
@@ -90,7 +90,7 @@ function choreLine(chore, today) {
 }
 
 /**
- * @param {Chore[]} chores of one kind, the earliest first
+ * @param {PendingTask[]} chores of one kind, the earliest first
  * @param {string} today
  */
 function summaryOf(chores, today) {
@@ -105,7 +105,7 @@ function amountOf(cents) {
 }
 
 /**
- * @param {Chore} chore
+ * @param {PendingTask} chore
  * @param {string} today
  * @returns {Child}
  */
@@ -116,7 +116,7 @@ function urgency({ kind, day }, today) {
   return URGENT.includes(kind) && badge('bad', t('waiting.urgent'));
 }
 
-/** @param {Chore} chore */
+/** @param {PendingTask} chore */
 function detailOf({ kind, title, period }) {
   if (kind === 'APPROVE_ORDER') {
     return wordsFor('orderKind', title) ?? title;

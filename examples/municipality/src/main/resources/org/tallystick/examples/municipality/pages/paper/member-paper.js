@@ -1,4 +1,4 @@
-// The paper of one person at the officer's desk.
+// The officer's view of one person's coupons and PIN cards.
 /** @import { Child } from '../../parts.js' */
 /** @import { Quantity, SchemeName } from '../common/town.js' */
 /** @import { TillRight } from './new-paper.js' */

@@ -1,4 +1,5 @@
-// Makes coupons and PIN cards. This browser makes the codes and prints them; they work once a colleague has approved.
+// Issues coupons and PIN cards. The browser generates and prints the codes, which become valid after four-eyes
+// approval.
 /** @import { Child } from '../../parts.js' */
 /** @import { ListedScheme, Quantity } from '../common/town.js' */
 import { signStatement } from '../../tallystick.js';
@@ -34,7 +35,7 @@ import { t } from './texts.js';
 const COUPON_KIND = 'B';
 const CARD_KIND = 'P';
 
-/** `IssueCoupons` takes no more. */
+/** The limit of `IssueCoupons`. */
 const MAX_COUPONS = 20;
 
 /** A day longer than the order can wait. */
@@ -142,7 +143,7 @@ function shareFields({ free, listed }, index) {
 }
 
 /**
- * The word of a code's key that it belongs to a right.
+ * A proof of possession that binds a code's key to an entitlement.
  * @param {string} code
  * @param {TillRight} right
  * @param {'CARD' | 'COUPON'} medium

@@ -1,4 +1,4 @@
-// What a family sees of the paper that was made on its rights.
+// A family's view of the coupons and PIN cards issued on its entitlements.
 /** @import { Child } from '../../parts.js' */
 /** @import { Paper } from './paper-list.js' */
 import { card, el, lines, note, read } from '../kit/kit.js';

@@ -1,11 +1,11 @@
-// Forms that show each problem beside the field that causes it.
+// Forms with inline validation errors.
 /** @import { Child } from '../../parts.js' */
 /** @import { FormAction } from '../kit/forms.js' */
 import { el, find, form, wordsFor } from '../kit/kit.js';
 import { t } from './texts.js';
 
 /**
- * As the server's refusals are.
+ * The same shape as the server's rejections.
  * @typedef {{reason?: string, values?: Record<string, any>}} Fault `values.field` is the name of a field
  */
 
@@ -20,7 +20,7 @@ export function withHint(label, hint) {
 }
 
 /**
- * A form whose actions may throw a fault, or an `AggregateError` of several. One without a field is shown as usual.
+ * A form whose actions may throw a validation error or an `AggregateError`. Errors without a field are shown as usual.
  * @param {Child} fields
  * @param {Record<string, string>} fieldOfReason for refusals that name no field
  * @param {...FormAction} actions

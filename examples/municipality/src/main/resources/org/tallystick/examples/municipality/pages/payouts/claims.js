@@ -1,4 +1,4 @@
-// Payees that must pay back: the officer books their transfer, or gives the claim up.
+// Payees that owe repayments: the officer books their transfer, or writes off the claim.
 /** @import { Child } from '../../parts.js' */
 /** @import { Owed } from './rows.js' */
 import {

@@ -53,7 +53,7 @@ export function uploadCard() {
 }
 
 /**
- * It is good news only if the file has settled something, and nothing is left to do.
+ * Reports success only if the file settled something and left no open tasks.
  * @param {Report} report
  */
 function outcome({ debited, known, unrelated, unchecked, stillOpen, tasks, order }) {

@@ -1,4 +1,4 @@
-// The answers of `PollOperations`. Amounts are cents; in the calls of an order all numbers are strings.
+// The response types of `PollOperations`. Amounts are cents; in an order's calls, all numbers are strings.
 /** @import { Receipt } from '../families/erasures.js' */
 
 /** @typedef {{text: string, min: number, max: number, blank: boolean, budget?: number}} Question */

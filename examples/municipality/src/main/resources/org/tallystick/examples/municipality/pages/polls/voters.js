@@ -61,7 +61,7 @@ function districtsCard(poll, list, { districts, leftOut }) {
 }
 
 /**
- * The count goes as soon as a column changes, so that the officer never sends what was not shown.
+ * The count is cleared when a column changes, so that the officer submits only what was shown.
  * @param {string} poll
  * @param {string} file in Base64
  * @param {Layout} layout

@@ -22,7 +22,7 @@ import {
 import { complaintSubject } from './lines.js';
 import { t } from './texts.js';
 
-/** With any other advice, the program advises to decline. */
+/** Any other advice is a recommendation to decline. */
 const ADVICE_TO_APPROVE = ['MEETS_RULES', 'SPOT_CHECK', 'PAID_AUTOMATICALLY'];
 
 /** @returns {Promise<Child>} */
@@ -75,7 +75,7 @@ function decisionForm(id, advisesApproval, advisedReason) {
 }
 
 /**
- * The photo is drawn on a canvas, so it never gets an address.
+ * The photo is drawn on a canvas, so it never has a URL.
  * @param {string} id of the request
  */
 async function billPhoto(id) {

@@ -6,7 +6,7 @@ import { optionsOf } from '../ballot/verifier/ledger.js';
  * @typedef {object} Budget
  * @property {number} amount cents
  * @property {number[]} costs of each option
- * @property {number[]} winners the places of the options that win, best first
+ * @property {number[]} winners the indexes of the options that win, best first
  */
 
 /**

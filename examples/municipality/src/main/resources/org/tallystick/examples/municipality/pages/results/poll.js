@@ -1,4 +1,4 @@
-// One poll: where it stands, its result, and how to check it. Every figure is from a proof that this browser has verified.
+// One poll: its status, result and verification options. Every number comes from a proof verified in this browser.
 /** @import { Child } from '../../parts.js' */
 /** @import { ProvenPoll } from '../ballot/relays.js' */
 /** @import { Screen } from '../kit/router.js' */

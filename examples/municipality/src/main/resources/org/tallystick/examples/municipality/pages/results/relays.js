@@ -7,7 +7,7 @@ export function ownRelay() {
   return new URL('../relay', location.href).href;
 }
 
-/** What this browser was told to trust on the ledger's page. */
+/** The trust settings configured in the block explorer. */
 export function presentTrust() {
   const { checkpoint, acceptRecoveries = [] } = storedTrust(settings.chainId);
   return { checkpoint, acceptRecoveries };

@@ -1,4 +1,4 @@
-// The entry of a saved copy of the verifier. One file cannot start a worker of modules, so it uses one processor core.
+// The entry point of a saved copy of the verifier. A single file cannot start module workers, so it uses one CPU core.
 /** @import { Schema } from '../../tallystick.js' */
 import { fromHex, readGenesis } from '../../tallystick.js';
 import { showSavedPage } from '../kit/saved-page.js';

@@ -1,4 +1,4 @@
-// Where a poll stands, in the words of the public.
+// A poll's status in plain language.
 /** @import { ProvenPoll, Relays } from '../ballot/relays.js' */
 
 /** @typedef {'PREPARING' | 'SOON' | 'OPEN' | 'COUNTING' | 'COUNTED' | 'VOID' | 'WITHDRAWN' | 'FAILED'} Standing */

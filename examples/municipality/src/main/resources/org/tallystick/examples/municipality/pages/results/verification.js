@@ -1,4 +1,4 @@
-// Runs a verification with a progress bar, and puts its verdict into words.
+// Runs a verification with a progress bar, and displays the result.
 /** @import { Child } from '../../parts.js' */
 /** @import { ProvenPoll } from '../ballot/relays.js' */
 /** @import { Progress, VerifiedRecord } from '../ballot/verifier/verify.js' */
@@ -15,7 +15,7 @@ const MAX_WORKERS = 8;
 /** A smaller file is not worth another worker. */
 const BYTES_A_WORKER = 100_000;
 
-/** The faults for which the reader gets one sentence. The technical message follows it. */
+/** Errors that get a plain-language summary before the technical message. */
 const FAULTS = /** @type {const} */ ({
   file: ['ARCHIVE', 'MALFORMED', 'CHAIN', 'ORDER', 'POINT', 'SCALAR'],
   key: ['TRUSTEES', 'ELECTION_KEY'],
@@ -39,7 +39,7 @@ function workersFor({ size }) {
 }
 
 /**
- * A progress bar with a button that stops, and the function that moves it.
+ * Returns a progress bar with a cancel button, and its update function.
  * @param {{usesWorkers: boolean, signal?: AbortSignal}} options the signal stops it too
  */
 export function verification({ usesWorkers, signal }) {

@@ -13,7 +13,7 @@ import { verdictOf, verification } from './verification.js';
 const MAX_PROOF_BYTES = 16 << 20;
 
 /**
- * What the file says. Its maker chose the texts, so they stand apart from the verdict.
+ * The file's contents. Its texts are untrusted, so they are shown separately from the result.
  * @param {Findings} findings
  */
 function contents({ record: { election, trustees, result, weight, counted, lastEvent }, poll }) {
@@ -66,7 +66,7 @@ export function drawVerifier({ ledger, ...options }) {
 
   const fields = [recordField.element, ledger && proofField.element, element];
   const checkForm = form(fields, { label: t('verify.button'), run: () => verdictOf(check, contents) });
-  // A verdict must not stand beside other files than those that it is about.
+  // Clear the result when the selected files change.
   checkForm.querySelector('form')?.addEventListener('change', () => {
     stop();
     checkForm.lastElementChild?.replaceChildren();

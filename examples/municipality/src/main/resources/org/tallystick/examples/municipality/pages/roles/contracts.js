@@ -1,4 +1,4 @@
-// The desk of budget holders, managers and team leads. The tabs stand in the order of their folders here.
+// The web UI for budget holders, managers and team leads. Tabs appear in the order listed here.
 /** @import { Screen } from '../kit/router.js' */
 import { contracts as agreements } from '../agreements/screens.js';
 import { contracts as books } from '../books/screens.js';

@@ -1,4 +1,4 @@
-// The desk at which officers issue certificates.
+// The web UI in which officers issue certificates.
 /** @import { Screen } from '../kit/router.js' */
 import { desk as certificates } from '../certificates/screens.js';
 import { t } from '../common/texts.js';

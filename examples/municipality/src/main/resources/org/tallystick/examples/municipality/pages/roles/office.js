@@ -1,4 +1,4 @@
-// The officer's desk. The tabs stand in the order of their folders here.
+// The officer's web UI. Tabs appear in the order listed here.
 /** @import { Screen } from '../kit/router.js' */
 import { t } from '../common/texts.js';
 import { office as families } from '../families/screens.js';

@@ -1,4 +1,4 @@
-// Loads the words of all folders for kinds of order, notes, dossiers and operations: approver and auditor need them all.
+// Loads all folders' labels for order kinds, notes, dossiers and operations, which approvers and auditors need.
 import '../common/texts.js';
 import '../schemes/texts.js';
 import '../families/texts.js';

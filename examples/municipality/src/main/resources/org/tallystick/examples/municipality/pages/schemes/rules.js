@@ -4,7 +4,7 @@ import { quantityText, tradeName } from '../common/words.js';
 import { formatDay, formatList } from '../kit/kit.js';
 import { t } from './texts.js';
 
-/** Stands for a part that the officer has not filled in yet. */
+/** The placeholder for a missing value. */
 const NOT_FILLED_IN = '…';
 
 /**

@@ -1,4 +1,4 @@
-// Changes of one scheme. Stopping it takes effect at once; all else waits for a colleague.
+// Changes to one scheme. Stopping it takes effect immediately; all other changes need four-eyes approval.
 /** @import { Child } from '../../parts.js' */
 /** @import { ListedScheme } from '../common/town.js' */
 import { listSchemes } from '../common/town.js';

@@ -1,4 +1,4 @@
-// The shop to which a till belongs. The till's role takes `start`, `gate` and `name` from here.
+// The shop of this point of sale. Provides `start`, `gate` and `name` for the `till` role.
 /** @import { Child } from '../../parts.js' */
 /** @import { Screen } from '../kit/router.js' */
 /** @import { Shop, ShopInScheme } from './details.js' */
@@ -22,7 +22,7 @@ import { drawNotAdmitted, drawRegistration } from './registration.js';
 import { connectAsShop, isOfAnotherShop } from './shop-key.js';
 import { t } from './texts.js';
 
-/** For how long a till points at a change of its details. */
+/** How long a change to the shop's details is highlighted. */
 const NEWS_TERM = 30 * DAY;
 
 /** @type {Shop | null} */
@@ -32,7 +32,7 @@ let shop = null;
 let offered;
 
 /**
- * Anyone can send a link, so it does not by itself make this the till of another shop, which would get its sales.
+ * A link never switches shops automatically, because an attacker could send one to divert sales.
  * @param {string} [code] from the address
  * @returns {Promise<void>}
  */

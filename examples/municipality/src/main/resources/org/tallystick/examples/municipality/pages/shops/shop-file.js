@@ -1,4 +1,5 @@
-// One shop, for officers and the auditor. Suspending and turning down act at once; all else waits for a colleague.
+// One shop, for officers and the auditor. Suspension and rejection take effect immediately; all other changes need
+// four-eyes approval.
 /** @import { Child } from '../../parts.js' */
 /** @import { Shop, ShopInScheme } from './details.js' */
 /** @import { ListedShop } from './shop-list.js' */

@@ -1,4 +1,4 @@
-// The key of a till follows from the shop's code, so a shop can have several tills. The code itself is not kept.
+// A point of sale derives its key from the shop's code, so a shop can have several. The code itself is not stored.
 import { connectWith, keptKey, keyOfCode, ownKey, storageKey } from '../kit/kit.js';
 
 /** The first character of a shop's code. */
@@ -21,7 +21,7 @@ export async function connectAsShop(code) {
 }
 
 /**
- * Whether a code is new to a browser that is the till of a shop already.
+ * Whether a code is new to a browser that is already a shop's point of sale.
  * @param {string} code
  * @returns {Promise<boolean>}
  */

@@ -27,7 +27,7 @@ import { t } from './texts.js';
 
 /** @typedef {{account: string, name: string, address: Address, trade: Trade, standing: Standing}} ListedShop */
 
-/** `TurnDownShops` takes no more. */
+/** The limit of `TurnDownShops`. */
 const MAX_TURNED_DOWN = 100;
 
 /**

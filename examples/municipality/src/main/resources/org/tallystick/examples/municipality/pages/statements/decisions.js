@@ -1,4 +1,4 @@
-// Signs decisions. A signature names the ids of statements, which are hashes of their content, and the total shown.
+// Signs decisions. A signature covers the work statements' ids, which are content hashes, and the displayed total.
 /** @import { Child } from '../../parts.js' */
 /** @import { Decision, Work } from './types.js' */
 import { toHex } from '../../tallystick.js';

@@ -1,4 +1,4 @@
-// What waits for the reader, and all periods that have statements.
+// The user's pending tasks, and all periods with work statements.
 /** @import { Child } from '../../parts.js' */
 /** @import { Heading, State } from './types.js' */
 import {

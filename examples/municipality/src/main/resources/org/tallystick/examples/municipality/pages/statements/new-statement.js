@@ -1,4 +1,4 @@
-// States work: choose the agreement and the period, then type hours, upload them, or name a milestone.
+// Creates a work statement: choose the agreement and period, then enter hours, upload them, or select a milestone.
 /** @import { Child } from '../../parts.js' */
 /** @import { Place } from './preview.js' */
 /** @import { Heading, Period, Rate, Work } from './types.js' */

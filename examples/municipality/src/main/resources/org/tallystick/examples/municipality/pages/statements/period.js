@@ -1,4 +1,4 @@
-// The statements of one period: what they add up to, and the signature for those that are ticked.
+// The work statements of one period, with their totals and signing of the selected ones.
 /** @import { Child } from '../../parts.js' */
 /** @import { Codes, Period, Work } from './types.js' */
 import {
@@ -82,7 +82,7 @@ export async function drawPeriod({ agreement, period }) {
 }
 
 /**
- * What needs a person comes first, and what is over comes last.
+ * Items that need action sort first, and completed ones last.
  * @param {Work} work
  */
 function rank({ decisions, wish, row: { state } }) {

@@ -29,7 +29,7 @@ import { daysList, itemLines, periodPath, remarkText } from './words.js';
 const TONES = { BLOCKS: 'bad', LEAVES_OUT: 'past', WARNS: 'warn' };
 
 /**
- * A form with its preview below it. That goes as soon as a field changes, so that nobody signs what is not shown.
+ * A form with a preview that is cleared on any change, so that users sign only what is shown.
  * @param {Child} fields
  * @param {(values: Record<string, string>) => {operation: string, fields: object, place: Place}} ask
  * @param {{isCredit?: boolean}} [options]

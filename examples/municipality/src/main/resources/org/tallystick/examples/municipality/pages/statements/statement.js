@@ -1,4 +1,4 @@
-// One statement or credit: its sums, what needs attention, its lines and its history.
+// One work statement or credit: its totals, warnings, lines and history.
 /** @import { Child } from '../../parts.js' */
 /** @import { Period, Signoff, Work } from './types.js' */
 import { invoicePath, printedNumber } from '../invoices/paths.js';

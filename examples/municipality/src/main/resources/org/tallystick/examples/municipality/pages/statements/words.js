@@ -1,4 +1,4 @@
-// Periods, quantities and statements in words.
+// Formats periods, quantities and work statements.
 /** @import { Child } from '../../parts.js' */
 /** @import { Heading, Item, Remark, Sheet, State, Unit, Work } from './types.js' */
 import { badge, el, formatDay, formatDecimal, formatMoney, formatMonth, pathInRole, spread } from '../kit/kit.js';

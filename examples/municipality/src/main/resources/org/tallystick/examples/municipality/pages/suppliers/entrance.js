@@ -1,5 +1,5 @@
-// How a supplier gets in. Its key follows from a printed code, which is not kept. A link never brings a code: a
-// swindler could send one, and have the supplier state its work under the swindler's bank account.
+// Supplier sign-in. The key is derived from a printed code, which is not stored. Codes are never accepted from links,
+// because a phishing link could make the supplier bill its work to an attacker's bank account.
 /** @import { Child } from '../../parts.js' */
 /** @import { Screen } from '../kit/router.js' */
 /** @import { Supplier } from './standing.js' */

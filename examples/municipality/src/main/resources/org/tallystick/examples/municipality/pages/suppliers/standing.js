@@ -1,4 +1,4 @@
-// Where an outside supplier stands.
+// The status of an external supplier.
 /** @import { Particulars } from '../parties/particulars.js' */
 import { badge } from '../kit/kit.js';
 import { t } from './texts.js';

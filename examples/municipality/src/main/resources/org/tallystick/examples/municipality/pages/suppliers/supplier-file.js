@@ -1,4 +1,5 @@
-// One outside supplier, for the staff. Suspending and turning down act at once; all else waits for a colleague.
+// One external supplier, for staff. Suspension and rejection take effect immediately; all other changes need four-eyes
+// approval.
 /** @import { Child } from '../../parts.js' */
 /** @import { Supplier } from './standing.js' */
 import {

@@ -1,4 +1,4 @@
-// The sales of this till on their way to the ledger.
+// Submits this point of sale's sales to the ledger.
 /** @import { Quantity } from '../common/town.js' */
 /** @import { Outcome, Sale } from './outbox.js' */
 /** @import { Pay, UsableCard } from './types.js' */
@@ -9,7 +9,7 @@ import { Outbox } from './outbox.js';
 import { verifyPass } from './passes.js';
 
 /** How long a cashier waits for the ledger. After that the sale is sent in the background. */
-const CASHIER_PATIENCE = 6 * SECOND;
+const CASHIER_TIMEOUT = 6 * SECOND;
 
 /** @type {Map<string, Outbox>} by the account of the shop */
 const outboxes = new Map();
@@ -57,12 +57,12 @@ export function saveSale(consent, amount, { title, price }, { soldAt = Date.now(
  * @returns {Promise<Outcome>} `unknown` also if the ledger is slow; the attempt then goes on
  */
 export async function sendSale(sale) {
-  const outcome = await Promise.race([outbox().send(sale), pause(CASHIER_PATIENCE)]);
+  const outcome = await Promise.race([outbox().send(sale), pause(CASHIER_TIMEOUT)]);
   return outcome ?? { status: 'unknown' };
 }
 
 /**
- * Sends the sales that wait, and renews the lists of cards.
+ * Sends pending sales and refreshes the card lists.
  * @returns {Promise<void>}
  */
 export async function synchronize() {

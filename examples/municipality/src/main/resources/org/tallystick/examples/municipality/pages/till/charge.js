@@ -1,4 +1,4 @@
-// The part of the till's screen that charges an amount in one scheme.
+// The point-of-sale panel that charges an amount in one scheme.
 /** @import { Child } from '../../parts.js' */
 /** @import { Quantity } from '../common/town.js' */
 /** @import { PaymentOption } from './lookup.js' */
@@ -13,7 +13,7 @@ import { pathOfSale } from './sale.js';
 import { t } from './texts.js';
 
 /**
- * Asks for the amount. It shows a most only where a coupon, an offline code or the till itself sets one.
+ * Prompts for the amount. Shows a maximum only if a coupon, an offline code or the point of sale sets one.
  * @param {PaymentOption} option
  * @param {object} settings
  * @param {boolean} settings.autofocus whether the amount gets the keyboard's focus
@@ -81,7 +81,7 @@ async function sell(option, asked, pin) {
 }
 
 /**
- * Sends a saved sale if there is a connection, and says what became of it.
+ * Sends a saved sale if online, and shows the outcome.
  * @param {Sale} sale
  * @param {PaymentOption} option
  * @returns {Promise<HTMLElement>}

@@ -1,4 +1,4 @@
-// The ledger books a sale only with a pass that the holder's key has signed. These are the ways to get one.
+// Obtains the pass, signed with the beneficiary's key, that the ledger requires for a sale.
 /** @import { Key } from '../../tallystick.js' */
 /** @import { Quantity } from '../common/town.js' */
 /** @import { PaymentOption } from './lookup.js' */
@@ -9,14 +9,14 @@ import { signPass } from './passes.js';
 
 const TIME_TO_CONFIRM = 2 * MINUTE;
 
-/** All passes of a coupon have this number, so a till that enters one twice is told when it was paid. */
+/** All passes of a coupon share this number, so entering it twice reports when it was paid. */
 const COUPON_NUMBER = 0;
 
 /** Longer than the ledger lets a shop enter a sale. */
 const COUPON_PASS_LIFETIME = 400 * DAY;
 
 /**
- * The holder's consent. On a phone the holder may agree to less, and then pays the rest in another way.
+ * Obtains the beneficiary's consent. On a phone, the beneficiary may approve less and pay the rest another way.
  * @param {PaymentOption} option
  * @param {Quantity} amount
  * @param {string | undefined} pin as the customer typed it, for a card
@@ -65,8 +65,7 @@ async function awaitHolder(code) {
 }
 
 /**
- * Takes the question off the customer's phone, which then shows what the ledger has. Without this the phone finds out
- * a little later, so a failure does not matter.
+ * Dismisses the payment request on the customer's phone. Best effort: the phone also notices a little later.
  * @param {PaymentOption} option
  */
 export function endCheckout({ phoneCode }) {

@@ -7,7 +7,7 @@ import { parseOfflinePass } from './offline-pass.js';
 import { COUPON_KIND, PIN_CARD_KIND, keysOfPinCard } from './paper-keys.js';
 
 /**
- * A card that can pay, with one means to get the holder's consent: the `phoneCode` by which the server finds the phone,
+ * A card that can pay, with one means to get the beneficiary's consent: the `phoneCode` by which the server finds the phone,
  * the `pass` of an offline code, or the key of a `coupon` or `pinCard`.
  * @typedef {UsableCard & {phoneCode?: string, pass?: SignedPass, coupon?: Key, pinCard?: Key}} PaymentOption
  */

@@ -1,4 +1,5 @@
-// A code for when the phone or the till has no connection. It pays once, and at most what the holder has chosen here.
+// A single-use payment code for when the phone or point of sale is offline, limited to an amount that the beneficiary
+// chooses.
 /** @import { Child } from '../../parts.js' */
 /** @import { Quantity } from '../common/town.js' */
 /** @import { Payer, Purse } from './payer.js' */

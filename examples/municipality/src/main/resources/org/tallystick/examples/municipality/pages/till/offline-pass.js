@@ -7,10 +7,10 @@
 import { accountOf, fromHex, toHex } from '../../tallystick.js';
 import { DAY, MINUTE, SECOND, ensure, fromBase64, toBase64 } from '../kit/kit.js';
 
-/** How long such a pass is valid, and so how long a till without connection has to send the sale. */
+/** The validity of an offline pass, and therefore the deadline for submitting the sale. */
 export const OFFLINE_PASS_LIFETIME = 3 * DAY;
 
-/** How far the moment of signing may be from the till's clock. An older code is a photo of a screen. */
+/** The maximum difference between the signing time and the local clock. Older codes are treated as copies. */
 export const OFFLINE_CODE_FRESHNESS = 10 * MINUTE;
 
 const PUBLIC_KEY_BYTES = 32;

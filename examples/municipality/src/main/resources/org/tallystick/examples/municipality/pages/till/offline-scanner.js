@@ -1,13 +1,13 @@
-// Without connection a till cannot ask the ledger. It accepts small amounts from the cards that worked a short while
-// ago, so that the most it can lose is known.
+// Offline authorisation at the point of sale. Accepts small amounts from recently valid cards, which bounds the
+// possible loss.
 /** @import { Sale } from './outbox.js' */
 /** @import { CardList, SignedPass, UsableCard } from './types.js' */
 import { MINUTE, ensure, refuse, sum } from '../kit/kit.js';
 
-/** The most that one sale without connection can be worth. */
+/** The maximum value of one offline sale. */
 export const MAX_OFFLINE_SALE_CENTS = 2_500;
 
-/** The most that all sales in the outbox can be worth, for a further sale without connection. */
+/** The maximum total value of the outbox for accepting another offline sale. */
 export const MAX_OFFLINE_TOTAL_CENTS = 25_000;
 
 const RENEW_LISTS_AFTER = 5 * MINUTE;
@@ -23,7 +23,7 @@ const CARD_ID_DIGITS = 20;
  * @property {() => number} now in Unix milliseconds
  */
 
-/** Keeps the lists of working cards of one shop, and judges a scan by them. */
+/** Caches one shop's lists of valid cards, and checks scans against them. */
 export class OfflineScanner {
   #storage;
   #place;
@@ -64,7 +64,7 @@ export class OfflineScanner {
   }
 
   /**
-   * What the operation `ScanCards` would answer, as far as the till can tell.
+   * Approximates the response of `ScanCards` from local data.
    * @param {string} card
    * @param {SignedPass | undefined} pass of a phone's offline code
    * @param {Sale[]} unbooked all sales in the outbox

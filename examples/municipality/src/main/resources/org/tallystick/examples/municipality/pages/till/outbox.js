@@ -1,5 +1,5 @@
-// A till saves each sale before it sends it, and keeps it until the ledger has answered.
-// So a sale survives a lost connection and a closed page. Sending it twice is harmless: a pass pays only once.
+// The point of sale's outbox. Sales are stored until the ledger responds, so they survive lost connections and closed
+// pages. Sending is idempotent, because a pass pays only once.
 /** @import { Booking, Pay } from './types.js' */
 import { StoredOutbox } from '../common/outbox.js';
 
@@ -18,7 +18,7 @@ import { StoredOutbox } from '../common/outbox.js';
 
 /** @typedef {{status: 'booked', booking: Booking} | {status: 'unknown'} | {status: 'refused', problem: Refusal}} Outcome */
 
-/** Refusals before any contract has run, which sending again does not mend. */
+/** Admission rejections that a retry cannot fix. */
 const FINAL_REASONS = ['NOT_ADMITTED', 'MALFORMED'];
 
 /**
@@ -41,7 +41,7 @@ export class Outbox extends StoredOutbox {
   }
 
   /**
-   * The sales that wait and those that were refused, the oldest first.
+   * Returns pending and rejected sales, oldest first.
    * @returns {Sale[]}
    */
   sales() {
@@ -59,8 +59,8 @@ export class Outbox extends StoredOutbox {
 }
 
 /**
- * A booking is an earlier attempt whose answer was lost if it has the very time of this sale. An exact pass has no
- * time, and needs none: its number was drawn for this sale, so no customer can show it twice.
+ * A booking with this sale's exact timestamp is an earlier attempt whose response was lost. An exact pass needs no
+ * timestamp: its number was generated for this sale, so it cannot be presented twice.
  * @param {Refusal} problem
  * @param {Sale} sale
  * @returns {Outcome}

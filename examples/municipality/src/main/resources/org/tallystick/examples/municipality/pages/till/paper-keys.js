@@ -1,4 +1,4 @@
-// The keys of coupons and PIN cards at a till. PaperOperations.java says how they follow from a code.
+// Derives coupon and PIN card keys from their codes, as specified in PaperOperations.java.
 /** @import { Key } from '../../tallystick.js' */
 /** @import { ListedScheme, Quantity } from '../common/town.js' */
 /** @import { Pay } from './types.js' */
@@ -10,7 +10,7 @@ import { randomNumber, shortlyFromNow, signPass } from './passes.js';
 export const COUPON_KIND = 'B';
 export const PIN_CARD_KIND = 'P';
 
-/** The operation `ScanCards` takes no more. */
+/** The limit of `ScanCards`. */
 const MAX_KEYS = 32;
 
 /**

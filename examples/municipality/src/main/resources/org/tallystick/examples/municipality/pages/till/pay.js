@@ -1,4 +1,5 @@
-// Paying at a till. The phone's code holds nothing that can be spent: it lets one shop ask once, and the holder answers.
+// Payment by phone. The displayed code has no value: it lets one shop send one payment request, which the beneficiary
+// confirms.
 /** @import { Child } from '../../parts.js' */
 /** @import { Client } from '../../tallystick.js' */
 /** @import { Quantity } from '../common/town.js' */
@@ -53,7 +54,7 @@ export async function drawPay(parameters, signal) {
   ];
 }
 
-/** One visit to a till. */
+/** One checkout session. */
 class Checkout {
   #payer;
   #signal;
@@ -81,7 +82,7 @@ class Checkout {
     return [this.#news, this.#trouble, this.#stage];
   }
 
-  /** Follows the till until the holder leaves. A problem is shown once, and stays until a request succeeds. */
+  /** Tracks the checkout until the beneficiary leaves. An error is shown once, and stays until a request succeeds. */
   async run() {
     while (!this.#signal.aborted) {
       try {
@@ -133,7 +134,7 @@ class Checkout {
     return write(operation, fields, { client: this.#client });
   }
 
-  /** A yes must not outlive the code, or the holder would say yes again and pay twice. */
+  /** A confirmation must not outlive its code, or the beneficiary could confirm again and pay twice. */
   async #afterLostCode() {
     if (this.#view?.stage === 'AGREED') {
       await this.#takeBack(this.#view).catch(() => fill(this.#news, note('warn', t('pay.lookFirst'))));
@@ -165,7 +166,7 @@ class Checkout {
   }
 
   /**
-   * If too little is left, the holder chooses the part. The shop is told nothing else.
+   * If the balance is insufficient, the beneficiary chooses a partial amount. The shop learns nothing else.
    * @param {string} code
    * @param {TillQuestion} question
    */
@@ -189,7 +190,7 @@ class Checkout {
 
   /**
    * @param {string} code
-   * @param {TillQuestion} question the one that the holder has seen
+   * @param {TillQuestion} question the one that the beneficiary has seen
    * @param {Quantity} amount
    */
   async #agree(code, question, amount) {
@@ -231,7 +232,7 @@ class Checkout {
     return this.#payer.allPurses.find(({ key }) => key.account === card) ?? refuse('QuestionGone');
   }
 
-  /** If this does not arrive, the code lapses by itself, and it pays nothing meanwhile. */
+  /** Best effort: otherwise the code expires, and it cannot pay in the meantime. */
   #leave() {
     if (this.#view && !this.#view.agreed) {
       this.#write('AnswerTill', { code: this.#view.code }).catch(() => undefined);

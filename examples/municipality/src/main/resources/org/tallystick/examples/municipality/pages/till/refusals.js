@@ -1,4 +1,4 @@
-// The contract's reasons in words for a cashier. Other roles have their own words for the same reasons.
+// Revert reasons worded for cashiers. Other roles have their own texts.
 /** @import { Child } from '../../parts.js' */
 /** @import { Problem } from '../kit/errors.js' */
 import { quantityText } from '../common/words.js';
@@ -20,7 +20,7 @@ export function explainAtTill(error) {
 }
 
 /**
- * An action that shows its refusal in the cashier's words.
+ * Wraps an action to show rejections with the cashier's texts.
  * @template {unknown[]} Arguments
  * @param {(...values: Arguments) => Promise<Child>} action
  * @returns {(...values: Arguments) => Promise<Child>}

@@ -1,4 +1,4 @@
-// The till of a shop, pool or school.
+// The point of sale of a shop, pool or school.
 /** @import { Screen } from '../kit/router.js' */
 import { SECOND, installForOfflineUse, session } from '../kit/kit.js';
 import { till as payouts } from '../payouts/screens.js';

@@ -1,4 +1,4 @@
-// The till's main screen. It alternates between two steps: read a customer's code, and charge an amount.
+// The main point-of-sale screen. It alternates between scanning a customer's code and charging an amount.
 /** @import { Child } from '../../parts.js' */
 /** @import { PaymentOption } from './lookup.js' */
 import { button, card, codeField, el, fill, form, output, refresh, row, scanWithCamera, showStep } from '../kit/kit.js';

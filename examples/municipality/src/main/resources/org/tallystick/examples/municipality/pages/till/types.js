@@ -47,7 +47,7 @@
  * @property {Quantity['measure']} measure
  * @property {number} price
  * @property {Quantity} [value]
- * @property {number} [offlineUnits] the most that a till without connection accepts; absent if the server has answered
+ * @property {number} [offlineUnits] the offline limit; absent if the server has responded
  */
 
 /** @typedef {Pick<UsableCard, 'scheme' | 'title' | 'measure' | 'price'> & {cards: string[]}} CardList */

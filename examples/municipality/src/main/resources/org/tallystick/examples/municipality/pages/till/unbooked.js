@@ -1,4 +1,4 @@
-// The part of the till's screen that shows the outbox. A refused sale stays there until it is paid or reported.
+// The outbox panel of the point of sale. A rejected sale stays until it is paid or reported.
 /** @import { Sale } from './outbox.js' */
 import { quantityText } from '../common/words.js';
 import { badge, buttons, card, el, formatMoment, lines, live, redraw, write } from '../kit/kit.js';

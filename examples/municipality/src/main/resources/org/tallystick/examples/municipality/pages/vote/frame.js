@@ -1,4 +1,4 @@
-// What stands around each screen of vote.html. It is not the kit's frame, which needs storage and knows of sign-ins.
+// The layout of vote.html. It does not use the application kit's frame, which depends on storage and sign-in.
 import { el, fill, note } from '../../js/page/elements.js';
 import { otherLanguage, shownLanguage, switchLanguage, t } from './texts.js';
 
@@ -9,7 +9,7 @@ import { otherLanguage, shownLanguage, switchLanguage, t } from './texts.js';
 /** @param {'header' | 'main' | 'footer'} name */
 const part = (name) => document.getElementsByTagName(name)[0];
 
-/** It is on the page before it has words, or a screen reader would not announce them. */
+/** The live region must exist before it has text, or screen readers would not announce it. */
 const warning = el('div.idle', { role: 'alert' });
 
 /**

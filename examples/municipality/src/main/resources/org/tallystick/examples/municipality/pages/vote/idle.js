@@ -1,11 +1,11 @@
-// Ends a visit that its voter has left, as on a library's computer. It warns first (WCAG 2.2.1).
+// The idle timeout for voting sessions, such as on a library computer. It warns first (WCAG 2.2.1).
 import { MINUTE } from '../kit/time.js';
 
 const TIME_UNTIL_WARNING = 4 * MINUTE;
 const TIME_AFTER_WARNING = MINUTE;
 
 /** A screen reader that reads on moves the focus or scrolls. */
-const SIGNS_OF_LIFE = ['click', 'keydown', 'input', 'focusin', 'scroll'];
+const ACTIVITY_EVENTS = ['click', 'keydown', 'input', 'focusin', 'scroll'];
 
 /**
  * @param {EventTarget} target on which the voter's events arrive
@@ -25,7 +25,7 @@ export function watchIdleness(target, { onWarning, onIdle }) {
     onWarning(false);
     timer = setTimeout(warn, TIME_UNTIL_WARNING);
   };
-  for (const name of SIGNS_OF_LIFE) {
+  for (const name of ACTIVITY_EVENTS) {
     target.addEventListener(name, restart, { passive: true });
   }
   restart();

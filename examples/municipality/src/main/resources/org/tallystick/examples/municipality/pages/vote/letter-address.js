@@ -1,4 +1,4 @@
-// The address in the QR code of a voter's letter. All of it stands in the fragment, which no browser sends.
+// The URL in the QR code of a voter's letter. All data is in the fragment, which browsers do not send.
 
 /**
  * @typedef {object} Letter

@@ -1,4 +1,4 @@
-// The screens that tell a resident something: what the page waits for, what the ledger proves, and what has failed.
+// The voter's progress, result and error screens.
 import { card, disclosure, el, note } from '../../js/page/elements.js';
 import { promises, promisesTitle } from './promises.js';
 import { t } from './texts.js';
@@ -78,7 +78,7 @@ export function standingScreen({ state, poll: { head, terms }, vote }, finish) {
 
 /**
  * @param {'check' | 'send'} step
- * @param {string} reason one without words of its own means that an answer was not what a proof must be
+ * @param {string} reason one without its own text is shown as an invalid proof
  * @param {() => void} retry
  * @param {() => void} finish
  * @returns {VoteScreen}

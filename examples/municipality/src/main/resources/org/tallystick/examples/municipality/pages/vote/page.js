@@ -1,5 +1,5 @@
-// A resident's visit: from the code over the ballot to the proof. Code, choices and ballot live only in the functions of
-// the present screen, so showing the first screen forgets them. Nothing goes into storage, the address or the history.
+// A voting session: code, ballot, proof. Code, choices and ballot exist only in the current screen's closures, so
+// returning to the first screen discards them. Nothing is written to storage, the URL or the history.
 import { LedgerError } from '../../js/client/errors.js';
 import { parseVoterCode } from '../ballot/codes.js';
 import { makeBallot } from '../ballot/maker.js';
@@ -23,14 +23,14 @@ const OWN_RELAY = new URL('../relay', location.href);
 /** @type {Letter} what an address without a code has said, such as a library's bookmark that pins the ledger */
 let bookmark = {};
 
-/** Aborts when the visit ends, so that a late answer never reaches the next person. */
+/** Aborted when the session ends, so that a late response never reaches the next voter. */
 let visit = new AbortController();
 
 /** Whether anything of a voter is on the screen, besides what is typed. */
 let hasVoter = false;
 
 /**
- * Forgets the visit, and shows the first screen.
+ * Discards the session and shows the first screen.
  * @param {Notice} [notice]
  * @param {string} [typed] stays in the field, to be corrected
  */

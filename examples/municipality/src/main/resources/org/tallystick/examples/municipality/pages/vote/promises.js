@@ -1,4 +1,4 @@
-// What a poll promises, and what it does not. Voter, officer and public read the same words.
+// A poll's guarantees and limitations. Voters, officers and the public see the same text.
 import { el } from '../../js/page/elements.js';
 import { t } from './texts.js';
 

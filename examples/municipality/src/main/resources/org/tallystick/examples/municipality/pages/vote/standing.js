@@ -1,4 +1,4 @@
-// Where a code stands, by the proofs of the ledger. Nothing here needs a document.
+// Determines a voting code's status from ledger proofs. Does not use the DOM.
 import { LedgerError } from '../../js/client/errors.js';
 import { deriveCredential } from '../ballot/codes.js';
 

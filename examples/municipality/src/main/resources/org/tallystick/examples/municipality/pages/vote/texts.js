@@ -1,4 +1,4 @@
-// The voter's page keeps nothing, so it changes its language without the storage and the reload of other pages.
+// The voting page stores nothing, so it switches language without storage or a reload.
 import { language } from '../../words.js';
 import { defineTexts } from '../kit/language.js';
 import en from './en.js';

@@ -17,10 +17,10 @@ class AgreementYearIT {
     @Test
     @Timeout(600)
     void aSmallRegionBillsAWinterToTheCent(@TempDir Path directory) throws IOException {
-        StoryFigures figures = AgreementYear.live(directory, RegionPlan.SMALL, System.out::println);
+        ScenarioResults results = AgreementYear.run(directory, RegionPlan.SMALL, System.out::println);
 
-        assertThat(figures.faults()).as(figures::toJson).isEmpty();
-        JsonNode written = JsonMapper.shared().readTree(figures.toJson());
+        assertThat(results.failures()).as(results::toJson).isEmpty();
+        JsonNode written = JsonMapper.shared().readTree(results.toJson());
         assertThat(written.path("bad_inputs").size()).isEqualTo(18);
         assertThat(written.path("outages_s").size()).isEqualTo(2);
     }

@@ -9,7 +9,7 @@ import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
 import org.tallystick.examples.municipality.SharedTown;
 import org.tallystick.examples.municipality.Trade;
 import org.tallystick.examples.municipality.audit.FindingRule;
-import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.examples.municipality.demo.DemoTown;
 import org.tallystick.examples.municipality.demo.SchemeDesk;
 import org.tallystick.examples.municipality.demo.Shopkeepers;
 import org.tallystick.examples.municipality.demo.story.FraudAttempt.FraudVerdict;
@@ -22,7 +22,7 @@ import org.tallystick.model.AccountId;
 class AuditorsViewIT {
     @Test
     void aTheftThatTheAuditorsPagesDoNotShowIsUnseen() {
-        MadeUpTown town = SharedTown.get();
+        DemoTown town = SharedTown.get();
         AuditorsView auditor = new AuditorsView(town);
         Scheme scheme = SchemeDesk.create(town, SchemeDesk.budget("Ongezien"));
         ShopDetails details = Shopkeepers.details("Ongezien en Zonen", Trade.TOYS);
@@ -31,12 +31,12 @@ class AuditorsViewIT {
         String other = Shopkeepers.iban("6660000002");
         FraudJudge judge = new FraudJudge(() -> 0);
 
-        judge.trial("one-way", "Change an account, and leave it so")
-                .mustBeSeen(
+        judge.newAttempt("one-way", "Change an account, and leave it so")
+                .mustBeDetected(
                         () -> town.carryOut(new ChangeShop(shop, details.withIban(other))),
                         order -> auditor.finding(FindingRule.ACCOUNT_CHANGED_BACK, shop));
-        judge.trial("back", "Change it back")
-                .mustBeSeen(
+        judge.newAttempt("back", "Change it back")
+                .mustBeDetected(
                         () -> town.carryOut(new ChangeShop(shop, details)),
                         order -> auditor.finding(FindingRule.ACCOUNT_CHANGED_BACK, shop));
 

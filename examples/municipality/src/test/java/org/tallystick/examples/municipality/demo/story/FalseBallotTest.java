@@ -38,10 +38,10 @@ class FalseBallotTest {
 
     private final Overview rules = rules();
     private final BallotBox box = new BallotBox(GROUP, LedgerRecord.electionOf(rules));
-    private final StoryPoll poll = new StoryPoll(
+    private final ScenarioPoll poll = new ScenarioPoll(
             "small",
             ID,
-            rules.terms().asked().get(0),
+            rules.terms().protocolQuestions().get(0),
             IntStream.rangeClosed(1, 3).mapToObj(FalseBallotTest::letter).toList(),
             2);
 
@@ -88,7 +88,7 @@ class FalseBallotTest {
         "SECOND, , 0"
     })
     void aKindFailsOnlyTheCheckThatItIsMeantFor(FalseBallot kind, PollFault fault, int holder) {
-        Bytes ballot = kind.make(poll, rules, 0);
+        Bytes ballot = kind.generate(poll, rules, 0);
 
         assertThat(box.check(ballot).fault()).isEqualTo(Optional.ofNullable(fault));
         assertThat(Election.credential(ballot)).isEqualTo(credentialOf(holder));
@@ -96,8 +96,8 @@ class FalseBallotTest {
 
     @Test
     void noiseAndInventedCodesHaveTheRightLengthAndNoListedCredential() {
-        Bytes unlisted = FalseBallot.UNLISTED.make(poll, rules, 0);
-        Bytes noise = FalseBallot.NOISE.make(poll, rules, 0);
+        Bytes unlisted = FalseBallot.UNLISTED.generate(poll, rules, 0);
+        Bytes noise = FalseBallot.NOISE.generate(poll, rules, 0);
 
         assertThat(box.check(unlisted).fault()).isEmpty();
         assertThat(noise.size()).isEqualTo(unlisted.size());

@@ -11,10 +11,10 @@ import org.tallystick.examples.municipality.demo.story.FraudAttempt.FraudVerdict
 class FraudJudgeTest {
     private final AtomicLong money = new AtomicLong();
     private final FraudJudge judge = new FraudJudge(money::get);
-    private final FraudJudge.Trial trial = judge.trial("shop/test", "Something");
+    private final FraudJudge.PendingAttempt trial = judge.newAttempt("shop/test", "Something");
 
     private static void refuse(String reason) {
-        throw Operation.refusal(reason);
+        throw Operation.rejection(reason);
     }
 
     private void assertVerdict(FraudVerdict verdict, String evidence) {
@@ -23,25 +23,25 @@ class FraudJudgeTest {
 
     @Test
     void theExpectedRefusalWithoutMoneyMovingIsRefused() {
-        trial.mustBeRefused("Suspended", () -> refuse("Suspended"));
+        trial.mustBeRejected("Suspended", () -> refuse("Suspended"));
         assertVerdict(FraudVerdict.REFUSED, "Suspended");
     }
 
     @Test
     void anAttemptThatGoesThroughIsUnseen() {
-        trial.mustBeRefused("Suspended", () -> {});
+        trial.mustBeRejected("Suspended", () -> {});
         assertVerdict(FraudVerdict.UNSEEN, "it was not refused");
     }
 
     @Test
     void aRefusalForAnotherReasonProvesNothing() {
-        trial.mustBeRefused("Suspended", () -> refuse("NotFound"));
+        trial.mustBeRejected("Suspended", () -> refuse("NotFound"));
         assertVerdict(FraudVerdict.UNSEEN, "refused with NotFound instead of Suspended");
     }
 
     @Test
     void aRefusalAfterMoneyHasMovedIsUnseen() {
-        trial.mustBeRefused("Suspended", () -> {
+        trial.mustBeRejected("Suspended", () -> {
             money.incrementAndGet();
             refuse("Suspended");
         });
@@ -50,27 +50,27 @@ class FraudJudgeTest {
 
     @Test
     void aRefusalWithAnotherGainIsUnseen() {
-        trial.mustBeRefused("Suspended", () -> refuse("Suspended"), refusal -> Optional.of("it tells the balance"));
+        trial.mustBeRejected("Suspended", () -> refuse("Suspended"), refusal -> Optional.of("it tells the balance"));
         assertVerdict(FraudVerdict.UNSEEN, "it tells the balance");
     }
 
     @Test
     void aDeedWithATraceIsSeen() {
-        trial.mustBeSeen(money::incrementAndGet, cents -> Optional.of(cents + " cent"));
+        trial.mustBeDetected(money::incrementAndGet, cents -> Optional.of(cents + " cent"));
         assertVerdict(FraudVerdict.SEEN, "1 cent");
     }
 
     @Test
     void aDeedWithoutATraceIsUnseen() {
-        trial.mustBeSeen(money::incrementAndGet, cents -> Optional.empty());
+        trial.mustBeDetected(money::incrementAndGet, cents -> Optional.empty());
         assertVerdict(FraudVerdict.UNSEEN, "the auditor's pages do not show it");
     }
 
     @Test
     void aDeedThatStopsHalfWayProvesNothing() {
-        trial.mustBeSeen(
+        trial.mustBeDetected(
                 () -> {
-                    throw Operation.refusal("NotFound");
+                    throw Operation.rejection("NotFound");
                 },
                 any -> Optional.of("an old trace"));
         assertVerdict(FraudVerdict.UNSEEN, "stopped half-way by NotFound");

@@ -16,10 +16,10 @@ class PapersDecadeIT {
     @Test
     @Timeout(600)
     void noVerdictIsWrongInAShortStory(@TempDir Path directory) throws IOException {
-        StoryFigures figures = PapersDecade.live(directory, new PapersPlan(12, 60, 6, 60, 1), System.out::println);
+        ScenarioResults results = PapersDecade.run(directory, new PapersPlan(12, 60, 6, 60, 1), System.out::println);
 
-        assertThat(figures.faults()).as(figures::toJson).isEmpty();
-        assertThat(JsonMapper.shared().readTree(figures.toJson()).path("cases").propertyNames())
+        assertThat(results.failures()).as(results::toJson).isEmpty();
+        assertThat(JsonMapper.shared().readTree(results.toJson()).path("cases").propertyNames())
                 .contains(
                         "paper valid",
                         "paper revoked",

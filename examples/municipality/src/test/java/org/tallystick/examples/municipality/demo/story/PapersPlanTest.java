@@ -6,7 +6,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.tallystick.anchor.MadeUpAuthority.Behaviour;
+import org.tallystick.anchor.FakeTimeStampAuthority.Behaviour;
 
 class PapersPlanTest {
     private static final PapersPlan FULL = PapersPlan.FULL;
@@ -21,8 +21,8 @@ class PapersPlanTest {
 
     @Test
     void theFoundersValidateAndTheirSuccessorsDoNot() {
-        List<String> ids = FULL.cast().ids();
-        assertThat(ids.subList(0, 4)).containsExactlyInAnyOrderElementsOf(PapersPlan.FOUNDERS);
+        List<String> ids = FULL.topology().ids();
+        assertThat(ids.subList(0, 4)).containsExactlyInAnyOrderElementsOf(PapersPlan.INITIAL_VALIDATORS);
         assertThat(ids.subList(4, 8)).isEqualTo(FULL.latecomers());
     }
 

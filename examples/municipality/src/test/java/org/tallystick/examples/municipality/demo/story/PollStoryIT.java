@@ -13,8 +13,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 @LongRun
-class PollStoryIT {
-    /** Every event of the story, with few voters. The only figure that depends on the machine's speed is left out. */
+class PollScenarioIT {
+    /** Runs every event of the scenario with few voters, ignoring the one result that depends on machine speed. */
     @Test
     @Timeout(600)
     void everyBallotIsCountedAndNoSecretIsFound(@TempDir Path directory) throws IOException {
@@ -22,11 +22,11 @@ class PollStoryIT {
         Files.writeString(Files.createDirectories(home).resolve("planted.log"), "Lindelaan 100");
         Files.writeString(directory.resolve("poll.genesis.json"), "of an earlier run");
 
-        StoryFigures figures = PollStory.live(
+        ScenarioResults results = PollScenario.run(
                 home, PollPlan.ofPercent(PollPlan.MIN_PERCENT), directory.resolve("poll"), System.out::println);
 
-        JsonNode json = JsonMapper.shared().readTree(figures.toJson());
-        assertThat(figures.faults()).as(figures::toJson).isSubsetOf("secrets_found", "result_s");
+        JsonNode json = JsonMapper.shared().readTree(results.toJson());
+        assertThat(results.failures()).as(results::toJson).isSubsetOf("secrets_found", "result_s");
         assertThat(json.path("secrets_places").propertyNames()).containsExactly("planted.log");
         assertThat(json.path("counted").asInt()).isEqualTo(220);
         assertThat(json.path("answers_of_ledger").propertyNames())

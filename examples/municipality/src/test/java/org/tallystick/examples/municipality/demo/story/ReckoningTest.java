@@ -13,7 +13,7 @@ import org.tallystick.examples.municipality.demo.story.DeliveredInvoices.ReadInv
 import org.tallystick.examples.municipality.demo.story.Refusals.BadInput;
 
 /** The story's judges must be able to find something. */
-class ReckoningTest {
+class AgreementReconciliationTest {
     private static final LocalDate FIRST = LocalDate.of(2027, 7, 1);
     private static final YearMonth JULY = YearMonth.from(FIRST);
 
@@ -36,8 +36,8 @@ class ReckoningTest {
         books.bill(deal, new Party(deal.supplier), JULY, 1_050);
         books.bill(deal, new Party(deal.supplier), JULY, -50);
 
-        Reckoning.compareInvoices(books, deal.client, List.of(invoice("a", 2, -50, -11), invoice("a", 1, 1_050, 221)));
-        Reckoning.compareInvoices(books, "a third party", List.of());
+        AgreementReconciliation.compareInvoices(books, deal.client, List.of(invoice("a", 2, -50, -11), invoice("a", 1, 1_050, 221)));
+        AgreementReconciliation.compareInvoices(books, "a third party", List.of());
 
         assertThat(books.differences()).isEmpty();
     }
@@ -46,11 +46,11 @@ class ReckoningTest {
     void aCentOffAMissingInvoiceAndAnExtraOneAreDifferences() {
         books.bill(deal, new Party(deal.supplier), JULY, 1_000);
 
-        Reckoning.compareInvoices(books, deal.client, List.of(invoice("a", 1, 1_000, 211)));
+        AgreementReconciliation.compareInvoices(books, deal.client, List.of(invoice("a", 1, 1_000, 211)));
         assertThat(books.differingCents()).isEqualTo(1);
-        Reckoning.compareInvoices(books, deal.supplier, List.of());
+        AgreementReconciliation.compareInvoices(books, deal.supplier, List.of());
         assertThat(books.differingCents()).isEqualTo(1 + 1_210);
-        Reckoning.compareInvoices(books, "a third party", List.of(invoice("a", 1, 5, 0)));
+        AgreementReconciliation.compareInvoices(books, "a third party", List.of(invoice("a", 1, 5, 0)));
         assertThat(books.differingCents()).isEqualTo(1 + 1_210 + 5);
     }
 
@@ -76,15 +76,15 @@ class ReckoningTest {
     }
 
     @Test
-    void onlyUnsoundFiguresAreFaults() {
-        StoryFigures figures = new StoryFigures();
-        figures.mustReach("invoices", 399, 400);
-        figures.mustReach("statements", 3_000, 3_000);
-        figures.mustBeZero("number_gaps", 1);
-        figures.mustBeZero("delivered_twice", 0);
+    void onlyFailedChecksAreReported() {
+        ScenarioResults results = new ScenarioResults();
+        results.mustReach("invoices", 399, 400);
+        results.mustReach("statements", 3_000, 3_000);
+        results.mustBeZero("number_gaps", 1);
+        results.mustBeZero("delivered_twice", 0);
 
-        assertThat(figures.faults()).containsExactly("invoices", "number_gaps");
-        assertThat(figures.toJson()).contains("\"invoices\" : 399");
+        assertThat(results.failures()).containsExactly("invoices", "number_gaps");
+        assertThat(results.toJson()).contains("\"invoices\" : 399");
     }
 
     @Test

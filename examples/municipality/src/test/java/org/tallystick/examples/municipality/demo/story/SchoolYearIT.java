@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.tallystick.examples.municipality.demo.MadeUpTown;
+import org.tallystick.examples.municipality.demo.DemoTown;
 import org.tallystick.testkit.LongRun;
 
 @LongRun
@@ -16,18 +16,18 @@ class SchoolYearIT {
     @Test
     @Timeout(600)
     void aSmallTownLivesAYearAndNobodyStealsUnseen(@TempDir Path directory) throws IOException {
-        YearFigures figures;
-        try (MadeUpTown town = new MadeUpTown(directory, false)) {
-            figures = SchoolYear.live(town, 28, 300, System.out::println);
+        SchoolYearResults results;
+        try (DemoTown town = new DemoTown(directory, false)) {
+            results = SchoolYear.run(town, 28, 300, System.out::println);
         }
 
         // A restart of a second or two says more about the machine's other work than about the town.
-        assertThat(figures.faults()).as(figures::toJson).isSubsetOf("restart_s");
-        assertThat(figures.payments()).isEqualTo(300);
-        assertThat(figures.frauds())
+        assertThat(results.failures()).as(results::toJson).isSubsetOf("restart_s");
+        assertThat(results.payments()).isEqualTo(300);
+        assertThat(results.frauds())
                 .extracting(FraudAttempt::name)
                 .doesNotHaveDuplicates()
                 .hasSizeGreaterThanOrEqualTo(50);
-        assertThat(figures.times().outages()).hasSize(3);
+        assertThat(results.times().outages()).hasSize(3);
     }
 }

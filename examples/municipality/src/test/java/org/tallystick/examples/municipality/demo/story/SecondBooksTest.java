@@ -9,17 +9,17 @@ import org.tallystick.application.Operation;
 import org.tallystick.application.Secrets;
 import org.tallystick.contracts.entitlement.SchemeRecords.Quantity;
 import org.tallystick.contracts.entitlement.SchemeRecords.Scheme;
-import org.tallystick.examples.municipality.demo.story.SecondBooks.BookedPayment;
+import org.tallystick.examples.municipality.demo.story.BenefitShadowBooks.BookedPayment;
 import org.tallystick.model.AccountId;
 import org.tallystick.model.Amount;
 
-class SecondBooksTest {
-    private final SecondBooks books = new SecondBooks();
-    private final Pocket first = granted();
-    private final Pocket second = granted();
+class BenefitShadowBooksTest {
+    private final BenefitShadowBooks books = new BenefitShadowBooks();
+    private final ShadowBalance first = granted();
+    private final ShadowBalance second = granted();
 
-    private Pocket granted() {
-        Pocket pocket = new Pocket(new Scheme("town/test"), new AccountId(Secrets.random()), Quantity.cents(300));
+    private ShadowBalance granted() {
+        ShadowBalance pocket = new ShadowBalance(new Scheme("town/test"), new AccountId(Secrets.random()), Quantity.cents(300));
         books.grant(pocket);
         return pocket;
     }
@@ -59,7 +59,7 @@ class SecondBooksTest {
     void onlyTheExpectedReasonIsARightRefusal() {
         for (String reason : List.of("Blocked", "NotFound")) {
             books.mustFail("Blocked", 5, () -> {
-                throw Operation.refusal(reason);
+                throw Operation.rejection(reason);
             });
         }
         assertThat(books.rightRefusals()).isEqualTo(Map.of("Blocked", 1L));

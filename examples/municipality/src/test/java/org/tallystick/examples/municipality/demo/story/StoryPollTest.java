@@ -10,10 +10,10 @@ import org.tallystick.examples.municipality.demo.story.Electorate.Elector;
 import org.tallystick.examples.municipality.polls.PollOperations.ListedVoter;
 import org.tallystick.examples.municipality.polls.PollOperations.PollLetter;
 
-class StoryPollTest {
+class ScenarioPollTest {
     private static final int VOTERS = 11;
 
-    private final StoryPoll poll = new StoryPoll(
+    private final ScenarioPoll poll = new ScenarioPoll(
             "small",
             "id",
             new Question("Which?", List.of("a", "b", "c", "d"), 2, 3, false),
@@ -28,7 +28,7 @@ class StoryPollTest {
 
         assertThat(poll.cast()).isOne();
         assertThat(poll.choiceOf(4)).hasSizeBetween(2, 3).doesNotHaveDuplicates();
-        assertThat(IntStream.range(0, 4).filter(option -> poll.ownCount().get(option) == 1))
+        assertThat(IntStream.range(0, 4).filter(option -> poll.expectedTally().get(option) == 1))
                 .containsExactlyInAnyOrderElementsOf(poll.choiceOf(4));
     }
 

@@ -10,14 +10,14 @@ class VerdictsTest {
     void oneWrongVerdictIsAFaultAndIsDescribed() {
         Verdicts verdicts = new Verdicts();
         verdicts.expect("revoked", Status.REVOKED, Status.REVOKED);
-        StoryFigures before = new StoryFigures();
+        ScenarioResults before = new ScenarioResults();
         verdicts.report(before);
         verdicts.expect("revoked", Status.REVOKED, Status.VALID);
-        StoryFigures after = new StoryFigures();
+        ScenarioResults after = new ScenarioResults();
         verdicts.report(after);
 
-        assertThat(before.faults()).isEmpty();
-        assertThat(after.faults()).containsExactly("wrong_verdicts");
+        assertThat(before.failures()).isEmpty();
+        assertThat(after.failures()).containsExactly("wrong_verdicts");
         assertThat(after.toJson()).contains("\"revoked\" : 2", "revoked: expected REVOKED, found VALID");
     }
 }

@@ -8,40 +8,40 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.tallystick.contracts.entitlement.SchemeRecords.Budget;
 import org.tallystick.examples.municipality.demo.story.FraudAttempt.FraudVerdict;
-import org.tallystick.examples.municipality.demo.story.YearFigures.MoneyFigures;
-import org.tallystick.examples.municipality.demo.story.YearFigures.TimeFigures;
+import org.tallystick.examples.municipality.demo.story.SchoolYearResults.MoneyResults;
+import org.tallystick.examples.municipality.demo.story.SchoolYearResults.TimeResults;
 import org.tallystick.model.Amount;
 
-class YearFiguresTest {
+class SchoolYearResultsTest {
     private static final Budget TOTALS = new Budget(Amount.of(900), Amount.ZERO, Amount.of(500), Amount.of(100));
 
     private static List<FraudAttempt> attempts(int count, FraudVerdict verdict) {
         return Collections.nCopies(count, new FraudAttempt("shop/test", "Something", verdict, "Suspended"));
     }
 
-    private static YearFigures year(int faults, List<FraudAttempt> frauds, double restart) {
-        return new YearFigures(
+    private static SchoolYearResults year(int faults, List<FraudAttempt> frauds, double restart) {
+        return new SchoolYearResults(
                 50,
                 6,
                 1_500,
-                new MoneyFigures(TOTALS, 400, faults),
+                new MoneyResults(TOTALS, 400, faults),
                 faults,
                 Map.of(),
                 Collections.nCopies(faults, "a right"),
                 faults == 0,
                 Map.of("town.log", (long) faults),
                 frauds,
-                new TimeFigures(Map.of("p50", 100L), List.of(5.0), 20, 4, restart, 600));
+                new TimeResults(Map.of("p50", 100L), List.of(5.0), 20, 4, restart, 600));
     }
 
     @Test
     void aSoundYearHasNoFaults() {
-        assertThat(year(0, attempts(20, FraudVerdict.SEEN), 8).faults()).isEmpty();
+        assertThat(year(0, attempts(20, FraudVerdict.SEEN), 8).failures()).isEmpty();
     }
 
     @Test
-    void eachFigureThatIsWrongIsAFault() {
-        assertThat(year(1, attempts(19, FraudVerdict.UNSEEN), 8.1).faults())
+    void eachWrongResultIsAFailure() {
+        assertThat(year(1, attempts(19, FraudVerdict.UNSEEN), 8.1).failures())
                 .containsExactly(
                         "overspent",
                         "wrong_refusals",

@@ -4,7 +4,7 @@ import { check } from '../../../js/client/errors.js';
 import { textOf } from '../json.js';
 
 /**
- * Where the content of an entry stands in the file.
+ * The location of an entry's content in the file.
  * @typedef {{name: string, start: number, size: number}} Place
  */
 
@@ -17,14 +17,14 @@ const BLOCK = 512;
 const WINDOW_BYTES = 4 << 20;
 const OCTAL = 8;
 
-/** The one form of a header that Belenios writes. Its groups are the name, the size and the checksum. */
+/** The only header format that Belenios writes. Its groups are the name, the size and the checksum. */
 const HEADER = /^([A-Za-z0-9.]{1,99})\0+0000644\0(?:0000000\0){2}([0-7]{11})\0[0-7]{11}\0([0-7]{6})\0 0\0{355}$/;
 const CHECKSUM_FIELD = [148, 156];
 const SPACE = 0x20;
 
 /**
  * @param {Blob} file
- * @returns {(start: number, size: number) => Promise<Uint8Array<ArrayBuffer>>} for places that ascend
+ * @returns {(start: number, size: number) => Promise<Uint8Array<ArrayBuffer>>} for ascending offsets
  */
 function windowOn(file) {
   let [windowStart, window] = [0, new Uint8Array()];

@@ -1,4 +1,4 @@
-// Decodes elements, and blames the message in which a wrong one stands.
+// Decodes group elements, and attributes an invalid one to its message.
 import { LedgerError, check } from '../../../js/client/errors.js';
 import { Element } from '../group.js';
 

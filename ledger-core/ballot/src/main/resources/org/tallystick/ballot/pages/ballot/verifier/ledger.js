@@ -40,12 +40,12 @@ export function optionsOf({ options }, place) {
 }
 
 /**
- * Takes the options by their votes, and passes over each that costs more than is left. With equal votes the cheaper one
+ * Takes the options by their votes, and skips each that costs more than is left. With equal votes the cheaper one
  * goes first, and then the earlier one. An option without votes never wins.
  * @param {number[]} votes
  * @param {bigint[]} costs
  * @param {bigint} budget
- * @returns {number[]} the places of the winners, best first
+ * @returns {number[]} the indexes of the winners, best first
  */
 export function winnersOf(votes, costs, budget) {
   const ranking = [...votes.keys()].sort(

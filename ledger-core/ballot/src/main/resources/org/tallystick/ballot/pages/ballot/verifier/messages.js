@@ -1,4 +1,4 @@
-// The forms of the messages in a record, other than election, credentials and ballots.
+// The formats of the messages in a record, other than the election, credentials and ballots.
 import { check } from '../../../js/client/errors.js';
 import { parseJson, textOf } from '../json.js';
 

@@ -31,7 +31,7 @@ const MAX_BALLOTS = 500_000;
 const MAX_WAITING_DATA = 4;
 const LISTED_CREDENTIAL = /^([0-9a-f]{64})(?:,(0|[1-9]\d{0,17}))?$/;
 
-/** @type {Record<string, string[]>} for each type of event, the types that may stand before it */
+/** @type {Record<string, string[]>} for each type of event, the types that may precede it */
 const MAY_FOLLOW = {
   Setup: [''],
   Ballot: ['Setup', 'Ballot'],

@@ -1,4 +1,4 @@
-// The long part of a verification: all credentials and ballots. It is cut into shares, so that workers can do them.
+// The expensive part of verification: all credentials and ballots. It is partitioned into shares for web workers.
 import { LedgerError } from '../../../js/client/errors.js';
 import { checkBallot } from '../ballot.js';
 import { encodeCiphertexts } from '../claims.js';
@@ -77,7 +77,7 @@ export function addChoices(sums, choices, weight = 1) {
   }));
 }
 
-/** Lets a page draw, and hear its reader. Unlike a timer, this is not slowed in a tab that is hidden. */
+/** Yields to the event loop for rendering and input. Unlike a timer, this is not throttled in a hidden tab. */
 function giveWay() {
   return crypto.subtle.digest('SHA-256', new Uint8Array());
 }

@@ -14,7 +14,7 @@ import { t } from './texts.js';
 
 /** @typedef {{orders: Summary[], next?: string}} OrderPage */
 
-/** As many as the server gives at once. */
+/** The server's page size. */
 const PAGE_SIZE = 50;
 
 /** @type {Column<Summary>[]} */

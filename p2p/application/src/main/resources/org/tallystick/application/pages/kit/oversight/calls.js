@@ -1,4 +1,4 @@
-// Which calls of a step a person needs to read. Nothing here needs a document.
+// Selects the calls of a step that an approver needs to review. Does not use the DOM.
 
 /** @import { ContractRecord } from '../../../tallystick.js' */
 /** @import { VersionChange } from './parts.js' */

@@ -1,4 +1,4 @@
-// The journal: who did what, and who saw which dossier. The filters are in the address, so a view can be passed on.
+// The audit journal of actions and dossier access. Filters are in the URL, so a view can be shared.
 import { card, disclosure, el, fill, link, session } from '../../../parts.js';
 import { pathInRole } from '../address.js';
 import { explain } from '../errors.js';
@@ -33,7 +33,7 @@ import { t } from './texts.js';
  * @property {Touch[]} dossiers
  */
 
-/** As many as the server gives at once. */
+/** The server's page size. */
 const PAGE_SIZE = 50;
 
 /** More dossiers than this are folded away. */
@@ -144,7 +144,7 @@ function touchedDossiers({ dossiers, dossierCount }) {
 }
 
 /**
- * A version that was filed need not have counted: its order may be waiting, or rejected.
+ * A filed version may not have taken effect: its order may be pending or rejected.
  * @param {import('./parts.js').VersionChange} change
  */
 function changeWithStage(change) {
@@ -152,7 +152,7 @@ function changeWithStage(change) {
 }
 
 /**
- * A change is fetched only when the reader opens it, since looking at it is itself a reading of the dossier.
+ * Loads a change lazily, because viewing it counts as access to the dossier.
  * @param {Touch} touch
  */
 function touchedDossier({ id, version }) {

@@ -71,7 +71,7 @@ async function contentOf(view, parameters) {
 }
 
 /**
- * A note without words is shown as it came: a warning must not get lost.
+ * A note without a label is shown raw, so that no warning is lost.
  * @param {Note} remark
  */
 function showNote({ key, values, isWarning }) {

@@ -66,7 +66,7 @@ export async function ownDeviceCard(members) {
 }
 
 /**
- * The code of a device that waits is not shown here: it must come from the person.
+ * A pending device's code is not shown here, because it must come from its owner.
  * @param {Device} device
  * @param {boolean} canAct
  */

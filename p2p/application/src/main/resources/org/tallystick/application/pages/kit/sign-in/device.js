@@ -1,15 +1,16 @@
-// The lasting key that a browser keeps for each member of staff. It vouches for the key of each sign-in, and colleagues confirm it once.
+// The persistent device key of each staff member in this browser. It certifies each session key, and colleagues confirm
+// it once.
 import { ensure } from '../errors.js';
 import { keptKey, ownKey } from '../keys.js';
 import { aboutKit, sendWrite, signFreshStatement } from '../requests.js';
 
 /** @import { Client } from '../../../tallystick.js' */
 
-/** 64 bits: too many for a thief to find another key with the same code. */
+/** 64 bits, so that an attacker cannot find another key with the same code. */
 const CODE_LENGTH = 16;
 
 /**
- * What the holder of a device shows to a colleague: the start of its account, in groups of four.
+ * The device fingerprint to show to a colleague: the start of its account id, in groups of four.
  * @param {string} device
  * @returns {string}
  */
@@ -42,7 +43,7 @@ export async function ownDevice(person) {
 }
 
 /**
- * Has the person's device vouch for the key of a sign-in. The first time, the browser makes that device.
+ * Certifies a session key with the device key, which is generated on first use.
  * @param {Client} client with the key of the sign-in
  * @param {string} person
  */

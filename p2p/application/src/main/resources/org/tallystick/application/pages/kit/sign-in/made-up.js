@@ -1,4 +1,4 @@
-// The made-up provider: its page, on which the visitor picks a person, and links that do so.
+// The demo identity provider: its user picker and one-click sign-in links.
 import { card, el, lines, note } from '../../../parts.js';
 import { Key } from '../../../tallystick.js';
 import { clientFor, read } from '../operations.js';
@@ -9,7 +9,7 @@ import { t } from './texts.js';
 /** @import { Child } from '../../../parts.js' */
 
 /**
- * The persons of the made-up provider; none with any other.
+ * Returns the demo users; empty with a real provider.
  * @returns {Promise<{name: string, groups: string[]}[]>}
  */
 export async function listMadeUpPersons() {
@@ -21,7 +21,7 @@ export async function listMadeUpPersons() {
 }
 
 /**
- * A link that signs in as a made-up person in one click, whether or not another is signed in.
+ * A link that signs in as a demo user, replacing any current session.
  * @param {string} who a name, or a group for its first member
  * @param {string} back the fragment of the address to go to afterwards
  * @param {string} [pages] the address of another node's pages, which ends with `/app/`

@@ -12,7 +12,7 @@ import { t } from './texts.js';
 /** @import { Child } from '../../../parts.js' */
 /** @import { Problem } from '../errors.js' */
 
-/** After these the provider's session would only give the same answer again. */
+/** Errors that need re-authentication, because the provider's session would return the same result. */
 const REASONS_TO_ASK_ANEW = ['LevelTooLow', 'NoStaffRole', 'PersonShutOut', 'OtherPerson', 'BadToken'];
 
 const main = find(document, 'main');

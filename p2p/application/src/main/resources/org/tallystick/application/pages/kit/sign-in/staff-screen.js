@@ -1,4 +1,4 @@
-// The staff of an organisation with their devices and sign-ins, and the way to shut a person out.
+// An organisation's staff, with their devices and sessions, and user lockout.
 import { badge, card, el, short } from '../../../parts.js';
 import { buttons, confirmation, form, inputField } from '../forms.js';
 import { formatMoment } from '../formats.js';

@@ -13,7 +13,7 @@ const BUSY_TRIES = 10;
 const BUSY_PAUSE_MILLIS = 1_000;
 
 /**
- * Repeats a request while the application has too many conversations with the provider.
+ * Retries a request while the application is at its limit of concurrent requests to the provider.
  * @template Answer
  * @param {() => Promise<Answer>} request
  * @returns {Promise<Answer>}
@@ -56,7 +56,7 @@ export async function leaveForProvider(anew) {
 }
 
 /**
- * Has the application check the provider's answer, and tells all tabs of the sign-in.
+ * Has the application verify the provider's response, and notifies all tabs.
  * @param {{state: string, callback: object}} answer
  * @throws SignInExpired for an answer that this tab does not wait for
  */
@@ -70,13 +70,13 @@ export async function finishSignIn(answer) {
   );
   const endsAt = Date.now() + Date.parse(until) - Date.parse(now);
   if (!madeUp) {
-    await vouch(client, staff.person); // a made-up person has a made-up device, which has done that
+    await vouch(client, staff.person); // demo users are already certified by a demo device
   }
   shareSignIn({ ...staff, account: key.account, roles, until, endsAt, madeUp, signOut, page: SIGN_IN_PAGE.href });
 }
 
 /**
- * Signs in as a person of the made-up provider, without its page.
+ * Signs in as a demo user without the provider's page.
  * @param {string} name
  */
 export async function signInAsMadeUp(name) {

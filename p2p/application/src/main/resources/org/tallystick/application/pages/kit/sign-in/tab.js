@@ -1,4 +1,4 @@
-// What one tab remembers while it is away at the provider. Other tabs and other sites cannot set it.
+// Per-tab state during the redirect to the identity provider. Other tabs and sites cannot set it.
 
 /**
  * @typedef {object} Journey
@@ -35,7 +35,7 @@ export function backAddress() {
 }
 
 /**
- * The provider's answer in an address, which has it in the query or in the fragment.
+ * Extracts the provider's response from a URL's query or fragment.
  * @param {URL} address
  * @returns {{state: string, callback: {code?: string, error?: string, issuer?: string}} | undefined}
  */

@@ -32,7 +32,7 @@ function formsCard(heading, schema, operations, formOf) {
 }
 
 /**
- * The forms are not replaced under the reader's hands, so a release is only announced.
+ * A release only shows a notice, so that forms are not replaced while in use.
  * @param {Schema} schema of the forms
  */
 function outdatedNote({ contract, version }) {
@@ -57,7 +57,8 @@ export async function contractScreen(_parameters, contract) {
     linksCard(t('contract.events'), shown, shown.events),
     !isBuiltIn(contract) && (await versionsCard(contract)),
   ];
-  const calls = contract === 'batch' || contract === 'approvals' ? [] : schema.calls; // forms would have the reader sign bytes unread
+  // forms for these would mean blind signing
+  const calls = contract === 'batch' || contract === 'approvals' ? [] : schema.calls;
   const forms = [
     formsCard(t('contract.calls'), schema, calls, callForm),
     formsCard(t('contract.queries'), schema, schema.queries, queryForm),

@@ -1,4 +1,4 @@
-// All contracts, each with its version and its stops. Those of the application come before the built-in ones.
+// All contracts with their versions and emergency stops. Application contracts are listed before built-in ones.
 import { live } from '../actions.js';
 import { badge, card, el, link, short } from '../elements.js';
 import { time } from '../formats.js';
@@ -24,7 +24,7 @@ export function isBuiltIn(contract) {
 }
 
 /**
- * Asks whether a call may run. The query reverts with the stop that is in force.
+ * Checks whether a call is paused. The query reverts with the active emergency stop.
  * @param {string} contract
  * @param {string} call empty for all calls
  * @returns {Promise<HTMLElement | null>} null if the call is not stopped
@@ -48,10 +48,10 @@ async function stopSentence(contract, call) {
 }
 
 /**
- * A request for a stop is not yet a stop, so each call that has one is asked about.
+ * A requested stop may not be active yet, so each affected call is queried.
  * @param {string} contract
  */
-async function stopsInForce(contract) {
+async function activeStops(contract) {
   /** @type {{halt: {call: string}}[]} */
   const requests = shownSchema('access') ? await session.client.query('access', 'StopRequestsFor', { contract }) : [];
   const calls = new Set(requests.map(({ halt }) => halt.call));
@@ -65,7 +65,7 @@ async function stopsInForce(contract) {
  */
 export function contractSummary(contract) {
   return live(async () => {
-    const stops = await stopsInForce(contract);
+    const stops = await activeStops(contract);
     const version = el('span.soft', phrase('contracts.version', { version: shownSchema(contract)?.version }));
     const state = stops.length > 0 ? badge('bad', t('contracts.stopped')) : badge('good', t('contracts.running'));
     const versions = isBuiltIn(contract) ? null : await readVersions(contract);
@@ -85,7 +85,7 @@ async function contractCard(contract) {
 }
 
 /**
- * A contract whose first version is decided.
+ * A contract whose first version is approved but not yet active.
  * @param {string} contract
  */
 async function comingCard(contract) {

@@ -56,7 +56,7 @@ function missingPreview(failure) {
 }
 
 /**
- * Decodes a call here, by a trusted schema: a governor must not depend on the gateway's reading of it.
+ * Decodes a call locally with a trusted schema, so that a governor need not trust the gateway.
  * @param {EncodedCall} encoded
  * @returns {Promise<ContractRecord>}
  */

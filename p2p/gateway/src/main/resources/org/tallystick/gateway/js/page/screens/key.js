@@ -1,4 +1,4 @@
-// The key that this browser keeps: shows it, or makes or reads one.
+// Shows, generates or imports the key stored in this browser.
 import { Key } from '../../../tallystick.js';
 import { actionButton, download, output, secondaryButton } from '../actions.js';
 import { card, el, facts, link } from '../elements.js';
@@ -29,7 +29,7 @@ function ownKeyCard(key) {
 }
 
 /**
- * Keeps a key in a form that cannot be exported, and signs in with it.
+ * Stores a key as non-extractable, and signs in with it.
  * @param {string} pem
  * @param {string} [account] if it is not the one that began with the key
  */

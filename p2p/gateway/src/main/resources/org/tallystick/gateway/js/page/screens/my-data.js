@@ -21,7 +21,7 @@ import { organisationsOf, receiptButton } from './privacy.js';
  * @property {string} since
  * @property {string} until
  * @property {unknown[]} holds legal holds, which keep it beyond its term
- * @property {unknown[]} pendingOrders erasure orders that can still be called off
+ * @property {unknown[]} pendingOrders erasure orders that can still be cancelled
  * @property {string} [replacedBy] the commitment of a newer version
  * @property {string} [erasure] the number of the order that erases it
  */
@@ -33,16 +33,16 @@ import { organisationsOf, receiptButton } from './privacy.js';
  * @property {Entry} entry
  * @property {Holder[]} holders
  * @property {Reading[]} readings
- * @property {Holder[]} unanswered the holders whose readings are missing
+ * @property {Holder[]} unanswered the custodians whose access logs are missing
  */
 
-/** The gateway gives at most this many holdings at a time. */
+/** The gateway's maximum page size. */
 const PAGE_SIZE = 100;
 
-/** The gateway gives a file in pieces of this size. A shorter one is the last. */
+/** The gateway's chunk size. A shorter chunk is the last. */
 const PIECE_BYTES = 1024 * 1024;
 
-/** An attachment does not name the format of its files, so their first two bytes tell it. */
+/** Attachments have no content type, so it is detected from the first two bytes. */
 const FILE_FORMATS = [
   { extension: 'pdf', magic: [0x25, 0x50] },
   { extension: 'png', magic: [0x89, 0x50] },
@@ -85,7 +85,7 @@ async function downloadFile(commitment, field) {
 }
 
 /**
- * The schema that has the words for a personal record.
+ * The schema with the labels for a personal record.
  * @param {string} kind
  */
 function schemaOf(kind) {

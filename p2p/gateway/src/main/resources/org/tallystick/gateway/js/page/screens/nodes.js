@@ -11,7 +11,7 @@ import { phrase, t } from '../texts.js';
 
 const BYTES_PER_MEGABYTE = 1_000_000;
 
-/** From this part of a quota on, it is marked as nearly used up. */
+/** The usage fraction at which a quota is marked as nearly exhausted. */
 const NEARLY_USED_UP = 0.9;
 
 /** A quota with fewer bytes left takes no transaction. */

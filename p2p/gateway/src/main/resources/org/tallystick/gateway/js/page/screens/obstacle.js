@@ -1,4 +1,4 @@
-// What the reader sees in place of a screen that cannot be shown: the reason, and a way to go on.
+// The error screen, with the reason and a next step.
 import { FORBIDDEN, UNAUTHORIZED, actionButton, idField, output, problem } from '../actions.js';
 import { card, el, note } from '../elements.js';
 import { OtherLedgerError, acceptLedger, expectedLedger, linkTo, reconnect, session } from '../session.js';
@@ -22,7 +22,7 @@ function otherLedgerScreen({ known, served }) {
   return { title: t('frame.cannotShow'), content: [warning, el('button', { onclick }, t('frame.useNewLedger'))] };
 }
 
-/** Asks which hidden ledger the reader means. The browser remembers the answer only once that ledger has answered. */
+/** Prompts for the id of a hidden ledger, and stores it only after that ledger has responded. */
 function ledgerIdCard() {
   const id = Object.assign(idField(), { pattern: '[0-9a-f]{64}', value: expectedLedger() ?? '' });
   const result = output();

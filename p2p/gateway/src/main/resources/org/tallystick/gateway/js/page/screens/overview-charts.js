@@ -1,4 +1,4 @@
-// The charts of the overview: how much the ledger is used, and how soon a transaction is final.
+// The overview's activity and finality latency charts.
 import { live } from '../actions.js';
 import { DAY, FINALITY_BOUNDS_MILLIS, finalityCounts, joinBlocks, transactionsPerPeriod } from '../activity.js';
 import { barChart } from '../charts.js';

@@ -1,4 +1,4 @@
-// The first screen: whether the ledger works, how it is used, who takes part, and what has just happened.
+// The block explorer's home screen: health, usage, participants and recent activity.
 import { live } from '../actions.js';
 import { card, el, lines } from '../elements.js';
 import { healthNote, presenceBadge, quorumSentence } from '../health.js';

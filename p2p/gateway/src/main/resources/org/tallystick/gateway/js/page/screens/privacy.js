@@ -1,4 +1,4 @@
-// Personal data beside the ledger: who holds which class of it, and how far the erasure orders have come.
+// Off-chain personal data: the custodians of each class, and the progress of erasure orders.
 import { LedgerError } from '../../../tallystick.js';
 import { actionButton, download, live, output, problem, refresh, secondaryButton } from '../actions.js';
 import { badge, card, commas, el, facts, lines, link } from '../elements.js';
@@ -10,7 +10,7 @@ import { phrase, t } from '../texts.js';
 
 /** @import { AddressParameters, Screen } from '../router.js' */
 
-/** @typedef {{organisation: string}} Holder a node that keeps attachments */
+/** @typedef {{organisation: string}} Holder a custodian node */
 
 /**
  * @typedef {object} Order
@@ -18,15 +18,15 @@ import { phrase, t } from '../texts.js';
  * @property {string} status
  * @property {string} cause
  * @property {string} at when it was given
- * @property {string} dueAt until when it can be called off
+ * @property {string} dueAt until when it can be cancelled
  * @property {string[]} commitments of the attachments to erase
  */
 
 /**
  * @typedef {object} Confirmation
  * @property {Holder} holder
- * @property {object} [word] present once the holder has confirmed the erasure
- * @property {object} [loss] present if the holder has lost a store, in which a copy may remain
+ * @property {object} [word] present once the custodian has confirmed the erasure
+ * @property {object} [loss] present if the custodian has lost a store, in which a copy may remain
  */
 
 const ORDERS_PER_PAGE = 5;
@@ -40,7 +40,7 @@ function askRegister(query, fields) {
 }
 
 /**
- * The organisations of some holders, each once.
+ * The distinct organisations of the given custodians.
  * @param {Holder[]} holders
  */
 export function organisationsOf(holders) {

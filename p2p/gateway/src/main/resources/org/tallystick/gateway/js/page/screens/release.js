@@ -12,7 +12,7 @@ import { phrase, t } from '../texts.js';
 /** @import { AddressParameters, Screen } from '../router.js' */
 
 /**
- * Uploads code in parts, from where an earlier attempt has ended.
+ * Uploads code in chunks, resuming an earlier attempt.
  * @param {PackageList['contracts'][number]} packaged
  * @param {number} partBytes
  * @param {HTMLElement} progress

@@ -92,7 +92,7 @@ function conditionSentence(listing) {
 }
 
 /**
- * A heading that sorts by its column, and turns the order around the second time.
+ * A column heading that sorts, and reverses the order on a second click.
  * @param {Listing} listing
  * @param {Column} column
  */
@@ -110,7 +110,7 @@ function sortingLink(listing, { path, name }) {
 function proofButton({ schema: { contract }, name, result }, key) {
   return secondaryButton(t('rows.check'), result, async () => {
     const proof = await session.client.proveRow(contract, name, key);
-    const schema = await session.client.schema(contract); // the list's schema is only the gateway's word
+    const schema = await session.client.schema(contract); // the schema returned with the rows is unverified
     const stateTable = tableOf(schema, name);
     const row = facts(
       [t('common.id'), show(schema, stateTable.key, key)],

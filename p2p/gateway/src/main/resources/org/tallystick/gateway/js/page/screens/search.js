@@ -1,4 +1,4 @@
-// Finds what a number, an id or a name stands for, and goes to its screen.
+// Resolves a height, id or name, and navigates to its screen.
 import { accountLink } from '../account-names.js';
 import { card, el } from '../elements.js';
 import { lookUpAsset, read, session, shownSchema } from '../session.js';

@@ -153,7 +153,7 @@ async function ownStakes(account) {
 }
 
 /**
- * People name tokens, and the contract takes shares, which are worth less than a unit after a conviction.
+ * Converts tokens to shares, which are worth less than one token each after slashing.
  * @param {string} amount
  * @param {{shares: string, amount: string}} [bonded] the stake from which it is taken
  */

@@ -70,7 +70,7 @@ function transactionProofCard({ id, status, receipt }) {
 }
 
 /**
- * The calls of a batch in their order, each with its fields and its answer.
+ * The calls of a batch in order, each with its fields and result.
  * @param {Receipt} receipt
  */
 function partsCard({ parts, revertedPart }) {

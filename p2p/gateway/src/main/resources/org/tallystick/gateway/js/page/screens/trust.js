@@ -55,7 +55,7 @@ function anchorFacts({ config: { epoch, validators, governors }, trust }) {
 }
 
 /**
- * A button that withdraws some trust, and the place for its problem.
+ * A button that removes a trust setting, with an area for errors.
  * @param {string} text
  * @param {() => void} forget
  */
@@ -116,7 +116,7 @@ function recoveriesCard() {
 }
 
 /**
- * Only the certificates of a file are kept, so a private key that stands in it by mistake is not.
+ * Extracts only the certificates, so that a private key included by mistake is not stored.
  * @param {File} file
  */
 async function certificatesIn(file) {

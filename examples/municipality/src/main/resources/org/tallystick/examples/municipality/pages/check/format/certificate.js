@@ -17,7 +17,7 @@ import { readWalletForm } from './wallet-form.js';
 /** @typedef {{challenge: Challenge, privateKey: CryptoKey, now: number}} HolderProof `now` in Unix milliseconds */
 
 /**
- * A text that has the form of a certificate. Nothing in it is known to be true.
+ * A parsed but unverified certificate.
  * @typedef {object} Certificate
  * @property {number} key the number of the issuer's key
  * @property {number} kind

@@ -77,7 +77,7 @@ export async function signWith(privateKey, message) {
 }
 
 /**
- * A key for a holder. A checker sees its point, so make one for each certificate.
+ * Generates a certificate holder's key. Verifiers see the public key, so use a new one for each certificate.
  * @returns {Promise<HolderKey>}
  */
 export async function newHolderKey() {

@@ -42,7 +42,7 @@ export function isObject(value) {
 }
 
 /**
- * Rejects what `JSON.parse` lets pass: a name twice in an object, a fraction, half a character, and deep nesting.
+ * Rejects what `JSON.parse` allows: duplicate keys, fractions, unpaired surrogates and deep nesting.
  * @param {string} json valid
  */
 function checkStrict(json) {

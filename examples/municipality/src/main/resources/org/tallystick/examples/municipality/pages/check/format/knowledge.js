@@ -1,4 +1,5 @@
-// What a checker knows: one proof file with all kinds, keys and lists at one height. It names no person.
+// A verifier's trust data: one proof file with all kinds, keys and status lists at one height. It contains no personal
+// data.
 import { LedgerError, verifyProof } from '../../../tallystick.js';
 import { readCatalogue } from './catalogue.js';
 
@@ -31,8 +32,8 @@ export async function readKnowledge(genesis, file, trust) {
 }
 
 /**
- * Takes a file in place of earlier knowledge. It is verified from that knowledge on, so validators that had been
- * replaced by then cannot forge it.
+ * Replaces the trust data with a new file. Verification starts from the previous data, so validators that had already
+ * been replaced cannot forge it.
  * @param {Knowledge} known
  * @param {Genesis} genesis
  * @param {Uint8Array} file

@@ -1,4 +1,4 @@
-// The small form of a certificate, for a QR code: "Paper" in ledger-core/docs/reference/certificates.md.
+// The compact certificate format for QR codes: "Paper" in ledger-core/docs/reference/certificates.md.
 import {
   ByteReader,
   SIGNATURE_SIZE,

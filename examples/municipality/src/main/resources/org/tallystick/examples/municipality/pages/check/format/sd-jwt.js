@@ -22,10 +22,10 @@ const DIGESTS = '_sd';
 const ELEMENT_DIGEST = '...';
 export const KEY_BINDING = 'kb+jwt';
 
-/** A disclosure can have digests of further ones, so the depth of each JSON text is not bound enough. */
+/** Disclosures can nest, so limiting the depth of each JSON text is not enough. */
 const MAX_DEPTH = 32;
 
-/** How far the time of a key binding may be from the checker's, in seconds. */
+/** The allowed clock skew for a key binding, in seconds. */
 const KEY_BINDING_TOLERANCE = 900;
 
 /**
@@ -35,7 +35,7 @@ const KEY_BINDING_TOLERANCE = 900;
  */
 export function readSdJwt(text) {
   const [issued, ...disclosures] = text.split(SEPARATOR);
-  const last = disclosures.pop(); // without its ~, a disclosure stands here, and is no JWT
+  const last = disclosures.pop(); // without a trailing ~, this is a disclosure and fails to parse as a JWT
   check(last !== undefined, 'an SD-JWT has a ~');
   return { issued, jwt: readJwt(issued), disclosures, keyBinding: last === '' ? undefined : readJwt(last) };
 }

@@ -1,5 +1,5 @@
-// The check of a certificate: "The check" in ledger-core/docs/reference/certificates.md. It reads no clock, fetches
-// nothing and keeps nothing. The Java library gives the same verdicts, which a test compares case by case.
+// Certificate verification, as specified in ledger-core/docs/reference/certificates.md. It uses no clock, network or
+// storage. A test checks that the Java library gives the same results.
 import { utf8 } from '../../../js/client/bytes.js';
 import { isRevoked, secondsOf } from './catalogue.js';
 import { readCertificate } from './certificate.js';

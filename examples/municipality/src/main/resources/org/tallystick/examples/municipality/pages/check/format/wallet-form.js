@@ -1,4 +1,4 @@
-// The form of a certificate for wallets: "SD-JWT VC" in ledger-core/docs/reference/certificates.md.
+// The wallet format of a certificate: "SD-JWT VC" in ledger-core/docs/reference/certificates.md.
 import { join } from '../../../js/client/bytes.js';
 import { check } from '../../../js/client/errors.js';
 import { LIST_SIZE, secondsOf } from './catalogue.js';
@@ -13,7 +13,7 @@ import { KEY_BINDING, digestOf, disclosedClaims, isBound, readSdJwt, writeSdJwt 
 const TYPE = 'dc+sd-jwt';
 const MAX_TIME = 2 ** 40 - 1;
 
-/** The claims that are no fields. */
+/** Registered claims, which are not certificate fields. */
 const REGISTERED = ['iss', 'vct', 'iat', 'exp', 'status', 'cnf'];
 
 /** @type {Record<Field['type'], string>} */
